@@ -9,10 +9,14 @@
 #   ${full TIME}                 like ${disk}, but it grows until it is full at that time
 #   ${daily 2h}                  the last time that it was 02:00
 #   ${midnight}                  the last midnight, in seconds since 1970
+#   ${uptime} ${ticks}           seconds since the host booted, and what /proc/stat has counted since
+#   ${usage 200}                 the CPU time and memory of a container that takes about 200 MiB
+#   ${repeat 13}                 at the start of a line: that line for each of the 13 days before
 
 # The demo has no other checks than these.
 checks: [borg, containers, cups, disk, honeypots, kubernetes-nodes, load, memory, pbs-backups, pihole, ports,
-  proxmox-nodes, quorum, reachable, restarts, restic, smart, sudoers, tls-endpoints, ups, wireguard, zpool]
+  proxmox-backup-jobs, proxmox-guests, proxmox-nodes, quorum, reachable, restarts, restic, services, smart, sudoers,
+  tls-endpoints, updates, ups, wireguard, zpool]
 
 # The scene that follows when a unit is restarted: the first whose condition holds.
 units:
@@ -35,6 +39,8 @@ scenes:
       backup ALL=(root) NOPASSWD: /usr/bin/tar --numeric-owner -cf - -C / etc
     load.loadavg.out: "${load} ${load} ${load} 1/214 48211\n"
     load.cpus.out: "0-3\n"
+    load.since.out: "${uptime} 0\n"
+    load.stat.out: "cpu ${ticks}\n"
     memory.memory.out: &memory "MemTotal: 8388608 kB\nMemAvailable: ${memory} kB\n"
     disk.df.out: &disk |
       Filesystem Type 1024-blocks Used Available Capacity Mounted on
@@ -50,10 +56,29 @@ scenes:
       NEEDRESTART-KEXP: 6.12.48
       NEEDRESTART-KSTA: 1
     restarts.kernel.out: "6.12.48\n"
+    services.failed.out: ""
+    services.services.out: |
+      cron.service loaded active running cron
+      ssh.service loaded active running ssh
+    services.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+      Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
+    updates.apt.out: "0 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.\n"
+    updates.lists.out: "${midnight}:/var/lib/apt/lists\n"
   containers:
+    services.services.out: |
+      cron.service loaded active running cron
+      docker.service loaded active running docker
+      ssh.service loaded active running ssh
+    services.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+      Id=docker.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+      Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
     containers.ended.out: ""
     containers.journal.out: ""
   web:
+    updates.apt.out: |
+      Inst base-files [13.8] (13.8+deb13u1 Debian:13.2/stable [amd64])
+      Inst curl [8.14.1-2] (8.14.1-2+deb13u1 Debian:13.2/stable [amd64])
+      Inst libcurl4t64 [8.14.1-2] (8.14.1-2+deb13u1 Debian:13.2/stable [amd64])
     ports.ss.out: |
       tcp LISTEN 0 128 0.0.0.0:22 0.0.0.0:* users:(("sshd",pid=724,fd=3))
       tcp LISTEN 0 128 0.0.0.0:443 0.0.0.0:* users:(("docker-proxy",pid=972,fd=3))
@@ -61,15 +86,39 @@ scenes:
       CONTAINER ID   IMAGE                         STATUS                          NAMES
       0da2e7fa0ba9   techarohq/anubis:v1.23        Up 3 weeks (healthy)            anubis
       aeafa7587164   caddy:2.10                    Up 3 weeks                      caddy
+    containers.usage.out: |
+      uptime ${uptime}
+      0da2e7fa0ba9 ${usage 38}
+      aeafa7587164 ${usage 52}
   cluster:
+    services.services.out: |
+      corosync.service loaded active running corosync
+      cron.service loaded active running cron
+      pveproxy.service loaded active running pveproxy
+      ssh.service loaded active running ssh
+    services.shown.out: "Id=corosync.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+      Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+      Id=pveproxy.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+      Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
     proxmox-nodes.versions.out: |
       proxmox-ve: 9.1.0 (running kernel: 6.12.48)
       pve-manager: 9.1.1 (running version: 9.1.1/0123456789abcdef)
     quorum.unit.out: "active\n"
     quorum.nodes.out: |
+      nodelist.node.0.name (str) = pve1
+      nodelist.node.0.nodeid (u32) = 1
       nodelist.node.0.ring0_addr (str) = 192.0.2.11
+      nodelist.node.1.name (str) = pve2
+      nodelist.node.1.nodeid (u32) = 2
       nodelist.node.1.ring0_addr (str) = 192.0.2.12
   kubernetes:
+    services.services.out: |
+      cron.service loaded active running cron
+      k3s.service loaded active running k3s
+      ssh.service loaded active running ssh
+    services.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+      Id=k3s.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+      Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
     kubernetes-nodes.k3s.out: |
       {"kind": "List", "items": [
         {"metadata": {"name": "k1"},
@@ -79,6 +128,13 @@ scenes:
         {"metadata": {"name": "k3"},
          "status": {"nodeInfo": {"kubeletVersion": "v1.34.1"}, "conditions": [{"type": "Ready", "status": "True"}]}}]}
   pihole:
+    services.services.out: |
+      cron.service loaded active running cron
+      pihole-FTL.service loaded active running pihole-FTL
+      ssh.service loaded active running ssh
+    services.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+      Id=pihole-FTL.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+      Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
     pihole.status.out: "  [✓] FTL is listening on port 53\n  [✓] Pi-hole blocking is enabled\n"
     pihole.summary.rc: absent
     pihole.messages.rc: absent
@@ -89,13 +145,34 @@ scenes:
 
   # ---- by host ----
   attic:
+    updates.apt.out: |
+      Inst base-files [13.8] (13.8+deb13u1 Debian:13.2/stable [amd64])
+      Inst curl [8.14.1-2] (8.14.1-2+deb13u1 Debian:13.2/stable [amd64])
+      Inst libcurl4t64 [8.14.1-2] (8.14.1-2+deb13u1 Debian:13.2/stable [amd64])
+      Inst rsync [3.4.1+ds1-5] (3.4.1+ds1-6 Debian:13.2/stable [amd64])
+      Inst tzdata [2025b-4] (2025b-5 Debian:13.2/stable [amd64])
     borg.journal.out: ""
-    borg.list.out: '{"archives": [{"name": "nas", "start": "${daily 4h}.000000", "time": "${daily 4h}.000000"}]}'
+    borg.list.out: |
+      {"archives": [
+      ${repeat 11} {"name": "nas", "start": "${daily 4h}.000000", "time": "${daily 4h}.000000"},
+       {"name": "nas", "start": "${daily 4h}.000000", "time": "${daily 4h}.000000"}]}
     smart.disks@%2Fdev%2Fsda.err: "sudo: a password is required\n"
     smart.disks@%2Fdev%2Fsda.rc: "1"
   db1:
+    services.services.out: |
+      cron.service loaded active running cron
+      postgresql.service loaded active running postgresql
+      ssh.service loaded active running ssh
+    services.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+      Id=postgresql.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+      Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
+    updates.apt.out: |
+      Inst tzdata [2025b-4] (2025b-5 Debian:13.2/stable [amd64])
     restic.journal.out: ""
-    restic.snapshots.out: '[{"time": "${daily 2h}Z", "hostname": "${host}", "paths": ["/var/backups"]}]'
+    restic.snapshots.out: |
+      [
+      ${repeat 13} {"time": "${daily 2h}Z", "hostname": "${host}", "paths": ["/var/backups"]},
+       {"time": "${daily 2h}Z", "hostname": "${host}", "paths": ["/var/backups"]}]
   dns2:
     /etc/pihole/custom.list: |
       192.0.2.14 nas.example.org
@@ -108,15 +185,44 @@ scenes:
       CONTAINER ID   IMAGE                         STATUS                          NAMES
       598a97b123d6   paperless-ngx:2.19            Up 3 weeks (healthy)            paperless
       86a1b907d54b   redis:8                       Up 3 weeks                      redis
+    containers.usage.out: |
+      uptime ${uptime}
+      598a97b123d6 ${usage 1130}
+      86a1b907d54b ${usage 14}
   git:
+    tls-endpoints.endpoints@git.example.org.out: |
+      CONNECTED(00000003)
+      Verification: OK
+          Protocol  : TLSv1.3
+          Verify return code: 0 (ok)
+      ==> certificate <==
+      notBefore=Oct  2 06:00:00 2026 GMT
+      notAfter=Dec 31 06:00:00 2026 GMT
+      subject=CN=git.example.org
+      issuer=CN=Example CA
     containers.docker.out: |
       CONTAINER ID   IMAGE                         STATUS                          NAMES
       e3bef03c5f3b   gitea/gitea:1.25              Up 3 weeks (healthy)            gitea
+    containers.usage.out: |
+      uptime ${uptime}
+      e3bef03c5f3b ${usage 260}
   gw:
     wireguard.interfaces.out: "wg0\n"
     wireguard.handshakes.out: "wg0\tbWlyYSdzIGxhcHRvcCwgaW52ZW50ZWQgZm9yIGRlbW8=\t${midnight}\n"
     wireguard.keepalives.out: "wg0\tbWlyYSdzIGxhcHRvcCwgaW52ZW50ZWQgZm9yIGRlbW8=\toff\n"
   mail:
+    services.services.out: |
+      cron.service loaded active running cron
+      dovecot.service loaded active running dovecot
+      postfix.service loaded active running postfix
+      ssh.service loaded active running ssh
+    services.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+      Id=dovecot.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+      Id=postfix.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+      Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
+    updates.apt.out: |
+      Inst postfix [3.10.4-1] (3.10.5-1 Debian:13.2/stable [amd64])
+      Inst tzdata [2025b-4] (2025b-5 Debian:13.2/stable [amd64])
     tls-endpoints.endpoints@mail.example.org.out: |
       CONNECTED(00000003)
       Verification: OK
@@ -143,12 +249,40 @@ scenes:
       7e89d2a13077   jellyfin/jellyfin:latest      Up 3 weeks (healthy)            jellyfin
       ec16ae183b0c   deluan/navidrome:0.58         Up 3 weeks                      navidrome
       aeafa7587164   caddy:2.10                    Up 3 weeks                      caddy
+    containers.usage.out: |
+      uptime ${uptime}
+      7e89d2a13077 ${usage 840}
+      ec16ae183b0c ${usage 210}
+      aeafa7587164 ${usage 52}
   mon:
     containers.docker.out: |
       CONTAINER ID   IMAGE                         STATUS                          NAMES
       d9c0e52dd152   grafana/grafana:12.2          Up 3 weeks                      grafana
+    containers.usage.out: |
+      uptime ${uptime}
+      d9c0e52dd152 ${usage 330}
   nas:
-    restic.snapshots.out: '[{"time": "${daily 1390m}Z", "hostname": "${host}", "paths": ["/tank/photos"]}]'
+    services.services.out: |
+      cron.service loaded active running cron
+      smbd.service loaded active running smbd
+      ssh.service loaded active running ssh
+    services.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+      Id=smbd.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+      Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
+    tls-endpoints.endpoints@nas.example.org.out: |
+      CONNECTED(00000003)
+      Verification: OK
+          Protocol  : TLSv1.3
+          Verify return code: 0 (ok)
+      ==> certificate <==
+      notBefore=Mar 14 10:00:00 2026 GMT
+      notAfter=Mar 14 10:00:00 2027 GMT
+      subject=CN=nas.example.org
+      issuer=CN=Harbour CA
+    restic.snapshots.out: |
+      [
+      ${repeat 13} {"time": "${daily 1390m}Z", "hostname": "${host}", "paths": ["/tank/photos"]},
+       {"time": "${daily 1390m}Z", "hostname": "${host}", "paths": ["/tank/photos"]}]
     zpool.list.out: "tank\t23991687315456\t14634929262428\t9356758053028\t-\t-\t9\t61\t1.00\tONLINE\t-\n"
     zpool.text.out: |2
         pool: tank
@@ -168,15 +302,36 @@ scenes:
   pbs:
     pbs-backups.journal.out: ""
     pbs-backups.snapshots.out: |
-      [{"backup-type": "vm", "backup-id": "100", "backup-time": ${midnight}, "size": 8589934592,
-        "verification": {"state": "ok"}},
-       {"backup-type": "ct", "backup-id": "101", "backup-time": ${midnight}, "size": 8589934592,
-        "verification": {"state": "ok"}}]
+      [
+      ${repeat 13} {"backup-type":"vm","backup-id":"100","backup-time":${midnight},"size":34359738368},
+      ${repeat 13} {"backup-type":"ct","backup-id":"101","backup-time":${midnight},"size":2147483648},
+      ${repeat 13} {"backup-type":"ct","backup-id":"103","backup-time":${midnight},"size":12884901888},
+      ${repeat 6} {"backup-type":"vm","backup-id":"110","backup-time":${midnight},"size":42949672960},
+      ${repeat 13} {"backup-type":"vm","backup-id":"111","backup-time":${midnight},"size":68719476736},
+       {"backup-type":"vm","backup-id":"100","backup-time":${midnight},"size":34359738368,"verification":{"state":"ok"}},
+       {"backup-type":"ct","backup-id":"101","backup-time":${midnight},"size":2147483648,"verification":{"state":"ok"}},
+       {"backup-type":"ct","backup-id":"103","backup-time":${midnight},"size":12884901888,"verification":{"state":"ok"}},
+       {"backup-type":"vm","backup-id":"110","backup-time":${midnight},"size":42949672960,"verification":{"state":"ok"}},
+       {"backup-type":"vm","backup-id":"111","backup-time":${midnight},"size":68719476736,"verification":{"state":"ok"}}]
   pbx:
+    services.services.out: |
+      asterisk.service loaded active running asterisk
+      cron.service loaded active running cron
+      ssh.service loaded active running ssh
+    services.shown.out: "Id=asterisk.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+      Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+      Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
     ports.ss.out: |
       tcp LISTEN 0 128 0.0.0.0:22 0.0.0.0:* users:(("sshd",pid=724,fd=3))
       tcp LISTEN 0 128 0.0.0.0:5061 0.0.0.0:* users:(("asterisk",pid=848,fd=3))
   print:
+    services.services.out: |
+      cron.service loaded active running cron
+      cups.service loaded active running cups
+      ssh.service loaded active running ssh
+    services.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+      Id=cups.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+      Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
     cups.lpstat.out: |
       scheduler is running
       label accepting requests since Mon Nov  2 09:00:00 2026
@@ -184,6 +339,25 @@ scenes:
       printer laser is idle.  enabled since Mon Nov  2 09:00:00 2026
       printer label is idle.  enabled since Mon Nov  2 09:00:00 2026
   pve1:
+    proxmox-guests.machines.out: |
+      [{"vmid": 100, "name": "mail", "status": "running", "qmpstatus": "running", "uptime": 1987200,
+        "cpus": 2, "cpu": 0.05, "mem": 1395864371, "maxmem": 2147483648},
+       {"vmid": 102, "name": "lab", "status": "stopped", "qmpstatus": "stopped", "uptime": 0,
+        "cpus": 2, "cpu": 0, "mem": 0, "maxmem": 2147483648}]
+    proxmox-guests.containers.out: |
+      [{"vmid": 101, "name": "dns1", "status": "running", "uptime": 1987260,
+        "cpus": 2, "cpu": 0.02, "mem": 214748364, "maxmem": 1073741824},
+       {"vmid": 103, "name": "git", "status": "running", "uptime": 1987230,
+        "cpus": 2, "cpu": 0.04, "mem": 966367641, "maxmem": 2147483648}]
+    proxmox-guests.onboot.out: |
+      /etc/pve/qemu-server/100.conf:onboot: 1
+      /etc/pve/lxc/101.conf:onboot: 1
+      /etc/pve/lxc/103.conf:onboot: 1
+    proxmox-backup-jobs.jobs.out: |
+      [{"id": "nightly", "type": "vzdump", "enabled": 1, "schedule": "00:00", "storage": "pbs",
+        "vmid": "100,101,103,110,111"}]
+    proxmox-backup-jobs.uncovered.out: '[{"vmid": 102, "name": "lab", "type": "qemu"}]'
+    proxmox-backup-jobs.scheduler.out: "active\n"
     proxmox-nodes.cluster.out: |
       [{"type": "cluster", "name": "harbour", "nodes": 2, "quorate": 1},
        {"type": "node", "name": "pve1", "online": 1, "local": 1},
@@ -199,6 +373,15 @@ scenes:
       0x00000002          1    A,V,NMW 192.0.2.12
       0x00000000          1            Qdevice
   pve2:
+    proxmox-guests.machines.out: |
+      [{"vmid": 110, "name": "ci2", "status": "running", "qmpstatus": "running", "uptime": 1900800,
+        "cpus": 2, "cpu": 0.03, "mem": 858993459, "maxmem": 2147483648},
+       {"vmid": 111, "name": "siem", "status": "running", "qmpstatus": "running", "uptime": 1900830,
+        "cpus": 2, "cpu": 0.06, "mem": 3113851289, "maxmem": 4294967296}]
+    proxmox-guests.containers.out: "[]"
+    proxmox-guests.onboot.out: |
+      /etc/pve/qemu-server/110.conf:onboot: 1
+      /etc/pve/qemu-server/111.conf:onboot: 1
     proxmox-nodes.cluster.out: |
       [{"type": "cluster", "name": "harbour", "nodes": 2, "quorate": 1},
        {"type": "node", "name": "pve1", "online": 1, "local": 0},
@@ -219,6 +402,17 @@ scenes:
       tcp LISTEN 0 128 0.0.0.0:5403 0.0.0.0:* users:(("corosync-qnetd",pid=1034,fd=3))
   trap:
     honeypots.cowrie.out: ""
+  web1:
+    tls-endpoints.endpoints@www.example.org.out: |
+      CONNECTED(00000003)
+      Verification: OK
+          Protocol  : TLSv1.3
+          Verify return code: 0 (ok)
+      ==> certificate <==
+      notBefore=Oct 28 06:00:00 2026 GMT
+      notAfter=Jan 26 06:00:00 2027 GMT
+      subject=CN=www.example.org
+      issuer=CN=Example CA
 
   # ---- what happens ----
   down: {unreachable: connection timed out after 10s}
@@ -260,9 +454,34 @@ scenes:
       Mon 2026-11-23 22:40:12 UTC restic-drill.service[40188]: signal terminated received
       Mon 2026-11-23 23:10:01 UTC restic-backup.service[41502]: repository is already locked exclusively by PID 40188
       Mon 2026-11-23 23:10:01 UTC init.scope[1]: restic-backup.service: Failed with result 'exit-code'.
-    restic.snapshots.out: '[{"time": "2026-11-22T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]}]'
+    restic.snapshots.out: |
+      [{"time": "2026-11-22T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
+       {"time": "2026-11-21T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
+       {"time": "2026-11-20T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
+       {"time": "2026-11-19T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
+       {"time": "2026-11-18T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
+       {"time": "2026-11-17T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
+       {"time": "2026-11-16T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
+       {"time": "2026-11-15T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
+       {"time": "2026-11-14T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
+       {"time": "2026-11-13T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
+       {"time": "2026-11-12T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
+       {"time": "2026-11-11T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]}]
   backup-made:
-    restic.snapshots.out: '[{"time": "${daily 432m}Z", "hostname": "${host}", "paths": ["/tank/photos"]}]'
+    restic.snapshots.out: |
+      [{"time": "${daily 432m}Z", "hostname": "${host}", "paths": ["/tank/photos"]},
+       {"time": "2026-11-22T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
+       {"time": "2026-11-21T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
+       {"time": "2026-11-20T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
+       {"time": "2026-11-19T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
+       {"time": "2026-11-18T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
+       {"time": "2026-11-17T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
+       {"time": "2026-11-16T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
+       {"time": "2026-11-15T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
+       {"time": "2026-11-14T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
+       {"time": "2026-11-13T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
+       {"time": "2026-11-12T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
+       {"time": "2026-11-11T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]}]
   disk-faulted:
     zpool.list.out: "tank\t23991687315456\t14634929262428\t9356758053028\t-\t-\t9\t61\t1.00\tDEGRADED\t-\n"
     zpool.text.out: |2

@@ -63,8 +63,8 @@ ok: '"enough file handles left"'  # 4. the summary if no rule fired
 *runbook*
 	The name of its runbook, if that differs from the check's.
 
-*pane*
-	quorum, backups or containers: also show it in that pane of the cockpit.
+*view*, *columns*, *steps*
+	See TABLES.
 
 *builtin*
 	True for the check "reachable", which the server judges from the connection.
@@ -104,8 +104,7 @@ The worst state wins, and the summary joins the texts.
 *items*
 	jq: a list of {name, state, text}, for checks that judge many things of a kind. A
 	state other than ok counts like a rule. With told: true, the item is left out of
-	the summary. With backup_at (epoch seconds), lists show the age of that backup in
-	place of the text, and whether the item is verified.
+	the summary. Its other keys are the values of columns.
 
 *ok*
 	jq: the summary if there is no problem.
@@ -138,6 +137,36 @@ The worst state wins, and the summary joins the texts.
 	When the check verifies a change: *within* how long it must be ok (30s), and how
 	long it *stays* so (10s). By default, a check that has a baseline, or runs less
 	often than every 5 minutes, runs only once.
+
+# TABLES
+
+The items of a check can be the rows of a table, in the cockpit and for *opsdeck get*.
+Such a table has the host, the item's name, the columns, and the item's text.
+
+*view*
+	The name of that table. By default it is the check's name, if it has columns.
+	quorum, backups and containers are also panes.
+
+*columns*
+	A list of at most 16. Each has a *name*, one line of *help*, and a *unit*: text (the
+	default), count, bytes, ratio (1 is 100%), seconds, celsius, time (epoch seconds,
+	shown as an age), deadline (epoch seconds, by which the table is sorted) or days.
+
+	Its value is the key of that name in each item: a number, a text, true, false, null,
+	or {value: NUMBER, text: TEXT}. With the jq expression *value*, it is about the whole
+	host. A table that has only such columns, like fleet, has a row for each host.
+
+	*view* names one or more tables other than the check's. *position* orders the columns
+	of all checks; by default it is 10 for the first, 20 for the second, and so on. A
+	column that is named like a metric leads to its graph.
+
+	Items with the same *id* share a row, even if they come from different hosts or
+	checks. It has the worst state, and for each column the first value.
+
+*steps*
+	What the key p offers for a row: a list of steps as in *opsdeck-proposal*(5), without
+	a host, like {container: "{item}", do: restart}. {item}, {time} and {COLUMN} are
+	filled in, and a step is offered only if the row has these values.
 
 # PARAMS
 
@@ -172,6 +201,8 @@ only in "warn" and "crit", a host cannot set the first beyond the second.
 *keys*
 	For entries that are maps: their keys, declared like params. In a list, each entry
 	also has a name, and jq sees a plain word as {name: WORD}.
+
+A number with *metric* is drawn as a limit in the graph of that metric.
 
 # COMMANDS
 
@@ -371,7 +402,10 @@ by_name(.used)
 	A metric for each item.
 
 backup_age(NEWEST; LIMIT; $now)
-	{state, text, backup_at} for the age of the newest backup.
+	{state, text, last} for the age of the newest backup.
+
+backup_days
+	A list of epoch seconds as the value of a column with the unit days.
 
 is_set($params; "disk_warn")
 	True if the host sets the param, false if it has its default.

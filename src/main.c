@@ -9,6 +9,7 @@
 #include "demo/clock.h"
 #include "demo/demo.h"
 #include "enrol/permit.h"
+#include "ui/get.h"
 #include "ui/settings.h"
 #include "ui/ui.h"
 
@@ -96,5 +97,7 @@ static int cockpit(struct cmd *c, struct err *e)
 
 int main(int argc, char **argv)
 {
-	return cmd_main(argc, argv, cockpit, settings_check);
+	return cmd_main(argc, argv,
+		&(struct cmd_ui){
+			.cockpit = cockpit, .check_settings = settings_check, .get = ui_get});
 }

@@ -7,6 +7,7 @@
 #include "base/mem.h"
 #include "base/safe.h"
 #include "ui/app/dispatch.h"
+#include "ui/app/menu.h"
 #include "ui/app/selection.h"
 #include "ui/command/command.h"
 #include "ui/command/prompt.h"
@@ -30,7 +31,7 @@ void input_key(struct app *a, int32_t key)
 
 	/* Esc and a letter that are read together look like Alt and that letter. */
 	if ((key & KEY_MOD_ALT) &&
-		(prompt_is_open(a->prompt) ||
+		(prompt_is_open(a->prompt) || menu_is_open(a) ||
 			keymap_find(&a->keymap, key, app_contexts(a)) == DO_COUNT)) {
 		input_key(a, KEYCODE_ESC);
 		input_key(a, key & ~KEY_MOD_ALT);
@@ -40,6 +41,10 @@ void input_key(struct app *a, int32_t key)
 	app_dirty(a);
 	if (prompt_is_open(a->prompt)) {
 		type_into_prompt(a, key);
+		return;
+	}
+	if (menu_is_open(a)) {
+		menu_key(a, key);
 		return;
 	}
 	if (key == (KEY_MOD_CTRL | 'c')) {
@@ -64,7 +69,7 @@ void input_click(struct app *a, int x, int y)
 	struct open_page *top = app_top(a);
 	const struct row *before = app_list(a) ? list_row(app_list(a)) : NULL;
 
-	if (!app_list(a) || prompt_is_open(a->prompt))
+	if (!app_list(a) || prompt_is_open(a->prompt) || menu_is_open(a))
 		return;
 	app_dirty(a);
 	if (top->class->focus)

@@ -2,6 +2,7 @@
 noinst_LIBRARIES += libui.a
 libui_a_CPPFLAGS = $(AM_CPPFLAGS) $(NCURSESW_CFLAGS)
 libui_a_SOURCES = \
+	ui/get.c ui/get.h \
 	ui/input.c ui/input.h \
 	ui/screen.c ui/screen.h \
 	ui/script.c ui/script.h \
@@ -13,6 +14,7 @@ libui_a_SOURCES = \
 	ui/app/handler.h \
 	ui/app/keyboard.c ui/app/keyboard.h \
 	ui/app/lend.c ui/app/lend.h \
+	ui/app/menu.c ui/app/menu.h \
 	ui/app/page_class.h \
 	ui/app/selection.c ui/app/selection.h \
 	ui/app/spec.h \
@@ -25,6 +27,7 @@ libui_a_SOURCES = \
 	ui/change/change.h \
 	ui/change/commits.c \
 	ui/change/draft.c ui/change/draft.h \
+	ui/change/offer.c \
 	ui/change/progress.c \
 	ui/change/propose.c \
 	ui/change/reason.c \
@@ -43,6 +46,7 @@ libui_a_SOURCES = \
 	ui/keymap/key.c ui/keymap/key.h \
 	ui/keymap/keyin.c ui/keymap/keyin.h \
 	ui/keymap/keymap.c ui/keymap/keymap.h \
+	ui/list/columns.c ui/list/columns.h \
 	ui/list/export.c ui/list/export.h \
 	ui/list/filter.c \
 	ui/list/list.c ui/list/list.h \
@@ -53,6 +57,7 @@ libui_a_SOURCES = \
 	ui/page/drift_group.c \
 	ui/page/detail.c ui/page/detail.h \
 	ui/page/finding.c \
+	ui/page/graph.c \
 	ui/page/home.c \
 	ui/page/list.c \
 	ui/page/logs.c \
@@ -67,6 +72,7 @@ libui_a_SOURCES = \
 	ui/rows/silence.c \
 	ui/rows/sources.c \
 	ui/rows/store.c \
+	ui/rows/table.c \
 	ui/rows/visit.c ui/rows/visit.h \
 	ui/term/canvas.c ui/term/canvas.h \
 	ui/term/clipboard.c ui/term/clipboard.h \
@@ -80,6 +86,7 @@ libui_a_SOURCES = \
 	ui/widget/doctext.c ui/widget/doctext.h \
 	ui/widget/field.c ui/widget/field.h \
 	ui/widget/filter.c ui/widget/filter.h \
+	ui/widget/plot.c ui/widget/plot.h \
 	ui/widget/reviewtext.c ui/widget/reviewtext.h \
 	ui/widget/text.c ui/widget/text.h \
 	ui/widget/text_search.c \

@@ -9,6 +9,7 @@
 #include "base/file.h"
 #include "ui/app/dispatch.h"
 #include "ui/app/lend.h"
+#include "ui/app/menu.h"
 #include "ui/command/prompt.h"
 #include "ui/keymap/key.h"
 
@@ -284,10 +285,11 @@ static int draw_key(struct canvas *c, const char *key, const char *hint, int x, 
 
 static int draw_hint(struct app *a, enum action_id action, int x, int y, int limit)
 {
-	const char *hint =
-		action == DO_FILTER && !app_list(a) ? "search" : action_table[action].hint;
+	const char *hint = app_hint(a, action);
 	char key[KEY_NAME_MAX];
 
+	if (!hint)
+		return 0;
 	keymap_key(&a->keymap, action, key, sizeof key);
 	if (a->term->ascii && keymap_first(&a->keymap, action) == KEYCODE_ENTER)
 		key_name(key, KEYCODE_ENTER);
@@ -327,8 +329,9 @@ static void draw_hints(struct app *a, int y)
 	for (enum action_id i = 0; i < DO_COUNT; i++) {
 		bool done = i == DO_LEAVE || i == DO_CLOSE || i == DO_BACK || i == DO_HELP;
 
-		if (!done && action_table[i].hint && (action_table[i].contexts & contexts) &&
-			!app_forbidden(a, i) && app_offers(a, i))
+		if (!done && (action_table[i].hint || i == DO_COMMAND) &&
+			(action_table[i].contexts & contexts) && !app_forbidden(a, i) &&
+			app_offers(a, i))
 			x += draw_hint(a, i, x, y, limit);
 	}
 }
@@ -342,6 +345,10 @@ static void draw_footer(struct app *a)
 
 	if (prompt_is_open(a->prompt)) {
 		prompt_draw(a, y);
+		return;
+	}
+	if (menu_is_open(a)) {
+		menu_draw(a, (struct rect){0, 2, c->w, c->h - 3});
 		return;
 	}
 	if (a->message) {

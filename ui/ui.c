@@ -8,6 +8,7 @@
 #include "ui/app/connection.h"
 #include "ui/app/dispatch.h"
 #include "ui/app/keyboard.h"
+#include "ui/app/menu.h"
 #include "ui/app/trail.h"
 #include "ui/app/watch.h"
 #include "ui/command/prompt.h"
@@ -120,6 +121,7 @@ void ui_free(struct app *a)
 	watch_finish(a);
 	trail_free(a->trail);
 	prompt_free(a->prompt);
+	menu_close(a);
 	keyboard_free(a->keyboard);
 	app_free(a);
 }

@@ -64,10 +64,10 @@ rules:
     say: '"status \(.status) says neither mains nor battery"'
   - when: .charge != null and .charge < .limits.charge and (.flags | holds("ONBATT") | not)
     state: warn
-    say: '"battery charged below \(.limits.charge) %"'
+    say: '"battery charged below \(.limits.charge)%"'
   - when: .load >= .limits.load
     state: warn
-    say: '"load at or above \(.limits.load) %"'
+    say: '"load at or above \(.limits.load)%"'
   - when: .minutes > 0 and .minutes * 60 < .limits.runtime and (.flags | holds("ONBATT") | not)
     state: warn
     say: '"the battery would last less than \(.limits.runtime | age_text)"'

@@ -6,12 +6,12 @@ about: >
   name before the date. The check runs on the host that has the passphrase.
 applies: {tags: [borg]}
 every: 15m
-pane: backups
+view: backups
 params:
   borg_repo: {type: text, required: true, help: the repository}
   borg_passcommand: {type: text, default: /bin/false,
     help: a program that prints the passphrase; root runs it without arguments}
-  borg_hours: {type: number, unit: hours, default: 26, help: how old the newest backup may be}
+  borg_hours: {type: number, unit: hours, default: 26, metric: age, help: how old the newest backup may be}
   borg_series: {type: list, help: series that must exist}
   borg_ignore: {type: list, help: series that are no longer made}
 commands:
@@ -53,7 +53,8 @@ facts: |
      bad_passphrase: (.list.stderr // "" | contains("BORG_PASS")),
      archives: ($archives | length), size: .info.value.cache.stats.unique_csize,
      limit: ($params.borg_hours * 3600), missing: (($params.borg_series | list) - [$archives[].series]),
-     series: [$archives | group_by(.series)[] | {name: .[0].series, newest: (map(.at) | max)}
+     series: [$archives | group_by(.series)[] | {name: .[0].series, newest: (map(.at) | max),
+         days: (map(.at) | backup_days)}
        | select(.name | one_of($params.borg_ignore) | not)]}
 rules:
   - when: .failed and (.bad_passphrase | not)
@@ -74,7 +75,22 @@ rules:
   - when: .archives > 0 and .series == []
     state: unknown
     say: '"all series are ignored: check borg_ignore"'
-items: '.limit as $limit | [.series[] | {name} + backup_age(.newest; $limit; $now)]'
+items: |
+  .limit as $limit
+  | [(.series[] | {name, last: .newest, days} + backup_age(.newest; $limit; $now)),
+     (select(.archives > 0) | .missing[] | {name: tostring, last: "never", told: true} + crit("no archive"))
+     | .by = "borg"]
+columns:
+  - {name: by, position: 35, help: what makes the backups}
+  - {name: last, unit: time, position: 20, help: "when the newest backup was made, or a job last ran"}
+  - {name: days, unit: days, position: 30, help: the days of the last two weeks that have a backup}
+  - name: backup
+    unit: time
+    view: fleet
+    position: 60
+    help: the newest backup of the series that has waited longest
+    value: >
+      if .listed | not then null elif .archives == 0 or .missing != [] then "never" else [.series[].newest] | min end
 ok: >
   "\(.archives | count_text("archive"; "archives")) in \(.series | length
     | count_text("series"; "series")), the newest of each less than \(.limit | age_text) old"

@@ -65,7 +65,7 @@ rules:
     say: '"HEALTH_WARN: \([.problems[].text] | join(", "))"'
   - when: .fullest.used >= .warn
     state: warn
-    say: '"\(.fullest.name) is \(.fullest.used | percent) full: at 95 % the cluster stops writing"'
+    say: '"\(.fullest.name) is \(.fullest.used | percent) full: at 95% the cluster stops writing"'
 items: '[.problems[] | .told = true]'
 ok: >
   "HEALTH_OK, \(.up) OSDs up, \(.quorum | length) monitors"

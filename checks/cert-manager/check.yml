@@ -7,6 +7,7 @@ system: cert-manager
 list: 3
 applies: {tags: [cert-manager]}
 every: 15m
+view: certs
 params:
   certificate_warn: {type: number, unit: days, default: 14, help: warn this long before a certificate expires}
   certificate_crit: {type: number, unit: days, default: 3, help: critical this long before a certificate expires}
@@ -53,7 +54,7 @@ facts: |
           ready: $ready.status, reason: "\($ready.reason)\($ready.message | after_colon)",
           issuing: (.status.conditions | condition("Issuing") | .status == "True"),
           failures: (.status.failedIssuanceAttempts // 0), created: (.metadata.creationTimestamp | epoch),
-          end: (.status.notAfter | epoch), renewal: (.status.renewalTime | epoch)}],
+          end: (.status.notAfter | epoch), renewal: (.status.renewalTime | epoch), issuer: .spec.issuerRef.name}],
      issuers: [$list.items[]? | select(.kind != "Certificate")
        | (.status.conditions | condition("Ready")) as $ready
        | {name: (if .kind == "Issuer" then "issuer \(.metadata.namespace)/\(.metadata.name)"
@@ -69,7 +70,7 @@ rules:
 items: |
   def ends_within($days): .end != null and .end - $now < $days * 86400;
   .grace as $grace
-  | [(.certificates[] | {name} +
+  | [(.certificates[] | {name, ends: .end, issuer} +
        if ends_within(0) then crit("expired on \(.end | todate[:10])")
        elif .has_status | not then
          if $now - .created > $grace then warn("not processed yet: is cert-manager running?") else ok("new") end
@@ -90,6 +91,9 @@ items: |
 ok: >
   "\(.certificates | length | count_text("certificate"; "certificates")) and
   \(.issuers | length | count_text("issuer"; "issuers")), all in order"
+columns:
+  - {name: ends, unit: deadline, position: 10, help: when the certificate expires}
+  - {name: issuer, position: 20, help: who issued the certificate}
 metrics:
   - {name: certificates, unit: count, value: '.certificates | length'}
   - {name: left, unit: seconds, value: '[.certificates[].end | select(. != null)] | min - $now'}

@@ -7,7 +7,7 @@ about: >
 applies: {tags: [compose]}
 every: 60s
 verify: {within: 60s, stays: 30s}
-pane: containers
+view: containers
 fail_after: 2
 params:
   compose_projects: {type: list, help: projects that must run; their containers are checked one by one}
@@ -27,9 +27,13 @@ commands:
 facts: |
   # "exited(1), running(2)"
   def counts: split(", ") | map(split("(") | {key: .[0], value: (.[1] | rtrimstr(")") | num)}) | from_entries;
+  def short_image: (. // "" | split("@")[0] // "" | split("/") | last)
+    | if . != null and startswith("sha256:") then .[7:19] else . end;
   {projects: [.projects.value[]? | {name: .Name, status: .Status, counts: (.Status | counts)}],
    # Before version 2.21 docker compose prints one list; since then, one object a line.
-   containers: [.containers.each[]?.value[]? | list[] | {name: .Name, state: .State, health: .Health, code: .ExitCode}],
+   containers: [.containers.each[]?.value[]? | list[]
+     | {name: .Name, state: .State, health: .Health, code: .ExitCode, image: (.Image | short_image),
+        project: .Project}],
    read: (.projects.status == "ran")}
   | .missing = (if .read then ($params.compose_projects | list) - [.projects[] | select(.counts.running > 0) | .name]
                 else [] end)
@@ -41,17 +45,21 @@ rules:
     state: crit
     say: '"not running: \(.missing | join(", "))"'
 items: |
-  [(.projects[] | {name} +
+  [(.projects[] | {name, image: "(whole project)", project: .name} +
      if .counts.restarting > 0 or .counts.dead > 0 then crit(.status)
      elif .counts.paused > 0 or .counts.running == null then warn(.status)
      else ok(.status) end),
-   (.containers[] | {name} +
+   # The check `containers` gives the same id, so that a container has one row.
+   (.containers[] | {name, id: "\($params.name // "")/\(.name)", image, project} +
      if .state == "exited" then if .code == 0 then ok("exited (0)") else warn("exited (\(.code))") end
      elif .state == "restarting" or .state == "dead" then crit(.state)
      elif .state != "running" then warn(.state)
      elif .health == "unhealthy" then crit("running, unhealthy")
      else ok([.state, .health] | join_nonempty(", ")) end)]
 ok: '"\(.projects | length | count_text("project"; "projects")) running"'
+columns:
+  - {name: image, position: 50, help: "its image, without the registry and path"}
+  - {name: project, position: 60, help: the compose project that it belongs to}
 metrics:
   - {name: projects, unit: count, value: .projects | length}
   - {name: running, unit: count, value: '[.projects[].counts.running // 0] | add'}

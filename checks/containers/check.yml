@@ -9,7 +9,7 @@ about: >
 applies: {tags: [containers]}
 every: 60s
 verify: {within: 60s, stays: 30s}
-pane: containers
+view: containers
 params:
   containers: {type: list, help: containers that must run; these are inspected in detail}
 commands:
@@ -31,6 +31,7 @@ commands:
     optional: true
     present: /usr/bin/podman
     exits: [0, 125]
+    timeout: 8s
     read: {kind: json, empty: true}
   docker:
     argv: [/usr/bin/docker, ps, -a, --no-trunc]
@@ -50,7 +51,14 @@ commands:
     optional: true
     present: /usr/bin/docker
     exits: [0, 1]
+    timeout: 8s
     read: {kind: json, empty: true}
+  usage:
+    script: usage.sh
+    optional: true
+    present: /sys/fs/cgroup/cgroup.controllers
+    timeout: 4s
+    read: lines
 logs:
   podman_logs:
     argv: [/usr/bin/podman, logs, --timestamps, --tail, "100", "{each}"]
@@ -72,18 +80,45 @@ facts: |
   # Docker prints "Up 20 seconds (healthy)", "Exited (137) 2 days ago", "Restarting (3) 6 seconds ago", "Created"
   def docker_state: if endswith("(Paused)") then "paused" elif startswith("Up ") then "running"
     else words[0] // "" | ascii_downcase end;
-  [.ended.value[]? | words] as $events
+  def short_image: (. // "" | split("@")[0] // "" | split("/") | last)
+    | if . != null and startswith("sha256:") then .[7:19] else . end;
+  def project: .["com.docker.compose.project"];
+  # "Up 3 weeks" is coarse, so keep the last estimate while it fits. Docker rounds to the nearest hour.
+  def estimate_start($before): (.status | split(" (")[0] | words) as $words
+    | ({second: 1, minute: 60, hour: 3600, day: 86400, week: 604800, month: 2592000, year: 31536000}
+       | .[$words | last | rtrimstr("s")]) as $unit
+    | if $unit == null then null else ($now - ($words[1] | num // 1) * $unit) as $start
+      | if $before.up != null and ($before.status == .status or ($before.up > $start - $unit - 30
+          and $before.up < $start + (if $unit >= 3600 then 1830 else 30 end)))
+        then $before.up else $start end end;
+  # The share of one CPU since the last look. A restart sets the counter back.
+  def cpu_since($before; $seconds):
+    if .cpu_time == null or $before.cpu_time == null or .cpu_time < $before.cpu_time then null
+    elif $seconds > 0 then ((.cpu_time - $before.cpu_time) / $seconds / 1000 | round) / 1000
+    elif $seconds == 0 then $before.cpu
+    else null end;
+  # The facts are limited in size, and a host may have hundreds of containers.
+  def compact: del(.listens, (.deaths, .new_restarts, .young | select(. == 0)),
+    (.[] | select(. == null or . == false or . == [])));
+  # The usage alone is nothing to judge by.
+  if any(del(.usage)[]; .status == "ran") then . else error("found neither podman nor docker") end
+  | ([.usage.value[]? | words | {key: (.[0] // ""), value: (.[1:] | map(num))}] | from_entries) as $usage
+  | $usage.uptime[0] as $uptime
+  | (if $uptime and $previous.uptime then $uptime - $previous.uptime else null end) as $seconds
+  | [.ended.value[]? | words] as $events
   | [.died.value[]?.ID, ($events[] | select(.[2] == "die") | .[3])] as $deaths
   | [$events[] | select(.[2] == "oom") | .[3]] as $out_of_memory
   | ([.podman_inspect, .docker_inspect | .each[]?.value[]? | {key: (.Name | ltrimstr("/")), value: .}]
      | from_entries) as $inspected
   | ([$previous.containers[]? | {key: .id, value: .}] | from_entries) as $before
-  | {unread: any(.podman, .docker; .status != "ran" and .status != "absent"),
+  | {unread: any(.podman, .docker; .status != "ran" and .status != "absent"), uptime: $uptime,
      containers: [
        (.podman.value[]? | {id: .Id, name: .Names[0], state: .State, status: .Status, code: .ExitCode,
-         restarts: .Restarts, kept: (.AutoRemove == false), listens: ((.Ports | length) > 0)}),
+         restarts: .Restarts, kept: (.AutoRemove == false), listens: ((.Ports | length) > 0),
+         up: .StartedAt, image: .Image, project: (.Labels | project)}),
        (.docker.value[]? | {id: .["CONTAINER ID"], name: .NAMES, state: (.STATUS | docker_state), status: .STATUS,
-         code: (.STATUS | split("(")[1] // "" | split(")")[0] | num), listens: ((.PORTS | length) > 0)})
+         code: (.STATUS | split("(")[1] // "" | split(")")[0] | num), listens: ((.PORTS | length) > 0),
+         image: .IMAGE})
        | .id as $id | $inspected[.name] as $details | $before[$id] as $before
        | .deaths = ([$deaths[] | select(. == $id)] | length)
        | .out_of_memory = ($details.State.OOMKilled == true or ($id | one_of($out_of_memory)))
@@ -102,7 +137,16 @@ facts: |
        | .began = (if .status | startswith("Up ") and contains("second")
                    then $now - (.status | words[1] | num // 0) else null end)
        | .young = (if .began == null or $before == null then 0
-                   elif .began > ($before.began // 0) + 5 then $before.young + 1 else $before.young end)]}
+                   elif .began > ($before.began // 0) + 5 then $before.young + 1 else $before.young end)
+       | .image |= short_image
+       | .project //= ($details.Config.Labels | project)
+       | if .state == "running" then
+           .up = ((.up | numbers) // ($details.State.StartedAt | strings | epoch | select(. > 0))
+             // estimate_start($before))
+           | $usage[.id // "" | .[:12]] as [$cpu_time, $memory]
+           | . + {$cpu_time, $memory} | .cpu = cpu_since($before; $seconds)
+         else .up = null end
+       | compact]}
   # Orchestrators and CI runners remove their containers all the time.
   | . as {$unread, $containers}
   | .lasting = [($containers[] | select(.state == "running" and (.service or .kept or (.status | contains("hours"))))
@@ -124,8 +168,10 @@ rules:
     state: crit
     say: '"not running: \(.missing | join(", "))"'
 items: |
-  [.containers[] | .powers as $powers | {name} +
-    if .name == "" then {name: "?"} + unknown("its line was cut off")
+  # The check `compose` gives the same id, so that a container has one row.
+  [.containers[] | .powers as $powers
+    | {name, id: "\($params.name // "")/\(.name)", up, restarts, cpu, memory, image, project} +
+    if .name == "" then {name: "?", id: null} + unknown("its line was cut off")
     elif .deaths >= 3 and (.state != "running" or .began != null or (.status | contains("About a minute"))) then
       crit("restart loop: exited at least 3 times in 10 minutes")
     elif .new_restarts >= 2 then crit("restart loop: restarted \(.new_restarts) times since the last look")
@@ -151,11 +197,31 @@ items: |
   + [.lasting[] | select(.gone) | {name} + warn("was running, and has been removed")]
 ok: '"\(.containers | length | count_text("container"; "containers")), none unhealthy or restarting"'
 valid_until: 'if any(.containers[]; .began != null) then $now else [.lasting[].gone | values + 86400] | min end'
+columns:
+  - {name: up, unit: time, help: how long it has been running; for Docker it may be an estimate}
+  - {name: restarts, unit: count, help: how often it was restarted; Docker tells only for those in the param containers}
+  - {name: cpu, unit: ratio, help: its use of CPU since the last look; 100% is one CPU}
+  - {name: memory, unit: bytes, help: "its memory, without cached files that are not in use"}
+  - {name: image, position: 50, help: "its image, without the registry and path"}
+  - {name: project, position: 60, help: the compose project that it belongs to}
+steps:
+  - {container: "{item}", do: restart}
+  - {container: "{item}", do: stop}
+  - {container: "{item}", do: start}
 metrics:
   - {name: containers, unit: count, value: 'select(.unread | not) | .containers | length'}
   - name: running
     unit: count
     value: 'select(.unread | not) | [.containers[] | select(.state == "running")] | length'
   - {name: restarts, unit: count, value: '.containers | by_name(.restarts)'}
+  # Only for containers that last: each new name would begin another series.
+  - name: memory
+    unit: bytes
+    value: >
+      [.lasting[].name] as $names | [.containers[] | select(.name | one_of($names))]
+      | by_name((.memory / 65536 | round) * 65536)
+  - name: cpu
+    unit: ratio
+    value: '[.lasting[].name] as $names | [.containers[] | select(.name | one_of($names))] | by_name(.cpu)'
 # An installed podman is not enough: root must have pulled an image or started a container.
 detect: {paths: [/var/lib/containers/cache, /run/crun, /usr/bin/docker]}

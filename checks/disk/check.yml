@@ -7,12 +7,12 @@ list: 1
 applies: {tags: [linux]}
 every: 60s
 params:
-  disk_warn: {type: number, unit: percent, default: 85,
+  disk_warn: {type: number, unit: percent, default: 85, metric: disk,
     help: warn when a disk is this full; the default applies only with less than 200 GiB left}
-  disk_crit: {type: number, unit: percent, default: 95,
+  disk_crit: {type: number, unit: percent, default: 95, metric: disk,
     help: critical when a disk is this full; the default only warns with 50 GiB or more left}
-  inodes_warn: {type: number, unit: percent, default: 85, help: warn when this many inodes are used}
-  inodes_crit: {type: number, unit: percent, default: 95, help: critical when this many inodes are used}
+  inodes_warn: {type: number, unit: percent, default: 85, metric: inodes, help: warn when this many inodes are used}
+  inodes_crit: {type: number, unit: percent, default: 95, metric: inodes, help: critical when this many inodes are used}
   disk_limits: {type: map, of: number, unit: percent,
     help: mount points with their own critical limits; the warning comes 10 points earlier}
 commands:
@@ -68,12 +68,25 @@ items: |
         if is_set($params; "disk_crit") or gib_left(50) then "crit" else "warn" end
       elif .used >= $params.disk_warn / 100 and (is_set($params; "disk_warn") or gib_left(200)) then "warn"
       else "ok" end;
-  [.disks[], (.tmpfs[] | select(disk_state != "ok")) | {name: .mount, state: disk_state,
+  # With the same id, a lack of inodes is shown in the row of its disk.
+  def row: {name: .mount, id: "\($params.name // ""):\(.mount)"};
+  [.disks[], (.tmpfs[] | select(disk_state != "ok")) | row + {state: disk_state,
+     used, size: (.size * 1024), free: (.free * 1024),
      text: (if disk_state == "ok" then "\(.used | percent) of \(.size * 1024 | bytes_text) used"
             else "\(.used | percent) full, \(.free * 1024 | bytes_text) left" end)}]
-  + [.inodes[], .tmpfs_inodes[] | {name: .mount, state: state($params.inodes_warn; $params.inodes_crit),
+  + [.inodes[], .tmpfs_inodes[] | row + {state: state($params.inodes_warn; $params.inodes_crit),
        text: "\(.used | percent) of the inodes used"} | select(.state != "ok")]
 ok: '.disks | max_by(.used) | "the fullest disk is \(.mount): \(.used | percent) of \(.size * 1024 | bytes_text) used"'
+columns:
+  - {name: used, unit: ratio, help: how full it is; the space reserved for root counts as used}
+  - {name: size, unit: bytes, help: the size of the file system}
+  - {name: free, unit: bytes, help: the space that is left for users other than root}
+  - name: disk
+    unit: ratio
+    view: fleet
+    position: 30
+    value: '.disks | max_by(.used) | {value: .used, text: .mount}'
+    help: the fullest disk, and where it is mounted
 metrics:
   - {name: disk, unit: ratio, full: 1, value: '[.disks[] | {key: .mount, value: .used}] | from_entries'}
   - {name: free, unit: bytes, value: '[.disks[] | {key: .mount, value: (.free * 1024)}] | from_entries'}

@@ -14,7 +14,7 @@ params:
   dnsmasq_confdir: {type: text, default: "/etc/dnsmasq.d,.dpkg-dist,.dpkg-old,.dpkg-new",
     help: "the folder with more configuration, and the file endings to skip"}
   dnsmasq_leases: {type: text, default: /var/lib/misc/dnsmasq.leases, help: the lease file}
-  dnsmasq_pool: {type: integer, unit: count, help: the size of dhcp-range; warn when 90 % of it is leased}
+  dnsmasq_pool: {type: integer, unit: count, help: the size of dhcp-range; warn when 90% of it is leased}
 commands:
   counters:
     argv: [/usr/bin/dig, "@{dnsmasq_address}", -p, "{dnsmasq_port}", +time=2, +tries=1,

@@ -6,6 +6,7 @@ about: >
   registry. `podman auto-update` is asked about containers that are labelled for it.
 applies: {tags: [containers, image-age]}
 every: 6h
+view: updates
 params:
   image_days: {type: number, unit: days, default: 180, help: how old an image may be}
   images: {type: list,

@@ -20,6 +20,12 @@ commands:
     read: lines
   since:
     argv: [/usr/bin/cat, /proc/uptime]
+    timeout: 5s
+    optional: true
+    read: lines
+  stat:
+    argv: [/usr/bin/head, -n, "1", /proc/stat]
+    timeout: 5s
     optional: true
     read: lines
   container:
@@ -41,8 +47,11 @@ facts: |
   def first_line: .value // [] | first // "";
   # "0-3,6" means five CPUs.
   def count_cpus: [split(",")[] | split("-") | map(num) | last - first + 1] | add;
+  # "cpu USER NICE SYSTEM IDLE IOWAIT IRQ SOFTIRQ STEAL GUEST GUEST_NICE". USER and NICE include the last two.
+  def ticks: words[1:9] | map(num) | if length == 8 and all(.[]; . != null)
+    then {all: add, idle: (.[3] + .[4])} else null end;
   {load: (.loadavg | first_line | words[:3] | map(num)), cpus: (.cpus | first_line | count_cpus),
-   uptime: (.since | first_line | words[0] | num),
+   uptime: (.since | first_line | words[0] | num), ticks: (.stat | first_line | ticks),
    # Other containers see all CPUs of their node, so that load and CPUs belong together.
    lxc: (.container | first_line | startswith("lxc")),
    waiting: ([.own_cpu, .own_io | .value | list[] | select(.kind == "some") | .avg300 | ltrimstr("avg300=") | num]
@@ -51,6 +60,16 @@ facts: |
   | .each = (if .load[2] then .load[2] / (.cpus // 1) else null end)
   | .warn = $params.load_warn
   | .crit = $params.load_crit
+  # The output is a little older than $now, so keep the time of the boot until there is another.
+  | .booted = (if .uptime == null then null
+      elif $previous.booted != null and (.uptime == $previous.uptime
+        or (.uptime > $previous.uptime and ($now - .uptime - $previous.booted | fabs) < 60)) then $previous.booted
+      else $now - .uptime | floor end)
+  | .cpu = (if .ticks == null or $previous.ticks == null then null
+      elif .booted != $previous.booted or .ticks.all < $previous.ticks.all then null
+      elif .ticks.all == $previous.ticks.all then $previous.cpu
+      else 1 - (.ticks.idle - $previous.ticks.idle) / (.ticks.all - $previous.ticks.all)
+        | [0, (. * 1000 | round) / 1000, 1] | sort[1] end)
 rules:
   - when: .each == null
     state: unknown
@@ -68,10 +87,14 @@ rules:
 ok: >
   if .counts then "load below \(.warn) per CPU (\(.cpus // "unknown number of" | count_text("CPU"; "CPUs")))"
   else "this container is not overloaded (the load is that of its node)" end
+columns:
+  - {name: cpu, unit: ratio, view: fleet, position: 10, value: .cpu, help: how busy all CPUs were since the last look}
+  - {name: up, unit: time, view: fleet, position: 80, value: .booted, help: how long ago the host booted}
 metrics:
   - {name: load1, unit: count, value: '.load[0]'}
   - {name: load5, unit: count, value: '.load[1]'}
   - {name: load15, unit: count, value: '.load[2]'}
   - {name: cpus, unit: count, value: .cpus}
   - {name: uptime, unit: seconds, value: .uptime}
+  - {name: cpu, unit: ratio, value: .cpu}
 detect: {paths: [/proc/loadavg]}

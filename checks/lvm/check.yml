@@ -37,8 +37,8 @@ rules:
     state: unknown
     say: '"lvs lists no logical volumes"'
 items: |
-  def level($what): if . >= $params.lvm_crit then crit("\($what) \(floor) % full")
-    elif . >= $params.lvm_warn then warn("\($what) \(floor) % full") else empty end;
+  def level($what): if . >= $params.lvm_crit then crit("\($what) \(floor)% full")
+    elif . >= $params.lvm_warn then warn("\($what) \(floor)% full") else empty end;
   # The ninth and the fifth letter of lv_attr, see lvs(8)
   def health: {p: crit("a disk is missing (partial)"), F: crit("the pool has failed"),
     D: crit("out of data space"), M: crit("metadata is read-only"), X: unknown("its health is unknown"),

@@ -7,9 +7,9 @@ list: 1
 applies: {tags: [linux]}
 every: 60s
 params:
-  memory_warn: {type: number, unit: percent, default: 90, help: warn when memory is this full}
-  memory_crit: {type: number, unit: percent, default: 95, help: critical when memory is this full}
-  swap_warn: {type: number, unit: percent, default: 80, help: warn when swap is this full}
+  memory_warn: {type: number, unit: percent, default: 90, metric: memory, help: warn when memory is this full}
+  memory_crit: {type: number, unit: percent, default: 95, metric: memory, help: critical when memory is this full}
+  swap_warn: {type: number, unit: percent, default: 80, metric: swap, help: warn when swap is this full}
 commands:
   memory:
     argv: [/usr/bin/cat, /proc/meminfo]
@@ -59,6 +59,8 @@ ok: >
   "less than \(.warn | percent) of \(.total * 1024 | bytes_text) memory used, "
   + if .swap_used >= .swap_warn then "so the full swap does no harm"
     elif .swap_used then "less than \(.swap_warn | percent) of \(.swap * 1024 | bytes_text) swap used" else "no swap" end
+columns:
+  - {name: memory, unit: ratio, view: fleet, position: 20, value: .used, help: "memory in use, without caches"}
 metrics:
   - {name: memory, unit: ratio, value: .used}
   - {name: left, unit: bytes, value: .left * 1024}

@@ -67,7 +67,7 @@ items: |
      elif .critical_warning > 0 then crit(.critical_warning | warnings) else empty end,
      (select(.media_errors > .accepted) | warn(.media_errors | count_text("media error"; "media errors"))),
      (select(.avail_spare < .spare_thresh) | crit("spare blocks below their limit")),
-     (select(.percent_used >= $params.smart_wear) | warn("\(.percent_used) % of its life used"))
+     (select(.percent_used >= $params.smart_wear) | warn("\(.percent_used)% of its life used"))
    ] | together("no warnings"))]
 ok: '"\(.logs | length | count_text("controller"; "controllers")) without warnings"'
 metrics:

@@ -7,12 +7,12 @@ about: >
   finished one of each guest or host is, and which failed verification.
 applies: {tags: [pbs-client]}
 every: 15m
-pane: backups
+view: backups
 params:
   pbs_repository: {type: text, required: true, help: "the datastore, as USER@REALM!TOKEN@HOST:STORE"}
   pbs_password_file: {type: text, required: true,
     help: "a file that the read login can read, with the secret of a token that has only the role DatastoreAudit"}
-  pbs_hours: {type: number, unit: hours, default: 26, help: how old the newest backup may be}
+  pbs_hours: {type: number, unit: hours, default: 26, metric: age, help: how old the newest backup may be}
   pbs_namespace: {type: text, default: "", help: the namespace in the datastore}
   pbs_groups: {type: list, help: "groups that must exist, such as vm/100"}
   pbs_ignore: {type: list, help: groups that are no longer made}
@@ -35,7 +35,7 @@ logs:
 facts: |
   # A snapshot has a size once its manifest is written, which is the last step of a backup.
   [.snapshots.value[] | {group: "\(.["backup-type"])/\(.["backup-id"])", at: .["backup-time"],
-     finished: (.size != null), verified: .verification.state}
+     finished: (.size != null), size, verified: .verification.state}
    | select(.group | one_of($params.pbs_ignore) | not)] as $all
   | ($all | map(select(.finished))) as $kept
   | (.snapshots | if .exit == 0 then null else .stderr | words | join(" ") | ltrimstr("Error: ") end) as $error
@@ -46,8 +46,9 @@ facts: |
      failed: [$kept[] | select(.verified == "failed") | "\(.group) of \(.at | todate)"],
      verified: ([$kept[] | select(.verified == "ok")] | length),
      unverified: ([$kept[] | select(.verified == null)] | length),
-     groups: [$all | group_by(.group)[] | max_by([.finished, .at])
-       | {name: .group, newest: .at, finished, verified: (.verified == "ok")}],
+     groups: [$all | group_by(.group)[] | map(select(.finished)) as $done | max_by([.finished, .at])
+       | {name: .group, newest: .at, finished, size, verified: (.verified == "ok"),
+          damaged: any($done[]; .verified == "failed"), days: ($done | map(.at) | backup_days)}],
      missing: (($params.pbs_groups | list) - [$all[].group]), limit: ($params.pbs_hours * 3600)}
 rules:
   - when: .lost
@@ -71,12 +72,26 @@ rules:
       "verification failed: \(.failed[:3] | join(", "))"
       + if (.failed | length) > 3 then " and \((.failed | length) - 3) more" else "" end
 items: |
+  # Namespaces keep clusters apart, so the same number in one may mean another guest.
+  def guest_id: split("/") as [$type, $vmid]
+    | if $params.pbs_namespace == "" and ($type | one_of(["vm", "ct"])) then "guest/\($vmid)" else null end;
   .limit as $limit
-  | [.groups[] | .verified as $verified | {name}
+  | [.groups[] | .verified as $verified
+     | {name, last: (if .finished then .newest else "never" end), days, size,
+        verified: (if .damaged then "FAILED" elif .verified then "yes" else null end)}
      + if .finished then backup_age(.newest; $limit; $now)
        elif $now - .newest > $limit then crit("no finished snapshot")
        else warn("its first backup has not finished") end
-     | if $verified then .text += ", verified" | .verified = true else . end]
+     | if $verified then .text += ", verified" else . end]
+  + [select(.snapshots > 0) | .missing[] | {name: tostring, last: "never", told: true} + crit("no snapshot")]
+  | map(. + {id: (.name | guest_id), by: "pbs", backup: .last})
+columns:
+  - {name: by, position: 35, help: what makes the backups}
+  - {name: last, unit: time, position: 20, help: "when the newest backup was made, or a job last ran"}
+  - {name: days, unit: days, position: 30, help: the days of the last two weeks that have a backup}
+  - {name: size, unit: bytes, position: 40, help: the size of the newest backup}
+  - {name: verified, position: 50, help: "yes if the newest backup passed verification, FAILED if any failed"}
+  - {name: backup, unit: time, view: guests, position: 60, help: when the newest backup of the guest was made}
 ok: >
   "\(.kept | count_text("snapshot"; "snapshots")) of \(.groups | length
     | count_text("group"; "groups")), the newest of each less than \(.limit | age_text) old, \(.verified) verified"

@@ -7,11 +7,13 @@ source: "proxmox-backup 3.2.4 and 4.2.3 (loong64 port): src/api2/status, debian/
 list: 2
 applies: {tags: [pbs]}
 every: 5m
-pane: backups
+view: backups
 detect: {paths: [/usr/sbin/proxmox-backup-manager]}
 params:
-  storage_warn: {type: number, unit: percent, default: 85, help: warn when a storage or datastore is this full}
-  storage_crit: {type: number, unit: percent, default: 95, help: critical when a storage or datastore is this full}
+  storage_warn: {type: number, unit: percent, default: 85, metric: used,
+    help: warn when a storage or datastore is this full}
+  storage_crit: {type: number, unit: percent, default: 95, metric: used,
+    help: critical when a storage or datastore is this full}
   proxmox_storage_ignore: {type: list, help: "storages or datastores to leave out, such as removable ones"}
 commands:
   usage:
@@ -39,12 +41,15 @@ rules:
 items: |
   def room: "\(.full | percent) full, \(.free | bytes_text) left";
   . as $limits
-  | [.stores[] | {name} + if .error != null then crit(.error)
+  | [.stores[] | {name, by: "pbs", used: .full} + if .error != null then crit(.error)
        elif .mount == "notmounted" then warn("not mounted (removable)")
        elif .full == null then unknown("its size is missing in the answer")
        elif .full >= $limits.crit then crit(room)
        elif .full >= $limits.warn then warn(room)
        else ok("below \($limits.warn | percent)") end]
+columns:
+  - {name: by, position: 35, help: what makes the backups}
+  - {name: used, unit: ratio, position: 70, help: how full the datastore is}
 ok: '"\(.stores | length | count_text("datastore"; "datastores")), none above \(.warn | percent)"'
 metrics:
   - {name: used, unit: ratio, full: 1, value: .stores | by_name(.full)}

@@ -27,7 +27,7 @@ rules:
     say: '"the server lists no disks"'
 items: |
   [.disks[] | {name} + if .status == "failed" then crit("SMART says that it is failing: replace it")
-     elif .worn >= $params.smart_wear then warn("\(.worn | round) % of its life used")
+     elif .worn >= $params.smart_wear then warn("\(.worn | round)% of its life used")
      elif .status == "passed" then ok("passed")
      elif .virtual then ok("virtual")
      else unknown("no health from SMART: a virtual disk, or behind a RAID controller?") end]

@@ -8,10 +8,10 @@ source: "proxmox-backup 3.2.4 and 4.2.3 (loong64 port): src/api2/admin, src/serv
 list: 2
 applies: {tags: [pbs]}
 every: 15m
-pane: backups
+view: backups
 detect: {paths: [/usr/sbin/proxmox-backup-manager]}
 params:
-  pbs_job_days: {type: number, unit: days, default: 60, help: warn after this long without a run}
+  pbs_job_days: {type: number, unit: days, default: 60, metric: last_run, help: warn after this long without a run}
   pbs_not_verified: {type: list, help: datastores that need no verification job}
 commands:
   gc:
@@ -79,7 +79,8 @@ rules:
     say: '"cannot list the sync jobs that push"'
 items: |
   .limit as $limit
-  | [.jobs[] | {name} + if .off then ok("disabled")
+  | [.jobs[] | {name, by: "pbs", last: (.ended // if .result or .started then null else "never" end)}
+     + if .off then ok("disabled")
      elif .bad_chunks > 0 then
        crit("\(.bad_chunks | count_text("chunk is"; "chunks are")) bad: backups that use them are damaged")
      elif .result // "OK" | . == "OK" or startswith("WARNINGS") or startswith("unknown") | not then
@@ -94,6 +95,9 @@ items: |
      elif .result == "OK" then ok("last run OK")
      elif .result | startswith("WARNINGS") then warn("last run ended with warnings")
      else unknown("result of the last run unknown") end]
+columns:
+  - {name: by, position: 35, help: what makes the backups}
+  - {name: last, unit: time, position: 20, help: "when the newest backup was made, or a job last ran"}
 ok: >
   [.jobs[] | select(.off | not)] | (map(select(.started)) | length) as $running
   | (length | count_text("job"; "jobs"))

@@ -55,10 +55,10 @@ rules:
     say: '"pf is disabled: nothing is filtered"'
   - when: .used >= .crit / 100
     state: crit
-    say: '"the state table is more than \(.crit) % full; when it is full, new connections fail"'
+    say: '"the state table is more than \(.crit)% full; when it is full, new connections fail"'
   - when: .used >= .warn / 100 and .used < .crit / 100
     state: warn
-    say: '"the state table is more than \(.warn) % full"'
+    say: '"the state table is more than \(.warn)% full"'
 items: |
   (.minutes * 60) as $seconds
   | [.failed_logins[] | select(.at == null or $now - .at <= $seconds)] | group_by([.ip, .user])

@@ -79,7 +79,7 @@ items: |
     | ([.minute, .five] | min * 100) as $lasting
     | ([$crit, $warn | select(. < 100 and $lasting >= .)] | first) as $limit
     | {name: $name, state: (if $limit == null then "ok" elif $limit == $crit then "crit" else "warn" end),
-       text: (if $limit == null then "below \($warn) %" else "\($who) waited more than \($limit) % of the time" end)};
+       text: (if $limit == null then "below \($warn)%" else "\($who) waited more than \($limit)% of the time" end)};
   [(.cpu | item("cpu"; $params.pressure_cpu_warn; 100; "some processes")),
    (.memory | item("memory"; $params.pressure_memory_warn; $params.pressure_memory_crit; "all processes")),
    (.idle as $idle

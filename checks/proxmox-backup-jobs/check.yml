@@ -7,7 +7,7 @@ source: "pve-manager 9.2.11: PVE/API2/Backup.pm, PVE/API2/Cluster/BackupInfo.pm"
 list: 2
 applies: {tags: [proxmox]}
 every: 15m
-pane: backups
+view: backups
 detect: {paths: [/usr/bin/pvesh]}
 params:
   proxmox_jobs_off: {type: list, help: jobs that may be disabled}
@@ -56,9 +56,16 @@ rules:
       "no job backs up " + (.uncovered[:8] | map(.id + if .name == null then "" else " (\(.name))" end) | join(", "))
       + if (.uncovered | length) > 8 then " and \((.uncovered | length) - 8) more" else "" end
 items: |
-  [.jobs[] | {name} + if .on then ok("\(.schedule) to \(.storage)")
+  [.jobs[] | {name, id: "job/\(.name)"} + if .on then ok("\(.schedule) to \(.storage)")
      elif .may_be_off then ok("disabled, as allowed")
      else warn("disabled") end]
+  # A finding holds 500 items. The rule counts all guests.
+  + [.uncovered[:400][] | {name: "guest \(.id)", id: "guest/\(.id)", guest: .name, by: "no job", backup: "no job"}
+     + warn("no job backs it up") + {told: true}]
+columns:
+  - {name: guest, position: 5, help: the name of the guest}
+  - {name: by, position: 35, help: what makes the backups}
+  - {name: backup, unit: time, view: guests, position: 60, help: when the newest backup of the guest was made}
 ok: >
   "\([.jobs[] | select(.on)] | length | count_text("job"; "jobs")) enabled, "
   + if all(.jobs[]; .on) then "every guest has one" else "\([.jobs[] | select(.on | not)] | length) disabled as allowed" end

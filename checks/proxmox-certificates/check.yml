@@ -7,6 +7,7 @@ source: "pve-manager 9.2.11: PVE/API2/Certificates.pm, PVE/CLI/pvenode.pm, bin/p
 list: 2
 applies: {tags: [proxmox]}
 every: 1h
+view: certs
 detect: {paths: [/usr/bin/pvesh]}
 params:
   cert_warn_days: {type: number, unit: days, default: 20, help: warn this long before a certificate expires}
@@ -19,7 +20,10 @@ commands:
     read: {kind: json, noise: true}
     timeout: 30s
 facts: |
-  {certificates: [.info.value[] | {name: (.filename | split("/")[-1]), begins: .notbefore, ends: .notafter}],
+  # "/C=US/O=Let's Encrypt/CN=R11": the common name, or else the organization.
+  def issuer: split("/") | [("CN=", "O=") as $key | .[] | select(startswith($key)) | ltrimstr($key)] | first;
+  {certificates: [.info.value[] | {name: (.filename | split("/")[-1]), begins: .notbefore, ends: .notafter,
+     issuer: (.issuer // "" | issuer)}],
    warn: ($params.cert_warn_days * 86400), crit: ($params.cert_crit_days * 86400)}
 rules:
   - when: .certificates == []
@@ -28,7 +32,7 @@ rules:
 items: |
   . as $limits
   | [.certificates[] | (.ends - $now) as $left | "expires \(.ends | todate[0:10])" as $text
-     | {name} + if $left <= 0 then crit("expired \(.ends | todate[0:10])")
+     | {name, ends, issuer} + if $left <= 0 then crit("expired \(.ends | todate[0:10])")
        elif $left < $limits.crit then crit($text)
        # The node renews this one in a daily job, and only in its last 14 days.
        elif .name == "pve-ssl.pem" and $left >= 12 * 86400 and .begins <= $now then ok($text)
@@ -38,6 +42,9 @@ items: |
 ok: >
   "\(.certificates | length | count_text("certificate"; "certificates")), the first expires \([.certificates[].ends]
     | min | todate[0:10])"
+columns:
+  - {name: ends, unit: deadline, position: 10, help: when the certificate expires}
+  - {name: issuer, position: 20, help: who issued the certificate}
 metrics:
   - {name: left, unit: seconds, value: .certificates | by_name(.ends - $now)}
 valid_until: '[.certificates[].ends - (.warn, 12 * 86400, .crit, 0) + 1] | next_time($now; 86400)'

@@ -9,6 +9,7 @@ source: "qemu-server 9.2.6: src/PVE/QemuServer.pm; pve-container 6.1.10: src/PVE
 list: 2
 applies: {tags: [proxmox]}
 every: 2m
+view: guests
 verify: {within: 5m, stays: 30s}
 detect: {paths: [/usr/bin/pvesh]}
 params:
@@ -43,9 +44,15 @@ facts: |
   # Any task may pause a guest, but only these stop it. The lock "suspended" marks a hibernated guest, not a task.
   def held_by_task: if .status == "stopped" then .lock | one_of(["backup", "migrate", "rollback", "create", "clone"])
     else .status != "running" and .lock != null and .lock != "suspended" end;
+  # The uptime is read a little before it is judged. Keep the known start, so that it does not jitter.
+  def started: (.vmid | tostring) as $id | [$previous.guests[]? | select(.id == $id)][0] as $known
+    | ($now - .uptime) as $start
+    | if $known.up != null and ($known.uptime == .uptime or ($start - $known.up | fabs) < 60) then $known.up
+      else $start end;
   # `status` only says that the process exists; `qmpstatus` is the state of the virtual machine.
   [(.machines, .containers) | .value[]?
-   | {id: (.vmid | tostring), name, status: (.qmpstatus // .status), lock, template}] as $all
+   | {id: (.vmid | tostring), name, status: (.qmpstatus // .status), lock, template}
+     + if .uptime > 0 then {memory: .mem, uptime, up: started} else {} end] as $all
   | {read: (.machines.status == "ran" and .containers.status == "ran"),
      missing: (($params.proxmox_guests | list | map(tostring)) - [$all[] | .id, .name]),
      guests: [$all[] | select(.template != 1 and (listed_in($params.proxmox_guests_ignore) | not))
@@ -61,7 +68,8 @@ rules:
     say: '"must run, but not on this node: \(.missing | join(", "))"'
 items: |
   [.guests[] | (.status + if .lock | . == null or . == "suspended" then "" else ", locked (\(.lock))" end) as $status
-   | {name: "\(.id) \(.name)"} + if .status == "running" then ok("running")
+   | {name: "\(.id) \(.name)", id: "guest/\(.id)", vmid: (.id | num), guest: .name, memory, up}
+   + if .status == "running" then ok("running")
      elif .status == "io-error" then crit("frozen by an I/O error: is its storage full or missing?")
      elif .status | one_of(["internal-error", "guest-panicked", "watchdog"]) then crit("crashed (\(.status))")
      elif .busy then ok($status)
@@ -71,6 +79,16 @@ items: |
      # The backup of a stopped virtual machine starts its process.
      elif .status == "prelaunch" and .lock == "backup" then ok($status)
      else warn("started, but not running (\(.status))") end]
+columns:
+  - {name: vmid, unit: count, position: 70, help: the number of the guest}
+  - {name: memory, unit: bytes, position: 30, help: the memory that the guest uses}
+  - {name: up, unit: time, position: 40, help: how long the guest has been running}
+  - {name: guest, view: backups, position: 5, help: the name of the guest}
+steps:
+  - {guest: "{vmid}", do: snapshot, name: "opsdeck-{time}"}
+  - {guest: "{vmid}", do: start}
+  - {guest: "{vmid}", do: shutdown}
+  - {guest: "{vmid}", do: reboot}
 ok: >
   if .guests == [] then "no guests on this node" else
   "\([.guests[] | select(.status == "running")] | length) of \(.guests | length

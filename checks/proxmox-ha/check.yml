@@ -59,7 +59,8 @@ items: |
        elif .mode != "old timestamp - dead?" then warn(.mode)
        elif $used | holds($node) then crit("no sign of life (old timestamp)")
        else warn("no sign of life (old timestamp)") end]
-  + [.resources[] | ", on \(.node)" as $where | {name} + if .state == "error" then
+  + [.resources[] | ", on \(.node)" as $where
+     | {name, id: "guest/\(.name | split(":")[-1])", ha: .state} + if .state == "error" then
          crit("in error: HA no longer manages it\($where)")
        elif .state == "fence" then crit("its node is being fenced\($where)")
        elif .state == "recovery" then crit("waiting for a node to run on (recovery)\($where)")
@@ -68,6 +69,8 @@ items: |
        elif .state == "stopped" and .requested == "started" then warn("stopped, but should run\($where)")
        elif .state | expected then ok("\(.state)\($where)")
        else warn("\(.state)\($where)") end]
+columns:
+  - {name: ha, view: guests, position: 50, help: the state of the guest in the high availability manager}
 ok: >
   "\(.resources | length | count_text("resource"; "resources")) on \(.lrm | length
     | count_text("node"; "nodes")), none in error"

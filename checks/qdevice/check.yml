@@ -7,7 +7,7 @@ about: >
 applies: {tags: [qdevice]}
 every: 60s
 verify: {within: 2m, stays: 10s}
-pane: quorum
+view: quorum
 fail_after: 2
 commands:
   device:
@@ -19,18 +19,23 @@ commands:
     sudo: true
     optional: true
     exits: [0, 2]
-    read: fields
+    read: lines
   unit:
     argv: [/usr/bin/systemctl, is-active, corosync-qdevice.service]
     optional: true
     exits: [0, 3]
     read: lines
 facts: |
-  (.device.value // {}) as $device
+  (.device.value // {}) as $device | (.quorumtool.value // []) as $lines
+  # "0x00000001  1  A,V,NMW 192.0.2.11 (local)", and "0x00000000  1  Qdevice"
+  | [$lines[] | select(startswith("0x")) | words - ["(local)"]] as $rows
   | {read: (.device.status == "ran"), installed: (.device.stderr | contains("not found") | not), unit: .unit.value[0],
      witness: $device["QNetd host"], state: $device.State, quorate: $device.Quorate,
      vote_cast: ($device["Poll timer running"] // "" | endswith("(cast vote)")),
-     votes: (.quorumtool.value["Total votes"] | num), expected: (.quorumtool.value["Expected votes"] | num), needed: (.quorumtool.value.Quorum // "" | words[0] | num)}
+     votes: ($lines | field("Total votes") | num), expected: ($lines | field("Expected votes") | num),
+     needed: ($lines | field("Quorum") // "" | words[0] | num),
+     device_votes: ([$rows[] | select(.[2] == "Qdevice") | .[1] | num] | first),
+     first_member: ([$rows[] | select(.[2] != "Qdevice") | last] | min)}
   | .spare = (try (.votes - .needed) catch null)
   | .removed = (.witness == null and .votes != null and .votes >= .expected)
 rules:
@@ -56,8 +61,13 @@ rules:
     state: warn
     say: '"one more loss and the cluster stops: \(.votes) votes, \(.needed) needed"'
 items: |
-  [select(.state != null) | {name: .witness, told: true}
+  # The id is that of the quorum device in the check quorum.
+  [select(.state != null)
+   | {name: .witness, id: (if .first_member then "qdevice/\(.first_member)" else null end), votes: .device_votes,
+      told: true}
    + if .state == "Connected" and .vote_cast then ok("Connected, vote cast") else warn("\(.state), no vote") end]
+columns:
+  - {name: votes, unit: count, position: 10, help: the votes that it has in the cluster}
 ok: >
   "connected to \(.witness), with its vote"
   + if .spare == null then "" elif .spare == 0 then "; survives no loss" elif .spare == 1 then "; survives one loss"

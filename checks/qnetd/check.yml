@@ -6,7 +6,7 @@ about: >
   was given.
 applies: {tags: [qnetd]}
 every: 60s
-pane: quorum
+view: quorum
 fail_after: 2
 params:
   qnetd_clusters: {type: list, help: clusters that must be connected}

@@ -7,7 +7,7 @@ about: >
 applies: {tags: [cluster]}
 every: 60s
 verify: {within: 2m, stays: 10s}
-pane: quorum
+view: quorum
 # Not corosync.conf: Debian's package installs an example.
 detect: {paths: [/run/corosync.pid, /etc/corosync/authkey]}
 commands:
@@ -36,12 +36,16 @@ commands:
     exits: [0, 3]
     read: lines
 facts: |
+  def hex: reduce (ltrimstr("0x") | ascii_upcase | explode[]) as $c (0; . * 16 + $c - (if $c > 57 then 55 else 48 end));
   # "0x00000001  1  A,V,NMW 192.0.2.11 (local)": id, votes, flags (only with a quorum device) and name
   def node: (. - ["(local)"]) as $words | (if ($words | length) > 3 then $words[2] else "" end) as $flags
-    | {name: $words[-1], votes: ($words[1] | num), local: (.[-1] == "(local)"), flags: $flags,
+    | {name: $words[-1], id: ($words[0] | hex), votes: ($words[1] | num), local: (.[-1] == "(local)"), flags: $flags,
        fault: ({NR: "daemon not running", NA: "daemon hangs", NV: "no vote cast"} as $faults
          | $flags | split(",") | map($faults[.] // empty) | first)};
   [.nodes.value // {} | to_entries[] | select(.key | endswith(".ring0_addr (str)")) | .value] as $known
+  # "nodelist.node.0.name (str) = pve1", and likewise its nodeid and ring0_addr
+  | [.nodes.value // {} | to_entries | group_by(.key | split(".")[2])[]
+     | map(.key |= (split(".")[-1] | words[0])) | from_entries | select(.name != null)] as $named
   | (.quorumtool.value // .pvecm.value // []) as $lines
   | [$lines[] | select(startswith("0x")) | words] as $rows
   | ([$rows[] | select(.[2] == "Qdevice") | .[1] | num] | first) as $device_votes
@@ -49,6 +53,9 @@ facts: |
      device_votes: $device_votes, quorate: ($lines | field("Quorate")), members: ($lines | field("Nodes") | num),
      votes: ($lines | field("Total votes") | num), expected: ($lines | field("Expected votes") | num),
      needed: ($lines | field("Quorum") // "" | words[0] | num)}
+  | .names = ([($named[] | {key: .ring0_addr, value: .name} | select(.key != null)),
+      (.nodes[] as $node | $named[] | select(.nodeid | num == $node.id) | {key: $node.name, value: .name})]
+      | from_entries)
   | .cut = (.quorate == "Yes" and (.nodes | length) < .members)
   # With host names in corosync.conf it is unknown which of them are the members.
   | .missing = $known - [.nodes[].name]
@@ -57,7 +64,8 @@ facts: |
   | .removed = (.device_votes == 0 and .votes != null and .votes >= .expected)
   | if .removed then .nodes = (.nodes | map(.fault = null)) else . end
   | .spare = (try (.votes - .needed) catch null)
-  | .voters = [(.nodes[] | {name, votes}),
+  | .names as $names | .absent = [.missing[] | $names[.] // .]
+  | .voters = [(.nodes[] | {name: ($names[.name] // .name), votes}),
                (select($device_votes > 0) | {name: "the quorum device", votes: $device_votes})]
   | .fatal = [.spare as $spare | .voters[] | select(.votes > $spare) | .name]
   | .survives = ([.spare as $spare | .voters | map(.votes) | sort | reverse as $largest
@@ -78,28 +86,42 @@ rules:
   - when: .quorate == "Yes" and .spare != null and .votes < .expected
     state: warn
     say: >
-      "\(.votes) of \(.expected) votes" + (if .missing == [] then "" else ", missing \(.missing | join(", "))" end)
+      "\(.votes) of \(.expected) votes" + (if .missing == [] then "" else ", missing \(.absent | join(", "))" end)
       + if .survives == 0 then "; it survives no further loss: without \(.fatal | join(" or ")) it stops"
         else "" end
   - when: .quorate == "Yes" and .votes >= .expected and .missing != []
     state: warn
     say: >
-      "\(.missing | join(", ")) in corosync.conf is not a member, and its vote is not expected"
+      "\(.absent | join(", ")) in corosync.conf is not a member, and its vote is not expected"
   - when: any(.nodes[]; .fault != null)
     state: warn
     say: >
-      "the quorum device gives no vote to \([.nodes[] | select(.fault != null) | "\(.name) (\(.fault))"] | join(", "))"
+      .names as $names | "the quorum device gives no vote to \([.nodes[] | select(.fault != null)
+        | "\($names[.name] // .name) (\(.fault))"] | join(", "))"
   - when: .device_votes == 0 and (.removed | not)
     state: warn
     say: '"the quorum device has no vote"'
 items: |
   def votes: count_text("vote"; "votes");
-  [(.nodes[] | "\(.votes | votes)\(if .local then ", this node" else "" end)\(if .flags == "" then ""
-       else ", device \(.flags)" end)" as $text | {name} + if .fault == null then ok($text) else warn($text) end),
-   (.missing[] | {name: .} + warn("not a member")),
-   .removed as $removed | (.device_votes | numbers | {name: "qdevice"} + if . > 0 then ok(votes)
+  . as $cluster
+  | def member($address): {name: ($cluster.names[$address] // $address), id: "node/\($address)"};
+  def without($votes): if $cluster.quorate != "Yes" or $cluster.spare == null or $cluster.cut then null
+    elif $votes > $cluster.spare then "loses quorum" else "safe" end;
+  # The device's vote is lost with the last node that gets it.
+  def at_stake: .name as $name
+    | .votes + if any($cluster.nodes[]; .name != $name and .fault == null) then 0 else $cluster.device_votes // 0 end;
+  [(.nodes[] | member(.name) + {votes, reboot: without(at_stake)}
+     + if .fault == null then ok("member") else warn("member; quorum device: \(.fault)") end),
+   (.missing[] | member(.) + warn("not a member")),
+   # The lowest address of a member tells clusters apart. The check qdevice makes the same id.
+   .removed as $removed | (.device_votes | numbers
+     | {name: "qdevice", id: "qdevice/\([$cluster.nodes[].name] | min)", votes: .}
+     + if . > 0 then ok(votes) + {reboot: without(.)}
      elif $removed then ok("removed; this row goes when corosync is restarted on each node") else warn(votes) end)]
   | map(.told = true)
+columns:
+  - {name: votes, unit: count, position: 10, help: the votes that it has in the cluster}
+  - {name: reboot, position: 20, help: whether the cluster keeps its quorum without it}
 ok: >
   "\(.votes) of \(.expected) votes; "
   + if .survives == 0 then "survives no loss: without \(.fatal | join(" or ")) it stops"

@@ -6,6 +6,7 @@ system: Restarts
 list: 1
 applies: {tags: [linux]}
 every: 1h
+view: updates
 params:
   restarts_ignore: {type: list, help: services that need not be restarted}
 commands:
@@ -100,6 +101,16 @@ items: '[.services[] | {name: ., state: "warn", told: true, text: "uses old libr
 ok: >
   if .answered then "no restart or reboot needed"
   else "no reboot needed (services are only checked with needrestart)" end
+columns:
+  - name: reboot
+    view: [updates, fleet]
+    position: 50
+    help: whether a new kernel, new microcode or a package needs a reboot
+    value: >
+      if (.kernel_status >= 2 and .kernel_waits != null) or .microcode_status >= 2 or .gone or .packages_ask
+        or (.newer != null and (.answered | not)) then "needed" else null end
+steps:
+  - {reboot: now}
 metrics:
   - {name: services, unit: count, value: .services | length}
 detect: {paths: [/usr/sbin/needrestart]}

@@ -6,7 +6,7 @@ about: >
   in the packs. If that takes too long on a large repository, leave the check out with the host's `without`.
 applies: {tags: [restic-check]}
 every: 24h
-pane: backups
+view: backups
 params:
   restic_repo: {type: text, required: true, help: the repository}
   restic_password_file: {type: text, required: true, help: the file with the repository's password}

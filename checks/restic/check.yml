@@ -9,11 +9,11 @@ about: >
   the host the tag restic-check.
 applies: {tags: [backup, restic]}
 every: 15m
-pane: backups
+view: backups
 params:
   restic_repo: {type: text, required: true, help: the repository}
   restic_password_file: {type: text, required: true, help: the file with the repository's password}
-  backup_hours: {type: number, unit: hours, default: 26, help: how old the newest backup may be}
+  backup_hours: {type: number, unit: hours, default: 26, metric: age, help: how old the newest backup may be}
   backup_hosts: {type: list, help: hosts that must have a snapshot}
   backup_ignore: {type: list, help: "what is no longer backed up, each HOST:PATH,PATH"}
 commands:
@@ -56,7 +56,7 @@ facts: |
      snapshots: ($all | length), missing: (($params.backup_hosts | list) - [$all[].host]),
      limit: ($params.backup_hours * 3600),
      sets: [$all | group_by(.set)[] | sort_by(.at) | {name: .[0].set, newest: last.at, files: last.files,
-         bytes: last.bytes, before: (.[-11:-1] | map(.bytes // 0) | max)}
+         bytes: last.bytes, before: (.[-11:-1] | map(.bytes // 0) | max), days: (map(.at) | backup_days)}
        | select(.name | one_of($params.backup_ignore) | not)]}
 rules:
   - when: .snapshots > 0 and .no_data
@@ -81,12 +81,28 @@ rules:
     state: unknown
     say: '"all sets of snapshots are ignored: check backup_ignore"'
 items: |
-  .limit as $limit | [.sets[] | backup_age(.newest; $limit; $now) as $age | {name} +
+  .limit as $limit
+  | [.sets[] | backup_age(.newest; $limit; $now) as $age | {name, by: "restic", last: .newest, days, size: .bytes} +
     if $age.state != "ok" then $age
     elif .files == 0 then crit("the newest snapshot is empty: is everything mounted?")
     elif .bytes != null and .before >= 1048576 and .bytes < .before / 10 then
       warn("the newest snapshot has only \(.bytes | bytes_text), those before up to \(.before | bytes_text)")
     else $age end]
+  + [select(.snapshots > 0) | .missing[]
+     | {name: tostring, by: "restic", last: "never", told: true} + crit("no snapshot")]
+columns:
+  - {name: by, position: 35, help: what makes the backups}
+  - {name: last, unit: time, position: 20, help: "when the newest backup was made, or a job last ran"}
+  - {name: days, unit: days, position: 30, help: the days of the last two weeks that have a backup}
+  - {name: size, unit: bytes, position: 40, help: the size of the newest backup}
+  - name: backup
+    unit: time
+    view: fleet
+    position: 60
+    help: the newest backup of the series that has waited longest
+    value: >
+      if .snapshots == 0 and .failed != null then null elif .snapshots == 0 or .missing != [] then "never"
+      else [.sets[].newest] | min end
 ok: >
   "\(.snapshots | count_text("snapshot"; "snapshots")) in \(.sets | length
     | count_text("set"; "sets")), the newest of each less than \(.limit | age_text) old"

@@ -6,11 +6,12 @@ about: >
   2026-11-22T09:00:00Z), ok or failed, and what was restored.
 applies: {tags: [restore-drill]}
 every: 1h
-pane: backups
+view: backups
 detect: {paths: [/var/lib/opsdeck/restore-drill]}
 params:
   restore_drill_file: {type: text, default: /var/lib/opsdeck/restore-drill, help: the file in which drills are noted}
-  restore_drill_days: {type: number, unit: days, default: 90, help: how old the last drill may be}
+  restore_drill_days: {type: number, unit: days, default: 90, metric: last_drill,
+    help: how old the last drill may be}
 commands:
   stamp:
     argv: [/usr/bin/tail, -n, "20", "{restore_drill_file}"]
@@ -48,6 +49,14 @@ rules:
   - when: .last.at != null and .good != null and $now - .good > .limit
     state: warn
     say: '"the last successful drill was on \(.good | todate[:10]), more than \(.limit / 86400) days ago"'
+items: |
+  [select(.last.at != null) | {name: "restore drill", restored: (.good // "never"), told: true}
+   + if .last.failed then crit("failed\(.last.what | select(. != "") // null | after_colon)")
+     elif .last.at > $now + 86400 then warn("dated in the future")
+     elif $now - .good > .limit then warn("more than \(.limit / 86400) days ago")
+     else ok(.last.what) end]
+columns:
+  - {name: restored, unit: time, position: 60, help: when a backup was last restored successfully}
 ok: '"last drill on \(.last.at | todate[:10])\(if .last.what == "" then "" else ": \(.last.what)" end)"'
 metrics:
   - {name: last_drill, unit: seconds, value: $now - .good}

@@ -8,6 +8,7 @@ system: systemd
 list: 1
 applies: {tags: [linux]}
 every: 60s
+view: services
 verify: {within: 30s, stays: 10s}
 params:
   services: {type: list, help: services that must run}
@@ -78,6 +79,11 @@ facts: |
        + [$shown[] | select(.SubState | startswith("auto-restart")) | .Id] - $ignored | unique),
      restarted: [$shown[] | select((.NRestarts | num) >= 3 and .ActiveState == "active")
        | {unit: .Id, at: (.ExecMainStartTimestamp | time)}],
+     # Without the managers of users, which come and go with each login.
+     running: [$services[] | select(.sub == "running") | .unit | select(startswith("user@") or is_health_check | not)],
+     units: ([$shown[] | {key: .Id, value: {boot: (.UnitFileState | if . == "" then null else . end),
+       started: (.ExecMainStartTimestamp // "" | if endswith(" UTC") then time else null end)}}
+       | select(.key)] | from_entries),
      broken: [$services[] | select(.load == "bad-setting" or .load == "error") | .unit],
      # Null if systemctl did not show them. What fails, restarts or starts is judged by the items, so an adopted
      # service stays in the set for as long as it is not simply stopped.
@@ -100,7 +106,7 @@ rules:
     state: unknown
     say: '"systemd is not running (\(.system))"'
 items: |
-  (.failed + .flapping) as $reported
+  (.failed + .flapping) as $reported | .units as $units | .running as $running
   | [(.failed[] | {name: .} + crit("failed")),
      (.flapping[] | {name: .} + crit("keeps crashing and restarting")),
      (.restarted[] | select(.at > $now - 600) | {name: .unit} + warn("crashed and was restarted several times")),
@@ -108,7 +114,17 @@ items: |
      (select(.services > 0) | .wanted[] | select(.unit | IN($reported[]) | not) | {name: .unit}
       + if .is | startswith("active") | not then crit("must run, but is \(.is)")
         elif .file == "disabled" then warn("running, but not enabled: it will not start at boot") else ok(.is) end)]
+  | . + [($running - map(.name))[:200][] | {name: .} + ok("running")]
+  | map(. + $units[.name])
 ok: '"none of \(.services) services failed"'
+columns:
+  - {name: boot, position: 10, help: "whether it is enabled to start at boot; static ones are started by other units"}
+  - {name: started, unit: time, position: 20, help: when the service was last started}
+steps:
+  - {unit: "{item}", do: restart}
+  - {unit: "{item}", do: reload}
+  - {unit: "{item}", do: stop}
+  - {unit: "{item}", do: start}
 metrics:
   - {name: failed, unit: count, value: .failed | length}
   - {name: flapping, unit: count, value: .flapping | length}

@@ -137,7 +137,7 @@ items: |
       count("reallocated"; "sector"; " reallocated"), count("media_errors"; "media error"; ""),
       count("grown_defects"; "grown defect"; ""), count("scsi_errors"; "uncorrected error"; ""),
       (select(.spare < .spare_limit) | crit("spare blocks below their limit")),
-      (select(.wear >= $params.smart_wear) | warn("\(.wear) % of its life used")),
+      (select(.wear >= $params.smart_wear) | warn("\(.wear)% of its life used")),
       (select(.selftest.passed == false) | warn("the last self-test failed: \(.selftest.string)")),
       (.selftest_nvme | select(.value >= 5 and .value <= 7) | warn("the last self-test failed: \(.string)")),
       (select(.temperature >= $hot) | warn("hotter than \($hot) °C")));

@@ -6,6 +6,7 @@ system: sudo
 list: 1
 applies: {tags: [linux]}
 every: 5m
+view: sudo
 params:
   sudo_failures_hours: {type: integer, unit: hours, default: 24, help: how far to look back}
   sudo_failures_crit: {type: integer, unit: count, default: 10, help: critical from this many failures}

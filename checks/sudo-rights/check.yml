@@ -7,6 +7,7 @@ system: sudo
 list: 1
 applies: {tags: [linux]}
 every: 5m
+view: sudo
 params:
   sudo_users: {type: list, help: "users whose rights are not in the sudoers files, for example from LDAP"}
 commands:

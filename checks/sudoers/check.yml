@@ -7,6 +7,7 @@ system: sudo
 list: 1
 applies: {tags: [linux]}
 every: 60s
+view: sudo
 commands:
   tree:
     argv: [/usr/bin/tar, --numeric-owner, -cf, "-", -C, /etc, sudoers, sudoers.d]

@@ -63,10 +63,10 @@ rules:
     say: '"no events in the log for more than \(.silence) seconds"'
   - when: .dropped >= .drop_crit / 100
     state: crit
-    say: '"more than \(.drop_crit) % of the packets are dropped"'
+    say: '"more than \(.drop_crit)% of the packets are dropped"'
   - when: .dropped >= .drop_warn / 100 and .dropped < .drop_crit / 100
     state: warn
-    say: '"more than \(.drop_warn) % of the packets are dropped"'
+    say: '"more than \(.drop_warn)% of the packets are dropped"'
 items: |
   [.alerts | group_by(.signature)[] | (map(select(.action != "blocked")) | min_by(.severity)) as $open
    | (map(.from) | unique) as $from | $open // .[0]
@@ -75,7 +75,7 @@ items: |
         "from \($from[0])\(if $from[1] then " and others" else "" end)"] | join_nonempty(", "))}]
   | .[:50]
 ok: >
-  "running\(if .dropped == null then "" else ", less than \(.drop_warn) % dropped" end), no critical or warning alerts"
+  "running\(if .dropped == null then "" else ", less than \(.drop_warn)% dropped" end), no critical or warning alerts"
 metrics:
   - {name: dropped, unit: ratio, value: .dropped}
   - {name: packets, unit: count, value: .packets}

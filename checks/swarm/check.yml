@@ -6,7 +6,7 @@ about: >
 applies: {tags: [swarm]}
 every: 60s
 verify: {within: 60s, stays: 30s}
-pane: containers
+view: containers
 fail_after: 2
 params:
   swarm_services: {type: list, help: services that must exist}
@@ -36,6 +36,8 @@ commands:
     read: {kind: table, separator: columns}
     timeout: 15s
 facts: |
+  def short_image: (. // "" | split("@")[0] // "" | split("/") | last)
+    | if . != null and startswith("sha256:") then .[7:19] else . end;
   (.services.status == "ran") as $read
   | ([.tasks.value[]?, .service.each[]?.value[]? | select(.ERROR != "")]) as $failed
   | {nodes: [.nodes.value[]?
@@ -43,6 +45,7 @@ facts: |
      # REPLICAS is "2/2", or "0/1 (1/1 completed)" of a job.
      services: [.services.value[]? | .NAME as $name | (.REPLICAS | split(" (") | map(words[0] | split("/"))) as $counts
        | {name: $name, replicas: .REPLICAS, running: ($counts[0][0] | num), wanted: ($counts[0][1] | num),
+          image: (.IMAGE | short_image),
           completed: ((.REPLICAS | contains("completed")) and $counts[1][0] == $counts[1][1]),
           error: ([$failed[] | select(.NAME | ltrimstr("\\_ ") | startswith($name + ".")) | .ERROR] | first
             | if . == null then "" else ltrimstr("\"") | rtrimstr("\"") end)}]}
@@ -69,7 +72,7 @@ items: |
       if .status != "Ready" then crit($text)
       elif .availability != "Active" and (.name | one_of($params.swarm_drained) | not) then warn($text)
       else ok($text) end),
-   (.services[] | {name} +
+   (.services[] | {name, image} +
      if .completed or .running >= .wanted then ok(.replicas)
      elif .running == 0 then crit("\(.replicas)\(.error | after_colon)")
      else warn("\(.replicas)\(.error | after_colon)") end)]
@@ -77,6 +80,8 @@ ok: >
   "\(.nodes | length | count_text("node"; "nodes")) ready, \(.services | length | count_text("service"; "services"))
   running, can lose \(((.managers | length) - 1) / 2 | floor
     | if . == 0 then "no manager" else count_text("manager"; "managers") end)"
+columns:
+  - {name: image, position: 50, help: "its image, without the registry and path"}
 metrics:
   - {name: nodes_ready, unit: count, value: '[.nodes[] | select(.status == "Ready")] | length'}
   - name: services_short

@@ -57,7 +57,7 @@ items: |
       crit("failing: status \(.status), SMART \(.smart)")
     elif .status == "not_use" or .status == "not_initialized" then ok("not in use")
     elif .bad_sectors then warn("too many bad sectors")
-    elif .worn then warn("near the end of its life\(if .life >= 0 then " (\(.life) %)" else "" end)")
+    elif .worn then warn("near the end of its life\(if .life >= 0 then " (\(.life)%)" else "" end)")
     elif .smart != "normal" and .smart != "safe" then warn("SMART \(.smart)")
     elif .status != "normal" then warn(.status // "status missing")
     elif .temp >= $params.synology_temp then warn("hotter than \($params.synology_temp) °C")

@@ -5,6 +5,7 @@ system: systemd timers
 list: 1
 applies: {tags: [linux]}
 every: 5m
+view: services
 params:
   timers: {type: list, help: timers that must be active}
 commands:
@@ -34,14 +35,22 @@ facts: |
     else .[] | words | {unit: .[-2], activates: .[-1]} | select(.unit // "" | endswith(".timer")) end;
   [.units.value | list[] | select(.active == "active") | .unit] as $active
   | {timers: [.timers.value | select(.) | timers | select(all(.unit, .activates; is_health_check) | not)
-       | {unit, activates: (.activates | if IN(null, "") then "-" else . end), on: (.unit | IN($active[]))}],
+       | {unit, activates: (.activates | if IN(null, "") then "-" else . end), on: (.unit | IN($active[])),
+          ran: (.last | if type == "number" and . > 0 then . / 1e6 | floor else null end)}],
      off: ([select(.units.status == "ran") | $params.timers | list[] | full] - $active)}
 rules:
   - when: .timers == []
     state: unknown
     say: '"systemctl lists no timers"'
-items: '[.off[] | {name: .} + crit("not active")]'
+items: |
+  [(.off[] | {name: .} + crit("not active")), ([.timers[] | select(.on)][:200][] | {name: .unit, ran} + ok("active"))]
 ok: '"\(.timers | length | count_text("timer"; "timers")) as in the reference"'
+columns:
+  - {name: ran, unit: time, position: 30, help: when the timer last started its service}
+steps:
+  - {unit: "{item}", do: restart}
+  - {unit: "{item}", do: stop}
+  - {unit: "{item}", do: start}
 metrics:
   - {name: timers, unit: count, value: .timers | length}
 baseline:

@@ -7,6 +7,7 @@ list: 1
 applies: {tags: [tls]}
 from: bastion
 every: 15m
+view: certs
 params:
   tls_endpoints:
     type: list
@@ -43,13 +44,16 @@ facts: |
       ["wrong version number", "does not speak TLS"], ["packet length too long", "does not speak TLS"],
       ["find STARTTLS", "no STARTTLS offered"], ["unexpected eof", "the server closed the connection"],
       ["errno=104", "the server closed the connection"]] | map(select(.[0] as $words | $output | contains($words))[1]);
+  # "CN=R11,O=Let's Encrypt,C=US": the common name, or else the organization.
+  def issuer: [("CN", "O") as $key | capture("(^|[,+]) ?\($key) ?= ?(?<name>([\\\\].|[^,+])+)").name]
+    | first | if . then gsub("[\\\\](?<c>[,+])"; .c) else . end;
   def alert: map(split(":")[] | select(contains(" alert ")) | "the server refused: \(.)");
   # "Verify return code: 62 (hostname mismatch)"
   def verdict: map(select(startswith("Verify return code:"))) | last // "" | words
     | {code: (.[3] | num), text: (.[4:] | join(" ") | ltrimstr("(") | rtrimstr(")"))};
   {endpoints: [.endpoints.each[]? | select(.status == "ran") | (.value | map(trim)) as $lines
      | {name, trust: (.item | type == "object" and .chain == false | not), starts: ($lines | value("notBefore") | ctime),
-        ends: ($lines | value("notAfter") | ctime),
+        ends: ($lines | value("notAfter") | ctime), issuer: ($lines | value("issuer") // "" | issuer),
         cn: ($lines | value("subject") // "" | split("CN=")[1] // "another name" | split(",")[0]),
         chain: ($lines | map(select(startswith("v:NotBefore")) | split("NotAfter: ")[1] | ctime) | .[1:]),
         failure: ($lines | failure + alert | first), verdict: ($lines | verdict),
@@ -64,7 +68,7 @@ items: |
       [19, "root certificate not trusted"]] + ([20, 21, 2] | map([.,
         "issuer not trusted: the server sends no intermediate certificate, or its root is unknown"])) end)
     | map(select(.[0] | one_of($errors))[1]) | first;
-  [.endpoints[] | . as $at | (.ends // 0 | todate[:10]) as $date | {name}
+  [.endpoints[] | . as $at | (.ends // 0 | todate[:10]) as $date | {name, ends, issuer}
      + if .ends == null then crit(.failure // "the server sent no certificate")
      elif .ends <= $now then crit("certificate expired on \($date)")
      elif problem then crit(problem)
@@ -79,6 +83,9 @@ ok: >
   (.endpoints | min_by(.ends)) as $first
   | "\(.endpoints | length | count_text("endpoint"; "endpoints")) trusted,
   the first expires on \($first.ends | todate[:10]) (\($first.name))"
+columns:
+  - {name: ends, unit: deadline, position: 10, help: when the certificate expires}
+  - {name: issuer, position: 20, help: who issued the certificate}
 metrics:
   - {name: left, unit: seconds, value: .endpoints | by_name(.ends - $now)}
 valid_until: >

@@ -6,6 +6,7 @@ system: TLS certificates (files)
 list: 1
 applies: {tags: [tls]}
 every: 15m
+view: certs
 params:
   tls_warn_days: {type: number, unit: days, default: 30,
     help: warn this long before a certificate expires; the default is limited to a quarter of its life}
@@ -48,6 +49,9 @@ facts: |
   def value($key): map(select(startswith("\($key)=")) | ltrimstr("\($key)=")) | first;
   def covers($host): any(.[]; (ltrimstr("DNS:") | ltrimstr("IP Address:") | ascii_downcase) as $name
     | $name == $host or "*.\($host | split(".")[1:] | join("."))" == $name);
+  # "CN=R11,O=Let's Encrypt,C=US": the common name, or else the organization.
+  def issuer: [("CN", "O") as $key | capture("(^|[,+]) ?\($key) ?= ?(?<name>([\\\\].|[^,+])+)").name]
+    | first | if . then gsub("[\\\\](?<c>[,+])"; .c) else . end;
   def unreadable: if contains("No such file") then "no such file"
     elif contains("Permission denied") then "permission denied: move it to the param tls_root_files"
     elif contains("command not found") then "openssl is not installed"
@@ -59,6 +63,7 @@ facts: |
      | (.item | if type == "object" then .host else null end) as $host
      | {name, problem: (if .exit == 0 then null else .stderr | unreadable end), cn: ($cn // $names[0]), $names, $host,
         starts: ($lines | value("notBefore") | ctime), ends: ($lines | value("notAfter") | ctime),
+        issuer: ($lines | value("issuer") // "" | issuer),
         covered: ($host == null
           or (if $names == [] then [$cn // ""] else $names end | covers($host | ascii_downcase)))}
      | .warn = certificate_limit($params; "tls_warn_days"; 1 / 4)
@@ -67,7 +72,7 @@ facts: |
    chains: [.chains.each[]? | select(.status == "ran" and (.item | type == "object" and .chain == false | not))
      | {name, exit, error: (.stderr | split(" depth lookup: ") | .[1] // .[0] | lines | first)}]}
 items: |
-  [.files[] | (.ends // 0 | todate[:10]) as $date | {name} + if .problem then unknown(.problem)
+  [.files[] | (.ends // 0 | todate[:10]) as $date | {name, ends, issuer} + if .problem then unknown(.problem)
      elif .ends == null then unknown("openssl printed no expiry date")
      elif .ends <= $now then crit("expired on \($date)")
      elif .starts > $now then crit("not valid before \(.starts | todate[:10])")
@@ -82,6 +87,9 @@ items: |
 ok: >
   (.files | min_by(.ends)) as $first | "\(.files | length | count_text("certificate"; "certificates")),
   the first expires on \($first.ends | todate[:10]) (\($first.cn // $first.name))"
+columns:
+  - {name: ends, unit: deadline, position: 10, help: when the certificate expires}
+  - {name: issuer, position: 20, help: who issued the certificate}
 metrics:
   - {name: left, unit: seconds, value: .files | by_name(.ends - $now)}
 valid_until: >

@@ -6,6 +6,7 @@ system: unattended-upgrades
 list: 1
 applies: {tags: [unattended-upgrades]}
 every: 15m
+view: updates
 params:
   unattended_days: {type: number, unit: days, default: 3, help: how old the last run may be}
 commands:
@@ -77,6 +78,13 @@ rules:
       "install unattended-upgrades or dnf-automatic, or exclude the host with `without: [unattended-upgrades]`"
 ok: >
   if .ran != null then "ran within the last \(.days | count_text("day"; "days"))" else "\(.automatic[0]) is active" end
+columns:
+  - name: automatic
+    position: 55
+    help: whether the host installs updates by itself
+    value: >
+      if .asked then if any(.lists, .upgrade; IN(null, "0")) or .dead != [] then "off" else "on" end
+      elif .automatic != [] then "on" else null end
 metrics:
   - {name: age, unit: seconds, value: 'if .ran == null then null else $now - .ran end'}
 valid_until: 'if .ran != null and .ran >= $now - .days * 86400 then .ran + .days * 86400 + 1 else $now + 86400 end'

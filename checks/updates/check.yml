@@ -7,6 +7,7 @@ system: Package updates
 list: 1
 applies: {tags: [linux]}
 every: 1h
+view: updates
 params:
   updates_security_crit: {type: integer, unit: count, default: 25,
     help: critical when this many security updates are missing}
@@ -142,6 +143,7 @@ facts: |
      fetched: ([.lists, .fetched, .databases, .repositories | .value | list[] | split(":")[0] | num] | max),
      days: $params.updates_lists_days}
   | .other = .updates - (.security | length)
+  | .counted = (.broken == null and .unlisted == null and (.sources == null or (.unfetched | length) < .sources))
   | .security_crit = $params.updates_security_crit
   | .expired = (.days as $days | [.expiry[] | select(.until < $now - $days * 86400)])
 rules:
@@ -183,8 +185,16 @@ items: '[.security[:20][] | {name: ., state: "warn", told: true, text: "security
 ok: >
   if .updates == 0 then "no updates available"
   else "\(.updates | count_text("update"; "updates")) available\(if .marked then ", none for security" else "" end)" end
+columns:
+  - {name: updates, unit: count, view: [updates, fleet], position: 40, help: updates that are not installed yet,
+     value: if .counted then .updates else null end}
+  - {name: security, unit: count, position: 45, help: security updates that are not installed yet,
+     value: if .counted and .marked then .security | length else null end}
+steps:
+  - {package: all, do: upgrade}
+  - {package: all, do: refresh}
 metrics:
-  - {name: upgrades, unit: count, value: .updates}
+  - {name: updates, unit: count, value: .updates}
   - {name: security, unit: count, value: .security | length}
 valid_until: >
   (.days * 86400 + 1) as $old | [.fetched, .expiry[].until | values | . + $old | select(. > $now)] | min // ($now + 86400)

@@ -31,7 +31,7 @@ commands:
     read: {kind: lines, empty: true}
     timeout: 15s
 facts: |
-  # A driver that does not know reports 0, -143 or 1000 % of charge, or 65535 seconds left.
+  # A driver that does not know reports 0, -143 or 1000% of charge, or 65535 seconds left.
   def between($low; $high): num | if . > $low and . <= $high then . else null end;
   {units: [.ups.each[]? | select(.value != null) | {name, exit, error: (last_error | ltrimstr("Error: "))}
      + ((.value | objects) // {} | {flags: (.["ups.status"] // "" | words), alarm: .["ups.alarm"],
@@ -71,10 +71,10 @@ items: |
        answer, ($flags[] | flag($flags | holds("OL"))),
        (select($flags | holds("ALARM")) | warn("alarm\(if .alarm == null then "" else ": \(.alarm)" end)")),
        (select($charging and .charge != null and .charge < $limits.charge)
-         | warn("battery charged below \($limits.charge) %")),
+         | warn("battery charged below \($limits.charge)%")),
        (select($charging and .runtime != null and .runtime < $limits.runtime)
          | warn("the battery would last less than \($limits.runtime | age_text)")),
-       (select(.load >= $limits.load) | warn("load at or above \($limits.load) %")),
+       (select(.load >= $limits.load) | warn("load at or above \($limits.load)%")),
        (select(.test // "" | ascii_downcase | contains("fail") or contains("bad") or contains("error"))
          | warn("self-test: \(.test)"))
      ] | together($flags - ["CHRG", "DISCHRG", "TEST"] | join(" ")))]

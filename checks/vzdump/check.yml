@@ -7,9 +7,9 @@ about: >
   that have left the node do not count.
 applies: {tags: [vzdump]}
 every: 15m
-pane: backups
+view: backups
 params:
-  vzdump_hours: {type: number, unit: hours, default: 26, help: how old the newest backup may be}
+  vzdump_hours: {type: number, unit: hours, default: 26, metric: age, help: how old the newest backup may be}
   vzdump_ignore: {type: list, help: ids of guests that need no backup}
   proxmox_not_backed_up: {type: list, help: ids of guests that need no backup}
   vzdump_guests: {type: list, help: ids of guests that must have a backup here}
@@ -60,7 +60,7 @@ facts: |
   def no_folder: .stderr | contains("No such file");
   ($params.vzdump_dir | rtrimstr("/") + "/") as $dir
   | (if .machines.value and .containers.value then .machines.value + .containers.value
-       | map({key: (.vmid | tostring), value: {template: (.template == 1), unlocked: (.lock == null), uptime}})
+       | map({key: (.vmid | tostring), value: {name, template: (.template == 1), unlocked: (.lock == null), uptime}})
        | from_entries
      else null end) as $here
   | (if .dumps | .status == "ran" or no_folder then [$dir + .dumps.value[]?.name] else null end) as $files
@@ -95,10 +95,15 @@ facts: |
        | .failed = (.result == "ERROR:")
        | .at = ([(select(.result == "Finished" and (.lost | not)) | .logged), ($archives[] | select(.id == $id) | .at)]
            | max)
+       # The dump folder tells nothing about backups to another storage.
+       | [select(.elsewhere | not) | $archives[] | select(.id == $id)] as $own
+       | if $own == [] then . else .size = ($own | max_by(.at).size) | .days = ($own | map(.at) | backup_days) end
        # A new run overwrites the log, so remember the last result. An old archive in the dump folder says nothing
        # about backups to another storage.
        | if .result != "Starting" then . else ($known | map(select(.id == $id))[0]) as $last
            | . + ($last | {failed, why}) | .at = ([$last.at, (select(.elsewhere | not) | .at)] | max) end]}
+  # Facts that are too large are not kept, and the last results would be forgotten.
+  | if (.guests | length) > 100 then .guests |= map(del(.days)) else . end
   | .read = (.read and .error == null)
   | .missing = ($params.vzdump_guests | ids) - [.guests[].id]
   # Guests without a log or an archive, each with the earliest time at which it is known to have been on this node.
@@ -119,8 +124,11 @@ rules:
     state: crit
     say: '"no backup of guest \(.missing | join(", "))"'
 items: |
+  def guest($id): {name: "guest \($id)", id: "guest/\($id)"};
   .limit as $limit
-  | [select(.read) | .guests[] | {name: "guest \(.id)"} + if .failed then crit("failed: \(.why[:160])")
+  # Without a time, a backup may still exist on another storage: each run overwrites the log.
+  | [select(.read) | .guests[] | guest(.id) + {guest: .name, by: "vzdump", last: .at, days, size}
+     + if .failed then crit("failed: \(.why[:160])")
        # A running backup locks its guest, except at its very start and end.
        elif .result == "Starting" and $now - .logged > (if .unlocked then 3600 else $limit end) then
          crit("the last backup did not finish")
@@ -128,8 +136,17 @@ items: |
        elif .at == null then crit(if .lost then "its archive is missing" else "its log shows no finished backup" end)
        elif .template then ok("template, backed up \(.at | todate)")
        else backup_age(.at; $limit; $now) end]
-  + [select(.read and .guests != []) | .waiting | to_entries[] | {name: "guest \(.key)"}
+  + [select(.read and .guests != []) | .waiting | to_entries[] | guest(.key) + {last: "never"}
      + if $now - .value > $limit then warn("never backed up on this node") else ok("waits for its first backup") end]
+  + [select(.read) | .missing[] | guest(.) + {by: "vzdump", last: "never", told: true} + crit("no backup")]
+  | map(.backup = .last)
+columns:
+  - {name: guest, position: 5, help: the name of the guest}
+  - {name: by, position: 35, help: what makes the backups}
+  - {name: last, unit: time, position: 20, help: "when the newest backup was made, or a job last ran"}
+  - {name: days, unit: days, position: 30, help: the days of the last two weeks that have a backup}
+  - {name: size, unit: bytes, position: 40, help: the size of the newest backup}
+  - {name: backup, unit: time, view: guests, position: 60, help: when the newest backup of the guest was made}
 ok: >
   if .guests == [] then "no guest on this node needs a backup"
   else "\(.guests | length | count_text("guest"; "guests")) backed up"

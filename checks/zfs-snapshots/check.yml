@@ -5,9 +5,9 @@ about: >
   How old the newest snapshot of each dataset is, for datasets that have any and for those that must have one.
 applies: {tags: [zfs-snapshots]}
 every: 15m
-pane: backups
+view: backups
 params:
-  zfs_snapshot_hours: {type: number, unit: hours, default: 26, help: how old the newest snapshot may be}
+  zfs_snapshot_hours: {type: number, unit: hours, default: 26, metric: age, help: how old the newest snapshot may be}
   zfs_datasets: {type: list, help: datasets that must have snapshots}
   zfs_snapshot_ignore: {type: list,
     help: "datasets whose old snapshots are kept on purpose, and pools that may be away"}
@@ -36,8 +36,11 @@ facts: |
      denied: (.snapshots.stderr | ascii_downcase | contains("permission denied")),
      snapshots: ($all | length), missing: (($params.zfs_datasets | list) - [$all[].dataset]),
      limit: ($params.zfs_snapshot_hours * 3600),
-     datasets: [$all | group_by(.dataset)[] | {name: .[0].dataset, newest: (map(.at) | max)}
+     datasets: [$all | group_by(.dataset)[] | {name: .[0].dataset, newest: (map(.at) | max),
+         days: (map(.at) | backup_days)}
        | select(.name | one_of($params.zfs_snapshot_ignore) | not)]}
+  # Facts that are too large are not kept, and the pools would be forgotten.
+  | if (.datasets | length) > 100 then .datasets |= map(del(.days)) else . end
 rules:
   - when: .failed != null and (.denied | not)
     state: crit
@@ -57,7 +60,15 @@ rules:
   - when: .snapshots > 0 and .datasets == []
     state: unknown
     say: '"all datasets are ignored: check zfs_snapshot_ignore"'
-items: '.limit as $limit | [.datasets[] | {name} + backup_age(.newest; $limit; $now)]'
+items: |
+  .limit as $limit
+  | [(.datasets[] | {name, last: .newest, days} + backup_age(.newest; $limit; $now)),
+     (select(.snapshots > 0) | .missing[] | {name: tostring, last: "never", told: true} + crit("no snapshot"))
+     | .by = "zfs"]
+columns:
+  - {name: by, position: 35, help: what makes the backups}
+  - {name: last, unit: time, position: 20, help: "when the newest backup was made, or a job last ran"}
+  - {name: days, unit: days, position: 30, help: the days of the last two weeks that have a backup}
 ok: >
   "\(.snapshots | count_text("snapshot"; "snapshots")) of \(.datasets | length
     | count_text("dataset"; "datasets")), the newest of each less than \(.limit | age_text) old"

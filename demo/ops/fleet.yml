@@ -8,7 +8,11 @@ hosts:
     replay: hosts/gw
     tags: [linux, wireguard]
   pve1: {transport: replay, replay: hosts/pve1, tags: [linux, proxmox, cluster]}
-  pve2: {transport: replay, replay: hosts/pve2, tags: [linux, proxmox, cluster]}
+  pve2:
+    transport: replay
+    replay: hosts/pve2
+    tags: [linux, proxmox, cluster]
+    without: [proxmox-backup-jobs] # pve1 reports them for the whole cluster
   qnet: {transport: replay, replay: hosts/qnet, tags: [linux]}
   pbs:
     transport: replay
@@ -18,8 +22,9 @@ hosts:
   nas:
     transport: replay
     replay: hosts/nas
-    tags: [linux, zfs, restic, ups]
-    params: {restic_repo: /mnt/restic, restic_password_file: /etc/restic/password, backup_hours: 24, ups: [rack]}
+    tags: [linux, zfs, restic, ups, tls]
+    params: {restic_repo: /mnt/restic, restic_password_file: /etc/restic/password, backup_hours: 24, ups: [rack],
+      tls_endpoints: [nas.example.org]}
   dns1: {transport: replay, replay: hosts/dns1, tags: [linux, pihole]}
   dns2:
     transport: replay
@@ -32,7 +37,8 @@ hosts:
   web1:
     transport: replay
     replay: hosts/web1
-    tags: [linux, containers]
+    tags: [linux, containers, tls]
+    params: {tls_endpoints: [www.example.org]}
     labels: [web]
   web2:
     transport: replay
@@ -42,7 +48,8 @@ hosts:
   git:
     transport: replay
     replay: hosts/git
-    tags: [linux, containers]
+    tags: [linux, containers, tls]
+    params: {tls_endpoints: [git.example.org]}
   ci1: {transport: replay, replay: hosts/ci1, tags: [linux]}
   ci2:
     transport: replay

@@ -4,6 +4,6 @@ rules:
   # The demo must not learn of real hosts.
   - {name: the demo stays a demo, kinds: [reference], paths: [fleet.yml, policy.yml], action: forbid}
   - {name: sudoers, kinds: [file], paths: ["/etc/sudoers.d/*"], action: typed}
-  - {name: everyday work, kinds: [file, unit, reference], action: approve}
+  - {name: everyday work, kinds: [file, unit, container, reference], action: approve}
 limits:
   - {name: the cluster stays up, tags: [cluster], keep_quorum: 0}

@@ -19,6 +19,7 @@
 #include "estate/finding.h"
 #include "judge/compare/types.h"
 #include "judge/worker/oneshot.h"
+#include "model/finding/values.h"
 #include "model/fleet/check.h"
 
 struct tester {
@@ -77,6 +78,32 @@ static struct doc *metrics_of(const struct finding *f)
 	return map;
 }
 
+/* The values as a check gives them: a number, a text, or a map of both. */
+static struct doc *values_of(const char *values)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+	struct doc *map = doc_new_map();
+	struct value v;
+
+	strs_split(&lines, values ? values : "", '\n');
+	for (size_t i = 0; i < lines.n; i++) {
+		lines.v[i][strcspn(lines.v[i], "\t")] = '\0';
+		if (values_get(values, lines.v[i], &v))
+			doc_set(map, lines.v[i], value_to_doc(&v));
+	}
+	return map;
+}
+
+static struct doc *item_values_of(const struct finding *f)
+{
+	struct doc *map = doc_new_map();
+
+	for (size_t i = 0; i < f->item_count; i++)
+		if (f->items[i].values)
+			doc_set(map, f->items[i].name, values_of(f->items[i].values));
+	return map;
+}
+
 static struct doc *diff_of(const struct finding *f)
 {
 	struct doc *list = doc_new_list();
@@ -98,6 +125,7 @@ static struct doc *diff_of(const struct finding *f)
 static struct doc *outcome(const struct finding *f)
 {
 	struct doc *d = doc_new_map(), *facts = NULL;
+	CLEANUP(doc_freep) struct doc *columns = item_values_of(f);
 	char until[TIME_RFC3339];
 
 	doc_set_str(d, "state", finding_state_name(f->state));
@@ -106,6 +134,10 @@ static struct doc *outcome(const struct finding *f)
 	doc_set_str(d, "summary", f->summary);
 	if (f->item_count)
 		doc_set(d, "items", finding_items_to_doc(f));
+	if (doc_len(columns))
+		doc_set(d, "columns", TAKE(columns));
+	if (f->values)
+		doc_set(d, "host_columns", values_of(f->values));
 	if (f->metric_count)
 		doc_set(d, "metrics", metrics_of(f));
 	if (f->diff)
@@ -126,10 +158,11 @@ static bool holds_secret(const struct judge_answer *a, const char *secret)
 	const struct finding *f = &a->finding;
 
 	if ((f->summary && strstr(f->summary, secret)) || (f->facts && strstr(f->facts, secret)) ||
-		(f->diff && strstr(f->diff, secret)))
+		(f->diff && strstr(f->diff, secret)) || (f->values && strstr(f->values, secret)))
 		return true;
 	for (size_t i = 0; i < f->item_count; i++)
-		if (strstr(f->items[i].text, secret) || strstr(f->items[i].name, secret))
+		if (strstr(f->items[i].text, secret) || strstr(f->items[i].name, secret) ||
+			(f->items[i].values && strstr(f->items[i].values, secret)))
 			return true;
 	for (size_t i = 0; i < a->sample_count; i++)
 		if (strstr(a->samples[i].out, secret) || strstr(a->samples[i].err, secret))

@@ -13,9 +13,8 @@ extern const struct cmd_row *const cmd_table[];
 extern const int cmd_count;
 extern const char *const cmd_group_title[GROUP_HIDDEN];
 
-/* Run the command line. The caller passes the cockpit, so that src/cmd does not depend on the UI.
- */
-int cmd_main(int argc, char **argv, cockpit_fn *cockpit, settings_check_fn *check_settings);
+/* Run the command line. */
+int cmd_main(int argc, char **argv, const struct cmd_ui *ui);
 
 /* Split argv into row, options and args. `out` borrows from argv; finish it even after a failure.
  * A group alone gives no row, and stays in `args`. Fails with ERR_INPUT. */

@@ -65,19 +65,18 @@ static int print_entry(int at, const char *title)
 	return at;
 }
 
-/* The table ends with `help`, which has the last line, and the hidden commands. */
+/* The table ends with `help`, which needs no line, and the hidden commands. */
 static void print_overview(void)
 {
 	enum cmd_group last = GROUP_HIDDEN;
 
-	puts("usage: opsdeck [--repo DIR] [--read-only] [--theme NAME] [--version] [COMMAND]");
+	puts("usage: opsdeck [--repo DIR] [--read-only] [COMMAND [-h]] (none: the cockpit)");
 	for (int i = 0; cmd_table[i]->run != run_help;) {
 		enum cmd_group group = cmd_table[i]->group;
 
 		i = print_entry(i, group == last ? "" : cmd_group_title[group]);
 		last = group;
 	}
-	puts("Without a command, opsdeck opens the cockpit. See also `opsdeck help COMMAND`.");
 }
 
 /* ---- a group ---- */

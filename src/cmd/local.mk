@@ -50,6 +50,7 @@ libcore_a_SOURCES += \
 	src/cmd/show/demo.c \
 	src/cmd/show/diff.c \
 	src/cmd/show/findings.c \
+	src/cmd/show/get.c \
 	src/cmd/show/history.c \
 	src/cmd/show/logs.c \
 	src/cmd/show/metrics.c \

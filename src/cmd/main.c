@@ -21,10 +21,10 @@ static int run(struct cmd *c, struct err *e)
 	c->self = self_path();
 	if ((!c->row || c->row->needs_paths) && cmd_place(c, e))
 		return -1;
-	return c->row ? c->row->run(c, e) : c->cockpit(c, e);
+	return c->row ? c->row->run(c, e) : c->ui->cockpit(c, e);
 }
 
-int cmd_main(int argc, char **argv, cockpit_fn *cockpit, settings_check_fn *check_settings)
+int cmd_main(int argc, char **argv, const struct cmd_ui *ui)
 {
 	struct cmd c;
 	struct err e = {0};
@@ -32,8 +32,7 @@ int cmd_main(int argc, char **argv, cockpit_fn *cockpit, settings_check_fn *chec
 
 	setlocale(LC_CTYPE, "");
 	rc = cmd_parse(&c, argc, argv, &e);
-	c.cockpit = cockpit;
-	c.check_settings = check_settings;
+	c.ui = ui;
 	if (!rc)
 		rc = run(&c, &e);
 	cmd_finish(&c);

@@ -10,6 +10,7 @@
 	X(setup)                                                                                   \
                                                                                                    \
 	X(status)                                                                                  \
+	X(get)                                                                                     \
 	X(diff)                                                                                    \
 	X(logs)                                                                                    \
 	X(history)                                                                                 \

@@ -80,10 +80,11 @@ static int look(struct buf *out, const struct host *h, const struct strs *lines,
 		CLEANUP_FREE char *show = NULL;
 
 		strs_split(&words, lines->v[i], ' ');
-		if (!str_eq(words.v[0], KIND_FILE) && !str_starts(lines->v[i], "unit re"))
+		if (!str_eq(words.v[0], KIND_FILE) && !str_starts(lines->v[i], "unit re") &&
+			!str_starts(lines->v[i], "container restart "))
 			return err_set(e, ERR_REFUSED,
 				"the demo runs no commands: it only changes files and restarts "
-				"services");
+				"services and containers");
 		buf_adds(out, "step\n");
 		if (str_eq(words.v[0], KIND_FILE)) {
 			look_at_file(out, h->name, words.v[2]);

@@ -18,6 +18,7 @@
 #include "estate/sudo/sudoers.h"
 
 #define DAY_MS 86400000
+#define STORY_BEGINS_MS INT64_C(1794268800000) /* 10 November 2026 */
 #define SUDOERS "/etc/sudoers"
 
 char *world_path(const char *host, const char *path)
@@ -59,8 +60,16 @@ static void add_disk(struct buf *out, double share)
 	buf_addf(out, "%.0f %.0f %.0f %.0f%%", kib, kib * share, kib * (1 - share), 100 * share);
 }
 
+/* Hosts booted up to 80 days before the story begins. */
+static double uptime(const char *host, int64_t now_ms)
+{
+	return floor((double)(now_ms - STORY_BEGINS_MS) / 1000 +
+		     (wave(host, "boot", 0, 0) - 0.2) * 160 * 86400);
+}
+
 static void add_value(struct buf *out, const char *name, const char *host, int64_t now_ms)
 {
+	double up = uptime(host, now_ms), busy = wave(host, "load", 0, 0) / 4, mib;
 	char day[TIME_RFC3339];
 	int64_t ms;
 
@@ -73,6 +82,14 @@ static void add_value(struct buf *out, const char *name, const char *host, int64
 		add_disk(out, wave(host, name, wave(host, name, 0, 0) > 0.52 ? 0.02 : 0, now_ms));
 	} else if (str_starts(name, "full ") && time_parse(name + 5, &ms)) {
 		add_disk(out, fmin(1, 1 - 0.009 * (double)(ms - now_ms) / DAY_MS));
+	} else if (str_eq(name, "uptime")) {
+		buf_addf(out, "%.0f", up);
+	} else if (str_eq(name, "ticks")) {
+		buf_addf(out, "%.0f 0 0 %.0f 0 0 0 0", 400 * up * busy, 400 * up * (1 - busy));
+	} else if (str_starts(name, "usage ")) {
+		mib = strtod(name + 6, NULL);
+		buf_addf(out, "%.0f %.0f", up * mib * 40,
+			mib * (1 << 20) * (0.9 + wave(host, name, 0.2, now_ms) / 4));
 	} else if (str_starts(name, "daily ") && duration_parse(name + 6, &ms)) {
 		time_format(day, now_ms - (now_ms - ms) % DAY_MS);
 		buf_add(out, day, strlen(day) - 1);
@@ -83,19 +100,31 @@ static void add_value(struct buf *out, const char *name, const char *host, int64
 	}
 }
 
-static int put_sample(
-	const struct world *w, const char *host, const char *path, const char *text, struct err *e)
+static void add_sample(struct buf *out, const char *text, const char *host, int64_t now_ms)
 {
-	CLEANUP(buf_finish) struct buf out = {0};
 	const char *start, *end;
 
 	for (; (start = strstr(text, "${")) && (end = strchr(start, '}')); text = end + 1) {
 		CLEANUP_FREE char *name = xstrndup(start + 2, (size_t)(end - start - 2));
+		CLEANUP_FREE char *line = xstrndup(end + 1, strcspn(end + 1, "\n"));
 
-		buf_add(&out, text, (size_t)(start - text));
-		add_value(&out, name, host, clock_wall(w->clock));
+		buf_add(out, text, (size_t)(start - text));
+		add_value(out, name, host, now_ms);
+		if (!str_starts(name, "repeat "))
+			continue;
+		for (long day = strtol(name + 7, NULL, 10); day > 0; day--)
+			add_sample(out, line, host, now_ms - day * DAY_MS);
+		end += strlen(line);
 	}
-	buf_adds(&out, text);
+	buf_adds(out, text);
+}
+
+static int put_sample(
+	const struct world *w, const char *host, const char *path, const char *text, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf out = {0};
+
+	add_sample(&out, text, host, clock_wall(w->clock));
 	return put(path, buf_str(&out), 0600, e);
 }
 

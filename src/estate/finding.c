@@ -2,6 +2,7 @@
 
 #include "estate/finding.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "base/clock.h"
@@ -10,6 +11,7 @@
 #include "codec/json.h"
 #include "model/finding/finding.h"
 #include "model/finding/sample.h"
+#include "model/finding/values.h"
 #include "model/snapshot.h"
 
 struct doc *time_to_doc(long long ms)
@@ -35,6 +37,22 @@ struct doc *finding_items_to_doc(const struct finding *f)
 		doc_push(list, d);
 	}
 	return list;
+}
+
+struct doc *value_to_doc(const struct value *v)
+{
+	bool whole = fabs(v->number) < 1e15 && v->number == floor(v->number);
+	struct doc *number, *both;
+
+	if (isnan(v->number))
+		return v->len ? doc_new_strn(v->text, v->len) : doc_new_null();
+	number = whole ? doc_new_int((int64_t)v->number) : doc_new_real(v->number);
+	if (!v->len)
+		return number;
+	both = doc_new_map();
+	doc_set(both, "value", number);
+	doc_set(both, "text", doc_new_strn(v->text, v->len));
+	return both;
 }
 
 static struct doc *metrics_doc(const struct finding *f)

@@ -14,6 +14,7 @@ struct doc;
 struct finding;
 struct sample;
 struct transition;
+struct value;
 
 /* {host, check, state, condition, summary, at, since, every_seconds, added, removed, fingerprint,
  * items, metrics}; with `whole` also facts and diff. Times are RFC 3339, or null. */
@@ -23,6 +24,8 @@ struct doc *finding_to_doc(const struct finding *f, bool whole);
 struct doc *sample_to_doc(const struct sample *s, size_t max);
 /* [{name, state, text}, ...] */
 struct doc *finding_items_to_doc(const struct finding *f);
+/* A number, a text, {value, text} if it has both, or null. */
+struct doc *value_to_doc(const struct value *v);
 /* {at, host, check, from, to, summary, cause} */
 struct doc *transition_to_doc(const struct transition *t);
 /* RFC 3339, or null for 0. */

@@ -12,6 +12,8 @@ libcore_a_SOURCES += \
 	src/estate/silences.c src/estate/silences.h \
 	src/estate/check/argv.c src/estate/check/argv.h \
 	src/estate/check/check.c src/estate/check/check.h \
+	src/estate/check/columns.c src/estate/check/columns.h \
+	src/estate/check/limits.c src/estate/check/limits.h \
 	src/estate/check/params.c src/estate/check/params.h \
 	src/estate/fleet/edit.c src/estate/fleet/edit.h \
 	src/estate/fleet/fit.c src/estate/fleet/fit.h \

@@ -2,6 +2,7 @@ libcore_a_SOURCES += \
 	src/model/outage.c src/model/outage.h \
 	src/model/snapshot.c src/model/snapshot.h \
 	src/model/summary.c src/model/summary.h \
+	src/model/table.c src/model/table.h \
 	src/model/finding/alert.c src/model/finding/alert.h \
 	src/model/finding/cause.c src/model/finding/cause.h \
 	src/model/finding/channel.c src/model/finding/channel.h \
@@ -11,9 +12,11 @@ libcore_a_SOURCES += \
 	src/model/finding/sample.c src/model/finding/sample.h \
 	src/model/finding/series.c src/model/finding/series.h \
 	src/model/finding/silence.c src/model/finding/silence.h \
+	src/model/finding/values.c src/model/finding/values.h \
 	src/model/fleet/agent_files.c src/model/fleet/agent_files.h \
 	src/model/fleet/as_root.c src/model/fleet/as_root.h \
 	src/model/fleet/check.c src/model/fleet/check.h \
+	src/model/fleet/column.c src/model/fleet/column.h \
 	src/model/fleet/hop.c src/model/fleet/hop.h \
 	src/model/fleet/host.c src/model/fleet/host.h \
 	src/model/fleet/hours.c src/model/fleet/hours.h \

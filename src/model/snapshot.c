@@ -23,6 +23,10 @@ static void check_clear(struct snap_check *c)
 	free(c->name);
 	free(c->title);
 	free(c->runbook);
+	free(c->view);
+	free(c->steps);
+	free(c->params);
+	columns_finish(&c->columns);
 }
 
 static void proposal_clear(struct snap_proposal *p)
@@ -62,7 +66,7 @@ void snapshot_free(struct snapshot *s)
 		check_clear(&s->checks[i]);
 	free(s->checks);
 	free(s->by_name);
-	free(s->panes);
+	free(s->check_of);
 	for (size_t i = 0; i < s->proposal_count; i++)
 		proposal_clear(&s->proposals[i]);
 	free(s->proposals);
@@ -79,7 +83,7 @@ static void set_fleet(struct snapshot *to, const struct snapshot *from)
 	to->findings = from->findings;
 	to->finding_count = from->finding_count;
 	to->finding_cap = from->finding_cap;
-	to->panes = from->panes;
+	to->check_of = from->check_of;
 	to->checks = from->checks;
 	to->check_count = from->check_count;
 	to->check_cap = from->check_cap;
@@ -212,6 +216,11 @@ const struct snap_proposal *snapshot_proposal(const struct snapshot *s, const ch
 		if (str_eq(s->proposals[i].id, id))
 			return &s->proposals[i];
 	return NULL;
+}
+
+enum pane snapshot_pane(const struct snapshot *s, size_t finding)
+{
+	return s->check_of[finding] ? s->check_of[finding]->pane : PANE_NONE;
 }
 
 void transition_finish(struct transition *t)

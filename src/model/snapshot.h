@@ -38,6 +38,8 @@ struct snap_host {
 
 struct snap_check { /* of the accepted catalogue */
 	char *name, *title, *runbook;
+	char *view, *steps, *params; /* as in struct check */
+	struct columns columns;
 	enum pane pane;
 	bool has_logs;
 };
@@ -101,8 +103,8 @@ struct snapshot {
 	int64_t oldest_ms;		    /* the oldest sample; 0 = none */
 	struct finding *findings;	    /* by host, then check name */
 	size_t finding_count, finding_cap;
-	uint8_t *panes;		 /* the enum pane of each finding */
-	struct finding *outages; /* see outage.h */
+	const struct snap_check **check_of; /* for each finding; NULL if its check is unknown */
+	struct finding *outages;	    /* see outage.h */
 	size_t outage_count;
 	struct snap_check *checks;
 	size_t check_count, check_cap;
@@ -140,6 +142,8 @@ const struct finding *snapshot_condition(
 	const struct snapshot *s, const struct snap_host *h, enum finding_condition c);
 const struct snap_check *snapshot_check(const struct snapshot *s, const char *name);
 const struct snap_proposal *snapshot_proposal(const struct snapshot *s, const char *id);
+/* The pane of the finding at this index. */
+enum pane snapshot_pane(const struct snapshot *s, size_t finding);
 
 /* A finding's change of state, for history and log. */
 struct transition {

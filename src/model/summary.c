@@ -64,8 +64,8 @@ static void update_host(struct snapshot *s, struct snap_host *h, int64_t now_ms)
 		update_finding(f, s, h, now_ms);
 		if (f->state == FINDING_OK)
 			continue;
-		if (s->panes[i] != PANE_DRIFT || !only_breaks_rules(f, now_ms))
-			worsen(&s->pane_states[s->panes[i]], f->state);
+		if (snapshot_pane(s, i) != PANE_DRIFT || !only_breaks_rules(f, now_ms))
+			worsen(&s->pane_states[snapshot_pane(s, i)], f->state);
 		worsen(&s->state, f->state);
 		if (h->state != FINDING_UNREACHABLE)
 			worsen(&h->state, f->state);

@@ -118,12 +118,13 @@ enum finding_state row_state(struct db_rows *q, int col);
 #define SQL_CAUSES SQL_DETAIL_IF_BAD("causes")
 #define SQL_DIFFERS SQL_DETAIL_IF_BAD("diff IS NOT NULL")
 
-#define FINDING_COL_COUNT 19
+#define FINDING_COL_COUNT 20
 #define FINDING_COLS                                                                               \
 	"j.host, j.check_name, j.state, j.cond, j.summary, j.metrics, j.items, j.added, "          \
 	"j.removed,"                                                                               \
 	" j.fingerprint, j.at_ms, j.since_ms, j.valid_until_ms, j.every_ms, "                      \
-	"j.waived, " SQL_ACKNOWLEDGED ", " SQL_IN_MAINTENANCE ", " SQL_CAUSES ", " SQL_DIFFERS
+	"j.waived, " SQL_ACKNOWLEDGED ", " SQL_IN_MAINTENANCE ", " SQL_CAUSES ", " SQL_DIFFERS     \
+	", j.host_values"
 /* Everything but facts and diff. The caller frees it with finding_finish. */
 void row_finding(struct db_rows *q, struct finding *out);
 

@@ -11,7 +11,7 @@
 #include "port/db/db.h"
 
 #define APPLICATION_ID 0x6f707364 /* "opsd": marks a database as ours */
-#define SCHEMA_VERSION 14	  /* raise it whenever a table changes */
+#define SCHEMA_VERSION 15	  /* raise it whenever a table changes */
 
 /*
  * Enums are stored by name, lists of names as lines, metrics and items as pack.h describes. For
@@ -36,13 +36,14 @@ static const char tables_core[] =
 	"CREATE INDEX host_behind ON host(behind);"
 	"CREATE INDEX host_seq ON host(seq);"
 	"CREATE TABLE checks(name TEXT PRIMARY KEY, title TEXT, runbook TEXT, pane TEXT,"
-	" has_logs INTEGER NOT NULL DEFAULT 0);"
+	" has_logs INTEGER NOT NULL, view_name TEXT, columns TEXT, steps TEXT, params TEXT);"
 	"CREATE TABLE finding(host TEXT NOT NULL, check_name TEXT NOT NULL, held INTEGER NOT NULL,"
 	" state TEXT NOT NULL, cond TEXT NOT NULL, summary TEXT, metrics TEXT, items TEXT,"
 	" added INTEGER NOT NULL, removed INTEGER NOT NULL, fingerprint TEXT,"
 	" at_ms INTEGER NOT NULL, since_ms INTEGER NOT NULL, valid_until_ms INTEGER NOT NULL,"
 	" every_ms INTEGER NOT NULL, streak INTEGER NOT NULL DEFAULT 0,"
 	" need INTEGER NOT NULL DEFAULT 0, cause TEXT, judged TEXT, waived TEXT,"
+	" host_values TEXT,"
 	" PRIMARY KEY(host, held, check_name)) WITHOUT ROWID;"
 	"CREATE INDEX finding_pending ON finding(at_ms) WHERE held=1;"
 	"CREATE TABLE detail(host TEXT NOT NULL, check_name TEXT NOT NULL, held INTEGER NOT NULL,"

@@ -7,27 +7,35 @@
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "codec/doc.h"
+#include "codec/yaml.h"
+#include "estate/check/columns.h"
 #include "estate/fleet/fleet.h"
 #include "store/write.h"
 
 #define CHECKS 20
 #define EVERY_MS 3600000
 #define HOST_MS 20
+#define HOST_COLUMN(name) "columns: [{name: " name ", unit: ratio, view: fleet, value: ., help: h}]"
 
 static const struct {
 	const char *name, *metric;
-	enum pane pane;
+	const char *table; /* what its check.yml would say about tables */
 	size_t items;
 } kinds[CHECKS] = {
-	{.name = "load", .metric = "load1"},
-	{.name = "memory", .metric = "memory"},
-	{.name = "disk", .metric = "disk /", .items = 2},
-	{.name = "containers", .pane = PANE_CONTAINERS, .items = 3},
-	{.name = "restic", .pane = PANE_BACKUPS, .items = 1},
+	{"load", "load1", HOST_COLUMN("load"), 0},
+	{"memory", "memory", HOST_COLUMN("memory"), 0},
+	{"disk", "disk /", HOST_COLUMN("disk"), 2},
+	{"containers", NULL,
+		"columns: [{name: cpu, unit: ratio, help: h}, {name: memory, unit: bytes, help: h},"
+		" {name: image, help: h}]",
+		3},
+	{"restic", NULL, "view: backups", 1},
 };
 
 struct estate {
@@ -62,11 +70,16 @@ static void put_finding(struct estate *s, const char *host, int check, long dice
 			(struct metric){.name = xstrdup(kinds[check].metric),
 				.unit = xstrdup("ratio"),
 				.value = (double)(dice % 90) / 100};
+	if (kinds[check].metric)
+		f.values = xasprintf("%s\t%g\t\n", f.check, f.metrics[0].value);
 	for (size_t i = 0; i < kinds[check].items; i++)
 		*ARR_ADD(f.items, f.item_count, f.item_cap) =
 			(struct finding_item){.name = xasprintf("item%zu", i),
 				.state = i ? FINDING_OK : f.state,
-				.text = xstrdup(f.summary)};
+				.text = xstrdup(f.summary),
+				.values = xasprintf("id\t\t%s/%zu\ncpu\t0.%02ld\t\nmemory\t%ld\t\n"
+						    "image\t\timage:%zu\n",
+					host, i, dice % 100, random(), i)};
 	must(s, store_put_finding(s->store, &f, 1, 1, NULL, NULL, 0, &s->e));
 	finding_finish(&f);
 }
@@ -119,6 +132,20 @@ static void sweep(struct estate *s, long long hosts)
 	}
 }
 
+static void make_check(struct estate *s, int i)
+{
+	const char *text = kinds[i].table ? kinds[i].table : "{}";
+	CLEANUP(doc_freep) struct doc *table = NULL;
+
+	s->checks[i] = (struct check){
+		.name = kinds[i].name ? xstrdup(kinds[i].name) : xasprintf("check%d", i),
+		.title = xstrdup("A check"),
+		.everywhere = true,
+		.every_ms = EVERY_MS};
+	must(s, yaml_read(&table, text, strlen(text), "check", &s->e));
+	must(s, columns_read(&(struct load){.name = "check", .e = &s->e}, table, &s->checks[i]));
+}
+
 int main(int argc, char **argv)
 {
 	struct estate s = {0};
@@ -129,12 +156,7 @@ int main(int argc, char **argv)
 		return 2;
 	}
 	for (int i = 0; i < CHECKS; i++)
-		s.checks[i] = (struct check){
-			.name = kinds[i].name ? xstrdup(kinds[i].name) : xasprintf("check%d", i),
-			.title = xstrdup("A check"),
-			.pane = kinds[i].pane,
-			.everywhere = true,
-			.every_ms = EVERY_MS};
+		make_check(&s, i);
 	must(&s, store_open(&s.store, argv[2], clock_system(), &s.e));
 	must(&s, store_sweep_start(s.store, (int)hosts, &s.e));
 	if (str_eq(argv[1], "fill"))

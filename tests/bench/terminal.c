@@ -1,6 +1,7 @@
 /*
  * terminal TEXT SECONDS COMMAND...: runs a program on a pseudo-terminal of 120x40, waits for TEXT,
  * presses the down key, and leaves it alone for SECONDS. Prints one line of figures; see `screen`.
+ * $KEYS are typed as soon as TEXT is there.
  * A key is answered when the program has read it, has sent something, and sleeps again.
  */
 #include "config.h"
@@ -109,12 +110,15 @@ static int leave_alone(struct run *r, double for_ms)
 
 static void measure_start(struct run *r, const char *text)
 {
+	const char *keys = getenv("KEYS");
 	double cpu;
 
 	while (!memmem(buf_str(&r->out), r->out.len, text, strlen(text)))
 		if (!receive(r, PATIENCE_MS))
 			give_up(r, "the text never came");
 	printf(" %7.1f", ms(r->cpu));
+	if (keys && write(r->fd, keys, strlen(keys)) < 0)
+		give_up(r, "cannot send the keys");
 	do { /* it may go on reading */
 		cpu = ms(r->cpu);
 		leave_alone(r, 100);

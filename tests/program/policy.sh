@@ -30,7 +30,7 @@ for name in daily never; do
 title: Backup $name
 about: How old a backup is, from a file.
 applies: {tags: [saved]}
-pane: backups
+view: backups
 commands:
   age: {argv: [/usr/bin/cat, $tmp/$name], read: {kind: lines, empty: true}}
 facts: '{age: (.age.value[0] | num)}'

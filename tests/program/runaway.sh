@@ -27,7 +27,7 @@ has "$("$opsdeck" proposal list --all --json)" '"replaced by P-5"'
 
 step="the first screen"
 cockpit 'wait-for the disk is on fire;wait-for 13 waiting'
-is "$(printf '%s\n' "$said" | grep -oE 'P-[0-9]+|\+11 ' | paste -sd' ')" "P-1 P-2 +11 "
+is "$(printf '%s\n' "$said" | grep -oE '│   (P-[0-9]+|\+11 )' | sed 's/^│ *//' | paste -sd' ')" "P-1 P-2 +11 "
 has "$said" "files"
 lacks "$said" URGENT
 

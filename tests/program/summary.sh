@@ -28,7 +28,7 @@ cat >checks/dump/check.yml <<'END'
 title: Dumps
 about: Whether the dump can be read.
 applies: everywhere
-pane: backups
+view: backups
 commands:
   log: {argv: [/bin/cat, /var/log/dump], read: lines}
 facts: .log.value

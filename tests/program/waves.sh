@@ -40,7 +40,7 @@ cat >checks/quorum/check.yml <<END
 title: Quorum
 about: The file of n1 says how many votes the cluster can lose.
 applies: {tags: [cluster]}
-pane: quorum
+view: quorum
 commands:
   spare: {argv: [/usr/bin/cat, $tmp/n1/f], read: lines}
 facts: '{spare: (.spare.value[0] | num)}'

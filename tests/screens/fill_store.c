@@ -16,6 +16,8 @@
 #include "codec/diff.h"
 #include "codec/doc.h"
 #include "codec/json.h"
+#include "codec/yaml.h"
+#include "estate/check/columns.h"
 #include "estate/fleet/fleet.h"
 #include "estate/proposal/review.h"
 #include "model/proposal/review.h"
@@ -48,20 +50,27 @@ static const char *const hosts[] = {"pve1", "pve2", "nas", "media", "web1", "web
 
 static const struct {
 	const char *name, *title, *runbook;
-	enum pane pane;
-	const char *only; /* hosts that have it, separated by blanks; NULL: all */
+	const char *table; /* what its check.yml would say about tables */
+	const char *only;  /* hosts that have it, separated by blanks; NULL: all */
 } checks[] = {
-	{"backups", "Backups", "backups", PANE_BACKUPS, "nas pve1 dns1 db1"},
-	{"containers", "Containers", "containers", PANE_CONTAINERS, "media web1 app1"},
-	{"disk", "Disk space and inodes", "disk", PANE_NONE, NULL},
-	{"load", "Load", "load", PANE_NONE, "web2 web3"},
-	{"memory", "Memory", "memory", PANE_NONE, "web2 web3"},
-	{"ports", "Listening ports", "ports", PANE_NONE, NULL},
-	{"quorum", "Cluster quorum", "quorum", PANE_QUORUM, "pve1 pve2"},
-	{"reachable", "Reachable over SSH", "reachable", PANE_NONE, NULL},
-	{"services", "Services", "services", PANE_NONE, NULL},
-	{"sshd", "SSH daemon settings", "sshd", PANE_NONE, NULL},
-	{"sudoers", "Sudoers drop-ins", "sudoers-drift", PANE_NONE, NULL},
+	{"backups", "Backups", "backups", "view: backups", "nas pve1 dns1 db1"},
+	{"containers", "Containers", "containers",
+		"columns: [{name: memory, unit: bytes, help: its memory}]\n"
+		"steps: [{container: '{item}', do: restart}]",
+		"media web1 app1"},
+	{"disk", "Disk space and inodes", "disk",
+		"columns: [{name: disk, unit: ratio, view: fleet, value: ., help: the fullest}]",
+		NULL},
+	{"load", "Load", "load", "{}", "web2 web3"},
+	{"memory", "Memory", "memory",
+		"columns: [{name: memory, unit: ratio, view: fleet, value: ., help: in use}]",
+		"web2 web3"},
+	{"ports", "Listening ports", "ports", "{}", NULL},
+	{"quorum", "Cluster quorum", "quorum", "view: quorum", "pve1 pve2"},
+	{"reachable", "Reachable over SSH", "reachable", "{}", NULL},
+	{"services", "Services", "services", "view: services", NULL},
+	{"sshd", "SSH daemon settings", "sshd", "{}", NULL},
+	{"sudoers", "Sudoers drop-ins", "sudoers-drift", "view: sudo", NULL},
 };
 
 #define CHECK_COUNT (sizeof checks / sizeof *checks)
@@ -99,11 +108,11 @@ static void fill_fleet(struct fill *f)
 	for (size_t k = 0; k < CHECK_COUNT; k++) {
 		struct check *c =
 			ARR_ADD(catalogue.checks, catalogue.check_count, catalogue.check_cap);
+		CLEANUP(doc_freep) struct doc *table = NULL;
 
 		*c = (struct check){.name = xstrdup(checks[k].name),
 			.title = xstrdup(checks[k].title),
 			.runbook = xstrdup(checks[k].runbook),
-			.pane = checks[k].pane,
 			.everywhere = !checks[k].only,
 			.every_ms = MINUTE,
 			.fail_after = 1,
@@ -111,6 +120,8 @@ static void fill_fleet(struct fill *f)
 			.body = xstrdup("{}"),
 			.digest = xstrdup(""),
 			.about = xstrdup("")};
+		must(yaml_read(&table, checks[k].table, strlen(checks[k].table), c->name, &e), &e);
+		must(columns_read(&(struct load){.name = c->name, .e = &e}, table, c), &e);
 		if (checks[k].only)
 			strs_add(&c->tags, checks[k].name);
 	}
@@ -268,6 +279,7 @@ static void put_panes(struct fill *f)
 		.summary = xstrdup("jellyfin restarts")};
 	add_item(&x, "jellyfin", FINDING_CRIT, "7 restarts in 10m");
 	add_item(&x, "sonarr", FINDING_OK, "up 3d");
+	x.items[1].values = xstrdup("memory\t3e8\t\n");
 	add_item(&x,
 		"caf\xc3\xa9\xe2\x80\xae"
 		"evil",
@@ -278,6 +290,7 @@ static void put_panes(struct fill *f)
 		.state = FINDING_WARN,
 		.summary = xstrdup("anubis is unhealthy")};
 	add_item(&x, "anubis", FINDING_WARN, "unhealthy");
+	x.items[0].values = xstrdup("memory\t4e7\t\n");
 	put(f, &x, 3 * MINUTE, NULL, 0);
 }
 
@@ -289,6 +302,7 @@ static void put_disk(struct fill *f)
 		.summary = xstrdup("/ is 91% full")};
 	struct metric *m;
 
+	x.values = xstrdup("disk\t0.91\t/\n");
 	add_item(&x, "/", FINDING_WARN, "91% of 62 GiB");
 	add_item(&x, "/srv", FINDING_OK, "40% of 8 TiB");
 	m = ARR_ADD(x.metrics, x.metric_count, x.metric_cap);
@@ -305,6 +319,7 @@ static void put_metric(struct fill *f, const char *host, const char *check, cons
 {
 	struct finding x = {.host = xstrdup(host), .check = xstrdup(check)};
 
+	x.values = xasprintf("%s\t%g\t\n", check, value);
 	*ARR_ADD(x.metrics, x.metric_count, x.metric_cap) =
 		(struct metric){.name = xstrdup(name), .unit = xstrdup("ratio"), .value = value};
 	put(f, &x, age, NULL, 0);

@@ -77,7 +77,7 @@ shows "edit: this cockpit is read-only"
 leave
 
 step="the clipboard, directly and through tmux and screen"
-is_copied() { case $(terminal show-buffer 2>&1) in *"  far  "*Z) ;; *) return 1 ;; esac }
+is_copied() { case $(terminal show-buffer 2>&1) in *"  far  jump host"*) ;; *) return 1 ;; esac }
 for through in "" "tmux -u -S $tmp/inner -f /dev/null new-session" "screen -U -c /dev/null"; do
 	cockpit "TMUX= TERM=xterm-256color $through $opsdeck"
 	terminal set-buffer none
@@ -100,7 +100,7 @@ keys ,
 shows "no earlier view"
 shows "everything matches its reference"
 keys Z
-shows "+1 −1"
+shows "+1 -1"
 
 step="a click selects a row, and another opens it"
 click() { keys -l "$(printf '\033[<0;%d;%dM\033[<0;%d;%dm' "$1" "$2" "$1" "$2")"; }

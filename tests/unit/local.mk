@@ -67,6 +67,7 @@ UNIT_TESTS = \
 	tests/unit/model/test_model \
 	tests/unit/auth/test_permissions \
 	tests/unit/model/test_summary \
+	tests/unit/model/test_table \
 	tests/unit/notify/deliver/test_outbox \
 	tests/unit/notify/deliver/test_payload \
 	tests/unit/notify/test_alert_cases \

@@ -82,6 +82,7 @@ struct app {
 	/* Each of these is private to the module of its name. ui_new creates them. */
 	struct connection *connection;
 	struct keyboard *keyboard;
+	struct menu *menu; /* or NULL */
 	struct prompt *prompt;
 	struct settings *settings; /* or NULL */
 	struct trail *trail;

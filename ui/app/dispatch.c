@@ -97,6 +97,16 @@ bool app_offers(struct app *a, enum action_id action)
 	return is_offered(&c);
 }
 
+const char *app_hint(struct app *a, enum action_id action)
+{
+	struct call c = call_for(a, action);
+	const struct open_page *top = app_top(a);
+	const char *usual =
+		handlers[action]->hint ? handlers[action]->hint(&c) : action_table[action].hint;
+
+	return top->class->hint ? top->class->hint(top->state, action, usual) : usual;
+}
+
 void app_act(struct app *a, enum action_id action)
 {
 	const struct handler *handler = handlers[action];

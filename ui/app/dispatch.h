@@ -12,5 +12,7 @@ unsigned app_contexts(struct app *a);
 const char *app_forbidden(struct app *a, enum action_id action);
 /* True if the action would do anything to what is selected. */
 bool app_offers(struct app *a, enum action_id action);
+/* The word for the action in the footer; a constant. */
+const char *app_hint(struct app *a, enum action_id action);
 
 #endif

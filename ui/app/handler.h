@@ -30,6 +30,8 @@ struct handler {
 	bool (*offered)(const struct call *c);
 	/* The error for a key that is not offered. NULL: run it anyway. */
 	const char *refusal;
+	/* Its word in the footer, if that depends on what is selected. */
+	const char *(*hint)(const struct call *c);
 };
 
 #define X(id, name, keys, contexts, access, handler_, ...) extern const struct handler handler_;

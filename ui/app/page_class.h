@@ -45,6 +45,8 @@ struct page_class {
 	/* Write the line below the page: what to do next. By default, the status of the selected
 	 * row. */
 	void (*status)(struct app *a, void *state, struct buf *out);
+	/* Return the word for an action in the footer instead of `usual`; NULL leaves it out. */
+	const char *(*hint)(void *state, enum action_id action, const char *usual);
 };
 
 #endif

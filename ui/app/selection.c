@@ -2,7 +2,12 @@
 
 #include "ui/app/selection.h"
 
+#include <string.h>
+
 #include "base/mem.h"
+#include "estate/check/limits.h"
+#include "estate/fleet/fleet.h"
+#include "store/read.h"
 
 bool app_has_marks(struct app *a)
 {
@@ -89,6 +94,23 @@ bool call_has_drift(const struct call *c)
 
 	return f && f->condition != CONDITION_CHECKING &&
 	       (f->state == FINDING_DRIFT || f->differs || f->added || f->removed);
+}
+
+void app_limits(struct app *a, struct check_limits *out, const char *host, const char *check)
+{
+	const struct snap_check *c = snapshot_check(a->snap, check);
+	CLEANUP_FREE char *text = NULL;
+	struct fleet *fleet;
+
+	*out = (struct check_limits){0};
+	if (!c || !c->params || !a->reader ||
+		reader_doc(a->reader, subject_table[SUBJECT_FLEET_FILE].document, "fleet.yml",
+			&text, NULL) ||
+		fleet_read(&fleet, text, strlen(text), "fleet.yml", NULL))
+		return;
+	if (fleet_host(fleet, host))
+		check_limits_read(out, c->params, fleet_host(fleet, host)->params);
+	fleet_free(fleet);
 }
 
 void targets_finish(struct targets *t)

@@ -17,6 +17,11 @@ const struct finding *app_finding(struct app *a, const struct subject *s);
 /* True if the selected finding differs from its reference. */
 bool call_has_drift(const struct call *c);
 
+struct check_limits;
+/* The limits of a check on a host, from the accepted fleet.yml; none if it cannot be read. Free
+ * them with check_limits_finish. */
+void app_limits(struct app *a, struct check_limits *out, const char *host, const char *check);
+
 struct targets {
 	struct strs hosts; /* sorted */
 	const char *check; /* borrowed from the snapshot */

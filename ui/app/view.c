@@ -2,9 +2,12 @@
 
 #include "ui/app/view.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
+#include "ui/app/menu.h"
 #include "ui/app/selection.h"
+#include "ui/list/columns.h"
 #include "ui/widget/text.h"
 
 struct filter *app_filter(struct app *a)
@@ -53,27 +56,51 @@ bool app_set_filter(struct app *a, const char *text)
 	return true;
 }
 
-static void sort(const struct call *c)
+/* Choosing the same column again reverses the order. `column` NULL does only that. */
+static void sort_by(struct app *a, const char *column, const char *typed)
 {
-	struct list *l = app_list(c->app);
-	unsigned count = l && l->figure ? COLUMN_COUNT : COLUMN_LOAD;
-	unsigned step = c->action == DO_SORT_NEXT ? 1 : count - 1;
+	struct list *l = app_list(a);
 
+	(void)typed;
 	if (!l)
 		return;
-	if (c->action == DO_SORT_REVERSE)
-		l->order.reverse = !l->order.reverse;
-	else
-		l->order = (struct order){.column = (l->order.column + step) % count};
+	l->order.reverse =
+		(!column || (*column && str_eq(column, l->order.column))) && !l->order.reverse;
+	if (column)
+		snprintf(l->order.column, sizeof l->order.column, "%s", column);
 	if (!l->at) { /* stay on top, to see what comes first now */
 		free(l->selected);
 		l->selected = NULL;
 	}
 	marks_end_range(&l->marks);
-	refresh_top(c->app);
+	refresh_top(a);
 }
 
-const struct handler do_sort = {.run = sort};
+static void sort(const struct call *c)
+{
+	struct list_columns all;
+
+	if (!app_list(c->app) || c->action == DO_SORT_REVERSE) {
+		sort_by(c->app, NULL, NULL);
+		return;
+	}
+	list_columns(&all, app_list(c->app), true);
+	menu_begin(c->app, "Sort by", sort_by);
+	for (size_t i = 0; i < all.n; i++)
+		if (all.v[i].field != ROW_STATE || !app_list(c->app)->table.view)
+			menu_add(c->app, all.v[i].name,
+				all.v[i].declared ? all.v[i].declared->help : NULL, all.v[i].name);
+	menu_add(c->app, "original order", NULL, "");
+}
+
+static bool shows_table(const struct call *c)
+{
+	const struct list *l = app_list(c->app);
+
+	return l && l->wide && l->table.view;
+}
+
+const struct handler do_sort = {.run = sort, .offered = shows_table};
 
 /* ---- moving ---- */
 

@@ -12,12 +12,14 @@
 
 struct doc;
 
-extern const struct page_class page_review, page_approve, page_adopt, page_auto;
+extern const struct page_class page_review, page_approve, page_adopt, page_auto, page_restore;
 
 /* Subjects are copied. Errors of the server are shown on the page that opens. */
 
 /* A proposal opens as a review until it is approved, and as a progress report afterwards. */
 void change_open_proposal(struct app *a, const struct subject *s);
+/* Send a proposal, and open its review. Takes `proposal`. */
+void change_propose(struct app *a, struct doc *proposal);
 /* Send an approval, and open the report of its progress. Takes `args`. */
 void change_approve(struct app *a, const struct subject *s, struct doc *args);
 

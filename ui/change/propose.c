@@ -1,5 +1,5 @@
-/* Send a short proposal: restore a drift, or revert a change. The review replaces this page, which
- * stays only to show why the server refused. */
+/* Send a proposal: restore a drift, revert a change, or a step from a menu. The review replaces
+ * this page, which stays only to show why the server refused. */
 #include "config.h"
 
 #include <stdlib.h>
@@ -119,7 +119,7 @@ static void draw_page(struct app *a, void *state, struct draw *d, struct rect at
 			.focus = true});
 }
 
-static const struct page_class page_restore = {
+const struct page_class page_restore = {
 	.name = "restore",
 	.contexts = IN_TEXT,
 	.size = sizeof(struct proposing),
@@ -137,21 +137,18 @@ static const struct page_class page_revert = {
 	.draw = draw_page,
 };
 
-static void restore(const struct call *c)
-{
-	app_open_for_targets(c, &page_restore);
-}
-
-static bool can_restore(const struct call *c)
-{
-	return app_has_marks(c->app) || call_has_drift(c);
-}
-
-const struct handler do_restore = {
-	.run = restore,
-	.offered = can_restore,
-	.refusal = "restore: select a finding that has drift",
+static const struct page_class page_send = {
+	.name = "propose",
+	.contexts = IN_TEXT,
+	.size = sizeof(struct proposing),
+	.close = close_page,
+	.draw = draw_page,
 };
+
+void change_propose(struct app *a, struct doc *proposal)
+{
+	propose(a, app_open(a, &page_send, NULL), "Propose", proposal);
+}
 
 static void revert(const struct call *c)
 {

@@ -455,13 +455,17 @@ const struct page_class page_review = {
 
 static void review_selected(const struct call *c)
 {
+	const struct snap_proposal *remedy = rows_remedy(c->app->snap, c->finding);
+
 	if (c->subject.proposal)
 		app_open(c->app, &page_review, &c->subject);
+	else if (remedy)
+		app_open(c->app, &page_review, &(struct subject){.proposal = remedy->id});
 }
 
 static bool has_proposal(const struct call *c)
 {
-	return c->proposal;
+	return c->proposal || rows_remedy(c->app->snap, c->finding);
 }
 
 const struct handler do_review = {.run = review_selected, .offered = has_proposal};

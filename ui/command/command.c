@@ -94,9 +94,16 @@ static void run_word(struct app *a, const char *line)
 			app_act(a, c->action);
 		return;
 	}
-	source = rows_source_find(word);
-	if (source)
+	source = rows_source_find(a->snap, word);
+	if (source && source->rows != rows_of_table)
 		page_open_list(a, source, NULL, NULL);
+	else if (source && *arg && *arg != '/' && !snapshot_host(a->snap, arg))
+		app_error(a, "fleet.yml has no host \"%s\"", arg);
+	else if (source)
+		app_open(a, &page_list,
+			&(struct subject){.list = source,
+				.name = word,
+				.host = *arg && *arg != '/' ? arg : NULL});
 	else if (snapshot_host(a->snap, word))
 		run_host(a, word);
 	else if (snapshot_check(a->snap, word))
@@ -166,6 +173,7 @@ static void collect(struct app *a, struct completions *o, const char *line)
 {
 	bool first = !strchr(line, ' ');
 	bool hosts = first || str_starts(line, "host ") || str_starts(line, "adopt ");
+	CLEANUP(strs_finish) struct strs tables = {0};
 
 	o->typed = first ? line : strchr(line, ' ') + 1;
 	for (size_t i = 0; str_starts(line, "save ") && command_formats[i]; i++)
@@ -176,10 +184,14 @@ static void collect(struct app *a, struct completions *o, const char *line)
 		add_completion(o, commands[i].row.name);
 	for (size_t i = 0; first && rows_sources[i]; i++)
 		add_completion(o, rows_sources[i]->name);
-	for (size_t i = 0; first && i < a->snap->check_count; i++) {
-		if (!rows_source_find(a->snap->checks[i].name))
+	if (first)
+		table_names(&tables, a->snap);
+	for (size_t i = 0; i < tables.n; i++)
+		if (rows_source_find(a->snap, tables.v[i]) == &rows_table)
+			add_completion(o, tables.v[i]);
+	for (size_t i = 0; first && i < a->snap->check_count; i++)
+		if (!rows_source_find(a->snap, a->snap->checks[i].name))
 			add_completion(o, a->snap->checks[i].name);
-	}
 	for (size_t i = 0; hosts && i < a->snap->host_count; i++)
 		add_completion(o, a->snap->hosts[i].name);
 }
@@ -205,6 +217,9 @@ void command_offers(struct app *a, const struct field *f, struct buf *out)
 
 	if (field_text(f)[0])
 		collect(a, &o, field_text(f));
+	else /* the lists that have no pane */
+		for (size_t i = HOME_PANES; rows_sources[i]; i++)
+			buf_addf(out, "%s  ", rows_sources[i]->name);
 	free(o.prefix);
 }
 

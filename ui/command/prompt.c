@@ -55,8 +55,13 @@ static void ask_filter(const struct call *c)
 	field_set(&p->input, p->old_filter);
 }
 
+static const char *filter_hint(const struct call *c)
+{
+	return app_list(c->app) ? "filter" : "search";
+}
+
 const struct handler do_command = {.run = ask_command};
-const struct handler do_filter = {.run = ask_filter};
+const struct handler do_filter = {.run = ask_filter, .hint = filter_hint};
 
 static void cancel(struct app *a, struct prompt *p)
 {

@@ -28,7 +28,8 @@ enum context {
 	IN_FORM = 1 << 17,	/* a dialog with several fields */
 	IN_OUTAGE = 1 << 18,	/* the row of an outage */
 	IN_AUTO_RULE = 1 << 19, /* the page of an auto rule */
-	IN_ANY = 1 << 20,	/* everywhere but in dialogs */
+	IN_GRAPH = 1 << 20,
+	IN_ANY = 1 << 21, /* everywhere but in dialogs */
 };
 
 /* What an action needs. app_forbidden decides whether this cockpit has it. */
@@ -49,16 +50,34 @@ enum access {
 		"open", "open the selected row")                                                   \
 	X(CHANGES, "changes", "u", IN_HOME, VIEW, do_changes, "changes",                           \
 		"list what has changed since you last looked")                                     \
+	X(ZOOM, "zoom", "z", IN_HOME, VIEW, by_page, "zoom",                                       \
+		"enlarge this pane into a table, or show all again")                               \
+	X(SORT, "sort", "> <", IN_LIST, VIEW, do_sort, "sort",                                     \
+		"choose a column to sort by, and see what the columns mean")                       \
+	X(NEXT_PANE, "next-pane", "tab", IN_HOME, VIEW, by_page, "pane", "go to the next pane")    \
+	X(LONGER, "longer", "-", IN_GRAPH, VIEW, by_page, "longer",                                \
+		"show a longer time, up to two years")                                             \
+	X(SHORTER, "shorter", "+", IN_GRAPH, VIEW, by_page, "shorter",                             \
+		"show a shorter time, down to six hours")                                          \
+	X(NEXT_FIGURE, "next-figure", "tab", IN_GRAPH, VIEW, by_page, "figure",                    \
+		"show the graph of the next figure")                                               \
+	X(PREVIOUS_FIGURE, "previous-figure", "shift-tab", IN_GRAPH, VIEW, by_page, NULL,          \
+		"show that of the previous figure")                                                \
 	X(DIFF, "diff", "d", IN_FINDING, VIEW, do_diff, "diff",                                    \
 		"show what differs from the reference")                                            \
-	X(RESTORE, "restore", "p", IN_FINDING | IN_DIFF, CHANGE, do_restore, "restore",            \
-		"propose to restore drifted files to the reference")                               \
+	X(REVIEW, "review", "a", IN_PROPOSAL | IN_REVIEW | IN_FINDING, CHANGE, do_review,          \
+		"review", "read exactly what a proposed change would do")                          \
+	X(PROPOSE, "propose", "p", IN_FINDING | IN_DIFF, CHANGE, do_propose, "propose",            \
+		"propose to restore a drift, or else a step or a new limit for this row")          \
+	X(COMMAND, "command", ":", IN_ANY, VIEW, do_command, NULL, "open a view by its name")      \
+	X(LOGS, "logs", "l", IN_FINDING, CHANGE, do_logs, "logs",                                  \
+		"follow the logs behind this row")                                                 \
+	X(GRAPH, "graph", "f", IN_FINDING, VIEW, do_graph, "graph",                                \
+		"show the graphs of this row's figures")                                           \
 	X(ADOPT, "adopt", "o", IN_FINDING | IN_DIFF | IN_ADOPT, CHANGE, do_adopt, "adopt",         \
 		"make the live state the new reference")                                           \
 	X(RUNBOOK, "runbook", "r", IN_FINDING | IN_REVIEW | IN_PROPOSAL | IN_DIFF, VIEW,           \
 		do_runbook, "runbook", "read the runbook: what to do about it")                    \
-	X(REVIEW, "review", "a", IN_PROPOSAL | IN_REVIEW, CHANGE, do_review, "review",             \
-		"read exactly what a proposed change would do")                                    \
 	X(APPROVE, "approve", "A", IN_REVIEW, CHANGE, by_page, "approve",                          \
 		"approve the change, after reading all of it")                                     \
 	X(REJECT, "reject", "ctrl-x", IN_REVIEW | IN_APPROVE, CHANGE, by_page, "reject",           \
@@ -71,8 +90,6 @@ enum access {
 		"propose to revert a committed change")                                            \
 	X(ENROL, "enrol", "E", IN_FINDING | IN_ENROL, CHANGE, do_enrol, "enrol",                   \
 		"enrol hosts, or renew their sudo lines")                                          \
-	X(LOGS, "logs", "l", IN_FINDING, CHANGE, do_logs, "logs",                                  \
-		"fetch the logs behind this finding")                                              \
 	X(EDIT, "edit", "e", IN_LIST | IN_TEXT, CHANGE, do_edit, "edit",                           \
 		"edit a copy of the proposal, reference or document, and propose it")              \
 	X(DETAILS, "details", "w", IN_REVIEW | IN_ADOPT | IN_INCOMING, VIEW, by_page, "details",   \
@@ -121,9 +138,6 @@ enum access {
 		"mark this row, to restore, adopt or check several")                               \
 	X(MARK_RANGE, "mark-range", "v", IN_LIST, VIEW, do_mark, NULL,                             \
 		"begin or end a range of marks")                                                   \
-	X(SORT_NEXT, "sort-next", ">", IN_LIST, VIEW, do_sort, NULL, "sort by the next column")    \
-	X(SORT_PREVIOUS, "sort-previous", "<", IN_LIST, VIEW, do_sort, NULL,                       \
-		"sort by the previous column")                                                     \
 	X(SORT_REVERSE, "sort-reverse", "I", IN_LIST, VIEW, do_sort, NULL, "reverse the order")    \
 	X(COPY, "copy", "y", IN_LIST | IN_TEXT, VIEW, do_copy, NULL,                               \
 		"copy the selected or marked rows, the text, or the line found")                   \
@@ -137,8 +151,10 @@ enum access {
 		do_move, NULL, "one page down")                                                    \
 	X(TOP, "top", "home g", IN_LIST | IN_TEXT, VIEW, do_jump, NULL, "go to the top")           \
 	X(BOTTOM, "bottom", "end G", IN_LIST | IN_TEXT, VIEW, do_jump, NULL, "go to the bottom")   \
-	X(LEFT, "left", "left", IN_TEXT, VIEW, do_pan, NULL, "scroll left")                        \
-	X(RIGHT, "right", "right", IN_TEXT, VIEW, do_pan, NULL, "scroll right")                    \
+	X(LEFT, "left", "left", IN_TEXT | IN_GRAPH, VIEW, do_pan, NULL,                            \
+		"scroll left; in a graph, read an earlier value")                                  \
+	X(RIGHT, "right", "right", IN_TEXT | IN_GRAPH, VIEW, do_pan, NULL,                         \
+		"scroll right; in a graph, read a later value")                                    \
 	X(NEXT, "next", "n", IN_TEXT | IN_LIST, VIEW, do_next, NULL,                               \
 		"go to the next match, change or heading")                                         \
 	X(PREVIOUS, "previous", "N", IN_TEXT | IN_LIST, VIEW, do_next, NULL,                       \
@@ -150,7 +166,6 @@ enum access {
 	X(SPACES, "white-space", "b", IN_PATCH, VIEW, by_page, "spaces",                           \
 		"make spaces and tabs visible")                                                    \
 	X(WRAP, "wrap", "W", IN_PATCH, VIEW, by_page, NULL, "wrap or cut long lines")              \
-	X(NEXT_PANE, "next-pane", "tab", IN_HOME, VIEW, by_page, "pane", "go to the next pane")    \
 	X(PREVIOUS_PANE, "previous-pane", "shift-tab", IN_HOME, VIEW, by_page, NULL,               \
 		"go to the previous pane")                                                         \
 	X(PANE_1, "pane-1", "1", IN_HOME, VIEW, by_page, NULL, "go to Fleet")                      \
@@ -159,8 +174,6 @@ enum access {
 	X(PANE_4, "pane-4", "4", IN_HOME, VIEW, by_page, NULL, "go to Backups")                    \
 	X(PANE_5, "pane-5", "5", IN_HOME, VIEW, by_page, NULL, "go to Containers")                 \
 	X(PANE_6, "pane-6", "6", IN_HOME, VIEW, by_page, NULL, "go to Proposals")                  \
-	X(ZOOM, "zoom", "z", IN_HOME, VIEW, by_page, "zoom",                                       \
-		"enlarge this pane, or show all again")                                            \
 	X(FREEZE, "freeze", "F", IN_ANY, URGENT, do_freeze, NULL,                                  \
 		"stop all applying; again: allow it")                                              \
 	X(STOP_AUTO, "stop-auto", "K", IN_ANY, URGENT, do_stop_auto, NULL,                         \
@@ -171,7 +184,6 @@ enum access {
 		"search a text, or filter rows (!WORD: all others, -f WORD: fuzzy, -t TAG)")       \
 	X(SHELL, "shell", "s", IN_FINDING | IN_DIFF | IN_ENROL, RUN, do_shell, "shell",            \
 		"open a shell on the host, with your own ssh and keys")                            \
-	X(COMMAND, "command", ":", IN_ANY, VIEW, do_command, "command", "open a view by its name") \
 	X(HELP, "help", "?", IN_ANY, VIEW, do_help, "help", "show all keys and commands")          \
 	X(SAVE, "save", "ctrl-s", IN_ANY, SAVE, do_command, NULL,                                  \
 		"save the screen or view as text, CSV or JSON")                                    \

@@ -2,15 +2,13 @@
 
 #include "ui/list/export.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "base/clock.h"
 #include "base/safe.h"
 #include "codec/json.h"
-
-enum { STATE, NAME, TEXT, DETAIL, TIME, CELL_COUNT };
-
-static const char *const heads[CELL_COUNT] = {"state", "name", "text", "detail", "time"};
+#include "ui/list/columns.h"
 
 /* True if a spreadsheet would run a cell that begins like this. */
 static bool is_formula(const char *s)
@@ -33,52 +31,82 @@ static void add_csv(struct buf *out, const char *cell)
 	buf_addc(out, '"');
 }
 
-static void add_cells(struct buf *out, const char *const *cells, enum export_format format)
+/* Append a value for a program: a number, or the text if there is none. Times are RFC 3339. Returns
+ * true for a number. */
+static bool add_exact(
+	struct buf *out, const struct list *l, const struct row *r, const struct list_column *c)
 {
-	CLEANUP(buf_finish) struct buf safe = {0};
-	size_t start = out->len;
+	enum column_unit unit = c->declared->unit;
+	char when[TIME_RFC3339];
+	struct value v;
 
-	for (size_t i = 0; i < CELL_COUNT; i++) {
-		buf_reset(&safe);
-		if (cells[i])
-			safe_text(&safe, cells[i], strlen(cells[i]), SAFE_TEXT);
-		if (format == EXPORT_JSON) {
-			buf_addf(out, "%s\"%s\": ", i ? ", " : "{", heads[i]);
-			json_write_str(out, buf_str(&safe), safe.len);
-		} else if (format == EXPORT_CSV) {
-			buf_adds(out, i ? "," : "");
-			add_csv(out, buf_str(&safe));
-		} else if (safe.len) {
-			buf_addf(out, "%s%s", out->len > start ? "  " : "", safe.data);
-		}
+	list_value(&v, l, r, c);
+	if (isnan(v.number)) {
+		list_cell(out, l, r, c);
+		return false;
 	}
-	buf_adds(out, format == EXPORT_JSON ? "}" : format == EXPORT_CSV ? "\r\n" : "\n");
+	if ((unit == UNIT_TIME || unit == UNIT_DEADLINE) && v.number > 0 && v.number < 1e11) {
+		time_format(when, (int64_t)v.number * 1000);
+		buf_adds(out, when);
+		return false;
+	}
+	buf_addf(out, "%.15g", v.number);
+	return true;
 }
 
-static void add_row(struct buf *out, const struct list *l, size_t i, enum export_format format)
+static void add_cell(struct buf *out, const struct list *l, const struct row *r,
+	const struct list_column *c, enum export_format format)
+{
+	CLEANUP(buf_finish) struct buf text = {0}, safe = {0};
+	bool is_number = false;
+
+	if (c->declared && format != EXPORT_TEXT)
+		is_number = add_exact(&text, l, r, c);
+	else
+		list_cell(&text, l, r, c);
+	safe_text(&safe, buf_str(&text), text.len, SAFE_TEXT);
+	if (format == EXPORT_TEXT || is_number)
+		buf_adds(out, buf_str(&safe));
+	else if (format == EXPORT_CSV)
+		add_csv(out, buf_str(&safe));
+	else if (c->declared && !safe.len)
+		buf_adds(out, "null");
+	else
+		json_write_str(out, buf_str(&safe), safe.len);
+}
+
+static void add_row(struct buf *out, const struct list *l, size_t i, const struct list_columns *all,
+	enum export_format format)
 {
 	struct row scratch = {0};
 	const struct row *r = row_peek(&l->rows[i], &l->input, &scratch);
-	char when[TIME_RFC3339] = "";
-	const char *cells[CELL_COUNT] = {[STATE] = r->sign ? finding_state_name(r->state) : NULL,
-		[NAME] = r->name,
-		[TEXT] = r->text,
-		[DETAIL] = r->right,
-		[TIME] = when};
+	CLEANUP(buf_finish) struct buf cell = {0};
+	size_t start = out->len;
 
-	if (r->age_ms)
-		time_format(when, r->age_ms);
-	add_cells(out, cells, format);
+	for (size_t k = 0; k < all->n; k++) {
+		buf_reset(&cell);
+		add_cell(&cell, l, r, &all->v[k], format);
+		if (format == EXPORT_JSON)
+			buf_addf(out, "%s\"%s\": ", k ? ", " : "{", all->v[k].name);
+		else if (format == EXPORT_CSV)
+			buf_adds(out, k ? "," : "");
+		else if (cell.len && out->len > start)
+			buf_adds(out, "  ");
+		buf_adds(out, buf_str(&cell));
+	}
+	buf_adds(out, format == EXPORT_JSON ? "}" : format == EXPORT_CSV ? "\r\n" : "\n");
 	row_finish(&scratch);
 }
 
 size_t export_list(struct buf *out, const struct list *l, enum export_format format, bool all)
 {
+	struct list_columns columns;
 	bool wanted = false;
 	size_t n = 0;
 
-	if (format == EXPORT_CSV)
-		add_cells(out, heads, format);
+	list_columns(&columns, l, false);
+	for (size_t k = 0; format == EXPORT_CSV && k < columns.n; k++)
+		buf_addf(out, "\"%s\"%s", columns.v[k].name, k + 1 < columns.n ? "," : "\r\n");
 	for (size_t i = 0; i < l->row_count; i++) {
 		if (row_takes_cursor(&l->rows[i]))
 			wanted = marks_any(&l->marks) ? list_is_marked(l, i) : all || i == l->at;
@@ -86,7 +114,7 @@ size_t export_list(struct buf *out, const struct list *l, enum export_format for
 			continue;
 		if (format == EXPORT_JSON)
 			buf_adds(out, n ? ",\n  " : "[\n  ");
-		add_row(out, l, i, format);
+		add_row(out, l, i, &columns, format);
 		n++;
 	}
 	if (format == EXPORT_JSON)

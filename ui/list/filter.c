@@ -5,7 +5,7 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "ui/list/list.h"
+#include "ui/list/columns.h"
 
 static void add_word(struct buf *out, const char *word)
 {
@@ -41,10 +41,24 @@ static void add_hidden(struct buf *out, const struct list *l, const struct row *
 
 	for (size_t i = 0; h && i < h->finding_count; i++)
 		add_finding(out, &s->findings[h->first_finding + i]);
-	if (r->ref.finding && !r->ref.item)
+	if (r->ref.item)
+		add_line(out, r->ref.finding->host, r->ref.item->name, r->state, r->ref.item->text);
+	else if (r->ref.finding)
 		add_finding(out, r->ref.finding);
 	if (!str_empty(r->hosts))
 		buf_addf(out, "\n%s", r->hosts);
+}
+
+/* The words in the columns of a table. Figures are left out: they would match by chance. */
+static void add_values(struct buf *out, const struct list *l, const struct row *r)
+{
+	for (size_t i = 0; i < l->table.column_count; i++) {
+		const struct list_column c = {.declared = l->table.columns[i]};
+		struct value v;
+
+		if (c.declared->unit != UNIT_DAYS && list_value(&v, l, r, &c).finding && v.len)
+			buf_addf(out, "\n%s %.*s", c.declared->name, (int)v.len, v.text);
+	}
 }
 
 static bool has_pattern(const struct list *l, const struct row *row, struct buf *text)
@@ -57,8 +71,10 @@ static bool has_pattern(const struct list *l, const struct row *row, struct buf 
 	add_word(text, r->text);
 	add_word(text, r->right);
 	add_word(text, r->sign ? finding_state_name(r->state) : NULL);
-	if (!l->filter.fuzzy) /* a fuzzy pattern would match almost any long text */
+	if (!l->filter.fuzzy) { /* a fuzzy pattern would match almost any long text */
 		add_hidden(text, l, r);
+		add_values(text, l, r);
+	}
 	row_finish(&scratch);
 	return filter_occurs(&l->filter, buf_str(text));
 }
@@ -94,7 +110,7 @@ static bool has_pattern_cached(struct list *l, const struct row *r, struct buf *
 	uint64_t stamp = row_stamp(r, &l->input);
 	struct filter_memo *m;
 
-	if (bit >= 64)
+	if (bit >= 64 || (r->ref.parts && r->ref.parts->more))
 		return has_pattern(l, r, text);
 	if (f->memo_count < count) {
 		free(f->memo);

@@ -8,6 +8,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
+#include "ui/list/columns.h"
 
 struct row *list_add(struct list *l, const char *key)
 {
@@ -77,6 +78,7 @@ void list_clear(struct list *l)
 {
 	for (size_t i = 0; i < l->row_count; i++)
 		row_finish(&l->rows[i]);
+	table_finish(&l->table);
 	l->row_count = 0;
 	l->name_cells = 0;
 	l->measured = l->has_text = l->has_age = false;
@@ -251,7 +253,7 @@ static void draw_row(
 	const struct row *r, const struct widths *w, struct draw *d, struct rect at, int y)
 {
 	struct canvas *c = d->c;
-	int x = at.x + 1, limit = at.x + at.w - 1;
+	int x = at.x + 3, limit = at.x + at.w - 1, start;
 	enum role_id role = r->dim ? AS_DIM : AS_TEXT;
 	char age[16];
 
@@ -261,12 +263,6 @@ static void draw_row(
 	}
 	if (w->age)
 		limit -= w->age + 1;
-	if (r->sign) {
-		const char *sign = finding_state_sign(r->state, false);
-
-		canvas_text(c, x, y, limit, state_role(r->state), sign);
-	}
-	x += 2;
 	if (r->right && r->right[0])
 		limit = canvas_right(c, x, y, limit, AS_DIM, r->right) - 1;
 	if (r->name && r->key) {
@@ -277,21 +273,28 @@ static void draw_row(
 			r->name);
 		x += w->name + 2;
 	}
+	start = x;
 	if (r->head) {
 		CLEANUP_FREE char *head = xstrndup(r->text, r->head);
 		int end = limit - (int)r->keep;
 
-		if (end > x)
+		if (end > x + 3) /* one letter of a name says nothing */
 			x = canvas_fit(c, x, y, end, role, head);
 	}
 	if (r->text)
-		canvas_fit(c, x, y, limit, r->key ? role : AS_DIM, r->text + r->head);
+		canvas_fit(c, x, y, limit, r->key ? role : AS_DIM,
+			r->text + r->head + (r->head && x == start ? 2 : 0));
 }
 
 void list_draw(struct list *l, struct draw *d, struct rect at, bool focus)
 {
+	bool is_table = l->wide && l->table.view && l->row_count && at.h > 1;
+	struct rect cells = {at.x + 3, at.y, at.w - 4, at.h};
+	struct layout layout;
 	struct widths w;
 
+	at.y += is_table;
+	at.h -= is_table;
 	l->height = at.h;
 	l->area = at;
 	if (at.w < 4 || at.h < 1)
@@ -310,10 +313,20 @@ void list_draw(struct list *l, struct draw *d, struct rect at, bool focus)
 	if (l->top + (size_t)at.h > l->row_count)
 		l->top = l->row_count > (size_t)at.h ? l->row_count - (size_t)at.h : 0;
 	measure(l, d->c, at.w, &w);
+	if (is_table)
+		layout_begin(&layout, l, d, cells);
 	for (int y = 0; y < at.h && l->top + (size_t)y < l->row_count; y++) {
 		size_t i = l->top + (size_t)y;
+		const struct row *r = list_at(l, i);
 
-		draw_row(list_at(l, i), &w, d, at, at.y + y);
+		cells.y = at.y + y;
+		if (r->sign)
+			canvas_text(d->c, at.x + 1, cells.y, at.x + 3, state_role(r->state),
+				finding_state_sign(r->state, false));
+		if (is_table)
+			layout_draw(&layout, l, r, d, cells);
+		else
+			draw_row(r, &w, d, at, cells.y);
 		if (marks_has(&l->marks, l->rows[i].key))
 			canvas_text(d->c, at.x, at.y + y, at.x + 1, AS_KEY, "▸");
 		if (i != l->at || !l->rows[i].key)
@@ -324,6 +337,21 @@ void list_draw(struct list *l, struct draw *d, struct rect at, bool focus)
 			canvas_cursor(d->c, at.x, at.y + y);
 		}
 	}
+}
+
+void list_draw_more(const struct list *l, struct canvas *c)
+{
+	struct rect at = l->area;
+	size_t end = l->top + (size_t)at.h, below = 0;
+	char text[32];
+
+	for (size_t i = end; i < l->row_count && i < end + 100; i++)
+		below += row_takes_cursor(&l->rows[i]);
+	if (!below || at.w < 16 || at.h < 1)
+		return;
+	snprintf(text, sizeof text, " +%zu more ",
+		l->row_count > end + 100 ? l->row_count - end : below);
+	canvas_right(c, at.x, at.y + at.h, at.x + at.w - 1, AS_DIM, text);
 }
 
 bool list_is_marked(const struct list *l, size_t i)
@@ -339,9 +367,8 @@ struct rect list_frame(const struct list *l, struct canvas *c, struct rect at, s
 	char count[48];
 
 	buf_adds(&title, f.title);
-	if (l->order.column || l->order.reverse)
-		buf_addf(&title, "  %s%s", l->order.reverse ? "↑" : "↓",
-			column_name(l->order.column));
+	if (*l->order.column || l->order.reverse)
+		buf_addf(&title, "  %s%s", l->order.reverse ? "↑" : "↓", l->order.column);
 	if (!f.right)
 		f.right = l->summary;
 	if (l->filter.text) {

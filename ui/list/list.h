@@ -3,7 +3,8 @@
  * are rebuilt from each snapshot; the cursor stays on the same thing when rows move. Rows of long
  * lists only refer to the snapshot until they are shown.
  *
- * Read on in subject.h (what a row is about). What each list contains is decided in ui/rows.
+ * Read on in columns.h (tables) and subject.h (what a row is about). What each list contains is
+ * decided in ui/rows.
  */
 #ifndef OPSDECK_UI_LIST_LIST_H
 #define OPSDECK_UI_LIST_LIST_H
@@ -12,7 +13,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "model/snapshot.h"
+#include "model/table.h"
 #include "ui/list/marks.h"
 #include "ui/list/subject.h"
 #include "ui/widget/filter.h"
@@ -38,6 +39,7 @@ struct row_ref {
 	const struct snap_host *host;
 	const struct finding *finding;
 	const struct finding_item *item;
+	const struct table_part *parts; /* of a row of list.table */
 	row_describe_fn *describe;
 };
 
@@ -48,6 +50,7 @@ struct row {
 	bool sign; /* show the state's sign */
 	bool dim;
 	char *name, *text, *right;
+	char *remark; /* in a table, in place of `text`, which repeats its columns; or NULL */
 	size_t head,
 		keep;	/* shorten the first `head` bytes of text to show the next `keep` cells */
 	int64_t age_ms; /* wall-clock time whose age is shown on the right; 0: none */
@@ -57,21 +60,8 @@ struct row {
 	struct subject subject;
 };
 
-enum column {
-	COLUMN_NONE,
-	COLUMN_NAME,
-	COLUMN_TEXT,
-	COLUMN_DETAIL,
-	COLUMN_AGE,
-	COLUMN_STATE,
-	COLUMN_LOAD, /* from here on, only in lists of hosts */
-	COLUMN_MEMORY,
-	COLUMN_DISK,
-	COLUMN_COUNT
-};
-
 struct order {
-	enum column column; /* COLUMN_NONE: as the rows were added */
+	char column[65]; /* its name; "": as the rows were added */
 	bool reverse;
 };
 
@@ -87,9 +77,8 @@ struct list {
 	struct order order;
 	struct sort_memo *sort_memo; /* for each host; see sort.c */
 	size_t sort_memo_count;
-	/* A host's value in COLUMN_LOAD or a later one, or NULL. Not set in other lists. */
-	const struct metric *(*figure)(
-		const struct snapshot *s, const struct snap_host *h, enum column c);
+	struct table table; /* the columns and values of its rows; or {0} */
+	bool wide;	    /* it is filled and drawn as a table, if it has one */
 	struct filter filter;
 	bool shallow; /* the filter does not see the findings of hosts */
 	struct marks marks;
@@ -130,6 +119,8 @@ void list_move(struct list *l, long by);
 /* Move the cursor to the first or last row. */
 void list_to(struct list *l, bool last);
 void list_draw(struct list *l, struct draw *d, struct rect at, bool focus);
+/* After list_draw, say on the lower edge of the frame how many rows are below it. */
+void list_draw_more(const struct list *l, struct canvas *c);
 /* Draw the frame for a list, with its filter, order and summary, and return what is inside. */
 struct rect list_frame(const struct list *l, struct canvas *c, struct rect at, struct frame f);
 /* Move the cursor to the row that was drawn at this cell; false if there is none. */
@@ -153,10 +144,9 @@ uint64_t row_stamp(const struct row *r, const struct rows_input *in);
 void list_filter(struct list *l);
 
 /* sort.c */
-/* Sort by l->order. Equal rows keep their order. */
+/* Sort by l->order. Equal rows keep their order, and those without a value come last. */
 void list_sort(struct list *l);
 /* Free what list_sort remembers. */
 void list_sort_forget(struct list *l);
-const char *column_name(enum column c);
 
 #endif

@@ -23,6 +23,7 @@ void row_finish(struct row *r)
 	free(r->name);
 	free(r->text);
 	free(r->right);
+	free(r->remark);
 	free(r->status);
 	free(r->hosts);
 	subject_finish(&r->subject);

@@ -1,16 +1,18 @@
 /* Sorting a list by one of its columns. */
 #include "config.h"
 
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/buf.h"
 #include "base/mem.h"
-#include "ui/list/list.h"
+#include "ui/list/columns.h"
 
 /* A row with the lines below it. */
 struct sort_entry {
 	size_t first, count;
-	double number;		 /* the highest comes first */
+	double number;		 /* the highest comes first; NAN: last, also in reverse */
 	const char *text, *more; /* compared next; may be NULL */
 	char *own;		 /* to free; or NULL */
 };
@@ -18,76 +20,62 @@ struct sort_entry {
 /* A host's value in the column, kept until the host changes. */
 struct sort_memo {
 	uint64_t stamp;
-	enum column column;
+	enum row_field field;
 	struct sort_entry value;
 };
 
-const char *column_name(enum column c)
-{
-	static const char *const names[COLUMN_COUNT] = {[COLUMN_NONE] = "",
-		[COLUMN_NAME] = "name",
-		[COLUMN_TEXT] = "text",
-		[COLUMN_DETAIL] = "detail",
-		[COLUMN_AGE] = "age",
-		[COLUMN_STATE] = "state",
-		[COLUMN_LOAD] = "load",
-		[COLUMN_MEMORY] = "memory",
-		[COLUMN_DISK] = "disk"};
-
-	return names[c];
-}
-
 /* A list can have 200,000 findings: take their words from the snapshot instead of making rows. */
-static void set_text(struct sort_entry *e, const struct list *l, const struct row *r)
+static void set_text(struct sort_entry *e, const struct list *l, const struct row *r,
+	const struct list_column *c)
 {
 	const struct finding *f = row_is_bare(r) ? r->ref.finding : NULL;
-	enum column c = l->order.column;
+	const struct finding_item *item = r->ref.item;
 	struct row scratch = {0};
+	struct buf text = {0};
 
-	if (f && c == COLUMN_NAME) {
+	if (f && c->field == ROW_NAME) {
 		e->text = f->host;
 		e->more = f->check;
-	} else if (f && c == COLUMN_TEXT && (r->ref.item || f->state == FINDING_OK)) {
-		e->text = r->ref.item ? r->ref.item->name : f->summary;
-	} else if (r->ref.host && c == COLUMN_NAME) {
+	} else if (f && (c->field == ROW_ITEM || (c->field == ROW_TEXT && item))) {
+		e->text = item ? item->name : f->check;
+	} else if (f && c->field != ROW_DETAIL && (item || f->state == FINDING_OK)) {
+		e->text = item ? item->text : f->summary;
+	} else if (r->ref.host && c->field == ROW_NAME) {
 		e->text = r->ref.host->name;
 	} else if (!f || f->state != FINDING_OK) { /* a good finding has no detail */
-		r = row_peek(r, &l->input, &scratch);
-		e->text = e->own = xstrdup(c == COLUMN_NAME   ? r->name
-					   : c == COLUMN_TEXT ? r->text
-							      : r->right);
+		list_cell(&text, l, row_peek(r, &l->input, &scratch), c);
+		e->text = e->own = buf_take(&text);
 		row_finish(&scratch);
 	}
 }
 
-static void set_value(struct sort_entry *e, const struct list *l, const struct row *r)
+/* What needs attention comes first: the highest figure, the earliest time, and "never". */
+static void set_figure(struct sort_entry *e, const struct list *l, const struct row *r,
+	const struct list_column *c)
 {
-	const struct metric *m;
+	bool is_time = c->declared->unit == UNIT_TIME || c->declared->unit == UNIT_DEADLINE;
+	struct value v;
 
-	switch (l->order.column) {
-	case COLUMN_NAME:
-	case COLUMN_TEXT:
-	case COLUMN_DETAIL:
-		set_text(e, l, r);
-		e->number = !str_empty(e->text);
-		break;
-	case COLUMN_AGE:
+	list_value(&v, l, r, c);
+	e->number = is_time ? -v.number : v.number;
+	if (v.len && isnan(v.number)) {
+		e->text = e->own = xstrndup(v.text, v.len);
+		e->number = is_time ? INFINITY : -INFINITY;
+	}
+}
+
+static void set_value(struct sort_entry *e, const struct list *l, const struct row *r,
+	const struct list_column *c)
+{
+	if (c->field == ROW_AGE) {
 		e->number = (double)r->age_ms;
-		break;
-	case COLUMN_STATE:
+	} else if (c->field == ROW_STATE) {
 		e->number = finding_state_rank(r->state);
-		break;
-	case COLUMN_LOAD:
-	case COLUMN_MEMORY:
-	case COLUMN_DISK:
-		m = r->ref.host && l->figure
-			    ? l->figure(l->input.snap, r->ref.host, l->order.column)
-			    : NULL;
-		e->number = m ? m->value : -1;
-		break;
-	case COLUMN_NONE:
-	case COLUMN_COUNT:
-		break;
+	} else if (c->field == ROW_VALUE) {
+		set_figure(e, l, r, c);
+	} else {
+		set_text(e, l, r, c);
+		e->number = !str_empty(e->text);
 	}
 }
 
@@ -99,15 +87,16 @@ void list_sort_forget(struct list *l)
 	l->sort_memo = NULL;
 }
 
-static void set_value_cached(struct sort_entry *e, struct list *l, const struct row *r)
+static void set_value_cached(
+	struct sort_entry *e, struct list *l, const struct row *r, const struct list_column *c)
 {
 	const struct snapshot *s = l->input.snap;
-	enum column c = l->order.column;
 	struct sort_memo *m;
 	uint64_t stamp;
 
-	if (!r->ref.host || (c != COLUMN_TEXT && c != COLUMN_DETAIL && c < COLUMN_LOAD)) {
-		set_value(e, l, r);
+	if (!r->ref.host ||
+		(c->field != ROW_TEXT && c->field != ROW_REMARK && c->field != ROW_DETAIL)) {
+		set_value(e, l, r, c);
 		return;
 	}
 	if (l->sort_memo_count != s->host_count) {
@@ -117,10 +106,10 @@ static void set_value_cached(struct sort_entry *e, struct list *l, const struct 
 	}
 	m = &l->sort_memo[r->ref.host - s->hosts];
 	stamp = row_stamp(r, &l->input);
-	if (m->stamp != stamp || m->column != c) {
+	if (m->stamp != stamp || m->field != c->field) {
 		free(m->value.own);
-		*m = (struct sort_memo){.stamp = stamp, .column = c};
-		set_value(&m->value, l, r);
+		*m = (struct sort_memo){.stamp = stamp, .field = c->field};
+		set_value(&m->value, l, r, c);
 	}
 	e->number = m->value.number;
 	e->text = m->value.own;
@@ -131,7 +120,9 @@ static int compare(const void *a, const void *b)
 	const struct sort_entry *x = a, *y = b;
 	int c = (x->number < y->number) - (x->number > y->number);
 
-	if (!c && !str_empty(x->text))
+	if (!isnan(x->number) != !isnan(y->number))
+		return isnan(x->number) ? 1 : -1;
+	if (!c && !str_empty(x->text) && y->text)
 		c = strverscmp(x->text, y->text); /* web2 before web10 */
 	if (!c)
 		c = strcmp(x->more ? x->more : "", y->more ? y->more : "");
@@ -141,23 +132,30 @@ static int compare(const void *a, const void *b)
 void list_sort(struct list *l)
 {
 	CLEANUP_FREE struct sort_entry *entries = NULL;
+	const struct list_column *column;
+	struct list_columns all;
 	struct row *sorted;
-	size_t n = 0;
+	size_t n = 0, valued = 0;
 
-	if (!l->row_count || (!l->order.column && !l->order.reverse))
+	list_columns(&all, l, false);
+	column = list_column_named(&all, l->order.column);
+	if (!l->row_count || (!column && !l->order.reverse))
 		return;
 	entries = xcalloc(l->row_count, sizeof *entries);
 	sorted = xcalloc(l->row_count, sizeof *sorted);
 	for (size_t i = 0; i < l->row_count; i++) {
 		if (!i || row_takes_cursor(&l->rows[i])) {
 			entries[n].first = i;
-			set_value_cached(&entries[n++], l, &l->rows[i]);
+			if (column)
+				set_value_cached(&entries[n], l, &l->rows[i], column);
+			valued += !isnan(entries[n++].number);
 		}
 		entries[n - 1].count++;
 	}
 	qsort(entries, n, sizeof *entries, compare);
 	for (size_t i = 0, to = 0; i < n; i++) {
-		const struct sort_entry *e = &entries[l->order.reverse ? n - 1 - i : i];
+		const struct sort_entry *e =
+			&entries[l->order.reverse && i < valued ? valued - 1 - i : i];
 
 		memcpy(sorted + to, l->rows + e->first, e->count * sizeof *sorted);
 		to += e->count;

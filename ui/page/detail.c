@@ -31,23 +31,31 @@ void detail_hosts(struct text *t, const char *hosts)
 
 void detail_age(struct text *t, struct draw *d, const char *name, int64_t at_ms, const char *tail)
 {
-	char ago[AGO_MAX], when[TIME_RFC3339], value[96];
+	char ago[AGO_MAX], when[CLOCK_MAX], value[96];
 
 	if (!at_ms) {
 		detail_pair(t, name, AS_DIM, "never");
 		return;
 	}
 	draw_ago_text(d, ago, at_ms);
-	time_format(when, at_ms);
+	draw_clock_text(when, at_ms, d->now_ms);
 	snprintf(value, sizeof value, "%s%s   %s", ago, tail, when);
 	detail_pair(t, name, AS_TEXT, value);
 }
 
-static void add_state(struct text *t, enum finding_state s, const char *summary)
+static void add_said(
+	struct text *t, struct draw *d, int column, enum role_id role, const char *text)
+{
+	CLEANUP_FREE char *local = localize_times(text, d->now_ms);
+
+	text_column(t, column, role, local);
+}
+
+static void add_state(struct text *t, struct draw *d, enum finding_state s, const char *summary)
 {
 	text_addf(
 		t, state_role(s), " %s %s   ", finding_state_sign(s, false), finding_state_name(s));
-	text_column(t, 3, AS_STRONG, summary ? summary : "");
+	add_said(t, d, 3, AS_STRONG, summary);
 	text_break(t);
 }
 
@@ -106,7 +114,7 @@ static void add_answer(struct app *a, struct text *t, struct draw *d, const stru
 	agent_answer_finish(&answer);
 }
 
-static void add_items(struct text *t, const struct finding *f)
+static void add_items(struct text *t, struct draw *d, const struct finding *f)
 {
 	int widest = 0;
 
@@ -123,7 +131,7 @@ static void add_items(struct text *t, const struct finding *f)
 		text_addf(t, state_role(it->state), " %s ", finding_state_sign(it->state, false));
 		text_add(
 			t, it->state == FINDING_OK ? AS_TEXT : AS_STRONG, it->name ? it->name : "");
-		text_column(t, widest + 5, AS_TEXT, it->text ? it->text : "");
+		add_said(t, d, widest + 5, AS_TEXT, it->text);
 	}
 }
 
@@ -227,7 +235,7 @@ void detail_finding(struct app *a, struct text *t, struct draw *d, const struct 
 	char text[64];
 	bool stale = f->at_ms && finding_is_stale(f, d->now_ms);
 
-	add_state(t, f->state, f->summary);
+	add_state(t, d, f->state, f->summary);
 	add_silences(a, t, f->host, f->check);
 	detail_notes(a, t, f->host, f->check);
 	detail_pair(t, "host", AS_TEXT, f->host);
@@ -248,7 +256,7 @@ void detail_finding(struct app *a, struct text *t, struct draw *d, const struct 
 		text_column(t, 1, AS_STRONG, remedy(f->condition));
 	}
 	add_answer(a, t, d, f);
-	add_items(t, f);
+	add_items(t, d, f);
 	add_metrics(t, f, past, past_count);
 }
 
@@ -256,7 +264,7 @@ static void add_host(struct app *a, struct text *t, struct draw *d, const struct
 {
 	CLEANUP_FREE char *tags = strs_join(&h->tags, " "), *groups = strs_join(&h->groups, " ");
 
-	add_state(t, h->checked ? h->state : FINDING_UNKNOWN,
+	add_state(t, d, h->checked ? h->state : FINDING_UNKNOWN,
 		h->error     ? h->error
 		: h->checked ? NULL
 			     : "not checked yet");
@@ -279,7 +287,7 @@ static void add_host(struct app *a, struct text *t, struct draw *d, const struct
 
 		text_addf(t, state_role(f->state), " %s ", finding_state_sign(f->state, false));
 		text_add(t, f->state == FINDING_OK ? AS_TEXT : AS_STRONG, f->check);
-		text_column(t, 18, AS_TEXT, f->summary ? f->summary : "");
+		add_said(t, d, 18, AS_TEXT, f->summary);
 	}
 }
 

@@ -8,29 +8,52 @@
 #include "ui/page/detail.h"
 #include "ui/page/page.h"
 
-#define PANES 6
+#define PANES HOME_PANES
+#define QUORUM 2
+#define GUESTS PANES /* the next list, shown below Quorum when that is zoomed */
+#define LISTS (PANES + 1)
 #define FRAME 2	     /* rows */
 #define BESIDE_W 110 /* minimum room for Fleet beside the other panes */
 #define BESIDE_H 24
-#define WIDE 160 /* columns from which details are shown beside the panes */
-
-static const struct rows_source *const sources[PANES] = {
-	&rows_fleet, &rows_drift, &rows_quorum, &rows_backups, &rows_containers, &rows_proposals};
+#define WIDE 160    /* columns from which Fleet is a table, and details are shown */
+#define DETAIL_H 16 /* below the other panes */
 
 struct home {
-	struct list panes[PANES];
+	struct list panes[LISTS];
 	size_t focus;
 	bool zoom;
 	struct text detail;
 };
+
+static bool is_wide(const struct canvas *c)
+{
+	return c->w >= WIDE && c->h >= BESIDE_H + 4;
+}
+
+static bool shows_cluster(const struct home *h)
+{
+	return h->zoom && (h->focus == QUORUM || h->focus == GUESTS);
+}
+
+static bool has_guests(const struct home *h)
+{
+	return h->panes[GUESTS].table.row_count;
+}
 
 static void refresh(struct app *a, void *state)
 {
 	struct home *h = state;
 	struct rows_input in = app_rows_input(a, NULL);
 
-	for (size_t i = 0; i < PANES; i++)
-		rows_fill(&h->panes[i], sources[i], &in);
+	list_clear(&h->panes[GUESTS]);
+	for (size_t i = 0; i < (size_t)PANES + shows_cluster(h); i++) {
+		h->panes[i].wide =
+			h->zoom ? i == h->focus || i == GUESTS || (i == QUORUM && shows_cluster(h))
+				: !i && is_wide(&a->now);
+		rows_fill(&h->panes[i], rows_sources[i], &in);
+	}
+	if (h->focus == GUESTS && !has_guests(h))
+		h->focus = QUORUM;
 }
 
 static void open_home(struct app *a, void *state, const struct subject *subject)
@@ -46,7 +69,7 @@ static void close_home(void *state)
 {
 	struct home *h = state;
 
-	for (size_t i = 0; i < PANES; i++)
+	for (size_t i = 0; i < LISTS; i++)
 		list_finish(&h->panes[i]);
 	text_finish(&h->detail);
 }
@@ -57,8 +80,11 @@ static void draw_pane(struct home *h, struct draw *d, size_t i, struct rect at)
 	char title[32];
 	struct frame f = {.title = title, .focus = i == h->focus, .bad = l->crit};
 
-	snprintf(title, sizeof title, "%zu %s", i + 1, sources[i]->title);
+	snprintf(title, sizeof title, "%zu %s", i + 1, rows_sources[i]->title);
+	if (i == GUESTS)
+		f.title = rows_sources[i]->title;
 	list_draw(l, d, list_frame(l, d->c, at, f), f.focus);
+	list_draw_more(l, d->c);
 }
 
 /* The height that the panes from `first` to before `end` need for all rows, or the urgent ones. */
@@ -123,13 +149,30 @@ static void draw_home(struct app *a, void *state, struct draw *d, struct rect at
 {
 	struct home *h = state;
 
-	for (size_t i = 0; i < PANES; i++) /* a hidden pane takes no click */
+	for (size_t i = 0; i < LISTS; i++) /* a hidden pane takes no click */
 		h->panes[i].area = (struct rect){0};
-	if (d->c->w >= WIDE)
-		detail_draw(
-			a, &h->detail, d, rect_cut_right(&at, at.w * 2 / 5), &h->panes[h->focus]);
-	if (h->zoom || d->c->w < 80 || d->c->h < 24 || at.h < 16) {
+	if (h->zoom && d->c->w >= WIDE)
+		detail_draw(a, &h->detail, d, rect_cut_right(&at, at.w / 3), &h->panes[h->focus]);
+	if (has_guests(h)) {
+		int members = wanted(h, QUORUM, QUORUM + 1, true) + 1;
+
+		draw_pane(h, d, GUESTS, rect_cut_bottom(&at, larger(at.h - members, at.h / 2)));
+		draw_pane(h, d, QUORUM, at);
+	} else if (h->zoom || d->c->w < 80 || d->c->h < 24 || at.h < 16) {
 		draw_pane(h, d, h->focus, at);
+	} else if (is_wide(d->c)) {
+		struct rect right = rect_cut_right(&at, at.w * 7 / 20);
+
+		/* The details take the room that Fleet leaves, or else some from the others. */
+		if (at.h - wanted(h, 0, 1, true) - 1 >= DETAIL_H)
+			detail_draw(a, &h->detail, d,
+				rect_cut_bottom(&at, at.h - wanted(h, 0, 1, true) - 1),
+				&h->panes[h->focus]);
+		else if (right.h >= BESIDE_H + DETAIL_H)
+			detail_draw(a, &h->detail, d, rect_cut_bottom(&right, DETAIL_H),
+				&h->panes[h->focus]);
+		draw_column(h, d, 1, PANES, right);
+		draw_pane(h, d, 0, at);
 	} else if (at.w >= BESIDE_W && at.h >= BESIDE_H) {
 		draw_column(h, d, 1, PANES, rect_cut_right(&at, at.w * 9 / 20));
 		draw_pane(h, d, 0, at);
@@ -138,33 +181,47 @@ static void draw_home(struct app *a, void *state, struct draw *d, struct rect at
 	}
 }
 
+/* A zoomed pane has other rows. */
+static void go(const struct call *c, size_t focus, bool zoom)
+{
+	struct home *h = c->state;
+	bool refill = h->zoom || zoom;
+
+	h->focus = focus;
+	h->zoom = zoom;
+	if (refill)
+		refresh(c->app, h);
+}
+
 static void cycle_pane(const struct call *c)
 {
 	struct home *h = c->state;
+	bool next = c->action == DO_NEXT_PANE;
 
-	h->focus = (h->focus + (c->action == DO_NEXT_PANE ? 1 : PANES - 1)) % PANES;
+	if (h->focus == GUESTS)
+		go(c, QUORUM + next, true);
+	else if (next && has_guests(h))
+		go(c, GUESTS, true);
+	else
+		go(c, (h->focus + (next ? 1 : PANES - 1)) % PANES, h->zoom);
 }
 
 static void go_to_pane(const struct call *c)
 {
-	struct home *h = c->state;
-
-	h->focus = (size_t)(c->action - DO_PANE_1);
+	go(c, (size_t)(c->action - DO_PANE_1), ((struct home *)c->state)->zoom);
 }
 
 static void zoom(const struct call *c)
 {
 	struct home *h = c->state;
 
-	h->zoom = !h->zoom;
+	go(c, h->focus, !h->zoom);
 }
 
 static void back(const struct call *c)
 {
-	struct home *h = c->state;
-
 	if (!app_clear_view(c->app))
-		h->zoom = false;
+		go(c, ((struct home *)c->state)->focus, false);
 }
 
 static const struct page_action actions[] = {
@@ -192,7 +249,7 @@ static void focus_at(void *state, int x, int y)
 {
 	struct home *h = state;
 
-	for (size_t i = 0; i < PANES; i++)
+	for (size_t i = 0; i < LISTS; i++)
 		if (rect_has(h->panes[i].area, x, y))
 			h->focus = i;
 }
@@ -202,6 +259,18 @@ static void status(struct app *a, void *state, struct buf *out)
 	(void)state;
 	if (!a->reader)
 		buf_adds(out, watch_problem(a));
+}
+
+/* In a table, the keys for its rows need the room. */
+static const char *hint(void *state, enum action_id action, const char *usual)
+{
+	const struct home *h = state;
+
+	if (action == DO_COMMAND)
+		return h->zoom ? NULL : "views";
+	if (action == DO_CHANGES || (action == DO_NEXT_PANE && !has_guests(h)))
+		return h->zoom ? NULL : usual;
+	return usual;
 }
 
 const struct page_class page_home = {
@@ -217,4 +286,5 @@ const struct page_class page_home = {
 	.list = focused,
 	.focus = focus_at,
 	.status = status,
+	.hint = hint,
 };

@@ -31,6 +31,7 @@ static void open_list(struct app *a, void *state, const struct subject *subject)
 	struct list_page *p = state;
 
 	p->about = *subject;
+	p->list.wide = true;
 	p->source = subject->list ? subject->list : &rows_findings;
 	if (p->source == &rows_changes)
 		visit_list(&a->visit, app_now(a));
@@ -58,6 +59,8 @@ static const char *title_of(const struct list_page *p)
 
 	if (is_host(p))
 		return "Host";
+	if (p->source == &rows_table)
+		return p->about.name;
 	if (p->about.kind == SUBJECT_CONDITION && finding_condition_parse(p->about.name, &c) &&
 		rows_condition(c))
 		return rows_condition(c);
@@ -115,13 +118,14 @@ static void draw_list(struct app *a, void *state, struct draw *d, struct rect at
 	snprintf(right, sizeof right, "%zu", p->list.row_count);
 	f.bad = p->list.crit && p->source != &rows_history && p->source != &rows_audit;
 	if (d->c->w >= WIDE)
-		detail_draw(a, &p->detail, d, rect_cut_right(&at, at.w * 2 / 5), &p->list);
+		detail_draw(a, &p->detail, d, rect_cut_right(&at, at.w / 3), &p->list);
 	if (is_host(p))
 		draw_notes(a, p->about.host, d, &at);
 	at = list_frame(&p->list, d->c, at, f);
 	if (is_host(p))
 		draw_host(a, p, d, &at);
 	list_draw(&p->list, d, at, true);
+	list_draw_more(&p->list, d->c);
 }
 
 static struct list *list_of(void *state)
@@ -132,7 +136,9 @@ static struct list *list_of(void *state)
 static void crumb(void *state, struct buf *out)
 {
 	const struct list_page *p = state;
-	const char *name = p->about.kind == SUBJECT_CONDITION ? title_of(p) : p->source->name;
+	const char *name = p->about.kind == SUBJECT_CONDITION || p->source == &rows_table
+				   ? title_of(p)
+				   : p->source->name;
 
 	buf_addf(out, "%s%s%s", is_host(p) ? "" : name, p->about.host && !is_host(p) ? " " : "",
 		p->about.host ? p->about.host : "");

@@ -1,28 +1,42 @@
-/* The logs behind a finding, which the server fetches from the host (sweep/logs.c). */
+/* The logs behind a finding, which the server fetches from the host (sweep/logs.c). To follow them,
+ * the page asks again and again. */
 #include "config.h"
 
 #include <stdlib.h>
 
+#include "base/event/loop.h"
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "ui/app/connection.h"
 #include "ui/widget/text.h"
 
+/* Each request runs sudo on the host, so a page that was forgotten stops asking. */
+#define FOLLOW_EVERY_MS 5000
+#define FOLLOW_TIMES 120
+
 struct logs_page {
+	struct app *app;
+	struct loop_timer *timer; /* or NULL */
+	int times_left;
 	struct subject about;
 	char *title;
 	struct doc *parts; /* NULL until the answer comes */
 	char *error;
 	struct text text;
 	bool waiting;
-	bool changed; /* build the text again, and show its end */
+	bool changed; /* build the text again */
 };
+
+static void on_timer(void *arg);
 
 static void on_answer(struct app *a, void *state, const struct doc *result, const struct err *error)
 {
 	struct logs_page *l = state;
 
-	(void)a;
+	if (error)
+		l->times_left = 0;
+	if (l->times_left)
+		l->timer = loop_timer_add(a->loop, FOLLOW_EVERY_MS, on_timer, l);
 	doc_free(l->parts);
 	free(l->error);
 	l->parts = error ? NULL : doc_copy(doc_get(result, "parts"));
@@ -40,13 +54,28 @@ static void ask(struct app *a, struct logs_page *l)
 	if (l->about.item)
 		doc_set_str(args, "item", l->about.item);
 	l->waiting = true;
-	app_request(a, REQUEST_LOGS, args, NULL, on_answer);
+	app_request_for(a, l, REQUEST_LOGS, args, NULL, on_answer);
+}
+
+static void on_timer(void *arg)
+{
+	struct logs_page *l = arg;
+	struct app *a = l->app;
+
+	l->times_left--;
+	l->timer = NULL;
+	if (app_top(a)->state == l && !a->paused_ms)
+		ask(a, l);
+	else if (l->times_left)
+		l->timer = loop_timer_add(a->loop, FOLLOW_EVERY_MS, on_timer, l);
 }
 
 static void open_page(struct app *a, void *state, const struct subject *s)
 {
 	struct logs_page *l = state;
 
+	l->app = a;
+	l->times_left = FOLLOW_TIMES;
 	l->about = *s;
 	l->title = xasprintf("Logs of %s on %s", s->item ? s->item : s->check, s->host);
 	text_init(&l->text, &a->now, 0);
@@ -57,6 +86,7 @@ static void close_page(void *state)
 {
 	struct logs_page *l = state;
 
+	loop_timer_del(l->timer);
 	free(l->title);
 	doc_free(l->parts);
 	free(l->error);
@@ -81,6 +111,7 @@ static void add_part(struct text *t, const struct doc *part)
 static void build(struct logs_page *l, int wrap)
 {
 	struct text *t = &l->text;
+	bool at_end = t->top + (size_t)t->height >= t->line_count;
 
 	text_clear(t);
 	t->wrap = wrap;
@@ -94,7 +125,7 @@ static void build(struct logs_page *l, int wrap)
 		text_column(t, 1, AS_WARN, l->error);
 	else if (l->parts && !doc_len(l->parts))
 		text_column(t, 1, AS_DIM, "The logs that this check reads have no lines about it.");
-	if (l->changed)
+	if (at_end)
 		t->top = t->line_count;
 	l->changed = false;
 }
@@ -108,7 +139,9 @@ static void draw_page(struct app *a, void *state, struct draw *d, struct rect at
 		build(l, text_wrap_in(at));
 	text_draw_framed(&l->text, d, at,
 		&(struct frame){.title = l->title,
-			.right = l->waiting ? "asking the host ..." : NULL,
+			.right = l->waiting && !l->parts ? "asking the host ..."
+				 : l->times_left	 ? "following"
+							 : "not following",
 			.focus = true});
 }
 
@@ -116,6 +149,8 @@ static void ask_again(const struct call *c)
 {
 	struct logs_page *l = c->state;
 
+	l->times_left = FOLLOW_TIMES;
+	loop_timer_del(TAKE(l->timer));
 	if (!l->waiting)
 		ask(c->app, l);
 }

@@ -34,12 +34,6 @@ static const struct metric *highest(
 	return best;
 }
 
-static const struct metric *figure(
-	const struct snapshot *s, const struct snap_host *h, enum column c)
-{
-	return highest(s, h, column_name(c), c == COLUMN_LOAD ? "load1" : column_name(c));
-}
-
 static void add_spark(struct buf *out, struct reader *reader, const struct snap_host *h,
 	const struct metric *disk)
 {
@@ -57,9 +51,9 @@ static void add_spark(struct buf *out, struct reader *reader, const struct snap_
 /* "load 0.4  mem 61%  / 71% ▂▃▅", with the fullest file system. Heap. */
 static char *vitals(const struct snap_host *h, const struct rows_input *in)
 {
-	const struct metric *load = figure(in->snap, h, COLUMN_LOAD);
-	const struct metric *memory = figure(in->snap, h, COLUMN_MEMORY);
-	const struct metric *disk = figure(in->snap, h, COLUMN_DISK);
+	const struct metric *load = highest(in->snap, h, "load", "load1");
+	const struct metric *memory = highest(in->snap, h, "memory", "memory");
+	const struct metric *disk = highest(in->snap, h, "disk", "disk");
 	struct buf out = {0};
 
 	if (load)
@@ -83,6 +77,7 @@ static void describe_healthy(struct row *r, const struct snap_host *h, const str
 	const struct finding *unseen = snapshot_condition(in->snap, h, CONDITION_NO_SUDO);
 
 	r->text = vitals(h, in);
+	r->remark = xstrdup("");
 	r->right = unseen ? xstrdup("without sudo") : NULL;
 	if (unseen)
 		r->status = xasprintf("%s: %s", h->name, unseen->summary);
@@ -121,12 +116,15 @@ static const char *after_name(const struct finding *f)
 }
 
 /* The first problem in full, the others by name. */
-static void describe_problems(struct row *r, const struct finding **bad, size_t n)
+static void describe_problems(
+	struct row *r, const struct finding **bad, size_t n, const struct rows_input *in)
 {
-	struct buf others = {0}, status = {0};
+	CLEANUP(buf_finish) struct buf others = {0}, status = {0};
+	CLEANUP_FREE char *text = NULL;
 
 	qsort(bad, n, sizeof *bad, by_worst_then_newest);
-	r->text = xasprintf("%s  %s", bad[0]->check, after_name(bad[0]));
+	text = localize_times(after_name(bad[0]), in->now_ms);
+	r->text = xasprintf("%s  %s", bad[0]->check, text);
 	for (size_t i = 1; i < n; i++) {
 		if (i > 1 && others.len + 2 + strlen(bad[i]->check) > OTHERS_MAX) {
 			buf_addf(&others, " +%zu", n - i);
@@ -139,7 +137,8 @@ static void describe_problems(struct row *r, const struct finding **bad, size_t 
 		buf_addf(&status, "  %s %s: %s", finding_state_sign(bad[i]->state, false),
 			bad[i]->check, text_of(bad[i]));
 	r->right = buf_take(&others);
-	r->status = buf_take(&status);
+	r->status = localize_times(buf_str(&status), in->now_ms);
+	rows_show_remedy(r, bad[0], in);
 }
 
 /* ---- the list ---- */
@@ -186,7 +185,7 @@ static void describe_host(struct row *r, const struct rows_input *in)
 	} else if (!snapshot_has_findings(in->snap, h)) {
 		r->text = xstrdup("...");
 	} else if (n) {
-		describe_problems(r, bad, n);
+		describe_problems(r, bad, n, in);
 	} else if (expired) {
 		r->text = xstrdup("last seen ok");
 		r->status = xasprintf("%s: %zu of %zu results are out of date", h->name, expired,
@@ -212,7 +211,7 @@ static void host_rows(struct list *l, const struct rows_source *source, const st
 	bool fold = !only && !l->filter.text;
 
 	(void)source;
-	l->figure = figure;
+	table_build(&l->table, s, TABLE_FLEET, NULL, in->now_ms);
 	for (size_t i = 0; fold && i < s->outage_count; i++)
 		rows_add_outage(l, &s->outages[i], in);
 	for (size_t i = 0; i < s->host_count; i++) {
@@ -224,7 +223,7 @@ static void host_rows(struct list *l, const struct rows_source *source, const st
 		r = list_add_ref(
 			l, (struct row_ref){.host = h, .describe = describe_host}, strlen(h->name));
 		r->state = h->state;
-		r->age_ms = !h->checked ? 0 : h->state == FINDING_OK ? h->at_ms : h->reason_ms;
+		r->age_ms = h->checked && h->state != FINDING_OK ? h->reason_ms : 0;
 	}
 	list_sort_worst(l);
 }

@@ -10,7 +10,6 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "model/outage.h"
-#include "model/summary.h"
 
 void rows_fill(struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
@@ -44,61 +43,93 @@ static const char *summary_of(const struct finding *f)
 	return str_empty(f->summary) ? finding_state_name(f->state) : f->summary;
 }
 
-/* Add a row without text for a finding, or for one item of it if item is not NULL. */
-static void refer_to(struct list *l, const struct finding *f, const struct finding_item *item,
-	size_t cells, row_describe_fn *describe)
+struct row *rows_refer(struct list *l, const struct finding *f, const struct finding_item *item,
+	size_t name_cells, row_describe_fn *describe)
 {
 	struct row *r = list_add_ref(
-		l, (struct row_ref){.finding = f, .item = item, .describe = describe}, cells);
-	enum finding_state state = item ? item->state : f->state;
+		l, (struct row_ref){.finding = f, .item = item, .describe = describe}, name_cells);
 
-	r->state = state;
-	r->age_ms = state == FINDING_OK ? f->at_ms : f->since_ms;
+	r->state = item ? item->state : f->state;
+	r->age_ms = r->state == FINDING_OK ? 0 : f->since_ms;
+	return r;
 }
 
-/* Show the date of a backup as an age, which fits. */
+const struct snap_proposal *rows_remedy(const struct snapshot *s, const struct finding *f)
+{
+	CLEANUP_FREE char *topic = NULL;
+
+	if (!f || !finding_state_stands(f->state))
+		return NULL;
+	topic = xasprintf("%s %s", f->host, f->check);
+	for (size_t i = 0; i < s->proposal_count && proposal_state_waits(s->proposals[i].state);
+		i++)
+		if (s->proposals[i].state == PROPOSAL_PROPOSED &&
+			strs_has(&s->proposals[i].findings, topic))
+			return &s->proposals[i];
+	return NULL;
+}
+
+void rows_show_remedy(struct row *r, const struct finding *f, const struct rows_input *in)
+{
+	const struct snap_proposal *p = r->state == FINDING_OK ? NULL : rows_remedy(in->snap, f);
+	CLEANUP_FREE char *old = NULL;
+
+	if (!p)
+		return;
+	old = r->right;
+	r->right = xasprintf("%s%s%s", p->id, str_empty(old) ? "" : " ", old ? old : "");
+}
+
+/* In a pane, the age of a backup fits where its date would not. */
 static void describe_item(struct row *r, const struct finding_item *item, int64_t now_ms)
 {
 	char ago[AGO_MAX];
+	struct value last;
 
-	if (item->backup_ms <= 0 || item->backup_ms > now_ms) {
-		r->text = xasprintf("%s  %s", item->name, item->text ? item->text : "");
+	values_get(item->values, "last", &last);
+	if (!(last.number > 0 && last.number * 1000 <= (double)now_ms)) {
+		r->text = xasprintf("%s  %s", item->name, r->remark);
 		return;
 	}
-	ago_format(ago, now_ms - item->backup_ms);
-	r->text = xasprintf("%s  last %s%s", item->name, ago,
-		item->verified && item->state == FINDING_OK ? ", verified" : "");
+	ago_format(ago, now_ms - (int64_t)last.number * 1000);
+	r->text = xasprintf("%s  last %s%s%s", item->name, ago,
+		item->state == FINDING_OK ? "" : ", ", item->state == FINDING_OK ? "" : r->remark);
 	r->head = strlen(item->name);
 	r->keep = strnlen(r->text + r->head, strlen("  last 32h ago,"));
 }
 
-static void describe_finding(struct row *r, const struct rows_input *in)
+void rows_describe_finding(struct row *r, const struct rows_input *in)
 {
 	const struct finding *f = r->ref.finding;
 	const struct finding_item *item = r->ref.item;
-	const char *summary = summary_of(f);
 
 	r->sign = true;
 	r->stale = finding_is_stale(f, in->now_ms);
 	r->dim = f->condition == CONDITION_NOT_CHECKED;
 	r->name = xstrdup(f->host);
-	r->subject.item = item ? xstrdup(item->name) : NULL;
+	r->remark = localize_times(item ? item->text : summary_of(f), in->now_ms);
+	if (item && f->expired && *r->remark) {
+		CLEANUP_FREE char *old = r->remark;
+
+		r->remark = xasprintf("last seen: %s", old);
+	}
 	if (item)
 		describe_item(r, item, in->now_ms);
 	else
-		r->text = xstrdup(summary);
+		r->text = xstrdup(r->remark);
 	r->subject.host = xstrdup(f->host);
 	r->subject.check = xstrdup(f->check);
-	if (item && !str_empty(item->text))
-		summary = item->text;
-	r->status = xasprintf("%s on %s: %s", item ? item->name : f->check, f->host, summary);
+	r->subject.item = item ? xstrdup(item->name) : NULL;
+	r->status = xasprintf("%s on %s: %s", item ? item->name : f->check, f->host,
+		*r->remark ? r->remark : summary_of(f));
+	rows_show_remedy(r, f, in);
 	rows_show_silence(r, f, in);
 }
 
 /* Add a complete row, which the caller may change. */
 static struct row *add_finding(struct list *l, const struct finding *f)
 {
-	refer_to(l, f, NULL, 0, describe_finding);
+	rows_refer(l, f, NULL, 0, rows_describe_finding);
 	return list_at(l, l->row_count - 1);
 }
 
@@ -125,15 +156,6 @@ static bool is_about(const struct subject *about, const struct finding *f)
 	       (!about->check || str_eq(about->check, f->check));
 }
 
-static bool has_check(const struct rows_source *source, const char *check)
-{
-	const char *const *c = source->checks;
-
-	while (c && *c && !str_eq(*c, check))
-		c++;
-	return !c || *c;
-}
-
 /* The name leaves out what all rows of the list share. */
 static void name_finding(struct row *r, const struct subject *about)
 {
@@ -154,7 +176,7 @@ static size_t name_cells(const struct finding *f, const struct subject *about)
 
 static void describe_named(struct row *r, const struct rows_input *in)
 {
-	describe_finding(r, in);
+	rows_describe_finding(r, in);
 	name_finding(r, in->about);
 }
 
@@ -165,15 +187,16 @@ static void finding_rows(
 	const struct finding **all =
 		outages_and_findings(in->snap, !about->host && !l->filter.text);
 
+	(void)source;
 	for (size_t i = 0; all[i]; i++) {
 		const struct finding *f = all[i];
 
-		if (!is_about(about, f) || !has_check(source, f->check))
+		if (!is_about(about, f))
 			continue;
 		if (i < in->snap->outage_count && f == &in->snap->outages[i])
 			name_finding(rows_add_outage(l, f, in), about);
 		else
-			refer_to(l, f, NULL, name_cells(f, about), describe_named);
+			rows_refer(l, f, NULL, name_cells(f, about), describe_named);
 	}
 	free(all);
 	list_sort_worst(l);
@@ -186,48 +209,6 @@ const struct rows_source rows_findings = {
 	.empty = "no findings",
 	.help = "all findings of all hosts",
 	.rows = finding_rows,
-};
-
-const struct rows_source rows_services = {
-	.name = "services",
-	.aliases = "svc units",
-	.title = "Services",
-	.empty = "no host has a check for services",
-	.help = "services and timers",
-	.rows = finding_rows,
-	.checks = (const char *const[]){"services", "timers", NULL},
-};
-
-const struct rows_source rows_certs = {
-	.name = "certs",
-	.aliases = "certificates tls",
-	.title = "Certificates",
-	.empty = "no host has a check for certificates",
-	.help = "certificates, and when they expire",
-	.rows = finding_rows,
-	.checks = (const char *const[]){"tls-files", "tls-endpoints", "cert-manager",
-		"proxmox-certificates", NULL},
-};
-
-const struct rows_source rows_updates = {
-	.name = "updates",
-	.aliases = "upgrades",
-	.title = "Updates",
-	.empty = "no host has a check for updates",
-	.help = "pending upgrades and restarts",
-	.rows = finding_rows,
-	.checks = (const char *const[]){"updates", "unattended-upgrades", "restarts", "image-age",
-		NULL},
-};
-
-const struct rows_source rows_boundary = {
-	.name = "boundary",
-	.aliases = "sudo",
-	.title = "Boundary",
-	.empty = "no host has a check for sudo",
-	.help = "what sudo permits on each host, and what it has refused",
-	.rows = finding_rows,
-	.checks = (const char *const[]){"sudoers", "sudo-rights", "sudo-failures", NULL},
 };
 
 /* ---- drift ---- */
@@ -302,13 +283,14 @@ static void show_drift(struct row *r, const struct rows_input *in, bool silenced
 	r->text = r->dim ? xasprintf("%s  %s", f->check, summary_of(f)) : xstrdup(f->check);
 	free(r->right);
 	r->right = f->added || f->removed ? xasprintf("+%d −%d", f->added, f->removed) : NULL;
+	rows_show_remedy(r, f, in);
 	if (silenced)
 		rows_show_silence(r, f, in);
 }
 
 static void describe_drift(struct row *r, const struct rows_input *in)
 {
-	describe_finding(r, in);
+	rows_describe_finding(r, in);
 	show_drift(r, in, finding_is_silenced(r->ref.finding));
 }
 
@@ -321,7 +303,7 @@ static void add_drift(struct list *l, const struct finding *const *group, size_t
 	struct row *r;
 
 	if (n == 1) {
-		refer_to(l, f, NULL, strlen(f->host), describe_drift);
+		rows_refer(l, f, NULL, strlen(f->host), describe_drift);
 		return;
 	}
 	while (silenced < n && finding_is_silenced(group[silenced]))
@@ -436,7 +418,8 @@ static void drift_rows(
 		add_condition(l, notable, i);
 	for (size_t i = 0; s->silences[SILENCE_WAIVER] && notable[i]; i++)
 		if (is_waived_drift(notable[i]))
-			refer_to(l, notable[i], NULL, strlen(notable[i]->host), describe_finding);
+			rows_refer(l, notable[i], NULL, strlen(notable[i]->host),
+				rows_describe_finding);
 	if (l->empty == source->empty && incomplete)
 		l->empty = "not everything could be compared";
 	else if (l->empty == source->empty && s->silences[SILENCE_WAIVER])
@@ -453,134 +436,4 @@ const struct rows_source rows_drift = {
 	.empty = "everything matches its reference",
 	.help = "what differs from its reference; the same drift on several hosts is one row",
 	.rows = drift_rows,
-};
-
-/* ---- quorum, backups, containers ---- */
-
-static bool in_pane(const struct rows_source *source, const struct snapshot *s, size_t finding)
-{
-	return s->panes[finding] == source->pane;
-}
-
-/* Sort the rows of a pane, and count them for its title. */
-static void end_pane(struct list *l, const struct rows_source *source)
-{
-	size_t counts[FINDING_STATE_COUNT] = {0}, size = sizeof l->summary, wrong;
-
-	list_sort_worst(l);
-	for (size_t i = 0; i < l->row_count; i++)
-		counts[l->rows[i].state]++;
-	wrong = l->row_count - counts[FINDING_OK] - counts[FINDING_WAIVED] -
-		counts[FINDING_UNKNOWN];
-	if (wrong)
-		snprintf(l->summary, size, "%zu not ok", wrong);
-	else if (counts[FINDING_UNKNOWN])
-		snprintf(l->summary, size, "%zu unknown", counts[FINDING_UNKNOWN]);
-	else if (finding_state_stands(l->input.snap->pane_states[source->pane]))
-		snprintf(l->summary, size, "incomplete");
-	else if (counts[FINDING_WAIVED])
-		snprintf(l->summary, size, "%zu waived", counts[FINDING_WAIVED]);
-	else
-		snprintf(l->summary, size, "%s", l->row_count ? source->good : "none");
-}
-
-/* One row for each item, and one for the finding if it says more than they do. */
-static void item_rows(struct list *l, const struct rows_source *source, const struct rows_input *in)
-{
-	for (size_t i = 0; i < in->snap->finding_count; i++) {
-		const struct finding *f = &in->snap->findings[i];
-
-		if (!in_pane(source, in->snap, i))
-			continue;
-		if (summary_exceeds_items(f))
-			refer_to(l, f, NULL, strlen(f->host), describe_finding);
-		for (size_t k = 0; k < f->item_count; k++)
-			refer_to(l, f, &f->items[k], strlen(f->host), describe_finding);
-	}
-	end_pane(l, source);
-}
-
-const struct rows_source rows_containers = {
-	.name = "containers",
-	.aliases = "container c ct",
-	.title = "Containers",
-	.empty = "no host has a container check",
-	.help = "all containers, worst first",
-	.rows = item_rows,
-	.pane = PANE_CONTAINERS,
-	.good = "all ok",
-};
-
-const struct rows_source rows_backups = {
-	.name = "backups",
-	.aliases = "backup b",
-	.title = "Backups",
-	.empty = "no host has a backup check",
-	.help = "all backups, worst first",
-	.rows = item_rows,
-	.pane = PANE_BACKUPS,
-	.good = "all fresh",
-};
-
-static bool is_same_cluster(const struct finding *a, const struct finding *b)
-{
-	if (!str_eq(a->check, b->check) || a->state != b->state ||
-		!str_eq(a->summary, b->summary) || a->item_count != b->item_count)
-		return false;
-	for (size_t i = 0; i < a->item_count; i++) {
-		if (!str_eq(a->items[i].name, b->items[i].name) ||
-			a->items[i].state != b->items[i].state)
-			return false;
-	}
-	return true;
-}
-
-/* Show the state of each node below the cluster's row. */
-static void add_nodes(struct list *l, const struct finding *f)
-{
-	struct buf nodes = {0};
-
-	for (size_t i = 0; i < f->item_count; i++)
-		buf_addf(&nodes, "%s%s %s", i ? "   " : "", f->items[i].name,
-			finding_state_sign(f->items[i].state, false));
-	if (f->item_count)
-		list_add(l, NULL)->text = buf_take(&nodes);
-	for (size_t i = 0; i < f->item_count; i++) {
-		if (f->items[i].state != FINDING_OK && !f->expired && !str_empty(f->items[i].text))
-			list_add(l, NULL)->text =
-				xasprintf("%s: %s", f->items[i].name, f->items[i].text);
-	}
-}
-
-/* All nodes of a cluster report the same finding: show it once. */
-static void quorum_rows(
-	struct list *l, const struct rows_source *source, const struct rows_input *in)
-{
-	const struct finding *last = NULL;
-
-	for (size_t i = 0; i < in->snap->finding_count; i++) {
-		const struct finding *f = &in->snap->findings[i];
-		struct row *r;
-
-		if (!in_pane(source, in->snap, i))
-			continue;
-		if (last && f->condition == CONDITION_NONE && is_same_cluster(last, f))
-			continue;
-		r = add_finding(l, f);
-		r->dim |= r->stale;
-		add_nodes(l, f);
-		last = f;
-	}
-	end_pane(l, source);
-}
-
-const struct rows_source rows_quorum = {
-	.name = "quorum",
-	.aliases = "cluster",
-	.title = "Quorum",
-	.empty = "no host has a quorum check",
-	.help = "clusters, and whether they would survive the loss of a node",
-	.rows = quorum_rows,
-	.pane = PANE_QUORUM,
-	.good = "quorate",
 };

@@ -2,7 +2,9 @@
  * What each list contains, and what its rows say: turns the store into rows. To add a list, write a
  * constant and add it to sources.c; it then also works as a ":" command.
  *
- * Read on in fleet.c (hosts), rows.c (findings, drift and the other panes), store.c (proposals,
+ * A table needs no constant: any view that a check names is a list (rows_table).
+ *
+ * Read on in fleet.c (hosts), rows.c (findings and drift), table.c (items), store.c (proposals,
  * documents, logs) and visit.h (what is new since the last visit).
  */
 #ifndef OPSDECK_UI_ROWS_ROWS_H
@@ -25,24 +27,39 @@ struct rows_source {
 		size_t size);
 	enum pane pane;		    /* of checks; used by the pane lists ... */
 	const char *good;	    /* ... with their summary if all is well */
-	const char *const *checks;  /* limits a list of findings to these; NULL-terminated */
 	enum subject_kind document; /* for lists of documents */
 };
 
 extern const struct rows_source rows_fleet, rows_drift, rows_quorum, rows_backups, rows_containers,
-	rows_proposals, rows_findings, rows_services, rows_certs, rows_updates, rows_boundary,
-	rows_checks, rows_runbooks, rows_notes, rows_references, rows_log, rows_audit, rows_history,
-	rows_changes, rows_enrol, rows_auto, rows_silences;
+	rows_proposals, rows_findings, rows_guests, rows_checks, rows_runbooks, rows_notes,
+	rows_references, rows_log, rows_audit, rows_history, rows_changes, rows_enrol, rows_auto,
+	rows_silences;
 
-/* All lists, NULL-terminated. */
+/* The table that about->name names. */
+extern const struct rows_source rows_table;
+
+/* All lists, NULL-terminated. Those of the home page come first. */
+#define HOME_PANES 6
 extern const struct rows_source *const rows_sources[];
-/* Find a list by name or alias; NULL if there is none. */
-const struct rows_source *rows_source_find(const char *word);
+/* Find a list by name or alias, or else rows_table if the word names a table; NULL if neither. */
+const struct rows_source *rows_source_find(const struct snapshot *s, const char *word);
 /* True if word is the name or one of the aliases. */
 bool rows_is_named(const char *name, const char *aliases, const char *word);
 
 /* Refill a list, keeping its cursor and filter. */
 void rows_fill(struct list *l, const struct rows_source *source, const struct rows_input *in);
+/* The rows of the table that is named like the source. */
+void rows_of_table(struct list *l, const struct rows_source *source, const struct rows_input *in);
+/* Add a row without text for a finding, or for one of its items. It is borrowed, as from list_add.
+ */
+struct row *rows_refer(struct list *l, const struct finding *f, const struct finding_item *item,
+	size_t name_cells, row_describe_fn *describe);
+void rows_describe_finding(struct row *r, const struct rows_input *in);
+/* The proposal that waits for approval and concerns this finding, if the finding is not ok; or
+ * NULL. */
+const struct snap_proposal *rows_remedy(const struct snapshot *s, const struct finding *f);
+/* Name that proposal in a complete row. */
+void rows_show_remedy(struct row *r, const struct finding *f, const struct rows_input *in);
 /* Add the row of an outage, which leads to the list of the hosts that are down. The row is
  * borrowed, as from list_add. */
 struct row *rows_add_outage(struct list *l, const struct finding *o, const struct rows_input *in);

@@ -4,11 +4,24 @@
 #include "base/strs.h"
 #include "ui/rows/rows.h"
 
+/* A table of the shipped checks, with more names and a line of help. */
+#define TABLE(name_, aliases_, title_, help_)                                                      \
+	&(const struct rows_source)                                                                \
+	{                                                                                          \
+		.name = name_, .aliases = aliases_, .title = title_, .help = help_,                \
+		.empty = "no host has a check for this table", .rows = rows_of_table               \
+	}
+
 const struct rows_source *const rows_sources[] = {&rows_fleet, &rows_drift, &rows_quorum,
-	&rows_backups, &rows_containers, &rows_proposals, &rows_findings, &rows_services,
-	&rows_certs, &rows_updates, &rows_boundary, &rows_checks, &rows_runbooks, &rows_notes,
-	&rows_references, &rows_log, &rows_audit, &rows_history, &rows_changes, &rows_enrol,
-	&rows_auto, &rows_silences, NULL};
+	&rows_backups, &rows_containers, &rows_proposals, &rows_guests,
+	TABLE("services", "svc units", "Services", "services and timers"),
+	TABLE("certs", "certificates tls", "Certificates",
+		"certificates, the next to expire first"),
+	TABLE("updates", "upgrades", "Updates", "pending upgrades, and hosts that need a reboot"),
+	TABLE("sudo", "boundary", "Sudo",
+		"what sudo permits on each host, and what it has refused"),
+	&rows_findings, &rows_checks, &rows_runbooks, &rows_notes, &rows_references, &rows_log,
+	&rows_audit, &rows_history, &rows_changes, &rows_enrol, &rows_auto, &rows_silences, NULL};
 
 bool rows_is_named(const char *name, const char *aliases, const char *word)
 {
@@ -18,11 +31,11 @@ bool rows_is_named(const char *name, const char *aliases, const char *word)
 	return str_eq(name, word) || strs_has(&all, word);
 }
 
-const struct rows_source *rows_source_find(const char *word)
+const struct rows_source *rows_source_find(const struct snapshot *s, const char *word)
 {
 	for (size_t i = 0; rows_sources[i]; i++) {
 		if (rows_is_named(rows_sources[i]->name, rows_sources[i]->aliases, word))
 			return rows_sources[i];
 	}
-	return NULL;
+	return table_exists(s, word) ? &rows_table : NULL;
 }

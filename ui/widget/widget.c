@@ -3,9 +3,11 @@
 #include "ui/widget/widget.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
+#include "base/buf.h"
 #include "base/clock.h"
 
 void draw_age_text(struct draw *d, char *out, size_t size, int64_t since_ms)
@@ -63,6 +65,39 @@ void draw_time_text(char *out, size_t size, int64_t at_ms, int64_t now_ms)
 		out[0] = '\0';
 }
 
+void draw_clock_text(char out[CLOCK_MAX], int64_t at_ms, int64_t now_ms)
+{
+	bool near = llabs(now_ms - at_ms) < INT64_C(6) * 86400 * 1000;
+	time_t at = (time_t)(at_ms / 1000);
+	struct tm tm;
+
+	if (!localtime_r(&at, &tm) ||
+		!strftime(out, CLOCK_MAX, near ? "%a %H:%M" : "%Y-%m-%d %H:%M", &tm))
+		out[0] = '\0';
+}
+
+char *localize_times(const char *text, int64_t now_ms)
+{
+	const size_t n = strlen("2026-11-24T03:10:00Z");
+	char stamp[TIME_RFC3339], local[CLOCK_MAX];
+	struct buf out = {0};
+	int64_t ms;
+
+	for (const char *z; text && (z = strchr(text, 'Z')); text = z + 1) {
+		size_t len = (size_t)(z + 1 - text);
+
+		snprintf(stamp, sizeof stamp, "%.*s", (int)n, len < n ? "" : z + 1 - n);
+		if (!time_parse(stamp, &ms)) {
+			buf_add(&out, text, len);
+			continue;
+		}
+		draw_clock_text(local, ms, now_ms);
+		buf_addf(&out, "%.*s%s", (int)(len - n), text, local);
+	}
+	buf_adds(&out, text ? text : "");
+	return buf_take(&out);
+}
+
 enum role_id state_role(enum finding_state s)
 {
 	static const enum role_id roles[FINDING_STATE_COUNT] = {
@@ -77,6 +112,7 @@ enum role_id state_role(enum finding_state s)
 
 	return roles[s];
 }
+
 struct lines {
 	const char *h, *v, *nw, *ne, *sw, *se;
 };

@@ -14,6 +14,7 @@
 #include "ui/term/canvas.h"
 
 #define AGO_MAX 16
+#define CLOCK_MAX 24
 #define AGE_NOW_MS 1000 /* younger ages are shown as "now" */
 
 struct filter;
@@ -36,6 +37,10 @@ void ago_format(char out[AGO_MAX], int64_t age_ms);
 void draw_until_text(struct draw *d, char *out, size_t size, int64_t at_ms);
 /* "23:10" in local time, or the day if it is longer ago. */
 void draw_time_text(char *out, size_t size, int64_t at_ms, int64_t now_ms);
+/* "Tue 03:10" in local time within six days of now, else "2026-11-24 03:10". */
+void draw_clock_text(char out[CLOCK_MAX], int64_t at_ms, int64_t now_ms);
+/* A copy of a text in which every time in the form 2026-11-24T03:10:00Z reads like that. Heap. */
+char *localize_times(const char *text, int64_t now_ms);
 enum role_id state_role(enum finding_state s);
 
 struct frame {

@@ -7,3 +7,6 @@ items:
 metrics:
   archives: 1.0
   age: -82821.0
+columns:
+  nas: {by: borg, last: 1795413921, days: "1795413921"}
+host_columns: {backup: 1795413921}

@@ -1,5 +1,5 @@
 state: crit
-summary: "/srv/data: 97 % full; /srv/data: last scrub started 2026-08-09"
+summary: "/srv/data: 97% full; /srv/data: last scrub started 2026-08-09"
 items:
   - name: "120ade75-d5ab-48da-a3eb-4f6fe153c23a"
     state: ok
@@ -9,7 +9,7 @@ items:
     text: no errors
   - name: /srv/data
     state: crit
-    text: "97 % full"
+    text: "97% full"
   - name: /srv/data
     state: warn
     text: last scrub started 2026-08-09

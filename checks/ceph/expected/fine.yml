@@ -1,5 +1,5 @@
 state: ok
-summary: "HEALTH_OK, 3 OSDs up, 3 monitors, the fullest OSD 0 %"
+summary: "HEALTH_OK, 3 OSDs up, 3 monitors, the fullest OSD 0%"
 metrics:
   osds_up: 3.0
   used: 0.00020562484860420227

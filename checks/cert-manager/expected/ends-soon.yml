@@ -17,3 +17,7 @@ metrics:
   certificates: 4.0
   left: 198000.0
 valid_until: "2026-11-22T15:00:00Z"
+columns:
+  shop/a: {ends: 1795514400, issuer: letsencrypt}
+  shop/b: {ends: 1796205600, issuer: letsencrypt}
+  shop/c: {ends: 1798884000, issuer: letsencrypt}

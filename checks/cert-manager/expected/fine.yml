@@ -14,3 +14,6 @@ metrics:
   certificates: 2.0
   left: 5122800.0
 valid_until: "2026-11-22T15:00:00Z"
+columns:
+  shop/www: {ends: 1800439200, issuer: letsencrypt}
+  shop/git: {ends: 1800439200, issuer: letsencrypt}

@@ -16,3 +16,5 @@ items:
 metrics:
   projects: 1.0
   running: 1.0
+columns:
+  home-db-1: {project: home}

@@ -13,3 +13,6 @@ items:
 metrics:
   projects: 1.0
   running: 2.0
+columns:
+  home: {image: (whole project), project: home}
+  home-db-1: {id: /home-db-1, image: "busybox:1", project: home}

@@ -38,3 +38,6 @@ metrics:
   restarts sock: 0.0
   restarts crashy: 7.0
   restarts db: 0.0
+columns:
+  crashy: {restarts: 7}
+  queue: {up: 1795327557}

@@ -10,3 +10,5 @@ items:
 metrics:
   containers: 2.0
   running: 2.0
+columns:
+  web: {up: 1795314465, image: "busybox:1"}

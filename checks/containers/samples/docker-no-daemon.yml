@@ -2,6 +2,8 @@ about: the docker daemon is stopped
 origin: made
 now: '2026-11-22T06:06:23Z'
 samples:
+  usage:
+    status: absent
   docker:
     exit: 1
     stderr: |

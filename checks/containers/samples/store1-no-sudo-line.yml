@@ -2,6 +2,8 @@ about: the sudo line is missing
 origin: made
 now: '2026-11-22T02:51:30Z'
 samples:
+  usage:
+    status: absent
   podman:
     exit: 1
     stderr: |

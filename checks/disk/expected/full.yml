@@ -1,12 +1,12 @@
 state: warn
-summary: "/mnt/full: 87 % full, 4.1 MiB left"
+summary: "/mnt/full: 87% full, 4.1 MiB left"
 items:
   - name: /
     state: ok
-    text: "19 % of 252 GiB used"
+    text: "19% of 252 GiB used"
   - name: /mnt/full
     state: warn
-    text: "87 % full, 4.1 MiB left"
+    text: "87% full, 4.1 MiB left"
 metrics:
   disk /: 0.18573655861274485
   disk /mnt/full: 0.8742769342010123

@@ -1,15 +1,15 @@
 state: crit
-summary: "/srv/media: 96 % full, 614.4 GiB left; /srv/photos: 89 % full, 921.6 GiB left"
+summary: "/srv/media: 96% full, 614.4 GiB left; /srv/photos: 89% full, 921.6 GiB left"
 items:
   - name: /
     state: ok
-    text: "40 % of 100 GiB used"
+    text: "40% of 100 GiB used"
   - name: /srv/media
     state: crit
-    text: "96 % full, 614.4 GiB left"
+    text: "96% full, 614.4 GiB left"
   - name: /srv/photos
     state: warn
-    text: "89 % full, 921.6 GiB left"
+    text: "89% full, 921.6 GiB left"
 metrics:
   disk /: 0.4
   disk /srv/media: 0.9624999999650754

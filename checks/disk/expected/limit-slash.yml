@@ -1,2 +1,2 @@
 state: crit
-summary: '/data: 70 % full, 300 KiB left'
+summary: '/data: 70% full, 300 KiB left'

@@ -1,9 +1,9 @@
 state: warn
-summary: "/: 19 % full, 78 GiB left"
+summary: "/: 19% full, 78 GiB left"
 items:
   - name: /
     state: warn
-    text: "19 % full, 78 GiB left"
+    text: "19% full, 78 GiB left"
 metrics:
   disk /: 0.18526662317863643
   free /: 83710009344.0

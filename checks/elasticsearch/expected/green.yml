@@ -3,13 +3,13 @@ summary: "cluster logs is green, 3 nodes, all disks below the watermarks"
 items:
   - name: es1
     state: ok
-    text: "disk 40 % full"
+    text: "disk 40% full"
   - name: es2
     state: ok
-    text: "disk 45 % full"
+    text: "disk 45% full"
   - name: es3
     state: ok
-    text: "disk 42 % full"
+    text: "disk 42% full"
 metrics:
   unassigned: 0.0
   nodes: 3.0

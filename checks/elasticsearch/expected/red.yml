@@ -3,13 +3,13 @@ summary: "the cluster is red: primary shards are missing, some data is unavailab
 items:
   - name: es1
     state: ok
-    text: "disk 40 % full"
+    text: "disk 40% full"
   - name: es2
     state: ok
-    text: "disk 45 % full"
+    text: "disk 45% full"
   - name: es3
     state: ok
-    text: "disk 42 % full"
+    text: "disk 42% full"
 metrics:
   unassigned: 6.0
   nodes: 3.0

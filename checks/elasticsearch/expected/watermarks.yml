@@ -1,15 +1,15 @@
 state: crit
-summary: "es2: disk 91 % full, above the high watermark: shards are moved away; es3: disk 96 % full, above the flood stage: indices are read-only; es1: disk 87 % full, above the low watermark: no new shards"
+summary: "es2: disk 91% full, above the high watermark: shards are moved away; es3: disk 96% full, above the flood stage: indices are read-only; es1: disk 87% full, above the low watermark: no new shards"
 items:
   - name: es1
     state: warn
-    text: "disk 87 % full, above the low watermark: no new shards"
+    text: "disk 87% full, above the low watermark: no new shards"
   - name: es2
     state: crit
-    text: "disk 91 % full, above the high watermark: shards are moved away"
+    text: "disk 91% full, above the high watermark: shards are moved away"
   - name: es3
     state: crit
-    text: "disk 96 % full, above the flood stage: indices are read-only"
+    text: "disk 96% full, above the flood stage: indices are read-only"
 metrics:
   unassigned: 0.0
   nodes: 3.0

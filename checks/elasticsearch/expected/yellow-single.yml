@@ -3,7 +3,7 @@ summary: "cluster logs is yellow, 1 node, all disks below the watermarks"
 items:
   - name: es1
     state: ok
-    text: "disk 40 % full"
+    text: "disk 40% full"
 metrics:
   unassigned: 20.0
   nodes: 1.0

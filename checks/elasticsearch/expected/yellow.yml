@@ -3,7 +3,7 @@ summary: "the cluster is yellow: 20 shards are unassigned"
 items:
   - name: es1
     state: ok
-    text: "disk 40 % full"
+    text: "disk 40% full"
 metrics:
   unassigned: 20.0
   nodes: 1.0

@@ -30,13 +30,13 @@ items:
     text: ready
   - name: "disk k1:/var/lib/longhorn/"
     state: ok
-    text: "less than 80 % full"
+    text: "less than 80% full"
   - name: node k2
     state: crit
     text: "not ready: Kubernetes node k2 not ready: NodeStatusUnknown"
   - name: "disk k2:/var/lib/longhorn/"
     state: ok
-    text: "less than 80 % full"
+    text: "less than 80% full"
 metrics:
   volumes: 8.0
   "used k1:/var/lib/longhorn/": 0.30000000000000004

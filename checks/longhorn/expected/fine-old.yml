@@ -9,7 +9,7 @@ items:
     text: ready
   - name: "disk k1:/var/lib/longhorn/"
     state: ok
-    text: "less than 80 % full"
+    text: "less than 80% full"
 metrics:
   volumes: 1.0
   "used k1:/var/lib/longhorn/": 0.30000000000000004

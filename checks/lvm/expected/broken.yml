@@ -1,15 +1,15 @@
 state: crit
-summary: "vg0/a: the pool has failed; vg0/b: data 100 % full; out of data space; vg0/c: metadata 100 % full; metadata is read-only; the thin pool needs a check; vg0/d: a disk is missing (partial); and 4 more"
+summary: "vg0/a: the pool has failed; vg0/b: data 100% full; out of data space; vg0/c: metadata 100% full; metadata is read-only; the thin pool needs a check; vg0/d: a disk is missing (partial); and 4 more"
 items:
   - name: vg0/a
     state: crit
     text: the pool has failed
   - name: vg0/b
     state: crit
-    text: "data 100 % full; out of data space"
+    text: "data 100% full; out of data space"
   - name: vg0/c
     state: crit
-    text: "metadata 100 % full; metadata is read-only; the thin pool needs a check"
+    text: "metadata 100% full; metadata is read-only; the thin pool needs a check"
   - name: vg0/d
     state: crit
     text: a disk is missing (partial)
@@ -18,7 +18,7 @@ items:
     text: its copies differ (mismatches)
   - name: vg0/f
     state: crit
-    text: "snapshot 100 % full; the snapshot is invalid"
+    text: "snapshot 100% full; the snapshot is invalid"
   - name: vg0/g
     state: warn
     text: suspended

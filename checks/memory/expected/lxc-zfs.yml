@@ -1,2 +1,2 @@
 state: crit
-summary: memory 98 % used, 20 MiB left
+summary: memory 98% used, 20 MiB left

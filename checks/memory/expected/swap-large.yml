@@ -1,2 +1,2 @@
 state: warn
-summary: 99 % of 7.6 GiB swap used
+summary: 99% of 7.6 GiB swap used

@@ -1,9 +1,9 @@
 state: crit
-summary: "/dev/nvme0: critical warning: spare below its limit, reliability degraded, read-only; 9 media errors; spare blocks below their limit; 107 % of its life used; /dev/nvme1: critical warning: temperature; /dev/nvme2: critical_warning is missing in the SMART log"
+summary: "/dev/nvme0: critical warning: spare below its limit, reliability degraded, read-only; 9 media errors; spare blocks below their limit; 107% of its life used; /dev/nvme1: critical warning: temperature; /dev/nvme2: critical_warning is missing in the SMART log"
 items:
   - name: /dev/nvme0
     state: crit
-    text: "critical warning: spare below its limit, reliability degraded, read-only; 9 media errors; spare blocks below their limit; 107 % of its life used"
+    text: "critical warning: spare below its limit, reliability degraded, read-only; 9 media errors; spare blocks below their limit; 107% of its life used"
   - name: /dev/nvme1
     state: warn
     text: "critical warning: temperature"

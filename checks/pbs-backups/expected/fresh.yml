@@ -11,3 +11,13 @@ metrics:
   snapshots: 2.0
   unverified: 1.0
   age: 21600.0
+columns:
+  host/nas: {by: pbs, last: 1795309200, days: "1795309200", size: 51788646825, backup: 1795309200}
+  vm/100:
+    id: guest/100
+    by: pbs
+    last: 1795312800
+    days: "1795312800"
+    size: 34359739269
+    verified: "yes"
+    backup: 1795312800

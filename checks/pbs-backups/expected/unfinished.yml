@@ -10,3 +10,7 @@ items:
   - name: ct/112
     state: warn
     text: its first backup has not finished
+columns:
+  ct/110: {id: guest/110, by: pbs, last: 1795071600, days: "1795071600", size: 731906048, backup: 1795071600}
+  ct/111: {id: guest/111, by: pbs, last: never, backup: never}
+  ct/112: {id: guest/112, by: pbs, last: never, backup: never}

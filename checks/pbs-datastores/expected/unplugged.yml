@@ -1,6 +1,6 @@
 state: ok
-summary: "1 datastore, none above 85 %"
+summary: "1 datastore, none above 85%"
 items:
   - name: tank
     state: ok
-    text: "below 85 %"
+    text: "below 85%"

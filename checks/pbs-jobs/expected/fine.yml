@@ -16,3 +16,7 @@ metrics:
   last_run prune daily: 3600.0
   pending tank: 4732488637.0
 valid_until: "2026-11-22T02:00:00Z"
+columns:
+  garbage collection tank: {by: pbs, last: 1795230684}
+  verify v-weekly: {by: pbs, last: 1795233600}
+  prune daily: {by: pbs, last: 1795305600}

@@ -1,5 +1,5 @@
 state: crit
-summary: "the state table is more than 95 % full; when it is full, new connections fail"
+summary: "the state table is more than 95% full; when it is full, new connections fail"
 metrics:
   states: 970.0
   states_used: 0.97

@@ -1,5 +1,5 @@
 state: warn
-summary: "the state table is more than 80 % full"
+summary: "the state table is more than 80% full"
 metrics:
   states: 850.0
   states_used: 0.85

@@ -1,2 +1,2 @@
 state: crit
-summary: 'memory: all processes waited more than 40 % of the time'
+summary: 'memory: all processes waited more than 40% of the time'

@@ -3,13 +3,13 @@ summary: "no long waits for CPU, memory or disk"
 items:
   - name: cpu
     state: ok
-    text: "below 80 %"
+    text: "below 80%"
   - name: memory
     state: ok
-    text: "below 10 %"
+    text: "below 10%"
   - name: disk
     state: ok
-    text: "below 40 %"
+    text: "below 40%"
 metrics:
   cpu: 0.0302
   memory: 0.0

@@ -1,2 +1,2 @@
 state: crit
-summary: 'disk: all processes waited more than 80 % of the time'
+summary: 'disk: all processes waited more than 80% of the time'

@@ -15,3 +15,7 @@ metrics:
   left pve-ssl.pem: 54690800.0
   left pveproxy-ssl.pem: 4690800.0
 valid_until: "2026-11-23T01:00:00Z"
+columns:
+  pve-root-ca.pem: {ends: 2100000000, issuer: Proxmox Virtual Environment}
+  pve-ssl.pem: {ends: 1850000000, issuer: Proxmox Virtual Environment}
+  pveproxy-ssl.pem: {ends: 1800000000, issuer: Proxmox Virtual Environment}

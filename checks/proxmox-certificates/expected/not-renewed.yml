@@ -15,3 +15,7 @@ metrics:
   left pve-ssl.pem: 1209600.0
   left pveproxy-ssl.pem: 172800.0
 valid_until: "2026-11-23T01:00:00Z"
+columns:
+  pve-root-ca.pem: {ends: 1795309195, issuer: Proxmox Virtual Environment}
+  pve-ssl.pem: {ends: 1796518800, issuer: Proxmox Virtual Environment}
+  pveproxy-ssl.pem: {ends: 1795482000, issuer: Proxmox Virtual Environment}

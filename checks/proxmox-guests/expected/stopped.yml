@@ -19,3 +19,9 @@ items:
 metrics:
   running: 2.0
   guests: 5.0
+columns:
+  "101 dns1": {id: guest/101, vmid: 101, guest: dns1}
+  "102 lab": {id: guest/102, vmid: 102, memory: 1073741824, up: 1795305600, guest: lab}
+  "103 win": {id: guest/103, vmid: 103, memory: 1073741824, up: 1795305600, guest: win}
+  "200 web": {id: guest/200, vmid: 200, guest: web}
+  "201 copy": {id: guest/201, vmid: 201, guest: copy}

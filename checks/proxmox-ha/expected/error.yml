@@ -21,3 +21,8 @@ items:
     text: "waiting for a node to run on (recovery), on pve2"
 metrics:
   resources: 4.0
+columns:
+  "vm:101": {id: guest/101, ha: error}
+  "ct:200": {id: guest/200, ha: stopped}
+  "vm:300": {id: guest/300, ha: freeze}
+  "vm:301": {id: guest/301, ha: recovery}

@@ -18,3 +18,7 @@ items:
     text: "stopped, on pve2"
 metrics:
   resources: 3.0
+columns:
+  "vm:101": {id: guest/101, ha: started}
+  "ct:200": {id: guest/200, ha: started}
+  "vm:300": {id: guest/300, ha: stopped}

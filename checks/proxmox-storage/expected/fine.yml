@@ -1,5 +1,5 @@
 state: ok
-summary: "2 storages active, none above 85 %"
+summary: "2 storages active, none above 85%"
 items:
   - name: local
     state: ok

@@ -1,12 +1,12 @@
 state: crit
-summary: "local-lvm: 98 % full, 18.6 GiB left; nas: not active: is it mounted and reachable?; local: 88 % full, 11.2 GiB left"
+summary: "local-lvm: 98% full, 18.6 GiB left; nas: not active: is it mounted and reachable?; local: 88% full, 11.2 GiB left"
 items:
   - name: local
     state: warn
-    text: "88 % full, 11.2 GiB left"
+    text: "88% full, 11.2 GiB left"
   - name: local-lvm
     state: crit
-    text: "98 % full, 18.6 GiB left"
+    text: "98% full, 18.6 GiB left"
   - name: nas
     state: crit
     text: "not active: is it mounted and reachable?"

@@ -7,3 +7,5 @@ items:
 metrics:
   connected: 0.0
   spare: 0.0
+columns:
+  "10.213.83.13:5403": {id: qdevice/10.213.83.11, votes: 0}

@@ -1,13 +1,13 @@
 state: warn
-summary: "2 of 3 votes, missing 192.0.2.23; it survives no further loss: without 192.0.2.21 or 192.0.2.22 it stops"
+summary: "2 of 3 votes, missing pve3; it survives no further loss: without pve1 or pve2 it stops"
 items:
-  - name: "192.0.2.21"
+  - name: pve1
     state: ok
-    text: "1 vote, this node"
-  - name: "192.0.2.22"
+    text: "member"
+  - name: pve2
     state: ok
-    text: "1 vote"
-  - name: "192.0.2.23"
+    text: "member"
+  - name: pve3
     state: warn
     text: not a member
 metrics:

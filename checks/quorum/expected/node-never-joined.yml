@@ -1,13 +1,13 @@
 state: warn
-summary: "192.0.2.23 in corosync.conf is not a member, and its vote is not expected"
+summary: "pve3 in corosync.conf is not a member, and its vote is not expected"
 items:
-  - name: "192.0.2.21"
+  - name: pve1
     state: ok
-    text: "1 vote, this node"
-  - name: "192.0.2.22"
+    text: "member"
+  - name: pve2
     state: ok
-    text: "1 vote"
-  - name: "192.0.2.23"
+    text: "member"
+  - name: pve3
     state: warn
     text: not a member
 metrics:

@@ -1,9 +1,9 @@
 state: unknown
 summary: corosync-quorumtool lists only 1 of 2 members
 items:
-  - name: "10.213.91.11"
+  - name: node1
     state: ok
-    text: "1 vote, this node, device A,V,NMW"
+    text: "member"
 metrics:
   votes: 3.0
   spare: 1.0

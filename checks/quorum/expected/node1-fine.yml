@@ -1,12 +1,12 @@
 state: ok
-summary: "3 of 3 votes; survives the loss of any one of 10.213.91.11, 10.213.91.12, the quorum device"
+summary: "3 of 3 votes; survives the loss of any one of node1, node2, the quorum device"
 items:
-  - name: "10.213.91.11"
+  - name: node1
     state: ok
-    text: "1 vote, this node, device A,V,NMW"
-  - name: "10.213.91.12"
+    text: "member"
+  - name: node2
     state: ok
-    text: "1 vote, device A,V,NMW"
+    text: "member"
   - name: qdevice
     state: ok
     text: "1 vote"
@@ -14,3 +14,7 @@ metrics:
   votes: 3.0
   spare: 1.0
   own_votes: 1.0
+columns:
+  node1: {id: node/10.213.91.11, votes: 1, reboot: safe}
+  node2: {id: node/10.213.91.12, votes: 1, reboot: safe}
+  qdevice: {id: qdevice/10.213.91.11, votes: 1, reboot: safe}

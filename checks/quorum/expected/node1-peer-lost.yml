@@ -1,10 +1,10 @@
 state: warn
-summary: "2 of 3 votes, missing 10.213.91.12; it survives no further loss: without 10.213.91.11 or the quorum device it stops"
+summary: "2 of 3 votes, missing node2; it survives no further loss: without node1 or the quorum device it stops"
 items:
-  - name: "10.213.91.11"
+  - name: node1
     state: ok
-    text: "1 vote, this node, device A,V,NMW"
-  - name: "10.213.91.12"
+    text: "member"
+  - name: node2
     state: warn
     text: not a member
   - name: qdevice
@@ -14,3 +14,7 @@ metrics:
   votes: 2.0
   spare: 0.0
   own_votes: 1.0
+columns:
+  node1: {id: node/10.213.91.11, votes: 1, reboot: loses quorum}
+  node2: {id: node/10.213.91.12}
+  qdevice: {id: qdevice/10.213.91.11, votes: 1, reboot: loses quorum}

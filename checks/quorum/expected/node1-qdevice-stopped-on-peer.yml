@@ -1,12 +1,12 @@
 state: warn
-summary: the quorum device gives no vote to 10.213.91.12 (daemon not running)
+summary: the quorum device gives no vote to node2 (daemon not running)
 items:
-  - name: "10.213.91.11"
+  - name: node1
     state: ok
-    text: "1 vote, this node, device A,V,NMW"
-  - name: "10.213.91.12"
+    text: "member"
+  - name: node2
     state: warn
-    text: "1 vote, device NR"
+    text: "member; quorum device: daemon not running"
   - name: qdevice
     state: ok
     text: "1 vote"
@@ -14,3 +14,7 @@ metrics:
   votes: 3.0
   spare: 1.0
   own_votes: 1.0
+columns:
+  node1: {id: node/10.213.91.11, votes: 1, reboot: loses quorum}
+  node2: {id: node/10.213.91.12, votes: 1, reboot: safe}
+  qdevice: {id: qdevice/10.213.91.11, votes: 1, reboot: safe}

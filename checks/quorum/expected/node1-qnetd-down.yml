@@ -1,12 +1,12 @@
 state: warn
-summary: "2 of 3 votes; it survives no further loss: without 10.213.91.11 or 10.213.91.12 it stops; the quorum device gives no vote to 10.213.91.11 (no vote cast), 10.213.91.12 (no vote cast); the quorum device has no vote"
+summary: "2 of 3 votes; it survives no further loss: without node1 or node2 it stops; the quorum device gives no vote to node1 (no vote cast), node2 (no vote cast); the quorum device has no vote"
 items:
-  - name: "10.213.91.11"
+  - name: node1
     state: warn
-    text: "1 vote, this node, device A,NV,NMW"
-  - name: "10.213.91.12"
+    text: "member; quorum device: no vote cast"
+  - name: node2
     state: warn
-    text: "1 vote, device A,NV,NMW"
+    text: "member; quorum device: no vote cast"
   - name: qdevice
     state: warn
     text: "0 votes"

@@ -1,12 +1,12 @@
 state: warn
-summary: "2 of 3 votes; it survives no further loss: without 192.0.2.21 or 192.0.2.22 it stops; the quorum device gives no vote to 192.0.2.21 (daemon hangs), 192.0.2.22 (daemon hangs); the quorum device has no vote"
+summary: "2 of 3 votes; it survives no further loss: without pve1 or pve2 it stops; the quorum device gives no vote to pve1 (daemon hangs), pve2 (daemon hangs); the quorum device has no vote"
 items:
-  - name: "192.0.2.21"
+  - name: pve1
     state: warn
-    text: "1 vote, this node, device NA,NV,NMW"
-  - name: "192.0.2.22"
+    text: "member; quorum device: daemon hangs"
+  - name: pve2
     state: warn
-    text: "1 vote, device NA,NV,NMW"
+    text: "member; quorum device: daemon hangs"
   - name: qdevice
     state: warn
     text: "0 votes"

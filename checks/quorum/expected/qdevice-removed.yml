@@ -1,15 +1,15 @@
 state: ok
-summary: "3 of 3 votes; survives the loss of any one of 192.0.2.21, 192.0.2.22, 192.0.2.23"
+summary: "3 of 3 votes; survives the loss of any one of pve1, pve2, pve3"
 items:
-  - name: "192.0.2.21"
+  - name: pve1
     state: ok
-    text: "1 vote, this node, device NA,NV,NMW"
-  - name: "192.0.2.22"
+    text: "member"
+  - name: pve2
     state: ok
-    text: "1 vote, device NA,NV,NMW"
-  - name: "192.0.2.23"
+    text: "member"
+  - name: pve3
     state: ok
-    text: "1 vote, device NA,NV,NMW"
+    text: "member"
   - name: qdevice
     state: ok
     text: "removed; this row goes when corosync is restarted on each node"

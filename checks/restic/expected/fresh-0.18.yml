@@ -7,3 +7,6 @@ items:
 metrics:
   snapshots: 1.0
   age: 363.0
+columns:
+  "nas:/srv/data": {by: restic, last: 1795332237, days: "1795332237", size: 29}
+host_columns: {backup: 1795332237}

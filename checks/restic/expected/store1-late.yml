@@ -7,3 +7,6 @@ items:
 metrics:
   snapshots: 1.0
   age: 259488.0
+columns:
+  "store1:/srv/data": {by: restic, last: 1795056405, days: "1795056405"}
+host_columns: {backup: 1795056405}

@@ -4,6 +4,18 @@ items:
   - name: nginx.service
     state: crit
     text: failed
+  - name: cron.service
+    state: ok
+    text: running
+  - name: docker.service
+    state: ok
+    text: running
+  - name: anacron.service
+    state: ok
+    text: running
+  - name: dbus.service
+    state: ok
+    text: running
 metrics:
   failed: 1.0
   flapping: 0.0

@@ -13,7 +13,26 @@ items:
   - name: nginx.service
     state: ok
     text: active (running)
+  - name: dbus.service
+    state: ok
+    text: running
+  - name: ssh.service
+    state: ok
+    text: running
+  - name: systemd-journald.service
+    state: ok
+    text: running
+  - name: systemd-logind.service
+    state: ok
+    text: running
+  - name: systemd-networkd.service
+    state: ok
+    text: running
 metrics:
   failed: 1.0
   flapping: 1.0
 valid_until: "2026-11-23T06:11:15Z"
+columns:
+  upload.service: {boot: static, started: 1795327868}
+  flappy.service: {boot: disabled, started: 1795327874}
+  cron.service: {boot: disabled, started: 1795327219}

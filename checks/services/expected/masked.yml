@@ -7,6 +7,21 @@ items:
   - name: nginx.service
     state: ok
     text: active (running)
+  - name: dbus.service
+    state: ok
+    text: running
+  - name: ssh.service
+    state: ok
+    text: running
+  - name: systemd-journald.service
+    state: ok
+    text: running
+  - name: systemd-logind.service
+    state: ok
+    text: running
+  - name: systemd-networkd.service
+    state: ok
+    text: running
 metrics:
   failed: 0.0
   flapping: 0.0

@@ -7,6 +7,24 @@ items:
   - name: backup-agent.service
     state: crit
     text: "must run, but is not installed"
+  - name: dbus.service
+    state: ok
+    text: running
+  - name: nginx.service
+    state: ok
+    text: running
+  - name: ssh.service
+    state: ok
+    text: running
+  - name: systemd-journald.service
+    state: ok
+    text: running
+  - name: systemd-logind.service
+    state: ok
+    text: running
+  - name: systemd-networkd.service
+    state: ok
+    text: running
 metrics:
   failed: 0.0
   flapping: 0.0

@@ -1,5 +1,5 @@
 state: crit
-summary: "/dev/sda: SMART says that it is failing: copy its data and replace it; below its limit: Raw_Read_Error_Rate; 12 sectors cannot be read (pending); 12 sectors uncorrectable; 2000 sectors reallocated; /dev/nvme0: critical warning: spare below its limit, reliability degraded; 31 media errors; spare blocks below their limit; 104 % of its life used; /dev/sdb: 3 sectors cannot be read (pending); the last"
+summary: "/dev/sda: SMART says that it is failing: copy its data and replace it; below its limit: Raw_Read_Error_Rate; 12 sectors cannot be read (pending); 12 sectors uncorrectable; 2000 sectors reallocated; /dev/nvme0: critical warning: spare below its limit, reliability degraded; 31 media errors; spare blocks below their limit; 104% of its life used; /dev/sdb: 3 sectors cannot be read (pending); the last "
 items:
   - name: /dev/sda
     state: crit
@@ -9,13 +9,13 @@ items:
     text: "3 sectors cannot be read (pending); the last self-test failed: Completed: read failure"
   - name: /dev/sdc
     state: warn
-    text: "was below its limit: End-to-End_Error; 96 % of its life used; hotter than 80 °C"
+    text: "was below its limit: End-to-End_Error; 96% of its life used; hotter than 80 °C"
   - name: /dev/sdd
     state: warn
     text: "15 grown defects; 2 uncorrected errors"
   - name: /dev/nvme0
     state: crit
-    text: "critical warning: spare below its limit, reliability degraded; 31 media errors; spare blocks below their limit; 104 % of its life used"
+    text: "critical warning: spare below its limit, reliability degraded; 31 media errors; spare blocks below their limit; 104% of its life used"
   - name: /dev/nvme1
     state: warn
     text: "critical warning: temperature"

@@ -1,12 +1,12 @@
 state: warn
-summary: "/dev/sda: 93 % of its life used; /dev/sdb: 99 % of its life used"
+summary: "/dev/sda: 93% of its life used; /dev/sdb: 99% of its life used"
 items:
   - name: /dev/sda
     state: warn
-    text: "93 % of its life used"
+    text: "93% of its life used"
   - name: /dev/sdb
     state: warn
-    text: "99 % of its life used"
+    text: "99% of its life used"
 metrics:
   reallocated /dev/sda: 0.0
   reallocated /dev/sdb: 0.0

@@ -1,5 +1,5 @@
 state: crit
-summary: "more than 10 % of the packets are dropped"
+summary: "more than 10% of the packets are dropped"
 metrics:
   dropped: 0.23076923076923078
   packets: 91000.0

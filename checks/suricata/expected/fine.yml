@@ -1,5 +1,5 @@
 state: ok
-summary: "running, less than 1 % dropped, no critical or warning alerts"
+summary: "running, less than 1% dropped, no critical or warning alerts"
 metrics:
   dropped: 0.0
   packets: 48.0

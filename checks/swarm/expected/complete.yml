@@ -16,3 +16,5 @@ items:
 metrics:
   nodes_ready: 1.0
   services_short: 0.0
+columns:
+  api: {image: "busybox:1"}

@@ -1,12 +1,12 @@
 state: warn
-summary: "/volume1: 89 % used"
+summary: "/volume1: 89% used"
 items:
   - name: pool reuse_1
     state: ok
     text: being scrubbed
   - name: /volume1
     state: warn
-    text: "89 % used"
+    text: "89% used"
   - name: Drive 1
     state: ok
     text: "normal, Example NAS 4TB"

@@ -6,7 +6,7 @@ items:
     text: "normal, shr_with_1_disk_protect"
   - name: /volume1
     state: ok
-    text: "below 85 % used"
+    text: "below 85% used"
   - name: Drive 1
     state: ok
     text: "normal, Example NAS 4TB"

@@ -1,12 +1,12 @@
 state: crit
-summary: "/volume1: 96 % used"
+summary: "/volume1: 96% used"
 items:
   - name: pool reuse_1
     state: ok
     text: "normal, shr_with_1_disk_protect"
   - name: /volume1
     state: crit
-    text: "96 % used"
+    text: "96% used"
   - name: Drive 1
     state: ok
     text: "normal, Example NAS 4TB"

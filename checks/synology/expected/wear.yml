@@ -1,18 +1,18 @@
 state: warn
-summary: "pool reuse_1: needs attention; Drive 1: too many bad sectors; Drive 2: near the end of its life (4 %); Drive 3: hotter than 55 °C; and 1 more"
+summary: "pool reuse_1: needs attention; Drive 1: too many bad sectors; Drive 2: near the end of its life (4%); Drive 3: hotter than 55 °C; and 1 more"
 items:
   - name: pool reuse_1
     state: warn
     text: needs attention
   - name: /volume1
     state: ok
-    text: "below 85 % used"
+    text: "below 85% used"
   - name: Drive 1
     state: warn
     text: too many bad sectors
   - name: Drive 2
     state: warn
-    text: "near the end of its life (4 %)"
+    text: "near the end of its life (4%)"
   - name: Drive 3
     state: warn
     text: "hotter than 55 °C"

@@ -4,6 +4,9 @@ items:
   - name: dpkg-db-backup.timer
     state: crit
     text: not active
+  - name: systemd-tmpfiles-clean.timer
+    state: ok
+    text: active
 metrics:
   timers: 5.0
 diff:

@@ -2,3 +2,5 @@ state: ok
 summary: "6 timers as in the reference"
 metrics:
   timers: 6.0
+columns:
+  systemd-tmpfiles-clean.timer: {ran: 1795328134}

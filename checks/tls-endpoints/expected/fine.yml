@@ -6,3 +6,5 @@ items:
     text: "nas.home.example, until 2027-12-24"
 metrics:
   left nas.home.example: 34297535.0
+columns:
+  nas.home.example: {ends: 1829628335, issuer: Home CA}

@@ -13,3 +13,6 @@ items:
 metrics:
   left /etc/ssl/site/old.pem: -20329200.0
   left /etc/ssl/site/ok.pem: 34297535.0
+columns:
+  /etc/ssl/site/old.pem: {ends: 1775001600, issuer: Home CA}
+  /etc/ssl/site/ok.pem: {ends: 1829628335, issuer: Home CA}

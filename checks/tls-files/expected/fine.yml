@@ -9,3 +9,5 @@ items:
     text: trusted
 metrics:
   left /etc/ssl/site/ok.pem: 34297535.0
+columns:
+  /etc/ssl/site/ok.pem: {ends: 1829628335, issuer: Home CA}

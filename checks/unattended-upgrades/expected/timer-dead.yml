@@ -3,3 +3,4 @@ summary: "not active: apt-daily-upgrade.timer"
 metrics:
   age: 1663.0
 valid_until: "2026-11-25T06:12:18Z"
+host_columns: {automatic: "off"}

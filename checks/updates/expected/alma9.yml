@@ -5,6 +5,7 @@ items:
     state: warn
     text: security update
 metrics:
-  upgrades: 2.0
+  updates: 2.0
   security: 1.0
 valid_until: "2026-11-28T22:26:41Z"
+host_columns: {updates: 2, security: 1}

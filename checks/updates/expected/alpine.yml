@@ -1,6 +1,7 @@
 state: ok
 summary: "1 update available"
 metrics:
-  upgrades: 1.0
+  updates: 1.0
   security: 0.0
 valid_until: "2026-11-23T06:40:00Z"
+host_columns: {updates: 1}

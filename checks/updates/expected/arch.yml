@@ -1,6 +1,6 @@
 state: warn
 summary: "the package lists are from 2026-11-01: newer updates are missing"
 metrics:
-  upgrades: 2.0
+  updates: 2.0
   security: 0.0
 valid_until: "2026-11-23T06:40:00Z"

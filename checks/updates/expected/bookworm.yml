@@ -1,6 +1,6 @@
 state: ok
 summary: no updates available
 metrics:
-  upgrades: 0.0
+  updates: 0.0
   security: 0.0
 valid_until: "2026-11-29T06:00:14Z"

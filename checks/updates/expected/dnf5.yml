@@ -8,6 +8,6 @@ items:
     state: warn
     text: security update
 metrics:
-  upgrades: 2.0
+  updates: 2.0
   security: 2.0
 valid_until: "2026-11-28T22:26:41Z"

@@ -1,6 +1,7 @@
 state: ok
 summary: no updates available
 metrics:
-  upgrades: 0.0
+  updates: 0.0
   security: 0.0
 valid_until: "2026-11-28T22:26:41Z"
+host_columns: {updates: 0, security: 0}

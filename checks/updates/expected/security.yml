@@ -8,6 +8,7 @@ items:
     state: warn
     text: security update
 metrics:
-  upgrades: 3.0
+  updates: 3.0
   security: 2.0
 valid_until: "2026-11-28T22:26:41Z"
+host_columns: {updates: 3, security: 2}

@@ -1,6 +1,6 @@
 state: warn
 summary: "the package lists are from 2026-11-12: newer updates are missing"
 metrics:
-  upgrades: 0.0
+  updates: 0.0
   security: 0.0
 valid_until: "2026-11-23T06:40:00Z"

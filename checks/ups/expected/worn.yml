@@ -1,9 +1,9 @@
 state: crit
-summary: "rack@nas.home.example: the battery must be replaced; overload: unplug something from it; alarm: Replace battery! No battery installed!; battery charged below 30 %; load at or above 80 %; self-test: Battery bad; hall: forced shutdown; its output is off; desk: on bypass: no battery behind it; the battery would last less than 2 min; lab: upsc printed no ups.status"
+summary: "rack@nas.home.example: the battery must be replaced; overload: unplug something from it; alarm: Replace battery! No battery installed!; battery charged below 30%; load at or above 80%; self-test: Battery bad; hall: forced shutdown; its output is off; desk: on bypass: no battery behind it; the battery would last less than 2 min; lab: upsc printed no ups.status"
 items:
   - name: rack@nas.home.example
     state: crit
-    text: "the battery must be replaced; overload: unplug something from it; alarm: Replace battery! No battery installed!; battery charged below 30 %; load at or above 80 %; self-test: Battery bad"
+    text: "the battery must be replaced; overload: unplug something from it; alarm: Replace battery! No battery installed!; battery charged below 30%; load at or above 80%; self-test: Battery bad"
   - name: desk
     state: warn
     text: "on bypass: no battery behind it; the battery would last less than 2 min"

@@ -11,3 +11,12 @@ metrics:
   archives: 3.0
   archives_size: 2357198848.0
   age: 17900.0
+columns:
+  guest 101: {id: guest/101, by: vzdump, last: 1795312900, days: "1795312900", size: 2147483648, backup: 1795312900}
+  guest 110:
+    id: guest/110
+    by: vzdump
+    last: 1795312930
+    days: "1795226528 1795312928"
+    size: 104857600
+    backup: 1795312930

@@ -10,3 +10,6 @@ items:
 metrics:
   snapshots: 3.0
   age: 18000.0
+columns:
+  tank/data: {by: zfs, last: 1795312800, days: "1795226400 1795312800"}
+  tank/vm: {by: zfs, last: 1795312800, days: "1795312800"}

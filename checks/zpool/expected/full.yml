@@ -1,5 +1,5 @@
 state: crit
-summary: "tank: 92 % full; tank: last scrub ended 2026-08-09; vm: the last scrub was canceled; vm: 83 % full"
+summary: "tank: 92% full; tank: last scrub ended 2026-08-09; vm: the last scrub was canceled; vm: 83% full"
 items:
   - name: tank
     state: warn
@@ -9,10 +9,10 @@ items:
     text: the last scrub was canceled
   - name: tank
     state: crit
-    text: "92 % full"
+    text: "92% full"
   - name: vm
     state: warn
-    text: "83 % full"
+    text: "83% full"
 metrics:
   used tank: 0.9199999999997591
   used vm: 0.82999999999999

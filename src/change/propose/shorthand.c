@@ -12,10 +12,12 @@
 #include "base/safe.h"
 #include "change/propose/propose.h"
 #include "codec/doc.h"
+#include "codec/json.h"
 #include "codec/load.h"
 #include "codec/redact/redact.h"
 #include "codec/redact/secret.h"
 #include "estate/estate.h"
+#include "estate/fleet/edit.h"
 #include "estate/manifest.h"
 #include "estate/note.h"
 #include "estate/proposal/proposal.h"
@@ -197,6 +199,68 @@ static void expand_boundary(
 	fn(arg, failed ? NULL : d, failed ? &e : NULL);
 }
 
+/* Add a reference step that sets the param of these hosts in fleet.yml. */
+static int add_param(struct doc *steps, struct server_core *core, const struct strs *hosts,
+	const char *param, const struct doc *value, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *changes = doc_new_map();
+	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP_FREE char *old = NULL;
+	struct doc *step;
+
+	for (size_t i = 0; i < hosts->n; i++) {
+		struct doc *host = doc_new_map(), *params = doc_new_map();
+
+		doc_set(params, param, doc_copy(value));
+		doc_set(host, "params", params);
+		doc_set(changes, hosts->v[i], host);
+		if (!fleet_host(core->estate->fleet, hosts->v[i]))
+			return err_set(
+				e, ERR_INPUT, "there is no host %s in fleet.yml", hosts->v[i]);
+	}
+	if (reader_doc(core->reader, "fleet", "fleet.yml", &old, e) ||
+		fleet_edit(&text, old, strlen(old), "fleet.yml", changes, e))
+		return -1;
+	if (str_eq(old, buf_str(&text)))
+		return err_set(e, ERR_INPUT, "%s already has that value", param);
+	doc_push(steps, step = doc_new_map());
+	doc_set_str(step, "reference", "fleet.yml");
+	doc_set_str(step, "content", buf_str(&text));
+	return 0;
+}
+
+static void expand_param(
+	struct server_core *core, const struct doc *step, const char *name, adopt_fn *fn, void *arg)
+{
+	static const char *const keys[] = {"param", "value", "host", "hosts", "title", "reason",
+		"runbook", "expires", "what_changed", NULL};
+	struct err e = {0};
+	const struct load l = {.name = name, .e = &e};
+	CLEANUP(strs_finish) struct strs hosts = {0};
+	CLEANUP(doc_freep) struct doc *d = doc_copy(step);
+	CLEANUP(buf_finish) struct buf value = {0};
+	CLEANUP_FREE char *param = NULL, *names = NULL, *title = NULL;
+	struct doc *steps = doc_new_list();
+
+	doc_set(d, "steps", steps);
+	if (doc_only_keys(step, name, "the step", keys, &e) ||
+		load_name(&l, step, "the step", "param", true, &param) ||
+		load_names(&l, step, "the step", doc_get(step, "hosts") ? "hosts" : "host", true,
+			&hosts) ||
+		(!doc_get(step, "value") &&
+			load_err(&l, step, "the step needs a value; null removes the param")) ||
+		add_param(steps, core, &hosts, param, doc_get(step, "value"), &e)) {
+		fn(arg, NULL, &e);
+		return;
+	}
+	json_write(&value, doc_get(step, "value"));
+	names = strs_join(&hosts, ", ");
+	title = xasprintf("set %s to %.32s on %.80s", param, buf_str(&value), names);
+	doc_set_str(d, "title", doc_get_str(step, "title", title));
+	doc_set_str(d, "reason", doc_get_str(step, "reason", title));
+	fn(arg, d, NULL);
+}
+
 static const struct {
 	const char *key;
 	expand_fn *expand;
@@ -206,6 +270,7 @@ static const struct {
 	{"edit", edit_as_proposal},
 	{"note", expand_note},
 	{"boundary", expand_boundary},
+	{"param", expand_param},
 };
 
 /* What a short step supplies unless the proposal has its own. */

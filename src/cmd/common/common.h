@@ -24,9 +24,16 @@ struct strs;
 struct cmd;
 struct cmd_row;
 
-typedef int cockpit_fn(struct cmd *c, struct err *e);
-/* Append the mistakes in the settings of the cockpit. */
-typedef void settings_check_fn(struct strs *problems);
+struct get_result;
+struct get_spec;
+
+/* What the commands need of ui/, with which they are not linked. */
+struct cmd_ui {
+	int (*cockpit)(struct cmd *c, struct err *e);
+	/* Append the mistakes in the settings of the cockpit. */
+	void (*check_settings)(struct strs *problems);
+	int (*get)(struct get_result *out, const struct get_spec *spec, struct err *e);
+};
 
 /* A parsed command line. */
 struct cmd {
@@ -37,8 +44,7 @@ struct cmd {
 	int arg_count;
 	struct paths paths;
 	char *self; /* path of the running program */
-	cockpit_fn *cockpit;
-	settings_check_fn *check_settings;
+	const struct cmd_ui *ui;
 	const struct demo *demo; /* if set, the cockpit shows it instead of `place` */
 };
 

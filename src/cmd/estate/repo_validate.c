@@ -133,7 +133,7 @@ static int run_validate(struct cmd *c, struct err *e)
 		planned_mistakes(&problems, &in->planned, in->fleet, in->catalogue,
 			clock_wall(clock_system()));
 	check_server(&problems, c, dir, in);
-	c->check_settings(&problems);
+	c->ui->check_settings(&problems);
 	if (in && !cmd_json(c)) {
 		print_idle_checks(dir ? dir : ".", in);
 		print_wide_lines(in);

@@ -17,7 +17,7 @@ static int run_demo(struct cmd *c, struct err *e)
 	if (!script)
 		out_printf("Playing the last two weeks of 30 invented hosts ...\n");
 	c->demo = &demo;
-	rc = demo_start(&demo, script, e) ? -1 : c->cockpit(c, e);
+	rc = demo_start(&demo, script, e) ? -1 : c->ui->cockpit(c, e);
 	c->demo = NULL;
 	if (!demo_stop(&demo) && !rc)
 		return err_set(e, ERR_FAIL, "the demo's server failed");

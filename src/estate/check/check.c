@@ -17,6 +17,7 @@
 #include "codec/json.h"
 #include "codec/load.h"
 #include "codec/yaml.h"
+#include "estate/check/columns.h"
 #include "estate/check/params.h"
 
 struct check_reader {
@@ -30,9 +31,9 @@ struct check_reader {
 /* ---- keys ---- */
 
 const char *const check_keys_top[] = {"title", "about", "system", "source", "list", "applies",
-	"from", "every", "pane", "commands", "logs", "facts", "rules", "ok", "items", "metrics",
-	"baseline", "valid_until", "fail_after", "recover_after", "verify", "runbook", "builtin",
-	"detect", "params", NULL};
+	"from", "every", "view", "columns", "steps", "commands", "logs", "facts", "rules", "ok",
+	"items", "metrics", "baseline", "valid_until", "fail_after", "recover_after", "verify",
+	"runbook", "builtin", "detect", "params", NULL};
 const char *const check_keys_applies[] = {"tags", "groups", NULL};
 const char *const check_keys_command[] = {"argv", "script", "sudo", "present", "each", "read",
 	"exits", "optional", "timeout", "cap", NULL};
@@ -438,23 +439,17 @@ static int read_applies(struct check_reader *r, const struct doc *top)
 
 static int read_numbers(struct check_reader *r, const struct doc *top)
 {
-	const char *panes[PANE_COUNT + 1] = {0};
 	int64_t fail = 1, recover = 1, list = 0;
-	int pane = PANE_NONE;
 
-	for (int i = 0; i < PANE_DRIFT; i++)
-		panes[i] = pane_name((enum pane)i);
 	r->c->every_ms = 60 * 1000;
 	if (load_duration(&r->l, top, "the check", "every", 5, 7 * 86400, &r->c->every_ms) ||
 		load_int(&r->l, top, "the check", "fail_after", 1, 100, &fail) ||
 		load_int(&r->l, top, "the check", "recover_after", 1, 100, &recover) ||
-		load_int(&r->l, top, "the check", "list", 1, 5, &list) ||
-		load_choice(&r->l, top, "the check", "pane", panes, &pane))
+		load_int(&r->l, top, "the check", "list", 1, 5, &list))
 		return -1;
 	r->c->fail_after = (int)fail;
 	r->c->recover_after = (int)recover;
 	r->c->list = (int)list;
-	r->c->pane = (enum pane)pane;
 	return 0;
 }
 
@@ -513,7 +508,7 @@ static int read_top(struct check_reader *r, const struct doc *top)
 		load_bool(&r->l, top, "the check", "builtin", &r->c->builtin) ||
 		read_applies(r, top) || read_numbers(r, top) || read_verify(r, top) ||
 		read_params(r, top) || read_commands(r, r->c, top, "commands") ||
-		read_logs(r, top) || read_detect(r, top))
+		read_logs(r, top) || columns_read(&r->l, top, r->c) || read_detect(r, top))
 		return -1;
 	return read_judgement(r, top);
 }

@@ -26,8 +26,8 @@ static const struct param_type {
 };
 #define TYPE_COUNT (sizeof types / sizeof *types)
 
-const char *const params_keys[] = {
-	"type", "of", "keys", "choices", "unit", "default", "required", "unless", "help", NULL};
+const char *const params_keys[] = {"type", "of", "keys", "choices", "unit", "default", "required",
+	"unless", "metric", "help", NULL};
 
 /* `key` is "type" or "of". The default is text. */
 static const struct param_type *type_of(const struct doc *declaration, const char *key)
@@ -218,6 +218,7 @@ static int read_fields(const struct load *l, const struct doc *d, const char *wh
 		load_choice(l, d, what, "unit", units, &choice) ||
 		load_list(l, d, what, "choices", &list) || load_list(l, d, what, "unless", &list) ||
 		load_names(l, d, what, "unless", false, &unless) ||
+		load_name(l, d, what, "metric", false, &text) ||
 		load_bool(l, d, what, "required", &required) || load_text(l, d, what, &help, &text);
 	return failed ? -1 : 0;
 }

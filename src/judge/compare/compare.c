@@ -2,6 +2,7 @@
 
 #include "judge/compare/compare.h"
 
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,9 +11,11 @@
 #include "codec/json.h"
 #include "judge/compare/parts.h"
 #include "judge/jq/program.h"
+#include "model/finding/values.h"
 
 /* Limits of a finding. */
 #define ITEMS_MAX 500
+#define TIMES_MAX 32 /* in one value */
 #define METRICS_MAX 200
 #define FACTS_MAX (64 * 1024)
 
@@ -83,15 +86,40 @@ static void judge_rules(struct verdict_list *l, const struct doc *check, const s
 	}
 }
 
-/* Convert seconds since the epoch to milliseconds; 0 if that is no time before the year 10000. */
-static int64_t backup_time(const struct doc *seconds)
+/* Add a number, a text, a list of times, or {value: NUMBER, text: TEXT}. */
+static void add_value(struct buf *values, const char *name, const struct doc *d)
 {
-	double at = doc_real(seconds);
+	bool both = doc_kind(d) == DOC_MAP;
+	const struct doc *number = both ? doc_get(d, "value") : d;
+	CLEANUP_FREE char *line = compare_one_line(doc_str(both ? doc_get(d, "text") : d));
+	CLEANUP(buf_finish) struct buf text = {0};
 
-	return at > 0 && at < 253402300800.0 ? (int64_t)at * 1000 : 0;
+	buf_adds(&text, doc_kind(d) == DOC_BOOL ? doc_bool(d) ? "yes" : "no" : line);
+	for (size_t i = 0; doc_kind(d) == DOC_LIST && i < doc_len(d) && i < TIMES_MAX; i++)
+		buf_addf(&text, "%s%.10g", i ? " " : "", doc_real(doc_at(d, i)));
+	values_add(values, name,
+		doc_kind(number) == DOC_INT || doc_kind(number) == DOC_REAL ? doc_real(number)
+									    : NAN,
+		buf_str(&text));
 }
 
-static void take_items(struct verdict_list *l, struct finding *out, const struct doc *items)
+/* Take the keys of a map that the check declares as columns, and the id. Heap; NULL if none. */
+static char *take_values(const struct doc *check, const struct doc *map)
+{
+	const struct doc *columns = doc_get(check, "columns");
+	struct buf values = {0};
+
+	add_value(&values, VALUE_ID, doc_get(map, VALUE_ID));
+	for (size_t i = 0; i < doc_len(columns); i++) {
+		const char *name = doc_get_str(doc_at(columns, i), "name", "");
+
+		add_value(&values, name, doc_get(map, name));
+	}
+	return values.len ? buf_take(&values) : NULL;
+}
+
+static void take_items(struct verdict_list *l, struct finding *out, const struct doc *check,
+	const struct doc *items)
 {
 	for (size_t i = 0; i < doc_len(items) && out->item_count < ITEMS_MAX; i++) {
 		const struct doc *at = doc_at(items, i);
@@ -100,8 +128,7 @@ static void take_items(struct verdict_list *l, struct finding *out, const struct
 
 		item->name = compare_one_line(doc_get_str(at, "name", "?"));
 		item->text = compare_one_line(doc_get_str(at, "text", ""));
-		item->backup_ms = backup_time(doc_get(at, "backup_at"));
-		item->verified = doc_get_bool(at, "verified", false);
+		item->values = doc_get(check, "columns") ? take_values(check, at) : NULL;
 		if (!finding_verdict_parse(doc_get_str(at, "state", "unknown"), &item->state))
 			item->state = FINDING_UNKNOWN;
 		if (item->state == FINDING_OK)
@@ -174,7 +201,8 @@ static void take_result(struct verdict_list *l, struct finding *out, const struc
 	judge_rules(l, in->check, result);
 	if (doc_get(in->check, "items") && doc_kind(doc_get(result, "items")) != DOC_LIST)
 		verdict_add(l, FINDING_UNKNOWN, "items", "the check's items are not a list");
-	take_items(l, out, doc_get(result, "items"));
+	take_items(l, out, in->check, doc_get(result, "items"));
+	out->values = take_values(in->check, doc_get(result, "values"));
 	take_metrics(out, doc_get(result, "metrics"));
 	if (doc_kind(until) == DOC_INT || doc_kind(until) == DOC_REAL)
 		out->valid_until_ms = until_ms(doc_real(until));

@@ -95,6 +95,29 @@ static int add_metrics(
 	return 0;
 }
 
+/* Add the columns that are about the host. As with metrics, one that fails is null. */
+static int add_values(struct buf *out, const struct doc *columns, const char *source, struct err *e)
+{
+	const char *comma = "";
+
+	buf_adds(out, ", values: {");
+	for (size_t i = 0; i < doc_len(columns); i++) {
+		const char *name = doc_get_str(doc_at(columns, i), "name", "");
+		const char *value = doc_get_str(doc_at(columns, i), "value", NULL);
+
+		if (!value)
+			continue;
+		buf_adds(out, comma);
+		json_write_str(out, name, strlen(name));
+		buf_adds(out, ": ");
+		if (add_try(out, value, "null", "columns", source, e))
+			return -1;
+		comma = ", ";
+	}
+	buf_addc(out, '}');
+	return 0;
+}
+
 static int add_optional(struct buf *out, const struct doc *map, const char *key, const char *name,
 	const char *source, struct err *e)
 {
@@ -126,6 +149,7 @@ int compare_program(struct buf *out, const struct doc *check, const char *source
 	buf_adds(out, " | if . == null then error(\"facts: gave nothing\") else . end | {facts: .");
 	if (add_rules(out, doc_get(check, "rules"), source, e) ||
 		add_metrics(out, doc_get(check, "metrics"), source, e) ||
+		add_values(out, doc_get(check, "columns"), source, e) ||
 		add_ok(out, check, source, e) ||
 		add_optional(out, check, "items", "items", source, e) ||
 		add_optional(out, check, "valid_until", "until", source, e) ||
@@ -173,6 +197,7 @@ void compare_blame(const struct doc *check, struct err *e)
 		if (!compiles(keys[i], doc_get_str(check, keys[i], NULL), e))
 			return;
 	if (list_compiles(check, "rules", "when", e) && list_compiles(check, "rules", "say", e) &&
-		list_compiles(check, "metrics", "value", e) && compiles("from", from, e))
+		list_compiles(check, "metrics", "value", e) &&
+		list_compiles(check, "columns", "value", e) && compiles("from", from, e))
 		err_set(e, ERR_INPUT, "its expressions do not compile together");
 }

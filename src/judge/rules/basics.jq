@@ -14,7 +14,7 @@ def holds($x): [.[]] | . - [$x] != .;
 # The value of "KEY: value" in a list of lines.
 def field($key): [.[] | select(startswith($key + ":")) | .[($key | length) + 1:] | trim] | first;
 def round1: (. * 10 | round) / 10;
-def percent: "\(. * 100 | round) %";
+def percent: "\(. * 100 | round)%";
 def bytes_text: if . >= 1099511627776 then "\(. / 1099511627776 | round1) TiB"
   elif . >= 1073741824 then "\(. / 1073741824 | round1) GiB"
   elif . >= 1048576 then "\(. / 1048576 | round1) MiB"

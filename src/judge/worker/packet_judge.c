@@ -182,6 +182,7 @@ static void put_finding(struct packet_out *w, const struct finding *f)
 	packet_put_str(w, f->summary);
 	packet_put_str(w, f->fingerprint);
 	packet_put_str(w, f->causes);
+	packet_put_str(w, f->values);
 	packet_put_str(w, f->facts);
 	packet_put_str(w, f->diff);
 	packet_put_int(w, f->added);
@@ -193,8 +194,7 @@ static void put_finding(struct packet_out *w, const struct finding *f)
 		packet_put_str(w, f->items[i].name);
 		packet_put_int(w, f->items[i].state);
 		packet_put_str(w, f->items[i].text);
-		packet_put_int(w, f->items[i].backup_ms);
-		packet_put_int(w, f->items[i].verified);
+		packet_put_str(w, f->items[i].values);
 	}
 	packet_put_int(w, (int64_t)f->metric_count);
 	for (size_t i = 0; i < f->metric_count; i++) {
@@ -270,8 +270,7 @@ static void get_rows(struct finding *f, struct packet_in *in)
 		f->items[i].name = take_text(in);
 		f->items[i].state = (enum finding_state)packet_get_enum(in, FINDING_WAIVED);
 		f->items[i].text = take_text(in);
-		f->items[i].backup_ms = packet_get_int(in);
-		f->items[i].verified = packet_get_int(in) != 0;
+		f->items[i].values = take_str(in);
 	}
 	f->metric_count = f->metric_cap = packet_get_count(in, ROWS_MAX);
 	f->metrics = xcalloc(f->metric_count + 1, sizeof *f->metrics);
@@ -294,6 +293,7 @@ static void get_finding(struct finding *f, struct packet_in *in)
 	f->summary = take_text(in);
 	f->fingerprint = take_str(in);
 	f->causes = take_str(in);
+	f->values = take_str(in);
 	f->facts = take_str(in);
 	f->diff = take_str(in);
 	f->added = (int)packet_get_int(in);

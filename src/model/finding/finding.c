@@ -75,8 +75,10 @@ void finding_finish(struct finding *f)
 	for (size_t i = 0; i < f->item_count; i++) {
 		free(f->items[i].name);
 		free(f->items[i].text);
+		free(f->items[i].values);
 	}
 	free(f->items);
+	free(f->values);
 	free(f->facts);
 	free(f->diff);
 	free(f->fingerprint);

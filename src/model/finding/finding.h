@@ -48,8 +48,7 @@ struct finding_item {
 	char *name;
 	enum finding_state state;
 	char *text;
-	int64_t backup_ms; /* of a series of backups: when the newest was made; otherwise 0 */
-	bool verified;	   /* that backup has been verified */
+	char *values; /* see values.h */
 };
 
 struct finding {
@@ -62,6 +61,7 @@ struct finding {
 	size_t metric_count, metric_cap;
 	struct finding_item *items;
 	size_t item_count, item_cap;
+	char *values;	    /* about the host as a whole; see values.h */
 	char *facts;	    /* JSON, redacted */
 	char *diff;	    /* from diff_to_doc as JSON, redacted; NULL = no drift */
 	int added, removed; /* lines of the diff */

@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/strs.h"
+
 #define SPARK_MIN_S 3600
 #define SPARK_MAX_S 86400
 #define LOOK_BACK_S (14 * 86400)
@@ -121,7 +123,8 @@ int64_t forecast_spark_seconds(const struct series *s)
 void forecast_spark(char *out, size_t width, const struct series *s, int64_t seconds)
 {
 	static const char *const blocks[] = {"▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"};
-	double low = INFINITY, high = -INFINITY, step = (double)seconds / (double)width;
+	double low = 0, high = str_eq(s->unit, "ratio") ? 1 : s->full,
+	       step = (double)seconds / (double)width;
 	char *end = out + 4 * width + 1;
 
 	*out = '\0';

@@ -33,8 +33,8 @@ void forecast_text(char *out, size_t size, const struct forecast *f);
 /* Return how many seconds of history a sparkline should cover: an hour to a day. */
 int64_t forecast_spark_seconds(const struct series *s);
 
-/* Draw the past `seconds` as `width` block characters, scaled from the lowest to the highest value.
- * `out` has 4 * width + 1 bytes. */
+/* Draw the past `seconds` as `width` block characters, from 0 to 100%, to what is full, or to the
+ * highest value. `out` has 4 * width + 1 bytes. */
 void forecast_spark(char *out, size_t width, const struct series *s, int64_t seconds);
 
 #endif

@@ -64,6 +64,9 @@ void check_finish(struct check *c)
 	if (c->logs)
 		check_finish(c->logs);
 	free(c->logs);
+	free(c->view);
+	columns_finish(&c->columns);
+	free(c->steps);
 	free(c->body);
 	free(c->params);
 	free(c->source);

@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "base/strs.h"
+#include "model/fleet/column.h"
 #include "model/fleet/step_kind.h"
 
 struct host;
@@ -35,8 +36,8 @@ enum read_kind {
 	READ_KIND_COUNT
 };
 
-/* The pane of the home page that also lists the check's findings. PANE_DRIFT cannot be chosen in
- * check.yml: the store gives it to the other checks that have a baseline. */
+/* The pane of the home page that also lists the check's findings: the one that is named like its
+ * view. The store gives PANE_DRIFT to the other checks that have a baseline. */
 enum pane { PANE_NONE, PANE_QUORUM, PANE_BACKUPS, PANE_CONTAINERS, PANE_DRIFT, PANE_COUNT };
 
 enum baseline_kind { BASELINE_NONE, BASELINE_LINES, BASELINE_TREE };
@@ -81,6 +82,9 @@ struct check {
 	int64_t every_ms;
 	int fail_after, recover_after; /* bad or good results in a row that change the state */
 	struct patience verify;	       /* unless the proposal gives other times */
+	char *view;		       /* the table that lists its items; or NULL */
+	struct columns columns;
+	char *steps; /* what can be proposed for its rows, as JSON; or NULL */
 	enum pane pane;
 	enum baseline_kind baseline;
 	struct strmap follows; /* a pattern of steps to one of the lines that they may change */

@@ -72,6 +72,7 @@ void row_finding(struct db_rows *q, struct finding *out)
 		.in_maintenance = db_col_int(q, 16) != 0,
 		.rule_fired = has_rule(db_col_text(q, 17)),
 		.differs = db_col_int(q, 18) != 0,
+		.values = db_col_dup(q, 19),
 	};
 	if (out->differs)
 		out->causes = open_causes(db_col_text(q, 17), db_col_text(q, 14));
@@ -305,15 +306,15 @@ static int put_row(struct store *s, const struct finding *f, enum held held, int
 	if (db_run(s->db,
 		    "INSERT OR REPLACE INTO finding(host, check_name, held, state, cond, summary,"
 		    " metrics, items, added, removed, fingerprint, at_ms, since_ms,"
-		    " valid_until_ms, every_ms, streak, need, cause)"
-		    " VALUES(?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)",
+		    " valid_until_ms, every_ms, streak, need, cause, host_values)"
+		    " VALUES(?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)",
 		    DB_ARGS(db_text(f->host), db_text(f->check), db_int(held),
 			    db_text(finding_state_name(f->state)),
 			    db_text(finding_condition_name(f->condition)), db_text(f->summary),
 			    db_text(metrics.data), db_text(items.data), db_int(f->added),
 			    db_int(f->removed), db_text(f->fingerprint), db_int(f->at_ms),
 			    db_int(since_ms), db_int(f->valid_until_ms), db_int(f->every_ms),
-			    db_int(streak), db_int(need), db_text(cause)),
+			    db_int(streak), db_int(need), db_text(cause), db_text(f->values)),
 		    e) != 0)
 		return -1;
 	return db_run(s->db,

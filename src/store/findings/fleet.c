@@ -2,8 +2,10 @@
 
 #include <stdlib.h>
 
+#include "base/buf.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "store/findings/pack.h"
 #include "store/internal.h"
 
 static int put_host(struct store *s, const struct host *h, size_t pos, int64_t now, struct err *e)
@@ -134,27 +136,29 @@ static int delete_dropped(struct store *s, const struct fleet *f, const struct c
 	return delete_hosts(s, f, e);
 }
 
+static int put_check(struct store *s, const struct check *c, struct err *e)
+{
+	enum pane pane =
+		c->pane == PANE_NONE && c->baseline != BASELINE_NONE ? PANE_DRIFT : c->pane;
+	CLEANUP(buf_finish) struct buf columns = {0};
+
+	pack_columns(&columns, &c->columns);
+	return db_run(s->db,
+		"REPLACE INTO checks SELECT ?,?,?,?,?,?,?,?,? EXCEPT"
+		" SELECT * FROM checks WHERE name=?1",
+		DB_ARGS(db_text(c->name), db_text(c->title), db_text(c->runbook),
+			db_text(pane_name(pane)), db_int(c->logs != NULL), db_text(c->view),
+			db_text(columns.data), db_text(c->steps), db_text(c->params)),
+		e);
+}
+
 static int put_checks(struct store *s, const struct catalogue *c, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
 
-	for (size_t i = 0; i < c->check_count; i++) {
-		const struct check *k = &c->checks[i];
-		enum pane pane =
-			k->pane == PANE_NONE && k->baseline != BASELINE_NONE ? PANE_DRIFT : k->pane;
-
-		if (db_run(s->db,
-			    "INSERT INTO checks(name, title, runbook, pane, has_logs)"
-			    " VALUES(?1, ?2, ?3, ?4, ?5)"
-			    " ON CONFLICT(name) DO UPDATE SET title=?2, runbook=?3, pane=?4, "
-			    "has_logs=?5"
-			    " WHERE title IS NOT ?2 OR runbook IS NOT ?3 OR pane IS NOT ?4"
-			    " OR has_logs IS NOT ?5",
-			    DB_ARGS(db_text(k->name), db_text(k->title), db_text(k->runbook),
-				    db_text(pane_name(pane)), db_int(k->logs != NULL)),
-			    e) != 0)
+	for (size_t i = 0; i < c->check_count; i++)
+		if (put_check(s, &c->checks[i], e) != 0)
 			return -1;
-	}
 	if (read_strs(&names, s->db, "SELECT name FROM checks", DB_NONE, e) != 0)
 		return -1;
 	for (size_t i = 0; i < names.n; i++)

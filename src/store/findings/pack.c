@@ -11,7 +11,8 @@
 #include "base/mem.h"
 
 #define METRIC_FIELDS 3
-#define ITEM_FIELDS 5
+#define ITEM_FIELDS 4
+#define COLUMN_FIELDS 6
 
 static void add_field(struct buf *out, const char *s, char end)
 {
@@ -58,16 +59,22 @@ void pack_metrics(struct buf *out, const struct finding *f)
 
 void pack_items(struct buf *out, const struct finding *f)
 {
-	char backup[24];
-	size_t i;
-
-	for (i = 0; i < f->item_count; i++) {
-		snprintf(backup, sizeof backup, "%lld", (long long)f->items[i].backup_ms);
+	for (size_t i = 0; i < f->item_count; i++) {
 		add_field(out, f->items[i].name, '\t');
 		add_field(out, finding_state_name(f->items[i].state), '\t');
 		add_field(out, f->items[i].text, '\t');
-		add_field(out, backup, '\t');
-		add_field(out, f->items[i].verified ? "verified" : "", '\n');
+		add_field(out, f->items[i].values, '\n');
+	}
+}
+
+void pack_columns(struct buf *out, const struct columns *c)
+{
+	for (size_t i = 0; i < c->n; i++) {
+		add_field(out, c->v[i].view, '\t');
+		add_field(out, c->v[i].name, '\t');
+		add_field(out, c->v[i].help, '\t');
+		buf_addf(out, "%s\t%d\t%s\n", column_unit_name(c->v[i].unit), c->v[i].position,
+			c->v[i].of_host ? "host" : "");
 	}
 }
 
@@ -143,10 +150,29 @@ void unpack_items(struct finding *f, const char *s)
 		it->name = fields[0];
 		it->state = finding_state_parse(fields[1], &state) ? state : FINDING_UNKNOWN;
 		it->text = fields[2];
-		it->backup_ms = strtoll(fields[3], NULL, 10);
-		it->verified = *fields[4] != '\0';
+		it->values = *fields[3] != '\0' ? TAKE(fields[3]) : NULL;
 		free(fields[1]);
 		free(fields[3]);
-		free(fields[4]);
+	}
+}
+
+void unpack_columns(struct columns *c, const char *s)
+{
+	char *fields[COLUMN_FIELDS];
+	struct column *to;
+
+	while (s != NULL && *s != '\0') {
+		if (!take_line(&s, fields, COLUMN_FIELDS))
+			continue;
+		to = ARR_ADD(c->v, c->n, c->cap);
+		*to = (struct column){.view = fields[0],
+			.name = fields[1],
+			.help = fields[2],
+			.position = (int)strtol(fields[4], NULL, 10),
+			.of_host = *fields[5] != '\0'};
+		if (!column_unit_parse(fields[3], &to->unit))
+			to->unit = UNIT_TEXT;
+		for (size_t i = 3; i < COLUMN_FIELDS; i++)
+			free(fields[i]);
 	}
 }

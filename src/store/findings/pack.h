@@ -1,5 +1,6 @@
 /*
- * A finding's metrics and items as text in one column: one a line, fields separated by TAB, and
+ * A finding's metrics and items, and a check's columns, each as one text: one a line, fields
+ * separated by TAB, and
  * \\ \t \n escaped inside a field. Faster to parse than JSON, which matters because a snapshot
  * reads them for every finding.
  */
@@ -7,14 +8,17 @@
 #define OPSDECK_STORE_FINDINGS_PACK_H
 
 #include "model/finding/finding.h"
+#include "model/fleet/column.h"
 
 struct buf;
 
 void pack_metrics(struct buf *out, const struct finding *f); /* name, unit, value */
 void pack_items(struct buf *out, const struct finding *f);   /* struct finding_item */
+void pack_columns(struct buf *out, const struct columns *c);
 
-/* Append what was packed to f; skip broken lines. `s` may be NULL. */
+/* Append what was packed; skip broken lines. `s` may be NULL. */
 void unpack_metrics(struct finding *f, const char *s);
 void unpack_items(struct finding *f, const char *s);
+void unpack_columns(struct columns *c, const char *s);
 
 #endif

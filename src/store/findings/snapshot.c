@@ -7,6 +7,7 @@
 #include "base/strs.h"
 #include "model/outage.h"
 #include "store/findings/alert.h"
+#include "store/findings/pack.h"
 #include "store/internal.h"
 
 #define FINISHED_MAX 200 /* newest finished proposals in a snapshot */
@@ -145,14 +146,14 @@ static const char problems[] =
 	HOST_FINDINGS " AND (state<>'ok' OR instr((SELECT ','||group_concat(check_name)||','"
 		      " FROM alert WHERE host=?1), ','||check_name||',')) ORDER BY check_name";
 
-static struct finding *add_finding(struct snapshot *s, enum pane pane)
+static struct finding *add_finding(struct snapshot *s, const struct snap_check *check)
 {
 	size_t cap = s->finding_cap;
 	struct finding *f = ARR_ADD(s->findings, s->finding_count, s->finding_cap);
 
 	if (cap != s->finding_cap)
-		s->panes = xreallocarray(s->panes, s->finding_cap, sizeof *s->panes);
-	s->panes[s->finding_count - 1] = (uint8_t)pane;
+		s->check_of = xreallocarray(s->check_of, s->finding_cap, sizeof *s->check_of);
+	s->check_of[s->finding_count - 1] = check;
 	return f;
 }
 
@@ -165,11 +166,8 @@ static int append_findings(
 	if (db_query(&q, d, sql, DB_ARGS(db_text(h->name)), e) != 0)
 		return -1;
 	h->first_finding = s->finding_count;
-	for (h->finding_count = 0; (rc = db_next(q, e)) == 1; h->finding_count++) {
-		const struct snap_check *c = snapshot_check(s, db_col_text(q, 1));
-
-		row_finding(q, add_finding(s, c != NULL ? c->pane : PANE_NONE));
-	}
+	for (h->finding_count = 0; (rc = db_next(q, e)) == 1; h->finding_count++)
+		row_finding(q, add_finding(s, snapshot_check(s, db_col_text(q, 1))));
 	db_end(q);
 	snapshot_sum_host(s, h);
 	return rc;
@@ -250,7 +248,9 @@ static int read_checks(struct db *d, struct snapshot *s, struct err *e)
 	struct db_rows *q;
 	int rc;
 
-	if (db_query(&q, d, "SELECT name, title, runbook, pane, has_logs FROM checks ORDER BY name",
+	if (db_query(&q, d,
+		    "SELECT name, title, runbook, pane, has_logs, view_name, columns, steps, params"
+		    " FROM checks ORDER BY name",
 		    DB_NONE, e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1) {
@@ -262,6 +262,10 @@ static int read_checks(struct db *d, struct snapshot *s, struct err *e)
 		if (!pane_parse(db_col_text(q, 3), &c->pane))
 			c->pane = PANE_NONE;
 		c->has_logs = db_col_int(q, 4);
+		c->view = db_col_dup(q, 5);
+		unpack_columns(&c->columns, db_col_text(q, 6));
+		c->steps = db_col_dup(q, 7);
+		c->params = db_col_dup(q, 8);
 	}
 	db_end(q);
 	return rc;
@@ -421,7 +425,7 @@ static int merge_problems(struct db *d, struct snapshot *s, const bool *written,
 	int rc = 0;
 
 	s->findings = NULL;
-	s->panes = NULL;
+	s->check_of = NULL;
 	s->finding_count = s->finding_cap = s->hosts_pending = 0;
 	for (size_t i = 0; rc == 0 && i < s->host_count; i++) {
 		struct snap_host *h = &s->hosts[i];
@@ -431,13 +435,13 @@ static int merge_problems(struct db *d, struct snapshot *s, const bool *written,
 			continue;
 		}
 		for (size_t k = h->first_finding; k < h->first_finding + h->finding_count; k++) {
-			*add_finding(s, old.panes[k]) = old.findings[k];
+			*add_finding(s, old.check_of[k]) = old.findings[k];
 			old.findings[k] = (struct finding){0};
 		}
 		h->first_finding = s->finding_count - h->finding_count;
 	}
 	findings_free(old.findings, old.finding_count);
-	free(old.panes);
+	free(old.check_of);
 	return rc;
 }
 

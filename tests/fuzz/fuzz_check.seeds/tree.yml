@@ -2,7 +2,7 @@ title: t
 about: a
 applies: {tags: [linux], groups: [dns]}
 every: 5m
-pane: quorum
+view: quorum
 commands:
   x: {argv: [/usr/bin/tar, -cf, -, "{a}"], sudo: true, read: tar, timeout: 5s, cap: 64K, present: /etc}
   s: {script: p.sh, read: {kind: table, columns: [a]}}

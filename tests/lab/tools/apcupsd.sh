@@ -67,9 +67,9 @@ tell() # LETTER TEXT NAME PATTERN: the UPS answers TEXT, and apcupsd has heard i
 tool_ready() { until_true 60 says STATUS 'ONLINE *$'; }
 
 turns apcupsd 'tell Q 10 STATUS ONBATT' 'tell Q 08 STATUS "ONLINE *$"' crit 'on battery'
-turns apcupsd 'tell f 021.0 BCHARGE 21' 'tell f 100.0 BCHARGE 100' warn 'charged below 30 %'
+turns apcupsd 'tell f 021.0 BCHARGE 21' 'tell f 100.0 BCHARGE 100' warn 'charged below 30%'
 turns apcupsd 'tell j 0001: TIMELEFT 1' 'tell j 0031: TIMELEFT 31' warn 'would last less than 2 min'
-turns apcupsd 'tell P 093.0 LOADPCT 93' 'tell P 023.0 LOADPCT 23' warn 'load at or above 80 %'
+turns apcupsd 'tell P 093.0 LOADPCT 93' 'tell P 023.0 LOADPCT 23' warn 'load at or above 80%'
 
 pull_cable()
 {

@@ -44,7 +44,7 @@ turns ups 'tell ups.status "OB DISCHRG"' 'tell ups.status OL' crit 'rack: on bat
 turns ups 'tell ups.status "OB LB"' 'tell ups.status OL' crit 'battery low'
 turns ups 'tell ups.status "OL RB"' 'tell ups.status "OL CHRG"' warn 'battery must be replaced'
 turns ups 'tell battery.runtime 95' 'tell battery.runtime 1830' warn 'last less than 2 min'
-turns ups 'tell ups.load 93' 'tell ups.load 23' warn 'load at or above 80 %'
+turns ups 'tell ups.load 93' 'tell ups.load 23' warn 'load at or above 80%'
 
 unit() { systemctl list-units --all --plain --no-legend 'nut-driver*.service' | awk '/rack|nut-driver.service/ { print $1; exit }'; }
 stop_driver()

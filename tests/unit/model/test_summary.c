@@ -145,8 +145,11 @@ static size_t check_samples(struct place *p, const char *dir, const char *name)
 	p->sample = name;
 	HOLDS(p, !check_folder_read(&p->check, dir, name, &p->e));
 	p->check.everywhere = true;
-	if (p->check.pane == PANE_NONE && p->check.baseline == BASELINE_NONE)
+	if (p->check.pane == PANE_NONE && p->check.baseline == BASELINE_NONE) {
 		p->check.pane = PANE_BACKUPS; /* any check may be given a pane */
+		free(p->check.view);
+		p->check.view = xstrdup("backups");
+	}
 	judge = judge_new(&(struct judge_source){.name = name, .body = p->check.body}, 1, "key", 3,
 		&problems, &problems);
 	n = glob(pattern, 0, NULL, &files) ? 0 : files.gl_pathc;

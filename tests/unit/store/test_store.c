@@ -236,8 +236,8 @@ static void a_finding_comes_back_whole(void **state)
 	struct metric metrics[] = {{(char *)"free", (char *)"bytes", 12.25, 0},
 		{(char *)"a\tb\\n", (char *)"", -1e300, 0}};
 	struct finding_item items[] = {
-		{(char *)"x\ty", FINDING_CRIT, (char *)"line\nline", 5000, true},
-		{(char *)"", FINDING_OK, NULL, 0, false}};
+		{(char *)"x\ty", FINDING_CRIT, (char *)"line\nline", (char *)"last\t5\t\n"},
+		{(char *)"", FINDING_OK, NULL, NULL}};
 	struct sample sample = {.check = (char *)"sudoers",
 		.command = (char *)"tree",
 		.status = SAMPLE_RAN,
@@ -255,6 +255,7 @@ static void a_finding_comes_back_whole(void **state)
 	f.metric_count = 2;
 	f.items = items;
 	f.item_count = 2;
+	f.values = (char *)"cpu\t0.5\t\n";
 	f.facts = (char *)"{\"a\":1}";
 	f.diff = (char *)"[]";
 	f.added = 3;
@@ -272,9 +273,9 @@ static void a_finding_comes_back_whole(void **state)
 	assert_string_equal(back.items[0].name, "x\ty");
 	assert_string_equal(back.items[0].text, "line\nline");
 	assert_int_equal(back.items[0].state, FINDING_CRIT);
-	assert_int_equal(back.items[0].backup_ms, 5000);
-	assert_true(back.items[0].verified);
-	assert_false(back.items[1].verified);
+	assert_string_equal(back.items[0].values, "last\t5\t\n");
+	assert_null(back.items[1].values);
+	assert_string_equal(back.values, "cpu\t0.5\t\n");
 	assert_string_equal(back.items[1].text, "");
 	assert_string_equal(back.facts, "{\"a\":1}");
 	assert_int_equal(back.added, 3);
@@ -499,7 +500,7 @@ static void an_update_reads_everything_if_it_must(void **state)
 	p->catalogue.checks[0].pane = PANE_BACKUPS;
 	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, &p->e));
 	assert_true(update(p, &s));
-	assert_int_equal(s->panes[s->hosts[1].first_finding], PANE_BACKUPS);
+	assert_int_equal(snapshot_pane(s, s->hosts[1].first_finding), PANE_BACKUPS);
 	snapshot_free(s);
 }
 

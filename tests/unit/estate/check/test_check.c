@@ -34,7 +34,7 @@ static const char whole[] = "title: Disk\n"
 			    "lines, value: .}}}\n"
 			    "applies: {tags: [linux], groups: [dns]}\n"
 			    "every: 5m\n"
-			    "pane: backups\n"
+			    "view: backups\n"
 			    "commands:\n"
 			    "  df: {argv: [/usr/bin/df, -PT], read: {kind: table, header: true}, "
 			    "timeout: 5s, cap: 64K, each: dirs}\n"
@@ -115,6 +115,7 @@ static void a_builtin_needs_no_commands(void **state)
 #define HEAD "title: t\nabout: a\napplies: everywhere\n"
 #define TAIL "facts: .\nrules: [{when: ., state: crit, say: .}]\n"
 #define COMMAND(fields) HEAD "commands:\n  x: {" fields "}\n" TAIL
+#define VALID COMMAND("argv: [/b], read: lines")
 
 static void names_every_mistake(void **state)
 {
@@ -210,8 +211,23 @@ static void names_every_mistake(void **state)
 		{HEAD "builtin: true\ncommands: {}\n",
 			"c.yml:5:11: a builtin check has no commands"},
 		{HEAD "every: 1s\n", "c.yml:4:8: every in the check must be a time"},
-		{HEAD "pane: quorums\n",
-			"c.yml:4:7: pane in the check is \"quorums\": did you mean \"quorum\"?"},
+		{VALID "view: My table\n", "c.yml:8:7: view in the check must be a name"},
+		{VALID "columns: [{name: a}]\n", "c.yml:8:11: column 1 has no help"},
+		{VALID "columns: [{name: a, help: h, unit: byts}]\n",
+			"c.yml:8:36: unit in column 1 is \"byts\": did you mean \"bytes\"?"},
+		{VALID "columns: [{name: a, help: h, position: 0}]\n",
+			"c.yml:8:40: position in column 1 must be a whole number"},
+		{VALID "columns: [{name: state, help: h}]\n",
+			"c.yml:8:18: the name state is taken"},
+		{VALID "columns: [{name: a, help: h}, {name: a, help: h}]\n",
+			"c.yml:8:38: the name a is taken"},
+		{VALID "columns: [a, a, a, a, a, a, a, a, a, a, a, a, a, a, a, a, a]\n",
+			"c.yml:8:10: a check can have 16 columns and 8 steps"},
+		{VALID "steps: [{unit: a, host: b}]\n",
+			"c.yml:8:9: a step must be a map without a host"},
+		{VALID "steps: [{unit: [a]}]\n", "c.yml:8:16: the values of a step must be texts"},
+		{VALID "steps: [{unit: \"{itme}\"}]\n", "c.yml:8:16: unknown {itme}"},
+		{VALID "steps: [{unit: \"{item\"}]\n", "c.yml:8:16: unknown {item}"},
 		{HEAD "fail_after: 0\n",
 			"c.yml:4:13: fail_after in the check must be a whole number"},
 		{HEAD "from: bastoin\n",

@@ -18,6 +18,7 @@
 #include "codec/json.h"
 #include "codec/yaml.h"
 #include "estate/check/check.h"
+#include "estate/check/columns.h"
 #include "estate/check/params.h"
 #include "tests/unit/schema.h"
 
@@ -95,6 +96,7 @@ static void schema_and_loader_know_the_same_keys(void **state)
 		{"rule", check_keys_rule},
 		{"logs", check_keys_logs},
 		{"metric", check_keys_metric},
+		{"column", columns_keys},
 		{"baseline", check_keys_baseline},
 		{"detect", check_keys_detect},
 		{"param", params_keys},

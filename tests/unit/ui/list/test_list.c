@@ -210,8 +210,7 @@ static void only_changed_rows_are_described_again(void **state)
 				      .item_count = 2},
 		{.summary = (char *)"1"}};
 	struct snapshot s = {.hosts = hosts, .host_count = 2, .findings = f, .finding_count = 2};
-	struct list sorted = {.input.snap = &s, .order.column = COLUMN_TEXT},
-		    some = {.input.snap = &s};
+	struct list sorted = {.input.snap = &s, .order.column = "text"}, some = {.input.snap = &s};
 
 	(void)state;
 	assert_int_equal(filter_set(&some.filter, "down", NULL), 0);

@@ -1,0 +1,2 @@
+state: unknown
+summary: "could not be judged: facts: found neither podman nor docker"

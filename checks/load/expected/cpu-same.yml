@@ -1,0 +1,3 @@
+state: ok
+summary: load below 2 per CPU (2 CPUs)
+host_columns: {cpu: 0.1, up: 1795310000}

@@ -1,0 +1,12 @@
+about: the counters began again at a reboot
+origin: written
+now: '2026-11-22T06:00:00Z'
+previous: {uptime: 10000, booted: 1795317138, cpu: 0.1, ticks: {all: 2000000, idle: 1600000}}
+samples:
+  loadavg: {exit: 0, stdout: "0.52 0.48 0.40 2/145 6210\n"}
+  cpus: {exit: 0, stdout: "0-1\n"}
+  since: {exit: 0, stdout: "40.00 60.00\n"}
+  stat: {exit: 0, stdout: "cpu  1500 0 500 5900 100 0 0 0 0 0\n"}
+  container: {status: absent}
+  own_cpu: {status: absent}
+  own_io: {status: absent}

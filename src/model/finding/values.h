@@ -1,0 +1,30 @@
+/*
+ * What an item or a finding shows in the columns of a table (model/fleet/column.h). The values are
+ * kept as one text with a line for each, "NAME TAB NUMBER TAB TEXT", since few of them are ever
+ * looked at. NULL is the same as no values.
+ */
+#ifndef OPSDECK_MODEL_FINDING_VALUES_H
+#define OPSDECK_MODEL_FINDING_VALUES_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+struct buf;
+
+/* Items with the same text under this name are about the same thing. */
+#define VALUE_ID "id"
+
+/* A number, a text, or both: 0.87 and "/srv". */
+struct value {
+	double number;	  /* NAN: none */
+	const char *text; /* borrowed, and not terminated; may be NULL if len is 0 */
+	size_t len;
+};
+
+/* Append a value, unless it is empty. Its name and text must have no TAB or newline. */
+void values_add(struct buf *values, const char *name, double number, const char *text);
+/* Find a value by name. If there is none, *out is empty and the result is false. */
+bool values_get(const char *values, const char *name, struct value *out);
+bool value_is_empty(const struct value *v);
+
+#endif

@@ -1,0 +1,41 @@
+/*
+ * A column that a check adds to a table. opsdeck-check(5) says how it is declared, and
+ * model/table.h how the columns of all checks are put together.
+ */
+#ifndef OPSDECK_MODEL_FLEET_COLUMN_H
+#define OPSDECK_MODEL_FLEET_COLUMN_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+enum column_unit {
+	UNIT_TEXT,
+	UNIT_NUMBER,
+	UNIT_BYTES,
+	UNIT_RATIO, /* 1 is 100% */
+	UNIT_SECONDS,
+	UNIT_CELSIUS,
+	UNIT_TIME,     /* epoch seconds in the past, shown as an age */
+	UNIT_DEADLINE, /* epoch seconds in the future */
+	UNIT_DAYS,     /* the text has epoch seconds, separated by blanks */
+	UNIT_COUNT
+};
+
+struct column {
+	char *view; /* the name of the table */
+	char *name, *help;
+	enum column_unit unit;
+	int position; /* the lowest is on the left */
+	bool of_host; /* the finding has its value, not the items */
+};
+
+struct columns {
+	struct column *v;
+	size_t n, cap;
+};
+
+void columns_finish(struct columns *c);
+const char *column_unit_name(enum column_unit u);
+bool column_unit_parse(const char *s, enum column_unit *out);
+
+#endif

@@ -1,0 +1,135 @@
+#include "config.h"
+
+#include "ui/app/menu.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/mem.h"
+#include "ui/app/app.h"
+#include "ui/keymap/key.h"
+
+#define ENTRIES_MAX 26
+
+struct menu {
+	char *title;
+	menu_fn *fn;
+	char keys[ENTRIES_MAX + 1];
+	struct strs labels, helps, values;
+	bool asks;
+	struct field input;
+};
+
+static void menu_free(struct menu *m)
+{
+	if (!m)
+		return;
+	free(m->title);
+	strs_finish(&m->labels);
+	strs_finish(&m->helps);
+	strs_finish(&m->values);
+	field_finish(&m->input);
+	free(m);
+}
+
+void menu_close(struct app *a)
+{
+	menu_free(TAKE(a->menu));
+}
+
+void menu_begin(struct app *a, const char *title, menu_fn *fn)
+{
+	menu_close(a);
+	a->menu = xcalloc(1, sizeof *a->menu);
+	a->menu->title = xstrdup(title);
+	a->menu->fn = fn;
+}
+
+void menu_add(struct app *a, const char *label, const char *help, const char *value)
+{
+	CLEANUP_FREE char *letters = xasprintf("%sabcdefghijklmnopqrstuvwxyz", label);
+	struct menu *m = a->menu;
+	const char *key = letters;
+
+	if (m->labels.n == ENTRIES_MAX)
+		return;
+	while (*key < 'a' || *key > 'z' || strchr(m->keys, *key))
+		key++;
+	m->keys[m->labels.n] = *key;
+	strs_add(&m->labels, label);
+	strs_add(&m->helps, help ? help : "");
+	strs_add(&m->values, value);
+}
+
+void menu_ask(struct app *a, const char *title, const char *label, const char *value, menu_fn *fn)
+{
+	menu_begin(a, title, fn);
+	menu_add(a, label, NULL, value);
+	a->menu->asks = true;
+}
+
+bool menu_is_open(const struct app *a)
+{
+	return a->menu && a->menu->labels.n;
+}
+
+static void answer(struct app *a, size_t entry)
+{
+	struct menu *m = TAKE(a->menu);
+
+	m->fn(a, m->values.v[entry], m->asks ? field_text(&m->input) : NULL);
+	menu_free(m);
+}
+
+void menu_key(struct app *a, int32_t key)
+{
+	struct menu *m = a->menu;
+	const char *chosen = key >= 'a' && key <= 'z' ? strchr(m->keys, key) : NULL;
+
+	if (key == KEYCODE_ESC || key == (KEY_MOD_CTRL | 'c') || key == (KEY_MOD_CTRL | 'g'))
+		menu_close(a);
+	else if (m->asks && key == KEYCODE_ENTER)
+		answer(a, 0);
+	else if (m->asks)
+		field_key(&m->input, key);
+	else if (chosen)
+		answer(a, (size_t)(chosen - m->keys));
+}
+
+static void draw_entries(const struct menu *m, struct canvas *c, struct rect at)
+{
+	int limit = at.x + at.w - 1, widest = 0;
+
+	for (size_t i = 0; i < m->labels.n; i++)
+		if (canvas_cells(c, m->labels.v[i]) > widest)
+			widest = canvas_cells(c, m->labels.v[i]);
+	for (int y = 0; y < at.h; y++) {
+		canvas_textn(c, at.x + 1, at.y + y, limit, AS_KEY, m->keys + y, 1);
+		canvas_fit(c, at.x + 4, at.y + y, limit, AS_TEXT, m->labels.v[y]);
+		if (at.x + widest + 7 < limit)
+			canvas_fit(c, at.x + widest + 6, at.y + y, limit, AS_DIM, m->helps.v[y]);
+	}
+}
+
+void menu_draw(struct app *a, struct rect at)
+{
+	struct menu *m = a->menu;
+	struct canvas *c = &a->now;
+	int x;
+
+	canvas_fit(c, 1, at.y + at.h, c->w - 1, AS_HINT,
+		m->asks ? "⏎ go on   esc cancel" : "a letter chooses   esc cancel");
+	at = rect_cut_bottom(&at, (int)m->labels.n + 2);
+	for (int y = 0; y < at.h; y++) {
+		canvas_repeat(c, at.x, at.y + y, at.w, AS_TEXT, " ");
+		canvas_background(c, at.x, at.y + y, at.w, AS_TEXT);
+	}
+	at = frame_draw(c, at, &(struct frame){.title = m->title, .focus = true});
+	c->cursor_x = -1;
+	if (!m->asks) {
+		draw_entries(m, c, at);
+		return;
+	}
+	x = canvas_fit(c, at.x + 1, at.y, at.x + at.w - 14, AS_TEXT, m->labels.v[0]) + 1;
+	field_draw(&m->input, c, (struct rect){x, at.y, 12, 1}, true);
+}

@@ -1,0 +1,261 @@
+/*
+ * What can be proposed for a row: to restore its drift, or else the steps that its check names, and
+ * a new limit. Each leads to an ordinary review.
+ */
+#include "config.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "codec/doc.h"
+#include "codec/json.h"
+#include "estate/check/limits.h"
+#include "ui/app/menu.h"
+#include "ui/app/selection.h"
+#include "ui/change/change.h"
+
+#define NAMED_MAX 3 /* things in a title */
+
+static struct doc *parse(const char *json)
+{
+	struct doc *d;
+
+	return !json || json_read(&d, json, strlen(json), "steps", NULL) ? NULL : d;
+}
+
+static void add_entry(struct app *a, const char *label, const char *help, const struct doc *value)
+{
+	CLEANUP(buf_finish) struct buf json = {0};
+
+	json_write(&json, value);
+	menu_add(a, label, help, buf_str(&json));
+}
+
+/* ---- steps ---- */
+
+/* Append what stands for {name}; false if the row does not have it. */
+static bool add_field(
+	struct buf *out, const char *name, struct app *a, const struct finding *f, const char *item)
+{
+	time_t now = (time_t)(app_now(a) / 1000);
+	char stamp[32];
+	struct value v;
+	struct tm tm;
+
+	if (str_eq(name, "time") &&
+		strftime(stamp, sizeof stamp, "%Y%m%d-%H%M", localtime_r(&now, &tm))) {
+		buf_adds(out, stamp);
+		return true;
+	}
+	if (str_eq(name, "item") && item) {
+		buf_adds(out, item);
+		return true;
+	}
+	values_get(f->values, name, &v);
+	for (size_t i = 0; i < f->item_count && value_is_empty(&v); i++)
+		if (str_eq(f->items[i].name, item))
+			values_get(f->items[i].values, name, &v);
+	table_format(out, UNIT_TEXT, &v, 0);
+	return !value_is_empty(&v);
+}
+
+/* The step for one row; NULL if it does not fit. Caller frees. */
+static struct doc *fill(
+	struct app *a, const struct doc *pattern, const struct finding *f, const char *item)
+{
+	CLEANUP(doc_freep) struct doc *step = doc_new_map();
+
+	for (size_t i = 0; i < doc_len(pattern); i++) {
+		const char *at = doc_get_str(pattern, doc_key(pattern, i), ""), *open;
+		CLEANUP(buf_finish) struct buf text = {0};
+
+		for (; (open = strchr(at, '{')) && strchr(open, '}'); at = strchr(open, '}') + 1) {
+			CLEANUP_FREE char *name = xstrndup(open + 1, strcspn(open + 1, "}"));
+
+			buf_add(&text, at, (size_t)(open - at));
+			if (!add_field(&text, name, a, f, item))
+				return NULL;
+		}
+		buf_adds(&text, at);
+		doc_set_str(step, doc_key(pattern, i), buf_str(&text));
+	}
+	doc_set_str(step, "host", f->host);
+	return TAKE(step);
+}
+
+/* The step of this pattern for a subject; NULL if it does not fit. Caller frees. */
+static struct doc *step_for(
+	struct app *a, const struct doc *pattern, const char *check, const struct subject *s)
+{
+	const struct finding *f = snapshot_finding(a->snap, s->host, check);
+
+	return f && (!s->item || str_eq(s->check, check)) ? fill(a, pattern, f, s->item) : NULL;
+}
+
+/* The steps for all marked rows, or for the selected one; NULL unless it fits each. Caller frees.
+ */
+static struct doc *steps_for(const struct call *c, const struct doc *pattern, const char *check)
+{
+	struct list *l = app_has_marks(c->app) ? app_list(c->app) : NULL;
+	CLEANUP(doc_freep) struct doc *steps = doc_new_list();
+
+	for (size_t i = 0; i < (l ? l->row_count : 1); i++) {
+		struct doc *step;
+
+		if (l && !list_is_marked(l, i))
+			continue;
+		step = step_for(c->app, pattern, check, l ? &list_at(l, i)->subject : &c->subject);
+		if (!step)
+			return NULL;
+		doc_push(steps, step);
+	}
+	return doc_len(steps) ? TAKE(steps) : NULL;
+}
+
+/* Append what the verb applies to: "container web on web1", "packages on db1", or only the hosts.
+ */
+static void add_objects(struct buf *out, const struct doc *steps)
+{
+	for (size_t i = 0; i < doc_len(steps) && i < NAMED_MAX; i++) {
+		const struct doc *step = doc_at(steps, i);
+		const char *object = doc_str(doc_value(step, 0));
+
+		buf_adds(out, i ? ", " : "");
+		if (!doc_get(step, "do"))
+			buf_adds(out, doc_get_str(step, "host", ""));
+		else if (str_eq(object, "all"))
+			buf_addf(out, "%ss on %s", doc_key(step, 0), doc_get_str(step, "host", ""));
+		else
+			buf_addf(out, "%s %.32s on %s", doc_key(step, 0), object,
+				doc_get_str(step, "host", ""));
+	}
+	if (doc_len(steps) > NAMED_MAX)
+		buf_addf(out, " and %zu more", doc_len(steps) - NAMED_MAX);
+}
+
+static void offer_steps(const struct call *c, const struct snap_check *check)
+{
+	CLEANUP(doc_freep) struct doc *patterns = parse(check ? check->steps : NULL);
+
+	for (size_t i = 0; i < doc_len(patterns); i++) {
+		const struct doc *pattern = doc_at(patterns, i);
+		struct doc *steps = steps_for(c, pattern, check->name);
+		const char *verb = doc_get_str(pattern, "do", doc_key(pattern, 0));
+		CLEANUP(doc_freep) struct doc *proposal = doc_new_map();
+		CLEANUP(buf_finish) struct buf objects = {0};
+		CLEANUP_FREE char *title = NULL;
+
+		if (!steps)
+			continue;
+		add_objects(&objects, steps);
+		title = xasprintf("%s %.160s", verb, buf_str(&objects));
+		doc_set_str(proposal, "title", title);
+		doc_set_str(proposal, "reason", "Chosen in the cockpit.");
+		doc_set(proposal, "steps", steps);
+		add_entry(c->app, verb, buf_str(&objects), proposal);
+	}
+}
+
+/* ---- limits ---- */
+
+static void offer_limits(const struct call *c)
+{
+	const char *host = c->narrowed.host;
+	CLEANUP(check_limits_finish) struct check_limits limits = {0};
+
+	app_limits(c->app, &limits, host, c->narrowed.check);
+	for (const struct check_limit *l = limits.v; l && l < limits.v + limits.n; l++) {
+		CLEANUP(doc_freep) struct doc *step = doc_new_map();
+		CLEANUP_FREE char *now =
+			isnan(l->value) ? xstrdup("not set")
+					: xasprintf("now %g%s%s%s", l->value, *l->unit ? " " : "",
+						  l->unit, l->is_default ? ", the default" : "");
+		CLEANUP_FREE char *help = xasprintf("%s: %s", now, l->help);
+		CLEANUP_FREE char *question = xasprintf("%s for %s (%s):", l->name, host, now);
+
+		doc_set_str(step, "param", l->name);
+		doc_set_str(step, "host", host);
+		doc_set_str(step, "value", question); /* until the answer replaces it */
+		add_entry(c->app, l->name, help, step);
+	}
+}
+
+static void on_choice(struct app *a, const char *value, const char *typed)
+{
+	CLEANUP(doc_freep) struct doc *proposal = parse(value), *number = parse(typed);
+
+	if (doc_get(proposal, "param") && !typed) {
+		menu_ask(a, "Change a limit", doc_get_str(proposal, "value", ""), value, on_choice);
+		return;
+	}
+	if (typed && doc_kind(number) != DOC_INT && doc_kind(number) != DOC_REAL) {
+		app_error(a, "\"%s\" is not a number; nothing was proposed", typed);
+		return;
+	}
+	if (typed)
+		doc_set(proposal, "value", TAKE(number));
+	change_propose(a, TAKE(proposal));
+}
+
+/* ---- the key ---- */
+
+/* True if the selected row, or every marked one, has drift. */
+static bool restores(const struct call *c)
+{
+	struct list *l = app_has_marks(c->app) ? app_list(c->app) : NULL;
+
+	for (size_t i = 0; l && i < l->row_count; i++)
+		if (list_is_marked(l, i) &&
+			!call_has_drift(&(struct call){
+				.finding = app_finding(c->app, &list_at(l, i)->subject)}))
+			return false;
+	return l || (call_has_drift(c) && !c->subject.item);
+}
+
+/* A host has the steps of all its checks; so has a row of a table of hosts. */
+static bool stands_for_host(const struct call *c)
+{
+	return !c->subject.check || (app_list(c->app) && app_list(c->app)->table.by_host);
+}
+
+static void offer(const struct call *c)
+{
+	const struct snapshot *s = c->app->snap;
+	const struct snap_host *h = snapshot_host(s, c->subject.host);
+
+	if (restores(c)) {
+		app_open_for_targets(c, &page_restore);
+		return;
+	}
+	menu_begin(c->app, "Propose", on_choice);
+	for (size_t i = 0; h && i < h->finding_count; i++)
+		if (stands_for_host(c) || &s->findings[h->first_finding + i] == c->finding)
+			offer_steps(c, s->check_of[h->first_finding + i]);
+	if (c->finding && !app_has_marks(c->app) &&
+		(c->subject.check || c->finding->state != FINDING_OK))
+		offer_limits(c);
+	if (!menu_is_open(c->app))
+		app_error(c->app, app_has_marks(c->app) ? "propose: no step fits all marked rows"
+							: "propose: this has no drift, and its "
+							  "check has no steps or limits");
+}
+
+static bool has_offers(const struct call *c)
+{
+	const struct snap_check *check = snapshot_check(c->app->snap, c->narrowed.check);
+
+	return app_has_marks(c->app) || call_has_drift(c) ||
+	       (c->subject.host && stands_for_host(c)) ||
+	       (check && (check->steps || check->params));
+}
+
+static const char *hint(const struct call *c)
+{
+	return app_has_marks(c->app) || !restores(c) ? "propose" : "restore";
+}
+
+const struct handler do_propose = {.run = offer, .offered = has_offers, .hint = hint};

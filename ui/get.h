@@ -1,0 +1,30 @@
+/* Any list of the cockpit for the command line, without a screen. */
+#ifndef OPSDECK_UI_GET_H
+#define OPSDECK_UI_GET_H
+
+#include "base/buf.h"
+#include "base/err.h"
+#include "base/strs.h"
+#include "ui/list/export.h"
+
+struct get_spec {
+	const struct snapshot *snap;
+	struct reader *reader;
+	int64_t now_ms;
+	const char *view;
+	const char *sort, *filter; /* each may be NULL */
+	bool reverse;
+	enum export_format format;
+};
+
+struct get_result {
+	struct buf text;   /* CSV or JSON */
+	struct strs heads; /* for EXPORT_TEXT: "state", and the columns that have something ... */
+	struct strs cells; /* ... and their cells, row by row, not yet safe to print */
+};
+
+/* ERR_INPUT for an unknown view or column, or a bad filter. The caller finishes the parts of *out.
+ */
+int ui_get(struct get_result *out, const struct get_spec *spec, struct err *e) WARN_UNUSED;
+
+#endif

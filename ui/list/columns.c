@@ -1,0 +1,301 @@
+#include "config.h"
+
+#include "ui/list/columns.h"
+
+#include <ctype.h>
+#include <math.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+
+#define MEASURED_MAX 100 /* rows; of a longer table, also those on the screen are measured */
+#define CELL_MAX 32
+#define REMARK_MIN 14
+#define GAP 2
+#define BAR 5
+#define PERCENT 4 /* the width of "100%" */
+
+static void add(struct list_columns *out, const char *name, enum row_field field)
+{
+	out->v[out->n++] = (struct list_column){.name = name, .field = field};
+}
+
+static bool is_used(const struct list *l, const struct list_column *c)
+{
+	struct value v;
+
+	for (size_t i = 0; i < l->row_count; i++)
+		if (list_value(&v, l, &l->rows[i], c).finding)
+			return true;
+	return false;
+}
+
+void list_columns(struct list_columns *out, const struct list *l, bool used)
+{
+	const struct table *t = &l->table;
+
+	out->n = 0;
+	add(out, "state", ROW_STATE);
+	add(out, t->view ? "host" : "name", ROW_NAME);
+	if (t->view && !t->by_host)
+		add(out, "name", ROW_ITEM);
+	for (size_t i = 0; i < t->column_count && out->n < LIST_COLUMNS_MAX - 3; i++) {
+		out->v[out->n] =
+			(struct list_column){t->columns[i]->name, ROW_VALUE, t->columns[i]};
+		out->n += !used || is_used(l, &out->v[out->n]);
+	}
+	if (t->view) {
+		add(out, t->by_host ? "problem" : "status", ROW_REMARK);
+		return;
+	}
+	add(out, "text", ROW_TEXT);
+	add(out, "detail", ROW_DETAIL);
+	add(out, "time", ROW_AGE);
+}
+
+const struct list_column *list_column_named(const struct list_columns *all, const char *name)
+{
+	for (size_t i = 0; i < all->n; i++)
+		if (str_eq(all->v[i].name, name))
+			return &all->v[i];
+	return NULL;
+}
+
+struct table_part list_value(
+	struct value *out, const struct list *l, const struct row *r, const struct list_column *c)
+{
+	const struct snap_host *host = r->ref.host;
+
+	if (!host && r->ref.parts && c->declared->of_host)
+		host = snapshot_host(l->input.snap, r->ref.finding->host);
+	return table_value(out, r->ref.parts, host, c->declared, l->input.snap, l->input.now_ms);
+}
+
+void list_cell(
+	struct buf *out, const struct list *l, const struct row *r, const struct list_column *c)
+{
+	char when[TIME_RFC3339] = "";
+	const char *text = NULL;
+	struct value v;
+
+	switch (c->field) {
+	case ROW_STATE:
+		text = r->sign ? finding_state_name(r->state) : NULL;
+		break;
+	case ROW_NAME:
+		text = r->name;
+		break;
+	case ROW_ITEM:
+		text = r->ref.item ? r->ref.item->name : r->subject.check;
+		break;
+	case ROW_VALUE:
+		list_value(&v, l, r, c);
+		table_format(out, c->declared->unit, &v, l->input.now_ms);
+		break;
+	case ROW_REMARK:
+	case ROW_TEXT:
+		text = c->field == ROW_REMARK && r->remark ? r->remark : r->text;
+		break;
+	case ROW_DETAIL:
+		text = r->right;
+		break;
+	case ROW_AGE:
+		if (r->age_ms)
+			time_format(when, r->age_ms);
+		text = when;
+		break;
+	}
+	buf_adds(out, text ? text : "");
+}
+
+/* ---- on the screen ---- */
+
+static enum column_unit unit_of(const struct list_column *c)
+{
+	return c->declared ? c->declared->unit : UNIT_TEXT;
+}
+
+static bool is_right_aligned(const struct list_column *c)
+{
+	return unit_of(c) != UNIT_TEXT && unit_of(c) != UNIT_RATIO && unit_of(c) != UNIT_DAYS;
+}
+
+/* The text of a cell, with the percent signs of its column below each other. */
+static void pad_cell(
+	struct buf *out, const struct list *l, const struct row *r, const struct list_column *c)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+	size_t digits;
+
+	list_cell(&text, l, r, c);
+	digits = strcspn(buf_str(&text), " ");
+	buf_reset(out);
+	buf_addf(out, "%*s%s",
+		unit_of(c) == UNIT_RATIO && text.len && digits < PERCENT ? PERCENT - (int)digits
+									 : 0,
+		"", buf_str(&text));
+}
+
+static void measure(struct layout *t, struct list *l, const struct canvas *canvas, size_t row)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	for (size_t i = 1; i + 1 < t->columns.n; i++) {
+		int cells;
+
+		pad_cell(&text, l, list_at(l, row), &t->columns.v[i]);
+		cells = canvas_cells(canvas, buf_str(&text));
+		if (cells > t->widths[i])
+			t->widths[i] = cells < CELL_MAX ? cells : CELL_MAX;
+	}
+}
+
+static bool is_sorted_by(const struct list *l, const struct list_column *c)
+{
+	return str_eq(l->order.column, c->name);
+}
+
+static int total_width(const struct layout *t, int bar)
+{
+	int sum = 0;
+
+	for (size_t i = 0; i < t->columns.n; i++)
+		if (t->widths[i])
+			sum += t->widths[i] + GAP +
+			       (unit_of(&t->columns.v[i]) == UNIT_RATIO ? bar : 0);
+	return sum;
+}
+
+/* Give up the bars, then the ends of long texts, then columns from the right. The column by which
+ * the rows are sorted stays. */
+static void fit(struct layout *t, const struct list *l, int room)
+{
+	size_t last = t->columns.n - 1;
+
+	t->bars = total_width(t, BAR + 1) + 2 * REMARK_MIN <= room;
+	for (size_t i = last; i-- > 0 && total_width(t, 0) + REMARK_MIN > room;)
+		if (t->widths[i] > room / 4 && unit_of(&t->columns.v[i]) == UNIT_TEXT)
+			t->widths[i] = room / 4;
+	for (size_t i = last; i-- > 0 && total_width(t, 0) + REMARK_MIN > room;)
+		if (t->columns.v[i].field == ROW_VALUE && !is_sorted_by(l, &t->columns.v[i]))
+			t->widths[i] = 0;
+	for (size_t i = 0; t->bars && i < last; i++)
+		if (t->widths[i] && unit_of(&t->columns.v[i]) == UNIT_RATIO)
+			t->widths[i] += BAR + 1;
+	t->widths[last] = room;
+}
+
+static void draw_cell(
+	struct canvas *c, struct rect at, bool right, enum role_id role, const char *text)
+{
+	if (right && canvas_cells(c, text) <= at.w)
+		canvas_right(c, at.x, at.y, at.x + at.w, role, text);
+	else if (at.w > 0)
+		canvas_fit(c, at.x, at.y, at.x + at.w, role, text);
+}
+
+/* Take the next cell off the left of *at. */
+static struct rect cut_cell(struct rect *at, int width)
+{
+	struct rect cell = {at->x, at->y, width < at->w ? width : at->w, 1};
+
+	at->x += width + GAP;
+	at->w -= width + GAP;
+	return cell;
+}
+
+static void draw_headings(
+	const struct layout *t, const struct list *l, struct canvas *c, struct rect at)
+{
+	for (size_t i = 0; i < t->columns.n; i++) {
+		const struct list_column *column = &t->columns.v[i];
+		CLEANUP(buf_finish) struct buf head = {0};
+
+		if (!t->widths[i])
+			continue;
+		for (const char *s = column->name; *s; s++)
+			buf_addc(&head, (char)toupper((unsigned char)*s));
+		draw_cell(c, cut_cell(&at, t->widths[i]), is_right_aligned(column),
+			is_sorted_by(l, column) ? AS_KEY : AS_DIM, buf_str(&head));
+	}
+}
+
+void layout_begin(struct layout *t, struct list *l, struct draw *d, struct rect at)
+{
+	*t = (struct layout){0};
+	list_columns(&t->columns, l, false);
+	for (size_t i = 0; i < l->row_count && i < MEASURED_MAX; i++)
+		measure(t, l, d->c, i);
+	for (size_t i = l->top; i < l->row_count && i < l->top + (size_t)at.h; i++)
+		if (i >= MEASURED_MAX)
+			measure(t, l, d->c, i);
+	for (size_t i = 1; i + 1 < t->columns.n; i++) {
+		int head = (int)strlen(t->columns.v[i].name);
+
+		if (t->widths[i] < head && (t->widths[i] || is_sorted_by(l, &t->columns.v[i])))
+			t->widths[i] = head;
+	}
+	fit(t, l, at.w);
+	draw_headings(t, l, d->c, at);
+}
+
+/* From 0 to 100%, in half cells. */
+static void draw_bar(struct canvas *c, struct rect *cell, enum role_id role, double ratio)
+{
+	int halves = isnan(ratio) ? 0 : (int)lround(fmin(fmax(ratio, 0), 1) * 2 * BAR);
+
+	for (int i = 0; !isnan(ratio) && i < BAR && i < cell->w; i++)
+		canvas_repeat(c, cell->x + i, cell->y, 1, 2 * i < halves ? role : AS_FRAME,
+			2 * i + 1 < halves ? "█"
+			: 2 * i < halves   ? "▌"
+					   : "░");
+	cell->x += BAR + 1;
+	cell->w -= BAR + 1;
+}
+
+/* A value has the colour of a problem if it comes from one, unless the row is that problem. */
+static enum role_id value_role(const struct row *r, const struct table_part *from)
+{
+	if (from->stale)
+		return AS_STALE;
+	if (!from->finding || r->dim)
+		return AS_DIM;
+	if (!finding_state_stands(table_part_state(from)) ||
+		(from->item && from->item == r->ref.item))
+		return AS_TEXT;
+	return state_role(table_part_state(from));
+}
+
+void layout_draw(const struct layout *t, const struct list *l, const struct row *r, struct draw *d,
+	struct rect at)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	for (size_t i = 0; i < t->columns.n; i++) {
+		const struct list_column *c = &t->columns.v[i];
+		enum role_id role = r->dim ? AS_DIM : r->state != FINDING_OK ? AS_STRONG : AS_TEXT;
+		struct rect cell;
+		struct value v;
+
+		if (!t->widths[i])
+			continue;
+		cell = cut_cell(&at, t->widths[i]);
+		pad_cell(&text, l, r, c);
+		if (c->field == ROW_VALUE) {
+			struct table_part from = list_value(&v, l, r, c);
+
+			role = value_role(r, &from);
+			if (t->bars && unit_of(c) == UNIT_RATIO)
+				draw_bar(d->c, &cell, role == AS_TEXT ? AS_DIM : role, v.number);
+		} else if (c->field == ROW_REMARK) {
+			int tail = r->right ? canvas_cells(d->c, r->right) + 1 : 0;
+
+			role = role == AS_STRONG ? AS_TEXT : AS_DIM;
+			if (tail > 1 && cell.w - tail >= REMARK_MIN - 6)
+				draw_cell(
+					d->c, rect_cut_right(&cell, tail), true, AS_DIM, r->right);
+		}
+		draw_cell(d->c, cell, is_right_aligned(c), role, buf_str(&text));
+	}
+}

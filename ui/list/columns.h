@@ -1,0 +1,59 @@
+/*
+ * The columns of a list. A table (model/table.h) has those of its checks, between the names and a
+ * remark. Any other list has the fields of its rows.
+ */
+#ifndef OPSDECK_UI_LIST_COLUMNS_H
+#define OPSDECK_UI_LIST_COLUMNS_H
+
+#include "ui/list/list.h"
+
+#define LIST_COLUMNS_MAX 32
+
+enum row_field {
+	ROW_STATE,
+	ROW_NAME,
+	ROW_ITEM,
+	ROW_VALUE,
+	ROW_TEXT,
+	ROW_REMARK,
+	ROW_DETAIL,
+	ROW_AGE
+};
+
+struct list_column {
+	const char *name;
+	enum row_field field;
+	const struct column *declared; /* of ROW_VALUE */
+};
+
+/* The columns are borrowed until the list is filled again. */
+struct list_columns {
+	struct list_column v[LIST_COLUMNS_MAX];
+	size_t n;
+};
+
+/* With `used`, leave out the columns in which no row has a value. */
+void list_columns(struct list_columns *out, const struct list *l, bool used);
+/* NULL if there is none of that name. */
+const struct list_column *list_column_named(const struct list_columns *all, const char *name);
+/* The value of a ROW_VALUE column, as table_value gives it. The row need not be complete. */
+struct table_part list_value(
+	struct value *out, const struct list *l, const struct row *r, const struct list_column *c);
+/* Append the text of a cell. The row must be complete. */
+void list_cell(
+	struct buf *out, const struct list *l, const struct row *r, const struct list_column *c);
+
+/* Where the columns of a table are on the screen. */
+struct layout {
+	struct list_columns columns;
+	int widths[LIST_COLUMNS_MAX]; /* 0: not shown */
+	bool bars;
+};
+
+/* Choose the columns that fit into the first row of `at`, and draw their headings there. */
+void layout_begin(struct layout *out, struct list *l, struct draw *d, struct rect at);
+/* Draw a complete row into the first row of `at`. */
+void layout_draw(const struct layout *t, const struct list *l, const struct row *r, struct draw *d,
+	struct rect at);
+
+#endif

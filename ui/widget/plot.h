@@ -1,0 +1,30 @@
+/* The graph of a metric, with its axes, limits, forecast and events. */
+#ifndef OPSDECK_UI_WIDGET_PLOT_H
+#define OPSDECK_UI_WIDGET_PLOT_H
+
+#include "model/finding/forecast.h"
+#include "ui/term/canvas.h"
+
+/* A level across the graph, or an event on its time axis. */
+struct plot_mark {
+	double at; /* in the metric's unit; for an event, epoch seconds */
+	enum role_id role;
+	char label[40];
+};
+
+struct plot {
+	const struct series *series;
+	struct forecast forecast;
+	int64_t now_s, span_s; /* it shows this many seconds before now */
+	const struct plot_mark *levels, *events;
+	size_t level_count, event_count;
+	int cursor; /* 1 is the last column before now, 2 the one before it; 0: none */
+	/* Set by plot_draw: */
+	int past_columns;
+	int64_t cursor_s;
+};
+
+/* The scale starts at 0, and that of a ratio goes to 100%. A forecast takes the last quarter. */
+void plot_draw(struct plot *p, struct canvas *c, struct rect at);
+
+#endif
