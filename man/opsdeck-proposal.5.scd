@@ -179,6 +179,15 @@ reason.
 *boundary*
 	Add this line to the boundary of *host*; see *opsdeck-runner*(7).
 
+*param*
+	Set this param of *host* or *hosts* to *value* in _fleet.yml_; null removes it. As
+	with *boundary*, propose it again if another change of that file is approved first.
+
+	```
+	# proposal.yml
+	{param: disk_warn, value: 90, host: web1}
+	```
+
 *revert*
 	Revert a committed proposal, or the adoption with this commit id. Only for
 	operators.

@@ -16,6 +16,7 @@
 #include "codec/load.h"
 #include "codec/redact/redact.h"
 #include "codec/redact/secret.h"
+#include "codec/yaml.h"
 #include "estate/estate.h"
 #include "estate/fleet/edit.h"
 #include "estate/manifest.h"
@@ -23,6 +24,7 @@
 #include "estate/proposal/proposal.h"
 #include "estate/runner/boundary.h"
 #include "opsrepo/adopt.h"
+#include "port/repo/repo.h"
 
 #define LEFT_OUT_NAMED 5
 #define LEFT_OUT_BYTES 200
@@ -152,14 +154,31 @@ static void expand_note(
 	fn(arg, d, d ? NULL : &e);
 }
 
+/* Add a step that replaces a file of the ops repo by a text made from its present one. It holds
+ * only for that one, or it would undo whatever is approved first. */
+static int add_edited(struct doc *steps, struct server_core *core, const char *path,
+	const char *text, struct err *e)
+{
+	char id[REPO_ID_HEX];
+	struct doc *step;
+
+	if (repo_blob(core->repo, core->accepted, path, id, e))
+		return -1;
+	doc_push(steps, step = doc_new_map());
+	doc_set_str(step, "reference", path);
+	doc_set_str(step, "content", text);
+	if (*id)
+		doc_set_str(step, "edited", id);
+	return 0;
+}
+
 /* Add a reference step that appends the lines to a host's boundary. */
-static int add_boundary(struct doc *steps, const struct fleet *f, const char *host,
+static int add_boundary(struct doc *steps, struct server_core *core, const char *host,
 	const struct strs *lines, struct err *e)
 {
-	const struct host *h = fleet_host(f, host);
+	const struct host *h = fleet_host(core->estate->fleet, host);
 	CLEANUP_FREE char *path = xasprintf(BOUNDARY_FOLDER "%s", host);
 	CLEANUP(buf_finish) struct buf text = {0};
-	struct doc *step;
 
 	if (!h || !host_has_runner(h))
 		return err_set(e, ERR_INPUT, "%s has no boundary: run `opsdeck host enrol %s`",
@@ -169,10 +188,7 @@ static int add_boundary(struct doc *steps, const struct fleet *f, const char *ho
 		buf_addc(&text, '\n');
 	for (size_t i = 0; i < lines->n; i++)
 		buf_addf(&text, "%s\n", lines->v[i]);
-	doc_push(steps, step = doc_new_map());
-	doc_set_str(step, "reference", path);
-	doc_set_str(step, "content", buf_str(&text));
-	return 0;
+	return add_edited(steps, core, path, buf_str(&text), e);
 }
 
 static void expand_boundary(
@@ -195,7 +211,7 @@ static void expand_boundary(
 	doc_set_str(d, "title", doc_get_str(step, "title", "Add to the boundary"));
 	doc_set_str(d, "reason", doc_get_str(step, "reason", "A change needs this line."));
 	for (size_t i = 0; !failed && i < hosts.n && i <= PROPOSAL_STEPS_MAX; i++)
-		failed = add_boundary(steps, core->estate->fleet, hosts.v[i], &lines, &e);
+		failed = add_boundary(steps, core, hosts.v[i], &lines, &e);
 	fn(arg, failed ? NULL : d, failed ? &e : NULL);
 }
 
@@ -203,30 +219,31 @@ static void expand_boundary(
 static int add_param(struct doc *steps, struct server_core *core, const struct strs *hosts,
 	const char *param, const struct doc *value, struct err *e)
 {
-	CLEANUP(doc_freep) struct doc *changes = doc_new_map();
+	CLEANUP(doc_freep) struct doc *changes = doc_new_map(), *top = NULL;
 	CLEANUP(buf_finish) struct buf text = {0};
 	CLEANUP_FREE char *old = NULL;
-	struct doc *step;
 
+	if (reader_doc(core->reader, "fleet", "fleet.yml", &old, e) ||
+		yaml_read(&top, old, strlen(old), "fleet.yml", e))
+		return -1;
 	for (size_t i = 0; i < hosts->n; i++) {
-		struct doc *host = doc_new_map(), *params = doc_new_map();
+		const struct doc *now = doc_get(doc_get(top, "hosts"), hosts->v[i]);
+		struct doc *host, *params;
 
-		doc_set(params, param, doc_copy(value));
-		doc_set(host, "params", params);
-		doc_set(changes, hosts->v[i], host);
 		if (!fleet_host(core->estate->fleet, hosts->v[i]))
 			return err_set(
 				e, ERR_INPUT, "there is no host %s in fleet.yml", hosts->v[i]);
+		if (doc_kind(value) == DOC_NULL && !doc_get(doc_get(now, "params"), param))
+			continue;
+		doc_set(changes, hosts->v[i], host = doc_new_map());
+		doc_set(host, "params", params = doc_new_map());
+		doc_set(params, param, doc_copy(value));
 	}
-	if (reader_doc(core->reader, "fleet", "fleet.yml", &old, e) ||
-		fleet_edit(&text, old, strlen(old), "fleet.yml", changes, e))
+	if (fleet_edit(&text, old, strlen(old), "fleet.yml", changes, e))
 		return -1;
 	if (str_eq(old, buf_str(&text)))
 		return err_set(e, ERR_INPUT, "%s already has that value", param);
-	doc_push(steps, step = doc_new_map());
-	doc_set_str(step, "reference", "fleet.yml");
-	doc_set_str(step, "content", buf_str(&text));
-	return 0;
+	return add_edited(steps, core, "fleet.yml", buf_str(&text), e);
 }
 
 static void expand_param(
@@ -245,6 +262,8 @@ static void expand_param(
 	doc_set(d, "steps", steps);
 	if (doc_only_keys(step, name, "the step", keys, &e) ||
 		load_name(&l, step, "the step", "param", true, &param) ||
+		(doc_get(step, "host") && doc_get(step, "hosts") &&
+			load_err(&l, step, "the step has both host and hosts: keep one")) ||
 		load_names(&l, step, "the step", doc_get(step, "hosts") ? "hosts" : "host", true,
 			&hosts) ||
 		(!doc_get(step, "value") &&

@@ -89,6 +89,10 @@ static int add_blobs(
 		if ((path && add_blob(blobs, core, path, e)) ||
 			(s->host && add_named(blobs, core, "steps", s->kind, ".yml", e)))
 			return -1;
+		if (!s->host && s->edited && !str_eq(strmap_get(blobs, path), s->edited))
+			return err_set(e, ERR_CONFLICT,
+				"%.300s has changed since this was proposed: propose it again",
+				path);
 	}
 	for (size_t i = 0; i < p->hosts.n; i++)
 		add_boundary(blobs, fleet_host(core->estate->fleet, p->hosts.v[i]));

@@ -153,7 +153,8 @@ static int read_verb(struct proposal_reader *r, const struct doc *d, const char 
 static int read_reference(
 	struct proposal_reader *r, const struct doc *d, const char *what, struct step *s)
 {
-	static const char *const keys[] = {"reference", "do", "content", "content_base64", NULL};
+	static const char *const keys[] = {
+		"reference", "do", "content", "content_base64", "edited", NULL};
 	static const char *const verbs[] = {"write", "remove", NULL};
 	struct load_text path = {.key = "reference",
 		.required = true,
@@ -164,7 +165,8 @@ static int read_reference(
 	s->kind = xstrdup(KIND_REFERENCE);
 	if (doc_only_keys(d, r->l.name, what, keys, r->l.e) ||
 		load_text(&r->l, d, what, &path, &s->object) ||
-		read_verb(r, d, what, verbs, verbs[0], s))
+		read_verb(r, d, what, verbs, verbs[0], s) ||
+		load_name(&r->l, d, what, "edited", false, &s->edited))
 		return -1;
 	return read_content(r, d, what, s);
 }

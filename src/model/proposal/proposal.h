@@ -34,7 +34,7 @@ struct step {
 	char *content; /* file, reference: the new bytes; NULL if it is removed */
 	size_t content_len;
 	char *from_reference; /* file: take the content from this path in the ops repo; or NULL */
-	char *edited;	      /* file: the step is only for the content with this id; or NULL */
+	char *edited;	  /* file, reference: it is only for the content with this id; or NULL */
 	char *copy_text;  /* file with a copy: its text with tokens, if the server knows that; or
 			     NULL */
 	bool harmless;	  /* file: the proposer says that what looks like a secret in it is none */

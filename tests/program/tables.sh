@@ -1,0 +1,133 @@
+#!/bin/sh
+# A check of the ops repo adds a table. `opsdeck get` prints it, and a short step changes its limit.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+
+get() { "$opsdeck" get "$@" | tr -s ' '; }
+# names [OPTION...]: the names of the queues, in the order of the table.
+names() { "$opsdeck" get queues --csv "$@" | sed 1d | cut -d '"' -f 6 | paste -s -d ' '; }
+# limit VALUE HOST: propose it.
+limit() { propose "{param: queue_warn, value: $1, host: $2}"; }
+
+git init -q -b main "$tmp/ops"
+cd "$tmp/ops"
+mkdir -p checks/queues "$tmp/a" "$tmp/b"
+cp -r "$src/checks/reachable" checks
+cat >checks/queues/check.yml <<'END'
+title: Queues
+about: How many jobs wait.
+applies: everywhere
+params:
+  queue_warn: {type: number, default: 100, help: warn from this many jobs}
+commands:
+  list: {argv: [/bin/cat, /run/queues], read: json}
+facts: .list.value
+items: |
+  map(.text = "open" | .state = (if (.jobs // 0) >= $params.queue_warn then "warn" else "ok" end))
+columns:
+  - {name: owner, help: who reads the queue}
+  - {name: jobs, unit: count, help: the jobs that wait}
+  - {name: size, unit: bytes, help: their size}
+  - {name: oldest, unit: time, help: when the first one came}
+  - {name: queues, unit: count, view: fleet, help: the number of queues, value: length}
+  - {name: broken, unit: count, view: fleet, help: an error, value: error("no")}
+  - {name: nan, unit: count, view: fleet, help: not a number, value: nan}
+END
+cat >fleet.yml <<END
+# Two hosts.
+estate: tables
+sweep: {every: 1d}
+hosts:
+  a: # the first
+    transport: replay
+    replay: $tmp/a
+  b: {transport: replay, replay: $tmp/b, params: {queue_warn: 50}} # the second
+END
+cp fleet.yml "$tmp/fleet.yml"
+git add -A && git commit -qm "an estate"
+echo '[{"name": "mail", "owner": "postfix", "jobs": 7, "size": 2048, "oldest": 1700000000},
+	{"name": "print", "jobs": 120}, {"name": "fax", "id": "shared", "jobs": 30}]' >"$tmp/a/queues.list.out"
+echo '[{"name": "fax", "id": "shared", "owner": "hylafax"}]' >"$tmp/b/queues.list.out"
+sweep
+
+step="a new table needs no C"
+has "$(get queues)" "ok a | mail postfix 7 2.0K"
+has "$(get queues)" "warn a | print - 120 - - open"
+has "$(get queues)" "fax hylafax 30"
+has "$(get queues --json | tr -d '\n')" '"size": 2048, "oldest": "2023-11-14T22:13:20Z"'
+has "$(get queues --json)" '"owner": null'
+has "$(get queues --csv)" '"state","host","name","owner","jobs","size","oldest","status"'
+has "$(get queues --csv)" '"ok","a","mail","postfix",7,2048,"2023-11-14T22:13:20Z","open"'
+has "$(get fleet)" "warn a | 3 queues print: open"
+
+step="sort and filter"
+is "$(names --sort jobs)" "print fax mail"
+is "$(names --sort jobs --reverse)" "mail fax print"
+is "$(names --filter mail)" mail
+is "$(names --filter nothing)" ""
+
+step="a mistake gets one line"
+one_line() { refused 2 "$@" && is "$(echo "$said" | grep -c '')" 1; }
+one_line 'no view is called "queus"' "$opsdeck" get queus
+has "$said" queues
+one_line 'no column is called "jbos": choose from state, host' "$opsdeck" get queues --sort jbos
+one_line "bad pattern" "$opsdeck" get queues --filter '('
+one_line "either --json or --csv" "$opsdeck" get queues --json --csv
+
+step="a param that does not fit"
+refused 2 "there is no host c" limit 5 c
+refused 2 'did you mean "queue_warn"?' propose "{param: queue_wran, value: 5, host: a}"
+refused 2 "must be a number" limit many a
+refused 2 "needs a value" propose "{param: queue_warn, host: a}"
+refused 2 "both host and hosts" limit 5 "a, hosts: [b]"
+refused 2 "already has that value" limit 50 b
+refused 2 "already has that value" limit null a
+
+step="an agent's param waits for approval"
+has "$("$src/tests/tools/mcp-call" propose \
+	'{"reason": "r", "steps": [{"param": "queue_warn", "value": 200, "host": "a"}]}' "$opsdeck" mcp)" "P-1 proposed"
+is "$(proposal_state P-1)" proposed
+cmp fleet.yml "$tmp/fleet.yml" || fail "fleet.yml has changed"
+
+step="a param changes only its own lines"
+must_commit P-1 repo
+is "$(git show HEAD:fleet.yml | diff "$tmp/fleet.yml" - | grep '^[<>]')" ">     params:
+>       queue_warn: 200"
+sweep
+has "$(get queues)" "ok a | print"
+
+step="null removes a param"
+must_commit "$(limit null b)" repo
+is "$(git show HEAD:fleet.yml | grep queue_warn)" "      queue_warn: 200"
+has "$(git show HEAD:fleet.yml)" "# the second"
+
+step="a param does not undo what was approved before it"
+first=$(limit 300 a)
+second=$(limit 400 b)
+must_commit "$first" repo
+refused 5 "fleet.yml has changed since this was proposed" "$opsdeck" proposal review "$second"
+
+cat >"$tmp/b/queues.list.out" <<END
+[{"name": "forged", "owner": "x\njobs\t666\t", "jobs": 1},
+ {"name": "escape", "owner": "\u001b[2J\u202e"},
+ {"name": "secret", "owner": "password=hunter2hunter2"},
+ {"name": "formula", "owner": "=1+1"},
+ {"name": "huge", "size": -1e308, "oldest": 1e300},
+ {"name": "long", "owner": "$(printf '%05000d' 0)"}]
+END
+sweep
+
+step="a value cannot forge another"
+has "$(get queues --csv)" '"forged","x jobs 666 ",1,'
+
+step="values are safe to show"
+for format in "" --json --csv; do
+	said=$(get queues $format)
+	has "$said" "<U+001B>[2J<U+202E>"
+	has "$said" "password=[secret-"
+	lacks "$said" hunter2
+	lacks "$said" "$(printf '%0401d' 0)"
+done
+has "$said" "\"'=1+1\""
+has "$(get queues)" "huge - - -8.88e+292P"
