@@ -32,6 +32,7 @@ include $(top_srcdir)/src/model/local.mk
 include $(top_srcdir)/src/codec/local.mk
 include $(top_srcdir)/src/port/local.mk
 include $(top_srcdir)/src/store/local.mk
+include $(top_srcdir)/src/briefing/local.mk
 include $(top_srcdir)/src/estate/local.mk
 include $(top_srcdir)/src/import/local.mk
 include $(top_srcdir)/src/judge/local.mk

@@ -9,7 +9,7 @@
 #include "mcp/call.h"
 #include "mcp/report.h"
 #include "model/finding/forecast.h"
-#include "notify/briefing.h"
+#include "briefing/briefing.h"
 #include "store/read.h"
 
 #define DAY_S 86400

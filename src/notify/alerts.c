@@ -14,7 +14,7 @@
 #include "estate/estate.h"
 #include "estate/notify_rules.h"
 #include "model/fleet/hours.h"
-#include "notify/briefing.h"
+#include "briefing/briefing.h"
 #include "notify/decide.h"
 #include "notify/deliver/outbox.h"
 #include "store/findings/alert.h"

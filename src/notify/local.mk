@@ -1,6 +1,5 @@
 libcore_a_SOURCES += \
 	src/notify/alerts.c src/notify/alerts.h \
-	src/notify/briefing.c src/notify/briefing.h \
 	src/notify/compose.c src/notify/compose.h \
 	src/notify/decide.c src/notify/decide.h \
 	src/notify/explain.c \

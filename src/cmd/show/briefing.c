@@ -3,7 +3,7 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "cmd/common/common.h"
-#include "notify/briefing.h"
+#include "briefing/briefing.h"
 #include "store/read.h"
 
 static int run_briefing(struct cmd *c, struct err *e)

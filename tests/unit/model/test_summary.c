@@ -18,7 +18,7 @@
 #include "codec/doc.h"
 #include "model/finding/cause.h"
 #include "model/summary.h"
-#include "notify/briefing.h"
+#include "briefing/briefing.h"
 #include "store/read.h"
 #include "store/write.h"
 #include "tests/unit/scratch.h"
@@ -55,13 +55,14 @@ static void check_pane(struct place *p, const struct rows_source *source,
 	const struct rows_input *in, const struct finding *f)
 {
 	struct list l = {0};
+	CLEANUP_FREE char *summary = localize_times(f->summary, in->now_ms);
 	bool explained = false;
 
 	rows_fill(&l, source, in);
 	HOLDS(p, l.row_count && l.rows[0].state == in->snap->state);
 	HOLDS(p, str_eq(l.summary, source->good) == (in->snap->state == FINDING_OK));
 	for (size_t i = 0; i < l.row_count; i++)
-		explained |= str_eq(list_at(&l, i)->text, f->summary);
+		explained |= str_eq(list_at(&l, i)->text, summary);
 	HOLDS(p, explained || !has_rule(f->causes));
 	list_finish(&l);
 }

@@ -19,7 +19,7 @@
 #include "base/mem.h"
 #include "estate/silences.h"
 #include "model/finding/cause.h"
-#include "notify/briefing.h"
+#include "briefing/briefing.h"
 #include "store/findings/silence.h"
 #include "store/read.h"
 #include "tests/unit/scratch.h"

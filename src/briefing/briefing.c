@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "notify/briefing.h"
+#include "briefing/briefing.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,0 +1,2 @@
+libcore_a_SOURCES += \
+	src/briefing/briefing.c src/briefing/briefing.h
