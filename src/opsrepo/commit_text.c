@@ -19,10 +19,11 @@
 #include "opsrepo/record.h"
 
 #define SUBJECT_MAX 72
+#define FILES_MAX 100 /* trailers */
 
 static const char *const trailer_keys[] = {"Proposal", "Plan", "Proposed-by", "Approved-by",
-	"Reason-by", "Identity", "Host", "Runbook", "Runbook-step", "Verified", "Audit", "Rule",
-	"Rule-commit"};
+	"Reason-by", "Identity", "Host", "File", "Runbook", "Runbook-step", "Verified", "Audit",
+	"Rule", "Rule-commit"};
 
 /* ---- the message ---- */
 
@@ -160,6 +161,21 @@ static char *clean_verified(const struct commit_spec *spec)
 	return spec->verified ? without_secrets(spec->verified, strlen(spec->verified)) : NULL;
 }
 
+/* A restore changes no reference, so nothing else would lead from the file to the commit. */
+static void add_files(struct buf *out, const struct doc *steps)
+{
+	CLEANUP(strs_finish) struct strs seen = {0};
+
+	for (size_t i = 0; i < doc_len(steps) && seen.n < FILES_MAX; i++) {
+		const char *path = doc_get_str(doc_at(steps, i), KIND_FILE, NULL);
+
+		if (path && !strs_has(&seen, path)) {
+			strs_add(&seen, path);
+			add_trailer(out, "File", path);
+		}
+	}
+}
+
 void commit_message(struct buf *out, const struct commit_spec *spec)
 {
 	const struct decision *by = spec->decision;
@@ -181,6 +197,7 @@ void commit_message(struct buf *out, const struct commit_spec *spec)
 	add_trailer(out, "Permit", by->permits);
 	for (size_t i = 0; spec->hosts && i < spec->hosts->n; i++)
 		add_trailer(out, "Host", spec->hosts->v[i]);
+	add_files(out, doc_get(spec->proposal_doc, "steps"));
 	add_trailer(out, "Runbook", spec->runbook);
 	for (size_t i = 0; i < by->ticked.n; i++) {
 		CLEANUP_FREE char *text = without_secrets(by->ticked.v[i], strlen(by->ticked.v[i]));

@@ -21,6 +21,7 @@
 #define DOC_MAX ((size_t)1 << 20)
 #define ENTRIES_MAX 100000
 #define LOG_MAX 300
+#define LOG_PATHS_MAX ((size_t)128 << 10) /* bytes for each commit */
 
 /* ---- the estate ---- */
 
@@ -276,6 +277,16 @@ static int put_agent_files(const struct doc_loading *in)
 	return store_keep_docs(in->core->store, "file", &seen, in->e);
 }
 
+/* Heap. NULL if its parent is missing, as in a shallow clone. */
+static char *paths_of(struct repo *repo, const struct repo_commit *c)
+{
+	CLEANUP(buf_finish) struct buf paths = {0};
+
+	return repo_changed_paths(repo, c->parent, c->id, LOG_PATHS_MAX, &paths, NULL)
+		       ? NULL
+		       : buf_take(&paths);
+}
+
 static int put_log(const struct doc_loading *in)
 {
 	struct repo_commit *commits;
@@ -291,8 +302,11 @@ static int put_log(const struct doc_loading *in)
 			.author = commits[i].author,
 			.subject = commits[i].subject,
 			.body = commits[i].body,
-			.at_ms = commits[i].at_ms};
+			.at_ms = commits[i].at_ms,
+			.paths = paths_of(in->core->repo, &commits[i])};
 	rc = store_put_log(in->core->store, rows, n, in->e);
+	for (size_t i = 0; i < n; i++)
+		free(rows[i].paths);
 	repo_commits_free(commits, n);
 	return rc;
 }

@@ -61,7 +61,7 @@ static const char tables_core[] =
 	"CREATE TABLE doc(kind TEXT NOT NULL, name TEXT NOT NULL, text TEXT NOT NULL,"
 	" PRIMARY KEY(kind, name));"
 	"CREATE TABLE log(pos INTEGER PRIMARY KEY, id TEXT NOT NULL, author TEXT, subject TEXT,"
-	" body TEXT, at_ms INTEGER NOT NULL);"
+	" body TEXT, at_ms INTEGER NOT NULL, paths TEXT);"
 	"CREATE TABLE sweep(id INTEGER PRIMARY KEY, started_ms INTEGER NOT NULL,"
 	" ended_ms INTEGER NOT NULL, hosts_total INTEGER NOT NULL, hosts_done INTEGER NOT NULL);"
 	"CREATE TABLE proposal(n INTEGER PRIMARY KEY, title TEXT, proposer TEXT, runbook TEXT,"

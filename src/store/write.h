@@ -75,6 +75,7 @@ int store_keep_docs(
 struct commit_row {
 	char *id, *author, *subject, *body;
 	int64_t at_ms;
+	char *paths; /* of the files that it changes, one a line; may be cut, or NULL */
 };
 /* Replace the list of recent commits, newest first. */
 int store_put_log(

@@ -355,6 +355,69 @@ static int compare(git_diff **out, struct repo *r, const char *from, const char 
 	return rc == 0 ? 0 : -1;
 }
 
+#define DEPTH_MAX 32 /* of folders */
+
+struct path_walk {
+	git_repository *git;
+	struct buf *out;
+	size_t max;
+};
+
+/* NULL unless the entry is a folder that can be read. Caller frees. */
+static git_tree *folder_of(const struct path_walk *w, const git_tree_entry *entry)
+{
+	git_tree *tree = NULL;
+
+	if (entry && git_tree_entry_type(entry) == GIT_OBJECT_TREE)
+		(void)git_tree_lookup(&tree, w->git, git_tree_entry_id(entry));
+	return tree;
+}
+
+/* Either tree may be NULL. The second pass finds what only the old one has. */
+static void add_paths(
+	const struct path_walk *w, git_tree *old, git_tree *new, const char *prefix, int depth)
+{
+	size_t count = new ? git_tree_entrycount(new) : 0,
+	       all = count + (old ? git_tree_entrycount(old) : 0);
+
+	for (size_t i = 0; i < all && w->out->len < w->max; i++) {
+		const char *name =
+			git_tree_entry_name(i < count ? git_tree_entry_byindex(new, i)
+						      : git_tree_entry_byindex(old, i - count));
+		const git_tree_entry *a = old ? git_tree_entry_byname(old, name) : NULL,
+				     *b = new ? git_tree_entry_byname(new, name) : NULL;
+		CLEANUP_FREE char *below = NULL;
+		git_tree *x, *y;
+
+		if ((b && i >= count) ||
+			(a && b && git_oid_equal(git_tree_entry_id(a), git_tree_entry_id(b)) &&
+				git_tree_entry_filemode(a) == git_tree_entry_filemode(b)))
+			continue;
+		x = folder_of(w, a);
+		y = folder_of(w, b);
+		below = xasprintf("%s%s/", prefix, name);
+		if (((a && !x) || (b && !y)) && !strchr(below, '\n'))
+			buf_addf(w->out, "%s%s\n", prefix, name);
+		if ((x || y) && depth < DEPTH_MAX)
+			add_paths(w, x, y, below, depth + 1);
+		git_tree_free(x);
+		git_tree_free(y);
+	}
+}
+
+int repo_changed_paths(struct repo *r, const char *from, const char *to, size_t max,
+	struct buf *out, struct err *e)
+{
+	git_tree *old = NULL, *new = NULL;
+	int rc = git_tree_of(&old, r, from, e) || git_tree_of(&new, r, to, e) ? -1 : 0;
+
+	if (rc == 0)
+		add_paths(&(struct path_walk){r->git, out, max}, old, new, "", 0);
+	git_tree_free(old);
+	git_tree_free(new);
+	return rc;
+}
+
 int repo_count_changes(struct repo *r, const char *from, const char *to, size_t *n, struct err *e)
 {
 	git_diff *diff;

@@ -106,11 +106,12 @@ static int put_log(struct store *s, const struct commit_row *rows, size_t n, str
 		return -1;
 	for (size_t i = 0; i < n; i++)
 		if (db_run(s->db,
-			    "INSERT INTO log(pos, id, author, subject, body, at_ms)"
-			    " VALUES(?,?,?,?,?,?)",
+			    "INSERT INTO log(pos, id, author, subject, body, at_ms, paths)"
+			    " VALUES(?,?,?,?,?,?,?)",
 			    DB_ARGS(db_int((int64_t)i), db_text(rows[i].id),
 				    db_text(rows[i].author), db_text(rows[i].subject),
-				    db_text(rows[i].body), db_int(rows[i].at_ms)),
+				    db_text(rows[i].body), db_int(rows[i].at_ms),
+				    db_text(rows[i].paths)),
 			    e) != 0)
 			return -1;
 	return 0;
@@ -132,10 +133,10 @@ int reader_log(struct reader *r, size_t limit, struct commit_row **out, size_t *
 
 	*out = NULL;
 	*n = 0;
-	if (d == NULL ||
-		db_query(&q, d,
-			"SELECT id, author, subject, body, at_ms FROM log ORDER BY pos LIMIT ?",
-			DB_ARGS(db_int((int64_t)limit)), e) != 0)
+	if (d == NULL || db_query(&q, d,
+				 "SELECT id, author, subject, body, at_ms, paths FROM log ORDER BY "
+				 "pos LIMIT ?",
+				 DB_ARGS(db_int((int64_t)limit)), e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1)
 		*ARR_ADD(*out, *n, cap) = (struct commit_row){
@@ -144,6 +145,7 @@ int reader_log(struct reader *r, size_t limit, struct commit_row **out, size_t *
 			.subject = db_col_dup(q, 2),
 			.body = db_col_dup(q, 3),
 			.at_ms = db_col_int(q, 4),
+			.paths = db_col_dup(q, 5),
 		};
 	db_end(q);
 	if (rc != 0) {
@@ -161,6 +163,7 @@ void commit_rows_free(struct commit_row *rows, size_t n)
 		free(rows[i].author);
 		free(rows[i].subject);
 		free(rows[i].body);
+		free(rows[i].paths);
 	}
 	free(rows);
 }

@@ -531,8 +531,9 @@ static void a_host_that_left_goes_with_its_findings(void **state)
 static void docs_and_the_log_are_replaced(void **state)
 {
 	struct place *p = *state;
-	struct commit_row rows[] = {{(char *)"b", (char *)"max", (char *)"two", (char *)"", T0},
-		{(char *)"a", (char *)"max", (char *)"one", (char *)"body", T0 - 1}};
+	struct commit_row rows[] = {
+		{(char *)"b", (char *)"max", (char *)"two", (char *)"", T0, NULL},
+		{(char *)"a", (char *)"max", (char *)"one", (char *)"body", T0 - 1, NULL}};
 	struct commit_row *back;
 	struct strs names = {0};
 	int64_t seq;
