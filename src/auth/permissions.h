@@ -46,6 +46,7 @@ enum request_flag {
 	X(PROPOSE, "propose", handle_propose, ROLE_A | ROLE_O, REQ_AUDITED | REQ_FLEET)            \
 	X(WITHDRAW, "withdraw", handle_withdraw, ROLE_A | ROLE_O, REQ_AUDITED)                     \
 	X(EXPLAIN, "explain", handle_explain, ROLE_V | ROLE_A | ROLE_O, REQ_FLEET)                 \
+	X(RIGHTS, "rights", handle_rights, ROLE_V | ROLE_A | ROLE_O, REQ_FLEET) \
 	X(REVIEW, "review", handle_review, ROLE_O, REQ_AUDITED | REQ_FLEET)                        \
 	X(APPROVE, "approve", handle_approve, ROLE_O,                                              \
 		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FETCHES | REQ_FLEET)               \

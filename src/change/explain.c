@@ -1,5 +1,6 @@
 #include "config.h"
 
+#include "base/clock.h"
 #include "base/mem.h"
 #include "change/approval/review.h"
 #include "change/change.h"
@@ -8,6 +9,7 @@
 #include "codec/doc.h"
 #include "codec/redact/redact.h"
 #include "estate/estate.h"
+#include "model/fleet/hours.h"
 #include "port/repo/repo.h"
 
 /* ---- why is it judged like this? ---- */
@@ -62,6 +64,24 @@ int handle_explain(struct req *r, struct err *e)
 		(v.auto_rule && auto_explain(&v.explain, core, c.p.hosts.v[0], e)))
 		return -1;
 	req_answer(r, explained(&c, &v));
+	return 0;
+}
+
+/* {host} -> what decide_rights returns. */
+int handle_rights(struct req *r, struct err *e)
+{
+	const struct estate *estate = r->core->estate;
+	const struct decide_input in = {.fleet = estate->fleet,
+		.policy = estate->policy,
+		.catalogue = estate->catalogue,
+		.week_minute = week_minute(clock_wall(r->core->clock))};
+	const char *host = req_str(r, "host", e);
+
+	if (!host)
+		return -1;
+	if (!fleet_host(in.fleet, host))
+		return err_set(e, ERR_MISSING, "there is no host %.64s in fleet.yml", host);
+	req_answer(r, decide_rights(&in, fleet_host(in.fleet, host)));
 	return 0;
 }
 

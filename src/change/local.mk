@@ -27,6 +27,7 @@ libcore_a_SOURCES += \
 	src/change/policy/policy.c src/change/policy/policy.h \
 	src/change/policy/review_lead.c \
 	src/change/policy/review_text.c \
+	src/change/policy/rights.c \
 	src/change/policy/step.c \
 	src/change/propose/adopt_step.c \
 	src/change/propose/complete.c \

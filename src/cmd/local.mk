@@ -29,6 +29,7 @@ libcore_a_SOURCES += \
 	src/cmd/common/paths.c src/cmd/common/paths.h \
 	src/cmd/common/private.c src/cmd/common/private.h \
 	src/cmd/estate/host_enrol.c \
+	src/cmd/estate/host_rights.c \
 	src/cmd/estate/host_sudoers.c \
 	src/cmd/estate/host_trust.c \
 	src/cmd/estate/init.c \

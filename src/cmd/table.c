@@ -41,6 +41,7 @@
 	X(host_enrol)                                                                              \
 	X(host_trust)                                                                              \
 	X(host_sudoers)                                                                            \
+	X(host_rights)                                                                             \
 	X(repo_validate)                                                                           \
 	X(repo_incoming)                                                                           \
 	X(repo_accept)                                                                             \

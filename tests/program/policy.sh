@@ -42,6 +42,14 @@ done
 git add -A
 git commit -qm "an estate"
 
+step="rights says what the agent may do"
+said=$("$opsdeck" host rights here)
+has "$said" "If you approve and type the host's name, it may:"
+has "$said" "write, remove"
+has "$said" 'the rule "notes" (approve)'
+has "$said" 'the limit "two an hour"'
+refused 4 "there is no host there" "$opsdeck" host rights there
+
 step="explain says which rule decided, and why not another"
 first=$(propose_file here "$tmp/scratch/a.md" new)
 said=$("$opsdeck" policy explain "$first")

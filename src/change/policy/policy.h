@@ -30,6 +30,8 @@ struct decide_host {
 	int votes;   /* its own */
 };
 
+struct doc;
+
 struct decide_input {
 	const struct proposal *p;
 	const struct fleet *fleet;
@@ -50,6 +52,10 @@ struct decide_input {
 
 /* The strictest of all that applies. Free with verdict_finish. */
 void decide_verdict(struct verdict *out, const struct decide_input *in);
+
+/* What the agent may do on a host: {host, summary, sections: [{title, lines}]}. It needs no `p`,
+ * and no facts. Caller frees. */
+struct doc *decide_rights(const struct decide_input *in, const struct host *h);
 
 /* Why a keep_quorum limit refuses the plan, or NULL. Heap. */
 char *decide_quorum(const struct decide_input *in);

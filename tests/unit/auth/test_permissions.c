@@ -24,6 +24,7 @@ static const struct {
 	{"edit-fleet", false, false, true},
 	{"review-adopt", false, false, true},
 	{"explain", true, true, true},
+	{"rights", true, true, true},
 	{"freeze", false, false, true},
 	{"promote", false, false, true},
 	{"stop-auto", false, false, true},

@@ -212,6 +212,7 @@ static const struct {
 	{"review", "o", true},
 	{"approve", "o", true},
 	{"explain", "vao", false},
+	{"rights", "vao", false},
 	{"freeze", "o", true},
 	{"promote", "o", true},
 	{"stop-auto", "o", true},
