@@ -77,8 +77,10 @@ items: |
        (select(.load >= $limits.load) | warn("load at or above \($limits.load)%")),
        (select(.test // "" | ascii_downcase | contains("fail") or contains("bad") or contains("error"))
          | warn("self-test: \(.test)"))
-     ] | together($flags - ["CHRG", "DISCHRG", "TEST"] | join(" ")))]
-ok: '.units | map("\(.name): \(.flags - ["CHRG", "DISCHRG", "TEST"] | join(" "))") | .[:4] | join(", ")'
+     ] | together($flags - ["CHRG", "DISCHRG", "TEST"] | map({OL: "on mains"}[.] // .) | join(" ")))]
+ok: |
+  .units | map("\(.name): \(.flags - ["CHRG", "DISCHRG", "TEST"] | map({OL: "on mains"}[.] // .) | join(" "))")
+  | .[:4] | join(", ")
 metrics:
   - {name: charge, unit: ratio, value: .units | by_name(.charge / 100)}
   - {name: load, unit: ratio, value: .units | by_name(.load / 100)}

@@ -1,9 +1,9 @@
 state: ok
-summary: "rack: OL"
+summary: "rack: on mains"
 items:
   - name: rack
     state: ok
-    text: OL
+    text: on mains
 metrics:
   charge rack: 1.0
   load rack: 0.23
