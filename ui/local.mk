@@ -63,6 +63,8 @@ libui_a_SOURCES = \
 	ui/page/logs.c \
 	ui/page/page.h \
 	ui/page/record.c \
+	ui/page/rights.c \
+	ui/page/rights.h \
 	ui/page/runbook.c \
 	ui/page/runbook_pane.c ui/page/runbook_pane.h \
 	ui/rows/auto.c \
@@ -73,6 +75,7 @@ libui_a_SOURCES = \
 	ui/rows/sources.c \
 	ui/rows/store.c \
 	ui/rows/table.c \
+	ui/rows/timeline.c \
 	ui/rows/visit.c ui/rows/visit.h \
 	ui/term/canvas.c ui/term/canvas.h \
 	ui/term/clipboard.c ui/term/clipboard.h \

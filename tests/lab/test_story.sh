@@ -147,8 +147,8 @@ keys C-y
 screen_print
 screen_lacks 'Why, in your own words'
 proposal_is "$id2" proposed || fail "$id2 moved by a viewer's keys"
-type_text :log
-keys Enter Enter
+type_text ":timeline /$(ops_git rev-parse --short=7 main)"
+keys Enter Enter w
 screen_wait "Proposal: $id"
 screen_wait 'around each change'
 keys n

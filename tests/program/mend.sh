@@ -42,13 +42,13 @@ operate "pane-2;open;down;mark;down;mark;$adopt"
 is "$(files refs/*/files"$conf")" "new old new"
 
 step="revert an adoption"
-operate "command;type log;key enter;open;revert;wait-for end of change"
+operate "command;type log /adopt;key enter;open;revert;wait-for end of change"
 must_commit P-1 repo
 is "$(files refs/*/files"$conf")" "old old old"
 sweep
 
 step="restore on one host, and revert that"
-operate "pane-2;open;down;restore;wait-for end of change"
+operate "pane-2;open;down;propose;wait-for end of change"
 must_commit P-2 a
 is "$(cat "$conf") $(stat -c %a "$conf")" "old 644"
 "$opsdeck" server stop >/dev/null
@@ -77,7 +77,7 @@ adoption=$(git rev-parse HEAD)
 has "$(git log -1)" "Runbook-step: 1. Ask around."
 
 step="a commit is shown with its patch, also the first, and also read-only"
-cockpit "command;type log;key enter;open;wait-for − old;wait-for + new
+cockpit "command;type log /fleet.yml|refs/;key enter;open;wait-for − old;wait-for + new
 	back;bottom;open;wait-for checks/files/check.yml  new" --read-only
 
 step="an adopted drift is being checked"

@@ -10,15 +10,23 @@ fail() {
 	exit 1
 }
 
-awk '$1 == "key" || $1 == "repeat" {
-	key = $1 == "key" ? $2 : $3
-	keys += $1 == "key" ? 1 : $2
-	if (before !~ /^wait-for/ || !index(before " ", " " (key == "enter" ? "⏎" : key) " ")) bad = 1
+# few_keys LIMIT SCRIPT: no task has more keys, and the screen names each, except for the Enter after a name.
+few_keys() {
+	awk -v limit="$1" '
+	/^# task/ { keys = over = 0 }
+	/^# done/ { over = 1 }
+	over { next }
+	$1 == "key" {
+		if (++keys > limit) bad = 1
+		if ($2 == "enter" && before ~ /^type/) next
+		if (before !~ /^wait-for/ || !index(before " ", " " ($2 == "enter" ? "⏎" : $2) " ")) bad = 1
+	}
+	$1 !~ /^(#|key|type|wait-for|)$/ { bad = 1 }
+	{ before = $0 }
+	END { exit bad }' "$here/$2" || fail "$2 has more than $1 keys for a task, or one that the screen does not name"
 }
-$1 !~ /^(#|key|repeat|type|wait-for)$/ { bad = 1 }
-{ before = $0 }
-END { exit bad || keys > 15 }' "$here/demo-drift.script" ||
-	fail "demo-drift.script has more than 15 keys, or one that the screen does not name"
+few_keys 15 demo-drift.script
+few_keys 6 demo-tasks.script
 
 cd "$tmp"
 echo "wait-for last 32h ago" | cat - "$here/demo-drift.script" "$here/demo-morning.script" >script
@@ -33,5 +41,5 @@ HOME=$tmp/home XDG_STATE_HOME=$tmp/home OPSDECK_REPO=$tmp/home OPSDECK_STATE=$tm
 	TMPDIR=$tmp/tmp TAR_OPTIONS=--bad LC_ALL=C.UTF-8 "$@" "$opsdeck" demo --script script --size 80x24
 [ "$(find . | sort)" = "$before" ] || fail "the demo left files: $(find .)"
 
-echo "wait-for nas:/tank/photos  last 32h ago" >script
-HOME=$tmp/home TMPDIR=$tmp/tmp "$opsdeck" demo --script script --size 120x40
+printf 'resize 120x40\nwait-for nas:/tank/photos  last 32h ago\nresize 80x24\n' | cat - "$here/demo-tasks.script" >script
+HOME=$tmp/home TMPDIR=$tmp/tmp LC_ALL=C.UTF-8 "$opsdeck" demo --script script --size 80x24

@@ -534,7 +534,7 @@ static struct commit_row commit(
 	const char *id, const char *subject, const char *body, int64_t at_ms)
 {
 	return (struct commit_row){.id = xstrdup(id),
-		.author = xstrdup("Max <max@example.org>"),
+		.author = xstrdup("Max"),
 		.subject = xstrdup(subject),
 		.body = xstrdup(body),
 		.at_ms = at_ms};

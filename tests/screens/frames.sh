@@ -1,5 +1,5 @@
 #!/bin/sh
-# A red frame means that something in it is critical, and nothing else.
+# A red frame, or with the focus a red title, means that something in it is critical, and nothing else.
 set -eu
 src=${OPSDECK_SRCDIR:-$(cd "$(dirname "$0")/../.." && pwd)}
 bin=$(pwd)/tests/screens

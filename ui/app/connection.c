@@ -238,12 +238,19 @@ void connection_finish(struct app *a)
 
 static void on_progress(void *arg, const struct doc *progress);
 
+/* True for a request that only fills a page, and that nobody has to ask for. */
+static bool only_shows(enum request request)
+{
+	return request == REQUEST_PATCH || request == REQUEST_RIGHTS;
+}
+
 static void on_answer(void *arg, const struct doc *result, const struct err *error)
 {
 	struct request_wait *w = arg;
 	struct app *a = w->app;
 	void *state = app_state_of(a, w->page);
 	app_answer_fn *answer = w->answer;
+	bool matters = !only_shows(w->request);
 	struct err e;
 
 	if (!error && w->args && (sign_is_asked(result) || client_login_is_asked(result))) {
@@ -259,7 +266,7 @@ static void on_answer(void *arg, const struct doc *result, const struct err *err
 	remove_wait(w);
 	if (state)
 		answer(a, state, result, error);
-	else if (error)
+	else if (error && matters)
 		app_error(a, "%s", error->msg);
 	app_dirty(a);
 }
@@ -288,7 +295,7 @@ void app_request_for(struct app *a, void *state, enum request request, struct do
 	struct request_wait *w;
 	struct err e;
 
-	if (!c->client || (a->spec->read_only && request != REQUEST_PATCH)) {
+	if (!c->client || (a->spec->read_only && !only_shows(request))) {
 		doc_free(args);
 		err_set(&e, a->spec->read_only ? ERR_REFUSED : ERR_UNREACHABLE, "%s",
 			a->spec->read_only ? "this cockpit is read-only"

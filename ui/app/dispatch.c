@@ -85,7 +85,7 @@ static bool is_offered(const struct call *c)
 	const struct handler *handler = handlers[c->action];
 	const struct page_action *row = page_row(c);
 
-	if (row && row->offered && !row->offered(c))
+	if (row ? row->offered && !row->offered(c) : handler == &by_page)
 		return false;
 	return !handler->offered || handler->offered(c);
 }

@@ -244,18 +244,31 @@ static void offer(const struct call *c)
 							  "check has no steps or limits");
 }
 
+static bool host_has_steps(const struct snapshot *s, const char *host)
+{
+	const struct snap_host *h = snapshot_host(s, host);
+
+	for (size_t i = 0; h && i < h->finding_count; i++) {
+		const struct snap_check *check = s->check_of[h->first_finding + i];
+
+		if (check && check->steps && !strstr(check->steps, "{item}"))
+			return true;
+	}
+	return false;
+}
+
 static bool has_offers(const struct call *c)
 {
 	const struct snap_check *check = snapshot_check(c->app->snap, c->narrowed.check);
 
 	return app_has_marks(c->app) || call_has_drift(c) ||
-	       (c->subject.host && stands_for_host(c)) ||
+	       (stands_for_host(c) && host_has_steps(c->app->snap, c->subject.host)) ||
 	       (check && (check->steps || check->params));
 }
 
 static const char *hint(const struct call *c)
 {
-	return app_has_marks(c->app) || !restores(c) ? "propose" : "restore";
+	return restores(c) ? "restore" : "propose";
 }
 
 const struct handler do_propose = {.run = offer, .offered = has_offers, .hint = hint};

@@ -35,6 +35,12 @@ static void run_host(struct app *a, const char *arg)
 		page_open_list(a, &rows_findings, arg, NULL);
 }
 
+static void run_briefing(struct app *a, const char *arg)
+{
+	(void)arg;
+	app_open(a, &page_briefing, &(struct subject){0});
+}
+
 static void run_policy(struct app *a, const char *arg)
 {
 	(void)arg;
@@ -63,6 +69,7 @@ static const struct command {
 } commands[] = {
 	{{"home", "h", "back to the six panes"}, run_home, DO_COUNT},
 	{{"host", "", "HOST: all findings of a host"}, run_host, DO_COUNT},
+	{{"briefing", "", "the last 24 hours, and what is coming"}, run_briefing, DO_COUNT},
 	{{"incoming", "in", "new commits that wait to be accepted"}, NULL, DO_INCOMING},
 	{{"policy", "pol", "policy.yml: which changes need which approval"}, run_policy, DO_COUNT},
 	{{"fleet.yml", "", "fleet.yml: the hosts"}, run_fleet_file, DO_COUNT},
@@ -95,14 +102,14 @@ static void run_word(struct app *a, const char *line)
 		return;
 	}
 	source = rows_source_find(a->snap, word);
-	if (source && source->rows != rows_of_table)
+	if (source && source->rows != rows_of_table && source != &rows_timeline)
 		page_open_list(a, source, NULL, NULL);
 	else if (source && *arg && *arg != '/' && !snapshot_host(a->snap, arg))
 		app_error(a, "fleet.yml has no host \"%s\"", arg);
 	else if (source)
 		app_open(a, &page_list,
 			&(struct subject){.list = source,
-				.name = word,
+				.name = source == &rows_timeline ? NULL : word,
 				.host = *arg && *arg != '/' ? arg : NULL});
 	else if (snapshot_host(a->snap, word))
 		run_host(a, word);

@@ -29,7 +29,8 @@ enum context {
 	IN_OUTAGE = 1 << 18,	/* the row of an outage */
 	IN_AUTO_RULE = 1 << 19, /* the page of an auto rule */
 	IN_GRAPH = 1 << 20,
-	IN_ANY = 1 << 21, /* everywhere but in dialogs */
+	IN_FILE = 1 << 21, /* a file of the ops repo, or a row about one */
+	IN_ANY = 1 << 22,  /* everywhere but in dialogs */
 };
 
 /* What an action needs. app_forbidden decides whether this cockpit has it. */
@@ -48,8 +49,8 @@ enum access {
 #define ACTIONS(X)                                                                                 \
 	X(OPEN, "open", "enter", IN_LIST | IN_FINDING | IN_PROPOSAL | IN_RUNBOOK, VIEW, do_open,   \
 		"open", "open the selected row")                                                   \
-	X(CHANGES, "changes", "u", IN_HOME, VIEW, do_changes, "changes",                           \
-		"list what has changed since you last looked")                                     \
+	X(TIMELINE, "timeline", "u", IN_HOME, VIEW, do_timeline, "timeline",                       \
+		"show what has happened, and where you last looked")                               \
 	X(ZOOM, "zoom", "z", IN_HOME, VIEW, by_page, "zoom",                                       \
 		"enlarge this pane into a table, or show all again")                               \
 	X(SORT, "sort", "> <", IN_LIST, VIEW, do_sort, "sort",                                     \
@@ -67,6 +68,8 @@ enum access {
 		"show what differs from the reference")                                            \
 	X(REVIEW, "review", "a", IN_PROPOSAL | IN_REVIEW | IN_FINDING, CHANGE, do_review,          \
 		"review", "read exactly what a proposed change would do")                          \
+	X(RIGHTS, "rights", "A", IN_FINDING, VIEW, do_rights, "agent's rights",                    \
+		"say what the agent may do on this host")                                          \
 	X(PROPOSE, "propose", "p", IN_FINDING | IN_DIFF, CHANGE, do_propose, "propose",            \
 		"propose to restore a drift, or else a step or a new limit for this row")          \
 	X(COMMAND, "command", ":", IN_ANY, VIEW, do_command, NULL, "open a view by its name")      \
@@ -76,6 +79,8 @@ enum access {
 		"show the graphs of this row's figures")                                           \
 	X(ADOPT, "adopt", "o", IN_FINDING | IN_DIFF | IN_ADOPT, CHANGE, do_adopt, "adopt",         \
 		"make the live state the new reference")                                           \
+	X(HISTORY, "history", "h", IN_FINDING | IN_DIFF | IN_FILE, VIEW, do_history, "history",    \
+		"show the timeline of this host, finding or file")                                 \
 	X(RUNBOOK, "runbook", "r", IN_FINDING | IN_REVIEW | IN_PROPOSAL | IN_DIFF, VIEW,           \
 		do_runbook, "runbook", "read the runbook: what to do about it")                    \
 	X(APPROVE, "approve", "A", IN_REVIEW, CHANGE, by_page, "approve",                          \
@@ -92,8 +97,8 @@ enum access {
 		"enrol hosts, or renew their sudo lines")                                          \
 	X(EDIT, "edit", "e", IN_LIST | IN_TEXT, CHANGE, do_edit, "edit",                           \
 		"edit a copy of the proposal, reference or document, and propose it")              \
-	X(DETAILS, "details", "w", IN_REVIEW | IN_ADOPT | IN_INCOMING, VIEW, by_page, "details",   \
-		"show or hide the details of a review: policy, waves, whole hashes")               \
+	X(DETAILS, "details", "w", IN_REVIEW | IN_ADOPT | IN_INCOMING | IN_COMMIT, VIEW, by_page,  \
+		"details", "show or hide details: policy, waves, whole hashes, a commit's record") \
 	X(ASK, "ask", "t", IN_FINDING, CHANGE, do_ask, NULL, "ask the agent about this finding")   \
 	X(SIDES, "side-by-side", "D", IN_PATCH | IN_REVIEW, VIEW, by_page, "split",                \
 		"show a diff side by side, or unified again")                                      \
@@ -117,8 +122,6 @@ enum access {
 		"propose that this step runs without asking")                                      \
 	X(RAW, "raw", "w", IN_FINDING | IN_DIFF, VIEW, do_raw, "raw",                              \
 		"show the output of the commands on the host")                                     \
-	X(HISTORY, "history", "h", IN_FINDING | IN_DIFF, VIEW, do_history, "history",              \
-		"show when the state of this finding changed")                                     \
 	X(SWEEP, "sweep", "S", IN_ANY, CHANGE, do_sweep, NULL, "check all hosts now")              \
 	X(SWEEP_HOST, "sweep-host", "R", IN_FINDING, CHANGE, do_sweep_host, NULL,                  \
 		"check this host now")                                                             \

@@ -5,6 +5,7 @@
 #include <ctype.h>
 #include <math.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/buf.h"
 #include "base/clock.h"
@@ -57,7 +58,7 @@ void list_columns(struct list_columns *out, const struct list *l, bool used)
 const struct list_column *list_column_named(const struct list_columns *all, const char *name)
 {
 	for (size_t i = 0; i < all->n; i++)
-		if (str_eq(all->v[i].name, name))
+		if (!strcasecmp(all->v[i].name, name))
 			return &all->v[i];
 	return NULL;
 }

@@ -65,8 +65,13 @@ static bool has_pattern(const struct list *l, const struct row *row, struct buf 
 {
 	struct row scratch = {0};
 	const struct row *r = row_peek(row, &l->input, &scratch);
+	char clock[CLOCK_MAX];
 
 	buf_reset(text);
+	if (l->clock) {
+		draw_clock_text(clock, r->age_ms, l->input.now_ms);
+		buf_addf(text, "%s ", clock);
+	}
 	buf_adds(text, r->name ? r->name : "");
 	add_word(text, r->text);
 	add_word(text, r->right);

@@ -29,51 +29,6 @@ struct row *list_add_ref(struct list *l, struct row_ref ref, size_t name_cells)
 	return r;
 }
 
-static char *key_of(const struct row_ref *ref)
-{
-	if (ref->host)
-		return xstrdup(ref->host->name);
-	return xasprintf("%s/%s/%s", ref->finding->host, ref->finding->check,
-		ref->item ? ref->item->name : "");
-}
-
-static bool has_key(const struct row *r, const char *key)
-{
-	CLEANUP_FREE char *own = NULL;
-
-	if (!row_is_bare(r))
-		return str_eq(r->key, key);
-	if (!str_starts(key, r->ref.host ? r->ref.host->name : r->ref.finding->host))
-		return false;
-	own = key_of(&r->ref);
-	return str_eq(own, key);
-}
-
-struct row *list_at(struct list *l, size_t i)
-{
-	struct row *r = &l->rows[i];
-
-	if (row_is_bare(r)) {
-		r->key = key_of(&r->ref);
-		r->ref.describe(r, &l->input);
-	}
-	return r;
-}
-
-char *list_key(const struct list *l, size_t i)
-{
-	return row_is_bare(&l->rows[i]) ? key_of(&l->rows[i].ref) : xstrdup(l->rows[i].key);
-}
-
-size_t list_find(const struct list *l, const char *key)
-{
-	size_t i = 0;
-
-	while (i < l->row_count && !has_key(&l->rows[i], key))
-		i++;
-	return i;
-}
-
 void list_clear(struct list *l)
 {
 	for (size_t i = 0; i < l->row_count; i++)
@@ -142,7 +97,7 @@ void list_settle(struct list *l)
 		if (row_takes_cursor(&l->rows[i]) ? l->rows[i].state != FINDING_OK : l->urgent == i)
 			l->urgent = i + 1;
 	for (size_t i = 0; l->selected && i < l->row_count; i++) {
-		if (has_key(&l->rows[i], l->selected)) {
+		if (row_has_key(&l->rows[i], l->selected)) {
 			select_near(l, is_dragged(l, i) ? 0 : i);
 			return;
 		}
@@ -230,11 +185,13 @@ void list_to(struct list *l, bool last)
 }
 
 struct widths {
-	int name, age;
+	int clock, name, age;
 };
 
 static void measure(struct list *l, const struct canvas *c, int w, struct widths *out)
 {
+	int most = l->clock ? w / 5 : w * 2 / 5;
+
 	for (size_t i = 0; !l->measured && i < l->row_count; i++) {
 		const struct row *r = &l->rows[i];
 		int name = r->name && r->key ? canvas_cells(c, r->name) : 0;
@@ -244,9 +201,9 @@ static void measure(struct list *l, const struct canvas *c, int w, struct widths
 		l->has_text = l->has_text || r->text || r->right;
 	}
 	l->measured = true;
-	*out = (struct widths){.name = l->name_cells, .age = l->has_age ? 4 : 0};
-	if (l->has_text && out->name > w * 2 / 5) /* otherwise names may take the whole row */
-		out->name = w * 2 / 5;
+	*out = (struct widths){.name = l->name_cells, .age = l->has_age && !l->clock ? 4 : 0};
+	if (l->has_text && out->name > most) /* otherwise names may take the whole row */
+		out->name = most;
 }
 
 static void draw_row(
@@ -255,9 +212,13 @@ static void draw_row(
 	struct canvas *c = d->c;
 	int x = at.x + 3, limit = at.x + at.w - 1, start;
 	enum role_id role = r->dim ? AS_DIM : AS_TEXT;
-	char age[16];
+	char age[16], clock[CLOCK_MAX];
 
-	if (r->age_ms) {
+	if (w->clock) {
+		draw_clock_text(clock, r->age_ms, d->now_ms);
+		canvas_right(c, x, y, x + w->clock, AS_AGE, clock);
+		x += w->clock + 2;
+	} else if (r->age_ms) {
 		draw_age_text(d, age, sizeof age, r->age_ms);
 		canvas_right(c, x, y, limit, r->stale ? AS_STALE : AS_AGE, age);
 	}
@@ -284,6 +245,20 @@ static void draw_row(
 	if (r->text)
 		canvas_fit(c, x, y, limit, r->key ? role : AS_DIM,
 			r->text + r->head + (r->head && x == start ? 2 : 0));
+}
+
+/* The columns that the times of the visible rows need. */
+static int clock_width(const struct list *l, const struct draw *d)
+{
+	char clock[CLOCK_MAX];
+	int width = 0;
+
+	for (size_t i = l->top; l->clock && i < l->row_count && i < l->top + (size_t)l->height;
+		i++) {
+		draw_clock_text(clock, l->rows[i].age_ms, d->now_ms);
+		width = canvas_cells(d->c, clock) > width ? canvas_cells(d->c, clock) : width;
+	}
+	return width;
 }
 
 void list_draw(struct list *l, struct draw *d, struct rect at, bool focus)
@@ -313,6 +288,7 @@ void list_draw(struct list *l, struct draw *d, struct rect at, bool focus)
 	if (l->top + (size_t)at.h > l->row_count)
 		l->top = l->row_count > (size_t)at.h ? l->row_count - (size_t)at.h : 0;
 	measure(l, d->c, at.w, &w);
+	w.clock = clock_width(l, d);
 	if (is_table)
 		layout_begin(&layout, l, d, cells);
 	for (int y = 0; y < at.h && l->top + (size_t)y < l->row_count; y++) {
@@ -334,7 +310,7 @@ void list_draw(struct list *l, struct draw *d, struct rect at, bool focus)
 		if (focus) {
 			/* Start after the sign, to save three colour changes per move. */
 			canvas_background(d->c, at.x + 2, at.y + y, at.w - 2, AS_SELECTED);
-			canvas_cursor(d->c, at.x, at.y + y);
+			canvas_park(d->c, at.y + y);
 		}
 	}
 }

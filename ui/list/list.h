@@ -79,6 +79,7 @@ struct list {
 	size_t sort_memo_count;
 	struct table table; /* the columns and values of its rows; or {0} */
 	bool wide;	    /* it is filled and drawn as a table, if it has one */
+	bool clock;	    /* rows begin with their time, in place of an age on the right */
 	struct filter filter;
 	bool shallow; /* the filter does not see the findings of hosts */
 	struct marks marks;
@@ -100,12 +101,6 @@ struct row *list_add(struct list *l, const char *key);
 /* Append a row without text, whose name will take `name_cells` columns. The list must be filled
  * again whenever the snapshot changes. The row is borrowed, as from list_add. */
 struct row *list_add_ref(struct list *l, struct row_ref ref, size_t name_cells);
-/* The row at an index, complete. Borrowed until the next change of the list. */
-struct row *list_at(struct list *l, size_t i);
-/* The key of a row, without completing the row. Heap; NULL if it has none. */
-char *list_key(const struct list *l, size_t i);
-/* The index of the row with this key, or row_count. */
-size_t list_find(const struct list *l, const char *key);
 /* Remove the rows, but keep the cursor and the filter. */
 void list_clear(struct list *l);
 void list_finish(struct list *l);
@@ -128,10 +123,18 @@ bool list_click(struct list *l, int x, int y);
 bool list_is_marked(const struct list *l, size_t i);
 
 /* row.c */
+/* The row at an index, complete. Borrowed until the next change of the list. */
+struct row *list_at(struct list *l, size_t i);
+/* The key of a row, without completing the row. Heap; NULL if it has none. */
+char *list_key(const struct list *l, size_t i);
+/* The index of the row with this key, or row_count. */
+size_t list_find(const struct list *l, const char *key);
 /* True if the row has no strings yet. */
 bool row_is_bare(const struct row *r);
 /* True if the row can be selected. Other rows belong to the one above them. */
 bool row_takes_cursor(const struct row *r);
+/* True if that is its key, even if the row is not complete yet. */
+bool row_has_key(const struct row *r, const char *key);
 void row_finish(struct row *r);
 /* The row with its strings, without reading the store or keeping them in the list. `scratch` must
  * be {0}; finish it afterwards. */

@@ -1,8 +1,10 @@
-/* A single row. */
+/* A single row: its key, and how it is completed. */
 #include "config.h"
 
 #include <stdlib.h>
 
+#include "base/mem.h"
+#include "base/strs.h"
 #include "ui/list/list.h"
 
 bool row_is_bare(const struct row *r)
@@ -13,6 +15,51 @@ bool row_is_bare(const struct row *r)
 bool row_takes_cursor(const struct row *r)
 {
 	return r->key || row_is_bare(r);
+}
+
+static char *key_of(const struct row_ref *ref)
+{
+	if (ref->host)
+		return xstrdup(ref->host->name);
+	return xasprintf("%s/%s/%s", ref->finding->host, ref->finding->check,
+		ref->item ? ref->item->name : "");
+}
+
+bool row_has_key(const struct row *r, const char *key)
+{
+	CLEANUP_FREE char *own = NULL;
+
+	if (!row_is_bare(r))
+		return str_eq(r->key, key);
+	if (!str_starts(key, r->ref.host ? r->ref.host->name : r->ref.finding->host))
+		return false;
+	own = key_of(&r->ref);
+	return str_eq(own, key);
+}
+
+struct row *list_at(struct list *l, size_t i)
+{
+	struct row *r = &l->rows[i];
+
+	if (row_is_bare(r)) {
+		r->key = key_of(&r->ref);
+		r->ref.describe(r, &l->input);
+	}
+	return r;
+}
+
+char *list_key(const struct list *l, size_t i)
+{
+	return row_is_bare(&l->rows[i]) ? key_of(&l->rows[i].ref) : xstrdup(l->rows[i].key);
+}
+
+size_t list_find(const struct list *l, const char *key)
+{
+	size_t i = 0;
+
+	while (i < l->row_count && !row_has_key(&l->rows[i], key))
+		i++;
+	return i;
 }
 
 void row_finish(struct row *r)

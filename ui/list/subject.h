@@ -40,7 +40,7 @@ struct subject {
 	const char *name;
 	const struct rows_source *list; /* for the page that shows it as a list; NULL: findings */
 	const char *host, *check;
-	const char *item;  /* of the finding; or NULL */
+	const char *item;  /* of the finding; of a commit, the path to show first; or NULL */
 	bool drift_group;  /* it also stands for the other hosts with the same drift */
 	const char *hosts; /* the targets of an action, separated by blanks */
 	const char *proposal;

@@ -15,7 +15,7 @@
 
 void detail_pair(struct text *t, const char *name, enum role_id role, const char *value)
 {
-	text_addf(t, AS_DIM, " %s", name);
+	text_addf(t, AS_DIM, " %s ", name);
 	text_column(t, VALUE_COLUMN, role, value);
 }
 
@@ -48,6 +48,7 @@ static void add_said(
 {
 	CLEANUP_FREE char *local = localize_times(text, d->now_ms);
 
+	text_to(t, t->column + (t->column >= column && column > 3));
 	text_column(t, column, role, local);
 }
 
@@ -196,7 +197,7 @@ static void add_metrics(
 		char value[48];
 
 		metric_text(value, sizeof value, m->unit, m->value);
-		text_addf(t, AS_DIM, " %s", m->name ? m->name : "");
+		text_addf(t, AS_DIM, " %s ", m->name ? m->name : "");
 		text_to(t, 22);
 		text_add(t, AS_TEXT, value);
 		if (s)
@@ -248,7 +249,7 @@ void detail_finding(struct app *a, struct text *t, struct draw *d, const struct 
 	if (c && c->runbook)
 		detail_pair(t, "runbook", AS_LINK, c->runbook);
 	if (f->added || f->removed) {
-		snprintf(text, sizeof text, "+%d −%d", f->added, f->removed);
+		snprintf(text, sizeof text, "+%d -%d", f->added, f->removed);
 		detail_pair(t, "diff", AS_DRIFT, text);
 	}
 	if (remedy(f->condition)) {

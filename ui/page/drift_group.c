@@ -115,7 +115,7 @@ static void draw_diff(struct drift_group *p, struct draw *d, struct rect *at)
 	if (h > (int)p->text.line_count + 2)
 		h = (int)p->text.line_count + 2;
 	*at = rect_cut_bottom(&top, top.h - h);
-	snprintf(title, sizeof title, "%s  +%d −%d", p->check, p->diff->added, p->diff->removed);
+	snprintf(title, sizeof title, "%s  +%d -%d", p->check, p->diff->added, p->diff->removed);
 	text_draw_framed(
 		&p->text, d, top, &(struct frame){.title = title, .right = "− reference  + live"});
 }

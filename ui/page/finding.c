@@ -206,7 +206,7 @@ static void draw_diff(struct app *a, void *state, struct draw *d, struct rect at
 	if (!p->fresh || p->text.wrap != wrap)
 		build_diff(p, wrap);
 	if (p->diff)
-		snprintf(counts, sizeof counts, "  +%d −%d", p->diff->added, p->diff->removed);
+		snprintf(counts, sizeof counts, "  +%d -%d", p->diff->added, p->diff->removed);
 	snprintf(title, sizeof title, "%s%s  %s%s", p->about.host ? p->about.host : "",
 		p->about.drift_group ? " and all with the same drift" : "",
 		p->about.check ? p->about.check : "", counts);

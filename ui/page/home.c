@@ -181,12 +181,24 @@ static void draw_home(struct app *a, void *state, struct draw *d, struct rect at
 	}
 }
 
+/* A small pane must show the worst. */
+static void forget_order(struct list *l)
+{
+	if (!*l->order.column && !l->order.reverse)
+		return;
+	l->order = (struct order){0};
+	str_set(&l->selected, NULL);
+	l->at = 0;
+}
+
 /* A zoomed pane has other rows. */
 static void go(const struct call *c, size_t focus, bool zoom)
 {
 	struct home *h = c->state;
 	bool refill = h->zoom || zoom;
 
+	for (size_t i = 0; h->zoom && !zoom && i <= GUESTS; i++)
+		forget_order(&h->panes[i]);
 	h->focus = focus;
 	h->zoom = zoom;
 	if (refill)
@@ -268,7 +280,7 @@ static const char *hint(void *state, enum action_id action, const char *usual)
 
 	if (action == DO_COMMAND)
 		return h->zoom ? NULL : "views";
-	if (action == DO_CHANGES || (action == DO_NEXT_PANE && !has_guests(h)))
+	if (action == DO_TIMELINE || (action == DO_NEXT_PANE && !has_guests(h)))
 		return h->zoom ? NULL : usual;
 	return usual;
 }

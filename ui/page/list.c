@@ -6,8 +6,11 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
+#include "codec/doc.h"
+#include "ui/app/selection.h"
 #include "ui/page/detail.h"
 #include "ui/page/page.h"
+#include "ui/page/rights.h"
 
 #define WIDE 160 /* columns from which details are shown beside the list */
 
@@ -16,6 +19,7 @@ struct list_page {
 	struct subject about;
 	struct list list;
 	struct text detail;
+	struct rights rights; /* on the page of a host */
 };
 
 static void refresh(struct app *a, void *state)
@@ -33,7 +37,7 @@ static void open_list(struct app *a, void *state, const struct subject *subject)
 	p->about = *subject;
 	p->list.wide = true;
 	p->source = subject->list ? subject->list : &rows_findings;
-	if (p->source == &rows_changes)
+	if (p->source == &rows_timeline && !subject->host && !subject->check && !subject->name)
 		visit_list(&a->visit, app_now(a));
 	text_init(&p->detail, &a->now, 0);
 	refresh(a, p);
@@ -45,12 +49,19 @@ static void close_list(void *state)
 
 	list_finish(&p->list);
 	text_finish(&p->detail);
+	rights_finish(&p->rights);
 }
 
 /* True for the page of one host: its findings, below some facts about it. */
 static bool is_host(const struct list_page *p)
 {
 	return p->source == &rows_findings && p->about.host && !p->about.check;
+}
+
+static void on_rights(struct app *a, void *state, const struct doc *result, const struct err *error)
+{
+	(void)a;
+	rights_take(&((struct list_page *)state)->rights, result, error);
 }
 
 static const char *title_of(const struct list_page *p)
@@ -67,14 +78,14 @@ static const char *title_of(const struct list_page *p)
 	return p->source->title;
 }
 
-/* Draw two lines about the host and take them off *at. */
-static void draw_host(struct app *a, const struct list_page *p, struct draw *d, struct rect *at)
+/* Draw some lines about the host and take them off *at. */
+static void draw_host(struct app *a, struct list_page *p, struct draw *d, struct rect *at)
 {
 	const struct snap_host *h = snapshot_host(a->snap, p->about.host);
 	CLEANUP_FREE char *tags = NULL;
 	char ago[AGO_MAX], line[256];
 
-	if (!h || at->h < 5)
+	if (!h || at->h < 6)
 		return;
 	tags = strs_join(&h->tags, " ");
 	draw_ago_text(d, ago, h->at_ms);
@@ -82,10 +93,13 @@ static void draw_host(struct app *a, const struct list_page *p, struct draw *d, 
 		h->transport ? h->transport : "", tags, h->at_ms ? "checked " : "not checked yet",
 		ago);
 	canvas_fit(d->c, at->x + 1, at->y, at->x + at->w, AS_DIM, line + strspn(line, " "));
+	rights_request(&p->rights, a, p, h->name, on_rights);
+	canvas_fit(d->c, at->x + 1, at->y + 1, at->x + at->w - 1, AS_DIM,
+		doc_get_str(p->rights.answer, "summary", ""));
 	if (h->error)
-		canvas_fit(d->c, at->x + 1, at->y + 1, at->x + at->w, AS_CRIT, h->error);
-	at->y += 2;
-	at->h -= 2;
+		canvas_fit(d->c, at->x + 1, at->y + 2, at->x + at->w, AS_CRIT, h->error);
+	at->y += 3;
+	at->h -= 3;
 }
 
 /* Draw the notes on the host, and take at most a third off *at. */
@@ -109,14 +123,17 @@ static void draw_list(struct app *a, void *state, struct draw *d, struct rect at
 	const char *part =
 		p->source == &rows_fleet || p->source == &rows_proposals ? p->about.name : NULL;
 	const char *host = part ? part : p->about.host;
-	const char *check = p->about.check;
+	const char *check = p->source != &rows_timeline ? p->about.check
+			    : p->about.item		? p->about.item
+			    : p->about.name		? p->about.name
+							: p->about.check;
 	char title[160], right[64];
 	struct frame f = {.title = title, .right = part ? right : NULL, .focus = true};
 
 	snprintf(title, sizeof title, "%s%s%s%s%s", title_of(p), host ? "  " : "", host ? host : "",
 		check ? "  " : "", check ? check : "");
 	snprintf(right, sizeof right, "%zu", p->list.row_count);
-	f.bad = p->list.crit && p->source != &rows_history && p->source != &rows_audit;
+	f.bad = p->list.crit && !p->list.clock;
 	if (d->c->w >= WIDE)
 		detail_draw(a, &p->detail, d, rect_cut_right(&at, at.w / 3), &p->list);
 	if (is_host(p))
@@ -163,20 +180,37 @@ void page_open_list(
 	app_open(a, &page_list, &(struct subject){.list = source, .host = host, .check = check});
 }
 
+/* A file narrows the timeline; another item of a finding has no events of its own. */
 static void open_history(const struct call *c)
 {
-	page_open_list(c->app, &rows_history, c->narrowed.host, c->narrowed.check);
+	const struct subject *s = &c->subject;
+	bool is_file = subject_table[s->kind].document;
+
+	app_open(c->app, &page_list,
+		&(struct subject){.list = &rows_timeline,
+			.kind = is_file ? s->kind : SUBJECT_PLAIN,
+			.name = is_file ? s->name : NULL,
+			.host = s->host,
+			.check = s->check,
+			.item = s->item && *s->item == '/' && call_has_drift(c) ? s->item : NULL});
 }
 
-static void open_changes(const struct call *c)
+static void open_timeline(const struct call *c)
 {
-	page_open_list(c->app, &rows_changes, NULL, NULL);
+	page_open_list(c->app, &rows_timeline, NULL, NULL);
 }
 
-static bool has_changes(const struct call *c)
+static void open_rights(const struct call *c)
 {
-	return c->app->visit.changes.n;
+	rights_open(c->app, c->subject.host);
 }
 
+/* The key works on any row about a host, but only the host's page names it. */
+static bool is_on_host_page(const struct call *c)
+{
+	return app_top(c->app)->class == &page_list && is_host(c->state);
+}
+
+const struct handler do_rights = {.run = open_rights, .offered = is_on_host_page};
 const struct handler do_history = {.run = open_history};
-const struct handler do_changes = {.run = open_changes, .offered = has_changes};
+const struct handler do_timeline = {.run = open_timeline};

@@ -14,7 +14,7 @@
 struct runbook_pane;
 
 extern const struct page_class page_home, page_list, page_finding, page_diff, page_drift_group,
-	page_doc, page_commit, page_runbook;
+	page_doc, page_commit, page_briefing, page_runbook;
 
 /* Open a list. `host` and `check` limit it; they are copied, and may be NULL. */
 void page_open_list(

@@ -1,5 +1,5 @@
-/* Pages that show one record of the store as text: a document, a commit, or the raw output behind a
- * finding. They differ only in how they build the text. */
+/* Pages that show one record of the store as text: a document, a commit, the briefing, or the raw
+ * output behind a finding. They differ only in how they build the text. */
 #include "config.h"
 
 #include <stdio.h>
@@ -11,6 +11,7 @@
 #include "base/strs.h"
 #include "codec/doc.h"
 #include "codec/json.h"
+#include "briefing/briefing.h"
 #include "store/read.h"
 #include "ui/app/connection.h"
 #include "ui/page/detail.h"
@@ -29,6 +30,7 @@ struct record_page {
 	struct doc *patch; /* NULL until the server has sent it */
 	char *error;	   /* why it has not */
 	bool asked;
+	bool details; /* show its trailers, and the record of the change */
 };
 
 static void open_record(struct app *a, void *state, const struct subject *subject)
@@ -125,7 +127,7 @@ static void document_crumb(void *state, struct buf *out)
 
 const struct page_class page_doc = {
 	.name = "doc",
-	.contexts = IN_TEXT,
+	.contexts = IN_TEXT | IN_FILE,
 	.can_reopen = true,
 	.size = sizeof(struct record_page),
 	.open = open_record,
@@ -137,14 +139,15 @@ const struct page_class page_doc = {
 
 /* ---- commits ---- */
 
-static void add_commit(struct text *t, struct draw *d, const struct commit_row *c)
+static void add_commit(struct text *t, struct draw *d, const struct commit_row *c, bool details)
 {
 	detail_pair(t, "author", AS_TEXT, c->author ? c->author : "");
 	detail_age(t, d, "committed", c->at_ms, "");
 	text_break(t);
 	text_addf(t, AS_HEADING, " %s\n\n", c->subject ? c->subject : "");
 	t->indent = 1;
-	doctext_prose(t, c->body ? c->body : "", c->body ? strlen(c->body) : 0);
+	doctext_prose(t, c->body ? c->body : "",
+		details && c->body ? strlen(c->body) : rows_reason_length(c->body));
 }
 
 static void on_patch(struct app *a, void *state, const struct doc *result, const struct err *error)
@@ -172,6 +175,16 @@ static void request_patch(struct app *a, struct record_page *p)
 	app_request(a, REQUEST_PATCH, args, NULL, on_patch);
 }
 
+/* 0 for the files that the user came for, 1 for others, and 2 for those that are not shown. */
+static int rank_of(const struct record_page *p, const char *path)
+{
+	const char *wanted = p->about.item;
+
+	if (str_starts(path, "changes/"))
+		return p->details || doc_len(doc_get(p->patch, "paths")) == 1 ? 1 : 2;
+	return wanted && !(str_starts(path, wanted) && strchr("/", path[strlen(wanted)]));
+}
+
 static void add_patch(struct record_page *p)
 {
 	const struct doc *paths = doc_get(p->patch, "paths");
@@ -183,8 +196,10 @@ static void add_patch(struct record_page *p)
 		text_column(t, 1, AS_WARN, p->error);
 	else if (!p->patch)
 		text_column(t, 1, AS_DIM, "waiting for the server to send the patch ...");
-	for (size_t i = 0; i < doc_len(paths); i++)
-		difftext_path(t, doc_at(paths, i), &p->style);
+	for (int pass = 0; pass < 2; pass++)
+		for (size_t i = 0; i < doc_len(paths); i++)
+			if (rank_of(p, doc_get_str(doc_at(paths, i), "path", "")) == pass)
+				difftext_path(t, doc_at(paths, i), &p->style);
 	if (doc_get_bool(p->patch, "more", false))
 		text_addf(t, AS_WARN, " large files were left out; run `git show %.7s`",
 			p->about.name);
@@ -194,12 +209,16 @@ static void restyle(const struct call *c)
 {
 	struct record_page *p = c->state;
 
-	difftext_act(&p->style, c->action);
+	if (c->action == DO_DETAILS)
+		p->details = !p->details;
+	else
+		difftext_act(&p->style, c->action);
 	p->text.left = 0;
 	refresh(c->app, p);
 }
 
 static const struct page_action commit_actions[] = {
+	{DO_DETAILS, restyle, NULL},
 	{DO_MORE, restyle, NULL},
 	{DO_LESS, restyle, NULL},
 	{DO_SPACES, restyle, NULL},
@@ -229,7 +248,7 @@ static void build_commit(struct app *a, struct record_page *p, struct draw *d)
 	while (i < count && !str_eq(rows[i].id, p->about.name))
 		i++;
 	if (i < count) {
-		add_commit(&p->text, d, &rows[i]);
+		add_commit(&p->text, d, &rows[i], p->details);
 	} else {
 		text_break(&p->text);
 		text_addf(&p->text, AS_DIM,
@@ -267,6 +286,65 @@ const struct page_class page_commit = {
 	.refresh = refresh,
 	.crumb = commit_crumb,
 	.status = commit_status,
+};
+
+/* ---- the briefing ---- */
+
+/* A line may begin with a state, and has what came from a host after a bar. */
+static void add_briefing_line(struct text *t, const char *line)
+{
+	CLEANUP_FREE char *first = xstrndup(line, strcspn(line, " "));
+	const char *bar = strstr(line, " | ");
+	CLEANUP_FREE char *rest =
+		bar ? xasprintf("%.*s: %s", (int)(bar - line), line, bar + 3) : xstrdup(line);
+	enum finding_state state;
+	bool has_state = line[strlen(first)] && finding_state_parse(first, &state);
+
+	if (has_state)
+		text_addf(t, state_role(state), " %s", finding_state_sign(state, false));
+	text_column(t, 3, AS_TEXT, rest + (has_state ? strlen(first) + 1 : 0));
+}
+
+static void build_briefing(struct app *a, struct record_page *p, struct draw *d)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP_FREE char *local = NULL;
+	struct err e = {.msg = "no data"};
+	bool is_heading = true;
+
+	if (!a->reader || briefing_write(&text, a->reader, d->now_ms, &e)) {
+		text_column(&p->text, 1, AS_WARN, e.msg);
+		return;
+	}
+	local = localize_times(buf_str(&text), d->now_ms);
+	for (char *rest = local, *line; (line = strsep(&rest, "\n")); is_heading = !*line)
+		if (is_heading || !*line)
+			text_column(&p->text, 1, AS_HEADING, line);
+		else
+			add_briefing_line(&p->text, line);
+}
+
+static void draw_briefing(struct app *a, void *state, struct draw *d, struct rect at)
+{
+	draw_record(a, state, d, at, "Briefing", build_briefing);
+}
+
+static void briefing_crumb(void *state, struct buf *out)
+{
+	(void)state;
+	buf_adds(out, "briefing");
+}
+
+const struct page_class page_briefing = {
+	.name = "briefing",
+	.contexts = IN_TEXT,
+	.can_reopen = true,
+	.size = sizeof(struct record_page),
+	.open = open_record,
+	.close = close_record,
+	.draw = draw_briefing,
+	.refresh = refresh,
+	.crumb = briefing_crumb,
 };
 
 /* ---- raw output ---- */

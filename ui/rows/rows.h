@@ -5,7 +5,7 @@
  * A table needs no constant: any view that a check names is a list (rows_table).
  *
  * Read on in fleet.c (hosts), rows.c (findings and drift), table.c (items), store.c (proposals,
- * documents, logs) and visit.h (what is new since the last visit).
+ * documents, requests), timeline.c and visit.h (what is new since the last visit).
  */
 #ifndef OPSDECK_UI_ROWS_ROWS_H
 #define OPSDECK_UI_ROWS_ROWS_H
@@ -32,8 +32,7 @@ struct rows_source {
 
 extern const struct rows_source rows_fleet, rows_drift, rows_quorum, rows_backups, rows_containers,
 	rows_proposals, rows_findings, rows_guests, rows_checks, rows_runbooks, rows_notes,
-	rows_references, rows_log, rows_audit, rows_history, rows_changes, rows_enrol, rows_auto,
-	rows_silences;
+	rows_references, rows_timeline, rows_audit, rows_enrol, rows_auto, rows_silences;
 
 /* The table that about->name names. */
 extern const struct rows_source rows_table;
@@ -71,6 +70,11 @@ void rows_documents(struct strs *out, enum subject_kind kind, const struct rows_
 const char *rows_condition(enum finding_condition c);
 /* Count the hosts that enrolling would take for a row, and add their names unless `out` is NULL. */
 size_t rows_enrol_hosts(struct strs *out, const struct snapshot *s, const struct subject *about);
+
+/* How urgent a proposal looks: what went wrong is red. */
+enum finding_state rows_proposal_severity(enum proposal_state s);
+/* The bytes of a commit's body before its trailers. `body` may be NULL. */
+size_t rows_reason_length(const char *body);
 
 /* Dim the complete row of a finding that is silenced, and say who did that and why. */
 void rows_show_silence(struct row *r, const struct finding *f, const struct rows_input *in);

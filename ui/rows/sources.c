@@ -20,8 +20,8 @@ const struct rows_source *const rows_sources[] = {&rows_fleet, &rows_drift, &row
 	TABLE("updates", "upgrades", "Updates", "pending upgrades, and hosts that need a reboot"),
 	TABLE("sudo", "boundary", "Sudo",
 		"what sudo permits on each host, and what it has refused"),
-	&rows_findings, &rows_checks, &rows_runbooks, &rows_notes, &rows_references, &rows_log,
-	&rows_audit, &rows_history, &rows_changes, &rows_enrol, &rows_auto, &rows_silences, NULL};
+	&rows_findings, &rows_checks, &rows_runbooks, &rows_notes, &rows_references, &rows_timeline,
+	&rows_audit, &rows_enrol, &rows_auto, &rows_silences, NULL};
 
 bool rows_is_named(const char *name, const char *aliases, const char *word)
 {

@@ -1,24 +1,20 @@
-/* Lists that show one kind of record each: proposals, checks, documents, commits, requests,
- * history. */
+/* Lists that show one kind of record each: proposals, checks, documents, requests. */
 #include "config.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/clock.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "store/read.h"
 #include "ui/rows/rows.h"
-#include "ui/rows/visit.h"
 
 #define ROWS_MAX 500 /* newest records shown; the command line shows all */
 
 /* ---- proposals ---- */
 
-/* How urgent a proposal looks: what went wrong is red. */
-static enum finding_state severity(enum proposal_state s)
+enum finding_state rows_proposal_severity(enum proposal_state s)
 {
 	switch (s) {
 	case PROPOSAL_HELD:
@@ -51,7 +47,7 @@ static enum finding_state severity(enum proposal_state s)
 /* True if the proposal is stuck until an operator acts. */
 static bool is_stuck(enum proposal_state s)
 {
-	return proposal_state_waits(s) && severity(s) == FINDING_CRIT;
+	return proposal_state_waits(s) && rows_proposal_severity(s) == FINDING_CRIT;
 }
 
 static void add_proposal(struct list *l, const struct snap_proposal *p)
@@ -61,7 +57,7 @@ static void add_proposal(struct list *l, const struct snap_proposal *p)
 				   : p->hosts.n	   ? xasprintf("%zu hosts", p->hosts.n)
 						   : xstrdup("ops repo");
 
-	r->state = severity(p->state);
+	r->state = rows_proposal_severity(p->state);
 	r->sign = r->state == FINDING_CRIT || r->state == FINDING_WARN;
 	r->dim = r->state == FINDING_OK;
 	r->name = xstrdup(p->id);
@@ -268,6 +264,21 @@ void rows_documents(struct strs *out, enum subject_kind kind, const struct rows_
 				strs_add(out, all.v[i]);
 }
 
+/* The first line of a runbook or note that says something. Heap; NULL if there is none. */
+static char *first_words(struct reader *r, enum subject_kind kind, const char *name)
+{
+	CLEANUP_FREE char *text = NULL;
+	const char *at;
+
+	if (kind == SUBJECT_REFERENCE ||
+		reader_doc(r, subject_table[kind].document, name, &text, NULL) || !text)
+		return NULL;
+	at = str_starts(text, "---\n") && strstr(text, "\n---\n") ? strstr(text, "\n---\n") + 5
+								  : text;
+	at += strspn(at, "# \n");
+	return xstrndup(at, strcspn(at, "\n"));
+}
+
 static void document_rows(
 	struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
@@ -281,6 +292,7 @@ static void document_rows(
 			continue;
 		r = list_add(l, names.v[i]);
 		r->name = xstrdup(names.v[i]);
+		r->text = first_words(in->reader, source->document, names.v[i]);
 		r->subject.kind = source->document;
 		r->subject.name = xstrdup(names.v[i]);
 		r->status =
@@ -318,39 +330,15 @@ const struct rows_source rows_references = {
 	.document = SUBJECT_REFERENCE,
 };
 
-/* ---- logs ---- */
+/* ---- the audit log ---- */
 
-static void log_rows(struct list *l, const struct rows_source *source, const struct rows_input *in)
+/* True if the request is followed by its own effect, as "approve" is by "approved". */
+static bool is_repeated(const struct audit_row *request, const struct audit_row *next)
 {
-	struct commit_row *rows = NULL;
-	size_t n = 0;
-	struct err e;
-
-	(void)source;
-	if (!in->reader || reader_log(in->reader, ROWS_MAX, &rows, &n, &e) < 0)
-		return;
-	for (size_t i = 0; i < n; i++) {
-		struct row *r = list_add(l, rows[i].id);
-
-		r->name = xstrndup(rows[i].id, 7);
-		r->text = xstrdup(rows[i].subject);
-		r->right = xstrdup(rows[i].author);
-		r->age_ms = rows[i].at_ms;
-		r->subject.kind = SUBJECT_COMMIT;
-		r->subject.name = xstrdup(rows[i].id);
-		r->status = xasprintf("%.7s by %s", rows[i].id, rows[i].author);
-	}
-	commit_rows_free(rows, n);
+	return request->allowed && next->allowed && request->request && next->request &&
+	       str_eq(request->who, next->who) && str_starts(next->request, request->request) &&
+	       !str_eq(next->request, request->request);
 }
-
-const struct rows_source rows_log = {
-	.name = "log",
-	.aliases = "commits git",
-	.title = "Log",
-	.empty = "no commits",
-	.help = "commits of the ops repo",
-	.rows = log_rows,
-};
 
 static void audit_rows(
 	struct list *l, const struct rows_source *source, const struct rows_input *in)
@@ -360,22 +348,25 @@ static void audit_rows(
 	struct err e;
 
 	(void)source;
+	l->clock = true;
 	if (!in->reader || reader_audit_last(in->reader, ROWS_MAX, &rows, &n, &e) < 0)
 		return;
 	for (size_t i = n; i-- > 0;) {
-		char *key = xasprintf("%lld", (long long)rows[i].seq), when[TIME_RFC3339];
-		struct row *r = list_add(l, key);
+		CLEANUP_FREE char *key = xasprintf("%lld", (long long)rows[i].seq);
+		struct row *r;
 
-		r->name = key;
+		if (i + 1 < n && is_repeated(&rows[i], &rows[i + 1]))
+			continue;
+		r = list_add(l, key);
+		r->name = xasprintf("%s (%s)", rows[i].who ? rows[i].who : "?",
+			rows[i].role ? rows[i].role : "?");
 		r->sign = !rows[i].allowed;
 		r->state = rows[i].allowed ? FINDING_OK : FINDING_CRIT;
-		r->text = xasprintf("%s (%s) %s %s", rows[i].who ? rows[i].who : "?",
-			rows[i].role ? rows[i].role : "?", rows[i].request ? rows[i].request : "",
+		r->text = xasprintf("%s %s", rows[i].request ? rows[i].request : "",
 			rows[i].subject ? rows[i].subject : "");
 		r->right = xstrdup(rows[i].allowed ? "" : "refused");
 		r->age_ms = rows[i].at_ms;
-		time_format(when, rows[i].at_ms);
-		r->status = xasprintf("%s  %s", when, rows[i].detail ? rows[i].detail : "");
+		r->status = xasprintf("row %s  %s", key, rows[i].detail ? rows[i].detail : "");
 		if (rows[i].subject && snapshot_proposal(in->snap, rows[i].subject))
 			r->subject.proposal = xstrdup(rows[i].subject);
 	}
@@ -389,83 +380,4 @@ const struct rows_source rows_audit = {
 	.empty = "no requests yet",
 	.help = "all requests to the server: who asked, and whether it was allowed",
 	.rows = audit_rows,
-};
-
-static void add_transitions(struct list *l, const struct transition *rows, size_t n)
-{
-	for (size_t i = 0; i < n; i++) {
-		const char *summary = rows[i].summary ? rows[i].summary : "";
-		char *key = xasprintf(
-			"%lld/%s/%s", (long long)rows[i].at_ms, rows[i].host, rows[i].check);
-		struct row *r = list_add(l, key);
-
-		free(key);
-		r->sign = true;
-		r->state = rows[i].to;
-		r->name = xasprintf("%s  %s", rows[i].host, rows[i].check ? rows[i].check : "");
-		r->text = xasprintf("%s → %s  %s", finding_state_name(rows[i].from),
-			finding_state_name(rows[i].to), summary);
-		r->right = xstrdup(rows[i].cause);
-		r->age_ms = rows[i].at_ms;
-		r->subject.host = xstrdup(rows[i].host);
-		r->subject.check = xstrdup(rows[i].check);
-		r->status = xstrdup(summary);
-	}
-}
-
-static void history_rows(
-	struct list *l, const struct rows_source *source, const struct rows_input *in)
-{
-	struct transition *rows = NULL;
-	size_t n = 0;
-	struct err e;
-
-	(void)source;
-	if (!in->reader || reader_transitions(in->reader, in->about->host, in->about->check,
-				   ROWS_MAX, &rows, &n, &e) < 0)
-		return;
-	add_transitions(l, rows, n);
-	transitions_free(rows, n);
-}
-
-const struct rows_source rows_history = {
-	.name = "history",
-	.aliases = "events ev transitions",
-	.title = "History",
-	.empty = "no finding has changed its state yet",
-	.help = "changes of state, newest first",
-	.rows = history_rows,
-};
-
-static void changes_rows(
-	struct list *l, const struct rows_source *source, const struct rows_input *in)
-{
-	struct changes changes = changes_read(in->reader, in->snap, in->visit->listed);
-
-	(void)source;
-	add_transitions(l, changes.v, changes.n);
-	list_sort_worst(l);
-	if (changes.cut)
-		list_add(l, NULL)->text = xstrdup("older changes are left out");
-	changes_finish(&changes);
-}
-
-static void changes_summary(
-	const struct rows_source *source, const struct rows_input *in, char *out, size_t size)
-{
-	char since[16];
-
-	(void)source;
-	draw_time_text(since, sizeof since, in->visit->listed.at_ms, in->now_ms);
-	snprintf(out, size, "since %s", since);
-}
-
-const struct rows_source rows_changes = {
-	.name = "changes",
-	.aliases = "new",
-	.title = "Changes",
-	.empty = "nothing has changed since you last looked",
-	.help = "what has changed since you last looked, worst first",
-	.rows = changes_rows,
-	.summary = changes_summary,
 };

@@ -33,7 +33,8 @@ static int by_finding_then_newest(const void *a, const void *b)
 	return c ? c : (x->id < y->id) - (x->id > y->id);
 }
 
-struct changes changes_read(struct reader *r, const struct snapshot *s, struct moment since)
+/* Empty if the store cannot be read. */
+static struct changes changes_read(struct reader *r, const struct snapshot *s, struct moment since)
 {
 	struct changes out = {.last_id = since.last_id};
 	size_t n;
@@ -57,7 +58,7 @@ struct changes changes_read(struct reader *r, const struct snapshot *s, struct m
 	return out;
 }
 
-void changes_finish(struct changes *n)
+static void changes_finish(struct changes *n)
 {
 	transitions_free(n->v, n->n);
 	*n = (struct changes){.last_id = n->last_id};
@@ -105,7 +106,7 @@ void visit_touch(struct visit *v, int64_t now_ms)
 
 void visit_list(struct visit *v, int64_t now_ms)
 {
-	if (!v->changes.n) /* show the same list again */
+	if (!v->changes.n) /* leave the line where it is */
 		return;
 	visit_touch(v, now_ms);
 	v->listed = v->since;
@@ -138,5 +139,6 @@ void visit_text(struct buf *out, const struct visit *v, int64_t now_ms)
 	if (counts[FINDING_OK])
 		buf_addf(out, "%zu resolved", counts[FINDING_OK]);
 	if (rest > counts[FINDING_OK])
-		buf_addf(out, ", %zu more", rest - counts[FINDING_OK]);
+		buf_addf(out, ", %zu other%s", rest - counts[FINDING_OK],
+			rest - counts[FINDING_OK] == 1 ? "" : "s");
 }

@@ -29,20 +29,16 @@ struct changes {
 
 struct visit {
 	struct moment since;	/* the header counts from here */
-	struct moment listed;	/* the list of changes starts here */
+	struct moment listed;	/* the timeline draws its line here */
 	struct moment active;	/* the last keystroke; the next visit counts from here */
 	struct changes changes; /* for the header */
 };
-
-/* Empty if the store cannot be read. Free with changes_finish. */
-struct changes changes_read(struct reader *r, const struct snapshot *s, struct moment since);
-void changes_finish(struct changes *n);
 
 /* `path` is the file that remembers the last visit; it may be NULL. If it cannot be read or
  * written, changes count from the start of the program. */
 void visit_begin(struct visit *v, const char *path, int64_t now_ms);
 void visit_end(struct visit *v, const char *path);
-/* Call these after a new snapshot, after a key, and when the list of changes opens. */
+/* Call these after a new snapshot, after a key, and when the timeline opens. */
 void visit_update(struct visit *v, struct reader *r, const struct snapshot *s);
 void visit_touch(struct visit *v, int64_t now_ms);
 void visit_list(struct visit *v, int64_t now_ms);

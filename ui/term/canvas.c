@@ -289,6 +289,14 @@ void canvas_cursor(struct canvas *c, int x, int y)
 	c->cursor_y = y;
 }
 
+void canvas_park(struct canvas *c, int y)
+{
+	if (!cell_at(c, 0, y))
+		return;
+	c->cursor_x = -1;
+	c->cursor_y = y;
+}
+
 static bool same(const struct cell *a, const struct cell *b)
 {
 	return memcmp(a, b, sizeof *a) == 0;

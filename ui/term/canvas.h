@@ -52,6 +52,8 @@ void canvas_repeat(struct canvas *c, int x, int y, int n, enum role_id role, con
 /* Set the background of w cells. */
 void canvas_background(struct canvas *c, int x, int y, int w, enum role_id role);
 void canvas_cursor(struct canvas *c, int x, int y);
+/* Hide the cursor, but keep it on this row for screen readers. */
+void canvas_park(struct canvas *c, int y);
 
 /* The columns that a text takes on this canvas. */
 int canvas_cells(const struct canvas *c, const char *text);

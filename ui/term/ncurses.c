@@ -210,7 +210,7 @@ static void flush(struct terminal *t, int x, int y)
 	mouse_mode(real_of(t), t->mouse);
 	if (x < 0) {
 		curs_set(0);
-		move(LINES - 1, 0);
+		move(y < 0 ? LINES - 1 : y, 0);
 	} else {
 		move(y, x);
 	}

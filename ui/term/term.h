@@ -22,7 +22,7 @@ struct term_ops {
 	void (*theme)(struct terminal *t, const struct theme *theme);
 	/* Draw a run of cells; see canvas_run_fn. */
 	void (*run)(struct terminal *t, int x, int y, const struct cell *cells, int n);
-	/* Show what was drawn, and the cursor at (x, y); x < 0 hides it. */
+	/* Show what was drawn, and the cursor at (x, y); x < 0 hides it on row y, if any. */
 	void (*flush)(struct terminal *t, int x, int y);
 	/* Redraw everything on the next flush. */
 	void (*redraw)(struct terminal *t);

@@ -55,7 +55,7 @@ static void add_counts(struct text *t, const struct review_line *l, const struct
 		added += l->kind == REVIEW_ADDED;
 		removed += l->kind == REVIEW_REMOVED;
 	}
-	snprintf(counts, sizeof counts, "  +%zu −%zu", added, removed);
+	snprintf(counts, sizeof counts, "  +%zu -%zu", added, removed);
 	if (added + removed > 2)
 		text_words(t, AS_DIM, counts);
 }

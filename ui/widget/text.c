@@ -288,6 +288,6 @@ void text_draw_framed(struct text *t, struct draw *d, struct rect at, struct fra
 		d->text = t;
 	if (f->focus && d->search)
 		text_draw_matches(t, d->search, d->c, inside);
-	if (d->c->cursor_x < 0)
-		canvas_cursor(d->c, inside.x, inside.y);
+	if (d->c->cursor_y < 0)
+		canvas_park(d->c, inside.y);
 }

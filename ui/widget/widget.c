@@ -122,7 +122,7 @@ static const struct lines heavy = {"━", "┃", "┏", "┓", "┗", "┛"};
 
 static void draw_title(struct canvas *c, struct rect at, const struct frame *f, enum role_id edge)
 {
-	enum role_id role = f->focus ? AS_TITLE_FOCUS : AS_TITLE;
+	enum role_id role = !f->focus ? AS_TITLE : f->bad ? AS_FRAME_BAD : AS_TITLE_FOCUS;
 	int limit = at.x + at.w - 2, right = limit, x;
 
 	if (at.w < 8)
@@ -145,7 +145,7 @@ static void draw_title(struct canvas *c, struct rect at, const struct frame *f, 
 struct rect frame_draw(struct canvas *c, struct rect at, const struct frame *f)
 {
 	const struct lines *l = f->focus ? &heavy : &light;
-	enum role_id edge = f->bad ? AS_FRAME_BAD : f->focus ? AS_FRAME_FOCUS : AS_FRAME;
+	enum role_id edge = f->focus ? AS_FRAME_FOCUS : f->bad ? AS_FRAME_BAD : AS_FRAME;
 	int x2 = at.x + at.w - 1, y2 = at.y + at.h - 1;
 
 	if (at.w < 2 || at.h < 2)

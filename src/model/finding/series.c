@@ -60,7 +60,7 @@ void metric_text(char *out, size_t size, const char *unit, double v)
 		}
 		snprintf(out, size, step ? "%.1f %s" : "%.0f %s", v, steps[step]);
 	} else if (strcmp(unit, "ratio") == 0) {
-		snprintf(out, size, "%.1f%%", v * 100);
+		snprintf(out, size, "%.*f%%", fabs(v) < 0.0995 && v != 0, v * 100);
 	} else if (strcmp(unit, "seconds") == 0 && v >= 0 && v < 1e12) {
 		char age[AGE_MAX];
 

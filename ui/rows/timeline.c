@@ -1,0 +1,376 @@
+/* The timeline: changes of state, proposals and commits in one list, the newest first. */
+#include "config.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "base/strs.h"
+#include "store/read.h"
+#include "ui/rows/rows.h"
+#include "ui/rows/visit.h"
+
+#define TRANSITIONS_MAX 1000 /* the newest; `opsdeck history` prints all */
+#define PROPOSALS_MAX 500
+#define COMMITS_MAX 500
+#define TOGETHER_MS 60000 /* hosts that change within this time share a row */
+#define NAMED_MAX 3	  /* hosts in such a row */
+
+static struct row *add_event(struct list *l, char *key, int64_t at_ms, const char *who)
+{
+	struct row *r = list_add(l, key);
+
+	free(key);
+	r->age_ms = at_ms;
+	r->name = xstrdup(who);
+	return r;
+}
+
+/* ---- changes of state ---- */
+
+struct event {
+	const struct transition *t;
+	int64_t until_ms; /* of the finding's next transition; 0: there is none */
+	bool taken;	  /* it needs no row, or has one */
+};
+
+static int by_finding(const void *a, const void *b)
+{
+	const struct transition *x = (*(struct event *const *)a)->t,
+				*y = (*(struct event *const *)b)->t;
+	int c = strcmp(x->host, y->host);
+
+	c = c ? c : strcmp(x->check, y->check);
+	return c ? c : (x->id > y->id) - (x->id < y->id);
+}
+
+/* Find how long each state lasted. That a check was ok when it first ran is not an event. Heap. */
+static struct event *events_of(const struct transition *t, size_t n)
+{
+	struct event *v = xcalloc(n + 1, sizeof *v);
+	CLEANUP_FREE struct event **sorted = xcalloc(n + 1, sizeof *sorted);
+
+	for (size_t i = 0; i < n; i++)
+		(sorted[i] = &v[i])->t = &t[i];
+	qsort(sorted, n, sizeof *sorted, by_finding);
+	for (size_t i = 0; i < n; i++) {
+		struct event *x = sorted[i], *before = i ? sorted[i - 1] : NULL;
+
+		if (before && str_eq(before->t->host, x->t->host) &&
+			str_eq(before->t->check, x->t->check))
+			before->until_ms = x->t->at_ms;
+		else
+			x->taken = n < TRANSITIONS_MAX && x->t->from == FINDING_UNKNOWN &&
+				   x->t->to == FINDING_OK;
+	}
+	return v;
+}
+
+static bool is_alike(const struct event *a, const struct event *b)
+{
+	return !b->taken && str_eq(a->t->check, b->t->check) && a->t->to == b->t->to &&
+	       str_eq(a->t->summary, b->t->summary) && str_eq(a->t->cause, b->t->cause) &&
+	       !a->until_ms == !b->until_ms && llabs(a->until_ms - b->until_ms) < TOGETHER_MS;
+}
+
+/* "still", "for 2h", or nothing. Heap. */
+static char *lasted(const struct event *x, const struct snapshot *s)
+{
+	const struct finding *f = snapshot_finding(s, x->t->host, x->t->check);
+	struct buf out = {0};
+
+	if (x->t->to == FINDING_OK || (!x->until_ms && !f))
+		return NULL;
+	buf_adds(&out, x->until_ms ? "for " : "still");
+	if (x->until_ms)
+		table_format(&out, UNIT_SECONDS,
+			&(struct value){.number = (double)(x->until_ms - x->t->at_ms) / 1000}, 0);
+	return buf_take(&out);
+}
+
+/* Add a row for the first of the `n` events, and for those that are like it. */
+static void add_transition(struct list *l, struct event *x, size_t n, const struct rows_input *in)
+{
+	const struct transition *t = x->t;
+	CLEANUP(strs_finish) struct strs hosts = {0};
+	CLEANUP_FREE char *summary = localize_times(t->summary ? t->summary : "", in->now_ms);
+	CLEANUP_FREE char *names = NULL, *count = NULL;
+	struct row *r;
+
+	strs_add(&hosts, t->host);
+	for (size_t i = 1; i < n && llabs(t->at_ms - x[i].t->at_ms) < TOGETHER_MS; i++)
+		if (is_alike(x, &x[i]) && !strs_has(&hosts, x[i].t->host)) {
+			strs_add(&hosts, x[i].t->host);
+			x[i].taken = true;
+		}
+	strs_sort(&hosts);
+	names = strs_join(&hosts, ", ");
+	count = xasprintf("%zu hosts", hosts.n);
+	r = add_event(
+		l, xasprintf("%lld", (long long)t->id), t->at_ms, hosts.n > 1 ? count : t->host);
+	r->sign = true;
+	r->state = t->to;
+	r->dim = t->to == FINDING_OK;
+	r->text = xasprintf("%s: %s%s%s%s%s%s", t->check,
+		t->to != FINDING_OK ? ""
+		: *summary	    ? "ok again; "
+				    : "ok again",
+		hosts.n > 1 && hosts.n <= NAMED_MAX ? names : "",
+		hosts.n > 1 && hosts.n <= NAMED_MAX ? ": " : "", summary, t->cause ? "; " : "",
+		t->cause ? t->cause : "");
+	r->right = lasted(x, in->snap);
+	r->status = xasprintf("%s → %s on %.200s: %s", finding_state_name(t->from),
+		finding_state_name(t->to), names, summary);
+	r->hosts = strs_join(&hosts, "\n");
+	r->subject.kind = hosts.n > 1 ? SUBJECT_CHECK : SUBJECT_PLAIN;
+	r->subject.name = hosts.n > 1 ? xstrdup(t->check) : NULL;
+	r->subject.host = hosts.n > 1 ? NULL : xstrdup(t->host);
+	r->subject.check = hosts.n > 1 ? NULL : xstrdup(t->check);
+}
+
+/* Returns the time before which transitions were left out, or 0. */
+static int64_t add_transitions(struct list *l, const struct rows_input *in)
+{
+	CLEANUP_FREE struct event *events = NULL;
+	struct transition *t;
+	int64_t cut;
+	size_t n;
+
+	if (reader_transitions(
+		    in->reader, in->about->host, in->about->check, TRANSITIONS_MAX, &t, &n, NULL))
+		return 0;
+	events = events_of(t, n);
+	for (size_t i = 0; i < n; i++)
+		if (!events[i].taken)
+			add_transition(l, &events[i], n - i, in);
+	cut = n == TRANSITIONS_MAX ? t[n - 1].at_ms : 0;
+	transitions_free(t, n);
+	return cut;
+}
+
+/* ---- proposals ---- */
+
+static struct row *add_proposal_event(struct list *l, const struct snap_proposal *p,
+	const char *what, int64_t at_ms, const char *who)
+{
+	struct row *r = add_event(l, xasprintf("%s %s", p->id, what), at_ms, who);
+
+	r->subject.proposal = xstrdup(p->id);
+	r->hosts = strs_join(&p->hosts, "\n");
+	r->status = xasprintf("%s by %s: %s", p->id, p->proposer, p->title);
+	return r;
+}
+
+/* One that was committed ends with the row of its commit. */
+static void add_proposal(struct list *l, const struct snap_proposal *p)
+{
+	bool waits = p->state == PROPOSAL_PROPOSED;
+	struct row *r;
+
+	if (!waits && p->state != PROPOSAL_COMMITTED) {
+		r = add_proposal_event(l, p, "moved", p->moved_ms, p->id);
+		r->state = rows_proposal_severity(p->state);
+		r->sign = r->state == FINDING_CRIT || r->state == FINDING_WARN;
+		r->text = xasprintf("%s: %s", proposal_state_name(p->state),
+			str_empty(p->note) ? p->title : p->note);
+	}
+	r = add_proposal_event(l, p, "proposed", p->created_ms, p->agent ? p->agent : p->proposer);
+	r->text = xasprintf("proposed %s: %s", p->id, p->title);
+	r->right = waits ? xstrdup("waiting") : NULL;
+}
+
+static bool is_about(const struct snap_proposal *p, const struct subject *about)
+{
+	CLEANUP_FREE char *finding =
+		about->host && about->check ? xasprintf("%s %s", about->host, about->check) : NULL;
+
+	return finding ? strs_has(&p->findings, finding)
+		       : !about->host || strs_has(&p->hosts, about->host);
+}
+
+/* ---- commits ---- */
+
+/* The file or folder of the ops repo that a subject is about; NULL for the whole estate. Heap. */
+static char *path_of(const struct subject *s)
+{
+	const struct subject_row *kind = &subject_table[s->kind];
+
+	if (kind->document)
+		return xasprintf("%s%s%s", kind->folder, s->name, kind->suffix);
+	if (!s->host)
+		return NULL;
+	return xasprintf("refs/%s%s%s%s", s->host, s->check ? "/" : "", s->check ? s->check : "",
+		s->check && s->item && *s->item == '/' ? s->item : "");
+}
+
+/* True if one of the lines is the text, or a path below it. */
+static bool has_line(const char *lines, const char *text)
+{
+	for (const char *at = lines; at && (at = strstr(at, text)); at++)
+		if ((at == lines || at[-1] == '\n') && strchr("/\n", at[strlen(text)]))
+			return true;
+	return false;
+}
+
+static bool has_trailer(const struct commit_row *c, const char *key, const char *value)
+{
+	CLEANUP_FREE char *line = xasprintf("%s: %s", key, value);
+
+	return c->body && has_line(c->body + rows_reason_length(c->body), line);
+}
+
+/* True if it changed that path of the ops repo, or the host or file itself. */
+static bool concerns(const struct commit_row *c, const struct rows_input *in, const char *path)
+{
+	const struct subject *about = in->about;
+	const struct finding *f;
+
+	if (!path || has_line(c->paths, path))
+		return true;
+	if (!about->host || !has_trailer(c, "Host", about->host))
+		return false;
+	if (!about->check || about->item)
+		return !about->item || has_trailer(c, "File", about->item);
+	f = snapshot_finding(in->snap, about->host, about->check);
+	for (size_t i = 0; f && i < f->item_count; i++)
+		if (has_trailer(c, "File", f->items[i].name))
+			return true;
+	return has_trailer(c, "Runbook", about->check);
+}
+
+/* What a filter sees besides the row: the paths, hosts and files, one a line. Heap. */
+static char *words_of(const struct commit_row *c)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+	struct buf out = {0};
+
+	buf_adds(&out, c->paths ? c->paths : "");
+	strs_split(&lines, c->body ? c->body + rows_reason_length(c->body) : "", '\n');
+	for (size_t i = 0; i < lines.n; i++)
+		if (str_starts(lines.v[i], "Host: ") || str_starts(lines.v[i], "File: "))
+			buf_addf(&out, "%s\n", strchr(lines.v[i], ' ') + 1);
+	return buf_take(&out);
+}
+
+static void add_commits(struct list *l, const struct rows_input *in)
+{
+	CLEANUP_FREE char *path = path_of(in->about);
+	struct commit_row *rows;
+	size_t n;
+
+	if (reader_log(in->reader, COMMITS_MAX, &rows, &n, NULL))
+		return;
+	for (const struct commit_row *c = rows; c && c < rows + n; c++) {
+		CLEANUP_FREE char *why =
+			xstrndup(c->body ? c->body : "", rows_reason_length(c->body));
+		struct row *r;
+
+		if (!concerns(c, in, path))
+			continue;
+		why[strcspn(why, "\n")] = '\0';
+		r = add_event(l, xstrdup(c->id), c->at_ms, c->author);
+		r->text = xasprintf("%s%s%s", c->subject, *why ? "; why: " : "", why);
+		r->right = xstrndup(c->id, 7);
+		r->status = xasprintf("%.7s by %s: %s", c->id, c->author, *why ? why : c->subject);
+		if (l->filter.text)
+			r->hosts = words_of(c);
+		r->subject.kind = SUBJECT_COMMIT;
+		r->subject.name = xstrdup(c->id);
+		r->subject.item = xstrdup(path);
+	}
+	commit_rows_free(rows, n);
+}
+
+size_t rows_reason_length(const char *body)
+{
+	const char *last = body, *gap;
+
+	if (!body)
+		return 0;
+	while ((gap = strstr(last, "\n\n")) && gap[2])
+		last = gap + 2;
+	for (const char *line = last; *line; line += strcspn(line, "\n"), line += *line != '\0') {
+		size_t key = strcspn(line, ": \n");
+
+		if (!key || !str_starts(line + key, ": "))
+			return strlen(body);
+	}
+	return (size_t)(last - body);
+}
+
+/* ---- the list ---- */
+
+static int newest_first(const void *a, const void *b)
+{
+	const struct row *x = *(struct row *const *)a, *y = *(struct row *const *)b;
+
+	if (x->age_ms != y->age_ms)
+		return x->age_ms < y->age_ms ? 1 : -1;
+	return (x > y) - (x < y);
+}
+
+/* Rows of the same time keep their order: git counts only seconds. */
+static void sort_by_time(struct list *l)
+{
+	CLEANUP_FREE struct row **order = xcalloc(l->row_count + 1, sizeof *order);
+	struct row *sorted = xcalloc(l->row_count + 1, sizeof *sorted);
+
+	for (size_t i = 0; i < l->row_count; i++)
+		order[i] = &l->rows[i];
+	qsort(order, l->row_count, sizeof *order, newest_first);
+	for (size_t i = 0; i < l->row_count; i++)
+		sorted[i] = *order[i];
+	free(l->rows);
+	l->rows = sorted;
+	l->row_cap = l->row_count + 1;
+}
+
+/* A line between the events. It would be out of place in any other order. */
+static void add_rule(struct list *l, int64_t at_ms, const char *text)
+{
+	struct row *r;
+
+	if (l->filter.text || *l->order.column || l->order.reverse)
+		return;
+	r = list_add(l, NULL);
+	r->age_ms = at_ms;
+	r->text = xasprintf("── %s ──", text);
+}
+
+static void timeline_rows(
+	struct list *l, const struct rows_source *source, const struct rows_input *in)
+{
+	const struct snapshot *s = in->snap;
+	bool of_file = subject_table[in->about->kind].document, has_news = false;
+	int64_t cut = 0, looked = in->visit->listed.at_ms;
+
+	(void)source;
+	l->clock = true;
+	if (!in->reader)
+		return;
+	add_commits(l, in);
+	if (!of_file)
+		cut = add_transitions(l, in);
+	for (size_t i = 0; !of_file && i < s->proposal_count && i < PROPOSALS_MAX; i++)
+		if (is_about(&s->proposals[i], in->about))
+			add_proposal(l, &s->proposals[i]);
+	snprintf(l->summary, sizeof l->summary, "%zu", l->row_count);
+	for (size_t i = 0; i < l->row_count; i++)
+		has_news = has_news || l->rows[i].age_ms > looked;
+	if (has_news)
+		add_rule(l, looked, "you last looked");
+	if (cut)
+		add_rule(l, cut - 1, "for older changes of state, run `opsdeck history`");
+	sort_by_time(l);
+}
+
+const struct rows_source rows_timeline = {
+	.name = "timeline",
+	.aliases = "history events changes log commits",
+	.title = "Timeline",
+	.empty = "nothing has happened yet",
+	.help = "changes of state, proposals and commits, the newest first",
+	.rows = timeline_rows,
+};
