@@ -38,17 +38,34 @@ Every command takes these:
 # THE COCKPIT
 
 The home screen has panes for the fleet, drift, quorum, backups, containers and
-proposals. A red frame means that a pane has a critical row. The last line shows
+proposals. A red frame or title means that a pane has a critical row. The last line shows
 the keys for the selected row, and ? lists all keys and views.
 
 Hosts
 	They are listed worst first, then newest first. A row shows the host's worst
-	problem, and names the other checks that fail. A healthy row shows load, memory,
-	and the fullest file system with its trend over a day.
+	problem, and names the other checks that fail. A row also names the waiting
+	proposal that would mend it.
+
+Tables
+	z turns a pane into a table, and :guests, :services, :certs, :updates and :sudo are
+	tables too. Checks declare their columns; see *opsdeck-check*(5). A narrow screen
+	drops columns from the right, and empty ones are hidden. *opsdeck get* prints all of
+	them. In Backups, DAYS has a square for each of the last 14 days with a backup.
+
+Graphs
+	f shows a figure over six hours to two years, with its limits, its forecast, and the
+	changes that were applied to the host.
+
+The timeline
+	u lists changes of state, proposals and commits by their local time, with a line
+	where you last looked. h limits it to a host, a finding or a file. Its filter also
+	sees times and the files of commits: "/03:" or "/sudoers.d/backup". It has the last
+	1,000 changes of state and 300 commits. Who changed a file outside opsdeck is not
+	known.
 
 The header
 	It shows the age of the oldest finding, and counts the changes since your previous
-	visit, up to 1,000; u lists them and resets the count. After three sweep intervals
+	visit, up to 1,000; u shows them and resets the count. After three sweep intervals
 	without a result, it says NO DATA SINCE and counts no host as ok.
 
 	The estate has the state of its worst finding. It is at best unknown while the ops
@@ -79,7 +96,9 @@ Runbooks
 	must confirm a second time. Policy and sudoers apply as to any proposal.
 
 Commits
-	The patch of a commit needs a running server. It has at most 100 lines around each
+	A commit has a trailer for each host and file that it changed, so that
+	"git log --grep" finds it too. w adds the trailers and the record of the change. The patch of a commit needs a
+	running server. It has at most 100 lines around each
 	change, and ends after about 500 KiB. Secrets are replaced. Files that are not
 	opsdeck's own, and those of a check other than _check.yml_ and Markdown, are only
 	named.
@@ -110,7 +129,14 @@ Some keys need more explanation:
 	items, each read as "HOST NAME STATE TEXT" without the state ok: "/disk warn".
 
 *<* *>*
-	Hosts can also be sorted by load, memory and disk.
+	A menu names and explains the columns. A pane keeps its order until it is small again.
+
+*p*
+	On a drift, it proposes to restore it. Otherwise a menu has the steps that the row's
+	check names, for all marked rows, and the check's limits for this host.
+
+*l*
+	For ten minutes, the page asks the host again every five seconds.
 
 *m* *X*
 	On the row of a host, m takes all its problems, and X the worst.
@@ -311,6 +337,9 @@ object.
 *host trust*
 	host, address, port, fingerprint, algorithm, line, known (known, unknown,
 	changed or revoked), and jump if the key is that of a jump host
+
+*host rights*
+	host, summary, sections [title, lines]
 
 *repo validate*
 	ok, problems, hosts, checks
