@@ -22,8 +22,8 @@
 #define FILES_MAX 100 /* trailers */
 
 static const char *const trailer_keys[] = {"Proposal", "Plan", "Proposed-by", "Approved-by",
-	"Reason-by", "Identity", "Host", "File", "Runbook", "Runbook-step", "Verified", "Audit",
-	"Rule", "Rule-commit"};
+	"Reason-by", "Identity", "Permit", "Host", "File", "Runbook", "Runbook-step", "Verified",
+	"Audit", "Rule", "Rule-commit"};
 
 /* ---- the message ---- */
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/clock.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "codec/redact/redact.h"
@@ -15,6 +16,7 @@
 #include "estate/references.h"
 #include "port/repo/repo.h"
 #include "store/changes/memory.h"
+#include "store/read.h"
 #include "store/write.h"
 
 #define FILE_MAX ((size_t)4 << 20)
@@ -22,6 +24,7 @@
 #define ENTRIES_MAX 100000
 #define LOG_MAX 300
 #define LOG_PATHS_MAX ((size_t)128 << 10) /* bytes for each commit */
+#define LOG_ENTRIES_MAX 500000		  /* of trees, to find the paths of all commits */
 
 /* ---- the estate ---- */
 
@@ -277,36 +280,44 @@ static int put_agent_files(const struct doc_loading *in)
 	return store_keep_docs(in->core->store, "file", &seen, in->e);
 }
 
-/* Heap. NULL if its parent is missing, as in a shallow clone. */
-static char *paths_of(struct repo *repo, const struct repo_commit *c)
+/* One commit may use up a tenth of the budget. Heap; NULL if its parent is missing, as in a shallow
+ * clone. */
+static char *paths_of(struct repo *repo, const struct repo_commit *c, size_t *budget)
 {
 	CLEANUP(buf_finish) struct buf paths = {0};
+	size_t share = *budget < LOG_ENTRIES_MAX / 10 ? *budget : LOG_ENTRIES_MAX / 10;
+	int rc;
 
-	return repo_changed_paths(repo, c->parent, c->id, LOG_PATHS_MAX, &paths, NULL)
-		       ? NULL
-		       : buf_take(&paths);
+	*budget -= share;
+	rc = repo_changed_paths(repo, c->parent, c->id, LOG_PATHS_MAX, &share, &paths, NULL);
+	*budget += share;
+	return rc ? NULL : buf_take(&paths);
 }
 
+/* Others write commits too, with any text and date. None is shown in the future. */
 static int put_log(const struct doc_loading *in)
 {
+	int64_t latest = clock_wall(in->core->clock);
+	size_t n, budget = LOG_ENTRIES_MAX;
 	struct repo_commit *commits;
-	CLEANUP_FREE struct commit_row *rows = NULL;
-	size_t n;
+	struct commit_row *rows;
 	int rc;
 
 	if (repo_log(in->core->repo, in->commit, LOG_MAX, &commits, &n, in->e))
 		return -1;
 	rows = xcalloc(n + 1, sizeof *rows);
-	for (size_t i = 0; i < n; i++)
-		rows[i] = (struct commit_row){.id = commits[i].id,
-			.author = commits[i].author,
-			.subject = commits[i].subject,
-			.body = commits[i].body,
-			.at_ms = commits[i].at_ms,
-			.paths = paths_of(in->core->repo, &commits[i])};
+	for (size_t i = 0; i < n; i++) {
+		const struct repo_commit *c = &commits[i];
+
+		rows[i] = (struct commit_row){.id = xstrdup(c->id),
+			.author = xstrdup(c->author),
+			.subject = redact_str(&redact_keyless, c->subject),
+			.body = redact_str(&redact_keyless, c->body),
+			.at_ms = c->at_ms < latest ? c->at_ms : latest,
+			.paths = paths_of(in->core->repo, c, &budget)};
+	}
 	rc = store_put_log(in->core->store, rows, n, in->e);
-	for (size_t i = 0; i < n; i++)
-		free(rows[i].paths);
+	commit_rows_free(rows, n);
 	repo_commits_free(commits, n);
 	return rc;
 }

@@ -108,6 +108,17 @@ second=$(limit 400 b)
 must_commit "$first" repo
 refused 5 "fleet.yml has changed since this was proposed" "$opsdeck" proposal review "$second"
 
+step="the timeline survives a huge tree, and hides a secret in a message"
+tree=$(git mktree </dev/null)
+for _ in 1 2 3 4 5 6 7 8 9 10 11 12; do
+	tree=$(printf "040000 tree $tree\t%s\n" 0 1 2 3 4 5 6 7 8 9 | git mktree)
+done
+huge=$(git commit-tree -p HEAD -m password=hunter2hunter2 "$tree")
+git update-ref HEAD "$(git commit-tree -p "$huge" -m back "HEAD^{tree}")"
+accept >/dev/null
+has "$(get timeline)" "password=[secret-"
+has "$(get timeline --filter fleet.yml)" "set queue_warn to 300 on a"
+
 cat >"$tmp/b/queues.list.out" <<END
 [{"name": "forged", "owner": "x\njobs\t666\t", "jobs": 1},
  {"name": "escape", "owner": "\u001b[2J\u202e"},

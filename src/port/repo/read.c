@@ -361,6 +361,7 @@ struct path_walk {
 	git_repository *git;
 	struct buf *out;
 	size_t max;
+	size_t *budget;
 };
 
 /* NULL unless the entry is a folder that can be read. Caller frees. */
@@ -380,7 +381,7 @@ static void add_paths(
 	size_t count = new ? git_tree_entrycount(new) : 0,
 	       all = count + (old ? git_tree_entrycount(old) : 0);
 
-	for (size_t i = 0; i < all && w->out->len < w->max; i++) {
+	for (size_t i = 0; i < all && w->out->len < w->max && *w->budget; i++) {
 		const char *name =
 			git_tree_entry_name(i < count ? git_tree_entry_byindex(new, i)
 						      : git_tree_entry_byindex(old, i - count));
@@ -389,6 +390,7 @@ static void add_paths(
 		CLEANUP_FREE char *below = NULL;
 		git_tree *x, *y;
 
+		--*w->budget;
 		if ((b && i >= count) ||
 			(a && b && git_oid_equal(git_tree_entry_id(a), git_tree_entry_id(b)) &&
 				git_tree_entry_filemode(a) == git_tree_entry_filemode(b)))
@@ -405,14 +407,14 @@ static void add_paths(
 	}
 }
 
-int repo_changed_paths(struct repo *r, const char *from, const char *to, size_t max,
+int repo_changed_paths(struct repo *r, const char *from, const char *to, size_t max, size_t *budget,
 	struct buf *out, struct err *e)
 {
 	git_tree *old = NULL, *new = NULL;
 	int rc = git_tree_of(&old, r, from, e) || git_tree_of(&new, r, to, e) ? -1 : 0;
 
 	if (rc == 0)
-		add_paths(&(struct path_walk){r->git, out, max}, old, new, "", 0);
+		add_paths(&(struct path_walk){r->git, out, max, budget}, old, new, "", 0);
 	git_tree_free(old);
 	git_tree_free(new);
 	return rc;

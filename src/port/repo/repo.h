@@ -119,9 +119,10 @@ struct repo_delta {
 int repo_diff(struct repo *r, const char *from, const char *to, struct repo_delta **out, size_t *n,
 	struct err *e) WARN_UNUSED;
 void repo_deltas_free(struct repo_delta *v, size_t n);
-/* Append the paths of the files that differ, one a line, until `out` has `max` bytes. It does not
- * read folders that are equal. */
-int repo_changed_paths(struct repo *r, const char *from, const char *to, size_t max,
+/* Append the paths of the files that differ, one a line. It skips equal folders. Since a few small
+ * objects can form a huge tree, it stops when `out` has `max` bytes, or when *budget, which counts
+ * down the entries read, is 0. */
+int repo_changed_paths(struct repo *r, const char *from, const char *to, size_t max, size_t *budget,
 	struct buf *out, struct err *e) WARN_UNUSED;
 /* Only count the files. */
 int repo_count_changes(
