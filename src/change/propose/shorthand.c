@@ -167,8 +167,7 @@ static int add_edited(struct doc *steps, struct server_core *core, const char *p
 	doc_push(steps, step = doc_new_map());
 	doc_set_str(step, "reference", path);
 	doc_set_str(step, "content", text);
-	if (*id)
-		doc_set_str(step, "edited", id);
+	doc_set_str(step, "edited", *id ? id : EDITED_NONE);
 	return 0;
 }
 

@@ -69,6 +69,11 @@ static void add_boundary(struct strmap *blobs, const struct host *h)
 	strmap_set(blobs, path, hash);
 }
 
+static bool is_as_edited(const char *blob, const struct step *s)
+{
+	return str_eq(str_empty(blob) ? EDITED_NONE : blob, s->edited);
+}
+
 /* The branch, and every file of the ops repo that the plan reads or writes, or was judged by. */
 static int add_blobs(
 	struct strmap *blobs, struct server_core *core, const struct proposal *p, struct err *e)
@@ -89,7 +94,7 @@ static int add_blobs(
 		if ((path && add_blob(blobs, core, path, e)) ||
 			(s->host && add_named(blobs, core, "steps", s->kind, ".yml", e)))
 			return -1;
-		if (!s->host && s->edited && !str_eq(strmap_get(blobs, path), s->edited))
+		if (!s->host && s->edited && !is_as_edited(strmap_get(blobs, path), s))
 			return err_set(e, ERR_CONFLICT,
 				"%.300s has changed since this was proposed: propose it again",
 				path);

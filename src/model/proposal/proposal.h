@@ -23,6 +23,7 @@
 #define KIND_COMMAND "command"
 #define KIND_SECRET "secret"
 #define KIND_REFERENCE "reference"
+#define EDITED_NONE "none" /* step.edited of a reference that must not exist yet */
 
 struct step {
 	char *kind, *verb;
