@@ -71,7 +71,9 @@ int handle_explain(struct req *r, struct err *e)
 int handle_rights(struct req *r, struct err *e)
 {
 	const struct estate *estate = r->core->estate;
+	CLEANUP_FREE char *frozen = change_frozen(r->core);
 	const struct decide_input in = {.fleet = estate->fleet,
+		.frozen = frozen,
 		.policy = estate->policy,
 		.catalogue = estate->catalogue,
 		.week_minute = week_minute(clock_wall(r->core->clock))};

@@ -46,9 +46,12 @@ step="rights says what the agent may do"
 said=$("$opsdeck" host rights here)
 has "$said" "If you approve and type the host's name, it may:"
 has "$said" "write, remove"
-has "$said" 'the rule "notes" (approve)'
+has "$said" 'the rule "notes" asks only for an approval'
 has "$said" 'the limit "two an hour"'
 refused 4 "there is no host there" "$opsdeck" host rights there
+"$opsdeck" freeze -m cold >/dev/null
+has "$("$opsdeck" host rights here)" "At present, nothing is applied"
+"$opsdeck" freeze --off -m warm >/dev/null
 
 step="explain says which rule decided, and why not another"
 first=$(propose_file here "$tmp/scratch/a.md" new)

@@ -3,6 +3,7 @@
 
 #include <fnmatch.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/buf.h"
 #include "base/mem.h"
@@ -18,16 +19,34 @@ struct rights {
 	struct strs automatic, reads, rules;
 };
 
-static enum action judge_alone(const struct rights *r, struct step *s)
+static enum action judge_alone(const struct rights *r, struct step s, char *object)
 {
 	static char runbook[] = "any";
-	struct proposal p = {.steps = s, .step_count = 1, .runbook = runbook};
+	struct proposal p = {.steps = &s, .step_count = 1, .runbook = runbook};
 	struct decide_input in = r->in;
 	CLEANUP(verdict_finish) struct verdict v = {0};
 
+	s.object = object;
 	in.p = &p;
 	judge_steps(&v, &in);
 	return v.action;
+}
+
+/* The most that a step of this line is known to need. In a boundary, * also matches slashes. */
+static enum action judge_line(const struct rights *r, const struct step *s, const char *rest)
+{
+	CLEANUP_FREE char *line = xasprintf("may %s %s %s", s->kind, s->verb, rest);
+	CLEANUP_FREE char *deeper = xasprintf("%s/*", s->object);
+	enum action action = judge_alone(r, *s, s->object), below = ACTION_APPROVE;
+
+	if (*s->object == '/' && str_ends(s->object, "*"))
+		below = judge_alone(r, *s, deeper);
+	if (below > action && below != ACTION_FORBID)
+		action = below;
+	if (action < ACTION_TYPED &&
+		(boundary_line_as_root(line, r->in.catalogue) || strstr(rest, " secrets=")))
+		action = ACTION_TYPED;
+	return action;
 }
 
 /* `words` are "may KIND VERB OBJECT [PARAM...]". The verbs of a pattern may be judged differently.
@@ -35,21 +54,22 @@ static enum action judge_alone(const struct rights *r, struct step *s)
 static void add_steps(struct rights *r, const struct strs *words)
 {
 	const struct step_kind *kind = catalogue_kind(r->in.catalogue, words->v[1]);
-	const struct strs rest = {.v = words->v + 3, .n = words->n - 3};
-	CLEANUP_FREE char *object = strs_join(&rest, " ");
+	CLEANUP_FREE char *rest =
+		strs_join(&(struct strs){.v = words->v + 3, .n = words->n - 3}, " ");
 	struct strs verbs[ACTION_COUNT] = {0};
 	struct step s = {.kind = words->v[1], .object = words->v[3], .host = r->h->name};
 
 	for (size_t i = 0; kind && i < kind->verbs.n; i++) {
 		s.verb = kind->verbs.v[i];
 		if (!fnmatch(words->v[2], s.verb, 0))
-			strs_add(&verbs[judge_alone(r, &s)], s.verb);
+			strs_addf(&verbs[judge_line(r, &s, rest)], "%s%s", s.verb,
+				strs_has(&kind->destructive, s.verb) ? " (with a runbook)" : "");
 	}
 	for (enum action a = 0; a < ACTION_COUNT; a++) {
 		CLEANUP_FREE char *list = strs_join(&verbs[a], ", ");
 
 		if (verbs[a].n)
-			strs_addf(&r->steps[a], "%s %s %s", list, s.kind, object);
+			strs_addf(&r->steps[a], "%s %s %s", list, s.kind, rest);
 		strs_finish(&verbs[a]);
 	}
 }
@@ -89,6 +109,13 @@ static bool reaches_host(const struct rights *r, const struct policy_scope *scop
  * may judge a real step differently. */
 static void add_policy(struct rights *r, const struct policy *p)
 {
+	static const char *const says[ACTION_COUNT] = {
+		[ACTION_APPROVE] = "asks only for an approval",
+		[ACTION_TYPED] = "asks for the host's name",
+		[ACTION_TWO_PERSON] = "asks for two operators",
+		[ACTION_FORBID] = "forbids them",
+	};
+
 	for (size_t i = 0; p && i < p->rule_count; i++) {
 		const struct policy_rule *rule = &p->rules[i];
 		const struct policy_scope *s = &rule->scope;
@@ -97,10 +124,9 @@ static void add_policy(struct rights *r, const struct policy *p)
 			continue;
 		if (rule->automatic)
 			strs_addf(&r->automatic, "what the rule \"%s\" names", rule->name);
-		else if (rule->action == ACTION_FORBID || s->proposers.n || s->hours.n ||
+		else if (rule->action >= ACTION_TWO_PERSON || s->proposers.n || s->hours.n ||
 			 s->paths.n || s->units.n)
-			strs_addf(&r->rules, "the rule \"%s\" (%s)", rule->name,
-				action_name(rule->action));
+			strs_addf(&r->rules, "the rule \"%s\" %s", rule->name, says[rule->action]);
 	}
 	for (size_t i = 0; p && i < p->limit_count; i++)
 		if (reaches_host(r, &p->limits[i].scope))
@@ -147,12 +173,16 @@ struct doc *decide_rights(const struct decide_input *in, const struct host *h)
 	CLEANUP_FREE char *summary = NULL;
 	struct strs text = {0};
 
-	if (host_has_runner(h))
+	if (host_has_runner(h)) {
 		add_boundary(&r);
-	add_policy(&r, in->policy);
+		add_policy(&r, in->policy);
+	}
 	doc_set_str(d, "host", h->name);
 	doc_set_str(d, "summary", summary = summary_of(&r));
 	doc_set(d, "sections", sections);
+	if (in->frozen || (in->policy && in->policy->freeze))
+		strs_add(&text, in->frozen ? in->frozen : "policy.yml has a freeze");
+	add_section(sections, "At present, nothing is applied", &text);
 	strs_add(&text, "read findings, logs of checks, references, runbooks and notes");
 	strs_add(&text, "run the checks again, and propose changes");
 	add_section(sections, "Without asking, the agent may", &text);
@@ -161,12 +191,12 @@ struct doc *decide_rights(const struct decide_input *in, const struct host *h)
 	if (!host_has_runner(h))
 		strs_addf(&text, "is not possible before `opsdeck host enrol %s`", h->name);
 	else
-		strs_addf(&text, "needs a permit: you type the host's name%s",
-			permit_for(h, &outside) == PERMIT_APPROVER ? ", and your own login is used"
+		strs_addf(&text, "needs a permit, so you must at least type the host's name%s",
+			permit_for(h, &outside) == PERMIT_APPROVER ? "; your own login is used"
 								   : "");
 	add_section(sections, "Any other change", &text);
 	add_section(sections, "Without approval, opsdeck itself may do", &r.automatic);
 	add_section(sections, "For a review, opsdeck may read as root", &r.reads);
-	add_section(sections, "These can decide otherwise", &r.rules);
+	add_section(sections, "For some steps, policy.yml has the last word", &r.rules);
 	return d;
 }
