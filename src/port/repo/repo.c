@@ -234,9 +234,11 @@ int repo_author(struct repo *r, struct repo_person *out, struct err *e)
 	out->email = config_text(r, "user.email");
 	if (!str_empty(out->name) && !str_empty(out->email))
 		return 0;
-	err_set(e, ERR_MISSING,
-		"git does not know who you are: set it with  git -C %s config %s ...", r->path,
-		str_empty(out->name) ? "user.name" : "user.email");
+	err_set(e, ERR_MISSING, "git does not know who you are: set %s with  git -C %s config ...",
+		!str_empty(out->name)	 ? "user.email"
+		: !str_empty(out->email) ? "user.name"
+					 : "user.name and user.email",
+		r->path);
 	repo_person_finish(out);
 	return -1;
 }
