@@ -53,6 +53,9 @@ bool app_set_filter(struct app *a, const char *text)
 		search(a, 0);
 	else if (changed)
 		refresh_top(a);
+	if (changed && *text && app_list(a) && f == &app_list(a)->filter)
+		list_to(app_list(a),
+			false); /* the old row may match for a reason that is not shown */
 	return true;
 }
 

@@ -226,7 +226,8 @@ static void draw_progress(struct app *a, void *state, struct draw *d, struct rec
 	if (!p->run_count)
 		text_add(t, AS_DIM,
 			p->waiting ? " checking that nothing has changed since the review ..."
-				   : " no step was run");
+			: s && s->state == PROPOSAL_COMMITTED ? " only the ops repo was changed"
+							      : " no step was run");
 	snprintf(title, sizeof title, "%s  %s", p->about.proposal, s && s->title ? s->title : "");
 	if (s)
 		format_state(right, sizeof right, p, s);

@@ -30,7 +30,8 @@ struct proposing {
 static void refuse(struct proposing *p, const char *why)
 {
 	free(p->refusal);
-	p->refusal = p->draft.keep ? xasprintf("%s. Your text is kept in %s", why, p->draft.file)
+	p->refusal = p->draft.keep ? xasprintf("%s%s Your text is kept in %s", why,
+					     str_ends(why, "?") ? "" : ".", p->draft.file)
 				   : xstrdup(why);
 }
 

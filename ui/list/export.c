@@ -110,7 +110,7 @@ size_t export_list(struct buf *out, const struct list *l, enum export_format for
 	for (size_t i = 0; i < l->row_count; i++) {
 		if (row_takes_cursor(&l->rows[i]))
 			wanted = marks_any(&l->marks) ? list_is_marked(l, i) : all || i == l->at;
-		if (!wanted)
+		if (!wanted || (l->clock && !row_takes_cursor(&l->rows[i])))
 			continue;
 		if (format == EXPORT_JSON)
 			buf_adds(out, n ? ",\n  " : "[\n  ");

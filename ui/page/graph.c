@@ -192,7 +192,10 @@ static void close_page(void *state)
 static void draw_page(struct app *a, void *state, struct draw *d, struct rect at)
 {
 	struct graph_page *p = state;
-	CLEANUP_FREE char *title = xasprintf("%s  %s", p->about.host, p->about.name);
+	CLEANUP_FREE char *title =
+		str_starts(p->about.name, p->about.check)
+			? xasprintf("%s  %s", p->about.host, p->about.name)
+			: xasprintf("%s  %s: %s", p->about.host, p->about.check, p->about.name);
 	CLEANUP(buf_finish) struct buf right = {0};
 
 	(void)a;

@@ -73,7 +73,7 @@ size_t rows_enrol_hosts(struct strs *out, const struct snapshot *s, const struct
 
 /* How urgent a proposal looks: what went wrong is red. */
 enum finding_state rows_proposal_severity(enum proposal_state s);
-/* The bytes of a commit's body before its trailers. `body` may be NULL. */
+/* The bytes of a commit's body before the trailers that opsdeck has added. `body` may be NULL. */
 size_t rows_reason_length(const char *body);
 
 /* Dim the complete row of a finding that is silenced, and say who did that and why. */

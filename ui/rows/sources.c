@@ -9,7 +9,9 @@
 	&(const struct rows_source)                                                                \
 	{                                                                                          \
 		.name = name_, .aliases = aliases_, .title = title_, .help = help_,                \
-		.empty = "no host has a check for this table", .rows = rows_of_table               \
+		.empty = "no host has a check for this table: see its tags and `without` in "      \
+			 ":fleet.yml",                                                             \
+		.rows = rows_of_table                                                              \
 	}
 
 const struct rows_source *const rows_sources[] = {&rows_fleet, &rows_drift, &rows_quorum,

@@ -1,6 +1,7 @@
 /* The timeline: changes of state, proposals and commits in one list, the newest first. */
 #include "config.h"
 
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,6 +9,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
+#include "estate/runner/boundary.h"
 #include "store/read.h"
 #include "ui/rows/rows.h"
 #include "ui/rows/visit.h"
@@ -75,18 +77,20 @@ static bool is_alike(const struct event *a, const struct event *b)
 	       !a->until_ms == !b->until_ms && llabs(a->until_ms - b->until_ms) < TOGETHER_MS;
 }
 
-/* "still", "for 2h", or nothing. Heap. */
-static char *lasted(const struct event *x, const struct snapshot *s)
+/* "still", "for 2h", or nothing if that is not known. Heap. */
+static char *lasted(const struct event *x, const struct rows_input *in)
 {
-	const struct finding *f = snapshot_finding(s, x->t->host, x->t->check);
+	const struct finding *f = snapshot_finding(in->snap, x->t->host, x->t->check);
 	struct buf out = {0};
 
-	if (x->t->to == FINDING_OK || (!x->until_ms && !f))
+	if (x->t->to == FINDING_OK)
 		return NULL;
-	buf_adds(&out, x->until_ms ? "for " : "still");
-	if (x->until_ms)
-		table_format(&out, UNIT_SECONDS,
-			&(struct value){.number = (double)(x->until_ms - x->t->at_ms) / 1000}, 0);
+	if (!x->until_ms)
+		return xstrdup(
+			f && !f->expired && !finding_is_stale(f, in->now_ms) ? "still" : NULL);
+	buf_adds(&out, "for ");
+	table_format(&out, UNIT_SECONDS,
+		&(struct value){.number = fmax(1, (double)(x->until_ms - x->t->at_ms) / 1000)}, 0);
 	return buf_take(&out);
 }
 
@@ -120,7 +124,7 @@ static void add_transition(struct list *l, struct event *x, size_t n, const stru
 		hosts.n > 1 && hosts.n <= NAMED_MAX ? names : "",
 		hosts.n > 1 && hosts.n <= NAMED_MAX ? ": " : "", summary, t->cause ? "; " : "",
 		t->cause ? t->cause : "");
-	r->right = lasted(x, in->snap);
+	r->right = lasted(x, in);
 	r->status = xasprintf("%s → %s on %.200s: %s", finding_state_name(t->from),
 		finding_state_name(t->to), names, summary);
 	r->hosts = strs_join(&hosts, "\n");
@@ -221,6 +225,19 @@ static bool has_trailer(const struct commit_row *c, const char *key, const char 
 	return c->body && has_line(c->body + rows_reason_length(c->body), line);
 }
 
+/* Its boundary, or fleet.yml with a subject that names the host. */
+static bool changes_settings(const struct commit_row *c, const char *host)
+{
+	CLEANUP_FREE char *boundary = xasprintf(BOUNDARY_FOLDER "%s", host),
+			  *listed = xasprintf("%s,", host);
+	CLEANUP(strs_finish) struct strs words = {0};
+
+	strs_split(&words, c->subject, ' ');
+	return has_line(c->paths, boundary) ||
+	       (has_line(c->paths, "fleet.yml") &&
+		       (strs_has(&words, host) || strs_has(&words, listed)));
+}
+
 /* True if it changed that path of the ops repo, or the host or file itself. */
 static bool concerns(const struct commit_row *c, const struct rows_input *in, const char *path)
 {
@@ -228,6 +245,8 @@ static bool concerns(const struct commit_row *c, const struct rows_input *in, co
 	const struct finding *f;
 
 	if (!path || has_line(c->paths, path))
+		return true;
+	if (about->host && !about->check && changes_settings(c, about->host))
 		return true;
 	if (!about->host || !has_trailer(c, "Host", about->host))
 		return false;
@@ -291,13 +310,9 @@ size_t rows_reason_length(const char *body)
 		return 0;
 	while ((gap = strstr(last, "\n\n")) && gap[2])
 		last = gap + 2;
-	for (const char *line = last; *line; line += strcspn(line, "\n"), line += *line != '\0') {
-		size_t key = strcspn(line, ": \n");
-
-		if (!key || !str_starts(line + key, ": "))
-			return strlen(body);
-	}
-	return (size_t)(last - body);
+	return str_starts(last, "Approved-by: ") || strstr(last, "\nApproved-by: ")
+		       ? (size_t)(last - body)
+		       : strlen(body);
 }
 
 /* ---- the list ---- */
@@ -306,12 +321,12 @@ static int newest_first(const void *a, const void *b)
 {
 	const struct row *x = *(struct row *const *)a, *y = *(struct row *const *)b;
 
-	if (x->age_ms != y->age_ms)
+	if (x->age_ms / 1000 != y->age_ms / 1000)
 		return x->age_ms < y->age_ms ? 1 : -1;
 	return (x > y) - (x < y);
 }
 
-/* Rows of the same time keep their order: git counts only seconds. */
+/* Rows of the same second keep their order: git counts only seconds. */
 static void sort_by_time(struct list *l)
 {
 	CLEANUP_FREE struct row **order = xcalloc(l->row_count + 1, sizeof *order);
@@ -362,7 +377,7 @@ static void timeline_rows(
 	if (has_news)
 		add_rule(l, looked, "you last looked");
 	if (cut)
-		add_rule(l, cut - 1, "for older changes of state, run `opsdeck history`");
+		add_rule(l, cut, "for older changes of state, run `opsdeck history`");
 	sort_by_time(l);
 }
 
