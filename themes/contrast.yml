@@ -11,6 +11,7 @@ roles:
   title-focus: {fg: "#ffff00", fg16: bright-yellow, attrs: [bold]}
   age: {fg: "#c8c8c8", fg16: white}
   stale: {fg: "#ffff00", fg16: bright-yellow, attrs: [underline]}
+  bar: {fg: "#c8c8c8", fg16: white}
   key: {fg: "#ffff00", fg16: bright-yellow, attrs: [bold]}
   hint: {fg: "#ffffff", fg16: bright-white}
   ok: {fg: "#56b4e9", fg16: bright-cyan}

@@ -11,6 +11,7 @@ roles:
   title-focus: {attrs: [bold]}
   age: {attrs: [dim]}
   stale: {fg16: yellow}
+  bar: {}
   key: {fg16: cyan}
   hint: {attrs: [dim]}
   ok: {fg16: green}

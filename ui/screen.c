@@ -366,7 +366,7 @@ static void draw_footer(struct app *a)
 			top->class->status(a, top->state, &status);
 		if (!status.len && r && r->status)
 			buf_adds(&status, r->status);
-		canvas_fit(c, 1, y, c->w - 1, AS_DIM, buf_str(&status));
+		canvas_fit(c, 1, y, c->w - 1, AS_TEXT, buf_str(&status));
 	}
 	draw_hints(a, y + 1);
 }

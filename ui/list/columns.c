@@ -10,7 +10,7 @@
 #include "base/buf.h"
 #include "base/clock.h"
 
-#define MEASURED_MAX 100 /* rows; of a longer table, also those on the screen are measured */
+#define MEASURED_MAX 100 /* rows */
 #define CELL_MAX 32
 #define REMARK_MIN 14
 #define GAP 2
@@ -126,29 +126,41 @@ static bool is_right_aligned(const struct list_column *c)
 static void pad_cell(
 	struct buf *out, const struct list *l, const struct row *r, const struct list_column *c)
 {
-	CLEANUP(buf_finish) struct buf text = {0};
-	size_t digits;
+	size_t digits, blanks;
 
-	list_cell(&text, l, r, c);
-	digits = strcspn(buf_str(&text), " ");
 	buf_reset(out);
-	buf_addf(out, "%*s%s",
-		unit_of(c) == UNIT_RATIO && text.len && digits < PERCENT ? PERCENT - (int)digits
-									 : 0,
-		"", buf_str(&text));
+	list_cell(out, l, r, c);
+	digits = strcspn(buf_str(out), " ");
+	if (unit_of(c) != UNIT_RATIO || !out->len || digits >= PERCENT)
+		return;
+	blanks = PERCENT - digits;
+	buf_add(out, "    ", blanks);
+	memmove(out->data + blanks, out->data, out->len - blanks);
+	memset(out->data, ' ', blanks);
 }
 
-static void measure(struct layout *t, struct list *l, const struct canvas *canvas, size_t row)
+/* Find the widest cell of each column: in all rows of a short table, or else in those on the
+ * screen. The result holds until the list is filled or scrolled. */
+static void measure(struct list *l, const struct list_columns *all, const struct draw *d)
 {
+	bool is_short = l->row_count <= MEASURED_MAX;
+	size_t first = is_short ? 0 : l->top,
+	       end = first + (is_short ? MEASURED_MAX : (size_t)l->height);
 	CLEANUP(buf_finish) struct buf text = {0};
+	struct cell_widths *w = &l->cells;
 
-	for (size_t i = 1; i + 1 < t->columns.n; i++) {
-		int cells;
+	if (w->first == first && w->end == end)
+		return;
+	*w = (struct cell_widths){.first = first, .end = end};
+	for (size_t row = first; row < end && row < l->row_count; row++) {
+		for (size_t i = 1; i + 1 < all->n; i++) {
+			int cells;
 
-		pad_cell(&text, l, list_at(l, row), &t->columns.v[i]);
-		cells = canvas_cells(canvas, buf_str(&text));
-		if (cells > t->widths[i])
-			t->widths[i] = cells < CELL_MAX ? cells : CELL_MAX;
+			pad_cell(&text, l, list_at(l, row), &all->v[i]);
+			cells = canvas_cells(d->c, buf_str(&text));
+			if (cells > w->v[i])
+				w->v[i] = cells < CELL_MAX ? cells : CELL_MAX;
+		}
 	}
 }
 
@@ -226,11 +238,8 @@ void layout_begin(struct layout *t, struct list *l, struct draw *d, struct rect 
 {
 	*t = (struct layout){0};
 	list_columns(&t->columns, l, false);
-	for (size_t i = 0; i < l->row_count && i < MEASURED_MAX; i++)
-		measure(t, l, d->c, i);
-	for (size_t i = l->top; i < l->row_count && i < l->top + (size_t)at.h; i++)
-		if (i >= MEASURED_MAX)
-			measure(t, l, d->c, i);
+	measure(l, &t->columns, d);
+	memcpy(t->widths, l->cells.v, sizeof t->widths);
 	for (size_t i = 1; i + 1 < t->columns.n; i++) {
 		int head = (int)strlen(t->columns.v[i].name);
 
@@ -247,7 +256,7 @@ static void draw_bar(struct canvas *c, struct rect *cell, enum role_id role, dou
 	int halves = isnan(ratio) ? 0 : (int)lround(fmin(fmax(ratio, 0), 1) * 2 * BAR);
 
 	for (int i = 0; !isnan(ratio) && i < BAR && i < cell->w; i++)
-		canvas_repeat(c, cell->x + i, cell->y, 1, 2 * i < halves ? role : AS_FRAME,
+		canvas_repeat(c, cell->x + i, cell->y, 1, role,
 			2 * i + 1 < halves ? "█"
 			: 2 * i < halves   ? "▌"
 					   : "░");
@@ -288,7 +297,7 @@ void layout_draw(const struct layout *t, const struct list *l, const struct row 
 
 			role = value_role(r, &from);
 			if (t->bars && unit_of(c) == UNIT_RATIO)
-				draw_bar(d->c, &cell, role == AS_TEXT ? AS_DIM : role, v.number);
+				draw_bar(d->c, &cell, role == AS_TEXT ? AS_BAR : role, v.number);
 		} else if (c->field == ROW_REMARK) {
 			int tail = r->right ? canvas_cells(d->c, r->right) + 1 : 0;
 

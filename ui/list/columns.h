@@ -7,8 +7,6 @@
 
 #include "ui/list/list.h"
 
-#define LIST_COLUMNS_MAX 32
-
 enum row_field {
 	ROW_STATE,
 	ROW_NAME,

@@ -36,6 +36,7 @@ void list_clear(struct list *l)
 	table_finish(&l->table);
 	l->row_count = 0;
 	l->name_cells = 0;
+	l->cells = (struct cell_widths){0};
 	l->measured = l->has_text = l->has_age = false;
 }
 

@@ -19,6 +19,8 @@
 #include "ui/widget/filter.h"
 #include "ui/widget/widget.h"
 
+#define LIST_COLUMNS_MAX 32
+
 struct reader;
 struct visit;
 
@@ -65,6 +67,12 @@ struct order {
 	bool reverse;
 };
 
+/* The widest cell of each column of a table, in the rows from `first` to before `end`. */
+struct cell_widths {
+	int v[LIST_COLUMNS_MAX];
+	size_t first, end;
+};
+
 struct list {
 	struct row *rows;
 	size_t row_count, row_cap;
@@ -93,6 +101,7 @@ struct list {
 	size_t matched, total; /* rows that pass the filter, if one is set, and all */
 	bool measured, has_text, has_age;
 	int name_cells;
+	struct cell_widths cells;
 };
 
 /* Append a row. The key is copied; the caller sets the other fields, with strings from the heap.

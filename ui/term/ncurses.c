@@ -144,7 +144,7 @@ static void cell_style(const struct real *r, const struct cell *c, struct cell_s
 
 	/* One colour for the words of the selected row: easier to read, and fewer bytes. */
 	if (c->background == AS_SELECTED &&
-		(c->role == AS_TEXT || c->role == AS_DIM || c->role == AS_AGE))
+		(c->role == AS_TEXT || c->role == AS_DIM || c->role == AS_AGE || c->role == AS_BAR))
 		fg = r->fg[AS_STRONG];
 	out->bg = r->bg[c->role];
 	out->attrs = attrs_of(r, st);
@@ -154,8 +154,10 @@ static void cell_style(const struct real *r, const struct cell *c, struct cell_s
 		if (r->fg[c->background] >= 0 || (ground->attrs & ATTR_REVERSE))
 			fg = r->fg[c->background];
 	}
-	/* Plain text gets a pair too: around pair 0, ncurses resets everything twice. */
-	out->pair = r->colours && (fg >= 0 || out->bg >= 0 || c->cp != ' ')
+	/* ncurses resets everything twice between pair 0 and a colour, but after a change of
+	 * attributes it repeats any other pair. So plain text gets a pair if the dim text beside it
+	 * has a colour. */
+	out->pair = r->colours && (fg >= 0 || out->bg >= 0 || (c->cp != ' ' && r->fg[AS_DIM] >= 0))
 			    ? alloc_pair(fg, out->bg)
 			    : 0;
 	if (out->pair < 0)

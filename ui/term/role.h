@@ -16,6 +16,7 @@
 	X(TITLE_FOCUS, "title-focus", ATTR_BOLD)                                                   \
 	X(AGE, "age", 0)                                                                           \
 	X(STALE, "stale", 0)                                                                       \
+	X(BAR, "bar", 0)                                                                           \
 	X(KEY, "key", ATTR_BOLD)                                                                   \
 	X(HINT, "hint", 0)                                                                         \
 	X(OK, "ok", 0)                                                                             \
