@@ -72,11 +72,10 @@ items: |
   def row: {name: .mount, id: "\($params.name // ""):\(.mount)"};
   [.disks[], (.tmpfs[] | select(disk_state != "ok")) | row + {state: disk_state,
      used, size: (.size * 1024), free: (.free * 1024),
-     text: (if disk_state == "ok" then "\(.used | percent) of \(.size * 1024 | bytes_text) used"
-            else "\(.used | percent) full, \(.free * 1024 | bytes_text) left" end)}]
+     text: "\(.used | percent) full, \(.free * 1024 | bytes_text) left"}]
   + [.inodes[], .tmpfs_inodes[] | row + {state: state($params.inodes_warn; $params.inodes_crit),
        text: "\(.used | percent) of the inodes used"} | select(.state != "ok")]
-ok: '.disks | max_by(.used) | "the fullest disk is \(.mount): \(.used | percent) of \(.size * 1024 | bytes_text) used"'
+ok: '.disks | max_by(.used) | "the fullest disk is \(.mount): \(.used | percent) full, \(.free * 1024 | bytes_text) left"'
 columns:
   - {name: used, unit: ratio, help: how full it is; the space reserved for root counts as used}
   - {name: size, unit: bytes, help: the size of the file system}

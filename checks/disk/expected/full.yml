@@ -3,7 +3,7 @@ summary: "/mnt/full: 87% full, 4.1 MiB left"
 items:
   - name: /
     state: ok
-    text: "19% of 252 GiB used"
+    text: "19% full, 77.9 GiB left"
   - name: /mnt/full
     state: warn
     text: "87% full, 4.1 MiB left"

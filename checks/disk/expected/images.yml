@@ -1,12 +1,12 @@
 state: ok
-summary: "the fullest disk is /srv/my data: 28% of 1.8 TiB used"
+summary: "the fullest disk is /srv/my data: 28% full, 1.3 TiB left"
 items:
   - name: /
     state: ok
-    text: "2% of 58.4 MiB used"
+    text: "2% full, 54.1 MiB left"
   - name: /srv/my data
     state: ok
-    text: "28% of 1.8 TiB used"
+    text: "28% full, 1.3 TiB left"
 metrics:
   disk /: 0.021789031323939684
   disk /srv/my data: 0.2777777777777778

@@ -3,7 +3,7 @@ summary: "/srv/media: 96% full, 614.4 GiB left; /srv/photos: 89% full, 921.6 GiB
 items:
   - name: /
     state: ok
-    text: "40% of 100 GiB used"
+    text: "40% full, 60 GiB left"
   - name: /srv/media
     state: crit
     text: "96% full, 614.4 GiB left"

@@ -3,13 +3,13 @@ summary: "/srv/media: 96% full, 614.4 GiB left"
 items:
   - name: /
     state: ok
-    text: "40% of 100 GiB used"
+    text: "40% full, 60 GiB left"
   - name: /srv/media
     state: warn
     text: "96% full, 614.4 GiB left"
   - name: /srv/photos
     state: ok
-    text: "89% of 8 TiB used"
+    text: "89% full, 921.6 GiB left"
 metrics:
   disk /: 0.4
   disk /srv/media: 0.9624999999650754

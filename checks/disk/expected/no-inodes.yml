@@ -3,10 +3,10 @@ summary: "/mnt/full: 89% of the inodes used"
 items:
   - name: /
     state: ok
-    text: "19% of 252 GiB used"
+    text: "19% full, 77.9 GiB left"
   - name: /mnt/full
     state: ok
-    text: "0% of 35.2 MiB used"
+    text: "0% full, 32.4 MiB left"
   - name: /mnt/full
     state: warn
     text: "89% of the inodes used"

@@ -3,7 +3,7 @@ summary: "df skipped a file system: /usr/bin/df: /srv/backup: Permission denied"
 items:
   - name: /
     state: ok
-    text: "19% of 252 GiB used"
+    text: "19% full, 78 GiB left"
 metrics:
   disk /: 0.18526598532938754
   free /: 83710074880.0

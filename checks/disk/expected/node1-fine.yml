@@ -1,9 +1,9 @@
 state: ok
-summary: "the fullest disk is /: 19% of 252 GiB used"
+summary: "the fullest disk is /: 19% full, 78 GiB left"
 items:
   - name: /
     state: ok
-    text: "19% of 252 GiB used"
+    text: "19% full, 78 GiB left"
 metrics:
   disk /: 0.18526598532938754
   free /: 83710074880.0

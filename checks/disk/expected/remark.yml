@@ -1,9 +1,9 @@
 state: ok
-summary: "the fullest disk is /: 12% of 17 GiB used"
+summary: "the fullest disk is /: 12% full, 15 GiB left"
 items:
   - name: /
     state: ok
-    text: "12% of 17 GiB used"
+    text: "12% full, 15 GiB left"
 metrics:
   disk /: 0.1194134517274086
   free /: 16062803968.0
