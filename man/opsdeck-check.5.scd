@@ -103,8 +103,8 @@ The worst state wins, and the summary joins the texts.
 
 *items*
 	jq: a list of {name, state, text}, for checks that judge many things of a kind. A
-	state other than ok counts like a rule. With told: true, the item is left out of
-	the summary. Its other keys are the values of columns.
+	state other than ok counts like a rule. With told: true, the item repeats what a
+	rule says: the summary has only the rule, and a table only the item. Its other keys are the values of columns.
 
 *ok*
 	jq: the summary if there is no problem.

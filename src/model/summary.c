@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "base/mem.h"
+#include "model/finding/values.h"
 
 static void worsen(enum finding_state *state, enum finding_state part)
 {
@@ -96,9 +97,14 @@ void summary_update(struct snapshot *s, int64_t now_ms)
 bool summary_exceeds_items(const struct finding *f)
 {
 	enum finding_state worst = FINDING_OK;
+	bool told = false;
+	struct value v;
 
-	for (size_t i = 0; i < f->item_count; i++)
+	for (size_t i = 0; i < f->item_count; i++) {
 		worsen(&worst, f->items[i].state);
-	return !f->item_count || f->rule_fired || f->differs ||
+		told = told || (f->rules_fired && f->items[i].state != FINDING_OK &&
+				       values_get(f->items[i].values, VALUE_TOLD, &v));
+	}
+	return !f->item_count || f->rules_fired > told || f->differs ||
 	       finding_state_rank(f->state) > finding_state_rank(worst);
 }

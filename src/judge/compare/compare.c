@@ -110,6 +110,8 @@ static char *take_values(const struct doc *check, const struct doc *map)
 	struct buf values = {0};
 
 	add_value(&values, VALUE_ID, doc_get(map, VALUE_ID));
+	if (doc_get_bool(map, VALUE_TOLD, false))
+		values_add(&values, VALUE_TOLD, 1, "");
 	for (size_t i = 0; i < doc_len(columns); i++) {
 		const char *name = doc_get_str(doc_at(columns, i), "name", "");
 
@@ -136,7 +138,7 @@ static void take_items(struct verdict_list *l, struct finding *out, const struct
 		id = xasprintf("item:%s", item->name);
 		verdict_add(l, item->state, id, "%s%s%s", item->name, *item->text ? ": " : "",
 			item->text)
-			->told = doc_get_bool(at, "told", false);
+			->told = doc_get_bool(at, VALUE_TOLD, false);
 	}
 	if (doc_len(items) > ITEMS_MAX)
 		verdict_add(l, FINDING_UNKNOWN, "items",

@@ -74,8 +74,10 @@ struct finding {
 	int64_t valid_until_ms; /* judge again then, even if nothing changed; 0 = never */
 	int64_t every_ms;	/* the check's interval */
 	bool acknowledged, in_maintenance; /* set by the store: see silence.h */
-	bool rule_fired, differs; /* set by the store, even if causes and diff are not read */
-	bool expired;		  /* a good result that no longer counts: see model/summary.h */
+	/* Set by the store, even if causes and diff are not read: */
+	unsigned char rules_fired; /* 2 stands for more */
+	bool differs;
+	bool expired; /* a good result that no longer counts: see model/summary.h */
 };
 
 void finding_finish(struct finding *f);

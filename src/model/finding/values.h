@@ -13,6 +13,8 @@ struct buf;
 
 /* Items with the same text under this name are about the same thing. */
 #define VALUE_ID "id"
+/* An item with a value under this name repeats what a rule of its check says. */
+#define VALUE_TOLD "told"
 
 /* A number, a text, or both: 0.87 and "/srv". */
 struct value {

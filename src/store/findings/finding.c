@@ -28,14 +28,14 @@ static void waive_items(struct finding *f, const char *covered)
 				f->items[i].state = FINDING_WAIVED;
 }
 
-static bool has_rule(const char *causes)
+static unsigned char count_rules(const char *causes)
 {
+	unsigned char n = 0;
 	struct cause c;
 
-	while (cause_next(&causes, &c))
-		if (str_eq(c.mark, CAUSE_RULE) && !str_eq(c.name, CAUSE_OTHER))
-			return true;
-	return false;
+	while (n < 2 && cause_next(&causes, &c))
+		n += str_eq(c.mark, CAUSE_RULE) && !str_eq(c.name, CAUSE_OTHER);
+	return n;
 }
 
 /* The causes that no waiver covers. Caller frees. */
@@ -70,7 +70,7 @@ void row_finding(struct db_rows *q, struct finding *out)
 		.every_ms = db_col_int(q, 13),
 		.acknowledged = db_col_int(q, 15) != 0,
 		.in_maintenance = db_col_int(q, 16) != 0,
-		.rule_fired = has_rule(db_col_text(q, 17)),
+		.rules_fired = count_rules(db_col_text(q, 17)),
 		.differs = db_col_int(q, 18) != 0,
 		.values = db_col_dup(q, 19),
 	};

@@ -41,14 +41,22 @@ struct place {
 			fail_msg("%s: not %s %s", (p)->sample, #condition, (p)->e.msg);            \
 	} while (0)
 
-static bool has_rule(const char *causes)
+static int count_rules(const char *causes)
 {
 	struct cause c;
+	int n = 0;
 
 	while (cause_next(&causes, &c))
-		if (str_eq(c.mark, CAUSE_RULE))
-			return true;
-	return false;
+		n += str_eq(c.mark, CAUSE_RULE);
+	return n;
+}
+
+static bool repeats_a_rule(const struct row *r)
+{
+	struct value v;
+
+	return r->state != FINDING_OK && r->ref.item &&
+	       values_get(r->ref.item->values, VALUE_TOLD, &v);
 }
 
 static void check_pane(struct place *p, const struct rows_source *source,
@@ -62,8 +70,9 @@ static void check_pane(struct place *p, const struct rows_source *source,
 	HOLDS(p, l.row_count && l.rows[0].state == in->snap->state);
 	HOLDS(p, str_eq(l.summary, source->good) == (in->snap->state == FINDING_OK));
 	for (size_t i = 0; i < l.row_count; i++)
-		explained |= str_eq(list_at(&l, i)->text, summary);
-	HOLDS(p, explained || !has_rule(f->causes));
+		explained |= str_eq(list_at(&l, i)->text, summary) ||
+			     (count_rules(f->causes) == 1 && repeats_a_rule(list_at(&l, i)));
+	HOLDS(p, explained || !count_rules(f->causes));
 	list_finish(&l);
 }
 

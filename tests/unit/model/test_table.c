@@ -55,6 +55,7 @@ struct fact {
 	enum finding_state state;
 	const char *values;
 	bool stale;
+	unsigned char rules_fired;
 };
 
 struct world {
@@ -87,6 +88,7 @@ static void world_init(struct world *w, const struct fact *facts)
 		w->findings[i] = (struct finding){.host = (char *)f->host,
 			.check = checks[f->check].name,
 			.state = f->state,
+			.rules_fired = f->rules_fired,
 			.items = &w->items[i],
 			.item_count = f->item != NULL,
 			.values = f->item ? NULL : (char *)f->values,
@@ -134,11 +136,11 @@ static void expect_rows(
 	expect_rows(view, host, want, (const struct fact[FACTS_MAX]){__VA_ARGS__})
 #define FRESH(host, check, item, state, values)                                                    \
 	{                                                                                          \
-		host, check, item, FINDING_##state, values, false                                  \
+		host, check, item, FINDING_##state, values, false, 0                               \
 	}
 #define STALE(host, check, item, state, values)                                                    \
 	{                                                                                          \
-		host, check, item, FINDING_##state, values, true                                   \
+		host, check, item, FINDING_##state, values, true, 0                                \
 	}
 #define ID(id) "id\t\t" id "\n"
 #define SIZE(n) "size\t" #n "\t\n"
@@ -202,6 +204,15 @@ static void a_finding_without_items_has_a_row(void **state)
 	(void)state;
 	ROWS("vms", NULL, "a - unknown;b web ok;", FRESH("a", VMS, NULL, UNKNOWN, NULL),
 		FRESH("b", VMS, "web", OK, ID("1")));
+}
+
+static void a_rule_has_a_row_unless_an_item_repeats_it(void **state)
+{
+	(void)state;
+	ROWS("vms", NULL, "a - crit;a web crit;", {"a", VMS, "web", FINDING_CRIT, NULL, false, 1});
+	ROWS("vms", NULL, "a web crit;", {"a", VMS, "web", FINDING_CRIT, "told\t1\t\n", false, 1});
+	ROWS("vms", NULL, "a - crit;a web crit;",
+		{"a", VMS, "web", FINDING_CRIT, "told\t1\t\n", false, 2});
 }
 
 static void a_table_of_hosts_shows_the_worst_finding(void **state)
@@ -297,6 +308,7 @@ int main(void)
 		cmocka_unit_test(another_table_lends_values_but_no_rows),
 		cmocka_unit_test(a_host_sees_the_rows_that_it_has_a_part_in),
 		cmocka_unit_test(a_finding_without_items_has_a_row),
+		cmocka_unit_test(a_rule_has_a_row_unless_an_item_repeats_it),
 		cmocka_unit_test(a_table_of_hosts_shows_the_worst_finding),
 		cmocka_unit_test(names_only_tables_in_use),
 		cmocka_unit_test(values_that_are_not_known_stay_empty),
