@@ -141,4 +141,22 @@ has "$view" "here had 2 changes in the last 1h"
 refused 3 "" approve_reviewed "$first" here
 has "$said" "wait"
 has "$("$opsdeck" server audit verify)" "fit"
+
+step="the first line of a boundary does not undo another first line"
+first=$(propose "{boundary: 'may file write /var/www/flat/*', host: here}")
+second=$(propose "{boundary: may unit restart b.service, host: here}")
+must_commit "$first" repo
+refused 5 "has changed since this was proposed" "$opsdeck" proposal review "$second"
+
+step="rights knows that a boundary's * goes deeper than the policy's"
+# needs PATTERNS: the heading above the line of the boundary, if the policy approves these paths.
+needs()
+{
+	echo "rules: [{name: flat, paths: [$1], action: approve}, {name: the rest, action: typed}]" >policy.yml
+	git commit -qam "approve $1"
+	accept >/dev/null
+	"$opsdeck" host rights here | awk '/^If/ { heading = $0 } /\/flat\// { print heading; exit }'
+}
+is "$(needs "/var/www/flat/*, /var/www/flat/*/*")" "If you approve, it may:"
+is "$(needs "/var/www/flat/*")" "If you approve and type the host's name, it may:"
 echo "policy: passed"

@@ -359,8 +359,7 @@ static void add_checked(struct review *v, const struct decide_review *in)
 				&g, "nothing but the exit status of the commands", p->hosts.v[i]);
 		else if (!proposal_verifies(p, p->hosts.v[i]) &&
 			 proposal_has_step_on(p, p->hosts.v[i]))
-			groups_add(
-				&g, "no check; each step only tests its own result", p->hosts.v[i]);
+			groups_add(&g, "only that each step succeeds", p->hosts.v[i]);
 	for (size_t i = 0; i < g.n; i++) {
 		CLEANUP_FREE char *hosts = host_names(&g.names[i], p);
 

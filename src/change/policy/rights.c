@@ -105,8 +105,8 @@ static bool reaches_host(const struct rights *r, const struct policy_scope *scop
 	return !why && !(scope->kinds.n == 1 && str_eq(scope->kinds.v[0], KIND_REFERENCE));
 }
 
-/* A line of the boundary is judged as it is written, now, and for nobody in particular. Name what
- * may judge a real step differently. */
+/* List the rules and limits whose verdict depends on the proposer, the time or the exact object.
+ * The lines of the boundary were judged without knowing these. */
 static void add_policy(struct rights *r, const struct policy *p)
 {
 	static const char *const says[ACTION_COUNT] = {
@@ -191,7 +191,9 @@ struct doc *decide_rights(const struct decide_input *in, const struct host *h)
 	if (!host_has_runner(h))
 		strs_addf(&text, "is not possible before `opsdeck host enrol %s`", h->name);
 	else
-		strs_addf(&text, "needs a permit, so you must at least type the host's name%s",
+		strs_addf(&text,
+			"needs a permit for that one change: you approve, and type the host's "
+			"name%s",
 			permit_for(h, &outside) == PERMIT_APPROVER ? "; your own login is used"
 								   : "");
 	add_section(sections, "Any other change", &text);

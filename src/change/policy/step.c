@@ -268,7 +268,7 @@ static void judge_step(
 	name = rule ? xasprintf("rule %zu: %s", (size_t)(rule - in->policy->rules) + 1, rule->name)
 		    : xstrdup("the default");
 	if (rule && rule->action == ACTION_FORBID)
-		refusal = xasprintf("policy.yml does not allow the step %.300s", title);
+		refusal = xasprintf("policy.yml does not allow this step: %.300s", title);
 	raise_action(v, rule ? rule->action : ACTION_TYPED, name, refusal);
 	if (why)
 		demand(v, ACTION_TYPED, s, why);
