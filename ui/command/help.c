@@ -13,8 +13,8 @@
 
 #define FILTER_TITLE 240
 #define KEYS_COLUMN 3
-#define NAME_COLUMN 24
-#define HELP_COLUMN 40
+#define HELP_COLUMN 21
+#define NAMES_FROM 100 /* columns; a narrower page shows the names only while it is searched */
 
 struct help {
 	unsigned contexts; /* of the page below */
@@ -56,11 +56,14 @@ static void add_entry(
 	if (filter_matches(&h->filter, line)) {
 		text_to(t, KEYS_COLUMN);
 		text_addf(t, why ? AS_DIM : AS_KEY, "%s ", keys);
-		text_to(t, NAME_COLUMN);
-		text_addf(t, AS_DIM, "%s ", name);
 		text_to(t, HELP_COLUMN);
 		t->indent = HELP_COLUMN;
 		text_words(t, why ? AS_DIM : AS_TEXT, help);
+		if (*name && (h->filter.text || t->wrap >= NAMES_FROM)) {
+			CLEANUP_FREE char *names = xasprintf(" (%s)", name);
+
+			text_words(t, AS_DIM, names);
+		}
 		if (why) {
 			text_words(t, AS_WARN, " (");
 			text_words(t, AS_WARN, why);
@@ -147,7 +150,10 @@ static void draw_help(struct app *a, void *state, struct draw *d, struct rect at
 		add_command(
 			h, rows_sources[i]->name, rows_sources[i]->aliases, rows_sources[i]->help);
 	heading(t, "Keys in other views");
-	add_actions(a, h, false);
+	if (h->filter.text)
+		add_actions(a, h, false);
+	else
+		text_column(t, KEYS_COLUMN, AS_DIM, "Press ? there, or search all keys with /.");
 	text_draw_framed(t, d, at, &f);
 }
 
