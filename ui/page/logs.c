@@ -93,6 +93,14 @@ static void close_page(void *state)
 	text_finish(&l->text);
 }
 
+static void add_line(struct text *t, const char *line)
+{
+	text_add(t, AS_TEXT, " ");
+	t->indent = 3;
+	text_words(t, AS_TEXT, line ? line : "");
+	text_break(t);
+}
+
 static void add_part(struct text *t, const struct doc *part)
 {
 	const struct doc *lines = doc_get(part, "lines");
@@ -104,7 +112,7 @@ static void add_part(struct text *t, const struct doc *part)
 	if (omitted)
 		text_addf(t, AS_DIM, " earlier lines left out: %lld\n", omitted);
 	for (size_t i = 0; i < doc_len(lines); i++)
-		text_addf(t, AS_TEXT, " %s\n", doc_str(doc_at(lines, i)));
+		add_line(t, doc_str(doc_at(lines, i)));
 	if (doc_get(part, "problem"))
 		text_column(t, 1, AS_WARN, doc_get_str(part, "problem", ""));
 }
@@ -119,13 +127,12 @@ static void build(struct logs_page *l, int wrap)
 	for (size_t i = 0; i < doc_len(l->parts); i++) {
 		if (i)
 			text_break(t);
-		t->indent = 3;
 		add_part(t, doc_at(l->parts, i));
 	}
 	if (l->error)
 		text_column(t, 1, AS_WARN, l->error);
 	else if (l->parts && !doc_len(l->parts))
-		text_column(t, 1, AS_DIM, "The logs that this check reads have no lines about it.");
+		text_column(t, 1, AS_DIM, "No recent lines.");
 	if (at_end)
 		t->top = t->line_count;
 	l->changed = false;
@@ -156,6 +163,13 @@ static void ask_again(const struct call *c)
 		ask(c->app, l);
 }
 
+static const char *hint(void *state, enum action_id action, const char *usual)
+{
+	if (action != DO_LOGS)
+		return usual;
+	return ((struct logs_page *)state)->times_left ? NULL : "follow";
+}
+
 static const struct page_action actions[] = {
 	{DO_LOGS, ask_again, NULL},
 	{0},
@@ -170,6 +184,7 @@ static const struct page_class page_logs = {
 	.open = open_page,
 	.close = close_page,
 	.draw = draw_page,
+	.hint = hint,
 };
 
 static void open_logs(const struct call *c)
