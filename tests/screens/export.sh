@@ -33,7 +33,7 @@ key enter
 END
 name="opsdeck-20261122-120200"
 is "$(wc -l <$name.csv)" 32
-has "$(cat $name.csv)" '"crit","media",0.91,"","containers  jellyfin restarts"'
+has "$(cat $name.csv)" '"crit","media",0.91,"/","","containers  jellyfin restarts"'
 is "$(grep -c '"host"' $name.json)" 2
 has "$(cat $name.txt)" '<U+001B>[31mred'
 lacks "$(cat $name.txt)" ┃

@@ -75,8 +75,39 @@ static void add_cell(struct buf *out, const struct list *l, const struct row *r,
 		json_write_str(out, buf_str(&safe), safe.len);
 }
 
+/* A figure may come with a text, such as the mount point of the fullest disk. For a program, that
+ * text is a column of its own, NAME_text. Mark the columns that need one. */
+static void find_texts(bool *has_text, const struct list *l, const struct list_columns *all)
+{
+	struct value v;
+
+	for (size_t k = 0; k < all->n; k++)
+		for (size_t i = 0; all->v[k].declared && i < l->row_count && !has_text[k]; i++) {
+			list_value(&v, l, &l->rows[i], &all->v[k]);
+			has_text[k] = v.len && !isnan(v.number);
+		}
+}
+
+static void add_text(struct buf *out, const struct list *l, const struct row *r,
+	const struct list_column *c, enum export_format format)
+{
+	CLEANUP(buf_finish) struct buf safe = {0};
+	struct value v;
+
+	list_value(&v, l, r, c);
+	if (v.len && !isnan(v.number))
+		safe_text(&safe, v.text, v.len, SAFE_TEXT);
+	if (format == EXPORT_CSV) {
+		buf_addc(out, ',');
+		add_csv(out, buf_str(&safe));
+	} else if (safe.len) {
+		buf_addf(out, ", \"%s_text\": ", c->name);
+		json_write_str(out, buf_str(&safe), safe.len);
+	}
+}
+
 static void add_row(struct buf *out, const struct list *l, size_t i, const struct list_columns *all,
-	enum export_format format)
+	const bool *has_text, enum export_format format)
 {
 	struct row scratch = {0};
 	const struct row *r = row_peek(&l->rows[i], &l->input, &scratch);
@@ -93,6 +124,8 @@ static void add_row(struct buf *out, const struct list *l, size_t i, const struc
 		else if (cell.len && out->len > start)
 			buf_adds(out, "  ");
 		buf_adds(out, buf_str(&cell));
+		if (has_text[k])
+			add_text(out, l, r, &all->v[k], format);
 	}
 	buf_adds(out, format == EXPORT_JSON ? "}" : format == EXPORT_CSV ? "\r\n" : "\n");
 	row_finish(&scratch);
@@ -101,12 +134,18 @@ static void add_row(struct buf *out, const struct list *l, size_t i, const struc
 size_t export_list(struct buf *out, const struct list *l, enum export_format format, bool all)
 {
 	struct list_columns columns;
-	bool wanted = false;
+	bool wanted = false, has_text[LIST_COLUMNS_MAX] = {0};
 	size_t n = 0;
 
 	list_columns(&columns, l, false);
-	for (size_t k = 0; format == EXPORT_CSV && k < columns.n; k++)
-		buf_addf(out, "\"%s\"%s", columns.v[k].name, k + 1 < columns.n ? "," : "\r\n");
+	if (format != EXPORT_TEXT)
+		find_texts(has_text, l, &columns);
+	for (size_t k = 0; format == EXPORT_CSV && k < columns.n; k++) {
+		buf_addf(out, "\"%s\"", columns.v[k].name);
+		if (has_text[k])
+			buf_addf(out, ",\"%s_text\"", columns.v[k].name);
+		buf_adds(out, k + 1 < columns.n ? "," : "\r\n");
+	}
 	for (size_t i = 0; i < l->row_count; i++) {
 		if (row_takes_cursor(&l->rows[i]))
 			wanted = marks_any(&l->marks) ? list_is_marked(l, i) : all || i == l->at;
@@ -114,7 +153,7 @@ size_t export_list(struct buf *out, const struct list *l, enum export_format for
 			continue;
 		if (format == EXPORT_JSON)
 			buf_adds(out, n ? ",\n  " : "[\n  ");
-		add_row(out, l, i, &columns, format);
+		add_row(out, l, i, &columns, has_text, format);
 		n++;
 	}
 	if (format == EXPORT_JSON)
