@@ -297,7 +297,7 @@ static char *paths_of(struct repo *repo, const struct repo_commit *c, size_t *bu
 /* Others write commits too, with any text and date. None is shown in the future. */
 static int put_log(const struct doc_loading *in)
 {
-	int64_t latest = clock_wall(in->core->clock);
+	int64_t now = clock_wall(in->core->clock), latest = now;
 	size_t n, budget = LOG_ENTRIES_MAX;
 	struct repo_commit *commits;
 	struct commit_row *rows;
@@ -309,11 +309,13 @@ static int put_log(const struct doc_loading *in)
 	for (size_t i = 0; i < n; i++) {
 		const struct repo_commit *c = &commits[i];
 
+		/* A date in the future would keep the commit above all later ones. */
+		latest = c->at_ms <= now ? c->at_ms : latest;
 		rows[i] = (struct commit_row){.id = xstrdup(c->id),
 			.author = xstrdup(c->author),
 			.subject = redact_str(&redact_keyless, c->subject),
 			.body = redact_str(&redact_keyless, c->body),
-			.at_ms = c->at_ms < latest ? c->at_ms : latest,
+			.at_ms = latest,
 			.paths = paths_of(in->core->repo, c, &budget)};
 	}
 	rc = store_put_log(in->core->store, rows, n, in->e);

@@ -31,6 +31,7 @@ columns:
   - {name: size, unit: bytes, help: their size}
   - {name: oldest, unit: time, help: when the first one came}
   - {name: queues, unit: count, view: fleet, help: the number of queues, value: length}
+  - {name: longest, unit: count, view: fleet, help: the longest queue, value: 'max_by(.jobs) | {value: .jobs, text: .name}'}
   - {name: broken, unit: count, view: fleet, help: an error, value: error("no")}
   - {name: nan, unit: count, view: fleet, help: not a number, value: nan}
 END
@@ -59,7 +60,12 @@ has "$(get queues --json | tr -d '\n')" '"size": 2048, "oldest": "2023-11-14T22:
 has "$(get queues --json)" '"owner": null'
 has "$(get queues --csv)" '"state","host","name","owner","jobs","size","oldest","status"'
 has "$(get queues --csv)" '"ok","a","mail","postfix",7,2048,"2023-11-14T22:13:20Z","open"'
-has "$(get fleet)" "warn a | 3 queues print: open"
+has "$(get fleet)" "warn a | 3 120 print queues print: open"
+
+step="a figure keeps its text"
+has "$(get fleet --json | tr -d '\n')" '"longest": 120, "longest_text": "print"'
+has "$(get fleet --csv)" '"longest","longest_text"'
+has "$(get fleet --csv)" ',120,"print",'
 
 step="sort and filter"
 is "$(names --sort jobs)" "print fax mail"
@@ -108,6 +114,14 @@ second=$(limit 400 b)
 must_commit "$first" repo
 refused 5 "fleet.yml has changed since this was proposed" "$opsdeck" proposal review "$second"
 
+step="a commit from the future does not stay on top of the timeline"
+for date in 2090 2020; do
+	at=$date-01-01T00:00:00Z
+	GIT_AUTHOR_DATE=$at GIT_COMMITTER_DATE=$at git commit -q --allow-empty -m "made in $date"
+done
+accept >/dev/null
+has "$(get timeline --filter 'made in 2090' --csv)" 2020-01-01T00:00:00Z
+
 step="the timeline survives a huge tree, and hides a secret in a message"
 tree=$(git mktree </dev/null)
 for _ in 1 2 3 4 5 6 7 8 9 10 11 12; do
@@ -142,3 +156,11 @@ for format in "" --json --csv; do
 done
 has "$said" "\"'=1+1\""
 has "$(get queues)" "huge - - -8.88e+292P"
+
+step="the timeline says \"still\" only of what is known to hold"
+echo '[{"name": "slow", "jobs": 999}]' >"$tmp/b/queues.list.out"
+sweep
+has "$(get timeline --filter slow)" still
+OPSDECK_STATE=$(echo "$HOME"/.local/state/opsdeck/*/)
+run_cockpit 80x24 'timeline;wait-for slow' --now 2080-01-01T00:00:00Z
+lacks "$(cat "$tmp/screen")" still

@@ -190,7 +190,9 @@ static void open_history(const struct call *c)
 		&(struct subject){.list = &rows_timeline,
 			.kind = is_file ? s->kind : SUBJECT_PLAIN,
 			.name = is_file ? s->name : NULL,
-			.host = s->host,
+			.host = s->drift_group ? NULL : s->host,
+			.hosts = s->drift_group ? s->host
+						: NULL, /* whose file a commit shows first */
 			.check = s->check,
 			.item = s->item && *s->item == '/' && call_has_drift(c) ? s->item : NULL});
 }

@@ -187,11 +187,17 @@ static void add_proposal(struct list *l, const struct snap_proposal *p)
 
 static bool is_about(const struct snap_proposal *p, const struct subject *about)
 {
-	CLEANUP_FREE char *finding =
-		about->host && about->check ? xasprintf("%s %s", about->host, about->check) : NULL;
+	if (!about->check)
+		return !about->host || strs_has(&p->hosts, about->host);
+	for (size_t i = 0; i < p->findings.n; i++) {
+		CLEANUP_FREE char *host = xstrdup(p->findings.v[i]);
+		char *check = host;
 
-	return finding ? strs_has(&p->findings, finding)
-		       : !about->host || strs_has(&p->hosts, about->host);
+		strsep(&check, " ");
+		if (str_eq(check, about->check) && (!about->host || str_eq(host, about->host)))
+			return true;
+	}
+	return false;
 }
 
 /* ---- commits ---- */
@@ -200,12 +206,13 @@ static bool is_about(const struct snap_proposal *p, const struct subject *about)
 static char *path_of(const struct subject *s)
 {
 	const struct subject_row *kind = &subject_table[s->kind];
+	const char *host = s->host ? s->host : s->hosts;
 
 	if (kind->document)
 		return xasprintf("%s%s%s", kind->folder, s->name, kind->suffix);
-	if (!s->host)
+	if (!host)
 		return NULL;
-	return xasprintf("refs/%s%s%s%s", s->host, s->check ? "/" : "", s->check ? s->check : "",
+	return xasprintf("refs/%s%s%s%s", host, s->check ? "/" : "", s->check ? s->check : "",
 		s->check && s->item && *s->item == '/' ? s->item : "");
 }
 
@@ -238,12 +245,27 @@ static bool changes_settings(const struct commit_row *c, const char *host)
 		       (strs_has(&words, host) || strs_has(&words, listed)));
 }
 
+/* True if it changed the check's reference on any host. */
+static bool changes_check(const struct commit_row *c, const char *check)
+{
+	for (const char *at = c->paths; at && (at = strstr(at, "refs/")); at++) {
+		const char *name = at + strlen("refs/") + strcspn(at + strlen("refs/"), "/\n");
+
+		if ((at == c->paths || at[-1] == '\n') && *name == '/' &&
+			str_starts(name + 1, check) && strchr("/\n", name[1 + strlen(check)]))
+			return true;
+	}
+	return has_trailer(c, "Runbook", check);
+}
+
 /* True if it changed that path of the ops repo, or the host or file itself. */
 static bool concerns(const struct commit_row *c, const struct rows_input *in, const char *path)
 {
 	const struct subject *about = in->about;
 	const struct finding *f;
 
+	if (about->check && !about->host)
+		return changes_check(c, about->check);
 	if (!path || has_line(c->paths, path))
 		return true;
 	if (about->host && !about->check && changes_settings(c, about->host))
@@ -259,7 +281,7 @@ static bool concerns(const struct commit_row *c, const struct rows_input *in, co
 	return has_trailer(c, "Runbook", about->check);
 }
 
-/* What a filter sees besides the row: the paths, hosts and files, one a line. Heap. */
+/* The paths, hosts and files of a commit, one per line, for the filter to search. Heap. */
 static char *words_of(const struct commit_row *c)
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
@@ -354,6 +376,17 @@ static void add_rule(struct list *l, int64_t at_ms, const char *text)
 	r->text = xasprintf("── %s ──", text);
 }
 
+/* Otherwise the author of the last commit would seem to have caused the drift. */
+static void explain_drift(struct list *l)
+{
+	for (size_t i = 0; i < l->row_count; i++)
+		if (l->rows[i].sign && l->rows[i].state == FINDING_DRIFT) {
+			add_rule(l, l->rows[i].age_ms,
+				"who changes a host outside opsdeck is not known");
+			return;
+		}
+}
+
 static void timeline_rows(
 	struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
@@ -374,6 +407,8 @@ static void timeline_rows(
 	snprintf(l->summary, sizeof l->summary, "%zu", l->row_count);
 	for (size_t i = 0; i < l->row_count; i++)
 		has_news = has_news || l->rows[i].age_ms > looked;
+	if (in->about->check)
+		explain_drift(l);
 	if (has_news)
 		add_rule(l, looked, "you last looked");
 	if (cut)
