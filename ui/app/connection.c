@@ -238,7 +238,7 @@ void connection_finish(struct app *a)
 
 static void on_progress(void *arg, const struct doc *progress);
 
-/* True for a request that only fills a page, and that nobody has to ask for. */
+/* True for a request that a page sends by itself, to get its contents. It changes nothing. */
 static bool only_shows(enum request request)
 {
 	return request == REQUEST_PATCH || request == REQUEST_RIGHTS;

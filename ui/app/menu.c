@@ -45,15 +45,21 @@ void menu_begin(struct app *a, const char *title, menu_fn *fn)
 	a->menu->fn = fn;
 }
 
-void menu_add(struct app *a, const char *label, const char *help, const char *value)
+static bool is_key(int32_t key)
 {
-	CLEANUP_FREE char *letters = xasprintf("%sabcdefghijklmnopqrstuvwxyz", label);
+	return (key >= 'a' && key <= 'z') || (key >= '1' && key <= '9');
+}
+
+void menu_add(
+	struct app *a, const char *keys, const char *label, const char *help, const char *value)
+{
+	CLEANUP_FREE char *letters = xasprintf("%s%sabcdefghijklmnopqrstuvwxyz", keys, label);
 	struct menu *m = a->menu;
 	const char *key = letters;
 
 	if (m->labels.n == ENTRIES_MAX)
 		return;
-	while (*key < 'a' || *key > 'z' || strchr(m->keys, *key))
+	while (!is_key(*key) || strchr(m->keys, *key))
 		key++;
 	m->keys[m->labels.n] = *key;
 	strs_add(&m->labels, label);
@@ -64,7 +70,7 @@ void menu_add(struct app *a, const char *label, const char *help, const char *va
 void menu_ask(struct app *a, const char *title, const char *label, const char *value, menu_fn *fn)
 {
 	menu_begin(a, title, fn);
-	menu_add(a, label, NULL, value);
+	menu_add(a, "", label, NULL, value);
 	a->menu->asks = true;
 }
 
@@ -84,7 +90,7 @@ static void answer(struct app *a, size_t entry)
 void menu_key(struct app *a, int32_t key)
 {
 	struct menu *m = a->menu;
-	const char *chosen = key >= 'a' && key <= 'z' ? strchr(m->keys, key) : NULL;
+	const char *chosen = is_key(key) ? strchr(m->keys, key) : NULL;
 
 	if (key == KEYCODE_ESC || key == (KEY_MOD_CTRL | 'c') || key == (KEY_MOD_CTRL | 'g'))
 		menu_close(a);
@@ -118,7 +124,7 @@ void menu_draw(struct app *a, struct rect at)
 	int x;
 
 	canvas_fit(c, 1, at.y + at.h, c->w - 1, AS_HINT,
-		m->asks ? "⏎ go on   esc cancel" : "a letter chooses   esc cancel");
+		m->asks ? "⏎ go on   esc cancel" : "a key chooses   esc cancel");
 	at = rect_cut_bottom(&at, (int)m->labels.n + 2);
 	for (int y = 0; y < at.h; y++) {
 		canvas_repeat(c, at.x, at.y + y, at.w, AS_TEXT, " ");

@@ -18,8 +18,10 @@ typedef void menu_fn(struct app *a, const char *value, const char *typed);
 
 /* All texts are copied. Without entries, a menu is not open. */
 void menu_begin(struct app *a, const char *title, menu_fn *fn);
-/* Its key is the first letter of the label that is still free. `help` may be NULL. */
-void menu_add(struct app *a, const char *label, const char *help, const char *value);
+/* Its key is the first of `keys`, and then of the label, that is still free. Keys are small letters
+ * and digits. `help` may be NULL. */
+void menu_add(
+	struct app *a, const char *keys, const char *label, const char *help, const char *value);
 /* Ask for a line. */
 void menu_ask(struct app *a, const char *title, const char *label, const char *value, menu_fn *fn);
 void menu_close(struct app *a);

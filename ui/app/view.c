@@ -91,9 +91,9 @@ static void sort(const struct call *c)
 	menu_begin(c->app, "Sort by", sort_by);
 	for (size_t i = 0; i < all.n; i++)
 		if (all.v[i].field != ROW_STATE || !app_list(c->app)->table.view)
-			menu_add(c->app, all.v[i].name,
+			menu_add(c->app, "", all.v[i].name,
 				all.v[i].declared ? all.v[i].declared->help : NULL, all.v[i].name);
-	menu_add(c->app, "original order", NULL, "");
+	menu_add(c->app, "", "original order", NULL, "");
 }
 
 static bool shows_table(const struct call *c)

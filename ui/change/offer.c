@@ -1,6 +1,6 @@
 /*
- * What can be proposed for a row: to restore its drift, or else the steps that its check names, and
- * a new limit. Each leads to an ordinary review.
+ * What can be proposed for a row: to restore its drift, or else the steps that its check names, an
+ * edit of its reference, and a new limit. Each leads to an ordinary review.
  */
 #include "config.h"
 
@@ -14,11 +14,14 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "estate/check/limits.h"
+#include "model/summary.h"
+#include "ui/app/dispatch.h"
 #include "ui/app/menu.h"
 #include "ui/app/selection.h"
 #include "ui/change/change.h"
 
 #define NAMED_MAX 3 /* things in a title */
+#define EDIT "edit"
 
 static struct doc *parse(const char *json)
 {
@@ -27,12 +30,13 @@ static struct doc *parse(const char *json)
 	return !json || json_read(&d, json, strlen(json), "steps", NULL) ? NULL : d;
 }
 
-static void add_entry(struct app *a, const char *label, const char *help, const struct doc *value)
+static void add_entry(struct app *a, const char *keys, const char *label, const char *help,
+	const struct doc *value)
 {
 	CLEANUP(buf_finish) struct buf json = {0};
 
 	json_write(&json, value);
-	menu_add(a, label, help, buf_str(&json));
+	menu_add(a, keys, label, help, buf_str(&json));
 }
 
 /* ---- steps ---- */
@@ -137,6 +141,58 @@ static void add_objects(struct buf *out, const struct doc *steps)
 		buf_addf(out, " and %zu more", doc_len(steps) - NAMED_MAX);
 }
 
+/* A verb has the same key on every row, whatever else is offered there. */
+static const char *key_of(const char *verb)
+{
+	static const char *const keys[][2] = {{"restart", "r"}, {"reload", "l"}, {"start", "t"},
+		{"stop", "s"}, {"reboot", "b"}, {"shutdown", "d"}, {"snapshot", "n"},
+		{"upgrade", "u"}, {"refresh", "f"}};
+
+	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+		if (str_eq(verb, keys[i][0]))
+			return keys[i][1];
+	return "xyzwv";
+}
+
+/* True if the finding should be ok once the steps have brought their objects up. */
+static bool would_be_ok(const struct finding *f, const struct doc *steps)
+{
+	for (size_t i = 0; i < f->item_count; i++) {
+		bool mended = f->items[i].state == FINDING_OK;
+
+		for (size_t k = 0; k < doc_len(steps) && !mended; k++)
+			mended = str_eq(doc_get_str(doc_at(steps, k), "host", ""), f->host) &&
+				 str_eq(doc_str(doc_value(doc_at(steps, k), 0)), f->items[i].name);
+		if (!mended)
+			return false;
+	}
+	return !summary_exceeds_items(f);
+}
+
+/* Let the check verify the steps, on each host where nothing else keeps it from being ok. */
+static void add_verify(struct doc *proposal, const struct snapshot *s, const char *check)
+{
+	const struct doc *steps = doc_get(proposal, "steps");
+	const char *verb = doc_get_str(doc_at(steps, 0), "do", "");
+	CLEANUP(strs_finish) struct strs hosts = {0};
+	struct doc *entry, *entries;
+
+	if (!str_eq(verb, "restart") && !str_eq(verb, "start") && !str_eq(verb, "reload"))
+		return;
+	for (size_t i = 0; i < doc_len(steps); i++) {
+		const char *host = doc_get_str(doc_at(steps, i), "host", "");
+
+		if (!strs_has(&hosts, host) && would_be_ok(snapshot_finding(s, host, check), steps))
+			strs_add(&hosts, host);
+	}
+	if (!hosts.n)
+		return;
+	doc_set(proposal, "verify", entries = doc_new_list());
+	doc_push(entries, entry = doc_new_map());
+	doc_set_str(entry, "check", check);
+	doc_set_strs(entry, "hosts", &hosts);
+}
+
 static void offer_steps(const struct call *c, const struct snap_check *check)
 {
 	CLEANUP(doc_freep) struct doc *patterns = parse(check ? check->steps : NULL);
@@ -156,11 +212,12 @@ static void offer_steps(const struct call *c, const struct snap_check *check)
 		doc_set_str(proposal, "title", title);
 		doc_set_str(proposal, "reason", "Chosen in the cockpit.");
 		doc_set(proposal, "steps", steps);
-		add_entry(c->app, verb, buf_str(&objects), proposal);
+		add_verify(proposal, c->app->snap, check->name);
+		add_entry(c->app, key_of(verb), verb, buf_str(&objects), proposal);
 	}
 }
 
-/* ---- limits ---- */
+/* ---- limits and files ---- */
 
 static void offer_limits(const struct call *c)
 {
@@ -170,24 +227,42 @@ static void offer_limits(const struct call *c)
 	app_limits(c->app, &limits, host, c->narrowed.check);
 	for (const struct check_limit *l = limits.v; l && l < limits.v + limits.n; l++) {
 		CLEANUP(doc_freep) struct doc *step = doc_new_map();
+		const char *unit = str_eq(l->unit, "count") ? "" : l->unit;
 		CLEANUP_FREE char *now =
 			isnan(l->value) ? xstrdup("not set")
-					: xasprintf("now %g%s%s%s", l->value, *l->unit ? " " : "",
-						  l->unit, l->is_default ? ", the default" : "");
+					: xasprintf("now %g%s%s%s", l->value, *unit ? " " : "",
+						  unit, l->is_default ? ", the default" : "");
 		CLEANUP_FREE char *help = xasprintf("%s: %s", now, l->help);
 		CLEANUP_FREE char *question = xasprintf("%s for %s (%s):", l->name, host, now);
 
 		doc_set_str(step, "param", l->name);
 		doc_set_str(step, "host", host);
 		doc_set_str(step, "value", question); /* until the answer replaces it */
-		add_entry(c->app, l->name, help, step);
+		add_entry(c->app, "123456789", l->name, help, step);
 	}
+}
+
+static void offer_edit(const struct call *c)
+{
+	struct subject files = {
+		.list = &rows_references, .host = c->finding->host, .check = c->finding->check};
+	struct rows_input in = app_rows_input(c->app, &files);
+	CLEANUP(strs_finish) struct strs names = {0};
+	CLEANUP_FREE char *help = xasprintf("what %s watches on %s", files.check, files.host);
+
+	rows_documents(&names, SUBJECT_REFERENCE, &in);
+	if (names.n)
+		menu_add(c->app, "", EDIT, help, EDIT);
 }
 
 static void on_choice(struct app *a, const char *value, const char *typed)
 {
 	CLEANUP(doc_freep) struct doc *proposal = parse(value), *number = parse(typed);
 
+	if (str_eq(value, EDIT)) {
+		app_act(a, DO_EDIT);
+		return;
+	}
 	if (doc_get(proposal, "param") && !typed) {
 		menu_ask(a, "Change a limit", doc_get_str(proposal, "value", ""), value, on_choice);
 		return;
@@ -235,6 +310,8 @@ static void offer(const struct call *c)
 	for (size_t i = 0; h && i < h->finding_count; i++)
 		if (stands_for_host(c) || &s->findings[h->first_finding + i] == c->finding)
 			offer_steps(c, s->check_of[h->first_finding + i]);
+	if (c->finding && !app_has_marks(c->app) && !stands_for_host(c))
+		offer_edit(c);
 	if (c->finding && !app_has_marks(c->app) &&
 		(c->subject.check || c->finding->state != FINDING_OK))
 		offer_limits(c);

@@ -17,6 +17,7 @@
 #include "ui/app/selection.h"
 #include "ui/change/change.h"
 #include "ui/change/draft.h"
+#include "ui/change/review.h"
 #include "ui/page/page.h"
 #include "ui/widget/text.h"
 
@@ -24,6 +25,7 @@ struct proposing {
 	const char *title;
 	char *refusal;
 	struct draft draft; /* of an edit */
+	bool from_menu;
 	struct text text;
 };
 
@@ -47,13 +49,15 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 	}
 	p->draft.keep = false;
 	if (app_top(a)->state == p) {
-		bool replaces = p->draft.is_proposal;
+		bool replaces = p->draft.is_proposal, tentative = p->from_menu && !error;
 
 		app_back(a);
 		if (replaces && app_top(a)->class == &page_review)
 			app_back(a);
 		app_unmark(a);
 		change_open_proposal(a, &(struct subject){.proposal = id});
+		if (app_top(a)->class == &page_review)
+			review_current(a)->tentative = tentative;
 	} else { /* keys that are meant for another page must not reach the review */
 		app_close(a, p);
 		app_info(a, "proposed as %s", id);
@@ -148,7 +152,10 @@ static const struct page_class page_send = {
 
 void change_propose(struct app *a, struct doc *proposal)
 {
-	propose(a, app_open(a, &page_send, NULL), "Propose", proposal);
+	struct proposing *p = app_open(a, &page_send, NULL);
+
+	p->from_menu = true;
+	propose(a, p, "Propose", proposal);
 }
 
 static void revert(const struct call *c)

@@ -15,6 +15,7 @@
 #include "store/read.h"
 #include "ui/app/connection.h"
 #include "ui/app/dispatch.h"
+#include "ui/app/view.h"
 #include "ui/change/change.h"
 #include "ui/page/detail.h"
 
@@ -137,6 +138,7 @@ static void open_review(struct app *a, void *state, const struct subject *subjec
 
 	r->about = *subject;
 	r->scroll_for = DO_COUNT;
+	r->at = PROPOSAL_PROPOSED;
 	text_init(&r->text, &a->now, 0);
 	text_init(&r->split, &a->now, 0);
 	request_review(a, r);
@@ -197,6 +199,7 @@ static void build(struct app *a, struct review_page *r, struct draw *d, struct r
 
 	form.rows = at.h - 2;
 	form.sides = r->sides;
+	form.now_ms = d->now_ms;
 	if (r->sides && r->split.wrap != wrap) {
 		text_clear(&r->split);
 		r->split.wrap = wrap;
@@ -407,7 +410,47 @@ static void change_form(const struct call *c)
 	r->scroll_for = c->action;
 }
 
+/* True if leaving the review should take the proposal back: nobody else is waiting for it. */
+static bool is_unwanted(const struct review_page *r)
+{
+	return r->tentative && !r->changed && r->at == PROPOSAL_PROPOSED &&
+	       r->action != ACTION_TWO_PERSON;
+}
+
+static void on_withdrawn(
+	struct app *a, void *state, const struct doc *result, const struct err *error)
+{
+	(void)state;
+	if (error)
+		app_error(a, "withdraw: %s", error->msg);
+	else
+		app_info(a, "%s is withdrawn; nothing was done", doc_get_str(result, "id", ""));
+}
+
+static void leave(const struct call *c)
+{
+	const struct review_page *r = c->state;
+	struct doc *args = NULL;
+
+	if (c->action == DO_BACK && app_clear_view(c->app))
+		return;
+	if (is_unwanted(r))
+		doc_set_str(args = doc_new_map(), "id", r->about.proposal);
+	app_back(c->app);
+	if (args)
+		app_request(c->app, REQUEST_WITHDRAW, args, NULL, on_withdrawn);
+}
+
+static const char *hint(void *state, enum action_id action, const char *usual)
+{
+	if (action == DO_CLOSE)
+		return NULL;
+	return action == DO_BACK && is_unwanted(state) ? "withdraw" : usual;
+}
+
 static const struct page_action actions[] = {
+	{DO_BACK, leave, NULL},
+	{DO_CLOSE, leave, NULL},
 	{DO_APPROVE, approve, can_approve},
 	{DO_REJECT, reject, can_reject},
 	{DO_REVIEW, read_again, is_outdated},
@@ -451,6 +494,7 @@ const struct page_class page_review = {
 	.refresh = refresh,
 	.crumb = crumb,
 	.status = status,
+	.hint = hint,
 };
 
 static void review_selected(const struct call *c)

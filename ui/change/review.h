@@ -39,6 +39,7 @@ struct review_page {
 	bool fresh;   /* text matches review */
 	char unread[120];
 	bool postponed; /* ask the server as soon as that is possible */
+	bool tentative; /* it was proposed only to show this review */
 	struct text text;
 	struct reviewtext form;
 	bool folds;		   /* the text leaves out unchanged lines */

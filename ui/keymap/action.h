@@ -68,10 +68,10 @@ enum access {
 		"show what differs from the reference")                                            \
 	X(REVIEW, "review", "a", IN_PROPOSAL | IN_REVIEW | IN_FINDING, CHANGE, do_review,          \
 		"review", "read exactly what a proposed change would do")                          \
-	X(RIGHTS, "rights", "A", IN_FINDING, VIEW, do_rights, "agent's rights",                    \
+	X(RIGHTS, "rights", "P", IN_FINDING, VIEW, do_rights, "agent's rights",                    \
 		"say what the agent may do on this host")                                          \
 	X(PROPOSE, "propose", "p", IN_FINDING | IN_DIFF, CHANGE, do_propose, "propose",            \
-		"propose to restore a drift, or else a step or a new limit for this row")          \
+		"propose to restore a drift, or else a step, an edit or a limit for this row")     \
 	X(COMMAND, "command", ":", IN_ANY, VIEW, do_command, NULL, "open a view by its name")      \
 	X(LOGS, "logs", "l", IN_FINDING, CHANGE, do_logs, "logs",                                  \
 		"follow the logs behind this row")                                                 \

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/mem.h"
 #include "base/strs.h"
 #include "estate/proposal/fold.h"
 #include "estate/proposal/review.h"
@@ -24,17 +25,21 @@ void reviewtext_value(struct text *t, const struct review_line *l)
 /* These functions add the line v->lines[i], and return how many lines they have used. */
 
 /* A name is not repeated. The proposer's text begins in the line that announces it. */
-static size_t add_pair(struct text *t, const struct review *v, size_t i)
+static size_t add_pair(struct text *t, const struct review *v, size_t i, int64_t now_ms)
 {
 	const struct review_line *l = &v->lines[i];
 	size_t name = (size_t)(review_value(l) - l->text), used = 1;
+	bool is_finding = str_starts(l->text, "For:") || str_starts(l->text, "Already:");
+	CLEANUP_FREE char *local = is_finding && now_ms ? localize_times(l->text, now_ms) : NULL;
+	struct review_line shown = *l;
 
 	text_add(t, AS_TEXT, " ");
 	if (!i || l[-1].kind != l->kind || strncmp(l[-1].text, l->text, name) != 0)
 		text_addn(t, l->kind == REVIEW_KEY ? AS_TITLE_FOCUS : AS_DIM, l->text, name - 1);
 	text_add(t, AS_TEXT, " ");
 	text_to(t, VALUE_COLUMN);
-	reviewtext_value(t, l);
+	shown.text = local ? local : l->text;
+	reviewtext_value(t, &shown);
 	for (; i + used < v->line_count && l[used].kind == REVIEW_TEXT; used++) {
 		if (used > 1)
 			text_break(t);
@@ -128,7 +133,7 @@ static bool add_folded(
 		if (review_is_content(l) || l->kind == REVIEW_FOLD)
 			used = add_diff(t, &v, i, how->sides, roomy);
 		else if (review_value(l))
-			used = add_pair(t, &v, i);
+			used = add_pair(t, &v, i, how->now_ms);
 		else
 			used = l->kind == REVIEW_HEAD ? add_head(t, &v, i) : add_line(t, l);
 	}

@@ -5,6 +5,7 @@
 #define OPSDECK_UI_WIDGET_REVIEWTEXT_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 struct text;
 struct review;
@@ -13,8 +14,9 @@ struct review_line;
 struct reviewtext {
 	bool unfolded; /* show all unchanged lines */
 	bool details;
-	bool sides; /* old and new side by side */
-	int rows;   /* of the screen: less context is shown if the text then fits; 0: any */
+	bool sides;	/* old and new side by side */
+	int rows;	/* of the screen: less context is shown if the text then fits; 0: any */
+	int64_t now_ms; /* if set, times in the text of a finding are shown as local times */
 };
 
 /* Append the review, with every line that it adds or removes, and mark the last as the end. Return
