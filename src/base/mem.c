@@ -104,15 +104,10 @@ char *xvasprintf(const char *fmt, va_list ap)
 
 void *arr_room(void *base, size_t n, size_t *cap, size_t size)
 {
-	size_t more;
-
-	if (n < *cap) {
-		memset((char *)base + n * size, 0, size);
-		return base;
+	if (n >= *cap) {
+		*cap = times(*cap ? *cap : 4, 2);
+		base = xreallocarray(base, *cap, size);
 	}
-	more = times(*cap ? *cap : 4, 2);
-	base = xreallocarray(base, more, size);
-	memset((char *)base + n * size, 0, (more - n) * size);
-	*cap = more;
+	memset((char *)base + n * size, 0, size);
 	return base;
 }
