@@ -21,6 +21,8 @@
 #include "base/buf.h"
 #include "base/strs.h"
 
+#define STARTS 11
+#define BUSY_MS 30 /* of CPU in 100 ms: it is still reading */
 #define MOVES 100
 #define TURN 25 /* moves down, then as many up */
 #define PATIENCE_MS 120000
@@ -108,30 +110,66 @@ static int leave_alone(struct run *r, double for_ms)
 	return updates;
 }
 
-static void measure_start(struct run *r, const char *text)
+static int by_value(const void *a, const void *b)
+{
+	const double *x = a, *y = b;
+
+	return (*x > *y) - (*x < *y);
+}
+
+static void start(struct run *r, char **argv)
+{
+	if (openpty(&r->fd, &r->slave, NULL, NULL,
+		    &(struct winsize){.ws_row = 40, .ws_col = 120}) ||
+		(r->pid = fork()) < 0) {
+		perror("terminal");
+		exit(1);
+	}
+	if (r->pid == 0) {
+		close(r->fd);
+		login_tty(r->slave);
+		setenv("TERM", "xterm-256color", 1);
+		execvp(argv[0], argv);
+		_exit(127);
+	}
+	if (clock_getcpuclockid(r->pid, &r->cpu))
+		give_up(r, "cannot read the program's CPU time");
+}
+
+static void stop(struct run *r)
+{
+	kill(r->pid, SIGKILL);
+	waitpid(r->pid, NULL, 0);
+	close(r->fd);
+	close(r->slave);
+	buf_finish(&r->out);
+}
+
+/* Start the program several times, and leave the last one running. */
+static void measure_start(struct run *r, const char *text, char **argv)
 {
 	const char *keys = getenv("KEYS");
-	double cpu;
+	double first[STARTS], cpu;
 
-	while (!memmem(buf_str(&r->out), r->out.len, text, strlen(text)))
-		if (!receive(r, PATIENCE_MS))
-			give_up(r, "the text never came");
-	printf(" %7.1f", ms(r->cpu));
+	for (int i = 0; i < STARTS; i++) {
+		if (i)
+			stop(r);
+		start(r, argv);
+		while (!memmem(buf_str(&r->out), r->out.len, text, strlen(text)))
+			if (!receive(r, PATIENCE_MS))
+				give_up(r, "the text never came");
+		first[i] = ms(r->cpu);
+	}
+	qsort(first, STARTS, sizeof *first, by_value);
+	printf(" %7.1f", first[STARTS / 2]);
 	if (keys && write(r->fd, keys, strlen(keys)) < 0)
 		give_up(r, "cannot send the keys");
 	do { /* it may go on reading */
 		cpu = ms(r->cpu);
 		leave_alone(r, 100);
 		await_sleep(r);
-	} while (ms(r->cpu) - cpu > 5);
+	} while (ms(r->cpu) - cpu > BUSY_MS);
 	printf(" %7.0f", ms(r->cpu));
-}
-
-static int by_value(const void *a, const void *b)
-{
-	const double *x = a, *y = b;
-
-	return (*x > *y) - (*x < *y);
 }
 
 static void measure_moves(struct run *r)
@@ -169,28 +207,12 @@ int main(int argc, char **argv)
 		fprintf(stderr, "usage: terminal TEXT SECONDS COMMAND...\n");
 		return 2;
 	}
-	if (openpty(&r.fd, &r.slave, NULL, NULL, &(struct winsize){.ws_row = 40, .ws_col = 120}) ||
-		(r.pid = fork()) < 0) {
-		perror("terminal");
-		return 1;
-	}
-	if (r.pid == 0) {
-		close(r.fd);
-		login_tty(r.slave);
-		setenv("TERM", "xterm-256color", 1);
-		execvp(argv[3], argv + 3);
-		_exit(127);
-	}
-	if (clock_getcpuclockid(r.pid, &r.cpu))
-		give_up(&r, "cannot read the program's CPU time");
-	measure_start(&r, argv[1]);
+	measure_start(&r, argv[1], argv + 3);
 	measure_moves(&r);
 	cpu = ms(r.cpu);
 	updates = leave_alone(&r, (double)seconds * 1000);
 	printf(" %7d %7.2f %7.1f\n", updates, (ms(r.cpu) - cpu) / 10 / (double)seconds,
 		(double)status(&r, "VmHWM:") / 1024);
-	kill(r.pid, SIGKILL);
-	waitpid(r.pid, NULL, 0);
-	buf_finish(&r.out);
+	stop(&r);
 	return 0;
 }
