@@ -5,7 +5,8 @@ about: >
   Finds containers of podman and docker that are unhealthy, keep restarting, ran out of memory or exited with an error,
   and those that should run but do not. A service that disappears is a warning for one day. It also says which
   containers are privileged or can use the docker or podman socket. Root's containers are checked, not those of other
-  users. The logs of other containers can be shown only if they go to the journal.
+  users. Agents, and operators on a host with sudo lines, get the log of a container only if the param containers lists
+  it or it goes to the journal.
 applies: {tags: [containers]}
 every: 60s
 verify: {within: 60s, stays: 30s}

@@ -1,10 +1,12 @@
 /*
  * Logs: run the read-only commands that check.yml lists under `logs:`, such as a unit's log. The
- * caller's item never reaches the host; it only selects among the commands and their lines.
+ * caller's item selects among the commands and their lines. It reaches the host only if an operator
+ * asks, and the host itself has reported that item.
  */
 #include "config.h"
 
 #include <ctype.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -28,7 +30,9 @@
 struct log_request {
 	struct req *r;
 	struct strs items;     /* what the request is about; empty = everything */
+	struct strs also;      /* those for which commands run, besides the entries of `each` */
 	bool shown[ITEMS_MAX]; /* an earlier command had lines about this item */
+	struct check logs;     /* a shallow copy; only its array of commands is owned */
 	size_t room;	       /* bytes for the lines of one part */
 };
 
@@ -73,6 +77,43 @@ static void add_problems(struct log_request *l, const char *host, const char *ch
 			add_item(l, f.items[i].name);
 	add_drifted(l, f.diff);
 	finding_finish(&f);
+}
+
+/* A host chooses the names of its items, so one must not pass for an option or a path. */
+static bool is_plain_name(const char *name)
+{
+	for (const char *s = name; *s; s++)
+		if (!isalnum((unsigned char)*s) && (s == name || !strchr("_.-@", *s)))
+			return false;
+	return true;
+}
+
+static bool is_reported(const struct req *r, const char *host, const char *check, const char *item)
+{
+	CLEANUP(finding_finish) struct finding f = {0};
+	struct err e;
+
+	if (reader_finding(r->core->reader, host, check, &f, &e))
+		return false;
+	for (size_t i = 0; i < f.item_count; i++)
+		if (str_eq(f.items[i].name, item))
+			return true;
+	return false;
+}
+
+/* For an operator, commands with `each` run for the items in question, even if the param does not
+ * list them. An agent gets only the logs that were opened to it by that param. */
+static void choose_commands(struct log_request *l, const struct host *h, const struct check *c)
+{
+	l->logs = *c->logs;
+	l->logs.commands =
+		xmemdup(c->logs->commands, c->logs->command_count * sizeof *c->logs->commands);
+	for (size_t i = 0; l->r->role == ROLE_OPERATOR && i < l->items.n; i++)
+		if (is_plain_name(l->items.v[i]) &&
+			is_reported(l->r, h->name, c->name, l->items.v[i]))
+			strs_add(&l->also, l->items.v[i]);
+	for (size_t i = 0; i < l->logs.command_count; i++)
+		l->logs.commands[i].also = &l->also;
 }
 
 /* ---- picking lines ---- */
@@ -190,7 +231,8 @@ static bool has_failed(const struct sample *s)
 }
 
 /* NULL if there is none. Caller frees. */
-static char *problem_of(const struct host *h, const struct sample *s, const struct strs *lines)
+static char *problem_of(const struct host *h, const struct check_command *cmd,
+	const struct sample *s, const struct strs *lines)
 {
 	if (s->status == SAMPLE_TIMEOUT)
 		return xstrdup("the command timed out");
@@ -198,6 +240,10 @@ static char *problem_of(const struct host *h, const struct sample *s, const stru
 		return xstrdup(s->note ? s->note : "the connection was lost");
 	if (!has_failed(s))
 		return s->truncated ? xstrdup("the output was too long; its end is missing") : NULL;
+	if (s->err && sudo_refused(s->err) && s->item)
+		return xasprintf("needs its sudo line: list %s in the param %s, then run `opsdeck "
+				 "host enrol %s`",
+			s->item, cmd->each, h->name);
 	if (s->err && sudo_refused(s->err))
 		return xasprintf("needs its sudo line: run `opsdeck host enrol %s`", h->name);
 	return lines->n ? xstrdup(lines->v[0]) : xasprintf("exit status %d", s->exit_status);
@@ -216,7 +262,7 @@ static struct doc *part_of(struct log_request *l, const struct host *h,
 
 	add_lines(&lines, s->out, s->out_len);
 	add_lines(&lines, s->err, s->err_len);
-	problem = problem_of(h, s, &lines);
+	problem = problem_of(h, cmd, s, &lines);
 	picked = pick(l, output, cmd, s);
 	if (!check_command_argv(&argv, cmd, h, s->item, NULL))
 		shell_quote_argv(&command, &argv);
@@ -271,6 +317,8 @@ static void on_done(void *arg)
 	CLEANUP_FREE struct log_request *l = arg;
 
 	strs_finish(&l->items);
+	strs_finish(&l->also);
+	free(l->logs.commands);
 }
 
 /*
@@ -304,8 +352,9 @@ int handle_logs(struct req *r, struct err *e)
 		add_item(l, item);
 	else
 		add_problems(l, host, check);
+	choose_commands(l, h, c);
 	batch_start(&(struct batch_spec){.core = core,
-		.items = batch_one(h, c->logs),
+		.items = batch_one(h, &l->logs),
 		.item_count = 1,
 		.unjudged = true,
 		.on_host = on_host,

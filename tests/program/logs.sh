@@ -23,7 +23,7 @@ logs:
   all: {argv: [/bin/cat, $tmp/journal], pick: ["{item}", "{stem}.service"]}
   other: {argv: [/bin/false], present: /nonexistent}
 facts: .failed.value
-items: '[.[] | {name: .} + crit("failed")]'
+items: '[(.[] | {name: .} + crit("failed")), {name: "ops/../private"} + ok("odd")]'
 END
 cat >fleet.yml <<END
 estate: logs
@@ -60,9 +60,20 @@ lacks "$out" "request 100."
 lacks "$out" started
 has "$("$opsdeck" logs a jobs gone)" "problem | "
 
-step="an item never reaches the host"
+step="an item that the host has not reported never reaches it"
 echo classified >"$tmp/private.out"
 lacks "$("$opsdeck" logs a jobs private)" classified
+
+step="an operator gets the own log of an item that the host has reported"
+echo "timer's own" >"$tmp/db.timer.out"
+has "$("$opsdeck" logs a jobs db.timer)" "timer's own"
+
+step="an agent does not"
+lacks "$("$src/tests/tools/mcp-call" logs '{"host": "a", "check": "jobs", "item": "db.timer"}' "$opsdeck" mcp)" "timer's own"
+
+step="a reported name cannot be a path"
+lacks "$("$opsdeck" logs a jobs ops/../private)" classified
+rm "$tmp/db.timer.out"
 
 step=refusals
 refused 4 "has no logs" "$opsdeck" logs a reachable

@@ -326,5 +326,8 @@ int check_command_items(
 
 	if (doc_kind(list) != DOC_NULL)
 		rc = add_items(out, cmd, h, list, e);
+	for (size_t i = 0; cmd->also && i < cmd->also->n; i++)
+		if (!strs_has(out, cmd->also->v[i]))
+			strs_add(out, cmd->also->v[i]);
 	return rc;
 }

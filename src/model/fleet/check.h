@@ -48,13 +48,14 @@ enum baseline_kind { BASELINE_NONE, BASELINE_LINES, BASELINE_TREE };
 
 struct check_command {
 	char *name;
-	struct strs argv;   /* "{param}" stands for a param of the host */
-	bool sudo;	    /* run with `sudo -n`, unless the login is root */
-	char *present;	    /* run only if this path exists; NULL = always */
-	char *script;	    /* text for /bin/sh, with argv as its arguments; or NULL */
-	char *each;	    /* run once for each item of this list param; or NULL */
-	const char *params; /* borrowed from its check */
-	bool optional;	    /* the finding is not unknown if this fails */
+	struct strs argv;	 /* "{param}" stands for a param of the host */
+	bool sudo;		 /* run with `sudo -n`, unless the login is root */
+	char *present;		 /* run only if this path exists; NULL = always */
+	char *script;		 /* text for /bin/sh, with argv as its arguments; or NULL */
+	char *each;		 /* run once for each item of this list param; or NULL */
+	const struct strs *also; /* more items for `each`; borrowed, or NULL */
+	const char *params;	 /* borrowed from its check */
+	bool optional;		 /* the finding is not unknown if this fails */
 	int64_t timeout_ms;
 	size_t cap; /* bytes to keep of stdout */
 	enum read_kind read;
