@@ -103,8 +103,8 @@ The worst state wins, and the summary joins the texts.
 
 *items*
 	jq: a list of {name, state, text}, for checks that judge many things of a kind. A
-	state other than ok counts like a rule. With told: true, the item repeats what a
-	rule says: the summary has only the rule, and a table only the item. Its other keys are the values of columns.
+	state other than ok counts like a rule. With told: true, the item repeats a rule or
+	a line of drift: the summary has only that, and a table only the item. Its other keys are the values of columns.
 
 *ok*
 	jq: the summary if there is no problem.
@@ -327,11 +327,15 @@ logs:
     pick: ["{item}", "{stem}.service"]
 ```
 
-The item that somebody asks about is never sent to the host. Instead, opsdeck keeps
+When somebody asks about an item, opsdeck keeps
 the lines that contain a word of *pick*, and the indented lines after them. {item} is
 the item's name, and {stem} is that name up to its last dot. With *each*, opsdeck
 keeps the output for the entry of that name. Each item is taken from the first
 command that has lines about it.
+
+An agent's item is never sent to the host. For an operator, a command with *each* also
+runs for an item that the param does not list, if the host has reported it and its name
+is a plain word. With sudo, that works only on a host with "sudo: all".
 
 # JQ
 

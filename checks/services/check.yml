@@ -93,6 +93,8 @@ facts: |
             and (.ActiveState == "active" or .ActiveState == "reloading"
                  or (.ActiveState != "inactive" and (.Id | IN($adopted[]))))) | .Id] | unique end),
      adopted: [.reference | list[].entry],
+     stopped: [select(.shown.status == "ran") | (.reference | list[] | select(.except | not) | .entry) as $unit
+       | select(any($shown[]; .Id == $unit and .ActiveState != "inactive") or ($unit | contains("*")) | not) | $unit],
      wanted: [$params.services | list[] | full as $name | {unit: $name,
        file: ([$shown[] | select(.Id == $name) | .UnitFileState] | first),
        is: ([if $name | IN($masked[]) then "masked" else empty end,
@@ -106,7 +108,7 @@ rules:
     state: unknown
     say: '"systemd is not running (\(.system))"'
 items: |
-  (.failed + .flapping) as $reported | .units as $units | .running as $running
+  (.failed + .flapping) as $reported | .units as $units | .running as $running | .stopped as $stopped
   | [(.failed[] | {name: .} + crit("failed")),
      (.flapping[] | {name: .} + crit("keeps crashing and restarting")),
      (.restarted[] | select(.at > $now - 600) | {name: .unit} + warn("crashed and was restarted several times")),
@@ -114,6 +116,7 @@ items: |
      (select(.services > 0) | .wanted[] | select(.unit | IN($reported[]) | not) | {name: .unit}
       + if .is | startswith("active") | not then crit("must run, but is \(.is)")
         elif .file == "disabled" then warn("running, but not enabled: it will not start at boot") else ok(.is) end)]
+  | . + [($stopped - map(.name))[:100][] | {name: ., state: "drift", text: "not running", told: true}]
   | . + [($running - map(.name))[:200][] | {name: .} + ok("running")]
   | map(. + $units[.name])
 ok: '"none of \(.services) services failed"'
@@ -135,6 +138,7 @@ baseline:
   follows:
     "unit enable *": "+{name}"
     "unit start *": "+{name}"
+    "unit restart *": "+{name}"
     "unit disable *": "-{name}"
     "unit stop *": "-{name}"
     "package install *": "+{name}*"

@@ -97,14 +97,20 @@ void summary_update(struct snapshot *s, int64_t now_ms)
 bool summary_exceeds_items(const struct finding *f)
 {
 	enum finding_state worst = FINDING_OK;
-	bool told = false;
+	bool tells_rule = false;
+	int told_lines = 0;
 	struct value v;
 
 	for (size_t i = 0; i < f->item_count; i++) {
-		worsen(&worst, f->items[i].state);
-		told = told || (f->rules_fired && f->items[i].state != FINDING_OK &&
-				       values_get(f->items[i].values, VALUE_TOLD, &v));
+		enum finding_state state = f->items[i].state;
+
+		worsen(&worst, state);
+		if (state == FINDING_OK || !values_get(f->items[i].values, VALUE_TOLD, &v))
+			continue;
+		told_lines += state == FINDING_DRIFT;
+		tells_rule = tells_rule || state != FINDING_DRIFT;
 	}
-	return !f->item_count || f->rules_fired > told || f->differs ||
+	return !f->item_count || f->rules_fired > tells_rule ||
+	       (f->differs && (!told_lines || told_lines != f->added + f->removed)) ||
 	       finding_state_rank(f->state) > finding_state_rank(worst);
 }

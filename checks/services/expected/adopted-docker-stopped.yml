@@ -8,3 +8,9 @@ diff:
   - "-docker.service"
   - "# 3 lines are the same"
 valid_until: "2026-12-02T08:00:00Z"
+items:
+  - {name: docker.service, state: drift, text: not running}
+  - {name: cron.service, state: ok, text: running}
+  - {name: nginx.service, state: ok, text: running}
+  - {name: anacron.service, state: ok, text: running}
+  - {name: dbus.service, state: ok, text: running}

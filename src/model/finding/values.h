@@ -13,7 +13,7 @@ struct buf;
 
 /* Items with the same text under this name are about the same thing. */
 #define VALUE_ID "id"
-/* An item with a value under this name repeats what a rule of its check says. */
+/* An item with a value under this name repeats a rule of its check, or a line of drift. */
 #define VALUE_TOLD "told"
 
 /* A number, a text, or both: 0.87 and "/srv". */
