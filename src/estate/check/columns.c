@@ -25,7 +25,7 @@ static bool is_reserved(const char *name)
 	for (size_t i = 0; i < sizeof words / sizeof *words; i++)
 		if (str_eq(words[i], name))
 			return true;
-	return false;
+	return str_ends(name, "_text"); /* exports add such columns */
 }
 
 static bool has_column(const struct check *c, const char *name)

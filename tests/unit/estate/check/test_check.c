@@ -217,6 +217,8 @@ static void names_every_mistake(void **state)
 			"c.yml:8:36: unit in column 1 is \"byts\": did you mean \"bytes\"?"},
 		{VALID "columns: [{name: a, help: h, position: 0}]\n",
 			"c.yml:8:40: position in column 1 must be a whole number"},
+		{VALID "columns: [{name: disk_text, help: h}]\n",
+			"c.yml:8:18: the name disk_text is taken"},
 		{VALID "columns: [{name: state, help: h}]\n",
 			"c.yml:8:18: the name state is taken"},
 		{VALID "columns: [{name: a, help: h}, {name: a, help: h}]\n",
