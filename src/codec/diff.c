@@ -358,6 +358,16 @@ int diff_from_doc(struct diff **out, const struct doc *d, struct err *e)
 	return 0;
 }
 
+void diff_make_absolute(struct diff *d)
+{
+	for (struct diff_line *l = d->lines; l && l < d->lines + d->line_count; l++) {
+		CLEANUP_FREE char *path = l->kind == DIFF_FILE ? xasprintf("/%s", l->text) : NULL;
+
+		if (path && *l->text != '/' && !str_starts(l->text, "refs: "))
+			str_set(&l->text, path);
+	}
+}
+
 void diff_unified(struct buf *out, const struct diff *d)
 {
 	static const char *const leads[DIFF_KIND_COUNT] = {

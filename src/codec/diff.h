@@ -57,6 +57,9 @@ void diff_append(struct diff *d, const struct diff *from);
 
 /* Keep only `context` unchanged lines around changes; notes count the omitted lines. */
 void diff_trim(struct diff *d, int context);
+/* Give the paths of a finding's diff their first slash, which references omit. A title such as
+ * "refs: ports" stays as it is. */
+void diff_make_absolute(struct diff *d);
 
 /* {"added":n,"removed":n,"lines":[{"kind":"added","old":0,"new":3,"text":"..."}]}
  * The caller frees the result of both. diff_from_doc fails with ERR_INPUT and sets *out to NULL. */

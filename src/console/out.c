@@ -248,6 +248,7 @@ void out_diff_doc(const struct doc *doc)
 		out_data("#", "%s", e.msg);
 		return;
 	}
+	diff_make_absolute(d);
 	for (size_t i = 0; i < d->line_count; i++)
 		if (out_is_styled())
 			put_diff_line(&d->lines[i]);

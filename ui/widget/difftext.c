@@ -317,15 +317,6 @@ void difftext_review(struct text *t, const struct review_line *from, size_t n, b
 	add_rows(t, lines, n, &how);
 }
 
-/* A reference has its files without the first slash. A list of lines has a title in that place. */
-static void name_as_on_host(struct diff_line *l)
-{
-	CLEANUP_FREE char *path = xasprintf("/%s", l->text);
-
-	if (*l->text != '/' && !str_starts(l->text, "refs: "))
-		str_set(&l->text, path);
-}
-
 struct diff *difftext_read(const struct finding *f)
 {
 	struct diff *diff;
@@ -338,9 +329,8 @@ struct diff *difftext_read(const struct finding *f)
 	if (diff_from_doc(&diff, d, &e) < 0)
 		diff = NULL;
 	doc_free(d);
-	for (size_t i = 0; diff && i < diff->line_count; i++)
-		if (diff->lines[i].kind == DIFF_FILE)
-			name_as_on_host(&diff->lines[i]);
+	if (diff)
+		diff_make_absolute(diff);
 	return diff;
 }
 
