@@ -37,7 +37,8 @@ struct graph_page {
 	size_t count;
 	struct plot_marks levels, events;
 	struct plot plot;
-	int64_t read_ms, fleet_seq; /* of the finding and the snapshot, when those were read */
+	int64_t read_ms;   /* of the finding, when its series were read */
+	char accepted[72]; /* the commit from which the limits were read */
 };
 
 /* ---- choosing a figure ---- */
@@ -155,12 +156,13 @@ static void refresh(struct app *a, void *state)
 {
 	struct graph_page *p = state;
 	const struct finding *f = app_finding(a, &p->about);
+	const char *accepted = a->snap->accepted ? a->snap->accepted : "none";
 
-	if (a->snap->fleet_seq != p->fleet_seq)
+	if (!str_eq(accepted, p->accepted))
 		read_levels(a, p);
 	if (!f || f->at_ms != p->read_ms)
 		read_series(a, p);
-	p->fleet_seq = a->snap->fleet_seq;
+	snprintf(p->accepted, sizeof p->accepted, "%s", accepted);
 	p->read_ms = f ? f->at_ms : 0;
 }
 
@@ -169,8 +171,7 @@ static void open_page(struct app *a, void *state, const struct subject *s)
 	struct graph_page *p = state;
 	const struct series *series;
 
-	*p = (struct graph_page){
-		.about = *s, .range = RANGE_DEFAULT, .read_ms = -1, .fleet_seq = -1};
+	*p = (struct graph_page){.about = *s, .range = RANGE_DEFAULT, .read_ms = -1};
 	refresh(a, p);
 	series = p->plot.series;
 	while (p->range && series && series->point_count &&
