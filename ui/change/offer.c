@@ -14,7 +14,6 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "estate/check/limits.h"
-#include "model/summary.h"
 #include "ui/app/dispatch.h"
 #include "ui/app/menu.h"
 #include "ui/app/selection.h"
@@ -91,13 +90,30 @@ static struct doc *fill(
 	return TAKE(step);
 }
 
+/* The item that a finding's own row stands for: its only one that is not ok; or NULL. */
+static const char *only_problem(const struct finding *f)
+{
+	const char *name = NULL;
+
+	for (size_t i = 0; f && i < f->item_count; i++) {
+		if (f->items[i].state == FINDING_OK)
+			continue;
+		if (name)
+			return NULL;
+		name = f->items[i].name;
+	}
+	return name;
+}
+
 /* The step of this pattern for a subject; NULL if it does not fit. Caller frees. */
 static struct doc *step_for(
 	struct app *a, const struct doc *pattern, const char *check, const struct subject *s)
 {
 	const struct finding *f = snapshot_finding(a->snap, s->host, check);
 
-	return f && (!s->item || str_eq(s->check, check)) ? fill(a, pattern, f, s->item) : NULL;
+	if (!f || (s->item && !str_eq(s->check, check)))
+		return NULL;
+	return fill(a, pattern, f, s->item || f != app_finding(a, s) ? s->item : only_problem(f));
 }
 
 /* The steps for all marked rows, or for the selected one; NULL unless it fits each. Caller frees.
@@ -154,22 +170,8 @@ static const char *key_of(const char *verb)
 	return "xyzwv";
 }
 
-/* True if the finding should be ok once the steps have brought their objects up. */
-static bool would_be_ok(const struct finding *f, const struct doc *steps)
-{
-	for (size_t i = 0; i < f->item_count; i++) {
-		bool mended = f->items[i].state == FINDING_OK;
-
-		for (size_t k = 0; k < doc_len(steps) && !mended; k++)
-			mended = str_eq(doc_get_str(doc_at(steps, k), "host", ""), f->host) &&
-				 str_eq(doc_str(doc_value(doc_at(steps, k), 0)), f->items[i].name);
-		if (!mended)
-			return false;
-	}
-	return !summary_exceeds_items(f);
-}
-
-/* Let the check verify the steps, on each host where nothing else keeps it from being ok. */
+/* A check that is ok must be so again after a restart. One that is not may have other reasons, and
+ * a failed verification would undo the start of a service. */
 static void add_verify(struct doc *proposal, const struct snapshot *s, const char *check)
 {
 	const struct doc *steps = doc_get(proposal, "steps");
@@ -177,12 +179,13 @@ static void add_verify(struct doc *proposal, const struct snapshot *s, const cha
 	CLEANUP(strs_finish) struct strs hosts = {0};
 	struct doc *entry, *entries;
 
-	if (!str_eq(verb, "restart") && !str_eq(verb, "start") && !str_eq(verb, "reload"))
+	if (!str_eq(verb, "restart") && !str_eq(verb, "reload"))
 		return;
 	for (size_t i = 0; i < doc_len(steps); i++) {
 		const char *host = doc_get_str(doc_at(steps, i), "host", "");
 
-		if (!strs_has(&hosts, host) && would_be_ok(snapshot_finding(s, host, check), steps))
+		if (!strs_has(&hosts, host) &&
+			snapshot_finding(s, host, check)->state == FINDING_OK)
 			strs_add(&hosts, host);
 	}
 	if (!hosts.n)
@@ -210,7 +213,7 @@ static void offer_steps(const struct call *c, const struct snap_check *check)
 		add_objects(&objects, steps);
 		title = xasprintf("%s %.160s", verb, buf_str(&objects));
 		doc_set_str(proposal, "title", title);
-		doc_set_str(proposal, "reason", "Chosen in the cockpit.");
+		doc_set_str(proposal, "reason", "(no reason yet)");
 		doc_set(proposal, "steps", steps);
 		add_verify(proposal, c->app->snap, check->name);
 		add_entry(c->app, key_of(verb), verb, buf_str(&objects), proposal);
@@ -278,9 +281,10 @@ static void on_choice(struct app *a, const char *value, const char *typed)
 
 /* ---- the key ---- */
 
-/* True if the selected row, or every marked one, has drift. */
+/* True if the selected row, or every marked one, has drift that no step of its check is for. */
 static bool restores(const struct call *c)
 {
+	const struct snap_check *check = snapshot_check(c->app->snap, c->narrowed.check);
 	struct list *l = app_has_marks(c->app) ? app_list(c->app) : NULL;
 
 	for (size_t i = 0; l && i < l->row_count; i++)
@@ -288,7 +292,8 @@ static bool restores(const struct call *c)
 			!call_has_drift(&(struct call){
 				.finding = app_finding(c->app, &list_at(l, i)->subject)}))
 			return false;
-	return l || (call_has_drift(c) && !c->subject.item);
+	return l || (call_has_drift(c) && !c->subject.item &&
+			    !(check && check->steps && only_problem(c->finding)));
 }
 
 /* A host has the steps of all its checks; so has a row of a table of hosts. */
