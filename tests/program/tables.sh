@@ -129,7 +129,9 @@ for _ in 1 2 3 4 5 6 7 8 9 10 11 12; do
 done
 huge=$(git commit-tree -p HEAD -m password=hunter2hunter2 "$tree")
 git update-ref HEAD "$(git commit-tree -p "$huge" -m back "HEAD^{tree}")"
-accept >/dev/null
+# A server that walked the whole tree would never answer again.
+prlimit --cpu=100 --pid "$("$opsdeck" server info --json | sed -n 's/.*"pid": *\([0-9]*\).*/\1/p')"
+accept >/dev/null || fail "the server did not survive"
 has "$(get timeline)" "password=[secret-"
 has "$(get timeline --filter fleet.yml)" "set queue_warn to 300 on a"
 
