@@ -104,7 +104,8 @@ The worst state wins, and the summary joins the texts.
 *items*
 	jq: a list of {name, state, text}, for checks that judge many things of a kind. A
 	state other than ok counts like a rule. With told: true, the item repeats a rule or
-	a line of drift: the summary has only that, and a table only the item. Its other keys are the values of columns.
+	a line of drift: the summary has only that, and a table only the item. Its other
+	keys are the values of columns.
 
 *ok*
 	jq: the summary if there is no problem.
@@ -158,7 +159,8 @@ Such a table has the host, the item's name, the columns, and the item's text.
 
 	*view* names one or more tables other than the check's. *position* orders the columns
 	of all checks; by default it is 10 for the first, 20 for the second, and so on. A
-	column that is named like a metric leads to its graph.
+	column that is named like a metric leads to its graph. In CSV and JSON, the text of a
+	value that also has a number is in the column NAME_text.
 
 	Items with the same *id* share a row, even if they come from different hosts or
 	checks. It has the worst state, and for each column the first value.
@@ -327,11 +329,10 @@ logs:
     pick: ["{item}", "{stem}.service"]
 ```
 
-When somebody asks about an item, opsdeck keeps
-the lines that contain a word of *pick*, and the indented lines after them. {item} is
-the item's name, and {stem} is that name up to its last dot. With *each*, opsdeck
-keeps the output for the entry of that name. Each item is taken from the first
-command that has lines about it.
+When somebody asks about an item, opsdeck keeps the lines that contain a word of
+*pick*, and the indented lines after them. {item} is the item's name, and {stem} is
+that name up to its last dot. With *each*, opsdeck keeps the output for the entry of
+that name. Each item is taken from the first command that has lines about it.
 
 An agent's item is never sent to the host. For an operator, a command with *each* also
 runs for an item that the param does not list, if the host has reported it and its name
