@@ -29,7 +29,7 @@ static size_t add_pair(struct text *t, const struct review *v, size_t i, int64_t
 {
 	const struct review_line *l = &v->lines[i];
 	size_t name = (size_t)(review_value(l) - l->text), used = 1;
-	bool is_finding = str_starts(l->text, "For:") || str_starts(l->text, "Already:");
+	bool is_finding = str_starts(l->text, "For\t") || str_starts(l->text, "Already\t");
 	CLEANUP_FREE char *local = is_finding && now_ms ? localize_times(l->text, now_ms) : NULL;
 	struct review_line shown = *l;
 
