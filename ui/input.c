@@ -24,9 +24,15 @@ static void type_into_prompt(struct app *a, int32_t key)
 	command_run(a, command);
 }
 
+static bool only_moves_cursor(struct app *a, enum action_id action)
+{
+	return (action == DO_UP || action == DO_DOWN) && app_list(a) && !app_list(a)->marks.anchor;
+}
+
 void input_key(struct app *a, int32_t key)
 {
 	struct open_page *top = app_top(a);
+	bool is_drawn = !a->dirty || a->cursor_only;
 	enum action_id action;
 
 	/* Esc and a letter that are read together look like Alt and that letter. */
@@ -62,6 +68,7 @@ void input_key(struct app *a, int32_t key)
 		top->class->key(a, top->state, key);
 	else if (top->class->field)
 		field_key(top->class->field(top->state), key);
+	a->cursor_only = is_drawn && only_moves_cursor(a, action);
 }
 
 void input_click(struct app *a, int x, int y)

@@ -400,7 +400,7 @@ static void fade_message(struct app *a, struct draw *d)
 	app_clear_message(a);
 }
 
-void screen_draw(struct app *a)
+static void draw_all(struct app *a)
 {
 	struct draw d = {.c = &a->now, .now_ms = app_now(a), .change_ms = INT64_MAX};
 	struct open_page *top = app_top(a);
@@ -410,7 +410,7 @@ void screen_draw(struct app *a)
 	fade_message(a, &d);
 	d.search = &top->search;
 	a->term->mouse = a->keymap.mouse;
-	a->dirty = false;
+	a->dirty = a->cursor_only = a->page_has_detail = false;
 	canvas_clear(&a->now);
 	if (a->now.w < SMALLEST_W || a->now.h < SMALLEST_H) {
 		draw_too_small(&a->now);
@@ -420,9 +420,28 @@ void screen_draw(struct app *a)
 		draw_header(a, &d);
 		draw_footer(a);
 	}
+	if (!a->spec->now_ms)
+		app_dirty_in(a, d.change_ms > AGE_LEAST_MS ? d.change_ms : AGE_LEAST_MS);
+}
+
+/* The most frequent key need not format every row again. False if more than the cursor and the
+ * footer has changed. */
+static bool draw_cursor(struct app *a)
+{
+	if (!a->cursor_only || a->page_has_detail || a->now.w < SMALLEST_W ||
+		a->now.h < SMALLEST_H || !list_move_highlight(app_list(a), &a->now))
+		return false;
+	a->dirty = a->cursor_only = false;
+	canvas_clear_rows(&a->now, a->now.h - 2);
+	draw_footer(a);
+	return true;
+}
+
+void screen_draw(struct app *a)
+{
+	if (!draw_cursor(a))
+		draw_all(a);
 	canvas_diff(&a->shown, &a->now, draw_run, a->term);
 	a->term->ops->flush(a->term, a->now.cursor_x, a->now.cursor_y);
 	canvas_copy(&a->shown, &a->now);
-	if (!a->spec->now_ms)
-		app_dirty_in(a, d.change_ms > AGE_LEAST_MS ? d.change_ms : AGE_LEAST_MS);
 }

@@ -21,6 +21,7 @@ int64_t app_now(const struct app *a)
 void app_dirty(struct app *a)
 {
 	a->dirty = true;
+	a->cursor_only = false;
 }
 
 static void on_dirty_due(void *arg)

@@ -77,6 +77,8 @@ struct app {
 	int64_t message_ms;
 
 	bool dirty, quit;
+	bool cursor_only;     /* since the last draw, only the cursor of a list has moved */
+	bool page_has_detail; /* in that draw, a part of the page was about the cursor's row */
 	struct loop_timer *dirty_timer;
 
 	/* Each of these is private to the module of its name. ui_new creates them. */

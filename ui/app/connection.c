@@ -181,7 +181,8 @@ void connection_join(struct app *a)
 
 	if (!a->spec->socket || c->client)
 		return;
-	a->dirty |= a->server.joining; /* the first screen said "connecting" */
+	if (a->server.joining) /* the first screen said "connecting" */
+		app_dirty(a);
 	a->server.joining = false;
 	if (client_open(&c->client, a->spec->socket, &e) == 0) {
 		on_connect(a);

@@ -35,7 +35,7 @@ void list_clear(struct list *l)
 		row_finish(&l->rows[i]);
 	table_finish(&l->table);
 	l->row_count = 0;
-	l->name_cells = 0;
+	l->name_cells = l->highlight = 0;
 	l->cells = (struct cell_widths){0};
 	l->measured = l->has_text = l->has_age = false;
 }
@@ -262,6 +262,33 @@ static int clock_width(const struct list *l, const struct draw *d)
 	return width;
 }
 
+/* Start after the sign, to save three colour changes per move. */
+static void set_background(const struct list *l, struct canvas *c, enum role_id role)
+{
+	canvas_background(c, l->area.x + 2, l->highlight, l->area.w - 2, role);
+}
+
+static void highlight_cursor(struct list *l, struct canvas *c)
+{
+	l->highlight = l->area.y + (int)(l->at - l->top);
+	set_background(l, c, AS_SELECTED);
+	canvas_park(c, l->highlight);
+}
+
+static bool shows_cursor(const struct list *l)
+{
+	return l->at >= l->top && l->at < l->top + (size_t)l->area.h;
+}
+
+bool list_move_highlight(struct list *l, struct canvas *c)
+{
+	if (!l->highlight || !shows_cursor(l))
+		return false;
+	set_background(l, c, AS_TEXT);
+	highlight_cursor(l, c);
+	return true;
+}
+
 void list_draw(struct list *l, struct draw *d, struct rect at, bool focus)
 {
 	bool is_table = l->wide && l->table.view && l->row_count && at.h > 1;
@@ -273,6 +300,7 @@ void list_draw(struct list *l, struct draw *d, struct rect at, bool focus)
 	at.h -= is_table;
 	l->height = at.h;
 	l->area = at;
+	l->highlight = 0;
 	if (at.w < 4 || at.h < 1)
 		return;
 	if (!l->row_count) {
@@ -284,7 +312,7 @@ void list_draw(struct list *l, struct draw *d, struct rect at, bool focus)
 	}
 	/* Scroll by half a page, so that most moves send two rows to the terminal instead of all.
 	 */
-	if (l->at < l->top || l->at >= l->top + (size_t)at.h)
+	if (!shows_cursor(l))
 		l->top = l->at > (size_t)at.h / 2 ? l->at - (size_t)at.h / 2 : 0;
 	if (l->top + (size_t)at.h > l->row_count)
 		l->top = l->row_count > (size_t)at.h ? l->row_count - (size_t)at.h : 0;
@@ -306,14 +334,9 @@ void list_draw(struct list *l, struct draw *d, struct rect at, bool focus)
 			draw_row(r, &w, d, at, cells.y);
 		if (marks_has(&l->marks, l->rows[i].key))
 			canvas_text(d->c, at.x, at.y + y, at.x + 1, AS_KEY, "▸");
-		if (i != l->at || !l->rows[i].key)
-			continue;
-		if (focus) {
-			/* Start after the sign, to save three colour changes per move. */
-			canvas_background(d->c, at.x + 2, at.y + y, at.w - 2, AS_SELECTED);
-			canvas_park(d->c, at.y + y);
-		}
 	}
+	if (focus && list_row(l))
+		highlight_cursor(l, d->c);
 }
 
 void list_draw_more(const struct list *l, struct canvas *c)

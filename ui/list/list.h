@@ -82,6 +82,7 @@ struct list {
 	size_t top;
 	int height;	  /* in the last draw */
 	struct rect area; /* of the last draw */
+	int highlight;	  /* the screen row of the cursor in it; 0: none */
 	struct order order;
 	struct sort_memo *sort_memo; /* for each host; see sort.c */
 	size_t sort_memo_count;
@@ -123,6 +124,8 @@ void list_move(struct list *l, long by);
 /* Move the cursor to the first or last row. */
 void list_to(struct list *l, bool last);
 void list_draw(struct list *l, struct draw *d, struct rect at, bool focus);
+/* Move the highlight of the last draw to the cursor. False if the list must be drawn again. */
+bool list_move_highlight(struct list *l, struct canvas *c);
 /* After list_draw, say on the lower edge of the frame how many rows are below it. */
 void list_draw_more(const struct list *l, struct canvas *c);
 /* Draw the frame for a list, with its filter, order and summary, and return what is inside. */

@@ -357,6 +357,7 @@ void detail_draw(struct app *a, struct text *t, struct draw *d, struct rect at, 
 	struct frame f = {.title = title};
 	struct rect inside;
 
+	a->page_has_detail = true;
 	if (r)
 		detail_title(&r->subject, title, sizeof title);
 	inside = frame_draw(d->c, at, &f);

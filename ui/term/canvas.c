@@ -93,14 +93,20 @@ void canvas_resize(struct canvas *c, int w, int h)
 	canvas_clear(c);
 }
 
-void canvas_clear(struct canvas *c)
+void canvas_clear_rows(struct canvas *c, int first)
 {
 	size_t w = (size_t)c->w;
+	struct cell *blank = c->cells + (size_t)first * w;
 
 	for (size_t x = 0; x < w; x++)
-		c->cells[x] = (struct cell){.cp = ' '};
-	for (size_t y = 1; y < (size_t)c->h; y++)
-		memcpy(c->cells + y * w, c->cells, w * sizeof *c->cells);
+		blank[x] = (struct cell){.cp = ' '};
+	for (size_t y = (size_t)first + 1; y < (size_t)c->h; y++)
+		memcpy(c->cells + y * w, blank, w * sizeof *blank);
+}
+
+void canvas_clear(struct canvas *c)
+{
+	canvas_clear_rows(c, 0);
 	c->cursor_x = c->cursor_y = -1;
 }
 

@@ -37,6 +37,8 @@ void canvas_finish(struct canvas *c);
 /* Change the size (at least 1x1) and clear the canvas. */
 void canvas_resize(struct canvas *c, int w, int h);
 void canvas_clear(struct canvas *c);
+/* Clear the rows from `first` on, which must exist. The cursor stays. */
+void canvas_clear_rows(struct canvas *c, int first);
 
 /* Draw text at (x, y), cut before column `limit`, and return the column after it. What lies outside
  * of the canvas is ignored. */
