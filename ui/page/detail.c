@@ -339,6 +339,22 @@ static void add_subject(struct app *a, struct text *t, struct draw *d, const str
 	}
 }
 
+/* For a row that is about nothing with details of its own: its words, which a list may cut. */
+static void add_row(struct text *t, struct draw *d, const struct row *r)
+{
+	const char *const parts[] = {r->name, r->text, r->right, r->status};
+	const char *last = "";
+
+	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
+		if (str_empty(parts[i]) || str_eq(parts[i], last))
+			continue;
+		text_column(t, 1, i ? AS_TEXT : AS_STRONG, parts[i]);
+		last = parts[i];
+	}
+	if (r->age_ms)
+		detail_age(t, d, "when", r->age_ms, "");
+}
+
 void detail_title(const struct subject *about, char *out, size_t size)
 {
 	const char *name = about->proposal ? about->proposal
@@ -365,5 +381,7 @@ void detail_draw(struct app *a, struct text *t, struct draw *d, struct rect at, 
 	t->wrap = inside.w - 1;
 	if (r)
 		add_subject(a, t, d, &r->subject);
+	if (r && !t->line_count)
+		add_row(t, d, r);
 	text_draw(t, d->c, inside);
 }
