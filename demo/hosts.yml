@@ -74,6 +74,8 @@ scenes:
       Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
     containers.ended.out: ""
     containers.journal.out: ""
+    containers.podman_logs.rc: absent
+    containers.docker_logs.rc: "0"
   web:
     updates.apt.out: |
       Inst base-files [13.8] (13.8+deb13u1 Debian:13.2/stable [amd64])
@@ -500,11 +502,11 @@ scenes:
                   sdf     ONLINE       0     0     0
       errors: No known data errors
   restart-loop:
-    containers.journal.out: |
-      2026-11-24T07:11:22+0000 jellyfin[812]: [INF] Main: starting
-      2026-11-24T07:11:24+0000 jellyfin[812]: [FTL] Main: the plugin in /config/plugins/subtitles needs version 10.10
-      2026-11-24T07:11:42+0000 jellyfin[812]: [INF] Main: starting
-      2026-11-24T07:11:44+0000 jellyfin[812]: [FTL] Main: the plugin in /config/plugins/subtitles needs version 10.10
+    containers.docker_logs@jellyfin.out: |
+      2026-11-24T07:11:22Z [INF] Main: starting
+      2026-11-24T07:11:24Z [FTL] Main: the plugin in /config/plugins/subtitles needs version 10.10
+      2026-11-24T07:11:42Z [INF] Main: starting
+      2026-11-24T07:11:44Z [FTL] Main: the plugin in /config/plugins/subtitles needs version 10.10
     containers.docker.out: |
       CONTAINER ID   IMAGE                         STATUS                          NAMES
       7e89d2a13077   jellyfin/jellyfin:latest      Restarting (1) 6 seconds ago    jellyfin

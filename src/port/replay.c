@@ -80,6 +80,11 @@ void replay_sample(struct sample *out, const char *folder, const char *check, co
 
 	found |= read_part(&err, folder, stem, "err");
 	found |= read_part(&status, folder, stem, "rc");
+	if (!found && item) {
+		CLEANUP_FREE char *any_item = file_stem(check, command, NULL);
+
+		found = read_part(&status, folder, any_item, "rc");
+	}
 	*out = (struct sample){.check = xstrdup(check),
 		.command = xstrdup(command),
 		.item = xstrdup(item),

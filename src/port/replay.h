@@ -4,7 +4,8 @@
  * A host's `replay` names a folder with CHECK.COMMAND.out, .err and .rc. The .rc file holds a
  * decimal exit status, "absent" or "timeout"; without it the status is 0. Samples of an `each:`
  * item are named CHECK.COMMAND@ITEM, with bytes other than a-z, A-Z, 0-9, '.', '_' and '-' written
- * as %XX. A file `unreachable` makes the host unreachable; its first line is the reason.
+ * as %XX; CHECK.COMMAND.rc answers for the items without a sample. A file `unreachable` makes the
+ * host unreachable; its first line is the reason.
  */
 #ifndef OPSDECK_PORT_REPLAY_H
 #define OPSDECK_PORT_REPLAY_H
