@@ -28,6 +28,9 @@ may file write /etc/motd
 may file write /srv/www/* owner=www-data mode=0644
 may unit reload nginx.service
 may package upgrade *
+inspect *
+inspect journal nginx.service
+inspect log /var/log/nginx/*error.log
 ```
 
 *may* _KIND VERB OBJECT_ [_NAME_=_VALUE_...]
@@ -44,8 +47,15 @@ may package upgrade *
 	The server may watch this file by its name, owner, mode and a keyed hash, even in
 	a folder that is closed to others.
 
+*inspect* _TOPIC_[,_TOPIC_...] [_PATTERN_...]
+	The agent may inspect these topics; see *opsdeck-mcp*(7). The topic \* stands for
+	all. The runner answers with the rights that every account has, or as root if a
+	pattern matches the name. Logs, journals and containers always need a pattern; for
+	the list of containers, and to see which process has a socket, that is \*. A file
+	that only root can read needs a *read* line instead.
+
 *never* _OBJECT_
-	No other line applies to this path, unit or package. Such a package is changed
+	No other line applies to this path, unit, container or package. Such a package is changed
 	only by a step that names it. A unit must be named under each of its aliases.
 
 In a verb, object or value, \* stands for any text, including slashes. There is no

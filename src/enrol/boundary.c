@@ -11,6 +11,8 @@
 #include "estate/runner/boundary.h"
 
 #define OFFERED_MAX 200 /* lines */
+#define JOURNAL "inspect journal"
+#define UNIT_LETTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_.-"
 #define CLUSTER_KEYS "/etc/pve/priv/authorized_keys"
 
 /* The enrolment cannot see which of these exist. A final * would also match all that is in a folder
@@ -23,7 +25,9 @@ static const char *const key_files[] = {"/root/.ssh/authorized_keys", "/root/.ss
 static bool may_offer(const char *line, const struct catalogue *c)
 {
 	static const char *const fixed[] = {"read /etc/sudoers", "read /etc/sudoers.d/*",
-		"may package refresh all", "may package upgrade *"};
+		"may package refresh all", "may package upgrade *",
+		"inspect container,container-log *", "inspect log /var/log/nginx/*error.log",
+		"inspect log /var/log/apache2/*error.log"};
 	bool known =
 		(str_starts(line, "may unit restart ") || str_starts(line, "may unit reload ")) &&
 		!strchr(line, '*');
@@ -51,6 +55,24 @@ static const char *line_for(const char *path)
 	return in_home ? "hash" : NULL;
 }
 
+/* Homes and /root stay closed. The journals share one line. */
+static void offer_inspections(struct buf *text, const struct enrol_host *h)
+{
+	buf_adds(text,
+		"inspect *\n"
+		"inspect folder,size / /etc* /home /media* /mnt* /opt* /srv* /tmp* /usr* /var*\n"
+		"inspect socket *\n"
+		"inspect journal kernel");
+	for (size_t i = 0; i < h->found_lines.n && i < OFFERED_MAX; i++) {
+		const char *line = h->found_lines.v[i], *unit = strrchr(line, ' ');
+
+		if (str_starts(line, JOURNAL " ") && unit == line + strlen(JOURNAL) &&
+			str_ends(unit, ".service") && !unit[strspn(unit, " " UNIT_LETTERS)])
+			buf_adds(text, unit);
+	}
+	buf_addc(text, '\n');
+}
+
 static char *offer(const struct enrol *en, const struct enrol_host *h)
 {
 	struct buf text = {0};
@@ -67,6 +89,7 @@ static char *offer(const struct enrol *en, const struct enrol_host *h)
 		if (line_for(h->found_watch.v[i]))
 			buf_addf(&text, "%s %s\n", line_for(h->found_watch.v[i]),
 				h->found_watch.v[i]);
+	offer_inspections(&text, h);
 	return buf_take(&text);
 }
 

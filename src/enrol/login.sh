@@ -12,6 +12,8 @@ command -v apt-get >/dev/null && printf 'opsdeck:line may package %s\n' 'refresh
 systemctl list-units --type=service --state=running,failed --plain --full --no-legend 2>/dev/null |
 	while read -r unit _; do
 		case $unit in systemd-* | dbus* | *getty* | *@* | run-* | opsdeck*) continue ;; esac
+		# People type passwords as user names, and cron logs whole command lines.
+		case $unit in ssh* | dropbear* | cron* | atd.*) ;; *) echo "opsdeck:line inspect journal $unit" ;; esac
 		# A unit that starts containers can be as good as root, whatever its name.
 		case $(systemctl show -- "$unit" | grep '^Exec') in
 		*docker* | *podman* | *containerd* | *nerdctl* | *crio* | *k3s* | *kubelet* | *lx[cd]* | *incus* | *nspawn*) continue ;;
@@ -20,6 +22,10 @@ systemctl list-units --type=service --state=running,failed --plain --full --no-l
 		[ "$(systemctl show --value -p CanReload -- "$unit")" != yes ] ||
 			echo "opsdeck:line may unit reload $unit"
 	done
+{ command -v docker || command -v podman; } >/dev/null && echo 'opsdeck:line inspect container,container-log *'
+for server in nginx apache2; do
+	[ ! -d /var/log/$server ] || echo "opsdeck:line inspect log /var/log/$server/*error.log"
+done
 # The configuration of what is there, without folders of keys, and without files that change by themselves.
 for path in /etc/ssh/sshd_config /etc/ssh/sshd_config.d /etc/fstab /etc/nftables.conf /etc/network/interfaces \
 	/etc/nginx/nginx.conf /etc/nginx/conf.d /etc/nginx/sites-available /etc/nginx/sites-enabled /etc/caddy/Caddyfile \

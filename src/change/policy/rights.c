@@ -16,7 +16,7 @@ struct rights {
 	struct decide_input in;
 	const struct host *h;
 	struct strs steps[ACTION_COUNT];
-	struct strs automatic, reads, rules;
+	struct strs automatic, reads, inspections, rules;
 };
 
 static enum action judge_alone(const struct rights *r, struct step s, char *object)
@@ -74,6 +74,18 @@ static void add_steps(struct rights *r, const struct strs *words)
 	}
 }
 
+static void add_inspections(struct rights *r, const struct strs *words)
+{
+	CLEANUP_FREE char *patterns =
+		strs_join(&(struct strs){.v = words->v + 2, .n = words->n - 2}, " ");
+
+	if (*patterns)
+		strs_addf(&r->inspections, "inspect as root: %s %s", words->v[1], patterns);
+	else
+		strs_addf(&r->inspections, "inspect what every account can see%s%s",
+			*words->v[1] == '*' ? "" : ": ", *words->v[1] == '*' ? "" : words->v[1]);
+}
+
 static void add_boundary(struct rights *r)
 {
 	CLEANUP_FREE char *text = boundary_text(r->h);
@@ -88,6 +100,8 @@ static void add_boundary(struct rights *r)
 			add_steps(r, &words);
 		else if (words.n == 2 && str_eq(words.v[0], "read"))
 			strs_add(&r->reads, words.v[1]);
+		else if (words.n >= 2 && str_eq(words.v[0], "inspect"))
+			add_inspections(r, &words);
 		else if (words.n == 2 && str_eq(words.v[0], "never"))
 			strs_addf(&r->rules, "no line above applies to %s", words.v[1]);
 	}
@@ -185,6 +199,8 @@ struct doc *decide_rights(const struct decide_input *in, const struct host *h)
 	add_section(sections, "At present, nothing is applied", &text);
 	strs_add(&text, "read findings, logs of checks, references, runbooks and notes");
 	strs_add(&text, "run the checks again, and propose changes");
+	strs_copy(&text, &r.inspections);
+	strs_finish(&r.inspections);
 	add_section(sections, "Without asking, the agent may", &text);
 	for (enum action a = 0; a < ACTION_COUNT; a++)
 		add_section(sections, titles[a], &r.steps[a]);

@@ -9,6 +9,7 @@
 #include "base/mem.h"
 #include "estate/runner/runner.h"
 #include "model/fleet/as_root.h"
+#include "model/fleet/inspect_topic.h"
 
 #define BOUNDARY_MAX ((size_t)32 << 10)
 
@@ -77,6 +78,34 @@ static int check_may(const struct strs *w, const struct catalogue *c, struct err
 	return check_value(&k->object, w->v[WORD_OBJECT], e);
 }
 
+/* `w` is "inspect TOPIC,TOPIC... [PATTERN...]". */
+static int check_inspect(const struct strs *w, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+	CLEANUP_FREE char *all = inspect_topic_names();
+
+	if (str_eq(w->v[1], "*"))
+		return w->n == 2 ? 0
+				 : err_set(e, ERR_INPUT,
+					   "name the topics that these patterns are for");
+	strs_split(&names, w->v[1], ',');
+	for (size_t i = 0; i < names.n; i++) {
+		const struct inspect_topic *t = inspect_topic_find(names.v[i]);
+
+		if (!t)
+			return err_set(e, ERR_INPUT, "there is no topic \"%.64s\": use %s",
+				names.v[i], all);
+		if (w->n > 2 && str_eq(t->name, "file"))
+			return err_set(
+				e, ERR_INPUT, "the topic file takes no pattern: write `read PATH`");
+		for (size_t k = 2; k < w->n && str_eq(t->object, "PATH"); k++)
+			if (*w->v[k] != '/')
+				return err_set(e, ERR_INPUT, "the patterns of %s must begin with /",
+					t->name);
+	}
+	return 0;
+}
+
 static int check_line(const char *line, const struct catalogue *c, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs w = {0};
@@ -91,13 +120,15 @@ static int check_line(const char *line, const struct catalogue *c, struct err *e
 				"the only wildcard");
 	if (str_eq(w.v[WORD_MAY], "may") && w.n >= WORD_PARAMS)
 		return check_may(&w, c, e);
+	if (str_eq(w.v[0], "inspect") && w.n >= 2)
+		return check_inspect(&w, e);
 	if (w.n == 2 &&
 		(str_eq(w.v[0], "never") ||
 			((str_eq(w.v[0], "read") || str_eq(w.v[0], "hash")) && *w.v[1] == '/')))
 		return 0;
 	return err_set(e, ERR_INPUT,
-		"a line is `may KIND VERB OBJECT [NAME=VALUE...]`, `read /PATH`, `hash /PATH` or "
-		"`never OBJECT`");
+		"a line is `may KIND VERB OBJECT [NAME=VALUE...]`, `read /PATH`, `hash /PATH`, "
+		"`inspect TOPIC [PATTERN...]` or `never OBJECT`");
 }
 
 int boundary_check(
@@ -166,7 +197,9 @@ char *boundary_text(const struct host *h)
 
 	if (!host_is_own_account(h) || !dir || strpbrk(dir, " \t*?[\\"))
 		return xstrdup(text);
-	return xasprintf("%s\nread %s/*\nmay file * %s/* owner=* group=* mode=*\n", text, dir, dir);
+	return xasprintf("%s\nread %s/*\nmay file * %s/* owner=* group=* mode=*\n"
+			 "inspect *\ninspect folder,size %s %s/*\n",
+		text, dir, dir, dir, dir);
 }
 
 /* Add NAME=ITEM for each item of the list, so that a * cannot match its commas. */

@@ -3,7 +3,8 @@
 # opsdeck-host, the runner: makes opsdeck's changes on this host, and undoes them if they fail.
 # `opsdeck host enrol` installs it. Nothing runs between two changes. See opsdeck-runner(7).
 #
-#   opsdeck-host look                      say what some steps would change, or list the watched files
+#   opsdeck-host look                      say what some steps would change, list the watched files,
+#                                          or answer an agent
 #   opsdeck-host apply                     start, follow, keep or undo a job
 #   opsdeck-host permit HASH SECONDS HOST  let the job with this SHA-256 leave the boundary, once
 #   opsdeck-host boot                      after a boot, start the timers of unconfirmed jobs again
@@ -970,6 +971,11 @@ serve() {
 	[ "$request" != hello ] || return 0
 	case $1:$request in
 	look:look | look:watch)
+		"$request"
+		return
+		;;
+	look:inspect | look:ask)
+		. "$lib/inspect.sh"
 		"$request"
 		return
 		;;

@@ -20,6 +20,10 @@ static const char watch_functions[] =
 #include "estate/runner/watch.sh.inc"
 	;
 
+static const char inspect_functions[] =
+#include "estate/runner/inspect.sh.inc"
+	;
+
 static const char watch_alone[] =
 #include "estate/runner/watch_alone.sh.inc"
 	;
@@ -47,6 +51,7 @@ static void add_shared_files(struct strmap *out, const struct catalogue *c)
 {
 	strmap_set(out, path_base(RUNNER), runner);
 	strmap_set(out, "watch.sh", watch_functions);
+	strmap_set(out, "inspect.sh", inspect_functions);
 	for (size_t i = 0; i < c->kind_count; i++) {
 		CLEANUP_FREE char *path = path_join("steps", c->kinds[i].name);
 

@@ -1,0 +1,345 @@
+#!/bin/sh
+# embed: verbatim
+# Defines inspect and ask, with which the runner answers an agent. The runner reads this file.
+#
+# The request of inspect is one line, "TOPIC [OBJECT]". That of ask is a command for the shell. The
+# answer has these lines:
+#
+#   path BASE64   the object's real path
+#   public        every account can read that file
+#   data BASE64   the answer itself
+#
+# Secrets are left out where that is possible: processes have no arguments, units no descriptions,
+# and containers only the names of their variables.
+# shellcheck disable=SC2046,SC2086,SC2154,SC2254,SC2016,SC2030,SC2031
+answer_max_bytes=262144
+answer_seconds=30
+asker=65531
+
+# has_topic [OBJECT]: true if an `inspect` line names the topic, with a pattern for the object.
+has_topic() {
+	while read -r word topics its_patterns || [ -n "$word" ]; do
+		case $word,$topics, in
+		inspect,\*,) [ $# = 1 ] || return 0 ;;
+		inspect*,"$topic",*) [ "$word" = inspect ] && { [ $# = 0 ] || among "$its_patterns" "$1"; } && return 0 ;;
+		esac
+	done <"$lib/boundary"
+	return 1
+}
+
+lacks_line() {
+	refuse "the boundary lacks the line \`inspect $topic${1:+ $1}\`"
+}
+
+# Refuse unless a pattern opens the object.
+need_pattern() {
+	has_topic "$1" || lacks_line "$1"
+}
+
+# Run a command as root if a pattern opens the object, and otherwise with the rights of every account.
+with_rights() {
+	set -- timeout $answer_seconds "$@"
+	if has_topic "${object:-all}"; then "$@"; else as_anybody "$@"; fi
+}
+
+# Print standard input as the answer.
+answer() {
+	printf 'data %s\n' "$(head -c $((answer_max_bytes + 1)) | encode)"
+}
+
+need_name() {
+	case $object in
+	'') refuse "$topic needs a name" ;;
+	[!A-Za-z0-9_]* | *[!A-Za-z0-9_.@:+-]*) refuse "that is no valid name" ;;
+	esac
+}
+
+# ---- paths
+
+# Follow the links that every account can follow, and set $source to a path that follows none.
+resolve() {
+	case $object/ in
+	[!/]* | /) refuse "$topic needs an absolute path" ;;
+	*/../* | */./* | ?*//*) refuse "the path must not have an empty part, . or .." ;;
+	esac
+	object=$(as_anybody readlink -f "$object" 2>/dev/null || printf %s "$object")
+	case $object/ in
+	*[[:cntrl:]]*) refuse "the path has a control character" ;;
+	/proc/* | /sys/*) refuse "the files of the kernel are not shown" ;;
+	esac
+	! is_barred "$object" || refuse "the boundary bars it"
+	check_link_limit
+	source=$no_links/root$object
+	case $(as_anybody stat -f -c %T "$source" 2>/dev/null) in
+	proc | sysfs) refuse "the files of the kernel are not shown" ;;
+	esac
+	printf 'path %s\n' "$(printf %s "$object" | encode)"
+}
+
+# True if every account can read the object. With -C, only the modes can tell.
+is_public() {
+	if [ -z "$folder" ]; then
+		as_nobody test -r "$source"
+		return
+	fi
+	has_mode "$object" 4 || return 1
+	above=${object%/*}
+	while [ -n "$above" ]; do
+		has_mode "$above" 1 || return 1
+		above=${above%/*}
+	done
+}
+
+has_mode() {
+	[ $((0$(stat -c %a "$1" 2>/dev/null) & $2)) != 0 ]
+}
+
+# Open the object as descriptor 3, with our own rights. Opening a pipe would wait for its writer.
+hold_file() {
+	{ [ -f "$source" ] && open_file "$object" && [ -f /proc/self/fd/3 ]; } ||
+		refuse "there is no plain file of that name, or a link leads to it"
+	[ "$(stat -Lc %h /proc/self/fd/3)" = 1 ] || refuse "it has a second name (a hard link)"
+}
+
+topic_file() {
+	resolve
+	if is_public; then
+		as_anybody test -f "$source" || refuse "it is not a plain file: inspect it as a folder"
+		data=$(as_anybody timeout $answer_seconds head -c $((answer_max_bytes + 1)) "$source" | encode)
+		echo public
+	elif may_read "$object"; then
+		hold_file
+		data=$(head -c $((answer_max_bytes + 1)) <&3 | encode)
+		[ -z "$folder" ] || ! has_mode "$object" 4 || echo public
+	elif [ -z "$folder" ] && as_nobody test -x "${object%/*}/" && ! as_nobody test -e "$object"; then
+		refuse "there is no such file"
+	else
+		refuse "it is missing or closed to others, and the boundary lacks the line \`read $object\`"
+	fi
+	! is_sealed "$(printf %s "$data" | base64 -d | name_content)" || refuse "it has a named secret"
+	printf 'data %s\n' "$data"
+}
+
+topic_log() {
+	resolve
+	need_pattern "$object"
+	hold_file
+	tail -c $answer_max_bytes <&3 | answer
+}
+
+check_folder() {
+	[ "$object" = / ] || object=${object%/}
+	resolve
+	! is_barred "${object%/}/-" || refuse "the boundary bars it"
+	has_topic "$object" || is_public ||
+		refuse "it is missing or closed to others, and the boundary lacks the line \`inspect $topic $object\`"
+	with_rights test -d "$source" || refuse "there is no folder of that name, or a link leads to it"
+}
+
+topic_folder() {
+	check_folder
+	with_rights sh -c 'cd -P "$1" && { ls -lAq --time-style=long-iso 2>/dev/null || ls -lA; }' sh "$source" 2>&1 | answer
+}
+
+# may_name PATH: true if a path that du has found can be shown.
+may_name() {
+	! is_barred "$1" && { [ -z "$privileged" ] || has_topic "$1"; }
+}
+
+list_largest() {
+	with_rights sh -c 'cd -P "$1" && exec nice du -xak .' sh "$source" 2>/dev/null | sort -rn | head -n 300 |
+		while read -r kib path; do
+			path=${object%/}${path#.}
+			! may_name "${path:-/}" || printf '%10s %s\n' "$kib" "${path:-/}"
+		done | head -n 40
+}
+
+# A file that was removed keeps its space for as long as a process has it open.
+list_deleted() {
+	device=$(stat -c %d "$source")
+	set +f
+	find /proc/[0-9]*/fd -type l -lname '* (deleted)' -exec stat -Lc '%d %b %n' {} + 2>/dev/null |
+		sort -rnk 2 | while read -r its_device blocks link; do
+		{ [ "$its_device" = "$device" ] && [ "$blocks" -ge 2048 ]; } || continue
+		path=$(set -f && readlink "$link")
+		(set -f && may_name "$path") || path='a file (deleted)'
+		printf '%10s %s, open in %s\n' $((blocks / 2)) "$path" "$(cut -d ' ' -f 1,2 "${link%/fd/*}/stat")"
+	done | head -n 10
+}
+
+topic_size() {
+	check_folder
+	privileged=
+	! has_topic "$object" || privileged=yes
+	[ -z "$folder" ] || need_pattern "$object"
+	read_clock
+	began=$now
+	{
+		with_rights df -Ph "$object"
+		with_rights df -Pi "$object"
+		echo "The largest folders and files on this file system, in KiB:"
+		list_largest
+		read_clock
+		[ $((now - began)) -lt $((answer_seconds * 100)) ] || echo "Counting took too long, so this is only a part."
+		[ -n "$privileged" ] || echo "Closed folders are not counted: the boundary lacks \`inspect size $object\`."
+		[ -z "$privileged" ] || list_deleted
+	} 2>/dev/null | answer
+}
+
+# ---- units
+
+need_unit() {
+	need_name
+	case $object in
+	*.service | *.timer | *.socket | *.mount | *.path | *.target | kernel) ;;
+	*) object=$object.service ;;
+	esac
+	! is_barred "$object" || refuse "the boundary bars it"
+}
+
+topic_unit() {
+	[ -d /run/systemd/system ] || refuse "this host has no systemd"
+	if [ -z "$object" ]; then
+		systemctl list-units --all --type=service,timer,socket --plain --full --no-legend |
+			awk '$2 != "not-found" && !($3 != "failed" && $1 ~ /^(systemd-|initrd-|modprobe@)/) { print $1, $3, $4 }' | answer
+		return
+	fi
+	need_unit
+	systemctl show -p Names,LoadState,ActiveState,SubState,Result,UnitFileState,FragmentPath,DropInPaths \
+		-p EnvironmentFiles,User,MainPID,NRestarts,ExecMainStatus,StateChangeTimestamp,Triggers,TriggeredBy \
+		-p LastTriggerUSec,NextElapseUSecRealtime,Listen -- "$object" | grep -v '=$' | answer
+}
+
+topic_journal() {
+	need_unit
+	need_pattern "$object"
+	command -v journalctl >/dev/null || refuse "this host has no journal: inspect a log"
+	if [ "$object" = kernel ]; then set -- -k; else set -- -u "$object"; fi
+	with_rights journalctl -q --no-pager --no-hostname -o short-iso -n 2000 "$@" 2>&1 | tail -c $answer_max_bytes | answer
+}
+
+# ---- containers
+
+# Set $engine to the one that has the container. An id is refused, or it would get around `never`.
+find_container() {
+	need_name
+	need_pattern "$object"
+	for engine in docker podman; do
+		case $(with_rights $engine container inspect -f '{{.Name}}' "$object" 2>/dev/null) in
+		"$object" | "/$object") return ;;
+		esac
+	done
+	refuse "there is no container of that name"
+}
+
+list_containers() {
+	need_pattern '*'
+	for engine in docker podman; do
+		timeout $answer_seconds $engine ps -a --format '{{.Names}}  {{.Image}}  {{.Status}}  {{.Ports}}' 2>/dev/null
+	done | awk '!seen[$1]++' | answer
+}
+
+topic_container() {
+	if [ -z "$object" ]; then
+		list_containers
+		return
+	fi
+	find_container
+	with_rights $engine container inspect -f 'image {{.Config.Image}}
+state {{.State.Status}}, exit status {{.State.ExitCode}}, out of memory {{.State.OOMKilled}}, restarts {{.RestartCount}}
+started {{.State.StartedAt}}
+restart policy {{.HostConfig.RestartPolicy.Name}}
+user {{.Config.User}}
+privileged {{.HostConfig.Privileged}}
+capabilities added {{.HostConfig.CapAdd}}, dropped {{.HostConfig.CapDrop}}
+network {{.HostConfig.NetworkMode}}
+ports {{json .NetworkSettings.Ports}}
+compose files {{index .Config.Labels "com.docker.compose.project.config_files"}}
+{{range .Mounts}}mount {{.Source}} on {{.Destination}}, writable {{.RW}}
+{{end}}variables{{range .Config.Env}} {{index (split . "=") 0}}{{end}}' "$object" 2>&1 | answer
+}
+
+topic_container_log() {
+	find_container
+	with_rights $engine logs --timestamps --tail 2000 "$object" 2>&1 | tail -c $answer_max_bytes | answer
+}
+
+# ---- the rest
+
+topic_process() {
+	{
+		echo "load $(cat /proc/loadavg)"
+		free -m
+		# Without the kernel's threads and our own session.
+		{
+			with_rights ps -N -s $(ps -o sid= -p $$) -o pid,ppid,rss,user:16,pcpu,etime,stat,comm --sort -rss ||
+				with_rights ps -o pid,ppid,rss,user,comm
+		} | awk '$3 != 0'
+	} 2>/dev/null | answer
+}
+
+topic_socket() {
+	{ with_rights ss -lnptux || with_rights netstat -lnptux; } 2>/dev/null | tr -s ' ' | answer
+}
+
+topic_account() {
+	if [ -n "$object" ]; then
+		need_name
+		id "$object" >/dev/null 2>&1 || refuse "there is no such account"
+		{ id "$object" && getent passwd "$object" | cut -d : -f 1,3,4,6,7; } 2>/dev/null | answer
+		return
+	fi
+	{
+		echo "accounts (name:uid:gid:home:shell)"
+		cut -d : -f 1,3,4,6,7 /etc/passwd
+		echo "groups with members (name:gid:members)"
+		cut -d : -f 1,3,4 /etc/group | grep -v ':$'
+	} | answer
+}
+
+topic_package() {
+	if [ -n "$object" ] && command -v apt-cache >/dev/null; then
+		need_name
+		as_anybody timeout $answer_seconds apt-cache policy "$object" 2>&1 | answer
+		return
+	fi
+	{ dpkg-query -W -f '${db:Status-Abbrev}${Package} ${Version}\n' || rpm -qa || apk info -v; } 2>/dev/null | answer
+}
+
+inspect() {
+	read -r topic object
+	case $topic in
+	file | folder | size | log | unit | journal | container | container-log | process | socket | account | package) ;;
+	*) refuse "invalid topic" ;;
+	esac
+	case $object in
+	*[[:cntrl:]]*) refuse "the name has a control character" ;;
+	esac
+	echo "boundary $(sum <"$lib/boundary")"
+	has_topic || lacks_line
+	! is_barred "$object" || refuse "the boundary bars it"
+	"topic_$(echo "$topic" | tr - _)" </dev/null
+}
+
+# ---- a question
+
+# as_asker COMMAND...: run it without groups, home, or a way to gain rights. The id is not that of
+# as_nobody, whose processes it could otherwise alter.
+as_asker() {
+	env -i PATH="$PATH" LC_ALL=C HOME=/nonexistent setpriv --reuid $asker --regid $asker --clear-groups \
+		--no-new-privs --inh-caps -all --bounding-set -all "$@"
+}
+
+# This gives the read key nothing that its own account lacks, so no boundary line is needed.
+ask() {
+	[ -z "$folder" ] || refuse "this server has no account without rights: see \`opsdeck setup\`"
+	as_asker true 2>/dev/null || refuse "this host lacks the setpriv of util-linux"
+	command=$(cat)
+	{
+		as_asker setsid -w timeout -k 1 $answer_seconds sh -c "$command" 2>&1
+		status=$?
+		as_asker sh -c 'kill -KILL -1' 2>/dev/null
+		[ $status != 124 ] || echo "(it took more than $answer_seconds seconds)"
+		[ $status = 0 ] || echo "(exit status $status)"
+	} </dev/null | answer
+}
