@@ -34,6 +34,12 @@ server as well.
 *logs*
 	The logs behind a finding.
 
+*inspect*
+	Look at hosts as they are now; see INSPECTING.
+
+*question*
+	Ask the operator for what cannot be inspected; see QUESTIONS.
+
 *read*, *grep*
 	The accepted references, runbooks, notes, _check.yml_ files, _AGENTS.md_,
 	_README.md_ and opsdeck's settings in the ops repo. Secrets are replaced, and the
@@ -51,6 +57,67 @@ server as well.
 	for the outcome.
 
 An answer has at most 8 KiB. Its last line says how to get the rest.
+
+# INSPECTING
+
+*inspect* takes hosts or groups (at most 100 hosts), a topic, and for most topics a name.
+Hosts with equal answers share them. *match* keeps the lines with a text, after secrets
+have been replaced. The *inspect* lines of a host's boundary say what is allowed; see
+*opsdeck-runner*(7). Each call is in the audit log, and nothing else is stored.
+
+*file* _PATH_
+	The text of an open file, up to 256 KiB. Links are followed to the real path, which
+	then counts. The files in _/proc_ and _/sys_ are never shown.
+
+*folder* _PATH_
+	Its entries, with modes, owners, sizes and times.
+
+*size* _PATH_
+	The free space and inodes of its file system, the largest folders and files below it,
+	and removed files that a process still has open. Counting stops after 30 seconds.
+
+*log* _PATH_, *journal* _UNIT_, *container-log* _NAME_
+	The last 60 lines, or the last 60 that match among the last 256 KiB and at most 2000
+	entries of a journal or container. The unit "kernel" has the kernel's messages.
+
+*unit* [_UNIT_]
+	The states of the services, timers and sockets, except systemd's own unless they have
+	failed; or the state and files of one.
+
+*container* [_NAME_]
+	All containers; or the image, privileges, ports, mounts and variables of one, without
+	their values.
+
+*process*, *socket*
+	Load, memory and processes, without their arguments; the sockets that listen.
+
+*account* [_USER_], *package* [_NAME_]
+	Accounts and groups; installed packages, or the versions of one.
+
+# QUESTIONS
+
+A question waits among the proposals, and you review it like one. It changes nothing,
+needs no reason from you, and ends as "answered" without a commit. It asks for one of
+these:
+
+*command*
+	You see the command and approve it. It then runs for at most 30 seconds, under an
+	account without groups, home or a way to become root. It can read what every account
+	can, write to _/tmp_, and use the network. The host needs the setpriv of util-linux.
+
+*file*
+	The text of a private file that the server may read. Env files, *secret_files* and
+	files with a named secret are never shown.
+
+*output*
+	What the commands of a proposal have printed. Until then, only operators can read it.
+	The same holds for your own kinds of step, and for a package step that fails, in a job
+	that writes a new or private file.
+
+You then read the answer, with the secrets that were recognised replaced, and release or
+reject it. Viewers can read what you release. The agent hears it from *proposals*.
+
+One login can have five questions waiting, and ask 30 in an hour.
 
 # WHO IS SPEAKING
 

@@ -64,6 +64,9 @@ most 1h. To add a kind, see *opsdeck-step*(5).
 
 @KINDS@
 
+What a command prints may hold secrets, so it goes into neither the store nor git.
+Operators see it in the cockpit, and with *opsdeck proposal output*.
+
 A step with the key *reference* has no host. It writes this file of the ops repo, with
 *content* or *content_base64*, or removes it, with *do*: remove. An agent cannot
 replace a file that it may not read.
@@ -278,6 +281,9 @@ outdated
 
 rejected, withdrawn, expired
 	It has ended without a change.
+
+answered
+	It was a question, and its answer is released; see *opsdeck-mcp*(7).
 
 approved, applying, applied, wave-done, verified, failed
 	It is running.

@@ -39,11 +39,14 @@ enum request_flag {
 	X(CANCEL, "cancel", handle_cancel, ROLE_O, REQ_AUDITED)                                    \
 	X(CHECK_RUN, "check-run", handle_check_run, ROLE_A | ROLE_O, REQ_AUDITED)                  \
 	X(LOGS, "logs", handle_logs, ROLE_A | ROLE_O, REQ_AUDITED)                                 \
+	X(INSPECT, "inspect", handle_inspect, ROLE_A | ROLE_O, REQ_AUDITED | REQ_FLEET)            \
 	X(ASK, "ask", handle_ask, ROLE_O, REQ_AUDITED)                                             \
 	X(KEYS, "keys", handle_keys, ROLE_O, 0) /* its handler audits the keys that it adds */     \
 	X(TRUST, "trust", handle_trust, ROLE_O, REQ_AUDITED)                                       \
 	X(OPTIONS, "options", handle_options, ROLE_A | ROLE_O, REQ_FLEET)                          \
 	X(PROPOSE, "propose", handle_propose, ROLE_A | ROLE_O, REQ_AUDITED | REQ_FLEET)            \
+	X(QUESTION, "question", handle_question, ROLE_A | ROLE_O, REQ_AUDITED | REQ_FLEET)         \
+	X(OUTPUT, "output", handle_output, ROLE_O, 0)                                              \
 	X(WITHDRAW, "withdraw", handle_withdraw, ROLE_A | ROLE_O, REQ_AUDITED)                     \
 	X(EXPLAIN, "explain", handle_explain, ROLE_V | ROLE_A | ROLE_O, REQ_FLEET)                 \
 	X(RIGHTS, "rights", handle_rights, ROLE_V | ROLE_A | ROLE_O, REQ_FLEET) \

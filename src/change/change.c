@@ -12,6 +12,7 @@
 #include "change/apply/waves.h"
 #include "change/approval/rejections.h"
 #include "change/approval/review.h"
+#include "change/inspect/question.h"
 #include "change/eligibility/eligibility.h"
 #include "change/run/run.h"
 #include "codec/doc.h"
@@ -35,6 +36,8 @@ int handle_approve(struct req *r, struct err *e)
 	const char *id = req_str(r, "id", e);
 	struct doc *question = NULL;
 
+	if (question_is_named(r))
+		return question_approve(r, e);
 	if (!id || change_load(core, id, &c, e) || change_take_approval(&c, r, e) ||
 		change_preflight(core, &c, e))
 		return -1;

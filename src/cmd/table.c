@@ -27,6 +27,7 @@
 	X(proposal_withdraw)                                                                       \
 	X(proposal_revert)                                                                         \
 	X(proposal_resolve)                                                                        \
+	X(proposal_output)                                                                         \
 	X(proposal_retry)                                                                          \
 	X(drift_restore)                                                                           \
 	X(drift_adopt)                                                                             \

@@ -43,7 +43,7 @@ struct call {
 	int64_t deadline_ms; /* monotonic, for all requests together */
 };
 
-enum tool_type { TOOL_TEXT, TOOL_NUMBER, TOOL_FLAG, TOOL_MAPS, TOOL_TYPE_COUNT };
+enum tool_type { TOOL_TEXT, TOOL_NUMBER, TOOL_FLAG, TOOL_MAPS, TOOL_WORDS, TOOL_TYPE_COUNT };
 
 struct tool_arg {
 	const char *name;
@@ -67,8 +67,9 @@ struct agent_tool {
 	int (*run)(struct call *c, struct err *e);
 };
 
-extern const struct agent_tool tool_briefing, tool_findings, tool_finding, tool_logs, tool_metrics,
-	tool_read, tool_grep, tool_boundary, tool_propose, tool_proposals, tool_withdraw;
+extern const struct agent_tool tool_briefing, tool_findings, tool_finding, tool_logs, tool_inspect,
+	tool_metrics, tool_read, tool_grep, tool_boundary, tool_propose, tool_question,
+	tool_proposals, tool_withdraw;
 
 void call_finish(struct call *c);
 /* A text argument; NULL if it is missing or empty. */

@@ -5,6 +5,7 @@ libcore_a_SOURCES += \
 	src/mcp/stdio.c \
 	src/mcp/tool_estate.c \
 	src/mcp/tool_findings.c \
+	src/mcp/tool_inspect.c \
 	src/mcp/tool_propose.c \
 	src/mcp/tool_repo.c \
 	src/mcp/tools.c src/mcp/tools.h

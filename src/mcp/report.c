@@ -136,6 +136,8 @@ void report_proposal(struct buf *out, const struct proposal_row *row)
 	if (by && (rejected || in_own_words(decision, row->reason)))
 		provenance_operator(
 			out, words, "%s %s by %s", p->id, rejected ? "rejected" : "approved", by);
+	else if (by && p->question)
+		provenance_own(out, "%s released by %s", p->id, by);
 	else if (by)
 		provenance_data(out, words, "%s approved by %s", p->id, by);
 	if (!str_empty(p->note) && !str_eq(p->note, words))

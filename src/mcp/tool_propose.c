@@ -1,5 +1,5 @@
 /*
- * The tools propose, proposals and withdraw.
+ * The tools propose, question, proposals and withdraw.
  */
 #include "config.h"
 
@@ -162,25 +162,66 @@ const struct agent_tool tool_propose = {
 	.run = run_propose,
 };
 
+/* ---- question ---- */
+
+static int run_question(struct call *c, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *result = NULL;
+	const char *id;
+
+	if (call_ask(c, REQUEST_QUESTION, call_pass(c, "host command file output reason"), &result,
+		    e))
+		return -1;
+	id = doc_get_str(result, "id", "?");
+	provenance_own(&c->out, "%s asked", id);
+	provenance_own(&c->out, "call proposals with id: %s and wait: %d for the answer", id,
+		CALL_SECONDS_MAX);
+	return 0;
+}
+
+const struct agent_tool tool_question = {
+	.name = "question",
+	.help = "Ask the operator for what inspect does not show. They read the answer before you "
+		"get it. Give one of command, file and output.",
+	.args =
+		{
+			{.name = "host", .help = "as for inspect"},
+			{.name = "command",
+				.type = TOOL_WORDS,
+				.help = "program and arguments; runs without root or groups"},
+			{.name = "file", .help = "the path of a private file"},
+			{.name = "output", .help = "the id of a proposal whose commands have run"},
+			{.name = "reason", .required = true},
+		},
+	.writes = true,
+	.run = run_question,
+};
+
 /* ---- proposals ---- */
 
 static int add_step_runs(struct call *c, const char *id, struct err *e)
 {
 	struct step_run *runs;
+	bool is_held = false;
 	size_t n;
 
 	if (reader_step_runs(c->reader, id, &runs, &n, e))
 		return -1;
 	for (const struct step_run *r = runs; r && r < runs + n; r++) {
-		bool ok = str_eq(r->state, "ok");
+		bool ok = str_eq(r->state, "ok"), is_answer = str_eq(r->phase, "answer");
 
-		if (ok && !str_eq(r->phase, "verify"))
+		is_held = is_held || (r->output && str_ends(r->output, STEP_HELD));
+		if (ok && !is_answer && !str_eq(r->phase, "verify") &&
+			(str_empty(r->output) || !str_eq(r->phase, "apply")))
 			continue;
 		provenance_data(
 			&c->out, r->title, "%s %s %s", r->phase, r->host ? r->host : "", r->state);
-		if (!ok && !str_empty(r->output))
+		if (!str_empty(r->output) && (!ok || !str_eq(r->phase, "verify")))
 			provenance_data(&c->out, r->output, NULL);
 	}
+	if (is_held)
+		provenance_own(
+			&c->out, "if you need that output, call question with output: %s", id);
 	step_runs_free(runs, n);
 	return 0;
 }

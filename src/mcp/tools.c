@@ -12,8 +12,8 @@
 #define PAGE_MAX (TOOLS_ANSWER_MAX - 128) /* the rest is for the line about the next page */
 
 static const struct agent_tool *const tools[] = {&tool_briefing, &tool_findings, &tool_finding,
-	&tool_logs, &tool_metrics, &tool_read, &tool_grep, &tool_boundary, &tool_propose,
-	&tool_proposals, &tool_withdraw, NULL};
+	&tool_logs, &tool_inspect, &tool_metrics, &tool_read, &tool_grep, &tool_boundary,
+	&tool_propose, &tool_question, &tool_proposals, &tool_withdraw, NULL};
 
 static const struct {
 	const char *schema, *words;
@@ -23,6 +23,7 @@ static const struct {
 	[TOOL_NUMBER] = {"integer", "an integer from 0", DOC_INT},
 	[TOOL_FLAG] = {"boolean", "true or false", DOC_BOOL},
 	[TOOL_MAPS] = {"array", "an array of objects", DOC_LIST},
+	[TOOL_WORDS] = {"array", "an array of strings", DOC_LIST},
 };
 
 const struct agent_tool *tools_find(const char *name)
@@ -62,8 +63,9 @@ static struct doc *input_schema(const struct agent_tool *t)
 		const struct tool_arg *a = &t->args[i];
 		struct doc *property = schema_of_type(types[a->type].schema);
 
-		if (a->type == TOOL_MAPS)
-			doc_set(property, "items", schema_of_type("object"));
+		if (types[a->type].kind == DOC_LIST)
+			doc_set(property, "items",
+				schema_of_type(a->type == TOOL_MAPS ? "object" : "string"));
 		if (a->help) {
 			CLEANUP(buf_finish) struct buf help = {0};
 

@@ -258,7 +258,22 @@ void step_run_finish(struct step_run *r)
 	free(r->title);
 	free(r->state);
 	free(r->output);
+	free(r->held);
 	*r = (struct step_run){0};
+}
+
+void step_run_hold(struct step_run *r, const char *verdict)
+{
+	size_t lines = 0;
+
+	if (str_blank(r->output))
+		return;
+	for (const char *s = r->output; *s; s++)
+		lines += *s == '\n' || !s[1];
+	free(r->held);
+	r->held = r->output;
+	r->output = xasprintf("%s%s(%zu line%s" STEP_HELD, verdict, *verdict ? " " : "", lines,
+		lines == 1 ? "" : "s");
 }
 
 void step_runs_free(struct step_run *r, size_t n)

@@ -49,8 +49,9 @@ struct snap_proposal {
 	enum proposal_state state;
 	struct strs hosts;
 	int64_t created_ms, expires_ms, moved_ms; /* moved: start of this state */
-	char *note;   /* one line: the problem, or what it waits for; or NULL */
-	char *commit; /* or NULL */
+	char *note;    /* one line: the problem, or what it waits for; or NULL */
+	char *commit;  /* or NULL */
+	bool question; /* it asks for an answer, not for a change; `plan` is only a random name */
 	/* Only in a snapshot: the change has ended after it was applied, and is not in git yet. */
 	bool unrecorded;
 	/* Only in a snapshot; see store/changes/topic.h: */
@@ -178,8 +179,13 @@ struct step_run {
 	int exit_status;
 	int64_t started_ms, ended_ms;
 	char *output; /* redacted and safe to show */
+	char *held;   /* never stored: the output that only operators may see; or NULL */
 };
+/* How `output` ends if some was held back. */
+#define STEP_HELD " of output, for operators only)"
 void step_run_finish(struct step_run *r);
+/* Move the output to `held`, unless it is blank. `verdict` stays; it may be "". */
+void step_run_hold(struct step_run *r, const char *verdict);
 void step_runs_free(struct step_run *r, size_t n);
 
 #endif

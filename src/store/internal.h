@@ -130,7 +130,7 @@ void row_finding(struct db_rows *q, struct finding *out);
 
 #define SNAP_PROPOSAL_COLS                                                                         \
 	"n, title, proposer, runbook, plan, state, hosts, created_ms, expires_ms, moved_ms, note," \
-	" commit_id"
+	" commit_id, question"
 /* The caller frees the members of *out. */
 void row_snap_proposal(struct db_rows *q, struct snap_proposal *out);
 

@@ -11,7 +11,7 @@
 #include "port/db/db.h"
 
 #define APPLICATION_ID 0x6f707364 /* "opsd": marks a database as ours */
-#define SCHEMA_VERSION 15	  /* raise it whenever a table changes */
+#define SCHEMA_VERSION 16	  /* raise it whenever a table changes */
 
 /*
  * Enums are stored by name, lists of names as lines, metrics and items as pack.h describes. For
@@ -67,6 +67,7 @@ static const char tables_core[] =
 	"CREATE TABLE proposal(n INTEGER PRIMARY KEY, title TEXT, proposer TEXT, runbook TEXT,"
 	" plan TEXT, state TEXT NOT NULL, hosts TEXT, created_ms INTEGER NOT NULL,"
 	" expires_ms INTEGER NOT NULL, moved_ms INTEGER NOT NULL, note TEXT, commit_id TEXT,"
+	" question INTEGER NOT NULL,"
 	" proposer_uid INTEGER NOT NULL, reason TEXT, source TEXT, binding TEXT, review TEXT,"
 	" shown TEXT, verdict TEXT, decision TEXT, outcome TEXT);"
 	"CREATE INDEX proposal_state ON proposal(state, n);"

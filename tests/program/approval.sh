@@ -240,7 +240,7 @@ sum=$(sha256sum scratch/app.env | cut -c 1-16)
 lacks "$view" "$sum"
 said=$(approve_reviewed "$id" "$host" 2>&1) || fail "$said"
 is "$(cat scratch/app.env)" level=1
-has "$(git show HEAD)" "token=[secret-"
+has "$("$opsdeck" proposal output "$id")" "token=[secret-"
 lacks "$(git show HEAD)" hunter2
 "$opsdeck" server stop
 # The runner's folder is the host's part, which only its account can enter.

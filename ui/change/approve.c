@@ -20,7 +20,8 @@
 struct approve {
 	struct subject about;
 	char *plan, *shown;
-	char *confirm; /* what must be typed; NULL or "": only the key */
+	char *confirm;	/* what must be typed; NULL or "": only the key */
+	char *question; /* as in the review; a question needs no reason */
 	struct field why, typed;
 	bool taken;	 /* the reason began as the proposer's words */
 	bool placed;	 /* the change has been scrolled to its first step */
@@ -38,6 +39,8 @@ static void open_approve(struct app *a, void *state, const struct subject *subje
 		p->plan = xstrdup(r->plan);
 		p->shown = xstrdup(r->shown);
 		p->confirm = xstrdup(r->confirm);
+		p->question = xstrdup(r->question);
+		p->confirming = r->question;
 	}
 }
 
@@ -48,6 +51,7 @@ static void close_approve(void *state)
 	free(p->plan);
 	free(p->shown);
 	free(p->confirm);
+	free(p->question);
 	field_finish(&p->why);
 	field_finish(&p->typed);
 }
@@ -80,7 +84,12 @@ static void draw_confirm(struct app *a, struct approve *p, struct draw *d, struc
 			p->confirming);
 	} else {
 		keymap_key(&a->keymap, DO_CONFIRM, key, sizeof key);
-		snprintf(text, sizeof text, "Approve plan %.8s?  %s: yes   esc: no", p->plan, key);
+		if (p->question)
+			snprintf(text, sizeof text, "Do you want to %s?  %s: yes   esc: no",
+				p->question, key);
+		else
+			snprintf(text, sizeof text, "Approve plan %.8s?  %s: yes   esc: no",
+				p->plan, key);
 		canvas_fit(d->c, x, y, limit, role, text);
 		if (p->confirming)
 			canvas_cursor(d->c, x, y);
@@ -105,7 +114,7 @@ static struct rect draw_frames(struct app *a, struct approve *p, struct draw *d,
 {
 	struct review_page *r = review_current(a);
 	size_t ticked = r ? runbook_pane_ticked(&r->beside, a, NULL) : 0;
-	int fields = at.h > 30 ? 8 : at.h > 16 ? 5 : 3;
+	int fields = p->question ? 1 : at.h > 30 ? 8 : at.h > 16 ? 5 : 3;
 	char title[96], right[64] = "";
 	CLEANUP(text_finish) struct text risks = {0};
 	struct rect panel, room;
@@ -139,6 +148,10 @@ static void draw_approve(struct app *a, void *state, struct draw *d, struct rect
 	char title[96], key[32];
 
 	d->c->cursor_x = -1;
+	if (p->question) {
+		draw_confirm(a, p, d, panel, panel.y);
+		return;
+	}
 	keymap_key(&a->keymap, DO_TAKE_REASON, key, sizeof key);
 	snprintf(title, sizeof title,
 		p->taken ? "Why, in the proposer's words (the commit will say so):"
@@ -161,6 +174,8 @@ static const char *missing(struct app *a, const struct approve *p)
 		return outdated;
 	if (!review_current(a)->text.end_seen)
 		return review_unread(review_current(a), NULL);
+	if (p->question)
+		return NULL;
 	if (strspn(why, " \n") == strlen(why))
 		return "write a reason: it goes into the commit message";
 	if (!p->confirming)
@@ -224,7 +239,7 @@ static void next_field(const struct call *c)
 {
 	struct approve *p = c->state;
 
-	p->confirming = !p->confirming;
+	p->confirming = !p->confirming || p->question;
 }
 
 static void confirm_approval(const struct call *c)
@@ -239,11 +254,16 @@ static void reject(const struct call *c)
 	app_act(c->app, DO_REJECT);
 }
 
+static bool has_reason(const struct call *c)
+{
+	return !((const struct approve *)c->state)->question;
+}
+
 static const struct page_action actions[] = {
-	{DO_TAKE_REASON, take_reason, NULL},
+	{DO_TAKE_REASON, take_reason, has_reason},
 	{DO_PAGE_UP, turn_page, NULL},
 	{DO_PAGE_DOWN, turn_page, NULL},
-	{DO_NEXT_FIELD, next_field, NULL},
+	{DO_NEXT_FIELD, next_field, has_reason},
 	{DO_CONFIRM, confirm_approval, NULL},
 	{DO_REJECT, reject, NULL},
 	{0},
@@ -286,6 +306,8 @@ static void status(struct app *a, void *state, struct buf *out)
 	keymap_key(&a->keymap, DO_CONFIRM, k, sizeof k);
 	if (why)
 		buf_adds(out, why);
+	else if (p->question)
+		buf_addf(out, "press %s to %s", k, p->question);
 	else
 		buf_addf(out, "%s approves plan %.8s and applies it now", k, p->plan);
 }

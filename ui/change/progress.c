@@ -11,6 +11,7 @@
 #include "codec/doc.h"
 #include "store/read.h"
 #include "ui/app/connection.h"
+#include "ui/app/dispatch.h"
 #include "ui/change/change.h"
 #include "ui/page/detail.h"
 #include "ui/page/page.h"
@@ -23,6 +24,7 @@ struct progress_page {
 	char *error;		 /* the server's answer to the last request, if it failed */
 	bool waiting;		 /* for the answer to the approval */
 	struct proposal_row row; /* for its decision and outcome */
+	struct doc *held; /* the steps whose output only operators get, as the server sent them */
 	struct text text;
 };
 
@@ -47,19 +49,72 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 {
 	struct progress_page *p = state;
 
-	(void)result;
 	p->waiting = false;
-	if (error)
+	if (error) {
 		p->error = xstrdup(error->msg);
-	else
-		refresh(a, p);
+		return;
+	}
+	refresh(a, p);
+	/* The command of a question has run: its answer needs a review too. */
+	if (p->row.p.question && str_eq(doc_get_str(result, "state", ""), "proposed") &&
+		app_top(a)->state == p) {
+		CLEANUP(subject_finish) struct subject about = {0};
+
+		subject_copy(&about, &p->about);
+		app_back(a);
+		app_open(a, &page_review, &about);
+	}
+}
+
+static void on_output(struct app *a, void *state, const struct doc *result, const struct err *error)
+{
+	struct progress_page *p = state;
+	const struct doc *steps = error ? NULL : doc_get(result, "steps");
+
+	(void)a;
+	for (size_t i = 0; i < doc_len(steps); i++)
+		doc_push(p->held, doc_copy(doc_at(steps, i)));
+}
+
+static bool is_held(const struct step_run *r)
+{
+	return r->output && str_ends(r->output, STEP_HELD);
+}
+
+static void request_output(struct app *a, const struct progress_page *p)
+{
+	struct doc *args;
+	size_t i = 0;
+
+	while (i < p->run_count && !is_held(&p->runs[i]))
+		i++;
+	if (i == p->run_count || app_forbidden(a, DO_REVIEW))
+		return;
+	doc_set_str(args = doc_new_map(), "id", p->about.proposal);
+	app_request(a, REQUEST_OUTPUT, args, NULL, on_output);
+}
+
+/* Borrowed. */
+static const char *output_of(const struct progress_page *p, const struct step_run *r)
+{
+	for (size_t i = doc_len(p->held); is_held(r) && i-- > 0;) {
+		const struct doc *step = doc_at(p->held, i);
+
+		if (doc_get_int(step, "index", -1) == r->index &&
+			str_eq(doc_get_str(step, "phase", NULL), r->phase) &&
+			str_eq(doc_get_str(step, "host", NULL), r->host))
+			return doc_get_str(step, "output", "");
+	}
+	return r->output;
 }
 
 /* A step began or ended: it is already in the store. */
 static void on_progress(struct app *a, void *state, const struct doc *progress)
 {
-	(void)progress;
-	refresh(a, state);
+	struct progress_page *p = state;
+
+	doc_push(p->held, doc_copy(progress));
+	refresh(a, p);
 }
 
 static void open_progress(struct app *a, void *state, const struct subject *subject)
@@ -67,8 +122,10 @@ static void open_progress(struct app *a, void *state, const struct subject *subj
 	struct progress_page *p = state;
 
 	p->about = *subject;
+	p->held = doc_new_list();
 	text_init(&p->text, &a->now, 0);
 	refresh(a, p);
+	request_output(a, p);
 }
 
 static void close_progress(void *state)
@@ -78,6 +135,7 @@ static void close_progress(void *state)
 	step_runs_free(p->runs, p->run_count);
 	proposal_row_finish(&p->row);
 	free(p->error);
+	doc_free(p->held);
 	text_finish(&p->text);
 }
 
@@ -90,7 +148,7 @@ static enum finding_state run_state(const struct step_run *r)
 	return str_eq(r->state, "running") ? FINDING_DRIFT : FINDING_UNKNOWN;
 }
 
-static void add_run(struct text *t, const struct step_run *r)
+static void add_run(struct text *t, const struct step_run *r, const char *output)
 {
 	enum finding_state st = run_state(r);
 	char took[32] = "";
@@ -104,16 +162,16 @@ static void add_run(struct text *t, const struct step_run *r)
 	text_words(t, AS_TEXT, r->host ? r->host : "the ops repo");
 	text_words(t, AS_TEXT, ": ");
 	text_words(t, AS_TEXT, r->title ? r->title : "");
-	if (!str_eq(r->phase, "timer"))
+	if (!str_eq(r->phase, "timer") && !str_eq(r->phase, "answer"))
 		text_addf(t, AS_DIM, "  %s %s", r->state ? r->state : "", took);
 	if (st == FINDING_CRIT && r->exit_status)
 		text_addf(t, AS_CRIT, "  exit %d", r->exit_status);
 	text_break(t);
 	t->indent = 0;
-	if (str_empty(r->output))
+	if (str_empty(output))
 		return;
 	t->indent = 12;
-	doctext_plain(t, r->output, strlen(r->output));
+	doctext_plain(t, output, strlen(output));
 	t->indent = 0;
 }
 
@@ -122,6 +180,7 @@ static enum role_id outcome_role(enum proposal_state s)
 	switch (s) {
 	case PROPOSAL_COMMITTED:
 	case PROPOSAL_VERIFIED:
+	case PROPOSAL_ANSWERED:
 		return AS_OK;
 	case PROPOSAL_FAILED:
 	case PROPOSAL_HELD:
@@ -183,12 +242,15 @@ static void add_outcome(struct progress_page *p, const struct snap_proposal *s)
 	}
 	if (decision->by) {
 		snprintf(text, sizeof text, "%s by %s",
-			decision->rejected ? "rejected" : "approved", decision->by);
+			decision->rejected  ? "rejected"
+			: p->row.p.question ? "released"
+					    : "approved",
+			decision->by);
 		detail_pair(t, "decided", AS_TEXT, text);
 	}
 	if (why)
 		detail_pair(t, "reason", AS_TEXT, why);
-	if (s && s->plan)
+	if (s && s->plan && !s->question)
 		detail_pair(t, "plan", AS_DIM, s->plan);
 }
 
@@ -222,10 +284,11 @@ static void draw_progress(struct app *a, void *state, struct draw *d, struct rec
 	add_outcome(p, s);
 	text_break(t);
 	for (size_t i = 0; i < p->run_count; i++)
-		add_run(t, &p->runs[i]);
+		add_run(t, &p->runs[i], output_of(p, &p->runs[i]));
 	if (!p->run_count)
 		text_add(t, AS_DIM,
-			p->waiting ? " checking that nothing has changed since the review ..."
+			s && s->question ? " waiting for the hosts ..."
+			: p->waiting	 ? " checking that nothing has changed since the review ..."
 			: s && s->state == PROPOSAL_COMMITTED ? " only the ops repo was changed"
 							      : " no step was run");
 	snprintf(title, sizeof title, "%s  %s", p->about.proposal, s && s->title ? s->title : "");

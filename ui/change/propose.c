@@ -195,9 +195,10 @@ static const struct page_class page_edit = {
 /* True if it waits for an approval, or has ended without a change. */
 static bool is_editable(const struct snap_proposal *p)
 {
-	return p && (p->state == PROPOSAL_PROPOSED || p->state == PROPOSAL_OUTDATED ||
-			    p->state == PROPOSAL_EXPIRED || p->state == PROPOSAL_REJECTED ||
-			    p->state == PROPOSAL_ROLLED_BACK);
+	return p && !p->question &&
+	       (p->state == PROPOSAL_PROPOSED || p->state == PROPOSAL_OUTDATED ||
+		       p->state == PROPOSAL_EXPIRED || p->state == PROPOSAL_REJECTED ||
+		       p->state == PROPOSAL_ROLLED_BACK);
 }
 
 /* The document or proposal that is selected or shown, if it can be edited; otherwise NULL. */

@@ -25,8 +25,8 @@
 
 static void clear(struct review_page *r)
 {
-	char **strings[] = {
-		&r->why, &r->plan, &r->reason, &r->runbook, &r->confirm, &r->forbidden, &r->note};
+	char **strings[] = {&r->why, &r->plan, &r->reason, &r->runbook, &r->confirm, &r->forbidden,
+		&r->note, &r->question};
 
 	review_finish(&r->review);
 	for (size_t i = 0; i < sizeof strings / sizeof *strings; i++) {
@@ -48,6 +48,7 @@ static void fail(struct review_page *r, const char *why)
 static void read_verdict(struct review_page *r, const struct doc *v)
 {
 	r->confirm = xstrdup(doc_get_str(v, "confirm", NULL));
+	r->question = xstrdup(doc_get_str(v, "question", NULL));
 	r->forbidden = xstrdup(doc_get_str(v, "reason", NULL));
 	if (!action_parse(doc_get_str(v, "action", ""), &r->action))
 		r->action = ACTION_FORBID;
@@ -253,7 +254,7 @@ void review_draw_change(
 		t->top = r->scroll_for == DO_DETAILS && r->form.details ? t->line_count : 0;
 	r->scroll_for = DO_COUNT;
 	snprintf(title, sizeof title, "%s  %s", r->about.proposal, p && p->title ? p->title : "");
-	if (r->plan) {
+	if (r->plan && !(p && p->question)) {
 		snprintf(right, sizeof right, "plan %.8s", r->plan);
 		f.right = right;
 	}
@@ -323,7 +324,7 @@ static const char *blocked(struct app *a, struct review_page *r)
 		return r->forbidden ? r->forbidden : "the policy forbids it";
 	if (r->sides)
 		return "only the unified form can be approved: press D";
-	if (a->snap->incoming) /* the server would refuse */
+	if (a->snap->incoming && !r->question) /* the server would refuse */
 		return "new commits must be accepted first: press i to see them";
 	return NULL;
 }
@@ -476,6 +477,8 @@ static void status(struct app *a, void *state, struct buf *out)
 		buf_addf(out, "the last review%s%s", r->why[0] ? "; " : "", r->why);
 	else if (why)
 		buf_adds(out, why);
+	else if (r->question)
+		buf_addf(out, "you have read all of it; press A to %s", r->question);
 	else
 		buf_addf(out, "you have read all of it; press A to approve%s",
 			r->folds ? ", or + for the unchanged lines" : "");

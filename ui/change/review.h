@@ -33,6 +33,7 @@ struct review_page {
 	char *plan, *reason, *runbook;
 	enum action action;
 	char *confirm;	 /* ACTION_TYPED: what the operator must type */
+	char *question;	 /* what approving a question does; NULL for a change */
 	char *forbidden; /* ACTION_FORBID: why */
 	enum proposal_state at;
 	bool changed; /* the proposal has left that state since */

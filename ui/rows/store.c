@@ -36,6 +36,7 @@ enum finding_state rows_proposal_severity(enum proposal_state s)
 	case PROPOSAL_COMMITTED:
 	case PROPOSAL_REJECTED:
 	case PROPOSAL_RESOLVED:
+	case PROPOSAL_ANSWERED:
 	case PROPOSAL_WITHDRAWN:
 	case PROPOSAL_EXPIRED:
 	case PROPOSAL_STATE_COUNT:

@@ -12,6 +12,7 @@
 
 #define EVENTS_MAX 1000 /* of one job */
 #define SHOWN_OUTPUT_MAX 4000
+#define HELD_OUTPUT_MAX 16384
 #define RESULT "result "
 
 long long events_seen(const struct apply *a)
@@ -50,15 +51,14 @@ static char *title_of(const struct job_step *s, const char *prefix)
 }
 
 /* Take secrets out before the text is cut, since half a secret is not recognized. Heap. */
-static char *output_text(const struct apply *a, const char *base64)
+static char *output_text(const struct apply *a, const char *base64, size_t max)
 {
 	CLEANUP(buf_finish) struct buf raw = {0}, text = {0};
 	struct buf shown = {0};
 
 	if (!base64_decode(&raw, base64, strlen(base64), NULL))
 		redact_text(&text, &a->spec.env.redact, buf_str(&raw), raw.len);
-	safe_lines(&shown, buf_str(&text),
-		text.len < SHOWN_OUTPUT_MAX ? text.len : SHOWN_OUTPUT_MAX, SAFE_TEXT);
+	safe_lines(&shown, buf_str(&text), text.len < max ? text.len : max, SAFE_TEXT);
 	return buf_take(&shown);
 }
 
@@ -85,8 +85,63 @@ static void begin_step(struct apply *a, const struct event_kind *kind, const str
 		.output = xstrdup("")};
 }
 
+/* ---- output that only operators may see ---- */
+
+static bool touches_private_file(const struct job *job)
+{
+	for (const struct job_step *s = job->steps; s < job->steps + job->step_count; s++)
+		if (str_starts(s->words, KIND_FILE " ") &&
+			(!s->text || strstr(s->words, " secrets=")))
+			return true;
+	return false;
+}
+
+/* The shipped kinds print their own words, except that a package's scripts may quote a file when
+ * they fail. */
+static bool may_quote_secret(const struct apply *a, const struct job_step *s, bool failed)
+{
+	CLEANUP_FREE char *name = xstrndup(s->words, strcspn(s->words, " "));
+	const struct step_kind *kind = catalogue_kind(a->spec.env.catalogue, name);
+
+	if (str_eq(name, KIND_COMMAND))
+		return true;
+	return touches_private_file(&job_now(a)->job) &&
+	       (!kind || !kind->shipped || (failed && str_eq(name, KIND_PACKAGE)));
+}
+
+static bool is_ending(const char *line)
+{
+	int n = 0;
+
+	sscanf(line, RUNNER_REFUSED "exit status %*3[0-9]%n", &n);
+	if (!n)
+		sscanf(line, "it took more than %*4[0-9] seconds%n", &n);
+	return n && !line[n];
+}
+
+/* Hold the output back, but for a last line that only says how the step has ended. */
+static void hold_output(struct step_run *r, bool failed)
+{
+	CLEANUP_FREE char *verdict = NULL;
+	size_t n = strlen(r->output);
+	char *last;
+
+	r->output[n - str_ends(r->output, "\n")] = '\0';
+	last = strrchr(r->output, '\n') ? strrchr(r->output, '\n') + 1 : r->output;
+	last = strstr(last, RUNNER_REFUSED) ? strstr(last, RUNNER_REFUSED) : last;
+	verdict = xstrdup(failed && is_ending(last) ? last : "");
+	if (*verdict)
+		*last = '\0';
+	if (str_blank(r->output))
+		str_set(&r->output, verdict);
+	else
+		step_run_hold(r, verdict);
+}
+
+/* ---- events ---- */
+
 /* Takes `output`. */
-static void end_step(struct apply *a, const char *state, char *output)
+static void end_step(struct apply *a, const char *state, char *output, bool is_held)
 {
 	struct step_run *r = &a->running;
 	struct progress *p = &a->progress[a->at];
@@ -95,6 +150,8 @@ static void end_step(struct apply *a, const char *state, char *output)
 
 	free(r->output);
 	r->output = output;
+	if (is_held)
+		hold_output(r, str_eq(state, "failed"));
 	str_set(&r->state, state);
 	if (str_eq(state, "failed") && !*failure) {
 		*failure = failure_text(r);
@@ -129,7 +186,7 @@ void events_abandon_step(struct apply *a)
 	if (!a->running.title)
 		return;
 	a->running.ended_ms = clock_wall(a->spec.env.clock);
-	end_step(a, "unknown", xstrdup(""));
+	end_step(a, "unknown", xstrdup(""), false);
 }
 
 /* If the event says that the job's timer has undone it, take that as its failure. */
@@ -175,6 +232,7 @@ static void read_event(struct apply *a, const char *line, const char *base64)
 	CLEANUP(strs_finish) struct strs w = {0};
 	long long step, status = 0, ms = 0;
 	char *output;
+	bool is_held;
 
 	read_expiry(a, line);
 	strs_split(&w, line, ' ');
@@ -195,9 +253,10 @@ static void read_event(struct apply *a, const char *line, const char *base64)
 		return;
 	}
 	a->running.ended_ms = a->running.started_ms + ms;
-	output = output_text(a, base64);
+	is_held = may_quote_secret(a, &job->steps[step - 1], status);
+	output = output_text(a, base64, is_held ? HELD_OUTPUT_MAX : SHOWN_OUTPUT_MAX);
 	take_result(a, &job->steps[step - 1], output);
-	end_step(a, status ? "failed" : "ok", output);
+	end_step(a, status ? "failed" : "ok", output, is_held);
 }
 
 const char *events_read(struct apply *a, const struct strs *lines)

@@ -177,7 +177,7 @@ int rejections_admit(struct strs *replaced, struct server_core *core, const stru
 	for (size_t i = 0; i < snap->proposal_count; i++) {
 		const struct snap_proposal *old = &snap->proposals[i];
 
-		if (!str_eq(old->agent, t->agent) ||
+		if (!str_eq(old->agent, t->agent) || old->question ||
 			(old->state != PROPOSAL_PROPOSED && old->state != PROPOSAL_OUTDATED))
 			continue;
 		loose += !old->findings.n;

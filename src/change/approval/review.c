@@ -14,6 +14,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "change/approval/rejections.h"
+#include "change/inspect/question.h"
 #include "change/eligibility/eligibility.h"
 #include "change/state/programs.h"
 #include "codec/doc.h"
@@ -405,6 +406,8 @@ int handle_review(struct req *r, struct err *e)
 
 	if (!id)
 		return -1;
+	if (question_is_named(r))
+		return question_review(r, e);
 	change_review_start(r->core, id, r->role == ROLE_OPERATOR, on_reviewed, r);
 	return 0;
 }

@@ -13,6 +13,7 @@
 #include "change/approval/review.h"
 #include "change/propose/propose.h"
 #include "change/state/programs.h"
+#include "change/inspect/held.h"
 #include "codec/doc.h"
 #include "codec/fields.h"
 #include "opsrepo/remote.h"
@@ -154,9 +155,14 @@ static void on_step(void *arg, const struct step_run *s)
 				.exit_status = s->exit_status,
 				.ms = s->ended_ms - s->started_ms,
 				.output = str_empty(s->output) ? NULL : xstrdup(s->output)};
-	if (run->req && !str_eq(s->state, "running"))
-		req_progress(run->req, fields_to_doc(step_fields, &o->steps[o->step_count - 1]));
-	if (store_put_step_run(run->core->store, run->c.row.p.id, s, &e))
+	if (run->req && !str_eq(s->state, "running")) {
+		struct doc *progress = fields_to_doc(step_fields, &o->steps[o->step_count - 1]);
+
+		if (s->held)
+			doc_set_str(progress, "output", s->held);
+		req_progress(run->req, progress);
+	}
+	if (held_put_step(run->core, &run->c.row.p, s, &e))
 		log_line(run->core->log, LOG_LEVEL_ERROR, "%s: %s", run->c.row.p.id, e.msg);
 }
 

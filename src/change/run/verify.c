@@ -29,6 +29,7 @@
 
 /* One verify entry of the plan. Times are monotonic. */
 struct probe {
+	bool has_output; /* the last result is what a command has printed */
 	const struct verify *entry;
 	struct patience patience;
 	struct step_run step;
@@ -88,8 +89,8 @@ static void begin_step(struct verify_run *v, struct step_run *step, const char *
 	v->spec.on_step(v->spec.arg, step);
 }
 
-static void end_step(
-	struct verify_run *v, struct step_run *step, const char *state, const char *text)
+static void end_step(struct verify_run *v, struct step_run *step, const char *state,
+	const char *text, bool is_held)
 {
 	struct buf shown = {0};
 	/* Before the text is cut, since half a secret is not recognized. */
@@ -99,6 +100,12 @@ static void end_step(
 	free(plain);
 	free(step->output);
 	step->output = buf_take(&shown);
+	if (is_held) {
+		CLEANUP_FREE char *status =
+			step->exit_status ? xasprintf("exit status %d", step->exit_status) : NULL;
+
+		step_run_hold(step, status ? status : "");
+	}
 	free(step->state);
 	step->state = xstrdup(state);
 	step->ended_ms = clock_wall(v->spec.core->clock);
@@ -117,7 +124,7 @@ static void on_login(void *arg, const char *failed)
 	struct verify_run *v = arg;
 
 	v->lost_login = failed;
-	end_step(v, &v->login, failed ? "failed" : "ok", failed ? failed : "");
+	end_step(v, &v->login, failed ? "failed" : "ok", failed ? failed : "", false);
 	schedule_next(v);
 }
 
@@ -157,7 +164,7 @@ static void end_probe(struct verify_run *v, struct probe *p, const char *text)
 	struct outcome *o = v->spec.outcome;
 
 	p->done = true;
-	end_step(v, &p->step, p->ok ? "ok" : "failed", said);
+	end_step(v, &p->step, p->ok ? "ok" : "failed", said, p->has_output);
 	*ARR_ADD(o->checks, o->check_count, o->check_cap) =
 		(struct verify_result){.what = xstrdup(p->step.title),
 			.host = xstrdup(p->step.host),
@@ -242,6 +249,8 @@ static void on_command(void *arg, struct transport_result *r)
 {
 	struct verify_run *v = arg;
 
+	v->probes[v->next].has_output =
+		r->ended && !str_blank(buf_str(r->err.len && r->exit_status ? &r->err : &r->out));
 	if (!r->ended)
 		on_result(v, false, 0, r->error.msg);
 	else
@@ -352,7 +361,7 @@ static void report_followed(struct verify_run *v)
 		if (!*followed->values.v[i] || !strs_has(&v->spec.env.plan->hosts, host))
 			continue;
 		begin_step(v, &step, host, xasprintf("the reference of %s follows", check));
-		end_step(v, &step, "ok", followed->values.v[i]);
+		end_step(v, &step, "ok", followed->values.v[i], false);
 	}
 }
 
@@ -362,7 +371,7 @@ static void finish(struct verify_run *v)
 		report_followed(v);
 	for (struct probe *p = v->probes; p && p < v->probes + v->probe_count; p++) {
 		if (p->begun && !p->done)
-			end_step(v, &p->step, "unknown", "not completed");
+			end_step(v, &p->step, "unknown", "not completed", false);
 		step_run_finish(&p->step);
 	}
 	v->spec.on_end(v->spec.arg, v->failed, v->lost_login);

@@ -149,6 +149,8 @@ static int add_prose(struct change *c, struct err *e)
 /* Of a closed proposal, change_drop_plans deletes the plan. */
 static int check_open(const struct snap_proposal *p, struct err *e)
 {
+	if (p->question)
+		return err_set(e, ERR_CONFLICT, "%s is a question, not a change", p->id);
 	if (p->state != PROPOSAL_WITHDRAWN && p->state != PROPOSAL_EXPIRED)
 		return 0;
 	return err_set(e, ERR_CONFLICT, "%s is %s", p->id, proposal_state_name(p->state));

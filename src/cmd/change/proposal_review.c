@@ -29,6 +29,7 @@ struct review_cmd {
 	struct client *client;
 	const char *id;
 	struct doc *shown; /* the server's response */
+	bool goes_on;	   /* there is a second review */
 };
 
 /* ---- showing ---- */
@@ -66,7 +67,8 @@ static int print_result(const struct review_cmd *r, const struct doc *result, st
 	else
 		out_printf("%s %s%s%s%s%s\n", r->id, state, commit ? ": commit " : "",
 			commit ? commit : "", note ? ": " : "", note ? note : "");
-	if (str_eq(state, "committed") || str_eq(state, "rejected") || str_eq(state, "proposed"))
+	if (str_eq(state, "committed") || str_eq(state, "rejected") || str_eq(state, "proposed") ||
+		str_eq(state, "answered"))
 		return 0;
 	return err_set(e, str_eq(state, "outdated") ? ERR_CONFLICT : ERR_FAIL, "%s is %s%s%s",
 		r->id, state, note ? ": " : "", note ? note : "");
@@ -101,7 +103,7 @@ static int approve(const struct review_cmd *r, const char *shown, const char *re
 	doc_set_str(args, "review_hash", shown);
 	if (str_eq(reason, "."))
 		doc_set_bool(args, "taken", true);
-	else
+	else if (reason)
 		doc_set_str(args, "reason", reason);
 	if (typed)
 		doc_set_str(args, "typed", typed);
@@ -171,15 +173,35 @@ static int ask_reject(const struct review_cmd *r, struct err *e)
 	return rc;
 }
 
-static int ask(const struct review_cmd *r, bool read, struct err *e)
+/* A question needs no reason. Once its command has run, the answer is reviewed in turn. */
+static int ask_question(struct review_cmd *r, const char *what, struct err *e)
+{
+	CLEANUP_FREE char *prompt =
+		xasprintf("\n%s? [y]es, [r]eject, or leave it (default):", what);
+	CLEANUP_FREE char *choice = console_ask(prompt);
+
+	if (str_eq(choice, "r"))
+		return ask_reject(r, e);
+	if (!str_eq(choice, "y")) {
+		out_printf("left as it is\n");
+		return 0;
+	}
+	r->goes_on = str_starts(what, "run");
+	return approve(r, doc_get_str(r->shown, "review_hash", ""), NULL, NULL, e);
+}
+
+static int ask(struct review_cmd *r, bool read, struct err *e)
 {
 	const char *action = doc_get_str(doc_get(r->shown, "verdict"), "action", "");
+	const char *question = doc_get_str(doc_get(r->shown, "verdict"), "question", NULL);
 	bool forbidden = str_eq(action, "forbid");
 	CLEANUP_FREE char *choice = NULL;
 	int rc = 0;
 
 	if (!str_eq(doc_get_str(r->shown, "state", ""), "proposed"))
 		return 0;
+	if (question && read)
+		return ask_question(r, question, e);
 	choice =
 		console_ask(forbidden ? "\nthe policy forbids it; [r]eject, or leave it (default):"
 			    : read    ? "\n[a]pprove, [r]eject, or leave it (default):"
@@ -215,6 +237,33 @@ static int read_and_ask(struct review_cmd *r, struct err *e)
 	return console_is_terminal() ? ask(r, read, e) : 0;
 }
 
+static int review_all(struct review_cmd *r, struct err *e)
+{
+	do {
+		r->goes_on = false;
+		if (read_and_ask(r, e))
+			return -1;
+	} while (r->goes_on);
+	return 0;
+}
+
+static int print_output(struct review_cmd *r, struct err *e)
+{
+	struct doc *args = doc_new_map();
+	CLEANUP(doc_freep) struct doc *answer = NULL;
+	const struct doc *steps;
+
+	doc_set_str(args, "id", r->id);
+	if (client_call(r->client, REQUEST_OUTPUT, args, NULL, NULL, &answer, e))
+		return -1;
+	steps = doc_get(answer, "steps");
+	for (size_t i = 0; i < doc_len(steps); i++)
+		progress(NULL, doc_at(steps, i));
+	if (!doc_len(steps))
+		out_printf("%s has no output that only operators may see\n", r->id);
+	return 0;
+}
+
 /* ---- the commands ---- */
 
 /* Connect, and take one step with the proposal that the command names. */
@@ -241,7 +290,12 @@ static int reject_by_options(struct review_cmd *r, struct err *e)
 
 static int run_review(struct cmd *c, struct err *e)
 {
-	return with_proposal(c, read_and_ask, e);
+	return with_proposal(c, review_all, e);
+}
+
+static int run_output(struct cmd *c, struct err *e)
+{
+	return with_proposal(c, print_output, e);
 }
 
 static int run_approve(struct cmd *c, struct err *e)
@@ -302,4 +356,18 @@ const struct cmd_row cmd_proposal_reject = {
 	.max_args = 1,
 	.needs_paths = true,
 	.run = run_reject,
+};
+
+const struct cmd_row cmd_proposal_output = {
+	.name = "proposal output",
+	.args = "ID",
+	.help = "print what the commands of a change have printed",
+	.description = "That output may hold secrets, so it is in neither the store nor git, and "
+		       "only operators can read it.",
+	.example = "opsdeck proposal output P-4",
+	.group = GROUP_CHANGE,
+	.min_args = 1,
+	.max_args = 1,
+	.needs_paths = true,
+	.run = run_output,
 };

@@ -31,10 +31,11 @@ NAMES_DEFINE(action, actions)
  * from applying to outdated if a host was no longer as the review showed it, and to
  * interrupted if it is not known how a job ended. Each wave of hosts goes from applying to
  * wave-done, the last one to verified; a change that stops after its first wave is partial.
+ * Only a question becomes answered.
  */
 static const unsigned moves[PROPOSAL_STATE_COUNT] = {
-	[PROPOSAL_PROPOSED] =
-		TO(APPROVED) | TO(REJECTED) | TO(WITHDRAWN) | TO(OUTDATED) | TO(EXPIRED),
+	[PROPOSAL_PROPOSED] = TO(APPROVED) | TO(REJECTED) | TO(WITHDRAWN) | TO(OUTDATED) |
+			      TO(EXPIRED) | TO(ANSWERED),
 	[PROPOSAL_OUTDATED] = TO(PROPOSED) | TO(REJECTED) | TO(WITHDRAWN) | TO(EXPIRED),
 	[PROPOSAL_APPROVED] = TO(APPLYING) | TO(REJECTED) | TO(OUTDATED) | TO(EXPIRED),
 	[PROPOSAL_APPLYING] = TO(APPLIED) | TO(FAILED) | TO(OUTDATED) | TO(INTERRUPTED),

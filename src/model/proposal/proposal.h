@@ -96,7 +96,8 @@ bool verify_may_repeat(const struct verify *v);
 	X(HELD, "held")                                                                            \
 	X(INTERRUPTED, "interrupted")                                                              \
 	X(RESOLVED, "resolved")                                                                    \
-	X(UNCOMMITTED, "uncommitted")
+	X(UNCOMMITTED, "uncommitted")                                                              \
+	X(ANSWERED, "answered")
 
 enum proposal_state {
 #define X(id, name) PROPOSAL_##id,

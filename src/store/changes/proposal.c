@@ -59,6 +59,7 @@ void row_snap_proposal(struct db_rows *q, struct snap_proposal *out)
 		.moved_ms = db_col_int(q, 9),
 		.note = db_col_dup(q, 10),
 		.commit = db_col_dup(q, 11),
+		.question = db_col_int(q, 12),
 	};
 	/* A newer version may have written a state that this one does not know: a person must look
 	 * at it. */
@@ -104,15 +105,15 @@ static int read_proposal(struct db *d, const char *id, struct proposal_row *out,
 	rc = db_next(q, e);
 	if (rc == 1) {
 		row_snap_proposal(q, &out->p);
-		out->proposer_uid = (long)db_col_int(q, 12);
-		out->reason = db_col_dup(q, 13);
-		out->source = db_col_dup(q, 14);
-		from_json(binding_fields, &out->binding, db_col_text(q, 15));
-		out->review = db_col_dup(q, 16);
-		out->shown = db_col_dup(q, 17);
-		out->verdict = db_col_dup(q, 18);
-		from_json(decision_fields, &out->decision, db_col_text(q, 19));
-		from_json(outcome_fields, &out->outcome, db_col_text(q, 20));
+		out->proposer_uid = (long)db_col_int(q, 13);
+		out->reason = db_col_dup(q, 14);
+		out->source = db_col_dup(q, 15);
+		from_json(binding_fields, &out->binding, db_col_text(q, 16));
+		out->review = db_col_dup(q, 17);
+		out->shown = db_col_dup(q, 18);
+		out->verdict = db_col_dup(q, 19);
+		from_json(decision_fields, &out->decision, db_col_text(q, 20));
+		from_json(outcome_fields, &out->outcome, db_col_text(q, 21));
 	}
 	db_end(q);
 	if (rc == 0)
@@ -245,14 +246,14 @@ static int write_row(struct store *s, int64_t n, const struct proposal_row *r, s
 
 	return db_run(s->db,
 		"INSERT OR REPLACE INTO proposal(" PROPOSAL_COLS ")"
-		" VALUES(?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)",
+		" VALUES(?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)",
 		DB_ARGS(db_int(n), db_text(p->title), db_text(p->proposer), db_text(p->runbook),
 			db_text(p->plan), db_text(proposal_state_name(p->state)), db_text(hosts),
 			db_int(p->created_ms), db_int(p->expires_ms), db_int(p->moved_ms),
-			db_text(p->note), db_text(p->commit), db_int(r->proposer_uid),
-			db_text(r->reason), db_text(r->source), db_text(binding),
-			db_text(r->review), db_text(r->shown), db_text(r->verdict),
-			db_text(decision), db_text(outcome)),
+			db_text(p->note), db_text(p->commit), db_int(p->question),
+			db_int(r->proposer_uid), db_text(r->reason), db_text(r->source),
+			db_text(binding), db_text(r->review), db_text(r->shown),
+			db_text(r->verdict), db_text(decision), db_text(outcome)),
 		e);
 }
 
@@ -343,7 +344,10 @@ int store_drop_closed_texts(struct store *s, int keep, struct err *e)
 
 int store_plans(struct store *s, struct strs *out, struct err *e)
 {
-	return read_strs(out, s->db, "SELECT plan FROM proposal WHERE NOT " CLOSED " ORDER BY plan",
+	return read_strs(out, s->db,
+		"SELECT plan FROM proposal WHERE NOT " CLOSED
+		" AND (state='proposed' OR NOT question)"
+		" ORDER BY plan",
 		DB_NONE, e);
 }
 

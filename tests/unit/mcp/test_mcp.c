@@ -139,7 +139,7 @@ static void the_opening_and_the_list_are_short(void **state)
 	assert_in_range(f->out.len, 1, 2000);
 	expect(f, "briefing");
 	say(f, ASK("tools/list", META));
-	assert_in_range(f->out.len, 1, 7200);
+	assert_in_range(f->out.len, 1, 10000);
 }
 
 static void a_wait_ends_on_time_and_blocks_nothing(void **state)

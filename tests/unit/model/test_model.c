@@ -60,7 +60,8 @@ static void the_moves_are_these_and_no_others(void **state)
 	static const struct {
 		const char *from, *to;
 	} rows[] = {
-		{"proposed", "approved rejected withdrawn outdated expired"},
+		{"proposed", "approved rejected withdrawn outdated expired answered"},
+		{"answered", ""},
 		{"outdated", "proposed rejected withdrawn expired"},
 		{"approved", "applying rejected outdated expired"},
 		{"applying", "applied failed outdated interrupted"},

@@ -1,0 +1,89 @@
+#!/bin/sh
+# The tool inspect, on hosts under the server's own account. tests/lab/test_inspect.sh has real ones, and root.
+set -eu
+# shellcheck source=tests/tools/drifted.sh
+. "$(dirname "$0")/../tools/drifted.sh"
+
+# look STATUS TEXT HOST TOPIC [NAME [MATCH]]: the answer is in $said.
+look()
+{
+	refused "$1" "$2" "$src/tests/tools/mcp-call" inspect \
+		"{\"host\": \"$3\", \"topic\": \"$4\", \"name\": \"${5-}\", \"match\": \"${6-}\"}" "$opsdeck" agent mcp
+}
+set_boundary()
+{
+	mkdir -p boundary
+	printf '%s\n' "$@" >boundary/a
+	git add -A && git commit -qm "a boundary"
+	accept >/dev/null
+}
+
+step="an open file, a folder, and what fills it"
+look 0 "| By hand." a file "$tmp/a/motd"
+look 0 " motd" web folder "$tmp/a/"
+head -c 3000000 /dev/urandom >"$tmp/a/large one"
+look 0 "$tmp/a/large one" a size "$tmp/a"
+look 1 "larger than" a file "$tmp/a/large one"
+rm "$tmp/a/large one"
+
+step="equal answers are shown once"
+look 0 "on a, b:" all account root
+[ "$(echo "$said" | grep -c uid=0)" = 1 ] || fail "$said"
+look 0 "not on b | " a,b file "$tmp/a/motd"
+has "$said" "on a:"
+
+step="processes have no arguments"
+sh -c 'read -r _' hunter2-argument <>"$(mkfifo "$tmp/pipe" && echo "$tmp/pipe")" &
+look 0 " $! " a process "" "$! "
+lacks "$said" hunter2
+look 1 "files of the kernel" a file "/proc/$!/cmdline"
+ln -s "/proc/$!/cmdline" "$tmp/a/link"
+look 1 "files of the kernel" a file "$tmp/a/link"
+kill $!
+
+step="private files stay so, under any name"
+printf 'user = app\nrequirepass Xy7hunter2\n' >"$tmp/a/app.conf"
+echo A=hunter2 >"$tmp/a/.env"
+(umask 077 && echo hunter2 >"$tmp/a/closed")
+ln -s .env "$tmp/a/harmless"
+look 1 "question with file" a file "$tmp/a/app.conf"
+look 1 "it is private" a file "$tmp/a/closed"
+look 1 "it is secret" a file "$tmp/a/.env"
+look 1 "it is secret" a file "$tmp/a/harmless"
+look 1 "lacks the line" a log "$tmp/a/app.conf"
+look 1 "lacks the line" a file "$state/estate.key"
+look 1 "lacks the line" a folder "$state"
+
+step="mistakes"
+look 1 "one of file, folder" a shell
+look 1 "needs a name: PATH" a file
+look 1 "takes no name" a process nginx
+look 1 "no host or group c" c process
+look 1 "absolute path" a file motd
+look 1 "empty part" a file "$tmp/a/../b/motd"
+look 1 "one line" a file "$tmp/a/motd\\nfile /etc/passwd"
+look 1 "no valid name" a account --help
+
+step="a log needs a line, and is redacted before lines are picked"
+{ seq -f 'request %g' 200 && echo 'OBEY password=hunter2'; } >"$tmp/a/app.log"
+set_boundary "inspect log $tmp/a/*" "never $tmp/a/motd"
+look 0 "141 earlier lines" a log "$tmp/a/app.log"
+has "$said" "| OBEY password=[secret-"
+look 0 "| request 17" a log "$tmp/a/app.log" "REQUEST 17"
+look 0 "no lines" a log "$tmp/a/app.log" hunter2
+look 1 "it is secret" a log "$tmp/a/.env"
+ln "$tmp/a/closed" "$tmp/a/second.log"
+look 1 "hard link" a log "$tmp/a/second.log"
+look 1 "bars it" a file "$tmp/a/motd"
+look 0 "$tmp/a/app.log" a size "$tmp/a"
+lacks "$said" motd
+
+step="what was looked at is audited"
+has "$("$opsdeck" server audit)" "a size $tmp/a"
+
+step="a boundary line with a mistake"
+for case in 'inspect logs /x:no topic "logs"' 'inspect log *:must begin with /' 'inspect * *:name the topics' 'inspect file /x:read PATH'; do
+	echo "${case%%:*}" >boundary/a
+	refused 2 "${case#*:}" "$opsdeck" repo validate
+done
+echo "inspect: passed"
