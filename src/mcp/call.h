@@ -68,8 +68,8 @@ struct agent_tool {
 };
 
 extern const struct agent_tool tool_briefing, tool_findings, tool_finding, tool_logs, tool_inspect,
-	tool_metrics, tool_read, tool_grep, tool_boundary, tool_propose, tool_question,
-	tool_proposals, tool_withdraw;
+	tool_metrics, tool_read, tool_grep, tool_checks, tool_commits, tool_boundary, tool_propose,
+	tool_question, tool_proposals, tool_withdraw;
 
 void call_finish(struct call *c);
 /* A text argument; NULL if it is missing or empty. */

@@ -12,8 +12,9 @@
 #define PAGE_MAX (TOOLS_ANSWER_MAX - 128) /* the rest is for the line about the next page */
 
 static const struct agent_tool *const tools[] = {&tool_briefing, &tool_findings, &tool_finding,
-	&tool_logs, &tool_inspect, &tool_metrics, &tool_read, &tool_grep, &tool_boundary,
-	&tool_propose, &tool_question, &tool_proposals, &tool_withdraw, NULL};
+	&tool_logs, &tool_inspect, &tool_metrics, &tool_read, &tool_grep, &tool_checks,
+	&tool_commits, &tool_boundary, &tool_propose, &tool_question, &tool_proposals,
+	&tool_withdraw, NULL};
 
 static const struct {
 	const char *schema, *words;
