@@ -124,6 +124,15 @@ Expected changes
 	They are also expected for 10 minutes after any other upgrade that the check
 	package-log finds in the log of dpkg. It runs on hosts with the tag package-log.
 
+Proposals
+	A proposal or question of an agent, or a proposal of the server, is announced once, with
+	the findings that it concerns and the command that opens its review. The message waits
+	for *group_wait*, or for *confirm_after* if there is no such finding, and is not sent if
+	an operator opens the review first. Such messages are at least *group_every* apart.
+
+	The rules for those findings choose its urgency and channels. A normal one is held
+	until the quiet hours end.
+
 opsdeck itself
 	If the store cannot be written, as on a full disk, or if checks are overdue, the
 	server tells every channel, whatever the rules say, and repeats that every 4

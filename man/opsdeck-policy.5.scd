@@ -15,7 +15,7 @@ explain* shows how they apply to a proposal.
 ```
 # policy.yml
 freeze: false
-expires: 1h
+expires: 3d
 rules:
   - {name: sudoers, paths: ["/etc/sudoers.d/*"], action: two-person}
   - {name: scratch, hosts: [myhost], kinds: [file], action: approve}
@@ -32,7 +32,8 @@ limits:
 	Lists; see below.
 
 *expires*
-	How long a proposal waits for a decision, from 1m to 7d.
+	How long a proposal waits for a decision, from 1m to 7d (3d). An approval is bound to
+	the state that its review shows, however old the proposal is.
 
 *freeze*, *freeze_reason*
 	While *freeze* is true, no change can be approved. *opsdeck freeze* does the

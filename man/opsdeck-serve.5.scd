@@ -34,7 +34,7 @@ channels:
   phone: {kind: ntfy, secret: /etc/opsdeck/phone}
   mail: {kind: mail, to: [max@example.org], from: ops@example.org}
 heartbeat: /etc/opsdeck/ping
-ask: {run: [/home/luna/bin/answer], timeout: 5m, user: luna}
+ask: {run: [/home/luna/bin/answer], timeout: 5m, user: luna, when: [{states: crit}]}
 ```
 
 # KEYS
@@ -170,6 +170,26 @@ finding becomes ok or you ask again. It proposes changes like any agent.
 	systemd unit, the host's key must be trusted by opsdeck or be in
 	_/etc/ssh/ssh_known_hosts_. At the time limit the connection is closed, which
 	may leave the program running.
+
+*when*
+	Rules for the alarms that start the agent by themselves. There are none by default.
+	Each has any of *checks*, *hosts* (or groups) and *states*, as one value or a list.
+
+*per_day*
+	How often these rules may start it within 24 hours (10).
+
+A rule applies when a finding is reported as new or worse (see *opsdeck-notify*(5)), also
+in quiet hours and without a channel. The alarm does not wait for the agent. Findings
+that are reported at the same moment, such as those of an outage, start it once, and
+its answer is shown with each. It is not started:
+
+- for a finding that is silenced, or for which a proposal is waiting;
+- twice for one finding, unless a further item fails or it has been ok for an hour;
+- within an hour for the same check and summary on another host;
+- for what begins within ten minutes, plus one interval of the check, after an agent's
+  change of that host. A change of the ops repo alone counts for all hosts, for ten minutes.
+
+If the budget is used up, or four agents are working, the finding says so.
 
 The systemd unit requires *user* or *ssh*, because the server's account holds the
 SSH keys. Without either, a server that runs on demand runs the program as you.

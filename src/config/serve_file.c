@@ -18,9 +18,11 @@
 #include "codec/load.h"
 #include "codec/yaml.h"
 #include "model/finding/channel.h"
+#include "model/finding/finding.h"
 
 #define FILE_MAX ((size_t)256 << 10)
 #define ASK_DEFAULT_MS 300000
+#define ASK_PER_DAY 10
 #define ASK_MAX_S 3600
 
 void config_finish(struct server_config *c)
@@ -36,6 +38,12 @@ void config_finish(struct server_config *c)
 	free(c->channels);
 	free(c->heartbeat);
 	strs_finish(&c->ask.run);
+	for (size_t i = 0; i < c->ask.rule_count; i++) {
+		strs_finish(&c->ask.rules[i].checks);
+		strs_finish(&c->ask.rules[i].hosts);
+		strs_finish(&c->ask.rules[i].states);
+	}
+	free(c->ask.rules);
 	free(c->ask.user);
 	free(c->ask.ssh);
 	free(c->ask.key);
@@ -189,9 +197,40 @@ static bool is_destination(const char *s)
 	return load_is_login(s) && at && at != s && at[1];
 }
 
+static int read_ask_rules(struct ask_config *out, const struct doc *ask, const struct load *l)
+{
+	static const char *const known[] = {"checks", "hosts", "states", NULL};
+	static const struct load_text states = {.key = "states",
+		.max = 20,
+		.ok = finding_names_problem,
+		.want = "crit, unreachable, warn, drift or unknown"};
+	static const char what[] = "a rule under when";
+	const struct doc *list;
+
+	out->per_day = ASK_PER_DAY;
+	if (load_list(l, ask, "ask", "when", &list) ||
+		load_int(l, ask, "ask", "per_day", 1, 1000, &out->per_day))
+		return -1;
+	for (size_t i = 0; i < doc_len(list); i++) {
+		const struct doc *d = doc_at(list, i);
+		struct ask_rule *rule = ARR_ADD(out->rules, out->rule_count, out->rule_cap);
+
+		if (doc_only_keys(d, l->name, what, known, l->e) ||
+			load_names(l, d, what, "checks", false, &rule->checks) ||
+			load_names(l, d, what, "hosts", false, &rule->hosts) ||
+			load_texts(l, d, what, &states, true, &rule->states))
+			return -1;
+		if (!!rule->checks.n + !!rule->hosts.n + !!rule->states.n != (int)doc_len(d))
+			return load_err(
+				l, d, "%s has an empty list: leave it out to allow all", what);
+	}
+	return 0;
+}
+
 static int read_ask(struct ask_config *out, const struct doc *d, const char *name, struct err *e)
 {
-	static const char *const known[] = {"run", "timeout", "user", "ssh", "key", NULL};
+	static const char *const known[] = {
+		"run", "timeout", "user", "ssh", "key", "when", "per_day", NULL};
 	static const struct load_text user = {
 		.key = "user", .max = LOGIN_MAX, .ok = load_is_login, .want = LOGIN_WANT};
 	static const struct load_text ssh = {
@@ -204,7 +243,8 @@ static int read_ask(struct ask_config *out, const struct doc *d, const char *nam
 	if (doc_only_keys(d, name, "ask", known, e) || load_argv(&l, d, "ask", "run", &out->run) ||
 		load_duration(&l, d, "ask", "timeout", 1, ASK_MAX_S, &out->timeout_ms) ||
 		load_text(&l, d, "ask", &user, &out->user) ||
-		load_text(&l, d, "ask", &ssh, &out->ssh) || read_path(&out->key, d, "key", name, e))
+		load_text(&l, d, "ask", &ssh, &out->ssh) ||
+		read_path(&out->key, d, "key", name, e) || read_ask_rules(out, d, &l))
 		return -1;
 	if (out->user && out->ssh)
 		return doc_err(e, name, d, "ask takes `user` or `ssh`, not both");

@@ -42,6 +42,11 @@ struct server_paths {
 	char *self;	   /* the running program, to start workers */
 };
 
+/* For which alarms the agent is started. An empty list allows all. */
+struct ask_rule {
+	struct strs checks, hosts, states; /* `hosts` may name groups */
+};
+
 /* How to start the agent for a question. */
 struct ask_config {
 	struct strs run; /* empty if there is no agent to ask */
@@ -49,6 +54,9 @@ struct ask_config {
 	char *ssh;	 /* run it by ssh at this LOGIN@HOST; or NULL */
 	char *key;	 /* private key file for that; or NULL */
 	int64_t timeout_ms;
+	struct ask_rule *rules;
+	size_t rule_count, rule_cap;
+	int64_t per_day; /* starts by these rules */
 };
 
 /* serve.yml; all lists may be empty. */

@@ -163,13 +163,6 @@ struct rules_reader {
 	bool built_in;
 };
 
-static bool is_bad_state(const char *s)
-{
-	enum finding_state state;
-
-	return finding_verdict_parse(s, &state) && state != FINDING_OK;
-}
-
 struct list_key {
 	const char *key;
 	load_ok_fn *ok;
@@ -215,7 +208,7 @@ static int read_rule(const struct rules_reader *r, const struct doc *d, size_t n
 	const struct load_text name_key = {.key = "name", .max = 80, .want = "a few words"};
 	struct notify_rule *rule = ARR_ADD(r->rules->v, r->rules->n, r->rules->cap);
 	const struct list_key lists[] = {
-		{"states", is_bad_state, "crit, unreachable, warn, drift or unknown",
+		{"states", finding_names_problem, "crit, unreachable, warn, drift or unknown",
 			&rule->states},
 		{"checks", name_is_valid, NAME_WANT, &rule->checks},
 		{"tags", name_is_valid, NAME_WANT, &rule->tags},

@@ -306,7 +306,7 @@ static int read_top(const struct policy_reader *r, const struct doc *top)
 	static const char *const keys[] = {
 		"freeze", "freeze_reason", "expires", "eligible", "rules", "limits", NULL};
 
-	r->p->expires_default_ms = (int64_t)3600 * 1000;
+	r->p->expires_default_ms = (int64_t)3 * 86400 * 1000;
 	r->p->eligible_decisions = 10;
 	r->p->eligible_days = 14;
 	if (doc_kind(top) == DOC_NULL)

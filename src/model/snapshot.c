@@ -43,6 +43,13 @@ static void proposal_clear(struct snap_proposal *p)
 	strs_finish(&p->findings);
 }
 
+void snap_proposals_free(struct snap_proposal *p, size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		proposal_clear(&p[i]);
+	free(p);
+}
+
 void snapshot_free(struct snapshot *s)
 {
 	if (!s)
@@ -67,9 +74,7 @@ void snapshot_free(struct snapshot *s)
 	free(s->checks);
 	free(s->by_name);
 	free(s->check_of);
-	for (size_t i = 0; i < s->proposal_count; i++)
-		proposal_clear(&s->proposals[i]);
-	free(s->proposals);
+	snap_proposals_free(s->proposals, s->proposal_count);
 	free(s);
 }
 

@@ -59,6 +59,8 @@ struct snap_proposal {
 	struct strs findings; /* while it waits */
 };
 
+void snap_proposals_free(struct snap_proposal *p, size_t n);
+
 /* A change whose commands began to run, whatever became of it. */
 struct applied_change {
 	char *id;

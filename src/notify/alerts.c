@@ -17,6 +17,7 @@
 #include "briefing/briefing.h"
 #include "notify/decide.h"
 #include "notify/deliver/outbox.h"
+#include "notify/waiting.h"
 #include "store/findings/alert.h"
 #include "store/findings/silence.h"
 #include "store/read.h"
@@ -29,6 +30,7 @@
 
 struct alerts {
 	struct server_core *core;
+	alarms_fn *on_alarms; /* or NULL */
 	struct strs channels;
 	struct snapshot *snap;
 	struct alert_list list;
@@ -121,7 +123,7 @@ static int end_acknowledgements(struct server_core *core, const struct message *
 
 /* One transaction: after a crash, a problem has both its message and its mark, or neither. */
 static int write_output(
-	struct alerts *a, const struct alert_output *out, int64_t now, struct err *e)
+	struct alerts *a, struct alert_output *out, const struct alert_input *in, struct err *e)
 {
 	if (store_put_alerts(a->core->store, &a->list, e))
 		return -1;
@@ -131,15 +133,17 @@ static int write_output(
 	for (size_t i = 0; i < out->message_count; i++)
 		if (end_acknowledgements(a->core, &out->messages[i], e))
 			return -1;
-	return brief_if_due(a, now, e);
+	if (!a->channels.n)
+		return 0;
+	return waiting_announce(out, a->core, in, e) ? -1 : brief_if_due(a, in->now_ms, e);
 }
 
 static int store_output(
-	struct alerts *a, const struct alert_output *out, int64_t now, struct err *e)
+	struct alerts *a, struct alert_output *out, const struct alert_input *in, struct err *e)
 {
 	if (store_begin(a->core->store, e))
 		return -1;
-	if (write_output(a, out, now, e)) {
+	if (write_output(a, out, in, e)) {
 		store_rollback(a->core->store);
 		return -1;
 	}
@@ -149,26 +153,26 @@ static int store_output(
 static int decide_and_store(struct alerts *a, struct alert_output *out, int64_t now, struct err *e)
 {
 	struct server_core *core = a->core;
+	struct alert_input in = {.rules = core->estate->notify,
+		.channels = &a->channels,
+		.now_ms = now,
+		.minute = week_minute(now)};
 	struct expected_change *expected;
-	size_t n;
 	int rc;
 
 	if (reader_problems(core->reader, &a->snap, e) ||
 		(!a->loaded && store_get_alerts(core->store, &a->list, e)))
 		return -1;
 	add_notes(a);
-	rc = store_get_expected(core->store, &expected, &n, e);
-	if (!rc)
-		alerts_decide(out, &a->list,
-			&(struct alert_input){.snap = a->snap,
-				.rules = core->estate->notify,
-				.channels = &a->channels,
-				.expected = expected,
-				.expected_count = n,
-				.now_ms = now,
-				.minute = week_minute(now)});
-	expected_changes_free(expected, n);
-	return rc ? -1 : store_output(a, out, now, e);
+	rc = store_get_expected(core->store, &expected, &in.expected_count, e);
+	in.expected = expected;
+	in.snap = a->snap;
+	if (!rc) {
+		alerts_decide(out, &a->list, &in);
+		rc = store_output(a, out, &in, e);
+	}
+	expected_changes_free(expected, in.expected_count);
+	return rc;
 }
 
 /* A bad result that `fail_after` hides must not wait for the next interval of its check either.
@@ -207,6 +211,8 @@ static int64_t run(struct alerts *a)
 		alert_list_settle(&a->list);
 		sweep_recheck(a->core->sweep, out.rechecks, out.recheck_count);
 		a->busy |= recheck_suspects(a, now);
+		if (a->on_alarms && out.alarm_count)
+			a->on_alarms(a->core, a->snap, out.alarms, out.alarm_count);
 		wait = out.next_ms - now;
 	} else {
 		alert_list_finish(&a->list); /* what it marks as reported is not in the outbox */
@@ -250,17 +256,19 @@ bool alerts_busy(const struct alerts *a)
 	return a && (a->busy || a->seq != store_seq(a->core->store));
 }
 
-struct alerts *alerts_new(struct server_core *core)
+struct alerts *alerts_new(struct server_core *core, alarms_fn *fn)
 {
 	struct strs channels = {0};
 	struct alerts *a;
 
 	outbox_channels(core, &channels);
-	if (!channels.n)
+	if (!channels.n && !fn)
 		return NULL;
 	a = xcalloc(1, sizeof *a);
-	*a = (struct alerts){
-		.core = core, .channels = channels, .started_ms = clock_wall(core->clock)};
+	*a = (struct alerts){.core = core,
+		.on_alarms = fn,
+		.channels = channels,
+		.started_ms = clock_wall(core->clock)};
 	schedule(a, 0);
 	return a;
 }

@@ -379,6 +379,18 @@ static void note_state(const struct round *r, const struct problem *p, const str
 	plan_reminder(r, p, p->remind ? REMIND_NEXT_MS : REMIND_FIRST_MS);
 }
 
+static void note_alarm(struct alert_output *out, const struct problem *p, const struct message *m)
+{
+	if ((m->kind == MESSAGE_ALARM || m->kind == MESSAGE_EMERGENCY) && !p->remind)
+		*ARR_ADD(out->alarms, out->alarm_count, out->alarm_cap) =
+			(struct alarm){.finding = p->finding,
+				.state = p->state,
+				.outage = xstrdup(p->outage),
+				.has_new_item = *p->new_item,
+				.began_ms = p->alert->began_ms,
+				.seen_ms = p->alert->trend_ms};
+}
+
 static void note_sent(struct round *r, const struct problem *p, const struct message *m)
 {
 	struct alert *a = p->alert;
@@ -417,8 +429,10 @@ static void send_group(struct round *r, struct group *g)
 	}
 	compose_message(&g->message, topics, g->n);
 	free(topics);
-	for (size_t i = 0; i < g->n; i++)
+	for (size_t i = 0; i < g->n; i++) {
+		note_alarm(out, g->v[i], &g->message);
 		note_sent(r, g->v[i], &g->message);
+	}
 	if (g->message.channels.n) {
 		*ARR_ADD(out->messages, out->message_count, out->message_cap) = g->message;
 		g->message = (struct message){0};
@@ -528,6 +542,9 @@ void alert_output_finish(struct alert_output *out)
 {
 	for (size_t i = 0; i < out->message_count; i++)
 		message_finish(&out->messages[i]);
+	for (size_t i = 0; i < out->alarm_count; i++)
+		free(out->alarms[i].outage);
+	free(out->alarms);
 	free(out->messages);
 	free(out->rechecks);
 	*out = (struct alert_output){0};

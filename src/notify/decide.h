@@ -20,7 +20,18 @@
 #define EMERGENCY_CONFIRM_MS 20000
 #define EMERGENCY_REMIND_MS ((int64_t)15 * 60 * 1000)
 
+/* A problem that is reported as new or worse, if only to the briefing because of quiet hours. */
+struct alarm {
+	const struct finding *finding; /* in the snapshot */
+	enum finding_state state;
+	char *outage; /* or NULL */
+	bool has_new_item;
+	int64_t began_ms, seen_ms; /* the problem; the first result that this alarm is about */
+};
+
 struct alert_output {
+	struct alarm *alarms;
+	size_t alarm_count, alarm_cap;
 	struct message *messages;
 	size_t message_count, message_cap;
 	const struct finding **rechecks; /* to check now; they point into the snapshot */

@@ -5,6 +5,7 @@ libcore_a_SOURCES += \
 	src/notify/explain.c \
 	src/notify/problem.c src/notify/problem.h \
 	src/notify/silence_timer.c src/notify/silence_timer.h \
+	src/notify/waiting.c src/notify/waiting.h \
 	src/notify/watchdog.c src/notify/watchdog.h \
 	src/notify/deliver/delivery.c src/notify/deliver/delivery.h \
 	src/notify/deliver/document.c src/notify/deliver/document.h \

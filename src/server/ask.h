@@ -1,6 +1,7 @@
 /*
- * The operator asks the agent about a finding. The server starts the program that serve.yml names,
- * with the finding on its standard input, and stores what it prints (store/changes/memory.h).
+ * The operator asks the agent about a finding, or a rule does (ask_rules.c). The server starts the
+ * program that serve.yml names, with the finding on its standard input, and stores what it prints
+ * (store/changes/memory.h).
  */
 #ifndef OPSDECK_SERVER_ASK_H
 #define OPSDECK_SERVER_ASK_H
@@ -9,6 +10,18 @@
 
 /* sudo starts the agent through this, because the server cannot kill another user's process. */
 #define ASK_TIMEOUT_PROGRAM "/usr/bin/timeout"
+
+struct alarm;
+struct snapshot;
+
+/* An alarms_fn: start the agent once for those alarms that a rule chooses. */
+void ask_on_alarms(struct server_core *core, const struct snapshot *problems,
+	const struct alarm *alarms, size_t n);
+/* Start it for these findings, each "HOST CHECK", the most important first. Fails as the request
+ * `ask` does. */
+int ask_by_rule(struct server_core *core, const struct strs *findings, struct err *e) WARN_UNUSED;
+/* Show under these findings why the agent was not started. */
+void ask_note_refusal(struct server_core *core, const struct strs *findings, const struct err *why);
 
 /* True while the agent works on a question. */
 bool ask_is_busy(const struct server_core *core);

@@ -312,7 +312,7 @@ static int start(struct server *s, const struct serve_spec *spec, struct err *e)
 		return -1;
 	changes_start(core);
 	sweep_on_end(core->sweep, after_sweep);
-	s->alerts = alerts_new(core);
+	s->alerts = alerts_new(core, core->config.ask.rule_count ? ask_on_alarms : NULL);
 	s->watchdog = watchdog_new(core);
 	return 0;
 }

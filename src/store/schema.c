@@ -147,7 +147,10 @@ static const char tables_memory[] =
 	" until_ms INTEGER NOT NULL, text TEXT NOT NULL);"
 	"CREATE TABLE answer(host TEXT NOT NULL, check_name TEXT NOT NULL, who TEXT NOT NULL,"
 	" question TEXT NOT NULL, text TEXT, problem TEXT, at_ms INTEGER NOT NULL,"
-	" PRIMARY KEY(host, check_name));";
+	" PRIMARY KEY(host, check_name));"
+	"CREATE TABLE agent_start(at_ms INTEGER NOT NULL, host TEXT NOT NULL, check_name TEXT NOT "
+	"NULL,"
+	" cause TEXT NOT NULL, counts INTEGER NOT NULL);";
 
 static const char *const all_tables[] = {tables_core, tables_series, tables_silence, tables_outbox,
 	tables_alert, tables_auto, tables_blips, tables_memory};

@@ -136,7 +136,7 @@ fails_with "boundary/web1 changed" approve_reviewed "$id" web1
 step="an expired proposal is not applied, whatever the clock says later"
 id=$(put three web2)
 review "$id"
-clock 7200
+clock $((4 * 86400))
 fails_with "$id has expired" approve_reviewed "$id" web2
 clock 0
 fails_with "$id is expired" approve_reviewed "$id" web2

@@ -129,3 +129,10 @@ bool finding_is_stale(const struct finding *f, int64_t now_ms)
 		return false; /* never swept: see CONDITION_NOT_CHECKED */
 	return now_ms - f->at_ms > STALE_INTERVALS * f->every_ms;
 }
+
+bool finding_names_problem(const char *s)
+{
+	enum finding_state state;
+
+	return finding_verdict_parse(s, &state) && state != FINDING_OK;
+}

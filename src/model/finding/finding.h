@@ -87,6 +87,8 @@ const char *finding_state_name(enum finding_state s);
 bool finding_state_parse(const char *s, enum finding_state *out);
 /* The same for what a check or host says: "waived" is refused. */
 bool finding_verdict_parse(const char *s, enum finding_state *out);
+/* True for the name of such a state other than ok. */
+bool finding_names_problem(const char *s);
 /* True if the state is neither ok nor waived. */
 bool finding_state_stands(enum finding_state s);
 /* Higher is worse: ok < waived < unknown < drift < warn < unreachable < crit. */

@@ -13,6 +13,7 @@ static const char *const kinds[MESSAGE_KIND_COUNT] = {
 	[MESSAGE_FLAPPING] = "flapping",
 	[MESSAGE_IMPROVED] = "improved",
 	[MESSAGE_RESOLVED] = "resolved",
+	[MESSAGE_WAITING] = "waiting",
 	[MESSAGE_BRIEFING] = "briefing",
 	[MESSAGE_DIGEST] = "digest",
 	[MESSAGE_CHANNEL] = "channel",

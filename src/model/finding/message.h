@@ -19,6 +19,7 @@ enum message_kind {
 	MESSAGE_FLAPPING,
 	MESSAGE_IMPROVED, /* better than reported, but not ok */
 	MESSAGE_RESOLVED,
+	MESSAGE_WAITING, /* a proposal waits for an operator */
 	MESSAGE_BRIEFING,
 	MESSAGE_DIGEST,	 /* sums up what could not be delivered */
 	MESSAGE_CHANNEL, /* another channel failed, or works again */

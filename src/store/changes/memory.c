@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "base/mem.h"
+#include "base/clock.h"
 #include "store/internal.h"
 
 int store_clear_notes(struct store *s, struct err *e)
@@ -92,4 +93,42 @@ int reader_answer(struct reader *r, const char *host, const char *check, struct 
 		return err_set(
 			e, ERR_MISSING, "the agent was not asked about %s on %s", check, host);
 	return rc < 0 ? -1 : 0;
+}
+
+#define STARTS_KEPT_MS ((int64_t)30 * 86400 * 1000)
+
+int store_put_start(struct store *s, const struct agent_start *a, struct err *e)
+{
+	int64_t now = clock_wall(s->clock);
+
+	if (write_run(s, "DELETE FROM agent_start WHERE at_ms<?",
+		    DB_ARGS(db_int(now - STARTS_KEPT_MS)), e))
+		return -1;
+	return write_run(s, "INSERT INTO agent_start VALUES(?,?,?,?,?)",
+		DB_ARGS(db_int(now), db_text(a->host), db_text(a->check), db_text(a->cause),
+			db_int(a->counts)),
+		e);
+}
+
+int store_count_starts(int64_t *out, struct store *s, int64_t since_ms, struct err *e)
+{
+	return db_one_int(out, 0, s->db,
+		"SELECT count(*) FROM agent_start WHERE counts AND at_ms>?",
+		DB_ARGS(db_int(since_ms)), e);
+}
+
+int store_has_start(bool *out, struct store *s, const struct agent_start *a, int64_t finding_ms,
+	int64_t cause_ms, struct err *e)
+{
+	int64_t n;
+
+	if (db_one_int(&n, 0, s->db,
+		    "SELECT count(*) FROM agent_start"
+		    " WHERE host=? AND check_name=? AND at_ms>=? OR cause=? AND at_ms>=?",
+		    DB_ARGS(db_text(a->host), db_text(a->check), db_int(finding_ms),
+			    db_text(a->cause), db_int(cause_ms)),
+		    e))
+		return -1;
+	*out = n;
+	return 0;
 }

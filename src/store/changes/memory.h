@@ -7,6 +7,7 @@
 #ifndef OPSDECK_STORE_CHANGES_MEMORY_H
 #define OPSDECK_STORE_CHANGES_MEMORY_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/err.h"
@@ -25,5 +26,18 @@ int store_add_note(struct store *s, const struct note_row *n, struct err *e) WAR
 int store_put_answer(struct store *s, const struct agent_answer *a, struct err *e) WARN_UNUSED;
 /* Close the questions that a server left open when it stopped. */
 int store_abandon_questions(struct store *s, struct err *e) WARN_UNUSED;
+
+/* A finding for which a rule has started the agent. All borrowed. */
+struct agent_start {
+	const char *host, *check, *cause;
+	bool counts; /* against the budget: only one finding of each start does */
+};
+/* Starts are kept for 30 days. */
+int store_put_start(struct store *s, const struct agent_start *a, struct err *e) WARN_UNUSED;
+int store_count_starts(int64_t *out, struct store *s, int64_t since_ms, struct err *e) WARN_UNUSED;
+/* Set *out if there was one for that finding since `finding_ms`, or for that cause since
+ * `cause_ms`. */
+int store_has_start(bool *out, struct store *s, const struct agent_start *a, int64_t finding_ms,
+	int64_t cause_ms, struct err *e) WARN_UNUSED;
 
 #endif

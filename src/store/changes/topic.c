@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 
+#include "base/mem.h"
 #include "store/internal.h"
 
 void topic_finish(struct topic *t)
@@ -37,6 +38,41 @@ int store_put_topic(struct store *s, const char *id, const struct topic *t, stru
 	if (write_begin(s, e) != 0)
 		return -1;
 	return write_end(s, put_topic(s, id, t, e), e);
+}
+
+int store_set_announced(struct store *s, const char *id, struct err *e)
+{
+	return write_run(s,
+		"INSERT OR IGNORE INTO topic(proposal, kind, name)"
+		" SELECT n, 'announced', '' FROM proposal WHERE n=?",
+		DB_ARGS(db_int(proposal_number(id))), e);
+}
+
+int store_get_unannounced(struct store *s, struct snap_proposal **out, size_t *n, struct err *e)
+{
+	struct db_rows *q;
+	size_t cap = 0;
+	int rc;
+
+	*out = NULL;
+	*n = 0;
+	if (db_query(&q, s->db,
+		    "SELECT " SNAP_PROPOSAL_COLS
+		    " FROM proposal WHERE state='proposed' AND shown NOTNULL"
+		    " AND (proposer=? OR n IN (SELECT proposal FROM topic WHERE proposal=n AND "
+		    "kind='agent'))"
+		    " AND NOT EXISTS(SELECT 1 FROM topic WHERE proposal=n AND kind='announced') "
+		    "ORDER BY n",
+		    DB_ARGS(db_text(PROPOSER_SERVER)), e))
+		return -1;
+	while ((rc = db_next(q, e)) == 1)
+		row_snap_proposal(q, ARR_ADD(*out, *n, cap));
+	db_end(q);
+	for (size_t i = 0; !rc && i < *n; i++)
+		rc = read_strs(&(*out)[i].findings, s->db,
+			"SELECT name FROM topic WHERE proposal=? AND kind='finding'",
+			DB_ARGS(db_int(proposal_number((*out)[i].id))), e);
+	return rc;
 }
 
 static int add_rejection(

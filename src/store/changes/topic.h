@@ -10,6 +10,7 @@
 #include "base/strs.h"
 
 struct reader;
+struct snap_proposal;
 struct store;
 
 struct topic {
@@ -25,6 +26,12 @@ int store_put_topic(
  * finding. A rejection ends when a proposal with those steps, or for that finding, is committed. */
 int reader_rejections(
 	struct reader *r, const struct topic *t, struct strs *ids, struct err *e) WARN_UNUSED;
+/* Note that an operator has heard of the proposal, by a message or by opening it. */
+int store_set_announced(struct store *s, const char *id, struct err *e) WARN_UNUSED;
+/* The others that can be reviewed, and that an agent or the server has made, with their findings;
+ * the oldest first. Free them with snap_proposals_free, also after a failure. */
+int store_get_unannounced(
+	struct store *s, struct snap_proposal **out, size_t *n, struct err *e) WARN_UNUSED;
 /* Append the checks that are not ok on a host. */
 int reader_failing(
 	struct reader *r, const char *host, struct strs *checks, struct err *e) WARN_UNUSED;

@@ -59,7 +59,7 @@ static void an_empty_policy_has_no_rules(void **state)
 	assert_int_equal(policy_read(&p, "", 0, "policy.yml", NULL, shipped_kinds(), &e), 0);
 	assert_int_equal(p->rule_count, 0);
 	assert_false(p->freeze);
-	assert_int_equal(p->expires_default_ms, 3600000);
+	assert_int_equal(p->expires_default_ms, 3 * 86400000);
 	policy_free(p);
 }
 

@@ -1,0 +1,171 @@
+/*
+ * Starts the agent for an alarm, by the rules under `when` in serve.yml.
+ */
+#include "config.h"
+
+#include <stdlib.h>
+
+#include "base/clock.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "estate/estate.h"
+#include "model/outage.h"
+#include "notify/decide.h"
+#include "server/ask.h"
+#include "store/changes/memory.h"
+#include "store/read.h"
+
+#define HOUR_MS ((int64_t)3600 * 1000)
+#define FINDINGS_MAX 50 /* under which one diagnosis stands */
+
+static bool allows(const struct strs *list, const char *word)
+{
+	return !list->n || strs_has(list, word);
+}
+
+static bool has_host(const struct ask_rule *rule, const struct fleet *f, const char *name)
+{
+	const struct host *h = fleet_host(f, name);
+
+	for (size_t i = 0; h && i < rule->hosts.n; i++)
+		if (host_in_group(f, h, rule->hosts.v[i]))
+			return true;
+	return allows(&rule->hosts, name);
+}
+
+static bool has_rule(const struct server_core *core, const struct alarm *a)
+{
+	const struct ask_config *c = &core->config.ask;
+
+	for (const struct ask_rule *rule = c->rules; rule < c->rules + c->rule_count; rule++)
+		if (allows(&rule->checks, a->finding->check) &&
+			allows(&rule->states, finding_state_name(a->state)) &&
+			has_host(rule, core->estate->fleet, a->finding->host))
+			return true;
+	return false;
+}
+
+/* True if a change by an agent may have caused it, or a proposal for it is waiting already. A check
+ * sees a change only at its next run. */
+static bool has_proposal(const struct snapshot *snap, const struct alarm *a)
+{
+	const struct finding *f = a->finding;
+	CLEANUP_FREE char *topic = xasprintf("%s %s", f->host, f->check);
+
+	for (size_t i = 0; i < snap->proposal_count; i++) {
+		const struct snap_proposal *p = &snap->proposals[i];
+		bool was_approved = p->commit || !(proposal_state_is_final(p->state) ||
+							 p->state == PROPOSAL_PROPOSED ||
+							 p->state == PROPOSAL_OUTDATED);
+
+		if (strs_has(&p->findings, topic))
+			return true;
+		if (p->agent && was_approved && (!p->hosts.n || strs_has(&p->hosts, f->host)) &&
+			a->seen_ms >= p->created_ms &&
+			a->seen_ms <= p->moved_ms + (p->hosts.n ? EXPECTED_MS + f->every_ms
+								: EXPECTED_MS))
+			return true;
+	}
+	return false;
+}
+
+/* Equal on all hosts that have the same problem. Heap. */
+static char *cause_of(const struct alarm *a)
+{
+	if (a->outage)
+		return xasprintf("outage %s", a->outage);
+	return xasprintf(
+		"%s %.300s", a->finding->check, a->finding->summary ? a->finding->summary : "");
+}
+
+/* True unless the agent was started for this problem, or within the last hour for the same cause.
+ * A problem that ends and returns within an hour is still the same. */
+static bool is_new(struct server_core *core, const struct alarm *a, int64_t now, struct err *e)
+{
+	CLEANUP_FREE char *cause = cause_of(a);
+	const struct agent_start start = {
+		.host = a->finding->host, .check = a->finding->check, .cause = cause};
+	bool known = true;
+
+	return !store_has_start(&known, core->store, &start,
+		       a->has_new_item ? INT64_MAX : a->began_ms - HOUR_MS, now - HOUR_MS, e) &&
+	       !known;
+}
+
+static int note_start(
+	struct server_core *core, const struct alarm *const *alarms, size_t n, struct err *e)
+{
+	for (size_t i = 0; i < n; i++) {
+		CLEANUP_FREE char *cause = cause_of(alarms[i]);
+
+		if (store_put_start(core->store,
+			    &(struct agent_start){.host = alarms[i]->finding->host,
+				    .check = alarms[i]->finding->check,
+				    .cause = cause,
+				    .counts = !i},
+			    e))
+			return -1;
+	}
+	return 0;
+}
+
+/* The start is stored first: a crash may lose one, but cannot get around the budget. */
+static int start_agent(struct server_core *core, const struct alarm *const *alarms, size_t n,
+	const struct strs *findings, struct err *e)
+{
+	int64_t used;
+
+	if (store_count_starts(&used, core->store, clock_wall(core->clock) - 24 * HOUR_MS, e))
+		return -1;
+	if (used >= core->config.ask.per_day)
+		return err_set(e, ERR_LIMIT, "it has used its %lld starts of the last 24 hours",
+			(long long)core->config.ask.per_day);
+	return note_start(core, alarms, n, e) ? -1 : ask_by_rule(core, findings, e);
+}
+
+static void add_finding(struct strs *findings, const char *host, const char *check)
+{
+	CLEANUP_FREE char *name = xasprintf("%s %s", host, check);
+
+	if (findings->n < FINDINGS_MAX && !strs_has(findings, name))
+		strs_add(findings, name);
+}
+
+static int worst_first(const void *x, const void *y)
+{
+	const struct alarm *a = *(const struct alarm *const *)x,
+			   *b = *(const struct alarm *const *)y;
+	int order = finding_state_rank(b->state) - finding_state_rank(a->state);
+
+	return order ? order : (a > b) - (a < b);
+}
+
+void ask_on_alarms(struct server_core *core, const struct snapshot *problems,
+	const struct alarm *alarms, size_t n)
+{
+	CLEANUP_FREE const struct alarm **chosen = xcalloc(n + 1, sizeof *chosen);
+	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
+	CLEANUP(strs_finish) struct strs findings = {0};
+	struct err e = {0};
+	size_t count = 0;
+
+	if (reader_update(core->reader, &snap, 0, &e)) /* without findings */
+		n = 0;
+	for (const struct alarm *a = alarms; a < alarms + n; a++)
+		if (has_rule(core, a) && !finding_is_silenced(a->finding) &&
+			!has_proposal(snap, a) && is_new(core, a, clock_wall(core->clock), &e))
+			chosen[count++] = a;
+	qsort(chosen, count, sizeof *chosen, worst_first);
+	for (size_t i = 0; i < count; i++) {
+		const struct alarm *a = chosen[i];
+		const struct finding *outage = a->outage ? outage_named(problems, a->outage) : NULL;
+
+		if (outage)
+			add_finding(&findings, outage->host, outage->check);
+		add_finding(&findings, a->finding->host, a->finding->check);
+	}
+	if (count && start_agent(core, chosen, count, &findings, &e))
+		ask_note_refusal(core, &findings, &e);
+	if (e.code)
+		log_line(core->log, LOG_LEVEL_WARN, "the agent was not started: %s", e.msg);
+}
