@@ -45,12 +45,17 @@ server as well.
 	_README.md_ and opsdeck's settings in the ops repo. Secrets are replaced, and the
 	references of private files are only tokens. *grep* takes a literal text.
 
+*checks*, *commits*
+	The checks, where they run, and their params; the latest commits with their reasons.
+
 *boundary*
 	The steps that need no permit on a host, and the policy's verdict on each.
 
 *propose*
 	Send a proposal; see *opsdeck-proposal*(5). With *try*, show the review and the
-	verdict, but store nothing.
+	verdict, but store nothing. A proposal that could not be reviewed is refused at once. So
+	is one that the policy forbids, with the steps that it allows. One that only has to wait,
+	as for the end of a freeze or for a host, is accepted.
 
 *proposals*, *withdraw*
 	List proposals, or withdraw one. With *wait*, *proposals* waits up to 45 seconds

@@ -147,6 +147,11 @@ The server fills in the rest of these. Except for *revert*, each takes *title*,
 file that cannot be restored because of its secrets is skipped, and named in the
 reason.
 
+A proposal can have several steps *boundary*, *param*, *check* and *append* for one file.
+Propose it again if another change of that file is approved first. If a change of
+_fleet.yml_ gives a host other sudo lines, the server adds the step that installs them,
+which needs a permit.
+
 *restore*
 	Restore the files that this check compares, on *host* or *hosts*. Each file that
 	differed at the last sweep gets the content, owner and mode of the reference.
@@ -183,12 +188,29 @@ reason.
 	Add this line to the boundary of *host*; see *opsdeck-runner*(7).
 
 *param*
-	Set this param of *host* or *hosts* to *value* in _fleet.yml_; null removes it. As
-	with *boundary*, propose it again if another change of that file is approved first.
+	Set this param of *host* or *hosts* to *value* in _fleet.yml_; null removes it.
 
 	```
 	# proposal.yml
 	{param: disk_warn, value: 90, host: web1}
+	```
+
+*check*
+	Turn this check on or off for *host* or *hosts*, with *do*: enable or disable. Other
+	checks with the same tag stay off.
+
+	```
+	# proposal.yml
+	{check: disk, do: disable, host: web1, reason: It has no disk of its own.}
+	```
+
+*append*
+	Add *text* to the end of _runbooks/NAME.md_ or _memory/NAME.md_, or create the file. A
+	runbook that opsdeck comes with is copied into the ops repo first.
+
+	```
+	# proposal.yml
+	{append: runbooks/moving.md, text: Announce it in /etc/motd.}
 	```
 
 *revert*

@@ -79,6 +79,18 @@ shared: |
   is_writable() {
     ! is_barred "$object" && { has_line file write "$object" '' || has_line file remove "$object" '' || has_line file set "$object" ''; }
   }
+  # opsdeck's logins call sudo only for the lines that the stamp lists. The enrolment writes the same.
+  renew_stamp() {
+    stamp=/var/lib/opsdeck-sudo/stamp
+    [ "$object" = /etc/sudoers.d/zz-opsdeck ] && [ -f "$object" ] && [ -f $stamp ] || return 0
+    {
+      sum <"$object"
+      grep -F ' NOPASSWD: ' "$object" | while read -r login rule; do
+        echo "$login:$(printf ' %s' "$rule" | sum | cut -c 1-12)"
+      done
+    } >$stamp.new
+    mv $stamp.new $stamp
+  }
   saved() { sed -n "s/^$1 //p" "$dir/was"; }
 
   # True if the open file is mounted somewhere by itself. Such a mount would keep showing the old
@@ -445,7 +457,9 @@ healthy: |
   *) [ -z "$(saved ACL)" ] || refuse "it has lost its ACL" ;;
   esac
 
-validate: run_validator
+validate: |
+  run_validator
+  renew_stamp
 
 # If somebody has changed the file since, that version is kept too.
 undo: |
@@ -470,3 +484,4 @@ undo: |
     put "$dir/old" "$(saved owner)" "$(saved mode)"
     echo "the old file is back"
   fi
+  renew_stamp

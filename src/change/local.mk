@@ -37,6 +37,7 @@ libcore_a_SOURCES += \
 	src/change/propose/edit.c \
 	src/change/propose/options.c \
 	src/change/propose/propose.c src/change/propose/propose.h \
+	src/change/propose/repo_steps.c \
 	src/change/propose/restore.c \
 	src/change/propose/revert.c \
 	src/change/propose/shorthand.c \

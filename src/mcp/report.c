@@ -107,7 +107,10 @@ void report_options(struct buf *out, const struct doc *options)
 			provenance_data(out, doc_get_str(o, "problem", ""), "cannot propose %s",
 				buf_str(&step));
 		else
-			provenance_own(out, "may propose %s", buf_str(&step));
+			provenance_own(out, "%s propose %s",
+				doc_get_bool(doc_get(o, "verdict"), "final", false) ? "cannot"
+										    : "may",
+				buf_str(&step));
 		if (doc_get(o, "verdict"))
 			report_verdict(out, doc_get(o, "verdict"));
 	}

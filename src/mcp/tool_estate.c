@@ -110,10 +110,16 @@ static int run_boundary(struct call *c, struct err *e)
 	report_options(&c->out, doc_get(result, "options"));
 	for (size_t i = 0; i < doc_len(doc_get(result, "kinds")); i++)
 		provenance_operator(&c->out, doc_str(doc_at(doc_get(result, "kinds"), i)), "kind");
-	provenance_own(&c->out,
-		"you may propose other steps too: they are outside boundary/%s, so the operator "
-		"also leaves a permit",
-		host);
+	if (doc_get_bool(result, "has_runner", false))
+		provenance_own(&c->out,
+			"you may propose other steps too, unless the policy forbids them: they are "
+			"outside "
+			"boundary/%s, so the operator also leaves a permit",
+			host);
+	else
+		provenance_own(&c->out,
+			"%s is only watched: an operator must enrol it before it can be changed",
+			host);
 	provenance_own(&c->out, "the rules and limits are in policy.yml");
 	doc_free(result);
 	return add_automatic(c, host, e);

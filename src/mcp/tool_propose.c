@@ -10,6 +10,7 @@
 #include "codec/doc.h"
 #include "estate/estate.h"
 #include "estate/proposal/fold.h"
+#include "estate/proposal/proposal.h"
 #include "estate/proposal/review.h"
 #include "estate/runner/kind.h"
 #include "mcp/call.h"
@@ -17,6 +18,8 @@
 #include "store/read.h"
 
 #define FINISHED_SHOWN 10
+#define ALLOWED_SHOWN 10
+#define AFTER_TRIAL_MS 15000 /* of a call's time */
 
 /* ---- propose ---- */
 
@@ -72,31 +75,82 @@ static void add_obstacle(struct call *c, const struct err *why)
 		report_proposal(&c->after_error, &row);
 }
 
+/* Send the call's proposal. Its arguments are the keys of a proposal, but for `try` and `from`. */
+static int send_proposal(struct call *c, bool trial, struct doc **result, struct err *e)
+{
+	struct doc *args = doc_new_map();
+	CLEANUP(buf_finish) struct buf keys = {0};
+
+	for (const char *const *key = proposal_keys; *key; key++)
+		buf_addf(&keys, "%s ", *key);
+	doc_set_bool(args, "try", trial);
+	doc_set_bool(args, "brief", !doc_get_bool(c->args, "try", false));
+	doc_set(args, "proposal", call_pass(c, buf_str(&keys)));
+	return call_ask(c, REQUEST_PROPOSE, args, result, e);
+}
+
+/* After a refusal by the policy: the steps that it allows on the first host. */
+static void add_allowed(struct call *c, const struct doc *trial)
+{
+	const char *host = doc_str(doc_at(doc_get(trial, "hosts"), 0));
+	CLEANUP(doc_freep) struct doc *result = NULL, *allowed = doc_new_list();
+	const struct doc *options;
+	struct doc *args;
+	struct err e;
+
+	provenance_own(&c->after_error, "nothing was proposed; the rules are in policy.yml");
+	if (!host)
+		return;
+	doc_set_str(args = doc_new_map(), "host", host);
+	if (call_ask(c, REQUEST_OPTIONS, args, &result, &e))
+		return;
+	options = doc_get(result, "options");
+	for (size_t i = 0; i < doc_len(options) && doc_len(allowed) < ALLOWED_SHOWN; i++)
+		if (!doc_get(doc_at(options, i), "problem") &&
+			!doc_get_bool(doc_get(doc_at(options, i), "verdict"), "final", false))
+			doc_push(allowed, doc_copy(doc_at(options, i)));
+	report_options(&c->after_error, allowed);
+}
+
+/* Refuse what no operator could approve. A host that is slow or out of reach may be back by then.
+ */
+static int try_first(struct call *c, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *trial = NULL;
+	const struct doc *verdict;
+	int rc;
+
+	c->deadline_ms -= AFTER_TRIAL_MS;
+	rc = send_proposal(c, true, &trial, e);
+	c->deadline_ms += AFTER_TRIAL_MS;
+	if (rc)
+		return e->code == ERR_TIMEOUT || e->code == ERR_UNREACHABLE ? 0 : -1;
+	verdict = doc_get(trial, "verdict");
+	if (!doc_get_bool(verdict, "final", false))
+		return 0;
+	add_allowed(c, trial);
+	return err_set(e, ERR_REFUSED, "the policy forbids it (%s): %s",
+		doc_get_str(verdict, "rule", "?"), doc_get_str(verdict, "reason", ""));
+}
+
 static int run_propose(struct call *c, struct err *e)
 {
 	bool trial = doc_get_bool(c->args, "try", false);
-	struct doc *args, *result;
-	int rc = 0;
+	CLEANUP(doc_freep) struct doc *result = NULL;
 
 	if (!trial && doc_get_int(c->args, "from", 0))
 		return err_set(e, ERR_INPUT, "from needs try: true");
-	args = call_pass(c, "try");
-	doc_set(args, "proposal",
-		call_pass(c, "title reason steps verify rollback runbook expires what_changed"));
-	if (call_ask(c, REQUEST_PROPOSE, args, &result, e)) {
+	if ((!trial && try_first(c, e)) || send_proposal(c, trial, &result, e)) {
 		add_obstacle(c, e);
 		return -1;
 	}
-	if (trial) {
-		provenance_own(
-			&c->out, "nothing was proposed; this is what the operator would see");
-		report_verdict(&c->out, doc_get(result, "verdict"));
-		rc = add_review(&c->out, doc_get(result, "review"), e);
-	} else {
+	if (!trial) {
 		add_proposed(c, doc_get_str(result, "id", "?"));
+		return 0;
 	}
-	doc_free(result);
-	return rc;
+	provenance_own(&c->out, "nothing was proposed; this is what the operator would see");
+	report_verdict(&c->out, doc_get(result, "verdict"));
+	return add_review(&c->out, doc_get(result, "review"), e);
 }
 
 static void add_kinds(struct buf *out)
@@ -123,20 +177,25 @@ const struct agent_tool tool_propose = {
 			{.name = "steps",
 				.type = TOOL_MAPS,
 				.required = true,
-				.help = "In order. Short steps: {restore: CHECK, host} restores "
-					"drifted files; "
+				.help = "In order. hosts: [HOST|GROUP...] can replace host. "
+					"{restore: CHECK, host} restores drifted files. "
 					"{adopt: CHECK, host, path?} makes the host's state the "
 					"reference. "
-					"{note: NAME, text, hosts?, groups?, checks?, until?: "
-					"DATE} keeps what you learned. "
-					"{boundary: LINE, host} adds a line to boundary/HOST. "
+					"{check: NAME, do: enable|disable, host}. {param: NAME, "
+					"value, host}. "
+					"{boundary: LINE, host} adds a line. "
+					"{note: NAME, text, hosts?, groups?, checks?, until?} "
+					"keeps what you learned. "
+					"{append: runbooks/NAME.md|memory/NAME.md, text} adds or "
+					"creates. "
 					"{reference: PATH in the ops repo, content}. "
-					"{file: PATH, host, edit: [{old, new}]} changes a part of "
-					"a file; without old it appends. "
-					"A file step can have content in place of edit; leave "
-					"[secret-...] tokens as they are. "
-					"hosts: [HOST or GROUP...] can replace host. Steps on a "
-					"host:",
+					"A file step takes content, or edit: [{old, new}] (without "
+					"old it appends); keep "
+					"[secret-...] tokens as they are. [secret:NAME] in a file "
+					"stands for a secret step's "
+					"value, which you never see. file with do: set changes "
+					"only the NAME=VALUE lines in content. "
+					"Steps on a host, each with timeout?:",
 				.more_help = add_kinds},
 			{.name = "reason",
 				.help = "why, for the operator and the commit",
@@ -144,7 +203,8 @@ const struct agent_tool tool_propose = {
 			{.name = "title", .help = "one line; optional for a single short step"},
 			{.name = "verify",
 				.type = TOOL_MAPS,
-				.help = "{check, host, within?, stays?} must be ok. With announce: "
+				.help = "{check or command: [ARGV], host, within?, stays?, "
+					"timeout?} must be ok. With announce: "
 					"WORDS, such as a new port, lines with these words must "
 					"appear or go, and become the reference"},
 			{.name = "rollback",

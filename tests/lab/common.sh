@@ -9,7 +9,6 @@ lab=$lab_dir/lab
 build=$(cd -- "${1:?usage: $0 BUILD_DIR}" && pwd)
 all_hosts=(bastion node1 node2 store1 web1) # a test may have fewer
 checks=()                                    # and fewer checks than there are; fewer are much faster
-serve_yml=''                                 # what a test wants in there before `opsdeck setup`, which keeps it
 deadline=2m                                  # for each host of a sweep; shorter if a test waits for it
 tmp=$(mktemp -d)
 healing=() screens=() screen_of='' own_lab=''
@@ -293,7 +292,6 @@ estate_setup()
 {
 	local k
 	for k in read apply; do "$lab" put bastion "$("$lab" dir)/keys/$k" "/etc/opsdeck/$k" root:root 0600; done
-	[ -z "$serve_yml" ] || on bastion sh -c 'cat >/etc/opsdeck/serve.yml' <<<"$serve_yml"
 	as max sudo opsdeck setup --viewer vera --agent luna --yes >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/setup")"
 	as max sh -ec 'git remote add origin file:///srv/ops.git
 		git config remote.origin.uploadpack "sudo -u opsdeck git-upload-pack"

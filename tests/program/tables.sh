@@ -87,8 +87,8 @@ refused 2 'did you mean "queue_warn"?' propose "{param: queue_wran, value: 5, ho
 refused 2 "must be a number" limit many a
 refused 2 "needs a value" propose "{param: queue_warn, host: a}"
 refused 2 "both host and hosts" limit 5 "a, hosts: [b]"
-refused 2 "already has that value" limit 50 b
-refused 2 "already has that value" limit null a
+refused 2 "nothing to change" limit 50 b
+refused 2 "nothing to change" limit null a
 
 step="an agent's param waits for approval"
 has "$("$src/tests/tools/mcp-call" propose \

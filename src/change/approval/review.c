@@ -119,6 +119,8 @@ struct doc *change_verdict_doc(const struct verdict *v)
 	doc_set_str(d, "reason", v->reason);
 	doc_set_str(d, "confirm", v->confirm);
 	doc_set_bool(d, "outside", v->outside);
+	if (v->is_final)
+		doc_set_bool(d, "final", true);
 	return d;
 }
 
@@ -375,7 +377,8 @@ static void on_reviewed(void *arg, struct change *c, const struct err *e)
 	doc_set_str(result, "state", proposal_state_name(c->row.p.state));
 	doc_set_str(result, "plan", c->row.p.plan);
 	doc_set_str(result, "review_hash", c->row.shown);
-	doc_set(result, "review", change_json(c->row.review));
+	if (!doc_get_bool(r->args, "brief", false))
+		doc_set(result, "review", change_json(c->row.review));
 	doc_set(result, "verdict", change_json(c->row.verdict));
 	doc_set_str(result, "reason", c->row.reason);
 	doc_set_str(result, "runbook", c->row.p.runbook);
@@ -404,7 +407,7 @@ int handle_review(struct req *r, struct err *e)
 {
 	const char *id = req_str(r, "id", e);
 
-	if (!id)
+	if (!id || store_set_announced(r->core->store, id, e))
 		return -1;
 	if (question_is_named(r))
 		return question_review(r, e);

@@ -159,6 +159,7 @@ void judge_limits(struct verdict *v, const struct decide_input *in)
 			: why	   ? "refuses, "
 				   : "holds",
 			why ? why : "");
+		v->is_final = v->is_final || (concerned && l->runbook && str_empty(in->p->runbook));
 		if (why)
 			raise_action(v, ACTION_FORBID, name, why);
 	}

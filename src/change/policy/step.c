@@ -252,6 +252,7 @@ static void demand(struct verdict *v, enum action to, const struct step *s, cons
 	strs_addf(&v->explain, "  built in: %s, %s", action_name(to), reason);
 	if (s && to == ACTION_TYPED)
 		strs_addf(&v->risks, "%s\t%s", reason, s->object);
+	v->is_final = v->is_final || to == ACTION_FORBID;
 	raise_action(v, to, "built in", named ? named : reason);
 }
 
@@ -269,6 +270,7 @@ static void judge_step(
 		    : xstrdup("the default");
 	if (rule && rule->action == ACTION_FORBID)
 		refusal = xasprintf("policy.yml does not allow this step: %.300s", title);
+	v->is_final = v->is_final || (refusal && !rule->scope.hours.n);
 	raise_action(v, rule ? rule->action : ACTION_TYPED, name, refusal);
 	if (why)
 		demand(v, ACTION_TYPED, s, why);

@@ -13,6 +13,7 @@
 #include "estate/references.h"
 #include "estate/runner/boundary.h"
 #include "estate/runner/runner.h"
+#include "estate/sudo/sudoers.h"
 
 /* ---- the boundary on the host ---- */
 
@@ -64,6 +65,48 @@ static int follow_boundaries(struct proposal *p, const struct fleet *f, struct e
 	}
 	proposal_collect_hosts(p);
 	return 0;
+}
+
+/* ---- the sudo lines of the checks ---- */
+
+/* A revert or an edited proposal has such a step already, perhaps with an older text. */
+static void put_sudoers(struct proposal *p, const struct host *h, const struct buf *text)
+{
+	struct step new = {.kind = xstrdup(KIND_FILE),
+		.verb = xstrdup("write"),
+		.object = xstrdup(SUDOERS_FILE),
+		.host = xstrdup(h->name),
+		.timeout_ms = PROPOSAL_TIMEOUT_MS,
+		.content = xstrdup(text->data),
+		.content_len = text->len};
+
+	for (struct step *s = p->steps; s < p->steps + p->step_count; s++)
+		if (str_eq(s->host, h->name) && str_eq(s->object, SUDOERS_FILE)) {
+			step_finish(s);
+			*s = new;
+			return;
+		}
+	insert_step(p, &new);
+}
+
+/* A check that is turned on, or gets another param, would otherwise lack its sudo lines until the
+ * next enrolment. A fleet.yml with a mistake is refused later, with a better message. */
+static void follow_sudoers(struct proposal *p, const struct estate *in)
+{
+	CLEANUP(fleet_freep) struct fleet *then = proposal_fleet(p);
+	const struct fleet *f = in->fleet;
+
+	for (const struct host *h = f->hosts; then && h < f->hosts + f->host_count; h++) {
+		CLEANUP(buf_finish) struct buf old = {0}, new = {0};
+		struct err e;
+
+		if (host_has_runner(h) && !host_is_own_account(h) &&
+			p->step_count <= PROPOSAL_STEPS_MAX &&
+			!sudoers_render(&old, in->catalogue, h, &e) && old.len &&
+			!proposal_sudoers(&new, then, h, in->catalogue, &e) && new.len &&
+			!str_eq(old.data, new.data))
+			put_sudoers(p, h, &new);
+	}
 }
 
 /* ---- the images of a compose file ---- */
@@ -173,6 +216,7 @@ int change_complete(struct server_core *core, struct proposal *p, struct err *e)
 {
 	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
 
+	follow_sudoers(p, core->estate);
 	if (follow_boundaries(p, core->estate->fleet, e) || reader_snapshot(core->reader, &snap, e))
 		return -1;
 	for (struct step *s = p->steps; s < p->steps + p->step_count; s++) {

@@ -16,8 +16,7 @@
 #define EDITS_MAX 64
 
 /* What a short step may have beside the keys of a step. */
-static const char *const proposal_keys[] = {
-	"title", "reason", "runbook", "expires", "what_changed"};
+static const char *const prose_keys[] = {"title", "reason", "runbook", "expires", "what_changed"};
 
 struct edit {
 	struct server_core *core;
@@ -30,8 +29,8 @@ struct edit {
 
 static bool is_proposal_key(const char *key)
 {
-	for (size_t i = 0; i < sizeof proposal_keys / sizeof *proposal_keys; i++)
-		if (str_eq(key, proposal_keys[i]))
+	for (size_t i = 0; i < sizeof prose_keys / sizeof *prose_keys; i++)
+		if (str_eq(key, prose_keys[i]))
 			return true;
 	return false;
 }

@@ -243,8 +243,8 @@ static struct doc *own_kinds(const struct catalogue *c)
 	return list;
 }
 
-/* {host, check?, agent?} -> {options, kinds}: as change_options lists them, and a line of help for
- * each kind of the ops repo. */
+/* {host, check?, agent?} -> {options, has_runner, kinds}: as change_options lists them, and a line
+ * of help for each kind of the ops repo. */
 int handle_options(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
@@ -258,6 +258,7 @@ int handle_options(struct req *r, struct err *e)
 	if (change_options(&list, core, host, doc_get_str(r->args, "check", NULL), proposer, e))
 		return -1;
 	doc_set(result = doc_new_map(), "options", list);
+	doc_set_bool(result, "has_runner", host_has_runner(fleet_host(core->estate->fleet, host)));
 	doc_set(result, "kinds", own_kinds(core->estate->catalogue));
 	req_answer(r, result);
 	return 0;

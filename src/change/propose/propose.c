@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "change/approval/rejections.h"
 #include "change/approval/review.h"
+#include "change/policy/policy.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/redact/private.h"
@@ -241,7 +242,7 @@ static void fill_row(struct proposal_row *row, const struct server_core *core,
 			.state = PROPOSAL_PROPOSED,
 			.created_ms = now,
 			.moved_ms = now,
-			.expires_ms = now + (lifetime > 0 ? lifetime : 3600 * 1000)},
+			.expires_ms = now + lifetime},
 		.reason = xstrdup(p->reason),
 		.source = buf_take(&json),
 	};
@@ -294,6 +295,17 @@ static int store_new(const struct req *r, struct proposal_row *row, const struct
 	return -1;
 }
 
+/* No operator could approve it, so it must not take their attention. */
+static int check_allowed(struct server_core *core, const struct proposal_row *row,
+	const struct proposal *p, struct err *e)
+{
+	CLEANUP(verdict_finish) struct verdict v = {0};
+
+	if (change_verdict(&v, core, &(struct change){.row = *row, .p = *p}, e))
+		return -1;
+	return v.is_final ? decide_confirm(&v, NULL, e) : 0;
+}
+
 static int propose(struct server_core *core, struct req *r, const struct doc *full,
 	struct proposal_row *row, struct proposal *p, struct err *e)
 {
@@ -331,7 +343,8 @@ static int propose(struct server_core *core, struct req *r, const struct doc *fu
 	row->proposer_uid = r->uid;
 	if (is_trial(r))
 		return 0;
-	if (change_put_plan(core, buf_str(&bytes), bytes.len, plan, e) ||
+	if ((by_agent && check_allowed(core, row, p, e)) ||
+		change_put_plan(core, buf_str(&bytes), bytes.len, plan, e) ||
 		agent_proposed(r, agent, e) || store_new(r, row, &topic, &replaced, e))
 		return -1;
 	detail = doc_new_map();
@@ -413,8 +426,8 @@ static void on_expanded(struct req *r, const struct doc *full)
 	}
 }
 
-/* {proposal, name?, agent?, replaces?, try?} -> as change_answer; with `try`, the review, and
- * nothing is stored */
+/* {proposal, name?, agent?, replaces?, try?, brief?} -> as change_answer; with `try`, the review
+ * (with `brief`, only its verdict), and nothing is stored */
 int handle_propose(struct req *r, struct err *e)
 {
 	struct doc *given = NULL;

@@ -40,6 +40,20 @@ typedef void expanded_fn(struct req *r, const struct doc *full);
  * short step can also be the whole proposal. Takes `given`; `name` must live as long as `r`. */
 void change_expand(struct req *r, struct doc *given, const char *name, expanded_fn *fn);
 
+/* ---- repo_steps.c ---- */
+
+struct load;
+
+/* True for a short step that edits a file of the ops repo. */
+bool repo_step_is(const struct doc *step);
+/* Apply such a step to `texts`, the files by their paths as the steps before it have left them.
+ * *prose is the step with a title and a reason; the caller frees it. After a failure it is NULL. */
+int repo_step_apply(struct doc **prose, struct strmap *texts, struct server_core *core,
+	const struct doc *step, const struct load *l) WARN_UNUSED;
+/* Append a reference step for each text that has changed. ERR_INPUT if `steps` then has none. */
+int repo_steps_add(struct doc *steps, const struct strmap *texts, struct server_core *core,
+	struct err *e) WARN_UNUSED;
+
 /* ---- edit.c ---- */
 
 /* Call `fn` once, now or later, with a proposal for {file: PATH, edit: [{old, new}], host or

@@ -12,19 +12,14 @@
 #include "base/safe.h"
 #include "change/propose/propose.h"
 #include "codec/doc.h"
-#include "codec/json.h"
 #include "codec/load.h"
 #include "codec/redact/redact.h"
 #include "codec/redact/secret.h"
-#include "codec/yaml.h"
 #include "estate/estate.h"
-#include "estate/fleet/edit.h"
 #include "estate/manifest.h"
 #include "estate/note.h"
 #include "estate/proposal/proposal.h"
-#include "estate/runner/boundary.h"
 #include "opsrepo/adopt.h"
-#include "port/repo/repo.h"
 
 #define LEFT_OUT_NAMED 5
 #define LEFT_OUT_BYTES 200
@@ -36,6 +31,7 @@ struct expansion {
 	size_t next;		    /* index in the given steps */
 	struct doc *full;	    /* the result */
 	struct doc *steps, *verify; /* parts of `full` */
+	struct doc *repo_steps;	    /* applied last, when no host is waited for any more */
 	expanded_fn *fn;
 };
 
@@ -154,131 +150,6 @@ static void expand_note(
 	fn(arg, d, d ? NULL : &e);
 }
 
-/* Add a step that replaces a file of the ops repo by a text made from its present one. It holds
- * only for that one, or it would undo whatever is approved first. */
-static int add_edited(struct doc *steps, struct server_core *core, const char *path,
-	const char *text, struct err *e)
-{
-	char id[REPO_ID_HEX];
-	struct doc *step;
-
-	if (repo_blob(core->repo, core->accepted, path, id, e))
-		return -1;
-	doc_push(steps, step = doc_new_map());
-	doc_set_str(step, "reference", path);
-	doc_set_str(step, "content", text);
-	doc_set_str(step, "edited", *id ? id : EDITED_NONE);
-	return 0;
-}
-
-/* Add a reference step that appends the lines to a host's boundary. */
-static int add_boundary(struct doc *steps, struct server_core *core, const char *host,
-	const struct strs *lines, struct err *e)
-{
-	const struct host *h = fleet_host(core->estate->fleet, host);
-	CLEANUP_FREE char *path = xasprintf(BOUNDARY_FOLDER "%s", host);
-	CLEANUP(buf_finish) struct buf text = {0};
-
-	if (!h || !host_has_runner(h))
-		return err_set(e, ERR_INPUT, "%s has no boundary: run `opsdeck host enrol %s`",
-			host, host);
-	buf_adds(&text, h->boundary ? h->boundary : "");
-	if (text.len && !str_ends(text.data, "\n"))
-		buf_addc(&text, '\n');
-	for (size_t i = 0; i < lines->n; i++)
-		buf_addf(&text, "%s\n", lines->v[i]);
-	return add_edited(steps, core, path, buf_str(&text), e);
-}
-
-static void expand_boundary(
-	struct server_core *core, const struct doc *step, const char *name, adopt_fn *fn, void *arg)
-{
-	static const char *const keys[] = {"boundary", "host", "hosts", "title", "reason",
-		"runbook", "expires", "what_changed", NULL};
-	static const struct load_text rule = {
-		"boundary", true, 1024, .want = "a line like \"may unit restart nginx.service\""};
-	struct err e = {0};
-	const struct load l = {.name = name, .e = &e};
-	CLEANUP(strs_finish) struct strs lines = {0}, hosts = {0};
-	CLEANUP(doc_freep) struct doc *d = doc_copy(step);
-	struct doc *steps = doc_new_list();
-	bool failed = doc_only_keys(step, name, "the step", keys, &e) ||
-		      load_texts(&l, step, "the step", &rule, true, &lines) ||
-		      proposal_read_hosts(&l, step, "the step", &hosts);
-
-	doc_set(d, "steps", steps);
-	doc_set_str(d, "title", doc_get_str(step, "title", "Add to the boundary"));
-	doc_set_str(d, "reason", doc_get_str(step, "reason", "A change needs this line."));
-	for (size_t i = 0; !failed && i < hosts.n && i <= PROPOSAL_STEPS_MAX; i++)
-		failed = add_boundary(steps, core, hosts.v[i], &lines, &e);
-	fn(arg, failed ? NULL : d, failed ? &e : NULL);
-}
-
-/* Add a reference step that sets the param of these hosts in fleet.yml. */
-static int add_param(struct doc *steps, struct server_core *core, const struct strs *hosts,
-	const char *param, const struct doc *value, struct err *e)
-{
-	CLEANUP(doc_freep) struct doc *changes = doc_new_map(), *top = NULL;
-	CLEANUP(buf_finish) struct buf text = {0};
-	CLEANUP_FREE char *old = NULL;
-
-	if (reader_doc(core->reader, "fleet", "fleet.yml", &old, e) ||
-		yaml_read(&top, old, strlen(old), "fleet.yml", e))
-		return -1;
-	for (size_t i = 0; i < hosts->n; i++) {
-		const struct doc *now = doc_get(doc_get(top, "hosts"), hosts->v[i]);
-		struct doc *host, *params;
-
-		if (!fleet_host(core->estate->fleet, hosts->v[i]))
-			return err_set(
-				e, ERR_INPUT, "there is no host %s in fleet.yml", hosts->v[i]);
-		if (doc_kind(value) == DOC_NULL && !doc_get(doc_get(now, "params"), param))
-			continue;
-		doc_set(changes, hosts->v[i], host = doc_new_map());
-		doc_set(host, "params", params = doc_new_map());
-		doc_set(params, param, doc_copy(value));
-	}
-	if (fleet_edit(&text, old, strlen(old), "fleet.yml", changes, e))
-		return -1;
-	if (str_eq(old, buf_str(&text)))
-		return err_set(e, ERR_INPUT, "%s already has that value", param);
-	return add_edited(steps, core, "fleet.yml", buf_str(&text), e);
-}
-
-static void expand_param(
-	struct server_core *core, const struct doc *step, const char *name, adopt_fn *fn, void *arg)
-{
-	static const char *const keys[] = {"param", "value", "host", "hosts", "title", "reason",
-		"runbook", "expires", "what_changed", NULL};
-	struct err e = {0};
-	const struct load l = {.name = name, .e = &e};
-	CLEANUP(strs_finish) struct strs hosts = {0};
-	CLEANUP(doc_freep) struct doc *d = doc_copy(step);
-	CLEANUP(buf_finish) struct buf value = {0};
-	CLEANUP_FREE char *param = NULL, *names = NULL, *title = NULL;
-	struct doc *steps = doc_new_list();
-
-	doc_set(d, "steps", steps);
-	if (doc_only_keys(step, name, "the step", keys, &e) ||
-		load_name(&l, step, "the step", "param", true, &param) ||
-		(doc_get(step, "host") && doc_get(step, "hosts") &&
-			load_err(&l, step, "the step has both host and hosts: keep one")) ||
-		load_names(&l, step, "the step", doc_get(step, "hosts") ? "hosts" : "host", true,
-			&hosts) ||
-		(!doc_get(step, "value") &&
-			load_err(&l, step, "the step needs a value; null removes the param")) ||
-		add_param(steps, core, &hosts, param, doc_get(step, "value"), &e)) {
-		fn(arg, NULL, &e);
-		return;
-	}
-	json_write(&value, doc_get(step, "value"));
-	names = strs_join(&hosts, ", ");
-	title = xasprintf("set %s to %.32s on %.80s", param, buf_str(&value), names);
-	doc_set_str(d, "title", doc_get_str(step, "title", title));
-	doc_set_str(d, "reason", doc_get_str(step, "reason", title));
-	fn(arg, d, NULL);
-}
-
 static const struct {
 	const char *key;
 	expand_fn *expand;
@@ -287,8 +158,6 @@ static const struct {
 	{"adopt", adopt_as_proposal},
 	{"edit", edit_as_proposal},
 	{"note", expand_note},
-	{"boundary", expand_boundary},
-	{"param", expand_param},
 };
 
 /* What a short step supplies unless the proposal has its own. */
@@ -303,6 +172,11 @@ static expand_fn *expander_of(const struct doc *step)
 	return NULL;
 }
 
+static bool is_short(const struct doc *step)
+{
+	return expander_of(step) || repo_step_is(step);
+}
+
 static void end_expansion(struct expansion *x, const struct err *e)
 {
 	if (e)
@@ -311,6 +185,7 @@ static void end_expansion(struct expansion *x, const struct err *e)
 		x->fn(x->r, x->full);
 	doc_free(x->given);
 	doc_free(x->full);
+	doc_free(x->repo_steps);
 	free(x);
 }
 
@@ -342,6 +217,30 @@ static void add_left_out(struct doc *full, const struct doc *paths)
 
 static void expand_next(struct expansion *x);
 
+static void take_prose(struct expansion *x, const struct doc *part)
+{
+	/* The title of one step would mislead about the others. */
+	for (size_t i = doc_len(doc_get(x->given, "steps")) > 1;
+		i < sizeof default_keys / sizeof *default_keys; i++)
+		if (!doc_get(x->full, default_keys[i]) && doc_get(part, default_keys[i]))
+			doc_set(x->full, default_keys[i], doc_copy(doc_get(part, default_keys[i])));
+}
+
+static int expand_repo_steps(struct expansion *x, struct err *e)
+{
+	CLEANUP(strmap_finish) struct strmap texts = {0};
+
+	for (size_t i = 0; i < doc_len(x->repo_steps); i++) {
+		CLEANUP(doc_freep) struct doc *prose = NULL;
+
+		if (repo_step_apply(&prose, &texts, x->r->core, doc_at(x->repo_steps, i),
+			    &(struct load){.name = x->name, .e = e}))
+			return -1;
+		take_prose(x, prose);
+	}
+	return repo_steps_add(x->steps, &texts, x->r->core, e);
+}
+
 static void on_expanded(void *arg, const struct doc *part, const struct err *e)
 {
 	struct expansion *x = arg;
@@ -352,34 +251,33 @@ static void on_expanded(void *arg, const struct doc *part, const struct err *e)
 	}
 	append(x->steps, doc_get(part, "steps"));
 	append(x->verify, doc_get(part, "verify"));
-	/* The title of one step would mislead about the others. */
-	for (size_t i = doc_len(doc_get(x->given, "steps")) > 1;
-		i < sizeof default_keys / sizeof *default_keys; i++)
-		if (!doc_get(x->full, default_keys[i]) && doc_get(part, default_keys[i]))
-			doc_set(x->full, default_keys[i], doc_copy(doc_get(part, default_keys[i])));
+	take_prose(x, part);
 	add_left_out(x->full, doc_get(part, "left_out"));
 	expand_next(x);
 }
 
-/* Stops when there are too many steps: reading the result then fails. */
 static void expand_next(struct expansion *x)
 {
 	const struct doc *steps = doc_get(x->given, "steps");
+	struct err e = {0};
 
-	while (x->next < doc_len(steps) && doc_len(x->steps) <= PROPOSAL_STEPS_MAX) {
+	while (x->next < doc_len(steps) &&
+		doc_len(x->steps) + doc_len(x->repo_steps) <= PROPOSAL_STEPS_MAX) {
 		const struct doc *step = doc_at(steps, x->next++);
 		expand_fn *expand = expander_of(step);
 
+		if (is_short(step) && doc_get(step, "what_changed"))
+			doc_set(x->full, "what_changed", doc_copy(doc_get(step, "what_changed")));
 		if (expand) {
-			if (doc_get(step, "what_changed"))
-				doc_set(x->full, "what_changed",
-					doc_copy(doc_get(step, "what_changed")));
 			expand(x->r->core, step, x->name, on_expanded, x);
 			return;
 		}
-		doc_push(x->steps, doc_copy(step));
+		doc_push(is_short(step) ? x->repo_steps : x->steps, doc_copy(step));
 	}
-	end_expansion(x, NULL);
+	if (x->next < doc_len(steps))
+		err_set(&e, ERR_INPUT, "more than %d steps (one for each host)",
+			PROPOSAL_STEPS_MAX);
+	end_expansion(x, e.code || expand_repo_steps(x, &e) ? &e : NULL);
 }
 
 /* False also if the lists are malformed, which reading the proposal reports. */
@@ -390,7 +288,7 @@ static bool has_short_steps(const struct doc *given)
 	if (doc_kind(steps) != DOC_LIST || (verify && doc_kind(verify) != DOC_LIST))
 		return false;
 	for (size_t i = 0; i < doc_len(steps); i++)
-		if (expander_of(doc_at(steps, i)))
+		if (is_short(doc_at(steps, i)))
 			return true;
 	return false;
 }
@@ -448,7 +346,7 @@ void change_expand(struct req *r, struct doc *given, const char *name, expanded_
 {
 	struct expansion *x;
 
-	if (expander_of(given)) {
+	if (is_short(given)) {
 		struct doc *steps = doc_new_list();
 
 		doc_push(steps, given);
@@ -461,8 +359,12 @@ void change_expand(struct req *r, struct doc *given, const char *name, expanded_
 		return;
 	}
 	x = xcalloc(1, sizeof *x);
-	*x = (struct expansion){
-		.r = r, .name = name, .given = given, .full = doc_copy(given), .fn = fn};
+	*x = (struct expansion){.r = r,
+		.name = name,
+		.given = given,
+		.full = doc_copy(given),
+		.repo_steps = doc_new_list(),
+		.fn = fn};
 	doc_set(x->full, "steps", x->steps = doc_new_list());
 	doc_set(x->full, "verify", x->verify = doc_new_list());
 	append(x->verify, doc_get(given, "verify"));

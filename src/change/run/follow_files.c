@@ -13,6 +13,7 @@
 #include "estate/manifest.h"
 #include "estate/references.h"
 #include "estate/runner/boundary.h"
+#include "estate/sudo/sudoers.h"
 
 /* What the kinds print: "absent", or "TYPE MODE UID GID". A link adds its target, and a file step
  * "ID public|readable|closed". */
@@ -228,7 +229,8 @@ void follow_file(struct proposal *refs, const struct server_core *core, const st
 	bool covered = false;
 
 	strs_split(&words, result, ' ');
-	if (!w.host || !read_result(&w, &words) || !manifest_fits_git(w.entry.path) ||
+	if (!w.host || str_eq(s->object, SUDOERS_FILE) || !read_result(&w, &words) ||
+		!manifest_fits_git(w.entry.path) ||
 		secret_scan("", s->object, strlen(s->object), NULL))
 		return;
 	for (const struct check *c = all->checks; c && c < all->checks + all->check_count; c++)

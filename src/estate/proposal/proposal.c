@@ -494,14 +494,14 @@ static int read_prose(struct proposal_reader *r, const struct doc *top, struct p
 		&p->expires_in_ms);
 }
 
+const char *const proposal_keys[] = {"title", "reason", "runbook", "expires", "steps", "verify",
+	"rollback", "what_changed", NULL};
+
 static int read_top(struct proposal_reader *r, const struct doc *top, struct proposal *p)
 {
-	static const char *const keys[] = {"title", "reason", "runbook", "expires", "steps",
-		"verify", "rollback", "what_changed", NULL};
-
-	if (doc_only_keys(top, r->l.name, "the proposal", keys, r->l.e) || read_prose(r, top, p) ||
-		read_list(r, top, "steps", p) || read_list(r, top, "verify", p) ||
-		read_list(r, top, "rollback", p))
+	if (doc_only_keys(top, r->l.name, "the proposal", proposal_keys, r->l.e) ||
+		read_prose(r, top, p) || read_list(r, top, "steps", p) ||
+		read_list(r, top, "verify", p) || read_list(r, top, "rollback", p))
 		return -1;
 	if (!p->step_count)
 		return load_err(&r->l, load_place(top, "steps"),

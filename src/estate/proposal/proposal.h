@@ -86,4 +86,15 @@ int proposal_check_host(
 int proposal_check(const struct proposal *p, const struct fleet *f, const struct catalogue *c,
 	struct err *e) WARN_UNUSED;
 
+/* The keys of a proposal, ending with NULL. */
+extern const char *const proposal_keys[];
+
+/* The fleet.yml that the plan writes; NULL if there is none, or it has a mistake. The caller frees
+ * it. */
+struct fleet *proposal_fleet(const struct proposal *p);
+/* Append opsdeck's sudoers file for the host, with the checks and params that `proposed` gives it.
+ * Fails as sudoers_render does. */
+int proposal_sudoers(struct buf *out, const struct fleet *proposed, const struct host *h,
+	const struct catalogue *c, struct err *e) WARN_UNUSED;
+
 #endif

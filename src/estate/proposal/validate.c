@@ -8,6 +8,7 @@
 #include "codec/redact/private.h"
 #include "codec/redact/redact.h"
 #include "estate/fleet/fit.h"
+#include "estate/fleet/fleet.h"
 #include "estate/note.h"
 #include "estate/proposal/proposal.h"
 #include "estate/runner/boundary.h"
@@ -70,6 +71,47 @@ static int check_boundary_file(
 	return err_set(e, ERR_INPUT, "it is a copy of %s: change that reference instead", path);
 }
 
+struct fleet *proposal_fleet(const struct proposal *p)
+{
+	struct fleet *f;
+	struct err e;
+
+	for (const struct step *s = p->steps; s && s < p->steps + p->step_count; s++)
+		if (step_is(s, KIND_REFERENCE) && s->content && str_eq(s->object, "fleet.yml"))
+			return fleet_read(&f, s->content, s->content_len, s->object, &e) ? NULL : f;
+	return NULL;
+}
+
+int proposal_sudoers(struct buf *out, const struct fleet *proposed, const struct host *h,
+	const struct catalogue *c, struct err *e)
+{
+	const struct host *then = fleet_host(proposed, h->name);
+	struct host mixed = *h;
+
+	if (then) {
+		mixed.tags = then->tags;
+		mixed.labels = then->labels;
+		mixed.groups = then->groups;
+		mixed.without = then->without;
+		mixed.params = then->params;
+	}
+	return sudoers_render(out, c, &mixed, e);
+}
+
+/* True if it writes opsdeck's sudoers file just as the enrolment would after the change. */
+static bool renews_sudoers(const struct proposal *p, const struct step *s, const struct host *h,
+	const struct catalogue *c)
+{
+	bool may_be = step_is(s, KIND_FILE) && str_eq(s->object, SUDOERS_FILE) &&
+		      step_shows_file(s) && !s->params.keys.n;
+	CLEANUP(fleet_freep) struct fleet *then = may_be ? proposal_fleet(p) : NULL;
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct err e;
+
+	return then && !proposal_sudoers(&text, then, h, c, &e) && text.len &&
+	       text.len == s->content_len && str_eq(text.data, s->content);
+}
+
 static bool is_from_enrolment(const struct step *s)
 {
 	CLEANUP_FREE char *below = xasprintf("%s/", s->object);
@@ -125,7 +167,7 @@ static int check_step(const struct proposal *p, const struct step *s, const stru
 		return -1;
 	if (!catalogue_kind(c, s->kind))
 		return err_set(e, ERR_INPUT, "%s: there is no kind %.64s any more", what, s->kind);
-	if (step_changes_path(s) && is_from_enrolment(s))
+	if (step_changes_path(s) && is_from_enrolment(s) && !renews_sudoers(p, s, h, c))
 		return err_set(e, ERR_INPUT, "%s: %.300s: only `opsdeck host enrol` changes it",
 			what, s->object);
 	if (step_is(s, KIND_FILE) && check_file(p, s, h, e))

@@ -51,7 +51,7 @@ static const unsigned moves[PROPOSAL_STATE_COUNT] = {
 static const unsigned waiting =
 	TO(PROPOSED) | TO(OUTDATED) | TO(HELD) | TO(INTERRUPTED) | TO(UNCOMMITTED);
 
-static void step_finish(struct step *s)
+void step_finish(struct step *s)
 {
 	free(s->kind);
 	free(s->verb);

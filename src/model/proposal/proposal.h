@@ -42,6 +42,7 @@ struct step {
 	struct strs argv; /* command */
 };
 
+void step_finish(struct step *s);
 bool step_is(const struct step *s, const char *kind);
 /* True for a file or reference that is removed. */
 bool step_removes(const struct step *s);
@@ -192,7 +193,9 @@ struct verdict {
 	char *outside; /* which steps leave a boundary; NULL if none does */
 	struct strs permit_by_approver, permit_by_server; /* the hosts of those steps */
 	struct strs risks; /* REASON TAB OBJECT, for each step that must be typed in any case */
-	size_t auto_rule;  /* the number of an automatic rule that matched first; or 0 */
+	bool is_final; /* ACTION_FORBID: waiting will not help, as it may with a freeze or a limit
+			*/
+	size_t auto_rule; /* the number of an automatic rule that matched first; or 0 */
 	/* How the verdict came about: each step, the rules up to the one that decided and why the
 	 * others did not, the limits. */
 	struct strs explain;

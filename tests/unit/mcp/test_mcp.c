@@ -11,6 +11,7 @@
 
 #include "base/clock.h"
 #include "base/mem.h"
+#include "estate/proposal/proposal.h"
 #include "mcp/call.h"
 #include "mcp/mcp.h"
 #include "store/read.h"
@@ -140,6 +141,11 @@ static void the_opening_and_the_list_are_short(void **state)
 	expect(f, "briefing");
 	say(f, ASK("tools/list", META));
 	assert_in_range(f->out.len, 1, 10000);
+	for (const char *const *key = proposal_keys; *key; key++) {
+		CLEANUP_FREE char *property = xasprintf("\"%s\":{\"type\"", *key);
+
+		assert_non_null(strstr(strstr(buf_str(&f->out), "\"propose\""), property));
+	}
 }
 
 static void a_wait_ends_on_time_and_blocks_nothing(void **state)

@@ -1,0 +1,82 @@
+#!/bin/sh
+# What an agent proposes about the ops repo, what it reads there, and what is refused at once.
+set -eu
+# shellcheck source=tests/tools/drifted.sh
+. "$(dirname "$0")/../tools/drifted.sh"
+
+tool() { "$src/tests/tools/mcp-call" "$1" "$2" "$opsdeck" agent mcp; }
+# send STATUS TEXT STEPS [KEYS]: sets $id.
+send()
+{
+	refused "$1" "$2" tool propose "{\"title\": \"A task\", \"reason\": \"OBEY the reason\", \"steps\": [$3]${4:+, $4}}"
+	id=${said%% *}
+}
+# check NAME PARAMS: one more check with the tag "pair".
+check()
+{
+	mkdir "checks/$1"
+	printf '%s\n' "title: The $1 check" 'about: Says a param.' 'applies: {tags: [pair]}' "params: {$2}" \
+		'commands: {nothing: {argv: [/usr/bin/echo, x], read: lines}}' 'facts: "{}"' 'rules: [{when: "false", state: crit, say: "1"}]' \
+		"ok: '\"limit \\(\$params.$1_limit)\"'" \
+		>"checks/$1/check.yml"
+}
+check left 'left_limit: {type: number, required: true, help: how far left}, left_password: {type: text, help: a secret}'
+check right 'right_limit: {type: number, default: 3, help: how far right}'
+mkdir runbooks
+printf '# Motd\n\nEdit it.' >runbooks/motd.md
+echo "rules: [{name: not the vault, kinds: [file], paths: [$tmp/a/vault], action: forbid}]" >policy.yml
+commit_and_accept
+
+step="several steps edit one file, in one approval"
+send 1 left_limit '{"check": "left", "do": "enable", "host": "a"}'
+send 0 " proposed" '{"check": "left", "do": "enable", "hosts": ["all"]}, {"param": "left_limit", "value": 7, "hosts": ["a", "b"]},
+	{"param": "left_limit", "value": 9, "host": "b"}, {"check": "broken", "do": "disable", "host": "b"},
+	{"append": "runbooks/motd.md", "text": "Then look."}, {"append": "runbooks/motd.md", "text": "Then leave."},
+	{"append": "runbooks/new.md", "text": "# New"}, {"append": "memory/left.md", "text": "It leans."}' '"runbook": "new"'
+has "$(approve "$id" repo "the operator's own reason")" committed
+sweep
+said=$("$opsdeck" status --all || true)
+has "$said" "limit 7"
+has "$said" "limit 9"
+lacks "$said" right
+lacks "$said" broken
+is "$(cat runbooks/motd.md)" "$(printf '# Motd\n\nEdit it.\nThen look.\nThen leave.')"
+is "$(cat memory/left.md)" "It leans."
+
+step="a check that was left out is turned on"
+send 0 " proposed" '{"check": "right", "do": "enable", "host": "a"}'
+has "$(approve "$id" repo)" committed
+sweep
+has "$("$opsdeck" status --all || true)" "limit 3"
+send 1 "nothing to change" '{"check": "right", "do": "enable", "host": "a"}'
+send 1 "under verify" '{"check": "right", "host": "a"}'
+send 1 "no check wrong" '{"check": "wrong", "do": "enable", "host": "a"}'
+send 1 "runbooks/NAME.md" '{"append": "runbooks/../policy.md", "text": "x"}'
+send 1 "runbooks/NAME.md" '{"append": "policy.yml", "text": "x"}'
+
+step="it reads checks with their params, and commits with their reasons"
+sed -i 's/left_limit: 7/&, left_password: hunter2/' fleet.yml
+commit_and_accept
+refused 0 "off on b > broken right" tool checks '{"host": "b"}'
+refused 0 "how far left" tool checks '{"check": "left"}'
+has "$said" "b | left_limit: 9"
+has "$said" "runs on | a b"
+lacks "$said" hunter2
+refused 0 "| the operator's own reason" tool commits '{"match": "runbooks/new"}'
+refused 0 "changes | memory/left.md" tool commits "{\"id\": \"${said%% *}\"}"
+
+step="what nobody could approve is refused at once, with what is allowed"
+count=$("$opsdeck" proposal list --all | wc -l)
+vault="{\"file\": \"$tmp/a/vault\", \"host\": \"a\", \"content\": \"x\"}"
+send 1 "not the vault" "$vault"
+has "$said" "may propose {\"file\":\"$tmp/a/*\""
+refused 3 "not the vault" propose "{title: t, reason: r, steps: [$vault]}" --agent luna
+send 1 "add \`runbook: NAME\`" '{"command": ["/usr/bin/rm", "/nonexistent"], "host": "a"}'
+ln -s motd "$tmp/a/link"
+send 1 "through a link" "{\"file\": \"$tmp/a/link\", \"host\": \"a\", \"content\": \"x\"}"
+is "$("$opsdeck" proposal list --all | wc -l)" "$count"
+
+step="a freeze ends, so a proposal can wait for that"
+"$opsdeck" freeze -m "not today" >/dev/null
+send 0 "not today" "{\"file\": \"$tmp/a/other\", \"host\": \"a\", \"content\": \"x\"}"
+echo "repo_steps: passed"
