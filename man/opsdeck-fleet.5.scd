@@ -49,6 +49,10 @@ hosts:
 	A map from a group's name, or "all", to paths that are watched on its hosts,
 	besides those of each host's own *watch*.
 
+*runbooks*
+	A folder of the ops repo that has runbooks, besides _runbooks_. New ones go there.
+	Agents and viewers can read its Markdown files.
+
 *identities*
 	The defaults of *read*, *apply* and *personal* for all hosts.
 

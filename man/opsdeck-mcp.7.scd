@@ -41,7 +41,7 @@ server as well.
 	Ask the operator for what cannot be inspected; see QUESTIONS.
 
 *read*, *grep*
-	The accepted references, runbooks, notes, _check.yml_ files, _AGENTS.md_,
+	The accepted references, runbooks, notes, _check.yml_ files, _AGENTS.md_, _CLAUDE.md_,
 	_README.md_ and opsdeck's settings in the ops repo. Secrets are replaced, and the
 	references of private files are only tokens. *grep* takes a literal text.
 

@@ -7,7 +7,9 @@ opsdeck-repo - the ops repo, with its references, runbooks and notes
 # DESCRIPTION
 
 The ops repo is a git repository that lists the hosts, says how they should be, and
-records every change. *opsdeck init* creates it.
+records every change. *opsdeck init* creates it. In a repository that you have already,
+it commits _fleet.yml_, _policy.yml_ and _AGENTS.md_ if they are missing, and leaves all other
+files as they are.
 
 _fleet.yml_
 	The hosts; see *opsdeck-fleet*(5).
@@ -33,8 +35,8 @@ _refs/_, _runbooks/_, _memory/_
 _changes/_
 	The record of each change, written by the server.
 
-_AGENTS.md_
-	Tells an agent how to work here.
+_AGENTS.md_, _CLAUDE.md_
+	Tell an agent how to work here.
 
 # ACCEPTING COMMITS
 
@@ -130,11 +132,25 @@ _runbooks/NAME.md_ says what to do about a finding of the check NAME. It has a
 title and these headings, in this order: What it means, How bad, Look first, Fix,
 Verify, Roll back, Stop and wake somebody.
 
-Its steps are the list items that begin with [ ]. In the cockpit, you can tick a
-step, and propose the code block that follows it. Each line of the block is one
-command and runs without a shell: quotes work, but pipes, variables and patterns
-are refused. "systemctl restart UNIT" and "systemctl reload UNIT" become unit
-steps. A word in CAPITALS is a placeholder.
+Any other Markdown file there is a runbook too, also in a subfolder, as in
+_runbooks/storage/swap-disk.md_, whose name is storage/swap-disk. So are those in the
+folder that *runbooks* in _fleet.yml_ names. Front matter is skipped, and relative links
+lead to other runbooks.
+
+Its steps are the list items that begin with [ ], or if there are none, the numbered items.
+In the cockpit, you can tick a step, and propose its code block, or a shell block that
+belongs to no step. A word in CAPITALS or in <angle-brackets> is a placeholder.
+
+Under [ ], each line of the block is one command and runs without a shell, and you can edit
+it freely. "systemctl restart UNIT" and "systemctl reload UNIT" become unit steps, there and
+in any block that has nothing else.
+
+Any other block, and one with pipes, variables or patterns, runs as a script: as the
+command [/bin/bash, -ec, BLOCK]. An agent can propose that too, also with /bin/sh. The proposal must
+name the runbook, and the script must be the accepted block, with at most a plain word for
+each placeholder. If lines begin with "$ ", only those count, without the prompt. A script
+counts as destructive. opsdeck does not know which programs it runs, so it binds none of
+them, and does not warn of a lock-out.
 
 # NOTES
 
@@ -163,7 +179,8 @@ legacy.service fails until the move in March.
 *until*
 	The note ends at 00:00 UTC on this date.
 
-A note that names nothing is only listed, by :notes. A mistake in a note is
+A note that names nothing is only listed, by :notes. So is a file without a head, or with
+the front matter of another program, and that may have any length. A mistake in a note is
 reported, but the commit is accepted.
 
 Read an agent's proposal of a note with care: once it is approved, agents take the

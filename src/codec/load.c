@@ -15,6 +15,7 @@
 
 #define ARGV_MAX 128
 #define WORD_MAX 4096
+#define SCRIPT_MAX 16384
 
 const struct doc *load_place(const struct doc *map, const char *key)
 {
@@ -269,7 +270,10 @@ int load_argv(const struct load *l, const struct doc *map, const char *what, con
 			"a shell line",
 			key, what, ARGV_MAX);
 	for (size_t i = 0; i < doc_len(v); i++) {
-		const struct load_text word = {.key = key, .max = WORD_MAX};
+		/* The script of a shell may be long, and have several lines. */
+		bool is_script = i == 2 && str_eq(out->v[1], "-ec");
+		const struct load_text word = {
+			.key = key, .max = is_script ? SCRIPT_MAX : WORD_MAX, .lines = is_script};
 		char *text = NULL;
 
 		if (one_text(l, doc_at(v, i), what, &word, &text))

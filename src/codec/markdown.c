@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include <md4c.h>
 
@@ -21,6 +22,7 @@ struct markdown_reader {
 	int quotes;
 	bool item_open; /* the next paragraph is the first of its item */
 	enum markdown_box box;
+	enum markdown_code code; /* of the block whose first line comes next */
 	bool in_code, in_head;
 	bool loose;	/* put a blank line before the next block */
 	bool line_open; /* text goes to the last line */
@@ -108,6 +110,18 @@ static void enter_item(struct markdown_reader *r, const MD_BLOCK_LI_DETAIL *d)
 		r->box = d->task_mark == ' ' ? MARKDOWN_BOX_OPEN : MARKDOWN_BOX_DONE;
 }
 
+static enum markdown_code code_of(const MD_ATTRIBUTE *language)
+{
+	static const char *const shells[] = {
+		"sh", "bash", "shell", "zsh", "console", "shell-session", NULL};
+
+	for (const char *const *name = shells; *name; name++)
+		if (strlen(*name) == language->size &&
+			!strncasecmp(*name, language->text, language->size))
+			return MARKDOWN_SHELL;
+	return language->size ? MARKDOWN_OTHER_CODE : MARKDOWN_UNLABELLED;
+}
+
 static int enter_block(MD_BLOCKTYPE type, void *detail, void *arg)
 {
 	struct markdown_reader *r = arg;
@@ -138,6 +152,8 @@ static int enter_block(MD_BLOCKTYPE type, void *detail, void *arg)
 		break;
 	case MD_BLOCK_CODE:
 	case MD_BLOCK_HTML:
+		r->code = type == MD_BLOCK_CODE ? code_of(&((MD_BLOCK_CODE_DETAIL *)detail)->lang)
+						: MARKDOWN_OTHER_CODE;
 		r->loose = true;
 		r->in_code = true;
 		r->line_open = false;
@@ -262,9 +278,11 @@ static void add_code(struct markdown_reader *r, const char *s, size_t n)
 	while (n) {
 		const char *newline = memchr(s, '\n', n);
 		size_t len = newline ? (size_t)(newline - s) : n;
+		struct markdown_line *line = r->line_open ? NULL : open_line(r, MARKDOWN_CODE_LINE);
 
-		if (!r->line_open)
-			open_line(r, MARKDOWN_CODE_LINE);
+		if (line)
+			line->code = r->code;
+		r->code = MARKDOWN_NO_CODE;
 		add_span(r, MARKDOWN_CODE, s, len);
 		if (!newline)
 			return;

@@ -32,6 +32,9 @@ enum markdown_block {
 
 enum markdown_box { MARKDOWN_NO_BOX, MARKDOWN_BOX_OPEN, MARKDOWN_BOX_DONE };
 
+/* What a code block says that it is. */
+enum markdown_code { MARKDOWN_NO_CODE, MARKDOWN_UNLABELLED, MARKDOWN_SHELL, MARKDOWN_OTHER_CODE };
+
 struct markdown_span {
 	enum markdown_style style;
 	char *text;
@@ -46,6 +49,7 @@ struct markdown_line {
 	bool first; /* the first line of an item, which has the marker */
 	bool loose; /* draw a blank line before it */
 	enum markdown_box box;
+	enum markdown_code code; /* in the first line of a code block */
 	struct markdown_span *spans;
 	size_t span_count, span_cap;
 };

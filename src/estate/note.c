@@ -54,6 +54,15 @@ static int read_keys(struct note *n, const struct doc *head, const struct load *
 	return 0;
 }
 
+/* False for the front matter of another program, which has no key that is like one of ours. */
+static bool is_ours(const struct doc *head)
+{
+	for (size_t i = 0; doc_kind(head) == DOC_MAP && i < doc_len(head); i++)
+		if (doc_nearest(doc_key(head, i), head_keys))
+			return true;
+	return doc_kind(head) != DOC_MAP;
+}
+
 /* Read the head, if there is one, and move *content past it. */
 static int read_head(struct note *n, const char **content, const char *path, struct err *e)
 {
@@ -65,11 +74,12 @@ static int read_head(struct note *n, const char **content, const char *path, str
 		return 0;
 	if (!end)
 		return err_set(e, ERR_INPUT, "%s: end the note's head with a line ---", path);
-	if (!name_is_valid(n->name))
-		return err_set(e, ERR_INPUT, "%s: give the note " NAME_WANT, path);
 	if (yaml_read(&head, start, (size_t)(end - start), path, e))
 		return -1;
-	if (doc_kind(head) != DOC_NULL)
+	n->has_head = is_ours(head);
+	if (n->has_head && !name_is_valid(n->name))
+		rc = err_set(e, ERR_INPUT, "%s: give the note " NAME_WANT, path);
+	else if (n->has_head && doc_kind(head) != DOC_NULL)
 		rc = read_keys(n, head, &(struct load){.name = path, .e = e});
 	doc_free(head);
 	*content = end + strlen("\n---");
@@ -87,7 +97,7 @@ static int read_body(struct note *n, const char *body, const char *path, struct 
 		len--;
 	for (size_t i = 0; i < len; characters++)
 		i += safe_decode(body + i, len - i, &cp);
-	if (characters > NOTE_TEXT_MAX)
+	if (characters > NOTE_TEXT_MAX && n->has_head)
 		return err_set(e, ERR_INPUT,
 			"%s has %zu characters: shorten it to %d, or make it a runbook", path,
 			characters, NOTE_TEXT_MAX);

@@ -20,6 +20,10 @@ struct init_file {
  * entries for hosts in fleet.yml, or NULL. Returns the count. Free them with init_files_free.
  */
 size_t init_files(struct init_file *out, const char *dir, const char *name, const char *hosts);
+/* The same for a repository that has other files: only those that opsdeck needs, and no scratch
+ * directory. `runbooks` is the folder that has its runbooks, or NULL. */
+size_t init_files_beside(
+	struct init_file *out, const char *name, const char *hosts, const char *runbooks);
 void init_files_free(struct init_file *files, size_t n);
 
 #endif

@@ -84,15 +84,6 @@ static int make_repo(
 	return *made && !bare ? make_scratch_dir(dir, name, e) : 0;
 }
 
-static int refuse_others(const char *dir, struct err *e)
-{
-	if (has_file(dir, ".git") && !init_is_ops_repo(dir))
-		return err_set(e, ERR_CONFLICT,
-			"%s is a repository without a fleet.yml: an ops repo wants one of its own",
-			dir);
-	return 0;
-}
-
 /* ---- hosts ---- */
 
 /* The hosts for the new fleet.yml. */
@@ -219,13 +210,22 @@ int init_run(const struct init_options *options, struct err *e)
 	CLEANUP_FREE char *dir = NULL;
 	bool made;
 
-	if (refuse_others(p.dir, e) || find_hosts(options, &p, e) || dir_make(p.dir, 0755, e))
+	if (find_hosts(options, &p, e) || dir_make(p.dir, 0755, e))
 		return -1;
 	dir = realpath(p.dir, NULL);
 	if (!dir)
 		return err_sys(e, errno, "%s", p.dir);
 	if (p.found.n && init_is_ops_repo(dir))
 		return add_hosts(&p, dir, e);
+	if (has_file(dir, ".git") && !init_is_ops_repo(dir)) {
+		if (init_existing(&made, dir, p.name, p.found.n ? buf_str(&p.hosts) : NULL, e))
+			return -1;
+		if (made) {
+			tell_hosts(&p.found);
+			tell_next(&p);
+			return 0;
+		}
+	}
 	if (make_repo(dir, p.name, p.found.n ? buf_str(&p.hosts) : NULL, &made, e))
 		return -1;
 	tell(&p, dir, made);

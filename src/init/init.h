@@ -35,4 +35,9 @@ bool init_is_ops_repo(const char *dir);
 int init_take_keys(const char *repo, const char *file, const char *state, bool assume_yes,
 	struct err *e) WARN_UNUSED;
 
+/* existing.c: commit the files that a repository with other contents lacks, and say what was added.
+ * *made is false if it has no commit yet. After a failure nothing has changed. */
+int init_existing(bool *made, const char *dir, const char *name, const char *hosts,
+	struct err *e) WARN_UNUSED;
+
 #endif

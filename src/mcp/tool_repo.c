@@ -11,6 +11,7 @@
 #include "base/provenance.h"
 #include "mcp/call.h"
 #include "mcp/report.h"
+#include "opsrepo/load.h"
 #include "store/read.h"
 
 #define GREP_TEXT_MAX 200
@@ -97,10 +98,11 @@ static int read_file(
 	return rc;
 }
 
-static void add_text(struct buf *out, const char *path, const char *label, const char *text)
+static void add_text(struct buf *out, const struct fleet *fleet, const char *path,
+	const char *label, const char *text)
 {
-	if (str_starts(path, "memory/") || str_starts(path, "runbooks/") ||
-		str_eq(path, "AGENTS.md"))
+	if (str_starts(path, "memory/") || opsrepo_runbook_name(fleet, path) ||
+		str_eq(path, "AGENTS.md") || str_eq(path, "CLAUDE.md"))
 		provenance_operator(out, text, "%s", label);
 	else
 		provenance_data(out, text, "%s", label);
@@ -140,13 +142,14 @@ static int run_read(struct call *c, struct err *e)
 	}
 	if (read_file(&text, c, s.fleet, s.paths.v[0], e))
 		return -1;
-	add_text(&c->out, s.paths.v[0], "", text);
+	add_text(&c->out, s.fleet, s.paths.v[0], "", text);
 	return 0;
 }
 
 const struct agent_tool tool_read = {
 	.name = "read",
-	.help = "Read a file or list a folder of the accepted ops repo: AGENTS.md, fleet.yml, "
+	.help = "Read a file or list a folder of the accepted ops repo: AGENTS.md, CLAUDE.md, "
+		"fleet.yml, "
 		"policy.yml, runbooks/NAME.md, memory/NAME.md, and the references of hosts, "
 		"refs/HOST/CHECK/PATH.",
 	.args =
@@ -160,7 +163,8 @@ const struct agent_tool tool_read = {
 /* ---- grep ---- */
 
 /* The text is literal, because regular expressions can take exponential time and memory. */
-static void grep_file(struct call *c, const char *path, char *rest, size_t *matches)
+static void grep_file(
+	struct call *c, const struct fleet *fleet, const char *path, char *rest, size_t *matches)
 {
 	const char *wanted = call_text(c, "text"), *line;
 	size_t before = *matches;
@@ -172,7 +176,7 @@ static void grep_file(struct call *c, const char *path, char *rest, size_t *matc
 		if ((*matches)++ == before)
 			provenance_data(&c->out, path, "file");
 		snprintf(label, sizeof label, "%zu", no);
-		add_text(&c->out, path, label, line);
+		add_text(&c->out, fleet, path, label, line);
 	}
 }
 
@@ -189,7 +193,7 @@ static int run_grep(struct call *c, struct err *e)
 		CLEANUP_FREE char *text = NULL;
 
 		if (read_file(&text, c, s.fleet, s.paths.v[i], e) == 0)
-			grep_file(c, s.paths.v[i], text, &matches);
+			grep_file(c, s.fleet, s.paths.v[i], text, &matches);
 		else if (e->code != ERR_REFUSED)
 			return -1;
 	}

@@ -9,6 +9,7 @@
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "estate/proposal/review.h"
+#include "estate/estate.h"
 #include "opsrepo/accepted.h"
 #include "opsrepo/commit.h"
 #include "opsrepo/incoming.h"
@@ -164,9 +165,10 @@ int handle_incoming(struct req *r, struct err *e)
 	return 0;
 }
 
-static bool is_ours(const char *path)
+static bool is_ours(const struct server_core *core, const char *path)
 {
-	return str_starts(path, "refs/") || str_starts(path, "changes/") || opsrepo_is_shared(path);
+	return str_starts(path, "refs/") || str_starts(path, "changes/") ||
+	       opsrepo_is_shared(core->estate ? core->estate->fleet : NULL, path);
 }
 
 /* {commit} -> as incoming_patch */

@@ -90,7 +90,8 @@ int commit_check_ticked(
 		return 0;
 	if (!runbook)
 		return err_set(e, ERR_INPUT, "`ticked` must list steps of the change's runbook");
-	if (reader_doc(core->reader, "runbook", runbook, &text, e) || runbook_read(&book, text, e))
+	if (reader_doc(core->reader, "runbook", runbook, &text, e) ||
+		runbook_read(&book, runbook, text, e))
 		return -1;
 	for (size_t i = 0; i < book.entry_count && found < ticked->n; i++)
 		found += str_eq(book.entries[i].step, ticked->v[found]);

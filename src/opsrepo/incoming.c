@@ -242,7 +242,7 @@ static struct doc *patch_of(const struct server_core *core, const struct repo_de
 }
 
 int incoming_patch(struct doc **out, struct server_core *core, const char *commit,
-	bool (*may_show)(const char *path), struct err *e)
+	bool (*may_show)(const struct server_core *core, const char *path), struct err *e)
 {
 	struct repo_commit *log;
 	struct repo_delta *deltas;
@@ -268,7 +268,7 @@ int incoming_patch(struct doc **out, struct server_core *core, const char *commi
 
 		if (str_starts(d->path, "changes/") != (i >= n))
 			continue;
-		file = patch_of(core, d, may_show(d->path) ? FOR_PATCH : NAME_ONLY, &room);
+		file = patch_of(core, d, may_show(core, d->path) ? FOR_PATCH : NAME_ONLY, &room);
 		if (file)
 			doc_push(paths, file);
 		else

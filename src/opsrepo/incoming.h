@@ -46,7 +46,8 @@ void incoming_add_risk(struct review *v, const char *path);
  * *out alone.
  */
 int incoming_patch(struct doc **out, struct server_core *core, const char *commit,
-	bool (*may_show)(const char *path), struct err *e) WARN_UNUSED;
+	bool (*may_show)(const struct server_core *core, const char *path),
+	struct err *e) WARN_UNUSED;
 
 /* Show everybody the first mistake of `in`, which is accepted despite it, or that it has none.
  * Fails only if the store does. */

@@ -130,6 +130,7 @@ int opsrepo_load(struct estate **out, struct repo *repo, const char *commit, con
 
 struct doc_loading {
 	struct server_core *core;
+	const struct fleet *fleet;
 	const char *commit;
 	struct err *e;
 };
@@ -223,13 +224,35 @@ static int put_file(const struct doc_loading *in, const char *kind, const char *
 		in->core->store, kind, path, exists ? buf_str(&text) : NULL, text.len, in->e);
 }
 
-static const char *const shared_files[] = {"AGENTS.md", "README.md", "fleet.yml", "maintenance.yml",
-	"notify.yml", "policy.yml", "waivers.yml", NULL};
+static const char *const shared_files[] = {"AGENTS.md", "CLAUDE.md", "README.md", "fleet.yml",
+	"maintenance.yml", "notify.yml", "policy.yml", "waivers.yml", NULL};
 static const char *const shared_folders[] = {
 	"boundary", "checks", "memory", "runbooks", "steps", NULL};
 
-bool opsrepo_is_shared(const char *path)
+const char *opsrepo_runbook_name(const struct fleet *f, const char *path)
 {
+	const char *folders[] = {f ? f->runbooks : NULL, RUNBOOK_FOLDER};
+
+	for (size_t i = 0; i < sizeof folders / sizeof *folders && str_ends(path, ".md"); i++)
+		if (folders[i] && str_starts(path, folders[i]) && path[strlen(folders[i])] == '/')
+			return path + strlen(folders[i]) + 1;
+	return NULL;
+}
+
+char *opsrepo_runbook_path(const struct server_core *core, const char *name)
+{
+	const char *folder = core->estate->fleet->runbooks;
+	char *path;
+
+	if (!reader_doc(core->reader, "runbook-path", name, &path, NULL))
+		return path;
+	return xasprintf("%s/%s.md", folder ? folder : RUNBOOK_FOLDER, name);
+}
+
+bool opsrepo_is_shared(const struct fleet *f, const char *path)
+{
+	if (opsrepo_runbook_name(f, path))
+		return true;
 	for (const char *const *file = shared_files; *file; file++)
 		if (str_eq(path, *file))
 			return true;
@@ -240,23 +263,28 @@ bool opsrepo_is_shared(const char *path)
 	return false;
 }
 
+static int list_shared(const struct doc_loading *in, const char *folder, struct strs *paths)
+{
+	struct repo_entry *v;
+	size_t n;
+
+	if (repo_list(in->core->repo, in->commit, folder, ENTRIES_MAX, &v, &n, in->e))
+		return -1;
+	for (size_t i = 0; i < n; i++)
+		if (opsrepo_is_shared(in->fleet, v[i].path))
+			strs_add(paths, v[i].path);
+	repo_entries_free(v, n);
+	return 0;
+}
+
 static int list_agent_files(const struct doc_loading *in, struct strs *paths)
 {
 	for (size_t k = 0; shared_files[k]; k++)
 		strs_add(paths, shared_files[k]);
-	for (size_t k = 0; shared_folders[k]; k++) {
-		struct repo_entry *v;
-		size_t n;
-
-		if (repo_list(in->core->repo, in->commit, shared_folders[k], ENTRIES_MAX, &v, &n,
-			    in->e))
+	for (size_t k = 0; shared_folders[k]; k++)
+		if (list_shared(in, shared_folders[k], paths))
 			return -1;
-		for (size_t i = 0; i < n; i++)
-			if (opsrepo_is_shared(v[i].path))
-				strs_add(paths, v[i].path);
-		repo_entries_free(v, n);
-	}
-	return 0;
+	return in->fleet->runbooks ? list_shared(in, in->fleet->runbooks, paths) : 0;
 }
 
 static int put_agent_files(const struct doc_loading *in)
@@ -324,17 +352,44 @@ static int put_log(const struct doc_loading *in)
 	return rc;
 }
 
+/* Of two runbooks with one name, that in the fleet's own folder counts. A shipped one gets the path
+ * that its copy would have. */
+static int put_runbooks(const struct doc_loading *in)
+{
+	const char *own = in->fleet->runbooks ? in->fleet->runbooks : RUNBOOK_FOLDER;
+	CLEANUP(strs_finish) struct strs names = {0};
+	struct store *store = in->core->store;
+	size_t shipped, usual;
+
+	if (put_shipped_runbooks(in, &names))
+		return -1;
+	shipped = names.n;
+	if (put_notes(in, "runbook", RUNBOOK_FOLDER, &names))
+		return -1;
+	usual = names.n;
+	if (in->fleet->runbooks && put_notes(in, "runbook", own, &names))
+		return -1;
+	for (size_t i = 0; i < names.n; i++) {
+		CLEANUP_FREE char *path = xasprintf(
+			"%s/%s.md", i >= shipped && i < usual ? RUNBOOK_FOLDER : own, names.v[i]);
+
+		if (store_put_doc(store, "runbook-path", names.v[i], path, strlen(path), in->e))
+			return -1;
+	}
+	return store_keep_docs(store, "runbook", &names, in->e)
+		       ? -1
+		       : store_keep_docs(store, "runbook-path", &names, in->e);
+}
+
 int opsrepo_store_docs(struct server_core *core, const struct estate *estate,
 	const struct refs *refs, const char *commit, struct err *e)
 {
-	const struct doc_loading in = {.core = core, .commit = commit, .e = e};
-	CLEANUP(strs_finish) struct strs runbooks = {0}, memory = {0};
+	const struct doc_loading in = {
+		.core = core, .fleet = estate->fleet, .commit = commit, .e = e};
+	CLEANUP(strs_finish) struct strs memory = {0};
 	int rc = -1;
 
-	if (!put_shipped_runbooks(&in, &runbooks) &&
-		!put_notes(&in, "runbook", "runbooks", &runbooks) &&
-		!store_keep_docs(core->store, "runbook", &runbooks, e) &&
-		!put_notes(&in, "memory", "memory", &memory) &&
+	if (!put_runbooks(&in) && !put_notes(&in, "memory", "memory", &memory) &&
 		!store_keep_docs(core->store, "memory", &memory, e) &&
 		!put_references(&in, estate->fleet, refs) &&
 		!put_file(&in, "policy", "policy.yml") && !put_file(&in, "fleet", "fleet.yml"))

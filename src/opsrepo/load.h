@@ -12,6 +12,7 @@
 #include "base/err.h"
 
 struct estate;
+struct fleet;
 struct refs;
 struct repo;
 struct repo_change;
@@ -33,7 +34,11 @@ int opsrepo_store_notes(
 	struct server_core *core, const struct estate *in, struct err *e) WARN_UNUSED;
 
 /* True if agents and viewers may read this file of the repo, in addition to references. Other files
- * are not opsdeck's, and may hold secrets that redaction does not recognize. */
-bool opsrepo_is_shared(const char *path);
+ * are not opsdeck's, and may hold secrets that redaction does not recognize. `f` may be NULL. */
+bool opsrepo_is_shared(const struct fleet *f, const char *path);
+/* If the path is that of a runbook, the part of it below its folder; else NULL. `f` may be NULL. */
+const char *opsrepo_runbook_name(const struct fleet *f, const char *path);
+/* Where the accepted commit has the runbook, or where a new one belongs. Heap. */
+char *opsrepo_runbook_path(const struct server_core *core, const char *name);
 
 #endif

@@ -248,7 +248,7 @@ static int read_text(char **text, struct app *a, const struct subject *s, struct
 static int read_base(struct app *a, struct draft *d, struct err *e)
 {
 	const struct subject *s = &app_top(a)->about;
-	CLEANUP_FREE char *text = NULL;
+	CLEANUP_FREE char *text = NULL, *path = NULL;
 
 	if (read_text(&text, a, s, e))
 		return -1;
@@ -256,6 +256,9 @@ static int read_base(struct app *a, struct draft *d, struct err *e)
 		draft_finish(d);
 		return -1;
 	}
+	if (s->kind == SUBJECT_RUNBOOK &&
+		!reader_doc(a->reader, "runbook-path", s->name, &path, NULL))
+		str_set(&d->path, path);
 	if (str_eq(text, d->base))
 		return 0;
 	free(d->base);

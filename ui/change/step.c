@@ -20,6 +20,7 @@ struct step_dialog {
 	char *original; /* the commands as the runbook has them */
 	char *doubted;	/* the commands when a placeholder was last pointed out; or NULL */
 	char *refusal;	/* or NULL */
+	bool is_script; /* see struct runbook_entry */
 	bool sent;
 };
 
@@ -47,7 +48,11 @@ static void draw_dialog(struct app *a, void *state, struct draw *d, struct rect 
 	text_init(&t, d->c, text_wrap_in(at));
 	detail_hosts(&t, hosts);
 	detail_pair(&t, "runbook", AS_TEXT, p->runbook);
-	detail_pair(&t, "step", AS_TEXT, p->step);
+	if (p->step)
+		detail_pair(&t, "step", AS_TEXT, p->step);
+	if (p->is_script)
+		detail_pair(&t, "runs", AS_TEXT,
+			"in bash, as root; only the placeholders can be changed");
 	if (p->refusal)
 		detail_pair(&t, "refused", AS_CRIT, p->refusal);
 	text_draw_framed(&t, d, at, &(struct frame){.title = "Propose a step"});
@@ -90,20 +95,24 @@ static void propose(const struct call *c)
 {
 	struct app *a = c->app;
 	struct step_dialog *p = c->state;
-	struct doc *steps, *proposal, *args;
+	struct doc *steps = NULL, *proposal, *args;
 	char *title, *why;
 	struct err e;
 
 	if (p->sent)
 		return;
-	if (check_filled(p, &e) ||
-		runbook_steps(&steps, field_text(&p->commands), &p->hosts, &e) < 0) {
+	if (check_filled(p, &e) || (!p->is_script && runbook_steps(&steps, field_text(&p->commands),
+							     &p->hosts, &e) < 0)) {
 		on_answer(a, p, NULL, &e);
 		return;
 	}
-	title = xasprintf(
-		"run step %.*s of the runbook %s", (int)strcspn(p->step, "."), p->step, p->runbook);
-	why = xasprintf("The runbook %s, step %s", p->runbook, p->step);
+	if (p->is_script)
+		steps = runbook_script_steps(field_text(&p->commands), &p->hosts);
+	title = p->step ? xasprintf("run step %.*s of the runbook %.150s",
+				  (int)strcspn(p->step, "."), p->step, p->runbook)
+			: xasprintf("run a block of the runbook %.150s", p->runbook);
+	why = xasprintf(
+		"The runbook %s%s%s", p->runbook, p->step ? ", step " : "", p->step ? p->step : "");
 	proposal = doc_new_map();
 	doc_set_str(proposal, "title", title);
 	doc_set_str(proposal, "reason", why);
@@ -163,14 +172,15 @@ static const char *folder_of(const char *command)
 	return strstr(sbin, name) ? "/usr/sbin/" : "/usr/bin/";
 }
 
-static void suggest(struct field *f, const char *commands)
+static void suggest(struct field *f, const struct runbook_entry *entry)
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
 	CLEANUP(buf_finish) struct buf text = {0};
 
-	strs_split(&lines, commands, '\n');
+	strs_split(&lines, entry->commands, '\n');
 	for (size_t i = 0; i < lines.n; i++)
-		buf_addf(&text, "%s%s%s", i ? "\n" : "", folder_of(lines.v[i]), lines.v[i]);
+		buf_addf(&text, "%s%s%s", i ? "\n" : "",
+			entry->is_script ? "" : folder_of(lines.v[i]), lines.v[i]);
 	f->many = true;
 	field_set(f, buf_str(&text));
 }
@@ -188,7 +198,8 @@ static void open_step(const struct call *c)
 	p->step = xstrdup(entry->step);
 	p->original = xstrdup(entry->commands);
 	strs_copy(&p->hosts, &pane->hosts);
-	suggest(&p->commands, entry->commands);
+	p->is_script = entry->is_script;
+	suggest(&p->commands, entry);
 }
 
 const struct handler do_propose_step = {.run = open_step};

@@ -51,7 +51,7 @@ static const char *obstacle(const struct runbook_pane *pane, enum action_id acti
 		return NULL;
 	if (action == DO_TICK ? !pane->scope.n : !pane->hosts.n)
 		return "open the runbook from a finding first, so that it is about a host";
-	if (!entry || !entry->step)
+	if (!entry || !(entry->step || (action == DO_PROPOSE_STEP && entry->commands)))
 		return "select a step first";
 	return action == DO_TICK || entry->commands ? NULL : "this step has no commands for a host";
 }

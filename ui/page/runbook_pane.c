@@ -38,7 +38,7 @@ void runbook_pane_load(
 		runbook_pane_finish(p);
 		text_init(&p->text, &a->now, 0);
 		p->name = xstrdup(name);
-		if (source && runbook_read(&p->book, source, &e) == 0)
+		if (source && runbook_read(&p->book, name, source, &e) == 0)
 			p->source = xstrdup(source);
 	}
 	set_scope(p, a, about);

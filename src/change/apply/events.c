@@ -43,7 +43,8 @@ static char *title_of(const struct job_step *s, const char *prefix)
 	const char *verb = strchr(s->words, ' ') + 1, *object = strchr(verb, ' ') + 1;
 
 	if (str_starts(s->words, KIND_COMMAND " "))
-		return xasprintf("%srun %.*s", prefix, (int)s->data.len - 1, s->data.data);
+		return xasprintf("%srun %.*s%s", prefix, (int)strcspn(s->data.data, "\n"),
+			s->data.data, strcspn(s->data.data, "\n") + 1 < s->data.len ? " ..." : "");
 	if (str_starts(s->words, KIND_REBOOT " "))
 		return xasprintf("%sreboot %s", prefix, object);
 	return xasprintf(

@@ -36,14 +36,18 @@ int change_verdict(
 	char *frozen = change_frozen(core);
 	int64_t now = clock_wall(core->clock);
 	struct change_facts facts;
+	CLEANUP_FREE char *runbook = NULL;
 	int rc = change_facts_read(&facts, core, &c->p, e);
 
+	if (c->p.runbook && reader_doc(core->reader, "runbook", c->p.runbook, &runbook, NULL))
+		runbook = NULL;
 	if (rc == 0)
 		decide_verdict(out, &(struct decide_input){.p = &c->p,
 					    .fleet = core->estate->fleet,
 					    .policy = core->estate->policy,
 					    .catalogue = core->estate->catalogue,
 					    .restores = restores,
+					    .runbook = runbook,
 					    .proposer = c->row.p.proposer,
 					    .frozen = frozen,
 					    .now_ms = now,

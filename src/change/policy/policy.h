@@ -40,6 +40,7 @@ struct decide_input {
 	/* For each step, whether it restores a file to bytes, owner and mode of the accepted
 	 * reference. May be NULL: none does. */
 	const bool *restores;
+	const char *runbook; /* the accepted text of the one that `p` names; or NULL */
 	const char *proposer;
 	const char *frozen; /* why nothing is applied at present; or NULL */
 	int64_t now_ms;

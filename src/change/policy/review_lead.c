@@ -92,6 +92,8 @@ static char *object_of(const struct step *s)
 {
 	CLEANUP(buf_finish) struct buf line = {0};
 
+	if (step_script(s))
+		return xstrdup("a script of the runbook");
 	shell_quote_argv(&line, &s->argv);
 	return xasprintf("%.*s%s", COMMAND_MAX, line.len ? line.data : s->object,
 		(line.len ? line.len : strlen(s->object)) > COMMAND_MAX ? " ..." : "");

@@ -9,6 +9,7 @@
 #include "base/mem.h"
 #include "change/policy/internal.h"
 #include "codec/redact/secret.h"
+#include "estate/runbook.h"
 #include "model/fleet/as_root.h"
 #include "model/fleet/hours.h"
 
@@ -65,7 +66,9 @@ static bool step_is_destructive(const struct step *s, const struct catalogue *c)
 	if (!s->argv.n)
 		return kind && strs_has(&kind->destructive, s->verb);
 	program = path_base(s->argv.v[0]);
-	if (str_starts(program, "mkfs") || is_one_of(program, destructive_programs))
+	/* Nobody can tell what a script does. */
+	if (step_script(s) || str_starts(program, "mkfs") ||
+		is_one_of(program, destructive_programs))
 		return true;
 	for (size_t i = 0; i < sizeof destructive_commands / sizeof *destructive_commands; i++) {
 		if (!str_eq(program, destructive_commands[i].program))
@@ -274,9 +277,16 @@ static void judge_step(
 	raise_action(v, rule ? rule->action : ACTION_TYPED, name, refusal);
 	if (why)
 		demand(v, ACTION_TYPED, s, why);
-	if (step_is(s, KIND_COMMAND) && s->argv.n && runs_its_arguments(s->argv.v[0]))
+	if (step_script(s) && !runbook_has_script(in->runbook, step_script(s)))
 		demand(v, ACTION_FORBID, s,
-			"the program runs other programs: use the command itself");
+			"a script must be a shell block of the accepted runbook that the proposal "
+			"names, "
+			"with only its placeholders filled in");
+	else if (!step_script(s) && s->argv.n && runs_its_arguments(s->argv.v[0]))
+		demand(v, ACTION_FORBID, s,
+			"the program runs other programs: use the command itself, or [/bin/bash, "
+			"-ec, "
+			"BLOCK] with a shell block of a runbook");
 	if (step_is_destructive(s, in->catalogue))
 		demand(v, ACTION_TYPED, s, "it is destructive");
 	if (step_is_destructive(s, in->catalogue) && str_empty(in->p->runbook))

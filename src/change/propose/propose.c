@@ -158,7 +158,8 @@ static int check_foreign_files(struct server_core *core, const struct proposal *
 		struct err why;
 		bool is_new;
 
-		if (!step_is(s, KIND_REFERENCE) || opsrepo_is_shared(s->object) ||
+		if (!step_is(s, KIND_REFERENCE) ||
+			opsrepo_is_shared(core->estate->fleet, s->object) ||
 			str_starts(s->object, "refs/"))
 			continue;
 		is_new = repo_read(core->repo, core->accepted, s->object, PROPOSAL_CONTENT_MAX,

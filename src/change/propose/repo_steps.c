@@ -20,9 +20,11 @@
 #include "estate/note.h"
 #include "estate/proposal/proposal.h"
 #include "estate/runner/boundary.h"
+#include "opsrepo/load.h"
 #include "port/repo/repo.h"
 
 #define PROSE_KEYS "title", "reason", "runbook", "expires", "what_changed"
+#define APPEND_WANT "runbooks/NAME.md or memory/NAME.md"
 #define APPEND_MAX 16384
 
 struct editing {
@@ -237,33 +239,35 @@ static int edit_check(struct editing *x)
 
 /* ---- runbooks and notes ---- */
 
-static bool is_appendable(const char *path)
-{
-	return note_is_path(path) || (str_starts(path, "runbooks/") && str_ends(path, ".md") &&
-					     path_is_clean_relative(path));
-}
-
-/* A runbook in the ops repo replaces the shipped one, so it begins with that one's text. */
+/* runbooks/NAME.md names a runbook wherever it is. One in the ops repo replaces the shipped one, so
+ * it begins with that one's text. */
 static int edit_append(struct editing *x)
 {
 	static const char *const keys[] = {"append", "text", PROSE_KEYS, NULL};
-	static const struct load_text file = {"append", true, 200, .ok = is_appendable,
-					      .want = "runbooks/NAME.md or memory/NAME.md"},
+	static const struct load_text file = {"append", true, 400, .ok = path_is_clean_relative,
+					      .want = APPEND_WANT},
 				      lines = {"text", true, APPEND_MAX, .lines = true,
 					      .want = "what to add"};
 	CLEANUP_FREE char *path = NULL, *text = NULL, *start = NULL, *name = NULL;
+	const char *below;
 
 	if (doc_only_keys(x->step, x->l.name, "the step", keys, x->l.e) ||
 		load_text(&x->l, x->step, "the step", &file, &path) ||
 		load_text(&x->l, x->step, "the step", &lines, &text))
 		return -1;
+	below = opsrepo_runbook_name(x->core->estate->fleet, path);
+	if (!below && !note_is_path(path))
+		return load_err(&x->l, doc_get(x->step, "append"), "append must be " APPEND_WANT);
+	if (below) {
+		name = xstrndup(below, strlen(below) - strlen(".md"));
+		free(path);
+		path = opsrepo_runbook_path(x->core, name);
+	}
 	start = xstrdup(text_of(x, path));
-	name = xstrndup(strchr(path, '/') + 1, strlen(strchr(path, '/') + 1) - strlen(".md"));
-	if (!start && !note_is_path(path) &&
-		reader_doc(x->core->reader, "runbook", name, &start, NULL))
+	if (!start && name && reader_doc(x->core->reader, "runbook", name, &start, NULL))
 		start = NULL;
 	add_lines(x, path, start ? start : "", text);
-	x->title = xasprintf("add to %s", path);
+	x->title = xasprintf("add to %.150s", path);
 	return 0;
 }
 

@@ -12,6 +12,7 @@
 #include "codec/fields.h"
 #include "estate/estate.h"
 #include "estate/runner/boundary.h"
+#include "opsrepo/load.h"
 #include "port/repo/repo.h"
 #include "port/ssh/hostkey/known_hosts.h"
 
@@ -79,6 +80,7 @@ static int add_blobs(
 	struct strmap *blobs, struct server_core *core, const struct proposal *p, struct err *e)
 {
 	CLEANUP(repo_head_finish) struct repo_head head = {0};
+	CLEANUP_FREE char *runbook = NULL;
 
 	if (repo_head(core->repo, &head, e) || add_blob(blobs, core, "policy.yml", e))
 		return -1;
@@ -101,7 +103,8 @@ static int add_blobs(
 	}
 	for (size_t i = 0; i < p->hosts.n; i++)
 		add_boundary(blobs, fleet_host(core->estate->fleet, p->hosts.v[i]));
-	return p->runbook ? add_named(blobs, core, "runbooks", p->runbook, ".md", e) : 0;
+	runbook = p->runbook ? opsrepo_runbook_path(core, p->runbook) : NULL;
+	return runbook ? add_blob(blobs, core, runbook, e) : 0;
 }
 
 /* For each host, hash its trusted keys, address and login, and those of its jump hosts. */

@@ -68,7 +68,7 @@ static int read_words(const struct cmd *c, struct init_options *o, struct err *e
 	if (!from)
 		return err_set(e, ERR_INPUT, "usage: opsdeck init DIR");
 	o->dir = ".";
-	return is_empty(".") || init_is_ops_repo(".")
+	return is_empty(".") || init_is_ops_repo(".") || file_exists(".git")
 		       ? 0
 		       : err_set(e, ERR_INPUT,
 				 "this folder is not empty: say which DIR the ops repo "
@@ -93,12 +93,14 @@ const struct cmd_row cmd_init = {
 	.name = "init",
 	.args = "[DIR] [FILE]",
 	.help = "create an ops repo that watches this machine",
-	.description = "Existing files are never overwritten. With --from-ssh-config, the fleet "
-		       "starts with the Host lines of ~/.ssh/config or FILE; as with ssh, the "
-		       "commands of `Match exec` are run. With --from-ansible, it starts with the "
-		       "hosts of an inventory, or of the output of `ansible-inventory --list` (- "
-		       "for standard input). If DIR is an ops repo already, missing hosts are "
-		       "added to its fleet.yml.",
+	.description =
+		"Existing files are never overwritten: in a git repository that you have already, "
+		"it commits only those that are missing. With --from-ssh-config, the fleet "
+		"starts with the Host lines of ~/.ssh/config or FILE; as with ssh, the "
+		"commands of `Match exec` are run. With --from-ansible, it starts with the "
+		"hosts of an inventory, or of the output of `ansible-inventory --list` (- "
+		"for standard input). If DIR is an ops repo already, missing hosts are "
+		"added to its fleet.yml.",
 	.example = "opsdeck init ~/ops --from-ssh-config",
 	.group = GROUP_START,
 	.options = OPTIONS(&opt_from_ansible, &opt_run, &opt_from_ssh_config, &opt_known_hosts,

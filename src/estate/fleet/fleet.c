@@ -347,7 +347,11 @@ static int read_identities(struct fleet_reader *r, const struct doc *top)
 static int read_top(struct fleet_reader *r, const struct doc *top)
 {
 	static const char *const keys[] = {
-		"estate", "sweep", "identities", "groups", "hosts", "watch", NULL};
+		"estate", "sweep", "identities", "groups", "hosts", "watch", "runbooks", NULL};
+	static const struct load_text runbooks = {.key = "runbooks",
+		.max = 200,
+		.ok = path_is_clean_relative,
+		.want = "a folder of the ops repo, like docs/runbooks"};
 	struct load_text estate = {.key = "estate",
 		.required = true,
 		.max = 64,
@@ -357,8 +361,9 @@ static int read_top(struct fleet_reader *r, const struct doc *top)
 	r->f->deadline_ms = 30 * 1000;
 	r->f->width = 32;
 	if (doc_only_keys(top, r->l.name, "the fleet", keys, r->l.e) ||
-		load_text(&r->l, top, "the fleet", &estate, &r->f->estate) || read_sweep(r, top) ||
-		read_identities(r, top) || read_hosts(r, top))
+		load_text(&r->l, top, "the fleet", &estate, &r->f->estate) ||
+		load_text(&r->l, top, "the fleet", &runbooks, &r->f->runbooks) ||
+		read_sweep(r, top) || read_identities(r, top) || read_hosts(r, top))
 		return -1;
 	return read_groups(r, top) ? -1 : read_group_watch(r, doc_get(top, "watch"));
 }

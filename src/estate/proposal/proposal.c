@@ -17,6 +17,7 @@
 #include "codec/load.h"
 #include "codec/redact/redact.h"
 #include "codec/yaml.h"
+#include "estate/runbook.h"
 
 #define TIMEOUT_MAX_S 3600
 #define WORD_MAX 1024 /* bytes of an object or a value */
@@ -469,6 +470,9 @@ void proposal_collect_hosts(struct proposal *p)
 	strs_sort(&p->hosts);
 }
 
+static const struct load_text runbook_key = {
+	"runbook", false, RUNBOOK_NAME_MAX, .ok = runbook_name_ok, .want = RUNBOOK_NAME_WANT};
+
 static int read_prose(struct proposal_reader *r, const struct doc *top, struct proposal *p)
 {
 	struct load_text title = {.key = "title",
@@ -488,7 +492,7 @@ static int read_prose(struct proposal_reader *r, const struct doc *top, struct p
 	if (load_text(&r->l, top, "the proposal", &title, &p->title) ||
 		load_text(&r->l, top, "the proposal", &reason, &p->reason) ||
 		load_text(&r->l, top, "the proposal", &changed, &p->what_changed) ||
-		load_name(&r->l, top, "the proposal", "runbook", false, &p->runbook))
+		load_text(&r->l, top, "the proposal", &runbook_key, &p->runbook))
 		return -1;
 	return load_duration(&r->l, top, "the proposal", "expires", EXPIRES_MIN_S, EXPIRES_MAX_S,
 		&p->expires_in_ms);

@@ -55,6 +55,7 @@ void fleet_free(struct fleet *f)
 	if (!f)
 		return;
 	free(f->estate);
+	free(f->runbooks);
 	for (size_t i = 0; i < f->host_count; i++)
 		host_finish(&f->hosts[i]);
 	free(f->hosts);

@@ -37,6 +37,8 @@ enum sudo_mode {
 #define WATCH_CHECK "files"
 #define WATCH_LIST WATCH_CHECK ".watch"
 
+#define RUNBOOK_FOLDER "runbooks"
+
 #define BEHIND_MAX 16 /* links in a chain of `behind` */
 
 struct host {
@@ -69,6 +71,7 @@ struct host {
 
 struct fleet {
 	char *estate;
+	char *runbooks;	    /* the folder that has more of them, besides RUNBOOK_FOLDER; or NULL */
 	struct host *hosts; /* in the order of the file */
 	size_t host_count, host_cap;
 	struct host **by_name; /* see fleet_index; or NULL */

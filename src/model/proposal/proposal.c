@@ -91,6 +91,14 @@ bool step_shows_file(const struct step *s)
 	return s->content && str_eq(s->verb, "write") && !strmap_get(&s->params, "secrets");
 }
 
+const char *step_script(const struct step *s)
+{
+	bool is_shell = s->argv.n == 3 &&
+			(str_eq(s->argv.v[0], "/bin/sh") || str_eq(s->argv.v[0], "/bin/bash"));
+
+	return is_shell && str_eq(s->argv.v[1], "-ec") ? s->argv.v[2] : NULL;
+}
+
 const char *step_copy(const struct step *s)
 {
 	return step_is(s, KIND_FILE) ? strmap_get(&s->params, "copy") : NULL;

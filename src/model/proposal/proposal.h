@@ -52,6 +52,8 @@ bool step_changes_path(const struct step *s);
 bool step_fetches(const struct step *s);
 /* True for a file step whose content is all of the new file, with at most tokens in it. */
 bool step_shows_file(const struct step *s);
+/* The script of a command [SHELL, -ec, SCRIPT], for /bin/sh or /bin/bash; or NULL. */
+const char *step_script(const struct step *s);
 /* The id of the host's copy that a file step writes in place of a content; or NULL. */
 const char *step_copy(const struct step *s);
 /* "file write /etc/motd mode=0644": as the runner, the boundary and the review have it. Heap. */

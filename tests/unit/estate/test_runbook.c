@@ -30,7 +30,7 @@ static void steps_and_links_are_found(void **state)
 	struct err e;
 
 	(void)state;
-	assert_int_equal(runbook_read(&r, text, &e), 0);
+	assert_int_equal(runbook_read(&r, "disk", text, &e), 0);
 	assert_int_equal(r.entry_count, 5);
 	assert_string_equal(r.entries[0].step, "1. Start it:");
 	assert_string_equal(r.entries[0].commands, "a\nb");
@@ -40,6 +40,63 @@ static void steps_and_links_are_found(void **state)
 	assert_null(r.entries[3].step);
 	assert_string_equal(r.entries[4].link, "sshd");
 	runbook_finish(&r);
+}
+
+static const char foreign[] =
+	"---\ntitle: x\n---\n# Swap\n\n"
+	"3. Stop it.\n\n   It takes a while.\n\n   ```sh\n   systemctl restart a\n   ```\n"
+	"4. Look:\n   ```console\n   $ df DISK \\\n     | head\n   output\n   ```\n\n"
+	"```yaml\na: b\n```\n\n```bash\nX=1; echo $HOME <new-name>\n```\n\n"
+	"[a](./b.md#c) [a](../up%20here.md) [a](../../README.md) [a](/x.md)\n";
+
+static void other_peoples_runbooks_work(void **state)
+{
+	struct runbook r;
+	struct err e;
+
+	(void)state;
+	assert_int_equal(runbook_read(&r, "storage/swap", foreign, &e), 0);
+	assert_int_equal(r.markdown.lines[0].block, MARKDOWN_HEADING);
+	assert_string_equal(r.markdown.lines[0].spans[0].text, "Swap");
+	assert_int_equal(r.entry_count, 5);
+	assert_string_equal(r.entries[0].step, "3. Stop it.");
+	assert_string_equal(r.entries[0].commands, "systemctl restart a");
+	assert_false(r.entries[0].is_script);
+	assert_string_equal(r.entries[1].commands, "df DISK \\\n  | head");
+	assert_true(r.entries[1].is_script);
+	assert_null(r.entries[2].step);
+	assert_true(r.entries[2].is_script);
+	assert_string_equal(r.entries[3].link, "storage/b");
+	assert_string_equal(r.entries[4].link, "up here");
+	runbook_finish(&r);
+}
+
+static void only_placeholders_may_differ(void **state)
+{
+	static const struct {
+		const char *script;
+		bool fits;
+	} cases[] = {
+		{"X=1; echo $HOME <new-name>", true},
+		{"X=1; echo $HOME web1.example\n", true},
+		{"df /dev/sda \\\n  | head", true},
+		{"df DISK \\\n  | head", true},
+		{"df a;id \\\n  | head", false},
+		{"df a b \\\n  | head", false},
+		{"df -x \\\n  | head", false},
+		{"df  \\\n  | head", false},
+		{"X=1; echo $HOME a; id", false},
+		{"X=1; echo $HOME a\nid", false},
+		{"X=1; echo $HOME $(id)", false},
+		{"X=1; echo $PATH a", false},
+		{"X=1", false},
+		{"a: b", false},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+		if (runbook_has_script(foreign, cases[i].script) != cases[i].fits)
+			fail_msg("%s", cases[i].script);
 }
 
 static void commands_become_steps(void **state)
@@ -104,6 +161,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(steps_and_links_are_found),
+		cmocka_unit_test(other_peoples_runbooks_work),
+		cmocka_unit_test(only_placeholders_may_differ),
 		cmocka_unit_test(commands_become_steps),
 		cmocka_unit_test(checklist_must_be_steps),
 	};
