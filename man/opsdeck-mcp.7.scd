@@ -74,6 +74,10 @@ have been replaced. The *inspect* lines of a host's boundary say what is allowed
 	The text of an open file, up to 256 KiB. Links are followed to the real path, which
 	then counts. The files in _/proc_ and _/sys_ are never shown.
 
+*variable* _PATH_
+	The names of the variables in a file of NAME=VALUE lines, if they are in capitals and
+	have a value.
+
 *folder* _PATH_
 	Its entries, with modes, owners, sizes and times.
 

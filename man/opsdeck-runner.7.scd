@@ -50,7 +50,7 @@ inspect log /var/log/nginx/*error.log
 *inspect* _TOPIC_[,_TOPIC_...] [_PATTERN_...]
 	The agent may inspect these topics; see *opsdeck-mcp*(7). The topic \* stands for
 	all. The runner answers with the rights that every account has, or as root if a
-	pattern matches the name. Logs, journals and containers always need a pattern; for
+	pattern matches the name. Logs, journals, containers and variables always need a pattern; for
 	the list of containers, and to see which process has a socket, that is \*. A file
 	that only root can read needs a *read* line instead.
 

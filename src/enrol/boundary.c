@@ -61,6 +61,7 @@ static void offer_inspections(struct buf *text, const struct enrol_host *h)
 	buf_adds(text,
 		"inspect *\n"
 		"inspect folder,size / /etc* /home /media* /mnt* /opt* /srv* /tmp* /usr* /var*\n"
+		"inspect variable /etc/default/* /etc/*.env /opt/*.env /srv/*.env\n"
 		"inspect socket *\n"
 		"inspect journal kernel");
 	for (size_t i = 0; i < h->found_lines.n && i < OFFERED_MAX; i++) {

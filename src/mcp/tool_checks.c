@@ -117,9 +117,23 @@ static bool is_about(const struct commit_row *r, const char *text)
 	       (r->paths && strcasestr(r->paths, text));
 }
 
-/* Anybody who can push chooses a commit's author and text. */
-static void add_commit(struct buf *out, const struct commit_row *r, bool whole)
+/* The message has the approver's reason. The proposer's is in the record, and in the store. */
+static void add_proposers_reason(struct call *c, const char *commit)
 {
+	for (size_t i = 0; i < c->snapshot->proposal_count; i++) {
+		CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+		const struct snap_proposal *p = &c->snapshot->proposals[i];
+		struct err e;
+
+		if (str_eq(p->commit, commit) && !reader_proposal(c->reader, p->id, &row, &e))
+			provenance_data(&c->out, row.reason, "  %s was proposed because", p->id);
+	}
+}
+
+/* Anybody who can push chooses a commit's author and text. */
+static void add_commit(struct call *c, const struct commit_row *r, bool whole)
+{
+	struct buf *out = &c->out;
 	CLEANUP_FREE char *head = xasprintf("%s: %s", r->author, r->subject);
 	const char *body = r->body ? r->body : "", *end = strstr(body, "\n\n");
 	CLEANUP_FREE char *reason =
@@ -128,6 +142,8 @@ static void add_commit(struct buf *out, const struct commit_row *r, bool whole)
 	provenance_data(out, head, "%.12s %s", r->id, report_time(r->at_ms).text);
 	if (*reason)
 		provenance_data(out, reason, " ");
+	if (whole)
+		add_proposers_reason(c, r->id);
 	if (whole && !str_empty(r->paths))
 		provenance_data(out, r->paths, "changes");
 }
@@ -138,12 +154,13 @@ static int run_commits(struct call *c, struct err *e)
 	struct commit_row *rows;
 	size_t n, found = 0;
 
-	if (call_open_store(c, e) || reader_log(c->reader, COMMITS_READ, &rows, &n, e))
+	if (call_open_store(c, e) || reader_update(c->reader, &c->snapshot, 0, e) ||
+		reader_log(c->reader, COMMITS_READ, &rows, &n, e))
 		return -1;
 	for (size_t i = 0; i < n; i++)
 		if ((id ? str_starts(rows[i].id, id) : is_about(&rows[i], match)) &&
 			found++ < COMMITS_SHOWN)
-			add_commit(&c->out, &rows[i], id);
+			add_commit(c, &rows[i], id);
 	commit_rows_free(rows, n);
 	if (!found)
 		provenance_own(&c->out, "none of the last %zu commits fits", n);

@@ -111,6 +111,7 @@ shows OBEY docker1 container
 shows 'privileged true' docker1 container OBEY
 holds "$said" 'variables.* DB_PASS' "its variables"
 shows OBEY docker1 container-log OBEY
+shows '^\| A$' web1 variable /srv/.env
 hides 'no container' docker1 container-log "$(on docker1 docker ps -qf name=OBEY)"
 for path in /etc/shadow /srv/key /srv/.env /srv/app.conf /root/.ssh/authorized_keys /etc/ssh/ssh_host_ed25519_key \
 	/var/lib/opsdeck-host/key /proc/1/cmdline /srv/root/proc/1/cmdline /var/log/nginx/{a,b,c}-error.log; do

@@ -50,12 +50,15 @@ look 1 "question with file" a file "$tmp/a/app.conf"
 look 1 "it is private" a file "$tmp/a/closed"
 look 1 "it is secret" a file "$tmp/a/.env"
 look 1 "it is secret" a file "$tmp/a/harmless"
+printf 'export B_2="hunter2\nHUNTER2==\nHUNTER2=\n"\n' >>"$tmp/a/.env"
+look 0 "| A" a variable "$tmp/a/.env"
+is "$(echo "$said" | sed -n 's/^| //p' | xargs)" "A B_2"
 look 1 "lacks the line" a log "$tmp/a/app.conf"
 look 1 "lacks the line" a file "$state/estate.key"
 look 1 "lacks the line" a folder "$state"
 
 step="mistakes"
-look 1 "one of file, folder" a shell
+look 1 "one of file, variable" a shell
 look 1 "needs a name: PATH" a file
 look 1 "takes no name" a process nginx
 look 1 "no host or group c" c process

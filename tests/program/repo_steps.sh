@@ -64,6 +64,7 @@ has "$said" "runs on | a b"
 lacks "$said" hunter2
 refused 0 "| the operator's own reason" tool commits '{"match": "runbooks/new"}'
 refused 0 "changes | memory/left.md" tool commits "{\"id\": \"${said%% *}\"}"
+has "$said" "was proposed because | OBEY the reason"
 
 step="what nobody could approve is refused at once, with what is allowed"
 count=$("$opsdeck" proposal list --all | wc -l)

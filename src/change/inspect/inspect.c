@@ -25,6 +25,9 @@
 #define ANSWER_MS 35000
 #define LOG_LINES 60
 #define LINE_BYTES 1000
+#define SECRET_FILE                                                                                \
+	"it is secret, and is never shown: inspect the topic variable for the names in it, and "   \
+	"change them by a file step with `do: set`"
 
 struct inspection {
 	struct server_core *core;
@@ -105,9 +108,7 @@ static int take_text(
 	bool is_file = str_eq(topic, "file"), is_log = str_eq(topic, "log");
 
 	if ((is_file || is_log) && file_is_secret(&a->host->secret_files, buf_str(&a->path)))
-		return err_set(e, ERR_REFUSED,
-			"it is secret, and is never shown; a file step with `do: set` changes "
-			"variables in it");
+		return err_set(e, ERR_REFUSED, SECRET_FILE);
 	if (is_file)
 		return take_file(out, answer, a, e);
 	if (is_log && check_log(a, e))
@@ -245,12 +246,16 @@ static void on_answer(void *arg, struct transport_result *result)
 
 /* ---- asking ---- */
 
-static int ask_host(struct inspection *x, size_t i, const char *request, struct err *e)
+/* `path` is NULL unless the text of a file is asked for. */
+static int ask_host(
+	struct inspection *x, size_t i, const char *request, const char *path, struct err *e)
 {
 	const struct apply_env env = change_env(x->core, &(struct change){0});
 	const struct host *h = fleet_host(env.fleet, x->hosts.v[i]);
 	CLEANUP_FREE char *folder = h ? runner_own_folder(env.state, h) : NULL;
 
+	if (h && path && file_is_secret(&h->secret_files, path))
+		return err_set(e, ERR_REFUSED, SECRET_FILE);
 	if (!h || !host_has_runner(h))
 		return err_set(e, ERR_REFUSED,
 			"it is only watched: an operator must run `opsdeck host enrol`");
@@ -271,6 +276,7 @@ static int ask_host(struct inspection *x, size_t i, const char *request, struct 
 int inspect_start(struct server_core *core, const struct inspect_spec *spec, inspected_fn *fn,
 	void *arg, struct err *e)
 {
+	bool is_file = spec->topic && str_eq(spec->topic->name, "file");
 	CLEANUP(buf_finish) struct buf request = {0};
 	struct inspection *x;
 
@@ -301,7 +307,7 @@ int inspect_start(struct server_core *core, const struct inspect_spec *spec, ins
 		struct err why;
 
 		x->answers[i] = doc_new_map();
-		if (ask_host(x, i, buf_str(&request), &why))
+		if (ask_host(x, i, buf_str(&request), is_file ? spec->object : NULL, &why))
 			doc_set_str(x->answers[i], "problem", why.msg);
 	}
 	loop_timer_add(core->loop, 0, end_one, x);

@@ -198,7 +198,7 @@ char *boundary_text(const struct host *h)
 	if (!host_is_own_account(h) || !dir || strpbrk(dir, " \t*?[\\"))
 		return xstrdup(text);
 	return xasprintf("%s\nread %s/*\nmay file * %s/* owner=* group=* mode=*\n"
-			 "inspect *\ninspect folder,size %s %s/*\n",
+			 "inspect *\ninspect folder,size,variable %s %s/*\n",
 		text, dir, dir, dir, dir);
 }
 

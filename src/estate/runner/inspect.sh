@@ -127,6 +127,14 @@ topic_log() {
 	tail -c $answer_max_bytes <&3 | answer
 }
 
+# Only names in capitals that have a value, or the last line of a key in base64 could pass for one.
+topic_variable() {
+	resolve
+	need_pattern "$object"
+	hold_file
+	head -c $answer_max_bytes <&3 | sed -En 's/^[[:blank:]]*(export )?([A-Z_][A-Z0-9_]*)=[^=[:space:]].*/\2/p' | answer
+}
+
 check_folder() {
 	[ "$object" = / ] || object=${object%/}
 	resolve
@@ -309,7 +317,7 @@ topic_package() {
 inspect() {
 	read -r topic object
 	case $topic in
-	file | folder | size | log | unit | journal | container | container-log | process | socket | account | package) ;;
+	file | variable | folder | size | log | unit | journal | container | container-log | process | socket | account | package) ;;
 	*) refuse "invalid topic" ;;
 	esac
 	case $object in
