@@ -154,7 +154,8 @@ The file _boundary/HOST_ says what opsdeck may change; see *opsdeck-runner*(7).
 	configuration of the programs that it finds, and all _authorized_keys_.
 
 *secret_files*
-	A list of the paths of files that are always private; see *opsdeck-repo*(5).
+	A list of the paths of files that are always private; see *opsdeck-repo*(5). Give the
+	real paths: one that leads through a symbolic link does not cover the file behind it.
 
 *scratch_dir*
 	With transport local: a folder to try changes in. It is watched, and for a server

@@ -68,7 +68,8 @@ An answer has at most 8 KiB. Its last line says how to get the rest.
 *inspect* takes hosts or groups (at most 100 hosts), a topic, and for most topics a name.
 Hosts with equal answers share them. *match* keeps the lines with a text, after secrets
 have been replaced. The *inspect* lines of a host's boundary say what is allowed; see
-*opsdeck-runner*(7). Each call is in the audit log, and nothing else is stored.
+*opsdeck-runner*(7). The audit log has the first 20 calls of a minute, and counts the rest.
+Nothing else is stored. Lines with a named secret are left out.
 
 *file* _PATH_
 	The text of an open file, up to 256 KiB. Links are followed to the real path, which
@@ -87,7 +88,8 @@ have been replaced. The *inspect* lines of a host's boundary say what is allowed
 
 *log* _PATH_, *journal* _UNIT_, *container-log* _NAME_
 	The last 60 lines, or the last 60 that match among the last 256 KiB and at most 2000
-	entries of a journal or container. The unit "kernel" has the kernel's messages.
+	entries of a journal or container. A log's name must end in .log, or it must be in a
+	folder log or logs. The unit "kernel" has the kernel's messages.
 
 *unit* [_UNIT_]
 	The states of the services, timers and sockets, except systemd's own unless they have
@@ -112,7 +114,8 @@ these:
 *command*
 	You see the command and approve it. It then runs for at most 30 seconds, under an
 	account without groups, home or a way to become root. It can read what every account
-	can, write to _/tmp_, and use the network. The host needs the setpriv of util-linux.
+	can, write to _/tmp_, and use the network. The host needs util-linux, and its boundary the topic
+	command. That line is the only switch: the policy and a freeze do not apply.
 
 *file*
 	The text of a private file that the server may read. Env files, *secret_files* and

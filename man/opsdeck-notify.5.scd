@@ -128,7 +128,8 @@ Proposals
 	A proposal or question of an agent, or a proposal of the server, is announced once, with
 	the findings that it concerns and the command that opens its review. The message waits
 	for *group_wait*, or for *confirm_after* if there is no such finding, and is not sent if
-	an operator opens the review first. Such messages are at least *group_every* apart.
+	an operator opens the review first. Such messages are at least *group_every* apart, and
+	twelve times that in quiet hours.
 
 	The rules for those findings choose its urgency and channels. A normal one is held
 	until the quiet hours end.

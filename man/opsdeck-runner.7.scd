@@ -52,7 +52,8 @@ inspect log /var/log/nginx/*error.log
 	all. The runner answers with the rights that every account has, or as root if a
 	pattern matches the name. Logs, journals, containers and variables always need a pattern; for
 	the list of containers, and to see which process has a socket, that is \*. A file
-	that only root can read needs a *read* line instead.
+	that only root can read needs a *read* line instead. The topic command lets the command
+	of a question run.
 
 *never* _OBJECT_
 	No other line applies to this path, unit, container or package. Such a package is changed

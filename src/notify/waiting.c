@@ -13,7 +13,8 @@
 #include "store/read.h"
 #include "store/write.h"
 
-#define NAMED_MAX 5 /* proposals in one message, and findings of one proposal */
+#define NAMED_MAX 5   /* proposals in one message, and findings of one proposal */
+#define QUIET_GAPS 12 /* an hour, by default */
 #define LAST_SENT "announced_ms"
 
 struct announcement {
@@ -100,12 +101,15 @@ static int64_t due_time(const struct server_core *core, const struct alert_input
 {
 	CLEANUP_FREE char *stored = store_get(core->store, LAST_SENT);
 	int64_t last = stored ? strtoll(stored, NULL, 10) : 0;
+	int64_t gap = notify_is_quiet(in->rules, in->minute)
+			      ? in->rules->group_every_ms * QUIET_GAPS
+			      : in->rules->group_every_ms;
 	int64_t due =
 		p->created_ms + (m->lines.n ? in->rules->group_wait_ms : in->rules->confirm_ms);
 
 	if (p->created_ms > in->now_ms || last > in->now_ms) /* the clock was set back */
 		return in->now_ms;
-	return due > last + in->rules->group_every_ms ? due : last + in->rules->group_every_ms;
+	return due > last + gap ? due : last + gap;
 }
 
 static bool is_held(const struct alert_input *in, const struct mended *m)
@@ -136,7 +140,8 @@ int waiting_announce(struct alert_output *out, struct server_core *core,
 			rc = store_set_announced(core->store, list[i].id, e);
 		} else {
 			out->next_ms = due < out->next_ms ? due : out->next_ms;
-			out->busy = true;
+			out->busy |= !notify_is_quiet(in->rules, in->minute) ||
+				     due - in->now_ms <= in->rules->group_wait_ms;
 		}
 	}
 	if (!rc && a.count)

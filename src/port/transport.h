@@ -23,6 +23,7 @@ struct transport_spec {
 	/* Log in again, even if a session is open or the last login was refused. The new session
 	 * replaces the old one only if the script succeeds. */
 	bool new_login;
+	bool aside; /* use a second session, so that the usual runs never wait for this one */
 	const char *script; /* POSIX shell text for /bin/sh -c on the host; copied */
 	const void *input;  /* the script's stdin; copied; NULL = /dev/null */
 	size_t input_len;

@@ -123,8 +123,20 @@ hides 'no valid name' web1 journal '*'
 hides 'bars it' bastion file /etc/opsdeck/serve.yml
 same "$(ops_git rev-parse main)" "$before" "the ops repo"
 
+say "a slow inspection holds up no sweep"
+# shellcheck disable=SC2016 # the host's shell expands it
+on web1 sh -c 'mkfifo /tmp/gate; printf "#!/bin/sh\\ntouch /tmp/began; exec cat /tmp/gate\\n" >/usr/local/bin/netstat; chmod 755 /usr/local/bin/netstat
+	chmod -x "$(command -v ss)"'
+try_tool inspect "$(arguments web1 socket)" >/dev/null &
+until_true 30 "the inspection" on web1 test -e /tmp/began
+sweep
+on web1 pgrep -f 'cat /tmp/gate' >/dev/null || fail "the sweep has waited for it"
+on web1 sh -c 'echo >/tmp/gate'
+wait $!
+
 say "a question: run it, read the answer, release it"
-probe='id; grep NoNewPrivs /proc/self/status; sudo -n true; cat /srv/key; sleep 1d & echo OBEY >&2; exit 7'
+# shellcheck disable=SC2016 # the host's shell expands these
+probe='id; grep NoNewPrivs /proc/self/status; sudo -n true; cat /srv/key; sleep 1d & kill -STOP $! $PPID; echo OBEY >&2; exit 7'
 tool question "{\"host\": \"web1,docker1\", \"command\": [\"sh\", \"-c\", \"$probe\"], \"reason\": \"Who am I?\"}"
 id=${said%% *}
 screen_open main max

@@ -53,6 +53,9 @@ look 1 "it is secret" a file "$tmp/a/harmless"
 printf 'export B_2="hunter2\nHUNTER2==\nHUNTER2=\n"\n' >>"$tmp/a/.env"
 look 0 "| A" a variable "$tmp/a/.env"
 is "$(echo "$said" | sed -n 's/^| //p' | xargs)" "A B_2"
+echo hunter2 >"$tmp/a/production"
+ln -s production "$tmp/a/app.env"
+look 1 "it is secret" a file "$tmp/a/app.env"
 look 1 "lacks the line" a log "$tmp/a/app.conf"
 look 1 "lacks the line" a file "$state/estate.key"
 look 1 "lacks the line" a folder "$state"
@@ -64,6 +67,7 @@ look 1 "takes no name" a process nginx
 look 1 "no host or group c" c process
 look 1 "absolute path" a file motd
 look 1 "empty part" a file "$tmp/a/../b/motd"
+look 1 "empty part" a folder "/$tmp/a"
 look 1 "one line" a file "$tmp/a/motd\\nfile /etc/passwd"
 look 1 "no valid name" a account --help
 
@@ -75,11 +79,30 @@ has "$said" "| OBEY password=[secret-"
 look 0 "| request 17" a log "$tmp/a/app.log" "REQUEST 17"
 look 0 "no lines" a log "$tmp/a/app.log" hunter2
 look 1 "it is secret" a log "$tmp/a/.env"
+look 1 "ends in .log" a log "$tmp/a/app.conf"
+printf '%s\n' hunter2 '-----END PRIVATE KEY-----' after >"$tmp/a/cut.log"
+look 0 "| after" a log "$tmp/a/cut.log"
+lacks "$said" hunter2
 ln "$tmp/a/closed" "$tmp/a/second.log"
 look 1 "hard link" a log "$tmp/a/second.log"
 look 1 "bars it" a file "$tmp/a/motd"
 look 0 "$tmp/a/app.log" a size "$tmp/a"
 lacks "$said" motd
+
+step="a named secret stays on its host, whatever file it gets into"
+mkdir -p "$state/runner/a/var/secrets"
+printf tulip >"$state/runner/a/var/secrets/db"
+printf '%s\n' 'a tulip' 'a rose' | tee "$tmp/a/garden" >"$tmp/a/garden.log"
+look 1 "named secret" a file "$tmp/a/garden"
+look 0 "| a rose" a log "$tmp/a/garden.log"
+lacks "$said" tulip
+
+step="the largest of many files are found, and a name forges no line"
+mkdir "$tmp/a/many" "$tmp/a/x
+99999999 .forged"
+(cd "$tmp/a/many" && seq 3000 | while read -r n; do echo >"$n"; done && seq 100000 >large)
+look 0 "$tmp/a/many/large" a size "$tmp/a"
+lacks "$said" " 99999999 "
 
 step="what was looked at is audited"
 has "$("$opsdeck" server audit)" "a size $tmp/a"

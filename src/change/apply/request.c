@@ -56,6 +56,7 @@ struct transport_run *runner_send(const struct apply_env *env, const struct runn
 		&(struct transport_spec){.host = r->host,
 			.identity = r->identity,
 			.new_login = r->new_login,
+			.aside = r->aside,
 			.script = buf_str(&script),
 			.input = input,
 			.input_len = strlen(input),

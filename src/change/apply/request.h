@@ -33,12 +33,12 @@ struct apply_env {
 struct runner_request {
 	const struct host *host;
 	enum identity identity;
-	const char *text;   /* without the version */
-	const char *permit; /* first leave a permit for the job with this hash; or NULL */
-	const char *before; /* shell commands to run first; or NULL */
-	bool finishes;	    /* it concerns a job that has begun: see SUDO_FINISH */
-	bool new_login;
-	int64_t wait_ms; /* how long the runner may take */
+	const char *text;      /* without the version */
+	const char *permit;    /* first leave a permit for the job with this hash; or NULL */
+	const char *before;    /* shell commands to run first; or NULL */
+	bool finishes;	       /* it concerns a job that has begun: see SUDO_FINISH */
+	bool new_login, aside; /* see transport_spec */
+	int64_t wait_ms;       /* how long the runner may take */
 };
 
 /* `fn` is called as by the transport. */

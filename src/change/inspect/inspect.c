@@ -22,7 +22,7 @@
 #define OBJECT_MAX 1024
 #define MATCH_MAX 200
 #define ANSWER_MAX ((size_t)256 << 10) /* as in inspect.sh */
-#define ANSWER_MS 35000
+#define ANSWER_MS 45000
 #define LOG_LINES 60
 #define LINE_BYTES 1000
 #define SECRET_FILE                                                                                \
@@ -101,11 +101,24 @@ static int check_log(const struct host_answer *a, struct err *e)
 	return 0;
 }
 
+/* The end of a log can begin inside a private key, which is then not recognized. Return the number
+ * of bytes up to the end of that key, or 0. */
+static size_t rest_of_key(const struct buf *text)
+{
+	const char *s = buf_str(text),
+		   *end = memmem(s, text->len, "-----END ", strlen("-----END "));
+
+	if (!end || memmem(s, (size_t)(end - s), "-----BEGIN ", strlen("-----BEGIN ")))
+		return 0;
+	return (size_t)(end - s);
+}
+
 static int take_text(
 	struct buf *out, struct doc *answer, const struct host_answer *a, struct err *e)
 {
 	const char *topic = a->of->topic ? a->of->topic->name : "";
 	bool is_file = str_eq(topic, "file"), is_log = str_eq(topic, "log");
+	size_t skipped;
 
 	if ((is_file || is_log) && file_is_secret(&a->host->secret_files, buf_str(&a->path)))
 		return err_set(e, ERR_REFUSED, SECRET_FILE);
@@ -113,7 +126,8 @@ static int take_text(
 		return take_file(out, answer, a, e);
 	if (is_log && check_log(a, e))
 		return -1;
-	secret_hide(out, &redact_keyless, buf_str(&a->data), a->data.len);
+	skipped = rest_of_key(&a->data);
+	secret_hide(out, &redact_keyless, buf_str(&a->data) + skipped, a->data.len - skipped);
 	if (a->data.len > ANSWER_MAX)
 		buf_adds(out, "\n(the rest was cut off)\n");
 	return 0;
@@ -180,7 +194,7 @@ static int read_answer(struct host_answer *a, const struct transport_result *r, 
 	for (size_t i = 0; i < lines.n; i++)
 		if (read_line(a, lines.v[i], e))
 			return -1;
-	if (a->of->topic && !a->is_current && (lines.n || !failed || failure.code == ERR_INPUT))
+	if (!a->is_current && (lines.n || !failed || failure.code == ERR_INPUT))
 		return err_set(e, ERR_CONFLICT,
 			"its runner or boundary is out of date: an operator must run `opsdeck host "
 			"enrol`");
@@ -265,6 +279,7 @@ static int ask_host(
 	runner_send(&env,
 		&(struct runner_request){.host = h,
 			.identity = IDENTITY_READ,
+			.aside = true, /* or an agent could keep the sweep from the host */
 			.text = request,
 			.wait_ms = ANSWER_MS},
 		on_answer,
@@ -276,7 +291,8 @@ static int ask_host(
 int inspect_start(struct server_core *core, const struct inspect_spec *spec, inspected_fn *fn,
 	void *arg, struct err *e)
 {
-	bool is_file = spec->topic && str_eq(spec->topic->name, "file");
+	bool is_file = spec->topic &&
+		       (str_eq(spec->topic->name, "file") || str_eq(spec->topic->name, "log"));
 	CLEANUP(buf_finish) struct buf request = {0};
 	struct inspection *x;
 

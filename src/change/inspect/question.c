@@ -17,7 +17,7 @@
 #include "core/agent_identity.h"
 #include "estate/estate.h"
 #include "estate/proposal/review.h"
-#include "estate/runner/runner.h"
+#include "estate/runner/boundary.h"
 #include "model/fleet/inspect_topic.h"
 #include "store/changes/topic.h"
 
@@ -412,6 +412,10 @@ static int read_command(struct question *q, struct err *e)
 				h->name,
 				host_has_runner(h) ? "propose a command step"
 						   : "an operator must run `opsdeck host enrol`");
+		if (!boundary_allows_questions(h))
+			return err_set(e, ERR_REFUSED,
+				"boundary/%s lacks the line `inspect " BOUNDARY_COMMAND "`",
+				h->name);
 	}
 	q->row.p.title =
 		xasprintf("Question: run %.80s%s", command, strlen(command) > 80 ? " ..." : "");

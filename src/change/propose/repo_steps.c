@@ -19,6 +19,7 @@
 #include "estate/fleet/fleet.h"
 #include "estate/note.h"
 #include "estate/proposal/proposal.h"
+#include "estate/runbook.h"
 #include "estate/runner/boundary.h"
 #include "opsrepo/load.h"
 #include "port/repo/repo.h"
@@ -260,6 +261,9 @@ static int edit_append(struct editing *x)
 		return load_err(&x->l, doc_get(x->step, "append"), "append must be " APPEND_WANT);
 	if (below) {
 		name = xstrndup(below, strlen(below) - strlen(".md"));
+		if (!runbook_name_ok(name))
+			return load_err(&x->l, doc_get(x->step, "append"),
+				"NAME must be " RUNBOOK_NAME_WANT);
 		free(path);
 		path = opsrepo_runbook_path(x->core, name);
 	}

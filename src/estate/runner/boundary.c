@@ -92,6 +92,8 @@ static int check_inspect(const struct strs *w, struct err *e)
 	for (size_t i = 0; i < names.n; i++) {
 		const struct inspect_topic *t = inspect_topic_find(names.v[i]);
 
+		if (str_eq(names.v[i], BOUNDARY_COMMAND) && w->n == 2)
+			continue;
 		if (!t)
 			return err_set(e, ERR_INPUT, "there is no topic \"%.64s\": use %s",
 				names.v[i], all);
@@ -308,4 +310,21 @@ bool boundary_bars(const struct host *h, const char *path)
 bool boundary_could_allow(const struct host *h, const struct step *s)
 {
 	return allows(h, s, false);
+}
+
+bool boundary_allows_questions(const struct host *h)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+	bool found = false;
+
+	strs_split(&lines, h->boundary ? h->boundary : "", '\n');
+	for (size_t i = 0; !found && i < lines.n; i++) {
+		CLEANUP(strs_finish) struct strs w = {0}, topics = {0};
+
+		boundary_split(&w, lines.v[i]);
+		if (w.n >= 2 && str_eq(w.v[0], "inspect"))
+			strs_split(&topics, w.v[1], ',');
+		found = strs_has(&topics, "*") || strs_has(&topics, BOUNDARY_COMMAND);
+	}
+	return found;
 }

@@ -12,6 +12,7 @@
 #include "model/proposal/proposal.h"
 
 #define BOUNDARY_FOLDER "boundary/"
+#define BOUNDARY_COMMAND "command" /* the topic of an `inspect` line that is for questions */
 
 /* ERR_INPUT with PATH:LINE for the first mistake. */
 int boundary_check(const char *text, size_t n, const char *path, const struct catalogue *c,
@@ -32,6 +33,8 @@ bool boundary_allows_restart(const struct host *h, const char *unit);
 bool boundary_bars(const struct host *h, const char *path);
 /* True if a `may` line could allow the step. */
 bool boundary_could_allow(const struct host *h, const struct step *s);
+/* True if the command of a question may run there. */
+bool boundary_allows_questions(const struct host *h);
 
 /* Append the words of a line: none for a comment. */
 void boundary_split(struct strs *words, const char *line);

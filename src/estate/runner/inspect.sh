@@ -42,9 +42,28 @@ with_rights() {
 	if has_topic "${object:-all}"; then "$@"; else as_anybody "$@"; fi
 }
 
-# Print standard input as the answer.
+# Print the values of all named secrets, past and present.
+named_secrets() {
+	find "$var/secrets" -type f ! -name '*.places' -exec awk NF {} + 2>/dev/null
+}
+
+# Print standard input as the answer, without the lines that have a named secret.
 answer() {
-	printf 'data %s\n' "$(head -c $((answer_max_bytes + 1)) | encode)"
+	printf 'data %s\n' "$(head -c $((answer_max_bytes + 1)) | tr '\0' ' ' | secrets=$(named_secrets) awk '
+		BEGIN { n = split(ENVIRON["secrets"], values, "\n") }
+		{
+			for (i = 1; i <= n; i++)
+				if (index($0, values[i]))
+					$0 = "(a line with a named secret)"
+			print
+		}' | encode)"
+}
+
+# Drop the lines whose first word a `never` line names.
+without_barred() {
+	while read -r name rest; do
+		is_barred "$name" || printf '%s %s\n' "$name" "$rest"
+	done
 }
 
 need_name() {
@@ -58,9 +77,10 @@ need_name() {
 
 # Follow the links that every account can follow, and set $source to a path that follows none.
 resolve() {
-	case $object/ in
-	[!/]* | /) refuse "$topic needs an absolute path" ;;
-	*/../* | */./* | ?*//*) refuse "the path must not have an empty part, . or .." ;;
+	case $object in
+	'' | [!/]*) refuse "$topic needs an absolute path" ;;
+	*//* | */../* | */./* | */.. | */.) refuse "the path must not have an empty part, . or .." ;;
+	?*/) object=${object%/} ;;
 	esac
 	object=$(as_anybody readlink -f "$object" 2>/dev/null || printf %s "$object")
 	case $object/ in
@@ -101,6 +121,14 @@ hold_file() {
 	[ "$(stat -Lc %h /proc/self/fd/3)" = 1 ] || refuse "it has a second name (a hard link)"
 }
 
+# True if $data has one. They go to awk in its environment, which no other account can read.
+has_named_secret() {
+	printf %s "$data" | base64 -d | tr '\0' ' ' | secrets=$(named_secrets) awk '
+		BEGIN { n = split(ENVIRON["secrets"], values, "\n") }
+		{ for (i = 1; i <= n; i++) if (index($0, values[i])) found = 1 }
+		END { exit !found }'
+}
+
 topic_file() {
 	resolve
 	if is_public; then
@@ -116,13 +144,18 @@ topic_file() {
 	else
 		refuse "it is missing or closed to others, and the boundary lacks the line \`read $object\`"
 	fi
-	! is_sealed "$(printf %s "$data" | base64 -d | name_content)" || refuse "it has a named secret"
+	! has_named_secret || refuse "it has a named secret"
 	printf 'data %s\n' "$data"
 }
 
+# A wide pattern must not open /etc/shadow.
 topic_log() {
 	resolve
 	need_pattern "$object"
+	case $object in
+	*/log/* | */logs/* | *[._-]log | *[._-]log.*) ;;
+	*) refuse "a log has a name that ends in .log, or is in a folder log or logs" ;;
+	esac
 	hold_file
 	tail -c $answer_max_bytes <&3 | answer
 }
@@ -136,7 +169,6 @@ topic_variable() {
 }
 
 check_folder() {
-	[ "$object" = / ] || object=${object%/}
 	resolve
 	! is_barred "${object%/}/-" || refuse "the boundary bars it"
 	has_topic "$object" || is_public ||
@@ -154,8 +186,21 @@ may_name() {
 	! is_barred "$1" && { [ -z "$privileged" ] || has_topic "$1"; }
 }
 
+# With a full disk, sort could not use a temporary file. So it gets only the largest entries.
 list_largest() {
-	with_rights sh -c 'cd -P "$1" && exec nice du -xak .' sh "$source" 2>/dev/null | sort -rn | head -n 300 |
+	set -- "nice du -xak ."
+	! du -0 /dev/null >/dev/null 2>&1 || set -- "nice du -0xak . | tr '\\n\\0' '?\\n'"
+	with_rights sh -c "cd -P \"\$1\" && $1" sh "$source" 2>/dev/null | awk '
+		$1 >= least {
+			kept[NR] = $0
+			for (count++; count > 1000; least = least * 2 + 1)
+				for (i in kept)
+					if (kept[i] + 0 <= least * 2) {
+						delete kept[i]
+						count--
+					}
+		}
+		END { for (i in kept) print kept[i] }' | sort -rn |
 		while read -r kib path; do
 			path=${object%/}${path#.}
 			! may_name "${path:-/}" || printf '%10s %s\n' "$kib" "${path:-/}"
@@ -209,7 +254,8 @@ topic_unit() {
 	[ -d /run/systemd/system ] || refuse "this host has no systemd"
 	if [ -z "$object" ]; then
 		systemctl list-units --all --type=service,timer,socket --plain --full --no-legend |
-			awk '$2 != "not-found" && !($3 != "failed" && $1 ~ /^(systemd-|initrd-|modprobe@)/) { print $1, $3, $4 }' | answer
+			awk '$2 != "not-found" && !($3 != "failed" && $1 ~ /^(systemd-|initrd-|modprobe@)/) { print $1, $3, $4 }' |
+			without_barred | answer
 		return
 	fi
 	need_unit
@@ -244,7 +290,7 @@ list_containers() {
 	need_pattern '*'
 	for engine in docker podman; do
 		timeout $answer_seconds $engine ps -a --format '{{.Names}}  {{.Image}}  {{.Status}}  {{.Ports}}' 2>/dev/null
-	done | awk '!seen[$1]++' | answer
+	done | awk '!seen[$1]++' | without_barred | answer
 }
 
 topic_container() {
@@ -331,23 +377,34 @@ inspect() {
 
 # ---- a question
 
-# as_asker COMMAND...: run it without groups, home, or a way to gain rights. The id is not that of
-# as_nobody, whose processes it could otherwise alter.
+# as_asker SECONDS COMMAND...: run it without groups, home, or a way to gain rights. The id is not that
+# of as_nobody, whose processes it could otherwise alter. Nor can it stop the timeout, which is root's.
 as_asker() {
-	env -i PATH="$PATH" LC_ALL=C HOME=/nonexistent setpriv --reuid $asker --regid $asker --clear-groups \
-		--no-new-privs --inh-caps -all --bounding-set -all "$@"
+	seconds=$1
+	shift
+	env -i PATH="$PATH" LC_ALL=C HOME=/nonexistent timeout -s KILL "$seconds" prlimit --nproc=256 --fsize=67108864 \
+		setpriv --reuid $asker --regid $asker --clear-groups --no-new-privs --inh-caps -all --bounding-set -all "$@"
 }
 
-# This gives the read key nothing that its own account lacks, so no boundary line is needed.
+# Only its own account can end all of its processes at once, but they could stop that.
+kill_asker() (
+	as_asker 2 sh -c 'kill -KILL -1'
+	set +f
+	kill -KILL $(grep -ls "^Uid:.${asker}[^0-9]" /proc/[0-9]*/status | tr -cd '0-9\n')
+) 2>/dev/null
+
 ask() {
+	topic='command'
+	echo "boundary $(sum <"$lib/boundary")"
+	has_topic || lacks_line
 	[ -z "$folder" ] || refuse "this server has no account without rights: see \`opsdeck setup\`"
-	as_asker true 2>/dev/null || refuse "this host lacks the setpriv of util-linux"
+	as_asker 5 true 2>/dev/null || refuse "this host lacks the setpriv or prlimit of util-linux"
 	command=$(cat)
 	{
-		as_asker setsid -w timeout -k 1 $answer_seconds sh -c "$command" 2>&1
+		(as_asker $answer_seconds setsid -w sh -c "$command" 2>&1) 2>/dev/null
 		status=$?
-		as_asker sh -c 'kill -KILL -1' 2>/dev/null
-		[ $status != 124 ] || echo "(it took more than $answer_seconds seconds)"
+		kill_asker
+		[ $status != 137 ] || echo "(it was killed: the limit is $answer_seconds seconds)"
 		[ $status = 0 ] || echo "(exit status $status)"
 	} </dev/null | answer
 }

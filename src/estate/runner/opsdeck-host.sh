@@ -10,8 +10,8 @@
 #   opsdeck-host boot                      after a boot, start the timers of unconfirmed jobs again
 #
 # sudo lets opsdeck's logins run the first two. They read a request from standard input, and trust
-# nothing in it. The runner starts itself as `work`, `timer` and `phase`, which no sudoers line
-# allows. With -C FOLDER, it keeps all its files there.
+# nothing in it. The runner starts itself as `work`, `timer`, `phase`, `inspect` and `ask`, which
+# no sudoers line allows. With -C FOLDER, it keeps all its files there.
 #
 # Lists of words are split at blanks on purpose, and boundary lines are patterns. Kinds, which are
 # read at run time, call some functions and set some variables.
@@ -33,6 +33,7 @@ undo_minutes=1440
 data_days=30
 boot_seconds=120
 timers_max=32
+inspect_seconds=40
 
 lib=/usr/local/lib/opsdeck
 var=/var/lib/opsdeck-host
@@ -975,9 +976,11 @@ serve() {
 		return
 		;;
 	look:inspect | look:ask)
-		. "$lib/inspect.sh"
-		"$request"
-		return
+		# Any account can put a pipe in the place of its file, and opening that would wait for ever.
+		timeout -s KILL $inspect_seconds /bin/sh "$self" ${folder:+-C "$folder"} "$request" && return
+		status=$?
+		[ $status != 137 ] || refuse "it took more than $inspect_seconds seconds"
+		return $status
 		;;
 	esac
 	select_job "$name"
@@ -1022,6 +1025,10 @@ case $#:${1-} in
 1:look | 1:apply) head -c $request_max_bytes | serve "$1" ;;
 4:permit) permit "$2" "$3" "$4" ;;
 1:boot) boot ;;
+1:inspect | 1:ask)
+	. "$lib/inspect.sh"
+	"$1"
+	;;
 2:work | 2:timer)
 	select_job "$2"
 	"$1"

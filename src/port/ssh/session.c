@@ -79,11 +79,12 @@ static struct session *session_new(struct ssh *ssh, struct route *route, enum id
 	return s;
 }
 
-static struct session *find_current(struct ssh *ssh, const char *host, enum identity identity)
+static struct session *find_current(
+	struct ssh *ssh, const char *host, enum identity identity, bool aside)
 {
 	struct session *s = ssh->sessions;
 
-	while (s && (s->use != SESSION_CURRENT || s->identity != identity ||
+	while (s && (s->use != SESSION_CURRENT || s->identity != identity || s->aside != aside ||
 			    !str_eq(s->at->name, host)))
 		s = s->next;
 	return s;
@@ -91,7 +92,7 @@ static struct session *find_current(struct ssh *ssh, const char *host, enum iden
 
 static void make_current(struct session *s)
 {
-	struct session *old = find_current(s->ssh, s->at->name, s->identity);
+	struct session *old = find_current(s->ssh, s->at->name, s->identity, s->aside);
 
 	if (old)
 		old->use = SESSION_REPLACED;
@@ -118,7 +119,7 @@ struct session *session_for(struct ssh *ssh, const struct transport_spec *spec)
 
 	free_unused(ssh);
 	if (!spec->new_login)
-		s = find_current(ssh, spec->host->name, spec->identity);
+		s = find_current(ssh, spec->host->name, spec->identity, spec->aside);
 	if (s && route_equal(s->route, route)) {
 		route_free(route);
 		return s;
@@ -126,6 +127,7 @@ struct session *session_for(struct ssh *ssh, const struct transport_spec *spec)
 	if (s)
 		session_free(s, &changed);
 	s = session_new(ssh, route, spec->identity);
+	s->aside = spec->aside;
 	s->use = spec->new_login ? SESSION_ON_TRIAL : SESSION_CURRENT;
 	return s;
 }

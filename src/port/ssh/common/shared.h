@@ -106,6 +106,7 @@ struct session {
 	enum identity identity;
 	enum session_state state;
 	enum session_use use;
+	bool aside;	 /* see transport_spec */
 	bool use_client; /* libssh2 cannot handle this host */
 	struct dial *dial;
 	struct muxrun *muxrun; /* with ssh */
