@@ -4,6 +4,8 @@
 . "$(dirname -- "$0")/common.sh" "$@"
 # shellcheck source=tests/lab/small.sh
 . "$lab_dir/small.sh"
+# shellcheck source=tests/lab/agent.sh
+. "$lab_dir/agent.sh"
 
 fleet_yml()
 {
@@ -16,7 +18,7 @@ fleet_yml()
 		  web1: {address: $("$lab" addr web1), tags: [linux], without: [suid, services]}
 	END
 }
-boundary_of() { echo 'may file write /etc/motd'; }
+boundary_of() { printf '%s\n' 'may file write /etc/motd' 'inspect *' 'inspect size /*'; }
 
 # add_check NAME TIMEOUT <script: its finding is the first line that the script prints.
 add_check()
@@ -95,6 +97,13 @@ on node1 sh -ec 'cd /small/etc; seq -f "line %g;" 20 >long; chmod 0644 long; ech
 change node1 "{host: node1, file: /etc/long, edit: [{old: 'line 7;', new: seven}]}"
 change node1 '{host: node1, file: /etc/long, edit: [{old: seven, new: "seven\nmore"}]}'
 same "$(on node1 sed -n 6,9p /small/etc/long | xargs)" 'line 6; seven more line 8;' "the edited file"
+
+say "an agent inspects with BusyBox"
+for case in 'file /etc/long:seven' 'folder /etc: long$' 'size /etc: /etc/long$' 'process :dropbear' 'account :^\| nobody'; do
+	words=${case%%:*}
+	tool inspect "{\"host\": \"node1\", \"topic\": \"${words% *}\", \"name\": \"${words#* }\"}"
+	holds "$said" "${case#*:}" "$words"
+done
 
 say "a rollback with BusyBox"
 on node1 chown 7:8 /small/etc/motd

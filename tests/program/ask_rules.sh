@@ -121,7 +121,7 @@ mend() { propose "{title: Mend $1, reason: r, steps: [{file: $tmp/$1/lamp, host:
 quiet=$(mend b)
 is_reviewed() { "$opsdeck" proposal show "$1" | grep -F "end of change"; }
 wait_for is_reviewed "$quiet" >/dev/null
-sent "waiting: $(mend x) Mend x"
+sent "proposal review $(mend x)"
 lacks "$(cat "$tmp/sent")" "Mend b"
 echo "$rules" >notify.yml
 commit_and_accept

@@ -188,9 +188,9 @@ may_name() {
 
 # With a full disk, sort could not use a temporary file. So it gets only the largest entries.
 list_largest() {
-	set -- "nice du -xak ."
-	! du -0 /dev/null >/dev/null 2>&1 || set -- "nice du -0xak . | tr '\\n\\0' '?\\n'"
-	with_rights sh -c "cd -P \"\$1\" && $1" sh "$source" 2>/dev/null | awk '
+	set -- "du -xak ."
+	! du -0 /dev/null >/dev/null 2>&1 || set -- "du -0xak . | tr '\\n\\0' '?\\n'"
+	with_rights sh -c "cd -P \"\$1\" && $(command -v nice) $1" sh "$source" 2>/dev/null | awk '
 		$1 >= least {
 			kept[NR] = $0
 			for (count++; count > 1000; least = least * 2 + 1)
