@@ -139,7 +139,8 @@ lead to other runbooks.
 
 Its steps are the list items that begin with [ ], or if there are none, the numbered items.
 In the cockpit, you can tick a step, and propose its code block, or a shell block that
-belongs to no step. A word in CAPITALS or in <angle-brackets> is a placeholder.
+belongs to no step. Unless you opened the runbook from a finding, you are asked for the hosts.
+A word in CAPITALS or in <angle-brackets> is a placeholder.
 
 Under [ ], each line of the block is one command and runs without a shell, and you can edit
 it freely. "systemctl restart UNIT" and "systemctl reload UNIT" become unit steps, there and

@@ -21,8 +21,7 @@ static void add_text(struct buf *out, const struct markdown_line *l)
 
 bool runbook_name_ok(const char *name)
 {
-	return path_is_clean_relative(name) && !name[strspn(name, LETTERS "./ -")] &&
-	       !str_ends(name, ".md");
+	return path_is_clean_relative(name) && !str_ends(name, ".md");
 }
 
 /* The code block that begins at this line. If it shows a session, only the lines with a prompt.
@@ -212,16 +211,27 @@ void runbook_finish(struct runbook *r)
 
 /* ---- commands ---- */
 
+/* The length of the placeholder at `s`, or 0. A variable is none, nor an option. */
+static size_t placeholder_at(const char *block, const char *s)
+{
+	size_t n = strspn(s + (*s == '<'), LETTERS "-");
+
+	if (*s == '<')
+		return n && s[n + 1] == '>' ? n + 2 : 0;
+	n = strspn(s, LETTERS);
+	if (s > block &&
+		(strchr(LETTERS "${", s[-1]) || (s - block >= 2 && str_starts(s - 2, " -"))))
+		return 0;
+	return n > 1 && strspn(s, CAPITALS) == n && s[n] != '=' ? n : 0;
+}
+
 char *runbook_placeholder(const char *commands, const char *original)
 {
-	for (const char *s = commands; *s;) {
-		size_t n = strspn(s, LETTERS);
-		bool is_option = s - commands >= 2 && str_starts(s - 2, " -");
+	for (const char *s = commands; *s; s++) {
+		size_t n = placeholder_at(commands, s);
 
-		if (n > 1 && strspn(s, CAPITALS) == n && !is_option &&
-			memmem(original, strlen(original), s, n))
+		if (n && memmem(original, strlen(original), s, n))
 			return xstrndup(s, n);
-		s += n ? n : 1;
 	}
 	return NULL;
 }
@@ -309,19 +319,6 @@ struct doc *runbook_script_steps(const char *script, const struct strs *hosts)
 	strs_add(&argv, script);
 	doc_push(steps, make_step(&argv, hosts));
 	return steps;
-}
-
-/* The length of the placeholder at `s`, or 0. A variable is none, nor an option. */
-static size_t placeholder_at(const char *block, const char *s)
-{
-	size_t n = strspn(s + (*s == '<'), LETTERS "-");
-
-	if (*s == '<')
-		return n && s[n + 1] == '>' ? n + 2 : 0;
-	n = strspn(s, LETTERS);
-	if (s > block && strchr(LETTERS "${-", s[-1]))
-		return 0;
-	return n > 1 && strspn(s, CAPITALS) == n && s[n] != '=' ? n : 0;
 }
 
 /* Each word ends where the block's next character comes, so nothing has to be tried twice. */

@@ -40,8 +40,9 @@ int runbook_read(
 	struct runbook *out, const char *name, const char *text, struct err *e) WARN_UNUSED;
 void runbook_finish(struct runbook *r);
 
-/* The first word in CAPITALS that `commands` still has from the runbook's `original`. It is likely
- * to be a placeholder, but may be meant, like POST. Heap; NULL if there is none. */
+/* The first word in CAPITALS or <angle-brackets> that `commands` still has from the runbook's
+ * `original`. It is likely to be a placeholder, but may be meant, like POST. Heap; NULL if there is
+ * none. */
 char *runbook_placeholder(const char *commands, const char *original);
 
 /*

@@ -15,8 +15,9 @@
 
 struct step_dialog {
 	char *runbook, *step;
-	struct strs hosts;
-	struct field commands;
+	struct strs hosts; /* those of the runbook's page; without any, the dialog asks */
+	struct field commands, on;
+	bool in_hosts;	/* the cursor is in `on` */
 	char *original; /* the commands as the runbook has them */
 	char *doubted;	/* the commands when a placeholder was last pointed out; or NULL */
 	char *refusal;	/* or NULL */
@@ -35,31 +36,41 @@ static void close_dialog(void *state)
 	free(p->refusal);
 	strs_finish(&p->hosts);
 	field_finish(&p->commands);
+	field_finish(&p->on);
+}
+
+static void draw_field(
+	struct draw *d, struct rect at, const char *title, struct field *f, bool focus)
+{
+	at = frame_draw(d->c, at, &(struct frame){.title = title, .focus = focus});
+	if (at.h > 0)
+		field_draw(f, d->c, (struct rect){at.x + 1, at.y, at.w - 2, at.h}, focus);
 }
 
 static void draw_dialog(struct app *a, void *state, struct draw *d, struct rect at)
 {
 	struct step_dialog *p = state;
 	struct rect in = rect_cut_bottom(&at, at.h > 16 ? 8 : at.h / 2);
+	struct rect on = rect_cut_bottom(&at, p->hosts.n ? 0 : 3);
 	CLEANUP_FREE char *hosts = strs_join(&p->hosts, " ");
 	CLEANUP(text_finish) struct text t = {0};
 
 	(void)a;
 	text_init(&t, d->c, text_wrap_in(at));
-	detail_hosts(&t, hosts);
+	if (p->hosts.n)
+		detail_hosts(&t, hosts);
 	detail_pair(&t, "runbook", AS_TEXT, p->runbook);
 	if (p->step)
 		detail_pair(&t, "step", AS_TEXT, p->step);
 	if (p->is_script)
-		detail_pair(&t, "runs", AS_TEXT,
-			"in bash, as root; only the placeholders can be changed");
+		detail_pair(&t, "runs", AS_TEXT, "in bash; only the placeholders can be changed");
 	if (p->refusal)
 		detail_pair(&t, "refused", AS_CRIT, p->refusal);
 	text_draw_framed(&t, d, at, &(struct frame){.title = "Propose a step"});
-	in = frame_draw(d->c, in, &(struct frame){.title = "Commands", .focus = true});
 	d->c->cursor_x = -1;
-	if (in.h > 0)
-		field_draw(&p->commands, d->c, (struct rect){in.x + 1, in.y, in.w - 2, in.h}, true);
+	if (!p->hosts.n)
+		draw_field(d, on, "Hosts or groups", &p->on, p->in_hosts);
+	draw_field(d, in, "Commands", &p->commands, !p->in_hosts);
 }
 
 static void on_answer(struct app *a, void *state, const struct doc *result, const struct err *error)
@@ -91,23 +102,34 @@ static int check_filled(struct step_dialog *p, struct err *e)
 	return -1;
 }
 
+static int read_hosts(struct strs *out, struct step_dialog *p, struct err *e)
+{
+	strs_copy(out, &p->hosts);
+	for (const char *s = field_text(&p->on); *(s += strspn(s, " ,")); s += strcspn(s, " ,"))
+		strs_addn(out, s, strcspn(s, " ,"));
+	p->in_hosts = !out->n;
+	return out->n ? 0 : err_set(e, ERR_INPUT, "name the hosts on which it shall run");
+}
+
 static void propose(const struct call *c)
 {
 	struct app *a = c->app;
 	struct step_dialog *p = c->state;
 	struct doc *steps = NULL, *proposal, *args;
+	CLEANUP(strs_finish) struct strs hosts = {0};
 	char *title, *why;
 	struct err e;
 
 	if (p->sent)
 		return;
-	if (check_filled(p, &e) || (!p->is_script && runbook_steps(&steps, field_text(&p->commands),
-							     &p->hosts, &e) < 0)) {
+	if (read_hosts(&hosts, p, &e) || check_filled(p, &e) ||
+		(!p->is_script &&
+			runbook_steps(&steps, field_text(&p->commands), &p->hosts, &e) < 0)) {
 		on_answer(a, p, NULL, &e);
 		return;
 	}
 	if (p->is_script)
-		steps = runbook_script_steps(field_text(&p->commands), &p->hosts);
+		steps = runbook_script_steps(field_text(&p->commands), &hosts);
 	title = p->step ? xasprintf("run step %.*s of the runbook %.150s",
 				  (int)strcspn(p->step, "."), p->step, p->runbook)
 			: xasprintf("run a block of the runbook %.150s", p->runbook);
@@ -126,29 +148,50 @@ static void propose(const struct call *c)
 	app_request(a, REQUEST_PROPOSE, args, NULL, on_answer);
 }
 
+static bool asks_hosts(const struct call *c)
+{
+	return !((const struct step_dialog *)c->state)->hosts.n;
+}
+
+static void next_field(const struct call *c)
+{
+	struct step_dialog *p = c->state;
+
+	p->in_hosts = asks_hosts(c) && !p->in_hosts;
+}
+
 static const struct page_action actions[] = {
+	{DO_NEXT_FIELD, next_field, asks_hosts},
 	{DO_CONFIRM, propose, NULL},
 	{0},
 };
 
 static struct field *focused(void *state)
 {
-	return &((struct step_dialog *)state)->commands;
+	struct step_dialog *p = state;
+
+	return p->in_hosts ? &p->on : &p->commands;
 }
 
 static void status(struct app *a, void *state, struct buf *out)
 {
-	const struct step_dialog *p = state;
+	struct step_dialog *p = state;
+	CLEANUP_FREE char *word = runbook_placeholder(field_text(&p->commands), p->original);
 
 	(void)a;
-	buf_adds(out,
-		p->sent ? "proposing ..."
-			: "fill in the words in CAPITALS and check the paths; a review follows");
+	if (p->sent)
+		buf_adds(out, "proposing ...");
+	else if (word)
+		buf_addf(out, "fill in %s%s; a review follows", word,
+			p->is_script ? "" : " and check the paths");
+	else
+		buf_adds(out,
+			p->is_script ? "a review follows" : "check the paths; a review follows");
 }
 
 static const struct page_class page_step = {
 	.name = "propose",
-	.contexts = IN_DIALOG,
+	.contexts = IN_DIALOG | IN_FORM,
 	.actions = actions,
 	.size = sizeof(struct step_dialog),
 	.close = close_dialog,
@@ -198,6 +241,9 @@ static void open_step(const struct call *c)
 	p->step = xstrdup(entry->step);
 	p->original = xstrdup(entry->commands);
 	strs_copy(&p->hosts, &pane->hosts);
+	if (!p->hosts.n && c->app->snap->host_count == 1)
+		field_set(&p->on, c->app->snap->hosts[0].name);
+	p->in_hosts = !p->hosts.n && !*field_text(&p->on);
 	p->is_script = entry->is_script;
 	suggest(&p->commands, entry);
 }

@@ -49,7 +49,7 @@ static const char *obstacle(const struct runbook_pane *pane, enum action_id acti
 		return "select a link to another runbook first";
 	if (action != DO_TICK && action != DO_PROPOSE_STEP)
 		return NULL;
-	if (action == DO_TICK ? !pane->scope.n : !pane->hosts.n)
+	if (action == DO_TICK && !pane->scope.n)
 		return "open the runbook from a finding first, so that it is about a host";
 	if (!entry || !(entry->step || (action == DO_PROPOSE_STEP && entry->commands)))
 		return "select a step first";

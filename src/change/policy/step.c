@@ -288,7 +288,8 @@ static void judge_step(
 			"-ec, "
 			"BLOCK] with a shell block of a runbook");
 	if (step_is_destructive(s, in->catalogue))
-		demand(v, ACTION_TYPED, s, "it is destructive");
+		demand(v, ACTION_TYPED, s,
+			step_script(s) ? "a script can do anything" : "it is destructive");
 	if (step_is_destructive(s, in->catalogue) && str_empty(in->p->runbook))
 		demand(v, ACTION_FORBID, s,
 			"a destructive step needs a runbook, and the proposal has none: add "

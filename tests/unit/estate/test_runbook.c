@@ -94,6 +94,8 @@ static void only_placeholders_may_differ(void **state)
 	};
 
 	(void)state;
+	assert_null(
+		runbook_placeholder("OUT=a; ls -AL $OUT ${OUT}", "OUT=a; ls -AL $OUT ${OUT} <b>"));
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
 		if (runbook_has_script(foreign, cases[i].script) != cases[i].fits)
 			fail_msg("%s", cases[i].script);
