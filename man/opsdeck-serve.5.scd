@@ -187,9 +187,11 @@ its answer is shown with each. It is not started:
 - twice for one finding, unless a further item fails or it has been ok for an hour;
 - within an hour for the same check and summary on another host;
 - for what begins within ten minutes, plus one interval of the check, after an agent's
-  change of that host. A change of the ops repo alone counts for all hosts, for ten minutes.
+  change of that host. A change of _fleet.yml_, a check or a reference counts for all hosts, for
+  ten minutes.
 
-If the budget is used up, or four agents are working, the finding says so.
+In the last case, and if the budget is used up or four agents are working, the finding
+says so.
 
 The systemd unit requires *user* or *ssh*, because the server's account holds the
 SSH keys. Without either, a server that runs on demand runs the program as you.

@@ -4,6 +4,7 @@
 #include "config.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/clock.h"
 #include "base/log.h"
@@ -45,12 +46,41 @@ static bool has_rule(const struct server_core *core, const struct alarm *a)
 	return false;
 }
 
-/* True if a change by an agent may have caused it, or a proposal for it is waiting already. A check
- * sees a change only at its next run. */
-static bool has_proposal(const struct snapshot *snap, const struct alarm *a)
+static bool has_waiting_proposal(const struct snapshot *snap, const struct finding *f)
+{
+	CLEANUP_FREE char *topic = xasprintf("%s %s", f->host, f->check);
+
+	for (size_t i = 0; i < snap->proposal_count; i++)
+		if (strs_has(&snap->proposals[i].findings, topic))
+			return true;
+	return false;
+}
+
+/* True if the proposal changes that host, or how hosts are judged. */
+static bool reaches(const struct server_core *core, const struct snap_proposal *p, const char *host)
+{
+	static const char *const paths[] = {"fleet.yml", "checks/", "refs/"};
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+	struct err e;
+
+	if (p->hosts.n || reader_proposal(core->reader, p->id, &row, &e) || !row.source)
+		return strs_has(&p->hosts, host);
+	for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
+		CLEANUP_FREE char *step = xasprintf("\"reference\":\"%s", paths[i]);
+
+		if (strstr(row.source, step))
+			return true;
+	}
+	return false;
+}
+
+/* The change by an agent that may have caused it, or NULL. A check sees a change of a host only at
+ * its next run. */
+static const struct snap_proposal *own_change(
+	const struct server_core *core, const struct snapshot *snap, const struct alarm *a)
 {
 	const struct finding *f = a->finding;
-	CLEANUP_FREE char *topic = xasprintf("%s %s", f->host, f->check);
+	int64_t began_ms = a->has_new_item ? a->seen_ms : f->since_ms;
 
 	for (size_t i = 0; i < snap->proposal_count; i++) {
 		const struct snap_proposal *p = &snap->proposals[i];
@@ -58,15 +88,12 @@ static bool has_proposal(const struct snapshot *snap, const struct alarm *a)
 							 p->state == PROPOSAL_PROPOSED ||
 							 p->state == PROPOSAL_OUTDATED);
 
-		if (strs_has(&p->findings, topic))
-			return true;
-		if (p->agent && was_approved && (!p->hosts.n || strs_has(&p->hosts, f->host)) &&
-			a->seen_ms >= p->created_ms &&
-			a->seen_ms <= p->moved_ms + (p->hosts.n ? EXPECTED_MS + f->every_ms
-								: EXPECTED_MS))
-			return true;
+		if (p->agent && was_approved && began_ms >= p->created_ms &&
+			began_ms <= p->moved_ms + EXPECTED_MS + (p->hosts.n ? f->every_ms : 0) &&
+			reaches(core, p, f->host))
+			return p;
 	}
-	return false;
+	return NULL;
 }
 
 /* Equal on all hosts that have the same problem. Heap. */
@@ -131,6 +158,27 @@ static void add_finding(struct strs *findings, const char *host, const char *che
 		strs_add(findings, name);
 }
 
+/* If its own change holds the agent back, the finding says so. */
+static bool is_chosen(
+	struct server_core *core, const struct snapshot *snap, const struct alarm *a, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs finding = {0};
+	const struct snap_proposal *own;
+	struct err why;
+
+	if (!has_rule(core, a) || finding_is_silenced(a->finding) ||
+		has_waiting_proposal(snap, a->finding) ||
+		!is_new(core, a, clock_wall(core->clock), e))
+		return false;
+	own = own_change(core, snap, a);
+	if (!own)
+		return true;
+	err_set(&why, ERR_REFUSED, "its own change %s may be the cause", own->id);
+	add_finding(&finding, a->finding->host, a->finding->check);
+	ask_note_refusal(core, &finding, &why);
+	return false;
+}
+
 static int worst_first(const void *x, const void *y)
 {
 	const struct alarm *a = *(const struct alarm *const *)x,
@@ -152,8 +200,7 @@ void ask_on_alarms(struct server_core *core, const struct snapshot *problems,
 	if (reader_update(core->reader, &snap, 0, &e)) /* without findings */
 		n = 0;
 	for (const struct alarm *a = alarms; a < alarms + n; a++)
-		if (has_rule(core, a) && !finding_is_silenced(a->finding) &&
-			!has_proposal(snap, a) && is_new(core, a, clock_wall(core->clock), &e))
+		if (is_chosen(core, snap, a, &e))
 			chosen[count++] = a;
 	qsort(chosen, count, sizeof *chosen, worst_first);
 	for (size_t i = 0; i < count; i++) {

@@ -101,6 +101,8 @@ must_commit "$id" c
 sweep
 sent "lit by the agent"
 is "$(starts)" "a lamp"
+# A note cannot be the cause of anything.
+must_commit "$(propose '{note: lamps, text: They are lit.}' --agent luna)" repo
 
 step="once for an outage"
 echo "no route" | tee "$tmp/far1/unreachable" >"$tmp/far2/unreachable"
