@@ -115,7 +115,8 @@ these:
 	You see the command and approve it. It then runs for at most 30 seconds, under an
 	account without groups, home or a way to become root. It can read what every account
 	can, write to _/tmp_, and use the network. The host needs util-linux, and its boundary the topic
-	command. That line is the only switch: the policy and a freeze do not apply.
+	command. The policy and a freeze do not apply. On the machine of a server that runs
+	under your own account, there is no such account before *opsdeck setup*.
 
 *file*
 	The text of a private file that the server may read. Env files, *secret_files* and

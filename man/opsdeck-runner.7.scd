@@ -103,7 +103,8 @@ and sudo's log has the hash. Automatic changes never get a permit.
 Where opsdeck logs in as root or has "sudo: all", nothing holds its logins back. There
 the server leaves the permit after a typed approval, and the review says so. The same
 holds for the machine that runs the server, if the server runs under your own account.
-It then uses a copy of the runner in its state folder, and no sudo.
+It then uses a copy of the runner in its state folder, and no sudo, and its boundary always
+has the line "inspect \*".
 
 # JOBS
 

@@ -69,9 +69,8 @@ static int select_files(struct doc_selection *out, struct call *c, struct err *e
 			strs_add(&out->paths, all.v[i]);
 	if (!out->paths.n)
 		return err_set(e, ERR_MISSING,
-			"there is no %.200s to read in the ops repo: read without a path lists "
-			"what "
-			"there is; the reference of a host's file is refs/HOST/CHECK/PATH",
+			"there is no %.200s among the files that agents may read: read without a "
+			"path lists them; the reference of a host's file is refs/HOST/CHECK/PATH",
 			n ? path : "file");
 	return 0;
 }
@@ -180,6 +179,17 @@ static void grep_file(
 	}
 }
 
+/* True for runbooks/NAME.md if the selection also has it under its real path. */
+static bool is_alias(struct call *c, const struct doc_selection *s, const char *path)
+{
+	const char *below = opsrepo_runbook_name(NULL, path);
+	CLEANUP_FREE char *name = below ? xstrndup(below, strlen(below) - strlen(".md")) : NULL,
+			  *real = NULL;
+
+	return name && !reader_doc(c->reader, "runbook-path", name, &real, NULL) &&
+	       !str_eq(real, path) && strs_has(&s->paths, real);
+}
+
 static int run_grep(struct call *c, struct err *e)
 {
 	CLEANUP(selection_finish) struct doc_selection s = {0};
@@ -192,6 +202,8 @@ static int run_grep(struct call *c, struct err *e)
 	for (size_t i = 0; i < s.paths.n && matches < MATCHES_MAX; i++) {
 		CLEANUP_FREE char *text = NULL;
 
+		if (is_alias(c, &s, s.paths.v[i]))
+			continue;
 		if (read_file(&text, c, s.fleet, s.paths.v[i], e) == 0)
 			grep_file(c, s.fleet, s.paths.v[i], text, &matches);
 		else if (e->code != ERR_REFUSED)

@@ -53,12 +53,20 @@ host=$(sed -n 's/^estate: //p' fleet.yml)
 step="the agent reads the rules and the runbooks, and nothing else"
 refused 0 "> Look before you act." tool read '{"path": "CLAUDE.md"}'
 refused 0 "> # Flush the queue" tool read '{"path": "docs/runbooks/Mail/Flush_Queue.md"}'
+refused 0 "docs/runbooks/index.md" tool grep '{"text": "See [the queue]"}'
+is "$(echo "$said" | grep -c ^file)" 1
+refused 0 "| root" tool inspect "{\"host\": \"$host\", \"topic\": \"account\"}"
 refused 1 "there is no" tool read '{"path": "docs/plan.md"}'
 
 step="links, numbered steps, and a shell block, by keys"
 run_cockpit 100x30 "wait-for operator;command;type runbooks;key enter;wait-for index;filter;type index;key enter;open
 	wait-for links to the runbook Mail/Flush_Queue;open;wait-for Count the mails"
 lacks "$(cat "$tmp/screen")" somebody
+run_cockpit 80x24 "wait-for operator;command;type runbooks;key enter;wait-for index;filter;type Flush;key enter;open
+	wait-for Count the mails;key p;wait-for fill in QUEUE;key tab;key ctrl-u;confirm;wait-for name the hosts;type all;confirm
+	wait-for confirm again;confirm
+	wait-for a script can do anything"
+"$opsdeck" proposal withdraw P-1 -m "only to see it" >/dev/null
 
 step="no other script"
 script() { printf '{"title": "Count", "reason": "why", "runbook": "%s", "steps": [{"command": ["/bin/bash", "-ec", "%s"], "host": "%s"}]}' "$@" "$host"; }
@@ -67,16 +75,16 @@ refused 1 "only its placeholders" tool propose "$(script Mail/Flush_Queue "$bloc
 refused 1 "only its placeholders" tool propose "$(script index "$block")"
 
 step="a block is shown whole, and runs"
-refused 0 "P-1 proposed" tool propose "$(script Mail/Flush_Queue "$block")"
-review P-1
+refused 0 "P-2 proposed" tool propose "$(script Mail/Flush_Queue "$block")"
+review P-2
 has "$view" "cd $tmp"
 has "$view" "| tr a-z A-Z >counted"
-has "$(approve_reviewed P-1 "$host")" committed
+has "$(approve_reviewed P-2 "$host")" committed
 is "$(cat "$tmp/counted")" "IT'S MAIL"
 has "$(git log -1 --format=%B)" "Runbook: Mail/Flush_Queue"
 
 step="a runbook is changed where it is"
-refused 0 "P-2 proposed" tool propose '{"reason": "why", "title": "t", "steps": [{"append": "runbooks/index.md", "text": "More."}, {"append": "runbooks/new.md", "text": "New."}]}'
-has "$(approve P-2 repo)" committed
+refused 0 "P-3 proposed" tool propose '{"reason": "why", "title": "t", "steps": [{"append": "runbooks/index.md", "text": "More."}, {"append": "runbooks/new.md", "text": "New."}]}'
+has "$(approve P-3 repo)" committed
 is "$(git diff --name-only HEAD~ HEAD -- docs runbooks | xargs)" "docs/runbooks/index.md docs/runbooks/new.md"
 echo "existing: passed"

@@ -410,7 +410,8 @@ static int read_command(struct question *q, struct err *e)
 		if (!host_has_runner(h) || host_is_own_account(h))
 			return err_set(e, ERR_REFUSED, "%s has no account without rights: %s",
 				h->name,
-				host_has_runner(h) ? "propose a command step"
+				host_has_runner(h) ? "that needs `opsdeck setup`, so propose a "
+						     "command step instead"
 						   : "an operator must run `opsdeck host enrol`");
 		if (!boundary_allows_questions(h))
 			return err_set(e, ERR_REFUSED,

@@ -197,8 +197,10 @@ char *boundary_text(const struct host *h)
 {
 	const char *text = h->boundary ? h->boundary : "", *dir = h->scratch_dir;
 
-	if (!host_is_own_account(h) || !dir || strpbrk(dir, " \t*?[\\"))
+	if (!host_is_own_account(h))
 		return xstrdup(text);
+	if (!dir || strpbrk(dir, " \t*?[\\"))
+		return xasprintf("%s\ninspect *\n", text);
 	return xasprintf("%s\nread %s/*\nmay file * %s/* owner=* group=* mode=*\n"
 			 "inspect *\ninspect folder,size,variable %s %s/*\n",
 		text, dir, dir, dir, dir);

@@ -23,8 +23,8 @@ const char *boundary_line_as_root(const char *line, const struct catalogue *c);
 void boundary_warnings(
 	struct strs *out, const char *text, const char *path, const struct catalogue *c);
 
-/* What the host's runner has: under the server's own account, with lines for the scratch directory.
- * Heap; never NULL. */
+/* What the host's runner has: under the server's own account, with `inspect *` and lines for the
+ * scratch directory. Heap; never NULL. */
 char *boundary_text(const struct host *h);
 /* True if the step needs no permit on this host. */
 bool boundary_allows(const struct host *h, const struct step *s);
