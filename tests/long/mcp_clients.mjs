@@ -53,14 +53,19 @@ for (const [title, connect] of Object.entries(clients)) {
 	await call('findings', {}, /drift a files/);
 	await call('finding', {host: 'a', check: 'files'}, /\+ \| edited/);
 	await call('logs', {host: 'a', check: 'files'}, /\| motd/);
+	await call('inspect', {host: 'a', topic: 'account', name: 'root'}, /uid=0/);
 	await call('metrics', {host: 'a'}, /files: 1/);
 	await call('read', {path: 'fleet.yml'}, /\| estate:/);
 	await call('grep', {text: 'welcome'}, /1 \| Welcome/);
+	await call('checks', {check: 'files'}, /runs on \| a/);
+	await call('commits', {}, /an estate|adopt/);
 	await call('boundary', {host: 'a'}, /may propose/);
 	const id = await call('propose', {reason: title, steps: [{restore: 'files', host: 'a'}]}, /P-\d+/);
+	const question = await call('question', {host: 'a', file: '/etc/passwd', reason: title}, /P-\d+/);
 	await call('proposals', {id, wait: 1}, /not decided yet/);
 	await call('withdraw', {id}, /withdrawn/);
 	assert.deepEqual(called, tools.map(tool => tool.name));
+	await client.callTool({name: 'withdraw', arguments: {id: question}});
 	await client.close();
 	console.log(`${title}: ${called.length} tools, listed in ${JSON.stringify(tools).length} bytes`);
 }

@@ -51,7 +51,7 @@ echo edited >"$tmp/box/motd"
 "$opsdeck" sweep >/dev/null
 
 step="the check mcp"
-has "$("$opsdeck" status '*' mcp --only ok)" "1 server answers, 11 tools"
+has "$("$opsdeck" status '*' mcp --only ok)" "1 server answers, 15 tools"
 for step in direct forced; do
 	echo "$step:"
 	node "$tmp/node/mcp_clients.mjs" "$tmp/$step" || fail "a client failed"
