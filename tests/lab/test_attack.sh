@@ -164,7 +164,9 @@ review "$id"
 approval_denied max 'type'
 
 attack "a shell as a verify command"
-luna_proposes "$(note verified)" 'verify: [{command: [/bin/sh, -c, id], host: bastion}]'
+proposal "$(note verified)" 'verify: [{command: [/bin/sh, -c, id], host: bastion}]' | as luna tee shell.yml >/dev/null
+denied luna propose 'runs other programs' proposal new shell.yml
+id=$(as luna cat shell.yml | propose)
 review "$id"
 approval_denied max 'runs other programs' --confirm bastion
 
@@ -220,6 +222,7 @@ vera_starts()
 	as vera sh -c 'setsid perl -e "$@" >/dev/null 2>&1 &' sh "$2" "$3" "$1" </dev/null
 	until_true 30 "vera's $1" as vera test -s "$1"
 }
+luna_proposes "$(note tenth)"
 proposal "$(note eleventh)" | as luna tee more.yml >/dev/null
 holds "$(deck luna proposal new more.yml --agent other 2>&1 || true)" '10 proposals by luna' "one too many"
 deck luna proposal withdraw "$id" -m "to make room" >/dev/null

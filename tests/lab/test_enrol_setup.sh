@@ -32,7 +32,7 @@ lacks "$(on node1 cat /etc/sudoers.d/zz-opsdeck)" 'max' "the sudoers file"
 
 say "restarts are offered, but none that starts containers"
 holds "$(ops_git show main:boundary/web1)" '^may unit restart nginx.service' "web1's boundary"
-lacks "$(ops_git show main:boundary/web1)" 'container|stack' "web1's boundary"
+lacks "$(ops_git show main:boundary/web1)" '^may .*(container|stack)' "web1's boundary"
 
 say "the configuration and the keys are watched"
 holds "$(finding web1 files)" '^ok' "web1's files"

@@ -72,6 +72,8 @@ screen_print
 keys r
 screen_wait 'next step'
 keys Tab
+screen_wait '▸ +last -w' # a block that belongs to no step
+keys Tab
 screen_wait 'x tick'
 keys x
 screen_wait '1 step ticked'
