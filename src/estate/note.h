@@ -28,7 +28,7 @@ struct fleet;
 struct note {
 	char *name, *text;
 	struct strs hosts, groups, checks;
-	bool has_head;	  /* without one of ours it is only a file, of any length */
+	bool has_head;	  /* false: a plain file, which may have any length */
 	int64_t until_ms; /* 0 = no end */
 };
 void note_finish(struct note *n);

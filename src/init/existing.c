@@ -29,7 +29,7 @@ static size_t runbook_folder_in(const char *path)
 	return 0;
 }
 
-/* The one with the shortest path. Heap; NULL if there is none besides the usual one. */
+/* Return the shortest path of a runbook folder other than RUNBOOK_FOLDER, or NULL. Caller frees. */
 static char *find_runbooks(struct repo *repo, const char *commit)
 {
 	struct repo_entry *v;

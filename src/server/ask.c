@@ -230,13 +230,12 @@ static void write_task(struct buf *out, const struct question *a)
 	const struct agent_answer *q = &a->answer;
 
 	if (a->findings.n)
-		provenance_own(out, "opsdeck has raised an alarm for the finding below, and nobody "
-				    "is there to ask. "
-				    "Find its cause with opsdeck's tools. If you know the remedy, "
-				    "propose it, with this "
-				    "check under verify, but do not wait for the decision. Then "
-				    "print the cause and "
-				    "what you proposed, in a few plain sentences.");
+		provenance_own(out,
+			"The finding below has raised an alarm, and the operator is away. "
+			"Find its cause with opsdeck's tools. If you know the remedy, "
+			"propose it with this check under verify, but do not wait for "
+			"the decision. Then print the cause and what you proposed, in a "
+			"few plain sentences.");
 	else
 		provenance_own(out, "The operator asks about the finding below. Answer briefly, in "
 				    "plain text.");

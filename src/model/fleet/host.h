@@ -71,7 +71,7 @@ struct host {
 
 struct fleet {
 	char *estate;
-	char *runbooks;	    /* the folder that has more of them, besides RUNBOOK_FOLDER; or NULL */
+	char *runbooks;	    /* a folder of runbooks in addition to RUNBOOK_FOLDER; or NULL */
 	struct host *hosts; /* in the order of the file */
 	size_t host_count, host_cap;
 	struct host **by_name; /* see fleet_index; or NULL */
