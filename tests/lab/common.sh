@@ -338,6 +338,10 @@ estate_adopt() { adopt >/dev/null || fail adopt; }
 estate_make()
 {
 	lab_up
+	estate_fill
+}
+estate_fill() # the same, in a lab that is up
+{
 	prepare_hosts
 	install_build
 	estate_repo

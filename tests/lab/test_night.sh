@@ -44,14 +44,7 @@ is_ok() { [[ $(finding "$1" "$2") = ok* ]]; }
 
 lab_up
 all_hosts=(bastion web1 node1) # the others only vote
-prepare_hosts
-install_build
-estate_repo
-estate_setup
-estate_trust
-estate_sudoers
-sweep
-estate_adopt
+estate_fill
 on bastion sh -c 'cat >>/etc/opsdeck/serve.yml' <<-END
 	channels: {phone: {kind: program, run: [/usr/bin/tee, -a, $sent]}}
 	ask: {user: luna, run: [/bin/sh, /usr/local/lib/agent], when: [{checks: services, states: crit}]}
