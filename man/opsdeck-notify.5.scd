@@ -76,7 +76,8 @@ Problems
 	briefing if it passes.
 
 	A finding whose state stays the same is reported again only if a further item
-	becomes crit or a further file or line drifts, and at most once an hour.
+	becomes crit or a further file or line drifts, and at most once an hour. A milder
+	state with a further drift is an alarm too, not an improvement.
 
 Recoveries
 	They are confirmed in the same way. The message is silent, and goes only to the

@@ -157,6 +157,7 @@ struct problem problem_describe(const struct alert_input *in, bool reaches_nothi
 	const struct snap_host *h, const struct finding *f)
 {
 	struct problem p = {.alert = a, .finding = f, .state = f->state};
+	int step;
 
 	if (finding_state_stands(f->state))
 		p.rule = find_rule(in, h, f);
@@ -173,7 +174,10 @@ struct problem problem_describe(const struct alert_input *in, bool reaches_nothi
 	p.held = is_held(&p);
 	if (f == h->down)
 		describe_down(&p, in->snap, h, reaches_nothing);
-	if (a->reported == p.state && !a->emergency && in->now_ms >= a->items_ms + ITEMS_EVERY_MS)
+	/* A milder state is no good news if it has another cause. */
+	step = finding_state_rank(p.state) - finding_state_rank(a->reported);
+	if (p.rule && !a->emergency &&
+		(step < 0 || (!step && in->now_ms >= a->items_ms + ITEMS_EVERY_MS)))
 		find_new_item(&p);
 	return p;
 }

@@ -277,6 +277,11 @@ static struct row {
 		"01:02:30 warn: disk on w01\n"
 		"01:12:30 warn: disk on w01\n",
 		.text = "(new: +mallory)"},
+	{"a milder state with a new drift is an alarm",
+		"01:00 w01 disk crit;01:10 w01 disk warn;01:10 w01 disk +mallory;03:00 end",
+		"01:02:30 crit: disk on w01\n"
+		"01:12:30 warn: disk on w01\n",
+		.text = "(new: +mallory)"},
 	{"an item that returns is not reported again",
 		"01:00 w01 disk crit;01:00 w01 disk /a;01:10 w01 disk /b;01:20 w01 disk /a;04:00 "
 		"end",
