@@ -1,5 +1,5 @@
 state: crit
-summary: "/dev/sda: SMART says that it is failing: copy its data and replace it; below its limit: Raw_Read_Error_Rate; 12 sectors cannot be read (pending); 12 sectors uncorrectable; 2000 sectors reallocated; /dev/nvme0: critical warning: spare below its limit, reliability degraded; 31 media errors; spare blocks below their limit; 104% of its life used; /dev/sdb: 3 sectors cannot be read (pending); the last "
+summary: "/dev/sda: SMART says that it is failing: copy its data and replace it; below its limit: Raw_Read_Error_Rate; 12 sectors cannot be read (pending); 12 sectors uncorrectable; 2000 sectors reallocated; /dev/nvme0: critical warning: spare below its limit, reliability degraded; 31 media errors; spare blocks below their limit; 104% of its life used; /dev/sdb: 3 sectors cannot be read (pending); the last ..."
 items:
   - name: /dev/sda
     state: crit

@@ -103,6 +103,7 @@ static void take_summary(struct finding *out, const struct verdict_list *l)
 	CLEANUP(buf_finish) struct buf text = {.max = SUMMARY_MAX};
 	int explained = explained_rank(l);
 	size_t said = 0, more = 0;
+	const char *blank;
 
 	for (size_t i = 0; i < l->n; i++) {
 		if (!l->v[i].text[0] ||
@@ -119,6 +120,11 @@ static void take_summary(struct finding *out, const struct verdict_list *l)
 		buf_adds(&text, "this is not ok, but the check gives no reason");
 	free(out->summary);
 	out->summary = compare_one_line(buf_str(&text));
+	if (text.overflow && (blank = strrchr(out->summary, ' '))) {
+		CLEANUP_FREE char *cut = out->summary;
+
+		out->summary = xasprintf("%.*s ...", (int)(blank - cut), cut);
+	}
 }
 
 static int by_id(const void *a, const void *b)
