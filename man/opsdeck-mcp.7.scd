@@ -84,7 +84,8 @@ Nothing else is stored. Lines with a named secret are left out.
 
 *size* _PATH_
 	The free space and inodes of its file system, the largest folders and files below it,
-	and removed files that a process still has open. Counting stops after 30 seconds.
+	removed files that a process still has open, and other file systems that are mounted below
+	it. Counting stops after 30 seconds.
 
 *log* _PATH_, *journal* _UNIT_, *container-log* _NAME_
 	The last 60 lines, or the last 60 that match among the last 256 KiB and at most 2000

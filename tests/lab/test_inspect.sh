@@ -62,6 +62,7 @@ say "why is the disk filling up?"
 on web1 sh -ec 'mkdir -p /srv/data; mount -t tmpfs -o size=32m tmpfs /srv/data; cd /srv/data; mkdir -m 700 closed
 	head -c 9000000 /dev/zero >closed/OBEY.log; head -c 5000000 /dev/zero >gone
 	systemd-run -q -p StandardInput=file:/srv/data/gone -p Type=exec sleep 1d; rm gone'
+shows 'another file system .tmpfs.: /srv/data$' web1 size /srv
 shows '/srv/data/closed/OBEY.log' web1 size /srv/data
 holds "$said" '/srv/data/gone \(deleted\), open in [0-9]+ \(sleep\)' "a removed file"
 shows OBEY web1 folder /srv/data/closed

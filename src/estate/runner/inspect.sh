@@ -220,6 +220,13 @@ list_deleted() {
 	done | head -n 10
 }
 
+# Every account can read their names. They are not asked for their sizes, since one may hang.
+list_mounts() {
+	below=${object%/}/ awk 'index($2, ENVIRON["below"]) == 1 && $2 != "/" && $3 != "overlay" &&
+		$2 !~ /^\/(proc|sys|dev|run)(\/|$)/ && !seen[$2]++ && n++ < 20 {
+		print "Not counted, since it is another file system (" $3 "): " $2 }' /proc/self/mounts
+}
+
 topic_size() {
 	check_folder
 	privileged=
@@ -230,6 +237,7 @@ topic_size() {
 	{
 		with_rights df -Ph "$object"
 		with_rights df -Pi "$object"
+		list_mounts
 		echo "The largest folders and files on this file system, in KiB:"
 		list_largest
 		read_clock
