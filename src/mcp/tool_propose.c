@@ -259,6 +259,41 @@ const struct agent_tool tool_question = {
 
 /* ---- proposals ---- */
 
+/* The output that is worth showing, or NULL. */
+static const char *output_of(const struct step_run *r)
+{
+	bool passed = str_eq(r->state, "ok") && str_eq(r->phase, "verify");
+
+	return passed || str_empty(r->output) ? NULL : r->output;
+}
+
+static bool says_the_same(const struct step_run *a, const struct step_run *b)
+{
+	return str_eq(a->phase, b->phase) && str_eq(a->state, b->state) &&
+	       str_eq(a->title, b->title) && str_eq(output_of(a), output_of(b));
+}
+
+/* Add runs[at] with all hosts that had the same result, unless an earlier one was like it. */
+static void add_step_run(struct call *c, const struct step_run *runs, size_t n, size_t at)
+{
+	const struct step_run *r = &runs[at];
+	CLEANUP(strs_finish) struct strs hosts = {0};
+	CLEANUP_FREE char *names = NULL;
+
+	for (size_t i = 0; i < n; i++) {
+		if (!says_the_same(&runs[i], r))
+			continue;
+		if (i < at)
+			return;
+		if (runs[i].host && !strs_has(&hosts, runs[i].host))
+			strs_add(&hosts, runs[i].host);
+	}
+	names = strs_join(&hosts, ",");
+	provenance_data(&c->out, r->title, "%s %s %s", r->phase, names, r->state);
+	if (output_of(r))
+		provenance_data(&c->out, r->output, NULL);
+}
+
 static int add_step_runs(struct call *c, const char *id, struct err *e)
 {
 	struct step_run *runs;
@@ -267,17 +302,14 @@ static int add_step_runs(struct call *c, const char *id, struct err *e)
 
 	if (reader_step_runs(c->reader, id, &runs, &n, e))
 		return -1;
-	for (const struct step_run *r = runs; r && r < runs + n; r++) {
-		bool ok = str_eq(r->state, "ok"), is_answer = str_eq(r->phase, "answer");
+	for (size_t i = 0; i < n; i++) {
+		const struct step_run *r = &runs[i];
 
 		is_held = is_held || (r->output && str_ends(r->output, STEP_HELD));
-		if (ok && !is_answer && !str_eq(r->phase, "verify") &&
-			(str_empty(r->output) || !str_eq(r->phase, "apply")))
-			continue;
-		provenance_data(
-			&c->out, r->title, "%s %s %s", r->phase, r->host ? r->host : "", r->state);
-		if (!str_empty(r->output) && (!ok || !str_eq(r->phase, "verify")))
-			provenance_data(&c->out, r->output, NULL);
+		if (!str_eq(r->state, "ok") || str_eq(r->phase, "answer") ||
+			str_eq(r->phase, "verify") ||
+			(!str_empty(r->output) && str_eq(r->phase, "apply")))
+			add_step_run(c, runs, n, i);
 	}
 	if (is_held)
 		provenance_own(
