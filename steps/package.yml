@@ -37,7 +37,8 @@ shared: |
   }
   # Print "NAME OLD NEW" for each package that apt would change, with - for none.
   simulate() {
-    said=$(apt --simulate "$@" 2>&1) || refuse "apt: $(printf '%s\n' "$said" | grep -m 1 '^E: ')"
+    said=$(apt --simulate "$@" 2>&1) || refuse "apt: $(printf '%s\n' "$said" | grep -m 1 '^E: ' |
+      sed '/Unable to locate/s/$/; if the package lists are old, refresh them first, in a proposal of its own/')"
     printf '%s\n' "$said" | sed -nE -e 's/^Inst (\S+) \[(\S+)\] \((\S+).*/\1 \2 \3/p' \
       -e 's/^Inst (\S+) \((\S+).*/\1 - \2/p' -e 's/^(Remv|Purg) (\S+) \[(\S+)\].*/\2 \3 -/p' | sort
   }

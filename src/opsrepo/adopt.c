@@ -340,8 +340,8 @@ static int check_reading(const struct adopt *a, struct err *e)
 	if (a->only && !a->only_seen && !a->problems.n)
 		return err_set(e, ERR_MISSING,
 			"there is no /%.200s, or it lies in a folder that the boundary keeps "
-			"closed",
-			a->only);
+			"closed: then add the line `read /%.200s` to the boundary first",
+			a->only, a->only);
 	return 0;
 }
 

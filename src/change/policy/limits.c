@@ -112,7 +112,9 @@ static char *check_quorum(
 	if (keep < 0 || !h || !h->in_cluster || h->is_out)
 		return NULL;
 	if (h->spare < 0)
-		return xasprintf("no check says how many votes the cluster of %s has", host);
+		return xasprintf("no check says how many votes the cluster of %s has: see its "
+				 "check quorum, or wait until that has run",
+			host);
 	if (h->spare - h->votes >= keep && waves_keep_order(in->p) &&
 		h->spare - votes_of(in, hosts) < keep)
 		return xasprintf("the cluster of %s cannot spare all of these hosts at once: "
