@@ -158,21 +158,28 @@ static void add_policy(struct review *v, const struct verdict *verdict)
 		verdict->reason ? ": " : "", verdict->reason ? verdict->reason : "");
 }
 
-/* As in "120s; from step 3, 600s". */
-static void add_timeouts(struct review *v, const struct proposal *p)
+/* As in "120s; from step 3, 600s". Left out if the proposal keeps the times of the kinds. */
+static void add_timeouts(struct review *v, const struct decide_review *in)
 {
+	const struct proposal *p = in->p;
 	CLEANUP(buf_finish) struct buf text = {0};
+	bool chosen = false;
 	int64_t last = 0;
 
 	for (size_t i = 0; i < p->step_count; i++) {
-		if (!p->steps[i].host || p->steps[i].timeout_ms == last)
+		const struct step_kind *kind = catalogue_kind(in->catalogue, p->steps[i].kind);
+
+		if (!p->steps[i].host)
+			continue;
+		chosen = chosen || !kind || kind->timeout_ms != p->steps[i].timeout_ms;
+		if (p->steps[i].timeout_ms == last)
 			continue;
 		if (last)
 			buf_addf(&text, "; from step %zu, ", i + 1);
 		last = p->steps[i].timeout_ms;
 		buf_addf(&text, "%llds", (long long)(last / 1000));
 	}
-	if (last)
+	if (chosen)
 		review_add_detail(v, "Timeout", SAFE_ASCII, "%s", buf_str(&text));
 }
 
@@ -185,7 +192,7 @@ static void add_details(struct review *v, const struct decide_review *in)
 		review_add_detail(v, "Order", SAFE_ASCII, "%s", order);
 	add_policy(v, in->verdict);
 	add_boundary(v, in);
-	add_timeouts(v, in->p);
+	add_timeouts(v, in);
 	for (size_t i = 0; i < doc_len(in->programs); i++)
 		review_add_detail(v, "Program", SAFE_ASCII, "%s  %s", doc_key(in->programs, i),
 			doc_str(doc_value(in->programs, i)));

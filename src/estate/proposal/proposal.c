@@ -251,6 +251,19 @@ static void name_secrets(struct step *s)
 		strmap_set(&s->params, "secrets", list);
 }
 
+/* `set` takes whole lines, so a review need not remark on a missing newline. */
+static void end_last_line(struct step *s)
+{
+	CLEANUP_FREE char *old = NULL;
+
+	if (!str_eq(s->verb, "set") || !s->content_len || strlen(s->content) != s->content_len ||
+		str_ends(s->content, "\n"))
+		return;
+	old = s->content;
+	s->content = xasprintf("%s\n", old);
+	s->content_len++;
+}
+
 static int read_host_step(struct proposal_reader *r, const struct doc *d, const char *what,
 	const struct step_kind *k, struct step *s)
 {
@@ -271,6 +284,7 @@ static int read_host_step(struct proposal_reader *r, const struct doc *d, const 
 		return 0;
 	if (read_content(r, d, what, s))
 		return -1;
+	end_last_line(s);
 	name_secrets(s);
 	return 0;
 }
