@@ -139,6 +139,9 @@ The worst state wins, and the summary joins the texts.
 	long it *stays* so (10s). By default, a check that has a baseline, or runs less
 	often than every 5 minutes, runs only once.
 
+	*after* is a shell pattern for "KIND VERB OBJECT". If the check is ok when such a step is
+	proposed, it verifies that change, even if the proposal does not name it.
+
 # TABLES
 
 The items of a check can be the rows of a table, in the cockpit and for *opsdeck get*.

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <fnmatch.h>
+#include <fnmatch.h>
 #include <string.h>
 
 #include "base/file.h"
@@ -182,9 +183,20 @@ static void add_checks(struct proposal *p, const struct step *s, const struct es
 {
 	const struct step_kind *kind = catalogue_kind(in->catalogue, s->kind);
 	const struct host *h = fleet_host(in->fleet, s->host);
+	CLEANUP_FREE char *words = xasprintf("%s %s %s", s->kind, s->verb, s->object);
+	CLEANUP(strs_finish) struct strs names = {0};
 
-	for (size_t i = 0; h && kind && i < kind->verify.n; i++) {
-		const struct check *c = catalogue_check(in->catalogue, kind->verify.v[i]);
+	if (!h || !kind)
+		return;
+	strs_copy(&names, &kind->verify);
+	for (size_t i = 0; i < in->catalogue->check_count; i++) {
+		const struct check *c = &in->catalogue->checks[i];
+
+		if (c->verifies && !fnmatch(c->verifies, words, 0))
+			strs_add(&names, c->name);
+	}
+	for (size_t i = 0; i < names.n; i++) {
+		const struct check *c = catalogue_check(in->catalogue, names.v[i]);
 		const struct finding *f = c ? snapshot_finding(snap, h->name, c->name) : NULL;
 
 		if (f && f->state == FINDING_OK && check_applies(c, h) &&

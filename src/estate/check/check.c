@@ -457,14 +457,17 @@ static int read_numbers(struct check_reader *r, const struct doc *top)
  * and can die soon afterwards. */
 static int read_verify(struct check_reader *r, const struct doc *top)
 {
-	static const char *const keys[] = {"within", "stays", NULL};
+	static const char *const keys[] = {"within", "stays", "after", NULL};
+	static const struct load_text after = {
+		.key = "after", .max = 200, .want = "a shell pattern"};
 	const struct doc *verify = doc_get(top, "verify");
 
 	if (!doc_get(top, "baseline") && r->c->every_ms <= 300000)
 		r->c->verify = (struct patience){.within_ms = 30000, .stays_ms = 10000};
 	if (!verify)
 		return 0;
-	if (doc_only_keys(verify, r->l.name, "verify", keys, r->l.e))
+	if (doc_only_keys(verify, r->l.name, "verify", keys, r->l.e) ||
+		load_text(&r->l, verify, "verify", &after, &r->c->verifies))
 		return -1;
 	return load_patience(&r->l, verify, "verify", &r->c->verify);
 }

@@ -64,6 +64,8 @@ void check_finish(struct check *c)
 	if (c->logs)
 		check_finish(c->logs);
 	free(c->logs);
+	free(c->watch_only);
+	free(c->verifies);
 	free(c->view);
 	columns_finish(&c->columns);
 	free(c->steps);

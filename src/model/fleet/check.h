@@ -83,7 +83,8 @@ struct check {
 	int64_t every_ms;
 	int fail_after, recover_after; /* bad or good results in a row that change the state */
 	struct patience verify;	       /* unless the proposal gives other times */
-	char *view;		       /* the table that lists its items; or NULL */
+	char *verifies; /* it verifies the steps whose "KIND VERB OBJECT" matches this; or NULL */
+	char *view;	/* the table that lists its items; or NULL */
 	struct columns columns;
 	char *steps; /* what can be proposed for its rows, as JSON; or NULL */
 	enum pane pane;
