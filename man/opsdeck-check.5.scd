@@ -291,6 +291,10 @@ watch
 	The host's watched files, for a baseline of the kind tree: {files, blind}, their
 	number, and {path, why} for what cannot be watched. Such a command has no *argv*.
 
+	With *only*, a shell pattern, it reads just the watched paths that match, and adds
+	"entries": a list as for tar, also with *yaml*. An entry has no text if the boundary does
+	not allow reading it.
+
 http
 	For curl -sS -w "\\n%{json}" URL: {code, seconds, ip, type, size, verify, starts,
 	expires, redirect, text, body, error}. body is the answer's JSON or null. starts

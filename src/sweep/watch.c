@@ -2,6 +2,7 @@
 
 #include "sweep/watch.h"
 
+#include <fnmatch.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -70,12 +71,29 @@ static char *request_text(
 	return buf_take(&text);
 }
 
+/* Ask for the contents of some files. Returns NULL if the host watches none of them. */
+static char *request_only(const struct host *h, const char *pattern)
+{
+	struct buf paths = {0};
+	CLEANUP_FREE char *lines = NULL;
+
+	for (size_t i = 0; i < h->watch.n; i++)
+		if (!fnmatch(pattern, h->watch.v[i], 0))
+			buf_addf(&paths, "path %s\n", h->watch.v[i]);
+	lines = buf_take(&paths);
+	return *lines ? xasprintf(RUNNER_VERSION " watch\n%s", lines) : NULL;
+}
+
 int watch_call(struct collect_call *out, const struct watch_spec *spec, const struct host *h,
 	const struct check *c, struct err *e)
 {
 	CLEANUP_FREE char *folder = NULL;
 
-	out->input = request_text(spec, h, c);
+	out->input = c->watch_only ? request_only(h, c->watch_only) : request_text(spec, h, c);
+	if (!out->input) {
+		out->script = xstrdup("echo end");
+		return 0;
+	}
 	if (host_is_own_account(h)) {
 		folder = runner_own_folder(spec->core->paths.state, h);
 		out->script = xstrdup("exec /bin/sh \"$1/opsdeck-host\" -C \"$1\" look");

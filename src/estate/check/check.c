@@ -64,7 +64,7 @@ static const char *const *const read_keys[READ_KIND_COUNT] = {
 	[READ_YAML] = KEYS("empty"),
 	[READ_OPENMETRICS] = KEYS("names", "empty"),
 	[READ_SUDOERS] = KEYS("empty"),
-	[READ_WATCH] = KEYS(NULL),
+	[READ_WATCH] = KEYS("only", "yaml"),
 };
 
 const char *const *check_keys_read(enum read_kind k)
@@ -152,8 +152,14 @@ static int read_kind(
 static int read_watch(struct check_reader *r, const struct doc *d, const char *what)
 {
 	static const char *const keys[] = {"read", "timeout", "cap", NULL};
+	static const struct load_text only = {.key = "only", .max = 200, .want = "a shell pattern"};
+	const struct doc *read = doc_get(d, "read");
 
-	r->c->watches = true;
+	if (r->c->watches || r->c->watch_only)
+		return load_err(&r->l, read, "only one command can read the watched files");
+	if (doc_kind(read) == DOC_MAP && load_text(&r->l, read, what, &only, &r->c->watch_only))
+		return -1;
+	r->c->watches = !r->c->watch_only;
 	return doc_only_keys(d, r->l.name, what, keys, r->l.e);
 }
 
@@ -341,7 +347,10 @@ static int read_baseline(struct check_reader *r, const struct doc *top)
 			&r->l, d, "baseline has no kind: add \"kind: lines\" or \"kind: tree\"");
 	r->c->baseline = kind ? BASELINE_TREE : BASELINE_LINES;
 	from = check_find_command(r->c, doc_str(doc_get(d, "from")));
-	if (kind && (!from || (from->read != READ_TAR && from->read != READ_WATCH) || from->each))
+	if (kind &&
+		(!from ||
+			(from->read != READ_TAR && !(from->read == READ_WATCH && r->c->watches)) ||
+			from->each))
 		return load_err(&r->l, doc_get(d, "from"),
 			"a tree baseline needs a command with \"read: tar\", which \"%.64s\" is "
 			"not",

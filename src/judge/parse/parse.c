@@ -332,6 +332,8 @@ static void open_files(struct parsed *out, enum read_kind kind, const struct doc
 				  : parse_watch(
 					    &out->value, &out->raw, &text, bytes, s->out_len, &e)))
 		fail(out, PARSE_FAILED, xasprintf("cannot be read: %s", e.msg));
+	else if (out->value && doc_get(options, "only"))
+		doc_set(out->value, "entries", parse_watch_entries(out->raw, options, redact));
 	redact_into(&out->out, &out->out_len, redact, text.data, text.len);
 }
 

@@ -56,20 +56,21 @@ static void add_header(struct buf *out, const char *path, const struct tar_entry
 
 /* Add a file's redacted text as "text" and its hash as "sha256". Binary files have only the
  * hash. */
-static void add_content(struct doc *value, const struct tar_entry *t, const struct redact *redact)
+static void add_content(
+	struct doc *value, const char *data, size_t size, const struct redact *redact)
 {
 	char hex[SHA256_HEX];
 	CLEANUP(buf_finish) struct buf shown = {0};
 
-	doc_set_int(value, "size", (int64_t)t->size);
-	if (file_is_text(t->data, t->size)) {
-		redact_text(&shown, redact, t->data, t->size);
+	doc_set_int(value, "size", (int64_t)size);
+	if (file_is_text(data, size)) {
+		redact_text(&shown, redact, data, size);
 		sha256_hex(hex, buf_str(&shown), shown.len);
 		doc_set(value, "text", doc_new_strn(buf_str(&shown), shown.len));
 	} else if (redact) { /* a plain hash would confirm a guess of a password in the file */
-		hmac_sha256_hex(hex, redact->place, SHA256_HEX - 1, t->data, t->size);
+		hmac_sha256_hex(hex, redact->place, SHA256_HEX - 1, data, size);
 	} else {
-		sha256_hex(hex, t->data, t->size);
+		sha256_hex(hex, data, size);
 	}
 	doc_set_str(value, "sha256", hex);
 }
@@ -88,11 +89,26 @@ static void add_yaml(struct doc *value, const char *path)
 	doc_set(value, "value", read ? read : doc_new_null());
 }
 
+void parse_content(struct doc *value, const struct doc *raw, const struct doc *options,
+	const struct redact *redact)
+{
+	const char *path = doc_get_str(raw, "path", ""), *data = doc_get_str(raw, "data", "");
+	size_t size = doc_str_len(doc_get(raw, "data"));
+	struct redact of_file;
+
+	add_content(value, data, size, redact_in_file(&of_file, redact, path));
+	if (redact && (file_is_secret(redact->files, path) ||
+			      !file_is_open(path, doc_get_bool(raw, "public", false), data, size)))
+		doc_set_bool(value, "secret", true);
+	if (doc_get_bool(options, "yaml", false))
+		add_yaml(value, path);
+}
+
 struct opened {
 	struct doc *values, *raws;
 	struct buf *text;
 	const struct redact *redact;
-	bool yaml;
+	const struct doc *options;
 	struct strs *closed; /* folders that not everybody may enter, with a slash at the end */
 };
 
@@ -119,16 +135,10 @@ static int add_entry(const struct opened *o, const struct tar_entry *t, struct e
 	if (t->type == TAR_FILE) {
 		const char *data = t->size ? t->data : "";
 		bool is_public = (t->mode & S_IROTH) && !is_in_closed_folder(o, path);
-		struct redact of_file;
 
 		doc_set(raw, "data", doc_new_strn(data, t->size));
 		doc_set_bool(raw, "public", is_public);
-		add_content(value, t, redact_in_file(&of_file, o->redact, path));
-		if (o->redact && (file_is_secret(o->redact->files, path) ||
-					 !file_is_open(path, is_public, data, t->size)))
-			doc_set_bool(value, "secret", true);
-		if (o->yaml)
-			add_yaml(value, path);
+		parse_content(value, raw, o->options, o->redact);
 	}
 	doc_push(o->values, value);
 	doc_push(o->raws, raw);
@@ -144,7 +154,7 @@ int parse_tar(struct doc **value, struct doc **raw, struct buf *text, const char
 		.raws = *raw = doc_new_list(),
 		.text = text,
 		.redact = redact,
-		.yaml = doc_get_bool(options, "yaml", false)};
+		.options = options};
 	struct tar_entry entry;
 	struct tar tar;
 	int more;

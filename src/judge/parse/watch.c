@@ -141,3 +141,27 @@ int parse_watch(struct doc **value, struct doc **raw, struct buf *text, const ch
 	doc_set(*value, "blind", TAKE(blind));
 	return 0;
 }
+
+struct doc *parse_watch_entries(
+	const struct doc *raw, const struct doc *options, const struct redact *redact)
+{
+	static const char *const keys[] = {"path", "type", "mode", "uid", "gid", "public"};
+	struct doc *entries = doc_new_list();
+
+	for (size_t i = 0; i < doc_len(raw); i++) {
+		const struct doc *from = doc_at(raw, i);
+		struct doc *entry = doc_new_map();
+
+		for (size_t k = 0; k < sizeof keys / sizeof *keys; k++)
+			doc_set(entry, keys[k], doc_copy(doc_get(from, keys[k])));
+		if (doc_get(from, "link")) {
+			CLEANUP_FREE char *link = redact_str(redact, doc_get_str(from, "link", ""));
+
+			doc_set_str(entry, "link", link);
+		}
+		if (doc_get(from, "data"))
+			parse_content(entry, from, options, redact);
+		doc_push(entries, entry);
+	}
+	return entries;
+}

@@ -90,7 +90,8 @@ struct check {
 	enum pane pane;
 	enum baseline_kind baseline;
 	struct strmap follows; /* a pattern of steps to one of the lines that they may change */
-	bool watches;	       /* a command has READ_WATCH */
+	bool watches;	       /* a command reads all watched files */
+	char *watch_only;      /* or only those that match this pattern; else NULL */
 	struct check_command *commands;
 	size_t command_count, command_cap;
 	struct check *logs; /* the commands of `logs:`, as a check that judges nothing; or NULL */
