@@ -107,6 +107,12 @@ The worst state wins, and the summary joins the texts.
 	a line of drift: the summary has only that, and a table only the item. Its other
 	keys are the values of columns.
 
+	An item with the state suggestion leaves its finding ok, and is listed in the table
+	suggestions. An item can also name the *line* of its baseline that it is about. Then
+	warn counts as a suggestion if the reference has that line or does not exist yet, and
+	the item is left out if the reference gives a reason for the line. So a weakness that
+	a host has always had is a suggestion, and one that appears or returns is an alarm.
+
 *ok*
 	jq: the summary if there is no problem.
 
@@ -401,7 +407,7 @@ epoch, ctime
 percent, bytes_text, age_text, round1, count_text("file"; "files")
 	Numbers as text.
 
-ok(T), warn(T), crit(T), unknown(T)
+ok(T), suggestion(T), warn(T), crit(T), unknown(T)
 	{state, text}, for items: {name} + warn("nearly full").
 
 together("fine"), worst

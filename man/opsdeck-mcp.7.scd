@@ -25,7 +25,7 @@ server as well.
 
 *briefing*, *findings*, *metrics*
 	The state of the estate. If many hosts share a finding, *findings* shows three of
-	them until the agent names the check.
+	them until the agent names the check. It also lists the suggestions for hardening.
 
 *finding*
 	One finding with its diff, history and earlier proposals, what can be proposed,

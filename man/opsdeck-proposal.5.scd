@@ -248,7 +248,7 @@ minutes away. A freeze ends the wait.
 Then the entries of *verify* run. Each has a *host* or *hosts*, and these keys:
 
 *check*
-	This check must be ok. It uses the references and params as the proposal would
+	This check must be ok; it may have suggestions. It uses the references and params as the proposal would
 	leave them. It cannot verify a proposal that changes its own folder.
 
 *command*

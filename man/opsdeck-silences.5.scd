@@ -53,7 +53,8 @@ a year, and removes the entries that have ended.
 	such as rule:0 for the first.
 
 *state*
-	The worst state that is covered.
+	The worst state that is covered. With suggestion, the waiver takes its items off the list
+	of suggestions, and covers no problem.
 
 *until*
 	A date, which means 00:00 UTC, or an RFC 3339 time. A waiver that ends more than

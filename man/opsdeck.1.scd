@@ -52,6 +52,11 @@ Tables
 	drops columns from the right, and empty ones are hidden. *opsdeck get* prints all of
 	them. In Backups, DAYS has a square for each of the last 14 days with a backup.
 
+Suggestions
+	:suggestions lists what could be made safer, and the title of Fleet counts them. They
+	raise no alarm. X waives one for a time. To end it for good, add "# except: REASON" to
+	its line in the check's reference; see *opsdeck-repo*(5).
+
 Graphs
 	f shows a figure over six hours to two years, with its limits, its forecast, and the
 	changes that were applied to the host.

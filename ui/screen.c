@@ -28,7 +28,7 @@ static int draw_counts(struct app *a, int y, int least)
 
 	snprintf(text, sizeof text, "%zu host%s", n, n == 1 ? "" : "s");
 	w = canvas_cells(c, text) + 3 - gap;
-	for (size_t i = 0; i < FINDING_STATE_COUNT; i++) {
+	for (size_t i = 0; i < sizeof order / sizeof *order; i++) {
 		char count[24];
 
 		if (counts[order[i]])
@@ -39,7 +39,7 @@ static int draw_counts(struct app *a, int y, int least)
 		return c->w;
 	w = x;
 	x = canvas_text(c, x, y, c->w, AS_DIM, text) + 2 - gap;
-	for (size_t i = 0; i < FINDING_STATE_COUNT; i++) {
+	for (size_t i = 0; i < sizeof order / sizeof *order; i++) {
 		enum finding_state st = order[i];
 
 		if (!counts[st])

@@ -66,7 +66,7 @@ static void offer_values(struct completion *c, const char *kind)
 	struct reader *r;
 	struct err e;
 
-	for (enum finding_state i = 0; str_eq(kind, "STATE") && i < FINDING_STATE_COUNT; i++)
+	for (enum finding_state i = 0; str_eq(kind, "STATE") && i < FINDING_SUGGESTION; i++)
 		offer(c, finding_state_name(i), NULL);
 	if (cmd_place(&c->line, &e) || reader_open(&r, c->line.paths.state, &e))
 		return;

@@ -86,6 +86,13 @@ void out_note(const char *fmt, ...)
 	va_end(ap);
 }
 
+void out_suggestions(size_t n)
+{
+	if (n)
+		out_printf("%zu suggestion%s for hardening: `opsdeck get suggestions`\n", n,
+			n == 1 ? "" : "s");
+}
+
 /* ---- colour ---- */
 
 /* The parameters of SGR (ECMA-48, 8.3.117). */
@@ -98,6 +105,7 @@ static const enum colour state_colour[FINDING_STATE_COUNT] = {
 	[FINDING_CRIT] = RED,
 	[FINDING_UNKNOWN] = MAGENTA,
 	[FINDING_UNREACHABLE] = RED,
+	[FINDING_SUGGESTION] = BLUE,
 };
 
 bool out_is_styled(void)

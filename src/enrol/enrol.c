@@ -240,7 +240,7 @@ static struct doc *report_host(struct enrol_host *h, const struct snapshot *snap
 		if (str_eq(snap->findings[i].host, h->name))
 			count[snap->findings[i].state]++;
 	out_printf("%s: %s%s", h->name, h->error.code ? "failed: " : "enrolled", h->error.msg);
-	for (int i = 0; i < FINDING_STATE_COUNT; i++) {
+	for (int i = 0; i < FINDING_SUGGESTION; i++) {
 		const char *state = finding_state_name((enum finding_state)i);
 
 		doc_set_int(counts, state, count[i]);
@@ -274,6 +274,7 @@ static int report_hosts(struct doc **out, struct enrol *en, struct err *e)
 		doc_push(hosts, report_host(en->hosts[i], snap));
 		failed += en->hosts[i]->error.code != ERR_NONE;
 	}
+	out_suggestions(snap->suggestions);
 	snapshot_free(snap);
 	if (failed)
 		return err_set(e, ERR_FAIL,

@@ -76,11 +76,15 @@ static int read_waiver(const struct load *l, const struct doc *d, struct silence
 		load_text(l, d, what, &by, &s->who) || load_name(l, d, what, "check", true, &check))
 		return -1;
 	strs_take(&s->checks, check);
-	if (!finding_verdict_parse(doc_get_str(d, "state", ""), &s->state) ||
+	if (!finding_item_state_parse(doc_get_str(d, "state", ""), &s->state) ||
 		s->state == FINDING_OK)
 		return load_err(l, load_place(d, "state"),
-			"the waiver needs a state, the worst that it covers: unknown, drift, warn, "
+			"the waiver needs a state, the worst that it covers: suggestion, unknown, "
+			"drift, warn, "
 			"unreachable or crit");
+	if (s->state == FINDING_SUGGESTION && !s->items.n)
+		return load_err(
+			l, load_place(d, "state"), "a waiver of suggestions must name its items");
 	snprintf(midnight, sizeof midnight, "%.10sT00:00:00Z", until);
 	if (!time_parse(strlen(until) == DATE_LEN ? midnight : until, &s->until_ms))
 		return load_err(l, load_place(d, "until"),

@@ -7,13 +7,16 @@
 #include <string.h>
 
 #include "base/clock.h"
+#include "base/mem.h"
 #include "base/provenance.h"
+#include "base/strs.h"
 #include "codec/doc.h"
 #include "mcp/call.h"
 #include "mcp/report.h"
 #include "model/outage.h"
 
-#define ALIKE_SHOWN 3 /* findings of one check and state, in a list of the whole fleet */
+#define HOSTS_TEXT_MAX 200 /* bytes for the hosts that share a suggestion */
+#define ALIKE_SHOWN 3	   /* findings of one check and state, in a list of the whole fleet */
 
 static int sweep_if_asked(struct call *c, struct err *e)
 {
@@ -64,6 +67,39 @@ static void add_alike(struct call *c, const struct finding **f, size_t n)
 			n - shown, f[0]->check);
 }
 
+/* Hosts with the same suggestion share a line. */
+static void add_suggestions(struct call *c, const char *host, const char *check)
+{
+	CLEANUP(strmap_finish) struct strmap hosts = {0};
+	const struct snapshot *s = c->snapshot;
+
+	for (const struct finding *f = s->findings; f && f < s->findings + s->finding_count; f++) {
+		if ((host && !str_eq(host, f->host)) || (check && !str_eq(check, f->check)))
+			continue;
+		for (size_t i = 0; i < f->item_count; i++) {
+			const struct finding_item *item = &f->items[i];
+			CLEANUP_FREE char *key = NULL, *names = NULL;
+			const char *before;
+
+			if (item->state != FINDING_SUGGESTION)
+				continue;
+			key = xasprintf("%s %s: %s", f->check, item->name, item->text);
+			before = strmap_get(&hosts, key);
+			names = xasprintf("%.*s%s%s", HOSTS_TEXT_MAX, before ? before : "",
+				before ? "," : "",
+				before && strlen(before) > HOSTS_TEXT_MAX ? "..." : f->host);
+			strmap_set(&hosts, key, names);
+		}
+	}
+	for (size_t i = 0; i < hosts.keys.n; i++) {
+		const char *key = hosts.keys.v[i];
+		int name = (int)strcspn(key, " ");
+
+		provenance_data(&c->out, key + name + 1, "suggestion %s %.*s", hosts.values.v[i],
+			name, key);
+	}
+}
+
 static int run_findings(struct call *c, struct err *e)
 {
 	const char *host = call_text(c, "host"), *check = call_text(c, "check");
@@ -95,12 +131,14 @@ static int run_findings(struct call *c, struct err *e)
 		add_alike(c, list + i, end - i);
 	}
 	free(list);
+	add_suggestions(c, host, check);
 	return 0;
 }
 
 const struct agent_tool tool_findings = {
 	.name = "findings",
-	.help = "List the findings that are not ok, worst first: state, host, check and summary.",
+	.help = "List the findings that are not ok, worst first, and then suggestions for "
+		"hardening.",
 	.args =
 		{
 			{.name = "host"},

@@ -130,14 +130,20 @@ void snapshot_sum_host(const struct snapshot *s, struct snap_host *h)
 
 	h->reason_ms = reason ? reason->since_ms : h->since_ms;
 	h->oldest_ms = 0;
-	for (size_t i = 0; i < h->finding_count; i++)
-		h->oldest_ms = earlier(h->oldest_ms, s->findings[h->first_finding + i].at_ms);
+	h->suggestions = 0;
+	for (size_t i = 0; i < h->finding_count; i++) {
+		const struct finding *f = &s->findings[h->first_finding + i];
+
+		h->oldest_ms = earlier(h->oldest_ms, f->at_ms);
+		h->suggestions += finding_suggestions(f);
+	}
 }
 
 void snapshot_sum(struct snapshot *s)
 {
 	memset(s->states, 0, sizeof s->states);
 	s->oldest_ms = 0;
+	s->suggestions = 0;
 	for (size_t i = 0; i < s->host_count; i++) {
 		struct snap_host *h = &s->hosts[i];
 		const struct finding *f =
@@ -146,6 +152,7 @@ void snapshot_sum(struct snapshot *s)
 		h->down = f && f->condition == CONDITION_DOWN ? f : NULL;
 		s->states[h->checked ? h->state : FINDING_UNKNOWN]++;
 		s->oldest_ms = earlier(s->oldest_ms, h->oldest_ms);
+		s->suggestions += h->suggestions;
 	}
 }
 

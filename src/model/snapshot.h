@@ -34,6 +34,7 @@ struct snap_host {
 	/* From its findings, by snapshot_sum_host: */
 	int64_t reason_ms; /* start of snapshot_reason, or else since_ms */
 	int64_t oldest_ms; /* the oldest sample; 0 = none */
+	size_t suggestions;
 };
 
 struct snap_check { /* of the accepted catalogue */
@@ -104,6 +105,7 @@ struct snapshot {
 	size_t hosts_pending; /* the findings of this many hosts, the last ones, are not read yet */
 	size_t states[FINDING_STATE_COUNT]; /* number of hosts in each */
 	int64_t oldest_ms;		    /* the oldest sample; 0 = none */
+	size_t suggestions;		    /* of all hosts */
 	struct finding *findings;	    /* by host, then check name */
 	size_t finding_count, finding_cap;
 	const struct snap_check **check_of; /* for each finding; NULL if its check is unknown */

@@ -71,7 +71,7 @@ static void update_host(struct snapshot *s, struct snap_host *h, int64_t now_ms)
 		if (h->state != FINDING_UNREACHABLE)
 			worsen(&h->state, f->state);
 	}
-	if (h->state != before)
+	if (h->state != before || h->suggestions)
 		snapshot_sum_host(s, h);
 }
 

@@ -14,6 +14,11 @@
 
 /* ---- columns ---- */
 
+static char check_name[] = "check", check_help[] = "the check that suggests it",
+	    suggestions[] = TABLE_SUGGESTIONS;
+static const struct column check_column = {
+	.view = suggestions, .name = check_name, .help = check_help};
+
 static bool has_column(const struct snap_check *c, const char *view, const char *name)
 {
 	for (size_t i = 0; c && i < c->columns.n; i++)
@@ -96,6 +101,8 @@ static enum share *find_columns(struct table *t)
 		if (str_eq(s->checks[i].view, t->view))
 			shares[i] = SHARE_ROWS;
 	}
+	if (str_eq(t->view, TABLE_SUGGESTIONS))
+		add_column(t, &check_column);
 	t->by_host = (of_hosts && !of_items) || str_eq(t->view, TABLE_FLEET);
 	return shares;
 }
@@ -167,6 +174,34 @@ static void add_items(struct parts *all, struct table_part p, bool listed)
 	}
 }
 
+static void add_suggestions(struct parts *all, struct table_part p)
+{
+	for (size_t i = 0; i < p.finding->item_count; i++) {
+		p.item = &p.finding->items[i];
+		if (p.item->state == FINDING_SUGGESTION)
+			add_part(all, p);
+	}
+}
+
+/* Equal suggestions stand together, in the order of the fleet. */
+static int by_suggestion(const void *a, const void *b)
+{
+	const struct table_part *x = a, *y = b;
+	int c = strcmp(x->finding->check, y->finding->check);
+
+	if (!c)
+		c = strcmp(x->item->name, y->item->name);
+	return c ? c : (x->index > y->index) - (x->index < y->index);
+}
+
+static void sort_suggestions(struct parts *all)
+{
+	if (all->n)
+		qsort(all->v, all->n, sizeof *all->v, by_suggestion);
+	for (size_t i = 0; i < all->n; i++)
+		all->v[i].index = i;
+}
+
 static int compare_ids(const struct table_part *a, const struct table_part *b)
 {
 	if (a->id.len != b->id.len)
@@ -204,7 +239,8 @@ static void add_row(struct table *t, struct table_part *p, size_t n, const char 
 	bool wanted = !host;
 
 	for (struct table_part *at = p; at < p + n; at++) {
-		if (!t->by_host && !str_eq(at->check->view, t->view))
+		if (!t->by_host && !str_eq(at->check->view, t->view) &&
+			!str_eq(t->view, TABLE_SUGGESTIONS))
 			continue;
 		wanted = wanted || str_eq(at->finding->host, host);
 		if (!at->stale)
@@ -262,6 +298,10 @@ void table_build(struct table *t, const struct snapshot *s, const char *view, co
 			s->check_of[i] ? shares[s->check_of[i] - s->checks] : SHARE_NOTHING;
 		struct table_part p;
 
+		if (s->check_of[i] && str_eq(view, TABLE_SUGGESTIONS)) {
+			add_suggestions(&all, part_of(s, i, now_ms));
+			continue;
+		}
 		if (share == SHARE_NOTHING)
 			continue;
 		p = part_of(s, i, now_ms);
@@ -275,6 +315,8 @@ void table_build(struct table *t, const struct snapshot *s, const char *view, co
 		}
 		add_items(&all, p, share == SHARE_ROWS);
 	}
+	if (str_eq(view, TABLE_SUGGESTIONS))
+		sort_suggestions(&all);
 	t->parts = all.v;
 	make_rows(t, all.n, host);
 }
@@ -298,6 +340,11 @@ struct table_part table_value(struct value *out, const struct table_part *row,
 	struct value v;
 
 	*out = (struct value){.number = NAN};
+	if (c == &check_column && row) {
+		out->text = row->finding->check;
+		out->len = strlen(out->text);
+		return *row;
+	}
 	for (const struct table_part *p = row; p && p->item; p = p->more ? p + 1 : NULL)
 		if (values_get(p->item->values, c->name, &v) &&
 			has_column(p->check, c->view, c->name)) {

@@ -11,8 +11,9 @@
 #include "model/finding/values.h"
 #include "model/snapshot.h"
 
-#define TABLE_FLEET "fleet" /* always has a row for each host */
-#define TABLE_DAYS 14	    /* shown in a column of days */
+#define TABLE_FLEET "fleet"		/* always has a row for each host */
+#define TABLE_SUGGESTIONS "suggestions" /* the items of all checks that have this state */
+#define TABLE_DAYS 14			/* shown in a column of days */
 
 /* A finding, or one of its items, as a part of a row. */
 struct table_part {

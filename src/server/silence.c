@@ -94,7 +94,8 @@ static struct silence *add_silence(struct asked *a, const char *check)
 	return s;
 }
 
-static int check_target(const struct finding *f, const char *seen, struct err *e)
+static int check_target(
+	const struct asked *a, const struct finding *f, const char *seen, struct err *e)
 {
 	CLEANUP_FREE char *now = silence_target(f);
 	bool changed = seen && !str_eq(seen, now);
@@ -102,6 +103,8 @@ static int check_target(const struct finding *f, const char *seen, struct err *e
 	if (changed)
 		return err_set(e, ERR_CONFLICT, "%s on %s has changed: look at it again", f->check,
 			f->host);
+	if (a->kind == SILENCE_WAIVER && finding_suggestions(f))
+		return 0;
 	if (f->state == FINDING_OK || f->condition == CONDITION_NOT_CHECKED)
 		return err_set(e, ERR_CONFLICT, "%s on %s reports no problem", f->check, f->host);
 	return 0;
@@ -124,7 +127,7 @@ static int each_finding(struct asked *a, finding_fn *fn, struct err *e)
 		if (words.n < 2)
 			return err_set(e, ERR_INPUT, "name a finding by its host and check");
 		if (reader_finding(a->core->reader, words.v[0], words.v[1], &f, e) ||
-			check_target(&f, words.n > 2 ? target : NULL, e) || fn(a, &f, e))
+			check_target(a, &f, words.n > 2 ? target : NULL, e) || fn(a, &f, e))
 			return -1;
 	}
 	return 0;
@@ -259,19 +262,33 @@ static struct silence *waiver_for(
 	return s;
 }
 
+/* The causes that can be waived. Suggestions count if one is named, or if there is no problem.
+ * Heap. */
+static char *waivable(const struct finding *f, const char *item)
+{
+	struct buf causes = {0};
+
+	buf_adds(&causes, f->causes ? f->causes : "");
+	for (size_t i = 0; (item || f->state == FINDING_OK) && i < f->item_count; i++)
+		if (f->items[i].state == FINDING_SUGGESTION)
+			cause_add(&causes, FINDING_SUGGESTION, CAUSE_ITEM, f->items[i].name);
+	return buf_take(&causes);
+}
+
 /* Write one entry for each state, so that no item can get worse unnoticed. */
 static int add_waivers(struct asked *a, const struct finding *f, struct err *e)
 {
 	const char *tag = doc_get_str(a->r->args, "tag", NULL);
 	const char *item = doc_get_str(a->r->args, "item", NULL);
+	CLEANUP_FREE char *causes = waivable(f, item);
 	bool found = false;
 
-	for (enum finding_state state = 0; state < FINDING_WAIVED; state++) {
+	for (enum finding_state state = 0; state < FINDING_STATE_COUNT; state++) {
 		CLEANUP(strs_finish) struct strs items = {0};
 		struct silence *s;
 		struct cause c;
 
-		for (const char *at = f->causes; cause_next(&at, &c);)
+		for (const char *at = causes; cause_next(&at, &c);)
 			if (c.state == state && (!item || str_eq(item, c.name)))
 				strs_add(&items, c.name);
 		if (!items.n)

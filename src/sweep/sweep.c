@@ -246,7 +246,7 @@ static struct doc *count_findings(const struct sweep *s, struct err *e)
 		}
 	}
 	snapshot_free(snap);
-	for (int i = 0; i < FINDING_STATE_COUNT; i++)
+	for (int i = 0; i < FINDING_SUGGESTION; i++)
 		doc_set_int(d, finding_state_name((enum finding_state)i), (int64_t)count[i]);
 	return d;
 }

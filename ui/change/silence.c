@@ -283,7 +283,9 @@ static void add_row(struct selection *s, const struct subject *about, const stru
 	const char *name = item ? item->name : NULL;
 	size_t before = s->targets.n;
 
-	if (!item || finding_state_stands(item->state))
+	if (item && item->state == FINDING_SUGGESTION)
+		strs_take(&s->targets, silence_target(row->ref.finding));
+	else if (!item || finding_state_stands(item->state))
 		add_subject(s, about);
 	if (s->targets.n == before)
 		return;

@@ -83,6 +83,9 @@ static void describe_healthy(struct row *r, const struct snap_host *h, const str
 		r->status = xasprintf("%s: %s", h->name, unseen->summary);
 	else if (h->state != FINDING_OK)
 		r->status = xasprintf("%s: not all checks have run yet", h->name);
+	else if (h->suggestions)
+		r->status = xasprintf("%s: all %zu checks are ok, with %zu suggestion%s", h->name,
+			h->finding_count, h->suggestions, h->suggestions == 1 ? "" : "s");
 	else
 		r->status = xasprintf("%s: all %zu checks are ok", h->name, h->finding_count);
 }
@@ -232,7 +235,11 @@ static void host_summary(
 	const struct rows_source *source, const struct rows_input *in, char *out, size_t size)
 {
 	(void)source;
-	snprintf(out, size, "%zu", in->snap->host_count);
+	if (in->snap->suggestions)
+		snprintf(out, size, "%zu  :suggestions %zu", in->snap->host_count,
+			in->snap->suggestions);
+	else
+		snprintf(out, size, "%zu", in->snap->host_count);
 }
 
 const struct rows_source rows_fleet = {

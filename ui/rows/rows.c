@@ -50,7 +50,7 @@ struct row *rows_refer(struct list *l, const struct finding *f, const struct fin
 		l, (struct row_ref){.finding = f, .item = item, .describe = describe}, name_cells);
 
 	r->state = item ? item->state : f->state;
-	r->age_ms = r->state == FINDING_OK ? 0 : f->since_ms;
+	r->age_ms = r->state == FINDING_OK || r->state == FINDING_SUGGESTION ? 0 : f->since_ms;
 	return r;
 }
 

@@ -22,6 +22,12 @@ const struct rows_source *const rows_sources[] = {&rows_fleet, &rows_drift, &row
 	TABLE("updates", "upgrades", "Updates", "pending upgrades, and hosts that need a reboot"),
 	TABLE("sudo", "boundary", "Sudo",
 		"what sudo permits on each host, and what it has refused"),
+	&(const struct rows_source){.name = TABLE_SUGGESTIONS,
+		.aliases = "hardening",
+		.title = "Suggestions",
+		.help = "what could be made safer; none of it raises an alarm",
+		.empty = "no check has a suggestion",
+		.rows = rows_of_table},
 	&rows_findings, &rows_checks, &rows_runbooks, &rows_notes, &rows_references, &rows_timeline,
 	&rows_audit, &rows_enrol, &rows_auto, &rows_silences, NULL};
 

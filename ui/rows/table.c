@@ -26,7 +26,7 @@ static void summarize(struct list *l, const struct rows_source *source)
 	for (size_t i = 0; i < l->row_count; i++)
 		counts[l->rows[i].state]++;
 	wrong = l->row_count - counts[FINDING_OK] - counts[FINDING_WAIVED] -
-		counts[FINDING_UNKNOWN];
+		counts[FINDING_UNKNOWN] - counts[FINDING_SUGGESTION];
 	if (l->wide)
 		snprintf(total, sizeof total, " of %zu", l->row_count);
 	if (wrong)

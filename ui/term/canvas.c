@@ -12,7 +12,7 @@
 
 /* ASCII forms of the signs that we draw ourselves: each sign is followed by its own. */
 static const char plain_forms[] = "─-━=│|┃|┏+┓+┗+┛+╭+╮+╯+╰+├|┤|┼+●.≠~▲!✖X⊘#…~·.›>−-⏎^▏|▕|▁_☑x☐o•*"
-				  "→>←<↑^↓v–-—-█#░.↳>✓+▸>▀-○o▄_’'‘'“\"”\"×x▂_▃.▅-▆=▇#"
+				  "→>←<↑^↓v–-—-█#░.↳>✓+▸>▀-○o◇+▄_’'‘'“\"”\"×x▂_▃.▅-▆=▇#"
 				  "■#▌#◆*╌-┬+";
 
 /* How the next character of a text is drawn: as itself, or spelt out. */

@@ -108,6 +108,7 @@ enum role_id state_role(enum finding_state s)
 		[FINDING_UNKNOWN] = AS_UNKNOWN,
 		[FINDING_UNREACHABLE] = AS_UNREACHABLE,
 		[FINDING_WAIVED] = AS_DIM,
+		[FINDING_SUGGESTION] = AS_TEXT,
 	};
 
 	return roles[s];

@@ -46,7 +46,7 @@ static void add_estate(struct buf *out, const struct snapshot *s)
 	add_family(out, "estate_state", "1 for the current state of the whole estate.");
 	buf_addf(out, "opsdeck_estate_state{state=\"%s\"} 1\n", finding_state_name(s->state));
 	add_family(out, "hosts", "Hosts by their worst finding.");
-	for (enum finding_state i = 0; i < FINDING_STATE_COUNT; i++)
+	for (enum finding_state i = 0; i < FINDING_SUGGESTION; i++)
 		buf_addf(out, "opsdeck_hosts{state=\"%s\"} %zu\n", finding_state_name(i),
 			s->states[i]);
 	for (size_t i = 0; i < s->proposal_count; i++)

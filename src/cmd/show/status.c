@@ -32,6 +32,7 @@ static void count(const struct snapshot *s, size_t n[FINDING_STATE_COUNT], size_
 		else
 			n[s->findings[i].state]++;
 	}
+	n[FINDING_SUGGESTION] = s->suggestions;
 }
 
 static size_t waiting(const struct snapshot *s)
@@ -153,7 +154,7 @@ static void print_counts(const struct snapshot *s)
 	char age[16];
 
 	count(s, n, &not_checked);
-	for (int i = 0; i < FINDING_STATE_COUNT; i++)
+	for (int i = 0; i < FINDING_SUGGESTION; i++)
 		if (n[i])
 			out_printf("%zu %s  ", n[i], finding_state_name((enum finding_state)i));
 	if (s->silences[SILENCE_ACK])
@@ -176,7 +177,8 @@ static int run_status(struct cmd *c, struct err *e)
 		.problems = whole && !cmd_option(c, &opt_all)};
 	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
 
-	if (only && !finding_state_parse(only, &filter.state))
+	if (only &&
+		(!finding_state_parse(only, &filter.state) || filter.state == FINDING_SUGGESTION))
 		return err_set(e, ERR_INPUT,
 			"--only wants ok, drift, warn, crit, unknown, unreachable or waived, not "
 			"%s",
@@ -195,6 +197,8 @@ static int run_status(struct cmd *c, struct err *e)
 		print_counts(s);
 	}
 	findings_print(s, &filter);
+	if (whole)
+		out_suggestions(s->suggestions);
 	if (!whole && s->server_error)
 		out_note("%s", s->server_error);
 	if (whole && snapshot_silent_since(s, clock_wall(clock_system())))

@@ -120,20 +120,34 @@ static char *take_values(const struct doc *check, const struct doc *map)
 	return values.len ? buf_take(&values) : NULL;
 }
 
-static void take_items(struct verdict_list *l, struct finding *out, const struct doc *check,
+/* A weakness that was there when the reference was adopted is only a suggestion. */
+static enum finding_state item_state(const struct doc *item, enum line_standing standing)
+{
+	enum finding_state state;
+
+	if (!finding_item_state_parse(doc_get_str(item, "state", "unknown"), &state))
+		return FINDING_UNKNOWN;
+	return standing == LINE_KNOWN && state == FINDING_WARN ? FINDING_SUGGESTION : state;
+}
+
+static void take_items(struct verdict_list *l, struct finding *out, const struct compare_input *in,
 	const struct doc *items)
 {
-	for (size_t i = 0; i < doc_len(items) && out->item_count < ITEMS_MAX; i++) {
+	for (size_t i = 0; i < doc_len(items) && i < ITEMS_MAX; i++) {
 		const struct doc *at = doc_at(items, i);
-		struct finding_item *item = ARR_ADD(out->items, out->item_count, out->item_cap);
+		const char *line = doc_get_str(at, "line", NULL);
+		enum line_standing standing = line ? compare_lines_standing(in, line) : LINE_NEW;
+		struct finding_item *item;
 		CLEANUP_FREE char *id = NULL;
 
+		if (standing == LINE_EXCEPTED)
+			continue;
+		item = ARR_ADD(out->items, out->item_count, out->item_cap);
 		item->name = compare_one_line(doc_get_str(at, "name", "?"));
 		item->text = compare_one_line(doc_get_str(at, "text", ""));
-		item->values = doc_get(check, "columns") ? take_values(check, at) : NULL;
-		if (!finding_verdict_parse(doc_get_str(at, "state", "unknown"), &item->state))
-			item->state = FINDING_UNKNOWN;
-		if (item->state == FINDING_OK)
+		item->values = doc_get(in->check, "columns") ? take_values(in->check, at) : NULL;
+		item->state = item_state(at, standing);
+		if (!finding_state_stands(item->state))
 			continue;
 		id = xasprintf("item:%s", item->name);
 		verdict_add(l, item->state, id, "%s%s%s", item->name, *item->text ? ": " : "",
@@ -203,7 +217,7 @@ static void take_result(struct verdict_list *l, struct finding *out, const struc
 	judge_rules(l, in->check, result);
 	if (doc_get(in->check, "items") && doc_kind(doc_get(result, "items")) != DOC_LIST)
 		verdict_add(l, FINDING_UNKNOWN, "items", "the check's items are not a list");
-	take_items(l, out, in->check, doc_get(result, "items"));
+	take_items(l, out, in, doc_get(result, "items"));
 	out->values = take_values(in->check, doc_get(result, "values"));
 	take_metrics(out, doc_get(result, "metrics"));
 	if (doc_kind(until) == DOC_INT || doc_kind(until) == DOC_REAL)

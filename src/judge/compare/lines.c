@@ -285,6 +285,21 @@ struct doc *compare_lines_entries(const struct compare_input *in)
 	return list;
 }
 
+enum line_standing compare_lines_standing(const struct compare_input *in, const char *line)
+{
+	const struct compare_file *file = compare_ref(in, in->name);
+	CLEANUP(ref_lines_finish) struct ref_lines ref = {0};
+	CLEANUP_FREE char *text = normalise(in->redact, line, strlen(line));
+	enum line_standing standing = file ? LINE_NEW : LINE_KNOWN;
+
+	if (file)
+		read_ref(&ref, in->redact, file);
+	for (size_t i = 0; i < ref.n && standing != LINE_EXCEPTED; i++)
+		if (str_eq(ref.v[i].text, text))
+			standing = ref.v[i].reason ? LINE_EXCEPTED : LINE_KNOWN;
+	return matches_exception(&ref, text) ? LINE_EXCEPTED : standing;
+}
+
 /* ---- adopt ---- */
 
 static void add_escaped(struct buf *out, const char *s)

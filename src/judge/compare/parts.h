@@ -66,6 +66,12 @@ void compare_lines(struct verdict_list *l, const struct compare_input *in, const
 /* Return the reference's entries for the jq program: [{entry, except, reason}]; NULL if there is no
  * reference. Caller frees. */
 struct doc *compare_lines_entries(const struct compare_input *in);
+enum line_standing {
+	LINE_NEW,
+	LINE_KNOWN,    /* the reference has it, or there is no reference yet */
+	LINE_EXCEPTED, /* the reference gives a reason for it */
+};
+enum line_standing compare_lines_standing(const struct compare_input *in, const char *line);
 /* Append the new reference. Fails if `live` is not a list of strings. */
 int compare_lines_adopt(struct buf *out, const struct compare_input *in, const struct doc *live,
 	struct err *e) WARN_UNUSED;

@@ -213,13 +213,21 @@ static void sort_by_rank(struct verdict_list *l)
 		}
 }
 
+static void conclude_ok(struct finding *out)
+{
+	CLEANUP_FREE char *text = out->summary ? out->summary : xstrdup("ok");
+	size_t n = finding_suggestions(out);
+
+	out->summary =
+		n ? xasprintf("%s; %zu suggestion%s", text, n, n == 1 ? "" : "s") : xstrdup(text);
+}
+
 void verdict_conclude(struct finding *out, struct verdict_list *l, const char *check)
 {
 	out->state = FINDING_OK;
 	out->condition = l->condition;
 	if (!l->n) {
-		if (!out->summary)
-			out->summary = xstrdup("ok");
+		conclude_ok(out);
 		return;
 	}
 	sort_by_rank(l);

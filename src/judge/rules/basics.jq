@@ -51,6 +51,7 @@ def worst: if any(.[]; . == "crit") then "crit" elif any(.[]; . == "warn") then 
 def by_name(figure): map({key: .name, value: (try figure catch null)}) | from_entries;
 # State and text of an item: {name} + warn("degraded").
 def ok($text): {state: "ok", text: $text};
+def suggestion($text): {state: "suggestion", text: $text};
 def warn($text): {state: "warn", text: $text};
 def crit($text): {state: "crit", text: $text};
 def unknown($text): {state: "unknown", text: $text};

@@ -268,7 +268,8 @@ static void get_rows(struct finding *f, struct packet_in *in)
 	f->items = xcalloc(f->item_count + 1, sizeof *f->items);
 	for (size_t i = 0; i < f->item_count; i++) {
 		f->items[i].name = take_text(in);
-		f->items[i].state = (enum finding_state)packet_get_enum(in, FINDING_WAIVED);
+		f->items[i].state = (enum finding_state)packet_get_enum(in, FINDING_STATE_COUNT);
+		in->bad |= f->items[i].state == FINDING_WAIVED;
 		f->items[i].text = take_text(in);
 		f->items[i].values = take_str(in);
 	}

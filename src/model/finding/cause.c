@@ -46,7 +46,7 @@ bool cause_next(const char **at, struct cause *out)
 	char state[16];
 
 	return *at && take_field(at, ' ', state, sizeof state) &&
-	       finding_verdict_parse(state, &out->state) &&
+	       finding_item_state_parse(state, &out->state) &&
 	       take_field(at, ' ', out->mark, sizeof out->mark) &&
 	       take_field(at, '\n', out->name, sizeof out->name);
 }

@@ -16,17 +16,19 @@ static const char *const states[FINDING_STATE_COUNT] = {
 	[FINDING_UNKNOWN] = "unknown",
 	[FINDING_UNREACHABLE] = "unreachable",
 	[FINDING_WAIVED] = "waived",
+	[FINDING_SUGGESTION] = "suggestion",
 };
 NAMES_DEFINE(finding_state, states)
 
 static const int ranks[FINDING_STATE_COUNT] = {
 	[FINDING_OK] = 0,
-	[FINDING_WAIVED] = 1,
-	[FINDING_UNKNOWN] = 2,
-	[FINDING_DRIFT] = 3,
-	[FINDING_WARN] = 4,
-	[FINDING_UNREACHABLE] = 5,
-	[FINDING_CRIT] = 6,
+	[FINDING_SUGGESTION] = 1,
+	[FINDING_WAIVED] = 2,
+	[FINDING_UNKNOWN] = 3,
+	[FINDING_DRIFT] = 4,
+	[FINDING_WARN] = 5,
+	[FINDING_UNREACHABLE] = 6,
+	[FINDING_CRIT] = 7,
 };
 
 static const char *const signs[2][FINDING_STATE_COUNT] = {
@@ -38,6 +40,7 @@ static const char *const signs[2][FINDING_STATE_COUNT] = {
 		[FINDING_UNKNOWN] = "?",
 		[FINDING_UNREACHABLE] = "⊘",
 		[FINDING_WAIVED] = "○",
+		[FINDING_SUGGESTION] = "◇",
 	},
 	{
 		[FINDING_OK] = ".",
@@ -47,6 +50,7 @@ static const char *const signs[2][FINDING_STATE_COUNT] = {
 		[FINDING_UNKNOWN] = "?",
 		[FINDING_UNREACHABLE] = "#",
 		[FINDING_WAIVED] = "o",
+		[FINDING_SUGGESTION] = "+",
 	},
 };
 
@@ -93,14 +97,19 @@ void findings_free(struct finding *f, size_t n)
 	free(f);
 }
 
-bool finding_verdict_parse(const char *s, enum finding_state *out)
+bool finding_item_state_parse(const char *s, enum finding_state *out)
 {
 	return !str_eq(s, states[FINDING_WAIVED]) && finding_state_parse(s, out);
 }
 
+bool finding_verdict_parse(const char *s, enum finding_state *out)
+{
+	return !str_eq(s, states[FINDING_SUGGESTION]) && finding_item_state_parse(s, out);
+}
+
 bool finding_state_stands(enum finding_state s)
 {
-	return s != FINDING_OK && s != FINDING_WAIVED;
+	return s != FINDING_OK && s != FINDING_WAIVED && s != FINDING_SUGGESTION;
 }
 
 bool finding_is_silenced(const struct finding *f)
@@ -121,6 +130,15 @@ int finding_state_rank(enum finding_state s)
 const char *finding_state_sign(enum finding_state s, bool ascii)
 {
 	return signs[ascii][s];
+}
+
+size_t finding_suggestions(const struct finding *f)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < f->item_count; i++)
+		n += f->items[i].state == FINDING_SUGGESTION;
+	return n;
 }
 
 bool finding_is_stale(const struct finding *f, int64_t now_ms)

@@ -19,7 +19,8 @@ enum finding_state {
 	FINDING_CRIT,
 	FINDING_UNKNOWN,
 	FINDING_UNREACHABLE,
-	FINDING_WAIVED, /* set by the store only: a check gives one of the states above */
+	FINDING_WAIVED,	    /* set by the store only: a check gives one of the states above */
+	FINDING_SUGGESTION, /* of items only: it could be safer, but its finding is ok */
 	FINDING_STATE_COUNT
 };
 
@@ -85,18 +86,22 @@ void findings_free(struct finding *f, size_t n);
 
 const char *finding_state_name(enum finding_state s);
 bool finding_state_parse(const char *s, enum finding_state *out);
-/* The same for what a check or host says: "waived" is refused. */
+/* The same for what a check says of an item: "waived" is refused. */
+bool finding_item_state_parse(const char *s, enum finding_state *out);
+/* The same for what a check or host says of a finding: "suggestion" is refused too. */
 bool finding_verdict_parse(const char *s, enum finding_state *out);
 /* True for the name of such a state other than ok. */
 bool finding_names_problem(const char *s);
-/* True if the state is neither ok nor waived. */
+/* True if the state is none of ok, waived and suggestion. */
 bool finding_state_stands(enum finding_state s);
-/* Higher is worse: ok < waived < unknown < drift < warn < unreachable < crit. */
+/* Higher is worse: ok < suggestion < waived < unknown < drift < warn < unreachable < crit. */
 int finding_state_rank(enum finding_state s);
 /* The symbol beside the state's name. */
 const char *finding_state_sign(enum finding_state s, bool ascii);
 const char *finding_condition_name(enum finding_condition c);
 bool finding_condition_parse(const char *s, enum finding_condition *out);
+/* The number of its items that are suggestions. */
+size_t finding_suggestions(const struct finding *f);
 /* True if the check missed three intervals. */
 bool finding_is_stale(const struct finding *f, int64_t now_ms);
 /* True if it is waived, acknowledged or in maintenance. */

@@ -118,6 +118,14 @@ static bool is_waived(const struct cause *c, const struct silence *waivers, size
 	return false;
 }
 
+void silence_waive_suggestions(struct buf *covered, const struct silence *waivers, size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		for (size_t k = 0; waivers[i].state == FINDING_SUGGESTION && k < waivers[i].items.n;
+			k++)
+			cause_add(covered, FINDING_SUGGESTION, CAUSE_ITEM, waivers[i].items.v[k]);
+}
+
 enum finding_state silence_waive(
 	struct buf *covered, const char *causes, const struct silence *waivers, size_t n)
 {

@@ -57,6 +57,8 @@ char *silence_target(const struct finding *f);
  * acknowledgement ends, or NULL if it stays. */
 const char *silence_ack_outgrown(const char *acknowledged, const char *causes);
 
+/* Append a cause for each suggestion that the waivers name. */
+void silence_waive_suggestions(struct buf *covered, const struct silence *waivers, size_t n);
 /* Return the worst state of the causes that none of the waivers covers, or FINDING_WAIVED. The
  * covered causes are appended to `covered`. */
 enum finding_state silence_waive(

@@ -18,6 +18,20 @@ enum held { CURRENT = 0, PENDING = 1 };
 
 /* ---- reading ---- */
 
+/* A suggestion was no problem, so it must not count as a waived one. */
+static void waive_item(struct finding_item *item)
+{
+	CLEANUP_FREE char *text = NULL;
+
+	if (item->state != FINDING_SUGGESTION) {
+		item->state = FINDING_WAIVED;
+		return;
+	}
+	text = item->text;
+	item->text = xasprintf("waived: %s", text ? text : "");
+	item->state = FINDING_OK;
+}
+
 static void waive_items(struct finding *f, const char *covered)
 {
 	struct cause c;
@@ -25,7 +39,7 @@ static void waive_items(struct finding *f, const char *covered)
 	while (cause_next(&covered, &c))
 		for (size_t i = 0; i < f->item_count; i++)
 			if (f->items[i].state == c.state && str_eq(f->items[i].name, c.name))
-				f->items[i].state = FINDING_WAIVED;
+				waive_item(&f->items[i]);
 }
 
 static unsigned char count_rules(const char *causes)

@@ -51,7 +51,7 @@ static int list_waived(
 {
 	return read_strs(hosts, s->db,
 		"SELECT host FROM silenced JOIN finding USING(host, check_name)"
-		" WHERE silence=? AND kind='waiver' AND held=0 AND state<>'ok'",
+		" WHERE silence=? AND kind='waiver' AND held=0",
 		DB_ARGS(db_int(what->id)), e);
 }
 

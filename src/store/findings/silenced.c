@@ -122,7 +122,7 @@ int read_waived(struct db *d, struct finding *f, char **covered, struct err *e)
 	size_t n;
 
 	*covered = NULL;
-	if (f->state == FINDING_OK || f->condition == CONDITION_NOT_CHECKED)
+	if ((f->state == FINDING_OK && !f->item_count) || f->condition == CONDITION_NOT_CHECKED)
 		return 0;
 	if (read_list(&waivers, &n, d,
 		    "SELECT " TERMS ", NULL, NULL, NULL FROM silence WHERE id IN"
@@ -134,10 +134,11 @@ int read_waived(struct db *d, struct finding *f, char **covered, struct err *e)
 		return 0;
 	causes = causes_of(f);
 	left = silence_waive(&list, causes, waivers, n);
-	if (list.len > 0) {
+	if (list.len > 0)
 		f->state = left;
+	silence_waive_suggestions(&list, waivers, n);
+	if (list.len > 0)
 		*covered = buf_take(&list);
-	}
 	silences_free(waivers, n);
 	return 0;
 }

@@ -65,9 +65,12 @@ static void check_pane(struct place *p, const struct rows_source *source,
 	struct list l = {0};
 	CLEANUP_FREE char *summary = localize_times(f->summary, in->now_ms);
 	bool explained = false;
+	enum finding_state worst;
 
 	rows_fill(&l, source, in);
-	HOLDS(p, l.row_count && l.rows[0].state == in->snap->state);
+	HOLDS(p, l.row_count);
+	worst = l.rows[0].state == FINDING_SUGGESTION ? FINDING_OK : l.rows[0].state;
+	HOLDS(p, worst == in->snap->state);
 	HOLDS(p, str_eq(l.summary, source->good) == (in->snap->state == FINDING_OK));
 	for (size_t i = 0; i < l.row_count; i++)
 		explained |= str_eq(list_at(&l, i)->text, summary) ||

@@ -1,0 +1,89 @@
+#!/bin/sh
+# A weakness that a host has from the start is a suggestion; one that is new, or comes back, is a warning.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+
+suggestions() { "$opsdeck" get suggestions | tr -s ' '; }
+doors() { "$opsdeck" status "$1" doors | tr -s ' '; }
+# open HOST DOOR...
+open()
+{
+	host=$1
+	shift
+	printf '%s\n' "$@" >"$tmp/$host/doors.list.out"
+	sweep
+}
+
+git init -q -b main "$tmp/ops"
+cd "$tmp/ops"
+mkdir -p checks/doors "$tmp/a" "$tmp/b"
+cp -r "$src/checks/reachable" checks
+cat >checks/doors/check.yml <<'END'
+title: Doors
+about: Which doors are open.
+applies: everywhere
+commands:
+  list: {argv: [/bin/cat, /run/doors], read: {kind: lines, empty: true}}
+facts: .list.value
+items: 'map({name: ., line: .} + if . == "vault" then crit("lock it") else warn("close it") end)'
+ok: '"as in the reference"'
+baseline: {kind: lines, from: .}
+END
+cat >fleet.yml <<END
+estate: house
+sweep: {every: 1d}
+hosts:
+  a: {transport: replay, replay: $tmp/a}
+  b: {transport: replay, replay: $tmp/b}
+END
+git add -A && git commit -qm "an estate"
+echo front >"$tmp/b/doors.list.out"
+
+step="the first day has no warnings"
+open a front garden
+lacks "$("$opsdeck" status)" warn
+adopt >/dev/null
+sweep
+has "$(doors a)" "as in the reference; 2 suggestions"
+has "$(suggestions)" "suggestion a | garden doors close it"
+has "$("$opsdeck" status)" "3 suggestions for hardening"
+has "$("$opsdeck" status --json)" '"state": "ok"'
+has "$("$opsdeck" briefing)" "Nothing needs your attention"
+"$opsdeck" sweep --fail-on unknown >/dev/null || fail "a suggestion counts as a problem"
+
+step="the agent sees each one once"
+said=$("$src/tests/tools/mcp-call" findings '{}' "$opsdeck" agent mcp)
+has "$said" "suggestion a,b doors | front: close it"
+said=$("$src/tests/tools/mcp-call" findings '{"host": "b"}' "$opsdeck" agent mcp)
+lacks "$said" garden
+
+step="a waiver takes it off the list, until it ends"
+"$opsdeck" silence waive a doors --item garden -m "it is summer" >/dev/null
+lacks "$(suggestions)" garden
+has "$("$opsdeck" status)" "2 suggestions for hardening"
+has "$("$opsdeck" status --json)" '"state": "ok"'
+"$opsdeck" silence waive b doors -m "we have guests" >/dev/null
+lacks "$(suggestions)" "suggestion b"
+"$opsdeck" silence end "$("$opsdeck" silence list | awk '/guests/ { print $1 }')" -m "they have left" >/dev/null
+has "$(suggestions)" "suggestion b | front"
+
+step="one that comes back is a warning"
+open a front
+adopt >/dev/null
+open a front garden
+has "$(doors a)" "garden: close it"
+has "$(doors a)" "doors warn" # in spite of the waiver
+lacks "$(suggestions)" garden
+
+step="a reason ends it"
+echo 'gar*  # except: for the cat' >>refs/a/doors
+commit_and_accept
+sweep
+has "$(doors a)" "as in the reference; 1 suggestion"
+
+step="adopting does not soften what is critical"
+open b front vault
+adopt b >/dev/null
+sweep
+has "$(doors b)" "doors crit"
