@@ -34,13 +34,12 @@ rules:
   - when: .exit == 1 and .files == []
     state: unknown
     say: '"cannot search \(.dir): \(.error)"'
-  - when: .exit == 0 and .files == []
-    state: unknown
-    say: '"no env files below \(.dir): check the param env_dir"'
 items: |
   [.files[] | "\(.mode) \(.owner):\(.group)" as $mode | {name: .path}
      + (if .others_can then crit("everybody can \(.others_can) it (\($mode)): run chmod 0600")
         elif .group_can then warn("its group can \(.group_can) it (\($mode))") else ok($mode) end)]
-ok: '"\(.files | length | count_text("env file"; "env files")), none of them open to others"'
+ok: >
+  if .files == [] then "no env files below \(.dir); the param env_dir names another folder"
+  else "\(.files | length | count_text("env file"; "env files")), none of them open to others" end
 metrics:
   - {name: files, unit: count, value: .files | length}

@@ -1,7 +1,8 @@
 title: Firewall
 about: >
   Whether a firewall filters incoming traffic: ufw, firewalld, or nftables or iptables rules that drop or reject it.
-  Also warns if only IPv4 or only IPv6 is filtered. The zones of firewalld are not checked.
+  Also warns if only IPv4 or only IPv6 is filtered. That there is no firewall is a suggestion if refs/HOST/firewall says
+  so, and a warning if there was one before. The zones of firewalld are not checked.
 system: Firewall
 list: 1
 applies: {tags: [linux]}
@@ -92,16 +93,24 @@ facts: |
            if .firewalld == "running" then "firewalld" else empty end,
            if .nftables then "nftables" else empty end, if .iptables then "iptables" else empty end]
 rules:
-  - when: (.off | not) and .by == []
-    state: warn
-    say: >
-      if .ufw == "active" then "no firewall: ufw is on, but allows incoming traffic by default"
-      elif .ufw then "no firewall: ufw is off" elif .firewalld then "no firewall: firewalld is \(.firewalld)"
-      else "no firewall: no rule drops or rejects incoming traffic" end
   - when: (.off | not) and .by != [] and .firewalld != "running" and .ipv6 == (.ipv4 | not)
     state: warn
     say: '"\(.by | last) filters only \(if .ipv4 then "IPv4, not IPv6" else "IPv6, not IPv4" end)"'
-ok: 'if .by == [] then "no firewall needed" else "incoming traffic is filtered by \(.by | join(" and "))" end'
+items: |
+  [select((.off | not) and .by == []) | {name: "no firewall", line: "no firewall"} + warn(
+    if .ufw == "active" then "ufw is on, but allows incoming traffic by default"
+    elif .ufw then "ufw is off" elif .firewalld then "firewalld is \(.firewalld)"
+    else "no rule drops or rejects incoming traffic" end)]
+ok: >
+  if .by != [] then "incoming traffic is filtered by \(.by | join(" and "))"
+  elif .off then "no firewall needed" else "incoming traffic is not filtered" end
 metrics:
   - {name: rules, unit: count, value: .rules}
+baseline:
+  kind: lines
+  from: '[select(.by == []) | "no firewall"]'
+  follows:
+    "* * *tables*": "-no firewall"
+    "* * *ufw*": "-no firewall"
+    "* * *firewall*": "-no firewall"
 detect: {paths: [/usr/sbin/ufw, /usr/sbin/nft, /usr/sbin/iptables, /usr/bin/firewall-cmd]}

@@ -4,7 +4,7 @@ about: >
   an upgrade, and names the packages as their cause.
 system: dpkg
 list: 1
-applies: {tags: [package-log, unattended-upgrades]}
+applies: {tags: [package-log]}
 every: 60s
 detect: {paths: [/var/log/dpkg.log]}
 commands:

@@ -1,7 +1,7 @@
 title: Restarts needed
 about: >
   Services that still use old libraries after an update, and reboots that a new kernel or a package needs. Services are
-  only checked if needrestart is installed.
+  only checked if needrestart is installed. These are suggestions at first, and warnings once they have waited too long.
 system: Restarts
 list: 1
 applies: {tags: [linux]}
@@ -9,6 +9,7 @@ every: 1h
 view: updates
 params:
   restarts_ignore: {type: list, help: services that need not be restarted}
+  restarts_days: {type: number, unit: days, default: 7, help: how long a restart or reboot may wait before it is a warning}
 commands:
   needrestart:
     argv: [/usr/sbin/needrestart, -b, -r, l]
@@ -73,33 +74,25 @@ facts: |
   | if ($expected | flavour) != ($running | flavour)
       and (($expected | release) == ($running | release) or (($expected | board) != null and $kernels != []))
     then .kernel_waits = .newer else . end
+  | .needs = [(.services[] | {name: ., text: "uses old libraries: restart it"}),
+      (.containers | select(. > 0) | {name: "containers", text: "\(count_text("uses"; "use")) old libraries"}),
+      ([if .kernel_status >= 2 and .kernel_waits != null then "the new kernel \(.kernel_waits) (running: \(.kernel_runs))"
+        elif .newer != null and (.gone or .answered | not) then "the new kernel \(.newer) (running: \(.running))"
+        else null end,
+        (select(.microcode_status >= 2) | "the new CPU microcode"), (select(.packages_ask) | "updated packages")]
+       | join_nonempty(", ") | select(. != "") | {name: "reboot", text: "needed for \(.)"})]
+  | .needs |= map(.name as $name | .since = ([$previous.needs[]? | select(.name == $name) | .since][0] // $now)
+      | .due = .since + $params.restarts_days * 86400)
 rules:
-  - when: .services != []
-    state: warn
-    say: >
-      "\(.services | length | count_text("service uses"; "services use")) old libraries: "
-      + (.services[:6] | join(", ")) + if .services[6] then " and \((.services | length) - 6) more" else "" end
-  - when: .containers > 0
-    state: warn
-    say: '"\(.containers | count_text("container uses"; "containers use")) old libraries"'
-  - when: .kernel_status >= 2 and .kernel_waits != null
-    state: warn
-    say: '"reboot to use the new kernel \(.kernel_waits) (running: \(.kernel_runs))"'
-  - when: .microcode_status >= 2
-    state: warn
-    say: '"reboot to load the new CPU microcode"'
   - when: .gone
     state: warn
     say: '"reboot soon: the modules of the running kernel \(.running) were removed"'
-  - when: .newer != null and (.gone or .answered | not)
-    state: warn
-    say: '"reboot to use the new kernel \(.newer) (running: \(.running))"'
-  - when: .packages_ask
-    state: warn
-    say: '"updated packages need a reboot"'
-items: '[.services[] | {name: ., state: "warn", told: true, text: "uses old libraries"}]'
+items: '[.needs[] | {name, text, state: (if $now >= .due then "warn" else "suggestion" end)}]'
+valid_until: '[.needs[].due] | next_time($now; 86400)'
 ok: >
-  if .answered then "no restart or reboot needed"
+  if any(.needs[]; .name == "reboot") then "a reboot is needed"
+  elif .needs != [] then "restarts are needed"
+  elif .answered then "no restart or reboot needed"
   else "no reboot needed (services are only checked with needrestart)" end
 columns:
   - name: reboot
@@ -113,4 +106,4 @@ steps:
   - {reboot: now}
 metrics:
   - {name: services, unit: count, value: .services | length}
-detect: {paths: [/usr/sbin/needrestart]}
+detect: {paths: [/usr/bin/uname]}

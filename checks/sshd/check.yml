@@ -1,13 +1,15 @@
 title: SSH daemon
 about: >
   The SSH server's effective settings (sshd -T) and those in Match blocks, compared with refs/HOST/sshd.
-  Insecure settings, such as password logins without a key, are reported until the reference gives a reason for them:
-  "passwordauthentication yes  # except: the old scanner". Also detects a faulty configuration, with
-  which sshd would not start again, and an edit that the running sshd has not read.
+  An insecure setting, such as password logins, is a suggestion if the reference has it, and a warning if it is new. A
+  reason in the reference ends both: "passwordauthentication yes  # except: the old scanner". Also detects a faulty
+  configuration, with which sshd would not start again, and an edit that the running sshd has not read or that has no
+  effect.
 system: OpenSSH
 list: 1
 applies: {tags: [linux]}
 every: 5m
+verify: {after: "file * /etc/ssh/sshd_config*"}
 commands:
   sshd:
     argv: [/usr/sbin/sshd, -T]
@@ -73,6 +75,9 @@ facts: |
   | (if $started == null then null elif $started == $previous.started and $previous.loaded then $previous.loaded
      elif $newer == [] then $files else null end) as $loaded
   | below_match as $lines
+  | [$files // {} | to_entries[] | .key as $file | .value | map(ascii_downcase | split("=") | join(" ") | words)
+     | .[:map(.[0] == "match") | index(true) // length][]
+     | select(.[0] | IN("passwordauthentication", "permitrootlogin")) | {$file, key: .[0], value: .[1]}] as $written
   # For each block its own settings over those of the rest; the first of the same name counts.
   | [$lines | group_by(.match)[] | {match: .[0].match,
       password: (reduce reverse[] as $line ($sshd; .[$line.key | key] = ($line.value | ascii_downcase)) | takes_password)}]
@@ -84,7 +89,10 @@ facts: |
                     password: any($blocks[]; .match == $match and .password)})],
      broken: [("ciphers", "macs", "kexalgorithms", "hostkeyalgorithms") as $key | $sshd[$key] // "" | split(",")[]
               | select(is_broken) | "\($key) \(.)"],
-     excepted: [.reference | list[] | select(.reason != null) | .entry],
+     $written,
+     # Those that were there at the first look are only suggestions.
+     ineffective: [$written[] | select(.value != "yes" and $sshd[.key] == "yes") | . as $line
+       | .new = ($previous.ineffective | . != null and all(.[]; .new or del(.new) != $line))],
      adopted: [.reference | list[] | select(.reason == null) | .entry],
      $started, $loaded,
      unloaded: (if $loaded and $files then [$loaded + $files | keys[] | select($loaded[.] != $files[.])] else $newer end),
@@ -108,7 +116,7 @@ rules:
     state: unknown
     say: '"/usr/sbin/sshd is missing"'
 items: |
-  def with_password: {"permitrootlogin yes": crit("root can log in with a password"),
+  def with_password: {"permitrootlogin yes": warn("root can log in with a password"),
     "passwordauthentication yes": warn("password logins are allowed")};
   # With passwordauthentication it says nothing new.
   def asks_password: warn("password logins are allowed: with PAM it asks for the same password")
@@ -117,13 +125,19 @@ items: |
     "hostbasedauthentication yes": warn("other hosts can log in their users"),
     "strictmodes no": warn("authorized_keys files that others can write are accepted"),
     "permituserenvironment yes": warn("users can change the environment of their session")};
-  .excepted as $excepted
+  . as {$written, $ineffective}
   | any(.settings[]; .name == "passwordauthentication yes") as $plain
   | ([.settings[] | (.setting | ascii_downcase) as $setting
       | {name} + (always + (if .password then with_password + (if $plain then {} else asks_password end) else {} end)
                   | .[$setting] | values)] | unique_by(.name))
     + [.broken[] | {name: .} + warn("no longer secure")]
-  | map(select(.name | IN($excepted[]) | not))
+  | [.[] | .name as $name
+     | ([$written[] | select("\(.key) \(.value)" == $name) | .file] | unique | join(", ")) as $where
+     | (if $where != "" then .text += " (\($where))" else . end),
+       ($ineffective[] | select("\(.key) yes" == $name and $where != "")
+        | {name: "\(.key) \(.value)", state: (if .new then "warn" else "suggestion" end),
+           text: "has no effect in \(.file): sshd takes the first value, from \($where)"})]
+  | map(.line = .name)
 ok: '"\(.settings | unique | length) settings as in the reference"'
 baseline:
   kind: lines

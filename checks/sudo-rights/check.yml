@@ -1,8 +1,8 @@
 title: sudo rights
 about: >
-  The sudo rights of each user, compared with refs/HOST/sudo-rights, and errors that visudo finds. Warns about
-  rights that make a user root without a password, such as ALL, a shell, an editor or a wildcard, until the reference
-  gives a reason: "max (ALL) NOPASSWD ALL  # except: REASON".
+  The sudo rights of each user, compared with refs/HOST/sudo-rights, and errors that visudo finds. A right that makes a
+  user root without a password, such as ALL, a shell, an editor or a wildcard, is a suggestion if the reference has it,
+  and a warning if it is new. A reason in the reference ends both: "max (ALL) NOPASSWD ALL  # except: REASON".
 system: sudo
 list: 1
 applies: {tags: [linux]}
@@ -57,8 +57,7 @@ facts: |
     elif (.name | IN("log_allowed", "syslog")) and .value == false then "!\(.name): commands are not logged"
     else empty end;
   # `opsdeck setup` lets the server become its two weaker accounts. These rights are still compared with the reference.
-  [(.reference | list[] | select(.reason != null) | .entry),
-   "opsdeck (opsdeck-read) NOPASSWD /bin/sh", "opsdeck (opsdeck-apply) NOPASSWD /bin/sh"] as $excepted
+  ["opsdeck (opsdeck-read) NOPASSWD /bin/sh", "opsdeck (opsdeck-apply) NOPASSWD /bin/sh"] as $excepted
   | [.syntax | (.value, (.stderr | lines)) | list[] | select(endswith("parsed OK") or contains("unused ") | not)]
     as $complaints
   | (.text.value | list) as $files
@@ -87,10 +86,9 @@ rules:
   - when: .unread != []
     state: unknown
     say: .unread[0]
-items: '[.risky[] | . + {state: "warn"}]'
+items: '[.risky[] | . + {state: "warn", line: .name}]'
 ok: '"\(.rights | length | count_text("right"; "rights")) as in the reference"'
 metrics:
   - {name: rights, unit: count, value: .rights | length}
-  - {name: risky, unit: count, value: .risky | length}
 baseline: {kind: lines, from: .rights, follows: {"file * /etc/sudoers*": "*"}}
 detect: {paths: [/etc/sudoers]}

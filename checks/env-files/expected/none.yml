@@ -1,2 +1,2 @@
-state: unknown
-summary: "no env files below /srv: check the param env_dir"
+state: ok
+summary: "no env files below /srv; the param env_dir names another folder"

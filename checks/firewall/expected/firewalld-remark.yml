@@ -1,4 +1,4 @@
 state: warn
-summary: "no firewall: firewalld is not running"
+summary: "no firewall: firewalld is not running; 1 not in the reference: +no firewall"
 metrics:
   rules: 0.0

@@ -1,4 +1,4 @@
 state: warn
-summary: "no firewall: no rule drops or rejects incoming traffic"
+summary: "no firewall: no rule drops or rejects incoming traffic; 1 not in the reference: +no firewall"
 metrics:
   rules: 0.0

@@ -15,3 +15,5 @@ samples:
       -A INPUT -j ACCEPT
   ip6tables:
     status: absent
+reference:
+  firewall: ""

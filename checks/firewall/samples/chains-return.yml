@@ -23,3 +23,5 @@ samples:
       -A deny -j REJECT --reject-with icmp-host-prohibited
   ip6tables:
     status: absent
+reference:
+  firewall: ""

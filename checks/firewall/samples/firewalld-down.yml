@@ -16,3 +16,5 @@ samples:
     status: absent
   ip6tables:
     status: absent
+reference:
+  firewall: ""

@@ -17,3 +17,5 @@ samples:
     status: absent
   ip6tables:
     status: absent
+reference:
+  firewall: ""

@@ -14,3 +14,5 @@ samples:
     status: absent
   ip6tables:
     status: absent
+reference:
+  firewall: ""

@@ -39,3 +39,5 @@ samples:
       -P INPUT DROP
       -P FORWARD ACCEPT
       -P OUTPUT ACCEPT
+reference:
+  firewall: ""

@@ -22,3 +22,5 @@ samples:
     exit: 0
     stdout: |
       -P INPUT ACCEPT
+reference:
+  firewall: ""

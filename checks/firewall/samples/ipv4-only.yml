@@ -23,3 +23,5 @@ samples:
       -P INPUT ACCEPT
       -P FORWARD ACCEPT
       -P OUTPUT ACCEPT
+reference:
+  firewall: ""

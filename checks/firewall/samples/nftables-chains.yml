@@ -28,3 +28,5 @@ samples:
     status: absent
   ip6tables:
     status: absent
+reference:
+  firewall: ""

@@ -19,3 +19,5 @@ samples:
     status: absent
   ip6tables:
     status: absent
+reference:
+  firewall: ""

@@ -26,3 +26,5 @@ samples:
     status: absent
   ip6tables:
     status: absent
+reference:
+  firewall: ""

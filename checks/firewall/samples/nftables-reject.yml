@@ -21,3 +21,5 @@ samples:
     status: absent
   ip6tables:
     status: absent
+reference:
+  firewall: ""

@@ -25,3 +25,5 @@ samples:
     status: absent
   ip6tables:
     status: absent
+reference:
+  firewall: ""

@@ -18,3 +18,5 @@ samples:
     status: absent
   ip6tables:
     status: absent
+reference:
+  firewall: ""

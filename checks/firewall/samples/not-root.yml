@@ -19,3 +19,5 @@ samples:
       iptables v1.8.9 (nf_tables): Could not fetch rule set generation id: Permission denied (you must be root)
   ip6tables:
     status: absent
+reference:
+  firewall: ""

@@ -21,3 +21,5 @@ samples:
       -P INPUT ACCEPT
       -P FORWARD ACCEPT
       -P OUTPUT ACCEPT
+reference:
+  firewall: ""

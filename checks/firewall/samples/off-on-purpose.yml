@@ -15,3 +15,5 @@ samples:
     status: absent
   ip6tables:
     status: absent
+reference:
+  firewall: no firewall

@@ -36,3 +36,5 @@ samples:
     exit: 0
     stdout: |
       -P INPUT ACCEPT
+reference:
+  firewall: ""

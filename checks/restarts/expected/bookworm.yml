@@ -1,17 +1,20 @@
-state: warn
-summary: "4 services use old libraries: dnsmasq, docker, nginx, unbound; reboot to use the new kernel 6.12.117+deb12-rt-amd64 (running: 6.18.44-fc-v669)"
+state: ok
+summary: "a reboot is needed; 5 suggestions"
 items:
   - name: dnsmasq
-    state: warn
-    text: uses old libraries
+    state: suggestion
+    text: "uses old libraries: restart it"
   - name: docker
-    state: warn
-    text: uses old libraries
+    state: suggestion
+    text: "uses old libraries: restart it"
   - name: nginx
-    state: warn
-    text: uses old libraries
+    state: suggestion
+    text: "uses old libraries: restart it"
   - name: unbound
-    state: warn
-    text: uses old libraries
+    state: suggestion
+    text: "uses old libraries: restart it"
+  - name: reboot
+    state: suggestion
+    text: "needed for the new kernel 6.12.117+deb12-rt-amd64 (running: 6.18.44-fc-v669)"
 metrics:
   services: 4.0

@@ -1,4 +1,8 @@
-state: warn
-summary: "reboot to use the new kernel 6.1.0-40-amd64 (running: 6.1.0-38-amd64)"
+state: ok
+summary: "a reboot is needed; 1 suggestion"
+items:
+- name: reboot
+  state: suggestion
+  text: "needed for the new kernel 6.1.0-40-amd64 (running: 6.1.0-38-amd64)"
 metrics:
   services: 0.0

@@ -1,11 +1,11 @@
-state: warn
-summary: "2 services use old libraries: nginx.service, ssh.service"
+state: ok
+summary: "restarts are needed; 2 suggestions"
 items:
   - name: nginx.service
-    state: warn
-    text: uses old libraries
+    state: suggestion
+    text: "uses old libraries: restart it"
   - name: ssh.service
-    state: warn
-    text: uses old libraries
+    state: suggestion
+    text: "uses old libraries: restart it"
 metrics:
   services: 2.0

@@ -1,6 +1,6 @@
-state: warn
-summary: "passwordauthentication yes: password logins are allowed"
+state: ok
+summary: "15 settings as in the reference; 1 suggestion"
 items:
   - name: passwordauthentication yes
-    state: warn
+    state: suggestion
     text: password logins are allowed

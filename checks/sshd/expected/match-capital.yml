@@ -1,6 +1,6 @@
-state: warn
-summary: "match User scan: passwordauthentication Yes: password logins are allowed"
+state: ok
+summary: "16 settings as in the reference; 1 suggestion"
 items:
   - name: "match User scan: passwordauthentication Yes"
-    state: warn
+    state: suggestion
     text: password logins are allowed

@@ -1,6 +1,6 @@
-state: warn
-summary: "passwordauthentication yes: password logins are allowed"
+state: ok
+summary: "16 settings as in the reference; 1 suggestion"
 items:
   - name: passwordauthentication yes
-    state: warn
-    text: password logins are allowed
+    state: suggestion
+    text: password logins are allowed (/etc/ssh/sshd_config)

@@ -1,7 +1,7 @@
-state: warn
+state: unknown
 condition: no-reference
-summary: "passwordauthentication yes: password logins are allowed; no reference yet: adopt takes what is there"
+summary: "no reference yet: adopt takes what is there"
 items:
   - name: passwordauthentication yes
-    state: warn
+    state: suggestion
     text: password logins are allowed

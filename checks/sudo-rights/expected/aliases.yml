@@ -6,7 +6,6 @@ items:
     text: the program can start a shell
 metrics:
   rights: 9.0
-  risky: 1.0
 diff:
   - "--- refs: sudo-rights"
   - "+max (www-data) NOPASSWD /usr/bin/less"

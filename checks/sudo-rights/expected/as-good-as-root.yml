@@ -42,7 +42,6 @@ items:
     text: it allows every program in a folder
 metrics:
   rights: 16.0
-  risky: 13.0
 diff:
   - "--- refs: sudo-rights"
   - "+u1 (root) NOPASSWD ALL"

@@ -2,4 +2,3 @@ state: crit
 summary: "visudo: /etc/sudoers.d/vera: bad permissions, should be mode 0440"
 metrics:
   rights: 7.0
-  risky: 0.0

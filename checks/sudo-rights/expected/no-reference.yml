@@ -1,10 +1,9 @@
-state: warn
+state: unknown
 condition: no-reference
-summary: "max (ALL) NOPASSWD ALL: it allows everything; no reference yet: adopt takes what is there"
+summary: "no reference yet: adopt takes what is there"
 items:
   - name: max (ALL) NOPASSWD ALL
-    state: warn
+    state: suggestion
     text: it allows everything
 metrics:
   rights: 7.0
-  risky: 1.0

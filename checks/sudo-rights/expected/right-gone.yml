@@ -2,7 +2,6 @@ state: drift
 summary: "1 missing: -backup (root) NOPASSWD /usr/bin/restic snapshots"
 metrics:
   rights: 7.0
-  risky: 0.0
 diff:
   - "--- refs: sudo-rights"
   - "-backup (root) NOPASSWD /usr/bin/restic snapshots"

@@ -9,7 +9,6 @@ items:
     text: the program can start a shell
 metrics:
   rights: 10.0
-  risky: 2.0
 diff:
   - "--- refs: sudo-rights"
   - "+vera (root) NOPASSWD /bin/bash"

@@ -2,4 +2,3 @@ state: crit
 summary: "visudo: /etc/sudoers.d/vera:2:17: syntax error"
 metrics:
   rights: 7.0
-  risky: 0.0

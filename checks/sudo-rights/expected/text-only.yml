@@ -2,4 +2,3 @@ state: ok
 summary: "7 rights as in the reference"
 metrics:
   rights: 7.0
-  risky: 0.0

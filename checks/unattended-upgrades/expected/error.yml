@@ -2,4 +2,4 @@ state: warn
 summary: "the last run failed: Installing the upgrades failed!"
 metrics:
   age: 1663.0
-valid_until: "2026-11-25T06:12:18Z"
+valid_until: "2026-11-23T06:40:00Z"

@@ -1,6 +1,7 @@
 state: ok
 summary: ran within the last 3 days
+host_columns:
+  automatic: "on"
 metrics:
   age: 1663.0
-valid_until: "2026-11-25T06:12:18Z"
-host_columns: {automatic: "on"}
+valid_until: "2026-11-23T06:40:00Z"

@@ -1,5 +1,5 @@
-state: crit
-summary: "package lists are not updated (APT::Periodic::Update-Package-Lists is not set)"
+state: warn
+summary: "automatic updates off: APT::Periodic::Update-Package-Lists is not set; 1 not in the reference: +automatic updates off"
 metrics:
   age: 1663.0
-valid_until: "2026-11-25T06:12:18Z"
+valid_until: "2026-11-23T06:40:00Z"

@@ -3,4 +3,4 @@ condition: sudo-missing
 summary: "log needs its sudo line: sudo: a password is required"
 metrics:
   age: 1663.0
-valid_until: "2026-11-25T06:12:18Z"
+valid_until: "2026-11-23T06:40:00Z"

@@ -1,6 +1,7 @@
-state: crit
-summary: "not active: apt-daily-upgrade.timer"
+state: warn
+summary: "automatic updates off: not active: apt-daily-upgrade.timer; 1 not in the reference: +automatic updates off"
+host_columns:
+  automatic: "off"
 metrics:
   age: 1663.0
-valid_until: "2026-11-25T06:12:18Z"
-host_columns: {automatic: "off"}
+valid_until: "2026-11-23T06:40:00Z"

@@ -20,3 +20,7 @@ samples:
       LoadState=loaded
       ActiveState=active
       UnitFileState=enabled
+  sources: {status: absent}
+  programs: {exit: 2, stdout: "/usr/bin/dnf\n"}
+reference:
+  unattended-upgrades: ""

@@ -1,6 +1,7 @@
-about: installed an hour ago
+about: switched on a week ago
 origin: written
 now: "2026-11-22T06:40:00Z"
+previous: {since: 1794700000}
 samples:
   periodic:
     exit: 0
@@ -32,3 +33,11 @@ samples:
       LoadState=not-found
       ActiveState=inactive
       UnitFileState=
+  sources:
+    exit: 0
+    stdout: |
+      'http://deb.debian.org/debian/dists/bookworm/InRelease' deb.debian.org_debian_dists_bookworm_InRelease 0
+      'http://deb.debian.org/debian-security/dists/bookworm-security/InRelease' deb.debian.org_debian-security_dists_bookworm-security_InRelease 0
+  programs: {exit: 2, stdout: "/usr/bin/unattended-upgrade\n"}
+reference:
+  unattended-upgrades: ""

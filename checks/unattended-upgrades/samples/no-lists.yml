@@ -37,3 +37,11 @@ samples:
       LoadState=not-found
       ActiveState=inactive
       UnitFileState=
+  sources:
+    exit: 0
+    stdout: |
+      'http://deb.debian.org/debian/dists/bookworm/InRelease' deb.debian.org_debian_dists_bookworm_InRelease 0
+      'http://deb.debian.org/debian-security/dists/bookworm-security/InRelease' deb.debian.org_debian-security_dists_bookworm-security_InRelease 0
+  programs: {exit: 2, stdout: "/usr/bin/unattended-upgrade\n"}
+reference:
+  unattended-upgrades: ""

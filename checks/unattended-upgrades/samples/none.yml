@@ -1,4 +1,4 @@
-about: neither unattended-upgrades nor dnf-automatic is installed
+about: the host has neither apt nor dnf
 origin: written
 now: "2026-11-22T06:40:00Z"
 samples:
@@ -15,3 +15,5 @@ samples:
       LoadState=not-found
       ActiveState=inactive
       UnitFileState=
+  sources: {status: absent}
+  programs: {exit: 2, stdout: ""}

@@ -94,7 +94,7 @@ turns sudoers 'cp -p /etc/sudoers.d/luna /etc/sudoers.d/luna.old' 'rm /etc/sudoe
 
 sshd_says() { sshd -T | grep -ix "$1"; }
 turns sshd 'printf "%s yes\n" PermitRootLogin PasswordAuthentication >/etc/ssh/sshd_config.d/00-hand.conf
-	sshd_says "permitrootlogin yes"' 'rm /etc/ssh/sshd_config.d/00-hand.conf' crit 'root can log in'
+	sshd_says "permitrootlogin yes"' 'rm /etc/ssh/sshd_config.d/00-hand.conf' warn 'root can log in'
 turns sshd 'echo "KbdInteractiveAuthentication yes" >/etc/ssh/sshd_config.d/00-hand.conf' \
 	'rm /etc/ssh/sshd_config.d/00-hand.conf' warn 'asks for the same password'
 reload_sshd() { rm /run/sshd.pid; systemctl reload ssh; until_true 10 test -s /run/sshd.pid; }

@@ -3,7 +3,7 @@
 # no longer answers.
 
 tool_packages='unattended-upgrades'
-tool_fleet='tags: [linux, unattended-upgrades]'
+tool_fleet='tags: [linux]'
 
 tool_setup() # ROOT HOST
 {
@@ -35,9 +35,9 @@ switch() # 0|1
 {
 	sed -i "/Unattended-Upgrade/s/\"[01]\"/\"$1\"/" /etc/apt/apt.conf.d/20auto-upgrades
 }
-turns unattended-upgrades 'switch 0' 'switch 1' crit 'unattended upgrades are off'
+turns unattended-upgrades 'switch 0' 'switch 1' warn 'automatic updates off'
 turns unattended-upgrades 'systemctl stop apt-daily-upgrade.timer' 'systemctl start apt-daily-upgrade.timer' \
-	crit 'not active: apt-daily-upgrade.timer'
+	warn 'not active: apt-daily-upgrade.timer'
 turns unattended-upgrades \
 	'touch -d "10 days ago" /var/lib/apt/periodic/*; : >/var/log/unattended-upgrades/unattended-upgrades.log' \
 	'runs_now' crit 'last run was on'

@@ -1,0 +1,2 @@
+state: drift
+summary: "1 missing: -no firewall"

@@ -1,0 +1,9 @@
+state: ok
+summary: "24 settings as in the reference; 2 suggestions"
+items:
+- name: passwordauthentication yes
+  state: suggestion
+  text: password logins are allowed (/etc/ssh/sshd_config.d/50-cloud-init.conf)
+- name: passwordauthentication no
+  state: suggestion
+  text: "has no effect in /etc/ssh/sshd_config.d/90-hardening.conf: sshd takes the first value, from /etc/ssh/sshd_config.d/50-cloud-init.conf"

@@ -1,0 +1,2 @@
+state: ok
+summary: "on, and has not run yet"
