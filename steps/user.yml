@@ -71,7 +71,8 @@ state: |
     ! getent group "$object" >/dev/null || echo "primary $object"
     return
   fi
-  [ "$(field passwd 3)" != 0 ] || [ "$verb" = join ] || refuse "it is root"
+  [ "$(field passwd 3)" != 0 ] || [ "$verb" = join ] || { [ "$object" != root ] && [ "${verb#un}" = lock ]; } ||
+    refuse "it is root$([ "$object" = root ] || echo ' under another name: you can lock it')"
   [ "$verb" != leave ] || ! among "$groups" "$(id -gn "$object")" || refuse "it cannot leave its primary group"
   echo "account $(field passwd 3,4,6,7 | tr -c '!-~\n' '?')"
   memberships | sed 's/^/group /'

@@ -34,6 +34,11 @@ turns sudo-rights 'hand "luna ALL=(root) /usr/bin/who"' 'rm /etc/sudoers.d/hand'
 turns sudo-rights 'hand "Defaults !authenticate"' 'rm /etc/sudoers.d/hand' \
 	warn 'authenticate'
 
+# ---- accounts
+
+turns accounts 'useradd -o -u 0 -M toor' 'userdel -f toor' crit 'toor: a second account'
+turns accounts 'gpasswd -a luna disk' 'gpasswd -d luna disk' warn 'luna in group disk'
+
 # ---- modes and owners
 
 turns path-modes 'install -d -m 0755 /home/max/.pm2' 'rm -r /home/max/.pm2' crit '/home/max/.pm2'
