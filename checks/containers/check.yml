@@ -3,10 +3,9 @@ system: Podman, Docker
 list: 1
 about: >
   Finds containers of podman and docker that are unhealthy, keep restarting, ran out of memory or exited with an error,
-  and those that should run but do not. A service that disappears is a warning for one day. It also says which
-  containers are privileged or can use the docker or podman socket. Root's containers are checked, not those of other
-  users. Agents, and operators on a host with sudo lines, get the log of a container only if the param containers lists
-  it or it goes to the journal.
+  and those that should run but do not. A service that disappears is a warning for one day. Root's containers
+  are checked, not those of other users. Agents, and operators on a host with sudo lines, get the log of a container only
+  if the param containers lists it or it goes to the journal.
 applies: {tags: [containers]}
 every: 60s
 verify: {within: 60s, stays: 30s}
@@ -129,9 +128,6 @@ facts: |
            and (.listens or any(.status | contains("health", "day", "week", "month", "year"); .))))
        | .in_swarm = (.name | split(".") | length >= 3 and (last | length) == 25)
        | .error = $details.State.Error
-       | .powers = [if $details.HostConfig.Privileged then "privileged" else empty end,
-           ($details.HostConfig.Binds[]? | split(":")[0] | select(endswith("docker.sock") or endswith("podman.sock"))
-            | "can use \(.)")]
        | .restarts = (.restarts // $details.RestartCount)
        | .new_restarts = (.restarts // 0) - ($before.restarts // .restarts // 0)
        # When it started, if that was less than a minute ago, and how many looks in a row found it newly started.
@@ -170,7 +166,7 @@ rules:
     say: '"not running: \(.missing | join(", "))"'
 items: |
   # The check `compose` gives the same id, so that a container has one row.
-  [.containers[] | .powers as $powers
+  [.containers[]
     | {name, id: "\($params.name // "")/\(.name)", up, restarts, cpu, memory, image, project} +
     if .name == "" then {name: "?", id: null} + unknown("its line was cut off")
     elif .deaths >= 3 and (.state != "running" or .began != null or (.status | contains("About a minute"))) then
@@ -193,8 +189,7 @@ items: |
     elif .state | one_of(["created", "configured", "initialized"]) then
       warn("created, but never started\(.error | after_colon)")
     elif .state == "paused" then warn("paused")
-    else crit(.state) end
-    | .text = ([.text] + $powers | join(", "))]
+    else crit(.state) end]
   + [.lasting[] | select(.gone) | {name} + warn("was running, and has been removed")]
 ok: '"\(.containers | length | count_text("container"; "containers")), none unhealthy or restarting"'
 valid_until: 'if any(.containers[]; .began != null) then $now else [.lasting[].gone | values + 86400] | min end'

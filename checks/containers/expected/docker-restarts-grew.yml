@@ -6,7 +6,7 @@ items:
     text: "killed: out of memory"
   - name: sock
     state: ok
-    text: "running, can use /run/docker.sock"
+    text: running
   - name: failed
     state: warn
     text: exited with status 4
@@ -31,6 +31,45 @@ items:
   - name: web
     state: ok
     text: "running, healthy"
+columns:
+  hungry:
+    id: /hungry
+    restarts: 0
+    image: "busybox:1"
+  sock:
+    id: /sock
+    up: 1795327563
+    restarts: 0
+    image: "busybox:1"
+  failed:
+    id: /failed
+    image: "busybox:1"
+  never:
+    id: /never
+    image: "busybox:1"
+  paused1:
+    id: /paused1
+    image: "busybox:1"
+  oneshot:
+    id: /oneshot
+    image: "busybox:1"
+  crashy:
+    id: /crashy
+    restarts: 7
+    image: "busybox:1"
+  db:
+    id: /db
+    up: 1795327561
+    restarts: 0
+    image: "busybox:1"
+  queue:
+    id: /queue
+    up: 1795327557
+    image: "busybox:1"
+  web:
+    id: /web
+    up: 1795327557
+    image: "busybox:1"
 metrics:
   containers: 10.0
   running: 4.0
@@ -38,6 +77,3 @@ metrics:
   restarts sock: 0.0
   restarts crashy: 7.0
   restarts db: 0.0
-columns:
-  crashy: {restarts: 7}
-  queue: {up: 1795327557}

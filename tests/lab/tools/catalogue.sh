@@ -14,7 +14,6 @@ without: [btrfs, dns-resolvers, dns-zones, git-behind, http, mcp, mcp-http, moni
 params:
   $(tr -s ', ' '\n' <<<"$quiet" | paste -sd' \n' | sed '2,$s/^/  /')
   borg_repo: /srv/none
-  compose_dir: /srv/none
   harbor_url: http://127.0.0.1:9
   pbs_password_file: /etc/none
   pbs_repository: none
@@ -34,7 +33,7 @@ tool_setup() # ROOT HOST
 }
 
 # Whoever has these tags has these on every Debian; the base image brings corosync, which is not set up.
-here_too='block-devices|clock|cron|disk|load|logins|memory|mounts|package-log|path-modes|ports|pressure|reachable|restarts|services|sshd|ssh-failures|sudo-failures|sudoers|suid|timers|updates'
+here_too='accounts|block-devices|clock|compose-files|cron|disk|env-files|firewall|load|logins|memory|mounts|package-log|path-modes|ports|pressure|reachable|restarts|services|sshd|ssh-failures|sudo-failures|sudo-rights|sudoers|suid|timers|unattended-upgrades|updates'
 faults='could not be judged|the check is broken|needs its sudo line|gives no reason|^unknown [a-z0-9-]+ *$'
 
 # wrong WHAT CMD...: a line that CMD prints must not be there
@@ -72,8 +71,8 @@ tool_judge()
 	wrong 'crit, where nothing is' odd bare crit '^crit (quorum|qnetd|prtg) ' || rc=1
 	wrong 'ok, where nothing is' odd bare ok "^ok ($here_too) " || rc=1
 	wrong 'unknown for no reason of the host' grep -hE "$faults" "$lab"/found.* || rc=1
-	for h in plain store; do # without a firewall and package lists
-		wrong "$h is not well" grep -vE '^ok |^warn (firewall|sudo-rights) |^unknown updates ' "$lab/found.$h" || rc=1
+	for h in plain store; do # without package lists
+		wrong "$h is not well" grep -vE '^ok |^unknown updates ' "$lab/found.$h" || rc=1
 	done
 	wrong 'another sweep finds something else' changed || rc=1
 	[ $rc != 0 ] || printf 'the whole catalogue: %s\n' "$(cut -d' ' -f1 "$lab"/found.* | sort | uniq -c | paste -sd, | tr -s ' ')"

@@ -1,14 +1,13 @@
 # shellcheck shell=bash
-# Projects of docker compose, their files against the reference, and who may read their env files.
+# Projects of docker compose, the rights of their containers, and who may read their env files.
 
 tool_suite=trixie
 tool_packages='docker.io docker-cli docker-compose busybox-static'
 # shellcheck disable=SC2034 # for host_start
 nspawn_options=("${docker_options[@]}")
-tool_fleet='tags: [compose, compose-files]
+tool_fleet='tags: [compose, containers]
 params:
   compose_projects: [home]
-  compose_dir: /srv/compose
   env_dir: /srv/compose'
 
 tool_setup() # ROOT HOST
@@ -73,12 +72,10 @@ turns compose 'rm /srv/db/ready; until_true 20 shows "unhealthy.* home-db-1"' \
 	'touch /srv/db/ready; until_true 20 shows "\(healthy.* home-db-1"' crit 'home-db-1: running, unhealthy' sweeps=3
 turns compose 'home stop' 'home start; until_true 20 shows "\(healthy.* home-db-1"' crit 'not running: home' sweeps=3
 
-# ---- files
+# ---- rights and files
 
-file=/srv/compose/home/compose.yaml
-turns compose-files "sed -i 's/busybox:1/busybox:2/' $file" "sed -i 's/busybox:2/busybox:1/' $file" drift 'compose.yaml'
-turns compose-files "cp -p $file /root/; sed -i 's/    env_file.*/    environment:\n      DB_PASSWORD: lab-only/' $file" \
-	"cp -p /root/compose.yaml $file" crit 'everybody can read: services.db: DB_PASSWORD'
+turns container-rights 'docker run -d --name admin --cap-add SYS_ADMIN --network none lab/busybox:1 sleep 1000' \
+	'docker rm -f admin' warn 'admin SYS_ADMIN'
 turns env-files 'chmod 0644 /srv/compose/home/.env' 'chmod 0600 /srv/compose/home/.env' crit 'everybody can read it'
 turns env-files 'chgrp docker /srv/compose/home/.env; chmod 0640 /srv/compose/home/.env' \
 	'chgrp root /srv/compose/home/.env; chmod 0600 /srv/compose/home/.env' warn 'its group can read it'

@@ -1,0 +1,2 @@
+state: ok
+summary: "1 secret in 1 compose file"

@@ -1,0 +1,2 @@
+state: drift
+summary: "1 missing: -DB_PASSWORD of services.db in /srv/wiki/compose.yaml"

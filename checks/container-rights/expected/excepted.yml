@@ -1,0 +1,2 @@
+state: ok
+summary: "2 running containers, 1 with rights over the host"

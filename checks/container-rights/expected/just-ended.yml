@@ -1,0 +1,2 @@
+state: ok
+summary: "2 running containers, none with rights over the host"

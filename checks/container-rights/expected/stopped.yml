@@ -1,0 +1,2 @@
+state: ok
+summary: "1 running container, none with rights over the host"

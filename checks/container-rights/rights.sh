@@ -1,0 +1,31 @@
+#!/bin/sh
+# Prints "PID ID CAPABILITIES [sysfs] [socket]" for the first process of each container: the first
+# 12 digits of the id in its cgroup or "-", its bounding set, whether it can write to /sys, and
+# whether it has the socket of a container engine, or its folder. Every account can read this; see
+# proc(5).
+#
+# awk must not open the files of other processes: mawk gives up if one ends while its file is open.
+
+cd /proc || exit
+run=$(awk '$5 == "/run" { device = $3 } END { print device }' self/mountinfo)
+printf '%s\n' [0-9]*/cgroup [0-9]*/status |
+	xargs grep -sHoE '(conmon-)?[0-9a-f]{64}|^(PPid|NSpid|CapBnd):.*' | awk '
+{ pid = $1 + 0 }
+/^[0-9]+\/cgroup:[0-9a-f]+$/ && !(pid in id) { id[pid] = substr($0, length($0) - 63, 12) }
+/^[0-9]+\/status:PPid:/ { parent[pid] = $2 }
+/^[0-9]+\/status:NSpid:/ { is_init[pid] = NF > 2 && $NF == 1 }
+/^[0-9]+\/status:CapBnd:/ { capabilities[pid] = $2 }
+END {
+	# A container may lack either a cgroup or a PID namespace of its own.
+	for (pid in capabilities)
+		if (is_init[pid] || (id[pid] != "" && id[parent[pid]] != id[pid]))
+			print pid, (id[pid] == "" ? "-" : id[pid]), capabilities[pid]
+}' | while read -r pid id rights; do
+	# DEVICE FOLDER MOUNT-POINT OPTIONS. A mount of / brings that of /run with it.
+	mounts=$(cut -d ' ' -f 3-6 "$pid/mountinfo" 2>/dev/null) || continue
+	case $mounts in *" /sys rw"*) rights="$rights sysfs" ;; esac
+	! printf '%s\n' "$mounts" |
+		grep -Eq "^[^ ]+ [^ ]*/(docker|podman|containerd)[.]sock |^${run:-none} /(podman|containerd)? " ||
+		rights="$rights socket"
+	echo "$pid $id $rights"
+done | sort -n
