@@ -7,7 +7,7 @@ try_tool()
 {
 	local rc=0
 	said=$("$lab_dir/../tools/mcp-call" "$1" "$2" ssh -T -F "$ssh_config" "${as_options[@]}" luna@bastion opsdeck agent mcp) || rc=$?
-	printf -- '--- %s %s\n%s\n' "$1" "$2" "$said"
+	printf -- '--- %s %s\n%s\n' "$1" "$2" "$said" | tee -a "$tmp/answers"
 	((rc < 2)) || fail "$1 broke a promise"
 	calls=$((calls + 1)) bytes=$((bytes + $(wc -c <<<"$said")))
 	return $rc

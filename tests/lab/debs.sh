@@ -23,6 +23,34 @@ pack_root() # NAME VERSION
 	local deb=$tmp/archive/$1_$2.deb
 	dpkg-deb -Znone --root-owner-group -b "$tmp/root" "$deb" >/dev/null
 	rm -r "$tmp/root"
-	printf '%s\nFilename: ./%s\nSize: %s\nSHA256: %.64s\n\n' "$(dpkg-deb -f "$deb")" "${deb##*/}" \
-		"$(stat -c %s "$deb")" "$(sha256sum <"$deb")" >>"$tmp/archive/index-$2"
+	index_entry "$deb" >>"$tmp/archive/index-$2"
+}
+
+index_entry() # DEB
+{
+	printf '%s\nFilename: ./%s\nSize: %s\nSHA256: %.64s\n\n' "$(dpkg-deb -f "$1")" "${1##*/}" \
+		"$(stat -c %s "$1")" "$(sha256sum <"$1")"
+}
+
+# serve_package PACKAGE HOST...: Debian's own package, and what the first host lacks for it, become the only archive of
+# these hosts, which stands in for that of security updates. They have not read its list yet.
+serve_package()
+{
+	local dir=$tmp/apt-$2 deb h options
+	mkdir -p "$dir/lists/partial" "$dir/archives/partial"
+	on "$2" cat /var/lib/dpkg/status >"$dir/status"
+	on "$2" cat /etc/apt/sources.list >"$dir/sources.list"
+	options=(-qq -o Dir::State::lists="$dir/lists" -o Dir::State::status="$dir/status" -o Dir::Cache="$dir"
+		-o Dir::Etc::sourcelist="$dir/sources.list" -o Dir::Etc::sourceparts=- -o APT::Sandbox::User=root)
+	{ apt-get "${options[@]}" update && apt-get "${options[@]}" -dy --no-install-recommends install "$1"; } >"$dir/log" 2>&1 ||
+		skip "cannot download $1: $(tail -n 3 "$dir/log")"
+	for deb in "$dir"/archives/*.deb; do
+		mv "$deb" "$dir/archives/$(dpkg-deb -f "$deb" Package).deb"
+	done
+	for deb in "$dir"/archives/*.deb; do index_entry "$deb"; done >"$dir/archives/Packages"
+	mv "$dir/archives" "$dir/debian-security"
+	for h in "${@:2}"; do
+		tar -C "$dir" --mode=a+rX --exclude=partial -cf - debian-security | on "$h" tar -C /var/lib -xf -
+		on "$h" sh -c 'echo "deb [trusted=yes] file:/var/lib/debian-security ./" >/etc/apt/sources.list'
+	done
 }
