@@ -9,7 +9,6 @@ samples:
       devtmpfs                devtmpfs    12334460        0  12334460       0% /dev
       tmpfs                   tmpfs       24684084        0  24684084       0% /dev/shm
       /dev/vda                ext4       264212084 18636284  81700904      19% /
-      model_tools_unavailable tmpfs              4        0         4       0% /mnt/sandboxing/model_tools_env/v1/python
       tmpfs                   tmpfs       12342040        0  12342040       0% /sys/fs/cgroup
       lab-bastion             overlay    264212084 18636284  81700904      19% /var/tmp/opsdeck-lab/hosts/bastion/root
       lab-node1               overlay    264212084 18636284  81700904      19% /var/tmp/opsdeck-lab/hosts/node1/root
@@ -28,7 +27,6 @@ samples:
       devtmpfs                devtmpfs  3083615    114  3083501    1% /dev
       tmpfs                   tmpfs     3085510      1  3085509    1% /dev/shm
       /dev/vda                ext4     16777216 485115 16292101    3% /
-      model_tools_unavailable tmpfs     3085510      1  3085509    1% /mnt/sandboxing/model_tools_env/v1/python
       tmpfs                   tmpfs     3085510     11  3085499    1% /sys/fs/cgroup
       lab-bastion             overlay  16777216 485115 16292101    3% /var/tmp/opsdeck-lab/hosts/bastion/root
       lab-node1               overlay  16777216 485115 16292101    3% /var/tmp/opsdeck-lab/hosts/node1/root

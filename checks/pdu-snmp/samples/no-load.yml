@@ -12,7 +12,7 @@ samples:
       - name: "rack1"
         exit: 0
         stdout: |
-          .1.3.6.1.2.1.1.1.0 "Linux vm 6.18.44-fc-v669 #1 SMP PREEMPT_DYNAMIC @0 x86_64"
+          .1.3.6.1.2.1.1.1.0 "Linux vm 6.18.44-custom #1 SMP PREEMPT_DYNAMIC @0 x86_64"
           .1.3.6.1.2.1.1.2.0 .1.3.6.1.4.1.8072.3.2.10
           .1.3.6.1.2.1.1.3.0 0:0:00:02.18
           .1.3.6.1.2.1.1.4.0 "root"

@@ -15,6 +15,6 @@ items:
     text: "uses old libraries: restart it"
   - name: reboot
     state: suggestion
-    text: "needed for the new kernel 6.12.117+deb12-rt-amd64 (running: 6.18.44-fc-v669)"
+    text: "needed for the new kernel 6.12.117+deb12-rt-amd64 (running: 6.18.44-custom)"
 metrics:
   services: 4.0

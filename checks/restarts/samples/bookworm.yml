@@ -6,7 +6,7 @@ samples:
     exit: 0
     stdout: |
       NEEDRESTART-VER: 3.6
-      NEEDRESTART-KCUR: 6.18.44-fc-v669
+      NEEDRESTART-KCUR: 6.18.44-custom
       NEEDRESTART-KEXP: 6.12.117+deb12-rt-amd64
       NEEDRESTART-KSTA: 3
       NEEDRESTART-UCSTA: 1

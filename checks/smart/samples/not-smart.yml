@@ -21,7 +21,7 @@ samples:
               3
             ],
             "svn_revision": "5338",
-            "platform_info": "x86_64-linux-6.18.44-fc-v669",
+            "platform_info": "x86_64-linux-6.18.44-custom",
             "build_info": "(local build)",
             "argv": [
               "smartctl",
