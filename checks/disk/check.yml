@@ -1,7 +1,7 @@
 title: Disk space and inodes
 about: >
-  How full the file systems are, in bytes and in inodes; a tmpfs is listed only when it is too full. A full disk stops
-  databases, logins and backups. The space reserved for root counts as used.
+  How full the file systems are, in bytes and in inodes; a tmpfs outside /srv, /opt and /var/log is listed only when it
+  is too full. A full disk stops databases, logins and backups. The space reserved for root counts as used.
 system: Disks
 list: 1
 applies: {tags: [linux]}
@@ -39,8 +39,10 @@ facts: |
     or (.mount | any(startswith("/var/lib/docker/", "/var/lib/containers/"); .) and test("/[0-9a-f]{12}"));
   def usage(which): [.value // [] | .[] | row | select(which and .used + .free > 0 and (ignored | not))
     | {mount, size, free, used: (.used / (.used + .free))}];
-  {disks: (.df | usage(.type != "tmpfs")), inodes: (.inodes | usage(.type != "tmpfs")),
-   tmpfs: (.df | usage(.type == "tmpfs")), tmpfs_inodes: (.inodes | usage(.type == "tmpfs")),
+  # A tmpfs in these places was put there to hold data, as a disk is.
+  def is_disk: .type != "tmpfs" or any(.mount + "/" | startswith("/srv/", "/opt/", "/var/log/"); .);
+  {disks: (.df | usage(is_disk)), inodes: (.inodes | usage(is_disk)),
+   tmpfs: (.df | usage(is_disk | not)), tmpfs_inodes: (.inodes | usage(is_disk | not)),
    unread: [.df.value // [] | .[1:][] | select([row] == [])],
    no_mount: ([$params.disk_limits // {} | keys[]] - [.df.value // [] | .[] | row | .mount | ., . + "/"]),
    errors: [.df.stderr, .inodes.stderr | lines[] | select(contains("df: "))
