@@ -93,6 +93,9 @@ void report_verdict(struct buf *out, const struct doc *verdict)
 		doc_get_str(verdict, "rule", "?"));
 	if (reason)
 		provenance_data(out, reason, "  because");
+	if (str_eq(doc_get_str(verdict, "action", ""), "forbid") &&
+		!doc_get_bool(verdict, "final", false))
+		provenance_own(out, "  only for now: it can be approved once that has passed");
 }
 
 /* The steps hold only names from the ops repo and the catalogue. */

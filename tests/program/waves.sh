@@ -152,6 +152,9 @@ END
 )
 has "$view" "cannot spare all of these hosts at once"
 has "$view" "quorum margin 1 (LOST without these hosts)"
+refused 3 "write the steps of each host together" propose "title: back and forth
+reason: an agent hears it at once
+steps: [{command: [/usr/bin/true], hosts: [n1, n2]}, {command: [/usr/bin/who], host: n1}]" --agent luna
 
 step="keep_quorum counts again before each member"
 touch "$tmp/n1/well" "$tmp/n2/well"

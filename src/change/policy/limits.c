@@ -103,6 +103,16 @@ static int votes_of(const struct decide_input *in, const struct strs *hosts)
 	return votes;
 }
 
+/* True if the cluster can spare this host, but the order of the steps takes others with it. */
+static bool takes_too_many(
+	int keep, const struct decide_input *in, const struct strs *hosts, const char *host)
+{
+	const struct decide_host *h = facts_of(in, host);
+
+	return keep >= 0 && h && h->in_cluster && !h->is_out && h->spare - h->votes >= keep &&
+	       waves_keep_order(in->p) && h->spare - votes_of(in, hosts) < keep;
+}
+
 /* A host that is changed may have to leave its cluster for a while. */
 static char *check_quorum(
 	int keep, const struct decide_input *in, const struct strs *hosts, const char *host)
@@ -115,10 +125,9 @@ static char *check_quorum(
 		return xasprintf("no check says how many votes the cluster of %s has: see its "
 				 "check quorum, or wait until that has run",
 			host);
-	if (h->spare - h->votes >= keep && waves_keep_order(in->p) &&
-		h->spare - votes_of(in, hosts) < keep)
+	if (takes_too_many(keep, in, hosts, host))
 		return xasprintf("the cluster of %s cannot spare all of these hosts at once: "
-				 "finish with one host before the next",
+				 "write the steps of each host together",
 			host);
 	if (h->spare - h->votes >= keep)
 		return NULL;
@@ -162,6 +171,9 @@ void judge_limits(struct verdict *v, const struct decide_input *in)
 				   : "holds",
 			why ? why : "");
 		v->is_final = v->is_final || (concerned && l->runbook && str_empty(in->p->runbook));
+		for (size_t k = 0; k < hosts.n; k++)
+			v->is_final = v->is_final ||
+				      takes_too_many(l->keep_quorum, in, &hosts, hosts.v[k]);
 		if (why)
 			raise_action(v, ACTION_FORBID, name, why);
 	}
