@@ -36,6 +36,7 @@ sweep: {every: 1d}
 hosts:
   a: {transport: replay, replay: $tmp/a}
   b: {transport: replay, replay: $tmp/b}
+  c: {transport: replay, replay: $tmp/b, without: [doors]}
 END
 git add -A && git commit -qm "an estate"
 echo front >"$tmp/b/doors.list.out"
@@ -57,6 +58,7 @@ said=$("$src/tests/tools/mcp-call" findings '{}' "$opsdeck" agent mcp)
 has "$said" "suggestion a,b doors | front: close it"
 said=$("$src/tests/tools/mcp-call" findings '{"host": "b"}' "$opsdeck" agent mcp)
 lacks "$said" garden
+refused 4 "the check doors is off on c" "$opsdeck" status c doors
 
 step="a waiver takes it off the list, until it ends"
 "$opsdeck" silence waive a doors --item garden -m "it is summer" >/dev/null
