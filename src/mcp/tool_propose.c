@@ -307,8 +307,7 @@ static int add_step_runs(struct call *c, const char *id, struct err *e)
 
 		is_held = is_held || (r->output && str_ends(r->output, STEP_HELD));
 		if (!str_eq(r->state, "ok") || str_eq(r->phase, "answer") ||
-			str_eq(r->phase, "verify") ||
-			(!str_empty(r->output) && str_eq(r->phase, "apply")))
+			str_eq(r->phase, "verify") || str_eq(r->phase, "apply"))
 			add_step_run(c, runs, n, i);
 	}
 	if (is_held)
