@@ -202,6 +202,19 @@ static void remember(struct worker_pool *pool, const struct host_run *h)
 			pool_stored(pool, &h->g.checks[i].answer);
 }
 
+/* A check may have been turned off while it ran. Nothing would ever replace its finding. */
+static void drop_turned_off(struct host_run *h, const struct estate *in)
+{
+	const struct host *now = fleet_host(in->fleet, h->g.host->name);
+
+	for (size_t i = 0; now != h->g.host && i < h->g.check_count; i++) {
+		const struct check *c = catalogue_check(in->catalogue, h->g.checks[i].check->name);
+
+		if (!h->g.checks[i].check->builtin && (!c || !check_applies(c, now)))
+			h->tickets[i].overtaken = true;
+	}
+}
+
 static void store_host_run(struct host_run *h)
 {
 	struct server_core *core = h->batch->spec.core;
@@ -210,6 +223,7 @@ static void store_host_run(struct host_run *h)
 	if (!core->estate || !fleet_host(core->estate->fleet, h->g.host->name))
 		return; /* removed from the fleet meanwhile */
 	mark_overtaken(h);
+	drop_turned_off(h, core->estate);
 	if (!store_begin(core->store, &e)) {
 		if (!put_host(h, &e) && !store_commit(core->store, &e)) {
 			remember(core->pool, h);
