@@ -9,16 +9,22 @@
 cd /proc || exit
 run=$(awk '$5 == "/run" { device = $3 } END { print device }' self/mountinfo)
 printf '%s\n' [0-9]*/cgroup [0-9]*/status |
-	xargs grep -sHoE '(conmon-)?[0-9a-f]{64}|^(PPid|NSpid|CapBnd):.*' | awk '
+	xargs grep -sHoE '(conmon-)?[0-9a-f]{64}|^(Name|NSpid|CapBnd):.*' | awk '
 { pid = $1 + 0 }
 /^[0-9]+\/cgroup:[0-9a-f]+$/ && !(pid in id) { id[pid] = substr($0, length($0) - 63, 12) }
-/^[0-9]+\/status:PPid:/ { parent[pid] = $2 }
+/^[0-9]+\/status:Name:\t(runc|crun)/ { is_runtime[pid] = 1 }
 /^[0-9]+\/status:NSpid:/ { is_init[pid] = NF > 2 && $NF == 1 }
-/^[0-9]+\/status:CapBnd:/ { capabilities[pid] = $2 }
+/^[0-9]+\/status:CapBnd:/ { if (!is_runtime[pid]) capabilities[pid] = $2 }
 END {
-	# A container may lack either a cgroup or a PID namespace of its own.
+	# A container may lack either a cgroup or a PID namespace of its own. Later processes do not
+	# count: the runtime starts each health check with all capabilities, and then drops them.
 	for (pid in capabilities)
-		if (is_init[pid] || (id[pid] != "" && id[parent[pid]] != id[pid]))
+		if (is_init[pid])
+			has_init[id[pid]] = 1
+		else if (id[pid] != "" && (!(id[pid] in lowest) || pid + 0 < lowest[id[pid]]))
+			lowest[id[pid]] = pid + 0
+	for (pid in capabilities)
+		if (is_init[pid] || (id[pid] != "" && !has_init[id[pid]] && lowest[id[pid]] == pid + 0))
 			print pid, (id[pid] == "" ? "-" : id[pid]), capabilities[pid]
 }' | while read -r pid id rights; do
 	# DEVICE FOLDER MOUNT-POINT OPTIONS. A mount of / brings that of /run with it.

@@ -74,6 +74,7 @@ turns compose 'home stop' 'home start; until_true 20 shows "\(healthy.* home-db-
 
 # ---- rights and files
 
+# The health check of db starts a process every second, which must not count.
 turns container-rights 'docker run -d --name admin --cap-add SYS_ADMIN --network none lab/busybox:1 sleep 1000' \
 	'docker rm -f admin' warn 'admin SYS_ADMIN'
 turns env-files 'chmod 0644 /srv/compose/home/.env' 'chmod 0600 /srv/compose/home/.env' crit 'everybody can read it'
