@@ -7,7 +7,7 @@ about: >
 system: Accounts
 list: 1
 applies: {tags: [linux]}
-every: 5m
+every: 30m
 commands:
   users:
     argv: [/usr/bin/cat, /etc/passwd]

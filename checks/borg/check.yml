@@ -5,7 +5,7 @@ about: >
   How old the newest archive of each series in a borg repository (1.1 to 1.4) is. A series is the part of an archive's
   name before the date. The check runs on the host that has the passphrase.
 applies: {tags: [borg]}
-every: 15m
+every: 6h # each run wakes the disk of the repository
 view: backups
 params:
   borg_repo: {type: text, required: true, help: the repository}

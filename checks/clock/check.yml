@@ -6,7 +6,7 @@ about: >
 system: Clock
 list: 1
 applies: {tags: [linux]}
-every: 5m
+every: 15m
 params:
   clock_offset: {type: number, unit: seconds, default: 1, help: critical when the clock is this far off}
 commands:

@@ -5,7 +5,7 @@ about: >
   Finds projects of docker compose with containers that keep restarting, are dead or paused, and projects that are down.
   A single container that has exited may have finished its work; the check `containers` judges it.
 applies: {tags: [compose]}
-every: 60s
+every: 5m
 verify: {within: 60s, stays: 30s}
 view: containers
 fail_after: 2

@@ -7,7 +7,7 @@ about: >
 system: Podman, Docker
 list: 1
 applies: {tags: [containers]}
-every: 5m
+every: 15m
 commands:
   docker:
     argv: [/usr/bin/docker, ps, -a, --no-trunc]

@@ -7,7 +7,7 @@ about: >
 system: cron
 list: 1
 applies: {tags: [linux]}
-every: 5m
+every: 15m
 commands:
   tables:
     argv: [/usr/bin/grep, -r, ".", /etc/crontab, /etc/cron.d, /etc/anacrontab, /var/spool/cron, /etc/crontabs]

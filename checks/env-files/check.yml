@@ -5,7 +5,7 @@ about: >
   Who can read files named `.env`, `NAME.env` or `.env.NAME`. They often contain passwords and tokens. Their contents
   are not read.
 applies: {tags: [compose, env-files]}
-every: 15m
+every: 6h
 params:
   env_dir: {type: text, default: /srv, help: the folder to search}
   env_depth: {type: integer, default: 4, help: how many levels deep to search}

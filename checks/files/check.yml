@@ -6,7 +6,7 @@ about: >
 system: Watched files
 list: 1
 applies: everywhere
-every: 60s
+every: 5m
 commands:
   tree:
     read: watch

@@ -6,7 +6,7 @@ about: >
 system: Firewall
 list: 1
 applies: {tags: [linux]}
-every: 5m
+every: 30m
 params:
   firewall: {type: any, choices: ["on", "off", true, false], help: '"off" for a host that needs no firewall'}
 commands:

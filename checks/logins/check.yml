@@ -5,7 +5,7 @@ about: >
 system: Logins
 list: 1
 applies: {tags: [linux]}
-every: 5m
+every: 1h
 params:
   logins_network: {type: integer, default: 4,
     help: "how many parts of an IPv4 address to compare; with 3, a /24 counts as one address"}

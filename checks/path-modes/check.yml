@@ -6,7 +6,7 @@ about: >
 system: File modes
 list: 1
 applies: {tags: [linux]}
-every: 15m
+every: 6h
 params:
   paths:
     type: list
@@ -42,7 +42,7 @@ commands:
     optional: true
     read: {kind: lines, empty: true}
   open:
-    argv: [/usr/bin/find, /home, /root, /srv, /opt, /var/www, /var/lib, -maxdepth, "3",
+    argv: [/usr/bin/find, /home, /root, /srv, /opt, /var/www, /var/lib, -xdev, -maxdepth, "3",
       -type, d, -not, -perm, "-0001", -prune,
       -o, -name, .pm2, -perm, /0004, -print, -o, -name, .aws, -perm, /0004, -print,
       -o, -name, .kube, -perm, /0004, -print, -o, -name, .gnupg, -perm, /0004, -print,

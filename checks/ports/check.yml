@@ -8,7 +8,7 @@ about: >
 system: Open ports
 list: 1
 applies: {tags: [linux]}
-every: 60s
+every: 5m
 verify: {within: 30s, stays: 10s}
 commands:
   ss:

@@ -8,7 +8,7 @@ about: >
   check notices when a local repository has lost all its pack files, but not when it has lost only some: for that, give
   the host the tag restic-check.
 applies: {tags: [backup, restic]}
-every: 15m
+every: 6h # each run wakes the disk of the repository
 view: backups
 params:
   restic_repo: {type: text, required: true, help: the repository}

@@ -27,10 +27,11 @@ commands:
     optional: true
     read: {kind: fields, separator: "=", blocks: true}
     cap: 1M
+  # `systemctl list-unit-files` would take more CPU time than all other checks together.
   masked:
-    argv: [/usr/bin/systemctl, list-unit-files, --type=service, --state=masked, --no-legend, --plain, --no-pager]
+    argv: [/usr/bin/find, /etc/systemd/system, /run/systemd/system, /lib/systemd/system, -maxdepth, "1", -lname, /dev/null]
     optional: true
-    read: {kind: table, columns: [unit, state, preset], empty: true}
+    read: {kind: lines, empty: true}
   system:
     argv: [/usr/bin/systemctl, is-system-running]
     exits: [0, 1]
@@ -72,7 +73,7 @@ facts: |
      (.failed.value | list[].unit | select(is_health_check or ($container and needs_kernel)))] as $ignored
   | (.services.value | list) as $services
   | (.shown.value | list) as $shown
-  | [.masked.value | list[].unit] as $masked
+  | [.masked.value | list[] | split("/")[-1]] as $masked
   | {services: ($services | length), system: (.system.value | list[0]),
      failed: ([.failed.value | list[].unit] - $ignored),
      flapping: ([$services[] | select(.sub | startswith("auto-restart")) | .unit]

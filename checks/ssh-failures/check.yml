@@ -5,7 +5,7 @@ about: >
 system: OpenSSH
 list: 1
 applies: {tags: [linux]}
-every: 5m
+every: 30m
 params:
   ssh_failures_hours: {type: integer, unit: hours, default: 24, help: how far to look back}
   ssh_failures_warn: {type: integer, unit: count, default: 10, help: the limit of failures for a warning}

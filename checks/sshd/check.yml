@@ -8,7 +8,7 @@ about: >
 system: OpenSSH
 list: 1
 applies: {tags: [linux]}
-every: 5m
+every: 30m
 verify: {after: "file * /etc/ssh/sshd_config*"}
 commands:
   sshd:

@@ -5,7 +5,7 @@ about: >
 system: sudo
 list: 1
 applies: {tags: [linux]}
-every: 5m
+every: 1h
 view: sudo
 params:
   sudo_failures_hours: {type: integer, unit: hours, default: 24, help: how far to look back}

@@ -6,7 +6,7 @@ about: >
 system: sudo
 list: 1
 applies: {tags: [linux]}
-every: 5m
+every: 1h
 view: sudo
 params:
   sudo_users: {type: list, help: "users whose rights are not in the sudoers files, for example from LDAP"}

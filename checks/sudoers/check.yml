@@ -6,7 +6,7 @@ about: >
 system: sudo
 list: 1
 applies: {tags: [linux]}
-every: 60s
+every: 5m
 view: sudo
 commands:
   tree:

@@ -4,7 +4,7 @@ about: >
 system: systemd timers
 list: 1
 applies: {tags: [linux]}
-every: 5m
+every: 15m
 view: services
 params:
   timers: {type: list, help: timers that must be active}

@@ -26,7 +26,9 @@ bench-agent: opsdeck tests/bench/estate
 	$(top_srcdir)/tests/bench/agent
 bench-change: all
 	$(top_srcdir)/tests/bench/change .
-.PHONY: bench-agent bench-change bench-screen bench-sweep bench-judge bench-store
+bench-guest: all
+	$(top_srcdir)/tests/bench/guest .
+.PHONY: bench-agent bench-change bench-guest bench-screen bench-sweep bench-judge bench-store
 CLEANFILES += tests/bench/judge tests/bench/store tests/bench/sweep_hosts tests/bench/delay_proxy
 CLEANFILES += tests/bench/estate tests/bench/terminal
 

@@ -229,20 +229,25 @@ samples:
   masked:
     exit: 0
     stdout: |
-      console-getty.service                masked disabled
-      cron.service                         masked enabled
-      cryptdisks-early.service             masked enabled
-      cryptdisks.service                   masked enabled
-      hwclock.service                      masked enabled
-      kmod.service                         masked enabled
-      rc.service                           masked enabled
-      rcS.service                          masked enabled
-      sudo.service                         masked enabled
-      systemd-modules-load.service         masked enabled
-      systemd-networkd-wait-online.service masked disabled
-      systemd-resolved.service             masked enabled
-      systemd-timesyncd.service            masked enabled
-      x11-common.service                   masked enabled
+      /etc/systemd/system/systemd-modules-load.service
+      /etc/systemd/system/apt-daily-upgrade.timer
+      /etc/systemd/system/systemd-timesyncd.service
+      /etc/systemd/system/systemd-resolved.service
+      /etc/systemd/system/console-getty.service
+      /etc/systemd/system/systemd-networkd-wait-online.service
+      /etc/systemd/system/fstrim.timer
+      /etc/systemd/system/e2scrub_all.timer
+      /etc/systemd/system/dpkg-db-backup.timer
+      /etc/systemd/system/apt-daily.timer
+      /etc/systemd/system/getty.target
+      /etc/systemd/system/cron.service
+      /lib/systemd/system/cryptdisks.service
+      /lib/systemd/system/rc.service
+      /lib/systemd/system/x11-common.service
+      /lib/systemd/system/cryptdisks-early.service
+      /lib/systemd/system/sudo.service
+      /lib/systemd/system/rcS.service
+      /lib/systemd/system/hwclock.service
   system:
     exit: 0
     stdout: |

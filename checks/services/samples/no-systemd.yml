@@ -22,19 +22,7 @@ samples:
       System has not been booted with systemd as init system (PID 1). Can't operate.
       Failed to connect to bus: Host is down
   masked:
-    exit: 0
-    stdout: |
-      cryptdisks-early.service masked enabled
-      cryptdisks.service       masked enabled
-      hwclock.service          masked enabled
-      mdadm-waitidle.service   masked enabled
-      mdadm.service            masked enabled
-      rc.service               masked enabled
-      rcS.service              masked enabled
-      saned.service            masked enabled
-      sudo.service             masked enabled
-      ups-monitor.service      masked enabled
-      x11-common.service       masked enabled
+    status: absent
   system:
     exit: 1
     stdout: |
