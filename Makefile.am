@@ -51,6 +51,7 @@ include $(top_srcdir)/src/client/local.mk
 include $(top_srcdir)/src/demo/local.mk
 include $(top_srcdir)/src/mcp/local.mk
 include $(top_srcdir)/src/console/local.mk
+include $(top_srcdir)/src/clone/local.mk
 include $(top_srcdir)/src/init/local.mk
 include $(top_srcdir)/src/setup/local.mk
 include $(top_srcdir)/src/enrol/local.mk
@@ -73,6 +74,8 @@ src/%.sh.inc: src/%.sh
 $(libcore_a_OBJECTS): | $(EMBEDDED_SH:=.inc)
 CLEANFILES += $(EMBEDDED_SH:=.inc)
 EXTRA_DIST += $(EMBEDDED_SH)
+
+nobase_dist_pkgdata_DATA = data/schemas.yml
 
 tmpfilesdir = $(prefix)/lib/tmpfiles.d
 dist_tmpfiles_DATA = data/opsdeck.conf

@@ -78,7 +78,8 @@ ok: '"enough file handles left"'  # 4. the summary if no rule fired
 	bastion runs the commands on the bastion instead of the host.
 
 *every*
-	How often it runs, such as 60s or 15m.
+	How often it runs, such as 60s or 15m, unless _fleet.yml_ says otherwise. Each call of sudo
+	leaves three lines in the host's journal, so ask rarely for what rarely changes.
 
 *detect*
 	How *opsdeck host enrol* finds out that a host needs the check. If one of the

@@ -8,8 +8,7 @@ opsdeck-fleet - fleet.yml, the hosts of an ops repo
 
 _fleet.yml_ lists the hosts and selects their checks. *opsdeck init* creates it,
 and *opsdeck host enrol* adds to it.
-Your own edits take effect when you have committed and accepted them; see
-*opsdeck-repo*(5).
+To change it yourself, run *opsdeck repo edit*; see *opsdeck-repo*(5).
 
 # EXAMPLE
 
@@ -18,6 +17,9 @@ Your own edits take effect when you have committed and accepted them; see
 estate: homelab
 sweep: {every: 60s, width: 32, deadline: 30s}
 groups: {web: [web1, web2]}
+defaults:
+  all: {params: {disk_warn: 80}}
+  web: {every: {disk: 5m}}
 hosts:
   web1:
     address: 192.0.2.11
@@ -27,7 +29,7 @@ hosts:
     without: [restarts]
     watch: [/etc/nginx, /srv/wiki/compose.yaml]
     secret_files: [/etc/restic/password]
-  web2: {address: 192.0.2.12, jump: web1, tags: [linux]}
+  web2: {address: 192.0.2.12, jump: web1, tags: [linux], usually_off: true}
   myhost:
     transport: local
     tags: [linux]
@@ -45,9 +47,12 @@ hosts:
 *groups*
 	A map from a group's name to a list of hosts.
 
-*watch*
-	A map from a group's name, or "all", to paths that are watched on its hosts,
-	besides those of each host's own *watch*.
+*defaults*
+	A map from a group's name, or "all", to settings for its hosts: *params*, *every*,
+	*without*, *with*, *watch* and *usually_off*. Those for all come first, then those of the
+	groups in the order in which they stand here, and last the host's own. A later value of
+	a param or an interval replaces an earlier one, and the lists add up. A param here is
+	ignored for hosts that do not have its check.
 
 *runbooks*
 	A folder of the ops repo that has runbooks, besides _runbooks_. New ones go there.
@@ -73,7 +78,8 @@ hosts:
 
 *address*, *port*
 	Its DNS name or IP address, and the port of its sshd (22). The address is
-	required unless the transport is local or replay.
+	required unless the transport is local or replay. If you change them, the host's
+	trusted key goes along.
 
 *transport*
 	auto (the default), libssh2 or openssh; see CONNECTIONS. local is the machine
@@ -89,6 +95,14 @@ hosts:
 	the hosts behind it that are down too. A name that is not in *hosts* counts
 	as down if two or more hosts are behind it and all of them are down. A host
 	whose key or login is refused keeps its own finding.
+
+*usually_off*
+	If true, it is no problem that the host does not answer: it then counts as waived.
+	While it is on, it is checked like any other, and a refused login is a problem.
+
+*formerly*
+	Its earlier names, which *opsdeck host rename* writes. The store's history follows
+	them, and a Host line of ssh_config may still use one.
 
 *read*
 	The login that runs checks (opsdeck-read).
@@ -133,6 +147,13 @@ hosts:
 
 *without*
 	A list of checks that do not run here, whatever the tags say.
+
+*with*
+	A list of checks that the *defaults* leave out, but this host does not.
+
+*every*
+	A map from the names of checks to how often they run here, from 5s to 7d. No check
+	runs more often than the sweeps. *opsdeck check list* shows the usual intervals.
 
 *params*
 	A map of values for its checks, such as limits and paths. Each check declares

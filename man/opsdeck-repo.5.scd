@@ -35,6 +35,12 @@ _refs/_, _runbooks/_, _memory/_
 _changes/_
 	The record of each change, written by the server.
 
+_.schemas/_
+	JSON Schemas for _fleet.yml_, _policy.yml_, _notify.yml_, _waivers.yml_, _maintenance.yml_ and
+	the exceptions of references. *opsdeck init* and *opsdeck repo edit* write them, and
+	git ignores them. An editor with yaml-language-server finds one by a first line like
+	"# yaml-language-server: $schema=.schemas/fleet.json".
+
 _AGENTS.md_, _CLAUDE.md_
 	Tell an agent how to work here.
 
@@ -43,7 +49,8 @@ _AGENTS.md_, _CLAUDE.md_
 The server works from the accepted commit. Edits in the work tree have no effect.
 Commits that the server did not make are incoming until an operator has read all
 of their changes and accepted them, with *opsdeck repo accept* or the cockpit's
-key i. Meanwhile, no change can be approved.
+key i. Meanwhile, no change can be approved. *opsdeck repo edit* edits, commits and
+accepts in one step.
 
 If _fleet.yml_ or _policy.yml_ has a mistake, the commit is refused with file, line
 and column, and the accepted commit stays in force. The review replaces words that
@@ -64,8 +71,9 @@ Hooks are not run.
 If the remote cannot be reached, opsdeck continues to work. The cockpit and
 *opsdeck status* show since when nothing has been pushed.
 
-The systemd unit logs in to the remote with the key *deploy* of _serve.yml_. The
-account opsdeck must know the remote's host key. To add a remote:
+The systemd unit logs in to the remote with the key *deploy* of _serve.yml_. *opsdeck setup*
+makes that key if the repo that it takes over has a remote, or if _serve.yml_ names one that is
+missing. The account opsdeck must know the remote's host key. To add a remote later:
 
 ```
 sudo -u opsdeck git -C /srv/ops.git \\

@@ -79,6 +79,8 @@ facts: |
        | ([$users[] | select("\(.home)/.ssh/" as $folder | $path | startswith($folder)) | .name][0] // $path) as $user
        | select($user | one_of($own) | not)
        | .text | lines[] | select(trim | startswith("#") | not) | key | .user = $user
+       # The enrolment replaces the server's keys. The check `files` compares them.
+       | select(.comment | IN("opsdeck-read", "opsdeck-apply") | not)
        | {user, $path, name: (if .comment == "" then .id else .comment end),
           unbound: (is_automation and (.options | ascii_downcase | contains("command=") | not)),
           line: ([$user, "key", .id, .comment, .options] | join_nonempty(" "))}],

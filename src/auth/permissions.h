@@ -67,7 +67,7 @@ enum request_flag {
 	X(INCOMING, "incoming", handle_incoming, ROLE_V | ROLE_A | ROLE_O, REQ_FETCHES)            \
 	X(ACCEPT, "accept", handle_accept, ROLE_O,                                                 \
 		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FETCHES)                           \
-	X(EDIT_FLEET, "edit-fleet", handle_edit_fleet, ROLE_O, REQ_AUDITED | REQ_COMMITS)          \
+	X(EDIT, "edit", handle_edit, ROLE_O, REQ_AUDITED | REQ_COMMITS)          \
 	X(PATCH, "patch", handle_patch, ROLE_V | ROLE_O, 0)                                        \
 	X(ACK, "ack", handle_ack, ROLE_O, REQ_AUDITED | REQ_FLEET)                                 \
 	X(WAIVE, "waive", handle_waive, ROLE_O, REQ_AUDITED | REQ_COMMITS | REQ_FLEET)             \

@@ -270,3 +270,8 @@ char *user_config_path(const char *name)
 		return xasprintf("%s/opsdeck/%s", xdg, name);
 	return str_empty(home) ? NULL : xasprintf("%s/.config/opsdeck/%s", home, name);
 }
+
+bool path_is_within(const char *path, const char *top)
+{
+	return str_starts(path, top) && (!path[strlen(top)] || path[strlen(top)] == '/');
+}

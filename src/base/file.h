@@ -43,6 +43,8 @@ char *path_dir(const char *path);
 bool path_is_clean_absolute(const char *path);
 /* The same for a relative path, which therefore stays below its root. */
 bool path_is_clean_relative(const char *path);
+/* True if the path is `top`, or lies below it. Both must be clean. */
+bool path_is_within(const char *path, const char *top);
 /* True for a valid name of a host, check or group: [a-z0-9][a-z0-9._-]{0,63}. */
 bool name_is_valid(const char *name);
 

@@ -14,6 +14,7 @@
 #include "model/outage.h"
 #include "model/summary.h"
 #include "store/findings/digest.h"
+#include "store/changes/audit.h"
 #include "store/read.h"
 
 #define DAY_MS ((int64_t)86400000)
@@ -324,6 +325,28 @@ static int add_ending_waivers(struct briefing *b, struct err *e)
 	return 0;
 }
 
+static int add_recovery(struct briefing *b, struct err *e)
+{
+	struct audit_row *row;
+	size_t n;
+
+	if (reader_audit_restart(b->reader, &row, &n, e))
+		return -1;
+	if (n && row->at_ms >= b->spec->since_ms) {
+		CLEANUP_FREE char *text = audit_restart_text(row);
+
+		provenance_own(&b->entry, "%s", text);
+		end_entry(b, 1);
+	}
+	audit_rows_free(row, n);
+	return 0;
+}
+
+static int add_attention(struct briefing *b, struct err *e)
+{
+	return add_notices(b, e) ? -1 : add_recovery(b, e);
+}
+
 /* ---- proposals ---- */
 
 static void add_proposal(struct briefing *b, const struct snap_proposal *p)
@@ -373,7 +396,7 @@ static const struct {
 	const char *title;
 	int (*add)(struct briefing *b, struct err *e);
 } sections[] = {
-	{"Attention", add_notices},
+	{"Attention", add_attention},
 	{"Open problems", add_standing},
 	{"Came and went", add_recovered},
 	{"Within 14 days", add_deadlines},

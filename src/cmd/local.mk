@@ -34,11 +34,13 @@ libcore_a_SOURCES += \
 	src/cmd/estate/host_trust.c \
 	src/cmd/estate/init.c \
 	src/cmd/estate/repo_accept.c \
+	src/cmd/estate/repo_edit.c \
 	src/cmd/estate/repo_incoming.c \
 	src/cmd/estate/repo_validate.c \
 	src/cmd/server/agent_ask.c \
 	src/cmd/server/agent_mcp.c \
 	src/cmd/server/audit.c \
+	src/cmd/server/backup.c \
 	src/cmd/server/info.c \
 	src/cmd/server/notify_explain.c \
 	src/cmd/server/notify_test.c \

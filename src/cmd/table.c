@@ -40,9 +40,12 @@
 	X(silence_end)                                                                             \
                                                                                                    \
 	X(host_enrol)                                                                              \
+	X(host_rename)                                                                             \
+	X(host_remove)                                                                             \
 	X(host_trust)                                                                              \
 	X(host_sudoers)                                                                            \
 	X(host_rights)                                                                             \
+	X(repo_edit)                                                                               \
 	X(repo_validate)                                                                           \
 	X(repo_incoming)                                                                           \
 	X(repo_accept)                                                                             \
@@ -61,6 +64,8 @@
 	X(server_run)                                                                              \
 	X(server_stop)                                                                             \
 	X(server_info)                                                                             \
+	X(server_backup)                                                                           \
+	X(server_restore)                                                                          \
 	X(server_audit)                                                                            \
 	X(server_audit_verify)                                                                     \
 	X(server_notify_test)                                                                      \

@@ -11,7 +11,10 @@
 #include "base/err.h"
 #include "core/core.h"
 
+#define UNIT_USER "opsdeck" /* the account of the systemd unit */
 #define UNIT_SSH_CONFIG "/etc/opsdeck/ssh_config"
+/* In a state folder that comes from a backup, until its server starts. It has the backup's time. */
+#define STATE_BACKUP_MARK "backup-time"
 #define SERVE_FILE_SYSTEM "/etc/opsdeck/serve.yml"
 
 /* Missing keys are NULL. */

@@ -82,7 +82,7 @@ static char *offer(const struct enrol *en, const struct enrol_host *h)
 			"Anything else\n"
 			"# needs a permit from the approver's login. See opsdeck-runner(7).\n");
 	for (size_t i = 0; i < h->found_lines.n && i < OFFERED_MAX; i++)
-		if (may_offer(h->found_lines.v[i], en->accepted->catalogue))
+		if (may_offer(h->found_lines.v[i], en->clone.accepted->catalogue))
 			buf_addf(&text, "%s\n", h->found_lines.v[i]);
 	for (size_t i = 0; i < sizeof key_files / sizeof *key_files; i++)
 		buf_addf(&text, "read %s\n", key_files[i]);
@@ -99,7 +99,7 @@ void enrol_plan_watch(struct enrol_host *h)
 	CLEANUP(strs_finish) struct strs paths = {0};
 	const char *boundary = h->boundary ? h->boundary : "";
 
-	if (h->host->has_found || h->host->watch.n)
+	if (h->host->has_found || h->host->scratch_dir)
 		return;
 	for (size_t i = 0; i < h->found_watch.n && i < OFFERED_MAX; i++) {
 		const char *path = h->found_watch.v[i];
@@ -117,16 +117,16 @@ void enrol_plan_watch(struct enrol_host *h)
 
 void enrol_plan_boundary(const struct enrol *en, struct enrol_host *h)
 {
-	const struct host *accepted = fleet_host(en->accepted->fleet, h->name);
+	const struct host *accepted = fleet_host(en->clone.accepted->fleet, h->name);
 	CLEANUP_FREE char *path = xasprintf(BOUNDARY_FOLDER "%s", h->name);
 	CLEANUP_FREE char *lacks = strs_join(&h->lacks, ", ");
 	CLEANUP(buf_finish) struct buf text = {0};
 
 	if (host_is_own_account(h->host))
 		return;
-	if (!estate_dir_read(en->dir, path, &text, NULL)) {
-		if (!boundary_check(
-			    buf_str(&text), text.len, path, en->accepted->catalogue, &h->error))
+	if (!estate_dir_read(en->clone.dir, path, &text, NULL)) {
+		if (!boundary_check(buf_str(&text), text.len, path, en->clone.accepted->catalogue,
+			    &h->error))
 			h->boundary = buf_take(&text);
 	} else if (accepted && accepted->boundary) {
 		h->boundary = xstrdup(accepted->boundary);
@@ -136,7 +136,7 @@ void enrol_plan_boundary(const struct enrol *en, struct enrol_host *h)
 		h->boundary = offer(en, h);
 	}
 	if (h->boundary)
-		boundary_warnings(&h->notes, h->boundary, path, en->accepted->catalogue);
+		boundary_warnings(&h->notes, h->boundary, path, en->clone.accepted->catalogue);
 }
 
 void enrol_changed_files(struct strmap *out, const struct enrol *en)
@@ -146,7 +146,7 @@ void enrol_changed_files(struct strmap *out, const struct enrol *en)
 	if (!str_eq(buf_str(&en->accepted_text), buf_str(&en->new_text)))
 		strmap_set(out, "fleet.yml", buf_str(&en->new_text));
 	for (size_t i = 0; (h = enrol_next(en, &i));) {
-		const struct host *accepted = fleet_host(en->accepted->fleet, h->name);
+		const struct host *accepted = fleet_host(en->clone.accepted->fleet, h->name);
 		CLEANUP_FREE char *path = xasprintf(BOUNDARY_FOLDER "%s", h->name);
 
 		if (h->boundary && !(accepted && str_eq(accepted->boundary, h->boundary)))

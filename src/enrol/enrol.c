@@ -4,79 +4,27 @@
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <unistd.h>
 
-#include "auth/roles.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "client/client.h"
 #include "client/sign.h"
-#include "codec/diff.h"
-#include "console/console.h"
 #include "console/out.h"
 #include "enrol/steps.h"
 #include "model/snapshot.h"
 #include "model/summary.h"
 #include "store/read.h"
 
-#define DIFF_CONTEXT 5 /* enough to show whose entry changes */
-
-static void enrol_finish(struct enrol *en)
-{
-	for (size_t i = 0; i < en->host_count; i++) {
-		CLEANUP_FREE struct enrol_host *h = en->hosts[i];
-
-		free(h->name);
-		strs_finish(&h->scan.paths);
-		doc_free(h->scan.checks);
-		doc_free(h->route);
-		doc_free(h->changes);
-		strs_finish(&h->lacks);
-		strs_finish(&h->found_lines);
-		strs_finish(&h->found_watch);
-		free(h->boundary);
-		strs_finish(&h->notes);
-		strs_finish(&h->former_tags);
-	}
-	free(en->hosts);
-	fleet_free(en->fleet);
-	buf_finish(&en->accepted_text);
-	buf_finish(&en->work_text);
-	buf_finish(&en->new_text);
-	estate_free(en->accepted);
-	repo_head_finish(&en->head);
-	repo_close(en->repo);
-	free(en->dir);
-	doc_free(en->server);
-	doc_free(en->server_keys);
-	free(en->me);
-	own_ssh_free(en->ssh);
-}
-
 static bool any_left(const struct enrol *en)
 {
 	return enrol_next(en, &(size_t){0});
-}
-
-/* Show the text, then ask. */
-static bool agreed(
-	const struct enrol *en, const struct buf *text, const char *question, const char *word)
-{
-	if (!en->options->assume_yes)
-		return console_skim(buf_str(text), text->len) && console_is_terminal() &&
-		       console_ask_word(question, word);
-	out_text(buf_str(text), text->len);
-	return true;
 }
 
 /* ---- looking ---- */
 
 static int survey(struct enrol *en, struct err *e)
 {
-	if (client_call(en->client, REQUEST_KEYS, NULL, NULL, NULL, &en->server_keys, e) ||
-		client_call(en->client, REQUEST_INFO, NULL, NULL, NULL, &en->server, e) ||
-		enrol_read_repo(en, e) || own_ssh_new(&en->ssh, en->options->ssh_config, e) ||
-		enrol_choose(en, e))
+	if (enrol_choose(en, e))
 		return -1;
 	out_printf("Enrolling %zu host%s. You can leave with ^C and run this again. opsdeck will:\n"
 		   "  1. log in as your own ssh does, and look at what runs there\n"
@@ -91,17 +39,10 @@ static int survey(struct enrol *en, struct err *e)
 /* Show the difference to the accepted file, so that edits by hand are seen too. */
 static bool show_fleet(struct buf *out, const struct enrol *en)
 {
-	CLEANUP(diff_freep) struct diff *d = diff_new();
-	CLEANUP(buf_finish) struct buf text = {0};
-	bool differs = !str_eq(buf_str(&en->accepted_text), buf_str(&en->new_text));
+	CLEANUP(strmap_finish) struct strmap files = {0};
 
-	diff_lines(d, buf_str(&en->accepted_text), en->accepted_text.len, buf_str(&en->new_text),
-		en->new_text.len, "fleet.yml");
-	diff_trim(d, DIFF_CONTEXT);
-	diff_unified(&text, d);
-	if (differs)
-		buf_addf(out, "\n%s", buf_str(&text));
-	return differs;
+	strmap_set(&files, "fleet.yml", buf_str(&en->new_text));
+	return clone_diff(out, &en->clone, &files);
 }
 
 static void show_notes(struct buf *out, const struct enrol *en)
@@ -141,19 +82,12 @@ static void show_hosts(struct buf *out, const struct enrol *en)
 static int confirm(struct enrol *en, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
-	bool edits = show_fleet(&text, en), installs = enrol_show_install(&text, en), yes = true;
+	bool edits = show_fleet(&text, en), installs = enrol_show_install(&text, en);
 
 	show_notes(&text, en);
 	show_hosts(&text, en);
-	if (edits || installs)
-		yes = agreed(en, &text, "\nType yes to make the changes above:", "yes");
-	else
-		out_text(buf_str(&text), text.len);
-	if (yes)
-		return 0;
-	if (!console_is_terminal())
-		return err_set(e, ERR_INPUT, "without a terminal say --yes, once you have read it");
-	return err_set(e, ERR_REFUSED, "nothing was changed");
+	return clone_confirm(&text, "\nType yes to make the changes above:", "yes",
+		en->options->assume_yes || !(edits || installs), e);
 }
 
 /* ---- changing ---- */
@@ -171,10 +105,25 @@ static struct doc *host_args(const struct enrol *en)
 
 static int sweep(const struct enrol *en, struct err *e)
 {
-	return client_call(en->client, REQUEST_SWEEP, host_args(en), NULL, NULL, NULL, e);
+	return client_call(en->clone.client, REQUEST_SWEEP, host_args(en), NULL, NULL, NULL, e);
 }
 
-/* Adopt only where there is no reference yet: a second run must not hide drift. */
+static struct doc *key_lines(const struct enrol *en)
+{
+	struct doc *list = doc_new_list();
+	const struct enrol_host *h;
+
+	for (size_t i = 0; (h = enrol_next(en, &i));)
+		for (enum identity id = 0; id < IDENTITY_COUNT; id++) {
+			CLEANUP_FREE char *line = enrol_key_line(en, h, id);
+
+			if (line)
+				doc_push_str(list, line);
+		}
+	return list;
+}
+
+/* Adopt only what has no reference yet, and our own keys: a second run must not hide drift. */
 static int adopt(struct enrol *en, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *review = NULL, *result = NULL;
@@ -182,7 +131,8 @@ static int adopt(struct enrol *en, struct err *e)
 	struct doc *args = host_args(en);
 
 	doc_set_bool(args, "missing", true);
-	if (client_call(en->client, REQUEST_REVIEW_ADOPT, args, NULL, NULL, &review, e))
+	doc_set(args, "keys", key_lines(en));
+	if (client_call(en->clone.client, REQUEST_REVIEW_ADOPT, args, NULL, NULL, &review, e))
 		return -1;
 	if (!doc_get_int(review, "files", 0))
 		return 0;
@@ -190,7 +140,8 @@ static int adopt(struct enrol *en, struct err *e)
 		&text, "\nThis is on the hosts now. Once you adopt it, any difference is drift.\n");
 	if (out_add_review(&text, review, e))
 		return -1;
-	if (!agreed(en, &text, "\nType adopt to commit this as the reference:", "adopt")) {
+	if (clone_confirm(&text, "\nType adopt to commit this as the reference:", "adopt",
+		    en->options->assume_yes, NULL)) {
 		out_printf("Nothing was adopted. `opsdeck drift adopt` can take single hosts and "
 			   "checks.\n");
 		return 0;
@@ -199,10 +150,11 @@ static int adopt(struct enrol *en, struct err *e)
 	doc_set_str(args, "review_hash", doc_get_str(review, "review_hash", ""));
 	doc_set_str(args, "reason",
 		"Written by `opsdeck host enrol`: the state in which the hosts were found.");
-	if (sign_call(en->client, REQUEST_ADOPT, args, en->dir, NULL, NULL, &result, e) ||
+	if (sign_call(
+		    en->clone.client, REQUEST_ADOPT, args, en->clone.dir, NULL, NULL, &result, e) ||
 		sweep(en, e))
 		return -1;
-	return enrol_pull(en, e);
+	return clone_pull(&en->clone, e);
 }
 
 static int change(struct enrol *en, struct err *e)
@@ -219,15 +171,23 @@ static int change(struct enrol *en, struct err *e)
 	if (enrol_make_fleet(en, e) || enrol_give_keys(en, true, e) || enrol_commit(en, e) ||
 		enrol_give_keys(en, false, e))
 		return -1;
-	out_printf("fleet.yml is accepted at %.12s. Checking the hosts ...\n", en->head.tip);
+	out_printf("fleet.yml is accepted at %.12s. Checking the hosts ...\n", en->clone.head.tip);
 	fflush(stdout);
 	return sweep(en, e) ? -1 : adopt(en, e);
 }
 
 /* ---- the result ---- */
 
+/* With --all, a host that is usually off may stay as it is. */
+static bool is_skipped(const struct enrol *en, const struct enrol_host *h)
+{
+	return en->options->all && h->host && h->host->usually_off &&
+	       (h->error.code == ERR_UNREACHABLE || h->error.code == ERR_TIMEOUT);
+}
+
 /* Print a host's line, and return the same for --json. */
-static struct doc *report_host(struct enrol_host *h, const struct snapshot *snap)
+static struct doc *report_host(
+	const struct enrol *en, struct enrol_host *h, const struct snapshot *snap)
 {
 	struct doc *d = doc_new_map(), *counts = doc_new_map();
 	int count[FINDING_STATE_COUNT] = {0};
@@ -239,7 +199,13 @@ static struct doc *report_host(struct enrol_host *h, const struct snapshot *snap
 	for (size_t i = 0; !h->error.code && i < snap->finding_count; i++)
 		if (str_eq(snap->findings[i].host, h->name))
 			count[snap->findings[i].state]++;
-	out_printf("%s: %s%s", h->name, h->error.code ? "failed: " : "enrolled", h->error.msg);
+	if (is_skipped(en, h))
+		out_printf("%s: off, as usual, so it keeps its keys and rights: enrol it when it "
+			   "is on",
+			h->name);
+	else
+		out_printf(
+			"%s: %s%s", h->name, h->error.code ? "failed: " : "enrolled", h->error.msg);
 	for (int i = 0; i < FINDING_SUGGESTION; i++) {
 		const char *state = finding_state_name((enum finding_state)i);
 
@@ -271,8 +237,8 @@ static int report_hosts(struct doc **out, struct enrol *en, struct err *e)
 	doc_set(*out, "hosts", hosts = doc_new_list());
 	out_printf("\n");
 	for (size_t i = 0; i < en->host_count; i++) {
-		doc_push(hosts, report_host(en->hosts[i], snap));
-		failed += en->hosts[i]->error.code != ERR_NONE;
+		doc_push(hosts, report_host(en, en->hosts[i], snap));
+		failed += en->hosts[i]->error.code && !is_skipped(en, en->hosts[i]);
 	}
 	out_suggestions(snap->suggestions);
 	snapshot_free(snap);
@@ -288,11 +254,11 @@ static int report_hosts(struct doc **out, struct enrol *en, struct err *e)
 int enrol_run(struct doc **report, struct client *client, const struct enrol_options *options,
 	struct err *e)
 {
-	CLEANUP(enrol_finish)
-	struct enrol en = {.options = options, .client = client, .me = user_name(geteuid())};
+	CLEANUP(enrol_finish) struct enrol en = {0};
 
 	*report = NULL;
-	if (survey(&en, e) || (any_left(&en) && change(&en, e)))
+	if (enrol_init(&en, client, options, e) || survey(&en, e) ||
+		(any_left(&en) && change(&en, e)))
 		return -1;
 	return report_hosts(report, &en, e);
 }

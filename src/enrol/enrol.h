@@ -21,6 +21,7 @@ struct enrol_options {
 	size_t host_count;
 	bool all;		/* every host of the fleet instead */
 	bool no_sudo;		/* never call sudo on the hosts */
+	bool keep_sudo;		/* a host with `sudo: none` stays so, although it is named */
 	bool assume_yes;	/* do not ask, except about unknown host keys */
 	const char *ssh_config; /* NULL = the operator's own */
 
@@ -36,6 +37,20 @@ struct enrol_options {
  * for each host, or NULL if the run stopped early. The caller frees it in any case.
  */
 int enrol_run(struct doc **report, struct client *client, const struct enrol_options *options,
+	struct err *e) WARN_UNUSED;
+
+/*
+ * The next two work on the one host in `options`, and commit with `reason`, which may be NULL. They
+ * fail with ERR_CONFLICT while a proposal for it is open, and with ERR_REFUSED if the operator says
+ * no.
+ */
+/* Give the host another name, and enrol it again, since its runner knows the name too. */
+int enrol_rename(struct client *client, const struct enrol_options *options, const char *to,
+	const char *reason, struct err *e) WARN_UNUSED;
+/* Take the host out of the fleet, and all that opsdeck has installed off the host. If something is
+ * left, that is printed and it fails with ERR_FAIL. It also cleans a host that was removed before.
+ */
+int enrol_remove(struct client *client, const struct enrol_options *options, const char *reason,
 	struct err *e) WARN_UNUSED;
 
 #endif

@@ -2,10 +2,12 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "auth/roles.h"
 #include "base/file.h"
 #include "base/mem.h"
+#include "client/client.h"
 #include "codec/load.h"
 #include "enrol/enrol.h"
 #include "enrol/steps.h"
@@ -13,8 +15,53 @@
 #include "estate/fleet/fit.h"
 #include "estate/fleet/fleet.h"
 #include "import/hosts.h"
+#include "model/snapshot.h"
+#include "store/read.h"
 
 #define SSH_PORT 22
+
+int enrol_init(
+	struct enrol *en, struct client *client, const struct enrol_options *options, struct err *e)
+{
+	struct clone *c = &en->clone;
+
+	*en = (struct enrol){.options = options, .me = user_name(geteuid())};
+	if (client_call(client, REQUEST_KEYS, NULL, NULL, NULL, &en->server_keys, e) ||
+		clone_open(c, client, options->worktree, options->system, e) ||
+		repo_read(
+			c->repo, c->head.tip, "fleet.yml", REPO_TEXT_MAX, &en->accepted_text, e) ||
+		estate_dir_read(c->dir, "fleet.yml", &en->work_text, e))
+		return -1;
+	return own_ssh_new(&en->ssh, options->ssh_config, e);
+}
+
+void enrol_finish(struct enrol *en)
+{
+	for (size_t i = 0; i < en->host_count; i++) {
+		CLEANUP_FREE struct enrol_host *h = en->hosts[i];
+
+		free(h->name);
+		strs_finish(&h->scan.paths);
+		doc_free(h->scan.checks);
+		doc_free(h->route);
+		doc_free(h->changes);
+		strs_finish(&h->lacks);
+		strs_finish(&h->found_lines);
+		strs_finish(&h->found_watch);
+		free(h->boundary);
+		strs_finish(&h->notes);
+		strs_finish(&h->former_tags);
+	}
+	free(en->hosts);
+	fleet_free(en->fleet);
+	buf_finish(&en->accepted_text);
+	buf_finish(&en->work_text);
+	buf_finish(&en->new_text);
+	clone_finish(&en->clone);
+	doc_free(en->server_keys);
+	free(en->me);
+	own_ssh_free(en->ssh);
+}
 
 struct enrol_host *enrol_next(const struct enrol *en, size_t *at)
 {
@@ -68,7 +115,8 @@ static int add_hosts(struct enrol *en, struct err *e)
 static struct machine *find_machine(struct enrol *en, const char *name, struct err *e)
 {
 	const struct host *h = fleet_host(en->fleet, name);
-	const char *alias = own_ssh_alias(en->ssh, name);
+	const char *alias = h ? own_ssh_alias_at(en->ssh, name, &h->formerly, h->address)
+			      : own_ssh_alias(en->ssh, name);
 	struct hop to = {.name = xstrdup(alias ? alias : name)};
 	struct machine *m = own_ssh_find(en->ssh, &to, NULL, e), *via = NULL;
 
@@ -211,9 +259,10 @@ int enrol_make_fleet(struct enrol *en, struct err *e)
 	buf_reset(text);
 	if (fleet_edit(text, buf_str(&en->work_text), en->work_text.len, "fleet.yml", changes, e) ||
 		fleet_read(&en->fleet, buf_str(text), text->len, "fleet.yml", e) ||
-		fleet_fit(en->fleet, buf_str(text), text->len, en->accepted->catalogue, NULL, e))
+		fleet_fit(en->fleet, buf_str(text), text->len, en->clone.accepted->catalogue, NULL,
+			e))
 		return -1;
-	user_for_local_hosts(en->fleet, doc_get_bool(en->server, "on_demand", false));
+	user_for_local_hosts(en->fleet, doc_get_bool(en->clone.server, "on_demand", false));
 	for (size_t i = 0; i < en->host_count; i++) {
 		struct enrol_host *h = en->hosts[i];
 
@@ -264,4 +313,24 @@ void enrol_group(struct doc *texts, const char *text, const char *host)
 
 	if (*text)
 		doc_set_str(texts, text, names);
+}
+
+int enrol_check_settled(const struct enrol_options *options, const char *host, struct err *e)
+{
+	CLEANUP(reader_closep) struct reader *reader = NULL;
+	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
+
+	if (reader_open(&reader, options->state, e) || reader_update(reader, &snap, 0, e))
+		return -1;
+	for (size_t i = 0; i < snap->proposal_count; i++) {
+		const struct snap_proposal *p = &snap->proposals[i];
+
+		if (strs_has(&p->hosts, host) &&
+			(p->unrecorded || !proposal_state_is_final(p->state)))
+			return err_set(e, ERR_CONFLICT,
+				"%s is about %s, and is %s: settle it first; see `opsdeck proposal "
+				"show %s`",
+				p->id, host, proposal_state_name(p->state), p->id);
+	}
+	return 0;
 }

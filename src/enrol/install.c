@@ -15,12 +15,12 @@
 #define SSH_CONFIG "/etc/opsdeck/ssh_config"
 #define HAS_ALL "<opsdeck:all>"
 
-static const char add_key_script[] =
-#include "enrol/add_key.sh.inc"
+static const char set_key[] =
+#include "enrol/set_key.sh.inc"
 	;
 
-static const char let_in[] =
-#include "enrol/let_in.sh.inc"
+static const char logins[] =
+#include "enrol/logins.sh.inc"
 	;
 
 static const char put_host[] =
@@ -63,17 +63,34 @@ static bool is_jump_host(const struct fleet *f, const char *name)
 	return false;
 }
 
-static void add_key(
-	struct install_job *j, const struct enrol *en, const struct enrol_host *h, enum identity id)
+void enrol_define_logins(struct buf *script)
 {
-	const char *key = doc_get_str(en->server_keys, identity_name(id), NULL);
-	const char *login = h->host->user[id];
-	bool reads = id == IDENTITY_READ, own = str_eq(login, h->login);
-	const char *options = "restrict";
-	CLEANUP_FREE char *line = NULL;
+	shell_assign(script, "set_key", set_key);
+	buf_adds(script, logins);
+}
 
-	if (!key || (h->host->sudo == SUDO_NONE && !(reads && own)))
-		return;
+bool enrol_is_own_account(const struct enrol_host *h, const char *login)
+{
+	return str_starts(login, "opsdeck-") && !str_eq(login, h->login);
+}
+
+/* Return the type and the bytes of a public key, without its comment. Caller frees. */
+static char *bare_key(const char *key)
+{
+	size_t type = strcspn(key, " ");
+
+	return xstrndup(key, key[type] ? type + 1 + strcspn(key + type + 1, " ") : type);
+}
+
+char *enrol_key_line(const struct enrol *en, const struct enrol_host *h, enum identity id)
+{
+	const char *given = doc_get_str(en->server_keys, identity_name(id), NULL);
+	bool reads = id == IDENTITY_READ, own = str_eq(h->host->user[id], h->login);
+	CLEANUP_FREE char *key = given ? bare_key(given) : NULL;
+	const char *options = "restrict";
+
+	if (!key || !h->machine || (h->host->sudo == SUDO_NONE && !(reads && own)))
+		return NULL;
 	/*
 	 * A host without opsdeck's accounts may run dropbear, which allows no exceptions to
 	 * `restrict`.
@@ -81,13 +98,26 @@ static void add_key(
 	if (reads && is_jump_host(en->fleet, h->name))
 		options = own ? "no-pty,no-agent-forwarding,no-X11-forwarding"
 			      : "restrict,port-forwarding";
-	line = xasprintf("%s %s", options, key);
-	buf_addf(&j->keys, "%s%s: %s\n", login, own ? " (your login)" : "", line);
-	if (!j->there.len) {
-		shell_assign(&j->there, "add_key", add_key_script);
-		buf_adds(&j->there, let_in);
-	}
-	add_call(&j->there, (const char *const[]){"let_in", login, key, line, NULL});
+	return xasprintf("%s %s " KEY_COMMENT "%s", options, key, identity_name(id));
+}
+
+static void add_key(
+	struct install_job *j, const struct enrol *en, const struct enrol_host *h, enum identity id)
+{
+	char *const *user = h->host->user;
+	CLEANUP_FREE char *line = enrol_key_line(en, h, id), *key = NULL;
+	bool sole = enrol_is_own_account(h, user[id]) &&
+		    !str_eq(user[IDENTITY_READ], user[IDENTITY_APPLY]);
+
+	if (!line)
+		return;
+	key = bare_key(strchr(line, ' ') + 1);
+	buf_addf(&j->keys, "%s%s: %s\n", user[id],
+		str_eq(user[id], h->login) ? " (your login)" : "", line);
+	if (!j->there.len)
+		enrol_define_logins(&j->there);
+	add_call(&j->there, (const char *const[]){"let_in", user[id], key, line,
+				    strrchr(line, ' ') + 1, sole ? "sole" : "", NULL});
 }
 
 /* For a login that needs no lines, leave only the stamp and end the script. */
@@ -110,11 +140,11 @@ static int add_all_branch(
 static int job_init(
 	struct install_job *j, const struct enrol *en, const struct enrol_host *h, struct err *e)
 {
-	const struct catalogue *c = en->accepted->catalogue;
+	const struct catalogue *c = en->clone.accepted->catalogue;
 	struct host host = *h->host;
 
 	*j = (struct install_job){0};
-	for (int id = 0; h->machine && id < IDENTITY_COUNT; id++)
+	for (int id = 0; id < IDENTITY_COUNT; id++)
 		add_key(j, en, h, (enum identity)id);
 	if (h->machine && en->options->system)
 		own_ssh_extras(&j->ssh_config, en->ssh, h->machine);
@@ -149,7 +179,7 @@ static void show_groups(struct buf *out, struct doc *texts, const char *title)
 /* A kind of the ops repo is code that root will run, even before an approval. */
 static void show_runner(struct buf *out, const struct enrol *en)
 {
-	const struct catalogue *c = en->accepted->catalogue;
+	const struct catalogue *c = en->clone.accepted->catalogue;
 	struct doc *boundaries = doc_new_map();
 	const struct enrol_host *h;
 
@@ -180,7 +210,9 @@ bool enrol_show_install(struct buf *out, struct enrol *en)
 		}
 		job_finish(&j);
 	}
-	show_groups(out, keys, "accounts (made if missing) and the server's keys on");
+	show_groups(out, keys,
+		"accounts (made if missing), and the server's keys in place of any earlier ones, "
+		"on");
 	show_groups(out, configs, SSH_CONFIG " of this machine, for");
 	show_groups(out, sudoers, SUDOERS_FILE " on");
 	show_runner(out, en);

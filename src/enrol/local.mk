@@ -10,4 +10,6 @@ libcore_a_SOURCES += \
 	src/enrol/own_sudo.c src/enrol/own_sudo.h \
 	src/enrol/permit.c src/enrol/permit.h \
 	src/enrol/plan.c \
+	src/enrol/remove.c \
+	src/enrol/rename.c \
 	src/enrol/steps.h

@@ -69,7 +69,7 @@ static int exchange_keys(struct enrol *en, struct machine *m, const char *host, 
 	doc_set_int(args, "port", m->at.port);
 	doc_set_str(args, "add", buf_str(&m->keys));
 	doc_set_str(args, "host", host);
-	if (client_call(en->client, REQUEST_KEYS, args, NULL, NULL, &answer, e))
+	if (client_call(en->clone.client, REQUEST_KEYS, args, NULL, NULL, &answer, e))
 		return -1;
 	if (!m->keys.len)
 		buf_adds(&m->keys, doc_get_str(answer, "keys", ""));
@@ -82,7 +82,9 @@ int enrol_give_keys(struct enrol *en, bool new_hosts, struct err *e)
 	struct enrol_host *h;
 
 	for (size_t i = 0; (h = enrol_next(en, &i));) {
-		bool is_new = !fleet_host(en->accepted->fleet, h->name);
+		const struct host *was = fleet_host(en->clone.accepted->fleet, h->name);
+		bool is_new = !was || was->port != h->host->port ||
+			      !str_eq(host_key_name(was), host_key_name(h->host));
 
 		for (struct machine *m = h->machine; m && is_new == new_hosts; m = m->via)
 			if (exchange_keys(en, m, h->name, e))
@@ -165,6 +167,46 @@ static void confirm_keys(const struct batch *unknown)
 	}
 }
 
+/* *known says whether the server trusts the fetched key for the host's earlier address. */
+static int has_only_moved(bool *known, struct enrol *en, const struct machine *m, struct err *e)
+{
+	const struct enrol_host *h;
+
+	*known = false;
+	for (size_t i = 0; first_key(m) && (h = enrol_next(en, &i));) {
+		const struct host *was = fleet_host(en->clone.accepted->fleet, h->name);
+		CLEANUP_FREE char *name = NULL, *key = NULL;
+		struct machine old = {0};
+
+		if (h->machine != m || !was || was->transport != TRANSPORT_SSH)
+			continue;
+		old.at = (struct hop){
+			.key_name = name = xstrdup(host_key_name(was)), .port = was->port};
+		if (exchange_keys(en, &old, NULL, e))
+			return -1;
+		key = xstrndup(first_key(m), strcspn(first_key(m), "\n"));
+		*known = strstr(buf_str(&old.keys), key) && !strchr(buf_str(&old.keys), '@');
+		buf_finish(&old.keys);
+	}
+	return 0;
+}
+
+static int confirm_new_keys(struct enrol *en, const struct batch *fetched, struct err *e)
+{
+	CLEANUP(batch_finish) struct batch unknown = {0};
+
+	for (size_t i = 0; i < fetched->n; i++) {
+		bool known;
+
+		if (has_only_moved(&known, en, fetched->v[i], e))
+			return -1;
+		if (!known)
+			batch_add(&unknown, fetched->names.v[i], fetched->v[i]);
+	}
+	confirm_keys(&unknown);
+	return 0;
+}
+
 /* The server's keys come first, then the operator's. Other keys are fetched and shown. */
 static int settle_keys(struct enrol *en, size_t depth, struct err *e)
 {
@@ -188,9 +230,8 @@ static int settle_keys(struct enrol *en, size_t depth, struct err *e)
 		if (!first_key(m))
 			batch_add(&unknown, m->at.name, m);
 	}
-	if (tool_run(&spec, on_fetched, &unknown, e))
+	if (tool_run(&spec, on_fetched, &unknown, e) || confirm_new_keys(en, &unknown, e))
 		return -1;
-	confirm_keys(&unknown);
 	for (struct machine *m = own_ssh_machines(en->ssh); m; m = m->next)
 		if (m->depth == depth && m->keys.len && !m->error.code && own_ssh_trust(m, e))
 			return -1;

@@ -266,6 +266,23 @@ const char *own_ssh_alias(const struct own_ssh *s, const char *name)
 	return NULL;
 }
 
+const char *own_ssh_alias_at(
+	const struct own_ssh *s, const char *name, const struct strs *formerly, const char *address)
+{
+	const char *alias = own_ssh_alias(s, name);
+
+	for (size_t i = formerly->n; !alias && i--;) {
+		const char *old = own_ssh_alias(s, formerly->v[i]);
+		CLEANUP(hop_finish) struct hop to = {.name = xstrdup(old)};
+		CLEANUP_FREE char *settings = old ? settings_of(s->file, &to, NULL) : NULL;
+		CLEANUP_FREE char *leads_to =
+			settings ? ssh_config_value(settings, "hostname") : NULL;
+
+		alias = leads_to && str_eq(leads_to, address) ? old : NULL;
+	}
+	return alias;
+}
+
 void own_ssh_extras(struct buf *out, struct own_ssh *s, const struct machine *m)
 {
 	static const char *const keys[] = {"proxycommand", "proxyusefdpass", "addressfamily",

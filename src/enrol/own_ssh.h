@@ -34,6 +34,9 @@ void own_ssh_free(struct own_ssh *s);
 
 /* The name as a Host line spells it, or NULL if there is no such line. */
 const char *own_ssh_alias(const struct own_ssh *s, const char *name);
+/* The same, or else a former name of the host whose Host line still leads to `address`. */
+const char *own_ssh_alias_at(const struct own_ssh *s, const char *name, const struct strs *formerly,
+	const char *address);
 /* Ask ssh how it reaches to->name. A user, a port and `via` override its configuration. Connects to
  * nothing. The result belongs to `s`; NULL with an error. */
 struct machine *own_ssh_find(

@@ -76,12 +76,14 @@ static struct machine *find_machine(
 	struct own_ssh *ssh, const struct doc *route, size_t at, struct err *e)
 {
 	const struct doc *d = doc_at(route, at);
-	const char *alias = own_ssh_alias(ssh, doc_get_str(d, "name", ""));
 	int64_t port = doc_get_int(d, "port", 0);
-	CLEANUP(hop_finish) struct hop to = {.name = xstrdup(alias)};
+	CLEANUP(hop_finish) struct hop to = {0};
 	struct machine *via = NULL;
 
-	if (alias)
+	doc_strs(&to.formerly, doc_get(d, "formerly"));
+	to.name = xstrdup(own_ssh_alias_at(
+		ssh, doc_get_str(d, "name", ""), &to.formerly, doc_get_str(d, "address", "")));
+	if (to.name)
 		return own_ssh_find(ssh, &to, NULL, e);
 	to.name = xstrdup(doc_get_str(d, "address", ""));
 	to.user = xstrdup(doc_get_str(d, "login", NULL));

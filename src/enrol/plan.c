@@ -9,6 +9,7 @@
 #include "enrol/enrol.h"
 #include "enrol/steps.h"
 #include "estate/fleet/fleet.h"
+#include "estate/fleet/settings.h"
 #include "estate/sudo/sudoers.h"
 #include "import/scan_plan.h"
 #include "port/local.h"
@@ -32,7 +33,7 @@ static void launch(
 static int scan(struct enrol *en, struct err *e)
 {
 	struct scan_spec spec = {.loop = loop_new(clock_system()),
-		.catalogue = en->accepted->catalogue,
+		.catalogue = en->clone.accepted->catalogue,
 		.self = en->options->self,
 		.hosts = xcalloc(en->host_count + 1, sizeof *spec.hosts)};
 	struct enrol_host *h;
@@ -51,17 +52,6 @@ static int scan(struct enrol *en, struct err *e)
 	loop_free(spec.loop);
 	free(spec.hosts);
 	return rc;
-}
-
-static void extend(
-	struct doc *changes, const char *key, const struct strs *old, const struct strs *more)
-{
-	CLEANUP(strs_finish) struct strs all = {0};
-
-	strs_copy(&all, old);
-	strs_copy(&all, more);
-	if (more->n)
-		doc_set_strs(changes, key, &all);
 }
 
 static void note_gaps(struct strs *notes, const struct scan_plan *p)
@@ -91,7 +81,7 @@ static void add_former_tags(const struct enrol *en, const char *commit, struct s
 	struct fleet *fleet;
 	struct err e;
 
-	if (!repo_read(en->repo, commit, "fleet.yml", FLEET_MAX, &text, &e) &&
+	if (!repo_read(en->clone.repo, commit, "fleet.yml", FLEET_MAX, &text, &e) &&
 		!fleet_read(&fleet, buf_str(&text), text.len, "fleet.yml", &e)) {
 		for (size_t i = 0; (h = enrol_next(en, &i));) {
 			const struct host *then = fleet_host(fleet, h->name);
@@ -113,12 +103,12 @@ static int find_former_tags(const struct enrol *en, struct err *e)
 	struct repo_commit *log;
 	size_t n;
 
-	if (repo_log(en->repo, en->head.tip, HISTORY_MAX, &log, &n, e))
+	if (repo_log(en->clone.repo, en->clone.head.tip, HISTORY_MAX, &log, &n, e))
 		return -1;
 	for (size_t i = 0; i < n && done.n < en->host_count; i++) {
 		char id[REPO_ID_HEX];
 
-		if (repo_blob(en->repo, log[i].id, "fleet.yml", id, NULL) ||
+		if (repo_blob(en->clone.repo, log[i].id, "fleet.yml", id, NULL) ||
 			strs_has(&versions, id))
 			continue;
 		strs_add(&versions, id);
@@ -131,15 +121,20 @@ static int find_former_tags(const struct enrol *en, struct err *e)
 static void plan_checks(const struct enrol *en, struct enrol_host *h)
 {
 	CLEANUP(doc_freep) struct doc *answer = doc_new_map();
-	CLEANUP(strs_finish) struct strs tags = {0};
+	CLEANUP(strs_finish) struct strs tags = {0}, off = {0};
 	struct scan_plan p;
 
 	doc_set_strs(answer, "paths", &h->scan.paths);
 	doc_set(answer, "checks", doc_copy(h->scan.checks));
-	scan_plan_make(&p, en->accepted->catalogue, h->host, answer, &h->former_tags);
+	scan_plan_make(&p, en->clone.accepted->catalogue, h->host, answer, &h->former_tags);
 	host_check_tags(&tags, h->host);
-	extend(h->changes, "tags", &tags, &p.add_tags);
-	extend(h->changes, "without", &h->host->without, &p.add_without);
+	strs_copy(&tags, &p.add_tags);
+	if (p.add_tags.n)
+		doc_set_strs(h->changes, "tags", &tags);
+	strs_copy(&off, &h->host->without);
+	strs_copy(&off, &p.add_without);
+	if (p.add_without.n)
+		settings_set_without(h->changes, h->host, &off);
 	if (doc_len(p.add_params))
 		doc_set(h->changes, "params", doc_copy(p.add_params));
 	note_gaps(&h->notes, &p);
@@ -155,7 +150,7 @@ static bool plan_sudo(const struct enrol *en, struct enrol_host *h)
 
 	if (en->options->no_sudo && !(h->implied && h->host->has_found))
 		none = true;
-	else if (!h->implied && !en->options->all)
+	else if (!h->implied && !en->options->all && !en->options->keep_sudo)
 		none = false;
 	if (none && h->host->has_found && host_uses_sudo(h->host))
 		strs_add(&h->notes, SUDOERS_FILE " is no longer used: remove it there");
@@ -188,7 +183,8 @@ static void plan_logins(
 	/* A login that came from fleet.yml is needed again for the next run. One from an ssh_config
 	 * would be wrong for colleagues, if the server has any. */
 	if (!h->host->personal && !str_eq(h->login, en->me) &&
-		(!doc_len(en->server_keys) || !own_ssh_alias(en->ssh, h->name)))
+		(!doc_len(en->server_keys) ||
+			!own_ssh_alias_at(en->ssh, h->name, &h->host->formerly, h->host->address)))
 		doc_set_str(h->changes, "personal", h->login);
 	/* `sudo: all` described the operator's login. The server's accounts need their lines. */
 	if (make && (!named || !h->machine) && h->host->sudo == SUDO_ALL)
@@ -219,7 +215,7 @@ static void plan_found(const struct enrol *en, struct enrol_host *h)
 	struct doc *found = doc_new_list();
 	CLEANUP(strs_finish) struct strs paths = {0};
 
-	sudoers_paths(&paths, en->accepted->catalogue, h->host);
+	sudoers_paths(&paths, en->clone.accepted->catalogue, h->host);
 	for (size_t i = 0; i < paths.n; i++)
 		if (strs_has(&h->scan.paths, paths.v[i]))
 			doc_push_str(found, paths.v[i]);
@@ -243,7 +239,8 @@ int enrol_plan(struct enrol *en, struct err *e)
 		plan_checks(en, h);
 		if (sudo)
 			enrol_plan_boundary(en, h);
-		enrol_plan_watch(h);
+		if (!doc_get(doc_get(doc_get(top, "hosts"), h->name), "watch"))
+			enrol_plan_watch(h);
 	}
 	if (enrol_make_fleet(en, e))
 		return -1;

@@ -12,10 +12,10 @@
 
 #include "base/buf.h"
 #include "base/err.h"
+#include "clone/clone.h"
 #include "codec/doc.h"
 #include "enrol/own_ssh.h"
 #include "estate/estate.h"
-#include "port/repo/repo.h"
 #include "sweep/scan.h"
 
 struct client;
@@ -43,16 +43,11 @@ struct enrol_host {
 
 struct enrol {
 	const struct enrol_options *options;
-	struct client *client; /* borrowed */
+	struct clone clone;
 	struct own_ssh *ssh;
 	char *me;
-	struct doc *server;	 /* the answer to `info` */
 	struct doc *server_keys; /* public keys by identity; empty if it uses the operator's */
 
-	char *dir; /* the operator's work tree */
-	struct repo *repo;
-	struct repo_head head; /* the accepted commit */
-	struct estate *accepted;
 	struct buf accepted_text, work_text, new_text; /* of fleet.yml */
 	struct fleet *fleet;			       /* read from new_text */
 
@@ -60,7 +55,11 @@ struct enrol {
 	size_t host_count, host_cap;
 };
 
-/* hosts.c: choose the hosts, and ask ssh for the way to them. */
+/* hosts.c: open the clone, and read fleet.yml and the server's keys. Finish `en` in any case. */
+int enrol_init(struct enrol *en, struct client *client, const struct enrol_options *options,
+	struct err *e) WARN_UNUSED;
+void enrol_finish(struct enrol *en);
+/* Choose the hosts, and ask ssh for the way to them. */
 int enrol_choose(struct enrol *en, struct err *e) WARN_UNUSED;
 /* Make new_text and fleet from the changes of the hosts that have not failed. */
 int enrol_make_fleet(struct enrol *en, struct err *e) WARN_UNUSED;
@@ -69,9 +68,14 @@ struct enrol_host *enrol_next(const struct enrol *en, size_t *at);
 /* To show equal texts once: `texts` maps each text to the names of the hosts that have it. */
 void enrol_group(struct doc *texts, const char *text, const char *host);
 
+/* ERR_CONFLICT while a proposal for the host is open. */
+int enrol_check_settled(
+	const struct enrol_options *options, const char *host, struct err *e) WARN_UNUSED;
+
 /* login.c: settle the host keys, and try the logins. */
 int enrol_log_in(struct enrol *en, struct err *e) WARN_UNUSED;
-/* Hand the server the keys of the hosts that are new in the fleet, or of the others. */
+/* Hand the server the keys of the hosts that are new in the fleet or have moved, or of the others.
+ */
 int enrol_give_keys(struct enrol *en, bool new_hosts, struct err *e) WARN_UNUSED;
 
 /* plan.c: look at what the hosts run, and plan their entries in fleet.yml. */
@@ -87,14 +91,16 @@ void enrol_changed_files(struct strmap *out, const struct enrol *en);
 /* install.c: append what the hosts would get, and return false if that is nothing. */
 bool enrol_show_install(struct buf *out, struct enrol *en);
 void enrol_install(struct enrol *en);
+/* Append the shell functions of logins.sh. */
+void enrol_define_logins(struct buf *script);
+/* True for an account that was made for opsdeck, unlike a person's or root's. */
+bool enrol_is_own_account(const struct enrol_host *h, const char *login);
+/* The server's line in the authorized_keys of that login; NULL if it gets none. Caller frees. */
+char *enrol_key_line(const struct enrol *en, const struct enrol_host *h, enum identity id);
 
-/* commit.c: read the ops repo, which must be at the accepted commit. */
-int enrol_read_repo(struct enrol *en, struct err *e) WARN_UNUSED;
-/* Fail if the server would not commit the changed files. */
+/* commit.c: fail if the server would not commit the changed files. */
 int enrol_check_commit(const struct enrol *en, struct err *e) WARN_UNUSED;
-/* Let the server commit them. Moves `head`. */
+/* Write them into the work tree, and let the server commit them. */
 int enrol_commit(struct enrol *en, struct err *e) WARN_UNUSED;
-/* If the work tree is a clone of the server's repo, bring it up to date. */
-int enrol_pull(const struct enrol *en, struct err *e) WARN_UNUSED;
 
 #endif

@@ -19,6 +19,7 @@ libcore_a_SOURCES += \
 	src/estate/fleet/fit.c src/estate/fleet/fit.h \
 	src/estate/fleet/fleet.c src/estate/fleet/fleet.h \
 	src/estate/fleet/jump.c src/estate/fleet/jump.h \
+	src/estate/fleet/settings.c src/estate/fleet/settings.h \
 	src/estate/proposal/concerns.c \
 	src/estate/proposal/fold.c src/estate/proposal/fold.h \
 	src/estate/proposal/job.c src/estate/proposal/job.h \

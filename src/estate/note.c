@@ -54,7 +54,7 @@ static int read_keys(struct note *n, const struct doc *head, const struct load *
 	return 0;
 }
 
-/* True if the front matter has a key like one of ours. Other programs write front matter too. */
+/* Other programs write front matter too. It is ours if one of its keys resembles one of ours. */
 static bool is_ours(const struct doc *head)
 {
 	for (size_t i = 0; doc_kind(head) == DOC_MAP && i < doc_len(head); i++)

@@ -212,3 +212,11 @@ const struct reference_file *refs_at(const struct refs *r, size_t i)
 {
 	return &r->files[i];
 }
+
+bool refs_has(const struct refs *r, const char *host, const struct check *c)
+{
+	CLEANUP_FREE char *path = xasprintf(
+		"%s/%s%s", host, c->name, c->baseline == BASELINE_TREE ? "/MANIFEST" : "");
+
+	return refs_find(r, path);
+}

@@ -52,6 +52,8 @@ void refs_overlay(struct reference_file **files, size_t *n, const struct proposa
 
 /* Find a file by its path below refs/. Borrowed, or NULL. r may be NULL. */
 const struct reference_file *refs_find(const struct refs *r, const char *path);
+/* True if the host has a reference for the check. */
+bool refs_has(const struct refs *r, const char *host, const struct check *c);
 /* Read the MANIFEST of one check of one host; false if it is missing or damaged. The caller
  * finishes *out, which must be empty before. */
 bool refs_manifest(struct manifest *out, const struct refs *r, const char *host, const char *check);

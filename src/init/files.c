@@ -8,13 +8,14 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
+#include "clone/schemas.h"
 #include "codec/json.h"
 #include "init/fit.h"
 
 /* %1$s: machine name, %2$s: tags, %3$s: scratch_dir and `without` list, %4$s: more hosts,
  * %5$s: the line `runbooks`. */
 static const char fleet_yml[] =
-	"# The hosts. `opsdeck repo validate` finds mistakes; see opsdeck-fleet(5).\n"
+	"# The hosts. `opsdeck repo edit` changes this file; see opsdeck-fleet(5).\n"
 	"estate: %1$s\n"
 	"sweep: {every: 60s, width: 32, deadline: 30s}\n"
 	"%5$shosts:\n"
@@ -98,9 +99,12 @@ static const char agents_md[] =
 
 static const char gitignore[] = "/" INIT_SCRATCH "/\n";
 
+/* Takes `text`. */
 static void add(struct init_file *out, size_t *n, const char *path, char *text)
 {
-	out[(*n)++] = (struct init_file){.path = path, .text = text};
+	CLEANUP_FREE char *head = schemas_modeline(path), *rest = text;
+
+	out[(*n)++] = (struct init_file){.path = path, .text = xasprintf("%s%s", head, rest)};
 }
 
 static void add_scratch_dir(struct buf *out, const char *dir)

@@ -14,6 +14,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
+#include "clone/schemas.h"
 #include "codec/doc.h"
 #include "console/out.h"
 #include "estate/estate.h"
@@ -204,6 +205,14 @@ static int add_hosts(struct plan *p, char *dir, struct err *e)
 	return 0;
 }
 
+/* They only help an editor, so they are left out of a bare repo or one with a mistake. */
+static int add_schemas(const char *dir, struct err *e)
+{
+	CLEANUP(estate_freep) struct estate *in = NULL;
+
+	return estate_load_dir(&in, dir, estate_datadir(), NULL, e) ? 0 : schemas_write(dir, in, e);
+}
+
 int init_run(const struct init_options *options, struct err *e)
 {
 	CLEANUP(plan_finish) struct plan p = {.dir = options->dir, .name = machine_name()};
@@ -223,11 +232,11 @@ int init_run(const struct init_options *options, struct err *e)
 		if (made) {
 			tell_hosts(&p.found);
 			tell_next(&p);
-			return 0;
+			return add_schemas(dir, e);
 		}
 	}
 	if (make_repo(dir, p.name, p.found.n ? buf_str(&p.hosts) : NULL, &made, e))
 		return -1;
 	tell(&p, dir, made);
-	return 0;
+	return add_schemas(dir, e);
 }

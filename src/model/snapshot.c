@@ -124,6 +124,13 @@ static int64_t earlier(int64_t a, int64_t b)
 	return a && (!b || a < b) ? a : b;
 }
 
+bool snapshot_is_off(const struct snapshot *s, const struct snap_host *h)
+{
+	const struct finding *f = h && h->error ? snapshot_finding(s, h->name, "reachable") : NULL;
+
+	return f && f->state == FINDING_WAIVED;
+}
+
 void snapshot_sum_host(const struct snapshot *s, struct snap_host *h)
 {
 	const struct finding *reason = snapshot_reason(s, h);
@@ -151,7 +158,8 @@ void snapshot_sum(struct snapshot *s)
 
 		h->down = f && f->condition == CONDITION_DOWN ? f : NULL;
 		s->states[h->checked ? h->state : FINDING_UNKNOWN]++;
-		s->oldest_ms = earlier(s->oldest_ms, h->oldest_ms);
+		if (!snapshot_is_off(s, h))
+			s->oldest_ms = earlier(s->oldest_ms, h->oldest_ms);
 		s->suggestions += h->suggestions;
 	}
 }

@@ -13,14 +13,6 @@ static void worsen(enum finding_state *state, enum finding_state part)
 		*state = part;
 }
 
-/* A waiver for a host that is switched off also covers the results that it cannot give. */
-static bool may_be_down(const struct snapshot *s, const struct snap_host *h)
-{
-	const struct finding *f = h && h->error ? snapshot_finding(s, h->name, "reachable") : NULL;
-
-	return f && f->state == FINDING_WAIVED;
-}
-
 static void update_finding(
 	struct finding *f, const struct snapshot *s, const struct snap_host *h, int64_t now_ms)
 {
@@ -29,9 +21,11 @@ static void update_finding(
 
 	if (f->every_ms && f->every_ms < s->sweep.every_ms) /* checks run only in sweeps */
 		f->every_ms = s->sweep.every_ms;
+	if (f->condition == CONDITION_NOT_CHECKED && snapshot_is_off(s, h))
+		f->state = FINDING_WAIVED;
 	if (!down && !finding_is_stale(f, now_ms))
 		return;
-	state = may_be_down(s, h) ? FINDING_WAIVED : FINDING_UNKNOWN;
+	state = snapshot_is_off(s, h) ? FINDING_WAIVED : FINDING_UNKNOWN;
 	for (size_t i = 0; i < f->item_count; i++)
 		worsen(&f->items[i].state, state);
 	if (finding_state_rank(f->state) >= finding_state_rank(state))

@@ -126,7 +126,7 @@ int handle_accept(struct req *r, struct err *e)
 		commit_answer(r, &result);
 		return 0;
 	}
-	if (accepted_confirm(core, e))
+	if (accepted_confirm(core, e) || accepted_reserve_ids(core, e))
 		return -1;
 	answer = doc_new_map();
 	doc_set_str(answer, "accepted", core->accepted);

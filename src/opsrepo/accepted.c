@@ -8,6 +8,8 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "codec/doc.h"
+#include "core/host_keys.h"
+#include "core/lost_key.h"
 #include "estate/estate.h"
 #include "estate/references.h"
 #include "judge/worker/pool.h"
@@ -17,8 +19,11 @@
 #include "opsrepo/record.h"
 #include "opsrepo/remote.h"
 #include "port/repo/repo.h"
+#include "store/changes/audit.h"
 #include "store/write.h"
 #include "sweep/sweep.h"
+
+#define HISTORY_MAX 1000 /* commits */
 
 /* ---- in force ---- */
 
@@ -58,7 +63,7 @@ static int put_into_store(
 		store_set(core->store, "estate", l->estate->fleet->estate, e) ||
 		incoming_show_problem(core, l->estate, e) ||
 		store_put_fleet(core->store, l->estate->fleet, l->estate->catalogue, e) ||
-		opsrepo_store_notes(core, l->estate, e) ||
+		lost_key_note_tokens(core, l->refs, e) || opsrepo_store_notes(core, l->estate, e) ||
 		opsrepo_store_docs(core, l->estate, l->refs, commit, e)) {
 		store_rollback(core->store);
 		return -1;
@@ -93,6 +98,8 @@ static int enforce(
 		return -1;
 	if (repo_pin(core->repo, commit, &keep))
 		log_line(core->log, LOG_LEVEL_WARN, "refs/opsdeck/accepted: %s", keep.msg);
+	if (core->estate && host_keys_follow(core, core->estate->fleet, l->estate->fleet, &keep))
+		log_line(core->log, LOG_LEVEL_WARN, "%s", keep.msg);
 	forget_dropped(core, l->estate);
 	core_retire(core, core->estate);
 	refs_free(core->refs);
@@ -145,6 +152,15 @@ static int audit_accepted(
 		 : core_audit(core, "accepted", commit, detail, e);
 }
 
+int accepted_reserve_ids(struct server_core *core, struct err *e)
+{
+	int64_t highest;
+
+	if (record_highest_id(core->repo, core->accepted, &highest, e))
+		return -1;
+	return store_reserve_proposal_ids(core->store, highest, e);
+}
+
 int accepted_advance(struct server_core *core, struct req *r, const char *commit, struct err *e)
 {
 	CLEANUP(commit_data_finish) struct commit_data l = {0};
@@ -183,6 +199,24 @@ int accepted_validate(struct server_core *core, const char *commit, struct err *
 
 /* ---- startup ---- */
 
+/* True if a server has made one of the recent commits. */
+static bool had_server(struct repo *repo, const char *tip)
+{
+	struct repo_commit *log;
+	bool found = false;
+	size_t n;
+
+	if (repo_log(repo, tip, HISTORY_MAX, &log, &n, NULL))
+		return false;
+	for (size_t i = 0; i < n && !found; i++) {
+		CLEANUP_FREE char *head = commit_trailer(log[i].body, "Audit");
+
+		found = head;
+	}
+	repo_commits_free(log, n);
+	return found;
+}
+
 /* Find the accepted commit for a new store. If the repo remembers one, the old store was lost or
  * moved. Start from that commit, not from the tip of the branch, which no operator may have
  * reviewed. */
@@ -194,7 +228,7 @@ static int first_accepted(struct server_core *core, struct err *e)
 	repo_pinned(core->repo, pinned);
 	if (*pinned && repo_has_commit(core->repo, pinned)) {
 		if (store_set(core->store, "unconfirmed", "1", e) ||
-			core_audit(core, "store-lost", pinned, NULL, e))
+			core_audit(core, AUDIT_STORE_LOST, pinned, NULL, e))
 			return -1;
 		core->accepted = xstrdup(pinned);
 		return 0;
@@ -204,7 +238,9 @@ static int first_accepted(struct server_core *core, struct err *e)
 	if (!*head.tip)
 		return err_set(e, ERR_MISSING, "%s has no commit yet: run `opsdeck init %s`",
 			core->paths.repo, core->paths.repo);
-	if (audit_accepted(core, NULL, head.tip, e))
+	if ((had_server(core->repo, head.tip) &&
+		    core_audit(core, AUDIT_STORE_LOST, head.tip, NULL, e)) ||
+		audit_accepted(core, NULL, head.tip, e))
 		return -1;
 	core->accepted = xstrdup(head.tip);
 	return 0;
@@ -214,7 +250,6 @@ int accepted_start(struct server_core *core, struct err *e)
 {
 	CLEANUP(commit_data_finish) struct commit_data l = {0};
 	struct err broken;
-	int64_t highest;
 	char *unconfirmed;
 
 	core->accepted = store_get(core->store, "accepted");
@@ -230,8 +265,7 @@ int accepted_start(struct server_core *core, struct err *e)
 	free(unconfirmed);
 	if (store_set(core->store, "repo", core->paths.repo, e) ||
 		store_set(core->store, "accepted", core->accepted, e) ||
-		record_highest_id(core->repo, core->accepted, &highest, e) ||
-		store_reserve_proposal_ids(core->store, highest, e))
+		accepted_reserve_ids(core, e))
 		return -1;
 	if (!load(&l, core, core->accepted, &broken))
 		return enforce(core, &l, core->accepted, e);

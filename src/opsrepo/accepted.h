@@ -22,6 +22,10 @@ int accepted_is_tip(struct server_core *core, struct err *e) WARN_UNUSED;
 int accepted_advance(
 	struct server_core *core, struct req *r, const char *commit, struct err *e) WARN_UNUSED;
 
+/* Give no new proposal the number of a change that the accepted commit records. The store may not
+ * know it, if the commit came from elsewhere or after a backup. Fails as git or the store does. */
+int accepted_reserve_ids(struct server_core *core, struct err *e) WARN_UNUSED;
+
 /* ERR_INPUT if a commit has a mistake that the accepted one does not have. */
 int accepted_validate(struct server_core *core, const char *commit, struct err *e) WARN_UNUSED;
 /* Note that an operator has confirmed the accepted commit after the loss of the store. Fails only

@@ -18,6 +18,7 @@
 #include "estate/references.h"
 #include "opsrepo/commit.h"
 #include "opsrepo/incoming.h"
+#include "opsrepo/own_changes.h"
 #include "port/repo/repo.h"
 #include "store/read.h"
 #include "store/write.h"
@@ -239,6 +240,18 @@ static int find_unsettled(struct server_core *core, struct strmap *unsettled, st
 	return 0;
 }
 
+/* For the enrolment, a check that has a reference gives only what opsdeck itself has changed. */
+static void add_own_changes(struct adopt *a, const char *host, const struct check_result *c)
+{
+	CLEANUP(strmap_finish) struct strmap files = {0};
+	CLEANUP(strs_finish) struct strs keys = {0};
+
+	doc_strs(&keys, doc_get(a->r->args, "keys"));
+	own_changes_find(&files, a->core, host, c->check->name, &c->answer, &keys);
+	for (size_t i = 0; i < files.keys.n; i++)
+		add_file(a, host, files.keys.v[i], files.values.v[i], strlen(files.values.v[i]));
+}
+
 static void on_host(void *arg, struct host_result *g)
 {
 	struct adopt *a = arg;
@@ -252,7 +265,11 @@ static void on_host(void *arg, struct host_result *g)
 		const struct check_result *c = &g->checks[i];
 		const struct judge_answer *answer = &c->answer;
 
-		if (!answer->adopted_count && !answer->drop.n)
+		if (a->r && doc_get_bool(a->r->args, "missing", false) &&
+			answer->finding.condition != CONDITION_NO_REFERENCE &&
+			refs_has(a->core->refs, g->host->name, c->check))
+			add_own_changes(a, g->host->name, c);
+		else if (!answer->adopted_count && !answer->drop.n)
 			add_problem(a, g->host->name, c->check->name, answer->finding.summary);
 		else if (a->only)
 			add_only(a, g->host, c);
@@ -367,14 +384,6 @@ static void on_done(void *arg)
 
 /* ---- reading the hosts ---- */
 
-static bool has_reference(const struct refs *refs, const struct host *h, const struct check *c)
-{
-	CLEANUP_FREE char *path = xasprintf(
-		"%s/%s%s", h->name, c->name, c->baseline == BASELINE_TREE ? "/MANIFEST" : "");
-
-	return refs_find(refs, path);
-}
-
 /* The absolute path in the arguments, or NULL. Heap. */
 static char *named_path(const struct doc *args)
 {
@@ -399,8 +408,6 @@ static bool wants_check(const struct server_core *core, const struct doc *args,
 {
 	CLEANUP_FREE char *path = named_path(args);
 
-	if (doc_get_bool(args, "missing", false) && has_reference(core->refs, h, c))
-		return false;
 	if (c->baseline == BASELINE_NONE || !str_eq(doc_get_str(args, "check", c->name), c->name))
 		return false;
 	if (path && c->watches)
@@ -576,8 +583,9 @@ int handle_adopt(struct req *r, struct err *e)
 	return 0;
 }
 
-/* {host? or hosts?, check?, path?, missing?} -> the review, with {files}. `path` takes one file of
- * a folder; `missing` takes only checks that have no reference yet, and therefore no drift. */
+/* {host? or hosts?, check?, path?, missing?, keys?} -> the review, with {files}. `path` takes one
+ * file of a folder. `missing` takes no drift: only references that do not exist yet, and what
+ * own_changes.h finds with the lines `keys`. */
 int handle_review_adopt(struct req *r, struct err *e)
 {
 	return start_reading(r->core, r->args, &(struct adopt){.r = r}, e);

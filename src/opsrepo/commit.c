@@ -11,13 +11,14 @@
 #include "codec/doc.h"
 #include "core/core.h"
 #include "estate/runbook.h"
-#include "estate/runner/boundary.h"
 #include "opsrepo/accepted.h"
 #include "opsrepo/incoming.h"
 #include "opsrepo/load.h"
 #include "opsrepo/signature.h"
 #include "store/read.h"
 #include "store/write.h"
+
+#define MOVE_FILES_MAX 1000000 /* in the folder around what is moved */
 
 #define NAME_MAX_BYTES 200
 
@@ -250,36 +251,108 @@ void commit_answer(struct req *r, struct commit_result *result)
 	req_answer(r, answer);
 }
 
-/* {parent, files: {PATH: TEXT}, title, reason} -> as commit_answer. Replace fleet.yml and
- * boundaries by texts that the operator has seen, and that were made from the commit `parent`. */
-int handle_edit_fleet(struct req *r, struct err *e)
+struct file_changes {
+	struct repo_change *v; /* owns the paths and the bytes */
+	size_t n, cap;
+};
+
+static void file_changes_finish(struct file_changes *c)
 {
-	const struct doc *files = doc_get(r->args, "files");
+	for (size_t i = 0; i < c->n; i++) {
+		free((char *)(uintptr_t)c->v[i].path);
+		free((void *)(uintptr_t)c->v[i].bytes);
+	}
+	free(c->v);
+}
+
+/* NULL bytes remove the file. The records of changes are the server's alone. */
+static int add_change(
+	struct file_changes *c, const char *path, const char *bytes, size_t len, struct err *e)
+{
+	if (!path_is_clean_relative(path) || path_is_within(path, "changes"))
+		return err_set(e, ERR_INPUT, "%.100s cannot be edited", path);
+	*ARR_ADD(c->v, c->n, c->cap) = (struct repo_change){.path = xstrdup(path),
+		.bytes = bytes ? xmemdup(bytes, len) : NULL,
+		.len = len,
+		.remove = !bytes};
+	return 0;
+}
+
+static bool has_change(const struct file_changes *c, const char *path)
+{
+	for (size_t i = 0; i < c->n; i++)
+		if (str_eq(c->v[i].path, path))
+			return true;
+	return false;
+}
+
+/* Move the files at or below `from`, and remove all others that are in the way. */
+static int add_move(struct file_changes *c, struct server_core *core, const char *from,
+	const char *to, struct err *e)
+{
+	CLEANUP_FREE char *folder = path_dir(from);
+	struct repo_entry *v;
+	size_t n;
+	int rc = 0;
+
+	if (repo_list(core->repo, core->accepted, folder, MOVE_FILES_MAX, &v, &n, e))
+		return -1;
+	for (size_t i = 0; !rc && i < n; i++) {
+		CLEANUP(buf_finish) struct buf text = {0};
+		CLEANUP_FREE char *new = NULL;
+
+		if (!path_is_within(v[i].path, from))
+			continue;
+		new = xasprintf("%s%s", to, v[i].path + strlen(from));
+		rc = add_change(c, v[i].path, NULL, 0, e) ||
+		     (*to && (repo_read(core->repo, core->accepted, v[i].path, REPO_TEXT_MAX, &text,
+				      e) ||
+				     add_change(c, new, buf_str(&text), text.len, e)));
+	}
+	for (size_t i = 0; !rc && *to && i < n; i++)
+		if (path_is_within(v[i].path, to) && !has_change(c, v[i].path))
+			rc = add_change(c, v[i].path, NULL, 0, e);
+	repo_entries_free(v, n);
+	return rc ? -1 : 0;
+}
+
+static int read_changes(struct file_changes *out, const struct req *r, struct err *e)
+{
+	const struct doc *files = doc_get(r->args, "files"), *moves = doc_get(r->args, "moves");
+
+	if (doc_kind(files) != DOC_MAP || !doc_len(files) || (moves && doc_kind(moves) != DOC_MAP))
+		return err_set(e, ERR_INPUT, "edit: `files` and `moves` must be maps of paths");
+	for (size_t i = 0; i < doc_len(files); i++) {
+		const struct doc *text = doc_value(files, i);
+
+		if (!doc_str(text))
+			return err_set(e, ERR_INPUT, "edit: %.100s has no text", doc_key(files, i));
+		if (add_change(out, doc_key(files, i), doc_str(text), doc_str_len(text), e))
+			return -1;
+	}
+	for (size_t i = 0; i < doc_len(moves); i++)
+		if (add_move(out, r->core, doc_key(moves, i),
+			    doc_get_str(moves, doc_key(moves, i), ""), e))
+			return -1;
+	return 0;
+}
+
+/* {parent, files: {PATH: TEXT}, moves?: {PATH: NEW}, title, reason} -> as commit_answer. Commit
+ * what an operator has made from the commit `parent`, and has seen. A move takes a file or a folder
+ * to another name beside it, or with "" removes it. */
+int handle_edit(struct req *r, struct err *e)
+{
 	CLEANUP(commit_result_finish) struct commit_result result = {0};
-	CLEANUP_FREE struct repo_change *v = xcalloc(doc_len(files) + 1, sizeof *v);
+	CLEANUP(file_changes_finish) struct file_changes changes = {0};
 	const char *parent = req_str(r, "parent", e), *title = req_str(r, "title", e),
 		   *reason = req_str(r, "reason", e);
 
 	if (!parent || !title || !reason)
 		return -1;
-	if (doc_kind(files) != DOC_MAP || !doc_len(files))
-		return err_set(
-			e, ERR_INPUT, "edit-fleet: `files` must be a map of paths and texts");
-	for (size_t i = 0; i < doc_len(files); i++) {
-		const char *path = doc_key(files, i);
-		const struct doc *text = doc_value(files, i);
-
-		if (!doc_str(text) ||
-			!(str_eq(path, "fleet.yml") ||
-				(str_starts(path, BOUNDARY_FOLDER) &&
-					name_is_valid(path + strlen(BOUNDARY_FOLDER)))))
-			return err_set(e, ERR_INPUT, "edit-fleet cannot write %.100s", path);
-		v[i] = (struct repo_change){
-			.path = path, .bytes = doc_str(text), .len = doc_str_len(text)};
-	}
 	if (!str_eq(parent, r->core->accepted))
 		return err_set(e, ERR_CONFLICT, "another commit was accepted meanwhile: try again");
-	if (commit_files(&result, r, v, doc_len(files), title, reason, e))
+	if (read_changes(&changes, r, e) ||
+		commit_files(&result, r, changes.v, changes.n, title, reason, e))
 		return -1;
 	commit_answer(r, &result);
 	return 0;

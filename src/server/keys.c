@@ -9,6 +9,7 @@
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "core/core.h"
+#include "core/host_keys.h"
 #include "port/ssh/ssh.h"
 
 #define FILE_MAX ((size_t)8 << 20)
@@ -43,48 +44,38 @@ static int public_keys(struct doc *out, const struct server_config *config, stru
 	return 0;
 }
 
-/* `text` is that of the server's known_hosts. */
-static int add_keys(struct req *r, struct buf *text, const char *name, int port, struct err *e)
+static int add_keys(struct req *r, const char *name, int port, struct err *e)
 {
 	const char *add = doc_get_str(r->args, "add", "");
-	struct known_hosts *given = known_hosts_new();
+	CLEANUP(known_hosts_freep) struct known_hosts *given = known_hosts_new();
+	CLEANUP(buf_finish) struct buf lines = {0};
 	struct doc *detail;
-	size_t before;
 
-	if (text->len && !str_ends(buf_str(text), "\n"))
-		buf_addc(text, '\n');
-	before = text->len;
 	known_hosts_read(given, add, strlen(add), "add", NULL);
-	known_hosts_export_as(text, given, KEYS_ALIAS, KEYS_PORT, name, port);
-	known_hosts_free(given);
-	if (text->overflow)
-		return err_set(
-			e, ERR_LIMIT, "%s would become too large", r->core->paths.known_hosts);
-	if (text->len == before)
+	known_hosts_export_as(&lines, given, KEYS_ALIAS, KEYS_PORT, name, port);
+	if (!lines.len)
 		return 0;
 	detail = doc_new_map();
-	doc_set_str(detail, "keys", text->data + before);
-	if (req_audit(r, "trusted", name, detail, e) ||
-		file_write(r->core->paths.known_hosts, text->data, text->len, 0600, e))
-		return -1;
-	return 0;
+	doc_set_str(detail, "keys", lines.data);
+	return req_audit(r, "trusted", name, detail, e) ? -1
+							: host_keys_add(r->core, lines.data, e);
 }
 
 static int host_keys(struct doc *out, struct req *r, const char *name, struct err *e)
 {
-	const char *path = r->core->paths.known_hosts;
 	int64_t port = doc_get_int(r->args, "port", 0);
-	CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX}, trusted = {0};
+	CLEANUP(buf_finish) struct buf trusted = {0};
 	CLEANUP(known_hosts_freep) struct known_hosts *known = NULL;
 
 	if (!*name || name[strspn(name, NAME_CHARS)] || port < 1 || port > 65535)
 		return err_set(e, ERR_INPUT, "\"%.64s\" and its port do not name one host", name);
-	if (file_exists(path) && file_read(&text, path, FILE_MAX, e))
-		return -1;
-	known = known_hosts_new();
-	known_hosts_read(known, buf_str(&text), text.len, path, NULL);
+	if (doc_get_bool(r->args, "forget", false))
+		return req_audit(r, "distrusted", name, NULL, e)
+			       ? -1
+			       : host_keys_replace(r->core, name, (int)port, "", e);
+	known = host_keys_load(r->core);
 	known_hosts_export_as(&trusted, known, name, (int)port, KEYS_ALIAS, KEYS_PORT);
-	if (!known_hosts_skip_revoked(buf_str(&trusted)) && add_keys(r, &text, name, (int)port, e))
+	if (!known_hosts_skip_revoked(buf_str(&trusted)) && add_keys(r, name, (int)port, e))
 		return -1;
 	doc_set_str(out, "keys", buf_str(&trusted));
 	return 0;
@@ -95,6 +86,7 @@ static int host_keys(struct doc *out, struct req *r, const char *name, struct er
  * {name, port, add?, host?} -> {keys}: the keys that were trusted for that name in known_hosts. If
  * there were none, trust those in `add`. Only `opsdeck host trust` replaces a key. With `host`, try
  * its login again even if it was refused a moment ago.
+ * {name, port, forget: true} -> {}: trust them no longer.
  */
 int handle_keys(struct req *r, struct err *e)
 {

@@ -27,6 +27,7 @@
 #include "change/change.h"
 #include "config/serve_file.h"
 #include "core/agent_identity.h"
+#include "core/lost_key.h"
 #include "core/ssh_agents.h"
 #include "estate/estate.h"
 #include "judge/worker/pool.h"
@@ -42,6 +43,8 @@
 #include "rpc/socket/socket.h"
 #include "server/ask.h"
 #include "server/requests.h"
+#include "store/changes/audit.h"
+#include "store/changes/auto.h"
 #include "store/changes/memory.h"
 #include "store/read.h"
 #include "store/write.h"
@@ -150,7 +153,8 @@ static int load_key(struct server_core *core, struct err *e)
 	CLEANUP(buf_finish) struct buf text = {.max = KEY_TEXT_MAX};
 
 	random_hex(hex, 32);
-	if ((!file_exists(path) && file_write(path, hex, 64, 0600, e)) ||
+	if ((!file_exists(path) &&
+		    (lost_key_begin(core, e) || file_write(path, hex, 64, 0600, e))) ||
 		file_read(&text, path, KEY_TEXT_MAX, e))
 		return -1;
 	if (text.len < 64)
@@ -206,11 +210,28 @@ static void make_local(struct server_core *core)
 
 /* ---- starting ---- */
 
+/* Since the backup, a proposal may have been decided, and an auto rule may have stopped. */
+static int note_restore(struct server_core *core, struct err *e)
+{
+	CLEANUP_FREE char *mark = path_join(core->paths.state, STATE_BACKUP_MARK);
+	CLEANUP(buf_finish) struct buf when = {0};
+
+	if (!file_exists(mark))
+		return 0;
+	if (file_read(&when, mark, KEY_TEXT_MAX, e) ||
+		store_stop_grants(core->store, NULL, "the store was restored", e) ||
+		store_expire_proposals(core->store, e) ||
+		core_audit(core, AUDIT_STORE_RESTORED, buf_str(&when), NULL, e))
+		return -1;
+	return unlink(mark) ? err_sys(e, errno, "%s", mark) : 0;
+}
+
 static int put_facts(struct server_core *core, struct err *e)
 {
 	if (store_set(core->store, "on_demand", core->on_demand ? "1" : "0", e) ||
 		store_set(core->store, "no_channel", core->config.channel_count ? "0" : "1", e) ||
-		store_abandon_questions(core->store, e) || change_restore_freeze(core, e))
+		note_restore(core, e) || store_abandon_questions(core->store, e) ||
+		change_restore_freeze(core, e))
 		return -1;
 	return agent_start(core, e);
 }

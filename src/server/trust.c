@@ -12,15 +12,17 @@
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "core/core.h"
+#include "core/host_keys.h"
 #include "estate/estate.h"
 #include "port/ssh/hostkey/known_hosts.h"
 #include "port/ssh/keyscan.h"
 
 #define FETCH_MS 30000
-#define FILE_MAX ((size_t)8 << 20)
 
 /* The last key that was shown. No other key can be accepted. */
 struct trust {
+	char *key_name; /* with `port`, whose key it is */
+	int port;
 	char *host, *fingerprint;
 	char *line; /* for known_hosts, with newline */
 };
@@ -37,6 +39,7 @@ static void trust_finish(void *state)
 
 	free(t->host);
 	free(t->fingerprint);
+	free(t->key_name);
 	free(t->line);
 	*t = (struct trust){0};
 }
@@ -64,13 +67,9 @@ static const char *verdict_text(enum known_verdict v)
 
 static enum known_verdict look_up(const struct trust_fetch *f, const struct ssh_host_key *key)
 {
-	CLEANUP(known_hosts_freep) struct known_hosts *known = known_hosts_new();
-	CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX};
+	CLEANUP(known_hosts_freep) struct known_hosts *known = host_keys_load(f->core);
 	struct known_source place;
-	struct err e;
 
-	if (!file_read(&text, f->core->paths.known_hosts, FILE_MAX, &e))
-		known_hosts_read(known, buf_str(&text), text.len, f->core->paths.known_hosts, NULL);
 	return known_hosts_check(known, key->of->key_name, key->of->port, key->key, key->n, &place);
 }
 
@@ -84,6 +83,8 @@ static void answer(struct trust_fetch *f, const struct ssh_host_key *key)
 	trust_finish(t);
 	*t = (struct trust){.host = xstrdup(f->host),
 		.fingerprint = xstrdup(key->fingerprint),
+		.key_name = xstrdup(key->of->key_name),
+		.port = key->of->port,
 		.line = buf_take(&line)};
 	doc_set_str(d, "host", f->host);
 	if (key->of_jump_host)
@@ -120,34 +121,6 @@ static void start_fetch(struct server_core *core, struct req *r, const struct ho
 
 /* ---- accepting ---- */
 
-/* Copy the file without the lines of exactly this host, which hold its old keys. */
-static void without_host(struct buf *out, const struct buf *text, const char *line)
-{
-	size_t name = strcspn(line, " ") + 1; /* with the blank */
-
-	for (const char *at = buf_str(text); *at;) {
-		size_t n = strcspn(at, "\n");
-
-		if (strncmp(at, line, name))
-			buf_add(out, at, n), buf_addc(out, '\n');
-		at += n + (at[n] == '\n');
-	}
-}
-
-static int remember(struct server_core *core, const struct trust *t, struct err *e)
-{
-	CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX}, out = {.max = FILE_MAX};
-	const char *path = core->paths.known_hosts;
-
-	if (file_exists(path) && file_read(&text, path, FILE_MAX, e))
-		return -1;
-	without_host(&out, &text, t->line);
-	buf_adds(&out, t->line);
-	if (out.overflow)
-		return err_set(e, ERR_LIMIT, "%s would become too large", path);
-	return file_write(path, out.data, out.len, 0600, e);
-}
-
 static void forget_sessions(struct server_core *core, const char *host)
 {
 	for (int i = 0; i < TRANSPORT_KIND_COUNT; i++)
@@ -167,7 +140,8 @@ static int accept_key(struct server_core *core, struct req *r, const char *host,
 	d = doc_new_map();
 	doc_set_str(d, "fingerprint", fingerprint);
 	doc_set_str(d, "line", t->line); /* it may be that of a jump host */
-	if (req_audit(r, "trusted", host, d, e) || remember(core, t, e))
+	if (req_audit(r, "trusted", host, d, e) ||
+		host_keys_replace(core, t->key_name, t->port, t->line, e))
 		return -1;
 	forget_sessions(core, host);
 	d = doc_new_map();

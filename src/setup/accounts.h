@@ -4,7 +4,9 @@
 #ifndef OPSDECK_SETUP_ACCOUNTS_H
 #define OPSDECK_SETUP_ACCOUNTS_H
 
-#define SETUP_SERVER "opsdeck"
+#include "config/serve_file.h"
+
+#define SETUP_SERVER UNIT_USER
 #define SETUP_READ "opsdeck-read"
 #define SETUP_APPLY "opsdeck-apply"
 #define SETUP_VIEWERS "opsdeck-viewers" /* the unit's group: its members can read the store */

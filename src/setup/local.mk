@@ -1,4 +1,5 @@
 libcore_a_SOURCES += \
+	src/setup/backup.c src/setup/backup.h \
 	src/setup/accounts.h \
 	src/setup/roles.c src/setup/roles.h \
 	src/setup/setup.c src/setup/setup.h \

@@ -22,8 +22,10 @@
 #include "console/tool.h"
 #include "model/snapshot.h"
 #include "setup/accounts.h"
+#include "setup/backup.h"
 #include "setup/roles.h"
 #include "setup/steps.h"
+#include "store/changes/audit.h"
 #include "store/read.h"
 
 #define START_POLLS 400 /* 20 s */
@@ -150,6 +152,43 @@ static int take_over(struct setup_roles *roles, struct old *o, struct err *e)
 		return -1;
 	for (size_t i = 0; i < roles->left_out.n; i++)
 		out_printf("! `%s` in %s is not taken over\n", roles->left_out.v[i], path);
+	return 0;
+}
+
+/* The server must not have run: its store would be newer than the backup. */
+static int find_backup(
+	const char *backup, const struct setup_roles *roles, struct old *o, struct err *e)
+{
+	const char *state = roles->file.state;
+	CLEANUP_FREE char *mark = path_join(state, STATE_BACKUP_MARK),
+			  *path = path_join(backup, "remote");
+	CLEANUP(buf_finish) struct buf url = {0};
+
+	if (setup_has_store(state) && !file_exists(mark))
+		return err_set(e, ERR_CONFLICT,
+			"this server has a store: to replace it, run `systemctl stop opsdeck; mv "
+			"%s "
+			"%s.old` first",
+			state, state);
+	str_set(&o->state, NULL);
+	if (!file_read(&url, path, BUF_MAX_DEFAULT, NULL) && url.len > 1)
+		o->remote = xstrndup(url.data, strcspn(url.data, "\n"));
+	return 0;
+}
+
+/* Any other file may be a key that something else uses too. */
+static int check_renewable(const struct setup_roles *roles, struct err *e)
+{
+	for (int i = 0; i < IDENTITY_COUNT; i++) {
+		const char *key = roles->file.config.key[i];
+
+		if (!key || !str_starts(key, "/etc/opsdeck/") || str_ends(key, ".pub"))
+			return err_set(e, ERR_INPUT,
+				"the %s key is not a file in /etc/opsdeck: replace it yourself, "
+				"and "
+				"run `opsdeck host enrol --all`",
+				identity_name((enum identity)i));
+	}
 	return 0;
 }
 
@@ -325,6 +364,27 @@ static void tell_tests(const struct setup *s)
 			config->deploy, s->roles->file.repo, config->deploy);
 }
 
+static void tell_loss(const struct setup *s)
+{
+	CLEANUP(reader_closep) struct reader *reader = NULL;
+	CLEANUP_FREE char *text = NULL;
+	struct audit_row *row;
+	size_t n;
+
+	if (reader_open(&reader, s->roles->file.state, NULL) ||
+		reader_audit_restart(reader, &row, &n, NULL))
+		return;
+	text = n ? audit_restart_text(row) : NULL;
+	audit_rows_free(row, n);
+	if (!text)
+		return;
+	out_printf("\nThis ops repo had a server before, but %s.\n", text);
+	if (!s->backup)
+		out_printf("Git does not have the channels and roles of serve.yml either: set them "
+			   "again.\n");
+	out_printf("The enrolment takes the keys of that server off the hosts.\n");
+}
+
 static void tell_next(const struct setup *s)
 {
 	CLEANUP_FREE char *host = this_host(s->roles->file.state);
@@ -333,8 +393,8 @@ static void tell_next(const struct setup *s)
 		"\nNext, log in again and run this in %s:\n"
 		"  opsdeck host enrol --all\n"
 		"Until then, your hosts are not watched: they do not know the server's SSH keys.\n",
-		s->old_repo);
-	if (host)
+		s->old_repo ? s->old_repo : "your clone");
+	if (host && !s->backup)
 		out_printf(
 			"The new unit and sudoers file show as drift. To review and accept them:\n"
 			"  opsdeck drift adopt %s\n",
@@ -360,7 +420,8 @@ static int finish(
 
 static int set_up(const struct setup_options *o, const struct setup *s, struct err *e)
 {
-	bool takes_over = s->old_repo && !setup_has_store(s->roles->file.state);
+	bool takes_over = s->backup || (s->old_repo && !setup_has_store(s->roles->file.state));
+	bool is_new = s->backup || !s->old_state || !setup_has_store(s->old_state);
 	CLEANUP(setup_steps_finish) struct setup_steps steps = {0};
 
 	if (!s->git.receive || !s->git.upload)
@@ -372,8 +433,14 @@ static int set_up(const struct setup_options *o, const struct setup *s, struct e
 			   "again.\n");
 	if (make(o, &steps, e) || finish(o, s, steps.n, e))
 		return -1;
+	if (takes_over && is_new)
+		tell_loss(s);
 	if (takes_over)
 		tell_next(s);
+	else if (s->new_keys)
+		out_printf("\nThe hosts still trust the old keys, and not the new ones. Run this "
+			   "now, in "
+			   "your clone:\n  opsdeck host enrol --all\n");
 	return 0;
 }
 
@@ -384,12 +451,14 @@ int setup_run(const struct setup_options *o, struct err *e)
 	CLEANUP_FREE char *upload = tool_find("git-upload-pack");
 	CLEANUP(setup_roles_finish) struct setup_roles roles = {0};
 	CLEANUP(old_finish) struct old old = {0};
+	CLEANUP_FREE char *saved = o->backup ? path_join(o->backup, BACKUP_UNIT_SETTINGS) : NULL;
 	struct setup s;
 
 	if (geteuid())
 		return err_set(e, ERR_REFUSED, "setup makes accounts: run `sudo opsdeck setup`");
-	if (read_roles(o, &roles, serve_yml, e) || find_old(o, &roles, &old, e) ||
-		take_over(&roles, &old, e))
+	if (read_roles(o, &roles, saved ? saved : serve_yml, e) || find_old(o, &roles, &old, e) ||
+		(saved ? find_backup(o->backup, &roles, &old, e) : take_over(&roles, &old, e)) ||
+		(o->new_keys && check_renewable(&roles, e)))
 		return -1;
 	s = (struct setup){.roles = &roles,
 		.serve_yml = serve_yml,
@@ -398,6 +467,8 @@ int setup_run(const struct setup_options *o, struct err *e)
 		.old_repo = old.repo,
 		.old_state = old.state,
 		.old_user = old.user,
-		.old_remote = old.remote};
+		.old_remote = old.remote,
+		.backup = o->backup,
+		.new_keys = o->new_keys};
 	return set_up(o, &s, e);
 }

@@ -19,6 +19,9 @@ struct setup_options {
 	const char *self;	       /* path of the running program */
 	bool assume_yes;	       /* run the commands without asking */
 
+	bool new_keys;	    /* replace the server's SSH keys */
+	const char *backup; /* the folder of an unpacked backup to restore (backup.h), or NULL */
+
 	const char *old_repo;  /* an ops repo to take over, or NULL */
 	const char *old_state; /* its state folder, or NULL for default_state */
 	/* The state folder of a repo whose owner has this home. Returns heap memory. */

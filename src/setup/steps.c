@@ -20,10 +20,13 @@
 #include "estate/sudo/sudoers.h"
 #include "model/finding/channel.h"
 #include "setup/accounts.h"
+#include "setup/backup.h"
 #include "setup/roles.h"
 
 #define SERVER_HOME "/var/lib/opsdeck"
 #define SUDOERS "/etc/sudoers.d/opsdeck"
+#define ALL_REFS                                                                                   \
+	"refs/heads/*:refs/heads/*", "refs/tags/*:refs/tags/*", "refs/opsdeck/*:refs/opsdeck/*"
 #define TEXT_MAX ((size_t)1 << 20)
 
 /* ---- the list ---- */
@@ -263,9 +266,23 @@ static void copy_commits(struct setup_steps *s, const char *from, const char *us
 	buf_adds(&upload, " -- git-upload-pack");
 
 	run(s, "git", "-C", to, "fetch", "--quiet", "--upload-pack", buf_str(&upload), from,
-		"refs/heads/*:refs/heads/*", "refs/tags/*:refs/tags/*",
-		"refs/opsdeck/*:refs/opsdeck/*", NULL);
+		ALL_REFS, NULL);
 	run(s, "git", "-C", to, "symbolic-ref", "HEAD", branch, NULL);
+}
+
+/* What the clone has beyond the backup must be accepted again, like any other new commit. */
+static void restore_commits(struct setup_steps *s, const struct setup *w, const char *to)
+{
+	CLEANUP_FREE char *bundle = path_join(w->backup, BACKUP_BUNDLE),
+			  *branch = branch_of(w->backup);
+
+	run(s, "git", "-C", to, "fetch", "--quiet", bundle, ALL_REFS, NULL);
+	run(s, "git", "-C", to, "symbolic-ref", "HEAD", branch, NULL);
+	if (w->old_repo)
+		run(s, "sh", "-c",
+			"git -C \"$0\" fetch -q --upload-pack \"runuser -u $1 -- git-upload-pack\" "
+			"\"$2\" \"$3:$3\" || true",
+			to, w->old_user, w->old_repo, branch, NULL);
 }
 
 /* Make it under another name: once it has its own, it is complete. A repo that others could write
@@ -291,6 +308,8 @@ static void repo(struct setup_steps *s, const struct setup *w)
 		run(s, "git", "-C", new, "config", "transfer.hideRefs", "refs/opsdeck", NULL);
 		if (owner)
 			copy_commits(s, path, owner, new);
+		else if (w->backup)
+			restore_commits(s, w, new);
 		else if (w->old_repo)
 			copy_commits(s, w->old_repo, w->old_user, new);
 		else
@@ -331,37 +350,64 @@ static void stop_old_server(struct setup_steps *s, const struct setup *w)
 		w->old_state, NULL);
 }
 
+static void copy_state(struct setup_steps *s, const char *from, const char *state)
+{
+	CLEANUP_FREE char *new = xasprintf("%s.new", state), *sock = path_join(new, "sock");
+
+	if (file_exists(new))
+		run(s, "rm", "-r", new, NULL);
+	run(s, "cp", "-a", from, new, NULL);
+	run(s, "rm", "-f", sock, NULL);
+	run(s, "chown", "-R", "-h", SETUP_SERVER ":" SETUP_VIEWERS, new, NULL);
+	run(s, "chmod", "2750", new, NULL);
+	run(s, "mv", "-T", "--backup=numbered", new, state, NULL);
+}
+
 static void store(struct setup_steps *s, const struct setup *w)
 {
-	const char *state = w->roles->file.state;
-	CLEANUP_FREE char *new = xasprintf("%s.new", state), *sock = path_join(new, "sock");
 	CLEANUP_FREE char *old = xasprintf("%s.old", w->old_state ? w->old_state : "");
 
 	if (takes_store(w)) {
-		if (file_exists(new))
-			run(s, "rm", "-r", new, NULL);
-		run(s, "cp", "-a", w->old_state, new, NULL);
-		run(s, "rm", "-f", sock, NULL);
-		run(s, "chown", "-R", "-h", SETUP_SERVER ":" SETUP_VIEWERS, new, NULL);
-		run(s, "chmod", "2750", new, NULL);
-		run(s, "mv", "-T", new, state, NULL);
+		copy_state(s, w->old_state, w->roles->file.state);
 		run(s, "mv", "-T", "--backup=numbered", w->old_state, old, NULL);
+	}
+}
+
+/* A file that exists stays as it is. */
+static void restore(struct setup_steps *s, const struct setup *w)
+{
+	CLEANUP_FREE char *state = path_join(w->backup, "state");
+	CLEANUP(strmap_finish) struct strmap files = {0};
+
+	s->title = "from the backup";
+	copy_state(s, state, w->roles->file.state);
+	backup_named_files(&files, &w->roles->file);
+	strmap_set(&files, "etc/ssh_config", UNIT_SSH_CONFIG);
+	for (size_t i = 0; i < files.keys.n; i++) {
+		CLEANUP_FREE char *from = path_join(w->backup, files.keys.v[i]);
+
+		if (file_exists(from) && !file_exists(files.values.v[i]))
+			run(s, "install", "-D", "-o", SETUP_SERVER, "-g", SETUP_SERVER, "-m",
+				"0600", "-T", from, files.values.v[i], NULL);
 	}
 }
 
 /* ---- SSH keys ---- */
 
-static void key(struct setup_steps *s, const char *path, const char *login)
+static void key(struct setup_steps *s, const char *path, const char *login, bool renew)
 {
 	char host[65] = "";
-	CLEANUP_FREE char *comment = NULL;
+	CLEANUP_FREE char *comment = NULL, *public = NULL;
 	struct stat st;
 
 	if (!path)
 		return;
 	gethostname(host, sizeof host - 1);
 	comment = xasprintf("%s@%s", login, host);
-	if (stat(path, &st)) {
+	public = xasprintf("%s.pub", path);
+	if (renew)
+		run(s, "rm", "-f", path, public, NULL);
+	if (renew || stat(path, &st)) {
 		run(s, "ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", comment, "-f", path,
 			NULL);
 		st = (struct stat){0};
@@ -457,10 +503,11 @@ int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err 
 	out->title = "folders and keys";
 	folder(out, "/etc/opsdeck", "root", "root", "0755");
 	folder(out, SERVER_HOME, SETUP_SERVER, SETUP_VIEWERS, "2750");
-	key(out, f->config.key[IDENTITY_READ], SETUP_READ);
-	key(out, f->config.key[IDENTITY_APPLY], SETUP_APPLY);
-	if (s->old_remote)
-		key(out, f->config.deploy, SETUP_SERVER);
+	key(out, f->config.key[IDENTITY_READ], SETUP_READ, s->new_keys);
+	key(out, f->config.key[IDENTITY_APPLY], SETUP_APPLY, s->new_keys);
+	if (s->old_remote || (f->config.deploy && !str_ends(f->config.deploy, ".pub") &&
+				     !file_exists(f->config.deploy)))
+		key(out, f->config.deploy, SETUP_SERVER, false);
 	for (size_t i = 0; i < f->config.channel_count; i++)
 		secret(out, f->config.channels[i].secret);
 	secret(out, f->config.heartbeat);
@@ -469,6 +516,8 @@ int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err 
 		stop_old_server(out, s);
 	repo(out, s);
 	store(out, s);
+	if (s->backup)
+		restore(out, s);
 	out->title = "who may do what";
 	changed = file(out, s->serve_yml, "root", "0644", s->roles->text) ||
 		  !setup_repo_ready(f->repo) || was_edited(s);

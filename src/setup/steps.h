@@ -25,6 +25,8 @@ struct setup {
 	/* An ops repo and its on-demand store to take over, and whose they are; or NULL. */
 	const char *old_repo, *old_state, *old_user;
 	const char *old_remote; /* the URL of its remote; or NULL */
+	const char *backup;	/* as in setup_options; it takes the place of old_state */
+	bool new_keys;
 };
 
 struct setup_step {

@@ -335,3 +335,20 @@ enum finding_state row_state(struct db_rows *q, int col)
 
 	return finding_state_parse(db_col_text(q, col), &state) ? state : FINDING_UNKNOWN;
 }
+
+int store_back_up(const char *from, const char *to, struct err *e)
+{
+	CLEANUP_FREE char *source = path_join(from, STORE_DB_NAME),
+			  *copy = path_join(to, STORE_DB_NAME);
+	struct db *d;
+	int rc;
+
+	if (db_open(&d, source, DB_READ, "the store", e) != 0)
+		return -1;
+	/* The file itself stays read-only. */
+	rc = db_script(d, "PRAGMA query_only=0", e) != 0
+		     ? -1
+		     : db_run(d, "VACUUM INTO ?", DB_ARGS(db_text(copy)), e);
+	db_close(d);
+	return rc;
+}

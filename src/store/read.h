@@ -114,11 +114,18 @@ int reader_audit(struct reader *r, int64_t after, size_t limit, struct audit_row
 /* The newest `limit` rows, oldest first. Free with audit_rows_free. */
 int reader_audit_last(struct reader *r, size_t limit, struct audit_row **out, size_t *n,
 	struct err *e) WARN_UNUSED;
+/* The last row with which the log has started again (changes/audit.h), if there is one. */
+int reader_audit_restart(
+	struct reader *r, struct audit_row **out, size_t *n, struct err *e) WARN_UNUSED;
 /* Recompute the audit chain. ERR_CONFLICT names the first row that does not match. Else sets the
  * number of rows and the last hash (heap). */
 int reader_audit_verify(struct reader *r, int64_t *rows, char **head, struct err *e) WARN_UNUSED;
 /* Find the row with this hash; 0 if it is missing. Commits carry such a hash, so a chain that was
  * cut or replaced by an older one shows. */
 int reader_audit_find(struct reader *r, const char *hash, int64_t *seq, struct err *e) WARN_UNUSED;
+
+/* Write the store in the folder `from`, as it is at this moment, into the folder `to`. A server may
+ * be running. ERR_MISSING if there is no store. */
+int store_back_up(const char *from, const char *to, struct err *e) WARN_UNUSED;
 
 #endif

@@ -142,6 +142,8 @@ int store_set_proposal_state(struct store *s, const char *id, enum proposal_stat
 /* Never give out the ids up to P-`highest` again. The server calls this at start with the ids in
  * the ops repo, in case the store was lost. */
 int store_reserve_proposal_ids(struct store *s, int64_t highest, struct err *e) WARN_UNUSED;
+/* End the time of all proposals that have not begun to be applied. */
+int store_expire_proposals(struct store *s, struct err *e) WARN_UNUSED;
 /* Drop what withdrawn and expired proposals would have done, except for the newest `keep`. Their
  * rows stay, with title, hash and reason. */
 int store_drop_closed_texts(struct store *s, int keep, struct err *e) WARN_UNUSED;

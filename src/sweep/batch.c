@@ -14,6 +14,7 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "core/core.h"
+#include "core/lost_key.h"
 #include "estate/check/argv.h"
 #include "estate/estate.h"
 #include "estate/references.h"
@@ -273,7 +274,7 @@ static void on_judged(void *arg, struct judge_answer *a)
 	c->judged = true;
 	c->answer = *a;
 	*a = (struct judge_answer){0};
-	c->answer.finding.every_ms = c->check->every_ms;
+	c->answer.finding.every_ms = check_every_ms(c->check, h->g.host);
 	if (!--h->waiting)
 		host_run_done(h);
 }
@@ -293,11 +294,12 @@ static char *previous_facts(struct server_core *core, const char *host, const st
 }
 
 /* The host's params, with what only the server knows: opsdeck's own logins there, its secret and
- * watched files, and what an operator releases. */
+ * watched files, the tokens of a lost key, and what an operator releases. */
 static char *params_of(const struct batch_spec *spec, const struct host *host)
 {
 	CLEANUP(doc_freep) struct doc *params = check_host_params(host);
 	CLEANUP(strs_finish) struct strs logins = {0};
+	CLEANUP_FREE char *lost = lost_key_tokens(spec->core, host->name);
 	struct buf out = {0};
 
 	for (int i = 0; i < IDENTITY_COUNT; i++)
@@ -307,6 +309,8 @@ static char *params_of(const struct batch_spec *spec, const struct host *host)
 	doc_set_strs(params, "opsdeck_logins", &logins);
 	doc_set_strs(params, "opsdeck_secret", &host->secret_files);
 	doc_set_strs(params, "opsdeck_watch", &host->watch);
+	if (lost)
+		doc_set_str(params, "opsdeck_lost", lost);
 	doc_set_str(params, "opsdeck_release", spec->release);
 	json_write(&out, params);
 	return buf_take(&out);

@@ -20,15 +20,18 @@ void reachable_judge(struct finding *f, const struct host *host, const struct ch
 	*f = (struct finding){.host = xstrdup(host->name),
 		.check = xstrdup(check->name),
 		.at_ms = at_ms,
-		.every_ms = check->every_ms};
+		.every_ms = check_every_ms(check, host)};
 	sha256_hex(hex, id, strlen(id));
 	free(id);
 	f->fingerprint = xstrdup(hex);
 	f->state = error ? FINDING_UNREACHABLE : FINDING_OK;
 	if (error && (error->code == ERR_UNREACHABLE || error->code == ERR_TIMEOUT))
 		f->condition = CONDITION_DOWN;
+	if (f->condition == CONDITION_DOWN && host->usually_off)
+		f->state = FINDING_WAIVED;
 	if (error)
-		f->summary = xstrdup(error->msg);
+		f->summary = xasprintf(
+			"%s%s", f->state == FINDING_WAIVED ? "off, as usual: " : "", error->msg);
 	else if (host->transport == TRANSPORT_LOCAL)
 		f->summary = xstrdup("this machine");
 	else

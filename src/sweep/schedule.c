@@ -81,7 +81,7 @@ void due_plan(struct due *d, const struct host *h, bool all, int64_t now, int64_
 		if (!item->checks)
 			item->checks = xcalloc(c->check_count, sizeof *item->checks);
 		item->checks[item->check_count++] = &c->checks[i];
-		at[i] = now + c->checks[i].every_ms;
+		at[i] = now + check_every_ms(&c->checks[i], h);
 		d->running[h - d->in->fleet->hosts] = true;
 	}
 	if (item->check_count)
@@ -125,7 +125,7 @@ void due_overdue(struct strs *hosts, const struct due *d, int64_t from, int64_t 
 
 		for (size_t k = 0; k < d->in->catalogue->check_count; k++) {
 			const struct check *c = &d->in->catalogue->checks[k];
-			int64_t interval = c->every_ms > every ? c->every_ms : every;
+			int64_t own = check_every_ms(c, h), interval = own > every ? own : every;
 			int64_t oldest = now - OVERDUE_INTERVALS * interval -
 					 COLLECT_DEADLINES * h->deadline_ms;
 

@@ -1,6 +1,6 @@
 #!/bin/sh
 # The documents lead somewhere: their links, the paths of the source that they name, and the man pages that they
-# or the program name all exist. And the man page of each file has all of its keys.
+# or the program name all exist. And the man page of each file has all of its keys, as has its schema.
 set -eu
 cd "${OPSDECK_SRCDIR:-$(dirname "$0")/../..}"
 documents=$(find ./*.md checks/README.md docs refs runbooks tests -name '*.md' | sort)
@@ -46,11 +46,16 @@ keys()
 {
 	page=man/opsdeck-$1.5.scd
 	shift
-	found=$(cat "$@" | tr '\n;' ' \n' | grep -oE '(keys[a-z_]*|known)\[[A-Z_]*\] =.*|define SCOPE_KEYS[^(]*' |
+	found=$(cat "$@" | tr '\n;' ' \n' | grep -oE '(keys[a-z_]*|known)\[[A-Z_]*\] =.*|define (SCOPE|SETTINGS)_KEYS[^(]*' |
 		grep -o '"[a-z0-9_]*"' | tr -d '"' | sort -u)
 	[ -n "$found" ] || echo "$*: no keys found"
 	for key in $found; do
 		grep -qF "*$key*" "$page" || echo "$page lacks the key $key"
+		case $page in
+		*-fleet.* | *-notify.* | *-policy.* | *-silences.*)
+			grep -qE "[ {]$key:" data/schemas.yml || echo "data/schemas.yml lacks the key $key"
+			;;
+		esac
 	done
 }
 
@@ -62,7 +67,7 @@ problems=$(
 	pages
 	keys check src/estate/check/*.c src/author/sample.c
 	keys cockpit ui/settings.c ui/term/theme.c ui/keymap/keymap.c
-	keys fleet src/estate/fleet/fleet.c
+	keys fleet src/estate/fleet/fleet.c src/estate/fleet/settings.h
 	keys notify src/estate/notify_rules.c
 	keys policy src/estate/policy.c
 	keys proposal src/estate/proposal/proposal.c src/change/propose/*.c

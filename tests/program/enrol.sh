@@ -130,7 +130,7 @@ lacks "$(cat fleet.yml)" h001
 git checkout -q fleet.yml
 
 step='only a fleet.yml that was made from the accepted one is committed'
-has "$(request edit-fleet '{"parent":"'"$before"'","files":{"fleet.yml":"hosts: {}\n"},"title":"t","reason":"r"}')" \
+has "$(request edit '{"parent":"'"$before"'","files":{"fleet.yml":"hosts: {}\n"},"title":"t","reason":"r"}')" \
 	'another commit was accepted'
 
 step='behind a jump host'

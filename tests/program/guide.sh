@@ -11,6 +11,8 @@ for check in reachable disk files load quorum restarts services; do
 	cp -R "$src/checks/$check" "$tmp/data/checks"
 done
 cp -R "$src/checks/schema.json" "$tmp/data/checks"
+mkdir "$tmp/data/data"
+cp "$src/data/schemas.yml" "$tmp/data/data"
 cp -RL "$src/runbooks" "$src/themes" "$tmp/data"
 chmod -R u+w "$tmp/data" # make distcheck write-protects the source
 parse() { "${opsdeck%/*}/tests/tools/parse_command" "$@"; }
@@ -94,6 +96,19 @@ example()
 }
 validate() { said=$("$opsdeck" repo validate "$@" 2>&1) || fail "$said"; }
 
+# fits_schema FILE: true also if it has none.
+fits_schema()
+{
+	case $1 in
+	refs/*.except.yml) schema=except ;;
+	*/*) return 0 ;;
+	*) schema=${1%.yml} ;;
+	esac
+	/usr/bin/python3 -c 'import json, jsonschema, sys, yaml
+jsonschema.validate(json.loads(json.dumps(yaml.safe_load(open(sys.argv[1])), default=str)), json.load(open(sys.argv[2])))' \
+		"$1" ".schemas/$schema.json"
+}
+
 # All examples are about the fleet of opsdeck-fleet(5). Its local host has drift, and P-1 is committed.
 step="the estate of the examples"
 "$opsdeck" init "$tmp/examples" >/dev/null
@@ -133,10 +148,18 @@ for block in "$tmp"/blocks/*; do
 		mkdir -p "$(dirname "$name")" && example "$block" >"$name"
 		echo "# Open files" >runbooks/open-files.md
 		validate
+		fits_schema "$name" || fail "its schema refuses it"
 		;;
 	*) fail "how is $name validated?" ;;
 	esac
 done
+
+step="an editor finds the schema, which knows the params"
+has "$(head -n 1 "$tmp/name/fleet.yml")" 'schema=.schemas/fleet.json'
+cp fleet.yml right.yml
+sed -i 's/^    labels:/    params: {disk_wran: 1}\n&/' fleet.yml
+refused 1 disk_wran fits_schema fleet.yml
+mv right.yml fleet.yml
 
 step="examples that only a run can judge"
 has "$("$opsdeck" check test open-files)" "1 of 1 samples as expected"

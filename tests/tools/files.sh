@@ -27,7 +27,7 @@ END
 cat >fleet.yml <<END
 estate: files
 groups: {pair: [a, b]}
-watch: {pair: ["$tmp/both/*.conf"]}
+defaults: {pair: {watch: ["$tmp/both/*.conf"]}}
 hosts:
   a: {transport: local, scratch_dir: $box}
   b: {transport: local}

@@ -44,7 +44,7 @@ refused()
 	shift 2
 	rc=0
 	said=$("$@" 2>&1) || rc=$?
-	is "$rc" "$want"
+	[ "$rc" = "$want" ] || fail "expected \"$want\", got \"$rc\": $said"
 	has "$said" "$wanted"
 }
 # wait_for COMMAND...: repeat it until it succeeds. The time limit of the whole test ends a vain wait.

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/event/child.h"
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/mem.h"
@@ -68,13 +69,7 @@ void draft_finish(struct draft *d)
 
 void draft_editor(struct strs *argv, const struct draft *d)
 {
-	const char *editor = getenv(str_empty(getenv("VISUAL")) ? "EDITOR" : "VISUAL");
-
-	if (str_empty(editor))
-		editor = file_exists("/usr/bin/editor") ? "/usr/bin/editor" : "vi";
-	strs_split(argv, "/bin/sh -c", ' ');
-	strs_addf(argv, "trap : INT QUIT; %s \"$1\"", editor); /* it may have options */
-	strs_add(argv, "editor");
+	editor_argv(argv);
 	strs_add(argv, d->file);
 }
 

@@ -522,3 +522,14 @@ char *tool_find(const char *name)
 	}
 	return found;
 }
+
+void editor_argv(struct strs *argv)
+{
+	const char *editor = getenv(str_empty(getenv("VISUAL")) ? "EDITOR" : "VISUAL");
+
+	if (str_empty(editor))
+		editor = access("/usr/bin/editor", X_OK) ? "vi" : "/usr/bin/editor";
+	strs_split(argv, "/bin/sh -c", ' ');
+	strs_addf(argv, "trap : INT QUIT; %s \"$@\"", editor); /* it may have options */
+	strs_add(argv, "editor");
+}

@@ -15,6 +15,7 @@
 
 struct loop;
 struct child;
+struct strs;
 
 struct child_spec {
 	const char *const *argv; /* argv[0] is an absolute path; borrowed for the call */
@@ -70,6 +71,8 @@ int child_foreground(const char *const *argv, struct err *e) WARN_UNUSED;
 int child_pipe(pid_t *pid, int *to, int *from, const char *const *argv, const char *const *env,
 	struct err *e) WARN_UNUSED;
 
+/* Append the command that opens the user's editor. The paths of files may follow. */
+void editor_argv(struct strs *argv);
 /* Find a program on $PATH, ignoring relative folders. Heap, or NULL if it is not installed. */
 char *tool_find(const char *name);
 /* Return the absolute path of the running program; caller frees. */

@@ -22,6 +22,7 @@ static void add_machine(struct doc *route, const struct known_hosts *known, cons
 
 	known_hosts_export_as(&keys, known, at->key_name, at->port, KEYS_ALIAS, KEYS_PORT);
 	doc_set_str(d, "name", at->name);
+	doc_set_strs(d, "formerly", &at->formerly);
 	doc_set_str(d, "address", at->address);
 	doc_set_int(d, "port", at->port);
 	doc_set_str(d, "login", at->user);
@@ -46,6 +47,7 @@ static struct doc *route_to(
 	if (h->transport == TRANSPORT_SSH)
 		add_machine(route, known,
 			&(struct hop){.name = h->name,
+				.formerly = h->formerly,
 				.address = h->address,
 				.port = h->port,
 				.user = fleet_personal_login(h),

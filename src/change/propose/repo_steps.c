@@ -17,6 +17,7 @@
 #include "estate/estate.h"
 #include "estate/fleet/edit.h"
 #include "estate/fleet/fleet.h"
+#include "estate/fleet/settings.h"
 #include "estate/note.h"
 #include "estate/proposal/proposal.h"
 #include "estate/runbook.h"
@@ -166,14 +167,6 @@ static int edit_param(struct editing *x)
 	return edit_hosts(x, &hosts, set_param);
 }
 
-static void set_list(struct doc *changes, const char *key, const struct strs *list)
-{
-	if (list->n)
-		doc_set_strs(changes, key, list);
-	else
-		doc_set(changes, key, doc_new_null());
-}
-
 static bool is_turning_off(const struct editing *x)
 {
 	return str_eq(doc_get_str(x->step, "do", NULL), "disable");
@@ -203,14 +196,13 @@ static int turn_check(
 				"no tag turns %s on: see `applies` in its check.yml", c->name);
 		host_check_tags(&tags, h);
 		strs_add(&tags, c->tags.v[0]);
-		set_list(changes, "tags", &tags);
+		doc_set_strs(changes, "tags", &tags);
 		for (const struct check *o = all->checks; o < all->checks + all->check_count; o++)
 			if (o != c && strs_has(&o->tags, c->tags.v[0]) && !check_is_for(o, &seen) &&
 				!strs_has(&without, o->name))
 				strs_add(&without, o->name);
 	}
-	if (without.n || h->without.n)
-		set_list(changes, "without", &without);
+	settings_set_without(changes, h, &without);
 	return 0;
 }
 

@@ -11,6 +11,7 @@
 #include "console/out.h"
 #include "model/snapshot.h"
 #include "opsrepo/record.h"
+#include "store/changes/audit.h"
 #include "store/read.h"
 
 #define LIMIT_DEFAULT 50
@@ -96,62 +97,90 @@ const struct cmd_row cmd_server_audit = {
 	.run = run_audit_list,
 };
 
+/* What the commits say about the chain. */
+struct tally {
+	struct audit_row *restart; /* where the log has started again; or NULL */
+	size_t restart_count;
+	int64_t fit, lost; /* commits; the rows of lost ones were from before the restart */
+};
+
+static void tally_finish(struct tally *t)
+{
+	audit_rows_free(t->restart, t->restart_count);
+}
+
 static int check_commit(
-	struct reader *r, const struct commit_row *row, int64_t *commits, struct err *e)
+	struct tally *t, struct reader *r, const struct commit_row *row, struct err *e)
 {
 	CLEANUP_FREE char *head = commit_trailer(row->body, "Audit");
 	int64_t seq = 0;
 
 	if (!head)
 		return 0;
-	++*commits;
 	if (reader_audit_find(r, head, &seq, e))
 		return -1;
-	if (!seq)
+	if (!seq && (!t->restart || row->at_ms > t->restart->at_ms))
 		return err_set(e, ERR_CONFLICT,
 			"commit %.12s carries an audit head that is not in the chain: rows "
 			"were cut off, or an older store was restored",
 			row->id);
+	++*(seq ? &t->fit : &t->lost);
 	return 0;
 }
 
-/* Each opsdeck proposal retry records the head of the audit chain. If one is missing from the
+/* Each of the server's commits records the head of the audit chain. If one is missing from the
  * chain, the chain was truncated or an older store was restored. */
-static int hold_against_commits(struct reader *r, int64_t *commits, struct err *e)
+static int hold_against_commits(struct tally *t, struct reader *r, struct err *e)
 {
 	struct commit_row *rows;
 	size_t n;
 	int rc = 0;
 
-	*commits = 0;
-	if (reader_log(r, 1000, &rows, &n, e))
+	if (reader_audit_restart(r, &t->restart, &t->restart_count, e) ||
+		reader_log(r, 1000, &rows, &n, e))
 		return -1;
 	for (size_t i = 0; i < n && !rc; i++)
-		rc = check_commit(r, &rows[i], commits, e);
+		rc = check_commit(t, r, &rows[i], e);
 	commit_rows_free(rows, n);
 	return rc;
+}
+
+static void print_restart(const struct tally *t)
+{
+	CLEANUP_FREE char *why = audit_restart_text(t->restart);
+	char at[TIME_RFC3339];
+
+	time_format(at, t->restart->at_ms);
+	out_printf("The log starts again with row %" PRId64 ", at %s: %s.\n"
+		   "Commits from before then whose rows are lost: %" PRId64 "\n",
+		t->restart->seq, at, why, t->lost);
 }
 
 static int run_audit_verify(struct cmd *c, struct err *e)
 {
 	CLEANUP(reader_closep) struct reader *r = NULL;
-	int64_t rows = 0, commits = 0;
+	CLEANUP(tally_finish) struct tally t = {0};
 	CLEANUP_FREE char *head = NULL;
+	int64_t rows = 0;
 
 	if (cmd_reader(c, &r, e) || reader_audit_verify(r, &rows, &head, e) ||
-		hold_against_commits(r, &commits, e))
+		hold_against_commits(&t, r, e))
 		return -1;
 	if (cmd_json(c)) {
 		CLEANUP(doc_freep) struct doc *d = doc_new_map();
 
 		doc_set_int(d, "rows", rows);
-		doc_set_int(d, "commits", commits);
+		doc_set_int(d, "commits", t.fit);
 		doc_set_str(d, "head", head);
+		doc_set(d, "restart", t.restart ? row_to_doc(t.restart) : doc_new_null());
+		doc_set_int(d, "commits_without_rows", t.lost);
 		out_json(d);
-	} else {
-		out_printf("%" PRId64 " rows fit together, %" PRId64 " commits fit them, head %s\n",
-			rows, commits, head);
+		return 0;
 	}
+	out_printf("%" PRId64 " rows fit together, %" PRId64 " commits fit them, head %s\n", rows,
+		t.fit, head);
+	if (t.restart)
+		print_restart(&t);
 	return 0;
 }
 
@@ -160,7 +189,8 @@ const struct cmd_row cmd_server_audit_verify = {
 	.args = "",
 	.help = "verify the audit chain",
 	.description = "It recomputes the chain of audit rows, and checks that the chain contains "
-		       "the head that each of opsdeck's commits recorded.",
+		       "the head that each of opsdeck's commits recorded. If the store was lost or "
+		       "restored, it says where the log starts again.",
 	.example = "opsdeck server audit verify",
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_json),

@@ -20,6 +20,11 @@ static const struct cmd_option opt_agents = {
 	.help = "who may look and propose",
 };
 
+static const struct cmd_option opt_new_keys = {
+	.name = "new-keys",
+	.help = "replace the SSH keys with which the server logs in to the hosts",
+};
+
 static int run_setup(struct cmd *c, struct err *e)
 {
 	const char *repo = cmd_option(c, &opt_repo);
@@ -31,6 +36,7 @@ static int run_setup(struct cmd *c, struct err *e)
 		.serve_yml = cmd_option(c, &opt_config),
 		.self = c->self,
 		.assume_yes = cmd_option(c, &opt_yes),
+		.new_keys = cmd_option(c, &opt_new_keys),
 		.old_repo = repo ? repo : around,
 		.old_state = cmd_option(c, &opt_state),
 		.default_state = paths_state_of,
@@ -48,7 +54,7 @@ const struct cmd_row cmd_setup = {
 		       "different. The names that you give are added to those in serve.yml.",
 	.example = "sudo opsdeck setup --operator max --agent luna",
 	.group = GROUP_START,
-	.options = OPTIONS(&opt_operators, &opt_viewers, &opt_agents, &opt_yes, &opt_repo,
-		&opt_state, &opt_config),
+	.options = OPTIONS(&opt_operators, &opt_viewers, &opt_agents, &opt_new_keys, &opt_yes,
+		&opt_repo, &opt_state, &opt_config),
 	.run = run_setup,
 };

@@ -44,15 +44,15 @@ static size_t waiting(const struct snapshot *s)
 	return n;
 }
 
-/* Time of the least recent check of any host; 0 if a host was never checked. */
+/* Time of the least recent check of any host that should be on; 0 if one was never checked. */
 static int64_t oldest(const struct snapshot *s)
 {
-	int64_t at = s->host_count ? s->hosts[0].at_ms : 0;
+	int64_t at = -1;
 
-	for (size_t i = 1; i < s->host_count; i++)
-		if (s->hosts[i].at_ms < at)
-			at = s->hosts[i].at_ms;
-	return at;
+	for (const struct snap_host *h = s->hosts; h && h < s->hosts + s->host_count; h++)
+		if ((at < 0 || h->at_ms < at) && !snapshot_is_off(s, h))
+			at = h->at_ms;
+	return at < 0 ? 0 : at;
 }
 
 /* ---- JSON ---- */

@@ -127,3 +127,20 @@ bool redact_is_whole(const char *s, size_t n)
 {
 	return n && n - (s[n - 1] == '\n') == REDACT_TOKEN_LEN && redact_is_token(s, n);
 }
+
+bool redact_equal_but(const char *a, const char *b, const char *tokens)
+{
+	while (*a) {
+		size_t n = 1;
+
+		if (tokens && redact_is_token(a, strnlen(a, REDACT_TOKEN_LEN)) &&
+			redact_is_token(b, strnlen(b, REDACT_TOKEN_LEN)) &&
+			memmem(tokens, strlen(tokens), a, REDACT_TOKEN_LEN))
+			n = REDACT_TOKEN_LEN;
+		else if (*a != *b)
+			return false;
+		a += n;
+		b += n;
+	}
+	return !*b;
+}

@@ -55,6 +55,9 @@ const struct redact *redact_in_file(struct redact *out, const struct redact *r, 
 void redact_token(struct buf *out, const struct redact *r, const char *s, size_t n);
 /* True if the text begins with a token. */
 bool redact_is_token(const char *s, size_t n);
+/* True if the texts are equal, except that `b` has any token where `a` has one of those in
+ * `tokens`, which may be NULL. */
+bool redact_equal_but(const char *a, const char *b, const char *tokens);
 /* "[secret:NAME]" stands for a secret that a host keeps under that name, and is not redacted.
  * Return its length if the text begins with one, or else 0. */
 #define SECRET_NAMED "[secret:"

@@ -451,7 +451,8 @@ static int read_numbers(struct check_reader *r, const struct doc *top)
 	int64_t fail = 1, recover = 1, list = 0;
 
 	r->c->every_ms = 60 * 1000;
-	if (load_duration(&r->l, top, "the check", "every", 5, 7 * 86400, &r->c->every_ms) ||
+	if (load_duration(
+		    &r->l, top, "the check", "every", EVERY_MIN_S, EVERY_MAX_S, &r->c->every_ms) ||
 		load_int(&r->l, top, "the check", "fail_after", 1, 100, &fail) ||
 		load_int(&r->l, top, "the check", "recover_after", 1, 100, &recover) ||
 		load_int(&r->l, top, "the check", "list", 1, 5, &list))

@@ -363,6 +363,199 @@ int fleet_edit(struct buf *out, const char *text, size_t n, const char *name,
 	return rc;
 }
 
+/* ---- renaming ---- */
+
+struct renaming {
+	const char *from, *to;
+	bool tags_add; /* `tags` and `groups` add hosts to a rule, and do not narrow it */
+};
+
+/* Return a word, or a jump host like "max@web1:22", with the name replaced. NULL if it is left out.
+ */
+static struct doc *renamed_word(const struct renaming *r, const struct doc *word)
+{
+	const char *text = doc_str(word), *at = text ? strrchr(text, '@') : NULL;
+	const char *name = at ? at + 1 : text;
+	CLEANUP_FREE char *new = NULL;
+
+	if (!name || !str_starts(name, r->from) || !strchr(":", name[strlen(r->from)]))
+		return doc_copy(word);
+	if (!r->to)
+		return NULL;
+	new = xasprintf("%.*s%s%s", (int)(name - text), text, r->to, name + strlen(r->from));
+	return doc_new_str(new);
+}
+
+/* The same for a word or a list of them. NULL if none is left. */
+static struct doc *renamed_words(const struct renaming *r, const struct doc *words)
+{
+	CLEANUP(doc_freep) struct doc *list = NULL;
+
+	if (doc_kind(words) != DOC_LIST)
+		return renamed_word(r, words);
+	list = doc_new_list();
+	for (size_t i = 0; i < doc_len(words); i++) {
+		struct doc *word = renamed_word(r, doc_at(words, i));
+
+		if (word)
+			doc_push(list, word);
+	}
+	return doc_len(list) || !doc_len(words) ? TAKE(list) : NULL;
+}
+
+static bool has_words(const struct doc *map, const char *key)
+{
+	return doc_len(doc_get(map, key)) || doc_str(doc_get(map, key));
+}
+
+static struct doc *renamed(const struct renaming *r, const struct doc *d, const char *under);
+
+/* Without its last host, a rule would match every host. So it is left out: NULL. */
+static struct doc *renamed_map(const struct renaming *r, const struct doc *map, const char *under)
+{
+	CLEANUP(doc_freep) struct doc *out = doc_new_map();
+	bool of_hosts = str_eq(under, "hosts"), of_groups = str_eq(under, "groups");
+
+	for (size_t i = 0; i < doc_len(map); i++) {
+		const char *key = doc_key(map, i);
+		const struct doc *old = doc_value(map, i);
+		bool names = of_groups || str_eq(key, "behind") || str_eq(key, "jump") ||
+			     str_eq(key, "hosts");
+		struct doc *new;
+
+		if (of_hosts && str_eq(key, r->from) && !(key = r->to))
+			continue;
+		if (str_eq(key, "params") && !of_hosts && !of_groups)
+			new = doc_copy(old);
+		else if (names && doc_kind(old) != DOC_MAP)
+			new = renamed_words(r, old);
+		else
+			new = renamed(r, old, of_hosts ? NULL : key);
+		if (new || of_groups)
+			doc_set(out, key, new ? new : doc_new_list());
+		else if (str_eq(key, "hosts") &&
+			 !(r->tags_add && (has_words(map, "tags") || has_words(map, "groups"))))
+			return NULL;
+	}
+	return TAKE(out);
+}
+
+/* `under` is the key of `d`, or NULL. */
+static struct doc *renamed(const struct renaming *r, const struct doc *d, const char *under)
+{
+	struct doc *list;
+
+	if (doc_kind(d) == DOC_MAP)
+		return renamed_map(r, d, under);
+	if (doc_kind(d) != DOC_LIST)
+		return doc_copy(d);
+	list = doc_new_list();
+	for (size_t i = 0; i < doc_len(d); i++) {
+		struct doc *item = renamed(r, doc_at(d, i), under);
+
+		if (item)
+			doc_push(list, item);
+	}
+	return list;
+}
+
+/* Replace the name where it first stands from `at` on, behind any "LOGIN@". */
+static void rename_at(struct edit *x, const struct renaming *r, size_t at, const char *word)
+{
+	const char *login = strrchr(word, '@');
+
+	at += (at < x->n && strchr("\"'", x->text[at])) + (login ? (size_t)(login - word) + 1 : 0);
+	buf_adds(replace(x, at, at + strlen(r->from)), r->to);
+}
+
+/* `old` and `new` have the same shape. */
+static void splice_names(
+	struct edit *x, const struct renaming *r, const struct doc *old, const struct doc *new)
+{
+	if (doc_str(old) && !doc_equal(old, new))
+		rename_at(x, r, offset_of(x, doc_line(old), doc_col(old)), doc_str(old));
+	for (size_t i = 0; doc_kind(old) == DOC_LIST && i < doc_len(old); i++)
+		splice_names(x, r, doc_at(old, i), doc_at(new, i));
+	for (size_t i = 0; doc_kind(old) == DOC_MAP && i < doc_len(old); i++) {
+		if (!str_eq(doc_key(old, i), doc_key(new, i)))
+			rename_at(x, r, key_offset(x, old, i), r->from);
+		splice_names(x, r, doc_value(old, i), doc_value(new, i));
+	}
+}
+
+static void splice_removal(
+	struct edit *x, const struct renaming *r, const struct doc *old, const char *under);
+
+/* Remove the lines of an entry of a list that has a "-" for each. */
+static void remove_item(struct edit *x, const struct doc *item)
+{
+	size_t at = offset_of(x, doc_line(item), doc_col(item));
+
+	replace(x, line_begin(x, at), line_end(x, value_end(x, item)));
+}
+
+static void splice_entries(
+	struct edit *x, const struct renaming *r, const struct doc *old, const char *under)
+{
+	CLEANUP(doc_freep) struct doc *want = renamed(r, old, under);
+
+	for (size_t i = 0; i < doc_len(old); i++) {
+		const struct doc *was = doc_value(old, i), *is = doc_get(want, doc_key(old, i));
+		size_t at;
+
+		if (!is)
+			remove_entry(x, old, i);
+		else if (doc_equal(was, is))
+			continue;
+		else if (doc_kind(was) == DOC_MAP ||
+			 (doc_len(is) && doc_kind(doc_at(was, 0)) == DOC_MAP &&
+				 !is_flow(x, was, &at)))
+			splice_removal(x, r, was, str_eq(under, "hosts") ? NULL : doc_key(old, i));
+		else
+			edit_entry(x, old, i, is);
+	}
+}
+
+static void splice_removal(
+	struct edit *x, const struct renaming *r, const struct doc *old, const char *under)
+{
+	if (doc_kind(old) == DOC_MAP)
+		splice_entries(x, r, old, under);
+	for (size_t i = 0; doc_kind(old) == DOC_LIST && i < doc_len(old); i++) {
+		CLEANUP(doc_freep) struct doc *item = renamed(r, doc_at(old, i), under);
+
+		if (item)
+			splice_removal(x, r, doc_at(old, i), under);
+		else
+			remove_item(x, doc_at(old, i));
+	}
+}
+
+int fleet_edit_rename(struct buf *out, const char *text, size_t n, const char *name,
+	const char *from, const char *to, struct err *e)
+{
+	const struct renaming r = {.from = from, .to = to, .tags_add = !str_eq(name, "notify.yml")};
+	struct edit x = {.text = text, .n = n};
+	CLEANUP(doc_freep) struct doc *top = NULL, *want = NULL;
+
+	if (yaml_read(&top, text, n, name, e))
+		return -1;
+	want = renamed(&r, top, NULL);
+	if (to)
+		splice_names(&x, &r, top, want);
+	else if (want)
+		splice_removal(&x, &r, top, NULL);
+	write_result(out, &x);
+	if (doc_len(top) && doc_kind(want) == DOC_LIST && !doc_len(want))
+		buf_adds(out, "[]\n");
+	if (reads_as(out, want))
+		return 0;
+	return err_set(e, ERR_INPUT,
+		"cannot edit %s the way it is written: give each key that names %s a line of its "
+		"own, with `opsdeck repo edit %s`",
+		name, from, name);
+}
+
 int fleet_edit_save(
 	const char *dir, const struct buf *before, const struct buf *after, struct err *e)
 {

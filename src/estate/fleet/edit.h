@@ -16,6 +16,13 @@ struct doc;
  * ERR_INPUT if the new text would not read as the old one with exactly these changes. */
 int fleet_edit(struct buf *out, const char *text, size_t n, const char *name,
 	const struct doc *changes, struct err *e) WARN_UNUSED;
+/*
+ * Append a YAML file of the ops repo with a host renamed, wherever `hosts`, `behind`, `jump` or a
+ * group names it. With a NULL `to`, leave the host out, and with it the rules and waivers that name
+ * no other host, group or tag. ERR_INPUT if the file is so laid out that it must be edited by hand.
+ */
+int fleet_edit_rename(struct buf *out, const char *text, size_t n, const char *name,
+	const char *from, const char *to, struct err *e) WARN_UNUSED;
 /* Replace the fleet.yml in `dir`. ERR_CONFLICT if its text is no longer `before`. */
 int fleet_edit_save(const char *dir, const struct buf *before, const struct buf *after,
 	struct err *e) WARN_UNUSED;

@@ -10,6 +10,7 @@
 #include "codec/yaml.h"
 #include "estate/check/argv.h"
 #include "estate/check/params.h"
+#include "estate/fleet/settings.h"
 
 #define MISTAKES_MAX 100 /* after these, the remaining hosts are skipped */
 
@@ -21,6 +22,7 @@ struct fit {
 	struct strs mistakes;
 	const struct host *h;
 	const struct doc *entry; /* of h in fleet.yml */
+	const struct doc *given; /* its params, with those of the defaults */
 };
 
 /* Keep the error if rc says that there is one. */
@@ -58,6 +60,8 @@ static char *how_to_run(const struct check *c, const struct host *h)
 {
 	if (check_is_chosen(c, h))
 		return xstrdup("let the host use sudo");
+	if (check_is_for(c, h) && strs_has(&h->off_by_default, c->name))
+		return xstrdup("add it to the host's `with`");
 	if (check_is_for(c, h))
 		return xstrdup("take it out of the host's `without`");
 	if (c->tags.n)
@@ -81,14 +85,31 @@ int fleet_fit_verify(
 	return -1;
 }
 
-static void fit_check_names(struct fit *t)
+static void fit_check_name(struct fit *t, const char *name, const struct doc *at)
 {
-	const struct host *h = t->h;
 	struct err e;
 
-	for (size_t i = 0; i < h->without.n; i++)
-		if (!catalogue_check(t->c, h->without.v[i]) && no_check(t->c, h->without.v[i], &e))
-			collect(t, load_err(&t->l, load_item(t->entry, "without", i), "%s", e.msg));
+	if (name && !catalogue_check(t->c, name) && no_check(t->c, name, &e))
+		collect(t, load_err(&t->l, at, "%s", e.msg));
+}
+
+static void fit_check_list(struct fit *t, const struct doc *map, const char *key)
+{
+	const struct doc *list = doc_get(map, key);
+
+	fit_check_name(t, doc_str(list), list);
+	for (size_t i = 0; i < doc_len(list); i++)
+		fit_check_name(t, doc_str(doc_at(list, i)), doc_at(list, i));
+}
+
+static void fit_check_names(struct fit *t, const struct doc *map)
+{
+	const struct doc *every = doc_get(map, "every");
+
+	fit_check_list(t, map, "without");
+	fit_check_list(t, map, "with");
+	for (size_t i = 0; i < doc_len(every); i++)
+		fit_check_name(t, doc_key(every, i), doc_value(every, i));
 }
 
 /* ---- tags ---- */
@@ -119,8 +140,9 @@ static int fit_tag(const struct fit *t, size_t i)
 
 /* `other` declares the param but is not meant for the host; or it is NULL. */
 static int unused_param(
-	const struct fit *t, const struct doc *given, size_t i, const struct check *other)
+	const struct fit *t, const struct settings_layer *s, size_t i, const struct check *other)
 {
+	const struct doc *given = doc_get(s->map, "params");
 	const char *name = doc_key(given, i), *near = nearest(name, &t->params);
 	CLEANUP_FREE char *advice = NULL;
 
@@ -133,8 +155,8 @@ static int unused_param(
 	} else {
 		advice = near ? xasprintf("did you mean \"%s\"?", near)
 			      : xstrdup("remove it, or declare it under `params` in check.yml");
-		doc_key_err(t->l.e, t->l.name, given, i, "unknown param \"%.64s\" of host %s: %s",
-			name, t->h->name, advice);
+		doc_key_err(t->l.e, t->l.name, given, i, "unknown param \"%.64s\" of %s: %s", name,
+			s->what, advice);
 	}
 	return -1;
 }
@@ -154,39 +176,44 @@ static int fit_each(
 	return 0;
 }
 
-/* A check that is left out with `without` may keep its params. */
-static int fit_param(const struct fit *t, const struct doc *given, size_t i)
+/* A check that is left out with `without` may keep its params. A default may be for a check that
+ * the host does not have. */
+static int fit_param(const struct fit *t, const struct settings_layer *s, size_t i)
 {
+	const struct doc *given = doc_get(s->map, "params");
 	const char *name = doc_key(given, i);
 	const struct doc *value = doc_value(given, i);
 	const struct check *other = NULL;
 	bool used = params_is_builtin(name);
-	char what[160];
+	char what[200];
 
-	snprintf(what, sizeof what, "%.64s of host %.64s", name, t->h->name);
+	snprintf(what, sizeof what, "%.64s of %s", name, s->what);
 	for (size_t k = 0; k < t->c->check_count; k++) {
 		const struct doc *declaration = doc_get(t->declared[k], name);
 		const struct check *c = &t->c->checks[k];
 
 		if (!declaration)
 			continue;
-		if (!check_is_for(c, t->h))
+		if (!check_is_for(c, t->h)) {
 			other = other ? other : c;
-		else if (params_check_value(&t->l, declaration, value, what) ||
-			 params_check_order(&t->l, t->declared[k], given, name, what) ||
-			 fit_each(t, c, name, value))
+			continue;
+		}
+		if (params_check_value(&t->l, declaration, value, what))
 			return -1;
-		else
-			used = true;
+		if (value == doc_get(t->given, name) &&
+			(params_check_order(&t->l, t->declared[k], t->given, name, what) ||
+				fit_each(t, c, name, value)))
+			return -1;
+		used = true;
 	}
-	return used ? 0 : unused_param(t, given, i, other);
+	return used || (other && s->map != t->entry) ? 0 : unused_param(t, s, i, other);
 }
 
 static void fit_required(struct fit *t, const struct check *c, const struct doc *declared)
 {
 	CLEANUP(strs_finish) struct strs missing = {0};
 
-	params_missing(&missing, declared, doc_get(t->entry, "params"));
+	params_missing(&missing, declared, t->given);
 	for (size_t i = 0; i < missing.n; i++) {
 		const struct doc *d = doc_get(declared, missing.v[i]),
 				 *unless = doc_get(d, "unless");
@@ -221,24 +248,30 @@ static void fit_sudo(struct fit *t, const struct check_command *cmd)
 
 /* ---- the whole fleet ---- */
 
-static void fit_host(struct fit *t)
+static void fit_host(struct fit *t, const struct doc *top, const struct fleet *f)
 {
-	const struct doc *given = doc_get(t->entry, "params");
+	size_t n;
+	CLEANUP_FREE struct settings_layer *layers = settings_layers(top, f, t->h, &n);
+	CLEANUP(doc_freep) struct doc *given = settings_params(layers, n);
 
+	t->entry = layers[n - 1].map;
+	t->given = given;
 	for (size_t i = 0; i < t->h->tags.n; i++)
 		collect(t, fit_tag(t, i));
-	for (size_t i = 0; i < doc_len(given); i++)
-		collect(t, fit_param(t, given, i));
+	for (const struct settings_layer *s = layers; s < layers + n; s++)
+		for (size_t i = 0; i < doc_len(doc_get(s->map, "params")); i++)
+			collect(t, fit_param(t, s, i));
 	for (size_t i = 0; i < t->c->check_count; i++) {
 		const struct check *c = &t->c->checks[i];
 
 		if (!t->declared[i] || !check_applies(c, t->h))
 			continue;
 		fit_required(t, c, t->declared[i]);
-		for (size_t k = 0; given && k < c->command_count; k++)
+		for (size_t k = 0; doc_len(given) && k < c->command_count; k++)
 			fit_sudo(t, &c->commands[k]);
 	}
-	fit_check_names(t);
+	for (size_t i = 0; i < n; i++)
+		fit_check_names(t, layers[i].map);
 }
 
 static void read_catalogue(struct fit *t)
@@ -281,8 +314,7 @@ int fleet_fit(const struct fleet *f, const char *text, size_t n, const struct ca
 	read_catalogue(&t);
 	for (size_t i = 0; i < f->host_count && t.mistakes.n < MISTAKES_MAX; i++) {
 		t.h = &f->hosts[i];
-		t.entry = doc_value(doc_get(top, "hosts"), i);
-		fit_host(&t);
+		fit_host(&t, top, f);
 	}
 	doc_free(top);
 	return fit_finish(&t, all, e);

@@ -6,14 +6,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/buf.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "codec/doc.h"
-#include "codec/json.h"
 #include "codec/load.h"
 #include "codec/yaml.h"
 #include "estate/fleet/jump.h"
+#include "estate/fleet/settings.h"
 
 #define HOSTS_MAX 20000
 
@@ -31,24 +30,6 @@ bool fleet_is_address(const char *s)
 	size_t n = strlen(s);
 
 	return n && n <= 255 && *s != '-' && strspn(s, chars) == n;
-}
-
-/* Checks also see the host's own name and scratch directory among its params. */
-static int read_params(const struct load *l, const struct doc *d, const char *what, struct host *h)
-{
-	const struct doc *given = doc_get(d, "params");
-	CLEANUP(doc_freep) struct doc *params = NULL;
-	struct buf text = {0};
-
-	if (given && doc_kind(given) != DOC_MAP)
-		return load_err(l, given, "params of %s must be a map of names and values", what);
-	params = given ? doc_copy(given) : doc_new_map();
-	if (h->scratch_dir)
-		doc_set_str(params, "scratch_dir", h->scratch_dir);
-	doc_set_str(params, "name", h->name);
-	json_write(&text, params);
-	h->params = buf_take(&text);
-	return 0;
 }
 
 /* Refuse fields that another transport needs. */
@@ -143,24 +124,6 @@ static int read_labels(const struct load *l, const struct doc *d, const char *wh
 	return rc;
 }
 
-/* Add the paths under `key`. */
-static int read_watch(const struct load *l, const struct doc *d, const char *what, const char *key,
-	struct host *h)
-{
-	const struct load_text rule = {.key = key,
-		.max = 1024,
-		.ok = watch_pattern_ok,
-		.want = "a list of absolute paths without blanks; * is the only wildcard"};
-	CLEANUP(strs_finish) struct strs paths = {0};
-
-	if (load_texts(l, d, what, &rule, true, &paths))
-		return -1;
-	for (size_t i = 0; i < paths.n; i++)
-		if (!strs_has(&h->watch, paths.v[i]))
-			strs_add(&h->watch, paths.v[i]);
-	return 0;
-}
-
 static int read_host_fields(
 	const struct load *l, const struct doc *d, const char *what, struct host *h)
 {
@@ -182,24 +145,21 @@ static int read_host_fields(
 		load_int(l, d, what, "port", 1, 65535, &port) || read_transport(l, d, what, h) ||
 		load_names(l, d, what, "tags", false, &h->tags) || read_labels(l, d, what, h) ||
 		load_texts(l, d, what, &secret_files, true, &h->secret_files) ||
-		read_watch(l, d, what, "watch", h) ||
-		load_names(l, d, what, "without", false, &h->without) ||
+		load_names(l, d, what, "formerly", false, &h->formerly) ||
 		load_name(l, d, what, "behind", false, &h->behind) ||
 		load_text(l, d, what, &scratch_dir, &h->scratch_dir) ||
 		(doc_get(d, "replay") && load_text(l, d, what, &replay, &h->replay)) ||
 		load_duration(l, d, what, "deadline", 1, 3600, &h->deadline_ms))
 		return -1;
 	h->port = (int)port;
-	if (h->scratch_dir)
-		strs_add(&h->watch, h->scratch_dir);
 	return 0;
 }
 
 static int read_host(struct fleet_reader *r, const char *name, const struct doc *d)
 {
-	static const char *const keys[] = {"address", "port", "jump", "transport", "tags", "params",
-		"secret_files", "without", "read", "apply", "personal", "deadline", "scratch_dir",
-		"replay", "sudo", "found", "behind", "labels", "watch", NULL};
+	static const char *const keys[] = {"address", "port", "jump", "transport", "tags",
+		"secret_files", "read", "apply", "personal", "deadline", "scratch_dir", "replay",
+		"sudo", "found", "behind", "labels", "formerly", SETTINGS_KEYS, NULL};
 	const struct load *l = &r->l;
 	struct host *h;
 	char what[80];
@@ -214,9 +174,7 @@ static int read_host(struct fleet_reader *r, const char *name, const struct doc 
 		h->user[i] = xstrdup(r->user[i]);
 	h->personal = xstrdup(r->personal);
 	if (read_host_fields(l, d, what, h) || check_transport(l, d, what, h) ||
-		read_params(l, d, what, h) || read_logins(l, d, what, h->user, &h->personal) ||
-
-		read_sudo(l, d, what, h))
+		read_logins(l, d, what, h->user, &h->personal) || read_sudo(l, d, what, h))
 		return -1;
 	if (!h->address)
 		h->address = xstrdup("");
@@ -238,6 +196,17 @@ static int check_behind(const struct fleet_reader *r, const struct doc *hosts)
 	return 0;
 }
 
+/* A name that is in use again no longer leads to the host that had it before. */
+static void drop_reused_names(const struct fleet *f, struct host *h)
+{
+	CLEANUP(strs_finish) struct strs all = h->formerly;
+
+	h->formerly = (struct strs){0};
+	for (size_t i = 0; i < all.n; i++)
+		if (!fleet_host(f, all.v[i]))
+			strs_add(&h->formerly, all.v[i]);
+}
+
 static int read_hosts(struct fleet_reader *r, const struct doc *top)
 {
 	const struct doc *hosts = doc_get(top, "hosts");
@@ -254,6 +223,8 @@ static int read_hosts(struct fleet_reader *r, const struct doc *top)
 			return -1;
 	}
 	fleet_index(r->f);
+	for (size_t i = 0; i < r->f->host_count; i++)
+		drop_reused_names(r->f, &r->f->hosts[i]);
 	return check_behind(r, hosts) || fleet_read_jumps(&r->l, hosts, r->f) ? -1 : 0;
 }
 
@@ -295,26 +266,6 @@ static int read_groups(struct fleet_reader *r, const struct doc *top)
 	return 0;
 }
 
-static int read_group_watch(struct fleet_reader *r, const struct doc *d)
-{
-	if (d && doc_kind(d) != DOC_MAP)
-		return load_err(&r->l, d,
-			"watch must be a map of groups and their paths, like {web: [/etc/nginx]}");
-	for (size_t i = 0; i < doc_len(d); i++) {
-		const char *group = doc_key(d, i);
-
-		if (!fleet_has_group(r->f, group))
-			return doc_key_err(r->l.e, r->l.name, d, i,
-				"watch names \"%.64s\", which is neither in groups nor " GROUP_ALL,
-				group);
-		for (struct host *h = r->f->hosts; h < r->f->hosts + r->f->host_count; h++)
-			if (host_in_group(r->f, h, group) &&
-				read_watch(&r->l, d, "watch", group, h))
-				return -1;
-	}
-	return 0;
-}
-
 static int read_sweep(struct fleet_reader *r, const struct doc *top)
 {
 	static const char *const keys[] = {"every", "width", "deadline", NULL};
@@ -347,7 +298,7 @@ static int read_identities(struct fleet_reader *r, const struct doc *top)
 static int read_top(struct fleet_reader *r, const struct doc *top)
 {
 	static const char *const keys[] = {
-		"estate", "sweep", "identities", "groups", "hosts", "watch", "runbooks", NULL};
+		"estate", "sweep", "identities", "groups", "hosts", "defaults", "runbooks", NULL};
 	static const struct load_text runbooks = {.key = "runbooks",
 		.max = 200,
 		.ok = path_is_clean_relative,
@@ -365,7 +316,7 @@ static int read_top(struct fleet_reader *r, const struct doc *top)
 		load_text(&r->l, top, "the fleet", &runbooks, &r->f->runbooks) ||
 		read_sweep(r, top) || read_identities(r, top) || read_hosts(r, top))
 		return -1;
-	return read_groups(r, top) ? -1 : read_group_watch(r, doc_get(top, "watch"));
+	return read_groups(r, top) ? -1 : settings_read(&r->l, top, r->f);
 }
 
 int fleet_read(struct fleet **out, const char *text, size_t n, const char *name, struct err *e)

@@ -42,6 +42,7 @@ static void add_hop(struct host *h, struct hop *hop, const struct host *named)
 	if (named) {
 		free(hop->address);
 		hop->address = xstrdup(named->address);
+		strs_copy(&hop->formerly, &named->formerly);
 		if (!hop->user)
 			hop->user = xstrdup(named->user[IDENTITY_READ]);
 	}

@@ -246,6 +246,52 @@ static struct doc *run_program(struct verdict_list *l, const struct compare_inpu
 	return result;
 }
 
+/* True if each removed line has come back with other tokens in place of lost ones, and nothing else
+ * differs. */
+static bool differs_by_tokens(const struct diff *d, bool of_files, const char *lost)
+{
+	CLEANUP_FREE bool *used = xcalloc(d->line_count + 1, sizeof *used);
+	size_t file = 0;
+
+	for (size_t i = 0; i < d->line_count; i++) {
+		size_t k = file;
+
+		if (of_files && d->lines[i].kind == DIFF_NOTE) /* such as a changed mode */
+			return false;
+		if (d->lines[i].kind == DIFF_FILE)
+			file = i + 1;
+		if (d->lines[i].kind != DIFF_REMOVED)
+			continue;
+		for (; k < d->line_count && d->lines[k].kind != DIFF_FILE; k++)
+			if (d->lines[k].kind == DIFF_ADDED && !used[k] &&
+				!str_eq(d->lines[i].text, d->lines[k].text) &&
+				redact_equal_but(d->lines[i].text, d->lines[k].text, lost))
+				break;
+		if (k == d->line_count || d->lines[k].kind == DIFF_FILE)
+			return false;
+		used[k] = true;
+	}
+	return d->added == d->removed;
+}
+
+/* Whether such a secret has changed cannot be known. */
+static void excuse_lost_tokens(struct verdict_list *l, const struct compare_input *in)
+{
+	const char *lost = doc_get_str(in->params, "opsdeck_lost", NULL);
+
+	if (!lost || !l->diff || l->hashes_differ || !differs_by_tokens(l->diff, l->of_files, lost))
+		return;
+	for (struct verdict_line *v = l->v; v < l->v + l->n; v++)
+		if (str_eq(v->id, "diff")) {
+			v->state = FINDING_UNKNOWN;
+			str_set(&v->id, "no-reference");
+			str_set(&v->text, "a key that is lost hid the secrets of the reference: "
+					  "adopt it again");
+		}
+	l->condition = CONDITION_NO_REFERENCE;
+	diff_free(TAKE(l->diff));
+}
+
 static void judge_baseline(
 	struct verdict_list *l, const struct compare_input *in, const struct doc *result)
 {
@@ -257,6 +303,7 @@ static void judge_baseline(
 		compare_tree(l, in);
 	else if (str_eq(kind, "lines") && result && !l->unread)
 		compare_lines(l, in, doc_get(result, "lines"));
+	excuse_lost_tokens(l, in);
 }
 
 /* Drop metrics that are 0 from an unknown finding: nothing was counted, and a zero in the history

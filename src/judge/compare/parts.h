@@ -27,9 +27,10 @@ struct verdict_list {
 	struct verdict_line *v;
 	size_t n, cap;
 	enum finding_condition condition;
-	bool unread;	   /* a required command could not be read */
-	struct diff *diff; /* NULL if there is no drift */
-	bool of_files;	   /* the diff compares a folder, not a list of lines */
+	bool unread;	    /* a required command could not be read */
+	struct diff *diff;  /* NULL if there is no drift */
+	bool hashes_differ; /* the host's own hash shows that a file has changed */
+	bool of_files;	    /* the diff compares a folder, not a list of lines */
 };
 
 /* The result is borrowed until the next change of the list. */

@@ -129,6 +129,9 @@ static void diff_contents(struct tree *t, struct buf *said, const struct side *r
 
 	if ((!old && !new) || (old && new &&old_len == new_len && !memcmp(old, new, old_len)))
 		return;
+	t->verdicts->hashes_differ |= ref->entry && live->entry && *ref->entry->copy &&
+				      *live->entry->copy &&
+				      !str_eq(ref->entry->copy, live->entry->copy);
 	diff_lines(d, old, old_len, new, new_len, NULL);
 	diff_trim(d, CONTEXT_LINES);
 	diff_append(t->diff, d);

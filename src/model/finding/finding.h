@@ -19,7 +19,7 @@ enum finding_state {
 	FINDING_CRIT,
 	FINDING_UNKNOWN,
 	FINDING_UNREACHABLE,
-	FINDING_WAIVED,	    /* set by the store only: a check gives one of the states above */
+	FINDING_WAIVED,	    /* by a waiver, or a host is usually off; no check gives it */
 	FINDING_SUGGESTION, /* of items only: it could be safer, but its finding is ok */
 	FINDING_STATE_COUNT
 };

@@ -160,3 +160,11 @@ bool check_applies(const struct check *c, const struct host *h)
 	       (h->sudo != SUDO_NONE || c->on_bastion || str_eq(h->user[IDENTITY_READ], "root") ||
 		       !needs_root(c, h));
 }
+
+int64_t check_every_ms(const struct check *c, const struct host *h)
+{
+	for (size_t i = h->interval_count; i--;)
+		if (str_eq(h->intervals[i].check, c->name))
+			return h->intervals[i].ms;
+	return c->every_ms;
+}

@@ -68,6 +68,10 @@ struct patience {
 };
 #define PATIENCE_MAX_S 1800
 
+/* The limits of an interval. */
+#define EVERY_MIN_S 5
+#define EVERY_MAX_S (7 * 86400)
+
 struct check {
 	char *name;
 	char *title;
@@ -80,7 +84,7 @@ struct check {
 	bool everywhere;	  /* or to every host */
 	bool on_bastion;	  /* from: bastion */
 	bool builtin;		  /* "reachable": has no commands, the server judges it */
-	int64_t every_ms;
+	int64_t every_ms;	  /* unless the host has its own: see check_every_ms */
 	int fail_after, recover_after; /* bad or good results in a row that change the state */
 	struct patience verify;	       /* unless the proposal gives other times */
 	char *verifies; /* it verifies the steps whose "KIND VERB OBJECT" matches this; or NULL */
@@ -122,6 +126,8 @@ bool check_is_for(const struct check *c, const struct host *h);
 bool check_is_chosen(const struct check *c, const struct host *h);
 /* The same, but false if the check needs root and the host has `sudo: none`. */
 bool check_applies(const struct check *c, const struct host *h);
+/* How often the check runs on the host. */
+int64_t check_every_ms(const struct check *c, const struct host *h);
 
 const char *read_kind_name(enum read_kind k);
 bool read_kind_parse(const char *s, enum read_kind *out);

@@ -41,11 +41,13 @@ void hop_copy(struct hop *to, const struct hop *from)
 		.port = from->port,
 		.user = xstrdup(from->user),
 		.key_name = xstrdup(from->key_name)};
+	strs_copy(&to->formerly, &from->formerly);
 }
 
 void hop_finish(struct hop *h)
 {
 	free(h->name);
+	strs_finish(&h->formerly);
 	free(h->address);
 	free(h->user);
 	free(h->key_name);

@@ -6,10 +6,13 @@
 
 #include <stdbool.h>
 
+#include "base/strs.h"
+
 #define HOPS_MAX 8
 
 struct hop {
-	char *name; /* as it was written: a host of the fleet, or the address */
+	char *name;	      /* as it was written: a host of the fleet, or the address */
+	struct strs formerly; /* of that host, since an ssh_config may still use them */
 	char *address;
 	int port;
 	char *user;	/* NULL = as ssh chooses */

@@ -45,6 +45,11 @@ void host_finish(struct host *h)
 	strs_finish(&h->watch);
 	strs_finish(&h->secret_files);
 	strs_finish(&h->without);
+	strs_finish(&h->off_by_default);
+	for (size_t i = 0; i < h->interval_count; i++)
+		free(h->intervals[i].check);
+	free(h->intervals);
+	strs_finish(&h->formerly);
 	strs_finish(&h->found);
 	free(h->behind);
 	*h = (struct host){0};

@@ -25,6 +25,9 @@ enum ssh_client { SSH_CLIENT_AUTO, SSH_CLIENT_LIBSSH2, SSH_CLIENT_OPENSSH, SSH_C
 /* The two SSH logins of a host. The host's sudoers reference says what each may do. */
 enum identity { IDENTITY_READ, IDENTITY_APPLY, IDENTITY_COUNT };
 
+/* In authorized_keys, the comment of a key of the server is this and the identity's name. */
+#define KEY_COMMENT "opsdeck-"
+
 /* What a host's logins may do with sudo. */
 enum sudo_mode {
 	SUDO_LINES, /* what opsdeck's sudoers file allows, once it is installed */
@@ -41,9 +44,16 @@ enum sudo_mode {
 
 #define BEHIND_MAX 16 /* links in a chain of `behind` */
 
+/* How often a check runs on one host, if not as its check.yml says. */
+struct interval {
+	char *check;
+	int64_t ms;
+};
+
 struct host {
 	char *name;
-	char *address; /* "" for TRANSPORT_LOCAL */
+	struct strs formerly; /* its earlier names, the latest last */
+	char *address;	      /* "" for TRANSPORT_LOCAL */
 	int port;
 	enum transport_kind transport;
 	enum ssh_client client;
@@ -61,8 +71,12 @@ struct host {
 	int64_t deadline_ms; /* for one sweep of the host */
 	char *boundary;	     /* the text of boundary/NAME; NULL if there is none */
 	struct strs watch; /* patterns of files and folders: its own, its groups', and WATCH_LIST */
-	struct strs secret_files; /* whose content is never shown or stored */
-	struct strs without;	  /* checks not to run */
+	struct strs secret_files;   /* whose content is never shown or stored */
+	struct strs without;	    /* checks not to run */
+	struct strs off_by_default; /* the same, before its own `with` and `without` */
+	struct interval *intervals; /* the last one for a check counts; see check_every_ms */
+	size_t interval_count, interval_cap;
+	bool usually_off; /* it is no problem if it does not answer */
 	enum sudo_mode sudo;
 	struct strs found; /* the paths of the checks' `present` that exist there */
 	bool has_found;	   /* false if fleet.yml does not say */

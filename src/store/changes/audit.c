@@ -146,6 +146,34 @@ int reader_audit_find(struct reader *r, const char *hash, int64_t *seq, struct e
 		seq, 0, d, "SELECT seq FROM audit WHERE hash=?", DB_ARGS(db_text(hash)), e);
 }
 
+int reader_audit_restart(struct reader *r, struct audit_row **out, size_t *n, struct err *e)
+{
+	struct db *d = reader_db(r, e);
+	int64_t seq;
+
+	*out = NULL;
+	*n = 0;
+	if (d == NULL ||
+		db_one_int(&seq, 0, d,
+			"SELECT seq FROM audit WHERE role='server' AND request IN (?, ?)"
+			" ORDER BY seq DESC LIMIT 1",
+			DB_ARGS(db_text(AUDIT_STORE_LOST), db_text(AUDIT_STORE_RESTORED)), e) != 0)
+		return -1;
+	return seq ? reader_audit(r, seq - 1, 1, out, n, e) : 0;
+}
+
+char *audit_restart_text(const struct audit_row *r)
+{
+	if (str_eq(r->request, AUDIT_STORE_LOST))
+		return xstrdup(
+			"the store was lost, and with it the history, the audit log, "
+			"acknowledgements, waiting proposals and the promotions of auto rules");
+	return xasprintf(
+		"the store was restored from a backup of %.20s: what happened since then is "
+		"only in git, waiting proposals have expired, and auto rules have stopped",
+		r->subject ? r->subject : "?");
+}
+
 /* ---- verifying the chain ---- */
 
 /* Check a row against the hash of the row before it, `prev`, and set prev to its own. */

@@ -17,6 +17,14 @@
 
 struct audit_row;
 
+/* The requests of the rows with which the log starts again. The subject of the second is the time
+ * of the backup. */
+#define AUDIT_STORE_LOST "store-lost"
+#define AUDIT_STORE_RESTORED "store-restored"
+
 void audit_hash(char out[SHA256_HEX], const struct audit_row *r, const char *prev);
+
+/* Say what was lost before such a row, as a sentence without a full stop. Caller frees. */
+char *audit_restart_text(const struct audit_row *r);
 
 #endif

@@ -398,3 +398,11 @@ int store_put_step_run(
 			e);
 	return write_end(s, rc, e);
 }
+
+int store_expire_proposals(struct store *s, struct err *e)
+{
+	return write_run(s,
+		"UPDATE proposal SET expires_ms=min(expires_ms, ?)"
+		" WHERE state IN ('proposed', 'outdated', 'approved')",
+		DB_ARGS(db_int(clock_wall(s->clock))), e);
+}

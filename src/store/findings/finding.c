@@ -217,7 +217,7 @@ static int worst_state(struct store *s, const char *host, enum finding_state *ou
 		    "SELECT DISTINCT j.state FROM finding j WHERE host=?1 AND held=0"
 		    " UNION SELECT 'unreachable' FROM host WHERE name=?1 AND error IS NOT NULL"
 		    " AND NOT EXISTS(SELECT 1 FROM finding WHERE host=?1 AND held=0"
-		    " AND judged='unreachable')",
+		    " AND (judged='unreachable' OR check_name='reachable' AND state='waived'))",
 		    DB_ARGS(db_text(host)), e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1) {

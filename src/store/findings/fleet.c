@@ -35,7 +35,7 @@ static int put_placeholder(
 		" ON CONFLICT(host, held, check_name) DO UPDATE SET every_ms=?6 WHERE every_ms<>?6",
 		DB_ARGS(db_text(h->name), db_text(c->name),
 			db_text(finding_condition_name(CONDITION_NOT_CHECKED)),
-			db_text("not checked yet"), db_int(now), db_int(c->every_ms)),
+			db_text("not checked yet"), db_int(now), db_int(check_every_ms(c, h))),
 		e);
 }
 
@@ -136,6 +136,44 @@ static int delete_dropped(struct store *s, const struct fleet *f, const struct c
 	return delete_hosts(s, f, e);
 }
 
+/* Give what is stored under a former name to the host. Audit rows and plans stay as they are. */
+static int rename_host(struct store *s, const char *from, const char *to, struct err *e)
+{
+#define RENAME(table) "UPDATE OR REPLACE " table " SET host=?2 WHERE host=?1"
+#define RENAME_LINE(table)                                                                         \
+	"UPDATE " table " SET hosts=trim(replace(char(10) || hosts || char(10),"                   \
+	" char(10) || ?1 || char(10), char(10) || ?2 || char(10)), char(10)) WHERE instr(hosts, "  \
+	"?1)"
+	static const char *const sql[] = {"UPDATE host SET name=?2 WHERE name=?1",
+		RENAME("finding"), RENAME("detail"), RENAME("sample"), RENAME("transition"),
+		RENAME("series"), RENAME("silenced"), RENAME("alert"), RENAME("expected"),
+		RENAME("blip"), RENAME("answer"), RENAME("agent_start"), RENAME("auto_case"),
+		RENAME_LINE("silence"), RENAME_LINE("proposal"),
+		("UPDATE OR REPLACE topic SET name=?2 || substr(name, length(?1) + 1)"
+		 " WHERE kind='finding' AND substr(name, 1, length(?1) + 1)=?1 || ' '")};
+
+	for (size_t i = 0; i < sizeof sql / sizeof *sql; i++)
+		if (db_run(s->db, sql[i], DB_ARGS(db_text(from), db_text(to)), e) != 0)
+			return -1;
+	return 0;
+}
+
+static int rename_hosts(struct store *s, const struct fleet *f, struct err *e)
+{
+	for (const struct host *h = f->hosts; h < f->hosts + f->host_count; h++)
+		for (size_t i = h->formerly.n; i--;) {
+			int64_t due;
+
+			if (db_one_int(&due, 0, s->db,
+				    "SELECT 1 FROM host WHERE name=?1"
+				    " AND NOT EXISTS(SELECT 1 FROM host WHERE name=?2)",
+				    DB_ARGS(db_text(h->formerly.v[i]), db_text(h->name)), e) != 0 ||
+				(due && rename_host(s, h->formerly.v[i], h->name, e) != 0))
+				return -1;
+		}
+	return 0;
+}
+
 static int put_check(struct store *s, const struct check *c, struct err *e)
 {
 	enum pane pane =
@@ -174,8 +212,8 @@ static int put_fleet(
 {
 	int64_t now = clock_wall(s->clock), before = db_total_changes(s->db);
 
-	if (put_checks(s, c, e) != 0 || delete_dropped(s, f, c, now, e) != 0 ||
-		put_hosts(s, f, c, now, e) != 0)
+	if (rename_hosts(s, f, e) != 0 || put_checks(s, c, e) != 0 ||
+		delete_dropped(s, f, c, now, e) != 0 || put_hosts(s, f, c, now, e) != 0)
 		return -1;
 	if (f->estate != NULL && write_value(s, "estate", f->estate, e) != 0)
 		return -1;

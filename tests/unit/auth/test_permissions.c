@@ -21,7 +21,7 @@ static const struct {
 	{"cancel", false, false, true},
 	{"check-run", false, true, true},
 	{"commit", false, false, true},
-	{"edit-fleet", false, false, true},
+	{"edit", false, false, true},
 	{"review-adopt", false, false, true},
 	{"explain", true, true, true},
 	{"rights", true, true, true},

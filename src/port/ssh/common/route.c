@@ -33,6 +33,7 @@ struct route *route_new(const struct host *h, enum identity identity)
 		.port = h->port ? h->port : 22,
 		.user = xstrdup(h->user[identity] ? h->user[identity] : ""),
 		.key_name = xstrdup(host_key_name(h))};
+	strs_copy(&r->stops[0].at.formerly, &h->formerly);
 	for (size_t i = h->hop_count; i--;)
 		hop_copy(&r->stops[r->count++].at, &h->hops[i]);
 	return r;

@@ -177,6 +177,10 @@ const char *config_watch_alias(const struct config_watch *s, const struct hop *a
 		if (matches(s->named.v[i], at->name) && !matches(s->named.v[i], at->address))
 			alias = at->name;
 	}
+	for (size_t k = at->formerly.n; k--;)
+		for (size_t i = 0; i < s->named.n; i++)
+			if (!strcasecmp(s->named.v[i], at->formerly.v[k]))
+				return s->named.v[i];
 	return alias;
 }
 

@@ -229,7 +229,7 @@ static const struct {
 	{"incoming", "vao", false},
 	{"accept", "o", true},
 	{"review-adopt", "o", true},
-	{"edit-fleet", "o", true},
+	{"edit", "o", true},
 	{"ask", "o", true},
 	{"logs", "ao", true},
 	{"inspect", "ao", true},

@@ -1,0 +1,26 @@
+/*
+ * Changes the server's known_hosts. A name is as host_key_name gives it. The functions that can
+ * fail do so as file_read and file_write do, and with ERR_LIMIT if the file would be too large.
+ */
+#ifndef OPSDECK_CORE_HOST_KEYS_H
+#define OPSDECK_CORE_HOST_KEYS_H
+
+#include "base/err.h"
+
+struct fleet;
+struct known_hosts;
+struct server_core;
+
+/* The trusted keys; none if the file cannot be read. Free with known_hosts_free. */
+struct known_hosts *host_keys_load(const struct server_core *core);
+/* Append lines of known_hosts. */
+int host_keys_add(const struct server_core *core, const char *lines, struct err *e) WARN_UNUSED;
+/* Remove the lines of exactly this name and port, and append `lines`. */
+int host_keys_replace(const struct server_core *core, const char *name, int port, const char *lines,
+	struct err *e) WARN_UNUSED;
+/* A host whose address, port or jump host differs between the fleets keeps its keys, unless others
+ * are trusted at the new place. */
+int host_keys_follow(struct server_core *core, const struct fleet *was, const struct fleet *is,
+	struct err *e) WARN_UNUSED;
+
+#endif

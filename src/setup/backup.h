@@ -1,0 +1,42 @@
+/*
+ * A backup of the bastion: a tar archive, compressed with gzip, of all that a new bastion needs. It
+ * has no SSH keys, because a recovery replaces those.
+ *
+ *   state/       the store, the estate's key, the trusted host keys, the plans
+ *   etc/         serve.yml and ssh_config of the systemd unit; otherwise serve.yml is in state/
+ *   named/       the files that serve.yml names, such as the secrets of channels
+ *   repo.bundle  the ops repo; HEAD names its branch, and `remote` has the URL of its remote
+ */
+#ifndef OPSDECK_SETUP_BACKUP_H
+#define OPSDECK_SETUP_BACKUP_H
+
+#include <stdbool.h>
+
+#include "base/err.h"
+
+struct serve_file;
+struct strmap;
+
+#define BACKUP_BUNDLE "repo.bundle"
+#define BACKUP_UNIT_SETTINGS "etc/serve.yml"
+
+/* Where a server keeps things. All borrowed. */
+struct backup_place {
+	const char *repo, *state;
+	const char *config; /* NULL = serve.yml in `state`, if there is one */
+	bool system;
+};
+
+/* Write the archive to standard output. The caller must be the owner of the state folder. Fails
+ * with ERR_MISSING if there is no store, and with ERR_FAIL if git or tar does. */
+int backup_write(const struct backup_place *from, struct err *e) WARN_UNUSED;
+
+/* Unpack an archive into a new private folder. The caller removes and frees *dir, also after a
+ * failure. ERR_INPUT if the file is no such archive. */
+int backup_unpack(char **dir, const char *file, struct err *e) WARN_UNUSED;
+/* Add the files that serve.yml names: each name in the archive, with its path. */
+void backup_named_files(struct strmap *out, const struct serve_file *f);
+/* Restore an unpacked backup for a server that runs on demand. ERR_CONFLICT if it has a store. */
+int backup_restore_own(const char *dir, const struct backup_place *to, struct err *e) WARN_UNUSED;
+
+#endif
