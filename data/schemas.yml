@@ -66,6 +66,7 @@ fleet:
           personal: {type: string, description: The approver's own login there.}
           sudo: {enum: [lines, all, none], description: What the logins may do with sudo.}
           found: {$ref: "#/definitions/texts", description: The tools that the enrolment found.}
+          enrolled: {type: boolean, description: "While it is false, the host is left alone."}
           formerly: {$ref: "#/definitions/texts", description: Its earlier names.}
           deadline: {$ref: "#/definitions/duration", description: The time for one sweep of it.}
           tags: {$ref: "#/definitions/tags", description: They select its checks.}

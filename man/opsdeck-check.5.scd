@@ -85,7 +85,7 @@ ok: '"enough file handles left"'  # 4. the summary if no rule fired
 	How *opsdeck host enrol* finds out that a host needs the check. If one of the
 	*paths* exists, it proposes the first tag of *applies*. *params* maps a param to a
 	command, with *argv* and *read*, and a jq *value* that gives a word, a number, or
-	a list of at most 64.
+	a list of at most 64. For *script*, see FINDING PARAMS.
 
 *params*, *commands*, *logs*
 	See the sections below.
@@ -106,7 +106,7 @@ The worst state wins, and the summary joins the texts.
 	jq: a list of {name, state, text}, for checks that judge many things of a kind. A
 	state other than ok counts like a rule. With told: true, the item repeats a rule or
 	a line of drift: the summary has only that, and a table only the item. Its other
-	keys are the values of columns.
+	keys are the values of columns. With enrol: NAME, the cockpit's key E enrols that host.
 
 	An item with the state suggestion leaves its finding ok, and is listed in the table
 	suggestions. An item can also name the *line* of its baseline that it is about. Then
@@ -215,6 +215,34 @@ only in "warn" and "crit", a host cannot set the first beyond the second.
 	also has a name, and jq sees a plain word as {name: WORD}.
 
 A number with *metric* is drawn as a limit in the graph of that metric.
+
+# FINDING PARAMS
+
+*script* under *detect* names a shell script beside _check.yml_, which the enrolment runs on every
+host. If it reports a param, the check fits. The scripts of shipped checks run as root where the
+enrolment may use sudo. Those of the ops repo run under the operator's login, unless that is root.
+The operator sees each value before it is written. A script has these functions, whose words must
+not contain blanks:
+
+param NAME VALUE
+	Set a param to a text.
+
+item NAME VALUE [KEY=VALUE...]
+	Add an entry to a param that is a list.
+
+watch PATH
+	Offer a file for *watch*.
+
+note TEXT
+	Say why something cannot be watched.
+
+is_roots FILE
+	True if only root can change the file.
+
+job_values PROGRAM NAMES...
+	Print a line for each cron table or unit that runs the program, itself or by a script:
+	"root" or "others" for who can change that job, and for each of NAMES, such as
+	"-r --repo REPO", the value of that option or variable, or "-".
 
 # COMMANDS
 
@@ -373,7 +401,9 @@ reason}.
 
 $params
 	The host's params, with their defaults. $params.opsdeck_logins lists the logins
-	that opsdeck uses on the host.
+	that opsdeck uses on the host, and $params.opsdeck_hosts the names and addresses of
+	all hosts. $params.opsdeck_unchosen has {name, tag, paths} for each check that the host
+	could have; in a check that uses it, all such paths are appended to the first command.
 
 $now
 	The time in epoch seconds. A check is judged again only if something that it uses

@@ -62,8 +62,7 @@ hosts:
 	The defaults of *read*, *apply* and *personal* for all hosts.
 
 *sweep*
-	*every* is the time between two sweeps (default 60s). If cron starts the
-	sweeps, set it to cron's interval. *deadline* is the default deadline of a
+	*every* is the time between two sweeps (default 60s). *deadline* is the default deadline of a
 	host (30s).
 
 	*width* is the number of hosts that are checked at once (32). A host that has
@@ -99,6 +98,10 @@ hosts:
 *usually_off*
 	If true, it is no problem that the host does not answer: it then counts as waived.
 	While it is on, it is checked like any other, and a refused login is a problem.
+
+*enrolled*
+	false for a host that *opsdeck init* has imported. The server leaves it alone, and the
+	enrolment removes this key.
 
 *formerly*
 	Its earlier names, which *opsdeck host rename* writes. The store's history follows

@@ -207,6 +207,10 @@ Roles
 	account is created if it is missing. It must not be an operator's, nor belong
 	to a group such as sudo or docker.
 
+The channel
+	If _serve.yml_ has none, setup asks for one on a terminal, and tests it. It takes a URL
+	for ntfy unless it looks like one of Discord, Slack or Gotify.
+
 What it takes over
 	If you run setup in an ops repo, the server takes over its commits and its
 	remote, the store with history, proposals and host keys, and *channels* and
@@ -220,7 +224,8 @@ What it takes over
 The ops repo
 	It is a bare repository that only the server's account can write to. Operators
 	can push, and everybody with a role can fetch: through sudo on the bastion, and
-	through SSH from elsewhere. setup prints the git commands for both. For SSH, it
+	through SSH from elsewhere, as opsdeck@BASTION:/srv/ops.git. setup adds it as the remote
+	bastion to the repo that it takes over. For SSH, it
 	copies each person's authorized_keys; as the user opsdeck, these keys allow
 	nothing else. If you synchronise a folder between machines, keep a clone in it,
 	not the server's repository.

@@ -99,4 +99,4 @@ metrics:
   - {name: age, unit: seconds, value: 'if .missing == [] then $now - ([.series[].newest] | min) else null end'}
   - {name: size, unit: bytes, value: .size}
 valid_until: '[.limit + 1 + .series[].newest] | next_time($now; 900)'
-detect: {paths: [/usr/bin/borg]}
+detect: {paths: [/usr/bin/borg], script: detect.sh}

@@ -63,4 +63,6 @@ columns:
 metrics:
   - {name: projects, unit: count, value: .projects | length}
   - {name: running, unit: count, value: '[.projects[].counts.running // 0] | add'}
-detect: {paths: [/usr/libexec/docker/cli-plugins/docker-compose, /usr/lib/docker/cli-plugins/docker-compose]}
+detect:
+  paths: [/usr/libexec/docker/cli-plugins/docker-compose, /usr/lib/docker/cli-plugins/docker-compose]
+  script: detect.sh

@@ -58,12 +58,4 @@ ok: >
      else "; \(.compared | count_text("question"; "questions")) with the same answer everywhere" end)
 metrics:
   - {name: answer, unit: seconds, value: .answers | by_name(.ms / 1000)}
-detect:
-  paths: [/usr/bin/dig]
-  params:
-    dns:
-      argv: [/usr/bin/cat, /etc/resolv.conf]
-      read: lines
-      value: >
-        [.[] | select(startswith("nameserver")) | words[1]] | unique
-        | map({name: ., server: ., query: ".", type: "NS"})
+detect: {script: detect.sh}

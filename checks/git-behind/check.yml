@@ -5,13 +5,25 @@ about: >
 system: Git
 list: 1
 applies: {tags: [git]}
-every: 15m
+every: 1h
+detect: {script: detect.sh}
 params:
   git_repos:
     type: list
     required: true
+    unless: [git_owned_repos]
     help: the paths of the repositories
     keys:
+      branch: {type: text, default: main, help: the branch that must be checked out}
+      remote: {type: text, default: origin, help: the remote to compare with}
+      dirty: {type: bool, default: false, help: true if changed files are expected}
+  git_owned_repos:
+    type: list
+    help: repositories that are read as their owner, who must be the only one that can change them
+    keys:
+      owner: {type: text, required: true, help: the account that owns it}
+      group: {type: text, required: true, help: that account's group}
+      home: {type: text, required: true, help: that account's home folder}
       branch: {type: text, default: main, help: the branch that must be checked out}
       remote: {type: text, default: origin, help: the remote to compare with}
       dirty: {type: bool, default: false, help: true if changed files are expected}
@@ -37,10 +49,35 @@ commands:
     argv: [/usr/bin/git, -C, "{each}", rev-parse, "refs/remotes/{each.remote}/{each.branch}"]
     optional: true
     read: lines
+  owned-status:
+    each: git_owned_repos
+    argv: [/usr/bin/setpriv, "--reuid={each.owner}", "--regid={each.group}", --clear-groups,
+      /usr/bin/env, -u, SUDO_UID, "HOME={each.home}", GIT_TERMINAL_PROMPT=0, /usr/bin/git, -C, "{each}",
+      --no-optional-locks, status, --porcelain=v2, --branch]
+    sudo: true
+    timeout: 30s
+    read: lines
+  owned-remote:
+    each: git_owned_repos
+    argv: [/usr/bin/setpriv, "--reuid={each.owner}", "--regid={each.group}", --clear-groups,
+      /usr/bin/env, -u, SUDO_UID, "HOME={each.home}", GIT_TERMINAL_PROMPT=0, /usr/bin/git, -C, "{each}",
+      ls-remote, --exit-code, "{each.remote}", "refs/heads/{each.branch}"]
+    sudo: true
+    exits: [0, 2]
+    timeout: 30s
+    read: {kind: lines, empty: true}
+  owned-tracked:
+    each: git_owned_repos
+    argv: [/usr/bin/setpriv, "--reuid={each.owner}", "--regid={each.group}", --clear-groups,
+      /usr/bin/env, -u, SUDO_UID, "HOME={each.home}", GIT_TERMINAL_PROMPT=0, /usr/bin/git, -C, "{each}",
+      rev-parse, "refs/remotes/{each.remote}/{each.branch}"]
+    sudo: true
+    optional: true
+    read: lines
 facts: |
   . as $commands
-  | def printed($command; $name): [$commands[$command].each[]? | select(.name == $name) | .value] | first;
-  {repos: [.status.each[]? | select(.value != null) | .name as $name
+  | def printed($command; $name): [$commands[$command, "owned-\($command)"].each[]? | select(.name == $name) | .value] | first;
+  {repos: [.["status", "owned-status"].each[]? | select(.value != null) | .name as $name
      # "# branch.head main", "# branch.ab +1 -0"; every other line is a changed file.
      | (.value | map(select(startswith("# ")) | words | {key: .[1], value: .[2:]}) | from_entries) as $branch
      | {name: $name, wanted: .item.branch, dirty: .item.dirty,
@@ -48,7 +85,8 @@ facts: |
         upstream: $branch["branch.upstream"][0], ahead: ($branch["branch.ab"][0] // "" | ltrimstr("+") | num),
         behind: ($branch["branch.ab"][1] // "" | ltrimstr("-") | num),
         changes: (.value | map(select(startswith("# ") | not)) | length),
-        head: printed("head"; $name)[0], tracked: printed("tracked"; $name)[0],
+        head: (printed("head"; $name)[0] // $branch["branch.oid"][0]),
+        tracked: printed("tracked"; $name)[0],
         # "94cf42b...\trefs/heads/main", or nothing if the remote has no such branch
         remote: (printed("remote"; $name)
           | if . == [] then "none" elif . != null then .[0] | split("\t")[0] else null end)}]}

@@ -3,7 +3,7 @@ about: >
   Virtual machines and containers of this node that should run and do not. A guest should run if it
   starts at boot, or if the host's param proxmox_guests lists its id or name. Templates do not
   count, nor do the guests in proxmox_guests_ignore. A virtual machine that is paused or frozen is
-  always reported.
+  always reported. A running guest whose name is not that of a host is a suggestion.
 system: Proxmox VE
 source: "qemu-server 9.2.6: src/PVE/QemuServer.pm; pve-container 6.1.10: src/PVE/LXC.pm"
 list: 2
@@ -67,9 +67,13 @@ rules:
     state: crit
     say: '"must run, but not on this node: \(.missing | join(", "))"'
 items: |
+  def short: tostring | ascii_downcase | split(".")[0];
+  def is_unwatched: $params.opsdeck_hosts != null and (short | IN($params.opsdeck_hosts[] | short) | not);
   [.guests[] | (.status + if .lock | . == null or . == "suspended" then "" else ", locked (\(.lock))" end) as $status
    | {name: "\(.id) \(.name)", id: "guest/\(.id)", vmid: (.id | num), guest: .name, memory, up}
-   + if .status == "running" then ok("running")
+   + if .status == "running" and (.name | is_unwatched) then
+       suggestion("running, but not in fleet.yml") + {enrol: (.name | short)}
+     elif .status == "running" then ok("running")
      elif .status == "io-error" then crit("frozen by an I/O error: is its storage full or missing?")
      elif .status | one_of(["internal-error", "guest-panicked", "watchdog"]) then crit("crashed (\(.status))")
      elif .busy then ok($status)

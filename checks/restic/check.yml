@@ -110,4 +110,4 @@ metrics:
   - {name: snapshots, unit: count, value: 'if .failed == null then .snapshots else null end'}
   - {name: age, unit: seconds, value: 'if .missing == [] then $now - ([.sets[].newest] | min) else null end'}
 valid_until: '[.limit + 1 + .sets[].newest] | next_time($now; 900)'
-detect: {paths: [/usr/bin/restic]}
+detect: {paths: [/usr/bin/restic], script: detect.sh}

@@ -95,4 +95,4 @@ metrics:
 valid_until: >
   [.files[] | .starts, (select(.ends != null) | .ends, .ends - .crit + 1, .ends - .warn + 1)]
   | next_time($now; 86400)
-detect: {paths: [/etc/letsencrypt/live, /etc/ssl/certs/ssl-cert-snakeoil.pem]}
+detect: {paths: [/etc/letsencrypt/live], script: detect.sh}

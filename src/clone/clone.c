@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "auth/roles.h"
 #include "base/event/child.h"
 #include "base/mem.h"
 #include "client/client.h"
@@ -80,18 +81,43 @@ static int check_accepted(struct clone *c, struct err *e)
 	return 0;
 }
 
+/* Ask for one if git knows none, and keep it in the clone's configuration. */
+static int find_author(const struct clone *c, struct err *e)
+{
+	CLEANUP(repo_person_finish) struct repo_person author = {0};
+	CLEANUP_FREE char *me = user_name(geteuid()), *question = NULL, *answer = NULL;
+	CLEANUP(strs_finish) struct strs name = {0}, mail = {0};
+	char host[65] = "";
+	size_t n;
+
+	if (!repo_author(c->repo, &author, e))
+		return 0;
+	if (!console_is_terminal())
+		return -1;
+	gethostname(host, sizeof host - 1);
+	question = xasprintf(
+		"Who is the author of your commits? (Enter for %s <%s@%s>)", me, me, host);
+	if (!(answer = console_ask(question)))
+		return -1;
+	for (n = strcspn(answer, "<"); n && answer[n - 1] == ' ';)
+		n--;
+	strs_take(&name, n ? xstrndup(answer, n) : xstrdup(me));
+	strs_take(&mail, strchr(answer, '<') ? xstrndup(strchr(answer, '<') + 1,
+						       strcspn(strchr(answer, '<') + 1, ">"))
+					     : xasprintf("%s@%s", me, host));
+	return git(c, "config -- user.name", &name, e) ? -1
+						       : git(c, "config -- user.email", &mail, e);
+}
+
 int clone_open(
 	struct clone *out, struct client *client, const char *dir, bool system, struct err *e)
 {
-	CLEANUP(repo_person_finish) struct repo_person author = {0};
-
 	*out = (struct clone){.client = client, .dir = xstrdup(dir), .system = system};
 	if (!dir)
 		return err_set(e, ERR_MISSING,
 			"there is no fleet.yml here: go to your clone of the ops repo");
 	if (client_call(client, REQUEST_INFO, NULL, NULL, NULL, &out->server, e) ||
-		repo_open(&out->repo, dir, e) || repo_author(out->repo, &author, e) ||
-		check_accepted(out, e))
+		repo_open(&out->repo, dir, e) || find_author(out, e) || check_accepted(out, e))
 		return -1;
 	return opsrepo_load(&out->accepted, out->repo, out->head.tip, estate_datadir(), e);
 }

@@ -126,6 +126,28 @@ int console_confirm(const char *question, const char *refusal, struct err *e)
 	return console_ask_word(question, "yes") ? 0 : err_set(e, ERR_REFUSED, "%s", refusal);
 }
 
+int console_agree(const char *summary, const char *details, const char *word, const char *action,
+	bool assume_yes, struct err *e)
+{
+	CLEANUP_FREE char *question =
+		xasprintf("Type %s to %s, or d for the details:", word, action);
+
+	if (assume_yes || !console_is_terminal()) {
+		out_printf("%s%s", details, summary);
+		return assume_yes ? 0 : console_confirm(question, "", e);
+	}
+	out_printf("%s\n", summary);
+	for (;;) {
+		CLEANUP_FREE char *answer = console_ask(question);
+
+		if (!str_eq(answer, "d"))
+			return str_eq(answer, word)
+				       ? 0
+				       : err_set(e, ERR_REFUSED, "nothing was changed");
+		console_skim(details, strlen(details));
+	}
+}
+
 bool console_ask_secret(const char *question, char *out, size_t size)
 {
 	struct termios was, quiet;

@@ -30,6 +30,11 @@ bool console_ask_word(const char *question, const char *word);
 /* Return 0 if the user types "yes". Otherwise fail with ERR_REFUSED and the message `refusal`, or
  * with ERR_INPUT if there is no terminal. */
 int console_confirm(const char *question, const char *refusal, struct err *e) WARN_UNUSED;
+/* Print the summary, and ask for `word`; the answer d shows the details first. Return 0 if it is
+ * typed, and otherwise fail as console_confirm does. With `assume_yes`, or without a terminal,
+ * print the details and the summary, and ask nothing. */
+int console_agree(const char *summary, const char *details, const char *word, const char *action,
+	bool assume_yes, struct err *e) WARN_UNUSED;
 /* Read a line without showing it, and keep its newline. False if it is empty or does not fit. No
  * other copy is made; the caller wipes `out`. */
 bool console_ask_secret(const char *question, char *out, size_t size);

@@ -89,8 +89,7 @@ void out_note(const char *fmt, ...)
 void out_suggestions(size_t n)
 {
 	if (n)
-		out_printf("%zu suggestion%s for hardening: `opsdeck get suggestions`\n", n,
-			n == 1 ? "" : "s");
+		out_printf("%zu suggestion%s: `opsdeck get suggestions`\n", n, n == 1 ? "" : "s");
 }
 
 /* ---- colour ---- */

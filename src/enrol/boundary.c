@@ -46,13 +46,13 @@ static bool is_plain_path(const char *path)
 /* The boundary line, if any, that a watched path needs because its folder may be closed. */
 static const char *line_for(const char *path)
 {
-	bool in_home =
-		is_plain_path(path) && (str_starts(path, "/home/") || str_starts(path, "/root/"));
+	bool is_compose = !fnmatch("*compose*.y*ml", path_base(path), 0);
+	bool closed = is_plain_path(path) && (is_compose || str_eq(path_base(path), ".env")) &&
+		      !str_starts(path, "/opt/") && !str_starts(path, "/srv/");
 
-	if (str_eq(path, CLUSTER_KEYS) ||
-		(in_home && !fnmatch("*compose*.y*ml", path_base(path), 0)))
+	if (str_eq(path, CLUSTER_KEYS) || (closed && is_compose))
 		return "read";
-	return in_home ? "hash" : NULL;
+	return closed ? "hash" : NULL;
 }
 
 /* Homes and /root stay closed. The journals share one line. */
@@ -87,7 +87,7 @@ static char *offer(const struct enrol *en, const struct enrol_host *h)
 	for (size_t i = 0; i < sizeof key_files / sizeof *key_files; i++)
 		buf_addf(&text, "read %s\n", key_files[i]);
 	for (size_t i = 0; i < h->found_watch.n && i < OFFERED_MAX; i++)
-		if (line_for(h->found_watch.v[i]))
+		if (line_for(h->found_watch.v[i]) && !strstr(buf_str(&text), h->found_watch.v[i]))
 			buf_addf(&text, "%s %s\n", line_for(h->found_watch.v[i]),
 				h->found_watch.v[i]);
 	offer_inspections(&text, h);

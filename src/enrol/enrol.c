@@ -4,16 +4,15 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
-#include "base/clock.h"
 #include "base/mem.h"
 #include "client/client.h"
 #include "client/sign.h"
+#include "console/console.h"
 #include "console/out.h"
 #include "enrol/steps.h"
-#include "model/snapshot.h"
-#include "model/summary.h"
-#include "store/read.h"
+#include "estate/proposal/review.h"
 
 static bool any_left(const struct enrol *en)
 {
@@ -26,12 +25,9 @@ static int survey(struct enrol *en, struct err *e)
 {
 	if (enrol_choose(en, e))
 		return -1;
-	out_printf("Enrolling %zu host%s. You can leave with ^C and run this again. opsdeck will:\n"
-		   "  1. log in as your own ssh does, and look at what runs there\n"
-		   "  2. show what it would write to fleet.yml and install, and ask you\n"
-		   "  3. install that, commit fleet.yml, and check the hosts\n"
-		   "  4. show what is there, and ask whether to adopt it as the reference\n",
-		en->host_count, en->host_count == 1 ? "" : "s");
+	out_printf("Looking at %zu host%s with your own ssh%s. Nothing changes before you agree.\n",
+		en->host_count, en->host_count == 1 ? "" : "s",
+		en->options->no_sudo ? "" : " and sudo");
 	fflush(stdout);
 	return enrol_log_in(en, e) || enrol_plan(en, e) ? -1 : enrol_check_commit(en, e);
 }
@@ -45,48 +41,13 @@ static bool show_fleet(struct buf *out, const struct enrol *en)
 	return clone_diff(out, &en->clone, &files);
 }
 
-static void show_notes(struct buf *out, const struct enrol *en)
-{
-	CLEANUP(doc_freep) struct doc *notes = doc_new_map();
-	const struct enrol_host *h;
-	const char *last = NULL;
-
-	for (size_t i = 0; (h = enrol_next(en, &i));)
-		for (size_t k = 0; k < h->notes.n; k++)
-			enrol_group(notes, h->notes.v[k], h->name);
-	for (size_t i = 0; i < doc_len(notes); i++) {
-		const char *hosts = doc_str(doc_value(notes, i));
-
-		if (!str_eq(hosts, last))
-			buf_addf(out, "\n--- notes on %s\n", hosts);
-		buf_addf(out, "* %s\n", doc_key(notes, i));
-		last = hosts;
-	}
-}
-
-static void show_hosts(struct buf *out, const struct enrol *en)
-{
-	buf_addc(out, '\n');
-	for (size_t i = 0; i < en->host_count; i++) {
-		const struct enrol_host *h = en->hosts[i];
-		CLEANUP_FREE char *tags = h->error.code ? NULL : strs_join(&h->host->tags, ", ");
-
-		if (tags)
-			buf_addf(out, "%s: as %s; tags: %s\n", h->name,
-				h->host->user[IDENTITY_READ], *tags ? tags : "none");
-		else
-			buf_addf(out, "%s: left out: %s\n", h->name, h->error.msg);
-	}
-}
-
 static int confirm(struct enrol *en, struct err *e)
 {
-	CLEANUP(buf_finish) struct buf text = {0};
-	bool edits = show_fleet(&text, en), installs = enrol_show_install(&text, en);
+	CLEANUP(buf_finish) struct buf details = {.max = (size_t)-1}, summary = {.max = (size_t)-1};
+	bool edits = show_fleet(&details, en), installs = enrol_show_install(&details, en);
 
-	show_notes(&text, en);
-	show_hosts(&text, en);
-	return clone_confirm(&text, "\nType yes to make the changes above:", "yes",
+	enrol_summarize_plan(&summary, en);
+	return console_agree(buf_str(&summary), buf_str(&details), "yes", "make the changes",
 		en->options->assume_yes || !(edits || installs), e);
 }
 
@@ -123,11 +84,48 @@ static struct doc *key_lines(const struct enrol *en)
 	return list;
 }
 
+/* Name the watched files whose text the adoption releases only because the boundary opens them. */
+static void add_closed_files(struct buf *out, const struct enrol *en, const char *details)
+{
+	const struct enrol_host *h;
+
+	for (size_t i = 0; (h = enrol_next(en, &i));)
+		for (size_t k = 0; h->boundary && k < h->host->watch.n; k++) {
+			const char *path = h->host->watch.v[k];
+			CLEANUP_FREE char *line = xasprintf("read %s", path);
+
+			if (strstr(h->boundary, line) && strstr(details, path) &&
+				!strstr(path, "authorized_keys"))
+				buf_addf(out, "  not public on %s, so read it first: %s\n", h->name,
+					path);
+		}
+}
+
+static int summarize_adoption(struct buf *out, const struct doc *answer, struct err *e)
+{
+	CLEANUP(review_finish) struct review v = {0};
+	int64_t n = doc_get_int(answer, "files", 0);
+
+	if (review_from_answer(&v, answer, e))
+		return -1;
+	buf_addf(out,
+		"\nWhat the hosts have now becomes their references: %lld file%s of accounts, "
+		"ports,\n"
+		"services, jobs and settings. They go into git, with the secrets hidden that "
+		"opsdeck\n"
+		"recognises. From then on, any difference is drift.\n",
+		(long long)n, n == 1 ? "" : "s");
+	for (size_t i = 0; i < v.line_count; i++)
+		if (v.lines[i].kind == REVIEW_WARN)
+			buf_addf(out, "  left out: %s\n", v.lines[i].text);
+	return 0;
+}
+
 /* Adopt only what has no reference yet, and our own keys: a second run must not hide drift. */
 static int adopt(struct enrol *en, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *review = NULL, *result = NULL;
-	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0}, summary = {0};
 	struct doc *args = host_args(en);
 
 	doc_set_bool(args, "missing", true);
@@ -136,11 +134,10 @@ static int adopt(struct enrol *en, struct err *e)
 		return -1;
 	if (!doc_get_int(review, "files", 0))
 		return 0;
-	buf_adds(
-		&text, "\nThis is on the hosts now. Once you adopt it, any difference is drift.\n");
-	if (out_add_review(&text, review, e))
+	if (out_add_review(&text, review, e) || summarize_adoption(&summary, review, e))
 		return -1;
-	if (clone_confirm(&text, "\nType adopt to commit this as the reference:", "adopt",
+	add_closed_files(&summary, en, buf_str(&text));
+	if (console_agree(buf_str(&summary), buf_str(&text), "adopt", "commit them",
 		    en->options->assume_yes, NULL)) {
 		out_printf("Nothing was adopted. `opsdeck drift adopt` can take single hosts and "
 			   "checks.\n");
@@ -161,6 +158,8 @@ static int change(struct enrol *en, struct err *e)
 {
 	if (confirm(en, e))
 		return -1;
+	out_printf("Installing ...\n");
+	fflush(stdout);
 	enrol_install(en);
 	if (!any_left(en))
 		return 0;
@@ -176,81 +175,6 @@ static int change(struct enrol *en, struct err *e)
 	return sweep(en, e) ? -1 : adopt(en, e);
 }
 
-/* ---- the result ---- */
-
-/* With --all, a host that is usually off may stay as it is. */
-static bool is_skipped(const struct enrol *en, const struct enrol_host *h)
-{
-	return en->options->all && h->host && h->host->usually_off &&
-	       (h->error.code == ERR_UNREACHABLE || h->error.code == ERR_TIMEOUT);
-}
-
-/* Print a host's line, and return the same for --json. */
-static struct doc *report_host(
-	const struct enrol *en, struct enrol_host *h, const struct snapshot *snap)
-{
-	struct doc *d = doc_new_map(), *counts = doc_new_map();
-	int count[FINDING_STATE_COUNT] = {0};
-
-	for (size_t i = 0; i < snap->host_count; i++)
-		if (!h->error.code && str_eq(snap->hosts[i].name, h->name) && snap->hosts[i].error)
-			err_set(&h->error, ERR_UNREACHABLE,
-				"you can log in, but opsdeck cannot: %s", snap->hosts[i].error);
-	for (size_t i = 0; !h->error.code && i < snap->finding_count; i++)
-		if (str_eq(snap->findings[i].host, h->name))
-			count[snap->findings[i].state]++;
-	if (is_skipped(en, h))
-		out_printf("%s: off, as usual, so it keeps its keys and rights: enrol it when it "
-			   "is on",
-			h->name);
-	else
-		out_printf(
-			"%s: %s%s", h->name, h->error.code ? "failed: " : "enrolled", h->error.msg);
-	for (int i = 0; i < FINDING_SUGGESTION; i++) {
-		const char *state = finding_state_name((enum finding_state)i);
-
-		doc_set_int(counts, state, count[i]);
-		if (count[i])
-			out_printf(", %d %s", count[i], state);
-	}
-	out_printf("\n");
-	doc_set_str(d, "host", h->name);
-	doc_set_bool(d, "enrolled", !h->error.code);
-	doc_set_str(d, "error", h->error.code ? h->error.msg : NULL);
-	doc_set_strs(d, "notes", &h->notes);
-	doc_set(d, "findings", counts);
-	return d;
-}
-
-static int report_hosts(struct doc **out, struct enrol *en, struct err *e)
-{
-	CLEANUP(reader_closep) struct reader *reader = NULL;
-	struct snapshot *snap;
-	struct doc *hosts;
-	size_t failed = 0;
-
-	if (reader_open(&reader, en->options->state, e) || reader_snapshot(reader, &snap, e))
-		return -1;
-	summary_update(snap, clock_wall(clock_system()));
-	*out = doc_new_map();
-	doc_set_str(*out, "accepted", snap->accepted);
-	doc_set(*out, "hosts", hosts = doc_new_list());
-	out_printf("\n");
-	for (size_t i = 0; i < en->host_count; i++) {
-		doc_push(hosts, report_host(en, en->hosts[i], snap));
-		failed += en->hosts[i]->error.code && !is_skipped(en, en->hosts[i]);
-	}
-	out_suggestions(snap->suggestions);
-	snapshot_free(snap);
-	if (failed)
-		return err_set(e, ERR_FAIL,
-			"%zu of %zu failed: fix the cause, then run `opsdeck host enrol HOST`",
-			failed, en->host_count);
-	out_printf("\n`opsdeck` opens the cockpit, and `opsdeck status --all` lists what was "
-		   "found.\n");
-	return 0;
-}
-
 int enrol_run(struct doc **report, struct client *client, const struct enrol_options *options,
 	struct err *e)
 {
@@ -260,5 +184,5 @@ int enrol_run(struct doc **report, struct client *client, const struct enrol_opt
 	if (enrol_init(&en, client, options, e) || survey(&en, e) ||
 		(any_left(&en) && change(&en, e)))
 		return -1;
-	return report_hosts(report, &en, e);
+	return enrol_report(report, &en, e);
 }

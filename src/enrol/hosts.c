@@ -25,7 +25,7 @@ int enrol_init(
 {
 	struct clone *c = &en->clone;
 
-	*en = (struct enrol){.options = options, .me = user_name(geteuid())};
+	*en = (struct enrol){.options = options, .sudo.remember = true, .me = user_name(geteuid())};
 	if (client_call(client, REQUEST_KEYS, NULL, NULL, NULL, &en->server_keys, e) ||
 		clone_open(c, client, options->worktree, options->system, e) ||
 		repo_read(
@@ -50,6 +50,8 @@ void enrol_finish(struct enrol *en)
 		strs_finish(&h->found_watch);
 		free(h->boundary);
 		strs_finish(&h->notes);
+		strs_finish(&h->gaps);
+		strs_finish(&h->explained);
 		strs_finish(&h->former_tags);
 	}
 	free(en->hosts);
@@ -59,6 +61,7 @@ void enrol_finish(struct enrol *en)
 	buf_finish(&en->new_text);
 	clone_finish(&en->clone);
 	doc_free(en->server_keys);
+	own_sudo_finish(&en->sudo);
 	free(en->me);
 	own_ssh_free(en->ssh);
 }
@@ -86,6 +89,7 @@ static struct enrol_host *add_host(struct enrol *en, const char *word)
 		return NULL;
 	}
 	h.route = doc_new_map();
+	doc_set(h.route, "enrolled", doc_new_null());
 	h.host = fleet_host(en->fleet, h.name);
 	return *ARR_ADD(en->hosts, en->host_count, en->host_cap) = xmemdup(&h, sizeof h);
 }

@@ -221,17 +221,10 @@ bool enrol_show_install(struct buf *out, struct enrol *en)
 
 /* ---- installing ---- */
 
-/* Run the job's scripts. `said` gets what the host printed. */
-static int job_run(
-	const struct install_job *j, struct own_sudo *sudo, struct enrol_host *h, struct buf *said)
+int enrol_run_script(struct enrol *en, struct enrol_host *h, const char *script, bool as_root,
+	struct buf *output)
 {
-	if (j->here.len &&
-		own_sudo_run(sudo, NULL, "this machine", buf_str(&j->here), true, NULL, &h->error))
-		return -1;
-	if (!j->there.len)
-		return 0;
-	if (!own_sudo_run(sudo, h->machine, h->name, buf_str(&j->there), h->host->sudo != SUDO_NONE,
-		    said, &h->error))
+	if (!own_sudo_run(&en->sudo, h->machine, h->name, script, as_root, output, &h->error))
 		return 0;
 	if (h->error.code == ERR_REFUSED && str_starts(h->error.msg, "sudo ")) {
 		struct err why = h->error;
@@ -241,24 +234,32 @@ static int job_run(
 	return -1;
 }
 
+/* Run the job's scripts. `said` gets what the host printed. */
+static int job_run(
+	const struct install_job *j, struct enrol *en, struct enrol_host *h, struct buf *said)
+{
+	if (j->here.len && own_sudo_run(&en->sudo, NULL, "this machine", buf_str(&j->here), true,
+				   NULL, &h->error))
+		return -1;
+	return j->there.len ? enrol_run_script(
+				      en, h, buf_str(&j->there), h->host->sudo != SUDO_NONE, said)
+			    : 0;
+}
+
 void enrol_install(struct enrol *en)
 {
-	struct own_sudo sudo = {0};
 	struct enrol_host *h;
 
 	for (size_t i = 0; (h = enrol_next(en, &i));) {
 		CLEANUP(job_finish) struct install_job j = {0};
 		CLEANUP(buf_finish) struct buf said = {0};
-		bool failed = job_init(&j, en, h, &h->error) || job_run(&j, &sudo, h, &said);
+		bool failed = job_init(&j, en, h, &h->error) || job_run(&j, en, h, &said);
 		bool all = h->try_all && strstr(buf_str(&said), HAS_ALL);
 
 		if (h->try_all)
 			doc_set_str(h->changes, "sudo", all ? "all" : NULL);
-		if (failed || j.there.len)
+		if (failed || all)
 			out_printf("%s: %s\n", h->name,
-				failed ? "failed"
-				: all  ? "needs no sudoers file (sudo: all)"
-				       : "installed");
+				failed ? "failed" : "needs no sudoers file (sudo: all)");
 	}
-	own_sudo_finish(&sudo);
 }

@@ -12,4 +12,6 @@ libcore_a_SOURCES += \
 	src/enrol/plan.c \
 	src/enrol/remove.c \
 	src/enrol/rename.c \
-	src/enrol/steps.h
+	src/enrol/steps.h \
+	src/enrol/summary.c \
+	src/enrol/survey.c

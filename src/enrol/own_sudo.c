@@ -24,6 +24,7 @@
 struct dialogue {
 	struct own_sudo *shared;
 	const char *name;
+	const struct machine *machine;
 	int to, from;
 	int64_t end_ms;
 	struct buf output; /* since the last prompt */
@@ -50,12 +51,27 @@ static void send_text(struct dialogue *d, const char *text)
 	signal(SIGPIPE, was);
 }
 
+/* Return the place for the machine's own password; with `make` false, NULL if it has none. */
+static char *own_password(struct own_sudo *s, const struct machine *m, bool make)
+{
+	struct own_password *p = s->others;
+
+	while (p && p->machine != m)
+		p = p->next;
+	if (!p && make) {
+		p = xcalloc(1, sizeof *p);
+		*p = (struct own_password){.next = s->others, .machine = m};
+		s->others = p;
+	}
+	return p ? p->text : NULL;
+}
+
 /* Offer the shared password once. What is typed after that is for this host alone. */
 static int answer_prompt(struct dialogue *d, struct err *e)
 {
 	bool first = !d->prompts++, given;
-	char own[PASSWORD_MAX] = "";
-	char *password = first ? d->shared->password : own;
+	char *own = own_password(d->shared, d->machine, !first);
+	char *password = own ? own : d->shared->password;
 	CLEANUP_FREE char *question =
 		first ? xasprintf("sudo password (for %s, and offered once to each further host):",
 				d->name)
@@ -65,11 +81,12 @@ static int answer_prompt(struct dialogue *d, struct err *e)
 		return err_set(
 			e, ERR_REFUSED, "sudo wants a password, but %s", d->shared->withhold);
 	if (!first && !d->shared->worked) /* perhaps a typing error */
-		own_sudo_finish(d->shared);
+		explicit_bzero(d->shared->password, PASSWORD_MAX);
+	if (!first)
+		explicit_bzero(own, PASSWORD_MAX);
 	prctl(PR_SET_DUMPABLE, 0); /* keep it from core files and the account's other programs */
 	given = *password || console_ask_secret(question, password, PASSWORD_MAX);
 	send_text(d, password);
-	explicit_bzero(own, sizeof own);
 	buf_reset(&d->output);
 	return given ? 0 : err_set(e, ERR_REFUSED, "sudo wants a password: type it on a terminal");
 }
@@ -117,7 +134,7 @@ static int judge_end(const struct dialogue *d, int status, struct err *e)
 {
 	const char *output = buf_str(&d->output), *started = strstr(output, STARTED "\n");
 
-	if (started && d->prompts == 1)
+	if (started && d->prompts == 1 && !own_password(d->shared, d->machine, false))
 		d->shared->worked = true;
 	if (started)
 		return status ? own_ssh_error(e, ERR_FAIL, started + strlen(STARTED)) : 0;
@@ -126,10 +143,21 @@ static int judge_end(const struct dialogue *d, int status, struct err *e)
 	return own_ssh_error(e, ERR_REFUSED, output);
 }
 
+static void forget_others(struct own_sudo *s)
+{
+	while (s->others) {
+		struct own_password *p = s->others;
+
+		s->others = p->next;
+		explicit_bzero(p, sizeof *p);
+		free(p);
+	}
+}
+
 int own_sudo_run(struct own_sudo *s, const struct machine *m, const char *name, const char *script,
 	bool as_root, struct buf *output, struct err *e)
 {
-	struct dialogue d = {.shared = s, .name = name, .output.max = OUTPUT_MAX};
+	struct dialogue d = {.shared = s, .name = name, .machine = m, .output.max = OUTPUT_MAX};
 	CLEANUP(buf_finish) struct buf call = {0}, input = {0};
 	CLEANUP(strs_finish) struct strs argv = {0};
 	bool is_long = strlen(script) > ARGUMENT_MAX;
@@ -160,10 +188,13 @@ int own_sudo_run(struct own_sudo *s, const struct machine *m, const char *name, 
 	if (output)
 		buf_adds(output, buf_str(&d.output));
 	buf_finish(&d.output);
+	if (!s->remember)
+		forget_others(s);
 	return rc;
 }
 
 void own_sudo_finish(struct own_sudo *s)
 {
+	forget_others(s);
 	explicit_bzero(s, sizeof *s);
 }

@@ -54,22 +54,25 @@ static int scan(struct enrol *en, struct err *e)
 	return rc;
 }
 
-static void note_gaps(struct strs *notes, const struct scan_plan *p)
+static void note_gaps(struct enrol_host *h, const struct scan_plan *p)
 {
-	for (size_t i = 0; i < p->tag_count; i++)
-		if (p->tags[i].verdict == SCAN_NEEDS)
-			strs_addf(notes, "has %s: add the tag %s once its params are set",
-				p->tags[i].paths.v[0], p->tags[i].tag);
-		else if (p->tags[i].verdict == SCAN_REMOVED)
-			strs_addf(notes,
+	for (const struct scan_tag *t = p->tags; t && t < p->tags + p->tag_count; t++)
+		if (t->verdict == SCAN_NEEDS && t->why)
+			strs_addf(&h->gaps, "%s: %s", t->checks.v[0], t->why);
+		else if (t->verdict == SCAN_REMOVED)
+			strs_addf(&h->gaps,
 				"the tag %s fits, but was removed from fleet.yml and stays out",
-				p->tags[i].tag);
+				t->tag);
 	for (size_t i = 0; i < p->gap_count; i++) {
 		const struct scan_gap *g = &p->gaps[i];
 		const char *more = g->why ? g->why : g->about;
 
-		strs_addf(notes, "param %s of check %s is not set%s%s", g->param, g->check,
+		if (strs_has(&h->explained, g->check))
+			continue;
+		strs_addf(&h->gaps, "%s: the param %s is not set%s%s", g->check, g->param,
 			more ? ": " : "", more ? more : "");
+		if (!g->why)
+			strs_add(&h->explained, g->check);
 	}
 }
 
@@ -137,7 +140,7 @@ static void plan_checks(const struct enrol *en, struct enrol_host *h)
 		settings_set_without(h->changes, h->host, &off);
 	if (doc_len(p.add_params))
 		doc_set(h->changes, "params", doc_copy(p.add_params));
-	note_gaps(&h->notes, &p);
+	note_gaps(h, &p);
 	scan_plan_finish(&p);
 }
 
@@ -235,6 +238,9 @@ int enrol_plan(struct enrol *en, struct err *e)
 
 		h->changes = doc_copy(h->route);
 		sudo = plan_sudo(en, h);
+		enrol_survey(en, h, sudo);
+		if (h->error.code)
+			continue;
 		plan_logins(en, h, sudo, top);
 		plan_checks(en, h);
 		if (sudo)

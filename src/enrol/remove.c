@@ -230,7 +230,7 @@ int enrol_remove(struct client *client, const struct enrol_options *options, con
 		buf_adds(
 			&text, "\nIts references, its boundary and its metrics are removed too.\n");
 	}
-	if (!twin && h->transport != TRANSPORT_REPLAY)
+	if (!twin && h->transport != TRANSPORT_REPLAY && !h->not_enrolled)
 		return remove_machine(&en, &commit, &text, e);
 	if (!commit.title)
 		return err_set(e, ERR_CONFLICT, "%s is not in fleet.yml%s%s", name,

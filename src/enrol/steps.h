@@ -15,6 +15,7 @@
 #include "clone/clone.h"
 #include "codec/doc.h"
 #include "enrol/own_ssh.h"
+#include "enrol/own_sudo.h"
 #include "estate/estate.h"
 #include "sweep/scan.h"
 
@@ -38,6 +39,8 @@ struct enrol_host {
 	const struct host *host; /* its entry in `fleet`; valid until enrol_make_fleet */
 	struct strs former_tags; /* in any commit since it joined the fleet */
 	struct strs notes;
+	struct strs gaps;      /* what is not watched there, and why */
+	struct strs explained; /* the checks whose scripts have said why */
 	struct err error;
 };
 
@@ -45,6 +48,7 @@ struct enrol {
 	const struct enrol_options *options;
 	struct clone clone;
 	struct own_ssh *ssh;
+	struct own_sudo sudo;
 	char *me;
 	struct doc *server_keys; /* public keys by identity; empty if it uses the operator's */
 
@@ -78,6 +82,8 @@ int enrol_log_in(struct enrol *en, struct err *e) WARN_UNUSED;
  */
 int enrol_give_keys(struct enrol *en, bool new_hosts, struct err *e) WARN_UNUSED;
 
+/* survey.c: add what the scripts of the checks find to the host's scan. */
+void enrol_survey(struct enrol *en, struct enrol_host *h, bool sudo);
 /* plan.c: look at what the hosts run, and plan their entries in fleet.yml. */
 int enrol_plan(struct enrol *en, struct err *e) WARN_UNUSED;
 
@@ -91,12 +97,20 @@ void enrol_changed_files(struct strmap *out, const struct enrol *en);
 /* install.c: append what the hosts would get, and return false if that is nothing. */
 bool enrol_show_install(struct buf *out, struct enrol *en);
 void enrol_install(struct enrol *en);
+/* own_sudo_run on the host. A failure becomes its error. */
+int enrol_run_script(struct enrol *en, struct enrol_host *h, const char *script, bool as_root,
+	struct buf *output);
 /* Append the shell functions of logins.sh. */
 void enrol_define_logins(struct buf *script);
 /* True for an account that was made for opsdeck, unlike a person's or root's. */
 bool enrol_is_own_account(const struct enrol_host *h, const char *login);
 /* The server's line in the authorized_keys of that login; NULL if it gets none. Caller frees. */
 char *enrol_key_line(const struct enrol *en, const struct enrol_host *h, enum identity id);
+
+/* summary.c: append in a few lines what would be watched, and which rights would be given. */
+void enrol_summarize_plan(struct buf *out, const struct enrol *en);
+/* Print the result, and return it as enrol_run does. */
+int enrol_report(struct doc **out, struct enrol *en, struct err *e) WARN_UNUSED;
 
 /* commit.c: fail if the server would not commit the changed files. */
 int enrol_check_commit(const struct enrol *en, struct err *e) WARN_UNUSED;

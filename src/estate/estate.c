@@ -197,6 +197,7 @@ static void add_check(
 	}
 	if (folder->src == l->src && params_check_uses(buf_str(text), source, check.params, &e))
 		report_misfit(l, &e);
+	check.shipped = folder->src != l->src;
 	*ARR_ADD(c->checks, c->check_count, c->check_cap) = check;
 }
 
@@ -238,6 +239,15 @@ static int estate_dir_list(void *arg, const char *path, struct strs *names, stru
 	return file_is_dir(full) ? dir_list(names, full, e) : 0;
 }
 
+static void add_detect_paths(struct strs *argv, const struct catalogue *all)
+{
+	for (const struct check *c = all->checks; c < all->checks + all->check_count; c++)
+		for (size_t i = 0; i < c->detect_paths.n; i++)
+			if (!strs_has(argv, c->detect_paths.v[i]) &&
+				!strchr(c->detect_paths.v[i], '{'))
+				strs_add(argv, c->detect_paths.v[i]);
+}
+
 static int load_catalogue(struct loading *l, struct err *e)
 {
 	const struct estate_source shipped = {.read = estate_dir_read,
@@ -249,6 +259,10 @@ static int load_catalogue(struct loading *l, struct err *e)
 		return -1;
 	if (c->check_count)
 		qsort(c->checks, c->check_count, sizeof *c->checks, by_name);
+	for (size_t i = 0; i < c->check_count; i++)
+		if (c->checks[i].uses_unchosen && c->checks[i].command_count &&
+			!c->checks[i].commands->sudo)
+			add_detect_paths(&c->checks[i].commands->argv, c);
 	return 0;
 }
 

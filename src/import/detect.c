@@ -30,15 +30,11 @@ struct doc *detect_of(const struct check *c)
 	return detect;
 }
 
-void detect_paths(struct strs *out, const struct doc *detect)
+const char *detect_program(const struct check_command *cmd)
 {
-	const struct doc *paths = doc_get(detect, "paths");
+	bool needed = !cmd->optional && !cmd->present && !cmd->script && cmd->argv.n;
 
-	if (doc_str(paths)) /* one without a list */
-		strs_add(out, doc_str(paths));
-	for (size_t i = 0; i < doc_len(paths); i++)
-		if (doc_str(doc_at(paths, i)))
-			strs_add(out, doc_str(doc_at(paths, i)));
+	return needed && !strchr(cmd->argv.v[0], '{') ? cmd->argv.v[0] : NULL;
 }
 
 /* ---- making the checks ---- */

@@ -16,8 +16,8 @@ struct doc;
 
 /* Return a copy of the check's `detect`, or NULL. Caller frees. */
 struct doc *detect_of(const struct check *c);
-/* Add the paths of a `detect`. */
-void detect_paths(struct strs *out, const struct doc *detect);
+/* The program without which the command makes its check unknown; borrowed, or NULL. */
+const char *detect_program(const struct check_command *cmd);
 
 #define DETECT_SCAN "scan" /* name of the check that looks for paths */
 

@@ -141,6 +141,8 @@ struct doc *import_host_entry(const struct import_host *h)
 		doc_set_str(d, identity_name((enum identity)i), h->user);
 	if (h->tags.n)
 		doc_set_strs(d, "labels", &h->tags);
+	if (h->not_enrolled)
+		doc_set_bool(d, "enrolled", false);
 	return d;
 }
 

@@ -22,6 +22,7 @@ struct import_host {
 	char *address;
 	char *user; /* the login, or NULL */
 	int port;
+	bool not_enrolled; /* write `enrolled: false` */
 	struct strs tags;
 	struct strs notes; /* settings that opsdeck does not take over */
 };

@@ -106,19 +106,32 @@ static void find_missing(struct strs *out, const struct planner *t, const struct
 
 /* ---- tags ---- */
 
-/* Return the first of the check's paths that the host has, or NULL. Caller frees. */
-static char *existing_path(const struct planner *t, const struct check *c, bool *has_paths)
+/* True if the check's script has found something. */
+static bool was_surveyed(const struct planner *t, const struct check *c)
 {
-	CLEANUP(doc_freep) struct doc *detect = detect_of(c);
-	CLEANUP(strs_finish) struct strs paths = {0};
-	char *path = NULL;
+	return c->detect_script && doc_len(answers_for(t, c));
+}
 
-	detect_paths(&paths, detect);
-	*has_paths = paths.n > 0;
-	for (size_t i = 0; i < paths.n && !path; i++)
-		if (strs_has(&t->paths, paths.v[i]))
-			path = xstrdup(paths.v[i]);
-	return path;
+/* Return the first of the check's paths that the host has, or "" if only its script has found
+ * something. Otherwise NULL. Borrowed. */
+static const char *existing_path(const struct planner *t, const struct check *c)
+{
+	for (size_t i = 0; i < c->detect_paths.n; i++)
+		if (strs_has(&t->paths, c->detect_paths.v[i]))
+			return c->detect_paths.v[i];
+	return was_surveyed(t, c) ? "" : NULL;
+}
+
+/* A program that the check needs and the host lacks; or NULL. */
+static const char *missing_program(const struct planner *t, const struct check *c)
+{
+	for (size_t i = 0; c->detect_paths.n && !c->on_bastion && i < c->command_count; i++) {
+		const char *program = detect_program(&c->commands[i]);
+
+		if (program && !strs_has(&t->paths, program))
+			return program;
+	}
+	return NULL;
 }
 
 static struct scan_tag *get_tag(struct scan_plan *p, const char *tag)
@@ -138,23 +151,38 @@ static void count_tags(struct planner *t)
 	for (size_t i = 0; i < t->c->check_count; i++) {
 		const struct check *c = &t->c->checks[i];
 		struct scan_tag *tag;
-		bool has_paths;
-		char *path;
+		const char *path = existing_path(t, c);
 
-		if (!c->tags.n || strs_has(&t->h->without, c->name))
+		if (!c->tags.n || strs_has(&t->h->without, c->name) ||
+			(!path && !c->detect_paths.n))
 			continue;
-		path = existing_path(t, c, &has_paths);
-		tag = has_paths ? get_tag(t->p, c->tags.v[0]) : NULL;
-		if (tag)
-			tag->check_count++;
+		tag = get_tag(t->p, c->tags.v[0]);
+		tag->check_count++;
 		if (path) {
 			strs_add(&tag->checks, c->name);
-			strs_take(&tag->paths, path);
+			strs_add(&tag->paths, path);
 		}
 	}
 }
 
 /* ---- parameters ---- */
+
+/* A value of the wrong type would make the whole fleet.yml invalid. */
+static bool is_declared_so(const struct planner *t, const char *param, const struct doc *value)
+{
+	struct err e;
+	const struct load l = {.name = "", .e = &e};
+
+	for (const struct check *c = t->c->checks; c < t->c->checks + t->c->check_count; c++) {
+		CLEANUP(doc_freep)
+		struct doc *all =
+			c->params && strstr(c->params, param) ? params_declared(c->params) : NULL;
+
+		if (doc_get(all, param))
+			return !params_check_value(&l, doc_get(all, param), value, param);
+	}
+	return false;
+}
 
 static void propose_param(struct planner *t, const struct check *c, const char *param)
 {
@@ -165,7 +193,7 @@ static void propose_param(struct planner *t, const struct check *c, const char *
 	struct err e;
 
 	if (!doc_get(set, param) && !doc_get(t->p->add_params, param) &&
-		detect_value_ok(value, &why)) {
+		detect_value_ok(value, &why) && is_declared_so(t, param, value)) {
 		struct doc *before = doc_copy(t->p->add_params);
 
 		doc_set(t->p->add_params, param, doc_copy(value));
@@ -183,14 +211,13 @@ static void propose_param(struct planner *t, const struct check *c, const char *
 static void propose_params(struct planner *t, const struct check *c)
 {
 	const struct doc *answers = answers_for(t, c);
-	CLEANUP(doc_freep) struct doc *detect = detect_of(c);
-	const struct doc *params = doc_get(detect, "params");
 
-	for (size_t i = 0; answers && i < doc_len(params); i++)
-		propose_param(t, c, doc_key(params, i));
+	for (size_t i = 0; i < doc_len(answers); i++)
+		propose_param(t, c, doc_key(answers, i));
 }
 
-/* False when a check of the tag cannot have a sudoers line, or lacks a required parameter. */
+/* False when a check of the tag cannot have a sudoers line, or lacks a program or a required
+ * parameter. */
 static bool can_add(struct planner *t, struct scan_tag *tag)
 {
 	size_t work = 0, missing = 0;
@@ -203,9 +230,13 @@ static bool can_add(struct planner *t, struct scan_tag *tag)
 
 		if (!strs_has(&c->tags, tag->tag) || !check_applies(c, &t->planned))
 			continue;
-		if (!c->on_bastion && sudo_lines_for_check(&lines, c, &t->planned, &e) && !tag->why)
-			tag->why = xstrdup(e.msg);
 		find_missing(&names, t, c);
+		if (!c->on_bastion && !names.n &&
+			sudo_lines_for_check(&lines, c, &t->planned, &e) && !tag->why)
+			tag->why = xstrdup(e.msg);
+		if (!tag->why && !str_eq(tag->tag, BASE_TAG) && missing_program(t, c) &&
+			existing_path(t, c))
+			tag->why = xasprintf("%s is missing", missing_program(t, c));
 		work++;
 		missing += names.n;
 	}
@@ -231,16 +262,24 @@ static void judge_tags(struct planner *t, const struct strs *former)
 	}
 }
 
-/* Leave out the checks of new tags that find none of their paths. */
+/* True if all of its commands run for the entries of lists that are not set. */
+static bool has_no_work(const struct planner *t, const struct check *c)
+{
+	for (size_t i = 0; i < c->command_count; i++)
+		if (!c->commands[i].each || is_set(t, c->commands[i].each))
+			return false;
+	return true;
+}
+
+/* Leave out the checks of new tags that have nothing to look at. */
 static void find_unfit(struct planner *t)
 {
 	plan_with(t, NULL);
 	for (size_t i = 0; i < t->c->check_count; i++) {
 		const struct check *c = &t->c->checks[i];
-		bool has_paths;
-		CLEANUP_FREE char *path = existing_path(t, c, &has_paths);
 
-		if (has_paths && !path && check_applies(c, &t->planned) && !check_applies(c, t->h))
+		if (check_applies(c, &t->planned) && !check_applies(c, t->h) &&
+			(c->detect_paths.n ? !existing_path(t, c) : has_no_work(t, c)))
 			strs_add(&t->p->add_without, c->name);
 	}
 }

@@ -27,9 +27,9 @@ struct scan_tag {
 	char *tag;
 	enum scan_verdict verdict;
 	struct strs checks; /* those that found a path */
-	struct strs paths;  /* one for each of them */
+	struct strs paths;  /* one for each of them; "" if only its script found something */
 	size_t check_count; /* all checks of the tag that look for paths */
-	char *why;	    /* with SCAN_NEEDS: why there is no sudoers line; or NULL */
+	char *why;	    /* with SCAN_NEEDS: why, unless a parameter is missing; or NULL */
 };
 
 /* A parameter that the user has to fill in. */

@@ -13,10 +13,10 @@
 #include "init/fit.h"
 
 /* %1$s: machine name, %2$s: tags, %3$s: scratch_dir and `without` list, %4$s: more hosts,
- * %5$s: the line `runbooks`. */
+ * %5$s: the line `runbooks`, %6$s: the estate, whose name begins each message. */
 static const char fleet_yml[] =
 	"# The hosts. `opsdeck repo edit` changes this file; see opsdeck-fleet(5).\n"
-	"estate: %1$s\n"
+	"estate: %6$s\n"
 	"sweep: {every: 60s, width: 32, deadline: 30s}\n"
 	"%5$shosts:\n"
 	"  %1$s:\n"
@@ -144,8 +144,8 @@ static char *fleet_text(const char *dir, const char *name, const char *hosts, co
 		json_write_str(&folder, runbooks, strlen(runbooks));
 		buf_addc(&folder, '\n');
 	}
-	return xasprintf(
-		fleet_yml, name, list, buf_str(&more), hosts ? hosts : example, buf_str(&folder));
+	return xasprintf(fleet_yml, name, list, buf_str(&more), hosts ? hosts : example,
+		buf_str(&folder), hosts ? "ops" : name);
 }
 
 static char *policy_text(const char *dir, const char *name)

@@ -5,20 +5,14 @@
 #include "author/folder.h"
 #include "base/file.h"
 #include "base/mem.h"
-#include "codec/doc.h"
 #include "estate/estate.h"
-#include "import/detect.h"
 
 static bool fits(const struct check *c)
 {
-	CLEANUP(doc_freep) struct doc *detect = detect_of(c);
-	CLEANUP(strs_finish) struct strs paths = {0};
-	bool found;
+	bool found = !c->detect_paths.n;
 
-	detect_paths(&paths, detect);
-	found = !paths.n;
-	for (size_t i = 0; i < paths.n && !found; i++)
-		found = file_exists(paths.v[i]);
+	for (size_t i = 0; i < c->detect_paths.n && !found; i++)
+		found = file_exists(c->detect_paths.v[i]);
 	return found;
 }
 

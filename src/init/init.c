@@ -16,6 +16,7 @@
 #include "base/strs.h"
 #include "clone/schemas.h"
 #include "codec/doc.h"
+#include "config/serve_file.h"
 #include "console/out.h"
 #include "estate/estate.h"
 #include "estate/fleet/edit.h"
@@ -70,7 +71,8 @@ static int make_repo(
 	struct init_file files[INIT_FILES_MAX];
 	struct repo_change changes[INIT_FILES_MAX];
 	bool bare = repo_is_at(dir) && !has_file(dir, ".git");
-	size_t n = init_files(files, bare ? NULL : dir, name, hosts);
+	bool plays = !bare && !hosts; /* it gets a scratch directory */
+	size_t n = init_files(files, plays ? dir : NULL, name, hosts);
 	int rc;
 
 	for (size_t i = 0; i < n; i++)
@@ -82,7 +84,7 @@ static int make_repo(
 	init_files_free(files, n);
 	if (rc)
 		return -1;
-	return *made && !bare ? make_scratch_dir(dir, name, e) : 0;
+	return *made && plays ? make_scratch_dir(dir, name, e) : 0;
 }
 
 /* ---- hosts ---- */
@@ -128,6 +130,8 @@ static int find_hosts(const struct init_options *o, struct plan *p, struct err *
 		return err_set(e, ERR_MISSING, "no host was found that fleet.yml can take");
 	if (import_host_drop(&p->found, p->name))
 		out_note("left out: %s is this machine", p->name);
+	for (size_t i = 0; i < p->found.n; i++)
+		p->found.v[i].not_enrolled = !o->has_keys;
 	import_hosts_write(&p->hosts, &p->found, 2);
 	return 0;
 }
@@ -137,6 +141,8 @@ static void tell_next(const struct plan *p)
 	out_printf("next: ");
 	if (!str_eq(p->dir, "."))
 		out_printf("cd %s && ", p->dir);
+	if (p->found.n && !file_exists(SERVE_FILE_SYSTEM))
+		out_printf("sudo opsdeck setup && ");
 	out_printf("opsdeck%s", p->found.n ? " host enrol --all" : "");
 	if (p->ssh_config)
 		out_printf(" --from-ssh-config=%s", p->ssh_config);

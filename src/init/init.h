@@ -21,6 +21,7 @@ struct init_options {
 	enum init_source source; /* of hosts besides this machine */
 	const char *file;	 /* the ssh_config or inventory; NULL = the default */
 	bool run_inventory;	 /* let Ansible run the inventory's scripts and plugins */
+	bool has_keys; /* the hosts can be reached without an enrolment: their keys are trusted */
 };
 
 /* Make the ops repo, or add the hosts that an existing one lacks, and print what was done. Fails

@@ -147,16 +147,41 @@ static int ask(struct config_run *a, struct err *e)
 
 /* ---- hosts ---- */
 
+/* Where ssh would connect. Caller frees. */
+static char *destination(const char *answer)
+{
+	static const char *const keys[] = {"hostname", "port", "proxyjump", "proxycommand"};
+	struct buf all = {0};
+
+	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+		CLEANUP_FREE char *value = ssh_config_value(answer, keys[i]);
+
+		buf_addf(&all, "%s\n", value ? value : "");
+	}
+	return buf_take(&all);
+}
+
+/* Of several names for one machine, the first counts. */
 static void take(struct import_hosts *out, const struct config_run *a)
 {
+	CLEANUP(strmap_finish) struct strmap seen = {0};
+
 	for (size_t i = 0, at = 0; i < a->names.n; i++) {
 		const char *name = a->names.v[i];
 		bool asked = at < a->asked.n && str_eq(a->asked.v[at], name);
 		const char *answer = asked ? a->answers[at++] : "";
 		CLEANUP_FREE char *user = answer ? ssh_config_value(answer, "user") : NULL;
+		CLEANUP_FREE char *to = asked && answer ? destination(answer) : NULL;
+		const char *first = to ? strmap_get(&seen, to) : NULL;
+		size_t before = out->n;
 
-		if (answer)
+		if (first)
+			strs_addf(&out->left_out, "%s: %s is another name of %s", a->places.v[i],
+				name, first);
+		else if (answer)
 			ssh_config_take(out, name, a->places.v[i], answer, user);
+		if (to && out->n > before)
+			strmap_set(&seen, to, name);
 	}
 	strs_copy(&out->left_out, &a->failures);
 }

@@ -70,8 +70,14 @@ static void on_child(void *arg, struct child_result *c)
 	buf_finish(&result.err);
 }
 
-static void shell_argv(struct strs *argv, const char *account, const char *script)
+/* sudo would write the whole script into the log, so that goes through the input if it is free. */
+static void shell_argv(struct strs *argv, struct buf *input, const char *account,
+	const struct transport_spec *spec)
 {
+	bool piped = account && !spec->input_len;
+
+	if (piped) /* in braces, so that nothing runs if it is cut short */
+		buf_addf(input, "{\n%s\n}", spec->script);
 	if (account) {
 		strs_add(argv, "/usr/bin/sudo");
 		strs_add(argv, "-n");
@@ -81,7 +87,7 @@ static void shell_argv(struct strs *argv, const char *account, const char *scrip
 	}
 	strs_add(argv, "/bin/sh");
 	strs_add(argv, "-c");
-	strs_add(argv, script);
+	strs_add(argv, piped ? "eval \"$(cat)\" </dev/null" : spec->script);
 }
 
 static struct transport_run *start(
@@ -99,7 +105,7 @@ static struct transport_run *start(
 	if (l->config.launch)
 		l->config.launch(l->config.arg, spec, &argv, &input);
 	else
-		shell_argv(&argv, l->config.account[spec->identity], spec->script);
+		shell_argv(&argv, &input, l->config.account[spec->identity], spec);
 	buf_add(&input, spec->input, spec->input_len);
 
 	const struct child_spec child = {.argv = (const char *const *)argv.v,

@@ -12,6 +12,7 @@
 #include "estate/estate.h"
 #include "judge/worker/pool.h"
 #include "opsrepo/remote.h"
+#include "model/finding/channel.h"
 #include "rpc/socket/socket.h"
 #include "rpc/wire.h"
 #include "store/read.h"
@@ -52,7 +53,7 @@ int handle_info(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
 	struct pool_stats stats = pool_stats(core->pool);
-	struct doc *d = doc_new_map(), *workers = doc_new_map();
+	struct doc *d = doc_new_map(), *workers = doc_new_map(), *channels;
 
 	(void)e;
 	doc_set_str(d, "version", PACKAGE_VERSION);
@@ -66,6 +67,9 @@ int handle_info(struct req *r, struct err *e)
 	doc_set_str(d, "known_hosts", core->paths.known_hosts);
 	doc_set_str(d, "data", core->paths.data);
 	doc_set_str(d, "accepted", core->accepted);
+	doc_set(d, "channels", channels = doc_new_list());
+	for (size_t i = 0; i < core->config.channel_count; i++)
+		doc_push_str(channels, core->config.channels[i].name);
 	doc_set_int(d, "clients", (int64_t)socket_client_count(core->socket));
 	doc_set_int(d, "seq", store_seq(core->store));
 	doc_set_int(d, "hosts", core->estate ? (int64_t)core->estate->fleet->host_count : 0);

@@ -214,12 +214,15 @@ static void make_local(struct server_core *core)
 static int note_restore(struct server_core *core, struct err *e)
 {
 	CLEANUP_FREE char *mark = path_join(core->paths.state, STATE_BACKUP_MARK);
+	CLEANUP(repo_head_finish) struct repo_head head = {0};
 	CLEANUP(buf_finish) struct buf when = {0};
 
 	if (!file_exists(mark))
 		return 0;
-	if (file_read(&when, mark, KEY_TEXT_MAX, e) ||
-		store_stop_grants(core->store, NULL, "the store was restored", e) ||
+	if (file_read(&when, mark, KEY_TEXT_MAX, e) || repo_head(core->repo, &head, e))
+		return -1;
+	buf_addf(&when, " %s", head.tip);
+	if (store_stop_grants(core->store, NULL, "the store was restored", e) ||
 		store_expire_proposals(core->store, e) ||
 		core_audit(core, AUDIT_STORE_RESTORED, buf_str(&when), NULL, e))
 		return -1;

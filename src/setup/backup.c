@@ -16,7 +16,6 @@
 #include "config/serve_file.h"
 #include "console/out.h"
 #include "model/finding/channel.h"
-#include "setup/steps.h"
 #include "store/read.h"
 
 #define NAMED_MAX ((size_t)8 << 20) /* bytes of a file that serve.yml names */
@@ -112,7 +111,7 @@ int backup_write(const struct backup_place *from, struct err *e)
 	CLEANUP_FREE char *dir = NULL;
 	int rc;
 
-	if (!setup_has_store(from->state) || !from->repo)
+	if (!store_exists(from->state) || !from->repo)
 		return err_set(
 			e, ERR_MISSING, "there is nothing to back up: no server has run here");
 	umask(077);
@@ -196,7 +195,7 @@ int backup_restore_own(const char *dir, const struct backup_place *to, struct er
 		"cp -Rp \"$1/state/.\" \"$2\"; cp \"$1/store.db\" \"$2/store.new\"\n"
 		"mv \"$2/store.new\" \"$2/store.db\"";
 
-	if (setup_has_store(to->state))
+	if (store_exists(to->state))
 		return err_set(e, ERR_CONFLICT,
 			"this ops repo has a store: to replace it, run `opsdeck server stop; mv %s "
 			"%s.old` first",

@@ -1,6 +1,7 @@
 libcore_a_SOURCES += \
 	src/setup/backup.c src/setup/backup.h \
 	src/setup/accounts.h \
+	src/setup/channel.c src/setup/channel.h \
 	src/setup/roles.c src/setup/roles.h \
 	src/setup/setup.c src/setup/setup.h \
 	src/setup/steps.c src/setup/steps.h \

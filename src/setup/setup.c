@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <pwd.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -23,6 +24,7 @@
 #include "model/snapshot.h"
 #include "setup/accounts.h"
 #include "setup/backup.h"
+#include "setup/channel.h"
 #include "setup/roles.h"
 #include "setup/steps.h"
 #include "store/changes/audit.h"
@@ -142,7 +144,7 @@ static int take_over(struct setup_roles *roles, struct old *o, struct err *e)
 {
 	CLEANUP_FREE char *path = NULL, *text = NULL;
 
-	if (!o->repo || setup_has_store(roles->file.state))
+	if (!o->repo || store_exists(roles->file.state))
 		return 0;
 	if (find_remote(o, roles->file.repo, e))
 		return -1;
@@ -164,7 +166,7 @@ static int find_backup(
 			  *path = path_join(backup, "remote");
 	CLEANUP(buf_finish) struct buf url = {0};
 
-	if (setup_has_store(state) && !file_exists(mark))
+	if (store_exists(state) && !file_exists(mark))
 		return err_set(e, ERR_CONFLICT,
 			"this server has a store: to replace it, run `systemctl stop opsdeck; mv "
 			"%s "
@@ -194,21 +196,40 @@ static int check_renewable(const struct setup_roles *roles, struct err *e)
 
 /* ---- show and do ---- */
 
-static void show(const struct setup_steps *steps)
+static void show(struct buf *out, const struct setup_steps *steps)
 {
 	for (size_t i = 0; i < steps->n; i++) {
 		const struct setup_step *step = &steps->v[i];
-		CLEANUP(buf_finish) struct buf line = {0};
 		CLEANUP(strs_finish) struct strs input = {0};
 
 		if (step->title)
-			out_printf("%s%s\n", i ? "\n" : "", step->title);
-		shell_quote_argv(&line, &step->argv);
-		out_printf("  %s\n", buf_str(&line));
+			buf_addf(out, "%s%s\n", i ? "\n" : "", step->title);
+		buf_adds(out, "  ");
+		shell_quote_argv(out, &step->argv);
+		buf_addc(out, '\n');
 		strs_split(&input, step->input ? step->input : "", '\n');
 		for (size_t k = 0; k < input.n; k++)
 			if (k + 1 < input.n || *input.v[k])
-				out_printf("      %s\n", input.v[k]);
+				buf_addf(out, "      %s\n", input.v[k]);
+	}
+}
+
+static void summarize(struct buf *out, const struct setup_steps *steps, const struct setup *s)
+{
+	static const char *const may[ROLE_COUNT] = {[ROLE_OPERATOR] = "approve changes",
+		[ROLE_AGENT] = "read and propose",
+		[ROLE_VIEWER] = "read"};
+
+	buf_addf(out, "\nThis runs %zu command%s on this machine, for:\n", steps->n,
+		steps->n == 1 ? "" : "s");
+	for (size_t i = 0; i < steps->n; i++)
+		if (steps->v[i].title)
+			buf_addf(out, "  %s\n", steps->v[i].title);
+	for (int role = ROLE_COUNT; role--;) {
+		CLEANUP_FREE char *names = strs_join(&s->roles->file.config.roles[role], ", ");
+
+		if (*names)
+			buf_addf(out, "%s may %s.\n", names, may[role]);
 	}
 }
 
@@ -253,18 +274,68 @@ static int wait_for_server(const char *socket, struct err *e)
 	return err_prefix(e, "the server does not start; see `journalctl -u " SETUP_UNIT "`");
 }
 
-static int make(const struct setup_options *o, const struct setup_steps *steps, struct err *e)
+static int do_steps(const struct setup_steps *steps, struct err *e)
 {
-	if (!steps->n)
-		return 0;
-	show(steps);
-	if (!o->assume_yes &&
-		console_confirm("\nType yes to run these commands:", "they were not run", e))
-		return -1;
 	for (size_t i = 0; i < steps->n; i++)
 		if (do_step(&steps->v[i], e))
 			return -1;
+	return 0;
+}
+
+static int make(const struct setup_options *o, const struct setup *s,
+	const struct setup_steps *steps, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf summary = {0}, details = {0};
+
+	if (!steps->n)
+		return 0;
+	show(&details, steps);
+	summarize(&summary, steps, s);
+	if (console_agree(
+		    buf_str(&summary), buf_str(&details), "yes", "run them", o->assume_yes, e) ||
+		do_steps(steps, e))
+		return -1;
 	out_printf("\n");
+	return 0;
+}
+
+/* ---- the channel ---- */
+
+/* Root may have no role, so an operator asks for the test. */
+static bool channel_works(const struct setup *s)
+{
+	const struct strs *names = &s->roles->file.config.roles[ROLE_OPERATOR];
+	CLEANUP(strs_finish) struct strs logins = {0}, argv = {0};
+
+	for (size_t i = 0; i < names->n; i++)
+		role_logins(&logins, names->v[i]);
+	if (!logins.n)
+		return true;
+	strs_split(&argv, "/usr/bin/env -C / runuser -u", ' ');
+	strs_add(&argv, logins.v[0]);
+	strs_add(&argv, "--");
+	strs_add(&argv, s->self);
+	strs_split(&argv, "server notify test --config", ' ');
+	strs_add(&argv, s->serve_yml);
+	out_printf("Sending a test message ...\n");
+	fflush(stdout);
+	return !child_foreground((const char *const *)argv.v, NULL);
+}
+
+/* `base` is serve.yml without the channel that was just given. */
+static int test_channel(
+	const struct setup *s, struct setup_roles *roles, const char *base, struct err *e)
+{
+	const struct setup again = {
+		.roles = roles, .serve_yml = s->serve_yml, .self = s->self, .git = s->git};
+
+	while (!channel_works(s) && setup_channel_ask(roles, base)) {
+		CLEANUP(setup_steps_finish) struct setup_steps steps = {0};
+
+		if (setup_steps_find(&steps, &again, e) || do_steps(&steps, e) ||
+			wait_for_server(roles->file.socket, e))
+			return -1;
+	}
 	return 0;
 }
 
@@ -315,7 +386,7 @@ static int allow_checks(
 		return -1;
 	setup_steps_checks(&steps, buf_str(&text.out), buf_str(&script.out));
 	*changes += steps.n;
-	return make(o, &steps, e);
+	return make(o, s, &steps, e);
 }
 
 /* ---- what comes next ---- */
@@ -323,34 +394,26 @@ static int allow_checks(
 #define UPLOAD "'sudo -u " SETUP_SERVER " git-upload-pack'"
 #define RECEIVE "'sudo -u " SETUP_SERVER " git-receive-pack'"
 
+/* A clone that is taken over needs no remote for `opsdeck repo edit`, only for a push by hand. */
 static void tell_remotes(const struct setup *s)
 {
-	const char *repo = s->roles->file.repo;
-	char host[65] = "";
-
-	gethostname(host, sizeof host - 1);
 	if (s->old_repo)
-		out_printf("To push to the server's ops repo from %s:\n"
-			   "  git remote add bastion file://%s\n"
-			   "  git config remote.bastion.uploadpack " UPLOAD "\n"
-			   "  git config remote.bastion.receivepack " RECEIVE "\n",
-			s->old_repo, repo);
-	else
-		out_printf("To clone the server's ops repo on this machine:\n"
-			   "  git clone -u " UPLOAD " -c remote.origin.uploadpack=" UPLOAD " \\\n"
-			   "    -c remote.origin.receivepack=" RECEIVE " file://%s\n",
-			repo);
-	out_printf("From elsewhere, with the SSH key of your login here:\n"
-		   "  git clone " SETUP_SERVER "@%s:%s\n",
-		host, repo);
+		return;
+	out_printf("To clone the server's ops repo:\n"
+		   "  git clone -u " UPLOAD " -c remote.origin.uploadpack=" UPLOAD " \\\n"
+		   "    -c remote.origin.receivepack=" RECEIVE " file://%s\n",
+		s->roles->file.repo);
 }
 
 /* What worked under the operator's account may not work under the server's. */
-static void tell_tests(const struct setup *s)
+static void tell_tests(const struct setup *s, bool tested)
 {
 	const struct server_config *config = &s->roles->file.config;
 
-	if (config->channel_count)
+	if (!config->channel_count)
+		out_printf(
+			"! Nobody will be told of problems: run setup again to give a channel.\n");
+	else if (!tested)
 		out_printf("To try the channels under the server's account: opsdeck server notify "
 			   "test\n");
 	if (!s->old_remote)
@@ -385,58 +448,57 @@ static void tell_loss(const struct setup *s)
 	out_printf("The enrolment takes the keys of that server off the hosts.\n");
 }
 
-static void tell_next(const struct setup *s)
+static void tell_next(const struct setup *s, bool had_store)
 {
 	CLEANUP_FREE char *host = this_host(s->roles->file.state);
 
 	out_printf(
-		"\nNext, log in again and run this in %s:\n"
-		"  opsdeck host enrol --all\n"
-		"Until then, your hosts are not watched: they do not know the server's SSH keys.\n",
+		"\nYour hosts are not watched until they have the server's keys. Run this in %s:\n"
+		"  opsdeck host enrol --all\n",
 		s->old_repo ? s->old_repo : "your clone");
-	if (host && !s->backup)
+	if (host && had_store)
 		out_printf(
 			"The new unit and sudoers file show as drift. To review and accept them:\n"
 			"  opsdeck drift adopt %s\n",
 			host);
 }
 
-static int finish(
-	const struct setup_options *o, const struct setup *s, size_t changes, struct err *e)
+/* `base` is as for test_channel, or NULL. The enrolment that follows a take-over also gives this
+ * machine its sudoers file. */
+static int set_up(const struct setup_options *o, const struct setup *s, struct setup_roles *roles,
+	const char *base, struct err *e)
 {
-	if (!setup_has_systemd())
-		out_printf(
-			"systemd does not run here; start the server with: runuser -u " SETUP_SERVER
-			" -g " SETUP_VIEWERS " -- %s server run --config %s\n",
-			s->self, s->serve_yml);
-	else if (wait_for_server(s->roles->file.socket, e) || allow_checks(o, s, &changes, e))
-		return -1;
-	out_printf(changes ? "The server is set up. New members of its groups must log in again.\n"
-			   : "Nothing to do: the server is set up.\n");
-	tell_remotes(s);
-	tell_tests(s);
-	return 0;
-}
-
-static int set_up(const struct setup_options *o, const struct setup *s, struct err *e)
-{
-	bool takes_over = s->backup || (s->old_repo && !setup_has_store(s->roles->file.state));
-	bool is_new = s->backup || !s->old_state || !setup_has_store(s->old_state);
+	bool takes_over = s->backup || (s->old_repo && !store_exists(s->roles->file.state));
+	bool had_store = s->old_state && store_exists(s->old_state);
 	CLEANUP(setup_steps_finish) struct setup_steps steps = {0};
+	size_t changes;
 
 	if (!s->git.receive || !s->git.upload)
 		return err_set(e, ERR_MISSING, "git is not installed");
 	if (setup_steps_find(&steps, s, e))
 		return -1;
-	if (takes_over)
+	if (takes_over && had_store)
 		out_printf("! The server gets its own SSH keys, so all hosts must be enrolled "
 			   "again.\n");
-	if (make(o, &steps, e) || finish(o, s, steps.n, e))
+	changes = steps.n;
+	if (make(o, s, &steps, e))
 		return -1;
-	if (takes_over && is_new)
+	if (!setup_has_systemd())
+		out_printf(
+			"systemd does not run here; start the server with: runuser -u " SETUP_SERVER
+			" -g " SETUP_VIEWERS " -- %s server run --config %s\n",
+			s->self, s->serve_yml);
+	else if (wait_for_server(s->roles->file.socket, e) ||
+		 (base && test_channel(s, roles, base, e)) ||
+		 (!takes_over && allow_checks(o, s, &changes, e)))
+		return -1;
+	out_printf("%s server is set up.\n", changes ? "The" : "Nothing to do: the");
+	tell_remotes(s);
+	tell_tests(s, base);
+	if (takes_over && !had_store)
 		tell_loss(s);
 	if (takes_over)
-		tell_next(s);
+		tell_next(s, had_store);
 	else if (s->new_keys)
 		out_printf("\nThe hosts still trust the old keys, and not the new ones. Run this "
 			   "now, in "
@@ -452,6 +514,7 @@ int setup_run(const struct setup_options *o, struct err *e)
 	CLEANUP(setup_roles_finish) struct setup_roles roles = {0};
 	CLEANUP(old_finish) struct old old = {0};
 	CLEANUP_FREE char *saved = o->backup ? path_join(o->backup, BACKUP_UNIT_SETTINGS) : NULL;
+	CLEANUP_FREE char *base = NULL;
 	struct setup s;
 
 	if (geteuid())
@@ -470,5 +533,10 @@ int setup_run(const struct setup_options *o, struct err *e)
 		.old_remote = old.remote,
 		.backup = o->backup,
 		.new_keys = o->new_keys};
-	return set_up(o, &s, e);
+	if (!roles.file.config.channel_count && !o->assume_yes && console_is_terminal()) {
+		base = xstrdup(roles.text);
+		if (!setup_channel_ask(&roles, base))
+			str_set(&base, NULL);
+	}
+	return set_up(o, &s, &roles, base, e);
 }

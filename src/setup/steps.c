@@ -22,6 +22,7 @@
 #include "setup/accounts.h"
 #include "setup/backup.h"
 #include "setup/roles.h"
+#include "store/read.h"
 
 #define SERVER_HOME "/var/lib/opsdeck"
 #define SUDOERS "/etc/sudoers.d/opsdeck"
@@ -231,7 +232,7 @@ static int people(struct setup_steps *s, const struct setup *w, struct err *e)
 
 static int accounts(struct setup_steps *s, const struct setup *w, struct err *e)
 {
-	s->title = "accounts";
+	s->title = "the accounts of the server and its checks, and the group that may read";
 	account(s, SETUP_SERVER, SERVER_HOME);
 	account(s, SETUP_READ, "/");
 	account(s, SETUP_APPLY, "/");
@@ -325,19 +326,25 @@ static void repo(struct setup_steps *s, const struct setup *w)
 	}
 }
 
-/* ---- the store ---- */
-
-bool setup_has_store(const char *state)
+/* Let the old repo's owner push with `git push bastion`. */
+static void add_remote(struct setup_steps *s, const struct setup *w)
 {
-	CLEANUP_FREE char *db = path_join(state, "store.db");
+	static const char script[] =
+		"cd \"$0\" && git config remote.bastion.url \"file://$1\" && "
+		"git config remote.bastion.fetch '+refs/heads/*:refs/remotes/bastion/*' && "
+		"git config remote.bastion.uploadpack 'sudo -u " SETUP_SERVER
+		" git-upload-pack' && "
+		"git config remote.bastion.receivepack 'sudo -u " SETUP_SERVER " git-receive-pack'";
 
-	return file_exists(db);
+	run(s, "runuser", "-u", w->old_user, "--", "sh", "-c", script, w->old_repo,
+		w->roles->file.repo, NULL);
 }
+
+/* ---- the store ---- */
 
 static bool takes_store(const struct setup *w)
 {
-	return w->old_state && setup_has_store(w->old_state) &&
-	       !setup_has_store(w->roles->file.state);
+	return w->old_state && store_exists(w->old_state) && !store_exists(w->roles->file.state);
 }
 
 /* The mark comes first, because an open cockpit would start the server again at once. */
@@ -470,7 +477,7 @@ static int unit(struct setup_steps *s, bool changed, struct err *e)
 		"test $(systemctl show -p NeedDaemonReload --value " SETUP_UNIT ") = yes", NULL};
 	static const char *const active[] = {"/usr/bin/systemctl", "is-active", SETUP_UNIT, NULL};
 
-	s->title = "the service";
+	s->title = "the systemd unit, which starts at boot";
 	if (!setup_has_systemd()) {
 		folder(s, "/run/opsdeck", SETUP_SERVER, SETUP_VIEWERS, "0755");
 		return 0;
@@ -500,7 +507,7 @@ int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err 
 		setup_steps_finish(out);
 		return -1;
 	}
-	out->title = "folders and keys";
+	out->title = "folders and SSH keys in /etc/opsdeck";
 	folder(out, "/etc/opsdeck", "root", "root", "0755");
 	folder(out, SERVER_HOME, SETUP_SERVER, SETUP_VIEWERS, "2750");
 	key(out, f->config.key[IDENTITY_READ], SETUP_READ, s->new_keys);
@@ -510,15 +517,19 @@ int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err 
 		key(out, f->config.deploy, SETUP_SERVER, false);
 	for (size_t i = 0; i < f->config.channel_count; i++)
 		secret(out, f->config.channels[i].secret);
+	if (s->roles->new_secret)
+		file(out, f->config.channels->secret, SETUP_SERVER, "0600", s->roles->new_secret);
 	secret(out, f->config.heartbeat);
 	copy_secrets(out, s);
 	if (takes_store(s))
 		stop_old_server(out, s);
 	repo(out, s);
+	if (s->old_repo && !setup_repo_ready(f->repo))
+		add_remote(out, s);
 	store(out, s);
 	if (s->backup)
 		restore(out, s);
-	out->title = "who may do what";
+	out->title = "serve.yml and /etc/sudoers.d/opsdeck, which say who may do what";
 	changed = file(out, s->serve_yml, "root", "0644", s->roles->text) ||
 		  !setup_repo_ready(f->repo) || was_edited(s);
 	text = setup_sudoers(f, &s->git);

@@ -49,7 +49,6 @@ int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err 
 void setup_steps_checks(struct setup_steps *out, const char *text, const char *installer);
 void setup_steps_finish(struct setup_steps *steps);
 
-bool setup_has_store(const char *state);
 /* Whether systemd runs this machine. */
 bool setup_has_systemd(void);
 

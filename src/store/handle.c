@@ -352,3 +352,10 @@ int store_back_up(const char *from, const char *to, struct err *e)
 	db_close(d);
 	return rc;
 }
+
+bool store_exists(const char *dir)
+{
+	CLEANUP_FREE char *path = path_join(dir, STORE_DB_NAME);
+
+	return file_exists(path);
+}

@@ -124,6 +124,8 @@ int reader_audit_verify(struct reader *r, int64_t *rows, char **head, struct err
  * cut or replaced by an older one shows. */
 int reader_audit_find(struct reader *r, const char *hash, int64_t *seq, struct err *e) WARN_UNUSED;
 
+/* True if the folder has a store. */
+bool store_exists(const char *dir);
 /* Write the store in the folder `from`, as it is at this moment, into the folder `to`. A server may
  * be running. ERR_MISSING if there is no store. */
 int store_back_up(const char *from, const char *to, struct err *e) WARN_UNUSED;

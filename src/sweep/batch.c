@@ -4,18 +4,12 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
-#include "auth/roles.h"
 #include "base/buf.h"
 #include "base/event/loop.h"
 #include "base/log.h"
 #include "base/mem.h"
-#include "codec/doc.h"
-#include "codec/json.h"
 #include "core/core.h"
-#include "core/lost_key.h"
-#include "estate/check/argv.h"
 #include "estate/estate.h"
 #include "estate/references.h"
 #include "estate/sudo/sudoers.h"
@@ -24,6 +18,7 @@
 #include "store/read.h"
 #include "store/write.h"
 #include "sweep/collect.h"
+#include "sweep/known_params.h"
 #include "sweep/package_log.h"
 #include "sweep/reachable.h"
 #include "sweep/watch.h"
@@ -293,29 +288,6 @@ static char *previous_facts(struct server_core *core, const char *host, const st
 	return facts;
 }
 
-/* The host's params, with what only the server knows: opsdeck's own logins there, its secret and
- * watched files, the tokens of a lost key, and what an operator releases. */
-static char *params_of(const struct batch_spec *spec, const struct host *host)
-{
-	CLEANUP(doc_freep) struct doc *params = check_host_params(host);
-	CLEANUP(strs_finish) struct strs logins = {0};
-	CLEANUP_FREE char *lost = lost_key_tokens(spec->core, host->name);
-	struct buf out = {0};
-
-	for (int i = 0; i < IDENTITY_COUNT; i++)
-		strs_add(&logins, host->user[i]);
-	if (host->transport == TRANSPORT_LOCAL)
-		strs_take(&logins, user_name(geteuid()));
-	doc_set_strs(params, "opsdeck_logins", &logins);
-	doc_set_strs(params, "opsdeck_secret", &host->secret_files);
-	doc_set_strs(params, "opsdeck_watch", &host->watch);
-	if (lost)
-		doc_set_str(params, "opsdeck_lost", lost);
-	doc_set_str(params, "opsdeck_release", spec->release);
-	json_write(&out, params);
-	return buf_take(&out);
-}
-
 /* True if the deadline cut off a command of the check, or came before it started. */
 static bool was_cut(const struct host_run *h, const char *check)
 {
@@ -347,6 +319,7 @@ static void judge(struct host_run *h, size_t index)
 	const struct check *c = h->g.checks[index].check;
 	const struct host *host = h->g.host;
 	CLEANUP_FREE char *previous = previous_facts(spec->core, host->name, c);
+	CLEANUP_FREE char *params = known_params_for(spec->core, host, c, h->params);
 	size_t ref_count;
 	CLEANUP_FREE struct reference_file *refs =
 		refs_of(spec->core->refs, host->name, c->name, &ref_count);
@@ -360,7 +333,7 @@ static void judge(struct host_run *h, size_t index)
 	const struct judge_request r = {.host = host->name,
 		.check = c->name,
 		.now_ms = h->at_ms,
-		.params = h->params,
+		.params = params ? params : h->params,
 		.previous = previous,
 		.samples = h->g.samples,
 		.sample_count = h->g.sample_count,
@@ -446,7 +419,7 @@ static void on_host(void *arg, struct collect_result *r)
 			.check_count = item->check_count}};
 	r->samples = NULL;
 	r->sample_count = 0;
-	h->params = params_of(&g->spec, r->host);
+	h->params = known_params(g->spec.core, r->host, g->spec.release);
 	h->g.checks = xcalloc(item->check_count + 1, sizeof *h->g.checks);
 	h->tickets = xcalloc(item->check_count + 1, sizeof *h->tickets);
 	*ARR_ADD(g->runs, g->run_count, g->run_cap) = h;

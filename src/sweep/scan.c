@@ -188,9 +188,15 @@ static int make_probes(struct host_scan *s, struct err *e)
 		CLEANUP(doc_freep) struct doc *detect = detect_of(&c->checks[i]);
 		const struct doc *params = doc_get(detect, "params");
 
-		detect_paths(&s->asked, detect);
+		strs_copy(&s->asked, &c->checks[i].detect_paths);
+		for (size_t k = 0; detect && k < c->checks[i].command_count; k++) {
+			const char *program = detect_program(&c->checks[i].commands[k]);
+
+			if (program && !strs_has(&s->asked, program))
+				strs_add(&s->asked, program);
+		}
 		if (doc_len(params)) {
-			detect_paths(&s->paths[probes->check_count], detect);
+			strs_copy(&s->paths[probes->check_count], &c->checks[i].detect_paths);
 			if (detect_params_check(&probes->checks[probes->check_count++],
 				    c->checks[i].name, params, e))
 				return -1;

@@ -331,6 +331,8 @@ static struct batch_spec plan(struct sweep *s, const struct asks *asks)
 		const struct host *h = &fleet->hosts[i];
 		struct batch_item *item = &spec.items[spec.item_count];
 
+		if (h->not_enrolled)
+			continue;
 		if (asks->n ? !asked_for(asks, h->name) : due_is_running(s->due, h))
 			continue;
 		due_plan(s->due, h, asks->n > 0, now, every(s), item);

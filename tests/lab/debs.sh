@@ -42,7 +42,8 @@ serve_package()
 	on "$2" cat /etc/apt/sources.list >"$dir/sources.list"
 	options=(-qq -o Dir::State::lists="$dir/lists" -o Dir::State::status="$dir/status" -o Dir::Cache="$dir"
 		-o Dir::Etc::sourcelist="$dir/sources.list" -o Dir::Etc::sourceparts=- -o APT::Sandbox::User=root)
-	{ apt-get "${options[@]}" update && apt-get "${options[@]}" -dy --no-install-recommends install "$1"; } >"$dir/log" 2>&1 ||
+	# shellcheck disable=SC2086 # it may be several packages
+	{ apt-get "${options[@]}" update && apt-get "${options[@]}" -dy --no-install-recommends install $1; } >"$dir/log" 2>&1 ||
 		skip "cannot download $1: $(tail -n 3 "$dir/log")"
 	for deb in "$dir"/archives/*.deb; do
 		mv "$deb" "$dir/archives/$(dpkg-deb -f "$deb" Package).deb"

@@ -75,13 +75,6 @@ answer()
 	answers=$((answers + 1))
 }
 
-# agree QUESTION TEXT: after a review that stops at the end of its first screen
-agree()
-{
-	answer 'stop reading --$' a
-	answer "$@"
-}
-
 # Leaves the terminal's text in $said.
 enrol_end()
 {

@@ -9,12 +9,12 @@ on store1 sh -c 'echo "max ALL=(ALL) NOPASSWD:ALL" >/etc/sudoers.d/max'
 began=$SECONDS
 enrol_start --all
 answer 'to trust them' yes
-agree 'to make the changes' yes
 screen_wait 'sudo password' 600
 # shellcheck disable=SC2016 # for the shell there
 same "$(on bastion sh -c 'stat -c %U /proc/$(pgrep -nf "^[^ ]*opsdeck .*enrol")/mem')" root "who may read enrol's memory"
 answer 'sudo password' "$password"
-agree 'Type adopt' adopt
+answer 'to make the changes' yes
+answer 'Type adopt' adopt
 enrol_end
 say "enrolled in $((SECONDS - began)) s, with $answers answers"
 all_are_judged

@@ -17,12 +17,14 @@ as max sudo -S opsdeck setup --yes <<<"$password" >"$tmp/setup" 2>&1 || fail "se
 enrol_start --all
 answer "'s password" "$password"
 answer 'to trust them' yes
-agree 'to make the changes' yes
 answer 'sudo password' "$password"
 answer 'node1 refused that' 'lab pass two'
-screen_wait 'store1 refused|stop reading --$|^ended with' 600
+screen_wait 'store1 refused|to make the changes|^ended with' 600
 screen_lacks 'store1 refused'
-agree 'Type adopt' adopt
+answer 'to make the changes' d
+answer 'stop reading --$' a
+answer 'to make the changes.*: *$' yes
+answer 'Type adopt' adopt
 enrol_end
 all_are_judged
 same "$(as max git rev-parse HEAD)" "$(ops_git rev-parse HEAD)" "max's clone"

@@ -115,8 +115,7 @@ until_true 60 "a push to the remote" on bastion test -e /srv/mirror.git/refs/hea
 holds "$(as max sudo opsdeck setup)" '^Nothing to do' "the next run"
 deck max server audit verify >/dev/null || fail "audit verify"
 same "$(on bastion stat -c "%U %a" /var/lib/opsdeck/state/store.db)" "opsdeck 600" "who may lock the store"
-as max sh -ec "$(grep '^  git .*remote.*bastion' "$tmp/setup")
-	echo >memory/x.md; git add -A; git commit -q -m x; git push -q bastion main"
+as max sh -ec 'echo >memory/x.md; git add -A; git commit -q -m x; git push -q bastion main'
 holds "$(deck max repo incoming)" 'memory/x.md' "incoming"
 
 say "without systemd"

@@ -50,8 +50,6 @@ screen_wait 'operator max'
 keys 2 G
 screen_wait 'sudo lines to renew: E installs'
 keys E
-screen_wait 'stop reading -- *$'
-keys a Enter
 screen_wait 'to make the changes'
 type_text yes
 keys Enter
@@ -64,8 +62,6 @@ type_text :enrol
 keys Enter G
 screen_wait 'runs .opsdeck host enrol web1'
 keys E
-screen_wait 'stop reading -- *$'
-keys a Enter
 screen_wait 'to make the changes.*: *$'
 keys C-c
 screen_wait 'Press Enter to go back'

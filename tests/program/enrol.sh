@@ -82,13 +82,13 @@ refused 2 'usage: opsdeck host enrol' enrol
 refused 3 --read-only enrol h000 --read-only
 refused 2 'say --yes' enrol h000
 has "$said" '+      things: [one, two]'
-has "$said" 'param place of check needs is not set: the file to read'
-has "$said" 'param wrong of check here is not set: its command failed, with status 1: '
-has "$said" 'param odd of check here is not set: a text in it is empty, too long or begins like an option'
 is "$(git status --short; git rev-list --count HEAD)" 1
 
 step='hosts that fail stop no other'
 refused 1 'h000: enrolled, 2 ok' enrol h001 off h002 h000 --yes
+has "$said" 'needs: the param place is not set: the file to read'
+has "$said" 'here: the param wrong is not set: its command failed, with status 1: '
+has "$said" 'here: the param odd is not set: a text in it is empty, too long or begins like an option'
 has "$said" 'h001: failed: its host key is unknown'
 has "$said" "$(ssh-keygen -lf ../sshd/h001/key.pub | cut -d' ' -f2)"
 has "$said" 'h002: failed: its host key has changed'
@@ -132,6 +132,29 @@ git checkout -q fleet.yml
 step='only a fleet.yml that was made from the accepted one is committed'
 has "$(request edit '{"parent":"'"$before"'","files":{"fleet.yml":"hosts: {}\n"},"title":"t","reason":"r"}')" \
 	'another commit was accepted'
+
+step='a script finds params, and its words are not trusted'
+cd ..
+check found <<END
+title: Found
+about: A script finds its params.
+params: {places: {type: list, required: true, help: h, keys: {deep: {type: bool, help: h}}}, size: {type: integer, help: h}}
+applies: {tags: [found]}
+detect: {script: detect.sh}
+commands: {a: {argv: [/bin/echo, "{each}"], each: places, read: lines}}
+facts: '{}'
+rules: [{when: '\$params.size', state: warn, say: '""'}]
+ok: '"fine"'
+END
+cd ops
+cat >../data/checks/found/detect.sh <<'END'
+item places /a deep=true
+item places "$(printf '/b\nopsdeck:item places /forged')"
+param size large
+END
+refused 2 'places: [{name: /a, deep: true}]' enrol h001
+lacks "$said" large
+rm -r ../data/checks/found
 
 step='behind a jump host'
 printf 'Host h001\n\tProxyJump h000\n' >>../sshd/ssh_config

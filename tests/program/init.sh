@@ -59,10 +59,12 @@ has "$fleet" "  nas:
     port: 2222
     read: $me
     apply: $me
+    enrolled: false
   web1:
     address: web1.example.org
     read: $me
     apply: $me
+    enrolled: false
   web2:
     address: web2.example.org
     port: 24
@@ -74,13 +76,18 @@ has "$(cat ssh/fleet.yml)" "$fleet
     address: pve
     read: root
     apply: root
+    enrolled: false
   a:
     address: a
     read: max.muster
-    apply: max.muster"
+    apply: max.muster
+    enrolled: false"
 want 0 "7 hosts, 0 checks" repo validate ssh
 (cd ssh && want 0 "has all of these hosts already" init --from-ssh-config=../new)
 want 0 "and 4 hosts" init --from-ssh-config .ssh/config ssh2
+printf 'Host dns pihole\n  HostName 192.0.2.53\n' >aliases
+want 0 "pihole is another name of dns" init one --from-ssh-config=aliases
+want 0 "2 hosts" repo validate one
 want 2 "not both" init x --from-ssh-config --from-ansible y
 want 4 "nosuch" init x --from-ssh-config=nosuch
 mkdir here
@@ -163,10 +170,12 @@ if command -v ansible-inventory >/dev/null; then
     read: dba
     apply: dba
     labels: [db]
+    enrolled: false
   w1:
     address: 192.0.2.5
     port: 2222
     labels: [web]
+    enrolled: false
   w2:
     address: w2
     read: Max"

@@ -58,7 +58,7 @@ git checkout -q policy.yml
 
 step='references, history, metrics, silences and rules follow'
 refused 0 'shop: enrolled' host rename h000 shop --yes -m 'it sells things'
-is "$(git status --short; ls refs | grep -v h001)" shop
+is "$(git status --short; echo refs/*)" 'refs/h001 refs/shop'
 has "$(cat fleet.yml)" 'both: [shop, "h001"] # a comment'
 has "$(cat fleet.yml)" 'sudo: none'
 lacks "$(cat policy.yml waivers.yml)" h000

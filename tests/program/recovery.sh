@@ -40,7 +40,7 @@ ok: '"fine"'
 baseline: {kind: lines, from: .}
 END
 printf 'user=app\npassword=correct-horse\n' >things/app.conf
-printf 'backup password=battery-staple\nreport\n' >jobs
+printf 'backup password=battery-staple\nreport\n' >./jobs
 git init -q -b main ops
 cd ops
 echo '{estate: home, hosts: {a: {transport: local}}}' >fleet.yml

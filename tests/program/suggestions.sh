@@ -48,7 +48,7 @@ adopt >/dev/null
 sweep
 has "$(doors a)" "as in the reference; 2 suggestions"
 has "$(suggestions)" "suggestion a | garden doors close it"
-has "$("$opsdeck" status)" "3 suggestions for hardening"
+has "$("$opsdeck" status)" "3 suggestions:"
 has "$("$opsdeck" status --json)" '"state": "ok"'
 has "$("$opsdeck" briefing)" "Nothing needs your attention"
 "$opsdeck" sweep --fail-on unknown >/dev/null || fail "a suggestion counts as a problem"
@@ -63,7 +63,7 @@ refused 4 "the check doors is off on c" "$opsdeck" status c doors
 step="a waiver takes it off the list, until it ends"
 "$opsdeck" silence waive a doors --item garden -m "it is summer" >/dev/null
 lacks "$(suggestions)" garden
-has "$("$opsdeck" status)" "2 suggestions for hardening"
+has "$("$opsdeck" status)" "2 suggestions:"
 has "$("$opsdeck" status --json)" '"state": "ok"'
 "$opsdeck" silence waive b doors -m "we have guests" >/dev/null
 lacks "$(suggestions)" "suggestion b"

@@ -31,10 +31,13 @@ static void enrol(const struct call *c)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};
 	CLEANUP_FREE char *host = xstrdup(c->subject.host);
+	CLEANUP_FREE char *asked = rows_enrol_item(c->app->snap, &c->subject);
 	struct list *l;
 
-	if (c->subject.kind != SUBJECT_PLAIN &&
-		rows_enrol_hosts(&hosts, c->app->snap, &c->subject)) {
+	if (asked)
+		strs_add(&hosts, asked);
+	if (asked || (c->subject.kind != SUBJECT_PLAIN &&
+			     rows_enrol_hosts(&hosts, c->app->snap, &c->subject))) {
 		run_enrol(c->app, &hosts);
 		return;
 	}
@@ -45,7 +48,9 @@ static void enrol(const struct call *c)
 
 static bool lacks_something(const struct call *c)
 {
-	return rows_enrol_hosts(NULL, c->app->snap, &c->subject) > 0;
+	CLEANUP_FREE char *asked = rows_enrol_item(c->app->snap, &c->subject);
+
+	return asked || rows_enrol_hosts(NULL, c->app->snap, &c->subject) > 0;
 }
 
 const struct handler do_enrol = {.run = enrol, .offered = lacks_something};

@@ -4,8 +4,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
+#include "model/finding/values.h"
 #include "ui/rows/rows.h"
 
 /* NULL if the host lacks nothing, or has no sudo on purpose. */
@@ -35,6 +37,24 @@ static bool is_meant(
 		       (c == CONDITION_SUDO_MISSING || c == CONDITION_SUDO_OLD) &&
 		       snapshot_condition(s, h, c);
 	return about->kind == SUBJECT_ENROL && lack_of(s, h);
+}
+
+char *rows_enrol_item(const struct snapshot *s, const struct subject *about)
+{
+	const struct finding *f =
+		about->item ? snapshot_finding(s, about->host, about->check) : NULL;
+
+	for (size_t i = 0; f && i < f->item_count; i++) {
+		CLEANUP_FREE char *name = NULL;
+		struct value v;
+
+		if (!str_eq(f->items[i].name, about->item) ||
+			!values_get(f->items[i].values, VALUE_ENROL, &v))
+			continue;
+		name = xstrndup(v.text ? v.text : "", v.len);
+		return name_is_valid(name) ? TAKE(name) : NULL;
+	}
+	return NULL;
 }
 
 size_t rows_enrol_hosts(struct strs *out, const struct snapshot *s, const struct subject *about)

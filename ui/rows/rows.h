@@ -68,6 +68,8 @@ void rows_same_drift(struct strs *hosts, const struct snapshot *s, const struct 
 void rows_documents(struct strs *out, enum subject_kind kind, const struct rows_input *in);
 /* What a condition is called in lists; NULL if it has no row of its own. */
 const char *rows_condition(enum finding_condition c);
+/* The host that the subject's item asks to have enrolled; or NULL. Caller frees. */
+char *rows_enrol_item(const struct snapshot *s, const struct subject *about);
 /* Count the hosts that enrolling would take for a row, and add their names unless `out` is NULL. */
 size_t rows_enrol_hosts(struct strs *out, const struct snapshot *s, const struct subject *about);
 

@@ -25,7 +25,7 @@ const struct rows_source *const rows_sources[] = {&rows_fleet, &rows_drift, &row
 	&(const struct rows_source){.name = TABLE_SUGGESTIONS,
 		.aliases = "hardening",
 		.title = "Suggestions",
-		.help = "what could be made safer; none of it raises an alarm",
+		.help = "what could be safer, or is not watched; no alarms",
 		.empty = "no check has a suggestion",
 		.rows = rows_of_table},
 	&rows_findings, &rows_checks, &rows_runbooks, &rows_notes, &rows_references, &rows_timeline,

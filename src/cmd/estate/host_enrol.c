@@ -74,13 +74,13 @@ const struct cmd_row cmd_host_enrol = {
 	.aliases = (const char *const[]){"enrol", "enroll", "host enroll", NULL},
 	.args = "HOST... | --all",
 	.help = "set up hosts: keys, checks, sudoers file, runner, references",
-	.description =
-		"Run it in your clone of the ops repo. It logs in with your own ssh, finds the "
-		"checks that fit, and shows fleet.yml, each sudoers file and each boundary before "
-		"it changes anything. It installs the runner, which makes all later changes. The "
-		"sudo password is kept in memory only, and is offered to each host that asks for "
-		"it. If a host fails, the others continue. Run it again to install a boundary or a "
-		"kind of step that you have edited.",
+	.description = "Run it in your clone of the ops repo. It logs in with your own ssh and "
+		       "sudo, finds the checks that fit and their params, and asks before it "
+		       "changes anything; the answer d shows fleet.yml, each sudoers file and each "
+		       "boundary. It installs the runner, which makes all later changes. The sudo "
+		       "password is kept in memory only, and is offered to each host that asks for "
+		       "it. If a host fails, the others continue. Run it again to install a "
+		       "boundary or a kind of step that you have edited.",
 	.example = "opsdeck host enrol web1 nas",
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_all, &opt_no_sudo, &opt_from_ssh_config, &opt_yes, &opt_json),
@@ -129,7 +129,7 @@ const struct cmd_row cmd_host_remove = {
 		"accounts, keys, sudoers file and runner from the host. What changes have written "
 		"stays. If anything is left, as on a host that is down, it says what, and the exit "
 		"status is 1. Run it again later to clean that host.",
-	.example = "opsdeck host remove web1 -m 'replaced by web2'",
+	.example = "opsdeck host remove web1 -m retired",
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_reason, &opt_from_ssh_config, &opt_yes),
 	.min_args = 1,

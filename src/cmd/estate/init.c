@@ -78,7 +78,7 @@ static int read_words(const struct cmd *c, struct init_options *o, struct err *e
 static int run_init(struct cmd *c, struct err *e)
 {
 	const char *keys = cmd_option(c, &opt_known_hosts), *named = cmd_option(c, &opt_state);
-	struct init_options options = {.run_inventory = cmd_option(c, &opt_run)};
+	struct init_options options = {.run_inventory = cmd_option(c, &opt_run), .has_keys = keys};
 	CLEANUP_FREE char *state = NULL;
 
 	if (read_words(c, &options, e) || init_run(&options, e))

@@ -101,6 +101,7 @@ const struct cmd_row cmd_server_audit = {
 struct tally {
 	struct audit_row *restart; /* where the log has started again; or NULL */
 	size_t restart_count;
+	bool before;	   /* the commits that follow, which are older, existed at the restart */
 	int64_t fit, lost; /* commits; the rows of lost ones were from before the restart */
 };
 
@@ -114,12 +115,17 @@ static int check_commit(
 {
 	CLEANUP_FREE char *head = commit_trailer(row->body, "Audit");
 	int64_t seq = 0;
+	bool excused;
 
+	t->before = t->before ||
+		    (t->restart && t->restart->subject && strstr(t->restart->subject, row->id));
 	if (!head)
 		return 0;
 	if (reader_audit_find(r, head, &seq, e))
 		return -1;
-	if (!seq && (!t->restart || row->at_ms > t->restart->at_ms))
+	/* git has whole seconds. */
+	excused = t->before || (t->restart && row->at_ms + 1000 <= t->restart->at_ms);
+	if (!seq && !excused)
 		return err_set(e, ERR_CONFLICT,
 			"commit %.12s carries an audit head that is not in the chain: rows "
 			"were cut off, or an older store was restored",

@@ -49,9 +49,10 @@ const struct cmd_row cmd_setup = {
 	.name = "setup",
 	.args = "",
 	.help = "make this machine the bastion: run the server as a service",
-	.description = "Run it with sudo. It shows every command and file, and asks before it "
-		       "changes anything. If you run it again, it changes only what is missing or "
-		       "different. The names that you give are added to those in serve.yml.",
+	.description =
+		"Run it with sudo. It asks where alarms shall go, and says what it will do; the "
+		"answer d shows every command and file. If you run it again, it changes only what "
+		"is missing or different. The names that you give are added to those in serve.yml.",
 	.example = "sudo opsdeck setup --operator max --agent luna",
 	.group = GROUP_START,
 	.options = OPTIONS(&opt_operators, &opt_viewers, &opt_agents, &opt_new_keys, &opt_yes,

@@ -44,13 +44,13 @@ static size_t waiting(const struct snapshot *s)
 	return n;
 }
 
-/* Time of the least recent check of any host that should be on; 0 if one was never checked. */
+/* Time of the least recent check of any host that should be on; 0 if one never answered. */
 static int64_t oldest(const struct snapshot *s)
 {
 	int64_t at = -1;
 
 	for (const struct snap_host *h = s->hosts; h && h < s->hosts + s->host_count; h++)
-		if ((at < 0 || h->at_ms < at) && !snapshot_is_off(s, h))
+		if ((at < 0 || h->at_ms < at) && h->checked && !snapshot_is_off(s, h))
 			at = h->at_ms;
 	return at < 0 ? 0 : at;
 }

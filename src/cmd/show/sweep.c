@@ -172,7 +172,7 @@ const struct cmd_row cmd_sweep = {
 	.help = "check the hosts now",
 	.description = "It returns when every host has been checked or has reached its deadline, "
 		       "and prints the number of findings by state. With --changes, a quiet day "
-		       "gives no output, so cron sends no mail. For --fail-on, the order is "
+		       "gives no output. For --fail-on, the order is "
 		       "unknown, drift, warn, unreachable, crit; acknowledged findings count too.",
 	.example = "opsdeck sweep --changes --fail-on crit",
 	.group = GROUP_SEE,

@@ -42,7 +42,7 @@ const char *const check_keys_logs[] = {
 const char *const check_keys_rule[] = {"when", "state", "say", NULL};
 const char *const check_keys_metric[] = {"name", "unit", "value", "full", NULL};
 const char *const check_keys_baseline[] = {"kind", "from", "root", "follows", NULL};
-const char *const check_keys_detect[] = {"paths", "params", NULL};
+const char *const check_keys_detect[] = {"paths", "params", "script", NULL};
 const char *const check_keys_detect_param[] = {"argv", "read", "value", NULL};
 
 #define KEYS(...) ((const char *const[]){"kind", __VA_ARGS__, NULL})
@@ -98,32 +98,41 @@ static int read_argv(const struct check_reader *r, const struct doc *d, const ch
 	return 0;
 }
 
-static int read_script(
-	struct check_reader *r, const struct doc *d, const char *what, struct check_command *cmd)
+/* Read the file that `script` names. Caller frees *out. */
+static int read_script_file(
+	struct check_reader *r, const struct doc *d, const char *what, char **out)
 {
 	struct load_text script = {.key = "script",
 		.required = true,
 		.max = 64,
 		.ok = is_file_name,
 		.want = "the name of a file beside check.yml"};
-	struct load_text word = {.key = "argv", .max = 4096};
 	CLEANUP(buf_finish) struct buf bytes = {.max = SCRIPT_MAX};
 	CLEANUP_FREE char *file = NULL;
 
-	if (load_text(&r->l, d, what, &script, &file) ||
-		load_texts(&r->l, d, what, &word, false, &cmd->argv))
+	if (load_text(&r->l, d, what, &script, &file))
 		return -1;
-	if (cmd->sudo)
-		return load_err(&r->l, doc_get(d, "sudo"),
-			"%s: a bundled script runs without sudo only", what);
 	if (!r->file || r->file(r->arg, file, &bytes, NULL))
 		return load_err(&r->l, doc_get(d, "script"), "%s: there is no file %s", what, file);
 	if (bytes.overflow || !bytes.len || strlen(buf_str(&bytes)) != bytes.len)
 		return load_err(&r->l, doc_get(d, "script"),
 			"%s: %s must be a text of 1 to %zu bytes", what, file, SCRIPT_MAX);
 	buf_add(&r->hashed, bytes.data, bytes.len);
-	cmd->script = buf_take(&bytes);
+	*out = buf_take(&bytes);
 	return 0;
+}
+
+static int read_script(
+	struct check_reader *r, const struct doc *d, const char *what, struct check_command *cmd)
+{
+	static const struct load_text word = {.key = "argv", .max = 4096};
+
+	if (load_texts(&r->l, d, what, &word, false, &cmd->argv))
+		return -1;
+	if (cmd->sudo)
+		return load_err(&r->l, doc_get(d, "sudo"),
+			"%s: a bundled script runs without sudo only", what);
+	return read_script_file(r, d, what, &cmd->script);
 }
 
 /* Read `read: KIND` or `read: {kind: KIND, OPTION: ...}`. */
@@ -394,23 +403,23 @@ static int read_param(const struct check_reader *r, const char *name, const stru
 	return read_program(r, d, what, "value", true);
 }
 
-static int read_detect(const struct check_reader *r, const struct doc *top)
+static int read_detect(struct check_reader *r, const struct doc *top)
 {
 	const struct doc *d = doc_get(top, "detect"), *params = doc_get(d, "params");
 	struct load_text path = {.key = "paths",
-		.required = true,
+		.required = !doc_get(d, "script"),
 		.max = 1024,
 		.ok = path_is_clean_absolute,
 		.want = "a clean absolute path"};
-	CLEANUP(strs_finish) struct strs paths = {0};
 
 	if (!d)
 		return 0;
 	if (doc_only_keys(d, r->l.name, "detect", check_keys_detect, r->l.e))
 		return -1;
-	if (load_texts(&r->l, d, "detect", &path, true, &paths))
+	if (load_texts(&r->l, d, "detect", &path, true, &r->c->detect_paths) ||
+		(doc_get(d, "script") && read_script_file(r, d, "detect", &r->c->detect_script)))
 		return -1;
-	if (paths.n > PATHS_MAX)
+	if (r->c->detect_paths.n > PATHS_MAX)
 		return load_err(&r->l, d, "detect has more than %d paths", PATHS_MAX);
 	if (params && (doc_kind(params) != DOC_MAP || doc_len(params) > PARAMS_MAX))
 		return load_err(&r->l, params,
@@ -549,6 +558,8 @@ int check_read(struct check *out, const char *check_name, const char *text, size
 	json_write(&body, top);
 	out->body = buf_take(&body);
 	out->uses_previous = strstr(out->body, "$previous");
+	out->uses_hosts = strstr(out->body, "$params.opsdeck_hosts");
+	out->uses_unchosen = strstr(out->body, "$params.opsdeck_unchosen");
 	sha256_hex(digest, buf_str(&r.hashed), r.hashed.len);
 	out->digest = xstrdup(digest);
 	buf_finish(&r.hashed);

@@ -140,18 +140,21 @@ static int read_host_fields(
 	struct load_text replay = {
 		.key = "replay", .required = true, .max = 1024, .want = "a folder"};
 	int64_t port = 22;
+	bool enrolled = true;
 
 	if (load_text(l, d, what, &address, &h->address) ||
 		load_int(l, d, what, "port", 1, 65535, &port) || read_transport(l, d, what, h) ||
 		load_names(l, d, what, "tags", false, &h->tags) || read_labels(l, d, what, h) ||
 		load_texts(l, d, what, &secret_files, true, &h->secret_files) ||
 		load_names(l, d, what, "formerly", false, &h->formerly) ||
+		load_bool(l, d, what, "enrolled", &enrolled) ||
 		load_name(l, d, what, "behind", false, &h->behind) ||
 		load_text(l, d, what, &scratch_dir, &h->scratch_dir) ||
 		(doc_get(d, "replay") && load_text(l, d, what, &replay, &h->replay)) ||
 		load_duration(l, d, what, "deadline", 1, 3600, &h->deadline_ms))
 		return -1;
 	h->port = (int)port;
+	h->not_enrolled = !enrolled;
 	return 0;
 }
 
@@ -159,7 +162,7 @@ static int read_host(struct fleet_reader *r, const char *name, const struct doc 
 {
 	static const char *const keys[] = {"address", "port", "jump", "transport", "tags",
 		"secret_files", "read", "apply", "personal", "deadline", "scratch_dir", "replay",
-		"sudo", "found", "behind", "labels", "formerly", SETTINGS_KEYS, NULL};
+		"sudo", "found", "behind", "labels", "formerly", "enrolled", SETTINGS_KEYS, NULL};
 	const struct load *l = &r->l;
 	struct host *h;
 	char what[80];

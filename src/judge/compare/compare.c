@@ -110,6 +110,7 @@ static char *take_values(const struct doc *check, const struct doc *map)
 	struct buf values = {0};
 
 	add_value(&values, VALUE_ID, doc_get(map, VALUE_ID));
+	add_value(&values, VALUE_ENROL, doc_get(map, VALUE_ENROL));
 	if (doc_get_bool(map, VALUE_TOLD, false))
 		values_add(&values, VALUE_TOLD, 1, "");
 	for (size_t i = 0; i < doc_len(columns); i++) {
@@ -145,7 +146,9 @@ static void take_items(struct verdict_list *l, struct finding *out, const struct
 		item = ARR_ADD(out->items, out->item_count, out->item_cap);
 		item->name = compare_one_line(doc_get_str(at, "name", "?"));
 		item->text = compare_one_line(doc_get_str(at, "text", ""));
-		item->values = doc_get(in->check, "columns") ? take_values(in->check, at) : NULL;
+		item->values = doc_get(in->check, "columns") || doc_get(at, VALUE_ENROL)
+				       ? take_values(in->check, at)
+				       : NULL;
 		item->state = item_state(at, standing);
 		if (!finding_state_stands(item->state))
 			continue;

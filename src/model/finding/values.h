@@ -15,6 +15,8 @@ struct buf;
 #define VALUE_ID "id"
 /* An item with a value under this name repeats a rule of its check, or a line of drift. */
 #define VALUE_TOLD "told"
+/* The text under this name is the host whose enrolment would settle the item. */
+#define VALUE_ENROL "enrol"
 
 /* A number, a text, or both: 0.87 and "/srv". */
 struct value {

@@ -71,6 +71,8 @@ void check_finish(struct check *c)
 	free(c->steps);
 	free(c->body);
 	free(c->params);
+	strs_finish(&c->detect_paths);
+	free(c->detect_script);
 	free(c->source);
 	free(c->digest);
 	*c = (struct check){0};
@@ -156,7 +158,7 @@ static bool needs_root(const struct check *c, const struct host *h)
 
 bool check_applies(const struct check *c, const struct host *h)
 {
-	return check_is_chosen(c, h) &&
+	return check_is_chosen(c, h) && !h->not_enrolled &&
 	       (h->sudo != SUDO_NONE || c->on_bastion || str_eq(h->user[IDENTITY_READ], "root") ||
 		       !needs_root(c, h));
 }

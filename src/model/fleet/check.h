@@ -102,8 +102,14 @@ struct check {
 	char *body;	    /* the whole check.yml as JSON */
 	char *params;	    /* the declarations of its params as JSON; or NULL */
 	bool uses_previous; /* its jq needs the facts of the last judgement */
-	char *source;	    /* path for messages: "checks/sudoers/check.yml" */
-	char *digest;	    /* SHA-256 of check.yml and its scripts */
+	bool uses_hosts;    /* and the names of all hosts */
+	bool uses_unchosen; /* and the checks that a host lacks; its first command gets their paths
+			     */
+	struct strs detect_paths; /* a host that has one of them needs this check */
+	char *detect_script;	  /* finds its params on a host; or NULL */
+	bool shipped;		  /* it does not come from the ops repo */
+	char *source;		  /* path for messages: "checks/sudoers/check.yml" */
+	char *digest;		  /* SHA-256 of check.yml and its scripts */
 };
 
 struct catalogue {
@@ -124,7 +130,7 @@ const struct check_command *check_find_command(const struct check *c, const char
 bool check_is_for(const struct check *c, const struct host *h);
 /* The same, but false if the host leaves it out with `without`. */
 bool check_is_chosen(const struct check *c, const struct host *h);
-/* The same, but false if the check needs root and the host has `sudo: none`. */
+/* The same, but false if the check needs root and the host has `sudo: none`, or is not enrolled. */
 bool check_applies(const struct check *c, const struct host *h);
 /* How often the check runs on the host. */
 int64_t check_every_ms(const struct check *c, const struct host *h);

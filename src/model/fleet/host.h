@@ -76,7 +76,8 @@ struct host {
 	struct strs off_by_default; /* the same, before its own `with` and `without` */
 	struct interval *intervals; /* the last one for a check counts; see check_every_ms */
 	size_t interval_count, interval_cap;
-	bool usually_off; /* it is no problem if it does not answer */
+	bool not_enrolled; /* it was imported, and is left alone until its enrolment */
+	bool usually_off;  /* it is no problem if it does not answer */
 	enum sudo_mode sudo;
 	struct strs found; /* the paths of the checks' `present` that exist there */
 	bool has_found;	   /* false if fleet.yml does not say */

@@ -17,8 +17,8 @@
 
 struct audit_row;
 
-/* The requests of the rows with which the log starts again. The subject of the second is the time
- * of the backup. */
+/* The requests of the rows with which the log starts again. Their subject is the last commit at
+ * that time; for the second, the time of the backup comes before it. */
 #define AUDIT_STORE_LOST "store-lost"
 #define AUDIT_STORE_RESTORED "store-restored"
 

@@ -1,0 +1,2 @@
+state: unknown
+summary: "configs: is not installed"

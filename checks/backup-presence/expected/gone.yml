@@ -1,0 +1,6 @@
+state: crit
+summary: "/srv/restic: is gone: is its disk mounted?"
+items:
+- name: /srv/restic
+  state: crit
+  text: "is gone: is its disk mounted?"

@@ -1,0 +1,2 @@
+state: ok
+summary: no repository is on this host

@@ -1,0 +1,25 @@
+title: What is not watched
+about: >
+  Programs on the host that opsdeck has a check for, although the host does not have that check. Each is a suggestion.
+system: opsdeck
+list: 1
+applies: {tags: [coverage]}
+every: 1h
+detect: {paths: [/bin/ls]}
+commands:
+  # The server appends the paths under `detect` of all checks.
+  paths:
+    argv: [/bin/ls, -1dL, --, /]
+    exits: [0, 1, 2]
+    read: lines
+facts: |
+  (.paths.value | list) as $found
+  # Like the enrolment, take a tag if at least half of its checks find something.
+  | {read: ($found | holds("/")),
+     tags: [$params.opsdeck_unchosen | list | group_by(.tag)[] | map(.found = [.paths[] | select(IN($found[]))][0])
+       | select((map(select(.found)) | length) * 2 >= length) | map(select(.found))[0] | {check: .name, path: .found}]}
+rules:
+  - {when: .read | not, state: unknown, say: '"ls did not list the paths"'}
+items: |
+  [.tags[] | {name: .check, enrol: $params.name} + suggestion("not watched, although the host has \(.path)")]
+ok: 'if .tags == [] then "all that has a check is watched" else "not all is watched" end'

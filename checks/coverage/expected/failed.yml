@@ -1,0 +1,2 @@
+state: unknown
+summary: "paths: is not installed"

@@ -1,0 +1,2 @@
+state: ok
+summary: all that has a check is watched

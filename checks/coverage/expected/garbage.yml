@@ -1,0 +1,2 @@
+state: unknown
+summary: ls did not list the paths

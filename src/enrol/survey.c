@@ -1,0 +1,126 @@
+/* Runs the scripts under `detect` of the checks, which find their params on a host. */
+#include "config.h"
+
+#include <string.h>
+
+#include "base/mem.h"
+#include "console/console.h"
+#include "enrol/enrol.h"
+#include "enrol/steps.h"
+
+#define PREFIX "opsdeck:"
+#define LINES_MAX 1000 /* of one host */
+#define NOTE_MAX 200   /* bytes */
+
+static const char functions[] =
+#include "enrol/survey.sh.inc"
+	;
+
+/* Return false if there is no such check. A script of the ops repo is not shown before it runs, so
+ * it never gets root's rights. */
+static bool write_script(
+	struct buf *out, const struct catalogue *all, const struct host *h, bool shipped)
+{
+	bool any = false;
+
+	buf_adds(out, functions);
+	for (const struct check *c = all->checks; c < all->checks + all->check_count; c++) {
+		if (!c->detect_script || c->shipped != shipped || strs_has(&h->without, c->name))
+			continue;
+		buf_addf(out, "say check %s\n(eval ", c->name);
+		shell_quote(out, c->detect_script);
+		buf_adds(out, ") 2>/dev/null\n");
+		any = true;
+	}
+	buf_adds(out, "exit 0\n");
+	return any;
+}
+
+/* `words` are a name, and then any number of KEY=VALUE. */
+static struct doc *make_item(char *const *words)
+{
+	struct doc *item;
+
+	if (!words[1])
+		return doc_new_str(words[0]);
+	item = doc_new_map();
+	doc_set_str(item, "name", words[0]);
+	for (words++; *words; words++) {
+		size_t n = strcspn(*words, "=");
+		CLEANUP_FREE char *key = xstrndup(*words, n);
+		const char *value = *words + n + !!(*words)[n];
+
+		if (str_eq(value, "true") || str_eq(value, "false"))
+			doc_set_bool(item, key, *value == 't');
+		else
+			doc_set_str(item, key, value);
+	}
+	return item;
+}
+
+/* Takes `value`. With `append`, add it to a list. */
+static void set_answer(
+	struct doc *checks, const char *check, const char *param, struct doc *value, bool append)
+{
+	struct doc *all = doc_get(checks, check) ? doc_copy(doc_get(checks, check)) : doc_new_map();
+	const struct doc *old = doc_get(doc_get(all, param), "value");
+	struct doc *answer = doc_new_map(), *list = NULL;
+
+	if (append) {
+		list = doc_kind(old) == DOC_LIST ? doc_copy(old) : doc_new_list();
+		doc_push(list, value);
+	}
+	doc_set(answer, "value", append ? list : value);
+	doc_set(all, param, answer);
+	doc_set(checks, check, all);
+}
+
+static void take_line(struct enrol_host *h, const struct check *c, const char *line)
+{
+	CLEANUP(strs_finish) struct strs words = {0};
+
+	strs_split(&words, line, ' ');
+	if (words.n > 1 && str_eq(words.v[0], "note") && !check_is_chosen(c, h->host)) {
+		CLEANUP_FREE char *gap =
+			xasprintf("%s: %.*s", c->name, NOTE_MAX, line + strlen("note "));
+
+		if (!strs_has(&h->gaps, gap))
+			strs_add(&h->gaps, gap);
+		strs_add(&h->explained, c->name);
+	} else if (words.n == 2 && str_eq(words.v[0], "watch")) {
+		strs_add(&h->found_watch, words.v[1]);
+	} else if (words.n == 3 && str_eq(words.v[0], "param")) {
+		set_answer(h->scan.checks, c->name, words.v[1], doc_new_str(words.v[2]), false);
+	} else if (words.n > 2 && str_eq(words.v[0], "item")) {
+		set_answer(h->scan.checks, c->name, words.v[1], make_item(words.v + 2), true);
+	}
+}
+
+static void take_output(struct enrol_host *h, const struct catalogue *all, const struct buf *output)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+	const struct check *c = NULL;
+
+	strs_split(&lines, buf_str(output), '\n');
+	for (size_t i = 0; i < lines.n && i < LINES_MAX; i++)
+		if (str_starts(lines.v[i], PREFIX "check "))
+			c = catalogue_check(all, lines.v[i] + strlen(PREFIX "check "));
+		else if (c && c->detect_script && str_starts(lines.v[i], PREFIX))
+			take_line(h, c, lines.v[i] + strlen(PREFIX));
+}
+
+void enrol_survey(struct enrol *en, struct enrol_host *h, bool sudo)
+{
+	const struct catalogue *all = en->clone.accepted->catalogue;
+	bool is_root = str_eq(h->login, "root");
+
+	/* Without a terminal and --yes, nothing will be installed. */
+	sudo = sudo && (console_is_terminal() || en->options->assume_yes);
+	for (int shipped = 1; shipped >= is_root && !h->error.code; shipped--) {
+		CLEANUP(buf_finish) struct buf script = {0}, output = {0};
+
+		if (write_script(&script, all, h->host, shipped) &&
+			!enrol_run_script(en, h, buf_str(&script), sudo && shipped, &output))
+			take_output(h, all, &output);
+	}
+}
