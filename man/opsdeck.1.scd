@@ -456,6 +456,10 @@ The ops repo
 _/etc/opsdeck/serve.yml_, _STATE/serve.yml_
 	The settings of the server; see *opsdeck-serve*(5).
 
+_/etc/opsdeck/sudoers_
+	A copy of _/etc/sudoers.d/opsdeck_, which *opsdeck setup* writes. The check *sudoers*
+	compares that file with the copy, not with a reference in git.
+
 _STATE_
 	The state folder. It has the store (_store.db_, _store.lock_, _store.seq_, and
 	_readers.db_, the copy that other users read), _sock_, _plans/_, _ssh-sockets/_,

@@ -90,6 +90,7 @@ facts: |
      # service stays in the set for as long as it is not simply stopped.
      enabled: (if .shown.status != "ran" then null else [.reference | list[].entry] as $adopted
        | [$shown[] | select((.UnitFileState // "" | startswith("enabled") or . == "generated")
+            and (.Id != "opsdeck.service" or ($params.opsdeck_logins | list | holds("opsdeck") | not))
             and ((.TriggeredBy // "") == "" or .Restart == "always")
             and (.ActiveState == "active" or .ActiveState == "reloading"
                  or (.ActiveState != "inactive" and (.Id | IN($adopted[]))))) | .Id] | unique end),

@@ -56,15 +56,18 @@ facts: |
     elif .name == "setenv" and .value == true then "setenv: users can set any variable"
     elif (.name | IN("log_allowed", "syslog")) and .value == false then "!\(.name): commands are not logged"
     else empty end;
-  # `opsdeck setup` lets the server become its two weaker accounts. These rights are still compared with the reference.
-  ["opsdeck (opsdeck-read) NOPASSWD /bin/sh", "opsdeck (opsdeck-apply) NOPASSWD /bin/sh"] as $excepted
-  | [.syntax | (.value, (.stderr | lines)) | list[] | select(endswith("parsed OK") or contains("unused ") | not)]
+  # `opsdeck setup` lets the server become weaker accounts, and people reach its repo. The check `sudoers` compares these lines.
+  def is_setups: (.user == "opsdeck" and (.runas | IN("opsdeck-read", "opsdeck-apply")))
+    or (.user == "opsdeck" and .command == "/usr/bin/timeout" and (.runas | contains("root") or contains("ALL") | not))
+    or (.runas == "opsdeck" and (.command | words[0] | endswith("/git-receive-pack") or endswith("/git-upload-pack")));
+  [.syntax | (.value, (.stderr | lines)) | list[] | select(endswith("parsed OK") or contains("unused ") | not)]
     as $complaints
   | (.text.value | list) as $files
-  | [($files | rights([])), (.asked.each | list[] | .name as $user | .value | list | rights([$user]))] as $rights
+  | [($files | rights([])), (.asked.each | list[] | .name as $user | .value | list | rights([$user]))
+     | select(is_setups | not)] as $rights
   | {rights: ([$rights[].entry] | unique),
-     risky: ([$rights[] | select(.nopasswd and .root != null and .negated != true and .user != "root"
-                and (.entry | IN($excepted[]) | not)) | {name: .entry, text: .root}] | unique),
+     risky: ([$rights[] | select(.nopasswd and .root != null and .negated != true and .user != "root")
+       | {name: .entry, text: .root}] | unique),
      weak: ([$files[] | select(.kind == "defaults") | .settings[]
        | {name, value: (if .op == "!" then false elif .value == null then true else .value end)} | weakness] | unique),
      unread: [$files[] | if .kind == "unknown" then "unknown statement: \(.text)"

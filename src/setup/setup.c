@@ -448,19 +448,12 @@ static void tell_loss(const struct setup *s)
 	out_printf("The enrolment takes the keys of that server off the hosts.\n");
 }
 
-static void tell_next(const struct setup *s, bool had_store)
+static void tell_next(const struct setup *s)
 {
-	CLEANUP_FREE char *host = this_host(s->roles->file.state);
-
 	out_printf(
 		"\nYour hosts are not watched until they have the server's keys. Run this in %s:\n"
 		"  opsdeck host enrol --all\n",
 		s->old_repo ? s->old_repo : "your clone");
-	if (host && had_store)
-		out_printf(
-			"The new unit and sudoers file show as drift. To review and accept them:\n"
-			"  opsdeck drift adopt %s\n",
-			host);
 }
 
 /* `base` is as for test_channel, or NULL. The enrolment that follows a take-over also gives this
@@ -498,7 +491,7 @@ static int set_up(const struct setup_options *o, const struct setup *s, struct s
 	if (takes_over && !had_store)
 		tell_loss(s);
 	if (takes_over)
-		tell_next(s, had_store);
+		tell_next(s);
 	else if (s->new_keys)
 		out_printf("\nThe hosts still trust the old keys, and not the new ones. Run this "
 			   "now, in "

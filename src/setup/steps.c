@@ -25,7 +25,6 @@
 #include "store/read.h"
 
 #define SERVER_HOME "/var/lib/opsdeck"
-#define SUDOERS "/etc/sudoers.d/opsdeck"
 #define ALL_REFS                                                                                   \
 	"refs/heads/*:refs/heads/*", "refs/tags/*:refs/tags/*", "refs/opsdeck/*:refs/opsdeck/*"
 #define TEXT_MAX ((size_t)1 << 20)
@@ -533,7 +532,8 @@ int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err 
 	changed = file(out, s->serve_yml, "root", "0644", s->roles->text) ||
 		  !setup_repo_ready(f->repo) || was_edited(s);
 	text = setup_sudoers(f, &s->git);
-	sudoers(out, SUDOERS, text);
+	file(out, SETUP_SUDOERS_COPY, "root", "0644", text);
+	sudoers(out, SETUP_SUDOERS_FILE, text);
 	authorized_keys(out, s);
 	if (!unit(out, changed, e))
 		return 0;

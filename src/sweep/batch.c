@@ -7,6 +7,7 @@
 
 #include "base/buf.h"
 #include "base/event/loop.h"
+#include "base/file.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "core/core.h"
@@ -22,6 +23,8 @@
 #include "sweep/package_log.h"
 #include "sweep/reachable.h"
 #include "sweep/watch.h"
+
+#define SETUP_SUDOERS_MAX ((size_t)1 << 20)
 
 #define HARVESTS_MAX 64 /* hosts whose output waits in memory for the workers */
 
@@ -300,17 +303,21 @@ static bool was_cut(const struct host_run *h, const char *check)
 	return cut;
 }
 
-/* Add the sudoers file that the host needs now. */
-static void add_own_sudoers(const struct estate *in, const struct host *host, struct buf *text,
-	struct reference_file **refs, size_t *n)
+/* Add the sudoers file that the host needs now, and on the bastion the one of `opsdeck setup`. The
+ * references borrow these texts. */
+static void add_own_sudoers(const struct server_core *core, const struct host *host,
+	struct buf *needed, struct buf *setups, struct reference_file **refs, size_t *n)
 {
-	static char path[] = JUDGE_OWN_SUDOERS;
+	static char own_path[] = JUDGE_OWN_SUDOERS, setup_path[] = JUDGE_SETUP_SUDOERS;
+	const struct estate *in = core->estate;
 	struct err e;
 
-	if (!in || sudoers_render(text, in->catalogue, host, &e) || !text->len)
-		return;
-	*refs = xreallocarray(*refs, *n + 1, sizeof **refs);
-	(*refs)[(*n)++] = (struct reference_file){path, text->data, text->len};
+	*refs = xreallocarray(*refs, *n + 2, sizeof **refs);
+	if (in && !sudoers_render(needed, in->catalogue, host, &e) && needed->len)
+		(*refs)[(*n)++] = (struct reference_file){own_path, needed->data, needed->len};
+	if (host->transport == TRANSPORT_LOCAL &&
+		!file_read(setups, SETUP_SUDOERS_COPY, SETUP_SUDOERS_MAX, &e))
+		(*refs)[(*n)++] = (struct reference_file){setup_path, setups->data, setups->len};
 }
 
 static void judge(struct host_run *h, size_t index)
@@ -323,12 +330,12 @@ static void judge(struct host_run *h, size_t index)
 	size_t ref_count;
 	CLEANUP_FREE struct reference_file *refs =
 		refs_of(spec->core->refs, host->name, c->name, &ref_count);
-	CLEANUP(buf_finish) struct buf own_sudoers = {0};
+	CLEANUP(buf_finish) struct buf own_sudoers = {0}, setup_sudoers = {0};
 
 	if (spec->proposed)
 		refs_overlay(&refs, &ref_count, spec->proposed, host->name, c->name);
 	if (str_eq(c->name, "sudoers"))
-		add_own_sudoers(spec->core->estate, host, &own_sudoers, &refs, &ref_count);
+		add_own_sudoers(spec->core, host, &own_sudoers, &setup_sudoers, &refs, &ref_count);
 
 	const struct judge_request r = {.host = host->name,
 		.check = c->name,

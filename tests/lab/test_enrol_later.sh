@@ -5,7 +5,7 @@
 # shellcheck source=tests/lab/screen.sh
 . "$lab_dir/screen.sh"
 
-all_hosts=(bastion web1) checks=(disk sudoers sudo-rights)
+all_hosts=(bastion web1) checks=(disk services sudoers sudo-rights)
 lab_up
 install_build
 for h in "${all_hosts[@]}"; do on "$h" sh -ec 'userdel -r opsdeck-read; userdel -r opsdeck-apply' 2>/dev/null; done
@@ -29,9 +29,13 @@ sweep
 for h in "${all_hosts[@]}"; do lacks "$(finding "$h" sudoers)" 'opsdeck host enrol|sudo line|^none' "sudoers on $h"; done
 
 holds "$(cat "$tmp/setup")" 'opsdeck host enrol --all' "what setup asks for"
-holds "$(cat "$tmp/setup")" 'opsdeck drift adopt bastion' "what setup asks for"
-shown=$(deck max drift adopt bastion --json | json "d['review_hash']")
-deck max drift adopt bastion --review-hash "$shown" -m "opsdeck setup"
+
+say "setup raises no finding about itself, also with another role, but its file is watched"
+as max sudo opsdeck setup --viewer vera --yes >/dev/null
+on bastion grep -q '^vera' /etc/sudoers.d/opsdeck || fail "no new role"
 sweep
-holds "$(finding bastion sudoers)" '^ok' "setup's sudoers file"
-lacks "$(finding bastion sudo-rights)" 'opsdeck' "setup's sudo rights"
+for check in services sudoers sudo-rights; do holds "$(finding bastion $check)" '^ok' $check; done
+lacks "$(deck max history bastion)" drift "the history"
+on bastion sh -c 'echo "luna ALL=(opsdeck) NOPASSWD: /usr/bin/git-receive-pack" >>/etc/sudoers.d/opsdeck'
+sweep
+holds "$(finding bastion sudoers)" '^drift.*opsdeck setup' "a line in setup's file"

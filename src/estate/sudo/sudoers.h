@@ -17,6 +17,9 @@
 struct buf;
 
 #define SUDOERS_FILE "/etc/sudoers.d/zz-opsdeck" /* sorts last; sudo skips names with a dot */
+/* What `opsdeck setup` allows on the bastion, and a copy of it that the server can read. */
+#define SETUP_SUDOERS_FILE "/etc/sudoers.d/opsdeck"
+#define SETUP_SUDOERS_COPY "/etc/opsdeck/sudoers"
 
 /* Write "LOGIN ALL=(root) NOPASSWD: ARGV", escaped, without a newline. ERR_INPUT if a word cannot
  * be matched exactly. */

@@ -195,9 +195,12 @@ static bool same_data(const struct side *live, const char *data, size_t len)
 	return live->data && data && live->len == len && !memcmp(live->data, data, len);
 }
 
-/* The reference of opsdeck's own sudoers file, if that is what the path names; else NULL. */
+/* The reference of one of opsdeck's own sudoers files, if that is what the path names; else NULL.
+ */
 static const struct compare_file *own_sudoers(const struct tree *t, const char *path)
 {
+	if (str_eq(path, &SETUP_SUDOERS_FILE[1]))
+		return compare_ref(t->in, JUDGE_SETUP_SUDOERS);
 	return str_eq(path, &SUDOERS_FILE[1]) ? compare_ref(t->in, JUDGE_OWN_SUDOERS) : NULL;
 }
 
@@ -208,14 +211,19 @@ static void ask_renewal(struct tree *t, const char *why)
 	t->verdicts->condition = CONDITION_SUDO_OLD;
 }
 
-/* The file changes with fleet.yml and with new versions, so an older one is no drift. */
+static bool is_setups(const struct compare_file *own)
+{
+	return str_eq(own->path, JUDGE_SETUP_SUDOERS);
+}
+
+/* A host's file changes with fleet.yml and with new versions, so an older one is no drift. */
 static struct side own_side(struct tree *t, const struct compare_file *own, const struct side *live)
 {
 	static char type[] = "file", path[] = SUDOERS_FILE;
 	static const struct manifest_entry entry = {.path = path, .mode = 0440, .type = type};
 	size_t surplus;
 
-	if (!live->data || same_data(live, own->data, own->len) ||
+	if (!live->data || is_setups(own) || same_data(live, own->data, own->len) ||
 		!sudoers_is_older(&surplus, live->data, live->len, own->data, own->len))
 		return (struct side){.entry = &entry, .data = own->data, .len = own->len};
 	ask_renewal(t, surplus ? "they allow more than is needed" : "they are out of date");
@@ -269,7 +277,9 @@ static void compare_path(
 	} else if (t->files++ < SUMMARY_FILES) {
 		buf_addf(&t->summary, "%s/%s: %s", t->summary.len ? "; " : "", path, said.data);
 		if (own_sudoers(t, path))
-			buf_adds(&t->summary, " (`opsdeck host enrol` restores it)");
+			buf_addf(&t->summary, " (`%s` restores it)",
+				is_setups(own_sudoers(t, path)) ? "sudo opsdeck setup"
+								: "opsdeck host enrol");
 	}
 }
 

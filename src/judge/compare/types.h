@@ -40,6 +40,8 @@ struct compare_file {
 /* One such file is not in git, since it follows from fleet.yml and the checks: the sudoers file
  * that opsdeck itself needs on the host now. */
 #define JUDGE_OWN_SUDOERS "sudoers.own"
+/* Nor is the one that `opsdeck setup` has written on the bastion, which follows from serve.yml. */
+#define JUDGE_SETUP_SUDOERS "sudoers.setup"
 
 struct compare_input {
 	const char *name;	 /* name of the check */
