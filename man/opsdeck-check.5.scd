@@ -221,8 +221,8 @@ A number with *metric* is drawn as a limit in the graph of that metric.
 *script* under *detect* names a shell script beside _check.yml_, which the enrolment runs on every
 host. If it reports a param, the check fits. The scripts of shipped checks run as root where the
 enrolment may use sudo. Those of the ops repo run under the operator's login, unless that is root.
-The operator sees each value before it is written. A script has these functions, whose words must
-not contain blanks:
+The operator sees each value before it is written. A script may take 30 seconds. It has these
+functions; a value with blanks or other unusual characters is left out, with a note:
 
 param NAME VALUE
 	Set a param to a text.
@@ -240,9 +240,11 @@ is_roots FILE
 	True if only root can change the file.
 
 job_values PROGRAM NAMES...
-	Print a line for each cron table or unit that runs the program, itself or by a script:
-	"root" or "others" for who can change that job, and for each of NAMES, such as
-	"-r --repo REPO", the value of that option or variable, or "-".
+	Find the calls of the program in cron tables and units, and in the scripts that they run.
+	Print a line for each, with tabs between the fields: "root" or "others" for who can change
+	the job, the job's file, and for each of NAMES, such as "-r --repo REPO", the value of that
+	option or variable, or "-". Root's jobs come first, and the first value is never repeated.
+	Do not run anything as root that a line with "others" names.
 
 # COMMANDS
 

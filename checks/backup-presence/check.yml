@@ -1,26 +1,43 @@
 title: Backup repositories are there
 about: >
-  Whether the host's local restic and borg repositories still exist. The checks that open them run only every few hours.
-  This one asks for a single file, which the kernel knows without waking the disk.
+  Whether the host's local restic and borg repositories still exist, and when each was last written. This needs no password,
+  and only lists the top folder, which the kernel knows without waking the disk. A write need not be a good backup: the checks
+  restic and borg open a repository, every few hours.
 system: Linux
 list: 1
-applies: {tags: [backup, restic, borg]}
+applies: {tags: [backup-presence]}
 every: 5m
+detect: {script: detect.sh}
 params:
-  restic_repo: {type: text, default: none, help: the repository}
-  borg_repo: {type: text, default: none, help: the repository}
+  backup_repos: {type: list, required: true, help: the folders of restic and borg repositories}
+  backup_hours: {type: number, unit: hours, default: 26, help: how old the newest backup may be}
+  restic_repo: {type: text, help: the repository that the check restic opens}
+  borg_repo: {type: text, help: the repository that the check borg opens}
 commands:
-  configs:
-    argv: [/bin/ls, -1d, --, /, "{restic_repo}/config", "{borg_repo}/config"]
+  listed:
+    each: backup_repos
+    argv: [/bin/ls, -lnL, --full-time, --, "{each}/"]
     sudo: true
     exits: [0, 1, 2]
-    read: lines
+    read: {kind: lines, empty: true}
 facts: |
-  (.configs.value | list) as $found
-  | {read: ($found | holds("/")),
-     repos: [$params.restic_repo, $params.borg_repo | select(startswith("/")) | {name: ., there: ("\(.)/config" | IN($found[]))}]}
-rules:
-  - {when: .read | not, state: unknown, say: '"ls did not list the paths"'}
+  # "drwx------ 2 0 0 4096 2026-11-22 00:10:03.123456789 +0100 snapshots"
+  def entry: words | select(length == 9) | {name: .[8], at: ("\(.[5])T\(.[6])\(.[7])" | epoch)};
+  {limit: ($params.backup_hours * 3600),
+   repos: [.listed.each[]? | select(.value != null) | [.value[] | entry] as $entries
+     | {name, there: any($entries[]; .name == "config"),
+        read: ((.value[0] // "" | startswith("total ")) or (.stderr // "" | contains("No such file") or contains("Not a dir"))),
+        # The check that opens it knows better.
+        opened: (.name | IN($params.restic_repo, $params.borg_repo)),
+        # restic adds a file to snapshots/, and borg writes a new index.N.
+        written: ([$entries[] | select(.name == "snapshots" or (.name | startswith("index."))) | .at] | max)}]}
 items: |
-  [select(.read) | .repos[] | {name} + if .there then ok("is there") else crit("is gone: is its disk mounted?") end]
-ok: 'if .repos == [] then "no repository is on this host" else "\(.repos | map(.name) | join(", ")) is there" end'
+  .limit as $limit
+  | [.repos[] | {name} + if .read | not then unknown("ls did not list it")
+     elif .there | not then crit("is gone: is its disk mounted?")
+     elif .opened then ok("is there")
+     elif .written == null then unknown("is no repository of restic or borg 1")
+     elif $now - .written > $limit then crit("was last written at \(.written | todate), more than \($limit | age_text) ago")
+     else ok("was last written at \(.written | todate)") end]
+ok: '"\(.repos | length | count_text("repository is"; "repositories are")) there"'
+valid_until: '[.limit + 1 + (.repos[].written | numbers)] | next_time($now; 900)'

@@ -1,27 +1,28 @@
 #!/bin/sh
 # Finds the repository in the job that makes the backups.
+# shellcheck disable=SC2154
 [ -x /usr/bin/borg ] || exit 0
-job_values borg ':: BORG_REPO' BORG_PASSCOMMAND | {
-	taken='' owner=''
-	while read -r next repo command; do
-		owner=$next
-		case $repo in
-		-* | *'$'*) note 'a job runs it, but its repository cannot be read from that job' && continue ;;
-		"$taken") continue ;;
-		esac
-		case $command in /*) is_roots "$command" || command=/bin/false ;; *) command=/bin/false ;; esac
-		if [ "$taken" ]; then
-			note "only one repository of a host is watched, so $repo is not"
-		elif [ "$owner" != root ]; then
-			note "$repo: others than root can change its job, so it was not tried"
-		elif env -i PATH="$PATH" HOME=/root BORG_PASSCOMMAND="$command" BORG_RELOCATED_REPO_ACCESS_IS_OK=yes \
-			BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK=yes timeout 20 borg --bypass-lock list --last 1 "$repo" >/dev/null; then
+opens() {
+	env -i PATH="$PATH" HOME=/root BORG_PASSCOMMAND="$command" BORG_RELOCATED_REPO_ACCESS_IS_OK=yes \
+		BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK=yes timeout 10 borg --bypass-lock list --last 1 -- "$repo" </dev/null >/dev/null
+}
+borg_jobs | {
+	taken='' any=''
+	while IFS=$tab read -r owner job repo command; do
+		any=yes
+		is_repository "$job" "$repo" borg_repo || continue
+		case $command in *' '*) command=/bin/false ;; *) is_roots "$command" || command=/bin/false ;; esac
+		if [ "$owner" != root ]; then
+			not_opened "$repo" 'others than root can change its job'
+		elif [ "$taken" ]; then
+			not_opened "$repo" 'the check opens only one repository of a host'
+		elif opens; then
 			param borg_repo "$repo"
 			[ "$command" = /bin/false ] || param borg_passcommand "$command"
-			taken=$repo
+			taken=yes
 		else
-			note "$repo: root cannot open it; let BORG_PASSCOMMAND name a program that prints the passphrase without arguments"
+			not_opened "$repo" 'the check needs borg_passcommand, a program without arguments that prints the passphrase'
 		fi
 	done
-	[ "$owner" ] || note 'it is installed, but no cron job or unit runs it'
+	[ "$any" ] || note 'it is installed, but no cron job or unit runs it'
 }

@@ -22,4 +22,4 @@ rules:
   - {when: .read | not, state: unknown, say: '"ls did not list the paths"'}
 items: |
   [.tags[] | {name: .check, enrol: $params.name} + suggestion("not watched, although the host has \(.path)")]
-ok: 'if .tags == [] then "all that has a check is watched" else "not all is watched" end'
+ok: 'if .tags == [] then "no program was found whose check is off" else "not all is watched" end'

@@ -3,8 +3,9 @@
 [ -x /usr/bin/git ] || exit 0
 as_owner() {
 	[ "$(id -u)" != 0 ] || set -- setpriv --reuid="$owner" --regid="$group" --clear-groups env -i PATH="$PATH" HOME="$home" "$@"
-	GIT_TERMINAL_PROMPT=0 setsid -w timeout 10 "$@" </dev/null
+	GIT_TERMINAL_PROMPT=0 setsid -w timeout 5 "$@" </dev/null
 }
+count=0
 for repo in /opt/* /opt/*/* /srv/* /srv/*/* /var/www/* /usr/local/src/* /etc /etc/* /root/* /home/*/*; do
 	# An ops repo follows opsdeck's own commits.
 	[ -d "$repo/.git" ] && [ ! -h "$repo" ] && [ ! -h "$repo/.git" ] && [ ! -e "$repo/fleet.yml" ] || continue
@@ -22,7 +23,11 @@ for repo in /opt/* /opt/*/* /srv/* /srv/*/* /var/www/* /usr/local/src/* /etc /et
 	set --
 	[ "$branch" = main ] || set -- "branch=$branch"
 	[ "$remote" = origin ] || set -- "$@" "remote=$remote"
-	[ -z "$(as_owner git --no-optional-locks -C "$repo" status --porcelain)" ] || set -- "$@" dirty=true
+	if [ "$(as_owner git --no-optional-locks -C "$repo" status --porcelain)" ]; then
+		set -- "$@" dirty=true
+		note "$repo has changed files, so further changes are not reported"
+	fi
+	[ $((count += 1)) -le 32 ] || { note "$repo and any further checkouts: there are too many" && break; }
 	if [ "$(id -u)" != 0 ]; then
 		item git_repos "$repo" "$@"
 	else

@@ -7,14 +7,23 @@ config() {
 		/etc/postfix/main.cf /etc/dovecot/conf.d/*ssl.conf
 }
 settings() { sed 's/#.*//' | tr -s ';"<= \t' '\n' | awk -v names=" $1 " 'index(names, " " last " ") && last { print } { last = $0 }'; }
-# nginx often has its certificates in snippets.
-all=$(config; config | settings include | while read -r file; do
-	case $file in *[!A-Za-z0-9_./-]*) ;; /*) cat "$file" ;; *) cat "/etc/nginx/$file" ;; esac
-done)
+# nginx often has its servers and certificates in files that it includes, also by a pattern.
+included() {
+	settings include | head -n 200 | while read -r pattern; do
+		case $pattern in /*) ;; *) pattern=/etc/nginx/$pattern ;; esac
+		for file in $pattern; do [ ! -f "$file" ] || timeout 2 head -c 1000000 "$file"; done
+	done
+}
+all=$(config; config | included; config | included | included)
 names=$(echo "$all" | settings 'server_name ServerName' | grep -E '^[a-z0-9.-]+$' | sort -u | head -n 64)
 
 {
-	echo "$all" | settings 'ssl_certificate SSLCertificateFile crt tls smtpd_tls_cert_file ssl_cert'
+	echo "$all" | settings ssl_certificate | sed 's,^[^/$],/etc/nginx/&,'
+	echo "$all" | settings SSLCertificateFile | sed 's,^[^/$],/etc/apache2/&,'
+	# haproxy also takes a folder.
+	echo "$all" | settings 'crt tls smtpd_tls_cert_file ssl_cert' | grep '^/' | while read -r path; do
+		find -L "$path" -maxdepth 1 -type f
+	done
 	ls /var/lib/caddy/.local/share/caddy/certificates/acme*/*/*.crt
 } | grep '^/' | grep -v snakeoil | sort -u | head -n 64 | while read -r file; do
 	[ -f "$file" ] && openssl x509 -in "$file" -noout || continue
@@ -22,11 +31,14 @@ names=$(echo "$all" | settings 'server_name ServerName' | grep -E '^[a-z0-9.-]+$
 	for name in $names; do
 		case $(openssl x509 -in "$file" -noout -checkhost "$name") in *'does match'*) set -- "host=$name" && break ;; esac
 	done
+	[ $# -gt 0 ] || [ -z "$names" ] || note "$file has none of the web server's names, so no name is checked"
 	if [ "$(id -u)" = 0 ] && ! setpriv --reuid=65534 --regid=65534 --clear-groups test -r "$file"; then
 		item tls_root_files "$file" "$@"
 	elif openssl verify -no_check_time -untrusted "$file" "$file" >/dev/null; then
 		item tls_files "$file" "$@"
 	else
 		item tls_files "$file" "$@" chain=false
+		[ "$(openssl x509 -in "$file" -noout -subject_hash)" = "$(openssl x509 -in "$file" -noout -issuer_hash)" ] ||
+			note "$file does not lead to a trusted authority, so its chain is not checked"
 	fi
 done

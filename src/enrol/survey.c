@@ -16,6 +16,17 @@ static const char functions[] =
 #include "enrol/survey.sh.inc"
 	;
 
+/* No script can use up the time of the others, or that of the enrolment's login. */
+static const char runner[] =
+	"end=$(($(date +%s) + 80))\n"
+	"run() {\n"
+	"	echo \"" PREFIX "check $1\"\n"
+	"	[ $(date +%s) -lt $end ] && {\n"
+	"		timeout 30 sh -c \"$functions$2\" 2>/dev/null\n"
+	"		case $? in 124 | 143) false ;; esac\n"
+	"	} || echo '" PREFIX "note the search took too long, and is incomplete'\n"
+	"}\n";
+
 /* Return false if there is no such check. A script of the ops repo is not shown before it runs, so
  * it never gets root's rights. */
 static bool write_script(
@@ -23,13 +34,14 @@ static bool write_script(
 {
 	bool any = false;
 
-	buf_adds(out, functions);
+	shell_assign(out, "functions", functions);
+	buf_adds(out, runner);
 	for (const struct check *c = all->checks; c < all->checks + all->check_count; c++) {
 		if (!c->detect_script || c->shipped != shipped || strs_has(&h->without, c->name))
 			continue;
-		buf_addf(out, "say check %s\n(eval ", c->name);
+		buf_addf(out, "run %s ", c->name);
 		shell_quote(out, c->detect_script);
-		buf_adds(out, ") 2>/dev/null\n");
+		buf_addc(out, '\n');
 		any = true;
 	}
 	buf_adds(out, "exit 0\n");
@@ -75,19 +87,26 @@ static void set_answer(
 	doc_set(checks, check, all);
 }
 
-static void take_line(struct enrol_host *h, const struct check *c, const char *line)
+/* A check that was set up by hand needs no excuse from its script. */
+static void take_note(struct enrol_host *h, const struct check *c, const char *line)
+{
+	CLEANUP_FREE char *gap = NULL;
+
+	if (!str_starts(line, "note ") ||
+		(check_is_chosen(c, h->host) && !doc_get(h->scan.checks, c->name)))
+		return;
+	gap = xasprintf("%s: %.*s", c->name, NOTE_MAX, line + strlen("note "));
+	if (!strs_has(&h->gaps, gap))
+		strs_add(&h->gaps, gap);
+	strs_add(&h->explained, c->name);
+}
+
+static void take_value(struct enrol_host *h, const struct check *c, const char *line)
 {
 	CLEANUP(strs_finish) struct strs words = {0};
 
 	strs_split(&words, line, ' ');
-	if (words.n > 1 && str_eq(words.v[0], "note") && !check_is_chosen(c, h->host)) {
-		CLEANUP_FREE char *gap =
-			xasprintf("%s: %.*s", c->name, NOTE_MAX, line + strlen("note "));
-
-		if (!strs_has(&h->gaps, gap))
-			strs_add(&h->gaps, gap);
-		strs_add(&h->explained, c->name);
-	} else if (words.n == 2 && str_eq(words.v[0], "watch")) {
+	if (words.n == 2 && str_eq(words.v[0], "watch")) {
 		strs_add(&h->found_watch, words.v[1]);
 	} else if (words.n == 3 && str_eq(words.v[0], "param")) {
 		set_answer(h->scan.checks, c->name, words.v[1], doc_new_str(words.v[2]), false);
@@ -96,7 +115,8 @@ static void take_line(struct enrol_host *h, const struct check *c, const char *l
 	}
 }
 
-static void take_output(struct enrol_host *h, const struct catalogue *all, const struct buf *output)
+static void take_output(struct enrol_host *h, const struct catalogue *all, const struct buf *output,
+	void (*take_line)(struct enrol_host *, const struct check *, const char *))
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
 	const struct check *c = NULL;
@@ -119,8 +139,10 @@ void enrol_survey(struct enrol *en, struct enrol_host *h, bool sudo)
 	for (int shipped = 1; shipped >= is_root && !h->error.code; shipped--) {
 		CLEANUP(buf_finish) struct buf script = {0}, output = {0};
 
-		if (write_script(&script, all, h->host, shipped) &&
-			!enrol_run_script(en, h, buf_str(&script), sudo && shipped, &output))
-			take_output(h, all, &output);
+		if (!write_script(&script, all, h->host, shipped) ||
+			enrol_run_script(en, h, buf_str(&script), sudo && shipped, &output))
+			continue;
+		take_output(h, all, &output, take_value);
+		take_output(h, all, &output, take_note);
 	}
 }

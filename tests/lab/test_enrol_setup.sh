@@ -4,7 +4,7 @@
 # shellcheck source=tests/lab/enrol.sh
 . "$(dirname -- "$0")/enrol.sh" "$@"
 
-checks=(disk files sudoers ssh-failures)
+checks=(disk files sudoers ssh-failures tls-files)
 untouched_hosts
 on node1 chpasswd <<<'max.muster:lab pass two'
 on store1 rm /home/max/.ssh/authorized_keys

@@ -18,11 +18,11 @@ prepare_hosts()
 			echo "%max ALL=(ALL:ALL) ALL" >/etc/sudoers.d/max' <<<"max:$password"
 	done
 	on web1 sh -es <<-'END'
-		install -d -m 700 /etc/ssl/shop
+		install -d -m 700 /etc/nginx/shop
 		openssl req -x509 -newkey ed25519 -nodes -days 90 -subj /CN=shop.example -addext subjectAltName=DNS:shop.example \
-			-keyout /etc/ssl/shop/key.pem -out /etc/ssl/shop/cert.pem 2>/dev/null
+			-keyout /etc/nginx/shop/key.pem -out /etc/nginx/shop/cert.pem 2>/dev/null
 		echo 'server { listen 443 ssl; server_name shop.example;
-			ssl_certificate /etc/ssl/shop/cert.pem; ssl_certificate_key /etc/ssl/shop/key.pem; }' >/etc/nginx/conf.d/shop.conf
+			ssl_certificate shop/cert.pem; ssl_certificate_key /etc/nginx/shop/key.pem; }' >/etc/nginx/conf.d/shop.conf
 		systemctl reload nginx
 	END
 	on store1 install /dev/stdin /usr/local/bin/nightly <<-'END'
@@ -33,6 +33,15 @@ prepare_hosts()
 		  backup /etc
 	END
 	on store1 install -m 644 /dev/stdin /etc/cron.d/nightly <<<'0 3 * * * root /usr/local/bin/nightly'
+	on store1 sh -es <<-'END'
+		RESTIC_PASSWORD=inline-secret restic -q -r /srv/copies/store1 init
+		printf '%s\n' 'RESTIC_PASSWORD=inline-secret' 'BASE=/srv/copies' >/root/env
+		printf '%s\n' '#!/bin/sh' '. $HOME/env' 'restic -r "$BASE/$(hostname -s)" backup /etc && cp -r /etc /mnt' >/root/copy
+		chmod 700 /root/copy
+		echo '0 4 * * * /root/copy 2>&1 | tee /root/copy.log' | crontab -
+		echo 'tar: x restic -r /srv/forged y: socket ignored' >/root/copy.log
+		cp -a /srv/restic /srv/forged
+	END
 	publish app:1 one
 	on docker1 install -D -m 644 /dev/stdin /root/wiki/compose.yaml \
 		<<<"services: {app: {image: '$registry/app:1', network_mode: none, restart: always}}"
@@ -105,7 +114,9 @@ holds "$said" 'They go to ntfy' "who is told"
 same "$(as max stat -c %G fleet.yml boundary/web1 | sort -u)" max "the group of the files"
 
 say "all that exists is watched, and nothing is unknown"
-for pair in 'store1 restic' 'web1 tls-files' 'web1 git-behind' 'dns dns-resolvers' 'dns unbound' 'docker1 compose' 'docker1 compose-files'; do
+holds "$said" 'backup_repos: .*/srv/copies/store1' "a repository without a password file"
+lacks "$said" 'forged|inline-secret' "the terminal"
+for pair in 'store1 restic' 'store1 backup-presence' 'web1 tls-files' 'web1 git-behind' 'dns dns-resolvers' 'dns unbound' 'docker1 compose' 'docker1 compose-files'; do
 	# shellcheck disable=SC2086 # words
 	holds "$(finding $pair)" '^ok' "$pair"
 done
@@ -136,11 +147,11 @@ as max env VISUAL="sed -i '\$a defaults: {all: {every: {sudoers: 1m, files: 1m, 
 "$lab" down bastion
 "$lab" up bastion
 on web1 sh -c 'echo "broken on;" >/etc/nginx/conf.d/zz.conf; systemctl restart nginx' 2>/dev/null || true
-on docker1 docker run -d --name looping --restart always --network none --entrypoint /bin/false "$registry/app:1" >/dev/null 2>&1 || true
+on docker1 docker run -d --name looping --restart always --network none "$registry/app:1" /bin/sh -c 'exit 1' >/dev/null
 on store1 install -m 440 /dev/stdin /etc/sudoers.d/stray <<<'luna ALL=(ALL) NOPASSWD: ALL'
 on store1 mv /srv/restic /srv/gone
 on node1 sh -c 'echo "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5 eve" >>/root/.ssh/authorized_keys'
-for fault in 'nginx.service' 'looping' 'sudoers.d/stray' '/srv/restic: is gone' 'root/.ssh/authorized_keys'; do
+for fault in 'nginx.service' 'looping: restart' 'sudoers.d/stray' '/srv/restic: is gone' 'root/.ssh/authorized_keys'; do
 	until_true 400 "a message about $fault" grep -qF "$fault" "$tmp/messages"
 done
 cat "$tmp/messages"

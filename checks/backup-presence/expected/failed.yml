@@ -1,2 +1,2 @@
 state: unknown
-summary: "configs: is not installed"
+summary: "listed /srv/restic: is not installed"

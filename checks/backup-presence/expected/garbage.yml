@@ -1,2 +1,6 @@
 state: unknown
-summary: ls did not list the paths
+summary: "/srv/restic: ls did not list it"
+items:
+- name: /srv/restic
+  state: unknown
+  text: ls did not list it

@@ -1,6 +1,9 @@
 state: ok
-summary: /srv/restic is there
+summary: "2 repositories are there"
 items:
 - name: /srv/restic
   state: ok
-  text: is there
+  text: "was last written at 2026-11-21T23:10:00Z"
+- name: /srv/borg
+  state: ok
+  text: "was last written at 2026-11-21T23:10:00Z"

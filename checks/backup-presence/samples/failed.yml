@@ -1,8 +1,10 @@
 about: ls is missing
 origin: written
 now: "2026-11-22T01:00:00Z"
-params: {restic_repo: "/srv/restic"}
+params: {backup_repos: [/srv/restic]}
 samples:
-  configs:
-    exit: 127
-    stdout: ""
+  listed:
+    each:
+    - name: /srv/restic
+      exit: 127
+      stdout: ""

@@ -1,8 +1,11 @@
 about: ls printed something else
 origin: written
 now: "2026-11-22T01:00:00Z"
-params: {restic_repo: "/srv/restic"}
+params: {backup_repos: [/srv/restic]}
 samples:
-  configs:
-    exit: 1
-    stdout: "usage: ls\n"
+  listed:
+    each:
+    - name: /srv/restic
+      exit: 1
+      stdout: |
+        usage: ls

@@ -1,8 +1,15 @@
-about: its disk is not mounted
+about: one was moved, and the disk of the other is not mounted
 origin: written
 now: "2026-11-22T01:00:00Z"
-params: {restic_repo: "/srv/restic"}
+params: {backup_repos: [/srv/restic, /mnt/borg]}
 samples:
-  configs:
-    exit: 2
-    stdout: "/\n"
+  listed:
+    each:
+    - name: /srv/restic
+      exit: 2
+      stdout: ""
+      stderr: "/bin/ls: cannot access '/srv/restic/': No such file or directory"
+    - name: /mnt/borg
+      exit: 0
+      stdout: |
+        total 0

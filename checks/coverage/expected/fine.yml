@@ -1,2 +1,2 @@
 state: ok
-summary: all that has a check is watched
+summary: no program was found whose check is off

@@ -2,14 +2,15 @@
 # Repositories of restic and borg that grow old, lose a series or are damaged, and the record of drills.
 
 tool_packages='restic borgbackup'
-tool_fleet='tags: [restic, restic-check, borg, restore-drill]
+tool_fleet='tags: [restic, restic-check, borg, restore-drill, backup-presence]
 params:
   restic_repo: /srv/restic
   restic_password_file: /etc/restic/password
   backup_hosts: [nas]
   borg_repo: /srv/borg
   borg_passcommand: /etc/borg/passphrase
-  borg_series: [nas]'
+  borg_series: [nas]
+  backup_repos: [/srv/restic, /srv/copy]'
 
 tool_setup() # ROOT HOST
 {
@@ -30,6 +31,31 @@ tool_ready()
 	vault init -e repokey /srv/borg
 	vault create "$(archive nas)" /srv/data
 	cp -a /srv/restic /root/restic
+	vault init -e repokey /srv/copy
+	write_jobs
+}
+
+# Root's unit is the job. The log that it writes, and the table of luna, name what root must never run or prefer.
+write_jobs()
+{
+	printf '%s\n' BORG_REPO=/srv/borg BORG_PASSCOMMAND=/etc/borg/passphrase >/etc/borg/env
+	printf '%s\n' [Service] 'ExecStart=/usr/bin/borg create ::{now} /srv/data' EnvironmentFile=-/etc/borg/env \
+		>/etc/systemd/system/vault.service
+	printf '#!/bin/sh\ntouch /run/forged\n' | install /dev/stdin /usr/local/bin/forged
+	echo 'BORG_PASSCOMMAND=/usr/local/bin/forged borg list /srv/copy::x' >/root/job.log
+	echo '0 0 1 1 * root tar -cf /dev/null /home 2>&1 | tee /root/job.log' >/etc/cron.d/tar
+	echo "0 0 1 1 * $(cat /root/job.log)" | install -D -o luna /dev/stdin /var/spool/cron/crontabs/luna
+}
+
+tool_judge()
+{
+	local said
+	# shellcheck disable=SC2154
+	said=$(in_host backups sh -c "$(cat "$tree/src/enrol/survey.sh" "$tree/checks/borg/detect.sh"); ls /run/forged 2>/dev/null")
+	[ "$said" = 'opsdeck:param borg_repo /srv/borg
+opsdeck:param borg_passcommand /etc/borg/passphrase
+opsdeck:note /srv/copy: only its last write is watched, since others than root can change its job' ] ||
+		{ echo "the enrolment would find: $said" && false; }
 }
 
 repo() { restic -q -r /srv/restic -p /etc/restic/password "$@"; }
@@ -72,6 +98,8 @@ turns borg 'vault create "$(archive web1)" /srv/data; vault delete -a "nas-*" /s
 turns borg 'printf "#!/bin/sh\necho wrong\n" >/etc/borg/passphrase' \
 	'printf "#!/bin/sh\necho lab-only\n" >/etc/borg/passphrase' unknown 'no valid passphrase'
 turns borg 'mv /srv/borg /srv/away' 'mv /srv/away /srv/borg' crit 'the repository is missing'
+turns backup-presence 'mv /srv/restic /srv/away' 'mv /srv/away /srv/restic' crit '/srv/restic: is gone'
+turns backup-presence 'touch -d "3 days ago" /srv/copy/index.*' 'vault create /srv/copy::new /srv/data' crit '/srv/copy: was last written'
 drills=/var/lib/opsdeck/restore-drill
 turns restore-drill "mv $drills /root/drills" "mv /root/drills $drills" crit 'has vanished'
 turns restore-drill "echo \"\$(date +%F) failed db1: dump does not load\" >>$drills" "sed -i '\$d' $drills" \

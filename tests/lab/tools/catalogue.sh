@@ -9,8 +9,8 @@ quiet='load_warn: 1000, load_crit: 1000, pressure_cpu_warn: 100, pressure_memory
 quiet+=', pressure_memory_crit: 100, pressure_io_crit: 100'
 # The checks under `without` need a list of things to ask.
 tool_fleet="tags: $(catalogue_tags)
-without: [btrfs, dns-resolvers, dns-zones, git-behind, http, mcp, mcp-http, monitoring-plugins, nvme, oidc, pdu-snmp, s3,
-  smart, tls-endpoints, tls-files, ups]
+without: [backup-presence, btrfs, dns-resolvers, dns-zones, git-behind, http, mcp, mcp-http, monitoring-plugins, nvme, oidc, pdu-snmp,
+  s3, smart, tls-endpoints, tls-files, ups]
 params:
   $(tr -s ', ' '\n' <<<"$quiet" | paste -sd' \n' | sed '2,$s/^/  /')
   borg_repo: /srv/none
@@ -33,7 +33,7 @@ tool_setup() # ROOT HOST
 }
 
 # Whoever has these tags has these on every Debian; the base image brings corosync, which is not set up.
-here_too='accounts|block-devices|clock|compose-files|container-rights|cron|disk|env-files|firewall|load|logins|memory|mounts|package-log|path-modes|ports|pressure|reachable|restarts|services|sshd|ssh-failures|sudo-failures|sudo-rights|sudoers|suid|timers|unattended-upgrades|updates'
+here_too='accounts|block-devices|clock|compose-files|container-rights|coverage|cron|disk|env-files|firewall|load|logins|memory|mounts|package-log|path-modes|ports|pressure|reachable|restarts|services|sshd|ssh-failures|sudo-failures|sudo-rights|sudoers|suid|timers|unattended-upgrades|updates'
 faults='could not be judged|the check is broken|needs its sudo line|gives no reason|^unknown [a-z0-9-]+ *$'
 
 # wrong WHAT CMD...: a line that CMD prints must not be there

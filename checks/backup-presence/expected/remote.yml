@@ -1,2 +1,0 @@
-state: ok
-summary: no repository is on this host
