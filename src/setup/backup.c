@@ -147,13 +147,15 @@ int backup_unpack(char **dir, const char *file, struct err *e)
 		" ] ||\n"
 		"{ echo 'it has other contents' >&2; exit 1; }";
 	const char *tmp = getenv("TMPDIR");
+	CLEANUP_FREE char *state = NULL;
 	struct err why;
 
 	if (make_private_folder(dir, str_empty(tmp) ? "/var/tmp" : tmp, e))
 		return -1;
 	if (access(file, R_OK))
 		return err_sys(e, errno, "%s", file);
-	if (run(script, *dir, file, &why))
+	state = path_join(*dir, "state");
+	if (run(script, *dir, file, &why) || store_verify(state, &why))
 		return err_set(e, ERR_INPUT,
 			"%s is not a whole backup of `opsdeck server backup`: %.200s", file,
 			why.msg);
@@ -187,9 +189,13 @@ static int restore_named(const char *dir, struct err *e)
 int backup_restore_own(const char *dir, const struct backup_place *to, struct err *e)
 {
 	static const char fetch[] =
-		"git -C \"$2\" fetch -q \"$1/" BACKUP_BUNDLE "\" '+refs/opsdeck/*:refs/opsdeck/*'\n"
-		"git -C \"$2\" merge-base --is-ancestor refs/opsdeck/accepted HEAD ||\n"
-		"git -C \"$2\" merge -q --ff-only refs/opsdeck/accepted";
+		"cd \"$2\"; git fetch -q \"$1/" BACKUP_BUNDLE "\" refs/opsdeck/accepted\n"
+		"git merge-base --is-ancestor FETCH_HEAD HEAD || git merge -q --ff-only "
+		"FETCH_HEAD\n"
+		"git fetch -q \"$1/" BACKUP_BUNDLE "\" '+refs/opsdeck/*:refs/opsdeck/*'\n"
+		"case $(git remote get-url origin) in *" BACKUP_BUNDLE
+		") git remote remove origin\n"
+		"[ ! -s \"$1/remote\" ] || git remote add -- origin \"$(cat \"$1/remote\")\"; esac";
 	static const char copy[] =
 		"umask 077; mkdir -p \"$2\"; mv \"$1/state/store.db\" \"$1\"\n"
 		"cp -Rp \"$1/state/.\" \"$2\"; cp \"$1/store.db\" \"$2/store.new\"\n"

@@ -353,6 +353,21 @@ int store_back_up(const char *from, const char *to, struct err *e)
 	return rc;
 }
 
+int store_verify(const char *dir, struct err *e)
+{
+	CLEANUP_FREE char *path = path_join(dir, STORE_DB_NAME);
+	int64_t good = 0;
+	struct db *d;
+
+	if (!db_open(&d, path, DB_READ, "the store", NULL)) {
+		if (db_one_int(&good, 0, d, "SELECT quick_check=? FROM pragma_quick_check",
+			    DB_ARGS(db_text("ok")), NULL) != 0)
+			good = 0;
+		db_close(d);
+	}
+	return good ? 0 : err_set(e, ERR_INPUT, "its store is damaged");
+}
+
 bool store_exists(const char *dir)
 {
 	CLEANUP_FREE char *path = path_join(dir, STORE_DB_NAME);

@@ -72,6 +72,18 @@ ln -sf /etc/passwd ../evil/named/heartbeat
 tar -C ../evil -czf ../evil.tgz .
 refused 2 'not a whole backup' "$opsdeck" server restore ../evil.tgz
 
+rm ../evil/named/heartbeat
+head -c 8192 /dev/zero | dd of=../evil/state/store.db bs=4096 seek=2 conv=notrunc 2>/dev/null
+tar -C ../evil -czf ../evil.tgz .
+refused 2 'its store is damaged' "$opsdeck" server restore ../evil.tgz
+
+step='another ops repo stays as it is'
+git init -q -b main ../other
+cp fleet.yml ../other
+git -C ../other add -A && git -C ../other commit -qm 'another estate'
+refused 1 'does not fit' "$opsdeck" server restore ../backup --repo ../other
+is "$(git -C ../other for-each-ref refs/opsdeck)" ''
+
 step='from the backup'
 refused 0 "restored $tmp/secrets/url" "$opsdeck" server restore ../backup
 sweep
