@@ -59,10 +59,14 @@ static int read_answer(struct buf *line, struct buf *secret, const char *answer,
 int setup_channel_set(struct setup_roles *r, const char *base, const char *answer, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {0}, secret = {0};
+	CLEANUP(strs_finish) struct strs lines = {0};
 	struct serve_file file;
 
-	buf_addf(&text, "%s%s", base, str_ends(base, "\n") ? "" : "\n");
-	if (read_answer(&text, &secret, answer, e) ||
+	strs_split(&lines, base, '\n');
+	for (size_t i = 0; i < lines.n; i++)
+		if (!str_starts(lines.v[i], "channels:") && (*lines.v[i] || i + 1 < lines.n))
+			buf_addf(&text, "%s\n", lines.v[i]);
+	if ((answer && read_answer(&text, &secret, answer, e)) ||
 		serve_file_read(&file, text.data, text.len, "serve.yml", e))
 		return -1;
 	serve_file_finish(&r->file);
@@ -74,10 +78,10 @@ int setup_channel_set(struct setup_roles *r, const char *base, const char *answe
 
 bool setup_channel_ask(struct setup_roles *r, const char *base)
 {
-	out_printf("Where shall alarms go? Give a mail address, or the URL of an ntfy topic, a "
-		   "Gotify\n"
-		   "server, or a webhook of Discord or Slack. A token may follow the URL. For any\n"
-		   "other webhook, write `json URL`. An empty answer leaves this for later.\n");
+	out_printf(
+		"Where shall alarms go? Give a mail address, or the URL of an ntfy topic or of a\n"
+		"webhook of Discord or Slack. For others, write `gotify URL` or `json URL`.\n"
+		"A token may follow the URL. An empty answer leaves this for later.\n");
 	for (;;) {
 		CLEANUP_FREE char *answer = console_ask("Channel:");
 		struct err e;

@@ -328,10 +328,15 @@ static int test_channel(
 {
 	const struct setup again = {
 		.roles = roles, .serve_yml = s->serve_yml, .self = s->self, .git = s->git};
+	bool wanted = true;
 
-	while (!channel_works(s) && setup_channel_ask(roles, base)) {
+	/* A channel that does not work is taken out again, so that nobody relies on it. */
+	while (wanted && !channel_works(s)) {
 		CLEANUP(setup_steps_finish) struct setup_steps steps = {0};
 
+		wanted = setup_channel_ask(roles, base);
+		if (!wanted && setup_channel_set(roles, base, NULL, e))
+			return -1;
 		if (setup_steps_find(&steps, &again, e) || do_steps(&steps, e) ||
 			wait_for_server(roles->file.socket, e))
 			return -1;

@@ -39,3 +39,16 @@ lacks "$(deck max history bastion)" drift "the history"
 on bastion sh -c 'echo "luna ALL=(opsdeck) NOPASSWD: /usr/bin/git-receive-pack" >>/etc/sudoers.d/opsdeck'
 sweep
 holds "$(finding bastion sudoers)" '^drift.*opsdeck setup' "a line in setup's file"
+
+say "a channel that does not work is not kept"
+screen_open channel max 'help >/dev/null; sudo opsdeck setup; read -r _'
+for pair in '^Channel: *$|http://127.0.0.1:1/x' 'Type yes to run them|yes'; do
+	screen_wait "${pair%|*}" 60
+	type_text "${pair#*|}"
+	keys Enter
+done
+asks_again() { [[ $(screen_print) == *'test message'*Channel:* ]]; }
+until_true 60 "the second question" asks_again
+keys Enter
+screen_wait 'Nobody will be told' 60
+lacks "$(on bastion cat /etc/opsdeck/serve.yml)" '^channels' serve.yml
