@@ -150,6 +150,21 @@ static int store_output(
 	return store_commit(a->core->store, e);
 }
 
+/* After a rename, the store has a host's alerts under its new name. */
+static void forget_if_renamed(struct alerts *a)
+{
+	const struct fleet *f = a->core->estate->fleet;
+
+	for (size_t i = 0; i < f->host_count; i++)
+		for (size_t k = 0; f->hosts[i].formerly.n && k < a->list.n; k++)
+			if (strs_has(&f->hosts[i].formerly, a->list.v[k].host) &&
+				!fleet_host(f, a->list.v[k].host)) {
+				alert_list_finish(&a->list);
+				a->loaded = false;
+				return;
+			}
+}
+
 static int decide_and_store(struct alerts *a, struct alert_output *out, int64_t now, struct err *e)
 {
 	struct server_core *core = a->core;
@@ -160,6 +175,7 @@ static int decide_and_store(struct alerts *a, struct alert_output *out, int64_t 
 	struct expected_change *expected;
 	int rc;
 
+	forget_if_renamed(a);
 	if (reader_problems(core->reader, &a->snap, e) ||
 		(!a->loaded && store_get_alerts(core->store, &a->list, e)))
 		return -1;

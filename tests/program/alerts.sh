@@ -23,7 +23,8 @@ hosts:
 END
 echo "channels: {phone: {kind: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"$tmp/state/serve.yml"
 : >"$tmp/sent"
-sent() { until grep -qF "$1" "$tmp/sent"; do sleep 0.05; done; }
+# shellcheck disable=SC2016 # the inner shell's arguments
+sent() { timeout 100 sh -c 'until grep -qF "$0" "$1"; do sleep 0.05; done' "$1" "$tmp/sent" || fail "not sent: $1"; }
 
 step="mistakes in notify.yml"
 mistake()
@@ -106,3 +107,15 @@ touch "$tmp/box/noisy" "$tmp/box/second"
 "$opsdeck" sweep >/dev/null
 sent "(new: "
 has "$(cat "$tmp/sent")" "(new: $tmp/box/second)"
+
+step="a new name is no new alarm"
+echo "no route" >"$tmp/web/unreachable"
+: >"$tmp/sent"
+"$opsdeck" sweep >/dev/null
+sent "unreachable: web"
+"$opsdeck" host rename web shop --yes >/dev/null
+"$opsdeck" sweep >/dev/null
+rm "$tmp/web/unreachable"
+"$opsdeck" sweep >/dev/null
+sent "resolved: shop"
+lacks "$(cat "$tmp/sent")" "unreachable: shop"
