@@ -156,7 +156,7 @@ hosts:
 
 *every*
 	A map from the names of checks to how often they run here, from 5s to 7d. No check
-	runs more often than the sweeps. *opsdeck check list* shows the usual intervals.
+	runs more often than the sweeps. *opsdeck check show* lists the intervals in force.
 
 *params*
 	A map of values for its checks, such as limits and paths. Each check declares

@@ -51,6 +51,7 @@
 	X(repo_accept)                                                                             \
 	X(check_list)                                                                              \
 	X(check_run)                                                                               \
+	X(check_show)                                                                              \
 	X(check_new)                                                                               \
 	X(check_test)                                                                              \
 	X(check_lint)                                                                              \
