@@ -56,14 +56,15 @@ static int find_entry(struct enrol *en, const char *name, struct err *e)
 	return found ? 0 : err_set(e, ERR_MISSING, "fleet.yml has never had a host %.64s", name);
 }
 
-/* Another host of the fleet that is the same machine, as after a rename; or NULL. */
+/* Another host of the fleet that is the same machine, as after a rename; or NULL. A name
+ * that was given again stands beside the renamed host in its own fleet. */
 static const struct host *twin_of(const struct enrol *en, const struct host *h)
 {
 	const struct fleet *f = en->clone.accepted->fleet;
 
 	for (const struct host *o = f->hosts; o < f->hosts + f->host_count; o++)
 		if (!str_eq(o->name, h->name) && h->transport != TRANSPORT_REPLAY &&
-			(strs_has(&o->formerly, h->name) ||
+			((strs_has(&o->formerly, h->name) && !fleet_host(en->fleet, o->name)) ||
 				(o->transport == h->transport && o->port == h->port &&
 					str_eq(host_key_name(o), host_key_name(h)))))
 			return o;

@@ -190,7 +190,7 @@ static void add_problems(struct buf *out, const struct enrol *en, const struct s
 				!finding_state_stands(f->state) || !is_enrolled(en, f->host) ||
 				++n > PROBLEMS_SHOWN)
 				continue;
-			buf_addf(out, "%s  %s %s %s | %.100s\n", n == 1 ? "\nNeeds a look\n" : "",
+			buf_addf(out, "%s  %s %s %s | %s\n", n == 1 ? "\nNeeds a look\n" : "",
 				f->host, f->check, finding_state_name(f->state),
 				f->summary ? f->summary : "");
 		}
@@ -271,9 +271,8 @@ int enrol_report(struct doc **out, struct enrol *en, struct err *e)
 	out_printf("`opsdeck` opens the cockpit.\n");
 	if (failed)
 		return err_set(e, ERR_FAIL,
-			"%zu of %zu failed: fix the cause and run `opsdeck host enrol HOST`, or "
-			"else "
-			"`opsdeck host remove HOST`",
+			"%zu of %zu failed: run `opsdeck host enrol HOST` once it is on or mended, "
+			"or else `opsdeck host remove HOST`",
 			failed, en->host_count);
 	return 0;
 }

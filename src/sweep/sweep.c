@@ -439,6 +439,9 @@ int sweep_now(
 		if (!fleet_host(in->fleet, hosts->v[i]))
 			return err_set(
 				e, ERR_MISSING, "there is no host %s in fleet.yml", hosts->v[i]);
+	if (hosts && hosts->n == 1 && fleet_host(in->fleet, hosts->v[0])->not_enrolled)
+		return err_set(e, ERR_CONFLICT, "%s is not enrolled: run `opsdeck host enrol %s`",
+			hosts->v[0], hosts->v[0]);
 	a = ARR_ADD(s->queue.v, s->queue.n, s->queue.cap);
 	*a = (struct ask){.fn = fn, .arg = arg};
 	if (hosts)

@@ -77,6 +77,17 @@ sweep
 is "$(state_of shop reachable)" ok
 refused 5 'its machine is now shop' host remove h000 --yes
 
+step='a host that is not enrolled shows, and an enrolled one cannot be hidden so'
+sed -i 's/^hosts:/&\n  h000: {address: 127.0.0.1, port: 1, enrolled: false}/' fleet.yml
+commit_and_accept
+has "$("$opsdeck" status)" 'not watched before'
+refused 5 'h000 is not enrolled' "$opsdeck" sweep h000
+refused 0 '' host remove h000 --yes
+lacks "$said" 'it is also shop'
+sed -i 's/^  h001:/&\n    enrolled: false/' fleet.yml
+refused 2 'h001 has been enrolled' "$opsdeck" repo validate .
+git checkout -q fleet.yml
+
 step='at a new address, the host key is known already'
 sed -i '/^  h001:/,/^  [a-z]/s/address: .*/address: localhost/' fleet.yml
 VISUAL=true "$opsdeck" repo edit -m moved --yes >/dev/null

@@ -148,6 +148,20 @@ static void print_head(const struct snapshot *s)
 	}
 }
 
+/* Such a host has no findings, so nothing else would show it. */
+static void print_unwatched(const struct snapshot *s, const char *only)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+	CLEANUP_FREE char *list = NULL;
+
+	for (const struct snap_host *h = s->hosts; h && h < s->hosts + s->host_count; h++)
+		if (!h->finding_count && (!only || str_eq(only, h->name)))
+			strs_add(&names, h->name);
+	list = strs_join(&names, ", ");
+	if (names.n)
+		out_printf("! not watched before `opsdeck host enrol`: %s\n", list);
+}
+
 static void print_counts(const struct snapshot *s)
 {
 	size_t n[FINDING_STATE_COUNT], not_checked;
@@ -192,10 +206,12 @@ static int run_status(struct cmd *c, struct err *e)
 		out_json(d);
 		return 0;
 	}
-	if (whole) {
+	if (whole)
 		print_head(s);
+	if (!only && !filter.check)
+		print_unwatched(s, filter.host);
+	if (whole)
 		print_counts(s);
-	}
 	findings_print(s, &filter);
 	if (whole)
 		out_suggestions(s->suggestions);

@@ -179,6 +179,11 @@ static int read_host(struct fleet_reader *r, const char *name, const struct doc 
 	if (read_host_fields(l, d, what, h) || check_transport(l, d, what, h) ||
 		read_logins(l, d, what, h->user, &h->personal) || read_sudo(l, d, what, h))
 		return -1;
+	if (h->not_enrolled && h->has_found)
+		return load_err(l, doc_get(d, "enrolled"),
+			"%s has been enrolled: remove this key, and use usually_off or `opsdeck "
+			"host remove`",
+			what);
 	if (!h->address)
 		h->address = xstrdup("");
 	return 0;
