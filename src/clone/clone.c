@@ -2,11 +2,14 @@
 
 #include "clone/clone.h"
 
+#include <fcntl.h>
 #include <string.h>
+#include <sys/file.h>
 #include <unistd.h>
 
 #include "auth/roles.h"
 #include "base/event/child.h"
+#include "base/event/sock.h"
 #include "base/mem.h"
 #include "client/client.h"
 #include "client/sign.h"
@@ -52,7 +55,11 @@ int clone_pull(struct clone *c, struct err *e)
 {
 	const char *repo = doc_get_str(c->server, "repo", "");
 	CLEANUP(strs_finish) struct strs words = {0};
+	CLEANUP(sock_close) int lock = open(c->dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 
+	/* Two pulls at once would mix their FETCH_HEAD. */
+	if (lock >= 0)
+		flock(lock, LOCK_EX);
 	strs_addf(&words, "--upload-pack=%sgit-upload-pack",
 		c->system ? "sudo -n -u " UNIT_USER " " : "");
 	strs_addf(&words, "file://%s", repo);

@@ -139,6 +139,7 @@ screen_wait 'web1 .*restore-drill.*not watched'
 keys E
 answer 'Type yes to make the changes' yes
 until_true 60 "the new tag" as max grep -q restore-drill fleet.yml
+until_true 120 "the end of the enrolment" on bastion sh -c '! pgrep -f "host [e]nrol"'
 screen_close
 
 say "after logout and a reboot, five faults reach the channel"
