@@ -10,7 +10,7 @@ borg_jobs | {
 	taken='' any=''
 	while IFS=$tab read -r owner job repo command; do
 		any=yes
-		is_repository "$job" "$repo" borg_repo || continue
+		is_repository "$job" "$repo" || continue
 		case $command in *' '*) command=/bin/false ;; *) is_roots "$command" || command=/bin/false ;; esac
 		if [ "$owner" != root ]; then
 			not_opened "$repo" 'others than root can change its job'
@@ -21,7 +21,7 @@ borg_jobs | {
 			[ "$command" = /bin/false ] || param borg_passcommand "$command"
 			taken=yes
 		else
-			not_opened "$repo" 'the check needs borg_passcommand, a program without arguments that prints the passphrase'
+			not_opened "$repo" 'opening it takes the tag borg, borg_repo, and as borg_passcommand a script that prints the passphrase'
 		fi
 	done
 	[ "$any" ] || note 'it is installed, but no cron job or unit runs it'

@@ -13,5 +13,6 @@ for server in $({ echo "$own" && awk '$1 == "nameserver" { print $2 }' /etc/reso
 		item dns "$server" "server=$server" query=. type=NS
 	else
 		item dns "$server" "server=$server" query=localhost
+		note "$server does not answer for the Internet, so it is only asked for localhost"
 	fi
 done

@@ -10,13 +10,13 @@ restic_jobs | {
 	taken='' any=''
 	while IFS=$tab read -r owner job repo password; do
 		any=yes
-		is_repository "$job" "$repo" restic_repo || continue
+		is_repository "$job" "$repo" || continue
 		if [ "$owner" != root ]; then
 			not_opened "$repo" 'others than root can change its job'
 		elif [ "$taken" ]; then
 			not_opened "$repo" 'the check opens only one repository of a host'
 		elif [ "${password#/}" = "$password" ] || [ ! -f "$password" ]; then
-			not_opened "$repo" 'no password file was found in its job: set restic_password_file'
+			not_opened "$repo" 'no password file was found in its job'
 		elif [ "${repo#/}" = "$repo" ] && ! opens; then
 			not_opened "$repo" 'root cannot open it with only the password file'
 		else

@@ -70,7 +70,8 @@ job_text() (
 	text=$("$@" | tr -d '\000-\002') || exit 0
 	case $text in ?ELF*) exit 0 ;; esac
 	script=$(printf '\001') other=$(printf '\002')
-	printf '%s\n' "$text" | sed -e :a -e '/\\$/{N;s/\\\n/ /;ba' -e '}' | awk -v home="$home" "$mark_files" |
+	printf '%s\n' "$text" | sed -e :a -e '/\\$/{N;s/\\\n/ /;ba' -e '}' -e "s/%[iI]/${instance:-&}/g" |
+		awk -v home="$home" "$mark_files" |
 		while IFS= read -r line; do
 			case $line in
 			"$script"*) [ "$depth" = 0 ] || job_text "${line#?}" "$reader" $((depth - 1)) ;;
@@ -177,8 +178,18 @@ job_values() {
 	program=$1
 	shift
 	for job in /etc/crontab /etc/cron.d/* /etc/cron.hourly/* /etc/cron.daily/* /etc/cron.weekly/* \
-		/var/spool/cron/crontabs/* /var/spool/cron/* /etc/crontabs/* /etc/systemd/system/*.service; do
-		case $job in *.dpkg-* | *.bak | *.old | *.orig | *[!A-Za-z0-9_./@-]*) continue ;; esac
+		/var/spool/cron/crontabs/* /var/spool/cron/* /etc/crontabs/* /etc/systemd/system/*.service \
+		/etc/systemd/system/timers.target.wants/*.timer; do
+		instance=''
+		case $job in
+		*.dpkg-* | *.bak | *.old | *.orig | *@.service | *[!A-Za-z0-9_./@-]*) continue ;;
+		*.timer)
+			unit=${job##*/} && unit=${unit%.timer}
+			case $unit in *@*) instance=${unit#*@} unit=${unit%%@*}@ ;; esac
+			job=/etc/systemd/system/$unit.service
+			[ -f "$job" ] || job=/lib/systemd/system/$unit.service
+			;;
+		esac
 		[ -f "$job" ] || continue
 		home=$(getent passwd "$(stat -c %u "$job")" | cut -d: -f6)
 		for part in "$job" "$job".d/*.conf; do job_text "$part" 0 2; done |
@@ -190,10 +201,10 @@ job_values() {
 restic_jobs() { job_values restic '-r --repo RESTIC_REPOSITORY' '-p --password-file RESTIC_PASSWORD_FILE'; }
 borg_jobs() { job_values borg ':: BORG_REPO' BORG_PASSCOMMAND; }
 
-# is_repository JOB REPO PARAM: false, with a note, if the job does not tell it or has a secret in it.
+# is_repository JOB REPO: false, with a note, if the job does not tell it or has a secret in it.
 is_repository() {
 	case $2 in
-	- | *'$'* | *=* | *://*:*@* | *http*://*@*) note "$1 runs it, but its repository cannot be read from there: set $3" ;;
+	- | *'$'* | *=* | *://*:*@* | *http*://*@*) note "$1 runs it, but opsdeck cannot tell with which repository" ;;
 	/*) if [ -f "$2/config" ]; then return; else note "$2, the repository of $1, does not exist"; fi ;;
 	*) return 0 ;;
 	esac

@@ -39,8 +39,9 @@ tool_ready()
 write_jobs()
 {
 	printf '%s\n' BORG_REPO=/srv/borg BORG_PASSCOMMAND=/etc/borg/passphrase >/etc/borg/env
-	printf '%s\n' [Service] 'ExecStart=/usr/bin/borg create ::{now} /srv/data' EnvironmentFile=-/etc/borg/env \
-		>/etc/systemd/system/vault.service
+	printf '%s\n' [Service] 'ExecStart=/usr/bin/borg create ::{now} /srv/data' EnvironmentFile=-/etc/borg/%i \
+		>/etc/systemd/system/vault@.service
+	install -D /dev/null /etc/systemd/system/timers.target.wants/vault@env.timer
 	printf '#!/bin/sh\ntouch /run/forged\n' | install /dev/stdin /usr/local/bin/forged
 	echo 'BORG_PASSCOMMAND=/usr/local/bin/forged borg list /srv/copy::x' >/root/job.log
 	echo '0 0 1 1 * root tar -cf /dev/null /home 2>&1 | tee /root/job.log' >/etc/cron.d/tar
