@@ -77,7 +77,7 @@ static void define_checks(struct doc *definitions, const struct catalogue *all)
 	CLEANUP(strs_finish) struct strs checks = {0}, tags = {0};
 	struct doc *params = doc_new_map(), *every = doc_new_map();
 
-	for (const struct check *c = all->checks; c < all->checks + all->check_count; c++) {
+	for (const struct check *c = all->checks; c && c < all->checks + all->check_count; c++) {
 		CLEANUP(doc_freep) struct doc *declared = params_declared(c->params);
 		struct doc *time = doc_new_map();
 

@@ -69,7 +69,7 @@ int host_keys_follow(
 	CLEANUP(known_hosts_freep) struct known_hosts *known = NULL;
 	CLEANUP(buf_finish) struct buf lines = {0};
 
-	for (const struct host *h = is->hosts; h < is->hosts + is->host_count; h++) {
+	for (const struct host *h = is->hosts; h && h < is->hosts + is->host_count; h++) {
 		const struct host *old = fleet_host(was, h->name);
 		CLEANUP(buf_finish) struct buf there = {0};
 

@@ -62,7 +62,7 @@ static const struct host *twin_of(const struct enrol *en, const struct host *h)
 {
 	const struct fleet *f = en->clone.accepted->fleet;
 
-	for (const struct host *o = f->hosts; o < f->hosts + f->host_count; o++)
+	for (const struct host *o = f->hosts; o && o < f->hosts + f->host_count; o++)
 		if (!str_eq(o->name, h->name) && h->transport != TRANSPORT_REPLAY &&
 			((strs_has(&o->formerly, h->name) && !fleet_host(en->fleet, o->name)) ||
 				(o->transport == h->transport && o->port == h->port &&

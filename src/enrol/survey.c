@@ -36,7 +36,7 @@ static bool write_script(
 
 	shell_assign(out, "functions", functions);
 	buf_adds(out, runner);
-	for (const struct check *c = all->checks; c < all->checks + all->check_count; c++) {
+	for (const struct check *c = all->checks; c && c < all->checks + all->check_count; c++) {
 		if (!c->detect_script || c->shipped != shipped || strs_has(&h->without, c->name))
 			continue;
 		buf_addf(out, "run %s ", c->name);

@@ -241,7 +241,7 @@ static int estate_dir_list(void *arg, const char *path, struct strs *names, stru
 
 static void add_detect_paths(struct strs *argv, const struct catalogue *all)
 {
-	for (const struct check *c = all->checks; c < all->checks + all->check_count; c++)
+	for (const struct check *c = all->checks; c && c < all->checks + all->check_count; c++)
 		for (size_t i = 0; i < c->detect_paths.n; i++)
 			if (!strs_has(argv, c->detect_paths.v[i]) &&
 				!strchr(c->detect_paths.v[i], '{'))
@@ -324,7 +324,7 @@ static int load_watch_lists(struct loading *l, struct err *e)
 	struct fleet *fleet = l->i->fleet;
 
 	(void)e;
-	for (struct host *h = fleet->hosts; h < fleet->hosts + fleet->host_count; h++) {
+	for (struct host *h = fleet->hosts; h && h < fleet->hosts + fleet->host_count; h++) {
 		CLEANUP_FREE char *path = NULL;
 		CLEANUP(buf_finish) struct buf text = {0};
 		struct err missing;

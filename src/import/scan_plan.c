@@ -173,7 +173,7 @@ static bool is_declared_so(const struct planner *t, const char *param, const str
 	struct err e;
 	const struct load l = {.name = "", .e = &e};
 
-	for (const struct check *c = t->c->checks; c < t->c->checks + t->c->check_count; c++) {
+	for (const struct check *c = t->c->checks; c && c < t->c->checks + t->c->check_count; c++) {
 		CLEANUP(doc_freep)
 		struct doc *all =
 			c->params && strstr(c->params, param) ? params_declared(c->params) : NULL;

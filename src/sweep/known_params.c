@@ -40,7 +40,7 @@ static struct doc *unchosen_checks(const struct catalogue *all, const struct hos
 {
 	struct doc *list = doc_new_list();
 
-	for (const struct check *c = all->checks; c < all->checks + all->check_count; c++) {
+	for (const struct check *c = all->checks; c && c < all->checks + all->check_count; c++) {
 		struct doc *d;
 
 		if (!c->tags.n || !c->detect_paths.n || check_is_for(c, host) ||
@@ -58,7 +58,7 @@ static struct doc *host_names(const struct fleet *f)
 {
 	struct doc *list = doc_new_list();
 
-	for (const struct host *h = f->hosts; h < f->hosts + f->host_count; h++) {
+	for (const struct host *h = f->hosts; h && h < f->hosts + f->host_count; h++) {
 		doc_push_str(list, h->name);
 		doc_push_str(list, h->address);
 		for (size_t i = 0; i < h->formerly.n; i++)

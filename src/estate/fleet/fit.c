@@ -258,7 +258,7 @@ static void fit_host(struct fit *t, const struct doc *top, const struct fleet *f
 	t->given = given;
 	for (size_t i = 0; i < t->h->tags.n; i++)
 		collect(t, fit_tag(t, i));
-	for (const struct settings_layer *s = layers; s < layers + n; s++)
+	for (const struct settings_layer *s = layers; s && s < layers + n; s++)
 		for (size_t i = 0; i < doc_len(doc_get(s->map, "params")); i++)
 			collect(t, fit_param(t, s, i));
 	for (size_t i = 0; i < t->c->check_count; i++) {

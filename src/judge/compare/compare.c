@@ -284,7 +284,7 @@ static void excuse_lost_tokens(struct verdict_list *l, const struct compare_inpu
 
 	if (!lost || !l->diff || l->hashes_differ || !differs_by_tokens(l->diff, l->of_files, lost))
 		return;
-	for (struct verdict_line *v = l->v; v < l->v + l->n; v++)
+	for (struct verdict_line *v = l->v; v && v < l->v + l->n; v++)
 		if (str_eq(v->id, "diff")) {
 			v->state = FINDING_UNKNOWN;
 			str_set(&v->id, "no-reference");

@@ -160,7 +160,7 @@ static int rename_host(struct store *s, const char *from, const char *to, struct
 
 static int rename_hosts(struct store *s, const struct fleet *f, struct err *e)
 {
-	for (const struct host *h = f->hosts; h < f->hosts + f->host_count; h++)
+	for (const struct host *h = f->hosts; h && h < f->hosts + f->host_count; h++)
 		for (size_t i = h->formerly.n; i--;) {
 			int64_t due;
 
