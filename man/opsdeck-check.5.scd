@@ -225,7 +225,7 @@ The operator sees each value before it is written. A script may take 30 seconds.
 functions; a value with blanks or other unusual characters is left out, with a note:
 
 param NAME VALUE
-	Set a param to a text.
+	Set a param to a text, a whole number, true or false.
 
 item NAME VALUE [KEY=VALUE...]
 	Add an entry to a param that is a list.

@@ -46,6 +46,7 @@ facts: |
   {statuses: (.counters.value | map_unless_null(.status | values)),
    error: ([.counters.value // [] | .[].error | values] | first),
    version: (texts("version")[0] // "" | ltrimstr("dnsmasq-")),
+   # Without any, dnsmasq sends an answer that dig cannot read.
    servers: (texts("servers") | map_unless_null(words | {name: .[0], failed: (.[2] | num)})),
    hits: (texts("hits")[0] | num), misses: (texts("misses")[0] | num), evictions: (texts("evictions")[0] | num),
    bad_config: (if .test.status == "ran" and .test.exit != 0
@@ -56,7 +57,7 @@ rules:
   - when: .statuses == []
     state: crit
     say: '"dnsmasq does not answer\(if .error then " (\(.error))" else "" end)"'
-  - when: (.statuses // []) != [] and .servers == null
+  - when: (.statuses // []) != [] and .hits == null
     state: unknown
     say: '"the answer is not from dnsmasq, or its counters are disabled (\(.statuses | unique | join(", ")))"'
   - when: .bad_config != null
@@ -78,4 +79,5 @@ metrics:
   - {name: evictions, unit: count, value: .evictions}
   - {name: leases, unit: count, value: .leases | arrays | length}
   - {name: failed, unit: count, value: .servers | by_name(.failed)}
-detect: {paths: [/usr/sbin/dnsmasq]}
+# Not the program, which libvirt and LXC install too.
+detect: {paths: [/usr/lib/systemd/system/dnsmasq.service, /etc/init.d/dnsmasq], script: detect.sh}

@@ -1,6 +1,7 @@
 /* Runs the scripts under `detect` of the checks, which find their params on a host. */
 #include "config.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/mem.h"
@@ -48,6 +49,17 @@ static bool write_script(
 	return any;
 }
 
+static struct doc *make_value(const char *text)
+{
+	size_t digits = strspn(text, "0123456789");
+
+	if (str_eq(text, "true") || str_eq(text, "false"))
+		return doc_new_bool(*text == 't');
+	if (digits && digits < 10 && !text[digits] && *text != '0')
+		return doc_new_int(strtol(text, NULL, 10));
+	return doc_new_str(text);
+}
+
 /* `words` are a name, and then any number of KEY=VALUE. */
 static struct doc *make_item(char *const *words)
 {
@@ -60,12 +72,8 @@ static struct doc *make_item(char *const *words)
 	for (words++; *words; words++) {
 		size_t n = strcspn(*words, "=");
 		CLEANUP_FREE char *key = xstrndup(*words, n);
-		const char *value = *words + n + !!(*words)[n];
 
-		if (str_eq(value, "true") || str_eq(value, "false"))
-			doc_set_bool(item, key, *value == 't');
-		else
-			doc_set_str(item, key, value);
+		doc_set(item, key, make_value(*words + n + !!(*words)[n]));
 	}
 	return item;
 }
@@ -109,7 +117,7 @@ static void take_value(struct enrol_host *h, const struct check *c, const char *
 	if (words.n == 2 && str_eq(words.v[0], "watch")) {
 		strs_add(&h->found_watch, words.v[1]);
 	} else if (words.n == 3 && str_eq(words.v[0], "param")) {
-		set_answer(h->scan.checks, c->name, words.v[1], doc_new_str(words.v[2]), false);
+		set_answer(h->scan.checks, c->name, words.v[1], make_value(words.v[2]), false);
 	} else if (words.n > 2 && str_eq(words.v[0], "item")) {
 		set_answer(h->scan.checks, c->name, words.v[1], make_item(words.v + 2), true);
 	}
