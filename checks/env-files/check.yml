@@ -3,7 +3,8 @@ system: .env files
 list: 1
 about: >
   Who can read files named `.env`, `NAME.env` or `.env.NAME`. They often contain passwords and tokens. Their contents
-  are not read.
+  are not read. One that others can read is a suggestion if refs/HOST/env-files has it, and a warning if it is new. For a file
+  without secrets, give a reason there: "everybody /srv/wiki/.env  # except: REASON".
 applies: {tags: [compose, env-files]}
 every: 6h
 params:
@@ -29,17 +30,25 @@ facts: |
      | select(.path | IN($params.env_ignore | list[]) | not)
      | select(.path | split("/") | last | endswith(".env") or startswith(".env."))
      | .others_can = (.mode[7:9] | can)
-     | .group_can = (if .group | IN("root", ($params.env_groups | list[])) then null else .mode[4:6] | can end)]}
+     | .group_can = (if .group | IN("root", ($params.env_groups | list[])) then null else .mode[4:6] | can end)
+     | .line = (if .others_can == "read" then "everybody \(.path)"
+         elif .others_can == null and .group_can then "group \(.group) \(.path)" else null end)]}
 rules:
   - when: .exit == 1 and .files == []
     state: unknown
     say: '"cannot search \(.dir): \(.error)"'
 items: |
-  [.files[] | "\(.mode) \(.owner):\(.group)" as $mode | {name: .path}
-     + (if .others_can then crit("everybody can \(.others_can) it (\($mode)): run chmod 0600")
+  [.files[] | "\(.mode) \(.owner):\(.group)" as $mode | {name: .path, line}
+     + (if .others_can == "write" then crit("its mode lets everybody write it (\($mode)): run chmod 0600")
+        elif .others_can then warn("its mode lets everybody read it (\($mode)): run chmod 0600")
         elif .group_can then warn("its group can \(.group_can) it (\($mode))") else ok($mode) end)]
 ok: >
   if .files == [] then "no env files below \(.dir); the param env_dir names another folder"
-  else "\(.files | length | count_text("env file"; "env files")), none of them open to others" end
+  else "\(.files | length | count_text("env file"; "env files")), "
+    + ([.files[].line | values] | length | if . == 0 then "none" else tostring end) + " of them open to others" end
 metrics:
   - {name: files, unit: count, value: .files | length}
+baseline:
+  kind: lines
+  from: '[.files[].line | values]'
+  follows: {"file * *env*": "* */{name}"}

@@ -45,7 +45,7 @@ prepare_hosts()
 	publish app:1 one
 	on docker1 install -D -m 644 /dev/stdin /root/wiki/compose.yaml \
 		<<<"services: {app: {image: '$registry/app:1', network_mode: none, restart: always}}"
-	on docker1 sh -ec 'cd /root/wiki; docker compose up -d 2>/dev/null'
+	on docker1 sh -ec 'cd /root/wiki; echo PORT=80 >.env; docker compose up -d 2>/dev/null'
 	on bastion tar -chf - -P /usr/bin/git /usr/lib/git-core/git{,-upload-pack} | on web1 tar -xf - -P
 	on web1 sh -ec 'ln -sf git /usr/bin/git-upload-pack; install -d -o luna /srv/git /srv/site'
 	on web1 runuser -u luna -- sh -ec 'cd /srv/site; git init -q -b trunk; git -c user.name=l -c user.email=l@l commit -q --allow-empty -m one
@@ -114,9 +114,11 @@ holds "$said" 'They go to ntfy' "who is told"
 same "$(as max stat -c %G fleet.yml boundary/web1 | sort -u)" max "the group of the files"
 
 say "all that exists is watched, and nothing is unknown"
-holds "$said" 'backup_repos: .*/srv/copies/store1' "a repository without a password file"
+holds "$said" 'restic_repos: .*/srv/copies/store1' "a repository without a password file"
+holds "$said" 'query: nas.home.example' "the resolver's own name"
+holds "$said" 'web1: tls-endpoints: to turn it on' "what is not watched"
 lacks "$said" 'forged|inline-secret' "the terminal"
-for pair in 'store1 restic' 'store1 backup-presence' 'web1 tls-files' 'web1 git-behind' 'dns dns-resolvers' 'dns unbound' 'docker1 compose' 'docker1 compose-files'; do
+for pair in 'store1 restic' 'store1 backup-presence' 'web1 tls-files' 'web1 git-behind' 'dns dns-resolvers' 'dns unbound' 'docker1 compose' 'docker1 compose-files' 'docker1 env-files'; do
 	# shellcheck disable=SC2086 # words
 	holds "$(finding $pair)" '^ok' "$pair"
 done

@@ -1,5 +1,5 @@
 state: warn
-summary: "/srv/home/.env: its group can read it (-rw-r----- root:docker)"
+summary: "/srv/home/.env: its group can read it (-rw-r----- root:docker); 1 not in the reference: +group docker /srv/home/.env"
 items:
   - name: /srv/home/.env
     state: warn

@@ -8,3 +8,6 @@ samples:
     stdout: |2
         1294850      4 -rw-------   1 root     root           20 Nov 22 06:37 /srv/app/prod.env
     stderr: ''
+reference:
+  env-files: |
+    # nothing

@@ -8,3 +8,6 @@ samples:
     stdout: |2
         1295728      4 -rw-r-----   1 root     docker           20 Nov 22 06:37 /srv/home/.env
     stderr: ''
+reference:
+  env-files: |
+    # nothing

@@ -8,3 +8,6 @@ samples:
     stdout: ''
     stderr: |
       /usr/bin/find: '/srv': No such file or directory
+reference:
+  env-files: |
+    # nothing

@@ -7,3 +7,6 @@ samples:
     exit: 0
     stdout: ''
     stderr: ''
+reference:
+  env-files: |
+    # nothing

@@ -10,3 +10,6 @@ samples:
         1295729      4 -rw-r--r--   1 root     root           20 Nov 22 06:37 /srv/media/.env
         1295728      4 -rw-r-----   1 root     root           20 Nov 22 06:37 /srv/home/.env
     stderr: ''
+reference:
+  env-files: |
+    # nothing

@@ -77,6 +77,6 @@ turns compose 'home stop' 'home start; until_true 20 shows "\(healthy.* home-db-
 # The health check of db starts a process every second, which must not count.
 turns container-rights 'docker run -d --name admin --cap-add SYS_ADMIN --network none lab/busybox:1 sleep 1000' \
 	'docker rm -f admin' warn 'admin SYS_ADMIN'
-turns env-files 'chmod 0644 /srv/compose/home/.env' 'chmod 0600 /srv/compose/home/.env' crit 'everybody can read it'
+turns env-files 'chmod 0644 /srv/compose/home/.env' 'chmod 0600 /srv/compose/home/.env' warn 'lets everybody read it'
 turns env-files 'chgrp docker /srv/compose/home/.env; chmod 0640 /srv/compose/home/.env' \
 	'chgrp root /srv/compose/home/.env; chmod 0600 /srv/compose/home/.env' warn 'its group can read it'
