@@ -7,12 +7,28 @@ if [ ! -x /usr/bin/dig ]; then
 	exit 0
 fi
 answers() { dig "@$server" "$1" "$2" +time=2 +tries=1 +short | grep -q '^[^;]'; }
+# Some names that unbound, dnsmasq, Pi-hole or BIND serve from their own configuration, each with a type.
+own_names() {
+	{
+		cat /etc/unbound/unbound.conf /etc/unbound/unbound.conf.d/*.conf /etc/dnsmasq.conf /etc/dnsmasq.d/* |
+			sed -En "s/^[[:blank:]]*local-data: *[\"']([^ ]+) .*/\1 A/p; s@^(host-record=|address=/)([^,/]+).*@\2 A@p"
+		cat /etc/pihole/custom.list /etc/pihole/hosts/custom.list | awk '/^[0-9]/ { print $2, "A" }'
+		sed -n 's/^[[:blank:]]*zone *"\([^"]*\)".*/\1 SOA/p' /etc/bind/named.conf.local
+	} | sed 's/[.] / /' | grep -E '^[A-Za-z0-9][A-Za-z0-9.-]* [A-Z]+$' | head -n 5
+}
 for server in $({ echo "$own" && awk '$1 == "nameserver" { print $2 }' /etc/resolv.conf; } | sort -u); do
-	# A server without a way to the root servers may still serve its own zones.
-	if answers . NS || ! answers localhost A; then
+	found=$([ "$server" != "$own" ] || own_names | while read -r name type; do
+		answers "$name" "$type" && echo "$name $type" && break
+	done)
+	[ -z "$found" ] || item dns "${found% *}" "server=$server" "query=${found% *}" "type=${found#* }"
+	if answers . NS; then
 		item dns "$server" "server=$server" query=. type=NS
-	else
+	elif [ "$found" ]; then
+		note "$server does not answer for the Internet, so it is only asked for ${found% *}"
+	elif answers localhost A; then
 		item dns "$server" "server=$server" query=localhost
 		note "$server does not answer for the Internet, so it is only asked for localhost"
+	else
+		item dns "$server" "server=$server" query=. type=NS
 	fi
 done

@@ -31,7 +31,8 @@ for path in /etc/ssh/sshd_config /etc/ssh/sshd_config.d /etc/fstab /etc/nftables
 	/etc/nginx/nginx.conf /etc/nginx/conf.d /etc/nginx/sites-available /etc/nginx/sites-enabled /etc/caddy/Caddyfile \
 	/etc/apache2/apache2.conf /etc/apache2/sites-available /etc/apache2/sites-enabled /etc/haproxy/haproxy.cfg \
 	/etc/docker/daemon.json /etc/fail2ban/jail.local /etc/fail2ban/jail.d /etc/samba/smb.conf /etc/exports \
-	/etc/postfix/main.cf /etc/unbound/unbound.conf.d /etc/dnsmasq.d /etc/corosync/corosync.conf \
+	/etc/postfix/main.cf /etc/unbound/unbound.conf /etc/unbound/unbound.conf.d /etc/dnsmasq.conf /etc/dnsmasq.d \
+	/etc/bind/named.conf.local /etc/bind/named.conf.options /etc/corosync/corosync.conf \
 	/etc/pve/storage.cfg /etc/pve/datacenter.cfg /etc/pve/jobs.cfg /etc/pve/firewall /etc/asterisk/pjsip.conf; do
 	[ ! -e $path ] || [ -h $path ] || echo "opsdeck:watch $path"
 done

@@ -52,7 +52,8 @@ prepare_hosts()
 		git clone -q --bare . /srv/git/site; git remote add origin /srv/git/site; git fetch -q; git branch -q -u origin/trunk' 2>/dev/null
 	serve_package 'unbound bind9-dnsutils dns-root-data' node1
 	on node1 sh -ec 'apt-get -qq update; apt-get -qq install -y unbound bind9-dnsutils dns-root-data
-		systemctl start unbound' >"$tmp/log" 2>&1 || fail "unbound: $(tail "$tmp/log")"
+		printf "server:\n  local-data: \"nas.home.example. A 192.0.2.10\"\n" >/etc/unbound/unbound.conf.d/home.conf
+		systemctl restart unbound' >"$tmp/log" 2>&1 || fail "unbound: $(tail "$tmp/log")"
 	on node1 sh -ec 'mkdir -p /root/.ssh; cp /home/max/.ssh/* /root/.ssh; rm -f /etc/resolv.conf'
 	sshd_says node1 'PermitRootLogin prohibit-password'
 	give_max_his_key
