@@ -8,6 +8,7 @@
 #include "codec/yaml.h"
 #include "enrol/enrol.h"
 #include "enrol/steps.h"
+#include "estate/check/argv.h"
 #include "estate/fleet/fleet.h"
 #include "estate/fleet/settings.h"
 #include "estate/sudo/sudoers.h"
@@ -54,8 +55,37 @@ static int scan(struct enrol *en, struct err *e)
 	return rc;
 }
 
-static void note_gaps(struct enrol_host *h, const struct scan_plan *p)
+/* A list that is set stays as it is, since the operator may have taken entries out of it. */
+static void note_unlisted(struct enrol_host *h, const char *check, const struct doc *answers)
 {
+	CLEANUP(doc_freep) struct doc *set = check_host_params(h->host);
+
+	for (size_t i = 0; i < doc_len(answers); i++) {
+		const struct doc *found = doc_get(doc_value(answers, i), "value"),
+				 *list = doc_get(set, doc_key(answers, i));
+
+		for (size_t k = 0; doc_kind(list) == DOC_LIST && k < doc_len(found); k++) {
+			const char *name =
+				doc_get_str(doc_at(found, k), "name", doc_str(doc_at(found, k)));
+
+			if (name && !check_each_item(list, name))
+				strs_addf(&h->gaps, "%s: %.200s is not in the param %s", check,
+					name, doc_key(answers, i));
+		}
+	}
+}
+
+static void note_gaps(struct enrol_host *h, const struct catalogue *all, const struct scan_plan *p)
+{
+	for (const struct check *c = all->checks; c && c < all->checks + all->check_count; c++) {
+		if (c->detect_script && check_is_chosen(c, h->host))
+			note_unlisted(h, c->name, doc_get(h->scan.checks, c->name));
+		/* Unlike a check whose program is missing, this one may have something to watch. */
+		if (strs_has(&p->add_without, c->name) && !c->detect_paths.n && c->command_count)
+			strs_addf(&h->gaps,
+				"%s: to turn it on, set the param %s, and take it out of `without`",
+				c->name, c->commands[0].each);
+	}
 	for (const struct scan_tag *t = p->tags; t && t < p->tags + p->tag_count; t++)
 		if (t->verdict == SCAN_NEEDS && t->why)
 			strs_addf(&h->gaps, "%s: %s", t->checks.v[0], t->why);
@@ -140,7 +170,7 @@ static void plan_checks(const struct enrol *en, struct enrol_host *h)
 		settings_set_without(h->changes, h->host, &off);
 	if (doc_len(p.add_params))
 		doc_set(h->changes, "params", doc_copy(p.add_params));
-	note_gaps(h, &p);
+	note_gaps(h, en->clone.accepted->catalogue, &p);
 	scan_plan_finish(&p);
 }
 

@@ -6,7 +6,7 @@
 #include "enrol/enrol.h"
 #include "enrol/steps.h"
 
-/* *again says whether the host has anything of ours that knows its name. */
+/* Set *again if the host must be enrolled again, because it has our files with its old name. */
 static int commit_rename(bool *again, struct client *client, const struct enrol_options *o,
 	const char *to, const char *reason, struct err *e)
 {
