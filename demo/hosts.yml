@@ -154,7 +154,7 @@ scenes:
       Inst rsync [3.4.1+ds1-5] (3.4.1+ds1-6 Debian:13.2/stable [amd64])
       Inst tzdata [2025b-4] (2025b-5 Debian:13.2/stable [amd64])
     borg.journal.out: ""
-    borg.list.out: |
+    borg.list@%2Fsrv%2Fborg.out: |
       {"archives": [
       ${repeat 11} {"name": "nas", "start": "${daily 4h}.000000", "time": "${daily 4h}.000000"},
        {"name": "nas", "start": "${daily 4h}.000000", "time": "${daily 4h}.000000"}]}
@@ -171,7 +171,7 @@ scenes:
     updates.apt.out: |
       Inst tzdata [2025b-4] (2025b-5 Debian:13.2/stable [amd64])
     restic.journal.out: ""
-    restic.snapshots.out: |
+    restic.snapshots@%2Fmnt%2Frestic.out: |
       [
       ${repeat 13} {"time": "${daily 2h}Z", "hostname": "${host}", "paths": ["/var/backups"]},
        {"time": "${daily 2h}Z", "hostname": "${host}", "paths": ["/var/backups"]}]
@@ -281,7 +281,7 @@ scenes:
       notAfter=Mar 14 10:00:00 2027 GMT
       subject=CN=nas.example.org
       issuer=CN=Harbour CA
-    restic.snapshots.out: |
+    restic.snapshots@%2Fmnt%2Frestic.out: |
       [
       ${repeat 13} {"time": "${daily 1390m}Z", "hostname": "${host}", "paths": ["/tank/photos"]},
        {"time": "${daily 1390m}Z", "hostname": "${host}", "paths": ["/tank/photos"]}]
@@ -456,7 +456,7 @@ scenes:
       Mon 2026-11-23 22:40:12 UTC restic-drill.service[40188]: signal terminated received
       Mon 2026-11-23 23:10:01 UTC restic-backup.service[41502]: repository is already locked exclusively by PID 40188
       Mon 2026-11-23 23:10:01 UTC init.scope[1]: restic-backup.service: Failed with result 'exit-code'.
-    restic.snapshots.out: |
+    restic.snapshots@%2Fmnt%2Frestic.out: |
       [{"time": "2026-11-22T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
        {"time": "2026-11-21T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
        {"time": "2026-11-20T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
@@ -470,7 +470,7 @@ scenes:
        {"time": "2026-11-12T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
        {"time": "2026-11-11T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]}]
   backup-made:
-    restic.snapshots.out: |
+    restic.snapshots@%2Fmnt%2Frestic.out: |
       [{"time": "${daily 432m}Z", "hostname": "${host}", "paths": ["/tank/photos"]},
        {"time": "2026-11-22T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},
        {"time": "2026-11-21T23:10:00Z", "hostname": "${host}", "paths": ["/tank/photos"]},

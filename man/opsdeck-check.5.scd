@@ -239,13 +239,6 @@ note TEXT
 is_roots FILE
 	True if only root can change the file.
 
-job_values PROGRAM NAMES...
-	Find the calls of the program in cron tables and units, and in the scripts that they run.
-	Print a line for each, with tabs between the fields: "root" or "others" for who can change
-	the job, the job's file, and for each of NAMES, such as "-r --repo REPO", the value of that
-	option or variable, or "-". Root's jobs come first, and the first value is never repeated.
-	Do not run anything as root that a line with "others" names.
-
 # COMMANDS
 
 *commands* maps names to these keys:

@@ -167,7 +167,8 @@ SSH.
 # FILES
 
 _/usr/local/lib/opsdeck_
-	The runner _opsdeck-host_, the _boundary_, and a script for each kind of step.
+	The runner _opsdeck-host_, the _boundary_, and a script for each kind of step. On a host
+	with the checks restic or borg, also _opsdeck-backup_, which opens their repositories.
 
 _/etc/systemd/system/opsdeck-boot.service_
 	Starts the timers again after a boot. It runs only if a job is waiting.

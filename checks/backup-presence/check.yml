@@ -7,12 +7,13 @@ system: Linux
 list: 1
 applies: {tags: [backup-presence]}
 every: 5m
+view: backups
 detect: {script: detect.sh}
 params:
   backup_repos: {type: list, required: true, help: the folders of restic and borg repositories}
   backup_hours: {type: number, unit: hours, default: 26, help: how old the newest backup may be}
-  restic_repo: {type: text, help: the repository that the check restic opens}
-  borg_repo: {type: text, help: the repository that the check borg opens}
+  restic_repos: {type: list, of: any, help: the repositories that the check restic opens}
+  borg_repos: {type: list, of: any, help: the repositories that the check borg opens}
 commands:
   listed:
     each: backup_repos
@@ -28,16 +29,18 @@ facts: |
      | {name, there: any($entries[]; .name == "config"),
         read: ((.value[0] // "" | startswith("total ")) or (.stderr // "" | contains("No such file") or contains("Not a dir"))),
         # The check that opens it knows better.
-        opened: (.name | IN($params.restic_repo, $params.borg_repo)),
+        opened: (.name | IN($params.restic_repos, $params.borg_repos | list[] | (objects | .name), strings)),
         # restic adds a file to snapshots/, and borg writes a new index.N.
         written: ([$entries[] | select(.name == "snapshots" or (.name | startswith("index."))) | .at] | max)}]}
 items: |
   .limit as $limit
-  | [.repos[] | {name} + if .read | not then unknown("ls did not list it")
+  | [.repos[] | {name, last: .written} + if .read | not then unknown("ls did not list it")
      elif .there | not then crit("is gone: is its disk mounted?")
-     elif .opened then ok("is there")
+     elif .opened then empty
      elif .written == null then unknown("is no repository of restic or borg 1")
      elif $now - .written > $limit then crit("was last written at \(.written | todate), more than \($limit | age_text) ago")
      else ok("was last written at \(.written | todate)") end]
+columns:
+  - {name: last, unit: time, position: 20, help: "when the newest backup was made, or a job last ran"}
 ok: '"\(.repos | length | count_text("repository is"; "repositories are")) there"'
 valid_until: '[.limit + 1 + (.repos[].written | numbers)] | next_time($now; 900)'

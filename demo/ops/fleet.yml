@@ -23,7 +23,7 @@ hosts:
     transport: replay
     replay: hosts/nas
     tags: [linux, zfs, restic, ups, tls]
-    params: {restic_repo: /mnt/restic, restic_password_file: /etc/restic/password, backup_hours: 24, ups: [rack],
+    params: {restic_repos: [/mnt/restic], backup_hours: 24, ups: [rack],
       tls_endpoints: [nas.example.org]}
   dns1: {transport: replay, replay: hosts/dns1, tags: [linux, pihole]}
   dns2:
@@ -63,7 +63,7 @@ hosts:
     transport: replay
     replay: hosts/db1
     tags: [linux, restic]
-    params: {restic_repo: /mnt/restic, restic_password_file: /etc/restic/password, backup_hours: 24}
+    params: {restic_repos: [/mnt/restic], backup_hours: 24}
   mon: {transport: replay, replay: hosts/mon, tags: [linux, containers]}
   mail:
     transport: replay
@@ -96,4 +96,4 @@ hosts:
     transport: replay
     replay: hosts/attic
     tags: [linux, borg, smart]
-    params: {borg_repo: /srv/borg, disks: [/dev/sda]}
+    params: {borg_repos: [/srv/borg], disks: [/dev/sda]}

@@ -154,7 +154,7 @@ static int job_init(
 					   h->name, buf_str(&j->ssh_config), NULL});
 	}
 	if (!host_uses_sudo(h->host))
-		return h->boundary ? sudoers_installer(&j->there, c, &host, e) : 0;
+		return sudoers_installs(c, &host) ? sudoers_installer(&j->there, c, &host, e) : 0;
 	if (h->try_all)
 		host.sudo = SUDO_LINES;
 	if ((h->try_all && add_all_branch(&j->there, c, h, e)) ||

@@ -86,7 +86,7 @@ static void removal_finish(struct removal *r)
 /* The accounts on this machine belong to the server. */
 static void plan_removal(struct removal *out, const struct enrol_host *h)
 {
-	out->as_root = h->host->sudo != SUDO_NONE;
+	out->as_root = h->host->sudo != SUDO_NONE || str_eq(h->login, "root");
 	for (int id = 0; h->host->transport == TRANSPORT_SSH && id < IDENTITY_COUNT; id++) {
 		const char *login = h->host->user[id];
 		struct strs *list = enrol_is_own_account(h, login) ? &out->accounts : &out->shared;

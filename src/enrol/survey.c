@@ -14,6 +14,7 @@
 #define NOTE_MAX 200   /* bytes */
 
 static const char functions[] =
+#include "estate/runner/opsdeck-backup.sh.inc"
 #include "enrol/survey.sh.inc"
 	;
 

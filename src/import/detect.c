@@ -11,6 +11,7 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "estate/check/check.h"
+#include "estate/runner/runner.h"
 
 #define PATHS_A_COMMAND 120
 #define COMMANDS_MAX 16 /* of a check */
@@ -34,6 +35,8 @@ const char *detect_program(const struct check_command *cmd)
 {
 	bool needed = !cmd->optional && !cmd->present && !cmd->script && cmd->argv.n;
 
+	/* The enrolment itself installs the opener. */
+	needed = needed && !str_eq(cmd->argv.v[0], BACKUP_OPENER);
 	return needed && !strchr(cmd->argv.v[0], '{') ? cmd->argv.v[0] : NULL;
 }
 

@@ -254,8 +254,8 @@ fleet_yml()
 		node*) printf '    tags: [linux, cluster]\n' ;;
 		store1)
 			printf '    tags: [linux, containers, backup]\n'
-			printf '    params: {restic_repo: /srv/restic, '
-			printf 'restic_password_file: /etc/restic/password, containers: [web, queue]}\n'
+			printf '    params: {restic_repos: [{name: /srv/restic, password_file: /etc/restic/password}], '
+			printf 'containers: [web, queue]}\n'
 			;;
 		web1)
 			printf '    tags: [linux]\n    labels: [web]\n'

@@ -13,7 +13,7 @@ fleet_yml()
 		  bastion: {transport: local}
 		  web1: {address: $("$lab" addr web1), tags: [linux]}
 		  store1: {address: $("$lab" addr store1), tags: [linux, restic], without: [flood, deaf, slow],
-		    params: {restic_repo: /srv/restic, restic_password_file: /etc/restic/password}}
+		    params: {restic_repos: [{name: /srv/restic, password_file: /etc/restic/password}]}}
 	END
 }
 

@@ -35,6 +35,7 @@ prepare_hosts()
 	on store1 install -m 644 /dev/stdin /etc/cron.d/nightly <<<'0 3 * * * root /usr/local/bin/nightly'
 	on store1 sh -es <<-'END'
 		RESTIC_PASSWORD=inline-secret restic -q -r /srv/copies/store1 init
+		RESTIC_PASSWORD=inline-secret restic -q -r /srv/copies/store1 backup /etc/hostname
 		printf '%s\n' 'RESTIC_PASSWORD=inline-secret' 'BASE=/srv/copies' >/root/env
 		printf '%s\n' '#!/bin/sh' '. $HOME/env' 'restic -r "$BASE/$(hostname -s)" backup /etc && cp -r /etc /mnt' >/root/copy
 		chmod 700 /root/copy

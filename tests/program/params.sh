@@ -44,9 +44,10 @@ tags: [linxu]|did you mean "linux"?
 tags: [zpool]|did you mean "zfs"?
 tags: [production]|labels: [production]
 labels: [production, restic]|
-tags: [restic], params: {restic_repo: /r}|needs the param restic_password_file
-tags: [restic], params: {restic_repo: "", restic_password_file: /p}|needs the param restic_repo
-tags: [restic], params: {restic_repo: "/my backups", restic_password_file: /p}|cannot stand in an exact sudoers line
+tags: [restic]|needs the param restic_repos
+tags: [restic], params: {restic_repos: []}|needs the param restic_repos
+tags: [restic], params: {restic_repos: ["/my backups"]}|cannot stand in an exact sudoers line
+tags: [restic], params: {restic_repos: [{name: /r, password_file: "/my password"}]}|cannot stand in an exact sudoers line
 tags: [smart], params: {disks: ["/dev/sd*"]}|cannot stand in an exact sudoers line
 tags: [http], params: {http: []}|needs the param http
 tags: [tls], params: {tls_files: []}|or tls_files

@@ -1,33 +1,73 @@
 #!/bin/sh
-# What the enrolment reads from the text of a backup job. tests/lab/test_first_day.sh has real jobs, and who may write them.
-# shellcheck disable=SC2016,SC2154
+# What opsdeck-backup reads from the text of a backup job. tests/lab/tools/backups.sh has real jobs, and who may write them.
+# shellcheck disable=SC2016,SC2154,SC2034
 set -eu
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"
 
-# calls TEXT WANTED: the repository and password file of each call of restic.
+# calls PROGRAM TEXT WANTED [FILTER...]: the name of each call's repository, and its other variables without the prefix.
 calls()
 {
-	step=$1
+	step=$2
 	is "$(
 		set +eu
-		# shellcheck source=src/enrol/survey.sh
-		. "$src/src/enrol/survey.sh"
-		printf '%s\n' "$1" | awk -v program=restic -v wanted='-r --repo RESTIC_REPOSITORY,-p PW,' -v job=j -v home=/root \
-			-v host=nas.lan "$find_calls" | cut -f3- | tr '\t\n' ' ;'
-	)" "$2"
+		# shellcheck source=src/estate/runner/opsdeck-backup.sh
+		. "$src/src/estate/runner/opsdeck-backup.sh"
+		program=$1 job=j account=root uid=0 home=/root host=nas.lan
+		printf '%s\n' "$2" | eval "${4:-cat}" | print_calls | cut -f3- |
+			sed -E "s/$tab(RESTIC_REPOSITORY|BORG_REPO)=[^$tab]*//; s/$tab(RESTIC_|BORG_)?/ /g" | tr '\n' ';'
+	)" "$3"
 }
 
-calls '0 3 * * * root restic -r /a -p /pw backup /etc
-0 4 * * * root /usr/bin/restic --repo=/b backup /etc' '/a /pw;/b -;'
-calls 'RESTIC_REPOSITORY=/a restic backup /etc && cp -r /var/backups /mnt' '/a -;'
-calls 'restic backup /etc -r /a>/dev/null 2>&1' '/a -;'
-calls '(restic -r /a backup /etc)' '/a -;'
-calls 'R=/git; R=/a; cd / # R=/old
-restic -r "$R" backup; restic version' '/a -;'
-calls 'export B=/srv PW="$HOME/pw"; out=$(restic -r "${B}/$(hostname -s)" backup)' '/srv/nas /root/pw;'
-calls 'ExecStart=/bin/sh -c "restic backup --tag $(date +%F) -p ~/pw"
-Environment="RESTIC_REPOSITORY=/srv/%H"' '/srv/nas.lan /root/pw;'
-calls 'restic -r $(cat /etc/repo) backup' '$? -;'
-calls 'restic backup' '- -;'
-calls 'echo restic -r /a; ls /srv/restic # restic -r /b' ''
+calls restic 'restic -r /a -p /pw backup /etc
+/usr/bin/restic --repo=/b backup /etc' '/a PASSWORD_FILE=/pw;/b;'
+calls restic 'RESTIC_REPOSITORY=/a restic backup /etc && cp -r /var/backups /mnt' '/a;'
+calls restic 'restic backup /etc -r /a>/dev/null 2>&1' '/a;'
+calls restic '(restic -r /a backup /etc)' '/a;'
+calls restic 'R=/git; R=/a; cd / # R=/old
+restic -r "$R" backup; restic version' '/a;'
+calls restic 'export B=/srv RESTIC_PASSWORD_FILE="$HOME/pw"; out=$(restic -r "${B}/$(hostname -s)" backup)' '/srv/nas PASSWORD_FILE=/root/pw;'
+calls restic 'ExecStart=/bin/sh -c "restic backup --tag $(date +%F) -p ~/pw"
+Environment="RESTIC_REPOSITORY=/srv/%H"' '/srv/nas.lan PASSWORD_FILE=/root/pw;' fill_unit
+calls restic 'R=${1:-/a}; restic -r "${S:-$R}" backup' '/a;'
+calls restic 'restic -r $(cat /etc/repo) backup' '-;'
+calls restic 'restic backup' '-;'
+calls restic 'echo restic -r /a; ls /srv/restic # restic -r /b' ''
+
+# Passwords
+calls restic "RESTIC_PASSWORD='a\$HOME; b' restic -r /a backup" '/a PASSWORD=a$HOME; b;'
+calls restic 'RESTIC_PASSWORD="a\$HOME\"" restic -r /a backup' '/a PASSWORD=a$HOME";'
+calls restic 'RESTIC_PASSWORD=a&b (c) $HOME
+restic -r /a backup' '/a PASSWORD=a&b (c) $HOME;' quote_values
+calls restic 'RESTIC_PASSWORD=one restic -r /a backup; restic -r /b --password-command "pass b" backup' \
+	'/a PASSWORD=one;/b PASSWORD_COMMAND=pass b;'
+calls borg 'F=/pw; P="$(cat "$F")"; export BORG_PASSPHRASE=$P; borg create -p /a::x /etc' '/a PASSCOMMAND=cat "/pw";'
+calls borg 'BORG_PASSPHRASE=$(< ~/pw) borg create /a::x /etc' '/a PASSCOMMAND=cat  /root/pw;'
+calls borg 'BORG_PASSPHRASE=$(cat /pw | head -n 1) borg create /a::x /etc' '/a;'
+calls borg 'save() { borg create ::x /etc; }
+export BORG_REPO=/a BORG_PASSCOMMAND="cat /pw"' '/a PASSCOMMAND=cat /pw;'
+
+# Only settings that it takes to open a repository are passed on, and a name has no secret.
+calls restic 'LD_PRELOAD=/x AWS_SECRET_ACCESS_KEY=k restic -r s3:https://s3.example/b backup' 's3:https://s3.example/b AWS_SECRET_ACCESS_KEY=k;'
+calls borg 'BORG_CACHE_DIR=/c borg create --rsh "ssh -i /k" ssh://u@box:23/~/b::x /etc' 'ssh://u@box:23/_/b RSH=ssh -i /k;'
+calls restic 'restic -r rest:https://me:se/cr@et@box/b backup' 'rest:https://box/b;'
+
+calls borg 'location:
+    repositories:
+        - /a # local
+        - path: "ssh://box/./{hostname}"
+          label: box
+    source_directories:
+        - /etc
+storage:
+    # encryption_passphrase: old
+    encryption_passphrase: a $b' '/a PASSPHRASE=a $b;ssh://box/./nas PASSPHRASE=a $b;' 'awk "$from_borgmatic"'
+
+step='who can change a job'
+for case in 0:root 1000:-; do
+	is "$(printf '\004%s\nrestic -r /a backup\n' "${case%:*}" |
+		sh -c ". '$src/src/estate/runner/opsdeck-backup.sh'; program=restic account=root uid=0; print_calls" | cut -f1)" "${case#*:}"
+done
+
+step='words that are joined'
+is "$(sh -c ". '$src/src/estate/runner/opsdeck-backup.sh'; opsdeck_backup /a root - restic '--no-lock snapshots'" 2>&1 | cut -d: -f1)" usage

@@ -1,7 +1,7 @@
 about: neither was written for days, and the check restic says so of the first
 origin: written
 now: "2026-11-22T01:00:00Z"
-params: {backup_repos: [/srv/restic, /srv/borg], restic_repo: /srv/restic}
+params: {backup_repos: [/srv/restic, /srv/borg], restic_repos: [/srv/restic]}
 samples:
   listed:
     each:

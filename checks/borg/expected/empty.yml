@@ -1,5 +1,6 @@
 state: crit
-summary: the repository has no archives
+summary: "/srv/borg: the repository has no archives"
+host_columns:
+  backup: never
 metrics:
   archives: 0.0
-host_columns: {backup: never}

@@ -7,4 +7,3 @@ items:
 metrics:
   archives: 1.0
   age: 358.0
-  size: 804.0

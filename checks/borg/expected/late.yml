@@ -10,4 +10,3 @@ items:
 metrics:
   archives: 3.0
   age: 176379.0
-  size: 1779.0

@@ -1,2 +1,2 @@
 state: unknown
-summary: "borg has no valid passphrase: check borg_passcommand"
+summary: "/srv/borg: no valid passphrase: its job has changed, or it needs a password_file in borg_repos"

@@ -1,2 +1,2 @@
 state: crit
-summary: "the repository is missing or cannot be opened: /srv/mnt is not a valid repository. Check repo config."
+summary: "/srv/mnt: the repository is missing or cannot be opened: /srv/mnt is not a valid repository. Check repo config."

@@ -1,5 +1,5 @@
 state: crit
-summary: no archive of db1
+summary: "db1: no archive"
 items:
   - name: nas
     state: ok
@@ -10,11 +10,19 @@ items:
   - name: db1
     state: crit
     text: no archive
+columns:
+  nas:
+    by: borg
+    last: 1795327521
+    days: "1795327520 1795327521"
+  web01:
+    by: borg
+    last: 1795327521
+    days: "1795327521"
+  db1:
+    by: borg
+    last: never
+host_columns:
+  backup: never
 metrics:
   archives: 3.0
-  size: 1779.0
-columns:
-  nas: {by: borg, last: 1795327521, days: "1795327520 1795327521"}
-  web01: {by: borg, last: 1795327521, days: "1795327521"}
-  db1: {by: borg, last: never}
-host_columns: {backup: never}

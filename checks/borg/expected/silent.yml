@@ -1,2 +1,2 @@
 state: unknown
-summary: borg printed no list of archives
+summary: "/srv/borg: borg printed no list of archives"

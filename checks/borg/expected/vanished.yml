@@ -1,2 +1,2 @@
 state: crit
-summary: "the repository is missing or cannot be opened: Repository /srv/borg does not exist."
+summary: "/srv/borg: the repository is missing or cannot be opened: Repository /srv/borg does not exist."

@@ -2,13 +2,11 @@ about: 'borg 1.2.4: borg_passcommand is not set'
 origin: made
 now: '2026-12-25T10:11:22Z'
 params:
-  borg_repo: /srv/borg
+  borg_repos: [/srv/borg]
 samples:
   list:
-    exit: 2
-    stderr: |
-      passcommand supplied in BORG_PASSCOMMAND failed: Command '['/bin/false']' returned non-zero exit status 1.
-  info:
-    exit: 2
-    stderr: |
-      passcommand supplied in BORG_PASSCOMMAND failed: Command '['/bin/false']' returned non-zero exit status 1.
+    each:
+    - name: /srv/borg
+      exit: 2
+      stderr: |
+        passcommand supplied in BORG_PASSCOMMAND failed: Command '['/bin/false']' returned non-zero exit status 1.

@@ -2,9 +2,9 @@ about: borg prints nothing
 origin: written
 now: '2026-11-22T07:05:00Z'
 params:
-  borg_repo: /srv/borg
+  borg_repos: [/srv/borg]
 samples:
   list:
-    exit: 0
-  info:
-    exit: 0
+    each:
+    - name: /srv/borg
+      exit: 0

@@ -1,2 +1,2 @@
 state: unknown
-summary: "restic check did not finish: Resolving password failed: Fatal: /etc/none does not exist"
+summary: "/srv/restic: restic check did not finish: Resolving password failed: Fatal: /etc/none does not exist"

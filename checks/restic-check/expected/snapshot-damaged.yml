@@ -1,5 +1,5 @@
 state: crit
-summary: the repository is damaged. Write nothing to it
+summary: "/srv/restic: the repository is damaged. Write nothing to it"
 metrics:
   snapshots: 2.0
   damaged_packs: 0.0

@@ -1,2 +1,2 @@
 state: unknown
-summary: "restic check did not finish: Fatal: wrong password or no key found"
+summary: "/srv/r: restic check did not finish: Fatal: wrong password or no key found"

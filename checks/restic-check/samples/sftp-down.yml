@@ -2,13 +2,14 @@ about: 'restic 0.18.1: the SFTP server is down'
 origin: made
 now: '2026-12-25T10:11:14Z'
 params:
-  restic_repo: sftp:127.0.0.1:/restic
-  restic_password_file: /srv/password
+  restic_repos: [sftp:127.0.0.1:/restic]
 samples:
   check:
-    exit: 1
-    stdout: |
-      using temporary cache in /tmp/restic-check-cache-1331270878
-    stderr: |
-      subprocess ssh: ssh: connect to host 127.0.0.1 port 22: Connection refused
-      Fatal: unable to open repository at sftp:127.0.0.1:/restic: unable to start the sftp session, error: error receiving version packet from server: server unexpectedly closed connection: unexpected EOF
+    each:
+    - name: sftp:127.0.0.1:/restic
+      exit: 1
+      stdout: |
+        using temporary cache in /tmp/restic-check-cache-1331270878
+      stderr: |
+        subprocess ssh: ssh: connect to host 127.0.0.1 port 22: Connection refused
+        Fatal: unable to open repository at sftp:127.0.0.1:/restic: unable to start the sftp session, error: error receiving version packet from server: server unexpectedly closed connection: unexpected EOF

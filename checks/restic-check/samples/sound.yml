@@ -2,17 +2,18 @@ about: restic 0.14, no errors
 origin: made
 now: '2026-11-22T07:05:00Z'
 params:
-  restic_repo: /srv/restic
-  restic_password_file: /etc/restic/password
+  restic_repos: [/srv/restic]
 samples:
   check:
-    exit: 0
-    stdout: |
-      using temporary cache in /tmp/restic-check-cache-3280921142
-      load indexes
-      check all packs
-      check snapshots, trees and blobs
-      [0:00] 100.00%  2 / 2 snapshots
+    each:
+    - name: /srv/restic
+      exit: 0
+      stdout: |
+        using temporary cache in /tmp/restic-check-cache-3280921142
+        load indexes
+        check all packs
+        check snapshots, trees and blobs
+        [0:00] 100.00%  2 / 2 snapshots
 
-      no errors were found
-    stderr: ''
+        no errors were found
+      stderr: ''

@@ -1,2 +1,2 @@
 state: unknown
-summary: "restic could not read the repository: Fatal: wrong password or no key found"
+summary: "/srv/restic: no valid password: its job has changed, or it needs a password_file in restic_repos (Fatal: wrong password or no key found)"

@@ -1,6 +1,9 @@
 state: crit
-summary: "1 snapshot cannot be read: run restic check"
+summary: "/srv/restic: 1 snapshot cannot be read: run restic check"
 items:
+  - name: /srv/restic
+    state: crit
+    text: "1 snapshot cannot be read: run restic check"
   - name: "nas:/srv/src"
     state: ok
     text: "newest is from 2026-11-22T12:38:50Z"

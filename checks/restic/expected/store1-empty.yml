@@ -1,5 +1,6 @@
 state: crit
-summary: the repository has no snapshots
+summary: "/tmp/empty: the repository has no snapshots"
+host_columns:
+  backup: never
 metrics:
   snapshots: 0.0
-host_columns: {backup: never}

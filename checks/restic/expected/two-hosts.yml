@@ -1,5 +1,5 @@
 state: crit
-summary: no snapshot of db1
+summary: "db1: no snapshot"
 items:
   - name: "nas:/srv/data"
     state: ok
@@ -10,10 +10,19 @@ items:
   - name: db1
     state: crit
     text: no snapshot
+columns:
+  "nas:/srv/data":
+    by: restic
+    last: 1795327515
+    days: "1795327515"
+  "web01:/srv/data":
+    by: restic
+    last: 1795327516
+    days: "1795327516"
+  db1:
+    by: restic
+    last: never
+host_columns:
+  backup: never
 metrics:
   snapshots: 2.0
-columns:
-  "nas:/srv/data": {by: restic, last: 1795327515, days: "1795327515"}
-  "web01:/srv/data": {by: restic, last: 1795327516, days: "1795327516"}
-  db1: {by: restic, last: never}
-host_columns: {backup: never}

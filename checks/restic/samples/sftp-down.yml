@@ -2,11 +2,12 @@ about: 'restic 0.18.1: the SFTP server is down'
 origin: made
 now: '2026-12-25T10:11:14Z'
 params:
-  restic_repo: sftp:127.0.0.1:/restic
-  restic_password_file: /srv/password
+  restic_repos: [sftp:127.0.0.1:/restic]
 samples:
   snapshots:
-    exit: 1
-    stderr: |
-      subprocess ssh: ssh: connect to host 127.0.0.1 port 22: Connection refused
-      {"message_type":"exit_error","code":1,"message":"Fatal: unable to open repository at sftp:127.0.0.1:/restic: unable to start the sftp session, error: error receiving version packet from server: server unexpectedly closed connection: unexpected EOF"}
+    each:
+    - name: sftp:127.0.0.1:/restic
+      exit: 1
+      stderr: |
+        subprocess ssh: ssh: connect to host 127.0.0.1 port 22: Connection refused
+        {"message_type":"exit_error","code":1,"message":"Fatal: unable to open repository at sftp:127.0.0.1:/restic: unable to start the sftp session, error: error receiving version packet from server: server unexpectedly closed connection: unexpected EOF"}

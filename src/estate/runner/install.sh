@@ -8,24 +8,25 @@ runner_fails() {
 	printf 'opsdeck: cannot install the runner: %s\n' "$1" >&2
 	exit 1
 }
-# Whoever could replace the runner would be root.
-runner_folders() {
+# Whoever could replace what is in the folder would be root.
+runner_folder() {
 	[ "$(id -u)" = 0 ] || runner_fails 'run this as root'
+	umask 022
+	mkdir -p "$1" && path=$(readlink -f "$1") || exit 1
+	while [ -n "$path" ]; do
+		case $(stat -c '%u %A' "$path") in
+		'0 d'????-??-?) ;;
+		*) runner_fails "others may write in $path: run chown root $path; chmod go-w $path" ;;
+		esac
+		path=${path%/*}
+	done
+}
+runner_folders() {
 	for tool in $tools; do
 		command -v "$tool" >/dev/null || runner_fails "this host lacks $tool"
 	done
-	umask 022
-	mkdir -p "$lib/steps" "$var" || exit 1
-	for path in "$lib/steps" "$var"; do
-		path=$(readlink -f "$path")
-		while [ -n "$path" ]; do
-			case $(stat -c '%u %A' "$path") in
-			'0 d'????-??-?) ;;
-			*) runner_fails "others may write in $path: run chown root $path; chmod go-w $path" ;;
-			esac
-			path=${path%/*}
-		done
-	done
+	runner_folder "$lib/steps"
+	runner_folder "$var"
 	chmod 700 "$var" && mkdir -p "$var/copies" "$var/jobs" "$var/new" "$var/permits" "$var/sealed" "$var/waiting" || exit 1
 	[ -s "$var/key" ] || head -c 32 /dev/urandom | sha256sum >"$var/key" || exit 1
 	rm -f "$lib"/steps/*.new

@@ -16,6 +16,10 @@ static const char runner[] = "#!/bin/sh\n"
 #include "estate/runner/opsdeck-host.sh.inc"
 	;
 
+static const char backup_opener[] = "#!/bin/sh\n"
+#include "estate/runner/opsdeck-backup.sh.inc"
+				    "\nopsdeck_backup \"$@\"\n";
+
 static const char watch_functions[] =
 #include "estate/runner/watch.sh.inc"
 	;
@@ -97,7 +101,15 @@ void runner_installer_define(struct buf *out, const struct catalogue *c)
 	buf_adds(out, "runner_only");
 	for (size_t i = 0; i < c->kind_count; i++)
 		buf_addf(out, " %s", c->kinds[i].name);
+	buf_addf(out, "\n}\nput_opener() {\nrunner_folder \"$lib\"\nrunner_file 755 %s ",
+		path_base(BACKUP_OPENER));
+	shell_quote(out, backup_opener);
 	buf_adds(out, "\n}\n");
+}
+
+void runner_installer_call_opener(struct buf *out)
+{
+	buf_adds(out, "put_opener\n");
 }
 
 void runner_installer_call(struct buf *out, const struct host *h)

@@ -65,11 +65,31 @@ static bool gets_runner(const struct host *h)
 	return host_has_runner(h) && !host_is_own_account(h);
 }
 
+static bool gets_opener(const struct catalogue *c, const struct host *h)
+{
+	for (size_t i = 0; i < c->check_count; i++) {
+		const struct check *one = &c->checks[i];
+
+		for (size_t k = 0; k < one->command_count; k++)
+			if (strs_has(&one->commands[k].argv, BACKUP_OPENER) &&
+				check_applies(one, h))
+				return true;
+	}
+	return false;
+}
+
+bool sudoers_installs(const struct catalogue *c, const struct host *h)
+{
+	return host_uses_sudo(h) || gets_runner(h) || gets_opener(c, h);
+}
+
 /* The runner comes first: no sudoers line may name a file that is missing. */
 static int call_all(struct buf *out, const struct catalogue *c, const struct host *h, struct err *e)
 {
 	if (gets_runner(h))
 		runner_installer_call(out, h);
+	if (gets_opener(c, h))
+		runner_installer_call_opener(out);
 	return host_uses_sudo(h) ? call_put(out, c, h, e) : 0;
 }
 
@@ -78,7 +98,7 @@ int sudoers_installer(
 {
 	buf_adds(out, "(\n");
 	define_put(out);
-	if (gets_runner(h))
+	if (gets_runner(h) || gets_opener(c, h))
 		runner_installer_define(out, c);
 	if (call_all(out, c, h, e))
 		return -1;
@@ -102,7 +122,7 @@ int sudoers_installer_all(
 	for (size_t i = 0; i < f->host_count; i++) {
 		const struct host *h = &f->hosts[i];
 
-		if (!host_uses_sudo(h) && !gets_runner(h))
+		if (!sudoers_installs(c, h))
 			continue;
 		buf_addf(&names, " %s", h->name);
 		buf_addf(out, "%s)\n\t", h->name);

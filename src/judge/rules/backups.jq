@@ -6,3 +6,6 @@ def backup_age($newest; $limit; $now):
   else ok("newest is from \($newest | todate)") + {last: $newest} end;
 # Shorten a list of epoch seconds for a column of days. The first and last of each day in UTC show the days of any zone.
 def backup_days: map(numbers) | sort | group_by(. / 86400 | floor) | .[-16:] | map(first, last) | unique;
+# The items of one of the repositories $all, {name, problem}: its problem, if any, and those of its series.
+def backup_items($all; series): .name as $repository
+  | ({name} + (.problem | values)), (series | if ($all | length) > 1 then .name += " in \($repository)" else . end);

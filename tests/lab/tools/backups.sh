@@ -4,11 +4,9 @@
 tool_packages='restic borgbackup'
 tool_fleet='tags: [restic, restic-check, borg, restore-drill, backup-presence]
 params:
-  restic_repo: /srv/restic
-  restic_password_file: /etc/restic/password
+  restic_repos: [{name: /srv/restic, password_file: /etc/restic/password}]
   backup_hosts: [nas]
-  borg_repo: /srv/borg
-  borg_passcommand: /etc/borg/passphrase
+  borg_repos: [/srv/borg, {name: /home/luna/borg, user: luna}]
   borg_series: [nas]
   backup_repos: [/srv/restic, /srv/copy]'
 
@@ -16,10 +14,7 @@ tool_setup() # ROOT HOST
 {
 	mkdir -p "$1/etc/restic" "$1/etc/borg" "$1/srv/data" "$1/var/lib/opsdeck"
 	write "$1/etc/restic/password" 0600 <<<lab-only
-	write "$1/etc/borg/passphrase" 0700 <<-'END'
-		#!/bin/sh
-		echo lab-only
-	END
+	write "$1/etc/borg/passphrase" 0600 <<<lab-only
 	echo "$(date +%F) ok nas: one file, read" >"$1/var/lib/opsdeck/restore-drill"
 }
 
@@ -32,35 +27,48 @@ tool_ready()
 	vault create "$(archive nas)" /srv/data
 	cp -a /srv/restic /root/restic
 	vault init -e repokey /srv/copy
+	runuser -u luna -- sh -ec 'export BORG_PASSPHRASE=hers; cd; borg init -e keyfile borg; borg create borg::luna /srv/data'
 	write_jobs
 }
 
-# Root's unit is the job. The log that it writes, and the table of luna, name what root must never run or prefer.
+# Root's unit and luna's table are the jobs. A log, and a script of luna that root runs, name what root must never run.
 write_jobs()
 {
-	printf '%s\n' BORG_REPO=/srv/borg BORG_PASSCOMMAND=/etc/borg/passphrase >/etc/borg/env
+	printf '%s\n' BORG_REPO=/srv/borg 'BORG_PASSCOMMAND=cat /etc/borg/passphrase' >/etc/borg/env
 	printf '%s\n' [Service] 'ExecStart=/usr/bin/borg create ::{now} /srv/data' EnvironmentFile=-/etc/borg/%i \
 		>/etc/systemd/system/vault@.service
 	install -D /dev/null /etc/systemd/system/timers.target.wants/vault@env.timer
 	printf '#!/bin/sh\ntouch /run/forged\n' | install /dev/stdin /usr/local/bin/forged
 	echo 'BORG_PASSCOMMAND=/usr/local/bin/forged borg list /srv/copy::x' >/root/job.log
-	echo '0 0 1 1 * root tar -cf /dev/null /home 2>&1 | tee /root/job.log' >/etc/cron.d/tar
-	echo "0 0 1 1 * $(cat /root/job.log)" | install -D -o luna /dev/stdin /var/spool/cron/crontabs/luna
+	install -o luna /root/job.log /usr/local/bin/hers
+	printf '0 0 1 1 * root %s\n' 'tar -cf /dev/null /home 2>&1 | tee /root/job.log' /usr/local/bin/hers >/etc/cron.d/tar
+	printf '0 0 1 1 * %s\n' 'BORG_PASSPHRASE=hers borg create ~/borg::luna /srv/data' \
+		'BORG_PASSCOMMAND=/usr/local/bin/forged borg list /srv/borg::x' | install -D -o luna /dev/stdin /var/spool/cron/crontabs/luna
 }
 
 tool_judge()
 {
 	local said
 	# shellcheck disable=SC2154
-	said=$(in_host backups sh -c "$(cat "$tree/src/enrol/survey.sh" "$tree/checks/borg/detect.sh"); ls /run/forged 2>/dev/null")
-	[ "$said" = 'opsdeck:param borg_repo /srv/borg
-opsdeck:param borg_passcommand /etc/borg/passphrase
-opsdeck:note /srv/copy: only its last write is watched, since others than root can change its job' ] ||
-		{ echo "the enrolment would find: $said" && false; }
+	said=$(in_host backups sh -c "$(cat "$tree"/src/{estate/runner/opsdeck-backup.sh,enrol/survey.sh} "$tree/checks/borg/detect.sh")
+		ls /run/forged /tmp/tmp.* 2>/dev/null")
+	[ "$said" = 'opsdeck:note /srv/copy: only its last write is watched, since another account can change its job, /etc/cron.d/tar
+opsdeck:item borg_repos /home/luna/borg user=luna
+opsdeck:item borg_repos /srv/borg' ] || { echo "the enrolment would find: $said" && return 1; }
+	run_on backups list_during_backup || { echo "borg cannot be asked during a backup" && false; }
+}
+
+# The backup holds the locks of the repository and of root's cache until its input ends.
+list_during_backup()
+{
+	{
+		until_true 20 sh -c 'ls /root/.cache/borg/*/lock.exclusive'
+		/usr/local/lib/opsdeck/opsdeck-backup /srv/borg root - borg --bypass-lock list
+	} | vault create /srv/borg::busy - && vault delete /srv/borg::busy
 }
 
 repo() { restic -q -r /srv/restic -p /etc/restic/password "$@"; }
-vault() { BORG_PASSCOMMAND=/etc/borg/passphrase BORG_RELOCATED_REPO_ACCESS_IS_OK=yes borg "$@"; }
+vault() { BORG_PASSCOMMAND='cat /etc/borg/passphrase' BORG_RELOCATED_REPO_ACCESS_IS_OK=yes borg "$@"; }
 put_back() { rm -rf "/srv/$1" && cp -a "/root/$1" "/srv/$1"; }
 archive() { echo "/srv/borg::$1-$(date -d "${2:-today}" +%F)"; }
 
@@ -88,16 +96,16 @@ vault_old()
 turns restic repo_old 'put_back restic' crit 'newest is from .* more than 26 h ago'
 turns restic 'repo backup --host web1 /srv/data; repo forget --host nas --keep-last 1 --keep-tag none
 	repo forget "$(repo snapshots --host nas --json | python3 -c "import json, sys; print(json.load(sys.stdin)[0][\"short_id\"])")"' \
-	'put_back restic' crit 'no snapshot of nas'
+	'put_back restic' crit 'nas: no snapshot'
 turns restic 'mv /srv/restic /srv/away' 'mv /srv/away /srv/restic' crit 'the repository is missing'
 turns restic 'rm -r /srv/restic/data' 'put_back restic' crit 'nothing can be restored'
 turns restic 'echo wrong >/etc/restic/password' 'echo lab-only >/etc/restic/password' unknown 'wrong password'
 turns restic-check damage 'put_back restic' crit 'the repository is damaged'
-turns borg vault_old 'vault create "$(archive nas)" /srv/data' crit 'nas: newest is from .* more than 26 h ago'
+turns borg vault_old 'vault create "$(archive nas)" /srv/data' crit 'nas in /srv/borg: newest is from .* more than 26 h ago'
 turns borg 'vault create "$(archive web1)" /srv/data; vault delete -a "nas-*" /srv/borg' \
-	'vault create "$(archive nas)" /srv/data' crit 'no archive of nas'
-turns borg 'printf "#!/bin/sh\necho wrong\n" >/etc/borg/passphrase' \
-	'printf "#!/bin/sh\necho lab-only\n" >/etc/borg/passphrase' unknown 'no valid passphrase'
+	'vault create "$(archive nas)" /srv/data' crit 'nas: no archive'
+turns borg 'echo wrong >/etc/borg/passphrase' 'echo lab-only >/etc/borg/passphrase' unknown '/srv/borg: no valid passphrase'
+turns borg 'mv /home/luna/borg /home/luna/away' 'mv /home/luna/away /home/luna/borg' crit '/home/luna/borg: the repository is missing'
 turns borg 'mv /srv/borg /srv/away' 'mv /srv/away /srv/borg' crit 'the repository is missing'
 turns backup-presence 'mv /srv/restic /srv/away' 'mv /srv/away /srv/restic' crit '/srv/restic: is gone'
 turns backup-presence 'touch -d "3 days ago" /srv/copy/index.*' 'vault create /srv/copy::new /srv/data' crit '/srv/copy: was last written'

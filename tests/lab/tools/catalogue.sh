@@ -13,19 +13,18 @@ without: [backup-presence, btrfs, dns-resolvers, dns-zones, git-behind, http, mc
   s3, smart, tls-endpoints, tls-files, ups]
 params:
   $(tr -s ', ' '\n' <<<"$quiet" | paste -sd' \n' | sed '2,$s/^/  /')
-  borg_repo: /srv/none
+  borg_repos: [/srv/none]
   harbor_url: http://127.0.0.1:9
   pbs_password_file: /etc/none
   pbs_repository: none
   prtg_url: http://127.0.0.1:9
   registry_debug_url: http://127.0.0.1:9
-  restic_password_file: /etc/none
-  restic_repo: /srv/none
+  restic_repos: [/srv/none]
   unifi_url: http://127.0.0.1:9"
 tool_fleet_plain="tags: [linux]
 params: {$quiet}"
 tool_fleet_store="tags: [linux, containers, restic]
-params: {$quiet, containers: [web, queue], restic_repo: /srv/restic, restic_password_file: /etc/restic/password}"
+params: {$quiet, containers: [web, queue], restic_repos: [{name: /srv/restic, password_file: /etc/restic/password}]}"
 
 tool_setup() # ROOT HOST
 {

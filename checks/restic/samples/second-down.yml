@@ -1,0 +1,17 @@
+about: of two repositories, the remote one does not answer
+origin: written
+now: '2026-11-22T02:51:34Z'
+params:
+  restic_repos: [/srv/restic, "sftp:127.0.0.1:/restic"]
+samples:
+  snapshots:
+    each:
+    - name: /srv/restic
+      exit: 0
+      stdout: |
+        [{"time":"2026-11-19T02:46:45Z","tree":"7cf56a85bfe9bd1603b525c41c4bf04dadb1187b479c5d01668b23cd421d1b2e","paths":["/srv/data"],"hostname":"store1","username":"root","id":"9d70e180cbd5598d4a3d23d38b6310cf2bf4a8998959cd3e07ad3e0a8e633394","short_id":"9d70e180"},{"time":"2026-11-22T02:51:33.410397111Z","parent":"9d70e180cbd5598d4a3d23d38b6310cf2bf4a8998959cd3e07ad3e0a8e633394","tree":"7cf56a85bfe9bd1603b525c41c4bf04dadb1187b479c5d01668b23cd421d1b2e","paths":["/srv/data"],"hostname":"store1","username":"root","tags":["today"],"id":"ae06bd02722af78243d26810edef6c3d5bfc4e6ed075f4bb6c4ee72033f7b1a0","short_id":"ae06bd02"}]
+    - name: sftp:127.0.0.1:/restic
+      exit: 1
+      stderr: |
+        subprocess ssh: ssh: connect to host 127.0.0.1 port 22: Connection refused
+        {"message_type":"exit_error","code":1,"message":"Fatal: unable to open repository at sftp:127.0.0.1:/restic: unable to start the sftp session, error: error receiving version packet from server: server unexpectedly closed connection: unexpected EOF"}
