@@ -8,6 +8,7 @@
 #include "base/mem.h"
 #include "clone/clone.h"
 #include "codec/load.h"
+#include "codec/yaml.h"
 #include "estate/estate.h"
 #include "estate/fleet/edit.h"
 #include "estate/runner/boundary.h"
@@ -137,6 +138,9 @@ int clone_plan_rename(struct clone_commit *out, const struct clone *c, const cha
 		return -1;
 	if (!name_is_valid(to))
 		return err_set(e, ERR_INPUT, "\"%.64s\" is not " NAME_WANT, to);
+	if (yaml_plain_kind(to, strlen(to)) != DOC_STRING)
+		return err_set(
+			e, ERR_INPUT, "YAML does not read %s as a name: choose another one", to);
 	if (fleet_host(c->accepted->fleet, to) || fleet_has_group(c->accepted->fleet, to))
 		return err_set(
 			e, ERR_INPUT, "%s is a host or a group already: choose another name", to);
