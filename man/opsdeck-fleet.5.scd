@@ -97,7 +97,8 @@ hosts:
 
 *usually_off*
 	If true, it is no problem that the host does not answer: it then counts as waived.
-	While it is on, it is checked like any other, and a refused login is a problem.
+	While it is on, it is checked like any other, and a refused login is a problem. The
+	hosts behind it need this setting too.
 
 *enrolled*
 	false for a host that *opsdeck init* has imported. The server leaves it alone, and the
