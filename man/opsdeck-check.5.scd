@@ -236,8 +236,8 @@ watch PATH
 note TEXT
 	Say why something cannot be watched.
 
-is_roots FILE
-	True if only root can change the file.
+is_trusted FILE
+	True if only root can change the file, or the way to it.
 
 # COMMANDS
 

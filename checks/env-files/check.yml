@@ -8,13 +8,13 @@ about: >
 applies: {tags: [compose, env-files]}
 every: 6h
 params:
-  env_dir: {type: text, default: /srv, help: the folder to search}
+  env_dir: {type: text, default: /srv, help: "the folder to search, without what is mounted below it"}
   env_depth: {type: integer, default: 4, help: how many levels deep to search}
   env_groups: {type: list, help: groups that may read the files}
   env_ignore: {type: list, help: paths to skip}
 commands:
   files:
-    argv: [/usr/bin/find, "{env_dir}", -xdev, -maxdepth, "{env_depth}", -type, f, -regex, .+/.+env, -ls,
+    argv: [/usr/bin/find, -H, "{env_dir}", -xdev, -maxdepth, "{env_depth}", -type, f, -regex, .+/.+env, -ls,
       -o, -type, f, -regex, .+/.env..+, -ls]
     sudo: true
     exits: [0, 1]

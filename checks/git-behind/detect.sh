@@ -12,7 +12,7 @@ for repo in /opt/* /opt/*/* /srv/* /srv/*/* /var/www/* /usr/local/src/* /etc /et
 	owner=$(stat -c %U "$repo/.git")
 	home=$(getent passwd "$owner" | cut -d: -f6) && group=$(id -gn "$owner") || continue
 	# git runs programs that its configuration names.
-	[ "$owner" != root ] || is_roots "$repo/.git/config" || continue
+	[ "$owner" != root ] || is_trusted "$repo/.git/config" || continue
 	upstream=$(as_owner git -C "$repo" rev-parse --abbrev-ref '@{upstream}') || continue
 	remote=${upstream%%/*} branch=${upstream#*/}
 	[ "$branch" = "$(as_owner git -C "$repo" branch --show-current)" ] || continue

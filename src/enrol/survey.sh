@@ -22,7 +22,7 @@ shown() { case $1 in /*) printf %s "$1" ;; *) printf '%s...' "${1%%[!A-Za-z0-9.-
 
 # find_repositories PROGRAM ARGUMENT...: add each repository to PROGRAM_repos that this command can open as its job would.
 find_repositories() {
-	command -v "$1" >/dev/null || return 0
+	[ "$(id -u)" = 0 ] && command -v "$1" >/dev/null || return 0
 	backup_jobs "$1" | head -n 16 | {
 		any=''
 		while IFS=$tab read -r user job repo settings; do
@@ -31,15 +31,15 @@ find_repositories() {
 			if [ "$repo" = - ]; then
 				note "$job runs it, but opsdeck cannot tell with which repository"
 			elif [ "$user" = - ]; then
-				note "$repo: $less, since another account can change its job, $job"
-			elif (run_job "$user" "$settings" timeout -k 1 12 "$@") >/dev/null 2>&1; then
+				note "$repo: $less, since several accounts can change its job, $job"
+			elif (run_job "$user" "$settings" 12 "$@") >/dev/null 2>&1; then
 				if [ "$user" = root ]; then item "$1_repos" "$repo"; else item "$1_repos" "$repo" "user=$user"; fi
 			elif [ "${repo#/}" != "$repo" ] && [ ! -f "$repo/config" ]; then
 				note "$repo, the repository of $job, does not exist"
 			else
-				note "$repo: $less, since it does not open with the settings of $job"
+				note "$repo: $less, since $user cannot open it with the settings of $job"
 			fi
 		done
-		[ "$any" ] || note 'it is installed, but no cron job or unit runs it'
+		[ "$any" ] || note 'it is installed, but no cron job or unit was found that runs it'
 	}
 }

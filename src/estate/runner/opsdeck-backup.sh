@@ -1,5 +1,5 @@
 #!/bin/sh
-# shellcheck disable=SC2016
+# shellcheck disable=SC2016,SC2030,SC2031
 # embed: verbatim
 # opsdeck-backup: opens a restic or borg repository the way its backup job does, so that no password
 # is copied and none leaves the host. `opsdeck host enrol` installs it, and uses the same functions
@@ -10,84 +10,155 @@
 # It reads the cron tables and units that run as ACCOUNT, and their scripts, without running them.
 # Then it runs PROGRAM as ACCOUNT, with the variables that the job sets for it. PASSWORD-FILE is "-"
 # unless it shall replace the job's password.
+#
+# Reading a script is guesswork, so safety must not depend on it. A job consists only of text that
+# nobody but root and its account can change. Any other file that it names is a job of its owner.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/bin LC_ALL=C
 export PATH LC_ALL
 cd / || exit
 tab=$(printf '\t')
-# No file can forge these marks, because read_text removes them.
-script_mark=$(printf '\001') settings_mark=$(printf '\002') path_mark=$(printf '\003')
 
 # ---- reading a job
 
-# is_roots FILE: only root can change it, or the way to it.
-is_roots() {
-	real=$(readlink -f -- "$1") || return
-	given=$1
-	set --
-	for at in "$given" "$real"; do
-		case $at in /*) ;; *) return 1 ;; esac
-		while [ "$at" ]; do
-			set -- "$@" "$at"
-			at=${at%/*}
-		done
+# is_trusted FILE [UID GID]: only root and this account can change the file, or the way to it.
+is_trusted() (
+	case $1 in /*) ;; *) exit 1 ;; esac
+	rest=$1/ at='' links='' owner=${2:-0} group=${3:-0}
+	set -- /
+	while [ "$rest" ]; do
+		name=${rest%%/*} rest=${rest#*/}
+		case $name in '' | .) continue ;; ..) at=${at%/*} && continue ;; esac
+		set -- "$@" "$at/$name"
+		[ -h "$at/$name" ] || { at=$at/$name && continue; }
+		links=x$links && [ ${#links} -lt 16 ] && target=$(readlink "$at/$name") || exit
+		case $target in /*) at='' ;; esac
+		rest=$target/$rest
 	done
 	# cron's own folder is writable for its group, but sticky.
-	open=$(find "$@" -maxdepth 0 ! \( -user root \( -type l -o ! -perm -0020 ! -perm -0002 -o \
-		-type d -perm -1000 ! -perm -0002 \) \)) && [ -z "$open" ]
-} 2>/dev/null
+	open=$(find "$@" -maxdepth 0 ! \( \( -user 0 -o -user "$owner" \) \( -type l -o ! -perm -0002 \
+		\( ! -perm -0020 -o -group "$group" -o -type d -perm -1000 \) \) \)) && [ -z "$open" ]
+) 2>/dev/null
 
-# read_text FILE: set $text to a small text file, as the user number $reader can read it. If others
-# than root can change the file, its owner becomes the reader, and a line "\004NUMBER" says so.
+# run_by ACCOUNT: set $account, $uid, $gid and $home. False if its jobs are not wanted; root's can lead to any.
+run_by() {
+	case $1 in '' | -* | *[!A-Za-z0-9_.-]*) return 1 ;; esac
+	IFS=: read -r account _ uid gid _ home _ <<-END
+		$(getent passwd "$1")
+	END
+	[ "$account" ] && { [ "$uid" = 0 ] || [ "$account" = "${wanted:-$account}" ]; }
+}
+
+# read_text FILE UID: print a small text file with the rights of that user. No account can use up root's time.
 read_text() {
-	[ -f "$1" ] || return
-	opener=$reader
-	if [ "$reader" = 0 ] && ! is_roots "$1"; then
-		reader=$(stat -c %u "$1")
-		[ "${reader:-0}" != 0 ] || reader=65534
-		printf '\004%s\n' "$reader"
-		# Nobody can open their own cron table, nor put a link in its place.
-		is_roots "${1%/*}" && [ ! -h "$1" ] || opener=$reader
-	fi
-	set -- timeout 2 head -c 65536 "$1"
-	[ "$opener" = 0 ] || [ "$(id -u)" != 0 ] || set -- setpriv --reuid="$opener" --regid=65534 --clear-groups "$@"
-	text=$("$@" | tr -d '\000-\007')
-	case $text in '' | ?ELF*) return 1 ;; esac
+	[ -f "$1" ] && { [ "$uid" = 0 ] || [ "$(date +%s)" -lt "$deadline" ]; } || return
+	[ "$2" = "$(id -u)" ] && drop='' || drop="setpriv --reuid=$2 --regid=$gid --clear-groups"
+	# shellcheck disable=SC2086 # words
+	timeout -s KILL 2 $drop head -c 65536 "$1" | tr -d '\000-\007' | sed -e '1{/^.ELF/{s/.*//;q;}' -e '}'
 } 2>/dev/null
 
-# Copy a job's text, and after each line the files that it names, with the mark for how it uses them.
-mark_files='{
-	print
-	if ($0 ~ /^[ \t]*#/) next
-	line = $0
-	gsub(/\$HOME|\$[{]HOME[}]|~/, home, line)
+# Copy a job's text, one command on each line. After a command come the files that it uses, as "\001PATH" for a script,
+# "\002PATH" for settings and "\003PATH" for any other. A command for another account becomes "\004ACCOUNT COMMAND". One for
+# another machine is left out.
+mark_files='
+function mark_paths(line,    name, word, n, i, mark) {
+	gsub(/[$][(]dirname "?[$](0|[{]?BASH_SOURCE[^)]*)"?[)]/, folder, line)
+	gsub(/[$]HOME|[$][{]HOME[}]|~/, home, line)
+	for (name in path) gsub("[$][{]?" name "[}]?", path[name], line)
+	if (line ~ /^[A-Za-z0-9_]+="?\/[A-Za-z0-9_.\/-]*"? *$/ && length(line) < 200 && ++paths <= 32 && split(line, word, /[ ="]+/))
+		path[word[1]] = word[2]
 	gsub(/[<>]+[ \t]*[^ \t]+/, " ", line)
-	n = split(line, word, /[^A-Za-z0-9_.\/+-]+/)
+	n = split(substr(line, 1, 4000), word, /[^A-Za-z0-9_.\/+-]+/)
 	for (i = 1; i <= n; i++) {
 		sub(/^-\//, "/", word[i])
-		mark = word[i - 1] ~ /^(\.|source|(.*\/)?(ba|da)?sh)$/ ? "\001" : word[i - 1] == "EnvironmentFile" ? "\002" : "\003"
-		if (word[i] ~ /^\// && ++files <= 60) print mark word[i]
+		mark = word[i - 1] ~ /^(\.|source|(.*\/)?(ba|da)?sh)$/ ? "\001" : line ~ /^(EnvironmentFile=|export +"?[$][(])/ ? "\002" : "\003"
+		if (word[i] ~ /^\// && !seen[mark word[i]]++ && ++files[mark] <= 60) print mark word[i]
 	}
+}
+function put_command(s,    before, rest, word) {
+	sub(/^[ \t]+/, "", s)
+	before = " " s
+	sub("[ /\"\047=]" program " .*", " ", before)
+	if (s ~ /^(export +|Environment=)?"?[A-Za-z0-9_]+=/ && s !~ /^Exec/) gsub(/=("[^"]*"|\047[^\047]*\047)/, "=", before)
+	sub(/^ Exec[A-Za-z]*=[-+]?/, " ", before)
+	if (before ~ /( |bin\/)(ssh|docker|podman|kubectl|pct|lxc|lxc-attach|incus|chroot|nsenter|setpriv|doas|chpst|gosu) /) return
+	if (!match(before, /( |bin\/)(su |runuser |sudo( +-[A-Za-z]+)* +(-[A-Za-z]*u|--user))/)) {
+		print s
+		return mark_paths(s)
+	}
+	# The account is the first word after the options.
+	match(s, /(su|runuser|sudo) /)
+	before = substr(s, 1, RSTART - 1)
+	s = substr(s, RSTART + RLENGTH)
+	rest = " " s
+	gsub(/ -[a-z]*[cs] +("[^"]*"|\047[^\047]*\047|[^ ]+)| --user=| -u| -[^ ]*/, " ", rest)
+	if (split(rest, word, " ")) print "\004" word[1] " " before " " s
+}
+length($0) < 2000 {
+	from = 1
+	quote = depth = ""
+	for (at = 1; at <= length($0); at++) {
+		c = substr($0, at, 1)
+		if (c == quote) quote = ""
+		else if (c == "\\" && quote != "\047") at++
+		else if (quote != "") continue
+		else if (c ~ /["\047`]/) quote = c
+		else if (c == "#" && substr(" " $0, at, 1) ~ /[ \t]/) break
+		else if (c == "(" && (depth || substr($0, at - 1, 1) == "$")) depth++
+		else if (depth) depth -= c == ")"
+		else if (c ~ /[;&|]/ && substr($0, at - 1, 1) != ">") { put_command(substr($0, from, at - from)); from = at + 1 }
+	}
+	put_command(substr($0, from, at - from))
 }'
+# No file can forge these marks, because read_text removes them.
+script_mark=$(printf '\001') settings_mark=$(printf '\002') path_mark=$(printf '\003') account_mark=$(printf '\004')
 
 # cron and systemd take a value as it stands, also without quotes.
 quote_values() { sed -E "s/^([A-Za-z0-9_]+) *= *([^\"' ][^']*)\$/\\1='\\2'/"; }
+join_lines() { sed -e :a -e '/\\$/{N;s/\\\n/ /;ba' -e '}'; }
 
-# follow DEPTH: copy a job's text, with the scripts and settings that it uses in their places.
+# follow DEPTH FILE: copy a job's text, with the scripts and settings that it uses in their places.
 follow() {
-	sed -e :a -e '/\\$/{N;s/\\\n/ /;ba' -e '}' | awk -v home="$home" "$mark_files" | while IFS= read -r line; do
+	join_lines | awk -v program="$program" -v home="$home" -v folder="${2%/*}" "$mark_files" | while IFS= read -r line; do
 		case $line in
-		"$script_mark"*) include "${line#?}" "$1" cat ;;
-		"$settings_mark"*) include "${line#?}" "$1" quote_values ;;
+		"$script_mark"*) include "${line#?}" "$1" cat "$uid" ;;
+		"$settings_mark"*) include "${line#?}" "$1" quote_values "${settings_reader:-$uid}" ;;
 		# Not a log, which may quote anybody.
-		"$path_mark"*) [ ! -x "${line#?}" ] || include "${line#?}" "$1" cat ;;
+		"$path_mark"*) [ ! -x "${line#?}" ] || include "${line#?}" "$1" cat "$uid" ;;
+		"$account_mark"*) hand_line "$1" "${line#?}" ;;
 		*) printf '%s\n' "$line" ;;
 		esac
 	done
 }
 
-# include FILE DEPTH FILTER
+# include FILE DEPTH FILTER READER
 include() (
-	[ "$2" != 0 ] && read_text "$1" && printf '%s\n' "$text" | $3 | follow $(($2 - 1))
+	settings_reader=''
+	[ "$2" != 0 ] && [ -f "$1" ] || exit
+	if [ "$4" = 0 ] && is_trusted "$1"; then
+		read_text "$1" 0
+	elif [ "$account" = - ] || is_trusted "$1" "$uid" "$gid"; then
+		read_text "$1" "$uid"
+	else
+		hand_file "$1" "$2"
+	fi | $3 | follow $(($2 - 1)) "$1"
+)
+
+# hand_file FILE DEPTH: a file that root's job uses, but others can change, is a job of its own. It gets no variable of root's.
+hand_file() (
+	[ "$uid" = 0 ] && [ "$wanted" != root ] || exit
+	case $1 in *[!A-Za-z0-9_./@-]*) exit ;; esac
+	if ! run_by "$(stat -L -c %u "$1")" || [ "$uid" = 0 ] || ! is_trusted "$1" "$uid" "$gid"; then
+		account=- uid=65534 gid=65534 home=/nonexistent
+	fi
+	job=$1
+	include "$1" "$2" cat "$uid" | print_calls >&3
+)
+
+# hand_line DEPTH "ACCOUNT LINE": likewise, a line that root runs under another account.
+hand_line() (
+	settings_reader=''
+	[ "$uid" = 0 ] && [ "$1" != 0 ] && run_by "${2%% *}" && [ "$uid" != 0 ] || exit
+	printf '%s\n' "${2#* }" | follow "$1" "$job" | print_calls >&3
 )
 
 # Read a job's text roughly as a shell does, and print the line of backup_jobs for each call of the
@@ -103,7 +174,8 @@ function expand(s,    depth, at, rest, name, value) {
 		sub(/[^A-Za-z0-9_].*/, "", name)
 		if (name in set) value = set[name]
 		else if (!sub(/^[{][A-Za-z0-9_]+:?[-=]/, "", value) || !sub(/[}]$/, "", value)) break
-		s = substr(s, 1, at - 1) value substr(rest, RLENGTH + 1)
+		else if (rest ~ /^[{][A-Za-z0-9_]+:?=/) set[name] = value
+		s = substr(substr(s, 1, at - 1) value substr(rest, RLENGTH + 1), 1, 2000)
 	}
 	return s
 }
@@ -112,30 +184,38 @@ function assign(values, name, value) {
 	values[name] = value
 	if (name ~ /^(RESTIC_PASSWORD|BORG_PASS)/) values[" password"] = name
 }
-function end_word(    at, name, value) {
+function end_word(    parts, n, i) {
 	if (word == "" || redirect) { redirect = redirect && word == ""; word = ""; return }
 	sub(/^(Environment|Exec[A-Za-z]*)=[-+]?/, "", word)
-	word = expand(word)
+	if (quoted || word !~ /^[$]/) take(expand(word))
+	else for (n = split(expand(word), parts, " "); i++ < n;) take(parts[i])
+	word = quoted = ""
+}
+function take(word,    at, name, value) {
 	at = index(word, "=")
 	name = substr(word, 1, at - 1)
 	value = substr(word, at + 1)
 	if (last ~ /^-[a-z]*c$/ && word ~ / /) { gsub(/\001/, "$", word); queue[++queued] = word }
-	else if (!runs && word ~ /^[A-Za-z_][A-Za-z0-9_]*=/) assign(set, name, value)
+	else if (!runs && word ~ /^[A-Za-z_][A-Za-z0-9_]*=/) {
+		# A function that was defined above may have used the former repository.
+		if (name == repo && calls && repo in set) add_call()
+		assign(set, name, value)
+	}
 	else if (!runs) runs = word ~ "^(/.*bin/)?" program "$" && last !~ /^(echo|logger|which|-v)$/
 	else if ((program " " last) in variable) assign(option, variable[program " " last], word)
 	else if ((program " " name) in variable) assign(option, variable[program " " name], value)
 	else if (program == "borg" && word ~ /.::/) option[repo] = substr(word, 1, index(word, "::") - 1)
 	last = word
-	word = ""
 }
-function end_command(    name) {
+function add_call(    name) {
+	if (calls == 64) return
+	calls++
+	for (name in set) if (name ~ passed || name == " password") call[calls, name] = set[name]
+	for (name in option) { call[calls, name] = option[name]; by_option[name] = 1 }
+}
+function end_command() {
 	end_word()
-	if (runs && calls < 64) {
-		calls++
-		for (name in set) call[calls, name] = set[name]
-		for (name in option) call[calls, name] = option[name]
-		for (name in option) by_option[name] = 1
-	}
+	if (runs) add_call()
 	runs = redirect = 0
 	last = ""
 	split("", option)
@@ -148,6 +228,7 @@ function substitute(s, at,    ticks, size, inner) {
 	if (size) inner = substr(inner, 1, size - 1)
 	if (inner == "hostname -s") word = word short
 	else if (inner == "hostname" || inner == "uname -n") word = word set["HOSTNAME"]
+	else if (inner ~ "^(which|command -v) " program "$") word = word program
 	else { word = word "\002" inner "\003"; queue[++queued] = inner }
 	return at + 2 - ticks + length(inner)
 }
@@ -162,7 +243,7 @@ function read_line(s,    i, c, quote) {
 			word = word (c == "$" ? "\001" : c)
 		}
 		else if (quote != "") word = word c
-		else if (c == "\"" || c == "\047") quote = c
+		else if (c == "\"" || c == "\047") quoted = quote = c
 		else if (c == "#" && word == "") break
 		else if (c == " " || c == "\t") end_word()
 		else if (c == "<" || c == ">") { end_word(); redirect = 1 }
@@ -176,6 +257,7 @@ function value_of(c, name) { return (c, name) in call ? call[c, name] : name in 
 # "\tNAME=VALUE", or nothing if the value is not known.
 function setting(name, value) {
 	value = expand(value)
+	if (value ~ /^\002/) sub(/ *[|] *(tr -d|head) [^|]*\003$/, "\003", value)
 	if (name ~ /^(RESTIC_PASSWORD|BORG_PASSPHRASE)$/ && value ~ /^\002[^\002|;&]*\003$/) {
 		name = program == "borg" ? "BORG_PASSCOMMAND" : "RESTIC_PASSWORD_COMMAND"
 		value = substr(value, 2, length(value) - 2)
@@ -193,6 +275,7 @@ function name_of(place) {
 	if (place ~ /^\//) return place
 	if (place ~ /http/ || place ~ /:\/\/[^\/]*:.*@/) sub(/:\/\/.*@/, "://", place)
 	sub(/[?].*/, "", place)
+	if (place ~ /^rclone:/) sub(/,.*:/, ":", place)
 	gsub(/[^A-Za-z0-9_.\/:@+-]/, "_", place)
 	return place ~ /^[A-Za-z].*:/ ? place : "-"
 }
@@ -205,19 +288,19 @@ function settings_of(c,    name, all) {
 }
 BEGIN {
 	repo = program == "borg" ? "BORG_REPO" : "RESTIC_REPOSITORY"
-	passed = "^(" repo "|BORG_(RSH|REMOTE_PATH|BASE_DIR|CONFIG_DIR|KEYS_DIR|KEY_FILE)|"
-	passed = passed "RESTIC_(CACERT|KEY_HINT|TLS_CLIENT_CERT)|(RESTIC_REST|AWS|AZURE|B2|GOOGLE|OS|RCLONE|ST)_[A-Z0-9_]+)$"
+	passed = "^(" repo "|BORG_(PASSPHRASE|PASSCOMMAND|RSH|REMOTE_PATH|BASE_DIR|CONFIG_DIR|KEYS_DIR|KEY_FILE)|"
+	passed = passed "RESTIC_(PASSWORD[A-Z_]*|CACERT|KEY_HINT|OPTION|TLS_CLIENT_CERT)|(RESTIC_REST|AWS|AZURE|B2|GOOGLE|OS|RCLONE|ST)_[A-Z0-9_]+)$"
 	variable["restic -r"] = variable["restic --repo"] = repo
 	variable["restic -p"] = variable["restic --password-file"] = "RESTIC_PASSWORD_FILE"
 	variable["restic --password-command"] = "RESTIC_PASSWORD_COMMAND"
 	variable["restic --cacert"] = "RESTIC_CACERT"
+	variable["restic -o"] = variable["restic --option"] = "RESTIC_OPTION"
 	variable["borg --rsh"] = "BORG_RSH"
 	variable["borg --remote-path"] = "BORG_REMOTE_PATH"
 	set["HOME"] = home
 	set["HOSTNAME"] = short = host
 	sub(/\..*/, "", short)
 }
-/^\004/ { if (substr($0, 2) != uid) account = "-"; next }
 length($0) < 2000 {
 	queue[queued = 1] = $0
 	for (q = 1; q <= queued && q <= 8; q++) read_line(queue[q])
@@ -248,24 +331,12 @@ lists && $1 == "-" && $2 !~ /:$/ { print "BORG_REPO=" value_after("^[^-]*-") "\n
 
 # ---- finding the jobs
 
-# run_by ACCOUNT: set $account, $uid, $gid and $home. False if its jobs are not wanted.
-run_by() {
-	case $1 in '' | -* | *[!A-Za-z0-9_.-]*) return 1 ;; esac
-	IFS=: read -r account _ uid gid _ home _ <<-END
-		$(getent passwd "$1")
-	END
-	[ "$account" ] && [ "$account" = "${wanted:-$account}" ]
-}
+print_calls() { awk -v program="$program" -v job="$job" -v account="$account" -v home="$home" -v host="$host" "$find_calls"; }
 
-print_calls() {
-	awk -v program="$program" -v job="$job" -v account="$account" -v uid="$uid" -v home="$home" -v host="$host" "$find_calls"
-}
-
-# table_jobs [ACCOUNT]: each line is a job of its own, which may name its account.
+# table_jobs ACCOUNT: each line is a job of its own. In a table of root's, with ACCOUNT "", the line names its account.
 table_jobs() {
-	[ -z "$1" ] || run_by "$1" || return
-	read_text "$job" >/dev/null || return
-	printf '%s\n' "$text" | quote_values | grep -Ev '^[[:blank:]]*(#|$)' | head -n 200 | {
+	run_by "${1:-root}" && [ ! -h "$job" ] && is_trusted "${job%/*}" && is_trusted "$job" "$uid" "$gid" || return
+	read_text "$job" 0 | quote_values | sed '/^[[:blank:]]*#/d; /^[[:blank:]]*$/d; /^[A-Za-z_]/!s/\\%/%/g; 200q' | {
 		head=''
 		while read -r first second third fourth fifth sixth rest; do
 			line="$first $second $third $fourth $fifth $sixth $rest"
@@ -274,10 +345,8 @@ table_jobs() {
 			@*) run_by "${1:-$second}" || continue ;;
 			*) run_by "${1:-$sixth}" || continue ;;
 			esac
-			{
-				[ "$reader" = 0 ] || printf '\004%s\n' "$reader"
-				printf '%s\n' "$head" "$line" | follow 2
-			} | print_calls
+			[ "$uid" = 0 ] || [ "$(date +%s)" -lt "$deadline" ] || continue
+			printf '%s\n' "$head" "$line" | follow 2 "$job" | print_calls
 		done
 	}
 }
@@ -293,65 +362,90 @@ unit_jobs() {
 		[ -f "$job" ] || job=/lib/systemd/system/$unit.service
 		;;
 	esac
-	[ -f "$job" ] || return
-	user=$(timeout 2 grep -hs ^User= "$job" "$job".d/*.conf | fill_unit | tail -n 1)
-	user=${user#User=}
+	[ -f "$job" ] && run_by root || return
+	text=$(for part in "$job" "$job".d/*.conf; do
+		[ -f "$part" ] || continue
+		if is_trusted "$part"; then read_text "$part" 0 && echo; else hand_file "$part" 3; fi
+	done | join_lines)
+	user=$(printf '%s\n' "$text" | sed -n 's/^User=//p' | fill_unit | tail -n 1)
 	run_by "${user:-root}" || return
-	for part in "$job" "$job".d/*.conf; do include "$part" 3 fill_unit; done | print_calls
-}
-
-borgmatic_jobs() {
-	[ "$program" = borg ] && run_by root || return
-	{ read_text "$job" && printf '%s\n' "$text" | awk "$from_borgmatic" | follow 1; } | print_calls
+	# systemd reads env files as root, whoever the unit runs as.
+	settings_reader=0
+	printf '%s\n' "$text" | grep -E '^(Exec|Environment)' | fill_unit | follow 2 "$job" | print_calls
 }
 
 # backup_jobs PROGRAM [ACCOUNT]: print a line for each repository that a job gives to restic or borg. Its fields, between
-# tabs, are: the job's account, or "-" if a third account can change the job; the job's file; the repository's name, or "-"
-# if it is not known; and any number of VARIABLE=VALUE, which include secrets. Root's jobs take precedence.
+# tabs, are: the job's account, or "-" if several can change the job; the job's file; the repository's name, or "-" if it is
+# not known; and any number of VARIABLE=VALUE, which include secrets. Root's jobs come first, and hide others of their name.
 backup_jobs() {
-	program=$1 wanted=${2-} host=$(uname -n)
+	program=$1 wanted=${2-} host=$(uname -n) deadline=$(($(date +%s) + 15))
 	for job in /etc/crontab /etc/cron.d/* /etc/cron.hourly/* /etc/cron.daily/* /etc/cron.weekly/* \
-		/var/spool/cron/crontabs/* /var/spool/cron/* /etc/crontabs/* /etc/systemd/system/*.service \
-		/etc/systemd/system/timers.target.wants/*.timer /etc/borgmatic/config.yaml /etc/borgmatic.d/*.y*ml; do
+		/etc/systemd/system/*.service /etc/systemd/system/timers.target.wants/*.timer /etc/borgmatic/config.yaml \
+		/etc/borgmatic.d/*.y*ml /var/spool/cron/crontabs/* /var/spool/cron/* /etc/crontabs/*; do
 		(
-			reader=0
+			settings_reader=''
+			# Debian's cron ignores names with a dot.
+			case $job in /etc/cron.*/*.*) [ ! -e /etc/debian_version ] || exit ;; esac
 			case $job in
-			*.dpkg-* | *.bak | *.old | *.orig | *@.service | *[!A-Za-z0-9_./@-]*) ;;
+			*@.service | *[!A-Za-z0-9_./@-]*) ;;
 			/etc/crontab | /etc/cron.d/*) table_jobs '' ;;
-			/etc/cron.*) run_by root && include "$job" 3 cat | print_calls ;;
+			/etc/cron.*) run_by root && include "$job" 3 cat 0 | print_calls ;;
 			/etc/systemd/*) unit_jobs ;;
-			/etc/borgmatic*) borgmatic_jobs ;;
+			/etc/borgmatic*)
+				[ "$program" = borg ] && run_by root && is_trusted "$job" &&
+					read_text "$job" 0 | awk "$from_borgmatic" | print_calls
+				;;
 			*) table_jobs "${job##*/}" ;;
 			esac
-		)
-	done | awk -F "$tab" '
+		) 3>&1
+	done | awk -F "$tab" -v wanted="$wanted" '
+		wanted != "" && $1 != wanted { next }
 		{ rank = ($1 == "root") * 4 + ($1 != "-") * 2 + /\t(RESTIC_PASSWORD|BORG_PASS)/ }
 		!($3 in best) { order[++n] = $3; best[$3] = -1 }
 		rank > best[$3] { best[$3] = rank; line[$3] = $0 }
-		END { for (i = 1; i <= n; i++) print line[order[i]] }'
+		END { for (root = 1; root >= 0; root--) for (i = 1; i <= n; i++) if ((best[order[i]] >= 4) == root) print line[order[i]] }'
 }
 
 # ---- opening a repository
 
-# run_job ACCOUNT SETTINGS COMMAND...: run the command with the variables of a line of backup_jobs, and exit with its status.
+# Succeed if no other account can change a file that a setting names, since it may be a program or the settings of one.
+# A file with only a password can do no harm.
+is_safe() {
+	case ${1%%=*} in
+	RESTIC_REPOSITORY | BORG_REPO | BORG_REMOTE_PATH | RESTIC_PASSWORD_FILE) return ;;
+	*PASS | *PASSWORD | *PASSPHRASE | *KEY | *_ID | *SECRET | *TOKEN | *_SAS) return ;;
+	*COMMAND) case ${1#*=} in cat\ * | /bin/cat\ * | /usr/bin/cat\ *) return ;; esac ;;
+	esac
+	printf '%s\n' "$1" | sed 's,://, ,g' | tr -c 'A-Za-z0-9_./@+-' '\n' | grep '^/' | grep -vx /dev/null | while read -r path; do
+		is_trusted "$path" "$uid" "$gid" || exit
+	done
+}
+
+# run_job ACCOUNT SETTINGS SECONDS COMMAND...: run the command with the variables of a line of backup_jobs, and exit with
+# its status.
 run_job() {
 	wanted=''
 	run_by "$1" || { echo "opsdeck-backup: there is no account $1" >&2 && exit 125; }
-	export HOME="$home" TZ=UTC
 	set -f
 	IFS=$tab
+	for setting in $2; do
+		is_safe "$setting" || { echo "opsdeck-backup: others can change a file that ${setting%%=*} names" >&2 && exit 125; }
+	done
 	# Not through env, whose arguments every account can see.
 	for setting in $2; do export "${setting?}"; done
-	shift 2
+	export HOME="$home" TZ=UTC
+	seconds=$3
+	shift 3
+	[ -z "${RESTIC_OPTION-}" ] || [ "$1" != restic ] || set -- "$@" -o "$RESTIC_OPTION"
 
 	# borg locks its cache even to list archives, and so would fail during a backup, or make one fail.
 	cache=$(mktemp -d) && trap 'rm -rf "$cache"' EXIT && chown "$uid" "$cache" || exit 125
 	export BORG_CACHE_DIR="$cache/cache" BORG_SECURITY_DIR="$cache/security" BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK=yes
 	[ "${BORG_PASSPHRASE-}" ] || export BORG_PASSCOMMAND="${BORG_PASSCOMMAND:-/bin/false}"
 
-	# The account chooses what runs, so it must not get root's terminal.
+	# The account chooses what runs, so it must neither get root's terminal nor be able to stop the clock.
 	[ "$uid" = "$(id -u)" ] || set -- setsid setpriv --reuid="$uid" --regid="$gid" --init-groups "$@"
-	"$@" </dev/null &
+	timeout -k 1 "$seconds" "$@" </dev/null &
 	trap 'kill $!; exit 143' HUP INT TERM
 	wait $!
 	exit
@@ -365,7 +459,7 @@ opsdeck_backup() {
 	*) false ;;
 	esac || { echo 'usage: opsdeck-backup REPOSITORY ACCOUNT PASSWORD-FILE restic|borg ARGUMENT...' >&2 && exit 125; }
 	command -v "$4" >/dev/null || { echo "$4 is not installed" >&2 && exit 127; }
-	settings=$(backup_jobs "$4" "$2" | awk -F "$tab" -v name="$1" '$1 != "-" && $3 == name' | cut -f 4-)
+	settings=$(backup_jobs "$4" "$2" | awk -F "$tab" -v name="$1" '$3 == name' | cut -f 4-)
 	settings=${settings:-RESTIC_REPOSITORY=$1${tab}BORG_REPO=$1}
 	if [ "$3" != - ]; then
 		settings=$(printf '%s\n' "$settings" | tr '\t' '\n' | grep -Ev '^(RESTIC_PASSWORD|BORG_PASS)' | tr '\n' '\t')
@@ -373,5 +467,5 @@ opsdeck_backup() {
 	fi
 	account=$2
 	shift 3
-	run_job "$account" "$settings" "$@"
+	run_job "$account" "$settings" 600 "$@"
 }

@@ -52,9 +52,9 @@ tool_judge()
 	# shellcheck disable=SC2154
 	said=$(in_host backups sh -c "$(cat "$tree"/src/{estate/runner/opsdeck-backup.sh,enrol/survey.sh} "$tree/checks/borg/detect.sh")
 		ls /run/forged /tmp/tmp.* 2>/dev/null")
-	[ "$said" = 'opsdeck:note /srv/copy: only its last write is watched, since another account can change its job, /etc/cron.d/tar
-opsdeck:item borg_repos /home/luna/borg user=luna
-opsdeck:item borg_repos /srv/borg' ] || { echo "the enrolment would find: $said" && return 1; }
+	[ "$said" = 'opsdeck:item borg_repos /srv/borg
+opsdeck:note /srv/copy: only its last write is watched, since luna cannot open it with the settings of /usr/local/bin/hers
+opsdeck:item borg_repos /home/luna/borg user=luna' ] || { echo "the enrolment would find: $said" && return 1; }
 	run_on backups list_during_backup || { echo "borg cannot be asked during a backup" && false; }
 }
 

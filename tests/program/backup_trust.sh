@@ -1,0 +1,70 @@
+#!/bin/sh
+# Whose text opsdeck-backup takes for a job, and under which account. The jobs are in private mounts; daemon is a third account.
+# shellcheck disable=SC2016,SC2154
+set -eu
+if [ -z "${PRIVATE_MOUNTS-}" ]; then
+	[ "$(id -u)" = 0 ] && unshare -m mount -t tmpfs none /srv 2>/dev/null || { echo "it takes root, and mounts" && exit 77; }
+	PRIVATE_MOUNTS=yes exec unshare -m "$0"
+fi
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+
+umask 022
+for folder in /srv /etc/cron.d /var/spool /etc/systemd/system; do mount -t tmpfs -o mode=755 none $folder; done
+mkdir -p /var/spool/cron/crontabs
+install -d -o daemon /srv/third
+
+opener() { sh -c ". '$src/src/estate/runner/opsdeck-backup.sh'; $1" 2>&1; }
+# finds LINE WANTED: with this line in a table of root's, the account, repository and password of each job.
+finds()
+{
+	echo "0 0 * * * $1" >/etc/cron.d/job
+	is "$(opener 'backup_jobs restic' | cut -f 1,3- | grep /srv/ | sed 's/.RESTIC_REPOSITORY=[^[:space:]]*//; s/RESTIC_PASSWORD=//' | xargs)" "$2"
+}
+script() { echo "$3" | install -o "$1" /dev/stdin "$2"; }
+
+script root /srv/job 'RESTIC_PASSWORD=one restic -r /srv/a backup'
+script daemon /srv/third/job 'RESTIC_PASSWORD=two restic -r /srv/b backup'
+echo RESTIC_PASSWORD=secret | install -m 600 /dev/stdin /srv/env
+
+step="root's own script"
+finds 'root /srv/job' 'root /srv/a one'
+
+step='a log'
+install -m 644 /srv/job /srv/log
+finds 'root tar -c /home 2>&1 | tee /srv/log' ''
+
+step='a script of another account'
+finds 'root . /srv/env; flock /srv/third/job restic -r /srv/a backup' 'root /srv/a secret daemon /srv/b two'
+finds 'bin flock /srv/third/job restic -r /srv/a backup' 'bin /srv/a'
+
+step='a script that all can write'
+chmod 777 /srv/third/job
+finds 'root /srv/third/job' '- /srv/b two'
+
+step='a link that leads through a folder of another account'
+ln -s /srv/job /srv/third/link
+ln -s third/link /srv/link
+finds 'root /srv/link' '- /srv/a one'
+
+step='a command for another account'
+finds 'root . /srv/env; su - daemon -c /srv/job; sudo -iu bin restic -r /srv/b backup' 'daemon /srv/a one bin /srv/b'
+
+step="root's settings in another account's job"
+finds 'daemon . /srv/env; restic -r /srv/a backup' 'daemon /srv/a'
+printf '%s\n' 'EnvironmentFile=/srv/env' 'restic -r /srv/a backup' | install -o daemon /dev/stdin /srv/third/unit
+finds 'daemon /srv/third/unit' 'daemon /srv/a'
+printf '%s\n' User=daemon EnvironmentFile=/srv/env 'ExecStart=restic -r /srv/a backup' >/etc/systemd/system/job.service
+finds 'root true' 'daemon /srv/a secret'
+rm /etc/systemd/system/job.service
+
+step="root's job comes first"
+printf '0 0 * * * RESTIC_PASSWORD=two restic -r %s backup\n' /srv/b /srv/a | install -o daemon /dev/stdin /var/spool/cron/crontabs/daemon
+finds 'root restic -r /srv/a backup' 'root /srv/a daemon /srv/b two'
+
+step='the account of a job'
+is "$(opener 'run_job daemon "" 10 id -un')" daemon
+
+step='a program of another account'
+has "$(opener 'run_job root "RESTIC_PASSWORD_COMMAND=python3 /srv/third/job" 10 true')" 'others can change'
+is "$(opener 'run_job root "RESTIC_PASSWORD_COMMAND=cat /srv/third/job" 10 echo opened')" opened
