@@ -239,7 +239,9 @@ static void add_alarms(struct buf *out, const struct enrol *en)
 		buf_adds(out, "  Nothing is watched after you leave: `sudo opsdeck setup` changes "
 			      "that.\n");
 	else if (channels.n)
-		buf_addf(out, "  They go to %s, also after you log out and after a reboot.\n",
+		buf_addf(out,
+			"  They go to %s once a problem has lasted two minutes, also after a "
+			"logout or reboot.\n",
 			names);
 	else
 		buf_adds(out, "  Nobody is told: `sudo opsdeck setup` asks for a channel.\n");
