@@ -233,6 +233,11 @@ item NAME VALUE [KEY=VALUE...]
 watch PATH
 	Offer a file for *watch*.
 
+hint CHECK WORD...
+	Name something for a shipped check with "from: bastion". The script of such a check runs
+	last, on the bastion and under the operator's login, to try what it finds in $hints (one
+	on each line) at the host's $address.
+
 note TEXT
 	Say why something cannot be watched.
 

@@ -2,11 +2,6 @@
 # Finds the resolvers that the host uses, and the one that it runs.
 own=$(ss -Hlun 'sport = :53' | awk '{ print $4 }' | sed -E 's/:53$//; s/%.*//; s/^(0.0.0.0|[*]|.::.)$/127.0.0.1/' |
 	grep -E '^[0-9.]+$' | grep -Ev '^127.0.0.5[34]$' | sort -u | head -n 1)
-if [ ! -x /usr/bin/dig ]; then
-	[ -z "$own" ] || note 'it is a DNS server, but lacks dig: install bind9-dnsutils'
-	exit 0
-fi
-answers() { dig "@$server" "$1" "$2" +time=2 +tries=1 +short | grep -q '^[^;]'; }
 # Some names that unbound, dnsmasq, Pi-hole or BIND serve from their own configuration, each with a type.
 own_names() {
 	{
@@ -16,6 +11,11 @@ own_names() {
 		sed -n 's/^[[:blank:]]*zone *"\([^"]*\)".*/\1 SOA/p' /etc/bind/named.conf.local
 	} | sed 's/[.] / /' | grep -E '^[A-Za-z0-9][A-Za-z0-9.-]* [A-Z]+$' | head -n 5
 }
+if [ ! -x /usr/bin/dig ]; then
+	[ -z "$own" ] || { own_names && echo . NS; } | while read -r name type; do hint dns-server "$name" "$type"; done
+	exit 0
+fi
+answers() { dig "@$server" "$1" "$2" +time=2 +tries=1 +noall +answer | grep -q "[[:blank:]]$2[[:blank:]]"; }
 for server in $({ echo "$own" && awk '$1 == "nameserver" { print $2 }' /etc/resolv.conf; } | sort -u); do
 	found=$([ "$server" != "$own" ] || own_names | while read -r name type; do
 		answers "$name" "$type" && echo "$name $type" && break
@@ -24,10 +24,10 @@ for server in $({ echo "$own" && awk '$1 == "nameserver" { print $2 }' /etc/reso
 	if answers . NS; then
 		item dns "$server" "server=$server" query=. type=NS
 	elif [ "$found" ]; then
-		note "$server does not answer for the Internet, so it is only asked for ${found% *}"
+		note "names on the Internet, since $server does not resolve them now"
 	elif answers localhost A; then
 		item dns "$server" "server=$server" query=localhost
-		note "$server does not answer for the Internet, so it is only asked for localhost"
+		note "names on the Internet, since $server does not resolve them now"
 	else
 		item dns "$server" "server=$server" query=. type=NS
 	fi

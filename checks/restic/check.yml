@@ -7,7 +7,7 @@ about: >
   the password and settings of its cron job or unit, which never leave the host. An empty snapshot made by an older restic,
   such as Debian 12's, counts as fresh. The check notices when a local repository has lost all its pack files, but not when it
   has lost only some: for that, give the host the tag restic-check.
-applies: {tags: [backup, restic]}
+applies: {tags: [restic, backup]}
 every: 6h # each run wakes the disk of the repository
 view: backups
 params:

@@ -4,7 +4,7 @@ about: >
   trusted and whether it matches the name.
 system: TLS certificates (endpoints)
 list: 1
-applies: {tags: [tls]}
+applies: {tags: [tls-endpoints, tls]}
 from: bastion
 every: 15m
 view: certs
@@ -16,7 +16,7 @@ params:
     help: the names of the servers to connect to
     keys:
       port: {type: integer, default: 443, help: the server's port}
-      host: {type: text, default: "", help: "where to connect, if not to the name"}
+      host: {type: text, default: "", help: "where to connect, if not to the name; self is the host's address"}
       servername: {type: text, default: "", help: "the name to ask for, if not the host"}
       starttls: {type: text, default: "", help: "smtp, imap, pop3, ftp, ldap, lmtp, sieve, xmpp, postgres or mysql"}
       ca: {type: text, default: "", help: a file with the CA certificates to trust}
@@ -29,7 +29,7 @@ commands:
   endpoints:
     each: tls_endpoints
     script: endpoint.sh
-    argv: ["{each.host}", "{each}", "{each.port}", "{each.servername}", "{each.starttls}", "{each.ca}"]
+    argv: ["{each.host}", "{each}", "{each.port}", "{each.servername}", "{each.starttls}", "{each.ca}", "{address|127.0.0.1}"]
     exits: [0, 1]
     timeout: 20s
     read: lines
@@ -81,7 +81,7 @@ items: |
      else ok("\(.cn), until \($date)") end]
 ok: >
   (.endpoints | min_by(.ends)) as $first
-  | "\(.endpoints | length | count_text("endpoint"; "endpoints")) trusted,
+  | "\(.endpoints | length | count_text("endpoint"; "endpoints"))\(if all(.endpoints[]; .trust) then " trusted" else "" end),
   the first expires on \($first.ends | todate[:10]) (\($first.name))"
 columns:
   - {name: ends, unit: deadline, position: 10, help: when the certificate expires}
@@ -91,3 +91,4 @@ metrics:
 valid_until: >
   [.endpoints[] | . as $at | .chain[], .ends | values | ., . - $at.crit + 1, . - $at.warn + 1]
   | next_time($now; 86400)
+detect: {script: detect.sh}

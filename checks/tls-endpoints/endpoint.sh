@@ -1,11 +1,12 @@
 #!/bin/sh
-# endpoint.sh HOST NAME PORT SERVERNAME STARTTLS CA: what a TLS endpoint shows, and its certificate.
+# endpoint.sh HOST NAME PORT SERVERNAME STARTTLS CA ADDRESS: what a TLS endpoint shows, and its certificate.
 # Only named lines of s_client are passed on: it also prints session keys.
 command -v openssl >/dev/null || {
 	echo "openssl is not installed" >&2
 	exit 127
 }
 host=${1:-$2} port=$3 name=${4:-${1:-$2}} starttls=$5 ca=$6
+[ "$host" != self ] || host=$7 name=${4:-$2}
 [ -z "$ca" ] || [ -r "$ca" ] || {
 	echo "the roots in $ca cannot be read by $(id -un)" >&2
 	exit 66
@@ -13,8 +14,9 @@ host=${1:-$2} port=$3 name=${4:-${1:-$2}} starttls=$5 ca=$6
 case $host in *:*) at="[$host]:$port" ;; *) at="$host:$port" ;; esac
 set -- -connect "$at"
 case $name in
-*:* | *[0-9].[0-9]*.[0-9]*.[0-9]*) set -- "$@" -verify_ip "$name" ;;
-*) set -- "$@" -servername "$name" -verify_hostname "$name" ;;
+*:*) set -- "$@" -verify_ip "$name" ;;
+*[!0-9.]*) set -- "$@" -servername "$name" -verify_hostname "$name" ;;
+*) set -- "$@" -verify_ip "$name" ;;
 esac
 [ -z "$starttls" ] || set -- "$@" -starttls "$starttls"
 [ -z "$ca" ] || set -- "$@" -CAfile "$ca"

@@ -29,7 +29,7 @@ names=$(echo "$all" | settings 'server_name ServerName' | grep -E '^[a-z0-9.-]+$
 	[ -f "$file" ] && openssl x509 -in "$file" -noout || continue
 	set --
 	for name in $names; do
-		case $(openssl x509 -in "$file" -noout -checkhost "$name") in *'does match'*) set -- "host=$name" && break ;; esac
+		case $(openssl x509 -in "$file" -noout -checkhost "$name") in *'does match'*) set -- "host=$name" && hint tls-endpoints "$name" && break ;; esac
 	done
 	[ $# -gt 0 ] || [ -z "$names" ] || note "$file has none of the web server's names, so no name is checked"
 	if [ "$(id -u)" = 0 ] && ! setpriv --reuid=65534 --regid=65534 --clear-groups test -r "$file"; then

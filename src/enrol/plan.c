@@ -77,15 +77,9 @@ static void note_unlisted(struct enrol_host *h, const char *check, const struct 
 
 static void note_gaps(struct enrol_host *h, const struct catalogue *all, const struct scan_plan *p)
 {
-	for (const struct check *c = all->checks; c && c < all->checks + all->check_count; c++) {
+	for (const struct check *c = all->checks; c && c < all->checks + all->check_count; c++)
 		if (c->detect_script && check_is_chosen(c, h->host))
 			note_unlisted(h, c->name, doc_get(h->scan.checks, c->name));
-		/* Unlike a check whose program is missing, this one may have something to watch. */
-		if (strs_has(&p->add_without, c->name) && !c->detect_paths.n && c->command_count)
-			strs_addf(&h->gaps,
-				"%s: to turn it on, set the param %s, and take it out of `without`",
-				c->name, c->commands[0].each);
-	}
 	for (const struct scan_tag *t = p->tags; t && t < p->tags + p->tag_count; t++)
 		if (t->verdict == SCAN_NEEDS && t->why)
 			strs_addf(&h->gaps, "%s: %s", t->checks.v[0], t->why);

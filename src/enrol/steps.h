@@ -30,6 +30,7 @@ struct enrol_host {
 	bool has_sudo, has_accounts;
 	struct strs lacks;	 /* programs that the runner needs */
 	struct strs found_watch; /* files and folders that could be watched */
+	struct strs hints;	 /* "CHECK WORDS": what to try from the bastion */
 	struct strs found_lines; /* for a new boundary: what could be allowed there */
 	char *boundary;		 /* the text that it will have; NULL if it gets no runner */
 	bool try_all;		 /* the installer finds out whether `sudo: all` holds */

@@ -11,7 +11,8 @@
 
 #define PREFIX "opsdeck:"
 #define LINES_MAX 1000 /* of one host */
-#define NOTE_MAX 200   /* bytes */
+#define HINT_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._- "
+#define NOTE_MAX 200 /* bytes */
 
 static const char functions[] =
 #include "estate/runner/opsdeck-backup.sh.inc"
@@ -29,17 +30,43 @@ static const char runner[] =
 	"	} || echo '" PREFIX "note the search took too long, and is incomplete'\n"
 	"}\n";
 
-/* Return false if there is no such check. A script of the ops repo is not shown before it runs, so
- * it never gets root's rights. */
+/* A script of the ops repo is not shown before it runs, so it gets neither root's rights nor the
+ * operator's on the bastion. */
+enum place { AS_ROOT, AS_LOGIN, ON_BASTION };
+
+static enum place place_of(const struct check *c)
+{
+	return !c->shipped ? AS_LOGIN : c->on_bastion ? ON_BASTION : AS_ROOT;
+}
+
+/* Set $address and $hints for a script on the bastion. False if the host gave it no hints. */
+static bool write_hints(struct buf *out, const struct enrol_host *h, const struct check *c)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+	CLEANUP_FREE char *prefix = xasprintf("%s ", c->name), *text = NULL;
+
+	for (size_t i = 0; i < h->hints.n; i++)
+		if (str_starts(h->hints.v[i], prefix))
+			strs_add(&lines, h->hints.v[i] + strlen(prefix));
+	text = strs_join(&lines, "\n");
+	shell_assign(out, "address", str_empty(h->host->address) ? "127.0.0.1" : h->host->address);
+	shell_assign(out, "hints", text);
+	buf_adds(out, "export address hints\n");
+	return lines.n;
+}
+
+/* Return false if no script is to run there. */
 static bool write_script(
-	struct buf *out, const struct catalogue *all, const struct host *h, bool shipped)
+	struct buf *out, const struct catalogue *all, const struct enrol_host *h, enum place place)
 {
 	bool any = false;
 
 	shell_assign(out, "functions", functions);
 	buf_adds(out, runner);
 	for (const struct check *c = all->checks; c && c < all->checks + all->check_count; c++) {
-		if (!c->detect_script || c->shipped != shipped || strs_has(&h->without, c->name))
+		if (!c->detect_script || place_of(c) != place ||
+			strs_has(&h->host->without, c->name) ||
+			(place == ON_BASTION && !write_hints(out, h, c)))
 			continue;
 		buf_addf(out, "run %s ", c->name);
 		shell_quote(out, c->detect_script);
@@ -48,6 +75,13 @@ static bool write_script(
 	}
 	buf_adds(out, "exit 0\n");
 	return any;
+}
+
+/* The bastion acts on a hint, so it must be plain words, none of which is an option. */
+static bool is_hint(const char *text)
+{
+	return strlen(text) <= NOTE_MAX && !text[strspn(text, HINT_CHARACTERS)] &&
+	       !strstr(text, " -");
 }
 
 static struct doc *make_value(const char *text)
@@ -117,6 +151,9 @@ static void take_value(struct enrol_host *h, const struct check *c, const char *
 	strs_split(&words, line, ' ');
 	if (words.n == 2 && str_eq(words.v[0], "watch")) {
 		strs_add(&h->found_watch, words.v[1]);
+	} else if (str_starts(line, "hint ") && is_hint(line)) {
+		if (!strs_has(&h->hints, line + strlen("hint ")))
+			strs_add(&h->hints, line + strlen("hint "));
 	} else if (words.n == 3 && str_eq(words.v[0], "param")) {
 		set_answer(h->scan.checks, c->name, words.v[1], make_value(words.v[2]), false);
 	} else if (words.n > 2 && str_eq(words.v[0], "item")) {
@@ -145,11 +182,15 @@ void enrol_survey(struct enrol *en, struct enrol_host *h, bool sudo)
 
 	/* Without a terminal and --yes, nothing will be installed. */
 	sudo = sudo && (console_is_terminal() || en->options->assume_yes);
-	for (int shipped = 1; shipped >= is_root && !h->error.code; shipped--) {
+	for (enum place place = AS_ROOT; place <= ON_BASTION && !h->error.code; place++) {
 		CLEANUP(buf_finish) struct buf script = {0}, output = {0};
 
-		if (!write_script(&script, all, h->host, shipped) ||
-			enrol_run_script(en, h, buf_str(&script), sudo && shipped, &output))
+		if ((place == AS_LOGIN && is_root) || !write_script(&script, all, h, place))
+			continue;
+		if (place == ON_BASTION ? own_sudo_run(&en->sudo, NULL, "this machine",
+						  buf_str(&script), false, &output, &h->error)
+					: enrol_run_script(en, h, buf_str(&script),
+						  sudo && place == AS_ROOT, &output))
 			continue;
 		take_output(h, all, &output, take_value);
 		take_output(h, all, &output, take_note);

@@ -15,6 +15,7 @@ words() {
 }
 param() { words param "$@"; }
 item() { words item "$@"; }
+hint() { words hint "$@"; }
 watch() { case $1 in *[[:space:]]*) ;; *) say watch "$1" ;; esac }
 
 # shown PLACE: a path as it is. The rest of a URL may have a secret.

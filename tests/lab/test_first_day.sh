@@ -51,9 +51,11 @@ prepare_hosts()
 	on web1 sh -ec 'ln -sf git /usr/bin/git-upload-pack; install -d -o luna /srv/git /srv/site'
 	on web1 runuser -u luna -- sh -ec 'cd /srv/site; git init -q -b trunk; git -c user.name=l -c user.email=l@l commit -q --allow-empty -m one
 		git clone -q --bare . /srv/git/site; git remote add origin /srv/git/site; git fetch -q; git branch -q -u origin/trunk' 2>/dev/null
-	serve_package 'unbound bind9-dnsutils dns-root-data' node1
-	on node1 sh -ec 'apt-get -qq update; apt-get -qq install -y unbound bind9-dnsutils dns-root-data
-		printf "server:\n  local-data: \"nas.home.example. A 192.0.2.10\"\n" >/etc/unbound/unbound.conf.d/home.conf
+	serve_package bind9-dnsutils bastion
+	on bastion sh -ec 'apt-get -qq update; apt-get -qq install -y bind9-dnsutils' >"$tmp/log" 2>&1 || fail "dig: $(tail "$tmp/log")"
+	serve_package 'unbound dns-root-data' node1
+	on node1 sh -ec 'apt-get -qq update; apt-get -qq install -y unbound dns-root-data
+		printf "server:\n  interface: 0.0.0.0\n  access-control: 10.0.0.0/8 allow\n  local-data: \"nas.home.example. A 192.0.2.10\"\n" >/etc/unbound/unbound.conf.d/home.conf
 		systemctl restart unbound' >"$tmp/log" 2>&1 || fail "unbound: $(tail "$tmp/log")"
 	on node1 sh -ec 'mkdir -p /root/.ssh; cp /home/max/.ssh/* /root/.ssh; rm -f /etc/resolv.conf'
 	sshd_says node1 'PermitRootLogin prohibit-password'
@@ -117,10 +119,10 @@ same "$(as max stat -c %G fleet.yml boundary/web1 | sort -u)" max "the group of 
 
 say "all that exists is watched, and nothing is unknown"
 holds "$said" 'restic_repos: .*/srv/copies/store1' "a repository without a password file"
-holds "$said" 'query: nas.home.example' "the resolver's own name"
-holds "$said" 'web1: tls-endpoints: to turn it on' "what is not watched"
+holds "$said" 'dns_names: .*nas.home.example' "the resolver's own name"
 lacks "$said" 'forged|inline-secret' "the terminal"
-for pair in 'store1 restic' 'store1 backup-presence' 'web1 tls-files' 'web1 git-behind' 'dns dns-resolvers' 'dns unbound' 'docker1 compose' 'docker1 compose-files' 'docker1 env-files'; do
+for pair in 'store1 restic' 'store1 backup-presence' 'web1 tls-files' 'web1 tls-endpoints' 'web1 git-behind' \
+	'dns dns-server' 'dns unbound' 'docker1 compose' 'docker1 compose-files' 'docker1 env-files'; do
 	# shellcheck disable=SC2086 # words
 	holds "$(finding $pair)" '^ok' "$pair"
 done

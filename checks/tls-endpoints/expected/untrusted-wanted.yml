@@ -1,5 +1,5 @@
 state: ok
-summary: "1 endpoint trusted, the first expires on 2027-12-24 (nas.home.example)"
+summary: "1 endpoint, the first expires on 2027-12-24 (nas.home.example)"
 items:
   - name: nas.home.example
     state: ok

@@ -2,6 +2,7 @@
 # Two resolvers, unbound and dnsmasq, and two name servers of one zone.
 
 tool_packages='unbound dnsmasq nsd bind9-dnsutils'
+tool_bastion_packages='bind9-dnsutils'
 tool_hosts='dns1 dns2'
 tool_fleet='tags: [dns, dns-zones, unbound]
 params:
@@ -11,8 +12,8 @@ params:
   - {name: absent, server: 127.0.0.1, query: gone.lab.example, status: NXDOMAIN}
   zones: [{name: zone.example, servers: "@dns1@ @dns2@", port: 5300}]
   zone_records: [{name: www, server: "@dns1@", port: 5300, query: www.zone.example, expect: [192.0.2.80]}]'
-tool_fleet_dns2='tags: [dnsmasq]
-params: {dnsmasq_forwards: [far.lab.example]}'
+tool_fleet_dns2='tags: [dnsmasq, dns-server]
+params: {dnsmasq_forwards: [far.lab.example], dns_names: [nas.lab.example]}'
 
 unbound_conf()
 {
@@ -75,6 +76,21 @@ tool_ready() # HOST
 	until_true 60 serves 2026112201
 }
 
+# detected HOST CHECK: what the enrolment would find.
+# shellcheck disable=SC2154
+detected() { in_host "$1" sh -c "$(cat "$tree"/src/{estate/runner/opsdeck-backup.sh,enrol/survey.sh} "$tree/checks/$2/detect.sh")" 2>/dev/null; }
+
+tool_judge()
+{
+	local said
+	said=$(detected dns1 dns-resolvers && detected dns2 dns-resolvers)
+	run_on dns2 'echo port=5353 >/etc/dnsmasq.d/zz.conf; systemctl restart dnsmasq'
+	said+=$(detected dns2 dnsmasq)
+	run_on dns2 'rm /etc/dnsmasq.d/zz.conf; systemctl restart dnsmasq'
+	[[ $said == *'item dns nas.lab.example '*'item dns nas.lab.example '*'param dnsmasq_port 5353' ]] ||
+		{ echo "the enrolment would find: $said" && false; }
+}
+
 answers() { [ "$(dig "@$1" nas.lab.example +short +time=1 +tries=1)" = "$2" ]; } # SERVER DATA
 status_is() { dig "@127.0.0.1" nas.lab.example +time=1 +tries=1 | grep "status: $1"; }
 zone_ask() { dig "@$(hostname -I | cut -d' ' -f1)" -p 5300 "$@" +short; }
@@ -128,6 +144,8 @@ turns dns-resolvers 'unbound-control local_data_remove nas.lab.example; until_tr
 turns dns-resolvers 'unbound-control local_data gone.lab.example. A 192.0.2.66' unbound_up crit 'absent: answers NOERROR'
 turns dns-resolvers unbound_refuses unbound_heals crit 'first: answers REFUSED'
 turns dns-resolvers unbound_fails unbound_heals crit 'first: answers SERVFAIL'
+
+turns dns-server 'on dns2 systemctl stop dnsmasq' 'on dns2 dnsmasq_up' crit 'nas.lab.example: no answer' host=dns2
 
 turns unbound 'systemctl stop unbound' unbound_up crit 'unbound is not running'
 

@@ -1,0 +1,6 @@
+state: crit
+summary: ".: answers REFUSED"
+items:
+- name: "."
+  state: crit
+  text: answers REFUSED
