@@ -162,6 +162,7 @@ static void take_value(struct enrol_host *h, const struct check *c, const char *
 }
 
 static void take_output(struct enrol_host *h, const struct catalogue *all, const struct buf *output,
+	enum place place,
 	void (*take_line)(struct enrol_host *, const struct check *, const char *))
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
@@ -171,7 +172,8 @@ static void take_output(struct enrol_host *h, const struct catalogue *all, const
 	for (size_t i = 0; i < lines.n && i < LINES_MAX; i++)
 		if (str_starts(lines.v[i], PREFIX "check "))
 			c = catalogue_check(all, lines.v[i] + strlen(PREFIX "check "));
-		else if (c && c->detect_script && str_starts(lines.v[i], PREFIX))
+		else if (c && c->detect_script && place_of(c) == place &&
+			 str_starts(lines.v[i], PREFIX))
 			take_line(h, c, lines.v[i] + strlen(PREFIX));
 }
 
@@ -192,7 +194,7 @@ void enrol_survey(struct enrol *en, struct enrol_host *h, bool sudo)
 					: enrol_run_script(en, h, buf_str(&script),
 						  sudo && place == AS_ROOT, &output))
 			continue;
-		take_output(h, all, &output, take_value);
-		take_output(h, all, &output, take_note);
+		take_output(h, all, &output, place, take_value);
+		take_output(h, all, &output, place, take_note);
 	}
 }

@@ -167,21 +167,28 @@ static void count_tags(struct planner *t)
 
 /* ---- parameters ---- */
 
-/* A value of the wrong type would make the whole fleet.yml invalid. */
-static bool is_declared_so(const struct planner *t, const char *param, const struct doc *value)
+/* A value of the wrong type would make the whole fleet.yml invalid. And a check on a host may not
+ * choose what the bastion connects to. */
+static bool may_propose(const struct planner *t, const struct check *from, const char *param,
+	const struct doc *value)
 {
 	struct err e;
 	const struct load l = {.name = "", .e = &e};
+	bool declared = false;
 
 	for (const struct check *c = t->c->checks; c && c < t->c->checks + t->c->check_count; c++) {
 		CLEANUP(doc_freep)
 		struct doc *all =
 			c->params && strstr(c->params, param) ? params_declared(c->params) : NULL;
 
-		if (doc_get(all, param))
-			return !params_check_value(&l, doc_get(all, param), value, param);
+		if (!doc_get(all, param))
+			continue;
+		if ((c->on_bastion && !from->on_bastion) ||
+			params_check_value(&l, doc_get(all, param), value, param))
+			return false;
+		declared = true;
 	}
-	return false;
+	return declared;
 }
 
 static void propose_param(struct planner *t, const struct check *c, const char *param)
@@ -193,7 +200,7 @@ static void propose_param(struct planner *t, const struct check *c, const char *
 	struct err e;
 
 	if (!doc_get(set, param) && !doc_get(t->p->add_params, param) &&
-		detect_value_ok(value, &why) && is_declared_so(t, param, value)) {
+		detect_value_ok(value, &why) && may_propose(t, c, param, value)) {
 		struct doc *before = doc_copy(t->p->add_params);
 
 		doc_set(t->p->add_params, param, doc_copy(value));

@@ -154,7 +154,28 @@ param size large
 END
 refused 2 'places: [{name: /a, deep: true}]' enrol h001
 lacks "$said" large
-rm -r ../data/checks/found
+
+step='the bastion connects to nothing that a host has chosen'
+cd ..
+check tried <<END
+title: Tried
+about: The bastion tries what the host has named.
+params: {peers: {type: list, required: true, help: h}}
+applies: {tags: [tried]}
+from: bastion
+detect: {script: detect.sh}
+commands: {a: {argv: [/bin/echo, "{each}"], each: peers, read: lines}}
+facts: '{}'
+rules: [{when: 'false', state: warn, say: '""'}]
+ok: '"fine"'
+END
+cd ops
+# shellcheck disable=SC2016
+echo 'for name in $hints; do item peers "$name@$address"; done' >../data/checks/tried/detect.sh
+printf '%s\n' 'item places /a; hint tried www; say hint tried "a;b"; say hint tried -x; item peers chosen' \
+	'say check tried; item peers forged' >../data/checks/found/detect.sh
+refused 2 'peers: [www@127.0.0.1]' enrol h001
+rm -r ../data/checks/found ../data/checks/tried
 
 step='behind a jump host'
 printf 'Host h001\n\tProxyJump h000\n' >>../sshd/ssh_config
