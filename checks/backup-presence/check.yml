@@ -36,7 +36,7 @@ items: |
   .limit as $limit
   | [.repos[] | {name, last: .written} + if .read | not then unknown("ls did not list it")
      elif .there | not then crit("is gone: is its disk mounted?")
-     elif .opened then empty
+     elif .opened then ok("is there")
      elif .written == null then unknown("is no repository of restic or borg 1")
      elif $now - .written > $limit then crit("was last written at \(.written | todate), more than \($limit | age_text) ago")
      else ok("was last written at \(.written | todate)") end]
