@@ -25,7 +25,7 @@ shown() { case $1 in /*) printf %s "$1" ;; *) printf '%s...' "${1%%[!A-Za-z0-9.-
 find_repositories() {
 	[ "$(id -u)" = 0 ] && command -v "$1" >/dev/null || return 0
 	backup_jobs "$1" | head -n 16 | {
-		any=''
+		any='' taken=$tab
 		while IFS=$tab read -r user job repo settings; do
 			any=yes
 			case $repo in /*) less='only its last write is watched' ;; *) less='not watched' ;; esac
@@ -33,7 +33,10 @@ find_repositories() {
 				note "$job runs it, but opsdeck cannot tell with which repository"
 			elif [ "$user" = - ]; then
 				note "$repo: $less, since several accounts can change its job, $job"
+			elif [ "${taken#*"$tab$repo$tab"}" != "$taken" ]; then
+				note "$repo as $user sees it, since a job of another account has the same name for its repository"
 			elif (run_job "$user" "$settings" 12 "$@") >/dev/null 2>&1; then
+				taken=$taken$repo$tab
 				if [ "$user" = root ]; then item "$1_repos" "$repo"; else item "$1_repos" "$repo" "user=$user"; fi
 			elif [ "${repo#/}" != "$repo" ] && [ ! -f "$repo/config" ]; then
 				note "$repo, the repository of $job, does not exist"

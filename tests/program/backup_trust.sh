@@ -1,6 +1,6 @@
 #!/bin/sh
 # Whose text opsdeck-backup takes for a job, and under which account. The jobs are in private mounts; daemon is a third account.
-# shellcheck disable=SC2016,SC2154
+# shellcheck disable=SC2015,SC2016,SC2154
 set -eu
 if [ -z "${PRIVATE_MOUNTS-}" ]; then
 	[ "$(id -u)" = 0 ] && unshare -m mount -t tmpfs none /srv 2>/dev/null || { echo "it takes root, and mounts" && exit 77; }
@@ -21,7 +21,7 @@ finds()
 	echo "0 0 * * * $1" >/etc/cron.d/job
 	is "$(opener 'backup_jobs restic' | cut -f 1,3- | grep /srv/ | sed 's/.RESTIC_REPOSITORY=[^[:space:]]*//; s/RESTIC_PASSWORD=//' | xargs)" "$2"
 }
-script() { echo "$3" | install -o "$1" /dev/stdin "$2"; }
+script() { printf '#!/bin/sh\n%s\n' "$3" | install -o "$1" /dev/stdin "$2"; }
 
 script root /srv/job 'RESTIC_PASSWORD=one restic -r /srv/a backup'
 script daemon /srv/third/job 'RESTIC_PASSWORD=two restic -r /srv/b backup'
@@ -31,8 +31,11 @@ step="root's own script"
 finds 'root /srv/job' 'root /srv/a one'
 
 step='a log'
-install -m 644 /srv/job /srv/log
+echo 'restic -r /srv/a backup' >/srv/log
 finds 'root tar -c /home 2>&1 | tee /srv/log' ''
+finds 'root grep "from .*" /srv/log; grep sh /srv/log; cp . /srv/log' ''
+chmod +x /srv/log
+finds 'root tee /srv/log' ''
 
 step='a script of another account'
 finds 'root . /srv/env; flock /srv/third/job restic -r /srv/a backup' 'root /srv/a secret daemon /srv/b two'
@@ -42,6 +45,10 @@ step='a script that all can write'
 chmod 777 /srv/third/job
 finds 'root /srv/third/job' '- /srv/b two'
 
+step='a script that a group can write'
+install -m 775 /srv/job /srv/shared
+finds 'root /srv/shared' '- /srv/a one'
+
 step='a link that leads through a folder of another account'
 ln -s /srv/job /srv/third/link
 ln -s third/link /srv/link
@@ -49,10 +56,13 @@ finds 'root /srv/link' '- /srv/a one'
 
 step='a command for another account'
 finds 'root . /srv/env; su - daemon -c /srv/job; sudo -iu bin restic -r /srv/b backup' 'daemon /srv/a one bin /srv/b'
+finds 'root R=/srv/a; sudo --login -g bin --user daemon restic -r $R backup' 'daemon /srv/a'
+script root /srv/input "$(printf '%s\n' 'su daemon <<END' /srv/job END 'su daemon -c "' /srv/job '"' 'restic -r /srv/b backup')"
+finds 'root /srv/input' 'root /srv/b'
 
 step="root's settings in another account's job"
 finds 'daemon . /srv/env; restic -r /srv/a backup' 'daemon /srv/a'
-printf '%s\n' 'EnvironmentFile=/srv/env' 'restic -r /srv/a backup' | install -o daemon /dev/stdin /srv/third/unit
+printf '%s\n' '#!/bin/sh' 'EnvironmentFile=/srv/env' 'restic -r /srv/a backup' | install -o daemon /dev/stdin /srv/third/unit
 finds 'daemon /srv/third/unit' 'daemon /srv/a'
 printf '%s\n' User=daemon EnvironmentFile=/srv/env 'ExecStart=restic -r /srv/a backup' >/etc/systemd/system/job.service
 finds 'root true' 'daemon /srv/a secret'
@@ -67,4 +77,6 @@ is "$(opener 'run_job daemon "" 10 id -un')" daemon
 
 step='a program of another account'
 has "$(opener 'run_job root "RESTIC_PASSWORD_COMMAND=python3 /srv/third/job" 10 true')" 'others can change'
+has "$(opener 'run_job root "BORG_RSH=ssh -F/srv/third/none" 10 true')" 'others can change'
+is "$(opener 'run_job root "BORG_RSH=ssh -i /srv/none" 10 echo opened')" opened
 is "$(opener 'run_job root "RESTIC_PASSWORD_COMMAND=cat /srv/third/job" 10 echo opened')" opened

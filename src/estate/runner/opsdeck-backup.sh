@@ -16,35 +16,40 @@
 PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/bin LC_ALL=C
 export PATH LC_ALL
 cd / || exit
-tab=$(printf '\t')
+tab=$(printf '\t') no_group=65535
 
 # ---- reading a job
 
-# is_trusted FILE [UID GID]: only root and this account can change the file, or the way to it.
+# is_trusted FILE [UID GID]: only root and this account can change the file, or the way to it. GID must have no other members.
 is_trusted() (
 	case $1 in /*) ;; *) exit 1 ;; esac
-	rest=$1/ at='' links='' owner=${2:-0} group=${3:-0}
+	rest=$1/ at='' owner=${2:-0} group=${3:-$no_group}
 	set -- /
 	while [ "$rest" ]; do
+		[ $# -lt 64 ] && [ ${#rest} -lt 512 ] || exit
 		name=${rest%%/*} rest=${rest#*/}
 		case $name in '' | .) continue ;; ..) at=${at%/*} && continue ;; esac
 		set -- "$@" "$at/$name"
 		[ -h "$at/$name" ] || { at=$at/$name && continue; }
-		links=x$links && [ ${#links} -lt 16 ] && target=$(readlink "$at/$name") || exit
+		target=$(readlink "$at/$name") || exit
 		case $target in /*) at='' ;; esac
 		rest=$target/$rest
 	done
-	# cron's own folder is writable for its group, but sticky.
+	# cron's own folder is writable for its group, but sticky. With an ACL, the group's rights stand for those of anybody.
+	# shellcheck disable=SC2010 # only ls shows an ACL
 	open=$(find "$@" -maxdepth 0 ! \( \( -user 0 -o -user "$owner" \) \( -type l -o ! -perm -0002 \
-		\( ! -perm -0020 -o -group "$group" -o -type d -perm -1000 \) \) \)) && [ -z "$open" ]
+		\( ! -perm -0020 -o -group "$group" -o -type d -perm -1000 \) \) \)) && [ -z "$open" ] &&
+		{ [ "$group" = $no_group ] || ! ls -ldq "$@" | grep -q '^.....w....+'; }
 ) 2>/dev/null
 
-# run_by ACCOUNT: set $account, $uid, $gid and $home. False if its jobs are not wanted; root's can lead to any.
+# run_by ACCOUNT: set $account, $uid, $gid, $own_gid and $home. False if its jobs are not wanted; root's can lead to any.
 run_by() {
 	case $1 in '' | -* | *[!A-Za-z0-9_.-]*) return 1 ;; esac
 	IFS=: read -r account _ uid gid _ home _ <<-END
 		$(getent passwd "$1")
 	END
+	own_gid=$no_group
+	[ "$uid" = 0 ] || [ "$(getent group "$gid" | cut -d: -f1,4)" != "$account:" ] || own_gid=$gid
 	[ "$account" ] && { [ "$uid" = 0 ] || [ "$account" = "${wanted:-$account}" ]; }
 }
 
@@ -60,39 +65,65 @@ read_text() {
 # "\002PATH" for settings and "\003PATH" for any other. A command for another account becomes "\004ACCOUNT COMMAND". One for
 # another machine is left out.
 mark_files='
-function mark_paths(line,    name, word, n, i, mark) {
-	gsub(/[$][(]dirname "?[$](0|[{]?BASH_SOURCE[^)]*)"?[)]/, folder, line)
+function fill_paths(s,    done, name) {
+	gsub(/[$][(]dirname "?[$](0|[{]?BASH_SOURCE[^)]*)"?[)]/, folder, s)
+	while (length(done) < 4000 && match(s, /[$]([A-Za-z0-9_]+|[{][A-Za-z0-9_]+[}])/)) {
+		name = substr(s, RSTART, RLENGTH)
+		gsub(/[${}]/, "", name)
+		done = done substr(s, 1, RSTART - 1) (name in path ? path[name] : substr(s, RSTART, RLENGTH))
+		s = substr(s, RSTART + RLENGTH)
+	}
+	return done s
+}
+function mark_paths(line,    settings, word, n, i, mark) {
+	line = fill_paths(line)
 	gsub(/[$]HOME|[$][{]HOME[}]|~/, home, line)
-	for (name in path) gsub("[$][{]?" name "[}]?", path[name], line)
 	if (line ~ /^[A-Za-z0-9_]+="?\/[A-Za-z0-9_.\/-]*"? *$/ && length(line) < 200 && ++paths <= 32 && split(line, word, /[ ="]+/))
 		path[word[1]] = word[2]
+	settings = line ~ /^(EnvironmentFile=|export +"?[$][(](cat|grep|xargs) )/
+	# Only where a command begins does "." or "sh" run a file.
+	sub(/^(Exec[A-Za-z]*=[-+]?|(then|do|else|exec) +)?/, ";", line)
+	gsub(/([;&({] *|-c +["\047])(\.|source|(\/[a-z\/]*\/)?(ba|da)?sh) +/, " RUNS ", line)
 	gsub(/[<>]+[ \t]*[^ \t]+/, " ", line)
-	n = split(substr(line, 1, 4000), word, /[^A-Za-z0-9_.\/+-]+/)
+	n = split(line, word, /[^A-Za-z0-9_.\/+-]+/)
 	for (i = 1; i <= n; i++) {
 		sub(/^-\//, "/", word[i])
-		mark = word[i - 1] ~ /^(\.|source|(.*\/)?(ba|da)?sh)$/ ? "\001" : line ~ /^(EnvironmentFile=|export +"?[$][(])/ ? "\002" : "\003"
-		if (word[i] ~ /^\// && !seen[mark word[i]]++ && ++files[mark] <= 60) print mark word[i]
+		mark = word[i - 1] == "RUNS" || word[i - 1] ~ /sh$/ && word[i] ~ /[.]sh$/ ? "\001" : settings ? "\002" : "\003"
+		if (word[i] ~ /^\// && word[i] !~ /^\/var\/log\// && !seen[mark word[i]]++ && ++files[mark] <= 60) print mark word[i]
 	}
+}
+# What a command for elsewhere gets on the following lines is left out too.
+function skip_input(s) {
+	if (quote != "") until = quote
+	else if (match(s, /<<-? *["\047]?[A-Za-z_][A-Za-z0-9_]*/)) { until = substr(s, RSTART, RLENGTH); sub(/^<<-? *["\047]?/, "", until) }
 }
 function put_command(s,    before, rest, word) {
 	sub(/^[ \t]+/, "", s)
-	before = " " s
-	sub("[ /\"\047=]" program " .*", " ", before)
+	before = " " s " "
+	gsub(/\t/, " ", before)
 	if (s ~ /^(export +|Environment=)?"?[A-Za-z0-9_]+=/ && s !~ /^Exec/) gsub(/=("[^"]*"|\047[^\047]*\047)/, "=", before)
+	sub("[ /\"\047=]" program " .*", " ", before)
 	sub(/^ Exec[A-Za-z]*=[-+]?/, " ", before)
-	if (before ~ /( |bin\/)(ssh|docker|podman|kubectl|pct|lxc|lxc-attach|incus|chroot|nsenter|setpriv|doas|chpst|gosu) /) return
-	if (!match(before, /( |bin\/)(su |runuser |sudo( +-[A-Za-z]+)* +(-[A-Za-z]*u|--user))/)) {
+	gsub(/--(tag|host) [^ ]+/, "", before)
+	if (before ~ /( |bin\/)(ssh|docker|podman|kubectl|pct|lxc|lxc-attach|incus|chroot|nsenter|setpriv|doas|chpst|gosu) /)
+		return skip_input(s)
+	if (before !~ /([ ("\047]|bin\/)(su |runuser |sudo (.* )?(-[A-Za-z]*u|--user))/) {
 		print s
 		return mark_paths(s)
 	}
-	# The account is the first word after the options.
-	match(s, /(su|runuser|sudo) /)
+	skip_input(s)
+	s = fill_paths(s)
+	match(s, /(su|runuser|sudo)[ \t]/)
 	before = substr(s, 1, RSTART - 1)
-	s = substr(s, RSTART + RLENGTH)
-	rest = " " s
-	gsub(/ -[a-z]*[cs] +("[^"]*"|\047[^\047]*\047|[^ ]+)| --user=| -u| -[^ ]*/, " ", rest)
-	if (split(rest, word, " ")) print "\004" word[1] " " before " " s
+	rest = substr(s, RSTART + RLENGTH - 1)
+	s = before rest
+	# The account follows -u, or is the first word after the options.
+	gsub(/ -[a-z]*[cs] +("[^"]*"|\047[^\047]*\047)/, " ", rest)
+	if (match(rest, / (-[A-Za-z]*u|--user[ =])/)) rest = substr(rest, RSTART + RLENGTH)
+	else gsub(/ -[a-z]*[cgs] +[^ ]+| -[^ ]*/, " ", rest)
+	if (split(rest, word, " ")) print "\004" word[1] " " s
 }
+until != "" { if (index($0, until)) until = ""; next }
 length($0) < 2000 {
 	from = 1
 	quote = depth = ""
@@ -116,14 +147,19 @@ script_mark=$(printf '\001') settings_mark=$(printf '\002') path_mark=$(printf '
 quote_values() { sed -E "s/^([A-Za-z0-9_]+) *= *([^\"' ][^']*)\$/\\1='\\2'/"; }
 join_lines() { sed -e :a -e '/\\$/{N;s/\\\n/ /;ba' -e '}'; }
 
+scripts_only() { awk 'NR == 1 && !/^#!/ { exit } { print }'; }
+
 # follow DEPTH FILE: copy a job's text, with the scripts and settings that it uses in their places.
 follow() {
 	join_lines | awk -v program="$program" -v home="$home" -v folder="${2%/*}" "$mark_files" | while IFS= read -r line; do
 		case $line in
 		"$script_mark"*) include "${line#?}" "$1" cat "$uid" ;;
 		"$settings_mark"*) include "${line#?}" "$1" quote_values "${settings_reader:-$uid}" ;;
-		# Not a log, which may quote anybody.
-		"$path_mark"*) [ ! -x "${line#?}" ] || include "${line#?}" "$1" cat "$uid" ;;
+		"$path_mark"*)
+			# Not a log, which may quote anybody. Some file systems make every file executable.
+			case $line in *bin/* | *.sh) filter='cat' ;; *) filter=scripts_only ;; esac
+			[ "$1" -lt 2 ] || [ ! -x "${line#?}" ] || include "${line#?}" "$1" $filter "$uid"
+			;;
 		"$account_mark"*) hand_line "$1" "${line#?}" ;;
 		*) printf '%s\n' "$line" ;;
 		esac
@@ -136,22 +172,22 @@ include() (
 	[ "$2" != 0 ] && [ -f "$1" ] || exit
 	if [ "$4" = 0 ] && is_trusted "$1"; then
 		read_text "$1" 0
-	elif [ "$account" = - ] || is_trusted "$1" "$uid" "$gid"; then
+	elif [ "$account" = - ] || is_trusted "$1" "$uid" "$own_gid"; then
 		read_text "$1" "$uid"
 	else
-		hand_file "$1" "$2"
+		hand_file "$1" "$2" "$3"
 	fi | $3 | follow $(($2 - 1)) "$1"
 )
 
-# hand_file FILE DEPTH: a file that root's job uses, but others can change, is a job of its own. It gets no variable of root's.
+# hand_file FILE DEPTH FILTER: a file that root's job uses, but others can change, is a job of its own. It gets no variable of root's.
 hand_file() (
 	[ "$uid" = 0 ] && [ "$wanted" != root ] || exit
 	case $1 in *[!A-Za-z0-9_./@-]*) exit ;; esac
-	if ! run_by "$(stat -L -c %u "$1")" || [ "$uid" = 0 ] || ! is_trusted "$1" "$uid" "$gid"; then
-		account=- uid=65534 gid=65534 home=/nonexistent
+	if ! run_by "$(stat -L -c %u "$1")" || [ "$uid" = 0 ] || ! is_trusted "$1" "$uid" "$own_gid"; then
+		account=- uid=65534 gid=65534 own_gid=$no_group home=/nonexistent
 	fi
 	job=$1
-	include "$1" "$2" cat "$uid" | print_calls >&3
+	include "$1" "$2" "$3" "$uid" | print_calls >&3
 )
 
 # hand_line DEPTH "ACCOUNT LINE": likewise, a line that root runs under another account.
@@ -335,18 +371,18 @@ print_calls() { awk -v program="$program" -v job="$job" -v account="$account" -v
 
 # table_jobs ACCOUNT: each line is a job of its own. In a table of root's, with ACCOUNT "", the line names its account.
 table_jobs() {
-	run_by "${1:-root}" && [ ! -h "$job" ] && is_trusted "${job%/*}" && is_trusted "$job" "$uid" "$gid" || return
+	run_by "${1:-root}" && [ ! -h "$job" ] && is_trusted "${job%/*}" && is_trusted "$job" "$uid" "$own_gid" || return
 	read_text "$job" 0 | quote_values | sed '/^[[:blank:]]*#/d; /^[[:blank:]]*$/d; /^[A-Za-z_]/!s/\\%/%/g; 200q' | {
 		head=''
 		while read -r first second third fourth fifth sixth rest; do
-			line="$first $second $third $fourth $fifth $sixth $rest"
 			case $first in
-			*=*) head=$(printf '%s\n' "$head" "$line") && continue ;;
-			@*) run_by "${1:-$second}" || continue ;;
-			*) run_by "${1:-$sixth}" || continue ;;
+			*=*) head=$(printf '%s\n' "$head" "$first $second $third $fourth $fifth $sixth $rest") && continue ;;
+			@*) line="$second $third $fourth $fifth $sixth $rest" ;;
+			*) line="$sixth $rest" ;;
 			esac
+			[ "$1" ] || { run_by "${line%% *}" && line=${line#* }; } || continue
 			[ "$uid" = 0 ] || [ "$(date +%s)" -lt "$deadline" ] || continue
-			printf '%s\n' "$head" "$line" | follow 2 "$job" | print_calls
+			printf '%s\n' "$head" "$line" | follow 3 "$job" | print_calls
 		done
 	}
 }
@@ -354,24 +390,24 @@ table_jobs() {
 fill_unit() { sed -e "s/%[iI]/${instance:-&}/g" -e "s/%H/$host/g" -e "s|%h|$home|g"; }
 
 unit_jobs() {
-	instance=''
+	instance='' own=/nonexistent
 	case $job in *.timer)
-		unit=${job##*/} && unit=${unit%.timer}
+		unit=${job##*/} && unit=${unit%.timer} && own=/etc/systemd/system/$unit.service
 		case $unit in *@*) instance=${unit#*@} unit=${unit%%@*}@ ;; esac
 		job=/etc/systemd/system/$unit.service
 		[ -f "$job" ] || job=/lib/systemd/system/$unit.service
 		;;
 	esac
 	[ -f "$job" ] && run_by root || return
-	text=$(for part in "$job" "$job".d/*.conf; do
+	text=$(for part in "$job" "$job".d/*.conf "$own".d/*.conf; do
 		[ -f "$part" ] || continue
-		if is_trusted "$part"; then read_text "$part" 0 && echo; else hand_file "$part" 3; fi
+		if is_trusted "$part"; then read_text "$part" 0 && echo; else hand_file "$part" 4 cat; fi
 	done | join_lines)
 	user=$(printf '%s\n' "$text" | sed -n 's/^User=//p' | fill_unit | tail -n 1)
 	run_by "${user:-root}" || return
 	# systemd reads env files as root, whoever the unit runs as.
 	settings_reader=0
-	printf '%s\n' "$text" | grep -E '^(Exec|Environment)' | fill_unit | follow 2 "$job" | print_calls
+	printf '%s\n' "$text" | grep -E '^(Exec|Environment)' | fill_unit | follow 3 "$job" | print_calls
 }
 
 # backup_jobs PROGRAM [ACCOUNT]: print a line for each repository that a job gives to restic or borg. Its fields, between
@@ -389,7 +425,7 @@ backup_jobs() {
 			case $job in
 			*@.service | *[!A-Za-z0-9_./@-]*) ;;
 			/etc/crontab | /etc/cron.d/*) table_jobs '' ;;
-			/etc/cron.*) run_by root && include "$job" 3 cat 0 | print_calls ;;
+			/etc/cron.*) run_by root && include "$job" 4 cat 0 | print_calls ;;
 			/etc/systemd/*) unit_jobs ;;
 			/etc/borgmatic*)
 				[ "$program" = borg ] && run_by root && is_trusted "$job" &&
@@ -400,10 +436,14 @@ backup_jobs() {
 		) 3>&1
 	done | awk -F "$tab" -v wanted="$wanted" '
 		wanted != "" && $1 != wanted { next }
-		{ rank = ($1 == "root") * 4 + ($1 != "-") * 2 + /\t(RESTIC_PASSWORD|BORG_PASS)/ }
-		!($3 in best) { order[++n] = $3; best[$3] = -1 }
-		rank > best[$3] { best[$3] = rank; line[$3] = $0 }
-		END { for (root = 1; root >= 0; root--) for (i = 1; i <= n; i++) if ((best[order[i]] >= 4) == root) print line[order[i]] }'
+		{ key = $1 "\t" $3; rank = 1 + /\t(RESTIC_PASSWORD|BORG_PASS)/ }
+		$1 == "root" { roots[$3] = 1 }
+		!(key in best) { order[++n] = key; who[n] = $1; name[n] = $3 }
+		rank > best[key] { best[key] = rank; line[key] = $0 }
+		END {
+			for (i = 1; i <= n; i++) if (who[i] == "root") print line[order[i]]
+			for (i = 1; i <= n; i++) if (!(name[i] in roots)) print line[order[i]]
+		}'
 }
 
 # ---- opening a repository
@@ -416,8 +456,10 @@ is_safe() {
 	*PASS | *PASSWORD | *PASSPHRASE | *KEY | *_ID | *SECRET | *TOKEN | *_SAS) return ;;
 	*COMMAND) case ${1#*=} in cat\ * | /bin/cat\ * | /usr/bin/cat\ *) return ;; esac ;;
 	esac
-	printf '%s\n' "$1" | sed 's,://, ,g' | tr -c 'A-Za-z0-9_./@+-' '\n' | grep '^/' | grep -vx /dev/null | while read -r path; do
-		is_trusted "$path" "$uid" "$gid" || exit
+	printf '%s\n' "$1" | sed "s,://, ,g; s,~/, $home/,g; s, -[A-Za-z]/, /,g" | tr -c 'A-Za-z0-9_./@+-' '\n' | grep '^/' |
+		grep -vx /dev/null | while read -r path; do
+		until [ -e "$path" ] || [ -h "$path" ] || [ -z "$path" ]; do path=${path%/*}; done
+		is_trusted "$path/" "$uid" "$own_gid" || exit
 	done
 }
 
@@ -438,14 +480,17 @@ run_job() {
 	shift 3
 	[ -z "${RESTIC_OPTION-}" ] || [ "$1" != restic ] || set -- "$@" -o "$RESTIC_OPTION"
 
+	# The account chooses what runs, so it must neither get root's terminal nor be able to stop the clock.
+	IFS=' ' as_account=''
+	[ "$uid" = "$(id -u)" ] || as_account="setsid setpriv --reuid=$uid --regid=$gid --init-groups"
+
 	# borg locks its cache even to list archives, and so would fail during a backup, or make one fail.
-	cache=$(mktemp -d) && trap 'rm -rf "$cache"' EXIT && chown "$uid" "$cache" || exit 125
+	cache=$(mktemp -d) && trap 'timeout -s KILL 5 $as_account rm -rf "$cache"' EXIT && chown "$uid" "$cache" || exit 125
 	export BORG_CACHE_DIR="$cache/cache" BORG_SECURITY_DIR="$cache/security" BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK=yes
 	[ "${BORG_PASSPHRASE-}" ] || export BORG_PASSCOMMAND="${BORG_PASSCOMMAND:-/bin/false}"
 
-	# The account chooses what runs, so it must neither get root's terminal nor be able to stop the clock.
-	[ "$uid" = "$(id -u)" ] || set -- setsid setpriv --reuid="$uid" --regid="$gid" --init-groups "$@"
-	timeout -k 1 "$seconds" "$@" </dev/null &
+	# shellcheck disable=SC2086 # words
+	timeout -k 1 "$seconds" $as_account "$@" </dev/null &
 	trap 'kill $!; exit 143' HUP INT TERM
 	wait $!
 	exit
