@@ -151,12 +151,13 @@ facts: |
        | {name}),
      ($previous.lasting[]? | select(.name | IN($containers[].name) | not)
        | if $unread then . else .gone //= $now | select(.gone > $now - 86400) end)]
+  | .had = (.containers != [] or $previous.had == true or ($previous.containers // []) != [])
   | .missing = (if .unread then [] else
       ($params.containers | list) - [.containers[] | select(.state == "running") | .name] end)
 rules:
-  - when: .containers == [] and (.unread | not)
+  - when: .containers == [] and .had and (.unread | not)
     state: warn
-    say: '"found no containers: do they belong to another user?"'
+    say: '"all containers are gone"'
   - when: >
       .containers != [] and .missing == [] and (.unread | not) and all(.containers[].state; IN("exited", "stopped"))
     state: warn
@@ -191,7 +192,10 @@ items: |
     elif .state == "paused" then warn("paused")
     else crit(.state) end]
   + [.lasting[] | select(.gone) | {name} + warn("was running, and has been removed")]
-ok: '"\(.containers | length | count_text("container"; "containers")), none unhealthy or restarting"'
+  + [select((.had or .unread) | not) | {name: "no containers"} + suggestion("those of other users than root are not watched")]
+ok: >
+  if .containers == [] then "root has no containers"
+  else "\(.containers | length | count_text("container"; "containers")), none unhealthy or restarting" end
 valid_until: 'if any(.containers[]; .began != null) then $now else [.lasting[].gone | values + 86400] | min end'
 columns:
   - {name: up, unit: time, help: how long it has been running; for Docker it may be an estimate}

@@ -1,5 +1,5 @@
 state: warn
-summary: "found no containers: do they belong to another user?"
+summary: all containers are gone
 metrics:
   containers: 0.0
   running: 0.0

@@ -11,3 +11,4 @@ samples:
     exit: 0
     stdout: |
       CONTAINER ID   IMAGE       COMMAND    CREATED        STATUS                      PORTS     NAMES
+previous: {containers: [], had: true}
