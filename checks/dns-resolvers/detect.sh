@@ -2,12 +2,14 @@
 # Finds the resolvers that the host uses, and the one that it runs.
 own=$(ss -Hlun 'sport = :53' | awk '{ print $4 }' | sed -E 's/:53$//; s/%.*//; s/^(0.0.0.0|[*]|.::.)$/127.0.0.1/' |
 	grep -E '^[0-9.]+$' | grep -Ev '^127.0.0.5[34]$' | sort -u | head -n 1)
+added_hosts() { cat /etc/dnsmasq.conf /etc/dnsmasq.d/* | sed -n 's,^addn-hosts=\(/[A-Za-z0-9_./-]*\)$,\1,p' | head -n 8; }
+for file in $(added_hosts); do case $file in /etc/*) watch "$file" ;; esac done
 # Some names that unbound, dnsmasq, Pi-hole or BIND serve from their own configuration, each with a type.
 own_names() {
 	{
 		cat /etc/unbound/unbound.conf /etc/unbound/unbound.conf.d/*.conf /etc/dnsmasq.conf /etc/dnsmasq.d/* |
 			sed -En "s/^[[:blank:]]*local-data: *[\"']([^ ]+) .*/\1 A/p; s@^(host-record=|address=/)([^,/]+).*@\2 A@p"
-		cat /etc/pihole/custom.list /etc/pihole/hosts/custom.list | awk '/^[0-9]/ { print $2, "A" }'
+		added_hosts | xargs cat /etc/pihole/custom.list /etc/pihole/hosts/custom.list | awk '/^[0-9]/ { print $2, "A" }'
 		sed -n 's/^[[:blank:]]*zone *"\([^"]*\)".*/\1 SOA/p' /etc/bind/named.conf.local
 	} | sed 's/[.] / /' | grep -E '^[A-Za-z0-9][A-Za-z0-9.-]* [A-Z]+$' | head -n 5
 }
@@ -24,10 +26,10 @@ for server in $({ echo "$own" && awk '$1 == "nameserver" { print $2 }' /etc/reso
 	if answers . NS; then
 		item dns "$server" "server=$server" query=. type=NS
 	elif [ "$found" ]; then
-		note "names on the Internet, since $server does not resolve them now"
+		note "$server resolves no name on the Internet now, so only its own are watched"
 	elif answers localhost A; then
 		item dns "$server" "server=$server" query=localhost
-		note "names on the Internet, since $server does not resolve them now"
+		note "$server resolves no name on the Internet now, so only its own are watched"
 	else
 		item dns "$server" "server=$server" query=. type=NS
 	fi

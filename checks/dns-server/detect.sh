@@ -10,5 +10,5 @@ own=$(echo "$found" | grep -v '^[.] ' | head -n 1)
 case $found in
 *'. NS'*) item dns_names . type=NS ;;
 '') note 'it is a DNS server, but answers the bastion for no name: install bind9-dnsutils there' ;;
-*) note 'names on the Internet, since it does not resolve them now' ;;
+*) note 'it resolves no name on the Internet now, so only its own are watched' ;;
 esac

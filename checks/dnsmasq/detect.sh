@@ -1,5 +1,6 @@
 #!/bin/sh
 # Finds where the service listens, if it does not answer at the usual place.
+[ -x /usr/bin/dig ] || [ ! -s /run/dnsmasq/dnsmasq.pid ] || note 'its counters and the validity of its configuration: install bind9-dnsutils there'
 answers() { dig "@$1" -p "$2" +time=1 +tries=1 +short -c CH -t TXT version.bind | grep -q dnsmasq; }
 pid=$(cat /run/dnsmasq/dnsmasq.pid) && ! answers 127.0.0.1 53 || exit 0
 ss -Hlunp4 | awk -v pid="pid=$pid," 'index($0, pid) { print $4 }' | sed 's/%.*:/:/; s/^0.0.0.0/127.0.0.1/' | head -n 8 |

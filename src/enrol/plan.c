@@ -81,7 +81,7 @@ static void note_gaps(struct enrol_host *h, const struct catalogue *all, const s
 		if (c->detect_script && check_is_chosen(c, h->host))
 			note_unlisted(h, c->name, doc_get(h->scan.checks, c->name));
 	for (const struct scan_tag *t = p->tags; t && t < p->tags + p->tag_count; t++)
-		if (t->verdict == SCAN_NEEDS && t->why)
+		if (t->verdict == SCAN_NEEDS && t->why && !strs_has(&h->explained, t->checks.v[0]))
 			strs_addf(&h->gaps, "%s: %s", t->checks.v[0], t->why);
 		else if (t->verdict == SCAN_REMOVED)
 			strs_addf(&h->gaps,
