@@ -10,7 +10,12 @@ every: 5m
 view: backups
 detect: {script: detect.sh}
 params:
-  backup_repos: {type: list, required: true, help: the folders of restic and borg repositories}
+  backup_repos:
+    type: list
+    required: true
+    help: the folders of restic and borg repositories
+    keys:
+      hours: {type: number, unit: hours, help: "how old its newest backup may be, if not as for the others"}
   backup_hours: {type: number, unit: hours, default: 26, help: how old the newest backup may be}
   restic_repos: {type: list, of: any, help: the repositories that the check restic opens}
   borg_repos: {type: list, of: any, help: the repositories that the check borg opens}
@@ -24,17 +29,15 @@ commands:
 facts: |
   # "drwx------ 2 0 0 4096 2026-11-22 00:10:03.123456789 +0100 snapshots"
   def entry: words | select(length == 9) | {name: .[8], at: ("\(.[5])T\(.[6])\(.[7])" | epoch)};
-  {limit: ($params.backup_hours * 3600),
-   repos: [.listed.each[]? | select(.value != null) | [.value[] | entry] as $entries
-     | {name, there: any($entries[]; .name == "config"),
+  {repos: [.listed.each[]? | select(.value != null) | [.value[] | entry] as $entries
+     | {name, limit: backup_limit($params.backup_hours), there: any($entries[]; .name == "config"),
         read: ((.value[0] // "" | startswith("total ")) or (.stderr // "" | contains("No such file") or contains("Not a dir"))),
         # The check that opens it knows better.
         opened: (.name | IN($params.restic_repos, $params.borg_repos | list[] | (objects | .name), strings)),
         # restic adds a file to snapshots/, and borg writes a new index.N.
         written: ([$entries[] | select(.name == "snapshots" or (.name | startswith("index."))) | .at] | max)}]}
 items: |
-  .limit as $limit
-  | [.repos[] | {name, last: .written} + if .read | not then unknown("ls did not list it")
+  [.repos[] | .limit as $limit | {name, last: .written} + if .read | not then unknown("ls did not list it")
      elif .there | not then crit("is gone: is its disk mounted?")
      elif .opened then ok("is there")
      elif .written == null then unknown("is no repository of restic or borg 1")
@@ -43,4 +46,4 @@ items: |
 columns:
   - {name: last, unit: time, position: 20, help: "when the newest backup was made, or a job last ran"}
 ok: '"\(.repos | length | count_text("repository is"; "repositories are")) there"'
-valid_until: '[.limit + 1 + (.repos[].written | numbers)] | next_time($now; 900)'
+valid_until: '[.repos[] | .limit + 1 + (.written | numbers)] | next_time($now; 900)'

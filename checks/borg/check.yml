@@ -16,6 +16,7 @@ params:
     keys:
       user: {type: text, default: root, help: the account that its backup job runs as}
       password_file: {type: text, default: "-", help: "a file with its password, if no job on this host has it"}
+      hours: {type: number, unit: hours, help: "how old its newest backup may be, if not as for the others"}
   borg_hours: {type: number, unit: hours, default: 26, metric: age, help: how old the newest backup may be}
   borg_series: {type: list, help: series that must be in one of them}
   borg_ignore: {type: list, help: series that are no longer made}
@@ -43,7 +44,7 @@ facts: |
     | ([range($parts | length) | select($parts[.][0:4] | num | . >= 2000 and . < 2100)] | first) as $date
     | $parts[:$date] | join("-") | if . == "" then "all" else . end;
   def repository: [.value | objects | .archives[]? | {series: (.name | series), at: (.time + "Z" | epoch)}] as $archives
-    | {name, archives: ($archives | length), has: ([$archives[].series] | unique),
+    | {name, limit: backup_limit($params.borg_hours), archives: ($archives | length), has: ([$archives[].series] | unique),
        series: [$archives | group_by(.series)[] | {name: .[0].series, newest: (map(.at) | max), days: (map(.at) | backup_days)}
          | select(.name | one_of($params.borg_ignore) | not)],
        listed: (.value | type == "object")} as $read
@@ -57,13 +58,12 @@ facts: |
         elif $read.series == [] then unknown("all series are ignored: check borg_ignore")
         else null end)};
   [.list.each[]? | select(.status == "ran") | repository] as $repos
-  | {repos: $repos, limit: ($params.borg_hours * 3600), listed: ($repos != [] and all($repos[]; .listed)),
+  | {repos: $repos, limit: ([$repos[].limit] | max), listed: ($repos != [] and all($repos[]; .listed)),
      archives: ([$repos[].archives] | add // 0), newest: [$repos[].series[].newest]}
   | .missing = (if .listed and .archives > 0 then ($params.borg_series | list) - [$repos[].has[]] else [] end)
   | .never = (.missing != [] or any($repos[]; .listed and .archives == 0))
 items: |
-  .limit as $limit
-  | [(.repos[] | backup_items($params.borg_repos; .series[] | {name, last: .newest, days} + backup_age(.newest; $limit; $now))),
+  [(.repos[] | .limit as $limit | backup_items($params.borg_repos; .series[] | {name, last: .newest, days} + backup_age(.newest; $limit; $now))),
      (.missing[] | {name: tostring, last: "never"} + crit("no archive")) | .by = "borg"]
 columns:
   - {name: by, position: 35, help: what makes the backups}
@@ -81,5 +81,5 @@ ok: >
 metrics:
   - {name: archives, unit: count, value: 'if .listed then .archives else null end'}
   - {name: age, unit: seconds, value: 'if .listed and (.never | not) then $now - (.newest | min) else null end'}
-valid_until: '[.limit + 1 + .newest[]] | next_time($now; 900)'
+valid_until: '[.repos[] | .limit + 1 + .series[].newest] | next_time($now; 900)'
 detect: {paths: [/usr/bin/borg, /usr/local/bin/borg], script: detect.sh}

@@ -15,6 +15,7 @@ params:
     keys:
       user: {type: text, default: root, help: the account that its backup job runs as}
       password_file: {type: text, default: "-", help: "a file with its password, if no job on this host has it"}
+      hours: {type: number, unit: hours, help: "how old its newest backup may be, if not as for the others"}
 commands:
   check:
     each: restic_repos

@@ -18,6 +18,7 @@ params:
     keys:
       user: {type: text, default: root, help: the account that its backup job runs as}
       password_file: {type: text, default: "-", help: "a file with its password, if no job on this host has it"}
+      hours: {type: number, unit: hours, help: "how old its newest backup may be, if not as for the others"}
   backup_hours: {type: number, unit: hours, default: 26, metric: age, help: how old the newest backup may be}
   backup_hosts: {type: list, help: hosts that must have a snapshot in one of them}
   backup_ignore: {type: list, help: "what is no longer backed up, each HOST:PATH,PATH"}
@@ -56,7 +57,7 @@ facts: |
     | [$all | group_by(.set)[] | sort_by(.at) | {name: .[0].set, newest: last.at, files: last.files,
            bytes: last.bytes, before: (.[-11:-1] | map(.bytes // 0) | max), days: (map(.at) | backup_days)}
          | select(.name | one_of($params.backup_ignore) | not)] as $sets
-    | {name, listed: (.exit == 0), snapshots: ($all | length), sets: $sets, hosts: ([$all[].host] | unique),
+    | {name, limit: backup_limit($params.backup_hours), listed: (.exit == 0), snapshots: ($all | length), sets: $sets, hosts: ([$all[].host] | unique),
        problem: (
          if $all != [] and (.name | startswith("/"))
            and ($data[.name] | .value == [] and (.exit == 0 or (.stderr | contains("No such file")))) then
@@ -69,13 +70,12 @@ facts: |
          elif $sets == [] then unknown("all sets of snapshots are ignored: check backup_ignore")
          else null end)};
   (.data.each | list | by_name(.)) as $data | [.snapshots.each[]? | select(.status == "ran") | repository($data)] as $repos
-  | {repos: $repos, limit: ($params.backup_hours * 3600), listed: ($repos != [] and all($repos[]; .listed)),
+  | {repos: $repos, limit: ([$repos[].limit] | max), listed: ($repos != [] and all($repos[]; .listed)),
      snapshots: ([$repos[].snapshots] | add // 0), newest: [$repos[].sets[].newest]}
   | .missing = (if .listed and .snapshots > 0 then ($params.backup_hosts | list) - [$repos[].hosts[]] else [] end)
   | .never = (.missing != [] or any($repos[]; .listed and .snapshots == 0))
 items: |
-  .limit as $limit
-  | [(.repos[] | backup_items($params.restic_repos;
+  [(.repos[] | .limit as $limit | backup_items($params.restic_repos;
         .sets[] | backup_age(.newest; $limit; $now) as $age | {name, last: .newest, days, size: .bytes} +
         if $age.state != "ok" then $age
         elif .files == 0 then crit("the newest snapshot is empty: is everything mounted?")
@@ -100,5 +100,5 @@ ok: >
 metrics:
   - {name: snapshots, unit: count, value: 'if .listed then .snapshots else null end'}
   - {name: age, unit: seconds, value: 'if .listed and (.never | not) then $now - (.newest | min) else null end'}
-valid_until: '[.limit + 1 + .newest[]] | next_time($now; 900)'
+valid_until: '[.repos[] | .limit + 1 + .sets[].newest] | next_time($now; 900)'
 detect: {paths: [/usr/bin/restic, /usr/local/bin/restic], script: detect.sh}

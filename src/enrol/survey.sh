@@ -21,12 +21,15 @@ watch() { case $1 in *[[:space:]]*) ;; *) say watch "$1" ;; esac }
 # shown PLACE: a path as it is. The rest of a URL may have a secret.
 shown() { case $1 in /*) printf %s "$1" ;; *) printf '%s...' "${1%%[!A-Za-z0-9.-]*}" ;; esac }
 
+# hours_key DAYS: print the key for a repository whose job runs less often than daily.
+hours_key() { case $1 in - | 1) ;; *) echo "hours=$(($1 * 24 + 2))" ;; esac }
+
 # find_repositories PROGRAM ARGUMENT...: add each repository to PROGRAM_repos that this command can open as its job would.
 find_repositories() {
 	[ "$(id -u)" = 0 ] && command -v "$1" >/dev/null || return 0
 	backup_jobs "$1" | head -n 16 | {
 		any='' taken=$tab
-		while IFS=$tab read -r user job repo settings; do
+		while IFS=$tab read -r user job repo days settings; do
 			any=yes
 			case $repo in /*) less='only its last write is watched' ;; *) less='not watched' ;; esac
 			if [ "$repo" = - ]; then
@@ -37,7 +40,8 @@ find_repositories() {
 				note "$repo as $user sees it, since a job of another account has the same name for its repository"
 			elif (run_job "$user" "$settings" 12 "$@") >/dev/null 2>&1; then
 				taken=$taken$repo$tab
-				if [ "$user" = root ]; then item "$1_repos" "$repo"; else item "$1_repos" "$repo" "user=$user"; fi
+				# shellcheck disable=SC2046 # words
+				item "$1_repos" "$repo" $([ "$user" = root ] || echo "user=$user") $(hours_key "$days")
 			elif [ "${repo#/}" != "$repo" ] && [ ! -f "$repo/config" ]; then
 				note "$repo, the repository of $job, does not exist"
 			else

@@ -14,7 +14,7 @@ calls()
 		# shellcheck source=src/estate/runner/opsdeck-backup.sh
 		. "$src/src/estate/runner/opsdeck-backup.sh"
 		program=$1 job=j account=root uid=0 home=/root host=nas.lan
-		printf '%s\n' "$2" | eval "${4:-cat}" | follow 0 j | print_calls | uniq | cut -f3- |
+		printf '%s\n' "$2" | eval "${4:-cat}" | follow 0 j | print_calls | uniq | cut -f3,5- |
 			sed -E "s/$tab(RESTIC_REPOSITORY|BORG_REPO)=[^$tab]*//; s/$tab(RESTIC_|BORG_)?/ /g" | tr '\n' ';'
 	)" "$3"
 }

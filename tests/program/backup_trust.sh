@@ -19,7 +19,7 @@ opener() { sh -c ". '$src/src/estate/runner/opsdeck-backup.sh'; $1" 2>&1; }
 finds()
 {
 	echo "0 0 * * * $1" >/etc/cron.d/job
-	is "$(opener 'backup_jobs restic' | cut -f 1,3- | grep /srv/ | sed 's/.RESTIC_REPOSITORY=[^[:space:]]*//; s/RESTIC_PASSWORD=//' | xargs)" "$2"
+	is "$(opener 'backup_jobs restic' | cut -f 1,3,5- | grep /srv/ | sed 's/.RESTIC_REPOSITORY=[^[:space:]]*//; s/RESTIC_PASSWORD=//' | xargs)" "$2"
 }
 script() { printf '#!/bin/sh\n%s\n' "$3" | install -o "$1" /dev/stdin "$2"; }
 
@@ -71,6 +71,16 @@ rm /etc/systemd/system/job.service
 step="root's job comes first"
 printf '0 0 * * * RESTIC_PASSWORD=two restic -r %s backup\n' /srv/b /srv/a | install -o daemon /dev/stdin /var/spool/cron/crontabs/daemon
 finds 'root restic -r /srv/a backup' 'root /srv/a daemon /srv/b two'
+
+step='how often a job runs'
+rm /var/spool/cron/crontabs/daemon
+printf '%s root restic -r /srv/%s backup\n' '0 3 * * 0' a '0 3 * * *' a '0 3 * * sun' b @monthly c '0 3 */2 * *' d >/etc/cron.d/job
+mkdir /etc/systemd/system/timers.target.wants
+for timer in 'e *-*-* 03:00' 'f Sun *-*-* 03:00' 'g *-*-01 03:00' 'h daily'; do
+	echo "ExecStart=restic -r /srv/${timer%% *} backup" >"/etc/systemd/system/${timer%% *}.service"
+	echo "OnCalendar=${timer#* }" >"/etc/systemd/system/timers.target.wants/${timer%% *}.timer"
+done
+is "$(opener 'backup_jobs restic' | grep /srv/ | cut -f 4 | xargs)" '1 7 31 7 1 7 31 1'
 
 step='the account of a job'
 is "$(opener 'run_job daemon "" 10 id -un')" daemon

@@ -337,6 +337,7 @@ BEGIN {
 	set["HOSTNAME"] = short = host
 	sub(/\..*/, "", short)
 }
+program == "borg" && /(^|[ \/])borgmatic( |$)/ { borgmatic = 1 }
 length($0) < 2000 {
 	queue[queued = 1] = $0
 	for (q = 1; q <= queued && q <= 8; q++) read_line(queue[q])
@@ -344,7 +345,8 @@ length($0) < 2000 {
 END {
 	for (c = 1; c <= calls; c++) known += (named[c] = name_of(expand(value_of(c, repo)))) != "-"
 	for (c = 1; c <= calls; c++)
-		if (!known || value_of(c, repo) != "") print account "\t" job "\t" named[c] settings_of(c)
+		if (!known || value_of(c, repo) != "") print account "\t" job "\t" named[c] "\t" days settings_of(c)
+	if (borgmatic) print account "\t" job "\tborgmatic\t" days
 }'
 
 # The job that borgmatic makes of its configuration.
@@ -367,7 +369,27 @@ lists && $1 == "-" && $2 !~ /:$/ { print "BORG_REPO=" value_after("^[^-]*-") "\n
 
 # ---- finding the jobs
 
-print_calls() { awk -v program="$program" -v job="$job" -v account="$account" -v home="$home" -v host="$host" "$find_calls"; }
+print_calls() {
+	awk -v program="$program" -v job="$job" -v account="$account" -v home="$home" -v host="$host" -v days="${days:--}" "$find_calls"
+}
+
+# These set $days to the longest time between two runs, rounded up to a day, a week or a month.
+# cron_days DAY-OF-MONTH DAY-OF-WEEK
+cron_days() {
+	case "$1 $2" in
+	'* *' | '* 0-6' | '* 1-7' | '*/1 *' | @daily* | @midnight* | @hourly*) days=1 ;;
+	'*/'[2-7]' '* | '* '* | @weekly*) days=7 ;;
+	*) days=31 ;;
+	esac
+}
+# timer_days TIMER-FILE...
+timer_days() {
+	days=$(timeout 2 grep -hs -e ^OnCalendar= -e '^OnUnit.*Sec=' "$@" | awk '
+		/=$/ { least = ""; next }
+		{ days = /monthly|[-~][0-9]+([ ,.]|$)/ ? 31 : /weekly|Mon|Tue|Wed|Thu|Fri|Sat|Sun|-[0-9]+\/[2-7]|[0-9] *w|[2-7] *d/ ? 7 : 1 }
+		least == "" || days < least { least = days }
+		END { print least }')
+}
 
 # table_jobs ACCOUNT: each line is a job of its own. In a table of root's, with ACCOUNT "", the line names its account.
 table_jobs() {
@@ -377,8 +399,8 @@ table_jobs() {
 		while read -r first second third fourth fifth sixth rest; do
 			case $first in
 			*=*) head=$(printf '%s\n' "$head" "$first $second $third $fourth $fifth $sixth $rest") && continue ;;
-			@*) line="$second $third $fourth $fifth $sixth $rest" ;;
-			*) line="$sixth $rest" ;;
+			@*) cron_days "$first" '' && line="$second $third $fourth $fifth $sixth $rest" ;;
+			*) cron_days "$third" "$fifth" && line="$sixth $rest" ;;
 			esac
 			[ "$1" ] || { run_by "${line%% *}" && line=${line#* }; } || continue
 			[ "$uid" = 0 ] || [ "$(date +%s)" -lt "$deadline" ] || continue
@@ -392,6 +414,7 @@ fill_unit() { sed -e "s/%[iI]/${instance:-&}/g" -e "s/%H/$host/g" -e "s|%h|$home
 unit_jobs() {
 	instance='' own=/nonexistent
 	case $job in *.timer)
+		timer_days "$job" "/etc/systemd/system/${job##*/}.d"/*.conf
 		unit=${job##*/} && unit=${unit%.timer} && own=/etc/systemd/system/$unit.service
 		case $unit in *@*) instance=${unit#*@} unit=${unit%%@*}@ ;; esac
 		job=/etc/systemd/system/$unit.service
@@ -410,16 +433,36 @@ unit_jobs() {
 	printf '%s\n' "$text" | grep -E '^(Exec|Environment)' | fill_unit | follow 3 "$job" | print_calls
 }
 
+# Keep one line for each repository of an account: one with a password, and with the days of the job that runs most often.
+choose_jobs='
+function print_job(i,    least) {
+	least = days[who[i] "\t" (job[i] ~ /^\/etc\/borgmatic/ ? "borgmatic" : name[i])]
+	print who[i] "\t" job[i] "\t" name[i] "\t" (least ? least : "-") settings[i]
+}
+wanted != "" && $1 != wanted { next }
+{ key = $1 "\t" $3; rank = 1 + /\t(RESTIC_PASSWORD|BORG_PASS)/ }
+$4 != "-" && (!days[key] || $4 + 0 < days[key]) { days[key] = $4 + 0 }
+$3 == "borgmatic" { next }
+$1 == "root" { roots[$3] = 1 }
+!(key in at) { at[key] = ++n; who[n] = $1; name[n] = $3 }
+rank > best[key] { best[key] = rank; job[at[key]] = $2; settings[at[key]] = substr($0, length($1 $2 $3 $4) + 4) }
+END {
+	for (i = 1; i <= n; i++) if (who[i] == "root") print_job(i)
+	for (i = 1; i <= n; i++) if (!(name[i] in roots)) print_job(i)
+}'
+
 # backup_jobs PROGRAM [ACCOUNT]: print a line for each repository that a job gives to restic or borg. Its fields, between
 # tabs, are: the job's account, or "-" if several can change the job; the job's file; the repository's name, or "-" if it is
-# not known; and any number of VARIABLE=VALUE, which include secrets. Root's jobs come first, and hide others of their name.
+# not known; the days between its runs, or "-"; and any number of VARIABLE=VALUE, which include secrets. Root's jobs come
+# first, and hide others of their name.
 backup_jobs() {
 	program=$1 wanted=${2-} host=$(uname -n) deadline=$(($(date +%s) + 15))
-	for job in /etc/crontab /etc/cron.d/* /etc/cron.hourly/* /etc/cron.daily/* /etc/cron.weekly/* \
+	for job in /etc/crontab /etc/cron.d/* /etc/cron.hourly/* /etc/cron.daily/* /etc/cron.weekly/* /etc/cron.monthly/* \
 		/etc/systemd/system/*.service /etc/systemd/system/timers.target.wants/*.timer /etc/borgmatic/config.yaml \
 		/etc/borgmatic.d/*.y*ml /var/spool/cron/crontabs/* /var/spool/cron/* /etc/crontabs/*; do
 		(
 			settings_reader=''
+			case $job in *.hourly/* | *.daily/*) days=1 ;; *.weekly/*) days=7 ;; *.monthly/*) days=31 ;; *) days='' ;; esac
 			# Debian's cron ignores names with a dot.
 			case $job in /etc/cron.*/*.*) [ ! -e /etc/debian_version ] || exit ;; esac
 			case $job in
@@ -434,16 +477,7 @@ backup_jobs() {
 			*) table_jobs "${job##*/}" ;;
 			esac
 		) 3>&1
-	done | awk -F "$tab" -v wanted="$wanted" '
-		wanted != "" && $1 != wanted { next }
-		{ key = $1 "\t" $3; rank = 1 + /\t(RESTIC_PASSWORD|BORG_PASS)/ }
-		$1 == "root" { roots[$3] = 1 }
-		!(key in best) { order[++n] = key; who[n] = $1; name[n] = $3 }
-		rank > best[key] { best[key] = rank; line[key] = $0 }
-		END {
-			for (i = 1; i <= n; i++) if (who[i] == "root") print line[order[i]]
-			for (i = 1; i <= n; i++) if (!(name[i] in roots)) print line[order[i]]
-		}'
+	done | awk -F "$tab" -v wanted="$wanted" "$choose_jobs"
 }
 
 # ---- opening a repository
@@ -504,7 +538,7 @@ opsdeck_backup() {
 	*) false ;;
 	esac || { echo 'usage: opsdeck-backup REPOSITORY ACCOUNT PASSWORD-FILE restic|borg ARGUMENT...' >&2 && exit 125; }
 	command -v "$4" >/dev/null || { echo "$4 is not installed" >&2 && exit 127; }
-	settings=$(backup_jobs "$4" "$2" | awk -F "$tab" -v name="$1" '$3 == name' | cut -f 4-)
+	settings=$(backup_jobs "$4" "$2" | awk -F "$tab" -v name="$1" '$3 == name' | cut -f 5-)
 	settings=${settings:-RESTIC_REPOSITORY=$1${tab}BORG_REPO=$1}
 	if [ "$3" != - ]; then
 		settings=$(printf '%s\n' "$settings" | tr '\t' '\n' | grep -Ev '^(RESTIC_PASSWORD|BORG_PASS)' | tr '\n' '\t')

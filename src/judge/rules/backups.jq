@@ -9,3 +9,5 @@ def backup_days: map(numbers) | sort | group_by(. / 86400 | floor) | .[-16:] | m
 # The items of one of the repositories $all, {name, problem}: its problem, if any, and those of its series.
 def backup_items($all; series): .name as $repository
   | ({name} + (.problem | values)), (series | if ($all | length) > 1 then .name += " in \($repository)" else . end);
+# The seconds that the backups of an entry of `each` may be old.
+def backup_limit($hours): ((.item | objects | .hours) // $hours) * 3600;

@@ -42,7 +42,7 @@ write_jobs()
 	echo 'BORG_PASSCOMMAND=/usr/local/bin/forged borg list /srv/copy::x' >/root/job.log
 	install -o luna /root/job.log /usr/local/bin/hers
 	printf '0 0 1 1 * root %s\n' 'tar -cf /dev/null /home 2>&1 | tee /root/job.log' /usr/local/bin/hers >/etc/cron.d/tar
-	printf '0 0 1 1 * %s\n' 'BORG_PASSPHRASE=hers borg create ~/borg::luna /srv/data' \
+	printf '0 0 1 * * %s\n' 'BORG_PASSPHRASE=hers borg create ~/borg::luna /srv/data' \
 		'BORG_PASSCOMMAND=/usr/local/bin/forged borg list /srv/borg::x' | install -D -o luna /dev/stdin /var/spool/cron/crontabs/luna
 }
 
@@ -54,7 +54,7 @@ tool_judge()
 		ls /run/forged /tmp/tmp.* 2>/dev/null")
 	[ "$said" = 'opsdeck:item borg_repos /srv/borg
 opsdeck:note /srv/copy: only its last write is watched, since luna cannot open it with the settings of /usr/local/bin/hers
-opsdeck:item borg_repos /home/luna/borg user=luna' ] || { echo "the enrolment would find: $said" && return 1; }
+opsdeck:item borg_repos /home/luna/borg user=luna hours=746' ] || { echo "the enrolment would find: $said" && return 1; }
 	run_on backups list_during_backup || { echo "borg cannot be asked during a backup" && false; }
 }
 
