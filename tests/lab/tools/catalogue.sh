@@ -19,7 +19,7 @@ params:
   pbs_repository: none
   prtg_url: http://127.0.0.1:9
   registry_debug_url: http://127.0.0.1:9
-  restic_repos: [/srv/none]
+  restic_repos: [{name: /srv/none, password_file: /etc/none}]
   unifi_url: http://127.0.0.1:9"
 tool_fleet_plain="tags: [linux]
 params: {$quiet}"
@@ -32,7 +32,7 @@ tool_setup() # ROOT HOST
 }
 
 # Whoever has these tags has these on every Debian; the base image brings corosync, which is not set up.
-here_too='accounts|block-devices|clock|compose-files|container-rights|coverage|cron|disk|env-files|firewall|load|logins|memory|mounts|package-log|path-modes|ports|pressure|reachable|restarts|services|sshd|ssh-failures|sudo-failures|sudo-rights|sudoers|suid|timers|unattended-upgrades|updates'
+here_too='accounts|block-devices|clock|compose-files|container-rights|containers|coverage|cron|disk|env-files|firewall|load|logins|memory|mounts|package-log|path-modes|ports|pressure|reachable|restarts|services|sshd|ssh-failures|sudo-failures|sudo-rights|sudoers|suid|timers|unattended-upgrades|updates'
 faults='could not be judged|the check is broken|needs its sudo line|gives no reason|^unknown [a-z0-9-]+ *$'
 
 # wrong WHAT CMD...: a line that CMD prints must not be there
