@@ -26,10 +26,10 @@ for server in $({ echo "$own" && awk '$1 == "nameserver" { print $2 }' /etc/reso
 	if answers . NS; then
 		item dns "$server" "server=$server" query=. type=NS
 	elif [ "$found" ]; then
-		note "$server resolves no name on the Internet now, so only its own are watched"
+		note "$server resolves no name on the Internet now, so it is only asked for ${found% *}"
 	elif answers localhost A; then
 		item dns "$server" "server=$server" query=localhost
-		note "$server resolves no name on the Internet now, so only its own are watched"
+		note "$server resolves no name on the Internet now, so it is only asked for localhost"
 	else
 		item dns "$server" "server=$server" query=. type=NS
 	fi

@@ -10,5 +10,5 @@ own=$(echo "$found" | grep -v '^[.] ' | head -n 1)
 case $found in
 *'. NS'*) item dns_names . type=NS ;;
 '') note 'it is a DNS server, but answers the bastion for no name: install bind9-dnsutils there' ;;
-*) note 'it resolves no name on the Internet now, so only its own are watched' ;;
+*) note "it resolves no name on the Internet now, so it is only asked for ${own% *}" ;;
 esac
