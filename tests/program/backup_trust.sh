@@ -74,13 +74,13 @@ finds 'root restic -r /srv/a backup' 'root /srv/a daemon /srv/b two'
 
 step='how often a job runs'
 rm /var/spool/cron/crontabs/daemon
-printf '%s root restic -r /srv/%s backup\n' '0 3 * * 0' a '0 3 * * *' a '0 3 * * sun' b @monthly c '0 3 */2 * *' d >/etc/cron.d/job
+printf '%s root restic -r /srv/%s backup\n' '0 3 * * 0' a '0 3 * * *' a '0 3 * * sun' b @monthly c '0 3 * * 1-5' d >/etc/cron.d/job
 mkdir /etc/systemd/system/timers.target.wants
-for timer in 'e *-*-* 03:00' 'f Sun *-*-* 03:00' 'g *-*-01 03:00' 'h daily'; do
+for timer in 'e *-*-* 03:00' 'f Sun *-*-* 03:00' 'g *-*-01 03:00' 'h daily' 'i Mon..Fri 03:00'; do
 	echo "ExecStart=restic -r /srv/${timer%% *} backup" >"/etc/systemd/system/${timer%% *}.service"
 	echo "OnCalendar=${timer#* }" >"/etc/systemd/system/timers.target.wants/${timer%% *}.timer"
 done
-is "$(opener 'backup_jobs restic' | grep /srv/ | cut -f 4 | xargs)" '1 7 31 7 1 7 31 1'
+is "$(opener 'backup_jobs restic' | grep /srv/ | cut -f 4 | xargs)" '1 7 31 3 1 7 31 1 3'
 
 step='the account of a job'
 is "$(opener 'run_job daemon "" 10 id -un')" daemon

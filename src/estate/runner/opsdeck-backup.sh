@@ -373,11 +373,12 @@ print_calls() {
 	awk -v program="$program" -v job="$job" -v account="$account" -v home="$home" -v host="$host" -v days="${days:--}" "$find_calls"
 }
 
-# These set $days to the longest time between two runs, rounded up to a day, a week or a month.
+# These set $days to the longest time between two runs, rounded up to 1, 3, 7 or 31.
 # cron_days DAY-OF-MONTH DAY-OF-WEEK
 cron_days() {
 	case "$1 $2" in
 	'* *' | '* 0-6' | '* 1-7' | '*/1 *' | @daily* | @midnight* | @hourly*) days=1 ;;
+	'* 1-'[56] | '* '[Mm]on-[Ff]ri | '*/'[23]' *') days=3 ;;
 	'*/'[2-7]' '* | '* '* | @weekly*) days=7 ;;
 	*) days=31 ;;
 	esac
@@ -386,7 +387,7 @@ cron_days() {
 timer_days() {
 	days=$(timeout 2 grep -hs -e ^OnCalendar= -e '^OnUnit.*Sec=' "$@" | awk '
 		/=$/ { least = ""; next }
-		{ days = /monthly|[-~][0-9]+([ ,.]|$)/ ? 31 : /weekly|Mon|Tue|Wed|Thu|Fri|Sat|Sun|-[0-9]+\/[2-7]|[0-9] *w|[2-7] *d/ ? 7 : 1 }
+		{ days = /monthly|[-~][0-9]+([ ,.]|$)/ ? 31 : /Mon(-|[.][.])(Fri|Sat)/ ? 3 : /weekly|Mon|Tue|Wed|Thu|Fri|Sat|Sun|-[0-9]+\/[2-7]|[0-9] *w|[2-7] *d/ ? 7 : 1 }
 		least == "" || days < least { least = days }
 		END { print least }')
 }
