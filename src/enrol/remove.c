@@ -84,9 +84,9 @@ static void removal_finish(struct removal *r)
 }
 
 /* The accounts on this machine belong to the server. */
-static void plan_removal(struct removal *out, const struct enrol_host *h)
+static void plan_removal(struct removal *out, const struct catalogue *c, const struct enrol_host *h)
 {
-	out->as_root = h->host->sudo != SUDO_NONE || str_eq(h->login, "root");
+	out->as_root = h->host->sudo != SUDO_NONE || sudoers_installs(c, h->host);
 	for (int id = 0; h->host->transport == TRANSPORT_SSH && id < IDENTITY_COUNT; id++) {
 		const char *login = h->host->user[id];
 		struct strs *list = enrol_is_own_account(h, login) ? &out->accounts : &out->shared;
@@ -196,7 +196,7 @@ static int remove_machine(
 	if (enrol_choose(en, e) || enrol_log_in(en, e))
 		return -1;
 	h = en->hosts[0];
-	plan_removal(&r, h);
+	plan_removal(&r, en->clone.accepted->catalogue, h);
 	if (h->error.code)
 		buf_addf(text, "\nYou cannot log in to %s: %s\nSo this stays on it:\n", h->name,
 			h->error.msg);
