@@ -28,18 +28,20 @@ script daemon /srv/third/job 'RESTIC_PASSWORD=two restic -r /srv/b backup'
 echo RESTIC_PASSWORD=secret | install -m 600 /dev/stdin /srv/env
 
 step="root's own script"
-finds 'root /srv/job' 'root /srv/a one'
+for job in /srv/job 'flock -n /run/x nice -n 19 ionice -c 3 timeout 2h /srv/job' 'A=b bash -e /srv/job' "sh -c 'cd / && /srv/job'"; do
+	finds "root $job" 'root /srv/a one'
+done
 
-step='a log'
+step='a file that the job does not run'
 echo 'restic -r /srv/a backup' >/srv/log
 finds 'root tar -c /home 2>&1 | tee /srv/log' ''
 finds 'root grep "from .*" /srv/log; grep sh /srv/log; cp . /srv/log' ''
 chmod +x /srv/log
-finds 'root tee /srv/log' ''
+finds 'root cp /srv/third/x.sh /srv/job; nice cp /srv/job /srv/log; tar -c "/srv/job"; sudo -E cp /srv/job /' ''
 
 step='a script of another account'
-finds 'root . /srv/env; flock /srv/third/job restic -r /srv/a backup' 'root /srv/a secret daemon /srv/b two'
-finds 'bin flock /srv/third/job restic -r /srv/a backup' 'bin /srv/a'
+finds 'root . /srv/env; /srv/third/job; restic -r /srv/a backup' 'root /srv/a secret daemon /srv/b two'
+finds 'bin /srv/third/job; restic -r /srv/a backup' 'bin /srv/a'
 
 step='a script that all can write'
 chmod 777 /srv/third/job
@@ -57,7 +59,9 @@ finds 'root /srv/link' '- /srv/a one'
 step='a command for another account'
 finds 'root . /srv/env; su - daemon -c /srv/job; sudo -iu bin restic -r /srv/b backup' 'daemon /srv/a one bin /srv/b'
 finds 'root R=/srv/a; sudo --login -g bin --user daemon restic -r $R backup' 'daemon /srv/a'
-script root /srv/input "$(printf '%s\n' 'su daemon <<END' /srv/job END 'su daemon -c "' /srv/job '"' 'restic -r /srv/b backup')"
+finds "root RESTIC_PASSWORD=secret sh -c 'sudo -u daemon dump | restic -r /srv/a backup'" 'root /srv/a secret'
+finds 'root RESTIC_PASSWORD=secret sudo -u daemon restic -r /srv/a backup' 'daemon /srv/a'
+script root /srv/input "$(printf '%s\n' 'su daemon <<END' /srv/job END 'su daemon -c "' 'echo \"' /srv/job '"' 'restic -r /srv/b backup')"
 finds 'root /srv/input' 'root /srv/b'
 
 step="root's settings in another account's job"
@@ -87,6 +91,8 @@ is "$(opener 'run_job daemon "" 10 id -un')" daemon
 
 step='a program of another account'
 has "$(opener 'run_job root "RESTIC_PASSWORD_COMMAND=python3 /srv/third/job" 10 true')" 'others can change'
-has "$(opener 'run_job root "BORG_RSH=ssh -F/srv/third/none" 10 true')" 'others can change'
+for command in 'ssh -F/srv/third/none' 'sh srv/third/job' 'sh -c ~daemon/job'; do
+	has "$(opener "run_job root 'BORG_RSH=$command' 10 true")" 'others can change'
+done
 is "$(opener 'run_job root "BORG_RSH=ssh -i /srv/none" 10 echo opened')" opened
 is "$(opener 'run_job root "RESTIC_PASSWORD_COMMAND=cat /srv/third/job" 10 echo opened')" opened

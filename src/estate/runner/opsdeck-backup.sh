@@ -61,9 +61,8 @@ read_text() {
 	timeout -s KILL 2 $drop head -c 65536 "$1" | tr -d '\000-\007' | sed -e '1{/^.ELF/{s/.*//;q;}' -e '}'
 } 2>/dev/null
 
-# Copy a job's text, one command on each line. After a command come the files that it uses, as "\001PATH" for a script,
-# "\002PATH" for settings and "\003PATH" for any other. A command for another account becomes "\004ACCOUNT COMMAND". One for
-# another machine is left out.
+# Copy a job's text, one command on each line. After a command come the files that it uses, as "\001PATH" for a script
+# and "\002PATH" for settings. A command for another account becomes "\004ACCOUNT COMMAND". One for another machine is left out.
 mark_files='
 function fill_paths(s,    done, name) {
 	gsub(/[$][(]dirname "?[$](0|[{]?BASH_SOURCE[^)]*)"?[)]/, folder, s)
@@ -75,79 +74,103 @@ function fill_paths(s,    done, name) {
 	}
 	return done s
 }
-function mark_paths(line,    settings, word, n, i, mark) {
+function mark(how, file) { if (file ~ /^\/[A-Za-z0-9_.\/@+-]*$/ && !seen[file]++ && ++files <= 60) print how file }
+# Only what the command runs or reads as settings. Any other file may be a log, or a copy of what anybody wrote.
+function mark_paths(line,    word, n, i, name, locks) {
 	line = fill_paths(line)
 	gsub(/[$]HOME|[$][{]HOME[}]|~/, home, line)
 	if (line ~ /^[A-Za-z0-9_]+="?\/[A-Za-z0-9_.\/-]*"? *$/ && length(line) < 200 && ++paths <= 32 && split(line, word, /[ ="]+/))
 		path[word[1]] = word[2]
-	settings = line ~ /^(EnvironmentFile=|export +"?[$][(](cat|grep|xargs) )/
-	# Only where a command begins does "." or "sh" run a file.
-	sub(/^(Exec[A-Za-z]*=[-+]?|(then|do|else|exec) +)?/, ";", line)
-	gsub(/([;&({] *|-c +["\047])(\.|source|(\/[a-z\/]*\/)?(ba|da)?sh) +/, " RUNS ", line)
-	gsub(/[<>]+[ \t]*[^ \t]+/, " ", line)
-	n = split(line, word, /[^A-Za-z0-9_.\/+-]+/)
+	if (sub(/^EnvironmentFile=-?|^export +"?[$][(](cat|grep|xargs) /, "", line)) {
+		for (n = split(line, word, /[ \t"\047<|)]+/); i++ < n;) mark("\002", word[i])
+		return
+	}
+	sub(/^Exec[A-Za-z]*=[-+]?/, "", line)
+	gsub(/=("[^"]*"|\047[^\047]*\047|[$][(][^)]*[)])/, "=", line)
+	gsub(/["\047(){}]/, " ", line)
+	n = split(line, word, " ")
+	# The wrapper of a script of the administrator may be unknown.
+	for (i = 1; i <= n; i++) if (word[i] ~ /^\/usr\/local\/s?bin\/[^\/]*$/) mark("\001", word[i])
 	for (i = 1; i <= n; i++) {
-		sub(/^-\//, "/", word[i])
-		mark = word[i - 1] == "RUNS" || word[i - 1] ~ /sh$/ && word[i] ~ /[.]sh$/ ? "\001" : settings ? "\002" : "\003"
-		if (word[i] ~ /^\// && word[i] !~ /^\/var\/log\// && !seen[mark word[i]]++ && ++files[mark] <= 60) print mark word[i]
+		name = word[i]
+		sub(/.*bin\//, "", name)
+		if (name == "flock") locks = 1
+		else if (name ~ /^(-[A-Za-z]*u|--user|-[got])$/) i++
+		else if (name ~ /^([A-Za-z0-9_]+=|-|[0-9.]+[smhd]?$)/ || name ~ wrappers) continue
+		else if (locks) locks = 0
+		else return mark("\001", word[i])
 	}
 }
 # What a command for elsewhere gets on the following lines is left out too.
-function skip_input(s) {
+function skip_input(s, quote) {
 	if (quote != "") until = quote
 	else if (match(s, /<<-? *["\047]?[A-Za-z_][A-Za-z0-9_]*/)) { until = substr(s, RSTART, RLENGTH); sub(/^<<-? *["\047]?/, "", until) }
 }
-function put_command(s,    before, rest, word) {
+function put_command(s, quote,    before, inner) {
 	sub(/^[ \t]+/, "", s)
 	before = " " s " "
 	gsub(/\t/, " ", before)
+	if (match(s, /-[a-z]*c +("([^"\\]|\\.)*"|\047[^\047]*\047)/)) {
+		inner = substr(s, RSTART, RLENGTH - 1)
+		sub(/^-[a-z]*c +/, "", inner)
+		if (inner ~ /^"/) { gsub(/\\"/, "\"", inner); gsub(/\\[$]/, "$", inner) }
+		before = " " substr(s, 1, RSTART - 1)
+	}
 	if (s ~ /^(export +|Environment=)?"?[A-Za-z0-9_]+=/ && s !~ /^Exec/) gsub(/=("[^"]*"|\047[^\047]*\047)/, "=", before)
 	sub("[ /\"\047=]" program " .*", " ", before)
 	sub(/^ Exec[A-Za-z]*=[-+]?/, " ", before)
 	gsub(/--(tag|host) [^ ]+/, "", before)
-	if (before ~ /( |bin\/)(ssh|docker|podman|kubectl|pct|lxc|lxc-attach|incus|chroot|nsenter|setpriv|doas|chpst|gosu) /)
-		return skip_input(s)
-	if (before !~ /([ ("\047]|bin\/)(su |runuser |sudo (.* )?(-[A-Za-z]*u|--user))/) {
+	if (before ~ /( |bin\/)(ssh|docker|podman|kubectl|pct|lxc|lxc-attach|incus|chroot|nsenter|setpriv|doas|chpst|gosu) /) {
+		skip_input(s, quote)
+	} else if (match(before, /([ ("\047`]|bin\/)(su |runuser |sudo (.* )?(-[A-Za-z]*u|--user))/)) {
+		if (substr(before, 1, RSTART) !~ /["\047`]|[$][(]/) put_handed(fill_paths(s), inner)
+		skip_input(s, quote)
+	} else if (inner != "" && before ~ /( |bin\/)((ba|da|z)?sh|flock) /) {
+		match(s, /-[a-z]*c +["\047]/)
+		print substr(s, 1, RSTART - 1)
+		put_line(substr(inner, 2))
+	} else {
 		print s
-		return mark_paths(s)
+		mark_paths(s)
 	}
-	skip_input(s)
-	s = fill_paths(s)
+}
+# The other account gets only its own command, without the variables that stand before it.
+function put_handed(s, inner,    rest, word) {
 	match(s, /(su|runuser|sudo)[ \t]/)
-	before = substr(s, 1, RSTART - 1)
-	rest = substr(s, RSTART + RLENGTH - 1)
-	s = before rest
+	rest = s = substr(s, RSTART + RLENGTH - 1)
+	if (inner != "") s = fill_paths(substr(inner, 2))
+	else if (match(s, / -[a-z]*c +\//)) s = substr(s, RSTART + RLENGTH - 1)
 	# The account follows -u, or is the first word after the options.
-	gsub(/ -[a-z]*[cs] +("[^"]*"|\047[^\047]*\047)/, " ", rest)
+	gsub(/ -[a-z]*[cs] +("([^"\\]|\\.)*"|\047[^\047]*\047)/, " ", rest)
 	if (match(rest, / (-[A-Za-z]*u|--user[ =])/)) rest = substr(rest, RSTART + RLENGTH)
 	else gsub(/ -[a-z]*[cgs] +[^ ]+| -[^ ]*/, " ", rest)
 	if (split(rest, word, " ")) print "\004" word[1] " " s
 }
-until != "" { if (index($0, until)) until = ""; next }
-length($0) < 2000 {
+function put_line(s,    from, at, c, quote, depth) {
 	from = 1
-	quote = depth = ""
-	for (at = 1; at <= length($0); at++) {
-		c = substr($0, at, 1)
+	for (at = 1; at <= length(s); at++) {
+		c = substr(s, at, 1)
 		if (c == quote) quote = ""
 		else if (c == "\\" && quote != "\047") at++
 		else if (quote != "") continue
 		else if (c ~ /["\047`]/) quote = c
-		else if (c == "#" && substr(" " $0, at, 1) ~ /[ \t]/) break
-		else if (c == "(" && (depth || substr($0, at - 1, 1) == "$")) depth++
+		else if (c == "#" && substr(" " s, at, 1) ~ /[ \t]/) break
+		else if (c == "(" && (depth || substr(s, at - 1, 1) == "$")) depth++
 		else if (depth) depth -= c == ")"
-		else if (c ~ /[;&|]/ && substr($0, at - 1, 1) != ">") { put_command(substr($0, from, at - from)); from = at + 1 }
+		else if (c ~ /[;&|]/ && substr(s, at - 1, 1) != ">") { put_command(substr(s, from, at - from)); from = at + 1 }
 	}
-	put_command(substr($0, from, at - from))
-}'
+	put_command(substr(s, from, at - from), quote)
+}
+BEGIN { wrappers = "^(if|then|do|else|!|exec|[.]|source|(ba|da|z)?sh|env|nice|ionice|timeout|time|nohup|chronic|sudo|systemd-(cat|inhibit))$" }
+until ~ /^[A-Za-z_]/ { if (NF == 1 && $1 == until) until = ""; next }
+until != "" { if (until != "\047") gsub(/\\./, ""); if (gsub(until, "") % 2) until = ""; next }
+length($0) < 2000 { put_line($0) }'
 # No file can forge these marks, because read_text removes them.
-script_mark=$(printf '\001') settings_mark=$(printf '\002') path_mark=$(printf '\003') account_mark=$(printf '\004')
+script_mark=$(printf '\001') settings_mark=$(printf '\002') account_mark=$(printf '\004')
 
 # cron and systemd take a value as it stands, also without quotes.
 quote_values() { sed -E "s/^([A-Za-z0-9_]+) *= *([^\"' ][^']*)\$/\\1='\\2'/"; }
 join_lines() { sed -e :a -e '/\\$/{N;s/\\\n/ /;ba' -e '}'; }
-
-scripts_only() { awk 'NR == 1 && !/^#!/ { exit } { print }'; }
 
 # follow DEPTH FILE: copy a job's text, with the scripts and settings that it uses in their places.
 follow() {
@@ -155,11 +178,6 @@ follow() {
 		case $line in
 		"$script_mark"*) include "${line#?}" "$1" cat "$uid" ;;
 		"$settings_mark"*) include "${line#?}" "$1" quote_values "${settings_reader:-$uid}" ;;
-		"$path_mark"*)
-			# Not a log, which may quote anybody. Some file systems make every file executable.
-			case $line in *bin/* | *.sh) filter='cat' ;; *) filter=scripts_only ;; esac
-			[ "$1" -lt 2 ] || [ ! -x "${line#?}" ] || include "${line#?}" "$1" $filter "$uid"
-			;;
 		"$account_mark"*) hand_line "$1" "${line#?}" ;;
 		*) printf '%s\n' "$line" ;;
 		esac
@@ -231,8 +249,7 @@ function take(word,    at, name, value) {
 	at = index(word, "=")
 	name = substr(word, 1, at - 1)
 	value = substr(word, at + 1)
-	if (last ~ /^-[a-z]*c$/ && word ~ / /) { gsub(/\001/, "$", word); queue[++queued] = word }
-	else if (!runs && word ~ /^[A-Za-z_][A-Za-z0-9_]*=/) {
+	if (!runs && word ~ /^[A-Za-z_][A-Za-z0-9_]*=/) {
 		# A function that was defined above may have used the former repository.
 		if (name == repo && calls && repo in set) add_call()
 		assign(set, name, value)
@@ -491,8 +508,10 @@ is_safe() {
 	*PASS | *PASSWORD | *PASSPHRASE | *KEY | *_ID | *SECRET | *TOKEN | *_SAS) return ;;
 	*COMMAND) case ${1#*=} in cat\ * | /bin/cat\ * | /usr/bin/cat\ *) return ;; esac ;;
 	esac
-	printf '%s\n' "$1" | sed "s,://, ,g; s,~/, $home/,g; s, -[A-Za-z]/, /,g" | tr -c 'A-Za-z0-9_./@+-' '\n' | grep '^/' |
-		grep -vx /dev/null | while read -r path; do
+	case $1 in *~[A-Za-z_]*) return 1 ;; esac
+	# The command runs in /.
+	printf '%s\n' "$1" | sed "s,://, ,g; s,~/, $home/,g; s, -[A-Za-z]/, /,g" | tr -c 'A-Za-z0-9_./@+-' '\n' | grep / |
+		sed 's,^/*,/,' | grep -vx /dev/null | while read -r path; do
 		until [ -e "$path" ] || [ -h "$path" ] || [ -z "$path" ]; do path=${path%/*}; done
 		is_trusted "$path/" "$uid" "$own_gid" || exit
 	done
