@@ -1,5 +1,5 @@
 # Figures, no assertions:  make bench-sweep
-EXTRA_PROGRAMS += tests/bench/sweep_hosts tests/bench/delay_proxy tests/bench/judge tests/bench/store
+EXTRA_PROGRAMS += tests/bench/sweep_hosts tests/bench/delay_proxy tests/bench/judge
 EXTRA_PROGRAMS += tests/bench/estate tests/bench/terminal
 tests_bench_estate_SOURCES = tests/bench/estate.c
 tests_bench_estate_LDADD = libcore.a $(CORE_LIBS)
@@ -9,8 +9,6 @@ tests_bench_sweep_hosts_SOURCES = tests/bench/sweep_hosts.c
 tests_bench_sweep_hosts_LDADD = libcore.a $(CORE_LIBS)
 tests_bench_judge_SOURCES = tests/bench/judge.c tests/bench/judge_subjects.c tests/bench/judge_subjects.h
 tests_bench_judge_LDADD = libcore.a $(CORE_LIBS)
-tests_bench_store_SOURCES = tests/bench/store.c
-tests_bench_store_LDADD = libcore.a $(CORE_LIBS)
 tests_bench_delay_proxy_SOURCES = tests/lab/delay_proxy.c
 tests_bench_delay_proxy_LDADD =
 
@@ -18,8 +16,8 @@ bench-sweep:
 	$(top_srcdir)/tests/bench/sweep $(abs_builddir)
 bench-judge: tests/bench/judge
 	tests/bench/judge $(srcdir)/checks 100
-bench-store: tests/bench/store
-	tests/bench/store 1000
+bench-fleet: all
+	$(top_srcdir)/tests/bench/fleet .
 bench-screen: tests/bench/estate tests/bench/terminal tests/screens/screen
 	$(top_srcdir)/tests/bench/screen
 bench-agent: opsdeck tests/bench/estate
@@ -28,8 +26,8 @@ bench-change: all
 	$(top_srcdir)/tests/bench/change .
 bench-guest: all
 	$(top_srcdir)/tests/bench/guest .
-.PHONY: bench-agent bench-change bench-guest bench-screen bench-sweep bench-judge bench-store
-CLEANFILES += tests/bench/judge tests/bench/store tests/bench/sweep_hosts tests/bench/delay_proxy
+.PHONY: bench-agent bench-change bench-fleet bench-guest bench-screen bench-sweep bench-judge
+CLEANFILES += tests/bench/judge tests/bench/fleet_server tests/bench/sweep_hosts tests/bench/delay_proxy
 CLEANFILES += tests/bench/estate tests/bench/terminal
 
 EXTRA_PROGRAMS += tests/bench/alerts
