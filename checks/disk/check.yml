@@ -31,20 +31,24 @@ facts: |
     | {type: $w[$share - 4], size: ($w[$share - 3] | num), used: ($w[$share - 2] | num),
        free: ([$w[$share - 1] | num, 0] | max), mount: ($w[$share + 1:] | join(" "))};
   # The kernel's file systems, read-only images (those of AppImages too), snapshots, and container layers.
-  def ignored: (.type | IN("devtmpfs", "ramfs", "efivarfs", "squashfs", "erofs", "iso9660", "udf",
-      "fuse.squashfuse", "fuse.squashfuse_ll", "fuse.snapfuse"))
-    or ((.type | IN("overlay", "fuse.fuse-overlayfs")) and .mount != "/")
-    or any(.mount | startswith("/run/host/", "/run/credentials/", "/proc/", "/sys/", "/snap/", "/tmp/.mount_"),
-      contains("/.zfs/snapshot/"); .)
-    or (.mount | any(startswith("/var/lib/docker/", "/var/lib/containers/"); .) and test("/[0-9a-f]{12}"));
-  def usage(which): [.value // [] | .[] | row | select(which and .used + .free > 0 and (ignored | not))
-    | {mount, size, free, used: (.used / (.used + .free))}];
+  def ignored: .type as $type | (["devtmpfs", "ramfs", "efivarfs", "squashfs", "erofs", "iso9660", "udf",
+      "fuse.squashfuse", "fuse.squashfuse_ll", "fuse.snapfuse"] | . - [$type] != .)
+    or (($type == "overlay" or $type == "fuse.fuse-overlayfs") and .mount != "/")
+    or (.mount | startswith("/run/host/") or startswith("/run/credentials/") or startswith("/proc/") or startswith("/sys/")
+      or startswith("/snap/") or startswith("/tmp/.mount_") or contains("/.zfs/snapshot/")
+      or ((startswith("/var/lib/docker/") or startswith("/var/lib/containers/")) and test("/[0-9a-f]{12}")));
   # A tmpfs in these places was put there to hold data, as a disk is.
-  def is_disk: .type != "tmpfs" or any(.mount + "/" | startswith("/srv/", "/opt/", "/var/log/"); .);
-  {disks: (.df | usage(is_disk)), inodes: (.inodes | usage(is_disk)),
-   tmpfs: (.df | usage(is_disk | not)), tmpfs_inodes: (.inodes | usage(is_disk | not)),
-   unread: [.df.value // [] | .[1:][] | select([row] == [])],
-   no_mount: ([$params.disk_limits // {} | keys[]] - [.df.value // [] | .[] | row | .mount | ., . + "/"]),
+  def is_disk: .type != "tmpfs" or (.mount + "/" | startswith("/srv/") or startswith("/opt/") or startswith("/var/log/"));
+  def counted: map(select(.used + .free > 0 and (ignored | not))
+    | {is_disk: is_disk, usage: {mount, size, free, used: (.used / (.used + .free))}});
+  def usage($disk): map(select(.is_disk == $disk).usage);
+  # This runs for each host every minute, so each line is read once.
+  (.df.value // []) as $lines | ($lines | map([row])) as $rows
+  | ($rows | map(.[]) | counted) as $df | ([.inodes.value // [] | .[] | row] | counted) as $inodes
+  | {disks: ($df | usage(true)), inodes: ($inodes | usage(true)),
+   tmpfs: ($df | usage(false)), tmpfs_inodes: ($inodes | usage(false)),
+   unread: [range(1; $lines | length) | select($rows[.] == []) | $lines[.]],
+   no_mount: ([$params.disk_limits // {} | keys[]] - [$rows[][].mount | ., . + "/"]),
    errors: [.df.stderr, .inodes.stderr | lines[] | select(contains("df: "))
      | select(any(contains("/run/user/", "/gvfs", "/doc: "); .) | not)]}
 rules:
