@@ -185,7 +185,8 @@ static void add_check(
 	bool failed = check_read(
 		&check, name, buf_str(text), text->len, source, read_from_folder, folder, &e);
 
-	if (!failed && check_read_groups(buf_str(text), text->len, source, l->i->fleet, &e)) {
+	if (!failed && check.groups.n &&
+		check_read_groups(buf_str(text), text->len, source, l->i->fleet, &e)) {
 		check_finish(&check);
 		failed = true;
 	}

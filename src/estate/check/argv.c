@@ -260,10 +260,19 @@ static struct doc *command_params(const struct check_command *cmd, const struct 
 	return params_with_defaults(declared, given);
 }
 
+static bool has_braces(const struct strs *argv)
+{
+	for (size_t i = 0; i < argv->n; i++)
+		if (strchr(argv->v[i], '{'))
+			return true;
+	return false;
+}
+
 int check_command_argv(struct strs *out, const struct check_command *cmd, const struct host *h,
 	const char *item, struct err *e)
 {
-	CLEANUP(doc_freep) struct doc *params = command_params(cmd, h);
+	CLEANUP(doc_freep)
+	struct doc *params = item || has_braces(&cmd->argv) ? command_params(cmd, h) : NULL;
 	struct scope scope = {.h = h, .cmd = cmd, .params = params, .item_name = item};
 
 	if (item)
