@@ -13,7 +13,7 @@
 #include "base/mem.h"
 #include "port/db/handle.h"
 
-#define PAGES_A_STEP 256 /* of 4 KiB */
+#define PAGES_A_STEP 1024 /* of 1 KiB */
 
 /* ---- the whole file ---- */
 

@@ -16,8 +16,12 @@
 #include "port/db/busy.h"
 #include "port/db/handle.h"
 
-#define BUSY_WAIT_MS 1500	  /* how long a statement waits for a lock; blocks the event loop */
-#define WAL_LIMIT_BYTES "8388608" /* the -wal file is truncated to this after a checkpoint */
+#define BUSY_WAIT_MS 1500 /* how long a statement waits for a lock; blocks the event loop */
+/* A checkpoint copies each page of the -wal file once, however often it was written. So the fewer
+ * there are, the less is written. The file is truncated to this limit after one. */
+#define WAL_PRAGMA "PRAGMA wal_autocheckpoint=6000; PRAGMA journal_size_limit=8388608;"
+/* Most commits change a few bytes on each of their pages. */
+#define PAGE_PRAGMA "PRAGMA page_size=1024;"
 /* 16 MiB of pages in memory: the findings of a thousand hosts. */
 #define CACHE_PRAGMA "PRAGMA cache_size=-16384;"
 
@@ -130,15 +134,17 @@ static int set_up(struct db *d, struct err *e)
 	/* The schema in the file may not call functions (sqlite.org/security.html). */
 	sqlite3_db_config(d->handle, SQLITE_DBCONFIG_DEFENSIVE, 1, NULL);
 	sqlite3_db_config(d->handle, SQLITE_DBCONFIG_TRUSTED_SCHEMA, 0, NULL);
+	/* Else a statement that could use a partial index is compiled again for each argument. */
+	sqlite3_db_config(d->handle, SQLITE_DBCONFIG_ENABLE_QPSG, 1, NULL);
 	rc = sqlite3_file_control(d->handle, NULL, SQLITE_FCNTL_PERSIST_WAL, &persist);
 	if (rc != SQLITE_OK)
 		return db_fail(e, d, rc, "keep the -wal file");
 	if (d->mode == DB_READ)
 		return db_script(d, CACHE_PRAGMA "PRAGMA query_only=1", e);
 	return db_script(d,
-		CACHE_PRAGMA
+		PAGE_PRAGMA CACHE_PRAGMA
 		"PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL; PRAGMA foreign_keys=1;"
-		"PRAGMA journal_size_limit=" WAL_LIMIT_BYTES,
+		"PRAGMA secure_delete=ON; PRAGMA temp_store=MEMORY;" WAL_PRAGMA,
 		e);
 }
 
