@@ -92,7 +92,7 @@ static int check_commit(const struct clone_commit *commit, const struct clone *c
 {
 	CLEANUP(strs_finish) struct strs edits = {0};
 
-	if (repo_edits(c->repo, &edits, e))
+	if (repo_edits(c->repo, NULL, &edits, e))
 		return -1;
 	for (size_t i = 0; i < edits.n; i++) {
 		bool touched = strmap_get(&commit->files, edits.v[i]);

@@ -149,7 +149,7 @@ int handle_incoming(struct req *r, struct err *e)
 	if (r->role != ROLE_OPERATOR && now->bytes > WIRE_MAX)
 		return err_set(e, ERR_LIMIT,
 			"the incoming commits are too large: only an operator can read them");
-	if (repo_edits(core->repo, &edits, e))
+	if (repo_edits(core->repo, NULL, &edits, e))
 		log_line(core->log, LOG_LEVEL_WARN, "%s", e->msg);
 	answer = doc_new_map();
 	for (size_t i = 0; i < doc_len(now->answer); i++)

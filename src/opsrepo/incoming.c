@@ -351,7 +351,7 @@ static int refresh(struct server_core *core, struct err *e)
 		incoming = 1;
 	if (set_count(core, "incoming", incoming, e) ||
 		set_count(core, "incoming_rewritten", rewritten, e) ||
-		repo_edits(core->repo, &edits, e))
+		repo_edits(core->repo, NULL, &edits, e))
 		return -1;
 	return set_count(core, "edits", edits.n, e);
 }

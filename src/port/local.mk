@@ -8,6 +8,7 @@ libcore_a_SOURCES += \
 	src/port/db/db.c src/port/db/db.h \
 	src/port/db/handle.h \
 	src/port/repo/commit.c \
+	src/port/repo/compare.c \
 	src/port/repo/git.h \
 	src/port/repo/init.c \
 	src/port/repo/read.c \

@@ -17,7 +17,6 @@
 #include "port/repo/repo.h"
 
 DEFINE_CLEANUP(git_commit, git_commit_free)
-DEFINE_CLEANUP(git_diff, git_diff_free)
 DEFINE_CLEANUP(git_filter_list, git_filter_list_free)
 DEFINE_CLEANUP(git_index, git_index_free)
 DEFINE_CLEANUP(git_odb, git_odb_free)
@@ -47,6 +46,14 @@ int git_commit_of(git_commit **out, struct repo *r, const char *commit, struct e
 int git_tree_of(git_tree **out, struct repo *r, const char *commit, struct err *e) WARN_UNUSED;
 /* The entry at a path; *out is NULL if there is none. The caller frees *out. */
 int git_entry_of(git_tree_entry **out, git_tree *tree, const char *path, struct err *e) WARN_UNUSED;
+
+/* ---- read.c ---- */
+
+/* The folder `under` ("" = the top) of a commit; *out is NULL if there is none. The caller frees
+ * it.
+ */
+int git_folder_of(git_tree **out, struct repo *r, const char *commit, const char *under,
+	struct err *e) WARN_UNUSED;
 
 /* ---- tree.c ---- */
 

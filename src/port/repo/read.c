@@ -9,6 +9,8 @@
 #include "base/strs.h"
 #include "port/repo/git.h"
 
+#define NOT_A_FILE "not an ordinary file, but a link, folder or submodule"
+
 static int object_size(struct repo *r, const git_oid *id, size_t *size, struct err *e)
 {
 	git_odb *odb;
@@ -76,9 +78,19 @@ int repo_read(struct repo *r, const char *commit, const char *path, size_t max, 
 	if (is_file(git_tree_entry_filemode(entry)))
 		rc = read_blob(r, git_tree_entry_id(entry), max, out, e);
 	else
-		rc = err_set(e, ERR_INPUT, "not an ordinary file, but a link, folder or submodule");
+		rc = err_set(e, ERR_INPUT, NOT_A_FILE);
 	git_tree_entry_free(entry);
 	return rc == 0 ? 0 : err_prefix(e, "%s", path);
+}
+
+int repo_read_entry(
+	struct repo *r, const struct repo_entry *entry, size_t max, struct buf *out, struct err *e)
+{
+	git_oid id;
+
+	if (!is_file(entry->mode))
+		return err_set(e, ERR_INPUT, NOT_A_FILE);
+	return git_id(&id, entry->id, e) != 0 ? -1 : read_blob(r, &id, max, out, e);
 }
 
 int repo_blob(
@@ -94,48 +106,14 @@ int repo_blob(
 	return rc;
 }
 
-struct listing {
-	struct repo *r;
-	const char *under;
-	struct repo_entry *v;
-	size_t n, cap, max;
-	struct err *e;
-};
-
-static int list_one(const char *root, const git_tree_entry *entry, void *arg)
-{
-	struct listing *l = arg;
-	struct repo_entry *row;
-	size_t size = 0;
-
-	if (git_tree_entry_type(entry) == GIT_OBJECT_TREE)
-		return 0;
-	if (l->n >= l->max) {
-		err_set(l->e, ERR_LIMIT, "more than %zu files below %s", l->max,
-			l->under[0] != '\0' ? l->under : "the top");
-		return -1;
-	}
-	if (git_tree_entry_type(entry) == GIT_OBJECT_BLOB &&
-		object_size(l->r, git_tree_entry_id(entry), &size, l->e) != 0)
-		return -1;
-	row = ARR_ADD(l->v, l->n, l->cap);
-	row->path = xasprintf("%s%s%s%s", l->under, l->under[0] != '\0' ? "/" : "", root,
-		git_tree_entry_name(entry));
-	git_hex(row->id, git_tree_entry_id(entry));
-	row->mode = git_tree_entry_filemode(entry);
-	row->size = size;
-	return 0;
-}
-
-/* The folder `under` of a commit; *out is NULL if there is none. */
-static int find_folder(
+int git_folder_of(
 	git_tree **out, struct repo *r, const char *commit, const char *under, struct err *e)
 {
 	git_tree_entry *entry;
 	int rc = 0;
 
 	*out = NULL;
-	if (under[0] == '\0')
+	if (under[0] == '\0' || str_empty(commit))
 		return git_tree_of(out, r, commit, e);
 	if (find_entry(&entry, r, commit, under, e) != 0)
 		return -1;
@@ -145,52 +123,19 @@ static int find_folder(
 	return rc == 0 ? 0 : git_fail(e, rc, "%s", under);
 }
 
-int repo_list(struct repo *r, const char *commit, const char *under, size_t max,
-	struct repo_entry **out, size_t *n, struct err *e)
-{
-	struct err why = {0};
-	struct listing l = {.r = r, .under = under, .max = max, .e = &why};
-	git_tree *tree;
-	int rc;
-
-	*out = NULL;
-	*n = 0;
-	if (find_folder(&tree, r, commit, under, e) != 0)
-		return -1;
-	rc = tree == NULL ? 0 : git_tree_walk(tree, GIT_TREEWALK_PRE, list_one, &l);
-	git_tree_free(tree);
-	if (rc != 0) {
-		repo_entries_free(l.v, l.n);
-		return why.code != ERR_NONE ? err_set(e, why.code, "%s", why.msg)
-					    : git_fail(e, rc, "cannot list %s", commit);
-	}
-	*out = l.v;
-	*n = l.n;
-	return 0;
-}
-
 int repo_names(struct repo *r, const char *commit, const char *folder, size_t max, struct strs *out,
 	struct err *e)
 {
 	git_tree *tree;
 	size_t n;
 
-	if (find_folder(&tree, r, commit, folder, e) != 0)
+	if (git_folder_of(&tree, r, commit, folder, e) != 0)
 		return -1;
 	n = tree == NULL ? 0 : git_tree_entrycount(tree);
 	for (size_t i = 0; n <= max && i < n; i++)
 		strs_add(out, git_tree_entry_name(git_tree_entry_byindex(tree, i)));
 	git_tree_free(tree);
 	return n > max ? err_set(e, ERR_LIMIT, "more than %zu files in %s/", max, folder) : 0;
-}
-
-void repo_entries_free(struct repo_entry *v, size_t n)
-{
-	size_t i;
-
-	for (i = 0; i < n; i++)
-		free(v[i].path);
-	free(v);
 }
 
 static void fill_commit(struct repo_commit *out, const git_commit *c)
@@ -288,185 +233,7 @@ bool repo_has_commit(struct repo *r, const char *commit)
 	return true;
 }
 
-#define TEXTS_MAX ((size_t)32 << 20)
-#define DELTAS_MAX 20000
-
-static char status_letter(git_delta_t status)
-{
-	if (status == GIT_DELTA_ADDED)
-		return 'A';
-	if (status == GIT_DELTA_DELETED)
-		return 'D';
-	return status == GIT_DELTA_TYPECHANGE ? 'T' : 'M';
-}
-
-/* Copy the old or new contents, if there are any. Return false if they are too large. */
-static bool take_text(
-	struct repo *r, const git_diff_file *f, size_t *total, char **text, size_t *len)
-{
-	git_blob *blob;
-	size_t size;
-
-	if ((f->flags & GIT_DIFF_FLAG_EXISTS) == 0 || f->mode == GIT_FILEMODE_COMMIT)
-		return true;
-	if (git_blob_lookup(&blob, r->git, &f->id) != 0)
-		return false;
-	size = (size_t)git_blob_rawsize(blob);
-	if (size <= REPO_TEXT_MAX) {
-		*total += size;
-		if (*total <= TEXTS_MAX) {
-			*text = xmemdup(git_blob_rawcontent(blob), size);
-			*len = size;
-		}
-	}
-	git_blob_free(blob);
-	return size <= REPO_TEXT_MAX;
-}
-
-static void fill_delta(
-	struct repo_delta *out, struct repo *r, const git_diff_delta *d, size_t *total)
-{
-	bool existed = d->status != GIT_DELTA_ADDED, exists = d->status != GIT_DELTA_DELETED;
-
-	out->path = xstrdup(exists ? d->new_file.path : d->old_file.path);
-	out->status = status_letter(d->status);
-	out->old_mode = existed ? d->old_file.mode : 0;
-	out->new_mode = exists ? d->new_file.mode : 0;
-	out->old_left_out = !take_text(r, &d->old_file, total, &out->old, &out->old_len);
-	out->new_left_out = !take_text(r, &d->new_file, total, &out->new, &out->new_len);
-}
-
-static int compare(git_diff **out, struct repo *r, const char *from, const char *to, struct err *e)
-{
-	git_diff_options opts;
-	git_tree *a = NULL, *b = NULL;
-	int rc = -1;
-
-	*out = NULL;
-	git_diff_options_init(&opts, GIT_DIFF_OPTIONS_VERSION);
-	opts.flags = GIT_DIFF_INCLUDE_TYPECHANGE | GIT_DIFF_SKIP_BINARY_CHECK;
-	if (git_tree_of(&a, r, from, e) == 0 && git_tree_of(&b, r, to, e) == 0) {
-		rc = git_diff_tree_to_tree(out, r->git, a, b, &opts);
-		if (rc != 0)
-			git_fail(e, rc, "cannot compare the commits");
-	}
-	git_tree_free(a);
-	git_tree_free(b);
-	return rc == 0 ? 0 : -1;
-}
-
-#define DEPTH_MAX 32 /* of folders */
-
-struct path_walk {
-	git_repository *git;
-	struct buf *out;
-	size_t max;
-	size_t *budget;
-};
-
-/* NULL unless the entry is a folder that can be read. Caller frees. */
-static git_tree *folder_of(const struct path_walk *w, const git_tree_entry *entry)
-{
-	git_tree *tree = NULL;
-
-	if (entry && git_tree_entry_type(entry) == GIT_OBJECT_TREE)
-		(void)git_tree_lookup(&tree, w->git, git_tree_entry_id(entry));
-	return tree;
-}
-
-/* Either tree may be NULL. The second pass finds what only the old one has. */
-static void add_paths(
-	const struct path_walk *w, git_tree *old, git_tree *new, const char *prefix, int depth)
-{
-	size_t count = new ? git_tree_entrycount(new) : 0,
-	       all = count + (old ? git_tree_entrycount(old) : 0);
-
-	for (size_t i = 0; i < all && w->out->len < w->max && *w->budget; i++) {
-		const char *name =
-			git_tree_entry_name(i < count ? git_tree_entry_byindex(new, i)
-						      : git_tree_entry_byindex(old, i - count));
-		const git_tree_entry *a = old ? git_tree_entry_byname(old, name) : NULL,
-				     *b = new ? git_tree_entry_byname(new, name) : NULL;
-		CLEANUP_FREE char *below = NULL;
-		git_tree *x, *y;
-
-		--*w->budget;
-		if ((b && i >= count) ||
-			(a && b && git_oid_equal(git_tree_entry_id(a), git_tree_entry_id(b)) &&
-				git_tree_entry_filemode(a) == git_tree_entry_filemode(b)))
-			continue;
-		x = folder_of(w, a);
-		y = folder_of(w, b);
-		below = xasprintf("%s%s/", prefix, name);
-		if (((a && !x) || (b && !y)) && !strchr(below, '\n'))
-			buf_addf(w->out, "%s%s\n", prefix, name);
-		if ((x || y) && depth < DEPTH_MAX)
-			add_paths(w, x, y, below, depth + 1);
-		git_tree_free(x);
-		git_tree_free(y);
-	}
-}
-
-int repo_changed_paths(struct repo *r, const char *from, const char *to, size_t max, size_t *budget,
-	struct buf *out, struct err *e)
-{
-	git_tree *old = NULL, *new = NULL;
-	int rc = git_tree_of(&old, r, from, e) || git_tree_of(&new, r, to, e) ? -1 : 0;
-
-	if (rc == 0)
-		add_paths(&(struct path_walk){r->git, out, max, budget}, old, new, "", 0);
-	git_tree_free(old);
-	git_tree_free(new);
-	return rc;
-}
-
-int repo_count_changes(struct repo *r, const char *from, const char *to, size_t *n, struct err *e)
-{
-	git_diff *diff;
-
-	*n = 0;
-	if (compare(&diff, r, from, to, e) != 0)
-		return -1;
-	*n = git_diff_num_deltas(diff);
-	git_diff_free(diff);
-	return 0;
-}
-
-int repo_diff(struct repo *r, const char *from, const char *to, struct repo_delta **out, size_t *n,
-	struct err *e)
-{
-	CLEANUP(git_diff_freep) git_diff *diff = NULL;
-	size_t i, cap = 0, total = 0;
-
-	*out = NULL;
-	*n = 0;
-	if (compare(&diff, r, from, to, e) != 0)
-		return -1;
-	if (git_diff_num_deltas(diff) > DELTAS_MAX)
-		return err_set(e, ERR_LIMIT, "more than %d paths differ", DELTAS_MAX);
-	for (i = 0; i < git_diff_num_deltas(diff); i++)
-		fill_delta(ARR_ADD(*out, *n, cap), r, git_diff_get_delta(diff, i), &total);
-	if (total <= TEXTS_MAX)
-		return 0;
-	repo_deltas_free(TAKE(*out), *n);
-	*n = 0;
-	return err_set(e, ERR_LIMIT,
-		"%zu MiB of files differ, which is too much to compare at once", total >> 20);
-}
-
-void repo_deltas_free(struct repo_delta *v, size_t n)
-{
-	size_t i;
-
-	for (i = 0; i < n; i++) {
-		free(v[i].path);
-		free(v[i].old);
-		free(v[i].new);
-	}
-	free(v);
-}
-
-int repo_edits(struct repo *r, struct strs *out, struct err *e)
+int repo_edits(struct repo *r, const struct strs *paths, struct strs *out, struct err *e)
 {
 	git_status_options opts;
 	git_status_list *list;
@@ -479,6 +246,10 @@ int repo_edits(struct repo *r, struct strs *out, struct err *e)
 	opts.show = GIT_STATUS_SHOW_INDEX_AND_WORKDIR;
 	opts.flags = GIT_STATUS_OPT_INCLUDE_UNTRACKED | GIT_STATUS_OPT_RECURSE_UNTRACKED_DIRS |
 		     GIT_STATUS_OPT_EXCLUDE_SUBMODULES;
+	if (paths != NULL) {
+		opts.flags |= GIT_STATUS_OPT_DISABLE_PATHSPEC_MATCH;
+		opts.pathspec = (git_strarray){paths->v, paths->n};
+	}
 	rc = git_status_list_new(&list, r->git, &opts);
 	if (rc != 0)
 		return git_fail(e, rc, "cannot read the work tree of %s", r->path);

@@ -14,6 +14,9 @@
 #include "base/strs.h"
 #include "port/repo/git.h"
 
+#define TREE_CACHED_MAX ((size_t)2 << 20)
+#define CACHE_MAX ((size_t)32 << 20)
+
 static enum err_code code_of(int rc)
 {
 	switch (rc) {
@@ -142,6 +145,9 @@ int repo_open(struct repo **out, const char *path, struct err *e)
 	git_libgit2_init();
 	/* A commit must survive a power cut, since the store refers to it. */
 	git_libgit2_opts(GIT_OPT_ENABLE_FSYNC_GITDIR, 1);
+	/* By default it would read and hash refs/ again for each path, from 100 hosts on. */
+	git_libgit2_opts(GIT_OPT_SET_CACHE_OBJECT_LIMIT, GIT_OBJECT_TREE, TREE_CACHED_MAX);
+	git_libgit2_opts(GIT_OPT_SET_CACHE_MAX_SIZE, (ssize_t)CACHE_MAX);
 	r->path = xstrdup(real);
 	if (r->path == NULL)
 		err_sys(e, errno, "%s", path);

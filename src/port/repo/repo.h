@@ -7,8 +7,8 @@
  * there, ERR_BUSY if git holds a lock, and as each one says. The caller frees a struct or an array
  * with the function declared beside it; after a failure it is empty.
  *
- * repo.c opens a repository, read.c reads commits, commit.c makes one, worktree.c updates the
- * user's files.
+ * repo.c opens a repository, read.c reads commits, compare.c compares two, commit.c makes one,
+ * worktree.c updates the user's files.
  */
 #ifndef OPSDECK_PORT_REPO_REPO_H
 #define OPSDECK_PORT_REPO_REPO_H
@@ -79,12 +79,18 @@ struct repo_entry {
 	char *path;
 	char id[REPO_ID_HEX];
 	unsigned mode; /* 0100644, 0100755, 0120000, 0160000 */
-	uint64_t size; /* bytes; 0 for a submodule */
 };
 /* List all files below the folder `under` ("" = all), sorted by path. ERR_LIMIT if there are more
  * than `max`. */
 int repo_list(struct repo *r, const char *commit, const char *under, size_t max,
 	struct repo_entry **out, size_t *n, struct err *e) WARN_UNUSED;
+/* The same for the files that differ in the commit `from` (NULL or "": an empty one). One that `to`
+ * lacks has the id "" and the mode 0. ERR_INPUT if a folder is malformed. */
+int repo_changes(struct repo *r, const char *from, const char *to, const char *under, size_t max,
+	struct repo_entry **out, size_t *n, struct err *e) WARN_UNUSED;
+/* Like repo_read, for a file that was listed. */
+int repo_read_entry(struct repo *r, const struct repo_entry *entry, size_t max, struct buf *out,
+	struct err *e) WARN_UNUSED;
 /* Add the names of the files and folders directly in `folder` ("" = the top). A missing folder is
  * empty. ERR_LIMIT if there are more than `max`. */
 int repo_names(struct repo *r, const char *commit, const char *folder, size_t max, struct strs *out,
@@ -158,8 +164,10 @@ int repo_set_frozen(struct repo *r, const char *why, struct err *e) WARN_UNUSED;
 /* That reason; heap, NULL if there is no freeze. A ref that cannot be read counts as a freeze. */
 char *repo_frozen(struct repo *r);
 
-/* List the uncommitted changes: modified, staged and untracked files. */
-int repo_edits(struct repo *r, struct strs *out, struct err *e) WARN_UNUSED;
+/* List the uncommitted changes: modified, staged and untracked files. With `paths`, only those at
+ * or below one of them. */
+int repo_edits(
+	struct repo *r, const struct strs *paths, struct strs *out, struct err *e) WARN_UNUSED;
 
 /* user.name and user.email of the git config. ERR_MISSING says which one to set. */
 int repo_author(struct repo *r, struct repo_person *out, struct err *e) WARN_UNUSED;

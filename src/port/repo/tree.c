@@ -80,27 +80,23 @@ static int check_path(git_tree *parent, const char *path, struct err *e)
 	}
 }
 
-static int put_change(git_index *index, struct repo *r, git_tree *parent,
+static int make_update(git_tree_update *out, struct repo *r, git_tree *parent,
 	const struct repo_change *c, struct err *e)
 {
-	git_index_entry entry = {.path = c->path, .mode = GIT_FILEMODE_BLOB};
-	git_tree_entry *old;
+	CLEANUP(git_tree_entry_freep) git_tree_entry *old = NULL;
 	int rc;
 
 	if (check_path(parent, c->path, e) != 0 || git_entry_of(&old, parent, c->path, e) != 0)
 		return -1;
-	if (old != NULL)
-		entry.mode = git_tree_entry_filemode(old);
-	else if (c->remove)
+	if (old == NULL && c->remove)
 		return err_set(e, ERR_INPUT, "cannot remove %s: it is not in the commit", c->path);
-	git_tree_entry_free(old);
-	if (c->remove) {
-		rc = git_index_remove(index, c->path, 0);
-		return rc == 0 ? 0 : git_fail(e, rc, "%s", c->path);
-	}
-	rc = git_blob_create_from_buffer(&entry.id, r->git, c->len > 0 ? c->bytes : "", c->len);
-	if (rc == 0)
-		rc = git_index_add(index, &entry);
+	*out = (git_tree_update){
+		.action = c->remove ? GIT_TREE_UPDATE_REMOVE : GIT_TREE_UPDATE_UPSERT,
+		.filemode = old != NULL ? git_tree_entry_filemode(old) : GIT_FILEMODE_BLOB,
+		.path = c->path};
+	if (c->remove)
+		return 0;
+	rc = git_blob_create_from_buffer(&out->id, r->git, c->len > 0 ? c->bytes : "", c->len);
 	return rc == 0 ? 0 : git_fail(e, rc, "%s", c->path);
 }
 
@@ -122,19 +118,14 @@ static int check_distinct(const struct repo_change *changes, size_t n, struct er
 int git_build_tree(git_oid *out, struct repo *r, git_tree *parent,
 	const struct repo_change *changes, size_t n, struct err *e)
 {
-	CLEANUP(git_index_freep) git_index *index = NULL;
+	CLEANUP_FREE git_tree_update *updates = xcalloc(n + 1, sizeof *updates);
 	int rc;
 
 	if (check_distinct(changes, n, e) != 0)
 		return -1;
-	rc = git_index_new(&index);
-	if (rc == 0 && parent != NULL)
-		rc = git_index_read_tree(index, parent);
-	if (rc != 0)
-		return git_fail(e, rc, "cannot read the tree of the parent commit");
 	for (size_t i = 0; i < n; i++)
-		if (put_change(index, r, parent, &changes[i], e) != 0)
+		if (make_update(&updates[i], r, parent, &changes[i], e) != 0)
 			return -1;
-	rc = git_index_write_tree_to(out, index, r->git);
+	rc = git_tree_create_updated(out, r->git, parent, n, updates);
 	return rc == 0 ? 0 : git_fail(e, rc, "cannot write the tree");
 }

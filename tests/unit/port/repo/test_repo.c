@@ -172,7 +172,6 @@ static void reads_and_lists_a_commit(void **state)
 	assert_int_equal(n, 2);
 	assert_string_equal(v[0].path, "refs/web1/ports");
 	assert_string_equal(v[1].path, "refs/web1/sudoers/luna");
-	assert_int_equal(v[0].size, 7);
 	repo_entries_free(v, n);
 	OK(p, repo_list(p->r, spec.parent, "", 3, &v, &n, &p->e));
 	assert_int_equal(n, 3);
@@ -180,6 +179,83 @@ static void reads_and_lists_a_commit(void **state)
 	FAILS(p, ERR_LIMIT, repo_list(p->r, spec.parent, "", 2, &v, &n, &p->e));
 	OK(p, repo_list(p->r, spec.parent, "none/here", 2, &v, &n, &p->e));
 	assert_int_equal(n, 0);
+}
+
+/* What git prints, without the newline. Heap. */
+static char *line_of(char *text)
+{
+	text[strcspn(text, "\n")] = '\0';
+	return text;
+}
+
+/* Names that sort between a folder and its files, in folders that fill and empty. */
+static void trees_are_built_and_compared_as_git_does(void **state)
+{
+	static const char *const paths[] = {"a-", "a.b", "a/b-", "a/b/c", "a/b/d/e", "a/b0", "a0/x",
+		"ab/a/a", "refs/web1/x/y", "z"};
+	enum { COUNT = sizeof paths / sizeof *paths };
+	struct place *p = *state;
+	bool exists[COUNT] = {0};
+	unsigned seed = 1;
+
+	for (int round = 0; round < 40; round++) {
+		CLEANUP_FREE char *text = xasprintf("%d", round);
+		CLEANUP(buf_finish) struct buf want = {0}, got = {0};
+		CLEANUP(strs_finish) struct strs skipped = {0};
+		struct repo_change changes[COUNT];
+		struct repo_commit_spec spec;
+		char id[REPO_ID_HEX];
+		struct repo_delta *v;
+		size_t n = 0;
+
+		for (size_t i = 0; i < COUNT; i++) {
+			int dice = rand_r(&seed) % 4;
+			bool remove = exists[i] && dice;
+
+			if (dice == 3 && (n || i + 1 < COUNT))
+				continue;
+			buf_addf(&want, "%c\t%s\n", remove ? 'D' : exists[i] ? 'M' : 'A', paths[i]);
+			changes[n++] = (struct repo_change){paths[i], text, strlen(text), remove};
+			exists[i] = !remove;
+		}
+		spec = spec_for(p, changes, n);
+		OK(p, repo_commit(p->r, &spec, id, &skipped, &p->e));
+		git_is(p, buf_str(&want),
+			GIT(p->dir, "diff", "--no-renames", "--name-status", "HEAD~1", "HEAD"));
+		git_is(p, "", GIT(p->dir, "status", "--porcelain"));
+		OK(p, repo_diff(p->r, spec.parent, id, &v, &n, &p->e));
+		for (size_t i = 0; i < n; i++)
+			buf_addf(&got, "%c\t%s\n", v[i].status, v[i].path);
+		repo_deltas_free(v, n);
+		assert_string_equal(buf_str(&got), buf_str(&want));
+	}
+	free(GIT(p->dir, "fsck", "--strict"));
+}
+
+static void malformed_folders_are_refused(void **state)
+{
+	/* The names of the entries of a top folder, each of which is the folder refs. */
+	static const char *const cases[] = {"refs refs", "refs a", "refs/x", "..", "."};
+	static const char script[] = "id=$(git rev-parse HEAD:refs | sed 's/../\\\\x&/g');"
+				     "git commit-tree -m x $(for name in $0; do /usr/bin/printf "
+				     "\"40000 $name\\0$id\"; done |"
+				     " git hash-object -t tree --literally -w --stdin)";
+	struct place *p = *state;
+	CLEANUP_FREE char *good = line_of(GIT(p->dir, "rev-parse", "HEAD"));
+
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		CLEANUP_FREE char *bad = line_of(scratch_run(
+			p->dir, 0, (const char *const[]){"/bin/sh", "-c", script, cases[i], NULL}));
+		struct repo_delta *v;
+		size_t n;
+
+		FAILS(p, ERR_INPUT, repo_diff(p->r, good, bad, &v, &n, &p->e));
+		assert_non_null(strstr(p->e.msg, "malformed"));
+		/* There is a way back. */
+		OK(p, repo_diff(p->r, bad, good, &v, &n, &p->e));
+		assert_true(n > 1);
+		repo_deltas_free(v, n);
+	}
 }
 
 static void a_commit_brings_index_and_files_along(void **state)
@@ -518,7 +594,7 @@ static void a_bare_repository_works_too(void **state)
 	assert_null(repo_worktree(p->r));
 	spec = spec_for(p, &put_luna, 1);
 	commit_ok(p, &spec, 0);
-	OK(p, repo_edits(p->r, &edits, &p->e));
+	OK(p, repo_edits(p->r, NULL, &edits, &p->e));
 	assert_int_equal(edits.n, 0);
 	git_is(p, "new\n", GIT(bare, "show", "main:refs/web1/sudoers/luna"));
 	free(GIT(bare, "fsck", "--strict"));
@@ -534,12 +610,12 @@ static void edits_are_listed(void **state)
 
 	scratch_write(p->dir, ".git/info/exclude", "ignored\n");
 	scratch_write(p->dir, "ignored", "x");
-	OK(p, repo_edits(p->r, &edits, &p->e));
+	OK(p, repo_edits(p->r, NULL, &edits, &p->e));
 	assert_int_equal(edits.n, 0);
 	scratch_write(p->dir, "fleet.yml", "hosts: {edited: {}}\n");
 	scratch_write(p->dir, "new/file", "x");
 	free(GIT(p->dir, "rm", "-q", "refs/web1/ports"));
-	OK(p, repo_edits(p->r, &edits, &p->e));
+	OK(p, repo_edits(p->r, NULL, &edits, &p->e));
 	assert_int_equal(edits.n, 3);
 	strs_sort(&edits);
 	for (i = 0; i < 3; i++)
@@ -742,6 +818,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		REPO_TEST(init_keeps_what_is_there),
 		REPO_TEST(reads_and_lists_a_commit),
+		REPO_TEST(trees_are_built_and_compared_as_git_does),
+		REPO_TEST(malformed_folders_are_refused),
 		REPO_TEST(a_commit_brings_index_and_files_along),
 		REPO_TEST(staged_and_dirty_work_stays),
 		REPO_TEST(a_path_with_work_in_it_is_refused),
