@@ -55,12 +55,21 @@ int write_count(struct store *s, const char *counter, int64_t *out, struct err *
 /* What store_set does. */
 int write_value(struct store *s, const char *key, const char *value, struct err *e) WARN_UNUSED;
 
-/* ---- findings/: finding.c, series.c, transition.c ---- */
+/* ---- findings/: finding.c, sample.c, series.c, transition.c ---- */
 
 /* Update a host's state from its findings and its error. Does nothing for an unknown host. */
 int write_host_state(struct store *s, const char *host, int64_t at_ms, struct err *e) WARN_UNUSED;
-/* Add a finding's metrics to their history. */
-int write_series(struct store *s, const struct finding *f, struct err *e) WARN_UNUSED;
+/* Return the id for a new row of `finding`. */
+int write_finding_id(struct store *s, const char *check, int64_t *out, struct err *e) WARN_UNUSED;
+/* Replace the samples of a finding. */
+int write_samples(struct store *s, const struct finding *f, const struct sample *samples, size_t n,
+	struct err *e) WARN_UNUSED;
+/* Add a finding's metrics to their history. `before` is the last result's metrics, packed; or NULL.
+ */
+int write_series(
+	struct store *s, const struct finding *f, const char *before, struct err *e) WARN_UNUSED;
+/* Do the share of one host in turning old minutes into hours and days. */
+int write_folded(struct store *s, int64_t now_ms, struct err *e) WARN_UNUSED;
 /* Add a change of state, from `from` to that of the finding, to the history. */
 int write_transition(struct store *s, const struct finding *f, enum finding_state from,
 	const char *cause, struct err *e) WARN_UNUSED;
@@ -113,8 +122,7 @@ enum finding_state row_state(struct db_rows *q, int col);
 
 /* Most findings are ok, and cost no search. */
 #define SQL_DETAIL_IF_BAD(what)                                                                    \
-	"CASE WHEN j.state<>'ok' THEN (SELECT " what " FROM detail"                                \
-	" WHERE host=j.host AND held=j.held AND check_name=j.check_name) END"
+	"CASE WHEN j.state<>'ok' THEN (SELECT " what " FROM detail WHERE id=j.id) END"
 #define SQL_CAUSES SQL_DETAIL_IF_BAD("causes")
 #define SQL_DIFFERS SQL_DETAIL_IF_BAD("diff IS NOT NULL")
 

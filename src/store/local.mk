@@ -19,6 +19,7 @@ libcore_a_SOURCES += \
 	src/store/findings/history.c \
 	src/store/findings/outbox.c src/store/findings/outbox.h \
 	src/store/findings/pack.c src/store/findings/pack.h \
+	src/store/findings/sample.c \
 	src/store/findings/series.c \
 	src/store/findings/silence.c src/store/findings/silence.h \
 	src/store/findings/silenced.c \

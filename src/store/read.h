@@ -54,8 +54,9 @@ int reader_samples(struct reader *r, const char *host, const char *check, struct
 /* The history of a host's metrics; `check` NULL means all checks. */
 int reader_series(struct reader *r, const char *host, const char *check, struct series **out,
 	size_t *n, struct err *e) WARN_UNUSED;
-/* Only the hourly points of one metric, with their last values: enough to cover a day. Call
- * series_finish, also after an error. */
+/* Only the hourly points of one metric, with their last values: enough to cover a day. The last 6
+ * hours may lack moves of less than a hundredth of `full`. Call series_finish, also after an error.
+ */
 int reader_day(struct reader *r, const char *host, const char *check, const char *name,
 	struct series *out, struct err *e) WARN_UNUSED;
 /* Newest first; `host` or `check` NULL means all. */

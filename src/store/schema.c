@@ -11,17 +11,18 @@
 #include "port/db/db.h"
 
 #define APPLICATION_ID 0x6f707364 /* "opsd": marks a database as ours */
-#define SCHEMA_VERSION 16	  /* raise it whenever a table changes */
+#define SCHEMA_VERSION 17	  /* raise it whenever a table changes */
 
 /*
  * Enums are stored by name, lists of names as lines, metrics and items as pack.h describes. For
- * `held`, `streak` and `need` see finding.c. Tables that are read host by host have no rowid, so
- * that the rows of a host lie together on disk. A host's `seq` is the sequence number of the last
- * write to it or its findings (snapshot.c).
+ * `held`, `streak`, `need` and the ids of findings see finding.c. A host's `seq` is the sequence
+ * number of the last write to it or its findings (snapshot.c); `number` and `folded` are for
+ * series.c.
  *
  *   checks     the accepted checks         finding    findings, without their large columns
  *   detail     facts and diff of findings  sample     the latest output of each check
- *   series     metrics                     point      their values (series.c)
+ *   series     metrics                     point      their values by the hour and day
+ *   reading    their values by the minute
  *   transition changes of state
  *   counter    last numbers given out      meta       what store_set wrote
  */
@@ -31,28 +32,28 @@ static const char tables_core[] =
 	"CREATE TABLE host(name TEXT PRIMARY KEY, pos INTEGER NOT NULL, address TEXT,"
 	" transport TEXT, tags TEXT, groups TEXT, state TEXT NOT NULL, checked INTEGER NOT NULL,"
 	" since_ms INTEGER NOT NULL, at_ms INTEGER NOT NULL, error TEXT, behind TEXT,"
-	" seq INTEGER NOT NULL DEFAULT 0);"
+	" seq INTEGER NOT NULL DEFAULT 0, number INTEGER UNIQUE, folded INTEGER NOT NULL);"
+	"CREATE INDEX host_folded ON host(folded);"
 	"CREATE INDEX host_pos ON host(pos);"
 	"CREATE INDEX host_behind ON host(behind);"
 	"CREATE INDEX host_seq ON host(seq);"
 	"CREATE TABLE checks(name TEXT PRIMARY KEY, title TEXT, runbook TEXT, pane TEXT,"
 	" has_logs INTEGER NOT NULL, view_name TEXT, columns TEXT, steps TEXT, params TEXT);"
-	"CREATE TABLE finding(host TEXT NOT NULL, check_name TEXT NOT NULL, held INTEGER NOT NULL,"
+	"CREATE TABLE finding(id INTEGER PRIMARY KEY,"
+	" host TEXT NOT NULL, check_name TEXT NOT NULL, held INTEGER NOT NULL,"
 	" state TEXT NOT NULL, cond TEXT NOT NULL, summary TEXT, metrics TEXT, items TEXT,"
 	" added INTEGER NOT NULL, removed INTEGER NOT NULL, fingerprint TEXT,"
 	" at_ms INTEGER NOT NULL, since_ms INTEGER NOT NULL, valid_until_ms INTEGER NOT NULL,"
 	" every_ms INTEGER NOT NULL, streak INTEGER NOT NULL DEFAULT 0,"
 	" need INTEGER NOT NULL DEFAULT 0, cause TEXT, judged TEXT, waived TEXT,"
-	" host_values TEXT,"
-	" PRIMARY KEY(host, held, check_name)) WITHOUT ROWID;"
+	" host_values TEXT, UNIQUE(host, held, check_name));"
 	"CREATE INDEX finding_pending ON finding(at_ms) WHERE held=1;"
-	"CREATE TABLE detail(host TEXT NOT NULL, check_name TEXT NOT NULL, held INTEGER NOT NULL,"
-	" facts TEXT, diff TEXT, causes TEXT, silence_ended TEXT,"
-	" PRIMARY KEY(host, held, check_name)) WITHOUT ROWID;"
+	"CREATE TABLE detail(id INTEGER PRIMARY KEY REFERENCES finding ON DELETE CASCADE,"
+	" causes TEXT, silence_ended TEXT, diff TEXT, facts TEXT);"
 	"CREATE TABLE sample(host TEXT NOT NULL, check_name TEXT NOT NULL, pos INTEGER NOT NULL,"
-	" command TEXT, status TEXT NOT NULL, exit_status INTEGER NOT NULL, out BLOB, err BLOB,"
-	" truncated INTEGER NOT NULL, at_ms INTEGER NOT NULL, duration_ms INTEGER NOT NULL,"
-	" note TEXT, PRIMARY KEY(host, check_name, pos)) WITHOUT ROWID;"
+	" at_ms INTEGER NOT NULL, command TEXT, status TEXT NOT NULL, exit_status INTEGER NOT NULL,"
+	" truncated INTEGER NOT NULL, duration_ms INTEGER NOT NULL, note TEXT, out BLOB, err BLOB,"
+	" PRIMARY KEY(host, check_name, pos));"
 	"CREATE TABLE transition(id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL,"
 	" host TEXT NOT NULL, check_name TEXT NOT NULL, was TEXT NOT NULL, became TEXT NOT NULL,"
 	" summary TEXT, cause TEXT);"
@@ -80,14 +81,17 @@ static const char tables_core[] =
 	" uid INTEGER NOT NULL, role TEXT, request TEXT, subject TEXT, allowed INTEGER NOT NULL,"
 	" detail TEXT, hash TEXT NOT NULL UNIQUE);";
 
-/* History of metrics (series.c). `at` is in epoch seconds. */
+/* History of metrics (series.c). Times are in epoch seconds. A series has the last value of its
+ * points, and if it can be full, the lowest of the 14 days before that. */
 static const char tables_series[] =
 	"CREATE TABLE series(id INTEGER PRIMARY KEY, host TEXT NOT NULL, check_name TEXT NOT NULL,"
-	" name TEXT NOT NULL, unit TEXT, full REAL NOT NULL, last REAL,"
+	" name TEXT NOT NULL, unit TEXT, full REAL NOT NULL,"
+	" last REAL, last_at INTEGER, low REAL,"
 	" UNIQUE(host, check_name, name));"
 	"CREATE TABLE point(series INTEGER NOT NULL REFERENCES series ON DELETE CASCADE,"
 	" tier INTEGER NOT NULL, at INTEGER NOT NULL, low REAL, high REAL, last REAL,"
-	" PRIMARY KEY(series, tier, at)) WITHOUT ROWID;";
+	" PRIMARY KEY(series, tier, at)) WITHOUT ROWID;"
+	"CREATE TABLE reading(id INTEGER PRIMARY KEY, data BLOB NOT NULL);";
 
 /*
  * Acknowledgements, waivers and maintenance (silence.c). `silenced` lists what those in force

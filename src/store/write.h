@@ -63,6 +63,10 @@ char *store_get(struct store *s, const char *key);
  * each check that now applies to a host starts with a finding "not checked yet". */
 int store_put_fleet(struct store *s, const struct fleet *f, const struct catalogue *c,
 	struct err *e) WARN_UNUSED;
+/* The same, but faster: `unchanged` is true for each host whose checks and intervals are as before.
+ */
+int store_update_fleet(struct store *s, const struct fleet *f, const struct catalogue *c,
+	const bool *unchanged, struct err *e) WARN_UNUSED;
 
 /* Store a document of the accepted commit. `kind` is "runbook" (name without .md), "memory",
  * "reference" (path below refs/), "policy" or "fleet". NULL text deletes it. */
@@ -84,7 +88,7 @@ int store_put_log(
 int store_sweep_start(struct store *s, int hosts, struct err *e) WARN_UNUSED;
 int store_sweep_progress(struct store *s, int done, struct err *e) WARN_UNUSED;
 /* Also releases the notifications that waited for the end of the sweep. */
-int store_sweep_end(struct store *s, struct err *e) WARN_UNUSED;
+int store_sweep_end(struct store *s, int done, struct err *e) WARN_UNUSED;
 
 /* Record that a host answered (`error` NULL) or why it could not be reached. ERR_MISSING if the
  * fleet has no such host. */
@@ -103,6 +107,11 @@ int store_put_host(struct store *s, const char *host, int64_t at_ms, const char 
 int store_put_finding(struct store *s, struct finding *f, int fail_after, int recover_after,
 	const char *cause, const struct sample *samples, size_t sample_count,
 	struct err *e) WARN_UNUSED;
+/* Store an ok finding that follows another, but keep the samples of that one while they are less
+ * than an hour old: they are most of what a sweep would write. Returns 1 if the finding was
+ * stored, and sets *until_ms to the end of that time; 0 if it needs store_put_finding. */
+int store_refresh_finding(
+	struct store *s, struct finding *f, int64_t *until_ms, struct err *e) WARN_UNUSED;
 /* If the finding is a drift or lacks a reference, give it CONDITION_CHECKING and this summary. The
  * next finding replaces it at once. */
 int store_put_checking(struct store *s, const char *host, const char *check, const char *summary,

@@ -307,7 +307,7 @@ static void on_done(void *arg)
 
 	s->run = NULL;
 	s->ended_ms = clock_mono(s->core->clock);
-	if (store_sweep_end(s->core->store, &e))
+	if (store_sweep_end(s->core->store, (int)s->done, &e))
 		log_store(s, &e);
 	else if (!s->lost)
 		note_stored(s);

@@ -112,7 +112,7 @@ static void fill(struct estate *s, long long hosts)
 	for (long long i = 0; i < hosts; i++)
 		put_host(s, i, CHECKS);
 	must(s, store_commit(s->store, &s->e));
-	must(s, store_sweep_end(s->store, &s->e));
+	must(s, store_sweep_end(s->store, 0, &s->e));
 	fleet_free(fleet);
 	buf_finish(&yaml);
 }

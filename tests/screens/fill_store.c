@@ -586,7 +586,7 @@ static void fill_facts(struct fill *f)
 	f->now_ms = f->end_ms - 13000;
 	must(store_sweep_start(f->store, (int)HOST_COUNT, &e), &e);
 	f->now_ms = f->end_ms - 12000;
-	must(store_sweep_end(f->store, &e), &e);
+	must(store_sweep_end(f->store, 0, &e), &e);
 }
 
 int main(int argc, char **argv)

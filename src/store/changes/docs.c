@@ -1,6 +1,7 @@
 #include "config.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/mem.h"
 #include "base/strs.h"
@@ -40,15 +41,21 @@ static int list_docs(struct db *d, const char *kind, struct strs *out, struct er
 
 int store_keep_docs(struct store *s, const char *kind, const struct strs *names, struct err *e)
 {
-	CLEANUP(strs_finish) struct strs stored = {0};
+	CLEANUP(strs_finish) struct strs stored = {0}, kept = {0};
+	size_t k = 0;
 	int rc;
 
+	strs_copy(&kept, names);
+	strs_sort(&kept);
 	if (write_begin(s, e) != 0)
 		return -1;
 	rc = list_docs(s->db, kind, &stored, e);
-	for (size_t i = 0; rc == 0 && i < stored.n; i++)
-		if (!strs_has(names, stored.v[i]))
+	for (size_t i = 0; rc == 0 && i < stored.n; i++) {
+		while (k < kept.n && strcmp(kept.v[k], stored.v[i]) < 0)
+			k++;
+		if (k == kept.n || !str_eq(kept.v[k], stored.v[i]))
 			rc = delete_doc(s, kind, stored.v[i], e);
+	}
 	return write_end(s, rc, e);
 }
 

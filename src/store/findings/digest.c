@@ -46,9 +46,8 @@ int reader_rising(struct reader *r, int64_t since_ms, size_t limit, struct strs 
 	if (d == NULL)
 		return -1;
 	return read_strs(out, d,
-		"SELECT host || ' ' || check_name, max((s.last - (SELECT min(low) FROM point"
-		" WHERE series=s.id AND tier=2 AND at>=?)) / (s.full - s.last)) AS rise"
-		" FROM series s WHERE s.full>0 AND s.last<s.full"
-		" GROUP BY host, check_name HAVING rise>0 ORDER BY rise DESC LIMIT ?",
+		"SELECT host || ' ' || check_name, max((last - low) / (full - last)) AS rise"
+		" FROM series NOT INDEXED WHERE last<full AND last>low AND last_at>=?"
+		" GROUP BY host, check_name ORDER BY rise DESC LIMIT ?",
 		DB_ARGS(db_int(since_ms / 1000), db_int((int64_t)limit)), e);
 }

@@ -21,7 +21,7 @@ struct reader;
 int reader_recovered(struct reader *r, int64_t since_ms, struct finding **out, size_t *n,
 	struct err *e) WARN_UNUSED;
 /* Add "HOST CHECK" for the `limit` findings with a metric that has used up the largest share of its
- * free room since since_ms. Only these are worth a forecast. */
+ * free room within 14 days, and has moved since since_ms. Only these are worth a forecast. */
 int reader_rising(struct reader *r, int64_t since_ms, size_t limit, struct strs *out,
 	struct err *e) WARN_UNUSED;
 

@@ -1,9 +1,11 @@
 #include "config.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/buf.h"
 #include "base/clock.h"
+#include "base/hash.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "model/finding/cause.h"
@@ -15,6 +17,8 @@
  * has not been seen often enough yet to replace it. The column `held` tells them apart.
  */
 enum held { CURRENT = 0, PENDING = 1 };
+
+#define SAMPLES_MS 3600000 /* see store_refresh_finding */
 
 /* ---- reading ---- */
 
@@ -107,8 +111,7 @@ static int read_finding(struct db *d, const char *host, const char *check, enum 
 
 	if (db_query(&q, d,
 		    "SELECT " FINDING_COLS ", d.facts, d.diff, d.causes, j.cause FROM finding j"
-		    " LEFT JOIN detail d ON d.host=j.host AND d.held=j.held AND "
-		    "d.check_name=j.check_name"
+		    " LEFT JOIN detail d USING(id)"
 		    " WHERE j.host=? AND j.check_name=? AND j.held=? AND j.streak>=j.need",
 		    DB_ARGS(db_text(host), db_text(check), db_int(held)), e) != 0)
 		return -1;
@@ -137,52 +140,6 @@ int reader_finding(
 	if (rc == 0)
 		return err_set(e, ERR_MISSING, "no finding of %s on %s", check, host);
 	return rc < 0 ? -1 : 0;
-}
-
-static void row_sample(struct db_rows *q, const char *check, struct sample *out)
-{
-	*out = (struct sample){
-		.check = xstrdup(check),
-		.command = db_col_dup(q, 0),
-		.exit_status = (int)db_col_int(q, 2),
-		.out = db_col_dup(q, 3),
-		.out_len = db_col_len(q, 3),
-		.err = db_col_dup(q, 4),
-		.err_len = db_col_len(q, 4),
-		.truncated = db_col_int(q, 5) != 0,
-		.at_ms = db_col_int(q, 6),
-		.duration_ms = db_col_int(q, 7),
-		.note = db_col_dup(q, 8),
-	};
-	if (!sample_status_parse(db_col_text(q, 1), &out->status))
-		out->status = SAMPLE_NOT_MADE;
-}
-
-int reader_samples(struct reader *r, const char *host, const char *check, struct sample **out,
-	size_t *n, struct err *e)
-{
-	struct db *d = reader_db(r, e);
-	struct db_rows *q;
-	size_t cap = 0;
-	int rc;
-
-	*out = NULL;
-	*n = 0;
-	if (d == NULL ||
-		db_query(&q, d,
-			"SELECT command, status, exit_status, out, err, truncated, at_ms,"
-			" duration_ms, note FROM sample WHERE host=? AND check_name=? ORDER BY pos",
-			DB_ARGS(db_text(host), db_text(check)), e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1)
-		row_sample(q, check, ARR_ADD(*out, *n, cap));
-	db_end(q);
-	if (rc != 0) {
-		samples_free(*out, *n);
-		*out = NULL;
-		*n = 0;
-	}
-	return rc;
 }
 
 /* ---- a host's state ---- */
@@ -255,7 +212,8 @@ int store_put_host(
 			 "UPDATE host SET checked=1, error=?3, at_ms=CASE WHEN ?3 IS NULL THEN ?2"
 			 " ELSE at_ms END WHERE name=?1",
 			 DB_ARGS(db_text(host), db_int(at_ms), db_text(error)), e) != 0 ||
-		 write_host_state(s, host, at_ms, e) != 0 || stamp_host(s, host, e) != 0;
+		 write_host_state(s, host, at_ms, e) != 0 || stamp_host(s, host, e) != 0 ||
+		 write_folded(s, at_ms, e) != 0;
 	return write_end(s, failed ? -1 : 0, e);
 }
 
@@ -263,14 +221,20 @@ int store_put_host(
 
 /* What is stored for a check of a host. */
 struct stored_finding {
-	bool exists;
+	int64_t ids[2];		  /* by enum held; 0 if there is no such row */
 	enum finding_state state; /* as the check gave it */
 	enum finding_state shown; /* with waivers applied */
 	enum finding_condition condition;
 	int64_t since_ms;
 	int streak;	       /* how often the pending finding was seen in a row; 0 = none */
 	int pending_direction; /* as direction() from the current to the pending one */
+	char *metrics;	       /* of the last result, packed; or NULL */
 };
+
+static void stored_finish(struct stored_finding *old)
+{
+	free(old->metrics);
+}
 
 /* 1 if `to` is worse than `from`, -1 if it is better, else 0. */
 static int direction(enum finding_state from, enum finding_state to)
@@ -288,17 +252,19 @@ static int load_stored(struct store *s, const char *host, const char *check,
 
 	*out = (struct stored_finding){.state = FINDING_UNKNOWN, .shown = FINDING_UNKNOWN};
 	if (db_query(&q, s->db,
-		    "SELECT held, coalesce(judged, state), cond, since_ms, streak, state"
+		    "SELECT held, coalesce(judged, state), cond, since_ms, streak, state, id, "
+		    "metrics"
 		    " FROM finding WHERE host=? AND check_name=? ORDER BY held",
 		    DB_ARGS(db_text(host), db_text(check)), e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1) {
+		out->ids[db_col_int(q, 0) == PENDING] = db_col_int(q, 6);
+		str_set(&out->metrics, db_col_text(q, 7));
 		if (db_col_int(q, 0) == PENDING) {
 			out->streak = (int)db_col_int(q, 4);
 			out->pending_direction = direction(out->state, row_state(q, 1));
 			continue;
 		}
-		out->exists = true;
 		out->state = row_state(q, 1);
 		out->shown = row_state(q, 5);
 		if (!finding_condition_parse(db_col_text(q, 2), &out->condition))
@@ -309,44 +275,58 @@ static int load_stored(struct store *s, const char *host, const char *check,
 	return rc;
 }
 
-static int put_row(struct store *s, const struct finding *f, enum held held, int64_t since_ms,
-	int streak, int need, const char *cause, struct err *e)
+#define ROW_COLS                                                                                   \
+	"state, cond, summary, metrics, items, added, removed, fingerprint, at_ms, since_ms,"      \
+	" valid_until_ms, every_ms, streak, need, cause, host_values"
+#define ROW_ARGS "?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15, ?16, ?17, ?18, ?19, ?20"
+
+/* An id begins with a hash of the check's name. So the rows that a sweep writes together lie on few
+ * pages, apart from those of the checks that seldom run. */
+int write_finding_id(struct store *s, const char *check, int64_t *out, struct err *e)
+{
+	unsigned char hash[SHA256_BYTES];
+
+	if (write_count(s, "finding", out, e) != 0)
+		return -1;
+	sha256(hash, check, strlen(check));
+	*out += (int64_t)(hash[0] << 8 | hash[1]) << 40;
+	return 0;
+}
+
+static int put_row(struct store *s, const struct finding *f, const struct stored_finding *old,
+	enum held held, int64_t since_ms, int streak, int need, const char *cause, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf metrics = {0}, items = {0};
 	CLEANUP_FREE char *causes = causes_of(f);
+	int64_t id = old->ids[held];
 
 	pack_metrics(&metrics, f);
 	pack_items(&items, f);
-	if (db_run(s->db,
-		    "INSERT OR REPLACE INTO finding(host, check_name, held, state, cond, summary,"
-		    " metrics, items, added, removed, fingerprint, at_ms, since_ms,"
-		    " valid_until_ms, every_ms, streak, need, cause, host_values)"
-		    " VALUES(?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)",
-		    DB_ARGS(db_text(f->host), db_text(f->check), db_int(held),
-			    db_text(finding_state_name(f->state)),
-			    db_text(finding_condition_name(f->condition)), db_text(f->summary),
-			    db_text(metrics.data), db_text(items.data), db_int(f->added),
-			    db_int(f->removed), db_text(f->fingerprint), db_int(f->at_ms),
-			    db_int(since_ms), db_int(f->valid_until_ms), db_int(f->every_ms),
-			    db_int(streak), db_int(need), db_text(cause), db_text(f->values)),
-		    e) != 0)
+	if ((id == 0 && write_finding_id(s, f->check, &id, e) != 0) ||
+		db_run(s->db,
+			"INSERT INTO finding(id, host, check_name, held, " ROW_COLS ")"
+			" VALUES(?1, ?2, ?3, ?4, " ROW_ARGS ")"
+			" ON CONFLICT(id) DO UPDATE SET (" ROW_COLS ")=(" ROW_ARGS "),"
+			" judged=NULL, waived=NULL",
+			DB_ARGS(db_int(id), db_text(f->host), db_text(f->check), db_int(held),
+				db_text(finding_state_name(f->state)),
+				db_text(finding_condition_name(f->condition)), db_text(f->summary),
+				db_text(metrics.data), db_text(items.data), db_int(f->added),
+				db_int(f->removed), db_text(f->fingerprint), db_int(f->at_ms),
+				db_int(since_ms), db_int(f->valid_until_ms), db_int(f->every_ms),
+				db_int(streak), db_int(need), db_text(cause), db_text(f->values)),
+			e) != 0)
 		return -1;
 	return db_run(s->db,
-		"INSERT INTO detail(host, check_name, held, facts, diff, causes)"
-		" VALUES(?1,?2,?3,?4,?5,?6)"
-		" ON CONFLICT(host, held, check_name) DO UPDATE SET facts=?4, diff=?5, causes=?6"
-		" WHERE facts IS NOT ?4 OR diff IS NOT ?5 OR causes IS NOT ?6",
-		DB_ARGS(db_text(f->host), db_text(f->check), db_int(held), db_text(f->facts),
-			db_text(f->diff), db_text(causes)),
-		e);
+		"INSERT INTO detail(id, facts, diff, causes) VALUES(?1, ?2, ?3, ?4)"
+		" ON CONFLICT(id) DO UPDATE SET facts=?2, diff=?3, causes=?4"
+		" WHERE facts IS NOT ?2 OR diff IS NOT ?3 OR causes IS NOT ?4",
+		DB_ARGS(db_int(id), db_text(f->facts), db_text(f->diff), db_text(causes)), e);
 }
 
 static int delete_pending(struct store *s, const char *host, const char *check, struct err *e)
 {
-	if (db_run(s->db, "DELETE FROM finding WHERE host=? AND check_name=? AND held=1",
-		    DB_ARGS(db_text(host), db_text(check)), e) != 0)
-		return -1;
-	return db_run(s->db, "DELETE FROM detail WHERE host=? AND check_name=? AND held=1",
+	return db_run(s->db, "DELETE FROM finding WHERE host=? AND check_name=? AND held=1",
 		DB_ARGS(db_text(host), db_text(check)), e);
 }
 
@@ -366,16 +346,16 @@ static int put_waived(struct store *s, const struct finding *f, enum finding_sta
 static int make_current(struct store *s, struct finding *f, const struct stored_finding *old,
 	const char *cause, struct err *e)
 {
-	bool first = !old->exists || old->condition == CONDITION_NOT_CHECKED, same;
+	bool first = !old->ids[CURRENT] || old->condition == CONDITION_NOT_CHECKED, same;
 	struct finding shown = *f;
 	CLEANUP_FREE char *covered = NULL;
 
-	if (delete_pending(s, f->host, f->check, e) != 0 ||
+	if ((old->ids[PENDING] && delete_pending(s, f->host, f->check, e) != 0) ||
 		read_waived(s->db, &shown, &covered, e) != 0)
 		return -1;
 	same = shown.state == old->shown;
 	f->since_ms = shown.since_ms = same && !first ? old->since_ms : f->at_ms;
-	if (put_row(s, f, CURRENT, f->since_ms, 0, 0, NULL, e) != 0 ||
+	if (put_row(s, f, old, CURRENT, f->since_ms, 0, 0, NULL, e) != 0 ||
 		(covered != NULL && put_waived(s, &shown, f->state, covered, e) != 0) ||
 		write_ack_news(s, f, e) != 0)
 		return -1;
@@ -388,7 +368,7 @@ static int make_current(struct store *s, struct finding *f, const struct stored_
 int write_waived(
 	struct store *s, const char *host, const char *check, const char *cause, struct err *e)
 {
-	struct stored_finding old;
+	CLEANUP(stored_finish) struct stored_finding old = {0};
 	CLEANUP(finding_finish) struct finding f = {0};
 	CLEANUP_FREE char *covered = NULL;
 	int rc;
@@ -436,64 +416,61 @@ static int put_blip(struct store *s, const struct finding *f, struct err *e)
 		DB_ARGS(db_int(f->at_ms), db_text(f->host), db_text(f->check)), e);
 }
 
-static int put_finding(struct store *s, struct finding *f, int fail_after, int recover_after,
-	const char *cause, struct err *e)
+static int put_finding(struct store *s, struct finding *f, const struct stored_finding *old,
+	int fail_after, int recover_after, const char *cause, struct err *e)
 {
-	struct stored_finding old;
-	int change, need, streak;
+	int change = direction(old->state, f->state);
+	int need = change > 0 ? fail_after : recover_after;
+	int streak = old->pending_direction == change ? old->streak + 1 : 1;
+	bool checking = old->condition == CONDITION_CHECKING; /* a pending result may be gone */
 
-	if (check_host(s, f->host, e) != 0 || load_stored(s, f->host, f->check, &old, e) != 0)
+	if ((old->pending_direction > 0 && change <= 0 && put_blip(s, f, e) != 0) ||
+		write_series(s, f, checking ? "" : old->metrics, e) != 0 ||
+		stamp_host(s, f->host, e) != 0)
 		return -1;
-	change = direction(old.state, f->state);
-	if (old.pending_direction > 0 && change <= 0 && put_blip(s, f, e) != 0)
-		return -1;
-	need = change > 0 ? fail_after : recover_after;
-	streak = old.pending_direction == change ? old.streak + 1 : 1;
-	if (!old.exists || old.condition == CONDITION_NOT_CHECKED ||
-		old.condition == CONDITION_CHECKING || change == 0 || streak >= need)
-		return make_current(s, f, &old, cause, e);
-	f->since_ms = old.since_ms;
-	if (put_row(s, f, PENDING, f->at_ms, streak, need, cause, e) != 0)
+	if (!old->ids[CURRENT] || old->condition == CONDITION_NOT_CHECKED || checking ||
+		change == 0 || streak >= need)
+		return make_current(s, f, old, cause, e);
+	f->since_ms = old->since_ms;
+	if (put_row(s, f, old, PENDING, f->at_ms, streak, need, cause, e) != 0)
 		return -1;
 	return touch_current(s, f->host, f->check, f->at_ms, e);
-}
-
-static int put_samples(struct store *s, const struct finding *f, const struct sample *samples,
-	size_t n, struct err *e)
-{
-	if (db_run(s->db, "DELETE FROM sample WHERE host=? AND check_name=?",
-		    DB_ARGS(db_text(f->host), db_text(f->check)), e) != 0)
-		return -1;
-	for (size_t i = 0; i < n; i++) {
-		const struct sample *p = &samples[i];
-
-		if (db_run(s->db,
-			    "INSERT INTO sample(host, check_name, pos, command, status, "
-			    "exit_status, out,"
-			    " err, truncated, at_ms, duration_ms, note)"
-			    " VALUES(?,?,?,?,?,?,?,?,?,?,?,?)",
-			    DB_ARGS(db_text(f->host), db_text(f->check), db_int((int64_t)i),
-				    db_text(p->command), db_text(sample_status_name(p->status)),
-				    db_int(p->exit_status), db_blob(p->out, p->out_len),
-				    db_blob(p->err, p->err_len), db_int(p->truncated),
-				    db_int(p->at_ms), db_int(p->duration_ms), db_text(p->note)),
-			    e) != 0)
-			return -1;
-	}
-	return 0;
 }
 
 int store_put_finding(struct store *s, struct finding *f, int fail_after, int recover_after,
 	const char *cause, const struct sample *samples, size_t sample_count, struct err *e)
 {
+	CLEANUP(stored_finish) struct stored_finding old = {0};
 	bool failed;
 
 	if (write_begin(s, e) != 0)
 		return -1;
-	failed = put_finding(s, f, fail_after, recover_after, cause, e) != 0 ||
-		 put_samples(s, f, samples, sample_count, e) != 0 || write_series(s, f, e) != 0 ||
-		 stamp_host(s, f->host, e) != 0;
+	failed = check_host(s, f->host, e) != 0 ||
+		 load_stored(s, f->host, f->check, &old, e) != 0 ||
+		 put_finding(s, f, &old, fail_after, recover_after, cause, e) != 0 ||
+		 write_samples(s, f, samples, sample_count, e) != 0;
 	return write_end(s, failed ? -1 : 0, e);
+}
+
+int store_refresh_finding(struct store *s, struct finding *f, int64_t *until_ms, struct err *e)
+{
+	CLEANUP(stored_finish) struct stored_finding old = {0};
+	int64_t sampled_ms;
+
+	if (f->state != FINDING_OK)
+		return 0;
+	if (load_stored(s, f->host, f->check, &old, e) != 0 ||
+		db_one_int(&sampled_ms, INT64_MAX, s->db,
+			"SELECT at_ms FROM sample WHERE host=? AND check_name=? AND pos=0",
+			DB_ARGS(db_text(f->host), db_text(f->check)), e) != 0)
+		return -1;
+	if (old.state != FINDING_OK || old.ids[PENDING] || sampled_ms > f->at_ms ||
+		sampled_ms <= f->at_ms - SAMPLES_MS)
+		return 0;
+	if (write_begin(s, e) != 0 || write_end(s, put_finding(s, f, &old, 1, 1, NULL, e), e) != 0)
+		return -1;
+	*until_ms = sampled_ms + SAMPLES_MS;
+	return 1;
 }
 
 int store_put_checking(
@@ -521,7 +498,7 @@ int store_put_checking(
 static int touch_finding(
 	struct store *s, const char *host, const char *check, int64_t at_ms, struct err *e)
 {
-	struct stored_finding old;
+	CLEANUP(stored_finish) struct stored_finding old = {0};
 	CLEANUP(finding_finish) struct finding f = {0};
 	CLEANUP_FREE char *cause = NULL;
 	int rc;

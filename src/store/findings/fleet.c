@@ -8,13 +8,16 @@
 #include "store/findings/pack.h"
 #include "store/internal.h"
 
+/* Hosts begin with different times in `folded`, so that they are not all due at once. */
 static int put_host(struct store *s, const struct host *h, size_t pos, int64_t now, struct err *e)
 {
 	CLEANUP_FREE char *tags = strs_join(&h->tags, "\n"), *groups = strs_join(&h->groups, "\n");
 
 	return db_run(s->db,
 		"INSERT INTO host(name, pos, address, transport, tags, groups, state, checked,"
-		" since_ms, at_ms, behind) VALUES(?1, ?2, ?3, ?4, ?5, ?6, 'unknown', 0, ?7, 0, ?8)"
+		" since_ms, at_ms, behind, number, folded)"
+		" VALUES(?1, ?2, ?3, ?4, ?5, ?6, 'unknown', 0, ?7, 0, ?8,"
+		" coalesce((SELECT max(number) FROM host), 0) + 1, ?7 / 60000 - ?2 * 137 % 360)"
 		" ON CONFLICT(name) DO UPDATE SET pos=?2, address=?3, transport=?4, tags=?5,"
 		" groups=?6, behind=?8 WHERE pos<>?2 OR address IS NOT ?3 OR transport IS NOT ?4"
 		" OR tags IS NOT ?5 OR groups IS NOT ?6 OR behind IS NOT ?8",
@@ -24,33 +27,21 @@ static int put_host(struct store *s, const struct host *h, size_t pos, int64_t n
 		e);
 }
 
-/* Add the finding "not checked yet", or update the interval of an existing one. */
 static int put_placeholder(
 	struct store *s, const struct host *h, const struct check *c, int64_t now, struct err *e)
 {
-	return db_run(s->db,
-		"INSERT INTO finding(host, check_name, held, state, cond, summary, added, removed,"
-		" at_ms, since_ms, valid_until_ms, every_ms)"
-		" VALUES(?1, ?2, 0, 'unknown', ?3, ?4, 0, 0, 0, ?5, 0, ?6)"
-		" ON CONFLICT(host, held, check_name) DO UPDATE SET every_ms=?6 WHERE every_ms<>?6",
-		DB_ARGS(db_text(h->name), db_text(c->name),
-			db_text(finding_condition_name(CONDITION_NOT_CHECKED)),
-			db_text("not checked yet"), db_int(now), db_int(check_every_ms(c, h))),
-		e);
-}
+	int64_t id;
 
-static int put_hosts(struct store *s, const struct fleet *f, const struct catalogue *c, int64_t now,
-	struct err *e)
-{
-	for (size_t i = 0; i < f->host_count; i++) {
-		if (put_host(s, &f->hosts[i], i, now, e) != 0)
-			return -1;
-		for (size_t k = 0; k < c->check_count; k++)
-			if (check_applies(&c->checks[k], &f->hosts[i]) &&
-				put_placeholder(s, &f->hosts[i], &c->checks[k], now, e) != 0)
-				return -1;
-	}
-	return 0;
+	if (write_finding_id(s, c->name, &id, e) != 0)
+		return -1;
+	return db_run(s->db,
+		"INSERT INTO finding(id, host, check_name, held, state, cond, summary, added,"
+		" removed, at_ms, since_ms, valid_until_ms, every_ms)"
+		" VALUES(?, ?, ?, 0, 'unknown', ?, 'not checked yet', 0, 0, 0, ?, 0, ?)",
+		DB_ARGS(db_int(id), db_text(h->name), db_text(c->name),
+			db_text(finding_condition_name(CONDITION_NOT_CHECKED)), db_int(now),
+			db_int(check_every_ms(c, h))),
+		e);
 }
 
 /* Delete what the store has for a check of a host. If the state was bad, end it in the history. */
@@ -59,7 +50,6 @@ static int delete_finding(
 {
 	static const char *const sql[] = {
 		"DELETE FROM finding WHERE host=? AND check_name=?",
-		"DELETE FROM detail WHERE host=? AND check_name=?",
 		"DELETE FROM blip WHERE host=? AND check_name=?",
 		"DELETE FROM sample WHERE host=? AND check_name=?",
 		"DELETE FROM series WHERE host=? AND check_name=?",
@@ -79,37 +69,57 @@ static int delete_finding(
 	return write_ack_end(s, host, check, "no longer watched", e);
 }
 
-/* List the findings whose check no longer applies, as host, check, host, check, ... */
-static int list_dropped(struct store *s, const struct fleet *f, const struct catalogue *c,
-	struct strs *out, struct err *e)
+/* Give a host a finding for each check that applies, with its interval, and no other. A host that
+ * has left the fleet is NULL. */
+static int put_findings(struct store *s, const char *name, const struct host *h,
+	const struct catalogue *all, int64_t now, struct err *e)
 {
-	struct db_rows *q;
-	const struct host *h = NULL;
-	CLEANUP_FREE char *last = NULL;
-	int rc;
+	CLEANUP(strs_finish) struct strs stored = {0};
 
-	if (db_query(&q, s->db,
-		    "SELECT host, check_name FROM finding WHERE held=0 ORDER BY host, check_name",
-		    DB_NONE, e) != 0)
+	if (read_strs(&stored, s->db, "SELECT check_name FROM finding WHERE host=? AND held=0",
+		    DB_ARGS(db_text(name)), e) != 0)
 		return -1;
-	while ((rc = db_next(q, e)) == 1) {
-		const struct check *check = catalogue_check(c, db_col_text(q, 1));
+	for (size_t i = 0; i < stored.n; i++) {
+		const struct check *c = catalogue_check(all, stored.v[i]);
 
-		if (!str_eq(last, db_col_text(q, 0))) {
-			free(last);
-			last = db_col_dup(q, 0);
-			h = fleet_host(f, last);
-		}
-		if (h == NULL || check == NULL || !check_applies(check, h)) {
-			strs_add(out, last);
-			strs_add(out, db_col_text(q, 1));
-		}
+		if (!h || !c || !check_applies(c, h)
+				? delete_finding(s, name, stored.v[i], now, e)
+				: db_run(s->db,
+					  "UPDATE finding SET every_ms=?3 WHERE host=?1 AND held=0"
+					  " AND check_name=?2 AND every_ms<>?3",
+					  DB_ARGS(db_text(name), db_text(c->name),
+						  db_int(check_every_ms(c, h))),
+					  e))
+			return -1;
 	}
-	db_end(q);
-	return rc;
+	for (size_t i = 0; h && i < all->check_count; i++)
+		if (check_applies(&all->checks[i], h) && !strs_has(&stored, all->checks[i].name) &&
+			put_placeholder(s, h, &all->checks[i], now, e) != 0)
+			return -1;
+	return 0;
 }
 
-static int delete_hosts(struct store *s, const struct fleet *f, struct err *e)
+static int put_hosts(struct store *s, const struct fleet *f, const struct catalogue *c,
+	const bool *unchanged, int64_t now, struct err *e)
+{
+	for (size_t i = 0; i < f->host_count; i++) {
+		const struct host *h = &f->hosts[i];
+		int64_t before;
+
+		if (put_host(s, h, i, now, e) != 0)
+			return -1;
+		before = db_total_changes(s->db);
+		if ((unchanged == NULL || !unchanged[i]) &&
+			put_findings(s, h->name, h, c, now, e) != 0)
+			return -1;
+		if (db_total_changes(s->db) != before && write_host_state(s, h->name, now, e) != 0)
+			return -1;
+	}
+	return 0;
+}
+
+static int delete_hosts(struct store *s, const struct fleet *f, const struct catalogue *c,
+	int64_t now, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
 
@@ -117,23 +127,11 @@ static int delete_hosts(struct store *s, const struct fleet *f, struct err *e)
 		return -1;
 	for (size_t i = 0; i < names.n; i++)
 		if (fleet_host(f, names.v[i]) == NULL &&
-			db_run(s->db, "DELETE FROM host WHERE name=?", DB_ARGS(db_text(names.v[i])),
-				e) != 0)
+			(put_findings(s, names.v[i], NULL, c, now, e) != 0 ||
+				db_run(s->db, "DELETE FROM host WHERE name=?",
+					DB_ARGS(db_text(names.v[i])), e) != 0))
 			return -1;
 	return 0;
-}
-
-static int delete_dropped(struct store *s, const struct fleet *f, const struct catalogue *c,
-	int64_t now, struct err *e)
-{
-	CLEANUP(strs_finish) struct strs pairs = {0};
-
-	if (list_dropped(s, f, c, &pairs, e) != 0)
-		return -1;
-	for (size_t i = 0; i + 1 < pairs.n; i += 2)
-		if (delete_finding(s, pairs.v[i], pairs.v[i + 1], now, e) != 0)
-			return -1;
-	return delete_hosts(s, f, e);
 }
 
 /* Give what is stored under a former name to the host. Audit rows and plans stay as they are. */
@@ -145,9 +143,9 @@ static int rename_host(struct store *s, const char *from, const char *to, struct
 	" char(10) || ?1 || char(10), char(10) || ?2 || char(10)), char(10)) WHERE instr(hosts, "  \
 	"?1)"
 	static const char *const sql[] = {"UPDATE host SET name=?2 WHERE name=?1",
-		RENAME("finding"), RENAME("detail"), RENAME("sample"), RENAME("transition"),
-		RENAME("series"), RENAME("silenced"), RENAME("alert"), RENAME("expected"),
-		RENAME("blip"), RENAME("answer"), RENAME("agent_start"), RENAME("auto_case"),
+		RENAME("finding"), RENAME("sample"), RENAME("transition"), RENAME("series"),
+		RENAME("silenced"), RENAME("alert"), RENAME("expected"), RENAME("blip"),
+		RENAME("answer"), RENAME("agent_start"), RENAME("auto_case"),
 		RENAME_LINE("silence"), RENAME_LINE("proposal"),
 		("UPDATE OR REPLACE topic SET name=?2 || substr(name, length(?1) + 1)"
 		 " WHERE kind='finding' AND substr(name, 1, length(?1) + 1)=?1 || ' '")};
@@ -207,13 +205,13 @@ static int put_checks(struct store *s, const struct catalogue *c, struct err *e)
 	return 0;
 }
 
-static int put_fleet(
-	struct store *s, const struct fleet *f, const struct catalogue *c, struct err *e)
+static int put_fleet(struct store *s, const struct fleet *f, const struct catalogue *c,
+	const bool *unchanged, struct err *e)
 {
 	int64_t now = clock_wall(s->clock), before = db_total_changes(s->db);
 
 	if (rename_hosts(s, f, e) != 0 || put_checks(s, c, e) != 0 ||
-		delete_dropped(s, f, c, now, e) != 0 || put_hosts(s, f, c, now, e) != 0)
+		delete_hosts(s, f, c, now, e) != 0 || put_hosts(s, f, c, unchanged, now, e) != 0)
 		return -1;
 	if (f->estate != NULL && write_value(s, "estate", f->estate, e) != 0)
 		return -1;
@@ -221,17 +219,20 @@ static int put_fleet(
 		return 0;
 	if (write_silenced(s, e) != 0)
 		return -1;
-	for (size_t i = 0; i < f->host_count; i++)
-		if (write_host_state(s, f->hosts[i].name, now, e) != 0)
-			return -1;
 	return db_run(s->db, "INSERT OR REPLACE INTO counter(name, n) VALUES('fleet', ?)",
 		DB_ARGS(db_int(s->seq + 1)), e);
+}
+
+int store_update_fleet(struct store *s, const struct fleet *f, const struct catalogue *c,
+	const bool *unchanged, struct err *e)
+{
+	if (write_begin(s, e) != 0)
+		return -1;
+	return write_end(s, put_fleet(s, f, c, unchanged, e), e);
 }
 
 int store_put_fleet(
 	struct store *s, const struct fleet *f, const struct catalogue *c, struct err *e)
 {
-	if (write_begin(s, e) != 0)
-		return -1;
-	return write_end(s, put_fleet(s, f, c, e), e);
+	return store_update_fleet(s, f, c, NULL, e);
 }

@@ -21,11 +21,12 @@ int store_sweep_progress(struct store *s, int done, struct err *e)
 		DB_ARGS(db_int(done)), e);
 }
 
-int store_sweep_end(struct store *s, struct err *e)
+int store_sweep_end(struct store *s, int done, struct err *e)
 {
 	/* max: ended_ms must not be 0, which means running, even if the clock was set back. */
-	return write_run(s, "UPDATE sweep SET ended_ms=max(?, started_ms, 1) WHERE ended_ms=0",
-		DB_ARGS(db_int(clock_wall(s->clock))), e);
+	return write_run(s,
+		"UPDATE sweep SET ended_ms=max(?, started_ms, 1), hosts_done=? WHERE ended_ms=0",
+		DB_ARGS(db_int(clock_wall(s->clock)), db_int(done)), e);
 }
 
 /* ---- deleting old rows ---- */
@@ -64,9 +65,7 @@ static int prune(struct store *s, int64_t now, struct err *e)
 		db_run(s->db,
 			"DELETE FROM sweep WHERE id<=(SELECT max(id) FROM sweep)-? AND ended_ms<>0",
 			DB_ARGS(db_int(SWEEPS_MAX)), e) != 0 ||
-		db_run(s->db,
-			"DELETE FROM series WHERE last IS NULL AND"
-			" (SELECT max(at) FROM point WHERE series=id AND tier=2)<?",
+		db_run(s->db, "DELETE FROM series WHERE last IS NULL AND last_at<?",
 			DB_ARGS(db_int((now - SERIES_MS) / 1000)), e) != 0 ||
 		db_run(s->db, "DELETE FROM silence WHERE ended IS NOT NULL AND until_ms<?",
 			DB_ARGS(db_int(now - DAY_MS)), e) != 0 ||

@@ -1,97 +1,267 @@
+/*
+ * The history of a metric: a point a minute for 6 hours, one an hour for 14 days, and one a day for
+ * two years. A value is only written when it changed. A point has the lowest, highest and last
+ * value of its time. NAN, stored as NULL, means that the value is unknown from then on.
+ *
+ * Hours and days are rows of `point`, where those of a series lie together. Adding to them writes
+ * some pages for each series, which is too much for every minute. So new values are appended to
+ * `reading`, which has a row for each minute and host, in that order. Every 6 hours, a host's
+ * readings are folded into its points; `folded` is the minute up to which that was done.
+ */
 #include "config.h"
 
+#include <endian.h>
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
+#include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "model/finding/finding.h"
+#include "store/findings/pack.h"
 #include "store/internal.h"
 
-/*
- * The history of a metric, in three tiers: a point a minute for 6 hours, one an hour for 14 days,
- * and one a day for two years. A value is only written when it changed, with the lowest, highest
- * and last one of its minute, hour and day. NAN, stored as NULL, means that the value is unknown
- * from then on.
- */
+enum { MINUTES, HOURS, DAYS, TIERS };
+
 static const struct tier {
 	int64_t seconds, keep_s;
-} tiers[] = {{60, 6 * 3600}, {3600, 14 * 86400}, {86400, 730 * 86400}};
-#define TIERS (sizeof tiers / sizeof *tiers)
+} tiers[TIERS] = {{60, 6 * 3600}, {3600, 14 * 86400}, {86400, 730 * 86400}};
 
 #define SERIES_MAX 4000 /* for a host, since metrics may be named after changing data */
+#define STEP 0.01 /* of `full`: a larger move is folded at once, for those who read only points */
 
-/* ---- writing ---- */
+/* The id of a reading is MINUTE << 24 | the host's number. Its data is a list of these. */
+struct __attribute__((packed)) value {
+	uint32_t series; /* both little-endian */
+	uint64_t bits;
+};
 
-/* The series that the store has for a finding. */
+/* The first minute, on a full hour, whose readings are kept for a host that was folded then. */
+#define SQL_KEPT_FROM(folded) "min(" folded ", (SELECT max(id) >> 24 FROM reading) - 360) / 60 * 60"
+
+/* ---- lists of series ---- */
+
 struct stored_series {
 	int64_t id;
-	char *name;
-	double last;
-	bool seen; /* the new finding still has this metric */
+	double last; /* of its points */
+	struct series s;
 };
 
 struct series_list {
-	struct stored_series *v;
+	struct stored_series *v; /* sorted by id */
 	size_t n, cap;
 };
 
-static int load(struct series_list *l, struct store *s, const struct finding *f, struct err *e)
+static void series_list_finish(struct series_list *l)
+{
+	for (size_t i = 0; i < l->n; i++)
+		series_finish(&l->v[i].s);
+	free(l->v);
+}
+
+static double real_or_nan(struct db_rows *q, int col)
+{
+	return db_col_null(q, col) ? NAN : db_col_real(q, col);
+}
+
+static int by_id(const void *a, const void *b)
+{
+	const struct stored_series *x = a, *y = b;
+
+	return (x->id > y->id) - (x->id < y->id);
+}
+
+#define SELECT_SERIES "SELECT id, last, check_name, name, unit, full FROM series WHERE host=?1"
+
+/* Without points. `check` NULL means all. */
+static int load(
+	struct series_list *l, struct db *d, const char *host, const char *check, struct err *e)
 {
 	struct db_rows *q;
 	int rc;
 
-	if (db_query(&q, s->db, "SELECT id, name, last FROM series WHERE host=? AND check_name=?",
-		    DB_ARGS(db_text(f->host), db_text(f->check)), e) != 0)
+	if (db_query(&q, d,
+		    check ? SELECT_SERIES " AND check_name=?2" : SELECT_SERIES " AND ?2 IS NULL",
+		    DB_ARGS(db_text(host), db_text(check)), e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1)
 		*ARR_ADD(l->v, l->n, l->cap) = (struct stored_series){.id = db_col_int(q, 0),
-			.name = db_col_dup(q, 1),
-			.last = db_col_null(q, 2) ? NAN : db_col_real(q, 2)};
+			.last = real_or_nan(q, 1),
+			.s = {.check = db_col_dup(q, 2),
+				.name = db_col_dup(q, 3),
+				.unit = db_col_dup(q, 4),
+				.full = db_col_real(q, 5)}};
+	db_end(q);
+	if (l->n > 0)
+		qsort(l->v, l->n, sizeof *l->v, by_id);
+	return rc;
+}
+
+/* Merge a point into the series' last one if both lie in the same period, else append it. */
+static void add_point(struct series *s, struct series_point p, size_t tier)
+{
+	struct series_point *last = s->point_count ? &s->points[s->point_count - 1] : NULL;
+
+	p.at_s -= p.at_s % tiers[tier].seconds;
+	if (last != NULL && last->at_s == p.at_s)
+		*last = (struct series_point){
+			p.at_s, fmin(last->low, p.low), fmax(last->high, p.high), p.last};
+	else
+		*ARR_ADD(s->points, s->point_count, s->point_cap) = p;
+}
+
+static void add_reading(struct series_list *l, int64_t minute, const char *data, size_t len)
+{
+	for (struct value v; len >= sizeof v; data += sizeof v, len -= sizeof v) {
+		struct stored_series key, *found;
+		uint64_t bits;
+		double x;
+
+		memcpy(&v, data, sizeof v);
+		key.id = le32toh(v.series);
+		bits = le64toh(v.bits);
+		memcpy(&x, &bits, sizeof x);
+		found = bsearch(&key, l->v, l->n, sizeof key, by_id);
+		if (found != NULL)
+			add_point(&found->s, (struct series_point){minute * 60, x, x, x}, MINUTES);
+	}
+}
+
+/* Give the series of a host their minutes, from `from` on. */
+static int read_minutes(
+	struct series_list *l, struct db *d, const char *host, int64_t from, struct err *e)
+{
+	struct db_rows *q;
+	int rc;
+
+	if (l->n == 0)
+		return 0;
+	if (db_query(&q, d,
+		    "WITH RECURSIVE m(at) AS (SELECT ?2 - 1 UNION ALL"
+		    " SELECT (SELECT min(id) FROM reading WHERE id >= (at + 1) << 24) >> 24 FROM m"
+		    " WHERE at IS NOT NULL) SELECT at, data FROM m CROSS JOIN reading"
+		    " ON id=at << 24 | (SELECT number FROM host WHERE name=?1) WHERE at>=?2",
+		    DB_ARGS(db_text(host), db_int(from)), e) != 0)
+		return -1;
+	while ((rc = db_next(q, e)) == 1) {
+		const char *data = db_col_text(q, 1);
+
+		add_reading(l, db_col_int(q, 0), data, db_col_len(q, 1));
+	}
 	db_end(q);
 	return rc;
 }
 
-static struct stored_series *find(struct series_list *l, const char *name)
+/* ---- folding ---- */
+
+static struct db_arg real_or_null(double x)
 {
-	for (size_t i = 0; i < l->n; i++)
-		if (str_eq(l->v[i].name, name))
-			return &l->v[i];
-	return NULL;
+	return isnan(x) ? db_text(NULL) : db_real(x);
 }
 
-static int put_point(
-	struct store *s, int64_t id, size_t tier, int64_t now_s, double value, struct err *e)
+static int put_tier(struct store *s, int64_t id, const struct series_point *points, size_t n,
+	size_t tier, struct err *e)
 {
-	int64_t at = now_s - now_s % tiers[tier].seconds;
+	CLEANUP(series_finish) struct series merged = {0};
 
-	if (db_run(s->db,
-		    "INSERT INTO point(series, tier, at, low, high, last) VALUES(?1,?2,?3,?4,?4,?4)"
-		    " ON CONFLICT(series, tier, at) DO UPDATE SET"
-		    " low=coalesce(min(low, ?4), low, ?4),"
-		    " high=coalesce(max(high, ?4), high, ?4), last=?4",
-		    DB_ARGS(db_int(id), db_int((int64_t)tier), db_int(at),
-			    isnan(value) ? db_text(NULL) : db_real(value)),
-		    e) != 0)
-		return -1;
+	for (size_t i = 0; i < n; i++)
+		add_point(&merged, points[i], tier);
+	for (size_t i = 0; i < merged.point_count; i++) {
+		const struct series_point *p = &merged.points[i];
+
+		if (db_run(s->db,
+			    "INSERT INTO point(series, tier, at, low, high, last)"
+			    " VALUES(?1, ?2, ?3, ?4, ?5, ?6) ON CONFLICT(series, tier, at)"
+			    " DO UPDATE SET low=coalesce(min(low, ?4), low, ?4),"
+			    " high=coalesce(max(high, ?5), high, ?5), last=?6",
+			    DB_ARGS(db_int(id), db_int((int64_t)tier), db_int(p->at_s),
+				    real_or_null(p->low), real_or_null(p->high),
+				    real_or_null(p->last)),
+			    e) != 0)
+			return -1;
+	}
 	/* Keep the newest of the expired points: it is the value at the start of the period. */
 	return db_run(s->db,
 		"DELETE FROM point WHERE series=?1 AND tier=?2 AND at<(SELECT max(at) FROM point"
 		" WHERE series=?1 AND tier=?2 AND at<=?3)",
-		DB_ARGS(db_int(id), db_int((int64_t)tier), db_int(now_s - tiers[tier].keep_s)), e);
+		DB_ARGS(db_int(id), db_int((int64_t)tier),
+			db_int(points[n - 1].at_s - tiers[tier].keep_s)),
+		e);
 }
 
-static int put_value(struct store *s, int64_t id, int64_t now_s, double value, struct err *e)
+/* It does no harm to fold the same values again, as long as the later ones follow. */
+static int fold(
+	struct store *s, int64_t id, const struct series_point *points, size_t n, struct err *e)
 {
-	for (size_t tier = 0; tier < TIERS; tier++)
-		if (put_point(s, id, tier, now_s, value, e) != 0)
-			return -1;
-	return 0;
+	if (n == 0)
+		return 0;
+	if (put_tier(s, id, points, n, HOURS, e) != 0 || put_tier(s, id, points, n, DAYS, e) != 0)
+		return -1;
+	return db_run(s->db,
+		"UPDATE series SET last=?2, last_at=?3, low=(SELECT min(low) FROM point"
+		" WHERE full>0 AND series=?1 AND tier=2 AND at>=?3 - 14 * 86400) WHERE id=?1",
+		DB_ARGS(db_int(id), real_or_null(points[n - 1].last), db_int(points[n - 1].at_s)),
+		e);
 }
 
-/* Create a series with its first value, unless the host has too many. */
-static int create_series(
-	struct store *s, const struct finding *f, const struct metric *m, struct err *e)
+static int fold_host(struct store *s, const char *host, int64_t minute, struct err *e)
+{
+	CLEANUP(series_list_finish) struct series_list l = {0};
+	int64_t from;
+
+	if (db_one_int(&from, 0, s->db, "SELECT folded FROM host WHERE name=?",
+		    DB_ARGS(db_text(host)), e) != 0 ||
+		load(&l, s->db, host, NULL, e) != 0 || read_minutes(&l, s->db, host, from, e) != 0)
+		return -1;
+	for (size_t i = 0; i < l.n; i++)
+		if (fold(s, l.v[i].id, l.v[i].s.points, l.v[i].s.point_count, e) != 0)
+			return -1;
+	return db_run(s->db, "UPDATE host SET folded=?2 WHERE name=?1",
+		DB_ARGS(db_text(host), db_int(minute)), e);
+}
+
+int write_folded(struct store *s, int64_t now_ms, struct err *e)
+{
+	int64_t minute = now_ms / 60000;
+	CLEANUP_FREE char *host = NULL;
+
+	if (db_one_text(&host, s->db, "SELECT name FROM host WHERE folded<=? ORDER BY folded",
+		    DB_ARGS(db_int(minute - tiers[MINUTES].keep_s / 60)), e) != 0 ||
+		(host != NULL && fold_host(s, host, minute, e) != 0))
+		return -1;
+	/* A few more than a host adds. */
+	return db_run(s->db,
+		"DELETE FROM reading WHERE id IN (SELECT id FROM reading"
+		" WHERE id < (" SQL_KEPT_FROM(
+			"(SELECT min(folded) FROM host)") ") << 24"
+							  " ORDER BY id LIMIT 4)",
+		DB_NONE, e);
+}
+
+/* ---- writing ---- */
+
+static struct stored_series *find_series(struct series_list *l, const char *name)
+{
+	for (size_t i = 0; i < l->n; i++)
+		if (str_eq(l->v[i].s.name, name))
+			return &l->v[i];
+	return NULL;
+}
+
+/* NAN if the finding has no such metric. */
+static double value_of(const struct finding *f, const char *name)
+{
+	for (size_t i = 0; i < f->metric_count; i++)
+		if (str_eq(f->metrics[i].name, name) && isfinite(f->metrics[i].value))
+			return f->metrics[i].value;
+	return NAN;
+}
+
+/* Add a series without points to the list, unless the host has too many. Ids are never used again,
+ * because readings outlive their series. */
+static int create_series(struct store *s, struct series_list *l, const struct finding *f,
+	const struct metric *m, struct err *e)
 {
 	int64_t count, id;
 
@@ -100,76 +270,87 @@ static int create_series(
 		return -1;
 	if (count >= SERIES_MAX)
 		return 0;
-	if (db_run(s->db,
-		    "INSERT INTO series(host, check_name, name, unit, full, last) "
-		    "VALUES(?,?,?,?,?,?)",
-		    DB_ARGS(db_text(f->host), db_text(f->check), db_text(m->name), db_text(m->unit),
-			    db_real(m->full), db_real(m->value)),
-		    e) != 0 ||
-		db_one_int(&id, 0, s->db,
-			"SELECT id FROM series WHERE host=? AND check_name=? AND name=?",
-			DB_ARGS(db_text(f->host), db_text(f->check), db_text(m->name)), e) != 0)
+	if (write_count(s, "series", &id, e) != 0)
 		return -1;
-	return put_value(s, id, f->at_ms / 1000, m->value, e);
+	*ARR_ADD(l->v, l->n, l->cap) = (struct stored_series){.id = id,
+		.last = NAN,
+		.s = {.name = xstrdup(m->name), .unit = xstrdup(m->unit), .full = m->full}};
+	return db_run(s->db,
+		"INSERT INTO series(id, host, check_name, name, unit, full) VALUES(?,?,?,?,?,?)",
+		DB_ARGS(db_int(id), db_text(f->host), db_text(f->check), db_text(m->name),
+			db_text(m->unit), db_real(m->full)),
+		e);
 }
 
-static int put_metric(struct store *s, const struct finding *f, const struct metric *m,
-	struct series_list *list, struct err *e)
+/* Give each metric a series, with its unit. */
+static int put_series(
+	struct store *s, struct series_list *l, const struct finding *f, struct err *e)
 {
-	struct stored_series *old;
+	for (size_t i = 0; i < f->metric_count; i++) {
+		const struct metric *m = &f->metrics[i];
+		const struct stored_series *old = find_series(l, m->name);
 
-	if (str_empty(m->name) || !isfinite(m->value))
-		return 0;
-	old = find(list, m->name);
-	if (!old)
-		return create_series(s, f, m, e);
-	old->seen = true;
-	if (old->last == m->value)
-		return 0;
-	if (put_value(s, old->id, f->at_ms / 1000, m->value, e) != 0)
-		return -1;
-	return db_run(s->db, "UPDATE series SET last=?2, unit=?3, full=?4 WHERE id=?1",
-		DB_ARGS(db_int(old->id), db_real(m->value), db_text(m->unit), db_real(m->full)), e);
-}
-
-/* The finding no longer has this metric. */
-static int end_series(
-	struct store *s, const struct stored_series *old, int64_t now_s, struct err *e)
-{
-	if (put_value(s, old->id, now_s, NAN, e) != 0)
-		return -1;
-	return db_run(s->db, "UPDATE series SET last=NULL WHERE id=?", DB_ARGS(db_int(old->id)), e);
-}
-
-static void series_list_finish(struct series_list *list)
-{
-	for (size_t i = 0; i < list->n; i++)
-		free(list->v[i].name);
-	free(list->v);
-}
-
-int write_series(struct store *s, const struct finding *f, struct err *e)
-{
-	CLEANUP(series_list_finish) struct series_list list = {0};
-
-	if (load(&list, s, f, e) != 0)
-		return -1;
-	for (size_t i = 0; i < f->metric_count; i++)
-		if (put_metric(s, f, &f->metrics[i], &list, e) != 0)
+		if (str_empty(m->name) || !isfinite(m->value))
+			continue;
+		if (old == NULL && create_series(s, l, f, m, e) != 0)
 			return -1;
-	for (size_t i = 0; i < list.n; i++)
-		if (!list.v[i].seen && !isnan(list.v[i].last) &&
-			end_series(s, &list.v[i], f->at_ms / 1000, e) != 0)
+		if (old != NULL && (old->s.full != m->full || !str_eq(old->s.unit, m->unit)) &&
+			db_run(s->db, "UPDATE series SET unit=?2, full=?3 WHERE id=?1",
+				DB_ARGS(db_int(old->id), db_text(m->unit), db_real(m->full)),
+				e) != 0)
 			return -1;
+	}
 	return 0;
 }
 
-/* ---- reading ---- */
-
-static double real_or_nan(struct db_rows *q, int col)
+static int put_reading(
+	struct store *s, const char *host, int64_t minute, const struct buf *data, struct err *e)
 {
-	return db_col_null(q, col) ? NAN : db_col_real(q, col);
+	if (db_run(s->db,
+		    "INSERT INTO reading SELECT ?2 << 24 | number, ?3 FROM host WHERE name=?1"
+		    " ON CONFLICT(id) DO UPDATE SET data=CAST(data || ?3 AS BLOB)",
+		    DB_ARGS(db_text(host), db_int(minute), db_blob(data->data, data->len)), e) != 0)
+		return -1;
+	/* The clock may have been set back. */
+	return db_run(s->db, "UPDATE host SET folded=?2 WHERE name=?1 AND folded>?2",
+		DB_ARGS(db_text(host), db_int(minute)), e);
 }
+
+int write_series(struct store *s, const struct finding *f, const char *before, struct err *e)
+{
+	CLEANUP(series_list_finish) struct series_list l = {0};
+	CLEANUP(finding_finish) struct finding old = {0};
+	CLEANUP(buf_finish) struct buf data = {0};
+	size_t known;
+
+	if (f->metric_count == 0 && before == NULL)
+		return 0;
+	unpack_metrics(&old, before);
+	if (load(&l, s->db, f->host, f->check, e) != 0)
+		return -1;
+	known = l.n;
+	if (put_series(s, &l, f, e) != 0)
+		return -1;
+	for (size_t i = 0; i < l.n; i++) {
+		const struct stored_series *one = &l.v[i];
+		double x = value_of(f, one->s.name), was = value_of(&old, one->s.name);
+		bool moved = one->s.full > 0 && fabs(x - one->last) > STEP * one->s.full;
+		uint64_t bits;
+
+		if (i < known && (x == was || (isnan(x) && isnan(one->last))))
+			continue;
+		memcpy(&bits, &x, sizeof x);
+		buf_add(&data, &(struct value){htole32((uint32_t)one->id), htole64(bits)},
+			sizeof(struct value));
+		if ((moved || isnan(x) != isnan(one->last)) &&
+			fold(s, one->id, &(struct series_point){f->at_ms / 1000, x, x, x}, 1, e) !=
+				0)
+			return -1;
+	}
+	return data.len ? put_reading(s, f->host, f->at_ms / 60000, &data, e) : 0;
+}
+
+/* ---- reading ---- */
 
 /* Put the points of one tier that are older than `before` in front of those already read. */
 static int prepend_tier(
@@ -198,10 +379,10 @@ static int prepend_tier(
 	return rc;
 }
 
-/* Read minutes first, then hours up to the oldest minute, then days up to the oldest hour. */
+/* Add hours up to the oldest minute, then days up to the oldest hour. */
 static int read_points(struct db *d, struct series *s, int64_t id, struct err *e)
 {
-	for (size_t tier = 0; tier < TIERS; tier++) {
+	for (size_t tier = HOURS; tier < TIERS; tier++) {
 		int64_t before =
 			s->point_count ? s->points[0].at_s - tiers[tier].seconds + 1 : INT64_MAX;
 
@@ -211,35 +392,41 @@ static int read_points(struct db *d, struct series *s, int64_t id, struct err *e
 	return 0;
 }
 
+static int by_name(const void *a, const void *b)
+{
+	const struct series *x = a, *y = b;
+	int order = strcmp(x->check, y->check);
+
+	return order ? order : strcmp(x->name, y->name);
+}
+
 static int read_all(struct db *d, const char *host, const char *check, struct series **out,
 	size_t *n, struct err *e)
 {
-	struct db_rows *q;
-	CLEANUP_FREE int64_t *ids = NULL;
-	size_t cap = 0, id_n = 0, id_cap = 0;
-	int rc;
+	CLEANUP(series_list_finish) struct series_list l = {0};
+	size_t cap = 0;
+	int64_t from;
 
-	if (db_query(&q, d,
-		    "SELECT s.id, s.host, s.check_name, s.name, s.unit, s.full, j.at_ms / 1000"
-		    " FROM series s JOIN finding j ON j.host=s.host AND j.check_name=s.check_name "
-		    "AND j.held=0"
-		    " WHERE s.host=?1 AND (?2 IS NULL OR s.check_name=?2) ORDER BY s.check_name, "
-		    "s.name",
-		    DB_ARGS(db_text(host), db_text(check)), e) != 0)
+	if (db_one_int(&from, 0, d, "SELECT " SQL_KEPT_FROM("folded") " FROM host WHERE name=?",
+		    DB_ARGS(db_text(host)), e) != 0 ||
+		load(&l, d, host, check, e) != 0 || read_minutes(&l, d, host, from, e) != 0)
 		return -1;
-	while ((rc = db_next(q, e)) == 1) {
-		*ARR_ADD(ids, id_n, id_cap) = db_col_int(q, 0);
-		*ARR_ADD(*out, *n, cap) = (struct series){.host = db_col_dup(q, 1),
-			.check = db_col_dup(q, 2),
-			.name = db_col_dup(q, 3),
-			.unit = db_col_dup(q, 4),
-			.full = db_col_real(q, 5),
-			.seen_s = db_col_int(q, 6)};
+	for (size_t i = 0; i < l.n; i++) {
+		struct series *s = ARR_ADD(*out, *n, cap);
+
+		*s = l.v[i].s;
+		l.v[i].s = (struct series){0};
+		s->host = xstrdup(host);
+		if (read_points(d, s, l.v[i].id, e) != 0 ||
+			db_one_int(&s->seen_s, 0, d,
+				"SELECT at_ms / 1000 FROM finding"
+				" WHERE host=? AND held=0 AND check_name=?",
+				DB_ARGS(db_text(host), db_text(s->check)), e) != 0)
+			return -1;
 	}
-	db_end(q);
-	for (size_t i = 0; rc == 0 && i < *n; i++)
-		rc = read_points(d, &(*out)[i], ids[i], e);
-	return rc;
+	if (*n > 0)
+		qsort(*out, *n, sizeof **out, by_name);
+	return 0;
 }
 
 int reader_series(struct reader *r, const char *host, const char *check, struct series **out,
@@ -279,8 +466,7 @@ int reader_day(struct reader *r, const char *host, const char *check, const char
 		return -1;
 	while ((rc = db_next(q, e)) == 1)
 		*ARR_ADD(out->points, out->point_count, out->point_cap) =
-			(struct series_point){.at_s = db_col_int(q, 0),
-				.last = db_col_null(q, 1) ? NAN : db_col_real(q, 1)};
+			(struct series_point){.at_s = db_col_int(q, 0), .last = real_or_nan(q, 1)};
 	db_end(q);
 	return rc;
 }

@@ -107,7 +107,8 @@ static int insert(struct store *s, const struct silence *what, struct err *e)
 		"INSERT INTO silence(id, kind, key, state, who, reason, from_ms, until_ms, due_ms,"
 		" items, checks, tags, hosts, causes)"
 		" VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?8, ?9, ?10, ?11, ?12,"
-		" (SELECT causes FROM detail WHERE host=?12 AND held=0 AND check_name=?10))",
+		" (SELECT causes FROM finding JOIN detail USING(id)"
+		" WHERE host=?12 AND held=0 AND check_name=?10))",
 		DB_ARGS(db_int(what->id), db_text(silence_table[what->kind].name),
 			db_text(what->key), db_text(finding_state_name(what->state)),
 			db_text(what->who), db_text(what->reason), db_int(what->from_ms),

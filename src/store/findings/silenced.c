@@ -105,7 +105,8 @@ char *store_silence_ended(struct store *s, const char *host, const char *check)
 	char *text;
 
 	if (db_one_text(&text, s->db,
-		    "SELECT silence_ended FROM detail WHERE host=? AND held=0 AND check_name=?",
+		    "SELECT silence_ended FROM finding JOIN detail USING(id)"
+		    " WHERE host=? AND held=0 AND check_name=?",
 		    DB_ARGS(db_text(host), db_text(check)), NULL) != 0)
 		return NULL;
 	return text;
@@ -158,9 +159,8 @@ int write_silence_end(struct store *s, int64_t id, const char *why, struct err *
 			"UPDATE detail SET silence_ended=(SELECT kind || coalesce(' by ' || who, "
 			"'')"
 			" || ' ended (' || ended || '): ' || reason FROM silence WHERE id=?1)"
-			" WHERE (host, held, check_name) IN (SELECT host, 0, check_name FROM "
-			"silenced"
-			" WHERE silence=?1 AND kind<>'maintenance')",
+			" WHERE id IN (SELECT id FROM silenced JOIN finding USING(host, check_name)"
+			" WHERE held=0 AND silence=?1 AND kind<>'maintenance')",
 			DB_ARGS(db_int(id)), e) != 0 ||
 		write_silence_stamp(s, id, e) != 0)
 		return -1;

@@ -581,7 +581,7 @@ static void a_sweep_shows_its_progress(void **state)
 	assert_int_equal(s->sweep.ended_ms, 0);
 	assert_int_equal(s->sweep.hosts_done, 1);
 	snapshot_free(s);
-	OK(p, store_sweep_end(p->s, &p->e));
+	OK(p, store_sweep_end(p->s, 0, &p->e));
 	OK(p, store_sweep_start(p->s, 2, &p->e));
 	/* A server that dies leaves no sweep that runs for ever. */
 	store_close(p->s);
@@ -1099,6 +1099,7 @@ static void measure(struct place *p, double value)
 
 	f.metrics = &m;
 	f.metric_count = 1;
+	OK(p, store_put_host(p->s, "web1", p->now, NULL, &p->e));
 	OK(p, store_put_finding(p->s, &f, 1, 1, NULL, NULL, 0, &p->e));
 }
 
@@ -1115,7 +1116,7 @@ static int64_t rows_of(struct place *p, const char *sql)
 	return n;
 }
 
-/* Forty days of a figure that moves each minute: the last hours by the minute, the rest coarser,
+/* Sixteen days of a figure that moves each minute: the last hours by the minute, the rest coarser,
  * in room that is bounded; and none for what stays as it is. */
 static void metrics_are_kept_in_bounded_room(void **state)
 {
@@ -1130,7 +1131,7 @@ static void metrics_are_kept_in_bounded_room(void **state)
 		measure(p, minute / 1e6);
 	}
 	OK(p, store_commit(p->s, &p->e));
-	assert_in_range(rows_of(p, "SELECT count(*) FROM point WHERE tier=0"), 359, 363);
+	assert_in_range(rows_of(p, "SELECT count(*) FROM reading"), 360, 780);
 	assert_in_range(rows_of(p, "SELECT count(*) FROM point WHERE tier=1"), 335, 339);
 	assert_in_range(rows_of(p, "SELECT count(*) FROM point WHERE tier=2"), DAYS, DAYS + 2);
 	OK(p, reader_series(p->r, "web1", "sudoers", &list, &n, &p->e));
@@ -1149,13 +1150,102 @@ static void metrics_are_kept_in_bounded_room(void **state)
 		p->now += 60000;
 		measure(p, 0.5);
 	}
-	assert_in_range(rows_of(p, "SELECT count(*) FROM point WHERE tier=0"), 359, 364);
+	assert_int_equal(rows_of(p, "SELECT max(id) >> 24 FROM reading"), p->now / 60000 - 99);
 	/* A check that is no longer there takes its past with it. */
 	p->catalogue.check_count = 2;
 	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, &p->e));
 	p->catalogue.check_count = 3;
 	assert_int_equal(rows_of(p, "SELECT count(*) FROM point"), 0);
 	assert_int_equal(rows_of(p, "SELECT count(*) FROM series"), 0);
+}
+
+static void assert_range(struct place *p, double low, double high, double last)
+{
+	double lowest = INFINITY, highest = -INFINITY;
+	struct series *list;
+	size_t n;
+
+	OK(p, reader_series(p->r, "web1", NULL, &list, &n, &p->e));
+	assert_int_equal(n, 1);
+	for (size_t i = 0; i < list->point_count; i++) {
+		lowest = fmin(lowest, list->points[i].low);
+		highest = fmax(highest, list->points[i].high);
+	}
+	assert_true(lowest == low && highest == high);
+	assert_true(series_at(list, INT64_MAX) == last);
+	series_list_free(list, n);
+}
+
+/* The moves are too small to be folded at once. */
+static void no_minute_is_lost_on_its_way_into_the_hours(void **state)
+{
+	static const int64_t pauses_ms[] = {0, 7 * 3600000, INT64_C(40) * 86400000, -3 * 3600000};
+	struct place *p = *state;
+
+	for (size_t i = 0; i < sizeof pauses_ms / sizeof *pauses_ms; i++) {
+		double low = 0.5 - (double)(i + 1) / 1e3, high = 0.5 + (double)(i + 1) / 1e3;
+
+		p->now += pauses_ms[i];
+		measure(p, 0.5);
+		measure(p, low);
+		measure(p, high);
+		for (int minute = 1; minute < 800; minute++) {
+			p->now += 60000;
+			measure(p, 0.5 + minute / 1e7);
+			if (minute > 200 && minute % 10 == 0) /* the clock has caught up */
+				assert_range(p, low, high, 0.5 + minute / 1e7);
+		}
+	}
+}
+
+/* Readings outlive their series, and must not pass to another. */
+static void a_check_that_comes_back_has_no_past(void **state)
+{
+	struct place *p = *state;
+
+	measure(p, 0.9);
+	p->catalogue.check_count = 2;
+	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, &p->e));
+	p->catalogue.check_count = 3;
+	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, &p->e));
+	p->now += 60000;
+	measure(p, 0.1);
+	assert_range(p, 0.1, 0.1, 0.1);
+}
+
+/* Returns true if the store took the finding without its sample. */
+static bool refresh(struct place *p, int minutes, enum finding_state state)
+{
+	struct sample s = {.command = (char *)"main", .at_ms = p->now += minutes * 60000};
+	struct finding f = judge(p, state, "as it is");
+	int64_t until_ms;
+	int rc = store_refresh_finding(p->s, &f, &until_ms, &p->e);
+
+	assert_in_range(rc, 0, 1);
+	if (rc == 0)
+		OK(p, store_put_finding(p->s, &f, 2, 1, NULL, &s, 1, &p->e));
+	assert_int_equal(
+		rows_of(p, "SELECT max(at_ms) FROM finding WHERE check_name='sudoers' AND held=0"
+			   " AND host='web1' AND at_ms>0"),
+		p->now);
+	return rc == 1;
+}
+
+static void only_the_samples_of_ok_findings_may_be_old(void **state)
+{
+	struct place *p = *state;
+
+	assert_false(refresh(p, 1, FINDING_OK));
+	assert_true(refresh(p, 59, FINDING_OK));
+	assert_false(refresh(p, 1, FINDING_OK));
+	assert_false(refresh(p, 1, FINDING_CRIT)); /* pending */
+	assert_false(refresh(p, 1, FINDING_OK));
+	assert_false(refresh(p, 1, FINDING_CRIT));
+	assert_false(refresh(p, 1, FINDING_CRIT));
+	assert_false(refresh(p, 1, FINDING_CRIT));
+	assert_false(refresh(p, 1, FINDING_OK));
+	assert_true(refresh(p, 1, FINDING_OK));
+	assert_false(refresh(p, -60, FINDING_OK)); /* the clock was set back */
 }
 
 /* A figure that is no longer told is not known from then on, and forgotten when it is long gone. */
@@ -1203,6 +1293,9 @@ int main(void)
 		STORE_TEST(the_sequence_rises_only_with_a_change),
 		STORE_TEST(a_group_that_is_rolled_back_leaves_nothing),
 		STORE_TEST(metrics_are_kept_in_bounded_room),
+		STORE_TEST(no_minute_is_lost_on_its_way_into_the_hours),
+		STORE_TEST(a_check_that_comes_back_has_no_past),
+		STORE_TEST(only_the_samples_of_ok_findings_may_be_old),
 		STORE_TEST(a_metric_that_is_gone_is_not_known),
 		STORE_TEST(a_finding_comes_back_whole),
 		STORE_TEST(the_first_sweep_counts_at_once),
