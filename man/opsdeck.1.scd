@@ -267,6 +267,10 @@ Values are kept for each minute of 6 hours, each hour of 14 days, and each day o
 years. A forecast is the median slope of the last 14 days (Theil-Sen), with its 90%
 interval.
 
+To spare the disk, regular sweeps store the output of a check that stays ok only once an
+hour. Its summary, items and metrics are always current. A sweep that you ask for stores
+all output.
+
 For Prometheus, opsdeck_estate_state sums up the estate. A file, such as
 _/var/lib/prometheus/node-exporter/opsdeck.prom_, is replaced by a rename, and
 everybody can read it.

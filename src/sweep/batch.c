@@ -8,7 +8,6 @@
 #include "base/buf.h"
 #include "base/event/loop.h"
 #include "base/file.h"
-#include "base/log.h"
 #include "base/mem.h"
 #include "core/core.h"
 #include "estate/estate.h"
@@ -17,10 +16,9 @@
 #include "judge/compare/types.h"
 #include "judge/worker/pool.h"
 #include "store/read.h"
-#include "store/write.h"
+#include "sweep/batch_store.h"
 #include "sweep/collect.h"
 #include "sweep/known_params.h"
-#include "sweep/package_log.h"
 #include "sweep/reachable.h"
 #include "sweep/watch.h"
 
@@ -28,42 +26,10 @@
 
 #define HARVESTS_MAX 64 /* hosts whose output waits in memory for the workers */
 
-/* The check of a host_run that an answer belongs to. */
-struct ticket {
-	struct host_run *host_run;
-	size_t index;
-	bool overtaken; /* a newer result is stored already */
-};
-
-/* One host whose samples are being judged. */
-struct host_run {
-	struct check_batch *batch;
-	struct host_result g;
-	struct ticket *tickets;		       /* one for each check */
-	int64_t started_ms, at_ms, connect_ms; /* as in collect_result */
-	char *params;			       /* the host's params as JSON */
-	size_t waiting;			       /* judgements not finished yet */
-};
-
-/* Findings of one host that another batch has stored. */
-struct stored {
-	char *host;
-	struct strs checks;
-	int64_t started_ms;
-};
-
-struct check_batch {
-	struct check_batch *next, **link; /* in the list of those that run */
-	struct batch_spec spec;
-	char *cause; /* the spec's, owned */
-	struct collect *collect;
-	struct loop_timer *later;
-	bool collected;
-	struct host_run **runs; /* not finished yet */
-	size_t run_count, run_cap;
-	struct stored *others; /* since this one started */
-	size_t other_count, other_cap;
-};
+/* A transaction has a price of its own, in CPU time and in pages written. So hosts are stored in
+ * groups: when there are this many, when no other is left, or after this wait. */
+#define GROUP_HOSTS 32
+#define GROUP_WAIT_MS 2000
 
 CORE_PART(running, struct check_batch *, NULL)
 
@@ -108,134 +74,7 @@ static void host_run_free(struct host_run *h)
 	free(h);
 }
 
-/* ---- storing ---- */
-
-/* Of two runs of a check, the one that started later counts. The times of findings cannot decide
- * that: they are taken when the whole host is done, and the wall clock can go back. */
-static void mark_overtaken(struct host_run *h)
-{
-	for (size_t i = 0; i < h->batch->other_count; i++) {
-		const struct stored *other = &h->batch->others[i];
-
-		if (other->started_ms <= h->started_ms || !str_eq(other->host, h->g.host->name))
-			continue;
-		for (size_t k = 0; k < h->g.check_count; k++)
-			if (strs_has(&other->checks, h->g.checks[k].check->name))
-				h->tickets[k].overtaken = true;
-	}
-}
-
-/* By name, because the batch may be of another estate. */
-static bool has_host(const struct check_batch *g, const char *name)
-{
-	for (size_t i = 0; i < g->spec.item_count; i++)
-		if (str_eq(g->spec.items[i].host->name, name))
-			return true;
-	return false;
-}
-
-static void tell_other_batches(const struct host_run *h)
-{
-	for (struct check_batch *g = *running(h->batch->spec.core); g; g = g->next) {
-		struct stored *s;
-
-		if (g == h->batch || !g->spec.store || !has_host(g, h->g.host->name))
-			continue;
-		s = ARR_ADD(g->others, g->other_count, g->other_cap);
-		*s = (struct stored){.host = xstrdup(h->g.host->name), .started_ms = h->started_ms};
-		for (size_t i = 0; i < h->g.check_count; i++)
-			if (h->g.checks[i].judged)
-				strs_add(&s->checks, h->g.checks[i].check->name);
-	}
-}
-
-static int put_reach(const struct host_run *h, struct err *e)
-{
-	for (size_t i = 0; i < h->g.check_count; i++)
-		if (h->g.checks[i].check->builtin && h->tickets[i].overtaken)
-			return 0;
-	return store_put_host(h->batch->spec.core->store, h->g.host->name, h->at_ms,
-		h->g.reachable ? NULL : h->g.error.msg, e);
-}
-
-static int put_answer(
-	struct host_run *h, struct check_result *c, struct strs *touched, struct err *e)
-{
-	struct server_core *core = h->batch->spec.core;
-
-	if (!c->judged)
-		return 0;
-	if (c->answer.unchanged) {
-		strs_add(touched, c->check->name);
-		return 0;
-	}
-	if (package_log_expect(core->store, &c->answer.finding, e))
-		return -1;
-	return store_put_finding(core->store, &c->answer.finding, c->check->fail_after,
-		c->check->recover_after, h->batch->cause, c->answer.samples, c->answer.sample_count,
-		e);
-}
-
-static int put_host(struct host_run *h, struct err *e)
-{
-	struct server_core *core = h->batch->spec.core;
-	const char *name = h->g.host->name;
-	CLEANUP(strs_finish) struct strs touched = {0};
-
-	if (put_reach(h, e))
-		return -1;
-	for (size_t i = 0; i < h->g.check_count; i++)
-		if (!h->tickets[i].overtaken && put_answer(h, &h->g.checks[i], &touched, e))
-			return -1;
-	if (touched.n)
-		return store_touch_findings(
-			core->store, name, (const char *const *)touched.v, touched.n, h->at_ms, e);
-	return 0;
-}
-
-static void remember(struct worker_pool *pool, const struct host_run *h)
-{
-	for (size_t i = 0; i < h->g.check_count; i++)
-		if (h->g.checks[i].judged && !h->g.checks[i].answer.unchanged &&
-			!h->tickets[i].overtaken)
-			pool_stored(pool, &h->g.checks[i].answer);
-}
-
-/* A check may have been turned off while it ran. Nothing would ever replace its finding. */
-static void drop_turned_off(struct host_run *h, const struct estate *in)
-{
-	const struct host *now = fleet_host(in->fleet, h->g.host->name);
-
-	for (size_t i = 0; now != h->g.host && i < h->g.check_count; i++) {
-		const struct check *c = catalogue_check(in->catalogue, h->g.checks[i].check->name);
-
-		if (!h->g.checks[i].check->builtin && (!c || !check_applies(c, now)))
-			h->tickets[i].overtaken = true;
-	}
-}
-
-static void store_host_run(struct host_run *h)
-{
-	struct server_core *core = h->batch->spec.core;
-	struct err e;
-
-	if (!core->estate || !fleet_host(core->estate->fleet, h->g.host->name))
-		return; /* removed from the fleet meanwhile */
-	mark_overtaken(h);
-	drop_turned_off(h, core->estate);
-	if (!store_begin(core->store, &e)) {
-		if (!put_host(h, &e) && !store_commit(core->store, &e)) {
-			remember(core->pool, h);
-			tell_other_batches(h);
-			return;
-		}
-		store_rollback(core->store);
-	}
-	h->g.lost = true;
-	core->store_error = e;
-	log_line(core->log, LOG_LEVEL_ERROR, "%s: cannot store its findings: %s", h->g.host->name,
-		e.msg);
-}
+/* ---- groups of hosts ---- */
 
 static void keep_pace(struct check_batch *g)
 {
@@ -243,22 +82,49 @@ static void keep_pace(struct check_batch *g)
 		collect_pause(g->collect, g->run_count >= HARVESTS_MAX);
 }
 
+static void end_group(void *arg);
+
+static void schedule_group(struct check_batch *g)
+{
+	bool now = !g->spec.store || g->judged_count >= GROUP_HOSTS ||
+		   (g->collected && g->judged_count == g->run_count);
+
+	if (now)
+		loop_timer_del(TAKE(g->group));
+	if (g->judged_count && !g->group)
+		g->group =
+			loop_timer_add(g->spec.core->loop, now ? 0 : GROUP_WAIT_MS, end_group, g);
+}
+
+static void end_group(void *arg)
+{
+	struct check_batch *g = arg;
+	size_t n = g->spec.store ? batch_store(g, *running(g->spec.core)) : g->judged_count;
+
+	g->group = NULL;
+	for (size_t i = 0; i < n; i++) {
+		if (g->spec.on_host)
+			g->spec.on_host(g->spec.arg, &g->runs[i]->g);
+		host_run_free(g->runs[i]);
+	}
+	g->judged_count -= n;
+	g->run_count -= n;
+	memmove(g->runs, g->runs + n, g->run_count * sizeof *g->runs);
+	schedule_group(g);
+	keep_pace(g);
+	finish_when_done(g);
+}
+
 static void host_run_done(struct host_run *h)
 {
 	struct check_batch *g = h->batch;
+	size_t i = g->judged_count;
 
-	if (g->spec.store)
-		store_host_run(h);
-	if (g->spec.on_host)
-		g->spec.on_host(g->spec.arg, &h->g);
-	for (size_t i = 0; i < g->run_count; i++)
-		if (g->runs[i] == h) {
-			g->runs[i] = g->runs[--g->run_count];
-			break;
-		}
-	host_run_free(h);
-	keep_pace(g);
-	finish_when_done(g);
+	while (g->runs[i] != h)
+		i++;
+	g->runs[i] = g->runs[g->judged_count];
+	g->runs[g->judged_count++] = h;
+	schedule_group(g);
 }
 
 /* ---- judging ---- */
@@ -457,6 +323,7 @@ static void on_collected(void *arg)
 
 	g->collect = NULL;
 	g->collected = true;
+	schedule_group(g);
 	finish_when_done(g);
 }
 
@@ -539,6 +406,7 @@ void batch_stop(struct check_batch *g)
 static void cancel(struct check_batch *g)
 {
 	loop_timer_del(g->later);
+	loop_timer_del(g->group);
 	if (g->collect)
 		collect_cancel(g->collect);
 	for (size_t i = 0; i < g->run_count; i++)

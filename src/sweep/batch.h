@@ -1,6 +1,6 @@
 /*
  * Run given checks on given hosts: collect samples, have them judged, and store the findings if
- * asked to, one transaction for each host.
+ * asked to. The findings of a host are stored together, within two seconds.
  */
 #ifndef OPSDECK_SWEEP_BATCH_H
 #define OPSDECK_SWEEP_BATCH_H
@@ -65,6 +65,7 @@ struct batch_spec {
 	bool adopt;    /* also return live state as new reference files */
 	bool unjudged; /* only collect the samples */
 	bool store;
+	bool routine;	   /* nobody asked for it: see store_refresh_finding */
 	const char *cause; /* recorded with state changes; copied; may be NULL */
 	/* Both may be NULL. */
 	void (*on_host)(void *arg, struct host_result *g);

@@ -17,7 +17,8 @@
 #include "sweep/frame.h"
 
 #define DEADLINE_DEFAULT_MS 30000
-#define SILENT_MS 1000 /* a host that has not answered by then no longer counts for the width */
+#define SILENT_MS 1000	 /* a host that has not answered by then no longer counts for the width */
+#define STARTS_A_ROUND 4 /* of the loop, so that it stays responsive */
 #define NOISE_SHOWN 160
 
 /* Commands run on the host, or on the bastion for checks with `from: bastion`. */
@@ -52,7 +53,8 @@ struct collect {
 	struct collect_item *items;
 	const struct check **checks;
 	size_t next_item;
-	int active; /* jobs that are not silent */
+	int started; /* jobs, in this round of the loop */
+	int active;  /* jobs that are not silent */
 	struct collect_job *jobs;
 	struct loop_timer *timer;
 	bool in_callback, cancelled, paused;
@@ -123,7 +125,6 @@ static void all_done(void *arg)
 {
 	struct collect *c = arg;
 
-	c->timer = NULL;
 	c->in_callback = true;
 	if (c->spec.on_done)
 		c->spec.on_done(c->spec.arg);
@@ -519,12 +520,25 @@ static void start_job(struct collect *c, const struct collect_item *item)
 		j->timer = loop_timer_add(c->spec.loop, SILENT_MS, on_slow, j);
 }
 
+static void next_round(void *arg)
+{
+	struct collect *c = arg;
+
+	c->timer = NULL;
+	c->started = 0;
+	fill(c);
+}
+
 static void fill(struct collect *c)
 {
 	int width = c->spec.width > 0 ? c->spec.width : 1;
 
-	while (!c->paused && c->active < width && c->next_item < c->spec.item_count)
+	while (!c->paused && c->active < width && c->next_item < c->spec.item_count &&
+		c->started < STARTS_A_ROUND) {
 		start_job(c, &c->items[c->next_item++]);
+		if (!c->started++)
+			c->timer = loop_timer_add(c->spec.loop, 0, next_round, c);
+	}
 }
 
 void collect_pause(struct collect *c, bool paused)

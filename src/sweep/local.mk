@@ -1,5 +1,6 @@
 libcore_a_SOURCES += \
 	src/sweep/batch.c src/sweep/batch.h \
+	src/sweep/batch_store.c src/sweep/batch_store.h \
 	src/sweep/check_run.c \
 	src/sweep/collect.c src/sweep/collect.h \
 	src/sweep/frame.c src/sweep/frame.h \

@@ -326,6 +326,7 @@ static struct batch_spec plan(struct sweep *s, const struct asks *asks)
 	struct batch_spec spec = {.core = s->core, .store = true, .on_host = note_host, .arg = s};
 	int64_t now = clock_mono(s->core->clock);
 
+	spec.routine = !asks->n;
 	spec.items = xcalloc(fleet->host_count + 1, sizeof *spec.items);
 	for (size_t i = 0; i < fleet->host_count; i++) {
 		const struct host *h = &fleet->hosts[i];

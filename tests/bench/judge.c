@@ -158,7 +158,7 @@ static void on_judged(void *arg, struct judge_answer *a)
 	p->bench->unchanged += a->unchanged;
 	if (a->unchanged)
 		return;
-	pool_stored(p->bench->pool, a);
+	pool_stored(p->bench->pool, a, 0);
 	free(p->facts);
 	p->facts = a->finding.facts;
 	a->finding.facts = NULL;

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/clock.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
@@ -19,7 +20,8 @@
 #include "ui/widget/difftext.h"
 #include "ui/widget/doctext.h"
 
-#define LOG_MAX 500 /* commits to search */
+#define LOG_MAX 500   /* commits to search */
+#define OLDER_MS 5000 /* output that is this much older than its finding says so */
 
 struct record_page {
 	struct subject about;
@@ -359,8 +361,11 @@ static void add_stream(struct text *t, const char *name, const char *s, size_t n
 	t->indent = 0;
 }
 
-static void add_sample(struct text *t, const struct sample *s)
+/* `checked_ms`: when the check last ran. The output of an ok check is not stored every time. */
+static void add_sample(struct text *t, const struct sample *s, int64_t checked_ms)
 {
+	char age[AGE_MAX];
+
 	text_last(t)->mark = true;
 	text_addf(t, AS_HEAD, "── %s", s->command ? s->command : "");
 	if (s->status == SAMPLE_RAN)
@@ -369,6 +374,9 @@ static void add_sample(struct text *t, const struct sample *s)
 	else
 		text_addf(t, AS_WARN, "  %s%s%s", sample_status_name(s->status),
 			s->note ? ": " : "", s->note ? s->note : "");
+	age_format(age, checked_ms - s->at_ms);
+	if (checked_ms - s->at_ms >= OLDER_MS)
+		text_addf(t, AS_DIM, ", from %s before the last check", age);
 	text_break(t);
 	add_stream(t, "stdout", s->out ? s->out : "", s->out_len, s->truncated);
 	add_stream(t, "stderr", s->err ? s->err : "", s->err_len, false);
@@ -404,11 +412,11 @@ static void build_raw(struct app *a, struct record_page *p, struct draw *d)
 	if (a->reader && host && check) {
 		if (reader_samples(a->reader, host, check, &samples, &count, &e) < 0)
 			count = 0;
+		(void)!reader_finding(a->reader, host, check, &f, &e);
 		for (size_t i = 0; i < count; i++)
-			add_sample(&p->text, &samples[i]);
+			add_sample(&p->text, &samples[i], f.at_ms);
 		samples_free(samples, count);
-		if (reader_finding(a->reader, host, check, &f, &e) == 0)
-			add_facts(&p->text, f.facts);
+		add_facts(&p->text, f.facts);
 		finding_finish(&f);
 	}
 	if (!p->text.line_count)

@@ -497,11 +497,13 @@ void pool_judge(struct worker_pool *p, const struct judge_request *r, pool_judge
 	dispatch(p);
 }
 
-void pool_stored(struct worker_pool *p, const struct judge_answer *a)
+void pool_stored(struct worker_pool *p, const struct judge_answer *a, int64_t until_ms)
 {
 	const struct finding *f = &a->finding;
 
-	pool_cache_put(p->cache, f->host, f->check, a->key, f->valid_until_ms);
+	if (!until_ms || (f->valid_until_ms && f->valid_until_ms < until_ms))
+		until_ms = f->valid_until_ms;
+	pool_cache_put(p->cache, f->host, f->check, a->key, until_ms);
 }
 
 void pool_forget(struct worker_pool *p, const char *host, const char *check)

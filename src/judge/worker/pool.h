@@ -51,8 +51,8 @@ void pool_load(struct worker_pool *p, const struct catalogue *c, pool_loaded_fn 
 void pool_judge(
 	struct worker_pool *p, const struct judge_request *r, pool_judged_fn *fn, void *arg);
 /* Report that the answer's finding was stored. The same samples are then answered with
- * `unchanged`. */
-void pool_stored(struct worker_pool *p, const struct judge_answer *a);
+ * `unchanged`, while the finding is valid, and unless `until_ms` is 0, before that time. */
+void pool_stored(struct worker_pool *p, const struct judge_answer *a, int64_t until_ms);
 /* Report that the store no longer has a finding of this check. */
 void pool_forget(struct worker_pool *p, const char *host, const char *check);
 

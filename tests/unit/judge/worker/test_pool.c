@@ -64,7 +64,7 @@ static void on_judged(void *arg, struct judge_answer *a)
 	w->last = *a;
 	*a = (struct judge_answer){0};
 	if (!w->dry_run && !w->last.unchanged)
-		pool_stored(w->pool, &w->last);
+		pool_stored(w->pool, &w->last, 0);
 	w->answers++;
 }
 
