@@ -25,7 +25,8 @@
 #define SECTION_MAX 1400
 #define TITLE_MAX 200
 #define FORECASTS_MAX 200 /* findings */
-#define FOLD_FROM 3	  /* so many hosts with the same problem share a line */
+#define FORECASTS_A_STEP 10
+#define FOLD_FROM 3 /* so many hosts with the same problem share a line */
 
 struct briefing {
 	const struct briefing_spec *spec;
@@ -253,24 +254,49 @@ static void find_expiring(struct briefing *b, struct deadlines *all, const struc
 	}
 }
 
-static int find_filling(
-	struct briefing *b, struct deadlines *all, char *host_and_check, struct err *e)
+static int find_filling(struct fillings *f, struct reader *r, char *host_and_check, struct err *e)
 {
 	char *check = host_and_check, *host = strsep(&check, " ");
-	const struct finding *f = snapshot_finding(b->snap, host, check);
 	struct series *list;
 	size_t n;
 
-	if (reader_series(b->reader, host, check, &list, &n, e))
+	if (reader_series(r, host, check, &list, &n, e))
 		return -1;
-	for (size_t i = 0; f && i < n; i++) {
+	for (size_t i = 0; i < n; i++) {
 		struct forecast full = forecast_of(&list[i]);
 
 		if (full.kind == FORECAST_FULL)
-			add_deadline(b, all, f, list[i].name, "is full", full.seconds);
+			*ARR_ADD(f->v, f->n, f->cap) = (struct filling){
+				xstrdup(host), xstrdup(check), xstrdup(list[i].name), full.seconds};
 	}
 	series_list_free(list, n);
 	return 0;
+}
+
+int fillings_step(struct fillings *f, struct reader *r, int64_t now_ms, struct err *e)
+{
+	if (!f->begun && reader_rising(r, now_ms - AHEAD_MS, FORECASTS_MAX, &f->rising, e))
+		return -1;
+	f->begun = true;
+	for (int i = 0; i < FORECASTS_A_STEP; i++) {
+		if (f->done == f->rising.n)
+			return 1;
+		if (find_filling(f, r, f->rising.v[f->done++], e))
+			return -1;
+	}
+	return 0;
+}
+
+void fillings_finish(struct fillings *f)
+{
+	for (size_t i = 0; i < f->n; i++) {
+		free(f->v[i].host);
+		free(f->v[i].check);
+		free(f->v[i].metric);
+	}
+	free(f->v);
+	strs_finish(&f->rising);
+	*f = (struct fillings){0};
 }
 
 static int by_deadline(const void *a, const void *b)
@@ -283,11 +309,21 @@ static int by_deadline(const void *a, const void *b)
 static int add_deadlines(struct briefing *b, struct err *e)
 {
 	struct deadlines all = {0};
-	CLEANUP(strs_finish) struct strs rising = {0};
-	int rc = reader_rising(b->reader, b->spec->now_ms - AHEAD_MS, FORECASTS_MAX, &rising, e);
+	CLEANUP(fillings_finish) struct fillings own = {0};
+	struct fillings *fillings = b->spec->fillings ? b->spec->fillings : &own;
+	int rc;
 
-	for (size_t i = 0; !rc && i < rising.n; i++)
-		rc = find_filling(b, &all, rising.v[i], e);
+	while (!(rc = fillings_step(fillings, b->reader, b->spec->now_ms, e)))
+		;
+	if (rc < 0)
+		return -1;
+	for (size_t i = 0; i < fillings->n; i++) {
+		const struct filling *x = &fillings->v[i];
+		const struct finding *f = snapshot_finding(b->snap, x->host, x->check);
+
+		if (f)
+			add_deadline(b, &all, f, x->metric, "is full", x->seconds);
+	}
 	for (size_t i = 0; i < b->snap->finding_count; i++)
 		find_expiring(b, &all, &b->snap->findings[i]);
 	if (all.n)
@@ -298,7 +334,7 @@ static int add_deadlines(struct briefing *b, struct err *e)
 		free(all.v[i].line);
 	}
 	free(all.v);
-	return rc;
+	return 0;
 }
 
 static int add_ending_waivers(struct briefing *b, struct err *e)
@@ -457,17 +493,19 @@ static void briefing_finish(struct briefing *b)
 	buf_finish(&b->entry);
 	buf_finish(&b->quote);
 	buf_finish(&b->lines);
-	snapshot_free(b->snap);
+	if (b->snap != b->spec->snap)
+		snapshot_free(b->snap);
 }
 
 int briefing_make(
 	struct message *out, struct reader *r, const struct briefing_spec *spec, struct err *e)
 {
-	CLEANUP(briefing_finish) struct briefing b = {.spec = spec, .reader = r};
+	CLEANUP(briefing_finish)
+	struct briefing b = {.spec = spec, .reader = r, .snap = spec->snap};
 	CLEANUP(buf_finish) struct buf text = {0};
 
 	*out = (struct message){.kind = MESSAGE_BRIEFING, .at_ms = spec->now_ms};
-	if (reader_snapshot(r, &b.snap, e))
+	if (!b.snap && reader_snapshot(r, &b.snap, e))
 		return -1;
 	summary_update(b.snap, spec->now_ms);
 	if (write_sections(&text, &b, e))

@@ -11,6 +11,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "core/core.h"
+#include "core/snapshot.h"
 #include "estate/estate.h"
 #include "estate/notify_rules.h"
 #include "model/fleet/hours.h"
@@ -36,6 +37,7 @@ struct alerts {
 	struct alert_list list;
 	bool loaded; /* `list` is as in the store */
 	bool busy;
+	struct fillings fillings; /* for the briefing that is due */
 	struct loop_timer *timer;
 	int64_t timer_ms, decided_ms, suspects_ms; /* monotonic */
 	int64_t started_ms;			   /* wall time */
@@ -64,19 +66,28 @@ static bool is_never_reported(void *arg, const struct finding *f)
 	       notify_rule_for(rules, f, &h->tags, week_minute(f->at_ms))->urgency == URGENCY_NEVER;
 }
 
-/* A briefing that cannot be made must not hold back the alarms. */
+/* A briefing that cannot be made must not hold back the alarms. Returns 1, or 0 if it needs
+ * another call. */
 static int add_briefing(struct alerts *a, int64_t since_ms, int64_t now, struct err *e)
 {
-	const struct briefing_spec spec = {
-		.since_ms = since_ms, .now_ms = now, .skip = is_never_reported, .arg = a};
+	struct briefing_spec spec = {.since_ms = since_ms,
+		.now_ms = now,
+		.skip = is_never_reported,
+		.arg = a,
+		.fillings = &a->fillings};
 	CLEANUP(message_finish) struct message m = {0};
+	int rc = fillings_step(&a->fillings, a->core->reader, now, e);
 
-	if (briefing_make(&m, a->core->reader, &spec, e)) {
+	if (!rc)
+		return 0;
+	if (rc < 0 || core_take_snapshot(&spec.snap, a->core, e) ||
+		briefing_make(&m, a->core->reader, &spec, e)) {
 		m.title = xstrdup("The briefing could not be made");
 		m.text = xstrdup(e->msg);
 	}
+	snapshot_free(spec.snap);
 	m.silent = true;
-	return outbox_add(a->core, &m, e);
+	return outbox_add(a->core, &m, e) ? -1 : 1;
 }
 
 /* A briefing that was missed waits for this server's first sweep. */
@@ -84,17 +95,22 @@ static int brief_if_due(struct alerts *a, int64_t now, struct err *e)
 {
 	char *stored = store_get(a->core->store, "briefed_ms"), text[24];
 	int64_t last = stored ? strtoll(stored, NULL, 10) : INT64_MAX;
+	int rc;
 
 	free(stored);
 	if (a->started_ms > now)
 		a->started_ms = now;
 	if (last <= now) {
 		if (now < notify_next_briefing(a->core->estate->notify, last) ||
-			a->snap->sweep.last_ended_ms < a->started_ms)
+			a->snap->sweep.last_ended_ms < a->started_ms) {
+			fillings_finish(&a->fillings);
 			return 0;
-		if (add_briefing(a, last, now, e))
-			return -1;
+		}
+		rc = add_briefing(a, last, now, e);
+		if (rc != 1)
+			return rc;
 	}
+	fillings_finish(&a->fillings);
 	snprintf(text, sizeof text, "%" PRId64, now);
 	return store_set(a->core->store, "briefed_ms", text, e);
 }
@@ -229,7 +245,8 @@ static int64_t run(struct alerts *a)
 		a->busy |= recheck_suspects(a, now);
 		if (a->on_alarms && out.alarm_count)
 			a->on_alarms(a->core, a->snap, out.alarms, out.alarm_count);
-		wait = out.next_ms - now;
+		a->busy |= a->fillings.begun;
+		wait = a->fillings.begun ? 0 : out.next_ms - now;
 	} else {
 		alert_list_finish(&a->list); /* what it marks as reported is not in the outbox */
 		a->core->store_error = e;
@@ -296,6 +313,7 @@ void alerts_free(struct alerts *a)
 	loop_timer_del(a->timer);
 	alert_list_finish(&a->list);
 	snapshot_free(a->snap);
+	fillings_finish(&a->fillings);
 	strs_finish(&a->channels);
 	free(a);
 }

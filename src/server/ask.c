@@ -20,6 +20,7 @@
 #include "codec/redact/redact.h"
 #include "config/serve_file.h"
 #include "core/agent_identity.h"
+#include "core/snapshot.h"
 #include "mcp/report.h"
 #include "model/outage.h"
 #include "store/changes/memory.h"
@@ -259,7 +260,7 @@ static int write_input(struct buf *out, const struct question *a, struct err *e)
 	int rc = -1;
 
 	write_task(out, a);
-	if (!reader_snapshot(core->reader, &snap, e) &&
+	if (!core_take_snapshot(&snap, core, e) &&
 		(outage_named(snap, q->host) ||
 			!change_options(&options, core, q->host, q->check, agent, e)))
 		rc = report_write(out,

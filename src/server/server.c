@@ -28,6 +28,7 @@
 #include "config/serve_file.h"
 #include "core/agent_identity.h"
 #include "core/lost_key.h"
+#include "core/snapshot.h"
 #include "core/ssh_agents.h"
 #include "estate/estate.h"
 #include "judge/worker/pool.h"
@@ -446,6 +447,8 @@ bool server_step(struct server *s, int64_t max_ms)
 	heartbeat_send(core);
 	if (store_tend(core->store, &s->tend_ms, &e))
 		log_line(&s->log, LOG_LEVEL_WARN, "%s", e.msg);
+	if (core_tend_snapshot(core))
+		s->tend_ms = 0;
 	socket_news(core->socket, store_announced(core->store));
 	return true;
 }

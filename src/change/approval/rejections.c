@@ -168,11 +168,11 @@ static bool overlap(const struct strs *a, const struct strs *b)
 int rejections_admit(struct strs *replaced, struct server_core *core, const struct proposal *p,
 	const struct topic *t, struct err *e)
 {
-	struct snapshot *snap;
+	struct snapshot *snap = NULL;
 	size_t loose = 0;
 
 	if (check_rejections(core, p->what_changed, t, e) ||
-		reader_snapshot(core->reader, &snap, e))
+		reader_update(core->reader, &snap, 0, e)) /* without findings */
 		return -1;
 	for (size_t i = 0; i < snap->proposal_count; i++) {
 		const struct snap_proposal *old = &snap->proposals[i];
@@ -263,7 +263,7 @@ int rejections_keep_reason(
 	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
 	const struct snap_proposal *p;
 
-	if (core_check_fleet(r->core, e) || reader_snapshot(r->core->reader, &snap, e))
+	if (core_check_fleet(r->core, e) || reader_update(r->core->reader, &snap, 0, e))
 		return -1;
 	p = snapshot_proposal(snap, id);
 	if (!p || !proposal_may_move(p->state, PROPOSAL_REJECTED))

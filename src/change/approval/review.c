@@ -20,6 +20,7 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/redact/redact.h"
+#include "core/snapshot.h"
 #include "estate/estate.h"
 #include "estate/proposal/proposal.h"
 #include "estate/proposal/review.h"
@@ -136,7 +137,7 @@ static int make_review(
 	CLEANUP(strs_finish)
 	struct strs references = {0}, notes = {0}, rejections = {0}, warnings = {0};
 	CLEANUP(review_finish) struct review review = {0}, risks = {0};
-	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
+	const struct snapshot *snap;
 	CLEANUP(topic_finish) struct topic topic = {0};
 	const struct redact redact = core_redact(core);
 	char hash[SHA256_HEX];
@@ -146,10 +147,10 @@ static int make_review(
 	if (check_restores(core, &c->p, e) || targets_check_needs(&c->p, targets, e) ||
 		change_verdict(&verdict, core, c, e) ||
 		read_references(&references, core, &c->p, e) ||
-		reader_snapshot(core->reader, &snap, e) ||
 		rejections_topic(&topic, core, &c->p, e) ||
 		rejections_for_review(&notes, &rejections, core, &c->p, &topic, e) ||
-		binding_make(&c->row.binding, core, c, targets, e))
+		binding_make(&c->row.binding, core, c, targets, e) ||
+		!(snap = core_snapshot(core, e)))
 		return -1;
 	change_risks(&risks, core, snap, &c->p);
 	decide_review(&review, &(struct decide_review){.p = &c->p,

@@ -8,6 +8,7 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "change/eligibility/eligibility.h"
+#include "core/snapshot.h"
 #include "estate/estate.h"
 
 #define RECORD_MS (360 * AUTO_DAY_MS) /* the store keeps proposals for a year */
@@ -322,7 +323,7 @@ int autonomy_load(struct autonomy *a, struct server_core *core, struct err *e)
 	find_rules(a);
 	if (!a->rule_count)
 		return 0;
-	if (reader_snapshot(core->reader, &a->snap, e))
+	if (core_take_snapshot(&a->snap, core, e))
 		return -1;
 	for (size_t i = 0; i < a->history.case_count; i++) {
 		struct auto_case *c = &a->history.cases[i];

@@ -9,6 +9,7 @@
 #include "base/mem.h"
 #include "change/apply/waves.h"
 #include "change/propose/propose.h"
+#include "core/snapshot.h"
 #include "estate/estate.h"
 #include "estate/proposal/proposal.h"
 #include "estate/references.h"
@@ -226,10 +227,10 @@ static int check_reboot(const struct proposal *p, const struct step *s, struct e
 
 int change_complete(struct server_core *core, struct proposal *p, struct err *e)
 {
-	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
+	const struct snapshot *snap;
 
 	follow_sudoers(p, core->estate);
-	if (follow_boundaries(p, core->estate->fleet, e) || reader_snapshot(core->reader, &snap, e))
+	if (follow_boundaries(p, core->estate->fleet, e) || !(snap = core_snapshot(core, e)))
 		return -1;
 	for (struct step *s = p->steps; s < p->steps + p->step_count; s++) {
 		if (check_reboot(p, s, e))

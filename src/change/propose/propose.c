@@ -197,7 +197,7 @@ static int check_waiting(struct server_core *core, const char *plan, const char 
 	int64_t hour_ago = clock_wall(core->clock) - HOUR_MS;
 	size_t waiting = 0, own = 0, recent = 0;
 
-	if (reader_snapshot(core->reader, &snap, e))
+	if (reader_update(core->reader, &snap, 0, e)) /* without findings */
 		return -1;
 	for (size_t i = 0; i < snap->proposal_count; i++) {
 		const struct snap_proposal *p = &snap->proposals[i];

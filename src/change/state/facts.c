@@ -8,6 +8,7 @@
 #include "change/state/state.h"
 #include "codec/doc.h"
 #include "codec/json.h"
+#include "core/snapshot.h"
 #include "estate/estate.h"
 #include "model/fleet/hours.h"
 #include "sweep/sweep.h"
@@ -78,16 +79,12 @@ void change_read_quorum(struct decide_host *h, const struct finding *f, int64_t 
 static void read_host(
 	struct decide_host *h, const struct snapshot *snap, const char *name, int64_t now_ms)
 {
-	*h = (struct decide_host){.host = name, .spare = -1};
-	for (size_t i = 0; i < snap->finding_count; i++) {
-		const struct finding *f = &snap->findings[i];
-		const struct snap_check *c = snapshot_check(snap, f->check);
+	const struct finding *f = snapshot_finding(snap, name, "quorum");
+	const struct snap_check *c = snapshot_check(snap, "quorum");
 
-		if (!c || !str_eq(f->host, name))
-			continue;
-		if (c->pane == PANE_QUORUM)
-			change_read_quorum(h, f, now_ms);
-	}
+	*h = (struct decide_host){.host = name, .spare = -1};
+	if (f && c && c->pane == PANE_QUORUM)
+		change_read_quorum(h, f, now_ms);
 }
 
 static void read_hosts(struct change_facts *out, const struct server_core *core,
@@ -106,7 +103,7 @@ static void read_hosts(struct change_facts *out, const struct server_core *core,
 int change_facts_read(
 	struct change_facts *out, struct server_core *core, const struct proposal *p, struct err *e)
 {
-	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
+	const struct snapshot *snap;
 	int64_t now = clock_wall(core->clock);
 
 	*out = (struct change_facts){0};
@@ -114,7 +111,7 @@ int change_facts_read(
 		return 0;
 	if (reader_applied(
 		    core->reader, now - LOOK_BACK_MS, &out->applied, &out->applied_count, e) ||
-		reader_snapshot(core->reader, &snap, e)) {
+		!(snap = core_snapshot(core, e))) {
 		change_facts_finish(out);
 		return -1;
 	}
@@ -212,6 +209,6 @@ void change_check_quorum(struct server_core *core, const struct change *c,
 	}
 	r = xcalloc(1, sizeof *r);
 	*r = (struct recount){core, wave, c->row.p.proposer, fn, arg};
-	if (sweep_run_check(core->sweep, host, "quorum", true, on_recounted, r, &e))
+	if (sweep_run_check(core, host, "quorum", true, on_recounted, r, &e))
 		on_recounted(r, NULL, NULL, 0, &e);
 }
