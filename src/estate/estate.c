@@ -467,7 +467,6 @@ void estate_free(struct estate *i)
 		note_finish(&i->notes[k]);
 	free(i->notes);
 	planned_finish(&i->planned);
-	free(i->commit);
 	free(i);
 }
 

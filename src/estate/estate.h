@@ -43,7 +43,6 @@ struct estate {
 	struct planned planned;	     /* waivers.yml and maintenance.yml */
 	struct note *notes;	     /* memory/NAME.md, except for broken ones */
 	size_t note_count, note_cap;
-	char *commit;		 /* set by the caller, or NULL */
 	struct err problem;	 /* the first broken check or kind; ERR_NONE if there is none */
 	struct err note_problem; /* the same for notes */
 	/* The first name that fits nothing: of a tag, a param or a file. A new commit is refused

@@ -1,4 +1,5 @@
 libcore_a_SOURCES += \
+	src/estate/concern.c src/estate/concern.h \
 	src/estate/estate.c src/estate/estate.h \
 	src/estate/finding.c src/estate/finding.h \
 	src/estate/known.c src/estate/known.h \

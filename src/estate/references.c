@@ -15,7 +15,6 @@
 #include "model/proposal/proposal.h"
 #include "port/repo/repo.h"
 
-#define FILES_MAX 100000
 #define FILE_MAX ((size_t)4 << 20)
 #define FOLDER "refs/"
 
@@ -24,40 +23,54 @@ struct refs {
 	size_t count, cap;
 };
 
-static void add_entry(struct refs *r, struct repo *repo, const char *commit,
-	const struct repo_entry *entry, struct strs *left_out)
+struct refs *refs_read(
+	struct repo *repo, const struct repo_entry *entries, size_t n, struct strs *left_out)
 {
-	struct buf text = {.max = FILE_MAX};
-	struct reference_file *f;
-	struct err e;
+	struct refs *r = xcalloc(1, sizeof *r);
 
-	if (repo_read(repo, commit, entry->path, FILE_MAX, &text, &e)) {
-		strs_addf(left_out, "%s: %s", entry->path, e.msg);
-		buf_finish(&text);
-		return;
+	for (size_t i = 0; i < n; i++) {
+		CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX};
+		struct reference_file *f;
+		struct err e;
+
+		if (!str_starts(entries[i].path, FOLDER))
+			continue;
+		f = ARR_ADD(r->files, r->count, r->cap);
+		f->path = xstrdup(entries[i].path + strlen(FOLDER));
+		if (!entries[i].mode)
+			continue;
+		if (repo_read_entry(repo, &entries[i], FILE_MAX, &text, &e)) {
+			strs_addf(left_out, "%s: %s", entries[i].path, e.msg);
+			continue;
+		}
+		f->len = text.len;
+		f->data = xmemdup(buf_str(&text), text.len);
 	}
-	f = ARR_ADD(r->files, r->count, r->cap);
-	f->path = xstrdup(entry->path + strlen(FOLDER));
-	f->len = text.len;
-	f->data = buf_take(&text);
+	return r;
 }
 
-int refs_load(struct refs **out, struct repo *repo, const char *commit, struct strs *left_out,
-	struct err *e)
+struct refs *refs_merge(struct refs *old, struct refs *changes)
 {
-	struct repo_entry *entries;
-	struct refs *r;
-	size_t n;
+	struct refs *r = xcalloc(1, sizeof *r);
+	size_t i = 0, k = 0;
 
-	if (repo_list(repo, commit, "refs", FILES_MAX, &entries, &n, e))
-		return -1;
-	r = xcalloc(1, sizeof *r);
-	for (size_t i = 0; i < n; i++)
-		if (str_starts(entries[i].path, FOLDER))
-			add_entry(r, repo, commit, &entries[i], left_out);
-	repo_entries_free(entries, n);
-	*out = r;
-	return 0;
+	while (i < refs_count(old) || k < changes->count) {
+		int order = i == refs_count(old) ? 1
+			    : k == changes->count
+				    ? -1
+				    : strcmp(old->files[i].path, changes->files[k].path);
+		struct reference_file *f = order < 0 ? &old->files[i] : &changes->files[k];
+
+		if (f->data) {
+			*ARR_ADD(r->files, r->count, r->cap) = *f;
+			*f = (struct reference_file){0};
+		}
+		i += order <= 0;
+		k += order >= 0;
+	}
+	refs_free(old);
+	refs_free(changes);
+	return r;
 }
 
 void reference_files_free(struct reference_file *f, size_t n)
@@ -93,7 +106,7 @@ static size_t lower_bound(const struct refs *r, const char *prefix)
 	return low;
 }
 
-static bool belongs(const char *below_host, const char *check)
+bool reference_belongs(const char *below_host, const char *check)
 {
 	size_t n = strlen(check);
 
@@ -115,7 +128,7 @@ struct reference_file *refs_of(const struct refs *r, const char *host, const cha
 
 		if (!str_starts(f->path, prefix))
 			break;
-		if (belongs(f->path + skip, check))
+		if (reference_belongs(f->path + skip, check))
 			*ARR_ADD(files, *n, cap) = (struct reference_file){
 				.path = f->path + skip, .data = f->data, .len = f->len};
 	}
@@ -138,7 +151,7 @@ void refs_overlay(struct reference_file **files, size_t *n, const struct proposa
 
 	for (const struct step *s = p->steps; s && s < p->steps + p->step_count; s++) {
 		if (!step_is(s, KIND_REFERENCE) || !str_starts(s->object, prefix) ||
-			!belongs(s->object + skip, check))
+			!reference_belongs(s->object + skip, check))
 			continue;
 		for (size_t i = 0; i < *n; i++)
 			if (str_eq(v[i].path, s->object + skip))

@@ -31,19 +31,23 @@ struct manifest;
 struct proposal;
 struct refs;
 struct repo;
+struct repo_entry;
 struct strs;
 
 /*
- * Load all files below refs/. A file that is too large or not a regular file is skipped and named
- * in `left_out` ("refs/web1/x: why"). Free *out with refs_free. Fails as repo_list does, and then
- * leaves *out alone.
+ * Read those of the entries, as repo_changes lists them, that lie below refs/. A file that was
+ * removed has no data. Neither has one that is too large or not a regular file, which is also named
+ * in `left_out` ("refs/web1/x: why"). Free the result with refs_free.
  */
-int refs_load(struct refs **out, struct repo *repo, const char *commit, struct strs *left_out,
-	struct err *e) WARN_UNUSED;
+struct refs *refs_read(
+	struct repo *repo, const struct repo_entry *entries, size_t n, struct strs *left_out);
+/* Return `old` (may be NULL) with the changes that refs_read gave. Takes both. */
+struct refs *refs_merge(struct refs *old, struct refs *changes);
 void refs_free(struct refs *r);
 
-/* Get the files of one check of one host: CHECK, CHECK.except.yml, CHECK.watch and everything below
- * CHECK/. Free the array, not its contents. r may be NULL. */
+/* True if the path, below refs/HOST/, is CHECK, CHECK.except.yml, CHECK.watch or below CHECK/. */
+bool reference_belongs(const char *below_host, const char *check);
+/* Get those files of one host. Free the array, not its contents. r may be NULL. */
 struct reference_file *refs_of(
 	const struct refs *r, const char *host, const char *check, size_t *n);
 /* Apply the plan's reference steps to a result of refs_of, which then also borrows from `p`. */

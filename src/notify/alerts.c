@@ -224,7 +224,7 @@ static bool recheck_suspects(struct alerts *a, int64_t now)
 			*ARR_ADD(list, n, cap) = &all[i];
 	if (n)
 		a->suspects_ms = mono + IDLE_MS;
-	sweep_recheck(a->core->sweep, list, n);
+	sweep_recheck(a->core, list, n);
 	findings_free(all, count);
 	free(list);
 	return count > 0;
@@ -241,7 +241,7 @@ static int64_t run(struct alerts *a)
 	a->busy = a->loaded && out.busy;
 	if (a->loaded) {
 		alert_list_settle(&a->list);
-		sweep_recheck(a->core->sweep, out.rechecks, out.recheck_count);
+		sweep_recheck(a->core, out.rechecks, out.recheck_count);
 		a->busy |= recheck_suspects(a, now);
 		if (a->on_alarms && out.alarm_count)
 			a->on_alarms(a->core, a->snap, out.alarms, out.alarm_count);

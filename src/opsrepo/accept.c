@@ -140,7 +140,7 @@ int handle_incoming(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
 	CLEANUP(incoming_tip_finish) struct incoming_tip t = {0};
-	CLEANUP(strs_finish) struct strs edits = {0};
+	const struct strs *edits;
 	const struct cached_review *now;
 	struct doc *answer;
 
@@ -149,7 +149,8 @@ int handle_incoming(struct req *r, struct err *e)
 	if (r->role != ROLE_OPERATOR && now->bytes > WIRE_MAX)
 		return err_set(e, ERR_LIMIT,
 			"the incoming commits are too large: only an operator can read them");
-	if (repo_edits(core->repo, NULL, &edits, e))
+	edits = incoming_edits(core, true, e);
+	if (!edits)
 		log_line(core->log, LOG_LEVEL_WARN, "%s", e->msg);
 	answer = doc_new_map();
 	for (size_t i = 0; i < doc_len(now->answer); i++)
@@ -160,7 +161,7 @@ int handle_incoming(struct req *r, struct err *e)
 	doc_set_int(answer, "files", (int64_t)now->files);
 	/* A new commit must be accepted even if it changes no file. */
 	doc_set_bool(answer, "waits", core->unconfirmed || !str_eq(t.tip, core->accepted));
-	doc_set_strs(answer, "edits", &edits);
+	doc_set_strs(answer, "edits", edits ? edits : &(struct strs){0});
 	req_answer(r, answer);
 	return 0;
 }

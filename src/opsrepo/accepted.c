@@ -4,12 +4,12 @@
 
 #include <stdlib.h>
 
-#include "auth/roles.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "core/host_keys.h"
 #include "core/lost_key.h"
+#include "estate/concern.h"
 #include "estate/estate.h"
 #include "estate/references.h"
 #include "judge/worker/pool.h"
@@ -27,44 +27,48 @@
 
 /* ---- in force ---- */
 
-/* What is read from one commit. */
-struct commit_data {
-	struct estate *estate;
-	struct refs *refs;
-};
-
-static void commit_data_finish(struct commit_data *l)
+static void commit_data_forget(void *state)
 {
-	estate_free(l->estate);
-	refs_free(l->refs);
+	commit_data_finish(state);
 }
 
-/* The caller finishes *out, also after an error. */
-static int load(
-	struct commit_data *out, struct server_core *core, const char *commit, struct err *e)
-{
-	CLEANUP(strs_finish) struct strs left_out = {0};
+/* The last commit that was read, so that validating and accepting it do that only once. */
+CORE_PART(loaded_of, struct commit_data, commit_data_forget)
 
-	if (opsrepo_load(&out->estate, core->repo, commit, core->paths.data, e) ||
-		refs_load(&out->refs, core->repo, commit, &left_out, e))
+/* Read what a commit changes. The result is borrowed; NULL on failure. */
+static struct commit_data *load(struct server_core *core, const char *commit, struct err *e)
+{
+	struct commit_data *l = loaded_of(core);
+
+	if (str_eq(l->commit, commit))
+		return l;
+	commit_data_finish(l);
+	return commit_data_read(l, core, commit, e) ? NULL : l;
+}
+
+static const struct estate *estate_of(const struct server_core *core, const struct commit_data *l)
+{
+	return l->estate ? l->estate : core->estate;
+}
+
+static int put_estate(struct server_core *core, const struct estate *in,
+	const struct concern *concern, struct err *e)
+{
+	if (store_set(core->store, "estate", in->fleet->estate, e) ||
+		store_update_fleet(core->store, in->fleet, in->catalogue, concern->unchanged, e))
 		return -1;
-	for (size_t i = 0; i < left_out.n; i++)
-		log_line(core->log, LOG_LEVEL_WARN, "reference ignored: %s", left_out.v[i]);
-	user_for_local_hosts(out->estate->fleet, core->on_demand);
-	return 0;
+	return opsrepo_store_notes(core, in, e);
 }
 
-static int put_into_store(
-	struct server_core *core, const struct commit_data *l, const char *commit, struct err *e)
+static int put_into_store(struct server_core *core, const struct commit_data *l,
+	const struct concern *concern, struct err *e)
 {
 	if (store_begin(core->store, e))
 		return -1;
-	if (store_set(core->store, "accepted", commit, e) ||
-		store_set(core->store, "estate", l->estate->fleet->estate, e) ||
-		incoming_show_problem(core, l->estate, e) ||
-		store_put_fleet(core->store, l->estate->fleet, l->estate->catalogue, e) ||
-		lost_key_note_tokens(core, l->refs, e) || opsrepo_store_notes(core, l->estate, e) ||
-		opsrepo_store_docs(core, l->estate, l->refs, commit, e)) {
+	if (store_set(core->store, "accepted", l->commit, e) ||
+		incoming_show_problem(core, estate_of(core, l), e) ||
+		(l->estate && put_estate(core, l->estate, concern, e)) ||
+		opsrepo_store_docs(core, l, e)) {
 		store_rollback(core->store);
 		return -1;
 	}
@@ -72,47 +76,64 @@ static int put_into_store(
 }
 
 /* Drop remembered findings of checks that no longer apply, as the store does. */
-static void forget_dropped(struct server_core *core, const struct estate *now)
+static void forget_dropped(
+	struct server_core *core, const struct estate *now, const struct concern *concern)
 {
 	const struct estate *was = core->estate;
 
-	for (size_t i = 0; was && i < was->fleet->host_count; i++)
+	for (size_t i = 0; i < was->fleet->host_count; i++) {
+		const char *host = was->fleet->hosts[i].name;
+		const struct host *h = fleet_host(now->fleet, host);
+
+		if (h && concern->unchanged[h - now->fleet->hosts])
+			continue;
 		for (size_t k = 0; k < was->catalogue->check_count; k++) {
-			const char *host = was->fleet->hosts[i].name;
 			const char *check = was->catalogue->checks[k].name;
-			const struct host *h = fleet_host(now->fleet, host);
 			const struct check *c = catalogue_check(now->catalogue, check);
 
 			if (!h || !c || !check_applies(c, h))
 				pool_forget(core->pool, host, check);
 		}
+	}
+}
+
+static void replace_estate(
+	struct server_core *core, struct estate *in, const struct concern *concern)
+{
+	struct estate *was = core->estate;
+	struct err e;
+
+	if (was && host_keys_follow(core, was->fleet, in->fleet, &e))
+		log_line(core->log, LOG_LEVEL_WARN, "%s", e.msg);
+	if (was)
+		forget_dropped(core, in, concern);
+	core->estate = in;
+	sweep_follow(core->sweep, concern);
+	core_retire(core, was);
 }
 
 /* Put a loaded commit into force. On failure the present one stays. */
-static int enforce(
-	struct server_core *core, struct commit_data *l, const char *commit, struct err *e)
+static int enforce(struct server_core *core, struct commit_data *l, struct err *e)
 {
+	CLEANUP(concern_finish) struct concern concern = {0};
 	struct err keep;
 
-	if (put_into_store(core, l, commit, e))
+	if (l->estate && core->estate)
+		concern_find(&concern, core->estate, l->estate);
+	if (put_into_store(core, l, &concern, e))
 		return -1;
-	if (repo_pin(core->repo, commit, &keep))
+	if (repo_pin(core->repo, l->commit, &keep))
 		log_line(core->log, LOG_LEVEL_WARN, "refs/opsdeck/accepted: %s", keep.msg);
-	if (core->estate && host_keys_follow(core, core->estate->fleet, l->estate->fleet, &keep))
-		log_line(core->log, LOG_LEVEL_WARN, "%s", keep.msg);
-	forget_dropped(core, l->estate);
-	core_retire(core, core->estate);
-	refs_free(core->refs);
-	core->estate = l->estate;
-	core->refs = l->refs;
-	*l = (struct commit_data){0};
-	if (!str_eq(core->accepted, commit)) {
-		free(core->accepted);
-		core->accepted = xstrdup(commit);
-	}
+	if (l->estate)
+		replace_estate(core, TAKE(l->estate), &concern);
+	sweep_reload(core->sweep, l->refs);
+	core->refs = refs_merge(core->refs, TAKE(l->refs));
+	str_set(&core->accepted, l->commit);
+	commit_data_finish(l);
+	if (lost_key_note_tokens(core, core->refs, &keep))
+		log_line(core->log, LOG_LEVEL_ERROR, "%s", keep.msg);
 	planned_enforce(core);
-	sweep_reload(core->sweep);
-	incoming_refresh(core);
+	incoming_refresh(core, !core->socket); /* NULL while the server starts */
 	return 0;
 }
 
@@ -163,10 +184,9 @@ int accepted_reserve_ids(struct server_core *core, struct err *e)
 
 int accepted_advance(struct server_core *core, struct req *r, const char *commit, struct err *e)
 {
-	CLEANUP(commit_data_finish) struct commit_data l = {0};
+	struct commit_data *l = load(core, commit, e);
 
-	if (load(&l, core, commit, e) || audit_accepted(core, r, commit, e) ||
-		enforce(core, &l, commit, e))
+	if (!l || audit_accepted(core, r, commit, e) || enforce(core, l, e))
 		return -1;
 	remote_push(core);
 	return 0;
@@ -180,20 +200,21 @@ int accepted_confirm(struct server_core *core, struct err *e)
 		return -1;
 	core->unconfirmed = false;
 	remote_push(core);
-	incoming_refresh(core);
+	incoming_refresh(core, false);
 	return 0;
 }
 
 int accepted_validate(struct server_core *core, const char *commit, struct err *e)
 {
-	CLEANUP(commit_data_finish) struct commit_data l = {0};
+	const struct commit_data *l = load(core, commit, e);
+	const struct estate *in = l ? estate_of(core, l) : NULL;
 
-	if (load(&l, core, commit, e))
+	if (!in)
 		return -1;
-	if (l.estate->misfit.code && !str_eq(commit, core->accepted))
-		return err_set(e, ERR_INPUT, "%s", l.estate->misfit.msg);
-	if (l.estate->problem.code && !str_eq(commit, core->accepted))
-		return err_set(e, ERR_INPUT, "%s", l.estate->problem.msg);
+	if (in->misfit.code && !str_eq(commit, core->accepted))
+		return err_set(e, ERR_INPUT, "%s", in->misfit.msg);
+	if (in->problem.code && !str_eq(commit, core->accepted))
+		return err_set(e, ERR_INPUT, "%s", in->problem.msg);
 	return 0;
 }
 
@@ -248,7 +269,7 @@ static int first_accepted(struct server_core *core, struct err *e)
 
 int accepted_start(struct server_core *core, struct err *e)
 {
-	CLEANUP(commit_data_finish) struct commit_data l = {0};
+	struct commit_data *l;
 	struct err broken;
 	char *unconfirmed;
 
@@ -267,10 +288,11 @@ int accepted_start(struct server_core *core, struct err *e)
 		store_set(core->store, "accepted", core->accepted, e) ||
 		accepted_reserve_ids(core, e))
 		return -1;
-	if (!load(&l, core, core->accepted, &broken))
-		return enforce(core, &l, core->accepted, e);
+	l = load(core, core->accepted, &broken);
+	if (l)
+		return enforce(core, l, e);
 	log_line(core->log, LOG_LEVEL_ERROR, "%s", broken.msg);
-	incoming_refresh(core);
+	incoming_refresh(core, true);
 	return store_set(core->store, "server_error", broken.msg, e);
 }
 

@@ -7,6 +7,7 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
+#include "base/file.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/safe.h"
@@ -23,6 +24,7 @@
 
 #define CONTEXT 3
 #define COMMITS_MAX 5
+#define EDITS_HOSTS 50		      /* see incoming_edits */
 #define PATCH_MAX ((size_t)900 << 10) /* bytes of JSON, so that viewers can read it */
 #define PATCH_CONTEXT 100	      /* the reader chooses how much of it to show */
 
@@ -318,7 +320,8 @@ static int count_incoming(
 	*rewritten = false;
 	if (str_eq(tip, core->accepted))
 		return 0;
-	if (repo_count_changes(core->repo, core->accepted, tip, n, e) ||
+	/* A malformed commit waits too, and its review says what is wrong. */
+	if ((repo_count_changes(core->repo, core->accepted, tip, n, e) && e->code != ERR_INPUT) ||
 		repo_descends(core->repo, tip, core->accepted, &descends, e))
 		return -1;
 	*rewritten = !descends;
@@ -332,10 +335,60 @@ static int set_count(struct server_core *core, const char *key, size_t n, struct
 	return store_set(core->store, key, text, e);
 }
 
-static int refresh(struct server_core *core, struct err *e)
+/* ---- edits of the work tree ---- */
+
+struct edits {
+	struct strs known;
+	size_t next; /* in the names of refs/ */
+};
+
+static void edits_finish(void *state)
+{
+	strs_finish(&((struct edits *)state)->known);
+}
+
+CORE_PART(edits_of, struct edits, edits_finish)
+
+/* The names in a folder of the work tree or of the accepted commit, sorted. Most occur twice. */
+static void list_both(struct strs *out, struct server_core *core, const char *folder)
+{
+	CLEANUP_FREE char *path = path_join(repo_worktree(core->repo), folder);
+
+	(void)!dir_list(out, path, NULL);
+	(void)!repo_names(core->repo, core->accepted, folder, SIZE_MAX, out, NULL);
+	strs_sort(out);
+}
+
+static void add_next_paths(struct strs *paths, struct server_core *core)
+{
+	CLEANUP(strs_finish) struct strs top = {0}, hosts = {0};
+	bool few;
+
+	list_both(&top, core, "");
+	list_both(&hosts, core, "refs");
+	few = hosts.n <= 2 * EDITS_HOSTS;
+	for (size_t i = 0; i < top.n; i++)
+		if (few || !str_eq(top.v[i], "refs"))
+			strs_add(paths, top.v[i]);
+	for (size_t i = 0; !few && i < 2 * EDITS_HOSTS; i++)
+		strs_addf(paths, "refs/%s", hosts.v[edits_of(core)->next++ % hosts.n]);
+}
+
+const struct strs *incoming_edits(struct server_core *core, bool search, struct err *e)
+{
+	struct strs *known = &edits_of(core)->known;
+	CLEANUP(strs_finish) struct strs paths = *known;
+
+	*known = (struct strs){0};
+	if (search && repo_worktree(core->repo))
+		add_next_paths(&paths, core);
+	return paths.n && repo_edits(core->repo, &paths, known, e) ? NULL : known;
+}
+
+static int refresh(struct server_core *core, bool search, struct err *e)
 {
 	CLEANUP(incoming_tip_finish) struct incoming_tip t = {0};
-	CLEANUP(strs_finish) struct strs edits = {0};
+	const struct strs *edits;
 	size_t incoming;
 	bool rewritten;
 
@@ -351,16 +404,16 @@ static int refresh(struct server_core *core, struct err *e)
 		incoming = 1;
 	if (set_count(core, "incoming", incoming, e) ||
 		set_count(core, "incoming_rewritten", rewritten, e) ||
-		repo_edits(core->repo, NULL, &edits, e))
+		!(edits = incoming_edits(core, search, e)))
 		return -1;
-	return set_count(core, "edits", edits.n, e);
+	return set_count(core, "edits", edits->n, e);
 }
 
-void incoming_refresh(struct server_core *core)
+void incoming_refresh(struct server_core *core, bool search)
 {
 	struct err e;
 
-	if (core->accepted && refresh(core, &e))
+	if (core->accepted && refresh(core, search, &e))
 		log_line(core->log, LOG_LEVEL_WARN,
 			"cannot compare the ops repo with the accepted commit: %s", e.msg);
 }

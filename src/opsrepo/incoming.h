@@ -56,7 +56,13 @@ int incoming_show_problem(
 /* Show everybody why `tip` was not accepted, until the branch moves on or back. */
 void incoming_show_refusal(struct server_core *core, const char *tip, const struct err *why);
 
-/* Update the counts of incoming paths and uncommitted edits in the store. Called at each sweep. */
-void incoming_refresh(struct server_core *core);
+/* Update the counts of incoming paths and uncommitted edits in the store. Called at each sweep.
+ * For `search` see incoming_edits. */
+void incoming_refresh(struct server_core *core, bool search);
+
+/* The files with uncommitted changes: those that were found before, if they are still edited, and
+ * with `search` new ones. To stay cheap in a large fleet, one search covers the references of 50
+ * hosts, which take turns. Borrowed until the next call; NULL if git fails. */
+const struct strs *incoming_edits(struct server_core *core, bool search, struct err *e) WARN_UNUSED;
 
 #endif

@@ -4,9 +4,11 @@
 
 #include <string.h>
 
+#include "auth/roles.h"
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/file.h"
+#include "base/log.h"
 #include "base/mem.h"
 #include "codec/redact/redact.h"
 #include "codec/redact/secret.h"
@@ -22,6 +24,7 @@
 #define FILE_MAX ((size_t)4 << 20)
 #define DOC_MAX ((size_t)1 << 20)
 #define ENTRIES_MAX 100000
+#define CHANGES_MAX 2000000 /* a hundred references for each host of the largest fleet */
 #define LOG_MAX 300
 #define LOG_PATHS_MAX ((size_t)128 << 10) /* bytes for each commit */
 #define LOG_ENTRIES_MAX 500000		  /* of trees, to find the paths of all commits */
@@ -120,10 +123,58 @@ int opsrepo_load(struct estate **out, struct repo *repo, const char *commit, con
 	const struct estate_source src = {
 		.read = tree_read, .list = tree_list, .arg = &tree, .datadir = datadir};
 
-	if (estate_load(out, &src, NULL, e))
+	return estate_load(out, &src, NULL, e);
+}
+
+/* True if estate_load may read the file, or would complain about its name. */
+static bool shapes_estate(const char *path)
+{
+	return is_estate(path) || str_starts(path, "memory/") || str_ends(path, "/" WATCH_LIST) ||
+	       (!strchr(path, '/') && !str_ends(path, ".md"));
+}
+
+static int read_estate(struct commit_data *out, struct server_core *core, struct err *e)
+{
+	if (opsrepo_load(&out->estate, core->repo, out->commit, core->paths.data, e))
 		return -1;
-	(*out)->commit = xstrdup(commit);
+	user_for_local_hosts(out->estate->fleet, core->on_demand);
 	return 0;
+}
+
+int commit_data_read(
+	struct commit_data *out, struct server_core *core, const char *commit, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs left_out = {0};
+	bool first = !core->estate, reshaped = first;
+	struct repo_entry *v;
+	size_t n;
+
+	if (repo_changes(core->repo, first ? NULL : core->accepted, commit, first ? "refs" : "",
+		    CHANGES_MAX, &v, &n, e))
+		return -1;
+	*out = (struct commit_data){
+		.commit = xstrdup(commit), .refs = refs_read(core->repo, v, n, &left_out)};
+	for (size_t i = 0; i < n; i++) {
+		reshaped |= shapes_estate(v[i].path);
+		if (!str_starts(v[i].path, "refs/"))
+			strs_add(&out->paths, v[i].path);
+	}
+	repo_entries_free(v, n);
+	for (size_t i = 0; i < left_out.n; i++)
+		log_line(core->log, LOG_LEVEL_WARN, "reference ignored: %s", left_out.v[i]);
+	if (!reshaped || !read_estate(out, core, e))
+		return 0;
+	commit_data_finish(out);
+	return -1;
+}
+
+void commit_data_finish(struct commit_data *l)
+{
+	free(l->commit);
+	estate_free(l->estate);
+	refs_free(l->refs);
+	strs_finish(&l->paths);
+	*l = (struct commit_data){0};
 }
 
 /* ---- documents ---- */
@@ -131,7 +182,9 @@ int opsrepo_load(struct estate **out, struct repo *repo, const char *commit, con
 struct doc_loading {
 	struct server_core *core;
 	const struct fleet *fleet;
+	const struct fleet *was; /* of the documents in the store; NULL if that is not known */
 	const char *commit;
+	const struct strs *changed; /* since then, outside refs/ */
 	struct err *e;
 };
 
@@ -188,30 +241,49 @@ static int put_notes(
 	return rc;
 }
 
-static int put_references(
-	const struct doc_loading *in, const struct fleet *fleet, const struct refs *refs)
+static int put_reference(const struct doc_loading *in, const struct reference_file *f)
 {
 	const struct redact redact = core_redact(in->core);
-	CLEANUP(strs_finish) struct strs seen = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP_FREE char *path = xasprintf("refs/%s", f->path);
 
-	for (size_t i = 0; i < refs_count(refs); i++) {
-		const struct reference_file *f = refs_at(refs, i);
-		CLEANUP(buf_finish) struct buf text = {0};
-		CLEANUP_FREE char *path = NULL;
+	if (!f->data || f->len > DOC_MAX)
+		return store_put_doc(in->core->store, "reference", f->path, NULL, 0, in->e);
+	if (fleet_reference_is_secret(in->fleet, path))
+		redact_whole(&text, &redact, f->data, f->len);
+	else
+		secret_hide(&text, &redact, f->data, f->len);
+	return store_put_doc(
+		in->core->store, "reference", f->path, buf_str(&text), text.len, in->e);
+}
 
-		if (f->len > DOC_MAX)
-			continue;
-		path = xasprintf("refs/%s", f->path);
-		if (fleet_reference_is_secret(fleet, path))
-			redact_whole(&text, &redact, f->data, f->len);
-		else
-			secret_hide(&text, &redact, f->data, f->len);
-		strs_add(&seen, f->path);
-		if (store_put_doc(
-			    in->core->store, "reference", f->path, buf_str(&text), text.len, in->e))
+/* A reference that stays as it is may become a secret, or stop being one. */
+static int put_secret_references(const struct doc_loading *in)
+{
+	for (size_t i = 0; i < refs_count(in->core->refs); i++) {
+		const struct reference_file *f = refs_at(in->core->refs, i);
+		CLEANUP_FREE char *path = path_join("refs", f->path);
+
+		if (fleet_reference_is_secret(in->fleet, path) !=
+				fleet_reference_is_secret(in->was, path) &&
+			put_reference(in, f))
 			return -1;
 	}
-	return store_keep_docs(in->core->store, "reference", &seen, in->e);
+	return 0;
+}
+
+static int put_references(const struct doc_loading *in, const struct refs *changes)
+{
+	CLEANUP(strs_finish) struct strs seen = {0};
+
+	if (in->was && in->was != in->fleet && put_secret_references(in))
+		return -1;
+	for (size_t i = 0; i < refs_count(changes); i++) {
+		strs_add(&seen, refs_at(changes, i)->path);
+		if (put_reference(in, refs_at(changes, i)))
+			return -1;
+	}
+	return in->was ? 0 : store_keep_docs(in->core->store, "reference", &seen, in->e);
 }
 
 static int put_file(const struct doc_loading *in, const char *kind, const char *path)
@@ -297,6 +369,11 @@ static int put_agent_files(const struct doc_loading *in)
 		CLEANUP(buf_finish) struct buf raw = {0}, text = {0};
 		struct err unread;
 
+		if (in->was && opsrepo_is_shared(in->was, paths.v[i]) &&
+			!strs_has(in->changed, paths.v[i])) {
+			strs_add(&seen, paths.v[i]);
+			continue;
+		}
 		if (repo_read(in->core->repo, in->commit, paths.v[i], DOC_MAX, &raw, &unread))
 			continue;
 		redact_text(&text, &redact_keyless, buf_str(&raw), raw.len);
@@ -322,17 +399,27 @@ static char *paths_of(struct repo *repo, const struct repo_commit *c, size_t *bu
 	return rc ? NULL : buf_take(&paths);
 }
 
+/* Take the paths of a commit from the rows that the store has; NULL if they lack it. */
+static char *take_paths(struct commit_row *known, size_t n, const char *id)
+{
+	for (size_t i = 0; i < n; i++)
+		if (str_eq(known[i].id, id))
+			return TAKE(known[i].paths);
+	return NULL;
+}
+
 /* Others write commits too, with any text and date. None is shown in the future. */
 static int put_log(const struct doc_loading *in)
 {
 	int64_t now = clock_wall(in->core->clock), latest = now;
-	size_t n, budget = LOG_ENTRIES_MAX;
+	size_t n, known_count = 0, budget = LOG_ENTRIES_MAX;
 	struct repo_commit *commits;
-	struct commit_row *rows;
+	struct commit_row *rows, *known = NULL;
 	int rc;
 
 	if (repo_log(in->core->repo, in->commit, LOG_MAX, &commits, &n, in->e))
 		return -1;
+	(void)!reader_log(in->core->reader, LOG_MAX, &known, &known_count, NULL);
 	rows = xcalloc(n + 1, sizeof *rows);
 	for (size_t i = 0; i < n; i++) {
 		const struct repo_commit *c = &commits[i];
@@ -344,8 +431,11 @@ static int put_log(const struct doc_loading *in)
 			.subject = redact_str(&redact_keyless, c->subject),
 			.body = redact_str(&redact_keyless, c->body),
 			.at_ms = latest,
-			.paths = paths_of(in->core->repo, c, &budget)};
+			.paths = take_paths(known, known_count, c->id)};
+		if (!rows[i].paths)
+			rows[i].paths = paths_of(in->core->repo, c, &budget);
 	}
+	commit_rows_free(known, known_count);
 	rc = store_put_log(in->core->store, rows, n, in->e);
 	commit_rows_free(rows, n);
 	repo_commits_free(commits, n);
@@ -381,18 +471,21 @@ static int put_runbooks(const struct doc_loading *in)
 		       : store_keep_docs(store, "runbook-path", &names, in->e);
 }
 
-int opsrepo_store_docs(struct server_core *core, const struct estate *estate,
-	const struct refs *refs, const char *commit, struct err *e)
+int opsrepo_store_docs(struct server_core *core, const struct commit_data *l, struct err *e)
 {
-	const struct doc_loading in = {
-		.core = core, .fleet = estate->fleet, .commit = commit, .e = e};
+	const struct doc_loading in = {.core = core,
+		.fleet = (l->estate ? l->estate : core->estate)->fleet,
+		.was = core->estate ? core->estate->fleet : NULL,
+		.commit = l->commit,
+		.changed = &l->paths,
+		.e = e};
 	CLEANUP(strs_finish) struct strs memory = {0};
 	int rc = -1;
 
 	if (!put_runbooks(&in) && !put_notes(&in, "memory", "memory", &memory) &&
 		!store_keep_docs(core->store, "memory", &memory, e) &&
-		!put_references(&in, estate->fleet, refs) &&
-		!put_file(&in, "policy", "policy.yml") && !put_file(&in, "fleet", "fleet.yml"))
+		!put_references(&in, l->refs) && !put_file(&in, "policy", "policy.yml") &&
+		!put_file(&in, "fleet", "fleet.yml"))
 		rc = put_agent_files(&in) ? -1 : put_log(&in);
 	return rc;
 }

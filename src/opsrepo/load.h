@@ -10,6 +10,7 @@
 #include <stdbool.h>
 
 #include "base/err.h"
+#include "base/strs.h"
 
 struct estate;
 struct fleet;
@@ -25,10 +26,23 @@ int opsrepo_validate(struct repo *repo, const char *commit, const struct repo_ch
 int opsrepo_load(struct estate **out, struct repo *repo, const char *commit, const char *datadir,
 	struct err *e) WARN_UNUSED;
 
+/* A commit, as far as it differs from the one in force. */
+struct commit_data {
+	char *commit;
+	struct estate *estate; /* NULL if it stays as it is */
+	struct refs *refs;     /* as refs_read gives them */
+	struct strs paths;     /* sorted; outside refs/. Empty if no commit is in force */
+};
+/* Fails as estate_load and repo_changes do, and then leaves *out empty. */
+int commit_data_read(struct commit_data *out, struct server_core *core, const char *commit,
+	struct err *e) WARN_UNUSED;
+void commit_data_finish(struct commit_data *l);
+
 /* Store runbooks (ours and the repo's), memory notes, references, policy.yml, fleet.yml and the git
- * log. Call it within a store transaction. Roll that back if this fails. */
-int opsrepo_store_docs(struct server_core *core, const struct estate *estate,
-	const struct refs *refs, const char *commit, struct err *e) WARN_UNUSED;
+ * log, before the commit comes into force. Call it within a store transaction. Roll that back if
+ * this fails. */
+int opsrepo_store_docs(
+	struct server_core *core, const struct commit_data *l, struct err *e) WARN_UNUSED;
 /* Store which notes apply to which hosts and checks. Fails only if the store does. */
 int opsrepo_store_notes(
 	struct server_core *core, const struct estate *in, struct err *e) WARN_UNUSED;

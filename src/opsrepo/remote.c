@@ -253,7 +253,7 @@ static void end_fetch(struct remote *m, const char *why)
 		if (lacks)
 			store_state(m, why);
 	}
-	incoming_refresh(m->core);
+	incoming_refresh(m->core, false);
 	call_waiters(m);
 	if (!why)
 		remote_push(m->core);

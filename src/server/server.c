@@ -313,7 +313,7 @@ static void allow_many_files(void)
 
 static void after_sweep(struct server_core *core, bool current)
 {
-	incoming_refresh(core);
+	incoming_refresh(core, true);
 	if (current)
 		auto_after_sweep(core);
 }

@@ -260,5 +260,5 @@ int handle_check_run(struct req *r, struct err *e)
 		return try_worktree(r->core, r, host, check, e);
 	if (doc_get_bool(r->args, "explain", false))
 		return explain_accepted(r->core, r, host, check, e);
-	return sweep_run_check(r->core->sweep, host, check, false, on_checked, r, e);
+	return sweep_run_check(r->core, host, check, false, on_checked, r, e);
 }

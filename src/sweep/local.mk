@@ -8,6 +8,7 @@ libcore_a_SOURCES += \
 	src/sweep/logs.c \
 	src/sweep/package_log.c src/sweep/package_log.h \
 	src/sweep/reachable.c src/sweep/reachable.h \
+	src/sweep/recheck.c \
 	src/sweep/scan.c src/sweep/scan.h \
 	src/sweep/schedule.c src/sweep/schedule.h \
 	src/sweep/sweep.c src/sweep/sweep.h \

@@ -6,12 +6,15 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "estate/concern.h"
 #include "estate/estate.h"
+#include "estate/references.h"
 #include "sweep/batch.h"
 #include "sweep/collect.h"
 
 #define AGAIN_SWEEPS 4
 #define OVERDUE_INTERVALS 3
+#define NEVER INT64_MAX /* the check does not apply to the host */
 
 struct due {
 	const struct estate *in;
@@ -47,6 +50,60 @@ static int64_t *of_host(const struct due *d, int64_t *table, const struct host *
 	return table + (size_t)(h - d->in->fleet->hosts) * d->in->catalogue->check_count;
 }
 
+/* NULL if the schedule has no such host or check. */
+static int64_t *slot(const struct due *d, int64_t *table, const char *host, const char *check)
+{
+	const struct host *h = fleet_host(d->in->fleet, host);
+	const struct check *c = catalogue_check(d->in->catalogue, check);
+
+	return h && c ? of_host(d, table, h) + (c - d->in->catalogue->checks) : NULL;
+}
+
+struct due *due_follow(struct due *old, const struct estate *in, const struct concern *concern)
+{
+	const struct catalogue *was = old->in->catalogue, *now = in->catalogue;
+	CLEANUP_FREE size_t *before = xcalloc(now->check_count + 1, sizeof *before);
+	struct due *d = due_new(in);
+
+	for (size_t k = 0; k < now->check_count; k++) {
+		const struct check *c = catalogue_check(was, now->checks[k].name);
+
+		before[k] = c ? (size_t)(c - was->checks) : SIZE_MAX;
+	}
+	for (size_t i = 0; i < in->fleet->host_count; i++) {
+		const struct host *h = &in->fleet->hosts[i];
+		const struct host *former = fleet_host(old->in->fleet, h->name);
+
+		for (size_t k = 0; former && k < now->check_count; k++) {
+			if (before[k] == SIZE_MAX || concern_has(concern, h, &now->checks[k]))
+				continue;
+			of_host(d, d->at, h)[k] = of_host(old, old->at, former)[before[k]];
+			of_host(d, d->ended, h)[k] = of_host(old, old->ended, former)[before[k]];
+		}
+	}
+	due_free(old);
+	return d;
+}
+
+void due_now(struct due *d, const char *host, const char *check)
+{
+	int64_t *at = slot(d, d->at, host, check);
+
+	if (at)
+		*at = 0;
+}
+
+void due_reference(struct due *d, const char *path)
+{
+	const struct catalogue *all = d->in->catalogue;
+	size_t n = strcspn(path, "/");
+	CLEANUP_FREE char *host = xstrndup(path, n);
+
+	for (size_t i = 0; path[n] && i < all->check_count; i++)
+		if (reference_belongs(path + n + 1, all->checks[i].name))
+			due_now(d, host, all->checks[i].name);
+}
+
 /* The sum of the check's timeouts. */
 static int64_t cost(const struct check *c)
 {
@@ -76,8 +133,12 @@ void due_plan(struct due *d, const struct host *h, bool all, int64_t now, int64_
 	for (size_t i = 0; i < c->check_count; i++) {
 		/* Half an interval of tolerance: a check due every 60 s must not miss a sweep that
 		 * starts a moment early. */
-		if (!check_applies(&c->checks[i], h) || (!all && at[i] > now + every / 2))
+		if (!all && at[i] > now + every / 2)
 			continue;
+		if (!check_applies(&c->checks[i], h)) {
+			at[i] = NEVER;
+			continue;
+		}
 		if (!item->checks)
 			item->checks = xcalloc(c->check_count, sizeof *item->checks);
 		item->checks[item->check_count++] = &c->checks[i];
@@ -90,17 +151,21 @@ void due_plan(struct due *d, const struct host *h, bool all, int64_t now, int64_
 
 void due_again(struct due *d, const struct host_result *g, int64_t now, int64_t every)
 {
-	int64_t *at = of_host(d, d->at, g->host), soon = now + AGAIN_SWEEPS * every;
+	int64_t soon = now + AGAIN_SWEEPS * every;
 
+	/* By name, because the result may be of an earlier estate. */
 	for (size_t i = 0; i < g->check_count; i++) {
 		const struct check_result *c = &g->checks[i];
-		size_t which = (size_t)(c->check - d->in->catalogue->checks);
+		int64_t *at = slot(d, d->at, g->host->name, c->check->name);
 
-		if ((!c->judged || c->cut) && at[which] > soon)
-			at[which] = soon;
-		of_host(d, d->ended, g->host)[which] = now;
+		if (!at)
+			continue;
+		if ((!c->judged || c->cut) && *at > soon)
+			*at = soon;
+		d->ended[at - d->at] = now;
 	}
-	d->running[g->host - d->in->fleet->hosts] = false;
+	if (fleet_host(d->in->fleet, g->host->name) == g->host)
+		d->running[g->host - d->in->fleet->hosts] = false;
 }
 
 bool due_is_running(const struct due *d, const struct host *h)
@@ -125,10 +190,13 @@ void due_overdue(struct strs *hosts, const struct due *d, int64_t from, int64_t 
 
 		for (size_t k = 0; k < d->in->catalogue->check_count; k++) {
 			const struct check *c = &d->in->catalogue->checks[k];
-			int64_t own = check_every_ms(c, h), interval = own > every ? own : every;
-			int64_t oldest = now - OVERDUE_INTERVALS * interval -
-					 COLLECT_DEADLINES * h->deadline_ms;
+			int64_t own, oldest;
 
+			if (of_host(d, d->at, h)[k] == NEVER)
+				continue;
+			own = check_every_ms(c, h);
+			oldest = now - OVERDUE_INTERVALS * (own > every ? own : every) -
+				 COLLECT_DEADLINES * h->deadline_ms;
 			if (from < oldest && ended[k] < oldest && check_applies(c, h)) {
 				strs_add(hosts, h->name);
 				break;

@@ -8,6 +8,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+struct concern;
 struct due;
 struct batch_item;
 struct host_result;
@@ -18,6 +19,12 @@ struct strs;
 /* Make a schedule in which everything is due now. `in` must outlive it. */
 struct due *due_new(const struct estate *in);
 void due_free(struct due *d);
+/* Replace a schedule by one for the next estate, in which only what is concerned is due now. */
+struct due *due_follow(struct due *old, const struct estate *in, const struct concern *concern);
+/* Unknown names are ignored. */
+void due_now(struct due *d, const char *host, const char *check);
+/* The same for the check that has this reference. The path is below refs/. */
+void due_reference(struct due *d, const char *path);
 
 /* Fill `item` with the host's due checks (or all of them) and schedule their next run. Checks with
  * short timeouts come first, so that a host's deadline cuts off only the slow ones. every: interval

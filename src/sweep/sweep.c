@@ -14,14 +14,16 @@
 #include "base/strs.h"
 #include "codec/doc.h"
 #include "core/core.h"
+#include "core/snapshot.h"
+#include "estate/concern.h"
 #include "estate/estate.h"
+#include "estate/references.h"
 #include "judge/worker/pool.h"
 #include "model/summary.h"
 #include "rpc/socket/socket.h"
 #include "store/read.h"
 #include "store/write.h"
 #include "sweep/batch.h"
-#include "sweep/reachable.h"
 #include "sweep/schedule.h"
 
 #define FIRST_MS                                                                                   \
@@ -43,23 +45,24 @@ struct asks {
 
 struct sweep {
 	struct server_core *core;
-	struct loop_timer *timer;
+	struct loop_timer *timer, *progress;
 	struct due *due;
 	struct check_batch *run;
-	const struct estate *run_estate; /* the accepted estate when the run started */
 	struct strs run_hosts;
 	size_t total, done;
-	int64_t started_ms, told_ms, ended_ms; /* mono */
-	struct asks joined;		       /* answered by this run */
-	struct asks queue;		       /* for the next one */
+	int64_t started_ms, ended_ms; /* mono */
+	struct asks joined;	      /* answered by this run */
+	struct asks queue;	      /* for the next one */
 	int64_t pruned_ms;
 	int64_t next_ms;     /* mono: when the timer fires */
 	int64_t watching_ms; /* mono: when the schedule was made, or last paused */
 	void (*on_end)(struct server_core *core, bool current);
-	bool lost;    /* some findings of this run could not be stored */
-	bool owed;    /* sweep once even if no client is connected */
-	bool regular; /* this run covers the whole fleet */
-	bool late;    /* a regular sweep is waiting for this run to end, or for a client */
+	bool outdated; /* another commit was accepted since this run started */
+	bool loaded;   /* the workers have compiled all checks of the estate */
+	bool lost;     /* some findings of this run could not be stored */
+	bool owed;     /* sweep once even if no client is connected */
+	bool regular;  /* this run covers the whole fleet */
+	bool late;     /* a regular sweep is waiting for this run to end, or for a client */
 };
 
 static void start(struct sweep *s, bool regular);
@@ -160,21 +163,39 @@ static void on_loaded(
 		first = xasprintf("checks: %s", error->msg);
 	else if (names->n)
 		first = xasprintf("check %s: %s", names->v[0], texts->v[0]);
+	s->loaded = !first;
 	if (first && store_set(s->core->store, "server_error", first, &e))
 		log_store(s, &e);
 }
 
-void sweep_reload(struct sweep *s)
+void sweep_follow(struct sweep *s, const struct concern *concern)
 {
-	const struct estate *in = s->core->estate;
+	s->due = s->due ? due_follow(s->due, s->core->estate, concern) : due_new(s->core->estate);
+	s->watching_ms = clock_mono(s->core->clock);
+	s->loaded &= !concern->any_edited;
+}
+
+void sweep_host_changed(struct sweep *s, const char *host)
+{
+	const struct catalogue *all = s->due ? s->core->estate->catalogue : NULL;
+
+	for (size_t i = 0; all && i < all->check_count; i++)
+		due_now(s->due, host, all->checks[i].name);
+}
+
+void sweep_reload(struct sweep *s, const struct refs *changed)
+{
 	char interval[24];
 	struct err e;
 
 	snprintf(interval, sizeof interval, "%" PRId64, every(s));
 	if (store_set(s->core->store, "sweep_every_ms", interval, &e))
 		log_store(s, &e);
-	make_all_due(s);
-	pool_load(s->core->pool, in->catalogue, on_loaded, s);
+	for (size_t i = 0; i < refs_count(changed); i++)
+		due_reference(s->due, refs_at(changed, i)->path);
+	if (!s->loaded)
+		pool_load(s->core->pool, s->core->estate->catalogue, on_loaded, s);
+	s->outdated = true;
 	s->owed = s->core->socket; /* NULL while the server starts */
 	if (!s->run)
 		schedule(s, FIRST_MS);
@@ -184,6 +205,7 @@ void sweep_expect(struct sweep *s, const char *host, const char *check, const ch
 {
 	struct err e;
 
+	due_now(s->due, host, check);
 	pool_forget(s->core->pool, host, check); /* the same output must replace the summary too */
 	if (store_put_checking(s->core->store, host, check, summary, &e))
 		log_store(s, &e);
@@ -203,26 +225,29 @@ void sweep_expect_reference(struct sweep *s, const char *path, const char *summa
 static void note_host(void *arg, struct host_result *g)
 {
 	struct sweep *s = arg;
-	const struct estate *in = s->core->estate;
 
-	if (in && fleet_host(in->fleet, g->host->name) == g->host)
-		due_again(s->due, g, clock_mono(s->core->clock), every(s));
+	due_again(s->due, g, clock_mono(s->core->clock), every(s));
 	s->lost = s->lost || g->lost;
+}
+
+static void put_progress(void *arg)
+{
+	struct sweep *s = arg;
+	struct err e;
+
+	s->progress = NULL;
+	if (store_sweep_progress(s->core->store, (int)s->done, &e))
+		log_store(s, &e);
 }
 
 static void on_host(void *arg, struct host_result *g)
 {
 	struct sweep *s = arg;
-	int64_t now = clock_mono(s->core->clock);
-	struct err e;
 
 	note_host(s, g);
 	s->done++;
-	if (now - s->told_ms < PROGRESS_MS && s->done < s->total)
-		return;
-	s->told_ms = now;
-	if (store_sweep_progress(s->core->store, (int)s->done, &e))
-		log_store(s, &e);
+	if (!s->progress)
+		s->progress = loop_timer_add(s->core->loop, PROGRESS_MS, put_progress, s);
 }
 
 static struct doc *count_findings(const struct sweep *s, struct err *e)
@@ -231,7 +256,7 @@ static struct doc *count_findings(const struct sweep *s, struct err *e)
 	struct doc *d = doc_new_map();
 	struct snapshot *snap;
 
-	if (reader_snapshot(s->core->reader, &snap, e)) {
+	if (core_take_snapshot(&snap, s->core, e)) {
 		doc_free(d);
 		return NULL;
 	}
@@ -284,7 +309,7 @@ static void start_next(struct sweep *s)
 		start(s, true);
 	else if (s->queue.n)
 		start_queued(s);
-	if (!s->run)
+	if (!s->run && (s->late || left < 0 || !s->timer))
 		schedule(s, s->late || left < 0 ? 0 : left);
 }
 
@@ -294,7 +319,7 @@ static void note_stored(struct sweep *s)
 
 	if (s->total)
 		s->core->store_error = (struct err){0};
-	if (!s->regular || s->core->store_error.code || s->run_estate->problem.code)
+	if (!s->regular || s->core->store_error.code || s->core->estate->problem.code)
 		return;
 	sweep_overdue(s, &overdue);
 	s->core->sweeps_stored += !overdue.n;
@@ -307,13 +332,14 @@ static void on_done(void *arg)
 
 	s->run = NULL;
 	s->ended_ms = clock_mono(s->core->clock);
+	loop_timer_del(TAKE(s->progress));
 	if (store_sweep_end(s->core->store, (int)s->done, &e))
 		log_store(s, &e);
 	else if (!s->lost)
 		note_stored(s);
-	s->late |= s->run_estate != s->core->estate;
+	s->late |= s->outdated;
 	if (s->on_end)
-		s->on_end(s->core, s->run_estate == s->core->estate);
+		s->on_end(s->core, !s->outdated);
 	answer_joined(s);
 	if (!s->run)
 		start_next(s);
@@ -323,10 +349,13 @@ static void on_done(void *arg)
 static struct batch_spec plan(struct sweep *s, const struct asks *asks)
 {
 	const struct fleet *fleet = s->core->estate->fleet;
-	struct batch_spec spec = {.core = s->core, .store = true, .on_host = note_host, .arg = s};
+	struct batch_spec spec = {.core = s->core,
+		.store = true,
+		.routine = !asks->n,
+		.on_host = note_host,
+		.arg = s};
 	int64_t now = clock_mono(s->core->clock);
 
-	spec.routine = !asks->n;
 	spec.items = xcalloc(fleet->host_count + 1, sizeof *spec.items);
 	for (size_t i = 0; i < fleet->host_count; i++) {
 		const struct host *h = &fleet->hosts[i];
@@ -353,6 +382,22 @@ static void overtake(struct sweep *s)
 	batch_start(&spec);
 }
 
+/* One transaction writes fewer pages than two. */
+static int put_start(struct sweep *s, struct err *e)
+{
+	struct store *store = s->core->store;
+	int rc = store_begin(store, e);
+
+	if (s->regular)
+		schedule(s, every(s));
+	if (rc)
+		return -1;
+	if (!store_sweep_start(store, (int)s->total, e))
+		return store_commit(store, e);
+	store_rollback(store);
+	return -1;
+}
+
 static void start(struct sweep *s, bool regular)
 {
 	struct batch_spec spec = plan(s, &s->joined);
@@ -363,15 +408,12 @@ static void start(struct sweep *s, bool regular)
 	s->total = spec.item_count;
 	s->done = 0;
 	s->lost = false;
-	s->started_ms = s->told_ms = clock_mono(s->core->clock);
-	s->run_estate = s->core->estate;
+	s->started_ms = clock_mono(s->core->clock);
+	s->outdated = false;
 	s->regular = regular;
 	s->owed = !regular; /* a client that polls one host may be gone when the others are due */
-	if (regular) {
-		s->late = false;
-		schedule(s, every(s));
-	}
-	if (store_sweep_start(s->core->store, (int)s->total, &e)) {
+	s->late &= !regular;
+	if (put_start(s, &e)) {
 		log_store(s, &e);
 		s->lost = true;
 	}
@@ -468,98 +510,6 @@ int sweep_cancel(struct sweep *s, struct err *e)
 	return 0;
 }
 
-/* ---- checking again ---- */
-
-static int by_host(const void *a, const void *b)
-{
-	const struct batch_item *x = a, *y = b;
-
-	return (x->host > y->host) - (x->host < y->host);
-}
-
-static void add_check(struct batch_item *item, const struct check *c)
-{
-	if (!c || !check_applies(c, item->host) || (item->check_count && item->checks[0] == c))
-		return;
-	item->checks = xreallocarray(item->checks, item->check_count + 1, sizeof *item->checks);
-	item->checks[item->check_count++] = c;
-}
-
-void sweep_recheck(struct sweep *s, const struct finding *const *findings, size_t n)
-{
-	const struct estate *in = s->core->estate;
-	struct batch_spec spec = {.core = s->core, .fresh = true, .store = true};
-	struct batch_item *item = NULL;
-	size_t cap = 0;
-
-	for (size_t i = 0; i < n; i++) {
-		const struct host *h = fleet_host(in->fleet, findings[i]->host);
-
-		if (!h)
-			continue;
-		if (!item || item->host != h) {
-			item = ARR_ADD(spec.items, spec.item_count, cap);
-			item->host = h;
-			/* The host may have gone down, and no sweep may follow. */
-			add_check(item, catalogue_check(in->catalogue, "reachable"));
-		}
-		add_check(item, catalogue_check(in->catalogue, findings[i]->check));
-	}
-	if (!spec.item_count)
-		return;
-	qsort(spec.items, spec.item_count, sizeof *spec.items, by_host);
-	batch_start(&spec);
-}
-
-/* ---- one check of one host ---- */
-
-struct one_check {
-	check_done_fn *fn;
-	void *arg;
-};
-
-static void on_check_host(void *arg, struct host_result *g)
-{
-	struct one_check *one = arg;
-	struct check_result *c = &g->checks[0];
-
-	if (!c->judged) {
-		reachable_judge(&c->answer.finding, g->host, c->check, &g->error, 0, 0);
-		c->judged = true;
-	}
-	one->fn(one->arg, &c->answer.finding, c->answer.samples, c->answer.sample_count, NULL);
-}
-
-static void on_check_done(void *arg)
-{
-	free(arg);
-}
-
-int sweep_run_check(struct sweep *s, const char *host, const char *check, bool store,
-	check_done_fn *fn, void *arg, struct err *e)
-{
-	struct server_core *core = s->core;
-	const struct host *h;
-	const struct check *c;
-	struct batch_item *item;
-	struct one_check *one;
-
-	if (batch_find(&h, &c, core, host, check, e))
-		return -1;
-	one = xcalloc(1, sizeof *one);
-	*one = (struct one_check){.fn = fn, .arg = arg};
-	item = batch_one(h, c);
-	batch_start(&(struct batch_spec){.core = core,
-		.items = item,
-		.item_count = 1,
-		.fresh = true,
-		.store = store,
-		.on_host = on_check_host,
-		.on_done = on_check_done,
-		.arg = one});
-	return 0;
-}
-
 /* ---- beginning and end ---- */
 
 struct sweep *sweep_new(struct server_core *core)
@@ -581,6 +531,7 @@ void sweep_free(struct sweep *s)
 	if (!s)
 		return;
 	loop_timer_del(s->timer);
+	loop_timer_del(s->progress);
 	asks_finish(&s->joined);
 	asks_finish(&s->queue);
 	strs_finish(&s->run_hosts);

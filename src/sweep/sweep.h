@@ -12,7 +12,9 @@
 #include "model/finding/finding.h"
 #include "model/finding/sample.h"
 
+struct concern;
 struct doc;
+struct refs;
 struct server_core;
 struct sweep;
 struct strs;
@@ -22,11 +24,17 @@ struct sweep *sweep_new(struct server_core *core);
  * another commit was accepted meanwhile. */
 void sweep_on_end(struct sweep *s, void (*fn)(struct server_core *core, bool current));
 void sweep_free(struct sweep *s);
-/* The accepted estate changed: load its checks into the workers and make everything due. */
-void sweep_reload(struct sweep *s);
+/* The estate was replaced, and the old one is not freed yet. Make due what that concerns, or
+ * everything if there was no estate before. */
+void sweep_follow(struct sweep *s, const struct concern *concern);
+/* Another commit was accepted: load changed checks into the workers, and sweep soon. The checks of
+ * the changed references (see refs_read) are due. */
+void sweep_reload(struct sweep *s, const struct refs *changed);
+/* Make all checks of a host due, after something was done there. Unknown names are ignored. */
+void sweep_host_changed(struct sweep *s, const char *host);
 
 /* An accepted commit may have mended a drift: show `summary` in its place until the sweep that
- * follows. */
+ * follows, in which the check is due. */
 void sweep_expect(struct sweep *s, const char *host, const char *check, const char *summary);
 /* The same for the finding whose reference has this path in the ops repo; other paths are ignored.
  */
@@ -53,14 +61,14 @@ int sweep_cancel(struct sweep *s, struct err *e) WARN_UNUSED;
 
 /* Run the checks of these findings now, outside the sweep, and store the results. The findings of a
  * host must be adjacent. */
-void sweep_recheck(struct sweep *s, const struct finding *const *findings, size_t n);
+void sweep_recheck(struct server_core *core, const struct finding *const *findings, size_t n);
 
 /* Run one check of one host now, outside the sweep. fn is called once, later, with the finding and
  * its redacted samples (both borrowed). With `store` the finding is already stored by then. */
 typedef void check_done_fn(void *arg, const struct finding *f, const struct sample *samples,
 	size_t sample_count, const struct err *error);
 /* Fails as batch_find does, and then never calls fn. */
-int sweep_run_check(struct sweep *s, const char *host, const char *check, bool store,
+int sweep_run_check(struct server_core *core, const char *host, const char *check, bool store,
 	check_done_fn *fn, void *arg, struct err *e) WARN_UNUSED;
 
 #endif

@@ -45,6 +45,7 @@ UNIT_TESTS = \
 	tests/unit/estate/runner/test_kind \
 	tests/unit/estate/sudo/test_sudoers \
 	tests/unit/estate/sudo/test_wrapper \
+	tests/unit/estate/test_concern \
 	tests/unit/estate/test_estate \
 	tests/unit/estate/test_manifest \
 	tests/unit/estate/test_policy \

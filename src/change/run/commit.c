@@ -8,6 +8,7 @@
 #include "codec/doc.h"
 #include "estate/proposal/proposal.h"
 #include "opsrepo/commit.h"
+#include "sweep/sweep.h"
 
 /* A commit_spec and what it borrows. */
 struct commit_input {
@@ -142,6 +143,8 @@ int change_commit(struct server_core *core, struct change *c, struct req *r, str
 		*offer = TAKE(result.offer);
 		return 0;
 	}
+	for (size_t i = 0; i < c->p.hosts.n; i++)
+		sweep_host_changed(core->sweep, c->p.hosts.v[i]);
 	if (!*result.made.commit) {
 		store_uncommitted(core, &c->row, e->msg);
 		return -1;

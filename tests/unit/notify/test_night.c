@@ -529,7 +529,7 @@ static void a_slow_sweep_keeps_a_newer_finding(void **state)
 	while (!file_is_dir(text(n, "%s/first", n->dir)))
 		step(n, since);
 	n->now++;
-	sweep_recheck(n->core->sweep, &again, 1);
+	sweep_recheck(n->core, &again, 1);
 	while (state_of(n, "web", "slow") != FINDING_OK)
 		step(n, since);
 	n->now++;

@@ -37,7 +37,8 @@ static struct check checks[] = {
 		.commands = fast,
 		.command_count = 1},
 };
-static struct host hosts[] = {{.name = host_name}, {.name = host_name}};
+static char other_name[] = "db1";
+static struct host hosts[] = {{.name = other_name}, {.name = host_name}};
 static struct fleet fleet = {.hosts = hosts, .host_count = 2};
 static struct catalogue catalogue = {.checks = checks, .check_count = 3};
 static const struct estate estate = {.fleet = &fleet, .catalogue = &catalogue};
