@@ -9,6 +9,7 @@
 #include "base/mem.h"
 #include "client/client.h"
 #include "codec/load.h"
+#include "codec/yaml.h"
 #include "enrol/enrol.h"
 #include "enrol/steps.h"
 #include "estate/fleet/edit.h"
@@ -248,6 +249,7 @@ static bool is_passed(const struct enrol *en, const struct enrol_host *jump)
 
 int enrol_make_fleet(struct enrol *en, struct err *e)
 {
+	CLEANUP(doc_freep) struct doc *top = NULL;
 	CLEANUP(doc_freep) struct doc *changes = doc_new_map();
 	struct buf *text = &en->new_text;
 
@@ -263,9 +265,9 @@ int enrol_make_fleet(struct enrol *en, struct err *e)
 	en->fleet = NULL;
 	buf_reset(text);
 	if (fleet_edit(text, buf_str(&en->work_text), en->work_text.len, "fleet.yml", changes, e) ||
-		fleet_read(&en->fleet, buf_str(text), text->len, "fleet.yml", e) ||
-		fleet_fit(en->fleet, buf_str(text), text->len, en->clone.accepted->catalogue, NULL,
-			e))
+		yaml_read(&top, buf_str(text), text->len, "fleet.yml", e) ||
+		fleet_from_doc(&en->fleet, top, "fleet.yml", e) ||
+		fleet_fit(en->fleet, top, en->clone.accepted->catalogue, NULL, e))
 		return -1;
 	user_for_local_hosts(en->fleet, doc_get_bool(en->clone.server, "on_demand", false));
 	for (size_t i = 0; i < en->host_count; i++) {

@@ -12,6 +12,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "codec/doc.h"
+#include "codec/yaml.h"
 #include "estate/check/check.h"
 #include "estate/check/params.h"
 #include "estate/fleet/fit.h"
@@ -29,7 +30,7 @@ struct loading {
 	const struct estate_source *src;
 	struct estate *i;
 	struct strs *problems;
-	struct buf fleet_text;
+	struct doc *fleet_doc;
 	struct strs checks; /* names so far, also of broken ones */
 };
 
@@ -58,13 +59,17 @@ static int read_text(struct loading *l, const char *path, struct buf *out, struc
 
 static int load_fleet(struct loading *l, struct err *e)
 {
-	if (read_text(l, "fleet.yml", &l->fleet_text, e)) {
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	if (read_text(l, "fleet.yml", &text, e)) {
 		if (e->code == ERR_MISSING)
 			err_set(e, ERR_MISSING,
 				"there is no fleet.yml: make an ops repo with `opsdeck init`");
 		return -1;
 	}
-	return fleet_read(&l->i->fleet, buf_str(&l->fleet_text), l->fleet_text.len, "fleet.yml", e);
+	if (yaml_read(&l->fleet_doc, buf_str(&text), text.len, "fleet.yml", e))
+		return -1;
+	return fleet_from_doc(&l->i->fleet, l->fleet_doc, "fleet.yml", e);
 }
 
 static int load_policy(struct loading *l, struct err *e)
@@ -342,8 +347,7 @@ static int load_fleet_checks(struct loading *l, struct err *e)
 {
 	struct estate *in = l->i;
 
-	if (!in->problem.code && fleet_fit(in->fleet, buf_str(&l->fleet_text), l->fleet_text.len,
-					 in->catalogue, l->problems, e))
+	if (!in->problem.code && fleet_fit(in->fleet, l->fleet_doc, in->catalogue, l->problems, e))
 		in->misfit = *e;
 	return 0;
 }
@@ -445,7 +449,7 @@ int estate_load(
 	int rc = load_all(&l, &first);
 
 	*out = NULL;
-	buf_finish(&l.fleet_text);
+	doc_free(l.fleet_doc);
 	strs_finish(&l.checks);
 	if (rc) {
 		estate_free(l.i);

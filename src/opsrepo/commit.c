@@ -112,8 +112,7 @@ int commit_check(struct server_core *core, struct commit_spec spec, struct err *
 	if (commit_check_ticked(core, spec.runbook, &spec.decision->ticked, e) ||
 		accepted_is_tip(core, e) || commit_preflight(core->repo, &spec, e))
 		return -1;
-	return opsrepo_validate(
-		core->repo, spec.parent, spec.paths, spec.path_count, core->paths.data, e);
+	return opsrepo_try(core, spec.parent, spec.paths, spec.path_count, e);
 }
 
 /* A commit beside what the remote has would make a fork. */

@@ -91,28 +91,92 @@ static bool is_estate(const char *path)
 	       str_starts(path, "boundary/") || str_starts(path, "steps/");
 }
 
+/* True if estate_load may read the file, or would complain about its name. */
+static bool shapes_estate(const char *path)
+{
+	return is_estate(path) || str_starts(path, "memory/") || str_ends(path, "/" WATCH_LIST) ||
+	       (!strchr(path, '/') && !str_ends(path, ".md"));
+}
+
+/* *out stays NULL if no change needs to be validated. The caller frees it, also after a failure. */
+static int validate(struct estate **out, struct changed_tree *t, const char *datadir, struct err *e)
+{
+	const struct estate_source src = {
+		.read = tree_read, .list = tree_list, .arg = t, .datadir = datadir};
+	size_t i = 0;
+
+	while (i < t->change_count && !is_estate(t->changes[i].path))
+		i++;
+	if (i == t->change_count)
+		return 0;
+	if (estate_load(out, &src, NULL, e))
+		return err_prefix(e, "the ops repo would be broken by this change");
+	if ((*out)->problem.code) {
+		*e = (*out)->problem;
+		return err_prefix(e, "a check or a kind of step would be broken by this change");
+	}
+	if ((*out)->misfit.code)
+		return err_set(e, ERR_INPUT, "after this change: %s", (*out)->misfit.msg);
+	return 0;
+}
+
 int opsrepo_validate(struct repo *repo, const char *commit, const struct repo_change *changes,
 	size_t n, const char *datadir, struct err *e)
 {
-	struct changed_tree tree = {
-		.repo = repo, .commit = commit, .changes = changes, .change_count = n};
-	const struct estate_source src = {
-		.read = tree_read, .list = tree_list, .arg = &tree, .datadir = datadir};
 	CLEANUP(estate_freep) struct estate *estate = NULL;
-	size_t i = 0;
 
-	while (i < n && !is_estate(changes[i].path))
-		i++;
-	if (i == n)
-		return 0;
-	if (estate_load(&estate, &src, NULL, e))
-		return err_prefix(e, "the ops repo would be broken by this change");
-	if (estate->problem.code) {
-		*e = estate->problem;
-		return err_prefix(e, "a check or a kind of step would be broken by this change");
+	return validate(&estate, &(struct changed_tree){repo, commit, changes, n}, datadir, e);
+}
+
+/* The estate of the last valid edit of fleet.yml. That file grows with the fleet, and an edit is
+ * tried when it is proposed and approved, and read once more when it is committed. */
+struct tried {
+	char *parent;
+	struct buf text;
+	struct estate *estate;
+};
+
+static void tried_finish(void *state)
+{
+	struct tried *t = state;
+
+	free(t->parent);
+	buf_finish(&t->text);
+	estate_free(t->estate);
+	*t = (struct tried){0};
+}
+
+CORE_PART(tried_of, struct tried, tried_finish)
+
+static bool was_tried(const struct tried *t, const char *parent, const void *text, size_t len)
+{
+	return t->estate && str_eq(t->parent, parent) && t->text.len == len &&
+	       !memcmp(t->text.data, text, len);
+}
+
+int opsrepo_try(struct server_core *core, const char *parent, const struct repo_change *changes,
+	size_t n, struct err *e)
+{
+	CLEANUP(estate_freep) struct estate *estate = NULL;
+	const struct repo_change *edit = NULL;
+	struct tried *t = tried_of(core);
+	size_t shaping = 0;
+
+	for (size_t i = 0; i < n; i++) {
+		shaping += shapes_estate(changes[i].path);
+		if (str_eq(changes[i].path, "fleet.yml") && !changes[i].remove)
+			edit = &changes[i];
 	}
-	if (estate->misfit.code)
-		return err_set(e, ERR_INPUT, "after this change: %s", estate->misfit.msg);
+	if (edit && shaping == 1 && was_tried(t, parent, edit->bytes, edit->len))
+		return 0;
+	if (validate(&estate, &(struct changed_tree){core->repo, parent, changes, n},
+		    core->paths.data, e))
+		return -1;
+	if (!edit || shaping != 1)
+		return 0;
+	tried_finish(t);
+	*t = (struct tried){.parent = xstrdup(parent), .estate = TAKE(estate)};
+	buf_add(&t->text, edit->bytes, edit->len);
 	return 0;
 }
 
@@ -126,16 +190,17 @@ int opsrepo_load(struct estate **out, struct repo *repo, const char *commit, con
 	return estate_load(out, &src, NULL, e);
 }
 
-/* True if estate_load may read the file, or would complain about its name. */
-static bool shapes_estate(const char *path)
+/* `only_fleet`: fleet.yml is the one file that shapes the estate and differs. */
+static int read_estate(
+	struct commit_data *out, struct server_core *core, bool only_fleet, struct err *e)
 {
-	return is_estate(path) || str_starts(path, "memory/") || str_ends(path, "/" WATCH_LIST) ||
-	       (!strchr(path, '/') && !str_ends(path, ".md"));
-}
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct tried *t = tried_of(core);
 
-static int read_estate(struct commit_data *out, struct server_core *core, struct err *e)
-{
-	if (opsrepo_load(&out->estate, core->repo, out->commit, core->paths.data, e))
+	if (only_fleet && !repo_read(core->repo, out->commit, "fleet.yml", FILE_MAX, &text, NULL) &&
+		was_tried(t, core->accepted, buf_str(&text), text.len))
+		out->estate = TAKE(t->estate);
+	else if (opsrepo_load(&out->estate, core->repo, out->commit, core->paths.data, e))
 		return -1;
 	user_for_local_hosts(out->estate->fleet, core->on_demand);
 	return 0;
@@ -145,9 +210,9 @@ int commit_data_read(
 	struct commit_data *out, struct server_core *core, const char *commit, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs left_out = {0};
-	bool first = !core->estate, reshaped = first;
+	bool first = !core->estate;
 	struct repo_entry *v;
-	size_t n;
+	size_t n, shaping = 0;
 
 	if (repo_changes(core->repo, first ? NULL : core->accepted, commit, first ? "refs" : "",
 		    CHANGES_MAX, &v, &n, e))
@@ -155,14 +220,15 @@ int commit_data_read(
 	*out = (struct commit_data){
 		.commit = xstrdup(commit), .refs = refs_read(core->repo, v, n, &left_out)};
 	for (size_t i = 0; i < n; i++) {
-		reshaped |= shapes_estate(v[i].path);
+		shaping += shapes_estate(v[i].path);
 		if (!str_starts(v[i].path, "refs/"))
 			strs_add(&out->paths, v[i].path);
 	}
 	repo_entries_free(v, n);
 	for (size_t i = 0; i < left_out.n; i++)
 		log_line(core->log, LOG_LEVEL_WARN, "reference ignored: %s", left_out.v[i]);
-	if (!reshaped || !read_estate(out, core, e))
+	if ((!first && !shaping) ||
+		!read_estate(out, core, shaping == 1 && strs_has(&out->paths, "fleet.yml"), e))
 		return 0;
 	commit_data_finish(out);
 	return -1;
@@ -471,6 +537,14 @@ static int put_runbooks(const struct doc_loading *in)
 		       : store_keep_docs(store, "runbook-path", &names, in->e);
 }
 
+static bool needs_runbooks(const struct doc_loading *in)
+{
+	for (size_t i = 0; i < in->changed->n; i++)
+		if (opsrepo_runbook_name(in->fleet, in->changed->v[i]))
+			return true;
+	return !in->was || !str_eq(in->was->runbooks, in->fleet->runbooks);
+}
+
 int opsrepo_store_docs(struct server_core *core, const struct commit_data *l, struct err *e)
 {
 	const struct doc_loading in = {.core = core,
@@ -482,7 +556,8 @@ int opsrepo_store_docs(struct server_core *core, const struct commit_data *l, st
 	CLEANUP(strs_finish) struct strs memory = {0};
 	int rc = -1;
 
-	if (!put_runbooks(&in) && !put_notes(&in, "memory", "memory", &memory) &&
+	if (!(needs_runbooks(&in) && put_runbooks(&in)) &&
+		!put_notes(&in, "memory", "memory", &memory) &&
 		!store_keep_docs(core->store, "memory", &memory, e) &&
 		!put_references(&in, l->refs) && !put_file(&in, "policy", "policy.yml") &&
 		!put_file(&in, "fleet", "fleet.yml"))

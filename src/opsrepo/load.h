@@ -22,6 +22,9 @@ struct server_core;
 /* Fail if the changes, applied to the commit, would break fleet.yml, policy.yml or a check. */
 int opsrepo_validate(struct repo *repo, const char *commit, const struct repo_change *changes,
 	size_t n, const char *datadir, struct err *e) WARN_UNUSED;
+/* The same in the server, for changes that it may commit next. */
+int opsrepo_try(struct server_core *core, const char *parent, const struct repo_change *changes,
+	size_t n, struct err *e) WARN_UNUSED;
 /* estate_load for a commit, with the same owner and failures. */
 int opsrepo_load(struct estate **out, struct repo *repo, const char *commit, const char *datadir,
 	struct err *e) WARN_UNUSED;

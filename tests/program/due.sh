@@ -89,7 +89,18 @@ step="the way to a host concerns all its checks"
 fleet 'tags: [both]' 'tags: [both], every: {left: 5h}, deadline: 100s'
 ran b-left b-right
 
-step="so does a change on it"
+step="an edit of fleet.yml that was only proposed is not taken for another"
+id=$(propose '{title: t, reason: r, steps: [{param: left_limit, value: 3, host: b}]}')
+fleet 'tags: [both]' 'tags: [both], every: {left: 5h}, deadline: 100s, params: {left_limit: 4}'
+commit_and_accept
+ran b-left
+has "$("$opsdeck" status --all)" "limit 4"
+"$opsdeck" proposal withdraw "$id" -m "too late" >/dev/null
+must_commit "$(propose '{title: t, reason: r, steps: [{param: left_limit, value: 5, host: b}]}')" repo
+ran b-left
+has "$("$opsdeck" status --all)" "limit 5"
+
+step="a change on a host concerns all its checks"
 has "$(approve "$(propose_file a "$tmp/a/motd" Hello)" a)" committed
 ran a-left a-right
 

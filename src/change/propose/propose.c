@@ -183,8 +183,7 @@ static int try_fleet(struct server_core *core, const struct proposal *p, struct 
 
 	for (size_t i = 0; i < n; i++)
 		if (str_eq(files[i].path, "fleet.yml"))
-			return opsrepo_validate(
-				core->repo, core->accepted, files, n, core->paths.data, e);
+			return opsrepo_try(core, core->accepted, files, n, e);
 	return 0;
 }
 

@@ -117,7 +117,7 @@ static int edit_hosts(struct editing *x, const struct strs *hosts, host_edit_fn 
 	if (!old)
 		return err_set(x->l.e, ERR_LIMIT, "fleet.yml is too large for a proposal: edit it");
 	if (yaml_read(&top, old, strlen(old), "fleet.yml", x->l.e) ||
-		fleet_read(&fleet, old, strlen(old), "fleet.yml", x->l.e))
+		fleet_from_doc(&fleet, top, "fleet.yml", x->l.e))
 		return -1;
 	for (size_t i = 0; i < hosts->n; i++) {
 		CLEANUP(doc_freep) struct doc *changes = doc_new_map();

@@ -302,21 +302,17 @@ static int fit_finish(struct fit *t, struct strs *all, struct err *e)
 	return rc;
 }
 
-int fleet_fit(const struct fleet *f, const char *text, size_t n, const struct catalogue *c,
+int fleet_fit(const struct fleet *f, const struct doc *top, const struct catalogue *c,
 	struct strs *all, struct err *e)
 {
 	struct err last = {0};
 	struct fit t = {.l = {.name = "fleet.yml", .e = &last}, .c = c};
-	struct doc *top;
 
-	if (yaml_read(&top, text, n, t.l.name, e))
-		return -1;
 	read_catalogue(&t);
 	for (size_t i = 0; i < f->host_count && t.mistakes.n < MISTAKES_MAX; i++) {
 		t.h = &f->hosts[i];
 		fit_host(&t, top, f);
 	}
-	doc_free(top);
 	return fit_finish(&t, all, e);
 }
 

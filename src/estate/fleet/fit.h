@@ -8,9 +8,11 @@
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
 
-/* `f` was read from `text`. Fail with ERR_INPUT and the first mistake, and add the message of each
+struct doc;
+
+/* `f` was read from `top`. Fail with ERR_INPUT and the first mistake, and add the message of each
  * mistake to `all`, unless it is NULL. */
-int fleet_fit(const struct fleet *f, const char *text, size_t n, const struct catalogue *c,
+int fleet_fit(const struct fleet *f, const struct doc *top, const struct catalogue *c,
 	struct strs *all, struct err *e) WARN_UNUSED;
 
 /*

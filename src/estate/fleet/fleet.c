@@ -327,27 +327,26 @@ static int read_top(struct fleet_reader *r, const struct doc *top)
 	return read_groups(r, top) ? -1 : settings_read(&r->l, top, r->f);
 }
 
-int fleet_read(struct fleet **out, const char *text, size_t n, const char *name, struct err *e)
+int fleet_from_doc(struct fleet **out, const struct doc *top, const char *name, struct err *e)
 {
-	struct fleet_reader r = {.l = {.name = name, .e = e}};
-	struct doc *top;
-	int rc;
+	struct fleet_reader r = {.l = {.name = name, .e = e}, .f = xcalloc(1, sizeof *r.f)};
+	int rc = read_top(&r, top);
 
-	*out = NULL;
-	if (yaml_read(&top, text, n, name, e))
-		return -1;
-	r.f = xcalloc(1, sizeof *r.f);
-	rc = read_top(&r, top);
 	for (int i = 0; i < IDENTITY_COUNT; i++)
 		free(r.user[i]);
 	free(r.personal);
-	doc_free(top);
-	if (rc) {
-		fleet_free(r.f);
-		return -1;
-	}
+	if (rc)
+		fleet_free(TAKE(r.f));
 	*out = r.f;
-	return 0;
+	return rc ? -1 : 0;
+}
+
+int fleet_read(struct fleet **out, const char *text, size_t n, const char *name, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *top = NULL;
+
+	*out = NULL;
+	return yaml_read(&top, text, n, name, e) ? -1 : fleet_from_doc(out, top, name, e);
 }
 
 /* If read and apply are the same login, it is a person's. Otherwise both are opsdeck's. */

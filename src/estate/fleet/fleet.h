@@ -13,10 +13,15 @@
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
 
+struct doc;
+
 /* `name` is the file's name for messages. Caller frees with fleet_free. After a mistake (ERR_INPUT)
  * *out is NULL. */
 int fleet_read(struct fleet **out, const char *text, size_t n, const char *name,
 	struct err *e) WARN_UNUSED;
+/* The same for a file that is parsed already. */
+int fleet_from_doc(
+	struct fleet **out, const struct doc *top, const char *name, struct err *e) WARN_UNUSED;
 
 /* True for a host name or an IP address. */
 bool fleet_is_address(const char *s);
