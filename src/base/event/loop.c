@@ -16,6 +16,7 @@
 #include "base/clock.h"
 #include "base/mem.h"
 
+#define TIMERS_MS 10
 #define WAKE_MAX 64 /* resting sources in one round */
 
 struct loop_io {
@@ -242,7 +243,7 @@ void loop_timer_del(struct loop_timer *t)
 }
 
 /* Run the timers that are due. Those that callbacks add wait for the next round, so that a timer of
- * 0 ms that renews itself cannot starve the rest. */
+ * 0 ms that renews itself cannot starve the rest. So do those that are left after TIMERS_MS. */
 static void run_timers(struct loop *l)
 {
 	int64_t now = clock_mono(l->clock);
@@ -254,6 +255,8 @@ static void run_timers(struct loop *l)
 		t->fired = true;
 		t->fn(t->arg);
 		free(t);
+		if (clock_mono(l->clock) - now >= TIMERS_MS)
+			break;
 	}
 }
 

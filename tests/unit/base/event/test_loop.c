@@ -99,6 +99,25 @@ static void timers_run_in_order_of_time_then_of_adding(void **state)
 	assert_string_equal(b->trace, "ebdcfa");
 }
 
+static void on_slow_mark(void *arg)
+{
+	on_mark(arg);
+	((struct mark *)arg)->bench->now += 50;
+}
+
+static void a_slow_timer_ends_the_round(void **state)
+{
+	struct bench *b = *state;
+	struct mark slow = {b, 's'}, next = {b, 'n'};
+
+	loop_timer_add(b->loop, 0, on_slow_mark, &slow);
+	loop_timer_add(b->loop, 0, on_mark, &next);
+	assert_true(loop_step(b->loop, 0));
+	assert_string_equal(b->trace, "s");
+	assert_false(loop_step(b->loop, -1));
+	assert_string_equal(b->trace, "sn");
+}
+
 static void deleted_timers_do_not_run(void **state)
 {
 	struct bench *b = *state;
@@ -426,6 +445,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(timers_run_in_order_of_time_then_of_adding),
+		TEST(a_slow_timer_ends_the_round),
 		TEST(deleted_timers_do_not_run),
 		TEST(a_timer_may_delete_any_source),
 		TEST(resting_sources_wake_unless_deleted_or_paused),
