@@ -281,6 +281,7 @@ static void on_host(void *arg, struct collect_result *r)
 	struct host_run *h = xcalloc(1, sizeof *h);
 
 	*h = (struct host_run){.batch = g,
+		.routine = item->routine,
 		.started_ms = r->started_ms,
 		.at_ms = r->at_ms,
 		.connect_ms = r->connect_ms,
@@ -357,7 +358,7 @@ struct batch_item *batch_one(const struct host *host, const struct check *check)
 	struct batch_item *item = xcalloc(1, sizeof *item);
 
 	*checks = check;
-	*item = (struct batch_item){host, checks, 1};
+	*item = (struct batch_item){.host = host, .checks = checks, .check_count = 1};
 	return item;
 }
 

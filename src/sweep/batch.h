@@ -22,6 +22,7 @@ struct batch_item {
 	const struct host *host;
 	const struct check **checks; /* heap; taken by batch_start */
 	size_t check_count;
+	bool routine; /* the samples need not be stored: see store_refresh_finding */
 };
 
 /* Find a host and one of its checks in the accepted estate. ERR_MISSING if either is not there,
@@ -65,7 +66,6 @@ struct batch_spec {
 	bool adopt;    /* also return live state as new reference files */
 	bool unjudged; /* only collect the samples */
 	bool store;
-	bool routine;	   /* nobody asked for it: see store_refresh_finding */
 	const char *cause; /* recorded with state changes; copied; may be NULL */
 	/* Both may be NULL. */
 	void (*on_host)(void *arg, struct host_result *g);

@@ -77,9 +77,7 @@ static int put_answer(struct host_run *h, size_t index, struct strs *touched, st
 	if (package_log_expect(core->store, &c->answer.finding, e))
 		return -1;
 	*until_ms = 0;
-	rc = h->batch->spec.routine
-		     ? store_refresh_finding(core->store, &c->answer.finding, until_ms, e)
-		     : 0;
+	rc = h->routine ? store_refresh_finding(core->store, &c->answer.finding, until_ms, e) : 0;
 	if (rc)
 		return rc < 0 ? -1 : 0;
 	return store_put_finding(core->store, &c->answer.finding, c->check->fail_after,

@@ -27,6 +27,7 @@ struct host_run {
 	int64_t started_ms, at_ms, connect_ms; /* as in collect_result */
 	char *params;			       /* the host's params as JSON */
 	size_t waiting;			       /* judgements not finished yet */
+	bool routine;			       /* as in batch_item */
 	bool gone;			       /* it has left the fleet */
 };
 

@@ -20,6 +20,7 @@ struct due {
 	const struct estate *in;
 	int64_t *at;	/* next run, indexed by host, then by check */
 	int64_t *ended; /* last run, indexed in the same way */
+	bool *settled;	/* it was judged since a commit last concerned it; in the same way */
 	bool *running;	/* by host */
 };
 
@@ -31,6 +32,8 @@ struct due *due_new(const struct estate *in)
 	d->at = xcalloc(in->fleet->host_count * in->catalogue->check_count + 1, sizeof *d->at);
 	d->ended =
 		xcalloc(in->fleet->host_count * in->catalogue->check_count + 1, sizeof *d->ended);
+	d->settled =
+		xcalloc(in->fleet->host_count * in->catalogue->check_count + 1, sizeof *d->settled);
 	d->running = xcalloc(in->fleet->host_count + 1, sizeof *d->running);
 	return d;
 }
@@ -41,6 +44,7 @@ void due_free(struct due *d)
 		return;
 	free(d->at);
 	free(d->ended);
+	free(d->settled);
 	free(d->running);
 	free(d);
 }
@@ -75,10 +79,15 @@ struct due *due_follow(struct due *old, const struct estate *in, const struct co
 		const struct host *former = fleet_host(old->in->fleet, h->name);
 
 		for (size_t k = 0; former && k < now->check_count; k++) {
+			size_t to = i * now->check_count + k, from;
+
 			if (before[k] == SIZE_MAX || concern_has(concern, h, &now->checks[k]))
 				continue;
-			of_host(d, d->at, h)[k] = of_host(old, old->at, former)[before[k]];
-			of_host(d, d->ended, h)[k] = of_host(old, old->ended, former)[before[k]];
+			from = (size_t)(former - old->in->fleet->hosts) * was->check_count +
+			       before[k];
+			d->at[to] = old->at[from];
+			d->ended[to] = old->ended[from];
+			d->settled[to] = old->settled[from];
 		}
 	}
 	due_free(old);
@@ -129,7 +138,7 @@ void due_plan(struct due *d, const struct host *h, bool all, int64_t now, int64_
 	const struct catalogue *c = d->in->catalogue;
 	int64_t *at = of_host(d, d->at, h);
 
-	*item = (struct batch_item){.host = h};
+	*item = (struct batch_item){.host = h, .routine = !all};
 	for (size_t i = 0; i < c->check_count; i++) {
 		/* Half an interval of tolerance: a check due every 60 s must not miss a sweep that
 		 * starts a moment early. */
@@ -142,6 +151,7 @@ void due_plan(struct due *d, const struct host *h, bool all, int64_t now, int64_
 		if (!item->checks)
 			item->checks = xcalloc(c->check_count, sizeof *item->checks);
 		item->checks[item->check_count++] = &c->checks[i];
+		item->routine &= d->settled[at + i - d->at];
 		at[i] = now + check_every_ms(&c->checks[i], h);
 		d->running[h - d->in->fleet->hosts] = true;
 	}
@@ -152,6 +162,7 @@ void due_plan(struct due *d, const struct host *h, bool all, int64_t now, int64_
 void due_again(struct due *d, const struct host_result *g, int64_t now, int64_t every)
 {
 	int64_t soon = now + AGAIN_SWEEPS * every;
+	bool current = fleet_host(d->in->fleet, g->host->name) == g->host;
 
 	/* By name, because the result may be of an earlier estate. */
 	for (size_t i = 0; i < g->check_count; i++) {
@@ -163,8 +174,9 @@ void due_again(struct due *d, const struct host_result *g, int64_t now, int64_t 
 		if ((!c->judged || c->cut) && *at > soon)
 			*at = soon;
 		d->ended[at - d->at] = now;
+		d->settled[at - d->at] |= current && c->judged && !g->lost;
 	}
-	if (fleet_host(d->in->fleet, g->host->name) == g->host)
+	if (current)
 		d->running[g->host - d->in->fleet->hosts] = false;
 }
 

@@ -27,8 +27,8 @@ void due_now(struct due *d, const char *host, const char *check);
 void due_reference(struct due *d, const char *path);
 
 /* Fill `item` with the host's due checks (or all of them) and schedule their next run. Checks with
- * short timeouts come first, so that a host's deadline cuts off only the slow ones. every: interval
- * between sweeps. */
+ * short timeouts come first, so that a host's deadline cuts off only the slow ones. The item is
+ * routine unless a commit has concerned one of them. every: interval between sweeps. */
 void due_plan(struct due *d, const struct host *h, bool all, int64_t now, int64_t every,
 	struct batch_item *item);
 

@@ -349,11 +349,7 @@ static void on_done(void *arg)
 static struct batch_spec plan(struct sweep *s, const struct asks *asks)
 {
 	const struct fleet *fleet = s->core->estate->fleet;
-	struct batch_spec spec = {.core = s->core,
-		.store = true,
-		.routine = !asks->n,
-		.on_host = note_host,
-		.arg = s};
+	struct batch_spec spec = {.core = s->core, .store = true, .on_host = note_host, .arg = s};
 	int64_t now = clock_mono(s->core->clock);
 
 	spec.items = xcalloc(fleet->host_count + 1, sizeof *spec.items);

@@ -104,15 +104,19 @@ step="a change on a host concerns all its checks"
 has "$(approve "$(propose_file a "$tmp/a/motd" Hello)" a)" committed
 ran a-left a-right
 
-step="a reference that becomes a secret is no longer shown"
+step="what becomes a secret leaves the store, also its free pages"
 mkdir -p refs/b/files/etc
-echo "open sesame" >refs/b/files/etc/door
-ran
-in_store() { /usr/bin/python3 -c 'import sqlite3, sys; print(*sqlite3.connect(sys.argv[1]).execute("SELECT text FROM doc"))' "$tmp/state/store.db"; }
-has "$(in_store)" "open sesame"
+seq -f "open sesame %g" 500 | tee "$tmp/door" >refs/b/files/etc/door
+sed -i "s|^commands: {|&door: {argv: [/usr/bin/cat, $tmp/door], read: lines}, |" checks/right/check.yml
+ran a-right b-right
+grep -aq "open sesame" "$tmp"/state/store.db* || fail "it was never there"
+sed -i 's|/usr/bin/cat|/usr/bin/cksum|' checks/right/check.yml
 fleet 'tags: [both]' 'tags: [both], secret_files: [/etc/door]'
-ran b-left b-right
-lacks "$(in_store | grep -o 'open sesame')" "open sesame"
+ran a-right b-left b-right
+"$opsdeck" server stop >/dev/null
+! grep -aq "open sesame" "$tmp"/state/store.db* || fail "the store still has it"
+sweep
+ran a-left a-right b-left b-right
 
 step="edits are found among the references of many hosts"
 for i in $(seq 100 219); do mkdir -p "refs/h$i" && echo 1 >"refs/h$i/left"; done
