@@ -93,8 +93,8 @@ step="an edit of fleet.yml that was only proposed is not taken for another"
 id=$(propose '{title: t, reason: r, steps: [{param: left_limit, value: 3, host: b}]}')
 fleet 'tags: [both]' 'tags: [both], every: {left: 5h}, deadline: 100s, params: {left_limit: 4}'
 commit_and_accept
+has "$("$opsdeck" check run b left)" "limit 4"
 ran b-left
-has "$("$opsdeck" status --all)" "limit 4"
 "$opsdeck" proposal withdraw "$id" -m "too late" >/dev/null
 must_commit "$(propose '{title: t, reason: r, steps: [{param: left_limit, value: 5, host: b}]}')" repo
 ran b-left
@@ -109,6 +109,7 @@ mkdir -p refs/b/files/etc
 seq -f "open sesame %g" 500 | tee "$tmp/door" >refs/b/files/etc/door
 sed -i "s|^commands: {|&door: {argv: [/usr/bin/cat, $tmp/door], read: lines}, |" checks/right/check.yml
 ran a-right b-right
+sweep && rm "$tmp"/runs/*
 grep -aq "open sesame" "$tmp"/state/store.db* || fail "it was never there"
 sed -i 's|/usr/bin/cat|/usr/bin/cksum|' checks/right/check.yml
 fleet 'tags: [both]' 'tags: [both], secret_files: [/etc/door]'
