@@ -361,11 +361,22 @@ static void add_stream(struct text *t, const char *name, const char *s, size_t n
 	t->indent = 0;
 }
 
-/* `checked_ms`: when the check last ran. The output of an ok check is not stored every time. */
-static void add_sample(struct text *t, const struct sample *s, int64_t checked_ms)
+/* The output of a check that stays ok is not stored every time, but its facts are. */
+static void add_age(struct text *t, const struct sample *s, const struct finding *f)
 {
 	char age[AGE_MAX];
 
+	if (!f->host || f->state != FINDING_OK || f->at_ms - s->at_ms < OLDER_MS)
+		return;
+	age_format(age, f->at_ms - s->at_ms);
+	text_addf(t, AS_WARN, " This output is %s older than the facts below it.\n", age);
+	text_add(t, AS_DIM, " While a check is ok, its output is stored once an hour.\n");
+	text_add(t, AS_DIM, " To renew it, go back and check this host now.\n");
+	text_break(t);
+}
+
+static void add_sample(struct text *t, const struct sample *s)
+{
 	text_last(t)->mark = true;
 	text_addf(t, AS_HEAD, "── %s", s->command ? s->command : "");
 	if (s->status == SAMPLE_RAN)
@@ -374,9 +385,6 @@ static void add_sample(struct text *t, const struct sample *s, int64_t checked_m
 	else
 		text_addf(t, AS_WARN, "  %s%s%s", sample_status_name(s->status),
 			s->note ? ": " : "", s->note ? s->note : "");
-	age_format(age, checked_ms - s->at_ms);
-	if (checked_ms - s->at_ms >= OLDER_MS)
-		text_addf(t, AS_DIM, ", from %s before the last check", age);
 	text_break(t);
 	add_stream(t, "stdout", s->out ? s->out : "", s->out_len, s->truncated);
 	add_stream(t, "stderr", s->err ? s->err : "", s->err_len, false);
@@ -413,8 +421,10 @@ static void build_raw(struct app *a, struct record_page *p, struct draw *d)
 		if (reader_samples(a->reader, host, check, &samples, &count, &e) < 0)
 			count = 0;
 		(void)!reader_finding(a->reader, host, check, &f, &e);
+		if (count)
+			add_age(&p->text, samples, &f);
 		for (size_t i = 0; i < count; i++)
-			add_sample(&p->text, &samples[i], f.at_ms);
+			add_sample(&p->text, &samples[i]);
 		samples_free(samples, count);
 		add_facts(&p->text, f.facts);
 		finding_finish(&f);
