@@ -54,11 +54,13 @@ static int delete_proposals(struct store *s, const char *delete, int64_t now, st
 		s->db, sql.data, DB_ARGS(db_int(now - PROPOSALS_MS), db_int(PROPOSALS_MIN)), e);
 }
 
+/* The newest transition stays, so that its id is not given out again. */
 static int prune(struct store *s, int64_t now, struct err *e)
 {
 	if (db_run(s->db,
 		    "DELETE FROM transition WHERE id IN (SELECT id FROM transition WHERE at_ms<?"
-		    " OR id<=(SELECT max(id) FROM transition)-? ORDER BY id LIMIT ?)",
+		    " OR id<=(SELECT max(id) FROM transition)-? ORDER BY id LIMIT ?)"
+		    " AND id<(SELECT max(id) FROM transition)",
 		    DB_ARGS(db_int(now - TRANSITIONS_MS), db_int(TRANSITIONS_MAX),
 			    db_int(PRUNE_MAX)),
 		    e) != 0 ||
