@@ -5,7 +5,7 @@ AM_LDFLAGS = $(OWN_LDFLAGS)
 AM_CPPFLAGS = -I$(top_srcdir)/src -I$(top_srcdir) -Isrc \
 	-DPKGDATADIR='"$(pkgdatadir)"' \
 	$(LIBSSH2_CFLAGS) $(YAML_CFLAGS) $(SQLITE_CFLAGS) $(LIBGIT2_CFLAGS) $(JANSSON_CFLAGS) \
-	$(MD4C_CFLAGS) $(CRYPTO_CFLAGS) $(SECCOMP_CFLAGS) $(EXPAT_CFLAGS) $(UTF8PROC_CFLAGS)
+	$(MD4C_CFLAGS) $(CRYPTO_CFLAGS) $(SECCOMP_CFLAGS) $(EXPAT_CFLAGS) $(UTF8PROC_CFLAGS) $(LIBPQ_CFLAGS)
 CORE_LIBS = $(LIBSSH2_LIBS) $(YAML_LIBS) $(SQLITE_LIBS) $(LIBGIT2_LIBS) $(JANSSON_LIBS) \
 	$(MD4C_LIBS) $(CRYPTO_LIBS) $(SECCOMP_LIBS) $(EXPAT_LIBS) $(UTF8PROC_LIBS) $(JQ_LIBS) -lm
 
@@ -66,14 +66,17 @@ include $(top_srcdir)/tests/bench/local.mk
 
 # Every .sh file below src/ becomes a C string, for #include "FOLDER/NAME.sh.inc". Comment lines and
 # indentation are left out, except below a line "# embed: verbatim".
-EMBEDDED_SH := $(shell cd $(srcdir) && find src -name '*.sh')
+EMBEDDED := $(shell cd $(srcdir) && find src -name '*.sh' -o -name '*.sql')
 src/%.sh.inc: src/%.sh
 	$(AM_V_GEN)$(MKDIR_P) $(@D) && sed -e '/^[[:blank:]]*# shellcheck /d' \
 		-e '/^# embed: verbatim$$/,$$!{s/^[[:blank:]]*//;/^#/d;/^$$/d;}' -e '/^# embed: /d' \
 		-e 's/[\\"?]/\\&/g' -e 's/.*/"&\\n"/' $< >$@.tmp && mv $@.tmp $@
-$(libcore_a_OBJECTS): | $(EMBEDDED_SH:=.inc)
-CLEANFILES += $(EMBEDDED_SH:=.inc)
-EXTRA_DIST += $(EMBEDDED_SH)
+# So does every .sql file, as it is.
+src/%.sql.inc: src/%.sql
+	$(AM_V_GEN)$(MKDIR_P) $(@D) && sed -e 's/[\\"?]/\\&/g' -e 's/.*/"&\\n"/' $< >$@.tmp && mv $@.tmp $@
+$(libcore_a_OBJECTS): | $(EMBEDDED:=.inc)
+CLEANFILES += $(EMBEDDED:=.inc)
+EXTRA_DIST += $(EMBEDDED)
 
 nobase_dist_pkgdata_DATA = data/schemas.yml
 

@@ -50,6 +50,9 @@ AS_IF([test -z "$JQ_LIBS"], [missing="$missing
 AC_CHECK_HEADER([curl/curl.h], [:], [missing="$missing
   libcurl >= 7.66 (Debian package: libcurl4-openssl-dev)"])
 
+# Nor is libpq: see src/port/pg.c.
+OPSDECK_NEED([LIBPQ], [libpq >= 13], [libpq-dev])
+
 AC_CHECK_PROG([SCDOC], [scdoc], [scdoc])
 AS_IF([test -z "$SCDOC"], [missing="$missing
   scdoc, which makes the man pages (Debian package: scdoc)"])

@@ -1,6 +1,7 @@
 libcore_a_SOURCES += \
 	src/port/http.c src/port/http.h \
 	src/port/local.c src/port/local.h \
+	src/port/pg.c src/port/pg.h \
 	src/port/replay.c src/port/replay.h \
 	src/port/transport.h \
 	src/port/db/busy.c src/port/db/busy.h \

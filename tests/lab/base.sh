@@ -22,7 +22,7 @@ base_packages() # SUITE
 		acl less tmux git ncurses-term ca-certificates gpg gpg-agent dropbear-bin tcsh \
 		corosync corosync-qdevice corosync-qnetd \
 		podman crun skopeo restic nginx-light nftables sqlite3 \
-		libyaml-0-2 libsqlite3-0 libjq1 libjansson4 libmd4c0 libseccomp2 libexpat1 libncursesw6
+		libyaml-0-2 libsqlite3-0 libjq1 libjansson4 libmd4c0 libseccomp2 libexpat1 libncursesw6 libpq5
 	case $1 in
 	bookworm) printf '%s\n' libgit2-1.5 libssh2-1 libcurl4 libssl3 libutf8proc2 ;;
 	*) printf '%s\n' libgit2-1.9 libssh2-1t64 libcurl4t64 libssl3t64 libutf8proc3 sudo-rs ;;

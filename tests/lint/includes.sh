@@ -23,6 +23,7 @@ BEGIN {
 	home["sqlite3.h"] = "^src/port/db/"
 	home["libssh2.h"] = home["libssh2_sftp.h"] = "^src/port/ssh/"
 	home["curl.h"] = "^src/port/http"
+	home["libpq-fe.h"] = "^src/port/pg"
 	home["jq.h"] = home["jv.h"] = "^src/judge/jq/"
 	home["jansson.h"] = "^src/codec/json"
 	home["yaml.h"] = "^src/codec/yaml"

@@ -1,0 +1,55 @@
+/*
+ * PostgreSQL: connect, run statements and read rows, all as text. This is the only user of libpq,
+ * which is loaded on first use, so that other commands do not pay for its libraries.
+ *
+ * These fail with ERR_UNREACHABLE if there is no connection, if it broke, or if the server was
+ * silent for 30 seconds; the connection is then of no further use. If the server refuses a
+ * statement, they fail with ERR_FAIL. Messages have one line, which may come from the server.
+ * `e` must not be NULL.
+ */
+#ifndef OPSDECK_PORT_PG_H
+#define OPSDECK_PORT_PG_H
+
+#include <stddef.h>
+
+#include "base/cleanup.h"
+#include "base/err.h"
+
+struct pg;
+struct strmap;
+
+struct pg_login {
+	const char *conninfo; /* a connection string or URI of libpq */
+	const char *dbname;   /* in place of the one that it names; or NULL */
+	const char *password; /* likewise */
+};
+
+/* The caller closes *out, which is NULL after a failure. ERR_MISSING if libpq is not installed. */
+int pg_connect(struct pg **out, const struct pg_login *login, struct err *e) WARN_UNUSED;
+void pg_close(struct pg *p);
+DEFINE_CLEANUP(struct pg, pg_close)
+
+/* Add the settings of a connection string or URI to `out`. ERR_INPUT if it is neither. */
+int pg_parse(struct strmap *out, const char *conninfo, struct err *e) WARN_UNUSED;
+
+/* The values of $1, $2, ...: PG_ARGS(site, host) or PG_NONE. */
+#define PG_ARGS(...) ((const char *const[]){__VA_ARGS__, NULL})
+#define PG_NONE ((const char *const[]){NULL})
+
+/* Gets one row, which is borrowed; SQL NULL is "". Returns 0, or -1 with an error. */
+typedef int pg_row_fn(void *arg, const char *const *values, size_t n, struct err *e);
+
+/* Call `fn` for each row, as it arrives. Fails with its first error. */
+int pg_each(struct pg *p, const char *sql, const char *const *args, pg_row_fn *fn, void *arg,
+	struct err *e) WARN_UNUSED;
+/* Run a statement and drop its rows. Without arguments, it may be several. */
+int pg_run(struct pg *p, const char *sql, const char *const *args, struct err *e) WARN_UNUSED;
+/* The first value of the last row; heap, or NULL if there is no row. */
+int pg_value(char **out, struct pg *p, const char *sql, const char *const *args,
+	struct err *e) WARN_UNUSED;
+
+/* The SCRAM verifier of a password, which keeps it out of the server's log. Heap; NULL on failure.
+ */
+char *pg_verifier(struct pg *p, const char *password);
+
+#endif
