@@ -7,6 +7,8 @@
 
 #include "base/mem.h"
 
+#define SILENT_INTERVALS 3
+
 static void host_clear(struct snap_host *h)
 {
 	free(h->name);
@@ -64,6 +66,11 @@ void snapshot_free(struct snapshot *s)
 	free(s->auto_offered);
 	free(s->remote_error);
 	free(s->channel_error);
+	for (size_t i = 0; i < s->site_count; i++) {
+		free(s->sites[i].name);
+		free(s->sites[i].problem);
+	}
+	free(s->sites);
 	for (size_t i = 0; i < s->host_count; i++)
 		host_clear(&s->hosts[i]);
 	free(s->hosts);
@@ -167,6 +174,15 @@ void snapshot_sum(struct snapshot *s)
 bool snapshot_has_findings(const struct snapshot *s, const struct snap_host *h)
 {
 	return (size_t)(h - s->hosts) < s->host_count - s->hosts_pending;
+}
+
+const struct snap_site *snapshot_site(const struct snapshot *s, const char *name)
+{
+	for (size_t i = 0; name && i < s->site_count; i++)
+		if (str_starts(name, s->sites[i].name) &&
+			strcspn(name, "/") == strlen(s->sites[i].name))
+			return &s->sites[i];
+	return NULL;
 }
 
 const struct snap_host *snapshot_host(const struct snapshot *s, const char *name)
@@ -314,11 +330,19 @@ void applied_changes_free(struct applied_change *c, size_t n)
 
 int64_t snapshot_silent_since(const struct snapshot *s, int64_t now_ms)
 {
-	int64_t limit = now_ms - 3 * (s->sweep.every_ms > 0 ? s->sweep.every_ms : 60000);
+	int64_t limit =
+		now_ms - SILENT_INTERVALS * (s->sweep.every_ms > 0 ? s->sweep.every_ms : 60000);
 	int64_t last = s->sweep.last_ended_ms;
 
+	if (s->mirror)
+		return 0;
 	for (size_t i = 0; last < limit && i < s->host_count; i++)
 		if (s->hosts[i].at_ms > last)
 			last = s->hosts[i].at_ms;
 	return last < limit ? last : 0;
+}
+
+bool snap_site_is_silent(const struct snap_site *site, int64_t now_ms)
+{
+	return site && now_ms - site->swept_ms > SILENT_INTERVALS * site->every_ms;
 }

@@ -78,6 +78,15 @@ struct snap_sweep {
 	int64_t every_ms;      /* the interval; 0 = not stored */
 };
 
+/* A bastion whose hosts are in a mirror (store/sites/mirror.h). */
+struct snap_site {
+	char *name;
+	bool own;	  /* the mirror is on that bastion */
+	int64_t swept_ms; /* its last sweep that has arrived */
+	int64_t every_ms; /* the interval of its sweeps */
+	char *problem;	  /* of its server; or NULL */
+};
+
 struct snapshot {
 	int64_t seq;	   /* sequence number of the last change */
 	int64_t fleet_seq; /* that of the last change to the fleet or the catalogue */
@@ -98,6 +107,9 @@ struct snapshot {
 	char *remote_error;  /* why; or NULL */
 	char *channel_error; /* which channels cannot deliver, and why; or NULL */
 	struct snap_sweep sweep;
+	bool mirror;		 /* of several sites: hosts are SITE/HOST, proposals SITE/ID */
+	struct snap_site *sites; /* by name */
+	size_t site_count, site_cap;
 	size_t silences[SILENCE_KIND_COUNT]; /* how many are in force */
 	struct snap_host *hosts;	     /* in the order of fleet.yml */
 	size_t host_count, host_cap;
@@ -134,10 +146,14 @@ void snapshot_sum(struct snapshot *s);
 bool snapshot_has_findings(const struct snapshot *s, const struct snap_host *h);
 /*
  * If no sweep has ended and no host has answered for three intervals, return the time of the last
- * sweep or answer. Otherwise 0.
+ * sweep or answer. Otherwise 0, and always for a mirror, where this is a matter of each site.
  */
 int64_t snapshot_silent_since(const struct snapshot *s, int64_t now_ms);
+/* True if no sweep of the site has arrived for three intervals. `site` may be NULL. */
+bool snap_site_is_silent(const struct snap_site *site, int64_t now_ms);
 /* These return NULL if there is none. */
+/* The site of SITE, or of SITE/NAME. */
+const struct snap_site *snapshot_site(const struct snapshot *s, const char *name);
 const struct snap_host *snapshot_host(const struct snapshot *s, const char *name);
 const struct finding *snapshot_finding(
 	const struct snapshot *s, const char *host, const char *check);

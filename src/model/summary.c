@@ -13,17 +13,23 @@ static void worsen(enum finding_state *state, enum finding_state part)
 		*state = part;
 }
 
-static void update_finding(
-	struct finding *f, const struct snapshot *s, const struct snap_host *h, int64_t now_ms)
+/* True if nothing is heard of the host, or of its whole site. */
+static bool is_unheard(const struct snapshot *s, const struct snap_host *h, int64_t now_ms)
 {
-	bool down = h && h->state == FINDING_UNREACHABLE;
+	return h && (h->state == FINDING_UNREACHABLE ||
+			    snap_site_is_silent(snapshot_site(s, h->name), now_ms));
+}
+
+static void update_finding(struct finding *f, const struct snapshot *s, const struct snap_host *h,
+	bool unheard, int64_t now_ms)
+{
 	enum finding_state state;
 
 	if (f->every_ms && f->every_ms < s->sweep.every_ms) /* checks run only in sweeps */
 		f->every_ms = s->sweep.every_ms;
 	if (f->condition == CONDITION_NOT_CHECKED && snapshot_is_off(s, h))
 		f->state = FINDING_WAIVED;
-	if (!down && !finding_is_stale(f, now_ms))
+	if (!unheard && !finding_is_stale(f, now_ms))
 		return;
 	state = snapshot_is_off(s, h) ? FINDING_WAIVED : FINDING_UNKNOWN;
 	for (size_t i = 0; i < f->item_count; i++)
@@ -39,7 +45,9 @@ static void update_finding(
 
 void summary_update_finding(struct finding *f, const struct snapshot *s, int64_t now_ms)
 {
-	update_finding(f, s, snapshot_host(s, f->host), now_ms);
+	const struct snap_host *h = snapshot_host(s, f->host);
+
+	update_finding(f, s, h, is_unheard(s, h, now_ms), now_ms);
 }
 
 /* True if the finding is bad although it has just been compared and shows no difference. */
@@ -52,11 +60,12 @@ static bool only_breaks_rules(const struct finding *f, int64_t now_ms)
 static void update_host(struct snapshot *s, struct snap_host *h, int64_t now_ms)
 {
 	enum finding_state before = h->state;
+	bool unheard = is_unheard(s, h, now_ms);
 
 	for (size_t i = h->first_finding; i < h->first_finding + h->finding_count; i++) {
 		struct finding *f = &s->findings[i];
 
-		update_finding(f, s, h, now_ms);
+		update_finding(f, s, h, unheard, now_ms);
 		if (f->state == FINDING_OK)
 			continue;
 		if (snapshot_pane(s, i) != PANE_DRIFT || !only_breaks_rules(f, now_ms))
@@ -78,7 +87,8 @@ void summary_update(struct snapshot *s, int64_t now_ms)
 	for (int i = 0; i < PANE_COUNT; i++)
 		s->pane_states[i] = s->state;
 	for (struct snap_host *h = s->hosts; h && h < s->hosts + s->host_count; h++) {
-		if (!h->checked || (silent && !snapshot_has_findings(s, h)))
+		if (!h->checked ||
+			(!snapshot_has_findings(s, h) && (silent || is_unheard(s, h, now_ms))))
 			worsen(&h->state, FINDING_UNKNOWN);
 		update_host(s, h, now_ms);
 		worsen(&s->state, h->state);

@@ -9,8 +9,8 @@
 
 /*
  * Rewrite a snapshot to say what is known at `now_ms`. A good result becomes unknown if it is stale
- * or its host does not answer; a bad one stays. No host, pane or estate is then better than its
- * worst part. It may be called again with a later time. Texts borrowed from findings become
+ * or its host or site does not answer; a bad one stays. No host, pane or estate is then better than
+ * its worst part. It may be called again with a later time. Texts borrowed from findings become
  * invalid.
  */
 void summary_update(struct snapshot *s, int64_t now_ms);

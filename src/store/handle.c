@@ -113,10 +113,11 @@ int store_tend(struct store *s, int64_t *wait_ms, struct err *e)
 /* ---- writing ---- */
 
 /* A new store begins its sequence with the current time, so that readers of a deleted store never
- * see a number again. */
+ * see a number again. That time also identifies the store. */
 static int load_seq(struct store *s, struct err *e)
 {
-	if (db_run(s->db, "INSERT OR IGNORE INTO counter(name, n) VALUES('seq', ?)",
+	if (db_run(s->db,
+		    "INSERT OR IGNORE INTO counter(name, n) VALUES('seq', ?1), ('created', ?1)",
 		    DB_ARGS(db_int(clock_wall(s->clock))), e) != 0)
 		return -1;
 	return db_one_int(&s->seq, 0, s->db, "SELECT n FROM counter WHERE name='seq'", DB_NONE, e);

@@ -68,6 +68,10 @@ int write_samples(struct store *s, const struct finding *f, const struct sample 
  */
 int write_series(
 	struct store *s, const struct finding *f, const char *before, struct err *e) WARN_UNUSED;
+/* The hourly points of a host's metrics from the full hour `from_s` on. The caller frees *out with
+ * series_list_free, also after a failure. */
+int read_hours(struct db *d, const char *host, int64_t from_s, struct series **out, size_t *n,
+	struct err *e) WARN_UNUSED;
 /* Do the share of one host in turning old minutes into hours and days. */
 int write_folded(struct store *s, int64_t now_ms, struct err *e) WARN_UNUSED;
 /* Add a change of state, from `from` to that of the finding, to the history. */
@@ -136,6 +140,7 @@ enum finding_state row_state(struct db_rows *q, int col);
 /* Everything but facts and diff. The caller frees it with finding_finish. */
 void row_finding(struct db_rows *q, struct finding *out);
 
+#define SNAP_PROPOSAL_COL_COUNT 13
 #define SNAP_PROPOSAL_COLS                                                                         \
 	"n, title, proposer, runbook, plan, state, hosts, created_ms, expires_ms, moved_ms, note," \
 	" commit_id, question"

@@ -24,4 +24,7 @@ libcore_a_SOURCES += \
 	src/store/findings/silence.c src/store/findings/silence.h \
 	src/store/findings/silenced.c \
 	src/store/findings/snapshot.c \
-	src/store/findings/transition.c
+	src/store/findings/transition.c \
+	src/store/sites/export.c src/store/sites/export.h \
+	src/store/sites/mirror.c src/store/sites/mirror.h \
+	src/store/sites/record.c src/store/sites/record.h

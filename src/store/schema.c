@@ -11,7 +11,7 @@
 #include "port/db/db.h"
 
 #define APPLICATION_ID 0x6f707364 /* "opsd": marks a database as ours */
-#define SCHEMA_VERSION 17	  /* raise it whenever a table changes */
+#define SCHEMA_VERSION 18	  /* raise it whenever a table changes */
 
 /*
  * Enums are stored by name, lists of names as lines, metrics and items as pack.h describes. For
@@ -68,7 +68,7 @@ static const char tables_core[] =
 	"CREATE TABLE proposal(n INTEGER PRIMARY KEY, title TEXT, proposer TEXT, runbook TEXT,"
 	" plan TEXT, state TEXT NOT NULL, hosts TEXT, created_ms INTEGER NOT NULL,"
 	" expires_ms INTEGER NOT NULL, moved_ms INTEGER NOT NULL, note TEXT, commit_id TEXT,"
-	" question INTEGER NOT NULL,"
+	" question INTEGER NOT NULL, full_id TEXT,"
 	" proposer_uid INTEGER NOT NULL, reason TEXT, source TEXT, binding TEXT, review TEXT,"
 	" shown TEXT, verdict TEXT, decision TEXT, outcome TEXT);"
 	"CREATE INDEX proposal_state ON proposal(state, n);"
@@ -156,8 +156,15 @@ static const char tables_memory[] =
 	"NULL,"
 	" cause TEXT NOT NULL, counts INTEGER NOT NULL);";
 
+/* Only a mirror has sites, and proposals with a `full_id` (sites/mirror.h). */
+static const char tables_sites[] =
+	"CREATE TABLE site(name TEXT PRIMARY KEY, own INTEGER NOT NULL, swept_ms INTEGER NOT NULL,"
+	" every_ms INTEGER NOT NULL, problem TEXT, version INTEGER NOT NULL,"
+	" fleet_version INTEGER NOT NULL, proposals_version INTEGER NOT NULL,"
+	" transition INTEGER NOT NULL, transition_ms INTEGER NOT NULL);";
+
 static const char *const all_tables[] = {tables_core, tables_series, tables_silence, tables_outbox,
-	tables_alert, tables_auto, tables_blips, tables_memory};
+	tables_alert, tables_auto, tables_blips, tables_memory, tables_sites};
 
 /* Fail unless the database is empty or has our schema. */
 static int inspect(bool *empty, struct db *d, struct err *e)

@@ -352,10 +352,11 @@ int write_series(struct store *s, const struct finding *f, const char *before, s
 
 /* ---- reading ---- */
 
-/* Put the points of one tier that are older than `before` in front of those already read. */
+/* Put the points of one tier, from `from_s` on, in front of those already read. */
 static int prepend_tier(
-	struct db *d, struct series *s, int64_t id, size_t tier, int64_t before, struct err *e)
+	struct db *d, struct series *s, int64_t id, size_t tier, int64_t from_s, struct err *e)
 {
+	int64_t before = s->point_count ? s->points[0].at_s - tiers[tier].seconds + 1 : INT64_MAX;
 	struct series_point *points = NULL;
 	size_t n = 0, cap = 0;
 	struct db_rows *q;
@@ -363,8 +364,9 @@ static int prepend_tier(
 
 	if (db_query(&q, d,
 		    "SELECT at, low, high, last FROM point WHERE series=? AND tier=? AND at<?"
-		    " ORDER BY at",
-		    DB_ARGS(db_int(id), db_int((int64_t)tier), db_int(before)), e) != 0)
+		    " AND at>=? ORDER BY at",
+		    DB_ARGS(db_int(id), db_int((int64_t)tier), db_int(before), db_int(from_s)),
+		    e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1)
 		*ARR_ADD(points, n, cap) = (struct series_point){
@@ -379,15 +381,40 @@ static int prepend_tier(
 	return rc;
 }
 
-/* Add hours up to the oldest minute, then days up to the oldest hour. */
-static int read_points(struct db *d, struct series *s, int64_t id, struct err *e)
+/* The series of a host, with the minutes that are kept, but none before `from_s`. */
+static int load_minutes(struct series_list *l, struct db *d, const char *host, const char *check,
+	int64_t from_s, struct err *e)
 {
-	for (size_t tier = HOURS; tier < TIERS; tier++) {
-		int64_t before =
-			s->point_count ? s->points[0].at_s - tiers[tier].seconds + 1 : INT64_MAX;
+	int64_t from;
 
-		if (prepend_tier(d, s, id, tier, before, e) != 0)
+	if (db_one_int(&from, 0, d,
+		    "SELECT max(?, " SQL_KEPT_FROM("folded") ") FROM host WHERE name=?",
+		    DB_ARGS(db_int(from_s / 60), db_text(host)), e) != 0 ||
+		load(l, d, host, check, e) != 0)
+		return -1;
+	return read_minutes(l, d, host, from, e);
+}
+
+int read_hours(struct db *d, const char *host, int64_t from_s, struct series **out, size_t *n,
+	struct err *e)
+{
+	CLEANUP(series_list_finish) struct series_list l = {0};
+	size_t cap = 0;
+
+	*out = NULL;
+	*n = 0;
+	if (load_minutes(&l, d, host, NULL, from_s, e) != 0)
+		return -1;
+	for (size_t i = 0; i < l.n; i++) {
+		struct series *all = &l.v[i].s, *hours = ARR_ADD(*out, *n, cap);
+
+		if (prepend_tier(d, all, l.v[i].id, HOURS, from_s, e) != 0)
 			return -1;
+		*hours = (struct series){.check = TAKE(all->check),
+			.name = TAKE(all->name),
+			.unit = TAKE(all->unit)};
+		for (size_t k = 0; k < all->point_count; k++)
+			add_point(hours, all->points[k], HOURS);
 	}
 	return 0;
 }
@@ -405,11 +432,8 @@ static int read_all(struct db *d, const char *host, const char *check, struct se
 {
 	CLEANUP(series_list_finish) struct series_list l = {0};
 	size_t cap = 0;
-	int64_t from;
 
-	if (db_one_int(&from, 0, d, "SELECT " SQL_KEPT_FROM("folded") " FROM host WHERE name=?",
-		    DB_ARGS(db_text(host)), e) != 0 ||
-		load(&l, d, host, check, e) != 0 || read_minutes(&l, d, host, from, e) != 0)
+	if (load_minutes(&l, d, host, check, 0, e) != 0)
 		return -1;
 	for (size_t i = 0; i < l.n; i++) {
 		struct series *s = ARR_ADD(*out, *n, cap);
@@ -417,7 +441,8 @@ static int read_all(struct db *d, const char *host, const char *check, struct se
 		*s = l.v[i].s;
 		l.v[i].s = (struct series){0};
 		s->host = xstrdup(host);
-		if (read_points(d, s, l.v[i].id, e) != 0 ||
+		if (prepend_tier(d, s, l.v[i].id, HOURS, 0, e) != 0 ||
+			prepend_tier(d, s, l.v[i].id, DAYS, 0, e) != 0 ||
 			db_one_int(&s->seen_s, 0, d,
 				"SELECT at_ms / 1000 FROM finding"
 				" WHERE host=? AND held=0 AND check_name=?",

@@ -34,6 +34,7 @@ static void set_field(struct snapshot *s, const char *key, const char *value)
 		{.key = "incoming", .number = &s->incoming},
 		{.key = "edits", .number = &s->edits},
 		{.key = "incoming_rewritten", .flag = &s->incoming_rewritten},
+		{.key = "mirror", .flag = &s->mirror},
 		{.key = "on_demand", .flag = &s->on_demand},
 		{.key = "no_channel", .flag = &s->no_channel},
 		{.key = "agent_seen", .flag = &s->agent_seen},
@@ -95,6 +96,25 @@ static int read_sweep(struct db *d, struct snapshot *s, struct err *e)
 	}
 	db_end(q);
 	return rc < 0 ? -1 : 0;
+}
+
+static int read_sites(struct db *d, struct snapshot *s, struct err *e)
+{
+	struct db_rows *q;
+	int rc;
+
+	if (db_query(&q, d, "SELECT name, own, swept_ms, every_ms, problem FROM site ORDER BY name",
+		    DB_NONE, e) != 0)
+		return -1;
+	while ((rc = db_next(q, e)) == 1)
+		*ARR_ADD(s->sites, s->site_count, s->site_cap) =
+			(struct snap_site){.name = db_col_dup(q, 0),
+				.own = db_col_int(q, 1),
+				.swept_ms = db_col_int(q, 2),
+				.every_ms = db_col_int(q, 3),
+				.problem = db_col_dup(q, 4)};
+	db_end(q);
+	return rc;
 }
 
 #define HOST_STATE_COLS "state, checked, since_ms, at_ms, error"
@@ -280,6 +300,9 @@ static int compare_proposals(const void *a, const void *b)
 
 	if (x_waits != y_waits)
 		return x_waits ? -1 : 1;
+	if (x_n == y_n) /* those of a mirror have no number */
+		return x->created_ms != y->created_ms ? (x->created_ms < y->created_ms ? 1 : -1)
+						      : strcmp(y->id, x->id);
 	return x_n < y_n ? 1 : x_n > y_n ? -1 : 0;
 }
 
@@ -291,10 +314,9 @@ static bool is_unrecorded(const struct snap_proposal *p)
 	return str_empty(p->commit) && proposal_state_needs_record(p->state);
 }
 
-static int read_topic(struct db *d, struct snap_proposal *p, struct err *e)
+static int read_topic(struct db *d, struct snap_proposal *p, int64_t n, struct err *e)
 {
 	static const char sql[] = "SELECT name FROM topic WHERE proposal=? AND kind=?";
-	int64_t n = proposal_number(p->id);
 
 	if (proposal_state_waits(p->state) &&
 		read_strs(&p->findings, d, sql, DB_ARGS(db_int(n), db_text("finding")), e))
@@ -308,8 +330,8 @@ static int read_proposals(struct db *d, struct snapshot *s, struct err *e)
 	size_t finished = 0;
 	int rc;
 
-	if (db_query(&q, d, "SELECT " SNAP_PROPOSAL_COLS " FROM proposal ORDER BY n DESC", DB_NONE,
-		    e) != 0)
+	if (db_query(&q, d, "SELECT " SNAP_PROPOSAL_COLS ", full_id FROM proposal ORDER BY n DESC",
+		    DB_NONE, e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1) {
 		enum proposal_state state;
@@ -320,8 +342,10 @@ static int read_proposals(struct db *d, struct snapshot *s, struct err *e)
 			continue;
 		p = ARR_ADD(s->proposals, s->proposal_count, s->proposal_cap);
 		row_snap_proposal(q, p);
+		if (s->mirror)
+			str_set(&p->id, db_col_text(q, SNAP_PROPOSAL_COL_COUNT));
 		p->unrecorded = is_unrecorded(p);
-		if ((rc = read_topic(d, p, e)))
+		if ((rc = read_topic(d, p, db_col_int(q, 0), e)))
 			break;
 	}
 	db_end(q);
@@ -347,7 +371,8 @@ static int count_silences(struct db *d, struct snapshot *s, struct err *e)
 /* All but hosts, findings and checks. */
 static int read_server(struct db *d, struct snapshot *s, struct err *e)
 {
-	if (read_meta(d, s, e) != 0 || read_sweep(d, s, e) != 0 || count_silences(d, s, e) != 0)
+	if (read_meta(d, s, e) != 0 || read_sweep(d, s, e) != 0 || count_silences(d, s, e) != 0 ||
+		(s->mirror && read_sites(d, s, e) != 0))
 		return -1;
 	return read_proposals(d, s, e);
 }

@@ -1,0 +1,55 @@
+/*
+ * What a site publishes of its store: hosts with their findings, transitions, hourly points, titles
+ * and states of proposals, and the last sweep. No samples, facts, diffs or plans.
+ *
+ * These fail as the functions of store/read.h do. The caller finishes *out either way.
+ */
+#ifndef OPSDECK_STORE_SITES_EXPORT_H
+#define OPSDECK_STORE_SITES_EXPORT_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/buf.h"
+#include "base/err.h"
+#include "store/sites/record.h"
+
+struct reader;
+
+/* Records of one kind, as a JSON list of maps of about a megabyte at most. */
+struct export_batch {
+	enum record_kind kind;
+	struct buf json;
+};
+
+/* Start with {0}. */
+struct export_set {
+	struct buf head; /* a JSON map about the site; empty if the store has no news */
+	struct export_batch *batches;
+	size_t batch_count, batch_cap;
+};
+
+void export_set_finish(struct export_set *x);
+
+/*
+ * Read what has changed, at one moment. `position` is that of the last head that was published, or
+ * "". The head has:
+ *
+ *   position      for the next call
+ *   fleet         true if all checks, hosts and findings follow, and replace the earlier ones
+ *   proposals     the same for proposals
+ *   gap           true if the store no longer has all that followed `position`; every transition
+ *                 that it has is then exported again, and is known by its id and time
+ *   sweep_age_ms  time since the last sweep; null if there was none
+ *   every_ms      the interval of sweeps
+ *   problem       of the server, in a few fixed words; or ""
+ */
+int export_changes(struct export_set *out, struct reader *r, const char *position, int64_t now_ms,
+	struct err *e) WARN_UNUSED;
+
+/* Read the hourly points from the full hour `from_s` on, of some hosts whose names follow *after
+ * (heap; NULL at first). Sets *after to the last of them, or to NULL if no host is left. */
+int export_points(struct export_set *out, struct reader *r, int64_t from_s, char **after,
+	struct err *e) WARN_UNUSED;
+
+#endif

@@ -1,0 +1,49 @@
+/*
+ * A mirror is an ordinary store that holds the records of several sites, so the cockpit reads it
+ * like any other. Hosts are called SITE/HOST, and proposals SITE/ID. It is only a copy: a mirror
+ * that is damaged, or of another version, is made again.
+ *
+ * Records are hostile. Names are checked, numbers are kept in range, no time lies in the future,
+ * and the whole mirror cannot grow beyond 1 GiB.
+ *
+ * Call all but mirror_open between store_begin and store_commit. They fail as the database does.
+ */
+#ifndef OPSDECK_STORE_SITES_MIRROR_H
+#define OPSDECK_STORE_SITES_MIRROR_H
+
+#include "base/err.h"
+#include "store/sites/record.h"
+#include "store/write.h"
+
+/* How far a site's records have been copied. The numbers are those of the database. */
+struct mirror_mark {
+	int64_t version, fleet_version, proposals_version;
+	int64_t transition, transition_ms; /* number and time of the last one */
+};
+
+/* As store_open, and with a copy for other users. ERR_REFUSED if `dir` has a server's store. */
+int mirror_open(
+	struct store **out, const char *dir, const struct clock *clock, struct err *e) WARN_UNUSED;
+
+/* Append the names of the sites. This and the next may also be called outside a transaction. */
+int mirror_sites(struct store *s, struct strs *out, struct err *e) WARN_UNUSED;
+/* All 0 for a site that is not in the mirror. */
+int mirror_mark(
+	struct store *s, const char *site, struct mirror_mark *out, struct err *e) WARN_UNUSED;
+
+/* Delete a site's records of one kind. Checks are shared by all sites. */
+int mirror_clear(
+	struct store *s, const char *site, enum record_kind kind, struct err *e) WARN_UNUSED;
+/* Add a record, or replace the host or finding of the same name. ERR_INPUT if a value is invalid.
+ */
+int mirror_put(struct store *s, const char *site, enum record_kind kind, const char *const *values,
+	size_t n, struct err *e) WARN_UNUSED;
+/* Number all transitions by their time, after a site's whole history was added. */
+int mirror_sort_history(struct store *s, struct err *e) WARN_UNUSED;
+/* Complete the writes for a site. */
+int mirror_put_site(struct store *s, const struct snap_site *site, const struct mirror_mark *mark,
+	struct err *e) WARN_UNUSED;
+/* Delete a site with all its records. */
+int mirror_remove_site(struct store *s, const char *site, struct err *e) WARN_UNUSED;
+
+#endif

@@ -1,0 +1,42 @@
+/*
+ * src/store/sites/ decides what of a store other sites may see (export.h), and how a mirror keeps
+ * what they have sent (mirror.h).
+ *
+ * Both deal in records. A record is a row of texts, one for each field of its kind; "" stands for a
+ * missing value. The database has a table of the kind's name, with a column for each field.
+ */
+#ifndef OPSDECK_STORE_SITES_RECORD_H
+#define OPSDECK_STORE_SITES_RECORD_H
+
+enum record_kind {
+	RECORD_CHECK,
+	RECORD_HOST,
+	RECORD_FINDING,
+	RECORD_PROPOSAL,
+	RECORD_TRANSITION,
+	RECORD_POINT, /* not in a mirror */
+	RECORD_KIND_COUNT
+};
+
+enum record_type {
+	RECORD_TEXT,
+	RECORD_NAME,	 /* see name_is_valid; or "" */
+	RECORD_COUNT,	 /* 0 to 999,999,999; also for flags */
+	RECORD_TIME,	 /* epoch milliseconds, not in the future */
+	RECORD_DURATION, /* milliseconds, at most a year */
+	RECORD_REAL,
+};
+
+#define RECORD_FIELDS_MAX 20
+
+struct record_row {
+	const char *name;
+	struct {
+		const char *name; /* NULL after the last */
+		enum record_type type;
+	} fields[RECORD_FIELDS_MAX];
+};
+
+extern const struct record_row record_table[RECORD_KIND_COUNT];
+
+#endif
