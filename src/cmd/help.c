@@ -14,6 +14,7 @@ static cmd_run_fn run_help;
 
 #define WIDTH 79
 #define OPTION_WIDTH 22
+#define ENTRY_WIDTH (WIDTH - 18)
 
 const char *const cmd_group_title[GROUP_HIDDEN] = {
 	[GROUP_START] = "Start",
@@ -60,6 +61,14 @@ static int print_entry(int at, const char *title)
 			strs_add(&words, word);
 	}
 	list = strs_join(&words, " | ");
+	/* The whole must fit one screen; the help of the group has the others. */
+	while (strlen(list) > ENTRY_WIDTH) {
+		free(words.v[--words.n]);
+		words.v[words.n] = NULL;
+		str_set(&words.v[words.n - 1], "...");
+		free(list);
+		list = strs_join(&words, " | ");
+	}
 	print_wrapped(
 		row->name[n] ? list : row->help, printf("%-8s%-10.*s", title, (int)n, row->name));
 	return at;
