@@ -48,6 +48,7 @@ include $(top_srcdir)/src/change/local.mk
 include $(top_srcdir)/src/author/local.mk
 include $(top_srcdir)/src/server/local.mk
 include $(top_srcdir)/src/client/local.mk
+include $(top_srcdir)/src/site/local.mk
 include $(top_srcdir)/src/demo/local.mk
 include $(top_srcdir)/src/mcp/local.mk
 include $(top_srcdir)/src/console/local.mk

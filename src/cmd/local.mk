@@ -47,6 +47,7 @@ libcore_a_SOURCES += \
 	src/cmd/server/post.c \
 	src/cmd/server/run.c \
 	src/cmd/server/setup.c \
+	src/cmd/server/site.c \
 	src/cmd/server/stop.c \
 	src/cmd/server/worker.c \
 	src/cmd/show/briefing.c \

@@ -71,6 +71,11 @@
 	X(server_audit_verify)                                                                     \
 	X(server_notify_test)                                                                      \
 	X(server_notify_explain)                                                                   \
+	X(site_add)                                                                                \
+	X(site_join)                                                                               \
+	X(site_leave)                                                                              \
+	X(site_remove)                                                                             \
+	X(site_run)                                                                                \
 	X(help)                                                                                    \
                                                                                                    \
 	X(post)                                                                                    \

@@ -7,11 +7,11 @@ libcore_a_SOURCES += \
 	src/server/silence.c \
 	src/server/trust.c
 
-# `opsdeck setup` makes what the unit needs, and starts it.
+# `opsdeck setup` and `opsdeck site join` make what these units need, and start them.
 systemdunitdir = $(prefix)/lib/systemd/system
-nodist_systemdunit_DATA = data/opsdeck.service
-CLEANFILES += data/opsdeck.service
-EXTRA_DIST += data/opsdeck.service.in
-data/opsdeck.service: data/opsdeck.service.in Makefile
+nodist_systemdunit_DATA = data/opsdeck.service data/opsdeck-site.service
+CLEANFILES += $(nodist_systemdunit_DATA)
+EXTRA_DIST += $(nodist_systemdunit_DATA:=.in)
+data/%.service: data/%.service.in Makefile
 	@$(MKDIR_P) data
-	$(AM_V_GEN)sed 's|@bindir[@]|$(bindir)|' $(srcdir)/data/opsdeck.service.in >$@
+	$(AM_V_GEN)sed 's|@bindir[@]|$(bindir)|' $< >$@

@@ -26,6 +26,7 @@
 #include "setup/backup.h"
 #include "setup/channel.h"
 #include "setup/roles.h"
+#include "setup/run.h"
 #include "setup/steps.h"
 #include "store/changes/audit.h"
 #include "store/read.h"
@@ -196,68 +197,6 @@ static int check_renewable(const struct setup_roles *roles, struct err *e)
 
 /* ---- show and do ---- */
 
-static void show(struct buf *out, const struct setup_steps *steps)
-{
-	for (size_t i = 0; i < steps->n; i++) {
-		const struct setup_step *step = &steps->v[i];
-		CLEANUP(strs_finish) struct strs input = {0};
-
-		if (step->title)
-			buf_addf(out, "%s%s\n", i ? "\n" : "", step->title);
-		buf_adds(out, "  ");
-		shell_quote_argv(out, &step->argv);
-		buf_addc(out, '\n');
-		strs_split(&input, step->input ? step->input : "", '\n');
-		for (size_t k = 0; k < input.n; k++)
-			if (k + 1 < input.n || *input.v[k])
-				buf_addf(out, "      %s\n", input.v[k]);
-	}
-}
-
-static void summarize(struct buf *out, const struct setup_steps *steps, const struct setup *s)
-{
-	static const char *const may[ROLE_COUNT] = {[ROLE_OPERATOR] = "approve changes",
-		[ROLE_AGENT] = "read and propose",
-		[ROLE_VIEWER] = "read"};
-
-	buf_addf(out, "\nThis runs %zu command%s on this machine, for:\n", steps->n,
-		steps->n == 1 ? "" : "s");
-	for (size_t i = 0; i < steps->n; i++)
-		if (steps->v[i].title)
-			buf_addf(out, "  %s\n", steps->v[i].title);
-	for (int role = ROLE_COUNT; role--;) {
-		CLEANUP_FREE char *names = strs_join(&s->roles->file.config.roles[role], ", ");
-
-		if (*names)
-			buf_addf(out, "%s may %s.\n", names, may[role]);
-	}
-}
-
-static int do_step(const struct setup_step *step, struct err *e)
-{
-	CLEANUP(strs_finish) struct strs argv = {0};
-	CLEANUP(child_result_finish) struct child_result r = {0};
-	const char *input = step->input ? step->input : "";
-	CLEANUP_FREE char *command = strs_join(&step->argv, " ");
-	const char *said;
-
-	strs_add(&argv, "/usr/bin/env"); /* finds the program */
-	strs_copy(&argv, &step->argv);
-	if (child_run(&r,
-		    &(struct child_spec){.argv = (const char *const *)argv.v,
-			    .dir = "/",
-			    .input = input,
-			    .input_len = strlen(input)},
-		    e))
-		return -1;
-	if (!r.exit_status)
-		return 0;
-	said = buf_str(r.err.len ? &r.err : &r.out);
-	return err_set(e, ERR_FAIL,
-		"`%.200s` failed: %.*s; mend it and run setup again, which goes on from there",
-		command, (int)strcspn(said, "\n"), said);
-}
-
 /* The unit is started at once, but listens only when it has read the ops repo. */
 static int wait_for_server(const char *socket, struct err *e)
 {
@@ -274,29 +213,21 @@ static int wait_for_server(const char *socket, struct err *e)
 	return err_prefix(e, "the server does not start; see `journalctl -u " SETUP_UNIT "`");
 }
 
-static int do_steps(const struct setup_steps *steps, struct err *e)
-{
-	for (size_t i = 0; i < steps->n; i++)
-		if (do_step(&steps->v[i], e))
-			return -1;
-	return 0;
-}
-
 static int make(const struct setup_options *o, const struct setup *s,
 	const struct setup_steps *steps, struct err *e)
 {
-	CLEANUP(buf_finish) struct buf summary = {0}, details = {0};
+	static const char *const may[ROLE_COUNT] = {[ROLE_OPERATOR] = "approve changes",
+		[ROLE_AGENT] = "read and propose",
+		[ROLE_VIEWER] = "read"};
+	CLEANUP(buf_finish) struct buf roles = {0};
 
-	if (!steps->n)
-		return 0;
-	show(&details, steps);
-	summarize(&summary, steps, s);
-	if (console_agree(
-		    buf_str(&summary), buf_str(&details), "yes", "run them", o->assume_yes, e) ||
-		do_steps(steps, e))
-		return -1;
-	out_printf("\n");
-	return 0;
+	for (int role = ROLE_COUNT; role--;) {
+		CLEANUP_FREE char *names = strs_join(&s->roles->file.config.roles[role], ", ");
+
+		if (*names)
+			buf_addf(&roles, "%s may %s.\n", names, may[role]);
+	}
+	return setup_steps_offer(steps, buf_str(&roles), o->assume_yes, e);
 }
 
 /* ---- the channel ---- */
@@ -337,7 +268,7 @@ static int test_channel(
 		wanted = setup_channel_ask(roles, base);
 		if (!wanted && setup_channel_set(roles, base, NULL, e))
 			return -1;
-		if (setup_steps_find(&steps, &again, e) || do_steps(&steps, e) ||
+		if (setup_steps_find(&steps, &again, e) || setup_steps_run(&steps, e) ||
 			wait_for_server(roles->file.socket, e))
 			return -1;
 	}

@@ -22,6 +22,7 @@
 #include "setup/accounts.h"
 #include "setup/backup.h"
 #include "setup/roles.h"
+#include "site/site.h"
 #include "store/read.h"
 
 #define SERVER_HOME "/var/lib/opsdeck"
@@ -493,6 +494,31 @@ static int unit(struct setup_steps *s, bool changed, struct err *e)
 	if (changed || !succeeds(active))
 		run(s, "systemctl", "restart", SETUP_UNIT, NULL);
 	return 0;
+}
+
+void setup_steps_site(struct setup_steps *out, const char *service)
+{
+	*out = (struct setup_steps){0};
+	if (!service) {
+		out->title =
+			"stopping the publisher, and removing its account, settings and mirror";
+		if (file_exists(SITE_SERVICE_FILE))
+			run(out, "systemctl", "disable", "--quiet", "--now", SETUP_SITE_UNIT, NULL);
+		if (getpwnam(SETUP_SITE))
+			run(out, "userdel", SETUP_SITE, NULL);
+		if (out->n)
+			run(out, "rm", "-rf", SITE_MIRROR_DIR, SITE_STATUS_DIR, SITE_SERVICE_FILE,
+				NULL);
+		return;
+	}
+	out->title = "the publisher's account, and its settings in " SITE_SERVICE_FILE;
+	account(out, SETUP_SITE, SITE_MIRROR_DIR);
+	if (file(out, SITE_SERVICE_FILE, SETUP_SITE, "0600", service))
+		out->v[out->n - 1].secret = true;
+	out->title = "its systemd unit, which starts at boot";
+	run(out, "systemctl", "stop", SETUP_SITE_UNIT, NULL);
+	run(out, "rm", "-f", SITE_STATUS_FILE, NULL);
+	run(out, "systemctl", "enable", "--quiet", "--now", SETUP_SITE_UNIT, NULL);
 }
 
 int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err *e)

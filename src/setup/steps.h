@@ -15,6 +15,7 @@
 struct setup_roles;
 
 #define SETUP_UNIT "opsdeck.service"
+#define SETUP_SITE_UNIT "opsdeck-site.service"
 
 /* What to make. Borrowed. */
 struct setup {
@@ -33,6 +34,7 @@ struct setup_step {
 	const char *title; /* of the group that begins here; or NULL */
 	struct strs argv;
 	char *input; /* or NULL */
+	bool secret; /* do not show the input */
 };
 
 struct setup_steps {
@@ -47,6 +49,9 @@ int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err 
 /* The same for the sudoers file that the checks of this machine need, with the script that installs
  * it. The caller finishes *out. */
 void setup_steps_checks(struct setup_steps *out, const char *text, const char *installer);
+/* The same for the publisher of a site, with the text of its service file; or with NULL, to take it
+ * off this machine. */
+void setup_steps_site(struct setup_steps *out, const char *service);
 void setup_steps_finish(struct setup_steps *steps);
 
 /* Whether systemd runs this machine. */

@@ -5,12 +5,15 @@
 #include <stdlib.h>
 
 #include "base/clock.h"
+#include "base/file.h"
+#include "base/mem.h"
 #include "client/client.h"
 #include "client/sign.h"
 #include "codec/doc.h"
 #include "console/out.h"
 #include "estate/known.h"
 #include "model/summary.h"
+#include "site/site.h"
 #include "store/read.h"
 
 const char *cmd_option(const struct cmd *c, const struct cmd_option *option)
@@ -38,6 +41,15 @@ int cmd_place(struct cmd *c, struct err *e)
 		.socket = cmd_option(c, &opt_socket),
 		.config = cmd_option(c, &opt_config)};
 
+	if (cmd_option(c, &opt_sites)) {
+		c->paths = (struct paths){
+			.state = xstrdup(hints.state ? hints.state : SITE_MIRROR_DIR),
+			.system = !hints.state};
+		if (!file_is_dir(c->paths.state))
+			return err_set(e, ERR_MISSING,
+				"this bastion is not a site: see `opsdeck help site join`");
+		return 0;
+	}
 	return paths_find(&c->paths, &hints, e);
 }
 

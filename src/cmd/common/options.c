@@ -53,6 +53,15 @@ const struct cmd_option opt_theme = {
 	.arg = "NAME",
 	.help = "colour theme of the cockpit",
 };
+const struct cmd_option opt_sites = {
+	.name = "sites",
+	.help = "show all sites, from this bastion's mirror",
+};
+const struct cmd_option opt_open = {
+	.name = "open",
+	.arg = "PAGE",
+	.help = "start on this page, such as diff/web1/sudoers",
+};
 const struct cmd_option opt_script = {
 	.name = "script",
 	.arg = "FILE",
@@ -70,7 +79,7 @@ const struct cmd_option opt_now = {
 };
 
 const struct cmd_option *const cockpit_options[] = {
-	&opt_version, &opt_theme, &opt_script, &opt_size, &opt_now, NULL};
+	&opt_version, &opt_theme, &opt_sites, &opt_open, &opt_script, &opt_size, &opt_now, NULL};
 
 /* ---- for several commands ---- */
 

@@ -25,7 +25,8 @@ extern const struct cmd_option *const common_options[];
 extern const struct cmd_option opt_repo, opt_state, opt_socket, opt_config, opt_read_only, opt_help;
 /* The cockpit also takes these. */
 extern const struct cmd_option *const cockpit_options[];
-extern const struct cmd_option opt_version, opt_theme, opt_script, opt_size, opt_now;
+extern const struct cmd_option opt_version, opt_theme, opt_sites, opt_open, opt_script, opt_size,
+	opt_now;
 /* For the commands that list them. */
 extern const struct cmd_option opt_json, opt_limit, opt_yes, opt_unfold, opt_review_hash,
 	opt_reason, opt_agent, opt_worktree, opt_from_ssh_config;

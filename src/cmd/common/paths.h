@@ -12,7 +12,7 @@
 struct paths {
 	char *repo; /* NULL if the system server's serve.yml names none */
 	char *state;
-	char *socket;
+	char *socket; /* NULL for the mirror of the sites, which has no server */
 	char *config; /* serve.yml; NULL = state/serve.yml, if it exists */
 	bool system;  /* the system's server, which we must not start */
 };

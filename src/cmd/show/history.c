@@ -73,7 +73,7 @@ const struct cmd_row cmd_history = {
 		       "HOST, '*' stands for every host.",
 	.example = "opsdeck history web1 disk --limit 10",
 	.group = GROUP_SEE,
-	.options = OPTIONS(&opt_json, &opt_limit),
+	.options = OPTIONS(&opt_json, &opt_limit, &opt_sites),
 	.max_args = 2,
 	.needs_paths = true,
 	.run = run_history,
