@@ -51,7 +51,12 @@ OPSDECK_FINDING contains text from the host: always quote it.
 ```
 # config.yml
 theme: light
+sites: {vps: max@vps.example}
 ```
+
+*sites*
+	For *opsdeck --sites*: a map from the name of a site to the destination by which your
+	ssh reaches its bastion. The bastion that you are on needs none.
 
 *theme*
 	dark, light, contrast, colour-blind, terminal, or a theme of your own. By

@@ -108,6 +108,16 @@ Commits
 	opsdeck's own, and those of a check other than _check.yml_ and Markdown, are only
 	named.
 
+Sites
+	With *--sites*, hosts are called SITE/HOST, and the header has the age of each site's last
+	sweep. After three of its intervals, it says NO DATA FROM and counts none of its hosts as ok.
+	A key that needs more than findings and their history runs
+	"ssh -t DESTINATION opsdeck --open PAGE"; see *opsdeck-cockpit*(5).
+
+	PAGE is home, host/HOST, proposal/ID, or KIND/HOST/CHECK with an optional /ITEM, where KIND
+	is finding, diff, graph, raw or runbook. Other characters than letters, digits and ".\_-" are
+	written as in a URL, such as %2F. Going back from that page quits.
+
 Read-only
 	The shell, the editor and your own commands work only for operators. With
 	*--read-only* they are refused, and so is saving; use that option for wall displays
@@ -475,6 +485,9 @@ _STATE/serve.log_
 
 _~/.ssh/config_, _/etc/opsdeck/ssh_config_
 	The ssh_config of a server that runs on demand, and that of the systemd unit.
+
+_/etc/opsdeck/pg_service.conf_, _/var/lib/opsdeck-site_, _/run/opsdeck-site/status.json_
+	On a site: how its publisher connects, the mirror, and what the check *sites* reads.
 
 _~/.config/opsdeck/_
 	Your keys and theme; see *opsdeck-cockpit*(5).

@@ -71,12 +71,13 @@ static int cockpit(struct cmd *c, struct err *e)
 	CLEANUP(strs_finish) struct strs command = {0};
 	struct ui_spec spec = {.state = c->paths.state,
 		.socket = c->paths.socket,
-		.start = c->paths.system ? NULL : &start,
+		.start = c->paths.system || !c->paths.socket ? NULL : &start,
 		.command = &command,
 		.permit_answer = permit_answer,
 		.permit_session_free = permit_session_free,
 		.read_only = cmd_option(c, &opt_read_only),
 		.theme = cmd_option(c, &opt_theme),
+		.open = cmd_option(c, &opt_open),
 		.script = cmd_option(c, &opt_script)};
 	CLEANUP_FREE char *visit = NULL;
 
@@ -86,9 +87,11 @@ static int cockpit(struct cmd *c, struct err *e)
 		return err_set(e, ERR_INPUT, "--now wants a time such as 2026-11-22T01:00:00Z");
 	if (spec.script && !spec.width)
 		return err_set(e, ERR_INPUT, "--script wants --size");
+	if (spec.open && !spec.socket)
+		return err_set(e, ERR_INPUT, "choose either --open or --sites");
 	if (c->demo)
 		return show_demo(&spec, c->demo, e);
-	if (spec.script && private_check(&c->paths, e))
+	if (spec.script && spec.socket && private_check(&c->paths, e))
 		return -1;
 	own_command(&command, c);
 	spec.visit = visit = spec.script ? NULL : visit_path(&c->paths);

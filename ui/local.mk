@@ -72,11 +72,14 @@ libui_a_SOURCES = \
 	ui/rows/fleet.c \
 	ui/rows/rows.c ui/rows/rows.h \
 	ui/rows/silence.c \
+	ui/rows/sites.c \
 	ui/rows/sources.c \
 	ui/rows/store.c \
 	ui/rows/table.c \
 	ui/rows/timeline.c \
 	ui/rows/visit.c ui/rows/visit.h \
+	ui/site/address.c ui/site/address.h \
+	ui/site/site.c ui/site/site.h \
 	ui/term/canvas.c ui/term/canvas.h \
 	ui/term/clipboard.c ui/term/clipboard.h \
 	ui/term/memory.c \

@@ -51,7 +51,37 @@ static int draw_counts(struct app *a, int y, int least)
 	return w;
 }
 
-static void draw_repo(struct app *a, int x, int limit)
+/* Each site with the age of its last sweep: the silent ones first, then as many as fit. */
+static void draw_sites(struct app *a, struct draw *d, int x, int limit)
+{
+	const struct snapshot *s = a->snap;
+	size_t left = s->site_count;
+	char age[16], text[96];
+
+	for (size_t i = 0; i < 2 * s->site_count; i++) {
+		const struct snap_site *site = &s->sites[i % s->site_count];
+		bool silent = snap_site_is_silent(site, d->now_ms);
+
+		if (silent != (i < s->site_count))
+			continue;
+		draw_age_text(d, age, sizeof age, site->swept_ms);
+		snprintf(text, sizeof text, "%s %s", site->name, age);
+		if (x + canvas_cells(&a->now, text) + (left > 1 ? 5 : 0) > limit)
+			break;
+		x = canvas_text(&a->now, x, 0, limit,
+			    silent	    ? AS_CRIT
+			    : site->problem ? AS_WARN
+					    : AS_TEXT,
+			    text) +
+		    2;
+		left--;
+	}
+	snprintf(text, sizeof text, "+%zu", left);
+	if (left)
+		canvas_fit(&a->now, x, 0, limit, AS_DIM, text);
+}
+
+static void draw_repo(struct app *a, struct draw *d, int x, int limit)
 {
 	const struct snapshot *s = a->snap;
 	struct canvas *c = &a->now;
@@ -62,6 +92,10 @@ static void draw_repo(struct app *a, int x, int limit)
 		x = canvas_text(c, x - 1, 0, limit, AS_BADGE, " DEMO ") + 1;
 	else if (s->no_channel)
 		x = canvas_text(c, x - 1, 0, limit, AS_WARN, " NO CHANNEL ") + 1;
+	if (s->mirror) {
+		draw_sites(a, d, x, limit);
+		return;
+	}
 	if (!s->repo) {
 		canvas_fit(c, x, 0, limit, AS_DIM, a->reader ? "" : "no data yet");
 		return;
@@ -100,7 +134,9 @@ static void add_sweep(struct app *a, struct draw *d, struct buf *out)
 	char ago[AGO_MAX];
 
 	draw_ago_text(d, ago, sw->ended_ms);
-	if (sw->ended_ms)
+	if (a->snap->mirror)
+		buf_addf(out, ":sites %zu", a->snap->site_count);
+	else if (sw->ended_ms)
 		buf_addf(out, "last sweep %s", ago);
 	else if (!sw->started_ms)
 		buf_adds(out, "no sweep yet");
@@ -159,8 +195,20 @@ static int draw_unpushed(struct app *a, int x, int limit)
 static int draw_silence(struct app *a, struct draw *d, int x, int limit)
 {
 	int64_t last = snapshot_silent_since(a->snap, d->now_ms);
-	char since[16], text[48];
+	const struct snap_site *silent = NULL;
+	size_t count = 0;
+	char since[16], text[56];
 
+	for (size_t i = 0; i < a->snap->site_count; i++)
+		if (snap_site_is_silent(&a->snap->sites[i], d->now_ms) && !count++)
+			silent = &a->snap->sites[i];
+	if (count) {
+		if (count == 1)
+			snprintf(text, sizeof text, "NO DATA FROM %.32s", silent->name);
+		else
+			snprintf(text, sizeof text, "NO DATA FROM %zu SITES", count);
+		return draw_badge(a, x, limit, AS_ALARM, text);
+	}
 	if (!last) {
 		if (d->change_ms > 2 * AGE_LEAST_MS) /* no event reports that sweeps have stopped */
 			d->change_ms = 2 * AGE_LEAST_MS;
@@ -173,6 +221,10 @@ static int draw_silence(struct app *a, struct draw *d, int x, int limit)
 
 static void add_user(struct app *a, struct buf *out)
 {
+	if (a->snap->mirror) {
+		buf_adds(out, "all sites");
+		return;
+	}
 	buf_adds(out, a->spec->read_only ? "viewer" : role_name(a->server.role));
 	if (a->server.user)
 		buf_addf(out, " %s", a->server.user);
@@ -233,7 +285,7 @@ static void draw_header(struct app *a, struct draw *d)
 	CLEANUP(buf_finish) struct buf left = {0}, changes = {0}, right = {0};
 	int x, limit;
 
-	draw_repo(a, 1, draw_counts(a, 0, c->w / 2 - 8) - 1);
+	draw_repo(a, d, 1, draw_counts(a, 0, c->w / 2 - 8) - 1);
 	if (a->page_count > 1 && c->w >= 110) {
 		add_user(a, &right);
 		buf_adds(&right, " · ");
@@ -246,7 +298,8 @@ static void draw_header(struct app *a, struct draw *d)
 		visit_text(&changes, &a->visit, d->now_ms);
 	add_crumbs(a, 1, &left);
 	x = 1;
-	if (a->spec->read_only || (a->server.role == ROLE_VIEWER && !a->server.joining))
+	if (a->spec->read_only ||
+		(a->server.role == ROLE_VIEWER && !a->server.joining && !a->snap->mirror))
 		x = draw_badge(a, x, limit, AS_BADGE, "READ-ONLY");
 	if (a->paused_ms)
 		x = draw_badge(a, x, limit, AS_ALARM, "PAUSED");

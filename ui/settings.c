@@ -89,21 +89,47 @@ static int load_theme(struct theme *t, const char *name, int watch, struct err *
 	return -1;
 }
 
-/* Load the theme that config.yml names; if it names none, the theme `otherwise`, unless NULL. */
-static int load_config(struct theme *t, const char *otherwise, int watch, struct err *e)
+/* A destination is one word, which ssh must not take for an option. */
+static int read_sites(struct strmap *out, const struct doc *sites, const char *path, struct err *e)
 {
-	static const char *const keys[] = {"theme", NULL};
+	if (sites && doc_kind(sites) != DOC_MAP)
+		return doc_err(
+			e, path, sites, "sites must be a map, such as {vps: max@vps.example}");
+	for (size_t i = 0; i < doc_len(sites); i++) {
+		const char *to = doc_str(doc_value(sites, i));
+
+		if (str_empty(to) || *to == '-' || to[strcspn(to, " \t\n")])
+			return doc_key_err(e, path, sites, i,
+				"a site needs a destination of ssh, such as max@vps.example");
+	}
+	strmap_finish(out);
+	for (size_t i = 0; i < doc_len(sites); i++)
+		strmap_set(out, doc_key(sites, i), doc_str(doc_value(sites, i)));
+	return 0;
+}
+
+/* Load the sites of config.yml, and a theme: `chosen`, or else the one that it names, or else
+ * `otherwise`. Both may be NULL. */
+static int load_config(struct theme *t, struct strmap *sites, const char *chosen,
+	const char *otherwise, int watch, struct err *e)
+{
+	static const char *const keys[] = {"theme", "sites", NULL};
 	CLEANUP_FREE char *path = user_config_path("config.yml");
 	CLEANUP(buf_finish) struct buf text = {0};
 	CLEANUP(doc_freep) struct doc *d = NULL;
 	const struct doc *theme;
 
-	if (read_optional(&text, path, watch, e))
+	if ((!str_empty(chosen) && load_theme(t, chosen, watch, e)) ||
+		read_optional(&text, path, watch, e))
 		return -1;
 	if (text.len && yaml_read(&d, buf_str(&text), text.len, path, e))
 		return -1;
-	if (d && doc_kind(d) != DOC_NULL && doc_only_keys(d, path, "the configuration", keys, e))
+	if ((d && doc_kind(d) != DOC_NULL &&
+		    doc_only_keys(d, path, "the configuration", keys, e)) ||
+		read_sites(sites, doc_get(d, "sites"), path, e))
 		return -1;
+	if (!str_empty(chosen))
+		return 0;
 	theme = doc_get(d, "theme");
 	if (!theme)
 		return otherwise ? load_theme(t, otherwise, watch, e) : 0;
@@ -114,11 +140,12 @@ static int load_config(struct theme *t, const char *otherwise, int watch, struct
 
 void settings_check(struct strs *problems)
 {
+	CLEANUP(strmap_finish) struct strmap sites = {0};
 	struct keymap keys;
 	struct theme theme;
 	struct err e;
 
-	if (load_config(&theme, NULL, -1, &e) < 0)
+	if (load_config(&theme, &sites, NULL, NULL, -1, &e) < 0)
 		strs_add(problems, e.msg);
 	if (load_keys(&keys, -1, &e) < 0)
 		strs_add(problems, e.msg);
@@ -151,13 +178,12 @@ static char *load(struct app *a, int watch)
 	static const char *const defaults[] = {[BACKGROUND_UNKNOWN] = "terminal",
 		[BACKGROUND_DARK] = "dark",
 		[BACKGROUND_LIGHT] = "light"};
-	const char *name = a->spec->theme;
 	CLEANUP(strs_finish) struct strs problems = {0};
 	struct err e;
 
-	if (str_empty(name) ? load_config(&a->theme, defaults[a->term->background], watch, &e)
-			    : load_theme(&a->theme, name, watch, &e))
-		add_problem(&problems, "theme", &e);
+	if (load_config(&a->theme, &a->destinations, a->spec->theme, defaults[a->term->background],
+		    watch, &e))
+		add_problem(&problems, a->snap->mirror ? "settings" : "theme", &e);
 	if (!a->spec->script && load_keys(&a->keymap, watch, &e) < 0)
 		add_problem(&problems, "keys", &e);
 	keymap_conflicts(&a->keymap, &problems);

@@ -18,6 +18,7 @@
 #include "ui/screen.h"
 #include "ui/script.h"
 #include "ui/settings.h"
+#include "ui/site/site.h"
 
 static void on_signal(void *arg, int signo)
 {
@@ -43,7 +44,18 @@ static void on_signal(void *arg, int signo)
 	}
 }
 
-static void run_interactive(struct app *a)
+/* A page may need the server's answer, and any of the findings. */
+static int open_first_page(
+	struct app *a, enum address_kind kind, const struct subject *about, struct err *e)
+{
+	if (!a->spec->open)
+		return 0;
+	while (!a->quit && (a->server.joining || a->snap->hosts_pending) && loop_step(a->loop, -1))
+		;
+	return a->quit ? 0 : site_open(a, kind, about, e);
+}
+
+static void start_interactive(struct app *a)
 {
 	static const int signals[] = {SIGWINCH, SIGTSTP, SIGCONT, SIGINT, SIGTERM, SIGHUP, SIGQUIT};
 
@@ -51,7 +63,10 @@ static void run_interactive(struct app *a)
 		loop_signal(a->loop, signals[i], on_signal, a);
 	signal(SIGPIPE, SIG_IGN); /* writing to a dead server returns an error instead */
 	screen_draw(a);		  /* show the stored state before waiting for a server */
-	connection_join(a);
+}
+
+static void run_interactive(struct app *a)
+{
 	while (!a->quit) {
 		if (a->dirty)
 			screen_draw(a);
@@ -108,6 +123,7 @@ struct app *ui_new(const struct ui_spec *spec, struct terminal *term, struct loo
 	};
 
 	a->keyboard = keyboard_new(term, loop, &handlers);
+	a->divert = site_divert;
 	a->prompt = prompt_new();
 	a->trail = trail_new();
 	connection_init(a);
@@ -128,11 +144,15 @@ void ui_free(struct app *a)
 
 int ui_main(const struct ui_spec *spec, struct err *e)
 {
+	CLEANUP(subject_finish) struct subject about = {0};
+	enum address_kind kind = ADDRESS_HOME;
 	struct terminal *term = NULL;
 	struct loop *loop;
 	struct app *a;
-	int rc = 0;
+	int rc;
 
+	if (spec->open && address_parse(&kind, &about, spec->open, e))
+		return -1;
 	if (spec->script)
 		term = term_memory_new(spec->width, spec->height);
 	else if (term_ncurses_new(&term, e) < 0)
@@ -141,12 +161,14 @@ int ui_main(const struct ui_spec *spec, struct err *e)
 	a = ui_new(spec, term, loop);
 	a->settings = settings_new(a);
 	app_open(a, &page_home, NULL);
-	if (spec->script) {
-		connection_join(a);
+	if (!spec->script)
+		start_interactive(a);
+	connection_join(a);
+	rc = open_first_page(a, kind, &about, e);
+	if (!rc && spec->script)
 		rc = script_run(a, spec->script, e);
-	} else {
+	else if (!rc)
 		run_interactive(a);
-	}
 	settings_free(a->settings);
 	ui_free(a);
 	loop_free(loop);

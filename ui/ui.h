@@ -2,7 +2,7 @@
  * The cockpit. It reads the store and asks the server for everything else; it never touches a host
  * or git. The files here put it together, draw header and footer (screen.h) and route the input.
  * Each folder uses only those before it: term, keymap, widget, list, rows, app, page, change,
- * command. Start reading in app/app.h.
+ * command, site. Start reading in app/app.h.
  */
 #ifndef OPSDECK_UI_UI_H
 #define OPSDECK_UI_UI_H
@@ -11,7 +11,7 @@
 #include "ui/app/spec.h"
 
 /* Run the cockpit until the operator quits. With a script, -1 means that a line was wrong or a
- * wait-for timed out. */
+ * wait-for timed out. Fails as address_parse and site_open do if spec->open names no page. */
 int ui_main(const struct ui_spec *spec, struct err *e) WARN_UNUSED;
 
 struct app;

@@ -159,6 +159,7 @@ void app_close(struct app *a, const void *state)
 
 void app_home(struct app *a)
 {
+	a->exit_depth = 0;
 	while (a->page_count > 1)
 		drop_top(a);
 	app_dirty(a);
@@ -222,6 +223,7 @@ void app_free(struct app *a)
 	loop_timer_del(a->dirty_timer);
 	canvas_finish(&a->now);
 	canvas_finish(&a->shown);
+	strmap_finish(&a->destinations);
 	free(a->message);
 	free(a);
 }

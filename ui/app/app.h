@@ -57,6 +57,7 @@ struct app {
 	struct canvas now, shown; /* being drawn, and what the terminal shows */
 	struct theme theme;
 	struct keymap keymap;
+	struct strmap destinations; /* for ssh, by the name of a site; from config.yml */
 
 	/* What pages show. */
 	struct reader *reader; /* NULL: there is no store that can be read */
@@ -71,6 +72,7 @@ struct app {
 	struct open_page pages[PAGES_MAX];
 	size_t page_count;
 	int64_t last_serial;
+	size_t exit_depth; /* going back from so many pages quits; 0: only `close` at home does */
 
 	char *message; /* below the page, until the next key */
 	bool message_bad;
@@ -80,6 +82,9 @@ struct app {
 	bool cursor_only;     /* since the last draw, only the cursor of a list has moved */
 	bool page_has_detail; /* in that draw, a part of the page was about the cursor's row */
 	struct loop_timer *dirty_timer;
+
+	/* For a mirror: true if the action was one for a site, and is dealt with (ui/site/). */
+	bool (*divert)(const struct call *c);
 
 	/* Each of these is private to the module of its name. ui_new creates them. */
 	struct connection *connection;

@@ -41,7 +41,7 @@ const char *app_forbidden(struct app *a, enum action_id action)
 		return "a read-only cockpit writes no files";
 	if (access == ACCESS_VIEW || access == ACCESS_SAVE)
 		return NULL;
-	if (access == ACCESS_RUN)
+	if (access == ACCESS_RUN || a->snap->mirror) /* there, the site decides */
 		return app_may_not_run(a);
 	if (a->spec->read_only)
 		return "this cockpit is read-only";
@@ -126,8 +126,11 @@ void app_act(struct app *a, enum action_id action)
 	trail_note(a);
 	if (handler->refusal && !is_offered(&c))
 		app_error(a, "%s", handler->refusal);
+	else if (a->snap->mirror && a->divert(&c))
+		return;
 	else if (row && row->run)
 		row->run(&c);
 	else if (handler->run)
 		handler->run(&c);
+	a->quit |= (action == DO_BACK || action == DO_CLOSE) && a->page_count < a->exit_depth;
 }

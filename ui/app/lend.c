@@ -74,7 +74,7 @@ const char *app_may_not_run(struct app *a)
 {
 	if (a->spec->read_only)
 		return "a read-only cockpit starts no programs";
-	if (a->server.is_operator)
+	if (a->server.is_operator || a->snap->mirror) /* a mirror has no server to ask */
 		return NULL;
 	return a->server.connected && !a->server.joining ? "only an operator may do that"
 							 : "not connected to a server";

@@ -83,6 +83,11 @@ static const struct command {
 
 #define COMMAND_COUNT (sizeof commands / sizeof *commands)
 
+static bool is_for_mirror(const struct command *c)
+{
+	return c->run == run_home || c->run == run_host || c->run == run_save;
+}
+
 static void run_word(struct app *a, const char *line)
 {
 	size_t n = strcspn(line, " ");
@@ -95,7 +100,9 @@ static void run_word(struct app *a, const char *line)
 
 		if (!rows_is_named(c->row.name, c->row.aliases, word))
 			continue;
-		if (c->run)
+		if (c->run && a->snap->mirror && !is_for_mirror(c))
+			app_error(a, "%s: " ROWS_AT_SITE, c->row.name);
+		else if (c->run)
 			c->run(a, arg);
 		else
 			app_act(a, c->action);

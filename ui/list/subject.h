@@ -16,6 +16,7 @@ enum subject_kind {
 	SUBJECT_SILENCE,
 	SUBJECT_ENROL, /* a host to enrol; without `host`, all that lack something */
 	SUBJECT_AUTO_RULE,
+	SUBJECT_SITE,
 	SUBJECT_REFERENCE,
 	SUBJECT_RUNBOOK,
 	SUBJECT_NOTE,

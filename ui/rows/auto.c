@@ -64,6 +64,7 @@ const struct rows_source rows_auto = {
 	.empty = "no change counts towards automation yet; see opsdeck-policy(5)",
 	.help = "what runs without asking, and what could",
 	.rows = rule_rows,
+	.at_site = true,
 };
 
 static void add_notice(struct list *l, const char *what, const char *text, enum finding_state state)

@@ -128,4 +128,5 @@ const struct rows_source rows_enrol = {
 	.empty = "fleet.yml lists no hosts",
 	.help = "what hosts lack before they can be judged",
 	.rows = enrol_rows,
+	.at_site = true,
 };

@@ -21,10 +21,15 @@ void rows_fill(struct list *l, const struct rows_source *source, const struct ro
 	l->input = *in;
 	l->partial = in->snap->hosts_pending;
 	l->empty = !in->reader ? "no data" : l->partial ? "reading ..." : source->empty;
-	if (in->snap->server_error && !in->snap->host_count && source != &rows_proposals)
+	if (in->snap->mirror && !in->snap->site_count)
+		l->empty = rows_sites.empty;
+	else if (in->snap->server_error && !in->snap->host_count && source != &rows_proposals)
 		l->empty = "unknown: the ops repo has a mistake";
 	l->summary[0] = '\0';
-	source->rows(l, source, in);
+	if (source->at_site && in->snap->mirror)
+		l->empty = ROWS_AT_SITE;
+	else
+		source->rows(l, source, in);
 	list_settle(l);
 	if (l->partial)
 		snprintf(l->summary, sizeof l->summary, "reading");

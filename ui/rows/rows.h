@@ -28,6 +28,7 @@ struct rows_source {
 	enum pane pane;		    /* of checks; used by the pane lists ... */
 	const char *good;	    /* ... with their summary if all is well */
 	enum subject_kind document; /* for lists of documents */
+	bool at_site;		    /* a mirror lacks its rows */
 };
 
 extern const struct rows_source rows_fleet, rows_drift, rows_quorum, rows_backups, rows_containers,
@@ -36,6 +37,9 @@ extern const struct rows_source rows_fleet, rows_drift, rows_quorum, rows_backup
 
 /* The table that about->name names. */
 extern const struct rows_source rows_table;
+/* Only in a mirror. */
+extern const struct rows_source rows_sites;
+#define ROWS_AT_SITE "only a site has this: open its cockpit from :sites"
 
 /* All lists, NULL-terminated. Those of the home page come first. */
 #define HOME_PANES 6

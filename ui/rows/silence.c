@@ -100,4 +100,5 @@ const struct rows_source rows_silences = {
 	.empty = "nothing is acknowledged, waived or in maintenance",
 	.help = "acknowledgements, waivers and maintenance in force",
 	.rows = silence_rows,
+	.at_site = true,
 };

@@ -41,6 +41,8 @@ bool rows_is_named(const char *name, const char *aliases, const char *word)
 
 const struct rows_source *rows_source_find(const struct snapshot *s, const char *word)
 {
+	if (s->mirror && rows_is_named(rows_sites.name, rows_sites.aliases, word))
+		return &rows_sites;
 	for (size_t i = 0; rows_sources[i]; i++) {
 		if (rows_is_named(rows_sources[i]->name, rows_sources[i]->aliases, word))
 			return rows_sources[i];

@@ -308,6 +308,7 @@ const struct rows_source rows_runbooks = {
 	.empty = "the ops repo has no runbooks",
 	.help = "what to do when a check fails",
 	.rows = document_rows,
+	.at_site = true,
 	.document = SUBJECT_RUNBOOK,
 };
 
@@ -318,6 +319,7 @@ const struct rows_source rows_notes = {
 	.empty = "the ops repo has no notes in memory/",
 	.help = "notes that operator and agent keep for each other",
 	.rows = document_rows,
+	.at_site = true,
 	.document = SUBJECT_NOTE,
 };
 
@@ -328,6 +330,7 @@ const struct rows_source rows_references = {
 	.empty = "no references yet: `:adopt` makes them from the live state",
 	.help = "the files and settings that hosts are compared with",
 	.rows = document_rows,
+	.at_site = true,
 	.document = SUBJECT_REFERENCE,
 };
 
@@ -381,4 +384,5 @@ const struct rows_source rows_audit = {
 	.empty = "no requests yet",
 	.help = "all requests to the server: who asked, and whether it was allowed",
 	.rows = audit_rows,
+	.at_site = true,
 };

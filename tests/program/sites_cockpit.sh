@@ -1,0 +1,146 @@
+#!/bin/sh
+# The cockpit of all sites: ages, the keys that lead to a site, and a database that lies.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+# shellcheck source=tests/tools/sites.sh
+. "$src/tests/tools/sites.sh"
+# shellcheck source=tests/tools/terminal.sh
+. "$src/tests/tools/terminal.sh"
+trap 'terminal kill-server 2>/dev/null; clean_up; rm -rf "$tmp"' EXIT
+
+# screen_of 'LINE;LINE' [OPTION...]: the last screen of a script in the cockpit of all sites.
+screen_of()
+{
+	echo "$1;save-screen $tmp/screen" | tr ';' '\n' >"$tmp/script"
+	shift
+	all_sites --script "$tmp/script" --size 80x24 "$@" && cat "$tmp/screen"
+}
+# as_vps KIND JSON: publish that, as root on its bastion could.
+as_vps()
+{
+	sql "BEGIN; SELECT opsdeck.publish('head', '{\"position\": \"\", \"every_ms\": 3600000, \"problem\": \"\"}');
+		SELECT opsdeck.publish('$1', \$json\$$2\$json\$); COMMIT" "$(login vps)" >/dev/null
+}
+is_listed() { all_sites get "$1" | grep -qF -- "$2"; }
+
+postgres_make
+postgres_start
+"$opsdeck" site add --database "$postgres_admin" home vps >"$tmp/added"
+site_make vps
+echo 'a new line' >>"$tmp/vps/web1"
+sweep
+id=$(propose_file web2 "$tmp/vps/new" text)
+publisher_start
+site_make home
+publisher_start
+wait_for mirrors vps
+wait_for mirrors home
+
+step="each site shows its age, and nothing old looks fresh"
+screen=$(screen_of redraw)
+echo "$screen" | grep -Eq '^ opsdeck  home (now|[0-9]+[sm])  vps (now|[0-9]+[sm]) .* 4 hosts +● 3 ≠ 1' || fail "$screen"
+has "$screen" "vps/$id"
+has "$(screen_of 'type :sites;key enter')" "2 hosts, 1 not ok"
+has "$(screen_of 'type :audit;key enter')" "only a site has this"
+has "$(screen_of 'type :adopt;key enter')" "only a site has this"
+at vps
+publisher_kill
+at home
+# The results of the checks themselves are not old yet.
+sql "UPDATE opsdeck.site SET swept = swept - interval '4h', version = version + 1 WHERE name = 'vps'"
+wait_for is_listed sites "no data: last sweep 4h ago"
+screen=$(screen_of redraw)
+has "$screen" "NO DATA FROM vps"
+echo "$screen" | grep -q '? vps/web2  *last seen ok' || fail "$screen"
+echo "$screen" | grep -q '● home/web2' || fail "$screen"
+
+step="--open names a thing"
+at vps
+# shellcheck disable=SC2016 # not to be expanded
+for page in approve/P-1 'host/web1;id' 'host/$(id)' host/-x host/%2Dx host/a%00b proposal/1 diff/web1 ''; do
+	refused 2 "--open wants a page" run_opsdeck --open "$page"
+done
+terminal new-session -d -x 100 -y 30 cat
+for page in 'host/gone:host gone' 'diff/web1/gone:finding of gone' 'proposal/P-9:proposal P-9'; do
+	terminal respawn-window -k -c "$PWD" "$opsdeck --state $tmp/vps/state --open ${page%:*}; echo status \$?; cat"
+	shows "there is no ${page#*:}"
+	shows "status 4"
+done
+
+step="one key opens the diff at the site, and one leads back"
+mkdir "$tmp/bin" "$tmp/.config" "$tmp/.config/opsdeck"
+# Like ssh, it gives the words to a shell.
+cat >"$tmp/bin/ssh" <<-END
+	#!/bin/sh
+	echo "\$*" >>$tmp/calls
+	shift 3
+	cd $tmp/vps/ops && OPSDECK_STATE=$tmp/vps/state PATH=${opsdeck%/*}:\$PATH exec sh -c "\$*"
+END
+chmod +x "$tmp/bin/ssh"
+terminal respawn-window -k "PATH=$tmp/bin:\$PATH $opsdeck --sites --state $tmp/home/mirror"
+shows "all sites"
+keys 2 d
+shows "sites: {vps: USER@HOST}"
+echo 'sites: {vps: -oProxyCommand=id}' >"$tmp/.config/opsdeck/config.yml"
+shows "a site needs a destination"
+echo 'sites: {vps: max@vps.example}' >"$tmp/.config/opsdeck/config.yml"
+shows "the new settings are in use"
+keys d
+shows "+ a new line"
+keys q
+shows "lines on vps/web1"
+
+step="a key that would change something only opens the thing"
+keys o
+shows "where keys act"
+keys q
+shows "all sites"
+keys 6 Enter
+shows "press A to approve"
+keys q
+shows "all sites"
+is "$(cat "$tmp/calls")" "-t -- max@vps.example opsdeck --open diff/web1/lines
+-t -- max@vps.example opsdeck --open finding/web1/lines
+-t -- max@vps.example opsdeck --open proposal/$id"
+is "$(proposal_state "$id")" proposed
+at home
+has "$(screen_of 'key 2 d' --read-only)" "a read-only cockpit starts no programs"
+
+step="a site that lies"
+numbers='"added": 0, "removed": 0, "since_ms": 0, "differs": 0, "rules_fired": 0, "acknowledged": 0, "in_maintenance": 0'
+host='"pos": 0, "checked": 1, "since_ms": 0, "at_ms": 8999999999999999, "state": "ok"'
+wait_for as_vps host "[{\"name\": \"web3\", $host}]"
+as_vps checks '[{"name": "evil", "pane": "containers", "view_name": "containers"}]'
+sql "UPDATE opsdeck.checks SET title = 'Forged' WHERE site = 'vps'; UPDATE opsdeck.site SET fleet_version = 1 WHERE name = 'vps'"
+as_vps finding "[{\"host\": \"web3\", \"check_name\": \"evil\", \"state\": \"crit\", $numbers, \"at_ms\": 8999999999999999,
+	\"every_ms\": 8999999999999999, \"summary\": \"\\u001b]0;title\\u0007\",
+	\"items\": \"-x;touch \$(touch $tmp/ran)\\tcrit\\tlook at me\\t\\n\"}]"
+shows "-x;touch"
+keys 5 w
+shows "there is no host web3 here"
+has "$(tail -n 1 "$tmp/calls")" "--open raw/web3/evil/-x%3Btouch%20%24%28touch%20%2F"
+[ ! -e "$tmp/ran" ] || fail "the item was run"
+keys Enter
+shows "vps: ssh exited with 4"
+has "$(all_sites get findings)" "<U+001B>]0;title"
+lacks "$(all_sites get checks --filter word)" Forged
+lacks "$(rows home/mirror vps)" 8999999999999999
+
+step="a database that lies"
+# shellcheck disable=SC2016
+set -- 'a;id' '$(id)' -x home/web1
+for name; do
+	refused 1 "violates check constraint" as_vps host "[{\"name\": \"$name\", $host}]"
+done
+sql "ALTER DOMAIN opsdeck.word DROP CONSTRAINT word_check"
+for name; do
+	sql "DELETE FROM opsdeck.host WHERE site = 'vps'"
+	as_vps host "[{\"name\": \"$name\", $host}]"
+	wait_for publisher_says "invalid host.name: \\\"$name"
+done
+keys 1
+shows "cannot update the mirror: site vps"
+echo bad >"$tmp/home/web1"
+sweep
+wait_for mirrors home

@@ -1,0 +1,68 @@
+/* The list of sites, which only a mirror has. */
+#include "config.h"
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "ui/rows/rows.h"
+
+/* Set the row's state to that of the site's worst host, and append how many there are. */
+static void count_hosts(
+	struct row *r, struct buf *text, const struct snapshot *s, const struct snap_site *site)
+{
+	size_t hosts = 0, bad = 0;
+
+	for (size_t i = 0; i < s->host_count; i++) {
+		enum finding_state state = s->hosts[i].state;
+
+		if (snapshot_site(s, s->hosts[i].name) != site)
+			continue;
+		hosts++;
+		bad += finding_state_stands(state);
+		if (finding_state_rank(state) > finding_state_rank(r->state))
+			r->state = state;
+	}
+	buf_addf(text, "%zu host%s", hosts, hosts == 1 ? "" : "s");
+	if (bad)
+		buf_addf(text, ", %zu not ok", bad);
+}
+
+static void add_site(struct list *l, const struct snap_site *site, const struct rows_input *in)
+{
+	bool silent = snap_site_is_silent(site, in->now_ms);
+	struct row *r = list_add(l, site->name);
+	struct buf text = {0};
+	char ago[AGO_MAX];
+
+	ago_format(ago, in->now_ms - site->swept_ms);
+	buf_addf(&text, "%s %s; ", silent ? "no data: last sweep" : "last sweep", ago);
+	count_hosts(r, &text, in->snap, site);
+	if (site->problem)
+		buf_addf(&text, "; %s", site->problem);
+	if (site->problem && finding_state_rank(r->state) < finding_state_rank(FINDING_WARN))
+		r->state = FINDING_WARN;
+	if (silent)
+		r->state = FINDING_CRIT;
+	r->sign = true;
+	r->name = xstrdup(site->name);
+	r->text = buf_take(&text);
+	r->right = site->own ? xstrdup("this bastion") : NULL;
+	r->status = xasprintf("open the row for the cockpit of %s", site->name);
+	r->subject.kind = SUBJECT_SITE;
+	r->subject.name = xstrdup(site->name);
+}
+
+static void site_rows(struct list *l, const struct rows_source *source, const struct rows_input *in)
+{
+	(void)source;
+	for (size_t i = 0; i < in->snap->site_count; i++)
+		add_site(l, &in->snap->sites[i], in);
+}
+
+const struct rows_source rows_sites = {
+	.name = "sites",
+	.aliases = "site",
+	.title = "Sites",
+	.empty = "no site has published yet",
+	.help = "all sites, with their last sweep",
+	.rows = site_rows,
+};

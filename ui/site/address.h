@@ -1,0 +1,33 @@
+/*
+ * The address of a page, as `opsdeck --open` takes it: home, host/HOST, proposal/ID, or
+ * KIND/HOST/CHECK[/ITEM]. It names a thing, never an action.
+ *
+ * Its parts come from a database and pass through the shell of another machine. So all bytes but
+ * letters, digits and . _ - are percent-encoded (RFC 3986), and it always begins with a letter.
+ */
+#ifndef OPSDECK_UI_SITE_ADDRESS_H
+#define OPSDECK_UI_SITE_ADDRESS_H
+
+#include "base/err.h"
+#include "ui/list/subject.h"
+
+enum address_kind {
+	ADDRESS_HOME,
+	ADDRESS_HOST,
+	ADDRESS_PROPOSAL,
+	ADDRESS_FINDING, /* this and the following are about a finding */
+	ADDRESS_DIFF,
+	ADDRESS_GRAPH,
+	ADDRESS_RAW,
+	ADDRESS_RUNBOOK,
+	ADDRESS_KIND_COUNT
+};
+
+/* `about` must have the names that the kind needs; a SITE/ before them is left out. Heap. */
+char *address_format(enum address_kind kind, const struct subject *about);
+/* ERR_INPUT if it is no address, or a name in it is not valid. The caller finishes *about either
+ * way. */
+int address_parse(enum address_kind *kind, struct subject *about, const char *text,
+	struct err *e) WARN_UNUSED;
+
+#endif

@@ -1,0 +1,162 @@
+#include "config.h"
+
+#include "ui/site/site.h"
+
+#include "base/file.h"
+#include "base/mem.h"
+#include "ui/app/dispatch.h"
+#include "ui/app/lend.h"
+#include "ui/change/change.h"
+#include "ui/page/page.h"
+
+#define STAY ADDRESS_KIND_COUNT /* the mirror has all that the action needs */
+
+/* The keys that lead from a finding to its other pages. None of them changes anything. */
+static const struct {
+	enum address_kind kind;
+	enum action_id action;
+} views[] = {{ADDRESS_DIFF, DO_DIFF}, {ADDRESS_GRAPH, DO_GRAPH}, {ADDRESS_RAW, DO_RAW},
+	{ADDRESS_RUNBOOK, DO_RUNBOOK}};
+
+#define VIEW_COUNT (sizeof views / sizeof *views)
+
+/* ---- in the cockpit of all sites ---- */
+
+/* The page of the thing itself. */
+static enum address_kind kind_of(const struct app *a, const struct subject *s)
+{
+	if (s->proposal)
+		return ADDRESS_PROPOSAL;
+	if (!snapshot_host(a->snap, s->host))
+		return ADDRESS_HOME;
+	return s->check ? ADDRESS_FINDING : ADDRESS_HOST;
+}
+
+static enum address_kind kind_for_open(const struct call *c)
+{
+	const struct page_class *page = app_top(c->app)->class;
+	const struct subject *s = &c->subject;
+
+	if (page == &page_finding || (page == &page_drift_group && s->drift_group))
+		return c->finding && c->finding->differs ? ADDRESS_DIFF : kind_of(c->app, s);
+	return s->proposal || s->kind == SUBJECT_SITE ? kind_of(c->app, s) : STAY;
+}
+
+/* The page that an action needs, and in *about what that is about. */
+static enum address_kind choose_page(const struct call *c, struct subject *about)
+{
+	const struct action_row *row = &action_table[c->action];
+	const struct snap_proposal *remedy = rows_remedy(c->app->snap, c->finding);
+
+	*about = c->subject;
+	if (c->action == DO_OPEN)
+		return kind_for_open(c);
+	if (c->action == DO_RIGHTS)
+		about->check = NULL;
+	if (c->action == DO_REVIEW && !about->proposal && remedy)
+		about->proposal = remedy->id;
+	for (size_t i = 0; i < VIEW_COUNT; i++)
+		if (c->action == views[i].action) {
+			*about = c->narrowed;
+			return c->finding && !about->proposal ? views[i].kind
+							      : kind_of(c->app, about);
+		}
+	if (row->access < ACCESS_RUN && c->action != DO_RIGHTS && c->action != DO_INCOMING)
+		return STAY;
+	return row->contexts == IN_ANY ? ADDRESS_HOME : kind_of(c->app, about);
+}
+
+/* The destination comes from the user's settings alone. */
+static void visit_site(struct app *a, const struct snap_site *site, const char *address)
+{
+	const char *destination = strmap_get(&a->destinations, site->name);
+	CLEANUP_FREE char *name = xstrdup(site->name);
+	CLEANUP(strs_finish) struct strs argv = {0};
+	int status;
+
+	if (!destination && !(site->own && a->spec->command)) {
+		app_error(a, "add `sites: {%s: USER@HOST}` to ~/.config/opsdeck/config.yml", name);
+		return;
+	}
+	if (destination) {
+		strs_split(&argv, "ssh -t --", ' ');
+		strs_add(&argv, destination);
+	}
+	strs_add(&argv, destination ? "opsdeck" : a->spec->command->v[0]);
+	strs_add(&argv, "--open");
+	strs_add(&argv, address);
+	status = app_run(a, name, &argv, 1);
+	if (status > 0)
+		app_error(a, "%s: %s exited with %d", name, path_base(argv.v[0]), status);
+}
+
+bool site_divert(const struct call *c)
+{
+	struct subject about;
+	enum address_kind kind = choose_page(c, &about);
+	const struct snap_site *site = snapshot_site(c->app->snap, about.proposal ? about.proposal
+								   : about.host	  ? about.host
+										  : about.name);
+	CLEANUP_FREE char *address = NULL;
+
+	if (kind == STAY)
+		return false;
+	if (!site) {
+		app_error(c->app,
+			"%s: only a site can do that; select one of its rows, or see :sites",
+			action_table[c->action].name);
+		return true;
+	}
+	address = address_format(kind, &about);
+	visit_site(c->app, site, address);
+	return true;
+}
+
+/* ---- at the site ---- */
+
+static bool has_item(const struct finding *f, const char *name)
+{
+	for (size_t i = 0; i < f->item_count; i++)
+		if (str_eq(f->items[i].name, name))
+			return true;
+	return false;
+}
+
+/* An item that the finding lacks is left out: later keys would act on it. */
+static int open_finding(struct app *a, enum address_kind kind, struct subject about, struct err *e)
+{
+	const struct finding *f = snapshot_finding(a->snap, about.host, about.check);
+
+	if (!f)
+		return err_set(e, ERR_MISSING, "there is no finding of %s on %s here", about.check,
+			about.host);
+	if (!has_item(f, about.item))
+		about.item = NULL;
+	app_open(a, &page_finding, &about);
+	for (size_t i = 0; i < VIEW_COUNT; i++)
+		if (views[i].kind == kind)
+			app_act(a, views[i].action);
+	return 0;
+}
+
+int site_open(struct app *a, enum address_kind kind, const struct subject *about, struct err *e)
+{
+	char key[32];
+
+	if (about->host && !snapshot_host(a->snap, about->host))
+		return err_set(e, ERR_MISSING, "there is no host %s here", about->host);
+	if (about->proposal && !snapshot_proposal(a->snap, about->proposal))
+		return err_set(e, ERR_MISSING, "there is no proposal %s here", about->proposal);
+	if (kind == ADDRESS_PROPOSAL)
+		change_open_proposal(a, about);
+	else if (kind == ADDRESS_HOST)
+		page_open_list(a, &rows_findings, about->host, NULL);
+	else if (kind != ADDRESS_HOME && open_finding(a, kind, *about, e))
+		return -1;
+	a->exit_depth = kind == ADDRESS_HOME ? 0 : a->page_count;
+	keymap_key(&a->keymap, DO_CLOSE, key, sizeof key);
+	if (kind != ADDRESS_PROPOSAL && kind <= ADDRESS_FINDING && !a->message)
+		app_info(
+			a, "this is the cockpit of %s, where keys act; %s leaves it", a->host, key);
+	return 0;
+}
