@@ -1,0 +1,2 @@
+state: ok
+summary: no other site has published

@@ -1,0 +1,9 @@
+state: crit
+summary: "no news of other sites: the publisher on this bastion is not running"
+items:
+- name: office
+  state: crit
+  text: no news
+- name: vps
+  state: crit
+  text: no news
