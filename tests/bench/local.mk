@@ -18,7 +18,7 @@ bench-judge: tests/bench/judge
 	tests/bench/judge $(srcdir)/checks 100
 bench-fleet: all
 	$(top_srcdir)/tests/bench/fleet .
-bench-screen: tests/bench/estate tests/bench/terminal tests/screens/screen
+bench-screen: opsdeck tests/bench/estate tests/bench/terminal tests/screens/screen
 	$(top_srcdir)/tests/bench/screen
 bench-agent: opsdeck tests/bench/estate
 	$(top_srcdir)/tests/bench/agent
