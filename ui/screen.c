@@ -65,7 +65,7 @@ static void draw_sites(struct app *a, struct draw *d, int x, int limit)
 		if (silent != (i < s->site_count))
 			continue;
 		draw_age_text(d, age, sizeof age, site->swept_ms);
-		snprintf(text, sizeof text, "%s %s", site->name, age);
+		snprintf(text, sizeof text, "%s %s", site->name, site->swept_ms ? age : "never");
 		if (x + canvas_cells(&a->now, text) + (left > 1 ? 5 : 0) > limit)
 			break;
 		x = canvas_text(&a->now, x, 0, limit,

@@ -344,5 +344,5 @@ int64_t snapshot_silent_since(const struct snapshot *s, int64_t now_ms)
 
 bool snap_site_is_silent(const struct snap_site *site, int64_t now_ms)
 {
-	return site && now_ms - site->swept_ms > SILENT_INTERVALS * site->every_ms;
+	return site && llabs(now_ms - site->swept_ms) > SILENT_INTERVALS * site->every_ms;
 }

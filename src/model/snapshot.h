@@ -82,7 +82,7 @@ struct snap_sweep {
 struct snap_site {
 	char *name;
 	bool own;	  /* the mirror is on that bastion */
-	int64_t swept_ms; /* its last sweep that has arrived */
+	int64_t swept_ms; /* its last sweep that has arrived; 0 = it has not published */
 	int64_t every_ms; /* the interval of its sweeps */
 	char *problem;	  /* of its server; or NULL */
 };
@@ -149,7 +149,8 @@ bool snapshot_has_findings(const struct snapshot *s, const struct snap_host *h);
  * sweep or answer. Otherwise 0, and always for a mirror, where this is a matter of each site.
  */
 int64_t snapshot_silent_since(const struct snapshot *s, int64_t now_ms);
-/* True if no sweep of the site has arrived for three intervals. `site` may be NULL. */
+/* True if no sweep of the site has arrived for three intervals, or the clock was set back by as
+ * much. `site` may be NULL. */
 bool snap_site_is_silent(const struct snap_site *site, int64_t now_ms);
 /* These return NULL if there is none. */
 /* The site of SITE, or of SITE/NAME. */

@@ -149,7 +149,9 @@ int database_add(
 	for (size_t i = 0; i < add->sites->n; i++) {
 		CLEANUP_FREE char *login = xasprintf(SITE_LOGIN_PREFIX "%s", add->sites->v[i]);
 
-		if (pg_run(pg, "INSERT INTO opsdeck.site VALUES ($1, $2) ON CONFLICT DO NOTHING",
+		if (pg_run(pg,
+			    "INSERT INTO opsdeck.site VALUES ($1, $2) ON CONFLICT (name) DO UPDATE "
+			    "SET login=$2",
 			    PG_ARGS(add->sites->v[i], login), e) ||
 			add_login(pg, add, login, passwords, e))
 			return -1;

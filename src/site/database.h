@@ -34,8 +34,8 @@ struct database_add {
 int database_add(const struct database_add *add, char **dbname, struct strmap *passwords,
 	struct err *e) WARN_UNUSED;
 
-/* Remove a site with its login, hosts and findings; its history stays. ERR_MISSING if there is no
- * such site. */
+/* Take away the login of a site, and hide its findings; its history stays. ERR_MISSING if there is
+ * no such site. */
 int database_remove(const char *conninfo, const char *site, struct err *e) WARN_UNUSED;
 
 #endif

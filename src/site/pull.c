@@ -45,16 +45,16 @@ static int take_site(void *arg, const char *const *v, size_t n, struct err *e)
 
 	if (n != 9 || !name_is_valid(v[0]) || l->list.n == SITES_MAX)
 		return err_set(e, ERR_INPUT, "the database lists an invalid site: \"%.40s\"", v[0]);
-	*ARR_ADD(l->list.v, l->list.n, l->list.cap) =
-		(struct listed_site){.site = {.name = xstrdup(v[0]),
-					     .own = str_eq(v[1], "t"),
-					     .swept_ms = l->now_ms - number(v[2], l->now_ms),
-					     .every_ms = number(v[3], EVERY_MAX_MS),
-					     .problem = xstrndup(v[4], 200)},
-			.heard_ms = l->now_ms - number(v[5], l->now_ms),
-			.mark = {.version = number(v[6], INT64_MAX),
-				.fleet_version = number(v[7], INT64_MAX),
-				.proposals_version = number(v[8], INT64_MAX)}};
+	*ARR_ADD(l->list.v, l->list.n, l->list.cap) = (struct listed_site){
+		.site = {.name = xstrdup(v[0]),
+			.own = str_eq(v[1], "t"),
+			.swept_ms = *v[2] ? l->now_ms - number(v[2], l->now_ms) : 0,
+			.every_ms = number(v[3], EVERY_MAX_MS),
+			.problem = xstrndup(v[4], 200)},
+		.heard_ms = l->now_ms - number(v[5], l->now_ms),
+		.mark = {.version = number(v[6], INT64_MAX),
+			.fleet_version = number(v[7], INT64_MAX),
+			.proposals_version = number(v[8], INT64_MAX)}};
 	return 0;
 }
 
@@ -66,7 +66,8 @@ static int list_sites(struct site_list *out, struct pg *pg, int64_t now_ms, stru
 		"SELECT name, login=session_user, (extract(epoch FROM now() - swept) * "
 		"1000)::bigint,"
 		" every_ms, problem, (extract(epoch FROM now() - heard) * 1000)::bigint, version,"
-		" fleet_version, proposals_version FROM opsdeck.site WHERE version>0 ORDER BY name",
+		" fleet_version, proposals_version FROM opsdeck.site WHERE login NOTNULL ORDER BY "
+		"name",
 		PG_NONE, take_site, &l, e);
 
 	site_list_finish(rc ? &l.list : out);
@@ -88,9 +89,10 @@ struct copy {
 /* In each query, $1 is the site, and $2 a number of the mark. Checks are shared: the own site's
  * definition comes first, so that no other can move or hide its findings. */
 static const char *const queries[RECORD_KIND_COUNT] = {
-	[RECORD_CHECK] = "FROM (SELECT DISTINCT ON (c.name) c.* FROM opsdeck.checks c"
-			 " JOIN opsdeck.site s ON s.name=site WHERE $1<>'' AND $2=0"
-			 " ORDER BY c.name, login<>session_user, site) c",
+	[RECORD_CHECK] =
+		"FROM (SELECT DISTINCT ON (c.name) c.* FROM opsdeck.checks c"
+		" JOIN opsdeck.site s ON s.name=site WHERE login NOTNULL AND $1<>'' AND $2=0"
+		" ORDER BY c.name, login<>session_user, site) c",
 	[RECORD_HOST] = "FROM opsdeck.host WHERE site=$1 AND version>$2",
 	[RECORD_FINDING] =
 		("FROM opsdeck.finding WHERE site=$1 AND version>$2 AND host="
@@ -107,6 +109,7 @@ static int take_record(void *arg, const char *const *values, size_t n, struct er
 		return -1;
 	if (c->kind == RECORD_TRANSITION) {
 		c->mark.transition = number(values[n - 1], INT64_MAX);
+		c->mark.transition_id = number(values[0], INT64_MAX);
 		c->mark.transition_ms = number(values[1], INT64_MAX);
 	}
 	return 0;
@@ -132,13 +135,16 @@ static int copy_records(
 /* If the database was restored, its numbers have been given out again: copy the whole history. */
 static int copy_transitions(struct copy *c, struct err *e)
 {
-	CLEANUP_FREE char *last = xasprintf("%" PRId64, c->mark.transition), *at = NULL;
+	CLEANUP_FREE char *last = xasprintf("%" PRId64, c->mark.transition), *found = NULL;
+	CLEANUP_FREE char *known =
+		xasprintf("%" PRId64 " %" PRId64, c->mark.transition_id, c->mark.transition_ms);
 	bool whole;
 
-	if (pg_value(&at, c->pg, "SELECT at_ms FROM opsdeck.transition WHERE site=$1 AND n=$2",
+	if (pg_value(&found, c->pg,
+		    "SELECT id || ' ' || at_ms FROM opsdeck.transition WHERE site=$1 AND n=$2",
 		    PG_ARGS(c->site, last), e))
 		return -1;
-	whole = !at || number(at, INT64_MAX) != c->mark.transition_ms;
+	whole = !str_eq(found, known);
 	if (whole)
 		c->mark.transition = 0;
 	if (copy_records(c, RECORD_TRANSITION, whole, c->mark.transition, e))
@@ -181,7 +187,8 @@ static int pull_site(
 
 	if (mirror_mark(mirror, c.site, &c.mark, e))
 		return -1;
-	if (c.mark.version == to->mark.version)
+	/* A new database has nothing of a site that is down: keep what the mirror has. */
+	if (c.mark.version == to->mark.version || (c.mark.version > 0 && !to->mark.version))
 		return 0;
 	return store_begin(mirror, e) ? -1 : end(mirror, copy_site(&c, to, e), e);
 }
@@ -213,11 +220,16 @@ int pull(
 		list_sites(sites, pg, now_ms, e) || remove_others(mirror, sites, e))
 		return -1;
 	for (size_t i = 0; i < sites->n; i++) {
-		if (!pull_site(mirror, &sites->v[i], pg, e))
+		struct err why;
+
+		if (!pull_site(mirror, &sites->v[i], pg, &why))
 			continue;
-		rc = err_prefix(e, "site %s", sites->v[i].site.name);
-		if (e->code != ERR_INPUT && e->code != ERR_LIMIT)
-			return -1;
+		err_prefix(&why, "site %s", sites->v[i].site.name);
+		if (!rc || why.code == ERR_UNREACHABLE)
+			*e = why;
+		rc = -1;
+		if (why.code == ERR_UNREACHABLE)
+			break;
 	}
 	return rc ? -1 : pg_run(pg, "COMMIT", PG_NONE, e);
 }

@@ -9,7 +9,7 @@
 
 struct pg;
 
-/* The sites that have published, and that this one may read. Start with {0}. */
+/* The sites that this one may read. Start with {0}. */
 struct site_list {
 	struct listed_site {
 		struct snap_site site;

@@ -8,13 +8,14 @@ SET LOCAL search_path = opsdeck;
 CREATE FUNCTION schema_version() RETURNS integer RETURN 1;
 
 CREATE DOMAIN word AS text COLLATE "C" CHECK (VALUE ~ '^([a-z0-9][a-z0-9._-]{0,63})?$');
+CREATE DOMAIN lines AS text CHECK (length(VALUE) <= 250000);
 CREATE DOMAIN ms AS bigint CHECK (VALUE BETWEEN 0 AND 9e15); -- since 1970, or a duration
 CREATE DOMAIN count AS integer CHECK (VALUE >= 0);
 
 -- A version is the time of a publication in microseconds, so it also rises after a restore.
 CREATE TABLE site (
 	name word PRIMARY KEY,
-	login name NOT NULL UNIQUE,
+	login name UNIQUE, -- NULL once it is removed
 	version bigint NOT NULL DEFAULT 0,
 	fleet_version bigint NOT NULL DEFAULT 0, -- when checks, hosts and findings were last replaced
 	proposals_version bigint NOT NULL DEFAULT 0,
@@ -23,44 +24,44 @@ CREATE TABLE site (
 	swept timestamptz, -- by the clock of the database, like the next
 	heard timestamptz,
 	pid integer, -- of its publisher's session
-	every_ms ms NOT NULL DEFAULT 0,
+	every_ms ms NOT NULL DEFAULT 60000,
 	problem text NOT NULL DEFAULT '' CHECK (length(problem) < 200)
 );
 CREATE TABLE access (reader name, site word, PRIMARY KEY (reader, site));
 
 -- The columns after `site` and `version` are the fields of src/store/sites/record.c.
 CREATE TABLE checks (
-	site word, name word, title text, runbook text, pane word, view_name word, columns text,
+	site word, name word, title lines, runbook lines, pane word, view_name word, columns lines,
 	PRIMARY KEY (site, name)
 );
 CREATE TABLE host (
-	site word, version bigint, name word, pos count NOT NULL, address text, transport word,
-	tags text, groups text, behind word, state word, checked count NOT NULL, since_ms ms NOT NULL,
-	at_ms ms NOT NULL, error text,
+	site word, version bigint, name word, pos count NOT NULL, address lines, transport word,
+	tags lines, groups lines, behind word, state word, checked count NOT NULL, since_ms ms NOT NULL,
+	at_ms ms NOT NULL, error lines,
 	PRIMARY KEY (site, name)
 );
 CREATE TABLE finding (
-	site word, version bigint, host word, check_name word, state word, cond word, summary text,
-	metrics text, items text, host_values text, added count NOT NULL, removed count NOT NULL,
-	fingerprint text, at_ms ms NOT NULL, since_ms ms NOT NULL, every_ms ms NOT NULL,
+	site word, version bigint, host word, check_name word, state word, cond word, summary lines,
+	metrics lines, items lines, host_values lines, added count NOT NULL, removed count NOT NULL,
+	fingerprint lines, at_ms ms NOT NULL, since_ms ms NOT NULL, every_ms ms NOT NULL,
 	differs count NOT NULL, rules_fired count NOT NULL, acknowledged count NOT NULL,
 	in_maintenance count NOT NULL,
 	PRIMARY KEY (site, host, check_name)
 );
 -- Those of an earlier version are no longer in the site's store, or no longer among its newest.
 CREATE TABLE proposal (
-	site word, version bigint, n count, created_ms ms, moved_ms ms NOT NULL, state word, title text,
-	proposer text, hosts text, commit_id text, question count NOT NULL, agent text, findings text,
+	site word, version bigint, n count, created_ms ms, moved_ms ms NOT NULL, state word, title lines,
+	proposer lines, hosts lines, commit_id lines, question count NOT NULL, agent lines, findings lines,
 	PRIMARY KEY (site, n, created_ms)
 );
 -- A new store gives out the same ids again, but not at the same time.
 CREATE TABLE transition (
 	site word, n bigint GENERATED ALWAYS AS IDENTITY, id count NOT NULL, at_ms ms NOT NULL,
-	host word, check_name word, was word, became word, summary text, cause text,
+	host word, check_name word, was word, became word, summary lines, cause lines,
 	PRIMARY KEY (site, n), UNIQUE (site, id, at_ms)
 );
 CREATE TABLE point (
-	site word, host word, check_name word, metric text, unit text, hour timestamptz,
+	site word, host word, check_name word, metric lines, unit lines, hour timestamptz,
 	low float8, high float8, last float8,
 	PRIMARY KEY (site, host, check_name, metric, hour)
 );
@@ -163,45 +164,51 @@ END $$;
 
 -- ---- for `opsdeck site add` and `opsdeck site remove` ----
 
--- True if the login has this password now.
+-- True if the login has this password now. The limit keeps it from locking the others out.
 CREATE FUNCTION add_login(login name, verifier text, renew boolean) RETURNS boolean LANGUAGE plpgsql AS $$
 BEGIN
 	IF NOT EXISTS (SELECT FROM pg_roles WHERE rolname = login) THEN
-		EXECUTE format('CREATE ROLE %I LOGIN', login);
-	ELSIF NOT renew THEN
+		EXECUTE format('CREATE ROLE %I CONNECTION LIMIT 20', login);
+	ELSIF NOT renew AND (SELECT rolcanlogin FROM pg_roles WHERE rolname = login) THEN
 		RETURN false;
 	END IF;
-	EXECUTE format('ALTER ROLE %I PASSWORD %L', login, verifier);
+	EXECUTE format('ALTER ROLE %I LOGIN PASSWORD %L', login, verifier);
 	RETURN true;
 END $$;
 
--- Its history stays, for those who may read it. False if there is no such site.
+-- Its rows stay, so that it can go on if it is added again. So does its role, which the site can keep from
+-- being dropped. Its sessions are ended, since they may hold locks. False if there is no such site.
 CREATE FUNCTION remove_site(which text) RETURNS boolean LANGUAGE plpgsql
-SET search_path = pg_catalog, opsdeck, pg_temp AS $$
+SET search_path = pg_catalog, opsdeck, pg_temp SET lock_timeout = '10s' AS $$
 DECLARE
-	s site;
+	who name := (SELECT login FROM site WHERE name = which);
 BEGIN
-	DELETE FROM site WHERE name = which RETURNING * INTO s;
-	IF NOT FOUND THEN
+	IF who IS NULL THEN
 		RETURN false;
 	END IF;
-	DELETE FROM checks WHERE site = which;
-	DELETE FROM host WHERE site = which;
-	DELETE FROM finding WHERE site = which;
-	DELETE FROM access WHERE reader = s.login;
-	EXECUTE format('DROP ROLE IF EXISTS %I', s.login);
+	PERFORM pg_terminate_backend(pid) FROM pg_stat_activity
+	WHERE usename = who AND pg_has_role('pg_signal_backend', 'USAGE');
+	UPDATE site SET login = NULL WHERE name = which;
+	DELETE FROM access WHERE reader = who;
+	EXECUTE format('ALTER ROLE %I NOLOGIN', who);
 	RETURN true;
 END $$;
 
 -- ---- reading ----
 
+-- EXPLAIN must not tell what hidden rows have. So the policy is part of every condition on an index, which
+-- leaves no rows to count, and the planner has no statistics of their content.
 DO $$
 DECLARE
-	t text;
+	t regclass;
+	c name;
 BEGIN
-	FOREACH t IN ARRAY '{checks, host, finding, proposal, transition, point}'::text[] LOOP
-		EXECUTE format('ALTER TABLE %I ENABLE ROW LEVEL SECURITY', t);
-		EXECUTE format('CREATE POLICY granted ON %I FOR SELECT USING (site IN (SELECT site FROM access))', t);
+	FOREACH t IN ARRAY '{checks, host, finding, proposal, transition, point}'::regclass[] LOOP
+		EXECUTE format('ALTER TABLE %s ENABLE ROW LEVEL SECURITY', t);
+		EXECUTE format('CREATE POLICY granted ON %s FOR SELECT USING (site = ANY (ARRAY(SELECT site::text FROM access)))', t);
+		FOR c IN SELECT attname FROM pg_attribute WHERE attrelid = t AND attnum > 1 AND attname <> 'hour' LOOP
+			EXECUTE format('ALTER TABLE %s ALTER %I SET STATISTICS 0', t, c);
+		END LOOP;
 	END LOOP;
 END $$;
 ALTER TABLE site ENABLE ROW LEVEL SECURITY;
@@ -212,21 +219,22 @@ CREATE POLICY own ON access FOR SELECT USING (reader = current_user);
 -- As in the cockpit, a good result that is out of date counts as unknown.
 CREATE VIEW public.findings WITH (security_invoker) AS
 SELECT f.site::text, f.host::text, f.check_name::text,
-	CASE WHEN stale AND f.state = 'ok' THEN 'unknown' ELSE f.state::text END AS state, f.summary,
+	CASE WHEN stale AND f.state = 'ok' THEN 'unknown' ELSE f.state::text END AS state, f.summary::text,
 	to_timestamp(f.since_ms / 1000.0) AS since, to_timestamp(nullif(f.at_ms, 0) / 1000.0) AS checked, stale,
 	f.acknowledged > 0 AS acknowledged, f.in_maintenance > 0 AS in_maintenance
-FROM finding f JOIN site s ON s.name = f.site JOIN host h ON h.site = f.site AND h.name = f.host,
+FROM finding f JOIN site s ON s.name = f.site AND s.login IS NOT NULL
+	JOIN host h ON h.site = f.site AND h.name = f.host,
 	LATERAL (SELECT extract(epoch FROM now() - s.swept) * 1000 > 3 * s.every_ms
 		OR extract(epoch FROM now()) * 1000 - f.at_ms > 3 * f.every_ms
 		OR h.state = 'unreachable' AND f.state <> 'unreachable' AS stale) age;
 
 CREATE VIEW public.transitions WITH (security_invoker) AS
 SELECT to_timestamp(at_ms / 1000.0) AS time, site::text, nullif(host, '') AS host, check_name::text,
-	was::text, became::text, summary, nullif(cause, '') AS cause
+	was::text, became::text, summary::text, nullif(cause, '') AS cause
 FROM transition;
 
 CREATE VIEW public.metrics WITH (security_invoker) AS
-SELECT hour AS time, site::text, host::text, check_name::text, metric, unit, low, high, last
+SELECT hour AS time, site::text, host::text, check_name::text, metric::text, unit::text, low, high, last
 FROM point;
 
 GRANT USAGE ON SCHEMA opsdeck TO PUBLIC;

@@ -110,7 +110,7 @@ static int tend_mirror(struct site *s, struct err *e)
 
 	if (llabs(now() - s->pruned_ms) > PRUNE_MS) {
 		s->pruned_ms = now();
-		if (store_prune(s->mirror, e))
+		if (mirror_prune(s->mirror, e))
 			return -1;
 	}
 	do {

@@ -57,6 +57,10 @@ int write_value(struct store *s, const char *key, const char *value, struct err 
 
 /* ---- findings/: finding.c, sample.c, series.c, transition.c ---- */
 
+/* How long transitions are kept, and how many. */
+#define TRANSITIONS_MS ((int64_t)180 * 86400 * 1000)
+#define TRANSITIONS_MAX 200000
+
 /* Update a host's state from its findings and its error. Does nothing for an unknown host. */
 int write_host_state(struct store *s, const char *host, int64_t at_ms, struct err *e) WARN_UNUSED;
 /* Return the id for a new row of `finding`. */

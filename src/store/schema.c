@@ -161,7 +161,8 @@ static const char tables_sites[] =
 	"CREATE TABLE site(name TEXT PRIMARY KEY, own INTEGER NOT NULL, swept_ms INTEGER NOT NULL,"
 	" every_ms INTEGER NOT NULL, problem TEXT, version INTEGER NOT NULL,"
 	" fleet_version INTEGER NOT NULL, proposals_version INTEGER NOT NULL,"
-	" transition INTEGER NOT NULL, transition_ms INTEGER NOT NULL);";
+	" transition INTEGER NOT NULL, transition_id INTEGER NOT NULL, transition_ms INTEGER NOT "
+	"NULL);";
 
 static const char *const all_tables[] = {tables_core, tables_series, tables_silence, tables_outbox,
 	tables_alert, tables_auto, tables_blips, tables_memory, tables_sites};

@@ -11,6 +11,7 @@ FUZZ_TARGETS = \
 	tests/fuzz/fuzz_json \
 	tests/fuzz/fuzz_knownhosts \
 	tests/fuzz/fuzz_mcp \
+	tests/fuzz/fuzz_pack \
 	tests/fuzz/fuzz_packet \
 	tests/fuzz/fuzz_parse \
 	tests/fuzz/fuzz_proposal \

@@ -59,7 +59,7 @@ edit_fleet()
 join() # SITE [SETTINGS]
 {
 	password_of "opsdeck_$1" <"$tmp/added" | at "$bastion" sudo opsdeck site join --yes --password-stdin \
-		"host=$database dbname=opsdeck user=opsdeck_$1 sslmode=verify-full sslrootcert=/etc/opsdeck/db.crt ${2:-}"
+		"host=$database port=$postgres_port dbname=opsdeck user=opsdeck_$1 sslmode=verify-full sslrootcert=/etc/opsdeck/db.crt ${2:-}"
 }
 
 shows_far() # what home's mirror has of far, but for the times of the last sweep
@@ -95,7 +95,7 @@ postgres_start
 for pair in home:bastion far:node1; do
 	bastion=${pair#*:}
 	"$lab" put "$bastion" "$tmp/pg/data/server.crt" /etc/opsdeck/db.crt root:root 0644
-	refused 6 "a wrong password" at "$bastion" sudo opsdeck site join --yes "host=$database dbname=opsdeck user=opsdeck_far password=x"
+	refused 6 "a wrong password" at "$bastion" sudo opsdeck site join --yes "host=$database port=$postgres_port dbname=opsdeck user=opsdeck_far password=x"
 	refused 1 "settings after a wrong password" on "$bastion" test -e /etc/opsdeck/pg_service.conf
 	said=$(join "${pair%:*}")
 	holds "$said" "is the site ${pair%:*}" "join"
@@ -176,7 +176,7 @@ outage postgres_kill postgres_start 'no news of other sites: cannot use the data
 say "the line is cut while a host changes, one is removed and a change is applied"
 while_cut()
 {
-	on node1 nft -f - <<<"table inet cut { chain out { type filter hook output priority 0; ip daddr $database tcp dport 5432 drop; }; }"
+	on node1 nft -f - <<<"table inet cut { chain out { type filter hook output priority 0; ip daddr $database tcp dport $postgres_port drop; }; }"
 	break_it sudoers
 	sweep
 	id=$(run_opsdeck drift restore web1 sudoers </dev/null | grep -Eo 'P-[0-9]+' | sed -n 1p)

@@ -36,13 +36,14 @@ id=$(propose "title: Add a file
 reason: planted-in-a-reason
 steps: [{file: $tmp/vps/new, host: web1, content: planted-in-a-plan, owner: $(id -un), group: $(id -gn), mode: '0644'}]")
 review "$id"
+run_opsdeck silence waive web1 lines -m planted-in-a-waiver >/dev/null
 run_opsdeck silence ack web2 word -m planted-in-a-silence >/dev/null
 at home
 wait_for mirrors vps
 wait_for mirrors home
 has "$(all_sites get findings --csv)" '"crit","vps/web2  word","it is bad","ack"'
 has "$(all_sites get proposals)" "vps/$id"
-wait_for is_sql "SELECT host, state, acknowledged FROM findings WHERE state <> 'ok' ORDER BY 1" "web1|drift|f
+wait_for is_sql "SELECT host, state, acknowledged FROM findings WHERE state <> 'ok' ORDER BY 1" "web1|waived|f
 web2|crit|t" "$grafana"
 is "$(sql "SELECT site, host, was, became FROM transitions WHERE check_name = 'word'" "$grafana")" "vps|web2|ok|crit"
 wait_for is_sql "SELECT DISTINCT site, last FROM metrics WHERE site = 'home'" "home|4" "$grafana"
@@ -61,6 +62,15 @@ for statement in "INSERT INTO opsdeck.access VALUES ('opsdeck_lone', 'vps')" 'DE
 	"SELECT opsdeck.take_records(s, 'host', '[]') FROM opsdeck.site s" "SET SESSION AUTHORIZATION opsdeck_vps"; do
 	refused 1 "permission denied" sql "$statement" "$(login lone)"
 done
+# guess CONDITION: what EXPLAIN tells lone about the findings of vps.
+guess()
+{
+	sql "SET enable_seqscan = off; EXPLAIN (ANALYZE, TIMING OFF, SUMMARY OFF) SELECT FROM opsdeck.finding
+		WHERE site = 'vps' AND $1" "$(login lone)" | grep -Eo 'rows=[0-9]+|Filter: [0-9]+'
+}
+sql ANALYZE
+is "$(guess "host = 'web1'")" "$(guess "host = 'web9'")"
+is "$(guess "summary = 'as it was'")" "$(guess "summary = 'a wrong guess'")"
 forged='[{"site": "vps", "name": "forged", "pos": 0, "checked": 0, "since_ms": 0, "at_ms": 0}]'
 sql "CREATE TEMP TABLE site AS SELECT * FROM opsdeck.site; UPDATE site SET name = 'vps';
 	SELECT opsdeck.publish('host', '$forged')" "$(login lone)" >/dev/null
@@ -70,7 +80,7 @@ refused 1 "another bastion publishes" sql "SELECT opsdeck.publish('heartbeat', '
 
 step="what is old is not ok"
 is "$(sql "BEGIN; UPDATE opsdeck.site SET swept = swept - interval '4h' WHERE name = 'vps';
-	SELECT DISTINCT site, state FROM findings ORDER BY 1, 2; ROLLBACK" | xargs)" "home|ok vps|crit vps|drift vps|unknown"
+	SELECT DISTINCT site, state FROM findings ORDER BY 1, 2; ROLLBACK" | xargs)" "home|ok vps|crit vps|unknown vps|waived"
 
 step="while the publisher is dead, hosts change, one is removed, and a change is applied"
 at vps
@@ -154,7 +164,25 @@ publisher_start
 wait_for mirrors home
 wait_for has_history
 
-step="removing a site"
+step="in a new database, a site that is down is missed"
+at vps
+publisher_kill
+at home
+before=$(rows home/mirror vps)
+sql "DROP DATABASE opsdeck WITH (FORCE)" dbname=postgres
+add home vps --reader grafana >/dev/null
+wait_for publisher_says '"swept": 0'
+wait_for publisher_says '"error": null'
+is "$(rows home/mirror vps)" "$before"
+at vps
+publisher_start
+at home
+wait_for mirrors vps
+
+step="removing a site, even against its will"
+sql "SELECT lo_create(0)" "$(login vps)" >/dev/null
+sql "ALTER ROLE opsdeck_vps PASSWORD 'mine'; SELECT pg_sleep(300)" "$(login vps)" 2>/dev/null &
+wait_for is_sql "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'" 1
 refused 4 "no site gone" "$opsdeck" site remove gone --database "$postgres_admin"
 "$opsdeck" site remove vps --database "$postgres_admin" >/dev/null
 is_alone() { [ -z "$(rows home/mirror vps)" ] && ! publisher_says vps; }
@@ -163,3 +191,11 @@ mirrors home || fail "the other site has changed"
 is "$(sql "SELECT count(*) > 0 FROM transitions WHERE site = 'vps'" "$grafana")" t
 at vps
 wait_for publisher_says '"error": "'
+
+step="adding it again"
+publisher_kill
+turn web1 bad
+add home vps >>"$tmp/added"
+publisher_start
+at home
+wait_for mirrors vps

@@ -111,10 +111,12 @@ step="a site that lies"
 numbers='"added": 0, "removed": 0, "since_ms": 0, "differs": 0, "rules_fired": 0, "acknowledged": 0, "in_maintenance": 0'
 host='"pos": 0, "checked": 1, "since_ms": 0, "at_ms": 8999999999999999, "state": "ok"'
 wait_for as_vps host "[{\"name\": \"web3\", $host}]"
-as_vps checks '[{"name": "evil", "pane": "containers", "view_name": "containers"}]'
+as_vps checks '[{"name": "evil", "pane": "containers", "view_name": "containers",
+	"columns": "fleet\t\u001b]0;title\th\ttext\t0\thost\n"}]'
 sql "UPDATE opsdeck.checks SET title = 'Forged' WHERE site = 'vps'; UPDATE opsdeck.site SET fleet_version = 1 WHERE name = 'vps'"
 as_vps finding "[{\"host\": \"web3\", \"check_name\": \"evil\", \"state\": \"crit\", $numbers, \"at_ms\": 8999999999999999,
 	\"every_ms\": 8999999999999999, \"summary\": \"\\u001b]0;title\\u0007\",
+	\"metrics\": \"\\\\\\t$(printf %100000s '')\", \"host_values\": \"\\u001b]0;title\\t1\\t\\n\",
 	\"items\": \"-x;touch \$(touch $tmp/ran)\\tcrit\\tlook at me\\t\\n\"}]"
 shows "-x;touch"
 keys 5 w
@@ -124,6 +126,7 @@ has "$(tail -n 1 "$tmp/calls")" "--open raw/web3/evil/-x%3Btouch%20%24%28touch%2
 keys Enter
 shows "vps: ssh exited with 4"
 has "$(all_sites get findings)" "<U+001B>]0;title"
+lacks "$(all_sites get fleet --csv)" "$(printf '\033')"
 lacks "$(all_sites get checks --filter word)" Forged
 lacks "$(rows home/mirror vps)" 8999999999999999
 

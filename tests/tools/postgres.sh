@@ -4,7 +4,8 @@
 
 postgres_bin=${POSTGRES_BIN:-$(printf '%s\n' /usr/lib/postgresql/*/bin | tail -n 1)}
 [ -x "$postgres_bin/initdb" ] || { echo "PostgreSQL is not installed: tests/packages postgresql" && exit 77; }
-postgres_admin="host=$tmp/pg dbname=opsdeck user=postgres"
+postgres_port=5433 # only names its socket, unless the test lets it listen; then not that of the machine's own server
+postgres_admin="host=$tmp/pg port=$postgres_port dbname=opsdeck user=postgres"
 
 # It refuses to run as root.
 as_postgres()
@@ -22,7 +23,7 @@ postgres_make()
 		fail "initdb: $(cat "$tmp/pg/log")"
 	printf '%s\n' 'local all postgres trust' 'local all all scram-sha-256' 'hostssl all all all scram-sha-256' \
 		>"$tmp/pg/data/pg_hba.conf"
-	printf '%s\n' "unix_socket_directories = '$tmp/pg'" 'port = 5432' "listen_addresses = ''" 'fsync = off' "$@" \
+	printf '%s\n' "unix_socket_directories = '$tmp/pg'" "port = $postgres_port" "listen_addresses = ''" 'fsync = off' "$@" \
 		>>"$tmp/pg/data/postgresql.conf"
 }
 
@@ -39,5 +40,5 @@ postgres_kill() { as_postgres "$postgres_bin/pg_ctl" -D "$tmp/pg/data" -m immedi
 sql() { "$postgres_bin/psql" -XAtq -v ON_ERROR_STOP=1 -d "$postgres_admin ${2:-}" -c "$1"; }
 postgres_dump() { "$postgres_bin/pg_dump" -d "$postgres_admin" "$@"; }
 
-# password_of LOGIN: from the output of `opsdeck site add` on standard input.
-password_of() { sed -n "/user=$1'\|^$1 /{n;s/^ *password: //p;}"; }
+# password_of LOGIN: the last one in the output of `opsdeck site add` on standard input.
+password_of() { sed -n "/user=$1'\|^$1 /{n;s/^ *password: \([0-9a-f]*\)$/\1/p;}" | tail -n 1; }

@@ -34,7 +34,10 @@ static void add_site(struct list *l, const struct snap_site *site, const struct 
 	char ago[AGO_MAX];
 
 	ago_format(ago, in->now_ms - site->swept_ms);
-	buf_addf(&text, "%s %s; ", silent ? "no data: last sweep" : "last sweep", ago);
+	if (site->swept_ms)
+		buf_addf(&text, "%slast sweep %s; ", silent ? "no data: " : "", ago);
+	else
+		buf_adds(&text, "has not joined yet; ");
 	count_hosts(r, &text, in->snap, site);
 	if (site->problem)
 		buf_addf(&text, "; %s", site->problem);

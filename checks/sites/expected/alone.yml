@@ -1,2 +1,2 @@
 state: ok
-summary: no other site has published
+summary: there is no other site

@@ -1,4 +1,4 @@
-about: no other site has joined yet
+about: the only site
 origin: made
 now: '2026-12-29T16:46:49Z'
 samples:

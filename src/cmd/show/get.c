@@ -97,6 +97,8 @@ static int run_get(struct cmd *c, struct err *e)
 	spec.reader = reader;
 	if (c->ui->get(&r, &spec, e))
 		return -1;
+	if (snap->mirror && snap->server_error)
+		out_note("%s", snap->server_error);
 	if (r.text.overflow)
 		return err_set(e, ERR_INPUT, "the table is too large: use --filter");
 	if (spec.format == EXPORT_JSON)

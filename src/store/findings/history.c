@@ -32,8 +32,6 @@ int store_sweep_end(struct store *s, int done, struct err *e)
 /* ---- deleting old rows ---- */
 
 #define DAY_MS ((int64_t)86400 * 1000)
-#define TRANSITIONS_MS (180 * DAY_MS)
-#define TRANSITIONS_MAX 200000
 #define PRUNE_MAX 20000 /* rows a call, because the server waits meanwhile */
 #define SWEEPS_MAX 1000
 #define PROPOSALS_MS (365 * DAY_MS)

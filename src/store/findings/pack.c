@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/file.h"
 #include "base/mem.h"
 
 #define METRIC_FIELDS 3
@@ -86,7 +87,7 @@ static char *take_field(const char **s, char *end)
 	size_t n = 0;
 
 	for (; *p != '\0' && *p != '\t' && *p != '\n'; p++) {
-		if (*p == '\\' && p[1] != '\0') {
+		if (*p == '\\' && !strchr("\t\n", p[1])) {
 			p++;
 			out[n++] = *p == 't' ? '\t' : *p == 'n' ? '\n' : *p;
 		} else {
@@ -164,6 +165,11 @@ void unpack_columns(struct columns *c, const char *s)
 	while (s != NULL && *s != '\0') {
 		if (!take_line(&s, fields, COLUMN_FIELDS))
 			continue;
+		if (!name_is_valid(fields[0]) || !name_is_valid(fields[1])) {
+			for (size_t i = 0; i < COLUMN_FIELDS; i++)
+				free(fields[i]);
+			continue;
+		}
 		to = ARR_ADD(c->v, c->n, c->cap);
 		*to = (struct column){.view = fields[0],
 			.name = fields[1],

@@ -16,7 +16,7 @@ void pack_metrics(struct buf *out, const struct finding *f); /* name, unit, valu
 void pack_items(struct buf *out, const struct finding *f);   /* struct finding_item */
 void pack_columns(struct buf *out, const struct columns *c);
 
-/* Append what was packed; skip broken lines. `s` may be NULL. */
+/* Append what was packed; skip broken lines. `s` may be NULL; in a mirror, it is hostile. */
 void unpack_metrics(struct finding *f, const char *s);
 void unpack_items(struct finding *f, const char *s);
 void unpack_columns(struct columns *c, const char *s);

@@ -432,7 +432,8 @@ int reader_update(struct reader *r, struct snapshot **snap, size_t hosts, struct
 		(*snap)->seq = 0; /* partly updated: the next call reads everything */
 	if (*snap != NULL) {
 		derive(*snap);
-		outages_merge_total(*snap);
+		if (!(*snap)->mirror) /* it has no single bastion to blame */
+			outages_merge_total(*snap);
 	}
 	return rc;
 }

@@ -16,8 +16,7 @@
 #include "store/internal.h"
 
 #define BATCH_BYTES ((size_t)1 << 20)
-#define TEXT_MAX ((size_t)256 << 10) /* a longer value is cut */
-#define POINT_HOSTS 200		     /* for one call */
+#define POINT_HOSTS 200 /* for one call */
 #define POINT_BATCHES 4
 
 void export_set_finish(struct export_set *x)
@@ -51,7 +50,7 @@ static void add_record(struct export_set *x, enum record_kind kind, const char *
 		if (!*value && row->fields[i].type == RECORD_REAL)
 			buf_adds(&b->json, "null");
 		else
-			json_write_str(&b->json, value, strnlen(value, TEXT_MAX));
+			json_write_str(&b->json, value, strnlen(value, RECORD_TEXT_MAX));
 	}
 	buf_adds(&b->json, "}]");
 }
@@ -149,6 +148,16 @@ static int add_proposals(struct export_set *x, struct db *d, int64_t *hash, stru
 	return 0;
 }
 
+/* After its first comma or colon, a cause quotes a plan or a reason. */
+static int add_transitions(struct export_set *x, struct db *d, int64_t after, struct err *e)
+{
+	return add_rows(x, RECORD_TRANSITION, d,
+		"SELECT id, at_ms, host, check_name, was, became, summary,"
+		" substr(cause, 1, instr(replace(cause, ':', ',') || ',', ',') - 1)"
+		" FROM transition WHERE id>? ORDER BY id",
+		after, e);
+}
+
 /* ---- changes ---- */
 
 struct position {
@@ -174,7 +183,8 @@ static struct position parse_position(const char *text)
 #define HAS_VALUE(name) "EXISTS(SELECT 1 FROM meta WHERE name='" name "')"
 
 /* Read where the store stands, and what the head says about the server. *gap is for `from`. A sweep
- * that a killed server left unfinished has an end too, but does not count. */
+ * that a killed server left unfinished has an end too, but does not count; nor does one from
+ * a clock that was ahead. */
 static int read_state(struct position *to, bool *gap, struct doc *head, struct db *d,
 	const struct position *from, int64_t now_ms, struct err *e)
 {
@@ -185,7 +195,7 @@ static int read_state(struct position *to, bool *gap, struct doc *head, struct d
 		" (SELECT at_ms FROM transition ORDER BY id DESC LIMIT 1),"
 		" (SELECT at_ms FROM transition WHERE id=?),"
 		" (SELECT max(at_ms) FROM (SELECT at_ms FROM host UNION ALL"
-		"  SELECT ended_ms FROM sweep WHERE hosts_done>=hosts_total)),"
+		"  SELECT ended_ms FROM sweep WHERE hosts_done>=hosts_total) WHERE at_ms<? + 5000),"
 		" coalesce((SELECT value FROM meta WHERE name='sweep_every_ms'), 60000),"
 		" CASE WHEN " HAS_VALUE("server_error") " THEN 'its ops repo has a mistake'"
 		"  WHEN " HAS_VALUE("channel_error") " THEN 'a channel cannot deliver'"
@@ -194,7 +204,7 @@ static int read_state(struct position *to, bool *gap, struct doc *head, struct d
 	struct db_rows *q;
 	int rc;
 
-	if (db_query(&q, d, sql, DB_ARGS(db_int(from->transition)), e) != 0)
+	if (db_query(&q, d, sql, DB_ARGS(db_int(from->transition), db_int(now_ms)), e) != 0)
 		return -1;
 	rc = db_next(q, e);
 	if (rc == 1) {
@@ -234,14 +244,11 @@ static int add_changes(
 	if (to.proposals == from.proposals)
 		export_set_finish(x);
 	if ((fleet && add_rows(x, RECORD_CHECK, d,
-			      "SELECT name, title, runbook, pane, view_name, columns FROM checks"
-			      " WHERE name IN (SELECT check_name FROM finding WHERE held=?)",
-			      0, e) != 0) ||
+			      "SELECT name, title, runbook, pane, view_name, columns FROM checks "
+			      "LIMIT ?",
+			      -1, e) != 0) ||
 		add_hosts(x, d, fleet ? -1 : from.seq, doc_get_int(head, "every_ms", 0), e) != 0 ||
-		add_rows(x, RECORD_TRANSITION, d,
-			"SELECT id, at_ms, host, check_name, was, became, summary, cause"
-			" FROM transition WHERE id>? ORDER BY id",
-			from.transition, e) != 0)
+		add_transitions(x, d, from.transition, e) != 0)
 		return -1;
 	position = xasprintf(POSITION(PRId64), to.created, to.seq, to.fleet_seq, to.transition,
 		to.transition_ms, to.proposals);

@@ -71,7 +71,7 @@ static int to_arg(struct db_arg *out, enum record_type type, const char *value, 
 
 	*out = db_text(value);
 	if (type == RECORD_TEXT)
-		return 0;
+		return strlen(value) <= 4 * RECORD_TEXT_MAX ? 0 : -1;
 	if (type == RECORD_NAME)
 		return !*value || name_is_valid(value) ? 0 : -1;
 	if (!str_int(value, 0, LLONG_MAX, &n))
@@ -131,8 +131,9 @@ static int put_silenced(
 	"state, cond, summary, metrics, items, host_values, added, removed, fingerprint, at_ms,"   \
 	" since_ms, every_ms"
 #define FINDING_VALUES                                                                             \
-	"?4, ?5, ?6, ?7, ?8, nullif(?9, ''), ?10, ?11, nullif(?12, ''), ?13, ?14, ?15"
+	"?4, ?5, ?6, ?7, ?8, nullif(?9, ''), ?10, ?11, ?1||'/'||nullif(?12, ''), ?13, ?14, ?15"
 
+/* With the site in its fingerprint, a drift shares no row with that of another site. */
 static int put_finding(struct store *s, const struct db_arg *v, struct err *e)
 {
 	struct db_arg row[16];
@@ -254,6 +255,27 @@ int mirror_sort_history(struct store *s, struct err *e)
 		DB_NONE, e);
 }
 
+int mirror_prune(struct store *s, struct err *e)
+{
+	/* clang-format off */
+	static const char sql[] = "DELETE FROM transition WHERE " OF_SITE("host")
+		" AND (at_ms<?2 OR id<=(SELECT id FROM transition WHERE " OF_SITE("host")
+		" ORDER BY id DESC LIMIT 1 OFFSET ?3))";
+	/* clang-format on */
+	CLEANUP(strs_finish) struct strs sites = {0};
+
+	if (mirror_sites(s, &sites, e) != 0)
+		return -1;
+	for (size_t i = 0; i < sites.n; i++)
+		if (write_run(s, sql,
+			    DB_ARGS(db_text(sites.v[i]),
+				    db_int(clock_wall(s->clock) - TRANSITIONS_MS),
+				    db_int(TRANSITIONS_MAX)),
+			    e) != 0)
+			return -1;
+	return 0;
+}
+
 /* ---- sites ---- */
 
 /* Readers need positions without holes. */
@@ -284,16 +306,17 @@ int mirror_mark(struct store *s, const char *site, struct mirror_mark *out, stru
 	struct db_rows *q;
 	int rc;
 
-	*out = (struct mirror_mark){0};
+	*out = (struct mirror_mark){.version = -1};
 	if (db_query(&q, s->db,
-		    "SELECT version, fleet_version, proposals_version, transition, transition_ms"
+		    "SELECT version, fleet_version, proposals_version, transition, transition_id,"
+		    " transition_ms"
 		    " FROM site WHERE name=?",
 		    DB_ARGS(db_text(site)), e) != 0)
 		return -1;
 	rc = db_next(q, e);
 	if (rc == 1)
 		*out = (struct mirror_mark){db_col_int(q, 0), db_col_int(q, 1), db_col_int(q, 2),
-			db_col_int(q, 3), db_col_int(q, 4)};
+			db_col_int(q, 3), db_col_int(q, 4), db_col_int(q, 5)};
 	db_end(q);
 	return rc < 0 ? -1 : 0;
 }
@@ -303,11 +326,13 @@ int mirror_put_site(struct store *s, const struct snap_site *site, const struct 
 {
 	if (number_hosts(s, e) != 0)
 		return -1;
-	return db_run(s->db, "REPLACE INTO site VALUES(?, ?, ?, ?, nullif(?, ''), ?, ?, ?, ?, ?)",
+	return db_run(s->db,
+		"REPLACE INTO site VALUES(?, ?, ?, ?, nullif(?, ''), ?, ?, ?, ?, ?, ?)",
 		DB_ARGS(db_text(site->name), db_int(site->own), db_int(site->swept_ms),
 			db_int(site->every_ms), db_text(site->problem), db_int(mark->version),
 			db_int(mark->fleet_version), db_int(mark->proposals_version),
-			db_int(mark->transition), db_int(mark->transition_ms)),
+			db_int(mark->transition), db_int(mark->transition_id),
+			db_int(mark->transition_ms)),
 		e);
 }
 

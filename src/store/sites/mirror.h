@@ -6,7 +6,7 @@
  * Records are hostile. Names are checked, numbers are kept in range, no time lies in the future,
  * and the whole mirror cannot grow beyond 1 GiB.
  *
- * Call all but mirror_open between store_begin and store_commit. They fail as the database does.
+ * These fail as the database does.
  */
 #ifndef OPSDECK_STORE_SITES_MIRROR_H
 #define OPSDECK_STORE_SITES_MIRROR_H
@@ -18,18 +18,23 @@
 /* How far a site's records have been copied. The numbers are those of the database. */
 struct mirror_mark {
 	int64_t version, fleet_version, proposals_version;
-	int64_t transition, transition_ms; /* number and time of the last one */
+	int64_t transition;		      /* the last one */
+	int64_t transition_id, transition_ms; /* what it had at its site */
 };
 
 /* As store_open, and with a copy for other users. ERR_REFUSED if `dir` has a server's store. */
 int mirror_open(
 	struct store **out, const char *dir, const struct clock *clock, struct err *e) WARN_UNUSED;
 
-/* Append the names of the sites. This and the next may also be called outside a transaction. */
+/* Delete old transitions, as store_prune does, but for each site by itself. */
+int mirror_prune(struct store *s, struct err *e) WARN_UNUSED;
+/* Append the names of the sites. */
 int mirror_sites(struct store *s, struct strs *out, struct err *e) WARN_UNUSED;
-/* All 0 for a site that is not in the mirror. */
+/* For a site that is not in the mirror, the version is -1 and the rest 0. */
 int mirror_mark(
 	struct store *s, const char *site, struct mirror_mark *out, struct err *e) WARN_UNUSED;
+
+/* ---- between store_begin and store_commit ---- */
 
 /* Delete a site's records of one kind. Checks are shared by all sites. */
 int mirror_clear(

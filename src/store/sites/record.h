@@ -28,6 +28,7 @@ enum record_type {
 };
 
 #define RECORD_FIELDS_MAX 20
+#define RECORD_TEXT_MAX 250000 /* characters; an export cuts what has more bytes */
 
 struct record_row {
 	const char *name;
