@@ -55,7 +55,7 @@ static int put_estate(struct server_core *core, const struct estate *in,
 	const struct concern *concern, struct err *e)
 {
 	if (store_set(core->store, "estate", in->fleet->estate, e) ||
-		store_update_fleet(core->store, in->fleet, in->catalogue, concern->unchanged, e))
+		store_put_fleet(core->store, in->fleet, in->catalogue, concern->unchanged, e))
 		return -1;
 	return opsrepo_store_notes(core, in, e);
 }

@@ -60,12 +60,9 @@ int store_set(struct store *s, const char *key, const char *value, struct err *e
 char *store_get(struct store *s, const char *key);
 
 /* Put a new fleet and check catalogue in force. Hosts that left are deleted with their findings;
- * each check that now applies to a host starts with a finding "not checked yet". */
+ * each check that now applies to a host starts with a finding "not checked yet". `unchanged` may be
+ * NULL; it is true for each host whose checks and intervals are as before. */
 int store_put_fleet(struct store *s, const struct fleet *f, const struct catalogue *c,
-	struct err *e) WARN_UNUSED;
-/* The same, but faster: `unchanged` is true for each host whose checks and intervals are as before.
- */
-int store_update_fleet(struct store *s, const struct fleet *f, const struct catalogue *c,
 	const bool *unchanged, struct err *e) WARN_UNUSED;
 
 /* Store a document of the accepted commit. `kind` is "runbook" (name without .md), "memory",

@@ -66,7 +66,7 @@ static void fill(struct store *s, int64_t now_ms)
 		buf_addf(&yaml, "  host%d: {address: localhost, behind: rack%d}\n", i, i / 10);
 	must(fleet_read(&fleet, buf_str(&yaml), yaml.len, "fleet.yml", &e));
 	must(store_put_fleet(
-		s, fleet, &(struct catalogue){.checks = checks, .check_count = CHECKS}, &e));
+		s, fleet, &(struct catalogue){.checks = checks, .check_count = CHECKS}, NULL, &e));
 	must(store_begin(s, &e));
 	for (int i = 0; i < HOSTS * CHECKS; i++)
 		put(s, i / CHECKS, i % CHECKS, false, now_ms);

@@ -107,7 +107,7 @@ static void fill(struct estate *s, long long hosts)
 	for (long long i = 0; i < hosts; i++)
 		buf_addf(&yaml, "  node%05lld: {address: localhost, tags: [linux]}\n", i);
 	must(s, fleet_read(&fleet, buf_str(&yaml), yaml.len, "fleet.yml", &s->e));
-	must(s, store_put_fleet(s->store, fleet, &catalogue, &s->e));
+	must(s, store_put_fleet(s->store, fleet, &catalogue, NULL, &s->e));
 	must(s, store_begin(s->store, &s->e));
 	for (long long i = 0; i < hosts; i++)
 		put_host(s, i, CHECKS);

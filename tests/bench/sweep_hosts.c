@@ -183,7 +183,7 @@ static void set_up(struct bench *b, const char *dir, const char *check)
 		fprintf(stderr, "%s: %s\n", names.v[i], texts.v[i]);
 	must(dir_make(store, 0700, &e), &e);
 	must(store_open(&b->store, store, clock_system(), &e), &e);
-	must(store_put_fleet(b->store, &b->fleet, &b->catalogue, &e), &e);
+	must(store_put_fleet(b->store, &b->fleet, &b->catalogue, NULL, &e), &e);
 	b->items = xcalloc(b->fleet.host_count + 1, sizeof *b->items);
 	for (size_t i = 0; i < b->fleet.host_count; i++)
 		b->items[i] = (struct collect_item){&b->fleet.hosts[i], b->checks, 1};

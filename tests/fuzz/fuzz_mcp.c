@@ -41,7 +41,7 @@ static void make_store(void)
 	dir = scratch_new();
 	if (store_open(&store, dir, clock_system(), &e) || store_put_proposal(store, &row, &e) ||
 		fleet_read(&fleet, text, strlen(text), "fleet.yml", &e) ||
-		store_put_fleet(store, fleet, &(struct catalogue){0}, &e) ||
+		store_put_fleet(store, fleet, &(struct catalogue){0}, NULL, &e) ||
 		store_put_doc(store, "fleet", "fleet.yml", text, strlen(text), &e) ||
 		store_put_doc(store, "reference", "a/b/c", text, strlen(text), &e) ||
 		store_put_doc(store, "runbook", "b", text, strlen(text), &e))

@@ -125,7 +125,7 @@ static void fill_fleet(struct fill *f)
 		if (checks[k].only)
 			strs_add(&c->tags, checks[k].name);
 	}
-	must(store_put_fleet(f->store, fleet, &catalogue, &e), &e);
+	must(store_put_fleet(f->store, fleet, &catalogue, NULL, &e), &e);
 	for (size_t k = 0; k < catalogue.check_count; k++)
 		check_finish(&catalogue.checks[k]);
 	free(catalogue.checks);

@@ -223,16 +223,10 @@ static int put_fleet(struct store *s, const struct fleet *f, const struct catalo
 		DB_ARGS(db_int(s->seq + 1)), e);
 }
 
-int store_update_fleet(struct store *s, const struct fleet *f, const struct catalogue *c,
+int store_put_fleet(struct store *s, const struct fleet *f, const struct catalogue *c,
 	const bool *unchanged, struct err *e)
 {
 	if (write_begin(s, e) != 0)
 		return -1;
 	return write_end(s, put_fleet(s, f, c, unchanged, e), e);
-}
-
-int store_put_fleet(
-	struct store *s, const struct fleet *f, const struct catalogue *c, struct err *e)
-{
-	return store_update_fleet(s, f, c, NULL, e);
 }

@@ -133,9 +133,9 @@ static void check_sample(struct place *p, struct judge *judge)
 	f.at_ms = T0;
 	f.every_ms = p->check.every_ms;
 	HOLDS(p, !store_begin(p->store, &p->e));
-	HOLDS(p, !store_put_fleet(p->store, &(struct fleet){0}, &catalogue, &p->e));
+	HOLDS(p, !store_put_fleet(p->store, &(struct fleet){0}, &catalogue, NULL, &p->e));
 	HOLDS(p, !store_put_fleet(p->store, &(struct fleet){.hosts = &host, .host_count = 1},
-			 &catalogue, &p->e));
+			 &catalogue, NULL, &p->e));
 	HOLDS(p, !store_put_host(p->store, host.name, T0, NULL, &p->e));
 	HOLDS(p, !store_put_finding(p->store, &f, 1, 1, NULL, NULL, 0, &p->e));
 	HOLDS(p, !store_commit(p->store, &p->e));

@@ -67,7 +67,7 @@ static int set_up(void **state)
 	add_host(p, "web1");
 	assert_true(geteuid() != 0 || chown(p->dir, 0, VIEWERS) == 0);
 	OK(p, store_open(&p->s, p->dir, &p->clock, &p->e));
-	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, &p->e));
+	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, NULL, &p->e));
 	store_share(p->s);
 	*state = p;
 	return 0;
@@ -207,7 +207,7 @@ static void every_change_is_carried_over(void **state)
 	put_audit(p);
 	/* The host leaves the fleet with all that is known about it. */
 	host_finish(&p->fleet.hosts[--p->fleet.host_count]);
-	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, &p->e));
+	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, NULL, &p->e));
 	assert_equal_copy(p);
 	assert_int_equal(store_announced(p->s), store_seq(p->s));
 	proposal_row_finish(&row);

@@ -102,7 +102,7 @@ static int set_up(void **state)
 	p->clock = clock_frozen(&p->now);
 	fill_fleet(p);
 	OK(p, store_open(&p->s, p->dir, &p->clock, &p->e));
-	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, &p->e));
+	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, NULL, &p->e));
 	OK(p, reader_open(&p->r, p->dir, &p->e));
 	*state = p;
 	return 0;
@@ -193,7 +193,7 @@ static void the_sequence_rises_only_with_a_change(void **state)
 	int64_t seq = store_seq(p->s);
 
 	assert_int_equal(reader_seq(p->r), seq);
-	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, &p->e));
+	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, NULL, &p->e));
 	OK(p, store_set(p->s, "estate", "homelab", &p->e));
 	assert_int_equal(store_seq(p->s), seq);
 	OK(p, store_set(p->s, "edits", "2", &p->e));
@@ -297,8 +297,8 @@ static void the_first_sweep_counts_at_once(void **state)
 	assert_false(put(p, FINDING_OK, "fine", 3, 3));
 	assert_stands(p, FINDING_OK, "fine");
 	/* Another host of the fleet: its first sweep is bad. */
-	OK(p, store_put_fleet(p->s, &(struct fleet){0}, &p->catalogue, &p->e));
-	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, &p->e));
+	OK(p, store_put_fleet(p->s, &(struct fleet){0}, &p->catalogue, NULL, &p->e));
+	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, NULL, &p->e));
 	assert_true(put(p, FINDING_CRIT, "bad", 3, 3));
 	assert_stands(p, FINDING_CRIT, "bad");
 }
@@ -439,7 +439,7 @@ static void an_update_reads_only_the_hosts_that_were_written(void **state)
 	assert_false(update(p, &s));
 	assert_int_equal(s->oldest_ms, p->now + 5);
 	OK(p, store_put_host(p->s, "web1", p->now, "no route", &p->e));
-	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, &p->e)); /* the same */
+	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, NULL, &p->e)); /* the same */
 	assert_false(update(p, &s));
 	assert_int_equal(s->states[FINDING_UNREACHABLE], 1);
 	snapshot_free(s);
@@ -498,7 +498,7 @@ static void an_update_reads_everything_if_it_must(void **state)
 	assert_true(update(p, &s));
 	assert_int_equal(s->finding_count, 6);
 	p->catalogue.checks[0].pane = PANE_BACKUPS;
-	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, &p->e));
+	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, NULL, &p->e));
 	assert_true(update(p, &s));
 	assert_int_equal(snapshot_pane(s, s->hosts[1].first_finding), PANE_BACKUPS);
 	snapshot_free(s);
@@ -515,7 +515,7 @@ static void a_host_that_left_goes_with_its_findings(void **state)
 	size_t n;
 
 	assert_true(put(p, FINDING_DRIFT, "differs", 1, 1));
-	OK(p, store_put_fleet(p->s, &rest, &p->catalogue, &p->e));
+	OK(p, store_put_fleet(p->s, &rest, &p->catalogue, NULL, &p->e));
 	OK(p, reader_snapshot(p->r, &s, &p->e));
 	assert_int_equal(s->host_count, 1);
 	assert_int_equal(s->finding_count, 3);
@@ -969,7 +969,7 @@ static void the_group_reads_and_others_do_not(void **state)
 	p->dir = scratch_new();
 	assert_int_equal(chown(p->dir, 0, viewers), 0);
 	OK(p, store_open(&p->s, p->dir, &p->clock, &p->e));
-	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, &p->e));
+	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, NULL, &p->e));
 	store_share(p->s);
 	assert_int_equal(stat(p->dir, &st), 0);
 	assert_int_equal(st.st_mode & 07777, 02750);
@@ -1153,7 +1153,7 @@ static void metrics_are_kept_in_bounded_room(void **state)
 	assert_int_equal(rows_of(p, "SELECT max(id) >> 24 FROM reading"), p->now / 60000 - 99);
 	/* A check that is no longer there takes its past with it. */
 	p->catalogue.check_count = 2;
-	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, &p->e));
+	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, NULL, &p->e));
 	p->catalogue.check_count = 3;
 	assert_int_equal(rows_of(p, "SELECT count(*) FROM point"), 0);
 	assert_int_equal(rows_of(p, "SELECT count(*) FROM series"), 0);
@@ -1205,9 +1205,9 @@ static void a_check_that_comes_back_has_no_past(void **state)
 
 	measure(p, 0.9);
 	p->catalogue.check_count = 2;
-	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, &p->e));
+	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, NULL, &p->e));
 	p->catalogue.check_count = 3;
-	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, &p->e));
+	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, NULL, &p->e));
 	p->now += 60000;
 	measure(p, 0.1);
 	assert_range(p, 0.1, 0.1, 0.1);

@@ -89,7 +89,7 @@ static void grow_fleet(struct place *p, size_t by)
 	for (size_t i = first; i < first + by; i++)
 		*ARR_ADD(f->hosts, f->host_count, f->host_cap) =
 			(struct host){.name = xasprintf("h%zu", i)};
-	OK(store_put_fleet(p->s, f, &p->catalogue, &p->e));
+	OK(store_put_fleet(p->s, f, &p->catalogue, NULL, &p->e));
 	for (size_t i = first; i < first + by; i++) {
 		OK(store_put_host(p->s, f->hosts[i].name, p->now, NULL, &p->e));
 		put(p, f->hosts[i].name, "reachable", "", NULL);
