@@ -261,6 +261,8 @@ static int load_catalogue(struct loading *l, struct err *e)
 		.arg = (void *)(uintptr_t)l->src->datadir}; /* the callbacks do not write */
 	struct catalogue *c = l->i->catalogue;
 
+	if (c->sharers)
+		return 0;
 	if (add_checks(l, l->src, e) || (l->src->datadir && add_checks(l, &shipped, e)))
 		return -1;
 	if (c->check_count)
@@ -286,10 +288,24 @@ static void add_kind(struct loading *l, const char *name)
 		l->i->problem = e;
 }
 
+/* Mistakes must be found again, and a check that names groups depends on the fleet. */
+static bool can_share(const struct estate *like)
+{
+	for (size_t i = 0; like && i < like->catalogue->check_count; i++)
+		if (like->catalogue->checks[i].groups.n)
+			return false;
+	return like && !like->problem.code && !like->misfit.code;
+}
+
 static int load_kinds(struct loading *l, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
 
+	if (can_share(l->src->like)) {
+		l->i->catalogue = l->src->like->catalogue;
+		l->i->catalogue->sharers++;
+		return 0;
+	}
 	l->i->catalogue = xcalloc(1, sizeof *l->i->catalogue);
 	if ((l->src->datadir && kind_add_shipped(l->i->catalogue, l->src->datadir, e)) ||
 		l->src->list(l->src->arg, "steps", &names, e))

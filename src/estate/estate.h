@@ -32,7 +32,8 @@ struct estate_source {
 	estate_read_fn *read;
 	estate_list_fn *list;
 	void *arg;
-	const char *datadir; /* of the shipped checks; NULL = none */
+	const char *datadir;	   /* of the shipped checks; NULL = none */
+	const struct estate *like; /* one with the same checks/ and steps/, to save work; or NULL */
 };
 
 struct estate {

@@ -11,7 +11,7 @@
 #include "base/provenance.h"
 #include "mcp/call.h"
 #include "mcp/report.h"
-#include "opsrepo/load.h"
+#include "opsrepo/docs.h"
 #include "store/read.h"
 
 #define GREP_TEXT_MAX 200

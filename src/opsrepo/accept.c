@@ -12,8 +12,8 @@
 #include "estate/estate.h"
 #include "opsrepo/accepted.h"
 #include "opsrepo/commit.h"
+#include "opsrepo/docs.h"
 #include "opsrepo/incoming.h"
-#include "opsrepo/load.h"
 #include "rpc/wire.h"
 
 /* The last review that was made. Anybody with a role may ask for it, and a large one takes seconds.

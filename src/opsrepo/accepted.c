@@ -14,6 +14,7 @@
 #include "estate/references.h"
 #include "judge/worker/pool.h"
 #include "notify/silence_timer.h"
+#include "opsrepo/docs.h"
 #include "opsrepo/incoming.h"
 #include "opsrepo/load.h"
 #include "opsrepo/record.h"

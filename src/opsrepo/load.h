@@ -1,19 +1,15 @@
 /*
- * Read one commit of the ops repo: its fleet, policy and checks, and the documents that the
- * cockpit shows.
+ * Read one commit of the ops repo: its fleet, policy and checks.
  */
 #ifndef OPSDECK_OPSREPO_LOAD_H
 #define OPSDECK_OPSREPO_LOAD_H
 
 #include <stddef.h>
 
-#include <stdbool.h>
-
 #include "base/err.h"
 #include "base/strs.h"
 
 struct estate;
-struct fleet;
 struct refs;
 struct repo;
 struct repo_change;
@@ -40,22 +36,5 @@ struct commit_data {
 int commit_data_read(struct commit_data *out, struct server_core *core, const char *commit,
 	struct err *e) WARN_UNUSED;
 void commit_data_finish(struct commit_data *l);
-
-/* Store runbooks (ours and the repo's), memory notes, references, policy.yml, fleet.yml and the git
- * log, before the commit comes into force. Call it within a store transaction. Roll that back if
- * this fails. */
-int opsrepo_store_docs(
-	struct server_core *core, const struct commit_data *l, struct err *e) WARN_UNUSED;
-/* Store which notes apply to which hosts and checks. Fails only if the store does. */
-int opsrepo_store_notes(
-	struct server_core *core, const struct estate *in, struct err *e) WARN_UNUSED;
-
-/* True if agents and viewers may read this file of the repo, in addition to references. Other files
- * are not opsdeck's, and may hold secrets that redaction does not recognize. `f` may be NULL. */
-bool opsrepo_is_shared(const struct fleet *f, const char *path);
-/* If the path is that of a runbook, the part of it below its folder; else NULL. `f` may be NULL. */
-const char *opsrepo_runbook_name(const struct fleet *f, const char *path);
-/* Where the accepted commit has the runbook, or where a new one belongs. Heap. */
-char *opsrepo_runbook_path(const struct server_core *core, const char *name);
 
 #endif

@@ -4,6 +4,7 @@ libcore_a_SOURCES += \
 	src/opsrepo/adopt.c src/opsrepo/adopt.h \
 	src/opsrepo/commit.c src/opsrepo/commit.h \
 	src/opsrepo/commit_text.c \
+	src/opsrepo/docs.c src/opsrepo/docs.h \
 	src/opsrepo/incoming.c src/opsrepo/incoming.h \
 	src/opsrepo/load.c src/opsrepo/load.h \
 	src/opsrepo/own_changes.c src/opsrepo/own_changes.h \

@@ -24,6 +24,7 @@
 #include "estate/proposal/plan.h"
 #include "estate/proposal/proposal.h"
 #include "estate/references.h"
+#include "opsrepo/docs.h"
 #include "opsrepo/load.h"
 #include "opsrepo/record.h"
 #include "port/repo/repo.h"

@@ -22,7 +22,7 @@
 #include "estate/proposal/proposal.h"
 #include "estate/runbook.h"
 #include "estate/runner/boundary.h"
-#include "opsrepo/load.h"
+#include "opsrepo/docs.h"
 #include "port/repo/repo.h"
 
 #define PROSE_KEYS "title", "reason", "runbook", "expires", "what_changed"

@@ -12,7 +12,7 @@
 #include "codec/fields.h"
 #include "estate/estate.h"
 #include "estate/runner/boundary.h"
-#include "opsrepo/load.h"
+#include "opsrepo/docs.h"
 #include "port/repo/repo.h"
 #include "port/ssh/hostkey/known_hosts.h"
 

@@ -80,7 +80,7 @@ void check_finish(struct check *c)
 
 void catalogue_free(struct catalogue *c)
 {
-	if (!c)
+	if (!c || c->sharers--)
 		return;
 	for (size_t i = 0; i < c->check_count; i++)
 		check_finish(&c->checks[i]);

@@ -118,6 +118,7 @@ struct catalogue {
 	struct step_kind *kinds; /* the shipped ones first */
 	size_t kind_count, kind_cap;
 	struct strmap libraries; /* the texts of steps/NAME.sh by NAME, for kinds to include */
+	size_t sharers;		 /* further owners, each of which calls catalogue_free */
 };
 
 void check_finish(struct check *c);

@@ -1,0 +1,33 @@
+/*
+ * The documents of the accepted commit that the store has for the cockpit and for agents.
+ */
+#ifndef OPSDECK_OPSREPO_DOCS_H
+#define OPSDECK_OPSREPO_DOCS_H
+
+#include <stdbool.h>
+
+#include "base/err.h"
+
+struct commit_data;
+struct estate;
+struct fleet;
+struct server_core;
+
+/* Store runbooks (ours and the repo's), memory notes, references, policy.yml, fleet.yml and the git
+ * log, before the commit comes into force. Call it within a store transaction. Roll that back if
+ * this fails. */
+int opsrepo_store_docs(
+	struct server_core *core, const struct commit_data *l, struct err *e) WARN_UNUSED;
+/* Store which notes apply to which hosts and checks. Fails only if the store does. */
+int opsrepo_store_notes(
+	struct server_core *core, const struct estate *in, struct err *e) WARN_UNUSED;
+
+/* True if agents and viewers may read this file of the repo, in addition to references. Other files
+ * are not opsdeck's, and may hold secrets that redaction does not recognize. `f` may be NULL. */
+bool opsrepo_is_shared(const struct fleet *f, const char *path);
+/* If the path is that of a runbook, the part of it below its folder; else NULL. `f` may be NULL. */
+const char *opsrepo_runbook_name(const struct fleet *f, const char *path);
+/* Where the accepted commit has the runbook, or where a new one belongs. Heap. */
+char *opsrepo_runbook_path(const struct server_core *core, const char *name);
+
+#endif
