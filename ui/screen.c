@@ -85,11 +85,14 @@ static void draw_repo(struct app *a, struct draw *d, int x, int limit)
 {
 	const struct snapshot *s = a->snap;
 	struct canvas *c = &a->now;
-	char text[160];
+	char text[160], place[sizeof a->host + 8];
 
+	snprintf(place, sizeof place, " AT %s ", a->host);
 	x = canvas_text(c, x, 0, limit, AS_STRONG, "opsdeck") + 2;
 	if (a->spec->demo_clock)
 		x = canvas_text(c, x - 1, 0, limit, AS_BADGE, " DEMO ") + 1;
+	else if (a->spec->open) /* the user has come from the cockpit of all sites */
+		x = canvas_text(c, x - 1, 0, limit, AS_BADGE, place) + 1;
 	else if (s->no_channel)
 		x = canvas_text(c, x - 1, 0, limit, AS_WARN, " NO CHANNEL ") + 1;
 	if (s->mirror) {
@@ -202,6 +205,8 @@ static int draw_silence(struct app *a, struct draw *d, int x, int limit)
 	for (size_t i = 0; i < a->snap->site_count; i++)
 		if (snap_site_is_silent(&a->snap->sites[i], d->now_ms) && !count++)
 			silent = &a->snap->sites[i];
+	if (a->snap->mirror && a->snap->server_error && !count)
+		return draw_badge(a, x, limit, AS_ALARM, "NOT UP TO DATE");
 	if (count) {
 		if (count == 1)
 			snprintf(text, sizeof text, "NO DATA FROM %.32s", silent->name);

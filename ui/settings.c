@@ -201,19 +201,26 @@ static void apply(struct settings *s)
 	app_refresh(a);
 }
 
+/* As one text, to compare them. Heap. */
+static char *destinations(const struct app *a)
+{
+	return strs_join(&a->destinations.values, " ");
+}
+
 static void reload(void *arg)
 {
 	struct settings *s = arg;
 	struct app *a = s->app;
 	struct theme theme = a->theme;
 	struct keymap keys;
-	CLEANUP_FREE char *problems = s->problems;
+	CLEANUP_FREE char *problems = s->problems, *sites = destinations(a), *new_sites = NULL;
 
 	s->timer = NULL;
 	memcpy(&keys, &a->keymap, sizeof keys);
 	s->problems = load(a, s->watch);
-	if (memcmp(&theme, &a->theme, sizeof theme) || memcmp(&keys, &a->keymap, sizeof keys) ||
-		!str_eq(problems, s->problems)) {
+	new_sites = destinations(a);
+	if (!str_eq(sites, new_sites) || memcmp(&theme, &a->theme, sizeof theme) ||
+		memcmp(&keys, &a->keymap, sizeof keys) || !str_eq(problems, s->problems)) {
 		app_info(a, "the new settings are in use");
 		apply(s);
 	}

@@ -27,6 +27,8 @@ static void update_finding(struct finding *f, const struct snapshot *s, const st
 
 	if (f->every_ms && f->every_ms < s->sweep.every_ms) /* checks run only in sweeps */
 		f->every_ms = s->sweep.every_ms;
+	if (unheard && s->mirror && h->state != FINDING_UNREACHABLE) /* bad ones are stale too */
+		f->every_ms = snapshot_site(s, h->name)->every_ms;
 	if (f->condition == CONDITION_NOT_CHECKED && snapshot_is_off(s, h))
 		f->state = FINDING_WAIVED;
 	if (!unheard && !finding_is_stale(f, now_ms))

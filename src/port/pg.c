@@ -51,9 +51,18 @@ static int fail(struct err *e, enum err_code code, const char *message)
 	return err_set(e, code, "%.*s", (int)strcspn(message, "\n"), message);
 }
 
+/* libpq ends a long line with the cause, where a narrow screen would cut it off. */
 static int lost(struct pg *p, struct err *e)
 {
-	return fail(e, ERR_UNREACHABLE, p->pq.errorMessage(p->conn));
+	static const char failed[] = " failed: ";
+	const char *message = p->pq.errorMessage(p->conn), *at = strstr(message, failed);
+	const char *cause = at ? at + strlen(failed) : NULL;
+
+	if (!cause || !str_starts(message, "connection to "))
+		return fail(e, ERR_UNREACHABLE, message);
+	cause += str_starts(cause, "FATAL:  ") ? strlen("FATAL:  ") : 0;
+	return err_set(e, ERR_UNREACHABLE, "%.*s (%.*s)", (int)strcspn(cause, "\n"), cause,
+		(int)(at - message), message);
 }
 
 static void drop_notice(void *arg, const char *message)

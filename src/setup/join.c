@@ -96,6 +96,8 @@ int setup_join(const char *conninfo, const char *password, bool assume_yes, stru
 	if (database_connect(
 		    &pg, &name, &(struct pg_login){.conninfo = conninfo, .password = password}, e))
 		return -1;
+	if (!file_exists(SITE_SERVICE_FILE) && database_check_unused(pg, e))
+		return -1;
 	what = xasprintf(
 		"Findings, history, metrics and titles of proposals go to the database, as "
 		"the site %s.\n",
@@ -104,6 +106,7 @@ int setup_join(const char *conninfo, const char *password, bool assume_yes, stru
 	if (setup_steps_offer(&steps, what, assume_yes, e) || wait_for_publisher(e))
 		return -1;
 	out_printf("This bastion is the site %s. `opsdeck --sites` shows all sites.\n", name);
+	out_printf("Its new account and unit will show as drift: adopt them.\n");
 	host = watching_host();
 	if (!host)
 		out_printf("! No alarm says yet when another site stops. Run `opsdeck repo edit`, "

@@ -58,6 +58,12 @@ int database_connect(struct pg **out, char **name, const struct pg_login *login,
 	return 0;
 }
 
+int database_check_unused(struct pg *pg, struct err *e)
+{
+	return pg_run(
+		pg, "BEGIN; SELECT opsdeck.publish('heartbeat', 'null'); ROLLBACK", PG_NONE, e);
+}
+
 /* ---- adding sites ---- */
 
 /* If the database cannot be created either, the first error says more. */

@@ -20,6 +20,9 @@
 int database_connect(
 	struct pg **out, char **name, const struct pg_login *login, struct err *e) WARN_UNUSED;
 
+/* Fail if another bastion publishes as this site. */
+int database_check_unused(struct pg *pg, struct err *e) WARN_UNUSED;
+
 /* All borrowed. */
 struct database_add {
 	const char *conninfo; /* of an administrator */

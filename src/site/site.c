@@ -54,6 +54,7 @@ static int recover(struct site *s, const char *doing, struct err *e)
 static int exchange(struct site *s, struct err *e)
 {
 	CLEANUP_FREE char *name = NULL;
+	struct err second;
 	int rc = 0;
 
 	if (!s->pg && database_connect(
@@ -64,9 +65,9 @@ static int exchange(struct site *s, struct err *e)
 		publisher_finish(&s->publisher);
 		rc = recover(s, "cannot publish", e);
 	}
-	if (s->pg && pull(s->mirror, &s->sites, s->pg, now(), e))
-		rc = recover(s, "cannot update the mirror", e);
-	return rc;
+	if (!s->pg || !pull(s->mirror, &s->sites, s->pg, now(), rc ? &second : e))
+		return rc;
+	return recover(s, "cannot update the mirror", rc ? &second : e);
 }
 
 /* Times are in epoch seconds. */

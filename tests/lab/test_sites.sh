@@ -97,6 +97,11 @@ for pair in home:bastion far:node1; do
 	"$lab" put "$bastion" "$tmp/pg/data/server.crt" /etc/opsdeck/db.crt root:root 0644
 	refused 6 "a wrong password" at "$bastion" sudo opsdeck site join --yes "host=$database port=$postgres_port dbname=opsdeck user=opsdeck_far password=x"
 	refused 1 "settings after a wrong password" on "$bastion" test -e /etc/opsdeck/pg_service.conf
+	if [ "$bastion" = node1 ]; then
+		! said=$(join home 2>&1) || fail "two bastions are the site home"
+		holds "$said" "another bastion publishes" "the other site's login"
+		refused 1 "settings with the other site's login" on node1 test -e /etc/opsdeck/pg_service.conf
+	fi
 	said=$(join "${pair%:*}")
 	holds "$said" "is the site ${pair%:*}" "join"
 	holds "$said" "the tag sites" "the next step"

@@ -44,6 +44,10 @@ has "$screen" "vps/$id"
 has "$(screen_of 'type :sites;key enter')" "2 hosts, 1 not ok"
 has "$(screen_of 'type :audit;key enter')" "only a site has this"
 has "$(screen_of 'type :adopt;key enter')" "only a site has this"
+postgres_kill
+is_behind() { screen_of redraw | grep -q 'NOT UP TO DATE'; }
+wait_for is_behind
+postgres_start
 at vps
 publisher_kill
 at home
@@ -52,6 +56,7 @@ sql "UPDATE opsdeck.site SET swept = swept - interval '4h', version = version + 
 wait_for is_listed sites "no data: last sweep 4h ago"
 screen=$(screen_of redraw)
 has "$screen" "NO DATA FROM vps"
+has "$(all_sites status)" "! no data from vps  last sweep 4h"
 echo "$screen" | grep -q '? vps/web2  *last seen ok' || fail "$screen"
 echo "$screen" | grep -q '● home/web2' || fail "$screen"
 
@@ -82,12 +87,15 @@ terminal respawn-window -k "PATH=$tmp/bin:\$PATH $opsdeck --sites --state $tmp/h
 shows "all sites"
 keys 2 d
 shows "sites: {vps: USER@HOST}"
+echo 'sites: {vps: nowhere}' >"$tmp/.config/opsdeck/config.yml"
+shows "the new settings are in use"
 echo 'sites: {vps: -oProxyCommand=id}' >"$tmp/.config/opsdeck/config.yml"
 shows "a site needs a destination"
 echo 'sites: {vps: max@vps.example}' >"$tmp/.config/opsdeck/config.yml"
 shows "the new settings are in use"
 keys d
 shows "+ a new line"
+shows "opsdeck  AT "
 keys q
 shows "lines on vps/web1"
 

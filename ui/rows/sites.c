@@ -44,7 +44,7 @@ static void add_site(struct list *l, const struct snap_site *site, const struct 
 	if (site->problem && finding_state_rank(r->state) < finding_state_rank(FINDING_WARN))
 		r->state = FINDING_WARN;
 	if (silent)
-		r->state = FINDING_CRIT;
+		r->state = FINDING_UNREACHABLE;
 	r->sign = true;
 	r->name = xstrdup(site->name);
 	r->text = buf_take(&text);

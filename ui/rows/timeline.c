@@ -167,13 +167,13 @@ static struct row *add_proposal_event(struct list *l, const struct snap_proposal
 	return r;
 }
 
-/* One that was committed ends with the row of its commit. */
-static void add_proposal(struct list *l, const struct snap_proposal *p)
+/* One that was committed ends with the row of its commit, but a mirror has no commits. */
+static void add_proposal(struct list *l, const struct snap_proposal *p, bool mirror)
 {
 	bool waits = p->state == PROPOSAL_PROPOSED;
 	struct row *r;
 
-	if (!waits && p->state != PROPOSAL_COMMITTED) {
+	if (!waits && (mirror || p->state != PROPOSAL_COMMITTED)) {
 		r = add_proposal_event(l, p, "moved", p->moved_ms, p->id);
 		r->state = rows_proposal_severity(p->state);
 		r->sign = r->state == FINDING_CRIT || r->state == FINDING_WARN;
@@ -403,7 +403,7 @@ static void timeline_rows(
 		cut = add_transitions(l, in);
 	for (size_t i = 0; !of_file && i < s->proposal_count && i < PROPOSALS_MAX; i++)
 		if (is_about(&s->proposals[i], in->about))
-			add_proposal(l, &s->proposals[i]);
+			add_proposal(l, &s->proposals[i], s->mirror);
 	snprintf(l->summary, sizeof l->summary, "%zu", l->row_count);
 	for (size_t i = 0; i < l->row_count; i++)
 		has_news = has_news || l->rows[i].age_ms > looked;

@@ -3,7 +3,7 @@ summary: "2 other sites sweep"
 items:
 - name: office
   state: ok
-  text: last sweep 73 s ago
+  text: last sweep 76 s ago
 - name: vps
   state: ok
-  text: last sweep 116 s ago
+  text: last sweep 115 s ago

@@ -1,5 +1,5 @@
 state: crit
-summary: "no news of other sites: cannot use the database: connection to server at \"127.0.0.1\", port 5599 failed: Connection refused"
+summary: "no news of other sites: cannot use the database: Connection refused (connection to server at \"127.0.0.1\", port 5599)"
 items:
 - name: office
   state: crit

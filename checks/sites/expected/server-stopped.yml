@@ -3,7 +3,7 @@ summary: "vps: no sweep for 5 min: its server has stopped"
 items:
 - name: office
   state: ok
-  text: last sweep 5 s ago
+  text: last sweep 9 s ago
 - name: vps
   state: crit
   text: "no sweep for 5 min: its server has stopped"

@@ -1,33 +1,33 @@
 about: this bastion's publisher has stopped, and the file is old
 origin: made
-now: '2026-12-29T16:56:53Z'
+now: '2026-12-29T17:19:24Z'
 samples:
   status:
     exit: 0
     stdout: |
       {
-        "good": 1798562813,
+        "good": 1798564163,
         "error": null,
         "sites": [
           {
             "name": "home",
             "own": true,
-            "swept": 1798562806,
-            "heard": 1798562806,
+            "swept": 1798564154,
+            "heard": 1798564154,
             "every": 60
           },
           {
             "name": "office",
             "own": false,
-            "swept": 1798562810,
-            "heard": 1798562811,
+            "swept": 1798564157,
+            "heard": 1798564157,
             "every": 60
           },
           {
             "name": "vps",
             "own": false,
-            "swept": 1798562810,
-            "heard": 1798562810,
+            "swept": 1798564161,
+            "heard": 1798564161,
             "every": 60
           }
         ]

@@ -1,33 +1,33 @@
 about: nothing is heard of vps
 origin: made
-now: '2026-12-29T16:46:57Z'
+now: '2026-12-29T17:09:28Z'
 samples:
   status:
     exit: 0
     stdout: |
       {
-        "good": 1798562817,
+        "good": 1798564167,
         "error": null,
         "sites": [
           {
             "name": "home",
             "own": true,
-            "swept": 1798562806,
-            "heard": 1798562816,
+            "swept": 1798564154,
+            "heard": 1798564164,
             "every": 60
           },
           {
             "name": "office",
             "own": false,
-            "swept": 1798562810,
-            "heard": 1798562811,
+            "swept": 1798564157,
+            "heard": 1798564157,
             "every": 60
           },
           {
             "name": "vps",
             "own": false,
-            "swept": 1798562515,
-            "heard": 1798562515,
+            "swept": 1798563866,
+            "heard": 1798563866,
             "every": 60
           }
         ]

@@ -56,6 +56,14 @@ static const char *option_or(
 	return cmd_option(c, option) ? cmd_option(c, option) : otherwise;
 }
 
+/* Most who forget --database have also forgotten sudo. Returns -1. */
+static int hint(const struct cmd *c, struct err *e)
+{
+	if (e->code != ERR_UNREACHABLE || cmd_option(c, &opt_admin))
+		return -1;
+	return err_prefix(e, "start PostgreSQL, and use `sudo -u postgres` or --database");
+}
+
 static void print_password(const struct strmap *passwords, const char *login)
 {
 	if (strmap_get(passwords, login))
@@ -75,7 +83,7 @@ static int run_add(struct cmd *c, struct err *e)
 	CLEANUP_FREE char *dbname = NULL;
 
 	if (database_add(&add, &dbname, &passwords, e))
-		return -1;
+		return hint(c, e);
 	out_printf("The database %s is ready. Below, ADDRESS stands for its machine.\n", dbname);
 	for (size_t i = 0; i < sites.n; i++) {
 		CLEANUP_FREE char *login = xasprintf(SITE_LOGIN_PREFIX "%s", sites.v[i]);
@@ -112,7 +120,7 @@ const struct cmd_row cmd_site_add = {
 static int run_remove(struct cmd *c, struct err *e)
 {
 	if (database_remove(option_or(c, &opt_admin, ADMIN_DEFAULT), cmd_arg(c, 0), e))
-		return -1;
+		return hint(c, e);
 	out_printf("%s is removed; its history stays in the database.\n"
 		   "If its bastion still runs, run `sudo opsdeck site leave` there.\n",
 		cmd_arg(c, 0));

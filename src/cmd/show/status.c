@@ -112,6 +112,22 @@ static struct doc *status_doc(const struct snapshot *s)
 
 /* ---- text ---- */
 
+static void print_sites(const struct snapshot *s)
+{
+	char age[16];
+
+	for (size_t i = 0; i < s->site_count; i++)
+		out_printf("%s%s  last sweep %s%s%s\n",
+			snap_site_is_silent(&s->sites[i], clock_wall(clock_system()))
+				? "! no data from "
+				: "",
+			s->sites[i].name, out_age(age, sizeof age, s->sites[i].swept_ms),
+			s->sites[i].problem ? "  " : "",
+			s->sites[i].problem ? s->sites[i].problem : "");
+	if (s->server_error)
+		out_printf("! %s\n", s->server_error);
+}
+
 static void print_head(const struct snapshot *s)
 {
 	char since[TIME_RFC3339];
@@ -206,7 +222,9 @@ static int run_status(struct cmd *c, struct err *e)
 		out_json(d);
 		return 0;
 	}
-	if (whole)
+	if (whole && s->mirror)
+		print_sites(s);
+	else if (whole)
 		print_head(s);
 	if (!only && !filter.check)
 		print_unwatched(s, filter.host);
@@ -232,7 +250,7 @@ const struct cmd_row cmd_status = {
 		       "is older than three intervals of its check or of the sweep.",
 	.example = "opsdeck status web1",
 	.group = GROUP_SEE,
-	.options = OPTIONS(&opt_json, &opt_all, &opt_only),
+	.options = OPTIONS(&opt_json, &opt_all, &opt_only, &opt_sites),
 	.max_args = 2,
 	.needs_paths = true,
 	.run = run_status,
