@@ -176,13 +176,21 @@ bool snapshot_has_findings(const struct snapshot *s, const struct snap_host *h)
 	return (size_t)(h - s->hosts) < s->host_count - s->hosts_pending;
 }
 
+/* Like strcmp, but `name` ends at its slash. */
+static int is_at_site(const void *name, const void *site)
+{
+	const unsigned char *a = name, *b = (void *)((const struct snap_site *)site)->name;
+
+	for (; *b && *a == *b; b++)
+		a++;
+	return (*a == '/' ? 0 : *a) - *b;
+}
+
 const struct snap_site *snapshot_site(const struct snapshot *s, const char *name)
 {
-	for (size_t i = 0; name && i < s->site_count; i++)
-		if (str_starts(name, s->sites[i].name) &&
-			strcspn(name, "/") == strlen(s->sites[i].name))
-			return &s->sites[i];
-	return NULL;
+	if (!name || !s->site_count)
+		return NULL;
+	return bsearch(name, s->sites, s->site_count, sizeof *s->sites, is_at_site);
 }
 
 const struct snap_host *snapshot_host(const struct snapshot *s, const char *name)
