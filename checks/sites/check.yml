@@ -22,7 +22,7 @@ facts: |
   | {error: $status.error, good: $good,
      cut: ($now - $good > 3 * ([$sites[] | select(.own) | .every] | first // 60)
        or $now - $good > 5 and any($sites[]; (.own | not) and late($now) and (late($good) | not))),
-     sites: [$sites[] | select(.own | not) | {name, joined: (.swept > 0), late: late($now), age: ([$now - .swept, 0] | max),
+     sites: [$sites[] | select(.own | not) | {name, joined: (.swept > 0), late: late($now), limit: (3 * .every),
        heard: ($good - .heard < 30 and .heard - .swept > 2 * .every)}]}
 rules:
   - when: .cut
@@ -33,9 +33,9 @@ items: |
   | [.sites[] | {name} +
     if $cut then crit("no news") + {told: true}
     elif .joined | not then crit("has not published to this database: let it join, or remove it")
-    elif .late | not then ok("last sweep \(.age | age_text) ago")
-    elif .heard then crit("no sweep for \(.age | age_text): its server has stopped")
-    else crit("no sweep for \(.age | age_text): its server, its publisher or its line is down") end]
+    elif .late | not then ok("sweeps")
+    elif .heard then crit("no sweep for over \(.limit | age_text): its server has stopped")
+    else crit("no sweep for over \(.limit | age_text): its server, its publisher or its line is down") end]
 ok: |
   if .sites == [] then "there is no other site"
   else .sites | length | count_text("other site sweeps"; "other sites sweep") end

@@ -29,10 +29,14 @@ skip()
 
 # ---- the lab
 
+# A test may define this anew, to stop what it started on this machine.
+clean_up() { :; }
+
 at_exit()
 {
 	local rc=$? fault screen login
 	set +e
+	clean_up
 	for screen in "${screens[@]}"; do tmux -L "$screen" kill-server 2>/dev/null; done
 	for fault in "${healing[@]}"; do "$lab" heal "$fault" >/dev/null 2>&1; done
 	if [ "$rc" != 0 ] && [ "$rc" != 77 ]; then

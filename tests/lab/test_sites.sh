@@ -8,7 +8,7 @@
 "$lab_dir/../packages" postgresql
 # shellcheck source=tests/tools/postgres.sh
 . "$lab_dir/../tools/postgres.sh"
-trap 'status=$?; postgres_kill; (exit $status) && at_exit || at_exit' EXIT
+clean_up() { postgres_kill; }
 
 all_hosts=(bastion node1 node2 web1) checks=(sudoers sites)
 sent=/var/lib/opsdeck/sent
@@ -77,6 +77,7 @@ lab_up
 stage_tree
 for h in bastion node1; do
 	tar -C "$tmp/stage" --owner=0 --group=0 -cf - . | on $h tar -C / -xf - --no-same-owner
+	# shellcheck disable=SC2016 # the host's shell expands these
 	on $h sh -ec 'cd /usr/local/share/opsdeck/checks
 		for c in */; do case $c in sudoers/ | sites/ | reachable/) ;; *) rm -r "$c" ;; esac; done'
 done

@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2154 # the test sets $tmp
+# shellcheck shell=sh disable=SC2154,SC2120 # the test sets $tmp; some arguments are optional
 # A PostgreSQL server of the test's own, in $tmp/pg. The test defines fail, and calls postgres_kill at its end.
 # POSTGRES_BIN names the folder of its programs; by default it is Debian's newest.
 

@@ -42,12 +42,11 @@ site_make()
 	sweep && adopt >/dev/null 2>&1 && sweep
 }
 
-# publisher_start [SITE]: for the store of $site, and with the login of SITE.
 publisher_start()
 {
 	rm -f "$tmp/$site/status"
 	"$opsdeck" site run --state "$tmp/$site/state" --mirror "$tmp/$site/mirror" --status "$tmp/$site/status" \
-		--database "$postgres_admin $(login "${1:-$site}")" 2>>"$tmp/publisher-$site.log" &
+		--database "$postgres_admin $(login "$site")" 2>>"$tmp/publisher-$site.log" &
 	echo $! >"$tmp/$site/pid"
 }
 publisher_kill() { kill -9 "$(cat "$tmp/$site/pid")" && ! wait "$(cat "$tmp/$site/pid")" 2>/dev/null; }

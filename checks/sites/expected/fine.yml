@@ -3,7 +3,7 @@ summary: "2 other sites sweep"
 items:
 - name: office
   state: ok
-  text: last sweep 7 s ago
+  text: sweeps
 - name: vps
   state: ok
-  text: last sweep 3 s ago
+  text: sweeps

@@ -1,9 +1,9 @@
 state: crit
-summary: "vps: no sweep for 5 min: its server has stopped"
+summary: "vps: no sweep for over 3 min: its server has stopped"
 items:
 - name: office
   state: ok
-  text: last sweep 9 s ago
+  text: sweeps
 - name: vps
   state: crit
-  text: "no sweep for 5 min: its server has stopped"
+  text: "no sweep for over 3 min: its server has stopped"

@@ -1,9 +1,9 @@
 state: crit
-summary: "vps: no sweep for 5 min: its server, its publisher or its line is down"
+summary: "vps: no sweep for over 3 min: its server, its publisher or its line is down"
 items:
 - name: office
   state: ok
-  text: last sweep 11 s ago
+  text: sweeps
 - name: vps
   state: crit
-  text: "no sweep for 5 min: its server, its publisher or its line is down"
+  text: "no sweep for over 3 min: its server, its publisher or its line is down"

@@ -168,7 +168,7 @@ const struct cmd_row cmd_site_join = {
 		"Run it with sudo. SETTINGS is a connection string or URI of libpq, with the login "
 		"that `opsdeck site add` has made. It asks for the password, tries it, and starts "
 		"opsdeck-site.service. Run it again to change the settings.",
-	.example = "sudo opsdeck site join 'host=db1 dbname=opsdeck user=opsdeck_home'",
+	.example = "sudo opsdeck site join postgresql://opsdeck_home@db1/opsdeck",
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_password_stdin, &opt_yes),
 	.min_args = 1,
