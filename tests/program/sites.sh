@@ -73,7 +73,7 @@ is "$(guess "host = 'web1'")" "$(guess "host = 'web9'")"
 is "$(guess "summary = 'as it was'")" "$(guess "summary = 'a wrong guess'")"
 forged='[{"site": "vps", "name": "forged", "pos": 0, "checked": 0, "since_ms": 0, "at_ms": 0}]'
 sql "CREATE TEMP TABLE site AS SELECT * FROM opsdeck.site; UPDATE site SET name = 'vps';
-	SELECT opsdeck.publish('host', '$forged')" "$(login lone)" >/dev/null
+	SELECT opsdeck.publish('host', '$forged')" "$(login lone)" >/dev/null || fail "the temporary table was used"
 is "$(sql "SELECT site FROM opsdeck.host WHERE name = 'forged'")" lone
 refused 1 "belongs to no site" sql "SELECT opsdeck.publish('host', '$forged')" "$grafana"
 refused 1 "another bastion publishes" sql "SELECT opsdeck.publish('heartbeat', 'null')" "$(login vps)"

@@ -23,6 +23,7 @@ as_vps()
 		SELECT opsdeck.publish('$1', \$json\$$2\$json\$); COMMIT" "$(login vps)" >/dev/null
 }
 is_listed() { all_sites get "$1" | grep -qF -- "$2"; }
+has_evil() { rows home/mirror vps | grep -q evil; }
 
 postgres_make
 postgres_start
@@ -126,6 +127,8 @@ as_vps finding "[{\"host\": \"web3\", \"check_name\": \"evil\", \"state\": \"cri
 	\"every_ms\": 8999999999999999, \"summary\": \"\\u001b]0;title\\u0007\",
 	\"metrics\": \"\\\\\\t$(printf %100000s '')\", \"host_values\": \"\\u001b]0;title\\t1\\t\\n\",
 	\"items\": \"-x;touch \$(touch $tmp/ran)\\tcrit\\tlook at me\\t\\n\"}]"
+wait_for has_evil
+all_sites get findings >/dev/null || fail "a reader dies"
 shows "-x;touch"
 keys 5 w
 shows "there is no host web3 here"
