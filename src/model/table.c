@@ -115,6 +115,7 @@ static struct table_part part_of(const struct snapshot *s, size_t finding, int64
 
 	return (struct table_part){.finding = f,
 		.check = s->check_of[finding],
+		.site = snapshot_site(s, f->host),
 		.stale = f->expired || finding_is_stale(f, now_ms)};
 }
 
@@ -204,6 +205,8 @@ static void sort_suggestions(struct parts *all)
 
 static int compare_ids(const struct table_part *a, const struct table_part *b)
 {
+	if (a->site != b->site)
+		return (uintptr_t)a->site < (uintptr_t)b->site ? -1 : 1;
 	if (a->id.len != b->id.len)
 		return a->id.len < b->id.len ? -1 : 1;
 	return a->id.len ? memcmp(a->id.text, b->id.text, a->id.len) : 0;

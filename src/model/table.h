@@ -23,6 +23,7 @@ struct table_part {
 	bool stale;
 	bool more; /* the next part belongs to the same row */
 	/* Only for table.c: */
+	const struct snap_site *site; /* an id holds only there; or NULL */
 	struct value id;
 	size_t index;
 };

@@ -162,7 +162,9 @@ static void quorum_rows(
 		struct row *r;
 
 		if (snapshot_pane(in->snap, i) != PANE_QUORUM ||
-			(last && f->condition == CONDITION_NONE && is_same_cluster(last, f)))
+			(last && f->condition == CONDITION_NONE && is_same_cluster(last, f) &&
+				snapshot_site(in->snap, last->host) ==
+					snapshot_site(in->snap, f->host)))
 			continue;
 		rows_refer(l, f, NULL, 0, rows_describe_finding);
 		r = list_at(l, l->row_count - 1);

@@ -68,9 +68,12 @@ struct world {
 
 static void world_init(struct world *w, const struct fact *facts)
 {
+	static struct snap_site sites[] = {{.name = (char *)"far"}, {.name = (char *)"home"}};
 	struct snapshot *s = &w->snap;
 
-	*s = (struct snapshot){.hosts = w->hosts,
+	*s = (struct snapshot){.sites = sites,
+		.site_count = COUNT(sites),
+		.hosts = w->hosts,
 		.findings = w->findings,
 		.check_of = w->check_of,
 		.checks = checks,
@@ -144,6 +147,14 @@ static void expect_rows(
 	}
 #define ID(id) "id\t\t" id "\n"
 #define SIZE(n) "size\t" #n "\t\n"
+
+static void an_id_joins_nothing_across_sites(void **state)
+{
+	(void)state;
+	ROWS("vms", NULL, "far/a web ok;home/b web crit;", FRESH("far/a", VMS, "web", OK, ID("1")),
+		FRESH("home/a", VMS, "web", OK, ID("1")),
+		FRESH("home/b", VMS, "web", CRIT, ID("1")));
+}
 
 static void the_worst_part_speaks_for_a_row(void **state)
 {
@@ -304,6 +315,7 @@ int main(void)
 		cmocka_unit_test(the_worst_part_speaks_for_a_row),
 		cmocka_unit_test(only_equal_ids_are_joined),
 		cmocka_unit_test(an_ambiguous_id_joins_nothing),
+		cmocka_unit_test(an_id_joins_nothing_across_sites),
 		cmocka_unit_test(an_old_result_gives_way_only_to_the_same_check),
 		cmocka_unit_test(another_table_lends_values_but_no_rows),
 		cmocka_unit_test(a_host_sees_the_rows_that_it_has_a_part_in),
