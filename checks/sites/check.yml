@@ -32,7 +32,7 @@ items: |
   .cut as $cut
   | [.sites[] | {name} +
     if $cut then crit("no news") + {told: true}
-    elif .joined | not then crit("has not published to this database: let it join, or remove it")
+    elif .joined | not then crit("has published no sweep to this database: let it join, or remove it")
     elif .late | not then ok("sweeps")
     elif .heard then crit("no sweep for over \(.limit | age_text): its server has stopped")
     else crit("no sweep for over \(.limit | age_text): its server, its publisher or its line is down") end]

@@ -82,7 +82,7 @@ struct snap_sweep {
 struct snap_site {
 	char *name;
 	bool own;	  /* the mirror is on that bastion */
-	int64_t swept_ms; /* its last sweep that has arrived; 0 = it has not published */
+	int64_t swept_ms; /* its last sweep that has arrived; 0 = none */
 	int64_t every_ms; /* the interval of its sweeps */
 	char *problem;	  /* of its server; or NULL */
 };

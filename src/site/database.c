@@ -173,9 +173,11 @@ int database_remove(const char *conninfo, const char *site, struct err *e)
 	CLEANUP(pg_closep) struct pg *pg = NULL;
 	CLEANUP_FREE char *removed = NULL;
 
-	if (pg_connect(&pg, &(struct pg_login){.conninfo = conninfo}, e) || check_schema(pg, e) ||
-		pg_value(&removed, pg, "SELECT opsdeck.remove_site($1)", PG_ARGS(site), e))
+	if (pg_connect(&pg, &(struct pg_login){.conninfo = conninfo}, e) || check_schema(pg, e))
 		return -1;
+	if (pg_value(&removed, pg, "SELECT opsdeck.remove_site($1)", PG_ARGS(site), e))
+		return err_prefix(
+			e, "the site stays; try it as a superuser, who can end its sessions");
 	if (!str_eq(removed, "t"))
 		return err_set(e, ERR_MISSING, "the database has no site %s", site);
 	return 0;

@@ -193,19 +193,28 @@ static int pull_site(
 	return store_begin(mirror, e) ? -1 : end(mirror, copy_site(&c, to, e), e);
 }
 
-static int remove_others(struct store *mirror, const struct site_list *sites, struct err *e)
+/* Its definitions of checks go with it. */
+static int remove_site(struct copy *c, struct err *e)
+{
+	if (mirror_remove_site(c->mirror, c->site, e))
+		return -1;
+	return copy_records(c, RECORD_CHECK, true, 0, e);
+}
+
+static int remove_others(
+	struct store *mirror, const struct site_list *sites, struct pg *pg, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
 
 	if (mirror_sites(mirror, &names, e))
 		return -1;
 	for (size_t i = 0; i < names.n; i++) {
+		struct copy c = {.mirror = mirror, .pg = pg, .site = names.v[i]};
 		bool listed = false;
 
 		for (size_t k = 0; k < sites->n; k++)
 			listed |= str_eq(sites->v[k].site.name, names.v[i]);
-		if (!listed && (store_begin(mirror, e) ||
-				       end(mirror, mirror_remove_site(mirror, names.v[i], e), e)))
+		if (!listed && (store_begin(mirror, e) || end(mirror, remove_site(&c, e), e)))
 			return -1;
 	}
 	return 0;
@@ -217,7 +226,7 @@ int pull(
 	int rc = 0;
 
 	if (pg_run(pg, "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY", PG_NONE, e) ||
-		list_sites(sites, pg, now_ms, e) || remove_others(mirror, sites, e))
+		list_sites(sites, pg, now_ms, e) || remove_others(mirror, sites, pg, e))
 		return -1;
 	for (size_t i = 0; i < sites->n; i++) {
 		struct err why;

@@ -78,7 +78,8 @@ BEGIN
 	IF head->'gap' = 'true' THEN
 		INSERT INTO transition (site, id, at_ms, host, check_name, was, became, summary, cause)
 		VALUES (s.name, 0, next / 1000, '', 'history', 'unknown', 'unknown',
-			'gap: changes since ' || to_char(s.swept AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS"Z"')
+			'gap: changes since '
+			|| to_char(coalesce(s.swept, s.heard) AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS"Z"')
 			|| ' may be missing', 'the store was lost or restored')
 		ON CONFLICT DO NOTHING;
 	END IF;
@@ -90,7 +91,7 @@ BEGIN
 	UPDATE site SET version = next,
 		fleet_version = CASE WHEN head->'fleet' = 'true' THEN next ELSE fleet_version END,
 		proposals_version = CASE WHEN head->'proposals' = 'true' THEN next ELSE proposals_version END,
-		swept = least(now(), coalesce(greatest(swept, now() - age), now())),
+		swept = CASE WHEN age IS NULL THEN swept ELSE least(now(), greatest(swept, now() - age)) END,
 		position = head->>'position', every_ms = (head->>'every_ms')::bigint, problem = head->>'problem'
 	WHERE name = s.name;
 END $$;
@@ -224,7 +225,7 @@ SELECT f.site::text, f.host::text, f.check_name::text,
 	f.acknowledged > 0 AS acknowledged, f.in_maintenance > 0 AS in_maintenance
 FROM finding f JOIN site s ON s.name = f.site AND s.login IS NOT NULL
 	JOIN host h ON h.site = f.site AND h.name = f.host,
-	LATERAL (SELECT extract(epoch FROM now() - s.swept) * 1000 > 3 * s.every_ms
+	LATERAL (SELECT s.swept IS NULL OR extract(epoch FROM now() - s.swept) * 1000 > 3 * s.every_ms
 		OR extract(epoch FROM now()) * 1000 - f.at_ms > 3 * f.every_ms
 		OR h.state = 'unreachable' AND f.state <> 'unreachable' AS stale) age;
 

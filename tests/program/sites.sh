@@ -28,6 +28,9 @@ site_make home
 refused 3 "store of a server" run_opsdeck site run --mirror "$tmp/home/state"
 publisher_start
 site_make vps
+mkdir checks/own
+sed 's/^title: .*/title: Only at vps/; s/"bad"/"never"/; /^metrics/d' checks/word/check.yml >checks/own/check.yml
+commit_and_accept && sweep
 publisher_start
 # The summary quotes the first lines of a diff.
 printf '%s\n' 'password=planted-in-a-file' one two three four 'the last line of the diff' >>"$tmp/vps/web1"
@@ -81,6 +84,8 @@ refused 1 "another bastion publishes" sql "SELECT opsdeck.publish('heartbeat', '
 step="what is old is not ok"
 is "$(sql "BEGIN; UPDATE opsdeck.site SET swept = swept - interval '4h' WHERE name = 'vps';
 	SELECT DISTINCT site, state FROM findings ORDER BY 1, 2; ROLLBACK" | xargs)" "home|ok vps|crit vps|unknown vps|waived"
+sql "SELECT opsdeck.publish('head', '{\"position\": \"\", \"every_ms\": 60000, \"problem\": \"\"}')" "$(login lone)" >/dev/null
+is "$(sql "SELECT swept IS NULL FROM opsdeck.site WHERE name = 'lone'")" t
 
 step="while the publisher is dead, hosts change, one is removed, and a change is applied"
 at vps
@@ -174,6 +179,7 @@ add home vps --reader grafana >/dev/null
 wait_for publisher_says '"swept": 0'
 wait_for publisher_says '"error": null'
 is "$(rows home/mirror vps)" "$before"
+has "$(all_sites get checks)" "Only at vps"
 at vps
 publisher_start
 at home
@@ -188,6 +194,7 @@ refused 4 "no site gone" "$opsdeck" site remove gone --database "$postgres_admin
 is_alone() { [ -z "$(rows home/mirror vps)" ] && ! publisher_says vps; }
 wait_for is_alone
 mirrors home || fail "the other site has changed"
+lacks "$(all_sites get checks)" "Only at vps"
 is "$(sql "SELECT count(*) > 0 FROM transitions WHERE site = 'vps'" "$grafana")" t
 at vps
 wait_for publisher_says '"error": "'

@@ -37,7 +37,7 @@ static void add_site(struct list *l, const struct snap_site *site, const struct 
 	if (site->swept_ms)
 		buf_addf(&text, "%slast sweep %s; ", silent ? "no data: " : "", ago);
 	else
-		buf_adds(&text, "has not joined yet; ");
+		buf_adds(&text, "no sweep has arrived yet; ");
 	count_hosts(r, &text, in->snap, site);
 	if (site->problem)
 		buf_addf(&text, "; %s", site->problem);

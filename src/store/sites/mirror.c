@@ -20,6 +20,7 @@
 
 /* In all statements, ?1 is the site. '0' follows '/'. */
 #define OF_SITE(column) "(" column ">=?1||'/' AND " column "<?1||'0')"
+#define SITE_HISTORY "(host=?1 OR " OF_SITE("host") ")"
 
 /* ---- opening ---- */
 
@@ -208,7 +209,8 @@ static const struct {
 	const char *clear[2];
 } kinds[RECORD_KIND_COUNT] = {
 	/* clang-format off */
-	[RECORD_CHECK] = {put_check, {"DELETE FROM checks WHERE ?1 NOTNULL"}},
+	[RECORD_CHECK] = {put_check, {"DELETE FROM checks WHERE ?1 NOTNULL"
+		" AND name NOT IN (SELECT check_name FROM finding)"}},
 	[RECORD_HOST] = {put_host, {"DELETE FROM host WHERE " OF_SITE("name"),
 		"REPLACE INTO counter SELECT 'fleet', n + 1 FROM counter"
 		" WHERE name='seq' AND ?1 NOTNULL"}},
@@ -218,8 +220,7 @@ static const struct {
 		"DELETE FROM topic WHERE proposal IN (SELECT n FROM proposal"
 		" WHERE " OF_SITE("full_id") ")",
 		"DELETE FROM proposal WHERE " OF_SITE("full_id")}},
-	[RECORD_TRANSITION] = {put_transition, {
-		"DELETE FROM transition WHERE host=?1 OR " OF_SITE("host")}},
+	[RECORD_TRANSITION] = {put_transition, {"DELETE FROM transition WHERE " SITE_HISTORY}},
 	/* clang-format on */
 };
 
@@ -258,8 +259,8 @@ int mirror_sort_history(struct store *s, struct err *e)
 int mirror_prune(struct store *s, struct err *e)
 {
 	/* clang-format off */
-	static const char sql[] = "DELETE FROM transition WHERE " OF_SITE("host")
-		" AND (at_ms<?2 OR id<=(SELECT id FROM transition WHERE " OF_SITE("host")
+	static const char sql[] = "DELETE FROM transition WHERE " SITE_HISTORY
+		" AND (at_ms<?2 OR id<=(SELECT id FROM transition WHERE " SITE_HISTORY
 		" ORDER BY id DESC LIMIT 1 OFFSET ?3))";
 	/* clang-format on */
 	CLEANUP(strs_finish) struct strs sites = {0};

@@ -36,7 +36,7 @@ int mirror_mark(
 
 /* ---- between store_begin and store_commit ---- */
 
-/* Delete a site's records of one kind. Checks are shared by all sites. */
+/* Delete a site's records of one kind. Checks are shared by all sites, so those in use stay. */
 int mirror_clear(
 	struct store *s, const char *site, enum record_kind kind, struct err *e) WARN_UNUSED;
 /* Add a record, or replace the host or finding of the same name. ERR_INPUT if a value is invalid.
