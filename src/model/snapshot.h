@@ -152,9 +152,9 @@ int64_t snapshot_silent_since(const struct snapshot *s, int64_t now_ms);
 /* True if no sweep of the site has arrived for three intervals, or the clock was set back by as
  * much. `site` may be NULL. */
 bool snap_site_is_silent(const struct snap_site *site, int64_t now_ms);
-/* These return NULL if there is none. */
-/* The site of SITE, or of SITE/NAME. */
+/* The site of SITE, or of SITE/NAME; or NULL. */
 const struct snap_site *snapshot_site(const struct snapshot *s, const char *name);
+/* These return NULL if there is none. */
 const struct snap_host *snapshot_host(const struct snapshot *s, const char *name);
 const struct finding *snapshot_finding(
 	const struct snapshot *s, const char *host, const char *check);

@@ -132,7 +132,8 @@ screen_wait 'sudoers on far/web1'
 
 say "a proposal that is approved from there is in that site's git once"
 keys p
-screen_wait 'this is the cockpit of node1'
+screen_wait 'nothing was changed yet'
+screen_wait 'AT node1'
 keys p
 screen_wait 'plan [0-9a-f]{8}'
 keys C-q

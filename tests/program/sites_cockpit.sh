@@ -102,7 +102,7 @@ shows "lines on vps/web1"
 
 step="a key that would change something only opens the thing"
 keys o
-shows "where keys act"
+shows "nothing was changed yet"
 keys q
 shows "all sites"
 keys 6 Enter

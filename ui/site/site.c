@@ -157,6 +157,6 @@ int site_open(struct app *a, enum address_kind kind, const struct subject *about
 	keymap_key(&a->keymap, DO_CLOSE, key, sizeof key);
 	if (kind != ADDRESS_PROPOSAL && kind <= ADDRESS_FINDING && !a->message)
 		app_info(
-			a, "this is the cockpit of %s, where keys act; %s leaves it", a->host, key);
+			a, "nothing was changed yet: do that here, at the site; %s goes back", key);
 	return 0;
 }
