@@ -244,10 +244,9 @@ void loop_timer_del(struct loop_timer *t)
 
 /* Run the timers that are due. Those that callbacks add wait for the next round, so that a timer of
  * 0 ms that renews itself cannot starve the rest. So do those that are left after TIMERS_MS. */
-static void run_timers(struct loop *l)
+static void run_timers(struct loop *l, uint64_t seq_end)
 {
 	int64_t now = clock_mono(l->clock);
-	uint64_t seq_end = l->next_seq;
 	struct loop_timer *t;
 
 	while (!l->stopped && (t = next_timer(l)) && t->due <= now && t->seq < seq_end) {
@@ -426,6 +425,8 @@ bool loop_step(struct loop *l, int64_t max_ms)
 {
 	CLEANUP_FREE struct pollfd *fds = NULL;
 	CLEANUP_FREE struct loop_io **ios = NULL;
+	uint64_t seq_end;
+	int64_t began;
 	nfds_t n;
 	int ready;
 
@@ -438,9 +439,12 @@ bool loop_step(struct loop *l, int64_t max_ms)
 	ready = poll(fds, n, wait_ms(l, max_ms));
 	if (ready < 0 && errno != EINTR && errno != EAGAIN)
 		die("poll");
+	began = clock_mono(l->clock);
+	seq_end = l->next_seq;
 	if (ready > 0)
 		dispatch(l, fds, ios, n);
-	run_timers(l);
+	/* Slow callbacks leave the timers that they have added to the next round. */
+	run_timers(l, clock_mono(l->clock) - began < TIMERS_MS ? l->next_seq : seq_end);
 	if (!--l->depth)
 		free_dead(l);
 	return has_work(l);

@@ -118,6 +118,30 @@ static void a_slow_timer_ends_the_round(void **state)
 	assert_string_equal(b->trace, "sn");
 }
 
+static void on_slow_input(void *arg, int fd, short revents)
+{
+	struct mark *m = arg;
+
+	(void)fd;
+	(void)revents;
+	m->bench->now += 50;
+	loop_io_del(m->bench->ios[0]);
+	loop_timer_add(m->bench->loop, 0, on_mark, m);
+}
+
+static void a_slow_callback_leaves_its_timer_to_the_next_round(void **state)
+{
+	struct bench *b = *state;
+	struct mark old = {b, 'o'}, added = {b, 'a'};
+
+	loop_timer_add(b->loop, 0, on_mark, &old);
+	b->ios[0] = loop_io_add(b->loop, b->a[1], POLLOUT, on_slow_input, &added);
+	assert_true(loop_step(b->loop, 0));
+	assert_string_equal(b->trace, "o");
+	assert_false(loop_step(b->loop, -1));
+	assert_string_equal(b->trace, "oa");
+}
+
 static void deleted_timers_do_not_run(void **state)
 {
 	struct bench *b = *state;
@@ -446,6 +470,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(timers_run_in_order_of_time_then_of_adding),
 		TEST(a_slow_timer_ends_the_round),
+		TEST(a_slow_callback_leaves_its_timer_to_the_next_round),
 		TEST(deleted_timers_do_not_run),
 		TEST(a_timer_may_delete_any_source),
 		TEST(resting_sources_wake_unless_deleted_or_paused),
