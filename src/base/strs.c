@@ -53,6 +53,14 @@ void strs_copy(struct strs *to, const struct strs *from)
 		strs_add(to, from->v[i]);
 }
 
+bool strs_equal(const struct strs *a, const struct strs *b)
+{
+	for (size_t i = 0; a->n == b->n && i < a->n; i++)
+		if (!str_eq(a->v[i], b->v[i]))
+			return false;
+	return a->n == b->n;
+}
+
 bool strs_has(const struct strs *s, const char *text)
 {
 	for (size_t i = 0; i < s->n; i++)

@@ -24,7 +24,8 @@ void strs_addf(struct strs *s, const char *fmt, ...) __attribute__((format(print
 void strs_take(struct strs *s, char *text); /* takes ownership of text */
 void strs_copy(struct strs *to, const struct strs *from);
 bool strs_has(const struct strs *s, const char *text);
-void strs_sort(struct strs *s); /* byte order */
+bool strs_equal(const struct strs *a, const struct strs *b); /* also in their order */
+void strs_sort(struct strs *s);				     /* byte order */
 /* Append the parts of text. An empty text has none; "a,,b" has an empty one. */
 void strs_split(struct strs *s, const char *text, char sep);
 /* Return the elements with `sep` between them; caller frees. */

@@ -20,14 +20,6 @@ struct comparison {
 	bool renamed;		     /* the names or addresses of the fleet differ */
 };
 
-static bool same_list(const struct strs *a, const struct strs *b)
-{
-	for (size_t i = 0; a->n == b->n && i < a->n; i++)
-		if (!str_eq(a->v[i], b->v[i]))
-			return false;
-	return a->n == b->n;
-}
-
 static bool same_route(const struct host *a, const struct host *b)
 {
 	for (size_t i = 0; a->hop_count == b->hop_count && i < a->hop_count; i++) {
@@ -47,9 +39,9 @@ static bool same_access(const struct host *a, const struct host *b)
 {
 	return same_route(a, b) && str_eq(a->user[IDENTITY_READ], b->user[IDENTITY_READ]) &&
 	       str_eq(a->user[IDENTITY_APPLY], b->user[IDENTITY_APPLY]) && a->sudo == b->sudo &&
-	       a->has_found == b->has_found && same_list(&a->found, &b->found) &&
+	       a->has_found == b->has_found && strs_equal(&a->found, &b->found) &&
 	       a->not_enrolled == b->not_enrolled && a->deadline_ms == b->deadline_ms &&
-	       same_list(&a->secret_files, &b->secret_files) &&
+	       strs_equal(&a->secret_files, &b->secret_files) &&
 	       str_eq(a->scratch_dir, b->scratch_dir);
 }
 
@@ -59,9 +51,9 @@ static bool same_settings(const struct host *a, const struct host *b)
 		if (!str_eq(a->intervals[i].check, b->intervals[i].check) ||
 			a->intervals[i].ms != b->intervals[i].ms)
 			return false;
-	return a->interval_count == b->interval_count && same_list(&a->tags, &b->tags) &&
-	       same_list(&a->labels, &b->labels) && same_list(&a->groups, &b->groups) &&
-	       same_list(&a->without, &b->without) && same_list(&a->watch, &b->watch) &&
+	return a->interval_count == b->interval_count && strs_equal(&a->tags, &b->tags) &&
+	       strs_equal(&a->labels, &b->labels) && strs_equal(&a->groups, &b->groups) &&
+	       strs_equal(&a->without, &b->without) && strs_equal(&a->watch, &b->watch) &&
 	       str_eq(a->params, b->params) && str_eq(a->boundary, b->boundary) &&
 	       a->usually_off == b->usually_off;
 }
@@ -129,9 +121,9 @@ static struct difference difference_of(const struct host *old, const struct host
 		return d;
 	add_other_params(&d.params, old, now);
 	add_other_params(&d.params, now, old);
-	if (!same_list(&old->watch, &now->watch))
+	if (!strs_equal(&old->watch, &now->watch))
 		strs_add(&d.params, "opsdeck_watch");
-	d.files = !same_list(&old->watch, &now->watch) || !str_eq(old->boundary, now->boundary);
+	d.files = !strs_equal(&old->watch, &now->watch) || !str_eq(old->boundary, now->boundary);
 	return d;
 }
 
@@ -190,7 +182,7 @@ static bool is_renamed(const struct fleet *was, const struct fleet *now)
 		const struct host *h = &now->hosts[i], *old = fleet_host(was, h->name);
 
 		if (!old || !str_eq(old->address, h->address) ||
-			!same_list(&old->formerly, &h->formerly))
+			!strs_equal(&old->formerly, &h->formerly))
 			return true;
 	}
 	return was->host_count != now->host_count;

@@ -103,7 +103,7 @@ static void follow_sudoers(struct proposal *p, const struct estate *in)
 		struct err e;
 
 		if (host_has_runner(h) && !host_is_own_account(h) &&
-			p->step_count <= PROPOSAL_STEPS_MAX &&
+			p->step_count <= PROPOSAL_STEPS_MAX && !proposal_keeps_checks(then, h) &&
 			!sudoers_render(&old, in->catalogue, h, &e) && old.len &&
 			!proposal_sudoers(&new, then, h, in->catalogue, &e) && new.len &&
 			!str_eq(old.data, new.data))

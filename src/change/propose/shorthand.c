@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/event/loop.h"
 #include "base/mem.h"
 #include "base/safe.h"
 #include "change/propose/propose.h"
@@ -189,6 +190,11 @@ static void end_expansion(struct expansion *x, const struct err *e)
 	free(x);
 }
 
+static void on_edited(void *arg)
+{
+	end_expansion(arg, NULL);
+}
+
 static void append(struct doc *list, const struct doc *more)
 {
 	for (size_t i = 0; i < doc_len(more); i++)
@@ -277,7 +283,10 @@ static void expand_next(struct expansion *x)
 	if (x->next < doc_len(steps))
 		err_set(&e, ERR_INPUT, "more than %d steps (one for each host)",
 			PROPOSAL_STEPS_MAX);
-	end_expansion(x, e.code || expand_repo_steps(x, &e) ? &e : NULL);
+	if (e.code || expand_repo_steps(x, &e))
+		end_expansion(x, &e);
+	else /* editing a large fleet.yml takes long, and so does checking it */
+		loop_timer_add(x->r->core->loop, 0, on_edited, x);
 }
 
 /* False also if the lists are malformed, which reading the proposal reports. */

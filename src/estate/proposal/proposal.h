@@ -92,6 +92,8 @@ extern const char *const proposal_keys[];
 /* The fleet.yml that the plan writes; NULL if there is none, or it has a mistake. The caller frees
  * it. */
 struct fleet *proposal_fleet(const struct proposal *p);
+/* True if `proposed` gives the host the checks and params that it has. */
+bool proposal_keeps_checks(const struct fleet *proposed, const struct host *h);
 /* Append opsdeck's sudoers file for the host, with the checks and params that `proposed` gives it.
  * Fails as sudoers_render does. */
 int proposal_sudoers(struct buf *out, const struct fleet *proposed, const struct host *h,

@@ -82,6 +82,16 @@ struct fleet *proposal_fleet(const struct proposal *p)
 	return NULL;
 }
 
+bool proposal_keeps_checks(const struct fleet *proposed, const struct host *h)
+{
+	const struct host *then = fleet_host(proposed, h->name);
+
+	return !then ||
+	       (strs_equal(&h->tags, &then->tags) && strs_equal(&h->labels, &then->labels) &&
+		       strs_equal(&h->groups, &then->groups) &&
+		       strs_equal(&h->without, &then->without) && str_eq(h->params, then->params));
+}
+
 int proposal_sudoers(struct buf *out, const struct fleet *proposed, const struct host *h,
 	const struct catalogue *c, struct err *e)
 {
@@ -98,17 +108,20 @@ int proposal_sudoers(struct buf *out, const struct fleet *proposed, const struct
 	return sudoers_render(out, c, &mixed, e);
 }
 
-/* True if it writes opsdeck's sudoers file just as the enrolment would after the change. */
-static bool renews_sudoers(const struct proposal *p, const struct step *s, const struct host *h,
-	const struct catalogue *c)
+/* True if it writes opsdeck's sudoers file just as the enrolment would after the change. *then
+ * keeps the proposed fleet for the next step. */
+static bool renews_sudoers(const struct proposal *p, struct fleet **then, const struct step *s,
+	const struct host *h, const struct catalogue *c)
 {
-	bool may_be = step_is(s, KIND_FILE) && str_eq(s->object, SUDOERS_FILE) &&
-		      step_shows_file(s) && !s->params.keys.n;
-	CLEANUP(fleet_freep) struct fleet *then = may_be ? proposal_fleet(p) : NULL;
 	CLEANUP(buf_finish) struct buf text = {0};
 	struct err e;
 
-	return then && !proposal_sudoers(&text, then, h, c, &e) && text.len &&
+	if (!step_is(s, KIND_FILE) || !str_eq(s->object, SUDOERS_FILE) || !step_shows_file(s) ||
+		s->params.keys.n)
+		return false;
+	if (!*then)
+		*then = proposal_fleet(p);
+	return *then && !proposal_sudoers(&text, *then, h, c, &e) && text.len &&
 	       text.len == s->content_len && str_eq(text.data, s->content);
 }
 
@@ -152,8 +165,8 @@ static int check_reference(
 		"%s: %.300s is secret: a proposal can only restore or adopt it", what, path);
 }
 
-static int check_step(const struct proposal *p, const struct step *s, const struct fleet *f,
-	const struct catalogue *c, const char *what, struct err *e)
+static int check_step(const struct proposal *p, struct fleet **then, const struct step *s,
+	const struct fleet *f, const struct catalogue *c, const char *what, struct err *e)
 {
 	const struct host *h = fleet_host(f, s->host);
 
@@ -167,7 +180,7 @@ static int check_step(const struct proposal *p, const struct step *s, const stru
 		return -1;
 	if (!catalogue_kind(c, s->kind))
 		return err_set(e, ERR_INPUT, "%s: there is no kind %.64s any more", what, s->kind);
-	if (step_changes_path(s) && is_from_enrolment(s) && !renews_sudoers(p, s, h, c))
+	if (step_changes_path(s) && is_from_enrolment(s) && !renews_sudoers(p, then, s, h, c))
 		return err_set(e, ERR_INPUT, "%s: %.300s: only `opsdeck host enrol` changes it",
 			what, s->object);
 	if (step_is(s, KIND_FILE) && check_file(p, s, h, e))
@@ -225,13 +238,15 @@ static int check_note(
 int proposal_check(
 	const struct proposal *p, const struct fleet *f, const struct catalogue *c, struct err *e)
 {
+	CLEANUP(fleet_freep) struct fleet *then = NULL;
 	char what[32];
 
 	if (!p->step_count || p->step_count > PROPOSAL_STEPS_MAX)
 		return err_set(e, ERR_INPUT, "a proposal has 1 to %d steps", PROPOSAL_STEPS_MAX);
 	for (size_t i = 0; i < p->step_count; i++) {
 		snprintf(what, sizeof what, "step %zu", i + 1);
-		if (check_step(p, &p->steps[i], f, c, what, e) || check_note(&p->steps[i], f, c, e))
+		if (check_step(p, &then, &p->steps[i], f, c, what, e) ||
+			check_note(&p->steps[i], f, c, e))
 			return -1;
 	}
 	for (size_t i = 0; i < p->verify_count; i++) {
@@ -251,7 +266,7 @@ int proposal_check(
 		if (step_is(s, KIND_REBOOT))
 			return err_set(e, ERR_INPUT,
 				"%s: leave it out: a rollback does not wait for a reboot", what);
-		if (check_step(p, s, f, c, what, e))
+		if (check_step(p, &then, s, f, c, what, e))
 			return -1;
 	}
 	return 0;
