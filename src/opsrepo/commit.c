@@ -185,7 +185,7 @@ static int write_commit(struct commit_result *out, struct server_core *core, str
 	return 0;
 }
 
-int commit_make(struct commit_result *out, struct server_core *core, struct req *r,
+int commit_begin(struct commit_result *out, struct server_core *core, struct req *r,
 	struct commit_spec spec, struct err *e)
 {
 	CLEANUP(stamp_finish) struct stamp s = {0};
@@ -198,12 +198,22 @@ int commit_make(struct commit_result *out, struct server_core *core, struct req 
 		return err_set(e, ERR_BUSY, "the remote has not been fetched yet");
 	}
 	stamp(&spec, &s, core);
-	if (write_commit(out, core, r, &spec, e))
-		return -1;
+	return write_commit(out, core, r, &spec, e);
+}
+
+int commit_end(
+	const struct commit_result *result, struct server_core *core, struct req *r, struct err *e)
+{
 	/* A commit that brings more than this change is accepted already, or needs a review. */
-	if (out->made.alone && accepted_advance(core, r, out->made.commit, e))
-		return err_prefix(e, "commit %.12s was made, but", out->made.commit);
+	if (result->made.alone && accepted_advance(core, r, result->made.commit, e))
+		return err_prefix(e, "commit %.12s was made, but", result->made.commit);
 	return 0;
+}
+
+int commit_make(struct commit_result *out, struct server_core *core, struct req *r,
+	struct commit_spec spec, struct err *e)
+{
+	return commit_begin(out, core, r, spec, e) ? -1 : commit_end(out, core, r, e);
 }
 
 void commit_result_finish(struct commit_result *r)

@@ -48,6 +48,13 @@ void commit_result_finish(struct commit_result *r);
 int commit_make(struct commit_result *out, struct server_core *core, struct req *r,
 	struct commit_spec spec, struct err *e) WARN_UNUSED;
 
+/* The two halves of commit_make: check and commit; then, if that has succeeded, accept and push.
+ * Whoever lets the loop run between them must hold the server, so that no other commit is made. */
+int commit_begin(struct commit_result *out, struct server_core *core, struct req *r,
+	struct commit_spec spec, struct err *e) WARN_UNUSED;
+int commit_end(const struct commit_result *result, struct server_core *core, struct req *r,
+	struct err *e) WARN_UNUSED;
+
 /* commit_make for one file, on the accepted commit, in the name of the request's sender. The caller
  * finishes *out, also after an error. */
 int commit_file(struct commit_result *out, struct req *r, const char *path, const char *content,

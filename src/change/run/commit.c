@@ -1,6 +1,9 @@
 #include "config.h"
 
+#include <stdlib.h>
+
 #include "base/buf.h"
+#include "base/event/loop.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "change/propose/propose.h"
@@ -126,32 +129,91 @@ static void store_uncommitted(struct server_core *core, struct proposal_row *row
 		log_line(core->log, LOG_LEVEL_ERROR, "%s: %s", row->p.id, e.msg);
 }
 
+/* The record of a change on its way into git. */
+struct committing {
+	struct server_core *core;
+	struct change *c;
+	struct req *r;
+	struct commit_input input;
+	struct commit_result result;
+	int rc;
+	struct err e;
+	committed_fn *fn;
+	void *arg;
+};
+
+static void committing_finish(struct committing *x)
+{
+	commit_result_finish(&x->result);
+	commit_input_finish(&x->input);
+}
+
+static void write_record(struct committing *x)
+{
+	commit_input_make(&x->input, x->core, x->c, has_succeeded(x->c->row.p.state));
+	set_outcome(&x->input, x->c);
+	x->rc = commit_begin(&x->result, x->core, x->r, x->input.spec, &x->e);
+}
+
 /* The commit is accepted before it is stored: after a crash, only a change that is not stored as
  * committed comes back here. */
+static int accept_record(struct committing *x)
+{
+	const struct commit_written *made = &x->result.made;
+	struct server_core *core = x->core;
+	struct change *c = x->c;
+	int rc = x->rc ? -1 : commit_end(&x->result, core, x->r, &x->e);
+
+	for (size_t i = 0; i < c->p.hosts.n; i++)
+		sweep_host_changed(core->sweep, c->p.hosts.v[i]);
+	if (!*made->commit) {
+		store_uncommitted(core, &c->row, x->e.msg);
+		return -1;
+	}
+	if (!rc && made->alone && has_succeeded(c->row.p.state))
+		change_expect_mended(core, &c->p);
+	if (!rc && made->alone)
+		change_expect_mended(core, &x->input.references);
+	return store_committed(core, &c->row, made, &x->e) ? -1 : rc;
+}
+
 int change_commit(struct server_core *core, struct change *c, struct req *r, struct doc **offer,
 	struct err *e)
 {
-	CLEANUP(commit_input_finish) struct commit_input m = {0};
-	CLEANUP(commit_result_finish) struct commit_result result = {0};
-	bool succeeded = has_succeeded(c->row.p.state);
-	int rc;
+	CLEANUP(committing_finish) struct committing x = {.core = core, .c = c, .r = r};
 
-	commit_input_make(&m, core, c, succeeded);
-	set_outcome(&m, c);
-	rc = commit_make(&result, core, r, m.spec, e);
-	if (result.offer) {
-		*offer = TAKE(result.offer);
+	write_record(&x);
+	if (x.result.offer) {
+		*offer = TAKE(x.result.offer);
 		return 0;
 	}
-	for (size_t i = 0; i < c->p.hosts.n; i++)
-		sweep_host_changed(core->sweep, c->p.hosts.v[i]);
-	if (!*result.made.commit) {
-		store_uncommitted(core, &c->row, e->msg);
-		return -1;
-	}
-	if (!rc && result.made.alone && succeeded)
-		change_expect_mended(core, &c->p);
-	if (!rc && result.made.alone)
-		change_expect_mended(core, &m.references);
-	return store_committed(core, &c->row, &result.made, e) ? -1 : rc;
+	if (!accept_record(&x))
+		return 0;
+	*e = x.e;
+	return -1;
+}
+
+static void on_written(void *arg)
+{
+	struct committing *x = arg;
+
+	x->fn(x->arg, accept_record(x) ? &x->e : NULL);
+	committing_finish(x);
+	free(x);
+}
+
+static void on_started(void *arg)
+{
+	struct committing *x = arg;
+
+	write_record(x);
+	loop_timer_add(x->core->loop, 0, on_written, x);
+}
+
+void change_commit_start(struct server_core *core, struct change *c, committed_fn *fn, void *arg)
+{
+	struct committing *x = xcalloc(1, sizeof *x);
+
+	*x = (struct committing){.core = core, .c = c, .fn = fn, .arg = arg};
+	loop_timer_add(core->loop, 0, on_started, x);
 }

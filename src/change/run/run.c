@@ -183,14 +183,20 @@ static void select_wave(struct change_run *run, size_t i)
 /* ---- commit ---- */
 
 /* The request succeeds even if the commit fails: the state uncommitted says so. */
+static void on_committed(void *arg, const struct err *e)
+{
+	struct change_run *run = arg;
+
+	if (e && !change_is_unsigned(&run->c.row))
+		log_line(run->core->log, LOG_LEVEL_WARN, "%s: %s", run->c.row.p.id, e->msg);
+	end_run(run, NULL);
+}
+
 static void on_remote(void *arg)
 {
 	struct change_run *run = arg;
-	struct err e = {0};
 
-	if (change_commit(run->core, &run->c, NULL, NULL, &e) && !change_is_unsigned(&run->c.row))
-		log_line(run->core->log, LOG_LEVEL_WARN, "%s: %s", run->c.row.p.id, e.msg);
-	end_run(run, NULL);
+	change_commit_start(run->core, &run->c, on_committed, run);
 }
 
 /* First see whether others have pushed. */
