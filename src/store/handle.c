@@ -100,13 +100,18 @@ void store_share(struct store *s)
 
 int store_tend(struct store *s, int64_t *wait_ms, struct err *e)
 {
-	int rc;
+	bool idle = s->tended == s->seq;
+	int rc = 0;
 
+	s->tended = s->seq;
 	*wait_ms = -1;
-	if (s->replica == NULL)
-		return 0;
-	rc = replica_tend(s->replica, wait_ms, e);
-	announce(s);
+	if (s->replica != NULL) {
+		rc = replica_tend(s->replica, wait_ms, e);
+		announce(s);
+	}
+	/* A checkpoint takes as long as a large commit, so each gets a round of its own. */
+	if (db_tend(s->db, idle) || replica_checkpoint(s->replica, idle))
+		*wait_ms = 0;
 	return rc;
 }
 
@@ -192,6 +197,7 @@ static int begin(struct store *s, struct err *e)
 	if (db_begin(s->db, e) != 0)
 		return -1;
 	s->changes_before = db_total_changes(s->db);
+	s->folds = 0;
 	replica_before(s->replica);
 	return 0;
 }

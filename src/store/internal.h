@@ -34,10 +34,12 @@ struct store {
 	const struct clock *clock;
 	char *dir;
 	int lock_fd, seq_fd;
-	int64_t seq;		/* after the last commit */
-	int64_t announced;	/* the last seq that readers were told */
-	int64_t changes_before; /* db_total_changes when the transaction began */
-	bool in_group;		/* between store_begin and store_commit */
+	int64_t seq;		    /* after the last commit */
+	int64_t announced;	    /* the last seq that readers were told */
+	int64_t tended;		    /* seq at the last store_tend */
+	int64_t changes_before;	    /* db_total_changes when the transaction began */
+	int64_t folds, fold_minute; /* hosts folded in this transaction, and in which minute */
+	bool in_group;		    /* between store_begin and store_commit */
 };
 
 /* Begin a write: a transaction, or a savepoint inside a group. */

@@ -199,6 +199,11 @@ bool replica_is_current(const struct replica *c)
 	return c == NULL || c->db != NULL;
 }
 
+bool replica_checkpoint(struct replica *c, bool idle)
+{
+	return c != NULL && c->db != NULL && db_tend(c->db, idle);
+}
+
 static void check_wal(struct replica *c)
 {
 	CLEANUP_FREE char *wal = xasprintf("%s-wal", c->path);

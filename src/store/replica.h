@@ -32,6 +32,9 @@ void replica_after(struct replica *c);
 /* True if readers see the last transaction. */
 bool replica_is_current(const struct replica *c);
 
+/* As db_tend. */
+bool replica_checkpoint(struct replica *c, bool idle);
+
 /* Replace a replica that could not be updated, a little at each call. *wait_ms says when to call
  * again; -1 = after the next transaction. Fails once with the reason when a replica becomes
  * outdated.

@@ -18,8 +18,11 @@
 
 #define BUSY_WAIT_MS 1500 /* how long a statement waits for a lock; blocks the event loop */
 /* A checkpoint copies each page of the -wal file once, however often it was written. So the fewer
- * there are, the less is written. The file is truncated to this limit after one. */
-#define WAL_PRAGMA "PRAGMA wal_autocheckpoint=6000; PRAGMA journal_size_limit=8388608;"
+ * there are, the less is written. */
+#define WAL_DUE_PAGES 6000
+#define WAL_MAX_PAGES 9000 /* then the commit itself makes the checkpoint */
+/* The file is truncated to this size after a checkpoint. */
+#define WAL_PRAGMA "PRAGMA journal_size_limit=8388608;"
 /* Most commits change a few bytes on each of their pages. */
 #define PAGE_PRAGMA "PRAGMA page_size=1024;"
 /* 16 MiB of pages in memory: the findings of a thousand hosts. */
@@ -125,6 +128,34 @@ int db_script(struct db *d, const char *sql, struct err *e)
 	return rc == SQLITE_OK ? 0 : db_fail(e, d, rc, "set up the database");
 }
 
+/* A checkpoint that fails, or that a reader holds back, is due again after the next commit. */
+static void checkpoint(struct db *d)
+{
+	d->wal_pages = 0;
+	sqlite3_wal_checkpoint(d->handle, NULL);
+}
+
+static int on_wal(void *arg, sqlite3 *handle, const char *name, int pages)
+{
+	struct db *d = arg;
+
+	(void)handle;
+	(void)name;
+	d->wal_pages = pages;
+	if (pages >= WAL_MAX_PAGES)
+		checkpoint(d);
+	return SQLITE_OK;
+}
+
+bool db_tend(struct db *d, bool idle)
+{
+	if (d->wal_pages < WAL_DUE_PAGES)
+		return false;
+	if (idle)
+		checkpoint(d);
+	return true;
+}
+
 static int set_up(struct db *d, struct err *e)
 {
 	int persist = 1, rc;
@@ -141,6 +172,7 @@ static int set_up(struct db *d, struct err *e)
 		return db_fail(e, d, rc, "keep the -wal file");
 	if (d->mode == DB_READ)
 		return db_script(d, CACHE_PRAGMA "PRAGMA query_only=1", e);
+	sqlite3_wal_hook(d->handle, on_wal, d);
 	return db_script(d,
 		PAGE_PRAGMA CACHE_PRAGMA
 		"PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL; PRAGMA foreign_keys=1;"

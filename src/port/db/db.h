@@ -93,5 +93,8 @@ int db_begin(struct db *d, struct err *e) WARN_UNUSED;
 int db_commit(struct db *d, struct err *e) WARN_UNUSED; /* rolls back on failure */
 void db_rollback(struct db *d);				/* does nothing outside a transaction */
 bool db_in_transaction(const struct db *d);
+/* True if a checkpoint is due; with `idle`, it is made. Otherwise a later commit makes it, and
+ * takes that much longer. */
+bool db_tend(struct db *d, bool idle);
 
 #endif

@@ -17,6 +17,7 @@ struct db {
 	enum db_mode mode;
 	dev_t dev;
 	ino_t ino;
+	int wal_pages; /* after the last commit; 0 after a checkpoint */
 	struct db_rows **cache;
 	size_t cache_count, cache_cap;
 };

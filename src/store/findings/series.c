@@ -29,6 +29,7 @@ static const struct tier {
 } tiers[TIERS] = {{60, 6 * 3600}, {3600, 14 * 86400}, {86400, 730 * 86400}};
 
 #define SERIES_MAX 4000 /* for a host, since metrics may be named after changing data */
+#define FOLDS_MAX 4	/* hosts at once; after a pause, all of them are due */
 #define STEP 0.01 /* of `full`: a larger move is folded at once, for those who read only points */
 
 /* The id of a reading is MINUTE << 24 | the host's number. Its data is a list of these. */
@@ -226,9 +227,15 @@ int write_folded(struct store *s, int64_t now_ms, struct err *e)
 	int64_t minute = now_ms / 60000;
 	CLEANUP_FREE char *host = NULL;
 
-	if (db_one_text(&host, s->db, "SELECT name FROM host WHERE folded<=? ORDER BY folded",
-		    DB_ARGS(db_int(minute - tiers[MINUTES].keep_s / 60)), e) != 0 ||
-		(host != NULL && fold_host(s, host, minute, e) != 0))
+	if (s->fold_minute != minute)
+		s->folds = 0;
+	s->fold_minute = minute;
+	if (s->folds < FOLDS_MAX &&
+		db_one_text(&host, s->db, "SELECT name FROM host WHERE folded<=? ORDER BY folded",
+			DB_ARGS(db_int(minute - tiers[MINUTES].keep_s / 60)), e) != 0)
+		return -1;
+	s->folds += host != NULL;
+	if (host != NULL && fold_host(s, host, minute, e) != 0)
 		return -1;
 	/* A few more than a host adds. */
 	return db_run(s->db,

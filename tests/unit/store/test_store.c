@@ -1159,6 +1159,53 @@ static void metrics_are_kept_in_bounded_room(void **state)
 	assert_int_equal(rows_of(p, "SELECT count(*) FROM series"), 0);
 }
 
+/* Put all hosts in one transaction. Returns how many of them are folded up to the last minutes. */
+static int64_t sweep_and_count_folded(struct place *p)
+{
+	CLEANUP_FREE char *sql = xasprintf(
+		"SELECT count(*) FROM host WHERE folded>%lld", (long long)p->now / 60000 - 10);
+
+	OK(p, store_begin(p->s, &p->e));
+	for (size_t i = 0; i < p->fleet.host_count; i++)
+		OK(p, store_put_host(p->s, p->fleet.hosts[i].name, p->now, NULL, &p->e));
+	OK(p, store_commit(p->s, &p->e));
+	return rows_of(p, sql);
+}
+
+static void after_a_pause_hosts_are_folded_a_few_at_a_time(void **state)
+{
+	struct place *p = *state;
+
+	while (p->fleet.host_count < 10) {
+		char *name = xasprintf("h%zu", p->fleet.host_count);
+
+		ARR_ADD(p->fleet.hosts, p->fleet.host_count, p->fleet.host_cap)->name = name;
+	}
+	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, NULL, &p->e));
+	p->now += 86400000;
+	assert_int_equal(sweep_and_count_folded(p), 4);
+	assert_int_equal(sweep_and_count_folded(p), 8);
+	assert_int_equal(sweep_and_count_folded(p), 10);
+}
+
+static void a_checkpoint_waits_for_a_round_without_a_commit(void **state)
+{
+	enum { BYTES = 7 << 20 };
+	struct place *p = *state;
+	CLEANUP_FREE char *path = path_join(p->dir, "store.db"), *text = xcalloc(BYTES + 1, 1);
+	struct stat st;
+	int64_t wait_ms;
+
+	memset(text, 'x', BYTES);
+	OK(p, store_set(p->s, "large", text, &p->e));
+	for (int round = 0; round < 3; round++) {
+		OK(p, store_tend(p->s, &wait_ms, &p->e));
+		assert_int_equal(wait_ms, round < 2 ? 0 : -1);
+		assert_int_equal(stat(path, &st), 0);
+		assert_int_equal(st.st_size > BYTES, round > 0);
+	}
+}
+
 static void assert_range(struct place *p, double low, double high, double last)
 {
 	double lowest = INFINITY, highest = -INFINITY;
@@ -1293,6 +1340,8 @@ int main(void)
 		STORE_TEST(the_sequence_rises_only_with_a_change),
 		STORE_TEST(a_group_that_is_rolled_back_leaves_nothing),
 		STORE_TEST(metrics_are_kept_in_bounded_room),
+		STORE_TEST(a_checkpoint_waits_for_a_round_without_a_commit),
+		STORE_TEST(after_a_pause_hosts_are_folded_a_few_at_a_time),
 		STORE_TEST(no_minute_is_lost_on_its_way_into_the_hours),
 		STORE_TEST(a_check_that_comes_back_has_no_past),
 		STORE_TEST(only_the_samples_of_ok_findings_may_be_old),
