@@ -5,7 +5,8 @@
  * Each line of input is a number of milliseconds by which the clock jumps. Once no host is being
  * asked any more, the answer has the CPU time of the longest round of the loop since the last
  * answer, and the clock's time. The clock slows down when an answer takes long, so that on a slow
- * machine one sweep does not run into the next.
+ * machine one sweep does not run into the next; but not after a pause of a day, where stalls are
+ * measured, because the server limits the work of a round by this clock.
  */
 #include "config.h"
 
@@ -25,17 +26,18 @@
 
 #define SLOW_AFTER_MS 30000
 #define SLOWER 20
+#define PAUSE_MS 86400000
 
 static int64_t set_ms;	/* the time to which the clock was last set */
 static int64_t real_ms; /* when that was; monotonic */
-static bool asked, ended;
+static bool asked, ended, paused;
 
 static int64_t now(void *arg)
 {
 	int64_t passed = clock_mono(clock_system()) - real_ms;
 
 	(void)arg;
-	if (passed > SLOW_AFTER_MS)
+	if (!paused && passed > SLOW_AFTER_MS)
 		passed = SLOW_AFTER_MS + (passed - SLOW_AFTER_MS) / SLOWER;
 	return set_ms + passed;
 }
@@ -69,6 +71,7 @@ static void on_line(void *arg, int fd, short revents)
 	(void)revents;
 	ended = read(fd, line, sizeof line - 1) <= 0;
 	set_clock(now(NULL) + strtoll(line, NULL, 10));
+	paused = paused || strtoll(line, NULL, 10) >= PAUSE_MS;
 	asked = true;
 }
 
