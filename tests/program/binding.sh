@@ -133,6 +133,16 @@ commit_and_accept "web1: another folder"
 fails_with "boundary/web1 changed" approve_reviewed "$id" web1
 [ ! -e "$tmp/web1/two" ] || fail "it was written"
 
+step="a host that left the fleet after the review is not changed"
+id=$(put gone web1)
+review "$id"
+fleet 127.0.0.2 web2 | grep -v '^  web1:' >fleet.yml
+commit_and_accept "web1: gone"
+fails_with 'there is no host "web1"' approve_reviewed "$id" web1
+[ ! -e "$tmp/web1/gone" ] || fail "it was written"
+fleet 127.0.0.2 web1 elsewhere >fleet.yml
+commit_and_accept "web1: back"
+
 step="an expired proposal is not applied, whatever the clock says later"
 id=$(put three web2)
 review "$id"

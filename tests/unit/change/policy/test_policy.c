@@ -224,6 +224,7 @@ static void actions(void **state)
 			ACTION_FORBID},
 		{"a freeze", "freeze: true\n" APPROVE_ALL, HEAD SCRATCH_STEP, false, ACTION_FORBID},
 	};
+	size_t wrong = 0;
 
 	(void)state;
 	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
@@ -233,10 +234,14 @@ static void actions(void **state)
 		if (rows[i].lines)
 			give_lines(&w);
 		judge(&w);
-		if (w.v.action != rows[i].action)
-			fail_msg("%s: %s (%s)", rows[i].name, action_name(w.v.action), w.v.rule);
+		if (w.v.action != rows[i].action) {
+			print_error(
+				"%s: %s (%s)\n", rows[i].name, action_name(w.v.action), w.v.rule);
+			wrong++;
+		}
 		unload(&w);
 	}
+	assert_int_equal(wrong, 0);
 }
 
 static void boundary(void **state)
