@@ -38,6 +38,7 @@ struct alerts {
 	bool loaded; /* `list` is as in the store */
 	bool busy;
 	struct fillings fillings; /* for the briefing that is due */
+	struct snapshot *briefed; /* of the last one; freeing it is left to the next decision */
 	struct loop_timer *timer;
 	int64_t timer_ms, decided_ms, suspects_ms; /* monotonic */
 	int64_t started_ms;			   /* wall time */
@@ -85,7 +86,7 @@ static int add_briefing(struct alerts *a, int64_t since_ms, int64_t now, struct 
 		m.title = xstrdup("The briefing could not be made");
 		m.text = xstrdup(e->msg);
 	}
-	snapshot_free(spec.snap);
+	a->briefed = spec.snap;
 	m.silent = true;
 	return outbox_add(a->core, &m, e) ? -1 : 1;
 }
@@ -191,6 +192,7 @@ static int decide_and_store(struct alerts *a, struct alert_output *out, int64_t 
 	struct expected_change *expected;
 	int rc;
 
+	snapshot_free(TAKE(a->briefed));
 	forget_if_renamed(a);
 	if (reader_problems(core->reader, &a->snap, e) ||
 		(!a->loaded && store_get_alerts(core->store, &a->list, e)))
@@ -313,6 +315,7 @@ void alerts_free(struct alerts *a)
 	loop_timer_del(a->timer);
 	alert_list_finish(&a->list);
 	snapshot_free(a->snap);
+	snapshot_free(a->briefed);
 	fillings_finish(&a->fillings);
 	strs_finish(&a->channels);
 	free(a);
