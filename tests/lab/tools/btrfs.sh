@@ -72,5 +72,5 @@ empty()
 	rm /srv/data/full
 	btrfs filesystem sync /srv/data
 }
-turns btrfs 'fill 88' empty warn '/srv/data: [0-9]+ % full'
-turns btrfs 'fill 97' empty crit '/srv/data: [0-9]+ % full'
+turns btrfs 'fill 88' empty warn '/srv/data: [0-9]+% full'
+turns btrfs 'fill 97' empty crit '/srv/data: [0-9]+% full'

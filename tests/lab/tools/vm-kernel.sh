@@ -70,8 +70,8 @@ turns mdraid 'mdadm --stop /dev/md0' 'mdadm --assemble /dev/md0 /dev/sda /dev/sd
 
 fill() { dd if=/dev/urandom of=/dev/lab/data bs=1M count="$1" conv=fsync status=none; } # MEGABYTES
 empty() { blkdiscard /dev/lab/data; }
-turns lvm 'fill 34' empty warn 'lab/pool: data 8[0-9] % full'
-turns lvm 'fill 38' empty crit 'lab/pool: data 9[0-9] % full'
+turns lvm 'fill 34' empty warn 'lab/pool: data 8[0-9]% full'
+turns lvm 'fill 38' empty crit 'lab/pool: data 9[0-9]% full'
 
 # ---- disks that tell of themselves
 
