@@ -67,7 +67,7 @@ tool_judge()
 	wrong 'not all were asked' few bare 100 || rc=1
 	wrong 'not all were asked' few plain 20 || rc=1
 	wrong 'cut short' cut_short || rc=1
-	wrong 'crit, where nothing is' odd bare crit '^crit (quorum|qnetd|prtg) ' || rc=1
+	wrong 'crit, where nothing is' odd bare crit '^crit (quorum|qnetd|prtg|sites) ' || rc=1
 	wrong 'ok, where nothing is' odd bare ok "^ok ($here_too) " || rc=1
 	wrong 'unknown for no reason of the host' grep -hE "$faults" "$lab"/found.* || rc=1
 	for h in plain store; do # without package lists
