@@ -250,6 +250,7 @@ static void login_command(
 
 	shell_assign(&script, "reader", h->host->user[IDENTITY_READ]);
 	shell_assign(&script, "apply", h->host->user[IDENTITY_APPLY]);
+	shell_assign(&script, "runner", RUNNER);
 	shell_assign(&script, "tools", RUNNER_TOOLS);
 	buf_adds(&script, probe);
 	own_ssh_command(argv, input, h->machine, mode, buf_str(&script));
@@ -272,6 +273,7 @@ static void take_login(struct enrol_host *h, const struct child_result *r)
 	h->error = (struct err){0};
 	h->has_sudo = strstr(buf_str(&r->out), "opsdeck:sudo\n");
 	h->has_accounts = strstr(buf_str(&r->out), "opsdeck:accounts\n");
+	h->has_runner = strstr(buf_str(&r->out), "opsdeck:runner\n");
 	take_lines(&h->lacks, &r->out, "opsdeck:lacks ");
 	take_lines(&h->found_watch, &r->out, "opsdeck:watch ");
 	take_lines(&h->found_lines, &r->out, "opsdeck:line ");

@@ -1,9 +1,10 @@
 #!/bin/sh
 # Reports that the login works, and what the host already has. login.c sets $reader and $apply to
-# the names of opsdeck's accounts, and $tools to what the runner needs.
+# the names of opsdeck's accounts, $runner to the runner's path, and $tools to what it needs.
 # shellcheck disable=SC2154
 command -v sudo >/dev/null && echo opsdeck:sudo
 { id "$reader" && id "$apply"; } >/dev/null 2>&1 && echo opsdeck:accounts
+[ ! -e "$runner" ] || echo opsdeck:runner
 for tool in $tools; do
 	command -v "$tool" >/dev/null || echo "opsdeck:lacks $tool"
 done

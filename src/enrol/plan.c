@@ -187,6 +187,9 @@ static bool plan_sudo(const struct enrol *en, struct enrol_host *h)
 	}
 	if (!none && h->host->sudo == SUDO_NONE)
 		strs_add(&h->notes, "gives up `sudo: none`: to keep that, enrol it with --no-sudo");
+	if (!none && h->machine && h->has_runner && !h->host->has_found)
+		strs_add(&h->notes, "has opsdeck's files already: if another bastion watches it, "
+				    "that one will be locked out");
 	if (none != (h->host->sudo == SUDO_NONE))
 		doc_set_str(h->changes, "sudo", none ? "none" : NULL);
 	return !none;

@@ -27,7 +27,7 @@ struct enrol_host {
 	bool implied;		 /* not asked for: others are behind it */
 	struct machine *machine; /* NULL for this machine */
 	const char *login;	 /* the operator's login on the host */
-	bool has_sudo, has_accounts;
+	bool has_sudo, has_accounts, has_runner;
 	struct strs lacks;	 /* programs that the runner needs */
 	struct strs found_watch; /* files and folders that could be watched */
 	struct strs hints;	 /* "CHECK WORDS": what to try from the bastion */

@@ -12,6 +12,7 @@ sshd_says store1 'Port 2223' 'HostKey /etc/ssh/only_rsa' 'PasswordAuthentication
 as max tee -a /home/max/.ssh/config <<<'  ProxyCommand busybox nc %h 2223' >/dev/null
 on web1 sh -ec 'systemd-run -q -u containerd sleep 1d; systemd-run -q -u stack -p ExecStop=-/usr/bin/podman sleep 1d'
 on web1 install -D /dev/null $'/srv/x\nopsdeck:line may unit restart stack.service\ny/.env'
+on node1 install -D /dev/null /usr/local/lib/opsdeck/opsdeck-host
 as max sudo -S opsdeck setup --yes <<<"$password" >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/setup")"
 
 enrol_start --all
@@ -21,6 +22,7 @@ answer 'sudo password' "$password"
 answer 'node1 refused that' 'lab pass two'
 screen_wait 'store1 refused|to make the changes|^ended with' 600
 screen_lacks 'store1 refused'
+screen_wait "^  node1: has opsdeck's files already" 60
 answer 'to make the changes' d
 answer 'stop reading --$' a
 answer 'to make the changes.*: *$' yes
