@@ -68,6 +68,8 @@ echo 60 >"$tmp/daily"
 "$opsdeck" sweep >/dev/null || true
 id=$(propose_file here "$tmp/scratch/a.db" new)
 has "$("$opsdeck" policy explain "$id")" "limit 2: saved: refuses, the checks do not show that all backups of here"
+review "$id"
+refused 3 "(policy.yml, limit 2: saved)" approve_reviewed "$id" here
 echo 60 >"$tmp/never"
 "$opsdeck" sweep >/dev/null || true
 has "$("$opsdeck" policy explain "$id")" "limit 2: saved: holds"

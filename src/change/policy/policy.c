@@ -47,8 +47,11 @@ void decide_verdict(struct verdict *v, const struct decide_input *in)
 int decide_confirm(const struct verdict *v, const char *typed, struct err *e)
 {
 	if (v->action == ACTION_FORBID)
-		return err_set(e, ERR_REFUSED, "the policy forbids it (%s): %s", v->rule,
-			v->reason ? v->reason : "see policy.yml");
+		return err_set(e, ERR_REFUSED, "the policy forbids it (%s%s): %s",
+			str_starts(v->rule, "limit ") || str_starts(v->rule, "rule ")
+				? "policy.yml, "
+				: "",
+			v->rule, v->reason ? v->reason : "see policy.yml");
 	if (v->confirm && !str_eq(v->confirm, typed))
 		return err_set(e, ERR_REFUSED,
 			"the policy requires that you type `%s` to approve it (%s); in a script, "
