@@ -729,6 +729,8 @@ int main(int argc, char **argv)
 
 	if (argc > 1 && !strcmp(argv[1], "worker"))
 		return worker_main();
+	if (argc > 1)
+		cmocka_set_test_filter(argv[1]);
 	signal(SIGPIPE, SIG_IGN);
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
