@@ -30,7 +30,7 @@ approve_reviewed "$id" docker1 >/dev/null 2>&1 || true
 same "$(proposal_state "$id") $(tag)" 'outdated one' "the change"
 deck max proposal withdraw "$id" -m no >/dev/null
 
-say "an image that dies after two seconds gives way to the one that ran, although its name had moved"
+say "an image that dies after five seconds gives way to the one that ran, although its name had moved"
 on docker1 docker tag "$registry/db:2" "$registry/app:latest"
 change rolled-back "image: $registry/app:latest" 'compose: /srv/shop, do: up'
 holds "$said" 'shop-app-1 has exited with status 3' "the reason"
