@@ -11,6 +11,7 @@
 #include "codec/doc.h"
 #include "estate/proposal/proposal.h"
 #include "opsrepo/commit.h"
+#include "opsrepo/remote.h"
 #include "sweep/sweep.h"
 
 /* A commit_spec and what it borrows. */
@@ -197,7 +198,9 @@ static void on_written(void *arg)
 {
 	struct committing *x = arg;
 
-	x->fn(x->arg, accept_record(x) ? &x->e : NULL);
+	if (accept_record(x) && !change_is_unsigned(&x->c->row))
+		log_line(x->core->log, LOG_LEVEL_WARN, "%s: %s", x->c->row.p.id, x->e.msg);
+	x->fn(x->arg);
 	committing_finish(x);
 	free(x);
 }
@@ -210,10 +213,17 @@ static void on_started(void *arg)
 	loop_timer_add(x->core->loop, 0, on_written, x);
 }
 
+static void on_fetched(void *arg)
+{
+	struct committing *x = arg;
+
+	loop_timer_add(x->core->loop, 0, on_started, x);
+}
+
 void change_commit_start(struct server_core *core, struct change *c, committed_fn *fn, void *arg)
 {
 	struct committing *x = xcalloc(1, sizeof *x);
 
 	*x = (struct committing){.core = core, .c = c, .fn = fn, .arg = arg};
-	loop_timer_add(core->loop, 0, on_started, x);
+	remote_fetch(core, 0, on_fetched, x);
 }

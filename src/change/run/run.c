@@ -16,7 +16,6 @@
 #include "change/inspect/held.h"
 #include "codec/doc.h"
 #include "codec/fields.h"
-#include "opsrepo/remote.h"
 
 /* After a restart step runs are numbered from here, to keep those of the server before. */
 #define RESUMED_INDEX 2000
@@ -183,26 +182,14 @@ static void select_wave(struct change_run *run, size_t i)
 /* ---- commit ---- */
 
 /* The request succeeds even if the commit fails: the state uncommitted says so. */
-static void on_committed(void *arg, const struct err *e)
+static void on_committed(void *arg)
 {
-	struct change_run *run = arg;
-
-	if (e && !change_is_unsigned(&run->c.row))
-		log_line(run->core->log, LOG_LEVEL_WARN, "%s: %s", run->c.row.p.id, e->msg);
-	end_run(run, NULL);
+	end_run(arg, NULL);
 }
 
-static void on_remote(void *arg)
-{
-	struct change_run *run = arg;
-
-	change_commit_start(run->core, &run->c, on_committed, run);
-}
-
-/* First see whether others have pushed. */
 static void commit_and_end(struct change_run *run)
 {
-	remote_fetch(run->core, 0, on_remote, run);
+	change_commit_start(run->core, &run->c, on_committed, run);
 }
 
 /* End between two waves. */

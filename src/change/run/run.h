@@ -20,10 +20,10 @@ int change_preflight(struct server_core *core, const struct change *c, struct er
 int change_commit(struct server_core *core, struct change *c, struct req *r, struct doc **offer,
 	struct err *e) WARN_UNUSED;
 
-/* `e` is NULL after a success. */
-typedef void committed_fn(void *arg, const struct err *e);
-/* The same without a request, over several rounds of the loop, since each part takes long in a
- * large fleet. The caller holds the server and keeps `c` until `fn` is called. */
+typedef void committed_fn(void *arg);
+/* Fetch what others have pushed, and do the same without a request; a failure is logged. It takes
+ * several rounds of the loop, since each part is long in a large fleet. The caller holds the server
+ * and keeps `c` until `fn` is called. */
 void change_commit_start(struct server_core *core, struct change *c, committed_fn *fn, void *arg);
 
 /* ---- follow.c: references follow a change, so that it is not drift ---- */
