@@ -7,7 +7,7 @@ set -eu
 . "$src/tests/tools/sites.sh"
 # shellcheck source=tests/tools/terminal.sh
 . "$src/tests/tools/terminal.sh"
-trap 'terminal kill-server 2>/dev/null; clean_up; rm -rf "$tmp"' EXIT
+trap 'terminal kill-server 2>/dev/null || true; clean_up; rm -rf "$tmp"' EXIT
 
 # screen_of 'LINE;LINE' [OPTION...]: the last screen of a script in the cockpit of all sites.
 screen_of()
@@ -16,11 +16,12 @@ screen_of()
 	shift
 	all_sites --script "$tmp/script" --size 80x24 "$@" && cat "$tmp/screen"
 }
-# as_vps KIND JSON: publish that, as root on its bastion could.
+# as_vps KIND JSON...: publish those together, as root on its bastion could.
 as_vps()
 {
+	sql "UPDATE opsdeck.site SET pid = NULL WHERE name = 'vps'" # the last session may still be ending
 	sql "BEGIN; SELECT opsdeck.publish('head', '{\"position\": \"\", \"every_ms\": 3600000, \"problem\": \"\"}');
-		SELECT opsdeck.publish('$1', \$json\$$2\$json\$); COMMIT" "$(login vps)" >/dev/null
+		$(printf "SELECT opsdeck.publish('%s', \$json\$%s\$json\$);" "$@") COMMIT" "$(login vps)" >/dev/null
 }
 is_listed() { all_sites get "$1" | grep -qF -- "$2"; }
 has_evil() { rows home/mirror vps | grep -q evil; }
@@ -119,11 +120,12 @@ has "$(screen_of 'key 2 d' --read-only)" "a read-only cockpit starts no programs
 step="a site that lies"
 numbers='"added": 0, "removed": 0, "since_ms": 0, "differs": 0, "rules_fired": 0, "acknowledged": 0, "in_maintenance": 0'
 host='"pos": 0, "checked": 1, "since_ms": 0, "at_ms": 8999999999999999, "state": "ok"'
-wait_for as_vps host "[{\"name\": \"web3\", $host}]"
 as_vps checks '[{"name": "evil", "pane": "containers", "view_name": "containers",
 	"columns": "fleet\t\u001b]0;title\th\ttext\t0\thost\n"}]'
 sql "UPDATE opsdeck.checks SET title = 'Forged' WHERE site = 'vps'; UPDATE opsdeck.site SET fleet_version = 1 WHERE name = 'vps'"
-as_vps finding "[{\"host\": \"web3\", \"check_name\": \"evil\", \"state\": \"crit\", $numbers, \"at_ms\": 8999999999999999,
+# A mirror reads a finding only with its host.
+as_vps host "[{\"name\": \"web3\", $host}]" \
+	finding "[{\"host\": \"web3\", \"check_name\": \"evil\", \"state\": \"crit\", $numbers, \"at_ms\": 8999999999999999,
 	\"every_ms\": 8999999999999999, \"summary\": \"\\u001b]0;title\\u0007\",
 	\"metrics\": \"\\\\\\t$(printf %100000s '')\", \"host_values\": \"\\u001b]0;title\\t1\\t\\n\",
 	\"items\": \"-x;touch \$(touch $tmp/ran)\\tcrit\\tlook at me\\t\\n\"}]"
