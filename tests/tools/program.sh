@@ -4,7 +4,7 @@
 # Call fail where something is wrong; $step says where the test was.
 
 # A command that waits for ever must not block the whole test run.
-[ "${OPSDECK_BOUNDED:-}" ] || OPSDECK_BOUNDED=1 exec timeout 300 "$0"
+[ "${OPSDECK_BOUNDED:-}" ] || OPSDECK_BOUNDED=1 exec timeout -k 60 300 "$0"
 
 self=$(basename "$0" .sh)
 opsdeck=$(pwd)/opsdeck
@@ -48,7 +48,13 @@ refused()
 	has "$said" "$wanted"
 }
 # wait_for COMMAND...: repeat it until it succeeds. The time limit of the whole test ends a vain wait.
-wait_for() { until "$@" 2>/dev/null; do sleep 0.05; done; }
+wait_for()
+{
+	awaited=$*
+	until "$@" 2>/dev/null; do sleep 0.05; done
+	awaited=
+}
+trap 'fail "out of time${awaited:+, waiting for: $awaited}"' TERM
 # run_cockpit SIZE 'LINE;LINE' [OPTION...]: run a script on $OPSDECK_STATE. Its last screen is in $tmp/screen.
 run_cockpit()
 {
