@@ -110,8 +110,9 @@ uninstall-local:
 
 # Every test of this build, or some: make check TESTS='./tests/unit/base/test_buf ../tests/lint/format.sh'
 SCRIPT_TESTS = $(wildcard $(foreach d,lint program screens,$(srcdir)/tests/$(d)/*.sh))
+# The fuzz targets are seldom run, but must always compile.
 test-programs: all
-	@$(MAKE) --no-print-directory $(check_PROGRAMS)
+	@$(MAKE) --no-print-directory $(check_PROGRAMS) $(FUZZ_TARGETS:=.$(OBJEXT))
 check-local:
 	@OPSDECK_SRCDIR=$(abs_top_srcdir) CC="$(CC)" \
 		LSAN_OPTIONS=suppressions=$(abs_top_srcdir)/tests/unit/leaks.supp \

@@ -20,11 +20,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 	CLEANUP(review_finish) struct review review = {0};
 	CLEANUP(strs_finish) struct strs warnings = {0};
 	struct catalogue *own = xcalloc(1, sizeof *own);
+	const struct strmap secrets = {0};
 	bool used[1] = {false};
 	struct err e;
 
 	review_add(&review, REVIEW_TEXT, text);
-	if (!job_decode(&job, text, n, &e) && !job_check_review(&job, &review, used, &e))
+	if (!job_decode(&job, text, n, &e) && !job_check_review(&job, &review, &secrets, used, &e))
 		abort();
 	if (!boundary_check(text, n, "boundary/a", shipped_kinds(), &e))
 		boundary_warnings(&warnings, text, "boundary/a", shipped_kinds());
