@@ -347,9 +347,7 @@ static void record_stop(struct server_core *core)
 {
 	struct err e;
 
-	if (store_set(core->store, "server_error",
-		    "the server was stopped, so nothing is watched: sudo systemctl start opsdeck",
-		    &e))
+	if (store_set(core->store, "server_error", STORE_STOPPED, &e))
 		log_line(core->log, LOG_LEVEL_WARN, "%s", e.msg);
 }
 

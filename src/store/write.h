@@ -51,6 +51,9 @@ int store_begin(struct store *s, struct err *e) WARN_UNUSED;
 int store_commit(struct store *s, struct err *e) WARN_UNUSED;
 void store_rollback(struct store *s);
 
+/* The "server_error" of a server that has ended in order. */
+#define STORE_STOPPED "the server was stopped, so nothing is watched: sudo systemctl start opsdeck"
+
 /* Set a value about the server or the repo that headers show: "estate", "repo", "branch",
  * "accepted", "unconfirmed", "incoming", "incoming_rewritten", "edits", "unpushed_ms",
  * "remote_error", "on_demand", "agent_seen", "agent_separated", "server_error", "frozen",

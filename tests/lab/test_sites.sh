@@ -180,6 +180,13 @@ outage 'kill_unit opsdeck-site' 'on node1 systemctl start opsdeck-site' 'far: no
 say "the database is killed"
 outage postgres_kill postgres_start 'no news of other sites: cannot use the database'
 
+say "a server that is stopped says so"
+on node1 systemctl stop opsdeck
+is_stopped() { [[ $(at bastion opsdeck get sites --sites) = *'its server was stopped'* ]]; }
+until_true 30 "the reason" is_stopped
+on node1 systemctl start opsdeck
+sweep
+
 say "the line is cut while a host changes, one is removed and a change is applied"
 while_cut()
 {

@@ -180,7 +180,8 @@ static struct position parse_position(const char *text)
 }
 
 #define COUNTER(name) "(SELECT n FROM counter WHERE name='" name "')"
-#define HAS_VALUE(name) "EXISTS(SELECT 1 FROM meta WHERE name='" name "')"
+#define VALUE(name) "(SELECT value FROM meta WHERE name='" name "')"
+#define HAS_VALUE(name) "EXISTS" VALUE(name)
 
 /* Read where the store stands, and what the head says about the server. *gap is for `from`. A sweep
  * that a killed server left unfinished has an end too, but does not count; nor does one from
@@ -196,8 +197,9 @@ static int read_state(struct position *to, bool *gap, struct doc *head, struct d
 		" (SELECT at_ms FROM transition WHERE id=?),"
 		" (SELECT max(at_ms) FROM (SELECT at_ms FROM host UNION ALL"
 		"  SELECT ended_ms FROM sweep WHERE hosts_done>=hosts_total) WHERE at_ms<? + 5000),"
-		" coalesce((SELECT value FROM meta WHERE name='sweep_every_ms'), 60000),"
-		" CASE WHEN " HAS_VALUE("server_error") " THEN 'its ops repo has a mistake'"
+		" coalesce(" VALUE("sweep_every_ms") ", 60000),"
+		" CASE WHEN " VALUE("server_error") "='" STORE_STOPPED "' THEN 'its server was stopped'"
+		"  WHEN " HAS_VALUE("server_error") " THEN 'its server reports an error'"
 		"  WHEN " HAS_VALUE("channel_error") " THEN 'a channel cannot deliver'"
 		"  WHEN " HAS_VALUE("frozen") " THEN 'changes are frozen' ELSE '' END";
 	/* clang-format on */
