@@ -33,9 +33,10 @@ items: |
   | [.sites[] | {name} +
     if $cut then crit("no news") + {told: true}
     elif .joined | not then crit("has published no sweep to this database: let it join, or remove it")
-    elif .late | not then ok("sweeps")
+    elif .late | not then ok("on time")
     elif .heard then crit("no sweep for over \(.limit | age_text): its server has stopped")
     else crit("no sweep for over \(.limit | age_text): its server, its publisher or its line is down") end]
 ok: |
-  if .sites == [] then "there is no other site"
+  if .error then "no site is late yet, but: \(.error)"
+  elif .sites == [] then "there is no other site"
   else .sites | length | count_text("other site sweeps"; "other sites sweep") end

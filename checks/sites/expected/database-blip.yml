@@ -1,9 +1,9 @@
 state: ok
-summary: "2 other sites sweep"
+summary: "no site is late yet, but: cannot use the database: Connection refused (connection to server at \"127.0.0.1\", port 5599)"
 items:
 - name: office
   state: ok
-  text: sweeps
+  text: "on time"
 - name: vps
   state: ok
-  text: sweeps
+  text: "on time"

@@ -3,7 +3,7 @@ summary: "2 other sites sweep"
 items:
 - name: office
   state: ok
-  text: sweeps
+  text: "on time"
 - name: vps
   state: ok
-  text: sweeps
+  text: "on time"

@@ -3,7 +3,7 @@ summary: "vps: has published no sweep to this database: let it join, or remove i
 items:
 - name: office
   state: ok
-  text: sweeps
+  text: "on time"
 - name: vps
   state: crit
   text: "has published no sweep to this database: let it join, or remove it"

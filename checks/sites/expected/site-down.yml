@@ -3,7 +3,7 @@ summary: "vps: no sweep for over 3 min: its server, its publisher or its line is
 items:
 - name: office
   state: ok
-  text: sweeps
+  text: "on time"
 - name: vps
   state: crit
   text: "no sweep for over 3 min: its server, its publisher or its line is down"
