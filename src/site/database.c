@@ -141,7 +141,7 @@ static int check_name(const char *name, struct err *e)
 }
 
 int database_add(
-	const struct database_add *add, char **dbname, struct strmap *passwords, struct err *e)
+	const struct database_add *add, char **settings, struct strmap *passwords, struct err *e)
 {
 	CLEANUP(pg_closep) struct pg *pg = NULL;
 
@@ -163,7 +163,10 @@ int database_add(
 			return -1;
 	}
 	if ((add->reader && add_login(pg, add, add->reader, passwords, e)) ||
-		pg_value(dbname, pg, "SELECT current_database()", PG_NONE, e))
+		pg_value(settings, pg,
+			"SELECT concat('port=' || nullif(current_setting('port'), '5432') || ' ',"
+			" 'dbname=', current_database())",
+			PG_NONE, e))
 		return -1;
 	return pg_run(pg, "COMMIT", PG_NONE, e);
 }

@@ -32,9 +32,10 @@ struct database_add {
 };
 
 /* Create what is missing of the database, its schema, the sites and their logins, and let the sites
- * read each other. Sets *dbname (heap), and maps each login that got a password to it. After a
- * failure, only the empty database may be new. ERR_INPUT for a name that is not valid. */
-int database_add(const struct database_add *add, char **dbname, struct strmap *passwords,
+ * read each other. Sets *settings (heap) to libpq's dbname and any unusual port, and maps each
+ * login that got a password to it. After a failure, only the empty database may be new. ERR_INPUT
+ * for a name that is not valid. */
+int database_add(const struct database_add *add, char **settings, struct strmap *passwords,
 	struct err *e) WARN_UNUSED;
 
 /* Take away the login of a site, and hide its findings; its history stays. ERR_MISSING if there is

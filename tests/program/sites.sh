@@ -19,6 +19,7 @@ refused 2 '"Home;" is not a name' add 'Home;'
 refused 2 'missing "="' "$opsdeck" site add home --database opsdeck
 add home vps --reader grafana >"$tmp/added"
 add lone >>"$tmp/added"
+has "$(cat "$tmp/added")" "host=ADDRESS port=$postgres_port dbname=opsdeck user=opsdeck_lone"
 has "$(add home vps)" "password: as before"
 grafana="user=grafana password=$(password_of grafana <"$tmp/added")"
 refused 4 "not a site" "$opsdeck" get fleet --sites --state "$tmp/none"

@@ -80,17 +80,17 @@ static int run_add(struct cmd *c, struct err *e)
 		.reader = cmd_option(c, &opt_reader),
 		.new_passwords = cmd_option(c, &opt_new_password)};
 	CLEANUP(strmap_finish) struct strmap passwords = {0};
-	CLEANUP_FREE char *dbname = NULL;
+	CLEANUP_FREE char *settings = NULL;
 
-	if (database_add(&add, &dbname, &passwords, e))
+	if (database_add(&add, &settings, &passwords, e))
 		return hint(c, e);
-	out_printf("The database %s is ready. Below, ADDRESS stands for its machine.\n", dbname);
+	out_printf("The database is ready. Below, ADDRESS stands for its machine.\n");
 	for (size_t i = 0; i < sites.n; i++) {
 		CLEANUP_FREE char *login = xasprintf(SITE_LOGIN_PREFIX "%s", sites.v[i]);
 
 		out_printf("\nOn the bastion of %s:\n"
-			   "  sudo opsdeck site join 'host=ADDRESS dbname=%s user=%s'\n",
-			sites.v[i], dbname, login);
+			   "  sudo opsdeck site join 'host=ADDRESS %s user=%s'\n",
+			sites.v[i], settings, login);
 		print_password(&passwords, login);
 	}
 	if (add.reader) {
