@@ -21,6 +21,8 @@ static int refuse_view(const struct get_spec *spec, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs known = {0};
 
+	if (rows_is_named(rows_sites.name, rows_sites.aliases, spec->view))
+		return err_set(e, ERR_INPUT, "this view needs the option --sites");
 	for (size_t i = 0; rows_sources[i]; i++)
 		strs_add(&known, rows_sources[i]->name);
 	table_names(&known, spec->snap);

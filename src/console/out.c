@@ -86,10 +86,11 @@ void out_note(const char *fmt, ...)
 	va_end(ap);
 }
 
-void out_suggestions(size_t n)
+void out_suggestions(size_t n, bool sites)
 {
 	if (n)
-		out_printf("%zu suggestion%s: `opsdeck get suggestions`\n", n, n == 1 ? "" : "s");
+		out_printf("%zu suggestion%s: `opsdeck get suggestions%s`\n", n, n == 1 ? "" : "s",
+			sites ? " --sites" : "");
 }
 
 /* ---- colour ---- */

@@ -34,8 +34,8 @@ void out_note(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 /* Print text of a host or an agent, each line as "LABEL | LINE" (base/provenance.h). `label` may be
  * NULL. */
 void out_data(const char *label, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
-/* Say where the n suggestions are listed, if there are any. */
-void out_suggestions(size_t n);
+/* Say where the n suggestions are listed, if there are any; with `sites`, those of all sites. */
+void out_suggestions(size_t n, bool sites);
 /* Print a diff from a server response in the same way. */
 void out_diff_doc(const struct doc *d);
 /* End the line with a text of a host or an agent. */

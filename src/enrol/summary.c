@@ -269,7 +269,7 @@ int enrol_report(struct doc **out, struct enrol *en, struct err *e)
 	add_rights(&text, en, "Rights that were given");
 	add_alarms(&text, en);
 	out_printf("%s\n", buf_str(&text));
-	out_suggestions(snap->suggestions);
+	out_suggestions(snap->suggestions, false);
 	out_printf("`opsdeck` opens the cockpit.\n");
 	if (failed)
 		return err_set(e, ERR_FAIL,

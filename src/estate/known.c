@@ -2,6 +2,8 @@
 
 #include "estate/known.h"
 
+#include <string.h>
+
 #include "base/buf.h"
 #include "base/strs.h"
 #include "codec/doc.h"
@@ -38,6 +40,11 @@ int known_names(const struct snapshot *s, const char *host, const char *check, s
 
 	if ((host || check) && !s->host_count && s->server_error)
 		return err_set(e, ERR_MISSING, "%s", s->server_error);
+	if (host && !s->mirror && strchr(host, '/'))
+		return err_set(e, ERR_MISSING,
+			"there is no host %.64s here: SITE/HOST is a name in `opsdeck --sites`; on "
+			"that site's bastion, use HOST",
+			host);
 	for (size_t i = 0; i < s->host_count; i++)
 		strs_add(&hosts, s->hosts[i].name);
 	if (check_name("host", host && outage_named(s, host) ? NULL : host, &hosts, e))

@@ -53,6 +53,8 @@ is "$(sql "SELECT site, host, was, became FROM transitions WHERE check_name = 'w
 wait_for is_sql "SELECT DISTINCT site, last FROM metrics WHERE site = 'home'" "home|4" "$grafana"
 lacks "$(postgres_dump)" planted
 lacks "$(postgres_dump)" "line of the diff"
+refused 2 "needs the option --sites" run_opsdeck get sites
+refused 4 "on that site's bastion" run_opsdeck diff vps/web1 lines
 
 step="a site reads what it was granted, and writes only as itself"
 for table in findings transitions metrics opsdeck.site opsdeck.checks opsdeck.host opsdeck.finding opsdeck.proposal \

@@ -49,6 +49,7 @@ has "$(screen_of 'type :adopt;key enter')" "only a site has this"
 postgres_kill
 is_behind() { screen_of redraw | grep -q 'NOT UP TO DATE'; }
 wait_for is_behind
+has "$(all_sites status)" "without --sites"
 postgres_start
 at vps
 publisher_kill
@@ -59,6 +60,7 @@ wait_for is_listed sites "no data: last sweep 4h ago"
 screen=$(screen_of redraw)
 has "$screen" "NO DATA FROM vps"
 has "$(all_sites status)" "! no data from vps  last sweep 4h"
+has "$(all_sites status)" "opsdeck status --all --sites"
 echo "$screen" | grep -q '? vps/web2  *last seen ok' || fail "$screen"
 echo "$screen" | grep -q '● home/web2' || fail "$screen"
 

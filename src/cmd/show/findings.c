@@ -109,8 +109,9 @@ static void print_lacking(const struct snapshot *s)
 	for (size_t i = 0; i < s->finding_count; i++)
 		n += lacks_result(&s->findings[i]) && is_problem(s, &s->findings[i]);
 	if (n)
-		out_printf("no recent result for %zu check%s: `opsdeck status --all` lists them\n",
-			n, n == 1 ? "" : "s");
+		out_printf(
+			"no recent result for %zu check%s: `opsdeck status --all%s` lists them\n",
+			n, n == 1 ? "" : "s", s->mirror ? " --sites" : "");
 }
 
 void findings_print(const struct snapshot *s, const struct findings_filter *filter)

@@ -125,7 +125,8 @@ static void print_sites(const struct snapshot *s)
 			s->sites[i].problem ? "  " : "",
 			s->sites[i].problem ? s->sites[i].problem : "");
 	if (s->server_error)
-		out_printf("! %s\n", s->server_error);
+		out_printf("! %s\n  without --sites, opsdeck still shows this site as it is now\n",
+			s->server_error);
 }
 
 static void print_head(const struct snapshot *s)
@@ -232,7 +233,7 @@ static int run_status(struct cmd *c, struct err *e)
 		print_counts(s);
 	findings_print(s, &filter);
 	if (whole)
-		out_suggestions(s->suggestions);
+		out_suggestions(s->suggestions, s->mirror);
 	if (!whole && s->server_error)
 		out_note("%s", s->server_error);
 	if (whole && snapshot_silent_since(s, clock_wall(clock_system())))
