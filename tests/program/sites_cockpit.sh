@@ -61,6 +61,8 @@ screen=$(screen_of redraw)
 has "$screen" "NO DATA FROM vps"
 has "$(all_sites status)" "! no data from vps  last sweep 4h"
 has "$(all_sites status)" "opsdeck status --all --sites"
+has "$(all_sites get fleet 2>&1)" "no data from vps"
+has "$(all_sites status vps/web1 2>&1)" "no data from vps"
 echo "$screen" | grep -q '? vps/web2  *last seen ok' || fail "$screen"
 echo "$screen" | grep -q '● home/web2' || fail "$screen"
 

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/clock.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "cmd/common/common.h"
@@ -112,6 +113,13 @@ static void print_lacking(const struct snapshot *s)
 		out_printf(
 			"no recent result for %zu check%s: `opsdeck status --all%s` lists them\n",
 			n, n == 1 ? "" : "s", s->mirror ? " --sites" : "");
+}
+
+void findings_note_silent_sites(const struct snapshot *s)
+{
+	for (size_t i = 0; i < s->site_count; i++)
+		if (snap_site_is_silent(&s->sites[i], clock_wall(clock_system())))
+			out_note("no data from %s: its rows are out of date", s->sites[i].name);
 }
 
 void findings_print(const struct snapshot *s, const struct findings_filter *filter)

@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "cmd/common/common.h"
+#include "cmd/show/show.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "console/out.h"
@@ -99,6 +100,7 @@ static int run_get(struct cmd *c, struct err *e)
 		return -1;
 	if (snap->mirror && snap->server_error)
 		out_note("%s", snap->server_error);
+	findings_note_silent_sites(snap);
 	if (r.text.overflow)
 		return err_set(e, ERR_INPUT, "the table is too large: use --filter");
 	if (spec.format == EXPORT_JSON)

@@ -18,6 +18,9 @@ void findings_print(const struct snapshot *s, const struct findings_filter *filt
 /* The same findings as a list. The caller frees it. */
 struct doc *findings_to_doc(const struct snapshot *s, const struct findings_filter *filter);
 
+/* Name on stderr each site of a mirror whose rows are out of date. */
+void findings_note_silent_sites(const struct snapshot *s);
+
 /* Write the estate's state in Prometheus's format to `file`, or to stdout if that is "". Fails as
  * cmd_snapshot and file_write. */
 int prometheus_write(struct cmd *c, const char *file, struct err *e) WARN_UNUSED;

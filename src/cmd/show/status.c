@@ -234,6 +234,8 @@ static int run_status(struct cmd *c, struct err *e)
 	findings_print(s, &filter);
 	if (whole)
 		out_suggestions(s->suggestions, s->mirror);
+	if (!whole)
+		findings_note_silent_sites(s);
 	if (!whole && s->server_error)
 		out_note("%s", s->server_error);
 	if (whole && snapshot_silent_since(s, clock_wall(clock_system())))
