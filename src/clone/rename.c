@@ -159,8 +159,10 @@ int clone_plan_removal(
 	if (!find_host(c, host, e))
 		return -1;
 	if (f->host_count == 1)
-		return err_set(
-			e, ERR_CONFLICT, "%s is the only host: enrol another one first", host);
+		return err_set(e, ERR_CONFLICT,
+			"%s is the only host: enrol another one first, or see \"Retire a bastion\" "
+			"in the guide",
+			host);
 	for (const struct host *h = f->hosts; h && h < f->hosts + f->host_count; h++)
 		for (size_t i = 0; i < h->hop_count; i++)
 			if (str_eq(h->hops[i].name, host))

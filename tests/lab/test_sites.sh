@@ -82,6 +82,7 @@ for h in bastion node1; do
 		for c in */; do case $c in sudoers/ | sites/ | reachable/) ;; *) rm -r "$c" ;; esac; done'
 done
 prepare_hosts
+on node1 sh -ec 'userdel -r opsdeck-read; userdel -r opsdeck-apply' 2>/dev/null # setup makes its own
 make_bastion node1 web1 node2
 make_bastion bastion
 give_max_his_key
@@ -219,3 +220,10 @@ for bastion in node1 bastion; do
 	same "$(on $bastion sh -c 'ls -d /etc/opsdeck/pg_* /var/lib/opsdeck-site; getent passwd opsdeck-site' 2>/dev/null)" '' "what is left"
 	sweep
 done
+
+say "the second bastion is retired, and becomes a host of the first"
+at node1 sh -ec "$(sed -n '/^## Retire a bastion/,/^## W/p' "$lab_dir/../../docs/guide.md" | grep '^sudo ')"
+at bastion opsdeck host enrol node1 --yes >"$tmp/enrol" 2>&1 </dev/null || fail "enrol: $(cat "$tmp/enrol")"
+lacks "$(cat "$tmp/enrol")" "another bastion" "what enrol prints"
+sweep
+holds "$(run_opsdeck status node1 sudoers)" "node1 +sudoers +ok" "the new host"
