@@ -4,7 +4,7 @@
 # Call fail where something is wrong; $step says where the test was.
 
 # A command that waits for ever must not block the whole test run.
-[ "${OPSDECK_BOUNDED:-}" ] || OPSDECK_BOUNDED=1 exec timeout -k 60 300 "$0"
+[ "${OPSDECK_BOUNDED:-}" ] || OPSDECK_BOUNDED=1 OPSDECK_DEADLINE=$(($(date +%s) + 290)) exec timeout 300 "$0"
 
 self=$(basename "$0" .sh)
 opsdeck=$(pwd)/opsdeck
@@ -25,7 +25,7 @@ ln -s "$src/steps" "$tmp/data"
 
 # A test may define this anew, to stop what it started.
 clean_up() { :; }
-trap 'clean_up; "$opsdeck" --repo "$tmp/ops" server stop >/dev/null 2>&1 || true; rm -rf "$tmp"' EXIT
+trap 'clean_up || true; "$opsdeck" --repo "$tmp/ops" server stop >/dev/null 2>&1 || true; rm -rf "$tmp"' EXIT
 
 step=start
 fail()
@@ -47,14 +47,14 @@ refused()
 	[ "$rc" = "$want" ] || fail "expected \"$want\", got \"$rc\": $said"
 	has "$said" "$wanted"
 }
-# wait_for COMMAND...: repeat it until it succeeds. The time limit of the whole test ends a vain wait.
+# wait_for COMMAND...: repeat it until it succeeds. A vain wait fails shortly before the time limit of the whole test.
 wait_for()
 {
-	awaited=$*
-	until "$@" 2>/dev/null; do sleep 0.05; done
-	awaited=
+	until "$@" 2>/dev/null; do
+		[ -z "${OPSDECK_DEADLINE:-}" ] || [ "$(date +%s)" -lt "$OPSDECK_DEADLINE" ] || fail "never true: $*"
+		sleep 0.05
+	done
 }
-trap 'fail "out of time${awaited:+, waiting for: $awaited}"' TERM
 # run_cockpit SIZE 'LINE;LINE' [OPTION...]: run a script on $OPSDECK_STATE. Its last screen is in $tmp/screen.
 run_cockpit()
 {
