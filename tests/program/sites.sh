@@ -45,7 +45,8 @@ run_opsdeck silence ack web2 word -m planted-in-a-silence >/dev/null
 at home
 wait_for mirrors vps
 wait_for mirrors home
-has "$(all_sites get findings --csv)" '"crit","vps/web2  word","it is bad","ack"'
+is_acknowledged() { all_sites get findings --csv | grep -F '"crit","vps/web2  word","it is bad","ack"' >/dev/null; }
+wait_for is_acknowledged
 has "$(all_sites get proposals)" "vps/$id"
 wait_for is_sql "SELECT host, state, acknowledged FROM findings WHERE state <> 'ok' ORDER BY 1" "web1|waived|f
 web2|crit|t" "$grafana"
