@@ -19,7 +19,8 @@ facts: |
   | ($status.good // 0) as $good
   | ($status.sites // []) as $sites
   # Without the database, all sites seem to stop, one after the other. Report them at once, with the first.
-  | {error: $status.error, good: $good,
+  | {error: ($status.error // if $now - $good > 30 then "the publisher on this bastion is not running" else null end),
+     good: $good,
      cut: ($now - $good > 3 * ([$sites[] | select(.own) | .every] | first // 60)
        or $now - $good > 5 and any($sites[]; (.own | not) and late($now) and (late($good) | not))),
      sites: [$sites[] | select(.own | not) | {name, joined: (.swept > 0), late: late($now), limit: (3 * .every),
