@@ -84,7 +84,8 @@ static int run_add(struct cmd *c, struct err *e)
 
 	if (database_add(&add, &settings, &passwords, e))
 		return hint(c, e);
-	out_printf("The database is ready. Below, ADDRESS stands for its machine.\n");
+	out_printf(
+		"The database is ready (%s). Below, ADDRESS stands for its machine.\n", settings);
 	for (size_t i = 0; i < sites.n; i++) {
 		CLEANUP_FREE char *login = xasprintf(SITE_LOGIN_PREFIX "%s", sites.v[i]);
 
