@@ -502,7 +502,7 @@ void setup_steps_site(struct setup_steps *out, const char *service)
 	if (!service) {
 		out->title =
 			"stopping the publisher, and removing its account, settings and mirror";
-		if (file_exists(SITE_SERVICE_FILE))
+		if (file_exists(SITE_SERVICE_FILE) || getpwnam(SETUP_SITE))
 			run(out, "systemctl", "disable", "--quiet", "--now", SETUP_SITE_UNIT, NULL);
 		if (getpwnam(SETUP_SITE))
 			run(out, "userdel", SETUP_SITE, NULL);

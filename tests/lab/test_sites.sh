@@ -213,6 +213,7 @@ say "back to one bastion"
 "$build/opsdeck" site remove --database "$postgres_admin" far
 screen_wait ':sites 1'
 screen_close
+on node1 rm /etc/opsdeck/pg_service.conf # the publisher must be stopped all the same
 for bastion in node1 bastion; do
 	holds "$(at $bastion sudo opsdeck site leave --yes)" "take the tag sites off $bastion" "leave"
 	edit_fleet 's/, tags: .sites.//'
