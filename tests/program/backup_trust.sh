@@ -10,8 +10,12 @@ fi
 . "$(dirname "$0")/../tools/program.sh"
 
 umask 022
-for folder in /srv /etc/cron.d /var/spool /etc/systemd/system; do mount -t tmpfs -o mode=755 none $folder; done
-mkdir -p /var/spool/cron/crontabs
+for folder in /srv /var/spool; do mount -t tmpfs -o mode=755 none $folder; done
+# A copy, because a machine without cron or systemd has no folders to mount on.
+cp -a /etc /var/spool/etc
+mount --bind /var/spool/etc /etc
+rm -rf /var/spool/etc/cron.d /var/spool/etc/systemd/system
+mkdir -p /var/spool/cron/crontabs /etc/cron.d /etc/systemd/system
 install -d -o daemon /srv/third
 
 opener() { sh -c ". '$src/src/estate/runner/opsdeck-backup.sh'; $1" 2>&1; }
