@@ -38,6 +38,6 @@ items: |
     elif .heard then crit("no sweep for over \(.limit | age_text): its server has stopped")
     else crit("no sweep for over \(.limit | age_text): its server, its publisher or its line is down") end]
 ok: |
-  if .error then "no site is late yet, but: \(.error)"
-  elif .sites == [] then "there is no other site"
-  else .sites | length | count_text("other site sweeps"; "other sites sweep") end
+  (if .sites == [] then "there is no other site"
+   else .sites | length | count_text("other site sweeps"; "other sites sweep") end)
+  + if .error then ", as far as is known: \(.error)" else "" end

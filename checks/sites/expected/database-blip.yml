@@ -1,5 +1,5 @@
 state: ok
-summary: "no site is late yet, but: cannot use the database: Connection refused (connection to server at \"127.0.0.1\", port 5599)"
+summary: "2 other sites sweep, as far as is known: cannot use the database: Connection refused (connection to server at \"127.0.0.1\", port 5599)"
 items:
 - name: office
   state: ok

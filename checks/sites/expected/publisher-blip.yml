@@ -1,5 +1,5 @@
 state: ok
-summary: "no site is late yet, but: the publisher on this bastion is not running"
+summary: "2 other sites sweep, as far as is known: the publisher on this bastion is not running"
 items:
 - name: office
   state: ok
