@@ -16,7 +16,6 @@
 #define SMALLEST_W 40
 #define SMALLEST_H 10
 #define AGE_LEAST_MS 30000 /* redraw for ages alone at most this often */
-#define SITES_MS 5000	   /* redraw all sites this often: their ages tell whether they are alive */
 
 static int draw_counts(struct app *a, int y, int least)
 {
@@ -463,9 +462,8 @@ static void draw_all(struct app *a)
 {
 	struct draw d = {.c = &a->now, .now_ms = app_now(a), .change_ms = INT64_MAX};
 	struct open_page *top = app_top(a);
-	int64_t least_ms = a->snap->mirror ? SITES_MS : AGE_LEAST_MS;
 
-	if (d.now_ms - a->refreshed_ms >= least_ms) /* findings go stale without any update */
+	if (d.now_ms - a->refreshed_ms >= AGE_LEAST_MS) /* findings go stale without any update */
 		app_refresh(a);
 	fade_message(a, &d);
 	d.search = &top->search;
@@ -481,8 +479,7 @@ static void draw_all(struct app *a)
 		draw_footer(a);
 	}
 	if (!a->spec->now_ms)
-		app_dirty_in(
-			a, d.change_ms > least_ms && !a->snap->mirror ? d.change_ms : least_ms);
+		app_dirty_in(a, d.change_ms > AGE_LEAST_MS ? d.change_ms : AGE_LEAST_MS);
 }
 
 /* The most frequent key need not format every row again. False if more than the cursor and the
