@@ -150,7 +150,7 @@ void shell_quote_argv(struct buf *out, const struct strs *argv)
 
 bool str_eq(const char *a, const char *b)
 {
-	return a && b ? !strcmp(a, b) : a == b;
+	return a && b ? *a == *b && !strcmp(a, b) : a == b;
 }
 
 bool str_starts(const char *s, const char *prefix)

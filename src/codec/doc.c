@@ -159,7 +159,7 @@ static struct pair *find_pair(const struct doc *map, const char *key)
 		return NULL;
 	if (!map->index) {
 		for (size_t i = 0; i < map->len; i++)
-			if (!strcmp(map->pairs[i].key, key))
+			if (*map->pairs[i].key == *key && !strcmp(map->pairs[i].key, key))
 				return &map->pairs[i];
 		return NULL;
 	}
