@@ -10,6 +10,7 @@
 #define KEY_LINE_MIN 40
 #define HASH_MIN 20
 #define UUID_LEN 36
+#define VENDOR_TOKEN_MIN 20 /* the shortest of all forms */
 
 /* ---- private keys (RFC 7468) ----
  * Anybody can write BEGIN and END into comments, so only the base64 between them is replaced. */
@@ -219,7 +220,11 @@ size_t redact_vendor_token(const char *s, size_t n)
 		{"tk_", 32}, {"glsa_", 30}, {"dckr_pat_", 30}, {"JDJhJD", 40}, {"cHJpdmtleT", 40}};
 	const struct scan t = {.s = s, .n = n};
 
-	for (size_t i = 0; n && i < sizeof forms / sizeof *forms; i++) {
+	/* Every word comes here, and few are long enough. */
+	for (size_t i = 0; i < VENDOR_TOKEN_MIN; i++)
+		if (i == n || !scan_is_name_byte(s[i]))
+			return 0;
+	for (size_t i = 0; i < sizeof forms / sizeof *forms; i++) {
 		size_t end;
 
 		if (*s != *forms[i].prefix || !scan_starts_with(&t, 0, forms[i].prefix))

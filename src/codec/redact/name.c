@@ -13,7 +13,7 @@
 
 static bool ends_with(const char *plain, size_t n, const char *suffix, size_t m)
 {
-	return n >= m && !memcmp(plain + n - m, suffix, m);
+	return n >= m && plain[n - m] == *suffix && !memcmp(plain + n - m, suffix, m);
 }
 
 #define WORD(s)                                                                                    \
@@ -61,7 +61,10 @@ static bool is_word(const char *s, size_t n, const char *const *words)
 
 static bool has_suffix(const char *s, size_t n, const char *suffix)
 {
-	return n >= strlen(suffix) && !strncasecmp(s + n - strlen(suffix), suffix, strlen(suffix));
+	size_t m = strlen(suffix);
+
+	return n >= m && (s[n - m] | 0x20) == (*suffix | 0x20) &&
+	       !strncasecmp(s + n - m, suffix, m);
 }
 
 static bool has_prefix(const char *s, size_t n, const char *const *prefixes)
