@@ -18,6 +18,7 @@ struct fit {
 	struct load l;
 	const struct catalogue *c;
 	struct doc **declared;	  /* for each check */
+	bool *has_required;	  /* for each check: some param is required */
 	struct strs tags, params; /* of all checks */
 	struct strs mistakes;
 	const struct host *h;
@@ -264,7 +265,8 @@ static void fit_host(struct fit *t, const struct doc *top, const struct fleet *f
 	for (size_t i = 0; i < t->c->check_count; i++) {
 		const struct check *c = &t->c->checks[i];
 
-		if (!t->declared[i] || !check_applies(c, t->h))
+		if (!t->declared[i] || !(t->has_required[i] || doc_len(given)) ||
+			!check_applies(c, t->h))
 			continue;
 		fit_required(t, c, t->declared[i]);
 		for (size_t k = 0; doc_len(given) && k < c->command_count; k++)
@@ -278,8 +280,13 @@ static void read_catalogue(struct fit *t)
 {
 	strs_add(&t->tags, "linux"); /* `opsdeck init` writes it */
 	t->declared = xcalloc(t->c->check_count + 1, sizeof(struct doc *));
+	t->has_required = xcalloc(t->c->check_count + 1, sizeof(bool));
 	for (size_t i = 0; i < t->c->check_count; i++) {
+		CLEANUP(strs_finish) struct strs required = {0};
+
 		t->declared[i] = params_declared(t->c->checks[i].params);
+		params_missing(&required, t->declared[i], NULL);
+		t->has_required[i] = required.n;
 		strs_copy(&t->tags, &t->c->checks[i].tags);
 		for (size_t k = 0; k < doc_len(t->declared[i]); k++)
 			strs_add(&t->params, doc_key(t->declared[i], k));
@@ -296,6 +303,7 @@ static int fit_finish(struct fit *t, struct strs *all, struct err *e)
 	for (size_t i = 0; i < t->c->check_count; i++)
 		doc_free(t->declared[i]);
 	free(t->declared);
+	free(t->has_required);
 	strs_finish(&t->tags);
 	strs_finish(&t->params);
 	strs_finish(&t->mistakes);
