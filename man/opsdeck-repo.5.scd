@@ -33,7 +33,8 @@ _refs/_, _runbooks/_, _memory/_
 	References, runbooks and notes; see below.
 
 _changes/_
-	The record of each change, written by the server.
+	The record of each change, written by the server. Of a text file that the same commit
+	writes, it has only the SHA-256.
 
 _.schemas/_
 	JSON Schemas for _fleet.yml_, _policy.yml_, _notify.yml_, _waivers.yml_, _maintenance.yml_ and

@@ -8,6 +8,7 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
+#include "base/hash.h"
 #include "base/mem.h"
 #include "base/safe.h"
 #include "base/strs.h"
@@ -306,6 +307,48 @@ static void set_first(struct doc *d, const struct decision *first)
 	doc_set(d, "first_approval", one);
 }
 
+static bool is_committed(const struct commit_spec *spec, const char *path, const struct doc *text)
+{
+	for (const struct repo_change *c = spec->paths; c && c < spec->paths + spec->path_count;
+		c++)
+		if (str_eq(c->path, path))
+			return !c->remove && doc_str(text) && c->len == doc_str_len(text) &&
+			       (!c->len || !memcmp(c->bytes, doc_str(text), c->len));
+	return false;
+}
+
+/* A step that edits one line of fleet.yml holds the whole file. Give only the hash of a text that
+ * the same commit has. */
+static struct doc *recorded_step(const struct commit_spec *spec, const struct doc *step)
+{
+	const char *path = doc_get_str(step, KIND_REFERENCE, NULL);
+	struct doc *out = doc_new_map();
+
+	for (size_t i = 0; i < doc_len(step); i++) {
+		const struct doc *value = doc_value(step, i);
+		char hash[SHA256_HEX];
+
+		if (str_eq(doc_key(step, i), "content") && is_committed(spec, path, value)) {
+			sha256_hex(hash, doc_str(value), doc_str_len(value));
+			doc_set_str(out, "content_sha256", hash);
+		} else {
+			doc_set(out, doc_key(step, i), doc_copy(value));
+		}
+	}
+	return out;
+}
+
+static struct doc *recorded_change(const struct commit_spec *spec)
+{
+	const struct doc *steps = doc_get(spec->proposal_doc, "steps");
+	struct doc *out = doc_copy(spec->proposal_doc), *list = doc_new_list();
+
+	for (size_t i = 0; i < doc_len(steps); i++)
+		doc_push(list, recorded_step(spec, doc_at(steps, i)));
+	doc_set(out, "steps", list);
+	return out;
+}
+
 void record_yaml(struct buf *out, const struct commit_spec *spec)
 {
 	const struct decision *by = spec->decision;
@@ -335,7 +378,7 @@ void record_yaml(struct buf *out, const struct commit_spec *spec)
 	set_text(d, "reason_by", by->reason_by);
 	set_text(d, "verified", verified);
 	if (spec->proposal_doc)
-		doc_set(d, "change", doc_copy(spec->proposal_doc));
+		doc_set(d, "change", recorded_change(spec));
 	if (outcome)
 		doc_set(d, "outcome", copy_without_secrets(outcome));
 	yaml_write(out, d);

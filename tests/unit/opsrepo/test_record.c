@@ -174,6 +174,32 @@ static void a_change_becomes_a_commit(void **state)
 	commit_written_finish(&out);
 }
 
+static void the_record_repeats_no_file_of_its_commit(void **state)
+{
+	static const char steps[] = "steps:\n"
+				    "- {reference: refs/web1/sudoers/luna, content: \"new\\n\"}\n"
+				    "- {reference: refs/web1/sudoers/luna, content: other}\n"
+				    "- {reference: refs/nas/not-reached, content: \"new\\n\"}\n"
+				    "- {file: /etc/luna, host: nas, content: \"new\\n\"}\n";
+	struct place *p = *state;
+	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP(doc_freep) struct doc *d = NULL;
+	const struct doc *recorded;
+	struct commit_spec spec;
+
+	doc_free(p->change);
+	OK(p, yaml_read(&p->change, steps, strlen(steps), "steps", &p->e));
+	spec = spec_for(p);
+	record_yaml(&text, &spec);
+	OK(p, yaml_read(&d, text.data, text.len, "P-12.yml", &p->e));
+	recorded = doc_get(doc_get(d, "change"), "steps");
+	assert_null(doc_get(doc_at(recorded, 0), "content"));
+	assert_string_equal(doc_get_str(doc_at(recorded, 0), "content_sha256", ""),
+		"7aa7a5359173d05b63cfd682e3c38487f3cb4f7f1d60659fe59fab1505977d4c");
+	for (size_t i = 1; i < 4; i++)
+		assert_true(doc_equal(doc_at(recorded, i), doc_at(doc_get(p->change, "steps"), i)));
+}
+
 static void a_retry_makes_no_second_commit(void **state)
 {
 	struct place *p = *state;
@@ -483,6 +509,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		RECORD_TEST(a_change_becomes_a_commit),
+		RECORD_TEST(the_record_repeats_no_file_of_its_commit),
 		RECORD_TEST(a_retry_makes_no_second_commit),
 		RECORD_TEST(a_commit_that_brings_more_is_not_alone),
 		RECORD_TEST(forged_trailers_are_refused),
