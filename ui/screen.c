@@ -458,12 +458,23 @@ static void fade_message(struct app *a, struct draw *d)
 	app_clear_message(a);
 }
 
+/* Ages can wait, but a site that falls silent is shown at once. In a pause, time stands still. */
+static void plan_redraw(struct app *a, const struct draw *d)
+{
+	int64_t ages_ms = d->change_ms > AGE_LEAST_MS ? d->change_ms : AGE_LEAST_MS;
+	int64_t silence_ms = snapshot_next_silence(a->snap, d->now_ms) - d->now_ms;
+
+	app_dirty_in(a, silence_ms < ages_ms && !a->paused_ms ? silence_ms : ages_ms);
+}
+
 static void draw_all(struct app *a)
 {
 	struct draw d = {.c = &a->now, .now_ms = app_now(a), .change_ms = INT64_MAX};
 	struct open_page *top = app_top(a);
 
-	if (d.now_ms - a->refreshed_ms >= AGE_LEAST_MS) /* findings go stale without any update */
+	/* Findings go stale without any update. */
+	if (d.now_ms - a->refreshed_ms >= AGE_LEAST_MS ||
+		snapshot_next_silence(a->snap, a->refreshed_ms) <= d.now_ms)
 		app_refresh(a);
 	fade_message(a, &d);
 	d.search = &top->search;
@@ -479,7 +490,7 @@ static void draw_all(struct app *a)
 		draw_footer(a);
 	}
 	if (!a->spec->now_ms)
-		app_dirty_in(a, d.change_ms > AGE_LEAST_MS ? d.change_ms : AGE_LEAST_MS);
+		plan_redraw(a, &d);
 }
 
 /* The most frequent key need not format every row again. False if more than the cursor and the

@@ -354,3 +354,16 @@ bool snap_site_is_silent(const struct snap_site *site, int64_t now_ms)
 {
 	return site && llabs(now_ms - site->swept_ms) > SILENT_INTERVALS * site->every_ms;
 }
+
+int64_t snapshot_next_silence(const struct snapshot *s, int64_t after_ms)
+{
+	int64_t next = INT64_MAX;
+
+	for (size_t i = 0; i < s->site_count; i++) {
+		int64_t at = s->sites[i].swept_ms + SILENT_INTERVALS * s->sites[i].every_ms + 1;
+
+		if (at > after_ms && at < next)
+			next = at;
+	}
+	return next;
+}

@@ -152,6 +152,8 @@ int64_t snapshot_silent_since(const struct snapshot *s, int64_t now_ms);
 /* True if no sweep of the site has arrived for three intervals, or the clock was set back by as
  * much. `site` may be NULL. */
 bool snap_site_is_silent(const struct snap_site *site, int64_t now_ms);
+/* When the next site falls silent, unless a sweep arrives first; INT64_MAX if none does. */
+int64_t snapshot_next_silence(const struct snapshot *s, int64_t after_ms);
 /* The site of SITE, or of SITE/NAME; or NULL. */
 const struct snap_site *snapshot_site(const struct snapshot *s, const char *name);
 /* These return NULL if there is none. */

@@ -203,10 +203,27 @@ static void no_summary_is_better_than_its_worst_part(void **state)
 	free(checks);
 }
 
+static void the_next_silence_is_known_to_the_millisecond(void **state)
+{
+	struct snap_site sites[] = {{.swept_ms = T0, .every_ms = 60000},
+		{.swept_ms = T0 - 1000, .every_ms = 5000}, {.every_ms = 5000}};
+	const struct snapshot s = {.sites = sites, .site_count = 3};
+	int64_t at = T0;
+
+	(void)state;
+	for (size_t i = 2; i--;) {
+		at = snapshot_next_silence(&s, at);
+		assert_false(snap_site_is_silent(&sites[i], at - 1));
+		assert_true(snap_site_is_silent(&sites[i], at));
+	}
+	assert_true(snapshot_next_silence(&s, at) == INT64_MAX);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(no_summary_is_better_than_its_worst_part),
+		cmocka_unit_test(the_next_silence_is_known_to_the_millisecond),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
