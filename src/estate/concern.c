@@ -55,7 +55,7 @@ static bool same_settings(const struct host *a, const struct host *b)
 	       strs_equal(&a->labels, &b->labels) && strs_equal(&a->groups, &b->groups) &&
 	       strs_equal(&a->without, &b->without) && strs_equal(&a->watch, &b->watch) &&
 	       str_eq(a->params, b->params) && str_eq(a->boundary, b->boundary) &&
-	       a->usually_off == b->usually_off;
+	       a->usually_off == b->usually_off && str_eq(a->behind, b->behind);
 }
 
 /* Add the names of the params that `b` lacks, or has another value for. */
@@ -150,6 +150,8 @@ static bool compare_host(
 	const struct catalogue *all = t->now->catalogue;
 	bool any = d.any || lost_a_check(t, old);
 
+	if (!any && !t->any_edited && !t->renamed)
+		return false;
 	for (size_t k = 0; k < all->check_count; k++) {
 		out[k] = is_concerned(t, k, &d);
 		any |= out[k];

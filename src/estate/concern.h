@@ -15,7 +15,7 @@ struct host;
 struct concern {
 	const struct estate *now;
 	bool *checks;	 /* for each host of `now`, one for each of its checks */
-	bool *unchanged; /* for each host: it has the same checks and intervals as before */
+	bool *unchanged; /* for each host: it has the same settings and checks as before */
 	bool any_edited; /* a check was edited, added or removed */
 };
 

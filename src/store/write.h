@@ -64,7 +64,7 @@ char *store_get(struct store *s, const char *key);
 
 /* Put a new fleet and check catalogue in force. Hosts that left are deleted with their findings;
  * each check that now applies to a host starts with a finding "not checked yet". `unchanged` may be
- * NULL; it is true for each host whose checks and intervals are as before. */
+ * NULL; it is true for each host whose settings and checks are as before. */
 int store_put_fleet(struct store *s, const struct fleet *f, const struct catalogue *c,
 	const bool *unchanged, struct err *e) WARN_UNUSED;
 

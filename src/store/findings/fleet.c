@@ -99,18 +99,21 @@ static int put_findings(struct store *s, const char *name, const struct host *h,
 	return 0;
 }
 
+/* `stored` has the names of the hosts in their former order. */
 static int put_hosts(struct store *s, const struct fleet *f, const struct catalogue *c,
-	const bool *unchanged, int64_t now, struct err *e)
+	const struct strs *stored, const bool *unchanged, int64_t now, struct err *e)
 {
 	for (size_t i = 0; i < f->host_count; i++) {
 		const struct host *h = &f->hosts[i];
+		bool same = unchanged != NULL && unchanged[i];
 		int64_t before;
 
+		if (same && i < stored->n && str_eq(stored->v[i], h->name))
+			continue;
 		if (put_host(s, h, i, now, e) != 0)
 			return -1;
 		before = db_total_changes(s->db);
-		if ((unchanged == NULL || !unchanged[i]) &&
-			put_findings(s, h->name, h, c, now, e) != 0)
+		if (!same && put_findings(s, h->name, h, c, now, e) != 0)
 			return -1;
 		if (db_total_changes(s->db) != before && write_host_state(s, h->name, now, e) != 0)
 			return -1;
@@ -119,17 +122,13 @@ static int put_hosts(struct store *s, const struct fleet *f, const struct catalo
 }
 
 static int delete_hosts(struct store *s, const struct fleet *f, const struct catalogue *c,
-	int64_t now, struct err *e)
+	const struct strs *stored, int64_t now, struct err *e)
 {
-	CLEANUP(strs_finish) struct strs names = {0};
-
-	if (read_strs(&names, s->db, "SELECT name FROM host", DB_NONE, e) != 0)
-		return -1;
-	for (size_t i = 0; i < names.n; i++)
-		if (fleet_host(f, names.v[i]) == NULL &&
-			(put_findings(s, names.v[i], NULL, c, now, e) != 0 ||
+	for (size_t i = 0; i < stored->n; i++)
+		if (fleet_host(f, stored->v[i]) == NULL &&
+			(put_findings(s, stored->v[i], NULL, c, now, e) != 0 ||
 				db_run(s->db, "DELETE FROM host WHERE name=?",
-					DB_ARGS(db_text(names.v[i])), e) != 0))
+					DB_ARGS(db_text(stored->v[i])), e) != 0))
 			return -1;
 	return 0;
 }
@@ -209,9 +208,12 @@ static int put_fleet(struct store *s, const struct fleet *f, const struct catalo
 	const bool *unchanged, struct err *e)
 {
 	int64_t now = clock_wall(s->clock), before = db_total_changes(s->db);
+	CLEANUP(strs_finish) struct strs stored = {0};
 
 	if (rename_hosts(s, f, e) != 0 || put_checks(s, c, e) != 0 ||
-		delete_hosts(s, f, c, now, e) != 0 || put_hosts(s, f, c, unchanged, now, e) != 0)
+		read_strs(&stored, s->db, "SELECT name FROM host ORDER BY pos", DB_NONE, e) != 0 ||
+		delete_hosts(s, f, c, &stored, now, e) != 0 ||
+		put_hosts(s, f, c, &stored, unchanged, now, e) != 0)
 		return -1;
 	if (f->estate != NULL && write_value(s, "estate", f->estate, e) != 0)
 		return -1;

@@ -77,9 +77,30 @@ static void a_commit_concerns_what_depends_on_it(void **state)
 	}
 }
 
+/* The store skips a host that is unchanged. */
+static void all_that_is_stored_of_a_host_counts_as_a_change(void **state)
+{
+	static const char *const edits[] = {"address: c", "address: a, behind: b",
+		"address: a, tags: [linux]", "transport: local"};
+	CLEANUP(estate_freep)
+	struct estate *was = load("hosts: {a: {address: a}, b: {address: b}}", NULL, NULL);
+
+	(void)state;
+	for (size_t i = 0; i < sizeof edits / sizeof *edits; i++) {
+		CLEANUP_FREE char *hosts = xasprintf("hosts: {a: {%s}, b: {address: b}}", edits[i]);
+		CLEANUP(estate_freep) struct estate *now = load(hosts, NULL, NULL);
+		CLEANUP(concern_finish) struct concern concern = {0};
+
+		concern_find(&concern, was, now);
+		assert_false(concern.unchanged[0]);
+		assert_true(concern.unchanged[1]);
+	}
+}
+
 int main(void)
 {
-	const struct CMUnitTest tests[] = {cmocka_unit_test(a_commit_concerns_what_depends_on_it)};
+	const struct CMUnitTest tests[] = {cmocka_unit_test(a_commit_concerns_what_depends_on_it),
+		cmocka_unit_test(all_that_is_stored_of_a_host_counts_as_a_change)};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

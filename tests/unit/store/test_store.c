@@ -187,6 +187,21 @@ static void a_new_fleet_is_not_checked_yet(void **state)
 	snapshot_free(s);
 }
 
+static void unchanged_hosts_follow_the_order_of_the_fleet(void **state)
+{
+	struct place *p = *state;
+	struct host swapped[] = {p->fleet.hosts[1], p->fleet.hosts[0]};
+	struct fleet fleet = {.hosts = swapped, .host_count = 2};
+	struct snapshot *s;
+
+	OK(p, store_put_fleet(p->s, &fleet, &p->catalogue, (bool[]){true, true}, &p->e));
+	OK(p, reader_snapshot(p->r, &s, &p->e));
+	assert_int_equal(s->host_count, 2);
+	for (size_t i = 0; i < 2; i++)
+		assert_string_equal(s->hosts[i].name, swapped[i].name);
+	snapshot_free(s);
+}
+
 static void the_sequence_rises_only_with_a_change(void **state)
 {
 	struct place *p = *state;
@@ -1337,6 +1352,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		STORE_TEST(a_new_fleet_is_not_checked_yet),
+		STORE_TEST(unchanged_hosts_follow_the_order_of_the_fleet),
 		STORE_TEST(the_sequence_rises_only_with_a_change),
 		STORE_TEST(a_group_that_is_rolled_back_leaves_nothing),
 		STORE_TEST(metrics_are_kept_in_bounded_room),
