@@ -128,8 +128,12 @@ void safe_raw(struct buf *out, const char *s, size_t n)
 {
 	while (n) {
 		int32_t cp = *s;
-		size_t used = cp > 0 ? 1 : safe_decode(s, n, &cp);
+		size_t used = 0;
 
+		while (used < n && (signed char)s[used] > 0)
+			used++;
+		if (!used)
+			used = safe_decode(s, n, &cp);
 		if (cp > 0)
 			buf_add(out, s, used);
 		else
