@@ -110,7 +110,6 @@ struct ranked {
 	int rank;
 	int64_t age_ms;
 	size_t index;
-	struct row row;
 };
 
 static int by_rank(const void *a, const void *b)
@@ -124,9 +123,32 @@ static int by_rank(const void *a, const void *b)
 	return (x->index > y->index) - (x->index < y->index);
 }
 
+/* Give row i what was in row from[i]. Rows are large, so each moves once. Overwrites `from`. */
+static void permute(struct list *l, size_t *from)
+{
+	for (size_t first = 0; first < l->row_count; first++) {
+		size_t to = first;
+		struct row held;
+
+		if (from[first] == first)
+			continue;
+		held = l->rows[first];
+		while (from[to] != first) {
+			size_t next = from[to];
+
+			l->rows[to] = l->rows[next];
+			from[to] = to;
+			to = next;
+		}
+		l->rows[to] = held;
+		from[to] = to;
+	}
+}
+
 /* Most rows are ok: those only move to the end. A row without a key stays below its owner. */
 void list_sort_worst(struct list *l)
 {
+	CLEANUP_FREE size_t *from = xcalloc(l->row_count, sizeof *from);
 	CLEANUP_FREE struct ranked *bad = NULL;
 	size_t n = 0, cap = 0;
 
@@ -139,15 +161,15 @@ void list_sort_worst(struct list *l)
 			*ARR_ADD(bad, n, cap) =
 				(struct ranked){.rank = finding_state_rank(owner->state),
 					.age_ms = owner->age_ms,
-					.index = i,
-					.row = l->rows[i]};
-		else if (n)
-			l->rows[i + n] = l->rows[i];
+					.index = i};
+		else
+			from[i + n] = i;
 	}
 	if (n)
 		qsort(bad, n, sizeof *bad, by_rank);
 	for (size_t i = 0; i < n; i++)
-		l->rows[i] = bad[i].row;
+		from[i] = bad[i].index;
+	permute(l, from);
 }
 
 const struct row *list_row(const struct list *l)
