@@ -59,10 +59,9 @@ static bool only_breaks_rules(const struct finding *f, int64_t now_ms)
 	       f->condition == CONDITION_NONE && !finding_is_stale(f, now_ms);
 }
 
-static void update_host(struct snapshot *s, struct snap_host *h, int64_t now_ms)
+static void update_host(struct snapshot *s, struct snap_host *h, bool unheard, int64_t now_ms)
 {
 	enum finding_state before = h->state;
-	bool unheard = is_unheard(s, h, now_ms);
 
 	for (size_t i = h->first_finding; i < h->first_finding + h->finding_count; i++) {
 		struct finding *f = &s->findings[i];
@@ -89,10 +88,11 @@ void summary_update(struct snapshot *s, int64_t now_ms)
 	for (int i = 0; i < PANE_COUNT; i++)
 		s->pane_states[i] = s->state;
 	for (struct snap_host *h = s->hosts; h && h < s->hosts + s->host_count; h++) {
-		if (!h->checked ||
-			(!snapshot_has_findings(s, h) && (silent || is_unheard(s, h, now_ms))))
+		bool unheard = is_unheard(s, h, now_ms);
+
+		if (!h->checked || (!snapshot_has_findings(s, h) && (silent || unheard)))
 			worsen(&h->state, FINDING_UNKNOWN);
-		update_host(s, h, now_ms);
+		update_host(s, h, unheard, now_ms);
 		worsen(&s->state, h->state);
 	}
 	if (silent)
