@@ -114,7 +114,8 @@ struct snapshot {
 	struct snap_host *hosts;	     /* in the order of fleet.yml */
 	size_t host_count, host_cap;
 	struct snap_host **by_name; /* see snapshot_index; may be NULL */
-	size_t hosts_pending; /* the findings of this many hosts, the last ones, are not read yet */
+	/* This many hosts, the last ones, still lack findings, address, transport, tags, groups. */
+	size_t hosts_pending;
 	size_t states[FINDING_STATE_COUNT]; /* number of hosts in each */
 	int64_t oldest_ms;		    /* the oldest sample; 0 = none */
 	size_t suggestions;		    /* of all hosts */

@@ -40,7 +40,7 @@ int reader_snapshot(struct reader *r, struct snapshot **out, struct err *e) WARN
 /*
  * Replace *snap, which may be NULL, by the current state. Only the hosts that were written since
  * are read, unless the fleet, the catalogue or the store itself was replaced. One call reads the
- * findings of at most `hosts` hosts for the first time; call again while hosts_pending is not 0.
+ * details of at most `hosts` hosts for the first time; call again while hosts_pending is not 0.
  * After an error *snap can still be shown. Either way, pointers into it become invalid.
  */
 int reader_update(

@@ -11,7 +11,7 @@
 #include "store/read.h"
 
 #define LARGE_FLEET 100 /* hosts */
-#define FIRST_HOSTS 100 /* whose findings are read before the first screen */
+#define FIRST_HOSTS 40	/* whose findings are read before the first screen: about a page */
 #define NEXT_HOSTS 500	/* and then between keystrokes */
 
 struct watch {

@@ -134,9 +134,7 @@ static int read_hosts(struct db *d, struct snapshot *s, struct err *e)
 	struct db_rows *q;
 	int rc;
 
-	if (db_query(&q, d,
-		    "SELECT " HOST_STATE_COLS ", name, address, transport, tags, groups, behind"
-		    " FROM host ORDER BY pos",
+	if (db_query(&q, d, "SELECT " HOST_STATE_COLS ", name, behind FROM host ORDER BY pos",
 		    DB_NONE, e) != 0)
 		return -1;
 	while ((rc = db_next(q, e)) == 1) {
@@ -144,17 +142,35 @@ static int read_hosts(struct db *d, struct snapshot *s, struct err *e)
 
 		row_host_state(q, h);
 		h->name = db_col_dup(q, 5);
-		h->address = db_col_dup(q, 6);
-		h->transport = db_col_dup(q, 7);
-		if (!db_col_null(q, 8))
-			strs_split(&h->tags, db_col_text(q, 8), '\n');
-		if (!db_col_null(q, 9))
-			strs_split(&h->groups, db_col_text(q, 9), '\n');
-		h->behind = db_col_dup(q, 10);
+		h->behind = db_col_dup(q, 6);
 	}
 	db_end(q);
 	s->hosts_pending = s->host_count;
 	snapshot_index(s);
+	return rc;
+}
+
+/* Add what read_hosts leaves out to the first `count` hosts that are pending. */
+static int read_details(struct db *d, struct snapshot *s, size_t count, struct err *e)
+{
+	size_t at = s->host_count - s->hosts_pending;
+	struct db_rows *q;
+	int rc;
+
+	if (db_query(&q, d,
+		    "SELECT address, transport, tags, groups FROM host ORDER BY pos LIMIT ? OFFSET "
+		    "?",
+		    DB_ARGS(db_int((int64_t)count), db_int((int64_t)at)), e) != 0)
+		return -1;
+	while ((rc = db_next(q, e)) == 1) {
+		struct snap_host *h = &s->hosts[at++];
+
+		h->address = db_col_dup(q, 0);
+		h->transport = db_col_dup(q, 1);
+		strs_split(&h->tags, db_col_text(q, 2), '\n');
+		strs_split(&h->groups, db_col_text(q, 3), '\n');
+	}
+	db_end(q);
 	return rc;
 }
 
@@ -193,10 +209,14 @@ static int append_findings(
 	return rc;
 }
 
-/* Read the findings of up to `hosts` hosts that have none yet. */
+/* Read the details and findings of up to `hosts` hosts that have none yet. */
 static int read_pending(struct db *d, struct snapshot *s, size_t hosts, struct err *e)
 {
-	for (; hosts > 0 && s->hosts_pending > 0; hosts--, s->hosts_pending--)
+	if (hosts > s->hosts_pending)
+		hosts = s->hosts_pending;
+	if (hosts > 0 && read_details(d, s, hosts, e) != 0)
+		return -1;
+	for (; hosts > 0; hosts--, s->hosts_pending--)
 		if (append_findings(d, s, &s->hosts[s->host_count - s->hosts_pending], all_findings,
 			    e) != 0)
 			return -1;
@@ -486,7 +506,8 @@ static int read_problems(struct db *d, struct snapshot *s, struct snapshot *old,
 		if (rc != 1)
 			return rc;
 	}
-	if (read_checks(d, s, e) != 0 || read_hosts(d, s, e) != 0)
+	if (read_checks(d, s, e) != 0 || read_hosts(d, s, e) != 0 ||
+		read_details(d, s, s->host_count, e) != 0)
 		return -1;
 	return merge_problems(d, s, NULL, e);
 }

@@ -468,11 +468,15 @@ static void findings_can_follow_the_hosts(void **state)
 	OK(p, reader_update(p->r, &s, 1, &p->e));
 	assert_int_equal(s->hosts_pending, 1);
 	assert_null(snapshot_finding(s, "nas", "disk"));
+	assert_true(strs_has(&s->hosts[0].tags, "web"));
 	put(p, FINDING_CRIT, "bad", 1, 1);
 	OK(p, store_put_host(p->s, "nas", p->now, "no route", &p->e));
 	OK(p, reader_update(p->r, &s, 1, &p->e));
 	assert_int_equal(s->hosts_pending, 0);
 	assert_int_equal(s->finding_count, 5);
+	assert_int_equal(s->hosts[0].tags.n, 2);
+	assert_true(strs_has(&s->hosts[1].tags, "storage"));
+	assert_string_equal(s->hosts[1].address, "192.0.2.1");
 	assert_string_equal(snapshot_finding(s, "web1", "sudoers")->summary, "bad");
 	assert_string_equal(snapshot_host(s, "nas")->error, "no route");
 	snapshot_free(s);
