@@ -121,8 +121,9 @@ static int by_problem_and_host(const void *a, const void *b)
 {
 	const struct finding *x = *(const struct finding *const *)a;
 	const struct finding *y = *(const struct finding *const *)b;
+	int order = by_problem(x, y);
 
-	return by_problem(x, y) ? by_problem(x, y) : strcmp(x->host, y->host);
+	return order ? order : strcmp(x->host, y->host);
 }
 
 /* Describe a finding that stands for `hosts` hosts, with the cause of its bad state. */

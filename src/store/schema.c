@@ -11,7 +11,7 @@
 #include "port/db/db.h"
 
 #define APPLICATION_ID 0x6f707364 /* "opsd": marks a database as ours */
-#define SCHEMA_VERSION 18	  /* raise it whenever a table changes */
+#define SCHEMA_VERSION 19	  /* raise it whenever a table changes */
 
 /*
  * Enums are stored by name, lists of names as lines, metrics and items as pack.h describes. For
@@ -59,6 +59,7 @@ static const char tables_core[] =
 	" summary TEXT, cause TEXT);"
 	"CREATE INDEX transition_host ON transition(host, check_name, id);"
 	"CREATE INDEX transition_chk ON transition(check_name, id);"
+	"CREATE INDEX transition_ok ON transition(at_ms) WHERE became='ok';"
 	"CREATE TABLE doc(kind TEXT NOT NULL, name TEXT NOT NULL, text TEXT NOT NULL,"
 	" PRIMARY KEY(kind, name));"
 	"CREATE TABLE log(pos INTEGER PRIMARY KEY, id TEXT NOT NULL, author TEXT, subject TEXT,"

@@ -18,9 +18,11 @@ int reader_recovered(
 	if (d == NULL ||
 		db_query(&q, d,
 			"SELECT j.host, j.check_name, t.became, t.summary, t.at_ms, j.since_ms"
-			" FROM finding j JOIN transition t ON t.id=(SELECT id FROM transition"
-			" WHERE host=j.host AND check_name=j.check_name ORDER BY id DESC LIMIT 1 "
-			"OFFSET 1)"
+			" FROM (SELECT DISTINCT host, check_name FROM transition"
+			" INDEXED BY transition_ok WHERE became='ok' AND at_ms>?1)"
+			" CROSS JOIN finding j USING(host, check_name)"
+			" JOIN transition t ON t.id=(SELECT id FROM transition WHERE host=j.host"
+			" AND check_name=j.check_name ORDER BY id DESC LIMIT 1 OFFSET 1)"
 			" WHERE j.held=0 AND j.state='ok' AND j.since_ms>?1"
 			" AND t.became NOT IN ('ok', 'waived')"
 			" UNION ALL SELECT host, check_name, state, summary, from_ms, until_ms "
