@@ -23,7 +23,7 @@
  *   detail     facts and diff of findings  sample     the latest output of each check
  *   series     metrics                     point      their values by the hour and day
  *   reading    their values by the minute
- *   transition changes of state
+ *   transition changes of state            proposal_text  the large columns of proposals
  *   counter    last numbers given out      meta       what store_set wrote
  */
 static const char tables_core[] =
@@ -70,8 +70,9 @@ static const char tables_core[] =
 	" plan TEXT, state TEXT NOT NULL, hosts TEXT, created_ms INTEGER NOT NULL,"
 	" expires_ms INTEGER NOT NULL, moved_ms INTEGER NOT NULL, note TEXT, commit_id TEXT,"
 	" question INTEGER NOT NULL, full_id TEXT,"
-	" proposer_uid INTEGER NOT NULL, reason TEXT, source TEXT, binding TEXT, review TEXT,"
-	" shown TEXT, verdict TEXT, decision TEXT, outcome TEXT);"
+	" proposer_uid INTEGER NOT NULL, shown TEXT, verdict TEXT, decision TEXT, outcome TEXT);"
+	"CREATE TABLE proposal_text(n INTEGER PRIMARY KEY,"
+	" reason TEXT, source TEXT, binding TEXT, review TEXT);"
 	"CREATE INDEX proposal_state ON proposal(state, n);"
 	"CREATE TABLE step_run(id INTEGER PRIMARY KEY, proposal INTEGER NOT NULL, phase TEXT NOT "
 	"NULL,"

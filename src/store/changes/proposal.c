@@ -89,9 +89,9 @@ static char *to_json(const struct field_info *table, const void *object)
 	return buf_take(&json);
 }
 
-#define PROPOSAL_COLS                                                                              \
-	SNAP_PROPOSAL_COLS                                                                         \
-	", proposer_uid, reason, source, binding, review, shown, verdict, decision, outcome"
+#define PROPOSAL_COLS SNAP_PROPOSAL_COLS ", proposer_uid, shown, verdict, decision, outcome"
+#define TEXT_COLS "reason, source, binding, review"
+#define WITH_TEXT " FROM proposal LEFT JOIN proposal_text USING(n)"
 
 static int read_proposal(struct db *d, const char *id, struct proposal_row *out, struct err *e)
 {
@@ -99,21 +99,21 @@ static int read_proposal(struct db *d, const char *id, struct proposal_row *out,
 	int rc;
 
 	*out = (struct proposal_row){0};
-	if (db_query(&q, d, "SELECT " PROPOSAL_COLS " FROM proposal WHERE n=?",
+	if (db_query(&q, d, "SELECT " PROPOSAL_COLS ", " TEXT_COLS WITH_TEXT " WHERE n=?",
 		    DB_ARGS(db_int(proposal_number(id))), e) != 0)
 		return -1;
 	rc = db_next(q, e);
 	if (rc == 1) {
 		row_snap_proposal(q, &out->p);
 		out->proposer_uid = (long)db_col_int(q, 13);
-		out->reason = db_col_dup(q, 14);
-		out->source = db_col_dup(q, 15);
-		from_json(binding_fields, &out->binding, db_col_text(q, 16));
-		out->review = db_col_dup(q, 17);
-		out->shown = db_col_dup(q, 18);
-		out->verdict = db_col_dup(q, 19);
-		from_json(decision_fields, &out->decision, db_col_text(q, 20));
-		from_json(outcome_fields, &out->outcome, db_col_text(q, 21));
+		out->shown = db_col_dup(q, 14);
+		out->verdict = db_col_dup(q, 15);
+		from_json(decision_fields, &out->decision, db_col_text(q, 16));
+		from_json(outcome_fields, &out->outcome, db_col_text(q, 17));
+		out->reason = db_col_dup(q, 18);
+		out->source = db_col_dup(q, 19);
+		from_json(binding_fields, &out->binding, db_col_text(q, 20));
+		out->review = db_col_dup(q, 21);
 	}
 	db_end(q);
 	if (rc == 0)
@@ -236,24 +236,38 @@ static int check_move(
 		proposal_state_name(from), proposal_state_name(to));
 }
 
+/* The texts can hold whole files, and seldom change with the rest of the row. */
+static int write_texts(struct store *s, int64_t n, const struct proposal_row *r, struct err *e)
+{
+	CLEANUP_FREE char *binding = to_json(binding_fields, &r->binding);
+
+	return db_run(s->db,
+		"INSERT INTO proposal_text(n, " TEXT_COLS ") VALUES(?1, ?2, ?3, ?4, ?5)"
+		" ON CONFLICT(n) DO UPDATE SET (" TEXT_COLS ")=(?2, ?3, ?4, ?5)"
+		" WHERE (" TEXT_COLS ") IS NOT (?2, ?3, ?4, ?5)",
+		DB_ARGS(db_int(n), db_text(r->reason), db_text(r->source), db_text(binding),
+			db_text(r->review)),
+		e);
+}
+
 static int write_row(struct store *s, int64_t n, const struct proposal_row *r, struct err *e)
 {
 	const struct snap_proposal *p = &r->p;
 	CLEANUP_FREE char *hosts = strs_join(&p->hosts, "\n");
-	CLEANUP_FREE char *binding = to_json(binding_fields, &r->binding);
 	CLEANUP_FREE char *decision = to_json(decision_fields, &r->decision);
 	CLEANUP_FREE char *outcome = to_json(outcome_fields, &r->outcome);
 
+	if (write_texts(s, n, r, e) != 0)
+		return -1;
 	return db_run(s->db,
 		"INSERT OR REPLACE INTO proposal(" PROPOSAL_COLS ")"
-		" VALUES(?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)",
+		" VALUES(?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)",
 		DB_ARGS(db_int(n), db_text(p->title), db_text(p->proposer), db_text(p->runbook),
 			db_text(p->plan), db_text(proposal_state_name(p->state)), db_text(hosts),
 			db_int(p->created_ms), db_int(p->expires_ms), db_int(p->moved_ms),
 			db_text(p->note), db_text(p->commit), db_int(p->question),
-			db_int(r->proposer_uid), db_text(r->reason), db_text(r->source),
-			db_text(binding), db_text(r->review), db_text(r->shown),
-			db_text(r->verdict), db_text(decision), db_text(outcome)),
+			db_int(r->proposer_uid), db_text(r->shown), db_text(r->verdict),
+			db_text(decision), db_text(outcome)),
 		e);
 }
 
@@ -336,9 +350,8 @@ int store_reserve_proposal_ids(struct store *s, int64_t highest, struct err *e)
 int store_drop_closed_texts(struct store *s, int keep, struct err *e)
 {
 	return write_run(s,
-		"UPDATE proposal SET reason=NULL, source=NULL, binding=NULL, review=NULL"
-		" WHERE " CLOSED " AND source IS NOT NULL AND n<=(SELECT n FROM proposal"
-		" WHERE " CLOSED " ORDER BY n DESC LIMIT 1 OFFSET ?)",
+		"DELETE FROM proposal_text WHERE n IN (SELECT n FROM proposal"
+		" WHERE " CLOSED " ORDER BY n DESC LIMIT -1 OFFSET ?)",
 		DB_ARGS(db_int(keep)), e);
 }
 
@@ -362,7 +375,7 @@ int store_undecided(struct store *s, long uid, bool by_agent, int64_t since_ms, 
 
 	*bytes = 0;
 	if (db_query(&q, s->db,
-		    "SELECT plan, " TEXT_BYTES " FROM proposal WHERE proposer_uid=?"
+		    "SELECT plan, " TEXT_BYTES WITH_TEXT " WHERE proposer_uid=?"
 		    " AND (state IN ('proposed', 'outdated') OR " CLOSED " AND created_ms>?)"
 		    " AND EXISTS(SELECT 1 FROM topic t WHERE t.proposal=n AND kind='agent')=?",
 		    DB_ARGS(db_int(uid), db_int(since_ms), db_int(by_agent)), e) != 0)

@@ -71,6 +71,7 @@ static int prune(struct store *s, int64_t now, struct err *e)
 			DB_ARGS(db_int(now - DAY_MS)), e) != 0 ||
 		delete_proposals(s, "DELETE FROM auto_case WHERE n", now, e) != 0 ||
 		delete_proposals(s, "DELETE FROM auto_grant WHERE n", now, e) != 0 ||
+		delete_proposals(s, "DELETE FROM proposal_text WHERE n", now, e) != 0 ||
 		delete_proposals(s, "DELETE FROM step_run WHERE proposal", now, e) != 0)
 		return -1;
 	return delete_proposals(s, "DELETE FROM proposal WHERE n", now, e);

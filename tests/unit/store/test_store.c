@@ -1350,6 +1350,38 @@ static void a_metric_that_is_gone_is_not_known(void **state)
 	assert_int_equal(rows_of(p, "SELECT count(*) FROM point"), 0);
 }
 
+static void texts_come_and_go_with_their_proposal(void **state)
+{
+	struct place *p = *state;
+	struct proposal_row r = example(), back;
+
+	OK(p, store_put_proposal(p->s, &r, &p->e));
+	r.review = xstrdup("new");
+	r.p.state = PROPOSAL_WITHDRAWN;
+	OK(p, store_put_proposal(p->s, &r, &p->e));
+	OK(p, store_drop_closed_texts(p->s, 1, &p->e));
+	OK(p, reader_proposal(p->r, "P-1", &back, &p->e));
+	assert_string_equal(back.source, "{}");
+	assert_string_equal(back.review, "new");
+	proposal_row_finish(&back);
+	OK(p, store_drop_closed_texts(p->s, 0, &p->e));
+	OK(p, reader_proposal(p->r, "P-1", &back, &p->e));
+	assert_int_equal(back.p.state, PROPOSAL_WITHDRAWN);
+	assert_null(back.review);
+	proposal_row_finish(&back);
+	/* Pruning keeps the last 500 numbers. */
+	OK(p, store_put_proposal(p->s, &r, &p->e));
+	OK(p, store_reserve_proposal_ids(p->s, 1000, &p->e));
+	free(TAKE(r.p.id));
+	r.p.state = PROPOSAL_PROPOSED;
+	OK(p, store_put_proposal(p->s, &r, &p->e));
+	assert_int_equal(rows_of(p, "SELECT count(*) FROM proposal_text"), 2);
+	p->now += (int64_t)1000 * 86400 * 1000;
+	OK(p, store_prune(p->s, &p->e));
+	assert_int_equal(rows_of(p, "SELECT sum(n) FROM proposal_text"), 1001);
+	proposal_row_finish(&r);
+}
+
 #define STORE_TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
 
 int main(void)
@@ -1383,6 +1415,7 @@ int main(void)
 		STORE_TEST(history_is_bounded),
 		STORE_TEST(proposals_get_ids_and_move_by_the_table),
 		STORE_TEST(no_id_is_given_twice),
+		STORE_TEST(texts_come_and_go_with_their_proposal),
 		STORE_TEST(what_git_lacks_is_known),
 		STORE_TEST(waiting_proposals_come_first),
 		STORE_TEST(step_runs_are_kept_in_order),
