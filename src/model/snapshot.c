@@ -164,7 +164,9 @@ void snapshot_sum(struct snapshot *s)
 			h->state == FINDING_UNREACHABLE ? snapshot_reason(s, h) : NULL;
 
 		h->down = f && f->condition == CONDITION_DOWN ? f : NULL;
-		s->states[h->checked ? h->state : FINDING_UNKNOWN]++;
+		/* Only its findings tell whether a host's "ok" is out of date. */
+		if (!h->checked || h->state != FINDING_OK || snapshot_has_findings(s, h))
+			s->states[h->checked ? h->state : FINDING_UNKNOWN]++;
 		if (!snapshot_is_off(s, h))
 			s->oldest_ms = earlier(s->oldest_ms, h->oldest_ms);
 		s->suggestions += h->suggestions;

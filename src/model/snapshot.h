@@ -116,7 +116,7 @@ struct snapshot {
 	struct snap_host **by_name; /* see snapshot_index; may be NULL */
 	/* This many hosts, the last ones, still lack findings, address, transport, tags, groups. */
 	size_t hosts_pending;
-	size_t states[FINDING_STATE_COUNT]; /* number of hosts in each */
+	size_t states[FINDING_STATE_COUNT]; /* number of hosts in each; no pending one is ok */
 	int64_t oldest_ms;		    /* the oldest sample; 0 = none */
 	size_t suggestions;		    /* of all hosts */
 	struct finding *findings;	    /* by host, then check name */

@@ -90,7 +90,8 @@ UNIT_TESTS = \
 	tests/unit/ui/list/test_list \
 	tests/unit/ui/term/test_canvas \
 	tests/unit/ui/term/test_theme \
-	tests/unit/ui/test_settings
+	tests/unit/ui/test_settings \
+	tests/unit/ui/test_watch
 check_PROGRAMS += $(UNIT_TESTS)
 check_LIBRARIES = tests/unit/libunit.a
 tests_unit_libunit_a_SOURCES = tests/unit/schema.c tests/unit/schema.h tests/unit/scratch.c tests/unit/scratch.h \

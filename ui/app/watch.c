@@ -11,7 +11,7 @@
 #include "store/read.h"
 
 #define LARGE_FLEET 100 /* hosts */
-#define FIRST_HOSTS 40	/* whose findings are read before the first screen: about a page */
+#define FIRST_HOSTS 40	/* of a large fleet are read in full before the first screen */
 #define NEXT_HOSTS 500	/* and then between keystrokes */
 
 struct watch {
@@ -43,20 +43,28 @@ static size_t hosts_to_read(const struct app *a)
 	return !a->snap->host_count ? FIRST_HOSTS : a->snap->hosts_pending ? NEXT_HOSTS : SIZE_MAX;
 }
 
+static int read_next(struct app *a, struct err *e)
+{
+	if (reader_update(a->reader, &a->snap, hosts_to_read(a), e) != 0)
+		return -1;
+	if (a->snap->hosts_pending && a->snap->host_count <= LARGE_FLEET)
+		return reader_update(a->reader, &a->snap, SIZE_MAX, e);
+	return 0;
+}
+
 /* Bring the snapshot up to date; false if the store cannot be read. */
 static bool update(struct app *a, int64_t announced)
 {
 	struct err e;
 
-	if (reader_update(a->reader, &a->snap, hosts_to_read(a), &e) == 0 &&
-		a->snap->seq >= announced)
+	if (read_next(a, &e) == 0 && a->snap->seq >= announced)
 		return true;
 	/* Unreadable, or older than announced: the store was deleted and created again. */
 	reader_close(TAKE(a->reader));
 	open_reader(a);
 	if (!a->reader)
 		return false;
-	if (reader_update(a->reader, &a->snap, hosts_to_read(a), &e) == 0)
+	if (read_next(a, &e) == 0)
 		return true;
 	app_error(a, "cannot read the store: %s", e.msg);
 	return false;
@@ -69,7 +77,7 @@ static void reload(struct app *a)
 	int64_t announced;
 
 	open_reader(a);
-	if (!a->reader || a->paused_ms)
+	if (!a->reader || (a->paused_ms && !a->snap->hosts_pending))
 		return;
 	announced = reader_seq(a->reader); /* first, since the server may commit at any time */
 	if (a->snap->seq && announced == a->snap->seq && !a->snap->hosts_pending)

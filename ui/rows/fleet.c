@@ -187,6 +187,7 @@ static void describe_host(struct row *r, const struct rows_input *in)
 		r->status = xasprintf("%s is unreachable: %s", h->name, r->text);
 	} else if (!snapshot_has_findings(in->snap, h)) {
 		r->text = xstrdup("...");
+		r->sign = h->state != FINDING_OK;
 	} else if (n) {
 		describe_problems(r, bad, n, in);
 	} else if (expired) {
