@@ -8,7 +8,8 @@
 all_hosts=(bastion web1) checks=(disk services sudoers sudo-rights)
 lab_up
 install_build
-for h in "${all_hosts[@]}"; do on "$h" sh -ec 'userdel -r opsdeck-read; userdel -r opsdeck-apply' 2>/dev/null; done
+on bastion sh -ec 'userdel -r opsdeck-read; userdel -r opsdeck-apply' 2>/dev/null
+on web1 sh -ec 'userdel opsdeck-read; userdel opsdeck-apply' 2>/dev/null # as on a retired bastion: the homes stay
 give_max_his_key
 as max install -m 0600 /dev/stdin .ssh/config <<<'Host web1'
 deck max init ops --from-ssh-config >/dev/null
@@ -25,6 +26,7 @@ deck max enrol --all --yes </dev/null
 lacks "$(as max cat fleet.yml)" 'sudo: all' "the fleet with the server's accounts"
 # The databases in many containers run as 999.
 for h in "${all_hosts[@]}"; do holds "$(on "$h" id opsdeck-read)" '^uid=7[0-7][0-9].* gid=7[0-7][0-9]' "the account on $h"; done
+holds "$(on web1 ls /home)" 'opsdeck-read\.old-' "the home of the deleted account"
 sweep
 for h in "${all_hosts[@]}"; do lacks "$(finding "$h" sudoers)" 'opsdeck host enrol|sudo line|^none' "sudoers on $h"; done
 
