@@ -11,9 +11,11 @@
 #include "base/safe.h"
 
 /* ASCII forms of the signs that we draw ourselves: each sign is followed by its own. */
-static const char plain_forms[] = "─-━=│|┃|┏+┓+┗+┛+╭+╮+╯+╰+├|┤|┼+●.≠~▲!✖X⊘#…~·.›>−-⏎^▏|▕|▁_☑x☐o•*"
+static const char plain_forms[] = "─-━=│|┃|┏+┓+┗+┛+╭+╮+╯+╰+├|┤|┼+●.≠~▲!✖X⊘#…~·.›>−-▏|▕|▁_☑x☐o•*"
 				  "→>←<↑^↓v–-—-█#░.↳>✓+▸>▀-○o◇+▄_’'‘'“\"”\"×x▂_▃.▅-▆=▇#"
 				  "■#▌#◆*╌-┬+";
+
+#define RETURN_SIGN 0x23ce /* no single character can stand for it */
 
 /* How the next character of a text is drawn: as itself, or spelt out. */
 struct glyph_step {
@@ -58,7 +60,9 @@ static void step_at(struct glyph_step *st, const char *s, size_t n, bool ascii)
 	st->width = st->cp >= 0x2500 && st->cp < 0x2580 ? 1 : safe_width(st->cp); /* frames */
 	if (st->width)
 		st->used += emoji_selector(st->cp, s + st->used, n - st->used);
-	if (st->width && ascii) {
+	if (ascii && st->cp == RETURN_SIGN) {
+		st->width = snprintf(st->spelt, sizeof st->spelt, "enter");
+	} else if (st->width && ascii) {
 		st->cp = plain_form(st->cp);
 		st->width = st->cp != 0;
 		if (!st->cp)

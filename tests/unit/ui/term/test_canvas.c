@@ -147,9 +147,9 @@ static void ascii_has_plain_forms_of_our_signs_only(void **state)
 
 	(void)state;
 	canvas_init(&c, 40, 1, true);
-	canvas_text(&c, 0, 0, 40, AS_TEXT, "●≠▲✖⊘━ caf\xc3\xa9");
+	canvas_text(&c, 0, 0, 40, AS_TEXT, "●≠▲✖⊘━ ⏎ caf\xc3\xa9");
 	canvas_dump(&c, &out);
-	assert_string_equal(buf_str(&out), ".~!X#= caf<U+00E9>\n");
+	assert_string_equal(buf_str(&out), ".~!X#= enter caf<U+00E9>\n");
 	buf_finish(&out);
 	canvas_finish(&c);
 }
