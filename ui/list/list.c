@@ -79,10 +79,10 @@ static void select_near(struct list *l, size_t i)
 	}
 }
 
-/* A host that recovers must not take an untouched cursor, and the view, away from the worst. */
+/* A row that sinks must not take an untouched cursor, and the view, away from the urgent ones. */
 static bool is_dragged(const struct list *l, size_t to)
 {
-	return !l->chosen && l->rows[to].ref.describe && l->height > 0 && to >= (size_t)l->height;
+	return !l->chosen && l->height > 0 && to >= (size_t)l->height;
 }
 
 void list_settle(struct list *l)

@@ -70,6 +70,19 @@ static void rows_without_a_key_are_skipped(void **state)
 	list_finish(&l);
 }
 
+static void new_rows_on_top_stay_in_view(void **state)
+{
+	struct list l = {.height = 3};
+
+	(void)state;
+	fill(&l, "a");
+	fill(&l, "cba");
+	assert_string_equal(selected(&l), "a");
+	fill(&l, "dcba");
+	assert_string_equal(selected(&l), "d");
+	list_finish(&l);
+}
+
 static void the_worst_stand_first(void **state)
 {
 	struct list l = {0};
@@ -294,6 +307,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_cursor_follows_the_thing),
 		cmocka_unit_test(rows_without_a_key_are_skipped),
+		cmocka_unit_test(new_rows_on_top_stay_in_view),
 		cmocka_unit_test(the_worst_stand_first),
 		cmocka_unit_test(references_get_their_text_when_needed),
 		cmocka_unit_test(filters),
