@@ -140,3 +140,10 @@ is_printed() { screen=$(terminal capture-pane -p -t narrow) && case $screen in *
 until_true is_printed
 has "$screen" "On db1: run /usr/bin/ls -l /root"
 is "$(printf '%s\n' "$screen" | grep -c '^ *Risks *none' || true)" 0
+
+step="a rejected proposal says so, by whom and why"
+run_opsdeck proposal reject P-12 -m "not on a Friday" >/dev/null
+is "$(run_opsdeck proposal show P-12 | grep -c 'not on a Friday')" 1
+terminal kill-session -t narrow
+terminal respawn-window -k -c "$PWD" "$opsdeck --state $tmp/state --open proposal/P-12"
+shows "rejected by $(id -un): not on a Friday"

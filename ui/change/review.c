@@ -59,6 +59,20 @@ static void load_runbook(struct app *a, struct review_page *r)
 	runbook_pane_load(&r->beside, a, r->runbook, &r->about);
 }
 
+/* "rejected by max: not now". Heap. */
+static char *how_it_ended(const struct proposal_row *row)
+{
+	const char *why = row->decision.rejected ? row->decision.reason : row->p.note;
+	struct buf out = {0};
+
+	buf_adds(&out, proposal_state_name(row->p.state));
+	if (row->decision.rejected && row->decision.by)
+		buf_addf(&out, " by %s", row->decision.by);
+	if (!str_empty(why))
+		buf_addf(&out, ": %s", why);
+	return buf_take(&out);
+}
+
 /* Show the last review in the store, for reading only; `why` there is no fresh one. */
 static void show_stored(struct app *a, struct review_page *r, const char *why)
 {
@@ -77,7 +91,10 @@ static void show_stored(struct app *a, struct review_page *r, const char *why)
 	r->runbook = xstrdup(row.p.runbook);
 	r->plan = xstrdup(row.p.plan);
 	r->at = row.p.state;
-	r->note = row.shown ? NULL : xstrdup(row.p.note);
+	if (proposal_state_is_final(r->at))
+		r->note = how_it_ended(&row);
+	else if (!row.shown)
+		r->note = xstrdup(row.p.note);
 	if (row.review && json_read(&review, row.review, strlen(row.review), "review", &e) == 0 &&
 		review_from_doc(&r->review, review, &e) < 0)
 		review_finish(&r->review);
@@ -473,7 +490,9 @@ static void status(struct app *a, void *state, struct buf *out)
 	struct review_page *r = state;
 	const char *why = blocked(a, r) ? blocked(a, r) : review_unread(r, "space");
 
-	if (r->state == REVIEW_STORED)
+	if (r->state == REVIEW_STORED && proposal_state_is_final(r->at))
+		buf_adds(out, r->note);
+	else if (r->state == REVIEW_STORED)
 		buf_addf(out, "the last review%s%s", r->why[0] ? "; " : "", r->why);
 	else if (why)
 		buf_adds(out, why);

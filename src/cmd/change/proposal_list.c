@@ -171,7 +171,8 @@ static int print_proposal(const struct doc *d, bool unfolded, struct err *e)
 	}
 	out_printf("\n");
 	print_field(d, "state", "state");
-	print_field(d, "note", "note");
+	if (!str_eq(doc_get_str(d, "note", NULL), doc_get_str(d, "decision_reason", NULL)))
+		print_field(d, "note", "note");
 	print_field(d, "decided_by", "decided by");
 	print_field(d, "decision_reason", "reason");
 	print_field(d, "commit", "commit");
