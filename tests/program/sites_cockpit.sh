@@ -50,6 +50,7 @@ postgres_kill
 is_behind() { screen_of redraw | grep -q 'NOT UP TO DATE'; }
 wait_for is_behind
 has "$(all_sites status)" "without --sites"
+has "$(all_sites get sites)" "not up to date; 2 hosts"
 postgres_start
 at vps
 publisher_kill

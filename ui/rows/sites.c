@@ -29,19 +29,23 @@ static void count_hosts(
 static void add_site(struct list *l, const struct snap_site *site, const struct rows_input *in)
 {
 	bool silent = snap_site_is_silent(site, in->now_ms);
+	bool cut_off = in->snap->server_error; /* then the mirror cannot know how the site is */
 	struct row *r = list_add(l, site->name);
 	struct buf text = {0};
 	char ago[AGO_MAX];
 
 	ago_format(ago, in->now_ms - site->swept_ms);
-	if (site->swept_ms)
+	if (cut_off)
+		buf_adds(&text, "not up to date; ");
+	else if (site->swept_ms)
 		buf_addf(&text, "%slast sweep %s; ", silent ? "no data: " : "", ago);
 	else
 		buf_adds(&text, "no sweep has arrived yet; ");
 	count_hosts(r, &text, in->snap, site);
-	if (site->problem)
-		buf_addf(&text, "; %s", site->problem);
-	if (site->problem && finding_state_rank(r->state) < finding_state_rank(FINDING_WARN))
+	if (cut_off || site->problem)
+		buf_addf(&text, "; %s", cut_off ? in->snap->server_error : site->problem);
+	if ((cut_off || site->problem) &&
+		finding_state_rank(r->state) < finding_state_rank(FINDING_WARN))
 		r->state = FINDING_WARN;
 	if (silent)
 		r->state = FINDING_UNREACHABLE;
