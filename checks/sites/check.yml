@@ -31,7 +31,8 @@ rules:
     say: '"no news of other sites: \(.error // "the publisher on this bastion is not running")"'
 items: |
   .cut as $cut
-  | [.sites[] | {name} +
+  # An item of its own raises an alarm even if a site is down already.
+  | [select($cut) | {name: "link to the database"} + crit("down") + {told: true}] + [.sites[] | {name} +
     if $cut then crit("no news") + {told: true}
     elif .joined | not then crit("has published no sweep to this database: let it join, or remove it")
     elif .late | not then ok("on time")

@@ -148,13 +148,17 @@ screen_wait '● far/web1'
 same "$(far_git log --format=%B main | grep -c '^Proposal: P-1$')" 1 "commits of P-1"
 lacks "$(ops_git log --format=%B main)" '^Proposal:' "the other site's git"
 
+# The third alarm within an hour would count as flapping.
+forget_alarms()
+{
+	on bastion sh -ec 'systemctl stop opsdeck; runuser -u opsdeck -- sqlite3 /var/lib/opsdeck/state/store.db "DELETE FROM alert"
+		systemctl start opsdeck'
+}
 # outage BREAK HEAL TEXT: home sends one message, and one when it is over.
 outage()
 {
 	local before
-	# The third alarm within an hour would count as flapping.
-	on bastion sh -ec 'systemctl stop opsdeck; runuser -u opsdeck -- sqlite3 /var/lib/opsdeck/state/store.db "DELETE FROM alert"
-		systemctl start opsdeck'
+	forget_alarms
 	before=$(messages | wc -l)
 	$1
 	until_true 60 "the alarm" has_messages $((before + 1))
@@ -182,10 +186,20 @@ say "the database is killed"
 outage postgres_kill postgres_start 'no news of other sites: cannot use the database'
 
 say "a server that is stopped says so"
+forget_alarms
+before=$(messages | wc -l)
 on node1 systemctl stop opsdeck
 is_stopped() { [[ $(at bastion opsdeck get sites --sites) = *'its server was stopped'* ]]; }
 until_true 30 "the reason" is_stopped
+until_true 60 "the alarm" has_messages $((before + 1))
+say "the loss of the database is news even then"
+postgres_kill
+until_true 60 "the second alarm" has_messages $((before + 2))
+holds "$(on bastion tail -n 1 $sent)" 'cannot use the database' "the second alarm"
+postgres_start
 on node1 systemctl start opsdeck
+until_true 60 "the recovery" has_messages $((before + 3))
+until_true 60 "the other check" is_ok node1
 sweep
 
 say "the line is cut while a host changes, one is removed and a change is applied"

@@ -1,6 +1,9 @@
 state: crit
 summary: "no news of other sites: cannot use the database: Connection refused (connection to server at \"127.0.0.1\", port 5599)"
 items:
+- name: link to the database
+  state: crit
+  text: down
 - name: office
   state: crit
   text: no news

@@ -1,2 +1,6 @@
 state: crit
 summary: "no news of other sites: the publisher on this bastion is not running"
+items:
+- name: link to the database
+  state: crit
+  text: down

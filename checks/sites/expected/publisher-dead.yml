@@ -1,6 +1,9 @@
 state: crit
 summary: "no news of other sites: the publisher on this bastion is not running"
 items:
+- name: link to the database
+  state: crit
+  text: down
 - name: office
   state: crit
   text: no news
