@@ -25,7 +25,7 @@
 #define SECTION_MAX 1400
 #define TITLE_MAX 200
 #define FORECASTS_MAX 200 /* findings */
-#define FORECASTS_A_STEP 10
+#define FORECASTS_A_STEP 4
 #define FOLD_FROM 3 /* so many hosts with the same problem share a line */
 
 struct briefing {
