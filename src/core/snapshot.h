@@ -18,7 +18,8 @@ struct snapshot;
 const struct snapshot *core_snapshot(struct server_core *core, struct err *e) WARN_UNUSED;
 /* The same, for a caller that changes or keeps it, and frees it. The server begins another. */
 int core_take_snapshot(struct snapshot **out, struct server_core *core, struct err *e) WARN_UNUSED;
-/* Call this after each event. Returns true if it should be called again at once. */
-bool core_tend_snapshot(struct server_core *core);
+/* Call this after each event; `late` puts the work off by a round or two. Returns true if it should
+ * be called again at once. */
+bool core_tend_snapshot(struct server_core *core, bool late);
 
 #endif

@@ -57,6 +57,7 @@
 #define KEY_TEXT_MAX 256
 #define LOCK_WAIT_MS 5000
 #define LOCK_POLL_MS 20
+#define LONG_ROUND_MS 20 /* then housekeeping waits for a later round */
 
 struct server {
 	struct server_core core;
@@ -435,6 +436,7 @@ bool server_step(struct server *s, int64_t max_ms)
 {
 	struct server_core *core = &s->core;
 	struct err e;
+	bool late;
 
 	if (max_ms < 0 || (s->tend_ms >= 0 && s->tend_ms < max_ms))
 		max_ms = s->tend_ms;
@@ -443,9 +445,10 @@ bool server_step(struct server *s, int64_t max_ms)
 	/* After each event, report what it changed in the store. */
 	alerts_news(s->alerts);
 	heartbeat_send(core);
-	if (store_tend(core->store, &s->tend_ms, &e))
+	late = loop_busy_ms(core->loop) >= LONG_ROUND_MS;
+	if (store_tend(core->store, late, &s->tend_ms, &e))
 		log_line(&s->log, LOG_LEVEL_WARN, "%s", e.msg);
-	if (core_tend_snapshot(core))
+	if (core_tend_snapshot(core, late || !s->tend_ms))
 		s->tend_ms = 0;
 	socket_news(core->socket, store_announced(core->store));
 	return true;

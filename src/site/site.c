@@ -115,7 +115,7 @@ static int tend_mirror(struct site *s, struct err *e)
 			return -1;
 	}
 	do {
-		if (store_tend(s->mirror, &wait_ms, e))
+		if (store_tend(s->mirror, false, &wait_ms, e))
 			return -1;
 	} while (wait_ms >= 0 && wait_ms < 100);
 	return 0;

@@ -98,9 +98,9 @@ void store_share(struct store *s)
 	s->replica = replica_open(s->dir, s->db, s->clock);
 }
 
-int store_tend(struct store *s, int64_t *wait_ms, struct err *e)
+int store_tend(struct store *s, bool late, int64_t *wait_ms, struct err *e)
 {
-	bool idle = s->tended == s->seq;
+	bool idle = !late && s->tended == s->seq;
 	int rc = 0;
 
 	s->tended = s->seq;

@@ -43,8 +43,9 @@ int64_t store_announced(const struct store *s);
 /* Keep a copy for readers of other users (see replica.h). Without it, only this user can read. */
 void store_share(struct store *s);
 /* Call this from the event loop, and again after *wait_ms; -1 = after the next event. If it fails,
- * readers see an old state for some seconds; log the reason. */
-int store_tend(struct store *s, int64_t *wait_ms, struct err *e) WARN_UNUSED;
+ * readers see an old state for some seconds; log the reason. `late` says that this round of the
+ * loop has taken long already, and puts off a checkpoint. */
+int store_tend(struct store *s, bool late, int64_t *wait_ms, struct err *e) WARN_UNUSED;
 
 /* Group several writes into one transaction. Groups do not nest. */
 int store_begin(struct store *s, struct err *e) WARN_UNUSED;

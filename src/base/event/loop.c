@@ -59,8 +59,9 @@ struct loop {
 	uint64_t next_seq;
 	struct signal_source *signals;
 	size_t signal_count, signal_cap;
-	int signal_fd;	/* -1 until loop_signal */
-	unsigned depth; /* nested calls of loop_step: a callback may call it */
+	int signal_fd;	 /* -1 until loop_signal */
+	unsigned depth;	 /* nested calls of loop_step: a callback may call it */
+	int64_t busy_ms; /* see loop_busy_ms */
 	bool stopped;
 };
 
@@ -445,9 +446,15 @@ bool loop_step(struct loop *l, int64_t max_ms)
 		dispatch(l, fds, ios, n);
 	/* Slow callbacks leave the timers that they have added to the next round. */
 	run_timers(l, clock_mono(l->clock) - began < TIMERS_MS ? l->next_seq : seq_end);
+	l->busy_ms = clock_mono(l->clock) - began;
 	if (!--l->depth)
 		free_dead(l);
 	return has_work(l);
+}
+
+int64_t loop_busy_ms(const struct loop *l)
+{
+	return l->busy_ms;
 }
 
 void loop_run(struct loop *l)

@@ -49,5 +49,7 @@ void loop_run(struct loop *l);
 void loop_stop(struct loop *l);
 /* Wait at most max_ms (-1 = forever) for events and handle them. False if loop_run would return. */
 bool loop_step(struct loop *l, int64_t max_ms);
+/* How long the callbacks of the last step took. */
+int64_t loop_busy_ms(const struct loop *l);
 
 #endif

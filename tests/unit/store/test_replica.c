@@ -286,7 +286,7 @@ static int64_t tend(struct place *p)
 
 	for (int i = 0; wait_ms == 0; i++) {
 		assert_true(i < 1000);
-		OK(p, store_tend(p->s, &wait_ms, &p->e));
+		OK(p, store_tend(p->s, false, &wait_ms, &p->e));
 	}
 	return wait_ms;
 }
@@ -329,7 +329,7 @@ static void a_lock_on_the_copy_stops_nobody(void **state)
 	put_audit(p);
 	assert_int_equal(count_as_viewer(p), 0);
 	assert_int_equal(store_announced(p->s), before);
-	assert_int_equal(store_tend(p->s, &wait_ms, &p->e), -1);
+	assert_int_equal(store_tend(p->s, false, &wait_ms, &p->e), -1);
 	assert_int_equal(p->e.code, ERR_BUSY);
 	assert_int_equal(wait_ms, 10000);
 	/* Not before its time, and then a new file. */
@@ -337,7 +337,7 @@ static void a_lock_on_the_copy_stops_nobody(void **state)
 	assert_int_equal(tend(p), 1);
 	assert_int_equal(count_as_viewer(p), 0);
 	p->now += 1;
-	OK(p, store_tend(p->s, &wait_ms, &p->e));
+	OK(p, store_tend(p->s, false, &wait_ms, &p->e));
 	put_audit(p); /* while it is being made */
 	assert_int_equal(tend(p), -1);
 	assert_int_equal(count_as_viewer(p), 3);

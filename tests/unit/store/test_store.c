@@ -1217,11 +1217,13 @@ static void a_checkpoint_waits_for_a_round_without_a_commit(void **state)
 
 	memset(text, 'x', BYTES);
 	OK(p, store_set(p->s, "large", text, &p->e));
-	for (int round = 0; round < 3; round++) {
-		OK(p, store_tend(p->s, &wait_ms, &p->e));
-		assert_int_equal(wait_ms, round < 2 ? 0 : -1);
+	for (int round = 0; round < 4; round++) {
+		bool late = round == 1;
+
+		OK(p, store_tend(p->s, late, &wait_ms, &p->e));
+		assert_int_equal(wait_ms, round < 3 ? 0 : -1);
 		assert_int_equal(stat(path, &st), 0);
-		assert_int_equal(st.st_size > BYTES, round > 0);
+		assert_int_equal(st.st_size > BYTES, round > 1);
 	}
 }
 

@@ -114,8 +114,10 @@ static void a_slow_timer_ends_the_round(void **state)
 	loop_timer_add(b->loop, 0, on_mark, &next);
 	assert_true(loop_step(b->loop, 0));
 	assert_string_equal(b->trace, "s");
+	assert_int_equal(loop_busy_ms(b->loop), 50);
 	assert_false(loop_step(b->loop, -1));
 	assert_string_equal(b->trace, "sn");
+	assert_int_equal(loop_busy_ms(b->loop), 0);
 }
 
 static void on_slow_input(void *arg, int fd, short revents)
