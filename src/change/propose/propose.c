@@ -8,6 +8,7 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
+#include "base/event/loop.h"
 #include "base/hash.h"
 #include "base/mem.h"
 #include "change/approval/rejections.h"
@@ -174,6 +175,17 @@ static int check_foreign_files(struct server_core *core, const struct proposal *
 	return 0;
 }
 
+static bool changes_fleet(const struct proposal *p)
+{
+	size_t n;
+	CLEANUP_FREE struct repo_change *files = change_references(p, &n);
+
+	for (size_t i = 0; i < n; i++)
+		if (str_eq(files[i].path, "fleet.yml"))
+			return true;
+	return false;
+}
+
 /* If the proposal replaces fleet.yml, fail for the mistakes that the ops repo would then have.
  * Other files are tried only at approval: a proposed check could be used to guess the values of the
  * accepted params. */
@@ -182,10 +194,7 @@ static int try_fleet(struct server_core *core, const struct proposal *p, struct 
 	size_t n;
 	CLEANUP_FREE struct repo_change *files = change_references(p, &n);
 
-	for (size_t i = 0; i < n; i++)
-		if (str_eq(files[i].path, "fleet.yml"))
-			return opsrepo_try(core, core->accepted, files, n, e);
-	return 0;
+	return changes_fleet(p) ? opsrepo_try(core, core->accepted, files, n, e) : 0;
 }
 
 /* Refuse a plan that already waits, and more proposals than anybody can review. An agent under an
@@ -307,8 +316,25 @@ static int check_allowed(struct server_core *core, const struct proposal_row *ro
 	return v.is_final ? decide_confirm(&v, NULL, e) : 0;
 }
 
-static int propose(struct server_core *core, struct req *r, const struct doc *full,
-	struct proposal_row *row, struct proposal *p, struct err *e)
+static int read_proposal(struct proposal *p, struct req *r, const struct doc *full, struct err *e)
+{
+	struct server_core *core = r->core;
+	const char *agent;
+
+	if (agent_named(r, &agent, e) ||
+		(doc_get(full, "revert") ? change_revert(p, r, full, name_of(r), e)
+					 : proposal_from_doc(p, full, name_of(r),
+						   core->estate->catalogue, e)) ||
+		change_fill_references(core, p, e) || change_complete(core, p, e) ||
+		proposal_check(p, core->estate->fleet, core->estate->catalogue, e) ||
+		check_secrets(p, e) || check_named_secrets(core, p, e) ||
+		(r->role != ROLE_OPERATOR && check_foreign_files(core, p, e)))
+		return -1;
+	return 0;
+}
+
+static int propose(struct server_core *core, struct req *r, struct proposal_row *row,
+	struct proposal *p, struct err *e)
 {
 	char plan[SHA256_HEX];
 	CLEANUP(buf_finish) struct buf bytes = {0};
@@ -318,15 +344,7 @@ static int propose(struct server_core *core, struct req *r, const struct doc *fu
 	const char *agent;
 	bool by_agent;
 
-	if (agent_named(r, &agent, e) ||
-		(doc_get(full, "revert") ? change_revert(p, r, full, name_of(r), e)
-					 : proposal_from_doc(p, full, name_of(r),
-						   core->estate->catalogue, e)) ||
-		change_fill_references(core, p, e) || change_complete(core, p, e) ||
-		proposal_check(p, core->estate->fleet, core->estate->catalogue, e) ||
-		check_secrets(p, e) || check_named_secrets(core, p, e) ||
-		(r->role != ROLE_OPERATOR && check_foreign_files(core, p, e)) ||
-		try_fleet(core, p, e))
+	if (agent_named(r, &agent, e) || try_fleet(core, p, e))
 		return -1;
 	plan_encode(&bytes, p);
 	sha256_hex(plan, buf_str(&bytes), bytes.len);
@@ -411,20 +429,48 @@ int change_propose_rest(char **id, struct server_core *core, const struct change
 	return 0;
 }
 
-static void on_expanded(struct req *r, const struct doc *full)
+struct pending {
+	struct req *r;
+	struct change c;
+};
+
+static void on_read(void *arg)
 {
-	CLEANUP(change_finish) struct change c = {0};
+	CLEANUP_FREE struct pending *x = arg;
+	CLEANUP(change_finish) struct change c = x->c;
+	struct req *r = x->r;
+	struct server_core *core = r->core;
 	struct err e = {0};
 
-	if (propose(r->core, r, full, &c.row, &c.p, &e)) {
+	if (propose(core, r, &c.row, &c.p, &e)) {
 		req_fail(r, &e);
 	} else if (is_trial(r)) {
 		change_try(&c, r);
 	} else {
 		/* Now, so that viewers can read the review before an operator opens it. */
-		change_review_start(r->core, c.row.p.id, r->role == ROLE_OPERATOR, NULL, NULL);
+		change_review_start(core, c.row.p.id, r->role == ROLE_OPERATOR, NULL, NULL);
 		change_answer(r, &c.row);
 	}
+	core_return(core);
+}
+
+static void on_expanded(struct req *r, const struct doc *full)
+{
+	struct pending *x = xcalloc(1, sizeof *x);
+	struct err e = {0};
+
+	x->r = r;
+	if (read_proposal(&x->c.p, r, full, &e)) {
+		req_fail(r, &e);
+		change_finish(&x->c);
+		free(x);
+		return;
+	}
+	core_borrow(r->core);	    /* the steps point to their kinds */
+	if (changes_fleet(&x->c.p)) /* trying a large one takes as long again */
+		loop_timer_add(r->core->loop, 0, on_read, x);
+	else
+		on_read(x);
 }
 
 /* {proposal, name?, agent?, replaces?, try?, brief?} -> as change_answer; with `try`, the review
