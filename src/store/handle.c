@@ -115,6 +115,11 @@ int store_tend(struct store *s, bool late, int64_t *wait_ms, struct err *e)
 	return rc;
 }
 
+bool store_wants_rest(struct store *s)
+{
+	return db_tend(s->db, false) || replica_checkpoint(s->replica, false);
+}
+
 /* ---- writing ---- */
 
 /* A new store begins its sequence with the current time, so that readers of a deleted store never

@@ -46,6 +46,9 @@ void store_share(struct store *s);
  * readers see an old state for some seconds; log the reason. `late` says that this round of the
  * loop has taken long already, and puts off a checkpoint. */
 int store_tend(struct store *s, bool late, int64_t *wait_ms, struct err *e) WARN_UNUSED;
+/* True if a checkpoint waits for a round without a commit. Whoever keeps writing should leave it
+ * one, or else a commit has to make the checkpoint as well. */
+bool store_wants_rest(struct store *s);
 
 /* Group several writes into one transaction. Groups do not nest. */
 int store_begin(struct store *s, struct err *e) WARN_UNUSED;

@@ -16,6 +16,7 @@
 #include "judge/compare/types.h"
 #include "judge/worker/pool.h"
 #include "store/read.h"
+#include "store/write.h"
 #include "sweep/batch_store.h"
 #include "sweep/collect.h"
 #include "sweep/known_params.h"
@@ -29,6 +30,7 @@
 /* A transaction has a price of its own, in CPU time and in pages written. So hosts are stored in
  * groups: when there are this many, when no other is left, or after this wait. */
 #define GROUP_HOSTS 32
+#define RESTS_MAX 8 /* rounds in a row that a group leaves to a checkpoint */
 #define GROUP_WAIT_MS 2000
 
 CORE_PART(running, struct check_batch *, NULL)
@@ -99,9 +101,16 @@ static void schedule_group(struct check_batch *g)
 static void end_group(void *arg)
 {
 	struct check_batch *g = arg;
-	size_t n = g->spec.store ? batch_store(g, *running(g->spec.core)) : g->judged_count;
+	struct server_core *core = g->spec.core;
+	size_t n;
 
 	g->group = NULL;
+	if (g->spec.store && store_wants_rest(core->store) && g->rests++ < RESTS_MAX) {
+		g->group = loop_timer_add(core->loop, 0, end_group, g);
+		return;
+	}
+	g->rests = 0;
+	n = g->spec.store ? batch_store(g, *running(core)) : g->judged_count;
 	for (size_t i = 0; i < n; i++) {
 		if (g->spec.on_host)
 			g->spec.on_host(g->spec.arg, &g->runs[i]->g);

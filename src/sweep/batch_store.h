@@ -48,6 +48,7 @@ struct check_batch {
 	struct host_run **runs; /* not finished yet; first those that are judged */
 	size_t run_count, run_cap, judged_count;
 	struct loop_timer *group; /* stores these */
+	int rests;		  /* how often `group` has been put off */
 	struct stored *others;	  /* since this one started */
 	size_t other_count, other_cap;
 };
