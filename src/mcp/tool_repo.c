@@ -1,6 +1,6 @@
 /*
  * The tools read and grep. They see the copy of the accepted commit that the server keeps in the
- * store, without secrets, so no path that a caller gives reaches the file system.
+ * store, so no path that a caller gives reaches the file system. Secrets are redacted.
  */
 #include "config.h"
 
@@ -9,6 +9,7 @@
 
 #include "base/mem.h"
 #include "base/provenance.h"
+#include "codec/redact/redact.h"
 #include "mcp/call.h"
 #include "mcp/report.h"
 #include "opsrepo/docs.h"
@@ -21,7 +22,9 @@
  * come with opsdeck are taken from the last. */
 static const struct source {
 	const char *kind, *prefix, *suffix;
-} sources[] = {{"file", "", ""}, {"reference", "refs/", ""}, {"runbook", "runbooks/", ".md"}};
+	bool raw; /* not redacted yet */
+} sources[] = {{"file", "", "", false}, {"fleet", "", "", true}, {"reference", "refs/", "", false},
+	{"runbook", "runbooks/", ".md", false}};
 #define SOURCE_COUNT (sizeof sources / sizeof *sources)
 
 /* The files at or below the argument `path`. */
@@ -91,6 +94,11 @@ static int read_file(
 		rest = path + strlen(s->prefix);
 		name = xstrndup(rest, strlen(rest) - strlen(s->suffix));
 		rc = reader_doc(c->reader, s->kind, name, out, e);
+		if (rc == 0 && s->raw) {
+			CLEANUP_FREE char *raw = *out;
+
+			*out = redact_str(&redact_keyless, raw);
+		}
 		if (rc == 0 || e->code != ERR_MISSING)
 			break;
 	}

@@ -226,6 +226,8 @@ static int put_agent_files(const struct doc_loading *in)
 		CLEANUP(buf_finish) struct buf raw = {0}, text = {0};
 		struct err unread;
 
+		if (str_eq(paths.v[i], "fleet.yml")) /* it is large, and stored already */
+			continue;
 		if (in->was && opsrepo_is_shared(in->was, paths.v[i]) &&
 			!strs_has(in->changed, paths.v[i])) {
 			strs_add(&seen, paths.v[i]);
