@@ -20,7 +20,6 @@ rules: [{when: 'false', state: warn, say: '""'}]
 detect: {paths: [$tmp/absent, $tmp/not-here]}
 END
 echo '# Absent' >"$tmp/data/runbooks/absent.md"
-trap '"$opsdeck" --repo "$tmp/ops" server stop >/dev/null 2>&1 || true; rm -rf "$tmp"' EXIT
 
 "$opsdeck" init "$tmp/ops" >/dev/null
 cd "$tmp/ops"

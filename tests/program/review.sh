@@ -6,7 +6,6 @@ set -eu
 # shellcheck source=tests/tools/terminal.sh
 . "$src/tests/tools/terminal.sh"
 
-clean_up() { terminal kill-server 2>/dev/null || true; }
 export TMPDIR="$tmp" VISUAL="sh $tmp/editor"
 export LC_ALL=C.UTF-8 TZ=UTC OPSDECK_STATE="$tmp/state"
 cp -r "$src/themes" "$tmp/data"

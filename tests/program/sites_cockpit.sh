@@ -7,7 +7,6 @@ set -eu
 . "$src/tests/tools/sites.sh"
 # shellcheck source=tests/tools/terminal.sh
 . "$src/tests/tools/terminal.sh"
-trap 'terminal kill-server 2>/dev/null || true; clean_up; rm -rf "$tmp"' EXIT
 
 # screen_of 'LINE;LINE' [OPTION...]: the last screen of a script in the cockpit of all sites.
 screen_of()

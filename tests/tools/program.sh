@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # What tests of the real program share; tests/program/*.sh read it with ".". Makes $tmp, a temporary home with
-# the kinds of step, but no checks, installed. At the end it stops the server of $tmp/ops and removes $tmp.
+# the kinds of step, but no checks, installed. At the end it stops all that has this home, and removes it.
 # Call fail where something is wrong; $step says where the test was.
 
 # A command that waits for ever must not block the whole test run.
@@ -25,7 +25,18 @@ ln -s "$src/steps" "$tmp/data"
 
 # A test may define this anew, to stop what it started.
 clean_up() { :; }
-trap 'clean_up || true; "$opsdeck" --repo "$tmp/ops" server stop >/dev/null 2>&1 || true; rm -rf "$tmp"' EXIT
+at_exit()
+{
+	clean_up || true
+	"$opsdeck" --repo "$tmp/ops" server stop >/dev/null 2>&1 || true
+	# What was told to end may still write here, as a cockpit does that has lost its terminal.
+	HOME=/
+	while left=$(grep -lszxF "HOME=$tmp" /proc/[0-9]*/environ | cut -d / -f 3); [ "$left" ]; do
+		for pid in $left; do kill -KILL "$pid" 2>/dev/null || true; done
+	done
+	rm -rf "$tmp"
+}
+trap at_exit EXIT
 
 step=start
 fail()

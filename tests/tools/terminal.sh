@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2154 # program.sh sets the variables
-# The real cockpit in tmux, for tests that have read program.sh. They start and kill the server of tmux.
+# The real cockpit in tmux, for tests that have read program.sh. They start the server of tmux.
 
 unset TMUX STY
 terminal() { tmux -u -S "$tmp/outer" -f /dev/null "$@"; }
