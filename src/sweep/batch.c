@@ -30,8 +30,9 @@
 /* A transaction has a price of its own, in CPU time and in pages written. So hosts are stored in
  * groups: when there are this many, when no other is left, or after this wait. */
 #define GROUP_HOSTS 32
-#define RESTS_MAX 8 /* rounds in a row that a group leaves to a checkpoint */
 #define GROUP_WAIT_MS 2000
+
+#define RESTS_MAX 8 /* rounds in a row that a group leaves to a checkpoint */
 
 CORE_PART(running, struct check_batch *, NULL)
 
