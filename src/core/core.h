@@ -160,6 +160,8 @@ struct req {
 	bool fetched;		  /* the remote was fetched for it */
 	bool must_fetch; /* its handler failed for want of that: fetch, and call it again */
 	int64_t id;
+	void (*deferred)(void *arg); /* see req_defer */
+	void *deferred_arg;
 	struct req *next, **link; /* the socket's list of unanswered requests */
 };
 
@@ -175,6 +177,9 @@ void req_answer(struct req *r, struct doc *result);
 void req_fail(struct req *r, const struct err *e);
 /* Takes progress. Dropped if the client reads too slowly or has left. */
 void req_progress(struct req *r, struct doc *progress);
+/* Go on with fn(arg) in a later round of the loop; its time counts towards the sender's rate limit.
+ * Do not answer r or defer it again before fn runs. */
+void req_defer(struct req *r, void (*fn)(void *arg), void *arg);
 
 /* Get a string argument, borrowed from the request. NULL with ERR_INPUT if it is missing. */
 const char *req_str(const struct req *r, const char *key, struct err *e) WARN_UNUSED;

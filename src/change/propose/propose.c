@@ -8,7 +8,6 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
-#include "base/event/loop.h"
 #include "base/hash.h"
 #include "base/mem.h"
 #include "change/approval/rejections.h"
@@ -468,7 +467,7 @@ static void on_expanded(struct req *r, const struct doc *full)
 	}
 	core_borrow(r->core);	    /* the steps point to their kinds */
 	if (changes_fleet(&x->c.p)) /* trying a large one takes as long again */
-		loop_timer_add(r->core->loop, 0, on_read, x);
+		req_defer(r, on_read, x);
 	else
 		on_read(x);
 }

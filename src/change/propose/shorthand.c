@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "base/event/loop.h"
 #include "base/mem.h"
 #include "base/safe.h"
 #include "change/propose/propose.h"
@@ -286,7 +285,7 @@ static void expand_next(struct expansion *x)
 	if (e.code || expand_repo_steps(x, &e))
 		end_expansion(x, &e);
 	else /* editing a large fleet.yml takes long, and so does checking it */
-		loop_timer_add(x->r->core->loop, 0, on_edited, x);
+		req_defer(x->r, on_edited, x);
 }
 
 /* False also if the lists are malformed, which reading the proposal reports. */

@@ -57,7 +57,7 @@ struct ratelimit *ratelimit_new(struct server_core *core, audit_fn *audit)
 
 void ratelimit_spent(struct ratelimit *f, enum role role, long uid, int64_t ms)
 {
-	int64_t now = clock_mono(f->core->clock);
+	int64_t now = clock_mono(f->core->clock), left = ratelimit_wait(f, role, uid);
 	size_t kept = 0;
 
 	if (role == ROLE_OPERATOR || ms <= 0)
@@ -67,7 +67,7 @@ void ratelimit_spent(struct ratelimit *f, enum role role, long uid, int64_t ms)
 			f->rests[kept++] = f->rests[i];
 	f->rest_count = kept;
 	*ARR_ADD(f->rests, f->rest_count, f->rest_cap) =
-		(struct rest){.uid = uid, .until_ms = now + REST_FACTOR * ms};
+		(struct rest){.uid = uid, .until_ms = now + left + REST_FACTOR * ms};
 }
 
 int64_t ratelimit_wait(const struct ratelimit *f, enum role role, long uid)

@@ -22,7 +22,7 @@ struct ratelimit *ratelimit_new(struct server_core *core, audit_fn *audit);
 /* Write the sums that are still missing in the audit log. NULL is allowed. */
 void ratelimit_free(struct ratelimit *f);
 
-/* The server spent this time on the user's requests. */
+/* The server spent this time on the user's requests. Adds to a wait that is not over yet. */
 void ratelimit_spent(struct ratelimit *f, enum role role, long uid, int64_t ms);
 /* How long to leave the user's next request unread; 0 = take it now. */
 int64_t ratelimit_wait(const struct ratelimit *f, enum role role, long uid);

@@ -211,6 +211,25 @@ void req_progress(struct req *r, struct doc *progress)
 	doc_free(progress);
 }
 
+static void on_deferred(void *arg)
+{
+	struct req *r = arg;
+	const struct req sender = *r; /* the callback may free r */
+	const struct clock *clock = r->core->clock;
+	int64_t began = clock_mono(clock);
+
+	r->deferred(r->deferred_arg);
+	ratelimit_spent(
+		sender.core->socket->ratelimit, sender.role, sender.uid, clock_mono(clock) - began);
+}
+
+void req_defer(struct req *r, void (*fn)(void *arg), void *arg)
+{
+	r->deferred = fn;
+	r->deferred_arg = arg;
+	loop_timer_add(r->core->loop, 0, on_deferred, r);
+}
+
 const char *req_str(const struct req *r, const char *key, struct err *e)
 {
 	const char *s = doc_get_str(r->args, key, NULL);

@@ -121,6 +121,7 @@ static int set_up(void **state)
 		.audit = audit,
 		.idle = on_idle,
 		.arg = f});
+	f->core.socket = f->server;
 	now = f;
 	*state = f;
 	return 0;
@@ -431,6 +432,35 @@ static void a_heavy_user_waits_and_nobody_else(void **state)
 	close(operator);
 }
 
+static void slow_later(void *arg)
+{
+	slow(&now->core, arg);
+}
+
+static void slow_twice(struct server_core *core, struct req *r)
+{
+	(void)core;
+	now->ms += 100;
+	req_defer(r, slow_later, r);
+}
+
+static void deferred_work_adds_to_the_wait(void **state)
+{
+	struct fixture *f = *state;
+	int heavy = join(f, ROLE_VIEWER);
+	int64_t began = f->ms;
+
+	handlers[REQUEST_INCOMING] = slow_twice;
+	say(heavy, "{\"id\":1,\"request\":\"incoming\"}\n{\"id\":2,\"request\":\"hello\"}\n");
+	expect(f, heavy, "\"id\":1,\"ok\":true");
+	f->ms = began + 650;
+	turn(f);
+	assert_int_equal(handled[REQUEST_HELLO], 0);
+	f->ms = began + 800;
+	expect(f, heavy, "\"id\":2,\"ok\":true");
+	close(heavy);
+}
+
 /* ---- real connections ---- */
 
 static void one_uid_has_few_connections(void **state)
@@ -725,6 +755,7 @@ int main(void)
 		TEST(an_operator_has_a_row_for_each_request),
 		TEST(an_operator_does_not_queue_behind_a_flood),
 		TEST(a_heavy_user_waits_and_nobody_else),
+		TEST(deferred_work_adds_to_the_wait),
 		TEST(one_uid_has_few_connections),
 		TEST(garbage_ends_its_connection_only),
 		TEST(a_wrong_request_is_told_and_forgiven),
