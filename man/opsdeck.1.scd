@@ -111,6 +111,7 @@ Commits
 Sites
 	With *--sites*, hosts are called SITE/HOST, and the header has the age of each site's last
 	sweep. After three of its intervals, it says NO DATA FROM and counts none of its hosts as ok.
+	It names a stopped server at once, and says NOT UP TO DATE while the database is out of reach.
 	A key that needs more than findings and their history runs
 	"ssh -t DESTINATION opsdeck --open PAGE"; see *opsdeck-cockpit*(5).
 

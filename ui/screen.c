@@ -195,25 +195,41 @@ static int draw_unpushed(struct app *a, int x, int limit)
 	return draw_badge(a, x, limit, AS_WARN, text);
 }
 
+/* What is wrong with the mirror and its sites. A mirror that is behind comes first: it makes sites
+ * look silent, and what it says of their problems may be over. */
+static int draw_site_trouble(struct app *a, const struct draw *d, int x, int limit)
+{
+	const struct snapshot *s = a->snap;
+	const struct snap_site *silent = NULL, *troubled = NULL;
+	size_t count = 0;
+	char text[62];
+
+	for (size_t i = 0; i < s->site_count; i++) {
+		if (snap_site_is_silent(&s->sites[i], d->now_ms) && !count++)
+			silent = &s->sites[i];
+		if (s->sites[i].problem && !troubled)
+			troubled = &s->sites[i];
+	}
+	if (s->server_error)
+		x = draw_badge(a, x, limit, AS_ALARM, "NOT UP TO DATE");
+	if (count == 1)
+		snprintf(text, sizeof text, "NO DATA FROM %.32s", silent->name);
+	else if (count)
+		snprintf(text, sizeof text, "NO DATA FROM %zu SITES", count);
+	else if (troubled && !s->server_error)
+		snprintf(text, sizeof text, "%.28s: %.30s", troubled->name, troubled->problem);
+	else
+		return x;
+	return draw_badge(a, x, limit, count ? AS_ALARM : AS_WARN, text);
+}
+
 static int draw_silence(struct app *a, struct draw *d, int x, int limit)
 {
 	int64_t last = snapshot_silent_since(a->snap, d->now_ms);
-	const struct snap_site *silent = NULL;
-	size_t count = 0;
 	char since[16], text[56];
 
-	for (size_t i = 0; i < a->snap->site_count; i++)
-		if (snap_site_is_silent(&a->snap->sites[i], d->now_ms) && !count++)
-			silent = &a->snap->sites[i];
-	if (a->snap->mirror && a->snap->server_error && !count)
-		return draw_badge(a, x, limit, AS_ALARM, "NOT UP TO DATE");
-	if (count) {
-		if (count == 1)
-			snprintf(text, sizeof text, "NO DATA FROM %.32s", silent->name);
-		else
-			snprintf(text, sizeof text, "NO DATA FROM %zu SITES", count);
-		return draw_badge(a, x, limit, AS_ALARM, text);
-	}
+	if (a->snap->mirror)
+		x = draw_site_trouble(a, d, x, limit);
 	if (!last) {
 		if (d->change_ms > 2 * AGE_LEAST_MS) /* no event reports that sweeps have stopped */
 			d->change_ms = 2 * AGE_LEAST_MS;

@@ -45,15 +45,20 @@ has "$screen" "vps/$id"
 has "$(screen_of 'type :sites;key enter')" "2 hosts, 1 not ok"
 has "$(screen_of 'type :audit;key enter')" "only a site has this"
 has "$(screen_of 'type :adopt;key enter')" "only a site has this"
+at vps
+publisher_kill
+at home
+sql "UPDATE opsdeck.site SET problem = 'its server was stopped', version = version + 1 WHERE name = 'vps'"
+wait_for is_listed sites "was stopped"
+has "$(screen_of redraw)" "vps: its server was stopped"
 postgres_kill
 is_behind() { screen_of redraw | grep -q 'NOT UP TO DATE'; }
 wait_for is_behind
 has "$(all_sites status)" "without --sites"
 has "$(all_sites get sites)" "not up to date; 2 hosts"
+has "$(all_sites status)" "last heard: its server was stopped"
+lacks "$(screen_of redraw)" "was stopped"
 postgres_start
-at vps
-publisher_kill
-at home
 # The results of the checks themselves are not old yet.
 sql "UPDATE opsdeck.site SET swept = swept - interval '4h', version = version + 1 WHERE name = 'vps'"
 wait_for is_listed sites "no data: last sweep 4h ago"
@@ -65,6 +70,12 @@ has "$(all_sites get fleet 2>&1)" "no data from vps"
 has "$(all_sites status vps/web1 2>&1)" "no data from vps"
 echo "$screen" | grep -q '? vps/web2  *last seen ok' || fail "$screen"
 echo "$screen" | grep -q '● home/web2' || fail "$screen"
+postgres_kill
+wait_for is_behind
+has "$(screen_of redraw)" "NO DATA FROM vps"
+postgres_start
+is_in_touch() { ! is_behind; }
+wait_for is_in_touch
 
 step="--open names a thing"
 at vps

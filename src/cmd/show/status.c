@@ -116,17 +116,20 @@ static void print_sites(const struct snapshot *s)
 {
 	char age[16];
 
-	for (size_t i = 0; i < s->site_count; i++)
-		out_printf("%s%s  last sweep %s%s%s\n",
-			snap_site_is_silent(&s->sites[i], clock_wall(clock_system()))
-				? "! no data from "
-				: "",
-			s->sites[i].name, out_age(age, sizeof age, s->sites[i].swept_ms),
-			s->sites[i].problem ? "  " : "",
-			s->sites[i].problem ? s->sites[i].problem : "");
 	if (s->server_error)
 		out_printf("! %s\n  without --sites, opsdeck still shows this site as it is now\n",
 			s->server_error);
+	for (size_t i = 0; i < s->site_count; i++) {
+		const struct snap_site *site = &s->sites[i];
+
+		out_printf("%s%s  last sweep %s",
+			snap_site_is_silent(site, clock_wall(clock_system())) ? "! no data from "
+									      : "",
+			site->name, out_age(age, sizeof age, site->swept_ms));
+		if (site->problem)
+			out_printf("  %s%s", s->server_error ? "last heard: " : "", site->problem);
+		out_printf("\n");
+	}
 }
 
 static void print_head(const struct snapshot *s)
