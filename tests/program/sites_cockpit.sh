@@ -175,3 +175,11 @@ shows "cannot update the mirror: site vps"
 echo bad >"$tmp/home/web1"
 sweep
 wait_for mirrors home
+
+step="the history is in the order of time, not of arrival"
+publisher_kill
+/usr/bin/python3 -c 'import sqlite3, sys; sqlite3.connect(sys.argv[1], isolation_level=None).execute(sys.argv[2])' \
+	"$tmp/home/mirror/store.db" "UPDATE transition SET at_ms = 1790000000000 - id * 1000"
+times=$(all_sites history | grep -o '^20[^ ]*')
+[ "$(echo "$times" | wc -l)" -gt 1 ] || fail "too little history: $times"
+is "$times" "$(echo "$times" | sort -r)"

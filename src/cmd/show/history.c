@@ -1,5 +1,7 @@
 #include "config.h"
 
+#include <stdlib.h>
+
 #include "base/clock.h"
 #include "base/mem.h"
 #include "cmd/common/common.h"
@@ -10,6 +12,16 @@
 #include "store/read.h"
 
 #define LIMIT_DEFAULT 50
+
+/* They are stored host by host, and a mirror gets them site by site. */
+static int newest_first(const void *left, const void *right)
+{
+	const struct transition *a = left, *b = right;
+
+	if (a->at_ms != b->at_ms)
+		return a->at_ms < b->at_ms ? 1 : -1;
+	return (a->id < b->id) - (a->id > b->id);
+}
 
 static void print(const struct transition *t, size_t n)
 {
@@ -57,6 +69,8 @@ static int run_history(struct cmd *c, struct err *e)
 	/* A host that has left the fleet may still have a history. */
 	if (!n && cmd_known(c, host, check, e))
 		return -1;
+	if (n)
+		qsort(t, n, sizeof *t, newest_first);
 	if (cmd_json(c))
 		print_json(t, n);
 	else
