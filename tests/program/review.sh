@@ -146,3 +146,20 @@ is "$(run_opsdeck proposal show P-12 | grep -c 'not on a Friday')" 1
 terminal kill-session -t narrow
 terminal respawn-window -k -c "$PWD" "$opsdeck --state $tmp/state --open proposal/P-12"
 shows "rejected by $(id -un): not on a Friday"
+
+step="whoever approves in vain is told, and the audit log has the refusal"
+first=$(propose "{title: wait, reason: why, steps: [{command: [/usr/bin/cat, $tmp/gate], host: db1, timeout: 200s}]}")
+second=$(propose "{title: new, reason: why, steps: [{file: $tmp/box/new, host: docs, content: text}]}")
+review "$first"
+approve_reviewed "$first" db1 >/dev/null &
+winner=$!
+is_running() { [ "$(proposal_state "$first")" = applying ]; }
+until_true is_running
+operate "$second" "wait-for read all of it;approve;type Mine;next-field;type docs;confirm
+	wait-for another approval came first: committed as" &
+is_refused() { "$opsdeck" server audit | grep -q ' approve  *refused .*a change is being applied'; }
+until_true is_refused
+: >"$tmp/gate"
+wait $winner || fail "the change"
+must_commit "$second" docs
+wait $! || fail "the cockpit"

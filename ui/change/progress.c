@@ -23,6 +23,8 @@ struct progress_page {
 	size_t run_count;
 	char *error;		 /* the server's answer to the last request, if it failed */
 	bool waiting;		 /* for the answer to the approval */
+	bool started;		 /* the approval has made a step run */
+	bool refused;		 /* the approval: any commit is the work of another */
 	struct proposal_row row; /* for its decision and outcome */
 	struct doc *held; /* the steps whose output only operators get, as the server sent them */
 	struct text text;
@@ -49,6 +51,8 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 {
 	struct progress_page *p = state;
 
+	if (p->waiting && error && !p->started)
+		p->refused = error->code == ERR_BUSY || error->code == ERR_CONFLICT;
 	p->waiting = false;
 	if (error) {
 		p->error = xstrdup(error->msg);
@@ -113,6 +117,7 @@ static void on_progress(struct app *a, void *state, const struct doc *progress)
 {
 	struct progress_page *p = state;
 
+	p->started = true;
 	doc_push(p->held, doc_copy(progress));
 	refresh(a, p);
 }
@@ -322,7 +327,8 @@ static void status(struct app *a, void *state, struct buf *out)
 	if (p->waiting)
 		buf_adds(out, "running; you can leave this review, but do not quit");
 	else if (s && s->commit)
-		buf_addf(out, "%s as %.7s; press ⏎ to open it",
+		buf_addf(out, "%s%s as %.7s; press ⏎ to open it",
+			p->refused ? "another approval came first: " : "",
 			s->state == PROPOSAL_COMMITTED ? "committed" : "recorded", s->commit);
 	else if (s && (s->state == PROPOSAL_HELD || s->state == PROPOSAL_INTERRUPTED))
 		buf_adds(out, "check the host, then press C to resolve this with a reason");

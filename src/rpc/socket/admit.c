@@ -32,7 +32,7 @@ static char *subject_of(const struct doc *args)
 void admit_failed(struct ratelimit *f, const struct req *r, const struct err *why)
 {
 	bool refused = why->code == ERR_REFUSED || why->code == ERR_CONFLICT ||
-		       why->code == ERR_LIMIT || why->code == ERR_INPUT;
+		       why->code == ERR_BUSY || why->code == ERR_LIMIT || why->code == ERR_INPUT;
 	/* An input error may quote the content of a secret file. */
 	const char *text = why->code == ERR_INPUT ? "invalid input" : why->msg;
 	CLEANUP_FREE char *subject = subject_of(r->args);
