@@ -15,7 +15,8 @@
 #define NOTE_MAX 200 /* bytes */
 
 static const char functions[] =
-#include "estate/runner/opsdeck-backup.sh.inc"
+#include "host/as_account.sh.inc"
+#include "host/opsdeck-backup.sh.inc"
 #include "enrol/survey.sh.inc"
 	;
 

@@ -35,8 +35,8 @@ const char *detect_program(const struct check_command *cmd)
 {
 	bool needed = !cmd->optional && !cmd->present && !cmd->script && cmd->argv.n;
 
-	/* The enrolment itself installs the opener. */
-	needed = needed && !str_eq(cmd->argv.v[0], BACKUP_OPENER);
+	/* The enrolment itself installs the helpers. */
+	needed = needed && !str_starts(cmd->argv.v[0], HELPER_PREFIX);
 	return needed && !strchr(cmd->argv.v[0], '{') ? cmd->argv.v[0] : NULL;
 }
 

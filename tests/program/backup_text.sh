@@ -11,8 +11,8 @@ calls()
 	step=$2
 	is "$(
 		set +eu
-		# shellcheck source=src/estate/runner/opsdeck-backup.sh
-		. "$src/src/estate/runner/opsdeck-backup.sh"
+		# shellcheck source=src/host/opsdeck-backup.sh
+		. "$src/src/host/opsdeck-backup.sh"
 		program=$1 job=j account=root uid=0 home=/root host=nas.lan
 		printf '%s\n' "$2" | eval "${4:-cat}" | follow 0 j | print_calls | uniq | cut -f3,5- |
 			sed -E "s/$tab(RESTIC_REPOSITORY|BORG_REPO)=[^$tab]*//; s/$tab(RESTIC_|BORG_)?/ /g" | tr '\n' ';'
@@ -74,4 +74,4 @@ storage:
     encryption_passphrase: a $b' '/a PASSPHRASE=a $b;ssh://box/./nas PASSPHRASE=a $b;' 'awk "$from_borgmatic"'
 
 step='words that are joined'
-is "$(sh -c ". '$src/src/estate/runner/opsdeck-backup.sh'; opsdeck_backup /a root - restic '--no-lock snapshots'" 2>&1 | cut -d: -f1)" usage
+is "$(sh -c ". '$src/src/host/opsdeck-backup.sh'; opsdeck_backup /a root - restic '--no-lock snapshots'" 2>&1 | cut -d: -f1)" usage

@@ -18,7 +18,7 @@ rm -rf /var/spool/etc/cron.d /var/spool/etc/systemd/system
 mkdir -p /var/spool/cron/crontabs /etc/cron.d /etc/systemd/system
 install -d -o daemon /srv/third
 
-opener() { sh -c ". '$src/src/estate/runner/opsdeck-backup.sh'; $1" 2>&1; }
+opener() { sh -c ". '$src/src/host/opsdeck-backup.sh'; $1" 2>&1; }
 # finds LINE WANTED: with this line in a table of root's, the account, repository and password of each job.
 finds()
 {

@@ -16,9 +16,14 @@ static const char runner[] = "#!/bin/sh\n"
 #include "estate/runner/opsdeck-host.sh.inc"
 	;
 
-static const char backup_opener[] = "#!/bin/sh\n"
-#include "estate/runner/opsdeck-backup.sh.inc"
-				    "\nopsdeck_backup \"$@\"\n";
+static const char opsdeck_as[] = "#!/bin/sh\n"
+#include "host/as_account.sh.inc"
+#include "host/opsdeck-as.sh.inc"
+	;
+
+static const char opsdeck_backup[] = "#!/bin/sh\n"
+#include "host/opsdeck-backup.sh.inc"
+				     "\nopsdeck_backup \"$@\"\n";
 
 static const char watch_functions[] =
 #include "estate/runner/watch.sh.inc"
@@ -63,6 +68,12 @@ static void add_shared_files(struct strmap *out, const struct catalogue *c)
 	}
 }
 
+static void add_helpers(struct strmap *out)
+{
+	strmap_set(out, path_base(RUN_AS), opsdeck_as);
+	strmap_set(out, "opsdeck-backup", opsdeck_backup);
+}
+
 static void add_host_files(struct strmap *out, const struct host *h)
 {
 	CLEANUP_FREE char *name = xasprintf("%s\n", h->name), *boundary = boundary_text(h);
@@ -82,7 +93,7 @@ static void write_files(struct buf *out, const struct strmap *files)
 	for (size_t i = 0; i < files->keys.n; i++) {
 		const char *name = files->keys.v[i];
 
-		buf_addf(out, "runner_file %s %s ", str_eq(name, path_base(RUNNER)) ? "755" : "644",
+		buf_addf(out, "runner_file %s %s ", str_starts(name, "opsdeck-") ? "755" : "644",
 			name);
 		shell_quote(out, files->values.v[i]);
 		buf_addc(out, '\n');
@@ -91,9 +102,10 @@ static void write_files(struct buf *out, const struct strmap *files)
 
 void runner_installer_define(struct buf *out, const struct catalogue *c)
 {
-	CLEANUP(strmap_finish) struct strmap files = {0};
+	CLEANUP(strmap_finish) struct strmap files = {0}, helpers = {0};
 
 	add_shared_files(&files, c);
+	add_helpers(&helpers);
 	shell_assign(out, "lib", RUNNER_DIR);
 	shell_assign(out, "tools", RUNNER_TOOLS);
 	buf_addf(out, "%sput_runner() {\nrunner_folders\nrunner_unit\n", install_functions);
@@ -101,15 +113,14 @@ void runner_installer_define(struct buf *out, const struct catalogue *c)
 	buf_adds(out, "runner_only");
 	for (size_t i = 0; i < c->kind_count; i++)
 		buf_addf(out, " %s", c->kinds[i].name);
-	buf_addf(out, "\n}\nput_opener() {\nrunner_folder \"$lib\"\nrunner_file 755 %s ",
-		path_base(BACKUP_OPENER));
-	shell_quote(out, backup_opener);
-	buf_adds(out, "\n}\n");
+	buf_adds(out, "\n}\nput_helpers() {\nrunner_folder \"$lib\"\n");
+	write_files(out, &helpers);
+	buf_adds(out, "}\n");
 }
 
-void runner_installer_call_opener(struct buf *out)
+void runner_installer_call_helpers(struct buf *out)
 {
-	buf_adds(out, "put_opener\n");
+	buf_adds(out, "put_helpers\n");
 }
 
 void runner_installer_call(struct buf *out, const struct host *h)

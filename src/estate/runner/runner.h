@@ -16,8 +16,9 @@ struct buf;
 #define RUNNER_DIR "/usr/local/lib/opsdeck"
 #define RUNNER RUNNER_DIR "/opsdeck-host"
 #define RUNNER_BOUNDARY RUNNER_DIR "/boundary"
-/* Checks open backup repositories with it (opsdeck-backup.sh). It needs no runner. */
-#define BACKUP_OPENER RUNNER_DIR "/opsdeck-backup"
+/* The helpers are the programs in src/host/, which checks call. They need no runner. */
+#define HELPER_PREFIX RUNNER_DIR "/opsdeck-"
+#define RUN_AS HELPER_PREFIX "as"
 #define RUNNER_REFUSED "refused: " /* starts the line that says why it, or a kind, gives up */
 #define RUNNER_PERMIT_MAX_S 43200
 /* What the runner needs that a small BusyBox may lack. */
@@ -35,11 +36,11 @@ char *runner_watch_alone(void);
 /* Add the files below RUNNER_DIR: each relative path with its text. */
 void runner_files(struct strmap *out, const struct catalogue *c, const struct host *h);
 /* Append the definitions of shell functions; a call that installs the runner and its kinds for one
- * host; and one that installs BACKUP_OPENER. They need root, and exit with 1 and one line on stderr
+ * host; and one that installs the helpers. They need root, and exit with 1 and one line on stderr
  * if they fail. */
 void runner_installer_define(struct buf *out, const struct catalogue *c);
 void runner_installer_call(struct buf *out, const struct host *h);
-void runner_installer_call_opener(struct buf *out);
+void runner_installer_call_helpers(struct buf *out);
 /* Bring the copy in `folder` up to date, which runs with `-C folder` under our own account. Fails
  * as file_write does. */
 int runner_copy(const char *folder, const struct catalogue *c, const struct host *h,

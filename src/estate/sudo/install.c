@@ -65,22 +65,31 @@ static bool gets_runner(const struct host *h)
 	return host_has_runner(h) && !host_is_own_account(h);
 }
 
-static bool gets_opener(const struct catalogue *c, const struct host *h)
+static bool calls_helper(const struct check *c)
 {
-	for (size_t i = 0; i < c->check_count; i++) {
-		const struct check *one = &c->checks[i];
+	for (size_t i = 0; i < c->command_count; i++) {
+		const struct strs *argv = &c->commands[i].argv;
 
-		for (size_t k = 0; k < one->command_count; k++)
-			if (strs_has(&one->commands[k].argv, BACKUP_OPENER) &&
-				check_applies(one, h))
-				return true;
+		if (argv->n && str_starts(argv->v[0], HELPER_PREFIX))
+			return true;
 	}
+	return c->logs && calls_helper(c->logs);
+}
+
+static bool gets_helpers(const struct catalogue *c, const struct host *h)
+{
+	/* Where there is a runner, a check that is turned on later finds its helper in place. */
+	if (gets_runner(h))
+		return true;
+	for (size_t i = 0; i < c->check_count; i++)
+		if (calls_helper(&c->checks[i]) && check_applies(&c->checks[i], h))
+			return true;
 	return false;
 }
 
 bool sudoers_installs(const struct catalogue *c, const struct host *h)
 {
-	return host_uses_sudo(h) || gets_runner(h) || gets_opener(c, h);
+	return host_uses_sudo(h) || gets_helpers(c, h);
 }
 
 /* The runner comes first: no sudoers line may name a file that is missing. */
@@ -88,8 +97,8 @@ static int call_all(struct buf *out, const struct catalogue *c, const struct hos
 {
 	if (gets_runner(h))
 		runner_installer_call(out, h);
-	if (gets_opener(c, h))
-		runner_installer_call_opener(out);
+	if (gets_helpers(c, h))
+		runner_installer_call_helpers(out);
 	return host_uses_sudo(h) ? call_put(out, c, h, e) : 0;
 }
 
@@ -98,7 +107,7 @@ int sudoers_installer(
 {
 	buf_adds(out, "(\n");
 	define_put(out);
-	if (gets_runner(h) || gets_opener(c, h))
+	if (gets_helpers(c, h))
 		runner_installer_define(out, c);
 	if (call_all(out, c, h, e))
 		return -1;

@@ -30,7 +30,7 @@ void sudo_rule_id(struct buf *out, const char *line);
 /* False if sudoers_installer has nothing to do on this host. */
 bool sudoers_installs(const struct catalogue *c, const struct host *h);
 /* Append one shell command, to be run as root on the host once its logins exist. It installs the
- * runner and BACKUP_OPENER if the host needs them, and the file (or removes it, if none is needed),
+ * runner and the helpers if the host needs them, and the file (or removes it, if none is needed),
  * has visudo check the whole set, and leaves the stamp. On failure it restores the old file,
  * explains on stderr and has status 1. It reads no input. */
 int sudoers_installer(struct buf *out, const struct catalogue *c, const struct host *h,

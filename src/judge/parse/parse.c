@@ -125,8 +125,8 @@ static bool unusable(
 	} else if (s->truncated) {
 		fail(out, PARSE_FAILED,
 			xasprintf("printed more than the limit of %zu bytes", s->out_len));
-	} else if (s->exit_status == EXIT_NOT_FOUND && strstr(out->err, BACKUP_OPENER)) {
-		fail(out, PARSE_FAILED, xstrdup("opsdeck-backup is missing: enrol the host again"));
+	} else if (s->exit_status == EXIT_NOT_FOUND && strstr(out->err, HELPER_PREFIX)) {
+		fail(out, PARSE_FAILED, xstrdup("a helper is missing: enrol the host again"));
 	} else if (s->exit_status == EXIT_NOT_FOUND) {
 		fail(out, PARSE_FAILED, first_line(out->err, "is not installed"));
 	} else if (s->exit_status == EXIT_NOT_EXECUTABLE) {

@@ -50,7 +50,7 @@ tool_judge()
 {
 	local said
 	# shellcheck disable=SC2154
-	said=$(in_host backups sh -c "$(cat "$tree"/src/{estate/runner/opsdeck-backup.sh,enrol/survey.sh} "$tree/checks/borg/detect.sh")
+	said=$(in_host backups sh -c "$(cat "$tree"/src/{host/opsdeck-backup.sh,enrol/survey.sh} "$tree/checks/borg/detect.sh")
 		ls /run/forged /tmp/tmp.* 2>/dev/null")
 	[ "$said" = 'opsdeck:item borg_repos /srv/borg
 opsdeck:note /srv/copy: only its last write is watched, since luna cannot open it with the settings of /usr/local/bin/hers
