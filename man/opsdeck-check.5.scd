@@ -242,7 +242,7 @@ note TEXT
 	Say why something cannot be watched.
 
 is_trusted FILE
-	True if only root can change the file, or the way to it.
+	True if only root and the present account can change the file, or the way to it.
 
 # COMMANDS
 

@@ -167,8 +167,9 @@ SSH.
 # FILES
 
 _/usr/local/lib/opsdeck_
-	The runner _opsdeck-host_, the _boundary_, and a script for each kind of step. On a host
-	with the checks restic or borg, also _opsdeck-backup_, which opens their repositories.
+	The runner _opsdeck-host_, the _boundary_, and a script for each kind of step. Checks
+	call _opsdeck-as_ to run a command under another account, and _opsdeck-backup_ to open a
+	declared repository.
 
 _/etc/systemd/system/opsdeck-boot.service_
 	Starts the timers again after a boot. It runs only if a job is waiting.

@@ -8,13 +8,13 @@ list: 1
 applies: {tags: [backup-presence]}
 every: 5m
 view: backups
-detect: {script: detect.sh}
 params:
   backup_repos:
     type: list
     required: true
     help: the folders of restic and borg repositories
     keys:
+      user: {type: text, default: root, help: the account that lists it}
       hours: {type: number, unit: hours, help: "how old its newest backup may be, if not as for the others"}
   backup_hours: {type: number, unit: hours, default: 26, help: how old the newest backup may be}
   restic_repos: {type: list, of: any, help: the repositories that the check restic opens}
@@ -22,7 +22,7 @@ params:
 commands:
   listed:
     each: backup_repos
-    argv: [/bin/ls, -lnL, --full-time, --, "{each}/"]
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, "{each.user}", /bin/ls, -lnL, --full-time, --, "{each}/"]
     sudo: true
     exits: [0, 1, 2]
     read: {kind: lines, empty: true}

@@ -3,8 +3,8 @@ system: BorgBackup
 list: 1
 about: >
   How old the newest archive of each series in borg repositories (1.1 to 1.4) is. A series is the part of an archive's
-  name before the date. The check opens a repository with the passphrase and settings of its cron job, unit or borgmatic
-  configuration, which never leave the host.
+  name before the date. The check opens a repository under its declared account, with a passphrase and
+  settings that never leave the host.
 applies: {tags: [borg]}
 every: 6h # each run wakes the disk of the repository
 view: backups
@@ -14,8 +14,9 @@ params:
     required: true
     help: the repositories, without any password in their names
     keys:
-      user: {type: text, default: root, help: the account that its backup job runs as}
-      password_file: {type: text, default: "-", help: "a file with its password, if no job on this host has it"}
+      user: {type: text, default: root, help: the account that opens it}
+      env_file: {type: text, default: "-", help: a file or script whose NAME=value lines have its password and settings}
+      password_file: {type: text, default: "-", help: a file that has only its password}
       hours: {type: number, unit: hours, help: "how old its newest backup may be, if not as for the others"}
   borg_hours: {type: number, unit: hours, default: 26, metric: age, help: how old the newest backup may be}
   borg_series: {type: list, help: series that must be in one of them}
@@ -23,10 +24,11 @@ params:
 commands:
   list:
     each: borg_repos
-    argv: [/usr/local/lib/opsdeck/opsdeck-backup, "{each}", "{each.user}", "{each.password_file}",
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, "{each.user}",
+      /usr/local/lib/opsdeck/opsdeck-backup, "{each}", "{each.env_file}", "{each.password_file}",
       borg, --bypass-lock, list, --json]
     sudo: true
-    exits: [0, 1, 2]
+    exits: [0, 1, 2, 125]
     read: {kind: json, noise: true, empty: true}
     cap: 8M
     timeout: 60s
@@ -44,26 +46,29 @@ facts: |
     | ([range($parts | length) | select($parts[.][0:4] | num | . >= 2000 and . < 2100)] | first) as $date
     | $parts[:$date] | join("-") | if . == "" then "all" else . end;
   def repository: [.value | objects | .archives[]? | {series: (.name | series), at: (.time + "Z" | epoch)}] as $archives
-    | {name, limit: backup_limit($params.borg_hours), archives: ($archives | length), has: ([$archives[].series] | unique),
-       series: [$archives | group_by(.series)[] | {name: .[0].series, newest: (map(.at) | max), days: (map(.at) | backup_days)}
+    | .item as $entry
+    | {name, archives: ($archives | length), has: ([$archives[].series] | unique),
+       series: [$archives | group_by(.series)[] | {name: .[0].series, newest: (map(.at) | max), days: (map(.at) | backup_days),
+           limit: (map(.at) | backup_series_limit($entry; $params.borg_hours))}
          | select(.name | one_of($params.borg_ignore) | not)],
        listed: (.value | type == "object")} as $read
     | (.stderr | lines[0] | after_colon) as $said
     | $read + {problem: (
-        if .exit == 2 and (.stderr // "" | contains("BORG_PASS")) then
-          unknown("no valid passphrase: its job has changed, or it needs a password_file in borg_repos")
+        if .exit == 125 then unknown(.stderr | lines[0] // "it was not opened")
+        elif .exit == 2 and (.stderr // "" | contains("BORG_PASS")) then
+          unknown("no valid passphrase: enrol the host to declare a file that has it")
         elif .exit == 2 then crit("the repository is missing or cannot be opened\($said)")
         elif $read.listed | not then unknown("borg printed no list of archives\($said)")
         elif $archives == [] then crit("the repository has no archives") + {last: "never"}
         elif $read.series == [] then unknown("all series are ignored: check borg_ignore")
         else null end)};
   [.list.each[]? | select(.status == "ran") | repository] as $repos
-  | {repos: $repos, limit: ([$repos[].limit] | max), listed: ($repos != [] and all($repos[]; .listed)),
+  | {repos: $repos, limit: ([$repos[].series[].limit] | max), listed: ($repos != [] and all($repos[]; .listed)),
      archives: ([$repos[].archives] | add // 0), newest: [$repos[].series[].newest]}
   | .missing = (if .listed and .archives > 0 then ($params.borg_series | list) - [$repos[].has[]] else [] end)
   | .never = (.missing != [] or any($repos[]; .listed and .archives == 0))
 items: |
-  [(.repos[] | .limit as $limit | backup_items($params.borg_repos; .series[] | {name, last: .newest, days} + backup_age(.newest; $limit; $now))),
+  [(.repos[] | backup_items($params.borg_repos; .series[] | {name, last: .newest, days} + backup_age(.newest; .limit; $now))),
      (.missing[] | {name: tostring, last: "never"} + crit("no archive")) | .by = "borg"]
 columns:
   - {name: by, position: 35, help: what makes the backups}
@@ -81,5 +86,5 @@ ok: >
 metrics:
   - {name: archives, unit: count, value: 'if .listed then .archives else null end'}
   - {name: age, unit: seconds, value: 'if .listed and (.never | not) then $now - (.newest | min) else null end'}
-valid_until: '[.repos[] | .limit + 1 + .series[].newest] | next_time($now; 900)'
+valid_until: '[.repos[].series[] | .limit + 1 + .newest] | next_time($now; 900)'
 detect: {paths: [/usr/bin/borg, /usr/local/bin/borg], script: detect.sh}

@@ -1,3 +1,3 @@
 #!/bin/sh
-# Finds the repositories of the jobs that run borg.
-find_repositories borg --bypass-lock list --last 1
+# Has the enrolment ask for the repositories of borg.
+suggest_repositories borg

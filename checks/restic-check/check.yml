@@ -13,16 +13,18 @@ params:
     required: true
     help: the repositories, without any password in their names
     keys:
-      user: {type: text, default: root, help: the account that its backup job runs as}
-      password_file: {type: text, default: "-", help: "a file with its password, if no job on this host has it"}
+      user: {type: text, default: root, help: the account that opens it}
+      env_file: {type: text, default: "-", help: a file or script whose NAME=value lines have its password and settings}
+      password_file: {type: text, default: "-", help: a file that has only its password}
       hours: {type: number, unit: hours, help: "how old its newest backup may be, if not as for the others"}
 commands:
   check:
     each: restic_repos
-    argv: [/usr/local/lib/opsdeck/opsdeck-backup, "{each}", "{each.user}", "{each.password_file}",
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, "{each.user}",
+      /usr/local/lib/opsdeck/opsdeck-backup, "{each}", "{each.env_file}", "{each.password_file}",
       restic, --no-lock, check]
     sudo: true
-    exits: [0, 1, 10, 11, 12]
+    exits: [0, 1, 10, 11, 12, 125]
     read: {kind: lines, empty: true}
     timeout: 10m
     cap: 1M
@@ -35,7 +37,7 @@ facts: |
       packs: ([$lines[] | select(startswith("pack ") and (contains("not referenced") | not)) | words[1]] | unique),
       # "[0:00] 100.00%  2 / 2 snapshots"
       snapshots: ([$lines[] | select(endswith(" snapshots")) | words[-2] | num] | last),
-      said: ([$lines[] | select(contains("Fatal:"))] | first)}]
+      said: ([$lines[] | select(contains("Fatal:"))][0] // (select(.exit == 125) | $lines[0]) // null)}]
   | {repos: ., snapshots: (map(.snapshots) | add)}
 items: |
   [.repos[] | {name, by: "restic check"} + if .damaged then crit("the repository is damaged"

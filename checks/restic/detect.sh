@@ -1,3 +1,3 @@
 #!/bin/sh
-# Finds the repositories of the jobs that run restic.
-find_repositories restic --no-cache --no-lock cat config
+# Has the enrolment ask for the repositories of restic.
+suggest_repositories restic

@@ -46,6 +46,7 @@ void enrol_finish(struct enrol *en)
 		doc_free(h->scan.checks);
 		doc_free(h->route);
 		doc_free(h->changes);
+		doc_free(h->repositories);
 		strs_finish(&h->lacks);
 		strs_finish(&h->found_lines);
 		strs_finish(&h->found_watch);

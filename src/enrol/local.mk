@@ -1,6 +1,7 @@
 libcore_a_SOURCES += \
 	src/enrol/boundary.c \
 	src/enrol/commit.c \
+	src/enrol/declare.c \
 	src/enrol/enrol.c src/enrol/enrol.h \
 	src/enrol/fetch.c src/enrol/fetch.h \
 	src/enrol/hosts.c \

@@ -270,6 +270,7 @@ int enrol_plan(struct enrol *en, struct err *e)
 			continue;
 		plan_logins(en, h, sudo, top);
 		plan_checks(en, h);
+		enrol_declare_repositories(en, h);
 		if (sudo)
 			enrol_plan_boundary(en, h);
 		if (!doc_get(doc_get(doc_get(top, "hosts"), h->name), "watch"))

@@ -35,6 +35,8 @@ struct enrol_host {
 	char *boundary;		 /* the text that it will have; NULL if it gets no runner */
 	bool try_all;		 /* the installer finds out whether `sudo: all` holds */
 	struct scan_host scan;
+	/* For each backup program that is installed, a list of suggested entries; or NULL. */
+	struct doc *repositories;
 	struct doc *route;	 /* the changes to fleet.yml that lead to the host */
 	struct doc *changes;	 /* all changes to its entry; NULL until they are planned */
 	const struct host *host; /* its entry in `fleet`; valid until enrol_make_fleet */
@@ -85,6 +87,9 @@ int enrol_give_keys(struct enrol *en, bool new_hosts, struct err *e) WARN_UNUSED
 
 /* survey.c: add what the scripts of the checks find to the host's scan. */
 void enrol_survey(struct enrol *en, struct enrol_host *h, bool sudo);
+/* declare.c: ask for the host's backup repositories, and add them and their tags to its changes.
+ * With --yes, or without a terminal, it declares none. */
+void enrol_declare_repositories(const struct enrol *en, struct enrol_host *h);
 /* plan.c: look at what the hosts run, and plan their entries in fleet.yml. */
 int enrol_plan(struct enrol *en, struct err *e) WARN_UNUSED;
 

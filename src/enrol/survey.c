@@ -15,9 +15,10 @@
 #define NOTE_MAX 200 /* bytes */
 
 static const char functions[] =
-#include "host/as_account.sh.inc"
-#include "host/opsdeck-backup.sh.inc"
 #include "enrol/survey.sh.inc"
+#include "host/as_account.sh.inc"
+#include "host/backup_jobs.sh.inc"
+#include "host/is_trusted.sh.inc"
 	;
 
 /* No script can use up the time of the others, or that of the enrolment's login. */
@@ -96,15 +97,12 @@ static struct doc *make_value(const char *text)
 	return doc_new_str(text);
 }
 
-/* `words` are a name, and then any number of KEY=VALUE. */
-static struct doc *make_item(char *const *words)
+/* `words` are the value of `first_key`, and then any number of KEY=VALUE. */
+static struct doc *make_map(const char *first_key, char *const *words)
 {
-	struct doc *item;
+	struct doc *item = doc_new_map();
 
-	if (!words[1])
-		return doc_new_str(words[0]);
-	item = doc_new_map();
-	doc_set_str(item, "name", words[0]);
+	doc_set_str(item, first_key, words[0]);
 	for (words++; *words; words++) {
 		size_t n = strcspn(*words, "=");
 		CLEANUP_FREE char *key = xstrndup(*words, n);
@@ -145,6 +143,20 @@ static void take_note(struct enrol_host *h, const struct check *c, const char *l
 	strs_add(&h->explained, c->name);
 }
 
+/* Without words, the line says only that the check's program is installed. */
+static void take_repository(struct enrol_host *h, const struct check *c, char *const *words)
+{
+	const struct doc *old = doc_get(h->repositories, c->name);
+	struct doc *list = old ? doc_copy(old) : doc_new_list();
+
+	if (*words)
+		doc_push(list, make_map("job", words));
+	if (!h->repositories)
+		h->repositories = doc_new_map();
+	doc_set(h->repositories, c->name, list);
+	strs_add(&h->explained, c->name);
+}
+
 static void take_value(struct enrol_host *h, const struct check *c, const char *line)
 {
 	CLEANUP(strs_finish) struct strs words = {0};
@@ -158,7 +170,12 @@ static void take_value(struct enrol_host *h, const struct check *c, const char *
 	} else if (words.n == 3 && str_eq(words.v[0], "param")) {
 		set_answer(h->scan.checks, c->name, words.v[1], make_value(words.v[2]), false);
 	} else if (words.n > 2 && str_eq(words.v[0], "item")) {
-		set_answer(h->scan.checks, c->name, words.v[1], make_item(words.v + 2), true);
+		set_answer(h->scan.checks, c->name, words.v[1],
+			words.n == 3 ? doc_new_str(words.v[2]) : make_map("name", words.v + 2),
+			true);
+	} else if (words.n && str_eq(words.v[0], "repository") &&
+		   strstr(c->detect_script, "suggest_repositories")) {
+		take_repository(h, c, words.v + 1);
 	}
 }
 

@@ -1,570 +1,211 @@
 #!/bin/sh
-# shellcheck disable=SC2016,SC2030,SC2031
+# shellcheck shell=dash disable=SC2016,SC2154
 # embed: verbatim
-# opsdeck-backup: opens a restic or borg repository the way its backup job does, so that no password
-# is copied and none leaves the host. `opsdeck host enrol` installs it, and uses the same functions
-# to find the repositories.
+
+# opsdeck-backup REPOSITORY ENV-FILE PASSWORD-FILE restic|borg ARGUMENT...
 #
-#   opsdeck-backup REPOSITORY ACCOUNT PASSWORD-FILE PROGRAM ARGUMENT...
+# Open a backup repository as an operator has declared it in fleet.yml. Either file may be "-".
+# Passwords stay on the host. The checks start this program through opsdeck-as, so it has only the
+# rights of the declared account. The installed file begins with is_trusted.sh.
 #
-# It reads the cron tables and units that run as ACCOUNT, and their scripts, without running them.
-# Then it runs PROGRAM as ACCOUNT, with the variables that the job sets for it. PASSWORD-FILE is "-"
-# unless it shall replace the job's password.
-#
-# Reading a script is guesswork, so safety must not depend on it. A job consists only of text that
-# nobody but root and its account can change. Any other file that it names is a job of its owner.
-PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/bin LC_ALL=C
-export PATH LC_ALL
-cd / || exit
-tab=$(printf '\t') no_group=65535
+# The exit status is that of restic or borg, or 125 if the declaration cannot be used.
+set -f
 
-# ---- reading a job
-
-# is_trusted FILE [UID GID]: only root and this account can change the file, or the way to it. GID must have no other members.
-is_trusted() (
-	case $1 in /*) ;; *) exit 1 ;; esac
-	rest=$1/ at='' owner=${2:-0} group=${3:-$no_group}
-	set -- /
-	while [ "$rest" ]; do
-		[ $# -lt 64 ] && [ ${#rest} -lt 512 ] || exit
-		name=${rest%%/*} rest=${rest#*/}
-		case $name in '' | .) continue ;; ..) at=${at%/*} && continue ;; esac
-		set -- "$@" "$at/$name"
-		[ -h "$at/$name" ] || { at=$at/$name && continue; }
-		target=$(readlink "$at/$name") || exit
-		case $target in /*) at='' ;; esac
-		rest=$target/$rest
-	done
-	# cron's own folder is writable for its group, but sticky. With an ACL, the group's rights stand for those of anybody.
-	# shellcheck disable=SC2010 # only ls shows an ACL
-	open=$(find "$@" -maxdepth 0 ! \( \( -user 0 -o -user "$owner" \) \( -type l -o ! -perm -0002 \
-		\( ! -perm -0020 -o -group "$group" -o -type d -perm -1000 \) \) \)) && [ -z "$open" ] &&
-		{ [ "$group" = $no_group ] || ! ls -ldq "$@" | grep -q '^.....w....+'; }
-) 2>/dev/null
-
-# run_by ACCOUNT: set $account, $uid, $gid, $own_gid and $home. False if its jobs are not wanted; root's can lead to any.
-run_by() {
-	case $1 in '' | -* | *[!A-Za-z0-9_.-]*) return 1 ;; esac
-	IFS=: read -r account _ uid gid _ home _ <<-END
-		$(getent passwd "$1")
-	END
-	own_gid=$no_group
-	[ "$uid" = 0 ] || [ "$(getent group "$gid" | cut -d: -f1,4)" != "$account:" ] || own_gid=$gid
-	[ "$account" ] && { [ "$uid" = 0 ] || [ "$account" = "${wanted:-$account}" ]; }
+refuse() {
+	printf '%s\n' "$1" >&2
+	exit 125
 }
 
-# read_text FILE UID: print a small text file with the rights of that user. No account can use up root's time.
-read_text() {
-	[ -f "$1" ] && { [ "$uid" = 0 ] || [ "$(date +%s)" -lt "$deadline" ]; } || return
-	[ "$2" = "$(id -u)" ] && drop='' || drop="setpriv --reuid=$2 --regid=$gid --clear-groups"
-	# shellcheck disable=SC2086 # words
-	timeout -s KILL 2 $drop head -c 65536 "$1" | tr -d '\000-\007' | sed -e '1{/^.ELF/{s/.*//;q;}' -e '}'
-} 2>/dev/null
+# require_trusted PATH WHAT: whoever can change the path could run a program with our rights.
+require_trusted() {
+	if ! is_trusted "$1"; then
+		refuse "$2 is not safe for $(id -un): another account can change $untrusted; fix its owner or mode"
+	fi
+}
 
-# Copy a job's text, one command on each line. After a command come the files that it uses, as "\001PATH" for a script
-# and "\002PATH" for settings. A command for another account becomes "\004ACCOUNT COMMAND". One for another machine is left out.
-mark_files='
-function fill_paths(s,    done, name) {
-	gsub(/[$][(]dirname "?[$](0|[{]?BASH_SOURCE[^)]*)"?[)]/, folder, s)
-	while (length(done) < 4000 && match(s, /[$]([A-Za-z0-9_]+|[{][A-Za-z0-9_]+[}])/)) {
-		name = substr(s, RSTART, RLENGTH)
-		gsub(/[${}]/, "", name)
-		done = done substr(s, 1, RSTART - 1) (name in path ? path[name] : substr(s, RSTART, RLENGTH))
-		s = substr(s, RSTART + RLENGTH)
+require_readable() {
+	if [ "${1#/}" = "$1" ] || [ ! -f "$1" ] || [ ! -r "$1" ]; then
+		refuse "$(id -un) cannot read $1: give that account access, or enrol the host to declare another file"
+	fi
+}
+
+# Print the assignments at the start of each line as NAME=value, without quotes. Nothing is expanded
+# or run: a value that a shell would have to compute is printed as empty.
+print_assignments='
+NR == 1 { is_script = /^#!/ }
+{
+	gsub(/^[ \t]+|[ \t\r]+$/, "")
+	in_unit = sub(/^Environment=/, "")
+	has_words = sub(/^export[ \t]+/, "") || in_unit || is_script
+
+	# These are the names in the configuration of borgmatic.
+	sub(/^encryption_passphrase: */, "BORG_PASSPHRASE=")
+	sub(/^encryption_passcommand: */, "BORG_PASSCOMMAND=")
+	sub(/^ssh_command: */, "BORG_RSH=")
+	sub(/^remote_path: */, "BORG_REMOTE_PATH=")
+
+	for (rest = $0; match(rest, in_unit ? "^\"?[A-Z0-9_]+=" : "^[A-Z0-9_]+="); sub(/^[ \t]+/, "", rest)) {
+		name = substr(rest, 1, RLENGTH)
+		rest = substr(rest, RLENGTH + 1)
+		# A unit can have the quote before the name.
+		if (sub(/^"/, "", name))
+			rest = "\"" rest
+
+		if (match(rest, /^\047[^\047]*\047/) || match(rest, has_words && !in_unit ? "^\"[^\"$`\\\\]*\"" : "^\"[^\"\\\\]*\"")) {
+			value = substr(rest, 2, RLENGTH - 2)
+		} else if (has_words) {
+			match(rest, in_unit ? "^[^ \t]*" : "^[^ \t\"\047$`\\\\;&|<>()]*")
+			value = substr(rest, 1, RLENGTH)
+		} else {
+			# For cron and systemd, the rest of the line is the value.
+			sub(/[ \t]+#.*/, "", rest)
+			print name rest
+			next
+		}
+		rest = substr(rest, RLENGTH + 1)
+		if (rest ~ /^[^ \t;]/) {
+			print name
+			next
+		}
+		print name value
 	}
-	return done s
-}
-function mark(how, file) { if (file ~ /^\/[A-Za-z0-9_.\/@+-]*$/ && !seen[file]++ && ++files <= 60) print how file }
-# Only what the command runs or reads as settings. Any other file may be a log, or a copy of what anybody wrote.
-function mark_paths(line,    word, n, i, name, locks) {
-	line = fill_paths(line)
-	gsub(/[$]HOME|[$][{]HOME[}]|~/, home, line)
-	if (line ~ /^[A-Za-z0-9_]+="?\/[A-Za-z0-9_.\/-]*"? *$/ && length(line) < 200 && ++paths <= 32 && split(line, word, /[ ="]+/))
-		path[word[1]] = word[2]
-	if (sub(/^EnvironmentFile=-?|^export +"?[$][(](cat|grep|xargs) /, "", line)) {
-		for (n = split(line, word, /[ \t"\047<|)]+/); i++ < n;) mark("\002", word[i])
-		return
-	}
-	sub(/^Exec[A-Za-z]*=[-+]?/, "", line)
-	gsub(/=("[^"]*"|\047[^\047]*\047|[$][(][^)]*[)])/, "=", line)
-	gsub(/["\047(){}]/, " ", line)
-	n = split(line, word, " ")
-	# The wrapper of a script of the administrator may be unknown.
-	for (i = 1; i <= n; i++) if (word[i] ~ /^\/usr\/local\/s?bin\/[^\/]*$/) mark("\001", word[i])
-	for (i = 1; i <= n; i++) {
-		name = word[i]
-		sub(/.*bin\//, "", name)
-		if (name == "flock") locks = 1
-		else if (name ~ /^(-[A-Za-z]*u|--user|-[got])$/) i++
-		else if (name ~ /^([A-Za-z0-9_]+=|-|[0-9.]+[smhd]?$)/ || name ~ wrappers) continue
-		else if (locks) locks = 0
-		else return mark("\001", word[i])
-	}
-}
-# What a command for elsewhere gets on the following lines is left out too.
-function skip_input(s, quote) {
-	if (quote != "") until = quote
-	else if (match(s, /<<-? *["\047]?[A-Za-z_][A-Za-z0-9_]*/)) { until = substr(s, RSTART, RLENGTH); sub(/^<<-? *["\047]?/, "", until) }
-}
-function put_command(s, quote,    before, inner) {
-	sub(/^[ \t]+/, "", s)
-	before = " " s " "
-	gsub(/\t/, " ", before)
-	if (match(s, /-[a-z]*c +("([^"\\]|\\.)*"|\047[^\047]*\047)/)) {
-		inner = substr(s, RSTART, RLENGTH - 1)
-		sub(/^-[a-z]*c +/, "", inner)
-		if (inner ~ /^"/) { gsub(/\\"/, "\"", inner); gsub(/\\[$]/, "$", inner) }
-		before = " " substr(s, 1, RSTART - 1)
-	}
-	if (s ~ /^(export +|Environment=)?"?[A-Za-z0-9_]+=/ && s !~ /^Exec/) gsub(/=("[^"]*"|\047[^\047]*\047)/, "=", before)
-	sub("[ /\"\047=]" program " .*", " ", before)
-	sub(/^ Exec[A-Za-z]*=[-+]?/, " ", before)
-	gsub(/--(tag|host) [^ ]+/, "", before)
-	if (before ~ /( |bin\/)(ssh|docker|podman|kubectl|pct|lxc|lxc-attach|incus|chroot|nsenter|setpriv|doas|chpst|gosu) /) {
-		skip_input(s, quote)
-	} else if (match(before, /([ ("\047`]|bin\/)(su |runuser |sudo (.* )?(-[A-Za-z]*u|--user))/)) {
-		if (substr(before, 1, RSTART) !~ /["\047`]|[$][(]/) put_handed(fill_paths(s), inner)
-		skip_input(s, quote)
-	} else if (inner != "" && before ~ /( |bin\/)((ba|da|z)?sh|flock) /) {
-		match(s, /-[a-z]*c +["\047]/)
-		print substr(s, 1, RSTART - 1)
-		put_line(substr(inner, 2))
-	} else {
-		print s
-		mark_paths(s)
-	}
-}
-# The other account gets only its own command, without the variables that stand before it.
-function put_handed(s, inner,    rest, word) {
-	match(s, /(su|runuser|sudo)[ \t]/)
-	rest = s = substr(s, RSTART + RLENGTH - 1)
-	if (inner != "") s = fill_paths(substr(inner, 2))
-	else if (match(s, / -[a-z]*c +\//)) s = substr(s, RSTART + RLENGTH - 1)
-	# The account follows -u, or is the first word after the options.
-	gsub(/ -[a-z]*[cs] +("([^"\\]|\\.)*"|\047[^\047]*\047)/, " ", rest)
-	if (match(rest, / (-[A-Za-z]*u|--user[ =])/)) rest = substr(rest, RSTART + RLENGTH)
-	else gsub(/ -[a-z]*[cgs] +[^ ]+| -[^ ]*/, " ", rest)
-	if (split(rest, word, " ")) print "\004" word[1] " " s
-}
-function put_line(s,    from, at, c, quote, depth) {
-	from = 1
-	for (at = 1; at <= length(s); at++) {
-		c = substr(s, at, 1)
-		if (c == quote) quote = ""
-		else if (c == "\\" && quote != "\047") at++
-		else if (quote != "") continue
-		else if (c ~ /["\047`]/) quote = c
-		else if (c == "#" && substr(" " s, at, 1) ~ /[ \t]/) break
-		else if (c == "(" && (depth || substr(s, at - 1, 1) == "$")) depth++
-		else if (depth) depth -= c == ")"
-		else if (c ~ /[;&|]/ && substr(s, at - 1, 1) != ">") { put_command(substr(s, from, at - from)); from = at + 1 }
-	}
-	put_command(substr(s, from, at - from), quote)
-}
-BEGIN { wrappers = "^(if|then|do|else|!|exec|[.]|source|(ba|da|z)?sh|env|nice|ionice|timeout|time|nohup|chronic|sudo|systemd-(cat|inhibit))$" }
-until ~ /^[A-Za-z_]/ { if (NF == 1 && $1 == until) until = ""; next }
-until != "" { if (until != "\047") gsub(/\\./, ""); if (gsub(until, "") % 2) until = ""; next }
-length($0) < 2000 { put_line($0) }'
-# No file can forge these marks, because read_text removes them.
-script_mark=$(printf '\001') settings_mark=$(printf '\002') account_mark=$(printf '\004')
+}'
 
-# cron and systemd take a value as it stands, also without quotes.
-quote_values() { sed -E "s/^([A-Za-z0-9_]+) *= *([^\"' ][^']*)\$/\\1='\\2'/"; }
-join_lines() { sed -e :a -e '/\\$/{N;s/\\\n/ /;ba' -e '}'; }
+# declared_name LOCATION: print what fleet.yml calls a repository: its location without credentials,
+# and with _ for each character that a sudoers line cannot have.
+declared_name() {
+	printf '%s\n' "$1" | sed -e '/http/s,://.*@,://,' -e 's,://[^/]*:.*@,://,' -e 's/[?].*//' \
+		-e '/^rclone:/s/,.*:/:/' -e 's,[^A-Za-z0-9_./:@+-],_,g'
+}
 
-# follow DEPTH FILE: copy a job's text, with the scripts and settings that it uses in their places.
-follow() {
-	join_lines | awk -v program="$program" -v home="$home" -v folder="${2%/*}" "$mark_files" | while IFS= read -r line; do
-		case $line in
-		"$script_mark"*) include "${line#?}" "$1" cat "$uid" ;;
-		"$settings_mark"*) include "${line#?}" "$1" quote_values "${settings_reader:-$uid}" ;;
-		"$account_mark"*) hand_line "$1" "${line#?}" ;;
-		*) printf '%s\n' "$line" ;;
+# check_setting NAME VALUE: a setting can be a command, or name a file that configures one. The job
+# may use it under another account, so every path in it must be safe for this one.
+check_setting() {
+	local word
+	case $1 in
+	BORG_REMOTE_PATH | RESTIC_PASSWORD_FILE) return ;;
+	*PASS | *PASSWORD | *PASSPHRASE | *KEY | *_ID | *SECRET | *TOKEN | *_SAS) return ;;
+	esac
+	# Only in plain words can we be sure to see all paths.
+	case $2 in
+	*[!A-Za-z0-9_./:@%+=,~\ -]* | *..* | *[!\ =]~* | *~[!/]*)
+		refuse "$1 in $env_file has quotes or other special characters: use plain words, such as the path of a script"
+		;;
+	esac
+	for word in $(printf '%s\n' "$2" | tr ':=,' '   '); do
+		case $word in
+		/dev/null) ;;
+		\~/*) require_trusted "$HOME/${word#*/}" "$1" ;;
+		*/*) require_trusted "/${word#*/}" "$1" ;;
+		*) require_trusted "/usr/local/bin/$word" "$1" ;; # the part of PATH that no package owns
 		esac
 	done
 }
 
-# include FILE DEPTH FILTER READER
-include() (
-	settings_reader=''
-	[ "$2" != 0 ] && [ -f "$1" ] || exit
-	if [ "$4" = 0 ] && is_trusted "$1"; then
-		read_text "$1" 0
-	elif [ "$account" = - ] || is_trusted "$1" "$uid" "$own_gid"; then
-		read_text "$1" "$uid"
+# Export the settings that it takes to open a repository, and set $password_setting. As in a shell,
+# the last assignment counts.
+read_env_file() {
+	local line name value
+	require_trusted "$env_file" "the env file"
+	require_readable "$env_file"
+	while IFS= read -r line; do
+		name=${line%%=*} value=${line#*=}
+		case $value in
+		\~/*) value=$HOME/${value#*/} ;;
+		esac
+		case $program:$name in
+		restic:RESTIC_REPOSITORY | borg:BORG_REPO)
+			# The file can complete the declared location, but cannot replace it.
+			if [ "$(declared_name "$value")" = "$repository" ]; then
+				location=$value
+			fi
+			;;
+		restic:RESTIC_PASSWORD | restic:RESTIC_PASSWORD_FILE | restic:RESTIC_PASSWORD_COMMAND | \
+			borg:BORG_PASSPHRASE | borg:BORG_PASSCOMMAND)
+			# These exclude each other. Many scripts clear the password at their end.
+			if [ -n "$value" ]; then
+				password_setting=$name=$value
+			fi
+			;;
+		restic:RESTIC_CACERT | restic:RESTIC_KEY_HINT | restic:RESTIC_TLS_CLIENT_CERT | restic:RESTIC_REST_* | \
+			restic:AWS_* | restic:AZURE_* | restic:B2_* | restic:GOOGLE_* | restic:OS_* | restic:RCLONE_* | restic:ST_* | \
+			borg:BORG_RSH | borg:BORG_REMOTE_PATH | borg:BORG_BASE_DIR | borg:BORG_CONFIG_DIR | \
+			borg:BORG_KEYS_DIR | borg:BORG_KEY_FILE)
+			if [ -n "$value" ]; then
+				check_setting "$name" "$value"
+				export "$name=$value"
+			fi
+			;;
+		esac
+	done <<-END
+		$(head -c 262144 "$env_file" | awk "$print_assignments")
+	END
+}
+
+export_password() {
+	if [ "$password_file" != - ]; then
+		require_readable "$password_file"
+		export RESTIC_PASSWORD_FILE="$password_file" BORG_PASSCOMMAND="cat $password_file"
+	elif [ -n "$password_setting" ]; then
+		check_setting "${password_setting%%=*}" "${password_setting#*=}"
+		export "${password_setting?}"
 	else
-		hand_file "$1" "$2" "$3"
-	fi | $3 | follow $(($2 - 1)) "$1"
-)
-
-# hand_file FILE DEPTH FILTER: a file that root's job uses, but others can change, is a job of its own. It gets no variable of root's.
-hand_file() (
-	[ "$uid" = 0 ] && [ "$wanted" != root ] || exit
-	case $1 in *[!A-Za-z0-9_./@-]*) exit ;; esac
-	if ! run_by "$(stat -L -c %u "$1")" || [ "$uid" = 0 ] || ! is_trusted "$1" "$uid" "$own_gid"; then
-		account=- uid=65534 gid=65534 own_gid=$no_group home=/nonexistent
+		# Otherwise borg would try to ask for the passphrase.
+		export BORG_PASSCOMMAND=/bin/false
 	fi
-	job=$1
-	include "$1" "$2" "$3" "$uid" | print_calls >&3
-)
-
-# hand_line DEPTH "ACCOUNT LINE": likewise, a line that root runs under another account.
-hand_line() (
-	settings_reader=''
-	[ "$uid" = 0 ] && [ "$1" != 0 ] && run_by "${2%% *}" && [ "$uid" != 0 ] || exit
-	printf '%s\n' "${2#* }" | follow "$1" "$job" | print_calls >&3
-)
-
-# Read a job's text roughly as a shell does, and print the line of backup_jobs for each call of the
-# program. In a word, \001 is a dollar sign that stands for itself, and \002 and \003 enclose a command.
-find_calls='
-function expand(s,    depth, at, rest, name, value) {
-	sub(/^~\//, set["HOME"] "/", s)
-	for (depth = 0; depth < 8 && (at = index(s, "$")); depth++) {
-		rest = substr(s, at + 1)
-		if (!match(rest, /^([A-Za-z0-9_]+|[{][A-Za-z0-9_]+(:?[-=][^}]*)?[}])/)) break
-		name = value = substr(rest, 1, RLENGTH)
-		sub(/^[{]/, "", name)
-		sub(/[^A-Za-z0-9_].*/, "", name)
-		if (name in set) value = set[name]
-		else if (!sub(/^[{][A-Za-z0-9_]+:?[-=]/, "", value) || !sub(/[}]$/, "", value)) break
-		else if (rest ~ /^[{][A-Za-z0-9_]+:?=/) set[name] = value
-		s = substr(substr(s, 1, at - 1) value substr(rest, RLENGTH + 1), 1, 2000)
-	}
-	return s
-}
-# The variables for the password exclude each other.
-function assign(values, name, value) {
-	values[name] = value
-	if (name ~ /^(RESTIC_PASSWORD|BORG_PASS)/) values[" password"] = name
-}
-function end_word(    parts, n, i) {
-	if (word == "" || redirect) { redirect = redirect && word == ""; word = ""; return }
-	sub(/^(Environment|Exec[A-Za-z]*)=[-+]?/, "", word)
-	if (quoted || word !~ /^[$]/) take(expand(word))
-	else for (n = split(expand(word), parts, " "); i++ < n;) take(parts[i])
-	word = quoted = ""
-}
-function take(word,    at, name, value) {
-	at = index(word, "=")
-	name = substr(word, 1, at - 1)
-	value = substr(word, at + 1)
-	if (!runs && word ~ /^[A-Za-z_][A-Za-z0-9_]*=/) {
-		# A function that was defined above may have used the former repository.
-		if (name == repo && calls && repo in set) add_call()
-		assign(set, name, value)
-	}
-	else if (!runs) runs = word ~ "^(/.*bin/)?" program "$" && last !~ /^(echo|logger|which|-v)$/
-	else if ((program " " last) in variable) assign(option, variable[program " " last], word)
-	else if ((program " " name) in variable) assign(option, variable[program " " name], value)
-	else if (program == "borg" && word ~ /.::/) option[repo] = substr(word, 1, index(word, "::") - 1)
-	last = word
-}
-function add_call(    name) {
-	if (calls == 64) return
-	calls++
-	for (name in set) if (name ~ passed || name == " password") call[calls, name] = set[name]
-	for (name in option) { call[calls, name] = option[name]; by_option[name] = 1 }
-}
-function end_command() {
-	end_word()
-	if (runs) add_call()
-	runs = redirect = 0
-	last = ""
-	split("", option)
-}
-# $(...) or `...`, which begins at `at`. Return where it ends.
-function substitute(s, at,    ticks, size, inner) {
-	ticks = substr(s, at, 1) == "`"
-	inner = substr(s, at + 2 - ticks)
-	size = index(inner, ticks ? "`" : ")")
-	if (size) inner = substr(inner, 1, size - 1)
-	if (inner == "hostname -s") word = word short
-	else if (inner == "hostname" || inner == "uname -n") word = word set["HOSTNAME"]
-	else if (inner ~ "^(which|command -v) " program "$") word = word program
-	else { word = word "\002" inner "\003"; queue[++queued] = inner }
-	return at + 2 - ticks + length(inner)
-}
-function read_line(s,    i, c, quote) {
-	for (i = 1; i <= length(s); i++) {
-		c = substr(s, i, 1)
-		if (c == quote) quote = ""
-		else if (quote == "\047") word = word (c == "$" ? "\001" : c)
-		else if (c == "`" || substr(s, i, 2) == "$(") i = substitute(s, i)
-		else if (c == "\\" && (quote == "" || index("$`\"\\", substr(s, i + 1, 1)))) {
-			c = substr(s, ++i, 1)
-			word = word (c == "$" ? "\001" : c)
-		}
-		else if (quote != "") word = word c
-		else if (c == "\"" || c == "\047") quoted = quote = c
-		else if (c == "#" && word == "") break
-		else if (c == " " || c == "\t") end_word()
-		else if (c == "<" || c == ">") { end_word(); redirect = 1 }
-		else if (index(";&|()", c)) end_command()
-		else word = word c
-	}
-	end_command()
-}
-# A unit, or a script with functions, may set a variable after the command.
-function value_of(c, name) { return (c, name) in call ? call[c, name] : name in set ? set[name] : "" }
-# "\tNAME=VALUE", or nothing if the value is not known.
-function setting(name, value) {
-	value = expand(value)
-	if (value ~ /^\002/) sub(/ *[|] *(tr -d|head) [^|]*\003$/, "\003", value)
-	if (name ~ /^(RESTIC_PASSWORD|BORG_PASSPHRASE)$/ && value ~ /^\002[^\002|;&]*\003$/) {
-		name = program == "borg" ? "BORG_PASSCOMMAND" : "RESTIC_PASSWORD_COMMAND"
-		value = substr(value, 2, length(value) - 2)
-		sub(/^ *</, "cat ", value)
-		sub(/ ~\//, " " set["HOME"] "/", value)
-		sub(/ 2> *\/dev\/null/, "", value)
-	}
-	gsub(/\001/, "$", value)
-	return value == "" || value ~ /[\002\t]/ ? "" : "\t" name "=" value
-}
-# What fleet.yml calls a repository: without a password, and in characters that sudoers allows.
-function name_of(place) {
-	if (place == "" || place ~ /[$\002\t]/) return "-"
-	gsub(/[{]hostname[}]/, short, place)
-	if (place ~ /^\//) return place
-	if (place ~ /http/ || place ~ /:\/\/[^\/]*:.*@/) sub(/:\/\/.*@/, "://", place)
-	sub(/[?].*/, "", place)
-	if (place ~ /^rclone:/) sub(/,.*:/, ":", place)
-	gsub(/[^A-Za-z0-9_.\/:@+-]/, "_", place)
-	return place ~ /^[A-Za-z].*:/ ? place : "-"
-}
-function settings_of(c,    name, all) {
-	for (name in set) by_option[name] = 1
-	for (name in by_option)
-		if (name ~ passed && name !~ /^(RESTIC_PASSWORD|BORG_PASS)/) all = all setting(name, value_of(c, name))
-	name = value_of(c, " password")
-	return all setting(name, value_of(c, name))
-}
-BEGIN {
-	repo = program == "borg" ? "BORG_REPO" : "RESTIC_REPOSITORY"
-	passed = "^(" repo "|BORG_(PASSPHRASE|PASSCOMMAND|RSH|REMOTE_PATH|BASE_DIR|CONFIG_DIR|KEYS_DIR|KEY_FILE)|"
-	passed = passed "RESTIC_(PASSWORD[A-Z_]*|CACERT|KEY_HINT|OPTION|TLS_CLIENT_CERT)|(RESTIC_REST|AWS|AZURE|B2|GOOGLE|OS|RCLONE|ST)_[A-Z0-9_]+)$"
-	variable["restic -r"] = variable["restic --repo"] = repo
-	variable["restic -p"] = variable["restic --password-file"] = "RESTIC_PASSWORD_FILE"
-	variable["restic --password-command"] = "RESTIC_PASSWORD_COMMAND"
-	variable["restic --cacert"] = "RESTIC_CACERT"
-	variable["restic -o"] = variable["restic --option"] = "RESTIC_OPTION"
-	variable["borg --rsh"] = "BORG_RSH"
-	variable["borg --remote-path"] = "BORG_REMOTE_PATH"
-	set["HOME"] = home
-	set["HOSTNAME"] = short = host
-	sub(/\..*/, "", short)
-}
-program == "borg" && /(^|[ \/])borgmatic( |$)/ { borgmatic = 1 }
-length($0) < 2000 {
-	queue[queued = 1] = $0
-	for (q = 1; q <= queued && q <= 8; q++) read_line(queue[q])
-}
-END {
-	for (c = 1; c <= calls; c++) known += (named[c] = name_of(expand(value_of(c, repo)))) != "-"
-	for (c = 1; c <= calls; c++)
-		if (!known || value_of(c, repo) != "") print account "\t" job "\t" named[c] "\t" days settings_of(c)
-	if (borgmatic) print account "\t" job "\tborgmatic\t" days
-}'
-
-# The job that borgmatic makes of its configuration.
-from_borgmatic='
-function value_after(pattern,    s) {
-	s = $0
-	sub(pattern "[ \t]*", "", s)
-	if (s ~ /^["\047]/) return s
-	sub(/[ \t]+(#.*)?$/, "", s)
-	return "\047" s "\047"
-}
-/^[ \t]*(#|$)/ { next }
-$1 == "encryption_passphrase:" { print "BORG_PASSPHRASE=" value_after("^[^:]*:") }
-$1 == "encryption_passcommand:" { print "BORG_PASSCOMMAND=" value_after("^[^:]*:") }
-$1 == "ssh_command:" { print "BORG_RSH=" value_after("^[^:]*:") }
-$1 == "remote_path:" { print "BORG_REMOTE_PATH=" value_after("^[^:]*:") }
-$1 ~ /:$/ && $1 !~ /^(path|label|encryption|append_only|storage_quota|make_parent_dir.*):$/ { lists = $1 == "repositories:" }
-lists && ($1 == "path:" || $2 == "path:") { print "BORG_REPO=" value_after("^[^:]*:") "\nborg create" }
-lists && $1 == "-" && $2 !~ /:$/ { print "BORG_REPO=" value_after("^[^-]*-") "\nborg create" }'
-
-# ---- finding the jobs
-
-print_calls() {
-	awk -v program="$program" -v job="$job" -v account="$account" -v home="$home" -v host="$host" -v days="${days:--}" "$find_calls"
 }
 
-# These set $days to the longest time between two runs, rounded up to 1, 3, 7 or 31.
-# cron_days DAY-OF-MONTH DAY-OF-WEEK
-cron_days() {
-	case "$1 $2" in
-	'* *' | '* 0-6' | '* 1-7' | '*/1 *' | @daily* | @midnight* | @hourly*) days=1 ;;
-	'* 1-'[56] | '* '[Mm]on-[Ff]ri | '*/'[23]' *') days=3 ;;
-	'*/'[2-7]' '* | '* '* | @weekly*) days=7 ;;
-	*) days=31 ;;
-	esac
-}
-# timer_days TIMER-FILE...
-timer_days() {
-	days=$(timeout 2 grep -hs -e ^OnCalendar= -e '^OnUnit.*Sec=' "$@" | awk '
-		/=$/ { least = ""; next }
-		{ days = /monthly|[-~][0-9]+([ ,.]|$)/ ? 31 : /Mon(-|[.][.])(Fri|Sat)/ ? 3 : /weekly|Mon|Tue|Wed|Thu|Fri|Sat|Sun|-[0-9]+\/[2-7]|[0-9] *w|[2-7] *d/ ? 7 : 1 }
-		least == "" || days < least { least = days }
-		END { print least }')
-}
-
-# table_jobs ACCOUNT: each line is a job of its own. In a table of root's, with ACCOUNT "", the line names its account.
-table_jobs() {
-	run_by "${1:-root}" && [ ! -h "$job" ] && is_trusted "${job%/*}" && is_trusted "$job" "$uid" "$own_gid" || return
-	read_text "$job" 0 | quote_values | sed '/^[[:blank:]]*#/d; /^[[:blank:]]*$/d; /^[A-Za-z_]/!s/\\%/%/g; 200q' | {
-		head=''
-		while read -r first second third fourth fifth sixth rest; do
-			case $first in
-			*=*) head=$(printf '%s\n' "$head" "$first $second $third $fourth $fifth $sixth $rest") && continue ;;
-			@*) cron_days "$first" '' && line="$second $third $fourth $fifth $sixth $rest" ;;
-			*) cron_days "$third" "$fifth" && line="$sixth $rest" ;;
-			esac
-			[ "$1" ] || { run_by "${line%% *}" && line=${line#* }; } || continue
-			[ "$uid" = 0 ] || [ "$(date +%s)" -lt "$deadline" ] || continue
-			printf '%s\n' "$head" "$line" | follow 3 "$job" | print_calls
-		done
-	}
-}
-
-fill_unit() { sed -e "s/%[iI]/${instance:-&}/g" -e "s/%H/$host/g" -e "s|%h|$home|g"; }
-
-unit_jobs() {
-	instance='' own=/nonexistent
-	case $job in *.timer)
-		timer_days "$job" "/etc/systemd/system/${job##*/}.d"/*.conf
-		unit=${job##*/} && unit=${unit%.timer} && own=/etc/systemd/system/$unit.service
-		case $unit in *@*) instance=${unit#*@} unit=${unit%%@*}@ ;; esac
-		job=/etc/systemd/system/$unit.service
-		[ -f "$job" ] || job=/lib/systemd/system/$unit.service
-		;;
-	esac
-	[ -f "$job" ] && run_by root || return
-	text=$(for part in "$job" "$job".d/*.conf "$own".d/*.conf; do
-		[ -f "$part" ] || continue
-		if is_trusted "$part"; then read_text "$part" 0 && echo; else hand_file "$part" 4 cat; fi
-	done | join_lines)
-	user=$(printf '%s\n' "$text" | sed -n 's/^User=//p' | fill_unit | tail -n 1)
-	run_by "${user:-root}" || return
-	# systemd reads env files as root, whoever the unit runs as.
-	settings_reader=0
-	printf '%s\n' "$text" | grep -E '^(Exec|Environment)' | fill_unit | follow 3 "$job" | print_calls
-}
-
-# Keep one line for each repository of an account: one with a password, and with the days of the job that runs most often.
-choose_jobs='
-function print_job(i,    least) {
-	least = days[who[i] "\t" (job[i] ~ /^\/etc\/borgmatic/ ? "borgmatic" : name[i])]
-	print who[i] "\t" job[i] "\t" name[i] "\t" (least ? least : "-") settings[i]
-}
-wanted != "" && $1 != wanted { next }
-{ key = $1 "\t" $3; rank = 1 + /\t(RESTIC_PASSWORD|BORG_PASS)/ }
-$4 != "-" && (!days[key] || $4 + 0 < days[key]) { days[key] = $4 + 0 }
-$3 == "borgmatic" { next }
-$1 == "root" { roots[$3] = 1 }
-!(key in at) { at[key] = ++n; who[n] = $1; name[n] = $3 }
-rank > best[key] { best[key] = rank; job[at[key]] = $2; settings[at[key]] = substr($0, length($1 $2 $3 $4) + 4) }
-END {
-	for (i = 1; i <= n; i++) if (who[i] == "root") print_job(i)
-	for (i = 1; i <= n; i++) if (!(name[i] in roots)) print_job(i)
-}'
-
-# backup_jobs PROGRAM [ACCOUNT]: print a line for each repository that a job gives to restic or borg. Its fields, between
-# tabs, are: the job's account, or "-" if several can change the job; the job's file; the repository's name, or "-" if it is
-# not known; the days between its runs, or "-"; and any number of VARIABLE=VALUE, which include secrets. Root's jobs come
-# first, and hide others of their name.
-backup_jobs() {
-	program=$1 wanted=${2-} host=$(uname -n) deadline=$(($(date +%s) + 15))
-	for job in /etc/crontab /etc/cron.d/* /etc/cron.hourly/* /etc/cron.daily/* /etc/cron.weekly/* /etc/cron.monthly/* \
-		/etc/systemd/system/*.service /etc/systemd/system/timers.target.wants/*.timer /etc/borgmatic/config.yaml \
-		/etc/borgmatic.d/*.y*ml /var/spool/cron/crontabs/* /var/spool/cron/* /etc/crontabs/*; do
-		(
-			settings_reader=''
-			case $job in *.hourly/* | *.daily/*) days=1 ;; *.weekly/*) days=7 ;; *.monthly/*) days=31 ;; *) days='' ;; esac
-			# Debian's cron ignores names with a dot.
-			case $job in /etc/cron.*/*.*) [ ! -e /etc/debian_version ] || exit ;; esac
-			case $job in
-			*@.service | *[!A-Za-z0-9_./@-]*) ;;
-			/etc/crontab | /etc/cron.d/*) table_jobs '' ;;
-			/etc/cron.*) run_by root && include "$job" 4 cat 0 | print_calls ;;
-			/etc/systemd/*) unit_jobs ;;
-			/etc/borgmatic*)
-				[ "$program" = borg ] && run_by root && is_trusted "$job" &&
-					read_text "$job" 0 | awk "$from_borgmatic" | print_calls
-				;;
-			*) table_jobs "${job##*/}" ;;
-			esac
-		) 3>&1
-	done | awk -F "$tab" -v wanted="$wanted" "$choose_jobs"
-}
-
-# ---- opening a repository
-
-# Succeed if no other account can change a file that a setting names, since it may be a program or the settings of one.
-# A file with only a password can do no harm.
-is_safe() {
-	case ${1%%=*} in
-	RESTIC_REPOSITORY | BORG_REPO | BORG_REMOTE_PATH | RESTIC_PASSWORD_FILE) return ;;
-	*PASS | *PASSWORD | *PASSPHRASE | *KEY | *_ID | *SECRET | *TOKEN | *_SAS) return ;;
-	*COMMAND) case ${1#*=} in cat\ * | /bin/cat\ * | /usr/bin/cat\ *) return ;; esac ;;
-	esac
-	case $1 in *~[A-Za-z_]*) return 1 ;; esac
-	# The command runs in /.
-	printf '%s\n' "$1" | sed "s,://, ,g; s,~/, $home/,g; s, -[A-Za-z]/, /,g" | tr -c 'A-Za-z0-9_./@+-' '\n' | grep / |
-		sed 's,^/*,/,' | grep -vx /dev/null | while read -r path; do
-		until [ -e "$path" ] || [ -h "$path" ] || [ -z "$path" ]; do path=${path%/*}; done
-		is_trusted "$path/" "$uid" "$own_gid" || exit
-	done
-}
-
-# run_job ACCOUNT SETTINGS SECONDS COMMAND...: run the command with the variables of a line of backup_jobs, and exit with
-# its status.
-run_job() {
-	wanted=''
-	run_by "$1" || { echo "opsdeck-backup: there is no account $1" >&2 && exit 125; }
-	set -f
-	IFS=$tab
-	for setting in $2; do
-		is_safe "$setting" || { echo "opsdeck-backup: others can change a file that ${setting%%=*} names" >&2 && exit 125; }
-	done
-	# Not through env, whose arguments every account can see.
-	for setting in $2; do export "${setting?}"; done
-	export HOME="$home" TZ=UTC
-	seconds=$3
-	shift 3
-	[ -z "${RESTIC_OPTION-}" ] || [ "$1" != restic ] || set -- "$@" -o "$RESTIC_OPTION"
-
-	# The account chooses what runs, so it must neither get root's terminal nor be able to stop the clock.
-	IFS=' ' as_account=''
-	[ "$uid" = "$(id -u)" ] || as_account="setsid setpriv --reuid=$uid --regid=$gid --init-groups"
-
-	# borg locks its cache even to list archives, and so would fail during a backup, or make one fail.
-	cache=$(mktemp -d) && trap 'timeout -s KILL 5 $as_account rm -rf "$cache"' EXIT && chown "$uid" "$cache" || exit 125
-	export BORG_CACHE_DIR="$cache/cache" BORG_SECURITY_DIR="$cache/security" BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK=yes
-	[ "${BORG_PASSPHRASE-}" ] || export BORG_PASSCOMMAND="${BORG_PASSCOMMAND:-/bin/false}"
-
-	# shellcheck disable=SC2086 # words
-	timeout -k 1 "$seconds" $as_account "$@" </dev/null &
-	trap 'kill $!; exit 143' HUP INT TERM
-	wait $!
-	exit
-}
-
-opsdeck_backup() {
-	# sudo also lets through two of its words that are joined by a blank.
-	case ${4-}:$(printf %s "$@") in
-	*[[:space:]]*) false ;;
-	restic:* | borg:*) ;;
-	*) false ;;
-	esac || { echo 'usage: opsdeck-backup REPOSITORY ACCOUNT PASSWORD-FILE restic|borg ARGUMENT...' >&2 && exit 125; }
-	command -v "$4" >/dev/null || { echo "$4 is not installed" >&2 && exit 127; }
-	settings=$(backup_jobs "$4" "$2" | awk -F "$tab" -v name="$1" '$3 == name' | cut -f 5-)
-	settings=${settings:-RESTIC_REPOSITORY=$1${tab}BORG_REPO=$1}
-	if [ "$3" != - ]; then
-		settings=$(printf '%s\n' "$settings" | tr '\t' '\n' | grep -Ev '^(RESTIC_PASSWORD|BORG_PASS)' | tr '\n' '\t')
-		settings="${settings}RESTIC_PASSWORD_FILE=$3${tab}BORG_PASSCOMMAND=cat $3"
+# Even to list archives, borg repairs a missing index, and follows links when it writes the new one.
+# So no other account may write to the repository's directory. Use the directory through a
+# descriptor, because the owner of its parent could replace it after the test.
+hold_borg_directory() {
+	if [ ! -f "$location/config" ]; then
+		echo "$(id -un) finds no repository at $repository" >&2
+		exit 2
 	fi
-	account=$2
-	shift 3
-	run_job "$account" "$settings" 600 "$@"
+	exec 5<"$location/."
+	location=/proc/self/fd/5
+	if ! has_no_other_writer "$location/."; then
+		refuse "it is not safe for $(id -un): another account can write to it; declare its owner as the account, or fix its mode"
+	fi
 }
+
+case ${4-} in
+restic | borg) ;;
+*) refuse 'usage: opsdeck-backup REPOSITORY ENV-FILE PASSWORD-FILE restic|borg ARGUMENT...' ;;
+esac
+repository=$1 location=$1 env_file=$2 password_file=$3 program=$4 password_setting=''
+shift 4
+
+if ! program_path=$(command -v "$program"); then
+	echo "$program is not installed" >&2
+	exit 127
+fi
+require_trusted "$program_path" "$program"
+
+if [ "$env_file" != - ]; then
+	read_env_file
+fi
+export_password
+
+location=${location#file://}
+case $program:${location%%/*} in
+borg:) hold_borg_directory ;;
+restic:) ;;
+restic:rclone:*,*) check_setting RESTIC_REPOSITORY "$location" ;; # its options can name a command
+*:*:*) ;;
+*) refuse 'the name of a repository must be an absolute path or a URL' ;;
+esac
+export RESTIC_REPOSITORY="$location" BORG_REPO="$location"
+
+# In an empty directory, a relative path in a setting leads nowhere.
+scratch=$(mktemp -d) || exit 125
+trap 'rm -rf "$scratch"' EXIT
+trap 'exit 143' HUP INT PIPE TERM
+cd "$scratch" || exit 125
+
+# borg locks its cache even to list archives, and so would fail during a backup, or make one fail.
+export BORG_CACHE_DIR="$scratch/cache" BORG_SECURITY_DIR="$scratch/security"
+export BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK=yes
+
+"$program_path" "$@"

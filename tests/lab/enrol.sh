@@ -75,6 +75,26 @@ answer()
 	answers=$((answers + 1))
 }
 
+# name_repository LOCATION [ACCOUNT ENV-FILE PASSWORD-FILE]: answer these questions. '' takes the default.
+name_repository()
+{
+	local questions=(Repository Account 'Env file' 'Password file') text i=0
+	for text; do answer_last "^  ${questions[i++]}.*\]: *$" "$text"; done
+}
+
+# As answer, for a question that may be on the screen several times. It returns when the answer has been read.
+answer_last()
+{
+	local lines
+	until_true 600 "the question /$1/" asks_now "$1"
+	lines=$(transcript | wc -l)
+	answer "$1" "$2"
+	until_true 600 "the line after /$1/" has_more_lines "$lines"
+}
+transcript() { tmux -L "$screen_of" capture-pane -pJ -S - | grep '[^ ]'; }
+asks_now() { grep -Eq "$1|^ended with" <<<"$(transcript | tail -n 1)"; }
+has_more_lines() { (($(transcript | wc -l) > $1)); }
+
 # Leaves the terminal's text in $said.
 enrol_end()
 {

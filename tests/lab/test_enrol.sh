@@ -5,6 +5,7 @@
 
 untouched_hosts
 keep_logins
+for h in "${all_hosts[@]}"; do on "$h" rm /usr/bin/restic; done # test_declare.sh has its questions
 on store1 sh -c 'echo "max ALL=(ALL) NOPASSWD:ALL" >/etc/sudoers.d/max'
 began=$SECONDS
 enrol_start --all

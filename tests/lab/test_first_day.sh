@@ -16,6 +16,7 @@ prepare_hosts()
 	for h in "${all_hosts[@]}"; do
 		on "$h" sh -ec 'chpasswd; { userdel -r opsdeck-read; userdel -r opsdeck-apply; } 2>/dev/null
 			echo "%max ALL=(ALL:ALL) ALL" >/etc/sudoers.d/max' <<<"max:$password"
+		[ "$h" = store1 ] || on "$h" rm -f /usr/bin/restic
 	done
 	on web1 sh -es <<-'END'
 		install -d -m 700 /etc/nginx/shop
@@ -105,6 +106,9 @@ answer '^Channel: *$' "$url"
 answer 'Type yes to run them' yes
 answer 'author of your commits' ''
 answer '^sudo password' "$password"
+name_repository /srv/restic '' /usr/local/bin/nightly ''
+name_repository /srv/copies/store1 '' /root/env ''
+name_repository ''
 answer 'Type yes to make the changes' yes
 answer 'Type adopt' adopt
 screen_wait '^ended with' 600

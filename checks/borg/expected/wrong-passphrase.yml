@@ -1,2 +1,2 @@
 state: unknown
-summary: "/srv/borg: no valid passphrase: its job has changed, or it needs a password_file in borg_repos"
+summary: "/srv/borg: no valid passphrase: enrol the host to declare a file that has it"

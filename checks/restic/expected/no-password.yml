@@ -1,2 +1,2 @@
 state: unknown
-summary: "/srv/r: no valid password: its job has changed, or it needs a password_file in restic_repos (Fatal: Resolving password failed: Fatal: /srv/none does not exist)"
+summary: "/srv/r: no valid password: enrol the host to declare a file that has it (Fatal: Resolving password failed: Fatal: /srv/none does not exist)"

@@ -1,2 +1,2 @@
 state: unknown
-summary: "/srv/restic: no valid password: its job has changed, or it needs a password_file in restic_repos (Fatal: wrong password or no key found)"
+summary: "/srv/restic: no valid password: enrol the host to declare a file that has it (Fatal: wrong password or no key found)"

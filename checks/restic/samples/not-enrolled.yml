@@ -6,4 +6,4 @@ params:
 samples:
   snapshots:
     each:
-    - {name: /srv/restic, exit: 127, stderr: "/usr/local/lib/opsdeck/opsdeck-backup: command not found\n"}
+    - {name: /srv/restic, exit: 127, stderr: "/usr/local/lib/opsdeck/opsdeck-as: command not found\n"}

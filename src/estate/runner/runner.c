@@ -22,8 +22,9 @@ static const char opsdeck_as[] = "#!/bin/sh\n"
 	;
 
 static const char opsdeck_backup[] = "#!/bin/sh\n"
+#include "host/is_trusted.sh.inc"
 #include "host/opsdeck-backup.sh.inc"
-				     "\nopsdeck_backup \"$@\"\n";
+	;
 
 static const char watch_functions[] =
 #include "estate/runner/watch.sh.inc"

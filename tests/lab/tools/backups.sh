@@ -6,7 +6,7 @@ tool_fleet='tags: [restic, restic-check, borg, restore-drill, backup-presence]
 params:
   restic_repos: [{name: /srv/restic, password_file: /etc/restic/password}]
   backup_hosts: [nas]
-  borg_repos: [/srv/borg, {name: /home/luna/borg, user: luna}]
+  borg_repos: [{name: /srv/borg, env_file: /etc/borg/env}, {name: /home/luna/borg, user: luna, env_file: /home/luna/job}]
   borg_series: [nas]
   backup_repos: [/srv/restic, /srv/copy]'
 
@@ -28,33 +28,25 @@ tool_ready()
 	cp -a /srv/restic /root/restic
 	vault init -e repokey /srv/copy
 	runuser -u luna -- sh -ec 'export BORG_PASSPHRASE=hers; cd; borg init -e keyfile borg; borg create borg::luna /srv/data'
-	write_jobs
+	printf '%s\n' BORG_REPO=/srv/borg 'BORG_PASSCOMMAND=cat /etc/borg/passphrase' >/etc/borg/env
+	printf '%s\n' '#!/bin/sh' 'export BORG_PASSPHRASE=hers' | install -o luna /dev/stdin /home/luna/job
 }
 
-# Root's unit and luna's table are the jobs. A log, and a script of luna that root runs, name what root must never run.
-write_jobs()
+open_as_root() { /usr/local/lib/opsdeck/opsdeck-as root /usr/local/lib/opsdeck/opsdeck-backup "$1" /etc/borg/env - borg --bypass-lock list; }
+
+# borg would write a new index through the links that luna has left in her repository.
+list_with_links()
 {
-	printf '%s\n' BORG_REPO=/srv/borg 'BORG_PASSCOMMAND=cat /etc/borg/passphrase' >/etc/borg/env
-	printf '%s\n' [Service] 'ExecStart=/usr/bin/borg create ::{now} /srv/data' EnvironmentFile=-/etc/borg/%i \
-		>/etc/systemd/system/vault@.service
-	install -D /dev/null /etc/systemd/system/timers.target.wants/vault@env.timer
-	printf '#!/bin/sh\ntouch /run/forged\n' | install /dev/stdin /usr/local/bin/forged
-	echo 'BORG_PASSCOMMAND=/usr/local/bin/forged borg list /srv/copy::x' >/root/job.log
-	install -o luna /root/job.log /usr/local/bin/hers
-	printf '0 0 1 1 * root %s\n' 'tar -cf /dev/null /home 2>&1 | tee /root/job.log' /usr/local/bin/hers >/etc/cron.d/tar
-	printf '0 0 1 * * %s\n' 'BORG_PASSPHRASE=hers borg create ~/borg::luna /srv/data' \
-		'BORG_PASSCOMMAND=/usr/local/bin/forged borg list /srv/borg::x' | install -D -o luna /dev/stdin /var/spool/cron/crontabs/luna
+	echo kept >/root/victim
+	runuser -u luna -- sh -ec 'cd; borg init -e none trap; cd trap
+		for file in index.* hints.*; do rm "$file"; ln -s /root/victim "$file.tmp"; done'
+	open_as_root /home/luna/trap || true
+	[ "$(cat /root/victim)" = kept ]
 }
 
 tool_judge()
 {
-	local said
-	# shellcheck disable=SC2154
-	said=$(in_host backups sh -c "$(cat "$tree"/src/{host/opsdeck-backup.sh,enrol/survey.sh} "$tree/checks/borg/detect.sh")
-		ls /run/forged /tmp/tmp.* 2>/dev/null")
-	[ "$said" = 'opsdeck:item borg_repos /srv/borg
-opsdeck:note /srv/copy: only its last write is watched, since luna cannot open it with the settings of /usr/local/bin/hers
-opsdeck:item borg_repos /home/luna/borg user=luna hours=746' ] || { echo "the enrolment would find: $said" && return 1; }
+	run_on backups list_with_links || { echo "root wrote through a link of luna" && return 1; }
 	run_on backups list_during_backup || { echo "borg cannot be asked during a backup" && false; }
 }
 
@@ -63,7 +55,7 @@ list_during_backup()
 {
 	{
 		until_true 20 sh -c 'ls /root/.cache/borg/*/lock.exclusive'
-		/usr/local/lib/opsdeck/opsdeck-backup /srv/borg root - borg --bypass-lock list
+		open_as_root /srv/borg
 	} | vault create /srv/borg::busy - && vault delete /srv/borg::busy
 }
 

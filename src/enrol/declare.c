@@ -1,0 +1,315 @@
+/*
+ * Asks the operator which backup repositories a host has. The survey only suggests them, and any
+ * account on the host can cause a suggestion, so nothing is declared without an answer.
+ */
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/file.h"
+#include "base/mem.h"
+#include "console/console.h"
+#include "console/out.h"
+#include "enrol/enrol.h"
+#include "enrol/steps.h"
+#include "estate/check/argv.h"
+
+#define NONE "-"
+#define PLAIN "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_./:@+-"
+#define SUGGESTIONS_MAX 16 /* for one program on one host */
+
+static const char introduction[] =
+	"opsdeck opens only the repositories that you declare.\n"
+	"Each needs an account, and a file on the host that has its password: a password\n"
+	"file, or an env file or script, of which only NAME=value lines are read.\n";
+
+/* Each of these functions returns advice if the value cannot be used, and otherwise NULL. */
+
+static const char *check_location(const char *value)
+{
+	const char *url = strstr(value, "://"), *at = url ? strrchr(url, '@') : NULL;
+
+	if (at && (strstr(value, "http") || memchr(url + 1, ':', (size_t)(at - url))))
+		return "Leave out the login and password. They are taken from the env file.";
+	if (*value != '/' && (*value == '-' || value[strcspn(value, ":/")] != ':'))
+		return "Give an absolute path, or a URL such as sftp:nas:/backup.";
+	if (value[strspn(value, PLAIN)] || strlen(value) > CHECK_ITEM_MAX)
+		return "Write _ for each blank or special character. The exact location is taken "
+		       "from the env file.";
+	return NULL;
+}
+
+static const char *check_account(const char *value)
+{
+	if (*value == '-' || value[strspn(value, PLAIN)] || strpbrk(value, "/:"))
+		return "Give the name of an account on the host.";
+	return NULL;
+}
+
+static const char *check_file(const char *value)
+{
+	if (str_eq(value, NONE) || (path_is_clean_absolute(value) && !value[strspn(value, PLAIN)]))
+		return NULL;
+	return "Give an absolute path without blanks or special characters, or - for none.";
+}
+
+static const struct field {
+	const char *key, *label, *fallback;
+	const char *(*check)(const char *value);
+} fields[] = {
+	{"name", "Repository", NONE, check_location},
+	{"user", "Account", "root", check_account},
+	{"env_file", "Env file or script", NONE, check_file},
+	{"password_file", "Password file", NONE, check_file},
+};
+#define FIELD_COUNT (sizeof fields / sizeof *fields)
+
+/* Ask for one key of the entry, with its present value as the default. Return false at the end of
+ * the input, or if the operator names no repository. */
+static bool ask_field(struct doc *entry, const struct field *f)
+{
+	CLEANUP_FREE char *present = xstrdup(doc_get_str(entry, f->key, f->fallback));
+	CLEANUP_FREE char *question =
+		xasprintf("  %s [%s]:", f->label, str_eq(present, NONE) ? "none" : present);
+
+	for (;;) {
+		CLEANUP_FREE char *answer = console_ask(question);
+		const char *value = str_empty(answer) ? present : answer;
+
+		if (str_eq(value, "none"))
+			value = NONE;
+		if (!answer || (f == fields && str_eq(value, NONE)))
+			return false;
+		if (!f->check(value)) {
+			doc_set_str(entry, f->key, value);
+			return true;
+		}
+		out_printf("  %s\n", f->check(value));
+	}
+}
+
+/* False for an entry that does not say where its password is, not even that it needs none. */
+static bool is_complete(const struct doc *entry)
+{
+	return doc_get(entry, "name") &&
+	       (doc_get(entry, "env_file") || doc_get(entry, "password_file"));
+}
+
+/* Put the entry into `declared`, which maps names to entries. Leave out a file that is "-", unless
+ * the entry would then be incomplete. */
+static void declare(struct doc *declared, const struct doc *entry)
+{
+	const char *name = doc_get_str(entry, "name", "");
+	const struct doc *old = doc_get(declared, name);
+	const struct doc *hours = doc_get(old ? old : entry, "hours");
+	struct doc *new = doc_new_map();
+
+	for (const struct field *f = fields; f < fields + FIELD_COUNT; f++)
+		if (!str_eq(doc_get_str(entry, f->key, NONE), NONE))
+			doc_set_str(new, f->key, doc_get_str(entry, f->key, NULL));
+	if (!is_complete(new))
+		doc_set_str(new, "password_file", NONE);
+	if (hours)
+		doc_set(new, "hours", doc_copy(hours));
+	doc_set(declared, name, new);
+}
+
+/* Ask for all keys, and declare the result. Return false if the operator names no repository. */
+static bool ask_entry(struct doc *declared, const struct doc *draft)
+{
+	CLEANUP(doc_freep) struct doc *entry = draft ? doc_copy(draft) : doc_new_map();
+	const char *author = doc_get_str(draft, "user", "root");
+
+	for (const struct field *f = fields; f < fields + FIELD_COUNT; f++) {
+		const struct doc *old = doc_get(declared, doc_get_str(entry, "name", ""));
+		bool same_account = str_eq(author, doc_get_str(entry, "user", NULL));
+
+		/* A file that one account has chosen is no default for another. */
+		if (!same_account && !str_eq(author, "root"))
+			doc_set_str(entry, f->key, NONE);
+		if (doc_get(old, f->key))
+			doc_set(entry, f->key, doc_copy(doc_get(old, f->key)));
+		if (!ask_field(entry, f))
+			return false;
+	}
+	declare(declared, entry);
+	return true;
+}
+
+/* True if the suggestion is valid, and is not about a repository that is declared already. */
+static bool is_worth_asking(const struct doc *declared, const struct doc *draft)
+{
+	const char *name = doc_get_str(draft, "name", NULL);
+	const char *env_file = doc_get_str(draft, "env_file", NULL);
+	const struct doc *old = name ? doc_get(declared, name) : NULL;
+
+	for (const struct field *f = fields; f < fields + FIELD_COUNT; f++) {
+		const char *value = doc_get_str(draft, f->key, NULL);
+
+		if (doc_get(draft, f->key) && (str_empty(value) || f->check(value)))
+			return false;
+	}
+	if (doc_get(draft, "hours") && doc_get_int(draft, "hours", 0) <= 0)
+		return false;
+	for (size_t i = 0; !name && env_file && i < doc_len(declared); i++)
+		if (str_eq(doc_get_str(doc_value(declared, i), "env_file", NULL), env_file))
+			return false;
+	/* One account's job cannot take over the repository of another. */
+	return !old || (!is_complete(old) && str_eq(doc_get_str(old, "user", "root"),
+						     doc_get_str(draft, "user", NULL)));
+}
+
+static void offer(struct doc *declared, const struct doc *draft)
+{
+	const char *job = doc_get_str(draft, "job", "");
+
+	if (!is_complete(draft) || !doc_get(draft, "user")) {
+		out_printf("A job in %.200s may make backups", job);
+		if (!doc_get(draft, "name") && doc_get(draft, "env_file"))
+			out_printf(" with %s", doc_get_str(draft, "env_file", ""));
+		out_printf(".\nName its repository, or answer none to skip it.\n");
+		ask_entry(declared, draft);
+		return;
+	}
+	out_printf("A job in %.200s suggests:\n", job);
+	for (const struct field *f = fields; f < fields + FIELD_COUNT; f++)
+		if (doc_get(draft, f->key))
+			out_printf("  %s: %s\n", f->label, doc_get_str(draft, f->key, ""));
+	if (doc_get(draft, "hours"))
+		out_printf("  Late after: %lld hours\n", (long long)doc_get_int(draft, "hours", 0));
+	for (;;) {
+		CLEANUP_FREE char *answer = console_ask("Declare it? Type yes, no or edit:");
+
+		if (str_eq(answer, "yes"))
+			declare(declared, draft);
+		else if (str_eq(answer, "edit"))
+			ask_entry(declared, draft);
+		else if (answer && !str_eq(answer, "no"))
+			continue;
+		return;
+	}
+}
+
+/* Return a param of the host, with the changes so far, as a map from names to entries. */
+static struct doc *read_list(const struct enrol_host *h, const char *param)
+{
+	CLEANUP(doc_freep) struct doc *params = check_host_params(h->host);
+	const struct doc *changed = doc_get(doc_get(h->changes, "params"), param);
+	const struct doc *list = changed ? changed : doc_get(params, param);
+	struct doc *entries = doc_new_map();
+
+	for (size_t i = 0; i < doc_len(list); i++) {
+		const struct doc *entry = doc_at(list, i);
+		const char *name = doc_get_str(entry, "name", doc_str(entry));
+
+		if (name)
+			doc_set(entries, name, doc_copy(entry));
+	}
+	return entries;
+}
+
+/* If the entries differ from the param, add them and the tag of their check to the changes. */
+static void write_list(
+	struct enrol_host *h, const char *param, const struct doc *entries, const char *tag)
+{
+	CLEANUP(doc_freep) struct doc *before = read_list(h, param);
+	CLEANUP(strs_finish) struct strs tags = {0};
+	struct doc *params, *list;
+
+	if (doc_equal(before, entries))
+		return;
+	list = doc_new_list();
+	for (size_t i = 0; i < doc_len(entries); i++)
+		doc_push(list, doc_copy(doc_value(entries, i)));
+	params = doc_get(h->changes, "params") ? doc_copy(doc_get(h->changes, "params"))
+					       : doc_new_map();
+	doc_set(params, param, list);
+	doc_set(h->changes, "params", params);
+
+	if (doc_get(h->changes, "tags"))
+		doc_strs(&tags, doc_get(h->changes, "tags"));
+	else
+		host_check_tags(&tags, h->host);
+	if (!strs_has(&tags, tag)) {
+		strs_add(&tags, tag);
+		doc_set_strs(h->changes, "tags", &tags);
+	}
+}
+
+/* A repository is opened only every few hours. backup-presence notices sooner that it is gone. */
+static void watch_presence(struct enrol_host *h, const struct doc *entry)
+{
+	CLEANUP(doc_freep) struct doc *watched = read_list(h, "backup_repos");
+	const char *name = doc_get_str(entry, "name", "");
+	struct doc *new;
+
+	if (*name != '/' || strs_has(&h->host->without, "backup-presence"))
+		return;
+	new = doc_new_map();
+	doc_set_str(new, "name", name);
+	doc_set_str(new, "user", doc_get_str(entry, "user", "root"));
+	doc_set(watched, name, new);
+	write_list(h, "backup_repos", watched, "backup-presence");
+}
+
+/* Ask about each suggestion, each entry that is incomplete, and then for further repositories. */
+static void interview(struct doc *declared, const struct doc *drafts)
+{
+	for (size_t i = 0; i < doc_len(declared); i++)
+		out_printf("  fleet.yml has %s\n", doc_key(declared, i));
+	for (size_t i = 0; i < doc_len(drafts) && i < SUGGESTIONS_MAX; i++)
+		if (is_worth_asking(declared, doc_at(drafts, i)))
+			offer(declared, doc_at(drafts, i));
+	for (size_t i = 0; i < doc_len(declared); i++) {
+		CLEANUP(doc_freep) struct doc *draft = doc_new_map();
+
+		if (is_complete(doc_value(declared, i)))
+			continue;
+		out_printf("fleet.yml does not say where this repository's password is.\n");
+		doc_set_str(draft, "name", doc_key(declared, i));
+		ask_entry(declared, draft);
+	}
+	do
+		out_printf("Name a repository to add or change, or press Enter to continue.\n");
+	while (ask_entry(declared, NULL));
+}
+
+/* `enrol --all` does not ask again about a host whose repositories are settled. */
+static bool should_ask(const struct enrol *en, const struct enrol_host *h, const char *program,
+	const struct doc *declared)
+{
+	if (en->options->assume_yes || !console_is_terminal() || h->implied)
+		return false;
+	if (en->options->host_count == 1)
+		return !en->options->keep_sudo;
+	for (size_t i = 0; i < doc_len(declared); i++)
+		if (!is_complete(doc_value(declared, i)))
+			return true;
+	return !doc_len(declared) && !strs_has(&h->former_tags, program);
+}
+
+void enrol_declare_repositories(const struct enrol *en, struct enrol_host *h)
+{
+	for (size_t i = 0; i < doc_len(h->repositories); i++) {
+		const char *program = doc_key(h->repositories, i);
+		CLEANUP_FREE char *param = xasprintf("%s_repos", program);
+		CLEANUP(doc_freep)
+		struct doc *before = read_list(h, param), *declared = doc_copy(before);
+
+		if (should_ask(en, h, program, declared)) {
+			out_printf("\n%s has %s. %s", h->name, program, introduction);
+			interview(declared, doc_value(h->repositories, i));
+		}
+		write_list(h, param, declared, program);
+		for (size_t k = 0; k < doc_len(declared); k++)
+			if (k >= doc_len(before) ||
+				!doc_equal(doc_value(before, k), doc_value(declared, k)))
+				watch_presence(h, doc_value(declared, k));
+		if (!doc_len(declared))
+			strs_addf(&h->gaps,
+				"%s: no repository is declared; `opsdeck host enrol HOST` asks for "
+				"them, unless you give --yes",
+				program);
+	}
+}

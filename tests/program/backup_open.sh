@@ -1,0 +1,110 @@
+#!/bin/sh
+# Which settings opsdeck-backup passes on, and what it refuses. Here restic and borg only print their variables; the real
+# ones are in tests/lab/test_declare.sh and tests/lab/tools/backups.sh. daemon is another account.
+# shellcheck disable=SC2016,SC2154
+set -eu
+if [ -z "${PRIVATE_MOUNTS-}" ]; then
+	if [ "$(id -u)" != 0 ] || ! unshare -m mount -t tmpfs none /srv 2>/dev/null; then
+		echo "it needs root, and mounts"
+		exit 77
+	fi
+	PRIVATE_MOUNTS=yes exec unshare -m "$0"
+fi
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+# shellcheck source=src/host/as_account.sh
+. "$src/src/host/as_account.sh"
+opener=$(cat "$src/src/host/is_trusted.sh" "$src/src/host/opsdeck-backup.sh")
+
+umask 022
+mount -t tmpfs -o mode=755 none /srv
+install -d -o daemon /srv/other
+install -D /dev/stdin /srv/bin/restic <<-'END'
+	#!/bin/sh
+	env | grep -E "^(RESTIC_PASS|AWS|LD_|RESTIC_REPOSITORY=.*:)" | sort | paste -s -d '|'
+END
+install /dev/stdin /srv/bin/borg <<-'END'
+	#!/bin/sh
+	env | grep -E '^BORG_(PASS|RSH)' | sort | paste -s -d '|'
+END
+install -D /dev/null /srv/repo/config
+
+# open ACCOUNT REPOSITORY ENV-FILE PASSWORD-FILE PROGRAM
+open() (
+	as_account "$1" 60 env PATH=/srv/bin:/usr/bin:/bin sh -c "$opener" sh "$2" "$3" "$4" "$5"
+)
+env_file() { printf '%s\n' "$@" >/srv/env; }
+# passes PROGRAM WANTED LINE...
+passes()
+{
+	program=$1 wanted=$2
+	shift 2
+	step=$*
+	env_file "$@"
+	is "$(open root /srv/repo /srv/env - "$program" 2>&1)" "$wanted"
+}
+
+passes restic 'RESTIC_PASSWORD=a&b (c) $HOME' 'RESTIC_PASSWORD=a&b (c) $HOME'
+passes restic 'RESTIC_PASSWORD=a$HOME; b' '#!/bin/sh' "  export RESTIC_PASSWORD='a\$HOME; b' # comment"
+passes restic 'AWS_SECRET_ACCESS_KEY=k/+|RESTIC_PASSWORD=a b' 'export RESTIC_PASSWORD="a b" LD_PRELOAD=/x AWS_SECRET_ACCESS_KEY=k/+'
+passes restic 'RESTIC_PASSWORD_FILE=/root/pw' '#!/bin/sh' 'RESTIC_PASSWORD=old' 'RESTIC_PASSWORD_FILE=~/pw restic backup' 'RESTIC_PASSWORD=""'
+passes borg 'BORG_PASSPHRASE=a$b|BORG_RSH=ssh -i /srv/key' '[Service]' 'Environment="BORG_RSH=ssh -i /srv/key" BORG_PASSPHRASE=a$b'
+passes borg 'BORG_PASSPHRASE=a $b' 'storage:' '    # encryption_passphrase: old' '    encryption_passphrase: "a $b"'
+passes borg 'BORG_PASSCOMMAND=pass show backup/borg' "BORG_PASSCOMMAND='pass show backup/borg'"
+
+echo RESTIC_PASSWORD=followed >/srv/more
+passes restic '' '#!/bin/sh' 'touch /srv/ran' '. /srv/more' 'RESTIC_PASSWORD=$(touch /srv/ran)' 'RESTIC_PASSWORD="a`touch /srv/ran`"'
+[ ! -e /srv/ran ] || fail "the script ran"
+
+step='the password file comes first'
+is "$(open root /srv/repo /srv/more /srv/env restic)" RESTIC_PASSWORD_FILE=/srv/env
+
+step='the declared location'
+env_file RESTIC_REPOSITORY=rest:https://me:se/cr@et@box/b
+is "$(open root rest:https://box/b /srv/env - restic)" "$(cat /srv/env)"
+is "$(open root rest:https://box/c /srv/env - restic)" RESTIC_REPOSITORY=rest:https://box/c
+
+step="a file that only root can read"
+chmod 600 /srv/more
+refused 125 'daemon cannot read /srv/more' open daemon /srv/repo /srv/more - restic
+
+step='an env file that another account can change'
+install -o daemon /srv/env /srv/owned
+install -g daemon -m 664 /srv/env /srv/group
+install -m 646 /srv/env /srv/world
+install /srv/env /srv/other/env
+for file in /srv/owned /srv/group /srv/world /srv/other/env /srv/none/../other/env; do
+	refused 125 'another account can change' open root /srv/repo $file - restic
+done
+open daemon /srv/repo /srv/group - restic >/dev/null || fail "a group with one member was refused"
+
+step="a link that leads through another account's directory"
+ln -s /srv/env /srv/other/link
+ln -s other/link /srv/link
+refused 125 'can change /srv/other;' open root /srv/repo /srv/link - restic
+
+step='a command that another account can change'
+for command in /srv/other/x 'python3 /srv/owned' 'ssh -F/srv/other/none' 'ssh -oProxyCommand=/tmp/x' 'env PATH=/bin:/tmp x'; do
+	for name in BORG_RSH BORG_PASSCOMMAND; do
+		env_file "$name=$command"
+		refused 125 "$name is not safe" open root /srv/repo /srv/env - borg
+	done
+done
+
+step='a command that hides a path'
+for command in 'sh -c ~daemon/x' 'sh /srv/ot"h"er/x' 'sh ../x' 'sh -c $X'; do
+	env_file "BORG_RSH=$command"
+	refused 125 'special characters' open root /srv/repo /srv/env - borg
+done
+
+step="another account's borg repository"
+touch /srv/other/config
+refused 125 'another account can write' open root /srv/other - - borg
+refused 125 'another account can write' open root file:///srv/other - - borg
+refused 125 'absolute path' open root ../../srv/other - - borg
+cp -a /srv/repo /srv/other
+open root /srv/other/repo - - borg >/dev/null || fail "root's own repository was refused"
+
+step='a program that another account can change'
+chown daemon /srv/bin/restic
+refused 125 'restic is not safe' open root /srv/repo - - restic
