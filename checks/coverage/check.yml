@@ -12,12 +12,19 @@ commands:
     argv: [/bin/ls, -1dL, --, /]
     exits: [0, 1, 2]
     read: lines
+  jobs:
+    argv: [/bin/grep, -rsowE, -m, "1", "restic|borg", /etc/crontab, /etc/cron.d, /etc/cron.daily, /etc/systemd/system]
+    optional: true
+    exits: [0, 1, 2]
+    read: {kind: lines, empty: true}
 facts: |
   (.paths.value | list) as $found
+  # "/etc/cron.d/backup:restic"
+  | ([.jobs.value[]? | split(":") | select(length == 2) | {key: .[1], value: .[0]}] | from_entries) as $jobs
   # Like the enrolment, take a tag if at least half of its checks find something.
   | {read: ($found | holds("/")),
      tags: [$params.opsdeck_unchosen | list | group_by(.tag)[] | map(.found = [.paths[] | select(IN($found[]))][0])
-       | select((map(select(.found)) | length) * 2 >= length) | map(select(.found))[0] | {check: .name, path: .found}]}
+       | select((map(select(.found)) | length) * 2 >= length) | map(select(.found))[0] | {check: .name, path: ($jobs[.name] // .found)}]}
 rules:
   - {when: .read | not, state: unknown, say: '"ls did not list the paths"'}
 items: |

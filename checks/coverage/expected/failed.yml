@@ -1,2 +1,2 @@
 state: unknown
-summary: "paths: is not installed"
+summary: "paths: is not installed; ls did not list the paths"

@@ -12,3 +12,6 @@ samples:
   paths:
     exit: 127
     stdout: ""
+  jobs:
+    exit: 1
+    stdout: ""
