@@ -230,6 +230,9 @@ param NAME VALUE
 item NAME VALUE [KEY=VALUE...]
 	Add an entry to a param that is a list.
 
+as_account ACCOUNT SECONDS PROGRAM [ARGUMENT...]
+	Run a program as another account. This ends the shell, so call it in a subshell.
+
 watch PATH
 	Offer a file for *watch*.
 
@@ -261,6 +264,10 @@ is_trusted FILE
 	If true, run it with sudo -n. The sudoers file lists the exact command, so the
 	arguments must not contain blanks, wildcards or quotes. Whoever has the read key
 	chooses the working folder, so the program must take no settings from there.
+
+	If another account controls the program, its settings or a file that it opens, begin
+	*argv* with _/usr/local/lib/opsdeck/opsdeck-as_ and that ACCOUNT, or ACCOUNT:GROUP.
+	The rest of *argv* then runs as that account, in the directory /.
 
 *present*
 	Skip the command if this path does not exist. If all commands are skipped, the

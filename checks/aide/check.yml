@@ -15,7 +15,7 @@ params:
   aide_group: {type: text, default: adm, help: the group with which the log is read}
 commands:
   log:
-    argv: [/usr/bin/setpriv, "--reuid={aide_user}", "--regid={aide_group}", --clear-groups,
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, "{aide_user}:{aide_group}",
       /usr/bin/cat, "{aide_log}"]
     sudo: true
     optional: true

@@ -37,7 +37,7 @@ commands:
     exits: [0, 1]
     read: lines
   notifications:
-    argv: [/usr/bin/setpriv, --reuid=asterisk, --regid=asterisk, --clear-groups,
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, asterisk,
       /usr/sbin/fwconsole, notifications, --list, --json]
     sudo: true
     present: /usr/sbin/fwconsole

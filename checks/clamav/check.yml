@@ -18,7 +18,7 @@ commands:
     argv: [/usr/bin/clamscan, --version]
     read: lines
   log:
-    argv: [/usr/bin/setpriv, "--reuid={clamav_user}", "--regid={clamav_group}", --clear-groups,
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, "{clamav_user}:{clamav_group}",
       /usr/bin/tail, -n, "2000", "{clamav_log}"]
     sudo: true
     optional: true

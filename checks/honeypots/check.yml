@@ -22,14 +22,14 @@ params:
   opencanary_group: {type: text, default: "65534", help: the group with which the log is read}
 commands:
   cowrie:
-    argv: [/usr/bin/setpriv, "--reuid={cowrie_user}", "--regid={cowrie_group}", --clear-groups,
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, "{cowrie_user}:{cowrie_group}",
       /usr/bin/tail, -n, "2000", "{cowrie_log}"]
     sudo: true
     optional: true
     read: {kind: json-lines, noise: true, empty: true}
     cap: 4M
   opencanary:
-    argv: [/usr/bin/setpriv, "--reuid={opencanary_user}", "--regid={opencanary_group}", --clear-groups,
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, "{opencanary_user}:{opencanary_group}",
       /usr/bin/tail, -n, "2000", "{opencanary_log}"]
     sudo: true
     optional: true

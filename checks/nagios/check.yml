@@ -13,7 +13,7 @@ params:
   nagios_group: {type: text, default: nagios, help: the group with which the status file is read}
 commands:
   status:
-    argv: [/usr/bin/setpriv, "--reuid={nagios_user}", "--regid={nagios_group}", --clear-groups,
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, "{nagios_user}:{nagios_group}",
       /usr/bin/cat, "{nagios_status}"]
     sudo: true
     read: {kind: fields, separator: "=", blocks: true}

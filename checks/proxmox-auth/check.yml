@@ -19,7 +19,7 @@ commands:
     cap: 2M
     timeout: 30s
   pbs:
-    argv: [/usr/bin/setpriv, --reuid=backup, --regid=backup, --clear-groups,
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, backup,
       /usr/bin/tail, -n, "1000", /var/log/proxmox-backup/api/auth.log]
     sudo: true
     present: /usr/sbin/proxmox-backup-manager

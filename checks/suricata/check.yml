@@ -22,7 +22,7 @@ commands:
     exits: [0, 3, 4]
     read: lines
   eve:
-    argv: [/usr/bin/setpriv, "--reuid={suricata_user}", "--regid={suricata_group}", --clear-groups,
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, "{suricata_user}:{suricata_group}",
       /usr/bin/tail, -n, "1000", "{suricata_eve}"]
     sudo: true
     read: json-lines

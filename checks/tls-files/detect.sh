@@ -32,7 +32,7 @@ names=$(echo "$all" | settings 'server_name ServerName' | grep -E '^[a-z0-9.-]+$
 		case $(openssl x509 -in "$file" -noout -checkhost "$name") in *'does match'*) set -- "host=$name" && hint tls-endpoints "$name" && break ;; esac
 	done
 	[ $# -gt 0 ] || [ -z "$names" ] || note "$file has none of the web server's names, so no name is checked"
-	if [ "$(id -u)" = 0 ] && ! setpriv --reuid=65534 --regid=65534 --clear-groups test -r "$file"; then
+	if [ "$(id -u)" = 0 ] && ! (as_account 65534:65534 5 test -r "$file" >/dev/null); then
 		item tls_root_files "$file" "$@"
 	elif openssl verify -no_check_time -untrusted "$file" "$file" >/dev/null; then
 		item tls_files "$file" "$@"

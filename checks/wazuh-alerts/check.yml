@@ -14,7 +14,7 @@ params:
   wazuh_group: {type: text, default: wazuh, help: the group with which the log is read}
 commands:
   alerts:
-    argv: [/usr/bin/setpriv, "--reuid={wazuh_user}", "--regid={wazuh_group}", --clear-groups,
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, "{wazuh_user}:{wazuh_group}",
       /usr/bin/tail, -n, "2000", "{wazuh_alerts}"]
     sudo: true
     read: lines

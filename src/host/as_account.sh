@@ -24,32 +24,37 @@ exec 4>&1
 wait $!
 '
 
-# as_account ACCOUNT SECONDS PROGRAM [ARGUMENT...]
+# as_account ACCOUNT[:GROUP] SECONDS PROGRAM [ARGUMENT...]
 #
 # Run the program with the rights of the account, and with nothing of the caller's: no variable,
 # working directory, descriptor or terminal. Assume that the account chooses what the program does
-# and prints. Only root can name an account other than its own.
+# and prints. Only root can name an account other than its own. With a GROUP, the program has that
+# group instead of the account's groups, and ACCOUNT can be a number without an entry in passwd.
 #
 # This function ends the shell, so call it last or in a subshell. The exit status is that of the
 # program, 125 if there is no such account, or 124 or 137 if the time is up.
 as_account() {
-	account=$1 seconds=$2
+	account=${1%%:*} group='' seconds=$2
+	case $1 in
+	*:*) group=${1#*:} ;;
+	esac
 	shift 2
 	cd / || exit 125
 
 	if command -v getent >/dev/null; then
-		entry=$(getent passwd -- "$account")
+		entry=$(getent passwd -- "$account") || entry=
 	else
 		entry=$(awk -F : -v name="$account" '$1 == name' /etc/passwd)
 	fi
 	IFS=: read -r name _ uid gid _ home _ <<-END
 		$entry
 	END
-	if [ -z "$uid" ]; then
+	if [ -n "$group" ]; then
+		set -- setpriv --reuid="$account" --regid="$group" --clear-groups --no-new-privs -- "$@"
+	elif [ -z "$uid" ]; then
 		echo "opsdeck: there is no account $account" >&2
 		exit 125
-	fi
-	if [ "$uid" != "$(id -u)" ]; then
+	elif [ "$uid" != "$(id -u)" ]; then
 		set -- setpriv --reuid="$uid" --regid="$gid" --init-groups --no-new-privs -- "$@"
 	fi
 

@@ -1,13 +1,13 @@
 #!/bin/sh
 # embed: verbatim
 
-# opsdeck-as ACCOUNT PROGRAM [ARGUMENT...]: run a command of a check as another account.
+# opsdeck-as ACCOUNT[:GROUP] PROGRAM [ARGUMENT...]: run a command of a check as another account.
 # The installed file begins with as_account.sh.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C
 export PATH LC_ALL
 
 usage() {
-	echo 'usage: opsdeck-as ACCOUNT PROGRAM [ARGUMENT...], without blanks in any word' >&2
+	echo 'usage: opsdeck-as ACCOUNT[:GROUP] PROGRAM [ARGUMENT...], without blanks in any word' >&2
 	exit 125
 }
 

@@ -17,6 +17,10 @@ step='the account'
 is "$(sh "$tmp/opsdeck-as" daemon id)" "$(id daemon)"
 refused 125 'there is no account nonesuch' sh "$tmp/opsdeck-as" nonesuch id
 
+step='another group'
+is "$(as_account daemon:4 60 id -G)" 4
+is "$(as_account 64123:64123 60 id -u)" 64123
+
 step='output, errors and exit status'
 is "$( (as_account daemon 60 sh -c 'echo out; echo error >&2; exit 3') 2>"$tmp/errors" || echo $?)" "$(printf 'out\n3')"
 is "$(cat "$tmp/errors")" error

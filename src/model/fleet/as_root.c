@@ -290,7 +290,7 @@ static const char *const programs[PROGRAM_CLASS_COUNT][100] = {
 		"systemd-run", "at", "batch", "flock", "stdbuf", "chrt", "taskset", "prlimit",
 		"setarch", "pkexec", "strace", "ltrace", "gdb", "parallel", "start-stop-daemon",
 		"screen", "tmux", "socat", "crontab", "systemd-nspawn", "lxc-attach", "machinectl",
-		"ld.so", "nmap"},
+		"ld.so", "nmap", "opsdeck-as"},
 	[HAS_SHELL] = {"nano", "pico", "emacs", "more", "most", "man", "visudo", "vipw", "vigr",
 		"ftp", "sftp", "mysql", "mariadb", "psql", "sqlite3", "make", "iftop", "top",
 		"htop"},
@@ -443,6 +443,16 @@ static bool is_pattern(const char *s)
 	return false;
 }
 
+/* Judge "opsdeck-as ACCOUNT PROGRAM ..." like a rule for that program with fixed arguments. */
+static int class_of_rule(const char *path, const char *args)
+{
+	CLEANUP(strs_finish) struct strs words = {0};
+
+	if (args && str_eq(path_base(path), "opsdeck-as"))
+		strs_split(&words, args, ' ');
+	return class_of_program(path_base(words.n > 1 ? words.v[1] : path));
+}
+
 const char *as_root_rule(const char *path, const char *args)
 {
 	int class;
@@ -457,7 +467,7 @@ const char *as_root_rule(const char *path, const char *args)
 		return "a pattern stands for many programs";
 	if (args && is_pattern(args))
 		return "a pattern in the arguments also matches blanks and ..";
-	class = class_of_program(path_base(path));
+	class = class_of_rule(path, args);
 	if (class == RUNS_ARGUMENTS || class == HAS_SHELL)
 		return "the program can start a shell";
 	return class == FREE_ARGUMENTS && !args ? "with free arguments it can overwrite any file"

@@ -98,9 +98,24 @@ static void commands(void **state)
 	}
 }
 
+static void test_rules_that_change_the_account(void **state)
+{
+	const char *as = "/usr/local/lib/opsdeck/opsdeck-as";
+
+	(void)state;
+	assert_non_null(as_root_rule(as, NULL));
+	assert_non_null(as_root_rule(as, "root /bin/sh"));
+	assert_non_null(as_root_rule(as, "0:0 sh"));
+	assert_non_null(as_root_rule(as, "root /usr/bin/cat *"));
+	assert_non_null(as_root_rule(as, "root /usr/local/lib/opsdeck/opsdeck-as root /bin/sh"));
+	assert_null(as_root_rule(as, "nobody:adm /usr/bin/cat /var/log/aide/aide.log"));
+	assert_null(as_root_rule(as, "root /usr/local/lib/opsdeck/opsdeck-backup /srv/a restic"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(test_rules_that_change_the_account),
 		cmocka_unit_test(paths),
 		cmocka_unit_test(patterns),
 		cmocka_unit_test(commands),
