@@ -232,6 +232,7 @@ item NAME VALUE [KEY=VALUE...]
 
 as_account ACCOUNT SECONDS PROGRAM [ARGUMENT...]
 	Run a program as another account. This ends the shell, so call it in a subshell.
+	If the check's first command is a script, $command_script has its text, for sh -c.
 
 watch PATH
 	Offer a file for *watch*.

@@ -1,36 +1,53 @@
 #!/bin/sh
-# Finds the checkouts that follow a branch of a remote which their owner can reach.
-[ -x /usr/bin/git ] || exit 0
-as_owner() {
-	[ "$(id -u)" != 0 ] || set -- setpriv --reuid="$owner" --regid="$group" --clear-groups env -i PATH="$PATH" HOME="$home" "$@"
-	GIT_TERMINAL_PROMPT=0 setsid -w timeout 5 "$@" </dev/null
+# Finds the checkouts that follow a branch of a remote which their owner can reach. It runs
+# compare.sh as the owner, so a key is used only for a URL that its own account has configured.
+# shellcheck disable=SC2154
+if [ ! -x /usr/bin/git ]; then
+	exit 0
+fi
+
+# field KEY: print a value of $state. The owner chooses it, so item and note check it again.
+field() {
+	printf '%s\n' "$state" | sed -n "s/^$1: //p" | head -n 1
 }
+
 count=0
 for repo in /opt/* /opt/*/* /srv/* /srv/*/* /var/www/* /usr/local/src/* /etc /etc/* /root/* /home/*/*; do
 	# An ops repo follows opsdeck's own commits.
-	[ -d "$repo/.git" ] && [ ! -h "$repo" ] && [ ! -h "$repo/.git" ] && [ ! -e "$repo/fleet.yml" ] || continue
-	owner=$(stat -c %U "$repo/.git")
-	home=$(getent passwd "$owner" | cut -d: -f6) && group=$(id -gn "$owner") || continue
-	# git runs programs that its configuration names.
-	[ "$owner" != root ] || is_trusted "$repo/.git/config" || continue
-	upstream=$(as_owner git -C "$repo" rev-parse --abbrev-ref '@{upstream}') || continue
-	remote=${upstream%%/*} branch=${upstream#*/}
-	[ "$branch" = "$(as_owner git -C "$repo" branch --show-current)" ] || continue
-	if ! as_owner git -C "$repo" ls-remote --exit-code -- "$remote" "refs/heads/$branch" >/dev/null; then
-		note "$repo: $owner cannot reach its remote without a password or an SSH agent"
+	if [ ! -d "$repo/.git" ] || [ -h "$repo" ] || [ -h "$repo/.git" ] || [ -e "$repo/fleet.yml" ]; then
 		continue
 	fi
-	set --
-	[ "$branch" = main ] || set -- "branch=$branch"
-	[ "$remote" = origin ] || set -- "$@" "remote=$remote"
-	if [ "$(as_owner git --no-optional-locks -C "$repo" status --porcelain)" ]; then
+	owner=$(stat -c %U "$repo/.git")
+	if [ "$(id -u)" = 0 ]; then
+		set -- git_owned_repos "$repo" "owner=$owner"
+	else
+		set -- git_repos "$repo"
+		owner=$(id -un)
+	fi
+
+	state=$(as_account "$owner" 8 sh -c "$command_script" sh "$repo" - - - | head -c 4096)
+	if [ -z "$(field changes)" ] || [ "$(field latest)" = none ]; then
+		continue
+	fi
+	if [ -z "$(field latest)" ]; then
+		note "$repo: $owner cannot ask its remote: $(field error | tr -d '\r' | grep . || echo no answer)"
+		continue
+	fi
+	count=$((count + 1))
+	if [ "$count" -gt 32 ]; then
+		note "$repo and any further checkouts: there are too many"
+		break
+	fi
+
+	for key in "url=$(field url)" "branch=$(field branch)" "remote=$(field remote)"; do
+		case $key in
+		url= | branch=main | remote=origin) ;;
+		*) set -- "$@" "$key" ;;
+		esac
+	done
+	if [ "$(field changes)" != 0 ]; then
 		set -- "$@" dirty=true
 		note "$repo has changed files, so further changes are not reported"
 	fi
-	[ $((count += 1)) -le 32 ] || { note "$repo and any further checkouts: there are too many" && break; }
-	if [ "$(id -u)" != 0 ]; then
-		item git_repos "$repo" "$@"
-	else
-		item git_owned_repos "$repo" "owner=$owner" "group=$group" "home=$home" "$@"
-	fi
+	item "$@"
 done

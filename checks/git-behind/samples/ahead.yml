@@ -5,29 +5,17 @@ params:
   git_repos:
   - /srv/app
 samples:
-  status:
+  compare:
     each:
     - name: /srv/app
       exit: 0
       stdout: |
-        # branch.oid 218544cf2a47e43813674c1546ef3d2f79baaa37
-        # branch.head main
-        # branch.upstream origin/main
-        # branch.ab +1 -0
-  remote:
-    each:
-    - name: /srv/app
-      exit: 0
-      stdout: "94cf42b3d17d56965c95d255ea4dc1dfe742da42\trefs/heads/main\n"
-  head:
-    each:
-    - name: /srv/app
-      exit: 0
-      stdout: |
-        218544cf2a47e43813674c1546ef3d2f79baaa37
-  tracked:
-    each:
-    - name: /srv/app
-      exit: 0
-      stdout: |
-        94cf42b3d17d56965c95d255ea4dc1dfe742da42
+        branch: main
+        remote: origin
+        head: 9a524b5fa6a2aa2180017ac3b41b9b08c949e7ba
+        tracked: 06aa4f5bc0ff11103fe5461f0393a901226f3321
+        ahead: 1
+        behind: 0
+        changes: 0
+        latest: 06aa4f5bc0ff11103fe5461f0393a901226f3321
+        url: /srv/git/app.git

@@ -5,29 +5,17 @@ params:
   git_repos:
   - /srv/app
 samples:
-  status:
+  compare:
     each:
     - name: /srv/app
       exit: 0
       stdout: |
-        # branch.oid e8522c2cda15a3b7803ebeb13df16fb656ff13a3
-        # branch.head main
-        # branch.upstream origin/main
-        # branch.ab +1 -1
-  remote:
-    each:
-    - name: /srv/app
-      exit: 0
-      stdout: "94cf42b3d17d56965c95d255ea4dc1dfe742da42\trefs/heads/main\n"
-  head:
-    each:
-    - name: /srv/app
-      exit: 0
-      stdout: |
-        e8522c2cda15a3b7803ebeb13df16fb656ff13a3
-  tracked:
-    each:
-    - name: /srv/app
-      exit: 0
-      stdout: |
-        94cf42b3d17d56965c95d255ea4dc1dfe742da42
+        branch: main
+        remote: origin
+        head: 89f99c391af33ae1d48600291b0b18139d84d867
+        tracked: d719da3b9f63c6882eb4d89f52fc6e2f997aebec
+        ahead: 1
+        behind: 1
+        changes: 0
+        latest: d719da3b9f63c6882eb4d89f52fc6e2f997aebec
+        url: /srv/git/app.git

@@ -5,29 +5,17 @@ params:
   git_repos:
   - /srv/app
 samples:
-  status:
+  compare:
     each:
     - name: /srv/app
       exit: 0
       stdout: |
-        # branch.oid c2257807f2b0ae1b6b8c42119868e766258122a9
-        # branch.head main
-        # branch.upstream origin/main
-        # branch.ab +0 -0
-  remote:
-    each:
-    - name: /srv/app
-      exit: 0
-      stdout: "94cf42b3d17d56965c95d255ea4dc1dfe742da42\trefs/heads/main\n"
-  head:
-    each:
-    - name: /srv/app
-      exit: 0
-      stdout: |
-        c2257807f2b0ae1b6b8c42119868e766258122a9
-  tracked:
-    each:
-    - name: /srv/app
-      exit: 0
-      stdout: |
-        c2257807f2b0ae1b6b8c42119868e766258122a9
+        branch: main
+        remote: origin
+        head: a67d6117c760229fc2824bff78d5125d57a55ec1
+        tracked: a67d6117c760229fc2824bff78d5125d57a55ec1
+        ahead: 0
+        behind: 0
+        changes: 0
+        latest: 0e7c85ab95f4c9ff20d1bb8157a17863c57964fb
+        url: /srv/git/app.git

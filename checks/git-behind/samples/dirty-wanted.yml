@@ -6,31 +6,17 @@ params:
   - name: /srv/app
     dirty: true
 samples:
-  status:
+  compare:
     each:
     - name: /srv/app
       exit: 0
       stdout: |
-        # branch.oid 94cf42b3d17d56965c95d255ea4dc1dfe742da42
-        # branch.head main
-        # branch.upstream origin/main
-        # branch.ab +0 -0
-        1 .M N... 100644 100644 100644 422c2b7ab3b3c668038da977e4e93a5fc623169c 422c2b7ab3b3c668038da977e4e93a5fc623169c f
-        ? new
-  remote:
-    each:
-    - name: /srv/app
-      exit: 0
-      stdout: "94cf42b3d17d56965c95d255ea4dc1dfe742da42\trefs/heads/main\n"
-  head:
-    each:
-    - name: /srv/app
-      exit: 0
-      stdout: |
-        94cf42b3d17d56965c95d255ea4dc1dfe742da42
-  tracked:
-    each:
-    - name: /srv/app
-      exit: 0
-      stdout: |
-        94cf42b3d17d56965c95d255ea4dc1dfe742da42
+        branch: main
+        remote: origin
+        head: 2475e0c6f5ab36b9094174ff3441443e4162912f
+        tracked: 2475e0c6f5ab36b9094174ff3441443e4162912f
+        ahead: 0
+        behind: 0
+        changes: 2
+        latest: 2475e0c6f5ab36b9094174ff3441443e4162912f
+        url: /srv/git/app.git

@@ -5,29 +5,17 @@ params:
   git_repos:
   - /srv/app
 samples:
-  status:
+  compare:
     each:
     - name: /srv/app
       exit: 0
       stdout: |
-        # branch.oid c2257807f2b0ae1b6b8c42119868e766258122a9
-        # branch.head main
-        # branch.upstream origin/main
-        # branch.ab +0 -1
-  remote:
-    each:
-    - name: /srv/app
-      exit: 0
-      stdout: "94cf42b3d17d56965c95d255ea4dc1dfe742da42\trefs/heads/main\n"
-  head:
-    each:
-    - name: /srv/app
-      exit: 0
-      stdout: |
-        c2257807f2b0ae1b6b8c42119868e766258122a9
-  tracked:
-    each:
-    - name: /srv/app
-      exit: 0
-      stdout: |
-        94cf42b3d17d56965c95d255ea4dc1dfe742da42
+        branch: main
+        remote: origin
+        head: 0b0cb1abbf2e1bf865fa33dc06078576c061d000
+        tracked: b2cd23b53b5a43cedc55fa6f7e91690715e0901c
+        ahead: 0
+        behind: 1
+        changes: 0
+        latest: b2cd23b53b5a43cedc55fa6f7e91690715e0901c
+        url: /srv/git/app.git

@@ -6,33 +6,15 @@ params:
   - name: /srv/app
     branch: release
 samples:
-  status:
+  compare:
     each:
     - name: /srv/app
       exit: 0
       stdout: |
-        # branch.oid 94cf42b3d17d56965c95d255ea4dc1dfe742da42
-        # branch.head main
-        # branch.upstream origin/main
-        # branch.ab +0 -0
-  remote:
-    each:
-    - name: /srv/app
-      exit: 2
-      stdout: ''
-  head:
-    each:
-    - name: /srv/app
-      exit: 0
-      stdout: |
-        94cf42b3d17d56965c95d255ea4dc1dfe742da42
-  tracked:
-    each:
-    - name: /srv/app
-      exit: 128
-      stdout: |
-        refs/remotes/origin/release
-      stderr: |
-        fatal: ambiguous argument 'refs/remotes/origin/release': unknown revision or path not in the working tree.
-        Use '--' to separate paths from revisions, like this:
-        'git <command> [<revision>...] -- [<file>...]'
+        branch: main
+        remote: origin
+        head: af5e133db3ec9170f953aa4563aa4aeda49c5f66
+        tracked: none
+        changes: 0
+        latest: none
+        url: /srv/git/app.git

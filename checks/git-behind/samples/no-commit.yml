@@ -3,10 +3,15 @@ origin: made
 now: 2026-11-22T13:40:00Z
 params: {git: [sample]}
 samples:
-  status:
+  compare:
     each:
-      - name: sample
-        exit: 0
-        stdout: |2
-          # branch.oid (initial)
-          # branch.head main
+    - name: sample
+      exit: 0
+      stdout: |
+        branch: main
+        remote: origin
+        head: none
+        tracked: none
+        changes: 0
+        error: it has no remote named origin
+        url:

@@ -5,27 +5,9 @@ params:
   git_repos:
   - /srv/app
 samples:
-  status:
+  compare:
     each:
     - name: /srv/app
-      exit: 128
+      exit: 1
       stderr: |
-        fatal: not a git repository (or any of the parent directories): .git
-  remote:
-    each:
-    - name: /srv/app
-      exit: 128
-      stderr: |
-        fatal: not a git repository (or any of the parent directories): .git
-  head:
-    each:
-    - name: /srv/app
-      exit: 128
-      stderr: |
-        fatal: not a git repository (or any of the parent directories): .git
-  tracked:
-    each:
-    - name: /srv/app
-      exit: 128
-      stderr: |
-        fatal: not a git repository (or any of the parent directories): .git
+        /srv/app is not a git repository that root can read

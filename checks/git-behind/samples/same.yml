@@ -5,29 +5,17 @@ params:
   git_repos:
   - /srv/app
 samples:
-  status:
+  compare:
     each:
     - name: /srv/app
       exit: 0
       stdout: |
-        # branch.oid 94cf42b3d17d56965c95d255ea4dc1dfe742da42
-        # branch.head main
-        # branch.upstream origin/main
-        # branch.ab +0 -0
-  remote:
-    each:
-    - name: /srv/app
-      exit: 0
-      stdout: "94cf42b3d17d56965c95d255ea4dc1dfe742da42\trefs/heads/main\n"
-  head:
-    each:
-    - name: /srv/app
-      exit: 0
-      stdout: |
-        94cf42b3d17d56965c95d255ea4dc1dfe742da42
-  tracked:
-    each:
-    - name: /srv/app
-      exit: 0
-      stdout: |
-        94cf42b3d17d56965c95d255ea4dc1dfe742da42
+        branch: main
+        remote: origin
+        head: bd333e22b0ad9bfd6ba472015ec42e5f592a2751
+        tracked: bd333e22b0ad9bfd6ba472015ec42e5f592a2751
+        ahead: 0
+        behind: 0
+        changes: 0
+        latest: bd333e22b0ad9bfd6ba472015ec42e5f592a2751
+        url: /srv/git/app.git

@@ -411,6 +411,7 @@ static int read_detect(struct check_reader *r, const struct doc *top)
 		.max = 1024,
 		.ok = path_is_clean_absolute,
 		.want = "a clean absolute path"};
+	struct buf text = {0};
 
 	if (!d)
 		return 0;
@@ -419,6 +420,12 @@ static int read_detect(struct check_reader *r, const struct doc *top)
 	if (load_texts(&r->l, d, "detect", &path, true, &r->c->detect_paths) ||
 		(doc_get(d, "script") && read_script_file(r, d, "detect", &r->c->detect_script)))
 		return -1;
+	if (r->c->detect_script && r->c->command_count && r->c->commands[0].script) {
+		shell_assign(&text, "command_script", r->c->commands[0].script);
+		buf_adds(&text, r->c->detect_script);
+		free(r->c->detect_script);
+		r->c->detect_script = buf_take(&text);
+	}
 	if (r->c->detect_paths.n > PATHS_MAX)
 		return load_err(&r->l, d, "detect has more than %d paths", PATHS_MAX);
 	if (params && (doc_kind(params) != DOC_MAP || doc_len(params) > PARAMS_MAX))

@@ -86,13 +86,10 @@ turns wireguard peer_unknown peer_forgotten crit 'never connected'
 
 # ---- git
 
-as_reader() { setpriv --reuid=opsdeck-read --regid=opsdeck-read --init-groups env HOME=/tmp "$@"; }
 clone_app()
 {
 	git config --system user.name lab
 	git config --system user.email lab@lab.example
-	git config --system --add safe.directory /srv/app
-	git config --system --add safe.directory /srv/git/app.git
 	git config --system init.defaultBranch main
 	git init -q --bare /srv/git/app.git
 	git init -q /srv/work
@@ -108,10 +105,8 @@ turns git-behind 'upstream_moves; git -C /srv/app fetch -q' 'git -C /srv/app mer
 turns git-behind 'touch /srv/app/by-hand' 'rm /srv/app/by-hand' warn '1 changed file not committed'
 turns git-behind 'git -C /srv/app commit -q --allow-empty -m mine' 'git -C /srv/app reset -q --hard HEAD~1' warn '1 commit not pushed'
 turns git-behind 'git -C /srv/git/app.git branch -m main trunk' 'git -C /srv/git/app.git branch -m trunk main' warn 'has no branch main'
-turns git-behind 'mv /srv/git/app.git /srv/git/gone.git' 'mv /srv/git/gone.git /srv/git/app.git' unknown 'does not appear to be a git repository'
-turns git-behind 'git config --system --unset-all safe.directory' \
-	'git config --system --add safe.directory /srv/app; git config --system --add safe.directory /srv/git/app.git' \
-	unknown 'dubious ownership'
+turns git-behind 'mv /srv/git/app.git /srv/git/gone.git' 'mv /srv/git/gone.git /srv/git/app.git' unknown 'is not a git repository'
+turns git-behind 'chmod 0700 /srv/app' 'chmod 0755 /srv/app' unknown 'that opsdeck-read can read'
 
 # ---- MCP: a small server of both eras, over stdio and HTTP
 

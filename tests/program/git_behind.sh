@@ -1,0 +1,135 @@
+#!/bin/sh
+# The check git-behind runs nothing that a checkout names, and reveals no secret.
+# shellcheck disable=SC2016,SC2154
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+umask 022
+chmod go-w "$tmp/.gitconfig"
+cd "$tmp"
+
+# compare [URL]: set $said to the result for the checkout "app".
+compare()
+{
+	rm -f ran
+	said=$(sh "$src/checks/git-behind/compare.sh" "$tmp/app" main origin "${1:--}" 2>&1) || true
+	[ ! -e ran ] || fail "it ran a program of the checkout"
+}
+up_to_date() { compare "$@" && has "$said" "latest: $head" && has "$said" 'changes: 0'; }
+# fresh STEP [OPTION...]: start with a new clone.
+fresh()
+{
+	step=$1
+	shift
+	rm -rf app
+	git clone -q "$@" "file://$tmp/origin" app
+}
+
+printf '#!/bin/sh\ntouch %s/ran\nexit 1\n' "$tmp" >evil
+printf '#!/bin/sh\ntouch %s/key-used\nexec git upload-pack %s/origin\n' "$tmp" "$tmp" >ssh
+chmod +x evil ssh
+git config --global core.sshCommand "$tmp/ssh"
+git init -q -b main origin
+git -C origin commit -q --allow-empty -m one
+echo text >origin/file
+echo 'file filter=evil' >origin/.gitattributes
+git -C origin add .
+git -C origin commit -qm two
+head=$(git -C origin rev-parse HEAD)
+
+fresh 'changed, staged, new and ignored files'
+up_to_date
+echo more >>app/file
+touch app/staged app/new app/ignored
+git -C app add staged
+echo ignored >app/.git/info/exclude
+compare
+has "$said" 'changes: 3'
+
+fresh 'a shallow clone with a split index, which ignores modes' --depth 1 -c core.splitIndex=true
+git -C app config core.fileMode false
+chmod +x app/file
+up_to_date
+
+fresh 'a linked working tree'
+mv app first
+git -C first worktree add -q -f ../app main
+git -C first config core.fsmonitor "$tmp/evil"
+up_to_date
+
+for key in core.fsmonitor filter.evil.clean core.sshCommand remote.origin.uploadpack; do
+	fresh "$key"
+	git -C app config "$key" "$tmp/evil"
+	cp evil app/.git/hooks/post-index-change
+	touch -d yesterday app/file
+	up_to_date
+	up_to_date forge:app
+done
+
+fresh "a filter of the account, which the checkout's attributes choose"
+git config --global filter.evil.clean "$tmp/evil"
+touch -d yesterday app/file
+up_to_date
+git config --global --unset filter.evil.clean
+
+fresh 'an included file'
+printf '[core]\nfsmonitor = %s/evil\n[remote "origin"]\nurl = /nowhere\n' "$tmp" >included
+git -C app config include.path "$tmp/included"
+up_to_date
+
+fresh 'a submodule'
+git -C app -c protocol.file.allow=always submodule -q add "$tmp/origin" sub
+git -C app config -f .gitmodules submodule.sub.ignore none
+git -C app/sub config core.fsmonitor "$tmp/evil"
+compare
+has "$said" "latest: $head"
+
+fresh 'a promisor remote'
+git -C app config remote.origin.promisor true
+git -C app config remote.origin.uploadpack "$tmp/evil"
+rm -f app/.git/objects/pack/*
+compare
+is "$said" 'cannot read the commit of HEAD'
+
+fresh 'a URL that is a command'
+git config --global protocol.ext.allow always
+for url in "ext::$tmp/evil" "--upload-pack=$tmp/evil"; do
+	git -C app config remote.origin.url "$url"
+	compare
+	has "$said" error:
+done
+
+fresh 'a URL that others can change'
+git -C app config remote.origin.url forge:app
+for path in app app/.git app/.git/config; do
+	rm key-used
+	chmod o+w $path
+	compare
+	has "$said" 'declare it as url'
+	lacks "$said" 'url: '
+	[ ! -e key-used ] || fail "it used the account's key"
+	up_to_date forge:app
+	chmod o-w $path
+done
+
+fresh 'a shared checkout that is also the home directory'
+git config -f app/.gitconfig core.sshCommand "$tmp/evil"
+chmod o+w app
+(HOME=$tmp/app && compare ssh://127.0.0.1:1/app)
+
+fresh 'a password in the URL'
+git -C app config remote.origin.url http://max:hunter2@127.0.0.1:1/app
+export GIT_TRACE="$tmp/trace"
+compare
+unset GIT_TRACE
+has "$(cat trace)" http://127.0.0.1:1/app
+lacks "$said$(cat trace)" hunter2
+
+secret=0123456789012345678901234567890123456789
+echo $secret >secret
+for file in HEAD refs/heads/main packed-refs shallow config objects/info/alternates; do
+	fresh "$file is a link to a secret"
+	ln -sf "$tmp/secret" "app/.git/$file"
+	compare
+	lacks "$said" $secret
+done
