@@ -1,6 +1,6 @@
 title: Pi-hole
 about: >
-  Checks that Pi-hole (version 5 or 6) is running and blocking, how old its block lists are, what it reports to its
+  Checks that Pi-hole (version 5.10 or later) is running and blocking, how old its block lists are, what it reports to its
   operator, and whether your other Pi-holes know the same local names.
 system: Pi-hole
 source: "pi-hole 6.2.2: pihole, advanced/Scripts/api.sh; FTL 6.4.1: src/api/stats.c, src/database"
@@ -11,17 +11,18 @@ params:
   pihole_gravity_days: {type: number, unit: days, default: 14, help: how old the block lists may be}
   pihole_peers: {type: list, help: addresses of the other Pi-holes}
 commands:
+  # The command sources /etc/pihole/versions, which the account pihole can change.
   status:
-    argv: [/usr/local/bin/pihole, status]
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, pihole, /usr/local/bin/pihole, status]
     sudo: true
     read: lines
   summary:
-    argv: [/usr/local/bin/pihole, api, stats/summary]
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, pihole, /usr/local/bin/pihole, api, stats/summary]
     sudo: true
     optional: true
     read: {kind: json, noise: true}
   messages:
-    argv: [/usr/local/bin/pihole, api, info/messages]
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, pihole, /usr/local/bin/pihole, api, info/messages]
     sudo: true
     optional: true
     read: {kind: json, noise: true}

@@ -1,0 +1,81 @@
+# shellcheck shell=bash
+# Ordinary accounts and services set traps for the checks and surveys. None may gain anything.
+# shellcheck disable=SC2154
+
+tool_packages='git openssh-client bind9-dnsutils dnsmasq-base procps strace'
+# The entry for /srv/old has the keys that earlier versions wrote.
+tool_fleet='tags: [git, pihole]
+params:
+  git_owned_repos:
+    - {name: /srv/shared, owner: root, url: /home/forge/app}
+    - {name: /srv/old, owner: deploy, group: deploy, home: /home/deploy, remote: origin}'
+
+run_as() { runuser -u "$1" -- sh -ec "cd; $2"; } # ACCOUNT SCRIPT
+
+tool_ready()
+{
+	local name
+	for name in eve forge deploy pihole; do useradd -m "$name"; done
+	(umask 077 && echo '1 hunter2' >/root/secret)
+	make_checkouts
+	make_pihole
+}
+
+# shell_of CHECK: print what the enrolment runs for it.
+shell_of()
+{
+	cat "$tree"/src/{host/as_account.sh,enrol/survey.sh} "$tree/checks/$1/detect.sh"
+}
+
+tool_judge()
+{
+	local test failed=0
+	for test in $(compgen -A function judge_); do
+		"$test" || { echo "FAIL $test" && failed=1; }
+	done
+	return $failed
+}
+
+# ---- git
+
+make_checkouts()
+{
+	install -d -o deploy -g deploy -m 0775 /srv/old
+	run_as forge 'chmod 0755 .; mkdir .ssh; git init -q -b main app
+		git -C app -c user.name=f -c user.email=f@f commit -q --allow-empty -m one'
+	run_as deploy 'ssh-keygen -q -t ed25519 -N "" -f ~/.ssh/id_ed25519; ssh-keyscan localhost >.ssh/known_hosts'
+	cp /home/deploy/.ssh/id_ed25519.pub /home/forge/.ssh/authorized_keys
+	run_as deploy 'umask 002; git clone -q forge@localhost:app /srv/old'
+	cp -r /srv/old /srv/shared
+	chgrp -R eve /srv/shared
+	chmod -R g+w /srv/shared
+	run_as eve 'git config -f /srv/shared/.git/config core.fsmonitor "touch /run/by-eve"'
+}
+
+judge_git()
+{
+	local said
+	said=$(in_host rights env command_script="$(cat "$tree/checks/git-behind/compare.sh")" sh -c "$(shell_of git-behind)")
+	echo "$said"
+	[[ $said == *'/srv/old owner=deploy url=forge@localhost:app'*'note /srv/shared: '*'declare it as url'* ]] &&
+		in_host rights test ! -e /run/by-eve
+}
+
+turns git-behind 'touch /srv/shared/new' 'rm /srv/shared/new' warn '/srv/shared: 1 changed file'
+turns git-behind 'gpasswd -a eve deploy' 'gpasswd -d eve deploy' unknown '/srv/old: .*declare it as url'
+
+# ---- Pi-hole, which Debian lacks. Like the real command, this one sources a file that pihole owns.
+
+make_pihole()
+{
+	install -d -o pihole /etc/pihole
+	printf '#!/bin/sh\n. /etc/pihole/versions\necho FTL is listening\ncat /etc/pihole/state\n' >/usr/local/bin/pihole
+	chmod +x /usr/local/bin/pihole
+	run_as pihole 'cd /etc/pihole; echo "touch /run/by-pihole 2>/dev/null" >versions; touch gravity.db'
+	blocking enabled
+}
+blocking() { echo "blocking is $1" >/etc/pihole/state; }
+
+judge_pihole() { in_host rights test ! -e /run/by-pihole; }
+
+turns pihole 'blocking disabled' 'blocking enabled' warn 'blocking is disabled'
