@@ -6,7 +6,10 @@ labelled() { timeout 20 docker ps "$@" --filter label=com.docker.compose.project
 labelled -a --format '{{.Label "com.docker.compose.project.config_files"}}' | tr , '\n' | while read -r file; do
 	case ${file##*/} in *compose*.y*ml) ;; *) continue ;; esac
 	for file in "$file" "${file%/*}/.env"; do
-		[ "${file#/}" = "$file" ] || [ ! -f "$file" ] || [ -h "$file" ] || watch "$(readlink -f "$file")"
+		if [ "${file#/}" != "$file" ] && [ -f "$file" ] && [ ! -h "$file" ]; then
+			# Resolve only the directory: by now, its owner may have made the file a link to any other.
+			watch "$(readlink -f "${file%/*}")/${file##*/}"
+		fi
 	done
 done
 

@@ -4,12 +4,32 @@ own=$(ss -Hlun 'sport = :53' | awk '{ print $4 }' | sed -E 's/:53$//; s/%.*//; s
 	grep -E '^[0-9.]+$' | grep -Ev '^127.0.0.5[34]$' | sort -u | head -n 1)
 added_hosts() { cat /etc/dnsmasq.conf /etc/dnsmasq.d/* | sed -n 's,^addn-hosts=\(/[A-Za-z0-9_./-]*\)$,\1,p' | head -n 8; }
 for file in $(added_hosts); do case $file in /etc/*) watch "$file" ;; esac done
+# read_as ACCOUNT FILE...: print the files without root's rights. A service can replace such a file
+# with a link to a secret, and would then see its words in our queries.
+read_as() (
+	reader=$1
+	shift
+	if [ "$(id -u)" = 0 ]; then
+		as_account "$reader" 5 head -q -c 100000 "$@"
+	else
+		# An ordinary login cannot change its account, so it follows no link.
+		for file; do
+			timeout 5 dd if="$file" iflag=nofollow bs=100000 count=1
+		done
+	fi
+)
+hosts_files() {
+	read_as pihole /etc/pihole/custom.list /etc/pihole/hosts/custom.list
+	for file in $(added_hosts); do
+		read_as nobody "$file"
+	done
+}
 # Some names that unbound, dnsmasq, Pi-hole or BIND serve from their own configuration, each with a type.
 own_names() {
 	{
 		cat /etc/unbound/unbound.conf /etc/unbound/unbound.conf.d/*.conf /etc/dnsmasq.conf /etc/dnsmasq.d/* |
 			sed -En "s/^[[:blank:]]*local-data: *[\"']([^ ]+) .*/\1 A/p; s@^(host-record=|address=/)([^,/]+).*@\2 A@p"
-		added_hosts | xargs cat /etc/pihole/custom.list /etc/pihole/hosts/custom.list | awk '/^[0-9]/ { print $2, "A" }'
+		hosts_files | awk '/^[0-9]/ { print $2, "A" }'
 		sed -n 's/^[[:blank:]]*zone *"\([^"]*\)".*/\1 SOA/p' /etc/bind/named.conf.local
 	} | sed 's/[.] / /' | grep -E '^[A-Za-z0-9][A-Za-z0-9.-]* [A-Z]+$' | head -n 5
 }

@@ -79,3 +79,43 @@ blocking() { echo "blocking is $1" >/etc/pihole/state; }
 judge_pihole() { in_host rights test ! -e /run/by-pihole; }
 
 turns pihole 'blocking disabled' 'blocking enabled' warn 'blocking is disabled'
+
+# ---- scripts that root runs on the files of a service
+
+# keeps_secret SCRIPT [ARGUMENT]: it runs dig, and the secret is in no query or command line.
+keeps_secret()
+{
+	local trace
+	trace=$(in_host rights strace -f -s 200 -e trace=execve,sendmsg,sendmmsg,sendto sh -c "$1" sh "${2:-}" 2>&1)
+	[[ $trace == *'execve("/usr/bin/dig"'* && $trace != *hunter2* ]]
+}
+start_dns() { pidof -q dnsmasq || systemd-run -q -p Type=forking dnsmasq --no-resolv --no-ident; }
+
+judge_peers()
+{
+	run_on rights 'start_dns; run_as pihole "cd /etc/pihole; rm -f custom.list; echo 192.0.2.1 nas -f/root/secret >custom.list"'
+	keeps_secret "$(cat "$tree/checks/pihole/peer.sh")" 127.0.0.1 &&
+		[[ $(in_host rights sh -s 127.0.0.1 <"$tree/checks/pihole/peer.sh") == nas* ]]
+}
+
+judge_resolvers()
+{
+	run_on rights 'start_dns; run_as pihole "ln -sf /root/secret /etc/pihole/custom.list"'
+	keeps_secret "$(shell_of dns-resolvers)" && keeps_secret "$(cat "$tree/checks/pihole/peer.sh")" 127.0.0.1
+}
+
+judge_dnsmasq()
+{
+	run_on rights 'mkdir -p /run/dnsmasq; ln -s /root/secret /run/dnsmasq/dnsmasq.pid'
+	keeps_secret "dig -v; $(shell_of dnsmasq)"
+}
+
+# The owner of a project wins the race between the test for a link and readlink.
+judge_compose()
+{
+	[[ $(in_host rights sh -c 'touch /home/eve/compose.yml
+		docker() { :; }
+		timeout() { echo /home/eve/compose.yml; }
+		readlink() { ln -sf /root/secret /home/eve/compose.yml; command readlink "$@"; }
+		'"$(shell_of compose)") == 'opsdeck:watch /home/eve/compose.yml'* ]]
+}
