@@ -1,8 +1,7 @@
 title: Asterisk, FreePBX
 about: >
   Whether Asterisk answers, its registrations at providers (PJSIP and the old chan_sip), the phones that must be
-  reachable, and FreePBX's notifications. The read login must be allowed to use Asterisk's control socket: set astctlgroup and
-  astctlpermissions in asterisk.conf.
+  reachable, and FreePBX's notifications.
 system: Asterisk, FreePBX
 list: 5
 applies: {tags: [asterisk]}
@@ -11,23 +10,32 @@ fail_after: 2
 params:
   asterisk_contacts: {type: list, help: contacts (AORs) that must be reachable}
   asterisk_trunks: {type: list, help: registrations that must exist}
+  asterisk_user: {type: text, default: asterisk, help: the account under which Asterisk runs}
 commands:
   channels:
-    argv: [/usr/sbin/asterisk, -rx, core show channels]
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, "{asterisk_user}", /usr/local/lib/opsdeck/opsdeck-query,
+      asterisk-channels]
+    sudo: true
     exits: [0, 1]
     read: {kind: lines, empty: true}
   registrations:
-    argv: [/usr/sbin/asterisk, -rx, pjsip show registrations]
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, "{asterisk_user}", /usr/local/lib/opsdeck/opsdeck-query,
+      asterisk-registrations]
+    sudo: true
     optional: true
     exits: [0, 1]
     read: {kind: lines, empty: true}
   contacts:
-    argv: [/usr/sbin/asterisk, -rx, pjsip show contacts]
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, "{asterisk_user}", /usr/local/lib/opsdeck/opsdeck-query,
+      asterisk-contacts]
+    sudo: true
     optional: true
     exits: [0, 1]
     read: {kind: lines, empty: true}
   sip:
-    argv: [/usr/sbin/asterisk, -rx, sip show registry]
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, "{asterisk_user}", /usr/local/lib/opsdeck/opsdeck-query,
+      asterisk-sip]
+    sudo: true
     optional: true
     exits: [0, 1]
     read: {kind: lines, empty: true}
@@ -71,7 +79,7 @@ rules:
     say: '"Asterisk is not running"'
   - when: .down and .processes != 0
     state: unknown
-    say: '"the read login may not use Asterisk''s socket (asterisk.ctl)"'
+    say: '"the account in asterisk_user may not use Asterisk''s socket (asterisk.ctl)"'
   - when: .asked and (.down | not) and .calls == null
     state: unknown
     say: '"`core show channels` returned no channel count"'

@@ -1,7 +1,6 @@
 title: Greenbone vulnerability scans
 about: >
-  When each scan task of Greenbone (GVM, OpenVAS) last finished, and the highest severity (CVSS) that it found. The read login
-  needs the group of the manager's socket.
+  When each scan task of Greenbone (GVM, OpenVAS) last finished, and the highest severity (CVSS) that it found.
 system: Greenbone GVM
 list: 4
 applies: {tags: [gvm]}
@@ -11,10 +10,12 @@ params:
   gvm_warn: {type: number, default: 7, help: warn from this severity}
   gvm_crit: {type: number, default: 9, help: critical from this severity}
   gvm_days: {type: number, unit: days, default: 35, help: how old a scan may be}
+  gvm_user: {type: text, default: _gvm, help: the account under which the manager runs}
 commands:
   tasks:
-    argv: [/usr/bin/gvm-cli, --config, "{gvm_config}", socket,
-           --xml, "<get_tasks filter='rows=-1'/>"]
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, "{gvm_user}", /usr/local/lib/opsdeck/opsdeck-query,
+      gvm-tasks, "{gvm_config}"]
+    sudo: true
     read: xml
     timeout: 60s
     cap: 4M

@@ -1,15 +1,17 @@
 title: Scanners
 about: >
-  Scanners that SANE finds on this host. The read login needs the group `scanner` for USB devices.
+  Scanners that SANE finds on this host.
 system: SANE scanners
 list: 5
 applies: {tags: [scanners]}
 every: 30m
 params:
   scanners: {type: list, help: "scanners that must exist, by device name or a part of the description"}
+  scanners_group: {type: text, default: scanner, help: the group that may use the devices}
 commands:
   list:
-    argv: [/usr/bin/scanimage, -L]
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, "nobody:{scanners_group}", /usr/bin/scanimage, -L]
+    sudo: true
     timeout: 60s
     read: {kind: lines, empty: true}
 facts: |
@@ -21,13 +23,13 @@ rules:
   - when: .scanners == [] and .missing != []
     state: warn
     say: >
-      "scanner not found: \(.missing | join(", ")). Is it switched on, and the read login in the group scanner?"
+      "scanner not found: \(.missing | join(", ")). Is it switched on, and may scanners_group use it?"
   - when: .scanners != [] and .missing != []
     state: warn
     say: '"scanner not found: \(.missing | join(", "))"'
   - when: .scanners == [] and .missing == []
     state: unknown
-    say: '"no scanner found: is one connected, and the read login in the group scanner?"'
+    say: '"no scanner found: is one connected, and may scanners_group use it?"'
 items: '[.scanners[] | {name} + ok(.text)]'
 ok: '"\(.scanners | length | count_text("scanner"; "scanners")) found"'
 metrics:

@@ -7,44 +7,51 @@ applies: {tags: [syncthing]}
 every: 5m
 params:
   syncthing_url: {type: text, default: "http://127.0.0.1:8384", help: the address of Syncthing}
-  syncthing_curl: {type: text, default: /dev/null, help: a curl config file on the host with the header X-API-Key}
+  syncthing_curl: {type: text, default: /dev/null,
+    help: a curl config file that only root can read and that has the header X-API-Key}
   syncthing_folders: {type: list, help: IDs of the folders to check}
   syncthing_days: {type: number, unit: days, default: 7, help: how long a device may be offline}
   syncthing_ignore: {type: list, help: devices that may be offline for longer}
 commands:
   folders:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{syncthing_curl}", -w, "\\n%{json}",
-      "{syncthing_url}/rest/config/folders"]
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, root, /usr/local/lib/opsdeck/opsdeck-query,
+      http, "{syncthing_curl}", "{syncthing_url}/rest/config/folders"]
+    sudo: true
     exits: any
     timeout: 15s
     read: http
   devices:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{syncthing_curl}", -w, "\\n%{json}",
-      "{syncthing_url}/rest/config/devices"]
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, root, /usr/local/lib/opsdeck/opsdeck-query,
+      http, "{syncthing_curl}", "{syncthing_url}/rest/config/devices"]
+    sudo: true
     exits: any
     timeout: 15s
     read: http
   seen:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{syncthing_curl}", -w, "\\n%{json}",
-      "{syncthing_url}/rest/stats/device"]
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, root, /usr/local/lib/opsdeck/opsdeck-query,
+      http, "{syncthing_curl}", "{syncthing_url}/rest/stats/device"]
+    sudo: true
     exits: any
     timeout: 15s
     read: http
   self:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{syncthing_curl}", -w, "\\n%{json}",
-      "{syncthing_url}/rest/system/status"]
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, root, /usr/local/lib/opsdeck/opsdeck-query,
+      http, "{syncthing_curl}", "{syncthing_url}/rest/system/status"]
+    sudo: true
     exits: any
     timeout: 15s
     read: http
   connections:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{syncthing_curl}", -w, "\\n%{json}",
-      "{syncthing_url}/rest/system/connections"]
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, root, /usr/local/lib/opsdeck/opsdeck-query,
+      http, "{syncthing_curl}", "{syncthing_url}/rest/system/connections"]
+    sudo: true
     exits: any
     timeout: 15s
     read: http
   status:
-    argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{syncthing_curl}", -w, "\\n%{json}",
-      "{syncthing_url}/rest/db/status?folder={each}"]
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, root, /usr/local/lib/opsdeck/opsdeck-query,
+      http, "{syncthing_curl}", "{syncthing_url}/rest/db/status", "folder={each}"]
+    sudo: true
     exits: any
     timeout: 15s
     read: http

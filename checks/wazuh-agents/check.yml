@@ -9,7 +9,7 @@ params:
   wazuh_quiet: {type: list, help: "names or ids of agents that may be offline, such as laptops"}
 commands:
   daemons:
-    argv: [/var/ossec/bin/wazuh-control, status]
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, root, /usr/local/lib/opsdeck/opsdeck-query, wazuh-daemons]
     sudo: true
     present: /var/ossec/bin/wazuh-control
     optional: true
@@ -39,7 +39,7 @@ rules:
     say: '"no agents are enrolled"'
   - when: .agents == null and .daemons == []
     state: unknown
-    say: '"wazuh-control lists no daemons"'
+    say: '"no daemons of Wazuh were found"'
 items: |
   # These daemons must run; the others are optional.
   ["wazuh-analysisd", "wazuh-remoted", "wazuh-db", "wazuh-execd", "wazuh-agentd", "wazuh-logcollector",

@@ -1,2 +1,2 @@
 state: unknown
-summary: "the read login may not use Asterisk's socket (asterisk.ctl)"
+summary: "the account in asterisk_user may not use Asterisk's socket (asterisk.ctl)"

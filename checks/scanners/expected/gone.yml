@@ -1,4 +1,4 @@
 state: warn
-summary: "scanner not found: fujitsu:fi-7160. Is it switched on, and the read login in the group scanner?"
+summary: "scanner not found: fujitsu:fi-7160. Is it switched on, and may scanners_group use it?"
 metrics:
   scanners: 0.0

@@ -1,2 +1,2 @@
 state: unknown
-summary: "no scanner found: is one connected, and the read login in the group scanner?"
+summary: "no scanner found: is one connected, and may scanners_group use it?"

@@ -16,6 +16,10 @@ static const char runner[] = "#!/bin/sh\n"
 #include "estate/runner/opsdeck-host.sh.inc"
 	;
 
+static const char opsdeck_query[] = "#!/bin/sh\n"
+#include "host/opsdeck-query.sh.inc"
+	;
+
 static const char opsdeck_git[] = "#!/bin/sh\n"
 #include "checks/git-behind/compare.sh.inc"
 	;
@@ -76,6 +80,7 @@ static void add_shared_files(struct strmap *out, const struct catalogue *c)
 static void add_helpers(struct strmap *out)
 {
 	strmap_set(out, "opsdeck-git", opsdeck_git);
+	strmap_set(out, "opsdeck-query", opsdeck_query);
 	strmap_set(out, path_base(RUN_AS), opsdeck_as);
 	strmap_set(out, "opsdeck-backup", opsdeck_backup);
 }

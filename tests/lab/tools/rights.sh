@@ -4,7 +4,7 @@
 
 tool_packages='git openssh-client bind9-dnsutils dnsmasq-base procps strace'
 # The entry for /srv/old has the keys that earlier versions wrote.
-tool_fleet='tags: [git, pihole]
+tool_fleet='tags: [git, pihole, asterisk, wazuh]
 params:
   git_owned_repos:
     - {name: /srv/shared, owner: root, url: /home/forge/app}
@@ -15,10 +15,11 @@ run_as() { runuser -u "$1" -- sh -ec "cd; $2"; } # ACCOUNT SCRIPT
 tool_ready()
 {
 	local name
-	for name in eve forge deploy pihole; do useradd -m "$name"; done
+	for name in eve forge deploy pihole asterisk; do useradd -m "$name"; done
 	(umask 077 && echo '1 hunter2' >/root/secret)
 	make_checkouts
 	make_pihole
+	make_services
 }
 
 # shell_of CHECK: print what the enrolment runs for it.
@@ -119,3 +120,30 @@ judge_compose()
 		readlink() { ln -sf /root/secret /home/eve/compose.yml; command readlink "$@"; }
 		'"$(shell_of compose)") == 'opsdeck:watch /home/eve/compose.yml'* ]]
 }
+
+# ---- Asterisk and Wazuh, which Debian lacks too
+
+make_services()
+{
+	cat >/usr/sbin/asterisk <<-'END'
+		#!/bin/sh
+		if [ ! -O /run/asterisk.ctl ]; then
+			echo 'Unable to connect to remote asterisk' >&2
+			exit 1
+		fi
+		case $2 in
+		'core show channels') printf '0 active channels\n0 active calls\n' ;;
+		*) echo 'No objects found.' ;;
+		esac
+	END
+	chmod +x /usr/sbin/asterisk
+	start_asterisk
+	install -D /bin/sleep /var/ossec/bin/wazuh-agentd
+	install /bin/false /var/ossec/bin/wazuh-control
+	start_wazuh
+}
+start_asterisk() { install -o asterisk /dev/null /run/asterisk.ctl; }
+start_wazuh() { systemd-run -q -p Type=exec --unit=wazuh /var/ossec/bin/wazuh-agentd infinity; }
+
+turns asterisk 'rm /run/asterisk.ctl' start_asterisk crit 'not running' sweeps=2
+turns wazuh-agents 'systemctl stop wazuh' start_wazuh crit 'wazuh-agentd: not running'

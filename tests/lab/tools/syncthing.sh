@@ -53,7 +53,7 @@ tool_ready()
 {
 	configure main 8384 22000
 	configure peer 8385 22001
-	install -o root -g opsdeck-read -m 0640 /etc/opsdeck/main.curl /etc/opsdeck/syncthing.curl
+	install -m 0600 /etc/opsdeck/main.curl /etc/opsdeck/syncthing.curl
 	join main peer 22001
 	join peer main 22000
 	until_true 60 folder_says '"state": "idle"'
@@ -111,3 +111,5 @@ turns syncthing 'paused true' 'paused false; until_true 60 connected; until_true
 turns syncthing 'systemctl stop syncthing@main.service' \
 	'systemctl start syncthing@main.service; until_true 60 connected; until_true 60 folder_says "\"state\": \"idle\""' \
 	crit 'connection refused'
+turns syncthing 'chown opsdeck-read /etc/opsdeck/syncthing.curl' 'chown root /etc/opsdeck/syncthing.curl' \
+	unknown 'must belong to root'

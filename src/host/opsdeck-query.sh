@@ -1,0 +1,64 @@
+#!/bin/sh
+# shellcheck disable=SC3043 # dash and BusyBox ash have local
+# embed: verbatim
+
+# opsdeck-query QUERY [ARGUMENT...]: ask a service one fixed question.
+#
+# These services have no read-only access, so the read login must not get their sockets or keys.
+# The commands are here because a sudoers line cannot have arguments with blanks or wildcards.
+# Checks call this program through opsdeck-as, which sets the account and the environment.
+set -u
+
+# require_roots_file PATH: exit unless only root can change the file and the directories above it.
+# A link fails too, since its mode is 0777.
+require_roots_file() {
+	local path="$1"
+	while [ -n "$path" ]; do
+		if [ "${path#/}" = "$path" ] || [ -z "$(find "$path" -maxdepth 0 -user 0 ! -perm /022)" ]; then
+			echo "$path must belong to root, be writable only for root, and not be a link" >&2
+			exit 126
+		fi
+		path=${path%/*}
+	done
+}
+
+# http_get CURL-CONFIG URL [QUERY-STRING]
+http_get() {
+	# A curl config file can make curl read and write any file.
+	if [ "$1" != /dev/null ]; then
+		require_roots_file "$1"
+	fi
+	exec curl -q -sS --max-time 10 --proto =http,https -K "$1" -H 'Accept: application/json' \
+		-w '\n%{json}' --url "$2${3:+?$3}"
+}
+
+# Print what "wazuh-control status" would. That script needs root, but follows links among the PID
+# files, which the account wazuh controls, and removes files that they name.
+wazuh_daemons() {
+	local program
+	for program in /var/ossec/bin/wazuh-*d /var/ossec/bin/wazuh-db /var/ossec/bin/wazuh-logcollector; do
+		if [ ! -x "$program" ]; then
+			continue
+		fi
+		pgrep -f "^$program( |\$)" >/dev/null
+		case $? in
+		0) echo "${program##*/} is running..." ;;
+		1) echo "${program##*/} not running..." ;;
+		*) exit 2 ;;
+		esac
+	done
+}
+
+case ${1:-} in
+asterisk-channels) exec /usr/sbin/asterisk -rx 'core show channels' ;;
+asterisk-contacts) exec /usr/sbin/asterisk -rx 'pjsip show contacts' ;;
+asterisk-registrations) exec /usr/sbin/asterisk -rx 'pjsip show registrations' ;;
+asterisk-sip) exec /usr/sbin/asterisk -rx 'sip show registry' ;;
+gvm-tasks) exec /usr/bin/gvm-cli --config "$2" socket --xml "<get_tasks filter='rows=-1'/>" ;;
+http) http_get "$2" "$3" "${4:-}" ;;
+wazuh-daemons) wazuh_daemons ;;
+*)
+	echo 'opsdeck-query: unknown query: enrol the host again' >&2
+	exit 125
+	;;
+esac
