@@ -9,7 +9,7 @@ every: 60s
 params:
   alertmanager_url: {type: text, default: "http://127.0.0.1:9093", help: the address of Alertmanager}
   alertmanager_curl_config: {type: text, default: /dev/null,
-    help: "a curl config file on the host, for credentials or a CA certificate"}
+    help: "a curl config file on the host, for read-only credentials or a CA certificate"}
 commands:
   alerts:
     argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{alertmanager_curl_config}",

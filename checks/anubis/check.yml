@@ -9,7 +9,7 @@ every: 60s
 params:
   anubis_url: {type: text, default: "http://127.0.0.1:9090", help: the address of its metrics}
   anubis_curl_config: {type: text, default: /dev/null,
-    help: "a curl config file on the host, for credentials or a CA certificate"}
+    help: "a curl config file on the host, for read-only credentials or a CA certificate"}
 commands:
   health:
     argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{anubis_curl_config}",

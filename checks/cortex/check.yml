@@ -8,7 +8,7 @@ every: 5m
 params:
   cortex_url: {type: text, default: "http://127.0.0.1:9001", help: the address of Cortex}
   cortex_curl_config: {type: text, default: /dev/null,
-    help: a curl config file on the host with an API key; needed to check analyzers and responders}
+    help: a curl config file on the host with the API key of a user who has only the role read; needed to check analyzers and responders}
 commands:
   status:
     argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{cortex_curl_config}",

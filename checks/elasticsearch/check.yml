@@ -11,7 +11,7 @@ params:
   elasticsearch_url: {type: text, default: "http://127.0.0.1:9200", help: the address of Elasticsearch}
   elasticsearch_yellow: {type: bool, default: false, help: "true if a yellow cluster is fine, as with a single node"}
   elasticsearch_curl_config: {type: text, default: /dev/null,
-    help: "a curl config file on the host, for credentials or a CA certificate"}
+    help: "a curl config file on the host, for read-only credentials or a CA certificate"}
 commands:
   health:
     argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{elasticsearch_curl_config}",

@@ -2,7 +2,7 @@ title: external-dns
 about: >
   Checks that external-dns runs and keeps updating the DNS provider. It looks at the deployment with the label
   app.kubernetes.io/name=external-dns and reads its metrics through the API server. Runs kubectl the way the host
-  allows: through k3s on a k3s server, with the admin.conf of kubeadm on a control plane node, else with the kubeconfig
+  allows: through k3s on a k3s server, with the admin.conf of kubeadm on a control plane node, else with a read-only kubeconfig
   in the home of the read login.
 system: external-dns
 list: 3

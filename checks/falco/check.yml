@@ -12,7 +12,7 @@ params:
     help: the file with its events; set json_output and file_output in falco.yaml}
   falco_minutes: {type: number, unit: minutes, default: 60, help: how long an event counts}
   falco_curl_config: {type: text, default: /dev/null,
-    help: "a curl config file on the host, for credentials or a CA certificate"}
+    help: "a curl config file on the host, for read-only credentials or a CA certificate"}
 commands:
   health:
     argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{falco_curl_config}",

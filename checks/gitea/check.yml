@@ -10,7 +10,7 @@ fail_after: 2
 params:
   gitea_url: {type: text, default: "http://127.0.0.1:3000", help: "the address of Gitea, Forgejo"}
   gitea_curl: {type: text, default: /dev/null,
-    help: a curl config file on the host with a CA certificate (cacert) or a token (oauth2-bearer)}
+    help: a curl config file on the host with a CA certificate (cacert) or a read-only token (oauth2-bearer)}
 commands:
   health:
     argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{gitea_curl}", -w, "\\n%{json}",

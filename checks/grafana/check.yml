@@ -8,7 +8,7 @@ every: 60s
 params:
   grafana_url: {type: text, default: "http://127.0.0.1:3000", help: the address of Grafana}
   grafana_curl_config: {type: text, default: /dev/null,
-    help: a curl config file on the host with a service account's token; needed to check the rules}
+    help: a curl config file on the host with the token of a service account with the role Viewer; needed to check the rules}
 commands:
   health:
     argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{grafana_curl_config}",

@@ -9,7 +9,7 @@ every: 60s
 params:
   icinga_url: {type: text, default: "https://127.0.0.1:5665", help: the address of Icinga}
   icinga_curl_config: {type: text, default: /dev/null,
-    help: "a curl config file on the host with the CA and an API user who may query status, hosts and services"}
+    help: "a curl config file on the host with the CA and an API user who may only query status, hosts and services"}
 commands:
   status:
     argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{icinga_curl_config}",

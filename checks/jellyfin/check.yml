@@ -9,7 +9,7 @@ fail_after: 2
 params:
   jellyfin_url: {type: text, default: "http://127.0.0.1:8096", help: the address of Jellyfin}
   jellyfin_curl: {type: text, default: /dev/null,
-    help: "a curl config file on the host, for credentials or a CA certificate"}
+    help: "a curl config file on the host, for read-only credentials or a CA certificate"}
 commands:
   health:
     argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{jellyfin_curl}", -w, "\\n%{json}",

@@ -8,7 +8,7 @@ every: 5m
 params:
   misp_url: {type: text, default: "https://127.0.0.1", help: the address of MISP}
   misp_curl_config: {type: text, default: /dev/null,
-    help: 'a curl config file on the host with the headers Authorization (a site admin''s key) and "Accept: application/json"'}
+    help: 'a curl config file on the host with the headers Authorization (a read-only key of a site admin) and "Accept: application/json"'}
   misp_jobs: {type: integer, unit: count, default: 1000, help: how many jobs may wait}
 commands:
   workers:

@@ -8,7 +8,7 @@ every: 60s
 params:
   netdata_url: {type: text, default: "http://127.0.0.1:19999", help: the address of Netdata}
   netdata_curl_config: {type: text, default: /dev/null,
-    help: "a curl config file on the host, for credentials or a CA certificate"}
+    help: "a curl config file on the host, for read-only credentials or a CA certificate"}
 commands:
   alarms:
     argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{netdata_curl_config}",

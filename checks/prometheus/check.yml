@@ -11,7 +11,7 @@ params:
   prometheus_url: {type: text, default: "http://127.0.0.1:9090",
     help: "the address of Prometheus, with the path prefix if there is one"}
   prometheus_curl_config: {type: text, default: /dev/null,
-    help: "a curl config file on the host, for credentials or a CA certificate"}
+    help: "a curl config file on the host, for read-only credentials or a CA certificate"}
 commands:
   rules:
     argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{prometheus_curl_config}",

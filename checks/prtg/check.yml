@@ -10,7 +10,7 @@ every: 60s
 params:
   prtg_url: {type: text, required: true, help: the address of the core server}
   prtg_curl_config: {type: text, default: /dev/null,
-    help: 'a curl config file on the bastion with the API token (url-query = "apitoken=...")'}
+    help: 'a curl config file on the bastion with a read-only API token (url-query = "apitoken=...")'}
 commands:
   sensors:
     argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{prtg_curl_config}",

@@ -12,7 +12,7 @@ params:
   registry_debug_url: {type: text, help: the registry's debug address; not asked unless set}
   harbor_url: {type: text, help: the address of Harbor; not asked unless set}
   registry_curl: {type: text, default: /dev/null,
-    help: "a curl config file on the host, for credentials or a CA certificate"}
+    help: "a curl config file on the host, for read-only credentials or a CA certificate"}
 commands:
   api:
     argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{registry_curl}", -w, "\\n%{json}",

@@ -13,7 +13,7 @@ params:
     type: list
     help: the servers whose lists of runners are read
     keys:
-      curl: {type: text, default: /dev/null, help: a curl config file on the host with the token}
+      curl: {type: text, default: /dev/null, help: a curl config file on the host with a read-only token}
       url: {type: text, required: true,
         help: "https://GITLAB/api/v4/runners/all?per_page=100 or https://GITEA/api/v1/admin/actions/runners"}
   runners_ignore: {type: list, help: runners that may be offline}

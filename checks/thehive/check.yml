@@ -10,7 +10,7 @@ params:
   thehive_status: {type: text, default: /api/status,
     help: "the path of its status; in version 5, /api/v1/status/public"}
   thehive_curl_config: {type: text, default: /dev/null,
-    help: "a curl config file on the host, for credentials or a CA certificate"}
+    help: "a curl config file on the host, for read-only credentials or a CA certificate"}
 commands:
   health:
     argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{thehive_curl_config}",
