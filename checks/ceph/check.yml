@@ -11,15 +11,16 @@ detect: {paths: [/etc/ceph/ceph.conf]}
 params:
   ceph_warn: {type: number, unit: percent, default: 80, help: warn when an OSD is this full}
 commands:
+  # Without -c, ceph falls back to a ceph.conf in the working directory, which the caller of sudo chooses.
   status:
-    argv: [/usr/bin/ceph, --connect-timeout, "10", -s, -f, json]
+    argv: [/usr/bin/ceph, -c, /etc/ceph/ceph.conf, --connect-timeout, "10", -s, -f, json]
     sudo: true
     exits: any
     timeout: 20s
     cap: 1M
     read: {kind: json, noise: true, empty: true}
   usage:
-    argv: [/usr/bin/ceph, --connect-timeout, "10", osd, df, -f, json]
+    argv: [/usr/bin/ceph, -c, /etc/ceph/ceph.conf, --connect-timeout, "10", osd, df, -f, json]
     sudo: true
     optional: true
     exits: any

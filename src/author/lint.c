@@ -16,6 +16,7 @@
 #include "estate/check/check.h"
 #include "estate/check/params.h"
 #include "estate/estate.h"
+#include "estate/runner/runner.h"
 #include "estate/sudo/sudoers.h"
 #include "judge/worker/oneshot.h"
 
@@ -115,16 +116,10 @@ static bool only_lists_rights(const struct strs *argv)
 	return lists;
 }
 
-/* The program that does the work: the first word, unless that is a setpriv that only changes the
- * account. */
+/* Return the program that does the work: the first word, or the program that opsdeck-as runs. */
 static const char *tool_of(const struct strs *argv)
 {
-	bool changes_account = argv->n > 4 && str_eq(path_base(argv->v[0]), "setpriv") &&
-			       str_starts(argv->v[1], "--reuid=") &&
-			       str_starts(argv->v[2], "--regid=") &&
-			       str_eq(argv->v[3], "--clear-groups") && *argv->v[4] == '/';
-
-	return path_base(argv->v[changes_account ? 4 : 0]);
+	return path_base(argv->v[argv->n > 2 && str_eq(argv->v[0], RUN_AS) ? 2 : 0]);
 }
 
 static void lint_tool(struct lint *l, const struct check_command *cmd)
@@ -132,10 +127,15 @@ static void lint_tool(struct lint *l, const struct check_command *cmd)
 	static const char *const pagers[] = {
 		"less", "more", "most", "pg", "man", "watch", "top", NULL};
 	static const char *const runners[] = {"sh", "bash", "dash", "zsh", "ksh", "fish", "csh",
-		"eval", "xargs", "sudo", "su", "doas", "runuser", "setpriv", "nohup", "script",
+		"eval", "xargs", "sudo", "su", "doas", "runuser", "opsdeck-as", "nohup", "script",
 		"ssh", NULL};
 	const char *tool = tool_of(&cmd->argv);
 
+	if (str_eq(tool, "setpriv"))
+		fault(l, "command %s: setpriv leaves root's descriptors open: use " RUN_AS,
+			cmd->name);
+	if (str_eq(cmd->argv.v[0], RUN_AS) && !cmd->sudo)
+		fault(l, "command %s: opsdeck-as needs sudo: true", cmd->name);
 	if (is_one_of(tool, pagers))
 		fault(l, "command %s: %s waits for somebody to press a key", cmd->name, tool);
 	if (is_one_of(tool, runners) && !only_lists_rights(&cmd->argv))

@@ -142,8 +142,16 @@ static void each_fault_is_told(void **state)
 			"command x: su can run any command"},
 		{"checks/files/check.yml",
 			HEAD COMMANDS("argv: [/usr/bin/setpriv, --reuid=a, --regid=a, "
-				      "--clear-groups, /bin/sh], read: lines") TAIL,
+				      "--clear-groups, /bin/id], read: lines") TAIL,
+			"command x: setpriv leaves root's descriptors open"},
+		{"checks/files/check.yml",
+			HEAD COMMANDS("argv: [/usr/local/lib/opsdeck/opsdeck-as, a, /bin/sh], "
+				      "sudo: true, read: lines") TAIL,
 			"command x: sh can run any command"},
+		{"checks/files/check.yml",
+			HEAD COMMANDS("argv: [/usr/local/lib/opsdeck/opsdeck-as, a, /bin/id], "
+				      "read: lines") TAIL,
+			"command x: opsdeck-as needs sudo"},
 		{"checks/files/check.yml",
 			HEAD COMMANDS("argv: [/bin/x, '|', grep], read: lines") TAIL,
 			"command x: \"|\" needs a shell"},

@@ -1,0 +1,28 @@
+#!/bin/sh
+# No check lends one account's rights to another, and no text advises a right that does more than read.
+set -eu
+cd "${OPSDECK_SRCDIR:-$(dirname "$0")/../..}"
+status=0
+
+# forbid ADVICE PATTERN FILE...
+forbid()
+{
+	advice=$1
+	shift
+	if grep -nE "$@"; then
+		echo "$advice"
+		status=1
+	fi
+}
+
+forbid 'change the account with as_account' '^[^#]*\b(setpriv|runuser|su|sudo) ' checks/*/*.sh
+forbid 'a service controls files that this program obeys: run it with opsdeck-as' \
+	'argv: \[[a-z/]*/(asterisk|fwconsole|gvm-cli|pihole|wazuh-control),' checks/*/check.yml
+forbid 'git runs programs that a checkout names: see checks/git-behind/compare.sh' \
+	'/git,|\bgit .*-C ' checks/*/check.yml checks/*/*.sh
+forbid 'ceph may take its configuration from the working directory: begin with -c' \
+	'/ceph, ([^-]|-[^c])' checks/*/check.yml
+forbid 'do not give the read login this right: run a fixed command with opsdeck-as' \
+	'astctl|safe[.]directory|(usermod|adduser|gpasswd -a) .*(LOGIN|opsdeck-read)|read login (needs|in) the group' \
+	runbooks/*.md docs/*.md checks/*/check.yml
+exit $status
