@@ -81,6 +81,8 @@ static bool gets_helpers(const struct catalogue *c, const struct host *h)
 	/* Where there is a runner, a check that is turned on later finds its helper in place. */
 	if (gets_runner(h))
 		return true;
+	if (h->sudo == SUDO_NONE && !str_eq(h->user[IDENTITY_READ], "root"))
+		return false;
 	for (size_t i = 0; i < c->check_count; i++)
 		if (calls_helper(&c->checks[i]) && check_applies(&c->checks[i], h))
 			return true;

@@ -3,7 +3,9 @@
 #include "model/fleet/check.h"
 
 #include <stdlib.h>
+#include <string.h>
 
+#include "base/mem.h"
 #include "base/names.h"
 #include "model/fleet/host.h"
 
@@ -140,14 +142,27 @@ bool check_is_chosen(const struct check *c, const struct host *h)
 	return !strs_has(&h->without, c->name) && check_is_for(c, h);
 }
 
+/* True if the command runs for each entry of a list, and the host's params (JSON) have that list.
+ */
+static bool has_list(const struct check_command *cmd, const struct host *h)
+{
+	CLEANUP_FREE char *key = cmd->each ? xasprintf("\"%s\":", cmd->each) : NULL;
+
+	return key && h->params && strstr(h->params, key);
+}
+
 /* True if a required command needs root, or if nothing is left without those that do. */
 static bool needs_root(const struct check *c, const struct host *h)
 {
-	bool with = false, without = false;
+	bool with = false, without = false, listed = false;
 
 	for (size_t i = 0; i < c->command_count; i++) {
 		const struct check_command *cmd = &c->commands[i];
 
+		/* A check can have a second list for what only root can read. It may be unset. */
+		listed |= has_list(cmd, h);
+		if (listed && cmd->each && !has_list(cmd, h))
+			continue;
 		if (cmd->sudo && !cmd->optional && !host_lacks(h, cmd->present))
 			return true;
 		with |= cmd->sudo;

@@ -97,6 +97,32 @@ static void estate_finish(struct estate *s)
 	catalogue_free(s->c);
 }
 
+static void an_unset_list_needs_no_root(void **state)
+{
+	static const char text[] =
+		"title: t\nabout: a\napplies: everywhere\n"
+		"params: {open: {type: list, help: h}, closed: {type: list, help: h}}\ncommands:\n"
+		"  a: {each: open, argv: [/bin/ls, \"{each}\"], read: lines}\n"
+		"  b: {each: closed, sudo: true, read: lines,\n"
+		"    argv: [/usr/local/lib/opsdeck/opsdeck-as, max, /bin/ls, \"{each}\"]}\n"
+		"facts: .\nbaseline: {kind: lines, from: .}\n";
+	char open[] = "{\"open\":[\"/a\"]}", both[] = "{\"open\":[\"/a\"],\"closed\":[\"/b\"]}";
+	struct estate s = estate();
+	struct check *c = ARR_ADD(s.c->checks, s.c->check_count, s.c->check_cap);
+	struct host nas = *fleet_host(s.f, "nas");
+	struct err e = {0};
+
+	(void)state;
+	if (check_read(c, "two", text, sizeof text - 1, "c", NULL, NULL, &e))
+		fail_msg("%s", e.msg);
+	nas.params = open;
+	assert_true(check_applies(c, &nas));
+	assert_false(sudoers_installs(s.c, &nas));
+	nas.params = both;
+	assert_false(check_applies(c, &nas));
+	estate_finish(&s);
+}
+
 static void a_host_gets_the_smallest_file(void **state)
 {
 	static const char body[] =
@@ -304,6 +330,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(lines_are_exact),
+		cmocka_unit_test(an_unset_list_needs_no_root),
 		cmocka_unit_test(a_host_gets_the_smallest_file),
 		cmocka_unit_test(lines_follow_the_host),
 		cmocka_unit_test(an_older_file_is_told_from_a_forged_one),
