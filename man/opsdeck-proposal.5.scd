@@ -45,7 +45,7 @@ verify:
 
 *rollback*
 	More steps to run if the change fails, such as one that takes back a command.
-	The other kinds are rolled back without them.
+	The other kinds are rolled back without them. See ROLLBACK STEPS.
 
 *runbook*
 	The name of a runbook that describes the change.
@@ -270,6 +270,37 @@ Then the entries of *verify* run. Each has a *host* or *hosts*, and these keys:
 Drift is not ok for any other entry.
 
 A change that fails is rolled back; see JOBS and LOCK-OUTS in *opsdeck-runner*(7).
+
+# ROLLBACK STEPS
+
+A rollback step undoes one step on the same host, and runs only if that step has begun.
+Here, the dump is not loaded if it could not be made:
+
+```
+# proposal.yml
+title: Migrate the database
+reason: The new release needs it.
+steps:
+  - {command: [/usr/local/bin/db-save], host: web1}
+  - {command: [/usr/local/bin/db-migrate], host: web1}
+rollback:
+  - {command: [/usr/local/bin/db-restore], host: web1, undoes: db-migrate}
+```
+
+*undoes*
+	The whole text of that step, or a part that no other step has. The text of a command
+	is its program and arguments, separated by spaces. Other steps read as in the review,
+	such as "unit stop app.service", or "file write /etc/motd" for an edit. You can
+	leave the key out if the proposal has a single step, even on several hosts. A step
+	that occurs twice on a host cannot be named.
+
+A step that fails has begun, unless it fails while the runner compares or saves the
+state. So a rollback step must also be safe after a step that did only a part of its work.
+
+Write the rollback steps of the last step first. They run in the written order, after
+the runner has restored the files and services of their job. If a service must be down
+meanwhile, add rollback steps that stop and start it. If the steps go back and forth
+between hosts, each visit to a host is a job, and the last job is rolled back first.
 
 # WAVES
 

@@ -119,9 +119,13 @@ only once.
   configuration file is noticed before the reload. It does not write a file if a line
   would change that the review may have folded.
 . If anything fails, it undoes the steps, the last one first. Then it restarts or
-  reloads what the job restarted or reloaded, and runs the rollback steps.
+  reloads what the job restarted or reloaded, and runs the rollback steps of the steps
+  that have begun. It reports the other rollback steps as skipped.
 . Otherwise the server verifies the change, and tells the runner to keep or undo it.
   After 24 hours, a job can no longer be undone.
+
+A runner that is too old for a job refuses it with "the job has an unknown line". Run
+*opsdeck host enrol* to replace it.
 
 If the host shuts down, the present step may finish, but the job does not go on. A job
 with a timer is then rolled back. Any other leaves the change interrupted, and *opsdeck

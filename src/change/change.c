@@ -16,6 +16,7 @@
 #include "change/eligibility/eligibility.h"
 #include "change/run/run.h"
 #include "codec/doc.h"
+#include "estate/proposal/proposal.h"
 #include "opsrepo/commit.h"
 #include "opsrepo/remote.h"
 
@@ -150,6 +151,7 @@ int handle_resolve(struct req *r, struct err *e)
 {
 	CLEANUP(change_finish) struct change c = {0};
 	const char *id = req_str(r, "id", e), *reason = id ? req_str(r, "reason", e) : NULL;
+	bool rollback = doc_get_bool(r->args, "rollback", false);
 
 	if (!reason || change_load(r->core, id, &c, e))
 		return -1;
@@ -158,7 +160,14 @@ int handle_resolve(struct req *r, struct err *e)
 			proposal_state_name(c.row.p.state));
 	if (binding_check_size(&c, e))
 		return -1;
-	change_run_resolve(r->core, &c, doc_get_bool(r->args, "rollback", false), reason, r);
+	/* A job is undone by the copy of the runner that started it. */
+	if (rollback && proposal_check_rollback(&c.p, e))
+		return err_set(e, ERR_INPUT,
+			"%s is from an earlier version, which would also roll back steps that "
+			"never "
+			"began: roll it back by hand, then resolve it without a rollback",
+			id);
+	change_run_resolve(r->core, &c, rollback, reason, r);
 	return 0;
 }
 

@@ -27,6 +27,7 @@ libcore_a_SOURCES += \
 	src/estate/proposal/plan.c src/estate/proposal/plan.h \
 	src/estate/proposal/proposal.c src/estate/proposal/proposal.h \
 	src/estate/proposal/review.c src/estate/proposal/review.h \
+	src/estate/proposal/rollback.c \
 	src/estate/proposal/validate.c \
 	src/estate/proposal/write.c \
 	src/estate/runner/boundary.c src/estate/runner/boundary.h \

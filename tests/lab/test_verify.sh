@@ -90,7 +90,7 @@ done
 
 say "a lock-out that the rollback does not end"
 start_change '2 hosts as myself' <<<"$(sshd_change 'AllowUsers max' 'node1, node2')
-rollback: [{command: [/usr/local/sbin/lock-again], host: node1}]"
+rollback: [{command: [/usr/local/sbin/lock-again], host: node1, undoes: reload}]"
 ends held
 holds "$said" 'rollback failed: new login on node1' "the reason"
 on node2 test ! -e $conf || fail "node2 was changed"

@@ -168,7 +168,7 @@ printf '#!/bin/sh\necho >%s/ran\n' "$tmp" >"$tmp/bin/script"
 chmod 0755 "$tmp/bin/script"
 ln -s web1/../bin/script "$tmp/link"
 script="[{command: [$tmp/link], host: web2}]" note='steps: [{reference: memory/run.md, content: x}]'
-for acts in "steps: $script" "$note\nrollback: $script" "$note\nverify: $script"; do
+for acts in "steps: $script" "steps: [{command: [/usr/bin/true], host: web2}]\nrollback: $script" "$note\nverify: $script"; do
 	id=$(runs "$acts")
 	review "$id"
 	has "$view" "web2:$tmp/link  0755"

@@ -243,11 +243,30 @@ for words in '' 1 '1 2' 'x 0' '9999 0' '1 1 0'; do
 done
 
 step="a rollback step that has failed is neither repeated nor forgotten"
-job back 'step command run /bin/false' "$(data /bin/false)" 'rollback command run /bin/false' "$(data /bin/false)"
+job back 'step command run /bin/false' "$(data /bin/false)" 'rollback command run /bin/false' 'undoes 1' "$(data /bin/false)"
 permit
 has "$(start)" "idle end held"
 has "$(ask undo back)" "idle end held"
 is "$(grep -c ^rollback "$lib/var/jobs/back/log")" 1
+
+step="a rollback step must undo a step of its job"
+for line in 'timeout 30' 'undoes 0' 'undoes 2' 'undoes *' 'undoes ../back/1' undoes; do
+	job unlinked "step file write $box/f" "$(data x)" "rollback file write $box/f" "$line" "$(data y)"
+	has "$(start)" "refused: a rollback step"
+done
+
+step="after a crash, the timer rolls back only the steps that have begun"
+job crash 'confirm 1 0' 'step command run /bin/cat' "$(data "/bin/cat $tmp/hold")" 'step command run /bin/true' "$(data /bin/true)" \
+	'rollback command run /bin/touch' 'undoes 2' "$(data "/bin/touch $tmp/undone.2")" \
+	'rollback command run /bin/touch' 'undoes 1' "$(data "/bin/touch $tmp/undone.1")"
+permit
+start >/dev/null &
+exec 3>"$tmp/hold"
+kill -KILL "$(readlink "$lib/var/jobs/crash/worker.1" | cut -d : -f 1)"
+exec 3>&-
+wait
+wait_for no_timers
+is "$(echo "$tmp"/undone.*)" "$tmp/undone.1"
 
 step="a folder that has the name of the staging folder is not emptied"
 stage=$box/.opsdeck-$(printf %s "$lib/var/jobs/stage" | sha256sum | cut -c 1-12)
@@ -301,7 +320,7 @@ job listed "step file write $box/f secrets=b,app-x" "$(data x)"
 has "$(start)" "event received"
 
 step="a rollback step that its kind refuses does not run"
-job refusal "rollback group add admins"
+job refusal 'step command run /bin/true' "$(data /bin/true)" "rollback group add admins" 'undoes 1'
 permit
 start >/dev/null
 sed -i 's/^do_state() {/& refuse "not this";/; s/^do_apply() {/& exit;/' "$lib/var/jobs/refusal/kinds/group"
@@ -319,7 +338,7 @@ mutate() # SEED LINE...
 	printf '%s\n' "$@" | perl -0777 -pe '
 		BEGIN { srand shift; $out = shift; @bits = (qw(.. / * ? [ \\ ; & | = - , owner=0 remove ${IFS} $lib), " ", "\t", "\n", "\r",
 			"\x27", "\"", "\xff", "\$(>$out)", "`>$out`", ";>$out;", " $out", "\nstep ", "\nrollback ", "\nkind ", "\ndata ",
-			"\nfill ", "\ntext ", "\nchanged ", "\npath ") }
+			"\nundoes ", "\nfill ", "\ntext ", "\nchanged ", "\npath ") }
 		for $n (0 .. rand 3) {
 			@at = (rand length);
 			push @at, pos while /\b/g;

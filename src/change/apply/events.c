@@ -35,6 +35,7 @@ static const struct event_kind {
 	{"undo", "rollback", "undo ", true},
 	{"settle", "rollback", "settle after ", true},
 	{"rollback", "rollback", "", false},
+	{"skip", "rollback", "", false},
 };
 
 /* "restart nginx.service", "run /usr/bin/id -u". Heap. */
@@ -254,6 +255,10 @@ static void read_event(struct apply *a, const char *line, const char *base64)
 		return;
 	}
 	a->running.ended_ms = a->running.started_ms + ms;
+	if (str_eq(kind->name, "skip")) {
+		end_step(a, "skipped", xstrdup("the step that it undoes had not begun"), false);
+		return;
+	}
 	is_held = may_quote_secret(a, &job->steps[step - 1], status);
 	output = output_text(a, base64, is_held ? HELD_OUTPUT_MAX : SHOWN_OUTPUT_MAX);
 	take_result(a, &job->steps[step - 1], output);

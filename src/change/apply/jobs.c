@@ -7,6 +7,7 @@
 #include "base/mem.h"
 #include "change/apply/reboots.h"
 #include "change/apply/waves.h"
+#include "estate/proposal/proposal.h"
 #include "estate/runner/boundary.h"
 
 #define CONFIRM_MIN_S 30
@@ -31,19 +32,11 @@ int64_t confirm_seconds(const struct host *h)
 					 : seconds;
 }
 
-bool proposal_has_rollback_on(const struct proposal *p, const char *host)
-{
-	for (size_t i = 0; i < p->rollback_count; i++)
-		if (str_eq(p->rollback[i].host, host))
-			return true;
-	return false;
-}
-
 bool step_has_timer(const struct proposal *p, const struct step *s, const struct catalogue *c)
 {
 	const struct step_kind *kind = catalogue_kind(c, s->kind);
 
-	return (kind && strs_has(&kind->timer, s->verb)) || proposal_has_rollback_on(p, s->host);
+	return (kind && strs_has(&kind->timer, s->verb)) || proposal_has_rollback_for(p, s);
 }
 
 static bool has_timer(const struct proposal *p, const struct host *h, const struct catalogue *c)
@@ -158,7 +151,12 @@ static bool was_changed(const struct plan_part *part, const struct step *s, size
 	return false;
 }
 
-static void add_steps(const struct maker *m, const struct plan_part *part)
+/* Where a step has gone: the index of its job, and its position there, from 1. */
+struct job_place {
+	size_t job, position;
+};
+
+static void add_steps(const struct maker *m, const struct plan_part *part, struct job_place *places)
 {
 	bool keep_order = waves_keep_order(m->env->plan);
 
@@ -176,6 +174,7 @@ static void add_steps(const struct maker *m, const struct plan_part *part)
 		if (!j || !str_eq(j->job.host, s->host))
 			j = add_job(m, s->host);
 		added = add_step(m, j, s);
+		places[i] = (struct job_place){(size_t)(j - m->jobs->v), j->job.step_count};
 		added->fill = xstrdup(part->targets[i].fill);
 		j->access = j->access || part->targets[i].access;
 		if (keep_order && was_changed(part, s, j->job.step_count - 1))
@@ -189,18 +188,27 @@ static void add_steps(const struct maker *m, const struct plan_part *part)
 	}
 }
 
-/* Jobs are undone in reverse order, and rollback steps come last. So they go into a host's first
- * job, and a host that has nothing else to do gets its job before all others. */
+/* A rollback step goes at the end of the job that has its step. A plan from an earlier version may
+ * have rollback steps without one. It is never started, but if it was running, its jobs must keep
+ * their names: such steps were in the host's first job, or in a job before all others. */
 static void add_wave(const struct maker *m, const struct plan_part *part)
 {
 	const struct proposal *p = &part->plan;
+	CLEANUP_FREE struct job_place *places = xcalloc(p->step_count + 1, sizeof *places);
 
 	for (const struct step *s = p->rollback; s && s < p->rollback + p->rollback_count; s++)
 		if (!proposal_has_step_on(p, s->host) && !find_job(m, s->host))
 			add_job(m, s->host);
-	add_steps(m, part);
-	for (const struct step *s = p->rollback; s && s < p->rollback + p->rollback_count; s++)
-		add_step(m, find_job(m, s->host), s)->rollback = true;
+	add_steps(m, part, places);
+	for (const struct step *s = p->rollback; s && s < p->rollback + p->rollback_count; s++) {
+		const struct step *undone = proposal_undone_step(p, s);
+		const struct job_place *at = undone ? &places[undone - p->steps] : NULL;
+		struct job_step *added =
+			add_step(m, at ? &m->jobs->v[at->job] : find_job(m, s->host), s);
+
+		added->rollback = true;
+		added->undoes = at ? at->position : 0;
+	}
 }
 
 void job_list_make(struct job_list *out, const struct apply_env *env, const struct binding *b,

@@ -18,7 +18,6 @@ enum permit permit_for(const struct host *h, const struct step *s);
 
 /* For how long a host waits for word from the server before it rolls a change back. */
 int64_t confirm_seconds(const struct host *h);
-bool proposal_has_rollback_on(const struct proposal *p, const char *host);
 /* True if a timer can take this step of the plan back, by its kind or by rollback steps. Then all
  * jobs on its host have a timer. */
 bool step_has_timer(const struct proposal *p, const struct step *s, const struct catalogue *c);

@@ -362,7 +362,7 @@ static bool is_met(const struct proposal *p, const struct step *s, const struct 
 			(t < s && !step_is(s, "unit") && !str_eq(t->verb, "disable")))
 			continue;
 		if (need->n > 2 ? acts_on(t, need, need->v[1])
-				: step_is(t, KIND_COMMAND) && proposal_has_rollback_on(p, s->host))
+				: step_is(t, KIND_COMMAND) && proposal_has_rollback_for(p, t))
 			return true;
 	}
 	return false;
@@ -412,7 +412,7 @@ int targets_check_needs(const struct proposal *p, const struct target *targets, 
 		advice = need.n > 2 ? xasprintf("{unit: %.100s, do: %.*s, host: %s}", need.v[2],
 					      (int)strcspn(need.v[1], ","), need.v[1], s->host)
 				    : xstrdup("the command that loads it, and that command as a "
-					      "rollback step");
+					      "rollback step that undoes it");
 		return err_set(e, ERR_INPUT,
 			"step %zu, %s:%.200s, could lock you out later, when nothing rolls it "
 			"back: right "

@@ -98,15 +98,15 @@ static void add_secret_warnings(struct review *v, const struct step *s, const st
 			"the proposer says that this text has no secret; everybody can read it");
 }
 
-/* `number` is 0 for a rollback step. */
-static void add_step(
-	struct review *v, size_t number, const struct step *s, const struct target *was)
+/* A rollback step has the `number` of the step that it undoes. */
+static void add_step(struct review *v, bool rollback, size_t number, const struct step *s,
+	const struct target *was)
 {
 	CLEANUP_FREE char *words = step_words(s);
 	CLEANUP(buf_finish) struct buf data = {0};
 	bool has_data = step_data(&data, s);
 
-	job_review_head(v, number, s->host, words);
+	job_review_head(v, rollback, number, s->host, words);
 	add_shown(v, was, has_data || step_is(s, KIND_FILE));
 	if (step_is(s, KIND_FILE))
 		add_secret_warnings(v, s, was);
@@ -121,13 +121,14 @@ static void add_steps(struct review *v, const struct decide_review *in)
 
 	for (size_t i = 0; i < p->step_count; i++)
 		if (p->steps[i].host)
-			add_step(v, i + 1, &p->steps[i], &in->targets[i]);
+			add_step(v, false, i + 1, &p->steps[i], &in->targets[i]);
 		else
 			add_reference(v, in, i);
 	for (const struct step *s = p->rollback; s && s < p->rollback + p->rollback_count; s++) {
 		const struct step_kind *kind = catalogue_kind(in->catalogue, s->kind);
+		size_t undone = (size_t)(proposal_undone_step(p, s) - p->steps);
 
-		add_step(v, 0, s, &(struct target){0});
+		add_step(v, true, undone + 1, s, &(struct target){0});
 		if (kind && strs_has(&kind->as_root, s->verb))
 			review_add(v, REVIEW_WARN,
 				"NOT BOUND, and as good as root: the proposer can make the change "

@@ -188,13 +188,18 @@ static bool is_repeated(const struct step *s, const struct target *old)
 
 static int add_host_steps(struct revert *u, struct err *e)
 {
-	CLEANUP(doc_freep) struct doc *source = proposal_to_doc(&u->c.p, false);
-	const struct doc *rollback = doc_get(source, "rollback");
+	CLEANUP(doc_freep) struct doc *source = NULL;
+	const struct doc *rollback;
 	const struct target *old = u->c.row.binding.targets;
 	const struct step *steps = u->c.p.steps;
 
 	if (binding_check_size(&u->c, e))
 		return -1;
+	/* All steps of a committed change have run, so all rollback steps become ordinary steps. */
+	for (size_t i = 0; i < u->c.p.rollback_count; i++)
+		str_set(&u->c.p.rollback[i].undoes, NULL);
+	source = proposal_to_doc(&u->c.p, false);
+	rollback = doc_get(source, "rollback");
 	for (size_t i = u->c.p.step_count; i-- > 0;) {
 		const struct step *s = &steps[i];
 

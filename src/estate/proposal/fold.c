@@ -71,8 +71,9 @@ struct block {
 	const struct review_line *lines;
 	size_t line_count;
 	const char *words; /* of its step; NULL if it is not a step on a host */
+	bool rollback;
 	struct strs hosts;
-	size_t *numbers, number_count, number_cap; /* none for rollback steps */
+	size_t *numbers, number_count, number_cap;
 };
 
 static size_t block_length(const struct review_line *lines, size_t n)
@@ -86,7 +87,8 @@ static size_t block_length(const struct review_line *lines, size_t n)
 
 static bool reads_the_same(const struct block *a, const struct block *b)
 {
-	if (!str_eq(a->words, b->words) || a->line_count != b->line_count)
+	if (!str_eq(a->words, b->words) || a->rollback != b->rollback ||
+		a->line_count != b->line_count)
 		return false;
 	for (size_t i = 1; i < a->line_count; i++)
 		if (a->lines[i].kind != b->lines[i].kind ||
@@ -97,11 +99,10 @@ static bool reads_the_same(const struct block *a, const struct block *b)
 }
 
 /* The earlier block that the last one can join, or else the last one itself. */
-static struct block *find_twin(struct block *blocks, size_t n, const char *host, bool rollback)
+static struct block *find_twin(struct block *blocks, size_t n, const char *host)
 {
 	for (size_t i = n - 1; i-- > 0 && !strs_has(&blocks[i].hosts, host);)
-		if (!blocks[i].number_count == rollback &&
-			reads_the_same(&blocks[i], &blocks[n - 1]))
+		if (reads_the_same(&blocks[i], &blocks[n - 1]))
 			return &blocks[i];
 	return &blocks[n - 1];
 }
@@ -113,7 +114,7 @@ static void add_head(struct review *out, const struct block *b, const char *befo
 	CLEANUP(buf_finish) struct buf numbers = {0};
 
 	fold_numbers(&numbers, b->numbers, b->number_count);
-	job_review_heads(out, buf_str(&numbers),
+	job_review_heads(out, b->rollback, buf_str(&numbers),
 		b->hosts.n > 2 && str_eq(hosts, before) ? "the same hosts" : hosts, b->words);
 }
 
@@ -142,14 +143,13 @@ static void merge_steps(struct review *out, const struct review *v)
 
 		length = block_length(v->lines + i, v->line_count - i);
 		*b = (struct block){.lines = v->lines + i, .line_count = length};
-		b->words = job_review_read_head(b->lines, &number, &host);
+		b->words = job_review_read_head(b->lines, &b->rollback, &number, &host);
 		if (!b->words)
 			continue;
-		b = find_twin(blocks, n, host, !number);
+		b = find_twin(blocks, n, host);
 		n -= b != &blocks[n - 1];
 		strs_add(&b->hosts, host);
-		if (number)
-			*ARR_ADD(b->numbers, b->number_count, b->number_cap) = number;
+		*ARR_ADD(b->numbers, b->number_count, b->number_cap) = number;
 	}
 	add_blocks(out, blocks, n);
 	for (size_t i = 0; i < n; i++) {

@@ -12,7 +12,7 @@
 #include "codec/redact/redact.h"
 #include "estate/proposal/review.h"
 
-#define ROLLBACK_HEAD "On failure, "
+#define ROLLBACK_HEAD "Rollback of "
 #define FETCH "secret fetch "
 #define HEX "0123456789abcdef"
 
@@ -40,6 +40,8 @@ void job_encode(struct buf *out, const struct job *j)
 	for (const struct job_step *s = j->steps; s && s < j->steps + j->step_count; s++) {
 		buf_addf(out, "%s %s\nkind %s\ntimeout %lld\n", s->rollback ? "rollback" : "step",
 			s->words, s->kind, (long long)s->seconds);
+		if (s->rollback)
+			buf_addf(out, "undoes %zu\n", s->undoes);
 		if (*s->state)
 			buf_addf(out, "state %s\n", s->state);
 		if (s->text)
@@ -84,6 +86,8 @@ static void decode_line(struct job *j, const char *key, const char *rest)
 			(struct job_step){.rollback = *key == 'r', .words = xstrdup(rest)};
 	} else if (s && (str_eq(key, "kind") || str_eq(key, "state"))) {
 		take_hash(*key == 'k' ? s->kind : s->state, rest);
+	} else if (s && str_eq(key, "undoes")) {
+		s->undoes = strtoul(rest, NULL, 10);
 	} else if (s && str_eq(key, "timeout")) {
 		s->seconds = strtoll(rest, NULL, 10);
 	} else if (s && (str_eq(key, "text") || str_eq(key, "fill"))) {
@@ -128,29 +132,34 @@ int job_decode(struct job *out, const char *text, size_t n, struct err *e)
 
 /* ---- in the review ---- */
 
-void job_review_heads(struct review *v, const char *numbers, const char *hosts, const char *words)
+void job_review_heads(
+	struct review *v, bool rollback, const char *numbers, const char *hosts, const char *words)
 {
-	review_addf(v, REVIEW_HEAD, SAFE_ASCII, "%s%s%s: %s", numbers,
-		*numbers ? ". " : ROLLBACK_HEAD, hosts, words);
+	review_addf(v, REVIEW_HEAD, SAFE_ASCII, "%s%s. %s: %s", rollback ? ROLLBACK_HEAD : "",
+		numbers, hosts, words);
 }
 
-void job_review_head(struct review *v, size_t number, const char *host, const char *words)
+void job_review_head(
+	struct review *v, bool rollback, size_t number, const char *host, const char *words)
 {
 	CLEANUP_FREE char *digits = xasprintf("%zu", number);
 
-	job_review_heads(v, number ? digits : "", host, words);
+	job_review_heads(v, rollback, digits, host, words);
 }
 
-const char *job_review_read_head(const struct review_line *l, size_t *number, char **host)
+const char *job_review_read_head(
+	const struct review_line *l, bool *rollback, size_t *number, char **host)
 {
-	const char *at = l->text + strspn(l->text, "0123456789");
-	const char *before = at == l->text ? ROLLBACK_HEAD : ". ";
+	const char *at;
 	size_t n;
 
-	*number = at == l->text ? 0 : strtoul(l->text, NULL, 10);
-	if (l->kind != REVIEW_HEAD || !str_starts(at, before) || *l->text == '0')
+	*rollback = str_starts(l->text, ROLLBACK_HEAD);
+	at = l->text + (*rollback ? strlen(ROLLBACK_HEAD) : 0);
+	n = strspn(at, "0123456789");
+	*number = strtoul(at, NULL, 10);
+	if (l->kind != REVIEW_HEAD || !n || *at == '0' || !str_starts(at + n, ". "))
 		return NULL;
-	at += strlen(before);
+	at += n + strlen(". ");
 	n = strcspn(at, ": ");
 	if (!str_starts(at + n, ": "))
 		return NULL;
@@ -226,13 +235,18 @@ bool job_review_fetches(const struct review *v, const char *name)
 	return false;
 }
 
-static bool is_head_of(const struct review_line *l, const struct job *j, const struct job_step *s)
+/* `numbers` has the review's number for each step of the job before `s`; this adds that of `s`. */
+static bool is_head_of(
+	const struct review_line *l, const struct job *j, const struct job_step *s, size_t *numbers)
 {
 	CLEANUP_FREE char *host = NULL;
-	size_t number;
+	size_t i = (size_t)(s - j->steps);
+	bool rollback;
 
-	return str_eq(job_review_read_head(l, &number, &host), s->words) && str_eq(host, j->host) &&
-	       !number == s->rollback;
+	if (!str_eq(job_review_read_head(l, &rollback, &numbers[i], &host), s->words) ||
+		!str_eq(host, j->host) || rollback != s->rollback)
+		return false;
+	return !rollback || (s->undoes && s->undoes <= i && numbers[s->undoes - 1] == numbers[i]);
 }
 
 /* Append the new text that the lines from `at` to the next heading show; or with `removed`, the old
@@ -299,10 +313,12 @@ static bool binds_folds(const struct review *v, size_t at, const struct job_step
 int job_check_review(const struct job *j, const struct review *v, const struct strmap *secrets,
 	bool *used, struct err *e)
 {
+	CLEANUP_FREE size_t *numbers = xcalloc(j->step_count + 1, sizeof *numbers);
 	size_t at = 0;
 
 	for (const struct job_step *s = j->steps; s && s < j->steps + j->step_count; s++, at++) {
-		while (at < v->line_count && (used[at] || !is_head_of(&v->lines[at], j, s)))
+		while (at < v->line_count &&
+			(used[at] || !is_head_of(&v->lines[at], j, s, numbers)))
 			at++;
 		if (at >= v->line_count || !fills_tokens(s) || !binds_folds(v, at + 1, s) ||
 			((s->has_data || str_starts(s->words, "file ")) &&
@@ -311,7 +327,7 @@ int job_check_review(const struct job *j, const struct review *v, const struct s
 				"the server asks for a permit for something that the review did "
 				"not show (%.64s: %.200s): do not trust this server",
 				j->host, s->words);
-		used[at] = !s->rollback; /* these can belong to each wave */
+		used[at] = true;
 	}
 	return j->step_count ? 0 : err_set(e, ERR_REFUSED, "the server sent an empty job");
 }

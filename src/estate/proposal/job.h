@@ -8,6 +8,7 @@
  *   step file write /etc/motd          or "rollback ...": run it after the others were undone
  *   kind SHA256-OF-THE-SCRIPT
  *   timeout 30
+ *   undoes 2                           a rollback step runs only if this step of the job has begun
  *   state SHA256-OF-THE-STATE          missing if it is not bound
  *   text SALT SHA256                   of the salt and the old text that the review showed
  *   fill AT FROM LENGTH ...            for each token in a file's data, see file_find_secrets
@@ -33,7 +34,8 @@
 
 struct job_step {
 	bool rollback;
-	char *words; /* see step_words */
+	size_t undoes; /* rollback step: the position of its step in the job, from 1 */
+	char *words;   /* see step_words */
 	char kind[SHA256_HEX];
 	int64_t seconds;
 	char state[SHA256_HEX];		       /* or "" */
@@ -58,14 +60,16 @@ void job_encode(struct buf *out, const struct job *j);
 /* ERR_INPUT unless job_encode gives the same text again. The caller finishes *out in any case. */
 int job_decode(struct job *out, const char *text, size_t n, struct err *e) WARN_UNUSED;
 
-/* Add the heading of a step: of the plan's step with this number, or of a rollback step if it is 0.
- */
-void job_review_head(struct review *v, size_t number, const char *host, const char *words);
-/* The same for several steps; `numbers` is "" for rollback steps. */
-void job_review_heads(struct review *v, const char *numbers, const char *hosts, const char *words);
-/* Return the words inside a line from job_review_head, and set *number and *host, which the caller
- * frees. NULL for any other line. */
-const char *job_review_read_head(const struct review_line *l, size_t *number, char **host);
+/* Add the heading of the plan's step with this number, or of a rollback step that undoes it. */
+void job_review_head(
+	struct review *v, bool rollback, size_t number, const char *host, const char *words);
+/* The same for several steps. */
+void job_review_heads(
+	struct review *v, bool rollback, const char *numbers, const char *hosts, const char *words);
+/* Return the words inside a line from job_review_head, and set *rollback, *number and *host, which
+ * the caller frees. NULL for any other line. */
+const char *job_review_read_head(
+	const struct review_line *l, bool *rollback, size_t *number, char **host);
 /* Add all lines of a step's data, as a difference from `old`. Either may be NULL. */
 void job_review_data(struct review *v, const char *old, size_t old_len, const char *data,
 	size_t data_len, bool foldable);
@@ -75,7 +79,7 @@ char *job_review_changed(const struct review *v, size_t at);
 bool job_review_fetches(const struct review *v, const char *name);
 /*
  * ERR_REFUSED unless the review shows each step of the job, in this order and with all of its data,
- * and the host will check the foldable lines.
+ * and the host will check the foldable lines. A rollback step must undo the step that was shown.
  * `used` has a flag for each line of the review. It is set for the steps that were found, so that
  * no other job can have them again. A fetched secret is not shown: it must be the one in `secrets`.
  */

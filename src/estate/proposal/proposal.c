@@ -223,7 +223,7 @@ static int check_keys(
 	CLEANUP(strs_finish) struct strs keys = {0};
 
 	strs_add(&keys, k->name);
-	strs_split(&keys, "do host hosts timeout", ' ');
+	strs_split(&keys, "do host hosts timeout undoes", ' ');
 	if (str_eq(k->name, KIND_FILE))
 		strs_split(&keys, "content content_base64 from_reference harmless edited", ' ');
 	for (size_t i = 0; i < k->param_count; i++)
@@ -264,6 +264,17 @@ static void end_last_line(struct step *s)
 	s->content_len++;
 }
 
+/* A number would be meant as the position of a step, but could match the text of another. */
+static bool is_not_number(const char *s)
+{
+	return s[strspn(s, "0123456789")];
+}
+
+static const struct load_text undoes_key = {.key = "undoes",
+	.max = WORD_MAX,
+	.ok = is_not_number,
+	.want = "a part of the text of a step, not its number"};
+
 static int read_host_step(struct proposal_reader *r, const struct doc *d, const char *what,
 	const struct step_kind *k, struct step *s)
 {
@@ -277,6 +288,7 @@ static int read_host_step(struct proposal_reader *r, const struct doc *d, const 
 		read_verb(r, d, what, (const char *const *)k->verbs.v, k->default_verb, s) ||
 		read_params(r, d, what, k, s) ||
 		load_duration(&r->l, d, what, "timeout", 1, TIMEOUT_MAX_S, &s->timeout_ms) ||
+		load_text(&r->l, d, what, &undoes_key, &s->undoes) ||
 		load_bool(&r->l, d, what, "harmless", &s->harmless) ||
 		load_name(&r->l, d, what, "edited", false, &s->edited))
 		return -1;

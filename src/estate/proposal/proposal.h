@@ -18,6 +18,7 @@
  *     - {check: sudoers, host: web1}
  *     - {command: [/usr/sbin/nginx, -t], host: web1, timeout: 30s}
  *   rollback:                                         optional, steps as above
+ *     - {command: [/usr/bin/x, -n], host: web1, undoes: x -y}
  *
  * `hosts: [a, b]` in place of `host: a` makes one step for each host. In place of `content`, a step
  * may have `content_base64`; a file also `from_reference: refs/web1/x/etc/x`, which the server
@@ -85,6 +86,15 @@ int proposal_check_host(
  * names the step. */
 int proposal_check(const struct proposal *p, const struct fleet *f, const struct catalogue *c,
 	struct err *e) WARN_UNUSED;
+
+/* The step of `p` that a rollback step undoes, which is on the same host. NULL if there is none or
+ * it is ambiguous; never NULL after proposal_check. */
+const struct step *proposal_undone_step(const struct proposal *p, const struct step *rollback);
+/* True if a rollback step undoes `s`, which points into p->steps. */
+bool proposal_has_rollback_for(const struct proposal *p, const struct step *s);
+/* ERR_INPUT unless each rollback step undoes one step, and they undo the last step of a host first.
+ * This is a part of proposal_check. */
+int proposal_check_rollback(const struct proposal *p, struct err *e) WARN_UNUSED;
 
 /* The keys of a proposal, ending with NULL. */
 extern const char *const proposal_keys[];

@@ -245,6 +245,8 @@ int proposal_check(
 		return err_set(e, ERR_INPUT, "a proposal has 1 to %d steps", PROPOSAL_STEPS_MAX);
 	for (size_t i = 0; i < p->step_count; i++) {
 		snprintf(what, sizeof what, "step %zu", i + 1);
+		if (p->steps[i].undoes)
+			return err_set(e, ERR_INPUT, "%s: only a rollback step has `undoes`", what);
 		if (check_step(p, &then, &p->steps[i], f, c, what, e) ||
 			check_note(&p->steps[i], f, c, e))
 			return -1;
@@ -269,5 +271,5 @@ int proposal_check(
 		if (check_step(p, &then, s, f, c, what, e))
 			return -1;
 	}
-	return 0;
+	return proposal_check_rollback(p, e);
 }

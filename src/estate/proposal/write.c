@@ -50,6 +50,8 @@ static struct doc *step_doc(const struct step *s, bool hide_secrets)
 		set_content(d, s, hide_secrets);
 	for (size_t i = 0; i < s->params.keys.n; i++)
 		doc_set_str(d, s->params.keys.v[i], s->params.values.v[i]);
+	if (s->undoes)
+		doc_set_str(d, "undoes", s->undoes);
 	if (s->harmless)
 		doc_set_bool(d, "harmless", true);
 	if (s->host &&

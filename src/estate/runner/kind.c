@@ -19,7 +19,7 @@
 /* Keys that already have a meaning in a step. */
 static const char *const reserved[] = {"do", "host", "hosts", "timeout", "content", "edit",
 	"reference", "restore", "adopt", "note", "revert", "boundary", "check", "param", "append",
-	NULL};
+	"undoes", NULL};
 
 static bool is_word(const char *s)
 {

@@ -602,7 +602,8 @@ wait_until_healthy() {
 	done
 }
 
-# What `save` has kept must be on disk before the step changes anything.
+# What `save` has kept, and the mark "begun", must be on disk before the step changes anything:
+# a rollback after a crash has nothing else to go by. A step whose `save` fails has not begun.
 apply_step() {
 	! has_phase save || run_phase save "$seconds" || return
 	: >"$dir/begun" || return
@@ -663,9 +664,16 @@ backward() {
 		select_step "$step"
 		optional settle || result=held
 	done
-	[ -n "$begun" ] || [ -z "$steps" ] || rollbacks=
 	for step in $rollbacks; do
 		select_step "$step"
+		# Undoing a step that never began does harm, such as loading a stale dump.
+		if ! read -r undoes <"$dir/undoes"; then
+			result=held
+			continue
+		elif [ ! -e "$job/$undoes/begun" ]; then
+			note "skip $step"
+			continue
+		fi
 		if [ -e "$dir/begun" ]; then
 			grep -q "^rollback $step 0 " "$job/log" || result=held
 			continue
@@ -848,6 +856,13 @@ unpack_line() {
 		fi
 		echo "$rest" >"$new/$n/timeout" || exit
 		;;
+	*:undoes)
+		# The value becomes part of a path, so it must be the number of a step of this job.
+		if ! among "$steps" "$rest"; then
+			refuse "a rollback step undoes no step of this job"
+		fi
+		echo "$rest" >"$new/$n/undoes" || exit
+		;;
 	*:fill)
 		for number in $rest; do
 			is_number "$number" || refuse "invalid place of a secret"
@@ -889,6 +904,12 @@ start() {
 			refuse "outside the boundary, and there is no permit: $outside"
 		[ "$(date +%s)" -lt "$expires" ] || refuse "the permit has expired"
 	fi
+	# An earlier version of the server sends rollback steps that belong to no step.
+	for step in $rollbacks; do
+		if [ ! -e "$new/$step/undoes" ]; then
+			refuse "a rollback step does not say which step it undoes: upgrade the server"
+		fi
+	done
 	cp "$self" "$new/opsdeck-host" || exit
 	echo "$steps" >"$new/steps" || exit
 	touch -r "$new/job" "$new/steps" && rm "$new/job" || exit

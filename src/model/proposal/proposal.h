@@ -40,6 +40,7 @@ struct step {
 			     NULL */
 	bool harmless;	  /* file: the proposer says that what looks like a secret in it is none */
 	struct strs argv; /* command */
+	char *undoes;	  /* rollback step: a part of the text of its step; or NULL */
 };
 
 void step_finish(struct step *s);
@@ -120,7 +121,7 @@ struct proposal {
 	size_t step_count, step_cap;
 	struct verify *verify;
 	size_t verify_count, verify_cap;
-	struct step *rollback; /* run after the steps were undone */
+	struct step *rollback; /* each runs after the undo, if its step has begun */
 	size_t rollback_count, rollback_cap;
 	int64_t expires_in_ms; /* 0 = the policy's default */
 };

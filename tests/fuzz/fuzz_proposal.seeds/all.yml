@@ -12,4 +12,4 @@ steps:
 verify:
   - {check: c, host: a}
   - {command: [/b], host: a}
-rollback: [{command: [/b], host: a}]
+rollback: [{command: [/b], host: a, undoes: b}]

@@ -28,7 +28,7 @@ static void expect_refusal(
 	char hash[SHA256_HEX];
 	struct err e = {0};
 
-	job_review_head(&v, 1, "web1", "unit reload a.service");
+	job_review_head(&v, false, 1, "web1", "unit reload a.service");
 	answer = review_answer(&v, hash);
 	doc_set_str(hop, "address", "a;id");
 	doc_push(route, hop);

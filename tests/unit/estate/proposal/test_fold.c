@@ -26,7 +26,7 @@ static void add_step(struct review *v, size_t number, const char *host, const ch
 		buf_addf(&a, "%c\n", *old);
 	for (; *new; new ++)
 		buf_addf(&b, "%c\n", *new);
-	job_review_head(v, number, host, words);
+	job_review_head(v, false, number, host, words);
 	job_review_data(v, buf_str(&a), a.len, buf_str(&b), b.len, true);
 }
 
@@ -90,10 +90,12 @@ static void equal_steps_appear_once(void **state)
 	add_step(&v, 4, "d", "w", "4bcx", "4bcy");
 	add_step(&v, 5, "e", "w", "5bcx", "5bcy");
 	review_add(&v, REVIEW_WARN, "care");
-	add_step(&v, 0, "f", "w", "6bcx", "6bcy");
+	job_review_head(&v, false, 6, "f", "w");
+	job_review_head(&v, true, 1, "a", "w");
+	job_review_head(&v, true, 2, "b", "w");
 	expect_fold(&v, 0,
 		"1-2, 4. a b d: w|3 unchanged lines|-x|+y|3. c: w|3 unchanged lines|-x|+z|"
-		"5. e: w|3 unchanged lines|-x|+y|care|On failure, f: w|3 unchanged lines|-x|+y|");
+		"5. e: w|3 unchanged lines|-x|+y|care|6. f: w|Rollback of 1-2. a b: w|");
 }
 
 static void each_host_keeps_its_order(void **state)

@@ -22,24 +22,25 @@
 #define AB "data YQpiCg==\n"
 #define ID STEP("command run /usr/bin/id")
 #define RELOAD STEP("unit reload a.service")
+#define UNDO(n) "rollback unit start b.service\nkind 00\ntimeout 30\nundoes " n "\n"
 
 static void make_review(struct review *v)
 {
 	review_add(v, REVIEW_TEXT, "4. web1: unit stop a.service");
-	job_review_head(v, 1, "web1", "file write /etc/motd");
+	job_review_head(v, false, 1, "web1", "file write /etc/motd");
 	job_review_data(v, "a\nold\n", 6, "a\nb\n", 4, false);
-	job_review_head(v, 2, "web1", "command run /usr/bin/id");
+	job_review_head(v, false, 2, "web1", "command run /usr/bin/id");
 	job_review_data(v, "", 0, "/usr/bin/id\n", 12, false);
-	job_review_head(v, 3, "web1", "unit reload a.service");
-	job_review_head(v, 4, "web1", "secret fetch db");
-	job_review_head(v, 6, "web1", "file write /etc/app");
+	job_review_head(v, false, 3, "web1", "unit reload a.service");
+	job_review_head(v, false, 4, "web1", "secret fetch db");
+	job_review_head(v, false, 6, "web1", "file write /etc/app");
 	job_review_data(v, "", 0, "p=[secret-0123456789ab]\n", 24, false);
-	job_review_head(v, 7, "web1", "file write /etc/long");
+	job_review_head(v, false, 7, "web1", "file write /etc/long");
 	job_review_data(v, "a\nx\ny\n", 6, "a\nb\n", 4, true);
-	job_review_head(v, 8, "web1", "command run /bin/folded");
+	job_review_head(v, false, 8, "web1", "command run /bin/folded");
 	job_review_data(v, "a\nx\ny\n", 6, "a\nb\n", 4, true);
-	job_review_head(v, 5, "nas", "unit stop a.service");
-	job_review_head(v, 0, "web1", "unit start b.service");
+	job_review_head(v, false, 5, "nas", "unit stop a.service");
+	job_review_head(v, true, 3, "web1", "unit start b.service");
 }
 
 static int check(const struct review *v, bool *used, const char *text)
@@ -61,9 +62,12 @@ static void only_what_was_shown_passes(void **state)
 		int rc;
 	} cases[] = {
 		{"all of it",
-			START MOTD "data YQpiCg==\n" ID "data L3Vzci9iaW4vaWQK\n" RELOAD
-				   "rollback unit start b.service\nkind 00\ntimeout 30\n",
+			START MOTD "data YQpiCg==\n" ID "data L3Vzci9iaW4vaWQK\n" RELOAD UNDO("3"),
 			0},
+		{"a rollback step in a later job", START RELOAD UNDO("1"), 0},
+		{"a rollback step for another step", START MOTD AB RELOAD UNDO("1"), -1},
+		{"a rollback step for itself", START UNDO("1"), -1},
+		{"a rollback step for no step", START RELOAD UNDO("0"), -1},
 		{"the fetched secret", START STEP("secret fetch db") "data YQpiCg==\n", 0},
 		{"another secret", START STEP("secret fetch db") "data YQo=\n", -1},
 		{"a token that is filled", START APP("2 0 4"), 0},

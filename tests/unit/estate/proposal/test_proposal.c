@@ -35,7 +35,7 @@ static const char whole[] =
 	"  - {check: sudoers, host: web1}\n"
 	"  - {command: [/usr/sbin/nginx, -t], host: pve1}\n"
 	"rollback:\n"
-	"  - {command: [/usr/bin/false], host: web1}\n";
+	"  - {command: [/usr/bin/false], host: web1, undoes: true -y}\n";
 
 static void read_ok(struct proposal *p, const char *text)
 {

@@ -1,0 +1,106 @@
+/*
+ * Which step a rollback step undoes. The link is a part of the step's text, not its number: numbers
+ * shift when hosts and short steps are expanded, a plan is split into waves, or a person edits it.
+ */
+#include "config.h"
+
+#include <string.h>
+
+#include "base/mem.h"
+#include "estate/proposal/proposal.h"
+
+#define EXAMPLE_MAX 120 /* bytes */
+
+/* The text in which `undoes` is looked for. Heap. */
+static char *text_of(const struct step *s)
+{
+	return s->argv.n ? strs_join(&s->argv, " ") : step_words(s);
+}
+
+/* Without `undoes`, every step on a host matches, but none exactly. */
+static bool matches(const struct step *s, const char *undoes, bool exactly)
+{
+	CLEANUP_FREE char *text = text_of(s);
+
+	return s->host && (exactly ? str_eq(text, undoes) : !undoes || strstr(text, undoes));
+}
+
+const struct step *proposal_undone_step(const struct proposal *p, const struct step *rollback)
+{
+	const struct step *found = NULL, *end = p->steps + p->step_count;
+	CLEANUP_FREE char *first = NULL;
+	bool exactly = false;
+
+	for (const struct step *s = p->steps; s < end; s++)
+		exactly = exactly || matches(s, rollback->undoes, true);
+	for (const struct step *s = p->steps; s < end; s++) {
+		if (!matches(s, rollback->undoes, exactly))
+			continue;
+		if (!first)
+			first = text_of(s);
+		/* Steps on other hosts count too, since the proposer may have meant one of them. */
+		if (!matches(s, first, true))
+			return NULL;
+		if (!str_eq(s->host, rollback->host))
+			continue;
+		if (found)
+			return NULL;
+		found = s;
+	}
+	return found;
+}
+
+bool proposal_has_rollback_for(const struct proposal *p, const struct step *s)
+{
+	for (const struct step *r = p->rollback; r && r < p->rollback + p->rollback_count; r++)
+		if (str_eq(r->host, s->host) && matches(s, r->undoes, false) &&
+			proposal_undone_step(p, r) == s)
+			return true;
+	return false;
+}
+
+static int explain_unlinked(const struct proposal *p, const struct step *r, struct err *e)
+{
+	CLEANUP_FREE char *example = NULL;
+	const struct step *last = NULL;
+
+	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
+		if (str_eq(s->host, r->host) && matches(s, r->undoes, false))
+			last = s;
+	if (!last)
+		return err_set(e, ERR_INPUT,
+			"it undoes no step on %s: run it on the host of its step, and put a part "
+			"of "
+			"that step's text in `undoes`",
+			r->host);
+	example = text_of(last);
+	if (strlen(example) > EXAMPLE_MAX || strpbrk(example, "\n\"\\") ||
+		str_eq(example, r->undoes))
+		str_set(&example, "TEXT");
+	return err_set(e, ERR_INPUT,
+		"it could undo several steps: name one by text that no other step has, as in "
+		"`undoes: \"%s\"`",
+		example);
+}
+
+int proposal_check_rollback(const struct proposal *p, struct err *e)
+{
+	CLEANUP_FREE const struct step **undone = xcalloc(p->rollback_count + 1, sizeof *undone);
+
+	for (size_t i = 0; i < p->rollback_count; i++) {
+		undone[i] = proposal_undone_step(p, &p->rollback[i]);
+		if (!undone[i]) {
+			explain_unlinked(p, &p->rollback[i], e);
+			return err_prefix(e, "rollback %zu", i + 1);
+		}
+		/* Jobs are undone in reverse, so no other order could always run as written. */
+		for (size_t k = 0; k < i; k++)
+			if (str_eq(undone[k]->host, undone[i]->host) && undone[k] < undone[i])
+				return err_set(e, ERR_INPUT,
+					"rollback %zu: put it before rollback %zu, because the "
+					"last step "
+					"is undone first",
+					i + 1, k + 1);
+	}
+	return 0;
+}

@@ -1,0 +1,100 @@
+#!/bin/sh
+# A rollback step runs only if the step that it undoes has begun.
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+
+git init -q -b main "$tmp/ops"
+cd "$tmp/ops"
+printf 'estate: rollback\nhosts:\n  a: {transport: local}\n  b: {transport: local}\n' >fleet.yml
+git add -A
+git commit -qm "an estate"
+# This program logs its first argument, and fails if it has a second one.
+cat >"$tmp/db" <<END
+#!/bin/sh
+echo "\$1" >>$tmp/ran
+[ \$# = 1 ]
+END
+chmod 0755 "$tmp/db"
+
+db() { echo "{command: [$tmp/db, $2], hosts: [$1]${3:+, undoes: $3}}"; } # HOSTS ARGUMENTS [UNDOES]
+change() { propose "{title: t, reason: r, steps: [$1], rollback: [$2], verify: [${3-}]}"; }
+# runs WORDS ID [TYPED]: approve it. The program must log exactly these words.
+runs()
+{
+	: >"$tmp/ran"
+	review "$2"
+	said=$(approve_reviewed "$2" "${3:-a}" 2>&1) || true
+	is "$(xargs <"$tmp/ran")" "$1"
+}
+save=$(db a save) migrate=$(db a migrate) restore=$(db a restore migrate)
+
+step="an ambiguous rollback step is refused"
+refused 2 "undoes: \"$tmp/db migrate\"" change "$save, $migrate" "$(db a restore)"
+refused 2 "several steps" change "$save, $migrate" "$(db a restore db)"
+refused 2 "several steps" change "$migrate, $migrate" "$restore"
+refused 2 "several steps" change "$save, $(db b migrate)" "$(db a restore)"
+refused 2 "not its number" change "$save, $(db a v1)" "$(db a restore '"1"')"
+refused 2 "only a rollback step" change "$restore" ""
+
+step="a rollback step on another host is refused"
+refused 2 "undoes no step on a" change "$save, $(db b migrate)" "$restore"
+refused 2 "undoes no step on b" change "$migrate" "$(db b restore)"
+
+step="rollback steps in the wrong order are refused"
+refused 2 "put it before rollback 1" change "$save, $migrate" "$(db a discard save), $restore"
+
+step="the rollback of a step that has not begun is skipped"
+runs save "$(change "$(db a 'save, --typo'), $migrate" "$restore")"
+has "$view" "Rollback of 2. a: command run $tmp/db"
+has "$said" "rollback skipped  a: run $tmp/db restore"
+lacks "$said" "rollback ok"
+has "$(git show)" skipped
+
+step="a step that fails has begun"
+runs "save migrate restore discard" "$(change "$save, $(db a 'migrate, --typo')" "$restore, $(db a discard save)")"
+
+step="the whole text names a step even if another step contains it"
+runs migrate "$(change "$(db a 'migrate, --check'), $migrate" "$(db a restore "$tmp/db migrate")")"
+
+step="a single step needs no name, and only the failed wave is rolled back"
+runs "migrate migrate test restore" "$(change "$(db 'a, b' migrate)" "$(db 'a, b' restore)" "$(db b 'test, --typo')")" "2 hosts"
+has "$view" "Rollback of 1-2. a b:"
+has "$said" "rollback ok       b:"
+
+step="the rest of a change keeps its links"
+runs "save migrate save migrate test restore" \
+	"$(change "$(db 'a, b' save), $(db 'a, b' migrate)" "$(db 'a, b' restore migrate)" "$(db b 'test, --typo')")" "2 hosts"
+review "$("$opsdeck" proposal list | grep -o '^P-[0-9]*' | sort -V | tail -n 1)"
+has "$view" "Rollback of 2. b:"
+
+step="several jobs on one host"
+back="$restore, $(db b resume pause), $(db a discard save)"
+runs "save pause resume discard" "$(change "$save, $(db b 'pause, --typo'), $migrate" "$back")" "2 hosts"
+runs "save pause migrate restore resume discard" "$(change "$save, $(db b pause), $(db a 'migrate, --typo')" "$back")" "2 hosts"
+
+step="a revert runs the rollback steps"
+id=$(change "$save, $migrate" "$restore")
+runs "save migrate" "$id"
+runs restore "$(propose "{revert: $id}")"
+
+step="a stored proposal without links is shown, but does not run"
+id=$(change "$save, $(db a 'migrate, --old')" "$restore")
+review "$id"
+"$opsdeck" server stop
+state=$(echo "$tmp"/.local/state/opsdeck/*/plans/..)
+sed 's/"undoes":"migrate",//' "$state/plans/$plan" >"$tmp/plan"
+plan=$(sha256sum <"$tmp/plan" | cut -c -64)
+cp "$tmp/plan" "$state/plans/$plan"
+update()
+{
+	/usr/bin/python3 -c 'import sqlite3, sys; sqlite3.connect(sys.argv[1], isolation_level=None).execute(sys.argv[2])' \
+		"$state/store.db" "UPDATE proposal SET $1 WHERE n = ${id#P-}"
+}
+update "plan = '$plan'"
+has "$("$opsdeck" proposal show "$id")" restore
+refused 2 "several steps" approve_reviewed "$id" a
+refused 2 "several steps" "$opsdeck" proposal review "$id"
+"$opsdeck" server stop
+update "state = 'interrupted'"
+refused 2 "by hand" "$opsdeck" proposal resolve "$id" --roll-back -m because
