@@ -11,6 +11,12 @@ params:
 show: |
   ! names_access "${object##*/}" || show_access
 
+# A command that cannot start has not begun, so its rollback steps must not run.
+save: |
+  if [ ! -f "$object" ] || [ ! -x "$object" ]; then
+    refuse "the program is missing or not executable"
+  fi
+
 # The data is the list of words, each quoted for the shell.
 apply: |
   eval "set -- $(cat "$dir/data")"

@@ -54,6 +54,11 @@ has "$(git show)" skipped
 step="a step that fails has begun"
 runs "save migrate restore discard" "$(change "$save, $(db a 'migrate, --typo')" "$restore, $(db a discard save)")"
 
+step="a command that cannot start has not begun"
+cp "$tmp/db" "$tmp/tool"
+runs "" "$(change "{command: [/usr/bin/chmod, a-x, $tmp/tool], host: a}, {command: [$tmp/tool, migrate], host: a}" "$restore")"
+has "$said" "not executable"
+
 step="the whole text names a step even if another step contains it"
 runs migrate "$(change "$(db a 'migrate, --check'), $migrate" "$(db a restore "$tmp/db migrate")")"
 
