@@ -83,6 +83,14 @@ id=$(change "$save, $migrate" "$restore")
 runs "save migrate" "$id"
 runs restore "$(propose "{revert: $id}")"
 
+step="the first lines of a review name everything that can run"
+review "$(change "$migrate" "$restore, {path: $tmp/open, do: folder, mode: '0777', host: a}" "$(db b test)")"
+lead=${view%%Reason*}
+has "$lead" "On a, if the change fails: run $tmp/db restore, then"
+has "$lead" "On b, to verify: run $tmp/db test"
+has "$lead" "$tmp/open: EVERYBODY"
+lacks "$lead" "NO WAY BACK"
+
 step="a stored proposal without links is shown, but does not run"
 id=$(change "$save, $(db a 'migrate, --old')" "$restore")
 review "$id"

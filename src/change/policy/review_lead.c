@@ -11,6 +11,7 @@
 #include "change/apply/jobs.h"
 #include "change/policy/internal.h"
 #include "estate/proposal/fold.h"
+#include "estate/proposal/proposal.h"
 #include "estate/proposal/review.h"
 #include "estate/runner/boundary.h"
 
@@ -68,16 +69,18 @@ static char *host_names(const struct strs *hosts, const struct proposal *p)
 
 /* ---- what it does ---- */
 
-/* The words before the step's object. Heap. */
-static char *verb_of(const struct decide_review *in, size_t i)
+/* The words before the object of `s`, which act_at gave for `i`. Heap. */
+static char *verb_of(const struct decide_review *in, const struct step *s, size_t i)
 {
-	const struct step *s = &in->p->steps[i];
+	bool verifies = i >= in->p->step_count + in->p->rollback_count;
 	const struct step_kind *kind = catalogue_kind(in->catalogue, s->kind);
 	const struct host *h = in->fleet ? fleet_host(in->fleet, s->host) : NULL;
 	const char *words = kind ? strmap_get(&kind->does, s->verb) : NULL;
 
 	if (s->argv.n && h && !host_is_own_account(h))
-		words = "run, as root,";
+		words = verifies && !str_eq(h->user[IDENTITY_READ], "root")
+				? "run, with the read login,"
+				: "run, as root,";
 	else if (!s->host)
 		words = step_removes(s) ? "remove" : *in->references->v[i] ? "change" : "create";
 	else if (step_is(s, KIND_FILE) && str_eq(s->verb, "write"))
@@ -99,26 +102,28 @@ static char *object_of(const struct step *s)
 		(line.len ? line.len : strlen(s->object)) > COMMAND_MAX ? " ..." : "");
 }
 
-/* `host` is NULL for the ops repo. Heap; empty if it has no steps. */
-static char *steps_of(const struct decide_review *in, const char *host)
+/* Describe what act_at gives for `from` to `to` - 1 on a host, or with NULL in the ops repo. Heap;
+ * empty if there is nothing. */
+static char *steps_of(const struct decide_review *in, const char *host, size_t from, size_t to)
 {
 	CLEANUP(groups_finish) struct groups runs = {0};
 	CLEANUP_FREE char *last = NULL, *key = NULL;
 	struct buf text = {0};
 
 	/* Only neighbours are joined, to keep the order, and commands never. */
-	for (size_t i = 0; i < in->p->step_count; i++) {
-		CLEANUP_FREE char *verb =
-			str_eq(in->p->steps[i].host, host) ? verb_of(in, i) : NULL;
-		CLEANUP_FREE char *object = NULL;
+	for (size_t i = from; i < to; i++) {
+		CLEANUP_FREE char *verb = NULL, *object = NULL;
+		struct step s;
 
-		if (verb && (!str_eq(verb, last) || in->p->steps[i].argv.n)) {
+		if (!act_at(in->p, i, &s) || !str_eq(s.host, host))
+			continue;
+		verb = verb_of(in, &s, i);
+		if (!str_eq(verb, last) || s.argv.n) {
 			str_set(&last, verb);
 			free(key);
 			key = xasprintf("%zu %s", i, verb);
 		}
-		if (verb)
-			groups_add(&runs, key, object = object_of(&in->p->steps[i]));
+		groups_add(&runs, key, object = object_of(&s));
 	}
 	for (size_t i = 0; i < runs.n; i++) {
 		CLEANUP_FREE char *objects = some_names(&runs.names[i]);
@@ -132,13 +137,14 @@ static char *steps_of(const struct decide_review *in, const char *host)
 	return buf_take(&text);
 }
 
-static void add_does(struct review *v, const struct decide_review *in)
+static void add_does(
+	struct review *v, const struct decide_review *in, const char *when, size_t from, size_t to)
 {
 	CLEANUP(groups_finish) struct groups g = {0};
-	CLEANUP_FREE char *in_repo = steps_of(in, NULL);
+	CLEANUP_FREE char *in_repo = steps_of(in, NULL, from, to);
 
 	for (size_t i = 0; i < in->p->hosts.n; i++) {
-		CLEANUP_FREE char *text = steps_of(in, in->p->hosts.v[i]);
+		CLEANUP_FREE char *text = steps_of(in, in->p->hosts.v[i], from, to);
 
 		if (*text)
 			groups_add(&g, text, in->p->hosts.v[i]);
@@ -146,7 +152,7 @@ static void add_does(struct review *v, const struct decide_review *in)
 	for (size_t i = 0; i < g.n; i++) {
 		CLEANUP_FREE char *hosts = host_names(&g.names[i], in->p);
 
-		review_add_key(v, "Does", SAFE_ASCII, "On %s: %s", hosts, g.texts.v[i]);
+		review_add_key(v, "Does", SAFE_ASCII, "On %s%s: %s", hosts, when, g.texts.v[i]);
 	}
 	if (*in_repo)
 		review_add_key(v, "Does", SAFE_ASCII, "In the ops repo: %s", in_repo);
@@ -207,11 +213,14 @@ static void add_rights(struct review *v, const struct decide_review *in)
 
 		groups_add(&g, reason, risk + strlen(reason) + 1);
 	}
-	for (const struct step *s = in->p->steps; s && s < in->p->steps + in->p->step_count; s++) {
-		const char *mode = step_changes_path(s) ? strmap_get(&s->params, "mode") : NULL;
+	for (size_t i = 0; i < act_count(in->p); i++) {
+		struct step s;
+		const char *mode = act_at(in->p, i, &s) && step_changes_path(&s)
+					   ? strmap_get(&s.params, "mode")
+					   : NULL;
 
 		if (mode && (strtol(mode, NULL, 8) & S_IWOTH))
-			groups_add(&g, "EVERYBODY on the host can then write to it", s->object);
+			groups_add(&g, "EVERYBODY on the host can then write to it", s.object);
 	}
 	for (size_t i = 0; i < g.n; i++) {
 		CLEANUP_FREE char *objects = some_names(&g.names[i]);
@@ -306,6 +315,11 @@ static void add_risks(struct review *v, const struct decide_review *in, const st
 
 	add_lockout(&risks, in);
 	add_rights(&risks, in);
+	/* The host is not asked about them, since the state that they will find does not exist yet.
+	 */
+	if (in->p->rollback_count)
+		review_add_risk(&risks, FINDING_WARN,
+			"rollback steps are not checked for a lock-out, and are final");
 	for (const struct step *s = in->p->steps; s && s < in->p->steps + in->p->step_count; s++)
 		if (step_is(s, KIND_REFERENCE) && s->content &&
 			str_starts(s->object, BOUNDARY_FOLDER))
@@ -376,9 +390,13 @@ static void group_rollback(struct groups *g, const struct decide_review *in, siz
 	const struct step_kind *kind = catalogue_kind(in->catalogue, in->p->steps[i].kind);
 	CLEANUP(strs_finish) struct strs lines = {0};
 	CLEANUP_FREE char *index = xasprintf("%zu", i);
+	bool has_rollback = proposal_has_rollback_for(in->p, &in->p->steps[i]);
 
+	if (has_rollback)
+		groups_add(g, "if it has begun, its rollback steps run", index);
 	if (!kind || !kind->has_undo) {
-		groups_add(g, "NONE: it is not undone", index);
+		if (!has_rollback)
+			groups_add(g, "NONE: it is not undone", index);
 		return;
 	}
 	strs_split(&lines, in->targets[i].show ? in->targets[i].show : "", '\n');
@@ -428,8 +446,6 @@ static void add_rollback(struct review *v, const struct decide_review *in)
 			final ? "NO WAY BACK: " : "", final ? final : g.texts.v[i]);
 		review_last(v)->state = final ? FINDING_WARN : FINDING_OK;
 	}
-	if (in->p->rollback_count)
-		review_add_key(v, "Rollback", SAFE_ASCII, "the steps marked \"On failure\" run");
 	if (in->waves && in->waves->n > 1)
 		review_add_key(v, "Waves", SAFE_ASCII,
 			"%zu, %s first; a failure rolls back its wave, and stops the rest",
@@ -457,13 +473,17 @@ static void add_revert(struct review *v, const struct decide_review *in)
 void review_lead(struct review *v, const struct decide_review *in, const struct review *steps)
 {
 	const struct verdict *verdict = in->verdict;
+	size_t rollback_at = in->p->step_count, verify_at = rollback_at + in->p->rollback_count;
 
 	if (verdict->action == ACTION_FORBID) {
 		review_add_key(v, "Policy", SAFE_TEXT, "cannot be approved: %s (%s)",
 			verdict->reason ? verdict->reason : "see policy.yml", verdict->rule);
 		review_last(v)->state = FINDING_CRIT;
 	}
-	add_does(v, in);
+	add_does(v, in, "", 0, rollback_at);
+	/* A proposer can make a change fail, so rollback steps matter as much as the others. */
+	add_does(v, in, ", if the change fails", rollback_at, verify_at);
+	add_does(v, in, ", to verify", verify_at, act_count(in->p));
 	add_worst(v, "For", in, is_mended);
 	add_risks(v, in, steps);
 	add_worst(v, "Already", in, is_other_failure);
