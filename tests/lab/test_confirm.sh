@@ -57,6 +57,17 @@ id=$(propose "{revert: $id}")
 approve "$id" 'web1 as myself' >"$tmp/said" || fail "the revert: $(cat "$tmp/said")"
 on web1 test ! -e $sshd_conf || fail "the file is still there"
 
+say "after a power failure, only the steps that have begun are rolled back"
+start 'web1 as myself' '{command: [/usr/bin/sleep, "300"], host: web1, timeout: 6m}, {command: [/usr/bin/id], host: web1}' \
+	'rollback: [{command: [/usr/bin/touch, /srv/undone.2], host: web1, undoes: /usr/bin/id},
+	{command: [/usr/bin/touch, /srv/undone.1], host: web1, undoes: sleep}]'
+holds "$view" 'if the change fails: run, as root, /usr/bin/touch' "the review"
+until_true 60 "the first step" on web1 pgrep -fx '/usr/bin/sleep 300'
+on web1 systemctl poweroff --force --force 2>/dev/null || true
+boot web1
+ends rolled-back 'rollback skipped'
+same "$(on web1 find /srv -name 'undone.*')" /srv/undone.1 "the rollback steps that ran"
+
 say "a reboot that the change asks for"
 start 'web1 as myself' "{file: /etc/motd, host: web1, content: new}, $reboot"
 boot web1
