@@ -1,5 +1,5 @@
 #!/bin/sh
-# shellcheck disable=SC3043 # dash and BusyBox ash have local
+# shellcheck disable=SC3043,SC2154 # dash and BusyBox ash have local
 # embed: verbatim
 
 # opsdeck-query QUERY [ARGUMENT...]: ask a service one fixed question.
@@ -7,26 +7,15 @@
 # These services have no read-only access, so the read login must not get their sockets or keys.
 # The commands are here because a sudoers line cannot have arguments with blanks or wildcards.
 # Checks call this program through opsdeck-as, which sets the account and the environment.
+# The installed file begins with is_trusted.sh.
 set -u
-
-# require_roots_file PATH: exit unless only root can change the file and the directories above it.
-# A link fails too, since its mode is 0777.
-require_roots_file() {
-	local path="$1"
-	while [ -n "$path" ]; do
-		if [ "${path#/}" = "$path" ] || [ -z "$(find "$path" -maxdepth 0 -user 0 ! -perm /022)" ]; then
-			echo "$path must belong to root, be writable only for root, and not be a link" >&2
-			exit 126
-		fi
-		path=${path%/*}
-	done
-}
 
 # http_get CURL-CONFIG URL [QUERY-STRING]
 http_get() {
 	# A curl config file can make curl read and write any file.
-	if [ "$1" != /dev/null ]; then
-		require_roots_file "$1"
+	if [ "$1" != /dev/null ] && ! is_trusted "$1"; then
+		echo "$untrusted must belong to root, and be writable only for root" >&2
+		exit 126
 	fi
 	exec curl -q -sS --max-time 10 --proto =http,https -K "$1" -H 'Accept: application/json' \
 		-w '\n%{json}' --url "$2${3:+?$3}"

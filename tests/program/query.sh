@@ -5,12 +5,14 @@ set -eu
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"
 
+cat "$src/src/host/is_trusted.sh" "$src/src/host/opsdeck-query.sh" >"$tmp/opsdeck-query"
+
 step='a config file that others can replace'
 mkdir -m 0777 "$tmp/open"
 echo "trace = $tmp/written" >"$tmp/open/config"
 for config in "$tmp/open/config" config; do
-	refused 126 'must belong to root' sh "$src/src/host/opsdeck-query.sh" http "$config" http://127.0.0.1:1
+	refused 126 'must belong to root' sh "$tmp/opsdeck-query" http "$config" http://127.0.0.1:1
 done
 
 step='a command instead of a query'
-refused 125 'unknown query' sh "$src/src/host/opsdeck-query.sh" 'core stop now'
+refused 125 'unknown query' sh "$tmp/opsdeck-query" 'core stop now'

@@ -17,6 +17,7 @@ static const char runner[] = "#!/bin/sh\n"
 	;
 
 static const char opsdeck_query[] = "#!/bin/sh\n"
+#include "host/is_trusted.sh.inc"
 #include "host/opsdeck-query.sh.inc"
 	;
 
