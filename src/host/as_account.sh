@@ -7,6 +7,9 @@
 # account can take over any descriptor of its processes. If it got ours, it could write into the
 # output of later commands. Descriptor 3 carries the errors, 4 the output, and 5 the exit status.
 # A shell cannot close descriptors above 9, but sshd and sudo have closed them already.
+#
+# The errors must not begin like a refusal of sudo, after which the server would stop using sudo on
+# this host (wrapper.sh).
 relay_output='
 trap "trap \"\" TERM; kill -TERM 0; sleep 1; kill -KILL 0" TERM
 exec 4>&1
@@ -16,7 +19,10 @@ exec 4>&1
 			"$@" </dev/null 2>&3 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
 			echo $? >&5
 		} | cat >&4
-	} 3>&1 | cat >&2
+	} 3>&1 | {
+		head -c 65536 | tr -d "\\000" | sed -E "1s/^(sudo|Sorry, |[^ ]* is not )/$USER said: &/" >&2
+		cat >/dev/null
+	}
 } 5>&1 | {
 	status=$(cat)
 	exit "${status:-125}"
