@@ -22,7 +22,7 @@ params:
 commands:
   listed:
     each: backup_repos
-    argv: [/usr/local/lib/opsdeck/opsdeck-as, "{each.user}", /bin/ls, -lnL, --full-time, --, "{each}/"]
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, "{each.user}", /usr/local/lib/opsdeck/opsdeck-query, repository, "{each}"]
     sudo: true
     exits: [0, 1, 2]
     read: {kind: lines, empty: true}

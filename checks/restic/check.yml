@@ -38,7 +38,7 @@ commands:
   data:
     each: restic_repos
     argv: [/usr/local/lib/opsdeck/opsdeck-as, "{each.user}",
-      /usr/bin/find, "{each}/data/", -not, -type, d, -print, -quit]
+      /usr/local/lib/opsdeck/opsdeck-query, restic-data, "{each}"]
     sudo: true
     optional: true
     exits: [0, 1]

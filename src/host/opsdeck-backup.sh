@@ -18,13 +18,17 @@ refuse() {
 
 # require_trusted PATH WHAT: whoever can change the path could run a program with our rights.
 require_trusted() {
-	if ! is_trusted "$1"; then
-		refuse "$2 is not safe for $(id -un): another account can change $untrusted; fix its owner or mode"
+	if [ "${1#/}" = "$1" ]; then
+		refuse "$2 must be a literal, absolute path: enrol the host to declare one"
+	elif ! is_trusted "$1"; then
+		refuse "$2 is not safe for $(id -un): another account can change $untrusted; fix its owner or mode, or use another path or account"
 	fi
 }
 
-require_readable() {
-	if [ "${1#/}" = "$1" ] || [ ! -f "$1" ] || [ ! -r "$1" ]; then
+# require_file PATH WHAT
+require_file() {
+	require_trusted "$1" "$2"
+	if [ ! -f "$1" ] || [ ! -r "$1" ]; then
 		refuse "$(id -un) cannot read $1: give that account access, or enrol the host to declare another file"
 	fi
 }
@@ -83,7 +87,11 @@ declared_name() {
 check_setting() {
 	local word
 	case $1 in
-	BORG_REMOTE_PATH | RESTIC_PASSWORD_FILE) return ;;
+	RESTIC_PASSWORD_FILE)
+		require_file "$2" "the password file"
+		return
+		;;
+	BORG_REMOTE_PATH) return ;;
 	*PASS | *PASSWORD | *PASSPHRASE | *KEY | *_ID | *SECRET | *TOKEN | *_SAS) return ;;
 	esac
 	# Only in plain words can we be sure to see all paths.
@@ -106,8 +114,7 @@ check_setting() {
 # the last assignment counts.
 read_env_file() {
 	local line name value
-	require_trusted "$env_file" "the env file"
-	require_readable "$env_file"
+	require_file "$env_file" "the env file"
 	while IFS= read -r line; do
 		name=${line%%=*} value=${line#*=}
 		case $value in
@@ -144,7 +151,7 @@ read_env_file() {
 
 export_password() {
 	if [ "$password_file" != - ]; then
-		require_readable "$password_file"
+		require_file "$password_file" "the password file"
 		export RESTIC_PASSWORD_FILE="$password_file" BORG_PASSCOMMAND="cat $password_file"
 	elif [ -n "$password_setting" ]; then
 		check_setting "${password_setting%%=*}" "${password_setting#*=}"
@@ -152,21 +159,6 @@ export_password() {
 	else
 		# Otherwise borg would try to ask for the passphrase.
 		export BORG_PASSCOMMAND=/bin/false
-	fi
-}
-
-# Even to list archives, borg repairs a missing index, and follows links when it writes the new one.
-# So no other account may write to the repository's directory. Use the directory through a
-# descriptor, because the owner of its parent could replace it after the test.
-hold_borg_directory() {
-	if [ ! -f "$location/config" ]; then
-		echo "$(id -un) finds no repository at $repository" >&2
-		exit 2
-	fi
-	exec 5<"$location/."
-	location=/proc/self/fd/5
-	if ! has_no_other_writer "$location/."; then
-		refuse "it is not safe for $(id -un): another account can write to it; declare its owner as the account, or fix its mode"
 	fi
 }
 
@@ -190,7 +182,10 @@ export_password
 
 location=${location#file://}
 case $program:${location%%/*} in
-borg:) hold_borg_directory ;;
+borg:)
+	# Even to list archives, borg rebuilds a missing index, and writes it through any link.
+	require_trusted "$location" "the repository"
+	;;
 restic:) ;;
 restic:rclone:*,*) check_setting RESTIC_REPOSITORY "$location" ;; # its options can name a command
 *:*:*) ;;

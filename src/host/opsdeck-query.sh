@@ -38,6 +38,13 @@ wazuh_daemons() {
 	done
 }
 
+# list_repository DIRECTORY: another account may have replaced it with a link, so print only the
+# entries that a repository of restic or borg has.
+list_repository() {
+	# shellcheck disable=SC2010 # the check reads the times that ls prints
+	ls -lnq --full-time -- "$1/" | grep -E '^total | [+-][0-9]{4} (config|snapshots|index[.][0-9]+)$'
+}
+
 case ${1:-} in
 asterisk-channels) exec /usr/sbin/asterisk -rx 'core show channels' ;;
 asterisk-contacts) exec /usr/sbin/asterisk -rx 'pjsip show contacts' ;;
@@ -45,6 +52,8 @@ asterisk-registrations) exec /usr/sbin/asterisk -rx 'pjsip show registrations' ;
 asterisk-sip) exec /usr/sbin/asterisk -rx 'sip show registry' ;;
 gvm-tasks) exec /usr/bin/gvm-cli --config "$2" socket --xml "<get_tasks filter='rows=-1'/>" ;;
 http) http_get "$2" "$3" "${4:-}" ;;
+repository) list_repository "$2" ;;
+restic-data) exec find "$2/data/" ! -type d -exec echo found \; -quit ;;
 wazuh-daemons) wazuh_daemons ;;
 *)
 	echo 'opsdeck-query: unknown query: enrol the host again' >&2

@@ -47,7 +47,7 @@ passes()
 passes restic 'RESTIC_PASSWORD=a&b (c) $HOME' 'RESTIC_PASSWORD=a&b (c) $HOME'
 passes restic 'RESTIC_PASSWORD=a$HOME; b' '#!/bin/sh' "  export RESTIC_PASSWORD='a\$HOME; b' # comment"
 passes restic 'AWS_SECRET_ACCESS_KEY=k/+|RESTIC_PASSWORD=a b' 'export RESTIC_PASSWORD="a b" LD_PRELOAD=/x AWS_SECRET_ACCESS_KEY=k/+'
-passes restic 'RESTIC_PASSWORD_FILE=/root/pw' '#!/bin/sh' 'RESTIC_PASSWORD=old' 'RESTIC_PASSWORD_FILE=~/pw restic backup' 'RESTIC_PASSWORD=""'
+passes restic 'RESTIC_PASSWORD_FILE=/root/../srv/env' '#!/bin/sh' 'RESTIC_PASSWORD=old' 'RESTIC_PASSWORD_FILE=~/../srv/env restic backup' 'RESTIC_PASSWORD=""'
 passes borg 'BORG_PASSPHRASE=a$b|BORG_RSH=ssh -i /srv/key' '[Service]' 'Environment="BORG_RSH=ssh -i /srv/key" BORG_PASSPHRASE=a$b'
 passes borg 'BORG_PASSPHRASE=a $b' 'storage:' '    # encryption_passphrase: old' '    encryption_passphrase: "a $b"'
 passes borg 'BORG_PASSCOMMAND=pass show backup/borg' "BORG_PASSCOMMAND='pass show backup/borg'"
@@ -75,6 +75,7 @@ install -m 646 /srv/env /srv/world
 install /srv/env /srv/other/env
 for file in /srv/owned /srv/group /srv/world /srv/other/env /srv/none/../other/env; do
 	refused 125 'another account can change' open root /srv/repo $file - restic
+	refused 125 'another account can change' open root /srv/repo - $file restic
 done
 open daemon /srv/repo /srv/group - restic >/dev/null || fail "a group with one member was refused"
 
@@ -99,11 +100,11 @@ done
 
 step="another account's borg repository"
 touch /srv/other/config
-refused 125 'another account can write' open root /srv/other - - borg
-refused 125 'another account can write' open root file:///srv/other - - borg
+refused 125 'the repository is not safe' open root /srv/other - - borg
+refused 125 'the repository is not safe' open root file:///srv/other - - borg
 refused 125 'absolute path' open root ../../srv/other - - borg
 cp -a /srv/repo /srv/other
-open root /srv/other/repo - - borg >/dev/null || fail "root's own repository was refused"
+refused 125 'the repository is not safe' open root /srv/other/repo - - borg
 
 step='a program that another account can change'
 chown daemon /srv/bin/restic

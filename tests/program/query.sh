@@ -16,3 +16,11 @@ done
 
 step='a command instead of a query'
 refused 125 'unknown query' sh "$tmp/opsdeck-query" 'core stop now'
+
+step='a link in the place of a repository'
+mkdir -p "$tmp/closed/data"
+touch "$tmp/closed/config" "$tmp/closed/private" "$tmp/closed/data/private"
+ln -s closed "$tmp/repo"
+has "$(sh "$tmp/opsdeck-query" repository "$tmp/repo")" config
+lacks "$(sh "$tmp/opsdeck-query" repository "$tmp/repo")" private
+is "$(sh "$tmp/opsdeck-query" restic-data "$tmp/repo")" found
