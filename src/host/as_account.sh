@@ -38,7 +38,8 @@ wait $!
 # group instead of the account's groups, and ACCOUNT can be a number without an entry in passwd.
 #
 # This function ends the shell, so call it last or in a subshell. The exit status is that of the
-# program, 125 if there is no such account, or 124 or 137 if the time is up.
+# program, 125 if the account cannot be used, or 124 or 137 if the time is up. A process that starts
+# its own session can outlive the time limit, but keeps only its own pipes.
 as_account() {
 	account=${1%%:*} group='' seconds=$2
 	case $1 in
@@ -62,6 +63,10 @@ as_account() {
 		exit 125
 	elif [ "$uid" != "$(id -u)" ]; then
 		set -- setpriv --reuid="$uid" --regid="$gid" --init-groups --no-new-privs -- "$@"
+	fi
+	if [ "$1" = setpriv ] && ! setpriv --version >/dev/null 2>&1; then
+		echo "opsdeck: cannot change to the account $account: install the setpriv of util-linux" >&2
+		exit 125
 	fi
 
 	# A new session has no terminal to type into. timeout keeps the caller's rights, so the

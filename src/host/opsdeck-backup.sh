@@ -34,7 +34,7 @@ require_file() {
 }
 
 # Print the assignments at the start of each line as NAME=value, without quotes. Nothing is expanded
-# or run: a value that a shell would have to compute is printed as empty.
+# or run: if a shell would have to compute the value, only NAME is printed.
 print_assignments='
 NR == 1 { is_script = /^#!/ }
 {
@@ -68,7 +68,7 @@ NR == 1 { is_script = /^#!/ }
 		}
 		rest = substr(rest, RLENGTH + 1)
 		if (rest ~ /^[^ \t;]/) {
-			print name
+			print substr(name, 1, length(name) - 1)
 			next
 		}
 		print name value
@@ -105,9 +105,26 @@ check_setting() {
 		/dev/null) ;;
 		\~/*) require_trusted "$HOME/${word#*/}" "$1" ;;
 		*/*) require_trusted "/${word#*/}" "$1" ;;
-		*) require_trusted "/usr/local/bin/$word" "$1" ;; # the part of PATH that no package owns
+		*)
+			# Of the directories in PATH, only this one is not filled by packages.
+			if ! is_trusted "/usr/local/bin/$word"; then
+				PATH=${PATH%:/usr/local/bin}
+			fi
+			;;
 		esac
 	done
+}
+
+refuse_computed() {
+	refuse "$env_file computes $1, but only literal values are read: enrol the host to declare another file"
+}
+
+# note_computed NAME: without its credentials, a repository would seem to be missing.
+note_computed() {
+	case $program:${repository%%:*}:$1 in
+	restic:*:RESTIC_PASSWORD* | borg:*:BORG_PASS*) computed_password=$1 ;;
+	restic:s3:AWS_*KEY* | restic:b2:B2_ACCOUNT_* | restic:azure:AZURE_ACCOUNT_*) refuse_computed "$1" ;;
+	esac
 }
 
 # Export the settings that it takes to open a repository, and set $password_setting. As in a shell,
@@ -117,6 +134,10 @@ read_env_file() {
 	require_file "$env_file" "the env file"
 	while IFS= read -r line; do
 		name=${line%%=*} value=${line#*=}
+		if [ "$name" = "$line" ]; then
+			note_computed "$name"
+			continue
+		fi
 		case $value in
 		\~/*) value=$HOME/${value#*/} ;;
 		esac
@@ -156,6 +177,8 @@ export_password() {
 	elif [ -n "$password_setting" ]; then
 		check_setting "${password_setting%%=*}" "${password_setting#*=}"
 		export "${password_setting?}"
+	elif [ -n "$computed_password" ]; then
+		refuse_computed "$computed_password"
 	else
 		# Otherwise borg would try to ask for the passphrase.
 		export BORG_PASSCOMMAND=/bin/false
@@ -166,7 +189,7 @@ case ${4-} in
 restic | borg) ;;
 *) refuse 'usage: opsdeck-backup REPOSITORY ENV-FILE PASSWORD-FILE restic|borg ARGUMENT...' ;;
 esac
-repository=$1 location=$1 env_file=$2 password_file=$3 program=$4 password_setting=''
+repository=$1 location=$1 env_file=$2 password_file=$3 program=$4 password_setting='' computed_password=''
 shift 4
 
 if ! program_path=$(command -v "$program"); then
@@ -187,6 +210,7 @@ borg:)
 	require_trusted "$location" "the repository"
 	;;
 restic:) ;;
+*:-*) refuse 'a host name must not begin with -' ;; # ssh would take it for an option
 restic:rclone:*,*) check_setting RESTIC_REPOSITORY "$location" ;; # its options can name a command
 *:*:*) ;;
 *) refuse 'the name of a repository must be an absolute path or a URL' ;;
@@ -203,4 +227,8 @@ cd "$scratch" || exit 125
 export BORG_CACHE_DIR="$scratch/cache" BORG_SECURITY_DIR="$scratch/security"
 export BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK=yes
 
-"$program_path" "$@"
+# Error messages quote URLs and password commands, and the findings quote error messages.
+TMPDIR=$scratch "$program_path" "$@" 2>"$scratch/errors"
+status=$?
+sed -e 's/parse ".*/its URL is not valid/' -e 's,://[^ ]*@,://,g' -e "s/Command '.*'/its command/" "$scratch/errors" >&2
+exit $status

@@ -53,7 +53,9 @@ passes borg 'BORG_PASSPHRASE=a $b' 'storage:' '    # encryption_passphrase: old'
 passes borg 'BORG_PASSCOMMAND=pass show backup/borg' "BORG_PASSCOMMAND='pass show backup/borg'"
 
 echo RESTIC_PASSWORD=followed >/srv/more
-passes restic '' '#!/bin/sh' 'touch /srv/ran' '. /srv/more' 'RESTIC_PASSWORD=$(touch /srv/ran)' 'RESTIC_PASSWORD="a`touch /srv/ran`"'
+step='a script that computes its password'
+env_file '#!/bin/sh' 'touch /srv/ran' '. /srv/more' 'RESTIC_PASSWORD=$(touch /srv/ran)' 'RESTIC_PASSWORD="a`touch /srv/ran`"'
+refused 125 'computes RESTIC_PASSWORD' open root /srv/repo /srv/env - restic
 [ ! -e /srv/ran ] || fail "the script ran"
 
 step='the password file comes first'
@@ -105,6 +107,17 @@ refused 125 'the repository is not safe' open root file:///srv/other - - borg
 refused 125 'absolute path' open root ../../srv/other - - borg
 cp -a /srv/repo /srv/other
 refused 125 'the repository is not safe' open root /srv/other/repo - - borg
+
+step='errors that quote a secret'
+cat >/srv/bin/borg <<-'END'
+	#!/bin/sh
+	echo 'Fatal: parse "http://me:hunter/2@box/": invalid port ":hunter" after host' >&2
+	echo 'Is there a repository at rest:http://me:hunter/2@box/?' >&2
+	echo "BORG_PASSCOMMAND failed: Command '['openssl', '-k', 'hunter']' returned non-zero exit status 1." >&2
+	exit 2
+END
+refused 2 'BORG_PASSCOMMAND failed' open root /srv/repo - - borg
+lacks "$said" hunter
 
 step='a program that another account can change'
 chown daemon /srv/bin/restic
