@@ -51,33 +51,53 @@ static const char *check_file(const char *value)
 {
 	if (str_eq(value, NONE) || (path_is_clean_absolute(value) && !value[strspn(value, PLAIN)]))
 		return NULL;
-	return "Give an absolute path without blanks or special characters, or - for none.";
+	return "Give an absolute path without blanks or special characters, or none.";
+}
+
+static const char *check_hours(const char *value)
+{
+	size_t digits = strspn(value, "0123456789");
+
+	if (str_eq(value, NONE) || (!value[digits] && digits <= 5 && *value != '0'))
+		return NULL;
+	return "Give a number, such as 170 for a weekly backup, or auto.";
 }
 
 static const struct field {
 	const char *key, *label, *fallback;
+	const char *unset; /* the operator's word for NONE */
 	const char *(*check)(const char *value);
 } fields[] = {
-	{"name", "Repository", NONE, check_location},
-	{"user", "Account", "root", check_account},
-	{"env_file", "Env file or script", NONE, check_file},
-	{"password_file", "Password file", NONE, check_file},
+	{"name", "Repository", NONE, "none", check_location},
+	{"user", "Account", "root", "none", check_account},
+	{"env_file", "Env file or script", NONE, "none", check_file},
+	{"password_file", "Password file", NONE, "none", check_file},
+	{"hours", "Hours until a backup is late", NONE, "auto", check_hours},
 };
 #define FIELD_COUNT (sizeof fields / sizeof *fields)
+
+/* Return the field's value in the entry, or its fallback, as a text. Caller frees. */
+static char *value_of(const struct doc *entry, const struct field *f)
+{
+	int64_t number = doc_int(doc_get(entry, f->key));
+
+	return number ? xasprintf("%lld", (long long)number)
+		      : xstrdup(doc_get_str(entry, f->key, f->fallback));
+}
 
 /* Ask for one key of the entry, with its present value as the default. Return false at the end of
  * the input, or if the operator names no repository. */
 static bool ask_field(struct doc *entry, const struct field *f)
 {
-	CLEANUP_FREE char *present = xstrdup(doc_get_str(entry, f->key, f->fallback));
+	CLEANUP_FREE char *present = value_of(entry, f);
 	CLEANUP_FREE char *question =
-		xasprintf("  %s [%s]:", f->label, str_eq(present, NONE) ? "none" : present);
+		xasprintf("  %s [%s]:", f->label, str_eq(present, NONE) ? f->unset : present);
 
 	for (;;) {
 		CLEANUP_FREE char *answer = console_ask(question);
 		const char *value = str_empty(answer) ? present : answer;
 
-		if (str_eq(value, "none"))
+		if (str_eq(value, f->unset))
 			value = NONE;
 		if (!answer || (f == fields && str_eq(value, NONE)))
 			return false;
@@ -100,19 +120,21 @@ static bool is_complete(const struct doc *entry)
  * the entry would then be incomplete. */
 static void declare(struct doc *declared, const struct doc *entry)
 {
-	const char *name = doc_get_str(entry, "name", "");
-	const struct doc *old = doc_get(declared, name);
-	const struct doc *hours = doc_get(old ? old : entry, "hours");
 	struct doc *new = doc_new_map();
 
-	for (const struct field *f = fields; f < fields + FIELD_COUNT; f++)
-		if (!str_eq(doc_get_str(entry, f->key, NONE), NONE))
-			doc_set_str(new, f->key, doc_get_str(entry, f->key, NULL));
+	for (const struct field *f = fields; f < fields + FIELD_COUNT; f++) {
+		CLEANUP_FREE char *value = value_of(entry, f);
+
+		if (str_eq(value, NONE))
+			continue;
+		if (f->check == check_hours)
+			doc_set_int(new, f->key, strtol(value, NULL, 10));
+		else
+			doc_set_str(new, f->key, value);
+	}
 	if (!is_complete(new))
 		doc_set_str(new, "password_file", NONE);
-	if (hours)
-		doc_set(new, "hours", doc_copy(hours));
-	doc_set(declared, name, new);
+	doc_set(declared, doc_get_str(entry, "name", ""), new);
 }
 
 /* Ask for all keys, and declare the result. Return false if the operator names no repository. */
@@ -125,7 +147,7 @@ static bool ask_entry(struct doc *declared, const struct doc *draft)
 		const struct doc *old = doc_get(declared, doc_get_str(entry, "name", ""));
 		bool same_account = str_eq(author, doc_get_str(entry, "user", NULL));
 
-		/* A file that one account has chosen is no default for another. */
+		/* What one account has chosen is no default for another. */
 		if (!same_account && !str_eq(author, "root"))
 			doc_set_str(entry, f->key, NONE);
 		if (doc_get(old, f->key))
@@ -145,13 +167,11 @@ static bool is_worth_asking(const struct doc *declared, const struct doc *draft)
 	const struct doc *old = name ? doc_get(declared, name) : NULL;
 
 	for (const struct field *f = fields; f < fields + FIELD_COUNT; f++) {
-		const char *value = doc_get_str(draft, f->key, NULL);
+		CLEANUP_FREE char *value = value_of(draft, f);
 
 		if (doc_get(draft, f->key) && (str_empty(value) || f->check(value)))
 			return false;
 	}
-	if (doc_get(draft, "hours") && doc_get_int(draft, "hours", 0) <= 0)
-		return false;
 	for (size_t i = 0; !name && env_file && i < doc_len(declared); i++)
 		if (str_eq(doc_get_str(doc_value(declared, i), "env_file", NULL), env_file))
 			return false;
@@ -173,11 +193,12 @@ static void offer(struct doc *declared, const struct doc *draft)
 		return;
 	}
 	out_printf("A job in %.200s suggests:\n", job);
-	for (const struct field *f = fields; f < fields + FIELD_COUNT; f++)
+	for (const struct field *f = fields; f < fields + FIELD_COUNT; f++) {
+		CLEANUP_FREE char *value = value_of(draft, f);
+
 		if (doc_get(draft, f->key))
-			out_printf("  %s: %s\n", f->label, doc_get_str(draft, f->key, ""));
-	if (doc_get(draft, "hours"))
-		out_printf("  Late after: %lld hours\n", (long long)doc_get_int(draft, "hours", 0));
+			out_printf("  %s: %s\n", f->label, value);
+	}
 	for (;;) {
 		CLEANUP_FREE char *answer = console_ask("Declare it? Type yes, no or edit:");
 

@@ -162,6 +162,9 @@ static void take_value(struct enrol_host *h, const struct check *c, const char *
 	CLEANUP(strs_finish) struct strs words = {0};
 
 	strs_split(&words, line, ' ');
+	/* Only an operator declares a backup repository, whatever a host prints. */
+	if (words.n > 1 && (str_eq(words.v[1], "restic_repos") || str_eq(words.v[1], "borg_repos")))
+		return;
 	if (words.n == 2 && str_eq(words.v[0], "watch")) {
 		strs_add(&h->found_watch, words.v[1]);
 	} else if (str_starts(line, "hint ") && is_hint(line)) {

@@ -5,20 +5,21 @@
 # takes effect only if an operator declares it (src/enrol/declare.c).
 
 # A job is one line with five fields between tabs: its file, its account, the most days between two
-# runs, its variables, and its commands.
+# runs, its variables, and its commands. Only the simplest schedules are recognised. Any other counts
+# as daily, because too long a limit would hide a late backup.
 
 # `owner` is empty for a table whose lines name their accounts.
 print_cron_jobs='
 function days_between(day, weekday) {
 	if (day ~ /^@/)
 		return day == "@weekly" ? 7 : day == "@monthly" ? 31 : 1
-	if (day !~ /^[*](\/1)?$/)
-		return day ~ /^[*]\/[2-7]$/ ? substr(day, 3) : 31
-	return weekday ~ /^([*]|0-[67]|1-7)$/ ? 1 : tolower(weekday) ~ /^(1-[56]|mon-(fri|sat))$/ ? 3 : 7
+	if (day != "*")
+		return day ~ /^[0-9]+$/ && weekday == "*" ? 31 : 1
+	return weekday ~ /^([0-7]|[A-Za-z]+)$/ ? 7 : tolower(weekday) ~ /^(1-5|mon-fri)$/ ? 3 : 1
 }
 { gsub(/\t/, " ") }
-$1 ~ /^(RESTIC|BORG|AWS|B2)_[A-Z_]+=/ && length(variables) < 2000 { variables = variables $0 " ; " }
-$1 ~ /^[0-9*@]/ {
+$1 ~ /^(RESTIC|BORG|AWS|B2)_[A-Z_]+=/ && length(variables $0) < 1000 { variables = variables $0 " ; " }
+$1 ~ /^[0-9*@]/ && length($0) < 1000 && ++jobs <= 100 {
 	days = $1 ~ /^@/ ? days_between($1) : days_between($3, $5)
 	last = ($1 ~ /^@/ ? 1 : 5) + (owner == "")
 	account = owner == "" ? $last : owner
@@ -31,7 +32,7 @@ $1 ~ /^[0-9*@]/ {
 print_unit_job='
 { gsub(/\t/, " ") }
 sub(/^TimersCalendar=. OnCalendar=/, "") {
-	found = $1 ~ /^Mon[.][.](Fri|Sat)$/ ? 3 : ($1 " " $2) ~ /[-~][0-9]+[ ,.]/ ? 31 : $1 ~ /^[A-Z]|\// ? 7 : 1
+	found = $1 == "Mon..Fri" ? 3 : $1 ~ /^[*]-[*]-[0-9]+$/ ? 31 : $1 ~ /^[A-Za-z]+$/ ? 7 : 1
 	if (!days || found < days)
 		days = found
 }
@@ -81,7 +82,7 @@ print_suggestions='
 function set(key, value) {
 	if (value ~ /^(".*"|\047.*\047)$/)
 		value = substr(value, 2, length(value) - 2)
-	if (value !~ /^[A-Za-z0-9_.\/:@+-]+$/ || value !~ /^\/|.:/ || value ~ /(http|:\/\/.*:).*@/)
+	if (length(value) > 200 || value !~ /^[A-Za-z0-9_.\/:@+-]+$/ || value !~ /^\/|.:/ || value ~ /(http|:\/\/.*:).*@/)
 		value = ""
 	found[key] = value
 }
@@ -107,6 +108,7 @@ function take_argument(word, before) {
 # Only the first word of a command can become the env file. An argument could be a log or an archive,
 # with text that any account has written.
 function take_command(command,    word, n, i) {
+	sub(/^ *(\/usr\/bin\/)?flock +(-[nx] +)*\/[^ ]+/, "", command)
 	n = split(command, word, " ")
 	for (i = 1; i <= n && word[i] ~ /^"?[A-Za-z0-9_]+=|^(\/.*bin\/)?(nice|ionice|chronic|sh|bash|export)$|^-?[cn]?[0-9]*$/; i++)
 		take_variable(word[i])
@@ -137,7 +139,8 @@ function take_command(command,    word, n, i) {
 	script = ""
 	runs_program = 0
 	sub(/ #.*/, "", $5)
-	count = split($4 $5, commands, /[;&|]/)
+	# Never split a word: a part of a URL could have a password that set does not recognise.
+	count = split($4 $5, commands, /[;&|]+( |$)/)
 	for (c = 1; c <= count && !runs_program; c++)
 		take_command(commands[c])
 	if (!runs_program && found["env_file"] == "")

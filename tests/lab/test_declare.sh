@@ -49,13 +49,14 @@ as max sudo opsdeck setup --yes >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/s
 keep_logins
 
 say "--yes declares nothing, even on a terminal"
+on bastion sh -c 'echo "item restic_repos /srv/forged" >>/usr/local/share/opsdeck/checks/restic/detect.sh' # as a hostile host
 enrol_start --all --yes
 screen_wait '^ended with|^  Repository' 600
 lacks "$(screen_print)" '^  Repository' "a question despite --yes"
 enrol_end
 same "$(traces)" '' "what was opened or run"
 holds "$said" 'web1: restic: no repository is declared' "the report"
-lacks "$(as max cat fleet.yml)" _repos "fleet.yml"
+lacks "$(as max cat fleet.yml)" _repos "fleet.yml after --yes"
 holds "$(deck max get suggestions)" 'restic.*/etc/(cron.d|systemd/system)/save' "the suggestions"
 
 say "an entry of an older version, which names no file, is completed"
@@ -63,12 +64,13 @@ say "an entry of an older version, which names no file, is completed"
 as max sed -i -e '/^  web1:/,$s/tags: \[/&restic, /' -e '/^  web1:/a\    params: {restic_repos: [/srv/script]}' fleet.yml
 enrol_start --all
 answer_last 'Repository' rest:https://me:typo@nas/x
-name_repository /srv/script '' '' ''
+name_repository /srv/script '' '' '' ''
 answer_last 'Declare it' yes
 answer_last 'Repository' /srv/cron
 answer_last 'Account .root.' ''
 answer_last 'Env file or script' ''
 answer_last 'Password file' ''
+answer_last 'Hours until' ''
 answer_last 'Declare it' yes
 name_repository ''
 screen_wait 'to make the changes' 600

@@ -106,8 +106,8 @@ answer '^Channel: *$' "$url"
 answer 'Type yes to run them' yes
 answer 'author of your commits' ''
 answer '^sudo password' "$password"
-name_repository /srv/restic '' /usr/local/bin/nightly ''
-name_repository /srv/copies/store1 '' /root/env ''
+name_repository /srv/restic '' /usr/local/bin/nightly '' ''
+name_repository /srv/copies/store1 '' /root/env '' ''
 name_repository ''
 answer 'Type yes to make the changes' yes
 answer 'Type adopt' adopt

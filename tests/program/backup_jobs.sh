@@ -21,7 +21,7 @@ suggests restic '@daily . /etc/env && restic backup' 'user=root env_file=/etc/en
 suggests restic "$(printf '%s\n' RESTIC_REPOSITORY=b2:a RESTIC_PASSWORD=x '@daily restic backup')" 'name=b2:a user=root env_file=/table'
 suggests borg '@daily borg create -p "ssh://u@box:23/./b::{now}" /etc' 'name=ssh://u@box:23/./b user=root'
 suggests borg '@daily /usr/bin/borgmatic' 'user=root env_file=/etc/borgmatic/config.yaml'
-suggests restic '@daily /root/backup.sh >/root/log 2>&1' 'user=root env_file=/root/backup.sh'
+suggests restic '@daily flock -n /run/lock/b /root/backup.sh >/root/log 2>&1' 'user=root env_file=/root/backup.sh'
 suggests restic '@daily /root/borg-backup.sh' ''
 suggests restic '# @daily restic -r /a backup' ''
 
@@ -29,12 +29,16 @@ suggests restic '# @daily restic -r /a backup' ''
 suggests restic '0 3 * * sun restic -r /a backup /' 'name=/a user=root hours=170'
 suggests restic '0 3 * * 1-5 restic -r /a backup /' 'name=/a user=root hours=74'
 suggests restic '0 3 1 * * restic -r /a backup /' 'name=/a user=root hours=746'
+for days in '* * mon-sun' '* * */1' '* * 0,1,2,3,4,5,6' '1-31/2 * *'; do
+	suggests restic "0 3 $days restic -r /a backup /" 'name=/a user=root'
+done
 suggests restic '@weekly restic -r /a prune' 'name=/a user=root'
 
 # Words that are not literal, or may have a secret
 suggests restic '@daily restic -r $R -p ~/pw backup' 'user=root'
 suggests restic '@daily restic -r "/my backups" backup' 'user=root'
 suggests restic '@daily restic -r rest:https://me:secret@box/b backup' 'user=root'
+suggests restic '@daily RESTIC_REPOSITORY=rest:https://me:secret&@box/b restic backup' 'user=root'
 suggests restic '@daily restic -r rclone::sftp,pass=secret:b backup' 'user=root'
 
 # Files with text of other accounts
