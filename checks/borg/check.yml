@@ -48,8 +48,9 @@ facts: |
   def repository: [.value | objects | .archives[]? | {series: (.name | series), at: (.time + "Z" | epoch)}] as $archives
     | .item as $entry
     | {name, archives: ($archives | length), has: ([$archives[].series] | unique),
-       series: [$archives | group_by(.series)[] | {name: .[0].series, newest: (map(.at) | max), days: (map(.at) | backup_days),
-           limit: (map(.at) | backup_series_limit($entry; $params.borg_hours))}
+       series: [$archives | group_by(.series)[] | map(.at) as $times
+         | {name: .[0].series, newest: ($times | max), days: ($times | backup_days)}
+         | with_backup_limit($times; [$previous.repos[]?.series[]]; $entry; $params.borg_hours)
          | select(.name | one_of($params.borg_ignore) | not)],
        listed: (.value | type == "object")} as $read
     | (.stderr | lines[0] | after_colon) as $said

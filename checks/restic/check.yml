@@ -58,9 +58,9 @@ facts: |
     | ([$errors[] | select(contains("Fatal:"))][0] // $errors[0] // "exit status \(.exit)") as $failure
     | ($errors | map(select(startswith("could not load snapshot"))) | length) as $unreadable
     | .item as $entry
-    | [$all | group_by(.set)[] | sort_by(.at) | {name: .[0].set, newest: last.at, files: last.files,
-           limit: (map(.at) | backup_series_limit($entry; $params.backup_hours)),
-           bytes: last.bytes, before: (.[-11:-1] | map(.bytes // 0) | max), days: (map(.at) | backup_days)}
+    | [$all | group_by(.set)[] | sort_by(.at) | map(.at) as $times | {name: .[0].set, newest: last.at, files: last.files,
+           bytes: last.bytes, before: (.[-11:-1] | map(.bytes // 0) | max), days: ($times | backup_days)}
+         | with_backup_limit($times; [$previous.repos[]?.sets[]]; $entry; $params.backup_hours)
          | select(.name | one_of($params.backup_ignore) | not)] as $sets
     | {name, listed: (.exit == 0), snapshots: ($all | length), sets: $sets, hosts: ([$all[].host] | unique),
        problem: (

@@ -9,13 +9,16 @@ def backup_days: map(numbers) | sort | group_by(. / 86400 | floor) | .[-16:] | m
 # The items of one of the repositories $all, {name, problem}: its problem, if any, and those of its series.
 def backup_items($all; series): .name as $repository
   | ({name} + (.problem | values)), (series | if ($all | length) > 1 then .name += " in \($repository)" else . end);
-# From the times of a series, the seconds that its newest backup may be old: the hours of the repository's entry, if it has any.
-# Otherwise $hours, or for a series that skips days, the shortest of its last four gaps in whole days, plus two hours. The shortest
-# counts, because retention thins out old backups. A gap of four weeks or more stands for the longest month.
-def backup_series_limit($entry; $hours): (map(numbers) | sort | .[-5:]) as $times
-  | (if ($times | length) < 4 then 0 else [range(1; $times | length) | $times[.] - $times[. - 1]] | min end) as $gap
-  | ($entry | objects | .hours | numbers | . * 3600)
-    // if $gap < 1.5 * 86400 then $hours * 3600
-       else [$hours * 3600, (if $gap > 27 * 86400 then 31 else $gap / 86400 | round end) * 86400 + 7200] | max end;
+# Add `pause` and `limit`, in seconds, to a series {name, newest} with backups at $times. $before has the series of the last look.
+# The pause is the shortest of the last four gaps, in whole days; four weeks or more stand for the longest month. Retention thins
+# out old backups, so the shortest gap counts, and the pause can only grow with a new backup.
+# The limit is the hours of the repository's $entry, if it has any. Otherwise it is $hours, or for a series that skips days, its
+# pause and two hours.
+def with_backup_limit($times; $before; $entry; $hours): . as $series
+  | ($times | map(numbers) | sort | .[-5:]
+     | if length < 4 then 0 else [range(1; length) as $i | .[$i] - .[$i - 1]] | min / 86400 | round end
+     | if . >= 28 then 31 else . end) as $days
+  | .pause = ([$days * 86400, ($before[] | select(.name == $series.name and .newest == $series.newest) | .pause | numbers)] | min)
+  | .limit = (($entry | objects | .hours | numbers | . * 3600) // ([$hours * 3600, (.pause | select(. > 86400) + 7200)] | max));
 # The seconds that the backups of an entry of `each` may be old.
 def backup_limit($hours): ((.item | objects | .hours) // $hours) * 3600;
