@@ -9,6 +9,7 @@
 # Other accounts may be able to write to the checkout, and a repository's configuration can make
 # git run any program. So git never opens the checkout's .git directory as a repository. It works
 # in a temporary repository, called a view, that links to the data and has no hooks or remotes.
+# Even commands that only read can write objects, so the view has its own place for those.
 set -u
 
 die() {
@@ -23,12 +24,13 @@ plain_git() {
 	env -i PATH="$PATH" GIT_CONFIG_NOSYSTEM=1 GIT_DIR="$view" git "$@" 2>/dev/null
 }
 
-# setting [OPTION] KEY: print one value of the repository's configuration, which is read as data.
+# setting KEY: print one value of the repository's configuration, which is read as data.
 setting() {
 	plain_git config --file "$common/config" --no-includes --get "$@"
 }
 
-# make_view PATH: set $view to a new view of the repository, and $common to its real directory.
+# make_view PATH: set $view to a new view of the repository, $git_dir to its real directory, and
+# $common to the directory that all of its working trees share.
 make_view() {
 	local dir name key value
 	view=$(mktemp -d "$tmp/XXXXXX") || exit
@@ -38,21 +40,23 @@ make_view() {
 		fi
 	done
 	if [ -z "$dir" ]; then
-		die "$1 is not a git repository that $(id -un) can read"
+		die "$1 is not the top directory of a git repository that $(id -un) can read"
 	fi
 	common=$dir
 	if [ -f "$dir/commondir" ]; then # made by git worktree add
 		common=$dir/../..
 	fi
 
-	mkdir "$view/info"
-	for name in objects refs packed-refs reftable shallow info/exclude; do
+	git_dir=$dir
+	mkdir -p "$view/info" "$view/objects/info"
+	ln -s "$common/objects" "$view/borrowed"
+	echo "$view/borrowed" >"$view/objects/info/alternates"
+	for name in refs packed-refs reftable shallow info/exclude; do
 		ln -s "$common/$name" "$view/$name"
 	done
-	ln -s "$dir/index" "$dir"/sharedindex.* "$view"
 	# These settings only say how the data is stored. None of them names a program or a file.
 	for key in core.repositoryFormatVersion core.fileMode core.symlinks core.autocrlf \
-		extensions.objectFormat extensions.refStorage; do
+		status.showUntrackedFiles extensions.objectFormat extensions.refStorage; do
 		if value=$(setting "$key"); then
 			plain_git config --file "$view/config" -- "$key" "$value"
 		fi
@@ -74,9 +78,10 @@ is_own_group() {
 		[ "$(getent passwd | cut -d : -f 4 | grep -cx "$1")" = 1 ]
 }
 
-# is_private PATH: true if only this account and root can change it and the directories above it.
+# is_private PATH: true if only this account and root can change it, the directories above it,
+# and whatever the links among them lead to.
 is_private() {
-	local path="$1" mode uid gid
+	local path="$1" mode uid gid target
 	while [ -n "$path" ]; do
 		read -r mode _ uid gid _ <<-END
 			$(ls -ldn "$path" 2>/dev/null)
@@ -85,7 +90,15 @@ is_private() {
 			return 1
 		fi
 		case $mode in
-		l*) ;; # a link has no mode of its own
+		l*)
+			target=$(readlink "$path")
+			if [ "${target#/}" = "$target" ]; then
+				target=${path%/*}/$target
+			fi
+			if [ ! -e "$path" ] || ! is_private "$target"; then
+				return 1
+			fi
+			;;
 		d????????t*) [ "$path" != "$1" ] || return 1 ;; # others can add entries, but not replace them
 		????????w* | ?????w????+) return 1 ;; # writable for everybody, or through an ACL
 		?????w*) is_own_group "$gid" || return 1 ;;
@@ -94,8 +107,42 @@ is_private() {
 	done
 }
 
-print_local_state() {
-	local head tracked counts ignored
+is_shared() {
+	! is_private "$checkout/.git" || ! is_private "$common/config" || ! is_private "$common/objects"
+}
+
+print_changes() {
+	local file ignored changes
+	# Use copies, which nobody can replace after the test below, and whose times git may change.
+	for file in "$git_dir/index" "$git_dir"/sharedindex.*; do
+		if [ -f "$file" ]; then
+			head -c 100000000 "$file" >"$view/${file##*/}"
+			touch -r "$file" "$view/${file##*/}"
+		fi
+		if [ "$(du -sk "$view" | cut -f 1)" -gt 200000 ]; then
+			die 'its index is too large'
+		fi
+	done
+	# To expand a sparse index, git sets the times of object files, and follows links to them.
+	if is_shared && cat "$view"/*index* 2>/dev/null | tr '\000' '\001' | grep -aq "$(printf 'sdir\001')"; then
+		die 'other accounts can change its sparse index: run git sparse-checkout reapply --no-sparse-index'
+	fi
+
+	# The limit keeps git from writing a byte to any file. For a submodule, git would start another
+	# git that loads the submodule's configuration. Files of Git LFS cannot be compared without its filter.
+	ignored=$(git config --global --path core.excludesFile 2>/dev/null)
+	changes=$(
+		ulimit -f 0
+		trap '' XFSZ
+		plain_git -c core.excludesFile="${ignored:-${HOME:-}/.config/git/ignore}" -C "$checkout" --work-tree=. \
+			--no-optional-locks status --porcelain --no-renames --ignore-submodules=all \
+			-- . ':(exclude,attr:filter=lfs)'
+	) || die 'cannot compare the files with the index'
+	echo "changes: $(printf '%s' "$changes" | grep -c '')"
+}
+
+print_commits() {
+	local head tracked counts
 	head=$(commit_of HEAD) || exit
 	tracked=$(commit_of "refs/remotes/$remote/$branch") || exit
 	printf '%s\n' "branch: $current" "remote: $remote" "head: ${head:-none}" "tracked: ${tracked:-none}"
@@ -103,19 +150,12 @@ print_local_state() {
 		counts=$(plain_git rev-list --count --left-right "$head...$tracked") || die 'cannot read the history'
 		printf '%s\n' "ahead: ${counts%%[!0-9]*}" "behind: ${counts##*[!0-9]}"
 	fi
-
-	# For a submodule, git would start another git that loads the submodule's configuration.
-	ignored=$(git config --global --path core.excludesFile 2>/dev/null)
-	plain_git -c core.excludesFile="${ignored:-${HOME:-}/.config/git/ignore}" --work-tree="$checkout" \
-		--no-optional-locks status --porcelain --no-renames --ignore-submodules=all >"$tmp/changes" ||
-		die 'cannot compare the files with the index'
-	echo "changes: $(wc -l <"$tmp/changes")"
 }
 
 # Set $url if the operator has declared none. Set $trusted to false if others may have chosen it.
 choose_url() {
 	local configured login
-	configured=$(setting "remote.$remote.url")
+	configured=$(plain_git config --file "$common/config" --no-includes --get-all "remote.$remote.url" | head -n 1)
 	# A password in the URL goes into a file, so that it is neither printed nor seen by ps. git
 	# sends it only to the host that the file names.
 	login=$(printf '%s\n' "$configured" | sed -En '1s,^https?://([^/]*)@.*,\1,p')
@@ -131,8 +171,7 @@ choose_url() {
 	trusted=true
 	if [ "$url" = - ]; then
 		url=$configured
-		if ! is_private "$checkout/.git" || ! is_private "$common/config" ||
-			! is_private "$(readlink -f "$common/config")"; then
+		if is_shared; then
 			trusted=false
 		fi
 	fi
@@ -193,10 +232,17 @@ cd / || exit
 export GIT_DIR="$tmp/none"
 # The home of a service is often the checkout itself. Ignore it if others can configure git there.
 for file in '' /.gitconfig /.config /.config/git /.config/git/config; do
-	if [ -e "${HOME:-}$file" ] && ! is_private "${HOME:-}$file"; then
+	if { [ -e "${HOME:-}$file" ] || [ -h "${HOME:-}$file" ]; } && ! is_private "${HOME:-}$file"; then
 		export HOME="$tmp"
 	fi
 done
+
+# Only the enrolment's search leaves out the branch. No operator has chosen the account then, and
+# whoever can replace the checkout could have made it seem to belong to any account.
+if [ "$branch" = - ] && [ "$(id -un)" != nobody ] && ! is_private "$checkout/.git"; then
+	echo 'shared: true'
+	exit
+fi
 
 make_view "$checkout"
 current=$(plain_git symbolic-ref HEAD) || current='(detached)'
@@ -210,7 +256,8 @@ if [ "$remote" = - ]; then
 		die "$branch follows no branch of the same name"
 	fi
 fi
-print_local_state
+print_commits
+print_changes
 
 choose_url
 if latest=$(ask_remote 2>"$tmp/errors"); then

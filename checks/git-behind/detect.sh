@@ -1,6 +1,7 @@
 #!/bin/sh
 # Finds the checkouts that follow a branch of a remote which their owner can reach. It runs
-# compare.sh as the owner, so a key is used only for a URL that its own account has configured.
+# compare.sh as the owner, so a key is used only for a URL that its own account has configured. A
+# checkout that others can change is read as nobody.
 # shellcheck disable=SC2154
 if [ ! -x /usr/bin/git ]; then
 	exit 0
@@ -11,21 +12,42 @@ field() {
 	printf '%s\n' "$state" | sed -n "s/^$1: //p" | head -n 1
 }
 
-count=0
+# Set $state to what compare.sh says about $repo as $owner. An account whose checkout hangs gets no
+# further time, so that it cannot hide the checkouts of others.
+look() {
+	state=''
+	case " $slow_accounts " in
+	*" $owner "*)
+		note "$repo: it was not looked at, because another checkout of $owner hangs"
+		return
+		;;
+	esac
+	started=$(date +%s)
+	state=$(as_account "$owner" 8 sh -c "$command_script" sh "$repo" - - - | head -c 4096)
+	if [ $(($(date +%s) - started)) -ge 8 ] && [ "$owner" != root ]; then
+		slow_accounts="$slow_accounts $owner"
+	fi
+}
+
+count=0 slow_accounts=''
 for repo in /opt/* /opt/*/* /srv/* /srv/*/* /var/www/* /usr/local/src/* /etc /etc/* /root/* /home/*/*; do
 	# An ops repo follows opsdeck's own commits.
 	if [ ! -d "$repo/.git" ] || [ -h "$repo" ] || [ -h "$repo/.git" ] || [ -e "$repo/fleet.yml" ]; then
 		continue
 	fi
 	owner=$(stat -c %U "$repo/.git")
-	if [ "$(id -u)" = 0 ]; then
-		set -- git_owned_repos "$repo" "owner=$owner"
-	else
-		set -- git_repos "$repo"
+	if [ "$(id -u)" != 0 ]; then
 		owner=$(id -un)
 	fi
-
-	state=$(as_account "$owner" 8 sh -c "$command_script" sh "$repo" - - - | head -c 4096)
+	look
+	if [ "$(field shared)" = true ]; then
+		owner=nobody
+		look
+		if [ -z "$(field latest)" ]; then
+			note "$repo: other accounts can change it, so add it to git_owned_repos yourself, with owner and url"
+			continue
+		fi
+	fi
 	if [ -z "$(field changes)" ] || [ "$(field latest)" = none ]; then
 		continue
 	fi
@@ -39,6 +61,11 @@ for repo in /opt/* /opt/*/* /srv/* /srv/*/* /var/www/* /usr/local/src/* /etc /et
 		break
 	fi
 
+	if [ "$(id -u)" = 0 ]; then
+		set -- git_owned_repos "$repo" "owner=$owner"
+	else
+		set -- git_repos "$repo"
+	fi
 	for key in "url=$(field url)" "branch=$(field branch)" "remote=$(field remote)"; do
 		case $key in
 		url= | branch=main | remote=origin) ;;

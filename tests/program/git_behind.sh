@@ -117,6 +117,35 @@ git config -f app/.gitconfig core.sshCommand "$tmp/evil"
 chmod o+w app
 (HOME=$tmp/app && compare ssh://127.0.0.1:1/app)
 
+fresh 'a configuration that is a link to a shared file'
+mkdir linked
+git config -f shared-config core.sshCommand "$tmp/evil"
+chmod o+w shared-config
+ln -s ../shared-config linked/.gitconfig
+(HOME=$tmp/linked && compare ssh://127.0.0.1:1/app)
+
+fresh 'a sparse index, for which git status writes objects'
+mkdir app/in app/out victim
+touch app/in/one app/out/two
+git -C app add .
+git -C app commit -qm three
+git -C app sparse-checkout set --sparse-index in
+compare
+has "$said" 'changes: 0'
+echo new >app/in/new
+git -C app add in
+for prefix in $(seq 0 255 | xargs printf '%02x '); do
+	[ -e "app/.git/objects/$prefix" ] || ln -s "$tmp/victim" "app/.git/objects/$prefix"
+done
+compare
+is "$(ls victim)" ''
+chmod o+w app/.git
+compare
+has "$said" 'other accounts can change its sparse index'
+
+step='the search for checkouts leaves a shared one to nobody'
+is "$(sh "$src/checks/git-behind/compare.sh" "$tmp/app" - - -)" 'shared: true'
+
 fresh 'a password in the URL'
 git -C app config remote.origin.url http://max:hunter2@127.0.0.1:1/app
 export GIT_TRACE="$tmp/trace"

@@ -58,7 +58,7 @@ judge_git()
 	local said
 	said=$(in_host rights env command_script="$(cat "$tree/checks/git-behind/compare.sh")" sh -c "$(shell_of git-behind)")
 	echo "$said"
-	[[ $said == *'/srv/old owner=deploy url=forge@localhost:app'*'note /srv/shared: '*'declare it as url'* ]] &&
+	[[ $said == *'/srv/old owner=deploy url=forge@localhost:app'*'note /srv/shared: '*'with owner and url'* ]] &&
 		in_host rights test ! -e /run/by-eve
 }
 
