@@ -179,8 +179,12 @@ export_password() {
 		export "${password_setting?}"
 	elif [ -n "$computed_password" ]; then
 		refuse_computed "$computed_password"
+	elif [ "$program" = restic ] && [ "$env_file" = - ]; then
+		refuse 'no password is declared: enrol the host, without --yes, to declare a file that has it'
+	elif [ "$program" = restic ]; then
+		refuse "$env_file has no password: enrol the host to declare the file that has it, such as one that this file sources"
 	else
-		# Otherwise borg would try to ask for the passphrase.
+		# The repository may be unencrypted. Without this, borg would try to ask for the passphrase.
 		export BORG_PASSCOMMAND=/bin/false
 	fi
 }

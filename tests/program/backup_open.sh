@@ -63,8 +63,12 @@ is "$(open root /srv/repo /srv/more /srv/env restic)" RESTIC_PASSWORD_FILE=/srv/
 
 step='the declared location'
 env_file RESTIC_REPOSITORY=rest:https://me:se/cr@et@box/b
-is "$(open root rest:https://box/b /srv/env - restic)" "$(cat /srv/env)"
-is "$(open root rest:https://box/c /srv/env - restic)" RESTIC_REPOSITORY=rest:https://box/c
+is "$(open root rest:https://box/b /srv/env /srv/more restic | cut -d "|" -f 2)" "$(cat /srv/env)"
+is "$(open root rest:https://box/c /srv/env /srv/more restic | cut -d "|" -f 2)" RESTIC_REPOSITORY=rest:https://box/c
+
+step='no password'
+refused 125 '/srv/env has no password' open root /srv/repo /srv/env - restic
+refused 125 'no password is declared' open root /srv/repo - - restic
 
 step="a file that only root can read"
 chmod 600 /srv/more
@@ -79,7 +83,7 @@ for file in /srv/owned /srv/group /srv/world /srv/other/env /srv/none/../other/e
 	refused 125 'another account can change' open root /srv/repo $file - restic
 	refused 125 'another account can change' open root /srv/repo - $file restic
 done
-open daemon /srv/repo /srv/group - restic >/dev/null || fail "a group with one member was refused"
+open daemon /srv/repo /srv/group - borg >/dev/null || fail "a group with one member was refused"
 
 step="a link that leads through another account's directory"
 ln -s /srv/env /srv/other/link
