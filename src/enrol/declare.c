@@ -22,7 +22,8 @@
 static const char introduction[] =
 	"opsdeck opens only the repositories that you declare.\n"
 	"Each needs an account, and a file on the host that has its password: a password\n"
-	"file, or an env file or script, of which only NAME=value lines are read.\n";
+	"file, or an env file or script, of which only NAME=value lines are read. If a\n"
+	"script takes its password from another file, name that file.\n";
 
 /* Each of these functions returns advice if the value cannot be used, and otherwise NULL. */
 
@@ -137,13 +138,28 @@ static void declare(struct doc *declared, const struct doc *entry)
 	doc_set(declared, doc_get_str(entry, "name", ""), new);
 }
 
-/* Ask for all keys, and declare the result. Return false if the operator names no repository. */
-static bool ask_entry(struct doc *declared, const struct doc *draft)
+/* Ask until the operator types one of the words, and return it. NULL at the end of the input. */
+static const char *choose(const char *question, const char *const *words)
 {
-	CLEANUP(doc_freep) struct doc *entry = draft ? doc_copy(draft) : doc_new_map();
+	for (;;) {
+		CLEANUP_FREE char *answer = console_ask(question);
+
+		if (!answer)
+			return NULL;
+		for (size_t i = 0; words[i]; i++)
+			if (str_eq(answer, words[i]))
+				return words[i];
+	}
+}
+
+/* Ask for the keys from `first` on, and declare the result unless the operator names no repository.
+ */
+static void ask_entry(struct doc *declared, const struct doc *draft, const struct field *first)
+{
+	CLEANUP(doc_freep) struct doc *entry = doc_copy(draft);
 	const char *author = doc_get_str(draft, "user", "root");
 
-	for (const struct field *f = fields; f < fields + FIELD_COUNT; f++) {
+	for (const struct field *f = first; f < fields + FIELD_COUNT; f++) {
 		const struct doc *old = doc_get(declared, doc_get_str(entry, "name", ""));
 		bool same_account = str_eq(author, doc_get_str(entry, "user", NULL));
 
@@ -153,10 +169,9 @@ static bool ask_entry(struct doc *declared, const struct doc *draft)
 		if (doc_get(old, f->key))
 			doc_set(entry, f->key, doc_copy(doc_get(old, f->key)));
 		if (!ask_field(entry, f))
-			return false;
+			return;
 	}
 	declare(declared, entry);
-	return true;
 }
 
 /* True if the suggestion is valid, and is not about a repository that is declared already. */
@@ -180,16 +195,17 @@ static bool is_worth_asking(const struct doc *declared, const struct doc *draft)
 						     doc_get_str(draft, "user", NULL)));
 }
 
-static void offer(struct doc *declared, const struct doc *draft)
+static void offer(struct doc *declared, const struct doc *draft, const char *program)
 {
-	const char *job = doc_get_str(draft, "job", "");
+	const char *job = doc_get_str(draft, "job", ""), *answer;
 
 	if (!is_complete(draft) || !doc_get(draft, "user")) {
 		out_printf("A job in %.200s may make backups", job);
-		if (!doc_get(draft, "name") && doc_get(draft, "env_file"))
+		if (!doc_get(draft, "name") && !str_eq(doc_get_str(draft, "env_file", job), job))
 			out_printf(" with %s", doc_get_str(draft, "env_file", ""));
-		out_printf(".\nName its repository, or answer none to skip it.\n");
-		ask_entry(declared, draft);
+		out_printf(
+			".\nIf it uses %s, name its repository. Otherwise answer none.\n", program);
+		ask_entry(declared, draft, fields);
 		return;
 	}
 	out_printf("A job in %.200s suggests:\n", job);
@@ -199,17 +215,33 @@ static void offer(struct doc *declared, const struct doc *draft)
 		if (doc_get(draft, f->key))
 			out_printf("  %s: %s\n", f->label, value);
 	}
-	for (;;) {
-		CLEANUP_FREE char *answer = console_ask("Declare it? Type yes, no or edit:");
+	answer = choose("Declare it? Type yes, no or edit:",
+		(const char *const[]){"yes", "no", "edit", NULL});
+	if (str_eq(answer, "yes"))
+		declare(declared, draft);
+	else if (str_eq(answer, "edit"))
+		ask_entry(declared, draft, fields);
+}
 
-		if (str_eq(answer, "yes"))
-			declare(declared, draft);
-		else if (str_eq(answer, "edit"))
-			ask_entry(declared, draft);
-		else if (answer && !str_eq(answer, "no"))
-			continue;
-		return;
-	}
+/* Let the operator add, change or remove one repository. Return false if they name none. */
+static bool ask_further(struct doc *declared, const char *program)
+{
+	CLEANUP(doc_freep) struct doc *entry = doc_new_map();
+	const char *name, *answer = "change";
+
+	out_printf("Name a %s repository to add, change or remove, or press Enter to continue.\n",
+		program);
+	if (!ask_field(entry, fields))
+		return false;
+	name = doc_get_str(entry, "name", "");
+	if (doc_kind(doc_get(declared, name)) != DOC_NULL)
+		answer = choose("  It is declared already. Type change or remove:",
+			(const char *const[]){"change", "remove", NULL});
+	if (str_eq(answer, "remove"))
+		doc_set(declared, name, doc_new_null());
+	else if (answer)
+		ask_entry(declared, entry, fields + 1);
+	return true;
 }
 
 /* Return a param of the host, with the changes so far, as a map from names to entries. */
@@ -230,58 +262,79 @@ static struct doc *read_list(const struct enrol_host *h, const char *param)
 	return entries;
 }
 
-/* If the entries differ from the param, add them and the tag of their check to the changes. */
+static void set_tag(struct enrol_host *h, const char *tag, bool wanted)
+{
+	CLEANUP(strs_finish) struct strs old = {0}, new = {0};
+
+	if (doc_get(h->changes, "tags"))
+		doc_strs(&old, doc_get(h->changes, "tags"));
+	else
+		host_check_tags(&old, h->host);
+	if (strs_has(&old, tag) == wanted)
+		return;
+	for (size_t i = 0; i < old.n; i++)
+		if (!str_eq(old.v[i], tag))
+			strs_add(&new, old.v[i]);
+	if (wanted)
+		strs_add(&new, tag);
+	doc_set_strs(h->changes, "tags", &new);
+}
+
+/* If the entries differ from the param, add them to the changes. An entry that is null is removed.
+ * The host has the tag of their check as long as any entry is left. */
 static void write_list(
 	struct enrol_host *h, const char *param, const struct doc *entries, const char *tag)
 {
 	CLEANUP(doc_freep) struct doc *before = read_list(h, param);
-	CLEANUP(strs_finish) struct strs tags = {0};
-	struct doc *params, *list;
+	CLEANUP(doc_freep) struct doc *list = doc_new_list();
+	struct doc *params;
 
-	if (doc_equal(before, entries))
-		return;
-	list = doc_new_list();
 	for (size_t i = 0; i < doc_len(entries); i++)
-		doc_push(list, doc_copy(doc_value(entries, i)));
+		if (doc_kind(doc_value(entries, i)) != DOC_NULL)
+			doc_push(list, doc_copy(doc_value(entries, i)));
+	if (doc_equal(before, entries) || (!doc_len(before) && !doc_len(list)))
+		return;
 	params = doc_get(h->changes, "params") ? doc_copy(doc_get(h->changes, "params"))
 					       : doc_new_map();
-	doc_set(params, param, list);
+	doc_set(params, param, doc_len(list) ? doc_copy(list) : doc_new_null());
 	doc_set(h->changes, "params", params);
-
-	if (doc_get(h->changes, "tags"))
-		doc_strs(&tags, doc_get(h->changes, "tags"));
-	else
-		host_check_tags(&tags, h->host);
-	if (!strs_has(&tags, tag)) {
-		strs_add(&tags, tag);
-		doc_set_strs(h->changes, "tags", &tags);
-	}
+	set_tag(h, tag, doc_len(list));
 }
 
 /* A repository is opened only every few hours. backup-presence notices sooner that it is gone. */
-static void watch_presence(struct enrol_host *h, const struct doc *entry)
+static void watch_presence(struct enrol_host *h, const char *name, const struct doc *entry)
 {
 	CLEANUP(doc_freep) struct doc *watched = read_list(h, "backup_repos");
-	const char *name = doc_get_str(entry, "name", "");
-	struct doc *new;
+	CLEANUP(doc_freep) struct doc *new = doc_new_map();
 
 	if (*name != '/' || strs_has(&h->host->without, "backup-presence"))
 		return;
-	new = doc_new_map();
 	doc_set_str(new, "name", name);
 	doc_set_str(new, "user", doc_get_str(entry, "user", "root"));
-	doc_set(watched, name, new);
+	doc_set(watched, name, doc_copy(doc_kind(entry) == DOC_NULL ? entry : new));
 	write_list(h, "backup_repos", watched, "backup-presence");
 }
 
-/* Ask about each suggestion, each entry that is incomplete, and then for further repositories. */
-static void interview(struct doc *declared, const struct doc *drafts)
+static bool is_settled(const struct doc *declared)
 {
+	for (size_t i = 0; i < doc_len(declared); i++)
+		if (!is_complete(doc_value(declared, i)))
+			return false;
+	return doc_len(declared);
+}
+
+/* Ask about each suggestion, each entry that is incomplete, and then for further repositories. */
+static void interview(struct doc *declared, const struct doc *drafts, const char *program)
+{
+	/* A job that names no repository is probably one that the operator has dealt with. */
+	bool only_named = is_settled(declared);
+
 	for (size_t i = 0; i < doc_len(declared); i++)
 		out_printf("  fleet.yml has %s\n", doc_key(declared, i));
 	for (size_t i = 0; i < doc_len(drafts) && i < SUGGESTIONS_MAX; i++)
-		if (is_worth_asking(declared, doc_at(drafts, i)))
-			offer(declared, doc_at(drafts, i));
+		if (is_worth_asking(declared, doc_at(drafts, i)) &&
+			(!only_named || doc_get(doc_at(drafts, i), "name")))
+			offer(declared, doc_at(drafts, i), program);
 	for (size_t i = 0; i < doc_len(declared); i++) {
 		CLEANUP(doc_freep) struct doc *draft = doc_new_map();
 
@@ -289,11 +342,10 @@ static void interview(struct doc *declared, const struct doc *drafts)
 			continue;
 		out_printf("fleet.yml does not say where this repository's password is.\n");
 		doc_set_str(draft, "name", doc_key(declared, i));
-		ask_entry(declared, draft);
+		ask_entry(declared, draft, fields);
 	}
-	do
-		out_printf("Name a repository to add or change, or press Enter to continue.\n");
-	while (ask_entry(declared, NULL));
+	while (ask_further(declared, program))
+		continue;
 }
 
 /* `enrol --all` does not ask again about a host whose repositories are settled. */
@@ -304,10 +356,7 @@ static bool should_ask(const struct enrol *en, const struct enrol_host *h, const
 		return false;
 	if (en->options->host_count == 1)
 		return !en->options->keep_sudo;
-	for (size_t i = 0; i < doc_len(declared); i++)
-		if (!is_complete(doc_value(declared, i)))
-			return true;
-	return !doc_len(declared) && !strs_has(&h->former_tags, program);
+	return doc_len(declared) ? !is_settled(declared) : !strs_has(&h->former_tags, program);
 }
 
 void enrol_declare_repositories(const struct enrol *en, struct enrol_host *h)
@@ -320,13 +369,13 @@ void enrol_declare_repositories(const struct enrol *en, struct enrol_host *h)
 
 		if (should_ask(en, h, program, declared)) {
 			out_printf("\n%s has %s. %s", h->name, program, introduction);
-			interview(declared, doc_value(h->repositories, i));
+			interview(declared, doc_value(h->repositories, i), program);
 		}
 		write_list(h, param, declared, program);
 		for (size_t k = 0; k < doc_len(declared); k++)
 			if (k >= doc_len(before) ||
 				!doc_equal(doc_value(before, k), doc_value(declared, k)))
-				watch_presence(h, doc_value(declared, k));
+				watch_presence(h, doc_key(declared, k), doc_value(declared, k));
 		if (!doc_len(declared))
 			strs_addf(&h->gaps,
 				"%s: no repository is declared; `opsdeck host enrol HOST` asks for "

@@ -95,3 +95,14 @@ on web1 sh -c 'chown luna /root/backup.sh; rm /run/opened'
 sweep
 holds "$(finding web1 restic)" '^unknown.*another account can change /root/backup.sh' "the finding"
 same "$(traces)" '' "what ran"
+
+say "repositories are removed by answers too"
+enrol_start web1
+for name in script cron unit; do
+	name_repository /srv/$name
+	answer_last 'change or remove' remove
+done
+name_repository ''
+answer 'to make the changes' yes
+enrol_end
+lacks "$(as max cat fleet.yml; on web1 cat /etc/sudoers.d/zz-opsdeck)" 'restic|backup' "what is left"
