@@ -12,6 +12,7 @@ done)
 
 # shellcheck disable=SC2086
 edges=$(nm -AP $objects | awk '
+BEGIN { n = 0 }
 {
 	file = $1; sub(/:$/, "", file); sub(/\.o$/, "", file); sub(/lib[a-z]*_a-/, "", file)
 	if ($3 == "T") home[$2] = file
