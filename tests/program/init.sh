@@ -109,9 +109,12 @@ PATH=/nowhere want 4 "ssh, which is not installed" init x --from-ssh-config bad
 echo "$me:x:0:0::$tmp:/bin/sh" >passwd
 if unshare -rm mount --bind passwd /etc/passwd 2>/dev/null; then
 	rc=0
+	# Hide /etc/ssh: in a user's namespace root's files belong to nobody, and ssh refuses them.
 	# shellcheck disable=SC2016 # the inner shell's $0
-	said=$(unshare -rm sh -c 'mount --bind passwd /etc/passwd && "$0" init own --from-ssh-config' \
-		"$opsdeck" 2>&1) || rc=$?
+	said=$(unshare -rm sh -ec '
+		mount --bind passwd /etc/passwd
+		mount -t tmpfs none /etc/ssh
+		"$0" init own --from-ssh-config' "$opsdeck" 2>&1) || rc=$?
 	has "$rc $said" "0 "
 	has "$said" "and 4 hosts"
 	has "$(cat own/fleet.yml)" "    port: 24
