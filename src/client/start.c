@@ -79,7 +79,6 @@ static void clean_env(struct strs *env)
 	const struct passwd *pw = getpwuid(getuid());
 
 	strs_add(env, "LC_ALL=C");
-	strs_add(env, "TZ=UTC");
 	strs_add(env, "PATH=/usr/sbin:/usr/bin:/sbin:/bin");
 	if (getenv("HOME"))
 		add_env(env, "HOME");
@@ -89,6 +88,7 @@ static void clean_env(struct strs *env)
 		strs_addf(env, "USER=%s", pw->pw_name);
 		strs_addf(env, "LOGNAME=%s", pw->pw_name);
 	}
+	add_env(env, "TZ");
 	add_env(env, "SSH_AUTH_SOCK");
 	add_env(env, "XDG_CONFIG_HOME");
 	add_env(env, "OPSDECK_DATADIR");

@@ -120,11 +120,18 @@ becomes a '"state": "ok"'
 "$opsdeck" silence end "$(id_of maintenance)" -m finished >/dev/null
 has "$(finding a)" '"maintenance": false'
 
+step="a window opens by the local time"
+"$opsdeck" server stop
+export TZ=JST-9
+echo "- {hosts: b, start: '$(date '+%F %R')', for: 1h, reason: now}" >maintenance.yml
+commit_and_accept "plan a short window"
+has "$(finding b)" '"maintenance": true'
+
 step="planned maintenance"
 echo '- {tags: scratch, start: "00:00", for: 2d, reason: always}' >maintenance.yml
 echo '- {hosts: a, check: files, state: drift, until: 2999-01-01, reason: for good}' >waivers.yml
 commit_and_accept "plan a window"
-has "$(finding b)" '"maintenance": true'
+has "$(finding a)" '"maintenance": true'
 
 step="a waiver without a near end is named"
 has "$("$opsdeck" status)" "waivers.yml:1:3: this waiver is ignored"
