@@ -22,13 +22,20 @@
 
 /* ---- running git ---- */
 
+static bool selects_config_file(const char *variable)
+{
+	return str_starts(variable, "GIT_CONFIG_GLOBAL=") ||
+	       str_starts(variable, "GIT_CONFIG_SYSTEM=") ||
+	       str_starts(variable, "GIT_CONFIG_NOSYSTEM=");
+}
+
 /* The operator's environment, but for git's own variables, which could name another repository. */
 static void git_env(struct strs *env)
 {
 	const char *tty = getenv("GPG_TTY") ? NULL : ttyname(STDIN_FILENO);
 
 	for (char **v = environ; *v; v++)
-		if (!str_starts(*v, "GIT_"))
+		if (!str_starts(*v, "GIT_") || selects_config_file(*v))
 			strs_add(env, *v);
 	if (tty) /* for pinentry in a terminal */
 		strs_addf(env, "GPG_TTY=%s", tty);
@@ -229,6 +236,7 @@ static int sign(const struct scratch *s, const struct doc *offer, struct buf *ou
 	strs_add(&argv, "-q");
 	strs_add(&argv, "--bare");
 	strs_add(&argv, "--template=");
+	strs_add(&argv, "--object-format=sha1");
 	strs_add(&argv, s->dir);
 	if (git(&argv, NULL, NULL, false, &none))
 		return err_set(e, ERR_FAIL, "cannot run git to sign the commit");

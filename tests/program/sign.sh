@@ -37,6 +37,16 @@ name=$(git var GIT_AUTHOR_IDENT | sed 's/ <.*//') # some versions of git take th
 is "$(git log -1 --format='%an %ae, %cn %ce')" "$name max@example.net, $name max@example.net"
 is "$(git status --porcelain)" ""
 
+step="GIT_CONFIG_GLOBAL names the settings, and they prefer another hash"
+mv "$tmp/.gitconfig" "$tmp/settings"
+export GIT_CONFIG_GLOBAL="$tmp/settings"
+git config --global init.defaultObjectFormat sha256
+has "$(approve "$(put elsewhere)")" committed
+verify >/dev/null
+git config --global --unset init.defaultObjectFormat
+unset GIT_CONFIG_GLOBAL
+mv "$tmp/settings" "$tmp/.gitconfig"
+
 step="a program that the repo's own config names is not run"
 printf '#!/bin/sh\ntouch %s/ran\nexit 1\n' "$tmp" >"$tmp/evil"
 chmod +x "$tmp/evil"
