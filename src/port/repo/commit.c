@@ -138,8 +138,8 @@ static int check_attributes(struct repo *r, const struct repo_change *c, struct 
 		return git_fail(e, rc, "%s", c->path);
 	if (out.size != c->len || memcmp(out.ptr, c->bytes, c->len) != 0)
 		return err_set(e, ERR_INPUT,
-			"git would store %s with other bytes, because .gitattributes changes "
-			"its line ends or contents",
+			"git would store %s with other bytes, because .gitattributes or "
+			"core.autocrlf changes its line ends or contents",
 			c->path);
 	return 0;
 }

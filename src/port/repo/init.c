@@ -6,6 +6,18 @@
 
 #define FILE_MAX ((size_t)4 << 20)
 
+/* References must keep their bytes, even if the user's git converts line endings elsewhere. */
+static int disable_autocrlf(git_repository *git)
+{
+	git_config *config = NULL;
+	int rc = git_repository_config(&config, git);
+
+	if (rc == 0)
+		rc = git_config_set_bool(config, "core.autocrlf", false);
+	git_config_free(config);
+	return rc;
+}
+
 static int create_repository(const char *path, struct err *e)
 {
 	git_repository_init_options opts;
@@ -18,6 +30,8 @@ static int create_repository(const char *path, struct err *e)
 		     GIT_REPOSITORY_INIT_NO_REINIT;
 	opts.initial_head = "main";
 	rc = git_repository_init_ext(&git, path, &opts);
+	if (rc == 0)
+		rc = disable_autocrlf(git);
 	if (rc != 0)
 		git_fail(e, rc, "cannot create a repository at %s", path);
 	git_repository_free(git);
