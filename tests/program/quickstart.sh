@@ -20,7 +20,14 @@ fail() {
 	exit 1
 }
 
+# The newcomer has settings of their own, and their signing key is not at hand at first.
+umask 077
+# shellcheck source=tests/tools/dotfiles.sh
+. "$top/tests/tools/dotfiles.sh"
+write_dotfiles "$HOME"
+mv "$HOME/.ssh/signing" "$tmp/signing"
 out=$($quickstart) || fail "quickstart --check: $out"
+mv "$tmp/signing" "$HOME/.ssh/signing"
 id=$(printf '%s\n' "$out" | sed -n 's/^waiting proposal: //p')
 [ -n "$id" ] || fail "no proposal waits: $out"
 printf '%s\n' "$out" | grep ' reachable ' >/dev/null || fail "no finding about this machine: $out"
@@ -58,6 +65,7 @@ for trailer in "Proposal: $id" "Plan: $(hash plan)" 'Proposed-by: ' 'Approved-by
 done
 printf '%s\n' "$message" | grep '^nobody asked for that line$' >/dev/null || fail "the reason is not in: $message"
 [ "$(git log -1 --format=%an)" = "$(git config user.name)" ] || fail "the author is not the approver"
+git cat-file commit HEAD | grep ^gpgsig >/dev/null || fail "the commit is not signed"
 git show --stat --format= HEAD | grep "changes/.*$id" >/dev/null || fail "the commit holds no record"
 [ "$(git status --porcelain)" = ' M policy.yml' ] || fail "the operator's work: $(git status --porcelain)"
 git checkout -q policy.yml
