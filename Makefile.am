@@ -118,5 +118,6 @@ test-programs: all
 check-local:
 	@OPSDECK_SRCDIR=$(abs_top_srcdir) CC="$(CC)" \
 		LSAN_OPTIONS=suppressions=$(abs_top_srcdir)/tests/unit/leaks.supp \
+		$(srcdir)/tests/tools/isolated \
 		$(srcdir)/tests/each $(or $(TESTS),$(UNIT_TESTS:%=./%) $(filter-out $(SKIPPED_TESTS),$(SCRIPT_TESTS)))
 .PHONY: test-programs
