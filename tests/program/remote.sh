@@ -141,7 +141,7 @@ is "$(cat notes.md)" hers
 step="the server uses the deploy key that serve.yml names"
 [ -x /usr/sbin/sshd ] || { echo "remote: passed, but without sshd"; exit 0; }
 "$opsdeck" server stop
-"$src/tests/lab/loopback" 1 "$tmp/sshd" >/dev/null
+LOOPBACK_EXTRA="SetEnv HOME=$tmp" "$src/tests/lab/loopback" 1 "$tmp/sshd" >/dev/null
 port=$(cut -f 3 "$tmp/sshd/hosts.tsv")
 mkdir "$tmp/state"
 echo "[127.0.0.1]:$port $(cut -d ' ' -f 1,2 "$tmp/sshd/h000/key.pub")" >"$tmp/state/known_hosts"
@@ -152,7 +152,12 @@ socket: $tmp/sock
 roles: {operators: [$(id -un)]}
 keys: {deploy: $tmp/sshd/key}
 END
-git remote set-url origin "ssh://$(id -un)@127.0.0.1:$port$tmp/forge.git"
+# ssh ignores $HOME and would read the real ~/.ssh/config, so add -F to the server's ssh command.
+cat >"$tmp/connect" <<END
+eval "\$GIT_SSH_COMMAND -F none -p $port 127.0.0.1 \$1 $tmp/forge.git"
+END
+git config protocol.ext.allow always
+git remote set-url origin "ext::sh $tmp/connect %S"
 git commit -q --allow-empty -m "over ssh"
 mkfifo "$tmp/ready"
 "$opsdeck" server run --on-demand --config "$tmp/serve.yml" --ready-fd 3 3>"$tmp/ready" 2>"$tmp/serve.log" &
