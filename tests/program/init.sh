@@ -107,11 +107,13 @@ PATH=/nowhere want 4 "ssh, which is not installed" init x --from-ssh-config bad
 
 # Without a file: what ssh reads by itself, which looks for the home in passwd.
 echo "$me:x:0:0::$tmp:/bin/sh" >passwd
-if unshare -rm mount --bind passwd /etc/passwd 2>/dev/null; then
+# In a user namespace, root could not enter a source tree in somebody's private home directory.
+if [ "$(id -u)" = 0 ]; then namespaces=-m; else namespaces=-rm; fi
+if unshare $namespaces mount --bind passwd /etc/passwd 2>/dev/null; then
 	rc=0
 	# Hide /etc/ssh: in a user's namespace root's files belong to nobody, and ssh refuses them.
 	# shellcheck disable=SC2016 # the inner shell's $0
-	said=$(unshare -rm sh -ec '
+	said=$(unshare $namespaces sh -ec '
 		mount --bind passwd /etc/passwd
 		mount -t tmpfs none /etc/ssh
 		"$0" init own --from-ssh-config' "$opsdeck" 2>&1) || rc=$?
