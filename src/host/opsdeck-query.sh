@@ -21,6 +21,18 @@ http_get() {
 		-w '\n%{json}' --url "$2${3:+?$3}"
 }
 
+# is_running PROGRAM: any account can give its process any name, so compare the file that it runs.
+is_running() {
+	local executable
+	for executable in /proc/[0-9]*/exe; do
+		# shellcheck disable=SC3013 # dash and BusyBox ash have -ef
+		if [ "$executable" -ef "$1" ]; then
+			return 0
+		fi
+	done
+	return 1
+}
+
 # Print what "wazuh-control status" would. That script needs root, but follows links among the PID
 # files, which the account wazuh controls, and removes files that they name.
 wazuh_daemons() {
@@ -29,12 +41,11 @@ wazuh_daemons() {
 		if [ ! -x "$program" ]; then
 			continue
 		fi
-		pgrep -f "^$program( |\$)" >/dev/null
-		case $? in
-		0) echo "${program##*/} is running..." ;;
-		1) echo "${program##*/} not running..." ;;
-		*) exit 2 ;;
-		esac
+		if is_running "$program"; then
+			echo "${program##*/} is running..."
+		else
+			echo "${program##*/} not running..."
+		fi
 	done
 }
 

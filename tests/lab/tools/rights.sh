@@ -138,12 +138,19 @@ make_services()
 	END
 	chmod +x /usr/sbin/asterisk
 	start_asterisk
-	install -D /bin/sleep /var/ossec/bin/wazuh-agentd
+	install -D -m 0750 /bin/sleep /var/ossec/bin/wazuh-agentd
 	install /bin/false /var/ossec/bin/wazuh-control
 	start_wazuh
 }
 start_asterisk() { install -o asterisk /dev/null /run/asterisk.ctl; }
 start_wazuh() { systemd-run -q -p Type=exec --unit=wazuh /var/ossec/bin/wazuh-agentd infinity; }
+imitate_wazuh()
+{
+	systemctl stop wazuh
+	systemd-run -q --uid=eve --unit=imitation bash -c 'exec -a /var/ossec/bin/wazuh-agentd sleep infinity'
+	until_true 10 pgrep -f ^/var/ossec/bin/wazuh-agentd
+}
 
 turns asterisk 'rm /run/asterisk.ctl' start_asterisk crit 'not running' sweeps=2
 turns wazuh-agents 'systemctl stop wazuh' start_wazuh crit 'wazuh-agentd: not running'
+turns wazuh-agents imitate_wazuh 'systemctl stop imitation; start_wazuh' crit 'wazuh-agentd: not running'
