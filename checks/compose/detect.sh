@@ -3,12 +3,25 @@
 command -v docker >/dev/null || exit 0
 labelled() { timeout 20 docker ps "$@" --filter label=com.docker.compose.project | grep . | sort -u | head -n 64; }
 
+# watch_resolved FILE: offer the file under its real path, unless another account can choose that path.
+# shellcheck disable=SC3043,SC2154 # dash and BusyBox ash have local; is_trusted sets the variables
+watch_resolved() {
+	local directory="${1%/*}/" real
+	# Resolve only the directory: by now, its owner may have made the file a link to any other.
+	real=$(readlink -f "$directory")
+	# Below a directory that another account controls, a link could lead to root's secrets.
+	if is_trusted "$directory" || [ "$real/" = "$(printf %s "$untrusted/$unresolved" | tr -s /)" ]; then
+		watch "${real%/}/${1##*/}"
+	else
+		note "$1 is left out: another account can change a link in its path"
+	fi
+}
+
 labelled -a --format '{{.Label "com.docker.compose.project.config_files"}}' | tr , '\n' | while read -r file; do
 	case ${file##*/} in *compose*.y*ml) ;; *) continue ;; esac
 	for file in "$file" "${file%/*}/.env"; do
 		if [ "${file#/}" != "$file" ] && [ -f "$file" ] && [ ! -h "$file" ]; then
-			# Resolve only the directory: by now, its owner may have made the file a link to any other.
-			watch "$(readlink -f "${file%/*}")/${file##*/}"
+			watch_resolved "$file"
 		fi
 	done
 done

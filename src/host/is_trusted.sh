@@ -34,13 +34,14 @@ has_no_other_writer() {
 }
 
 # is_trusted PATH: succeed if only root and the present account can change or create what this
-# absolute path leads to. Otherwise set $untrusted to the part of the path that others can change.
+# absolute path leads to. Otherwise set $untrusted to the part of the path that others can change,
+# and $unresolved to the rest of the path.
 #
 # Each directory is tested before anything in it is looked at, so no other account can change the
 # answer during or after the test.
 is_trusted() {
 	local rest="$1/" parent='' name target links=0
-	untrusted=$1
+	untrusted=$1 unresolved=''
 	if [ "${1#/}" = "$1" ] || ! has_no_other_writer /; then
 		return 1
 	fi
@@ -66,6 +67,8 @@ is_trusted() {
 			# Only crontab(1) has the group that can write here.
 			parent=$untrusted
 		else
+			# shellcheck disable=SC2034 # for the caller
+			unresolved=$rest
 			return 1
 		fi
 	done

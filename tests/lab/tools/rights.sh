@@ -25,7 +25,7 @@ tool_ready()
 # shell_of CHECK: print what the enrolment runs for it.
 shell_of()
 {
-	cat "$tree"/src/{host/as_account.sh,enrol/survey.sh} "$tree/checks/$1/detect.sh"
+	cat "$tree"/src/{host/as_account.sh,host/is_trusted.sh,enrol/survey.sh} "$tree/checks/$1/detect.sh"
 }
 
 tool_judge()
@@ -119,6 +119,18 @@ judge_compose()
 		timeout() { echo /home/eve/compose.yml; }
 		readlink() { ln -sf /root/secret /home/eve/compose.yml; command readlink "$@"; }
 		'"$(shell_of compose)") == 'opsdeck:watch /home/eve/compose.yml'* ]]
+}
+
+# The survey follows root's links to a directory, and no others.
+judge_compose_links()
+{
+	[ "$(in_host rights sh -c 'mkdir /root/app /home/eve/app
+		touch /root/app/.env /home/eve/app/.env
+		runuser -u eve -- ln -s /root/app /home/eve/project
+		ln -s /home/eve/ /srv/eve
+		docker() { :; }
+		timeout() { printf "%s/compose.yml\n" /home/eve/project /srv/eve/project /srv/eve/app; }
+		'"$(shell_of compose)" | grep ^opsdeck:watch)" = 'opsdeck:watch /home/eve/app/.env' ]
 }
 
 # ---- Asterisk and Wazuh, which Debian lacks too
