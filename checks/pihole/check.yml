@@ -16,14 +16,17 @@ commands:
     argv: [/usr/local/lib/opsdeck/opsdeck-as, pihole, /usr/local/bin/pihole, status]
     sudo: true
     read: lines
+  # Version 5 has neither this API nor api.sh.
   summary:
-    argv: [/usr/local/lib/opsdeck/opsdeck-as, pihole, /usr/local/bin/pihole, api, stats/summary]
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, pihole, /usr/local/lib/opsdeck/opsdeck-query, pihole-summary]
     sudo: true
+    present: /opt/pihole/api.sh
     optional: true
     read: {kind: json, noise: true}
   messages:
-    argv: [/usr/local/lib/opsdeck/opsdeck-as, pihole, /usr/local/bin/pihole, api, info/messages]
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, pihole, /usr/local/lib/opsdeck/opsdeck-query, pihole-messages]
     sudo: true
+    present: /opt/pihole/api.sh
     optional: true
     read: {kind: json, noise: true}
   gravity:
@@ -46,9 +49,7 @@ facts: |
    blocking: (if says("blocking is enabled") then true elif says("blocking is disabled") then false else null end),
    deaf: [.status.value[]? | select(contains("✗") and contains("(IPv4)")) | words[1]],
    refused: ([.summary, .messages | .value.error.message? | select(. != null)] | first),
-   # Version 5 has no `pihole api`: it prints its help and succeeds.
-   api_failed: ([.summary, .messages | select(.status != "absent")]
-     | any(.exit != 0) or (map(.status) | unique) == ["failed", "ran"]),
+   api_failed: any(.summary, .messages; .status != "absent" and .status != "ran"),
    queries: $summary.queries.total, blocked: $summary.queries.percent_blocked,
    domains: $summary.gravity.domains_being_blocked,
    updated: (($summary.gravity.last_update | select(. > 0)) // (.gravity.value[0]? | num)),
@@ -64,7 +65,7 @@ rules:
     say: '"its API refuses: \(.refused)"'
   - when: .running and .api_failed
     state: unknown
-    say: '"cannot ask its API: try pihole api stats/summary"'
+    say: '"cannot ask its API: see /var/log/pihole/webserver.log"'
   - when: .running == false
     state: crit
     say: '"the DNS service is not running"'

@@ -21,6 +21,50 @@ http_get() {
 		-w '\n%{json}' --url "$2${3:+?$3}"
 }
 
+# Pi-hole's certificate is self-signed, and its addresses are on this host.
+pihole_curl() {
+	curl -q -sS --max-time 5 --proto =http,https --globoff --insecure "$@"
+}
+
+# Print the first address of Pi-hole's API that answers. FTL publishes those that it listens on.
+pihole_url() {
+	local port url
+	port=$(pihole-FTL --config -q dns.port)
+	dig @127.0.0.1 -p "$port" +short +time=2 +tries=2 local.api.ftl CH TXT | grep -oE 'https?://[^" ]+' |
+		while read -r url; do
+			if pihole_curl --url "${url}auth" | grep -q '"session"'; then
+				echo "$url"
+				break
+			fi
+		done
+}
+
+# pihole_get ENDPOINT: "pihole api" puts the password and the session ID into curl's arguments,
+# which every account can see. Here they go through pipes, and printf is built into the shell.
+pihole_get() {
+	local url session='' status
+	url=$(pihole_url)
+	if [ -z "$url" ]; then
+		echo "Pi-hole's API does not answer" >&2
+		return 1
+	fi
+	# Log in only if that is required. Otherwise FTL opens a session that stays until it expires.
+	if [ -r /etc/pihole/cli_pw ] && [ "$(pihole_curl --url "${url}auth" | jq .session.valid)" != true ]; then
+		session=$(jq -R '{password: .}' /etc/pihole/cli_pw |
+			pihole_curl --data-binary @- --url "${url}auth" | jq -r '.session.sid // empty')
+	fi
+	# A Pi-hole without a password needs no session. Any other answers with an error.
+	if [ -z "$session" ]; then
+		pihole_curl --url "$url$1"
+		return
+	fi
+	printf 'X-FTL-SID: %s\n' "$session" | pihole_curl -H @- --url "$url$1"
+	status=$?
+	# The number of sessions is limited, so ours would soon lock the operator out.
+	printf 'X-FTL-SID: %s\n' "$session" | pihole_curl -H @- -X DELETE --url "${url}auth" >/dev/null
+	return $status
+}
+
 # is_running PROGRAM: any account can give its process any name, so compare the file that it runs.
 is_running() {
 	local executable
@@ -63,6 +107,8 @@ asterisk-registrations) exec /usr/sbin/asterisk -rx 'pjsip show registrations' ;
 asterisk-sip) exec /usr/sbin/asterisk -rx 'sip show registry' ;;
 gvm-tasks) exec /usr/bin/gvm-cli --config "$2" socket --xml "<get_tasks filter='rows=-1'/>" ;;
 http) http_get "$2" "$3" "${4:-}" ;;
+pihole-messages) pihole_get info/messages ;;
+pihole-summary) pihole_get stats/summary ;;
 repository) list_repository "$2" ;;
 restic-data) exec find "$2/data/" ! -type d -exec echo found \; -quit ;;
 wazuh-daemons) wazuh_daemons ;;

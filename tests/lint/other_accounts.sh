@@ -18,6 +18,8 @@ forbid()
 forbid 'change the account with as_account' '^[^#]*\b(setpriv|runuser|su|sudo) ' checks/*/*.sh
 forbid 'a service controls files that this program obeys: run it with opsdeck-as' \
 	'argv: \[[a-z/]*/(asterisk|fwconsole|gvm-cli|pihole|wazuh-control),' checks/*/check.yml
+forbid 'pihole api shows its password to every account: use opsdeck-query' \
+	'pihole,? api\b' checks/*/check.yml runbooks/*.md
 forbid 'git runs programs that a checkout names: see checks/git-behind/compare.sh' \
 	'/git,|\bgit .*-C ' checks/*/check.yml checks/*/*.sh
 forbid 'ceph may take its configuration from the working directory: begin with -c' \

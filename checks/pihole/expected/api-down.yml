@@ -1,2 +1,2 @@
 state: unknown
-summary: "cannot ask its API: try pihole api stats/summary"
+summary: "cannot ask its API: see /var/log/pihole/webserver.log"

@@ -7,12 +7,12 @@ samples:
     stdout: "  [✓] FTL is listening on port 53\n  [✓] Pi-hole blocking is enabled\n"
   summary:
     exit: 1
-    stdout: |
-      API not available.
+    stderr: |
+      Pi-hole's API does not answer
   messages:
     exit: 1
-    stdout: |
-      API not available.
+    stderr: |
+      Pi-hole's API does not answer
   gravity:
     exit: 0
     stdout: |

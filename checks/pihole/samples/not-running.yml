@@ -6,13 +6,13 @@ samples:
     exit: 0
     stdout: "  [✗] DNS service is NOT running\n"
   summary:
-    exit: 0
-    stdout: |
-      API not available. Please check connectivity
+    exit: 1
+    stderr: |
+      Pi-hole's API does not answer
   messages:
-    exit: 0
-    stdout: |
-      API not available. Please check connectivity
+    exit: 1
+    stderr: |
+      Pi-hole's API does not answer
   gravity:
     exit: 0
     stdout: |

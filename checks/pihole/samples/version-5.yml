@@ -6,15 +6,9 @@ samples:
     exit: 0
     stdout: "  [✓] FTL is listening on port 53\n     [✓] UDP (IPv4)\n     [✓] TCP (IPv4)\n\n  [✓] Pi-hole blocking is enabled\n"
   summary:
-    exit: 0
-    stdout: |
-      Usage: pihole [options]
-      Example: 'pihole -w -h'
+    status: absent
   messages:
-    exit: 0
-    stdout: |
-      Usage: pihole [options]
-      Example: 'pihole -w -h'
+    status: absent
   gravity:
     exit: 0
     stdout: |

@@ -2,7 +2,7 @@
 # Ordinary accounts and services set traps for the checks and surveys. None may gain anything.
 # shellcheck disable=SC2154
 
-tool_packages='git openssh-client bind9-dnsutils dnsmasq-base procps strace'
+tool_packages='git openssh-client bind9-dnsutils dnsmasq-base procps strace jq'
 # The entry for /srv/old has the keys that earlier versions wrote.
 tool_fleet='tags: [git, pihole, asterisk, wazuh]
 params:
@@ -78,6 +78,29 @@ make_pihole()
 blocking() { echo "blocking is $1" >/etc/pihole/state; }
 
 judge_pihole() { in_host rights test ! -e /run/by-pihole; }
+
+# These programs stand in for version 6. curl logs its arguments and its input.
+make_pihole_api()
+{
+	mkdir /opt/api
+	printf hunter2 >/etc/pihole/cli_pw
+	echo 'echo 53' >/opt/api/pihole-FTL
+	echo 'echo \"http://127.0.0.1:80/api/\"' >/opt/api/dig
+	cat >/opt/api/curl <<-'END'
+		echo "$*" >>/run/curl-arguments
+		case $* in *@-*) echo "$* $(tr -d '\n')" >>/run/curl-requests ;; esac
+		echo '{"session": {"sid": "hunter3"}}'
+	END
+	chmod +x /opt/api/*
+}
+
+judge_pihole_api()
+{
+	run_on rights make_pihole_api
+	in_host rights env PATH=/opt/api:/usr/bin /usr/local/lib/opsdeck/opsdeck-query pihole-summary >/dev/null
+	[[ $(in_host rights cat /run/curl-requests) == *auth*hunter2*stats/summary*hunter3*DELETE*hunter3 &&
+		$(in_host rights cat /run/curl-arguments) != *hunter* ]]
+}
 
 turns pihole 'blocking disabled' 'blocking enabled' warn 'blocking is disabled'
 
