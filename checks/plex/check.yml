@@ -8,20 +8,21 @@ every: 5m
 fail_after: 2
 params:
   plex_url: {type: text, default: "http://127.0.0.1:32400", help: the address of Plex}
+  plex_user: {type: text, default: plex, help: the name or number of the account that runs Plex}
   plex_curl: {type: text, default: /dev/null,
     help: a curl config file that only root can read and that has the header X-Plex-Token}
   plex_libraries: {type: list, help: libraries that must exist}
 commands:
   identity:
     argv: [/usr/local/lib/opsdeck/opsdeck-as, root, /usr/local/lib/opsdeck/opsdeck-query,
-      http, "{plex_curl}", "{plex_url}/identity"]
+      http, "{plex_user}", "{plex_curl}", "{plex_url}/identity"]
     sudo: true
     exits: any
     timeout: 15s
     read: http
   sections:
     argv: [/usr/local/lib/opsdeck/opsdeck-as, root, /usr/local/lib/opsdeck/opsdeck-query,
-      http, "{plex_curl}", "{plex_url}/library/sections"]
+      http, "{plex_user}", "{plex_curl}", "{plex_url}/library/sections"]
     sudo: true
     exits: any
     timeout: 15s

@@ -7,6 +7,7 @@ applies: {tags: [syncthing]}
 every: 5m
 params:
   syncthing_url: {type: text, default: "http://127.0.0.1:8384", help: the address of Syncthing}
+  syncthing_user: {type: text, default: syncthing, help: the name or number of the account that runs Syncthing}
   syncthing_curl: {type: text, default: /dev/null,
     help: a curl config file that only root can read and that has the header X-API-Key}
   syncthing_folders: {type: list, help: IDs of the folders to check}
@@ -15,42 +16,42 @@ params:
 commands:
   folders:
     argv: [/usr/local/lib/opsdeck/opsdeck-as, root, /usr/local/lib/opsdeck/opsdeck-query,
-      http, "{syncthing_curl}", "{syncthing_url}/rest/config/folders"]
+      http, "{syncthing_user}", "{syncthing_curl}", "{syncthing_url}/rest/config/folders"]
     sudo: true
     exits: any
     timeout: 15s
     read: http
   devices:
     argv: [/usr/local/lib/opsdeck/opsdeck-as, root, /usr/local/lib/opsdeck/opsdeck-query,
-      http, "{syncthing_curl}", "{syncthing_url}/rest/config/devices"]
+      http, "{syncthing_user}", "{syncthing_curl}", "{syncthing_url}/rest/config/devices"]
     sudo: true
     exits: any
     timeout: 15s
     read: http
   seen:
     argv: [/usr/local/lib/opsdeck/opsdeck-as, root, /usr/local/lib/opsdeck/opsdeck-query,
-      http, "{syncthing_curl}", "{syncthing_url}/rest/stats/device"]
+      http, "{syncthing_user}", "{syncthing_curl}", "{syncthing_url}/rest/stats/device"]
     sudo: true
     exits: any
     timeout: 15s
     read: http
   self:
     argv: [/usr/local/lib/opsdeck/opsdeck-as, root, /usr/local/lib/opsdeck/opsdeck-query,
-      http, "{syncthing_curl}", "{syncthing_url}/rest/system/status"]
+      http, "{syncthing_user}", "{syncthing_curl}", "{syncthing_url}/rest/system/status"]
     sudo: true
     exits: any
     timeout: 15s
     read: http
   connections:
     argv: [/usr/local/lib/opsdeck/opsdeck-as, root, /usr/local/lib/opsdeck/opsdeck-query,
-      http, "{syncthing_curl}", "{syncthing_url}/rest/system/connections"]
+      http, "{syncthing_user}", "{syncthing_curl}", "{syncthing_url}/rest/system/connections"]
     sudo: true
     exits: any
     timeout: 15s
     read: http
   status:
     argv: [/usr/local/lib/opsdeck/opsdeck-as, root, /usr/local/lib/opsdeck/opsdeck-query,
-      http, "{syncthing_curl}", "{syncthing_url}/rest/db/status", "folder={each}"]
+      http, "{syncthing_user}", "{syncthing_curl}", "{syncthing_url}/rest/db/status", "folder={each}"]
     sudo: true
     exits: any
     timeout: 15s
@@ -113,4 +114,4 @@ metrics:
   - {name: need, unit: count, value: '[.folders[] | {key: .id, value: .need}] | from_entries'}
 valid_until: >
   [.devices[].seen + $params.syncthing_days * 86400 + 1, .folders[].changed + 3601] | next_time($now; 86400)
-detect: {paths: [/usr/bin/syncthing]}
+detect: {paths: [/usr/bin/syncthing], script: detect.sh}

@@ -10,15 +10,77 @@
 # The installed file begins with is_trusted.sh.
 set -u
 
-# http_get CURL-CONFIG URL [QUERY-STRING]
+# listener_uids ADDRESS PORT: print the owners of the sockets that accept connections there.
+listener_uids() {
+	local exact="$1" any=0.0.0.0
+	case $1 in
+	*:*) any='[::]' ;;
+	esac
+	# ss prints * for a socket that accepts both IPv4 and IPv6, and no uid for root.
+	ss -Htlne "sport = :$2" | awk -v exact="$exact" -v any="$any" '
+		{ sub(/(%.*)?:[0-9]+$/, "", $4) }
+		$4 == exact || $4 == "[::ffff:" exact "]" || $4 == any || $4 == "*" {
+			print match($0, / uid:[0-9]+/) ? substr($0, RSTART + 5, RLENGTH - 5) : 0
+		}' | sort -u
+}
+
+# require_listener ACCOUNT ADDRESS PORT: exit if the address is on this host, and the port belongs
+# to neither root nor the account. Any account can take the port while the service is down.
+require_listener() {
+	local route owner
+	if ! route=$(ip route get "$(echo "$2" | tr -d '[]')"); then
+		exit 126
+	fi
+	if [ "${route%% *}" != local ]; then
+		return
+	fi
+	owner=$(listener_uids "$2" "$3")
+	# The listener may have closed its socket to hide, and could open it again.
+	if [ -z "$owner" ]; then
+		echo "the key was not sent: ss shows no listener on port $3" >&2
+		exit 126
+	fi
+	if [ "$owner" != 0 ] && [ "$owner" != "$1" ] && [ "$owner" != "$(id -u -- "$1" 2>/dev/null)" ]; then
+		echo "the key was not sent: port $3 belongs to uid $owner, not to $1" >&2
+		exit 126
+	fi
+}
+
+json_curl() {
+	curl -q -sS --max-time 10 --proto =http,https -H 'Accept: application/json' "$@"
+}
+
+# keyless_curl CURL-CONFIG ARGUMENT...: use only the lines of the file that say how to connect.
+keyless_curl() {
+	local config="$1"
+	shift
+	grep -E '^[[:blank:]]*-*(cacert|capath|cert|key|insecure|k|pinnedpubkey|resolve)([[:space:]=:]|$)' "$config" |
+		json_curl -K - "$@"
+}
+
+# http_get ACCOUNT CURL-CONFIG URL [QUERY-STRING]: ACCOUNT is the name or number of the service's account.
 http_get() {
+	local account="$1" config="$2" url="$3${4:+?$4}" probe code address port
 	# A curl config file can make curl read and write any file.
-	if [ "$1" != /dev/null ] && ! is_trusted "$1"; then
+	if [ "$config" != /dev/null ] && ! is_trusted "$config"; then
 		echo "$untrusted must belong to root, and be writable only for root" >&2
 		exit 126
 	fi
-	exec curl -q -sS --max-time 10 --proto =http,https -K "$1" -H 'Accept: application/json' \
-		-w '\n%{json}' --url "$2${3:+?$3}"
+	# The key gives full control, so first find out whether it is needed, and who would get it.
+	probe=$(keyless_curl "$config" -o /dev/null -w '%{http_code} %{remote_ip} %{remote_port}' --url "$url") || exit
+	read -r code address port <<-END
+		$probe
+	END
+	if [ "$config" = /dev/null ] || { [ "$code" != 401 ] && [ "$code" != 403 ]; }; then
+		keyless_curl "$config" -w '\n%{json}' --url "$url"
+		return
+	fi
+	case $address in
+	*:*) address="[$address]" ;;
+	esac
+	require_listener "$account" "$address" "$port"
+	# A name such as localhost has several addresses. Use only the address that was tested.
+	json_curl --connect-to "::$address:$port" -K "$config" -w '\n%{json}' --url "$url"
 }
 
 # Pi-hole's certificate is self-signed, and its addresses are on this host.
@@ -106,7 +168,7 @@ asterisk-contacts) exec /usr/sbin/asterisk -rx 'pjsip show contacts' ;;
 asterisk-registrations) exec /usr/sbin/asterisk -rx 'pjsip show registrations' ;;
 asterisk-sip) exec /usr/sbin/asterisk -rx 'sip show registry' ;;
 gvm-tasks) exec /usr/bin/gvm-cli --config "$2" socket --xml "<get_tasks filter='rows=-1'/>" ;;
-http) http_get "$2" "$3" "${4:-}" ;;
+http) http_get "$2" "$3" "$4" "${5:-}" ;;
 pihole-messages) pihole_get info/messages ;;
 pihole-summary) pihole_get stats/summary ;;
 repository) list_repository "$2" ;;

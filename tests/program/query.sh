@@ -11,7 +11,7 @@ step='a config file that others can replace'
 mkdir -m 0777 "$tmp/open"
 echo "trace = $tmp/written" >"$tmp/open/config"
 for config in "$tmp/open/config" config; do
-	refused 126 'must belong to root' sh "$tmp/opsdeck-query" http "$config" http://127.0.0.1:1
+	refused 126 'must belong to root' sh "$tmp/opsdeck-query" http root "$config" http://127.0.0.1:1
 done
 
 step='a command instead of a query'

@@ -3,7 +3,7 @@
 
 tool_packages='syncthing curl'
 tool_fleet='tags: [syncthing]
-params: {syncthing_curl: /etc/opsdeck/syncthing.curl, syncthing_folders: [docs]}'
+params: {syncthing_user: main, syncthing_curl: /etc/opsdeck/syncthing.curl, syncthing_folders: [docs]}'
 
 tool_setup() # ROOT HOST
 {
@@ -104,6 +104,21 @@ items_come()
 	until_true 60 folder_says '"state": "idle"'
 }
 
+# Another account's Syncthing takes the port.
+port_taken()
+{
+	systemctl stop syncthing@main.service
+	useradd -m eve
+	systemd-run -q --uid=eve --unit=thief syncthing serve --no-browser --gui-address=127.0.0.1:8384
+	until_true 60 curl -s http://127.0.0.1:8384/rest/system/ping
+}
+port_back()
+{
+	systemctl stop thief.service
+	systemctl start syncthing@main.service
+	until_true 60 folder_says '"state": "idle"'
+}
+
 turns syncthing path_gone path_back crit 'Documents: stopped'
 turns syncthing items_fail items_come warn 'Documents: cannot sync'
 turns syncthing 'paused true' 'paused false; until_true 60 connected; until_true 60 folder_says "\"state\": \"idle\""' \
@@ -113,3 +128,4 @@ turns syncthing 'systemctl stop syncthing@main.service' \
 	crit 'connection refused'
 turns syncthing 'chown opsdeck-read /etc/opsdeck/syncthing.curl' 'chown root /etc/opsdeck/syncthing.curl' \
 	unknown 'must belong to root'
+turns syncthing port_taken port_back unknown 'the key was not sent'
