@@ -62,6 +62,11 @@ A step begins with its kind and names a *host*, or a list of *hosts*. That list 
 name groups, and "all". *do* says what to do, and *timeout* how long that may take, at
 most 1h. To add a kind, see *opsdeck-step*(5).
 
+When the time is up, the step gets SIGTERM, and what is left of it gets SIGKILL ten seconds
+later. Only then does the rollback begin. This does not reach work in another session, such
+as a daemon, a container, or the dpkg that apt starts. Package and guest steps are never
+interrupted, so use a package step instead of a command that runs apt or dpkg.
+
 @KINDS@
 
 What a command prints may hold secrets, so it goes into neither the store nor git.

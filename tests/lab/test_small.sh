@@ -111,6 +111,16 @@ id=$(propose_step '{host: node1, file: /etc/motd, content: other, mode: "0600"},
 refused 1 "a change that fails" approve "$id" node1
 same "$(proposal_state "$id") $(on node1 sh -c 'stat -c %u:%g:%a /small/etc/motd; cat /small/etc/motd' | xargs)" \
 	'rolled-back 7:8:644 Hello!' "the file after the rollback"
+say "a time limit with BusyBox"
+on node1 sh -c 'cat >/small/bin/stubborn; chmod 0755 /small/bin/stubborn' <<-'END'
+	#!/bin/sh
+	trap 'echo TERM >>/signals' TERM
+	while true; do sleep 1; done
+END
+id=$(propose_step '{host: node1, command: [/bin/stubborn], timeout: 5s}')
+refused 1 "a step that hangs" approve "$id" node1
+same "$(on node1 cat /small/signals)" TERM "the signals"
+! on node1 pgrep -fx '/bin/sh /bin/stubborn' || fail "the step is still running"
 say "the timer with BusyBox"
 job=$(printf '%s\n' 'job alone node1' 'confirm 1 0' 'step file write /etc/motd' "data $(base64 <<<late)")
 hash=$(sha256sum <<<"$job" | cut -c -64)

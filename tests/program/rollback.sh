@@ -91,6 +91,19 @@ has "$lead" "On b, to verify: run $tmp/db test"
 has "$lead" "$tmp/open: EVERYBODY"
 lacks "$lead" "NO WAY BACK"
 
+step="a step that times out has ended before its rollback"
+# It survives TERM, and holds a lock for as long as it lives.
+cat >"$tmp/stubborn" <<END
+#!/bin/sh
+trap '$tmp/db cleanup' TERM
+exec 9>$tmp/lock
+flock 9
+while [ -e $tmp/lock ]; do sleep 1; done
+END
+printf '%s\n' '#!/bin/sh' "flock -n $tmp/lock $tmp/db restore" >"$tmp/if-ended"
+chmod 0755 "$tmp/stubborn" "$tmp/if-ended"
+runs "cleanup restore" "$(change "{command: [$tmp/stubborn], host: a, timeout: 5s}" "{command: [$tmp/if-ended], host: a}")"
+
 step="a stored proposal without links is shown, but does not run"
 id=$(change "$save, $(db a 'migrate, --old')" "$restore")
 review "$id"

@@ -34,6 +34,7 @@ data_days=30
 boot_seconds=120
 timers_max=32
 inspect_seconds=40
+grace_seconds=10
 
 lib=/usr/local/lib/opsdeck
 var=/var/lib/opsdeck-host
@@ -192,14 +193,51 @@ check_step() (
 		refuse "the kind $kind does not take $(printf '%s\n' "$@" | grep -Evx -- "$types")"
 )
 
+# session_pids ID: print the processes of that session. Leave out zombies, which may never be reaped.
+session_pids() (
+	set +f
+	grep -ls ") [^Z] [0-9]* [0-9]* $1 [^)]*\$" /proc/[0-9]*/stat | cut -d / -f 3
+)
+
+# await_session ID SIGNAL: send the signal, or 0 for none, until the session is empty. Give up after
+# the grace period: a process that hangs in the kernel must not delay the end of a lock-out.
+await_session() (
+	read_clock
+	end=$((now + grace_seconds * 100))
+	while pids=$(session_pids "$1") && [ -n "$pids" ] && [ "$now" -lt $end ]; do
+		kill "-$2" $pids 2>/dev/null
+		nap 0.1
+		read_clock
+	done
+)
+
+# run_limited SECONDS COMMAND...: timeout(1) waits only for its own child. End the other processes
+# too, or they could overwrite what the rollback restores.
+run_limited() (
+	setsid timeout -k $grace_seconds "$@" &
+	session=$!
+	wait $session 2>/dev/null
+	status=$?
+	case $status in
+	# GNU timeout has sent TERM to the process group. A second one could interrupt a cleanup.
+	124) ;;
+	# BusyBox has signalled only one process.
+	137 | 143) kill -TERM $(session_pids $session) 2>/dev/null ;;
+	*) exit $status ;;
+	esac
+	await_session $session 0
+	await_session $session KILL
+	exit $status
+)
+
 # run_phase PHASE SECONDS: run it for the step $words, of the kind in $kinds, which may keep files
 # in $dir. It needs a process of its own, since a shell ignores `set -e` below `if` and `||`.
-# 0 seconds mean no limit.
+# 0 seconds mean no limit and no signal: dpkg, for example, must never be killed halfway.
 run_phase() {
 	limit=
-	[ "$2" = 0 ] || limit="timeout -k 10 $2"
-	env -i HOME="${HOME:-/}" kinds="$kinds" dir="$dir" state="$state" earlier="$earlier" \
-		PATH="$PATH" $limit /bin/sh "$self" ${folder:+-C "$folder"} phase "$1" $words </dev/null
+	[ "$2" = 0 ] || limit="run_limited $2"
+	$limit env -i HOME="${HOME:-/}" kinds="$kinds" dir="$dir" state="$state" earlier="$earlier" \
+		PATH="$PATH" /bin/sh "$self" ${folder:+-C "$folder"} phase "$1" $words </dev/null
 }
 
 # phase PHASE KIND VERB OBJECT [NAME=VALUE...]
