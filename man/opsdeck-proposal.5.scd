@@ -307,6 +307,15 @@ the runner has restored the files and services of their job. If a service must b
 meanwhile, add rollback steps that stop and start it. If the steps go back and forth
 between hosts, each visit to a host is a job, and the last job is rolled back first.
 
+If a rollback step fails, the remaining ones on that host are not run, and the change is
+held. Files and services are still restored. *Other hosts still run their rollback steps*,
+so do not let one host delete a backup that another host needs.
+
+To end a lock-out, a rollback step runs even then if it is the same command as its step,
+such as a reload, or if either of the two is a known program or unit for logins, the
+firewall or the network, such as usermod, nft or ip. The runner does not look into scripts
+or arguments for that.
+
 # WAVES
 
 A change of several hosts goes to the first host that its steps name, then to the

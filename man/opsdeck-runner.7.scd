@@ -120,7 +120,8 @@ only once.
   would change that the review may have folded.
 . If anything fails, it undoes the steps, the last one first. Then it restarts or
   reloads what the job restarted or reloaded, and runs the rollback steps of the steps
-  that have begun. It reports the other rollback steps as skipped.
+  that have begun. It reports the other rollback steps as skipped. For a rollback step
+  that fails, see ROLLBACK STEPS in *opsdeck-proposal*(5).
 . Otherwise the server verifies the change, and tells the runner to keep or undo it.
   After 24 hours, a job can no longer be undone.
 

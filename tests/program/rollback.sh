@@ -104,6 +104,28 @@ printf '%s\n' '#!/bin/sh' "flock -n $tmp/lock $tmp/db restore" >"$tmp/if-ended"
 chmod 0755 "$tmp/stubborn" "$tmp/if-ended"
 runs "cleanup restore" "$(change "{command: [$tmp/stubborn], host: a, timeout: 5s}" "{command: [$tmp/if-ended], host: a}")"
 
+step="a rollback step that fails stops the rest"
+broken=$(db a 'migrate, --typo') back="$(db a 'restore, --typo' migrate), $(db a discard save)"
+id=$(change "{file: $tmp/made, content: new, host: a}, $save, $broken" "$back")
+runs "save migrate restore" "$id"
+has "$said" "rollback skipped  a: run $tmp/db discard"
+is "$(proposal_state "$id")" held
+[ ! -e "$tmp/made" ] || fail "the new file is still there"
+"$opsdeck" proposal resolve "$id" -m repaired
+
+step="it stops those of other jobs on its host"
+id=$(change "$save, $(db b pause), $broken" "$back, $(db b resume pause)")
+runs "save pause migrate restore resume" "$id" "2 hosts"
+"$opsdeck" proposal resolve "$id" -m because
+
+step="it does not stop those that end a lock-out"
+cp "$tmp/db" "$tmp/nft"
+cp "$tmp/db" "$tmp/iptables-save"
+id=$(change "$(db a reload), {command: [$tmp/nft, close], host: a}, {command: [$tmp/iptables-save, save], host: a}, $broken" \
+	"$back, $(db a open close), $(db a reload reload)")
+runs "reload close save migrate restore open reload" "$id"
+"$opsdeck" proposal resolve "$id" -m because
+
 step="a stored proposal without links is shown, but does not run"
 id=$(change "$save, $(db a 'migrate, --old')" "$restore")
 review "$id"

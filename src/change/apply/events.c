@@ -25,17 +25,19 @@ long long events_seen(const struct apply *a)
 /* What the log of a job says about a step: "NAME STEP STATUS MILLISECONDS". */
 static const struct event_kind {
 	const char *name, *phase;
-	const char *prefix; /* of the title */
-	bool quiet;	    /* not worth a line if it succeeds without a word */
+	const char *prefix;  /* of the title */
+	bool quiet;	     /* not worth a line if it succeeds without a word */
+	const char *skipped; /* why the step did not run; or NULL */
 } event_kinds[] = {
-	{"compare", "compare", "", true},
-	{"begin", "apply", "", false},
-	{"apply", "apply", "", false},
-	{"validate", "apply", "test after ", true},
-	{"undo", "rollback", "undo ", true},
-	{"settle", "rollback", "settle after ", true},
-	{"rollback", "rollback", "", false},
-	{"skip", "rollback", "", false},
+	{"compare", "compare", "", true, NULL},
+	{"begin", "apply", "", false, NULL},
+	{"apply", "apply", "", false, NULL},
+	{"validate", "apply", "test after ", true, NULL},
+	{"undo", "rollback", "undo ", true, NULL},
+	{"settle", "rollback", "settle after ", true, NULL},
+	{"rollback", "rollback", "", false, NULL},
+	{"skip", "rollback", "", false, "the step that it undoes had not begun"},
+	{"halt", "rollback", "", false, "not run, because an earlier rollback step failed"},
 };
 
 /* "restart nginx.service", "run /usr/bin/id -u". Heap. */
@@ -255,8 +257,8 @@ static void read_event(struct apply *a, const char *line, const char *base64)
 		return;
 	}
 	a->running.ended_ms = a->running.started_ms + ms;
-	if (str_eq(kind->name, "skip")) {
-		end_step(a, "skipped", xstrdup("the step that it undoes had not begun"), false);
+	if (kind->skipped) {
+		end_step(a, "skipped", xstrdup(kind->skipped), false);
 		return;
 	}
 	is_held = may_quote_secret(a, &job->steps[step - 1], status);

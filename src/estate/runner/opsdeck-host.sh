@@ -463,6 +463,7 @@ watch() {
 #   log       what has happened, one event on each line
 #   verdict   a link to "keep" or "undo". Only the first who makes it decides.
 #   confirm   "SECONDS BOOTS", if the job has a timer. Until that ends, $var/waiting has its name.
+#   halted    exists if a rollback step has failed
 #   worker.N  a link that names a process. Workers run one at a time, in this order.
 #   N/        a step: its words, time limit, bound state and text, data, output, and what its kind saved
 
@@ -686,8 +687,60 @@ forward() {
 	validate $unvalidated && note applied
 }
 
+# True if the selected rollback step may be what ends a lock-out: it repeats its step, and so loads
+# a restored file, or one of the two concerns logins or the network.
+may_restore_access() (
+	if [ -e "$dir/data" ] && cmp -s "$dir/data" "$job/$undoes/data"; then
+		exit 0
+	fi
+	for each in "$dir" "$job/$undoes"; do
+		read -r _ _ object _ <"$each/words"
+		# These often make or delete a backup, as in `sudo -u postgres pg_dump`.
+		case ${object##*/} in
+		sudo | doas | ssh | *-save) continue ;;
+		esac
+		if names_access "${object##*/}"; then
+			exit 0
+		fi
+	done
+	exit 1
+)
+
+# True if the selected rollback step succeeds. It may not be safe to repeat, so it begins only once.
+rollback_once() {
+	if [ -e "$dir/begun" ]; then
+		grep -q "^rollback $n 0 " "$job/log"
+	else
+		event rollback apply_rollback
+	fi
+}
+
+# Run the rollback steps, and set $result to "held" unless all that are due succeed.
+run_rollbacks() {
+	rm -f "$job/halted"
+	# A failure in another job of this change counts too.
+	halted=$(set +f && ls "$var/jobs/${id%-*}"-*/halted 2>/dev/null)
+	for step in $rollbacks; do
+		select_step "$step"
+		if ! read -r undoes <"$dir/undoes"; then
+			result=held
+		elif [ ! -e "$job/$undoes/begun" ]; then
+			# Undoing a step that never began does harm, such as loading a stale dump.
+			note "skip $step"
+		elif [ -n "$halted" ] && [ ! -e "$dir/begun" ] && ! may_restore_access; then
+			# After a restore has failed, the next step might delete the only dump.
+			note "halt $step"
+			result=held
+		elif ! rollback_once; then
+			result=held halted=yes
+			true >"$job/halted"
+			sync "$job"
+		fi
+	done
+}
+
 # Undo the steps, the last one first. Only then let them settle, in the written order, so that a
-# service restarts after its files are back. A second attempt repeats no rollback step.
+# service restarts after its files are back.
 backward() {
 	use_reserve
 	result=undone begun='' reversed=''
@@ -702,22 +755,7 @@ backward() {
 		select_step "$step"
 		optional settle || result=held
 	done
-	for step in $rollbacks; do
-		select_step "$step"
-		# Undoing a step that never began does harm, such as loading a stale dump.
-		if ! read -r undoes <"$dir/undoes"; then
-			result=held
-			continue
-		elif [ ! -e "$job/$undoes/begun" ]; then
-			note "skip $step"
-			continue
-		fi
-		if [ -e "$dir/begun" ]; then
-			grep -q "^rollback $step 0 " "$job/log" || result=held
-			continue
-		fi
-		event rollback apply_rollback || result=held
-	done
+	run_rollbacks
 	forget_refusals
 	note "end $result"
 }
