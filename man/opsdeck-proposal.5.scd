@@ -309,7 +309,8 @@ between hosts, each visit to a host is a job, and the last job is rolled back fi
 
 If a rollback step fails, the remaining ones on that host are not run, and the change is
 held. Files and services are still restored. *Other hosts still run their rollback steps*,
-so do not let one host delete a backup that another host needs.
+so do not let one host delete a backup that another host needs. No rollback step runs
+twice: finish the rollback by hand, and then resolve the change.
 
 To end a lock-out, a rollback step runs even then if it is the same command as its step,
 such as a reload, or if either of the two is a known program or unit for logins, the

@@ -111,7 +111,11 @@ runs "save migrate restore" "$id"
 has "$said" "rollback skipped  a: run $tmp/db discard"
 is "$(proposal_state "$id")" held
 [ ! -e "$tmp/made" ] || fail "the new file is still there"
-"$opsdeck" proposal resolve "$id" -m repaired
+
+step="resolving it says what is left to do"
+refused 1 "finish by hand" "$opsdeck" proposal resolve "$id" --roll-back -m again
+is "$(xargs <"$tmp/ran")" "save migrate restore"
+has "$("$opsdeck" proposal resolve "$id" -m repaired)" "did not finish"
 
 step="it stops those of other jobs on its host"
 id=$(change "$save, $(db b pause), $broken" "$back, $(db b resume pause)")

@@ -126,8 +126,9 @@ static void judge_job(struct apply *a, const char *last)
 		end_job(a, p->outdated ? APPLY_OUTDATED : APPLY_FAILED, xstrdup(p->failure));
 	else
 		fail_job(a, APPLY_FAILED,
-			p->undone ? "its job was undone"
-				  : "the host or its runner stopped in the middle of a step");
+			undone	    ? "its job was undone"
+			: p->undone ? "its rollback began, but did not finish"
+				    : "the host or its runner stopped in the middle of a step");
 }
 
 static void send_request(void *arg);

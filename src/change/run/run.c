@@ -574,7 +574,10 @@ static void on_resolved(void *arg, enum apply_end end, const char *why)
 	if (run->c.row.p.state == PROPOSAL_INTERRUPTED && !set_state(run, PROPOSAL_HELD, run->why))
 		return;
 	if (end != APPLY_DONE && run->rollback_to == PROPOSAL_ROLLED_BACK) {
-		err_set(&e, ERR_FAIL, "%s; try again, or resolve it without a rollback", why);
+		err_set(&e, ERR_FAIL, "%s; %s resolve it without a rollback", why,
+			end == APPLY_FAILED && run->wave.plan.rollback_count
+				? "no rollback step runs twice: finish by hand, then"
+				: "try again, or");
 		abort_run(run, &e);
 	} else if (set_state(run, PROPOSAL_RESOLVED, run->why)) {
 		commit_and_end(run);
