@@ -293,8 +293,10 @@ rollback:
 ```
 
 *undoes*
-	The whole text of that step, or a part that no other step has. The text of a command
-	is its program and arguments, separated by spaces. Other steps read as in the review,
+	The whole text of that step, or whole words of it that no other step has. The text of a
+	command is its program and arguments, separated by spaces. You can leave out the
+	program's directory. Each argument counts as one word, except for a script.
+	Other steps read as in the review,
 	such as "unit stop app.service", or "file write /etc/motd" for an edit. You can
 	leave the key out if the proposal has a single step, even on several hosts. A step
 	that occurs twice on a host cannot be named.

@@ -211,7 +211,7 @@ const struct agent_tool tool_propose = {
 				.type = TOOL_MAPS,
 				.help = "steps to run on failure, each only if the step that it "
 					"undoes has begun on the same host. With several steps, "
-					"add undoes: TEXT that only that step has"},
+					"add undoes: WORDS that only that step has"},
 			{.name = "runbook", .help = "name of the runbook that you follow"},
 			{.name = "what_changed", .help = "after a rejection: why it is right now"},
 			{.name = "expires", .help = "such as 12h"},

@@ -130,6 +130,12 @@ id=$(change "$(db a reload), {command: [$tmp/nft, close], host: a}, {command: [$
 runs "reload close save migrate restore open reload" "$id"
 "$opsdeck" proposal resolve "$id" -m because
 
+step="only whole words name a step"
+for argument in /backup/pre-migrate.sql /backup/migrate migrated 'before migrate'; do
+	refused 2 "undoes no step" change "$(db a "save, $argument"), $(db a upgrade)" "$restore"
+done
+runs "save migrate restore" "$(change "$save, $broken" "$(db a restore 'db migrate')")"
+
 step="a stored proposal without links is shown, but does not run"
 id=$(change "$save, $(db a 'migrate, --old')" "$restore")
 review "$id"

@@ -17,12 +17,40 @@ static char *text_of(const struct step *s)
 	return s->argv.n ? strs_join(&s->argv, " ") : step_words(s);
 }
 
+/* True if `text` is `word`, followed by none or more of the words from index `next` on. */
+static bool is_run(const char *text, const char *word, const struct strs *words, size_t next)
+{
+	while (str_starts(text, word) && text[strlen(word)] == ' ' && next < words->n) {
+		text += strlen(word) + 1;
+		word = words->v[next++];
+	}
+	return str_eq(text, word);
+}
+
+/* Only whole words count: "migrate" must not name `db save pre-migrate.sql`. The words of a
+ * command are its arguments, unless it is a script. */
+static bool has_words(const struct step *s, const char *undoes)
+{
+	CLEANUP(strs_finish) struct strs split = {0};
+	CLEANUP_FREE char *text = text_of(s);
+	const struct strs *words = s->argv.n && !step_script(s) ? &s->argv : &split;
+	const char *slash = s->argv.n ? strrchr(s->argv.v[0], '/') : NULL;
+
+	for (char *c = text; (c = strpbrk(c, "\t\n"));)
+		*c = ' ';
+	strs_split(&split, text, ' ');
+	for (size_t i = 0; i < words->n; i++)
+		if (is_run(undoes, words->v[i], words, i + 1))
+			return true;
+	return slash && is_run(undoes, slash + 1, words, 1);
+}
+
 /* Without `undoes`, every step on a host matches, but none exactly. */
 static bool matches(const struct step *s, const char *undoes, bool exactly)
 {
 	CLEANUP_FREE char *text = text_of(s);
 
-	return s->host && (exactly ? str_eq(text, undoes) : !undoes || strstr(text, undoes));
+	return s->host && (str_eq(text, undoes) || (!exactly && (!undoes || has_words(s, undoes))));
 }
 
 const struct step *proposal_undone_step(const struct proposal *p, const struct step *rollback)
@@ -69,9 +97,8 @@ static int explain_unlinked(const struct proposal *p, const struct step *r, stru
 			last = s;
 	if (!last)
 		return err_set(e, ERR_INPUT,
-			"it undoes no step on %s: run it on the host of its step, and put a part "
-			"of "
-			"that step's text in `undoes`",
+			"it undoes no step on %s: run it on the host of its step, and put whole "
+			"words of that step's text in `undoes`",
 			r->host);
 	example = text_of(last);
 	if (strlen(example) > EXAMPLE_MAX || strpbrk(example, "\n\"\\") ||
