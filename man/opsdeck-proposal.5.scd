@@ -299,7 +299,8 @@ rollback:
 	Other steps read as in the review,
 	such as "unit stop app.service", or "file write /etc/motd" for an edit. You can
 	leave the key out if the proposal has a single step, even on several hosts. A step
-	that occurs twice on a host cannot be named.
+	that occurs twice on a host cannot be named: make the arguments differ, or write
+	two proposals.
 
 A step that fails has begun, unless it fails while the runner compares or saves the
 state. So a rollback step must also be safe after a step that did only a part of its work.

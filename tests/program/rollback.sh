@@ -136,6 +136,10 @@ for argument in /backup/pre-migrate.sql /backup/migrate migrated 'before migrate
 done
 runs "save migrate restore" "$(change "$save, $broken" "$(db a restore 'db migrate')")"
 
+step="no text is suggested for a step that occurs twice"
+refused 2 "make their arguments differ" change "$migrate, $save, $migrate" "$restore"
+runs "migrate save migrate restore" "$(change "$migrate, $save, $broken" "$(db a restore 'migrate --typo')")"
+
 step="a stored proposal without links is shown, but does not run"
 id=$(change "$save, $(db a 'migrate, --old')" "$restore")
 review "$id"

@@ -101,8 +101,12 @@ static int explain_unlinked(const struct proposal *p, const struct step *r, stru
 			"words of that step's text in `undoes`",
 			r->host);
 	example = text_of(last);
-	if (strlen(example) > EXAMPLE_MAX || strpbrk(example, "\n\"\\") ||
-		str_eq(example, r->undoes))
+	if (!proposal_undone_step(p, &(struct step){.host = r->host, .undoes = example}))
+		return err_set(e, ERR_INPUT,
+			"it could undo several steps that are the same on %s: make their "
+			"arguments differ, or put them into separate proposals",
+			r->host);
+	if (strlen(example) > EXAMPLE_MAX || strpbrk(example, "\n\"\\"))
 		str_set(&example, "TEXT");
 	return err_set(e, ERR_INPUT,
 		"it could undo several steps: name one by text that no other step has, as in "
