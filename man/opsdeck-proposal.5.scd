@@ -310,6 +310,11 @@ the runner has restored the files and services of their job. If a service must b
 meanwhile, add rollback steps that stop and start it. If the steps go back and forth
 between hosts, each visit to a host is a job, and the last job is rolled back first.
 
+Because files are restored first, a rollback step is refused if a file step writes its
+program. Install the program with an earlier proposal; do the same for a program from a
+package, or a script that you pass to an interpreter. A rollback step that is the same
+command as its step is allowed, and runs the old version.
+
 If a rollback step fails, the remaining ones on that host are not run, and the change is
 held. Files and services are still restored. *Other hosts still run their rollback steps*,
 so do not let one host delete a backup that another host needs. No rollback step runs

@@ -140,6 +140,11 @@ step="no text is suggested for a step that occurs twice"
 refused 2 "make their arguments differ" change "$migrate, $save, $migrate" "$restore"
 runs "migrate save migrate restore" "$(change "$migrate, $save, $broken" "$(db a restore 'migrate --typo')")"
 
+step="a rollback step cannot use a program that the change writes"
+write="{file: $tmp/db, content: \"#!/bin/sh\\nexit 1\\n\", host: a}"
+refused 2 "with an earlier proposal" change "$write, $migrate" "$restore"
+runs load "$(change "$write, $(db a load)" "$(db a load load)")"
+
 step="a stored proposal without links is shown, but does not run"
 id=$(change "$save, $(db a 'migrate, --old')" "$restore")
 review "$id"

@@ -92,6 +92,9 @@ int proposal_check(const struct proposal *p, const struct fleet *f, const struct
 const struct step *proposal_undone_step(const struct proposal *p, const struct step *rollback);
 /* True if a rollback step undoes `s`, which points into p->steps. */
 bool proposal_has_rollback_for(const struct proposal *p, const struct step *s);
+/* True if a step writes the program of this rollback step. False if the rollback step repeats its
+ * step: then it is meant to run the old version, as with a firewall script. */
+bool proposal_writes_program(const struct proposal *p, const struct step *rollback);
 /* ERR_INPUT unless each rollback step undoes one step, and they undo the last step of a host first.
  * This is a part of proposal_check. */
 int proposal_check_rollback(const struct proposal *p, struct err *e) WARN_UNUSED;

@@ -114,6 +114,20 @@ static int explain_unlinked(const struct proposal *p, const struct step *r, stru
 		example);
 }
 
+bool proposal_writes_program(const struct proposal *p, const struct step *rollback)
+{
+	const struct step *undone = proposal_undone_step(p, rollback);
+	CLEANUP_FREE char *text = text_of(rollback);
+
+	if (!rollback->argv.n || !undone || matches(undone, text, true))
+		return false;
+	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
+		if (step_is(s, KIND_FILE) && !step_removes(s) && str_eq(s->host, rollback->host) &&
+			str_eq(s->object, rollback->object))
+			return true;
+	return false;
+}
+
 int proposal_check_rollback(const struct proposal *p, struct err *e)
 {
 	CLEANUP_FREE const struct step **undone = xcalloc(p->rollback_count + 1, sizeof *undone);

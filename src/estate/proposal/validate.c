@@ -268,6 +268,11 @@ int proposal_check(
 		if (step_is(s, KIND_REBOOT))
 			return err_set(e, ERR_INPUT,
 				"%s: leave it out: a rollback does not wait for a reboot", what);
+		if (proposal_writes_program(p, s))
+			return err_set(e, ERR_INPUT,
+				"%s: a rollback first restores or removes %.200s: install "
+				"that program with an earlier proposal",
+				what, s->object);
 		if (check_step(p, &then, s, f, c, what, e))
 			return -1;
 	}
