@@ -228,8 +228,8 @@ which needs a permit.
 	```
 
 	The new proposal restores the old files and references, takes back the other
-	steps, runs the rollback steps of the change, and repeats its restarts and
-	reloads. It has no verify entries. Its reason names later changes of the same
+	steps, repeats the restarts and reloads, and runs the rollback steps, in the
+	order of a rollback. It has no verify entries. Its reason names later changes of the same
 	files. Some steps, such as commands and package upgrades, are not reverted. The
 	review of a change says so beforehand.
 

@@ -145,6 +145,13 @@ write="{file: $tmp/db, content: \"#!/bin/sh\\nexit 1\\n\", host: a}"
 refused 2 "with an earlier proposal" change "$write, $migrate" "$restore"
 runs load "$(change "$write, $(db a load)" "$(db a load load)")"
 
+step="a revert has the order of a rollback"
+forth="$(db a stop), $(db b migrate), $(db a start)" back="$(db a stop start), $(db a start stop), $(db b restore migrate)"
+runs "stop migrate start test stop restore start" "$(change "$forth" "$back" "$(db a 'test, --typo')")" "2 hosts"
+id=$(change "$forth" "$back")
+runs "stop migrate start" "$id" "2 hosts"
+runs "stop restore start" "$(propose "{revert: $id}")" "2 hosts"
+
 step="a stored proposal without links is shown, but does not run"
 id=$(change "$save, $(db a 'migrate, --old')" "$restore")
 review "$id"

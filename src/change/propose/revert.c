@@ -8,6 +8,7 @@
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/mem.h"
+#include "change/apply/waves.h"
 #include "change/propose/propose.h"
 #include "codec/doc.h"
 #include "codec/redact/private.h"
@@ -58,6 +59,7 @@ struct revert {
 	struct strmap copy_texts; /* by id, for open files that come from their host's copy */
 	bool destroys;		  /* one of them is destructive, and so needs a runbook */
 	struct strs notes;	  /* what the approver must know */
+	size_t job_start;	  /* the first of `steps` that reverts the present job */
 };
 
 static void set_content(struct doc *step, const char *bytes, size_t n)
@@ -140,9 +142,9 @@ static bool became_conffile(const struct revert *u, const struct step *s, const 
 	       strs_has(&conffiles, s->object);
 }
 
-static bool has_step(const struct doc *steps, const struct doc *step)
+static bool has_step(const struct doc *steps, size_t from, const struct doc *step)
 {
-	for (size_t i = 0; i < doc_len(steps); i++)
+	for (size_t i = from; i < doc_len(steps); i++)
 		if (doc_equal(doc_at(steps, i), step))
 			return true;
 	return false;
@@ -166,7 +168,7 @@ static void add_inverse(struct revert *u, const struct step *s, const char *inve
 	doc_set_str(step, "host", s->host);
 	if (kind && strs_has(&kind->destructive, doc_get_str(step, "do", "")))
 		u->destroys = true;
-	if (has_step(u->steps, step))
+	if (has_step(u->steps, u->job_start, step))
 		doc_free(step);
 	else
 		doc_push(u->steps, step);
@@ -186,23 +188,42 @@ static bool is_repeated(const struct step *s, const struct target *old)
 	return inverse.n > 1 && str_eq(inverse.v[0], s->verb) && str_eq(inverse.v[1], s->object);
 }
 
-static int add_host_steps(struct revert *u, struct err *e)
+/* The index of the first step in the job of `s`. Jobs matter only if there are rollback steps. */
+static size_t job_of(const struct proposal *p, const struct step *s, bool keep_order)
 {
-	CLEANUP(doc_freep) struct doc *source = NULL;
-	const struct doc *rollback;
+	size_t first = s && p->rollback_count ? (size_t)(s - p->steps) : 0;
+
+	for (size_t i = first; i-- > 0;)
+		if (str_eq(p->steps[i].host, s->host))
+			first = i;
+		else if (keep_order && p->steps[i].host)
+			break;
+	return first;
+}
+
+static struct doc *without_link(const struct doc *step)
+{
+	struct doc *copy = doc_new_map();
+
+	for (size_t i = 0; i < doc_len(step); i++)
+		if (!str_eq(doc_key(step, i), "undoes"))
+			doc_set(copy, doc_key(step, i), doc_copy(doc_value(step, i)));
+	return copy;
+}
+
+/* Keep the order of the runner: undo the steps, repeat the restarts, run the rollback steps. */
+static int add_job(struct revert *u, size_t job, const struct doc *rollback, struct err *e)
+{
+	const struct proposal *p = &u->c.p;
 	const struct target *old = u->c.row.binding.targets;
-	const struct step *steps = u->c.p.steps;
+	bool keep_order = waves_keep_order(p);
 
-	if (binding_check_size(&u->c, e))
-		return -1;
-	/* All steps of a committed change have run, so all rollback steps become ordinary steps. */
-	for (size_t i = 0; i < u->c.p.rollback_count; i++)
-		str_set(&u->c.p.rollback[i].undoes, NULL);
-	source = proposal_to_doc(&u->c.p, false);
-	rollback = doc_get(source, "rollback");
-	for (size_t i = u->c.p.step_count; i-- > 0;) {
-		const struct step *s = &steps[i];
+	u->job_start = doc_len(u->steps);
+	for (size_t i = p->step_count; i-- > 0;) {
+		const struct step *s = &p->steps[i];
 
+		if (job_of(p, s, keep_order) != job)
+			continue;
 		if (became_conffile(u, s, &old[i]))
 			strs_addf(&u->notes,
 				"The file %.200s on %s stays, as the configuration of its package.",
@@ -216,11 +237,26 @@ static int add_host_steps(struct revert *u, struct err *e)
 				s->object, s->host,
 				doc_len(rollback) ? ", except by the rollback steps" : "");
 	}
-	for (size_t i = 0; i < doc_len(rollback); i++)
-		doc_push(u->steps, doc_copy(doc_at(rollback, i)));
-	for (size_t i = 0; doc_len(u->steps) && i < u->c.p.step_count; i++)
-		if (is_repeated(&steps[i], &old[i]))
-			add_inverse(u, &steps[i], old[i].revert);
+	for (size_t i = 0; (doc_len(u->steps) || p->rollback_count) && i < p->step_count; i++)
+		if (job_of(p, &p->steps[i], keep_order) == job &&
+			is_repeated(&p->steps[i], &old[i]))
+			add_inverse(u, &p->steps[i], old[i].revert);
+	/* All steps of a committed change have run, so all rollback steps become ordinary steps. */
+	for (size_t i = 0; i < p->rollback_count; i++)
+		if (job_of(p, proposal_undone_step(p, &p->rollback[i]), keep_order) == job)
+			doc_push(u->steps, without_link(doc_at(rollback, i)));
+	return 0;
+}
+
+static int add_host_steps(struct revert *u, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *source = proposal_to_doc(&u->c.p, false);
+
+	if (binding_check_size(&u->c, e))
+		return -1;
+	for (size_t job = u->c.p.step_count; job-- > 0;)
+		if (add_job(u, job, doc_get(source, "rollback"), e))
+			return -1;
 	return 0;
 }
 
