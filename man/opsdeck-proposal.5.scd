@@ -304,6 +304,7 @@ rollback:
 
 A step that fails has begun, unless it fails while the runner compares or saves the
 state. So a rollback step must also be safe after a step that did only a part of its work.
+If a command has succeeded and has no rollback step, the outcome names it after "NOT UNDONE".
 
 Write the rollback steps of the last step first. They run in the written order, after
 the runner has restored the files and services of their job. If a service must be down

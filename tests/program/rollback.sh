@@ -152,6 +152,14 @@ id=$(change "$forth" "$back")
 runs "stop migrate start" "$id" "2 hosts"
 runs "stop restore start" "$(propose "{revert: $id}")" "2 hosts"
 
+step="the outcome names the commands that nothing has undone"
+id=$(change "$save, $(db a drop), $broken, $(db a later)" "$restore, $(db a discard save)")
+runs "save drop migrate restore discard" "$id"
+has "$said" "NOT UNDONE: run $tmp/db drop on a"
+lacks "$said" "db later"
+has "$(git show)" "UNDONE"
+is "$(proposal_state "$id")" rolled-back
+
 step="a stored proposal without links is shown, but does not run"
 id=$(change "$save, $(db a 'migrate, --old')" "$restore")
 review "$id"

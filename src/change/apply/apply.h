@@ -40,6 +40,8 @@ void apply_assume_started(struct apply *a, size_t wave);
 /* True if a host of the wave rolls back by itself unless the server keeps its job. From a job's
  * start until it is kept or undone, its time is renewed, also between phases. */
 bool apply_has_timer(const struct apply *a, size_t wave);
+/* Append to the heap text *note the wave's commands that succeeded and have no rollback step. */
+void apply_note_remains(char **note, const struct apply *a, size_t wave, const struct outcome *o);
 
 enum apply_phase {
 	APPLY_START, /* stops at the first job that fails; then APPLY_UNDO is due */

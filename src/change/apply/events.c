@@ -285,3 +285,39 @@ const char *events_read(struct apply *a, const struct strs *lines)
 	strmap_set(a->spec.events, job_now(a)->job.name, count);
 	return last;
 }
+
+/* ---- what a rollback leaves ---- */
+
+static bool lacks_rollback(const struct job *job, size_t i)
+{
+	for (size_t k = 0; k < job->step_count; k++)
+		if (job->steps[k].undoes == i + 1)
+			return false;
+	return !job->steps[i].rollback && str_starts(job->steps[i].words, KIND_COMMAND " ");
+}
+
+static bool has_succeeded(const struct outcome *o, const char *host, const char *title)
+{
+	for (const struct command_result *r = o->steps; r && r < o->steps + o->step_count; r++)
+		if (str_eq(r->phase, "apply") && str_eq(r->state, "ok") && str_eq(r->host, host) &&
+			str_eq(r->title, title))
+			return true;
+	return false;
+}
+
+void apply_note_remains(char **note, const struct apply *a, size_t wave, const struct outcome *o)
+{
+	const struct job_list *jobs = a->spec.jobs;
+	CLEANUP(buf_finish) struct buf list = {0};
+	CLEANUP_FREE char *old = *note;
+
+	for (const struct planned_job *j = jobs->v; j && j < jobs->v + jobs->n; j++)
+		for (size_t i = 0; j->wave == wave && i < j->job.step_count; i++) {
+			CLEANUP_FREE char *title = title_of(&j->job.steps[i], "");
+
+			if (lacks_rollback(&j->job, i) && has_succeeded(o, j->job.host, title))
+				buf_addf(&list, "%s %s on %s",
+					list.len ? "," : "; NOT UNDONE:", title, j->job.host);
+		}
+	*note = xasprintf("%s%s", old, buf_str(&list));
+}

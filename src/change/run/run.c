@@ -224,6 +224,9 @@ static void end_rollback(struct change_run *run, bool done, const char *why)
 	if (to == PROPOSAL_HELD && run->c.row.p.state == PROPOSAL_APPLYING &&
 		!set_state(run, PROPOSAL_FAILED, run->why))
 		return;
+	if (done)
+		apply_note_remains(&run->why, run->apply, run->done, run->outcome);
+	str_set(&run->outcome->failed, run->why);
 	note = done ? xstrdup(run->why) : xasprintf("%s; rollback failed: %s", run->why, why);
 	if (set_state(run, to, note)) {
 		if (proposal_state_needs_record(to))
@@ -388,12 +391,11 @@ static void end_outdated(struct change_run *run, const struct err *why);
 static void start_apply(void *arg)
 {
 	struct change_run *run = arg;
-	char *frozen = change_frozen(run->core);
+	CLEANUP_FREE char *frozen = change_frozen(run->core);
 	struct err e = {0};
 
 	if (frozen) {
 		err_set(&e, ERR_REFUSED, "%s", frozen);
-		free(frozen);
 		end_outdated(run, &e);
 		return;
 	}
@@ -569,6 +571,8 @@ static void on_resolved(void *arg, enum apply_end end, const char *why)
 		CLEANUP_FREE char *reason = run->why;
 
 		run->why = xasprintf("%s (NOT KEPT: %s)", reason, why);
+	} else if (end == APPLY_DONE && run->rollback_to == PROPOSAL_ROLLED_BACK) {
+		apply_note_remains(&run->why, run->apply, run->done, run->outcome);
 	}
 	str_set(&run->outcome->resolved, run->why);
 	if (run->c.row.p.state == PROPOSAL_INTERRUPTED && !set_state(run, PROPOSAL_HELD, run->why))
