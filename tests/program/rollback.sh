@@ -7,6 +7,24 @@ set -eu
 git init -q -b main "$tmp/ops"
 cd "$tmp/ops"
 printf 'estate: rollback\nhosts:\n  a: {transport: local}\n  b: {transport: local}\n' >fleet.yml
+mkdir runbooks
+cat >runbooks/db.md <<END
+# Database
+
+## Fix
+
+- [ ] Migrate. As root on the host:
+
+\`\`\`sh
+$tmp/db migrate | cat
+\`\`\`
+
+- [ ] Restore. As root on the host:
+
+\`\`\`sh
+$tmp/db restore | cat
+\`\`\`
+END
 git add -A
 git commit -qm "an estate"
 # This program logs its first argument, and fails if it has a second one.
@@ -159,6 +177,14 @@ has "$said" "NOT UNDONE: run $tmp/db drop on a"
 lacks "$said" "db later"
 has "$(git show)" "UNDONE"
 is "$(proposal_state "$id")" rolled-back
+
+step="the first lines name each rollback step, and tell scripts apart"
+review "$(change "$migrate" "$(printf '{path: %s, do: folder, host: a}, ' "$tmp/1" "$tmp/2" "$tmp/3" "$tmp/4") $restore")"
+has "${view%%Reason*}" "$tmp/3, $tmp/4"
+script() { printf 'command: [/bin/bash, -ec, "%s | cat\\n"], host: a' "$tmp/db $1"; }
+review "$(propose "{title: t, reason: r, runbook: db, steps: [$save, {$(script migrate)}],
+  rollback: [{$(script restore), undoes: migrate}]}")"
+has "${view%%Reason*}" "if the change fails: run the script: $tmp/db restore | cat"
 
 step="a stored proposal without links is shown, but does not run"
 id=$(change "$save, $(db a 'migrate, --old')" "$restore")

@@ -94,10 +94,15 @@ static char *verb_of(const struct decide_review *in, const struct step *s, size_
 static char *object_of(const struct step *s)
 {
 	CLEANUP(buf_finish) struct buf line = {0};
+	CLEANUP(strs_finish) struct strs script = {0};
 
 	if (step_script(s))
-		return xstrdup("a script of the runbook");
-	shell_quote_argv(&line, &s->argv);
+		strs_split(&script, step_script(s), '\n');
+	else
+		shell_quote_argv(&line, &s->argv);
+	for (size_t i = 0; i < script.n; i++)
+		if (!str_blank(script.v[i]))
+			buf_addf(&line, "%s %s", line.len ? ";" : "the script:", script.v[i]);
 	return xasprintf("%.*s%s", COMMAND_MAX, line.len ? line.data : s->object,
 		(line.len ? line.len : strlen(s->object)) > COMMAND_MAX ? " ..." : "");
 }
@@ -126,7 +131,9 @@ static char *steps_of(const struct decide_review *in, const char *host, size_t f
 		groups_add(&runs, key, object = object_of(&s));
 	}
 	for (size_t i = 0; i < runs.n; i++) {
-		CLEANUP_FREE char *objects = some_names(&runs.names[i]);
+		/* Name every rollback step, since no risk line warns of a lock-out by one. */
+		CLEANUP_FREE char *objects =
+			from ? strs_join(&runs.names[i], ", ") : some_names(&runs.names[i]);
 
 		buf_addf(&text, "%s%s %s",
 			!i		 ? ""
