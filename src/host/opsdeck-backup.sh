@@ -189,6 +189,18 @@ export_password() {
 	fi
 }
 
+# ssh and rclone run the commands that their options and their files in the home directory name.
+check_remote() {
+	case $repository in
+	-* | *:-* | *@-* | *://-*) refuse 'a host name must not begin with -' ;;
+	esac
+	case $location in
+	rclone:*,*) check_setting RESTIC_REPOSITORY "$location" ;;
+	esac
+	require_trusted "$HOME/.ssh/config" "the home directory"
+	require_trusted "$HOME/.config/rclone/rclone.conf" "the home directory"
+}
+
 case ${4-} in
 restic | borg) ;;
 *) refuse 'usage: opsdeck-backup REPOSITORY ENV-FILE PASSWORD-FILE restic|borg ARGUMENT...' ;;
@@ -214,9 +226,7 @@ borg:)
 	require_trusted "$location" "the repository"
 	;;
 restic:) ;;
-*:-*) refuse 'a host name must not begin with -' ;; # ssh would take it for an option
-restic:rclone:*,*) check_setting RESTIC_REPOSITORY "$location" ;; # its options can name a command
-*:*:*) ;;
+*:*:*) check_remote ;;
 *) refuse 'the name of a repository must be an absolute path or a URL' ;;
 esac
 export RESTIC_REPOSITORY="$location" BORG_REPO="$location"
@@ -230,6 +240,8 @@ cd "$scratch" || exit 125
 # borg locks its cache even to list archives, and so would fail during a backup, or make one fail.
 export BORG_CACHE_DIR="$scratch/cache" BORG_SECURITY_DIR="$scratch/security"
 export BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK=yes
+# Python would run modules from the home directory, which a service may share with others.
+export PYTHONNOUSERSITE=1
 
 # Error messages quote URLs and password commands, and the findings quote error messages.
 TMPDIR=$scratch "$program_path" "$@" 2>"$scratch/errors"
