@@ -47,11 +47,11 @@ facts: |
   {repos: [.["compare", "compare-owned"].each[]? | select(.value != null)
      | {name, wanted: .item.branch, dirty: .item.dirty, upstream: "\(.item.remote)/\(.item.branch)"}
        + (.value | {branch, head, tracked, latest, error, ahead: (.ahead | num), behind: (.behind | num),
-           changes: (.changes | num)})]}
+           changes: (.changes | num), shared: (.changes == "shared")})]}
 items: |
   def commits: count_text("commit"; "commits");
-  [.repos[] | {name} + if .changes == null or (.latest // .error) == null then unknown("the output is incomplete")
-     elif .head == "none" then warn("has no commits yet")
+  [.repos[] | {name} + if (.changes == null and (.shared | not)) or (.latest // .error) == null then unknown("the output is incomplete")
+     elif .head == "none" and .tracked == "none" then warn("has no commits yet")
      elif .latest == "none" then warn("the remote has no branch \(.wanted)")
      elif .latest != null and .latest != .head and .latest != .tracked then
        warn("behind: the remote has commits on \(.wanted) that were not fetched")
@@ -64,6 +64,7 @@ items: |
      elif .changes > 0 and (.dirty | not) then
        warn("\(.changes | count_text("changed file"; "changed files")) not committed")
      elif .latest == null then unknown("cannot ask the remote: \(.error)")
+     elif .shared then ok("up to date with \(.wanted); files are not compared, since other accounts can write to it")
      else ok("up to date with \(.wanted)") end]
 ok: '"\(.repos | length | count_text("repository"; "repositories")) up to date"'
 metrics:

@@ -1,15 +1,17 @@
 #!/bin/sh
-# shellcheck disable=SC3043 # dash and BusyBox ash have local
+# shellcheck disable=SC3043,SC2016 # dash and BusyBox ash have local
 # embed: verbatim
 # Usage: compare.sh CHECKOUT BRANCH REMOTE URL
 #
 # Compare a checkout with a branch of its remote, and print lines of the form "key: value". If
 # BRANCH, REMOTE or URL is "-", it is taken from the checkout. Hosts have this file as opsdeck-git.
 #
-# Other accounts may be able to write to the checkout, and a repository's configuration can make
-# git run any program. So git never opens the checkout's .git directory as a repository. It works
-# in a temporary repository, called a view, that links to the data and has no hooks or remotes.
-# Even commands that only read can write objects, so the view has its own place for those.
+# Whoever can write to a repository can make git run programs, and read or write any file. So git
+# sees a repository only if no other account can change it, or if we are the account nobody. Of any
+# other repository, only the refs and the configuration are read, as text.
+#
+# Even then, git loads no configuration from the checkout. It works in a temporary repository,
+# called a view, that links to the data and has no hooks or remotes.
 set -u
 
 die() {
@@ -18,58 +20,9 @@ die() {
 }
 
 # Run git without the configuration of the system and the account: a .gitattributes file could
-# start the filters that are defined there. Error messages are dropped because they quote files,
-# and any file of the checkout may be a link to a secret.
+# start the filters that are defined there. Error messages are dropped because they quote files.
 plain_git() {
 	env -i PATH="$PATH" GIT_CONFIG_NOSYSTEM=1 GIT_DIR="$view" git "$@" 2>/dev/null
-}
-
-# setting KEY: print one value of the repository's configuration, which is read as data.
-setting() {
-	plain_git config --file "$common/config" --no-includes --get "$@"
-}
-
-# make_view PATH: set $view to a new view of the repository, $git_dir to its real directory, and
-# $common to the directory that all of its working trees share.
-make_view() {
-	local dir name key value
-	view=$(mktemp -d "$tmp/XXXXXX") || exit
-	for name in "$1/.git" "$1" "$1.git"; do
-		if dir=$(plain_git rev-parse --resolve-git-dir "$name"); then
-			break
-		fi
-	done
-	if [ -z "$dir" ]; then
-		die "$1 is not the top directory of a git repository that $(id -un) can read"
-	fi
-	common=$dir
-	if [ -f "$dir/commondir" ]; then # made by git worktree add
-		common=$dir/../..
-	fi
-
-	git_dir=$dir
-	mkdir -p "$view/info" "$view/objects/info"
-	ln -s "$common/objects" "$view/borrowed"
-	echo "$view/borrowed" >"$view/objects/info/alternates"
-	for name in refs packed-refs reftable shallow info/exclude; do
-		ln -s "$common/$name" "$view/$name"
-	done
-	# These settings only say how the data is stored. None of them names a program or a file.
-	for key in core.repositoryFormatVersion core.fileMode core.symlinks core.autocrlf \
-		status.showUntrackedFiles extensions.objectFormat extensions.refStorage; do
-		if value=$(setting "$key"); then
-			plain_git config --file "$view/config" -- "$key" "$value"
-		fi
-	done
-	head -c 1024 "$dir/HEAD" >"$view/HEAD" 2>/dev/null
-}
-
-# commit_of REF: print its commit, or nothing if there is no such ref. The commit must exist, or a
-# link in place of the ref would reveal any secret that looks like a hash.
-commit_of() {
-	if plain_git rev-parse --verify "$1" >/dev/null; then
-		plain_git rev-parse --verify "$1^{commit}" || die "cannot read the commit of $1"
-	fi
 }
 
 # is_own_group GID: true if this account is the only member, as is usual with a umask of 002.
@@ -107,55 +60,173 @@ is_private() {
 	done
 }
 
-is_shared() {
-	! is_private "$checkout/.git" || ! is_private "$common/config" || ! is_private "$common/objects"
+# list_shared DIRECTORY TEST...: of the entries below it that pass this test of find, print the
+# topmost ones that others can change. Print / if there is an ACL, or if the search takes too long.
+list_shared() {
+	local directory="$1" group=2147483647
+	shift
+	if is_own_group "$(id -g)"; then
+		group=$(id -g)
+	fi
+	timeout 20 find "$directory/." "$@" \( \
+		\( ! -user 0 ! -user "$(id -u)" -o -perm -0002 -o -perm -0020 ! -group "$group" \) -print -prune \
+		-o -perm -0020 -exec sh -c 'ls -ldq "$@" | sed -n "s,^..........+.*,/,p"' sh {} + \) 2>/dev/null
+	if [ $? -gt 1 ]; then
+		echo /
+	fi
 }
 
-print_changes() {
-	local file ignored changes
-	# Use copies, which nobody can replace after the test below, and whose times git may change.
-	for file in "$git_dir/index" "$git_dir"/sharedindex.*; do
-		if [ -f "$file" ]; then
-			head -c 100000000 "$file" >"$view/${file##*/}"
-			touch -r "$file" "$view/${file##*/}"
+is_nobody() {
+	[ "$(id -un)" = nobody ]
+}
+
+# read_file PATH: print a file of a repository. It must not be a link, which could lead to a secret
+# or a device. A link among its directories can only lead to another file of the same name.
+read_file() {
+	if [ ! -h "$1" ] && is_private "$1"; then
+		cat "$1" 2>/dev/null
+	else
+		dd if="$1" iflag=nofollow,nonblock bs=1M count=16 2>/dev/null
+	fi
+}
+
+# setting KEY: print a value of the repository's configuration, which is read as data.
+setting() {
+	plain_git config --file "$view/settings" --no-includes --get-all "$1" | head -n 1
+}
+
+# open_repository PATH: set $git_dir to its directory, $common to the directory that all of its
+# working trees share, $private to whether only we can change them, and $view to a new view.
+open_repository() {
+	local entry
+	view=$(mktemp -d "$tmp/XXXXXX") || exit
+	for entry in "$1/.git" "$1" "$1.git" ''; do
+		if [ -z "$entry" ]; then
+			die "$1 is not a git repository that $(id -un) can read, or not its top directory"
 		fi
-		if [ "$(du -sk "$view" | cut -f 1)" -gt 200000 ]; then
-			die 'its index is too large'
+		git_dir=$entry
+		if [ "$entry" = "$1/.git" ] && [ -f "$entry" ]; then
+			git_dir=$(read_file "$entry" | sed -n '1s/^gitdir: //p')
+			if [ "${git_dir#/}" = "$git_dir" ]; then
+				git_dir=$1/$git_dir
+			fi
+		fi
+		if [ -r "$git_dir/HEAD" ]; then
+			break
 		fi
 	done
-	# To expand a sparse index, git sets the times of object files, and follows links to them.
-	if is_shared && cat "$view"/*index* 2>/dev/null | tr '\000' '\001' | grep -aq "$(printf 'sdir\001')"; then
-		die 'other accounts can change its sparse index: run git sparse-checkout reapply --no-sparse-index'
+	common=$git_dir
+	if [ -f "$git_dir/commondir" ]; then # made by git worktree add
+		common=$git_dir/../..
 	fi
+	read_file "$common/config" >"$view/settings"
+	read_file "$git_dir/HEAD" >"$view/HEAD"
 
-	# The limit keeps git from writing a byte to any file. For a submodule, git would start another
-	# git that loads the submodule's configuration. Files of Git LFS cannot be compared without its filter.
-	ignored=$(git config --global --path core.excludesFile 2>/dev/null)
-	changes=$(
-		ulimit -f 0
-		trap '' XFSZ
-		plain_git -c core.excludesFile="${ignored:-${HOME:-}/.config/git/ignore}" -C "$checkout" --work-tree=. \
-			--no-optional-locks status --porcelain --no-renames --ignore-submodules=all \
-			-- . ':(exclude,attr:filter=lfs)'
-	) || die 'cannot compare the files with the index'
-	echo "changes: $(printf '%s' "$changes" | grep -c '')"
+	# A link counts as shared, by its mode. Links and alternates lead to places that were not tested.
+	private=false
+	if is_private "$entry" && is_private "$common" && [ ! -e "$common/objects/info/alternates" ] &&
+		[ -z "$(list_shared "$common" ! -path '*/./hooks/*')" ]; then
+		private=true
+	fi
+	if may_use_git; then
+		link_view
+	fi
+}
+
+may_use_git() {
+	[ "$private" = true ] || is_nobody
+}
+
+link_view() {
+	local name key value
+	# Even git status can write objects, so the view has its own directory for them.
+	mkdir -p "$view/info" "$view/objects/info"
+	ln -s "$common/objects" "$view/borrowed"
+	echo "$view/borrowed" >"$view/objects/info/alternates"
+	for name in refs packed-refs reftable shallow info/exclude; do
+		ln -s "$common/$name" "$view/$name"
+	done
+	ln -s "$git_dir/index" "$git_dir"/sharedindex.* "$view"
+	# These settings only say how the data is stored. None of them names a program or a file.
+	for key in core.repositoryFormatVersion core.fileMode core.symlinks core.autocrlf \
+		status.showUntrackedFiles extensions.objectFormat extensions.refStorage; do
+		value=$(setting "$key")
+		if [ -n "$value" ]; then
+			plain_git config --file "$view/config" -- "$key" "$value"
+		fi
+	done
+}
+
+# commit_of REF: print its commit, or nothing if there is no such ref.
+commit_of() {
+	if ! may_use_git; then
+		{
+			read_file "$common/$1"
+			read_file "$common/packed-refs" | awk -v ref="$1" '$2 == ref { print $1 }'
+		} | grep -Ex -m 1 '[0-9a-f]{40,64}' || true
+	elif plain_git rev-parse --verify "$1" >/dev/null; then
+		plain_git rev-parse --verify "$1^{commit}" || die "cannot read the commit of $1"
+	fi
 }
 
 print_commits() {
 	local head tracked counts
-	head=$(commit_of HEAD) || exit
+	# Do not follow HEAD: that would let the repository choose the name of a file to read.
+	head=$(commit_of "refs/heads/$branch") || exit
 	tracked=$(commit_of "refs/remotes/$remote/$branch") || exit
 	printf '%s\n' "branch: $current" "remote: $remote" "head: ${head:-none}" "tracked: ${tracked:-none}"
-	if [ -n "$head" ] && [ -n "$tracked" ]; then
+	if may_use_git && [ -n "$head" ] && [ -n "$tracked" ]; then
 		counts=$(plain_git rev-list --count --left-right "$head...$tracked") || die 'cannot read the history'
 		printf '%s\n' "ahead: ${counts%%[!0-9]*}" "behind: ${counts##*[!0-9]}"
 	fi
 }
 
+tree_git() {
+	plain_git -c core.excludesFile="$ignore_file" -C "$checkout" --work-tree=. --no-optional-locks "$@"
+}
+
+# git looks for a nested repository in every directory that is not ignored.
+has_private_tree() {
+	list_shared "$checkout" -type d | while IFS= read -r directory; do
+		tree_git check-ignore -q -- "${directory#"$checkout"/}" || exit
+	done
+}
+
+print_changes() {
+	if ! is_nobody && { [ "$private" = false ] || ! has_private_tree; }; then
+		echo 'changes: shared'
+		return
+	fi
+	# For a submodule, git would start another git that loads the submodule's configuration. Files
+	# of Git LFS cannot be compared without its filter.
+	tree_git status --porcelain --no-renames --ignore-submodules=all -- . ':(exclude,attr:filter=lfs)' \
+		>"$tmp/changes" || die 'cannot compare the files with the index'
+	echo "changes: $(wc -l <"$tmp/changes")"
+}
+
+# The home of a service is often the checkout itself. Set $own_home to false, and ignore the home,
+# if others can configure git or ssh there. Included files are left out, since they can be anywhere.
+load_home() {
+	local file key value
+	own_home=true
+	for file in '' /.gitconfig /.config /.config/git /.config/git/config /.ssh /.ssh/config; do
+		if { [ -e "${HOME:-}$file" ] || [ -h "${HOME:-}$file" ]; } && ! is_private "${HOME:-}$file"; then
+			own_home=false
+			export HOME="$tmp"
+		fi
+	done
+	git config --global --no-includes --get-regexp '^(core|credential|http|url)[.]' 2>/dev/null |
+		while read -r key value; do
+			git config --file "$tmp/global" --add -- "$key" "$value"
+		done
+	export GIT_CONFIG_GLOBAL="$tmp/global"
+	ignore_file=$(git config --global --path core.excludesFile) || ignore_file=${HOME:-}/.config/git/ignore
+}
+
 # Set $url if the operator has declared none. Set $trusted to false if others may have chosen it.
 choose_url() {
 	local configured login
-	configured=$(plain_git config --file "$common/config" --no-includes --get-all "remote.$remote.url" | head -n 1)
+	configured=$(setting "remote.$remote.url")
 	# A password in the URL goes into a file, so that it is neither printed nor seen by ps. git
 	# sends it only to the host that the file names.
 	login=$(printf '%s\n' "$configured" | sed -En '1s,^https?://([^/]*)@.*,\1,p')
@@ -171,7 +242,7 @@ choose_url() {
 	trusted=true
 	if [ "$url" = - ]; then
 		url=$configured
-		if is_shared; then
+		if ! is_private "$checkout/.git" || ! is_private "$common/config"; then
 			trusted=false
 		fi
 	fi
@@ -189,12 +260,16 @@ ask_server() {
 	if [ "$trusted" = false ]; then
 		# Another account must not choose where this one's keys and passwords are used.
 		case $url in
-		http://* | https://* | git://*) export HOME="$tmp" XDG_CONFIG_HOME="$tmp" ;;
+		http://* | https://* | git://*) export HOME="$tmp" XDG_CONFIG_HOME="$tmp" GIT_CONFIG_GLOBAL=/dev/null ;;
 		*) die 'other accounts can change the URL of its remote: declare it as url in fleet.yml' ;;
 		esac
 		set -- -c credential.helper=
 	fi
 	GIT_SSH_COMMAND="$(git config --global core.sshCommand || echo ssh) -o BatchMode=yes"
+	if [ "$own_home" = false ]; then
+		# ssh finds the home in passwd, whatever $HOME says.
+		GIT_SSH_COMMAND="$GIT_SSH_COMMAND -F /dev/null"
+	fi
 	export GIT_SSH_COMMAND
 	if [ -f "$tmp/credentials" ]; then
 		# The empty value turns off the account's own helpers, which would save the password.
@@ -206,11 +281,11 @@ ask_server() {
 }
 
 ask_remote() {
-	# A remote on this host gets a view too, because git-upload-pack would load its configuration.
+	# A remote on this host is read like the checkout, because git-upload-pack would trust it.
 	case $url in
 	'') die "it has no remote named $remote" ;;
-	/* | file:///*) make_view "${url#file://}" ;;
-	./* | ../*) make_view "$checkout/$url" ;;
+	/* | file:///*) open_repository "${url#file://}" ;;
+	./* | ../*) open_repository "$checkout/$url" ;;
 	*)
 		ask_server
 		return
@@ -230,28 +305,28 @@ trap 'exit 143' HUP INT PIPE TERM
 # Keep git from finding a repository around the working directory.
 cd / || exit
 export GIT_DIR="$tmp/none"
-# The home of a service is often the checkout itself. Ignore it if others can configure git there.
-for file in '' /.gitconfig /.config /.config/git /.config/git/config; do
-	if { [ -e "${HOME:-}$file" ] || [ -h "${HOME:-}$file" ]; } && ! is_private "${HOME:-}$file"; then
-		export HOME="$tmp"
-	fi
-done
+load_home
 
 # Only the enrolment's search leaves out the branch. No operator has chosen the account then, and
 # whoever can replace the checkout could have made it seem to belong to any account.
-if [ "$branch" = - ] && [ "$(id -un)" != nobody ] && ! is_private "$checkout/.git"; then
+if [ "$branch" = - ] && ! is_nobody && { ! is_private "$checkout/.git/HEAD" || ! is_private "$checkout/.git/config"; }; then
 	echo 'shared: true'
 	exit
 fi
 
-make_view "$checkout"
-current=$(plain_git symbolic-ref HEAD) || current='(detached)'
+open_repository "$checkout"
+if may_use_git; then
+	current=$(plain_git symbolic-ref HEAD)
+else
+	current=$(sed -n '1s/^ref: //p' "$view/HEAD" | cut -c -200)
+fi
+current=${current:-(detached)}
 current=${current#refs/heads/}
 if [ "$branch" = - ]; then
 	branch=$current
 fi
 if [ "$remote" = - ]; then
-	remote=$(setting "branch.$branch.remote" | head -n 1)
+	remote=$(setting "branch.$branch.remote")
 	if [ "$(setting "branch.$branch.merge")" != "refs/heads/$branch" ]; then
 		die "$branch follows no branch of the same name"
 	fi

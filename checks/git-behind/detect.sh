@@ -72,7 +72,9 @@ for repo in /opt/* /opt/*/* /srv/* /srv/*/* /var/www/* /usr/local/src/* /etc /et
 		*) set -- "$@" "$key" ;;
 		esac
 	done
-	if [ "$(field changes)" != 0 ]; then
+	if [ "$(field changes)" = shared ]; then
+		note "$repo: other accounts can write to it, so changed files are not reported"
+	elif [ "$(field changes)" != 0 ]; then
 		set -- "$@" dirty=true
 		note "$repo has changed files, so further changes are not reported"
 	fi

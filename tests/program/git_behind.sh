@@ -89,7 +89,7 @@ git -C app config remote.origin.promisor true
 git -C app config remote.origin.uploadpack "$tmp/evil"
 rm -f app/.git/objects/pack/*
 compare
-is "$said" 'cannot read the commit of HEAD'
+is "$said" 'cannot read the commit of refs/heads/main'
 
 fresh 'a URL that is a command'
 git config --global protocol.ext.allow always
@@ -108,7 +108,9 @@ for path in app app/.git app/.git/config; do
 	has "$said" 'declare it as url'
 	lacks "$said" 'url: '
 	[ ! -e key-used ] || fail "it used the account's key"
-	up_to_date forge:app
+	compare forge:app
+	has "$said" "head: $head"
+	has "$said" "latest: $head"
 	chmod o-w $path
 done
 
@@ -139,11 +141,40 @@ for prefix in $(seq 0 255 | xargs printf '%02x '); do
 done
 compare
 is "$(ls victim)" ''
-chmod o+w app/.git
+
+# Without objects, git would fail.
+for path in app/.git/objects/info app/.git/refs/heads app/.git/index; do
+	fresh "git does not see a repository if others can write to $path"
+	git -C app pack-refs --all
+	rm -f app/.git/objects/pack/*
+	chmod o+w $path
+	compare
+	has "$said" "head: $head"
+	has "$said" 'changes: shared'
+done
+
+fresh 'git does not see a shared remote'
+git clone -q --bare "file://$tmp/origin" shared.git
+rm -f shared.git/objects/pack/*
+chmod o+w shared.git/objects
+up_to_date "$tmp/shared.git"
+
+fresh 'a directory in which others can make a nested repository'
+mkdir -m 777 app/uploads
 compare
-has "$said" 'other accounts can change its sparse index'
+has "$said" 'changes: shared'
+echo uploads/ >app/.git/info/exclude
+up_to_date
+
+fresh "a file that the account's configuration includes"
+git config -f shared-config "url.forge:.insteadOf" http://127.0.0.1:1/
+git config --global include.path "$tmp/shared-config"
+compare http://127.0.0.1:1/app
+has "$said" error:
+git config --global --unset include.path
 
 step='the search for checkouts leaves a shared one to nobody'
+chmod o+w app/.git
 is "$(sh "$src/checks/git-behind/compare.sh" "$tmp/app" - - -)" 'shared: true'
 
 fresh 'a password in the URL'

@@ -62,7 +62,9 @@ judge_git()
 		in_host rights test ! -e /run/by-eve
 }
 
-turns git-behind 'touch /srv/shared/new' 'rm /srv/shared/new' warn '/srv/shared: 1 changed file'
+turns git-behind 'touch /srv/old/new' 'rm /srv/old/new' warn '/srv/old: 1 changed file'
+turns git-behind 'sed -i.was y/0123456789/1234567890/ /srv/shared/.git/refs/heads/main' 'mv /srv/shared/.git/refs/heads/main{.was,}' \
+	warn '/srv/shared: differs from main'
 turns git-behind 'gpasswd -a eve deploy' 'gpasswd -d eve deploy' unknown '/srv/old: .*declare it as url'
 
 # ---- Pi-hole, which Debian lacks. Like the real command, this one sources a file that pihole owns.
