@@ -213,6 +213,8 @@ if ! program_path=$(command -v "$program"); then
 	exit 127
 fi
 require_trusted "$program_path" "$program"
+# Programs such as gpg take commands from files in the home directory.
+require_trusted "$HOME" "the home directory"
 
 if [ "$env_file" != - ]; then
 	read_env_file
@@ -223,7 +225,9 @@ location=${location#file://}
 case $program:${location%%/*} in
 borg:)
 	# Even to list archives, borg rebuilds a missing index, and writes it through any link.
-	require_trusted "$location" "the repository"
+	for part in config data; do
+		require_trusted "$location/$part" "the repository"
+	done
 	;;
 restic:) ;;
 *:*:*) check_remote ;;

@@ -113,7 +113,7 @@ cp -a /srv/repo /srv/other
 refused 125 'the repository is not safe' open root /srv/other/repo - - borg
 
 step='a home directory that another account can change'
-refused 125 'the home directory is not safe' env HOME=/srv/other PATH=/srv/bin:/usr/bin:/bin sh -c "$opener" sh nas:repo - - borg
+refused 125 'the home directory is not safe' env HOME=/srv/other PATH=/srv/bin:/usr/bin:/bin sh -c "$opener" sh /srv/repo - - borg
 
 step='a host that is an option of ssh'
 for name in sftp:-Fx:/a sftp:me@-Fx:/a sftp://-Fx/a; do
