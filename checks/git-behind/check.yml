@@ -2,6 +2,7 @@ title: Git repositories
 about: >
   Whether checked-out git repositories are behind the branch they follow, or have changes or commits that the remote
   does not have. The remote is asked (git ls-remote), and nothing is fetched. Submodules and files of Git LFS are not checked.
+  New files are noticed only if no other account can write to any directory of the checkout.
 system: Git
 list: 1
 applies: {tags: [git]}

@@ -81,14 +81,18 @@ is_nobody() {
 }
 
 # read_file PATH: print a file of a repository. It must not be a link, which could lead to a secret
-# or a device. A link among its directories can only lead to another file of the same name.
-read_file() {
+# or a device. Nor may its directory be in another mount namespace, where any account can mount any
+# file in its place. So a link among its directories can only lead to a file of the same name.
+read_file() (
 	if [ ! -h "$1" ] && is_private "$1"; then
-		cat "$1" 2>/dev/null
-	else
-		dd if="$1" iflag=nofollow,nonblock bs=1M count=16 2>/dev/null
+		exec cat "$1"
 	fi
-}
+	cd -P "${1%/*}" || exit
+	mount=$(sed -n 's/^mnt_id:[[:blank:]]*//p' /proc/self/fdinfo/3 3<.)
+	if grep -q "^$mount " /proc/self/mountinfo; then
+		dd if="./${1##*/}" iflag=nofollow,nonblock bs=1M count=16
+	fi
+) 2>/dev/null
 
 # setting KEY: print a value of the repository's configuration, which is read as data.
 setting() {
@@ -185,21 +189,31 @@ tree_git() {
 	plain_git -c core.excludesFile="$ignore_file" -C "$checkout" --work-tree=. --no-optional-locks "$@"
 }
 
-# git looks for a nested repository in every directory that is not ignored.
-has_private_tree() {
-	list_shared "$checkout" -type d | while IFS= read -r directory; do
-		tree_git check-ignore -q -- "${directory#"$checkout"/}" || exit
+# has_no_tracked_files PATHS: true if the index has nothing below any of these lines.
+has_no_tracked_files() {
+	printf '%s\n' "$1" | while IFS= read -r path; do
+		if ! files=$(tree_git --literal-pathspecs ls-files -- "${path#"$checkout"/}") || [ -n "$files" ]; then
+			exit 1
+		fi
 	done
 }
 
 print_changes() {
-	if ! is_nobody && { [ "$private" = false ] || ! has_private_tree; }; then
+	local shared=''
+	if [ "$private" = true ] && ! is_nobody; then
+		shared=$(list_shared "$checkout" \( -type d -o -name .git \))
+	fi
+	if ! may_use_git || { [ -n "$shared" ] && ! has_no_tracked_files "$shared"; }; then
 		echo 'changes: shared'
 		return
 	fi
+	# git would open a nested repository in a shared directory, so it must not look for new files.
+	if [ -n "$shared" ]; then
+		set -- --untracked-files=no
+	fi
 	# For a submodule, git would start another git that loads the submodule's configuration. Files
 	# of Git LFS cannot be compared without its filter.
-	tree_git status --porcelain --no-renames --ignore-submodules=all -- . ':(exclude,attr:filter=lfs)' \
+	tree_git status "$@" --porcelain --no-renames --ignore-submodules=all -- . ':(exclude,attr:filter=lfs)' \
 		>"$tmp/changes" || die 'cannot compare the files with the index'
 	echo "changes: $(wc -l <"$tmp/changes")"
 }
@@ -210,7 +224,10 @@ load_home() {
 	local file key value
 	own_home=true
 	for file in '' /.gitconfig /.config /.config/git /.config/git/config /.ssh /.ssh/config; do
-		if { [ -e "${HOME:-}$file" ] || [ -h "${HOME:-}$file" ]; } && ! is_private "${HOME:-}$file"; then
+		# A missing file is safe, since its directory has passed. A missing home is not.
+		if [ -n "$file" ] && [ ! -e "${HOME:-}$file" ] && [ ! -h "${HOME:-}$file" ]; then
+			continue
+		elif ! is_private "${HOME:-}$file"; then
 			own_home=false
 			export HOME="$tmp"
 		fi
@@ -221,6 +238,9 @@ load_home() {
 		done
 	export GIT_CONFIG_GLOBAL="$tmp/global"
 	ignore_file=$(git config --global --path core.excludesFile) || ignore_file=${HOME:-}/.config/git/ignore
+	if [ "${ignore_file#/}" = "$ignore_file" ] || ! is_private "$ignore_file"; then
+		ignore_file=/dev/null
+	fi
 }
 
 # Set $url if the operator has declared none. Set $trusted to false if others may have chosen it.

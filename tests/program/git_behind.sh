@@ -161,10 +161,19 @@ up_to_date "$tmp/shared.git"
 
 fresh 'a directory in which others can make a nested repository'
 mkdir -m 777 app/uploads
+touch app/uploads/new
+up_to_date
+echo more >>app/file
+compare
+has "$said" 'changes: 1'
+git -C app add uploads
 compare
 has "$said" 'changes: shared'
-echo uploads/ >app/.git/info/exclude
-up_to_date
+
+fresh 'a home directory that is missing, and could appear'
+mkdir bin
+printf '#!/bin/sh\necho "$*" >&2\n' | install /dev/stdin bin/ssh
+has "$(HOME=$tmp/missing PATH=$tmp/bin:$PATH sh "$src/checks/git-behind/compare.sh" "$tmp/app" main origin forge:app)" '-F /dev/null'
 
 fresh "a file that the account's configuration includes"
 git config -f shared-config "url.forge:.insteadOf" http://127.0.0.1:1/
@@ -193,3 +202,15 @@ for file in HEAD refs/heads/main packed-refs shallow config objects/info/alterna
 	compare
 	lacks "$said" $secret
 done
+
+if unshare -rm true 2>/dev/null; then
+	fresh 'a secret that is mounted on a ref, in another namespace'
+	echo "$head" >shared.git/refs/heads/main
+	unshare -rm sh -c 'mount --bind secret shared.git/refs/heads/main; touch mounted; exec sleep 300' &
+	wait_for test -e mounted
+	chmod o+w app
+	ln -s "/proc/$!/root$tmp/shared.git" app/remote
+	compare "$tmp/app/remote"
+	kill $!
+	lacks "$said" $secret
+fi
