@@ -55,8 +55,8 @@ screen_wait '^ended with|^  Repository' 600
 lacks "$(screen_print)" '^  Repository' "a question despite --yes"
 enrol_end
 same "$(traces)" '' "what was opened or run"
-holds "$said" 'web1: restic: no repository is declared' "the report"
 lacks "$(as max cat fleet.yml)" _repos "fleet.yml after --yes"
+holds "$said" 'web1: restic: no repository is declared' "the report"
 holds "$(deck max get suggestions)" 'restic.*/etc/(cron.d|systemd/system)/save' "the suggestions"
 
 say "an entry of an older version, which names no file, is completed"
