@@ -16,11 +16,11 @@
 #define HAS_ALL "<opsdeck:all>"
 
 static const char set_key[] =
-#include "enrol/set_key.sh.inc"
+#include "host/set_key.sh.inc"
 	;
 
 static const char logins[] =
-#include "enrol/logins.sh.inc"
+#include "host/logins.sh.inc"
 	;
 
 static const char put_host[] =

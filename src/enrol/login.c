@@ -244,7 +244,7 @@ static void login_command(
 	struct strs *argv, struct buf *input, const struct enrol_host *h, enum own_ssh_mode mode)
 {
 	static const char probe[] =
-#include "enrol/login.sh.inc"
+#include "host/login.sh.inc"
 		;
 	CLEANUP(buf_finish) struct buf script = {0};
 

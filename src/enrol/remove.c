@@ -26,7 +26,7 @@
 		     "/multi-user.target.wants/opsdeck-boot.service"
 
 static const char remove_script[] =
-#include "enrol/remove.sh.inc"
+#include "host/remove.sh.inc"
 	;
 
 /* Take the last fleet.yml that had the host as the text to work from. */

@@ -15,7 +15,7 @@
 #define NOTE_MAX 200 /* bytes */
 
 static const char functions[] =
-#include "enrol/survey.sh.inc"
+#include "host/survey.sh.inc"
 #include "host/as_account.sh.inc"
 #include "host/backup_jobs.sh.inc"
 #include "host/is_trusted.sh.inc"

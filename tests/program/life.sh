@@ -124,7 +124,7 @@ refused 4 'never had a host' host remove nobody --yes
 
 step='a key takes the place of the earlier one'
 keys=../.ssh/authorized_keys
-set_key() { sh "$src/src/enrol/set_key.sh" "ssh-ed25519 $1" "$2 ssh-ed25519 $1 opsdeck-read" opsdeck-read "${3:-}"; }
+set_key() { sh "$src/src/host/set_key.sh" "ssh-ed25519 $1" "$2 ssh-ed25519 $1 opsdeck-read" opsdeck-read "${3:-}"; }
 printf 'ssh-ed25519 MINE max' >$keys
 is "$(set_key OLD restrict; set_key OLD restrict; set_key NEW restrict)" replaced
 is "$(set_key NEW restrict,port-forwarding; set_key NEW restrict; set_key MINE restrict >/dev/null; cat $keys)" 'ssh-ed25519 MINE max'

@@ -13,7 +13,7 @@
 #define FILE_MAX ((size_t)1 << 20)
 
 static const char runner[] = "#!/bin/sh\n"
-#include "estate/runner/opsdeck-host.sh.inc"
+#include "host/opsdeck-host.sh.inc"
 	;
 
 static const char opsdeck_query[] = "#!/bin/sh\n"
@@ -36,15 +36,15 @@ static const char opsdeck_backup[] = "#!/bin/sh\n"
 	;
 
 static const char watch_functions[] =
-#include "estate/runner/watch.sh.inc"
+#include "host/watch.sh.inc"
 	;
 
 static const char inspect_functions[] =
-#include "estate/runner/inspect.sh.inc"
+#include "host/inspect.sh.inc"
 	;
 
 static const char watch_alone[] =
-#include "estate/runner/watch_alone.sh.inc"
+#include "host/watch_alone.sh.inc"
 	;
 
 static const char install_functions[] =

@@ -60,7 +60,7 @@ int parse_tar(struct doc **value, struct doc **raw, struct buf *text, const char
 /* Add to `value` what a check may see of the file that an entry of `raw` has in `data`. */
 void parse_content(struct doc *value, const struct doc *raw, const struct doc *options,
 	const struct redact *redact);
-/* Like parse_tar, for the answer of estate/runner/watch.sh. `value` is {files, blind: [{why,
+/* Like parse_tar, for the answer of host/watch.sh. `value` is {files, blind: [{why,
  * path}]}. An entry of `raw` has `data`, `sum` and `id` only if the host has sent them. */
 int parse_watch(struct doc **value, struct doc **raw, struct buf *text, const char *s, size_t n,
 	struct err *e) WARN_UNUSED;

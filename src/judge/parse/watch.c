@@ -1,4 +1,4 @@
-/* Reads the list of a host's watched files; estate/runner/watch.sh has its form. */
+/* Reads the list of a host's watched files; host/watch.sh has its form. */
 #include "config.h"
 
 #include <stdio.h>
