@@ -57,7 +57,7 @@ facts: |
     elif (.name | IN("log_allowed", "syslog")) and .value == false then "!\(.name): commands are not logged"
     else empty end;
   # `opsdeck setup` lets the server become weaker accounts, and people reach its repo. The check `sudoers` compares these lines.
-  def is_setups: (.user == "opsdeck" and (.runas | IN("opsdeck-read", "opsdeck-apply")))
+  def is_setups: (.user == "opsdeck" and (.runas | IN("opsdeck-check", "opsdeck-read", "opsdeck-apply")))
     or (.user == "opsdeck" and .command == "/usr/bin/timeout" and (.runas | contains("root") or contains("ALL") | not))
     or (.runas == "opsdeck" and (.command | words[0] | endswith("/git-receive-pack") or endswith("/git-upload-pack")));
   [.syntax | (.value, (.stderr | lines)) | list[] | select(endswith("parsed OK") or contains("unused ") | not)]

@@ -17,7 +17,7 @@
 #include "estate/check/params.h"
 #include "estate/estate.h"
 #include "estate/runner/runner.h"
-#include "estate/sudo/sudoers.h"
+#include "estate/gate/gate.h"
 #include "judge/worker/oneshot.h"
 
 #define FILE_MAX ((size_t)1 << 20)
@@ -257,14 +257,14 @@ static void lint_params(struct lint *l)
 			fault(l, "the param %s is used but not declared under params", used.v[i]);
 }
 
-/* ---- sudo lines for the hosts of the ops repo ---- */
+/* ---- root's commands on the hosts of the ops repo ---- */
 
 static void lint_host(struct lint *l, const struct host *h)
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
 	struct err e;
 
-	if (sudo_lines_for_check(&lines, &l->check, h, &e))
+	if (gate_check_entries(&lines, &l->check, h, true, &e))
 		fault(l, "host %s: %s", h->name, e.msg);
 }
 
@@ -282,8 +282,7 @@ static void lint_sudo(struct lint *l)
 	for (size_t i = 0; i < in->fleet->host_count; i++) {
 		const struct host *h = &in->fleet->hosts[i];
 
-		if (check_applies(&l->check, h) && !l->check.on_bastion &&
-			!str_eq(h->user[IDENTITY_READ], "root"))
+		if (check_applies(&l->check, h) && !l->check.on_bastion)
 			lint_host(l, h);
 	}
 	estate_free(in);

@@ -18,7 +18,7 @@
 #include "console/console.h"
 #include "console/out.h"
 #include "estate/estate.h"
-#include "estate/sudo/install.h"
+#include "estate/gate/install.h"
 #include "opsrepo/load.h"
 
 #define KEPT "your edits stay in the work tree"
@@ -125,13 +125,13 @@ static bool needs_enrolment(const struct estate *was, const struct estate *is, c
 {
 	const struct host *old = fleet_host(was->fleet, h->name);
 	CLEANUP(buf_finish) struct buf before = {0}, after = {0};
-	struct err e;
 
 	if (h->transport == TRANSPORT_REPLAY)
 		return false;
-	return !old || sudoers_installer(&before, was->catalogue, old, &e) ||
-	       sudoers_installer(&after, is->catalogue, h, &e) ||
-	       !str_eq(buf_str(&before), buf_str(&after));
+	if (old)
+		gate_installer(&before, was->catalogue, old);
+	gate_installer(&after, is->catalogue, h);
+	return !str_eq(buf_str(&before), buf_str(&after));
 }
 
 static int tell_next(const struct clone *c, struct err *e)

@@ -261,9 +261,9 @@ static int mark_absent(const struct host *h, const struct check *c, struct err *
 static int create_host(
 	struct world *w, const struct catalogue *c, const struct host *h, struct err *e)
 {
-	CLEANUP(buf_finish) struct buf lines = {0};
+	CLEANUP_FREE char *lines = sudoers_text(h);
 
-	if (sudoers_render(&lines, c, h, e) || set_file(h->name, SUDOERS_FILE, buf_str(&lines), e))
+	if (set_file(h->name, SUDOERS_FILE, lines, e))
 		return -1;
 	for (size_t i = 0; i <= h->tags.n; i++)
 		if (show(w, h->name, scene_named(w, i < h->tags.n ? h->tags.v[i] : h->name), e))

@@ -7,13 +7,11 @@
 #include "enrol/enrol.h"
 #include "enrol/own_sudo.h"
 #include "enrol/steps.h"
-#include "estate/runner/runner.h"
-#include "estate/sudo/install.h"
+#include "estate/gate/install.h"
 #include "estate/sudo/sudoers.h"
 #include "setup/accounts.h"
 
 #define SSH_CONFIG "/etc/opsdeck/ssh_config"
-#define HAS_ALL "<opsdeck:all>"
 
 static const char set_key[] =
 #include "host/set_key.sh.inc"
@@ -25,10 +23,6 @@ static const char logins[] =
 
 static const char put_host[] =
 #include "enrol/put_host.sh.inc"
-	;
-
-static const char has_all[] =
-#include "enrol/has_all.sh.inc"
 	;
 
 /* What is done for one host. */
@@ -120,28 +114,12 @@ static void add_key(
 				    strrchr(line, ' ') + 1, sole ? "sole" : "", NULL});
 }
 
-/* For a login that needs no lines, leave only the stamp and end the script. */
-static int add_all_branch(
-	struct buf *script, const struct catalogue *c, const struct enrol_host *h, struct err *e)
-{
-	struct host all = *h->host;
-
-	all.sudo = SUDO_ALL;
-	buf_addf(script, "%sif ", has_all);
-	add_call(script, (const char *const[]){"has_all", h->login, NULL});
-	buf_adds(script, "then {\n");
-	if (sudoers_installer(script, c, &all, e))
-		return -1;
-	buf_adds(script, "} && echo '" HAS_ALL "'; exit; fi\n");
-	return 0;
-}
-
 /* The caller finishes the job in any case. */
 static int job_init(
 	struct install_job *j, const struct enrol *en, const struct enrol_host *h, struct err *e)
 {
 	const struct catalogue *c = en->clone.accepted->catalogue;
-	struct host host = *h->host;
+	CLEANUP_FREE char *sudoers = sudoers_text(h->host);
 
 	*j = (struct install_job){0};
 	for (int id = 0; id < IDENTITY_COUNT; id++)
@@ -153,16 +131,11 @@ static int job_init(
 		add_call(&j->here, (const char *const[]){"put_host", SSH_CONFIG, SETUP_SERVER,
 					   h->name, buf_str(&j->ssh_config), NULL});
 	}
-	if (!host_uses_sudo(h->host))
-		return sudoers_installs(c, &host) ? sudoers_installer(&j->there, c, &host, e) : 0;
-	if (h->try_all)
-		host.sudo = SUDO_LINES;
-	if ((h->try_all && add_all_branch(&j->there, c, h, e)) ||
-		sudoers_render(&j->sudoers, c, &host, e))
-		return -1;
-	if (!j->sudoers.len)
-		buf_adds(&j->sudoers, "(none is needed; an older one is removed)\n");
-	return sudoers_installer(&j->there, c, &host, e);
+	(void)e;
+	buf_adds(&j->sudoers, sudoers);
+	if (h->host->sudo != SUDO_NONE || j->keys.len)
+		gate_installer(&j->there, c, h->host);
+	return 0;
 }
 
 /* ---- showing ---- */
@@ -254,12 +227,8 @@ void enrol_install(struct enrol *en)
 		CLEANUP(job_finish) struct install_job j = {0};
 		CLEANUP(buf_finish) struct buf said = {0};
 		bool failed = job_init(&j, en, h, &h->error) || job_run(&j, en, h, &said);
-		bool all = h->try_all && strstr(buf_str(&said), HAS_ALL);
 
-		if (h->try_all)
-			doc_set_str(h->changes, "sudo", all ? "all" : NULL);
-		if (failed || all)
-			out_printf("%s: %s\n", h->name,
-				failed ? "failed" : "needs no sudoers file (sudo: all)");
+		if (failed)
+			out_printf("%s: failed\n", h->name);
 	}
 }

@@ -190,7 +190,7 @@ static bool plan_sudo(const struct enrol *en, struct enrol_host *h)
 	if (!none && h->machine && h->has_runner && !h->host->has_found)
 		strs_add(&h->notes, "has opsdeck's files already: if another bastion watches it, "
 				    "that one will be locked out");
-	if (none != (h->host->sudo == SUDO_NONE))
+	if (h->host->sudo != (none ? SUDO_NONE : SUDO_LINES))
 		doc_set_str(h->changes, "sudo", none ? "none" : NULL);
 	return !none;
 }
@@ -216,27 +216,11 @@ static void plan_logins(
 		(!doc_len(en->server_keys) ||
 			!own_ssh_alias_at(en->ssh, h->name, &h->host->formerly, h->host->address)))
 		doc_set_str(h->changes, "personal", h->login);
-	/* `sudo: all` described the operator's login. The server's accounts need their lines. */
-	if (make && (!named || !h->machine) && h->host->sudo == SUDO_ALL)
-		doc_set_str(h->changes, "sudo", NULL);
 	if (!h->machine || (named && (make || (chosen && h->has_accounts))))
 		return;
 	for (int i = 0; i < IDENTITY_COUNT; i++)
 		doc_set_str(
 			h->changes, identity_name((enum identity)i), make ? accounts[i] : h->login);
-}
-
-/* Only for the operator's own login. A host that has lines, or asks for them, keeps them. */
-static void plan_all(struct enrol_host *h, const struct doc *entry)
-{
-	const char *mode = doc_get_str(entry, "sudo", doc_get(entry, "found") ? "lines" : "");
-
-	h->try_all = host_uses_sudo(h->host) && !str_eq(mode, "lines") &&
-		     str_eq(h->host->user[IDENTITY_READ], h->login) &&
-		     str_eq(h->host->user[IDENTITY_APPLY], h->login);
-	if (h->try_all)
-		strs_add(&h->notes, "a login with NOPASSWD: ALL gets `sudo: all` in fleet.yml, and "
-				    "no sudoers file");
 }
 
 /* This depends on the checks that the host has by now. */
@@ -278,9 +262,7 @@ int enrol_plan(struct enrol *en, struct err *e)
 	}
 	if (enrol_make_fleet(en, e))
 		return -1;
-	for (size_t i = 0; (h = enrol_next(en, &i));) {
+	for (size_t i = 0; (h = enrol_next(en, &i));)
 		plan_found(en, h);
-		plan_all(h, doc_get(doc_get(top, "hosts"), h->name));
-	}
 	return enrol_make_fleet(en, e);
 }

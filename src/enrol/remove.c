@@ -12,7 +12,7 @@
 #include "enrol/steps.h"
 #include "estate/fleet/fleet.h"
 #include "estate/runner/runner.h"
-#include "estate/sudo/install.h"
+#include "estate/gate/install.h"
 #include "estate/sudo/sudoers.h"
 
 #define HISTORY_MAX 10000 /* commits */
@@ -21,7 +21,7 @@
 
 /* The sudoers file comes first: no line may name a file that is missing. */
 #define INSTALLED                                                                                  \
-	SUDOERS_FILE " " SUDO_STAMP_DIR " " RUNNER_DIR " /var/lib/opsdeck-host " UNITS             \
+	SUDOERS_FILE " /var/lib/opsdeck-sudo " RUNNER_DIR " /var/lib/opsdeck-host " UNITS          \
 		     "/opsdeck-boot.service " UNITS                                                \
 		     "/multi-user.target.wants/opsdeck-boot.service"
 
@@ -86,7 +86,8 @@ static void removal_finish(struct removal *r)
 /* The accounts on this machine belong to the server. */
 static void plan_removal(struct removal *out, const struct catalogue *c, const struct enrol_host *h)
 {
-	out->as_root = h->host->sudo != SUDO_NONE || sudoers_installs(c, h->host);
+	out->as_root = h->host->sudo != SUDO_NONE;
+	(void)c;
 	for (int id = 0; h->host->transport == TRANSPORT_SSH && id < IDENTITY_COUNT; id++) {
 		const char *login = h->host->user[id];
 		struct strs *list = enrol_is_own_account(h, login) ? &out->accounts : &out->shared;

@@ -33,7 +33,7 @@ struct enrol_host {
 	struct strs hints;	 /* "CHECK WORDS": what to try from the bastion */
 	struct strs found_lines; /* for a new boundary: what could be allowed there */
 	char *boundary;		 /* the text that it will have; NULL if it gets no runner */
-	bool try_all;		 /* the installer finds out whether `sudo: all` holds */
+
 	struct scan_host scan;
 	/* For each backup program that is installed, a list of suggested entries; or NULL. */
 	struct doc *repositories;

@@ -21,6 +21,8 @@ libcore_a_SOURCES += \
 	src/estate/fleet/fleet.c src/estate/fleet/fleet.h \
 	src/estate/fleet/jump.c src/estate/fleet/jump.h \
 	src/estate/fleet/settings.c src/estate/fleet/settings.h \
+	src/estate/gate/gate.c src/estate/gate/gate.h \
+	src/estate/gate/install.c src/estate/gate/install.h \
 	src/estate/proposal/concerns.c \
 	src/estate/proposal/fold.c src/estate/proposal/fold.h \
 	src/estate/proposal/job.c src/estate/proposal/job.h \
@@ -33,7 +35,5 @@ libcore_a_SOURCES += \
 	src/estate/runner/boundary.c src/estate/runner/boundary.h \
 	src/estate/runner/kind.c src/estate/runner/kind.h \
 	src/estate/runner/runner.c src/estate/runner/runner.h \
-	src/estate/sudo/install.c src/estate/sudo/install.h \
 	src/estate/sudo/read.c src/estate/sudo/read.h \
-	src/estate/sudo/sudoers.c src/estate/sudo/sudoers.h \
-	src/estate/sudo/wrapper.c src/estate/sudo/wrapper.h
+	src/estate/sudo/sudoers.c src/estate/sudo/sudoers.h

@@ -7,9 +7,6 @@
 # account can take over any descriptor of its processes. If it got ours, it could write into the
 # output of later commands. Descriptor 3 carries the errors, 4 the output, and 5 the exit status.
 # A shell cannot close descriptors above 9, but sshd and sudo have closed them already.
-#
-# The errors must not begin like a refusal of sudo, after which the server would stop using sudo on
-# this host (wrapper.sh).
 relay_output='
 trap "trap \"\" TERM; kill -TERM 0; sleep 1; kill -KILL 0" TERM
 exec 4>&1
@@ -20,7 +17,7 @@ exec 4>&1
 			echo $? >&5
 		} | cat >&4
 	} 3>&1 | {
-		head -c 65536 | tr -d "\\000" | sed -E "1s/^(sudo|Sorry, |[^ ]* is not )/$USER said: &/" >&2
+		head -c 65536 >&2
 		cat >/dev/null
 	}
 } 5>&1 | {

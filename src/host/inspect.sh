@@ -14,7 +14,6 @@
 # shellcheck disable=SC2046,SC2086,SC2154,SC2254,SC2016,SC2030,SC2031
 answer_max_bytes=262144
 answer_seconds=30
-asker=65531
 
 # has_topic [OBJECT]: true if an `inspect` line names the topic, with a pattern for the object.
 has_topic() {
@@ -381,38 +380,4 @@ inspect() {
 	has_topic || lacks_line
 	! is_barred "$object" || refuse "the boundary bars it"
 	"topic_$(echo "$topic" | tr - _)" </dev/null
-}
-
-# ---- a question
-
-# as_asker SECONDS COMMAND...: run it without groups, home, or a way to gain rights. The id is not that
-# of as_nobody, whose processes it could otherwise alter. Nor can it stop the timeout, which is root's.
-as_asker() {
-	seconds=$1
-	shift
-	env -i PATH="$PATH" LC_ALL=C HOME=/nonexistent timeout -s KILL "$seconds" prlimit --nproc=256 --fsize=67108864 \
-		setpriv --reuid $asker --regid $asker --clear-groups --no-new-privs --inh-caps -all --bounding-set -all "$@"
-}
-
-# Only its own account can end all of its processes at once, but they could stop that.
-kill_asker() (
-	as_asker 2 sh -c 'kill -KILL -1'
-	set +f
-	kill -KILL $(grep -ls "^Uid:.${asker}[^0-9]" /proc/[0-9]*/status | tr -cd '0-9\n')
-) 2>/dev/null
-
-ask() {
-	topic='command'
-	echo "boundary $(sum <"$lib/boundary")"
-	has_topic || lacks_line
-	[ -z "$folder" ] || refuse "this server has no account without rights: see \`opsdeck setup\`"
-	as_asker 5 true 2>/dev/null || refuse "this host lacks the setpriv or prlimit of util-linux"
-	command=$(cat)
-	{
-		(as_asker $answer_seconds setsid -w sh -c "$command" 2>&1) 2>/dev/null
-		status=$?
-		kill_asker
-		[ $status != 137 ] || echo "(it was killed: the limit is $answer_seconds seconds)"
-		[ $status = 0 ] || echo "(exit status $status)"
-	} </dev/null | answer
 }

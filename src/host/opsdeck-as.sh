@@ -6,20 +6,10 @@
 PATH=/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C
 export PATH LC_ALL
 
-usage() {
-	echo 'usage: opsdeck-as ACCOUNT[:GROUP] PROGRAM [ARGUMENT...], without blanks in any word' >&2
-	exit 125
-}
-
 if [ $# -lt 2 ]; then
-	usage
+	echo 'usage: opsdeck-as ACCOUNT[:GROUP] PROGRAM [ARGUMENT...]' >&2
+	exit 125
 fi
-# sudo compares the arguments as one string, so the caller could join two of them with a blank.
-for word; do
-	case $word in
-	'' | *[[:space:]]*) usage ;;
-	esac
-done
 
 account=$1
 shift

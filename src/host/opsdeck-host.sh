@@ -5,17 +5,18 @@
 #
 #   opsdeck-host look                      say what some steps would change, list the watched files,
 #                                          or answer an agent
-#   opsdeck-host apply                     start, follow, keep or undo a job
+#   opsdeck-host apply                     start, follow, keep or undo a job, or run a script
+#                                          without rights
 #   opsdeck-host permit HASH SECONDS HOST  let the job with this SHA-256 leave the boundary, once
 #   opsdeck-host boot                      after a boot, start the timers of unconfirmed jobs again
 #
-# sudo lets opsdeck's logins run the first two. They read a request from standard input, and trust
-# nothing in it. The runner starts itself as `work`, `timer`, `phase`, `inspect` and `ask`, which
-# no sudoers line allows. With -C FOLDER, it keeps all its files there.
+# The gate runs the first two for the server's keys. They read a request from standard input, and
+# trust nothing in it. The runner starts itself as `work`, `timer`, `phase` and `inspect`, which no
+# key can do. With -C FOLDER, it keeps all its files there.
 #
 # Lists of words are split at blanks on purpose, and boundary lines are patterns. Kinds, which are
 # read at run time, call some functions and set some variables.
-# shellcheck disable=SC2046,SC2086,SC2254,SC2154,SC2034,SC2317,SC1090,SC1091
+# shellcheck disable=SC2046,SC2086,SC2254,SC2154,SC2034,SC2317,SC1090,SC1091,SC3043
 set -fu
 PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/sbin:/usr/local/bin
 LC_ALL=C
@@ -38,13 +39,11 @@ grace_seconds=10
 
 lib=/usr/local/lib/opsdeck
 var=/var/lib/opsdeck-host
-refusals=/var/lib/opsdeck-sudo
 folder='' host_key='' has_userspec=''
 if [ "${1-}" = -C ]; then
 	folder=$2
 	lib=$folder
 	var=$folder/var
-	refusals=$folder
 	shift 2
 fi
 self=$lib/opsdeck-host
@@ -343,8 +342,10 @@ need_root() {
 as_nobody() {
 	if [ -n "$has_userspec" ] || chroot --version >/dev/null 2>&1; then
 		chroot --userspec=65533:65533 --groups=65533 / "$@"
-	else
+	elif command -v su >/dev/null; then
 		su -s /bin/sh -c 'exec "$@"' -- nobody sh "$@"
+	else
+		start-stop-daemon -S -q -p /nonexistent -c 65533:65533 -x /usr/bin/env -- "$@"
 	fi
 }
 
@@ -458,6 +459,45 @@ watch() {
 	fi
 }
 
+# ---- programs, and the state of the system
+
+# Standard input has the path of a program. See program.sh.
+program() {
+	local path
+	IFS= read -r path
+	case $path in
+	/*) ;;
+	*) refuse "invalid path" ;;
+	esac
+	if is_barred "$path" || is_barred "$(as_anybody readlink -f "$path")"; then
+		refuse "the boundary bars it"
+	fi
+	as_anybody timeout -s KILL $inspect_seconds /bin/sh "$lib/program.sh" "$path" </dev/null ||
+		refuse "it is not a plain file"
+}
+
+# start_time PID: print it in hundredths of a second. A container's /proc/uptime may be its host's.
+start_time() {
+	set -- $(cat "/proc/$1/stat" 2>/dev/null)
+	echo "${22:-0}"
+}
+
+# Print systemd's state, whether the host will shut down within ten minutes, and the age of
+# process 1 in seconds.
+system() {
+	local file=/run/systemd/shutdown/scheduled at
+	echo "system-state=$(systemctl is-system-running 2>/dev/null)"
+	at=$(sed -n 's/^USEC=\([0-9]*\)[0-9]\{6\}$/\1/p' $file 2>/dev/null)
+	if [ -n "$at" ] && [ $((at - $(date +%s))) -le 600 ] && ! grep -q ^MODE=dry- $file; then
+		echo shutdown=scheduled
+	fi
+	# A reboot step leaves this file. An older one is from a reboot that somebody has stopped.
+	if [ -n "$(find /run/opsdeck-reboot -mmin -10 2>/dev/null)" ]; then
+		echo shutdown=scheduled
+	fi
+	echo "system-age=$((($(start_time self) - $(start_time 1)) / 100))"
+}
+
 # ---- a job's folder
 #
 #   log       what has happened, one event on each line
@@ -496,13 +536,6 @@ free_kib() {
 # A full disk must not block its own repair, nor a rollback.
 use_reserve() {
 	[ "$(free_kib)" -ge $reserve_kib ] || rm -f "$var/reserve"
-}
-
-# After sudo has refused one of opsdeck's logins, they stop calling it. If that happened during the
-# job, the job was the cause.
-forget_refusals() {
-	find "$refusals" -maxdepth 1 -type f -name 'refused.*' -newer "$job/steps" \
-		-exec sh -c 'true >"$1"' sh {} ';'
 }
 
 # A key must not use a job whenever it likes, by an undo or by a timer that it keeps renewing. It can
@@ -756,7 +789,6 @@ backward() {
 		optional settle || result=held
 	done
 	run_rollbacks
-	forget_refusals
 	note "end $result"
 }
 
@@ -1003,7 +1035,6 @@ keep() {
 	[ -e "$job" ] || refuse "there is no job $id"
 	grep -qx applied "$job/log" || ! is_busy || refuse "the job is still running"
 	decide keep || return 0
-	forget_refusals
 	[ "$(last_event)" = "end kept" ] || note "end kept"
 }
 
@@ -1068,11 +1099,17 @@ serve() {
 	echo "opsdeck-host $version"
 	[ "$request" != hello ] || return 0
 	case $1:$request in
-	look:look | look:watch)
+	look:look | look:watch | look:program | *:system)
 		"$request"
 		return
 		;;
-	look:inspect | look:ask)
+	apply:exec | apply:ask)
+		. "$lib/inspect.sh"
+		. "$lib/exec.sh"
+		"serve_$request" "$name"
+		return
+		;;
+	look:inspect)
 		# Any account can put a pipe in the place of its file, and opening that would wait for ever.
 		timeout -s KILL $inspect_seconds /bin/sh "$self" ${folder:+-C "$folder"} "$request" && return
 		status=$?
@@ -1086,6 +1123,7 @@ serve() {
 	'apply start') start "$hash" ;;
 	'apply status') ;;
 	'apply intact')
+		system
 		intact
 		return
 		;;
@@ -1122,7 +1160,7 @@ case $#:${1-} in
 1:look | 1:apply) head -c $request_max_bytes | serve "$1" ;;
 4:permit) permit "$2" "$3" "$4" ;;
 1:boot) boot ;;
-1:inspect | 1:ask)
+1:inspect)
 	. "$lib/inspect.sh"
 	"$1"
 	;;

@@ -4,8 +4,7 @@
 
 # opsdeck-query QUERY [ARGUMENT...]: ask a service one fixed question.
 #
-# These services have no read-only access, so the read login must not get their sockets or keys.
-# The commands are here because a sudoers line cannot have arguments with blanks or wildcards.
+# These services have no read-only access, so opsdeck-check must not get their sockets or keys.
 # Checks call this program through opsdeck-as, which sets the account and the environment.
 # The installed file begins with is_trusted.sh.
 set -u

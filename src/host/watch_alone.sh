@@ -14,3 +14,13 @@ name_digest() { id=-; }
 is_sealed() { false; }
 keep_copy() { cat >/dev/null; }
 refuse() { echo "$*" >&2 && exit 3; }
+
+# No boundary limits what is read here, so the paths come from the list and not from the request.
+watch_arguments() {
+	{
+		for path; do
+			printf 'path %s\n' "$path"
+		done
+		grep -a '^known '
+	} | list_watched
+}

@@ -11,7 +11,7 @@
 #include "codec/json.h"
 #include "estate/check/argv.h"
 #include "estate/check/params.h"
-#include "estate/sudo/sudoers.h"
+#include "estate/gate/gate.h"
 #include "import/detect.h"
 
 #define BASE_TAG "linux" /* added even to a small system, on which few of its checks can run */
@@ -205,8 +205,8 @@ static void propose_param(struct planner *t, const struct check *c, const char *
 
 		doc_set(t->p->add_params, param, doc_copy(value));
 		plan_with(t, NULL);
-		/* Do not propose what cannot stand in a sudoers line. */
-		if (sudo_lines_for_check(&lines, c, &t->planned, &e) && e.code == ERR_INPUT) {
+		/* Do not propose what no command of root would accept. */
+		if (gate_check_entries(&lines, c, &t->planned, true, &e) && e.code == ERR_INPUT) {
 			doc_free(t->p->add_params);
 			t->p->add_params = before;
 		} else {
@@ -223,7 +223,7 @@ static void propose_params(struct planner *t, const struct check *c)
 		propose_param(t, c, doc_key(answers, i));
 }
 
-/* False when a check of the tag cannot have a sudoers line, or lacks a program or a required
+/* False when a check of the tag cannot be listed, or lacks a program or a required
  * parameter. */
 static bool can_add(struct planner *t, struct scan_tag *tag)
 {
@@ -239,7 +239,7 @@ static bool can_add(struct planner *t, struct scan_tag *tag)
 			continue;
 		find_missing(&names, t, c);
 		if (!c->on_bastion && !names.n &&
-			sudo_lines_for_check(&lines, c, &t->planned, &e) && !tag->why)
+			gate_check_entries(&lines, c, &t->planned, true, &e) && !tag->why)
 			tag->why = xstrdup(e.msg);
 		if (!tag->why && !str_eq(tag->tag, BASE_TAG) && missing_program(t, c) &&
 			existing_path(t, c))

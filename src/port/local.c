@@ -105,7 +105,7 @@ static struct transport_run *start(
 	if (l->config.launch)
 		l->config.launch(l->config.arg, spec, &argv, &input);
 	else
-		shell_argv(&argv, &input, l->config.account[spec->identity], spec);
+		shell_argv(&argv, &input, spec->to_gate ? NULL : l->config.account, spec);
 	buf_add(&input, spec->input, spec->input_len);
 
 	const struct child_spec child = {.argv = (const char *const *)argv.v,

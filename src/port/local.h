@@ -11,9 +11,9 @@ struct loop;
 
 struct local_config {
 	struct loop *loop;
-	/* Accounts to run the scripts as, through sudo, so that they cannot read our keys. Not
-	 * copied; NULL = our own uid. */
-	const char *account[IDENTITY_COUNT];
+	/* The account to run scripts as, through sudo, so that they cannot read our keys. The gate
+	 * chooses its own. Not copied; NULL = our own uid. */
+	const char *account;
 	/* Run nothing and fail each run with this message. Not copied; may be NULL. */
 	const char *refusal;
 	/* If set, it chooses the program that runs a script, and that program's input. The program

@@ -17,13 +17,18 @@
 struct transport; /* one kind of transport with all its sessions */
 struct transport_run;
 
+/* The exit status of a request for the gate that sudo has refused. If that happens to the read
+ * login, SSH waits before its next run, as after a refused key. */
+#define TRANSPORT_REFUSED_STATUS 77
+
 struct transport_spec {
 	const struct host *host; /* borrowed until `done` was called */
 	enum identity identity;
 	/* Log in again, even if a session is open or the last login was refused. The new session
 	 * replaces the old one only if the script succeeds. */
 	bool new_login;
-	bool aside; /* use a second session, so that the usual runs never wait for this one */
+	bool aside;   /* use a second session, so that the usual runs never wait for this one */
+	bool to_gate; /* `script` only starts the gate, and `input` is a request for it */
 	const char *script; /* POSIX shell text for /bin/sh -c on the host; copied */
 	const void *input;  /* the script's stdin; copied; NULL = /dev/null */
 	size_t input_len;

@@ -38,6 +38,8 @@
 #include "notify/watchdog.h"
 #include "opsrepo/accepted.h"
 #include "opsrepo/incoming.h"
+#include "estate/gate/gate.h"
+#include "estate/sudo/sudoers.h"
 #include "port/local.h"
 #include "port/repo/repo.h"
 #include "port/ssh/ssh.h"
@@ -197,13 +199,17 @@ static int make_ssh(struct server_core *core, struct err *e)
 static void make_local(struct server_core *core)
 {
 	struct local_config config = {.loop = core->loop};
+	CLEANUP(buf_finish) struct buf rules = {0};
 
 	if (!core->on_demand) {
-		config.account[IDENTITY_READ] = "opsdeck-read";
-		config.account[IDENTITY_APPLY] = "opsdeck-apply";
-		if (!getpwnam("opsdeck-read") || !getpwnam("opsdeck-apply"))
-			config.refusal = "this machine has no accounts opsdeck-read and "
-					 "opsdeck-apply: run `sudo opsdeck setup`";
+		/* Until `opsdeck setup` is run again, the rule of an earlier version holds. */
+		bool is_old = !file_read(&rules, SETUP_SUDOERS_COPY, BUF_MAX_DEFAULT, NULL) &&
+			      strstr(buf_str(&rules), "=(opsdeck-read)");
+
+		config.account = is_old ? "opsdeck-read" : GATE_CHECK_ACCOUNT;
+		if (!getpwnam(config.account))
+			config.refusal = "this machine has no account for the checks: run `sudo "
+					 "opsdeck setup`";
 	}
 	core->transports[TRANSPORT_LOCAL] = local_transport_new(&config);
 	core->transports[TRANSPORT_REPLAY] = local_transport_new(&(struct local_config){

@@ -16,7 +16,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "client/client.h"
-#include "estate/sudo/install.h"
+#include "estate/gate/install.h"
 #include "estate/sudo/sudoers.h"
 #include "model/finding/channel.h"
 #include "setup/accounts.h"
@@ -158,14 +158,20 @@ static void sudoers(struct setup_steps *s, const char *path, const char *text)
 	}
 }
 
+/* The last line of a list has its checksum. */
+static bool has_list(const char *path, const char *installer)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	return !file_read(&text, path, BUF_MAX_DEFAULT, NULL) && text.len > GATE_SUM_DIGITS &&
+	       strstr(installer, text.data + text.len - GATE_SUM_DIGITS);
+}
+
 void setup_steps_checks(struct setup_steps *out, const char *text, const char *installer)
 {
-	CLEANUP(buf_finish) struct buf test = {0};
-
-	*out = (struct setup_steps){.title = "sudo for the checks of this machine"};
-	sudoers_installed_test(&test, text);
-	if (!has_sudoers(SUDOERS_FILE, text) ||
-		!succeeds((const char *const[]){"/bin/sh", "-c", buf_str(&test), NULL})) {
+	*out = (struct setup_steps){.title = "the gate, for the checks of this machine"};
+	if (!has_sudoers(SUDOERS_FILE, text) || !has_list(GATE_LIST, installer) ||
+		!has_list(GATE_ROOT_LIST, installer)) {
 		run(out, "sh", NULL);
 		out->v[out->n - 1].input = xstrdup(installer);
 	}
@@ -185,7 +191,7 @@ static void authorized_keys(struct setup_steps *s, const struct setup *w)
 /* ---- accounts ---- */
 
 /* The password "*" matches nothing, but unlike "!" lets sshd accept keys without PAM. For the ids,
- * see enrol/let_in.sh. */
+ * see host/logins.sh. */
 static void account(struct setup_steps *s, const char *name, const char *home)
 {
 	const struct passwd *pw = getpwnam(name);
@@ -234,8 +240,12 @@ static int accounts(struct setup_steps *s, const struct setup *w, struct err *e)
 {
 	s->title = "the accounts of the server and its checks, and the group that may read";
 	account(s, SETUP_SERVER, SERVER_HOME);
-	account(s, SETUP_READ, "/");
-	account(s, SETUP_APPLY, "/");
+	if (!getpwnam(GATE_CHECK_ACCOUNT)) {
+		run(s, "useradd", "--system", "--user-group", "--create-home", "--home-dir",
+			"/var/lib/" GATE_CHECK_ACCOUNT, "--shell", "/usr/sbin/nologin",
+			"-KHOME_MODE=0700", "-KSYS_UID_MIN=65500", "-KSYS_UID_MAX=65530",
+			"-KSYS_GID_MIN=65500", "-KSYS_GID_MAX=65530", GATE_CHECK_ACCOUNT, NULL);
+	}
 	if (!getgrnam(SETUP_VIEWERS))
 		run(s, "groupadd", "--system", SETUP_VIEWERS, NULL);
 	return people(s, w, e);

@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "server/ask.h"
+#include "estate/gate/gate.h"
 #include "setup/accounts.h"
 #include "setup/roles.h"
 
@@ -50,12 +51,12 @@ char *setup_sudoers(const struct serve_file *f, const struct setup_git *git)
 
 	buf_addf(&out,
 		"# Written by `opsdeck setup` from serve.yml.\n"
-		"# The server runs the checks and changes of this machine as accounts that cannot\n"
+		"# The server runs the checks with `from: bastion` as an account that cannot\n"
 		"# read its keys. People read the ops repo as the server; only operators push to "
 		"it.\n"
 		"Defaults:" SETUP_SERVER " env_reset, !use_pty\n"
-		"Defaults>" SETUP_SERVER " env_reset, !use_pty\n" SETUP_SERVER " ALL=(" SETUP_READ
-		") NOPASSWD: /bin/sh\n" SETUP_SERVER " ALL=(" SETUP_APPLY ") NOPASSWD: /bin/sh\n");
+		"Defaults>" SETUP_SERVER " env_reset, !use_pty\n" SETUP_SERVER
+		" ALL=(" GATE_CHECK_ACCOUNT ") NOPASSWD: /bin/sh\n");
 	if (ask_user_is_agent(&f->config)) {
 		buf_adds(&out, SETUP_SERVER " ALL=(");
 		add_sudo_name(&out, f->config.ask.user);

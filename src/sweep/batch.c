@@ -12,6 +12,7 @@
 #include "core/core.h"
 #include "estate/estate.h"
 #include "estate/references.h"
+#include "codec/doc.h"
 #include "estate/sudo/sudoers.h"
 #include "judge/compare/types.h"
 #include "judge/worker/pool.h"
@@ -34,7 +35,13 @@
 
 #define RESTS_MAX 8 /* rounds in a row that a group leaves to a checkpoint */
 
+static void free_map(void *state)
+{
+	doc_freep(state);
+}
+
 CORE_PART(running, struct check_batch *, NULL)
+CORE_PART(without_gate, struct doc *, free_map) /* see struct collect_spec */
 
 /* ---- freeing ---- */
 
@@ -181,16 +188,17 @@ static bool was_cut(const struct host_run *h, const char *check)
 
 /* Add the sudoers file that the host needs now, and on the bastion the one of `opsdeck setup`. The
  * references borrow these texts. */
-static void add_own_sudoers(const struct server_core *core, const struct host *host,
-	struct buf *needed, struct buf *setups, struct reference_file **refs, size_t *n)
+static void add_own_sudoers(const struct host_run *h, char **needed, struct buf *setups,
+	struct reference_file **refs, size_t *n)
 {
 	static char own_path[] = JUDGE_OWN_SUDOERS, setup_path[] = JUDGE_SETUP_SUDOERS;
-	const struct estate *in = core->estate;
+	const struct host *host = h->g.host;
 	struct err e;
 
 	*refs = xreallocarray(*refs, *n + 2, sizeof **refs);
-	if (in && !sudoers_render(needed, in->catalogue, host, &e) && needed->len)
-		(*refs)[(*n)++] = (struct reference_file){own_path, needed->data, needed->len};
+	*needed = *h->access.sums ? sudoers_text(host) : xstrdup("");
+	if (host_uses_sudo(host))
+		(*refs)[(*n)++] = (struct reference_file){own_path, *needed, strlen(*needed)};
 	if (host->transport == TRANSPORT_LOCAL &&
 		!file_read(setups, SETUP_SUDOERS_COPY, SETUP_SUDOERS_MAX, &e))
 		(*refs)[(*n)++] = (struct reference_file){setup_path, setups->data, setups->len};
@@ -206,12 +214,13 @@ static void judge(struct host_run *h, size_t index)
 	size_t ref_count;
 	CLEANUP_FREE struct reference_file *refs =
 		refs_of(spec->core->refs, host->name, c->name, &ref_count);
-	CLEANUP(buf_finish) struct buf own_sudoers = {0}, setup_sudoers = {0};
+	CLEANUP_FREE char *own_sudoers = NULL;
+	CLEANUP(buf_finish) struct buf setup_sudoers = {0};
 
 	if (spec->proposed)
 		refs_overlay(&refs, &ref_count, spec->proposed, host->name, c->name);
 	if (str_eq(c->name, "sudoers"))
-		add_own_sudoers(spec->core, host, &own_sudoers, &setup_sudoers, &refs, &ref_count);
+		add_own_sudoers(h, &own_sudoers, &setup_sudoers, &refs, &ref_count);
 
 	const struct judge_request r = {.host = host->name,
 		.check = c->name,
@@ -232,26 +241,6 @@ static void judge(struct host_run *h, size_t index)
 	pool_judge(spec->pool ? spec->pool : spec->core->pool, &r, on_judged, &h->tickets[index]);
 }
 
-/* Say in one line what a host without sudo cannot show. */
-static void note_unseen(struct finding *f, const struct estate *in, const struct host *host)
-{
-	CLEANUP(strs_finish) struct strs names = {0};
-	CLEANUP_FREE char *list = NULL;
-
-	for (size_t i = 0; in && host->sudo == SUDO_NONE && i < in->catalogue->check_count; i++) {
-		const struct check *c = &in->catalogue->checks[i];
-
-		if (check_is_chosen(c, host) && !check_applies(c, host))
-			strs_add(&names, c->name);
-	}
-	if (!names.n)
-		return;
-	list = strs_join(&names, ", ");
-	free(f->summary);
-	f->summary = xasprintf("without sudo, not checked: %s", list);
-	f->condition = CONDITION_NO_SUDO;
-}
-
 static void take_check(struct host_run *h, size_t index)
 {
 	struct check_result *c = &h->g.checks[index];
@@ -259,8 +248,9 @@ static void take_check(struct host_run *h, size_t index)
 	if (c->check->builtin) {
 		reachable_judge(&c->answer.finding, h->g.host, c->check,
 			h->g.reachable ? NULL : &h->g.error, h->at_ms, h->connect_ms);
-		if (h->g.reachable)
-			note_unseen(&c->answer.finding, h->batch->spec.core->estate, h->g.host);
+		if (h->g.reachable && h->batch->spec.core->estate)
+			reachable_note_access(&c->answer.finding,
+				h->batch->spec.core->estate->catalogue, h->g.host, &h->access);
 		c->judged = true;
 	} else if (h->g.reachable || c->check->on_bastion) {
 		judge(h, index);
@@ -295,6 +285,7 @@ static void on_host(void *arg, struct collect_result *r)
 		.started_ms = r->started_ms,
 		.at_ms = r->at_ms,
 		.connect_ms = r->connect_ms,
+		.access = r->access,
 		.g = {.host = r->host,
 			.reachable = r->reachable || !r->asked,
 			.error = r->error,
@@ -319,13 +310,13 @@ static void on_host(void *arg, struct collect_result *r)
 }
 
 static int on_watch(void *arg, struct collect_call *out, const struct host *h,
-	const struct check *c, struct err *e)
+	const struct check *c, const struct check_command *cmd, struct err *e)
 {
 	const struct batch_spec *spec = &((struct check_batch *)arg)->spec;
 
 	return watch_call(out,
 		&(struct watch_spec){spec->core, spec->proposed, spec->also_watch, spec->adopt}, h,
-		c, e);
+		c, cmd, e);
 }
 
 static void on_collected(void *arg)
@@ -377,7 +368,7 @@ struct check_batch *batch_start(const struct batch_spec *spec)
 	struct server_core *core = spec->core;
 	struct check_batch *g = xcalloc(1, sizeof *g);
 	CLEANUP_FREE struct collect_item *items = xcalloc(spec->item_count + 1, sizeof *items);
-	const struct collect_spec collect = {.loop = core->loop,
+	struct collect_spec collect = {.loop = core->loop,
 		.clock = core->clock,
 		.transports = core->transports,
 		.width = core->estate ? core->estate->fleet->width : 1,
@@ -393,6 +384,9 @@ struct check_batch *batch_start(const struct batch_spec *spec)
 		g->next->link = &g->next;
 	g->cause = xstrdup(spec->cause);
 	*running(core) = g;
+	if (!*without_gate(core))
+		*without_gate(core) = doc_new_map();
+	collect.without_gate = *without_gate(core);
 	core_borrow(core);
 	for (size_t i = 0; i < spec->item_count; i++)
 		items[i] = (struct collect_item){.host = spec->items[i].host,

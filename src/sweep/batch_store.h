@@ -10,6 +10,7 @@
 
 #include "base/strs.h"
 #include "sweep/batch.h"
+#include "sweep/collect.h"
 
 /* The check of a host_run that an answer belongs to. */
 struct ticket {
@@ -25,10 +26,11 @@ struct host_run {
 	struct host_result g;
 	struct ticket *tickets;		       /* one for each check */
 	int64_t started_ms, at_ms, connect_ms; /* as in collect_result */
-	char *params;			       /* the host's params as JSON */
-	size_t waiting;			       /* judgements not finished yet */
-	bool routine;			       /* as in batch_item */
-	bool gone;			       /* it has left the fleet */
+	struct collect_access access;
+	char *params;	/* the host's params as JSON */
+	size_t waiting; /* judgements not finished yet */
+	bool routine;	/* as in batch_item */
+	bool gone;	/* it has left the fleet */
 };
 
 /* Findings of one host that another batch has stored. */

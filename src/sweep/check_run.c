@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "auth/roles.h"
 #include "base/buf.h"
 #include "base/event/loop.h"
 #include "base/mem.h"
@@ -186,6 +187,7 @@ static int try_worktree(
 
 	if (load_worktree(&estate, core, e))
 		return -1;
+	user_for_local_hosts(estate->fleet, core->on_demand);
 	h = fleet_host(estate->fleet, host);
 	c = catalogue_check(estate->catalogue, check);
 	if (!h || !c) {

@@ -2,9 +2,9 @@
 
 #include "sweep/collect.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "base/clock.h"
 #include "base/event/loop.h"
@@ -12,7 +12,8 @@
 #include "base/mem.h"
 #include "base/safe.h"
 #include "estate/check/argv.h"
-#include "estate/sudo/wrapper.h"
+#include "codec/doc.h"
+#include "estate/runner/boundary.h"
 #include "port/replay.h"
 #include "sweep/frame.h"
 
@@ -24,14 +25,23 @@
 /* Commands run on the host, or on the bastion for checks with `from: bastion`. */
 enum place { PLACE_HOST, PLACE_BASTION, PLACE_COUNT };
 
+/* One command, for one item. */
+struct task {
+	const struct check *check;
+	const struct check_command *command;
+	char *item; /* NULL without `each` */
+	char *why;  /* why it cannot run, or NULL */
+	struct collect_call call;
+};
+
 struct part {
 	struct collect_job *job;
 	enum place place;
-	struct frame *frame;		/* NULL if there is nothing to run */
-	struct frame_command *commands; /* they point into calls and items */
-	struct collect_call *calls;
-	char **items;
-	size_t *at; /* index of the sample for each command */
+	enum frame_form form;
+	bool switched;	     /* between the gate and a script, since the other did not start */
+	bool unlisted;	     /* only the commands that the gate did not know are left */
+	struct frame *frame; /* NULL if there is nothing to run */
+	struct task **tasks;
 	size_t count;
 	size_t first; /* the command with which the frame begins */
 	struct transport *transport;
@@ -41,6 +51,8 @@ struct part {
 struct collect_job {
 	struct collect *collect;
 	struct collect_job *next, *prev; /* running jobs */
+	struct task *tasks;		 /* one for each sample */
+	size_t task_count, task_cap;
 	struct part parts[PLACE_COUNT];
 	int left;    /* parts still running */
 	bool silent; /* see SILENT_MS */
@@ -62,11 +74,12 @@ struct collect {
 
 /* ---- ending ---- */
 
-static void call_finish(struct collect_call *call)
+static void task_finish(struct task *t)
 {
-	strs_finish(&call->argv);
-	free(call->script);
-	free(call->input);
+	free(t->item);
+	free(t->why);
+	free(t->call.entry);
+	free(t->call.input);
 }
 
 static void part_finish(struct part *p)
@@ -74,14 +87,7 @@ static void part_finish(struct part *p)
 	if (p->run)
 		p->transport->ops->cancel(p->run);
 	frame_free(p->frame);
-	for (size_t i = 0; i < p->count; i++) {
-		call_finish(&p->calls[i]);
-		free(p->items[i]);
-	}
-	free(p->commands);
-	free(p->calls);
-	free(p->items);
-	free(p->at);
+	free(p->tasks);
 }
 
 static void job_free(struct collect_job *j)
@@ -94,6 +100,9 @@ static void job_free(struct collect_job *j)
 		j->next->prev = j->prev;
 	for (int i = 0; i < PLACE_COUNT; i++)
 		part_finish(&j->parts[i]);
+	for (size_t i = 0; i < j->task_count; i++)
+		task_finish(&j->tasks[i]);
+	free(j->tasks);
 	loop_timer_del(j->timer);
 	samples_free(j->result.samples, j->result.sample_count);
 	free(j);
@@ -119,7 +128,7 @@ void collect_cancel(struct collect *c)
 }
 
 static void fill(struct collect *c);
-static bool start_part(struct part *p);
+static void start_part(struct part *p);
 
 static void all_done(void *arg)
 {
@@ -163,7 +172,7 @@ static void on_nothing_to_run(void *arg)
 /* ---- results ---- */
 
 /* A login without a usable shell usually prints why: quote its first line. */
-static void explain_no_frame(struct err *e, struct frame *f, int exit_status)
+static void explain_no_frame(struct err *e, const struct host *h, struct frame *f, int exit_status)
 {
 	const char *noise = frame_noise(f);
 	CLEANUP(buf_finish) struct buf line = {0};
@@ -171,21 +180,21 @@ static void explain_no_frame(struct err *e, struct frame *f, int exit_status)
 	noise += strspn(noise, " \t\r\n");
 	buf_init(&line, NOISE_SHOWN);
 	safe_text(&line, noise, strcspn(noise, "\r\n"), SAFE_TEXT);
-	err_set(e, ERR_UNREACHABLE,
-		"logged in, but could not run a script (no shell, or a forced command); "
-		"exit status %d%s%s",
-		exit_status, line.len ? ": " : "", buf_str(&line));
+	err_set(e, ERR_REFUSED,
+		"logged in, but %s (exit status %d%s%s): run `opsdeck host enrol %s`",
+		exit_status == TRANSPORT_REFUSED_STATUS ? "sudo refuses the login"
+							: "neither the gate nor a shell answers",
+		exit_status, line.len ? ": " : "", buf_str(&line), h->name);
 }
 
 static void judge_host(
 	struct collect_result *out, struct frame *f, const struct transport_result *r)
 {
-	out->connect_ms = r->connect_ms;
 	out->reachable = frame_began(f);
 	if (!r->ended)
 		out->error = r->error;
 	else if (!frame_began(f))
-		explain_no_frame(&out->error, f, r->exit_status);
+		explain_no_frame(&out->error, out->host, f, r->exit_status);
 	else if (!frame_complete(f) && r->out.overflow)
 		err_set(&out->error, ERR_LIMIT, "stopped: too much output");
 	else if (!frame_complete(f))
@@ -200,7 +209,7 @@ static int64_t deadline_of(const struct host *h)
 
 static struct sample *sample_at(const struct part *p, size_t command)
 {
-	return &p->job->result.samples[p->at[command]];
+	return &p->job->result.samples[p->tasks[command] - p->job->tasks];
 }
 
 static void take_samples(struct part *p, const char *why)
@@ -217,9 +226,9 @@ static void take_samples(struct part *p, const char *why)
 
 static size_t next_check(const struct part *p, size_t command)
 {
-	const char *check = p->commands[command].check;
+	const struct check *check = p->tasks[command]->check;
 
-	while (command < p->count && p->commands[command].check == check)
+	while (command < p->count && p->tasks[command]->check == check)
 		command++;
 	return command;
 }
@@ -239,241 +248,249 @@ static size_t first_victim(const struct part *p, bool flooded)
 	return p->count;
 }
 
-/* Return true if the rest of the commands is running in a new script. */
+/* Return true if the rest of the commands needs a new request. */
 static bool resume(struct part *p, const struct transport_result *r)
 {
 	const struct collect_job *j = p->job;
 	int64_t spent = clock_mono(j->collect->spec.clock) - j->result.started_ms;
 
 	p->first = first_victim(p, r->out.overflow || r->err.overflow);
-	return p->first < p->count &&
-	       spent < (COLLECT_DEADLINES - 1) * deadline_of(j->result.host) && start_part(p);
+	return p->first < p->count && spent < (COLLECT_DEADLINES - 1) * deadline_of(j->result.host);
+}
+
+/* A login that has a shell but no gate gets scripts, until a script does not start. Return true if
+ * the part must run again in the other form. */
+static bool switch_form(struct part *p, const struct transport_result *r)
+{
+	bool to_script = p->form == FRAME_NAMES;
+
+	if (p->form == FRAME_SCRIPT || p->switched || !r->ended || frame_began(p->frame) ||
+		(to_script && (r->exit_status != GATE_MISSING_STATUS ||
+				      !strstr(buf_str(&r->out), GATE_HAS_SHELL))))
+		return false;
+	doc_set_bool(p->job->collect->spec.without_gate, p->job->result.host->name, to_script);
+	p->form = to_script ? FRAME_SCRIPT_UNLESS_GATE : FRAME_NAMES;
+	p->switched = true;
+	return true;
+}
+
+/* Return true if the commands that the gate did not know can be sent; the part then has only those.
+ */
+static bool select_unlisted(struct part *p)
+{
+	const struct host *h = p->job->result.host;
+	size_t n = 0;
+
+	for (size_t i = 0; i < p->count; i++) {
+		struct sample *s = sample_at(p, i);
+
+		if (!str_eq(s->note, GATE_UNLISTED))
+			continue;
+		free(s->note);
+		s->note = xasprintf(GATE_UNLISTED ": run `opsdeck host enrol %s`", h->name);
+		if (!p->tasks[i]->command->sudo)
+			p->tasks[n++] = p->tasks[i];
+	}
+	if (!n || p->form != FRAME_NAMES || !host_has_runner(h) ||
+		!(host_is_own_account(h) || boundary_allows_questions(h)))
+		return false;
+	p->form = FRAME_SCRIPT;
+	p->unlisted = true;
+	p->first = 0;
+	p->count = n;
+	return true;
+}
+
+/* Only what comes before the first marker counts: any account may have a say in the rest. */
+static void note_access(struct collect_access *out, const struct part *p)
+{
+	const char *noise = frame_noise(p->frame), *greeting = strstr(noise, GATE_GREETING);
+
+	out->has_shell = p->form != FRAME_NAMES || strstr(noise, GATE_HAS_SHELL);
+	snprintf(out->sums, sizeof out->sums, "%s",
+		greeting ? greeting + strlen(GATE_GREETING) : "");
 }
 
 static void on_run(void *arg, struct transport_result *r)
 {
 	struct part *p = arg;
 	struct collect_job *j = p->job;
-	struct collect_result other = {0};
-	struct collect_result *result = p->place == PLACE_HOST && !p->first ? &j->result : &other;
+	struct collect_result other = {.host = j->result.host};
+	struct collect_result *result =
+		p->place == PLACE_HOST && !p->first && !p->unlisted ? &j->result : &other;
 
 	p->run = NULL;
 	frame_feed(p->frame, FRAME_OUT, buf_str(&r->out), r->out.len);
 	frame_feed(p->frame, FRAME_ERR, buf_str(&r->err), r->err.len);
-	judge_host(result, p->frame, r);
-	take_samples(p, result->error.code ? result->error.msg : "cut");
-	if (result->error.code != ERR_UNREACHABLE && resume(p, r))
+	result->connect_ms += r->connect_ms;
+	if (switch_form(p, r)) {
+		start_part(p);
 		return;
-	if (!--j->left)
+	}
+	judge_host(result, p->frame, r);
+	note_access(&result->access, p);
+	if (!p->unlisted || frame_began(p->frame))
+		take_samples(p, result->error.code ? result->error.msg : "cut");
+	if (result->error.code != ERR_UNREACHABLE && (resume(p, r) || select_unlisted(p)))
+		start_part(p);
+	else if (!--j->left)
 		job_done(j);
 }
 
 /* ---- commands to run ---- */
 
-struct task {
-	const struct check *check;
-	const struct check_command *command;
-	char *item; /* NULL without `each` */
-	char *why;  /* why its items are unknown, or NULL */
-};
-
-struct tasks {
-	struct task *v;
-	size_t n, cap;
-};
-
 static struct task *add_task(
-	struct tasks *t, const struct check *check, const struct check_command *cmd)
+	struct collect_job *j, const struct check *check, const struct check_command *cmd)
 {
-	struct task *task = ARR_ADD(t->v, t->n, t->cap);
+	struct task *task = ARR_ADD(j->tasks, j->task_count, j->task_cap);
 
 	*task = (struct task){.check = check, .command = cmd};
 	return task;
 }
 
-static void add_tasks(struct tasks *t, const struct check *check, const struct check_command *cmd,
-	const struct host *h)
+static void add_tasks(
+	struct collect_job *j, const struct check *check, const struct check_command *cmd)
 {
 	CLEANUP(strs_finish) struct strs items = {0};
 	struct err e = {0};
 
-	if (check_command_items(&items, cmd, h, &e))
-		add_task(t, check, cmd)->why = xstrdup(e.msg);
+	if (!cmd->each)
+		add_task(j, check, cmd);
+	else if (check_command_items(&items, cmd, j->result.host, &e))
+		add_task(j, check, cmd)->why = xstrdup(e.msg);
 	else
 		for (size_t i = 0; i < items.n; i++)
-			add_task(t, check, cmd)->item = xstrdup(items.v[i]);
+			add_task(j, check, cmd)->item = xstrdup(items.v[i]);
 }
 
-/* In the order of the checks and their commands. */
-static void tasks_make(struct tasks *out, const struct collect_item *item)
+static int make_call(const struct collect_job *j, struct task *t, struct err *e)
 {
-	*out = (struct tasks){0};
-	for (size_t i = 0; i < item->check_count; i++) {
-		const struct check *check = item->checks[i];
+	const struct collect_spec *spec = &j->collect->spec;
+	CLEANUP(strs_finish) struct strs argv = {0};
 
-		for (size_t k = 0; k < check->command_count; k++) {
-			const struct check_command *cmd = &check->commands[k];
-
-			if (cmd->each)
-				add_tasks(out, check, cmd, item->host);
-			else
-				add_task(out, check, cmd);
-		}
-	}
-}
-
-static void tasks_finish(struct tasks *t)
-{
-	for (size_t i = 0; i < t->n; i++) {
-		free(t->v[i].item);
-		free(t->v[i].why);
-	}
-	free(t->v);
-	*t = (struct tasks){0};
+	if (t->command->read == READ_WATCH)
+		return spec->watch(spec->arg, &t->call, j->result.host, t->check, t->command, e);
+	if (check_command_argv(&argv, t->command, j->result.host, t->item, e))
+		return -1;
+	t->call.entry = gate_entry(t->command, &argv);
+	return 0;
 }
 
 /* ---- starting ---- */
 
 static struct frame *make_frame(const struct part *p)
 {
-	const struct host *h = p->job->result.host;
-	bool here = p->place == PLACE_BASTION || h->transport == TRANSPORT_LOCAL;
-	const struct frame_options options = {.sudo = p->place == PLACE_HOST ? h->sudo : SUDO_LINES,
-		.sudo_flags = p->place == PLACE_HOST ? 0 : SUDO_FOREIGN,
-		.host = p->place == PLACE_HOST ? h->name : NULL,
-		.is_root = here ? geteuid() == 0 : str_eq(h->user[IDENTITY_READ], "root")};
+	CLEANUP_FREE struct frame_command *commands = xcalloc(p->count + 1, sizeof *commands);
 	char boundary[FRAME_BOUNDARY];
 
+	for (size_t i = p->first; i < p->count; i++) {
+		const struct task *t = p->tasks[i];
+
+		commands[i] = (struct frame_command){.check = t->check->name,
+			.command = t->command->name,
+			.item = t->item,
+			.entry = t->call.entry,
+			.input = t->call.input,
+			.timeout_ms = t->command->timeout_ms,
+			.cap = t->command->cap};
+	}
 	random_hex(boundary, 16);
-	return frame_new(p->commands + p->first, p->count - p->first, &options, boundary);
+	/* For a check on the bastion, the operator writes the sudoers line. */
+	return frame_new(commands + p->first, p->count - p->first, p->form,
+		p->place == PLACE_HOST ? p->job->result.host->sudo : SUDO_ALL, boundary);
 }
 
-/* Return true if the part is running now. */
-static bool start_part(struct part *p)
+static void start_part(struct part *p)
 {
-	struct collect *c = p->job->collect;
 	const struct host *h = p->job->result.host;
-	struct frame *frame = make_frame(p);
-	const struct transport_spec spec = {.host = h,
-		.identity = IDENTITY_READ,
-		.script = frame_script(frame),
-		.out_max = frame_stream_max(frame, FRAME_OUT),
-		.err_max = frame_stream_max(frame, FRAME_ERR),
-		.deadline_ms = deadline_of(h)};
 	enum transport_kind kind = p->place == PLACE_HOST ? h->transport : TRANSPORT_LOCAL;
-	struct err why = {0};
+	bool by_apply = p->unlisted && !host_is_own_account(h);
+	struct transport_spec spec = {.host = h,
+		.identity = by_apply ? IDENTITY_APPLY : IDENTITY_READ,
+		.aside = by_apply,
+		.to_gate = by_apply || p->form == FRAME_NAMES,
+		.deadline_ms = deadline_of(h)};
+	CLEANUP_FREE char *start_gate = gate_script(spec.identity);
+	CLEANUP(buf_finish) struct buf request = {0};
 
 	frame_free(p->frame);
-	p->frame = frame;
-	p->transport = kind < TRANSPORT_KIND_COUNT ? c->spec.transports[kind] : NULL;
-	if (p->transport) {
-		p->run = p->transport->ops->start(p->transport, &spec, on_run, p);
-		return true;
-	}
-	err_set(&why, ERR_UNREACHABLE, "transport %s is not built in", transport_kind_name(kind));
-	if (p->place == PLACE_HOST)
-		p->job->result.error = why;
-	take_samples(p, why.msg);
-	return false;
+	p->frame = make_frame(p);
+	if (by_apply)
+		buf_addf(&request, RUNNER_VERSION " exec %lld\n",
+			(long long)(spec.deadline_ms + 999) / 1000);
+	if (spec.to_gate)
+		buf_adds(&request, frame_text(p->frame));
+	spec.script = spec.to_gate ? start_gate : frame_text(p->frame);
+	spec.input = request.data;
+	spec.input_len = request.len;
+	spec.out_max = frame_stream_max(p->frame, FRAME_OUT);
+	spec.err_max = frame_stream_max(p->frame, FRAME_ERR);
+	p->transport = p->job->collect->spec.transports[kind];
+	p->run = p->transport->ops->start(p->transport, &spec, on_run, p);
 }
 
-static void not_made(struct sample *s, const struct task *t, int64_t now_ms, const char *note)
+static void not_made(struct collect_job *j, const struct task *t, const char *note)
 {
-	*s = (struct sample){.check = xstrdup(t->check->name),
+	j->result.samples[t - j->tasks] = (struct sample){.check = xstrdup(t->check->name),
 		.command = xstrdup(t->command->name),
 		.item = xstrdup(t->item),
 		.status = SAMPLE_NOT_MADE,
 		.out = xstrdup(""),
 		.err = xstrdup(""),
-		.at_ms = now_ms,
+		.at_ms = clock_wall(j->collect->spec.clock),
 		.note = xstrdup(note)};
 }
 
-static void part_add(struct part *p, const struct task *t, struct collect_call *call, size_t at)
-{
-	const struct check_command *cmd = t->command;
-
-	p->calls[p->count] = *call;
-	p->items[p->count] = xstrdup(t->item);
-	p->commands[p->count] = (struct frame_command){.check = t->check->name,
-		.command = cmd->name,
-		.item = p->items[p->count],
-		.argv = &p->calls[p->count].argv,
-		.script = call->script ? call->script : cmd->script,
-		.input = call->input,
-		.present = cmd->present,
-		.sudo = cmd->sudo || call->sudo,
-		.timeout_ms = cmd->timeout_ms,
-		.cap = cmd->cap};
-	p->at[p->count++] = at;
-	*call = (struct collect_call){0};
-}
-
-static void sort_commands(
-	struct collect_job *j, const struct collect_item *item, const struct tasks *tasks)
-{
-	const struct collect_spec *spec = &j->collect->spec;
-	int64_t now = clock_wall(spec->clock);
-
-	for (size_t i = 0; i < item->check_count; i++)
-		j->result.asked |= !item->checks[i]->on_bastion;
-	for (size_t at = 0; at < tasks->n; at++) {
-		const struct task *t = &tasks->v[at];
-		enum place place = t->check->on_bastion ? PLACE_BASTION : PLACE_HOST;
-		CLEANUP(call_finish) struct collect_call call = {0};
-		struct err e = {0};
-
-		if (t->why)
-			not_made(&j->result.samples[at], t, now, t->why);
-		else if (t->command->read == READ_WATCH
-				 ? spec->watch(spec->arg, &call, item->host, t->check, &e)
-				 : check_command_argv(
-					   &call.argv, t->command, item->host, t->item, &e))
-			not_made(&j->result.samples[at], t, now, e.msg);
-		else
-			part_add(&j->parts[place], t, &call, at);
-	}
-}
-
-static void replay(
-	struct collect_job *j, const struct collect_item *item, const struct tasks *tasks)
+static void replay(struct collect_job *j)
 {
 	struct collect_result *r = &j->result;
-	int64_t now = clock_wall(j->collect->spec.clock);
 
 	r->asked = true;
-	r->reachable = !replay_reach(item->host->replay, &r->error);
-	for (size_t at = 0; at < tasks->n; at++) {
-		const struct task *t = &tasks->v[at];
+	r->reachable = !replay_reach(r->host->replay, &r->error);
+	for (size_t at = 0; at < j->task_count; at++) {
+		const struct task *t = &j->tasks[at];
 
-		if (t->why)
-			not_made(&r->samples[at], t, now, t->why);
-		else if (r->reachable || t->check->on_bastion)
-			replay_sample(&r->samples[at], item->host->replay, t->check->name,
-				t->command->name, t->item, t->command->cap, now);
+		if (!t->why && (r->reachable || t->check->on_bastion))
+			replay_sample(&r->samples[at], r->host->replay, t->check->name,
+				t->command->name, t->item, t->command->cap,
+				clock_wall(j->collect->spec.clock));
 		else
-			not_made(&r->samples[at], t, now, r->error.msg);
+			not_made(j, t, t->why ? t->why : r->error.msg);
 	}
 }
 
-static void start_commands(
-	struct collect_job *j, const struct collect_item *item, const struct tasks *tasks)
+static enum frame_form first_form(const struct collect_spec *spec, const struct host *h)
 {
-	for (int i = 0; i < PLACE_COUNT; i++) {
-		struct part *p = &j->parts[i];
+	/* The server's own account needs the gate only to become root. */
+	if (!spec->without_gate || (host_is_own_account(h) && !host_uses_sudo(h)))
+		return FRAME_SCRIPT;
+	return doc_get_bool(spec->without_gate, h->name, false) ? FRAME_SCRIPT_UNLESS_GATE
+								: FRAME_NAMES;
+}
 
-		*p = (struct part){.job = j,
+static void start_commands(struct collect_job *j)
+{
+	for (int i = 0; i < PLACE_COUNT; i++)
+		j->parts[i] = (struct part){.job = j,
 			.place = (enum place)i,
-			.commands = xcalloc(tasks->n + 1, sizeof *p->commands),
-			.calls = xcalloc(tasks->n + 1, sizeof *p->calls),
-			.items = xcalloc(tasks->n + 1, sizeof *p->items),
-			.at = xcalloc(tasks->n + 1, sizeof *p->at)};
+			.form = i == PLACE_HOST ? first_form(&j->collect->spec, j->result.host)
+						: FRAME_SCRIPT,
+			.tasks = xcalloc(j->task_count + 1, sizeof(struct task *))};
+	for (size_t at = 0; at < j->task_count; at++) {
+		struct task *t = &j->tasks[at];
+		struct part *p = &j->parts[t->check->on_bastion ? PLACE_BASTION : PLACE_HOST];
+		struct err e = {0};
+
+		if (t->why || make_call(j, t, &e))
+			not_made(j, t, t->why ? t->why : e.msg);
+		else
+			p->tasks[p->count++] = t;
 	}
-	sort_commands(j, item, tasks);
+	j->left = j->result.asked + (j->parts[PLACE_BASTION].count > 0);
 	if (j->result.asked)
-		j->left += start_part(&j->parts[PLACE_HOST]);
+		start_part(&j->parts[PLACE_HOST]);
 	if (j->parts[PLACE_BASTION].count)
-		j->left += start_part(&j->parts[PLACE_BASTION]);
+		start_part(&j->parts[PLACE_BASTION]);
 }
 
 /* Waiting for a host that is down costs nothing, so hundreds of them must not delay the others. */
@@ -498,7 +515,6 @@ static void on_slow(void *arg)
 static void start_job(struct collect *c, const struct collect_item *item)
 {
 	struct collect_job *j = xcalloc(1, sizeof *j);
-	struct tasks tasks;
 
 	*j = (struct collect_job){.collect = c, .next = c->jobs, .result.host = item->host};
 	j->result.started_ms = clock_mono(c->spec.clock);
@@ -506,14 +522,19 @@ static void start_job(struct collect *c, const struct collect_item *item)
 		c->jobs->prev = j;
 	c->jobs = j;
 	c->active++;
-	tasks_make(&tasks, item);
-	j->result.sample_count = tasks.n;
+	for (size_t i = 0; i < item->check_count; i++) {
+		const struct check *check = item->checks[i];
+
+		j->result.asked |= !check->on_bastion;
+		for (size_t k = 0; k < check->command_count; k++)
+			add_tasks(j, check, &check->commands[k]);
+	}
+	j->result.sample_count = j->task_count;
 	j->result.samples = xcalloc(j->result.sample_count + 1, sizeof *j->result.samples);
 	if (item->host->transport == TRANSPORT_REPLAY)
-		replay(j, item, &tasks);
+		replay(j);
 	else
-		start_commands(j, item, &tasks);
-	tasks_finish(&tasks);
+		start_commands(j);
 	if (!j->left)
 		j->timer = loop_timer_add(c->spec.loop, 0, on_nothing_to_run, j);
 	else

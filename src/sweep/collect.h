@@ -1,7 +1,10 @@
 /*
  * Run the commands of due checks on their hosts and collect the output as samples. Each host gets
- * one script; several hosts run at once. If a host is cut off, the samples received so far are
- * kept, and the checks after the one at fault get a new script.
+ * one request; several hosts run at once. If a host is cut off, the samples received so far are
+ * kept, and the checks after the one at fault get a new request.
+ *
+ * The read key names the commands to the host's gate. Those that are not listed there yet, and need
+ * no rights, are then sent with the apply key. A host without a gate gets a script.
  */
 #ifndef OPSDECK_SWEEP_COLLECT_H
 #define OPSDECK_SWEEP_COLLECT_H
@@ -11,6 +14,7 @@
 #include <stdint.h>
 
 #include "base/err.h"
+#include "estate/gate/gate.h"
 #include "model/finding/sample.h"
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
@@ -18,6 +22,7 @@
 
 struct clock;
 struct collect;
+struct doc;
 struct loop;
 
 #define COLLECT_DEADLINES 4 /* all scripts of a host end within this many of its deadlines */
@@ -30,11 +35,18 @@ struct collect_item {
 	size_t check_count;
 };
 
+/* How a host was reached. */
+struct collect_access {
+	bool has_shell;			    /* the read login ran a script */
+	char sums[2 * GATE_SUM_DIGITS + 1]; /* for gate_is_current; empty without a gate */
+};
+
 struct collect_result {
 	const struct host *host;
-	bool asked;	  /* false if only `from: bastion` checks were due: no login was tried */
-	bool reachable;	  /* the login worked and started the script */
-	struct err error; /* why the host was unreachable or cut off; else ERR_NONE */
+	bool asked;	/* false if only `from: bastion` checks were due: no login was tried */
+	bool reachable; /* the login worked and started the script */
+	struct collect_access access;
+	struct err error;	/* why the host was unreachable or cut off; else ERR_NONE */
 	struct sample *samples; /* one for each command, in order; set to NULL to keep them */
 	size_t sample_count;
 	int64_t started_ms; /* monotonic */
@@ -49,15 +61,13 @@ typedef void collect_done_fn(void *arg);
 
 /* A command as it is sent. */
 struct collect_call {
-	struct strs argv;
-	char *script; /* or NULL */
-	char *input;
-	bool sudo;
+	char *entry;
+	char *input; /* or NULL */
 };
 /* Say how to list the watched files of a host. The members of *out then belong to the caller; also
  * after a failure. */
 typedef int collect_watch_fn(void *arg, struct collect_call *out, const struct host *h,
-	const struct check *c, struct err *e);
+	const struct check *c, const struct check_command *cmd, struct err *e);
 
 struct collect_spec {
 	struct loop *loop;
@@ -66,6 +76,9 @@ struct collect_spec {
 	int width; /* hosts at once, apart from those that do not answer */
 	const struct collect_item *items;
 	size_t item_count;
+	/* A map that remembers which hosts have no gate, to save a round trip. With NULL, all get
+	 * scripts. */
+	struct doc *without_gate;
 	collect_watch_fn *watch; /* needed only if a check watches files */
 	collect_host_fn *on_host;
 	collect_done_fn *on_done; /* or NULL */

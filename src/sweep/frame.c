@@ -7,10 +7,11 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "estate/sudo/wrapper.h"
+#include "base/hash.h"
+#include "estate/gate/gate.h"
 
 #define CAP_DEFAULT ((size_t)64 << 10)
-#define NOISE_MAX 512
+#define NOISE_MAX 4096
 #define MARK_MAX 96   /* longest marker line, without the boundary */
 #define OVERHEAD 8192 /* for output before the first marker */
 #define PID_MAX 4194304
@@ -24,6 +25,7 @@
  *   "\nBOUNDARY e INDEX STATUS [UPTIME]\n"  a command ended
  *   "\nBOUNDARY a INDEX - [UPTIME]\n"       a command was skipped
  *   "\nBOUNDARY h INDEX PID [UPTIME]\n"     it was skipped because an earlier run still hangs
+ *   "\nBOUNDARY u INDEX - [UPTIME]\n"       it is not listed
  * The leading newline belongs to the marker, so output that does not end in a newline stays as it
  * is.
  */
@@ -35,6 +37,7 @@ struct result {
 	enum sample_status status;
 	int exit_status;
 	size_t hung_pid;
+	bool unlisted;
 };
 
 struct stream {
@@ -48,9 +51,7 @@ struct frame {
 	struct result *results;
 	size_t count;
 	struct stream streams[FRAME_STREAM_COUNT];
-	struct buf script;
-	bool has_gate; /* the script defines the function that calls sudo */
-	bool has_hung; /* and the one that finds hung processes */
+	struct buf text;
 	struct buf noise;
 	char needle[FRAME_BOUNDARY + 1]; /* newline and boundary */
 	int64_t begin_uptime_ms, last_uptime_ms;
@@ -59,91 +60,36 @@ struct frame {
 /* ---- writing ---- */
 
 static const char prologue[] =
-#include "sweep/frame.sh.inc"
+#include "host/entries.sh.inc"
+#include "host/without_gate.sh.inc"
 	;
 
-static const char hung_function[] =
-#include "sweep/frame_hung.sh.inc"
-	;
-
-/* Set $p to the path, or to where the program is without a merged /usr. */
-static void write_lookup(struct buf *s, const char *path)
+/* The input travels as one line, in the form that printf's %b reads. */
+static void write_command(struct buf *out, const struct frame_command *c, enum frame_form form)
 {
-	buf_adds(s, str_starts(path, "/usr/bin/") || str_starts(path, "/usr/sbin/") ? "w " : "p=");
-	shell_quote(s, path);
-	buf_addc(s, '\n');
+	CLEANUP(buf_finish) struct buf input = {0};
+	char name[SHA256_HEX];
+
+	for (const char *p = c->input; p && *p; p++) {
+		if (*p == '\n' || *p == '\\')
+			buf_addc(&input, '\\');
+		buf_addc(&input, *p == '\n' ? 'n' : *p);
+	}
+	if (form == FRAME_NAMES) {
+		sha256_hex(name, c->entry, strlen(c->entry));
+		buf_addf(out, "%s%s%s\n", name, c->input ? " " : "", buf_str(&input));
+		return;
+	}
+	if (c->input)
+		shell_assign(out, "offered_input", buf_str(&input));
+	buf_addf(out, "%s\n", c->entry);
 }
 
-static void write_plain(struct buf *s, const struct frame_command *c, const char *limit)
+struct frame *frame_new(const struct frame_command *commands, size_t n, enum frame_form form,
+	enum sudo_mode sudo, const char boundary[FRAME_BOUNDARY])
 {
-	if (c->script) {
-		buf_addf(s, "%s/bin/sh -c ", limit);
-		shell_quote(s, c->script);
-		buf_addc(s, ' ');
-		shell_quote(s, c->command);
-	} else {
-		write_lookup(s, c->argv->v[0]);
-		buf_addf(s, "%s\"$p\"", limit);
-	}
-	for (size_t i = c->script ? 0 : 1; c->argv && i < c->argv->n; i++) {
-		buf_addc(s, ' ');
-		shell_quote(s, c->argv->v[i]);
-	}
-}
-
-/* Open an `if` whose last branch is for the command. */
-static void write_unless_hung(struct frame *f, const struct frame_command *c, size_t i)
-{
-	CLEANUP_FREE char *line = strs_join(c->argv, " ");
-
-	buf_addf(&f->script, "if hung %lld ", (long long)f->results[i].limit_ms / 1000);
-	shell_quote(&f->script, line);
-	buf_addf(&f->script, "%s; then m \"h %zu $h\"; else\n", c->sudo ? " 0" : "", i);
-}
-
-static void write_command(
-	struct frame *f, const struct frame_command *c, size_t i, const struct frame_options *o)
-{
-	struct buf *s = &f->script;
-	CLEANUP(buf_finish) struct buf limit = {0};
-	bool sudo = c->sudo && !c->script && !o->is_root;
-	bool guarded = !c->script && c->timeout_ms > 0;
-
-	if (guarded && !f->has_hung) {
-		buf_adds(s, hung_function);
-		f->has_hung = true;
-	}
-	if (sudo && !f->has_gate) {
-		sudo_wrapper_define(s, o->sudo, o->host);
-		f->has_gate = true;
-	}
-	if (c->present) {
-		write_lookup(s, c->present);
-		buf_adds(s, "if [ -e \"$p\" ]; then\n");
-	}
-	if (guarded)
-		write_unless_hung(f, c, i);
-	if (c->timeout_ms > 0)
-		buf_addf(&limit, "${t:+$t %lld} ", (long long)(c->timeout_ms + 999) / 1000);
-	if (c->input) {
-		buf_adds(s, "printf %s ");
-		shell_quote(s, c->input);
-		buf_adds(s, " | {\n");
-	}
-	if (sudo)
-		sudo_wrapper_call(s, c->argv, buf_str(&limit), o->sudo_flags);
-	else
-		write_plain(s, c, buf_str(&limit));
-	buf_addf(s, "%s\nm \"e %zu $?\"\n", c->input ? "\n}" : " </dev/null", i);
-	if (guarded)
-		buf_adds(s, "fi\n");
-	if (c->present)
-		buf_addf(s, "else\nm 'a %zu -'\nfi\n", i);
-}
-
-struct frame *frame_new(const struct frame_command *commands, size_t n,
-	const struct frame_options *options, const char boundary[FRAME_BOUNDARY])
-{
+	static const char *const modes[] = {
+		[SUDO_LINES] = "lines", [SUDO_ALL] = "all", [SUDO_NONE] = "none"};
 	struct frame *f = xcalloc(1, sizeof *f);
 
 	f->results = xcalloc(n ? n : 1, sizeof *f->results);
@@ -151,8 +97,11 @@ struct frame *frame_new(const struct frame_command *commands, size_t n,
 	f->needle[0] = '\n';
 	memcpy(f->needle + 1, boundary, FRAME_BOUNDARY);
 	f->begin_uptime_ms = f->last_uptime_ms = -1;
-	shell_assign(&f->script, "boundary", boundary);
-	buf_adds(&f->script, prologue);
+	if (form == FRAME_NAMES)
+		buf_addf(&f->text, RUNNER_VERSION " run %s\n", boundary);
+	else
+		buf_addf(&f->text, "marker=%s sudo=%s lib=%s\n%sbegin_entries\n", boundary,
+			modes[sudo], form == FRAME_SCRIPT ? "" : RUNNER_DIR, prologue);
 	for (size_t i = 0; i < n; i++) {
 		const struct frame_command *c = &commands[i];
 		struct result *r = &f->results[i];
@@ -165,9 +114,9 @@ struct frame *frame_new(const struct frame_command *commands, size_t n,
 			.status = SAMPLE_NOT_MADE};
 		buf_init(&r->out[FRAME_OUT], c->cap ? c->cap : CAP_DEFAULT);
 		buf_init(&r->out[FRAME_ERR], FRAME_ERR_CAP);
-		write_command(f, c, i, options);
+		write_command(&f->text, c, form);
 	}
-	buf_adds(&f->script, "exit 0\n");
+	buf_adds(&f->text, form == FRAME_NAMES ? "end\n" : "exit 0\n");
 	for (int s = 0; s < FRAME_STREAM_COUNT; s++)
 		buf_init(&f->streams[s].noise, NOISE_MAX);
 	return f;
@@ -189,14 +138,14 @@ void frame_free(struct frame *f)
 		buf_finish(&f->streams[s].noise);
 	}
 	free(f->results);
-	buf_finish(&f->script);
+	buf_finish(&f->text);
 	buf_finish(&f->noise);
 	free(f);
 }
 
-const char *frame_script(const struct frame *f)
+const char *frame_text(const struct frame *f)
 {
-	return buf_str(&f->script);
+	return buf_str(&f->text);
 }
 
 size_t frame_stream_max(const struct frame *f, enum frame_stream s)
@@ -279,7 +228,7 @@ static bool mark_end(struct frame *f, struct stream *st, char kind, const char *
 		return false;
 	if (!read_number(&p, end, f->count, &index) || index != st->at)
 		return false;
-	if (kind == 'a') {
+	if (kind == 'a' || kind == 'u') {
 		if (p >= end || *p++ != '-' || (p < end && *p++ != ' '))
 			return false;
 	} else if (!read_number(&p, end, kind == 'h' ? PID_MAX : 255, &status)) {
@@ -291,6 +240,8 @@ static bool mark_end(struct frame *f, struct stream *st, char kind, const char *
 	if (kind == 'h') {
 		r->status = SAMPLE_TIMEOUT;
 		r->hung_pid = status;
+	} else if (kind == 'u') {
+		r->unlisted = true;
 	} else {
 		r->status = kind == 'a' ? SAMPLE_ABSENT : SAMPLE_RAN;
 		r->exit_status = (int)status;
@@ -314,7 +265,8 @@ static bool read_mark(struct frame *f, struct stream *st, const char *p, const c
 		return false;
 	if (kind == 's')
 		return mark_begin(f, st, p, end);
-	return (kind == 'e' || kind == 'a' || kind == 'h') && mark_end(f, st, kind, p, end);
+	return (kind == 'e' || kind == 'a' || kind == 'h' || kind == 'u') &&
+	       mark_end(f, st, kind, p, end);
 }
 
 /* Consume the next marker or output from `pending`. Return false if more bytes are needed. */
@@ -439,7 +391,7 @@ static void take_sample(
 	if (out->status == SAMPLE_RAN && timed_out(r, out))
 		out->status = SAMPLE_TIMEOUT;
 	if (out->status == SAMPLE_CUT || out->status == SAMPLE_NOT_MADE)
-		out->note = xstrdup(why);
+		out->note = xstrdup(r->unlisted ? GATE_UNLISTED : why);
 	if (r->hung_pid)
 		out->note = xasprintf(
 			"an earlier run is past its time limit and still hangs (process %zu)",

@@ -1,7 +1,7 @@
 /*
- * Packs many commands into one POSIX shell script and splits its output into samples again. Markers
- * with a random boundary separate the commands; output cannot forge them, since the host learns the
- * boundary only with the script.
+ * Packs many commands into one request for a host's gate, or into one shell script, and splits the
+ * output into samples again. Markers with a random boundary separate the commands; output cannot
+ * forge them, since no command learns the boundary.
  */
 #ifndef OPSDECK_SWEEP_FRAME_H
 #define OPSDECK_SWEEP_FRAME_H
@@ -10,7 +10,6 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/strs.h"
 #include "model/finding/sample.h"
 #include "model/fleet/host.h"
 
@@ -22,31 +21,28 @@ struct frame;
 /* Only needed during frame_new. */
 struct frame_command {
 	const char *check, *command, *item; /* copied into the sample; item may be NULL */
-	const struct strs *argv; /* absolute path and arguments; only arguments for a script */
-	const char *script;  /* run as /bin/sh -c SCRIPT NAME ARGV..., never with sudo; or NULL */
-	const char *present; /* skip the command if this path does not exist; or NULL */
-	const char *input;   /* its standard input; or NULL */
-	bool sudo;
-	int64_t timeout_ms; /* rounded up to seconds; 0 = none */
-	size_t cap;	    /* bytes kept of stdout */
+	const char *entry;		    /* from gate_entry */
+	const char *input;		    /* for an entry that takes any; or NULL */
+	int64_t timeout_ms;		    /* as in the entry */
+	size_t cap;			    /* bytes kept of stdout */
 };
 
-struct frame_options {
-	bool is_root; /* the script runs as root: do not use sudo */
-	enum sudo_mode sudo;
-	unsigned sudo_flags; /* see estate/sudo/wrapper.h */
-	const char *host;    /* its name, for messages; or NULL */
+enum frame_form {
+	FRAME_NAMES,		  /* a request for the gate, with the names of the entries */
+	FRAME_SCRIPT,		  /* a script with the entries themselves */
+	FRAME_SCRIPT_UNLESS_GATE, /* the same, but it does not start if the login has a gate */
 };
 
 enum frame_stream { FRAME_OUT, FRAME_ERR, FRAME_STREAM_COUNT };
 
-/* A script without commands only proves that the login can run one. */
-struct frame *frame_new(const struct frame_command *commands, size_t n,
-	const struct frame_options *options, const char boundary[FRAME_BOUNDARY]);
+/* A frame without commands only proves that the login works. `sudo` says whether a script may call
+ * it. */
+struct frame *frame_new(const struct frame_command *commands, size_t n, enum frame_form form,
+	enum sudo_mode sudo, const char boundary[FRAME_BOUNDARY]);
 void frame_free(struct frame *f);
 
-/* The script, for /bin/sh -c; borrowed. */
-const char *frame_script(const struct frame *f);
+/* The request or the script; borrowed. */
+const char *frame_text(const struct frame *f);
 /* Bytes of a stream that a transport must keep so that no command is cut below its cap. */
 size_t frame_stream_max(const struct frame *f, enum frame_stream s);
 
@@ -63,7 +59,8 @@ const char *frame_noise(struct frame *f);
 
 /* Return one sample for each command; free with samples_free. now_ms: wall time at the end.
  * Commands that did not finish get SAMPLE_CUT with the output so far, those that did not start
- * SAMPLE_NOT_MADE, both with the note `why`. Call once. */
+ * SAMPLE_NOT_MADE, both with the note `why`. One that is not listed, or needs root in a script that
+ * cannot get it, has the note GATE_UNLISTED. Call once. */
 struct sample *frame_take(struct frame *f, int64_t now_ms, const char *why, size_t *count);
 
 #endif

@@ -18,7 +18,6 @@
 #include "core/core.h"
 #include "estate/check/argv.h"
 #include "estate/estate.h"
-#include "estate/sudo/wrapper.h"
 #include "store/read.h"
 #include "sweep/batch.h"
 
@@ -240,12 +239,8 @@ static char *problem_of(const struct host *h, const struct check_command *cmd,
 		return xstrdup(s->note ? s->note : "the connection was lost");
 	if (!has_failed(s))
 		return s->truncated ? xstrdup("the output was too long; its end is missing") : NULL;
-	if (s->err && sudo_refused(s->err) && s->item)
-		return xasprintf("needs its sudo line: list %s in the param %s, then run `opsdeck "
-				 "host enrol %s`",
-			s->item, cmd->each, h->name);
-	if (s->err && sudo_refused(s->err))
-		return xasprintf("needs its sudo line: run `opsdeck host enrol %s`", h->name);
+	(void)h;
+	(void)cmd;
 	return lines->n ? xstrdup(lines->v[0]) : xasprintf("exit status %d", s->exit_status);
 }
 

@@ -2,7 +2,6 @@
 
 #include "sweep/watch.h"
 
-#include <fnmatch.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -14,7 +13,7 @@
 #include "estate/estate.h"
 #include "estate/manifest.h"
 #include "estate/references.h"
-#include "estate/runner/runner.h"
+#include "estate/gate/gate.h"
 
 #define KNOWN_MAX ((size_t)64 << 10) /* bytes; the request can be part of a command line */
 
@@ -44,68 +43,55 @@ static void add_known(
 	}
 }
 
-static char *request_text(
-	const struct watch_spec *spec, const struct host *h, const struct check *c)
+/* Add the patterns that a proposal or an adoption brings. */
+static void add_new_paths(struct strs *paths, const struct watch_spec *spec,
+	const struct reference_file *refs, size_t n)
+{
+	const struct reference_file *list = reference_files_find(refs, n, WATCH_LIST);
+
+	if (list)
+		watch_list_read(paths, list->data, list->len);
+	if (spec->also && watch_pattern_ok(spec->also) && !watch_covers(paths, spec->also))
+		strs_add(paths, spec->also);
+}
+
+static char *request_text(struct strs *paths, const struct watch_spec *spec, const struct host *h,
+	const struct check *c)
 {
 	size_t n;
 	CLEANUP_FREE struct reference_file *refs = refs_of(spec->core->refs, h->name, c->name, &n);
-	CLEANUP(strs_finish) struct strs paths = {0};
-	const struct reference_file *list;
 	struct buf text = {0};
 
 	if (spec->proposed)
 		refs_overlay(&refs, &n, spec->proposed, h->name, c->name);
-	strs_copy(&paths, &h->watch);
-	list = reference_files_find(refs, n, WATCH_LIST);
-	if (list)
-		watch_list_read(&paths, list->data, list->len);
-	if (spec->also && watch_pattern_ok(spec->also) && !watch_covers(&paths, spec->also))
-		strs_add(&paths, spec->also);
+	gate_watch_paths(paths, c, h);
 	buf_adds(&text, RUNNER_VERSION " watch\n");
-	for (size_t i = 0; i < paths.n; i++)
-		buf_addf(&text, "path %s\n", paths.v[i]);
-	if (spec->adopt)
-		buf_adds(&text, "keep\n");
-	else
-		add_known(&text, c, refs, n);
+	if (!c->watch_only) {
+		add_new_paths(paths, spec, refs, n);
+		if (spec->adopt)
+			buf_adds(&text, "keep\n");
+		else
+			add_known(&text, c, refs, n);
+	}
+	for (size_t i = 0; i < paths->n; i++)
+		buf_addf(&text, "path %s\n", paths->v[i]);
 	return buf_take(&text);
 }
 
-/* Ask for the contents of some files. Returns NULL if the host watches none of them. */
-static char *request_only(const struct host *h, const char *pattern)
-{
-	struct buf paths = {0};
-	CLEANUP_FREE char *lines = NULL;
-
-	for (size_t i = 0; i < h->watch.n; i++)
-		if (!fnmatch(pattern, h->watch.v[i], 0))
-			buf_addf(&paths, "path %s\n", h->watch.v[i]);
-	lines = buf_take(&paths);
-	return *lines ? xasprintf(RUNNER_VERSION " watch\n%s", lines) : NULL;
-}
-
 int watch_call(struct collect_call *out, const struct watch_spec *spec, const struct host *h,
-	const struct check *c, struct err *e)
+	const struct check *c, const struct check_command *cmd, struct err *e)
 {
-	CLEANUP_FREE char *folder = NULL;
+	static char own_runner[] = "exec /bin/sh \"$1/opsdeck-host\" -C \"$1\" look";
+	CLEANUP(strs_finish) struct strs paths = {0}, folder = {0};
+	struct check_command own = *cmd;
 
-	out->input = c->watch_only ? request_only(h, c->watch_only) : request_text(spec, h, c);
-	if (!out->input) {
-		out->script = xstrdup("echo end");
+	out->input = request_text(&paths, spec, h, c);
+	if (!host_is_own_account(h)) {
+		out->entry = gate_watch_entry(cmd, h, &paths);
 		return 0;
 	}
-	if (host_is_own_account(h)) {
-		folder = runner_own_folder(spec->core->paths.state, h);
-		out->script = xstrdup("exec /bin/sh \"$1/opsdeck-host\" -C \"$1\" look");
-		strs_add(&out->argv, folder);
-		return runner_copy(folder, spec->core->estate->catalogue, h, e);
-	}
-	if (host_has_runner(h)) {
-		strs_add(&out->argv, RUNNER);
-		strs_add(&out->argv, runner_mode(IDENTITY_READ));
-		out->sudo = true;
-	} else {
-		out->script = runner_watch_alone();
-	}
-	return 0;
+	own.script = own_runner;
+	strs_take(&folder, runner_own_folder(spec->core->paths.state, h));
+	out->entry = gate_entry(&own, &folder);
+	return runner_copy(folder.v[0], spec->core->estate->catalogue, h, e);
 }

@@ -18,6 +18,6 @@ struct watch_spec {
 /* The request names the hashes of the references, so that the host sends only contents that differ.
  * As collect_watch_fn. Fails if the runner's copy for our own account cannot be written. */
 int watch_call(struct collect_call *out, const struct watch_spec *spec, const struct host *h,
-	const struct check *c, struct err *e) WARN_UNUSED;
+	const struct check *c, const struct check_command *cmd, struct err *e) WARN_UNUSED;
 
 #endif

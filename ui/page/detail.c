@@ -212,9 +212,9 @@ static const char *remedy(enum finding_condition c)
 	case CONDITION_NO_REFERENCE:
 		return "There is no reference yet: press o to adopt the live state.";
 	case CONDITION_SUDO_MISSING:
-		return "The host lacks sudo lines: press E to install them.";
+		return "The host runs only listed commands: press E to list these.";
 	case CONDITION_SUDO_OLD:
-		return "Press E to install the new sudo lines.";
+		return "Press E to enrol the host again.";
 	case CONDITION_NO_SUDO:
 		return "These checks need root, and fleet.yml says `sudo: none` for this host.";
 	case CONDITION_NOT_CHECKED:

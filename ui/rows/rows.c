@@ -245,8 +245,8 @@ static const struct {
 	const char *text, *remedy;
 } conditions[] = {
 	{CONDITION_NO_REFERENCE, "no reference yet", "o adopts the live state as the reference"},
-	{CONDITION_SUDO_MISSING, "sudo lines missing", "E installs them"},
-	{CONDITION_SUDO_OLD, "sudo lines to renew", "E installs the new ones"},
+	{CONDITION_SUDO_MISSING, "commands not listed", "E lists them"},
+	{CONDITION_SUDO_OLD, "enrolment out of date", "E renews it"},
 };
 
 #define CONDITION_ROWS (sizeof conditions / sizeof *conditions)

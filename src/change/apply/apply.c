@@ -259,7 +259,6 @@ static void send_request(void *arg)
 			.identity = IDENTITY_APPLY,
 			.text = text,
 			.permit = starting && j->permit == PERMIT_SERVER ? hash : NULL,
-			.finishes = !starting,
 			.new_login = a->failures > 0,
 			.wait_ms = REPORT_MS},
 		on_answer, a);

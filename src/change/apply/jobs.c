@@ -17,8 +17,7 @@ enum permit permit_for(const struct host *h, const struct step *s)
 {
 	if (!h || boundary_allows(h, s))
 		return PERMIT_NONE;
-	if (host_is_own_account(h) || h->sudo == SUDO_ALL || h->transport == TRANSPORT_REPLAY ||
-		str_eq(h->user[IDENTITY_APPLY], "root"))
+	if (host_is_own_account(h) || h->transport == TRANSPORT_REPLAY)
 		return PERMIT_SERVER;
 	return PERMIT_APPROVER;
 }

@@ -10,7 +10,7 @@
 
 enum permit {
 	PERMIT_NONE,	 /* it is inside the boundary */
-	PERMIT_SERVER,	 /* the apply login may do anything there */
+	PERMIT_SERVER,	 /* the runner has only the server's own rights */
 	PERMIT_APPROVER, /* with their own login */
 };
 

@@ -45,7 +45,6 @@ static void renew(void *arg)
 		&(struct runner_request){.host = l->host,
 			.identity = IDENTITY_APPLY,
 			.text = text,
-			.finishes = true,
 			.new_login = l->lost},
 		on_renewed, l);
 	l->lost = true;

@@ -5,33 +5,31 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "estate/runner/runner.h"
-#include "estate/sudo/wrapper.h"
+#include "estate/gate/gate.h"
 
 #define OUT_MAX ((size_t)16 << 20)
 #define ERR_MAX ((size_t)64 << 10)
 #define REFUSED_STATUS 3
+#define OWN_RUNNER "/bin/sh \"$copy/opsdeck-host\" -C \"$copy\" "
 #define GREETING "opsdeck-host " RUNNER_VERSION "\n"
 
-/* `arguments` are words without specials. */
-static void add_call(struct buf *script, const struct apply_env *env,
-	const struct runner_request *r, const char *arguments)
+/* Under its own account, the server calls its copy of the runner without a gate. Caller frees. */
+static char *own_script(const struct apply_env *env, const struct runner_request *r)
 {
 	CLEANUP_FREE char *folder = runner_own_folder(env->state, r->host);
-	CLEANUP(strs_finish) struct strs argv = {0};
+	struct buf script = {0};
+	struct err e;
 
-	if (host_is_own_account(r->host)) {
-		strs_add(&argv, "/bin/sh");
-		strs_addf(&argv, "%s/opsdeck-host", folder);
-		strs_add(&argv, "-C");
-		strs_add(&argv, folder);
-		strs_split(&argv, arguments, ' ');
-		shell_quote_argv(script, &argv);
-		return;
+	if (runner_copy(folder, env->catalogue, r->host, &e)) {
+		shell_assign(&script, "error", e.msg);
+		buf_adds(&script, "echo \"$error\" >&2; exit 1\n");
 	}
-	strs_add(&argv, RUNNER);
-	strs_split(&argv, arguments, ' ');
-	sudo_wrapper_call(script, &argv, "", r->finishes ? SUDO_FINISH : 0u);
+	shell_assign(&script, "copy", folder);
+	if (r->permit)
+		buf_addf(&script, OWN_RUNNER "permit %s 600 %s </dev/null || exit\n", r->permit,
+			r->host->name);
+	buf_addf(&script, OWN_RUNNER "%s", r->identity == IDENTITY_READ ? "look" : "apply");
+	return buf_take(&script);
 }
 
 struct transport_run *runner_send(const struct apply_env *env, const struct runner_request *r,
@@ -39,25 +37,16 @@ struct transport_run *runner_send(const struct apply_env *env, const struct runn
 {
 	struct transport *t = env->transports[r->host->transport];
 	CLEANUP_FREE char *input = xasprintf(RUNNER_VERSION " %s", r->text);
-	CLEANUP(buf_finish) struct buf script = {0};
+	CLEANUP_FREE char *script =
+		host_is_own_account(r->host) ? own_script(env, r) : gate_script(r->identity);
 
-	if (r->before)
-		buf_addf(&script, "(\n%s) </dev/null\n", r->before);
-	if (!host_is_own_account(r->host))
-		sudo_wrapper_define(&script, r->host->sudo, r->host->name);
-	if (r->permit) {
-		CLEANUP_FREE char *permit = xasprintf("permit %s 600 %s", r->permit, r->host->name);
-
-		add_call(&script, env, r, permit);
-		buf_adds(&script, " </dev/null || exit\n");
-	}
-	add_call(&script, env, r, runner_mode(r->identity));
 	return t->ops->start(t,
 		&(struct transport_spec){.host = r->host,
 			.identity = r->identity,
 			.new_login = r->new_login,
 			.aside = r->aside,
-			.script = buf_str(&script),
+			.script = script,
+			.to_gate = true,
 			.input = input,
 			.input_len = strlen(input),
 			.out_max = OUT_MAX,
@@ -84,9 +73,8 @@ static int judge_exit(
 	if (r->exit_status == REFUSED_STATUS && str_starts(said, RUNNER_REFUSED))
 		return err_set(e, ERR_INPUT, "%.*s", width - (int)strlen(RUNNER_REFUSED),
 			said + strlen(RUNNER_REFUSED));
-	if (!greeted && sudo_not_called(said))
-		return err_set(e, ERR_MISSING, "%.*s", width, said);
-	if (!greeted && (r->exit_status == 127 || sudo_refused(buf_str(&r->err))))
+	if (!greeted && (r->exit_status == GATE_MISSING_STATUS ||
+				r->exit_status == TRANSPORT_REFUSED_STATUS))
 		return err_set(e, ERR_MISSING, "%.*s: run `opsdeck host enrol %s`",
 			width > 300 ? 300 : width, said, h->name);
 	if (r->exit_status || !greeted)
@@ -115,20 +103,4 @@ int runner_answer(
 		return 0;
 	redact_err(&redact_keyless, e);
 	return -1;
-}
-
-void host_ask(const struct apply_env *env, const struct host *host, struct buf *script,
-	transport_done_fn *fn, void *arg)
-{
-	struct transport *t = env->transports[host->transport];
-
-	t->ops->start(t,
-		&(struct transport_spec){.host = host,
-			.identity = IDENTITY_READ,
-			.script = buf_str(script),
-			.out_max = (size_t)1 << 20,
-			.err_max = ERR_MAX,
-			.deadline_ms = host->deadline_ms},
-		fn, arg);
-	buf_finish(script);
 }

@@ -34,9 +34,7 @@ struct runner_request {
 	const struct host *host;
 	enum identity identity;
 	const char *text;      /* without the version */
-	const char *permit;    /* first leave a permit for the job with this hash; or NULL */
-	const char *before;    /* shell commands to run first; or NULL */
-	bool finishes;	       /* it concerns a job that has begun: see SUDO_FINISH */
+	const char *permit;    /* PERMIT_SERVER: the hash of the job; or NULL */
 	bool new_login, aside; /* see transport_spec */
 	int64_t wait_ms;       /* how long the runner may take */
 };
@@ -51,9 +49,5 @@ struct transport_run *runner_send(const struct apply_env *env, const struct runn
  */
 int runner_answer(struct strs *lines, const struct host *h, const struct transport_result *r,
 	struct err *e) WARN_UNUSED;
-
-/* Run a script that only reads, with the read login and without sudo. Finishes `script`. */
-void host_ask(const struct apply_env *env, const struct host *host, struct buf *script,
-	transport_done_fn *fn, void *arg);
 
 #endif

@@ -437,14 +437,11 @@ static int ask(struct targets_read *r, size_t first, struct err *e)
 {
 	const struct proposal *p = r->env.plan;
 	const struct host *h = fleet_host(r->env.fleet, p->steps[first].host);
-	CLEANUP_FREE char *folder = h ? runner_own_folder(r->env.state, h) : NULL;
 	CLEANUP(buf_finish) struct buf text = {0};
 	struct look *l;
 
 	if (!h)
 		return err_set(e, ERR_MISSING, "it is not in fleet.yml");
-	if (host_is_own_account(h) && runner_copy(folder, r->env.catalogue, h, e))
-		return -1;
 	buf_adds(&text, "look\n");
 	for (size_t i = first; i < p->step_count; i = next_step_on(p, h->name, i + 1)) {
 		CLEANUP_FREE char *words = step_words(&p->steps[i]);

@@ -16,7 +16,6 @@
 #include "estate/manifest.h"
 #include "estate/references.h"
 #include "estate/runner/boundary.h"
-#include "estate/sudo/sudoers.h"
 #include "model/fleet/as_root.h"
 
 static const struct reference_file *reference_of(const struct server_core *core,
@@ -244,10 +243,7 @@ static void add_boundary(struct buf *part, const struct server_core *core, const
 {
 	size_t n;
 	CLEANUP_FREE struct reference_file *files = refs_of(core->refs, h->name, "sudoers", &n);
-	struct err e;
 
-	if (sudoers_render(part, core->estate->catalogue, h, &e))
-		buf_adds(part, e.msg);
 	for (size_t i = 0; i < n; i++)
 		add_file(part, &files[i]);
 	buf_adds(part, h->boundary ? h->boundary : "");

@@ -266,19 +266,16 @@ static int ask_host(
 {
 	const struct apply_env env = change_env(x->core, &(struct change){0});
 	const struct host *h = fleet_host(env.fleet, x->hosts.v[i]);
-	CLEANUP_FREE char *folder = h ? runner_own_folder(env.state, h) : NULL;
 
 	if (h && path && file_is_secret(&h->secret_files, path))
 		return err_set(e, ERR_REFUSED, SECRET_FILE);
 	if (!h || !host_has_runner(h))
 		return err_set(e, ERR_REFUSED,
 			"it is only watched: an operator must run `opsdeck host enrol`");
-	if (host_is_own_account(h) && runner_copy(folder, env.catalogue, h, e))
-		return -1;
 	x->waiting++;
 	runner_send(&env,
 		&(struct runner_request){.host = h,
-			.identity = IDENTITY_READ,
+			.identity = x->topic ? IDENTITY_READ : IDENTITY_APPLY,
 			.aside = true, /* or an agent could keep the sweep from the host */
 			.text = request,
 			.wait_ms = ANSWER_MS},

@@ -15,7 +15,7 @@
 #include "estate/references.h"
 #include "estate/runner/boundary.h"
 #include "estate/runner/runner.h"
-#include "estate/sudo/sudoers.h"
+#include "estate/gate/gate.h"
 
 /* ---- the boundary on the host ---- */
 
@@ -69,21 +69,21 @@ static int follow_boundaries(struct proposal *p, const struct fleet *f, struct e
 	return 0;
 }
 
-/* ---- the sudo lines of the checks ---- */
+/* ---- the list of root's commands ---- */
 
 /* A revert or an edited proposal has such a step already, perhaps with an older text. */
-static void put_sudoers(struct proposal *p, const struct host *h, const struct buf *text)
+static void put_root_list(struct proposal *p, const struct host *h, const char *text)
 {
 	struct step new = {.kind = xstrdup(KIND_FILE),
 		.verb = xstrdup("write"),
-		.object = xstrdup(SUDOERS_FILE),
+		.object = xstrdup(GATE_ROOT_LIST),
 		.host = xstrdup(h->name),
 		.timeout_ms = PROPOSAL_TIMEOUT_MS,
-		.content = xstrdup(text->data),
-		.content_len = text->len};
+		.content = xstrdup(text),
+		.content_len = strlen(text)};
 
 	for (struct step *s = p->steps; s < p->steps + p->step_count; s++)
-		if (str_eq(s->host, h->name) && str_eq(s->object, SUDOERS_FILE)) {
+		if (str_eq(s->host, h->name) && str_eq(s->object, GATE_ROOT_LIST)) {
 			step_finish(s);
 			*s = new;
 			return;
@@ -91,23 +91,23 @@ static void put_sudoers(struct proposal *p, const struct host *h, const struct b
 	insert_step(p, &new);
 }
 
-/* A check that is turned on, or gets another param, would otherwise lack its sudo lines until the
+/* A check that is turned on, or gets another param, would otherwise not be listed until the
  * next enrolment. A fleet.yml with a mistake is refused later, with a better message. */
-static void follow_sudoers(struct proposal *p, const struct estate *in)
+static void follow_root_list(struct proposal *p, const struct estate *in)
 {
 	CLEANUP(fleet_freep) struct fleet *then = proposal_fleet(p);
 	const struct fleet *f = in->fleet;
 
 	for (const struct host *h = f->hosts; then && h < f->hosts + f->host_count; h++) {
-		CLEANUP(buf_finish) struct buf old = {0}, new = {0};
-		struct err e;
+		CLEANUP_FREE char *old = NULL, *new = NULL;
 
-		if (host_has_runner(h) && !host_is_own_account(h) &&
-			p->step_count <= PROPOSAL_STEPS_MAX && !proposal_keeps_checks(then, h) &&
-			!sudoers_render(&old, in->catalogue, h, &e) && old.len &&
-			!proposal_sudoers(&new, then, h, in->catalogue, &e) && new.len &&
-			!str_eq(old.data, new.data))
-			put_sudoers(p, h, &new);
+		if (!host_has_runner(h) || host_is_own_account(h) ||
+			p->step_count > PROPOSAL_STEPS_MAX || proposal_keeps_checks(then, h))
+			continue;
+		old = gate_list(in->catalogue, h, true);
+		new = proposal_root_list(then, h, in->catalogue);
+		if (!str_eq(old, new))
+			put_root_list(p, h, new);
 	}
 }
 
@@ -229,7 +229,7 @@ int change_complete(struct server_core *core, struct proposal *p, struct err *e)
 {
 	const struct snapshot *snap;
 
-	follow_sudoers(p, core->estate);
+	follow_root_list(p, core->estate);
 	if (follow_boundaries(p, core->estate->fleet, e) || !(snap = core_snapshot(core, e)))
 		return -1;
 	for (struct step *s = p->steps; s < p->steps + p->step_count; s++) {

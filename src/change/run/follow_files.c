@@ -13,7 +13,7 @@
 #include "estate/manifest.h"
 #include "estate/references.h"
 #include "estate/runner/boundary.h"
-#include "estate/sudo/sudoers.h"
+#include "estate/gate/gate.h"
 
 /* What the kinds print: "absent", or "TYPE MODE UID GID". A link adds its target, and a file step
  * "ID public|readable|closed". */
@@ -229,7 +229,7 @@ void follow_file(struct proposal *refs, const struct server_core *core, const st
 	bool covered = false;
 
 	strs_split(&words, result, ' ');
-	if (!w.host || str_eq(s->object, SUDOERS_FILE) || !read_result(&w, &words) ||
+	if (!w.host || str_eq(s->object, GATE_ROOT_LIST) || !read_result(&w, &words) ||
 		!manifest_fits_git(w.entry.path) ||
 		secret_scan("", s->object, strlen(s->object), NULL))
 		return;

@@ -19,10 +19,6 @@
 #define PAUSE_MS 2000
 #define REFUSED_PAUSE_MS 10000
 
-static const char script[] =
-#include "change/run/login.sh.inc"
-	;
-
 struct login_run {
 	struct login_spec spec;
 	enum identity identity;
@@ -37,14 +33,12 @@ static void ask(struct login_run *l, bool new_login, transport_done_fn *fn)
 	CLEANUP_FREE char *text =
 		l->identity == IDENTITY_APPLY && l->spec.nonce
 			? xasprintf("intact %s-%s 0\n", l->spec.env.plan->id, l->spec.nonce)
-			: xstrdup("hello\n");
+			: xstrdup("system\n");
 
 	runner_send(&l->spec.env,
 		&(struct runner_request){.host = l->spec.host,
 			.identity = l->identity,
-			.before = script,
 			.text = text,
-			.finishes = true,
 			.new_login = new_login,
 			.wait_ms = CONFIRM_KEY_MS},
 		fn, l);
@@ -79,7 +73,9 @@ static const char *obstacle(
 	if (!r->ended)
 		return r->error.msg;
 	if (!age)
-		return "the login cannot run commands";
+		return runner_answer(&lines, l->spec.host, r, e)
+			       ? e->msg
+			       : "the runner's answer is incomplete";
 	if (is_stopping(r))
 		return "the host is shutting down";
 	if (is_scheduled(r))

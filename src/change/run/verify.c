@@ -1,5 +1,6 @@
 #include "config.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -22,6 +23,7 @@
 
 #define COMMAND_TIMEOUT_MS 30000
 #define PAUSE_MS 2000 /* between two rounds */
+#define KILLED_STATUS 137
 #define OUTPUT_MAX 65536
 #define SHOWN_MAX 2000
 #define FIRST_INDEX 1000 /* step runs are numbered after those of apply */
@@ -245,42 +247,50 @@ static void run_check(struct verify_run *v, const struct verify *c)
 		.arg = v});
 }
 
+/* The runner ends the command's output with the line "exit STATUS". */
 static void on_command(void *arg, struct transport_result *r)
 {
 	struct verify_run *v = arg;
+	struct probe *p = &v->probes[v->next];
+	CLEANUP(strs_finish) struct strs lines = {0};
+	struct err e = {.msg = "the runner's answer is incomplete"};
+	CLEANUP_FREE char *out = NULL, *text = NULL;
+	int status;
 
-	v->probes[v->next].has_output =
-		r->ended && !str_blank(buf_str(r->err.len && r->exit_status ? &r->err : &r->out));
-	if (!r->ended)
-		on_result(v, false, 0, r->error.msg);
-	else
-		on_result(v, r->exit_status == 0, r->exit_status,
-			r->err.len && r->exit_status ? buf_str(&r->err) : buf_str(&r->out));
+	p->has_output = false;
+	if (runner_answer(&lines, fleet_host(v->spec.env.fleet, p->entry->host), r, &e) ||
+		lines.n < 2 || sscanf(lines.v[lines.n - 2], "exit %3d", &status) != 1) {
+		on_result(v, false, 0, e.msg);
+	} else if (status == KILLED_STATUS) {
+		on_result(v, false, 0, "stopped: not done within its deadline");
+	} else {
+		out = strs_join(&(struct strs){.v = lines.v, .n = lines.n - 2}, "\n");
+		text = xasprintf("%.*s", OUTPUT_MAX, r->err.len && status ? r->err.data : out);
+		p->has_output = !str_blank(text);
+		on_result(v, status == 0, status, text);
+	}
 	schedule_next(v);
 }
 
 static void run_command(struct verify_run *v, const struct verify *c)
 {
-	struct server_core *core = v->spec.core;
-	const struct host *h = fleet_host(core->estate->fleet, c->host);
-	struct transport *t = h ? core->transports[h->transport] : NULL;
-	CLEANUP(buf_finish) struct buf script = {0};
+	const struct host *h = fleet_host(v->spec.env.fleet, c->host);
+	int64_t limit_ms = c->timeout_ms > 0 ? c->timeout_ms : COMMAND_TIMEOUT_MS;
+	CLEANUP(buf_finish) struct buf text = {0};
 
-	if (!t) {
-		on_result(v, false, 0,
-			"the host is not in fleet.yml, or its transport is not built in");
+	if (!h) {
+		on_result(v, false, 0, "the host is not in fleet.yml");
 		schedule_next(v);
 		return;
 	}
-	buf_adds(&script, "export LC_ALL=C TZ=UTC; exec ");
-	shell_quote_argv(&script, &c->argv);
-	t->ops->start(t,
-		&(struct transport_spec){.host = h,
-			.identity = IDENTITY_READ,
-			.script = buf_str(&script),
-			.out_max = OUTPUT_MAX,
-			.err_max = OUTPUT_MAX,
-			.deadline_ms = c->timeout_ms > 0 ? c->timeout_ms : COMMAND_TIMEOUT_MS},
+	buf_addf(&text, "exec %lld\nexec ", (long long)(limit_ms + 999) / 1000);
+	shell_quote_argv(&text, &c->argv);
+	runner_send(&v->spec.env,
+		&(struct runner_request){.host = h,
+			.identity = IDENTITY_APPLY,
+			.aside = true, /* the timer of the job must be renewed in the meantime */
+			.text = buf_str(&text),
+			.wait_ms = limit_ms},
 		on_command, v);
 }
 

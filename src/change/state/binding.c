@@ -55,17 +55,16 @@ static int add_named(struct strmap *blobs, struct server_core *core, const char 
 	return add_blob(blobs, core, path, e);
 }
 
-/* Whatever decides which steps need a permit, and who leaves it. Part of that is in fleet.yml. */
+/* Whatever decides which steps need a permit. Part of that is in fleet.yml. */
 static void add_boundary(struct strmap *blobs, const struct host *h)
 {
-	CLEANUP_FREE char *path = NULL, *lines = NULL, *text = NULL;
+	CLEANUP_FREE char *path = NULL, *text = NULL;
 	char hash[SHA256_HEX];
 
 	if (!h)
 		return;
 	path = xasprintf(BOUNDARY_FOLDER "%s", h->name);
-	lines = boundary_text(h);
-	text = xasprintf("%d\n%s", h->sudo == SUDO_ALL, lines);
+	text = boundary_text(h);
 	sha256_hex(hash, text, strlen(text));
 	strmap_set(blobs, path, hash);
 }

@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/buf.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
@@ -29,26 +28,6 @@ void folders_finish(struct folders *f)
 static bool group_writes(const struct folder *d)
 {
 	return (d->mode & GROUP_WRITES) && !(d->mode & STICKY);
-}
-
-bool folders_need_accounts(const struct folders *f)
-{
-	for (size_t i = 0; i < f->n; i++)
-		if (f->v[i].uid != 0 || group_writes(&f->v[i]))
-			return true;
-	return false;
-}
-
-void folders_accounts_script(struct buf *script, const struct folders *f)
-{
-	/* Ask by number too: a directory service may not list all of its accounts. */
-	buf_adds(script, "export LC_ALL=C; getent passwd; getent group; getent passwd");
-	for (size_t i = 0; i < f->n; i++)
-		buf_addf(script, " %ld", f->v[i].uid);
-	buf_adds(script, "; getent group");
-	for (size_t i = 0; i < f->n; i++)
-		buf_addf(script, " %ld", f->v[i].gid);
-	buf_adds(script, "; exit 0");
 }
 
 /* ---- accounts: lines of passwd(5) with 7 fields, and of group(5) with 4 ---- */

@@ -11,8 +11,6 @@
 
 #include "base/err.h"
 
-struct buf;
-
 struct folder {
 	char *path;
 	unsigned mode;
@@ -29,13 +27,8 @@ struct folders {
 
 void folders_finish(struct folders *f);
 
-/* True if others than root own a folder, or may write in one: folders_check needs `accounts`. */
-bool folders_need_accounts(const struct folders *f);
-/* A script that prints the accounts and groups of the host, as getent(1) does. */
-void folders_accounts_script(struct buf *script, const struct folders *f);
-
 /* Refuse if anybody but root, `own_uid` and those who may become root anyway can replace the
- * program `path`. `accounts` is the output of that script, or NULL if it is not needed. The message
+ * program `path`. `accounts` has lines of passwd and group, and may be NULL. The message
  * says how to mend it. */
 int folders_check(const struct folders *f, const char *path, const char *accounts, long own_uid,
 	struct err *e) WARN_UNUSED;

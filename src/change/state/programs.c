@@ -18,24 +18,6 @@
 
 #define WAY_MAX 200 /* folders and links on the way to a program */
 
-/* Walks along the path in $rest as the kernel does. Prints "at MODE UID GID ACL PATH" for each
- * folder, link and file, and then one line about the content. */
-static const char walk[] =
-	"; export LC_ALL=C TZ=UTC; at= links=0; "
-	"show() { case $(ls -ldn \"$1\") in ?????????[!+]+*) acl=+ ;; *) acl=- ;; esac; "
-	"stat -c \"at %f %u %g $acl %n\" \"$1\" || exit; }; show /; "
-	"while [ -n \"$rest\" ]; do "
-	"rest=${rest#/}; name=${rest%%/*}; rest=${rest#\"$name\"}; "
-	"[ -x \"$at/\" ] || { echo hidden; exit; }; "
-	"[ -e \"$at/$name\" ] || [ -L \"$at/$name\" ] || { echo absent; exit; }; "
-	"show \"$at/$name\"; "
-	"[ -L \"$at/$name\" ] || { at=$at/$name; continue; }; "
-	"to=$(readlink \"$at/$name\") && [ $((links += 1)) -le 20 ] || exit; "
-	"case $to in /*) at= ;; esac; rest=$to$rest; done; "
-	"[ -f \"$at\" ] || exit; "
-	"if [ -r \"$at\" ]; then printf 'sum '; sha256sum <\"$at\"; "
-	"else stat -c 'unread %i %s %z' \"$at\"; fi";
-
 struct programs_read {
 	struct apply_env env;
 	programs_done_fn *fn;
@@ -83,7 +65,8 @@ static bool add_to_way(struct folders *way, char *line)
 	return true;
 }
 
-/* `last` is the script's last line. Return NULL if it makes no sense. Caller frees. */
+/* `last` is the line of src/host/program.sh about the content. Return NULL if it makes no sense.
+ * Caller frees. */
 static char *describe(const struct programs_read *r, const char *last)
 {
 	const struct folder *f = &r->way.v[r->way.n - 1];
@@ -102,24 +85,18 @@ static char *describe(const struct programs_read *r, const char *last)
 		str_starts(last, "sum ") ? "" : " of its size and time");
 }
 
-static bool parse_walk(struct programs_read *r, const char *out)
+static bool parse_walk(struct programs_read *r, const struct strs *lines)
 {
-	struct strs lines = {0};
-	char *text = NULL;
+	CLEANUP_FREE char *text = NULL;
 	size_t i = 0;
 
-	strs_split(&lines, out, '\n');
-	while (i < lines.n && !str_starts(lines.v[i], "at "))
-		i++; /* output of the login shell */
-	while (i < lines.n && add_to_way(&r->way, lines.v[i]))
+	while (i < lines->n && add_to_way(&r->way, lines->v[i]))
 		i++;
-	if (r->way.n && i < lines.n)
-		text = describe(r, lines.v[i]);
-	strs_finish(&lines);
+	if (r->way.n && i < lines->n)
+		text = describe(r, lines->v[i]);
 	if (!text)
 		return false;
 	doc_set_str(r->programs, r->key, text);
-	free(text);
 	/* The sticky bit protects only what already exists in a folder. */
 	r->way.v[r->way.n - 1].mode &= ~(unsigned)S_ISVTX;
 	return true;
@@ -145,50 +122,31 @@ static int check_planned(const struct programs_read *r, struct err *e)
 	return 0;
 }
 
-/* `accounts` may be NULL. */
-static void check_way(struct programs_read *r, const char *accounts)
+static int check_answer(struct programs_read *r, const struct transport_result *res, struct err *e)
 {
 	long own_uid = r->host->transport == TRANSPORT_LOCAL ? (long)geteuid() : 0;
-	struct err e = {0};
+	CLEANUP(strs_finish) struct strs lines = {0};
+	CLEANUP(buf_finish) struct buf accounts = {0};
 
-	if (folders_check(&r->way, r->key, accounts, own_uid, &e) || check_planned(r, &e))
-		end_read(r, &e);
-	else
-		loop_timer_add(r->env.loop, 0, read_next, r);
-}
-
-static void fail_read(struct programs_read *r, const struct transport_result *res)
-{
-	const char *why = res->err.len ? buf_str(&res->err) : "it is not a plain file";
-	struct err e = res->error;
-
-	if (res->ended)
-		err_set(&e, ERR_FAIL, "%.*s", (int)strcspn(why, "\n"), why);
-	err_prefix(&e, "cannot look at %s", r->key);
-	end_read(r, &e);
-}
-
-static void on_accounts(void *arg, struct transport_result *res)
-{
-	if (res->ended)
-		check_way(arg, buf_str(&res->out));
-	else
-		fail_read(arg, res);
+	if (runner_answer(&lines, r->host, res, e))
+		return err_prefix(e, "cannot look at %s", r->key);
+	if (!parse_walk(r, &lines))
+		return err_set(e, ERR_FAIL, "cannot look at %s: the answer is incomplete", r->key);
+	for (size_t i = r->way.n + 1; i < lines.n; i++)
+		buf_addf(&accounts, "%s\n", lines.v[i]);
+	return folders_check(&r->way, r->key, buf_str(&accounts), own_uid, e) ? -1
+									      : check_planned(r, e);
 }
 
 static void on_walked(void *arg, struct transport_result *res)
 {
 	struct programs_read *r = arg;
-	struct buf script = {0};
+	struct err e = {0};
 
-	if (!res->ended || res->exit_status || !parse_walk(r, buf_str(&res->out))) {
-		fail_read(r, res);
-	} else if (folders_need_accounts(&r->way)) {
-		folders_accounts_script(&script, &r->way);
-		host_ask(&r->env, r->host, &script, on_accounts, r);
-	} else {
-		check_way(r, NULL);
-	}
+	if (check_answer(r, res, &e))
+		end_read(r, &e);
+	else
+		loop_timer_add(r->env.loop, 0, read_next, r);
 }
 
 static bool is_distributed(const char *path)
@@ -223,7 +181,6 @@ static bool advance(struct programs_read *r)
 static void read_next(void *arg)
 {
 	struct programs_read *r = arg;
-	struct buf script = {0};
 	struct err e = {0};
 
 	if (!advance(r)) {
@@ -233,10 +190,12 @@ static void read_next(void *arg)
 			r->key);
 		end_read(r, &e);
 	} else {
-		buf_adds(&script, "rest=");
-		shell_quote(&script, r->path);
-		buf_adds(&script, walk);
-		host_ask(&r->env, r->host, &script, on_walked, r);
+		CLEANUP_FREE char *text = xasprintf("program\n%s\n", r->path);
+
+		runner_send(&r->env,
+			&(struct runner_request){
+				.host = r->host, .identity = IDENTITY_READ, .text = text},
+			on_walked, r);
 	}
 }
 

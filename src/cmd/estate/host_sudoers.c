@@ -9,22 +9,18 @@
 #include "cmd/common/paths.h"
 #include "console/out.h"
 #include "estate/estate.h"
-#include "estate/sudo/install.h"
+#include "estate/gate/install.h"
 #include "estate/sudo/sudoers.h"
 #include "model/snapshot.h"
 #include "opsrepo/load.h"
 #include "port/repo/repo.h"
 
-static const struct cmd_option opt_all = {
-	.name = "all",
-	.help = "for all hosts",
-};
 static const struct cmd_option opt_installer = {
 	.name = "script",
-	.help = "print a script that installs it",
+	.help = "print a script that installs it, and the gate",
 };
 
-/* sudoers lines must come from an accepted commit. Heap, or NULL with an error. */
+/* The gate's lists must come from an accepted commit. Heap, or NULL with an error. */
 static char *accepted_commit(struct cmd *c, struct err *e)
 {
 	struct snapshot *snap;
@@ -74,54 +70,39 @@ static int load(struct cmd *c, struct estate **out, struct err *e)
 	return load_commit(dir, commit, out, e);
 }
 
-static int render(struct cmd *c, const struct estate *in, struct buf *out, struct err *e)
-{
-	const struct host *h;
-
-	if (cmd_option(c, &opt_all))
-		return sudoers_installer_all(out, in->fleet, in->catalogue, e);
-	h = fleet_host(in->fleet, c->args[0]);
-	if (!h)
-		return err_set(e, ERR_MISSING, "there is no host %s in fleet.yml", c->args[0]);
-	if (cmd_option(c, &opt_installer))
-		return sudoers_installer(out, in->catalogue, h, e);
-	return sudoers_render(out, in->catalogue, h, e);
-}
-
 static int run_sudoers(struct cmd *c, struct err *e)
 {
-	bool all = cmd_option(c, &opt_all), script = cmd_option(c, &opt_installer);
-	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP(buf_finish) struct buf script = {0};
 	CLEANUP(estate_freep) struct estate *in = NULL;
+	CLEANUP_FREE char *text = NULL;
+	const struct host *h;
 
-	if ((all && !script) || all == (c->arg_count == 1))
-		return err_set(e, ERR_INPUT,
-			"usage: opsdeck host sudoers HOST [--script], or opsdeck host sudoers "
-			"--all "
-			"--script");
 	if (load(c, &in, e))
 		return -1;
 	user_for_local_hosts(in->fleet, !c->paths.config);
-	if (render(c, in, &text, e))
-		return -1;
-	if (!text.len)
+	h = fleet_host(in->fleet, c->args[0]);
+	if (!h)
+		return err_set(e, ERR_MISSING, "there is no host %s in fleet.yml", c->args[0]);
+	gate_installer(&script, in->catalogue, h);
+	text = cmd_option(c, &opt_installer) ? buf_take(&script) : sudoers_text(h);
+	if (!*text)
 		out_note("%s needs no " SUDOERS_FILE, c->args[0]);
-	cmd_print_text(c, buf_str(&text));
+	cmd_print_text(c, text);
 	return 0;
 }
 
 const struct cmd_row cmd_host_sudoers = {
 	.name = "host sudoers",
-	.args = "HOST [--script] | --all --script",
+	.args = "HOST [--script]",
 	.help = "print the sudoers file that a host needs",
-	.description = "The file allows only what the checks of the accepted commit need, and the "
-		       "runner if the host has a boundary. Copying it by hand is not enough: "
-		       "opsdeck calls sudo only "
-		       "where its installer has run. With --script, it prints that installer; read"
-		       " it, then run it as root on the host (with --all: `sh SCRIPT HOST`).",
+	.description = "The file lets opsdeck's logins start the gate. The script also installs "
+		       "the gate, its lists and the runner, for the accepted commit; read it, then "
+		       "run it as root on the host. Unlike `opsdeck host enrol`, it creates no "
+		       "logins and confines no keys.",
 	.example = "opsdeck host sudoers web1 --script",
 	.group = GROUP_MANAGE,
-	.options = OPTIONS(&opt_json, &opt_all, &opt_installer, &opt_worktree),
+	.options = OPTIONS(&opt_json, &opt_installer, &opt_worktree),
+	.min_args = 1,
 	.max_args = 1,
 	.needs_paths = true,
 	.run = run_sudoers,

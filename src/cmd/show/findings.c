@@ -63,8 +63,8 @@ static void print_next(const struct finding **list, size_t n)
 		[CONDITION_NOT_CHECKED] = "not checked yet: opsdeck sweep",
 		[CONDITION_NO_REFERENCE] = "no reference yet: opsdeck drift adopt",
 		[CONDITION_SUDO_MISSING] =
-			"sudo lines missing: opsdeck host enrol HOST installs them",
-		[CONDITION_SUDO_OLD] = "sudo lines to renew: opsdeck host enrol HOST installs them",
+			"commands not listed: opsdeck host enrol HOST lists them",
+		[CONDITION_SUDO_OLD] = "enrolment out of date: opsdeck host enrol --all",
 	};
 
 	for (int c = 0; c < CONDITION_COUNT; c++)
@@ -75,7 +75,7 @@ static void print_next(const struct finding **list, size_t n)
 			}
 }
 
-/* How many checks of this host lack their sudo lines; 0 if an earlier row has told so. */
+/* How many checks of this host are not listed there; 0 if an earlier row has told so. */
 static size_t count_sudo_missing(const struct finding **list, size_t n, size_t at)
 {
 	size_t count = 0;
@@ -147,7 +147,7 @@ void findings_print(const struct snapshot *s, const struct findings_filter *filt
 		out_state_row(&t, f->state,
 			(const char *[]){f->host, missing > 1 ? checks : f->check, state,
 				out_age(age, sizeof age, f->since_ms),
-				missing > 1 ? "sudo lines missing" : f->summary});
+				missing > 1 ? "commands not listed" : f->summary});
 	}
 	out_table_end(&t);
 	if (filter->problems)

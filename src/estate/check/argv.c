@@ -59,38 +59,14 @@ static bool is_misspelt(const char *word, bool has_param)
 	       !strpbrk(word, ":\",");
 }
 
-/* Text next to a parameter may be empty. */
-static bool literal_ok(const char *s)
+int check_argv_word(const struct load *l, const struct doc *at, const char *what, const char *word)
 {
-	return !*s || sudo_word_ok(s);
-}
+	CLEANUP(param_finish) struct param p = {0};
 
-int check_argv_word(
-	const struct load *l, const struct doc *at, const char *what, const char *word, bool sudo)
-{
-	const char *s = word;
-	bool has_param = false, ok = true;
-	struct param p;
-
-	while (next_param(&p, word, s)) {
-		CLEANUP_FREE char *before = xstrndup(s, (size_t)(p.begin - s));
-
-		has_param = true;
-		ok = ok && literal_ok(before) && literal_ok(p.fallback ? p.fallback : "");
-		s = p.end;
-		param_finish(&p);
-	}
-	if (is_misspelt(word, has_param))
-		return load_err(l, at,
-			"\"%.64s\" in %s: a parameter is written {name}, with " NAME_WANT, word,
-			what);
-	ok = ok && (has_param ? literal_ok(s) : sudo_word_ok(word));
-	if (sudo && !ok)
-		return load_err(l, at,
-			"\"%.64s\" in %s cannot stand in an exact sudoers line (no blanks, globs, "
-			"quotes or other specials): choose another command",
-			word, what);
-	return 0;
+	if (!is_misspelt(word, next_param(&p, word, word)))
+		return 0;
+	return load_err(l, at, "\"%.64s\" in %s: a parameter is written {name}, with " NAME_WANT,
+		word, what);
 }
 
 void check_argv_params(struct strs *names, struct strs *with_fallback, const char *word)
@@ -175,8 +151,8 @@ static int expand_word(struct buf *out, const char *word, const struct scope *sc
 			rc = no_value(scope, p.name, e);
 		else if (scope->cmd->sudo && *text && !sudo_word_ok(text))
 			rc = err_set(e, ERR_INPUT,
-				"the parameter \"%s\" of host %s cannot stand in an exact sudoers "
-				"line: use no blanks, globs, quotes or other specials",
+				"the parameter \"%s\" of host %s goes to a command of root: use no "
+				"blanks, globs, quotes or other specials",
 				p.name, scope->h->name);
 		else
 			buf_adds(out, text);
@@ -216,8 +192,7 @@ static int expand_list(struct strs *out, const struct doc *list, const char *wor
 				"%s of host %s must be a list of at most %d words%s, as command %s "
 				"needs it",
 				word, scope->h->name, WORDS_MAX,
-				cmd->sudo ? " that may stand in an exact sudoers line" : "",
-				cmd->name);
+				cmd->sudo ? " without special characters" : "", cmd->name);
 		}
 		strs_take(out, text);
 	}
@@ -234,11 +209,6 @@ static int expand(struct strs *out, const char *word, const struct scope *scope,
 		return expand_list(out, list, word, scope, e);
 	if (expand_word(&text, word, scope, e))
 		return -1;
-	if (scope->cmd->sudo && !text.len)
-		return err_set(e, ERR_INPUT,
-			"the word \"%s\" of command %s is empty on host %s and cannot stand in a "
-			"sudoers line",
-			word, scope->cmd->name, scope->h->name);
 	strs_add(out, buf_str(&text));
 	return 0;
 }

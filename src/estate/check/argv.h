@@ -24,7 +24,7 @@ int check_command_items(struct strs *out, const struct check_command *cmd, const
 const struct doc *check_each_item(const struct doc *list, const char *name);
 
 /* `item` is NULL for a command without `each`. ERR_MISSING names a parameter that the host lacks.
- * ERR_INPUT: a command with sudo has a value that a sudoers line cannot match exactly. */
+ * ERR_INPUT: a command with sudo has a value with special characters. */
 int check_command_argv(struct strs *out, const struct check_command *cmd, const struct host *h,
 	const char *item, struct err *e) WARN_UNUSED;
 
@@ -35,7 +35,7 @@ struct doc *check_host_params(const struct host *h);
 void check_argv_params(struct strs *names, struct strs *with_fallback, const char *word);
 
 /* Check a word of an argv when check.yml is read. */
-int check_argv_word(const struct load *l, const struct doc *at, const char *what, const char *word,
-	bool sudo) WARN_UNUSED;
+int check_argv_word(
+	const struct load *l, const struct doc *at, const char *what, const char *word) WARN_UNUSED;
 
 #endif

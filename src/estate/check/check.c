@@ -92,7 +92,7 @@ static int read_argv(const struct check_reader *r, const struct doc *d, const ch
 	if (load_argv(&r->l, d, what, "argv", &cmd->argv))
 		return -1;
 	for (size_t i = 0; i < cmd->argv.n; i++) {
-		if (check_argv_word(&r->l, doc_at(argv, i), what, cmd->argv.v[i], cmd->sudo))
+		if (check_argv_word(&r->l, doc_at(argv, i), what, cmd->argv.v[i]))
 			return -1;
 	}
 	return 0;

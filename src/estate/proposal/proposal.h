@@ -107,9 +107,9 @@ extern const char *const proposal_keys[];
 struct fleet *proposal_fleet(const struct proposal *p);
 /* True if `proposed` gives the host the checks and params that it has. */
 bool proposal_keeps_checks(const struct fleet *proposed, const struct host *h);
-/* Append opsdeck's sudoers file for the host, with the checks and params that `proposed` gives it.
- * Fails as sudoers_render does. */
-int proposal_sudoers(struct buf *out, const struct fleet *proposed, const struct host *h,
-	const struct catalogue *c, struct err *e) WARN_UNUSED;
+/* Return the host's GATE_ROOT_LIST, with the checks and params that `proposed` gives it. Caller
+ * frees. */
+char *proposal_root_list(
+	const struct fleet *proposed, const struct host *h, const struct catalogue *c);
 
 #endif

@@ -12,7 +12,7 @@
 #include "estate/note.h"
 #include "estate/proposal/proposal.h"
 #include "estate/runner/boundary.h"
-#include "estate/runner/runner.h"
+#include "estate/gate/gate.h"
 #include "estate/sudo/sudoers.h"
 
 static int no_host(const char *what, const char *host, struct err *e)
@@ -92,8 +92,8 @@ bool proposal_keeps_checks(const struct fleet *proposed, const struct host *h)
 		       strs_equal(&h->without, &then->without) && str_eq(h->params, then->params));
 }
 
-int proposal_sudoers(struct buf *out, const struct fleet *proposed, const struct host *h,
-	const struct catalogue *c, struct err *e)
+char *proposal_root_list(
+	const struct fleet *proposed, const struct host *h, const struct catalogue *c)
 {
 	const struct host *then = fleet_host(proposed, h->name);
 	struct host mixed = *h;
@@ -105,24 +105,24 @@ int proposal_sudoers(struct buf *out, const struct fleet *proposed, const struct
 		mixed.without = then->without;
 		mixed.params = then->params;
 	}
-	return sudoers_render(out, c, &mixed, e);
+	return gate_list(c, &mixed, true);
 }
 
-/* True if it writes opsdeck's sudoers file just as the enrolment would after the change. *then
+/* True if it writes the list of root's commands just as the enrolment would after the change. *then
  * keeps the proposed fleet for the next step. */
-static bool renews_sudoers(const struct proposal *p, struct fleet **then, const struct step *s,
+static bool renews_root_list(const struct proposal *p, struct fleet **then, const struct step *s,
 	const struct host *h, const struct catalogue *c)
 {
-	CLEANUP(buf_finish) struct buf text = {0};
-	struct err e;
+	CLEANUP_FREE char *text = NULL;
 
-	if (!step_is(s, KIND_FILE) || !str_eq(s->object, SUDOERS_FILE) || !step_shows_file(s) ||
+	if (!step_is(s, KIND_FILE) || !str_eq(s->object, GATE_ROOT_LIST) || !step_shows_file(s) ||
 		s->params.keys.n)
 		return false;
 	if (!*then)
 		*then = proposal_fleet(p);
-	return *then && !proposal_sudoers(&text, *then, h, c, &e) && text.len &&
-	       text.len == s->content_len && str_eq(text.data, s->content);
+	if (*then)
+		text = proposal_root_list(*then, h, c);
+	return text && strlen(text) == s->content_len && str_eq(text, s->content);
 }
 
 static bool is_from_enrolment(const struct step *s)
@@ -180,7 +180,7 @@ static int check_step(const struct proposal *p, struct fleet **then, const struc
 		return -1;
 	if (!catalogue_kind(c, s->kind))
 		return err_set(e, ERR_INPUT, "%s: there is no kind %.64s any more", what, s->kind);
-	if (step_changes_path(s) && is_from_enrolment(s) && !renews_sudoers(p, then, s, h, c))
+	if (step_changes_path(s) && is_from_enrolment(s) && !renews_root_list(p, then, s, h, c))
 		return err_set(e, ERR_INPUT, "%s: %.300s: only `opsdeck host enrol` changes it",
 			what, s->object);
 	if (step_is(s, KIND_FILE) && check_file(p, s, h, e))
@@ -210,6 +210,20 @@ static int check_announced(const struct verify *v, const struct catalogue *c, st
 		v->check);
 }
 
+/* It runs as the command of a question does, and needs the same line. */
+static int check_verify_command(
+	const struct fleet *f, const struct host *h, const char *what, struct err *e)
+{
+	if (proposal_check_host(f, h->name, what, e))
+		return -1;
+	if (host_is_own_account(h) || boundary_allows_questions(h))
+		return 0;
+	return err_set(e, ERR_INPUT,
+		"%s: the boundary of %s lacks the line `inspect command`: add it, verify with a "
+		"check, or make the command a step",
+		what, h->name);
+}
+
 static int check_verify(const struct proposal *p, const struct verify *v, const struct fleet *f,
 	const struct catalogue *c, const char *what, struct err *e)
 {
@@ -218,7 +232,7 @@ static int check_verify(const struct proposal *p, const struct verify *v, const 
 	if (!h)
 		return no_host(what, v->host ? v->host : "", e);
 	if (v->kind != VERIFY_CHECK)
-		return 0;
+		return check_verify_command(f, h, what, e);
 	if (!check_not_replaced(p, v->check, e) && !fleet_fit_verify(h, c, v->check, e) &&
 		!check_announced(v, c, e))
 		return 0;

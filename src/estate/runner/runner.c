@@ -47,14 +47,13 @@ static const char watch_alone[] =
 #include "host/watch_alone.sh.inc"
 	;
 
-static const char install_functions[] =
-#include "estate/runner/install.sh.inc"
+static const char exec_functions[] =
+#include "host/exec.sh.inc"
 	;
 
-const char *runner_mode(enum identity id)
-{
-	return id == IDENTITY_READ ? "look" : "apply";
-}
+static const char program_script[] =
+#include "host/program.sh.inc"
+	;
 
 char *runner_own_folder(const char *state, const struct host *h)
 {
@@ -63,7 +62,7 @@ char *runner_own_folder(const char *state, const struct host *h)
 
 char *runner_watch_alone(void)
 {
-	return xasprintf("%s%sread -r _\nlist_watched\n", watch_alone, watch_functions);
+	return xasprintf("%s%swatch_arguments \"$@\"\n", watch_alone, watch_functions);
 }
 
 static void add_shared_files(struct strmap *out, const struct catalogue *c)
@@ -71,6 +70,8 @@ static void add_shared_files(struct strmap *out, const struct catalogue *c)
 	strmap_set(out, path_base(RUNNER), runner);
 	strmap_set(out, "watch.sh", watch_functions);
 	strmap_set(out, "inspect.sh", inspect_functions);
+	strmap_set(out, "exec.sh", exec_functions);
+	strmap_set(out, "program.sh", program_script);
 	for (size_t i = 0; i < c->kind_count; i++) {
 		CLEANUP_FREE char *path = path_join("steps", c->kinds[i].name);
 
@@ -78,7 +79,7 @@ static void add_shared_files(struct strmap *out, const struct catalogue *c)
 	}
 }
 
-static void add_helpers(struct strmap *out)
+void runner_helpers(struct strmap *out)
 {
 	strmap_set(out, "opsdeck-git", opsdeck_git);
 	strmap_set(out, "opsdeck-query", opsdeck_query);
@@ -98,50 +99,6 @@ void runner_files(struct strmap *out, const struct catalogue *c, const struct ho
 {
 	add_shared_files(out, c);
 	add_host_files(out, h);
-}
-
-static void write_files(struct buf *out, const struct strmap *files)
-{
-	for (size_t i = 0; i < files->keys.n; i++) {
-		const char *name = files->keys.v[i];
-
-		buf_addf(out, "runner_file %s %s ", str_starts(name, "opsdeck-") ? "755" : "644",
-			name);
-		shell_quote(out, files->values.v[i]);
-		buf_addc(out, '\n');
-	}
-}
-
-void runner_installer_define(struct buf *out, const struct catalogue *c)
-{
-	CLEANUP(strmap_finish) struct strmap files = {0}, helpers = {0};
-
-	add_shared_files(&files, c);
-	add_helpers(&helpers);
-	shell_assign(out, "lib", RUNNER_DIR);
-	shell_assign(out, "tools", RUNNER_TOOLS);
-	buf_addf(out, "%sput_runner() {\nrunner_folders\nrunner_unit\n", install_functions);
-	write_files(out, &files);
-	buf_adds(out, "runner_only");
-	for (size_t i = 0; i < c->kind_count; i++)
-		buf_addf(out, " %s", c->kinds[i].name);
-	buf_adds(out, "\n}\nput_helpers() {\nrunner_folder \"$lib\"\n");
-	write_files(out, &helpers);
-	buf_adds(out, "}\n");
-}
-
-void runner_installer_call_helpers(struct buf *out)
-{
-	buf_adds(out, "put_helpers\n");
-}
-
-void runner_installer_call(struct buf *out, const struct host *h)
-{
-	CLEANUP(strmap_finish) struct strmap files = {0};
-
-	add_host_files(&files, h);
-	buf_adds(out, "put_runner\n");
-	write_files(out, &files);
 }
 
 /* With `replace` false, a file that exists stays as it is. */

@@ -1,7 +1,7 @@
 /*
  * src/estate/runner/ has the runner, the root-owned script that makes every change on a host
  * (opsdeck-host.sh; read it first), and what is installed with it: the kinds of step (kind.h) and
- * the host's boundary (boundary.h). This header says where these files go, and installs them.
+ * the host's boundary (boundary.h). This header says where these files go.
  */
 #ifndef OPSDECK_ESTATE_RUNNER_RUNNER_H
 #define OPSDECK_ESTATE_RUNNER_RUNNER_H
@@ -10,11 +10,10 @@
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
 
-struct buf;
-
 #define RUNNER_VERSION "1" /* of the requests */
 #define RUNNER_DIR "/usr/local/lib/opsdeck"
 #define RUNNER RUNNER_DIR "/opsdeck-host"
+#define GATE RUNNER_DIR "/opsdeck-gate" /* the only way to the runner */
 #define RUNNER_BOUNDARY RUNNER_DIR "/boundary"
 /* The helpers are the programs in src/host/, which checks call. They need no runner. */
 #define HELPER_PREFIX RUNNER_DIR "/opsdeck-"
@@ -24,23 +23,17 @@ struct buf;
 /* What the runner needs that a small BusyBox may lack. */
 #define RUNNER_TOOLS "awk base64 cmp find mktemp readlink setsid sha256sum stat timeout"
 
-/* The argument that each login may give the runner: "look" or "apply". */
-const char *runner_mode(enum identity id);
-
 /* The folder of the runner's copy for a host that is changed under the server's own account.
  * `state` is the server's folder. Heap. */
 char *runner_own_folder(const char *state, const struct host *h);
-/* A script that answers the request `watch` on a host without a runner. Heap. */
+/* A script that answers the request `watch` on a host without a runner, for the paths in its
+ * arguments. Heap. */
 char *runner_watch_alone(void);
 
 /* Add the files below RUNNER_DIR: each relative path with its text. */
 void runner_files(struct strmap *out, const struct catalogue *c, const struct host *h);
-/* Append the definitions of shell functions; a call that installs the runner and its kinds for one
- * host; and one that installs the helpers. They need root, and exit with 1 and one line on stderr
- * if they fail. */
-void runner_installer_define(struct buf *out, const struct catalogue *c);
-void runner_installer_call(struct buf *out, const struct host *h);
-void runner_installer_call_helpers(struct buf *out);
+/* The same for the helpers. */
+void runner_helpers(struct strmap *out);
 /* Bring the copy in `folder` up to date, which runs with `-C folder` under our own account. Fails
  * as file_write does. */
 int runner_copy(const char *folder, const struct catalogue *c, const struct host *h,

@@ -190,11 +190,6 @@ static void compare_one_side(struct tree *t, struct buf *said, const struct side
 	diff_contents(t, said, ref, live, except);
 }
 
-static bool same_data(const struct side *live, const char *data, size_t len)
-{
-	return live->data && data && live->len == len && !memcmp(live->data, data, len);
-}
-
 /* The reference of one of opsdeck's own sudoers files, if that is what the path names; else NULL.
  */
 static const struct compare_file *own_sudoers(const struct tree *t, const char *path)
@@ -204,30 +199,15 @@ static const struct compare_file *own_sudoers(const struct tree *t, const char *
 	return str_eq(path, &SUDOERS_FILE[1]) ? compare_ref(t->in, JUDGE_OWN_SUDOERS) : NULL;
 }
 
-static void ask_renewal(struct tree *t, const char *why)
-{
-	verdict_add(t->verdicts, FINDING_OK, "own-sudoers",
-		"sudo lines to renew (%s): run `opsdeck host enrol`", why);
-	t->verdicts->condition = CONDITION_SUDO_OLD;
-}
-
-static bool is_setups(const struct compare_file *own)
-{
-	return str_eq(own->path, JUDGE_SETUP_SUDOERS);
-}
-
-/* A host's file changes with fleet.yml and with new versions, so an older one is no drift. */
-static struct side own_side(struct tree *t, const struct compare_file *own, const struct side *live)
+/* A host that has no gate yet may have the file of an earlier enrolment. */
+static struct side own_side(const struct compare_file *own, const struct side *live)
 {
 	static char type[] = "file", path[] = SUDOERS_FILE;
 	static const struct manifest_entry entry = {.path = path, .mode = 0440, .type = type};
-	size_t surplus;
 
-	if (!live->data || is_setups(own) || same_data(live, own->data, own->len) ||
-		!sudoers_is_older(&surplus, live->data, live->len, own->data, own->len))
-		return (struct side){.entry = &entry, .data = own->data, .len = own->len};
-	ask_renewal(t, surplus ? "they allow more than is needed" : "they are out of date");
-	return (struct side){.entry = &entry, .data = live->data, .len = live->len};
+	if (!own->len && live->data && sudoers_is_intact(live->data, live->len))
+		return (struct side){.entry = &entry, .data = live->data, .len = live->len};
+	return (struct side){.entry = &entry, .data = own->data, .len = own->len};
 }
 
 /* See codec/redact/private.h. `released`: an operator is shown the text before it is stored. */
@@ -278,8 +258,8 @@ static void compare_path(
 		buf_addf(&t->summary, "%s/%s: %s", t->summary.len ? "; " : "", path, said.data);
 		if (own_sudoers(t, path))
 			buf_addf(&t->summary, " (`%s` restores it)",
-				is_setups(own_sudoers(t, path)) ? "sudo opsdeck setup"
-								: "opsdeck host enrol");
+				str_eq(path, &SETUP_SUDOERS_FILE[1]) ? "sudo opsdeck setup"
+								     : "opsdeck host enrol");
 	}
 }
 
@@ -332,14 +312,12 @@ static void compare_all(struct tree *t)
 		if (order >= 0)
 			live_at = live_side(t, k);
 		if (own)
-			ref_at = own_side(t, own, &live_at);
+			ref_at = own_side(own, &live_at);
 		if (!own || live_at.entry)
 			compare_path(t, path, &ref_at, &live_at);
 		i += order <= 0;
 		k += order >= 0;
 	}
-	if (own_sudoers(t, &SUDOERS_FILE[1]) && !manifest_get(live, &SUDOERS_FILE[1]))
-		ask_renewal(t, "none are installed");
 }
 
 /* ---- entry points ---- */
@@ -419,8 +397,6 @@ void compare_tree(struct verdict_list *l, const struct compare_input *in)
 			buf_addf(&t.summary, "; and %d more", t.files - SUMMARY_FILES);
 		if (t.files) {
 			verdict_add(l, FINDING_DRIFT, "diff", "%s", buf_str(&t.summary));
-			if (l->condition == CONDITION_SUDO_OLD)
-				l->condition = CONDITION_NONE; /* a renewal must not hide drift */
 			l->diff = t.diff;
 			l->of_files = true;
 		} else {

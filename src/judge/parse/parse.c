@@ -15,7 +15,7 @@
 #include "codec/yaml.h"
 #include "estate/runner/runner.h"
 #include "estate/sudo/read.h"
-#include "estate/sudo/wrapper.h"
+#include "estate/gate/gate.h"
 #include "judge/parse/kinds.h"
 #include "judge/parse/line.h"
 #include "model/fleet/check.h"
@@ -101,7 +101,8 @@ static bool not_ended(struct parsed *out, const struct sample *s)
 	case SAMPLE_STATUS_COUNT:
 		break;
 	}
-	fail(out, PARSE_FAILED, xstrdup(s->note ? s->note : "was not run"));
+	fail(out, s->note && str_starts(s->note, GATE_UNLISTED) ? PARSE_SUDO_MISSING : PARSE_FAILED,
+		xstrdup(s->note ? s->note : "was not run"));
 	return true;
 }
 
@@ -119,14 +120,15 @@ static char *busybox_refusal(const char *err)
 static bool unusable(
 	struct parsed *out, const struct doc *command, const struct sample *s, enum read_kind kind)
 {
-	if ((kind == READ_WATCH || doc_get_bool(command, "sudo", false)) && s->exit_status &&
-		sudo_refused(out->err)) {
-		fail(out, PARSE_SUDO_MISSING, first_line(out->err, "sudo refused"));
+	/* Without a gate, the server calls sudo itself. */
+	if (doc_get_bool(command, "sudo", false) && s->exit_status &&
+		str_starts(out->err, "sudo: a password is required")) {
+		fail(out, PARSE_SUDO_MISSING, first_line(out->err, ""));
 	} else if (s->truncated) {
 		fail(out, PARSE_FAILED,
 			xasprintf("printed more than the limit of %zu bytes", s->out_len));
 	} else if (s->exit_status == EXIT_NOT_FOUND && strstr(out->err, HELPER_PREFIX)) {
-		fail(out, PARSE_FAILED, xstrdup("a helper is missing: enrol the host again"));
+		fail(out, PARSE_SUDO_MISSING, xstrdup("a helper is missing: enrol the host again"));
 	} else if (s->exit_status == EXIT_NOT_FOUND) {
 		fail(out, PARSE_FAILED, first_line(out->err, "is not installed"));
 	} else if (s->exit_status == EXIT_NOT_EXECUTABLE) {

@@ -179,9 +179,8 @@ void fleet_set_local_logins(struct fleet *f, const char *login)
 	for (struct host *h = f->hosts; h && h < f->hosts + f->host_count; h++) {
 		for (int i = 0; h->transport == TRANSPORT_LOCAL && i < IDENTITY_COUNT; i++) {
 			free(h->user[i]);
-			h->user[i] =
-				login ? xstrdup(login)
-				      : xasprintf("opsdeck-%s", identity_name((enum identity)i));
+			h->user[i] = xstrdup(login ? login : "opsdeck");
+			h->own_account = login;
 		}
 	}
 }
@@ -227,7 +226,7 @@ const char *transport_kind_name(enum transport_kind k)
 
 bool host_is_own_account(const struct host *h)
 {
-	return h->transport == TRANSPORT_LOCAL && !str_eq(h->user[IDENTITY_APPLY], "opsdeck-apply");
+	return h->own_account;
 }
 
 bool host_has_runner(const struct host *h)

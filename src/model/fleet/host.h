@@ -22,7 +22,7 @@ enum transport_kind { TRANSPORT_SSH, TRANSPORT_LOCAL, TRANSPORT_REPLAY, TRANSPOR
 /* The SSH client for a host: libssh2, the installed ssh, or libssh2 where possible. */
 enum ssh_client { SSH_CLIENT_AUTO, SSH_CLIENT_LIBSSH2, SSH_CLIENT_OPENSSH, SSH_CLIENT_COUNT };
 
-/* The two SSH logins of a host. The host's sudoers reference says what each may do. */
+/* The two SSH logins of a host. The gate decides what each may do. */
 enum identity { IDENTITY_READ, IDENTITY_APPLY, IDENTITY_COUNT };
 
 /* In authorized_keys, the comment of a key of the server is this and the identity's name. */
@@ -30,8 +30,8 @@ enum identity { IDENTITY_READ, IDENTITY_APPLY, IDENTITY_COUNT };
 
 /* What a host's logins may do with sudo. */
 enum sudo_mode {
-	SUDO_LINES, /* what opsdeck's sudoers file allows, once it is installed */
-	SUDO_ALL,   /* everything, without a password: no file is needed */
+	SUDO_LINES, /* start the gate, once it is installed */
+	SUDO_ALL,   /* everything, without a password: checks need no gate */
 	SUDO_NONE,  /* nothing: checks that need root do not run */
 };
 
@@ -78,6 +78,7 @@ struct host {
 	size_t interval_count, interval_cap;
 	bool not_enrolled; /* it was imported, and is left alone until its enrolment */
 	bool usually_off;  /* it is no problem if it does not answer */
+	bool own_account;  /* see host_is_own_account */
 	enum sudo_mode sudo;
 	struct strs found; /* the paths of the checks' `present` that exist there */
 	bool has_found;	   /* false if fleet.yml does not say */

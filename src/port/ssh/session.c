@@ -384,6 +384,21 @@ static enum step_result start_next_run(struct session *s, struct err *e)
 	return STEP_DONE;
 }
 
+static void end_run(struct session *s)
+{
+	int status = s->runs->result.exit_status;
+
+	s->used_ms = now_ms(s->ssh);
+	if (s->use == SESSION_ON_TRIAL && !status)
+		make_current(s);
+	if (s->runs->may_block && status == TRANSPORT_REFUSED_STATUS) {
+		err_set(&s->last_error, ERR_REFUSED,
+			"sudo refuses the login: run `opsdeck host enrol %s`", s->at->name);
+		block(s);
+	}
+	run_finish(s, s->runs);
+}
+
 /* Do the work of the current state. STEP_DONE: the session is in the next one. */
 static enum step_result step(struct session *s, struct err *e)
 {
@@ -414,12 +429,8 @@ static enum step_result step(struct session *s, struct err *e)
 	case SESSION_ENDING:
 		r = ops(s)->read_status(s, e);
 		next = SESSION_CLOSING;
-		if (r == STEP_DONE) {
-			s->used_ms = now_ms(s->ssh);
-			if (s->use == SESSION_ON_TRIAL && !s->runs->result.exit_status)
-				make_current(s);
-			run_finish(s, s->runs);
-		}
+		if (r == STEP_DONE)
+			end_run(s);
 		break;
 	case SESSION_CLOSING:
 		r = ops(s)->close(s, e);

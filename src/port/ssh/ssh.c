@@ -73,6 +73,7 @@ static struct transport_run *start(
 	buf_init(&r->result.out, spec->out_max);
 	buf_init(&r->result.err, spec->err_max);
 	r->received_max = 2 * (spec->out_max + spec->err_max);
+	r->may_block = spec->to_gate && spec->identity == IDENTITY_READ;
 	write_command(r, spec);
 	session_add(session_for(ssh, spec), r,
 		spec->deadline_ms > 0 ? spec->deadline_ms : DEADLINE_DEFAULT_MS);

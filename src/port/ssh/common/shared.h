@@ -53,6 +53,7 @@ struct transport_run {
 	struct buf input;	    /* for the channel */
 	size_t input_sent;
 	bool eof_sent;
+	bool may_block;			 /* see TRANSPORT_REFUSED_STATUS */
 	uint64_t received, received_max; /* bytes of both streams */
 	bool retried;			 /* once already, because the held session was dead */
 	int64_t queued_ms;		 /* monotonic */

@@ -1,0 +1,152 @@
+#!/bin/sh
+# shellcheck disable=SC3043 # dash and BusyBox ash have local
+# shellcheck disable=SC2086 # the commands in variables are split into words on purpose
+# shellcheck disable=SC2154 # the caller sets $marker
+# embed: verbatim
+# Defines the functions that run the commands of checks, one after the other. A call of `run` is
+# an entry. The output of each ends with a line that begins with $marker; see frame.c.
+PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/sbin:/usr/local/bin LC_ALL=C TZ=UTC
+export PATH LC_ALL TZ
+
+# The words to put before a command to run it as root ("none" if that is not possible), and as the
+# account of the checks (by default, our own).
+as_root=none as_check='' check_account='' check_home=${HOME:-/}
+index=0 input='' offered_input='' processes=''
+
+# mark TEXT: write a marker on both streams.
+mark() {
+	local uptime=''
+	{ read -r uptime _ </proc/uptime; } 2>/dev/null
+	printf '\n%s %s %s\n' "$marker" "$1" "$uptime"
+	printf '\n%s %s\n' "$marker" "$1" >&2
+}
+
+begin_entries() {
+	# BusyBox may lack timeout, or its option -k.
+	for timeout in 'timeout -k 2' timeout ''; do
+		if $timeout 60 true 2>/dev/null; then
+			break
+		fi
+	done
+	mark s
+}
+
+# end_entry TYPE VALUE
+end_entry() {
+	mark "$1 $index $2"
+	index=$((index + 1))
+}
+
+# find_path PATH: set $path. A system without a merged /usr has /bin/cat instead of /usr/bin/cat.
+find_path() {
+	path=$1
+	case $1 in
+	/usr/bin/* | /usr/sbin/*)
+		if [ ! -e "$1" ] && [ -e "${1#/usr}" ]; then
+			path=${1#/usr}
+		fi
+		;;
+	esac
+}
+
+# read_stat /proc/PID: set $tty and $started. A container fakes the uptime, but not these.
+read_stat() {
+	local fields
+	read -r fields <"$1/stat" || return
+	set -- ${fields##*) }
+	tty=${5-x} started=${20-x}
+	# A process chooses its own name, and these values are used in arithmetic.
+	case $tty$started in
+	*[!0-9]*) return 1 ;;
+	esac
+}
+
+# print_hung ACCOUNT SECONDS COMMAND: print a process of the account that runs the command without
+# a terminal, and is that much older than ours. After a day, it may have outlasted its cause.
+print_hung() {
+	local line process age now
+	read_stat /proc/$$ || return
+	now=$started
+	printf %s "$processes" | grep -aF -e "$3" | while IFS= read -r line; do
+		case $line in
+		/proc/*[:\ ]"$3 ") process=${line%%/cmdline:*} ;;
+		*) continue ;;
+		esac
+		# Any account can put such a line into its arguments, with a path to a file of its own.
+		case ${process#/proc/} in
+		*[!0-9]*) continue ;;
+		esac
+		if ! tr '\0' ' ' <"$process/cmdline" | grep -qF -e "$3" || ! read_stat "$process"; then
+			continue
+		fi
+		age=$(((now - started) / 100))
+		if [ $((tty == 0 && age > $2 && age < 86400)) = 1 ] && grep -qw "^Uid:.$(id -u $1)" "$process/status"; then
+			echo "${process#/proc/}"
+			break
+		fi
+	done
+}
+
+# find_hung ACCOUNT SECONDS COMMAND: true if an earlier run still hangs; $hung is its process.
+# timeout(1) cannot end a process that is stuck in the kernel, and such processes must not pile up.
+find_hung() {
+	case $2:$3 in
+	0:* | "$2:/bin/sh -c "*) return 1 ;;
+	esac
+	if [ -z "$processes" ]; then
+		processes=$(
+			set +f
+			${timeout:+$timeout 2} grep -as '' /proc/[0-9]*/cmdline 2>&1 | tr '\0' ' '
+			echo .
+		)
+	fi
+	case $processes in
+	*"$3 "'
+'*) hung=$(print_hung "$@" 2>/dev/null) ;;
+	*) hung='' ;;
+	esac
+	[ -n "$hung" ]
+}
+
+# run root|check SECONDS PRESENT PROGRAM [ARGUMENT...]: run the program if the path PRESENT exists.
+# 0 seconds mean no time limit.
+run() {
+	local account="$check_account" prefix="$as_check" home="$check_home" seconds="$2" path hung
+	if [ "$1" = root ]; then
+		account=root prefix=$as_root home=${HOME:-/}
+	fi
+	find_path "$3"
+	shift 3
+	if [ ! -e "$path" ]; then
+		end_entry a -
+		return
+	fi
+	find_path "$1"
+	if [ "$prefix" = none ]; then
+		end_entry u -
+	elif [ ! -e "$path" ] && [ -x "${path%/*}/" ]; then
+		# Sudo would log this as a failed attempt.
+		printf '%s: command not found\n' "$path" >&2
+		end_entry e 127
+	elif find_hung "$account" "$seconds" "$*"; then
+		end_entry h "$hung"
+	else
+		shift
+		# timeout comes first and keeps our rights, so the command cannot stop it.
+		if [ "$seconds" != 0 ] && [ -n "$timeout" ]; then
+			prefix="$timeout $seconds $prefix"
+		fi
+		if [ -n "$input" ]; then
+			printf %b "$input" | HOME=$home $prefix "$path" "$@"
+		else
+			HOME=$home $prefix "$path" "$@" </dev/null
+		fi
+		end_entry e $?
+	fi
+}
+
+# run_with_input: as run. Only such an entry gets the input that the request offers.
+run_with_input() {
+	local input="${offered_input# }"
+	run "$@"
+}

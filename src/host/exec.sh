@@ -1,0 +1,93 @@
+#!/bin/sh
+# shellcheck disable=SC2154,SC3043,SC2034 # the runner sets variables; dash and BusyBox ash have local
+# embed: verbatim
+# Defines the runner's requests that run a script which the apply key has sent: the command of a
+# question or a verification, or those of checks that are not listed yet. It follows inspect.sh.
+#
+# The script runs as opsdeck-exec, an account that has no other use. Only one script runs at a
+# time, and none of its processes remains, so it cannot alter the output of the next script.
+exec_account=opsdeck-exec
+exec_max_seconds=3600
+
+# Only a process of the account can signal all of its processes at once, whatever they fork. With
+# another effective ID it cannot be traced. It can be killed, but then it prints nothing.
+end_exec_processes() {
+	for _ in 1 2 3 4 5; do
+		if [ "$(timeout -s KILL 2 setpriv --ruid=$exec_account --euid=65532 \
+			/bin/sh -c 'kill -KILL -1; echo ended')" = ended ]; then
+			return 0
+		fi
+		# shellcheck disable=SC2046 # one word for each process
+		kill -KILL $(set +f && grep -ls "^Uid:.$(id -u $exec_account)[^0-9]" /proc/[0-9]*/status | tr -cd '0-9\n')
+	done 2>/dev/null
+	return 1
+}
+
+# Read the script into $script, and wait until the account is free.
+prepare_exec() {
+	topic='command'
+	has_topic || lacks_line
+	script=$(cat)
+	if [ -n "$folder" ]; then
+		return
+	fi
+	if ! { setpriv --version && prlimit --version && flock --version; } >/dev/null 2>&1; then
+		refuse 'this host lacks the setpriv, prlimit or flock of util-linux'
+	fi
+	exec 9>"$var/exec.lock"
+	flock -w 30 9 || refuse 'another command is still running: try again later'
+	end_exec_processes || refuse "cannot end the processes of $exec_account: end them as root"
+}
+
+# exec_script SECONDS: the status is that of the script, or 137 if the time is up.
+exec_script() {
+	local status
+	# timeout keeps our rights, so the script cannot stop it.
+	set -- env -i PATH="$PATH" LC_ALL=C TZ=UTC timeout -s KILL "$1"
+	if [ -n "$folder" ]; then
+		set -- "$@" env HOME="${HOME:-/}"
+	else
+		# The script has no groups, no terminal, and no way to gain rights.
+		set -- "$@" prlimit --nproc=256 --fsize=67108864 \
+			setpriv --reuid=$exec_account --regid=$exec_account --clear-groups \
+			--no-new-privs --inh-caps=-all --bounding-set=-all env HOME=/nonexistent setsid -w
+	fi
+	# Descriptor 8 keeps the script's errors apart from the shell's report of a killed process.
+	# shellcheck disable=SC2016
+	{ printf %s "$script" | ("$@" /bin/sh -c 'eval "$(cat)" </dev/null' 2>&8 8>&- 9>&-); } 8>&2 2>/dev/null
+	status=$?
+	if [ -z "$folder" ]; then
+		end_exec_processes
+	fi
+	return $status
+}
+
+# serve_exec SECONDS: pass on both streams, and end the output with the line "exit STATUS".
+serve_exec() {
+	if ! is_number "$1" || [ "$1" = 0 ] || [ "$1" -gt $exec_max_seconds ]; then
+		refuse 'invalid time limit'
+	fi
+	prepare_exec
+	exec_script "$1"
+	printf '\nexit %s\n' $?
+}
+
+# Answer as `inspect` does.
+serve_ask() {
+	local status
+	echo "boundary $(sum <"$lib/boundary")"
+	prepare_exec
+	if [ -n "$folder" ]; then
+		refuse "this server has no account without rights: see \`opsdeck setup\`"
+	fi
+	{
+		exec_script "$answer_seconds" 2>&1
+		status=$?
+		if [ $status = 137 ]; then
+			echo "(it was killed: the limit is $answer_seconds seconds)"
+		fi
+		if [ $status != 0 ]; then
+			echo "(exit status $status)"
+		fi
+	} | answer
+}
