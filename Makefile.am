@@ -77,6 +77,9 @@ EMBEDDED += checks/git-behind/compare.sh
 # So does every .sql file, as it is.
 src/%.sql.inc: src/%.sql
 	$(AM_V_GEN)$(MKDIR_P) $(@D) && sed -e 's/[\\"?]/\\&/g' -e 's/.*/"&\\n"/' $< >$@.tmp && mv $@.tmp $@
+EMBEDDED += src/host/risks.txt
+src/%.txt.inc: src/%.txt
+	$(AM_V_GEN)$(MKDIR_P) $(@D) && sed -e 's/[\\"?]/\\&/g' -e 's/.*/"&\\n"/' $< >$@.tmp && mv $@.tmp $@
 $(libcore_a_OBJECTS): | $(EMBEDDED:=.inc)
 CLEANFILES += $(EMBEDDED:=.inc)
 EXTRA_DIST += $(EMBEDDED)

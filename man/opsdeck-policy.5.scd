@@ -94,14 +94,14 @@ Whatever the rules say, these need at least typed:
   _maintenance.yml_, the checks, kinds and boundaries, and any _CHECK.except.yml_;
 - steps outside the boundary, which include all command steps;
 - the installation of packages;
-- files that root runs or that decide who has which rights, and their
-  references;
+- paths and units that are as good as root (see *opsdeck-runner*(7)), and the
+  references of such files;
 - verify commands that can mount something, load code, start a shell or change any
   file, or that lie outside the folders that only root can change;
 - destructive steps. They are refused if the proposal names no runbook.
 
 To restore a file to its accepted reference, the rules alone decide, except for
-sudoers, SSH and PAM files.
+files that decide who may log in, such as those of sudo, SSH and PAM.
 
 # LIMITS
 
@@ -190,8 +190,9 @@ store is lost, each auto rule must become eligible again.
   wrong than the one file or unit.
 - A step that an earlier rule matches, that needs two persons, that a rule, a
   limit or a freeze forbids, or that is outside the boundary.
-- Files with secrets, programs, opsdeck's own files, and all files that are as
-  good as root.
+- Files with secrets, programs, opsdeck's own files, and all files and units that
+  are as good as root. That includes most of _/etc_. A rule for one of them never
+  acts, and *opsdeck repo validate* reports it.
 - Files and units whose names belong to sudo, SSH, PAM or other login services,
   and files that the references of these services include or link to. opsdeck
   cannot see an include in a file that no check reads.

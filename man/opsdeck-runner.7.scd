@@ -176,6 +176,12 @@ _/usr/local/lib/opsdeck_
 	call _opsdeck-as_ to run a command under another account, and _opsdeck-backup_ to open a
 	declared repository.
 
+_/usr/local/lib/opsdeck/risks.txt_
+	The table of paths, units and programs that are as good as root, can lock you out,
+	or need a reload. The server has the same table built in. A path in a system directory,
+	such as _/etc_, _/usr_ or _/var_, is as good as root unless the table lists it as harmless,
+	as it does _/etc/motd_, _/etc/hosts_, _/etc/resolv.conf_ and _/var/www_.
+
 _/etc/systemd/system/opsdeck-boot.service_
 	Starts the timers again after a boot. It runs only if a job is waiting.
 

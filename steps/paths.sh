@@ -1,6 +1,6 @@
 #!/bin/sh
 # For kinds whose object is a path.
-# shellcheck disable=SC2154,SC2034
+# shellcheck disable=SC2154,SC2034,SC3043 # the runner and the kind share variables; dash has local
 parent=${object%/*}
 parent=${parent:-/}
 name=./${object##*/}
@@ -69,38 +69,44 @@ is_reachable() {
 	as_nobody test -x "$above" 2>/dev/null
 }
 
-# Tell the review if the path can lock people out, and who has to read it first.
+# Tell the review if the path can lock people out, and what has to load it first.
 show_lockout() {
+	local risk lockout stem units
 	stem=${object##*/}
 	stem=${stem%.conf}
-	case $object in
-	/etc/ssh/sshd_config* | /etc/ssh/ssh_host_*key*) show_needs reload ssh.service sshd.service ;;
-	/etc/nftables* | /etc/sysconfig/nftables.conf) show_needs reload nftables.service ;;
-	/etc/iptables/* | /etc/sysconfig/ip*tables) show_needs reload netfilter-persistent.service iptables.service ;;
-	/etc/ufw/*) show_needs reload ufw.service ;;
-	/etc/firewalld/*) show_needs reload firewalld.service ;;
-	/etc/fail2ban/*) show_needs reload fail2ban.service ;;
-	/etc/network/interfaces*) show_needs reload networking.service ;;
-	/etc/systemd/network/*.link | /etc/netplan/* | /etc/NetworkManager/system-connections/*)
+	find_risk path "$object"
+	case $lockout in
+	-) ;;
+	command)
 		show_access
 		echo needs
 		;;
-	/etc/systemd/network/*) show_needs reload systemd-networkd.service ;;
-	/etc/dhcpcd.conf) show_needs reload dhcpcd.service ;;
-	/etc/wireguard/*.conf) show_needs restart "wg-quick@$stem.service" ;;
-	/etc/openvpn/server/*.conf) show_needs restart "openvpn-server@$stem.service" ;;
-	/etc/openvpn/client/*.conf) show_needs restart "openvpn-client@$stem.service" ;;
-	/etc/openvpn/*.conf) show_needs restart "openvpn@$stem.service" ;;
-	/etc/default/* | /etc/sysconfig/* | /etc/conf.d/*) ! names_access "$stem" || show_needs restart "$stem.service" ;;
-	/etc/systemd/system/*)
-		stem=${object#/etc/systemd/system/}
-		stem=${stem%%.d/*}
-		! names_access "$stem" || show_needs restart "$stem"
+	unit) show_unit_lockout "$stem" ;;
+	*%*)
+		units=${lockout#*:}
+		show_needs "${lockout%%:*}" "${units%\%*}$stem${units#*%}"
 		;;
-	/etc/pve/*.fw | /etc/sudo* | /etc/doas.conf | /etc/pam.* | /etc/security/* | /etc/nsswitch.conf | /etc/ssh/* | /etc/dropbear/* | \
-		/etc/passwd | /etc/shadow | /etc/group | /etc/shells | /etc/nologin | /etc/hosts.allow | /etc/hosts.deny | \
-		*/authorized_keys* | */.ssh/*) show_access ;;
+	*:*)
+		# shellcheck disable=SC2046 # the verb and each unit become arguments
+		show_needs $(echo "$lockout" | tr ':,' '  ')
+		;;
+	*) show_access ;;
 	esac
+}
+
+# show_unit_lockout STEM: the same for a unit file, a drop-in, or the variables of STEM.service.
+show_unit_lockout() {
+	local stem="$1" unit="$1.service"
+	case $object in
+	/etc/systemd/system/*)
+		unit=${object#/etc/systemd/system/}
+		unit=${unit%%.d/*}
+		stem=$unit
+		;;
+	esac
+	if names_access "$stem"; then
+		show_needs restart "$unit"
+	fi
 }
 
 # Set $validator to the command that tests this file, or to nothing.

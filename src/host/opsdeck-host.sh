@@ -354,16 +354,27 @@ all_conffiles() {
 	(set +f && cat /var/lib/dpkg/info/*.conffiles && sed 's/^[^ ]* *//' /var/lib/ucf/hashfile) 2>/dev/null || true
 }
 
+# find_risk TYPE SUBJECT: set $risk and $lockout from the first row of risks.txt that matches.
+# A job has its own copy of that table, beside its kinds.
+# shellcheck disable=SC3043 # dash and BusyBox ash have local
+find_risk() {
+	local type patterns pattern
+	while read -r type risk lockout patterns; do
+		if [ "$type" = "$1" ]; then
+			for pattern in $patterns; do
+				case $2 in
+				$pattern | $pattern/*) return 0 ;;
+				esac
+			done
+		fi
+	done <"${kinds%/*}/risks.txt" || refuse "risks.txt is not installed: enrol this host again"
+	risk=- lockout=-
+}
+
 # names_access NAME: true if a unit, package or program of this name decides who can log in.
 names_access() {
-	case $1 in
-	ssh* | openssh-s* | dropbear* | sudo* | doas | libpam* | pam* | sssd* | systemd-logind*) ;;
-	user[md]* | deluser | passwd | chpasswd | gpasswd | chage | chsh) ;;
-	nft* | iptables* | ip6tables* | netfilter* | ufw* | *firewall* | fail2ban* | crowdsec*) ;;
-	ip | ifup* | ifdown | ifreload | netplan* | nmcli | [Nn]etwork* | systemd-network* | dhcpcd*) ;;
-	wg | wg-quick* | wireguard* | openvpn* | tailscale* | zerotier* | netbird*) ;;
-	*) return 1 ;;
-	esac
+	find_risk name "$1"
+	[ "$lockout" != - ]
 }
 
 # show_access: for `show`, say that the step can lock people out.
@@ -1018,7 +1029,7 @@ start() {
 			refuse "a rollback step does not say which step it undoes: upgrade the server"
 		fi
 	done
-	cp "$self" "$new/opsdeck-host" || exit
+	cp "$self" "$lib/risks.txt" "$new" || exit
 	echo "$steps" >"$new/steps" || exit
 	touch -r "$new/job" "$new/steps" && rm "$new/job" || exit
 	echo "$rollbacks" >"$new/rollbacks" || exit

@@ -44,4 +44,21 @@ stopped "expired: a promotion lasts 90 days at most"
 from_kept "the clock is set back"
 later -$day
 stopped "clock set back"
+
+from_kept "a rule for what is as good as root is invalid, but the server goes on"
+objects='/etc/pve/user.cfg /etc/vzdump.conf /etc/ufw/user.rules /etc/cron.d/x docker.service'
+for object in $objects; do
+	case $object in
+	/*) scope="kinds: [file], from: reference, paths: [$object]" ;;
+	*) scope="kinds: [unit], units: [$object]" ;;
+	esac
+	echo "  - {name: $object, $scope, groups: [web], action: auto, budget: {host: 1/1h, all: 5/1d}, expires: 2999-01-01}"
+done >>policy.yml
+accept_edits
+for object in $objects; do
+	refused 2 "$object cannot be auto" "$opsdeck" repo validate
+done
+has "$("$opsdeck" policy explain a)" "root may run or obey it"
+drift wrong
+acts
 echo "auto_outdated: passed"

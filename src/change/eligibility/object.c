@@ -148,6 +148,8 @@ const char *auto_unfit(const struct server_core *core, const struct host *h, con
 
 	if (never_automatic(object))
 		return never_automatic(object);
+	if (as_root_object(object))
+		return as_root_object(object);
 	if (!c)
 		return "no check could verify it";
 	if (*object != '/')

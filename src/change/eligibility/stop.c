@@ -11,6 +11,7 @@
 #include "change/policy/internal.h"
 #include "codec/doc.h"
 #include "estate/estate.h"
+#include "model/fleet/as_root.h"
 
 #define ABSENCE_MS (7 * AUTO_DAY_MS)
 #define CLOCK_STEP_MS 60000 /* how far time synchronisation may set the clock back */
@@ -79,6 +80,8 @@ static char *grant_stop(const struct autonomy *a, const struct auto_rule *k)
 
 	if (!k->in_policy)
 		return xstrdup("removed from policy.yml");
+	if (as_root_object(k->object))
+		return xstrdup("as good as root: remove the rule from policy.yml");
 	if ((why = basis_stop(a, k, k->grant->basis)))
 		return why;
 	if (r->last_case && (r->last_ms >= k->grant->at_ms || !r->streak))

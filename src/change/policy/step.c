@@ -209,6 +209,8 @@ static const char *demands_typed(
 		return NULL;
 	if (step_changes_path(s))
 		return is_reference && !decides_logins(s->object) ? NULL : as_root_path(s->object);
+	if (step_is(s, "unit"))
+		return as_root_unit(s->object);
 	if (step_is(s, KIND_COMMAND))
 		return as_root_command(&s->argv);
 	return step_is(s, KIND_REFERENCE) ? as_root_reference(s->object) : NULL;

@@ -12,6 +12,7 @@
 #include "estate/notify_rules.h"
 #include "estate/runner/boundary.h"
 #include "model/finding/channel.h"
+#include "model/fleet/as_root.h"
 
 static void print_json(const struct strs *problems, const struct estate *in)
 {
@@ -60,6 +61,21 @@ static void print_wide_lines(const struct estate *in)
 	}
 	for (size_t i = 0; i < lines.n; i++)
 		out_printf("note: %s\n", lines.v[i]);
+}
+
+/* The server loads such a rule, but never lets it act. */
+static void check_auto_rules(struct strs *problems, const struct policy *p)
+{
+	for (size_t i = 0; p && i < p->rule_count; i++) {
+		const struct policy_scope *s = &p->rules[i].scope;
+		const struct strs *objects = s->paths.n ? &s->paths : &s->units;
+
+		if (p->rules[i].automatic && as_root_object(objects->v[0]))
+			strs_addf(problems,
+				"policy.yml: rule %zu: %.200s cannot be auto: %s. Remove the rule, "
+				"and approve this repair by hand",
+				i + 1, objects->v[0], as_root_object(objects->v[0]));
+	}
 }
 
 /* Without any channel, this is probably a clone away from the server. */
@@ -132,6 +148,7 @@ static int run_validate(struct cmd *c, struct err *e)
 	if (in)
 		planned_mistakes(&problems, &in->planned, in->fleet, in->catalogue,
 			clock_wall(clock_system()));
+	check_auto_rules(&problems, in ? in->policy : NULL);
 	check_server(&problems, c, dir, in);
 	c->ui->check_settings(&problems);
 	if (in && !cmd_json(c)) {

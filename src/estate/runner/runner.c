@@ -9,6 +9,7 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "estate/runner/boundary.h"
+#include "model/fleet/as_root.h"
 
 #define FILE_MAX ((size_t)1 << 20)
 
@@ -67,6 +68,7 @@ char *runner_watch_alone(void)
 
 static void add_shared_files(struct strmap *out, const struct catalogue *c)
 {
+	strmap_set(out, "risks.txt", risk_table);
 	strmap_set(out, path_base(RUNNER), runner);
 	strmap_set(out, "watch.sh", watch_functions);
 	strmap_set(out, "inspect.sh", inspect_functions);

@@ -70,7 +70,8 @@ static void give_lines(struct world *w)
 {
 	w->fleet->hosts[0].boundary =
 		xstrdup("may file write /etc/* owner=root group=root mode=*\n"
-			"may path folder /etc/*\nmay unit * nginx.service\nmay package * nginx\n");
+			"may path folder /etc/*\nmay unit * nginx.service\nmay package * nginx\n"
+			"may unit restart docker.service\n");
 }
 
 #define FILE_STEP(path, mode)                                                                      \
@@ -124,8 +125,15 @@ static void actions(void **state)
 			HEAD
 			"  - {path: /etc/systemd/system/a.service.d, do: folder, host: web1}\n",
 			true, ACTION_TYPED},
-		{"another folder", APPROVE_ALL,
-			HEAD "  - {path: /etc/app, do: folder, host: web1}\n", true,
+		{"an unknown system directory", APPROVE_ALL,
+			HEAD "  - {path: /etc/app, do: folder, host: web1}\n", true, ACTION_TYPED},
+		{"the users of Proxmox", APPROVE_ALL, HEAD FILE_STEP("/etc/pve/user.cfg", "0640"),
+			true, ACTION_TYPED},
+		{"a container engine", APPROVE_ALL,
+			HEAD "  - {unit: docker.service, do: restart, host: web1}\n", true,
+			ACTION_TYPED},
+		{"a harmless directory", APPROVE_ALL,
+			HEAD "  - {path: /etc/motd.d, do: folder, host: web1}\n", true,
 			ACTION_APPROVE},
 		{"the first rule that matches decides",
 			"rules:\n  - {name: motd, paths: [/etc/motd], action: forbid}\n"
@@ -199,6 +207,9 @@ static void actions(void **state)
 			ACTION_FORBID},
 		{"a verb that its kind calls as good as root", APPROVE_ALL,
 			HEAD "  - {package: nginx, do: install, host: web1}\n", true, ACTION_TYPED},
+		{"the reference of an unknown system file", APPROVE_ALL,
+			HEAD "  - {reference: refs/web1/files/etc/unknown, content: x}\n", true,
+			ACTION_TYPED},
 		{"a boundary is one of opsdeck's rules", APPROVE_ALL,
 			HEAD "  - {reference: boundary/web1, content: \"\"}\n", true, ACTION_TYPED},
 		{"and a kind", APPROVE_ALL, HEAD "  - {reference: steps/a.yml, content: \"\"}\n",

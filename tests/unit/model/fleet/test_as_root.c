@@ -5,9 +5,13 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
+#include "base/mem.h"
 #include "model/fleet/as_root.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
@@ -25,14 +29,19 @@ static void paths(void **state)
 		"/var/lib/git/.ssh/rc", "/home/max/.bashrc", "/home/max/.profile",
 		"/usr/local/bin/backup", "/usr/lib/x.so", "/bin/a", "/opt/app/bin/a", "/root/x",
 		"/boot/grub/grub.cfg", "/lib64/x", "/etc/sysctl.d/a", "/etc/nginx/nginx.conf",
-		"/etc/nftables.conf"};
+		"/etc/nftables.conf", "/etc/pve/user.cfg", "/etc/vzdump.conf",
+		"/etc/ufw/user.rules", "/etc/unknown", "/var/lib/dpkg/status",
+		"/usr/share/perl5/a.pm", "/etc/security/access.conf", "/proc/1/root/etc/motd",
+		"/etc/hosts.allow", "/var/www/.ssh/rc", "/", "/etc", "/usr/local", "/home/max",
+		"/opt/app"};
 	static const char *const harmless[] = {"/etc/motd", "/etc/hosts", "/srv/www/index.html",
 		"/etc/resolv.conf", "/home/max/notes", "/var/www/profile", "/etc/timezone",
-		"/opt/app/etc/app.conf"};
+		"/opt/app/etc/app.conf", "/srv/compose/app/config.yml"};
 
 	(void)state;
 	for (size_t i = 0; i < COUNT(as_root); i++)
-		if (!as_root_path(as_root[i]))
+		if (!as_root_path(as_root[i]) || !as_root_pattern(as_root[i]) ||
+			!as_root_object(as_root[i]))
 			fail_msg("%s is not as good as root", as_root[i]);
 	for (size_t i = 0; i < COUNT(harmless); i++)
 		if (as_root_path(harmless[i]))
@@ -40,6 +49,7 @@ static void paths(void **state)
 	assert_true(decides_logins("/etc/sudoers.d/a"));
 	assert_true(decides_logins("/etc/pam.d/su"));
 	assert_true(decides_logins("/home/max/.ssh/authorized_keys"));
+	assert_true(decides_logins("/root/.ssh/authorized_keys"));
 	assert_false(decides_logins("/etc/cron.d/a"));
 }
 
@@ -48,9 +58,10 @@ static void patterns(void **state)
 	static const char *const as_root[] = {"/*", "/etc/*", "/home/*", "/home/max/*", "/h*",
 		"/home/*rc", "/home/max/.bash_aliases", "/home/max/bin/*", "/opt/app/*.so",
 		"/home/*/.*", "/opt/app/*", "/var/lib/dpkg/*", "/var/cache/*", "/usr/share/*",
-		"/usr/s*", "/etc/login.defs", "/etc/samba/smb.conf"};
+		"/usr/s*", "*", "*.conf", "/etc/motd*", "/var/www*", "/etc/login.defs",
+		"/etc/samba/smb.conf"};
 	static const char *const harmless[] = {"/srv/www/*", "/var/www/*", "/etc/motd",
-		"/home/max/www/*", "/home/max/motd", "/opt/app/etc/*", "/opt/app"};
+		"/home/max/www/*", "/home/max/motd", "/opt/app/etc/*"};
 
 	(void)state;
 	for (size_t i = 0; i < COUNT(as_root); i++)
@@ -112,10 +123,67 @@ static void test_rules_that_change_the_account(void **state)
 	assert_null(as_root_rule(as, "root /usr/local/lib/opsdeck/opsdeck-backup /srv/a restic"));
 }
 
+static const char runner[] =
+#include "host/opsdeck-host.sh.inc"
+	;
+
+/* Arguments: the runner, the table, then "TYPE SUBJECT RISK LOCKOUT" for each case. */
+static const char compare[] =
+	"set -efu\n"
+	"tmp=$(mktemp -d); trap 'rm -r \"$tmp\"' EXIT; kinds=$tmp/steps\n"
+	"eval \"$(printf %s \"$1\" | sed -n '/^find_risk()/,/^}/p')\"\n"
+	"printf %s \"$2\" >\"$tmp/risks.txt\"; shift 2\n"
+	"for expected; do\n"
+	"  set -- $expected; find_risk $1 $2\n"
+	"  [ \"$risk $lockout\" = \"$3 $4\" ] || { echo \"$*: got $risk $lockout\"; exit 1; }\n"
+	"done\n";
+
+static void add_cases(struct strs *argv, const char *type, const char *pattern)
+{
+	static const char *const endings[] = {"", "x", "/a/.b"};
+
+	for (size_t i = 0; i < COUNT(endings); i++) {
+		CLEANUP_FREE char *subject = xasprintf("%s%s", pattern, endings[i]);
+		struct risk_row row = risk_find(type, subject);
+
+		strs_addf(argv, "%s %s %s %s", type, subject, row.risk, row.lockout);
+		/* A file that can lock people out must never be automatic. */
+		if (str_eq(type, "path") && !str_eq(row.lockout, "-"))
+			assert_non_null(as_root_path(subject));
+	}
+}
+
+static void runner_agrees(void **state)
+{
+	const char *const start[] = {"sh", "-c", compare, "sh", runner, risk_table};
+	CLEANUP(strs_finish) struct strs argv = {0}, lines = {0};
+	int status = -1;
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(start); i++)
+		strs_add(&argv, start[i]);
+	strs_split(&lines, risk_table, '\n');
+	for (size_t i = 0; i < lines.n; i++) {
+		char *rest, *word, *type = strtok_r(lines.v[i], " ", &rest);
+
+		if (!str_eq(type, "path") && !str_eq(type, "name") && !str_eq(type, "group"))
+			continue;
+		for (int column = 2; (word = strtok_r(NULL, " ", &rest)); column++)
+			if (column > 3)
+				add_cases(&argv, type, word);
+	}
+	assert_true(argv.n > 100);
+	if (!fork())
+		_exit(execv("/bin/sh", argv.v));
+	wait(&status);
+	assert_int_equal(status, 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_rules_that_change_the_account),
+		cmocka_unit_test(runner_agrees),
 		cmocka_unit_test(paths),
 		cmocka_unit_test(patterns),
 		cmocka_unit_test(commands),
