@@ -5,64 +5,118 @@ parent=${object%/*}
 parent=${parent:-/}
 name=./${object##*/}
 
+# Change to the object's directory. From there, $name cannot be redirected by a link further up.
 enter() {
 	[ -d "$parent" ] || refuse "the folder $parent is missing"
 	enter_folder "$parent" || refuse_way -x "$parent"
 }
+
+# Open the object without following links. $held then names it, even if somebody renames it.
 open_path() {
 	open_file "$object" || refuse_way -r "$object"
 	held=/proc/self/fd/3
-	[ -d $held ] || [ "$(stat -Lc %h $held)" = 1 ] || refuse "it has more than one name (a hard link)"
+	# The other name of a hard link may be outside the boundary.
+	if [ ! -d $held ] && [ "$(stat -Lc %h $held)" != 1 ]; then
+		refuse "it has more than one name (a hard link)"
+	fi
 }
+
+# refuse_way -r|-x PATH: say why the path could not be opened. If we have the right, it was a link.
 refuse_way() {
 	test "$@" || refuse "$2 cannot be opened"
 	refuse_link
 }
-refuse_link() { refuse "it is reached through a link: use the real path${1:+, $1}"; }
-exists() { "$@" test -e "$object" || "$@" test -h "$object"; }
-# The cluster file system of Proxmox decides owners and modes itself.
-is_clustered() { case $object in /etc/pve/*) ;; *) return 1 ;; esac; }
-# name_of passwd|group ID
-name_of() { getent "$1" "$2" 2>/dev/null | cut -d : -f 1 | grep . || echo "$2"; }
 
-# To replace the path in one go, make $staged in a folder that only we can enter. Another folder of
-# root may be put in its place, so no file there may have that name.
+# refuse_link [REAL_PATH]
+refuse_link() {
+	refuse "it is reached through a link: use the real path${1:+, $1}"
+}
+
+# exists [as_nobody]: true if the object exists, even as a dangling link.
+exists() {
+	if "$@" test -e "$object"; then
+		return 0
+	fi
+	"$@" test -h "$object"
+}
+
+# The cluster file system of Proxmox decides owners and modes itself.
+is_clustered() {
+	case $object in
+	/etc/pve/*) return 0 ;;
+	*) return 1 ;;
+	esac
+}
+
+# name_of passwd|group ID: print the name, or the number if it has none.
+name_of() {
+	local entry
+	if entry=$(getent "$1" "$2" 2>/dev/null); then
+		printf '%s\n' "${entry%%:*}"
+	else
+		echo "$2"
+	fi
+}
+
+# To replace the path atomically, make $staged in a directory that only we can enter. Another
+# directory of root may be put in its place, so no file there may have that name.
 stage=.opsdeck-$(printf %s "${dir%/*}" | sum | cut -c 1-12)
 staged=$stage.new
+
 enter_stage() {
 	remove_stage
 	mkdir -m 700 "$stage"
-	{ enter_folder "$stage" && [ "$(stat -c %u:%A . | tr S -)" = "$(id -u):drwx------" ]; } ||
+	# Whoever can write to the parent can replace the new directory, so examine it from inside.
+	# It may have inherited the set-group-ID bit.
+	if ! enter_folder "$stage" || [ "$(stat -c %u:%A . | tr S -)" != "$(id -u):drwx------" ]; then
 		refuse "somebody has swapped a folder"
+	fi
 }
+
 leave_stage() {
+	# Without -T, a link to a directory would make mv put the file there.
 	mv -T "$staged" "../$name"
 	cd -P .. || exit
 	rmdir "$stage"
 	sync .
 }
-# Somebody else may have given a folder this name, so remove only what we leave behind.
+
+# Somebody else may have given a directory this name, so remove only what we leave behind.
 remove_stage() {
-	(enter_folder "$stage" && rm -f "$staged") 2>/dev/null || true
-	rmdir "$stage" 2>/dev/null || ! is_clustered || rm -f "$stage"
+	(
+		if enter_folder "$stage"; then
+			rm -f "$staged"
+		fi
+	) 2>/dev/null || true
+	# On the cluster file system, the stage is a plain file.
+	if ! rmdir "$stage" 2>/dev/null && is_clustered; then
+		rm -f "$stage"
+	fi
 }
 
-# refuse_links PATH: name its first link, and tell nothing about what lies behind it.
+# refuse_links PATH: refuse if a part of the path is a link, and suggest the real path.
 refuse_links() {
-	above=$1 link=''
+	local above="$1" link='' real
+	# Use the link nearest to /, so that the answer tells nothing about what lies behind it.
 	while [ -n "$above" ]; do
-		[ ! -h "$above" ] || link=$above
+		if [ -h "$above" ]; then
+			link=$above
+		fi
 		above=${above%/*}
 	done
 	[ -n "$link" ] || return 0
-	if is_root && ! is_clustered; then set -- as_nobody; fi
-	real=$("$@" readlink -f "$link" 2>/dev/null) || refuse_link
+	# Resolve it without rights, or the message could reveal names in a closed directory.
+	if is_root && ! is_clustered; then
+		real=$(as_nobody readlink -f "$link" 2>/dev/null) || refuse_link
+	else
+		real=$(readlink -f "$link" 2>/dev/null) || refuse_link
+	fi
 	refuse_link "$real${object#"$link"}"
 }
 
 # True if every account can look the path up.
 is_reachable() {
-	above=$parent
+	local above="$parent"
 	until [ "$above" = / ] || as_nobody test -e "$above" -o -h "$above" 2>/dev/null; do
 		above=$(dirname "$above")
 	done
@@ -123,20 +177,31 @@ find_validator() {
 	/etc/nftables.conf) validator='nft -c -f /etc/nftables.conf' ;;
 	*/compose.y*ml | */docker-compose.y*ml)
 		validator="docker compose -f $object config -q"
-		[ "$verb" != remove ] && docker compose version >/dev/null 2>&1 || validator=
-		# It can be made to read any file, which a line for this one alone must not allow.
-		! has_line "$kind" "$verb" "$object" '' || has_line compose up "$parent" '' || validator=
+		if [ "$verb" = remove ] || ! docker compose version >/dev/null 2>&1; then
+			validator=
+		elif has_line "$kind" "$verb" "$object" '' && ! has_line compose up "$parent" ''; then
+			# Compose can be made to read any file, which a line for this one must not allow.
+			validator=
+		fi
 		;;
 	*) validator= ;;
 	esac
-	command -v "${validator%% *}" >/dev/null 2>&1 || validator=
+	if ! command -v "${validator%% *}" >/dev/null 2>&1; then
+		validator=
+	fi
 }
+
 show_validator() {
+	local validator
 	find_validator
-	[ -z "$validator" ] || echo "note \`$validator\` must accept it"
+	if [ -n "$validator" ]; then
+		echo "note \`$validator\` must accept it"
+	fi
 }
+
 # A validator can be made to quote any file, so only a line number leaves the host.
 run_validator() {
+	local validator line
 	find_validator
 	[ -n "$validator" ] || return 0
 	if $validator >"$dir/validator" 2>&1; then

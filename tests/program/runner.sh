@@ -290,6 +290,15 @@ done
 ln "$tmp/other/f" "$box/hard"
 has "$(look "file write $box/hard")" "hard link"
 
+step="a look does not run the program behind a link"
+printf '#!/bin/sh\ntouch %s\n' "$tmp/linked-ran" >"$tmp/other/program"
+chmod +x "$tmp/other/program"
+cp "$lib/steps/file" "$lib/steps/unprivileged"
+echo 'is_root() { false; }' >>"$lib/steps/unprivileged"
+has "$(look "unprivileged write $box/folder/program")" "use the real path, $tmp/other/program"
+[ ! -e "$tmp/linked-ran" ] || fail "it ran"
+rm "$lib/steps/unprivileged"
+
 step="a folder that becomes a link between two steps is not written"
 mkdir "$box/d"
 job swapped "step file write $box/d/new" "$(data new)" 'step command run /bin/sh' \
