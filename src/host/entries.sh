@@ -8,10 +8,9 @@
 PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/sbin:/usr/local/bin LC_ALL=C TZ=UTC
 export PATH LC_ALL TZ
 
-# The words to put before a command to run it as root ("none" if that is not possible), and as the
-# account of the checks (by default, our own).
-as_root=none as_check='' check_account='' check_home=${HOME:-/}
-index=0 input='' offered_input='' processes=''
+# The words to put before a command to run it as root, or "none" if that is not possible.
+as_root=none
+index=0 input='' offered_input='' processes='' timeout=unknown
 
 # mark TEXT: write a marker on both streams.
 mark() {
@@ -21,14 +20,14 @@ mark() {
 	printf '\n%s %s\n' "$marker" "$1" >&2
 }
 
-begin_entries() {
-	# BusyBox may lack timeout, or its option -k.
+# Set $timeout. BusyBox may lack that program, or its option -k.
+find_timeout() {
 	for timeout in 'timeout -k 2' timeout ''; do
-		if $timeout 60 true 2>/dev/null; then
+		# Debian has the timeout of coreutils, and the test would cost as much as a command.
+		if [ -e /etc/debian_version ] || $timeout 60 true 2>/dev/null; then
 			break
 		fi
 	done
-	mark s
 }
 
 # end_entry TYPE VALUE
@@ -109,11 +108,14 @@ find_hung() {
 }
 
 # run root|check SECONDS PRESENT PROGRAM [ARGUMENT...]: run the program if the path PRESENT exists.
-# 0 seconds mean no time limit.
+# "check" stands for our own account, and 0 seconds mean no time limit.
 run() {
-	local account="$check_account" prefix="$as_check" home="$check_home" seconds="$2" path hung
+	local account='' prefix='' seconds="$2" path hung
 	if [ "$1" = root ]; then
-		account=root prefix=$as_root home=${HOME:-/}
+		account=root prefix=$as_root
+	fi
+	if [ "$timeout" = unknown ]; then
+		find_timeout
 	fi
 	find_path "$3"
 	shift 3
@@ -132,14 +134,13 @@ run() {
 		end_entry h "$hung"
 	else
 		shift
-		# timeout comes first and keeps our rights, so the command cannot stop it.
 		if [ "$seconds" != 0 ] && [ -n "$timeout" ]; then
 			prefix="$timeout $seconds $prefix"
 		fi
 		if [ -n "$input" ]; then
-			printf %b "$input" | HOME=$home $prefix "$path" "$@"
+			printf %b "$input" | $prefix "$path" "$@"
 		else
-			HOME=$home $prefix "$path" "$@" </dev/null
+			$prefix "$path" "$@" </dev/null
 		fi
 		end_entry e $?
 	fi

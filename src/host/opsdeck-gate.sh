@@ -32,28 +32,65 @@ require_hex() {
 	fi
 }
 
-# Set the variables with which entries.sh changes accounts. The checks' account is not that of a
-# login, so no key can trace its processes or take over their descriptors.
-choose_accounts() {
+# as_check COMMAND...: the checks' account is not that of a login, so no key can trace its
+# processes or take over their descriptors.
+as_check() {
+	local name=opsdeck-check
 	# A gate in a login's home has only the rights of that login.
-	if [ "$lib" != /usr/local/lib/opsdeck ]; then
+	if [ "$as_root" = none ]; then
+		"$@"
 		return
 	fi
-	as_root='' check_account=opsdeck-check check_home=/var/lib/opsdeck-check
+	export HOME=/var/lib/$name USER=$name LOGNAME=$name
 	# The setpriv of BusyBox cannot change the account.
-	if setpriv --version >/dev/null 2>&1; then
-		as_check="setpriv --reuid=$check_account --regid=$check_account --init-groups --"
+	if { [ -e /etc/debian_version ] && [ -x /usr/bin/setpriv ]; } || setpriv --version >/dev/null 2>&1; then
+		exec setpriv --reuid=$name --regid=$name --init-groups -- "$@"
 	elif command -v su >/dev/null; then
-		as_check="su -s /usr/bin/env -- $check_account"
+		exec su -s /usr/bin/env -- $name "$@"
 	else
-		as_check="start-stop-daemon -S -q -p /nonexistent -c $check_account -x /usr/bin/env --"
+		exec start-stop-daemon -S -q -p /nonexistent -c $name -x /usr/bin/env -- "$@"
 	fi
+}
+
+# is_listed LINE: only a function counts, not a program of that name.
+is_listed() {
+	PATH=/nonexistent command -v "entry_${1%% *}" >/dev/null
+}
+
+# run_line LINE
+run_line() {
+	local name="${1%% *}"
+	offered_input=${1#"$name"}
+	if is_listed "$1"; then
+		"entry_$name"
+	else
+		end_entry u -
+	fi
+}
+
+# Hand the $batch_size lines of $batch to the checks' account. Changing the account for each command
+# would cost more than most commands do. Every account can see arguments, so the marker is not one.
+run_batch() {
+	if [ "$batch_size" != 0 ]; then
+		printf '%s %s\n%s' "$marker" "$index" "$batch" | as_check "$lib/opsdeck-gate" batch || exit 2
+		index=$((index + batch_size)) batch='' batch_size=0
+	fi
+}
+
+# The other end of run_batch. Sudo does not allow this mode.
+serve_batch() {
+	local line
+	read -r marker index
+	. "$lib/list"
+	while IFS= read -r line; do
+		run_line "$line"
+	done
 }
 
 # Each list defines a function entry_NAME for each command. NAME is the SHA-256 of the command with
 # its account and arguments, so a name never stands for an older version of a command.
 run_entries() {
-	local line name
+	local line batch='' batch_size=0
 	require_hex 32 "$marker"
 	# Read the whole request first, so that nothing runs if it is invalid or incomplete.
 	while IFS= read -r line && [ "$line" != end ]; do
@@ -67,21 +104,24 @@ run_entries() {
 		refuse 'invalid request'
 	fi
 
-	. "$lib/list"
+	if [ "$lib" = /usr/local/lib/opsdeck ]; then
+		as_root=''
+	fi
+	# Root has only its own entries defined, so it cannot run another by mistake.
 	. "$lib/list-root"
-	echo "opsdeck-gate $list_sum$root_sum"
-	choose_accounts
-	begin_entries
+	(. "$lib/list" && echo "opsdeck-gate $list_sum$root_sum") || exit 2
+	mark s
 	for line; do
-		name=${line%% *}
-		offered_input=${line#"$name"}
-		# Only a function counts, not a program of that name.
-		if PATH=/nonexistent command -v "entry_$name" >/dev/null; then
-			"entry_$name"
+		if is_listed "$line"; then
+			run_batch
+			run_line "$line"
 		else
-			end_entry u -
+			batch="$batch$line
+"
+			batch_size=$((batch_size + 1))
 		fi
 	done
+	run_batch
 }
 
 # call_runner look|apply LINE: the runner decides which requests each of these modes may make.
@@ -113,6 +153,10 @@ serve() {
 	esac
 }
 
+if [ "${1-}" = batch ]; then
+	serve_batch
+	exit 0
+fi
 # A shell drops NUL bytes silently, which would make an invalid request valid.
 head -c $request_max_bytes | tr '\000' '\001' | serve "${1-}"
 status=$?

@@ -100,8 +100,8 @@ struct frame *frame_new(const struct frame_command *commands, size_t n, enum fra
 	if (form == FRAME_NAMES)
 		buf_addf(&f->text, RUNNER_VERSION " run %s\n", boundary);
 	else
-		buf_addf(&f->text, "marker=%s sudo=%s lib=%s\n%sbegin_entries\n", boundary,
-			modes[sudo], form == FRAME_SCRIPT ? "" : RUNNER_DIR, prologue);
+		buf_addf(&f->text, "marker=%s sudo=%s lib=%s\n%smark s\n", boundary, modes[sudo],
+			form == FRAME_SCRIPT ? "" : RUNNER_DIR, prologue);
 	for (size_t i = 0; i < n; i++) {
 		const struct frame_command *c = &commands[i];
 		struct result *r = &f->results[i];
