@@ -78,8 +78,8 @@ ok: '"enough file handles left"'  # 4. the summary if no rule fired
 	bastion runs the commands on the bastion instead of the host.
 
 *every*
-	How often it runs, such as 60s or 15m, unless _fleet.yml_ says otherwise. Each call of sudo
-	leaves three lines in the host's journal, so ask rarely for what rarely changes.
+	How often it runs, such as 60s or 15m, unless _fleet.yml_ says otherwise. Ask rarely for
+	what rarely changes.
 
 *detect*
 	How *opsdeck host enrol* finds out that a host needs the check. If one of the
@@ -262,9 +262,8 @@ is_trusted FILE
 	only its arguments.
 
 *sudo*
-	If true, run it with sudo -n. The sudoers file lists the exact command, so the
-	arguments must not contain blanks, wildcards or quotes. Whoever has the read key
-	chooses the working folder, so the program must take no settings from there.
+	If true, it runs as root, and otherwise as opsdeck-check; see THE GATE in
+	*opsdeck-runner*(7). The values of its params must then have no blanks, wildcards or quotes.
 
 	If another account controls the program, its settings or a file that it opens, begin
 	*argv* with _/usr/local/lib/opsdeck/opsdeck-as_ and that ACCOUNT, or ACCOUNT:GROUP.
@@ -294,7 +293,7 @@ is_trusted FILE
 
 # READING OUTPUT
 
-A missing program, a refused sudo, a timeout and output beyond *cap* are errors. So
+A missing program, an unlisted command, a timeout and output beyond *cap* are errors. So
 is empty output, unless the option *empty* is true. These are the kinds, and the
 values that they give:
 
@@ -397,7 +396,7 @@ do.
 ## The input of facts
 
 It is an object with one entry for each command: {status, exit, stderr, value}. The
-status is ran, absent (skipped), failed or sudo (refused). The value is null unless
+status is ran, absent (skipped), failed or sudo (not listed on the host). The value is null unless
 the command ran, so write (.x.value // []). unfinished: true means that the last line
 has no newline.
 

@@ -109,7 +109,7 @@ hosts:
 	them, and a Host line of ssh_config may still use one.
 
 *read*
-	The login that runs checks (opsdeck-read).
+	The login that asks for checks (opsdeck-read).
 
 *apply*
 	The login that applies changes (opsdeck-apply).
@@ -119,14 +119,14 @@ hosts:
 	*opsdeck-runner*(7).
 
 *sudo*
-	lines (the default): the logins may run what *opsdeck host sudoers* prints.
-	all: they may run everything without a password. none: opsdeck does not call
+	lines (the default): the logins may start the gate. all: they may run everything without a
+	password, so the host can be watched before it is enrolled. none: opsdeck does not call
 	sudo. Checks that need root are then left out, and the finding "reachable"
 	names them.
 
 *found*
-	The paths of the tools that *opsdeck host enrol* found. Only these get
-	sudoers lines. Without this key, all tools do.
+	The paths of the tools that *opsdeck host enrol* found. With "sudo: none", a check is
+	not left out for a tool that the host lacks.
 
 *deadline*
 	The time for one sweep of this host, including the login. If a check uses it
@@ -186,8 +186,8 @@ The file _boundary/HOST_ says what opsdeck may change; see *opsdeck-runner*(7).
 	With transport local: a folder to try changes in. It is watched, and for a server
 	under your own account, it is inside the boundary.
 
-After you change the checks of a host, run *opsdeck host enrol* to renew its
-sudoers file.
+After you change the checks of a host, run *opsdeck host enrol* to list their
+commands there. A threshold or an interval needs no enrolment.
 
 # CONNECTIONS
 
@@ -242,7 +242,7 @@ A host needs an SSH server, such as OpenSSH or dropbear, and a POSIX _/bin/sh_.
 The login shell may be tcsh. To be changed, it also needs _/proc_ and the usual
 tools of coreutils or BusyBox. The enrolment names those that are missing.
 
-If a check runs a program in _/usr/bin_ or _/usr/sbin_ without sudo and it is
+If a check runs a program in _/usr/bin_ or _/usr/sbin_ and it is
 missing there, the one in _/bin_ or _/sbin_ is used. A check that needs a tool
 or an option that BusyBox lacks is unknown, and says why.
 

@@ -216,7 +216,7 @@ too much is broken
 
 reference, check, runbook, boundary or hosts changed
 	The check includes the host's params. The boundary includes the host's sudoers
-	reference, opsdeck's sudoers lines, the address and the apply login.
+	reference, the address and the apply login.
 
 no operator seen for 7 days
 	No operator has opened the cockpit, or reviewed, decided, adopted or accepted

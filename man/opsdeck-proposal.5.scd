@@ -154,7 +154,7 @@ reason.
 
 A proposal can have several steps *boundary*, *param*, *check* and *append* for one file.
 Propose it again if another change of that file is approved first. If a change of
-_fleet.yml_ gives a host other sudo lines, the server adds the step that installs them,
+_fleet.yml_ gives a host other commands to run as root, the server adds the step that lists them,
 which needs a permit.
 
 *restore*
@@ -258,7 +258,9 @@ Then the entries of *verify* run. Each has a *host* or *hosts*, and these keys:
 
 *command*
 	Or this command must succeed within *timeout*. It runs only once, unless the
-	entry has one of the next two keys.
+	entry has one of the next two keys. It runs without rights, and the host's boundary
+	needs the line "inspect command". A command that needs rights, or a set-user-ID program,
+	must be a step.
 
 *within*, *stays*
 	How soon the entry must be ok, and how long it must then remain ok without a

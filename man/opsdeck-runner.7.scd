@@ -2,7 +2,7 @@ opsdeck-runner(7)
 
 # NAME
 
-opsdeck-runner - how changes reach a host: the runner, the boundary and permits
+opsdeck-runner - what runs on a host: the gate, the runner, the boundary and permits
 
 # DESCRIPTION
 
@@ -14,6 +14,47 @@ The server sends the steps for a host as one *job*. If each step is inside the
 host's *boundary*, the runner starts the job. Otherwise it also needs a *permit*
 from the approver's own login. Whoever proposes a change need not know which case
 it is: the review says so.
+
+# THE GATE
+
+Each of the server's two keys is restricted to one command, which starts the gate as root: by
+one line of sudoers, or directly for a root login. The gate passes requests to the runner, and
+runs the commands of checks.
+
+The read key cannot send a command. It names those that the enrolment has listed on the host,
+with their params filled in. What a change of a check needs depends on what it changes:
+
+A threshold, an interval or the rules
+	Nothing on the host.
+
+A command without *sudo*, or one of its params
+	Nothing at once, if the boundary has "inspect command": the apply key sends the command in
+	each sweep. It has no groups or credentials until the next enrolment lists it.
+
+A command with *sudo*, or one of its params
+	*opsdeck host enrol --all*, or the permit for a proposal that changes _fleet.yml_. Until
+	then, the check is unknown.
+
+Logins, listed commands and commands that are sent have different accounts:
+
+opsdeck-read, opsdeck-apply
+	The logins. The gate is their shell, and root owns their homes.
+
+opsdeck-check
+	Runs the listed commands without *sudo*, and cannot log in. Give this account or its group
+	the read-only credentials that a check needs. Its home is _/var/lib/opsdeck-check_.
+
+opsdeck-exec
+	Runs what the apply key sends: questions, verification commands and unlisted commands. It
+	runs one at a time, cannot gain rights, and keeps no process afterwards. Give it nothing.
+	This needs setpriv, prlimit and flock of util-linux.
+
+With *--no-sudo*, the gate and its list are in _~/.local/lib/opsdeck_ of your login. The commands
+run as that login, and the host has no runner and no apply key.
+
+The server sends a harmless shell command with each request. If that runs, the finding
+"reachable" says "not confined". If such a login has no gate, as on a host that was only
+written into _fleet.yml_, the server sends a script that runs the checks as the login.
 
 # THE BOUNDARY
 
@@ -52,8 +93,8 @@ inspect log /var/log/nginx/*error.log
 	all. The runner answers with the rights that every account has, or as root if a
 	pattern matches the name. Logs, journals, containers and variables always need a pattern; for
 	the list of containers, and to see which process has a socket, that is \*. A file
-	that only root can read needs a *read* line instead. The topic command lets the command
-	of a question run.
+	that only root can read needs a *read* line instead. The topic command lets the apply key
+	run programs as opsdeck-exec.
 
 *never* _OBJECT_
 	No other line applies to this path, unit, container or package. Such a package is changed
@@ -100,11 +141,9 @@ long as the change may take, at most 12 hours. If the change ends early, the per
 that are left are cancelled. The commit names who left them in the trailer Permit,
 and sudo's log has the hash. Automatic changes never get a permit.
 
-Where opsdeck logs in as root or has "sudo: all", nothing holds its logins back. There
-the server leaves the permit after a typed approval, and the review says so. The same
-holds for the machine that runs the server, if the server runs under your own account.
-It then uses a copy of the runner in its state folder, and no sudo, and its boundary always
-has the line "inspect \*".
+If the server runs under your own account, it leaves the permits for its own machine after a
+typed approval, and the review says so. It then uses a copy of the runner in its state folder,
+and no sudo, and its boundary always has the line "inspect \*".
 
 # JOBS
 
@@ -172,7 +211,8 @@ SSH.
 # FILES
 
 _/usr/local/lib/opsdeck_
-	The runner _opsdeck-host_, the _boundary_, and a script for each kind of step. Checks
+	The gate _opsdeck-gate_ with its _list_ and _list-root_, and the forced commands _gate-read_
+	and _gate-apply_. The runner _opsdeck-host_, the _boundary_, and a script for each kind of step. Checks
 	call _opsdeck-as_ to run a command under another account, and _opsdeck-backup_ to open a
 	declared repository.
 

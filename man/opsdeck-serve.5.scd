@@ -233,8 +233,8 @@ The ops repo
 Logins
 	The server has SSH keys of its own. *opsdeck host enrol* installs them on the
 	hosts, and removes earlier ones: every other key of its own accounts, and from any
-	other login those with the comment opsdeck-read or opsdeck-apply. Checks and changes on the bastion itself run as opsdeck-read and
-	opsdeck-apply, which cannot read these keys.
+	other login those with the comment opsdeck-read or opsdeck-apply. On the bastion
+	itself, checks without sudo run as opsdeck-check, which cannot read these keys.
 
 # SEE ALSO
 

@@ -218,9 +218,9 @@ the exit status is 1.
   linux also requires that at least half of its checks fit; the others go to
   *without*.
 . It shows the changes to _fleet.yml_, including your uncommitted ones, and each
-  different boundary and sudoers file once. After each screen, answer a to print the rest, or q
+  different boundary and list of root's commands once. After each screen, answer a to print the rest, or q
   to decline.
-. It installs the runner and the sudoers file, with one call of sudo on each host. A
+. It installs the gate, the runner and the sudoers file, with one call of sudo on each host. A
   root login needs no sudoers file. If a host refuses your password, you are asked for a password for that
   host alone. Enrol a host by itself if it must not see the password of the others.
 . It commits _fleet.yml_ and the boundaries with your git, has the server accept that commit, and offers
@@ -236,11 +236,6 @@ added to yours; to use sudo later, enrol the host by name without that option. J
 hosts are enrolled too. A ProxyCommand and choices of algorithms are copied to
 _/etc/opsdeck/ssh_config_.
 
-If opsdeck uses your own login on a new host, and the last sudo rule for it is
-NOPASSWD: ALL, the host gets "sudo: all" in _fleet.yml_ instead of a sudoers file.
-Each later enrolment checks that this still holds. To get the file anyway, write
-"sudo: lines".
-
 ## The boundary
 
 A new host gets a boundary that lets opsdeck read its sudoers files, upgrade its
@@ -251,15 +246,12 @@ the file as you have edited it; see *opsdeck-runner*(7).
 
 _/etc/sudoers.d/zz-opsdeck_ is compared with what *opsdeck host sudoers* prints, and
 is never adopted. It sets Defaults only for accounts whose names begin with
-"opsdeck-". An older file is reported as "sudo lines to renew". An edited file is
-drift, and so is one with a line that is no longer needed and is as good as root. In
-the cockpit, E on that row enrols its hosts again, and :enrol lists what each host
-lacks.
+"opsdeck-". An edited file is drift. If sudo refuses the read login, the host is unreachable,
+and the server waits before it tries again, as after a refused key.
 
-The installer leaves a stamp in _/var/lib/opsdeck-sudo_. Without the stamp or "sudo:
-all", opsdeck does not call sudo. If sudo refuses a command, opsdeck notes that beside
-the stamp, or else in _~/.opsdeck-sudo-refused_. Until the host is enrolled again, it
-then calls sudo there only to finish or roll back a running change.
+After a change of a host's commands or an upgrade of opsdeck, the host has the row "enrolment
+out of date". In the cockpit, E on that row enrols its hosts again, and :enrol lists what
+each host lacks.
 
 # COMMITS
 

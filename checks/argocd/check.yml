@@ -2,7 +2,7 @@ title: Argo CD applications
 about: >
   Finds applications that are degraded, missing or out of sync with git, that Argo CD cannot compare with git, or whose
   last sync failed. Runs kubectl the way the host allows: through k3s on a k3s server, with the admin.conf of kubeadm on
-  a control plane node, else with a read-only kubeconfig in the home of the read login.
+  a control plane node, else with a read-only kubeconfig in the home of opsdeck-check.
 system: Argo CD
 list: 3
 applies: {tags: [argocd]}

@@ -2,7 +2,7 @@ title: cert-manager certificates
 about: >
   Finds certificates that are not ready, expire soon or are late to be renewed, and issuers that cannot issue. Runs
   kubectl the way the host allows: through k3s on a k3s server, with the admin.conf of kubeadm on a control plane node,
-  else with a read-only kubeconfig in the home of the read login.
+  else with a read-only kubeconfig in the home of opsdeck-check.
 system: cert-manager
 list: 3
 applies: {tags: [cert-manager]}

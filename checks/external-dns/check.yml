@@ -3,7 +3,7 @@ about: >
   Checks that external-dns runs and keeps updating the DNS provider. It looks at the deployment with the label
   app.kubernetes.io/name=external-dns and reads its metrics through the API server. Runs kubectl the way the host
   allows: through k3s on a k3s server, with the admin.conf of kubeadm on a control plane node, else with a read-only kubeconfig
-  in the home of the read login.
+  in the home of opsdeck-check.
 system: external-dns
 list: 3
 applies: {tags: [external-dns]}

@@ -3,7 +3,7 @@ about: >
   Finds ingresses that do not work: those without an address, with an ingress class that does not exist, or with a
   service that is missing, lacks the port or has no ready endpoints. Runs kubectl the way the host allows: through k3s
   on a k3s server, with the admin.conf of kubeadm on a control plane node, else with a read-only kubeconfig in the home of
-  the read login.
+  opsdeck-check.
 system: Kubernetes Ingress
 list: 3
 applies: {tags: [ingress]}

@@ -2,7 +2,7 @@ title: Kubernetes nodes
 about: >
   Checks that the API server answers, and that every node is ready, open for new pods and not short of memory, disk or
   process IDs. Runs kubectl the way the host allows: through k3s on a k3s server, with the admin.conf of kubeadm on a
-  control plane node, else with a read-only kubeconfig in the home of the read login.
+  control plane node, else with a read-only kubeconfig in the home of opsdeck-check.
 system: Kubernetes, k3s
 list: 3
 applies: {tags: [kubernetes]}

@@ -4,7 +4,7 @@ about: >
   containers, pods killed for lack of memory, failed and evicted pods, and pods that have been pending, not ready or
   terminating for too long. Also finds deployments, stateful sets and daemon sets that lack pods, and rollouts that are
   stuck. Runs kubectl the way the host allows: through k3s on a k3s server, with the admin.conf of kubeadm on a control
-  plane node, else with a read-only kubeconfig in the home of the read login.
+  plane node, else with a read-only kubeconfig in the home of opsdeck-check.
 system: Kubernetes, k3s
 list: 3
 applies: {tags: [kubernetes]}

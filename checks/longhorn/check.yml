@@ -2,7 +2,7 @@ title: Longhorn volumes
 about: >
   Checks Longhorn volumes, nodes and disks: replicas that are missing, nodes and disks that are not ready, and disks
   that are nearly full. Runs kubectl the way the host allows: through k3s on a k3s server, with the admin.conf of
-  kubeadm on a control plane node, else with a read-only kubeconfig in the home of the read login.
+  kubeadm on a control plane node, else with a read-only kubeconfig in the home of opsdeck-check.
 system: Longhorn
 list: 3
 applies: {tags: [longhorn]}

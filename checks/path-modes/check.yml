@@ -2,7 +2,7 @@ title: Modes and owners
 about: >
   Files and folders with too many rights or the wrong owner: secrets that others can read (private keys, .pm2, .aws,
   .kube), files below /etc that everybody can write, and system files such as /etc/shadow. If a system file is a link,
-  its target is judged, provided that the read login can reach it.
+  its target is judged, provided that opsdeck-check can reach it.
 system: File modes
 list: 1
 applies: {tags: [linux]}

@@ -11,7 +11,7 @@ view: backups
 params:
   pbs_repository: {type: text, required: true, help: "the datastore, as USER@REALM!TOKEN@HOST:STORE"}
   pbs_password_file: {type: text, required: true,
-    help: "a file that the read login can read, with the secret of a token that has only the role DatastoreAudit"}
+    help: "a file that opsdeck-check can read, with the secret of a token that has only the role DatastoreAudit"}
   pbs_hours: {type: number, unit: hours, default: 26, metric: age, help: how old the newest backup may be}
   pbs_namespace: {type: text, default: "", help: the namespace in the datastore}
   pbs_groups: {type: list, help: "groups that must exist, such as vm/100"}

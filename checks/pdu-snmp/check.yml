@@ -2,7 +2,7 @@ title: Power distribution units
 about: >
   Rack power distribution units over SNMP: load of the device, its phases and banks, power supplies, outlets that must
   be on, and sensors. It knows APC's rPDU2 and rPDU (PowerNet-MIB) and Raritan's PDU2-MIB. A read-only community or SNMPv3
-  user belongs in the snmp.conf of the read login on this host (snmp.conf(5)), never in fleet.yml.
+  user belongs in the snmp.conf of opsdeck-check on this host (snmp.conf(5)), never in fleet.yml.
 system: Power distribution units
 list: 5
 applies: {tags: [pdu]}

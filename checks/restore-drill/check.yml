@@ -33,7 +33,7 @@ rules:
     say: '"no restore drill on record: restore a backup, and record the date"'
   - when: .exit == 1 and (.missing | not)
     state: unknown
-    say: '"the record of drills cannot be read: is it readable for the read login?"'
+    say: '"the record of drills cannot be read: is it readable for opsdeck-check?"'
   - when: .exit == 0 and .last == null and (.had_drills | not)
     state: warn
     say: '"the record of drills is empty"'

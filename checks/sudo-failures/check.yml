@@ -107,7 +107,7 @@ rules:
   - when: .dead and .lines == 0
     state: unknown
     say: >
-      "no log entries from the last \(.hours) hours: nothing is logged, or the read login may not read the log"
+      "no log entries from the last \(.hours) hours: nothing is logged, or opsdeck-check may not read the log"
   - when: .dead and .lines > 0
     state: warn
     say: '"nothing has been logged since \(.newest | todate | .[:10])"'

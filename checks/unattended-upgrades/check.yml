@@ -24,7 +24,6 @@ commands:
   log:
     argv: [/usr/bin/tail, -n, "300", /var/log/unattended-upgrades/unattended-upgrades.log]
     sudo: true
-    # With this path, the sudo line is there before the package is.
     present: /usr/bin/apt-config
     exits: [0, 1]
     read: {kind: lines, empty: true}

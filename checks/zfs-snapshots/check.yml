@@ -47,7 +47,7 @@ rules:
     say: '"the snapshots cannot be found: \(.failed)"'
   - when: .failed != null and .denied
     state: unknown
-    say: '"the read login may not list snapshots: check the mode of /dev/zfs"'
+    say: '"opsdeck-check may not list snapshots: check the mode of /dev/zfs"'
   - when: .snapshots > 0 and .vanished != []
     state: crit
     say: '"all snapshots of \(.vanished | join(", ")) have vanished: import the pool, or add it to zfs_snapshot_ignore"'

@@ -1,4 +1,4 @@
-about: a member of a local group, a home outside /home, and a password for the read login
+about: a member of a local group, a home outside /home, and a password for opsdeck-check
 origin: made
 now: "2026-12-29T03:30:00Z"
 params: {opsdeck_watch: [/root/.ssh/authorized_keys, "/home/*/.ssh/authorized_keys"]}

@@ -1,2 +1,2 @@
 state: unknown
-summary: "the record of drills cannot be read: is it readable for the read login?"
+summary: "the record of drills cannot be read: is it readable for opsdeck-check?"

@@ -1,2 +1,2 @@
 state: unknown
-summary: "the read login may not list snapshots: check the mode of /dev/zfs"
+summary: "opsdeck-check may not list snapshots: check the mode of /dev/zfs"
