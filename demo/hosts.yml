@@ -73,9 +73,6 @@ scenes:
       Id=docker.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
     containers.ended.out: ""
-    containers.journal.out: ""
-    containers.podman_logs.rc: absent
-    containers.docker_logs.rc: "0"
   web:
     updates.apt.out: |
       Inst base-files [13.8] (13.8+deb13u1 Debian:13.2/stable [amd64])
@@ -153,7 +150,6 @@ scenes:
       Inst libcurl4t64 [8.14.1-2] (8.14.1-2+deb13u1 Debian:13.2/stable [amd64])
       Inst rsync [3.4.1+ds1-5] (3.4.1+ds1-6 Debian:13.2/stable [amd64])
       Inst tzdata [2025b-4] (2025b-5 Debian:13.2/stable [amd64])
-    borg.journal.out: ""
     borg.list@%2Fsrv%2Fborg.out: |
       {"archives": [
       ${repeat 11} {"name": "nas", "start": "${daily 4h}.000000", "time": "${daily 4h}.000000"},
@@ -170,7 +166,6 @@ scenes:
       Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
     updates.apt.out: |
       Inst tzdata [2025b-4] (2025b-5 Debian:13.2/stable [amd64])
-    restic.journal.out: ""
     restic.snapshots@%2Fmnt%2Frestic.out: |
       [
       ${repeat 13} {"time": "${daily 2h}Z", "hostname": "${host}", "paths": ["/var/backups"]},
@@ -302,7 +297,6 @@ scenes:
                   sdf     ONLINE       0     0     0
       errors: No known data errors
   pbs:
-    pbs-backups.journal.out: ""
     pbs-backups.snapshots.out: |
       [
       ${repeat 13} {"backup-type":"vm","backup-id":"100","backup-time":${midnight},"size":34359738368},
@@ -452,7 +446,7 @@ scenes:
       # The nightly backup reads /etc.
       backup ALL=(root) NOPASSWD: /usr/bin/tar *
   backup-missed:
-    restic.journal.out: |
+    inspect.journal@%2Arestic%2A%20%2Abackup%2A.out: |
       Mon 2026-11-23 22:40:12 UTC restic-drill.service[40188]: signal terminated received
       Mon 2026-11-23 23:10:01 UTC restic-backup.service[41502]: repository is already locked exclusively by PID 40188
       Mon 2026-11-23 23:10:01 UTC init.scope[1]: restic-backup.service: Failed with result 'exit-code'.
@@ -502,7 +496,7 @@ scenes:
                   sdf     ONLINE       0     0     0
       errors: No known data errors
   restart-loop:
-    containers.docker_logs@jellyfin.out: |
+    inspect.container-log@jellyfin.out: |
       2026-11-24T07:11:22Z [INF] Main: starting
       2026-11-24T07:11:24Z [FTL] Main: the plugin in /config/plugins/subtitles needs version 10.10
       2026-11-24T07:11:42Z [INF] Main: starting

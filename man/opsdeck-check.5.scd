@@ -365,27 +365,21 @@ exit
 
 # LOGS
 
-The commands under *logs* run only on request, as by *opsdeck logs*, and must only
-read. They have the keys *argv*, *sudo*, *present*, *each*, *timeout* and *cap*, and
-also *pick*:
+*logs* names the logs that *opsdeck logs* fetches for a finding. It is one entry or a
+list. Each is *journal* _UNIT_..., *container-log* _NAME_ or *log* _PATH_, as for the
+tool inspect in *opsdeck-mcp*(7). The host shows a log only if its boundary allows that.
 
 ```
 # checks/open-files/check.yml, continued
 logs:
-  journal:
-    argv: [/usr/bin/journalctl, --no-pager, -n, "5000"]
-    sudo: true
-    pick: ["{item}", "{stem}.service"]
+  - journal {stem}.service
+  - log /var/log/open-files.log
 ```
 
-When somebody asks about an item, opsdeck keeps the lines that contain a word of
-*pick*, and the indented lines after them. {item} is the item's name, and {stem} is
-that name up to its last dot. With *each*, opsdeck keeps the output for the entry of
-that name. Each item is taken from the first command that has lines about it.
+{item} is the name of the requested item, or else of each item that is not ok. {stem}
+is that name up to its last dot. One request fetches at most six logs.
 
-An agent's item is never sent to the host. For an operator, a command with *each* also
-runs for an item that the param does not list, if the host has reported it and its name
-is a plain word. With sudo, that works only on a host with "sudo: all".
+A map of commands, which earlier versions took here, is ignored.
 
 # JQ
 

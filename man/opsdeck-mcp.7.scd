@@ -32,7 +32,7 @@ server as well.
 	and who would decide.
 
 *logs*
-	The logs behind a finding.
+	The logs behind a finding, as far as *inspect* would show them.
 
 *inspect*
 	Look at hosts as they are now; see INSPECTING.
@@ -90,7 +90,8 @@ Nothing else is stored. Lines with a named secret are left out.
 *log* _PATH_, *journal* _UNIT_, *container-log* _NAME_
 	The last 60 lines, or the last 60 that match among the last 256 KiB and at most 2000
 	entries of a journal or container. A log's name must end in .log, or it must be in a
-	folder log or logs. The unit "kernel" has the kernel's messages.
+	folder log or logs. The unit "kernel" has the kernel's messages. To merge the
+	journals of up to 20 units, separate their names with spaces, or use \* in a name.
 
 *unit* [_UNIT_]
 	The states of the services, timers and sockets, except systemd's own unless they have

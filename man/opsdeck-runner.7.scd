@@ -96,6 +96,9 @@ inspect log /var/log/nginx/*error.log
 	that only root can read needs a *read* line instead. The topic command lets the apply key
 	run programs as opsdeck-exec.
 
+	A \* does not open the journals of sshd, cron, at, gettys, users' own systemd, unnamed
+	transient units or opsdeck, which can contain passwords and command lines. Name such a unit in full.
+
 *never* _OBJECT_
 	No other line applies to this path, unit, container or package. Such a package is changed
 	only by a step that names it. A unit must be named under each of its aliases.

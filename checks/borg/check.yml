@@ -32,14 +32,7 @@ commands:
     read: {kind: json, noise: true, empty: true}
     cap: 8M
     timeout: 60s
-logs:
-  journal:
-    argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
-      SYSLOG_FACILITY=1, SYSLOG_FACILITY=3, SYSLOG_FACILITY=9] # user, daemon, cron
-    sudo: true
-    present: /usr/bin/journalctl
-    cap: 2M
-    pick: [borg, borgmatic]
+logs: journal *borg* *backup*
 facts: |
   # The part before the date: "nas" of "nas-2026-11-22", "vm-1001" of "vm-1001-20261122"
   def series: split("_") | join("-") | split("-") as $parts

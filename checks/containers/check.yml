@@ -59,23 +59,7 @@ commands:
     present: /sys/fs/cgroup/cgroup.controllers
     timeout: 4s
     read: lines
-logs:
-  podman_logs:
-    argv: [/usr/bin/podman, logs, --timestamps, --tail, "100", "{each}"]
-    each: containers
-    sudo: true
-    present: /usr/bin/podman
-  docker_logs:
-    argv: [/usr/bin/docker, logs, --timestamps, --tail, "100", "{each}"]
-    each: containers
-    sudo: true
-    present: /usr/bin/docker
-  journal:
-    argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, short-iso, -n, "5000", _COMM=conmon, _COMM=dockerd]
-    sudo: true
-    present: /usr/bin/journalctl
-    cap: 2M
-    pick: ["{item}"]
+logs: container-log {item}
 facts: |
   # Docker prints "Up 20 seconds (healthy)", "Exited (137) 2 days ago", "Restarting (3) 6 seconds ago", "Created"
   def docker_state: if endswith("(Paused)") then "paused" elif startswith("Up ") then "running"

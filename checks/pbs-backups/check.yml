@@ -24,14 +24,7 @@ commands:
     read: {kind: json, empty: true}
     cap: 8M
     timeout: 60s
-logs:
-  journal:
-    argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
-      SYSLOG_FACILITY=1, SYSLOG_FACILITY=3, SYSLOG_FACILITY=9] # user, daemon, cron
-    sudo: true
-    present: /usr/bin/journalctl
-    cap: 2M
-    pick: [proxmox-backup]
+logs: journal *backup* pbs* pvescheduler*
 facts: |
   # A snapshot has a size once its manifest is written, which is the last step of a backup.
   [.snapshots.value[] | {group: "\(.["backup-type"])/\(.["backup-id"])", at: .["backup-time"],

@@ -40,14 +40,7 @@ commands:
     optional: true # versions without push jobs refuse the option
     read: {kind: json, noise: true}
     timeout: 30s
-logs:
-  journal:
-    argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
-      SYSLOG_FACILITY=1, SYSLOG_FACILITY=3, SYSLOG_FACILITY=9] # user, daemon, cron
-    sudo: true
-    present: /usr/bin/journalctl
-    cap: 2M
-    pick: [proxmox-backup]
+logs: journal proxmox-backup proxmox-backup-proxy
 facts: |
   # "UPID:NODE:PID:PSTART:TASK:STARTTIME:...", in hexadecimal
   def start_time: reduce (split(":")[5] // "" | ascii_upcase | explode[]) as $c (0;

@@ -43,14 +43,7 @@ commands:
     optional: true
     exits: [0, 1]
     read: {kind: lines, empty: true}
-logs:
-  journal:
-    argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
-      SYSLOG_FACILITY=1, SYSLOG_FACILITY=3, SYSLOG_FACILITY=9] # user, daemon, cron
-    sudo: true
-    present: /usr/bin/journalctl
-    cap: 2M
-    pick: [restic, resticprofile, autorestic]
+logs: journal *restic* *backup*
 facts: |
   def repository($data): [.value[]? | {host: .hostname, set: "\(.hostname):\(.paths | join(","))", at: (.time | epoch),
        files: .summary.total_files_processed, bytes: .summary.total_bytes_processed}] as $all

@@ -42,20 +42,7 @@ commands:
     present: /run/systemd/container
     optional: true
     read: lines
-logs:
-  journal:
-    argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
-      SYSLOG_FACILITY=1, SYSLOG_FACILITY=3, SYSLOG_FACILITY=9] # user, daemon, cron
-    sudo: true
-    present: /usr/bin/journalctl
-    cap: 2M
-    pick: ["{item}"]
-  # For older failures. It comes second, because it can omit the first lines of a unit that fails at once.
-  status:
-    argv: [/usr/bin/systemctl, status, --failed, --full, --no-pager, -o, with-unit, -n, "30"]
-    sudo: true
-    present: /usr/bin/journalctl
-    pick: ["{item}"]
+logs: journal {item}
 facts: |
   def full: if test("[.][a-z]+$") then . else "\(.).service" end;
   # Sun 2026-11-22 06:00:19 UTC

@@ -17,14 +17,7 @@ commands:
     argv: [/usr/bin/systemctl, list-units, --all, --type=timer, --no-legend, --plain, --full, --no-pager]
     present: /run/systemd/system
     read: {kind: table, columns: [unit, load, active, sub, description], empty: true}
-logs:
-  journal:
-    argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
-      SYSLOG_FACILITY=1, SYSLOG_FACILITY=3, SYSLOG_FACILITY=9] # user, daemon, cron
-    sudo: true
-    present: /usr/bin/journalctl
-    cap: 2M
-    pick: ["{item}", "{stem}.service"]
+logs: journal {item} {stem}.service
 facts: |
   def full: if endswith(".timer") then . else "\(.).timer" end;
   # podman runs each health check in a transient unit that is named after the container's ID. The check `containers`

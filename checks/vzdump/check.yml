@@ -47,14 +47,7 @@ commands:
     read: {kind: json, noise: true}
     cap: 2M
     timeout: 40s
-logs:
-  journal:
-    argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
-      SYSLOG_FACILITY=1, SYSLOG_FACILITY=3, SYSLOG_FACILITY=9] # user, daemon, cron
-    sudo: true
-    present: /usr/bin/journalctl
-    cap: 2M
-    pick: [vzdump, pvescheduler]
+logs: [journal pvescheduler, journal pvedaemon]
 facts: |
   def ids: list | map(tostring);
   def no_folder: .stderr | contains("No such file");

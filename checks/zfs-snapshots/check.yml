@@ -18,14 +18,7 @@ commands:
     read: {kind: table, columns: [name, creation, used], separator: "\t", empty: true}
     cap: 8M
     timeout: 30s
-logs:
-  journal:
-    argv: [/usr/bin/journalctl, -q, --no-pager, --no-hostname, -o, with-unit, -n, "5000",
-      SYSLOG_FACILITY=1, SYSLOG_FACILITY=3, SYSLOG_FACILITY=9] # user, daemon, cron
-    sudo: true
-    present: /usr/bin/journalctl
-    cap: 2M
-    pick: [sanoid, syncoid, zrepl, zfs-auto-snapshot]
+logs: journal sanoid* syncoid* zrepl* zfs*snap*
 facts: |
   [.snapshots.value[] | {dataset: (.name | split("@")[0]), at: (.creation | num)}] as $all
   # Datasets come and go, but a pool that had snapshots is remembered.

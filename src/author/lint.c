@@ -174,10 +174,8 @@ static void lint_commands(struct lint *l)
 		lint_words(l, cmd);
 		total_ms += cmd->timeout_ms;
 	}
-	for (size_t i = 0; l->check.logs && i < l->check.logs->command_count; i++) {
-		lint_tool(l, &l->check.logs->commands[i]);
-		lint_words(l, &l->check.logs->commands[i]);
-	}
+	if (doc_kind(doc_get(l->body, "logs")) == DOC_MAP)
+		fault(l, "its logs are ignored: " CHECK_LOGS_ADVICE);
 	if (total_ms > l->check.every_ms)
 		fault(l,
 			"its commands may take %lld s together, but it runs every %lld s: lower "
@@ -210,7 +208,7 @@ static void word_params(struct lint *l, struct strs *used, const char *word, con
 
 static void command_params(struct lint *l, struct strs *used, const struct check *c)
 {
-	for (size_t i = 0; c && i < c->command_count; i++) {
+	for (size_t i = 0; i < c->command_count; i++) {
 		const struct check_command *cmd = &c->commands[i];
 
 		if (cmd->each)
@@ -241,7 +239,6 @@ static void lint_params(struct lint *l)
 	CLEANUP(strs_finish) struct strs used = {0};
 
 	command_params(l, &used, &l->check);
-	command_params(l, &used, l->check.logs);
 	word_params(l, &used, doc_get_str(doc_get(l->body, "baseline"), "root", ""), NULL);
 	program_params(l, &used, "$params.");
 	program_params(l, &used, "$params[\\\"");

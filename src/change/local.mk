@@ -23,6 +23,7 @@ libcore_a_SOURCES += \
 	src/change/eligibility/stop.c \
 	src/change/inspect/held.c src/change/inspect/held.h \
 	src/change/inspect/inspect.c src/change/inspect/inspect.h \
+	src/change/inspect/logs.c \
 	src/change/inspect/question.c src/change/inspect/question.h \
 	src/change/policy/boundary.c \
 	src/change/policy/internal.h \

@@ -12,6 +12,7 @@
 #include "demo/world.h"
 #include "estate/proposal/job.h"
 #include "estate/runner/runner.h"
+#include "model/fleet/inspect_topic.h"
 #include "model/proposal/proposal.h"
 #include "port/replay.h"
 #include "port/transport.h"
@@ -98,6 +99,21 @@ static int look(struct buf *out, const struct host *h, const struct strs *lines,
 	return 0;
 }
 
+/* The logs are recorded as the samples inspect.TOPIC@NAME. */
+static int inspect(struct buf *out, const struct host *h, const char *request, struct err *e)
+{
+	const struct inspect_topic *topic = inspect_topic_of_log(request);
+	CLEANUP(sample_finish) struct sample s = {0};
+
+	if (!topic)
+		return err_set(e, ERR_REFUSED, "the demo's hosts have only logs to inspect");
+	replay_sample(&s, h->replay, "inspect", topic->name, strchr(request, ' ') + 1,
+		BUF_MAX_DEFAULT, 0);
+	add_hash(out, "boundary", h->boundary);
+	add_encoded(out, "data", s.out, s.out_len);
+	return 0;
+}
+
 /* Add the step that undoes it to `undo`, unless that is NULL. */
 static int run_step(struct world *w, const struct job *j, const struct job_step *s,
 	struct job *undo, struct err *e)
@@ -161,6 +177,8 @@ static int run(struct transport_result *r, struct commands *c, const struct tran
 	buf_adds(&r->out, "opsdeck-host " RUNNER_VERSION "\n");
 	if (str_eq(words.v[1], "look"))
 		return look(&r->out, spec->host, &lines, e);
+	if (str_eq(words.v[1], "inspect"))
+		return inspect(&r->out, spec->host, lines.v[1], e);
 	if (str_eq(words.v[1], "start"))
 		return start_job(&r->out, c, strchr(input, '\n') + 1, e);
 	if (str_eq(words.v[1], "undo"))

@@ -11,8 +11,6 @@
 #include "estate/runner/boundary.h"
 
 #define OFFERED_MAX 200 /* lines */
-#define JOURNAL "inspect journal"
-#define UNIT_LETTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_.-"
 #define CLUSTER_KEYS "/etc/pve/priv/authorized_keys"
 
 /* The enrolment cannot see which of these exist. A final * would also match all that is in a folder
@@ -55,23 +53,15 @@ static const char *line_for(const char *path)
 	return closed ? "hash" : NULL;
 }
 
-/* Homes and /root stay closed. The journals share one line. */
-static void offer_inspections(struct buf *text, const struct enrol_host *h)
+/* Homes and /root stay closed. */
+static void offer_inspections(struct buf *text)
 {
 	buf_adds(text,
 		"inspect *\n"
 		"inspect folder,size / /etc* /home /media* /mnt* /opt* /srv* /tmp* /usr* /var*\n"
 		"inspect variable /etc/default/* /etc/*.env /opt/*.env /srv/*.env\n"
 		"inspect socket *\n"
-		"inspect journal kernel");
-	for (size_t i = 0; i < h->found_lines.n && i < OFFERED_MAX; i++) {
-		const char *line = h->found_lines.v[i], *unit = strrchr(line, ' ');
-
-		if (str_starts(line, JOURNAL " ") && unit == line + strlen(JOURNAL) &&
-			str_ends(unit, ".service") && !unit[strspn(unit, " " UNIT_LETTERS)])
-			buf_adds(text, unit);
-	}
-	buf_addc(text, '\n');
+		"inspect journal *\n");
 }
 
 static char *offer(const struct enrol *en, const struct enrol_host *h)
@@ -90,7 +80,7 @@ static char *offer(const struct enrol *en, const struct enrol_host *h)
 		if (line_for(h->found_watch.v[i]) && !strstr(buf_str(&text), h->found_watch.v[i]))
 			buf_addf(&text, "%s %s\n", line_for(h->found_watch.v[i]),
 				h->found_watch.v[i]);
-	offer_inspections(&text, h);
+	offer_inspections(&text);
 	return buf_take(&text);
 }
 

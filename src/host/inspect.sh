@@ -11,23 +11,46 @@
 #
 # Secrets are left out where that is possible: processes have no arguments, units no descriptions,
 # and containers only the names of their variables.
-# shellcheck disable=SC2046,SC2086,SC2154,SC2254,SC2016,SC2030,SC2031
+# shellcheck disable=SC3043,SC2046,SC2086,SC2154,SC2254,SC2016,SC2030,SC2031
 answer_max_bytes=262144
 answer_seconds=30
 
-# has_topic [OBJECT]: true if an `inspect` line names the topic, with a pattern for the object.
+# has_topic [OBJECT [literally]]: true if an `inspect` line names the topic, with a pattern for the object.
 has_topic() {
+	local word topics its_patterns pattern
 	while read -r word topics its_patterns || [ -n "$word" ]; do
-		case $word,$topics, in
-		inspect,\*,) [ $# = 1 ] || return 0 ;;
-		inspect*,"$topic",*) [ "$word" = inspect ] && { [ $# = 0 ] || among "$its_patterns" "$1"; } && return 0 ;;
+		[ "$word" = inspect ] || continue
+		case ,$topics, in
+		,\*,) its_patterns='' ;; # `inspect *` opens nothing that needs a pattern
+		*,"$topic",*) ;;
+		*) continue ;;
 		esac
+		if [ $# = 0 ]; then
+			return 0
+		fi
+		for pattern in $its_patterns; do
+			if [ "$pattern" = "$1" ]; then
+				return 0
+			elif [ $# = 1 ] && among "$pattern" "$1"; then
+				return 0
+			fi
+		done
 	done <"$lib/boundary"
 	return 1
 }
 
 lacks_line() {
 	refuse "the boundary lacks the line \`inspect $topic${1:+ $1}\`"
+}
+
+# refuse_barred NAME...: refuse if a `never` line matches one of these names of the object.
+refuse_barred() {
+	local name
+	for name; do
+		if is_barred "$name"; then
+			refuse "the boundary bars it with a \`never\` line, which only an operator can remove"
+		fi
+	done
 }
 
 # Refuse unless a pattern opens the object.
@@ -248,13 +271,33 @@ topic_size() {
 
 # ---- units
 
+# Check the name in $object, and complete it as systemd would.
 need_unit() {
-	need_name
 	case $object in
-	*.service | *.timer | *.socket | *.mount | *.path | *.target | kernel) ;;
+	'' | [!A-Za-z0-9_]* | *[!A-Za-z0-9_.@:\\-]*) refuse "that is no valid name" ;;
+	# Their journals contain the lines of other units, and of people's sessions.
+	*.slice | *.scope) refuse "slices and scopes are not shown: name a service" ;;
+	*.service | *.timer | *.socket | *.mount | *.automount | *.swap | *.path | *.target | kernel) ;;
 	*) object=$object.service ;;
 	esac
-	! is_barred "$object" || refuse "the boundary bars it"
+	refuse_barred_unit "$object"
+}
+
+# refuse_barred_unit UNIT: a `never` line may name any alias or its template, with or without ".service".
+refuse_barred_unit() {
+	local name template aliases=''
+	if [ -d /run/systemd/system ] && grep -q never "$lib/boundary"; then
+		aliases=$(systemctl show --value -p Names -- "$1") || refuse "systemd cannot list the names of $1"
+	fi
+	for name in "$1" $aliases; do
+		refuse_barred "$name" "${name%.service}"
+		case $name in
+		*@*)
+			template=${name%%@*}@.${name##*.}
+			refuse_barred "$template" "${template%.service}"
+			;;
+		esac
+	done
 }
 
 topic_unit() {
@@ -271,25 +314,90 @@ topic_unit() {
 		-p LastTriggerUSec,NextElapseUSecRealtime,Listen -- "$object" | grep -v '=$' | answer
 }
 
-topic_journal() {
+# Print the units that the words of $object name. journalctl must never get a pattern, which it would
+# expand to units that the boundary has not been asked about.
+expand_units() {
+	local name
+	for name in $object; do
+		case $name in
+		*\**) systemctl list-units --all --type=service --plain --full --no-legend -- "$name" ;;
+		*) printf '%s\n' "$name" ;;
+		esac
+	done 2>/dev/null | awk '!seen[$1]++ { print $1 }'
+}
+
+# check_journal UNIT: print the unit's full name, or refuse. It runs in a subshell.
+check_journal() {
+	local object="$1" container
 	need_unit
 	need_pattern "$object"
+	# People type passwords as user names, and the others log whole command lines.
+	case $object in
+	ssh* | dropbear* | *getty* | cron* | anacron.* | atd.* | user@* | run-* | opsdeck*)
+		has_topic "$object" literally || lacks_line "$object"
+		;;
+	esac
+	# A container can log to the journal of its engine, or of the unit that has started it.
+	for container in $(journalctl -q -F CONTAINER_NAME 2>/dev/null); do
+		if is_barred "$container" &&
+			[ -n "$(journalctl -q -n 1 "CONTAINER_NAME=$container" "_SYSTEMD_UNIT=$object")" ]; then
+			refuse_barred "$container"
+		fi
+	done
+	printf '%s\n' "$object"
+}
+
+topic_journal() {
+	local unit result left_out=''
 	command -v journalctl >/dev/null || refuse "this host has no journal: inspect a log"
-	if [ "$object" = kernel ]; then set -- -k; else set -- -u "$object"; fi
-	with_rights journalctl -q --no-pager --no-hostname -o short-iso -n 2000 "$@" 2>&1 | tail -c $answer_max_bytes | answer
+	set -- $(expand_units)
+	[ $# -gt 0 ] || refuse "no service has such a name: inspect the journal of another unit, or a log"
+	[ $# -le 20 ] || refuse "that names more than 20 units: use a narrower pattern"
+	# Replace each unit in the arguments with its option.
+	for unit; do
+		shift
+		if ! result=$(check_journal "$unit" 2>&1); then
+			left_out="${left_out:+$left_out; }$unit: ${result##*refused: }"
+		elif [ "$result" = kernel ]; then
+			set -- "$@" -k
+		else
+			set -- "$@" "--unit=$result"
+		fi
+	done
+	# Without an option, journalctl would print everything.
+	[ $# -gt 0 ] || refuse "$left_out"
+	# Other accounts need journalctl's hint about the group that may read the journal.
+	if is_root; then
+		set -- -q "$@"
+	fi
+	{
+		timeout $answer_seconds journalctl --no-pager --no-hostname -o short-iso -n 2000 "$@" 2>&1
+		if [ -n "$left_out" ]; then
+			printf '(left out: %s)\n' "$left_out"
+		fi
+	} | tail -c $answer_max_bytes | answer
 }
 
 # ---- containers
 
 # Set $engine to the one that has the container. An id is refused, or it would get around `never`.
 find_container() {
+	local unit
 	need_name
 	need_pattern "$object"
 	for engine in docker podman; do
 		case $(with_rights $engine container inspect -f '{{.Name}}' "$object" 2>/dev/null) in
-		"$object" | "/$object") return ;;
+		"$object" | "/$object") ;;
+		*) continue ;;
 		esac
+		# The log of a container that systemd runs is also the journal of that unit.
+		unit=$(with_rights $engine container inspect -f '{{index .Config.Labels "PODMAN_SYSTEMD_UNIT"}}' "$object")
+		case $unit in
+		*.service) refuse_barred_unit "$unit" ;;
+		esac
+		return 0
 	done
+	is_root || refuse "this account sees no container of that name: for those of root, see \`opsdeck setup\`"
 	refuse "there is no container of that name"
 }
 
@@ -377,7 +485,11 @@ inspect() {
 	*[[:cntrl:]]*) refuse "the name has a control character" ;;
 	esac
 	echo "boundary $(sum <"$lib/boundary")"
-	has_topic || lacks_line
-	! is_barred "$object" || refuse "the boundary bars it"
+	refuse_barred "$object"
+	case $topic in
+	journal) has_topic || lacks_line '*' ;;
+	log | container-log) has_topic || lacks_line "$object" ;;
+	*) has_topic || lacks_line ;;
+	esac
 	"topic_$(echo "$topic" | tr - _)" </dev/null
 }

@@ -13,8 +13,6 @@ command -v apt-get >/dev/null && printf 'opsdeck:line may package %s\n' 'refresh
 systemctl list-units --type=service --state=running,failed --plain --full --no-legend 2>/dev/null |
 	while read -r unit _; do
 		case $unit in systemd-* | dbus* | *getty* | *@* | run-* | opsdeck*) continue ;; esac
-		# People type passwords as user names, and cron logs whole command lines.
-		case $unit in ssh* | dropbear* | cron* | atd.*) ;; *) echo "opsdeck:line inspect journal $unit" ;; esac
 		# A unit that starts containers can be as good as root, whatever its name.
 		case $(systemctl show -- "$unit" | grep '^Exec') in
 		*docker* | *podman* | *containerd* | *nerdctl* | *crio* | *k3s* | *kubelet* | *lx[cd]* | *incus* | *nspawn*) continue ;;

@@ -79,8 +79,6 @@ void report_logs(struct buf *out, const struct doc *parts)
 		if (doc_get(part, "problem"))
 			provenance_data(out, doc_get_str(part, "problem", ""), "problem");
 	}
-	if (!doc_len(parts))
-		provenance_own(out, "the logs that this check reads have no lines about it");
 }
 
 /* ---- who decides ---- */

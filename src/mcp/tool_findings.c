@@ -206,8 +206,7 @@ static int run_logs(struct call *c, struct err *e)
 
 const struct agent_tool tool_logs = {
 	.name = "logs",
-	.help = "See why a finding is bad, such as the log of a failed unit or container. Runs the "
-		"read-only commands that the check defines on the host.",
+	.help = "See why a finding is bad, such as the log of a failed unit or container.",
 	.args =
 		{
 			{.name = "host", .required = true},

@@ -302,8 +302,7 @@ static void on_host(void *arg, struct collect_result *r)
 	h->waiting = 1; /* so that an immediate answer does not finish the host_run */
 	for (size_t i = 0; i < item->check_count; i++) {
 		h->g.checks[i].check = item->checks[i];
-		if (!g->spec.unjudged)
-			take_check(h, i);
+		take_check(h, i);
 	}
 	if (!--h->waiting)
 		host_run_done(h);

@@ -61,10 +61,9 @@ struct batch_spec {
 	/* For an adoption; borrowed, and may be NULL. `release` is set if an operator will see the
 	 * files: the path that they have named, without its first slash, or "". */
 	const char *release, *also_watch;
-	bool fresh;    /* judge unchanged output too */
-	bool explain;  /* also return how the finding came about */
-	bool adopt;    /* also return live state as new reference files */
-	bool unjudged; /* only collect the samples */
+	bool fresh;   /* judge unchanged output too */
+	bool explain; /* also return how the finding came about */
+	bool adopt;   /* also return live state as new reference files */
 	bool store;
 	const char *cause; /* recorded with state changes; copied; may be NULL */
 	/* Both may be NULL. */

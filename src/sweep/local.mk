@@ -5,7 +5,6 @@ libcore_a_SOURCES += \
 	src/sweep/collect.c src/sweep/collect.h \
 	src/sweep/frame.c src/sweep/frame.h \
 	src/sweep/known_params.c src/sweep/known_params.h \
-	src/sweep/logs.c \
 	src/sweep/package_log.c src/sweep/package_log.h \
 	src/sweep/reachable.c src/sweep/reachable.h \
 	src/sweep/recheck.c \

@@ -1,6 +1,6 @@
 /*
  * src/sweep/ decides which checks are due (schedule.h) and writes the script that asks a host
- * (frame.h); logs.c fetches logs. The sweep runs the due checks on all hosts at regular intervals,
+ * (frame.h). The sweep runs the due checks on all hosts at regular intervals,
  * and stores the findings. Read batch.h next, which runs the checks.
  */
 #ifndef OPSDECK_SWEEP_SWEEP_H

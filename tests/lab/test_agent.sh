@@ -8,7 +8,7 @@
 
 all_hosts=(bastion web1) checks=(services sudoers)
 site=/etc/nginx/conf.d/site.conf
-boundary_of() { printf 'may file write %s owner=* group=* mode=*\n' /etc/motd $site && echo 'may unit restart nginx.service'; }
+boundary_of() { printf 'may file write %s owner=* group=* mode=*\n' /etc/motd $site && printf '%s\n' 'may unit restart nginx.service' 'inspect journal *'; }
 fleet_yml()
 {
 	cat <<-END

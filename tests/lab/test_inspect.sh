@@ -120,9 +120,34 @@ for path in /etc/shadow /srv/key /srv/.env /srv/app.conf /root/.ssh/authorized_k
 done
 for name in a b c d; do hides . web1 log "/var/log/nginx/$name-error.log"; done
 hides 'lacks the line .inspect journal ssh.service.' web1 journal ssh
-hides 'no valid name' web1 journal '*'
+hides 'more than 20' web1 journal '*'
+hides 'lacks the line' web1 journal 'ss*'
 hides 'bars it' bastion file /etc/opsdeck/serve.yml
 same "$(ops_git rev-parse main)" "$before" "the ops repo"
+
+say "never holds for every name of a unit, and for logs"
+on web1 sh -es <<-'END'
+	cd /etc/systemd/system
+	for unit in payroll pay-short pay-real pay@ pay-box pay-open; do
+		printf '%s\n' '[Service]' Type=oneshot 'ExecStart=/bin/sh -c "echo hunter2; journalctl --sync; false"' >$unit.service
+	done
+	sed -i s/hunter2/harmless/ pay-open.service
+	echo LogExtraFields=CONTAINER_NAME=vault >>pay-box.service
+	ln -s pay-real.service wages.service
+	systemctl daemon-reload
+	! systemctl start payroll pay-short pay-real pay@1 pay-box pay-open 2>/dev/null
+END
+printf 'never %s\n' payroll.service pay-short wages.service pay@.service vault | as max sh -c 'cat >>boundary/web1'
+deck max host enrol web1 --yes </dev/null >"$tmp/enrol" 2>&1 || fail "enrol: $(cat "$tmp/enrol")"
+for unit in payroll pay-short.service pay-real pay@1 pay-box 'payr*'; do
+	hides 'bars it' web1 journal "$unit"
+done
+hides 'bars it' web1 unit pay-real
+hides 'not shown' web1 journal system.slice
+shows harmless web1 journal 'pay*'
+holds "$(deck luna logs web1 services payroll.service)" 'bars it' "the logs of a barred unit"
+holds "$(deck luna logs web1 services pay-open.service)" harmless "the logs of a unit that is newer than the enrolment"
+before=$(ops_git rev-parse main)
 
 say "a slow inspection holds up no sweep"
 # shellcheck disable=SC2016 # the host's shell expands it

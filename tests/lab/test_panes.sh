@@ -25,6 +25,7 @@ has_logged() { grep -Eq -- "$3" <<<"$(deck luna logs "$1" "$2")"; }
 screen_gone() { ! screen_has "$1"; }
 
 checks=(quorum containers restic services sudoers)
+boundary_of() { echo 'inspect journal,container-log *'; }
 estate_make
 screen_open max max
 screen_wait '3 Quorum.*quorate'

@@ -62,9 +62,7 @@ same "$(ops_git rev-parse refs/opsdeck/accepted)" "$accepted" "the accepted comm
 
 say "silences, the briefing and looks"
 accept >/dev/null
-refused 1 "a unit that fails" on bastion systemd-run -q --wait -u broken sh -c 'exit 1'
-has_log() { [[ $(deck luna logs bastion services broken.service) == *status=1* ]]; }
-until_true 60 "the log of the unit" has_log
+holds "$(deck luna logs bastion services broken.service)" 'opsdeck host enrol bastion' "logs without a runner"
 for verb in ack waive; do
 	refused 3 "an agent's $verb" deck luna silence $verb bastion sudoers -m mine
 	deck max silence $verb bastion sudoers -m "adopted later" >/dev/null || fail $verb

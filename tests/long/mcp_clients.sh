@@ -30,7 +30,10 @@ git init -q -b main "$tmp/ops"
 cd "$tmp/ops"
 mkdir checks "$tmp/box"
 cp -r "$src/checks/files" "$src/checks/mcp" checks
-echo 'logs: {list: {argv: [/usr/bin/ls, "{scratch_dir}"]}}' >>checks/files/check.yml
+echo "logs: log $tmp/app.log" >>checks/files/check.yml
+echo motd >"$tmp/app.log"
+mkdir boundary
+echo "inspect log $tmp/app.log" >boundary/a
 cat >fleet.yml <<END
 estate: clients
 hosts:

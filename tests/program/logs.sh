@@ -14,68 +14,50 @@ cp -r "$src/checks/reachable" checks
 cat >checks/jobs/check.yml <<END
 title: Jobs
 about: Jobs that failed.
-params: {jobs: {type: list, help: jobs with their own logs}}
 applies: everywhere
 commands:
   failed: {argv: [/bin/echo, db.timer], read: lines}
-logs:
-  own: {argv: [/bin/cat, "$tmp/{each}.out"], each: jobs}
-  all: {argv: [/bin/cat, $tmp/journal], pick: ["{item}", "{stem}.service"]}
-  other: {argv: [/bin/false], present: /nonexistent}
+logs: log $tmp/{stem}.log
 facts: .failed.value
-items: '[(.[] | {name: .} + crit("failed")), {name: "ops/../private"} + ok("odd")]'
+items: '[(.[] | {name: .} + crit("failed")), {name: "web"} + ok("fine")]'
 END
 cat >fleet.yml <<END
 estate: logs
 hosts:
-  a: {transport: local, params: {jobs: [web, gone]}}
+  a: {transport: local}
+  watched: {transport: replay, replay: nowhere, without: [reachable]}
 END
+mkdir boundary
+printf '%s\n' "inspect log $tmp/db.log $tmp/web.log $tmp/pay*" "never $tmp/payroll.log" >boundary/a
 git add -A && git commit -qm "an estate"
-seq -f 'request %g.' 300 >"$tmp/web.out"
-cat >"$tmp/journal" <<END
-db.service: bad line 7
-  in db.conf
-mariadb.service: fine
-  really
-web: started
-db.service: login with password=hunter2hunter2 $(printf '\033[2J')
-END
+seq -f 'request %g.' 300 >"$tmp/web.log"
+printf 'bad line 7\nlogin with password=hunter2hunter2 \033[2J\n' >"$tmp/db.log"
+echo classified | tee "$tmp/payroll.log" >"$tmp/private.log"
 "$opsdeck" sweep >/dev/null
 
-step="without an item, the lines about what failed"
+step="without an item, the logs of what failed, without secrets"
 out=$("$opsdeck" logs a jobs)
-has "$out" "| db.service: bad line 7"
-has "$out" "in db.conf"
-for other in mariadb really web false "$(printf '\033')"; do lacks "$(echo "$out" | sed 1d)" "$other"; done
+has "$out" "| bad line 7"
+for other in request hunter2 "$(printf '\033')"; do lacks "$out" "$other"; done
 
-step="secrets are not shown, and cannot be searched for"
-lacks "$out" hunter2
-has "$("$opsdeck" logs a jobs hunter2hunter2)" "no lines about it"
-
-step="an item is taken from the first command that knows it"
+step="the end of one item's log"
 out=$("$opsdeck" logs a jobs web)
-has "$out" "earlier lines left out: 100"
+has "$out" "earlier lines left out: 240"
 has "$out" "request 300."
-lacks "$out" "request 100."
-lacks "$out" started
-has "$("$opsdeck" logs a jobs gone)" "problem | "
+: >"$tmp/web.log"
+has "$("$opsdeck" logs a jobs web)" "no recent lines"
 
-step="an item that the host has not reported never reaches it"
-echo classified >"$tmp/private.out"
-lacks "$("$opsdeck" logs a jobs private)" classified
-
-step="an operator gets the own log of an item that the host has reported"
-echo "timer's own" >"$tmp/db.timer.out"
-has "$("$opsdeck" logs a jobs db.timer)" "timer's own"
-
-step="an agent does not"
-lacks "$("$src/tests/tools/mcp-call" logs '{"host": "a", "check": "jobs", "item": "db.timer"}' "$opsdeck" mcp)" "timer's own"
-
-step="a reported name cannot be a path"
-lacks "$("$opsdeck" logs a jobs ops/../private)" classified
-rm "$tmp/db.timer.out"
+step="the boundary decides, for operators and agents"
+for case in "payroll:bars it" "private:inspect log $tmp/private.log" "ops/../payroll.x:empty part"; do
+	item=${case%%:*}
+	has "$("$opsdeck" logs a jobs "$item")" "${case#*:}"
+	out=$("$src/tests/tools/mcp-call" logs "{\"host\": \"a\", \"check\": \"jobs\", \"item\": \"$item\"}" "$opsdeck" agent mcp)
+	has "$out" "${case#*:}"
+	lacks "$out" classified
+done
 
 step=refusals
+has "$("$opsdeck" logs watched jobs web)" "opsdeck host enrol watched"
 refused 4 "has no logs" "$opsdeck" logs a reachable
 refused 4 "no host b" "$opsdeck" logs b jobs
 
@@ -89,9 +71,12 @@ wait-for bad line 7
 END
 "$screen" --script "$tmp/script" --size 120x24 --socket "$tmp/state/sock" "$tmp/state" || fail "the script"
 
-step="logs with sudo get exact lines"
-sed -i 's/each: jobs/&, sudo: true/' checks/jobs/check.yml
-sed -i 's/transport: local/address: 127.0.0.1/' fleet.yml
-has "$("$opsdeck" host sudoers --worktree a)" "NOPASSWD: /bin/cat $tmp/web.out"
-sed -i 's/{stem}/{steam}/' checks/jobs/check.yml
-refused 2 "{stem}" "$opsdeck" repo validate .
+step="an entry must name a log"
+for entry in 'journal {steam}' 'file /etc/motd' journal; do
+	sed -i "s|^logs:.*|logs: $entry|" checks/jobs/check.yml
+	refused 2 "{stem}" "$opsdeck" repo validate .
+done
+
+step="a check with commands under logs still loads"
+sed -i 's|^logs:.*|logs: {all: {argv: [/bin/cat, /var/log/syslog], sudo: true, pick: ["{item}"]}}|' checks/jobs/check.yml
+"$opsdeck" repo validate . >/dev/null

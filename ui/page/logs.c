@@ -1,4 +1,4 @@
-/* The logs behind a finding, which the server fetches from the host (sweep/logs.c). To follow them,
+/* The logs behind a finding, which the server fetches from the host. To follow them,
  * the page asks again and again. */
 #include "config.h"
 
@@ -131,8 +131,6 @@ static void build(struct logs_page *l, int wrap)
 	}
 	if (l->error)
 		text_column(t, 1, AS_WARN, l->error);
-	else if (l->parts && !doc_len(l->parts))
-		text_column(t, 1, AS_DIM, "No recent lines.");
 	if (at_end)
 		t->top = t->line_count;
 	l->changed = false;

@@ -271,7 +271,9 @@ static int ask_host(
 		return err_set(e, ERR_REFUSED, SECRET_FILE);
 	if (!h || !host_has_runner(h))
 		return err_set(e, ERR_REFUSED,
-			"it is only watched: an operator must run `opsdeck host enrol`");
+			"the host is only watched: an operator must run `opsdeck host enrol %s`, "
+			"with root or sudo there",
+			x->hosts.v[i]);
 	x->waiting++;
 	runner_send(&env,
 		&(struct runner_request){.host = h,

@@ -31,9 +31,9 @@ const struct cmd_row cmd_logs = {
 	.name = "logs",
 	.args = "HOST CHECK [ITEM]",
 	.help = "show the logs behind a finding",
-	.description = "Without ITEM, it shows the lines about everything that is wrong in the "
-		       "finding. Secrets are replaced. The host runs only the commands that the "
-		       "check lists, and never sees ITEM. Viewers may not use it.",
+	.description = "Without ITEM, it shows the logs of the items that are not ok. Secrets are "
+		       "replaced. The host shows only what the `inspect` lines of its boundary "
+		       "allow. Viewers may not use it.",
 	.example = "opsdeck logs web1 services nginx.service",
 	.group = GROUP_SEE,
 	.options = OPTIONS(&opt_json),

@@ -301,12 +301,6 @@ int check_command_items(
 {
 	CLEANUP(doc_freep) struct doc *params = command_params(cmd, h);
 	const struct doc *list = doc_get(params, cmd->each);
-	int rc = 0;
 
-	if (doc_kind(list) != DOC_NULL)
-		rc = add_items(out, cmd, h, list, e);
-	for (size_t i = 0; cmd->also && i < cmd->also->n; i++)
-		if (!strs_has(out, cmd->also->v[i]))
-			strs_add(out, cmd->also->v[i]);
-	return rc;
+	return doc_kind(list) == DOC_NULL ? 0 : add_items(out, cmd, h, list, e);
 }

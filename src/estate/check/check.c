@@ -19,6 +19,7 @@
 #include "codec/yaml.h"
 #include "estate/check/columns.h"
 #include "estate/check/params.h"
+#include "model/fleet/inspect_topic.h"
 
 struct check_reader {
 	struct load l;
@@ -37,8 +38,6 @@ const char *const check_keys_top[] = {"title", "about", "system", "source", "lis
 const char *const check_keys_applies[] = {"tags", "groups", NULL};
 const char *const check_keys_command[] = {"argv", "script", "sudo", "present", "each", "read",
 	"exits", "optional", "timeout", "cap", NULL};
-const char *const check_keys_logs[] = {
-	"argv", "sudo", "present", "each", "pick", "timeout", "cap", NULL};
 const char *const check_keys_rule[] = {"when", "state", "say", NULL};
 const char *const check_keys_metric[] = {"name", "unit", "value", "full", NULL};
 const char *const check_keys_baseline[] = {"kind", "from", "root", "follows", NULL};
@@ -172,20 +171,8 @@ static int read_watch(struct check_reader *r, const struct doc *d, const char *w
 	return doc_only_keys(d, r->l.name, what, keys, r->l.e);
 }
 
-static bool is_pick_word(const char *s)
+static int read_command(struct check_reader *r, const char *name, const struct doc *d)
 {
-	return *s != '{' || str_starts(s, CHECK_PICK_ITEM) || str_starts(s, CHECK_PICK_STEM);
-}
-
-/* `to` is the check or its logs. */
-static int read_command(
-	struct check_reader *r, struct check *to, const char *name, const struct doc *d)
-{
-	const bool in_logs = to != r->c;
-	struct load_text pick = {.key = "pick",
-		.max = 64,
-		.ok = is_pick_word,
-		.want = "a word, which may begin with " CHECK_PICK_ITEM " or " CHECK_PICK_STEM};
 	const struct load *l = &r->l;
 	struct load_text present = {.key = "present",
 		.max = 1024,
@@ -194,10 +181,10 @@ static int read_command(
 	struct check_command *cmd;
 	char what[96];
 
-	snprintf(what, sizeof what, "%s %.64s", in_logs ? "logs" : "command", name);
-	if (doc_only_keys(d, l->name, what, in_logs ? check_keys_logs : check_keys_command, l->e))
+	snprintf(what, sizeof what, "command %.64s", name);
+	if (doc_only_keys(d, l->name, what, check_keys_command, l->e))
 		return -1;
-	cmd = ARR_ADD(to->commands, to->command_count, to->command_cap);
+	cmd = ARR_ADD(r->c->commands, r->c->command_count, r->c->command_cap);
 	cmd->name = xstrdup(name);
 	cmd->params = r->c->params;
 	cmd->timeout_ms = 10 * 1000;
@@ -208,18 +195,16 @@ static int read_command(
 		load_text(l, d, what, &present, &cmd->present) ||
 		load_duration(l, d, what, "timeout", 1, 600, &cmd->timeout_ms) ||
 		load_bytes(l, d, what, "cap", CAP_MAX, &cmd->cap) ||
-		(in_logs ? load_texts(l, d, what, &pick, false, &cmd->pick)
-			 : read_kind(r, d, what, &cmd->read)))
+		read_kind(r, d, what, &cmd->read))
 		return -1;
 	if (cmd->read == READ_WATCH)
 		return read_watch(r, d, what);
 	return doc_get(d, "script") ? read_script(r, d, what, cmd) : read_argv(r, d, what, cmd);
 }
 
-static int read_commands(
-	struct check_reader *r, struct check *to, const struct doc *top, const char *key)
+static int read_commands(struct check_reader *r, const struct doc *top)
 {
-	const struct doc *d = doc_get(top, key);
+	const struct doc *d = doc_get(top, "commands");
 
 	if (r->c->builtin) {
 		if (d)
@@ -227,24 +212,36 @@ static int read_commands(
 		return 0;
 	}
 	if (doc_kind(d) != DOC_MAP || !doc_len(d) || doc_len(d) > COMMANDS_MAX)
-		return load_err(&r->l, load_place(top, key),
-			"%s must be a map of 1 to %d named commands", key, COMMANDS_MAX);
+		return load_err(&r->l, load_place(top, "commands"),
+			"commands must be a map of 1 to %d named commands", COMMANDS_MAX);
 	for (size_t i = 0; i < doc_len(d); i++) {
 		if (load_key(&r->l, d, i, "a command's name") ||
-			read_command(r, to, doc_key(d, i), doc_value(d, i)))
+			read_command(r, doc_key(d, i), doc_value(d, i)))
 			return -1;
 	}
 	return 0;
 }
 
+static bool is_log_entry(const char *entry)
+{
+	for (const char *s = strchr(entry, '{'); s; s = strchr(s + 1, '{'))
+		if (!str_starts(s, CHECK_LOGS_ITEM) && !str_starts(s, CHECK_LOGS_STEM))
+			return false;
+	return inspect_topic_of_log(entry);
+}
+
 static int read_logs(struct check_reader *r, const struct doc *top)
 {
-	if (!doc_get(top, "logs"))
+	static const struct load_text logs = {.key = "logs",
+		.max = 200,
+		.ok = is_log_entry,
+		.want = "journal, container-log or log, and a name that may contain {item} or "
+			"{stem}"};
+
+	/* Earlier versions had a map of commands here. Such a check must keep watching. */
+	if (doc_kind(doc_get(top, "logs")) == DOC_MAP)
 		return 0;
-	r->c->logs = xcalloc(1, sizeof *r->c->logs);
-	r->c->logs->name = xstrdup(r->c->name);
-	r->c->logs->on_bastion = r->c->on_bastion;
-	return read_commands(r, r->c->logs, top, "logs");
+	return load_texts(&r->l, top, "the check", &logs, true, &r->c->logs);
 }
 
 /* ---- judging ---- */
@@ -536,8 +533,8 @@ static int read_top(struct check_reader *r, const struct doc *top)
 		load_name(&r->l, top, "the check", "runbook", false, &r->c->runbook) ||
 		load_bool(&r->l, top, "the check", "builtin", &r->c->builtin) ||
 		read_applies(r, top) || read_numbers(r, top) || read_verify(r, top) ||
-		read_params(r, top) || read_commands(r, r->c, top, "commands") ||
-		read_logs(r, top) || columns_read(&r->l, top, r->c) || read_detect(r, top))
+		read_params(r, top) || read_commands(r, top) || read_logs(r, top) ||
+		columns_read(&r->l, top, r->c) || read_detect(r, top))
 		return -1;
 	return read_judgement(r, top);
 }

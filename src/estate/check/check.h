@@ -29,7 +29,7 @@ int check_read_groups(const char *text, size_t n, const char *source, const stru
 /* The keys that each map in check.yml may have. All lists end with NULL. */
 extern const char *const check_keys_top[];
 extern const char *const check_keys_applies[];
-extern const char *const check_keys_command[], *const check_keys_logs[];
+extern const char *const check_keys_command[];
 extern const char *const check_keys_rule[];
 extern const char *const check_keys_metric[];
 extern const char *const check_keys_baseline[];

@@ -193,6 +193,8 @@ void boundary_warnings(
 
 /* ---- is a step inside? ---- */
 
+#define OWN_INSPECTIONS "inspect *\ninspect journal,container-log *\n"
+
 char *boundary_text(const struct host *h)
 {
 	const char *text = h->boundary ? h->boundary : "", *dir = h->scratch_dir;
@@ -200,9 +202,9 @@ char *boundary_text(const struct host *h)
 	if (!host_is_own_account(h))
 		return xstrdup(text);
 	if (!dir || strpbrk(dir, " \t*?[\\"))
-		return xasprintf("%s\ninspect *\n", text);
-	return xasprintf("%s\nread %s/*\nmay file * %s/* owner=* group=* mode=*\n"
-			 "inspect *\ninspect folder,size,variable %s %s/*\n",
+		return xasprintf("%s\n" OWN_INSPECTIONS, text);
+	return xasprintf("%s\nread %s/*\nmay file * %s/* owner=* group=* mode=*\n" OWN_INSPECTIONS
+			 "inspect folder,size,variable %s %s/*\n",
 		text, dir, dir, dir, dir);
 }
 

@@ -23,7 +23,7 @@ const char *boundary_line_as_root(const char *line, const struct catalogue *c);
 void boundary_warnings(
 	struct strs *out, const char *text, const char *path, const struct catalogue *c);
 
-/* What the host's runner has: under the server's own account, with `inspect *` and lines for the
+/* What the host's runner has: under the server's own account, with lines for inspect and the
  * scratch directory. Heap; never NULL. */
 char *boundary_text(const struct host *h);
 /* True if the step needs no permit on this host. */

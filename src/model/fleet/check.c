@@ -46,7 +46,6 @@ static void command_finish(struct check_command *c)
 	free(c->present);
 	free(c->each);
 	free(c->script);
-	strs_finish(&c->pick);
 }
 
 void check_finish(struct check *c)
@@ -63,9 +62,7 @@ void check_finish(struct check *c)
 	for (size_t i = 0; i < c->command_count; i++)
 		command_finish(&c->commands[i]);
 	free(c->commands);
-	if (c->logs)
-		check_finish(c->logs);
-	free(c->logs);
+	strs_finish(&c->logs);
 	free(c->watch_only);
 	free(c->verifies);
 	free(c->view);

@@ -42,24 +42,23 @@ enum pane { PANE_NONE, PANE_QUORUM, PANE_BACKUPS, PANE_CONTAINERS, PANE_DRIFT, P
 
 enum baseline_kind { BASELINE_NONE, BASELINE_LINES, BASELINE_TREE };
 
-/* A word of `pick` may begin with one of these. */
-#define CHECK_PICK_ITEM "{item}"
-#define CHECK_PICK_STEM "{stem}" /* the item's name up to its last dot */
+/* The placeholders in an entry of `logs`. */
+#define CHECK_LOGS_ITEM "{item}"
+#define CHECK_LOGS_STEM "{stem}" /* the item's name up to its last dot */
+#define CHECK_LOGS_ADVICE "check.yml must name logs, not commands, as in `logs: journal UNIT`"
 
 struct check_command {
 	char *name;
-	struct strs argv;	 /* "{param}" stands for a param of the host */
-	bool sudo;		 /* run with `sudo -n`, unless the login is root */
-	char *present;		 /* run only if this path exists; NULL = always */
-	char *script;		 /* text for /bin/sh, with argv as its arguments; or NULL */
-	char *each;		 /* run once for each item of this list param; or NULL */
-	const struct strs *also; /* more items for `each`; borrowed, or NULL */
-	const char *params;	 /* borrowed from its check */
-	bool optional;		 /* the finding is not unknown if this fails */
+	struct strs argv;   /* "{param}" stands for a param of the host */
+	bool sudo;	    /* run with `sudo -n`, unless the login is root */
+	char *present;	    /* run only if this path exists; NULL = always */
+	char *script;	    /* text for /bin/sh, with argv as its arguments; or NULL */
+	char *each;	    /* run once for each item of this list param; or NULL */
+	const char *params; /* borrowed from its check */
+	bool optional;	    /* the finding is not unknown if this fails */
 	int64_t timeout_ms;
 	size_t cap; /* bytes to keep of stdout */
 	enum read_kind read;
-	struct strs pick; /* in `logs`: keep only the lines that contain one of these words */
 };
 
 /* When a change is verified, a result must become ok within one time and stay so for the other. */
@@ -98,7 +97,7 @@ struct check {
 	char *watch_only;      /* or only those that match this pattern; else NULL */
 	struct check_command *commands;
 	size_t command_count, command_cap;
-	struct check *logs; /* the commands of `logs:`, as a check that judges nothing; or NULL */
+	struct strs logs;   /* what to inspect for the logs of a finding: "TOPIC NAME" */
 	char *body;	    /* the whole check.yml as JSON */
 	char *params;	    /* the declarations of its params as JSON; or NULL */
 	bool uses_previous; /* its jq needs the facts of the last judgement */

@@ -2,6 +2,8 @@
 
 #include "model/fleet/inspect_topic.h"
 
+#include <string.h>
+
 #include "base/buf.h"
 #include "base/strs.h"
 
@@ -26,6 +28,14 @@ const struct inspect_topic *inspect_topic_find(const char *name)
 {
 	for (const struct inspect_topic *t = inspect_topics; t->name; t++)
 		if (str_eq(t->name, name))
+			return t;
+	return NULL;
+}
+
+const struct inspect_topic *inspect_topic_of_log(const char *entry)
+{
+	for (const struct inspect_topic *t = inspect_topics; t->name; t++)
+		if (t->is_log && str_starts(entry, t->name) && entry[strlen(t->name)] == ' ')
 			return t;
 	return NULL;
 }

@@ -18,6 +18,8 @@ extern const struct inspect_topic inspect_topics[];
 
 /* NULL if there is none. */
 const struct inspect_topic *inspect_topic_find(const char *name);
+/* The topic of "TOPIC NAME", or NULL unless that names a log. */
+const struct inspect_topic *inspect_topic_of_log(const char *entry);
 /* The names of all topics, separated by commas. Heap. */
 char *inspect_topic_names(void);
 

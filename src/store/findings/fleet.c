@@ -182,7 +182,7 @@ static int put_check(struct store *s, const struct check *c, struct err *e)
 		"REPLACE INTO checks SELECT ?,?,?,?,?,?,?,?,? EXCEPT"
 		" SELECT * FROM checks WHERE name=?1",
 		DB_ARGS(db_text(c->name), db_text(c->title), db_text(c->runbook),
-			db_text(pane_name(pane)), db_int(c->logs != NULL), db_text(c->view),
+			db_text(pane_name(pane)), db_int(c->logs.n > 0), db_text(c->view),
 			db_text(columns.data), db_text(c->steps), db_text(c->params)),
 		e);
 }

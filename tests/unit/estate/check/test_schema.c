@@ -94,7 +94,6 @@ static void schema_and_loader_know_the_same_keys(void **state)
 		{"applies", check_keys_applies},
 		{"command", check_keys_command},
 		{"rule", check_keys_rule},
-		{"logs", check_keys_logs},
 		{"metric", check_keys_metric},
 		{"column", columns_keys},
 		{"baseline", check_keys_baseline},
