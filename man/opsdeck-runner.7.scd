@@ -101,7 +101,12 @@ inspect log /var/log/nginx/*error.log
 
 *never* _OBJECT_
 	No other line applies to this path, unit, container or package. Such a package is changed
-	only by a step that names it. A unit must be named under each of its aliases.
+	only by a step that names it. A directory is barred with everything in it. Give the real
+	path, without symbolic links.
+
+	A unit cannot be inspected if the line names it, an alias or its template, with or without
+	".service". To bar steps, give each alias in full. A journal that has lines of a barred container
+	is barred too, and so is the Podman container of a barred unit.
 
 In a verb, object or value, \* stands for any text, including slashes. There is no
 other wildcard. A line that begins with # is a comment.

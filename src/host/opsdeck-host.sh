@@ -90,6 +90,10 @@ listed() {
 		case $2 in
 		$pattern) return 0 ;;
 		esac
+		# To bar a directory is to bar everything in it.
+		case $1:$2/ in
+		never:${pattern%/}/*) return 0 ;;
+		esac
 	done <"$lib/boundary" || return 2
 	return 1
 }

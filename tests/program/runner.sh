@@ -313,6 +313,20 @@ permit
 has "$(start)" "end undone"
 is "$(cat "$box/f")" theirs
 
+step="no request reads a file in a directory that never names"
+mkdir -p "$box/pay/2026"
+echo wages >"$box/pay/2026/a.log"
+cp "$lib/boundary" "$tmp/boundary"
+for line in "$box/pay" "$box/pay/" "$box/p*y"; do
+	printf '%s\n' "never $line" 'inspect *' "inspect log,variable $box/*" >>"$lib/boundary"
+	is "$(state_of "$box/pay/2026/a.log")" unread
+	lacks "$(printf '1 watch\npath %s\n' "$box $box/pay/2026 $box/pay/*" | runner look)" a.log
+	for topic in file log variable; do
+		has "$(printf '1 inspect\n%s\n' "$topic $box/pay/2026/a.log" | runner look)" "bars it"
+	done
+	cp "$tmp/boundary" "$lib/boundary"
+done
+
 step="a state confirms no guess"
 echo hunter2 | tee "$box/never" "$box/a" "$box/b" >/dev/null
 is "$(state_of "$box/never") $(state_of "$box/never-made") $(state_of "$lib/var/key")" "unread unread unread"

@@ -256,6 +256,15 @@ static bool is_own_file(const char *path)
 	return false;
 }
 
+/* To bar a directory is to bar everything in it. */
+static bool bars(const char *pattern, const char *item)
+{
+	CLEANUP_FREE char *below = xasprintf("%s%s*", pattern, str_ends(pattern, "/") ? "" : "/");
+	CLEANUP_FREE char *path = xasprintf("%s/", item);
+
+	return matches(below, path);
+}
+
 /* With `needs_line` false, only ask whether something bars the item. */
 static bool allows_item(
 	const struct strs *lines, const struct step *s, const char *item, bool needs_line)
@@ -266,7 +275,7 @@ static bool allows_item(
 		CLEANUP(strs_finish) struct strs w = {0};
 
 		boundary_split(&w, lines->v[i]);
-		if (w.n >= 2 && str_eq(w.v[0], "never") && matches(w.v[1], item))
+		if (w.n >= 2 && str_eq(w.v[0], "never") && bars(w.v[1], item))
 			return false;
 		covered = covered || covers(&w, s, item);
 	}

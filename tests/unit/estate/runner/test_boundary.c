@@ -136,6 +136,8 @@ static const char boundary[] = "# may file write /no/comment\n"
 			       "may command run *\n"
 			       "read /no/read\n"
 			       "never no-ssh*\n"
+			       "never /no/app/pay\n"
+			       "never /no/app/tax/\n"
 			       "never /no/app/tls/*"; /* without a newline */
 
 static const struct {
@@ -155,6 +157,10 @@ static const struct {
 	{"file write /no/env secrets=b,app-x", true},
 	{"file write /no/env secrets=app-x,root", false},
 	{"file write /no/app/tls/key", false},
+	{"file write /no/app/tls", true},
+	{"file write /no/app/pay/a/b", false},
+	{"file write /no/app/payment", true},
+	{"file write /no/app/tax/a", false},
 	{"file remove /etc/no-such", true},
 	{"file remove /etc/opsdeck/apply", false},
 	{"file remove /etc/sudoers.d/zz-opsdeck", false},
