@@ -11,6 +11,8 @@
 #
 # Secrets are left out where that is possible: processes have no arguments, units no descriptions,
 # and containers only the names of their variables.
+#
+# The functions share $topic and $object from the request, and $source, which resolve sets.
 # shellcheck disable=SC3043,SC2046,SC2086,SC2154,SC2254,SC2016,SC2030,SC2031
 answer_max_bytes=262144
 answer_seconds=30
@@ -61,7 +63,11 @@ need_pattern() {
 # Run a command as root if a pattern opens the object, and otherwise with the rights of every account.
 with_rights() {
 	set -- timeout $answer_seconds "$@"
-	if has_topic "${object:-all}"; then "$@"; else as_anybody "$@"; fi
+	if has_topic "${object:-all}"; then
+		"$@"
+	else
+		as_anybody "$@"
+	fi
 }
 
 # Print the values of all named secrets, past and present.
@@ -83,11 +89,15 @@ answer() {
 
 # Drop the lines whose first word a `never` line names.
 without_barred() {
+	local name rest
 	while read -r name rest; do
-		is_barred "$name" || printf '%s %s\n' "$name" "$rest"
+		if ! is_barred "$name"; then
+			printf '%s %s\n' "$name" "$rest"
+		fi
 	done
 }
 
+# A name must not pass for an option, a path or a pattern.
 need_name() {
 	case $object in
 	'') refuse "$topic needs a name" ;;
@@ -101,17 +111,21 @@ need_name() {
 resolve() {
 	case $object in
 	'' | [!/]*) refuse "$topic needs an absolute path" ;;
+	# Another spelling of a path would get around the patterns of the boundary.
 	*//* | */../* | */./* | */.. | */.) refuse "the path must not have an empty part, . or .." ;;
 	?*/) object=${object%/} ;;
 	esac
 	object=$(as_anybody readlink -f "$object" 2>/dev/null || printf %s "$object")
 	case $object/ in
 	*[[:cntrl:]]*) refuse "the path has a control character" ;;
+	# These have the arguments and the environment of processes.
 	/proc/* | /sys/*) refuse "the files of the kernel are not shown" ;;
 	esac
-	! is_barred "$object" || refuse "the boundary bars it"
+	# The name in the request was tested already, but it may have been a link.
+	refuse_barred "$object"
 	check_link_limit
 	source=$no_links/root$object
+	# They can also be mounted elsewhere, as in a chroot.
 	case $(as_anybody stat -f -c %T "$source" 2>/dev/null) in
 	proc | sysfs) refuse "the files of the kernel are not shown" ;;
 	esac
@@ -120,6 +134,7 @@ resolve() {
 
 # True if every account can read the object. With -C, only the modes can tell.
 is_public() {
+	local above
 	if [ -z "$folder" ]; then
 		as_nobody test -r "$source"
 		return
@@ -138,12 +153,14 @@ has_mode() {
 
 # Open the object as descriptor 3, with our own rights. Opening a pipe would wait for its writer.
 hold_file() {
-	{ [ -f "$source" ] && open_file "$object" && [ -f /proc/self/fd/3 ]; } ||
+	if [ ! -f "$source" ] || ! { open_file "$object" && [ -f /proc/self/fd/3 ]; }; then
 		refuse "there is no plain file of that name, or a link leads to it"
+	fi
+	# An account could have linked a closed file to a name that the boundary opens.
 	[ "$(stat -Lc %h /proc/self/fd/3)" = 1 ] || refuse "it has a second name (a hard link)"
 }
 
-# True if $data has one. They go to awk in its environment, which no other account can read.
+# True if $data contains a named secret. The secrets go to awk in its environment, which no other account can read.
 has_named_secret() {
 	printf %s "$data" | base64 -d | tr '\0' ' ' | secrets=$(named_secrets) awk '
 		BEGIN { n = split(ENVIRON["secrets"], values, "\n") }
@@ -152,21 +169,28 @@ has_named_secret() {
 }
 
 topic_file() {
+	local data
 	resolve
 	if is_public; then
+		# Read without rights, since the file may have been replaced by now.
 		as_anybody test -f "$source" || refuse "it is not a plain file: inspect it as a folder"
 		data=$(as_anybody timeout $answer_seconds head -c $((answer_max_bytes + 1)) "$source" | encode)
 		echo public
 	elif may_read "$object"; then
 		hold_file
 		data=$(head -c $((answer_max_bytes + 1)) <&3 | encode)
-		[ -z "$folder" ] || ! has_mode "$object" 4 || echo public
+		if [ -n "$folder" ] && has_mode "$object" 4; then
+			echo public
+		fi
 	elif [ -z "$folder" ] && as_nobody test -x "${object%/*}/" && ! as_nobody test -e "$object"; then
+		# Admit this only where every account can see it.
 		refuse "there is no such file"
 	else
 		refuse "it is missing or closed to others, and the boundary lacks the line \`read $object\`"
 	fi
-	! has_named_secret || refuse "it has a named secret"
+	if has_named_secret; then
+		refuse "it has a named secret"
+	fi
 	printf 'data %s\n' "$data"
 }
 
@@ -192,9 +216,11 @@ topic_variable() {
 
 check_folder() {
 	resolve
-	! is_barred "${object%/}/-" || refuse "the boundary bars it"
-	has_topic "$object" || is_public ||
+	# `never DIRECTORY/*` also bars the list of its entries.
+	refuse_barred "${object%/}/-"
+	if ! has_topic "$object" && ! is_public; then
 		refuse "it is missing or closed to others, and the boundary lacks the line \`inspect $topic $object\`"
+	fi
 	with_rights test -d "$source" || refuse "there is no folder of that name, or a link leads to it"
 }
 
@@ -205,13 +231,23 @@ topic_folder() {
 
 # may_name PATH: true if a path that du has found can be shown.
 may_name() {
-	! is_barred "$1" && { [ -z "$privileged" ] || has_topic "$1"; }
+	if is_barred "$1"; then
+		return 1
+	fi
+	# Root also counts closed directories that no pattern opens.
+	if [ -n "$privileged" ]; then
+		has_topic "$1"
+	fi
 }
 
 # With a full disk, sort could not use a temporary file. So it gets only the largest entries.
 list_largest() {
+	local kib path
 	set -- "du -xak ."
-	! du -0 /dev/null >/dev/null 2>&1 || set -- "du -0xak . | tr '\\n\\0' '?\\n'"
+	# A line break in a name must not forge an entry.
+	if du -0 /dev/null >/dev/null 2>&1; then
+		set -- "du -0xak . | tr '\\n\\0' '?\\n'"
+	fi
 	with_rights sh -c "cd -P \"\$1\" && $(command -v nice) $1" sh "$source" 2>/dev/null | awk '
 		$1 >= least {
 			kept[NR] = $0
@@ -225,19 +261,27 @@ list_largest() {
 		END { for (i in kept) print kept[i] }' | sort -rn |
 		while read -r kib path; do
 			path=${object%/}${path#.}
-			! may_name "${path:-/}" || printf '%10s %s\n' "$kib" "${path:-/}"
+			if may_name "${path:-/}"; then
+				printf '%10s %s\n' "$kib" "${path:-/}"
+			fi
 		done | head -n 40
 }
 
 # A file that was removed keeps its space for as long as a process has it open.
 list_deleted() {
+	local device its_device blocks link path
 	device=$(stat -c %d "$source")
 	set +f
 	find /proc/[0-9]*/fd -type l -lname '* (deleted)' -exec stat -Lc '%d %b %n' {} + 2>/dev/null |
 		sort -rnk 2 | while read -r its_device blocks link; do
-		{ [ "$its_device" = "$device" ] && [ "$blocks" -ge 2048 ]; } || continue
-		path=$(set -f && readlink "$link")
-		(set -f && may_name "$path") || path='a file (deleted)'
+		if [ "$its_device" != "$device" ] || [ "$blocks" -lt 2048 ]; then
+			continue
+		fi
+		set -f # or the boundary's patterns would be expanded
+		path=$(readlink "$link")
+		if ! may_name "$path"; then
+			path='a file (deleted)'
+		fi
 		printf '%10s %s, open in %s\n' $((blocks / 2)) "$path" "$(cut -d ' ' -f 1,2 "${link%/fd/*}/stat")"
 	done | head -n 10
 }
@@ -250,10 +294,14 @@ list_mounts() {
 }
 
 topic_size() {
+	local privileged='' began
 	check_folder
-	privileged=
-	! has_topic "$object" || privileged=yes
-	[ -z "$folder" ] || need_pattern "$object"
+	if has_topic "$object"; then
+		privileged=yes
+	fi
+	if [ -n "$folder" ]; then
+		need_pattern "$object"
+	fi
 	read_clock
 	began=$now
 	{
@@ -263,9 +311,14 @@ topic_size() {
 		echo "The largest folders and files on this file system, in KiB:"
 		list_largest
 		read_clock
-		[ $((now - began)) -lt $((answer_seconds * 100)) ] || echo "Counting took too long, so this is only a part."
-		[ -n "$privileged" ] || echo "Closed folders are not counted: the boundary lacks \`inspect size $object\`."
-		[ -z "$privileged" ] || list_deleted
+		if [ $((now - began)) -ge $((answer_seconds * 100)) ]; then
+			echo "Counting took too long, so this is only a part."
+		fi
+		if [ -n "$privileged" ]; then
+			list_deleted
+		else
+			echo "Closed folders are not counted: the boundary lacks \`inspect size $object\`."
+		fi
 	} 2>/dev/null | answer
 }
 
@@ -309,6 +362,7 @@ topic_unit() {
 		return
 	fi
 	need_unit
+	# Not `systemctl status`, which prints command lines and the journal.
 	systemctl show -p Names,LoadState,ActiveState,SubState,Result,UnitFileState,FragmentPath,DropInPaths \
 		-p EnvironmentFiles,User,MainPID,NRestarts,ExecMainStatus,StateChangeTimestamp,Triggers,TriggeredBy \
 		-p LastTriggerUSec,NextElapseUSecRealtime,Listen -- "$object" | grep -v '=$' | answer
@@ -402,6 +456,7 @@ find_container() {
 }
 
 list_containers() {
+	local engine
 	need_pattern '*'
 	for engine in docker podman; do
 		timeout $answer_seconds $engine ps -a --format '{{.Names}}  {{.Image}}  {{.Status}}  {{.Ports}}' 2>/dev/null
@@ -409,6 +464,7 @@ list_containers() {
 }
 
 topic_container() {
+	local engine
 	if [ -z "$object" ]; then
 		list_containers
 		return
@@ -429,6 +485,7 @@ compose files {{index .Config.Labels "com.docker.compose.project.config_files"}}
 }
 
 topic_container_log() {
+	local engine
 	find_container
 	with_rights $engine logs --timestamps --tail 2000 "$object" 2>&1 | tail -c $answer_max_bytes | answer
 }
@@ -440,22 +497,27 @@ topic_process() {
 		echo "load $(cat /proc/loadavg)"
 		free -m
 		# Without the kernel's threads and our own session.
-		{
-			with_rights ps -N -s $(ps -o sid= -p $$) -o pid,ppid,rss,user:16,pcpu,etime,stat,comm --sort -rss ||
-				with_rights ps -o pid,ppid,rss,user,comm
-		} | awk '$3 != 0'
+		if ! with_rights ps -N -s $(ps -o sid= -p $$) -o pid,ppid,rss,user:16,pcpu,etime,stat,comm --sort -rss; then
+			with_rights ps -o pid,ppid,rss,user,comm
+		fi | awk '$3 != 0'
 	} 2>/dev/null | answer
 }
 
 topic_socket() {
-	{ with_rights ss -lnptux || with_rights netstat -lnptux; } 2>/dev/null | tr -s ' ' | answer
+	if ! with_rights ss -lnptux; then
+		with_rights netstat -lnptux
+	fi 2>/dev/null | tr -s ' ' | answer
 }
 
+# The fields for the password and the comment are left out.
 topic_account() {
 	if [ -n "$object" ]; then
 		need_name
 		id "$object" >/dev/null 2>&1 || refuse "there is no such account"
-		{ id "$object" && getent passwd "$object" | cut -d : -f 1,3,4,6,7; } 2>/dev/null | answer
+		{
+			id "$object"
+			getent passwd "$object" | cut -d : -f 1,3,4,6,7
+		} 2>/dev/null | answer
 		return
 	fi
 	{
@@ -472,12 +534,20 @@ topic_package() {
 		as_anybody timeout $answer_seconds apt-cache policy "$object" 2>&1 | answer
 		return
 	fi
-	{ dpkg-query -W -f '${db:Status-Abbrev}${Package} ${Version}\n' || rpm -qa || apk info -v; } 2>/dev/null | answer
+	if command -v dpkg-query >/dev/null; then
+		dpkg-query -W -f '${db:Status-Abbrev}${Package} ${Version}\n'
+	elif command -v rpm >/dev/null; then
+		rpm -qa
+	else
+		apk info -v
+	fi 2>/dev/null | answer
 }
 
 inspect() {
+	local topic object source
 	read -r topic object
 	case $topic in
+	# The topic becomes part of the name of a function.
 	file | variable | folder | size | log | unit | journal | container | container-log | process | socket | account | package) ;;
 	*) refuse "invalid topic" ;;
 	esac

@@ -16,7 +16,10 @@
 #   id ID PATH                              a keyed hash
 #   data BASE64 PATH                        unless the request knows its sum or its id
 #   blind WHY PATH                          something here cannot be watched
-# shellcheck disable=SC2046,SC2086,SC2154
+#
+# This runs in every sweep, so it starts as few processes as it can. The functions share $root (the
+# path being listed), its $parent, $object (the current entry), its $access, and $closed.
+# shellcheck disable=SC3043,SC2046,SC2086,SC2154
 content_max_bytes=1048576
 hashed_max_bytes=67108864
 entries_max=1000
@@ -40,12 +43,18 @@ shorten() {
 # rights, or follow no link.
 describe_content() (
 	[ -f "$object" ] || exit
-	size=$1 readable=yes source=$object
+	local size="$1" readable=yes source="$object" data digest prefix
 	set -- as_anybody
 	if [ "$access" != public ] && [ -z "$folder" ]; then
 		source=/proc/self/fd/3
-		open_file "$object" && [ -f $source ] || exit
-		{ may_read "$object" && [ "$(stat -Lc %h $source)" = 1 ]; } || readable=
+		if ! open_file "$object"; then
+			exit
+		fi
+		[ -f $source ] || exit
+		# An account could have linked a closed file to a name that the boundary opens.
+		if ! may_read "$object" || [ "$(stat -Lc %h $source)" != 1 ]; then
+			readable=
+		fi
 		set --
 	fi
 	if [ "$size" -gt $hashed_max_bytes ]; then
@@ -57,23 +66,32 @@ describe_content() (
 		digest=$("$@" head -c $hashed_max_bytes "$source" | sha256sum) readable='' keep=''
 	else
 		data=$("$@" head -c $content_max_bytes "$source" | encode)
-		[ -n "$data" ] || "$@" test -r "$source" || exit
+		if [ -z "$data" ] && ! "$@" test -r "$source"; then
+			exit
+		fi
 		digest=$(printf %s "$data" | base64 -d | sha256sum)
 	fi
 	digest=${digest%% *}
 	name_digest "$digest"
 	printf 'id %s %s\n' "$id" "$object"
-	[ -z "$keep" ] || printf %s "$data" | base64 -d | keep_copy "$id" limited
-	[ -n "$readable" ] && ! is_known "$id" && ! is_sealed "$id" || exit
+	if [ -n "$keep" ]; then
+		printf %s "$data" | base64 -d | keep_copy "$id" limited
+	fi
+	# A plain hash would confirm a guess, so it is as secret as the content.
+	if [ -z "$readable" ] || is_known "$id" || is_sealed "$id"; then
+		exit
+	fi
 	printf 'sum %s %s\n' "$digest" "$object"
 	shorten "$digest"
-	is_known "$prefix" || printf 'data %s %s\n' "${data:--}" "$object"
+	if ! is_known "$prefix"; then
+		printf 'data %s %s\n' "${data:--}" "$object"
+	fi
 ) </dev/null 2>/dev/null
 
 # Standard input has "MODE UID GID SIZE DEVICE ./NAME" for each entry, a folder before what is in it.
 # $closed is the outermost folder on the way that is not open to all, or "-".
 describe_entries() {
-	count=0 outer=$closed device=
+	local count=0 outer="$closed" device='' line object access
 	while IFS= read -r line; do
 		if [ "$line" = odd ]; then
 			printf 'blind name %s\n' "$root"
@@ -82,11 +100,14 @@ describe_entries() {
 		object=$parent${line#* .}
 		set -- ${line%% .*}
 		case $object in
+		# Even the names in a closed directory need a line of the boundary.
 		"$closed"/*) may_hash "$object" || continue ;;
 		*) closed=$outer ;;
 		esac
 		if is_barred "$object"; then
-			[ "$closed" != - ] || closed=$object
+			if [ "$closed" = - ]; then
+				closed=$object
+			fi
 			continue
 		fi
 		count=$((count + 1))
@@ -95,29 +116,47 @@ describe_entries() {
 			return
 		fi
 		access=closed
-		[ "$closed" != - ] || [ $((0x$1 & 4)) = 0 ] || access=public
+		if [ "$closed" = - ] && [ $((0x$1 & 4)) != 0 ]; then
+			access=public
+		fi
 		printf 'entry %s %s %s %s %s\n' $access "$1" "$2" "$3" "$object"
-		[ $((0x$1 >> 12)) != 4 ] || [ "${device:=$5}" = "$5" ] || printf 'blind mount %s\n' "$object"
+		# find does not descend into a directory on another file system.
+		if [ $((0x$1 >> 12)) = 4 ] && [ "${device:=$5}" != "$5" ]; then
+			printf 'blind mount %s\n' "$object"
+		fi
 		describe_entry $((0x$1)) "$4"
 	done
 }
 
 # describe_entry MODE SIZE: all but the small public files, which describe_public takes in one go.
 describe_entry() {
+	# The types are 4 for a directory, 8 for a plain file, and 10 for a link.
 	case $(($1 >> 12)):$access:$object in
 	4:*)
-		{ [ -r "$object" ] && [ -x "$object" ]; } || printf 'blind unread %s\n' "$object"
-		[ $(($1 & 5)) != 5 ] && [ "$closed" = - ] || return 0
+		if [ ! -r "$object" ] || [ ! -x "$object" ]; then
+			printf 'blind unread %s\n' "$object"
+		fi
+		if [ $(($1 & 5)) = 5 ] || [ "$closed" != - ]; then
+			return 0
+		fi
 		closed=$object
-		may_hash "$object/-" || printf 'blind closed %s\n' "$object"
+		if ! may_hash "$object/-"; then
+			printf 'blind closed %s\n' "$object"
+		fi
 		;;
 	10:*) printf 'link %s %s\n' "$(readlink -n "$object" | encode)" "$object" ;;
 	8:closed:* | 8:*\\*) describe_content "$2" ;;
-	8:*) [ "$2" -le $content_max_bytes ] || describe_content "$2" ;;
+	8:*)
+		if [ "$2" -gt $content_max_bytes ]; then
+			describe_content "$2"
+		fi
+		;;
 	esac
 }
 
+# Hash the small public files without rights. sha256sum would escape a name with a backslash.
 describe_public() {
+	local line object access prefix
 	as_anybody find "$root" -xdev -name '*[[:cntrl:]\\]*' -prune -o -type f -perm -004 \
 		-size -$((content_max_bytes + 1))c -exec sha256sum {} + 2>/dev/null | head -n $entries_max |
 		while IFS= read -r line; do
@@ -136,7 +175,8 @@ describe_public() {
 
 # Set $closed for the way to $parent, and $linked if a link is on that way.
 examine_way() {
-	closed=- linked='' above=$parent
+	local above="$parent" mode
+	closed=- linked=''
 	set --
 	while [ -n "$above" ]; do
 		set -- "$above" "$@"
@@ -145,8 +185,15 @@ examine_way() {
 	[ $# -gt 0 ] || return 0
 	for mode in $(stat -c %A "$@" 2>/dev/null); do
 		case $closed:$mode in
-		*:l*) linked=yes && return ;;
-		-:d*[-T]) [ -n "$folder" ] || closed=$1 ;;
+		*:l*)
+			linked=yes
+			return
+			;;
+		-:d*[-T])
+			if [ -z "$folder" ]; then
+				closed=$1
+			fi
+			;;
 		esac
 		shift
 	done
@@ -155,6 +202,7 @@ examine_way() {
 # Enter the folder above $root, or say why not. Tell nothing about a closed folder that the
 # boundary does not open, and nothing about what lies behind a link.
 enter_parent() {
+	local why linked
 	parent=${root%/*}
 	examine_way
 	if is_barred "$root"; then
@@ -167,8 +215,11 @@ enter_parent() {
 		return 0
 	elif [ -x "$parent/" ]; then
 		why='link'
+	elif [ ! -d "$parent/" ] && [ "$closed" = - ]; then
+		return 1 # it does not exist
+	elif [ "$(id -u)" = 0 ]; then
+		return 1 # nothing is closed to root, so it does not exist
 	else
-		[ ! -d "$parent/" ] && [ "$closed" = - ] || [ "$(id -u)" = 0 ] && return 1
 		why=closed
 	fi
 	printf 'blind %s %s\n' $why "$1"
@@ -176,16 +227,20 @@ enter_parent() {
 }
 
 describe_root() (
-	root=$1
+	local root="$1" parent closed
 	enter_parent "$root" || exit 0
+	# A line break in a name must not forge an entry.
 	find "./${root##*/}" -xdev -name '*[[:cntrl:]]*' -prune -exec echo odd ';' -o \
 		-exec stat -c '%f %u %g %s %d %n' {} + 2>/dev/null | describe_entries
-	[ "$closed" != - ] || describe_public
+	if [ "$closed" = - ]; then
+		describe_public
+	fi
 )
 
 # describe_pattern START REST: the paths that begin with the text START, and go on like the pattern
 # REST. Each * is expanded from within its folder.
 describe_pattern() (
+	local plain rest root parent closed step name
 	case $2 in
 	*\**) ;;
 	*)
@@ -197,6 +252,7 @@ describe_pattern() (
 	rest=${2#"${plain%/*}"/}
 	root=$1${plain%/*}/-
 	enter_parent "$1$2" || exit 0
+	# Expanding a pattern reveals names, so the directory must be readable or opened by the boundary.
 	if ! may_hash "$1$2" && ! may_hash "$1$2/-" && ! as_anybody test -r "$parent/"; then
 		printf 'blind closed %s\n' "$1$2"
 		exit
@@ -207,15 +263,20 @@ describe_pattern() (
 	set -f
 	for name; do
 		case $name in
+		# The pattern .* must not lead upwards.
 		./. | ./..) ;;
 		*[[:cntrl:]]*) printf 'blind name %s\n' "${parent:-/}" ;;
-		*) { [ ! -e "$name" ] && [ ! -h "$name" ]; } || describe_pattern "$parent${name#.}" "${rest#"$step"}" ;;
+		*)
+			if [ -e "$name" ] || [ -h "$name" ]; then
+				describe_pattern "$parent${name#.}" "${rest#"$step"}"
+			fi
+			;;
 		esac
 	done
 )
 
 list_watched() {
-	keep='' wanted='' known='
+	local key rest each keep='' wanted='' known='
 '
 	while read -r key rest; do
 		case $key in
@@ -228,6 +289,7 @@ list_watched() {
 	done
 	for each in $wanted; do
 		case $each/ in
+		# Another spelling of a path would get around the patterns of the boundary.
 		[!/]* | *[!!-~]* | *[?[\\]* | */../* | */./* | *//*) refuse "invalid path to watch" ;;
 		esac
 		describe_pattern '' "$each"

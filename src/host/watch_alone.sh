@@ -3,17 +3,21 @@
 # shellcheck disable=SC2034
 set -f
 folder=
+
+# The login has no rights to drop, and a link leads to nothing that it could not read anyway.
 as_anybody() { "$@"; }
 enter_folder() { cd -P "$1" 2>/dev/null || return; }
 open_file() { exec 3<"$1"; }
+
+# There is no boundary.
 may_hash() { true; }
 may_read() { true; }
 is_barred() { false; }
-encode() { base64 | tr -d '\n'; }
+
+# There is no key for hashes, no named secret, and no place for copies.
 name_digest() { id=-; }
 is_sealed() { false; }
 keep_copy() { cat >/dev/null; }
-refuse() { echo "$*" >&2 && exit 3; }
 
 # No boundary limits what is read here, so the paths come from the list and not from the request.
 watch_arguments() {
@@ -23,4 +27,11 @@ watch_arguments() {
 		done
 		grep -a '^known '
 	} | list_watched
+}
+
+encode() { base64 | tr -d '\n'; }
+
+refuse() {
+	echo "$*" >&2
+	exit 3
 }
