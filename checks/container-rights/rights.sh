@@ -29,9 +29,12 @@ END {
 }' | while read -r pid id rights; do
 	# DEVICE FOLDER MOUNT-POINT OPTIONS. A mount of / brings that of /run with it.
 	mounts=$(cut -d ' ' -f 3-6 "$pid/mountinfo" 2>/dev/null) || continue
-	case $mounts in *" /sys rw"*) rights="$rights sysfs" ;; esac
-	! printf '%s\n' "$mounts" |
-		grep -Eq "^[^ ]+ [^ ]*/(docker|podman|containerd)[.]sock |^${run:-none} /(podman|containerd)? " ||
+	case $mounts in
+	*" /sys rw"*) rights="$rights sysfs" ;;
+	esac
+	if printf '%s\n' "$mounts" |
+		grep -Eq "^[^ ]+ [^ ]*/(docker|podman|containerd)[.]sock |^${run:-none} /(podman|containerd)? "; then
 		rights="$rights socket"
+	fi
 	echo "$pid $id $rights"
 done | sort -n

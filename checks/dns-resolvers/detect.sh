@@ -2,8 +2,17 @@
 # Finds the resolvers that the host uses, and the one that it runs.
 own=$(ss -Hlun 'sport = :53' | awk '{ print $4 }' | sed -E 's/:53$//; s/%.*//; s/^(0.0.0.0|[*]|.::.)$/127.0.0.1/' |
 	grep -E '^[0-9.]+$' | grep -Ev '^127.0.0.5[34]$' | sort -u | head -n 1)
-added_hosts() { cat /etc/dnsmasq.conf /etc/dnsmasq.d/* | sed -n 's,^addn-hosts=\(/[A-Za-z0-9_./-]*\)$,\1,p' | head -n 8; }
-for file in $(added_hosts); do case $file in /etc/*) watch "$file" ;; esac done
+
+added_hosts() {
+	cat /etc/dnsmasq.conf /etc/dnsmasq.d/* | sed -n 's,^addn-hosts=\(/[A-Za-z0-9_./-]*\)$,\1,p' | head -n 8
+}
+
+for file in $(added_hosts); do
+	case $file in
+	/etc/*) watch "$file" ;;
+	esac
+done
+
 # read_as ACCOUNT FILE...: print the files without root's rights. A service can replace such a file
 # with a link to a secret, and would then see its words in our queries.
 read_as() (
@@ -18,12 +27,15 @@ read_as() (
 		done
 	fi
 )
+
 hosts_files() {
+	local file
 	read_as pihole /etc/pihole/custom.list /etc/pihole/hosts/custom.list
 	for file in $(added_hosts); do
 		read_as nobody "$file"
 	done
 }
+
 # Some names that unbound, dnsmasq, Pi-hole or BIND serve from their own configuration, each with a type.
 own_names() {
 	{
@@ -33,16 +45,33 @@ own_names() {
 		sed -n 's/^[[:blank:]]*zone *"\([^"]*\)".*/\1 SOA/p' /etc/bind/named.conf.local
 	} | sed 's/[.] / /' | grep -E '^[A-Za-z0-9][A-Za-z0-9.-]* [A-Z]+$' | head -n 5
 }
+
 if [ ! -x /usr/bin/dig ]; then
-	[ -z "$own" ] || { own_names && echo . NS; } | while read -r name type; do hint dns-server "$name" "$type"; done
+	if [ -n "$own" ]; then
+		{ own_names && echo . NS; } | while read -r name type; do
+			hint dns-server "$name" "$type"
+		done
+	fi
 	exit 0
 fi
-answers() { dig "@$server" "$1" "$2" +time=2 +tries=1 +noall +answer | grep -q "[[:blank:]]$2[[:blank:]]"; }
+
+answers() {
+	dig "@$server" "$1" "$2" +time=2 +tries=1 +noall +answer | grep -q "[[:blank:]]$2[[:blank:]]"
+}
+
 for server in $({ echo "$own" && awk '$1 == "nameserver" { print $2 }' /etc/resolv.conf; } | sort -u); do
-	found=$([ "$server" != "$own" ] || own_names | while read -r name type; do
-		answers "$name" "$type" && echo "$name $type" && break
-	done)
-	[ -z "$found" ] || item dns "${found% *}" "server=$server" "query=${found% *}" "type=${found#* }"
+	found=
+	if [ "$server" = "$own" ]; then
+		found=$(own_names | while read -r name type; do
+			if answers "$name" "$type"; then
+				echo "$name $type"
+				break
+			fi
+		done)
+	fi
+	if [ -n "$found" ]; then
+		item dns "${found% *}" "server=$server" "query=${found% *}" "type=${found#* }"
+	fi
 	if answers . NS; then
 		item dns "$server" "server=$server" query=. type=NS
 	elif [ "$found" ]; then

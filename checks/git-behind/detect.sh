@@ -2,7 +2,6 @@
 # Finds the checkouts that follow a branch of a remote which their owner can reach. It runs
 # compare.sh as the owner, so a key is used only for a URL that its own account has configured. A
 # checkout that others can change is read as nobody.
-# shellcheck disable=SC2154
 if [ ! -x /usr/bin/git ]; then
 	exit 0
 fi

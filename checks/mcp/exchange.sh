@@ -8,14 +8,14 @@ modern=2026-07-28 legacy=2025-11-25
 ends=',} '
 who='{"name":"opsdeck","version":"1"}'
 
-command -v ssh >/dev/null || {
+if ! command -v ssh >/dev/null; then
 	echo "ssh is not installed (package openssh-client)" >&2
 	exit 127
-}
-[ -r "$key" ] || {
+fi
+if [ ! -r "$key" ]; then
 	echo "the key $key cannot be read by $(id -un)" >&2
 	exit 66
-}
+fi
 dir=$(mktemp -d) || exit 73
 trap 'stop; rm -rf "$dir"' EXIT
 trap 'exit 75' HUP INT TERM
@@ -36,7 +36,10 @@ start() {
 stop() {
 	[ -n "$peer" ] || return 0
 	exec 3>&- 4<&-
-	(sleep 3; kill "$peer") >/dev/null 2>&1 &
+	(
+		sleep 3
+		kill "$peer"
+	) >/dev/null 2>&1 &
 	wait "$peer" 2>/dev/null
 	echo "# exit status $?"
 	kill $! 2>/dev/null
@@ -52,13 +55,23 @@ send() {
 # await ID SECONDS: passes on what comes until the response to ID, which is then $reply.
 # 0 it came; 1 the time is over; 2 the stream has ended; 3 the request itself came back.
 await() {
+	local clock result line
 	reply=
-	(exec 3>&- 4<&-; sleep "$2"; echo "@over $1" >"$dir/out") >/dev/null 2>&1 &
+	(
+		exec 3>&- 4<&-
+		sleep "$2"
+		echo "@over $1" >"$dir/out"
+	) >/dev/null 2>&1 &
 	clock=$!
 	result=2
 	while IFS= read -r line <&4; do
-		[ "$line" != "@over $1" ] || { result=1; break; }
-		case $line in "@over "*) continue ;; esac
+		if [ "$line" = "@over $1" ]; then
+			result=1
+			break
+		fi
+		case $line in
+		"@over "*) continue ;;
+		esac
 		printf '<<< %s\n' "$line"
 		case $line in
 		*'"id":'"$1"["$ends"]* | *'"id": '"$1"["$ends"]*)
@@ -80,12 +93,17 @@ await() {
 }
 
 # versions KEY: those of a list in $reply, one a line
-versions() { printf '%s\n' "$reply" | sed -n 's/.*"'"$1"'" *: *\[\([^]]*\)\].*/\1/p' | tr -d '" ' | tr , '\n'; }
+versions() {
+	printf '%s\n' "$reply" | sed -n 's/.*"'"$1"'" *: *\[\([^]]*\)\].*/\1/p' | tr -d '" ' | tr , '\n'
+}
 
-meta() { printf '"_meta":{"io.modelcontextprotocol/protocolVersion":"%s","io.modelcontextprotocol/clientInfo":%s,"io.modelcontextprotocol/clientCapabilities":{}}' "$modern" "$who"; }
+meta() {
+	printf '"_meta":{"io.modelcontextprotocol/protocolVersion":"%s","io.modelcontextprotocol/clientInfo":%s,"io.modelcontextprotocol/clientCapabilities":{}}' "$modern" "$who"
+}
 
 # tools META: every page of the list
 tools() {
+	local id cursor next
 	id=10 cursor=
 	while [ $id -lt 40 ]; do
 		send '{"jsonrpc":"2.0","id":'$id',"method":"tools/list","params":{'"$cursor$1"'}}'
@@ -100,24 +118,33 @@ tools() {
 
 # initialize: the era with a session
 initialize() {
+	local old
 	send '{"jsonrpc":"2.0","id":2,"method":"initialize","params":{"protocolVersion":"'"$legacy"'","capabilities":{},"clientInfo":'"$who"'}}'
 	await 2 10 || return
-	case $reply in *'"error"'*)
+	case $reply in
+	*'"error"'*)
 		old=$(versions supported | sort | tail -n 1)
-		case $old in '' | "$legacy") return ;; esac
+		case $old in
+		'' | "$legacy") return ;;
+		esac
 		legacy=$old
 		send '{"jsonrpc":"2.0","id":3,"method":"initialize","params":{"protocolVersion":"'"$legacy"'","capabilities":{},"clientInfo":'"$who"'}}'
 		await 3 10 || return
 		;;
 	esac
-	case $reply in *'"result"'*) ;; *) return ;; esac
+	case $reply in
+	*'"result"'*) ;;
+	*) return ;;
+	esac
 	send '{"jsonrpc":"2.0","method":"notifications/initialized"}'
 	send '{"jsonrpc":"2.0","id":4,"method":"ping"}'
 	await 4 10
 	tools ''
 }
 
-discover() { send '{"jsonrpc":"2.0","id":'"$1"',"method":"server/discover","params":{'"$(meta)"'}}'; }
+discover() {
+	send '{"jsonrpc":"2.0","id":'"$1"',"method":"server/discover","params":{'"$(meta)"'}}'
+}
 
 start
 discover 1
@@ -129,7 +156,9 @@ case $? in
 		modern=$(versions supported | grep -v -e '^2024' -e '^2025' | sort | tail -n 1)
 		if [ -n "$modern" ]; then
 			discover 5
-			await 5 5 && tools "$(meta)"
+			if await 5 5; then
+				tools "$(meta)"
+			fi
 		else
 			initialize
 		fi
@@ -137,8 +166,15 @@ case $? in
 	*'"result"'*)
 		listed=$(versions supportedVersions)
 		new=$(printf '%s\n' "$listed" | grep -v -e '^2024' -e '^2025' | sort | tail -n 1)
-		case $listed in *"$modern"*) ;; *) modern=$new ;; esac
-		if [ -n "$modern" ]; then tools "$(meta)"; else initialize; fi
+		case $listed in
+		*"$modern"*) ;;
+		*) modern=$new ;;
+		esac
+		if [ -n "$modern" ]; then
+			tools "$(meta)"
+		else
+			initialize
+		fi
 		;;
 	*) initialize ;;
 	esac

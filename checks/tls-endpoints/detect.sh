@@ -1,8 +1,13 @@
 #!/bin/sh
 # Keeps those names of the host's certificates that it presents to the bastion on port 443.
-# shellcheck disable=SC2154
-command -v openssl >/dev/null || { note 'the bastion lacks openssl' && exit; }
-case $address in *:*) at="[$address]:443" ;; *) at=$address:443 ;; esac
+if ! command -v openssl >/dev/null; then
+	note 'the bastion lacks openssl'
+	exit
+fi
+case $address in
+*:*) at="[$address]:443" ;;
+*) at=$address:443 ;;
+esac
 echo "$hints" | grep '[^0-9.]' | head -n 8 | while read -r name; do
 	said=$(timeout 3 openssl s_client -connect "$at" -servername "$name" -verify_hostname "$name" </dev/null 2>&1)
 	case $said in

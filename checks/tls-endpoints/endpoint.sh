@@ -1,30 +1,43 @@
 #!/bin/sh
 # endpoint.sh HOST NAME PORT SERVERNAME STARTTLS CA ADDRESS: what a TLS endpoint shows, and its certificate.
 # Only named lines of s_client are passed on: it also prints session keys.
-command -v openssl >/dev/null || {
+if ! command -v openssl >/dev/null; then
 	echo "openssl is not installed" >&2
 	exit 127
-}
+fi
 host=${1:-$2} port=$3 name=${4:-${1:-$2}} starttls=$5 ca=$6
-[ "$host" != self ] || host=$7 name=${4:-$2}
-[ -z "$ca" ] || [ -r "$ca" ] || {
+if [ "$host" = self ]; then
+	host=$7 name=${4:-$2}
+fi
+if [ -n "$ca" ] && [ ! -r "$ca" ]; then
 	echo "the roots in $ca cannot be read by $(id -un)" >&2
 	exit 66
-}
-case $host in *:*) at="[$host]:$port" ;; *) at="$host:$port" ;; esac
+fi
+case $host in
+*:*) at="[$host]:$port" ;;
+*) at="$host:$port" ;;
+esac
 set -- -connect "$at"
 case $name in
 *:*) set -- "$@" -verify_ip "$name" ;;
 *[!0-9.]*) set -- "$@" -servername "$name" -verify_hostname "$name" ;;
 *) set -- "$@" -verify_ip "$name" ;;
 esac
-[ -z "$starttls" ] || set -- "$@" -starttls "$starttls"
-[ -z "$ca" ] || set -- "$@" -CAfile "$ca"
+if [ -n "$starttls" ]; then
+	set -- "$@" -starttls "$starttls"
+fi
+if [ -n "$ca" ]; then
+	set -- "$@" -CAfile "$ca"
+fi
 limit=
-command -v timeout >/dev/null && limit='timeout 10'
+if command -v timeout >/dev/null; then
+	limit='timeout 10'
+fi
 said=$($limit openssl s_client "$@" </dev/null 2>&1)
-[ $? -ne 124 ] || said="$said
+if [ $? = 124 ]; then
+	said="$said
 connect:errno=110 no TLS within 10 s"
+fi
 printf '%s\n' "$said" | sed -n \
 	-e '/^depth=/p; /^verify /p; /^CONNECT/p; /^subject=/p; /^issuer=/p; /^Verif/p; /^no peer/p' \
 	-e '/^ *[0-9][0-9]* s:/p; /^ *[aiv]:/p; /^New, /p; /^ *Protocol *:/p; /^ *Verify return code/p' \
