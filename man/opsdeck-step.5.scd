@@ -2,16 +2,17 @@ opsdeck-step(5)
 
 # NAME
 
-opsdeck-step - steps/KIND.yml, a kind of step
+opsdeck-step - steps/KIND.yml and steps/KIND.sh, a kind of step
 
 # DESCRIPTION
 
-A kind says what a step of a proposal may look like, and has the shell commands that
-show, apply and undo it. opsdeck comes with the kinds in *opsdeck-proposal*(5). Your
+A kind has two files. _KIND.yml_ says what a step of a proposal may look like, and
+_KIND.sh_ has the shell functions that show, apply and undo it.
+opsdeck comes with the kinds in *opsdeck-proposal*(5). Your
 own go into the folder _steps_ of the ops repo. The name of a kind has only small
 letters, and cannot be one that opsdeck uses.
 
-Commit and accept the file, then run *opsdeck host enrol* to install it. Read it as you
+Commit and accept the files, then run *opsdeck host enrol* to install them. Read them as you
 would read any program for root: the phases *state* and *show* run when somebody
 proposes a step, before any approval.
 
@@ -22,20 +23,45 @@ proposes a step, before any approval.
 about: Turn a site of nginx on or off.
 object: {name: SITE, pattern: '[a-z][a-z0-9-]*', help: a file in sites-available}
 verbs: [enable, disable]
-shared: link=/etc/nginx/sites-enabled/$object
-state: if [ -h "$link" ]; then echo on; else echo off; fi
-show: |
+```
+
+```
+# steps/site.sh
+link=/etc/nginx/sites-enabled/$object
+
+set_site() {
+  rm -f "$link"
+  if [ "$1" = enable ]; then
+    ln -s "../sites-available/$object" "$link"
+  fi
+}
+
+do_state() {
+  if [ -h "$link" ]; then
+    echo enabled
+  else
+    echo disabled
+  fi
+}
+
+do_show() {
   echo "note now $state"
   echo "rollback it is $state again"
-  if was on; then echo "revert enable $object"; else echo "revert disable $object"; fi
-apply: |
-  rm -f "$link"
-  [ "$verb" = disable ] || ln -s "../sites-available/$object" "$link"
-validate: nginx -tq
-undo: |
-  rm -f "$link"
-  was off || ln -s "../sites-available/$object" "$link"
+  echo "revert ${state%d} $object"
+}
+
+do_apply() {
+  set_site "$verb"
+}
+
+do_validate() {
+  nginx -tq
+}
+
+do_undo() {
+  set_site "${state%d}"
   echo "it is $state again"
+}
 ```
 
 A proposal can now have the step {site: shop, do: enable, host: web1}, and a boundary
@@ -93,8 +119,10 @@ the line "may site \* shop".
 
 # PHASES
 
-Each phase is commands for sh, which run as root with "set -efu". Only *apply* is
-required. The commands of *shared* run before every phase.
+Each phase is a function in _KIND.sh_, such as *do_apply()* for *apply*, which is the only
+one that is required. It runs as root in a new sh, with "set -efu". Commands outside the
+functions run before every phase. (Older kinds have the phases and *shared* as keys in
+_KIND.yml_. If *apply* is such a key, _KIND.sh_ is not used.)
 
 *state*
 	Print what the approval is bound to, as lines that begin with a word. Change

@@ -1,6 +1,5 @@
 #!/bin/sh
 # For kinds that use Docker or Podman.
-# shellcheck disable=SC2154,SC2046,SC2086
 
 # The package podman-docker installs Podman under Docker's name.
 has_docker() {
@@ -14,16 +13,23 @@ has_docker() {
 choose_engine() {
 	need_root
 	engine=${p_engine-}
-	[ -n "$engine" ] || if has_docker; then engine=docker; else engine=podman; fi
-	command -v $engine >/dev/null || refuse "this host has no ${p_engine:-Docker or Podman}"
-	$engine ps -q >/dev/null 2>&1 || refuse "$engine does not answer: is its service running?"
+	if [ -z "$engine" ]; then
+		engine=podman
+		if has_docker; then
+			engine=docker
+		fi
+	fi
+	command -v "$engine" >/dev/null || refuse "this host has no ${p_engine:-Docker or Podman}"
+	if ! "$engine" ps -q >/dev/null 2>&1; then
+		refuse "$engine does not answer: is its service running?"
+	fi
 }
 
 # ---- images
 
 # image_id IMAGE: print nothing if the host does not have it.
 image_id() {
-	$engine image inspect -f '{{.Id}}' "$1" 2>/dev/null | sed -n 's/^\(sha256:\)\{0,1\}\(..*\)/\2/p'
+	"$engine" image inspect -f '{{.Id}}' "$1" 2>/dev/null | sed -n 's/^\(sha256:\)\{0,1\}\(..*\)/\2/p'
 }
 
 registry_of() {
@@ -36,9 +42,12 @@ registry_of() {
 
 # Whoever proposes chooses the name, and must not make root contact just any address.
 may_ask() {
+	local registry
 	registry=$(registry_of "$1")
-	among 'docker.io ghcr.io quay.io lscr.io' "$registry" || has_line image pull "$1" '' ||
-		$engine images --format '{{.Repository}}' | sed -n 's|/.*||p' | grep -qxF "$registry"
+	if among 'docker.io ghcr.io quay.io lscr.io' "$registry" || has_line image pull "$1" ''; then
+		return 0
+	fi
+	"$engine" images --format '{{.Repository}}' | sed -n 's|/.*||p' | grep -qxF "$registry"
 }
 
 # Docker's daemon knows its mirrors and proxies, and reads only the index, whereas `docker manifest`
@@ -55,22 +64,35 @@ ask_docker() (
 ask_skopeo() (
 	manifest=$(mktemp)
 	trap 'rm "$manifest"' EXIT
-	! timeout 40 skopeo inspect --raw "docker://$1" >"$manifest" || echo "sha256:$(sum <"$manifest")"
+	if timeout 40 skopeo inspect --raw "docker://$1" >"$manifest"; then
+		echo "sha256:$(sum <"$manifest")"
+	fi
 )
 
 # bind_image IMAGE: for `state`, print "pull IMAGE DIGEST" with what the registry has.
 bind_image() {
+	local digest registry
 	case $1 in
 	*@*) digest=${1#*@} ;;
 	*)
-		may_ask "$1" || refuse "no image here is from $registry, so it is not asked before an approval:" \
-			"name $1@sha256:DIGEST, or add \`may image pull $registry/*\` to the boundary"
-		digest=$({ [ $engine != docker ] || ask_docker "$1"; } 2>/dev/null)
-		[ -n "$digest" ] || digest=$(ask_skopeo "$1" 2>/dev/null)
-		[ -n "$digest" ] || command -v skopeo >/dev/null || [ $engine = docker ] ||
+		registry=$(registry_of "$1")
+		if ! may_ask "$1"; then
+			refuse "no image here is from $registry, so it is not asked before an approval:" \
+				"name $1@sha256:DIGEST, or add \`may image pull $registry/*\` to the boundary"
+		fi
+		digest=
+		if [ "$engine" = docker ]; then
+			digest=$(ask_docker "$1" 2>/dev/null)
+		fi
+		if [ -z "$digest" ]; then
+			digest=$(ask_skopeo "$1" 2>/dev/null)
+		fi
+		if [ -z "$digest" ] && ! command -v skopeo >/dev/null && [ "$engine" != docker ]; then
 			refuse "with Podman, it takes skopeo to ask the registry: install that package, or name $1@sha256:DIGEST"
-		[ -n "$digest" ] ||
+		fi
+		if [ -z "$digest" ]; then
 			refuse "$registry does not offer $1: check the name; if it needs a login, the host also needs skopeo"
+		fi
 		;;
 	esac
 	echo "pull $1 $digest"
@@ -78,11 +100,19 @@ bind_image() {
 
 # Pull what bind_image has printed, by its digest.
 pull_images() {
+	local image digest repository said
 	old pull | while read -r image digest; do
 		repository=${image%@*}
-		case ${repository##*/} in *:*) repository=${repository%:*} ;; esac
-		said=$($engine pull -q "$repository@$digest" 2>&1) || refuse "cannot pull $image: $(echo "$said" | tail -n 1)"
-		case $image in *@*) ;; *) $engine tag "$repository@$digest" "$image" ;; esac
+		case ${repository##*/} in
+		*:*) repository=${repository%:*} ;;
+		esac
+		if ! said=$("$engine" pull -q "$repository@$digest" 2>&1); then
+			refuse "cannot pull $image: $(echo "$said" | tail -n 1)"
+		fi
+		case $image in
+		*@*) ;;
+		*) "$engine" tag "$repository@$digest" "$image" ;;
+		esac
 		echo "$image is $digest"
 	done
 }
@@ -91,9 +121,12 @@ pull_images() {
 
 # describe_containers CONTAINER...: print "NAME STATUS EXIT_CODE HEALTH RESTARTS START" for each.
 describe_containers() {
-	[ $# = 0 ] || $engine container inspect -f '{{.Name}} {{.State.Status}} {{.State.ExitCode}}'\
-' {{if .State.Health}}{{or .State.Health.Status "-"}}{{else}}-{{end}} {{.RestartCount}} {{.State.StartedAt}}' -- "$@" |
-		sed 's|^/||'
+	local health format
+	health='{{if .State.Health}}{{or .State.Health.Status "-"}}{{else}}-{{end}}'
+	format="{{.Name}} {{.State.Status}} {{.State.ExitCode}} $health {{.RestartCount}} {{.State.StartedAt}}"
+	if [ $# != 0 ]; then
+		"$engine" container inspect -f "$format" -- "$@" | sed 's|^/||'
+	fi
 }
 
 # Read such lines, and print what is wrong: "fail NAME WHY" or "wait NAME WHY". $1 has the lines of
@@ -113,6 +146,7 @@ judge_containers() {
 # stay_up CONTAINER...: return when all have been running and healthy for a while, without a restart.
 # A rollback may remove a failed container, so its log is saved. That may have secrets, and stays here.
 stay_up() {
+	local stays first last told seen verdict container why since
 	stays=${p_stays:-10s} first=$(describe_containers "$@") last='' told=''
 	while :; do
 		seen=$(describe_containers "$@")
@@ -121,13 +155,17 @@ stay_up() {
 			$(echo "$seen" | grep . | judge_containers "$first" | sort)
 		END
 		if [ "$verdict" = fail ]; then
-			$engine logs --tail 200 "$container" >"$dir/log" 2>&1 || true
+			"$engine" logs --tail 200 "$container" >"$dir/log" 2>&1 || true
 			refuse "$container $why; for its log, run there: sudo cat $dir/log"
 		elif [ "$verdict" = wait ]; then
-			[ "$told" = "$container" ] || echo "waiting for $container $why"
+			if [ "$told" != "$container" ]; then
+				echo "waiting for $container $why"
+			fi
 			told=$container last=
 			# Podman runs health checks by a timer, if at all.
-			[ $engine != podman ] || podman healthcheck run "$container" >/dev/null 2>&1 || true
+			if [ "$engine" = podman ]; then
+				podman healthcheck run "$container" >/dev/null 2>&1 || true
+			fi
 		elif [ "$seen" != "$last" ]; then
 			last=$seen since=$now
 		elif [ $((now - since)) -ge $((${stays%s} * 100)) ]; then

@@ -274,14 +274,16 @@ static int load_catalogue(struct loading *l, struct err *e)
 	return 0;
 }
 
-static void add_kind(struct loading *l, const char *name)
+static void add_kind(struct loading *l, const char *name, const struct strs *files)
 {
 	CLEANUP_FREE char *path = path_join("steps", name);
-	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP_FREE char *script = xasprintf("steps/%.*s.sh", (int)strcspn(name, "."), name);
+	CLEANUP(buf_finish) struct buf text = {0}, shell = {0};
 	struct err e = {0};
 
 	if (!read_text(l, path, &text, &e) &&
-		!kind_add(l->i->catalogue, path, buf_str(&text), text.len, &e))
+		(!strs_has(files, path_base(script)) || !read_text(l, script, &shell, &e)) &&
+		!kind_add(l->i->catalogue, path, buf_str(&text), text.len, buf_str(&shell), &e))
 		return;
 	report(l, &e);
 	if (!l->i->problem.code)
@@ -312,7 +314,7 @@ static int load_kinds(struct loading *l, struct err *e)
 		return -1;
 	for (size_t i = 0; i < names.n; i++)
 		if (is_yaml(names.v[i]))
-			add_kind(l, names.v[i]);
+			add_kind(l, names.v[i], &names);
 	return 0;
 }
 

@@ -1,6 +1,6 @@
 #!/bin/sh
 # embed: verbatim
-# Defines inspect and ask, with which the runner answers an agent. The runner reads this file.
+# Defines inspect, with which the runner answers an agent. The runner reads this file.
 #
 # The request of inspect is one line, "TOPIC [OBJECT]". That of ask is a command for the shell. The
 # answer has these lines:

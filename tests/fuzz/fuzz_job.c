@@ -29,7 +29,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 		abort();
 	if (!boundary_check(text, n, "boundary/a", shipped_kinds(), &e))
 		boundary_warnings(&warnings, text, "boundary/a", shipped_kinds());
-	if (!kind_add(own, "steps/a.yml", text, n, &e) && !own->kinds[0].script)
+	if (!kind_add(own, "steps/a.yml", text, n, NULL, &e) && !own->kinds[0].script)
 		abort();
 	catalogue_free(own);
 	return 0;

@@ -16,16 +16,19 @@ verbs: [light, darken]
 destructive: [darken]
 params:
   colour: {pattern: 'red|green', help: red or green}
-shared: lamp=$tmp/\$object.lamp
-state: echo "lamp \$(cat "\$lamp" 2>/dev/null || echo dark)"
-show: |
-  echo "note now \$(old lamp)"
-  echo "rollback as it was"
-  ! was 'lamp dark' || echo "revert darken \$object"
-apply: if [ \$verb = light ]; then echo "\${p_colour:-white}"; else echo dark; fi >"\$lamp"
-healthy: '[ \$object != cellar ] || refuse "the bulb is broken"'
-undo: old lamp >"\$lamp"
-settle: cat $tmp/box/f >$tmp/seen
+END
+cat >steps/lamp.sh <<END
+lamp=$tmp/\$object.lamp
+do_state() { echo "lamp \$(cat "\$lamp" 2>/dev/null || echo dark)"; }
+do_show() {
+	echo "note now \$(old lamp)"
+	echo "rollback as it was"
+	! was 'lamp dark' || echo "revert darken \$object"
+}
+do_apply() { if [ \$verb = light ]; then echo "\${p_colour:-white}"; else echo dark; fi >"\$lamp"; }
+do_healthy() { [ \$object != cellar ] || refuse "the bulb is broken"; }
+do_undo() { old lamp >"\$lamp"; }
+do_settle() { cat $tmp/box/f >$tmp/seen; }
 END
 git add -A && git commit -qm "an estate"
 steps() { propose "{title: t, reason: r, steps: [$1], ${2:-}}"; }
@@ -72,6 +75,10 @@ review "$id"
 echo 'patience: 1s' >>steps/lamp.yml
 commit_and_accept
 refused 5 "steps/lamp.yml changed" approve_reviewed "$id"
+review "$id"
+echo '# edited' >>steps/lamp.sh
+commit_and_accept
+refused 5 "steps/lamp.sh changed" approve_reviewed "$id"
 
 step="a step that is not healthy is undone, and settles when the files are back"
 echo old >"$tmp/box/f"

@@ -93,7 +93,8 @@ static int add_blobs(
 		const char *path = step_is(s, KIND_REFERENCE) ? s->object : s->from_reference;
 
 		if ((path && add_blob(blobs, core, path, e)) ||
-			(s->host && add_named(blobs, core, "steps", s->kind, ".yml", e)))
+			(s->host && add_named(blobs, core, "steps", s->kind, ".yml", e)) ||
+			(s->host && add_named(blobs, core, "steps", s->kind, ".sh", e)))
 			return -1;
 		if (!s->host && s->edited && !is_as_edited(strmap_get(blobs, path), s))
 			return err_set(e, ERR_CONFLICT,

@@ -12,7 +12,7 @@
 #include "codec/load.h"
 #include "codec/yaml.h"
 
-#define KIND_MAX ((size_t)24 << 10)
+#define KIND_MAX ((size_t)48 << 10)
 #define WORD_WANT "a word of at most 32 small letters"
 #define PHASES "state", "content", "show", "save", "apply", "healthy", "validate", "undo", "settle"
 
@@ -144,14 +144,28 @@ static void write_types(struct buf *out, const struct step_kind *k)
 	shell_assign(out, "types", buf_str(&types));
 }
 
+static bool defines(const char *shell, const char *phase)
+{
+	CLEANUP_FREE char *pattern = xasprintf("^([^#]*[;[:blank:]])?do_%s[[:blank:]]*[(]", phase);
+	regex_t re;
+	bool found;
+
+	if (regcomp(&re, pattern, REG_EXTENDED | REG_NOSUB | REG_NEWLINE))
+		return false;
+	found = !regexec(&re, shell, 0, NULL, 0);
+	regfree(&re);
+	return found;
+}
+
+/* Older kinds have the body of each function in their YAML file. */
 static int write_function(struct buf *out, const struct load *l, const struct doc *top,
 	const char *key, const char *before)
 {
 	CLEANUP_FREE char *code = NULL;
 
 	if (load_text(l, top, "the kind",
-		    &(struct load_text){key, str_eq(key, "apply"), KIND_MAX, .lines = true,
-			    .want = "commands for sh"},
+		    &(struct load_text){
+			    key, false, KIND_MAX, .lines = true, .want = "commands for sh"},
 		    &code))
 		return -1;
 	buf_addf(out, "do_%s() {\n:\n%s%s%s}\n", key, before, code ? code : "",
@@ -159,19 +173,24 @@ static int write_function(struct buf *out, const struct load *l, const struct do
 	return 0;
 }
 
-/* Reading the script runs none of the kind's code: each part is a function. */
-static int write_script(
-	const struct load *l, const struct doc *top, struct step_kind *k, const struct catalogue *c)
+/* Reading the script runs none of the kind's code: the library and KIND.sh are the body of
+ * do_shared, which replaces the empty phases when the runner calls it. */
+static int write_script(const struct load *l, const struct doc *top, const char *shell,
+	struct step_kind *k, const struct catalogue *c)
 {
 	static const char *const phases[] = {"shared", PHASES, NULL};
 	const char *library = doc_get(top, "include")
 				      ? strmap_get(&c->libraries, doc_get_str(top, "include", ""))
 				      : "";
 	CLEANUP(buf_finish) struct buf out = {0};
+	CLEANUP_FREE char *shared = NULL;
 	bool interruptible = true;
 	int64_t patience_ms = 0;
 
-	if (!library)
+	if (!doc_get(top, "apply") && !defines(shell, "apply"))
+		return load_err(
+			l, top, "the kind has no apply: define do_apply() in steps/%s.sh", k->name);
+	if (!library || defines(library, "apply"))
 		return load_err(
 			l, doc_get(top, "include"), "include must be a library of opsdeck-step(5)");
 	if (load_bool(l, top, "the kind", "interruptible", &interruptible) ||
@@ -182,13 +201,15 @@ static int write_script(
 	buf_addf(&out, "patience=%lld\ninterruptible=%s\nphases='", (long long)patience_ms / 1000,
 		interruptible ? "yes" : "no");
 	for (size_t i = 0; phases[i]; i++)
-		if (doc_get(top, phases[i]))
+		if (doc_get(top, phases[i]) || defines(shell, phases[i]))
 			buf_addf(&out, " %s", phases[i]);
 	buf_adds(&out, "'\n");
+	shared = xasprintf("%s%s%s", library, shell, *shell ? "\n" : "");
 	for (size_t i = 0; phases[i]; i++)
-		if (write_function(&out, l, top, phases[i], i ? "" : library))
+		if (write_function(&out, l, top, phases[i], i ? "" : shared))
 			return -1;
-	k->has_undo = doc_get(top, "undo") || doc_get(top, "settle");
+	k->has_undo = doc_get(top, "undo") || doc_get(top, "settle") || defines(shell, "undo") ||
+		      defines(shell, "settle");
 	if (k->has_undo && !doc_get(top, "timer"))
 		strs_copy(&k->timer, &k->verbs);
 	k->script = buf_take(&out);
@@ -197,8 +218,8 @@ static int write_script(
 
 /* ---- the file ---- */
 
-static int read_kind(
-	const struct load *l, const struct doc *top, struct step_kind *k, const struct catalogue *c)
+static int read_kind(const struct load *l, const struct doc *top, const char *shell,
+	struct step_kind *k, const struct catalogue *c)
 {
 	static const char *const keys[] = {"about", "object", "verbs", "does", "default", "params",
 		"destructive", "as_root", "timer", "timeout", "interruptible", "patience", "verify",
@@ -219,10 +240,12 @@ static int read_kind(
 		load_names(l, top, "the kind", "verify", false, &k->verify) ||
 		load_duration(l, top, "the kind", "timeout", 1, 3600, &k->timeout_ms))
 		return -1;
-	return write_script(l, top, k, c);
+	/* An unrelated script beside an older kind must not begin to run as root. */
+	return write_script(l, top, !shell || doc_get(top, "apply") ? "" : shell, k, c);
 }
 
-int kind_add(struct catalogue *c, const char *path, const char *text, size_t n, struct err *e)
+int kind_add(struct catalogue *c, const char *path, const char *text, size_t n, const char *shell,
+	struct err *e)
 {
 	const char *file = path_base(path);
 	CLEANUP(step_kind_finish) struct step_kind k = {.name = xstrndup(file, strcspn(file, "."))};
@@ -233,10 +256,11 @@ int kind_add(struct catalogue *c, const char *path, const char *text, size_t n, 
 		return err_set(e, ERR_INPUT,
 			"%s: rename it to KIND.yml, with " WORD_WANT " that opsdeck does not use",
 			path);
-	if (n > KIND_MAX)
-		return err_set(e, ERR_INPUT, "%s: it is larger than %zu KiB", path, KIND_MAX >> 10);
+	if (n > KIND_MAX || (shell && strlen(shell) > KIND_MAX))
+		return err_set(e, ERR_INPUT, "%s: it or its script is larger than %zu KiB", path,
+			KIND_MAX >> 10);
 	if (yaml_read(&top, text, n, path, e) ||
-		read_kind(&(struct load){.name = path, .e = e}, top, &k, c))
+		read_kind(&(struct load){.name = path, .e = e}, top, shell, &k, c))
 		return -1;
 	*ARR_ADD(c->kinds, c->kind_count, c->kind_cap) = k;
 	k = (struct step_kind){0};
@@ -254,7 +278,7 @@ static int add_shipped(struct catalogue *c, const char *dir, const char *file, s
 		strmap_set(&c->libraries, name, buf_str(&text));
 		return 0;
 	}
-	if (kind_add(c, path, buf_str(&text), text.len, e))
+	if (kind_add(c, path, buf_str(&text), text.len, strmap_get(&c->libraries, name), e))
 		return -1;
 	c->kinds[c->kind_count - 1].shipped = true;
 	return 0;

@@ -116,7 +116,7 @@ struct catalogue {
 	size_t check_count, check_cap;
 	struct step_kind *kinds; /* the shipped ones first */
 	size_t kind_count, kind_cap;
-	struct strmap libraries; /* the texts of steps/NAME.sh by NAME, for kinds to include */
+	struct strmap libraries; /* the texts of steps/NAME.sh by NAME, as shipped */
 	size_t sharers;		 /* further owners, each of which calls catalogue_free */
 };
 

@@ -43,13 +43,30 @@ static void names_every_mistake(void **state)
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct err e = {0};
-		int rc = kind_add(c, cases[i].path, cases[i].text, strlen(cases[i].text), &e);
+		int rc = kind_add(c, cases[i].path, cases[i].text, strlen(cases[i].text), NULL, &e);
 
 		if (cases[i].message ? !rc || !strstr(e.msg, cases[i].message) : rc)
 			fail_msg("%s\ngave: %s", cases[i].text, e.msg);
 	}
 	assert_int_equal(c->kind_count, 1);
 	assert_false(c->kinds[0].has_undo);
+	catalogue_free(c);
+}
+
+static void finds_the_phases_of_a_script(void **state)
+{
+	static const char shell[] =
+		"do_apply() { x; }\n# do_save() is not needed\n do_undo () { y; }";
+	static const char older[] = START "apply: z\n";
+	struct catalogue *c = xcalloc(1, sizeof *c);
+
+	(void)state;
+	assert_int_equal(kind_add(c, "steps/a.yml", START, strlen(START), shell, NULL), 0);
+	assert_non_null(strstr(c->kinds[0].script, "phases=' apply undo'"));
+	assert_true(c->kinds[0].has_undo);
+	assert_int_equal(kind_add(c, "steps/b.yml", older, strlen(older), shell, NULL), 0);
+	assert_non_null(strstr(c->kinds[1].script, "do_apply() {\n:\nz\n}"));
+	assert_null(strstr(c->kinds[1].script, shell));
 	catalogue_free(c);
 }
 
@@ -72,6 +89,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(names_every_mistake),
+		cmocka_unit_test(finds_the_phases_of_a_script),
 		cmocka_unit_test(a_value_is_one_whole_word),
 	};
 

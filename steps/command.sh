@@ -1,0 +1,25 @@
+#!/bin/sh
+# The phases of command.yml; see opsdeck-step(5). The runner reads this file before each phase,
+# with `set -efu`.
+
+do_show() {
+	if names_access "${object##*/}"; then
+		show_access
+	fi
+}
+
+# A command that cannot start has not begun, so its rollback steps must not run.
+do_save() {
+	if [ ! -f "$object" ] || [ ! -x "$object" ]; then
+		refuse "the program is missing or not executable"
+	fi
+}
+
+# The data is the list of words, each quoted for the shell.
+do_apply() {
+	local status
+	eval "set -- $(cat "$dir/data")"
+	status=0
+	"$@" || status=$?
+	[ "$status" = "${p_expect:-0}" ] || refuse "exit status $status"
+}

@@ -1,0 +1,523 @@
+#!/bin/sh
+# The phases of compose.yml; see opsdeck-step(5). The runner reads this file before each phase,
+# with `set -efu`, after containers.sh.
+
+p_engine=docker
+choose_engine
+services=$(echo "$p_services" | tr , ' ')
+options_file=$dir/options
+
+# label KEY: print the template for one of Compose's labels.
+label() {
+	echo "{{index .Config.Labels \"com.docker.compose.$1\"}}"
+}
+
+# each FORMAT: describe the project's containers, but not those of `compose run`.
+each() {
+	docker ps -aq -f "label=com.docker.compose.project.working_dir=$object" -f label=com.docker.compose.oneoff=False |
+		xargs -r docker container inspect -f "$1" | sort -u
+}
+
+# A container inherits the labels of its image. Print one whose image chooses the project's folder or
+# files in this way, or whose labels are not safe to use as words.
+forged() {
+	local quoted key labelled
+	quoted=$(for key in project service project.config_files project.environment_file; do
+		label $key
+	done | sed 's/}}/ | printf "%q"&/')
+	# shellcheck disable=SC2086,SC2116 # a list of words; echo joins them
+	each "{{slice .Name 1}} $(echo $quoted)" | grep -Evx '\S+( "[A-Za-z0-9_.][A-Za-z0-9_.-]*"){2}( "[^\"]*"){2}' | cut -d ' ' -f 1
+	labelled=$(each '{{.Image}}' | xargs -r docker image inspect -f '{{.Id}} {{json .Config}}' 2>/dev/null |
+		grep -E '"com[.]docker[.]compose[.]project[.](working_dir|config_files|environment_file)":"[^"]' | cut -d ' ' -f 1)
+	if [ -n "$labelled" ]; then
+		each '{{slice .Name 1}} {{.Image}}' | grep -F "$labelled" | cut -d ' ' -f 1
+	fi
+}
+
+# Print "SERVICE CONTAINER STATUS IMAGE ID" for each.
+containers() {
+	each "$(label service) {{slice .Name 1}} {{.State.Status}} {{.Config.Image}} {{.Image}}"
+}
+
+# pick 'SERVICE...': of such lines, those of these services, or all.
+pick() {
+	awk -v names="$1" 'names == "" || index(" " names " ", " " $1 " ")'
+}
+
+# labelled KEY: the paths that the project was started with, one on each line. A container that
+# was not replaced since may have a shorter list.
+labelled() {
+	each "$(label "project.$1")" | awk '{ print length, $0 }' | sort -n | sed -n '$s/^[0-9]* //p' | tr , '\n'
+}
+
+# in_folder TEST...: find files in the project's directory. The caller may set $reader to as_nobody.
+in_folder() {
+	${reader-} find "$object" -mindepth 1 -maxdepth 1 ! -type d "$@" 2>/dev/null || true
+}
+
+need_usual_file() {
+	if [ -z "$p_files$(in_folder -name 'compose.y*ml' -o -name 'docker-compose.y*ml')" ]; then
+		refuse "the folder has no compose file of a usual name: name it with files"
+	fi
+}
+
+# Print when the newest container was created.
+made() {
+	each '{{.Created}}' | tail -n 1
+}
+
+# Print the paths of the files that the step names, or else of those that Compose looks for.
+named_files() {
+	local usual
+	usual=$(printf '%s,' compose.yaml compose.yml docker-compose.yaml docker-compose.yml)
+	echo "${p_files:-$usual$(echo "$usual" | sed 's/compose/&.override/g')},${p_env:-.env}" | tr , '\n' |
+		awk -v folder="$object" '/./ { print (/^\// ? "" : folder "/") $0 }'
+}
+
+without_folder() {
+	awk -v folder="$object/" '{ print index($0, folder) == 1 ? substr($0, length(folder) + 1) : $0 }' | paste -sd ' '
+}
+
+# True if root may look into the folder for the server.
+is_known() {
+	# A link could lead to a directory that the boundary does not name.
+	[ "$(readlink -f "$object")" = "$object" ] || return 1
+	[ -n "$(containers)" ] || may_read "$object/compose.yaml" || has_line compose up "$object" ''
+}
+
+# Print "OWNER GROUP MODE PATH ..." for the project's folders and files, which are not read. Root follows
+# only the links that it has started the project with: another must not tell about its target.
+describe_files() (
+	format='%U %G %A %n %i %s %z' above=$object
+	if ! is_known; then
+		reader=as_nobody
+	fi
+	while [ -n "$above" ]; do
+		${reader-} stat -c '%U %G %A %n' "$above" 2>/dev/null || true
+		above=${above%/*}
+	done
+	in_folder \( -name '*.y*ml' -o -name '*.env' \) -exec stat -c "$format" {} +
+	# shellcheck disable=SC2046 # a list of words
+	as_nobody stat -Lc "$format" $(named_files) 2>/dev/null || true
+	{ labelled config_files && labelled environment_file; } | grep . | xargs -r -d '\n' stat -Lc "$format" -- 2>/dev/null || true
+)
+
+# is_described PATH: true if a change of it changes what describe_files prints.
+is_described() {
+	case ${1#"$object"/} in
+	*/*) ;;
+	*.y*ml | *.env)
+		if is_known && [ ! -h "$1" ]; then
+			return 0
+		fi
+		;;
+	esac
+	if { labelled config_files && labelled environment_file; } | grep -qxF "$1"; then
+		return 0
+	fi
+	set -- "$1" -e
+	until as_nobody test -e "$1" -o -h "$1"; do
+		set -- "$(dirname "$1")" -x
+	done
+	as_nobody test "$2" "$1"
+}
+
+# groups_of user|group NAME: print the groups of a user, or the group itself.
+groups_of() {
+	case $1 in
+	user) id -nG -- "$2" 2>/dev/null | tr ' ' '\n' ;;
+	*) printf '%s\n' "$2" ;;
+	esac
+}
+
+# Print who can write one of the described paths, and cannot become root anyway.
+writers() {
+	local admins what who
+	admins='root|docker|sudo|wheel'
+	describe_files | awk '{ print "user", $1 } $3 ~ /^[d-]....w...[^tT]/ && $2 != $1 { print "group", $2 }
+		$3 ~ /^[d-].......w[^tT]/ { print "everybody" }' | sort -u | while read -r what who; do
+		if ! groups_of "$what" "$who" | grep -Eqx "$admins"; then
+			printf '%s\n' "${who:+the }$what${who:+ $who}"
+		fi
+	done
+}
+
+show_files() {
+	local present file
+	writers | sed 's/.*/warn & can change its files until they are used, which is as good as root/'
+	present=$(describe_files | cut -d ' ' -f 4 | sort -u | grep -Fx "$(named_files)") || true
+	if [ -n "$(old container)" ] && [ -z "$p_files$p_env" ]; then
+		for file in $(echo "$present" | grep '[.]override[.]y' | grep -vxF "$(labelled config_files)"); do
+			if options | grep -qxF -- "--file=$file"; then
+				echo "warn it also uses ${file##*/} from now on"
+			else
+				echo "note it goes on without ${file##*/}"
+			fi
+		done
+		if is_known; then
+			return 0
+		fi
+	elif [ -n "$present" ]; then
+		echo "warn it uses these files, which only an earlier step can show: $(echo "$present" | without_folder)"
+	fi
+	for file in $(named_files); do
+		if ! is_described "$file"; then
+			echo "warn NOT BOUND: files in a closed folder, which can change after this review"
+			break
+		fi
+	done
+}
+
+# Print the options for Compose, one on each line. An override may have come or gone since.
+options() {
+	local used file
+	echo "${p_project:-$(each "$(label project)")}" | sed -n 's/^./--project-name=&/p'
+	echo "${p_env:-$(labelled environment_file)}" | tr , '\n' | sed -n 's/^./--env-file=&/p'
+	used=$(echo "${p_files:-$(labelled config_files)}" | tr , '\n')
+	if [ -n "$used" ] && [ -z "$p_files" ]; then
+		used=$({
+			echo "$used" | while read -r file; do
+				if [ -e "$file" ]; then
+					echo "$file"
+				fi
+			done
+			in_folder -newermt "$(made)" | grep -Fx "$(named_files | grep '[.]override[.]y')" || true
+		} | awk '!seen[$0]++')
+	fi
+	echo "$used" | sed -n 's/^./--file=&/p'
+}
+
+# Compose prefers the environment to .env, so it gets next to none. It and the daemon may quote a
+# secret, so only well-known words leave the host.
+compose() {
+	local said
+	# shellcheck disable=SC2046 # a list of words
+	if (cd "$object" && IFS=$(printf '\n\t') &&
+		env -i PATH="$PATH" HOME="${home:-$HOME}" DOCKER_CONFIG="$HOME/.docker" PWD="$object" \
+			docker compose $(cat "$options_file") "$@") 2>"$dir/compose"; then
+		return 0
+	fi
+	said=$(grep -Eo -e 'port is already allocated|(address|is) already in use( by container)?|no space left on device' \
+		-e 'permission denied|no such file or directory|not a directory|is unhealthy' "$dir/compose" | tail -n 1)
+	refuse_quietly "$dir/compose" "\`docker compose $1\` has failed${said:+ ($said)}"
+}
+
+# refuse_quietly FILE TEXT: the file may contain secrets, so say only where it is.
+refuse_quietly() {
+	mv "$1" "$dir/$phase.failure"
+	refuse "$2; for more, run there: sudo cat $dir/$phase.failure"
+}
+
+# find_home SERVICE...: set $home to what ~ stood for when the project was started. Another would give
+# it empty folders in place of its data.
+find_home() {
+	local each
+	home=$dir/home
+	ln -sfn "$HOME" "$home"
+	compose config "$@" | sed -n "s|/*\$||; s|^ *source: $home||p" >"$dir/below"
+	home=$HOME
+	[ -s "$dir/below" ] || return 0
+	home=$(getent passwd | cut -d : -f 6 | sort -u | while read -r each; do
+		if awk -v home="$each" '{ print home $0 }' "$dir/below" | grep -qxFf "$dir/mounts"; then
+			echo "$each"
+		fi
+	done)
+	if [ "$(echo "$home" | grep -c .)" != 1 ]; then
+		refuse "a volume begins with ~ or \$HOME, and no container shows whose home that is: write the whole path"
+	fi
+}
+
+# up 'SERVICE...' [OPTION...]: these alone. --no-deps changes the hash of a service's settings, which
+# makes Compose replace it, so it is given only where it is needed.
+up() {
+	local named
+	named=$1 alone=
+	shift
+	# $alone is global: do_settle reads it.
+	# shellcheck disable=SC2046,SC2086 # a list of words
+	if ! among "$named" $(compose config --services $named); then
+		alone=--no-deps
+	fi
+	# shellcheck disable=SC2086 # a list of words
+	compose up -d --pull never --no-build --remove-orphans $alone "$@" $named >/dev/null
+}
+
+# Print the services outside $services that use the network of one inside.
+sharers() {
+	each "$(label service) container:{{.Id}} {{.HostConfig.NetworkMode}}" | awk -v names=" $services " '
+		index(names, " " $1 " ") { named[$2]; next } { network[$1] = $3 } END { for (s in network) if (network[s] in named) print s }'
+}
+
+# await 'SERVICE...'. A container may end without an error, unless it ran before.
+await() {
+	local jobs
+	jobs=$(containers | awk 'FILENAME != "-" { if ($3 == "running") ran[$1]; next }
+		!($1 in ran) { print $2 }' "$dir/before" - | xargs)
+	# shellcheck disable=SC2046 # a list of words
+	stay_up $(containers | pick "$1" | cut -d ' ' -f 2)
+	containers | pick "$1" | grep -q '^\S* \S* running' || refuse "no container is running"
+}
+
+# Print the services that the files have, of those on standard input.
+known() {
+	compose --profile '*' config --services >"$dir/known" || return
+	sort -u | grep -Fxf "$dir/known" | xargs
+}
+
+# had 0|1: the services that were stopped or running before, and that the step may have changed.
+had() {
+	pick "$services" <"$dir/before" | awk -v up="$1" '($3 == "running" || $3 == "restarting") == up { print $1 }' | known
+}
+
+# Print "CONTAINER VOLUME" for the volumes that have only a random name.
+unnamed_volumes() {
+	each '{{range .Mounts}}{{slice $.Name 1}} {{.Name}}{{println}}{{end}}' | grep -E ' [0-9a-f]{64}$' || true
+}
+
+settings() {
+	each "{{slice .Name 1}} $(label config-hash)"
+}
+
+# ---- phases
+
+do_state() {
+	local forged image
+	if ! docker compose version >/dev/null 2>&1; then
+		refuse "this host has no \`docker compose\`: install version 2 of Docker Compose"
+	fi
+	if is_barred "$object"; then
+		refuse "the boundary has it as never"
+	fi
+	# Labels become arguments of Compose, which runs as root.
+	forged=$(forged | head -n 1)
+	if [ -n "$forged" ]; then
+		refuse "$forged or its image has labels that Compose has not made: remove it, or use a command step"
+	fi
+	if ! [ "$(each "$(label project)" | wc -l)" -le 1 ]; then
+		refuse "several projects were started in this folder: give each its own"
+	fi
+	# shellcheck disable=SC2046 # a list of words
+	if ! among "${p_project:-*}" $(each "$(label project)"); then
+		refuse "it runs as the project $(each "$(label project)"): bring that down first"
+	fi
+	if [ "$verb" != up ] && [ -z "$(containers)" ]; then
+		refuse "no container was started from this folder"
+	fi
+	# A container loses its network if the one that provides it is replaced.
+	if [ -n "$services" ] && [ -n "$(sharers)" ]; then
+		# shellcheck disable=SC2046 # a list of words
+		refuse "add those that share their network to services:" $(sharers)
+	fi
+	containers | cut -d ' ' -f 1,2,4,5 | sed 's/^/container /'
+	echo "files $(describe_files | sort | keyed_sum)"
+	for image in $(echo "$p_images" | tr , ' '); do
+		if [ -z "$(image_id "$image")" ]; then
+			bind_image "$image"
+		fi
+	done
+}
+
+show_containers() {
+	local container status image id
+	# shellcheck disable=SC2030 # each loop has its own variables
+	containers | pick "$services" | while read -r _ container status image id; do
+		case $verb:$status in
+		down:*) echo "remove $container: $status, $image" ;;
+		up:running) echo "note $container runs $image" ;;
+		*) echo "note $container is $status, and is started" ;;
+		esac
+		if [ "$verb" != down ] && [ "sha256:$(image_id "$image")" != "$id" ]; then
+			echo "warn $container gets the other image that $image names by now"
+		fi
+	done
+	containers | pick "$services" | cut -d ' ' -f 1 | uniq -d |
+		sed 's/.*/warn & has several containers, and gets as many as its files say/'
+	if [ -n "$(in_folder \( -name '*compose*.y*ml' -o -name .env \) -newerct "$(made)")" ]; then
+		echo "warn its files have changed since its containers were made: such edits take effect too, and no rollback undoes them"
+	fi
+	if [ "$verb" != down ]; then
+		# shellcheck disable=SC2046 # a list of words
+		describe_containers $(containers | pick "$services" | awk '$3 == "running" { print $2 }') |
+			awk '$4 == "unhealthy" { print "warn " $1 " is unhealthy: the step fails unless it recovers, or `services` leaves it out" }'
+	fi
+	unnamed_volumes | cut -d ' ' -f 1 | uniq | while read -r container; do
+		echo "warn $container has a volume without a name: if it is removed for good, nothing attaches that data again"
+	done
+}
+
+do_show() {
+	local files env
+	if [ "$verb" != up ] && [ -n "$p_services$p_stays$p_images$p_project$p_files$p_env" ]; then
+		refuse "down takes no params: to drop a service, take it out of the file, and use up"
+	fi
+	old pull | sed 's/^/add /'
+	if [ "$verb" != down ]; then
+		show_files
+	fi
+	if [ -z "$(old container)" ]; then
+		if [ -z "$earlier" ] && as_nobody test -r "$object/"; then
+			need_usual_file
+		fi
+		echo "note a new project"
+		echo "rollback it is taken down; its volumes stay"
+		echo "revert down $object"
+		return
+	fi
+	files=$(labelled config_files | paste -sd ,) env=$(labelled environment_file | paste -sd ,)
+	echo "note started with $(echo "$files${env:+,$env}" | tr , '\n' | without_folder)"
+	show_containers
+	echo "rollback the containers that run now come back with their images; DATA IS NOT ROLLED BACK"
+	case $verb:$files$env in
+	up:*) echo "revert up $object${p_services:+ services=$p_services}${p_stays:+ stays=$p_stays}" ;;
+	*[!!-~]*) ;;
+	*)
+		echo "revert up $object services=$(each "$(label service)" | paste -sd ,)" \
+			"project=$(each "$(label project)") files=$files${env:+ env=$env}"
+		;;
+	esac
+}
+
+do_save() {
+	containers >"$dir/before"
+	settings >"$dir/settings"
+	unnamed_volumes >"$dir/volumes"
+	each '{{range .Mounts}}{{println .Source}}{{end}}' >"$dir/mounts"
+	options >"$dir/options"
+	{ each "--project-name=$(label project)" && labelled environment_file | sed -n 's/^./--env-file=&/p'; } >"$dir/old-options"
+	labelled config_files | sed 's/^/--file=/' >>"$dir/old-options"
+	# shellcheck disable=SC2046 # a list of words
+	describe_containers $(pick "$services" <"$dir/before" | cut -d ' ' -f 2) |
+		awk '$2 == "running" && $4 != "unhealthy" { print $1 }' >"$dir/well"
+}
+
+check_config() {
+	local name
+	compose config >"$dir/config"
+	if [ -s "$dir/before" ]; then
+		if [ "$verb" != down ] && grep -q 'variable is not set' "$dir/compose"; then
+			refuse_quietly "$dir/compose" \
+				"a variable is not set, and the containers may have got it from a shell: set it in .env, if only to nothing"
+		fi
+	else
+		# Compose would take over the containers of another project with the same name.
+		name=$(sed -n 's/^name: //p' "$dir/config")
+		if [ -n "$(docker ps -aq -f "label=com.docker.compose.project=$name")" ]; then
+			refuse "a project of its name was started from another folder: use that path, or give this one a name with project"
+		fi
+	fi
+	# It contains the values of variables, which may be secret.
+	rm "$dir/config"
+}
+
+# Compose leaves out the services of a profile unless they are named, even if they run.
+do_apply() {
+	local wanted images image
+	# Compose would go on to the folders above.
+	if [ ! -s "$dir/before" ]; then
+		need_usual_file
+	fi
+	check_config
+	if [ "$verb" = down ]; then
+		: >"$dir/touched"
+		compose --profile '*' down --remove-orphans >/dev/null
+		if [ -n "$(containers)" ]; then
+			refuse "some of its containers are still there"
+		fi
+		return
+	fi
+	wanted=${services:-$({ compose config --services && had 1; } | xargs -n 1 | sort -u)}
+	# shellcheck disable=SC2086 # a list of words
+	find_home $wanted
+	pull_images
+	# shellcheck disable=SC2086 # a list of words
+	images=$(compose config --images $wanted)
+	for image in $images; do
+		if [ -n "$(image_id "$image")" ]; then
+			continue
+		fi
+		# Name the image only if no variable, and so no secret, is part of its name.
+		echo "$image" >"$dir/image"
+		if ! compose config --no-interpolate | grep -qF -- "image: $image"; then
+			refuse_quietly "$dir/image" "the host lacks an image whose name has a variable: put an image step before this one"
+		fi
+		refuse "the host lacks the image $image: put the step {image: \"$image\"} before this one"
+	done
+	: >"$dir/touched"
+	up "$wanted"
+	# shellcheck disable=SC2086,SC2116 # a list of words; echo joins them
+	await "$(echo $wanted)"
+	# shellcheck disable=SC2086,SC2116 # a list of words; echo joins them
+	containers | pick "$(echo $wanted)" | awk '{ print $2 ": " $3 ", " $4 }'
+}
+
+do_undo() {
+	local container
+	[ -e "$dir/touched" ] || return 0
+	if [ ! -s "$dir/before" ]; then
+		compose --profile '*' down >/dev/null
+		echo "it is down again"
+		return
+	fi
+	containers | awk 'FILENAME != "-" { had[$1]; next } !($1 in had) { print $2 }' "$dir/before" - | while read -r container; do
+		docker stop "$container" >/dev/null
+		docker rm "$container" | sed 's/$/ is removed/'
+	done
+}
+
+# Compose goes by the names of images, which may have moved long ago. So lend each name to the image
+# that ran.
+do_settle() {
+	local image id present stopped running scale lost
+	if [ ! -s "$dir/before" ] || [ ! -e "$dir/touched" ]; then
+		return 0
+	fi
+	options_file=$dir/old-options
+	# shellcheck disable=SC2031 # each loop has its own variables
+	trap 'while read -r id image; do docker tag "$id" "$image"; done <"$dir/lent"' EXIT
+	: >>"$dir/lent"
+	pick "$services" <"$dir/before" | while read -r _ _ _ image id; do
+		present=$(image_id "$image")
+		if [ "sha256:$present" = "$id" ]; then
+			continue
+		fi
+		if [ -n "$present" ] && ! grep -qF " $image" "$dir/lent"; then
+			echo "$present $image" >>"$dir/lent"
+		fi
+		docker tag "$id" "$image"
+	done
+	services=${services:+$services $(containers | cat "$dir/before" - | sort | uniq -u | cut -d ' ' -f 1 | xargs)}
+	stopped=$(had 0) running=$(had 1)
+	if [ -n "$stopped$running" ]; then
+		# shellcheck disable=SC2086 # a list of words
+		find_home $stopped $running
+	fi
+	scale=$(pick "$running" <"$dir/before" | cut -d ' ' -f 1 | uniq -cd | awk '{ print "--scale=" $2 "=" $1 }')
+	if [ -n "$stopped" ]; then
+		# shellcheck disable=SC2086 # a list of words
+		compose up --no-start --pull never --no-build --no-deps $stopped >/dev/null
+		# shellcheck disable=SC2086 # a list of words
+		compose stop $stopped >/dev/null
+	fi
+	if [ -n "$running" ]; then
+		# shellcheck disable=SC2086 # a list of words
+		up "$running" $scale
+	fi
+	lost=$(containers | awk 'FILENAME == "-" { has[$2] = $5; next } $3 == "running" && has[$2] != $5 { print $2 }' - "$dir/before")
+	if [ -n "$lost" ]; then
+		# shellcheck disable=SC2086 # a list of words
+		refuse "not back with the old image:" $lost
+	fi
+	lost=$(unnamed_volumes | comm -13 - "$dir/volumes" | sed 's/ / had the volume /' | paste -sd ,)
+	if [ -n "$lost" ]; then
+		refuse "back WITHOUT ITS DATA: $lost"
+	fi
+	if [ -s "$dir/well" ]; then
+		# shellcheck disable=SC2046 # a list of words
+		stay_up $(cat "$dir/well")
+	fi
+	echo "the old images are back"
+	if [ -n "${alone-}" ]; then
+		return 0
+	fi
+	settings | comm -13 - "$dir/settings" | sed 's/ .*/ has the settings of its files, which are not those that it had/'
+}

@@ -1,0 +1,106 @@
+#!/bin/sh
+# The phases of container.yml; see opsdeck-step(5). The runner reads this file before each phase,
+# with `set -efu`, after containers.sh.
+
+choose_engine
+
+property() {
+	"$engine" container inspect -f "{{$1}}" "$object" 2>/dev/null
+}
+
+activity() {
+	case $(property .State.Status) in
+	running | restarting) echo running ;;
+	*) echo stopped ;;
+	esac
+}
+
+# found running|stopped: true if the step found the container in that state.
+found() {
+	[ "$(cat "$dir/activity")" = "$1" ]
+}
+
+act() {
+	"$engine" "$1" "$object" >/dev/null
+	if [ "$1" != stop ]; then
+		stay_up "$object"
+	fi
+}
+
+# ---- phases
+
+# The engines also take the start of an id for a name, which would get past the boundary.
+do_state() {
+	case $(property .Name) in
+	"$object" | "/$object") echo "id $(property .Id)" ;;
+	*) refuse "$engine has no container of this name" ;;
+	esac
+	if [ "$(property .State.Status)" = paused ]; then
+		refuse "it is paused: run \`$engine unpause $object\` first"
+	fi
+	if [ "$verb" != restart ]; then
+		echo "activity $(activity)"
+	fi
+}
+
+do_show() {
+	local unit back
+	echo "note now $(property .State.Status), with the image $(property .Config.Image)"
+	# An image can set this label, so keep only the characters of a unit's name.
+	unit=$(property 'index .Config.Labels "PODMAN_SYSTEMD_UNIT"' | tr -cd 'A-Za-z0-9@:._-')
+	if [ "$engine" = podman ] && [ -n "$unit" ] && systemctl -q is-active -- "$unit"; then
+		refuse "systemd runs it: use {unit: $unit, do: $verb}"
+	fi
+	if names_access "$object"; then
+		show_access
+	fi
+	case $verb:$(old activity):$(property .HostConfig.AutoRemove) in
+	stop:*:true)
+		echo "warn it is REMOVED when it stops"
+		echo "rollback NONE: it cannot be started again"
+		return
+		;;
+	stop:running:*) back=start ;;
+	start:stopped:*) back=stop ;;
+	restart:*) back=restart ;;
+	*) back= ;;
+	esac
+	echo "revert ${back:+$back $object${p_engine:+ engine=$p_engine}}"
+	if [ "$back" = restart ] && [ -z "$earlier" ]; then
+		echo "rollback a restart cannot be taken back"
+	else
+		echo "rollback ${back:-leave} it"
+	fi
+}
+
+do_save() {
+	activity >"$dir/activity"
+}
+
+do_apply() {
+	# If the container is gone, its name could match the id of another.
+	[ "$(property .Name | tr -d /)" = "$object" ] || refuse "it is gone"
+	act "$verb"
+}
+
+do_undo() {
+	if ! found stopped || [ "$(activity)" != running ]; then
+		return 0
+	fi
+	act stop
+	echo "stop: done"
+}
+
+do_settle() {
+	local back
+	found running || return 0
+	if [ "$(activity)" = stopped ]; then
+		back=start
+	elif [ "$verb" = restart ] && [ -n "$earlier" ]; then
+		back=restart
+	else
+		return 0
+	fi
+	act $back
+	echo "$back: done"
+}

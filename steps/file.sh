@@ -1,0 +1,718 @@
+#!/bin/sh
+# The phases of file.yml; see opsdeck-step(5). The runner reads this file before each phase,
+# with `set -efu`, after paths.sh.
+
+new_mode=0644
+if [ "$verb" = set ] || [ -n "$p_secrets" ]; then
+	new_mode=0600
+fi
+
+# Open the file as $held. Test it before, since opening a pipe would block, and again afterwards,
+# since it may have been swapped.
+hold() {
+	[ -f "$object" ] || refuse_other
+	open_path
+	[ -f "$held" ] || refuse_other
+}
+
+# The open file must be the one that has its name in the working directory.
+check_held() {
+	if [ "$(stat -c %d:%i "$name")" != "$(stat -Lc %d:%i "$held")" ]; then
+		refuse "somebody has swapped a folder"
+	fi
+}
+
+refuse_other() {
+	refuse "it is not a plain file; only plain files can be replaced"
+}
+
+# describe PATH [as_nobody]: print its owner, mode, keyed hash and ACL.
+describe() {
+	local path="$1" access
+	shift
+	# In one look, or the mode might be put back with a group that it never had.
+	access=$("$@" stat -L -c '%u:%g %a' "$path")
+	printf 'owner %s\nmode %04o\n' "${access% *}" "0${access#* }"
+	echo "content $("$@" head -c 67108864 "$path" | keyed_sum)"
+	describe_acl "$path" "$@"
+}
+
+# Without getfacl, the time of the last change stands in for the ACL.
+describe_acl() {
+	local path="$1" acl
+	shift
+	case $("$@" ls -Lld "$path") in
+	??????????+*)
+		if ! acl=$("$@" getfacl -cnpE "$path" 2>/dev/null); then
+			acl="of $("$@" stat -L -c %Z "$path")"
+		fi
+		# shellcheck disable=SC2086 # a list of words
+		echo "ACL" $acl
+		;;
+	esac
+}
+
+describe_as_root() {
+	refuse_links "$object"
+	if exists; then
+		hold
+		describe "$held"
+	else
+		echo absent
+	fi
+}
+
+describe_as_nobody() {
+	refuse_links "$object"
+	if exists as_nobody; then
+		as_nobody test -f "$object" || refuse_other
+		describe "$object" as_nobody
+	else
+		echo absent
+	fi
+}
+
+# True if every account can read the file, or see that there is none.
+is_public() {
+	if ! is_root || is_barred "$object"; then
+		return 1
+	fi
+	if exists as_nobody 2>/dev/null; then
+		as_nobody test -r "$object"
+	else
+		is_reachable
+	fi
+}
+
+# True if the server could watch the file, and so learns nothing new from its hash.
+is_listed() {
+	if ! is_root || is_barred "$object"; then
+		return 1
+	fi
+	as_nobody test -e "$object" 2>/dev/null || listed hash "$object" || grep -qsxF "$object" "$var/written"
+}
+
+is_writable() {
+	if is_barred "$object"; then
+		return 1
+	fi
+	has_line file write "$object" '' || has_line file remove "$object" '' || has_line file set "$object" ''
+}
+
+# opsdeck's logins call sudo only for the lines that the stamp lists. The enrolment writes the same.
+renew_stamp() {
+	local stamp login rule
+	stamp=/var/lib/opsdeck-sudo/stamp
+	if [ "$object" != /etc/sudoers.d/zz-opsdeck ] || [ ! -f "$object" ] || [ ! -f $stamp ]; then
+		return 0
+	fi
+	{
+		sum <"$object"
+		grep -F ' NOPASSWD: ' "$object" | while read -r login rule; do
+			echo "$login:$(printf ' %s' "$rule" | sum | cut -c 1-12)"
+		done
+	} >$stamp.new
+	mv $stamp.new $stamp
+}
+
+# saved KEY: print that part of the description that do_save has written.
+saved() {
+	sed -n "s/^$1 //p" "$dir/was"
+}
+
+# True if the open file is mounted somewhere by itself. Such a mount would keep showing the old
+# file after a rename.
+is_mounted() {
+	local inode table target
+	inode=$(stat -Lc %d:%i "$held")
+	(set +f && grep -sHF "/${object##*/} " /proc/[0-9]*/mountinfo) |
+		while read -r table _ _ _ target _; do
+			if [ "$(stat -Lc %d:%i "${table%/*}/root$(printf %b "$target")" 2>/dev/null)" = "$inode" ]; then
+				echo yes
+			fi
+		done | grep yes >/dev/null
+}
+
+# keeps_access OWNER MODE. Whoever has the file open must not see a content that is closed to them.
+keeps_access() {
+	# shellcheck disable=SC2046 # a list of words
+	set -- "$1" "$2" $(stat -Lc '%u %g %U %G %a' "$held")
+	case $1 in
+	"$3:$4" | "$5:$6" | "$3:$6" | "$5:$4") ;;
+	*) return 1 ;;
+	esac
+	[ $((0$2)) = $((0$7)) ] || return 1
+	# Without getfacl, only the very same file is known to have the same ACL.
+	case $(saved ACL) in
+	'of '*) identity | grep -qxFf "$dir/identity" ;;
+	*) [ "$(describe_acl "$held")" = "$(grep '^ACL ' "$dir/was")" ] ;;
+	esac
+}
+
+# Print a word that no other file has had, if the file system knows the time of birth.
+identity() {
+	stat -Lc %i@%w "$held" | tr -d ' ' | grep : || true
+}
+
+# For the working folder and each above it, print who can pass through, unless everybody can.
+closed_folders() {
+	local bits uid gid rest
+	# shellcheck disable=SC2012,SC2046 # no file name is parsed; a list of words
+	ls -ldn $(echo "$parent" | awk -F / '{ for (up = "."; ++n < NF; up = up "/..") print up }') |
+		while read -r bits _ uid gid rest; do
+			# shellcheck disable=SC2046 # a list of words
+			case ${bits%.} in
+			d?????[xs]??[xt]) ;;
+			d?????[-S]??[-T]*) echo "$uid" ;;
+			*+) echo "$uid $gid $bits" $(getfacl -acnpE "${rest##* }" 2>/dev/null || stat -c '%i %w' "${rest##* }") ;;
+			*[-T]) echo "$uid and $gid" ;;
+			*) echo "$uid and all but $gid" ;;
+			esac
+		done
+}
+
+# A folder may be all that has kept the old content private. So there must still be one like it, or one
+# that only its owner can enter.
+check_folders() {
+	case $(saved owner):$(saved mode) in
+	0:*:??00) return ;;
+	esac
+	if [ -s "$dir/closed" ] &&
+		! closed_folders | awk '
+		FILENAME == "-" { has[$0]; next }
+		!($0 in has || $1 in has) { exit 1 }' - "$dir/closed"; then
+		refuse "a folder above it is no longer as closed as it was; the old content is in $dir/old"
+	fi
+}
+
+# Print the modes that a new file gets with the widest and the narrowest umask.
+probe_modes() (
+	for mask in 0 777; do
+		umask $mask
+		if : >"$staged" && stat -c %a "$staged"; then
+			rm -f "$staged"
+		fi
+	done
+)
+
+# A default ACL takes the place of the umask. BusyBox has no other way to tell.
+has_default_acl() {
+	[ "$(probe_modes | xargs)" != '666 0' ]
+}
+
+# put SOURCE OWNER MODE: give the file this content, in place if it is mounted somewhere.
+put() {
+	enter
+	check_folders
+	if is_clustered; then
+		cat "$1" >"$stage"
+		mv -T "$stage" "$name"
+	elif ! { exists && hold && check_held && is_mounted; }; then
+		replace "$@"
+	elif keeps_access "$2" "$3"; then
+		cat "$1" >"$held"
+		sync "$held"
+	else
+		replace "$@"
+		echo "its owner, mode or ACL has changed, so what has it mounted sees that only after a restart"
+	fi
+}
+
+# replace SOURCE OWNER MODE: prepare the file where no other account can open it, then rename it.
+replace() {
+	enter_stage
+	if [ -e "$dir/old" ] && ! cp --version >/dev/null 2>&1 && has_default_acl; then
+		refuse "it would get the default ACL of its folder: install the cp of GNU coreutils"
+	fi
+	cat "$1" >"$staged"
+	cp -a --attributes-only "$dir/old" "$staged" 2>/dev/null || true
+	if is_root; then
+		chown "$2" "$staged"
+	fi
+	# chown drops capabilities, which only the old content may have.
+	if [ "$1" = "$dir/old" ]; then
+		cp -a --attributes-only "$1" "$staged" 2>/dev/null || true
+		if is_root && [ "$(stat -c %u:%g "$staged")" != "$2" ]; then
+			chown "$2" "$staged"
+		fi
+	fi
+	touch "$staged"
+	chmod "$3" "$staged"
+	sync "$staged"
+	leave_stage
+}
+
+# Print the data, with the secrets of the old file in place of their tokens, of 21 bytes each.
+fill() {
+	local copied at from length
+	# Otherwise a proposal could move parts of a private file to where they are shown.
+	if was hidden || was unread; then
+		refuse "its secrets may not be read"
+	fi
+	copied=0
+	while read -r at from length; do
+		tail -c +$((copied + 1)) "$dir/data" | head -c $((at - copied))
+		tail -c +$((from + 1)) "$dir/old" | head -c "$length"
+		copied=$((at + 21))
+	done <"$dir/fill"
+	tail -c +$((copied + 1)) "$dir/data"
+}
+
+# Put the named secrets into $dir/new. Their values are never an argument of a program.
+insert_secrets() {
+	local secret value token rest
+	for secret in $(echo "$p_secrets" | tr , ' '); do
+		# The dot preserves final newlines.
+		value=$(cat "$var/secrets/$secret" && echo .) || refuse "this host has no secret $secret"
+		value=${value%.} token="[secret:$secret]"
+		# A second line would set a variable that nobody has reviewed.
+		if [ "$verb" = set ] && [ "$(printf %s "$value" | wc -l)" != 0 ]; then
+			refuse "the secret $secret has several lines"
+		fi
+		rest=$(cat "$dir/new" && echo .)
+		while [ "${rest#*"$token"}" != "$rest" ]; do
+			printf %s%s "${rest%%"$token"*}" "$value"
+			rest=${rest#*"$token"}
+		done >"$dir/new"
+		printf %s "${rest%.}" >>"$dir/new"
+		if ! grep -qsxF "$object" "$var/secrets/$secret.places"; then
+			echo "$object" >>"$var/secrets/$secret.places"
+		fi
+	done
+}
+
+# Print the old file with the lines of $dir/new in place of those for the same variables.
+merge_variables() {
+	awk 'function name(s) { sub(/^[ \t]*(export[ \t]+)?/, "", s); sub(/[ \t]*=.*/, "", s); return s }
+		function put(n) { if (!(n in written) && line[n] ~ /=/) print line[n]; written[n] = 1 }
+		FILENAME == ARGV[1] { if ($0 != "") line[order[++count] = name($0)] = $0; next }
+		open != "" { print; if (open == "\\" ? !/\\$/ : index($0, open)) open = ""; next }
+		/^[ \t]*(#|$)/ { print; next }
+		{ value = $0; sub(/^[^=]*=[ \t]*/, "", value); quote = substr(value, 1, 1) }
+		/\\$/ { open = "\\" }
+		(quote == "\"" || quote == "\047") && !index(substr(value, 2), quote) { open = quote }
+		!(name($0) in line) { print; next }
+		open != "" { exit 1 }
+		{ put(name($0)) }
+		END { for (i = 1; i <= count; i++) put(order[i]) }' "$dir/new" "$1"
+}
+
+set_variables() {
+	local old
+	if grep -Evqx '([A-Za-z_][A-Za-z0-9_.-]*(=.*)?)?' "$dir/new"; then
+		refuse "each line must be NAME=VALUE or NAME"
+	fi
+	old=/dev/null
+	if [ -e "$dir/old" ]; then
+		check_set
+		old=$dir/old
+	fi
+	if ! merge_variables "$old" >"$dir/merged"; then
+		refuse "one of these variables has a value of several lines"
+	fi
+	mv "$dir/merged" "$dir/new"
+}
+
+# The id depends on the path, so the copy of another file is refused.
+check_copy() {
+	if [ ! -f "$var/copies/$p_copy" ] ||
+		[ "$(name_content <"$var/copies/$p_copy")" != "$p_copy" ]; then
+		refuse "the host has no copy $p_copy of it"
+	fi
+}
+
+# is_shown FILE TEXT: true if the file has the text that the review showed. A token in it stands for a part
+# of its line, and may have been put in quotes. For some programs, a carriage return begins a new line.
+is_shown() {
+	[ "$(wc -l <"$2")" = "$(wc -l <"$1")" ] || return 1
+	tr '\0' '\1' <"$1" | awk -v data="$2" '
+		BEGIN { while (n++ < 12) hex = hex "[0-9a-f]"; token = "(\"?\\[secret-" hex "\\]\"?)+" }
+		(getline shown <data) < 1 || split($0, part, "\r.") > split(shown, part, "\r.") { exit 1 }
+		{ rest = "\n" $0 "\n"; count = split("\n" shown "\n", part, token) }
+		{ for (i = 1; i <= count; i++) if (at = index(rest, part[i])) rest = substr(rest, at + length(part[i])); else exit 1 }
+		END { if ((getline shown <data) > 0) exit 1 }'
+}
+
+check_shown() {
+	if ! is_shown "$1" "$dir/data"; then
+		refuse "the host's copy is not the text that the review showed: write the file with a content, or adopt it"
+	fi
+}
+
+# split_lines FILE RANGES: put those lines into FILE.changed, and the others into FILE.rest.
+split_lines() {
+	local range
+	for range in $2; do
+		echo "${range}d"
+	done >"$dir/ranges" || return
+	tr '\0' '\1' <"$1" | sed -f "$dir/ranges" >"$1.rest" || return
+	tr d p <"$dir/ranges" >"$dir/others" || return
+	awk 1 "$1" | sed -n -f "$dir/others" >"$1.changed"
+}
+
+# The approver may not have seen the lines that the review calls unchanged.
+check_folded() {
+	local removed added
+	IFS=/ read -r removed added <"$dir/changed"
+	true >>"$dir/removed"
+	# The lines were counted in the data, so a token must not have brought further ones.
+	if [ "$(wc -l <"$dir/new")" != "$(wc -l <"$dir/data")" ] || [ ! -e "$dir/reviewed" ] ||
+		! split_lines "$dir/reviewed" "$removed" || ! split_lines "$dir/new" "$added" ||
+		[ "$(sum <"$dir/reviewed.rest")" != "$(sum <"$dir/new.rest")" ] ||
+		! is_shown "$dir/reviewed.changed" "$dir/removed"; then
+		refuse "other lines would change than the review showed"
+	fi
+}
+
+# remember FILE: keep a copy of up to 1 MiB for later reverts.
+remember() {
+	local kept
+	[ "$(stat -c %s "$1")" -le 1048576 ] || return 0
+	kept=$(name_content <"$1")
+	keep_copy "$kept" <"$1"
+	sync "$var/copies/$kept" 2>/dev/null || true
+}
+
+# The rest of the file is private, so set must not make it readable to more accounts.
+check_set() {
+	case $verb:$p_owner$p_group:${p_mode:-0600} in
+	set::0?00 | write:* | remove:*) ;;
+	*) refuse "set cannot give an existing file another owner or group, or a mode that lets others in" ;;
+	esac
+}
+
+# True if standard input is the content that the state describes. Another file may have its name by now.
+is_described() {
+	[ "$(head -c 67108864 | keyed_sum)" = "$(old content)" ]
+}
+
+# With -C, the folders are the account's own, and only the file's mode counts.
+is_open_to_all() {
+	if [ -n "$folder" ]; then
+		case $(stat -c %A "$object" 2>/dev/null) in
+		???????r*) ;;
+		*) return 1 ;;
+		esac
+	else
+		is_public
+	fi
+}
+
+# ---- phases
+
+# A file that the boundary does not name is read with the rights of an ordinary account.
+do_state() {
+	local said
+	case $object in
+	/proc/* | /sys/* | /dev/*) refuse_other ;;
+	esac
+	if may_read "$object"; then
+		said=$(describe_as_root)
+	elif is_public; then
+		said=$(describe_as_nobody)
+	elif is_writable || is_listed; then
+		said=$(
+			describe_as_root
+			if exists; then
+				echo hidden
+			fi
+		)
+	else
+		said=unread
+	fi
+	echo "$said"
+	# A content that has a named secret is never shown.
+	case $said in
+	*hidden) ;;
+	*content*)
+		if is_sealed "$(echo "$said" | sed -n 's/^content \(.\{16\}\).*/\1/p')"; then
+			echo hidden
+		fi
+		;;
+	esac
+}
+
+decode() {
+	printf %s "$1" | base64 -d
+}
+
+do_content() {
+	local text
+	if was absent || was hidden || was unread; then
+		return
+	elif may_read "$object"; then
+		hold
+		text=$(head -c 1048577 <&3 | encode)
+	else
+		text=$(as_nobody head -c 1048577 "$object" | encode)
+	fi
+	# The server shows nothing of a larger file.
+	if ! decode "$text" | is_described && ! [ "$(decode "$text" | wc -c)" -gt 1048576 ]; then
+		refuse "somebody is changing it"
+	fi
+	decode "$text"
+}
+
+show_secrets() {
+	local secret
+	for secret in $(echo "$p_secrets" | tr , ' '); do
+		case "$earlier " in
+		*" secret "*) ;;
+		*)
+			if [ ! -e "$var/secrets/$secret" ]; then
+				refuse "this host has no secret $secret: add a step before, like {secret: $secret, do: generate}"
+			fi
+			;;
+		esac
+	done
+	case ${p_secrets:+secrets}${p_copy:+copy}:$(old mode):${p_mode:-$(old mode)} in
+	secrets*:???[4-7]) echo 'warn it gets a secret, and its mode lets EVERYBODY read it: give it mode "0600"' ;;
+	*:???[0-3]:???[4-7] | copy::???[4-7]) echo "warn EVERYBODY on the host can then read it, with any secret in it" ;;
+	esac
+}
+
+show_new_file() {
+	if [ "$verb" = remove ]; then
+		refuse "it does not exist: there is nothing to remove"
+	fi
+	if is_root; then
+		echo "note a new file: ${p_owner:-root}:${p_group:-root}, ${p_mode:-$new_mode}"
+	else
+		echo "note a new file: ${p_mode:-$new_mode}"
+	fi
+	if [ ! -d "$parent" ] && [ -z "$earlier" ]; then
+		refuse "the folder $parent is missing"
+	fi
+	if among "$earlier" package; then
+		echo "warn if a package brings this file, that text is replaced unseen; by default, it keeps its owner and mode"
+	fi
+	echo "rollback the file is removed"
+}
+
+show_existing_file() {
+	local owner
+	case ${p_mode:-$(old mode)} in
+	0*) ;;
+	*)
+		if [ "$verb" != remove ]; then
+			refuse "it has a set-user-ID, set-group-ID or sticky bit: give a mode"
+		fi
+		;;
+	esac
+	check_set
+	owner=$(old owner)
+	echo "note now $(name_of passwd "${owner%:*}"):$(name_of group "${owner#*:}"), $(old mode)"
+	if [ -n "$(old ACL)" ]; then
+		echo "note has the ACL $(old ACL)"
+	fi
+	echo "rollback the old file is put back"
+	case $earlier in
+	*package*) echo "warn it is replaced even if it changes during the package step" ;;
+	esac
+}
+
+do_show() {
+	local fate
+	if ! is_root && [ ! -w "$parent" ]; then
+		need_root
+	fi
+	if is_clustered && [ -n "$p_owner$p_group$p_mode" ]; then
+		refuse "/etc/pve sets owner and mode itself: leave them out"
+	fi
+	# Compare the content too: a public decoy may have taken the place of a private file.
+	if is_open_to_all && as_anybody cat "$object" 2>/dev/null | is_described; then
+		echo public
+	fi
+	show_secrets
+	if [ "$verb" = set ]; then
+		echo "note only these lines change; the rest of the file stays"
+		if may_read "$object" && [ -f "$object" ] && [ "${name%.env*}" != "$name" ]; then
+			hold
+			# shellcheck disable=SC2046 # a list of words
+			echo "note it has the variables" $(head -c 1048576 "$held" | sed -n 's/^\(export \)\{0,1\}\([A-Z][A-Z0-9_]\{0,63\}\)=[^=].*/\2/p')
+		fi
+	fi
+	if [ -n "$p_copy" ]; then
+		check_copy
+		echo "note it gets the content that it had on $(date -ur "$var/copies/$p_copy" '+%F at %R UTC'), with the secrets of that time"
+	fi
+	if was unread; then
+		fate=replaced
+		if [ "$verb" = set ]; then
+			fate=changed
+		fi
+		echo "warn NOT SHOWN AND NOT BOUND: whatever is there now is $fate; to see it, add \`read $object\` to the boundary"
+		echo "rollback the file as the change finds it"
+	elif was absent; then
+		show_new_file
+	else
+		show_existing_file
+	fi
+	if [ "$verb" = remove ] && all_conffiles | grep -qxF "$object"; then
+		echo "warn it is the configuration of a package: apt does not bring it back, and the package may fail to install without it"
+	fi
+	show_validator
+	show_lockout
+}
+
+# A package may have brought the file since the states were compared. Secrets come only from the
+# file that was compared.
+do_save() {
+	describe_as_root >"$dir/was"
+	if [ -e "$dir/fill" ]; then
+		earlier=
+	fi
+	case "$earlier" in
+	*package*) ;;
+	*)
+		if ! was unread && [ "$(cat "$dir/was")" != "$(printf '%s\n' "$state" | grep -vx hidden)" ]; then
+			refuse "somebody has changed it just now"
+		fi
+		;;
+	esac
+	if grep -qx absent "$dir/was"; then
+		return 0
+	fi
+	enter
+	check_held
+	closed_folders >"$dir/closed"
+	identity >"$dir/identity"
+	cat "$held" >"$dir/old"
+	# The copy must match the description, or a rollback could give a content the wrong owner or mode.
+	if [ "$(keyed_sum <"$dir/old")" != "$(saved content)" ]; then
+		refuse "it is too large, or somebody is changing it"
+	fi
+	cp -aL --attributes-only "$held" "$dir/old" 2>/dev/null || true
+	if [ "$(stat -Lc '%u:%g %04a' "$held")" != "$(saved owner) $(saved mode)" ]; then
+		refuse "somebody is changing it"
+	fi
+	remember "$dir/old"
+}
+
+make_content() {
+	if [ -n "$p_copy" ]; then
+		check_copy
+		if [ -e "$dir/data" ]; then
+			check_shown "$var/copies/$p_copy"
+		fi
+		cat "$var/copies/$p_copy"
+	elif [ -e "$dir/fill" ]; then
+		fill
+	else
+		cat "$dir/data"
+	fi >"$dir/new"
+	if [ -e "$dir/changed" ]; then
+		check_folded
+	fi
+	insert_secrets
+	if [ "$verb" = set ]; then
+		set_variables
+	fi
+}
+
+do_apply() {
+	local owner mode content access
+	if [ "$verb" = remove ]; then
+		enter
+		rm -f "$name"
+		if ! sync . && ! is_clustered; then
+			return 1
+		fi
+		echo "result absent"
+		return
+	fi
+	owner=$(saved owner)
+	owner=${owner:-0:0}
+	mode=${p_mode:-$(saved mode)}
+	# A new content must not inherit the right to run as another account.
+	case ${mode:=$new_mode} in
+	0*) ;;
+	*) refuse "it has a set-user-ID, set-group-ID or sticky bit: give a mode" ;;
+	esac
+	make_content
+	content=$(name_content <"$dir/new")
+	# Seal the content before it is in place, so that it can never be read from the host.
+	if [ -n "$p_secrets" ] || { [ "$verb" = set ] && [ -e "$dir/old" ] && is_sealed "$(name_content <"$dir/old")"; }; then
+		true >"$var/sealed/$content"
+	fi
+	sync "$dir/new" "$var/sealed"
+	put "$dir/new" "${p_owner:-${owner%:*}}:${p_group:-${owner#*:}}" "$mode"
+	remember "$dir/new"
+	if ! grep -qsxF "$object" "$var/written"; then
+		echo "$object" >>"$var/written"
+	fi
+	access=closed
+	if may_read "$object"; then
+		access=readable
+	fi
+	if is_open_to_all; then
+		access=public
+	fi
+	echo "result $(stat -c 'file %a %u %g' "$object") $content $access"
+}
+
+# The firewall of Proxmox reads its files every ten seconds. A login before that would prove nothing.
+do_healthy() {
+	local now
+	case $object in
+	/etc/pve/*.fw) sleep 15 ;;
+	esac
+	now=$(describe_as_root)
+	if [ "$verb" = remove ]; then
+		[ "$now" = absent ] || refuse "it is still there"
+		return
+	fi
+	case $now in
+	*"content $(keyed_sum <"$dir/new")"*) ;;
+	*) refuse "it has other content than was written" ;;
+	esac
+	case $now in
+	*ACL*) ;;
+	*)
+		if [ -n "$(saved ACL)" ]; then
+			refuse "it has lost its ACL"
+		fi
+		;;
+	esac
+}
+
+do_validate() {
+	run_validator
+	renew_stamp
+}
+
+# If somebody has changed the file since, that version is kept too.
+do_undo() {
+	local now
+	if [ ! -d "$parent" ] && grep -qx absent "$dir/was"; then
+		return 0
+	fi
+	enter
+	remove_stage
+	now=$(describe_as_root)
+	if [ "$now" = "$(cat "$dir/was")" ]; then
+		return 0
+	fi
+	if exists; then
+		hold
+		if ! cmp -s "$held" "$dir/new"; then
+			# The file's owner must not be able to fill root's disk with the copy.
+			if ! [ "$(stat -Lc %s "$held")" -le 67108864 ]; then
+				refuse "it has grown too large to keep a copy: move it away"
+			fi
+			if [ -e "$dir/found" ]; then
+				mv "$dir/found" "$dir/found.$$"
+			fi
+			head -c 67108864 "$held" >"$dir/found"
+			echo "it had been changed again; that version is in $dir/found"
+		fi
+	fi
+	if grep -qx absent "$dir/was"; then
+		rm -f "$name"
+		echo "it is removed again"
+	else
+		put "$dir/old" "$(saved owner)" "$(saved mode)"
+		echo "the old file is back"
+	fi
+	renew_stamp
+}

@@ -1,0 +1,63 @@
+#!/bin/sh
+# The phases of group.yml; see opsdeck-step(5). The runner reads this file before each phase,
+# with `set -efu`.
+
+# field NUMBER: print that field of the group's entry.
+field() {
+	getent group "$object" | cut -d : -f "$1"
+}
+
+# ---- phases
+
+do_state() {
+	need_root
+	if ! command -v groupadd >/dev/null; then
+		refuse "this host has no groupadd: install the package passwd or shadow"
+	fi
+	if getent group "$object" >/dev/null; then
+		echo "gid $(field 3)"
+	else
+		echo absent
+	fi
+}
+
+do_show() {
+	case $verb:$state in
+	add:absent)
+		if [ -n "$p_gid" ] && getent group "$p_gid" >/dev/null; then
+			refuse "another group has the number $p_gid"
+		fi
+		echo "rollback the group is removed"
+		echo "revert remove $object"
+		;;
+	add:*) refuse "it exists" ;;
+	remove:absent) refuse "there is no such group" ;;
+	remove:*)
+		if [ -n "$(field 4)" ] && [ -z "$earlier" ]; then
+			refuse "it has members: let $(field 4) leave it first"
+		fi
+		echo "warn its files stay, and go to the next group that gets its number"
+		echo "rollback the group is added again"
+		echo "revert add $object gid=$(old gid)"
+		;;
+	esac
+}
+
+# userdel takes an account's own group with it.
+do_apply() {
+	case $verb:$(field 3):$(field 4) in
+	add:*) groupadd ${p_gid:+-g "$p_gid"} "$object" ;;
+	remove::) ;;
+	remove:*:) groupdel "$object" ;;
+	*) refuse "it still has members: $(field 4)" ;;
+	esac
+}
+
+do_undo() {
+	case $verb:$(old gid):$(field 3) in
+	add::?*) groupdel "$object" ;;
+	remove:?*:) groupadd -g "$(old gid)" "$object" ;;
+	*) return 0 ;;
+	esac
+	echo "it is as before"
+}

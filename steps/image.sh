@@ -1,0 +1,76 @@
+#!/bin/sh
+# The phases of image.yml; see opsdeck-step(5). The runner reads this file before each phase,
+# with `set -efu`, after containers.sh.
+
+choose_engine
+
+# Print "ID CONTAINER" for those that were made from this name.
+users() {
+	"$engine" ps -aq | xargs -r "$engine" container inspect -f '{{.Config.Image}} {{.Image}} {{.Name}}' |
+		awk -v name="$object" '$1 == name || $1 == name ":latest" || $1 ":latest" == name {
+			sub(/^sha256:/, "", $2); sub(/^\//, "", $3); print $2, $3 }'
+}
+
+# ---- phases
+
+do_state() {
+	case $verb:${p_id:+id}:$object in
+	tag:*@* | tag::* | pull:id:*) refuse "tag needs an id and a name without a digest, and pull takes no id" ;;
+	esac
+	# Podman would resolve a short name by its own rules, perhaps to another registry.
+	if [ "$engine" != docker ] && [ "$(registry_of "$object")" != "${object%%/*}" ]; then
+		refuse "with Podman, the name must begin with the registry, like docker.io/library/$object"
+	fi
+	echo "here $(image_id "$object")"
+	if [ "$verb" != tag ]; then
+		bind_image "$object"
+	fi
+}
+
+do_show() {
+	local digest here ran
+	digest=$(old pull | cut -d ' ' -f 2) here=$(old here) ran=$(users | sed -n '1s/ .*//p')
+	if [ -n "$here" ]; then
+		printf 'note the present image was built on %.10s\n' "$("$engine" image inspect -f '{{.Created}}' "$here")"
+	fi
+	if [ "$verb" = tag ]; then
+		if [ -z "$(image_id "$p_id")" ]; then
+			refuse "the host no longer has that image: pull it by its digest"
+		fi
+	elif "$engine" image inspect -f '{{.RepoDigests}}' "$object" 2>/dev/null | grep -qF "@$digest"; then
+		echo "note the registry has the same, $digest"
+	else
+		"$engine" image inspect -f '{{range .RepoDigests}}{{println .}}{{end}}' "$object" 2>/dev/null | sed -n '1s/.*@/remove /p'
+		echo "add $digest"
+	fi
+	if [ -n "$ran" ]; then
+		# shellcheck disable=SC2046 # a list of words
+		echo "note used by" $(users | cut -d ' ' -f 2)
+	fi
+	case $here:$object in
+	:* | *@*)
+		echo "rollback the new image stays on the host"
+		echo revert
+		;;
+	*)
+		echo "rollback the name goes back to the present image"
+		echo "revert tag $object id=${ran:-$here}${p_engine:+ engine=$p_engine}"
+		;;
+	esac
+}
+
+do_apply() {
+	if [ "$verb" = tag ]; then
+		"$engine" tag "$p_id" "$object"
+	else
+		pull_images
+	fi
+}
+
+do_undo() {
+	if [ -z "$(old here)" ] || [ "$(old here)" = "$(image_id "$object")" ]; then
+		return 0
+	fi
+	"$engine" tag "$(old here)" "$object"
+	echo "the name is back at the old image"
+}

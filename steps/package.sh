@@ -1,0 +1,401 @@
+#!/bin/sh
+# The phases of package.yml; see opsdeck-step(5). The runner reads this file before each phase,
+# with `set -efu`.
+
+DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=l APT_LISTCHANGES_FRONTEND=none
+export DEBIAN_FRONTEND NEEDRESTART_MODE APT_LISTCHANGES_FRONTEND
+names=$(echo "$object" | tr , ' ')
+
+# Pattern-Only keeps apt from reading a name as a regular expression.
+apt() {
+	apt-get -qy -o DPkg::Lock::Timeout=60 -o APT::Cmd::Pattern-Only=true \
+		-o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold "$@"
+}
+
+# dpkg does not bring back a configuration file that a file step has removed, and the package may fail without it.
+with_missing='-o Dpkg::Options::=--force-confmiss'
+
+# Run apt, and print the end of its output only if it fails.
+run_apt() {
+	if apt "$@" >"$dir/apt" 2>&1; then
+		return 0
+	fi
+	echo "apt failed: $(grep -m 1 '^E: ' "$dir/apt")"
+	tail -n 15 "$dir/apt" | sed 's/.*\r\(.\)/\1/'
+	return 1
+}
+
+# Print "NAME OLD NEW" for each package that apt would change, with - for none.
+simulate() {
+	local said
+	if ! said=$(apt --simulate "$@" 2>&1); then
+		refuse "apt: $(printf '%s\n' "$said" | grep -m 1 '^E: ' |
+			sed '/Unable to locate/s/$/; if the package lists are old, refresh them first, in a proposal of its own/')"
+	fi
+	printf '%s\n' "$said" | sed -nE -e 's/^Inst (\S+) \[(\S+)\] \((\S+).*/\1 \2 \3/p' \
+		-e 's/^Inst (\S+) \((\S+).*/\1 - \2/p' -e 's/^(Remv|Purg) (\S+) \[(\S+)\].*/\2 \3 -/p' | sort
+}
+
+# Packages from one source must often have the same version, so pin them all.
+simulate_version() {
+	local source
+	[ "$names" = "$object" ] || refuse "a version needs a single package"
+	# Not local: the trap runs after this function has returned.
+	pins=$(mktemp)
+	trap 'rm -f "$pins"' EXIT
+	if ! source=$(dpkg-query -W -f '${source:Package}' "$object" 2>/dev/null); then
+		source=$object
+	fi
+	printf 'Package: src:%s\nPin: version %s\nPin-Priority: 999\n\n' "$source" "$p_version" >"$pins"
+	cat /etc/apt/preferences >>"$pins" 2>/dev/null || true
+	simulate -o "Dir::Etc::Preferences=$pins" "$@" install "$object=$p_version"
+}
+
+# exact 2|3: the arguments that make apt install the old or the new versions.
+exact() {
+	old simulation | awk -v c="$1" '{ print $1 ($c == "-" ? "-" : "=" $c) }'
+}
+
+# Print the packages of the simulation that were installed before.
+present() {
+	old simulation | awk '$2 != "-" { print $1 }'
+}
+
+# installed NAME: its version, - for none, or what dpkg has left unfinished.
+installed() {
+	# shellcheck disable=SC2046 # a list of words
+	set -- $(dpkg-query -W -f '${db:Status-Status} ${Version}\n' "$1" 2>/dev/null | head -n 1)
+	case ${1-} in
+	installed) echo "$2" ;;
+	'' | not-installed | config-files) echo - ;;
+	*) echo "$*" ;;
+	esac
+}
+
+# differences 2|3: say which packages do not have the old or the new version.
+differences() {
+	local name from to
+	old simulation | while read -r name from to; do
+		if [ "$1" != 2 ]; then
+			from=$to
+		fi
+		if [ "$(installed "$name")" != "$from" ]; then
+			echo "$name is $(installed "$name"), not $from"
+		fi
+	done
+}
+
+# is_offered NAME VERSION: true if the archive has it.
+is_offered() {
+	apt-cache madison "$1" | grep -F " $2 |" | grep -q 'Packages$'
+}
+
+# Print "PATH MD5" for the configuration files of these packages.
+conffiles() {
+	if [ $# != 0 ]; then
+		dpkg-query -W -f '${Conffiles}\n' -- "$@" 2>/dev/null | sed -n 's/^ \(.* [0-9a-f]\{32\}\)$/\1/p'
+	fi
+}
+
+# The running services that these packages contain, or that have loaded one of their files.
+services() {
+	local files maps unit
+	if [ $# = 0 ] || [ ! -d /run/systemd/system ]; then
+		return 0
+	fi
+	files=$(dpkg-query -L "$@" 2>/dev/null) || true
+	maps=$(
+		set +f
+		# shellcheck disable=SC2062 # the argument is a path
+		printf '%s\n' "$files" | grep -E '[.]so\b|bin/|libexec/' | grep -lsFf - /proc/[0-9]*/maps
+	) || true
+	{
+		printf '%s\n' "$files" | sed -n 's|.*/systemd/system/\([^/]*[.]service\)$|\1|p'
+		if [ -n "$maps" ]; then
+			# shellcheck disable=SC2046 # a list of words
+			sed -n 's|.*:/system[.]slice\(/.*\)*/\([^/]*[.]service\).*|\2|p' \
+				$(echo "$maps" | sed 's/maps$/cgroup/') 2>/dev/null || true
+		fi
+	} | grep -v -e '^run-' -e '@[.]service$' | sort -u | while read -r unit; do
+		if systemctl -q is-active -- "$unit"; then
+			echo "$unit"
+		fi
+	done
+}
+
+# list TEXT WORD...: print one line, unless there are no words.
+list() {
+	local text="$1"
+	shift
+	if [ $# != 0 ]; then
+		echo "$text $*"
+	fi
+}
+
+needs_boot() {
+	old simulation | grep -Eo '^((linux-image|proxmox-kernel|pve-kernel)-|\S*-microcode)\S*' || true
+}
+
+# For a revert, print the files of steps that have now become the configuration of a package: those
+# that were written before, and those in /etc that are still to be written.
+brought() {
+	local each
+	all_conffiles | grep -vxFf "$dir/conffiles" | grep -sxFf "$var/written" || true
+	for each in $(set +f && echo "$dir"/../*/words); do
+		# shellcheck disable=SC2046 # a list of words
+		set -- $(cat "$each")
+		case $1:$3 in
+		file:/etc/*)
+			if [ ! -e "${each%/*}/begun" ] && [ -e "$3" ]; then
+				echo "$3"
+			fi
+			;;
+		esac
+	done
+}
+
+invocation() {
+	systemctl show --value -p InvocationID -- "$1"
+}
+
+# ---- phases
+
+do_state() {
+	local unfinished moves name
+	need_root
+	command -v apt-get >/dev/null || refuse "this host has no apt"
+	if [ "$verb" = refresh ]; then
+		[ "$object" = all ] || refuse "only all can be refreshed"
+		return
+	fi
+	unfinished=$(dpkg-query -W -f '${Package} ${db:Status-Status}\n' | grep -Ev ' (installed|not-installed|config-files)$') ||
+		true
+	if [ -n "$unfinished" ]; then
+		refuse "dpkg has not finished ${unfinished%% *}: run \`dpkg --configure -a\` there"
+	fi
+	# shellcheck disable=SC2086 # a list of words
+	case $verb:$object:$p_version in
+	upgrade:all:) moves=$(simulate --with-new-pkgs upgrade) ;;
+	upgrade:*:) moves=$(simulate --no-remove --only-upgrade install $names) ;;
+	upgrade:*) moves=$(simulate_version --no-remove --only-upgrade) ;;
+	install:*:) moves=$(simulate install $names) ;;
+	install:*) moves=$(simulate_version) ;;
+	remove:*)
+		# shellcheck disable=SC2086 # a list of words
+		moves=$(simulate remove $names)
+		if echo "$moves" | grep -q ' [^-]\S*$'; then
+			refuse "apt would install other packages instead: install those first"
+		fi
+		;;
+	esac
+	# The runner has held only the step's own names against the boundary.
+	for name in $(echo "$moves" | cut -d ' ' -f 1); do
+		if is_barred "${name%:*}" && ! among "$names" "${name%:*}"; then
+			refuse "apt would change $name, which the boundary has as never: name it in the step, or hold it"
+		fi
+		if [ "$verb" = remove ] && ! among "$names" "${name%:*}" &&
+			! has_line package remove "${name%:*}" '' && is_inside package remove "$object"; then
+			refuse "apt would remove $name too: name it in the step"
+		fi
+	done
+	if [ -n "$moves" ]; then
+		echo "$moves" | sed 's/^/simulation /'
+	fi
+}
+
+# show_revert LOST: the argument lists the old versions that the archive no longer has.
+show_revert() {
+	local all
+	# A step's object has at most 1024 bytes.
+	all=$(old simulation | cut -d ' ' -f 1 | paste -sd ,)
+	case $verb in
+	install)
+		if [ -z "$(present)" ] && [ ${#all} -gt 1024 ]; then
+			all=$object
+			echo "note a revert removes only $object"
+		fi
+		if [ -z "$(present)" ]; then
+			echo "revert remove $all"
+		fi
+		echo "note a revert leaves the new configuration files that the packages bring, with any text that this change gives them"
+		;;
+	remove)
+		if [ -z "$1" ] && [ ${#all} -le 1024 ]; then
+			echo "revert install $all"
+		fi
+		;;
+	esac
+}
+
+show_side_effects() {
+	local inode pid line name
+	if ! inode=$(stat -c %i /var/lib/dpkg/lock-frontend 2>/dev/null); then
+		inode=none
+	fi
+	# shellcheck disable=SC2013 # process ids
+	for pid in $(sed -n "s/^[0-9]*: POSIX .* WRITE \([0-9]*\) [0-9a-f:]*:$inode .*/\1/p" /proc/locks); do
+		echo "warn apt waits up to 60 s for the dpkg lock, held by process $pid $(cat "/proc/$pid/comm" 2>/dev/null)"
+	done
+	# shellcheck disable=SC2046 # a list of words
+	list 'note held packages, not touched:' $(apt-mark showhold)
+	# shellcheck disable=SC2046 # a list of words
+	list 'warn edited configuration, which is kept:' $(conffiles $(present) | while read -r line; do
+		if [ -f "${line% *}" ] && [ "$(md5sum <"${line% *}")" != "${line##* }  -" ]; then
+			echo "${line% *}"
+		fi
+	done)
+	# shellcheck disable=SC2046 # a list of words
+	list 'warn services that use it, and may need a restart:' $(services $(present))
+	if [ -e /run/reboot-required ]; then
+		echo "warn the host already needs a reboot"
+	fi
+	# shellcheck disable=SC2046 # a list of words
+	list 'warn a reboot will be needed for' $(needs_boot)
+	# shellcheck disable=SC2046 # a list of words
+	list 'warn a reboot may be needed for' $(for name in $(present); do
+		if grep -qs reboot-required "/var/lib/dpkg/info/$name.postinst"; then
+			echo "$name"
+		fi
+	done)
+}
+
+do_show() {
+	local name from to lost
+	if [ "$verb" = refresh ]; then
+		echo "rollback the lists stay refreshed"
+		echo "revert"
+		return
+	fi
+	old simulation | while read -r name from to; do
+		if [ "$from" != - ]; then
+			echo "remove $name $from"
+		fi
+		if [ "$to" != - ]; then
+			echo "add $name $to"
+		fi
+	done
+	if [ -z "$state" ]; then
+		echo "warn apt has nothing to do"
+		echo "revert"
+		return
+	fi
+	lost=$(old simulation | while read -r name from _; do
+		if [ "$from" != - ] && ! is_offered "$name" "$from"; then
+			echo "$name=$from"
+		fi
+	done)
+	# shellcheck disable=SC2086 # a list of words
+	list 'warn NO ROLLBACK: the archive no longer has' $lost
+	if [ -z "$lost" ]; then
+		echo "rollback the old versions are installed, and new packages removed"
+	fi
+	for name in $(old simulation | cut -d ' ' -f 1); do
+		if [ "$verb" != upgrade ] && names_access "$name"; then
+			show_access
+			break
+		fi
+	done
+	show_revert "$lost"
+	show_side_effects
+}
+
+do_save() {
+	local unit
+	apt-mark showauto >"$dir/auto"
+	all_conffiles >"$dir/conffiles"
+	# shellcheck disable=SC2046 # a list of words
+	for unit in $(services $(present)); do
+		echo "$unit $(invocation "$unit")"
+	done >"$dir/units"
+}
+
+# What needs attention is printed first, because long output is cut.
+do_apply() {
+	local moves name unit run line
+	if [ "$verb" = refresh ]; then
+		run_apt --error-on=any update
+		return
+	fi
+	[ -n "$state" ] || return 0
+	# The package lists may have changed since the review, so simulate again.
+	# shellcheck disable=SC2046 # a list of words
+	moves=$(simulate install $(exact 3))
+	for name in $(echo "$moves" | cut -d ' ' -f 1); do
+		if ! was "simulation $(echo "$moves" | awk -v name="$name" '$1 == name')"; then
+			refuse "apt would now change $name in a way that was not reviewed"
+		fi
+	done
+	if [ -n "$(present)" ]; then
+		with_missing=
+	fi
+	# shellcheck disable=SC2046,SC2086 # a list of words
+	if ! run_apt $with_missing --mark-auto install $(exact 3); then
+		differences 3
+		return 1
+	fi
+	if [ "$verb" = install ]; then
+		# shellcheck disable=SC2086 # a list of words
+		apt-mark manual $names >/dev/null
+	fi
+	if [ -e /run/reboot-required ] || [ -n "$(needs_boot)" ]; then
+		echo "A REBOOT IS NEEDED"
+	fi
+	while read -r unit run; do
+		if ! systemctl -q is-active -- "$unit"; then
+			echo "$unit IS NO LONGER RUNNING"
+		elif [ "$(invocation "$unit")" = "$run" ]; then
+			echo "$unit was not restarted by the package"
+		fi
+	done <"$dir/units"
+	# shellcheck disable=SC2046 # a list of words
+	conffiles $(present) | while read -r line; do
+		if [ -e "${line% *}.dpkg-dist" ]; then
+			echo "${line% *} was kept: compare it with its .dpkg-dist"
+		fi
+	done
+	old simulation | sed -e 's/ \(.*\) -$/ is removed (was \1)/;t' -e 's/ - \(.*\)/ is \1 (new)/;t' -e 's/ \(.*\) \(.*\)/ is \2 (was \1)/'
+	if [ "$verb" = install ]; then
+		# shellcheck disable=SC2046 # a list of words
+		echo "result conffiles" $(brought)
+	fi
+}
+
+do_healthy() {
+	local wrong
+	wrong=$(differences 3)
+	if [ -n "$wrong" ]; then
+		refuse "$wrong"
+	fi
+}
+
+do_undo() {
+	local name from moves wrong
+	[ -n "$(differences 2)" ] || return 0
+	if [ -n "$(ls /var/lib/dpkg/updates)" ]; then
+		dpkg --force-confold --configure -a >/dev/null 2>&1 || true
+	fi
+	old simulation | while read -r name from _; do
+		if [ "$from" != - ] && [ "$(installed "$name")" != "$from" ] && ! is_offered "$name" "$from"; then
+			refuse "the archive no longer has $name $from"
+		fi
+	done
+	# A rollback may touch only the packages that were reviewed.
+	# shellcheck disable=SC2046 # a list of words
+	moves=$(simulate --allow-downgrades install $(exact 2))
+	for name in $(echo "$moves" | cut -d ' ' -f 1); do
+		if ! old simulation | cut -d ' ' -f 1 | grep -qxF "$name"; then
+			refuse "the rollback would change $name too"
+		fi
+	done
+	if [ "$verb" != remove ] || ! among "$earlier" file; then
+		with_missing=
+	fi
+	# shellcheck disable=SC2046,SC2086 # a list of words
+	run_apt $with_missing --allow-downgrades install $(exact 2)
+	xargs -r apt-mark auto <"$dir/auto" >/dev/null
+	wrong=$(differences 2)
+	if [ -n "$wrong" ]; then
+		refuse "$wrong"
+	fi
+	echo "the old versions are back"
+}

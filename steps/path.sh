@@ -1,0 +1,311 @@
+#!/bin/sh
+# The phases of path.yml; see opsdeck-step(5). The runner reads this file before each phase,
+# with `set -efu`, after paths.sh.
+
+# Print "absent", or "TYPE MODE UID GID [TARGET]" with a type of the MANIFEST.
+describe() (
+	refuse_links "$parent"
+	if [ -d "$parent" ]; then
+		enter
+	fi
+	# shellcheck disable=SC2119 # its argument is optional
+	if [ ! -d "$parent" ] || ! exists; then
+		echo absent
+		exit
+	fi
+	# shellcheck disable=SC2046 # a list of words
+	set -- $(stat -c '%A %a %u %g' "$name")
+	case $1 in
+	d*) printf 'dir %04o %s %s\n' "0$2" "$3" "$4" ;;
+	-*) printf 'file %04o %s %s\n' "0$2" "$3" "$4" ;;
+	l*) printf 'symlink 0777 %s %s %s\n' "$3" "$4" "$(readlink -n "$name" | tr -c '!-~' '?')" ;;
+	*) refuse "it is no file, folder or link" ;;
+	esac
+)
+
+# Set $type, $mode, $uid, $gid and $target from such a line, and refuse what the verb cannot change.
+examine() {
+	type=$1 mode=${2-} uid=${3-} gid=${4-} target=${5-}
+	case $verb:$type:$mode:${p_mode:-0} in
+	folder:absent:* | link:absent:* | link:symlink:* | mode:dir:* | mode:file:0*:0* | remove:dir:* | remove:symlink:*) ;;
+	folder:dir:*) has_wanted || refuse "it exists with another owner or mode: use do: mode" ;;
+	mode:file:*) refuse "a file may not have a set-user-ID, set-group-ID or sticky bit" ;;
+	mode:symlink:*) refuse "it is a link, which has no mode: name its target" ;;
+	remove:file:*) refuse "it is a file: remove it with a file step" ;;
+	*:absent:*) refuse "it does not exist" ;;
+	*) refuse "something else has that name" ;;
+	esac
+}
+
+# Refuse to destroy what a rollback could not restore.
+refuse_loss() {
+	case $verb:$type:$(ls -ld "$object" 2>/dev/null) in
+	remove:dir:d?????????+*) refuse "it has an ACL, which a rollback would not bring back: use a command step" ;;
+	mode:file:*)
+		if [ -n "$p_owner$p_group" ] && [ -n "$(getcap "$object" 2>/dev/null)" ]; then
+			refuse "it has capabilities, which a new owner or group would take away: use a command step"
+		fi
+		;;
+	esac
+}
+
+# True if the examined path already has the owner, group and mode that the step asks for.
+has_wanted() {
+	among "$uid $(name_of passwd "$uid")" ${p_owner:+"$p_owner"} && among "$gid $(name_of group "$gid")" ${p_group:+"$p_group"} &&
+		[ "${p_mode:-$mode}" = "$mode" ]
+}
+
+# Open the path as $held, so that chown and chmod cannot be redirected. Opening a pipe would block.
+hold() {
+	if [ ! -d "$name" ] && [ ! -f "$name" ]; then
+		refuse "it is no file or folder"
+	fi
+	open_path
+}
+
+identity() {
+	stat -Lc '%d:%i %F' "$held" | sed 's/ empty//'
+}
+
+# Open the path. True if it is still the one that do_save has seen.
+is_same() {
+	hold
+	[ "$(identity)" = "$(cat "$dir/identity")" ]
+}
+
+# give OWNER GROUP MODE. Only with a fifth digit does chmod take a folder's set-group-ID bit away.
+give() {
+	if [ -n "$1$2" ]; then
+		chown "$1${2:+:$2}" "$held"
+	fi
+	if [ -n "$3" ]; then
+		chmod "0$3" "$held"
+	fi
+}
+
+make_folder() {
+	# Not 0700: for a moment, it could pass for a closed folder that had this name.
+	mkdir -m 0 "$name"
+	hold
+	# Give away only the empty directory that was just made, not one that was moved here.
+	if [ "$(stat -Lc %u:%A "$held" | tr S -) $(ls -A "$held/")" != '0:d--------- ' ]; then
+		refuse "somebody has swapped a folder"
+	fi
+	give "$@"
+}
+
+is_empty() {
+	# shellcheck disable=SC2012 # no file name is parsed
+	[ -z "$(ls -A "$object" | head -n 1)" ]
+}
+
+# ---- phases
+
+do_state() {
+	need_root
+	case $object/ in
+	/proc/* | /sys/* | /dev/* | /etc/pve/*) refuse "its file system does not work that way" ;;
+	esac
+	# This runs before any approval, so describe only what is public or named in the boundary.
+	if may_read "$object" || { ! is_barred "$object" && { is_reachable || has_line path "$verb" "$object" ''; }; }; then
+		describe
+	else
+		echo unread
+	fi
+}
+
+check_params() {
+	case $verb:${p_to:+to}:$p_owner$p_group$p_mode in
+	link:to: | folder::* | mode::?* | remove::) ;;
+	*) refuse "link needs to, mode needs owner, group or mode, and remove takes none of them" ;;
+	esac
+	if [ -z "$earlier" ]; then
+		case $p_owner in
+		*[!0-9]*) getent passwd "$p_owner" >/dev/null || refuse "there is no user $p_owner" ;;
+		esac
+		case $p_group in
+		*[!0-9]*) getent group "$p_group" >/dev/null || refuse "there is no group $p_group" ;;
+		esac
+	fi
+}
+
+show_examined() {
+	case $type in
+	absent)
+		if [ ! -d "$parent" ] && [ -z "$earlier" ]; then
+			refuse "the folder $parent is missing: add {path: $parent, do: folder}"
+		fi
+		if [ "$verb" != link ]; then
+			echo "note a new folder: ${p_owner:-root}:${p_group:-root}, ${p_mode:-0755}"
+		fi
+		echo "revert remove $object"
+		;;
+	symlink)
+		echo "note now a link to $target"
+		case /$target/ in
+		/-* | *[?\\]* | */../* | */./* | /?*//*) ;;
+		*) echo "revert link $object to=$target" ;;
+		esac
+		;;
+	*)
+		echo "note now $(name_of passwd "$uid"):$(name_of group "$gid"), $mode"
+		if [ "$verb" = remove ]; then
+			if ! is_empty && [ -z "$earlier" ]; then
+				refuse "it is not empty"
+			fi
+			echo "note it stays unless it is empty by then"
+			echo "revert folder $object owner=$uid group=$gid mode=$mode"
+		elif has_wanted; then
+			if [ -z "$earlier" ]; then
+				echo "note it stays as it is"
+			fi
+			echo revert
+		else
+			echo "revert mode $object${p_owner:+ owner=$uid}${p_group:+ group=$gid}${p_mode:+ mode=$mode}"
+		fi
+		;;
+	esac
+}
+
+do_show() {
+	check_params
+	case $verb in
+	folder) echo "rollback a new folder is removed, if it is empty" ;;
+	mode) echo "rollback the present owner and mode come back" ;;
+	*) echo "rollback the path is as before" ;;
+	esac
+	# shellcheck disable=SC2195 # the word begins with the verb
+	case $verb:$object in
+	link:* | remove:*)
+		show_validator
+		show_lockout
+		;;
+	*/.ssh | /root | "/home/${object##*/}") show_access ;;
+	*) show_lockout | grep -v '^needs' || true ;;
+	esac
+	# Earlier steps may close it first.
+	case $verb:$p_mode:$earlier:$state in
+	mode:*::file\ ???[4-7]\ * | mode:*::dir\ ???[1357]\ *) ;;
+	mode:???[4-7]:*:file\ * | mode:???[4-7]:*:unread) echo "warn EVERYBODY can then read it, the agent too" ;;
+	mode:???[1357]:*:dir\ * | mode:???[13]:*:unread) echo "warn EVERYBODY can then enter it, the agent too" ;;
+	esac
+	if was unread; then
+		echo "warn NOT SHOWN AND NOT BOUND: to see what is there now, add \`read $object\` to the boundary"
+		return
+	fi
+	# shellcheck disable=SC2086 # a list of words
+	examine $state
+	refuse_loss
+	show_examined
+}
+
+do_save() {
+	local stamp
+	describe >"$dir/was"
+	if ! was unread && [ -z "$earlier" ] && [ "$(cat "$dir/was")" != "$state" ]; then
+		refuse "it has changed since the job began"
+	fi
+	# shellcheck disable=SC2046 # a list of words
+	examine $(cat "$dir/was")
+	refuse_loss
+	if [ "$verb" = mode ]; then
+		enter
+		hold
+		identity >"$dir/identity"
+		# The saved owner and mode must be those of the open file, since a rollback gives them to it.
+		if [ "$(stat -Lc '%04a %u %g' "$held")" != "$mode $uid $gid" ]; then
+			refuse "somebody has swapped it"
+		fi
+		if [ ! -d "$held" ]; then
+			examine file "$mode"
+		fi
+	fi
+	# The rollback must not give one link's target to the owner of another.
+	if [ "$type" = symlink ]; then
+		enter
+		stamp=$(stat -c "$uid $gid %i %z" "$name")
+		readlink "$name" >"$dir/target"
+		[ "$(stat -c '%u %g %i %z' "$name")" = "$stamp" ] || refuse "somebody has swapped it"
+	fi
+}
+
+do_apply() {
+	# shellcheck disable=SC2046 # a list of words
+	examine $(cat "$dir/was")
+	enter
+	case $verb:$type in
+	folder:dir) return ;;
+	folder:absent) make_folder "${p_owner:-0}" "${p_group:-0}" "${p_mode:-0755}" ;;
+	link:*) ln -sfT "$p_to" "$name" ;;
+	mode:*)
+		is_same || refuse "somebody has swapped it"
+		give "$p_owner" "$p_group" "$p_mode"
+		;;
+	remove:symlink) rm "$name" ;;
+	remove:dir)
+		if is_empty; then
+			rmdir "$name"
+		else
+			echo "it is not empty, so it stays"
+		fi
+		;;
+	esac
+	if [ "$verb" = link ] && [ ! -e "$name" ]; then
+		echo "its target does not exist"
+	fi
+	sync .
+	echo "result $(describe)"
+}
+
+do_validate() {
+	case $verb in
+	link | remove) run_validator ;;
+	esac
+}
+
+do_undo() {
+	if [ "$(describe)" = "$(cat "$dir/was")" ]; then
+		return 0
+	fi
+	# shellcheck disable=SC2046 # a list of words
+	examine $(cat "$dir/was")
+	enter
+	case $verb:$type in
+	folder:absent)
+		if ! is_empty; then
+			echo "it is not empty, so it stays"
+			return
+		fi
+		rmdir "$name"
+		;;
+	link:absent)
+		if [ -h "$name" ]; then
+			rm "$name"
+		fi
+		;;
+	*:symlink)
+		# shellcheck disable=SC2119 # its argument is optional
+		if exists && [ ! -h "$name" ]; then
+			refuse "something else has that name now"
+		fi
+		# Make the link where nobody can swap it before chown.
+		enter_stage
+		ln -s -- "$(cat "$dir/target")" "$staged"
+		chown -h "$uid:$gid" "$staged"
+		# The mv of BusyBox would follow a link to a folder.
+		if [ -d "../$name" ] && ! mv --version >/dev/null 2>&1; then
+			rm "../$name"
+		fi
+		leave_stage
+		;;
+	remove:dir) make_folder "$uid" "$gid" "$mode" ;;
+	mode:*)
+		if ! is_same; then
+			echo "something else has that name by now, and stays as it is"
+			return
+		fi
+		give "$uid" "$gid" "$mode"
+		;;
+	esac
+	echo "it is as before"
+}

@@ -1,0 +1,121 @@
+#!/bin/sh
+# The phases of secret.yml; see opsdeck-step(5). The runner reads this file before each phase,
+# with `set -efu`.
+
+store=$var/secrets
+value=$store/$object
+
+# Print the value of each line like `NAME=x`, `NAME: "x"` or `- "NAME=x"`.
+find_values() {
+	local pattern
+	# Of the characters that the param may have, only the dot is special to sed.
+	pattern=$(printf %s "$p_variable" | sed 's/\./\\./g')
+	tr -d '\r' | sed -n -e 's/^[[:blank:]]*\(- *\|export  *\)\{0,1\}//' -e 's/[[:blank:]]*$//' \
+		-e "s/^\([\"']\)\($pattern=.*\)\1\$/\2/" -e "/^${pattern}[[:blank:]]*[:=]/!d" -e 's/^[^:=]*[:=][[:blank:]]*//' \
+		-e "s/^\([\"']\)\(.*\)\1\$/\2/" -e p
+}
+
+# Print the value of the variable $p_variable in the file $p_from.
+take() {
+	local found
+	if [ ! -f "$p_from" ] || is_barred "$p_from"; then
+		refuse "$p_from is no file that can be read"
+	fi
+	# A symbolic or hard link could lead to a file that the boundary bars.
+	if ! open_file "$p_from" || [ "$(stat -Lc %h /proc/self/fd/3)" != 1 ]; then
+		refuse "$p_from is reached through a link: use the real path"
+	fi
+	found=$(head -c 1048576 <&3 | find_values | sort -u)
+	[ -n "$found" ] || refuse "$p_from does not set $p_variable"
+	if [ "$(printf '%s\n' "$found" | wc -l)" != 1 ]; then
+		refuse "$p_from has several values for $p_variable"
+	fi
+	# These mean different things in different formats, so the value might not stay the same.
+	case $found in
+	*[\\\"\'\$]* | *[[:blank:]]\#* | [\|\>]*) refuse "its value has a quote, \\, \$ or a comment: use fetch" ;;
+	esac
+	printf %s "$found"
+}
+
+# Keep the present value, under a name that reveals nothing about it.
+retire() {
+	if [ -e "$value" ]; then
+		cp "$value" "$store/.old/$object.$(sum <"$value" | name_content)"
+	fi
+}
+
+# ---- phases
+
+# The hash is keyed, so it cannot be used to test guesses.
+do_state() {
+	if [ -e "$value" ]; then
+		echo "value $(keyed_sum <"$value")"
+	else
+		echo absent
+	fi
+}
+
+do_show() {
+	case $verb:${p_from:+from}:${p_variable:+variable} in
+	take:from:variable | generate:: | rotate:: | fetch::) ;;
+	*) refuse "take needs from and variable, and no other verb has them" ;;
+	esac
+	if was absent; then
+		if [ "$verb" = rotate ]; then
+			refuse "this host has no such secret: generate or take it first"
+		fi
+		echo "note a new secret"
+		echo "rollback its name is free again"
+		echo revert
+	elif [ "$verb" = generate ]; then
+		echo "note it exists, and stays as it is"
+		echo revert
+	else
+		echo "warn it gets a new value; only files that a later step writes get that"
+		if [ -e "$value.places" ]; then
+			sed 's/^/note it was written into /' "$value.places"
+		fi
+		echo "rollback it has its present value again"
+	fi
+	if [ "$verb" = fetch ]; then
+		echo "note your command for it in ~/.config/opsdeck/secrets.yml runs when you approve"
+	fi
+}
+
+do_save() {
+	umask 077
+	mkdir -p "$store/.old"
+	if [ -e "$value" ]; then
+		cp "$value" "$dir/old"
+	fi
+}
+
+do_apply() {
+	umask 077
+	if [ "$verb" = generate ] && [ -e "$value" ]; then
+		return 0
+	fi
+	case $verb in
+	take) take ;;
+	fetch) cat "$dir/data" ;;
+	*) head -c 4096 /dev/urandom | tr -dc A-Za-z0-9 | cut -c "1-${p_length:-32}" | tr -d '\n' ;;
+	esac >"$dir/new"
+	[ -s "$dir/new" ] || refuse "its value is empty"
+	retire
+	cp "$dir/new" "$value.new"
+	sync "$value.new" "$store/.old"
+	mv "$value.new" "$value"
+}
+
+# A program may have got the new value in the meantime, so that is kept too.
+do_undo() {
+	[ -e "$dir/new" ] || return 0
+	umask 077
+	retire
+	if [ -e "$dir/old" ]; then
+		cp "$dir/old" "$value"
+	else
+		rm -f "$value"
+	fi
+	echo "it is as before"
+}

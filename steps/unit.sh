@@ -1,0 +1,251 @@
+#!/bin/sh
+# The phases of unit.yml; see opsdeck-step(5). The runner reads this file before each phase,
+# with `set -efu`.
+
+property() {
+	systemctl show --value -p "$1" -- "$object"
+}
+
+read_unit_files() {
+	if [ "$(property NeedDaemonReload) $(property LoadState)" != 'no loaded' ]; then
+		systemctl daemon-reload
+	fi
+}
+
+list_rules() {
+	nft -s list ruleset >"$dir/$1" || return
+	sync "$dir/$1"
+}
+
+# table_in FILE TABLE: print that table of a saved rule set.
+table_in() {
+	awk -v head="$2 {" 'index($0, head) == 1, /^}/' "$dir/$1"
+}
+
+# Loading the old nftables.conf does not remove new rules, unless it begins with a flush. So put
+# back each table that the step has changed. Other programs may have made the rest.
+put_tables_back() {
+	local table before after now
+	list_rules now
+	sed -n 's/^\(table .*\) {.*/\1/p' "$dir/rules" "$dir/new-rules" | sort -u | while read -r table; do
+		before=$(table_in rules "$table") after=$(table_in new-rules "$table") now=$(table_in now "$table")
+		if [ "$before" = "$after" ] || [ "$before" = "$now" ]; then
+			continue
+		fi
+		if [ -z "$after" ] && [ -n "$now" ]; then
+			continue
+		fi
+		if ! printf '%s\n' "add $table" "delete $table" "$before" | nft -f -; then
+			echo "cannot restore $table"
+		fi
+	done
+}
+
+# Make the unit use its restored files. The caller tests the status, so `set -e` is off here.
+run_again() {
+	local back
+	if found failed && [ -n "$earlier" ] && among 'restart reload' "$verb" && systemctl -q is-active -- "$object"; then
+		if ! systemctl restart -- "$object" 2>/dev/null; then
+			echo "with its old files, it has failed as before"
+		fi
+	fi
+	found active || return 0
+	if [ "$(property ActiveState)" != active ]; then
+		back=start
+		systemctl reset-failed -- "$object" 2>/dev/null || true
+	elif [ -n "$earlier" ] && { [ "$verb" = restart ] || [ "$verb" = reload ]; }; then
+		back=$verb
+	else
+		return 0
+	fi
+	systemctl "$back" -- "$object" || return
+	echo "$back: done"
+}
+
+# After a reload that it cannot carry out, nginx reports success and keeps its old workers.
+workers() {
+	local master
+	[ "$verb $object" = 'reload nginx.service' ] || return 0
+	master=$(property MainPID)
+	if grep -qsx nginx "/proc/$master/comm"; then
+		(set +f && grep -ls "^PPid:.$master\$" /proc/[0-9]*/status) || true
+	fi
+}
+
+has_reloaded() {
+	[ ! -s "$dir/workers" ] || workers | grep -qvxFf "$dir/workers"
+}
+
+# found STATE: true if the step found the unit in that state.
+found() {
+	[ "$(cat "$dir/activity")" = "$1" ]
+}
+
+# ---- phases
+
+# A service that keeps crashing changes its activity all the time, so a restart does not bind that.
+do_state() {
+	need_root
+	[ -d /run/systemd/system ] || refuse "this host does not run systemd"
+	case $verb in
+	start | stop)
+		if [ "$(property ActiveState)" = active ]; then
+			echo 'activity active'
+		else
+			echo 'activity inactive'
+		fi
+		;;
+	reload)
+		if [ "$(property ActiveState)" = failed ]; then
+			echo 'activity failed'
+		fi
+		;;
+	enable | disable) echo "enablement $(property UnitFileState)" ;;
+	esac
+}
+
+show_way_back() {
+	local back
+	case $verb:$(old '[a-z]*') in
+	start:inactive) back=stop ;;
+	stop:active) back=start ;;
+	enable:enabled | disable:disabled | start:* | stop:*) back= ;;
+	enable:*) back=disable ;;
+	disable:enabled) back=enable ;;
+	disable:*) back= ;;
+	*) back=$verb ;;
+	esac
+	# A revert takes away what has brought the unit, so it cannot restart it afterwards.
+	if [ "$back $(property LoadState)" = "$verb not-found" ]; then
+		back=stop
+	fi
+	echo "revert ${back:+$back $object}"
+	if [ "$back" = "$verb" ]; then
+		if [ -n "$earlier" ]; then
+			echo "rollback it is ${verb}ed again"
+		else
+			echo "rollback a $verb cannot be taken back"
+		fi
+	else
+		echo "rollback ${back:-leave} it"
+	fi
+}
+
+do_show() {
+	if [ "$(property LoadState)" = not-found ]; then
+		[ -n "$earlier" ] || refuse "there is no such unit"
+		echo "warn there is no such unit yet"
+	else
+		echo "note now $(property ActiveState), $(property UnitFileState)"
+		if [ "$verb $(property CanReload)" = 'reload no' ] && [ -z "$earlier" ]; then
+			refuse "it cannot be reloaded: restart it"
+		fi
+		if [ "$verb $(property ActiveState)" = 'reload inactive' ] && ! among "$earlier" unit &&
+			! among "$earlier" package && ! among "$earlier" command; then
+			refuse "it is not running: start it, or leave this step out"
+		fi
+		if was 'activity failed'; then
+			echo "note it has failed, so it is started"
+		fi
+	fi
+	show_way_back
+	names_access "$object" || return 0
+	show_access
+	case $verb:$(property ActiveState) in
+	enable:active) ;;
+	enable:*) echo "needs start,restart $object" ;;
+	disable:*) echo "warn no login can test this before the next boot" ;;
+	esac
+}
+
+do_save() {
+	property ActiveState >"$dir/activity"
+	if [ "$object" = nftables.service ]; then
+		list_rules rules
+	fi
+	workers >"$dir/workers"
+}
+
+do_apply() {
+	read_unit_files
+	if was 'activity failed'; then
+		verb=restart
+	fi
+	systemctl "$verb" -- "$object"
+	if [ -e "$dir/rules" ]; then
+		list_rules new-rules
+	fi
+}
+
+do_healthy() {
+	local run
+	case $verb in
+	stop | enable | disable) return ;;
+	esac
+	if [ "$(property Type) $(property Result)" = 'oneshot success' ]; then
+		return 0
+	fi
+	# A reload may only send a signal, and a login must not come before its effect.
+	if [ "$verb" != reload ] || was 'activity failed' || names_access "$object"; then
+		run=$(property InvocationID)
+		sleep 2
+		[ "$run" = "$(property InvocationID)" ] || refuse "it keeps restarting"
+	fi
+	[ "$(property ActiveState)" = active ] || refuse "it is $(property ActiveState)"
+	for _ in 1 2 3 4 5 6 7 8 9 10; do
+		if has_reloaded; then
+			return 0
+		fi
+		nap 0.05
+	done
+	refuse "it has kept its old configuration: is a port in use? See its error log"
+}
+
+do_undo() {
+	local back
+	case $verb in
+	enable)
+		if ! was 'enablement enabled'; then
+			back=disable
+		fi
+		;;
+	disable)
+		if was 'enablement enabled'; then
+			back=enable
+		fi
+		;;
+	start)
+		if ! found active; then
+			back=stop
+		fi
+		;;
+	restart)
+		if found inactive; then
+			back=stop
+		fi
+		;;
+	esac
+	if [ -z "${back-}" ] || [ "$(property LoadState)" = not-found ]; then
+		return 0
+	fi
+	systemctl -q "$back" -- "$object"
+	if [ "$back" = stop ] && found inactive; then
+		systemctl reset-failed -- "$object" 2>/dev/null || true
+	fi
+	echo "$back: done"
+}
+
+do_settle() {
+	local status
+	read_unit_files
+	if [ -e "$dir/rules" ] && [ ! -e "$dir/new-rules" ]; then
+		list_rules new-rules
+	fi
+	# Restore the firewall's tables even if the unit fails: they may be what locks people out.
+	status=0
+	run_again || status=$?
+	if [ -e "$dir/rules" ]; then
+		put_tables_back
+	fi
+	return $status
+}

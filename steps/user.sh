@@ -1,0 +1,274 @@
+#!/bin/sh
+# The phases of user.yml; see opsdeck-step(5). The runner reads this file before each phase,
+# with `set -efu`.
+
+groups=$(echo "$p_groups" | tr , ' ')
+
+# entry FILE: print the account's lines of that file in /etc.
+entry() {
+	awk -F : -v name="$object" '$1 == name' "/etc/$1" 2>/dev/null || true
+}
+
+# field FILE NUMBER: print one field of them.
+field() {
+	entry "$1" | cut -d : -f "$2"
+}
+
+memberships() {
+	awk -F : -v name="$object" 'index("," $4 ",", "," name ",") { print $1 }' /etc/group
+}
+
+# saved FILE NUMBER: print that field as it was before the step.
+saved() {
+	cut -d : -f "$2" "$dir/$1"
+}
+
+# is_unused HOME: true if it is the account's own and equals /etc/skel, so removing it loses nothing.
+is_unused() {
+	[ ! -h "$1" ] && [ "$(stat -c %U "$1")" = "$object" ] && diff -r --no-dereference /etc/skel "$1"
+} >/dev/null 2>&1
+
+join() {
+	local group
+	for group; do
+		if ! memberships | grep -qxF "$group"; then
+			gpasswd -a "$object" "$group" >/dev/null
+		fi
+	done
+}
+
+leave() {
+	local group
+	for group; do
+		if memberships | grep -qxF "$group"; then
+			gpasswd -d "$object" "$group" >/dev/null
+		fi
+	done
+}
+
+remove_user() {
+	local home unused
+	home=$(field passwd 6)
+	unused=
+	if is_unused "$home"; then
+		unused=yes
+	fi
+	userdel "$object"
+	if [ -n "$unused" ]; then
+		rm -r "$home"
+	fi
+	if [ -e "$home" ]; then
+		echo "its home $home stays"
+	fi
+}
+
+# holders UID GID: the other accounts and groups that have these numbers.
+holders() {
+	getent passwd | awk -F : -v id="$1" -v name="$object" '$3 == id && $1 != name { print "the account", $1 }'
+	getent group | awk -F : -v id="$2" -v name="$object" '$3 == id && $1 != name { print "the group", $1 }'
+}
+
+# free_ranges subuid|subgid: the account's old ranges, except those that overlap another's by now.
+free_ranges() {
+	awk -F : -v all="/etc/$1" 'BEGIN { while ((getline <all) > 0) { from[++n] = $2; end[n] = $2 + $3 } }
+		{ for (i = 1; i <= n; i++) if (from[i] < $2 + $3 && $2 < end[i]) next }
+		{ printf "%.0f-%.0f\n", $2, $2 + $3 - 1 }' "$dir/$1"
+}
+
+# The hash of the password is never an argument of a program.
+restore_user() {
+	local other ids
+	# Two accounts with one number would own each other's files.
+	other=$(holders "$(saved passwd 3)" "$(saved passwd 4)" | grep -vxFf "$dir/holders" | head -n 1)
+	if [ -n "$other" ]; then
+		refuse "$other has its number by now: add it again; its old entries are in $dir"
+	fi
+	if ! getent group "$(saved passwd 4)" >/dev/null; then
+		groupadd -g "$(saved passwd 4)" "$object"
+	fi
+	if [ -e "$dir/had-home" ] && [ ! -e "$(saved passwd 6)" ]; then
+		set -- -m
+	else
+		set -- -M
+	fi
+	useradd "$1" -o -u "$(saved passwd 3)" -g "$(saved passwd 4)" -c "$(saved passwd 5)" -d "$(saved passwd 6)" \
+		-s "$(saved passwd 7)" -G "$(paste -sd , "$dir/groups")" -K SUB_UID_COUNT=0 -K SUB_GID_COUNT=0 "$object"
+	saved shadow 1,2 | chpasswd -e
+	# shellcheck disable=SC2046 # a list of words
+	set -- $(awk -F : '{ for (i = 3; i <= 8; i++) print ($i == "" ? -1 : $i) }' "$dir/shadow")
+	chage -d "$1" -m "$2" -M "$3" -W "$4" -I "$5" -E "$6" "$object"
+	for ids in subuid subgid; do
+		free_ranges $ids | xargs -r -I RANGE usermod "--add-${ids}s" RANGE "$object"
+	done
+}
+
+# ---- phases
+
+do_state() {
+	need_root
+	if ! command -v useradd >/dev/null; then
+		refuse "this host has no useradd: install the package passwd or shadow"
+	fi
+	if [ -z "$(entry passwd)" ]; then
+		if getent passwd "$object" >/dev/null; then
+			refuse "it is not a local account"
+		fi
+		echo absent
+		if getent group "$object" >/dev/null; then
+			echo "primary $object"
+		fi
+		return
+	fi
+	# Root may only join groups. Another account with its number may also be locked or unlocked.
+	if [ "$(field passwd 3)" = 0 ] && [ "$verb" != join ] &&
+		{ [ "$object" = root ] || [ "${verb#un}" != lock ]; }; then
+		if [ "$object" = root ]; then
+			refuse "it is root"
+		fi
+		refuse "it is root under another name: you can lock it"
+	fi
+	if [ "$verb" = leave ] && among "$groups" "$(id -gn "$object")"; then
+		refuse "it cannot leave its primary group"
+	fi
+	echo "account $(field passwd 3,4,6,7 | tr -c '!-~\n' '?')"
+	memberships | sed 's/^/group /'
+	case $verb in
+	*lock) echo "expires $(field shadow 8)" ;;
+	esac
+}
+
+show_account() {
+	if [ "$verb" = add ]; then
+		was absent || refuse "it exists: to give it groups, use do: join"
+		if [ -n "$p_uid" ] && getent passwd "$p_uid" >/dev/null; then
+			refuse "another account has the number $p_uid"
+		fi
+	elif was absent; then
+		[ -n "$earlier" ] || refuse "there is no such account"
+	else
+		echo "note now $(id "$object")"
+	fi
+}
+
+do_show() {
+	local changed group
+	case $verb:${p_groups:+groups}:$p_system$p_uid$p_home$p_shell in
+	add:* | join:groups: | leave:groups: | remove:: | *lock::) ;;
+	*) refuse "join and leave need groups, and only add has the other params" ;;
+	esac
+	show_account
+	old primary | sed 's/.*/note it gets the group &, which exists/'
+	changed=
+	for group in $groups $(old primary); do
+		if ! getent group "$group" >/dev/null && [ -z "$earlier" ]; then
+			refuse "there is no group $group: add {group: $group, do: add}"
+		fi
+		case $verb:$group in
+		leave:*)
+			if was "group $group"; then
+				changed=$changed,$group
+			fi
+			;;
+		*:root | *:sudo | *:wheel | *:docker | *:lxd | *:incus-admin | *:libvirt | *:disk | *:shadow)
+			echo "warn the group $group is as good as root"
+			;;
+		esac
+		if [ "$verb" = join ] && ! was "group $group"; then
+			changed=$changed,$group
+		fi
+	done
+	case $verb:$(old expires) in
+	add:*) echo "revert remove $object" ;;
+	join:*) echo "revert ${changed:+leave $object groups=${changed#,}}" ;;
+	leave:*) echo "revert ${changed:+join $object groups=${changed#,}}" ;;
+	lock:) echo "revert unlock $object" ;;
+	unlock:1) echo "revert lock $object" ;;
+	lock:1 | unlock:) echo revert ;;
+	esac
+	case $verb in
+	add) echo "rollback the account is removed" ;;
+	*) echo "rollback the account is as before" ;;
+	esac
+	case $verb in
+	join | leave | lock) echo "note its open sessions and running services stay as they are" ;;
+	unlock) echo "note a locked password stays locked" ;;
+	add)
+		if [ -z "$p_system" ]; then
+			echo "note it has no password: it needs a key to log in, and NOPASSWD to use sudo"
+		fi
+		;;
+	remove) echo "warn its files stay, and go to the next account that gets its number" ;;
+	esac
+	case $verb in
+	add | unlock) ;;
+	*) show_access ;;
+	esac
+}
+
+do_save() {
+	local file
+	# The entries include the hash of the password.
+	umask 077
+	for file in passwd shadow group subuid subgid; do
+		entry $file >"$dir/$file"
+	done
+	memberships >"$dir/groups"
+	{ echo none && holders "$(field passwd 3)" "$(field passwd 4)"; } >"$dir/holders"
+	if [ -d "$(field passwd 6)" ]; then
+		: >"$dir/had-home"
+	fi
+}
+
+do_apply() {
+	# shellcheck disable=SC2086 # a list of words
+	case $verb in
+	add)
+		if [ -n "$p_system" ]; then
+			set -- -r ${p_home:+-m} -d "${p_home:-/nonexistent}" -s "${p_shell:-/usr/sbin/nologin}"
+		else
+			set -- -m ${p_home:+-d "$p_home"} -s "${p_shell:-/bin/bash}"
+		fi
+		if getent group "$object" >/dev/null; then
+			set -- "$@" -g "$object"
+		else
+			set -- "$@" -U
+		fi
+		useradd "$@" ${p_uid:+-u "$p_uid"} ${p_groups:+-G "$p_groups"} "$object"
+		;;
+	remove) remove_user ;;
+	join | leave) "$verb" $groups ;;
+	lock) chage -E 1 "$object" ;;
+	unlock) chage -E -1 "$object" ;;
+	esac
+	case $verb in
+	add | join | leave) id "$object" ;;
+	esac
+}
+
+do_undo() {
+	local name expires
+	case $verb:$(saved passwd 1):$(field passwd 1) in
+	add::?*)
+		remove_user
+		if [ -s "$dir/group" ] && [ -z "$(entry group)" ]; then
+			groupadd -g "$(saved group 3)" "$object"
+		fi
+		;;
+	remove:?*:) restore_user ;;
+	join:?*:?* | leave:?*:?*)
+		for name in $groups; do
+			if grep -qxF "$name" "$dir/groups"; then
+				join "$name"
+			else
+				leave "$name"
+			fi
+		done
+		;;
+	*lock:?*:?*)
+		expires=$(saved shadow 8) || true
+		chage -E "${expires:--1}" "$object"
+		;;
+	*) return 0 ;;
+	esac
+	echo "it is as before"
+}
