@@ -105,6 +105,14 @@ finds includes.sh 'include cycle:'
 printf '#!/bin/sh\nrm $1/x\n' >tests/run
 finds shell.sh SC2086
 
+mkdir -p steps
+echo 'apply: reboot' >steps/bad.yml
+finds shell.sh 'steps/bad.yml:1:apply'
+
+mkdir -p checks/bad
+echo 'run: [/bin/sh, -ec, reboot]' >checks/bad/check.yml
+finds shell.sh 'checks/bad/check.yml:1:run'
+
 { echo 'int f(void)'; echo '{'; seq 61 | sed 's/.*/	g();/'; echo '}'; } >src/change/bad.c
 finds sizes.sh 'src/change/bad.c:2: f has 61 lines'
 seq 601 | sed 's|.*|/* x */|' >src/change/bad.c

@@ -1,7 +1,55 @@
 #!/bin/sh
 # Runs shellcheck over every script of the project; skipped where it is not installed.
+# Shell inside YAML would escape it, and so is an error.
 set -eu
 cd "${OPSDECK_SRCDIR:-$(dirname "$0")/../..}"
+shipped='checks data demo examples src steps'
+status=0
+
+phase='^(shared|state|content|show|save|apply|healthy|validate|undo|settle):'
+inline="\\b(ba|da|a)?sh[\"']?[, ]+[\"']?-[a-z]*c\\b|^ *- +(/usr)?/bin/(ba|da|a)?sh\$"
+# shellcheck disable=SC2086 # a list of words
+if {
+	find $shipped -path '*steps/*.yml' -exec grep -HnE "$phase" {} + || true
+	grep -rnE --include='*.yml' --exclude-dir=samples --exclude-dir=expected "$inline" $shipped
+} 2>/dev/null | grep .; then
+	echo "move this shell code to a .sh file"
+	exit 1
+fi
+
 command -v shellcheck >/dev/null 2>&1 || { echo "skipped: shellcheck is not installed"; exit 77; }
-# shellcheck disable=SC2046
-shellcheck -x $(grep -rlE '^#!/(bin|usr/bin)/(env )?(ba)?sh' quickstart .ci debian src steps tests 2>/dev/null | sort)
+
+# check_part FILE CODE: check a script that opsdeck runs after other code. CODE stands for that, and
+# replaces the first line, so a variable that neither sets is still an error.
+# SC3043 forbids `local`, which dash and BusyBox ash have.
+check_part() {
+	if ! sed "1c $2" "$1" | shellcheck -x -s sh -e SC3043 -; then
+		echo "in $1"
+		status=1
+	fi
+}
+
+# Print the params of a kind as variables, and the command that reads its library.
+# shellcheck disable=SC2016 # code for shellcheck
+context_of() {
+	sed -n -e '/^params:/,/^[a-z]/s/^  \([a-z]*\):.*/export p_\1="$1";/p' \
+		-e 's|^include: \(.*\)|. steps/\1.sh;|p' "${1%.sh}.yml" 2>/dev/null | tr '\n' ' '
+}
+
+# shellcheck disable=SC2016 # code for shellcheck
+runner=$(printf ' %s="$1"' phase kind verb object state earlier dir var folder now)
+set --
+# shellcheck disable=SC2086 # a list of words
+for file in $({
+	find $shipped -name '*.sh' || true
+	grep -rlE '^#!/(bin|usr/bin)/(env )?(ba)?sh' quickstart .ci debian src tests
+} 2>/dev/null | sort -u); do
+	# shellcheck disable=SC2016 # code for shellcheck
+	case $file in
+	steps/*) check_part "$file" "export$runner; $(context_of "$file")" ;;
+	checks/*/detect.sh) check_part "$file" 'export address="$1" hints="$1" command_script="$1"' ;;
+	*) set -- "$@" "$file" ;;
+	esac
+done
+shellcheck -x -e SC3043 "$@"
+exit $status
