@@ -174,13 +174,13 @@ do_show() {
 	mode) echo "rollback the present owner and mode come back" ;;
 	*) echo "rollback the path is as before" ;;
 	esac
-	# shellcheck disable=SC2195 # the word begins with the verb
 	case $verb:$object in
 	link:* | remove:*)
 		show_validator
 		show_lockout
 		;;
-	*/.ssh | /root | "/home/${object##*/}") show_access ;;
+	# sshd ignores the keys in a home that others can write.
+	*/.ssh | "$verb:/root" | "$verb:/home/${object##*/}") show_access ;;
 	*) show_lockout | grep -v '^needs' || true ;;
 	esac
 	# Earlier steps may close it first.

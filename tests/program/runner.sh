@@ -342,6 +342,13 @@ has "$(start)" "there is no permit"
 job listed "step file write $box/f secrets=b,app-x" "$(data x)"
 has "$(start)" "event received"
 
+step="the mode of a home directory can lock people out"
+if [ "$(id -u)" = 0 ]; then
+	for words in 'mode /root' 'folder /home/no-such-account'; do
+		has "$(look "path $words mode=0777" | sed -n 's/^show //p' | base64 -d)" access
+	done
+fi
+
 step="a rollback step that its kind refuses does not run"
 job refusal 'step command run /bin/true' "$(data /bin/true)" "rollback group add admins" 'undoes 1'
 permit
