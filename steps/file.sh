@@ -99,22 +99,6 @@ is_writable() {
 	has_line file write "$object" '' || has_line file remove "$object" '' || has_line file set "$object" ''
 }
 
-# opsdeck's logins call sudo only for the lines that the stamp lists. The enrolment writes the same.
-renew_stamp() {
-	local stamp login rule
-	stamp=/var/lib/opsdeck-sudo/stamp
-	if [ "$object" != /etc/sudoers.d/zz-opsdeck ] || [ ! -f "$object" ] || [ ! -f $stamp ]; then
-		return 0
-	fi
-	{
-		sum <"$object"
-		grep -F ' NOPASSWD: ' "$object" | while read -r login rule; do
-			echo "$login:$(printf ' %s' "$rule" | sum | cut -c 1-12)"
-		done
-	} >$stamp.new
-	mv $stamp.new $stamp
-}
-
 # saved KEY: print that part of the description that do_save has written.
 saved() {
 	sed -n "s/^$1 //p" "$dir/was"
@@ -678,7 +662,6 @@ do_healthy() {
 
 do_validate() {
 	run_validator
-	renew_stamp
 }
 
 # If somebody has changed the file since, that version is kept too.
@@ -714,5 +697,4 @@ do_undo() {
 		put "$dir/old" "$(saved owner)" "$(saved mode)"
 		echo "the old file is back"
 	fi
-	renew_stamp
 }
