@@ -169,8 +169,11 @@ do_show() {
 				changed=$changed,$group
 			fi
 			;;
-		*:root | *:sudo | *:wheel | *:docker | *:lxd | *:incus-admin | *:libvirt | *:disk | *:shadow)
-			echo "warn the group $group is as good as root"
+		*)
+			find_risk group "$group"
+			if [ "$risk" != - ]; then
+				echo "warn the group $group is as good as root"
+			fi
 			;;
 		esac
 		if [ "$verb" = join ] && ! was "group $group"; then
