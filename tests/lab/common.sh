@@ -275,6 +275,7 @@ boundary_of()
 {
 	[ "$1" != web1 ] || printf '%s\n' 'read /etc/sudoers.d/*' 'may file * /etc/sudoers.d/* owner=root group=root mode=0440' \
 		'may unit reload nginx.service'
+	echo 'inspect command'
 }
 
 # The repo in max's home, as people begin; `opsdeck setup` takes it over.

@@ -9,6 +9,7 @@ checks=(files) host=docker1
 host_keys() { [ "$1" != docker1 ] || echo 'watch: [/srv]'; }
 boundary_of()
 {
+	echo 'inspect command'
 	printf 'may %s\n' 'file * /srv/*' 'path * /srv/* owner=* group=* mode=*' 'compose * /srv/* images=* stays=* services=* project=* files=*' \
 		'image * *:5000/* id=*' 'container * * stays=*'
 }

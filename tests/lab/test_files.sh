@@ -9,6 +9,7 @@ site=/etc/nginx/conf.d/site.conf
 
 boundary_of()
 {
+	echo 'inspect command'
 	printf '%s\n' 'read /home/luna/*' 'hash /etc/vpn/*' 'never /etc/nginx/never*' 'never /opt/barred' 'may file * /srv/*' 'may file * /etc/nginx/*' \
 		'may unit reload nginx.service'
 }
@@ -42,7 +43,7 @@ edit() { printf '{file: %s, host: web1, edit: [{old: "%s", new: "%s"}]}' "$@"; }
 watch() # PATTERN...: all that the read key learns of them, decoded
 {
 	{ echo 1 watch && printf 'path %s\n' "$@"; } |
-		{ ssh -F "$ssh_config" -o BatchMode=yes opsdeck-read@web1 sudo -n /usr/local/lib/opsdeck/opsdeck-host look 2>&1 || true; } |
+		{ ssh -F "$ssh_config" -o BatchMode=yes opsdeck-read@web1 /usr/local/lib/opsdeck/gate-read 2>&1 || true; } |
 		while read -r key word rest; do
 			[ "$key" != data ] || word=$(base64 -d <<<"$word")
 			echo "$key $word $rest"

@@ -8,6 +8,7 @@ site=/etc/nginx/conf.d/site.conf
 host_keys() { echo 'tags: [linux]'; }
 boundary_of()
 {
+	echo 'inspect command'
 	printf '%s\n' 'read /etc/sudoers.d/*' 'may unit * app.service' 'may unit reload nginx.service'
 	printf 'may file * %s owner=* mode=*\n' '/etc/nginx/*' '/etc/sudoers.d/*' /etc/systemd/system/app.service '/srv/*'
 }

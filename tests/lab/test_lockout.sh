@@ -27,8 +27,7 @@ holds "$view" 'lock-out on web1: rolls back by itself after 30 s, unless opsdeck
 until_true 30 "the job is applied" job_has applied
 sweep
 on web1 sh -c 'cat /dev/zero >/var/lib/opsdeck-host/filler' 2>/dev/null || true
-# If the apply login is refused first, the sweep does not call sudo.
-on web1 grep -rq refused /var/lib/opsdeck-sudo || fail "sudo has refused nothing"
+holds "$(finding web1 reachable)" 'sudo refuses the login' "the sweep"
 ends rolled-back 'out of reach'
 ! job_has 'end held' || fail "the full disk has stopped the rollback"
 job_has expired || fail "the timer did not run out"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Nobody is at the cockpit when a unit breaks: the alarm arrives, the agent is started once under its own account, and a
-# second message names its fix. Then the agent turns a check on, whose sudo line comes with the same approval.
+# second message names its fix. Then the agent turns a check on, whose command is listed by the same approval.
 # shellcheck source=tests/lab/common.sh
 . "$(dirname -- "$0")/common.sh" "$@"
 # shellcheck source=tests/lab/agent.sh
@@ -69,31 +69,31 @@ approve P-1 web1 >/dev/null
 until_true 120 "the recovery" was_sent 'resolved: services on web1'
 same "$(on bastion cat /home/luna/starts)" web1 "the starts of the agent"
 
-say "a check and its sudo line, in one approval"
+say "a check and its entry in the list, in one approval"
 turn()
 {
 	tool propose "{\"reason\": \"It is a cluster.\", \"steps\": [{\"check\": \"quorum\", \"do\": \"$1\", \"host\": \"node1\"}]${2-}}"
 	id=${said%% *}
 	approve "$id" "node1 as myself" >"$tmp/said" 2>&1 || true
 }
-stamp() { on node1 cat /var/lib/opsdeck-sudo/stamp; }
-before=$(stamp)
+root_list() { on node1 cat /usr/local/lib/opsdeck/list-root; }
+before=$(root_list)
 turn enable ', "verify": [{"command": ["/bin/false"], "host": "node1"}]'
 same "$(proposal_state "$id")" rolled-back "$(cat "$tmp/said")"
-same "$(stamp)" "$before" "the stamp after a rollback"
+same "$(root_list)" "$before" "the list after a rollback"
 turn enable
 same "$(proposal_state "$id")" committed "$(cat "$tmp/said")"
-holds "$view" '^.*\+.*NOPASSWD: /usr/sbin/corosync-quorumtool' "the review"
+holds "$view" '^.*\+.*run root .*/usr/sbin/corosync-quorumtool' "the review"
 until_true 60 "the check quorum" is_ok node1 quorum
 sweep
-lacks "$(finding node1 sudoers)" 'drift|renew' "its sudoers file"
-renewed=$(stamp)
+lacks "$(finding node1 sudoers)" drift "its sudoers file"
+renewed=$(root_list)
 as max git pull -q
 deck max host sudoers node1 --script | on node1 sh
-same "$renewed" "$(stamp)" "the stamp that the enrolment writes"
+same "$renewed" "$(root_list)" "the list that the enrolment writes"
 id=$(propose "{revert: $id}")
 approve "$id" "node1 as myself" >/dev/null
-same "$(stamp)" "$before" "the stamp after a revert"
-! try_tool propose '{"title": "t", "reason": "r", "steps": [{"file": "/etc/sudoers.d/zz-opsdeck", "host": "node1", "content": "luna ALL=ALL"}]}' ||
+same "$(root_list)" "$before" "the list after a revert"
+! try_tool propose '{"title": "t", "reason": "r", "steps": [{"file": "/usr/local/lib/opsdeck/list-root", "host": "node1", "content": "id"}]}' ||
 	fail "any other text: $said"
 say "done"

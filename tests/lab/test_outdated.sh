@@ -74,7 +74,7 @@ restore
 add_line /usr/bin/id
 id=$(put_luna_back)
 review "$id"
-on web1 sed -i '/opsdeck-host apply/d' /etc/sudoers.d/zz-opsdeck
+on web1 sed -i '/opsdeck-gate apply/d' /etc/sudoers.d/zz-opsdeck
 now=$(print_target)
 refused 1 "sudo refuses" approve_reviewed "$id" web1
 holds "$said" 'sudo: .*opsdeck host enrol' "what sudo refuses"

@@ -62,7 +62,7 @@ fleet_yml()
 		  web1: {address: $("$lab" addr web1), tags: [linux]}
 	END
 }
-boundary_of() { printf 'may %s\n' 'package * lab-* version=*' 'package * all' 'unit restart lab-web.service'; }
+boundary_of() { echo 'inspect command' && printf 'may %s\n' 'package * lab-* version=*' 'package * all' 'unit restart lab-web.service'; }
 
 all_hosts=(bastion web1) checks=(sudoers)
 estate_make

@@ -106,7 +106,7 @@ turns git-behind 'touch /srv/app/by-hand' 'rm /srv/app/by-hand' warn '1 changed 
 turns git-behind 'git -C /srv/app commit -q --allow-empty -m mine' 'git -C /srv/app reset -q --hard HEAD~1' warn '1 commit not pushed'
 turns git-behind 'git -C /srv/git/app.git branch -m main trunk' 'git -C /srv/git/app.git branch -m trunk main' warn 'has no branch main'
 turns git-behind 'mv /srv/git/app.git /srv/git/gone.git' 'mv /srv/git/gone.git /srv/git/app.git' unknown 'is not a git repository'
-turns git-behind 'chmod 0700 /srv/app' 'chmod 0755 /srv/app' unknown 'that opsdeck-read can read'
+turns git-behind 'chmod 0700 /srv/app' 'chmod 0755 /srv/app' unknown 'that opsdeck-check can read'
 
 # ---- MCP: a small server of both eras, over stdio and HTTP
 

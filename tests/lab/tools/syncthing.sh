@@ -126,6 +126,6 @@ turns syncthing 'paused true' 'paused false; until_true 60 connected; until_true
 turns syncthing 'systemctl stop syncthing@main.service' \
 	'systemctl start syncthing@main.service; until_true 60 connected; until_true 60 folder_says "\"state\": \"idle\""' \
 	crit 'connection refused'
-turns syncthing 'chown opsdeck-read /etc/opsdeck/syncthing.curl' 'chown root /etc/opsdeck/syncthing.curl' \
+turns syncthing 'chown opsdeck-check /etc/opsdeck/syncthing.curl' 'chown root /etc/opsdeck/syncthing.curl' \
 	unknown 'must belong to root'
 turns syncthing port_taken port_back unknown 'the key was not sent'
