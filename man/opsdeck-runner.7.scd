@@ -108,6 +108,9 @@ inspect log /var/log/nginx/*error.log
 	".service". To bar steps, give each alias in full. A journal that has lines of a barred container
 	is barred too, and so is the Podman container of a barred unit.
 
+	A check does not print a barred object with cat, head, tail, grep, tar, journalctl, docker or
+	podman. It is unknown instead, until you remove the line or turn the check off.
+
 In a verb, object or value, \* stands for any text, including slashes. There is no
 other wildcard. A line that begins with # is a comment.
 

@@ -36,7 +36,8 @@ commands:
     cap: 1M
     read: {kind: log, empty: true}
   alive:
-    argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, -n, "1"]
+    # Only a line of systemd: the last line of all could be that of a unit which the boundary bars.
+    argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, -n, "1", _PID=1]
     sudo: true
     present: /usr/bin/journalctl
     optional: true

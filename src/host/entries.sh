@@ -7,6 +7,7 @@
 # an entry. The output of each ends with a line that begins with $marker; see frame.c.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/sbin:/usr/local/bin LC_ALL=C TZ=UTC
 export PATH LC_ALL TZ
+set -f
 
 # The words to put before a command to run it as root, or "none" if that is not possible.
 as_root=none
@@ -110,7 +111,7 @@ find_hung() {
 # run root|check SECONDS PRESENT PROGRAM [ARGUMENT...]: run the program if the path PRESENT exists.
 # "check" stands for our own account, and 0 seconds mean no time limit.
 run() {
-	local account='' prefix='' seconds="$2" path hung
+	local account='' prefix='' seconds="$2" path hung barred
 	if [ "$1" = root ]; then
 		account=root prefix=$as_root
 	fi
@@ -130,6 +131,9 @@ run() {
 		# Sudo would log this as a failed attempt.
 		printf '%s: command not found\n' "$path" >&2
 		end_entry e 127
+	elif find_barred "$@"; then
+		printf 'a "never" line of the boundary concerns %s: remove it, or turn this check off\n' "$barred" >&2
+		end_entry e 126
 	elif find_hung "$account" "$seconds" "$*"; then
 		end_entry h "$hung"
 	else

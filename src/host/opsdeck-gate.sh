@@ -3,7 +3,7 @@
 # embed: verbatim
 
 # opsdeck-gate read|apply: the one entry point for the server's two keys. See opsdeck-runner(7).
-# The installed file sets $lib, and begins with entries.sh.
+# The installed file sets $lib, and begins with entries.sh and never.sh.
 #
 # The request is on standard input, and nothing in it is trusted. Its first line is
 # "VERSION REQUEST [ARGUMENT...]". The gate answers two requests, and passes others to the runner:

@@ -61,6 +61,7 @@ struct frame {
 
 static const char prologue[] =
 #include "host/entries.sh.inc"
+#include "host/never.sh.inc"
 #include "host/without_gate.sh.inc"
 	;
 

@@ -16,6 +16,7 @@ static const char functions[] =
 
 static const char gate[] =
 #include "host/entries.sh.inc"
+#include "host/never.sh.inc"
 #include "host/opsdeck-gate.sh.inc"
 	;
 

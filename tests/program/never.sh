@@ -1,0 +1,40 @@
+#!/bin/sh
+# A command of a check does not print what a `never` line of the boundary names.
+set -eu
+src=${OPSDECK_SRCDIR:-$(dirname "$0")/../..}
+lib=$(mktemp -d)
+trap 'rm -rf "$lib"' EXIT
+mkdir "$lib/etc" "$lib/etc/jobs" "$lib/etc/open" "$lib/keys"
+touch "$lib/etc/jobs/payroll" "$lib/etc/open/motd" "$lib/keys/a"
+printf 'never %s\n' '*/payroll' "$lib/keys" ssh.service vault >"$lib/boundary"
+for name in cat grep tar journalctl docker restic opsdeck-as; do
+	printf '#!/bin/sh\necho printed\n' >"$lib/$name"
+	chmod +x "$lib/$name"
+done
+
+# gives printed|never PROGRAM [ARGUMENT...]
+gives() {
+	wanted=$1 program=$2
+	shift 2
+	# shellcheck disable=SC2016 # code for the other shell
+	answer=$(env lib="$lib" marker=m sh -c '. "$0/entries.sh"; . "$0/never.sh"; run check 10 / "$@"' \
+		"$src/src/host" "$lib/$program" "$@" 2>&1)
+	if [ "$(echo "$answer" | grep -Eow 'printed|never')" != "$wanted" ]; then
+		echo "FAIL: not $wanted: $program $*: $answer"
+		exit 1
+	fi
+}
+
+gives never cat "$lib/etc/jobs/payroll"
+gives never cat "$lib/keys/a"
+gives never opsdeck-as backup /usr/bin/tail -n 1 "$lib/keys/a"
+gives never grep -r . "$lib/etc/open" "$lib/etc/jobs"
+gives never tar -cf - -C "$lib/etc" open jobs
+gives never journalctl -u vault.service
+gives never journalctl -t sshd -t sshd-session
+gives never docker inspect --type container vault
+gives printed grep -r vault "$lib/etc/open"
+gives printed tar -cf - -C "$lib/etc" open
+gives printed journalctl -u nginx.service
+gives printed docker inspect web
+gives printed restic --password-file "$lib/keys/a" snapshots
