@@ -2,8 +2,7 @@
 # embed: verbatim
 # Defines inspect, with which the runner answers an agent. The runner reads this file.
 #
-# The request of inspect is one line, "TOPIC [OBJECT]". That of ask is a command for the shell. The
-# answer has these lines:
+# The request is one line, "TOPIC [OBJECT]". The answer has these lines:
 #
 #   path BASE64   the object's real path
 #   public        every account can read that file

@@ -12,12 +12,27 @@
 #
 # The gate runs the first two for the server's keys. They read a request from standard input, and
 # trust nothing in it. The runner starts itself as `work`, `timer`, `phase` and `inspect`, which no
-# key can do. With -C FOLDER, it keeps all its files there.
+# key can do. With -C DIRECTORY, it keeps all its files there.
 #
-# Lists of words are split at blanks on purpose, and boundary lines are patterns. Kinds, which are
-# read at run time, call some functions and set some variables.
+# Lists of words are split at blanks on purpose, and boundary lines are patterns. A limit is tested
+# as `! [ VALUE -lt LIMIT ]` if a program supplies the value, so that a missing value exceeds it.
+#
+# The kinds, watch.sh, inspect.sh and exec.sh are read at run time and call functions of this file;
+# the kinds do so under `set -e`. A function in parentheses runs in a subshell, so all its variables
+# are local. Apart from constants and the results that a function's comment names, these are shared:
+#
+#   lib var self folder            where the runner's files are; $folder is empty without -C
+#   id job steps rollbacks         the job: its name, its directory, and the numbers of its steps
+#   hash new                       a job that is arriving: its SHA-256 and its temporary directory
+#   n dir words seconds            the step: its number, directory, words and time limit
+#   kinds state earlier            where its kind is, its state before the job, the kinds before it
+#   phase kind verb object p_NAME  the running phase and the parts of the step, for the kind
+#   types phases interruptible patience    set by the kind
+#   written host_key has_userspec  looked up once by watch
+#   stopping by_timer              the worker has received TERM, or was started by the timer
 # shellcheck disable=SC2046,SC2086,SC2254,SC2154,SC2034,SC2317,SC1090,SC1091,SC3043
 set -fu
+# The caller chooses neither the programs nor the meaning of a range in a pattern.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/sbin:/usr/local/bin
 LC_ALL=C
 export PATH LC_ALL
@@ -65,6 +80,7 @@ encode() {
 	echo
 }
 
+# True for up to seven digits without a leading zero, which are safe in shell arithmetic.
 is_number() {
 	case $1 in
 	'' | 0?* | *[!0-9]* | ????????*) return 1 ;;
@@ -77,16 +93,23 @@ read_clock() {
 	now=$((${now%.*} * 100 + 1${now#*.} - 100))
 }
 
+# The sleep of BusyBox may not accept fractions.
 nap() {
-	sleep "$1" 2>/dev/null || sleep 1
+	if ! sleep "$1" 2>/dev/null; then
+		sleep 1
+	fi
 }
 
 # ---- the boundary
 
-# listed WORD TEXT: true if the boundary has a line "WORD PATTERN" that matches, 1 if not.
+# listed WORD TEXT: true if the boundary has a line "WORD PATTERN" that matches. The status is 1
+# if it has none, and 2 if it cannot be read.
 listed() {
+	local word pattern
 	while read -r word pattern _ || [ -n "$word" ]; do
-		[ "$word" = "$1" ] || continue
+		if [ "$word" != "$1" ]; then
+			continue
+		fi
 		case $2 in
 		$pattern) return 0 ;;
 		esac
@@ -101,9 +124,11 @@ listed() {
 # is_barred OBJECT: true if no line can give access to it.
 is_barred() {
 	case $1 in
+	# These hold the permits, the copies of private files, and the keys of the server.
 	"$var"/* | /etc/opsdeck/* | /var/lib/opsdeck/*) return 0 ;;
 	esac
 	listed never "$1"
+	# A boundary that cannot be read bars everything.
 	[ $? != 1 ]
 }
 
@@ -113,7 +138,7 @@ may_read() {
 
 # among PATTERNS WORD...: true if each word matches one of the patterns.
 among() {
-	patterns=$1
+	local patterns="$1" given pattern
 	shift
 	for given; do
 		for pattern in $patterns; do
@@ -127,6 +152,7 @@ among() {
 
 # Set $split to these params, with NAME=ITEM for each item of a list. Otherwise a * would match the commas.
 split_params() {
+	local each_param value_item
 	split=
 	for each_param; do
 		IFS=,
@@ -139,14 +165,17 @@ split_params() {
 
 # has_line KIND VERB OBJECT 'PARAM...': true if one `may` line covers all of it.
 has_line() {
+	local word its_kind its_verb its_object its_params given_params split
 	split_params $4
 	given_params=$split
 	while read -r word its_kind its_verb its_object its_params || [ -n "$word" ]; do
-		[ "$word $its_kind" = "may $1" ] || continue
-		among "$its_verb" "$2" || continue
-		among "$its_object" "$3" || continue
+		if [ "$word $its_kind" != "may $1" ] || ! among "$its_verb" "$2" || ! among "$its_object" "$3"; then
+			continue
+		fi
 		split_params $its_params
-		among "$split" $given_params && return 0
+		if among "$split" $given_params; then
+			return 0
+		fi
 	done <"$lib/boundary"
 	return 1
 }
@@ -158,8 +187,12 @@ is_inside() (
 	kind=$1 verb=$2 items=$3
 	shift 3
 	params=$*
-	[ "$kind" != command ] || exit 1
+	# A command can do anything, so no line can allow one.
+	if [ "$kind" = command ]; then
+		exit 1
+	fi
 	case $items in
+	# No line lets a key change what confines it. An empty item could escape the loop below.
 	"$lib"/* | /etc/sudoers.d/zz-opsdeck | ,* | *, | *,,*) exit 1 ;;
 	/*) set -- "$items" ;;
 	*)
@@ -169,8 +202,9 @@ is_inside() (
 		;;
 	esac
 	for item; do
-		! is_barred "$item" || exit 1
-		has_line "$kind" "$verb" "$item" "$params" || exit 1
+		if is_barred "$item" || ! has_line "$kind" "$verb" "$item" "$params"; then
+			exit 1
+		fi
 	done
 )
 
@@ -178,22 +212,31 @@ is_inside() (
 
 # Refuse a step unless its kind is installed, and each word has the type that the kind gives it.
 check_step() (
-	[ $# -ge 3 ] || refuse "a step needs a kind, a verb and an object"
+	if [ $# -lt 3 ]; then
+		refuse "a step needs a kind, a verb and an object"
+	fi
 	for word; do
+		# Refuse options, unprintable characters and backslashes. A path must have only one
+		# spelling, or "..", "." and "//" would get around the patterns of the boundary.
 		case /$word/ in
 		/-* | *[!!-~]* | *\\* | */../* | */./* | /?*//* | ///*) refuse "a step has an invalid word" ;;
 		esac
 	done
 	case $1 in
+	# The name selects a file that root runs.
 	*[!a-z]*) refuse "a step has an invalid kind" ;;
 	esac
-	[ -f "$lib/steps/$1" ] || refuse "the kind $1 is not installed: enrol this host again"
+	if [ ! -f "$lib/steps/$1" ]; then
+		refuse "the kind $1 is not installed: enrol this host again"
+	fi
 	kind=$1 verb=$2 object=$3
 	shift 3
 	. "$lib/steps/$kind"
 	set -- "verb $verb" "object $object" "$@"
-	[ "$(printf '%s\n' "$@" | grep -Ecx -- "$types")" = $# ] ||
+	# Count the valid words instead of looking for invalid ones, so that a failure of grep refuses.
+	if [ "$(printf '%s\n' "$@" | grep -Ecx -- "$types")" != $# ]; then
 		refuse "the kind $kind does not take $(printf '%s\n' "$@" | grep -Evx -- "$types")"
+	fi
 )
 
 # session_pids ID: print the processes of that session. Leave out zombies, which may never be reaped.
@@ -237,18 +280,23 @@ run_limited() (
 # in $dir. It needs a process of its own, since a shell ignores `set -e` below `if` and `||`.
 # 0 seconds mean no limit and no signal: dpkg, for example, must never be killed halfway.
 run_phase() {
-	limit=
-	[ "$2" = 0 ] || limit="run_limited $2"
+	local limit=''
+	if [ "$2" != 0 ]; then
+		limit="run_limited $2"
+	fi
+	# The phase inherits no variables, and cannot read the rest of the request.
 	$limit env -i HOME="${HOME:-/}" kinds="$kinds" dir="$dir" state="$state" earlier="$earlier" \
 		PATH="$PATH" /bin/sh "$self" ${folder:+-C "$folder"} phase "$1" $words </dev/null
 }
 
 # phase PHASE KIND VERB OBJECT [NAME=VALUE...]
 phase() {
+	local param
 	phase=$1 kind=$2 verb=$3 object=$4
 	shift 4
 	. "$kinds/$kind"
 	for param; do
+		# check_step has validated the name. The value is expanded, but never parsed as code.
 		eval "p_${param%%=*}=\${param#*=}"
 	done
 	umask 022
@@ -271,6 +319,7 @@ old() {
 
 # Print a hash of standard input that is of no use to somebody who guesses the input.
 keyed_sum() {
+	local key
 	key=$(cat "$var/key")
 	printf '%s\n' "$key" "$object" "$(sum)" | sum
 }
@@ -297,20 +346,27 @@ is_sealed() {
 # in it. The read key's copies are limited.
 keep_copy() (
 	umask 077
-	[ ! -e "$var/copies/$1" ] || exit 0
+	if [ -e "$var/copies/$1" ]; then
+		exit 0
+	fi
 	if [ -n "${2-}" ]; then
 		used=$(du -sk "$var/copies")
-		[ "${used%%[!0-9]*}" -lt $copies_max_kib ] || exit 0
+		if ! [ "${used%%[!0-9]*}" -lt $copies_max_kib ]; then
+			exit 0
+		fi
 	fi
+	# An incomplete copy must never have the name of the content.
 	copy=$var/copies/new.$$
-	{ cat >"$copy" && mv "$copy" "$var/copies/$1"; } || rm -f "$copy"
+	if ! cat >"$copy" || ! mv "$copy" "$var/copies/$1"; then
+		rm -f "$copy"
+	fi
 )
 
 is_root() {
 	[ "$(id -u)" = 0 ]
 }
 
-# Whoever may write in a folder of a path can put a link there at any moment, and a shell has no
+# Whoever may write in a directory of a path can put a link there at any moment, and a shell has no
 # O_NOFOLLOW. But Linux follows at most 40 links in a path, and $no_links/root or $no_links/cwd uses
 # them all up. A lookup that the kernel starts again counts its links twice; after /proc/sys, a
 # mount elsewhere no longer causes that.
@@ -318,8 +374,11 @@ two=/root/proc/self
 six=$two$two$two
 no_links=/proc/sys/kernel/../../self$six$six$six$six$six$six$two
 
+# Do not rely on $no_links unless one more link really fails.
 check_link_limit() {
-	[ ! -e "$no_links/root/proc/self" ] || refuse "this kernel follows more than 40 links in a path"
+	if [ -e "$no_links/root/proc/self" ]; then
+		refuse "this kernel follows more than 40 links in a path"
+	fi
 }
 
 # enter_folder PATH: change to it, or fail if that takes a link.
@@ -355,12 +414,15 @@ as_nobody() {
 
 # Print the paths of all files that dpkg or ucf manages as the configuration of a package.
 all_conffiles() {
-	(set +f && cat /var/lib/dpkg/info/*.conffiles && sed 's/^[^ ]* *//' /var/lib/ucf/hashfile) 2>/dev/null || true
+	(
+		set +f
+		cat /var/lib/dpkg/info/*.conffiles || exit
+		sed 's/^[^ ]* *//' /var/lib/ucf/hashfile
+	) 2>/dev/null || return 0
 }
 
 # find_risk TYPE SUBJECT: set $risk and $lockout from the first row of risks.txt that matches.
 # A job has its own copy of that table, beside its kinds.
-# shellcheck disable=SC3043 # dash and BusyBox ash have local
 find_risk() {
 	local type patterns pattern
 	while read -r type risk lockout patterns; do
@@ -384,25 +446,27 @@ names_access() {
 # show_access: for `show`, say that the step can lock people out.
 show_access() {
 	echo access
-	[ -d /run/systemd/system ] && systemctl -q is-enabled opsdeck-boot.service 2>/dev/null ||
+	if [ ! -d /run/systemd/system ] || ! systemctl -q is-enabled opsdeck-boot.service 2>/dev/null; then
 		echo "warn nothing rolls it back if the host restarts before the change is confirmed"
+	fi
 }
 
 # show_needs reload|restart UNIT...: for `show`, say that the step takes effect only when the first
 # of these units that is in use does that. Without systemd, it takes a command.
 show_needs() {
+	local how="$1" unit verbs
 	show_access
 	if [ ! -d /run/systemd/system ]; then
 		echo needs
 		return
 	fi
-	how=$1
 	shift
 	for unit; do
 		if [ "$(systemctl is-active -- "$unit")" = active ]; then
 			verbs=restart,disable
-			[ "$how $(systemctl show --value -p CanReload -- "$unit")" != 'reload yes' ] ||
+			if [ "$how $(systemctl show --value -p CanReload -- "$unit")" = 'reload yes' ]; then
 				verbs=reload,$verbs
+			fi
 		elif [ "$(systemctl is-enabled -- "$unit" 2>/dev/null)" = enabled ]; then
 			verbs=start,restart,disable
 		else
@@ -422,18 +486,32 @@ show_needs() {
 
 # show_phase PHASE: print "PHASE BASE64", or exit.
 show_phase() {
+	local failed
 	printf '%s ' "$1"
-	{ failed=$({ { run_phase "$1" 120 3>&- 4>&- || echo yes >&3; } | encode >&4; } 3>&1); } 4>&1
-	[ -z "$failed" ] || exit 3
+	# A pipeline hides the status of its first command, so descriptor 3 reports a failure.
+	# Descriptor 4 is our own output. The phase gets neither.
+	{
+		failed=$({
+			if ! run_phase "$1" 120 3>&- 4>&-; then
+				echo yes >&3
+			fi | encode >&4
+		} 3>&1)
+	} 4>&1
+	if [ -n "$failed" ]; then
+		exit 3
+	fi
 }
 
 # Standard input has a step on each line.
 look() {
-	kinds=$lib/steps dir=/nonexistent earlier='' count=0
+	local count=0
+	kinds=$lib/steps dir=/nonexistent earlier=''
 	echo "boundary $(sum <"$lib/boundary")"
 	while read -r words; do
 		count=$((count + 1))
-		[ $count -le 64 ] || refuse "too many steps"
+		if [ $count -gt 64 ]; then
+			refuse "too many steps"
+		fi
 		echo step
 		check_step $words || exit
 		set -- $words
@@ -442,7 +520,9 @@ look() {
 		state=$(run_phase state 120) || exit 3
 		printf 'state %s\n' "$(printf %s "$state" | encode)"
 		show_phase show
-		[ "$1" != file ] || show_phase content
+		if [ "$1" = file ]; then
+			show_phase content
+		fi
 		earlier="$earlier $1"
 	done
 }
@@ -451,10 +531,14 @@ look() {
 
 # With -C, the runner has only the rights of the server's own account anyway.
 as_anybody() {
-	[ -n "$folder" ] || set -- as_nobody "$@"
-	"$@"
+	if [ -n "$folder" ]; then
+		"$@"
+	else
+		as_nobody "$@"
+	fi
 }
 
+# may_hash PATH: true if the read key may learn when this private file changes.
 may_hash() {
 	case $written in
 	*" $1 "*) return 0 ;;
@@ -466,7 +550,10 @@ watch() {
 	written=" $(tr '\n' ' ' 2>/dev/null <"$var/written") "
 	. "$lib/watch.sh"
 	host_key=$(cat "$var/key")
-	! chroot --version >/dev/null 2>&1 || has_userspec=yes
+	if chroot --version >/dev/null 2>&1; then
+		has_userspec=yes
+	fi
+	# The read key must not be able to fill the disk with copies.
 	if [ "$(free_kib)" -gt $copies_max_kib ]; then
 		list_watched
 	else
@@ -487,8 +574,9 @@ program() {
 	if is_barred "$path" || is_barred "$(as_anybody readlink -f "$path")"; then
 		refuse "the boundary bars it"
 	fi
-	as_anybody timeout -s KILL $inspect_seconds /bin/sh "$lib/program.sh" "$path" </dev/null ||
+	if ! as_anybody timeout -s KILL $inspect_seconds /bin/sh "$lib/program.sh" "$path" </dev/null; then
 		refuse "it is not a plain file"
+	fi
 }
 
 # start_time PID: print it in hundredths of a second. A container's /proc/uptime may be its host's.
@@ -513,20 +601,23 @@ system() {
 	echo "system-age=$((($(start_time self) - $(start_time 1)) / 100))"
 }
 
-# ---- a job's folder
+# ---- a job's directory
 #
 #   log       what has happened, one event on each line
-#   verdict   a link to "keep" or "undo". Only the first who makes it decides.
+#   verdict   a link to "keep" or "undo". Whoever creates it first decides.
 #   confirm   "SECONDS BOOTS", if the job has a timer. Until that ends, $var/waiting has its name.
 #   halted    exists if a rollback step has failed
 #   worker.N  a link that names a process. Workers run one at a time, in this order.
 #   N/        a step: its words, time limit, bound state and text, data, output, and what its kind saved
 
+# select_job NAME: the name becomes part of paths, arguments and a sed script.
 select_job() {
 	case $1 in
 	'' | -* | *[!A-Za-z0-9-]*) refuse "invalid job name" ;;
 	esac
-	[ ${#1} -le 64 ] || refuse "invalid job name"
+	if [ ${#1} -gt 64 ]; then
+		refuse "invalid job name"
+	fi
 	id=$1
 	job=$var/jobs/$1
 }
@@ -550,20 +641,24 @@ free_kib() {
 
 # A full disk must not block its own repair, nor a rollback.
 use_reserve() {
-	[ "$(free_kib)" -ge $reserve_kib ] || rm -f "$var/reserve"
+	if ! [ "$(free_kib)" -ge $reserve_kib ]; then
+		rm -f "$var/reserve"
+	fi
 }
 
-# A key must not use a job whenever it likes, by an undo or by a timer that it keeps renewing. It can
-# stop the process that it has called, so the detached ones look again.
+# A stolen key must not be able to undo an old job, whether directly or through a timer that it keeps
+# renewing. A caller may be able to suspend its request, so the worker and the timer test this again.
 is_recent() {
 	[ -n "$(find "$job/steps" -mmin -$undo_minutes 2>/dev/null)" ]
 }
+
 check_age() {
 	is_recent || refuse "the job is more than a day old; what it replaced is in $job"
 }
 
 # decide keep|undo: true if that is the verdict now.
 decide() {
+	# Creating a link is atomic, and fails if it exists.
 	ln -sn "$1" "$job/verdict" 2>/dev/null
 	sync "$job"
 	[ "$(readlink "$job/verdict")" = "$1" ]
@@ -571,8 +666,11 @@ decide() {
 
 # identify PID: set $identity to a text that no other process has, or fail if it has ended.
 identify() {
+	local stat boot
 	{ read -r stat <"/proc/$1/stat"; } 2>/dev/null || return 1
 	read -r boot </proc/sys/kernel/random/boot_id
+	# Skip the name of the process, which can contain anything. IDs are reused, so add the start
+	# time and the ID of the boot.
 	set -- "$1" ${stat##*) }
 	identity=$1:${21}:$boot
 	[ "$2" != Z ]
@@ -580,10 +678,12 @@ identify() {
 
 # is_busy [N]: true if a worker runs, or one with a number below N.
 is_busy() {
-	worker=1
+	local worker=1 wanted identity
 	while [ -h "$job/worker.$worker" ] && [ $worker != "${1-}" ]; do
 		wanted=$(readlink "$job/worker.$worker")
-		identify "${wanted%%:*}" && [ "$identity" = "$wanted" ] && return 0
+		if identify "${wanted%%:*}" && [ "$identity" = "$wanted" ]; then
+			return 0
+		fi
 		worker=$((worker + 1))
 	done
 	return 1
@@ -600,6 +700,7 @@ spawn() {
 
 # await_worker N: wait until it has taken its turn.
 await_worker() {
+	local end
 	read_clock
 	end=$((now + 3000))
 	until [ -h "$job/worker.$1" ] || [ "$now" -ge $end ]; do
@@ -608,12 +709,15 @@ await_worker() {
 	done
 }
 
+# Start another worker. Their number is limited, so that a key cannot pile up processes of root.
 detach() {
-	next=1
+	local next=1
 	while [ -h "$job/worker.$next" ]; do
 		next=$((next + 1))
 	done
-	[ $next -le 20 ] || refuse "the job was tried too often"
+	if [ $next -gt 20 ]; then
+		refuse "the job was tried too often"
+	fi
 	spawn work
 	await_worker $next
 }
@@ -629,7 +733,9 @@ select_step() {
 	kind=${words%% *}
 	state=$(cat "$dir/before" 2>/dev/null)
 	. "$kinds/$kind"
-	[ "$interruptible" = yes ] || seconds=0
+	if [ "$interruptible" != yes ]; then
+		seconds=0
+	fi
 }
 
 has_phase() {
@@ -641,7 +747,7 @@ has_phase() {
 
 # event NAME COMMAND...: run it for the selected step, keep its output, and log how it ended.
 event() {
-	name=$1
+	local name="$1" began status
 	shift
 	read_clock
 	began=$now
@@ -655,28 +761,40 @@ event() {
 	return $status
 }
 
-# optional PHASE
+# optional PHASE: run it if the kind has it.
 optional() {
-	! has_phase "$1" || event "$1" run_phase "$1" "$seconds"
+	if has_phase "$1"; then
+		event "$1" run_phase "$1" "$seconds"
+	fi
 }
 
+# True if the review showed the real content. That text came through the less trusted read key.
 has_shown_text() {
-	[ -e "$dir/text" ] || return 0
+	local salt shown
+	if [ ! -e "$dir/text" ]; then
+		return 0
+	fi
 	read -r salt shown <"$dir/text"
 	run_phase content 120 >"$dir/reviewed" || return
 	[ "$({ printf %s "$salt" && cat "$dir/reviewed"; } | sum)" = "$shown" ]
 }
 
+# Record the state of the selected step, and fail if it is not the one that was approved.
 compare() {
 	run_phase state 120 >"$dir/before" || return
-	[ -e "$dir/state" ] || return 0
+	if [ ! -e "$dir/state" ]; then
+		return 0
+	fi
 	state=$(cat "$dir/before")
-	[ "$(printf %s "$state" | sum)" = "$(cat "$dir/state")" ] && has_shown_text && return 0
+	if [ "$(printf %s "$state" | sum)" = "$(cat "$dir/state")" ] && has_shown_text; then
+		return 0
+	fi
 	echo "it is no longer as the review showed it"
 	return 1
 }
 
 wait_until_healthy() {
+	local end said
 	read_clock
 	end=$((now + patience * 100))
 	until said=$(run_phase healthy 120 2>&1); do
@@ -692,20 +810,26 @@ wait_until_healthy() {
 # What `save` has kept, and the mark "begun", must be on disk before the step changes anything:
 # a rollback after a crash has nothing else to go by. A step whose `save` fails has not begun.
 apply_step() {
-	! has_phase save || run_phase save "$seconds" || return
+	if has_phase save; then
+		run_phase save "$seconds" || return
+	fi
 	: >"$dir/begun" || return
-	(set +f && sync "$dir"/* "$dir") || return
+	(set +f; sync "$dir"/* "$dir") || return
 	run_phase apply "$seconds" || return
-	! has_phase healthy || wait_until_healthy
+	if has_phase healthy; then
+		wait_until_healthy
+	fi
 }
 
 # A rollback step is bound to no state, but its kind may still refuse it.
 apply_rollback() {
-	state=$(run_phase state 120) && apply_step
+	state=$(run_phase state 120) || return
+	apply_step
 }
 
-# validate N...
+# validate N...: let the kinds test what these steps have written.
 validate() {
+	local pending
 	for pending; do
 		select_step "$pending"
 		optional validate || return
@@ -714,6 +838,7 @@ validate() {
 
 # Steps of one kind that follow each other are validated together, when the last one is done.
 forward() {
+	local step unvalidated last_kind next_kind
 	for step in $steps; do
 		select_step "$step"
 		event compare compare || return
@@ -725,18 +850,23 @@ forward() {
 			validate $unvalidated || return
 			unvalidated=
 		fi
-		[ ! -h "$job/verdict" ] || return 1
-		[ -z "$stopping" ] || exit
+		if [ -h "$job/verdict" ]; then
+			return 1
+		fi
+		if [ -n "$stopping" ]; then
+			exit 1
+		fi
 		select_step "$step"
 		note "begin $n"
 		event apply apply_step || return
 		unvalidated="$unvalidated $n" last_kind=$kind
 	done
-	validate $unvalidated && note applied
+	validate $unvalidated || return
+	note applied
 }
 
 # True if the selected rollback step may be what ends a lock-out: it repeats its step, and so loads
-# a restored file, or one of the two concerns logins or the network.
+# a restored file, or one of the two concerns logins or the network. Its step is number $undoes.
 may_restore_access() (
 	if [ -e "$dir/data" ] && cmp -s "$dir/data" "$job/$undoes/data"; then
 		exit 0
@@ -765,9 +895,10 @@ rollback_once() {
 
 # Run the rollback steps, and set $result to "held" unless all that are due succeed.
 run_rollbacks() {
+	local halted step undoes
 	rm -f "$job/halted"
 	# A failure in another job of this change counts too.
-	halted=$(set +f && ls "$var/jobs/${id%-*}"-*/halted 2>/dev/null)
+	halted=$(set +f; ls "$var/jobs/${id%-*}"-*/halted 2>/dev/null)
 	for step in $rollbacks; do
 		select_step "$step"
 		if ! read -r undoes <"$dir/undoes"; then
@@ -790,18 +921,24 @@ run_rollbacks() {
 # Undo the steps, the last one first. Only then let them settle, in the written order, so that a
 # service restarts after its files are back.
 backward() {
+	local result=undone begun='' reversed='' step
 	use_reserve
-	result=undone begun='' reversed=''
 	for step in $steps; do
-		[ ! -e "$job/$step/begun" ] || begun="$begun $step" reversed="$step $reversed"
+		if [ -e "$job/$step/begun" ]; then
+			begun="$begun $step" reversed="$step $reversed"
+		fi
 	done
 	for step in $reversed; do
 		select_step "$step"
-		optional undo || result=held
+		if ! optional undo; then
+			result=held
+		fi
 	done
 	for step in $begun; do
 		select_step "$step"
-		optional settle || result=held
+		if ! optional settle; then
+			result=held
+		fi
 	done
 	run_rollbacks
 	note "end $result"
@@ -813,25 +950,34 @@ has_run() {
 
 # When the host shuts down, finish the present step, which may be the one that asked for that.
 work() {
+	local turn
 	stopping=
 	trap stopping=yes TERM
+	# Use the job's own copies, so that an enrolment cannot change the code between apply and undo.
 	self=$job/opsdeck-host
 	kinds=$job/kinds
 	identify $$
 	turn=1
 	until ln -sn "$identity" "$job/worker.$turn" 2>/dev/null; do
-		[ -h "$job/worker.$turn" ] || exit 1
+		if [ ! -h "$job/worker.$turn" ]; then
+			exit 1
+		fi
 		turn=$((turn + 1))
 	done
 	while is_busy $turn; do
 		nap 0.1
 	done
 	# The timer undoes what has run, however long the host was down.
-	{ [ -n "${by_timer-}" ] && has_run; } || check_age
+	if [ -z "${by_timer-}" ] || ! has_run; then
+		check_age
+	fi
 	read -r steps <"$job/steps"
 	read -r rollbacks <"$job/rollbacks"
+	# Only the first worker applies, so no step runs twice.
 	if [ $turn = 1 ] && [ ! -h "$job/verdict" ]; then
-		forward || decide undo
+		if ! forward; then
+			decide undo
+		fi
 	fi
 	if [ "$(readlink "$job/verdict")" = undo ] && [ "$(last_event)" != "end undone" ]; then
 		backward
@@ -845,15 +991,20 @@ work() {
 # is still verifying, it renews the time. The timer is a process of its own, so that it also
 # undoes a job whose worker has died.
 
+# Record the timer on disk first, so that a boot starts it again.
 arm() {
-	true >"$var/waiting/$id" && sync "$var/waiting" && spawn timer
+	true >"$var/waiting/$id" || return
+	sync "$var/waiting" || return
+	spawn timer
 }
 
 # expire WHY: undo the job unless it was kept, and return when that is done.
 expire() {
 	if [ ! -h "$job/verdict" ]; then
 		use_reserve
-		decide undo && note "$1"
+		if decide undo; then
+			note "$1"
+		fi
 	fi
 	while is_busy; do
 		nap 0.1
@@ -865,18 +1016,25 @@ expire() {
 
 # A change can have several jobs here, numbered at the end of their names. Undo the last one first.
 expire_all() {
+	local number
 	for number in $(waiting_jobs | sed -n "s/^${id%-*}-//p" | sort -rn); do
-		(select_job "${id%-*}-$number" && expire "$1")
+		(
+			select_job "${id%-*}-$number"
+			expire "$1"
+		)
 	done
 	expire "$1"
 }
 
 timer() {
+	local lease boots end
 	read -r lease boots <"$job/confirm" || exit
 	if [ -e "$job/boots" ]; then
 		# A service that is still starting could not be reloaded.
 		timeout $boot_seconds systemctl is-system-running --wait
-		[ "$(wc -l <"$job/boots")" -le "$boots" ] || expire_all rebooted
+		if ! [ "$(wc -l <"$job/boots")" -le "$boots" ]; then
+			expire_all rebooted
+		fi
 	fi
 	await_worker 1
 	end=$((now + lease * 100))
@@ -897,6 +1055,7 @@ timer() {
 }
 
 boot() {
+	local name
 	for name in $(waiting_jobs); do
 		select_job "$name"
 		echo >>"$job/boots"
@@ -907,7 +1066,7 @@ boot() {
 
 # ---- apply
 
-# Of old jobs keep only the log: a name must never be used twice.
+# Remove the data of old jobs. Their logs stay, so that a name is never used twice.
 make_room() {
 	use_reserve
 	if [ ! -e "$var/reserve" ] && [ "$(free_kib)" -gt $((reserve_kib * 4)) ]; then
@@ -917,47 +1076,60 @@ make_room() {
 		-exec rm -rf {} +
 	find "$var/permits" "$var/new" "$var/waiting" -mindepth 1 -maxdepth 1 -mtime +0 -exec rm -rf {} +
 	set -- $(du -sck "$var/jobs" "$var/new" "$var/copies" 2>/dev/null | tail -n 1)
-	[ "$1" -lt $jobs_max_kib ] || [ -e "$var/permits/$hash" ] ||
+	# The apply key must not be able to fill the disk, nor to block a job that has a permit.
+	if ! [ "$1" -lt $jobs_max_kib ] && [ ! -e "$var/permits/$hash" ]; then
 		refuse "$var is too large: remove old jobs or copies from it"
+	fi
 }
 
-# Make the folder $new, in which a job is put together.
+# Make the directory $new, in which a job is put together.
 begin_job() {
 	make_room
 	new=$(mktemp -d "$var/new/XXXXXX") || exit
 	trap 'rm -rf "$new"' EXIT
 }
 
-# Renaming a folder fails if another has the name and is not empty. So one of all attempts wins.
+# Renaming a directory fails if another has the name and is not empty. So one of all attempts wins.
 publish_job() {
 	sync "$new/log" "$new" || exit
-	mv -T "$new" "$job" 2>/dev/null && sync "$var/jobs"
+	mv -T "$new" "$job" 2>/dev/null || return
+	sync "$var/jobs"
 }
 
-# unpack_step WORD...
+# unpack_step WORD...: store the next step. Set $outside if it needs a permit.
 unpack_step() {
 	check_step "$@" || exit
-	is_inside "$@" || outside=$*
+	if ! is_inside "$@"; then
+		outside=$*
+	fi
 	n=$((n + 1))
-	[ $n -le 128 ] || refuse "too many steps"
+	if [ $n -gt 128 ]; then
+		refuse "too many steps"
+	fi
 	kind=$1
 	mkdir "$new/$n" || exit
 	printf '%s\n' "$*" >"$new/$n/words" || exit
 	echo 30 >"$new/$n/timeout" || exit
 	echo "$earlier" >"$new/$n/earlier" || exit
-	[ -e "$new/kinds/$kind" ] || cp "$lib/steps/$kind" "$new/kinds" || exit
+	if [ ! -e "$new/kinds/$kind" ]; then
+		cp "$lib/steps/$kind" "$new/kinds" || exit
+	fi
 	earlier="$earlier $kind"
 }
 
+# unpack_line KEY REST: validate one line of a job, and store it with step number $n.
 unpack_line() {
+	local key="$1" rest="$2" number
 	case $n:$key in
 	0:job | 0:salt) ;;
 	0:confirm)
 		if ! is_number "${rest% [01]}" || [ "${rest% [01]}" = "$rest" ] || [ "${rest% *}" -gt 3600 ]; then
 			refuse "invalid time to confirm"
 		fi
-		[ "$(waiting_jobs | wc -l)" -lt $timers_max ] || [ -e "$var/permits/$hash" ] ||
+		# Each timer is a process of root, so their number is limited.
+		if ! [ "$(waiting_jobs | wc -l)" -lt $timers_max ] && [ ! -e "$var/permits/$hash" ]; then
 			refuse "too many jobs are waiting to be confirmed: try again later"
+		fi
 		echo "$rest" >"$new/confirm" || exit
 		;;
 	*:step)
@@ -970,8 +1142,9 @@ unpack_line() {
 		;;
 	0:*) refuse "the job has a line that belongs to no step" ;;
 	*:kind)
-		[ "$rest" = "$(sum <"$new/kinds/$kind")" ] ||
+		if [ "$rest" != "$(sum <"$new/kinds/$kind")" ]; then
 			refuse "the kind $kind has changed since the review"
+		fi
 		;;
 	*:timeout)
 		if ! is_number "$rest" || [ "$rest" = 0 ] || [ "$rest" -gt 3600 ]; then
@@ -987,6 +1160,7 @@ unpack_line() {
 		echo "$rest" >"$new/$n/undoes" || exit
 		;;
 	*:fill)
+		# These are used in arithmetic.
 		for number in $rest; do
 			is_number "$number" || refuse "invalid place of a secret"
 		done
@@ -994,6 +1168,7 @@ unpack_line() {
 		;;
 	*:changed)
 		case $rest in
+		# These become part of a sed script.
 		*[!0-9,/\ ]*) refuse "invalid line numbers" ;;
 		esac
 		printf '%s\n' "$rest" >"$new/$n/changed" || exit
@@ -1006,26 +1181,38 @@ unpack_line() {
 
 # start HASH: standard input has the job.
 start() {
+	local name key rest step outside expires who
 	case $1 in
+	# The hash becomes part of the path of the permit.
 	'' | *[!0-9a-f]*) refuse "invalid hash" ;;
 	esac
 	hash=$1
-	[ ! -e "$job" ] || refuse "the job $id was received before"
+	if [ -e "$job" ]; then
+		refuse "the job $id was received before"
+	fi
 	begin_job
+	# From here on, read only our own copy. A permit is for exactly these bytes.
 	cat >"$new/job" || exit
-	[ "$(sum <"$new/job")" = "$hash" ] || refuse "the job is incomplete"
+	if [ "$(sum <"$new/job")" != "$hash" ]; then
+		refuse "the job is incomplete"
+	fi
 	read -r name <"$lib/name"
-	[ "$(head -n 1 "$new/job")" = "job $id $name" ] ||
+	# The hash covers both names, so a job cannot be replayed under another name or on another host.
+	if [ "$(head -n 1 "$new/job")" != "job $id $name" ]; then
 		refuse "this host is enrolled as $name: run \`opsdeck host enrol\`"
+	fi
 	mkdir "$new/kinds" || exit
 	n=0 steps='' rollbacks='' earlier='' outside='' who=''
 	while read -r key rest || [ -n "$key" ]; do
-		unpack_line
+		unpack_line "$key" "$rest"
 	done <"$new/job"
 	if [ -n "$outside" ]; then
-		{ read -r expires who <"$var/permits/$hash"; } 2>/dev/null ||
+		if ! { read -r expires who <"$var/permits/$hash"; } 2>/dev/null; then
 			refuse "outside the boundary, and there is no permit: $outside"
-		[ "$(date +%s)" -lt "$expires" ] || refuse "the permit has expired"
+		fi
+		if ! [ "$(date +%s)" -lt "$expires" ]; then
+			refuse "the permit has expired"
+		fi
 	fi
 	# An earlier version of the server sends rollback steps that belong to no step.
 	for step in $rollbacks; do
@@ -1035,22 +1222,34 @@ start() {
 	done
 	cp "$self" "$lib/risks.txt" "$new" || exit
 	echo "$steps" >"$new/steps" || exit
-	touch -r "$new/job" "$new/steps" && rm "$new/job" || exit
+	# The age of a job counts from its arrival, even if the caller has delayed us since.
+	touch -r "$new/job" "$new/steps" || exit
+	rm "$new/job" || exit
 	echo "$rollbacks" >"$new/rollbacks" || exit
 	echo "received${who:+ with the permit of $who}" >"$new/log" || exit
-	(set +f && sync "$new"/* "$new"/*/*) || exit
+	(set +f; sync "$new"/* "$new"/*/*) || exit
 	publish_job || refuse "the job $id was received before"
 	rm -f "$var/permits/$hash"
-	[ ! -e "$job/confirm" ] || arm || exit
+	if [ -e "$job/confirm" ]; then
+		arm || exit
+	fi
 	detach
 }
 
 # A job that was interrupted can be kept as it is. If it was undone, the report says so.
 keep() {
-	[ -e "$job" ] || refuse "there is no job $id"
-	grep -qx applied "$job/log" || ! is_busy || refuse "the job is still running"
-	decide keep || return 0
-	[ "$(last_event)" = "end kept" ] || note "end kept"
+	if [ ! -e "$job" ]; then
+		refuse "there is no job $id"
+	fi
+	if ! grep -qx applied "$job/log" && is_busy; then
+		refuse "the job is still running"
+	fi
+	if ! decide keep; then
+		return 0
+	fi
+	if [ "$(last_event)" != "end kept" ]; then
+		note "end kept"
+	fi
 }
 
 # For a job that has not arrived, take its name, so that it never runs.
@@ -1060,9 +1259,13 @@ undo() {
 		begin_job
 		echo "end undone" >"$new/log" || exit
 		ln -s undo "$new/verdict" || exit
-		publish_job && return
+		if publish_job; then
+			return
+		fi
 	fi
-	[ "$(last_event)" != "end undone" ] || return 0
+	if [ "$(last_event)" = "end undone" ]; then
+		return 0
+	fi
 	check_age
 	decide undo || refuse "the job was kept"
 	detach
@@ -1070,16 +1273,19 @@ undo() {
 
 # Refuse if a job of the change $id was undone. A login then says nothing about that change.
 intact() {
+	local verdict
 	set +f
 	for verdict in "$job"-*/verdict; do
-		[ "$(readlink "$verdict")" != undo ] ||
+		if [ "$(readlink "$verdict")" = undo ]; then
 			refuse "it works only because the host has rolled the change back"
+		fi
 	done
 }
 
 # report SEEN: wait until the job is at rest, but not for long. Then print the events after the
 # first SEEN, each with its output, and whether a worker runs.
 report() {
+	local soon end activity log name n rest
 	if [ ! -e "$job" ]; then
 		echo unknown
 		return
@@ -1097,22 +1303,31 @@ report() {
 		read_clock
 	done
 	activity=idle
-	! is_busy || activity=busy
+	if is_busy; then
+		activity=busy
+	fi
 	log=$(cat "$job/log")
 	printf '%s\n' "$log" | tail -n +$(($1 + 1)) | while read -r name n rest; do
 		echo "event $name${n:+ $n}${rest:+ $rest}"
-		[ ! -s "$job/$n/$name.out" ] || echo "output $(head -c 16384 "$job/$n/$name.out" | encode)"
+		if [ -s "$job/$n/$name.out" ]; then
+			echo "output $(head -c 16384 "$job/$n/$name.out" | encode)"
+		fi
 	done
 	printf '%s %s\n' $activity "$(printf '%s\n' "$log" | tail -n 1)"
 }
 
 # serve look|apply: the first line of the request is VERSION WHAT [JOB SEEN [HASH]].
 serve() {
+	local its_version request name seen status
 	read -r its_version request name seen hash
-	[ "$its_version" = $version ] ||
+	if [ "$its_version" != $version ]; then
 		refuse "the runner has version $version: run \`opsdeck host enrol\`"
+	fi
 	echo "opsdeck-host $version"
-	[ "$request" != hello ] || return 0
+	if [ "$request" = hello ]; then
+		return 0
+	fi
+	# The mode comes from the gate, not from the request. Only `apply` reaches jobs and scripts.
 	case $1:$request in
 	look:look | look:watch | look:program | *:system)
 		"$request"
@@ -1126,9 +1341,11 @@ serve() {
 		;;
 	look:inspect)
 		# Any account can put a pipe in the place of its file, and opening that would wait for ever.
-		timeout -s KILL $inspect_seconds /bin/sh "$self" ${folder:+-C "$folder"} "$request" && return
+		timeout -s KILL $inspect_seconds /bin/sh "$self" ${folder:+-C "$folder"} "$request"
 		status=$?
-		[ $status != 137 ] || refuse "it took more than $inspect_seconds seconds"
+		if [ $status = 137 ]; then
+			refuse "it took more than $inspect_seconds seconds"
+		fi
 		return $status
 		;;
 	esac
@@ -1154,19 +1371,28 @@ serve() {
 	report "$seen"
 }
 
-# permit HASH SECONDS HOST
+# permit HASH SECONDS HOST: an operator runs this with their own sudo. The gate never does.
 permit() {
+	local name line
 	case $1 in
 	*[!0-9a-f]*) refuse "invalid hash" ;;
 	esac
-	[ ${#1} = 64 ] || refuse "invalid hash"
+	if [ ${#1} != 64 ]; then
+		refuse "invalid hash"
+	fi
 	if ! is_number "$2" || [ "$2" -gt $permit_max_seconds ]; then
 		refuse "a permit lasts for at most $permit_max_seconds seconds"
 	fi
 	read -r name <"$lib/name"
-	[ "$3" = "$name" ] || refuse "this host is enrolled as $name, not as $3"
+	# The server supplies the address, and could have sent the operator to another host.
+	if [ "$3" != "$name" ]; then
+		refuse "this host is enrolled as $name, not as $3"
+	fi
 	line="$(($(date +%s) + $2)) ${SUDO_USER:-$(id -un)}"
-	{ echo "$line" >"$var/permits/$1"; } 2>/dev/null && return
+	if { echo "$line" >"$var/permits/$1"; } 2>/dev/null; then
+		return
+	fi
+	# The disk may be full, and this job may be the one that fixes that.
 	rm -f "$var/reserve"
 	echo "$line" >"$var/permits/$1"
 }
