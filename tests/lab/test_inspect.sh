@@ -181,7 +181,7 @@ refused 3 "the agent's review" deck luna proposal review "$id"
 refused 1 "what it has left running" on web1 pgrep -U 65531
 approve "$id" >/dev/null
 tool proposals "{\"id\": \"$id\", \"wait\": 45}"
-holds "$said" '^\| uid=65531 gid=65531 groups=65531$' "its account"
+holds "$said" '^\| uid=65531\(opsdeck-exec\) gid=65531\S+ groups=65531[^,]+$' "its account"
 holds "$said" 'NoNewPrivs:\s+1' "its rights"
 holds "$said" '/srv/key: Permission denied' "a private file"
 holds "$said" 'exit status 7' "its end"

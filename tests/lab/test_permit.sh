@@ -74,12 +74,12 @@ approve "$id" web1 || fail "approve $id"
 holds "$view" '^ *Boundary +inside' "the review"
 same "$(on web1 cat /etc/motd) $(permits_logged)" 'second 3' "the file, and the permits so far"
 
-say "whoever has the read key cannot make a line pass for an unchanged one"
+say "whoever has a shell as the read account cannot make a line pass for an unchanged one"
 # shellcheck disable=SC2087 # $1 is expanded here
 filter_looks() # SED-SCRIPT
 {
 	ssh -F "$ssh_config" -o BatchMode=yes opsdeck-read@web1 'cat >.bashrc' <<-END
-		case \$BASH_EXECUTION_STRING in *'opsdeck-host look'*) sh -c "\$BASH_EXECUTION_STRING" | sed '$1'; exit ;; esac
+		case \$BASH_EXECUTION_STRING in *gate-*) sh -c "\$BASH_EXECUTION_STRING" | sed '$1'; exit ;; esac
 	END
 }
 filter_looks '/^content /p'

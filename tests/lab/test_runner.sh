@@ -1,19 +1,22 @@
 #!/usr/bin/env bash
-# Somebody has stolen the read key and the apply key, and has an ordinary account on web1. They talk to the runner
-# directly. tests/program/runner.sh has the attacks that need neither root nor sudo.
+# Somebody has stolen the read key and the apply key, and has an ordinary account on web1. They send their own
+# requests to the gate, and here the keys even have a shell.
+# tests/program/runner.sh has the attacks that need neither root nor sudo.
 # shellcheck source=tests/lab/common.sh
 . "$(dirname -- "$0")/common.sh" "$@"
 
-runner=/usr/local/lib/opsdeck/opsdeck-host
+lib=/usr/local/lib/opsdeck
+runner=$lib/opsdeck-host gate=$lib/opsdeck-gate
 boundary_of()
 {
 	printf '%s\n' 'read /home/luna/*' 'never /home/luna/private' 'may file write /home/luna/* owner=luna'
 }
 with_key() { ssh -F "$ssh_config" -o BatchMode=yes "opsdeck-$1@web1" "${@:2}"; } # read|apply COMMAND
+to_gate() { with_key "$1" sudo -n $gate "$1"; }                               # read|apply
 # look PATH: all that the read key learns of it, decoded.
 look()
 {
-	printf '1 look\nfile write %s\n' "$1" | { with_key read sudo -n $runner look 2>"$tmp/refusal" || true; } | while read -r key rest; do
+	printf '1 look\nfile write %s\n' "$1" | { to_gate read 2>"$tmp/refusal" || true; } | while read -r key rest; do
 		case $key in
 		state | show | content) base64 -d <<<"$rest" && echo ;;
 		*) echo "$key $rest" ;;
@@ -26,15 +29,15 @@ at_rest()
 {
 	local said
 	said=$(cat)
-	while [[ ${said##*$'\n'} == 'busy '* ]]; do said=$(echo "1 status $1 0" | with_key apply sudo -n $runner apply); done
+	while [[ ${said##*$'\n'} == 'busy '* ]]; do said=$(echo "1 status $1 0" | to_gate apply); done
 	printf '%s\n' "$said"
 }
-undo() { echo "1 undo $1 0" | with_key apply sudo -n $runner apply | at_rest "$1"; }
+undo() { echo "1 undo $1 0" | to_gate apply | at_rest "$1"; }
 start() # KEY NAME STEP
 {
 	printf 'job %s web1\nstep %s\ndata %s\n' "$2" "$3" "$(echo owned | base64)" >"$tmp/job"
 	{ echo "1 start $2 0 $(sha256sum <"$tmp/job" | cut -c -64)" && cat "$tmp/job"; } |
-		with_key "$1" sudo -n $runner "${1/read/look}" 2>&1 | at_rest "$2" || true
+		to_gate "$1" 2>&1 | at_rest "$2" || true
 }
 outside() { on web1 sh -c 'find /etc /root /usr/local -type f -exec sha256sum {} + | sort'; }
 
@@ -47,16 +50,57 @@ before=$(outside)
 say "sudo allows each key one mode, and nothing else"
 for key in read apply; do
 	for words in "$runner permit $(printf '0%.0s' {1..64}) 60 web1" "$runner -C /tmp apply" "$runner phase apply" "$runner work x" \
-		"$runner look x" "kinds=/tmp $runner look" "/bin/sh $runner apply"; do
+		"$runner look" "$runner apply" "$gate" "$gate batch" "$gate $key x" "lib=/tmp $gate $key" "/bin/sh $gate $key"; do
 		refused 1 "$key: sudo $words" with_key $key "sudo -n $words"
 	done
-	for try in "echo >>$runner" 'echo >>/usr/local/lib/opsdeck/boundary' 'echo >/usr/local/lib/opsdeck/steps/x' \
-		'ls /var/lib/opsdeck-host/permits'; do
+	for try in "echo >>$lib/"{opsdeck-host,opsdeck-gate,list-root,boundary,steps/x} 'ls /var/lib/opsdeck-host/permits'; do
 		holds "$(with_key $key "$try" 2>&1 || true)" 'Permission denied' "$key: $try"
 	done
 done
-refused 1 "the read key applies" with_key read sudo -n $runner apply
+refused 1 "the read key applies" with_key read sudo -n $gate apply
 holds "$(start read j1 'file write /home/luna/f')" 'invalid request' "a start with the read key"
+
+say "a script needs the apply key and a line of the boundary"
+leave_mark() { printf '1 %s\ntouch /tmp/ran\n' "$2" | to_gate "$1"; } # KEY REQUEST
+script() { printf '1 exec 20\n%s\n' "$1" | to_gate apply 2>&1 || true; }
+for request in 'exec 20' ask; do
+	refused 3 "$request without the line" leave_mark apply "$request"
+	holds "$said" 'lacks the line .inspect command' "$request without the line"
+done
+on web1 sh -c "echo inspect command >>$lib/boundary"
+for request in 'exec 20' ask 'exec a 0' 'ask a 0'; do
+	refused 3 "$request with the read key" leave_mark read "$request"
+done
+on web1 test ! -e /tmp/ran || fail "a script that was refused has run"
+
+say "it has no groups, no sudo and no cron, even if its account has"
+on web1 sh -ec 'echo "ALL ALL=(root) NOPASSWD: ALL" >/etc/sudoers.d/lax; cp -a /etc/group /tmp; echo lax:x:4000:opsdeck-exec >>/etc/group'
+holds "$(script 'id -Gn')" '^opsdeck-exec$' "the groups of a script"
+for try in 'sudo -n true' 'echo "* * * * * true" | crontab -'; do
+	holds "$(script "$try")" '^exit 1$' "a script gains rights: $try"
+done
+on web1 sh -ec 'rm /etc/sudoers.d/lax; mv /tmp/group /etc'
+
+say "it can neither signal nor trace a check"
+on web1 systemd-run -q -u check --service-type exec --uid opsdeck-check sleep infinity
+pid=$(on web1 systemctl show --value -p MainPID check)
+# To open these files takes the same right as to trace the process.
+for try in "kill $pid" "cat /proc/$pid/environ" "cat /proc/$pid/mem" "echo >/proc/$pid/fd/1"; do
+	holds "$(script "$try")" 'not permitted|Permission denied' "$try"
+done
+
+say "none of its processes meets the next script"
+# A list of processes would miss one that keeps changing its ID, so each holds a lock instead.
+# shellcheck disable=SC2016 # Perl
+for stay in 'sleep 60' 'perl -e "fork and exit while time < $^T + 60 and select(undef, undef, undef, 0.002) == 0"'; do
+	stay="exec 3>/tmp/held; flock -n 3 && setsid -f $stay >/dev/null 2>&1; sleep 0.2; ! flock -n /tmp/held true"
+	holds "$(script "$stay")" '^exit 0$' "$stay"
+	on web1 sh -c 'flock -w 5 0 </tmp/held' || fail "a process outlives its script"
+	# As if the runner had been killed before it could clean up.
+	on web1 setpriv --reuid=opsdeck-exec sh -c "$stay"
+	holds "$(script 'flock -w 5 /tmp/held true')" '^exit 0$' "a process meets the next script"
+done
+on web1 sed -i '/^inspect command/d' $lib/boundary
 
 say "the keys choose neither root's PATH nor its HOME, even where other accounts do"
 printf '%s\n' 'Defaults !secure_path, env_keep += HOME' 'ALL ALL=(root) NOPASSWD: /usr/bin/env' | on web1 sh -c 'cat >/etc/sudoers.d/lax'
@@ -181,7 +225,7 @@ swapped_after()
 	"${@:2}"
 	on web1 sh -ec "rm /usr/sbin/$1; cd /home/luna; mv d away; mv kept d"
 }
-watched() { printf '1 watch\npath %s\n' "$1" | with_key read sudo -n $runner look; }
+watched() { printf '1 watch\npath %s\n' "$1" | to_gate read; }
 holds "$(swapped_after getent look /home/luna/d/f)" 'through a link' "what was read"
 holds "$(swapped_after stat watched /home/luna/d/f)" '^blind link' "what was watched"
 swapped_after cp start apply away 'file write /home/luna/d/f' >/dev/null
