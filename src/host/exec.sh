@@ -9,11 +9,11 @@
 exec_account=opsdeck-exec
 exec_max_seconds=3600
 
-# Only a process of the account can signal all of its processes at once, whatever they fork. With
-# another effective ID it cannot be traced. It can be killed, but then it prints nothing.
+# Only a process of the account can signal all of its processes at once, whatever they fork. It keeps
+# root's group, so they cannot trace it. They can kill it, but then it prints nothing.
 end_exec_processes() {
 	for _ in 1 2 3 4 5; do
-		if [ "$(timeout -s KILL 2 setpriv --ruid=$exec_account --euid=65532 \
+		if [ "$(timeout -s KILL 2 setpriv --reuid=$exec_account \
 			/bin/sh -c 'kill -KILL -1; echo ended')" = ended ]; then
 			return 0
 		fi

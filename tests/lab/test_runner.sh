@@ -100,6 +100,16 @@ for stay in 'sleep 60' 'perl -e "fork and exit while time < $^T + 60 and select(
 	on web1 setpriv --reuid=opsdeck-exec sh -c "$stay"
 	holds "$(script 'flock -w 5 /tmp/held true')" '^exit 0$' "a process meets the next script"
 done
+
+say "the cleanup spares other accounts, also with a shell that keeps its effective ID"
+# Many container images use this ID.
+on web1 systemd-run -q -u bystander setpriv --reuid=65532 sleep infinity
+on web1 sh -c 'cat >/usr/sbin/setpriv; chmod +x /usr/sbin/setpriv' <<-'END'
+	#!/bin/bash
+	exec /usr/bin/setpriv "${@/#-c/-pc}"
+END
+holds "$(script true)" '^exit 0$' "a script"
+on web1 sh -c 'rm /usr/sbin/setpriv; systemctl -q is-active bystander' || fail "another account's process was killed"
 on web1 sed -i '/^inspect command/d' $lib/boundary
 
 say "the keys choose neither root's PATH nor its HOME, even where other accounts do"
