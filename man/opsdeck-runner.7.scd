@@ -114,7 +114,7 @@ inspect log /var/log/nginx/*error.log
 In a verb, object or value, \* stands for any text, including slashes. There is no
 other wildcard. A line that begins with # is a comment.
 
-No line can allow a command step, or a change of opsdeck's own files. *opsdeck repo
+No line can allow a command step, or a change of opsdeck's own files or directories. *opsdeck repo
 validate* warns of the lines that it knows to be as good as root, such as one for
 _/etc/cron.d_.
 

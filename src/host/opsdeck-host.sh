@@ -194,6 +194,8 @@ is_inside() (
 	case $items in
 	# No line lets a key change what confines it. An empty item could escape the loop below.
 	"$lib"/* | /etc/sudoers.d/zz-opsdeck | ,* | *, | *,,*) exit 1 ;;
+	# Whoever sets the owner or mode of a directory can replace the files in it.
+	"$lib" | "$var" | /etc/opsdeck | /var/lib/opsdeck) exit 1 ;;
 	/*) set -- "$items" ;;
 	*)
 		IFS=,

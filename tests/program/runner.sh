@@ -142,6 +142,14 @@ for words in "file write $tmp/other/f" "file write $box/never" "file write $box/
 	has "$(start)" "there is no permit: $words"
 done
 
+step="no line gives away one of opsdeck's own directories"
+echo 'may path * * mode=*' >>"$lib/boundary"
+for path in "$lib" /etc/opsdeck /var/lib/opsdeck; do
+	job own "step path mode $path mode=0777" "state 0000"
+	has "$(start)" "there is no permit"
+done
+sed -i '$d' "$lib/boundary"
+
 step="words that are not what they seem"
 # shellcheck disable=SC2016 # no shell may expand it
 for words in "file write $box/../other/f" "file write $box/./never" "file write $box//never" "file write /$box/never" \

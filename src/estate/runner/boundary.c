@@ -245,17 +245,6 @@ static bool covers(const struct strs *w, const struct step *s, const char *item)
 	return ok;
 }
 
-static bool is_own_file(const char *path)
-{
-	static const char *const patterns[] = {RUNNER_DIR "/*", "/var/lib/opsdeck-host/*",
-		"/etc/opsdeck/*", "/var/lib/opsdeck/*", "/etc/sudoers.d/zz-opsdeck"};
-
-	for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++)
-		if (matches(patterns[i], path))
-			return true;
-	return false;
-}
-
 /* To bar a directory is to bar everything in it. */
 static bool bars(const char *pattern, const char *item)
 {
@@ -263,6 +252,17 @@ static bool bars(const char *pattern, const char *item)
 	CLEANUP_FREE char *path = xasprintf("%s/", item);
 
 	return matches(below, path);
+}
+
+static bool is_own_file(const char *path)
+{
+	static const char *const patterns[] = {RUNNER_DIR, "/var/lib/opsdeck-host", "/etc/opsdeck",
+		"/var/lib/opsdeck", "/etc/sudoers.d/zz-opsdeck"};
+
+	for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++)
+		if (bars(patterns[i], path))
+			return true;
+	return false;
 }
 
 /* With `needs_line` false, only ask whether something bars the item. */

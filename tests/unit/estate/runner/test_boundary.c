@@ -162,6 +162,7 @@ static const struct {
 	{"file write /no/app/payment", true},
 	{"file write /no/app/tax/a", false},
 	{"file remove /etc/no-such", true},
+	{"file remove /etc/opsdeck", false},
 	{"file remove /etc/opsdeck/apply", false},
 	{"file remove /etc/sudoers.d/zz-opsdeck", false},
 	{"unit reload no-a.service", true},
