@@ -191,7 +191,7 @@ int check_table(
 	if (n)
 		qsort(checks, n, sizeof *checks, by_system);
 	if (!rc)
-		fputs("| system | check | command | sudo line | reading | runbook | samples: made, "
+		fputs("| system | check | command | as root | reading | runbook | samples: made, "
 		      "written | lab | tested against |\n|---|---|---|---|---|---|---|---|---|\n",
 			out);
 	for (size_t i = 0; i < n; i++) {

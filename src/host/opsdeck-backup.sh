@@ -76,7 +76,7 @@ NR == 1 { is_script = /^#!/ }
 }'
 
 # declared_name LOCATION: print what fleet.yml calls a repository: its location without credentials,
-# and with _ for each character that a sudoers line cannot have.
+# and with _ for each character that a param of root's commands cannot have.
 declared_name() {
 	printf '%s\n' "$1" | sed -e '/http/s,://.*@,://,' -e 's,://[^/]*:.*@,://,' -e 's/[?].*//' \
 		-e '/^rclone:/s/,.*:/:/' -e 's,[^A-Za-z0-9_./:@+-],_,g'

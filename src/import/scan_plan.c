@@ -324,7 +324,7 @@ static void add_gap(struct planner *t, const struct check *c, const char *param)
 
 	if (answer && !(why = doc_get_str(answer, "why", NULL)) &&
 		detect_value_ok(doc_get(answer, "value"), &why))
-		why = "what it found cannot stand in a sudoers line";
+		why = "what it found has special characters";
 	g = ARR_ADD(t->p->gaps, t->p->gap_count, t->p->gap_cap);
 	*g = (struct scan_gap){.check = xstrdup(c->name),
 		.param = xstrdup(param),

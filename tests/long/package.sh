@@ -80,7 +80,7 @@ done
 
 say "an upgrade waits for a change, and keeps history and acknowledgements"
 on systemd-run -q --wait -u broken false || true # a healthy host has no history
-# The first sweep may come before the sudo lines, and a new problem would end the acknowledgement.
+# The first sweep may come before the gate, and a new problem would end the acknowledgement.
 max opsdeck sweep >/dev/null
 must_say 'no reference' max opsdeck status '*' sudoers
 max opsdeck silence ack bare sudoers --for 8h -m 'kept over the upgrade' >/dev/null

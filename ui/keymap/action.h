@@ -94,7 +94,7 @@ enum access {
 	X(REVERT, "revert", "U", IN_PROPOSAL | IN_COMMIT, CHANGE, do_revert, "revert",             \
 		"propose to revert a committed change")                                            \
 	X(ENROL, "enrol", "E", IN_FINDING | IN_ENROL, CHANGE, do_enrol, "enrol",                   \
-		"enrol hosts, or renew their sudo lines")                                          \
+		"enrol hosts, or renew their enrolment")                                           \
 	X(EDIT, "edit", "e", IN_LIST | IN_TEXT, CHANGE, do_edit, "edit",                           \
 		"edit a copy of the proposal, reference or document, and propose it")              \
 	X(DETAILS, "details", "w", IN_REVIEW | IN_ADOPT | IN_INCOMING | IN_COMMIT, VIEW, by_page,  \

@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "status, expiry, keys needs its sudo line: sudo: a password is required"
+summary: "status, expiry, keys: sudo: a password is required"

@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "log needs its sudo line: sudo: a password is required"
+summary: "log: sudo: a password is required"

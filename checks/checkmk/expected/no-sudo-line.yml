@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "agent needs its sudo line: sudo: a password is required"
+summary: "agent: sudo: a password is required"

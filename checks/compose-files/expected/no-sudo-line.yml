@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "tree, projects needs its sudo line: sudo: a password is required"
+summary: "tree, projects: sudo: a password is required"

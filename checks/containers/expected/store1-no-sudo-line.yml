@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "podman, died needs its sudo line: sudo: a password is required"
+summary: "podman, died: sudo: a password is required"

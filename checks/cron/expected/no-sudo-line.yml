@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "tables needs its sudo line: sudo: a password is required"
+summary: "tables: sudo: a password is required"

@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "status, banned needs its sudo line: sudo: a password is required"
+summary: "status, banned: sudo: a password is required"

@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "ufw, nft needs its sudo line: sudo: a password is required"
+summary: "ufw, nft: sudo: a password is required"

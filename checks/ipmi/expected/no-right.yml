@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "sdr, sel needs its sudo line: sudo: a password is required"
+summary: "sdr, sel: sudo: a password is required"

@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "k3s needs its sudo line: sudo: a password is required"
+summary: "k3s: sudo: a password is required"

@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "volumes, groups needs its sudo line: sudo: a password is required"
+summary: "volumes, groups: sudo: a password is required"

@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "log /dev/nvme0 needs its sudo line: sudo: a password is required"
+summary: "log /dev/nvme0: sudo: a password is required"

@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "system, open, writable needs its sudo line: sudo: a password is required"
+summary: "system, open, writable: sudo: a password is required"

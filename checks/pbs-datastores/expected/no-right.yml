@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "usage needs its sudo line: sudo: a password is required"
+summary: "usage: sudo: a password is required"

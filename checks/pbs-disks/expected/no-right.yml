@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "disks needs its sudo line: sudo: a password is required"
+summary: "disks: sudo: a password is required"

@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "gc, verify, prune, sync and 1 more needs its sudo line: sudo: a password is required"
+summary: "gc, verify, prune, sync and 1 more: sudo: a password is required"

@@ -1,5 +1,5 @@
 state: unknown
 condition: sudo-missing
-summary: 'status needs its sudo line: sudo: a password is required'
+summary: 'status: sudo: a password is required'
 metrics:
   gravity: 9000.0

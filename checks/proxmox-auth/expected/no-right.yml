@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "pve, pbs needs its sudo line: sudo: a password is required"
+summary: "pve, pbs: sudo: a password is required"

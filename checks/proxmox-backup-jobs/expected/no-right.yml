@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "jobs, uncovered needs its sudo line: sudo: a password is required"
+summary: "jobs, uncovered: sudo: a password is required"

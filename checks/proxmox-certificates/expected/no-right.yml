@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "info needs its sudo line: sudo: a password is required"
+summary: "info: sudo: a password is required"

@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "machines, containers, onboot needs its sudo line: sudo: a password is required"
+summary: "machines, containers, onboot: sudo: a password is required"

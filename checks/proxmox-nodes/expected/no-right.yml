@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "cluster needs its sudo line: sudo: a password is required"
+summary: "cluster: sudo: a password is required"

@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "jobs needs its sudo line: sudo: a password is required"
+summary: "jobs: sudo: a password is required"

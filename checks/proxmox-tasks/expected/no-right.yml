@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "tasks needs its sudo line: sudo: a password is required"
+summary: "tasks: sudo: a password is required"

@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "device needs its sudo line: sudo: a password is required"
+summary: "device: sudo: a password is required"

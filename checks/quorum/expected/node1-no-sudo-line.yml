@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "quorumtool needs its sudo line: sudo: a password is required"
+summary: "quorumtool: sudo: a password is required"

@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "needrestart needs its sudo line: sudo: a password is required"
+summary: "needrestart: sudo: a password is required"

@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "status needs its sudo line: sudo: a password is required"
+summary: "status: sudo: a password is required"

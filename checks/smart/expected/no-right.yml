@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "disks /dev/sda needs its sudo line: sudo: a password is required"
+summary: "disks /dev/sda: sudo: a password is required"

@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "sshd: exit status 1: sshd: no hostkeys available -- exiting. ; config needs its sudo line: sudo: a password is required"
+summary: "sshd: exit status 1: sshd: no hostkeys available -- exiting. ; config: sudo: a password is required"

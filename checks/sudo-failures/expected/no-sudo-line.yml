@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "denied, pam, su, alive needs its sudo line: sudo: a password is required"
+summary: "denied, pam, su, alive: sudo: a password is required"

@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "text, syntax needs its sudo line: sudo: a password is required"
+summary: "text, syntax: sudo: a password is required"

@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "tree needs its sudo line: sudo: a password is required"
+summary: "tree: sudo: a password is required"

@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "files, capabilities needs its sudo line: sudo: a password is required"
+summary: "files, capabilities: sudo: a password is required"

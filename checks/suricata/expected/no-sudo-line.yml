@@ -1,4 +1,4 @@
 state: unknown
 condition: sudo-missing
-summary: "eve needs its sudo line: sudo: a password is required"
+summary: "eve: sudo: a password is required"
 valid_until: "2026-11-22T06:33:00Z"

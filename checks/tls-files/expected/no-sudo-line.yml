@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "root-files /etc/ssl/site/ok.pem needs its sudo line: sudo: a password is required"
+summary: "root-files /etc/ssl/site/ok.pem: sudo: a password is required"

@@ -1,6 +1,6 @@
 state: unknown
 condition: sudo-missing
-summary: "log needs its sudo line: sudo: a password is required"
+summary: "log: sudo: a password is required"
 metrics:
   age: 1663.0
 valid_until: "2026-11-23T06:40:00Z"

@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "status, stats needs its sudo line: sudo: a password is required; unit: was not run"
+summary: "status, stats: sudo: a password is required; unit: was not run"

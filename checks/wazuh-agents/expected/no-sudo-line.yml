@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "daemons, agents needs its sudo line: sudo: a password is required"
+summary: "daemons, agents: sudo: a password is required"

@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "alerts needs its sudo line: sudo: a password is required"
+summary: "alerts: sudo: a password is required"

@@ -146,7 +146,7 @@ static void add_boundary(struct review *v, const struct decide_review *in)
 		review_add_detail(v, "Boundary", SAFE_ASCII, "inside");
 	if (*server)
 		review_add_detail(v, "Permit", SAFE_ASCII,
-			"opsdeck's login on %s needs no permit from you", server);
+			"none is needed on %s: the steps have only the server's rights", server);
 }
 
 static void add_policy(struct review *v, const struct verdict *verdict)

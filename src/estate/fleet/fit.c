@@ -230,7 +230,7 @@ static void fit_required(struct fit *t, const struct check *c, const struct doc 
 	}
 }
 
-/* Refuse values that a sudoers line cannot hold. Other errors are reported elsewhere. */
+/* Refuse values that no command of root accepts. Other errors are reported elsewhere. */
 static void fit_sudo(struct fit *t, const struct check_command *cmd)
 {
 	CLEANUP(strs_finish) struct strs items = {0};

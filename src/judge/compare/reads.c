@@ -132,12 +132,8 @@ static void add_unread_verdict(struct verdict_list *l, const struct compare_inpu
 	if (count > NAMED_MAX)
 		buf_addf(&names, " and %zu more", count - NAMED_MAX);
 	id = xasprintf("read:%s", buf_str(&names));
-	if (r->sudo_missing)
-		verdict_add(l, FINDING_UNKNOWN, id, "%s needs its sudo line: %s", buf_str(&names),
-			r->why);
-	else
-		verdict_add(l, FINDING_UNKNOWN, id, "%s: %s", buf_str(&names),
-			r->why ? r->why : "not read");
+	verdict_add(
+		l, FINDING_UNKNOWN, id, "%s: %s", buf_str(&names), r->why ? r->why : "not read");
 }
 
 /* Explain why all commands were skipped. Prefer a reason that the user can act on, such as a

@@ -251,7 +251,7 @@ static void sudo_lines_are_exact_for_each_host(void **state)
 static void the_table_lists_every_check(void **state)
 {
 	static const char want[] =
-		"| system | check | command | sudo line | reading | runbook | samples: made, "
+		"| system | check | command | as root | reading | runbook | samples: made, "
 		"written | lab | tested against |\n"
 		"|---|---|---|---|---|---|---|---|---|\n"
 		"| s | [a](a/check.yml) |  | `/bin/a {x\\|y}` | lines | [a](../runbooks/a.md) | 0, "
