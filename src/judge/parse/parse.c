@@ -121,7 +121,7 @@ static bool unusable(
 	struct parsed *out, const struct doc *command, const struct sample *s, enum read_kind kind)
 {
 	/* Without a gate, the server calls sudo itself. */
-	if (doc_get_bool(command, "sudo", false) && s->exit_status &&
+	if ((kind == READ_WATCH || doc_get_bool(command, "sudo", false)) && s->exit_status &&
 		str_starts(out->err, "sudo: a password is required")) {
 		fail(out, PARSE_SUDO_MISSING, first_line(out->err, ""));
 	} else if (s->truncated) {
