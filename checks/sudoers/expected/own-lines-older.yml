@@ -1,4 +1,4 @@
 state: ok
-summary: "sudo lines to renew (they allow more than is needed): run `opsdeck host enrol`"
+summary: "2 files as in the reference, 1 NOPASSWD line"
 metrics:
   nopasswd: 1.0

@@ -1,4 +1,4 @@
-about: the sudo lines for opsdeck are those of an earlier fleet.yml
+about: the sudo lines for opsdeck are those of a version without a gate
 origin: written
 now: '2026-11-22T02:53:30Z'
 samples:
@@ -57,8 +57,9 @@ reference:
   sudoers/etc/sudoers: |
     @includedir /etc/sudoers.d
   sudoers.own: |
-    opsdeck-look ALL=(root) NOPASSWD: /usr/bin/b x
-    # checksum 1a47a062d7b3a1f0
+    # The rules of a version without a gate, for the logins
+    opsdeck-look
+    opsdeck-apply
   sudoers/MANIFEST: |
     etc/sudoers 0440 0 0 file -
     etc/sudoers.d 0750 0 0 dir -

@@ -6,6 +6,7 @@
 
 #include "base/buf.h"
 #include "base/hash.h"
+#include "base/mem.h"
 #include "codec/doc.h"
 #include "estate/runner/runner.h"
 #include "estate/sudo/read.h"
@@ -14,6 +15,8 @@
 #define SETTINGS                                                                                   \
 	" env_reset, !env_keep, !use_pty, "                                                        \
 	"secure_path=\"/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/sbin:/usr/local/bin\""
+#define RULE " ALL=(root) NOPASSWD: "
+#define OLDER "# The rules of a version without a gate, for the logins\n"
 #define CHECKSUM "# checksum "
 #define CHECKSUM_DIGITS 16
 
@@ -32,7 +35,7 @@ static void add_rule(struct buf *out, const struct host *h, enum identity id)
 	/* Any other login may be a person's, whose settings must stay as they are. */
 	if (str_starts(login, "opsdeck-"))
 		buf_addf(out, "Defaults:%s" SETTINGS "\n", login);
-	buf_addf(out, "%s ALL=(root) NOPASSWD: " GATE " %s\n", login, identity_name(id));
+	buf_addf(out, "%s" RULE GATE " %s\n", login, identity_name(id));
 }
 
 char *sudoers_text(const struct host *h)
@@ -60,6 +63,45 @@ bool sudoers_is_intact(const char *text, size_t n)
 		return false;
 	add_checksum(&line, text, n - len);
 	return !memcmp(line.data, text + n - len, len);
+}
+
+char *sudoers_older_reference(const struct host *h)
+{
+	return xasprintf(OLDER "%s\n%s\n", h->user[IDENTITY_READ], h->user[IDENTITY_APPLY]);
+}
+
+/* Such a version gave its own logins one exact command on each line. */
+static bool is_older_line(const char *line, const char *reference)
+{
+	const char *rest = line + strcspn(line, " ");
+	CLEANUP_FREE char *login = xasprintf("\n%.*s\n", (int)(rest - line), line);
+	CLEANUP(doc_freep) struct doc *read = NULL;
+	const struct doc *commands;
+
+	if (!*line || str_starts(line, "# ") ||
+		(str_starts(line, "Defaults:opsdeck-") && str_eq(rest, SETTINGS)))
+		return true;
+	if (!strstr(reference, login) || !str_starts(rest, RULE "/") ||
+		sudoers_read(&read, line, strlen(line), NULL))
+		return false;
+	commands = doc_get(doc_at(read, 0), "commands");
+	return doc_len(read) == 1 && doc_len(commands) == 1 &&
+	       doc_get_str(doc_at(commands, 0), "args", NULL);
+}
+
+bool sudoers_is_older(const char *text, size_t n, const char *reference, size_t reference_len)
+{
+	CLEANUP_FREE char *copy = xstrndup(text, n), *logins = xstrndup(reference, reference_len);
+	CLEANUP(strs_finish) struct strs lines = {0};
+
+	if (!str_starts(logins, OLDER) || !sudoers_is_intact(text, n) || strcspn(copy, "\r") != n ||
+		strstr(copy, "\\\n"))
+		return false;
+	strs_split(&lines, copy, '\n');
+	for (size_t i = 0; i < lines.n; i++)
+		if (!is_older_line(lines.v[i], logins))
+			return false;
+	return true;
 }
 
 static void add_paths(struct strs *out, const struct check *c)

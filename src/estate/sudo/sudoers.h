@@ -18,6 +18,10 @@ char *sudoers_text(const struct host *h);
 /* True if the text ends with the checksum that sudoers_text gives it. This tells an older file
  * from an edited one, but anybody can compute it. */
 bool sudoers_is_intact(const char *text, size_t n);
+/* Return what the file of a host without a gate is compared with. Caller frees. */
+char *sudoers_older_reference(const struct host *h);
+/* True if `reference` is such a text, and an earlier enrolment could have written the file. */
+bool sudoers_is_older(const char *text, size_t n, const char *reference, size_t reference_len);
 
 /* True if /etc/sudoers ends by including /etc/sudoers.d. Otherwise lines after that could override
  * opsdeck's own file there. */

@@ -205,7 +205,7 @@ static struct side own_side(const struct compare_file *own, const struct side *l
 	static char type[] = "file", path[] = SUDOERS_FILE;
 	static const struct manifest_entry entry = {.path = path, .mode = 0440, .type = type};
 
-	if (!own->len && live->data && sudoers_is_intact(live->data, live->len))
+	if (live->data && sudoers_is_older(live->data, live->len, own->data, own->len))
 		return (struct side){.entry = &entry, .data = live->data, .len = live->len};
 	return (struct side){.entry = &entry, .data = own->data, .len = own->len};
 }
