@@ -12,7 +12,7 @@ struct strs;
 struct check_lint_spec {
 	const char *dir;      /* the folder of checks */
 	const char *runbooks; /* the folder of runbooks */
-	const char *repo;    /* an ops repo for whose hosts root's commands must be valid; or NULL */
+	const char *repo; /* an ops repo for whose hosts root's commands must be valid; or NULL */
 	const char *datadir; /* the shipped checks */
 };
 

@@ -1,4 +1,4 @@
-/* Whatever stands in check.yml; and its sudo commands make lines that allow exactly themselves. */
+/* Whatever stands in check.yml; and only its sudo commands become entries of root. */
 #include "config.h"
 
 #include <stdint.h>
@@ -6,11 +6,9 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "codec/doc.h"
-#include "estate/check/argv.h"
+#include "base/mem.h"
 #include "estate/check/check.h"
-#include "estate/sudo/read.h"
-#include "estate/sudo/sudoers.h"
+#include "estate/gate/gate.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 
@@ -29,23 +27,15 @@ static int probe(void *arg, const char *file, struct buf *out, struct err *e)
 	return 0;
 }
 
-static void check_lines(const struct check *c, const struct host *h)
+static void check_entries(const struct check *c, const struct host *h)
 {
-	for (size_t i = 0; i < c->command_count; i++) {
-		struct strs argv = {0};
-		CLEANUP(doc_freep) struct doc *rules = NULL;
-		struct buf line = {0};
+	CLEANUP(strs_finish) struct strs entries = {0};
+	struct err e;
 
-		if (c->commands[i].sudo &&
-			!check_command_argv(&argv, &c->commands[i], h, NULL, NULL)) {
-			require(!sudo_line(&line, "luna", &argv, NULL));
-			require(!sudoers_read(&rules, line.data, line.len, NULL) &&
-				doc_len(rules) == 1 &&
-				doc_len(doc_get(doc_at(rules, 0), "commands")) == 1);
-		}
-		strs_finish(&argv);
-		buf_finish(&line);
-	}
+	if (gate_check_entries(&entries, c, h, false, &e))
+		return;
+	for (size_t i = 0; i < entries.n; i++)
+		require(str_starts(strchr(entries.v[i], ' '), " check "));
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
@@ -58,7 +48,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 	if (check_read(&c, "x", (const char *)data, n, "c", probe, NULL, &e))
 		require(e.code == ERR_INPUT && *e.msg && !c.name);
 	else
-		check_lines(&c, &h);
+		check_entries(&c, &h);
 	check_finish(&c);
 	return 0;
 }

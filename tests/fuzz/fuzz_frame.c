@@ -20,13 +20,11 @@ static void require(int truth)
 
 static struct sample *read_all(const uint8_t *data, size_t n, size_t piece, size_t *count)
 {
-	const struct strs argv = {.v = (char *[]){(char *)"/bin/true", NULL}, .n = 1};
 	const struct frame_command commands[] = {
-		{.check = "a", .command = "x", .argv = &argv, .cap = CAP, .timeout_ms = 1000},
-		{.check = "b", .command = "y", .argv = &argv, .cap = CAP},
+		{.check = "a", .command = "x", .entry = "x", .cap = CAP, .timeout_ms = 1000},
+		{.check = "b", .command = "y", .entry = "x", .cap = CAP},
 	};
-	struct frame *f =
-		frame_new(commands, 2, &(struct frame_options){.is_root = true}, BOUNDARY);
+	struct frame *f = frame_new(commands, 2, FRAME_NAMES, SUDO_NONE, BOUNDARY);
 	struct sample *samples;
 
 	for (size_t i = 0; i < n; i += piece) {

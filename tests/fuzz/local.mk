@@ -24,7 +24,8 @@ FUZZ_TARGETS = \
 	tests/fuzz/fuzz_yaml_fleet
 EXTRA_PROGRAMS += $(FUZZ_TARGETS)
 
-fuzz:
+fuzz: all
 	@$(MAKE) LDFLAGS='$(LDFLAGS) -fsanitize=fuzzer' $(FUZZ_TARGETS)
-	@$(srcdir)/tests/each $(FUZZ_TARGETS:%='$(srcdir)/tests/fuzz/run % $(FUZZ_SECONDS)')
+	@$(srcdir)/tests/each $(FUZZ_TARGETS:%='$(srcdir)/tests/fuzz/run % $(FUZZ_SECONDS)') \
+		'$(srcdir)/tests/fuzz/run gate $(FUZZ_SECONDS)'
 .PHONY: fuzz

@@ -24,7 +24,7 @@ forbid 'git runs programs that a checkout names: see checks/git-behind/compare.s
 	'/git,|\bgit .*-C ' checks/*/check.yml checks/*/*.sh
 forbid 'ceph may take its configuration from the working directory: begin with -c' \
 	'/ceph, ([^-]|-[^c])' checks/*/check.yml
-forbid 'do not give the read login this right: run a fixed command with opsdeck-as' \
-	'astctl|safe[.]directory|(usermod|adduser|gpasswd -a) .*(LOGIN|opsdeck-read)|read login (needs|in) the group' \
+forbid 'do not give the checks this right: run a fixed command with opsdeck-as' \
+	'astctl|safe[.]directory|(usermod|adduser|gpasswd -a) .*(LOGIN|opsdeck-(read|check|exec))|(read login|opsdeck-check) (needs|in) the group' \
 	runbooks/*.md docs/*.md checks/*/check.yml
 exit $status

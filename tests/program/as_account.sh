@@ -25,11 +25,6 @@ step='output, errors and exit status'
 is "$( (as_account daemon 60 sh -c 'echo out; echo error >&2; exit 3') 2>"$tmp/errors" || echo $?)" "$(printf 'out\n3')"
 is "$(cat "$tmp/errors")" error
 
-step='an error that imitates sudo'
-for text in 'sudo: a password is required' 'Sorry, user x' 'opsdeck-read is not in the sudoers file'; do
-	is "$(as_account daemon 60 sh -c 'echo "$0" >&2' "$text" 2>&1)" "daemon said: $text"
-done
-
 step='variables and working directory'
 export SECRET=hunter2
 lacks "$(as_account daemon 60 env)" hunter2
@@ -49,6 +44,3 @@ step='a program that ignores the time limit'
 pid=$(as_account daemon 2 sh -c 'trap "" TERM; echo $$; exec sleep 400') || true
 has_ended() { ! grep -qs sleep "/proc/$pid/cmdline"; }
 [ -z "$pid" ] || wait_for has_ended
-
-step='words that are joined'
-refused 125 usage sh "$tmp/opsdeck-as" daemon echo 'a b'

@@ -51,13 +51,11 @@ rows <<END
 4|run \`opsdeck sweep\`|status
 4|run \`opsdeck sweep\`|status --all
 4|--worktree|host sudoers $here
-0|zz-opsdeck|host sudoers $here --worktree
+0|zz-opsdeck|host sudoers $here --script --worktree
 3|--read-only|sweep --read-only
 3|--read-only|server run --read-only
 0|2 hosts|sweep
-0|zz-opsdeck|host sudoers $here
-0|#!/bin/sh|host sudoers --all --script
-2|usage: opsdeck host sudoers|host sudoers --all
+0|zz-opsdeck|host sudoers $here --script
 2|usage: opsdeck host sudoers|host sudoers
 4|no host nope|host sudoers nope
 4|no host nope|sweep nope

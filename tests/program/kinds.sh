@@ -113,7 +113,7 @@ step="a path step keeps away from the runner"
 refused 2 "opsdeck host enrol" steps '{path: /usr/local/lib/opsdeck, do: mode, owner: nobody, host: a}'
 
 step="the printed installer has the tabs of the scripts"
-has "$("$opsdeck" host sudoers --all --script)" "$(printf '\texit 3')"
+has "$("$opsdeck" host sudoers a --script)" "$(printf '\texit 3')"
 
 step="a kind cannot replace one of opsdeck's"
 cp steps/lamp.yml steps/file.yml

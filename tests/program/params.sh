@@ -46,9 +46,9 @@ tags: [production]|labels: [production]
 labels: [production, restic]|
 tags: [restic]|needs the param restic_repos
 tags: [restic], params: {restic_repos: []}|needs the param restic_repos
-tags: [restic], params: {restic_repos: ["/my backups"]}|cannot stand in an exact sudoers line
-tags: [restic], params: {restic_repos: [{name: /r, password_file: "/my password"}]}|cannot stand in an exact sudoers line
-tags: [smart], params: {disks: ["/dev/sd*"]}|cannot stand in an exact sudoers line
+tags: [restic], params: {restic_repos: ["/my backups"]}|goes to a command of root
+tags: [restic], params: {restic_repos: [{name: /r, password_file: "/my password"}]}|goes to a command of root
+tags: [smart], params: {disks: ["/dev/sd*"]}|goes to a command of root
 tags: [http], params: {http: []}|needs the param http
 tags: [tls], params: {tls_files: []}|or tls_files
 tags: [restic], without: [restic]|

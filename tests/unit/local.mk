@@ -44,7 +44,7 @@ UNIT_TESTS = \
 	tests/unit/estate/runner/test_boundary \
 	tests/unit/estate/runner/test_kind \
 	tests/unit/estate/sudo/test_sudoers \
-	tests/unit/estate/sudo/test_wrapper \
+	tests/unit/estate/gate/test_gate \
 	tests/unit/estate/test_concern \
 	tests/unit/estate/test_estate \
 	tests/unit/estate/test_manifest \

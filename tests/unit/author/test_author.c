@@ -225,7 +225,7 @@ static void sudo_that_only_lists_is_no_fault(void **state)
 	}
 }
 
-static void sudo_lines_are_exact_for_each_host(void **state)
+static void root_commands_are_valid_for_each_host(void **state)
 {
 	struct world w;
 	char *text;
@@ -242,7 +242,7 @@ static void sudo_lines_are_exact_for_each_host(void **state)
 	put(w.root, "checks/files/check.yml",
 		HEAD COMMANDS("argv: [/usr/bin/cat, \"{file}\"], sudo: true, read: lines") TAIL);
 	text = lint(&w, &status);
-	assert_non_null(strstr(text, "host web1 cannot stand in an exact sudoers line"));
+	assert_non_null(strstr(text, "host web1 goes to a command of root"));
 	assert_null(strstr(text, "web2"));
 	free(text);
 	end(&w);
@@ -284,7 +284,7 @@ int main(int argc, char **argv)
 		cmocka_unit_test(a_new_check_passes_as_it_stands),
 		cmocka_unit_test(each_fault_is_told),
 		cmocka_unit_test(sudo_that_only_lists_is_no_fault),
-		cmocka_unit_test(sudo_lines_are_exact_for_each_host),
+		cmocka_unit_test(root_commands_are_valid_for_each_host),
 		cmocka_unit_test(the_table_lists_every_check),
 	};
 

@@ -53,7 +53,6 @@ static void finds_commands_of_one_and_two_words(void **state)
 		{"--repo=/x status", "status", 0},
 		{"proposal reject P-1 -m no", "proposal reject", 1},
 		{"diff -- web1 --really", "diff", 2},
-		{"host sudoers --all --script", "host sudoers", 0},
 		{"host sudoers --script web1", "host sudoers", 1},
 		{"--limit status history", "history", 0},
 		{"enroll web1", "host enrol", 1},

@@ -332,8 +332,7 @@ static void each_item_is_read_by_itself(void **state)
 	a = judged_of(EACH, &r);
 	assert_int_equal(a.finding.state, FINDING_UNKNOWN);
 	assert_int_equal(a.finding.condition, CONDITION_SUDO_MISSING);
-	assert_string_equal(
-		a.finding.summary, "c sdb: sudo: a password is required");
+	assert_string_equal(a.finding.summary, "c sdb: sudo: a password is required");
 	assert_non_null(strstr(a.finding.facts, "{\"status\":\"sudo\""));
 	judge_answer_finish(&a);
 }

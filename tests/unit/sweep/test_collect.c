@@ -16,10 +16,13 @@
 #include "base/event/loop.h"
 #include "base/file.h"
 #include "base/mem.h"
+#include "codec/doc.h"
+#include "model/finding/finding.h"
 #include "port/local.h"
 #include "port/replay.h"
 #include "port/ssh/ssh.h"
 #include "sweep/collect.h"
+#include "sweep/reachable.h"
 #include "tests/unit/scratch.h"
 #include "tests/unit/sshd.h"
 
@@ -28,7 +31,8 @@
 /* A run of a transport that answers when the test says so. */
 struct fake_run {
 	struct transport_spec spec;
-	char *script;
+	char *script; /* or the request, if it is for the gate */
+	int exit_status;
 	transport_done_fn *fn;
 	void *arg;
 	bool open;
@@ -55,7 +59,8 @@ static struct transport_run *fake_start(
 
 	assert_true(f->count < HOSTS);
 	f->runs[f->count].spec = *spec;
-	f->runs[f->count].script = xstrdup(spec->script);
+	f->runs[f->count].script =
+		spec->to_gate ? xstrndup(spec->input, spec->input_len) : xstrdup(spec->script);
 	f->runs[f->count].fn = fn;
 	f->runs[f->count].arg = arg;
 	f->runs[f->count].open = true;
@@ -78,11 +83,12 @@ static void fake_finish(struct fake *f)
 /* Ends run i with what the script would write: "%B" in the text becomes its boundary. */
 static void answer(struct fake *f, size_t i, const char *text, bool ended, enum err_code code)
 {
-	struct transport_result r = {.ended = ended, .started = true};
-	const char *boundary = strstr(f->runs[i].script, "boundary=");
+	struct transport_result r = {
+		.ended = ended, .started = true, .exit_status = f->runs[i].exit_status};
+	const char *script = f->runs[i].script;
+	const char *boundary =
+		str_starts(script, "1 run ") ? script + strlen("1 run ") : strchr(script, '=') + 1;
 
-	assert_non_null(boundary);
-	boundary += strlen("boundary=");
 	for (; *text; text++) {
 		if (text[0] == '%' && text[1] == 'B') {
 			buf_add(&r.out, boundary, 32);
@@ -147,6 +153,7 @@ struct world {
 	const struct check *checks[1];
 	struct collect_item items[HOSTS];
 	struct seen seen;
+	struct doc *without_gate;
 };
 
 static struct collect_spec begin(struct world *w, size_t hosts, int width)
@@ -179,6 +186,7 @@ static void end(struct world *w)
 	samples_free(w->seen.last.samples, w->seen.last.sample_count);
 	check_finish(&w->check);
 	fake_finish(&w->fake);
+	doc_free(w->without_gate);
 	loop_free(w->loop);
 }
 
@@ -194,7 +202,7 @@ static void width_is_kept_and_hosts_come_as_they_end(void **state)
 	assert_int_equal(w.fake.count, 2);
 	assert_int_equal(w.fake.runs[0].spec.deadline_ms, 9000);
 	assert_int_equal(w.fake.runs[0].spec.identity, IDENTITY_READ);
-	assert_non_null(strstr(w.fake.runs[0].script, " hello </dev/null"));
+	assert_non_null(strstr(w.fake.runs[0].script, " hello\n"));
 	answer(&w.fake, 1, ALL_FINE, true, ERR_NONE);
 	assert_int_equal(w.fake.count, 3);
 	assert_string_equal(w.seen.names[0], "web2");
@@ -225,8 +233,8 @@ static void what_came_before_a_cut_counts(void **state)
 		{"", false, false, ERR_TIMEOUT, SAMPLE_NOT_MADE, "the link broke"},
 		{"\n%B s 1.00\nhel", false, true, ERR_TIMEOUT, SAMPLE_CUT, "the link broke"},
 		{ALL_FINE, false, true, ERR_UNREACHABLE, SAMPLE_RAN, "the link broke"},
-		{"This account is \033[1mclosed\n", true, false, ERR_UNREACHABLE, SAMPLE_NOT_MADE,
-			"could not run a script (no shell, or a forced command); exit status 0: "
+		{"This account is \033[1mclosed\n", true, false, ERR_REFUSED, SAMPLE_NOT_MADE,
+			"neither the gate nor a shell answers (exit status 0: "
 			"This account is <U+001B>[1mclosed"},
 		{"\n%B s 1.00\nhel", true, true, ERR_FAIL, SAMPLE_CUT, "ended early"},
 		{"Welcome\n" ALL_FINE "bye\n", true, true, ERR_NONE, SAMPLE_RAN, ""},
@@ -248,15 +256,14 @@ static void what_came_before_a_cut_counts(void **state)
 	}
 }
 
-static void missing_parameters_and_transports_are_told(void **state)
+static void missing_parameters_are_told(void **state)
 {
 	struct world w;
-	struct collect_spec spec = begin(&w, 2, 4);
+	struct collect_spec spec = begin(&w, 1, 4);
 
 	(void)state;
 	free(w.hosts[0].params);
 	w.hosts[0].params = xstrdup("{}");
-	w.hosts[1].transport = TRANSPORT_LOCAL;
 	collect_start(&spec);
 	assert_int_equal(w.fake.count, 1);
 	assert_int_equal(w.seen.count, 0);
@@ -264,11 +271,6 @@ static void missing_parameters_and_transports_are_told(void **state)
 	assert_true(w.seen.last.reachable);
 	assert_int_equal(w.seen.last.samples[0].status, SAMPLE_NOT_MADE);
 	assert_non_null(strstr(w.seen.last.samples[0].note, "word"));
-	loop_run(w.loop);
-	assert_true(w.seen.done);
-	assert_false(w.seen.last.reachable);
-	assert_non_null(strstr(w.seen.last.error.msg, "local is not built in"));
-	assert_int_equal(w.seen.last.samples[0].status, SAMPLE_NOT_MADE);
 	end(&w);
 }
 
@@ -535,12 +537,145 @@ static void recorded_hosts_are_read(void **state)
 	end(&w);
 }
 
+/* ---- the gate ---- */
+
+static struct collect_spec begin_with_gate(struct world *w)
+{
+	struct collect_spec spec = begin(w, 1, 1);
+
+	spec.without_gate = w->without_gate = doc_new_map();
+	return spec;
+}
+
+static void exit_with(struct world *w, int status, const char *text)
+{
+	w->fake.runs[w->fake.count - 1].exit_status = status;
+	answer(&w->fake, w->fake.count - 1, text, true, ERR_NONE);
+}
+
+static void a_host_gets_scripts_until_it_has_a_gate(void **state)
+{
+	struct world w;
+	struct collect_spec spec = begin_with_gate(&w);
+
+	(void)state;
+	collect_start(&spec);
+	assert_true(w.fake.runs[0].spec.to_gate);
+	assert_null(strstr(w.fake.runs[0].script, "echo"));
+	exit_with(&w, GATE_MISSING_STATUS, GATE_HAS_SHELL "\n");
+	assert_false(w.fake.runs[1].spec.to_gate);
+	exit_with(&w, 0, ALL_FINE);
+	assert_true(w.seen.last.reachable && w.seen.last.access.has_shell);
+
+	collect_start(&spec);
+	assert_false(w.fake.runs[2].spec.to_gate);
+	exit_with(&w, 3, "");
+	assert_true(w.fake.runs[3].spec.to_gate);
+	exit_with(&w, 0, ALL_FINE);
+	assert_true(w.seen.last.reachable && !w.seen.last.access.has_shell);
+	assert_false(doc_get_bool(w.without_gate, "web1", false));
+	end(&w);
+}
+
+static void no_other_failure_leads_to_a_script(void **state)
+{
+	static const struct {
+		int status;
+		const char *text, *says;
+	} cases[] = {
+		{GATE_MISSING_STATUS, "", "neither the gate nor a shell"},
+		{GATE_MISSING_STATUS, "\n%B s 1.00\n" GATE_HAS_SHELL "\n", "ended early"},
+		{TRANSPORT_REFUSED_STATUS, GATE_HAS_SHELL "\n", "sudo refuses"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct world w;
+		struct collect_spec spec = begin_with_gate(&w);
+
+		collect_start(&spec);
+		exit_with(&w, cases[i].status, cases[i].text);
+		assert_int_equal(w.fake.count, 1);
+		assert_non_null(strstr(w.seen.last.error.msg, cases[i].says));
+		end(&w);
+	}
+}
+
+static void unlisted_commands_need_the_boundary_and_no_root(void **state)
+{
+	static const struct {
+		const char *boundary;
+		bool as_root, is_sent;
+	} cases[] = {
+		{"inspect command\n", false, true},
+		{"inspect command\n", true, false},
+		{"inspect journal\n", false, false},
+		{NULL, false, false},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct world w;
+		struct collect_spec spec = begin_with_gate(&w);
+
+		w.hosts[0].boundary = xstrdup(cases[i].boundary);
+		w.check.commands[0].sudo = cases[i].as_root;
+		collect_start(&spec);
+		exit_with(&w, 0, "\n%B s 1.00\n\n%B u 0 - 1.00\n");
+		assert_int_equal(w.fake.count, 1 + cases[i].is_sent);
+		if (cases[i].is_sent) {
+			assert_int_equal(w.fake.runs[1].spec.identity, IDENTITY_APPLY);
+			assert_true(str_starts(w.fake.runs[1].script, "1 exec 9\n"));
+			exit_with(&w, 0, GATE_HAS_SHELL "\n" GATE_GREETING "0\n" ALL_FINE);
+			assert_string_equal(w.seen.last.samples[0].out, "hello\n");
+		} else {
+			assert_non_null(strstr(w.seen.last.samples[0].note, "host enrol web1"));
+		}
+		assert_false(w.seen.last.access.has_shell || *w.seen.last.access.sums);
+		end(&w);
+	}
+}
+
+/* `before` comes from the login, and `output` from a command. */
+static bool reachable_says(const char *before, const char *output, const char *words)
+{
+	CLEANUP_FREE char *text = xasprintf("%s\n%%B s 1.00\n%s\n%%B e 0 0 1.50\n", before, output);
+	struct world w;
+	struct collect_spec spec = begin_with_gate(&w);
+	struct finding f = {0};
+	bool says;
+
+	collect_start(&spec);
+	exit_with(&w, 0, text);
+	reachable_note_access(&f, &(struct catalogue){0}, &w.hosts[0], &w.seen.last.access);
+	says = f.summary && strstr(f.summary, words);
+	free(f.summary);
+	end(&w);
+	return says;
+}
+
+static void output_cannot_forge_the_state_of_the_gate(void **state)
+{
+	static const char old[] = GATE_GREETING "0123456789abcdef0123456789abcdef\n";
+	CLEANUP_FREE char *list = gate_list(&(struct catalogue){0}, &(struct host){0}, false);
+	CLEANUP_FREE char *root = gate_list(&(struct catalogue){0}, &(struct host){0}, true);
+	CLEANUP_FREE char *current =
+		xasprintf(GATE_GREETING "%.16s%s", strrchr(list, '=') + 1, strrchr(root, '=') + 1);
+
+	(void)state;
+	assert_true(reachable_says(GATE_HAS_SHELL, "", "not confined"));
+	assert_false(reachable_says(current, GATE_HAS_SHELL, "not confined"));
+	assert_true(reachable_says(old, current, "out of date"));
+	assert_false(reachable_says(current, old, "out of date"));
+	assert_false(reachable_says("", old, "out of date"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(width_is_kept_and_hosts_come_as_they_end),
 		cmocka_unit_test(what_came_before_a_cut_counts),
-		cmocka_unit_test(missing_parameters_and_transports_are_told),
+		cmocka_unit_test(missing_parameters_are_told),
 		cmocka_unit_test(each_item_is_a_command),
 		cmocka_unit_test(cancelling_ends_every_run),
 		cmocka_unit_test(local_and_bastion_commands_run_here),
@@ -550,6 +685,10 @@ int main(void)
 		cmocka_unit_test(a_pause_starts_no_further_host),
 		cmocka_unit_test(a_silent_host_holds_up_no_other),
 		cmocka_unit_test(recorded_hosts_are_read),
+		cmocka_unit_test(a_host_gets_scripts_until_it_has_a_gate),
+		cmocka_unit_test(no_other_failure_leads_to_a_script),
+		cmocka_unit_test(unlisted_commands_need_the_boundary_and_no_root),
+		cmocka_unit_test(output_cannot_forge_the_state_of_the_gate),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

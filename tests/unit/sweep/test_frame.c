@@ -11,24 +11,21 @@
 
 #include "base/buf.h"
 #include "base/event/child.h"
+#include "base/mem.h"
+#include "estate/gate/gate.h"
 #include "sweep/frame.h"
 
 #define B "0123456789abcdef0123456789abcdef"
 #define NOW 1700000000000
 
-static const struct frame_options as_user = {.is_root = false};
-
 static struct frame *two_commands(size_t cap)
 {
-	static char word[] = "/bin/x";
-	static char *words[] = {word, NULL};
-	const struct strs argv = {.v = words, .n = 1};
 	const struct frame_command commands[] = {
-		{.check = "c1", .command = "a", .argv = &argv, .cap = cap, .timeout_ms = 5000},
-		{.check = "c2", .command = "b", .argv = &argv, .cap = cap},
+		{.check = "c1", .command = "a", .entry = "x", .cap = cap, .timeout_ms = 5000},
+		{.check = "c2", .command = "b", .entry = "x", .cap = cap},
 	};
 
-	return frame_new(commands, 2, &as_user, B);
+	return frame_new(commands, 2, FRAME_NAMES, SUDO_NONE, B);
 }
 
 static void feed(struct frame *f, enum frame_stream s, const char *text, size_t n, size_t chunk)
@@ -196,7 +193,8 @@ static void tells_time_limits_from_statuses(void **state)
 		{" e 0 124 105.01\n", SAMPLE_TIMEOUT}, {" e 0 137 107.01\n", SAMPLE_TIMEOUT},
 		{" e 0 124 100.01\n", SAMPLE_RAN}, {" e 0 124 \n", SAMPLE_TIMEOUT},
 		{" e 0 1 109.00\n", SAMPLE_RAN}, {" a 0 - 100.00\n", SAMPLE_ABSENT},
-		{" a 0 -\n", SAMPLE_ABSENT},
+		{" a 0 -\n", SAMPLE_ABSENT}, {" u 0 -\n", SAMPLE_NOT_MADE},
+		{" h 0 42\n", SAMPLE_TIMEOUT},
 		{" e 0 0 99.00\n", SAMPLE_RAN}, /* a clock that goes back */
 	};
 
@@ -218,38 +216,32 @@ static void tells_time_limits_from_statuses(void **state)
 	}
 }
 
-static void add_argv(struct strs *argv, const char *const *words)
+static char *entry_of(struct check_command cmd, const char *words)
 {
-	*argv = (struct strs){0};
-	for (; *words; words++)
-		strs_add(argv, *words);
+	CLEANUP(strs_finish) struct strs argv = {0};
+
+	strs_split(&argv, words, '|');
+	return gate_entry(&cmd, &argv);
 }
 
 /* Through a real shell: quoting, both streams, statuses, absent paths, scripts, stdin, locale. */
 static void the_script_does_what_the_reader_reads(void **state)
 {
-	static const char *const words[][6] = {
-		{"/bin/echo", "a 'b' $HOME\n", "*", NULL},
-		{"/bin/cat", NULL},
-		{"/bin/ls", "/does/not/exist", NULL},
-		{"/does/not/exist", NULL},
-		{"-x", "two words", NULL},
-		{"/usr/bin/env", NULL},
-		{"/bin/sleep", "60", NULL},
+	static char name[] = "script", absent[] = "/does/not/exist";
+	static char script[] = "printf '%s,' \"$0\" \"$@\"; printf e >&2; exit 7";
+	const struct check_command plain = {0};
+	char *entries[] = {
+		entry_of(plain, "/bin/echo|a 'b' $HOME\n|*"),
+		entry_of(plain, "/bin/cat"),
+		entry_of(plain, "/bin/ls|/does/not/exist"),
+		entry_of(plain, absent),
+		entry_of((struct check_command){.name = name, .script = script}, "-x|two words"),
+		entry_of(plain, "/usr/bin/env"),
+		entry_of((struct check_command){.timeout_ms = 1}, "/bin/sleep|60"),
+		entry_of((struct check_command){.present = absent}, "/bin/echo"),
+		entry_of((struct check_command){.read = READ_WATCH}, "/bin/cat"),
 	};
-	struct strs argv[7];
-	struct frame_command c[8] = {
-		{.check = "t", .command = "echo"},
-		{.check = "t", .command = "stdin"},
-		{.check = "t", .command = "fails"},
-		{.check = "t", .command = "missing"},
-		{.check = "t",
-			.command = "script",
-			.script = "printf '%s,' \"$0\" \"$@\"; printf e >&2; exit 7"},
-		{.check = "t", .command = "env"},
-		{.check = "t", .command = "slow", .timeout_ms = 1},
-		{.check = "t", .command = "absent", .present = "/does/not/exist"},
-	};
+	struct frame_command c[9] = {[6].timeout_ms = 1, [8].input = "a\\n\\c '%s'\nb\n"};
 	static const char *const env[] = {
 		"LC_ALL=de_DE.UTF-8", "TZ=Asia/Tokyo", "PATH=/usr/bin:/bin", NULL};
 	const char *shell[] = {"/bin/sh", "-c", NULL, NULL};
@@ -259,20 +251,17 @@ static void the_script_does_what_the_reader_reads(void **state)
 	size_t n;
 
 	(void)state;
-	for (size_t i = 0; i < 7; i++) {
-		add_argv(&argv[i], words[i]);
-		c[i].argv = &argv[i];
-	}
-	c[7].argv = &argv[0];
-	f = frame_new(c, 8, &(struct frame_options){.is_root = true}, B);
-	shell[2] = frame_script(f);
+	for (size_t i = 0; i < 9; i++)
+		c[i].entry = entries[i];
+	f = frame_new(c, 9, FRAME_SCRIPT, SUDO_NONE, B);
+	shell[2] = frame_text(f);
 	assert_int_equal(child_run(&r, &(struct child_spec){.argv = shell, .env = env}, NULL), 0);
 	assert_int_equal(r.exit_status, 0);
 	frame_feed(f, FRAME_OUT, buf_str(&r.out), r.out.len);
 	frame_feed(f, FRAME_ERR, buf_str(&r.err), r.err.len);
 	assert_true(frame_complete(f));
 	s = frame_take(f, NOW, "why", &n);
-	assert_int_equal(n, 8);
+	assert_int_equal(n, 9);
 	assert_string_equal(s[0].out, "a 'b' $HOME\n *\n");
 	assert_string_equal(s[1].out, "");
 	assert_int_equal(s[1].exit_status, 0);
@@ -286,36 +275,17 @@ static void the_script_does_what_the_reader_reads(void **state)
 	assert_non_null(strstr(s[5].out, "TZ=UTC\n"));
 	assert_int_equal(s[6].status, SAMPLE_TIMEOUT);
 	assert_int_equal(s[7].status, SAMPLE_ABSENT);
+	assert_string_equal(s[8].out, c[8].input);
 	samples_free(s, n);
 	frame_free(f);
 	child_result_finish(&r);
-	for (size_t i = 0; i < 7; i++)
-		strs_finish(&argv[i]);
-}
-
-static void sudo_is_for_users_only_and_never_for_scripts(void **state)
-{
-	static char word[] = "/bin/x";
-	static char *words[] = {word, NULL};
-	const struct strs argv = {.v = words, .n = 1};
-	struct frame_command c = {.check = "c", .command = "a", .argv = &argv, .sudo = true};
-	struct frame *f = frame_new(&c, 1, &as_user, B);
-
-	(void)state;
-	assert_non_null(strstr(frame_script(f), "\nas_root "));
-	frame_free(f);
-	f = frame_new(&c, 1, &(struct frame_options){.is_root = true}, B);
-	assert_null(strstr(frame_script(f), "sudo"));
-	frame_free(f);
-	c.script = "id";
-	f = frame_new(&c, 1, &as_user, B);
-	assert_null(strstr(frame_script(f), "sudo"));
-	frame_free(f);
+	for (size_t i = 0; i < 9; i++)
+		free(entries[i]);
 }
 
 static void no_commands_show_that_the_login_works(void **state)
 {
-	struct frame *f = frame_new(NULL, 0, &as_user, B);
+	struct frame *f = frame_new(NULL, 0, FRAME_NAMES, SUDO_NONE, B);
 	struct sample *s;
 	size_t n;
 
@@ -339,7 +309,6 @@ int main(void)
 		cmocka_unit_test(tells_what_was_cut),
 		cmocka_unit_test(tells_time_limits_from_statuses),
 		cmocka_unit_test(the_script_does_what_the_reader_reads),
-		cmocka_unit_test(sudo_is_for_users_only_and_never_for_scripts),
 		cmocka_unit_test(no_commands_show_that_the_login_works),
 	};
 

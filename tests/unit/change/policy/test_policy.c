@@ -47,6 +47,7 @@ static void load(struct world *w, const char *policy, const char *proposal)
 			shipped_kinds(), &e) ||
 		proposal_read(&w->p, proposal, strlen(proposal), "p.yml", shipped_kinds(), &e))
 		fail_msg("%s", e.msg);
+	fleet_set_local_logins(w->fleet, "max");
 }
 
 static void unload(struct world *w)
@@ -268,7 +269,9 @@ static void boundary(void **state)
 			"one would be as good as root"},
 		{HEAD "  - {command: [/usr/bin/id], host: web1}\n", "web1 as myself",
 			"no line can allow"},
-		{HEAD "  - {command: [/usr/bin/id], hosts: [pve1, here]}\n", "2 hosts", "2 steps"},
+		{HEAD "  - {command: [/usr/bin/id], hosts: [pve1, here]}\n", "2 hosts as myself",
+			"2 steps"},
+		{HEAD "  - {command: [/usr/bin/id], host: here}\n", "here", "no line can allow"},
 	};
 
 	(void)state;

@@ -62,8 +62,7 @@ static void the_right_people_are_trusted(void **state)
 			{.path = (char *)"/srv/f", .mode = 0755}};
 		struct folders f = {.v = v, .n = 3};
 		struct err e = {0};
-		int rc = folders_check(
-			&f, "/srv/f", folders_need_accounts(&f) ? accounts : NULL, 0, &e);
+		int rc = folders_check(&f, "/srv/f", accounts, 0, &e);
 
 		if (rc != (cases[i].refusal ? -1 : 0) ||
 			(cases[i].refusal && !strstr(e.msg, cases[i].refusal)))

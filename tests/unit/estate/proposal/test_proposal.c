@@ -281,6 +281,7 @@ static struct fleet *small_fleet(void)
 	h = ARR_ADD(f->hosts, f->host_count, f->host_cap);
 	*h = (struct host){.name = xstrdup("here"),
 		.transport = TRANSPORT_LOCAL,
+		.own_account = true,
 		.scratch_dir = xstrdup("/tmp/box")};
 	return f;
 }

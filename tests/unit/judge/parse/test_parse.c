@@ -140,13 +140,6 @@ static void what_cannot_be_read_says_why(void **state)
 		{"read: tar", "", "tar: x: Cannot open", "exit status 2: tar: x", 2, PARSE_FAILED},
 		{"{read: lines, sudo: true, exits: any}", "", "sudo: a password is required\n",
 			"a password", 1, PARSE_SUDO_MISSING},
-		{"{read: lines, sudo: true}", "",
-			"sudo: unable to resolve host x\nSorry, user look is not allowed to "
-			"execute '/bin/x' as root",
-			"Sorry, user", 1, PARSE_SUDO_MISSING},
-		{"{read: lines, sudo: true}", "",
-			"sudo: I'm sorry look. I'm afraid I can't do that\n", "afraid", 1,
-			PARSE_SUDO_MISSING},
 		{"{read: lines, sudo: true}", "", "sudo: /usr/sbin/x: command not found\n",
 			"command not found", 1, PARSE_FAILED},
 	};

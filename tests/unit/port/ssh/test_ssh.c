@@ -562,6 +562,29 @@ static void a_refused_key_is_not_offered_again(void **state)
 	end(&s);
 }
 
+static void a_refusal_of_sudo_is_not_repeated(void **state)
+{
+	const struct transport_spec request = {.script = "exit 77", .to_gate = true};
+	struct setup s;
+	struct outcome o;
+
+	(void)state;
+	begin(&s, NULL);
+	run(&s, &o, "exit 77"); /* the status of any other script means nothing */
+	finish(&o);
+	run_spec(&s, &o, request);
+	assert_int_equal(o.r.exit_status, TRANSPORT_REFUSED_STATUS);
+	finish(&o);
+	run_spec(&s, &o, request);
+	assert_failed(&o, ERR_REFUSED, "not tried again for");
+	finish(&o);
+	ssh_unblock(s.t, "web1");
+	run(&s, &o, "echo in");
+	assert_ran(&o);
+	finish(&o);
+	end(&s);
+}
+
 static void keys_that_cannot_be_used_are_named(void **state)
 {
 	char path[128];
@@ -1471,6 +1494,7 @@ static const struct CMUnitTest both[] = {
 	cmocka_unit_test(only_known_keys_are_logged_in_to),
 	cmocka_unit_test(a_key_is_fetched_without_a_login),
 	cmocka_unit_test(a_refused_key_is_not_offered_again),
+	cmocka_unit_test(a_refusal_of_sudo_is_not_repeated),
 	cmocka_unit_test(keys_that_cannot_be_used_are_named),
 	cmocka_unit_test(endless_output_is_cut),
 	cmocka_unit_test(what_came_before_the_deadline_counts),

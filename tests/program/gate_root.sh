@@ -1,0 +1,69 @@
+#!/bin/sh
+# The gate as root installs it: the sudoers file, and the accounts that run commands.
+# Private mounts and process IDs keep all of that away from the real system.
+if [ -z "${GATE_IS_PRIVATE-}" ]; then
+	if [ ! -x /usr/sbin/visudo ] || ! unshare -mupf --mount-proc setpriv --reuid=65531 true 2>/dev/null; then
+		echo 'needs sudo, root and namespaces'
+		exit 77
+	fi
+	GATE_IS_PRIVATE=yes exec unshare -mupf --mount-proc --kill-child "$0"
+fi
+set -eu
+# shellcheck source=tests/tools/program.sh
+. "$(dirname "$0")/../tools/program.sh"
+# shellcheck source=tests/tools/gate.sh
+. "$src/tests/tools/gate.sh"
+
+lib=/usr/local/lib/opsdeck
+sed -i '/web1/s/plain/plain, mighty/' fleet.yml
+echo 'inspect command' >>boundary/web1
+installer=$("$opsdeck" host sudoers web1 --script --worktree)
+
+for directory in /run /usr/local /var/lib /var/log; do
+	mount -n -t tmpfs -o mode=755 none $directory
+done
+mkdir /run/upper /run/work
+if ! mount -t overlay -o lowerdir=/etc,upperdir=/run/upper,workdir=/run/work none /etc; then
+	echo 'needs overlayfs'
+	exit 77
+fi
+mount -t tmpfs -o mode=755 none /etc/sudoers.d
+hostname localhost # sudo looks it up
+printf '%s\n' 'Defaults !mail_no_user, !syslog, !fqdn' '@includedir /etc/sudoers.d' >/etc/sudoers
+cd /
+
+install_gate() { printf '%s\n' "$installer" | sh; }
+# send LOGIN ROLE REQUEST
+send() { printf '%s\n' "$3" | setpriv --reuid="$1" "$lib/gate-$2"; }
+
+step='a broken set of sudoers files stays as it is'
+(umask 227 && echo 'not a rule' >/etc/sudoers.d/bad)
+refused 1 /etc/sudoers.d/bad install_gate
+is "$(ls -A /etc/sudoers.d)" bad
+(umask 227 && echo '# old' >/etc/sudoers.d/zz-opsdeck)
+refused 1 /etc/sudoers.d/bad install_gate
+is "$(cat /etc/sudoers.d/zz-opsdeck)" '# old'
+rm /etc/sudoers.d/bad
+install_gate || fail 'the installer'
+
+step='only the commands of list-root run as root'
+for login in daemon root; do
+	said=$(send $login read "$(run_request "$(name_of /usr/bin/id)" "$(name_of whoami)")" 2>/dev/null)
+	is "$(echo "$said" | grep -x '[a-z-]*' | xargs)" 'opsdeck-check root'
+done
+
+step='a login cannot take the other role'
+refused 77 sudo send daemon apply '1 hello'
+refused 77 sudo send bin read '1 hello'
+
+step='a verify command has no rights, even with a root login'
+for login in bin root; do
+	said=$(send $login apply '1 exec 60
+id -un; grep NoNewPrivs /proc/self/status')
+	is "$(echo "$said" | xargs)" 'opsdeck-host 1 opsdeck-exec NoNewPrivs: 1 exit 0'
+done
+
+step='it leaves no process behind'
+has "$(send bin apply '1 exec 60
+setsid sleep 200 >/dev/null 2>&1 &')" 'exit 0'
+is "$(pgrep -u opsdeck-exec -r S)" ''
