@@ -172,7 +172,7 @@ static int run(struct transport_result *r, struct commands *c, const struct tran
 		return -1;
 	strs_split(&lines, input, '\n');
 	strs_split(&words, lines.n ? lines.v[0] : "", ' ');
-	if (words.n < 2)
+	if (words.n < 2 || str_eq(words.v[1], "exec") || str_eq(words.v[1], "program"))
 		return err_set(e, ERR_REFUSED, "the demo runs no commands");
 	buf_adds(&r->out, "opsdeck-host " RUNNER_VERSION "\n");
 	if (str_eq(words.v[1], "look"))
