@@ -13,6 +13,11 @@ set -f
 as_root=none
 index=0 input='' offered_input='' processes='' timeout=unknown
 
+# can_be_root PROGRAM [ARGUMENT...]
+can_be_root() {
+	[ "$as_root" != none ]
+}
+
 # mark TEXT: write a marker on both streams.
 mark() {
 	local uptime=''
@@ -125,7 +130,7 @@ run() {
 		return
 	fi
 	find_path "$1"
-	if [ "$prefix" = none ]; then
+	if [ "$account" = root ] && ! can_be_root "$@"; then
 		end_entry u -
 	elif [ ! -e "$path" ] && [ -x "${path%/*}/" ]; then
 		# Sudo would log this as a failed attempt.

@@ -8,13 +8,19 @@ if [ -n "$lib" ] && [ -e "$lib/login.$login" ]; then
 	exit 126
 fi
 # Sudo may report a refusal to root as an attack, so call it only where it is known to work.
-# Versions without a gate left this file for each login that had sudoers lines. It is not empty
-# if sudo has refused one of them.
-old_file=/var/lib/opsdeck-sudo/refused.$login
 if [ "$login" = root ]; then
 	as_root=''
 elif [ "$sudo" = all ]; then
 	as_root='sudo -n'
-elif [ "$sudo" = lines ] && [ -e "$old_file" ] && [ ! -s "$old_file" ]; then
+elif [ "$sudo" = lines ] && [ -e /var/lib/opsdeck-sudo/stamp ]; then
+	# A version without a gate has enrolled this host, and left a hash of each sudoers line.
 	as_root='sudo -n'
+	# shellcheck disable=SC2317 # it replaces the function of entries.sh
+	can_be_root() {
+		if [ $# = 1 ]; then
+			set -- "$1" '""'
+		fi
+		set -- "$(printf '%s\n' "$*" | sed 's/[,:=]/\\&/g')"
+		grep -qxF "$login:$(printf ' ALL=(root) NOPASSWD: %s' "$1" | sha256sum | cut -c 1-12)" /var/lib/opsdeck-sudo/stamp
+	}
 fi
