@@ -90,7 +90,8 @@ static int write_input(struct session *s)
 		else
 			r->input_sent += (size_t)n;
 	}
-	if (r->input.len && !r->eof_sent) {
+	/* Even without input: a forced command may be waiting for it. */
+	if (!r->eof_sent) {
 		rc = libssh2_channel_send_eof(s->channel);
 		if (rc == LIBSSH2_ERROR_EAGAIN || (rc && s->conn->ended))
 			return rc;
