@@ -3,8 +3,13 @@
 # no gate. The entries come next. frame.c sets $lib and $sudo, the host's setting in fleet.yml.
 # shellcheck disable=SC2154,SC2034
 login=$(id -un)
+# On its own machine, the server starts the gate as itself, but scripts as another account.
+gate_login=$login
+if [ "${SUDO_USER-}" = opsdeck ]; then
+	gate_login=opsdeck
+fi
 # The host was enrolled in the meantime. The server will send its request to the gate.
-if [ -n "$lib" ] && [ -e "$lib/login.$login" ]; then
+if [ -n "$lib" ] && [ -e "$lib/login.$gate_login" ]; then
 	exit 126
 fi
 # Sudo may report a refusal to root as an attack, so call it only where it is known to work.
