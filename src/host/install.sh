@@ -6,6 +6,7 @@
 PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/sbin:/usr/local/bin LC_ALL=C
 var=/var/lib/opsdeck-host
 sudoers=/etc/sudoers.d/zz-opsdeck
+other_logins=''
 umask 022
 # Do not stop halfway.
 trap '' HUP INT PIPE TERM
@@ -118,6 +119,14 @@ put_boot_unit() {
 put_sudoers() {
 	# Sudo ignores names with a dot.
 	local new=/etc/sudoers.d/.opsdeck.new old=/etc/sudoers.d/.opsdeck.old last errors
+	# A bastion can also be watched over SSH. Neither installation locks the other out.
+	case $1 in
+	*'opsdeck ALL='*) other_logins='login.opsdeck-read login.opsdeck-apply' ;;
+	*'opsdeck-read ALL='*'opsdeck-apply ALL='*) other_logins=login.opsdeck ;;
+	esac
+	if [ -f "$lib/${other_logins% *}" ]; then
+		set -- "$shared_rules"
+	fi
 	if ! grep -Eqs '^[[:space:]]*[#@]includedir[[:space:]]+/etc/sudoers.d' \
 		/etc/sudoers /etc/sudoers-rs /usr/etc/sudoers; then
 		fail 'sudo does not read /etc/sudoers.d: add an @includedir line with visudo'
@@ -177,7 +186,7 @@ admit_logins() {
 keep_only() {
 	local path
 	for path in "$lib"/steps/* "$lib"/login.* "$lib/boundary"; do
-		case " $* " in
+		case " $* $other_logins " in
 		*" ${path#"$lib"/} "*) ;;
 		*) rm -f "$path" ;;
 		esac

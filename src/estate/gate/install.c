@@ -56,7 +56,7 @@ static void put_files(struct buf *out, const struct strmap *files)
 /* This comes last: no sudoers line may name a file that is missing. */
 static void admit_logins(struct buf *out, const struct host *h, const struct strs *installed)
 {
-	CLEANUP_FREE char *sudoers = sudoers_text(h);
+	CLEANUP_FREE char *sudoers = sudoers_text(h), *shared = sudoers_of_bastion(true, true);
 	CLEANUP(strs_finish) struct strs logins = {0}, kept = {0};
 
 	strs_copy(&kept, installed);
@@ -64,6 +64,7 @@ static void admit_logins(struct buf *out, const struct host *h, const struct str
 		strs_add(&logins, h->user[id]);
 		strs_addf(&kept, "login.%s", h->user[id]);
 	}
+	shell_assign(out, "shared_rules", shared);
 	buf_adds(out, *sudoers ? "put_sudoers " : "rm -f ");
 	shell_quote(out, *sudoers ? sudoers : SUDOERS_FILE);
 	buf_adds(out, "\nadmit_logins ");

@@ -31,4 +31,8 @@ bool sudoers_drop_ins_last(const char *text);
  * belong in its `found`. If `h` is NULL, add those of all checks. */
 void sudoers_paths(struct strs *out, const struct catalogue *c, const struct host *h);
 
+/* A bastion can also be watched over SSH. Return its file with the rules for its own server, for
+ * the two usual logins, or for both. Caller frees. */
+char *sudoers_of_bastion(bool for_server, bool for_ssh);
+
 #endif

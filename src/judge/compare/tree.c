@@ -190,6 +190,14 @@ static void compare_one_side(struct tree *t, struct buf *said, const struct side
 	diff_contents(t, said, ref, live, except);
 }
 
+static bool is_shared_sudoers(const struct compare_file *own, const struct side *live)
+{
+	CLEANUP_FREE char *text = sudoers_of_bastion(true, true);
+
+	return str_eq(own->path, JUDGE_OWN_SUDOERS) && live->data && live->len == strlen(text) &&
+	       !memcmp(live->data, text, live->len);
+}
+
 /* The reference of one of opsdeck's own sudoers files, if that is what the path names; else NULL.
  */
 static const struct compare_file *own_sudoers(const struct tree *t, const char *path)
@@ -206,6 +214,8 @@ static struct side own_side(const struct compare_file *own, const struct side *l
 	static const struct manifest_entry entry = {.path = path, .mode = 0440, .type = type};
 
 	if (live->data && sudoers_is_older(live->data, live->len, own->data, own->len))
+		return (struct side){.entry = &entry, .data = live->data, .len = live->len};
+	if (is_shared_sudoers(own, live))
 		return (struct side){.entry = &entry, .data = live->data, .len = live->len};
 	return (struct side){.entry = &entry, .data = own->data, .len = own->len};
 }
