@@ -7,7 +7,9 @@ cd "$1"
 state=$2 repo=$3
 shift 3
 for name in estate.key known_hosts plans runner; do
-	[ ! -e "$state/$name" ] || cp -Rp "$state/$name" state
+	if [ -e "$state/$name" ]; then
+		cp -Rp "$state/$name" state
+	fi
 done
 while [ $# -gt 0 ]; do
 	mkdir -p "${1%/*}"

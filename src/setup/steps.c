@@ -245,6 +245,10 @@ static int accounts(struct setup_steps *s, const struct setup *w, struct err *e)
 			"/var/lib/" GATE_CHECK_ACCOUNT, "--shell", "/usr/sbin/nologin",
 			"-KHOME_MODE=0700", "-KSYS_UID_MIN=65500", "-KSYS_UID_MAX=65530",
 			"-KSYS_GID_MIN=65500", "-KSYS_GID_MAX=65530", GATE_CHECK_ACCOUNT, NULL);
+		/* Versions without a gate ran the checks as this account. */
+		if (getpwnam(SETUP_READ))
+			run(s, "sh", "-c", "usermod -G \"$(id -G \"$0\" | tr ' ' ,)\" \"$1\"",
+				SETUP_READ, GATE_CHECK_ACCOUNT, NULL);
 	}
 	if (!getgrnam(SETUP_VIEWERS))
 		run(s, "groupadd", "--system", SETUP_VIEWERS, NULL);

@@ -32,6 +32,8 @@ for pair in max:operator vera:viewer luna:agent; do
 done
 same "$(on bastion systemctl show -p User --value opsdeck.service)" opsdeck "the unit's user"
 
+holds "$(on bastion id -Gn opsdeck-check)" opsdeck-read "the groups of the account that ran the checks before"
+
 say "again"
 before=$(state_of_things)
 holds "$(as max sudo opsdeck setup)" '^Nothing to do' "the second run"
@@ -41,8 +43,8 @@ say "checks of this machine: with sudo, and away from the server's keys"
 sweep
 holds "$(finding bastion disk)" '^(ok|warn|crit) .*%' "disk" # it is the machine's
 holds "$(finding bastion sudoers)" 'no reference' "sudoers, which needs sudo"
-holds "$(on bastion journalctl -q -t sudo -o cat)" 'opsdeck : .*USER=opsdeck-read ; COMMAND=/bin/sh' "who runs the checks"
-refused 1 "opsdeck-read reads the key" on bastion runuser -u opsdeck-read -- cat /etc/opsdeck/read
+holds "$(on bastion journalctl -q -t sudo -o cat)" 'opsdeck : .*USER=root ; COMMAND=.*/opsdeck-gate read' "who runs the checks"
+refused 1 "opsdeck-check reads the key" on bastion runuser -u opsdeck-check -- cat /etc/opsdeck/read
 
 say "an operator pushes: here through sudo, with the command that setup printed"
 clone=$(sed -n '/^  git clone -u/,/file:/p' "$tmp/setup")
