@@ -9,9 +9,9 @@
 #include "codec/doc.h"
 #include "enrol/steps.h"
 #include "estate/runner/boundary.h"
+#include "model/fleet/inspect_topic.h"
 
 #define OFFERED_MAX 200 /* lines */
-#define CLUSTER_KEYS "/etc/pve/priv/authorized_keys"
 
 /* The enrolment cannot see which of these exist. A final * would also match all that is in a folder
  * to which an account gives such a name. */
@@ -54,10 +54,16 @@ static const char *line_for(const char *path)
 }
 
 /* Homes and /root stay closed. */
-static void offer_inspections(struct buf *text)
+static void offer_inspections(struct buf *text, const struct enrol_host *h)
 {
+	/* `*` includes the topic `command`, which cannot be confined without util-linux. */
+	if (strs_has(&h->has, "util-linux"))
+		buf_adds(text, "inspect *");
+	else
+		for (const struct inspect_topic *t = inspect_topics; t->name; t++)
+			buf_addf(text, "%s%s", t == inspect_topics ? "inspect " : ",", t->name);
 	buf_adds(text,
-		"inspect *\n"
+		"\n"
 		"inspect folder,size / /etc* /home /media* /mnt* /opt* /srv* /tmp* /usr* /var*\n"
 		"inspect variable /etc/default/* /etc/*.env /opt/*.env /srv/*.env\n"
 		"inspect socket *\n"
@@ -80,7 +86,7 @@ static char *offer(const struct enrol *en, const struct enrol_host *h)
 		if (line_for(h->found_watch.v[i]) && !strstr(buf_str(&text), h->found_watch.v[i]))
 			buf_addf(&text, "%s %s\n", line_for(h->found_watch.v[i]),
 				h->found_watch.v[i]);
-	offer_inspections(&text);
+	offer_inspections(&text, h);
 	return buf_take(&text);
 }
 

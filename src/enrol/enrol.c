@@ -53,35 +53,25 @@ static int confirm(struct enrol *en, struct err *e)
 
 /* ---- changing ---- */
 
-static struct doc *host_args(const struct enrol *en)
-{
-	struct doc *args = doc_new_map(), *hosts = doc_new_list();
-	const struct enrol_host *h;
-
-	for (size_t i = 0; (h = enrol_next(en, &i));)
-		doc_push_str(hosts, h->name);
-	doc_set(args, "hosts", hosts);
-	return args;
-}
-
 static int sweep(const struct enrol *en, struct err *e)
 {
-	return client_call(en->clone.client, REQUEST_SWEEP, host_args(en), NULL, NULL, NULL, e);
+	return client_call(
+		en->clone.client, REQUEST_SWEEP, enrol_affected(en), NULL, NULL, NULL, e);
 }
 
-static struct doc *key_lines(const struct enrol *en)
+static void set_key_lines(struct doc *args, const struct enrol *en)
 {
-	struct doc *list = doc_new_list();
+	CLEANUP(strs_finish) struct strs all = {0};
 	const struct enrol_host *h;
 
-	for (size_t i = 0; (h = enrol_next(en, &i));)
-		for (enum identity id = 0; id < IDENTITY_COUNT; id++) {
-			CLEANUP_FREE char *line = enrol_key_line(en, h, id);
+	enrol_root_lines(&all, en);
+	for (size_t i = 0; (h = enrol_next(en, &i));) {
+		CLEANUP(strmap_finish) struct strmap lines = {0};
 
-			if (line)
-				doc_push_str(list, line);
-		}
-	return list;
+		enrol_key_lines(&lines, en, h);
+		strs_copy(&all, &lines.values);
+	}
+	doc_set_strs(args, "keys", &all);
 }
 
 /* Name the watched files whose text the adoption releases only because the boundary opens them. */
@@ -126,10 +116,10 @@ static int adopt(struct enrol *en, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *review = NULL, *result = NULL;
 	CLEANUP(buf_finish) struct buf text = {0}, summary = {0};
-	struct doc *args = host_args(en);
+	struct doc *args = enrol_affected(en);
 
 	doc_set_bool(args, "missing", true);
-	doc_set(args, "keys", key_lines(en));
+	set_key_lines(args, en);
 	if (client_call(en->clone.client, REQUEST_REVIEW_ADOPT, args, NULL, NULL, &review, e))
 		return -1;
 	if (!doc_get_int(review, "files", 0))
@@ -172,6 +162,10 @@ static int change(struct enrol *en, struct err *e)
 		return -1;
 	out_printf("fleet.yml is accepted at %.12s. Checking the hosts ...\n", en->clone.head.tip);
 	fflush(stdout);
+	if (enrol_settle_logins(en, e))
+		return -1;
+	if (!any_left(en))
+		return 0;
 	return sweep(en, e) ? -1 : adopt(en, e);
 }
 

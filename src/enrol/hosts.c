@@ -47,6 +47,10 @@ void enrol_finish(struct enrol *en)
 		doc_free(h->route);
 		doc_free(h->changes);
 		doc_free(h->repositories);
+		strs_finish(&h->has);
+		strs_finish(&h->barred);
+		strs_finish(&h->cluster);
+		strs_finish(&h->pending);
 		strs_finish(&h->lacks);
 		strs_finish(&h->found_lines);
 		strs_finish(&h->found_watch);
@@ -74,6 +78,16 @@ struct enrol_host *enrol_next(const struct enrol *en, size_t *at)
 	while (*at < en->host_count)
 		if (!en->hosts[(*at)++]->error.code)
 			return en->hosts[*at - 1];
+	return NULL;
+}
+
+const struct enrol_host *enrol_find(const struct enrol *en, const char *name)
+{
+	const struct enrol_host *h;
+
+	for (size_t i = 0; (h = enrol_next(en, &i));)
+		if (str_eq(h->name, name))
+			return h;
 	return NULL;
 }
 
@@ -213,6 +227,14 @@ static const char *add_hops(struct strs *out, struct enrol *en, struct machine *
 	return name ? name : m->at.name;
 }
 
+static void set_jump(struct doc *change, const struct strs *hops)
+{
+	if (hops->n > 1)
+		doc_set_strs(change, "jump", hops);
+	else
+		doc_set_str(change, "jump", hops->n ? hops->v[0] : NULL);
+}
+
 static void plan_route(struct enrol *en, struct enrol_host *h)
 {
 	const struct machine *m = h->machine;
@@ -224,10 +246,7 @@ static void plan_route(struct enrol *en, struct enrol_host *h)
 	doc_set_str(h->route, "address", m->at.address);
 	if (m->at.port != (was ? was->port : SSH_PORT))
 		doc_set_int(h->route, "port", m->at.port);
-	if (hops.n > 1)
-		doc_set_strs(h->route, "jump", &hops);
-	else
-		doc_set_str(h->route, "jump", hops.n ? hops.v[0] : NULL);
+	set_jump(h->route, &hops);
 	/* Keep a `behind` that names something other than the old jump host. */
 	if (!was || !was->behind ||
 		(was->hop_count && str_eq(was->behind, was->hops[was->hop_count - 1].name)))
@@ -248,6 +267,55 @@ static bool is_passed(const struct enrol *en, const struct enrol_host *jump)
 	return false;
 }
 
+/* Return an item of `jump` with the login that forwards there after this run. Caller frees. */
+static char *hop_with_login(const struct enrol *en, const char *text)
+{
+	CLEANUP(hop_finish) struct hop hop = {0};
+	const struct enrol_host *h = hop_parse(&hop, text) ? enrol_find(en, hop.name) : NULL;
+
+	if (!h || !h->changes ||
+		(hop.user && !str_eq(hop.user, JUMP_ACCOUNT) && !str_eq(hop.user, h->login)))
+		return xstrdup(text);
+	return xasprintf("%s%s",
+		str_eq(doc_get_str(h->changes, "read", NULL), "root") ? JUMP_ACCOUNT "@" : "",
+		hop.user ? strrchr(text, '@') + 1 : text);
+}
+
+/* Root's key never forwards. This also changes the entries of hosts that are not in this run. */
+static void set_jump_logins(struct doc *changes, const struct enrol *en, const struct doc *entries)
+{
+	for (size_t i = 0; i < doc_len(entries); i++) {
+		const struct doc *jump = doc_get(doc_value(entries, i), "jump");
+		CLEANUP(strs_finish) struct strs old = {0}, new = {0};
+		struct doc *change;
+
+		if (doc_str(jump))
+			strs_add(&old, doc_str(jump));
+		else
+			doc_strs(&old, jump);
+		for (size_t k = 0; k < old.n; k++)
+			strs_take(&new, hop_with_login(en, old.v[k]));
+		if (strs_equal(&old, &new))
+			continue;
+		doc_set(changes, doc_key(entries, i), change = doc_new_map());
+		set_jump(change, &new);
+	}
+}
+
+static int edit_fleet(struct enrol *en, const struct doc *changes, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *top = NULL, *jumps = doc_new_map();
+	CLEANUP(buf_finish) struct buf text = {0};
+	const struct buf *old = &en->work_text;
+
+	if (fleet_edit(&text, buf_str(old), old->len, "fleet.yml", changes, e) ||
+		yaml_read(&top, buf_str(&text), text.len, "fleet.yml", e))
+		return -1;
+	if (doc_len(en->server_keys))
+		set_jump_logins(jumps, en, doc_get(top, "hosts"));
+	return fleet_edit(&en->new_text, buf_str(&text), text.len, "fleet.yml", jumps, e);
+}
+
 int enrol_make_fleet(struct enrol *en, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *top = NULL;
@@ -265,7 +333,7 @@ int enrol_make_fleet(struct enrol *en, struct err *e)
 	fleet_free(en->fleet);
 	en->fleet = NULL;
 	buf_reset(text);
-	if (fleet_edit(text, buf_str(&en->work_text), en->work_text.len, "fleet.yml", changes, e) ||
+	if (edit_fleet(en, changes, e) ||
 		yaml_read(&top, buf_str(text), text->len, "fleet.yml", e) ||
 		fleet_from_doc(&en->fleet, top, "fleet.yml", e) ||
 		fleet_fit(en->fleet, top, en->clone.accepted->catalogue, NULL, e))

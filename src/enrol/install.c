@@ -13,129 +13,25 @@
 
 #define SSH_CONFIG "/etc/opsdeck/ssh_config"
 
-static const char set_key[] =
-#include "host/set_key.sh.inc"
-	;
-
-static const char logins[] =
-#include "host/logins.sh.inc"
-	;
-
 static const char put_host[] =
 #include "enrol/put_host.sh.inc"
 	;
 
-/* What is done for one host. */
-struct install_job {
-	struct buf keys, sudoers, ssh_config; /* to show */
-	struct buf there, here;		      /* scripts */
-};
-
-static void job_finish(struct install_job *j)
+bool enrol_gets_gate(const struct enrol *en, const struct enrol_host *h)
 {
-	buf_finish(&j->keys);
-	buf_finish(&j->sudoers);
-	buf_finish(&j->ssh_config);
-	buf_finish(&j->there);
-	buf_finish(&j->here);
+	CLEANUP_FREE char *list = gate_list(en->clone.accepted->catalogue, h->host, true);
+	CLEANUP(strmap_finish) struct strmap lines = {0};
+
+	enrol_key_lines(&lines, en, h);
+	return h->host->sudo != SUDO_NONE || lines.keys.n ||
+	       (!gate_is_in_home(h->host) && strstr(list, HELPER_PREFIX));
 }
 
-static void add_call(struct buf *script, const char *const *words)
+/* Append what the server's ssh_config needs for the host. */
+static void add_ssh_config(struct buf *out, const struct enrol *en, const struct enrol_host *h)
 {
-	for (; *words; words++) {
-		shell_quote(script, *words);
-		buf_addc(script, words[1] ? ' ' : '\n');
-	}
-}
-
-static bool is_jump_host(const struct fleet *f, const char *name)
-{
-	for (size_t i = 0; i < f->host_count; i++)
-		for (size_t k = 0; k < f->hosts[i].hop_count; k++)
-			if (str_eq(f->hosts[i].hops[k].name, name))
-				return true;
-	return false;
-}
-
-void enrol_define_logins(struct buf *script)
-{
-	shell_assign(script, "set_key", set_key);
-	buf_adds(script, logins);
-}
-
-bool enrol_is_own_account(const struct enrol_host *h, const char *login)
-{
-	return str_starts(login, "opsdeck-") && !str_eq(login, h->login);
-}
-
-/* Return the type and the bytes of a public key, without its comment. Caller frees. */
-static char *bare_key(const char *key)
-{
-	size_t type = strcspn(key, " ");
-
-	return xstrndup(key, key[type] ? type + 1 + strcspn(key + type + 1, " ") : type);
-}
-
-char *enrol_key_line(const struct enrol *en, const struct enrol_host *h, enum identity id)
-{
-	const char *given = doc_get_str(en->server_keys, identity_name(id), NULL);
-	bool reads = id == IDENTITY_READ, own = str_eq(h->host->user[id], h->login);
-	CLEANUP_FREE char *key = given ? bare_key(given) : NULL;
-	const char *options = "restrict";
-
-	if (!key || !h->machine || (h->host->sudo == SUDO_NONE && !(reads && own)))
-		return NULL;
-	/*
-	 * A host without opsdeck's accounts may run dropbear, which allows no exceptions to
-	 * `restrict`.
-	 */
-	if (reads && is_jump_host(en->fleet, h->name))
-		options = own ? "no-pty,no-agent-forwarding,no-X11-forwarding"
-			      : "restrict,port-forwarding";
-	return xasprintf("%s %s " KEY_COMMENT "%s", options, key, identity_name(id));
-}
-
-static void add_key(
-	struct install_job *j, const struct enrol *en, const struct enrol_host *h, enum identity id)
-{
-	char *const *user = h->host->user;
-	CLEANUP_FREE char *line = enrol_key_line(en, h, id), *key = NULL;
-	bool sole = enrol_is_own_account(h, user[id]) &&
-		    !str_eq(user[IDENTITY_READ], user[IDENTITY_APPLY]);
-
-	if (!line)
-		return;
-	key = bare_key(strchr(line, ' ') + 1);
-	buf_addf(&j->keys, "%s%s: %s\n", user[id],
-		str_eq(user[id], h->login) ? " (your login)" : "", line);
-	if (!j->there.len)
-		enrol_define_logins(&j->there);
-	add_call(&j->there, (const char *const[]){"let_in", user[id], key, line,
-				    strrchr(line, ' ') + 1, sole ? "sole" : "", NULL});
-}
-
-/* The caller finishes the job in any case. */
-static int job_init(
-	struct install_job *j, const struct enrol *en, const struct enrol_host *h, struct err *e)
-{
-	const struct catalogue *c = en->clone.accepted->catalogue;
-	CLEANUP_FREE char *sudoers = sudoers_text(h->host);
-
-	*j = (struct install_job){0};
-	for (int id = 0; id < IDENTITY_COUNT; id++)
-		add_key(j, en, h, (enum identity)id);
 	if (h->machine && en->options->system)
-		own_ssh_extras(&j->ssh_config, en->ssh, h->machine);
-	if (j->ssh_config.len) {
-		buf_adds(&j->here, put_host);
-		add_call(&j->here, (const char *const[]){"put_host", SSH_CONFIG, SETUP_SERVER,
-					   h->name, buf_str(&j->ssh_config), NULL});
-	}
-	(void)e;
-	buf_adds(&j->sudoers, sudoers);
-	if (h->host->sudo != SUDO_NONE || j->keys.len)
-		gate_installer(&j->there, c, h->host);
-	return 0;
+		own_ssh_extras(out, en->ssh, h->machine);
 }
 
 /* ---- showing ---- */
@@ -166,28 +62,63 @@ static void show_runner(struct buf *out, const struct enrol *en)
 	show_groups(out, boundaries, "the runner in " RUNNER_DIR ", and this boundary/HOST, for");
 }
 
+static void add_keys(struct buf *out, const struct enrol *en, const struct enrol_host *h)
+{
+	CLEANUP(strmap_finish) struct strmap lines = {0};
+	enum identity id;
+
+	enrol_key_lines(&lines, en, h);
+	for (size_t i = 0; i < lines.keys.n; i++) {
+		const char *login =
+			identity_parse(lines.keys.v[i], &id) ? h->host->user[id] : JUMP_ACCOUNT;
+
+		buf_addf(out, "%s%s: %s\n", login, str_eq(login, h->login) ? " (your login)" : "",
+			lines.values.v[i]);
+	}
+}
+
+static void add_root_commands(struct buf *out, const struct catalogue *all, const struct host *h)
+{
+	for (const struct check *c = all->checks; c && c < all->checks + all->check_count; c++) {
+		CLEANUP(strs_finish) struct strs entries = {0};
+		struct err e;
+
+		if (!c->on_bastion && check_applies(c, h) &&
+			gate_check_entries(&entries, c, h, true, &e))
+			buf_addf(out, "left out: %s\n", e.msg);
+		for (size_t i = 0; i < entries.n; i++)
+			buf_addf(out, "%s: %s\n", c->name, entries.v[i]);
+	}
+}
+
 bool enrol_show_install(struct buf *out, struct enrol *en)
 {
-	struct doc *keys = doc_new_map(), *sudoers = doc_new_map(), *configs = doc_new_map();
-	struct enrol_host *h;
+	struct doc *keys = doc_new_map(), *sudoers = doc_new_map(), *configs = doc_new_map(),
+		   *lists = doc_new_map();
+	const struct enrol_host *h;
 	bool any = false;
 
 	for (size_t i = 0; (h = enrol_next(en, &i));) {
-		struct install_job j;
+		CLEANUP(buf_finish) struct buf lines = {0}, config = {0}, commands = {0};
+		CLEANUP_FREE char *rules = sudoers_text(h->host);
+		bool gate = enrol_gets_gate(en, h);
 
-		if (!job_init(&j, en, h, &h->error)) {
-			enrol_group(keys, buf_str(&j.keys), h->name);
-			enrol_group(sudoers, buf_str(&j.sudoers), h->name);
-			enrol_group(configs, buf_str(&j.ssh_config), h->name);
-			any = any || j.there.len || j.here.len;
-		}
-		job_finish(&j);
+		add_keys(&lines, en, h);
+		add_ssh_config(&config, en, h);
+		if (gate)
+			add_root_commands(&commands, en->clone.accepted->catalogue, h->host);
+		enrol_group(keys, buf_str(&lines), h->name);
+		enrol_group(configs, buf_str(&config), h->name);
+		enrol_group(sudoers, rules, h->name);
+		enrol_group(lists, buf_str(&commands), h->name);
+		any = any || gate || config.len;
 	}
 	show_groups(out, keys,
 		"accounts (made if missing), and the server's keys in place of any earlier ones, "
 		"on");
 	show_groups(out, configs, SSH_CONFIG " of this machine, for");
 	show_groups(out, sudoers, SUDOERS_FILE " on");
+	show_groups(out, lists, "the commands in " GATE_ROOT_LIST " on");
 	show_runner(out, en);
 	return any;
 }
@@ -207,28 +138,41 @@ int enrol_run_script(struct enrol *en, struct enrol_host *h, const char *script,
 	return -1;
 }
 
-/* Run the job's scripts. `said` gets what the host printed. */
-static int job_run(
-	const struct install_job *j, struct enrol *en, struct enrol_host *h, struct buf *said)
+void enrol_change_host(struct enrol *en, struct enrol_host *h, const char *script)
 {
-	if (j->here.len && own_sudo_run(&en->sudo, NULL, "this machine", buf_str(&j->here), true,
-				   NULL, &h->error))
-		return -1;
-	return j->there.len ? enrol_run_script(
-				      en, h, buf_str(&j->there), h->host->sudo != SUDO_NONE, said)
-			    : 0;
+	CLEANUP(buf_finish) struct buf output = {0};
+
+	if (enrol_run_script(en, h, script, h->host->sudo != SUDO_NONE, &output))
+		out_printf("%s: failed\n", h->name);
+	enrol_take_lines(&h->pending, &output, "opsdeck:note ");
 }
 
+static int install_ssh_config(struct enrol *en, struct enrol_host *h)
+{
+	CLEANUP(buf_finish) struct buf config = {0}, script = {0};
+
+	add_ssh_config(&config, en, h);
+	if (!config.len)
+		return 0;
+	buf_addf(&script, "%sput_host " SSH_CONFIG " " SETUP_SERVER " %s ", put_host, h->name);
+	shell_quote(&script, config.data);
+	return own_sudo_run(&en->sudo, NULL, "this machine", script.data, true, NULL, &h->error);
+}
+
+/* No key line changes unless the gate has passed its test. */
 void enrol_install(struct enrol *en)
 {
 	struct enrol_host *h;
 
 	for (size_t i = 0; (h = enrol_next(en, &i));) {
-		CLEANUP(job_finish) struct install_job j = {0};
-		CLEANUP(buf_finish) struct buf said = {0};
-		bool failed = job_init(&j, en, h, &h->error) || job_run(&j, en, h, &said);
+		CLEANUP(buf_finish) struct buf script = {0};
 
-		if (failed)
-			out_printf("%s: failed\n", h->name);
+		if (install_ssh_config(en, h) || !enrol_gets_gate(en, h))
+			continue;
+		enrol_define_logins(&script, en, h);
+		buf_adds(&script, "make_logins\n{\n");
+		gate_installer(&script, en->clone.accepted->catalogue, h->host);
+		buf_adds(&script, "} || exit\nadmit_keys\n");
+		enrol_change_host(en, h, buf_str(&script));
 	}
 }

@@ -7,6 +7,7 @@ libcore_a_SOURCES += \
 	src/enrol/hosts.c \
 	src/enrol/install.c \
 	src/enrol/login.c \
+	src/enrol/logins.c \
 	src/enrol/own_ssh.c src/enrol/own_ssh.h \
 	src/enrol/own_sudo.c src/enrol/own_sudo.h \
 	src/enrol/permit.c src/enrol/permit.h \

@@ -256,12 +256,10 @@ static void login_command(
 	own_ssh_command(argv, input, h->machine, mode, buf_str(&script));
 }
 
-/* Replace `out` by the rest of each line that starts with the prefix. */
-static void take_lines(struct strs *out, const struct buf *text, const char *prefix)
+void enrol_take_lines(struct strs *out, const struct buf *text, const char *prefix)
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
 
-	strs_finish(out);
 	strs_split(&lines, buf_str(text), '\n');
 	for (size_t i = 0; i < lines.n; i++)
 		if (str_starts(lines.v[i], prefix))
@@ -271,12 +269,12 @@ static void take_lines(struct strs *out, const struct buf *text, const char *pre
 static void take_login(struct enrol_host *h, const struct child_result *r)
 {
 	h->error = (struct err){0};
-	h->has_sudo = strstr(buf_str(&r->out), "opsdeck:sudo\n");
-	h->has_accounts = strstr(buf_str(&r->out), "opsdeck:accounts\n");
-	h->has_runner = strstr(buf_str(&r->out), "opsdeck:runner\n");
-	take_lines(&h->lacks, &r->out, "opsdeck:lacks ");
-	take_lines(&h->found_watch, &r->out, "opsdeck:watch ");
-	take_lines(&h->found_lines, &r->out, "opsdeck:line ");
+	enrol_take_lines(&h->has, &r->out, "opsdeck:has ");
+	enrol_take_lines(&h->barred, &r->out, "opsdeck:barred ");
+	enrol_take_lines(&h->cluster, &r->out, "opsdeck:cluster ");
+	enrol_take_lines(&h->lacks, &r->out, "opsdeck:lacks ");
+	enrol_take_lines(&h->found_watch, &r->out, "opsdeck:watch ");
+	enrol_take_lines(&h->found_lines, &r->out, "opsdeck:line ");
 	if (!strstr(buf_str(&r->out), "opsdeck:in\n"))
 		ssh_failed(&h->error, h->name, r);
 }

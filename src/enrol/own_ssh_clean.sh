@@ -1,5 +1,5 @@
 #!/bin/sh
-# Waits for the end of its input. Then ends the ssh masters whose sockets are in the folder $1, and
+# Waits for the end of its input. Then ends the ssh masters whose sockets are in the directory $1, and
 # removes it.
 read -r _
 for socket in "${1:?}"/*.sock; do

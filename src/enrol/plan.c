@@ -181,18 +181,42 @@ static bool plan_sudo(const struct enrol *en, struct enrol_host *h)
 		none = false;
 	if (none && h->host->has_found && host_uses_sudo(h->host))
 		strs_add(&h->notes, SUDOERS_FILE " is no longer used: remove it there");
-	if (!none && !h->has_sudo && !str_eq(h->login, "root")) {
+	if (!none && !strs_has(&h->has, "sudo") && !str_eq(h->login, "root")) {
 		strs_add(&h->notes, "has no sudo: enrolled for looking only");
 		none = true;
 	}
 	if (!none && h->host->sudo == SUDO_NONE)
 		strs_add(&h->notes, "gives up `sudo: none`: to keep that, enrol it with --no-sudo");
-	if (!none && h->machine && h->has_runner && !h->host->has_found)
+	if (!none && h->machine && strs_has(&h->has, "runner") && !h->host->has_found)
 		strs_add(&h->notes, "has opsdeck's files already: if another bastion watches it, "
 				    "that one will be locked out");
 	if (h->host->sudo != (none ? SUDO_NONE : SUDO_LINES))
 		doc_set_str(h->changes, "sudo", none ? "none" : NULL);
 	return !none;
+}
+
+static bool can_have_accounts(struct enrol_host *h)
+{
+	if (!str_eq(h->login, "root"))
+		return true;
+	if (!strs_has(&h->has, "sudo") || !strs_has(&h->has, "useradd"))
+		return false;
+	if (!strs_has(&h->barred, SETUP_READ) && !strs_has(&h->barred, SETUP_APPLY))
+		return true;
+	strs_add(&h->notes, "the server logs in as root, because sshd's AllowUsers or AllowGroups "
+			    "lacks " SETUP_READ " or " SETUP_APPLY);
+	return false;
+}
+
+static void check_jump_account(const struct enrol *en, struct enrol_host *h)
+{
+	CLEANUP(strmap_finish) struct strmap lines = {0};
+
+	enrol_key_lines(&lines, en, h);
+	if (strmap_get(&lines, "jump") && strs_has(&h->barred, JUMP_ACCOUNT))
+		err_set(&h->error, ERR_REFUSED,
+			"it is a jump host, and root's key must not forward: add " JUMP_ACCOUNT
+			" to sshd's AllowUsers or AllowGroups there");
 }
 
 /*
@@ -208,7 +232,7 @@ static void plan_logins(
 		     !str_eq(user[IDENTITY_READ], h->login);
 	/* Accounts on a new host that merely have the default names belong to another server. */
 	bool chosen = doc_get(top, "identities") || doc_get(doc_get(top, "hosts"), h->name);
-	bool make = doc_len(en->server_keys) && sudo && !str_eq(h->login, "root");
+	bool make = doc_len(en->server_keys) && sudo && can_have_accounts(h);
 
 	/* A login that came from fleet.yml is needed again for the next run. One from an ssh_config
 	 * would be wrong for colleagues, if the server has any. */
@@ -216,7 +240,7 @@ static void plan_logins(
 		(!doc_len(en->server_keys) ||
 			!own_ssh_alias_at(en->ssh, h->name, &h->host->formerly, h->host->address)))
 		doc_set_str(h->changes, "personal", h->login);
-	if (!h->machine || (named && (make || (chosen && h->has_accounts))))
+	if (!h->machine || (named && (make || (chosen && strs_has(&h->has, "accounts")))))
 		return;
 	for (int i = 0; i < IDENTITY_COUNT; i++)
 		doc_set_str(
@@ -262,7 +286,9 @@ int enrol_plan(struct enrol *en, struct err *e)
 	}
 	if (enrol_make_fleet(en, e))
 		return -1;
-	for (size_t i = 0; (h = enrol_next(en, &i));)
+	for (size_t i = 0; (h = enrol_next(en, &i));) {
 		plan_found(en, h);
+		check_jump_account(en, h);
+	}
 	return enrol_make_fleet(en, e);
 }

@@ -16,7 +16,6 @@
 #include "estate/sudo/sudoers.h"
 
 #define HISTORY_MAX 10000 /* commits */
-#define LEFT "opsdeck:left "
 #define UNITS "/etc/systemd/system"
 
 /* The sudoers file comes first: no line may name a file that is missing. */
@@ -71,74 +70,52 @@ static const struct host *twin_of(const struct enrol *en, const struct host *h)
 	return NULL;
 }
 
-/* What is to be taken off one host. */
-struct removal {
-	struct strs accounts, shared; /* as in remove.sh */
-	bool as_root;
-};
-
-static void removal_finish(struct removal *r)
+static bool needs_root(const struct enrol *en, const struct enrol_host *h)
 {
-	strs_finish(&r->accounts);
-	strs_finish(&r->shared);
+	return enrol_gets_gate(en, h) && !gate_is_in_home(h->host);
 }
 
-/* The accounts on this machine belong to the server. */
-static void plan_removal(struct removal *out, const struct catalogue *c, const struct enrol_host *h)
+static void describe(struct buf *out, const struct enrol *en, const struct enrol_host *h)
 {
-	out->as_root = h->host->sudo != SUDO_NONE;
-	(void)c;
-	for (int id = 0; h->host->transport == TRANSPORT_SSH && id < IDENTITY_COUNT; id++) {
-		const char *login = h->host->user[id];
-		struct strs *list = enrol_is_own_account(h, login) ? &out->accounts : &out->shared;
-
-		if (!strs_has(list, login))
-			strs_add(list, login);
-	}
-}
-
-static void describe(struct buf *out, const struct removal *r)
-{
-	for (size_t i = 0; i < r->accounts.n; i++)
-		buf_addf(out, "  the account %s\n", r->accounts.v[i]);
-	for (size_t i = 0; i < r->shared.n; i++)
-		buf_addf(out, "  any keys of the server in the authorized_keys of %s\n",
-			r->shared.v[i]);
-	if (r->as_root)
+	for (int id = 0; id < IDENTITY_COUNT; id++)
+		if (enrol_is_own_account(h, h->host->user[id]))
+			buf_addf(out, "  the account %s\n", h->host->user[id]);
+	if (h->host->transport == TRANSPORT_SSH)
+		buf_adds(out, "  any keys of the server in authorized_keys files\n");
+	if (needs_root(en, h))
 		buf_adds(out, "  " SUDOERS_FILE "\n"
+			      "  the gate, with its accounts and their homes\n"
 			      "  the runner, with its old copies of files and its named secrets\n");
-}
-
-static void assign_list(struct buf *script, const char *name, const struct strs *words)
-{
-	CLEANUP_FREE char *text = strs_join(words, " ");
-
-	shell_assign(script, name, text);
+	else if (enrol_gets_gate(en, h))
+		buf_adds(out, "  the gate in " GATE_HOME_DIR "\n");
 }
 
 /* Append a line for each thing that is left. */
-static int clean(
-	struct buf *left, const struct removal *r, const struct enrol_host *h, struct err *e)
+static int clean(struct buf *left, struct enrol *en, const struct enrol_host *h, struct err *e)
 {
-	CLEANUP(own_sudo_finish) struct own_sudo sudo = {0};
 	CLEANUP(buf_finish) struct buf script = {0}, said = {0};
-	CLEANUP(strs_finish) struct strs lines = {0};
+	CLEANUP(strs_finish) struct strs lines = {0}, nodes = {0}, others = {0};
+	CLEANUP_FREE char *other_rules = sudoers_of_bastion(h->machine, !h->machine);
+	bool as_root = needs_root(en, h);
 
-	enrol_define_logins(&script);
-	assign_list(&script, "accounts", &r->accounts);
-	assign_list(&script, "shared", &r->shared);
-	shell_assign(&script, "comments", KEY_COMMENT "read " KEY_COMMENT "apply");
+	enrol_root_nodes(&nodes, en, h, en->clone.accepted->fleet);
+	for (size_t i = 0; i < nodes.n; i++)
+		if (!str_eq(nodes.v[i], h->name))
+			strs_add(&others, nodes.v[i]);
+	enrol_define_logins(&script, en, h);
+	enrol_assign_list(&script, "root_nodes", &others, " ");
+	shell_assign(&script, "other_rules", other_rules);
 	shell_assign(&script, "paths", INSTALLED);
-	shell_assign(&script, "as_root", r->as_root ? "yes" : "");
+	shell_assign(&script, "as_root", as_root ? "yes" : "");
+	shell_assign(&script, "over_ssh", h->machine ? "yes" : "");
 	buf_adds(&script, remove_script);
-	if (own_sudo_run(&sudo, h->machine, h->name, buf_str(&script), r->as_root, &said, e))
+	if (own_sudo_run(&en->sudo, h->machine, h->name, buf_str(&script), as_root, &said, e))
 		return -1;
 	if (!strstr(buf_str(&said), "opsdeck:done\n"))
 		return err_set(e, ERR_FAIL, "the script did not run to its end");
-	strs_split(&lines, buf_str(&said), '\n');
+	enrol_take_lines(&lines, &said, "opsdeck:note ");
 	for (size_t i = 0; i < lines.n; i++)
-		if (str_starts(lines.v[i], LEFT))
-			buf_addf(left, "  %s\n", lines.v[i] + strlen(LEFT));
+		buf_addf(left, "  %s\n", lines.v[i]);
 	return 0;
 }
 
@@ -156,13 +133,12 @@ static int forget_key(const struct enrol *en, const struct host *h, struct err *
 	return client_call(en->clone.client, REQUEST_KEYS, args, NULL, NULL, NULL, e);
 }
 
-static int take_off(
-	const struct enrol *en, struct enrol_host *h, const struct removal *r, struct err *e)
+static int take_off(struct enrol *en, struct enrol_host *h, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf left = {0};
 
-	if (h->error.code || clean(&left, r, h, &h->error)) {
-		describe(&left, r);
+	if (h->error.code || clean(&left, en, h, &h->error)) {
+		describe(&left, en, h);
 		out_printf("%s could not be cleaned: %s\n", h->name, h->error.msg);
 	}
 	if (forget_key(en, h->host, e))
@@ -191,22 +167,20 @@ static int agree(const struct enrol *en, const struct buf *text, struct err *e)
 static int remove_machine(
 	struct enrol *en, const struct clone_commit *commit, struct buf *text, struct err *e)
 {
-	CLEANUP(removal_finish) struct removal r = {0};
 	struct enrol_host *h;
 
 	if (enrol_choose(en, e) || enrol_log_in(en, e))
 		return -1;
 	h = en->hosts[0];
-	plan_removal(&r, en->clone.accepted->catalogue, h);
 	if (h->error.code)
 		buf_addf(text, "\nYou cannot log in to %s: %s\nSo this stays on it:\n", h->name,
 			h->error.msg);
 	else
 		buf_addf(text, "\nThis is taken off %s:\n", h->name);
-	describe(text, &r);
+	describe(text, en, h);
 	if (agree(en, text, e) || (commit->title && clone_commit(&en->clone, commit, e)))
 		return -1;
-	return take_off(en, h, &r, e);
+	return take_off(en, h, e);
 }
 
 int enrol_remove(struct client *client, const struct enrol_options *options, const char *reason,

@@ -19,6 +19,9 @@
 #include "estate/estate.h"
 #include "sweep/scan.h"
 
+#define JUMP_ACCOUNT "opsdeck-jump" /* forwards connections where the server's login is root */
+#define CLUSTER_KEYS "/etc/pve/priv/authorized_keys" /* root's, on all nodes of a cluster */
+
 struct client;
 struct enrol_options;
 
@@ -27,13 +30,14 @@ struct enrol_host {
 	bool implied;		 /* not asked for: others are behind it */
 	struct machine *machine; /* NULL for this machine */
 	const char *login;	 /* the operator's login on the host */
-	bool has_sudo, has_accounts, has_runner;
+	struct strs has;	 /* what login.sh has found, such as "sudo" or "dropbear" */
+	struct strs barred;	 /* opsdeck's accounts that sshd would keep out */
+	struct strs cluster;	 /* the name of its Proxmox cluster, if any */
 	struct strs lacks;	 /* programs that the runner needs */
 	struct strs found_watch; /* files and folders that could be watched */
 	struct strs hints;	 /* "CHECK WORDS": what to try from the bastion */
 	struct strs found_lines; /* for a new boundary: what could be allowed there */
 	char *boundary;		 /* the text that it will have; NULL if it gets no runner */
-
 	struct scan_host scan;
 	/* For each backup program that is installed, a list of suggested entries; or NULL. */
 	struct doc *repositories;
@@ -41,7 +45,9 @@ struct enrol_host {
 	struct doc *changes;	 /* all changes to its entry; NULL until they are planned */
 	const struct host *host; /* its entry in `fleet`; valid until enrol_make_fleet */
 	struct strs former_tags; /* in any commit since it joined the fleet */
+	bool has_shell;		 /* a key of the server ran a command in the test */
 	struct strs notes;
+	struct strs pending;   /* what the installation leaves for the operator to do */
 	struct strs gaps;      /* what is not watched there, and why */
 	struct strs explained; /* the checks whose scripts have said why */
 	struct err error;
@@ -72,6 +78,8 @@ int enrol_choose(struct enrol *en, struct err *e) WARN_UNUSED;
 int enrol_make_fleet(struct enrol *en, struct err *e) WARN_UNUSED;
 /* Step through the hosts that have not failed: start with *at = 0, until NULL. Borrowed. */
 struct enrol_host *enrol_next(const struct enrol *en, size_t *at);
+/* Return the host of that name, or NULL if it has failed or is not in this run. Borrowed. */
+const struct enrol_host *enrol_find(const struct enrol *en, const char *name);
 /* To show equal texts once: `texts` maps each text to the names of the hosts that have it. */
 void enrol_group(struct doc *texts, const char *text, const char *host);
 
@@ -81,6 +89,8 @@ int enrol_check_settled(
 
 /* login.c: settle the host keys, and try the logins. */
 int enrol_log_in(struct enrol *en, struct err *e) WARN_UNUSED;
+/* Add the rest of each line that starts with the prefix. */
+void enrol_take_lines(struct strs *out, const struct buf *text, const char *prefix);
 /* Hand the server the keys of the hosts that are new in the fleet or have moved, or of the others.
  */
 int enrol_give_keys(struct enrol *en, bool new_hosts, struct err *e) WARN_UNUSED;
@@ -106,12 +116,26 @@ void enrol_install(struct enrol *en);
 /* own_sudo_run on the host. A failure becomes its error. */
 int enrol_run_script(struct enrol *en, struct enrol_host *h, const char *script, bool as_root,
 	struct buf *output);
-/* Append the shell functions of logins.sh. */
-void enrol_define_logins(struct buf *script);
-/* True for an account that was made for opsdeck, unlike a person's or root's. */
+/* The same with the rights of an installation. The script's notes are added to h->pending. */
+void enrol_change_host(struct enrol *en, struct enrol_host *h, const char *script);
+bool enrol_gets_gate(const struct enrol *en, const struct enrol_host *h);
+
+/* logins.c: add the server's lines for authorized_keys, as "read", "apply" and "jump". */
+void enrol_key_lines(struct strmap *out, const struct enrol *en, const struct enrol_host *h);
+/* Add the lines for CLUSTER_KEYS. */
+void enrol_root_lines(struct strs *out, const struct enrol *en);
+/* Add the hosts of `f` on which the server may be using the CLUSTER_KEYS of `h`. */
+void enrol_root_nodes(struct strs *out, const struct enrol *en, const struct enrol_host *h,
+	const struct fleet *f);
+/* Return {hosts}: those of this run, and the other nodes of their clusters. Caller frees. */
+struct doc *enrol_affected(const struct enrol *en);
+/* Append logins.sh, and its variables except those for clusters. */
+void enrol_define_logins(struct buf *script, const struct enrol *en, const struct enrol_host *h);
+void enrol_assign_list(struct buf *script, const char *name, const struct strs *v, const char *sep);
+/* True for an account that was made for one key, unlike a person's or root's. */
 bool enrol_is_own_account(const struct enrol_host *h, const char *login);
-/* The server's line in the authorized_keys of that login; NULL if it gets none. Caller frees. */
-char *enrol_key_line(const struct enrol *en, const struct enrol_host *h, enum identity id);
+/* Have the server log in again with each key. Where that works, remove its earlier key lines. */
+int enrol_settle_logins(struct enrol *en, struct err *e) WARN_UNUSED;
 
 /* summary.c: append in a few lines what would be watched, and which rights would be given. */
 void enrol_summarize_plan(struct buf *out, const struct enrol *en);

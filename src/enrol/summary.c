@@ -15,6 +15,7 @@
 #include "store/read.h"
 
 #define PROBLEMS_SHOWN 12
+#define UNTIL_SETUP ", until you run `sudo opsdeck setup` and enrol again"
 
 /* Append the texts of a map from enrol_group, under a title. */
 static void add_groups(struct buf *out, const char *title, const struct doc *texts)
@@ -27,19 +28,33 @@ static void add_groups(struct buf *out, const char *title, const struct doc *tex
 
 /* ---- rights ---- */
 
+/* Before the installation, this is what is planned. Afterwards, it is what the test has shown. */
 static const char *rights_of(const struct enrol *en, const struct enrol_host *h)
 {
 	const char *login = h->host->user[IDENTITY_READ];
+	bool is_root = str_eq(login, "root");
 
-	if (str_eq(login, "root"))
-		return "the server logs in as root, and can do anything";
-	if (h->host->sudo == SUDO_NONE)
-		return "the server uses your login, without sudo";
-	if (h->host->sudo == SUDO_ALL)
-		return "the server uses your login, which may do anything with sudo";
-	if (str_eq(login, en->me) || str_eq(login, h->login))
-		return "the server uses your login; sudo needs no password for the checks";
-	return "two accounts; sudo for the checks' exact commands";
+	if (!h->machine && h->host->sudo == SUDO_NONE)
+		return "the server runs the checks without sudo";
+	if (!h->machine)
+		return "the server's account may start the gate with sudo";
+	if (!doc_len(en->server_keys))
+		return is_root ? "not confined: the server has root's shell" UNTIL_SETUP
+			       : "not confined: the server has your shell" UNTIL_SETUP;
+	if (strs_has(&h->has, "tailscaled"))
+		return "not confined: Tailscale SSH ignores keys; run sshd on another port, and "
+		       "enrol that";
+	if (h->has_shell && h->cluster.n && is_root)
+		return "not confined: the server's keys still have root's shell on the cluster";
+	if (h->has_shell)
+		return "not confined: a key of the server got a shell; remove its other entries, "
+		       "or "
+		       "if this is Tailscale SSH, run sshd on another port and enrol that";
+	if (is_root)
+		return "the server logs in as root; its keys are confined to the gate";
+	if (str_eq(login, h->login))
+		return "your login, without sudo; the key is confined to a gate in your home";
+	return "two accounts; their keys are confined to the gate";
 }
 
 static void add_rights(struct buf *out, const struct enrol *en, const char *title)
@@ -164,19 +179,20 @@ static struct doc *report_host(struct buf *out, struct enrol_host *h, const stru
 	doc_set_bool(d, "enrolled", !h->error.code);
 	doc_set_str(d, "error", h->error.code ? h->error.msg : NULL);
 	doc_set_strs(d, "notes", &h->notes);
+	doc_set_strs(d, "pending", &h->pending);
 	doc_set_strs(d, "not_watched", &h->gaps);
 	doc_set(d, "findings", counts);
 	return d;
 }
 
-static bool is_enrolled(const struct enrol *en, const char *name)
+static void add_pending(struct buf *out, const struct enrol *en)
 {
-	const struct enrol_host *h;
+	CLEANUP(doc_freep) struct doc *texts = doc_new_map();
 
-	for (size_t i = 0; (h = enrol_next(en, &i));)
-		if (str_eq(h->name, name))
-			return true;
-	return false;
+	for (size_t i = 0; i < en->host_count; i++)
+		for (size_t k = 0; k < en->hosts[i]->pending.n; k++)
+			enrol_group(texts, en->hosts[i]->pending.v[k], en->hosts[i]->name);
+	add_groups(out, "Pending", texts);
 }
 
 static void add_problems(struct buf *out, const struct enrol *en, const struct snapshot *snap)
@@ -187,7 +203,7 @@ static void add_problems(struct buf *out, const struct enrol *en, const struct s
 		for (const struct finding *f = snap->findings;
 			f && f < snap->findings + snap->finding_count; f++) {
 			if (finding_state_rank(f->state) != rank ||
-				!finding_state_stands(f->state) || !is_enrolled(en, f->host) ||
+				!finding_state_stands(f->state) || !enrol_find(en, f->host) ||
 				++n > PROBLEMS_SHOWN)
 				continue;
 			buf_addf(out, "%s  %s %s %s | %s\n", n == 1 ? "\nNeeds a look\n" : "",
@@ -267,6 +283,7 @@ int enrol_report(struct doc **out, struct enrol *en, struct err *e)
 	add_problems(&text, en, snap);
 	failed = add_unwatched(&text, en);
 	add_rights(&text, en, "Rights that were given");
+	add_pending(&text, en);
 	add_alarms(&text, en);
 	out_printf("%s\n", buf_str(&text));
 	out_suggestions(snap->suggestions, false);

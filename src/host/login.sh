@@ -1,47 +1,165 @@
 #!/bin/sh
-# Reports that the login works, and what the host already has. login.c sets $reader and $apply to
-# the names of opsdeck's accounts, $runner to the runner's path, and $tools to what it needs.
-# shellcheck disable=SC2154
-command -v sudo >/dev/null && echo opsdeck:sudo
-{ id "$reader" && id "$apply"; } >/dev/null 2>&1 && echo opsdeck:accounts
-[ ! -e "$runner" ] || echo opsdeck:runner
-for tool in $tools; do
-	command -v "$tool" >/dev/null || echo "opsdeck:lacks $tool"
-done
-command -v sudo >/dev/null && printf 'opsdeck:line read %s\n' /etc/sudoers '/etc/sudoers.d/*'
-command -v apt-get >/dev/null && printf 'opsdeck:line may package %s\n' 'refresh all' 'upgrade *'
-systemctl list-units --type=service --state=running,failed --plain --full --no-legend 2>/dev/null |
-	while read -r unit _; do
-		case $unit in systemd-* | dbus* | *getty* | *@* | run-* | opsdeck*) continue ;; esac
-		# A unit that starts containers can be as good as root, whatever its name.
-		case $(systemctl show -- "$unit" | grep '^Exec') in
-		*docker* | *podman* | *containerd* | *nerdctl* | *crio* | *k3s* | *kubelet* | *lx[cd]* | *incus* | *nspawn*) continue ;;
+# Reports that the login works, and what the host already has. It changes nothing. login.c sets
+# $reader and $apply to the server's logins, $runner to the runner's path, and $tools to what the
+# runner needs.
+# shellcheck disable=SC2154,SC3043 # dash and BusyBox ash have local
+PATH=$PATH:/usr/sbin:/sbin
+
+say() {
+	printf 'opsdeck:%s\n' "$*"
+}
+
+has_program() {
+	command -v "$1" >/dev/null
+}
+
+report_installed() {
+	local tool
+	for tool in sudo useradd; do
+		if has_program $tool; then
+			say has $tool
+		fi
+	done
+	if id "$reader" >/dev/null 2>&1 && id "$apply" >/dev/null 2>&1; then
+		say has accounts
+	fi
+	if [ -e "$runner" ]; then
+		say has runner
+	fi
+	# The programs of BusyBox have no --version.
+	if { setpriv --version && prlimit --version && flock --version; } >/dev/null 2>&1; then
+		say has util-linux
+	fi
+	for tool in $tools; do
+		if ! has_program "$tool"; then
+			say lacks "$tool"
+		fi
+	done
+	if [ -e /etc/pve/corosync.conf ]; then
+		say cluster "$(sed -n 's/^[[:space:]]*cluster_name://p' /etc/corosync/corosync.conf 2>/dev/null)"
+	fi
+}
+
+# Several SSH servers may be installed. The one that counts is an ancestor of this shell.
+report_ssh_server() {
+	local pid=$$ name
+	while read -r name <"/proc/$pid/comm"; do
+		case $name in
+		sshd* | dropbear | tailscaled)
+			say has "$name"
+			return
+			;;
 		esac
-		echo "opsdeck:line may unit restart $unit"
-		[ "$(systemctl show --value -p CanReload -- "$unit")" != yes ] ||
-			echo "opsdeck:line may unit reload $unit"
+		pid=$(sed -n 's/^PPid:[[:space:]]*//p' "/proc/$pid/status")
 	done
-{ command -v docker || command -v podman; } >/dev/null && echo 'opsdeck:line inspect container,container-log *'
-for server in nginx apache2; do
-	[ ! -d /var/log/$server ] || echo "opsdeck:line inspect log /var/log/$server/*error.log"
-done
-# The configuration of what is there, without folders of keys, and without files that change by themselves.
-for path in /etc/ssh/sshd_config /etc/ssh/sshd_config.d /etc/fstab /etc/nftables.conf /etc/network/interfaces \
-	/etc/nginx/nginx.conf /etc/nginx/conf.d /etc/nginx/sites-available /etc/nginx/sites-enabled /etc/caddy/Caddyfile \
-	/etc/apache2/apache2.conf /etc/apache2/sites-available /etc/apache2/sites-enabled /etc/haproxy/haproxy.cfg \
-	/etc/docker/daemon.json /etc/fail2ban/jail.local /etc/fail2ban/jail.d /etc/samba/smb.conf /etc/exports \
-	/etc/postfix/main.cf /etc/unbound/unbound.conf /etc/unbound/unbound.conf.d /etc/dnsmasq.conf /etc/dnsmasq.d \
-	/etc/bind/named.conf.local /etc/bind/named.conf.options /etc/corosync/corosync.conf \
-	/etc/pve/storage.cfg /etc/pve/datacenter.cfg /etc/pve/jobs.cfg /etc/pve/firewall /etc/asterisk/pjsip.conf; do
-	[ ! -e $path ] || [ -h $path ] || echo "opsdeck:watch $path"
-done
-for path in /opt/*/ /opt/*/*/ /srv/ /srv/*/ /srv/*/*/ "$HOME"/ "$HOME"/*/ "$HOME"/*/*/; do
-	# Any account may have named the folder, and could add lines of its own with a line break.
-	case $path in *[[:cntrl:]]*) continue ;; esac
-	for name in compose.yaml compose.yml docker-compose.yaml docker-compose.yml compose.override.yaml compose.override.yml \
-		docker-compose.override.yaml docker-compose.override.yml .env; do
-		[ ! -f "$path$name" ] || printf 'opsdeck:watch %s\n' "$path$name"
+} 2>/dev/null
+
+# is_allowed LOGIN KEYWORD NAME...: true if sshd has no such list, or if it matches one of the names.
+is_allowed() (
+	set -f
+	client=${SSH_CONNECTION%% *}
+	patterns=$(sshd -T -C "user=$1,host=$client,addr=$client" 2>/dev/null | sed -n "s/^$2 //p")
+	shift 2
+	for pattern in ${patterns:-*}; do
+		for name; do
+			# shellcheck disable=SC2254 # it is a pattern
+			case $name in
+			${pattern%@*}) return 0 ;;
+			esac
+		done
 	done
-done
-[ ! -d /etc/pve ] || echo opsdeck:watch /etc/pve/priv/authorized_keys
-echo opsdeck:in
+	return 1
+)
+
+# Only root can ask sshd for its settings.
+report_barred_logins() {
+	local login
+	for login in opsdeck-read opsdeck-apply opsdeck-jump; do
+		# shellcheck disable=SC2046 # one word for each group
+		if ! is_allowed $login allowusers $login ||
+			! is_allowed $login allowgroups $login $(id -Gn $login 2>/dev/null); then
+			say barred $login
+		fi
+	done
+}
+
+offer_unit() {
+	case $1 in
+	systemd-* | dbus* | *getty* | *@* | run-* | opsdeck*) return ;;
+	esac
+	# A unit that starts containers can be as good as root, whatever its name.
+	case $(systemctl show -- "$1" | grep '^Exec') in
+	*docker* | *podman* | *containerd* | *nerdctl* | *crio* | *k3s* | *kubelet* | *lx[cd]* | *incus* | *nspawn*) return ;;
+	esac
+	say line may unit restart "$1"
+	if [ "$(systemctl show --value -p CanReload -- "$1")" = yes ]; then
+		say line may unit reload "$1"
+	fi
+}
+
+offer_boundary_lines() {
+	local unit server
+	if has_program sudo; then
+		say line read /etc/sudoers
+		say line read '/etc/sudoers.d/*'
+	fi
+	if has_program apt-get; then
+		say line may package refresh all
+		say line may package upgrade '*'
+	fi
+	systemctl list-units --type=service --state=running,failed --plain --full --no-legend 2>/dev/null |
+		while read -r unit _; do
+			offer_unit "$unit"
+		done
+	if has_program docker || has_program podman; then
+		say line inspect container,container-log '*'
+	fi
+	for server in nginx apache2; do
+		if [ -d /var/log/$server ]; then
+			say line inspect log "/var/log/$server/*error.log"
+		fi
+	done
+}
+
+# This leaves out directories of keys, and files that change by themselves.
+offer_configuration() {
+	local path
+	for path in /etc/ssh/sshd_config /etc/ssh/sshd_config.d /etc/fstab /etc/nftables.conf /etc/network/interfaces \
+		/etc/nginx/nginx.conf /etc/nginx/conf.d /etc/nginx/sites-available /etc/nginx/sites-enabled /etc/caddy/Caddyfile \
+		/etc/apache2/apache2.conf /etc/apache2/sites-available /etc/apache2/sites-enabled /etc/haproxy/haproxy.cfg \
+		/etc/docker/daemon.json /etc/fail2ban/jail.local /etc/fail2ban/jail.d /etc/samba/smb.conf /etc/exports \
+		/etc/postfix/main.cf /etc/unbound/unbound.conf /etc/unbound/unbound.conf.d /etc/dnsmasq.conf /etc/dnsmasq.d \
+		/etc/bind/named.conf.local /etc/bind/named.conf.options /etc/corosync/corosync.conf \
+		/etc/pve/storage.cfg /etc/pve/datacenter.cfg /etc/pve/jobs.cfg /etc/pve/firewall /etc/asterisk/pjsip.conf; do
+		if [ -e $path ] && [ ! -h $path ]; then
+			say watch $path
+		fi
+	done
+}
+
+offer_compose_files() {
+	local path name
+	for path in /opt/*/ /opt/*/*/ /srv/ /srv/*/ /srv/*/*/ "$HOME"/ "$HOME"/*/ "$HOME"/*/*/; do
+		# Any account may have named the directory, and could add lines of its own with a line break.
+		case $path in *[[:cntrl:]]*) continue ;; esac
+		for name in compose.yaml compose.yml docker-compose.yaml docker-compose.yml compose.override.yaml \
+			compose.override.yml docker-compose.override.yaml docker-compose.override.yml .env; do
+			if [ -f "$path$name" ]; then
+				say watch "$path$name"
+			fi
+		done
+	done
+}
+
+report_installed
+report_ssh_server
+if [ "$(id -u)" = 0 ]; then
+	report_barred_logins
+fi
+offer_boundary_lines
+offer_configuration
+offer_compose_files
+if [ -d /etc/pve ]; then
+	say watch /etc/pve/priv/authorized_keys
+fi
+say in

@@ -1,45 +1,107 @@
 #!/bin/sh
-# Takes all that opsdeck has installed off a host, and prints a line "opsdeck:left TEXT" for each thing that stays.
-# It follows logins.sh. remove.c sets $accounts to opsdeck's own, $shared to other logins that have the server's keys,
-# $comments to those of the keys, and $paths to the files and folders. Without $as_root, only keys are removed.
-# shellcheck disable=SC2154,SC2016
-left() { echo "opsdeck:left $*"; }
+# Takes all that opsdeck has installed off a host, and prints a note for each thing that stays. It
+# follows logins.sh. remove.c sets $paths to the files and directories, and $over_ssh unless this is
+# the server's machine. Without $as_root, only the login's own keys and gate are removed.
+# $other_rules is the sudoers file for a bastion that is still watched in another way.
+# shellcheck disable=SC2154,SC2016,SC3043 # dash and BusyBox ash have local
 
-if [ "$(ls -A /var/lib/opsdeck-host/waiting 2>/dev/null)" ]; then
-	echo 'a change still waits for its confirmation or rollback there' >&2
-	exit 1
+remove_keys() {
+	if ! has_account "$1" || is_own_account "$1"; then
+		return 0
+	fi
+	if has_cluster_keys "$1" && [ -n "$root_nodes" ]; then
+		if grep -qs ' opsdeck-read$' "$cluster_keys"; then
+			note "the server's keys in $cluster_keys, which it still needs for $root_nodes"
+		fi
+	elif ! set_lines "$1" ''; then
+		note "any keys of the server in the authorized_keys of $1"
+	fi
+}
+
+# The operator may have installed opsdeck itself below ~/.local, so name each file.
+remove_home_gate() {
+	as_login "$1" 'cd || exit
+		rm -f .opsdeck-sudo-refused
+		cd .local/lib/opsdeck || exit
+		rm -f list list-root opsdeck-gate gate-read gate-apply
+		cd || exit
+		rmdir -p .local/lib/opsdeck' 2>/dev/null
+}
+
+# If the gate stays for others, only their rules stay in its sudoers file.
+remove_rules() {
+	local file=/etc/sudoers.d/zz-opsdeck
+	if [ ! -e $file ]; then
+		return 0
+	fi
+	printf %s "$other_rules" >$file.new || return
+	chmod 440 $file.new || return
+	mv $file.new $file
+}
+
+remove_installation() {
+	local login
+	# shellcheck disable=SC2086 # one word for each path
+	rm -rf $paths
+	remove_rules || note 'the rules of its logins in /etc/sudoers.d/zz-opsdeck'
+	if [ -d /run/systemd/system ]; then
+		systemctl daemon-reload
+	fi
+	if grep -qs "^$lib/" /etc/shells; then
+		sed -i "\\|^$lib/|d" /etc/shells
+	fi
+	for login in $accounts; do
+		remove_account "$login"
+	done
+}
+
+if [ -n "$(ls -A /var/lib/opsdeck-host/waiting 2>/dev/null)" ]; then
+	fail 'a change still waits for its confirmation or rollback there'
 fi
 
-# On a bastion, the accounts belong to its own server.
-[ ! -e /etc/opsdeck/serve.yml ] || shared="$shared $accounts" accounts=''
-
-for login in $shared; do
-	id "$login" >/dev/null 2>&1 || continue
-	as_login "$login" 'rm -f "$HOME/.opsdeck-sudo-refused"'
-	if [ -e /etc/pve/corosync.conf ] && as_login "$login" 'readlink "$HOME/.ssh/authorized_keys" | grep -q ^/etc/pve/'; then
-		grep -qs " ${comments%% *}\$" /etc/pve/priv/authorized_keys &&
-			left "the server's keys in /etc/pve/priv/authorized_keys, which all nodes of the cluster share"
-		continue
-	fi
-	for comment in $comments; do
-		as_login "$login" "$set_key" '' '' "$comment" '' >/dev/null || left "the key $comment in the authorized_keys of $login"
+accounts="$own_accounts opsdeck-jump"
+if [ -n "$over_ssh" ] && [ -e "$lib/login.opsdeck" ]; then
+	# The server on this machine uses the gate.
+	paths="$lib/login.$read_login $lib/login.$apply_login"
+elif [ -z "$over_ssh" ] && [ -e "$lib/login.opsdeck-read" ]; then
+	# This machine is also watched over SSH.
+	paths="$lib/login.$read_login" accounts=''
+elif [ -e /etc/opsdeck/serve.yml ]; then
+	# The server on this machine runs the checks with `from: bastion` as opsdeck-check.
+	accounts="opsdeck-exec $accounts"
+else
+	accounts="opsdeck-check opsdeck-exec $accounts"
+fi
+# A server that was set up by a version without a gate runs its commands as the two logins.
+if grep -qs '=(opsdeck-read)' /etc/sudoers.d/opsdeck; then
+	for login in $own_accounts; do
+		confine_account "$login" /bin/false ''
 	done
-done
+	accounts=${over_ssh:+opsdeck-jump}
+fi
 
-for path in $paths; do
-	[ -z "$as_root" ] || rm -rf "$path"
-	if [ -e "$path" ] || [ -h "$path" ]; then left "$path"; fi
-done
-[ -z "$as_root" ] || [ ! -d /run/systemd/system ] || systemctl daemon-reload
+if [ -n "$over_ssh" ]; then
+	logins="$read_login $apply_login"
+	if [ -n "$as_root" ]; then
+		logins="$logins $(logins_with_keys)"
+	fi
+	for login in $(echo "$logins" | tr ' ' '\n' | sort -u); do
+		remove_keys "$login"
+	done
+	remove_home_gate "${SUDO_USER:-$(id -un)}"
+fi
+if [ -n "$as_root" ]; then
+	remove_installation
+fi
 
+for path in $paths "$(new_home opsdeck-)"*.old-*; do
+	if [ -e "$path" ] || [ -h "$path" ]; then
+		note "$path"
+	fi
+done
 for login in $accounts; do
-	id "$login" >/dev/null 2>&1 || continue
-	if [ "$as_root" ]; then
-		home=$(as_login "$login" 'rm -rf "$HOME/.ssh"; echo "$HOME"')
-		end_sessions "$login"
-		# Only the home that the enrolment has made: an account that was there before may have any.
-		case $home in */"$login") userdel -f -r "$login" ;; *) userdel -f "$login" ;; esac
-	fi 2>/dev/null
-	! id "$login" >/dev/null 2>&1 || left "the account $login"
+	if has_account "$login"; then
+		note "the account $login"
+	fi
 done
 echo opsdeck:done

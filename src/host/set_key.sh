@@ -1,23 +1,42 @@
 #!/bin/sh
-# Makes $2 the only line of the login's authorized_keys that ends with the comment $3; $1 is its key. With an empty $2,
-# there is none afterwards. If $4 is "sole", the account is opsdeck's, and no other line stays. Prints "replaced" if
-# another key was removed. The file is rewritten in place, because on Proxmox it is a link; appending first stops at a
-# full disk before the other keys are at risk.
+# set_key.sh LINES KEYS: make LINES the server's only lines in the authorized_keys of the account
+# that runs this. A line is the server's, whatever its options, if it ends with one of the server's
+# comments or contains one of KEYS. Both arguments have one item on each line, and may be empty.
+# shellcheck disable=SC3043 # dash and BusyBox ash have local
 umask 077
-f=$HOME/.ssh/authorized_keys
-[ "$4" = sole ] || [ ! -w /etc/dropbear/authorized_keys ] || f=/etc/dropbear/authorized_keys
-ours=" $3\$"
-[ "$4" != sole ] || { ours=. && rm -f "${f}2"; }
+keys=${2:-no line has this text}
 
-# A line with this key stays, unless it lacks a permission: the nodes of a cluster share the file.
-old=$(grep -s -e "$ours" "$f" | grep -vF -e "${1:-no key has this}")
-weak=$(grep -sxF "restrict $1 $3" "$f" | grep -vxF -e "$2")
-if [ "$2" ] && { [ "$weak" ] || ! grep -qsF "$1" "$f"; }; then
-	mkdir -p "${f%/*}" || exit
-	[ -z "$(tail -c 1 "$f" 2>/dev/null)" ] || echo >>"$f" || exit
-	printf '%s\n' "$2" >>"$f" || exit
+other_lines() {
+	grep -avE ' opsdeck-(read|apply)[[:space:]]*$' "$1" | grep -avF -e "$keys"
+}
+
+# replace_lines FILE LINES
+replace_lines() {
+	local ours others
+	ours=$(
+		grep -asE ' opsdeck-(read|apply)[[:space:]]*$' "$1"
+		grep -asF -e "$keys" "$1" | grep -avE ' opsdeck-(read|apply)[[:space:]]*$'
+	)
+	if [ "$ours" = "$2" ]; then
+		return 0
+	fi
+	mkdir -p "${1%/*}" || return
+	# Append first: on a full disk this fails before the other keys are at risk.
+	printf '\n%s\n' "$2" >>"$1" || return
+	if [ ! -r "$1" ]; then
+		echo "cannot read $1" >&2
+		return 1
+	fi
+	others=$(other_lines "$1")
+	# Write in place, because on Proxmox the file is a link.
+	printf "%s${others:+\\n}%s${2:+\\n}" "$others" "$2" >"$1"
+}
+
+# OpenWrt keeps root's keys here.
+if [ -w /etc/dropbear/authorized_keys ]; then
+	replace_lines /etc/dropbear/authorized_keys "$1" || exit
+	replace_lines "$HOME/.ssh/authorized_keys" '' || exit
+else
+	replace_lines "$HOME/.ssh/authorized_keys" "$1" || exit
 fi
-[ "$old$weak" ] || exit 0
-rest=$(grep -vxF -e "${old:-$weak}" -e "${weak:-$old}" "$f")
-[ $? -le 1 ] && printf "%s${rest:+\\n}" "$rest" >"$f" || exit
-[ -z "$old" ] || echo replaced
+replace_lines "$HOME/.ssh/authorized_keys2" ''

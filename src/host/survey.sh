@@ -1,24 +1,50 @@
 #!/bin/sh
 # The functions for the scripts under `detect`; see opsdeck-check(5). survey.c puts them before each script, with some
 # of src/host/.
+# shellcheck disable=SC3043 # dash and BusyBox ash have local
 PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/bin LC_ALL=C
 export PATH LC_ALL
 cd / || exit
 
 # Any account may have named a file, and could add lines of its own with a line break.
-say() { case $* in *[[:cntrl:]]*) ;; *) printf 'opsdeck:%s\n' "$*" ;; esac }
-note() { say note "$@"; }
+say() {
+	case $* in
+	*[[:cntrl:]]*) ;;
+	*) printf 'opsdeck:%s\n' "$*" ;;
+	esac
+}
+
 # words VERB NAME WORDS...: one odd word must not spoil the whole list.
 words() {
+	local word
 	for word; do
-		case $word in '' | *[!A-Za-z0-9_./:@+=-]*) note "$(shown "$3") is left out: it has unusual characters" && return ;; esac
+		case $word in
+		'' | *[!A-Za-z0-9_./:@+=-]*)
+			note "$(shown "$3") is left out: it has unusual characters"
+			return
+			;;
+		esac
 	done
 	say "$@"
 }
+
+note() { say note "$@"; }
 param() { words param "$@"; }
 item() { words item "$@"; }
 hint() { words hint "$@"; }
-watch() { case $1 in *[[:space:]]*) ;; *) say watch "$1" ;; esac }
 
-# shown PLACE: a path as it is. The rest of a URL may have a secret.
-shown() { case $1 in /*) printf %s "$1" ;; *) printf '%s...' "${1%%[!A-Za-z0-9.-]*}" ;; esac }
+# A blank would split the path into several patterns.
+watch() {
+	case $1 in
+	*[[:space:]]*) ;;
+	*) say watch "$1" ;;
+	esac
+}
+
+# shown PLACE: print a path as it is, but only the start of a URL, which may contain a secret.
+shown() {
+	case $1 in
+	/*) printf %s "$1" ;;
+	*) printf '%s...' "${1%%[!A-Za-z0-9.-]*}" ;;
+	esac
+}

@@ -249,7 +249,8 @@ static void add_own_changes(struct adopt *a, const char *host, const struct chec
 	doc_strs(&keys, doc_get(a->r->args, "keys"));
 	own_changes_find(&files, a->core, host, c->check->name, &c->answer, &keys);
 	for (size_t i = 0; i < files.keys.n; i++)
-		add_file(a, host, files.keys.v[i], files.values.v[i], strlen(files.values.v[i]));
+		add_file(a, host, files.keys.v[i], files.values.v[i],
+			files.values.v[i] ? strlen(files.values.v[i]) : 0);
 }
 
 static void on_host(void *arg, struct host_result *g)

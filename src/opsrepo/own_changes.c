@@ -37,11 +37,30 @@ static bool differs_by_keys(
 {
 	CLEANUP(buf_finish) struct buf before = {0}, after = {0};
 
-	if (!str_eq(path_base(path), "authorized_keys") || !*new)
+	if (!str_eq(path_base(path), "authorized_keys") || (!*old && !*new))
 		return false;
 	add_other_keys(&before, old, NULL);
 	add_other_keys(&after, new, ours);
 	return str_eq(buf_str(&before), buf_str(&after));
+}
+
+/* The enrolment gives opsdeck's accounts homes that only root can change. */
+static bool is_in_new_home(const struct manifest_entry *e)
+{
+	return strstr(e->path, "/opsdeck-") && !e->uid && !e->gid && e->mode == 0644;
+}
+
+/* The enrolment removes this account from a host that is no longer a jump host. */
+static void drop_jump_keys(
+	struct strmap *out, struct manifest *kept, const struct manifest *live, const char *check)
+{
+	static const char path[] = "home/opsdeck-jump/.ssh/authorized_keys";
+	CLEANUP_FREE char *below = path_join(check, path);
+
+	if (manifest_get(kept, path) && !manifest_get(live, path)) {
+		manifest_remove(kept, path);
+		strmap_set(out, below, NULL);
+	}
 }
 
 void own_changes_find(struct strmap *out, const struct server_core *core, const char *host,
@@ -71,10 +90,11 @@ void own_changes_find(struct strmap *out, const struct server_core *core, const 
 			(old && was && str_eq(was->copy, e->copy) &&
 				redact_equal_but(old->data, new->data, lost))) {
 			strmap_set(out, below, new->data);
-			if (!was)
+			if (!was || is_in_new_home(e))
 				manifest_put(&kept, e);
 		}
 	}
+	drop_jump_keys(out, &kept, &live, check);
 	buf_adds(&text, MANIFEST_HEAD);
 	manifest_write(&text, &kept);
 	if (out->keys.n)

@@ -10,10 +10,14 @@
 #include "codec/doc.h"
 #include "core/core.h"
 #include "core/host_keys.h"
+#include "estate/estate.h"
+#include "estate/gate/gate.h"
 #include "port/ssh/ssh.h"
 
 #define FILE_MAX ((size_t)8 << 20)
 #define KEYGEN_MS 10000
+#define LOGIN_MS 60000
+#define LOGIN_OUTPUT_MAX 65536
 #define NAME_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.:%_-/"
 
 static int add_public_key(struct doc *out, const char *name, const char *key, struct err *e)
@@ -81,12 +85,98 @@ static int host_keys(struct doc *out, struct req *r, const char *name, struct er
 	return 0;
 }
 
+/* ---- testing the server's logins ---- */
+
+struct login_test {
+	struct req *r;
+	struct doc *answer;
+	int left; /* logins, and one more while they are being started */
+};
+
+struct tested_login {
+	struct login_test *test;
+	struct doc *result; /* of its host, inside the answer */
+};
+
+static void end_login(struct login_test *test)
+{
+	struct server_core *core = test->r->core;
+
+	if (--test->left)
+		return;
+	req_answer(test->r, test->answer);
+	core_return(core);
+	free(test);
+}
+
+static void on_login(void *arg, struct transport_result *r)
+{
+	CLEANUP_FREE struct tested_login *login = arg;
+	bool shell = strstr(buf_str(&r->out), GATE_HAS_SHELL);
+
+	if (shell)
+		doc_set_bool(login->result, "shell", true);
+	if (strstr(buf_str(&r->out), "opsdeck-host " RUNNER_VERSION "\n"))
+		doc_set_bool(login->result, "gate", true);
+	else if (r->ended && !(shell && r->exit_status == GATE_MISSING_STATUS))
+		err_set(&r->error, ERR_FAIL, "the gate does not answer (exit status %d): %.*s",
+			r->exit_status, (int)strcspn(buf_str(&r->err), "\n"), buf_str(&r->err));
+	if (r->error.code)
+		doc_set_str(login->result, "error", r->error.msg);
+	end_login(login->test);
+}
+
+static void start_logins(struct login_test *test, struct transport *ssh, const struct host *h)
+{
+	static const char hello[] = RUNNER_VERSION " hello\n";
+	struct tested_login login = {.test = test, .result = doc_new_map()};
+
+	doc_set(test->answer, h->name, login.result);
+	for (enum identity id = 0; id < IDENTITY_COUNT; id++) {
+		CLEANUP_FREE char *script = gate_script(id);
+		const struct transport_spec spec = {.host = h,
+			.identity = id,
+			.new_login = true,
+			.to_gate = true,
+			.script = script,
+			.input = hello,
+			.input_len = strlen(hello),
+			.out_max = LOGIN_OUTPUT_MAX,
+			.err_max = LOGIN_OUTPUT_MAX,
+			.deadline_ms = LOGIN_MS};
+
+		if (id == IDENTITY_APPLY && h->sudo == SUDO_NONE)
+			continue;
+		test->left++;
+		ssh->ops->start(ssh, &spec, on_login, xmemdup(&login, sizeof login));
+	}
+}
+
+static void test_logins(struct req *r, const struct fleet *f)
+{
+	struct transport *ssh = r->core->transports[TRANSPORT_SSH];
+	struct login_test *test = xcalloc(1, sizeof *test);
+	CLEANUP(strs_finish) struct strs names = {0};
+
+	*test = (struct login_test){.r = r, .answer = doc_new_map(), .left = 1};
+	core_borrow(r->core);
+	doc_strs(&names, doc_get(r->args, "hosts"));
+	for (size_t i = 0; i < names.n; i++)
+		ssh_reconnect(ssh, names.v[i]);
+	for (size_t i = 0; i < f->host_count; i++)
+		if (f->hosts[i].transport == TRANSPORT_SSH && strs_has(&names, f->hosts[i].name))
+			start_logins(test, ssh, &f->hosts[i]);
+	end_login(test);
+}
+
 /*
  * {} -> {read, apply}: the server's public keys, or {} if serve.yml names none.
  * {name, port, add?, host?} -> {keys}: the keys that were trusted for that name in known_hosts. If
  * there were none, trust those in `add`. Only `opsdeck host trust` replaces a key. With `host`, try
  * its login again even if it was refused a moment ago.
  * {name, port, forget: true} -> {}: trust them no longer.
+ * {hosts} -> {HOST: {gate?, shell?, error?}}: drop the connections to these hosts, and log in with
+ * each key. `gate` means that the gate answered, and `shell` that a key is not confined.
  */
 int handle_keys(struct req *r, struct err *e)
 {
@@ -94,6 +184,10 @@ int handle_keys(struct req *r, struct err *e)
 	const char *host = doc_get_str(r->args, "host", NULL);
 	CLEANUP(doc_freep) struct doc *answer = doc_new_map();
 
+	if (doc_get(r->args, "hosts") && r->core->estate) {
+		test_logins(r, r->core->estate->fleet);
+		return 0;
+	}
 	if (host)
 		ssh_unblock(r->core->transports[TRANSPORT_SSH], host);
 	if (name ? host_keys(answer, r, name, e) : public_keys(answer, &r->core->config, e))

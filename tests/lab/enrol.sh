@@ -139,7 +139,7 @@ failed_sudos() # HOST
 		grep -Ec 'failure|failed|incorrect password|password is required|not allowed|NOT in sudoers' || true
 }
 
-# stray_file_is_removed HOST [PASSWORD]: with a password, max leaves the permit, and otherwise the server.
+# stray_file_is_removed HOST [PASSWORD]: max leaves the permit, with the password if his sudo wants one.
 stray_file_is_removed()
 {
 	local id
@@ -149,7 +149,7 @@ stray_file_is_removed()
 	id=$(propose <<<"{restore: sudoers, host: $1}")
 	review "$id"
 	if [ $# = 1 ]; then
-		approve_reviewed "$id" "$1" >"$tmp/approved" 2>&1 || fail "approve: $(cat "$tmp/approved")"
+		approve_reviewed "$id" "$1 as myself" >"$tmp/approved" 2>&1 || fail "approve: $(cat "$tmp/approved")"
 	else
 		as max ssh -o StrictHostKeyChecking=accept-new "$1" true </dev/null # or he could not be sure who gets it
 		screen_open "approve$answers" max proposal approve "$id" --review-hash "$shown" -m Stray. \

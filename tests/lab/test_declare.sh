@@ -105,4 +105,4 @@ done
 name_repository ''
 answer 'to make the changes' yes
 enrol_end
-lacks "$(as max cat fleet.yml; on web1 cat /etc/sudoers.d/zz-opsdeck)" 'restic|backup' "what is left"
+lacks "$(as max cat fleet.yml; on web1 cat /usr/local/lib/opsdeck/list-root)" 'restic|backup' "what is left"

@@ -25,10 +25,10 @@ holds "$(finding node2 quorum)" '^(ok|warn|crit)' "what node2 runs"
 holds "$(finding store1 qnetd)" '^(ok|warn|crit)' "what store1 runs"
 lacks "$(finding store1 containers)" '^none' "what store1 runs"
 lacks "$(deck max status --all)" '^web1 +(qnetd|quorum|corosync-links|containers|image-age) ' "what is only installed"
-same "$(as max grep -c 'sudo: all' fleet.yml)" 1 "hosts with sudo: all"
-on store1 test ! -e /etc/sudoers.d/zz-opsdeck || fail "a sudoers file for a login that needs none"
+lacks "$(as max cat fleet.yml)" 'sudo: all' "fleet.yml"
+holds "$(finding web1 reachable)" 'not confined' "a host before setup"
 holds "$(deck max host sudoers bastion)" '^max ALL=' "the login of this machine"
-lacks "$(deck max host sudoers bastion)" 'opsdeck-host' "what max may do here"
+lacks "$(deck max host sudoers bastion)" 'opsdeck-gate apply' "what max may do here"
 
 say "the first change"
 stray_file_is_removed node1 "$password"
@@ -41,9 +41,7 @@ every_check_runs_again
 
 say "again: it renews the file, and needs no password where sudo wants none"
 on web1 sh -c 'echo "# by hand" >>/etc/sudoers.d/zz-opsdeck; echo "max ALL=(ALL) NOPASSWD: ALL" >/etc/sudoers.d/max'
-on store1 sh -c 'echo "max ALL=(ALL) PASSWD: /usr/bin/tar" >>/etc/sudoers.d/max'
 refused 0 "a second run" deck max enrol web1 store1 --yes
-lacks "$(as max cat fleet.yml)" 'sudo: all' "a later rule that wants a password"
 same "$(on web1 cat /etc/sudoers.d/zz-opsdeck)" "$(deck max host sudoers web1)" "the renewed file"
 holds "$(finding web1 sudoers)" '^drift' "the line that was changed by hand"
 

@@ -14,7 +14,7 @@ give_max_his_key
 as max install -m 0600 /dev/stdin .ssh/config <<<'Host web1'
 deck max init ops --from-ssh-config >/dev/null
 deck max enrol --all --yes </dev/null
-holds "$(as max cat fleet.yml)" 'sudo: all' "the fleet with max's login"
+holds "$(finding web1 reachable)" 'not confined' "the host with max's login"
 
 screen_open early max
 screen_wait 'operator max'
@@ -23,14 +23,22 @@ screen_wait 'restart opsdeck' 120
 same "$(deck max server info --repo /home/max/ops --json | json "d['system']")" True "the server of the old folder"
 refused 1 "a second server" on bastion pgrep -u max -f 'server run --on-demand'
 deck max enrol --all --yes </dev/null
-lacks "$(as max cat fleet.yml)" 'sudo: all' "the fleet with the server's accounts"
+holds "$(finding web1 reachable)" '^ok answers' "the host with the server's accounts"
 # The databases in many containers run as 999.
-for h in "${all_hosts[@]}"; do holds "$(on "$h" id opsdeck-read)" '^uid=7[0-7][0-9].* gid=7[0-7][0-9]' "the account on $h"; done
-holds "$(on web1 ls /home)" 'opsdeck-read\.old-' "the home of the deleted account"
+holds "$(on web1 id opsdeck-read)" '^uid=7[0-7][0-9].* gid=7[0-7][0-9]' "the account"
+same "$(on web1 find /home/opsdeck-read ! -user root)" '' "files of the deleted account"
 sweep
 for h in "${all_hosts[@]}"; do lacks "$(finding "$h" sudoers)" 'opsdeck host enrol|sudo line|^none' "sudoers on $h"; done
 
 holds "$(cat "$tmp/setup")" 'opsdeck host enrol --all' "what setup asks for"
+
+say "the bastion can also be watched over SSH"
+as max tee -a /home/max/.ssh/config <<<$'Host self\n  HostName bastion' >/dev/null
+refused 0 "enrolling it" deck max enrol self --yes
+sweep
+for h in bastion self; do holds "$(finding $h sudoers)" '^ok' "a command of root on $h"; done
+refused 0 "removing it" deck max host remove self --yes
+lacks "$(on bastion cat /etc/passwd /etc/sudoers.d/zz-opsdeck)" opsdeck-read "the bastion"
 
 say "setup raises no finding about itself, also with another role, but its file is watched"
 as max sudo opsdeck setup --viewer vera --yes >/dev/null

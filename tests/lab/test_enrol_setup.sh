@@ -30,8 +30,8 @@ answer 'Type adopt' adopt
 enrol_end
 all_are_judged
 same "$(as max git rev-parse HEAD)" "$(ops_git rev-parse HEAD)" "max's clone"
-holds "$(on web1 cat /home/opsdeck-read/.ssh/authorized_keys)" '^restrict,port-forwarding ssh-' "the jump host's key"
-holds "$(on node1 cat /home/opsdeck-read/.ssh/authorized_keys)" '^restrict ssh-' "the read key"
+holds "$(on web1 cat /home/opsdeck-read/.ssh/authorized_keys)" '^restrict,port-forwarding,.*permitopen="node1:22",command=' "the jump host's key"
+holds "$(on node1 cat /home/opsdeck-read/.ssh/authorized_keys)" '^restrict,command="[^ ]*/gate-read" ssh-' "the read key"
 lacks "$(on node1 cat /etc/sudoers.d/zz-opsdeck)" 'max' "the sudoers file"
 
 say "restarts are offered, but none that starts containers"

@@ -39,7 +39,7 @@ logins()
 	for to in read:opsdeck-read@web1 apply:opsdeck-apply@web1 read:root@node2 apply:root@node2; do
 		key=$1/${to%%:*} to=${to#*:}
 		! ssh -F /dev/null -o BatchMode=yes -o IdentitiesOnly=yes -o "UserKnownHostsFile=$known_hosts" -i "$key" \
-			"${to%@*}@$("$lab" addr "${to#*@}")" true 2>/dev/null || n=$((n + 1))
+			"${to%@*}@$("$lab" addr "${to#*@}")" true <<<'1 hello' >/dev/null 2>&1 || n=$((n + 1))
 	done
 	echo $n
 }
@@ -51,13 +51,12 @@ steal_keys()
 	on bastion tar -C /etc/opsdeck -cf - read apply | tar -C "$tmp/$1" -xf - --no-same-owner
 	same "$(logins "$tmp/$1")" 4 "logins with the server's keys"
 	ssh -F /dev/null -o BatchMode=yes -o "UserKnownHostsFile=$known_hosts" -i "$tmp/$1/read" \
-		"opsdeck-read@$("$lab" addr web1)" 'exec sleep 1001' </dev/null &
-	until_true 10 "the thief's session" on web1 pgrep -fx 'sleep 1001'
+		-fNMS "$tmp/$1.login" "opsdeck-read@$("$lab" addr web1)"
 }
 keys_are_dead() # NAME
 {
 	same "$(logins "$tmp/$1")" 0 "logins with the old keys"
-	refused 1 "the thief's session" on web1 pgrep -fx 'sleep 1001'
+	refused 255 "the thief's connection" ssh -F /dev/null -S "$tmp/$1.login" -O check web1
 }
 
 save_clone() { as max git bundle create -q - HEAD main >"$tmp/bundle"; }

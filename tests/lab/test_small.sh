@@ -44,7 +44,7 @@ change() # HOST STEP
 {
 	id=$(propose_step "$2")
 	review "$id"
-	approve_reviewed "$id" "$1" >/dev/null || fail "approve $id"
+	approve_reviewed "$id" "$1$([[ $2 = */etc/motd* ]] || echo ' as myself')" >/dev/null || fail "approve $id"
 }
 
 all_hosts=(bastion node1 web1) checks=(disk memory services sudoers suid)
@@ -62,7 +62,10 @@ estate_repo
 estate_setup
 all_hosts=(node1 web1)
 estate_trust
-deck max host sudoers node1 --script | on node1 chroot /small /bin/sh || fail "the runner of node1"
+give_max_his_key
+sweep # the server now sends scripts, and must notice the gate
+refused 0 "the enrolment of node1" deck max host enrol node1 --yes
+holds "$(finding node1 reachable)" '^ok answers' "a forced command with dropbear"
 all_hosts=(web1)
 estate_sudoers
 sweep
@@ -81,7 +84,7 @@ holds "$(finding web1 sudoers)" '^ok' "sudo from tcsh"
 
 say "what BusyBox cannot do is unknown, with the reason"
 holds "$(finding node1 suid)" '^unknown .*BusyBox cannot do this: find' "an option that is missing"
-holds "$(finding node1 services)" '^unknown .*systemctl.*No such file' "a tool that is missing"
+holds "$(finding node1 services)" '^unknown .*systemctl.*not found' "a tool that is missing"
 
 say "changes"
 motd='file: /etc/motd, content: "Hello!\n"'
@@ -108,7 +111,7 @@ done
 say "a rollback with BusyBox"
 on node1 chown 7:8 /small/etc/motd
 id=$(propose_step '{host: node1, file: /etc/motd, content: other, mode: "0600"}, {host: node1, command: [/bin/false]}')
-refused 1 "a change that fails" approve "$id" node1
+refused 1 "a change that fails" approve "$id" 'node1 as myself'
 same "$(proposal_state "$id") $(on node1 sh -c 'stat -c %u:%g:%a /small/etc/motd; cat /small/etc/motd' | xargs)" \
 	'rolled-back 7:8:644 Hello!' "the file after the rollback"
 say "a time limit with BusyBox"
@@ -118,7 +121,7 @@ on node1 sh -c 'cat >/small/bin/stubborn; chmod 0755 /small/bin/stubborn' <<-'EN
 	while true; do sleep 1; done
 END
 id=$(propose_step '{host: node1, command: [/bin/stubborn], timeout: 5s}')
-refused 1 "a step that hangs" approve "$id" node1
+refused 1 "a step that hangs" approve "$id" 'node1 as myself'
 same "$(on node1 cat /small/signals)" TERM "the signals"
 ! on node1 pgrep -fx '/bin/sh /bin/stubborn' || fail "the step is still running"
 say "the timer with BusyBox"

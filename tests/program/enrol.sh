@@ -93,6 +93,7 @@ has "$said" 'h001: failed: its host key is unknown'
 has "$said" "$(ssh-keygen -lf ../sshd/h001/key.pub | cut -d' ' -f2)"
 has "$said" 'h002: failed: its host key has changed'
 has "$said" 'Connection refused'
+has "$said" 'h000: not confined: '
 is "$(git status --short; git log --format=%s -1 HEAD^)" 'fleet: enrol h000'
 has "$(cat fleet.yml)" 'sudo: none'
 lacks "$(cat fleet.yml)" h001

@@ -124,9 +124,11 @@ refused 4 'never had a host' host remove nobody --yes
 
 step='a key takes the place of the earlier one'
 keys=../.ssh/authorized_keys
-set_key() { sh "$src/src/host/set_key.sh" "ssh-ed25519 $1" "$2 ssh-ed25519 $1 opsdeck-read" opsdeck-read "${3:-}"; }
-printf 'ssh-ed25519 MINE max' >$keys
-is "$(set_key OLD restrict; set_key OLD restrict; set_key NEW restrict)" replaced
-is "$(set_key NEW restrict,port-forwarding; set_key NEW restrict; set_key MINE restrict >/dev/null; cat $keys)" 'ssh-ed25519 MINE max'
-is "$(set_key NEW restrict sole; cat $keys)" 'replaced
-restrict ssh-ed25519 NEW opsdeck-read'
+set_key() { sh "$src/src/host/set_key.sh" "$1" 'ssh-ed25519 NEW'; }
+line='restrict,command="gate" ssh-ed25519 NEW opsdeck-read'
+printf '%s\n' 'restrict,port-forwarding ssh-ed25519 NEW opsdeck-read' 'command="a b" ssh-ed25519 NEW by hand' \
+	'ssh-ed25519 OLD opsdeck-apply' | tee ${keys}2 >$keys
+printf 'ssh-ed25519 MINE max' >>$keys
+is "$(set_key "$line"; set_key "$line"; cat $keys ${keys}2)" "ssh-ed25519 MINE max
+$line"
+is "$(set_key ''; cat $keys)" 'ssh-ed25519 MINE max'

@@ -9,6 +9,7 @@
 #include "base/event/loop.h"
 #include "base/mem.h"
 #include "base/strs.h"
+#include "port/ssh/common/route.h"
 #include "port/ssh/hostkey/known_cache.h"
 #include "port/ssh/keyscan.h"
 #include "port/ssh/mux/jump.h"
@@ -105,6 +106,15 @@ void ssh_use_agent(struct transport *t, const char *agent, bool new_keys)
 		s->blocked_until_ms = 0;
 	if (new_keys)
 		jump_retire(ssh, false);
+}
+
+void ssh_reconnect(struct transport *t, const char *host)
+{
+	for (struct session *s = ((struct ssh *)t)->sessions; s; s = s->next)
+		for (size_t i = 0; i < s->route->count; i++)
+			if (str_eq(s->route->stops[i].at.name, host))
+				s->use = SESSION_REPLACED;
+	jump_retire((struct ssh *)t, true);
 }
 
 void ssh_unblock(struct transport *t, const char *host)

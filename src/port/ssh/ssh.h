@@ -41,6 +41,9 @@ struct transport *ssh_transport_new(const struct ssh_config *config, struct err 
 /* Replace ssh_config.agent for later logins; it is copied. With `new_keys`, hosts that refused a
  * login are tried again at their next run. */
 void ssh_use_agent(struct transport *t, const char *agent, bool new_keys);
+/* Give no further runs to the open connections to or through this host: they keep the rights that
+ * their key had at the login. Runs that have begun may finish. */
+void ssh_reconnect(struct transport *t, const char *host);
 /* If this host refused a login, try again at its next run. */
 void ssh_unblock(struct transport *t, const char *host);
 
