@@ -230,10 +230,22 @@ the exit status is 1.
 ## Accounts
 
 If the server has SSH keys of its own, as after *opsdeck setup*, the enrolment creates
-the accounts opsdeck-read and opsdeck-apply with these keys. Where you log in as
-root, the keys are added to that account instead. With *--no-sudo*, the read key is
-added to yours; to use sudo later, enrol the host by name without that option. Jump
-hosts are enrolled too. A ProxyCommand and choices of algorithms are copied to
+the accounts opsdeck-read and opsdeck-apply with these keys, which can only start the gate.
+If you log in as root, and the host has no sudo or sshd admits no other account, root gets
+the keys instead, with the same restriction. With *--no-sudo*, your login gets the read key;
+to use sudo later, enrol the host by name without that option.
+
+The server then logs in with each key, and tests that it gets no shell. Once that login works,
+its earlier lines are removed from all other accounts. The nodes of a Proxmox cluster share root's
+file: its lines are restricted when each node that needs them has the gate, and removed with the
+last such node. The report says what is pending.
+
+If one of the two accounts had a shell, its processes and jobs are ended, and a home with files
+of its own is moved to _/home/NAME.old-XXXXXX_.
+
+Jump hosts are enrolled too. The read key can connect through one only to the hosts behind it, so a
+new host there needs an enrolment. Root's key never forwards: such a jump host gets the
+account opsdeck-jump. A ProxyCommand and choices of algorithms are copied to
 _/etc/opsdeck/ssh_config_.
 
 ## The boundary

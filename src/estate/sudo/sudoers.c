@@ -81,7 +81,8 @@ bool sudoers_is_intact(const char *text, size_t n)
 
 char *sudoers_older_reference(const struct host *h)
 {
-	return xasprintf(OLDER "%s\n%s\n", h->user[IDENTITY_READ], h->user[IDENTITY_APPLY]);
+	return xasprintf(OLDER "opsdeck-read\nopsdeck-apply\n%s\n%s\n", h->user[IDENTITY_READ],
+		h->user[IDENTITY_APPLY]);
 }
 
 /* Such a version gave its own logins one exact command on each line. */
