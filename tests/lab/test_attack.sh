@@ -68,7 +68,7 @@ as max sh -ec "cd; $clone; cd ops; cat >fleet.yml" <<-'END'
 	    tags: [linux]
 END
 printf 'may file write %s owner=* group=* mode=*\n' '/opt/*' /etc/cron.d/job |
-	as max sh -ec 'mkdir boundary; cat >boundary/bastion; git add boundary'
+	as max sh -ec 'mkdir boundary; { cat; echo inspect command; } >boundary/bastion; git add boundary'
 as max sh -ec 'cat >policy.yml; git commit -qam "our files"; git push -q' <<-'END'
 	rules:
 	  - {name: four eyes, paths: [memory/grave.md], action: two-person}

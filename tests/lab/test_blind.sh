@@ -35,7 +35,7 @@ add_check() # NAME SHELL [TIMEOUT]: a check that runs this as root
 }
 
 sent() { until_true 60 "the message /$1/" on bastion journalctl -q -t phone -g "$1"; }
-hung() { on web1 pgrep -x 'df|stat|deaf'; }
+hung() { on web1 pgrep -x 'df|stat'; }
 pinged() { until_true 20 "a ping" on bastion rm /run/pinged; }
 
 # Only a regular sweep can notice this, since none is requested.
@@ -122,7 +122,7 @@ on web1 systemd-run -q --wait -u broken false || true
 sweep
 same "$(hung)" "$before" "the hung processes"
 holds "$(finding web1 disk)" 'still hangs' "df"
-holds "$(finding web1 deaf)" 'still hangs' "a command of root"
+holds "$(finding web1 deaf)" 'time limit$' "a command of root that ignores SIGTERM is killed"
 sent 'broken'
 
 say "meanwhile, another host loses a unit and its backups"
