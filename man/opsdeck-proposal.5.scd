@@ -259,7 +259,7 @@ Then the entries of *verify* run. Each has a *host* or *hosts*, and these keys:
 *command*
 	Or this command must succeed within *timeout*. It runs only once, unless the
 	entry has one of the next two keys. It runs without rights, and the host's boundary
-	needs the line "inspect command". A command that needs rights, or a set-user-ID program,
+	needs "inspect command" or "inspect \*". A command that needs rights, or a set-user-ID program,
 	must be a step.
 
 *within*, *stays*

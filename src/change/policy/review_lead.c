@@ -78,9 +78,7 @@ static char *verb_of(const struct decide_review *in, const struct step *s, size_
 	const char *words = kind ? strmap_get(&kind->does, s->verb) : NULL;
 
 	if (s->argv.n && h && !host_is_own_account(h))
-		words = verifies && !str_eq(h->user[IDENTITY_READ], "root")
-				? "run, with the read login,"
-				: "run, as root,";
+		words = verifies ? "run, without rights," : "run, as root,";
 	else if (!s->host)
 		words = step_removes(s) ? "remove" : *in->references->v[i] ? "change" : "create";
 	else if (step_is(s, KIND_FILE) && str_eq(s->verb, "write"))

@@ -112,7 +112,7 @@ void own_login_start(const struct own_login_spec *spec);
 
 /* Verify a wave: the changed hosts must admit new logins, checks must be ok, and commands must exit
  * with 0, each in time and for long enough (struct patience). Checks see the references and params
- * that the change brings. Checks and commands use the read login. A freeze fails the verification.
+ * that the change brings. A freeze fails the verification.
  * All pointers are borrowed until on_end. */
 struct verify_spec {
 	struct server_core *core;
