@@ -208,7 +208,9 @@ static int test_logins(struct doc **answers, struct enrol *en, struct err *e)
 
 		h->has_shell = doc_get_bool(answer, "shell", false);
 		if (error)
-			err_set(&h->error, ERR_REFUSED, "you can log in, but opsdeck cannot: %s",
+			err_set(&h->error, ERR_REFUSED,
+				"you can log in, but opsdeck cannot: %.300s (if sshd has "
+				"AllowUsers or AllowGroups, add both of opsdeck's logins)",
 				error);
 	}
 	return 0;

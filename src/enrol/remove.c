@@ -205,6 +205,9 @@ int enrol_remove(struct client *client, const struct enrol_options *options, con
 		clone_diff(&text, &en.clone, &commit.files);
 		buf_adds(
 			&text, "\nIts references, its boundary and its metrics are removed too.\n");
+		if (h->hop_count)
+			buf_adds(&text,
+				"Afterwards, enrol its jump host again to close the way to it.\n");
 	}
 	if (!twin && h->transport != TRANSPORT_REPLAY && !h->not_enrolled)
 		return remove_machine(&en, &commit, &text, e);

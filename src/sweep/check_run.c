@@ -170,7 +170,9 @@ static int load_worktree(struct estate **out, struct server_core *core, struct e
 	const char *dir = repo_worktree(core->repo);
 
 	if (!dir)
-		return err_set(e, ERR_MISSING, "%s is a bare repository: it has no work tree",
+		return err_set(e, ERR_MISSING,
+			"the server cannot read your clone, and %s has no work tree: try the check "
+			"with `opsdeck check test`, or accept it for a group of one host",
 			core->paths.repo);
 	return estate_load_dir(out, dir, core->paths.data, NULL, e);
 }
