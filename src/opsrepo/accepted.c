@@ -20,7 +20,9 @@
 #include "opsrepo/record.h"
 #include "opsrepo/remote.h"
 #include "port/repo/repo.h"
+#include "port/transport.h"
 #include "store/changes/audit.h"
+#include "port/transport.h"
 #include "store/write.h"
 #include "sweep/sweep.h"
 
@@ -76,16 +78,20 @@ static int put_into_store(struct server_core *core, const struct commit_data *l,
 	return store_commit(core->store, e);
 }
 
-/* Drop remembered findings of checks that no longer apply, as the store does. */
+/* Drop remembered findings of checks that no longer apply, as the store does, and the connections
+ * to hosts that have left. */
 static void forget_dropped(
 	struct server_core *core, const struct estate *now, const struct concern *concern)
 {
 	const struct estate *was = core->estate;
+	struct transport *ssh = core->transports[TRANSPORT_SSH];
 
 	for (size_t i = 0; i < was->fleet->host_count; i++) {
 		const char *host = was->fleet->hosts[i].name;
 		const struct host *h = fleet_host(now->fleet, host);
 
+		if (!h && ssh)
+			ssh->ops->forget(ssh, host);
 		if (h && concern->unchanged[h - now->fleet->hosts])
 			continue;
 		for (size_t k = 0; k < was->catalogue->check_count; k++) {
