@@ -498,7 +498,7 @@ samples:
 
 *samples*
 	For each command, its *exit*, *stderr*, and *stdout* or *stdout_base64*. Or its
-	*status*: absent, timeout, cut or not-made, with a *note* that says why. *truncated*
+	*status*: absent, timeout, cut, not-made or unlisted, with a *note* that says why. *truncated*
 	is true if the output was cut short. For a command with *each*, that key has
 	a list of these, each with a *name*.
 

@@ -106,6 +106,7 @@ run_entries() {
 
 	if [ "$lib" = /usr/local/lib/opsdeck ]; then
 		as_root=''
+		id -u opsdeck-check >/dev/null 2>&1 || refuse 'the account opsdeck-check is missing'
 	fi
 	# Root has only its own entries defined, so it cannot run another by mistake.
 	. "$lib/list-root"

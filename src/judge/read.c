@@ -55,8 +55,9 @@ static void read_command(struct judge_reading *g, const char *name, const struct
 		.read = p->state == PARSE_READ,
 		.absent = p->state == PARSE_ABSENT,
 		.sudo_missing = p->state == PARSE_SUDO_MISSING,
-		.optional = doc_get_bool(command, "optional", false) &&
-			    !(s && is_cut_document(p, command, s)),
+		.optional =
+			doc_get_bool(command, "optional", false) &&
+			!(s && (s->status == SAMPLE_UNLISTED || is_cut_document(p, command, s))),
 		.why = p->why,
 		.exit_status = s ? s->exit_status : -1,
 		.unfinished = s && s->out_len && s->out[s->out_len - 1] != '\n',

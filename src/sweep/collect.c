@@ -183,7 +183,7 @@ static void explain_no_frame(struct err *e, const struct host *h, struct frame *
 	err_set(e, ERR_REFUSED,
 		"logged in, but %s (exit status %d%s%s): run `opsdeck host enrol %s`",
 		exit_status == TRANSPORT_REFUSED_STATUS ? "sudo refuses the login"
-							: "neither the gate nor a shell answers",
+							: "the checks cannot start",
 		exit_status, line.len ? ": " : "", buf_str(&line), h->name);
 }
 
@@ -288,6 +288,8 @@ static bool select_unlisted(struct part *p)
 			continue;
 		free(s->note);
 		s->note = xasprintf(GATE_UNLISTED ": run `opsdeck host enrol %s`", h->name);
+		if (p->form == FRAME_NAMES && !(p->tasks[i]->command->sudo && h->sudo == SUDO_NONE))
+			s->status = SAMPLE_UNLISTED;
 		if (!p->tasks[i]->command->sudo)
 			p->tasks[n++] = p->tasks[i];
 	}

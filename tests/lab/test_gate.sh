@@ -30,7 +30,7 @@ add_check()
 		params: {limit: {type: integer, help: h}, plain: {type: text, help: h}, strong: {type: text, help: h}}
 		commands:
 		  plain: {script: who.sh, argv: ["{plain}"], read: lines}
-		  strong: {argv: [/bin/echo, "{strong}"], sudo: true, read: lines}
+		  strong: {argv: [/bin/echo, "{strong}"], sudo: true, optional: true, read: lines}
 		facts: '{text: "\(.plain.value[0]) \(.strong.value[0]) \($params.limit)"}'
 		rules: [{when: .text == null, state: unknown, say: '"no text"'}]
 		ok: .text
@@ -124,6 +124,12 @@ no_drift
 say "the shared lines go with the last node that uses them"
 refused 0 "remove" deck max host remove node2 --yes
 lacks "$(on node2 cat $shared /etc/passwd)" opsdeck "node2"
+lacks "$(on bastion ss -Htnp dst "$("$lab" addr node2)")" '"opsdeck"' "the server's connections"
+
+say "a missing account is named"
+on web1 userdel opsdeck-check
+sweep
+holds "$(finding web1 reachable)" '^unreachable .*opsdeck-check is missing.*host enrol web1' "the host"
 
 say "sudo's refusal is not repeated"
 on web1 sed -i 's/NOPASSWD: /&!/' /etc/sudoers.d/zz-opsdeck

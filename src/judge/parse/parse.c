@@ -98,6 +98,7 @@ static bool not_ended(struct parsed *out, const struct sample *s)
 		fail(out, PARSE_FAILED, xstrdup(s->note ? s->note : "was cut off before its end"));
 		return true;
 	case SAMPLE_NOT_MADE:
+	case SAMPLE_UNLISTED:
 	case SAMPLE_STATUS_COUNT:
 		break;
 	}

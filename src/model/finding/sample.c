@@ -12,6 +12,7 @@ static const char *const statuses[SAMPLE_STATUS_COUNT] = {
 	[SAMPLE_TIMEOUT] = "timeout",
 	[SAMPLE_CUT] = "cut",
 	[SAMPLE_NOT_MADE] = "not-made",
+	[SAMPLE_UNLISTED] = "unlisted",
 };
 NAMES_DEFINE(sample_status, statuses)
 

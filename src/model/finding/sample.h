@@ -14,6 +14,7 @@ enum sample_status {
 	SAMPLE_TIMEOUT,	 /* the command's own time limit passed */
 	SAMPLE_CUT,	 /* the connection broke or the host's deadline passed */
 	SAMPLE_NOT_MADE, /* not started: see note */
+	SAMPLE_UNLISTED, /* not started, but only because the host's lists are out of date */
 	SAMPLE_STATUS_COUNT
 };
 

@@ -234,7 +234,7 @@ static void what_came_before_a_cut_counts(void **state)
 		{"\n%B s 1.00\nhel", false, true, ERR_TIMEOUT, SAMPLE_CUT, "the link broke"},
 		{ALL_FINE, false, true, ERR_UNREACHABLE, SAMPLE_RAN, "the link broke"},
 		{"This account is \033[1mclosed\n", true, false, ERR_REFUSED, SAMPLE_NOT_MADE,
-			"neither the gate nor a shell answers (exit status 0: "
+			"the checks cannot start (exit status 0: "
 			"This account is <U+001B>[1mclosed"},
 		{"\n%B s 1.00\nhel", true, true, ERR_FAIL, SAMPLE_CUT, "ended early"},
 		{"Welcome\n" ALL_FINE "bye\n", true, true, ERR_NONE, SAMPLE_RAN, ""},
@@ -583,7 +583,7 @@ static void no_other_failure_leads_to_a_script(void **state)
 		int status;
 		const char *text, *says;
 	} cases[] = {
-		{GATE_MISSING_STATUS, "", "neither the gate nor a shell"},
+		{GATE_MISSING_STATUS, "", "the checks cannot start"},
 		{GATE_MISSING_STATUS, "\n%B s 1.00\n" GATE_HAS_SHELL "\n", "ended early"},
 		{TRANSPORT_REFUSED_STATUS, GATE_HAS_SHELL "\n", "sudo refuses"},
 	};
