@@ -84,6 +84,7 @@ same "$(root_list)" "$before" "the list after a rollback"
 turn enable
 same "$(proposal_state "$id")" committed "$(cat "$tmp/said")"
 holds "$view" '^.*\+.*run root .*/usr/sbin/corosync-quorumtool' "the review"
+lacks "$view" '[+].*The commands that the read key' "what the review shows as new"
 until_true 60 "the check quorum" is_ok node1 quorum
 sweep
 lacks "$(finding node1 sudoers)" drift "its sudoers file"

@@ -51,17 +51,18 @@ bool file_is_secret(const struct strs *secret_files, const char *path)
 	return is_env_file(base);
 }
 
-static bool is_sudoers(const char *path)
+static bool lists_root_commands(const char *path)
 {
 	path += *path == '/';
-	return str_eq(path, "etc/sudoers") || str_starts(path, "etc/sudoers.d/");
+	return str_eq(path, "etc/sudoers") || str_starts(path, "etc/sudoers.d/") ||
+	       str_eq(path, "usr/local/lib/opsdeck/list-root");
 }
 
 bool file_lists_rights(const char *path)
 {
 	const char *base = path_base(path);
 
-	return is_sudoers(path) || str_eq(base, "authorized_keys") ||
+	return lists_root_commands(path) || str_eq(base, "authorized_keys") ||
 	       str_eq(base, "authorized_keys2");
 }
 
@@ -176,7 +177,7 @@ bool file_is_open(const char *path, bool is_public, const char *s, size_t n)
 		return false;
 	/* A new rule or key must be seen. But whoever owns a folder can give any file in it the
 	 * name authorized_keys. */
-	if (is_sudoers(path) || (file_lists_rights(path) && has_only_keys(s, n)))
+	if (lists_root_commands(path) || (file_lists_rights(path) && has_only_keys(s, n)))
 		return true;
 	file_redact(&shown, &redact_keyless, path, s, n);
 	return is_public && !secret_has_placeholder(buf_str(&shown), shown.len) &&
