@@ -21,16 +21,9 @@ static const char functions[] =
 #include "host/is_trusted.sh.inc"
 	;
 
-/* No script can use up the time of the others, or that of the enrolment's login. */
 static const char runner[] =
-	"end=$(($(date +%s) + 80))\n"
-	"run() {\n"
-	"	echo \"" PREFIX "check $1\"\n"
-	"	[ $(date +%s) -lt $end ] && {\n"
-	"		timeout 30 sh -c \"$functions$2\" 2>/dev/null\n"
-	"		case $? in 124 | 143) false ;; esac\n"
-	"	} || echo '" PREFIX "note the search took too long, and is incomplete'\n"
-	"}\n";
+#include "host/survey_run.sh.inc"
+	;
 
 /* A script of the ops repo is not shown before it runs, so it gets neither root's rights nor the
  * operator's on the bastion. */

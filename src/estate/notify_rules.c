@@ -24,16 +24,8 @@
 #define TOP "the file"
 
 static const char built_in[] =
-	"rules:\n"
-	"- {name: quorum lost, checks: quorum, states: crit, notify: emergency,\n"
-	"   says: '*NO QUORUM*'}\n"
-	"- {name: pool faulted, checks: zpool, states: crit, notify: emergency,\n"
-	"   says: [FAULTED*, UNAVAIL*, SUSPENDED*]}\n"
-	"- {name: UPS nearly empty, checks: [ups, apcupsd], states: crit, notify: emergency,\n"
-	"   says: ['*on battery*battery low*', '*battery low*on battery*', '*forced shutdown*',\n"
-	"     '*UPS is shutting down*']}\n"
-	"- {name: no result, states: unknown, notify: briefing}\n"
-	"- {name: everything else}\n";
+#include "estate/notify.yml.txt.inc"
+	;
 
 static const char *const urgencies[] = {
 	[URGENCY_NEVER] = "never",

@@ -177,24 +177,8 @@ const struct agent_tool tool_propose = {
 			{.name = "steps",
 				.type = TOOL_MAPS,
 				.required = true,
-				.help = "In order. hosts: [HOST|GROUP...] can replace host. "
-					"{restore: CHECK, host} restores drifted files. "
-					"{adopt: CHECK, host, path?} makes the host's state the "
-					"reference. "
-					"{check: NAME, do: enable|disable, host}. {param: NAME, "
-					"value, host}. "
-					"{boundary: LINE, host} adds a line. "
-					"{note: NAME, text, hosts?, groups?, checks?, until?} "
-					"keeps what you learned. "
-					"{append: runbooks/NAME.md|memory/NAME.md, text} adds or "
-					"creates. "
-					"{reference: PATH in the ops repo, content}. "
-					"A file step takes content, or edit: [{old, new}] (without "
-					"old it appends); keep "
-					"[secret-...] tokens as they are. [secret:NAME] in a file "
-					"stands for a secret step's "
-					"value, which you never see. file with do: set changes "
-					"only the NAME=VALUE lines in content. "
+				.help =
+#include "mcp/tool_propose.txt.inc"
 					"Steps on a host, each with timeout?:",
 				.more_help = add_kinds},
 			{.name = "reason",

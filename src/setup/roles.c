@@ -14,14 +14,8 @@
 #define FILE_MAX ((size_t)256 << 10)
 
 static const char first_text[] =
-	"# The server's settings. `opsdeck setup` made them. After an edit, run it again: it "
-	"brings\n"
-	"# accounts, sudoers and SSH keys into line, and restarts the server.\n"
-	"repo: /srv/ops.git\n"
-	"state: /var/lib/opsdeck/state\n"
-	"socket: /run/opsdeck/sock\n"
-	"roles: {}\n"
-	"keys: {read: /etc/opsdeck/read, apply: /etc/opsdeck/apply}\n";
+#include "setup/serve.yml.txt.inc"
+	;
 
 static const struct {
 	enum role role;

@@ -44,15 +44,8 @@ const struct cmd_row cmd_agent_mcp = {
 		       "even if an operator runs it, so it can read and propose but never approve.",
 	.example = "opsdeck agent mcp --agent luna",
 	.more_help =
-		"Register it on the bastion (leave out --repo after `opsdeck setup`):\n"
-		"  claude mcp add opsdeck -- opsdeck agent mcp --agent luna --repo /srv/ops\n"
-		"Or from elsewhere, with this line in luna's authorized_keys on the bastion:\n"
-		"  restrict,command=\"opsdeck agent mcp --agent luna\" ssh-ed25519 AAAA...\n"
-		"  claude mcp add opsdeck -- ssh -T -i ~/.ssh/opsdeck-mcp \\\n"
-		"      -o IdentitiesOnly=yes -o BatchMode=yes luna@bastion\n"
-		"Other clients take the same command as JSON:\n"
-		"  {\"mcpServers\": {\"opsdeck\": {\"command\": \"opsdeck\", \"args\":\n"
-		"    [\"agent\", \"mcp\", \"--agent\", \"luna\", \"--repo\", \"/srv/ops\"]}}}\n",
+#include "cmd/server/agent_mcp.txt.inc"
+		,
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_agent),
 	.needs_paths = true,

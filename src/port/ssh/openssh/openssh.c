@@ -18,36 +18,10 @@
 #define LINE_SHOWN 250 /* bytes */
 
 /* The first value of an option wins, so the files that are included below cannot change these. */
-static const char forced[] = "BatchMode yes\n"
-			     "NumberOfPasswordPrompts 0\n"
-			     "StrictHostKeyChecking yes\n"
-			     "GlobalKnownHostsFile /dev/null\n"
-			     "KnownHostsCommand none\n"
-			     "UpdateHostKeys no\n"
-			     "VerifyHostKeyDNS no\n"
-			     "CheckHostIP no\n"
-			     "NoHostAuthenticationForLocalhost no\n"
-			     "FingerprintHash sha256\n"
-			     "VisualHostKey no\n"
-			     "ControlMaster no\n"
-			     "ControlPath none\n"
-			     "ControlPersist no\n"
-			     "ForkAfterAuthentication no\n"
-			     "ConnectionAttempts 1\n"
-			     "ServerAliveInterval 15\n"
-			     "ServerAliveCountMax 3\n"
-			     "ClearAllForwardings yes\n"
-			     "Tunnel no\n"
-			     "ForwardAgent no\n"
-			     "ForwardX11 no\n"
-			     "GSSAPIDelegateCredentials no\n"
-			     "AddKeysToAgent no\n"
-			     "PermitLocalCommand no\n"
-			     "RemoteCommand none\n"
-			     "RequestTTY no\n"
-			     "LogLevel INFO\n"
-			     /* Shows the greeting, or what a busy sshd sends instead. */
-			     "LogVerbose *:" GREETING_TAG ":*\n";
+static const char forced[] =
+#include "port/ssh/openssh/ssh_config.txt.inc"
+	/* Shows the greeting, or what a busy sshd sends instead. */
+	"LogVerbose *:" GREETING_TAG ":*\n";
 
 /* `tokens`: the option expands "%". */
 static void add_quoted(struct buf *out, const char *text, bool tokens)
