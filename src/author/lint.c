@@ -30,9 +30,7 @@ struct lint {
 	bool faulty;
 };
 
-static void fault(struct lint *l, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
-
-static void fault(struct lint *l, const char *fmt, ...)
+static void __attribute__((format(printf, 2, 3))) fault(struct lint *l, const char *fmt, ...)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
 	va_list ap;

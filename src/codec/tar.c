@@ -396,7 +396,6 @@ static int entry(struct tar *t, const char *block, const struct extra *x, struct
 
 int tar_next(struct tar *t, struct tar_entry *out, struct err *e)
 {
-	const size_t start = t->at;
 	struct extra x = {0};
 
 	buf_reset(&t->acl);
@@ -421,9 +420,6 @@ int tar_next(struct tar *t, struct tar_entry *out, struct err *e)
 			return -1;
 		if (got)
 			continue;
-		got = entry(t, block, &x, out, e);
-		out->raw = t->bytes + start;
-		out->raw_len = t->at - start;
-		return got;
+		return entry(t, block, &x, out, e);
 	}
 }

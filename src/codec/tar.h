@@ -41,8 +41,6 @@ struct tar_entry {
 	const struct strs *xattrs;
 	const char *data; /* TAR_FILE: `size` bytes inside the archive */
 	size_t size;
-	const char *raw; /* all of it, with its headers, in the archive */
-	size_t raw_len;
 };
 
 struct tar {

@@ -82,11 +82,6 @@ static bool page(const char *s, size_t n, const char *colours, bool offer_rest)
 	return !stopped;
 }
 
-bool console_page(const char *s, size_t n)
-{
-	return page(s, n, NULL, false);
-}
-
 bool console_skim(const char *s, size_t n)
 {
 	return page(s, n, NULL, true);

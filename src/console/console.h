@@ -15,14 +15,13 @@ struct doc;
 
 /* True if standard input and output are both terminals. */
 bool console_is_terminal(void);
-/* Print a long text screen by screen, and let the user stop. Return true if all of it was shown:
- * only then may it be approved. Without a terminal, print it at once. */
-bool console_page(const char *s, size_t n);
+/* Print a long text screen by screen, and let the user stop or have the rest printed at once.
+ * Return true if all of it was shown: only then may it be approved. Without a terminal, print it at
+ * once. */
+bool console_skim(const char *s, size_t n);
 /* Page the review in an answer of the server, and then print its hash. *read says whether all of it
  * was shown. Fails as review_from_answer. */
 int console_review(const struct doc *answer, bool unfolded, bool *read, struct err *e) WARN_UNUSED;
-/* As console_page, for dozens of screens: the user may also have the rest printed at once. */
-bool console_skim(const char *s, size_t n);
 /* Read a line, without its newline. Heap, or NULL at end of input. */
 char *console_ask(const char *question);
 /* True only if the user types exactly `word`. */

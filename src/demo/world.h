@@ -12,7 +12,6 @@
 
 struct clock;
 struct doc;
-struct host;
 struct estate;
 
 struct world {

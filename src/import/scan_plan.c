@@ -372,7 +372,6 @@ void scan_plan_make(struct scan_plan *out, const struct catalogue *c, const stru
 	for (size_t i = 0; i < doc_len(paths); i++)
 		if (doc_str(doc_at(paths, i)))
 			strs_add(&t.paths, doc_str(doc_at(paths, i)));
-	out->path_count = t.paths.n;
 	count_tags(&t);
 	for (size_t i = 0; i < c->check_count; i++)
 		propose_params(&t, &c->checks[i]);

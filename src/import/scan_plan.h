@@ -47,7 +47,6 @@ struct scan_plan {
 	struct strs add_tags;
 	struct strs add_without; /* checks of add_tags that have nothing to look at */
 	struct doc *add_params;	 /* a map */
-	size_t path_count;	 /* paths that exist on the host */
 };
 
 /* `answer` is {paths, checks}, as scan_hosts returns it. The tags in `former`, which the host has

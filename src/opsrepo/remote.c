@@ -33,7 +33,6 @@ struct fetch_waiter {
 struct remote {
 	struct server_core *core;
 	struct child *child; /* the git that runs, or NULL */
-	bool pushing;	     /* it pushes; else it fetches */
 	char *name, *branch; /* what it works on */
 	char commit[REPO_ID_HEX];
 	struct fetch_waiter *waiters; /* for the fetch */
@@ -198,7 +197,6 @@ static void on_pushed(void *arg, struct child_result *r)
 	char *why;
 
 	m->child = NULL;
-	m->pushing = false;
 	if (r->exit_status == 0 && !r->timed_out) {
 		if (repo_set_remote_tip(m->core->repo, m->name, m->branch, m->commit, &e))
 			log_line(m->core->log, LOG_LEVEL_WARN, "%s", e.msg);
@@ -232,11 +230,8 @@ void remote_push(struct server_core *core)
 	}
 	snprintf(m->commit, sizeof m->commit, "%s", core->accepted);
 	refs = xasprintf("%s:refs/heads/%s", m->commit, m->branch);
-	m->pushing = true;
-	if (start_git(m, "push", "--no-verify", refs, PUSH_MS, on_pushed, &e)) {
-		m->pushing = false;
+	if (start_git(m, "push", "--no-verify", refs, PUSH_MS, on_pushed, &e))
 		store_state(m, e.msg);
-	}
 }
 
 /* ---- fetch ---- */

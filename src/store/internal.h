@@ -110,9 +110,6 @@ int read_waived(struct db *d, struct finding *f, char **covered, struct err *e) 
 
 /* ---- findings/snapshot.c ---- */
 
-/* Fill in the hosts, findings and outages of a snapshot. */
-int read_fleet(struct db *d, struct snapshot *s, struct err *e) WARN_UNUSED;
-
 /* ---- rows ---- */
 
 /* Append the first column of all rows to a list. */

@@ -11,7 +11,6 @@
 #include "ui/widget/widget.h"
 
 struct app;
-struct menu;
 
 /* `typed` is NULL after a choice. Both texts are borrowed. It may open the next menu. */
 typedef void menu_fn(struct app *a, const char *value, const char *typed);

@@ -13,7 +13,6 @@
 #define GATE_LIST RUNNER_DIR "/list"
 #define GATE_ROOT_LIST RUNNER_DIR "/list-root"
 #define GATE_CHECK_ACCOUNT "opsdeck-check" /* runs the listed commands that need no rights */
-#define GATE_EXEC_ACCOUNT "opsdeck-exec"   /* runs what the apply key sends */
 
 #define GATE_HAS_SHELL "opsdeck: this login has a shell"
 #define GATE_GREETING "opsdeck-gate " /* the sums of both lists follow */

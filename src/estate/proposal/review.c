@@ -12,11 +12,8 @@
 
 #define TAB_COLUMNS 8
 
-static void add_pair(struct review *v, enum review_kind kind, const char *name, enum safe_mode mode,
-	const char *fmt, va_list ap) __attribute__((format(printf, 5, 0)));
-
-static void add_pair(struct review *v, enum review_kind kind, const char *name, enum safe_mode mode,
-	const char *fmt, va_list ap)
+static void __attribute__((format(printf, 5, 0))) add_pair(struct review *v, enum review_kind kind,
+	const char *name, enum safe_mode mode, const char *fmt, va_list ap)
 {
 	CLEANUP(buf_finish) struct buf value = {0}, line = {0};
 

@@ -27,7 +27,6 @@ struct ref_line {
 	char *reason; /* text after the mark; or NULL */
 	int no;	      /* line number in the file */
 	bool except;
-	bool seen;
 };
 
 struct ref_lines {

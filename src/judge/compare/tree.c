@@ -56,10 +56,8 @@ static void add_note(struct tree *t, struct buf *said, const char *text)
 	buf_addf(said, "%s%s", said->len ? ", " : "", text);
 }
 
-static void add_notef(struct tree *t, struct buf *said, const char *fmt, ...)
-	__attribute__((format(printf, 3, 4)));
-
-static void add_notef(struct tree *t, struct buf *said, const char *fmt, ...)
+static void __attribute__((format(printf, 3, 4)))
+add_notef(struct tree *t, struct buf *said, const char *fmt, ...)
 {
 	va_list ap;
 	CLEANUP_FREE char *text = NULL;

@@ -18,7 +18,7 @@
 /* ---- the whole file ---- */
 
 struct db_copy {
-	struct db *from, *to;
+	struct db *to;
 	sqlite3_backup *backup;
 };
 
@@ -28,7 +28,6 @@ int db_copy_start(
 	struct db_copy *c = xcalloc(1, sizeof *c);
 
 	*out = NULL;
-	c->from = from;
 	/* A journal in memory holds nothing, because the file is new. A -wal file would hold it
 	 * all. */
 	if (db_open(&c->to, path, DB_WRITE, what, e) != 0 ||

@@ -14,7 +14,6 @@
 #include "core/core.h"
 #include "rpc/socket/ratelimit.h"
 
-struct sock_peer;
 struct socket_server;
 
 struct socket_spec {

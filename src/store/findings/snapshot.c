@@ -229,14 +229,6 @@ static void derive(struct snapshot *s)
 	outages_find(s);
 }
 
-int read_fleet(struct db *d, struct snapshot *s, struct err *e)
-{
-	if (read_hosts(d, s, e) != 0 || read_pending(d, s, SIZE_MAX, e) != 0)
-		return -1;
-	derive(s);
-	return 0;
-}
-
 /* Returns 1 if the host no longer has the same checks. */
 static int replace_findings(struct db *d, struct snapshot *s, struct snap_host *h, struct err *e)
 {
