@@ -113,12 +113,6 @@ enum role role_of_uid(const struct strs members[ROLE_COUNT], bool on_demand, uid
 	return role;
 }
 
-static void add_login(struct strs *out, const char *name)
-{
-	if (!strs_has(out, name))
-		strs_add(out, name);
-}
-
 static void group_logins(struct strs *out, const char *name)
 {
 	const struct group *gr = getgrnam(name);
@@ -132,11 +126,11 @@ static void group_logins(struct strs *out, const char *name)
 		return;
 	gid = gr->gr_gid;
 	for (char **member = gr->gr_mem; *member; member++)
-		add_login(out, *member);
+		strs_add_once(out, *member);
 	setpwent();
 	while ((pw = getpwent()))
 		if (pw->pw_gid == gid)
-			add_login(out, pw->pw_name);
+			strs_add_once(out, pw->pw_name);
 	endpwent();
 }
 
@@ -150,7 +144,7 @@ void role_logins(struct strs *out, const char *entry)
 		return;
 	}
 	pw = str_int(entry, 0, (long long)(uid_t)-2, &number) ? getpwuid((uid_t)number) : NULL;
-	add_login(out, pw ? pw->pw_name : entry);
+	strs_add_once(out, pw ? pw->pw_name : entry);
 }
 
 static bool may_become_root(const struct sock_peer *peer)

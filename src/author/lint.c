@@ -85,14 +85,6 @@ static void lint_runbook(struct lint *l)
 
 /* ---- commands ---- */
 
-static bool is_one_of(const char *word, const char *const *list)
-{
-	for (; *list; list++)
-		if (str_eq(word, *list))
-			return true;
-	return false;
-}
-
 /* True for "sudo -l" and "sudo -n -l -U max", which run nothing. One more word would be a command
  * to run. */
 static bool only_lists_rights(const struct strs *argv)
@@ -134,9 +126,9 @@ static void lint_tool(struct lint *l, const struct check_command *cmd)
 			cmd->name);
 	if (str_eq(cmd->argv.v[0], RUN_AS) && !cmd->sudo)
 		fault(l, "command %s: opsdeck-as needs sudo: true", cmd->name);
-	if (is_one_of(tool, pagers))
+	if (str_in(tool, pagers))
 		fault(l, "command %s: %s waits for somebody to press a key", cmd->name, tool);
-	if (is_one_of(tool, runners) && !only_lists_rights(&cmd->argv))
+	if (str_in(tool, runners) && !only_lists_rights(&cmd->argv))
 		fault(l,
 			"command %s: %s can run any command: call the tool itself, or use a script "
 			"beside check.yml",
@@ -152,10 +144,10 @@ static void lint_words(struct lint *l, const struct check_command *cmd)
 	for (size_t i = 1; i < cmd->argv.n; i++) {
 		const char *word = cmd->argv.v[i];
 
-		if (is_one_of(word, operators) || strstr(word, "$(") || strchr(word, '`'))
+		if (str_in(word, operators) || strstr(word, "$(") || strchr(word, '`'))
 			fault(l, "command %s: \"%s\" needs a shell, and there is none", cmd->name,
 				word);
-		if (is_one_of(word, pager))
+		if (str_in(word, pager))
 			fault(l, "command %s: %s starts a pager", cmd->name, word);
 	}
 }
@@ -336,8 +328,7 @@ static void lint_samples(struct lint *l)
 	for (size_t i = 0; i < doc_len(rules); i++) {
 		const char *state = doc_get_str(doc_at(rules, i), "state", "");
 
-		if (!strs_has(&wanted, state))
-			strs_add(&wanted, state);
+		strs_add_once(&wanted, state);
 	}
 	expected_states(l, &states);
 	for (size_t i = 0; i < wanted.n; i++)

@@ -53,6 +53,26 @@ void strs_copy(struct strs *to, const struct strs *from)
 		strs_add(to, from->v[i]);
 }
 
+void strs_add_once(struct strs *s, const char *text)
+{
+	if (!strs_has(s, text))
+		strs_add(s, text);
+}
+
+void strs_merge(struct strs *to, const struct strs *from)
+{
+	for (size_t i = 0; i < from->n; i++)
+		strs_add_once(to, from->v[i]);
+}
+
+bool strs_overlap(const struct strs *a, const struct strs *b)
+{
+	for (size_t i = 0; i < a->n; i++)
+		if (strs_has(b, a->v[i]))
+			return true;
+	return false;
+}
+
 bool strs_equal(const struct strs *a, const struct strs *b)
 {
 	for (size_t i = 0; a->n == b->n && i < a->n; i++)
@@ -151,6 +171,14 @@ void shell_quote_argv(struct buf *out, const struct strs *argv)
 bool str_eq(const char *a, const char *b)
 {
 	return a && b ? *a == *b && !strcmp(a, b) : a == b;
+}
+
+bool str_in(const char *s, const char *const *list)
+{
+	for (; *list; list++)
+		if (str_eq(s, *list))
+			return true;
+	return false;
 }
 
 bool str_starts(const char *s, const char *prefix)

@@ -51,8 +51,7 @@ static int git(const struct strs *arguments, const struct strs *env, const struc
 
 	strs_add(&argv, "/usr/bin/env");
 	strs_add(&argv, "git");
-	for (size_t i = 0; i < arguments->n; i++)
-		strs_add(&argv, arguments->v[i]);
+	strs_copy(&argv, arguments);
 	git_env(&all);
 	for (size_t i = 0; env && i < env->n; i++)
 		strs_add(&all, env->v[i]);
@@ -191,8 +190,7 @@ static int commit_tree(
 	if (put_object(s, "tree", doc_get_str(offer, "tree", ""), tree, e))
 		return -1;
 	add_git_dir(&argv, s);
-	for (size_t i = 0; i < s->key.n; i++)
-		strs_add(&argv, s->key.v[i]);
+	strs_copy(&argv, &s->key);
 	strs_add(&argv, "-c");
 	strs_add(&argv, "i18n.commitEncoding=UTF-8");
 	strs_add(&argv, "commit-tree");

@@ -82,9 +82,7 @@ static void define_checks(struct doc *definitions, const struct catalogue *all)
 		struct doc *time = doc_new_map();
 
 		strs_add(&checks, c->name);
-		for (size_t i = 0; i < c->tags.n; i++)
-			if (!strs_has(&tags, c->tags.v[i]))
-				strs_add(&tags, c->tags.v[i]);
+		strs_merge(&tags, &c->tags);
 		for (size_t i = 0; i < doc_len(declared); i++)
 			doc_set(params, doc_key(declared, i),
 				param_schema(c, doc_value(declared, i)));

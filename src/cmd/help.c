@@ -57,8 +57,7 @@ static int print_entry(int at, const char *title)
 		const char *rest = cmd_table[at]->name + n + (row->name[n] == ' ');
 		CLEANUP_FREE char *word = xstrndup(rest, strcspn(rest, " "));
 
-		if (!strs_has(&words, word))
-			strs_add(&words, word);
+		strs_add_once(&words, word);
 	}
 	list = strs_join(&words, " | ");
 	/* The whole must fit one screen; the help of the group has the others. */

@@ -67,8 +67,7 @@ static int one_text(const struct load *l, const struct doc *v, const char *what,
 	if (doc_kind(v) == DOC_INT) { /* accept `- 1` without quotes */
 		snprintf(number, sizeof number, "%" PRId64, doc_int(v));
 		if (!t->ok || t->ok(number)) {
-			free(*out);
-			*out = xstrdup(number);
+			str_set(out, number);
 			return 0;
 		}
 	}
@@ -83,8 +82,7 @@ static int one_text(const struct load *l, const struct doc *v, const char *what,
 	if (t->ok && !t->ok(doc_str(v)))
 		return load_err(
 			l, v, "%s in %s must be %s, not \"%.64s\"", t->key, what, want, doc_str(v));
-	free(*out);
-	*out = xstrdup(doc_str(v));
+	str_set(out, doc_str(v));
 	return 0;
 }
 

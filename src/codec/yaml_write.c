@@ -10,6 +10,7 @@
 #include "base/buf.h"
 #include "base/cleanup.h"
 #include "base/safe.h"
+#include "base/strs.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 
@@ -31,10 +32,7 @@ static bool needs_no_quotes(const char *s, size_t n)
 	if (!n || n > 200 || strlen(s) != n || !strchr(first, *s) || strspn(s, rest) != n ||
 		s[n - 1] == ' ')
 		return false;
-	for (size_t i = 0; words[i]; i++)
-		if (!strcmp(words[i], s))
-			return false;
-	return yaml_plain_kind(s, n) == DOC_STRING;
+	return !str_in(s, words) && yaml_plain_kind(s, n) == DOC_STRING;
 }
 
 /* Names and addresses that begin with a digit: 10.0.0.1, 3com. */

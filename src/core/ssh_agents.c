@@ -60,8 +60,7 @@ static void use(struct ssh_agents *a, const char *socket, const struct buf *keys
 	memcpy(before, a->keys, sizeof before);
 	if (keys)
 		sha256_hex(a->keys, keys->data, keys->len);
-	free(a->current);
-	a->current = xstrdup(socket);
+	str_set(&a->current, socket);
 	ssh_use_agent(a->core->transports[TRANSPORT_SSH], socket, !str_eq(before, a->keys));
 	set_timer(a, REFRESH_MS, refresh);
 	for (size_t i = 0; i < a->waiter_count; i++)

@@ -201,10 +201,7 @@ static bool is_type(const char *s)
 	static const char *const types[] = {
 		"file", "dir", "symlink", "hardlink", "device", "fifo", NULL};
 
-	for (size_t i = 0; types[i]; i++)
-		if (str_eq(s, types[i]))
-			return true;
-	return false;
+	return str_in(s, types);
 }
 
 static int read_line(

@@ -48,20 +48,9 @@ static bool allows(const struct strs *names, const char *name)
 	return !names->n || strs_has(names, name);
 }
 
-static bool in_hours(const struct strs *hours, int minute)
-{
-	for (size_t i = 0; i < hours->n; i++)
-		if (hours_contain(hours->v[i], minute))
-			return true;
-	return false;
-}
-
 static bool has_tag(const struct notify_rule *rule, const struct strs *tags)
 {
-	for (size_t i = 0; i < rule->tags.n; i++)
-		if (strs_has(tags, rule->tags.v[i]))
-			return true;
-	return !rule->tags.n;
+	return strs_overlap(&rule->tags, tags) || !rule->tags.n;
 }
 
 static bool text_matches(const struct strs *patterns, const char *text)
@@ -85,7 +74,7 @@ static bool matches(const struct notify_rule *rule, const struct finding *f,
 {
 	return allows(&rule->checks, f->check) && allows(&rule->hosts, f->host) &&
 	       allows(&rule->states, finding_state_name(f->state)) && has_tag(rule, tags) &&
-	       (!rule->hours.n || in_hours(&rule->hours, minute)) &&
+	       (!rule->hours.n || hours_any_contain(&rule->hours, minute)) &&
 	       (!rule->says.n || says(&rule->says, f));
 }
 
@@ -125,7 +114,7 @@ void notify_rule_channels(struct strs *out, const struct notify_rule *rule, cons
 
 bool notify_is_quiet(const struct notify_rules *r, int minute)
 {
-	return in_hours(&r->quiet_hours, minute);
+	return hours_any_contain(&r->quiet_hours, minute);
 }
 
 int64_t notify_next_briefing(const struct notify_rules *r, int64_t after_ms)

@@ -16,14 +16,6 @@ static bool fits(const struct check *c)
 	return found;
 }
 
-static bool has_tag(const struct check *c, const struct strs *tags)
-{
-	for (size_t i = 0; i < tags->n; i++)
-		if (strs_has(&c->tags, tags->v[i]))
-			return true;
-	return false;
-}
-
 void init_unfit(struct strs *out, const struct strs *tags)
 {
 	CLEANUP_FREE char *dir = path_join(estate_datadir(), "checks");
@@ -33,7 +25,8 @@ void init_unfit(struct strs *out, const struct strs *tags)
 	if (check_folder_names(&names, dir, NULL, NULL))
 		strs_finish(&names);
 	for (size_t i = 0; i < names.n; i++) {
-		if (!check_folder_read(&c, dir, names.v[i], NULL) && has_tag(&c, tags) && !fits(&c))
+		if (!check_folder_read(&c, dir, names.v[i], NULL) && strs_overlap(&c.tags, tags) &&
+			!fits(&c))
 			strs_add(out, c.name);
 		check_finish(&c);
 	}

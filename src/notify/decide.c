@@ -367,9 +367,7 @@ static void note_state(const struct round *r, const struct problem *p, const str
 		memmove(a->alarm_ms + 1, a->alarm_ms, sizeof a->alarm_ms - sizeof *a->alarm_ms);
 		a->alarm_ms[0] = r->now;
 	}
-	for (size_t i = 0; i < m->channels.n; i++)
-		if (!strs_has(&a->channels, m->channels.v[i]))
-			strs_add(&a->channels, m->channels.v[i]);
+	strs_merge(&a->channels, &m->channels);
 	problem_note_items(p, r->now);
 	a->reported = p->state;
 	a->emergency = problem_is_emergency(p);

@@ -49,9 +49,7 @@ void problem_note_items(const struct problem *p, int64_t now_ms)
 	if (*p->new_item)
 		a->items_ms = now_ms;
 	list_items(&names, p->finding);
-	for (size_t i = 0; i < names.n; i++)
-		if (!strs_has(&a->items, names.v[i]))
-			strs_add(&a->items, names.v[i]);
+	strs_merge(&a->items, &names);
 }
 
 /* ---- emergencies ---- */

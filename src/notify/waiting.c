@@ -68,9 +68,7 @@ static void add_proposal(
 	CLEANUP_FREE char *hosts = strs_join(&p->hosts, ", ");
 
 	a->first = a->first ? a->first : p;
-	for (size_t i = 0; i < m->channels.n; i++)
-		if (!strs_has(&a->message.channels, m->channels.v[i]))
-			strs_add(&a->message.channels, m->channels.v[i]);
+	strs_merge(&a->message.channels, &m->channels);
 	if (a->count++ >= NAMED_MAX)
 		return;
 	buf_addf(&a->text, "%s%s%.200s, from %s: %s\n", p->id, *hosts ? " for " : "", hosts,

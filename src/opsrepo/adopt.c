@@ -161,8 +161,7 @@ static void add_file(
 		.path = xasprintf("refs/%s/%s", host, below),
 		.data = data ? xmemdup(data, len) : NULL,
 		.len = len};
-	if (!strs_has(&a->hosts, host))
-		strs_add(&a->hosts, host);
+	strs_add_once(&a->hosts, host);
 }
 
 /* Add the files of a new reference: all, or only the one that `only` names. */

@@ -182,9 +182,8 @@ bool opsrepo_is_shared(const struct fleet *f, const char *path)
 {
 	if (opsrepo_runbook_name(f, path))
 		return true;
-	for (const char *const *file = shared_files; *file; file++)
-		if (str_eq(path, *file))
-			return true;
+	if (str_in(path, shared_files))
+		return true;
 	for (const char *const *folder = shared_folders; *folder; folder++)
 		if (str_starts(path, *folder) && path[strlen(*folder)] == '/')
 			return str_ends(path, ".md") || str_ends(path, "/check.yml") ||

@@ -56,8 +56,7 @@ static void list_changes(const struct changed_tree *t, const char *path, struct 
 		if (t->changes[i].remove || !str_starts(p, path) || p[skip] != '/')
 			continue;
 		name = xstrndup(p + skip + 1, strcspn(p + skip + 1, "/"));
-		if (!strs_has(names, name))
-			strs_add(names, name);
+		strs_add_once(names, name);
 	}
 }
 

@@ -127,8 +127,7 @@ static void make_argv(struct strs *argv, const struct server_core *core)
 		strs_split(argv, "-- " ASK_TIMEOUT_PROGRAM " -k 2", ' ');
 		strs_addf(argv, "%lld", (long long)c->timeout_ms / 1000);
 	}
-	for (size_t i = 0; i < c->run.n; i++)
-		strs_add(argv, c->run.v[i]);
+	strs_copy(argv, &c->run);
 }
 
 /* Our environment, in which `opsdeck agent mcp` finds this estate. sudo and ssh replace it. */

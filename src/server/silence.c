@@ -294,8 +294,7 @@ static int add_waivers(struct asked *a, const struct finding *f, struct err *e)
 		if (!items.n)
 			continue;
 		s = waiver_for(a, f->check, state, &items);
-		if (!strs_has(tag ? &s->tags : &s->hosts, tag ? tag : f->host))
-			strs_add(tag ? &s->tags : &s->hosts, tag ? tag : f->host);
+		strs_add_once(tag ? &s->tags : &s->hosts, tag ? tag : f->host);
 		found = true;
 	}
 	if (!found)

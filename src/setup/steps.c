@@ -34,14 +34,9 @@
 
 static struct setup_step *add(struct setup_steps *s)
 {
-	struct setup_step *step;
+	struct setup_step *step = ARR_ADD(s->v, s->n, s->cap);
 
-	if (s->n == s->cap) {
-		s->cap = s->cap ? 2 * s->cap : 32;
-		s->v = xreallocarray(s->v, s->cap, sizeof *s->v);
-	}
-	step = &s->v[s->n++];
-	*step = (struct setup_step){.title = s->title};
+	step->title = s->title;
 	s->title = NULL;
 	return step;
 }

@@ -135,10 +135,8 @@ static void on_host(void *arg, struct collect_result *r)
 
 static bool is_due(const struct host_scan *s, const struct scan_host *h, size_t probe, bool first)
 {
-	for (size_t i = 0; i < s->paths[probe].n; i++)
-		if (strs_has(&h->paths, s->paths[probe].v[i]))
-			return true;
-	return first && finds_paths(s, &s->probes.checks[probe]);
+	return strs_overlap(&s->paths[probe], &h->paths) ||
+	       (first && finds_paths(s, &s->probes.checks[probe]));
 }
 
 static void run_round(struct host_scan *s, bool first)

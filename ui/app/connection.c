@@ -16,6 +16,7 @@
 #include "codec/doc.h"
 #include "ui/app/lend.h"
 #include "ui/app/watch.h"
+#include "base/strs.h"
 
 #define RETRY_FIRST_MS 1000
 #define RETRY_MOST_MS 30000
@@ -101,8 +102,7 @@ static void on_hello(void *arg, const struct doc *result, const struct err *erro
 	if (!role_parse(role, &a->server.role))
 		a->server.role = ROLE_VIEWER;
 	a->server.is_operator = a->server.role == ROLE_OPERATOR;
-	free(a->server.user);
-	a->server.user = xstrdup(doc_get_str(result, "user", NULL));
+	str_set(&a->server.user, doc_get_str(result, "user", NULL));
 	app_dirty(a);
 }
 

@@ -7,6 +7,7 @@
 
 #include "base/mem.h"
 #include "ui/app/view.h"
+#include "base/strs.h"
 
 #define TRAIL_MAX 64
 
@@ -98,8 +99,7 @@ static void reopen(struct app *a, const struct trail_stop *s)
 	if (!l)
 		return;
 	app_set_filter(a, s->filter ? s->filter : "");
-	free(l->selected);
-	l->selected = xstrdup(s->selected);
+	str_set(&l->selected, s->selected);
 	l->order = s->order;
 	l->chosen = true;
 	s->class->refresh(a, app_top(a)->state);

@@ -79,8 +79,7 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 
 	if (error) {
 		p->sent = false;
-		free(p->refusal);
-		p->refusal = xstrdup(error->msg);
+		str_set(&p->refusal, error->msg);
 		return;
 	}
 	app_back(a);
@@ -96,8 +95,7 @@ static int check_filled(struct step_dialog *p, struct err *e)
 
 	if (!word)
 		return 0;
-	free(p->doubted);
-	p->doubted = xstrdup(text);
+	str_set(&p->doubted, text);
 	err_set(e, ERR_INPUT, "fill in %s, or confirm again if it is meant literally", word);
 	return -1;
 }

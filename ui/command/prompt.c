@@ -50,8 +50,7 @@ static void ask_filter(const struct call *c)
 	struct prompt *p = c->app->prompt;
 
 	p->mode = PROMPT_FILTER;
-	free(p->old_filter);
-	p->old_filter = xstrdup(f && f->text ? f->text : "");
+	str_set(&p->old_filter, f && f->text ? f->text : "");
 	field_set(&p->input, p->old_filter);
 }
 

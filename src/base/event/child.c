@@ -17,6 +17,7 @@
 
 #include "base/clock.h"
 #include "base/event/loop.h"
+#include "base/event/sock.h"
 #include "base/file.h"
 #include "base/mem.h"
 
@@ -51,17 +52,10 @@ static void set_nonblocking(int fd)
 	fcntl(fd, F_SETFL, fcntl(fd, F_GETFL) | O_NONBLOCK);
 }
 
-static void close_fd(int *fd)
-{
-	if (*fd >= 0)
-		close(*fd);
-	*fd = -1;
-}
-
 static void close_pipe(int pair[2])
 {
-	close_fd(&pair[0]);
-	close_fd(&pair[1]);
+	sock_close(&pair[0]);
+	sock_close(&pair[1]);
 }
 
 /* Signal the group, and the child itself in case it moved to another group. It is not reaped yet,
@@ -78,7 +72,7 @@ static void close_end(struct child *c, int end)
 {
 	loop_io_del(c->io[end]);
 	c->io[end] = NULL;
-	close_fd(&c->fd[end]);
+	sock_close(&c->fd[end]);
 }
 
 /* write(2) without SIGPIPE. Leaves the process-wide signal disposition alone. */
@@ -178,7 +172,7 @@ static void release(struct child *c)
 		close_end(c, end);
 	loop_io_del(c->exit_io);
 	loop_timer_del(c->timer);
-	close_fd(&c->pidfd);
+	sock_close(&c->pidfd);
 	buf_finish(&c->input);
 }
 
@@ -378,7 +372,7 @@ static int start_piped(struct child *c, const struct child_spec *spec, struct er
 		rc = start_process(
 			&c->pid, spec->argv, spec->env, spec->dir, !spec->terminal, theirs, e);
 	for (int i = 0; i < END_COUNT; i++)
-		close_fd(&theirs[i]);
+		sock_close(&theirs[i]);
 	if (!rc) {
 		c->pidfd = (int)syscall(SYS_pidfd_open, c->pid, 0);
 		if (c->pidfd >= 0)
@@ -388,7 +382,7 @@ static int start_piped(struct child *c, const struct child_spec *spec, struct er
 		waitpid(c->pid, NULL, 0);
 	}
 	for (int i = 0; i < END_COUNT; i++)
-		close_fd(&c->fd[i]);
+		sock_close(&c->fd[i]);
 	return -1;
 }
 
@@ -415,7 +409,7 @@ int child_start(struct child **out, struct loop *l, const struct child_spec *spe
 		buf_add(&c->input, spec->input, spec->input_len);
 		c->io[END_IN] = loop_io_add(l, c->fd[END_IN], POLLOUT, on_writable, c);
 	} else {
-		close_fd(&c->fd[END_IN]);
+		sock_close(&c->fd[END_IN]);
 	}
 	if (spec->deadline_ms > 0)
 		c->timer = loop_timer_add(l, spec->deadline_ms, on_deadline, c);
@@ -484,8 +478,8 @@ int child_pipe(pid_t *pid, int *to, int *from, const char *const *argv, const ch
 		close_pipe(out);
 		return -1;
 	}
-	close_fd(&in[0]);
-	close_fd(&out[1]);
+	sock_close(&in[0]);
+	sock_close(&out[1]);
 	set_nonblocking(in[1]);
 	set_nonblocking(out[0]);
 	*to = in[1];

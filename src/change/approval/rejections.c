@@ -50,8 +50,7 @@ static void add_once(struct strs *list, const char *text, const char *stop)
 {
 	CLEANUP_FREE char *part = xstrndup(text, strcspn(text, stop));
 
-	if (!strs_has(list, part))
-		strs_add(list, part);
+	strs_add_once(list, part);
 }
 
 /* The hosts of the plan, and those whose references it changes. */
@@ -157,14 +156,6 @@ static int check_rejections(
 
 /* ---- the limits of an agent ---- */
 
-static bool overlap(const struct strs *a, const struct strs *b)
-{
-	for (size_t i = 0; i < a->n; i++)
-		if (strs_has(b, a->v[i]))
-			return true;
-	return false;
-}
-
 int rejections_admit(struct strs *replaced, struct server_core *core, const struct proposal *p,
 	const struct topic *t, struct err *e)
 {
@@ -181,7 +172,7 @@ int rejections_admit(struct strs *replaced, struct server_core *core, const stru
 			(old->state != PROPOSAL_PROPOSED && old->state != PROPOSAL_OUTDATED))
 			continue;
 		loose += !old->findings.n;
-		if (overlap(&old->findings, &t->findings))
+		if (strs_overlap(&old->findings, &t->findings))
 			strs_add(replaced, old->id);
 	}
 	snapshot_free(snap);

@@ -57,8 +57,7 @@ static void write_would(struct buf *out, const struct autonomy *a, const struct 
 			from++;
 		if (n - from > most)
 			most = n - from;
-		if (!strs_has(&hosts, c->host))
-			strs_add(&hosts, c->host);
+		strs_add_once(&hosts, c->host);
 	}
 	buf_addf(out, "would    have acted %zu time%s, %zu a day at most, on %zu host%s\n", n,
 		n == 1 ? "" : "s", most, hosts.n, hosts.n == 1 ? "" : "s");

@@ -184,8 +184,7 @@ static int judge_grant(
 		why = auto_not_eligible(&a, k);
 	if (why)
 		raise_action(v, ACTION_FORBID, "no longer eligible", why);
-	free(v->confirm);
-	v->confirm = xstrdup("auto");
+	str_set(&v->confirm, "auto");
 	return rc;
 }
 

@@ -36,8 +36,7 @@ void judge_boundary(struct verdict *v, const struct decide_input *in)
 			continue;
 		if (!count++)
 			first = explain_outside(h, &s, in->catalogue);
-		if (!strs_has(hosts, h->name))
-			strs_add(hosts, h->name);
+		strs_add_once(hosts, h->name);
 	}
 	if (count)
 		v->outside = count == 1 ? xstrdup(first)

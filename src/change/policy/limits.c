@@ -34,10 +34,7 @@ static char *check_window(const struct policy_limit *l, const struct decide_inpu
 {
 	CLEANUP_FREE char *hours = NULL;
 
-	for (size_t i = 0; i < l->window.n; i++)
-		if (hours_contain(l->window.v[i], in->week_minute))
-			return NULL;
-	if (!l->window.n)
+	if (!l->window.n || hours_any_contain(&l->window, in->week_minute))
 		return NULL;
 	hours = strs_join(&l->window, ", ");
 	return xasprintf("changes are made %s only", hours);

@@ -49,8 +49,7 @@ static void groups_add(struct groups *g, const char *text, const char *name)
 		strs_add(&g->texts, text);
 		*ARR_ADD(g->names, g->n, g->cap) = (struct strs){0};
 	}
-	if (!strs_has(&g->names[i], name))
-		strs_add(&g->names[i], name);
+	strs_add_once(&g->names[i], name);
 }
 
 /* "a, b", or "a and 7 more". Heap. */

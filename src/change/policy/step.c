@@ -50,14 +50,6 @@ static const struct {
 	{"cryptsetup", {"luksErase", "luksFormat"}},
 };
 
-/* `list` ends with NULL. */
-static bool is_one_of(const char *s, const char *const *list)
-{
-	while (*list && !str_eq(s, *list))
-		list++;
-	return *list != NULL;
-}
-
 static bool step_is_destructive(const struct step *s, const struct catalogue *c)
 {
 	const struct step_kind *kind = catalogue_kind(c, s->kind);
@@ -67,14 +59,13 @@ static bool step_is_destructive(const struct step *s, const struct catalogue *c)
 		return kind && strs_has(&kind->destructive, s->verb);
 	program = path_base(s->argv.v[0]);
 	/* Nobody can tell what a script does. */
-	if (step_script(s) || str_starts(program, "mkfs") ||
-		is_one_of(program, destructive_programs))
+	if (step_script(s) || str_starts(program, "mkfs") || str_in(program, destructive_programs))
 		return true;
 	for (size_t i = 0; i < sizeof destructive_commands / sizeof *destructive_commands; i++) {
 		if (!str_eq(program, destructive_commands[i].program))
 			continue;
 		for (size_t k = 1; k < s->argv.n; k++) /* options may come first */
-			if (is_one_of(s->argv.v[k], destructive_commands[i].arguments))
+			if (str_in(s->argv.v[k], destructive_commands[i].arguments))
 				return true;
 	}
 	return false;
@@ -110,14 +101,6 @@ bool act_at(const struct proposal *p, size_t i, struct step *out)
 
 /* ---- is a rule about it? ---- */
 
-static bool shares_one(const struct strs *wanted, const struct strs *has)
-{
-	for (size_t i = 0; i < wanted->n; i++)
-		if (strs_has(has, wanted->v[i]))
-			return true;
-	return false;
-}
-
 static bool matches_one(const struct strs *patterns, const char *text)
 {
 	for (size_t i = 0; i < patterns->n; i++)
@@ -134,21 +117,13 @@ static bool has_login_of(const struct strs *logins, const char *proposer)
 	return false;
 }
 
-static bool holds_now(const struct strs *hours, int minute)
-{
-	for (size_t i = 0; i < hours->n; i++)
-		if (hours_contain(hours->v[i], minute))
-			return true;
-	return false;
-}
-
 static bool is_on_host(
 	const struct policy_scope *scope, const struct decide_input *in, const struct step *s)
 {
 	const struct host *h = s->host ? fleet_host(in->fleet, s->host) : NULL;
 
-	return h && (strs_has(&scope->hosts, h->name) || shares_one(&scope->groups, &h->groups) ||
-			    shares_one(&scope->tags, &h->tags));
+	return h && (strs_has(&scope->hosts, h->name) || strs_overlap(&scope->groups, &h->groups) ||
+			    strs_overlap(&scope->tags, &h->tags));
 }
 
 static char *not_among(const char *what, const struct strs *list)
@@ -174,7 +149,7 @@ char *scope_mismatch(
 		return not_among("the unit is not", &scope->units);
 	if (scope->proposers.n && !has_login_of(&scope->proposers, in->proposer))
 		return not_among("the proposer is not", &scope->proposers);
-	if (scope->hours.n && !holds_now(&scope->hours, in->week_minute))
+	if (scope->hours.n && !hours_any_contain(&scope->hours, in->week_minute))
 		return not_among("the time is not", &scope->hours);
 	if (!(scope->hosts.n + scope->groups.n + scope->tags.n) || is_on_host(scope, in, s))
 		return NULL;

@@ -170,14 +170,6 @@ static void name_images(struct step *s, const struct server_core *core, const st
 
 /* ---- the checks that a kind asks for ---- */
 
-static bool has_entry(const struct proposal *p, const char *host, const char *check)
-{
-	for (size_t i = 0; i < p->verify_count; i++)
-		if (str_eq(p->verify[i].host, host) && str_eq(p->verify[i].check, check))
-			return true;
-	return false;
-}
-
 /* A check that is not ok now could not tell whether the step has done harm. */
 static void add_checks(struct proposal *p, const struct step *s, const struct estate *in,
 	const struct snapshot *snap)
@@ -201,7 +193,7 @@ static void add_checks(struct proposal *p, const struct step *s, const struct es
 		const struct finding *f = c ? snapshot_finding(snap, h->name, c->name) : NULL;
 
 		if (f && f->state == FINDING_OK && check_applies(c, h) &&
-			!has_entry(p, h->name, c->name))
+			!proposal_verifies_with(p, h->name, c->name))
 			*ARR_ADD(p->verify, p->verify_count, p->verify_cap) =
 				(struct verify){.kind = VERIFY_CHECK,
 					.host = xstrdup(h->name),

@@ -16,7 +16,8 @@
 #define EDITS_MAX 64
 
 /* What a short step may have beside the keys of a step. */
-static const char *const prose_keys[] = {"title", "reason", "runbook", "expires", "what_changed"};
+static const char *const prose_keys[] = {
+	"title", "reason", "runbook", "expires", "what_changed", NULL};
 
 struct edit {
 	struct server_core *core;
@@ -27,14 +28,6 @@ struct edit {
 	void *arg;
 };
 
-static bool is_proposal_key(const char *key)
-{
-	for (size_t i = 0; i < sizeof prose_keys / sizeof *prose_keys; i++)
-		if (str_eq(key, prose_keys[i]))
-			return true;
-	return false;
-}
-
 /* A copy of the step with `content` in place of its edits; for `host` alone unless that is NULL. */
 static struct doc *full_step(const struct doc *step, const char *host, const char *content)
 {
@@ -44,7 +37,7 @@ static struct doc *full_step(const struct doc *step, const char *host, const cha
 	for (size_t i = 0; i < doc_len(step); i++) {
 		const char *key = doc_key(step, i);
 
-		if (str_eq(key, "edit") || is_proposal_key(key) ||
+		if (str_eq(key, "edit") || str_in(key, prose_keys) ||
 			(host && str_starts(key, "host")))
 			continue;
 		doc_set(d, key, doc_copy(doc_value(step, i)));

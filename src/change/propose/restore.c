@@ -48,8 +48,7 @@ static void add_obstacle(struct restore *b, const char *host, char *text)
 		o = ARR_ADD(b->obstacles, b->obstacle_count, b->obstacle_cap);
 		o->text = xstrdup(text);
 	}
-	if (!strs_has(&o->hosts, host))
-		strs_add(&o->hosts, host);
+	strs_add_once(&o->hosts, host);
 	free(text);
 }
 

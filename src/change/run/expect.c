@@ -34,14 +34,6 @@ static bool runs_programs_on(const struct proposal *plan, const char *host)
 	return false;
 }
 
-static bool is_verified(const struct proposal *plan, const char *host, const char *check)
-{
-	for (size_t i = 0; i < plan->verify_count; i++)
-		if (str_eq(plan->verify[i].check, check) && str_eq(plan->verify[i].host, host))
-			return true;
-	return false;
-}
-
 static bool follows_file(const struct server_core *core, const struct proposal *plan,
 	const struct host *h, const struct check *c)
 {
@@ -63,8 +55,8 @@ static int expect_on(struct server_core *core, const struct proposal *plan,
 	for (const struct check *c = all->checks; h && c && c < all->checks + all->check_count;
 		c++) {
 		window.check = c->name;
-		if ((is_verified(plan, h->name, c->name) || follow_concerns(plan, h->name, c) ||
-			    follows_file(core, plan, h, c)) &&
+		if ((proposal_verifies_with(plan, h->name, c->name) ||
+			    follow_concerns(plan, h->name, c) || follows_file(core, plan, h, c)) &&
 			store_expect(core->store, &window, e))
 			return -1;
 	}

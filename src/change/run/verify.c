@@ -108,8 +108,7 @@ static void end_step(struct verify_run *v, struct step_run *step, const char *st
 
 		step_run_hold(step, status ? status : "");
 	}
-	free(step->state);
-	step->state = xstrdup(state);
+	str_set(&step->state, state);
 	step->ended_ms = clock_wall(v->spec.core->clock);
 	v->spec.on_step(v->spec.arg, step);
 	if (str_eq(state, "failed") && str_blank(step->output))

@@ -20,12 +20,9 @@ const char *const columns_keys[] = {"name", "unit", "help", "value", "view", "po
 static bool is_reserved(const char *name)
 {
 	static const char *const words[] = {VALUE_ID, "name", "state", "text", VALUE_TOLD, "line",
-		"host", "status", "problem", "item", "time"};
+		"host", "status", "problem", "item", "time", NULL};
 
-	for (size_t i = 0; i < sizeof words / sizeof *words; i++)
-		if (str_eq(words[i], name))
-			return true;
-	return str_ends(name, "_text"); /* exports add such columns */
+	return str_in(name, words) || str_ends(name, "_text"); /* exports add such columns */
 }
 
 static bool has_column(const struct check *c, const char *name)

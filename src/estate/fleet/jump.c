@@ -40,8 +40,7 @@ static int refuse(const struct jump_reader *r, const char *why)
 static void add_hop(struct host *h, struct hop *hop, const struct host *named)
 {
 	if (named) {
-		free(hop->address);
-		hop->address = xstrdup(named->address);
+		str_set(&hop->address, named->address);
 		strs_copy(&hop->formerly, &named->formerly);
 		if (!hop->user)
 			hop->user = xstrdup(named->user[IDENTITY_READ]);

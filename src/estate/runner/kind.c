@@ -29,10 +29,7 @@ static bool is_word(const char *s)
 /* A key of a step must have one meaning only. */
 static bool is_free_name(const char *s)
 {
-	for (const char *const *word = reserved; *word; word++)
-		if (str_eq(s, *word))
-			return false;
-	return is_word(s);
+	return !str_in(s, reserved) && is_word(s);
 }
 
 static bool is_pattern(const char *s)

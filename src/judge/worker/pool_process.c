@@ -17,6 +17,7 @@
 #include "base/clock.h"
 #include "base/event/child.h"
 #include "base/event/loop.h"
+#include "base/event/sock.h"
 #include "base/mem.h"
 #include "judge/worker/packet.h"
 
@@ -36,13 +37,6 @@ struct pool_process {
 	unsigned depth; /* callbacks in progress */
 	bool ended, freed;
 };
-
-static void close_fd(int *fd)
-{
-	if (*fd >= 0)
-		close(*fd);
-	*fd = -1;
-}
 
 /* Kill and reap the process. Return how it ended, as a static string or in `text`. */
 static const char *reap(struct pool_process *p, char text[64])
@@ -70,8 +64,8 @@ static void release(struct pool_process *p)
 	loop_timer_del(p->timer);
 	p->to_io = p->from_io = NULL;
 	p->timer = NULL;
-	close_fd(&p->to);
-	close_fd(&p->from);
+	sock_close(&p->to);
+	sock_close(&p->from);
 }
 
 static void leave_callback(struct pool_process *p)

@@ -107,8 +107,7 @@ static void send_answer(struct worker *w, int64_t id, struct judge_answer *a)
 		a->samples = NULL;
 		a->adopted = NULL;
 		a->sample_count = a->adopted_count = 0;
-		free(a->adopt_error);
-		a->adopt_error = xstrdup("too large to be taken over");
+		str_set(&a->adopt_error, "too large to be taken over");
 		if (packet_put_answer(&frame, id, a, &e)) {
 			w->bad = true;
 			buf_finish(&frame);

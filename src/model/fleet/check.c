@@ -116,14 +116,6 @@ const struct check_command *check_find_command(const struct check *c, const char
 	return NULL;
 }
 
-static bool have_common(const struct strs *a, const struct strs *b)
-{
-	for (size_t i = 0; i < a->n; i++)
-		if (strs_has(b, a->v[i]))
-			return true;
-	return false;
-}
-
 bool check_is_for(const struct check *c, const struct host *h)
 {
 	if (c->watches && !h->watch.n)
@@ -131,7 +123,7 @@ bool check_is_for(const struct check *c, const struct host *h)
 	for (size_t i = 0; i < c->tags.n; i++)
 		if (host_has_check_tag(h, c->tags.v[i]))
 			return true;
-	return c->everywhere || have_common(&c->groups, &h->groups);
+	return c->everywhere || strs_overlap(&c->groups, &h->groups);
 }
 
 bool check_is_chosen(const struct check *c, const struct host *h)

@@ -178,8 +178,7 @@ void fleet_set_local_logins(struct fleet *f, const char *login)
 {
 	for (struct host *h = f->hosts; h && h < f->hosts + f->host_count; h++) {
 		for (int i = 0; h->transport == TRANSPORT_LOCAL && i < IDENTITY_COUNT; i++) {
-			free(h->user[i]);
-			h->user[i] = xstrdup(login ? login : "opsdeck");
+			str_set(&h->user[i], login ? login : "opsdeck");
 			h->own_account = login;
 		}
 	}

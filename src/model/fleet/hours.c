@@ -164,3 +164,11 @@ int64_t start_on_day(const char *text, int64_t wall_ms, int days)
 		return 0;
 	return (int64_t)local_minute(&day, span.from) * 1000;
 }
+
+bool hours_any_contain(const struct strs *hours, int minute)
+{
+	for (size_t i = 0; i < hours->n; i++)
+		if (hours_contain(hours->v[i], minute))
+			return true;
+	return false;
+}

@@ -7,6 +7,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "base/strs.h"
+
 #define DAY_MINUTES (24 * 60)
 #define WEEK_MINUTES (7 * DAY_MINUTES)
 
@@ -17,6 +19,7 @@ bool day_minute_parse(const char *text, int *minute);
 bool hours_valid(const char *text);
 /* False for an invalid text. A span past midnight belongs to the day on which it begins. */
 bool hours_contain(const char *text, int week_minute);
+bool hours_any_contain(const struct strs *hours, int week_minute);
 
 /* A start is a local time: "03:00" every day, "sun 02:30", "mon-fri 22:00", "2027-01-10 22:00". */
 bool start_valid(const char *text);

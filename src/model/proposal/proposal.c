@@ -235,6 +235,14 @@ const char *proposer_by(const char *proposer)
 	return strstr(proposer, " (by ");
 }
 
+bool proposal_verifies_with(const struct proposal *p, const char *host, const char *check)
+{
+	for (size_t i = 0; i < p->verify_count; i++)
+		if (str_eq(p->verify[i].host, host) && str_eq(p->verify[i].check, check))
+			return true;
+	return false;
+}
+
 bool proposal_has_step_on(const struct proposal *p, const char *host)
 {
 	for (size_t i = 0; i < p->step_count; i++)

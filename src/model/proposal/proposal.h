@@ -226,6 +226,7 @@ bool proposal_state_waits(enum proposal_state s);
 bool proposal_state_is_final(enum proposal_state s);
 /* Rollback steps do not count. */
 bool proposal_has_step_on(const struct proposal *p, const char *host);
+bool proposal_verifies_with(const struct proposal *p, const char *host, const char *check);
 /* True if a verify entry runs on the host, or on one without steps, such as a load balancer. */
 bool proposal_verifies(const struct proposal *p, const char *host);
 /* True if a command runs on the host and nothing verifies that host. Other kinds test what they

@@ -115,8 +115,7 @@ static void add_finding(struct digest *g, const struct doc *f, const char *host,
 	if (!finding_state_parse(doc_get_str(f, "state", ""), &s->state))
 		s->state = FINDING_UNKNOWN;
 	if (s->state != FINDING_OK || !s->summary) {
-		free(s->summary);
-		s->summary = xstrdup(doc_get_str(f, "summary", ""));
+		str_set(&s->summary, doc_get_str(f, "summary", ""));
 		s->since_ms = get_time(f, doc_get(f, "since") ? "since" : "at");
 	}
 }

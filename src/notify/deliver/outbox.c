@@ -181,15 +181,12 @@ static void note_failure(struct sender *s, const struct delivery_result *r)
 
 	if (!str_eq(s->status.error, r->error))
 		log_line(core->log, LOG_LEVEL_WARN, "channel %s: %s", s->channel->name, r->error);
-	free(s->status.error);
-	s->status.error = xstrdup(r->error);
+	str_set(&s->status.error, r->error);
 	s->status.failures++;
 	/* Only a delivery ends a refusal. Until then, "" matches no configuration, so tries go on.
 	 */
-	if (r->end == DELIVERY_REFUSED || s->status.refused) {
-		free(s->status.refused);
-		s->status.refused = xstrdup(r->end == DELIVERY_REFUSED ? r->config_hash : "");
-	}
+	if (r->end == DELIVERY_REFUSED || s->status.refused)
+		str_set(&s->status.refused, r->end == DELIVERY_REFUSED ? r->config_hash : "");
 	if (r->end == DELIVERY_REFUSED)
 		wait_ms = RETRY_REFUSED_MS;
 	s->status.until_ms = wait_ms ? clock_wall(core->clock) + wait_ms : 0;
@@ -334,8 +331,7 @@ static void on_test_result(void *arg, const struct delivery_result *r)
 	struct sender *s = arg;
 
 	s->test = NULL;
-	free(s->test_error);
-	s->test_error = xstrdup(r->error);
+	str_set(&s->test_error, r->error);
 	if (r->end != DELIVERY_LATER)
 		note_result(s, r);
 	for (size_t i = 0; i < s->outbox->count; i++)

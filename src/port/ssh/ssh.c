@@ -100,8 +100,7 @@ void ssh_use_agent(struct transport *t, const char *agent, bool new_keys)
 {
 	struct ssh *ssh = (struct ssh *)t;
 
-	free(ssh->agent);
-	ssh->agent = xstrdup(agent);
+	str_set(&ssh->agent, agent);
 	for (struct session *s = ssh->sessions; s && new_keys; s = s->next)
 		s->blocked_until_ms = 0;
 	if (new_keys)

@@ -527,9 +527,7 @@ void socket_server_close(struct socket_server *s)
 	s->conn_count = 0;
 	loop_io_del(s->listen_io);
 	s->listen_io = NULL;
-	if (s->spec.listen_fd >= 0)
-		close(s->spec.listen_fd);
-	s->spec.listen_fd = -1;
+	sock_close(&s->spec.listen_fd);
 	ratelimit_free(s->ratelimit);
 	s->ratelimit = NULL;
 }

@@ -61,8 +61,7 @@ static int append(struct store *s, struct audit_row *r, struct err *e)
 			    db_int(r->allowed), db_text(r->detail), db_text(hash)),
 		    e) != 0)
 		return -1;
-	free(r->hash);
-	r->hash = xstrdup(hash);
+	str_set(&r->hash, hash);
 	return write_value(s, "audit_head", hash, e);
 }
 

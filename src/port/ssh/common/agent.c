@@ -188,14 +188,11 @@ void agent_write_list(struct buf *request)
 static bool is_usable(const struct bytes *blob)
 {
 	static const char *const types[] = {"ssh-ed25519", "ecdsa-sha2-nistp256",
-		"ecdsa-sha2-nistp384", "ecdsa-sha2-nistp521", "ssh-rsa"};
+		"ecdsa-sha2-nistp384", "ecdsa-sha2-nistp521", "ssh-rsa", NULL};
 	char type[64];
 
 	key_type(type, sizeof type, blob->p, blob->n);
-	for (size_t i = 0; i < sizeof types / sizeof *types; i++)
-		if (str_eq(type, types[i]))
-			return true;
-	return false;
+	return str_in(type, types);
 }
 
 static bool read_key_count(struct bytes *r, uint32_t *count)

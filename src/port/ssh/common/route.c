@@ -185,8 +185,7 @@ static int take_answer(struct route *r, struct stop *s, const struct answer *a, 
 	s->needs_client |= a->needs_client;
 	s->has_key = a->has_key;
 	if (!s->at.key_name) {
-		free(s->at.address);
-		s->at.address = xstrdup(a->address);
+		str_set(&s->at.address, a->address);
 		s->at.key_name = xstrdup(a->address);
 		s->at.port = a->port;
 	}

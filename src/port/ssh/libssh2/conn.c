@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "base/event/loop.h"
+#include "base/event/sock.h"
 #include "base/mem.h"
 #include "base/safe.h"
 
@@ -164,9 +165,7 @@ static void close_socket(struct conn *c)
 	c->timer = NULL;
 	loop_io_del(c->io);
 	c->io = NULL;
-	if (c->fd >= 0)
-		close(c->fd);
-	c->fd = -1;
+	sock_close(&c->fd);
 }
 
 static void address_failed(struct conn *c, int errnum)

@@ -73,14 +73,6 @@ void kex_offer_finish(struct kex_offer *o)
 
 /* ---- what both sides support ---- */
 
-static bool have_common(const struct strs *a, const struct strs *b)
-{
-	for (size_t i = 0; i < a->n; i++)
-		if (strs_has(b, a->v[i]))
-			return true;
-	return false;
-}
-
 bool kex_explain(struct err *e, const struct kex_offer *host, const struct kex_offer *ours,
 	const char *library)
 {
@@ -93,7 +85,7 @@ bool kex_explain(struct err *e, const struct kex_offer *host, const struct kex_o
 	CLEANUP_FREE char *offered = NULL, *supported = NULL;
 	int i = 0;
 
-	while (i < KEX_CLASS_COUNT && have_common(&host->lists[i], &ours->lists[i]))
+	while (i < KEX_CLASS_COUNT && strs_overlap(&host->lists[i], &ours->lists[i]))
 		i++;
 	if (i == KEX_CLASS_COUNT)
 		return false;
@@ -154,7 +146,7 @@ static bool has_wanted_key(const struct kex_offer *host, const char *algorithms)
 	CLEANUP(strs_finish) struct strs wanted = {0};
 
 	strs_split(&wanted, algorithms, ',');
-	return have_common(&host->lists[KEX_HOST_KEY], &wanted);
+	return strs_overlap(&host->lists[KEX_HOST_KEY], &wanted);
 }
 
 void negotiate_explain(struct conn *c, int rc, const char *algorithms, struct err *e)

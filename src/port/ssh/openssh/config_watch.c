@@ -42,18 +42,14 @@ static void find_files(struct strs *paths, struct buf *stamp, const char *patter
 
 static bool is_special(const char *keyword)
 {
-	static const char *const keywords[] = {"proxyjump", SETTINGS_CLIENT_ONLY};
+	static const char *const keywords[] = {"proxyjump", SETTINGS_CLIENT_ONLY, NULL};
 
-	for (size_t i = 0; i < sizeof keywords / sizeof *keywords; i++)
-		if (str_eq(keyword, keywords[i]))
-			return true;
-	return false;
+	return str_in(keyword, keywords);
 }
 
 static void add_all(struct strs *to, const struct strs *patterns)
 {
-	for (size_t i = 0; i < patterns->n; i++)
-		strs_add(to, patterns->v[i]);
+	strs_copy(to, patterns);
 	if (!patterns->n)
 		strs_add(to, "*");
 }

@@ -164,8 +164,7 @@ int openssh_start(struct child **out, struct openssh *o, const struct strs *args
 		return -1;
 	strs_add(&argv, o->program);
 	strs_add(&argv, "-Fconfig");
-	for (size_t i = 0; i < args->n; i++)
-		strs_add(&argv, args->v[i]);
+	strs_copy(&argv, args);
 	make_environment(&env, agent);
 	spec.argv = (const char *const *)argv.v;
 	spec.env = (const char *const *)env.v;
