@@ -330,15 +330,11 @@ char *store_get(struct store *s, const char *key)
 int read_strs(struct strs *out, struct db *d, const char *sql, const struct db_arg *args, size_t n,
 	struct err *e)
 {
-	struct db_rows *q;
-	int rc;
+	struct db_rows *q = db_query(d, sql, args, n, e);
 
-	if (db_query(&q, d, sql, args, n, e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1)
+	while (db_next(q, e))
 		strs_add(out, db_col_text(q, 0));
-	db_end(q);
-	return rc;
+	return db_end(q);
 }
 
 enum finding_state row_state(struct db_rows *q, int col)

@@ -34,6 +34,7 @@ struct db_rows {
 	sqlite3_stmt *stmt;
 	char *sql;
 	bool in_use;
+	bool failed; /* a row could not be read */
 	bool cached; /* stays prepared until db_close */
 };
 
@@ -314,44 +315,8 @@ static int bind_one(sqlite3_stmt *s, int at, const struct db_arg *a)
 	return SQLITE_MISUSE;
 }
 
-int db_query(struct db_rows **out, struct db *d, const char *sql, const struct db_arg *args,
-	size_t n, struct err *e)
+static void release_rows(struct db_rows *q)
 {
-	struct db_rows *q = prepare(d, sql, e);
-	size_t i;
-	int rc;
-
-	*out = NULL;
-	if (q == NULL)
-		return -1;
-	for (i = 0; i < n; i++) {
-		rc = bind_one(q->stmt, (int)i + 1, &args[i]);
-		if (rc != SQLITE_OK) {
-			db_fail(e, d, rc, "bind a value");
-			db_end(q);
-			return -1;
-		}
-	}
-	*out = q;
-	return 0;
-}
-
-int db_next(struct db_rows *q, struct err *e)
-{
-	int rc = sqlite3_step(q->stmt);
-
-	if (rc == SQLITE_ROW)
-		return 1;
-	if (rc == SQLITE_DONE)
-		return 0;
-	return db_fail(
-		e, q->d, rc, q->d->mode == DB_READ ? "read the database" : "write the database");
-}
-
-void db_end(struct db_rows *q)
-{
-	if (q == NULL)
-		return;
 	if (!q->cached) {
 		db_rows_free(q);
 		return;
@@ -361,16 +326,57 @@ void db_end(struct db_rows *q)
 	q->in_use = false;
 }
 
-int db_run(struct db *d, const char *sql, const struct db_arg *args, size_t n, struct err *e)
+struct db_rows *db_query(
+	struct db *d, const char *sql, const struct db_arg *args, size_t n, struct err *e)
 {
-	struct db_rows *q;
+	struct db_rows *q = d ? prepare(d, sql, e) : NULL;
+	size_t i;
 	int rc;
 
-	if (db_query(&q, d, sql, args, n, e) != 0)
-		return -1;
-	rc = db_next(q, e);
-	db_end(q);
-	return rc < 0 ? -1 : 0;
+	if (q == NULL)
+		return NULL;
+	for (i = 0; i < n; i++) {
+		rc = bind_one(q->stmt, (int)i + 1, &args[i]);
+		if (rc != SQLITE_OK) {
+			db_fail(e, d, rc, "bind a value");
+			release_rows(q);
+			return NULL;
+		}
+	}
+	q->failed = false;
+	return q;
+}
+
+bool db_next(struct db_rows *q, struct err *e)
+{
+	int rc;
+
+	if (q == NULL || q->failed)
+		return false;
+	rc = sqlite3_step(q->stmt);
+	if (rc != SQLITE_ROW && rc != SQLITE_DONE) {
+		q->failed = true;
+		db_fail(e, q->d, rc,
+			q->d->mode == DB_READ ? "read the database" : "write the database");
+	}
+	return rc == SQLITE_ROW;
+}
+
+int db_end(struct db_rows *q)
+{
+	bool failed = q == NULL || q->failed;
+
+	if (q != NULL)
+		release_rows(q);
+	return failed ? -1 : 0;
+}
+
+int db_run(struct db *d, const char *sql, const struct db_arg *args, size_t n, struct err *e)
+{
+	struct db_rows *q = db_query(d, sql, args, n, e);
+
+	db_next(q, e);
+	return db_end(q);
 }
 
 int64_t db_changes(const struct db *d)
@@ -419,32 +425,24 @@ int db_one_int(int64_t *out, int64_t otherwise, struct db *d, const char *sql,
 	const struct db_arg *args, size_t n, struct err *e)
 {
 	struct db_rows *q;
-	int rc;
 
 	*out = otherwise;
-	if (db_query(&q, d, sql, args, n, e) != 0)
-		return -1;
-	rc = db_next(q, e);
-	if (rc == 1 && !db_col_null(q, 0))
+	q = db_query(d, sql, args, n, e);
+	if (db_next(q, e) && !db_col_null(q, 0))
 		*out = db_col_int(q, 0);
-	db_end(q);
-	return rc < 0 ? -1 : 0;
+	return db_end(q);
 }
 
 int db_one_text(char **out, struct db *d, const char *sql, const struct db_arg *args, size_t n,
 	struct err *e)
 {
 	struct db_rows *q;
-	int rc;
 
 	*out = NULL;
-	if (db_query(&q, d, sql, args, n, e) != 0)
-		return -1;
-	rc = db_next(q, e);
-	if (rc == 1)
+	q = db_query(d, sql, args, n, e);
+	if (db_next(q, e))
 		*out = db_col_dup(q, 0);
-	db_end(q);
-	return rc < 0 ? -1 : 0;
+	return db_end(q);
 }
 
 int db_begin(struct db *d, struct err *e)

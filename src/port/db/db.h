@@ -67,12 +67,14 @@ int db_script(struct db *d, const char *sql, struct err *e) WARN_UNUSED;
 int64_t db_changes(const struct db *d);
 int64_t db_total_changes(const struct db *d);
 
-/* Run a query: call db_next while it returns 1 (0: no more rows, -1: error), then db_end, which
- * frees *out. If this fails, *out is NULL. */
-int db_query(struct db_rows **out, struct db *d, const char *sql, const struct db_arg *args,
-	size_t n, struct err *e) WARN_UNUSED;
-int db_next(struct db_rows *q, struct err *e) WARN_UNUSED;
-void db_end(struct db_rows *q);
+/* Run a query: call db_next while it finds a row, then db_end, which frees the query. Only db_end
+ * needs to be checked: it returns -1 if either of the others has failed and set `e`. It also does
+ * if `d` is NULL, because the database could not be opened; `e` is then left as it is. The same
+ * holds for db_one_int and db_one_text. */
+struct db_rows *db_query(struct db *d, const char *sql, const struct db_arg *args, size_t n,
+	struct err *e) WARN_UNUSED;
+bool db_next(struct db_rows *q, struct err *e);
+int db_end(struct db_rows *q) WARN_UNUSED;
 
 /* Columns of the current row, from 0. Text is borrowed until the next db_next or db_end. */
 int64_t db_col_int(struct db_rows *q, int col);

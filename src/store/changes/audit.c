@@ -91,10 +91,9 @@ static void row_audit(struct db_rows *q, struct audit_row *out)
 }
 
 /* Rows after `after`, oldest first. */
-static int query_rows(
-	struct db_rows **out, struct db *d, int64_t after, int64_t limit, struct err *e)
+static struct db_rows *query_rows(struct db *d, int64_t after, int64_t limit, struct err *e)
 {
-	return db_query(out, d,
+	return db_query(d,
 		"SELECT seq, at_ms, who, uid, role, request, subject, allowed, detail, hash"
 		" FROM audit WHERE seq>? ORDER BY seq LIMIT ?",
 		DB_ARGS(db_int(after), db_int(limit)), e);
@@ -103,18 +102,16 @@ static int query_rows(
 int reader_audit(struct reader *r, int64_t after, size_t limit, struct audit_row **out, size_t *n,
 	struct err *e)
 {
-	struct db *d = reader_db(r, e);
 	struct db_rows *q;
 	size_t cap = 0;
 	int rc;
 
 	*out = NULL;
 	*n = 0;
-	if (d == NULL || query_rows(&q, d, after, (int64_t)limit, e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1)
+	q = query_rows(reader_db(r, e), after, (int64_t)limit, e);
+	while (db_next(q, e))
 		row_audit(q, ARR_ADD(*out, *n, cap));
-	db_end(q);
+	rc = db_end(q);
 	if (rc != 0) {
 		audit_rows_free(*out, *n);
 		*out = NULL;
@@ -126,37 +123,30 @@ int reader_audit(struct reader *r, int64_t after, size_t limit, struct audit_row
 int reader_audit_last(
 	struct reader *r, size_t limit, struct audit_row **out, size_t *n, struct err *e)
 {
-	struct db *d = reader_db(r, e);
 	int64_t last;
 
-	if (d == NULL || db_one_int(&last, 0, d, "SELECT seq FROM audit ORDER BY seq DESC LIMIT 1",
-				 DB_NONE, e) != 0)
+	if (db_one_int(&last, 0, reader_db(r, e), "SELECT seq FROM audit ORDER BY seq DESC LIMIT 1",
+		    DB_NONE, e) != 0)
 		return -1;
 	return reader_audit(r, last - (int64_t)limit, limit, out, n, e);
 }
 
 int reader_audit_find(struct reader *r, const char *hash, int64_t *seq, struct err *e)
 {
-	struct db *d = reader_db(r, e);
-
-	if (d == NULL)
-		return -1;
-	return db_one_int(
-		seq, 0, d, "SELECT seq FROM audit WHERE hash=?", DB_ARGS(db_text(hash)), e);
+	return db_one_int(seq, 0, reader_db(r, e), "SELECT seq FROM audit WHERE hash=?",
+		DB_ARGS(db_text(hash)), e);
 }
 
 int reader_audit_restart(struct reader *r, struct audit_row **out, size_t *n, struct err *e)
 {
-	struct db *d = reader_db(r, e);
 	int64_t seq;
 
 	*out = NULL;
 	*n = 0;
-	if (d == NULL ||
-		db_one_int(&seq, 0, d,
-			"SELECT seq FROM audit WHERE role='server' AND request IN (?, ?)"
-			" ORDER BY seq DESC LIMIT 1",
-			DB_ARGS(db_text(AUDIT_STORE_LOST), db_text(AUDIT_STORE_RESTORED)), e) != 0)
+	if (db_one_int(&seq, 0, reader_db(r, e),
+		    "SELECT seq FROM audit WHERE role='server' AND request IN (?, ?)"
+		    " ORDER BY seq DESC LIMIT 1",
+		    DB_ARGS(db_text(AUDIT_STORE_LOST), db_text(AUDIT_STORE_RESTORED)), e) != 0)
 		return -1;
 	return seq ? reader_audit(r, seq - 1, 1, out, n, e) : 0;
 }
@@ -196,11 +186,10 @@ static int check_rows(struct db *d, int64_t *rows, char prev[SHA256_HEX], struct
 {
 	struct db_rows *q;
 	struct audit_row *r;
-	int rc;
+	int rc = 0;
 
-	if (query_rows(&q, d, 0, -1, e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1) {
+	q = query_rows(d, 0, -1, e);
+	while (db_next(q, e)) {
 		r = xcalloc(1, sizeof *r);
 		row_audit(q, r);
 		rc = check_row(r, *rows, prev, e);
@@ -209,7 +198,8 @@ static int check_rows(struct db *d, int64_t *rows, char prev[SHA256_HEX], struct
 			break;
 		(*rows)++;
 	}
-	db_end(q);
+	if (db_end(q) != 0)
+		return -1;
 	return rc;
 }
 

@@ -40,24 +40,22 @@ static void row_case(struct db_rows *q, struct auto_case *c)
 int store_auto_history(struct store *s, int64_t since_ms, struct auto_history *out, struct err *e)
 {
 	struct db_rows *q;
-	int rc;
 
 	*out = (struct auto_history){0};
-	if (db_query(&q, s->db,
-		    "SELECT 'P-'||n, host, object, kind, basis, at_ms, back_ms, state, moved_ms"
-		    " FROM auto_case JOIN proposal USING(n) WHERE at_ms>? ORDER BY at_ms, n",
-		    DB_ARGS(db_int(since_ms)), e))
-		return -1;
-	while ((rc = db_next(q, e)) == 1)
+	q = db_query(s->db,
+		"SELECT 'P-'||n, host, object, kind, basis, at_ms, back_ms, state, moved_ms"
+		" FROM auto_case JOIN proposal USING(n) WHERE at_ms>? ORDER BY at_ms, n",
+		DB_ARGS(db_int(since_ms)), e);
+	while (db_next(q, e))
 		row_case(q, ARR_ADD(out->cases, out->case_count, out->case_cap));
-	db_end(q);
-	if (rc || db_query(&q, s->db,
-			  "SELECT 'P-'||n, rule, basis, at_ms, stop,"
-			  " CASE state WHEN 'committed' THEN commit_id END"
-			  " FROM auto_grant JOIN proposal USING(n) ORDER BY n",
-			  DB_NONE, e))
+	if (db_end(q) != 0)
 		return -1;
-	while ((rc = db_next(q, e)) == 1)
+	q = db_query(s->db,
+		"SELECT 'P-'||n, rule, basis, at_ms, stop,"
+		" CASE state WHEN 'committed' THEN commit_id END"
+		" FROM auto_grant JOIN proposal USING(n) ORDER BY n",
+		DB_NONE, e);
+	while (db_next(q, e))
 		*ARR_ADD(out->grants, out->grant_count, out->grant_cap) =
 			(struct auto_grant){.proposal = db_col_dup(q, 0),
 				.rule_name = db_col_dup(q, 1),
@@ -65,8 +63,7 @@ int store_auto_history(struct store *s, int64_t since_ms, struct auto_history *o
 				.at_ms = db_col_int(q, 3),
 				.stop = db_col_dup(q, 4),
 				.commit = db_col_dup(q, 5)};
-	db_end(q);
-	return rc;
+	return db_end(q);
 }
 
 void auto_history_finish(struct auto_history *h)

@@ -61,18 +61,14 @@ int store_keep_docs(struct store *s, const char *kind, const struct strs *names,
 
 int reader_docs(struct reader *r, const char *kind, struct strs *out, struct err *e)
 {
-	struct db *d = reader_db(r, e);
-
-	return d == NULL ? -1 : list_docs(d, kind, out, e);
+	return list_docs(reader_db(r, e), kind, out, e);
 }
 
 int reader_doc(struct reader *r, const char *kind, const char *name, char **out, struct err *e)
 {
-	struct db *d = reader_db(r, e);
-
 	*out = NULL;
-	if (d == NULL || db_one_text(out, d, "SELECT text FROM doc WHERE kind=? AND name=?",
-				 DB_ARGS(db_text(kind), db_text(name)), e) != 0)
+	if (db_one_text(out, reader_db(r, e), "SELECT text FROM doc WHERE kind=? AND name=?",
+		    DB_ARGS(db_text(kind), db_text(name)), e) != 0)
 		return -1;
 	if (*out == NULL)
 		return err_set(e, ERR_MISSING, "the accepted commit has no %s %s", kind, name);
@@ -87,18 +83,15 @@ static int log_is_same(
 {
 	struct db_rows *q;
 	size_t i = 0;
-	int rc;
 
 	*same = true;
-	if (db_query(&q, s->db, "SELECT id FROM log ORDER BY pos", DB_NONE, e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1) {
+	q = db_query(s->db, "SELECT id FROM log ORDER BY pos", DB_NONE, e);
+	while (db_next(q, e)) {
 		*same = *same && i < n && str_eq(rows[i].id, db_col_text(q, 0));
 		i++;
 	}
-	db_end(q);
 	*same = *same && i == n;
-	return rc;
+	return db_end(q);
 }
 
 static int put_log(struct store *s, const struct commit_row *rows, size_t n, struct err *e)
@@ -133,19 +126,17 @@ int store_put_log(struct store *s, const struct commit_row *rows, size_t n, stru
 
 int reader_log(struct reader *r, size_t limit, struct commit_row **out, size_t *n, struct err *e)
 {
-	struct db *d = reader_db(r, e);
 	struct db_rows *q;
 	size_t cap = 0;
 	int rc;
 
 	*out = NULL;
 	*n = 0;
-	if (d == NULL || db_query(&q, d,
-				 "SELECT id, author, subject, body, at_ms, paths FROM log ORDER BY "
-				 "pos LIMIT ?",
-				 DB_ARGS(db_int((int64_t)limit)), e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1)
+	q = db_query(reader_db(r, e),
+		"SELECT id, author, subject, body, at_ms, paths FROM log ORDER BY "
+		"pos LIMIT ?",
+		DB_ARGS(db_int((int64_t)limit)), e);
+	while (db_next(q, e))
 		*ARR_ADD(*out, *n, cap) = (struct commit_row){
 			.id = db_col_dup(q, 0),
 			.author = db_col_dup(q, 1),
@@ -154,7 +145,7 @@ int reader_log(struct reader *r, size_t limit, struct commit_row **out, size_t *
 			.at_ms = db_col_int(q, 4),
 			.paths = db_col_dup(q, 5),
 		};
-	db_end(q);
+	rc = db_end(q);
 	if (rc != 0) {
 		commit_rows_free(*out, *n);
 		*out = NULL;

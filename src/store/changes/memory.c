@@ -26,11 +26,7 @@ int store_add_note(struct store *s, const struct note_row *n, struct err *e)
 int reader_notes(struct reader *r, const char *host, const char *check, int64_t now_ms,
 	struct strs *out, struct err *e)
 {
-	struct db *d = reader_db(r, e);
-
-	if (!d)
-		return -1;
-	return read_strs(out, d,
+	return read_strs(out, reader_db(r, e),
 		"SELECT name || ': ' || text FROM note WHERE (until_ms=0 OR until_ms>?3)"
 		" AND (hosts='' AND ?2 NOTNULL OR instr(' '||hosts||' ', ' '||?1||' '))"
 		" AND (checks='' OR ?2 ISNULL OR instr(' '||checks||' ', ' '||?2||' '))"
@@ -70,17 +66,15 @@ int store_abandon_questions(struct store *s, struct err *e)
 int reader_answer(struct reader *r, const char *host, const char *check, struct agent_answer *out,
 	struct err *e)
 {
-	struct db *d = reader_db(r, e);
 	struct db_rows *q;
-	int rc;
+	bool found;
 
 	*out = (struct agent_answer){0};
-	if (!d ||
-		db_query(&q, d, "SELECT " ANSWER_COLS " FROM answer WHERE host=? AND check_name=?",
-			DB_ARGS(db_text(host), db_text(check)), e))
-		return -1;
-	rc = db_next(q, e);
-	if (rc == 1)
+	q = db_query(reader_db(r, e),
+		"SELECT " ANSWER_COLS " FROM answer WHERE host=? AND check_name=?",
+		DB_ARGS(db_text(host), db_text(check)), e);
+	found = db_next(q, e);
+	if (found)
 		*out = (struct agent_answer){.host = xstrdup(host),
 			.check = xstrdup(check),
 			.who = db_col_dup(q, 0),
@@ -88,11 +82,12 @@ int reader_answer(struct reader *r, const char *host, const char *check, struct 
 			.text = db_col_dup(q, 2),
 			.problem = db_col_dup(q, 3),
 			.at_ms = db_col_int(q, 4)};
-	db_end(q);
-	if (rc == 0)
+	if (db_end(q) != 0)
+		return -1;
+	if (!found)
 		return err_set(
 			e, ERR_MISSING, "the agent was not asked about %s on %s", check, host);
-	return rc < 0 ? -1 : 0;
+	return 0;
 }
 
 #define STARTS_KEPT_MS ((int64_t)30 * 86400 * 1000)

@@ -96,14 +96,13 @@ static char *to_json(const struct field_info *table, const void *object)
 static int read_proposal(struct db *d, const char *id, struct proposal_row *out, struct err *e)
 {
 	struct db_rows *q;
-	int rc;
+	bool found;
 
 	*out = (struct proposal_row){0};
-	if (db_query(&q, d, "SELECT " PROPOSAL_COLS ", " TEXT_COLS WITH_TEXT " WHERE n=?",
-		    DB_ARGS(db_int(proposal_number(id))), e) != 0)
-		return -1;
-	rc = db_next(q, e);
-	if (rc == 1) {
+	q = db_query(d, "SELECT " PROPOSAL_COLS ", " TEXT_COLS WITH_TEXT " WHERE n=?",
+		DB_ARGS(db_int(proposal_number(id))), e);
+	found = db_next(q, e);
+	if (found) {
 		row_snap_proposal(q, &out->p);
 		out->proposer_uid = (long)db_col_int(q, 13);
 		out->shown = db_col_dup(q, 14);
@@ -115,10 +114,11 @@ static int read_proposal(struct db *d, const char *id, struct proposal_row *out,
 		from_json(binding_fields, &out->binding, db_col_text(q, 20));
 		out->review = db_col_dup(q, 21);
 	}
-	db_end(q);
-	if (rc == 0)
+	if (db_end(q) != 0)
+		return -1;
+	if (!found)
 		return err_set(e, ERR_MISSING, "there is no proposal %s", id);
-	return rc < 0 ? -1 : 0;
+	return 0;
 }
 
 int store_get_proposal(struct store *s, const char *id, struct proposal_row *out, struct err *e)
@@ -128,10 +128,8 @@ int store_get_proposal(struct store *s, const char *id, struct proposal_row *out
 
 int reader_proposal(struct reader *r, const char *id, struct proposal_row *out, struct err *e)
 {
-	struct db *d = reader_db(r, e);
-
 	*out = (struct proposal_row){0};
-	return d == NULL ? -1 : read_proposal(d, id, out, e);
+	return read_proposal(reader_db(r, e), id, out, e);
 }
 
 static void row_step_run(struct db_rows *q, struct step_run *out)
@@ -152,22 +150,19 @@ static void row_step_run(struct db_rows *q, struct step_run *out)
 int reader_step_runs(
 	struct reader *r, const char *id, struct step_run **out, size_t *n, struct err *e)
 {
-	struct db *d = reader_db(r, e);
 	struct db_rows *q;
 	size_t cap = 0;
 	int rc;
 
 	*out = NULL;
 	*n = 0;
-	if (d == NULL ||
-		db_query(&q, d,
-			"SELECT phase, idx, host, title, state, exit_status, started_ms, ended_ms,"
-			" output FROM step_run WHERE proposal=? ORDER BY id",
-			DB_ARGS(db_int(proposal_number(id))), e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1)
+	q = db_query(reader_db(r, e),
+		"SELECT phase, idx, host, title, state, exit_status, started_ms, ended_ms,"
+		" output FROM step_run WHERE proposal=? ORDER BY id",
+		DB_ARGS(db_int(proposal_number(id))), e);
+	while (db_next(q, e))
 		row_step_run(q, ARR_ADD(*out, *n, cap));
-	db_end(q);
+	rc = db_end(q);
 	if (rc != 0) {
 		step_runs_free(*out, *n);
 		*out = NULL;
@@ -179,20 +174,18 @@ int reader_step_runs(
 int reader_applied(
 	struct reader *r, int64_t since_ms, struct applied_change **out, size_t *n, struct err *e)
 {
-	struct db *d = reader_db(r, e);
 	struct db_rows *q;
 	size_t cap = 0;
 	int rc;
 
 	*out = NULL;
 	*n = 0;
-	if (d == NULL || db_query(&q, d,
-				 "SELECT proposal, min(started_ms), group_concat(DISTINCT host) "
-				 "FROM step_run"
-				 " WHERE phase='apply' GROUP BY proposal HAVING min(started_ms)>?",
-				 DB_ARGS(db_int(since_ms)), e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1) {
+	q = db_query(reader_db(r, e),
+		"SELECT proposal, min(started_ms), group_concat(DISTINCT host) "
+		"FROM step_run"
+		" WHERE phase='apply' GROUP BY proposal HAVING min(started_ms)>?",
+		DB_ARGS(db_int(since_ms)), e);
+	while (db_next(q, e)) {
 		struct applied_change *c = ARR_ADD(*out, *n, cap);
 
 		*c = (struct applied_change){
@@ -200,7 +193,7 @@ int reader_applied(
 		if (!db_col_null(q, 2))
 			strs_split(&c->hosts, db_col_text(q, 2), ',');
 	}
-	db_end(q);
+	rc = db_end(q);
 	if (rc != 0) {
 		applied_changes_free(*out, *n);
 		*out = NULL;
@@ -371,21 +364,18 @@ int store_undecided(struct store *s, long uid, bool by_agent, int64_t since_ms, 
 	struct strs *plans, struct err *e)
 {
 	struct db_rows *q;
-	int rc;
 
 	*bytes = 0;
-	if (db_query(&q, s->db,
-		    "SELECT plan, " TEXT_BYTES WITH_TEXT " WHERE proposer_uid=?"
-		    " AND (state IN ('proposed', 'outdated') OR " CLOSED " AND created_ms>?)"
-		    " AND EXISTS(SELECT 1 FROM topic t WHERE t.proposal=n AND kind='agent')=?",
-		    DB_ARGS(db_int(uid), db_int(since_ms), db_int(by_agent)), e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1) {
+	q = db_query(s->db,
+		"SELECT plan, " TEXT_BYTES WITH_TEXT " WHERE proposer_uid=?"
+		" AND (state IN ('proposed', 'outdated') OR " CLOSED " AND created_ms>?)"
+		" AND EXISTS(SELECT 1 FROM topic t WHERE t.proposal=n AND kind='agent')=?",
+		DB_ARGS(db_int(uid), db_int(since_ms), db_int(by_agent)), e);
+	while (db_next(q, e)) {
 		strs_add(plans, db_col_text(q, 0));
 		*bytes += db_col_int(q, 1);
 	}
-	db_end(q);
-	return rc;
+	return db_end(q);
 }
 
 int store_put_step_run(

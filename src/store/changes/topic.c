@@ -56,18 +56,17 @@ int store_get_unannounced(struct store *s, struct snap_proposal **out, size_t *n
 
 	*out = NULL;
 	*n = 0;
-	if (db_query(&q, s->db,
-		    "SELECT " SNAP_PROPOSAL_COLS
-		    " FROM proposal WHERE state='proposed' AND shown NOTNULL"
-		    " AND (proposer=? OR n IN (SELECT proposal FROM topic WHERE proposal=n AND "
-		    "kind='agent'))"
-		    " AND NOT EXISTS(SELECT 1 FROM topic WHERE proposal=n AND kind='announced') "
-		    "ORDER BY n",
-		    DB_ARGS(db_text(PROPOSER_SERVER)), e))
-		return -1;
-	while ((rc = db_next(q, e)) == 1)
+	q = db_query(s->db,
+		"SELECT " SNAP_PROPOSAL_COLS
+		" FROM proposal WHERE state='proposed' AND shown NOTNULL"
+		" AND (proposer=? OR n IN (SELECT proposal FROM topic WHERE proposal=n AND "
+		"kind='agent'))"
+		" AND NOT EXISTS(SELECT 1 FROM topic WHERE proposal=n AND kind='announced') "
+		"ORDER BY n",
+		DB_ARGS(db_text(PROPOSER_SERVER)), e);
+	while (db_next(q, e))
 		row_snap_proposal(q, ARR_ADD(*out, *n, cap));
-	db_end(q);
+	rc = db_end(q);
 	for (size_t i = 0; !rc && i < *n; i++)
 		rc = read_strs(&(*out)[i].findings, s->db,
 			"SELECT name FROM topic WHERE proposal=? AND kind='finding'",
@@ -107,11 +106,7 @@ int reader_rejections(struct reader *r, const struct topic *t, struct strs *ids,
 
 int reader_failing(struct reader *r, const char *host, struct strs *checks, struct err *e)
 {
-	struct db *d = reader_db(r, e);
-
-	if (!d)
-		return -1;
-	return read_strs(checks, d,
+	return read_strs(checks, reader_db(r, e),
 		"SELECT check_name FROM finding WHERE host=? AND state<>'ok' ORDER BY 1",
 		DB_ARGS(db_text(host)), e);
 }

@@ -36,16 +36,13 @@ static void row_alert(struct db_rows *q, struct alert *a)
 int store_get_alerts(struct store *s, struct alert_list *out, struct err *e)
 {
 	struct db_rows *q;
-	int rc;
 
 	*out = (struct alert_list){0};
-	if (db_query(&q, s->db, "SELECT " ALERT_COLS " FROM alert ORDER BY host, check_name",
-		    DB_NONE, e))
-		return -1;
-	while ((rc = db_next(q, e)) == 1)
+	q = db_query(
+		s->db, "SELECT " ALERT_COLS " FROM alert ORDER BY host, check_name", DB_NONE, e);
+	while (db_next(q, e))
 		row_alert(q, ARR_ADD(out->v, out->n, out->cap));
-	db_end(q);
-	return rc;
+	return db_end(q);
 }
 
 static int put_alert(struct db *d, const struct alert *a, struct err *e)
@@ -89,21 +86,18 @@ int store_get_suspects(
 {
 	struct db_rows *q;
 	size_t cap = 0;
-	int rc;
 
 	*out = NULL;
 	*n = 0;
-	if (db_query(&q, s->db,
-		    "SELECT host, check_name, at_ms FROM finding INDEXED BY finding_pending"
-		    " WHERE held=1 AND at_ms>? AND state<>'ok' ORDER BY host, check_name",
-		    DB_ARGS(db_int(since_ms)), e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1)
+	q = db_query(s->db,
+		"SELECT host, check_name, at_ms FROM finding INDEXED BY finding_pending"
+		" WHERE held=1 AND at_ms>? AND state<>'ok' ORDER BY host, check_name",
+		DB_ARGS(db_int(since_ms)), e);
+	while (db_next(q, e))
 		*ARR_ADD(*out, *n, cap) = (struct finding){.host = db_col_dup(q, 0),
 			.check = db_col_dup(q, 1),
 			.at_ms = db_col_int(q, 2)};
-	db_end(q);
-	return rc;
+	return db_end(q);
 }
 
 static int put_expected(struct store *s, const struct expected_change *c, struct err *e)
@@ -145,23 +139,20 @@ int store_get_expected(struct store *s, struct expected_change **out, size_t *n,
 {
 	struct db_rows *q;
 	size_t cap = 0;
-	int rc;
 
 	*out = NULL;
 	*n = 0;
-	if (db_query(&q, s->db,
-		    "SELECT host, nullif(check_name, ''), cause, approver, from_ms, until_ms FROM "
-		    "expected"
-		    " WHERE until_ms>? ORDER BY host, until_ms",
-		    DB_ARGS(db_int(clock_wall(s->clock) - EXPECTED_KEEP_MS)), e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1)
+	q = db_query(s->db,
+		"SELECT host, nullif(check_name, ''), cause, approver, from_ms, until_ms FROM "
+		"expected"
+		" WHERE until_ms>? ORDER BY host, until_ms",
+		DB_ARGS(db_int(clock_wall(s->clock) - EXPECTED_KEEP_MS)), e);
+	while (db_next(q, e))
 		*ARR_ADD(*out, *n, cap) = (struct expected_change){.host = db_col_dup(q, 0),
 			.check = db_col_dup(q, 1),
 			.cause = db_col_dup(q, 2),
 			.approver = db_col_dup(q, 3),
 			.from_ms = db_col_int(q, 4),
 			.until_ms = db_col_int(q, 5)};
-	db_end(q);
-	return rc;
+	return db_end(q);
 }

@@ -107,16 +107,15 @@ static int read_finding(struct db *d, const char *host, const char *check, enum 
 	struct finding *out, char **cause, struct err *e)
 {
 	struct db_rows *q;
-	int rc;
+	bool found;
 
-	if (db_query(&q, d,
-		    "SELECT " FINDING_COLS ", d.facts, d.diff, d.causes, j.cause FROM finding j"
-		    " LEFT JOIN detail d USING(id)"
-		    " WHERE j.host=? AND j.check_name=? AND j.held=? AND j.streak>=j.need",
-		    DB_ARGS(db_text(host), db_text(check), db_int(held)), e) != 0)
-		return -1;
-	rc = db_next(q, e);
-	if (rc == 1) {
+	q = db_query(d,
+		"SELECT " FINDING_COLS ", d.facts, d.diff, d.causes, j.cause FROM finding j"
+		" LEFT JOIN detail d USING(id)"
+		" WHERE j.host=? AND j.check_name=? AND j.held=? AND j.streak>=j.need",
+		DB_ARGS(db_text(host), db_text(check), db_int(held)), e);
+	found = db_next(q, e);
+	if (found) {
 		row_finding(q, out);
 		out->facts = db_col_dup(q, FINDING_COL_COUNT);
 		out->diff = db_col_dup(q, FINDING_COL_COUNT + 1);
@@ -125,18 +124,18 @@ static int read_finding(struct db *d, const char *host, const char *check, enum 
 		if (cause != NULL)
 			*cause = db_col_dup(q, FINDING_COL_COUNT + 3);
 	}
-	db_end(q);
-	return rc;
+	if (db_end(q) != 0)
+		return -1;
+	return found;
 }
 
 int reader_finding(
 	struct reader *r, const char *host, const char *check, struct finding *out, struct err *e)
 {
-	struct db *d = reader_db(r, e);
 	int rc;
 
 	*out = (struct finding){0};
-	rc = d == NULL ? -1 : read_finding(d, host, check, CURRENT, out, NULL, e);
+	rc = read_finding(reader_db(r, e), host, check, CURRENT, out, NULL, e);
 	if (rc == 0)
 		return err_set(e, ERR_MISSING, "no finding of %s on %s", check, host);
 	return rc < 0 ? -1 : 0;
@@ -167,17 +166,15 @@ static int worst_state(struct store *s, const char *host, enum finding_state *ou
 	struct db_rows *q;
 	enum finding_state state;
 	bool first = true;
-	int rc;
 
 	*out = FINDING_UNKNOWN;
-	if (db_query(&q, s->db,
-		    "SELECT DISTINCT j.state FROM finding j WHERE host=?1 AND held=0"
-		    " UNION SELECT 'unreachable' FROM host WHERE name=?1 AND error IS NOT NULL"
-		    " AND NOT EXISTS(SELECT 1 FROM finding WHERE host=?1 AND held=0"
-		    " AND (judged='unreachable' OR check_name='reachable' AND state='waived'))",
-		    DB_ARGS(db_text(host)), e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1) {
+	q = db_query(s->db,
+		"SELECT DISTINCT j.state FROM finding j WHERE host=?1 AND held=0"
+		" UNION SELECT 'unreachable' FROM host WHERE name=?1 AND error IS NOT NULL"
+		" AND NOT EXISTS(SELECT 1 FROM finding WHERE host=?1 AND held=0"
+		" AND (judged='unreachable' OR check_name='reachable' AND state='waived'))",
+		DB_ARGS(db_text(host)), e);
+	while (db_next(q, e)) {
 		if (!finding_state_parse(db_col_text(q, 0), &state))
 			continue;
 		if (state == FINDING_UNREACHABLE || first ||
@@ -186,8 +183,7 @@ static int worst_state(struct store *s, const char *host, enum finding_state *ou
 			*out = state;
 		first = false;
 	}
-	db_end(q);
-	return rc;
+	return db_end(q);
 }
 
 int write_host_state(struct store *s, const char *host, int64_t at_ms, struct err *e)
@@ -248,16 +244,14 @@ static int load_stored(struct store *s, const char *host, const char *check,
 	struct stored_finding *out, struct err *e)
 {
 	struct db_rows *q;
-	int rc;
 
 	*out = (struct stored_finding){.state = FINDING_UNKNOWN, .shown = FINDING_UNKNOWN};
-	if (db_query(&q, s->db,
-		    "SELECT held, coalesce(judged, state), cond, since_ms, streak, state, id, "
-		    "metrics"
-		    " FROM finding WHERE host=? AND check_name=? ORDER BY held",
-		    DB_ARGS(db_text(host), db_text(check)), e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1) {
+	q = db_query(s->db,
+		"SELECT held, coalesce(judged, state), cond, since_ms, streak, state, id, "
+		"metrics"
+		" FROM finding WHERE host=? AND check_name=? ORDER BY held",
+		DB_ARGS(db_text(host), db_text(check)), e);
+	while (db_next(q, e)) {
 		out->ids[db_col_int(q, 0) == PENDING] = db_col_int(q, 6);
 		str_set(&out->metrics, db_col_text(q, 7));
 		if (db_col_int(q, 0) == PENDING) {
@@ -271,8 +265,7 @@ static int load_stored(struct store *s, const char *host, const char *check,
 			out->condition = CONDITION_NONE;
 		out->since_ms = db_col_int(q, 3);
 	}
-	db_end(q);
-	return rc;
+	return db_end(q);
 }
 
 #define ROW_COLS                                                                                   \

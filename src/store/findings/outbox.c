@@ -59,19 +59,14 @@ int store_get_channel(
 	struct store *s, const char *channel, struct channel_status *out, struct err *e)
 {
 	struct db_rows *q;
-	int rc;
 
 	*out = (struct channel_status){0};
-	if (db_query(&q, s->db,
-		    "SELECT failures, error, refused, until_ms FROM channel WHERE name=?",
-		    DB_ARGS(db_text(channel)), e) != 0)
-		return -1;
-	rc = db_next(q, e);
-	if (rc == 1)
+	q = db_query(s->db, "SELECT failures, error, refused, until_ms FROM channel WHERE name=?",
+		DB_ARGS(db_text(channel)), e);
+	if (db_next(q, e))
 		*out = (struct channel_status){.failures = (int)db_col_int(q, 0),
 			.error = db_col_dup(q, 1),
 			.refused = db_col_dup(q, 2),
 			.until_ms = db_col_int(q, 3)};
-	db_end(q);
-	return rc < 0 ? -1 : 0;
+	return db_end(q);
 }

@@ -25,22 +25,19 @@ static void row_sample(struct db_rows *q, const char *check, struct sample *out)
 int reader_samples(struct reader *r, const char *host, const char *check, struct sample **out,
 	size_t *n, struct err *e)
 {
-	struct db *d = reader_db(r, e);
 	struct db_rows *q;
 	size_t cap = 0;
 	int rc;
 
 	*out = NULL;
 	*n = 0;
-	if (d == NULL ||
-		db_query(&q, d,
-			"SELECT command, status, exit_status, out, err, truncated, at_ms,"
-			" duration_ms, note FROM sample WHERE host=? AND check_name=? ORDER BY pos",
-			DB_ARGS(db_text(host), db_text(check)), e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1)
+	q = db_query(reader_db(r, e),
+		"SELECT command, status, exit_status, out, err, truncated, at_ms,"
+		" duration_ms, note FROM sample WHERE host=? AND check_name=? ORDER BY pos",
+		DB_ARGS(db_text(host), db_text(check)), e);
+	while (db_next(q, e))
 		row_sample(q, check, ARR_ADD(*out, *n, cap));
-	db_end(q);
+	rc = db_end(q);
 	if (rc != 0) {
 		samples_free(*out, *n);
 		*out = NULL;

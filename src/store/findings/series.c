@@ -79,24 +79,20 @@ static int by_id(const void *a, const void *b)
 static int load(
 	struct series_list *l, struct db *d, const char *host, const char *check, struct err *e)
 {
-	struct db_rows *q;
-	int rc;
+	struct db_rows *q = db_query(d,
+		check ? SELECT_SERIES " AND check_name=?2" : SELECT_SERIES " AND ?2 IS NULL",
+		DB_ARGS(db_text(host), db_text(check)), e);
 
-	if (db_query(&q, d,
-		    check ? SELECT_SERIES " AND check_name=?2" : SELECT_SERIES " AND ?2 IS NULL",
-		    DB_ARGS(db_text(host), db_text(check)), e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1)
+	while (db_next(q, e))
 		*ARR_ADD(l->v, l->n, l->cap) = (struct stored_series){.id = db_col_int(q, 0),
 			.last = real_or_nan(q, 1),
 			.s = {.check = db_col_dup(q, 2),
 				.name = db_col_dup(q, 3),
 				.unit = db_col_dup(q, 4),
 				.full = db_col_real(q, 5)}};
-	db_end(q);
 	if (l->n > 0)
 		qsort(l->v, l->n, sizeof *l->v, by_id);
-	return rc;
+	return db_end(q);
 }
 
 /* Merge a point into the series' last one if both lie in the same period, else append it. */
@@ -134,24 +130,21 @@ static int read_minutes(
 	struct series_list *l, struct db *d, const char *host, int64_t from, struct err *e)
 {
 	struct db_rows *q;
-	int rc;
 
 	if (l->n == 0)
 		return 0;
-	if (db_query(&q, d,
-		    "WITH RECURSIVE m(at) AS (SELECT ?2 - 1 UNION ALL"
-		    " SELECT (SELECT min(id) FROM reading WHERE id >= (at + 1) << 24) >> 24 FROM m"
-		    " WHERE at IS NOT NULL) SELECT at, data FROM m CROSS JOIN reading"
-		    " ON id=at << 24 | (SELECT number FROM host WHERE name=?1) WHERE at>=?2",
-		    DB_ARGS(db_text(host), db_int(from)), e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1) {
+	q = db_query(d,
+		"WITH RECURSIVE m(at) AS (SELECT ?2 - 1 UNION ALL"
+		" SELECT (SELECT min(id) FROM reading WHERE id >= (at + 1) << 24) >> 24 FROM m"
+		" WHERE at IS NOT NULL) SELECT at, data FROM m CROSS JOIN reading"
+		" ON id=at << 24 | (SELECT number FROM host WHERE name=?1) WHERE at>=?2",
+		DB_ARGS(db_text(host), db_int(from)), e);
+	while (db_next(q, e)) {
 		const char *data = db_col_text(q, 1);
 
 		add_reading(l, db_col_int(q, 0), data, db_col_len(q, 1));
 	}
-	db_end(q);
-	return rc;
+	return db_end(q);
 }
 
 /* ---- folding ---- */
@@ -366,26 +359,21 @@ static int prepend_tier(
 	int64_t before = s->point_count ? s->points[0].at_s - tiers[tier].seconds + 1 : INT64_MAX;
 	struct series_point *points = NULL;
 	size_t n = 0, cap = 0;
-	struct db_rows *q;
-	int rc;
+	struct db_rows *q = db_query(d,
+		"SELECT at, low, high, last FROM point WHERE series=? AND tier=? AND at<?"
+		" AND at>=? ORDER BY at",
+		DB_ARGS(db_int(id), db_int((int64_t)tier), db_int(before), db_int(from_s)), e);
 
-	if (db_query(&q, d,
-		    "SELECT at, low, high, last FROM point WHERE series=? AND tier=? AND at<?"
-		    " AND at>=? ORDER BY at",
-		    DB_ARGS(db_int(id), db_int((int64_t)tier), db_int(before), db_int(from_s)),
-		    e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1)
+	while (db_next(q, e))
 		*ARR_ADD(points, n, cap) = (struct series_point){
 			db_col_int(q, 0), real_or_nan(q, 1), real_or_nan(q, 2), real_or_nan(q, 3)};
-	db_end(q);
 	for (size_t i = 0; i < s->point_count; i++)
 		*ARR_ADD(points, n, cap) = s->points[i];
 	free(s->points);
 	s->points = points;
 	s->point_count = n;
 	s->point_cap = cap;
-	return rc;
+	return db_end(q);
 }
 
 /* The series of a host, with the minutes that are kept, but none before `from_s`. */
@@ -484,21 +472,16 @@ int reader_series(struct reader *r, const char *host, const char *check, struct 
 int reader_day(struct reader *r, const char *host, const char *check, const char *name,
 	struct series *out, struct err *e)
 {
-	struct db *d = reader_db(r, e);
 	struct db_rows *q;
-	int rc;
 
 	*out = (struct series){0};
-	if (d == NULL ||
-		db_query(&q, d,
-			"SELECT * FROM (SELECT at, last FROM point WHERE tier=1 AND series="
-			"(SELECT id FROM series WHERE host=? AND check_name=? AND name=?)"
-			" ORDER BY at DESC LIMIT 25) ORDER BY at",
-			DB_ARGS(db_text(host), db_text(check), db_text(name)), e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1)
+	q = db_query(reader_db(r, e),
+		"SELECT * FROM (SELECT at, last FROM point WHERE tier=1 AND series="
+		"(SELECT id FROM series WHERE host=? AND check_name=? AND name=?)"
+		" ORDER BY at DESC LIMIT 25) ORDER BY at",
+		DB_ARGS(db_text(host), db_text(check), db_text(name)), e);
+	while (db_next(q, e))
 		*ARR_ADD(out->points, out->point_count, out->point_cap) =
 			(struct series_point){.at_s = db_col_int(q, 0), .last = real_or_nan(q, 1)};
-	db_end(q);
-	return rc;
+	return db_end(q);
 }

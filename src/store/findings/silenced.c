@@ -47,11 +47,10 @@ static int read_list(struct silence **out, size_t *n, struct db *d, const char *
 
 	*out = NULL;
 	*n = 0;
-	if (d == NULL || db_query(&q, d, sql, args, arg_count, e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1)
+	q = db_query(d, sql, args, arg_count, e);
+	while (db_next(q, e))
 		row_silence(q, ARR_ADD(*out, *n, cap));
-	db_end(q);
+	rc = db_end(q);
 	if (rc != 0) {
 		silences_free(*out, *n);
 		*out = NULL;

@@ -62,59 +62,49 @@ static void set_field(struct snapshot *s, const char *key, const char *value)
 static int read_meta(struct db *d, struct snapshot *s, struct err *e)
 {
 	struct db_rows *q;
-	int rc;
 
 	if (db_one_int(&s->seq, 0, d, "SELECT n FROM counter WHERE name='seq'", DB_NONE, e) != 0 ||
 		db_one_int(&s->fleet_seq, 0, d, "SELECT n FROM counter WHERE name='fleet'", DB_NONE,
-			e) != 0 ||
-		db_query(&q, d, "SELECT name, value FROM meta", DB_NONE, e) != 0)
+			e) != 0)
 		return -1;
-	while ((rc = db_next(q, e)) == 1)
+	q = db_query(d, "SELECT name, value FROM meta", DB_NONE, e);
+	while (db_next(q, e))
 		set_field(s, db_col_text(q, 0), db_col_text(q, 1));
-	db_end(q);
-	return rc;
+	return db_end(q);
 }
 
 static int read_sweep(struct db *d, struct snapshot *s, struct err *e)
 {
-	struct db_rows *q;
-	int rc;
+	struct db_rows *q = db_query(d,
+		"SELECT started_ms, ended_ms, hosts_total, hosts_done,"
+		" (SELECT ended_ms FROM sweep WHERE ended_ms>0 ORDER BY id DESC LIMIT 1)"
+		" FROM sweep ORDER BY id DESC LIMIT 1",
+		DB_NONE, e);
 
-	if (db_query(&q, d,
-		    "SELECT started_ms, ended_ms, hosts_total, hosts_done,"
-		    " (SELECT ended_ms FROM sweep WHERE ended_ms>0 ORDER BY id DESC LIMIT 1)"
-		    " FROM sweep ORDER BY id DESC LIMIT 1",
-		    DB_NONE, e) != 0)
-		return -1;
-	rc = db_next(q, e);
-	if (rc == 1) {
+	if (db_next(q, e)) {
 		s->sweep.started_ms = db_col_int(q, 0);
 		s->sweep.ended_ms = db_col_int(q, 1);
 		s->sweep.hosts_total = (int)db_col_int(q, 2);
 		s->sweep.hosts_done = (int)db_col_int(q, 3);
 		s->sweep.last_ended_ms = db_col_int(q, 4);
 	}
-	db_end(q);
-	return rc < 0 ? -1 : 0;
+	return db_end(q);
 }
 
 static int read_sites(struct db *d, struct snapshot *s, struct err *e)
 {
-	struct db_rows *q;
-	int rc;
+	struct db_rows *q =
+		db_query(d, "SELECT name, own, swept_ms, every_ms, problem FROM site ORDER BY name",
+			DB_NONE, e);
 
-	if (db_query(&q, d, "SELECT name, own, swept_ms, every_ms, problem FROM site ORDER BY name",
-		    DB_NONE, e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1)
+	while (db_next(q, e))
 		*ARR_ADD(s->sites, s->site_count, s->site_cap) =
 			(struct snap_site){.name = db_col_dup(q, 0),
 				.own = db_col_int(q, 1),
 				.swept_ms = db_col_int(q, 2),
 				.every_ms = db_col_int(q, 3),
 				.problem = db_col_dup(q, 4)};
-	db_end(q);
-	return rc;
+	return db_end(q);
 }
 
 #define HOST_STATE_COLS "state, checked, since_ms, at_ms, error"
@@ -131,38 +121,31 @@ static void row_host_state(struct db_rows *q, struct snap_host *h)
 
 static int read_hosts(struct db *d, struct snapshot *s, struct err *e)
 {
-	struct db_rows *q;
-	int rc;
+	struct db_rows *q = db_query(
+		d, "SELECT " HOST_STATE_COLS ", name, behind FROM host ORDER BY pos", DB_NONE, e);
 
-	if (db_query(&q, d, "SELECT " HOST_STATE_COLS ", name, behind FROM host ORDER BY pos",
-		    DB_NONE, e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1) {
+	while (db_next(q, e)) {
 		struct snap_host *h = ARR_ADD(s->hosts, s->host_count, s->host_cap);
 
 		row_host_state(q, h);
 		h->name = db_col_dup(q, 5);
 		h->behind = db_col_dup(q, 6);
 	}
-	db_end(q);
 	s->hosts_pending = s->host_count;
 	snapshot_index(s);
-	return rc;
+	return db_end(q);
 }
 
 /* Add what read_hosts leaves out to the first `count` hosts that are pending. */
 static int read_details(struct db *d, struct snapshot *s, size_t count, struct err *e)
 {
 	size_t at = s->host_count - s->hosts_pending;
-	struct db_rows *q;
-	int rc;
+	struct db_rows *q = db_query(d,
+		"SELECT address, transport, tags, groups FROM host ORDER BY pos LIMIT ? OFFSET "
+		"?",
+		DB_ARGS(db_int((int64_t)count), db_int((int64_t)at)), e);
 
-	if (db_query(&q, d,
-		    "SELECT address, transport, tags, groups FROM host ORDER BY pos LIMIT ? OFFSET "
-		    "?",
-		    DB_ARGS(db_int((int64_t)count), db_int((int64_t)at)), e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1) {
+	while (db_next(q, e)) {
 		struct snap_host *h = &s->hosts[at++];
 
 		h->address = db_col_dup(q, 0);
@@ -170,8 +153,7 @@ static int read_details(struct db *d, struct snapshot *s, size_t count, struct e
 		strs_split(&h->tags, db_col_text(q, 2), '\n');
 		strs_split(&h->groups, db_col_text(q, 3), '\n');
 	}
-	db_end(q);
-	return rc;
+	return db_end(q);
 }
 
 #define HOST_FINDINGS "SELECT " FINDING_COLS " FROM finding j WHERE host=?1 AND held=0"
@@ -196,17 +178,13 @@ static struct finding *add_finding(struct snapshot *s, const struct snap_check *
 static int append_findings(
 	struct db *d, struct snapshot *s, struct snap_host *h, const char *sql, struct err *e)
 {
-	struct db_rows *q;
-	int rc;
+	struct db_rows *q = db_query(d, sql, DB_ARGS(db_text(h->name)), e);
 
-	if (db_query(&q, d, sql, DB_ARGS(db_text(h->name)), e) != 0)
-		return -1;
 	h->first_finding = s->finding_count;
-	for (h->finding_count = 0; (rc = db_next(q, e)) == 1; h->finding_count++)
+	for (h->finding_count = 0; db_next(q, e); h->finding_count++)
 		row_finding(q, add_finding(s, snapshot_check(s, db_col_text(q, 1))));
-	db_end(q);
 	snapshot_sum_host(s, h);
-	return rc;
+	return db_end(q);
 }
 
 /* Read the details and findings of up to `hosts` hosts that have none yet. */
@@ -234,18 +212,18 @@ static int replace_findings(struct db *d, struct snapshot *s, struct snap_host *
 {
 	size_t at = h->first_finding, end = at + h->finding_count;
 	struct db_rows *q;
-	int rc;
+	bool more;
 
-	if (db_query(&q, d, all_findings, DB_ARGS(db_text(h->name)), e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1 && at < end &&
+	q = db_query(d, all_findings, DB_ARGS(db_text(h->name)), e);
+	while ((more = db_next(q, e)) && at < end &&
 		str_eq(s->findings[at].check, db_col_text(q, 1))) {
 		finding_finish(&s->findings[at]);
 		row_finding(q, &s->findings[at++]);
 	}
-	db_end(q);
 	snapshot_sum_host(s, h);
-	return rc != 0 ? rc : at < end;
+	if (db_end(q) != 0)
+		return -1;
+	return more || at < end;
 }
 
 /* Read the hosts that were written after `seq`. Returns 1 if they do not fit into the snapshot.
@@ -254,38 +232,37 @@ static int replace_hosts(
 	struct db *d, struct snapshot *s, int64_t seq, bool *written, struct err *e)
 {
 	struct db_rows *q;
-	int rc;
+	int rc = 0;
 
-	if (db_query(&q, d, "SELECT " HOST_STATE_COLS ", pos, name FROM host WHERE seq>?",
-		    DB_ARGS(db_int(seq)), e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1) {
+	q = db_query(d, "SELECT " HOST_STATE_COLS ", pos, name FROM host WHERE seq>?",
+		DB_ARGS(db_int(seq)), e);
+	while (db_next(q, e)) {
 		size_t pos = (size_t)db_col_int(q, 5);
 		struct snap_host *h = pos < s->host_count ? &s->hosts[pos] : NULL;
 
-		if (h == NULL || !str_eq(h->name, db_col_text(q, 6)))
+		if (h == NULL || !str_eq(h->name, db_col_text(q, 6))) {
+			rc = 1;
 			break;
+		}
 		row_host_state(q, h);
 		if (written != NULL)
 			written[pos] = true;
 		else if (snapshot_has_findings(s, h) && (rc = replace_findings(d, s, h, e)) != 0)
 			break;
 	}
-	db_end(q);
+	if (db_end(q) != 0)
+		return -1;
 	return rc;
 }
 
 static int read_checks(struct db *d, struct snapshot *s, struct err *e)
 {
-	struct db_rows *q;
-	int rc;
+	struct db_rows *q = db_query(d,
+		"SELECT name, title, runbook, pane, has_logs, view_name, columns, steps, params"
+		" FROM checks ORDER BY name",
+		DB_NONE, e);
 
-	if (db_query(&q, d,
-		    "SELECT name, title, runbook, pane, has_logs, view_name, columns, steps, params"
-		    " FROM checks ORDER BY name",
-		    DB_NONE, e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1) {
+	while (db_next(q, e)) {
 		struct snap_check *c = ARR_ADD(s->checks, s->check_count, s->check_cap);
 
 		c->name = db_col_dup(q, 0);
@@ -299,8 +276,7 @@ static int read_checks(struct db *d, struct snapshot *s, struct err *e)
 		c->steps = db_col_dup(q, 7);
 		c->params = db_col_dup(q, 8);
 	}
-	db_end(q);
-	return rc;
+	return db_end(q);
 }
 
 /* Waiting ones first, then the newest. */
@@ -340,12 +316,11 @@ static int read_proposals(struct db *d, struct snapshot *s, struct err *e)
 {
 	struct db_rows *q;
 	size_t finished = 0;
-	int rc;
+	int rc = 0;
 
-	if (db_query(&q, d, "SELECT " SNAP_PROPOSAL_COLS ", full_id FROM proposal ORDER BY n DESC",
-		    DB_NONE, e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1) {
+	q = db_query(d, "SELECT " SNAP_PROPOSAL_COLS ", full_id FROM proposal ORDER BY n DESC",
+		DB_NONE, e);
+	while (db_next(q, e)) {
 		enum proposal_state state;
 		struct snap_proposal *p;
 
@@ -360,7 +335,8 @@ static int read_proposals(struct db *d, struct snapshot *s, struct err *e)
 		if ((rc = read_topic(d, p, db_col_int(q, 0), e)))
 			break;
 	}
-	db_end(q);
+	if (db_end(q) != 0)
+		return -1;
 	if (s->proposal_count > 0)
 		qsort(s->proposals, s->proposal_count, sizeof *s->proposals, compare_proposals);
 	return rc;

@@ -19,13 +19,39 @@ int write_transition(struct store *s, const struct finding *f, enum finding_stat
 
 #define COLS "at_ms, host, check_name, was, became, summary, cause, id"
 
-/* Read all rows and end the query. */
-static int read_rows(struct db_rows *q, struct transition **out, size_t *n, struct err *e)
+/* One statement for each case, so that each can use its index. */
+static struct db_rows *query_history(
+	struct db *d, const char *host, const char *check, int64_t limit, struct err *e)
 {
+	if (host != NULL && check != NULL)
+		return db_query(d,
+			"SELECT " COLS " FROM transition WHERE host=? AND check_name=?"
+			" ORDER BY id DESC LIMIT ?",
+			DB_ARGS(db_text(host), db_text(check), db_int(limit)), e);
+	if (host != NULL)
+		return db_query(d,
+			"SELECT " COLS " FROM transition WHERE host=? ORDER BY id DESC LIMIT ?",
+			DB_ARGS(db_text(host), db_int(limit)), e);
+	if (check != NULL)
+		return db_query(d,
+			"SELECT " COLS
+			" FROM transition WHERE check_name=? ORDER BY id DESC LIMIT ?",
+			DB_ARGS(db_text(check), db_int(limit)), e);
+	return db_query(d, "SELECT " COLS " FROM transition ORDER BY id DESC LIMIT ?",
+		DB_ARGS(db_int(limit)), e);
+}
+
+int reader_transitions(struct reader *r, const char *host, const char *check, size_t limit,
+	struct transition **out, size_t *n, struct err *e)
+{
+	struct db_rows *q;
 	size_t cap = 0;
 	int rc;
 
-	while ((rc = db_next(q, e)) == 1) {
+	*out = NULL;
+	*n = 0;
+	q = query_history(reader_db(r, e), host, check, (int64_t)limit, e);
+	while (db_next(q, e)) {
 		*ARR_ADD(*out, *n, cap) = (struct transition){
 			.id = db_col_int(q, 7),
 			.at_ms = db_col_int(q, 0),
@@ -37,44 +63,7 @@ static int read_rows(struct db_rows *q, struct transition **out, size_t *n, stru
 			.cause = db_col_dup(q, 6),
 		};
 	}
-	db_end(q);
-	return rc;
-}
-
-/* One statement for each case, so that each can use its index. */
-static int query_history(struct db_rows **q, struct db *d, const char *host, const char *check,
-	int64_t limit, struct err *e)
-{
-	if (host != NULL && check != NULL)
-		return db_query(q, d,
-			"SELECT " COLS " FROM transition WHERE host=? AND check_name=?"
-			" ORDER BY id DESC LIMIT ?",
-			DB_ARGS(db_text(host), db_text(check), db_int(limit)), e);
-	if (host != NULL)
-		return db_query(q, d,
-			"SELECT " COLS " FROM transition WHERE host=? ORDER BY id DESC LIMIT ?",
-			DB_ARGS(db_text(host), db_int(limit)), e);
-	if (check != NULL)
-		return db_query(q, d,
-			"SELECT " COLS
-			" FROM transition WHERE check_name=? ORDER BY id DESC LIMIT ?",
-			DB_ARGS(db_text(check), db_int(limit)), e);
-	return db_query(q, d, "SELECT " COLS " FROM transition ORDER BY id DESC LIMIT ?",
-		DB_ARGS(db_int(limit)), e);
-}
-
-int reader_transitions(struct reader *r, const char *host, const char *check, size_t limit,
-	struct transition **out, size_t *n, struct err *e)
-{
-	struct db *d = reader_db(r, e);
-	struct db_rows *q;
-	int rc;
-
-	*out = NULL;
-	*n = 0;
-	if (d == NULL || query_history(&q, d, host, check, (int64_t)limit, e) != 0)
-		return -1;
-	rc = read_rows(q, out, n, e);
+	rc = db_end(q);
 	if (rc != 0) {
 		transitions_free(*out, *n);
 		*out = NULL;

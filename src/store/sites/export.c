@@ -59,20 +59,16 @@ static void add_record(struct export_set *x, enum record_kind kind, const char *
 static int add_rows(struct export_set *x, enum record_kind kind, struct db *d, const char *sql,
 	int64_t after, struct err *e)
 {
-	struct db_rows *q;
-	int rc;
+	struct db_rows *q = db_query(d, sql, DB_ARGS(db_int(after)), e);
 
-	if (db_query(&q, d, sql, DB_ARGS(db_int(after)), e) != 0)
-		return -1;
-	while ((rc = db_next(q, e)) == 1) {
+	while (db_next(q, e)) {
 		const char *values[RECORD_FIELDS_MAX] = {0};
 
 		for (int i = 0; record_table[kind].fields[i].name; i++)
 			values[i] = db_col_text(q, i);
 		add_record(x, kind, values);
 	}
-	db_end(q);
-	return rc;
+	return db_end(q);
 }
 
 /* A number as a text that lasts to the end of the block. */
@@ -106,25 +102,23 @@ static int add_hosts(
 	struct export_set *x, struct db *d, int64_t seq, int64_t every_ms, struct err *e)
 {
 	struct db_rows *q;
-	int rc;
 
 	if (add_rows(x, RECORD_HOST, d,
 		    "SELECT name, pos, address, transport, tags, groups, behind, state, checked,"
 		    " since_ms, at_ms, error FROM host WHERE seq>?",
-		    seq, e) != 0 ||
-		db_query(&q, d,
-			"SELECT " FINDING_COLS " FROM finding j"
-			" WHERE held=0 AND host IN (SELECT name FROM host WHERE seq>?)",
-			DB_ARGS(db_int(seq)), e) != 0)
+		    seq, e) != 0)
 		return -1;
-	while ((rc = db_next(q, e)) == 1) {
+	q = db_query(d,
+		"SELECT " FINDING_COLS " FROM finding j"
+		" WHERE held=0 AND host IN (SELECT name FROM host WHERE seq>?)",
+		DB_ARGS(db_int(seq)), e);
+	while (db_next(q, e)) {
 		CLEANUP(finding_finish) struct finding f = {0};
 
 		row_finding(q, &f);
 		add_finding(x, &f, every_ms);
 	}
-	db_end(q);
-	return rc;
+	return db_end(q);
 }
 
 /* Proposals have no sequence numbers. So add them, and then a hash says whether they are news. */
@@ -204,12 +198,11 @@ static int read_state(struct position *to, bool *gap, struct doc *head, struct d
 		"  WHEN " HAS_VALUE("frozen") " THEN 'changes are frozen' ELSE '' END";
 	/* clang-format on */
 	struct db_rows *q;
-	int rc;
+	bool found;
 
-	if (db_query(&q, d, sql, DB_ARGS(db_int(from->transition), db_int(now_ms)), e) != 0)
-		return -1;
-	rc = db_next(q, e);
-	if (rc == 1) {
+	q = db_query(d, sql, DB_ARGS(db_int(from->transition), db_int(now_ms)), e);
+	found = db_next(q, e);
+	if (found) {
 		*to = (struct position){.created = db_col_int(q, 0),
 			.seq = db_col_int(q, 1),
 			.fleet_seq = db_col_int(q, 2),
@@ -222,8 +215,9 @@ static int read_state(struct position *to, bool *gap, struct doc *head, struct d
 		doc_set_int(head, "every_ms", db_col_int(q, 7));
 		doc_set_str(head, "problem", db_col_text(q, 8));
 	}
-	db_end(q);
-	return rc == 1 ? 0 : -1;
+	if (db_end(q) != 0)
+		return -1;
+	return found ? 0 : -1;
 }
 
 static int add_changes(

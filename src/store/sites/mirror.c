@@ -305,21 +305,17 @@ int mirror_sites(struct store *s, struct strs *out, struct err *e)
 int mirror_mark(struct store *s, const char *site, struct mirror_mark *out, struct err *e)
 {
 	struct db_rows *q;
-	int rc;
 
 	*out = (struct mirror_mark){.version = -1};
-	if (db_query(&q, s->db,
-		    "SELECT version, fleet_version, proposals_version, transition, transition_id,"
-		    " transition_ms"
-		    " FROM site WHERE name=?",
-		    DB_ARGS(db_text(site)), e) != 0)
-		return -1;
-	rc = db_next(q, e);
-	if (rc == 1)
+	q = db_query(s->db,
+		"SELECT version, fleet_version, proposals_version, transition, transition_id,"
+		" transition_ms"
+		" FROM site WHERE name=?",
+		DB_ARGS(db_text(site)), e);
+	if (db_next(q, e))
 		*out = (struct mirror_mark){db_col_int(q, 0), db_col_int(q, 1), db_col_int(q, 2),
 			db_col_int(q, 3), db_col_int(q, 4), db_col_int(q, 5)};
-	db_end(q);
-	return rc < 0 ? -1 : 0;
+	return db_end(q);
 }
 
 int mirror_put_site(struct store *s, const struct snap_site *site, const struct mirror_mark *mark,

@@ -119,19 +119,17 @@ static void put_audit(struct place *p)
 
 /* ---- the copy equals the store ---- */
 
-static int read_texts(
+static void read_texts(
 	struct strs *out, struct db *d, const char *sql, const struct db_arg *args, size_t n)
 {
 	struct db_rows *q;
 	struct err e;
-	int rc;
 
-	if (db_query(&q, d, sql, args, n, &e))
-		fail_msg("%s", e.msg);
-	while ((rc = db_next(q, &e)) == 1)
+	q = db_query(d, sql, args, n, &e);
+	while (db_next(q, &e))
 		strs_add(out, db_col_null(q, 0) ? "" : db_col_text(q, 0));
-	db_end(q);
-	return rc;
+	if (db_end(q))
+		fail_msg("%s", e.msg);
 }
 
 /* Every value of every table, as SQL literals. */

@@ -73,19 +73,34 @@ static void binds_and_reads_every_kind(void **state)
 	assert_int_equal(db_run(p->db, "INSERT INTO t VALUES(?,?,?,?)",
 				 DB_ARGS(db_int(1), db_text(NULL), db_blob("", 0), db_real(0)), &e),
 		0);
-	assert_int_equal(
-		db_query(&q, p->db, "SELECT a, b, c, d FROM t ORDER BY a", DB_NONE, &e), 0);
-	assert_int_equal(db_next(q, &e), 1);
+	q = db_query(p->db, "SELECT a, b, c, d FROM t ORDER BY a", DB_NONE, &e);
+	assert_true(db_next(q, &e));
 	assert_true(db_col_int(q, 0) == INT64_MIN);
 	assert_string_equal(db_col_text(q, 1), "it's");
 	assert_int_equal(db_col_len(q, 2), 2);
 	assert_true(db_col_real(q, 3) == 1.5);
-	assert_int_equal(db_next(q, &e), 1);
+	assert_true(db_next(q, &e));
 	assert_true(db_col_null(q, 1));
 	assert_null(db_col_dup(q, 1));
 	assert_false(db_col_null(q, 2));
-	assert_int_equal(db_next(q, &e), 0);
-	db_end(q);
+	assert_false(db_next(q, &e));
+	assert_int_equal(db_end(q), 0);
+}
+
+static void the_end_of_a_query_reports_any_failure(void **state)
+{
+	struct place *p = *state;
+	struct err e = {0};
+	int64_t n;
+
+	assert_int_equal(db_end(db_query(p->db, "SELECT a FROM missing", DB_NONE, &e)), -1);
+	assert_int_equal(db_one_int(&n, 0, NULL, "SELECT 1", DB_NONE, &e), -1);
+	assert_non_null(strstr(e.msg, "missing"));
+	/* This overflows when the row is read. The cached statement must work afterwards. */
+	assert_int_equal(
+		db_one_int(&n, 0, p->db, "SELECT abs(?)", DB_ARGS(db_int(INT64_MIN)), &e), -1);
+	assert_int_equal(db_one_int(&n, 0, p->db, "SELECT abs(?)", DB_ARGS(db_int(-2)), &e), 0);
+	assert_int_equal(n, 2);
 }
 
 static void a_query_inside_itself_works(void **state)
@@ -96,15 +111,15 @@ static void a_query_inside_itself_works(void **state)
 	struct db_rows *q, *inner;
 
 	assert_int_equal(db_script(p->db, "INSERT INTO t(a) VALUES(1),(2)", &e), 0);
-	assert_int_equal(db_query(&q, p->db, sql, DB_NONE, &e), 0);
-	assert_int_equal(db_next(q, &e), 1);
-	assert_int_equal(db_query(&inner, p->db, sql, DB_NONE, &e), 0);
-	assert_int_equal(db_next(inner, &e), 1);
-	assert_int_equal(db_next(inner, &e), 1);
+	q = db_query(p->db, sql, DB_NONE, &e);
+	assert_true(db_next(q, &e));
+	inner = db_query(p->db, sql, DB_NONE, &e);
+	assert_true(db_next(inner, &e));
+	assert_true(db_next(inner, &e));
 	assert_int_equal(db_col_int(inner, 0), 2);
 	assert_int_equal(db_col_int(q, 0), 1);
-	db_end(inner);
-	db_end(q);
+	assert_int_equal(db_end(inner), 0);
+	assert_int_equal(db_end(q), 0);
 }
 
 static void a_reader_makes_nothing_and_writes_nothing(void **state)
@@ -227,6 +242,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(binds_and_reads_every_kind, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(a_query_inside_itself_works, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			the_end_of_a_query_reports_any_failure, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			a_reader_makes_nothing_and_writes_nothing, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(a_held_file_names_the_process, set_up, tear_down),
