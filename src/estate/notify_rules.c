@@ -272,14 +272,11 @@ static int read_top(const struct rules_reader *r, const struct doc *top)
 
 static int read_text(const struct rules_reader *r, const char *text, size_t n)
 {
-	struct doc *top;
-	int rc;
+	CLEANUP(doc_freep) struct doc *top = NULL;
 
 	if (yaml_read(&top, text, n, r->l.name, r->l.e))
 		return -1;
-	rc = doc_kind(top) == DOC_NULL ? 0 : read_top(r, top);
-	doc_free(top);
-	return rc;
+	return doc_kind(top) == DOC_NULL ? 0 : read_top(r, top);
 }
 
 int notify_rules_read(struct notify_rules **out, const char *text, size_t n,

@@ -55,14 +55,11 @@ struct doc *report_json(const char *text)
 
 int report_fleet(struct fleet **out, struct reader *r, struct err *e)
 {
-	char *text;
-	int rc;
+	CLEANUP_FREE char *text = NULL;
 
 	if (reader_doc(r, "fleet", "fleet.yml", &text, e))
 		return -1;
-	rc = fleet_read(out, text, strlen(text), "fleet.yml", e);
-	free(text);
-	return rc;
+	return fleet_read(out, text, strlen(text), "fleet.yml", e);
 }
 
 void report_logs(struct buf *out, const struct doc *parts)
@@ -323,15 +320,12 @@ static int add_finding(
 int report_write(struct buf *out, const struct report *r, struct err *e)
 {
 	const struct finding *outage = outage_named(r->snapshot, r->host);
-	struct finding f;
-	int rc;
+	CLEANUP(finding_finish) struct finding f = {0};
 
 	if (outage && str_eq(outage->check, r->check))
 		return add_finding(out, r, outage, e);
 	if (reader_finding(r->reader, r->host, r->check, &f, e))
 		return -1;
 	summary_update_finding(&f, r->snapshot, r->now_ms);
-	rc = add_finding(out, r, &f, e);
-	finding_finish(&f);
-	return rc;
+	return add_finding(out, r, &f, e);
 }

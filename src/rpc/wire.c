@@ -80,15 +80,12 @@ static int read_request(struct wire_request *out, const struct doc *d, struct er
 
 int wire_read_request(struct wire_request *out, const char *line, size_t n, struct err *e)
 {
-	struct doc *d;
-	int rc;
+	CLEANUP(doc_freep) struct doc *d = NULL;
 
 	*out = (struct wire_request){.request = REQUEST_COUNT};
 	if (json_read(&d, line, n, "request", e))
 		return -1;
-	rc = read_request(out, d, e);
-	doc_free(d);
-	return rc;
+	return read_request(out, d, e);
 }
 
 /* ---- messages from the server ---- */
@@ -130,15 +127,12 @@ static int read_message(struct wire_message *out, const struct doc *d, struct er
 
 int wire_read_message(struct wire_message *out, const char *line, size_t n, struct err *e)
 {
-	struct doc *d;
-	int rc;
+	CLEANUP(doc_freep) struct doc *d = NULL;
 
 	*out = (struct wire_message){0};
 	if (json_read(&d, line, n, "answer", e))
 		return -1;
-	rc = read_message(out, d, e);
-	doc_free(d);
-	return rc;
+	return read_message(out, d, e);
 }
 
 static void put_doc(struct buf *out, const struct doc *d)

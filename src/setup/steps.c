@@ -77,14 +77,11 @@ static bool is_owned(const struct stat *st, const char *owner, const char *group
 
 static bool succeeds(const char *const *argv)
 {
-	struct child_result r;
-	bool ok;
+	CLEANUP(child_result_finish) struct child_result r = {0};
 
 	if (child_run(&r, &(struct child_spec){.argv = argv}, NULL))
 		return false;
-	ok = !r.exit_status;
-	child_result_finish(&r);
-	return ok;
+	return !r.exit_status;
 }
 
 bool setup_has_systemd(void)

@@ -110,15 +110,12 @@ int auto_note_approval(const struct req *r, const struct change *c, struct err *
 
 int auto_note_rejection(struct server_core *core, const char *id, struct err *e)
 {
-	struct change c;
+	CLEANUP(change_finish) struct change c = {0};
 	struct err damaged; /* such a proposal can still be rejected */
-	int rc;
 
 	if (!core->estate || change_load(core, id, &c, &damaged))
 		return 0;
-	rc = note_steps(core, &c, CASE_REJECTED, e);
-	change_finish(&c);
-	return rc;
+	return note_steps(core, &c, CASE_REJECTED, e);
 }
 
 /* ---- auto rules ---- */

@@ -82,13 +82,10 @@ static const struct strs *find_user(const struct accounts *a, const char *name, 
 
 static bool lists_member(const struct strs *group, const char *name)
 {
-	struct strs members = {0};
-	bool found;
+	CLEANUP(strs_finish) struct strs members = {0};
 
 	strs_split(&members, group->v[GROUP_MEMBERS], ',');
-	found = strs_has(&members, name);
-	strs_finish(&members);
-	return found;
+	return strs_has(&members, name);
 }
 
 /* gid: the user's own group, or NULL if not known */

@@ -468,14 +468,13 @@ static bool is_binary(const char *s, size_t n)
 
 bool redact_text(struct buf *out, const struct redact *r, const char *s, size_t n)
 {
-	struct buf last = {.max = out->max}, next = {.max = out->max};
+	CLEANUP(buf_finish) struct buf last = {.max = out->max}, next = {.max = out->max};
 
 	if (r && r->bare && is_binary(s, n)) {
 		redact_whole(out, r, s, n);
 		return true;
 	}
 	if (!r || !redact_once(&last, r, s, n)) {
-		buf_finish(&last);
 		buf_add(out, s, n);
 		return false;
 	}
@@ -489,8 +488,6 @@ bool redact_text(struct buf *out, const struct redact *r, const char *s, size_t 
 		buf_reset(&next);
 	}
 	buf_add(out, buf_str(&last), last.len);
-	buf_finish(&last);
-	buf_finish(&next);
 	return true;
 }
 

@@ -580,13 +580,10 @@ int proposal_parse(struct doc **out, const char *text, size_t n, const char *nam
 int proposal_read(struct proposal *out, const char *text, size_t n, const char *name,
 	const struct catalogue *c, struct err *e)
 {
-	struct doc *d = NULL;
-	int rc;
+	CLEANUP(doc_freep) struct doc *d = NULL;
 
 	*out = (struct proposal){0};
 	if (proposal_parse(&d, text, n, name, e))
 		return -1;
-	rc = proposal_from_doc(out, d, name, c, e);
-	doc_free(d);
-	return rc;
+	return proposal_from_doc(out, d, name, c, e);
 }
