@@ -4,7 +4,6 @@
 
 #include <stdio.h>
 
-#include "base/mem.h"
 #include "ui/list/columns.h"
 #include "ui/rows/rows.h"
 #include "ui/rows/visit.h"

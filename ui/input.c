@@ -4,7 +4,6 @@
 
 #include <string.h>
 
-#include "base/mem.h"
 #include "base/safe.h"
 #include "ui/app/dispatch.h"
 #include "ui/app/menu.h"

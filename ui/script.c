@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/file.h"
-#include "base/mem.h"
 #include "base/strs.h"
 #include "ui/app/dispatch.h"
 #include "ui/app/watch.h"

@@ -4,14 +4,12 @@
 
 #include <grp.h>
 #include <pwd.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <sys/utsname.h>
 #include <unistd.h>
 
 #include "base/event/sock.h"
 #include "base/mem.h"
-#include "base/strs.h"
 #include "model/fleet/as_root.h"
 #include "port/repo/repo.h"
 

@@ -9,8 +9,6 @@
 #ifndef OPSDECK_AUTHOR_FOLDER_H
 #define OPSDECK_AUTHOR_FOLDER_H
 
-#include <stdbool.h>
-
 #include "base/err.h"
 #include "base/strs.h"
 #include "model/fleet/check.h"

@@ -13,7 +13,6 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "estate/check/argv.h"
-#include "estate/check/check.h"
 #include "estate/check/params.h"
 #include "estate/estate.h"
 #include "estate/runner/runner.h"

@@ -6,7 +6,6 @@
 #define OPSDECK_BASE_CLOCK_H
 
 #include <stdbool.h>
-#include <stddef.h>
 #include <stdint.h>
 
 struct clock {

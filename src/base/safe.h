@@ -5,7 +5,6 @@
 #ifndef OPSDECK_BASE_SAFE_H
 #define OPSDECK_BASE_SAFE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

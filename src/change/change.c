@@ -2,7 +2,6 @@
 
 #include "change/change.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/clock.h"

@@ -13,7 +13,6 @@
 #include "base/event/child.h"
 #include "base/file.h"
 #include "base/hash.h"
-#include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
 

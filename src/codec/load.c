@@ -10,7 +10,6 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/file.h"
-#include "base/mem.h"
 #include "model/fleet/check.h"
 
 #define ARGV_MAX 128

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "base/hash.h"
-#include "base/strs.h"
 
 #define BLOCK ((size_t)512)
 

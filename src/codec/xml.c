@@ -5,7 +5,6 @@
 #include <ctype.h>
 #include <expat.h>
 #include <limits.h>
-#include <stdbool.h>
 
 #include "base/buf.h"
 #include "codec/doc.h"

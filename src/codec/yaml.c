@@ -13,7 +13,6 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "codec/doc.h"
 
 #define DEPTH_MAX 64
 #define VALUES_MAX 200000

@@ -12,13 +12,11 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
-#include "base/err.h"
 #include "base/mem.h"
 #include "base/provenance.h"
 #include "base/safe.h"
 #include "base/strs.h"
 #include "codec/diff.h"
-#include "codec/doc.h"
 #include "codec/json.h"
 #include "estate/proposal/fold.h"
 #include "estate/proposal/review.h"

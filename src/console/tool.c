@@ -9,8 +9,6 @@
 #include "base/clock.h"
 #include "base/event/child.h"
 #include "base/event/loop.h"
-#include "base/file.h"
-#include "base/mem.h"
 
 #define WIDTH 8 /* parallel runs */
 

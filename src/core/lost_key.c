@@ -6,7 +6,6 @@
 
 #include "base/buf.h"
 #include "base/file.h"
-#include "base/mem.h"
 #include "codec/redact/redact.h"
 #include "core/core.h"
 #include "estate/references.h"

@@ -13,7 +13,6 @@
 
 #include "base/event/sock.h"
 #include "base/file.h"
-#include "base/mem.h"
 #include "demo/clock.h"
 #include "demo/folder.h"
 #include "demo/story.h"

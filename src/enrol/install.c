@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "base/mem.h"
 #include "console/out.h"
 #include "enrol/enrol.h"
 #include "enrol/own_sudo.h"

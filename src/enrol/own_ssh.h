@@ -6,7 +6,6 @@
 #ifndef OPSDECK_ENROL_OWN_SSH_H
 #define OPSDECK_ENROL_OWN_SSH_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/buf.h"

@@ -2,7 +2,6 @@
 
 #include "enrol/permit.h"
 
-#include <string.h>
 #include <unistd.h>
 
 #include "base/event/child.h"

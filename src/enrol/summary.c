@@ -1,8 +1,6 @@
 /* The few lines that an operator reads before and after an enrolment. */
 #include "config.h"
 
-#include <string.h>
-
 #include "base/clock.h"
 #include "base/mem.h"
 #include "codec/yaml.h"

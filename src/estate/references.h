@@ -8,8 +8,6 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "base/err.h"
-
 /* A file of the reference. The path is relative to refs/HOST/: "ports", "sudoers/MANIFEST",
  * "sudoers/etc/sudoers.d/luna", "sudoers.except.yml". */
 struct reference_file {

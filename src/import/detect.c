@@ -7,7 +7,6 @@
 
 #include "base/buf.h"
 #include "base/file.h"
-#include "base/safe.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "estate/check/check.h"

@@ -5,7 +5,6 @@
 #ifndef OPSDECK_IMPORT_SCAN_PLAN_H
 #define OPSDECK_IMPORT_SCAN_PLAN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/strs.h"

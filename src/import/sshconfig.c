@@ -2,10 +2,8 @@
 
 #include "import/sshconfig.h"
 
-#include <stdbool.h>
 #include <string.h>
 
-#include "base/buf.h"
 #include "base/mem.h"
 
 #define DEPTH_MAX 16  /* ssh's own limit */

@@ -5,8 +5,6 @@
 #ifndef OPSDECK_IMPORT_SSHCONFIG_H
 #define OPSDECK_IMPORT_SSHCONFIG_H
 
-#include <stddef.h>
-
 #include "base/err.h"
 #include "codec/ssh_config.h"
 #include "import/hosts.h"

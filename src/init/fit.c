@@ -4,7 +4,6 @@
 
 #include "author/folder.h"
 #include "base/file.h"
-#include "base/mem.h"
 #include "estate/estate.h"
 
 static bool fits(const struct check *c)

@@ -1,7 +1,5 @@
 #include "config.h"
 
-#include <string.h>
-
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/mem.h"

@@ -17,7 +17,6 @@
 #include "estate/proposal/proposal.h"
 #include "model/outage.h"
 #include "model/summary.h"
-#include "store/findings/silence.h"
 #include "store/read.h"
 
 #define TURNS_SHOWN 3

@@ -3,8 +3,6 @@
  */
 #include "config.h"
 
-#include <string.h>
-
 #include "base/mem.h"
 #include "base/provenance.h"
 #include "codec/doc.h"

@@ -5,8 +5,6 @@
 #ifndef OPSDECK_OPSREPO_ACCEPTED_H
 #define OPSDECK_OPSREPO_ACCEPTED_H
 
-#include <stdbool.h>
-
 #include "base/err.h"
 #include "core/core.h"
 

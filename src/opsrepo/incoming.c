@@ -2,7 +2,6 @@
 
 #include "opsrepo/incoming.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"

@@ -6,7 +6,6 @@
 
 #include "auth/roles.h"
 #include "base/buf.h"
-#include "base/file.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "core/core.h"

@@ -8,7 +8,6 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "base/strs.h"
 #include "codec/doc.h"
 #include "codec/redact/secret.h"
 

@@ -6,7 +6,6 @@
 #ifndef OPSDECK_RPC_WIRE_H
 #define OPSDECK_RPC_WIRE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -14,7 +14,6 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/provenance.h"
-#include "change/change.h"
 #include "change/propose/propose.h"
 #include "codec/doc.h"
 #include "codec/redact/redact.h"

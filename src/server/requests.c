@@ -15,7 +15,6 @@
 #include "model/finding/channel.h"
 #include "rpc/socket/socket.h"
 #include "rpc/wire.h"
-#include "store/read.h"
 #include "store/write.h"
 #include "sweep/sweep.h"
 

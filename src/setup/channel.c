@@ -2,11 +2,9 @@
 
 #include "setup/channel.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
-#include "base/mem.h"
 #include "console/console.h"
 #include "console/out.h"
 #include "model/finding/channel.h"

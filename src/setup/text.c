@@ -14,7 +14,6 @@
 #include "server/ask.h"
 #include "estate/gate/gate.h"
 #include "setup/accounts.h"
-#include "setup/roles.h"
 
 #define KEYS_MAX ((size_t)1 << 20)
 

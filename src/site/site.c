@@ -8,7 +8,6 @@
 #include "base/clock.h"
 #include "base/file.h"
 #include "base/log.h"
-#include "base/mem.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "site/database.h"

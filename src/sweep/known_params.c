@@ -7,7 +7,6 @@
 
 #include "auth/roles.h"
 #include "base/buf.h"
-#include "base/mem.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "core/core.h"

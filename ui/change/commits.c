@@ -6,7 +6,6 @@
 #include <stdlib.h>
 
 #include "base/buf.h"
-#include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
 #include "estate/proposal/review.h"

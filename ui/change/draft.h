@@ -5,7 +5,6 @@
 
 #include <stdbool.h>
 
-#include "base/buf.h"
 #include "base/err.h"
 #include "base/strs.h"
 #include "ui/list/subject.h"

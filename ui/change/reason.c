@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "base/mem.h"
 #include "codec/doc.h"
 #include "ui/app/connection.h"
 #include "ui/app/selection.h"

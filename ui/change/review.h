@@ -6,13 +6,11 @@
 #define OPSDECK_UI_CHANGE_REVIEW_H
 
 #include <stdbool.h>
-#include <stdint.h>
 
 #include "base/hash.h"
 #include "model/proposal/proposal.h"
 #include "model/proposal/review.h"
 #include "ui/keymap/action.h"
-#include "ui/list/list.h"
 #include "ui/page/runbook_pane.h"
 #include "ui/widget/reviewtext.h"
 

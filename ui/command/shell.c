@@ -6,7 +6,6 @@
 #include <unistd.h>
 
 #include "base/event/child.h"
-#include "base/mem.h"
 #include "base/safe.h"
 #include "codec/ssh_config.h"
 #include "estate/fleet/fleet.h"

@@ -7,7 +7,6 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "base/strs.h"
 #include "ui/list/columns.h"
 
 struct row *list_add(struct list *l, const char *key)

@@ -11,7 +11,6 @@
 #include "estate/check/limits.h"
 #include "store/read.h"
 #include "ui/app/selection.h"
-#include "ui/page/page.h"
 #include "ui/widget/plot.h"
 
 #define DAY 86400

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
 #include "ui/app/selection.h"

@@ -8,7 +8,6 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "codec/doc.h"
-#include "ui/page/page.h"
 #include "ui/widget/text.h"
 
 void rights_request(

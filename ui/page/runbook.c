@@ -1,7 +1,6 @@
 /* A runbook: tick its steps, propose their commands, and follow its links. */
 #include "config.h"
 
-#include "base/mem.h"
 #include "ui/app/selection.h"
 #include "ui/page/page.h"
 #include "ui/page/runbook_pane.h"

@@ -9,7 +9,6 @@
 #define OPSDECK_UI_TERM_TERM_H
 
 #include <stdbool.h>
-#include <stddef.h>
 
 #include "base/err.h"
 #include "ui/term/canvas.h"

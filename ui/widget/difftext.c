@@ -7,7 +7,6 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "base/strs.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "ui/widget/diffwords.h"

@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/mem.h"
 #include "base/strs.h"
 #include "estate/proposal/fold.h"
 #include "estate/proposal/review.h"

@@ -9,7 +9,6 @@
 #include "base/mem.h"
 #include "change/apply/internal.h"
 #include "change/apply/lease.h"
-#include "estate/runner/runner.h"
 
 #define REPORT_MS 15000 /* the runner waits up to ten seconds for news */
 #define RETRY_MS 2000

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/file.h"
-#include "base/mem.h"
 
 /* True if the command reboots its own host within ten minutes. */
 static bool is_reboot(const struct strs *argv)

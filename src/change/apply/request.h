@@ -4,7 +4,6 @@
 #ifndef OPSDECK_CHANGE_APPLY_REQUEST_H
 #define OPSDECK_CHANGE_APPLY_REQUEST_H
 
-#include "base/buf.h"
 #include "codec/redact/redact.h"
 #include "model/fleet/check.h"
 #include "model/proposal/proposal.h"

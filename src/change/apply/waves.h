@@ -8,7 +8,6 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "base/strs.h"
 #include "model/proposal/change.h"
 #include "model/proposal/proposal.h"
 #include "model/proposal/target.h"

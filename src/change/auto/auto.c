@@ -20,7 +20,6 @@
 #include "estate/proposal/proposal.h"
 #include "opsrepo/accepted.h"
 #include "opsrepo/remote.h"
-#include "store/findings/silence.h"
 
 #define PLANS_MAX 50 /* made after one sweep, because the server waits meanwhile */
 

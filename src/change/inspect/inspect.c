@@ -14,7 +14,6 @@
 #include "estate/estate.h"
 #include "estate/references.h"
 #include "estate/runner/boundary.h"
-#include "estate/runner/runner.h"
 #include "model/fleet/inspect_topic.h"
 
 #define HOSTS_MAX 100

@@ -2,8 +2,6 @@
 
 #include "change/policy/policy.h"
 
-#include <stdlib.h>
-
 #include "base/mem.h"
 #include "change/policy/internal.h"
 

@@ -1,6 +1,5 @@
 #include "config.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -16,7 +15,6 @@
 #include "estate/proposal/job.h"
 #include "estate/proposal/proposal.h"
 #include "estate/proposal/review.h"
-#include "estate/runner/boundary.h"
 #include "model/fleet/agent_files.h"
 
 static void add_prose(struct review *v, const char *text)

@@ -2,9 +2,7 @@
 
 #include <fnmatch.h>
 #include <stdlib.h>
-#include <string.h>
 
-#include "base/buf.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "change/policy/internal.h"

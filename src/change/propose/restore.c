@@ -1,13 +1,10 @@
 #include "config.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
-#include "base/file.h"
 #include "base/mem.h"
-#include "change/approval/review.h"
 #include "change/propose/propose.h"
 #include "codec/diff.h"
 #include "codec/doc.h"

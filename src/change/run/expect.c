@@ -2,8 +2,6 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
-#include "base/file.h"
-#include "base/mem.h"
 #include "change/apply/waves.h"
 #include "change/run/run.h"
 #include "estate/estate.h"

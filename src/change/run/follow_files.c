@@ -1,7 +1,6 @@
 /* The reference of a file, folder or link that a change has written or removed. */
 #include "config.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "base/buf.h"

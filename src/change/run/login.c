@@ -6,11 +6,9 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/event/loop.h"
-#include "base/file.h"
 #include "base/mem.h"
 #include "change/apply/reboots.h"
 #include "change/run/run.h"
-#include "estate/estate.h"
 #include "port/transport.h"
 
 #define CONFIRM_KEY_MS 30000 /* the operator may have to confirm the use of a key */

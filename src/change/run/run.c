@@ -3,14 +3,12 @@
 #include "change/run/run.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "change/apply/apply.h"
 #include "change/apply/waves.h"
-#include "change/approval/review.h"
 #include "change/propose/propose.h"
 #include "change/state/programs.h"
 #include "change/inspect/held.h"

@@ -19,7 +19,6 @@
 #include "codec/json.h"
 #include "estate/estate.h"
 #include "estate/proposal/plan.h"
-#include "estate/proposal/proposal.h"
 #include "port/repo/repo.h"
 
 #define PLAN_MAX ((size_t)4 << 20)

@@ -1,7 +1,5 @@
 #include "config.h"
 
-#include <stdlib.h>
-
 #include "auth/permissions.h"
 #include "cmd/common/common.h"
 #include "codec/doc.h"

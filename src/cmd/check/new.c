@@ -1,7 +1,5 @@
 #include "config.h"
 
-#include <stdio.h>
-
 #include "author/skeleton.h"
 #include "base/buf.h"
 #include "base/file.h"

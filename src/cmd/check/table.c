@@ -5,7 +5,6 @@
 #include <stdio.h>
 
 #include "base/file.h"
-#include "base/mem.h"
 #include "base/strs.h"
 #include "cmd/check/check.h"
 #include "cmd/common/common.h"

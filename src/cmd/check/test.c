@@ -5,7 +5,6 @@
 
 #include "author/folder.h"
 #include "author/test.h"
-#include "base/file.h"
 #include "base/strs.h"
 #include "cmd/check/check.h"
 #include "cmd/common/common.h"

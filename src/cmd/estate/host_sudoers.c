@@ -1,7 +1,5 @@
 #include "config.h"
 
-#include <string.h>
-
 #include "auth/roles.h"
 #include "base/buf.h"
 #include "base/mem.h"

@@ -1,7 +1,6 @@
 #include "config.h"
 
 #include "base/file.h"
-#include "base/mem.h"
 #include "client/client.h"
 #include "clone/clone.h"
 #include "clone/edit.h"

@@ -1,12 +1,10 @@
 #include "config.h"
 
-#include <stdio.h>
 #include <unistd.h>
 
 #include "auth/roles.h"
 #include "base/event/child.h"
 #include "base/file.h"
-#include "base/mem.h"
 #include "cmd/common/common.h"
 #include "config/serve_file.h"
 #include "console/out.h"

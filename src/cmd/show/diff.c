@@ -4,7 +4,6 @@
 
 #include "base/clock.h"
 #include "cmd/common/common.h"
-#include "codec/diff.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "console/out.h"

@@ -8,7 +8,6 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "cmd/common/common.h"
 #include "codec/doc.h"
 #include "console/out.h"
 #include "estate/finding.h"

@@ -4,7 +4,6 @@
 #include <stdio.h>
 
 #include "base/clock.h"
-#include "base/mem.h"
 #include "cmd/common/common.h"
 #include "cmd/show/show.h"
 #include "codec/doc.h"

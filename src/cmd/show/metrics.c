@@ -1,7 +1,6 @@
 #include "config.h"
 
 #include <math.h>
-#include <stdio.h>
 
 #include "cmd/show/show.h"
 #include "codec/doc.h"

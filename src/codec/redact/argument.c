@@ -1,7 +1,6 @@
 /* Secrets that are known by their place among the arguments of a program or a directive. */
 #include "config.h"
 
-#include <ctype.h>
 #include <string.h>
 
 #include "codec/redact/scan.h"

@@ -6,8 +6,6 @@
 #ifndef OPSDECK_ESTATE_CHECK_ARGV_H
 #define OPSDECK_ESTATE_CHECK_ARGV_H
 
-#include <stdbool.h>
-
 #include "base/err.h"
 #include "codec/load.h"
 #include "model/fleet/check.h"

@@ -4,7 +4,6 @@
 
 #include "estate/check/argv.h"
 
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

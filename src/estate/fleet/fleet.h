@@ -10,7 +10,6 @@
 #include <stddef.h>
 
 #include "base/err.h"
-#include "model/fleet/check.h"
 #include "model/fleet/host.h"
 
 struct doc;

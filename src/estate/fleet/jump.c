@@ -3,7 +3,6 @@
 #include "estate/fleet/jump.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 
 #include "base/mem.h"
 

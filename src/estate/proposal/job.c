@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "base/strs.h"
 #include "codec/diff.h"
 #include "codec/redact/redact.h"
 #include "estate/proposal/review.h"

@@ -2,8 +2,6 @@
 
 #include "estate/proposal/plan.h"
 
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"

@@ -11,7 +11,6 @@
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/mem.h"
-#include "base/safe.h"
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/load.h"

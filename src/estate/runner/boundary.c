@@ -5,7 +5,6 @@
 #include <fnmatch.h>
 #include <string.h>
 
-#include "base/buf.h"
 #include "base/mem.h"
 #include "estate/runner/runner.h"
 #include "model/fleet/as_root.h"

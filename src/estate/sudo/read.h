@@ -5,7 +5,6 @@
 #ifndef OPSDECK_ESTATE_SUDO_READ_H
 #define OPSDECK_ESTATE_SUDO_READ_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/err.h"

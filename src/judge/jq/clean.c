@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "base/strs.h"
 
 #define DEPTH_MAX 200
 

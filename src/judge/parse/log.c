@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
 #include "codec/json.h"

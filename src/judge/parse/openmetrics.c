@@ -6,10 +6,8 @@
 #include <float.h>
 #include <math.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "base/buf.h"
-#include "base/mem.h"
 #include "base/strs.h"
 #include "codec/doc.h"
 #include "judge/parse/line.h"

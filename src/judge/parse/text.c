@@ -2,7 +2,6 @@
 
 #include "judge/parse/kinds.h"
 
-#include <ctype.h>
 #include <string.h>
 
 #include "base/mem.h"

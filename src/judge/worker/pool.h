@@ -10,8 +10,6 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/err.h"
-#include "base/strs.h"
 #include "judge/judge.h"
 #include "judge/worker/pool_calls.h"
 

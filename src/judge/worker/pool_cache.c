@@ -2,7 +2,6 @@
 
 #include "judge/worker/pool_cache.h"
 
-#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -9,7 +9,6 @@
 #define OPSDECK_JUDGE_WORKER_POOL_CACHE_H
 
 #include <stdbool.h>
-#include <stddef.h>
 #include <stdint.h>
 
 #include "base/hash.h"

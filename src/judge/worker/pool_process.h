@@ -5,7 +5,6 @@
 #ifndef OPSDECK_JUDGE_WORKER_POOL_PROCESS_H
 #define OPSDECK_JUDGE_WORKER_POOL_PROCESS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,7 +2,6 @@
 
 #include "model/fleet/host.h"
 
-#include <stdio.h>
 #include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>

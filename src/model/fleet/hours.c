@@ -8,7 +8,6 @@
 
 #include "base/clock.h"
 #include "base/names.h"
-#include "base/strs.h"
 
 static const char *const day_names[] = {"mon", "tue", "wed", "thu", "fri", "sat", "sun"};
 

@@ -2,9 +2,7 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
-#include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "port/repo/git.h"

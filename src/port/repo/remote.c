@@ -1,9 +1,6 @@
 #include "config.h"
 
-#include <string.h>
-
 #include "base/mem.h"
-#include "base/strs.h"
 #include "port/repo/git.h"
 
 char *repo_remote(struct repo *r, const char *branch)

@@ -11,7 +11,6 @@
 
 #include "base/file.h"
 #include "base/mem.h"
-#include "base/strs.h"
 #include "port/repo/git.h"
 
 #define TREE_CACHED_MAX ((size_t)2 << 20)

@@ -5,7 +5,6 @@
 
 #include "base/file.h"
 #include "base/mem.h"
-#include "base/strs.h"
 #include "port/repo/git.h"
 
 /* Git gives these names a meaning: who writes them can change more than a file. */

@@ -9,9 +9,6 @@
 #ifndef OPSDECK_PORT_SSH_SSH_H
 #define OPSDECK_PORT_SSH_SSH_H
 
-#include <stddef.h>
-#include <stdint.h>
-
 #include "base/err.h"
 #include "model/fleet/host.h"
 #include "port/transport.h"

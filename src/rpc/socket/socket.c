@@ -19,7 +19,6 @@
 #include "base/safe.h"
 #include "codec/doc.h"
 #include "rpc/socket/admit.h"
-#include "rpc/socket/ratelimit.h"
 #include "rpc/wire.h"
 
 #define CONNS_MAX 128	    /* operators may always connect */

@@ -10,7 +10,6 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/err.h"
 #include "core/core.h"
 #include "rpc/socket/ratelimit.h"
 

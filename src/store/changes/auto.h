@@ -7,7 +7,6 @@
 #ifndef OPSDECK_STORE_CHANGES_AUTO_H
 #define OPSDECK_STORE_CHANGES_AUTO_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -1,10 +1,7 @@
 #include "config.h"
 
-#include <stdlib.h>
-
 #include "base/buf.h"
 #include "base/clock.h"
-#include "base/mem.h"
 #include "store/findings/pack.h"
 #include "store/internal.h"
 

@@ -7,8 +7,6 @@
 #ifndef OPSDECK_STORE_FINDINGS_OUTBOX_H
 #define OPSDECK_STORE_FINDINGS_OUTBOX_H
 
-#include <stdbool.h>
-#include <stddef.h>
 #include <stdint.h>
 
 #include "base/err.h"

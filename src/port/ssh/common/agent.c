@@ -3,7 +3,6 @@
 #include "port/ssh/common/agent.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <poll.h>
 #include <stdint.h>
 #include <stdlib.h>

@@ -12,7 +12,6 @@
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/mem.h"
-#include "base/strs.h"
 #include "port/ssh/hostkey/known_hosts.h"
 
 #define KEY_FILE_MAX ((size_t)64 << 10)

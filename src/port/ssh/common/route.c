@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/event/loop.h"
 #include "base/mem.h"
 #include "codec/ssh_config.h"
 

@@ -10,7 +10,6 @@
 #include "base/file.h"
 #include "base/log.h"
 #include "base/mem.h"
-#include "base/strs.h"
 #include "port/ssh/hostkey/known_hosts.h"
 
 #define FILE_MAX ((size_t)16 << 20)

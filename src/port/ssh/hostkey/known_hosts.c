@@ -3,7 +3,6 @@
 #include "port/ssh/hostkey/known_hosts.h"
 
 #include <stdbool.h>
-#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 

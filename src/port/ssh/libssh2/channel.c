@@ -3,10 +3,8 @@
 #include "port/ssh/libssh2/channel.h"
 
 #include <signal.h>
-#include <string.h>
 
 #include "base/strs.h"
-#include "port/ssh/common/shared.h"
 #include "port/ssh/libssh2/conn.h"
 
 #define CHUNK 32768

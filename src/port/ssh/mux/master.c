@@ -2,7 +2,6 @@
 
 #include "port/ssh/mux/master.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>

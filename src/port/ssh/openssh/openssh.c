@@ -10,7 +10,6 @@
 #include <unistd.h>
 
 #include "base/file.h"
-#include "base/mem.h"
 #include "base/safe.h"
 
 #define OUTPUT_MAX ((size_t)2 << 20) /* ssh repeats up to 1 MB of a greeting */
