@@ -188,8 +188,7 @@ int check_table(
 	int rc = read_checks(&checks, &n, names, dir, e);
 
 	read_lab(&broken, lab);
-	if (n)
-		qsort(checks, n, sizeof *checks, by_system);
+	arr_sort(checks, n, sizeof *checks, by_system);
 	if (!rc)
 		fputs("| system | check | command | as root | reading | runbook | samples: made, "
 		      "written | lab | tested against |\n|---|---|---|---|---|---|---|---|---|\n",

@@ -111,3 +111,9 @@ void *arr_room(void *base, size_t n, size_t *cap, size_t size)
 	memset((char *)base + n * size, 0, size);
 	return base;
 }
+
+void arr_sort(void *base, size_t n, size_t size, int (*compare)(const void *, const void *))
+{
+	if (n)
+		qsort(base, n, size, compare);
+}

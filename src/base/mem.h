@@ -23,6 +23,8 @@ char *xvasprintf(const char *fmt, va_list ap) __attribute__((format(printf, 1, 0
 /* Make room for one more element in an array that uses n of *cap elements. Use the returned array
  * in place of `base`, which may have been freed. */
 void *arr_room(void *base, size_t n, size_t *cap, size_t size);
+/* As qsort, but an empty array may be NULL. */
+void arr_sort(void *base, size_t n, size_t size, int (*compare)(const void *, const void *));
 
 /* Add a zeroed element to a growing array and return a pointer to it:
  * struct host *h = ARR_ADD(fleet->hosts, fleet->host_count, fleet->host_cap); */

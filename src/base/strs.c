@@ -96,8 +96,7 @@ static int by_bytes(const void *a, const void *b)
 
 void strs_sort(struct strs *s)
 {
-	if (s->n > 1)
-		qsort(s->v, s->n, sizeof *s->v, by_bytes);
+	arr_sort(s->v, s->n, sizeof *s->v, by_bytes);
 }
 
 void strs_split(struct strs *s, const char *text, char sep)

@@ -327,8 +327,7 @@ static int add_deadlines(struct briefing *b, struct err *e)
 	}
 	for (size_t i = 0; i < b->snap->finding_count; i++)
 		find_expiring(b, &all, &b->snap->findings[i]);
-	if (all.n)
-		qsort(all.v, all.n, sizeof *all.v, by_deadline);
+	arr_sort(all.v, all.n, sizeof *all.v, by_deadline);
 	for (size_t i = 0; i < all.n; i++) {
 		buf_adds(&b->entry, all.v[i].line);
 		end_entry(b, 1);

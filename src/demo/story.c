@@ -18,6 +18,7 @@
 #include "demo/people.h"
 #include "demo/world.h"
 #include "estate/estate.h"
+#include "estate/finding.h"
 #include "port/transport.h"
 #include "rpc/socket/socket.h"
 #include "server/server.h"
@@ -38,14 +39,6 @@ struct story {
 	int64_t now_ms;	      /* where the past ends */
 	bool present;
 };
-
-/* 0 if it is missing or invalid. */
-static int64_t time_of(const struct doc *d, const char *key)
-{
-	int64_t ms;
-
-	return time_parse(doc_get_str(d, key, ""), &ms) ? ms : 0;
-}
 
 static void jump_to(struct story *s, int64_t at_ms)
 {
@@ -120,7 +113,7 @@ static int play(struct story *s, const struct doc *events, struct err *e)
 	for (size_t i = 0; i < doc_len(events); i++) {
 		const struct doc *event = doc_at(events, i);
 
-		if (!reach(s, time_of(event, "at")))
+		if (!reach(s, time_from_doc(event, "at")))
 			return 0;
 		/* In the present, the operator may have cancelled the sweep. */
 		if (happen(s, event, e) && !s->present)
@@ -192,10 +185,10 @@ static int run(struct story *s, const struct doc *story, struct err *e)
 {
 	const struct doc *events = doc_get(story, "events");
 
-	s->now_ms = time_of(story, "now");
-	jump_to(s, time_of(doc_at(events, 0), "at"));
+	s->now_ms = time_from_doc(story, "now");
+	jump_to(s, time_from_doc(doc_at(events, 0), "at"));
 	if (folder_fill(s->spec->data, doc_get(s->world.data, "checks"), clock_wall(s->clock), e) ||
-		write_visit(time_of(story, "last_visit"), e) || start_server(s, e) ||
+		write_visit(time_from_doc(story, "last_visit"), e) || start_server(s, e) ||
 		store_reserve_proposal_ids(
 			s->core->store, doc_get_int(story, "earlier_proposals", 0), e) ||
 		world_create(&s->world, s->core->estate, e) ||

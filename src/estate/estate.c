@@ -264,8 +264,7 @@ static int load_catalogue(struct loading *l, struct err *e)
 		return 0;
 	if (add_checks(l, l->src, e) || (l->src->datadir && add_checks(l, &shipped, e)))
 		return -1;
-	if (c->check_count)
-		qsort(c->checks, c->check_count, sizeof *c->checks, by_name);
+	arr_sort(c->checks, c->check_count, sizeof *c->checks, by_name);
 	for (size_t i = 0; i < c->check_count; i++)
 		if (c->checks[i].uses_unchosen && c->checks[i].command_count &&
 			!c->checks[i].commands->sudo)

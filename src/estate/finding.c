@@ -14,6 +14,13 @@
 #include "model/finding/values.h"
 #include "model/snapshot.h"
 
+long long time_from_doc(const struct doc *d, const char *key)
+{
+	int64_t ms;
+
+	return time_parse(doc_get_str(d, key, ""), &ms) ? ms : 0;
+}
+
 struct doc *time_to_doc(long long ms)
 {
 	char text[TIME_RFC3339];

@@ -197,8 +197,7 @@ static int by_suggestion(const void *a, const void *b)
 
 static void sort_suggestions(struct parts *all)
 {
-	if (all->n)
-		qsort(all->v, all->n, sizeof *all->v, by_suggestion);
+	arr_sort(all->v, all->n, sizeof *all->v, by_suggestion);
 	for (size_t i = 0; i < all->n; i++)
 		all->v[i].index = i;
 }

@@ -300,8 +300,7 @@ static void answer_review(struct adopt *a)
 
 	/* Hosts answer in any order. This one puts a file that differs on one host next to the same
 	 * file of the others. */
-	if (a->file_count)
-		qsort(a->files, a->file_count, sizeof *a->files, by_change);
+	arr_sort(a->files, a->file_count, sizeof *a->files, by_change);
 	if (a->file_count)
 		review_add_key(&v, "Does", SAFE_ASCII,
 			"commit what the hosts have now as their reference (%zu file%s), so "

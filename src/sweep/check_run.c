@@ -183,7 +183,6 @@ static int try_worktree(
 	struct estate *estate;
 	const struct host *h;
 	const struct check *c;
-	struct batch_item *item;
 	struct catalogue one;
 	struct trial *t;
 
@@ -211,10 +210,9 @@ static int try_worktree(
 		.workers = 1});
 	one = (struct catalogue){.checks = (struct check *)(uintptr_t)c, .check_count = 1};
 	pool_load(t->pool, &one, trial_loaded, t);
-	item = batch_one(h, c);
 	batch_start(&(struct batch_spec){.core = core,
 		.pool = t->pool,
-		.items = item,
+		.items = batch_one(h, c),
 		.item_count = 1,
 		.fresh = true,
 		.explain = doc_get_bool(r->args, "explain", false),
@@ -230,16 +228,14 @@ static int explain_accepted(
 {
 	const struct host *h;
 	const struct check *c;
-	struct batch_item *item;
 	struct trial *t;
 
 	if (batch_find(&h, &c, core, host, check, e))
 		return -1;
 	t = xcalloc(1, sizeof *t);
 	*t = (struct trial){.core = core, .r = r};
-	item = batch_one(h, c);
 	batch_start(&(struct batch_spec){.core = core,
-		.items = item,
+		.items = batch_one(h, c),
 		.item_count = 1,
 		.fresh = true,
 		.explain = true,

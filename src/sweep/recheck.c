@@ -84,16 +84,14 @@ int sweep_run_check(struct server_core *core, const char *host, const char *chec
 {
 	const struct host *h;
 	const struct check *c;
-	struct batch_item *item;
 	struct one_check *one;
 
 	if (batch_find(&h, &c, core, host, check, e))
 		return -1;
 	one = xcalloc(1, sizeof *one);
 	*one = (struct one_check){.fn = fn, .arg = arg};
-	item = batch_one(h, c);
 	batch_start(&(struct batch_spec){.core = core,
-		.items = item,
+		.items = batch_one(h, c),
 		.item_count = 1,
 		.fresh = true,
 		.store = store,

@@ -155,8 +155,7 @@ void due_plan(struct due *d, const struct host *h, bool all, int64_t now, int64_
 		at[i] = now + check_every_ms(&c->checks[i], h);
 		d->running[h - d->in->fleet->hosts] = true;
 	}
-	if (item->check_count)
-		qsort(item->checks, item->check_count, sizeof *item->checks, by_cost);
+	arr_sort(item->checks, item->check_count, sizeof *item->checks, by_cost);
 }
 
 void due_again(struct due *d, const struct host_result *g, int64_t now, int64_t every)

@@ -164,8 +164,7 @@ void list_sort_worst(struct list *l)
 		else
 			from[i + n] = i;
 	}
-	if (n)
-		qsort(bad, n, sizeof *bad, by_rank);
+	arr_sort(bad, n, sizeof *bad, by_rank);
 	for (size_t i = 0; i < n; i++)
 		from[i] = bad[i].index;
 	permute(l, from);

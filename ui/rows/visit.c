@@ -2,7 +2,6 @@
 
 #include "ui/rows/visit.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -44,8 +43,7 @@ static struct changes changes_read(struct reader *r, const struct snapshot *s, s
 		return out;
 	out.last_id = n ? out.v[0].id : 0;
 	out.cut = n == TRANSITIONS_MAX && is_after(&out.v[n - 1], since);
-	if (n)
-		qsort(out.v, n, sizeof *out.v, by_finding_then_newest);
+	arr_sort(out.v, n, sizeof *out.v, by_finding_then_newest);
 	for (size_t i = 0; i < n; i++) {
 		struct transition t = out.v[i];
 

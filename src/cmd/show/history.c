@@ -1,7 +1,5 @@
 #include "config.h"
 
-#include <stdlib.h>
-
 #include "base/clock.h"
 #include "base/mem.h"
 #include "cmd/common/common.h"
@@ -69,8 +67,7 @@ static int run_history(struct cmd *c, struct err *e)
 	/* A host that has left the fleet may still have a history. */
 	if (!n && cmd_known(c, host, check, e))
 		return -1;
-	if (n)
-		qsort(t, n, sizeof *t, newest_first);
+	arr_sort(t, n, sizeof *t, newest_first);
 	if (cmd_json(c))
 		print_json(t, n);
 	else

@@ -119,16 +119,6 @@ bool sudoers_is_older(const char *text, size_t n, const char *reference, size_t 
 	return true;
 }
 
-static void add_paths(struct strs *out, const struct check *c)
-{
-	for (size_t i = 0; c && i < c->command_count; i++) {
-		const struct check_command *cmd = &c->commands[i];
-
-		if (cmd->sudo && cmd->present && !strs_has(out, cmd->present))
-			strs_add(out, cmd->present);
-	}
-}
-
 void sudoers_paths(struct strs *out, const struct catalogue *c, const struct host *h)
 {
 	for (size_t i = 0; i < c->check_count; i++) {
@@ -136,7 +126,9 @@ void sudoers_paths(struct strs *out, const struct catalogue *c, const struct hos
 
 		if (one->on_bastion || (h && !check_is_chosen(one, h)))
 			continue;
-		add_paths(out, one);
+		for (size_t k = 0; k < one->command_count; k++)
+			if (one->commands[k].sudo && one->commands[k].present)
+				strs_add_once(out, one->commands[k].present);
 	}
 	strs_sort(out);
 }

@@ -143,8 +143,7 @@ static int by_text(const void *a, const void *b)
 /* qsort() must not get NULL, which is what an empty reference has. */
 static void sort_ref(struct ref_lines *ref)
 {
-	if (ref->n)
-		qsort(ref->v, ref->n, sizeof *ref->v, by_text);
+	arr_sort(ref->v, ref->n, sizeof *ref->v, by_text);
 }
 
 static struct ref_line *find_line(const struct ref_lines *r, const char *text)

@@ -13,6 +13,7 @@
 #include "codec/doc.h"
 #include "codec/json.h"
 #include "codec/redact/redact.h"
+#include "estate/finding.h"
 #include "model/finding/message.h"
 
 #define ID_BYTES 12
@@ -35,13 +36,6 @@ static void set_time(struct doc *d, const char *key, int64_t ms)
 
 	time_format(text, ms);
 	doc_set_str(d, key, text);
-}
-
-static int64_t get_time(const struct doc *d, const char *key)
-{
-	int64_t ms;
-
-	return time_parse(doc_get_str(d, key, ""), &ms) ? ms : 0;
 }
 
 char *document_write(const struct message *m, const char *estate, const struct redact *r)
@@ -88,7 +82,7 @@ int64_t document_time(const char *json)
 {
 	CLEANUP(doc_freep) struct doc *d = parse(json);
 
-	return get_time(d, "at");
+	return time_from_doc(d, "at");
 }
 
 /* ---- many in one ---- */
@@ -116,7 +110,7 @@ static void add_finding(struct digest *g, const struct doc *f, const char *host,
 		s->state = FINDING_UNKNOWN;
 	if (s->state != FINDING_OK || !s->summary) {
 		str_set(&s->summary, doc_get_str(f, "summary", ""));
-		s->since_ms = get_time(f, doc_get(f, "since") ? "since" : "at");
+		s->since_ms = time_from_doc(f, doc_get(f, "since") ? "since" : "at");
 	}
 }
 
@@ -125,7 +119,7 @@ static void add_document(struct digest *g, const struct doc *d)
 	const struct doc *findings = doc_get(d, "findings");
 
 	if (!g->m.at_ms)
-		g->m.at_ms = get_time(d, "at");
+		g->m.at_ms = time_from_doc(d, "at");
 	if (!g->estate)
 		g->estate = xstrdup(doc_get_str(d, "estate", NULL));
 	g->m.silent = g->m.silent && doc_get_bool(d, "silent", false);

@@ -90,8 +90,7 @@ static int load(
 				.name = db_col_dup(q, 3),
 				.unit = db_col_dup(q, 4),
 				.full = db_col_real(q, 5)}};
-	if (l->n > 0)
-		qsort(l->v, l->n, sizeof *l->v, by_id);
+	arr_sort(l->v, l->n, sizeof *l->v, by_id);
 	return db_end(q);
 }
 
@@ -444,8 +443,7 @@ static int read_all(struct db *d, const char *host, const char *check, struct se
 				DB_ARGS(db_text(host), db_text(s->check)), e) != 0)
 			return -1;
 	}
-	if (*n > 0)
-		qsort(*out, *n, sizeof **out, by_name);
+	arr_sort(*out, *n, sizeof **out, by_name);
 	return 0;
 }
 

@@ -337,8 +337,7 @@ static int read_proposals(struct db *d, struct snapshot *s, struct err *e)
 	}
 	if (db_end(q) != 0)
 		return -1;
-	if (s->proposal_count > 0)
-		qsort(s->proposals, s->proposal_count, sizeof *s->proposals, compare_proposals);
+	arr_sort(s->proposals, s->proposal_count, sizeof *s->proposals, compare_proposals);
 	return rc;
 }
 
