@@ -124,28 +124,6 @@ bool enrol_show_install(struct buf *out, struct enrol *en)
 
 /* ---- installing ---- */
 
-int enrol_run_script(struct enrol *en, struct enrol_host *h, const char *script, bool as_root,
-	struct buf *output)
-{
-	if (!own_sudo_run(&en->sudo, h->machine, h->name, script, as_root, output, &h->error))
-		return 0;
-	if (h->error.code == ERR_REFUSED && str_starts(h->error.msg, "sudo ")) {
-		struct err why = h->error;
-
-		err_set(&h->error, why.code, "%.500s, or use --no-sudo", why.msg);
-	}
-	return -1;
-}
-
-void enrol_change_host(struct enrol *en, struct enrol_host *h, const char *script)
-{
-	CLEANUP(buf_finish) struct buf output = {0};
-
-	if (enrol_run_script(en, h, script, h->host->sudo != SUDO_NONE, &output))
-		out_printf("%s: failed\n", h->name);
-	enrol_take_lines(&h->pending, &output, "opsdeck:note ");
-}
-
 static int install_ssh_config(struct enrol *en, struct enrol_host *h)
 {
 	CLEANUP(buf_finish) struct buf config = {0}, script = {0};

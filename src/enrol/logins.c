@@ -5,6 +5,7 @@
 
 #include "base/mem.h"
 #include "client/client.h"
+#include "console/out.h"
 #include "enrol/enrol.h"
 #include "enrol/steps.h"
 #include "estate/gate/install.h"
@@ -190,6 +191,28 @@ void enrol_define_logins(struct buf *script, const struct enrol *en, const struc
 	shell_assign(script, "dropbear", strs_has(&h->has, "dropbear") ? "yes" : "");
 	shell_assign(script, "set_key", set_key);
 	buf_adds(script, functions);
+}
+
+int enrol_run_script(struct enrol *en, struct enrol_host *h, const char *script, bool as_root,
+	struct buf *output)
+{
+	if (!own_sudo_run(&en->sudo, h->machine, h->name, script, as_root, output, &h->error))
+		return 0;
+	if (h->error.code == ERR_REFUSED && str_starts(h->error.msg, "sudo ")) {
+		struct err why = h->error;
+
+		err_set(&h->error, why.code, "%.500s, or use --no-sudo", why.msg);
+	}
+	return -1;
+}
+
+void enrol_change_host(struct enrol *en, struct enrol_host *h, const char *script)
+{
+	CLEANUP(buf_finish) struct buf output = {0};
+
+	if (enrol_run_script(en, h, script, h->host->sudo != SUDO_NONE, &output))
+		out_printf("%s: failed\n", h->name);
+	enrol_take_lines(&h->pending, &output, "opsdeck:note ");
 }
 
 /* ---- after the commit ---- */

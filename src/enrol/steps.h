@@ -113,15 +113,15 @@ void enrol_changed_files(struct strmap *out, const struct enrol *en);
 /* install.c: append what the hosts would get, and return false if that is nothing. */
 bool enrol_show_install(struct buf *out, struct enrol *en);
 void enrol_install(struct enrol *en);
+bool enrol_gets_gate(const struct enrol *en, const struct enrol_host *h);
+
+/* logins.c: add the server's lines for authorized_keys, as "read", "apply" and "jump". */
+void enrol_key_lines(struct strmap *out, const struct enrol *en, const struct enrol_host *h);
 /* own_sudo_run on the host. A failure becomes its error. */
 int enrol_run_script(struct enrol *en, struct enrol_host *h, const char *script, bool as_root,
 	struct buf *output);
 /* The same with the rights of an installation. The script's notes are added to h->pending. */
 void enrol_change_host(struct enrol *en, struct enrol_host *h, const char *script);
-bool enrol_gets_gate(const struct enrol *en, const struct enrol_host *h);
-
-/* logins.c: add the server's lines for authorized_keys, as "read", "apply" and "jump". */
-void enrol_key_lines(struct strmap *out, const struct enrol *en, const struct enrol_host *h);
 /* Add the lines for CLUSTER_KEYS. */
 void enrol_root_lines(struct strs *out, const struct enrol *en);
 /* Add the hosts of `f` on which the server may be using the CLUSTER_KEYS of `h`. */
