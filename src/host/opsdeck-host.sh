@@ -1123,7 +1123,8 @@ unpack_step() {
 unpack_line() {
 	local key="$1" rest="$2" number
 	case $n:$key in
-	0:job | 0:salt) ;;
+	0:job) ;;
+	0:salt) printf '%s\n' "$rest" >"$new/salt" || exit ;;
 	0:confirm)
 		if ! is_number "${rest% [01]}" || [ "${rest% [01]}" = "$rest" ] || [ "${rest% *}" -gt 3600 ]; then
 			refuse "invalid time to confirm"
@@ -1287,7 +1288,7 @@ intact() {
 # report SEEN: wait until the job is at rest, but not for long. Then print the events after the
 # first SEEN, each with its output, and whether a worker runs.
 report() {
-	local soon end activity log name n rest
+	local soon end activity log name n rest salt="$hash"
 	if [ ! -e "$job" ]; then
 		echo unknown
 		return
@@ -1308,17 +1309,22 @@ report() {
 	if is_busy; then
 		activity=busy
 	fi
+	# With a permit, the output can be of any command of root. Every account can see the name of a
+	# running job, but only its sender knows the salt.
+	if [ "$request" != start ] && [ -e "$job/salt" ]; then
+		read -r salt <"$job/salt"
+	fi
 	log=$(cat "$job/log")
 	printf '%s\n' "$log" | tail -n +$(($1 + 1)) | while read -r name n rest; do
 		echo "event $name${n:+ $n}${rest:+ $rest}"
-		if [ -s "$job/$n/$name.out" ]; then
+		if [ "$hash" = "$salt" ] && [ -s "$job/$n/$name.out" ]; then
 			echo "output $(head -c 16384 "$job/$n/$name.out" | encode)"
 		fi
 	done
 	printf '%s %s\n' $activity "$(printf '%s\n' "$log" | tail -n 1)"
 }
 
-# serve look|apply: the first line of the request is VERSION WHAT [JOB SEEN [HASH]].
+# serve look|apply: the first line of the request is VERSION WHAT [JOB SEEN [HASH|SALT]].
 serve() {
 	local its_version request name seen status
 	read -r its_version request name seen hash

@@ -44,6 +44,13 @@ run() { job "$1" 'step command run /bin/sh' 'timeout 200' "$(data "/bin/sh -c '$
 step="every kind is a script for sh"
 for kind in "$lib"/steps/*; do sh -n "$kind" || fail "$kind"; done
 
+step="only the sender of a job gets its output"
+job salted 'salt abc' 'step command run /bin/echo' "$(data '/bin/echo hidden')"
+permit
+start >/dev/null
+lacks "$(ask status salted)" output
+has "$(echo '1 status salted 0 abc' | runner apply)" "output $(echo hidden | base64)"
+
 step="a job runs once"
 job one "step file write $box/f" "$(data one)"
 has "$(start)" "idle applied"

@@ -251,8 +251,8 @@ static void send_request(void *arg)
 			xasprintf("if it goes silent, wait: it rolls back after %lld s",
 				(long long)j->job.confirm_seconds),
 			"");
-	text = xasprintf(
-		"%s %s %lld %s\n%s", a->request, j->job.name, events_seen(a), hash, buf_str(&job));
+	text = xasprintf("%s %s %lld %s\n%s", a->request, j->job.name, events_seen(a),
+		starting ? hash : j->job.salt, buf_str(&job));
 	a->run = runner_send(&a->spec.env,
 		&(struct runner_request){.host = host_now(a),
 			.identity = IDENTITY_APPLY,
