@@ -29,7 +29,8 @@ A threshold, an interval or the rules
 
 A command without *sudo*, or one of its params
 	Nothing at once, if the boundary has "inspect command": the apply key sends the command in
-	each sweep. It has no groups or credentials until the next enrolment lists it.
+	each sweep. It has no groups or credentials until the next enrolment lists it. On the
+	bastion, the server runs it as opsdeck-check.
 
 A command with *sudo*, or one of its params
 	*opsdeck host enrol --all*, or the permit for a proposal that changes _fleet.yml_. Until

@@ -74,14 +74,6 @@ struct collect {
 
 /* ---- ending ---- */
 
-static void task_finish(struct task *t)
-{
-	free(t->item);
-	free(t->why);
-	free(t->call.entry);
-	free(t->call.input);
-}
-
 static void part_finish(struct part *p)
 {
 	if (p->run)
@@ -100,8 +92,12 @@ static void job_free(struct collect_job *j)
 		j->next->prev = j->prev;
 	for (int i = 0; i < PLACE_COUNT; i++)
 		part_finish(&j->parts[i]);
-	for (size_t i = 0; i < j->task_count; i++)
-		task_finish(&j->tasks[i]);
+	for (size_t i = 0; i < j->task_count; i++) {
+		free(j->tasks[i].item);
+		free(j->tasks[i].why);
+		free(j->tasks[i].call.entry);
+		free(j->tasks[i].call.input);
+	}
 	free(j->tasks);
 	loop_timer_del(j->timer);
 	samples_free(j->result.samples, j->result.sample_count);
@@ -293,8 +289,11 @@ static bool select_unlisted(struct part *p)
 		if (!p->tasks[i]->command->sudo)
 			p->tasks[n++] = p->tasks[i];
 	}
-	if (!n || p->form != FRAME_NAMES || !host_has_runner(h) ||
-		!(host_is_own_account(h) || boundary_allows_questions(h)))
+	if (!n || p->form != FRAME_NAMES)
+		return false;
+	/* On its own machine, the server can run scripts without the gate. */
+	if (h->transport != TRANSPORT_LOCAL &&
+		!(host_has_runner(h) && boundary_allows_questions(h)))
 		return false;
 	p->form = FRAME_SCRIPT;
 	p->unlisted = true;
@@ -406,7 +405,7 @@ static void start_part(struct part *p)
 {
 	const struct host *h = p->job->result.host;
 	enum transport_kind kind = p->place == PLACE_HOST ? h->transport : TRANSPORT_LOCAL;
-	bool by_apply = p->unlisted && !host_is_own_account(h);
+	bool by_apply = p->unlisted && kind != TRANSPORT_LOCAL;
 	struct transport_spec spec = {.host = h,
 		.identity = by_apply ? IDENTITY_APPLY : IDENTITY_READ,
 		.aside = by_apply,

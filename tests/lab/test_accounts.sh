@@ -101,7 +101,7 @@ cat >"$tmp/swap" <<<$'#!/bin/sh\ncd /srv/lunas; mv d old; cp /bin/cat d; false'
 "$lab" put web1 "$tmp/swap" /usr/local/bin/swap root 0755
 verify='verify: [{command: [/usr/local/bin/swap], host: web1}]' propose_steps 'path: /srv/lunas/d, do: mode, mode: "2750"'
 approve "$id" web1 >/dev/null 2>&1 || true
-same "$(on web1 stat -c '%a %U' /srv/lunas/d)" '755 opsdeck-exec' "the program"
+same "$(on web1 stat -c '%a %U' /srv/lunas/d)" '700 opsdeck-exec' "the program"
 
 back_and_forth accounts 'group: media, do: add' 'user: bob, do: add, groups: [media, cdrom]' \
 	'user: bot, do: add, system: true' 'user: ann, do: leave, groups: audio' 'user: luna, do: join, groups: media'
