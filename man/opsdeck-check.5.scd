@@ -308,7 +308,7 @@ table
 	where the words of the header begin.
 
 lines
-	A list of the lines that are not empty.
+	A list of the lines that are not empty. A NUL byte also ends a line.
 
 json, json-lines
 	The value, or a list of values. If *noise* is true, lines that are not JSON are

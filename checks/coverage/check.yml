@@ -13,7 +13,7 @@ commands:
     exits: [0, 1, 2]
     read: lines
   jobs:
-    argv: [/bin/grep, -rsowE, -m, "1", "restic|borg", /etc/crontab, /etc/cron.d, /etc/cron.daily, /etc/systemd/system]
+    argv: [/bin/grep, -arsowE, -m, "1", "restic|borg", /etc/crontab, /etc/cron.d, /etc/cron.daily, /etc/systemd/system]
     optional: true
     exits: [0, 1, 2]
     read: {kind: lines, empty: true}

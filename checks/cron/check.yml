@@ -10,7 +10,7 @@ applies: {tags: [linux]}
 every: 15m
 commands:
   tables:
-    argv: [/usr/bin/grep, -r, ".", /etc/crontab, /etc/cron.d, /etc/anacrontab, /var/spool/cron, /etc/crontabs]
+    argv: [/usr/bin/grep, -ar, ".", /etc/crontab, /etc/cron.d, /etc/anacrontab, /var/spool/cron, /etc/crontabs]
     sudo: true
     exits: [0, 1, 2]
     cap: 1M
@@ -28,7 +28,9 @@ commands:
 facts: |
   # A job starts with its minute or with "@daily"; other lines are comments and variables.
   def is_job: .[:1] as $first | $first != "" and ("0123456789*@~-" | contains($first));
-  [.tables.value // [] | .[] | split(":") | {file: .[0], line: (.[1:] | join(":") | words | join(" "))}
+  # cron takes a NUL byte for the end of a line, but grep does not repeat the file's name after it.
+  def with_file: if startswith("/") then . else "(after a NUL byte):\(.)" end;
+  [.tables.value // [] | .[] | with_file | split(":") | {file: .[0], line: (.[1:] | join(":") | words | join(" "))}
    | select(.file | (endswith("/.placeholder") or contains("/.SEQ")) | not)] as $lines
   | {jobs: [$lines[] | select(.line | is_job)],
      scripts: [.scripts.value // [] | .[] | select(endswith("/.placeholder") | not)],

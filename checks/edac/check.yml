@@ -12,7 +12,7 @@ params:
   edac_corrected: {type: integer, unit: count, default: 0, help: how many corrected errors are accepted}
 commands:
   counters:
-    argv: [/usr/bin/grep, -rs, --include=ce_count, --include=ue_count, --include=ce_noinfo_count,
+    argv: [/usr/bin/grep, -ars, --include=ce_count, --include=ue_count, --include=ce_noinfo_count,
       --include=ue_noinfo_count, --include=mc_name, --include=dimm_ce_count, --include=dimm_ue_count,
       --include=dimm_label, --include=size_mb, ., /sys/devices/system/edac/mc]
     present: /sys/devices/system/edac/mc

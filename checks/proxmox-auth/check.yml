@@ -12,7 +12,7 @@ params:
   auth_ignore: {type: list, help: "addresses that do not count, such as your own"}
 commands:
   pve:
-    argv: [/usr/bin/journalctl, -u, pvedaemon.service, --since=-24h, -o, short-iso, --no-pager]
+    argv: [/usr/bin/journalctl, -a, -u, pvedaemon.service, --since=-24h, -o, short-iso, --no-pager]
     sudo: true
     present: /usr/bin/pvesh
     read: {kind: lines, empty: true}

@@ -30,7 +30,7 @@ commands:
     cap: 2M
     timeout: 40s
   onboot:
-    argv: [/usr/bin/grep, -rF, -e, "memory:", -e, "onboot:", /etc/pve/qemu-server, /etc/pve/lxc]
+    argv: [/usr/bin/grep, -arF, -e, "memory:", -e, "onboot:", /etc/pve/qemu-server, /etc/pve/lxc]
     sudo: true
     exits: [0, 1, 2]
     read: {kind: lines, empty: true}

@@ -18,7 +18,7 @@ commands:
     exits: [0, 255]
     read: {kind: fields, separator: blank, empty: true}
   config:
-    argv: [/usr/bin/grep, -r, ".", /etc/ssh/sshd_config, /etc/ssh/sshd_config.d]
+    argv: [/usr/bin/grep, -ar, ".", /etc/ssh/sshd_config, /etc/ssh/sshd_config.d]
     sudo: true
     optional: true
     present: /etc/ssh/sshd_config

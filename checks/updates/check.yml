@@ -40,7 +40,7 @@ commands:
     exits: [0, 1]
     read: {kind: lines, empty: true}
   expiry:
-    argv: [/usr/bin/grep, -rs, "^Valid-Until:", "--include=*Release", /var/lib/apt/lists]
+    argv: [/usr/bin/grep, -ars, "^Valid-Until:", "--include=*Release", /var/lib/apt/lists]
     present: /usr/bin/apt-get
     optional: true
     exits: [0, 1, 2]

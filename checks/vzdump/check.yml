@@ -16,7 +16,7 @@ params:
   vzdump_dir: {type: text, default: /var/lib/vz/dump, help: the folder with the dumps}
 commands:
   log:
-    argv: [/usr/bin/grep, -r, -e, Backup, -e, creating, /var/log/vzdump]
+    argv: [/usr/bin/grep, -ar, -e, Backup, -e, creating, /var/log/vzdump]
     sudo: true
     exits: [0, 1, 2]
     read: {kind: lines, empty: true}

@@ -353,6 +353,16 @@ static void open_sudoers(struct parsed *out, const struct redact *redact, const 
 	redact_into(&out->out, &out->out_len, redact, text.data, text.len);
 }
 
+/* A NUL ends a line, as it does for cron. Otherwise a comment or a secret would hide the rest. */
+static void open_lines(struct parsed *out, const struct redact *redact, const struct sample *s)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	for (size_t i = 0; i < s->out_len; i++)
+		buf_addc(&text, s->out[i] ? s->out[i] : '\n');
+	redact_into(&out->out, &out->out_len, redact, text.data, text.len);
+}
+
 void parse_sample(struct parsed *out, const struct doc *command, const struct sample *s,
 	const struct redact *redact)
 {
@@ -366,6 +376,8 @@ void parse_sample(struct parsed *out, const struct doc *command, const struct sa
 		open_files(out, kind, parse_options(command), redact, s);
 	else if (kind == READ_SUDOERS)
 		open_sudoers(out, redact, s);
+	else if (kind == READ_LINES)
+		open_lines(out, redact, s);
 	else
 		redact_into(&out->out, &out->out_len, redact, s->out, s->out_len);
 	if (out->state == PARSE_READ && !not_ended(out, s) && !unusable(out, command, s, kind))
