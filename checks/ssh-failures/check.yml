@@ -12,34 +12,35 @@ params:
   ssh_failures_crit: {type: integer, unit: count, default: 0,
     help: the limit of failures for a critical finding; 0 means never}
   ssh_own: {type: list, help: "addresses to ignore, such as a monitoring probe"}
+# Any account can log under the tag sshd, but not as root.
 commands:
   failed:
-    argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, "--since=-{ssh_failures_hours}h",
-      -n, "1000", -g, Failed., -t, sshd, -t, sshd-session, -t, sshd-auth]
+    argv: [/usr/bin/journalctl, -aq, --no-pager, -o, short-iso-precise, "--since=-{ssh_failures_hours}h",
+      -n, "1000", -g, Failed., -t, sshd, -t, sshd-session, -t, sshd-auth, _UID=0]
     sudo: true
     present: /usr/bin/journalctl
     exits: [0, 1]
     cap: 1M
     read: {kind: log, empty: true}
   preauth:
-    argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, "--since=-{ssh_failures_hours}h",
-      -n, "1000", -g, preauth, -t, sshd, -t, sshd-session, -t, sshd-auth]
+    argv: [/usr/bin/journalctl, -aq, --no-pager, -o, short-iso-precise, "--since=-{ssh_failures_hours}h",
+      -n, "1000", -g, preauth, -t, sshd, -t, sshd-session, -t, sshd-auth, _UID=0]
     sudo: true
     present: /usr/bin/journalctl
     exits: [0, 1]
     cap: 1M
     read: {kind: log, empty: true}
   accepted:
-    argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, "--since=-{ssh_failures_hours}h",
-      -n, "200", -g, Accepted.password, -t, sshd, -t, sshd-session, -t, sshd-auth]
+    argv: [/usr/bin/journalctl, -aq, --no-pager, -o, short-iso-precise, "--since=-{ssh_failures_hours}h",
+      -n, "200", -g, Accepted.password, -t, sshd, -t, sshd-session, -t, sshd-auth, _UID=0]
     sudo: true
     present: /usr/bin/journalctl
     exits: [0, 1]
     cap: 1M
     read: {kind: log, empty: true}
   keyboard:
-    argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, "--since=-{ssh_failures_hours}h",
-      -n, "200", -g, Accepted.keyboard, -t, sshd, -t, sshd-session, -t, sshd-auth]
+    argv: [/usr/bin/journalctl, -aq, --no-pager, -o, short-iso-precise, "--since=-{ssh_failures_hours}h",
+      -n, "200", -g, Accepted.keyboard, -t, sshd, -t, sshd-session, -t, sshd-auth, _UID=0]
     sudo: true
     present: /usr/bin/journalctl
     exits: [0, 1]
@@ -89,7 +90,8 @@ facts: |
       else [.[] | select(.kind == "try")] | last | select(.) end;
   $params.ssh_failures_hours as $hours | ($now - $hours * 3600) as $since
   | [.failed, .preauth, .accepted, .keyboard | .value | list[]] as $journal
-  | (if $journal != [] then $journal else [.authlog, .secure, .messages | .value | list[]] end) as $lines
+  | ($journal != [] or any(.alive.value | list[]; .at > $since)) as $has_journal
+  | (if $has_journal then $journal else [.authlog, .secure, .messages | .value | list[]] end) as $lines
   | [$lines[] | select((.tag // "" | startswith("sshd")) and .at > $since)
      | {at, pid, times: (.times // 1), text, kind: (.text | kind), from: (.text | address)}
      | select(.from | IN($params.ssh_own | list[]) | not)] as $events
@@ -102,7 +104,9 @@ facts: |
        | select(.from | IN($from[] | select(.count >= 5) | .from))
        | . as $login | select([$failures[] | select(.from == $login.from and .at <= $login.at)] | length >= 5)
        | {from, user: (.text | split(" for ")[1] | words[0])}] | unique),
-     full: any(.failed, .preauth; .value | length >= 1000),
+     full: (if $has_journal
+       then any(.failed, .preauth; .value | length >= 1000) or any(.accepted, .keyboard; .value | length >= 200)
+       else any(.authlog, .secure, .messages | .value | list; length >= 2000 and (map(.at | values)[0] > $since)) end),
      newest: ([(.alive.value | list[]), $lines[] | .at] | max), lines: ($lines | length),
      broken: ([.failed, .preauth, .accepted, .keyboard | select(.status == "ran" and .exit == 1) | .stderr | lines[]]
        | first)}
@@ -117,6 +121,9 @@ rules:
     state: unknown
     say: >
       "no log entries from the last \(.hours) hours: nothing is logged, or opsdeck-check may not read the log"
+  - when: .full and .failures < .warn
+    state: unknown
+    say: '"too many log lines to read all \(.hours) hours: see what floods the log, or lower ssh_failures_hours"'
   - when: .dead and .lines > 0
     state: warn
     say: '"nothing has been logged since \(.newest | todate | .[:10])"'

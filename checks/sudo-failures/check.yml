@@ -10,26 +10,30 @@ view: sudo
 params:
   sudo_failures_hours: {type: integer, unit: hours, default: 24, help: how far to look back}
   sudo_failures_crit: {type: integer, unit: count, default: 10, help: critical from this many failures}
+# sudo and su log under the caller's _UID, and _EXE is missing once they have ended, so neither can rule out a forgery.
+# Without -a, an invalid byte hides a message. Without -g, entries that have no message use up the limit unseen.
 commands:
   denied:
-    argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, "--since=-{sudo_failures_hours}h",
-      -n, "1000", -p, warning, -t, sudo]
+    argv: [/usr/bin/journalctl, -aq, --no-pager, -o, short-iso-precise, "--since=-{sudo_failures_hours}h",
+      -n, "1000", -g, ".", -p, warning, -t, sudo]
     sudo: true
     present: /usr/bin/journalctl
     exits: [0, 1]
     cap: 1M
     read: {kind: log, empty: true}
   pam:
-    argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, "--since=-{sudo_failures_hours}h",
+    argv: [/usr/bin/journalctl, -aq, --no-pager, -o, short-iso-precise, "--since=-{sudo_failures_hours}h",
       -n, "1000", -g, authentication.failure, -t, sudo, -t, sudo-rs]
     sudo: true
     present: /usr/bin/journalctl
     exits: [0, 1]
     cap: 1M
     read: {kind: log, empty: true}
+  # su takes its tag from the name by which it was called.
   su:
-    argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, "--since=-{sudo_failures_hours}h",
-      -n, "1000", -t, su, -t, su-l, -t, doas]
+    argv: [/usr/bin/journalctl, -aq, --no-pager, -o, short-iso-precise, "--since=-{sudo_failures_hours}h",
+      -n, "1000", -g, "FAILED SU|login failures|not permitted|failed auth",
+      SYSLOG_IDENTIFIER=su, SYSLOG_IDENTIFIER=su-l, SYSLOG_IDENTIFIER=doas, +, _EXE=/usr/bin/su]
     sudo: true
     present: /usr/bin/journalctl
     exits: [0, 1]
@@ -72,7 +76,8 @@ facts: |
     elif contains("account validation failure") or contains("PAM account management error") then "account refused"
     elif contains("you must have a tty") then "no terminal" else empty end)};
   def failure($original): .tag as $tag | .text
-    | if startswith("FAILED SU ") then {user: (split(") ")[1] | words[0]), why: "failed su"}
+    | if ($tag == "su" or $tag == "su-l") and contains("FAILED SU ") then
+        {user: (split(") ")[1] | words[0]), why: "failed su"}
       elif startswith("pam_faillock(") and contains("Consecutive login failures for user ") then
         {user: (split(" for user ")[1] | words[0]), why: "locked by PAM"}
       elif ($tag == "sudo-rs" or ($tag == "sudo" and ($original | not)))
@@ -87,8 +92,9 @@ facts: |
   def is_probe: (.tty | not) and (.why | IN("no password given", "command not allowed"))
     and (.user | one_of($params.opsdeck_logins));
   $params.sudo_failures_hours as $hours | ($now - $hours * 3600) as $since
-  | [.denied, .pam, .su | .value | list[]] as $journal
-  | (if $journal != [] then $journal else [.authlog, .secure | .value | list[]] end) as $lines
+  | [(.denied, .pam | .value | list[]), (.su.value | list[] | .tag = "su")] as $journal
+  | ($journal != [] or any(.alive.value | list[]; .at > $since)) as $has_journal
+  | (if $has_journal then $journal else [.authlog, .secure | .value | list[]] end) as $lines
   # The original sudo logs wrong passwords itself. PAM's lines would count them twice, and every corrected typo too.
   | (if .sudo_rs.value then .sudo_rs.value == []
      else any($lines[]; .tag == "sudo" and (.text | contains(" incorrect password attempt"))) end) as $original
@@ -97,6 +103,8 @@ facts: |
   | {hours: $hours, failures: ($failures | map(.times) | add // 0),
      by: ($failures | group_by(.user)
        | map({user: .[0].user, count: (map(.times) | add), why: (map(.why) | unique | join(", "))})),
+     full: (if $has_journal then any(.denied, .pam, .su; .value | length >= 1000)
+       else any(.authlog, .secure | .value | list; length >= 2000 and (map(.at | values)[0] > $since)) end),
      newest: ([(.alive.value | list[]), $lines[] | .at] | max), lines: ($lines | length),
      broken: ([.denied, .pam, .su | select(.status == "ran" and .exit == 1) | .stderr | lines[]] | first)}
   | .dead = (.newest == null or .newest <= $since)
@@ -109,6 +117,9 @@ rules:
     state: unknown
     say: >
       "no log entries from the last \(.hours) hours: nothing is logged, or opsdeck-check may not read the log"
+  - when: .full and .failures == 0
+    state: unknown
+    say: '"too many log lines to read all \(.hours) hours: see what floods the log, or lower sudo_failures_hours"'
   - when: .dead and .lines > 0
     state: warn
     say: '"nothing has been logged since \(.newest | todate | .[:10])"'

@@ -19,7 +19,7 @@ forget()
 	logger -p auth.info -t lab "the log starts again"
 	until_true 10 grep -q 'starts again' /var/log/auth.log
 }
-logged() { grep -E " $1(\[[0-9]+\])?: .*$2" /var/log/auth.log; } # TAG PATTERN
+logged() { grep -aE " $1(\[[0-9]+\])?: .*$2" /var/log/auth.log; } # TAG PATTERN
 ssh_logged() # N
 {
 	[ "$(grep -c 'Failed password' /var/log/auth.log)" -ge "$1" ]

@@ -30,7 +30,7 @@ forget()
 {
 	rm -f /run/guesses
 	until_true 20 forgotten
-	logger "the journal starts again"
+	systemd-run -q --wait true # the checks look for a line of systemd
 }
 
 # ---- sudo and su
@@ -68,6 +68,19 @@ turns sudo-failures 'wrong_passwords 1' forget warn 'luna \(wrong password\)'
 turns sudo-failures 'wrong_passwords 10' forget crit '10 failed attempts'
 turns sudo-failures not_allowed forget warn 'luna \(command not allowed\)'
 turns sudo-failures wrong_su forget warn 'luna \(failed su\)'
+
+invalid_byte()
+{
+	no runuser -u luna -- sudo -n id $'\xff'
+	until_true 10 logged sudo 'a password is required'
+}
+flood()
+{
+	seq 2001 | runuser -u luna -- logger -p auth.warning -t sudo
+	until_true 10 logged sudo '2001$'
+}
+turns sudo-failures invalid_byte forget warn 'luna \(no password given\)'
+turns sudo-failures flood forget unknown 'too many log lines'
 
 # ---- SSH
 
