@@ -109,8 +109,11 @@ inspect log /var/log/nginx/*error.log
 	".service". To bar steps, give each alias in full. A journal that has lines of a barred container
 	is barred too, and so is the Podman container of a barred unit.
 
-	A check does not print a barred object with cat, head, tail, grep, tar, journalctl, docker or
-	podman. It is unknown instead, until you remove the line or turn the check off.
+	A check's command is not run if it gives cat, head, tail, grep or tar an absolute path that
+	leads to a barred file (except in /proc, /sys and /run/systemd), names a barred unit to
+	journalctl, asks for the details or log of a barred container, or lists its Compose project.
+	The check is then unknown, unless that command is optional. In other lists of containers, the
+	shipped checks ask for no command lines, and for no label but the project.
 
 In a verb, object or value, \* stands for any text, including slashes. There is no
 other wildcard. A line that begins with # is a comment.

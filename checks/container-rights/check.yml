@@ -8,18 +8,20 @@ system: Podman, Docker
 list: 1
 applies: {tags: [containers]}
 every: 15m
+# Only the fields that are needed: command lines and labels can hold secrets.
 commands:
   docker:
-    argv: [/usr/bin/docker, ps, -a, --no-trunc]
+    argv: [/usr/bin/docker, ps, -a, --no-trunc, --format, 'table {{.ID}}\t{{.Status}}\t{{.Names}}']
     sudo: true
     present: /usr/bin/docker
     read: lines
     cap: 2M
   podman:
-    argv: [/usr/bin/podman, ps, -a, --format, json]
+    argv: [/usr/bin/podman, ps, -a, --format,
+      '{"Id": {{json .ID}}, "Names": [{{json .Names}}], "Pid": {{.Pid}}, "State": {{json .ListContainer.State}} }']
     sudo: true
     present: /usr/bin/podman
-    read: json
+    read: {kind: json-lines, empty: true}
     cap: 2M
   processes:
     script: rights.sh
@@ -35,7 +37,7 @@ facts: |
   if any(.docker, .podman; .status == "ran") then . else error("found neither podman nor docker") end
   | [.processes.value | list[] | words] as $processes
   | [(.docker.value[1:][]? | {id: .[:12], name: (words | last), runs: (split("\"") | last | contains("  Up "))}),
-     (.podman.value[]? | {id: .Id[:12], pid: "\(.Pid)", name: .Names[0], runs: (.State == "running")})
+     (.podman.value[]? | list[] | {id: .Id[:12], pid: "\(.Pid)", name: .Names[0], runs: (.State == "running")})
      | . as {$id, $pid} | [$processes[] | select(.[0] == $pid or .[1] == $id)] as $own
      | . + {seen: ($own != []), rights: ([$own[] | rights[]] | unique)}] as $all
   | {running: ([$all[] | select(.runs)] | length), unseen: [$all[] | select(.runs and (.seen | not)) | .name],

@@ -12,15 +12,24 @@ verify: {within: 60s, stays: 30s}
 view: containers
 params:
   containers: {type: list, help: containers that must run; these are inspected in detail}
+# Only the fields that are needed: command lines and labels can hold secrets.
 commands:
   podman:
-    argv: [/usr/bin/podman, ps, -a, --format, json]
+    # Podman 4.3 has no field Restarts, and fails if it is asked for it.
+    argv: [/usr/bin/podman, ps, -a, --no-trunc, --format,
+      '{"Id": {{json .ID}}, "Names": [{{json .Names}}], "Image": {{json .Image}}, "Ports": {{json .Ports}},
+      "State": {{json .ListContainer.State}}, "Status": {{json .Status}}, "ExitCode": {{.ExitCode}},
+      "StartedAt": {{.StartedAt}}, "AutoRemove": {{.AutoRemove}},
+      {{if gt (len (split (json .ListContainer) `"Restarts":`)) 1}} "Restarts": {{.Restarts}}, {{end}}
+      "Labels": { {{with index .Labels "com.docker.compose.project"}}
+      "com.docker.compose.project": {{json .}} {{end}} } }']
     sudo: true
     present: /usr/bin/podman
-    read: json
+    read: {kind: json-lines, empty: true}
     cap: 2M
   died:
-    argv: [/usr/bin/podman, events, --since, 10m, --stream=false, --filter, event=died, --format, json]
+    argv: [/usr/bin/podman, events, --since, 10m, --stream=false, --filter, event=died,
+      --format, '{"ID": {{json .ID}} }']
     sudo: true
     present: /usr/bin/podman
     read: {kind: json-lines, empty: true}
@@ -34,13 +43,15 @@ commands:
     timeout: 8s
     read: {kind: json, empty: true}
   docker:
-    argv: [/usr/bin/docker, ps, -a, --no-trunc]
+    argv: [/usr/bin/docker, ps, -a, --no-trunc, --format,
+      'table {{.ID}}\t{{.Image}}\t{{.Status}}\t{{.Ports}}\t{{.Names}}']
     sudo: true
     present: /usr/bin/docker
     read: {kind: table, separator: columns}
     cap: 2M
   ended:
-    argv: [/usr/bin/docker, events, --since, 10m, --until, 0s, --filter, event=die, --filter, event=oom]
+    argv: [/usr/bin/docker, events, --since, 10m, --until, 0s, --filter, event=die, --filter, event=oom,
+      --format, '{{.Time}} {{.Type}} {{.Action}} {{.Actor.ID}}']
     sudo: true
     present: /usr/bin/docker
     read: {kind: lines, empty: true}
@@ -97,7 +108,7 @@ facts: |
   | ([$previous.containers[]? | {key: .id, value: .}] | from_entries) as $before
   | {unread: any(.podman, .docker; .status != "ran" and .status != "absent"), uptime: $uptime,
      containers: [
-       (.podman.value[]? | {id: .Id, name: .Names[0], state: .State, status: .Status, code: .ExitCode,
+       (.podman.value[]? | list[] | {id: .Id, name: .Names[0], state: .State, status: .Status, code: .ExitCode,
          restarts: .Restarts, kept: (.AutoRemove == false), listens: ((.Ports | length) > 0),
          up: .StartedAt, image: .Image, project: (.Labels | project)}),
        (.docker.value[]? | {id: .["CONTAINER ID"], name: .NAMES, state: (.STATUS | docker_state), status: .STATUS,

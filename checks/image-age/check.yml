@@ -11,6 +11,7 @@ params:
   image_days: {type: number, unit: days, default: 180, help: how old an image may be}
   images: {type: list,
     help: "images, each NAME:TAG, that skopeo (1.8 or later) looks up in the registry without a login"}
+# Only the fields that are needed: command lines and labels can hold secrets.
 commands:
   podman_images:
     argv: [/usr/bin/podman, images, --format, json]
@@ -20,10 +21,11 @@ commands:
     cap: 2M
     timeout: 20s
   podman_ps:
-    argv: [/usr/bin/podman, ps, --format, json]
+    argv: [/usr/bin/podman, ps, --no-trunc, --format,
+      '{"Names": [{{json .Names}}], "Image": {{json .Image}}, "ImageID": {{json .ImageID}} }']
     sudo: true
     present: /usr/bin/podman
-    read: {kind: json, empty: true}
+    read: {kind: json-lines, empty: true}
     cap: 2M
     timeout: 20s
   auto_update:
@@ -41,7 +43,7 @@ commands:
     cap: 1M
     timeout: 20s
   docker_ps:
-    argv: [/usr/bin/docker, ps, --no-trunc]
+    argv: [/usr/bin/docker, ps, --no-trunc, --format, 'table {{.Image}}\t{{.Names}}']
     sudo: true
     present: /usr/bin/docker
     read: {kind: table, separator: columns}
@@ -72,7 +74,7 @@ facts: |
        digests: [.DIGEST | select(. != "<none>")]})] as $images
   | {images: ($images | length), unasked: (.registry.status == "absent" and $params.images != null),
      containers: [
-       (.podman_ps.value[]? | {name: .Names[0], image: (.Image | short), id: .ImageID}),
+       (.podman_ps.value[]? | list[] | {name: .Names[0], image: (.Image | short), id: .ImageID}),
        # Docker shows the image's ID instead of its tag when the tag now names another image.
        (.docker_ps.value[]? | {name: .NAMES, image: (.IMAGE | short),
          id: (.IMAGE | if startswith("sha256:") then . else null end)})

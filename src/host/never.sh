@@ -21,9 +21,6 @@ read_never() {
 # has_never NAME: true if a line names it, a directory above it, or something in it.
 has_never() {
 	local pattern
-	if [ "$never" = unread ]; then
-		read_never
-	fi
 	for pattern in $never; do
 		case $1 in
 		$pattern | $pattern/* | $pattern.service) return 0 ;;
@@ -37,14 +34,41 @@ has_never() {
 	return 1
 }
 
+# leads_to_never NAME: as has_never, for the target of a path with symbolic links.
+leads_to_never() {
+	case $1 in
+	/*) has_never "$(readlink -f "$1")" ;;
+	*) return 1 ;;
+	esac
+}
+
+# find_barred_member DOCKER PROJECT: true if the Compose project has a barred container, $barred.
+# `compose ps` prints commands and labels, and cannot be asked for less before version 2.21.
+find_barred_member() {
+	local names
+	barred=$2
+	# A project whose containers cannot be listed counts as barred.
+	names=$(timeout 10 "$1" ps -a --filter "label=com.docker.compose.project=$2" --format '{{.Names}}') || return 0
+	for barred in $names; do
+		if has_never "$barred"; then
+			return 0
+		fi
+	done
+	return 1
+}
+
 # find_barred PROGRAM [ARGUMENT...]: true if the command would print a barred file, journal or
 # container. $barred is then the argument that names it.
 find_barred() {
-	local program word previous='' directory='' inspects=''
+	local executable program word previous='' directory='' inspects=''
+	if [ "$never" = unread ]; then
+		read_never
+	fi
+	[ -n "$never" ] || return
 	if [ "${1##*/}" = opsdeck-as ] && [ $# -gt 2 ]; then
 		shift 2
 	fi
-	program=${1##*/}
+	executable=$1 program=${1##*/}
 	shift
 	for word; do
 		barred=''
@@ -70,11 +94,13 @@ find_barred() {
 				inspects=yes
 			elif [ -n "$inspects" ]; then
 				barred=$word
+			elif [ "$1 $previous" = 'compose -p' ] && find_barred_member "$executable" "$word"; then
+				return 0
 			fi
 			;;
 		*) return 1 ;;
 		esac
-		if [ -n "$barred" ] && has_never "$barred"; then
+		if [ -n "$barred" ] && { has_never "$barred" || leads_to_never "$barred"; }; then
 			return 0
 		fi
 		previous=$word

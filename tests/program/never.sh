@@ -11,6 +11,15 @@ for name in cat grep tar journalctl docker restic opsdeck-as; do
 	printf '#!/bin/sh\necho printed\n' >"$lib/$name"
 	chmod +x "$lib/$name"
 done
+ln -s ../keys/a "$lib/etc/table"
+ln -s jobs "$lib/etc/linked"
+cat >"$lib/docker" <<'EOF'
+#!/bin/sh
+case $* in
+*project=safe*) printf 'web\nvault\n' ;;
+*) echo printed ;;
+esac
+EOF
 
 # gives printed|never PROGRAM [ARGUMENT...]
 gives() {
@@ -31,8 +40,12 @@ gives never opsdeck-as backup /usr/bin/tail -n 1 "$lib/keys/a"
 gives never grep -r . "$lib/etc/open" "$lib/etc/jobs"
 gives never tar -cf - -C "$lib/etc" open jobs
 gives never journalctl -u vault.service
-gives never journalctl -t sshd -t sshd-session
+gives never journalctl -t sshd -t sshd-session _UID=0
 gives never docker inspect --type container vault
+gives never grep -ar . "$lib/etc/table"
+gives never grep -ar . "$lib/etc/linked"
+gives never docker compose -p safe ps
+gives printed docker compose -p shop ps
 gives printed grep -r vault "$lib/etc/open"
 gives printed tar -cf - -C "$lib/etc" open
 gives printed journalctl -u nginx.service

@@ -1,0 +1,2 @@
+state: warn
+summary: "job: exited with status 3"
