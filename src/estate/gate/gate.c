@@ -144,6 +144,8 @@ bool gate_is_current(const char *sums, const struct catalogue *c, const struct h
 {
 	CLEANUP_FREE char *list = gate_list(c, h, false), *root = gate_list(c, h, true);
 
-	return !strncmp(sums, strrchr(list, '=') + 1, GATE_SUM_DIGITS) &&
+	/* On the bastion, an unlisted command without sudo runs just as a listed one does. */
+	return (h->transport == TRANSPORT_LOCAL ||
+		       !strncmp(sums, strrchr(list, '=') + 1, GATE_SUM_DIGITS)) &&
 	       !strncmp(sums + GATE_SUM_DIGITS, strrchr(root, '=') + 1, GATE_SUM_DIGITS);
 }
