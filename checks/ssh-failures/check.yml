@@ -121,7 +121,8 @@ rules:
     state: unknown
     say: >
       "no log entries from the last \(.hours) hours: nothing is logged, or opsdeck-check may not read the log"
-  - when: .full and .failures < .warn
+  # A limit as high as that of the lines says that this host is flooded all day.
+  - when: .full and .failures < .warn and .warn < 1000
     state: unknown
     say: '"too many log lines to read all \(.hours) hours: see what floods the log, or lower ssh_failures_hours"'
   - when: .dead and .lines > 0
