@@ -136,8 +136,8 @@ _KIND.yml_. If *apply* is such a key, _KIND.sh_ is not used.)
 	- add, remove: a line of a diff.
 	- rollback: what happens if the change fails; begin with "NONE:" if there is no way back.
 	- revert: the verb, object and any NAME=VALUE of the step that takes this one back
-	  after the commit, or nothing if none is needed. Without this line, the review says
-	  that the step cannot be reverted.
+	  after the commit, or nothing if none is needed. Without this line, with several, or
+	  with an object other than the step's, the review says that the step cannot be reverted.
 
 *content*
 	Print the present content of a file. Only the kind file uses it.
@@ -163,6 +163,11 @@ _KIND.yml_. If *apply* is such a key, _KIND.sh_ is not used.)
 	Without *undo* and *settle*, the review says that the step cannot be undone.
 
 A phase can use these:
+
+echo
+	It expands no backslashes. In the output of *state* and *show*, each call prints
+	one line, with ? for control characters. Use it for text that another account
+	can choose, and *printf* for several lines.
 
 $verb, $object, $p_NAME
 	The words of the step. A param that was left out is empty. Anybody who can propose

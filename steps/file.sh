@@ -404,7 +404,7 @@ do_state() {
 	else
 		said=unread
 	fi
-	echo "$said"
+	printf '%s\n' "$said"
 	# A content that has a named secret is never shown.
 	case $said in
 	*hidden) ;;

@@ -228,13 +228,16 @@ show_revert() {
 }
 
 show_side_effects() {
-	local inode pid line name
-	if ! inode=$(stat -c %i /var/lib/dpkg/lock-frontend 2>/dev/null); then
+	local lock=/var/lib/dpkg/lock-frontend inode pid line name
+	if ! inode=$(stat -c %i $lock 2>/dev/null); then
 		inode=none
 	fi
 	# shellcheck disable=SC2013 # process ids
 	for pid in $(sed -n "s/^[0-9]*: POSIX .* WRITE \([0-9]*\) [0-9a-f:]*:$inode .*/\1/p" /proc/locks); do
-		echo "warn apt waits up to 60 s for the dpkg lock, held by process $pid $(cat "/proc/$pid/comm" 2>/dev/null)"
+		# Any account can lock a file that has the same inode number on another device.
+		if [ -n "$(find "/proc/$pid/fd" -lname $lock 2>/dev/null)" ]; then
+			echo "warn apt waits up to 60 s for the dpkg lock, held by process $pid $(cat "/proc/$pid/comm" 2>/dev/null)"
+		fi
 	done
 	# shellcheck disable=SC2046 # a list of words
 	list 'note held packages, not touched:' $(apt-mark showhold)

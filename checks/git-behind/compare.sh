@@ -356,7 +356,7 @@ print_changes
 
 choose_url
 if latest=$(ask_remote 2>"$tmp/errors"); then
-	echo "latest: ${latest:-none}"
+	printf 'latest: %s\n' "${latest:-none}"
 else
 	printf 'error: %s\n' "$(head -n 1 "$tmp/errors")"
 fi

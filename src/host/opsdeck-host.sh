@@ -65,8 +65,31 @@ self=$lib/opsdeck-host
 
 # ---- helpers
 
+# one_line TEXT: print it with ? for each control character.
+one_line() {
+	case $1 in
+	*[[:cntrl:]]*) set -- "$(printf %s "$1" | tr '\001-\037\177' '?')" ;;
+	esac
+	printf '%s\n' "$1"
+}
+
+# Other accounts choose names and the targets of links, and must not add lines to a review. So echo
+# expands no backslashes, and prints exactly one line if it writes to the output of `state` or `show`.
+# shellcheck disable=SC3013 # dash and BusyBox ash have -ef
+echo() {
+	local IFS=' '
+	if [ "${1-}" = -n ]; then
+		shift
+		printf %s "$*"
+	elif among 'state show' "${phase-}" && [ /proc/self/fd/1 -ef /proc/$$/fd/1 ]; then
+		one_line "$*"
+	else
+		printf '%s\n' "$*"
+	fi
+}
+
 refuse() {
-	printf 'refused: %s\n' "$*" >&2
+	one_line "refused: $*" >&2
 	exit 3
 }
 

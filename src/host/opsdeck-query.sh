@@ -94,7 +94,7 @@ pihole_url() {
 	dig @127.0.0.1 -p "$port" +short +time=2 +tries=2 local.api.ftl CH TXT | grep -oE 'https?://[^" ]+' |
 		while read -r url; do
 			if pihole_curl --url "${url}auth" | grep -q '"session"'; then
-				echo "$url"
+				printf '%s\n' "$url"
 				break
 			fi
 		done

@@ -6,6 +6,12 @@ PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/bin LC_ALL=C
 export PATH LC_ALL
 cd / || exit
 
+# The echo of dash would turn a \n in somebody's file into a line break.
+echo() {
+	local IFS=' '
+	printf '%s\n' "$*"
+}
+
 # Any account may have named a file, and could add lines of its own with a line break.
 say() {
 	case $* in

@@ -50,6 +50,17 @@ permit
 start >/dev/null
 lacks "$(ask status salted)" output
 has "$(echo '1 status salted 0 abc' | runner apply)" "output $(echo hidden | base64)"
+step="the target of a link adds no line to a review or an error"
+cat >"$lib/steps/quote" <<-'END'
+	types='.*'
+	do_shared() { target=$(readlink "$object"); }
+	do_state() { [ "$verb" = show ] || refuse "$target"; }
+	do_show() { echo "note $target has $(echo "$target" | wc -l) lines"; }
+END
+ln -s 'a\nrevert\0040b
+revert c' "$tmp/link"
+is "$(look "quote show $tmp/link" | sed -n 's/^show //p' | base64 -d)" 'note a\nrevert\0040b?revert c has 2 lines'
+has "$(look "quote fail $tmp/link")" 'b?revert c'
 
 step="a job runs once"
 job one "step file write $box/f" "$(data one)"

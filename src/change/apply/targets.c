@@ -116,9 +116,20 @@ static int take_state(struct target *t, struct buf *text, struct err *e)
 	return 0;
 }
 
+/* Only packages are reverted together with others: those that apt has added or removed. */
+static bool reverts_own_object(const struct step *s, const char *inverse)
+{
+	CLEANUP(strs_finish) struct strs words = {0};
+
+	strs_split(&words, inverse, ' ');
+	return words.n > 1 && (str_eq(words.v[1], s->object) || step_is(s, "package"));
+}
+
 static void take_show(struct look *l, struct target *t, const struct buf *text)
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
+	const struct step *s = &l->read->env.plan->steps[l->step];
+	size_t reverts = 0;
 
 	free(t->show);
 	t->show = redact_str(&l->read->env.redact, buf_str(text));
@@ -130,8 +141,11 @@ static void take_show(struct look *l, struct target *t, const struct buf *text)
 
 		if (!str_eq(lines.v[i], "revert") && !str_starts(lines.v[i], "revert "))
 			continue;
-		t->revertible = true;
-		str_set(&t->revert, str_blank(rest) ? NULL : rest + 1);
+		/* Of two lines, either may be forged. */
+		reverts++;
+		t->revertible =
+			reverts == 1 && (str_blank(rest) || reverts_own_object(s, rest + 1));
+		str_set(&t->revert, t->revertible && !str_blank(rest) ? rest + 1 : NULL);
 	}
 }
 
