@@ -388,8 +388,11 @@ is_open_to_all() {
 do_state() {
 	local said
 	case $object in
-	/proc/* | /sys/* | /dev/*) refuse_other ;;
+	/dev/*) refuse_other ;;
 	esac
+	if is_kernel "$object"; then
+		refuse_other
+	fi
 	if may_read "$object"; then
 		said=$(describe_as_root)
 	elif is_public; then

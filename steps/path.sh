@@ -103,9 +103,9 @@ is_empty() {
 
 do_state() {
 	need_root
-	case $object/ in
-	/proc/* | /sys/* | /dev/* | /etc/pve/*) refuse "its file system does not work that way" ;;
-	esac
+	if is_kernel "$object" || among '/dev/* /etc/pve/*' "$object/"; then
+		refuse "its file system does not work that way"
+	fi
 	# This runs before any approval, so describe only what is public or named in the boundary.
 	if may_read "$object" || { ! is_barred "$object" && { is_reachable || has_line path "$verb" "$object" ''; }; }; then
 		describe

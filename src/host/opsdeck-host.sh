@@ -11,8 +11,8 @@
 #   opsdeck-host boot                      after a boot, start the timers of unconfirmed jobs again
 #
 # The gate runs the first two for the server's keys. They read a request from standard input, and
-# trust nothing in it. The runner starts itself as `work`, `timer`, `phase` and `inspect`, which no
-# key can do. With -C DIRECTORY, it keeps all its files there.
+# trust nothing in it. The runner starts itself as `work`, `timer`, `phase`, `list` and `inspect`,
+# which no key can do. With -C DIRECTORY, it keeps all its files there.
 #
 # Lists of words are split at blanks on purpose, and boundary lines are patterns. A limit is tested
 # as `! [ VALUE -lt LIMIT ]` if a program supplies the value, so that a missing value exceeds it.
@@ -29,6 +29,7 @@
 #   phase kind verb object p_NAME  the running phase and the parts of the step, for the kind
 #   types phases interruptible patience    set by the kind
 #   written host_key has_userspec  looked up once by watch
+#   kernel_mounts                  looked up once by is_kernel
 #   stopping by_timer              the worker has received TERM, or was started by the timer
 # shellcheck disable=SC2046,SC2086,SC2254,SC2154,SC2034,SC2317,SC1090,SC1091,SC3043
 set -fu
@@ -50,11 +51,12 @@ data_days=30
 boot_seconds=120
 timers_max=32
 inspect_seconds=40
+watch_seconds=120
 grace_seconds=10
 
 lib=/usr/local/lib/opsdeck
 var=/var/lib/opsdeck-host
-folder='' host_key='' has_userspec=''
+folder='' host_key='' has_userspec='' kernel_mounts=''
 if [ "${1-}" = -C ]; then
 	folder=$2
 	lib=$folder
@@ -153,6 +155,24 @@ is_barred() {
 	listed never "$1"
 	# A boundary that cannot be read bars everything.
 	[ $? != 1 ]
+}
+
+# is_kernel PATH: true for devices and the files of the kernel, wherever they are mounted. They
+# reveal the secrets of processes, and reading one can block or consume it.
+is_kernel() {
+	local mount
+	if [ -z "$kernel_mounts" ]; then
+		# These become patterns, with ? for each escaped or special character.
+		kernel_mounts=$(sed -nE -e 's/\\...|[[*]/?/g' \
+			-e 's/^[^ ]* ([^ ]+) (proc|sysfs|devtmpfs|devpts|debugfs|tracefs) .*/\1/p' /proc/self/mounts) || return 0
+	fi
+	for mount in /proc /sys /dev $kernel_mounts; do
+		case $mount:$1/ in
+		/dev:/dev/shm/*) ;;
+		"$mount":$mount/*) return 0 ;;
+		esac
+	done
+	return 1
 }
 
 may_read() {
@@ -571,7 +591,15 @@ may_hash() {
 	may_read "$1" || listed hash "$1" || has_line file write "$1" ''
 }
 
+# Any account can put a pipe in the place of its file, and opening that would wait for ever.
 watch() {
+	{ timeout -s KILL $watch_seconds /bin/sh "$self" ${folder:+-C "$folder"} list <&3 3<&- & } 3<&0
+	# A sweep has a shorter limit, whose signal would not reach the new process group.
+	trap 'kill $!' TERM
+	wait $!
+}
+
+serve_watch() {
 	written=" $(tr '\n' ' ' 2>/dev/null <"$var/written") "
 	. "$lib/watch.sh"
 	host_key=$(cat "$var/key")
@@ -590,14 +618,17 @@ watch() {
 
 # Standard input has the path of a program. See program.sh.
 program() {
-	local path
+	local path real
 	IFS= read -r path
 	case $path in
 	/*) ;;
 	*) refuse "invalid path" ;;
 	esac
-	if is_barred "$path" || is_barred "$(as_anybody readlink -f "$path")"; then
+	real=$(as_anybody readlink -f "$path")
+	if is_barred "$path" || is_barred "$real"; then
 		refuse "the boundary bars it"
+	elif is_kernel "$path" || is_kernel "$real"; then
+		refuse "it is not a plain file"
 	fi
 	if ! as_anybody timeout -s KILL $inspect_seconds /bin/sh "$lib/program.sh" "$path" </dev/null; then
 		refuse "it is not a plain file"
@@ -1432,6 +1463,7 @@ case $#:${1-} in
 1:look | 1:apply) head -c $request_max_bytes | serve "$1" ;;
 4:permit) permit "$2" "$3" "$4" ;;
 1:boot) boot ;;
+1:list) serve_watch ;;
 1:inspect)
 	. "$lib/inspect.sh"
 	"$1"

@@ -5,8 +5,8 @@
 #
 #   as_anybody COMMAND...   run it with the rights that every account has
 #   may_hash PATH           true if the server may learn about it, even inside a closed folder
-#   may_read, is_barred, enter_folder, open_file, encode, refuse, name_digest, is_sealed, keep_copy
-#                           as the runner describes them
+#   may_read, is_barred, is_kernel, enter_folder, open_file, encode, refuse, name_digest,
+#   is_sealed, keep_copy    as the runner describes them
 #
 # The request has the lines "path PATTERN", "known PREFIX PATH" and "keep". The answer has these:
 #
@@ -44,6 +44,10 @@ shorten() {
 describe_content() (
 	[ -f "$object" ] || exit
 	local size="$1" readable=yes source="$object" data digest prefix
+	if [ "$access" != public ] && is_kernel "$object"; then
+		printf 'blind unread %s\n' "$object"
+		exit
+	fi
 	set -- as_anybody
 	if [ "$access" != public ] && [ -z "$folder" ]; then
 		source=/proc/self/fd/3
@@ -199,6 +203,14 @@ examine_way() {
 	done
 }
 
+# is_unwatchable PATH: of the kernel's files, only settings can be watched, not processes or devices.
+is_unwatchable() {
+	case $1 in
+	/proc/[a-z]* | /sys/*) return 1 ;;
+	esac
+	is_kernel "$1"
+}
+
 # Enter the folder above $root, or say why not. Tell nothing about a closed folder that the
 # boundary does not open, and nothing about what lies behind a link.
 enter_parent() {
@@ -207,6 +219,8 @@ enter_parent() {
 	examine_way
 	if is_barred "$root"; then
 		why=never
+	elif is_unwatchable "$root"; then
+		why=unread
 	elif [ "$closed" != - ] && ! may_hash "$1" && ! may_hash "$1/-"; then
 		why=closed
 	elif [ -n "$linked" ]; then
@@ -287,6 +301,8 @@ list_watched() {
 		*) refuse "invalid request" ;;
 		esac
 	done
+	# Look up the mounts here, or each subshell would.
+	is_kernel /
 	for each in $wanted; do
 		case $each/ in
 		# Another spelling of a path would get around the patterns of the boundary.

@@ -13,6 +13,7 @@ open_file() { exec 3<"$1"; }
 may_hash() { true; }
 may_read() { true; }
 is_barred() { false; }
+is_kernel() { false; }
 
 # There is no key for hashes, no named secret, and no place for copies.
 name_digest() { id=-; }

@@ -62,6 +62,27 @@ revert c' "$tmp/link"
 is "$(look "quote show $tmp/link" | sed -n 's/^show //p' | base64 -d)" 'note a\nrevert\0040b?revert c has 2 lines'
 has "$(look "quote fail $tmp/link")" 'b?revert c'
 
+step="processes and devices are not described"
+watched() { printf '1 watch\npath %s\n' "$1" | runner look; }
+lacks "$(watched "/proc/$$/cwd /pro*/$$/cmdline /proc/*/environ /de*/null")" entry
+lacks "$(watched /proc/sys/vm/drop_caches)" 'id '
+has "$(watched '/proc/sys/kernel/ostyp*')" "$(data Linux)"
+has "$(printf '1 program\n/proc/%s/cmdline\n' $$ | runner look)" 'not a plain file'
+mkdir "$tmp/jail"
+if unshare -m mount --rbind /proc "$tmp/jail" 2>/dev/null; then
+	for request in 'watch\npath' 'look\nfile write' 'look\npath remove'; do
+		said=$(printf '1 %b %s\n' "$request" "$tmp/jail/$$/environ" |
+			unshare -m sh -c "mount --rbind /proc $tmp/jail && sh $lib/opsdeck-host -C $lib look" 2>&1) || true
+		lacks "$said" 'entry '
+		lacks "$said" 'state '
+	done
+fi
+
+step="watching has a time limit"
+sed -i 's/^watch_seconds=120/watch_seconds=0.1/' "$lib/opsdeck-host"
+lacks "$({ printf '1 watch\nknown %020000d\n' 0 && sleep 1; } | runner look)" end
+sed -i 's/^watch_seconds=0.1/watch_seconds=120/' "$lib/opsdeck-host"
+
 step="a job runs once"
 job one "step file write $box/f" "$(data one)"
 has "$(start)" "idle applied"
