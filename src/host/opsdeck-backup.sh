@@ -82,10 +82,25 @@ declared_name() {
 		-e '/^rclone:/s/,.*:/:/' -e 's,[^A-Za-z0-9_./:@+-],_,g'
 }
 
+# check_readings TEXT NAME: the text begins with a path. Any separator may end that path or be a
+# part of it, depending on the program, so test each reading.
+check_readings() {
+	local path="$1"
+	while true; do
+		if [ "$path" != /dev/null ]; then
+			require_trusted "$path" "$2"
+		fi
+		case $path in
+		*[:=,\ ]*) path=${path%[:=,\ ]*} ;;
+		*) return ;;
+		esac
+	done
+}
+
 # check_setting NAME VALUE: a setting can be a command, or name a file that configures one. The job
 # may use it under another account, so every path in it must be safe for this one.
 check_setting() {
-	local word
+	local word rest="$2 "
 	case $1 in
 	RESTIC_PASSWORD_FILE)
 		require_file "$2" "the password file"
@@ -100,11 +115,13 @@ check_setting() {
 		refuse "$1 in $env_file has quotes or other special characters: use plain words, such as the path of a script"
 		;;
 	esac
-	for word in $(printf '%s\n' "$2" | tr ':=,' '   '); do
+	while [ -n "$rest" ]; do
+		word=${rest%%[:=,\ ]*}
 		case $word in
-		/dev/null) ;;
-		\~/*) require_trusted "$HOME/${word#*/}" "$1" ;;
-		*/*) require_trusted "/${word#*/}" "$1" ;;
+		'') ;;
+		*%*/* | */*%*) refuse "$1 in $env_file has a path with %, which ssh would expand: write the whole path" ;;
+		\~/*) check_readings "$HOME/${rest#*/}" "$1" ;;
+		*/*) check_readings "/${rest#*/}" "$1" ;;
 		*)
 			# Of the directories in PATH, only this one is not filled by packages.
 			if ! is_trusted "/usr/local/bin/$word"; then
@@ -112,6 +129,7 @@ check_setting() {
 			fi
 			;;
 		esac
+		rest=${rest#"$word"?}
 	done
 }
 

@@ -98,6 +98,18 @@ for command in /srv/other/x 'python3 /srv/owned' 'ssh -F/srv/other/none' 'ssh -o
 	done
 done
 
+step='a path that contains a separator'
+for directory in /srv/a=b /srv/a:b /srv/a,b '/srv/a b'; do
+	install -d -o daemon "$directory"
+	for command in "$directory/pw" "env PATH=/bin:$directory:/sbin pw"; do
+		env_file "RESTIC_PASSWORD_COMMAND=$command"
+		refused 125 "can change $directory;" open root /srv/repo /srv/env - restic
+	done
+done
+env_file 'BORG_RSH=ssh -oProxyCommand=/srv/%h/x'
+refused 125 'a path with %' open root /srv/repo /srv/env - borg
+passes borg 'BORG_PASSCOMMAND=ssh -F /dev/null -p 2 box' 'BORG_PASSCOMMAND=ssh -F /dev/null -p 2 box'
+
 step='a command that hides a path'
 for command in 'sh -c ~daemon/x' 'sh /srv/ot"h"er/x' 'sh ../x' 'sh -c $X'; do
 	env_file "BORG_RSH=$command"
