@@ -163,3 +163,9 @@ until_true is_refused
 wait $winner || fail "the change"
 must_commit "$second" docs
 wait $! || fail "the cockpit"
+
+step="the first lines name every object, and the whole command"
+steps=$(for name in 1 2 3 4; do printf '{file: %s, host: db1, content: x}, ' "$tmp/box/lead$name"; done)
+review "$(propose "{title: all, reason: why, steps: [$steps{command: [/usr/bin/echo, $(seq -s ' ' 600), last-word], host: db1}]}")"
+has "${view%%Reason*}" "$tmp/box/lead4"
+has "${view%%Reason*}" last-word

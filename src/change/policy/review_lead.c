@@ -15,8 +15,7 @@
 #include "estate/proposal/review.h"
 #include "estate/runner/boundary.h"
 
-#define COMMAND_MAX 120 /* bytes */
-#define NAMES_MAX 3	/* in a sentence; the steps have them all */
+#define NAMES_MAX 3 /* in a sentence; the steps have them all */
 
 const char *shown_with_tag(const char *line, const char *tag)
 {
@@ -87,7 +86,7 @@ static char *verb_of(const struct decide_review *in, const struct step *s, size_
 	return words ? xstrdup(words) : xasprintf("%s the %s", s->verb, s->kind);
 }
 
-/* For a command, the start of its line. Heap. */
+/* For a command, its whole line. Heap. */
 static char *object_of(const struct step *s)
 {
 	CLEANUP(buf_finish) struct buf line = {0};
@@ -100,8 +99,16 @@ static char *object_of(const struct step *s)
 	for (size_t i = 0; i < script.n; i++)
 		if (!str_blank(script.v[i]))
 			buf_addf(&line, "%s %s", line.len ? ";" : "the script:", script.v[i]);
-	return xasprintf("%.*s%s", COMMAND_MAX, line.len ? line.data : s->object,
-		(line.len ? line.len : strlen(s->object)) > COMMAND_MAX ? " ..." : "");
+	return xstrdup(line.len ? line.data : s->object);
+}
+
+/* Only references may be left out: anything else can run, or decide what runs. Heap. */
+static char *object_names(const struct strs *objects, const char *host)
+{
+	for (size_t i = 0; i < objects->n; i++)
+		if (host || !str_starts(objects->v[i], "refs/"))
+			return strs_join(objects, ", ");
+	return some_names(objects);
 }
 
 /* Describe what act_at gives for `from` to `to` - 1 on a host, or with NULL in the ops repo. Heap;
@@ -128,9 +135,7 @@ static char *steps_of(const struct decide_review *in, const char *host, size_t f
 		groups_add(&runs, key, object = object_of(&s));
 	}
 	for (size_t i = 0; i < runs.n; i++) {
-		/* Name every rollback step, since no risk line warns of a lock-out by one. */
-		CLEANUP_FREE char *objects =
-			from ? strs_join(&runs.names[i], ", ") : some_names(&runs.names[i]);
+		CLEANUP_FREE char *objects = object_names(&runs.names[i], host);
 
 		buf_addf(&text, "%s%s %s",
 			!i		 ? ""
