@@ -51,8 +51,9 @@ labelled() {
 }
 
 # in_folder TEST...: find files in the project's directory. The caller may set $reader to as_nobody.
+# A name with a line break could pass for the description of another file.
 in_folder() {
-	${reader-} find "$object" -mindepth 1 -maxdepth 1 ! -type d "$@" 2>/dev/null || true
+	${reader-} find "$object" -mindepth 1 -maxdepth 1 ! -type d ! -name '*[[:cntrl:]]*' "$@" 2>/dev/null || true
 }
 
 need_usual_file() {
