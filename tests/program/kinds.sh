@@ -80,6 +80,14 @@ echo '# edited' >>steps/lamp.sh
 commit_and_accept
 refused 5 "steps/lamp.sh changed" approve_reviewed "$id"
 
+step="a revert of another object, or a second one, does not count"
+for show in 'echo revert darken cellar' 'echo revert darken hall; echo revert light hall'; do
+	echo "do_show() { $show; }" >>steps/lamp.sh
+	commit_and_accept
+	review "$id"
+	has "$view" "cannot be reverted"
+done
+
 step="a step that is not healthy is undone, and settles when the files are back"
 echo old >"$tmp/box/f"
 refused 1 "the bulb is broken" approve "$(steps "{file: $tmp/box/f, content: new, host: a}, {lamp: cellar, do: light, host: a}")"
