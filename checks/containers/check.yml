@@ -20,7 +20,7 @@ commands:
       '{"Id": {{json .ID}}, "Names": [{{json .Names}}], "Image": {{json .Image}}, "Ports": {{json .Ports}},
       "State": {{json .ListContainer.State}}, "Status": {{json .Status}}, "ExitCode": {{.ExitCode}},
       "StartedAt": {{.StartedAt}}, "AutoRemove": {{.AutoRemove}},
-      {{if gt (len (split (json .ListContainer) `"Restarts":`)) 1}} "Restarts": {{.Restarts}}, {{end}}
+      {{if gt (len (split (json .ListContainer) "\"Restarts\":")) 1}} "Restarts": {{.Restarts}}, {{end}}
       "Labels": { {{with index .Labels "com.docker.compose.project"}}
       "com.docker.compose.project": {{json .}} {{end}} } }']
     sudo: true

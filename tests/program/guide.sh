@@ -143,6 +143,7 @@ for block in "$tmp"/blocks/*; do
 		validate --config "$tmp/serve.yml"
 		;;
 	keys.yml | config.yml) example "$block" >"$tmp/.config/opsdeck/$name" && validate ;;
+	steps/*.yml) mkdir -p steps && example "$block" >"$name" ;; # its script comes next
 	*", continued") example "$block" >>"${name%,*}" && validate ;;
 	fleet.yml | policy.yml | notify.yml | waivers.yml | maintenance.yml | memory/* | refs/* | checks/* | boundary/* | steps/*)
 		mkdir -p "$(dirname "$name")" && example "$block" >"$name"
