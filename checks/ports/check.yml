@@ -42,7 +42,9 @@ facts: |
   def name_random: map(select(is_random | not))
     + [map(select(is_random)) | group_by([.net, .scope, .program])[] | to_entries[]
        | .value + {port: (if .key == 0 or .value.net == "udp" then "ephemeral" else "ephemeral-\(.key + 1)" end)}];
-  {open: [.ss.value // .sbin.value | list[] | (.local | split(":")) as $local
+  # ss prints a line break in a program's name as it is. Such a name is too short to forge these columns and an address.
+  def is_socket: (.net | length) >= 3 and (.state | IN("LISTEN", "UNCONN")) and (.send | num) != null;
+  {open: [.ss.value // .sbin.value | list[] | select(is_socket) | (.local | split(":")) as $local
      | {net, scope: ($local[:-1] | join(":") | split("%")[0] | ltrimstr("[") | rtrimstr("]") | scope),
         port: ($local | last), program: (.process // "" | programs)} | select(is_proxmox_session | not)]
      | unique | name_random | unique}
