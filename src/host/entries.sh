@@ -84,6 +84,10 @@ print_hung() {
 		if ! tr '\0' ' ' <"$process/cmdline" | grep -qF -e "$3" || ! read_stat "$process"; then
 			continue
 		fi
+		# Any account can make sudo or su hang as root, with arguments of its choice.
+		if [ -u "$process/exe" ]; then
+			continue
+		fi
 		age=$(((now - started) / 100))
 		if [ $((tty == 0 && age > $2 && age < 86400)) = 1 ] && grep -qw "^Uid:.$(id -u $1)" "$process/status"; then
 			echo "${process#/proc/}"
