@@ -32,6 +32,19 @@ make_root_directory() {
 	done
 }
 
+# The same for a gate in a login's home. Like sshd, trust the directories above the home.
+# is_trusted.sh follows this file.
+make_home_directory() {
+	local path
+	for path in "$HOME" "$HOME/.local" "$HOME/.local/lib" "$lib"; do
+		mkdir -p "$path" || exit
+		untrusted=$path
+		if ! has_no_other_writer "$path" && ! { [ -h "$path" ] && is_trusted "$path"; }; then
+			fail "others may write in $untrusted, and could replace the gate: run chmod go-w $untrusted"
+		fi
+	done
+}
+
 # put_file MODE NAME TEXT: a program that is running keeps its old file.
 put_file() {
 	local new="$lib/$2.new"

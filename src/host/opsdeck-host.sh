@@ -13,6 +13,7 @@
 # The gate runs the first two for the server's keys. They read a request from standard input, and
 # trust nothing in it. The runner starts itself as `work`, `timer`, `phase`, `list` and `inspect`,
 # which no key can do. With -C DIRECTORY, it keeps all its files there.
+# The installed file begins with no_links.sh.
 #
 # Lists of words are split at blanks on purpose, and boundary lines are patterns. A limit is tested
 # as `! [ VALUE -lt LIMIT ]` if a program supplies the value, so that a missing value exceeds it.
@@ -409,36 +410,6 @@ keep_copy() (
 
 is_root() {
 	[ "$(id -u)" = 0 ]
-}
-
-# Whoever may write in a directory of a path can put a link there at any moment, and a shell has no
-# O_NOFOLLOW. But Linux follows at most 40 links in a path, and $no_links/root or $no_links/cwd uses
-# them all up. A lookup that the kernel starts again counts its links twice; after /proc/sys, a
-# mount elsewhere no longer causes that.
-two=/root/proc/self
-six=$two$two$two
-no_links=/proc/sys/kernel/../../self$six$six$six$six$six$six$two
-
-# Do not rely on $no_links unless one more link really fails.
-check_link_limit() {
-	if [ -e "$no_links/root/proc/self" ]; then
-		refuse "this kernel follows more than 40 links in a path"
-	fi
-}
-
-# enter_folder PATH: change to it, or fail if that takes a link.
-enter_folder() {
-	check_link_limit
-	case $1 in
-	/*) cd -P "$no_links/root$1" ;;
-	*) cd -P "$no_links/cwd/$1" ;;
-	esac 2>/dev/null
-}
-
-# open_file PATH: in the same way, open an absolute path as descriptor 3.
-open_file() {
-	check_link_limit
-	{ command exec 3<"$no_links/root$1"; } 2>/dev/null
 }
 
 need_root() {

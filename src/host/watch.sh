@@ -60,6 +60,16 @@ describe_content() (
 			readable=
 		fi
 		set --
+	elif [ -n "$folder" ]; then
+		# An account other than root cannot drop its rights, and has secrets of its own.
+		source=/proc/self/fd/3
+		if ! open_file "$object"; then
+			exit
+		fi
+		case $access:$(stat -Lc %A $source) in
+		public:-??????r* | closed:-*) ;;
+		*) exit ;;
+		esac
 	fi
 	if [ "$size" -gt $hashed_max_bytes ]; then
 		printf 'blind large %s\n' "$object"

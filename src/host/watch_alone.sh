@@ -1,13 +1,11 @@
 #!/bin/sh
-# Comes before watch.sh on a host without a runner, where only the login's own rights count.
+# Comes between no_links.sh and watch.sh on a host without a runner, where only the login's own rights count.
 # shellcheck disable=SC2034
 set -f
-folder=
 
-# The login has no rights to drop, and a link leads to nothing that it could not read anyway.
+# As with the runner's -C, there are no rights to drop.
+folder=none
 as_anybody() { "$@"; }
-enter_folder() { cd -P "$1" 2>/dev/null || return; }
-open_file() { exec 3<"$1"; }
 
 # There is no boundary.
 may_hash() { true; }

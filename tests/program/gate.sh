@@ -7,7 +7,15 @@ set -eu
 . "$src/tests/tools/gate.sh"
 
 lib=$tmp/.local/lib/opsdeck
-"$opsdeck" host sudoers home --script --worktree | sh || fail 'the installer'
+"$opsdeck" host sudoers home --script --worktree >"$tmp/installer"
+
+step='no gate is installed where others could replace it'
+mkdir -p "${lib%/*}"
+chmod go-w "$tmp/.local"
+chmod 777 "${lib%/*}"
+refused 1 'could replace the gate' sh "$tmp/installer"
+chmod 755 "${lib%/*}"
+sh "$tmp/installer" || fail 'the installer'
 
 run() { run_request "$@" | "$lib/gate-read" 2>&1; }
 # send ROLE LINE...
@@ -40,6 +48,16 @@ echo b >"$tmp/private"
 said=$(run "$watch path $tmp/private\\nknown x y\\npath $tmp/private\\n")
 has "$said" "$tmp/watched"
 lacks "$said" "$tmp/private"
+
+step='a link in the place of a watched file is not followed'
+ln -s "$tmp/private" "$tmp/swapped"
+chmod 600 "$tmp/private"
+# The file was plain and public when it was listed.
+for object in "$tmp/swapped" "$tmp/private"; do
+	said=$({ cat "$src/src/host/no_links.sh" "$src/src/host/watch_alone.sh" "$src/src/host/watch.sh" &&
+		echo 'describe_content 2; true'; } | env object="$object" access=public sh)
+	is "$said" ''
+done
 
 step='arguments and variables are ignored'
 said=$(run_request "$(name_of /usr/bin/env)" |

@@ -12,6 +12,7 @@
 
 static const char functions[] =
 #include "host/install.sh.inc"
+#include "host/is_trusted.sh.inc"
 	;
 
 static const char gate[] =
@@ -81,7 +82,7 @@ void gate_installer(struct buf *out, const struct catalogue *c, const struct hos
 
 	buf_addf(out, "(\nlib=%s\n%s\n", directory, functions);
 	if (gate_is_in_home(h)) {
-		buf_adds(out, "mkdir -p \"$lib\" || exit\n");
+		buf_adds(out, "make_home_directory\n");
 	} else {
 		buf_adds(out, "make_root_directory \"$lib\"\nmake_check_account\n");
 		runner_helpers(&files);

@@ -14,6 +14,7 @@
 #define FILE_MAX ((size_t)1 << 20)
 
 static const char runner[] = "#!/bin/sh\n"
+#include "host/no_links.sh.inc"
 #include "host/opsdeck-host.sh.inc"
 	;
 
@@ -45,6 +46,7 @@ static const char inspect_functions[] =
 	;
 
 static const char watch_alone[] =
+#include "host/no_links.sh.inc"
 #include "host/watch_alone.sh.inc"
 	;
 

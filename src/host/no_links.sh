@@ -1,0 +1,33 @@
+#!/bin/sh
+# embed: verbatim
+# Defines enter_folder and open_file, which follow no symbolic link. They need `refuse`.
+
+# Whoever may write in a directory of a path can put a link there at any moment, and a shell has no
+# O_NOFOLLOW. But Linux follows at most 40 links in a path, and $no_links/root or $no_links/cwd uses
+# them all up. A lookup that the kernel starts again counts its links twice; after /proc/sys, a
+# mount elsewhere no longer causes that.
+two=/root/proc/self
+six=$two$two$two
+no_links=/proc/sys/kernel/../../self$six$six$six$six$six$six$two
+
+# Do not rely on $no_links unless one more link really fails.
+check_link_limit() {
+	if [ -e "$no_links/root/proc/self" ]; then
+		refuse "this kernel follows more than 40 links in a path"
+	fi
+}
+
+# enter_folder PATH: change to it, or fail if that takes a link.
+enter_folder() {
+	check_link_limit
+	case $1 in
+	/*) cd -P "$no_links/root$1" ;;
+	*) cd -P "$no_links/cwd/$1" ;;
+	esac 2>/dev/null
+}
+
+# open_file PATH: in the same way, open an absolute path as descriptor 3.
+open_file() {
+	check_link_limit
+	{ command exec 3<"$no_links/root$1"; } 2>/dev/null
+}
