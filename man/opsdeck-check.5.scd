@@ -279,7 +279,8 @@ is_trusted FILE
 	{each.KEY}.
 
 *optional*
-	If true, the finding is not unknown when only this command fails.
+	If true, the finding is not unknown when only this command fails. It still is if the command
+	is not listed, runs out of time, or prints more than *cap*.
 
 *exits*
 	The exit statuses that are valid results: a list, or any. The default is [0], and

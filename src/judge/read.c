@@ -38,6 +38,14 @@ static bool is_cut_document(
 	       (*at == '[' && strchr(" \t\r\n{[\"", at[1]));
 }
 
+/* `optional` excuses a tool that fails. It does not excuse what opsdeck has not seen, or any
+ * account could hide something by making a command slow or its output long. */
+static bool is_incomplete(const struct sample *s)
+{
+	return s->status == SAMPLE_UNLISTED || s->status == SAMPLE_TIMEOUT ||
+	       s->status == SAMPLE_CUT || s->truncated;
+}
+
 static void read_command(struct judge_reading *g, const char *name, const struct doc *command,
 	const struct sample *s, const struct redact *redact)
 {
@@ -54,9 +62,8 @@ static void read_command(struct judge_reading *g, const char *name, const struct
 		.read = p->state == PARSE_READ,
 		.absent = p->state == PARSE_ABSENT,
 		.sudo_missing = p->state == PARSE_SUDO_MISSING,
-		.optional =
-			doc_get_bool(command, "optional", false) &&
-			!(s && (s->status == SAMPLE_UNLISTED || is_cut_document(p, command, s))),
+		.optional = doc_get_bool(command, "optional", false) &&
+			    !(s && (is_incomplete(s) || is_cut_document(p, command, s))),
 		.why = p->why,
 		.exit_status = s ? s->exit_status : -1,
 		.unfinished = s && s->out_len && s->out[s->out_len - 1] != '\n',

@@ -1,5 +1,5 @@
 state: crit
-summary: "old: FAULTED; zpool status failed (no output): only the list of pools was checked"
+summary: "old: FAULTED; text: ran into its time limit; zpool status failed (no output): only the list of pools was checked"
 items:
   - name: tank
     state: ok

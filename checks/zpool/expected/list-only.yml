@@ -1,5 +1,5 @@
 state: unknown
-summary: "zpool status failed (no output): only the list of pools was checked"
+summary: "text: ran into its time limit; zpool status failed (no output): only the list of pools was checked"
 items:
   - name: tank
     state: ok

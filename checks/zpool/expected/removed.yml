@@ -1,5 +1,5 @@
 state: crit
-summary: "tank: DEGRADED; 3 files or objects damaged; raidz1-0 DEGRADED, sdb REMOVED, nvme0n1p4 UNAVAIL"
+summary: "tank: DEGRADED; 3 files or objects damaged; raidz1-0 DEGRADED, sdb REMOVED, nvme0n1p4 UNAVAIL; list: ran into its time limit"
 items:
   - name: tank
     state: crit

@@ -1,0 +1,2 @@
+state: unknown
+summary: "more /data: printed more than the limit of 52 bytes"
