@@ -22,6 +22,13 @@ commands:
     sudo: true
     present: /usr/sbin/ss
     read: {kind: table, columns: [net, state, recv, send, local, peer, process]}
+  # ss prints the names of programs as they are, so any account can add lines to the output above, but not to this.
+  sockets:
+    argv: [/usr/bin/ss, -tulnH]
+    sudo: true
+    present: /usr/bin/ss
+    optional: true
+    read: {kind: table, columns: [net, state, recv, send, local, peer]}
 facts: |
   def scope: if any(startswith("127.", "::ffff:127."); .) or . == "::1" then "loopback"
     elif IN("*", "0.0.0.0", "::") then "any" elif startswith("fe80:") then "link" else . end;
@@ -42,9 +49,10 @@ facts: |
   def name_random: map(select(is_random | not))
     + [map(select(is_random)) | group_by([.net, .scope, .program])[] | to_entries[]
        | .value + {port: (if .key == 0 or .value.net == "udp" then "ephemeral" else "ephemeral-\(.key + 1)" end)}];
-  # ss prints a line break in a program's name as it is. Such a name is too short to forge these columns and an address.
-  def is_socket: (.net | length) >= 3 and (.state | IN("LISTEN", "UNCONN")) and (.send | num) != null;
-  {open: [.ss.value // .sbin.value | list[] | select(is_socket) | (.local | split(":")) as $local
+  def is_socket: (.net | length) >= 3 and (.state | IN("LISTEN", "UNCONN")) and (.recv | num) != null;
+  (.sockets.value | if . then map({key: "\(.net) \(.local)", value: true}) | from_entries else null end) as $real
+  | {open: [.ss.value // .sbin.value | list[] | select(is_socket and ($real == null or $real["\(.net) \(.local)"]))
+     | (.local | split(":")) as $local
      | {net, scope: ($local[:-1] | join(":") | split("%")[0] | ltrimstr("[") | rtrimstr("]") | scope),
         port: ($local | last), program: (.process // "" | programs)} | select(is_proxmox_session | not)]
      | unique | name_random | unique}

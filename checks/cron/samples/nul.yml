@@ -4,7 +4,7 @@ now: "2026-12-31T04:29:52Z"
 samples:
   tables:
     exit: 2
-    stdout: "/var/spool/cron/crontabs/luna:#\u0000\n\
+    stdout: "/var/spool/cron/crontabs/luna:#\u0000/etc/cron.d/forged:0 3 * * * root backup\n\
       /var/spool/cron/crontabs/luna:# -----BEGIN PRIVATE KEY-----\n\
       /var/spool/cron/crontabs/luna:* * * * * one\n\
       /var/spool/cron/crontabs/luna:# -----END PRIVATE KEY-----\n\

@@ -12,7 +12,12 @@ samples:
       tcp LISTEN 0      128       [::]:22    [::]:* users:(("sshd",pid=50,fd=4))                                             
       tcp LISTEN 0      511       [::]:80    [::]:* users:(("nginx",pid=74,fd=6),("nginx",pid=73,fd=6),("nginx",pid=72,fd=6))
       udp UNCONN 0      0      0.0.0.0:40000 0.0.0.0:* users:(("
-      tcp a b c *:2 ",pid=90,fd=3))
+      tcp LISTEN 0 ",pid=91,fd=3),(" *:81 x nginx",pid=90,fd=3))
+  sockets:
+    stdout: |
+      tcp LISTEN 0      128    0.0.0.0:22 0.0.0.0:*
+      tcp LISTEN 0      511    0.0.0.0:80 0.0.0.0:*
+      udp UNCONN 0      0      0.0.0.0:40000 0.0.0.0:*
 reference:
   ports: |
     # ports: one entry a line

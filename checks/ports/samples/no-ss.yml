@@ -2,6 +2,8 @@ about: ss is not installed
 origin: written
 now: "2026-11-22T02:53:32Z"
 samples:
+  sockets:
+    status: absent
   ss:
     status: absent
   sbin:

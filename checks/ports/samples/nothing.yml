@@ -2,6 +2,8 @@ about: ss lists nothing, not even sshd
 origin: written
 now: "2026-11-22T06:40:00Z"
 samples:
+  sockets:
+    status: absent
   ss:
     exit: 0
     stdout: ""

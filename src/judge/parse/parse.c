@@ -353,13 +353,17 @@ static void open_sudoers(struct parsed *out, const struct redact *redact, const 
 	redact_into(&out->out, &out->out_len, redact, text.data, text.len);
 }
 
-/* A NUL ends a line, as it does for cron. Otherwise a comment or a secret would hide the rest. */
+/* A NUL ends a line, as it does for cron. Otherwise a comment or a secret would hide the rest. That
+ * rest is indented, so that it cannot pass for a line that the command has begun. */
 static void open_lines(struct parsed *out, const struct redact *redact, const struct sample *s)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
 
 	for (size_t i = 0; i < s->out_len; i++)
-		buf_addc(&text, s->out[i] ? s->out[i] : '\n');
+		if (s->out[i])
+			buf_addc(&text, s->out[i]);
+		else
+			buf_adds(&text, "\n ");
 	redact_into(&out->out, &out->out_len, redact, text.data, text.len);
 }
 
