@@ -11,6 +11,8 @@ set -f
 
 # The words to put before a command to run it as root, or "none" if that is not possible.
 as_root=none
+# Not empty if timeout(1) has the right to kill every command.
+can_kill=''
 index=0 input='' offered_input='' processes='' timeout=unknown
 
 # can_be_root PROGRAM [ARGUMENT...]
@@ -84,8 +86,9 @@ print_hung() {
 		if ! tr '\0' ' ' <"$process/cmdline" | grep -qF -e "$3" || ! read_stat "$process"; then
 			continue
 		fi
-		# Any account can make sudo or su hang as root, with arguments of its choice.
-		if [ -u "$process/exe" ]; then
+		# Others can make a process of root wait with such arguments. A command of the gate that
+		# outlasts its time has been killed, so SIGKILL (bit 9) is pending for it.
+		if [ -n "$can_kill" ] && ! grep -Eq '^S(ig|hd)Pnd:.*[13579bdf]..$' "$process/status"; then
 			continue
 		fi
 		age=$(((now - started) / 100))

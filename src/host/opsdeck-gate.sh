@@ -16,6 +16,7 @@ cd / || exit 2
 
 request_max_bytes=4000000
 entries_max=2048
+can_kill=yes
 
 refuse() {
 	printf 'refused: %s\n' "$*" >&2

@@ -68,11 +68,10 @@ has "$(send bin apply '1 exec 60
 setsid sleep 200 >/dev/null 2>&1 &')" 'exit 0'
 is "$(pgrep -u opsdeck-exec -r S)" ''
 
-step='a set-user-ID program does not pass for a hung check'
-cp /bin/sleep $lib/stuck
-setsid $lib/stuck 200 &
-is_hung() { sh -c '. "$1"; find_timeout; find_hung root -1 "$2"' sh "$src/src/host/entries.sh" "$lib/stuck 200" end; }
-wait_for is_hung
-chmod u+s $lib/stuck
-! is_hung || fail 'it does'
+step='a process that was not killed does not pass for a hung check'
+setsid /bin/sleep 200 &
+# is_hung CAN-KILL
+is_hung() { sh -c '. "$1"; can_kill=$2; find_timeout; find_hung root -1 "/bin/sleep 200"' sh "$src/src/host/entries.sh" "$1"; }
+wait_for is_hung ''
+! is_hung yes || fail 'it does'
 kill $!
