@@ -52,6 +52,9 @@ is_trusted() {
 			continue
 		elif [ "$name" = .. ]; then
 			parent=${parent%/*}
+		elif [ "$untrusted" = /proc ]; then
+			# Its links lead elsewhere for each process.
+			return 1
 		elif [ -h "$untrusted" ]; then
 			links=$((links + 1))
 			if [ $links -gt 40 ] || ! target=$(readlink "$untrusted"); then

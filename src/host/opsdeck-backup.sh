@@ -100,7 +100,7 @@ check_readings() {
 # check_setting NAME VALUE: a setting can be a command, or name a file that configures one. The job
 # may use it under another account, so every path in it must be safe for this one.
 check_setting() {
-	local word rest="$2 "
+	local word rest="$2 " directory directories=''
 	case $1 in
 	RESTIC_PASSWORD_FILE)
 		require_file "$2" "the password file"
@@ -129,6 +129,13 @@ check_setting() {
 			fi
 			;;
 		esac
+		# A program such as `env -C` looks for later words in a directory that it was given.
+		for directory in $directories; do
+			check_readings "$directory/$word" "$1"
+		done
+		if [ "${word#*/}" != "$word" ] && [ -d "/${word#*/}" ]; then
+			directories="$directories /${word#*/}"
+		fi
 		rest=${rest#"$word"?}
 	done
 }

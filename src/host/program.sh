@@ -48,9 +48,11 @@ walk() {
 			continue
 		fi
 		links=$((links + 1))
-		if [ $links -gt 20 ] || ! target=$(readlink "$at/$name"); then
+		if [ $links -gt 20 ] || ! target=$(readlink -n "$at/$name" && echo .); then
 			exit 1
 		fi
+		# The dot has kept any line breaks at the end.
+		target=${target%.}
 		case $target in
 		/*) at='' ;;
 		esac

@@ -178,7 +178,8 @@ describe_public() {
 			shorten "${line%% *}"
 			if is_barred "$object"; then
 				continue
-			elif is_known "$prefix"; then
+			# Without a runner, sha256sum had the login's rights, and may have followed a link.
+			elif [ "$folder" != none ] && is_known "$prefix"; then
 				printf 'sum %s %s\n' "${line%% *}" "$object"
 			else
 				access=public

@@ -106,6 +106,11 @@ for directory in /srv/a=b /srv/a:b /srv/a,b '/srv/a b'; do
 		refused 125 "can change $directory;" open root /srv/repo /srv/env - restic
 	done
 done
+install -d -o daemon /srv/theirs
+for command in 'sh /proc/self/root/srv/theirs/pw' 'env -C /srv sh theirs/pw'; do
+	env_file "RESTIC_PASSWORD_COMMAND=$command"
+	refused 125 'can change' open root /srv/repo /srv/env - restic
+done
 env_file 'BORG_RSH=ssh -oProxyCommand=/srv/%h/x'
 refused 125 'a path with %' open root /srv/repo /srv/env - borg
 passes borg 'BORG_PASSCOMMAND=ssh -F /dev/null -p 2 box' 'BORG_PASSCOMMAND=ssh -F /dev/null -p 2 box'
