@@ -21,8 +21,8 @@ check_link_limit() {
 enter_folder() {
 	check_link_limit
 	case $1 in
-	/*) cd -P "$no_links/root$1" ;;
-	*) cd -P "$no_links/cwd/$1" ;;
+	/*) cd -P "$no_links/root$1" || return ;;
+	*) cd -P "$no_links/cwd/$1" || return ;;
 	esac 2>/dev/null
 }
 
