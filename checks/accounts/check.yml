@@ -81,7 +81,8 @@ facts: |
        | .text | lines[] | select(trim | startswith("#") | not) | key | .user = $user
        # The enrolment replaces the server's keys. The check `files` compares them.
        | select((.comment | IN("opsdeck-read", "opsdeck-apply"))
-         and ($user | IN("root", "opsdeck-jump", ($params.opsdeck_logins | list[]))) | not)
+         and ($user | IN("root", "/etc/pve/priv/authorized_keys", "opsdeck-jump", ($params.opsdeck_logins | list[])))
+         | not)
        | {user, $path, name: (if .comment == "" then .id else .comment end),
           unbound: (is_automation and (.options | ascii_downcase | contains("command=") | not)),
           line: ([$user, "key", .id, .comment, .options] | join_nonempty(" "))}],
