@@ -88,6 +88,16 @@ serve_batch() {
 	done
 }
 
+# From these sums, the server sees whether a list is out of date or was edited.
+greet() {
+	if [ ! -f "$lib/list" ]; then
+		refuse 'the list is missing'
+	fi
+	# shellcheck disable=SC2046 # a sum and a name for each file
+	set -- $(cd "$lib" && sha256sum list list-root)
+	printf 'opsdeck-gate %.16s%.16s\n' "${1-unknown}" "${3-}"
+}
+
 # Each list defines a function entry_NAME for each command. NAME is the SHA-256 of the command with
 # its account and arguments, so a name never stands for an older version of a command.
 run_entries() {
@@ -111,7 +121,7 @@ run_entries() {
 	fi
 	# Root has only its own entries defined, so it cannot run another by mistake.
 	. "$lib/list-root"
-	(. "$lib/list" && echo "opsdeck-gate $list_sum$root_sum") || exit 2
+	greet
 	mark s
 	for line; do
 		if is_listed "$line"; then

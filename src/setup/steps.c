@@ -150,13 +150,14 @@ static void sudoers(struct setup_steps *s, const char *path, const char *text)
 	}
 }
 
-/* The last line of a list has its checksum. */
 static bool has_list(const char *path, const char *installer)
 {
-	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0}, quoted = {0};
 
-	return !file_read(&text, path, BUF_MAX_DEFAULT, NULL) && text.len > GATE_SUM_DIGITS &&
-	       strstr(installer, text.data + text.len - GATE_SUM_DIGITS);
+	if (file_read(&text, path, BUF_MAX_DEFAULT, NULL) || !text.len)
+		return false;
+	shell_quote(&quoted, text.data);
+	return strstr(installer, quoted.data);
 }
 
 void setup_steps_checks(struct setup_steps *out, const char *text, const char *installer)

@@ -126,6 +126,11 @@ refused 0 "remove" deck max host remove node2 --yes
 lacks "$(on node2 cat $shared /etc/passwd)" opsdeck "node2"
 lacks "$(on bastion ss -Htnp dst "$("$lab" addr node2)")" '"opsdeck"' "the server's connections"
 
+say "an edited list is noticed"
+on web1 sed -i '1a# edited' /usr/local/lib/opsdeck/list-root
+sweep
+holds "$(finding web1 reachable)" 'enrolment out of date' "the host"
+
 say "a missing account is named"
 on web1 userdel opsdeck-check
 sweep

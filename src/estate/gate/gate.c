@@ -115,7 +115,6 @@ static bool is_listed(const struct check *c, const struct host *h, bool as_root)
 char *gate_list(const struct catalogue *all, const struct host *h, bool as_root)
 {
 	struct buf out = {0};
-	char sum[SHA256_HEX];
 
 	/* The version makes the gate out of date after an upgrade. */
 	buf_addf(&out, "# The commands that the read key can have run %s.\n",
@@ -135,17 +134,22 @@ char *gate_list(const struct catalogue *all, const struct host *h, bool as_root)
 		for (size_t i = 0; i < entries.n; i++)
 			define_entry(&out, entries.v[i]);
 	}
-	sha256_hex(sum, out.data, out.len);
-	buf_addf(&out, "\n%s_sum=%.*s\n", as_root ? "root" : "list", GATE_SUM_DIGITS, sum);
 	return buf_take(&out);
+}
+
+static bool is_sum_of_list(
+	const char *sum, const struct catalogue *c, const struct host *h, bool as_root)
+{
+	CLEANUP_FREE char *list = gate_list(c, h, as_root);
+	char wanted[SHA256_HEX];
+
+	sha256_hex(wanted, list, strlen(list));
+	return !strncmp(sum, wanted, GATE_SUM_DIGITS);
 }
 
 bool gate_is_current(const char *sums, const struct catalogue *c, const struct host *h)
 {
-	CLEANUP_FREE char *list = gate_list(c, h, false), *root = gate_list(c, h, true);
-
 	/* On the bastion, an unlisted command without sudo runs just as a listed one does. */
-	return (h->transport == TRANSPORT_LOCAL ||
-		       !strncmp(sums, strrchr(list, '=') + 1, GATE_SUM_DIGITS)) &&
-	       !strncmp(sums + GATE_SUM_DIGITS, strrchr(root, '=') + 1, GATE_SUM_DIGITS);
+	return (h->transport == TRANSPORT_LOCAL || is_sum_of_list(sums, c, h, false)) &&
+	       is_sum_of_list(sums + GATE_SUM_DIGITS, c, h, true);
 }

@@ -15,6 +15,7 @@
 #include "base/clock.h"
 #include "base/event/loop.h"
 #include "base/file.h"
+#include "base/hash.h"
 #include "base/mem.h"
 #include "codec/doc.h"
 #include "model/finding/finding.h"
@@ -654,13 +655,21 @@ static bool reachable_says(const char *before, const char *output, const char *w
 	return says;
 }
 
+static char *greeting_for(const char *list, const char *root)
+{
+	char list_sum[SHA256_HEX], root_sum[SHA256_HEX];
+
+	sha256_hex(list_sum, list, strlen(list));
+	sha256_hex(root_sum, root, strlen(root));
+	return xasprintf(GATE_GREETING "%.16s%.16s\n", list_sum, root_sum);
+}
+
 static void output_cannot_forge_the_state_of_the_gate(void **state)
 {
 	static const char old[] = GATE_GREETING "0123456789abcdef0123456789abcdef\n";
 	CLEANUP_FREE char *list = gate_list(&(struct catalogue){0}, &(struct host){0}, false);
 	CLEANUP_FREE char *root = gate_list(&(struct catalogue){0}, &(struct host){0}, true);
-	CLEANUP_FREE char *current =
-		xasprintf(GATE_GREETING "%.16s%s", strrchr(list, '=') + 1, strrchr(root, '=') + 1);
+	CLEANUP_FREE char *current = greeting_for(list, root);
 
 	(void)state;
 	assert_true(reachable_says(GATE_HAS_SHELL, "", "not confined"));
