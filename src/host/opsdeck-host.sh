@@ -633,6 +633,7 @@ system() {
 #   log       what has happened, one event on each line
 #   verdict   a link to "keep" or "undo". Whoever creates it first decides.
 #   confirm   "SECONDS BOOTS", if the job has a timer. Until that ends, $var/waiting has its name.
+#   salt      a secret of its sender, the same for all jobs of a change on this host
 #   halted    exists if a rollback step has failed
 #   worker.N  a link that names a process. Workers run one at a time, in this order.
 #   N/        a step: its words, time limit, bound state and text, data, output, and what its kind saved
@@ -655,6 +656,21 @@ note() {
 
 last_event() {
 	tail -n 1 "$job/log"
+}
+
+# is_sibling NAME: true if that job belongs to the same change as the selected one. Whoever has the
+# apply key can send a job with a similar name, but does not know the salt.
+is_sibling() {
+	[ "$(cat "$var/jobs/$1/salt" 2>/dev/null)" = "$(cat "$job/salt" 2>/dev/null)" ]
+}
+
+# True if the request has the salt of the selected job. Every account can see the name of a running job.
+is_sender() {
+	local salt="$hash"
+	if [ -e "$job/salt" ]; then
+		read -r salt <"$job/salt"
+	fi
+	[ "$hash" = "$salt" ]
 }
 
 waiting_jobs() {
@@ -922,10 +938,14 @@ rollback_once() {
 
 # Run the rollback steps, and set $result to "held" unless all that are due succeed.
 run_rollbacks() {
-	local halted step undoes
+	local halted='' other step undoes
 	rm -f "$job/halted"
 	# A failure in another job of this change counts too.
-	halted=$(set +f; ls "$var/jobs/${id%-*}"-*/halted 2>/dev/null)
+	for other in $(cd "$var/jobs" && set +f && ls "${id%-*}"-*/halted 2>/dev/null); do
+		if is_sibling "${other%/*}"; then
+			halted=yes
+		fi
+	done
 	for step in $rollbacks; do
 		select_step "$step"
 		if ! read -r undoes <"$dir/undoes"; then
@@ -1045,10 +1065,12 @@ expire() {
 expire_all() {
 	local number
 	for number in $(waiting_jobs | sed -n "s/^${id%-*}-//p" | sort -rn); do
-		(
-			select_job "${id%-*}-$number"
-			expire "$1"
-		)
+		if is_sibling "${id%-*}-$number"; then
+			(
+				select_job "${id%-*}-$number"
+				expire "$1"
+			)
+		fi
 	done
 	expire "$1"
 }
@@ -1313,7 +1335,7 @@ intact() {
 # report SEEN: wait until the job is at rest, but not for long. Then print the events after the
 # first SEEN, each with its output, and whether a worker runs.
 report() {
-	local soon end activity log name n rest salt="$hash"
+	local soon end activity log name n rest shows_output=no
 	if [ ! -e "$job" ]; then
 		echo unknown
 		return
@@ -1334,15 +1356,14 @@ report() {
 	if is_busy; then
 		activity=busy
 	fi
-	# With a permit, the output can be of any command of root. Every account can see the name of a
-	# running job, but only its sender knows the salt.
-	if [ "$request" != start ] && [ -e "$job/salt" ]; then
-		read -r salt <"$job/salt"
+	# With a permit, the output can be of any command of root.
+	if [ "$request" = start ] || is_sender; then
+		shows_output=yes
 	fi
 	log=$(cat "$job/log")
 	printf '%s\n' "$log" | tail -n +$(($1 + 1)) | while read -r name n rest; do
 		echo "event $name${n:+ $n}${rest:+ $rest}"
-		if [ "$hash" = "$salt" ] && [ -s "$job/$n/$name.out" ]; then
+		if [ $shows_output = yes ] && [ -s "$job/$n/$name.out" ]; then
 			echo "output $(head -c 16384 "$job/$n/$name.out" | encode)"
 		fi
 	done
@@ -1384,6 +1405,10 @@ serve() {
 	esac
 	select_job "$name"
 	is_number "$seen" || refuse "invalid request"
+	case "$1 $request" in
+	# Otherwise a stolen key could turn off the timer of an approved job, or run its rollback steps.
+	'apply keep' | 'apply undo' | 'apply renew') is_sender || refuse "the job $id has another sender" ;;
+	esac
 	case "$1 $request" in
 	'apply start') start "$hash" ;;
 	'apply status') ;;

@@ -50,6 +50,28 @@ permit
 start >/dev/null
 lacks "$(ask status salted)" output
 has "$(echo '1 status salted 0 abc' | runner apply)" "output $(echo hidden | base64)"
+
+step="only the sender of a job can keep, undo or prolong it"
+for request in keep undo renew; do has "$(ask $request salted)" "another sender"; done
+has "$(echo '1 keep salted 0 abc' | runner apply)" "end kept"
+
+step="a job with a similar name neither halts a rollback nor causes one"
+fails_with() # NAME SALT ROLLBACK
+{
+	job "$1" "salt $2" 'step command run /bin/false' "$(data /bin/false)" "rollback command run $3" 'undoes 1' "$(data "$3")"
+	permit
+	start
+}
+has "$(fails_with similar-9 thief /bin/false)" "end held"
+has "$(fails_with similar-1 abc /bin/true)" "end undone"
+job timed-1 'salt abc' 'confirm 600 0' "step file write $box/ours" "$(data x)"
+start >/dev/null
+job timed-0 'salt thief' 'confirm 0 0' "step file write $box/theirs" "$(data x)"
+start >/dev/null
+wait_for test ! -e "$lib/var/waiting/timed-0"
+has "$(echo '1 keep timed-1 0 abc' | runner apply)" "end kept"
+rm "$box/ours"
+
 step="the target of a link adds no line to a review or an error"
 cat >"$lib/steps/quote" <<-'END'
 	types='.*'

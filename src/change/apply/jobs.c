@@ -103,7 +103,7 @@ static struct planned_job *add_job(const struct maker *m, const char *host)
 	j->job.name = xasprintf("%s-%s-%zu", m->env->plan->id, m->nonce, m->jobs->n);
 	j->job.host = xstrdup(host);
 	j->wave = m->wave;
-	seed = xasprintf("job salt %s", j->job.name);
+	seed = xasprintf("job salt %s-%s %s", p->id, m->nonce, host);
 	hmac_sha256_hex(
 		j->job.salt, m->env->redact.key, m->env->redact.key_len, seed, strlen(seed));
 	return j;

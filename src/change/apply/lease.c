@@ -38,7 +38,7 @@ static int64_t pause_ms(const struct lease *l)
 static void renew(void *arg)
 {
 	struct lease *l = arg;
-	CLEANUP_FREE char *text = xasprintf("renew %s 0\n", l->job->name);
+	CLEANUP_FREE char *text = xasprintf("renew %s 0 %s\n", l->job->name, l->job->salt);
 
 	cancel(l);
 	l->run = runner_send(l->env,
