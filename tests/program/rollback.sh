@@ -181,10 +181,10 @@ is "$(proposal_state "$id")" rolled-back
 step="the first lines name each rollback step, and tell scripts apart"
 review "$(change "$migrate" "$(printf '{path: %s, do: folder, host: a}, ' "$tmp/1" "$tmp/2" "$tmp/3" "$tmp/4") $restore")"
 has "${view%%Reason*}" "$tmp/3, $tmp/4"
-script() { printf 'command: [/bin/bash, -ec, "%s | cat\\n"], host: a' "$tmp/db $1"; }
+script() { printf 'command: [/bin/bash, -ec, "%s | cat # quietly\\nid\\n"], host: a' "$tmp/db $1"; }
 review "$(propose "{title: t, reason: r, runbook: db, steps: [$save, {$(script migrate)}],
   rollback: [{$(script restore), undoes: migrate}]}")"
-has "${view%%Reason*}" "if the change fails: run the script: $tmp/db restore | cat"
+has "${view%%Reason*}" "if the change fails: run the script: $tmp/db restore | cat # quietly (line 2) id"
 
 step="a stored proposal without links is shown, but does not run"
 id=$(change "$save, $(db a 'migrate, --old')" "$restore")

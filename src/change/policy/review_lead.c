@@ -96,9 +96,15 @@ static char *object_of(const struct step *s)
 		strs_split(&script, step_script(s), '\n');
 	else
 		shell_quote_argv(&line, &s->argv);
-	for (size_t i = 0; i < script.n; i++)
-		if (!str_blank(script.v[i]))
-			buf_addf(&line, "%s %s", line.len ? ";" : "the script:", script.v[i]);
+	/* After a semicolon, a line would seem to be part of a comment that comes before it. */
+	for (size_t i = 0; i < script.n; i++) {
+		if (str_blank(script.v[i]))
+			continue;
+		if (line.len)
+			buf_addf(&line, " (line %zu) %s", i + 1, script.v[i]);
+		else
+			buf_addf(&line, "the script: %s", script.v[i]);
+	}
 	return xstrdup(line.len ? line.data : s->object);
 }
 
