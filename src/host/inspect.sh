@@ -268,7 +268,7 @@ list_largest() {
 
 # A file that was removed keeps its space for as long as a process has it open.
 list_deleted() {
-	local device its_device blocks link path
+	local device its_device blocks link path process
 	device=$(stat -c %d "$source")
 	set +f
 	find /proc/[0-9]*/fd -type l -lname '* (deleted)' -exec stat -Lc '%d %b %n' {} + 2>/dev/null |
@@ -281,7 +281,11 @@ list_deleted() {
 		if ! may_name "$path"; then
 			path='a file (deleted)'
 		fi
-		printf '%10s %s, open in %s\n' $((blocks / 2)) "$path" "$(cut -d ' ' -f 1,2 "${link%/fd/*}/stat")"
+		process=${link%/fd/*}
+		# A line break in the name of the file or of the process must not forge an entry.
+		printf '%10s %s, open in %s (%s)' $((blocks / 2)) "$path" "${process#/proc/}" "$(cat "$process/comm")" |
+			tr '\n' '?'
+		echo
 	done | head -n 10
 }
 
@@ -502,9 +506,23 @@ topic_process() {
 	} 2>/dev/null | answer
 }
 
+# list_sockets ss|netstat: these print the names of programs and Unix sockets as they are, so any
+# account can add lines. A port is therefore shown only if the list without names has it too.
+list_sockets() {
+	local ports
+	ports=$(with_rights "$1" -lntu) || return
+	{
+		printf '%s\nend\n' "$ports"
+		with_rights "$1" -lnptux
+	} | awk -v tool="$1" '
+		{ socket = $1 " " $(tool == "ss" ? 5 : 4) }
+		!named { real[socket]; named = $0 == "end"; next }
+		$1 ~ /^(u_|unix$)/ || socket in real'
+}
+
 topic_socket() {
-	if ! with_rights ss -lnptux; then
-		with_rights netstat -lnptux
+	if ! list_sockets ss; then
+		list_sockets netstat
 	fi 2>/dev/null | tr -s ' ' | answer
 }
 

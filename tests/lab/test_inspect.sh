@@ -51,7 +51,10 @@ keep_logins
 say "why does nginx answer 502?"
 on web1 bash -c 'exec 3<>/dev/tcp/127.0.0.1/81; printf "GET / HTTP/1.0\r\n\r\n" >&3; grep -q 502 <&3'
 shows 'Connection refused.*127.0.0.1:8080' web1 log /var/log/nginx/error.log
+on web1 systemd-run -q -p Type=forking perl -MIO::Socket -e \
+	'my @socket = IO::Socket::UNIX->new(Listen => 1, Local => "/tmp/x\ntcp LISTEN 0 1 127.0.0.1:8080"); fork or sleep'
 shows '127.0.0.1:8081 .*"nginx"' web1 socket
+[[ $said == *' /tmp/x'* && $said != *:8080* ]] || fail "the name of a socket passes for a port: $said"
 shows 'proxy_pass' web1 file /etc/nginx/conf.d/shop.conf
 shows 'shop.service active running' web1 unit
 shows 'FragmentPath=/etc/systemd/system/shop.service' web1 unit shop
@@ -61,10 +64,11 @@ shows '^on (\w+, ){2}\w+:' all account root
 say "why is the disk filling up?"
 on web1 sh -ec 'mkdir -p /srv/data; mount -t tmpfs -o size=32m tmpfs /srv/data; cd /srv/data; mkdir -m 700 closed
 	head -c 9000000 /dev/zero >closed/OBEY.log; head -c 5000000 /dev/zero >gone
-	systemd-run -q -p StandardInput=file:/srv/data/gone -p Type=exec sleep 1d; rm gone'
+	systemd-run -q -p StandardInput=file:/srv/data/gone -p Type=exec sleep 1d; mv gone "gone
+7 forged"; rm gone*'
 shows 'another file system .tmpfs.: /srv/data$' web1 size /srv
 shows '/srv/data/closed/OBEY.log' web1 size /srv/data
-holds "$said" '/srv/data/gone \(deleted\), open in [0-9]+ \(sleep\)' "a removed file"
+holds "$said" '/srv/data/gone\?7 forged \(deleted\), open in [0-9]+ \(sleep\)' "a removed file"
 shows OBEY web1 folder /srv/data/closed
 
 say "homes stay closed"
@@ -151,7 +155,7 @@ before=$(ops_git rev-parse main)
 
 say "a slow inspection holds up no sweep"
 # shellcheck disable=SC2016 # the host's shell expands it
-on web1 sh -c 'mkfifo /tmp/gate; printf "#!/bin/sh\\ntouch /tmp/began; exec cat /tmp/gate\\n" >/usr/local/bin/netstat; chmod 755 /usr/local/bin/netstat
+on web1 sh -c 'mkfifo /tmp/gate; printf "#!/bin/sh\\ntouch /tmp/began; cat /tmp/gate; exit 1\\n" >/usr/local/bin/netstat; chmod 755 /usr/local/bin/netstat
 	chmod -x "$(command -v ss)"'
 try_tool inspect "$(arguments web1 socket)" >/dev/null &
 until_true 30 "the inspection" on web1 test -e /tmp/began
