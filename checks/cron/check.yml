@@ -3,6 +3,7 @@ about: >
   The cron jobs of the system and its users, compared with refs/HOST/cron: /etc/crontab, /etc/cron.d,
   /etc/anacrontab, the users' crontabs, and the names of the scripts in /etc/cron.daily and the like
   (/etc/periodic on Alpine). For a link, the name of its target is compared, but not the content.
+  Variables that can change what a job runs are compared too; of those that could be secret, only the names.
   Warns about files in /etc/cron.d that cron ignores because of their name.
 system: cron
 list: 1
@@ -30,9 +31,21 @@ facts: |
   def is_job: .[:1] as $first | $first != "" and ("0123456789*@~-" | contains($first));
   # cron takes a NUL byte for the end of a line, but grep does not repeat the file's name after it.
   def with_file: if startswith("/") then . else "(after a NUL byte):\(.)" end;
+  def is_usual: (.name | IN("MAILTO", "MAILFROM", "LOGNAME", "RANDOM_DELAY", "START_HOURS_RANGE"))
+    or ("\(.name)=\(.value)" | IN("SHELL=/bin/sh", "SHELL=/bin/bash", "HOME=/root", "HOME=/"))
+    or (.name == "PATH" and .value != "" and (.value | split(":")
+        | all(ltrimstr("/usr") | ltrimstr("/local") | IN("/bin", "/sbin", "/lib/sysstat"))));
+  def chooses_code: IN("SHELL", "HOME") or startswith("LD_") or any(endswith("PATH", "ENV", "LIB"); .);
+  # The jobs of at(1) are scripts that set a whole environment.
+  def variable: select((.line | contains("=") and ((is_job or startswith("#")) | not))
+      and (.file | startswith("/var/spool/cron/atjobs/") or startswith("/var/spool/cron/atspool/") | not))
+    | . + (.line | split("=") | {name: .[0], value: (.[1:] | join("="))}
+           | map_values(words | join(" ") | ltrimstr("\"") | rtrimstr("\"")))
+    | select(is_usual | not) | "\(.file) \(.name)=\(if .name | chooses_code then .value else "..." end)";
   [.tables.value // [] | .[] | with_file | split(":") | {file: .[0], line: (.[1:] | join(":") | words | join(" "))}
    | select(.file | (endswith("/.placeholder") or contains("/.SEQ")) | not)] as $lines
   | {jobs: [$lines[] | select(.line | is_job)],
+     variables: [$lines[] | variable],
      scripts: [.scripts.value // [] | .[] | select(endswith("/.placeholder") | not)],
      links: (.links.value | list),
      ignored: [$lines[].file, (.links.value | list[] | split(" -> ")[0]) | select(startswith("/etc/cron.d/"))
@@ -52,7 +65,8 @@ metrics:
   - {name: jobs, unit: count, value: .jobs | length}
 baseline:
   kind: lines
-  from: '[(.jobs[] | "\(.file) \(.line)"), (.scripts[] | "script \(.)"), (.links[] | "link \(.)")] | unique'
+  from: >
+    [(.jobs[] | "\(.file) \(.line)"), .variables[], (.scripts[] | "script \(.)"), (.links[] | "link \(.)")] | unique
   follows:
     "file * /etc/cron*": "*"
     "file * /etc/anacrontab": "*"

@@ -14,6 +14,13 @@ commands:
     argv: [/usr/bin/last, -w, -i, -n, "300"]
     present: /usr/bin/last
     read: lines
+  # Any account can push its login out of the list above, by opening many terminals.
+  recent:
+    argv: [/usr/bin/last, -w, -i, --since, yesterday]
+    present: /usr/bin/last
+    optional: true
+    cap: 1M
+    read: {kind: lines, empty: true}
   failed:
     argv: [/usr/bin/lastb, -w, -i, -n, "300"]
     sudo: true
@@ -34,7 +41,7 @@ facts: |
   # The last line is "wtmp begins ..." or "btmp begins ...".
   def entries: .value | list[] | select(contains(" begins ") | not) | words;
   {no_last: (.last.status == "absent"), who_lines: (.who.value | length), failed: ([.failed | entries] | length),
-   places: [.last | entries | select(IN(.[0]; "reboot", "shutdown", "runlevel") or is_window | not)
+   places: [.last, .recent | entries | select(IN(.[0]; "reboot", "shutdown", "runlevel") or is_window | not)
      | "\(.[0]) \(.[2] | place)"],
    known: [.reference | list[] | select(.reason == null) | .entry],
    # NAME MARK LINE DATE TIME IDLE PID (FROM). Only logins have a mark.

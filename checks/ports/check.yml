@@ -29,6 +29,12 @@ commands:
     present: /usr/bin/ss
     optional: true
     read: {kind: table, columns: [net, state, recv, send, local, peer]}
+  sbin_sockets:
+    argv: [/usr/sbin/ss, -tulnH]
+    sudo: true
+    present: /usr/sbin/ss
+    optional: true
+    read: {kind: table, columns: [net, state, recv, send, local, peer]}
 facts: |
   def scope: if any(startswith("127.", "::ffff:127."); .) or . == "::1" then "loopback"
     elif IN("*", "0.0.0.0", "::") then "any" elif startswith("fe80:") then "link" else . end;
@@ -50,7 +56,8 @@ facts: |
     + [map(select(is_random)) | group_by([.net, .scope, .program])[] | to_entries[]
        | .value + {port: (if .key == 0 or .value.net == "udp" then "ephemeral" else "ephemeral-\(.key + 1)" end)}];
   def is_socket: (.net | length) >= 3 and (.state | IN("LISTEN", "UNCONN")) and (.recv | num) != null;
-  (.sockets.value | if . then map({key: "\(.net) \(.local)", value: true}) | from_entries else null end) as $real
+  (.sockets.value // .sbin_sockets.value
+   | if . then map({key: "\(.net) \(.local)", value: true}) | from_entries else null end) as $real
   | {open: [.ss.value // .sbin.value | list[] | select(is_socket and ($real == null or $real["\(.net) \(.local)"]))
      | (.local | split(":")) as $local
      | {net, scope: ($local[:-1] | join(":") | split("%")[0] | ltrimstr("[") | rtrimstr("]") | scope),

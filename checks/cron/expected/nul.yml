@@ -1,2 +1,2 @@
 state: drift
-summary: "3 not in the reference: +(after a NUL byte) * * * * * two; +/var/spool/cron/crontabs/luna * * * * * one; +/var/spool/cron/crontabs/luna * * * * * three"
+summary: "4 not in the reference: +(after a NUL byte) * * * * * two; +/var/spool/cron/crontabs/luna * * * * * one; +/var/spool/cron/crontabs/luna * * * * * three"

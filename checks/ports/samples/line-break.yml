@@ -13,7 +13,7 @@ samples:
       tcp LISTEN 0      511       [::]:80    [::]:* users:(("nginx",pid=74,fd=6),("nginx",pid=73,fd=6),("nginx",pid=72,fd=6))
       udp UNCONN 0      0      0.0.0.0:40000 0.0.0.0:* users:(("
       tcp LISTEN 0 ",pid=91,fd=3),(" *:81 x nginx",pid=90,fd=3))
-  sockets:
+  sbin_sockets:
     stdout: |
       tcp LISTEN 0      128    0.0.0.0:22 0.0.0.0:*
       tcp LISTEN 0      511    0.0.0.0:80 0.0.0.0:*

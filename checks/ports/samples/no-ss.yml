@@ -2,6 +2,8 @@ about: ss is not installed
 origin: written
 now: "2026-11-22T02:53:32Z"
 samples:
+  sbin_sockets:
+    status: absent
   sockets:
     status: absent
   ss:
