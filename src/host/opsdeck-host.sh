@@ -30,7 +30,7 @@
 #   phase kind verb object p_NAME  the running phase and the parts of the step, for the kind
 #   types phases interruptible patience    set by the kind
 #   written host_key has_userspec  looked up once by watch
-#   kernel_mounts                  looked up once by is_kernel
+#   kernel_mounts path_rules       looked up once by is_kernel and read_path_rules
 #   stopping by_timer              the worker has received TERM, or was started by the timer
 # shellcheck disable=SC2046,SC2086,SC2254,SC2154,SC2034,SC2317,SC1090,SC1091,SC3043
 set -fu
@@ -54,10 +54,12 @@ timers_max=32
 inspect_seconds=40
 watch_seconds=120
 grace_seconds=10
+newline='
+'
 
 lib=/usr/local/lib/opsdeck
 var=/var/lib/opsdeck-host
-folder='' host_key='' has_userspec='' kernel_mounts=''
+folder='' host_key='' has_userspec='' kernel_mounts='' path_rules=''
 if [ "${1-}" = -C ]; then
 	folder=$2
 	lib=$folder
@@ -97,7 +99,8 @@ refuse() {
 }
 
 sum() {
-	sha256sum | cut -c 1-64
+	set -- "$(sha256sum)"
+	printf '%.64s\n' "$1"
 }
 
 # Print standard input as one line of base64.
@@ -128,14 +131,30 @@ nap() {
 
 # ---- the boundary
 
+# Set $path_rules to WORD:PATTERN for each `never`, `read` and `hash` line. A shell reads a file one
+# byte at a time, which is too slow to repeat for every watched file.
+read_path_rules() {
+	local word pattern
+	if [ -n "$path_rules" ]; then
+		return 0
+	fi
+	while read -r word pattern _ || [ -n "$word" ]; do
+		case $word in
+		never | read | hash) path_rules="$path_rules $word:$pattern" ;;
+		esac
+	done <"$lib/boundary"
+}
+
 # listed WORD TEXT: true if the boundary has a line "WORD PATTERN" that matches. The status is 1
 # if it has none, and 2 if it cannot be read.
 listed() {
-	local word pattern
-	while read -r word pattern _ || [ -n "$word" ]; do
-		if [ "$word" != "$1" ]; then
+	local IFS=' ' rule pattern
+	read_path_rules || return 2
+	for rule in $path_rules; do
+		if [ "${rule%%:*}" != "$1" ]; then
 			continue
 		fi
+		pattern=${rule#*:}
 		case $2 in
 		$pattern) return 0 ;;
 		esac
@@ -143,7 +162,7 @@ listed() {
 		case $1:$2/ in
 		never:${pattern%/}/*) return 0 ;;
 		esac
-	done <"$lib/boundary" || return 2
+	done
 	return 1
 }
 
@@ -355,7 +374,10 @@ phase() {
 
 # was LINE: true if the state had this line before the job.
 was() {
-	printf '%s\n' "$state" | grep -qxF -- "$1"
+	case $newline$state$newline in
+	*"$newline$1$newline"*) ;;
+	*) return 1 ;;
+	esac
 }
 
 # old KEY: print the rest of each line of that state that begins with the key.
@@ -574,6 +596,7 @@ serve_watch() {
 	written=" $(tr '\n' ' ' 2>/dev/null <"$var/written") "
 	. "$lib/watch.sh"
 	host_key=$(cat "$var/key")
+	read_path_rules
 	if chroot --version >/dev/null 2>&1; then
 		has_userspec=yes
 	fi
@@ -1405,9 +1428,9 @@ serve() {
 	esac
 	select_job "$name"
 	is_number "$seen" || refuse "invalid request"
-	case "$1 $request" in
+	case $1:$request in
 	# Otherwise a stolen key could turn off the timer of an approved job, or run its rollback steps.
-	'apply keep' | 'apply undo' | 'apply renew') is_sender || refuse "the job $id has another sender" ;;
+	apply:keep | apply:undo | apply:renew) is_sender || refuse "the job $id has another sender" ;;
 	esac
 	case "$1 $request" in
 	'apply start') start "$hash" ;;
