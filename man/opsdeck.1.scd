@@ -241,7 +241,7 @@ file: its lines are restricted when each node that needs them has the gate, and 
 last such node. The report says what is pending.
 
 If one of the two accounts had a shell, its processes and jobs are ended, and a home with files
-of its own is moved to _/home/NAME.old-XXXXXX_.
+of its own is moved to _/home/NAME.old-XXXXXX_. An account that had a shell also gets a new user ID.
 
 Jump hosts are enrolled too. The read key can connect through one only to the hosts behind it, so a
 new host there needs an enrolment. Root's key never forwards: such a jump host gets the

@@ -71,6 +71,13 @@ as_login() {
 	fi
 }
 
+# Print a number below those of all accounts and groups from 700 to 779. Like useradd, leave the
+# gaps alone, since renumber_account makes them.
+unused_number() {
+	awk -F : -v lowest=780 '$3 >= 700 && $3 < lowest { lowest = $3 } { used[$3] }
+		END { for (n = lowest - 1; n in used; n--) continue; print n }' /etc/passwd /etc/group
+}
+
 # make_login NAME: an account of opsdeck's own gets its home and its shell in confine_account.
 make_login() {
 	local number=779
@@ -78,9 +85,7 @@ make_login() {
 		return 0
 	fi
 	if ! command -v useradd >/dev/null; then
-		while grep -q "^[^:]*:[^:]*:$number:" /etc/passwd /etc/group; do
-			number=$((number - 1))
-		done
+		number=$(unused_number) || exit
 		echo "$1:x:$number:" >>/etc/group || exit
 		echo "$1:*:$number:$number::$(new_home "$1"):/bin/false" >>/etc/passwd || exit
 		return 0
@@ -106,12 +111,26 @@ threads_of() {
 		xargs -r grep -ls '^State:.[^ZX]' | cut -d / -f 5
 }
 
+# Print the processes of sshd for logins to the account. They belong to root, and can be kept waiting
+# before they start the shell that the account had when they began.
+pending_logins_of() {
+	local pid
+	printf '%s\n' /proc/[0-9]*/cmdline | xargs grep -Els "^sshd(-session)?: $1 \[priv]" |
+		while IFS=/ read -r _ _ pid _; do
+			# The containers of this host have logins of the same name.
+			if [ "$(readlink "/proc/$pid/ns/pid")" = "$(readlink /proc/self/ns/pid)" ]; then
+				echo "$pid"
+			fi
+		done
+}
+
 # An open connection keeps the rights that its key had at the login.
 end_sessions() {
 	local threads
 	if [ "$(id -u "$1")" = 0 ]; then
 		return 0
 	fi
+	pending_logins_of "$1" | xargs -r kill -KILL
 	# Only the account itself can signal all of its processes at once, however fast they fork.
 	as_login "$1" 'kill -KILL -1'
 	for _ in 1 2 3 4 5 6 7 8 9 10; do
@@ -176,6 +195,18 @@ set_shell() {
 	fi
 }
 
+# Somebody who had the account's shell may have left a way back to its user ID, such as a
+# set-user-ID file. With that ID, they could take over the output of the gate.
+renumber_account() {
+	local number
+	number=$(unused_number) || return
+	if command -v usermod >/dev/null; then
+		usermod -u "$number" "$1"
+	else
+		sed -i "s/^\($1:[^:]*\):[0-9]*/\1:$number/" /etc/passwd
+	fi
+}
+
 # Dropbear refuses a login whose shell is not in /etc/shells.
 list_shell() {
 	if [ -z "$dropbear" ] || grep -qsxF "$1" /etc/shells; then
@@ -191,10 +222,10 @@ list_shell() {
 # confine_account LOGIN SHELL LINE. A real shell would read startup files before the forced command,
 # and the owner of a home can replace its authorized_keys. So the account has neither.
 confine_account() {
-	local home old_home
-	home=$(new_home "$1") old_home=$(passwd_field "$1" 6)
+	local home old_home old_shell
+	home=$(new_home "$1") old_home=$(passwd_field "$1" 6) old_shell=$(passwd_field "$1" 7)
 	list_shell "$2" || exit
-	if [ "$old_home:$(passwd_field "$1" 7)" != "$home:$2" ] ||
+	if [ "$old_home:$old_shell" != "$home:$2" ] ||
 		[ -z "$(find "$home" -maxdepth 0 -user 0 2>/dev/null)" ]; then
 		# The shell comes first, so that no new login can undo the rest.
 		set_shell "$1" "$2" || exit
@@ -203,6 +234,9 @@ confine_account() {
 		if [ "$old_home" != "$home" ]; then
 			retire_home "$1" "$home"
 			usermod -d "$home" "$1" || exit
+		fi
+		if [ "$old_shell" != /bin/false ]; then
+			renumber_account "$1" || fail "cannot give $1 a new user ID: end its processes, and enrol again"
 		fi
 	fi
 	mkdir -p "$home/.ssh" || exit

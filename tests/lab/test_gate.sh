@@ -61,7 +61,8 @@ for h in web1 node2; do
 done
 on node2 sh -ec 'userdel -r opsdeck-read; userdel -r opsdeck-apply; rm -r /usr/bin/sudo /etc/sudoers*' 2>/dev/null
 on web1 tee -a /home/max/.ssh/authorized_keys <"$key_dir/read.pub" >/dev/null
-with read opsdeck-read@web1 -n 'mkdir .kube; touch .kube/config; echo "@daily id" | crontab -; exec sleep 1001' >/dev/null &
+with read opsdeck-read@web1 -n 'mkdir .kube; touch .kube/config; echo "@daily id" | crontab -
+	install -m 4755 /usr/bin/id /var/tmp; exec sleep 1001' >/dev/null &
 install_build
 add_check
 give_max_his_key
@@ -85,7 +86,17 @@ screen_close
 
 say "the last node confines them, and nothing of a thief remains"
 until_true 10 "the thief's session" on web1 pgrep -fx 'sleep 1001'
+# On Debian 12, the account itself can make a login wait, with a pipe as its .pam_environment.
+on web1 sh -c 'echo "session optional pam_exec.so type=open_session /bin/sleep 1002" >>/etc/pam.d/sshd'
+with read opsdeck-read@web1 -n id >"$tmp/delayed" &
+delayed=$!
+until_true 10 "the thief's delayed login" on web1 pgrep -f 'slee[p] 1002'
+on web1 sed -i /1002/d /etc/pam.d/sshd
 enrol --all
+on web1 pkill -f 'slee[p] 1002' || true
+wait $delayed
+lacks "$(cat "$tmp/delayed")" uid= "the delayed login"
+lacks "$(on web1 /var/tmp/id)" opsdeck- "a set-user-ID file of the old account"
 lacks "$said" 'not confined' "the report"
 holds "$said" 'old home of opsdeck-read .*[.]kube' "the report"
 same "$(on web1 sh -c 'pgrep -fx "sleep 1001"; ls /var/spool/cron/crontabs; find /home/opsdeck-read ! -user root')" '' "the thief's"
