@@ -61,7 +61,7 @@ say "after a power failure, only the steps that have begun are rolled back"
 start 'web1 as myself' '{command: [/usr/bin/sleep, "300"], host: web1, timeout: 6m}, {command: [/usr/bin/id], host: web1}' \
 	'rollback: [{command: [/usr/bin/touch, /srv/undone.2], host: web1, undoes: /usr/bin/id},
 	{command: [/usr/bin/touch, /srv/undone.1], host: web1, undoes: sleep}]'
-holds "$view" 'if the change fails: run, as root, /usr/bin/touch' "the review"
+holds "$view" 'if the change fails: run, as root, `/usr/bin/touch' "the review"
 until_true 60 "the first step" on web1 pgrep -fx '/usr/bin/sleep 300'
 on web1 systemctl poweroff --force --force 2>/dev/null || true
 boot web1

@@ -137,7 +137,7 @@ review P-12
 terminal new-session -d -s narrow -x 80 -y 40 "$opsdeck proposal show P-12; cat"
 is_printed() { screen=$(terminal capture-pane -p -t narrow) && case $screen in *'end of change'*) ;; *) false ;; esac }
 until_true is_printed
-has "$screen" "On db1: run /usr/bin/ls -l /root"
+has "$screen" "On db1: run \`/usr/bin/ls -l /root\`"
 is "$(printf '%s\n' "$screen" | grep -c '^ *Risks *none' || true)" 0
 
 step="a rejected proposal says so, by whom and why"

@@ -104,8 +104,8 @@ runs restore "$(propose "{revert: $id}")"
 step="the first lines of a review name everything that can run"
 review "$(change "$migrate" "$restore, {path: $tmp/open, do: folder, mode: '0777', host: a}" "$(db b test)")"
 lead=${view%%Reason*}
-has "$lead" "On a, if the change fails: run $tmp/db restore, then"
-has "$lead" "On b, to verify: run $tmp/db test"
+has "$lead" "On a, if the change fails: run \`$tmp/db restore\`, then"
+has "$lead" "On b, to verify: run \`$tmp/db test\`"
 has "$lead" "$tmp/open: EVERYBODY"
 lacks "$lead" "NO WAY BACK"
 
@@ -184,7 +184,13 @@ has "${view%%Reason*}" "$tmp/3, $tmp/4"
 script() { printf 'command: [/bin/bash, -ec, "%s | cat # quietly\\nid\\n"], host: a' "$tmp/db $1"; }
 review "$(propose "{title: t, reason: r, runbook: db, steps: [$save, {$(script migrate)}],
   rollback: [{$(script restore), undoes: migrate}]}")"
-has "${view%%Reason*}" "if the change fails: run the script: $tmp/db restore | cat # quietly (line 2) id"
+has "${view%%Reason*}" "if the change fails: run the script \`$tmp/db restore | cat # quietly (line 2) id\`"
+
+step="the first lines show where a command ends, and where a link leads"
+review "$(propose "{title: t, reason: r, runbook: db, steps: [{command: [/bin/echo, 'x\`,', then, y], host: a},
+  {path: $tmp/link, do: link, to: /srv/x, host: a}]}")"
+has "${view%%Reason*}" "run \`/bin/echo 'x<U+0060>,' then y\`, then"
+has "${view%%Reason*}" "$tmp/link to=/srv/x"
 
 step="a stored proposal without links is shown, but does not run"
 id=$(change "$save, $(db a 'migrate, --old')" "$restore")

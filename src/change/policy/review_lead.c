@@ -86,11 +86,13 @@ static char *verb_of(const struct decide_review *in, const struct step *s, size_
 	return words ? xstrdup(words) : xasprintf("%s the %s", s->verb, s->kind);
 }
 
-/* For a command, its whole line. Heap. */
-static char *object_of(const struct step *s)
+/* The whole command, in backquotes that it cannot close. Without them, its arguments could pass
+ * for the rest of our sentence. Heap. */
+static char *command_of(const struct step *s)
 {
 	CLEANUP(buf_finish) struct buf line = {0};
 	CLEANUP(strs_finish) struct strs script = {0};
+	struct buf quoted = {0};
 
 	if (step_script(s))
 		strs_split(&script, step_script(s), '\n');
@@ -101,11 +103,33 @@ static char *object_of(const struct step *s)
 		if (str_blank(script.v[i]))
 			continue;
 		if (line.len)
-			buf_addf(&line, " (line %zu) %s", i + 1, script.v[i]);
-		else
-			buf_addf(&line, "the script: %s", script.v[i]);
+			buf_addf(&line, " (line %zu) ", i + 1);
+		buf_adds(&line, script.v[i]);
 	}
-	return xstrdup(line.len ? line.data : s->object);
+	buf_adds(&quoted, script.n ? "the script `" : "`");
+	for (const char *p = buf_str(&line); *p; p++) {
+		if (*p == '`')
+			buf_adds(&quoted, "<U+0060>");
+		else
+			buf_addc(&quoted, *p);
+	}
+	buf_addc(&quoted, '`');
+	return buf_take(&quoted);
+}
+
+/* The object with its params, which can decide what runs: the target of a link, for example. The id
+ * of a copy would tell the reader nothing. Heap. */
+static char *object_of(const struct step *s)
+{
+	struct buf text = {0};
+
+	if (s->argv.n)
+		return command_of(s);
+	buf_adds(&text, s->object);
+	for (size_t i = 0; i < s->params.keys.n; i++)
+		if (!str_eq(s->params.keys.v[i], "copy"))
+			buf_addf(&text, " %s=%s", s->params.keys.v[i], s->params.values.v[i]);
+	return buf_take(&text);
 }
 
 /* Only references may be left out: anything else can run, or decide what runs. Heap. */
