@@ -62,7 +62,7 @@ static void read_command(struct judge_reading *g, const char *name, const struct
 		.read = p->state == PARSE_READ,
 		.absent = p->state == PARSE_ABSENT,
 		.sudo_missing = p->state == PARSE_SUDO_MISSING,
-		.optional = doc_get_bool(command, "optional", false) &&
+		.optional = doc_get_bool(command, "optional", false) && !p->too_large &&
 			    !(s && (is_incomplete(s) || is_cut_document(p, command, s))),
 		.why = p->why,
 		.exit_status = s ? s->exit_status : -1,

@@ -108,7 +108,8 @@ static bool not_ended(struct parsed *out, const struct sample *s)
 }
 
 /* BusyBox answers an option that it does not know with its usage, and with exit status 1, which
- * many checks expect for a missing file. */
+ * many checks expect for a missing file. A file name in an error can imitate the usage, so this
+ * never discards output. */
 static char *busybox_refusal(const char *err)
 {
 	CLEANUP_FREE char *said = first_line(err, "");
@@ -134,7 +135,7 @@ static bool unusable(
 		fail(out, PARSE_FAILED, first_line(out->err, "is not installed"));
 	} else if (s->exit_status == EXIT_NOT_EXECUTABLE) {
 		fail(out, PARSE_FAILED, first_line(out->err, "cannot be executed"));
-	} else if (s->exit_status && strstr(out->err, ") multi-call binary")) {
+	} else if (s->exit_status && !s->out_len && strstr(out->err, ") multi-call binary")) {
 		fail(out, PARSE_FAILED, busybox_refusal(out->err));
 	} else if (!exit_is_expected(command, s, kind)) {
 		CLEANUP_FREE char *said = first_line(out->err, "");
@@ -242,8 +243,10 @@ static void read_value(
 			fail(out, PARSE_FAILED, first_line(out->err, "printed nothing"));
 		return;
 	}
-	if (!has_files(kind) && read_text(out, kind, options, s, &e))
+	if (!has_files(kind) && read_text(out, kind, options, s, &e)) {
 		fail(out, PARSE_FAILED, xasprintf("cannot be read: %s", e.msg));
+		out->too_large = e.code == ERR_LIMIT;
+	}
 }
 
 static void redact_into(char **out, size_t *len, const struct redact *r, const char *s, size_t n)

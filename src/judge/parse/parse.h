@@ -6,6 +6,7 @@
 #ifndef OPSDECK_JUDGE_PARSE_PARSE_H
 #define OPSDECK_JUDGE_PARSE_PARSE_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/err.h"
@@ -32,6 +33,7 @@ struct parsed {
 	size_t out_len;
 	char *err; /* redacted stderr */
 	size_t err_len;
+	bool too_large; /* PARSE_FAILED: more lines or fields than a parser takes */
 };
 
 /*

@@ -146,6 +146,30 @@ static void nothing_read_is_unknown_though_all_was_optional(void **state)
 	judge_answer_finish(&a);
 }
 
+static void optional_does_not_excuse_too_many_lines(void **state)
+{
+	static char flood[2 * 50001 + 1];
+	struct sample samples[] = {
+		{.check = (char *)"t", .command = (char *)"c", .out = flood, .out_len = 2},
+		{.check = (char *)"t",
+			.command = (char *)"d",
+			.out = flood,
+			.out_len = sizeof flood - 1}};
+	const struct judge_request r = {
+		.host = "web1", .check = "t", .samples = samples, .sample_count = 2};
+	struct judge_answer a;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof flood - 1; i++)
+		flood[i] = i % 2 ? '\n' : 'x';
+	a = judged_of(HEAD "commands: {c: {argv: [/bin/c], read: lines},\n"
+			   "  d: {argv: [/bin/d], read: lines, optional: true}}\n"
+			   "facts: '1'\nitems: '[]'\nok: '\"fine\"'\n",
+		&r);
+	assert_string_equal(a.finding.summary, "d: cannot be read: more than 50000 lines");
+	judge_answer_finish(&a);
+}
+
 static void metrics_and_ok_fail_for_themselves(void **state)
 {
 	struct judge_answer a = judged(LINES
@@ -412,6 +436,7 @@ int main(void)
 		cmocka_unit_test(an_item_that_a_rule_tells_is_left_out_only_if_one_does),
 		cmocka_unit_test(what_fails_in_jq_is_unknown),
 		cmocka_unit_test(nothing_read_is_unknown_though_all_was_optional),
+		cmocka_unit_test(optional_does_not_excuse_too_many_lines),
 		cmocka_unit_test(metrics_and_ok_fail_for_themselves),
 		cmocka_unit_test(a_fingerprint_belongs_to_what_is_wrong),
 		cmocka_unit_test(lines_are_a_set_with_exceptions),

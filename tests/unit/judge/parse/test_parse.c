@@ -134,6 +134,8 @@ static void what_cannot_be_read_says_why(void **state)
 		{"{read: lines, exits: [0, 1]}", "",
 			"find: unrecognized: -ls\nBusyBox v1.35.0 () multi-call binary.\n",
 			"BusyBox cannot do this: find: unrecognized: -ls", 1, PARSE_FAILED},
+		{"read: lines", "x", "find: '/) multi-call binary'", "exit status 1", 1,
+			PARSE_FAILED},
 		{"read: exit", "", "", "is not installed", 127, PARSE_FAILED},
 		{"read: lines", "x", "denied", "denied", 126, PARSE_FAILED},
 		{"read: tar", "", "", "cannot be read", 0, PARSE_FAILED},
