@@ -56,8 +56,10 @@ facts: |
     else null end;
   def is_watched: ($params.opsdeck_watch | list) as $watch | "\(.home)/.ssh/authorized_keys"
     | one_of($watch) or (split("/") | .[2] = "*" | join("/") | one_of($watch));
-  [.users.value | list[] | split(":") | select(length == 7)
-    | {name: .[0], uid: .[2], gid: .[3], home: .[5], shell: (if .[6] == "" then "/bin/sh" else .[6] end)}] as $users
+  # An account can choose a full name that makes redaction replace the rest of its line. "+" and "-" refer to NIS.
+  [.users.value | list[] | split(":") | select(length == 7 or (.[0] | trim[:1] | IN("#", "+", "-") | not))
+    | {name: .[0], uid: .[2], gid: .[3], home: .[5],
+       shell: (if length != 7 then "(unreadable line)" elif .[6] == "" then "/bin/sh" else .[6] end)}] as $users
   | ([.status.value | list[] | words | {key: .[0], value: .[1]}] | from_entries) as $passwords
   # opsdeck adds its own system accounts, and their keys. The check `files` compares those keys.
   | [$users[] | select((.uid | num | . > 0 and . < 1000) and (.name | IN("opsdeck", "opsdeck-read", "opsdeck-apply")))

@@ -4,7 +4,7 @@ about: >
   /etc/anacrontab, the users' crontabs, and the names of the scripts in /etc/cron.daily and the like
   (/etc/periodic on Alpine). For a link, the name of its target is compared, but not the content.
   Variables that can change what a job runs are compared too; of those that could be secret, only the names.
-  Warns about files in /etc/cron.d that cron ignores because of their name.
+  The jobs of at(1) are not compared. Warns about files in /etc/cron.d that cron ignores because of their name.
 system: cron
 list: 1
 applies: {tags: [linux]}
@@ -27,8 +27,16 @@ commands:
     optional: true
     read: {kind: lines, empty: true}
 facts: |
-  # A job starts with its minute or with "@daily"; other lines are comments and variables.
-  def is_job: .[:1] as $first | $first != "" and ("0123456789*@~-" | contains($first));
+  def has_schedule: .[:1] as $first | "0123456789*@~-" | contains($first);
+  # The scripts of at(1) and their output, and BusyBox's list of changed crontabs.
+  def is_other_spool: any(startswith("/var/spool/cron/atjobs/", "/var/spool/cron/atspool/"); .)
+    or IN("/etc/crontabs/cron.update", "/var/spool/cron/crontabs/cron.update");
+  # A line that is not recognised counts as a job: redaction may have replaced its schedule.
+  def kind: if .line == "" or (.line | startswith("#")) then null
+    elif .line | has_schedule then "job"
+    elif .file | is_other_spool then null
+    elif .line | split("=") | length > 1 and (.[0] | words | length) == 1 then "variable"
+    else "job" end;
   # cron takes a NUL byte for the end of a line, but grep does not repeat the file's name after it.
   def with_file: if startswith("/") then . else "(after a NUL byte):\(.)" end;
   def is_usual: (.name | IN("MAILTO", "MAILFROM", "LOGNAME", "RANDOM_DELAY", "START_HOURS_RANGE"))
@@ -36,15 +44,13 @@ facts: |
     or (.name == "PATH" and .value != "" and (.value | split(":")
         | all(ltrimstr("/usr") | ltrimstr("/local") | IN("/bin", "/sbin", "/lib/sysstat"))));
   def chooses_code: IN("SHELL", "HOME") or startswith("LD_") or any(endswith("PATH", "ENV", "LIB"); .);
-  # The jobs of at(1) are scripts that set a whole environment.
-  def variable: select((.line | contains("=") and ((is_job or startswith("#")) | not))
-      and (.file | startswith("/var/spool/cron/atjobs/") or startswith("/var/spool/cron/atspool/") | not))
+  def variable: select(kind == "variable")
     | . + (.line | split("=") | {name: .[0], value: (.[1:] | join("="))}
            | map_values(words | join(" ") | ltrimstr("\"") | rtrimstr("\"")))
     | select(is_usual | not) | "\(.file) \(.name)=\(if .name | chooses_code then .value else "..." end)";
   [.tables.value // [] | .[] | with_file | split(":") | {file: .[0], line: (.[1:] | join(":") | words | join(" "))}
    | select(.file | (endswith("/.placeholder") or contains("/.SEQ")) | not)] as $lines
-  | {jobs: [$lines[] | select(.line | is_job)],
+  | {jobs: [$lines[] | select(kind == "job")],
      variables: [$lines[] | variable],
      scripts: [.scripts.value // [] | .[] | select(endswith("/.placeholder") | not)],
      links: (.links.value | list),

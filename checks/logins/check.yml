@@ -39,7 +39,7 @@ facts: |
   def is_window: (.[1] // "" | startswith("pts/")) and (.[2] | place
     | . == "local" or startswith("tmux(") or contains(":S.") or (startswith(":") and (startswith("::") | not)));
   # The last line is "wtmp begins ..." or "btmp begins ...".
-  def entries: .value | list[] | select(contains(" begins ") | not) | words;
+  def entries: .value | list[] | words | select(.[1] != "begins");
   {no_last: (.last.status == "absent"), who_lines: (.who.value | length), failed: ([.failed | entries] | length),
    places: [.last, .recent | entries | select(IN(.[0]; "reboot", "shutdown", "runlevel") or is_window | not)
      | "\(.[0]) \(.[2] | place)"],

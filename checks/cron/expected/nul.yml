@@ -1,2 +1,2 @@
 state: drift
-summary: "4 not in the reference: +(after a NUL byte) * * * * * two; +/var/spool/cron/crontabs/luna * * * * * one; +/var/spool/cron/crontabs/luna * * * * * three"
+summary: "5 not in the reference: +(after a NUL byte) * * * * * two; +(after a NUL byte) /etc/cron.d/forged:0 3 * * * root backup; +/var/spool/cron/crontabs/luna * * * * * one"

@@ -24,6 +24,8 @@ cron_job='17 * * * * root /usr/bin/true'
 turns cron "echo '$cron_job' >/etc/cron.d/hand" 'rm /etc/cron.d/hand' drift '/etc/cron.d/hand'
 turns cron "echo '$cron_job' >/etc/cron.d/hand.bak" 'rm /etc/cron.d/hand.bak' warn 'hand.bak'
 turns cron 'printf "#\000\n@reboot /usr/bin/true\n" | crontab -u luna -' 'crontab -u luna -r' drift 'luna @reboot'
+job_like_a_key() { printf '# -----BEGIN PRIVATE KEY-----\n%064d-59 * * * * id\n' 0 | crontab -u luna -; }
+turns cron job_like_a_key 'crontab -u luna -r' drift 'luna .*-59 '
 turns cron 'install -m 0755 /usr/bin/true /etc/cron.daily/hand' 'rm /etc/cron.daily/hand' \
 	drift 'script /etc/cron.daily/hand'
 turns cron 'ln -s /etc/crontab /etc/cron.d/hand' 'rm /etc/cron.d/hand' drift 'link /etc/cron.d/hand -> /etc/crontab'

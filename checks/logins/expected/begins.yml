@@ -1,0 +1,2 @@
+state: drift
+summary: "1 not in the reference: +eve it"
