@@ -280,7 +280,8 @@ is_trusted FILE
 
 *optional*
 	If true, the finding is not unknown when only this command fails. It still is if the command
-	is not listed, runs out of time, or prints more than *cap*.
+	is not listed, runs out of time, or prints more than *cap* or 50000 lines. Do not use it
+	if an account can make the command fail and so remove an alarm.
 
 *exits*
 	The exit statuses that are valid results: a list, or any. The default is [0], and
@@ -432,6 +433,9 @@ holds(X), one_of($params.x)
 
 map_unless_null(F), join_nonempty(", ")
 	Like map and join, but null stays null, and empty texts are left out.
+
+find_errors(ROOTS)
+	The errors of a *find*(1) command which mean that it has missed something below the list ROOTS.
 
 epoch, ctime
 	The epoch seconds of "2026-11-01T03:00:00Z" or "Sun Nov  1 03:00:00 2026"; else

@@ -8,8 +8,9 @@
 
 cd /proc || exit
 run=$(awk '$5 == "/run" { device = $3 } END { print device }' self/mountinfo)
+# An account can name the cgroups below its user@UID.service, so that match swallows any id there.
 printf '%s\n' [0-9]*/cgroup [0-9]*/status |
-	xargs grep -sHoE '(conmon-)?[0-9a-f]{64}|^(Name|NSpid|CapBnd):.*' | awk '
+	xargs grep -sHoE '/user@[1-9].*|(conmon-)?[0-9a-f]{64}|^(Name|NSpid|CapBnd):.*' | awk '
 { pid = $1 + 0 }
 /^[0-9]+\/cgroup:[0-9a-f]+$/ && !(pid in id) { id[pid] = substr($0, length($0) - 63, 12) }
 /^[0-9]+\/status:Name:\t(runc|crun)/ { is_runtime[pid] = 1 }

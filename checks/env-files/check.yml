@@ -26,17 +26,19 @@ facts: |
   # "rw" or "r-" from the mode
   def can: if .[1:] == "w" then "write" elif .[:1] == "r" then "read" else null end;
   {dir: $params.env_dir, exit: .files.exit, error: (.files.stderr | lines | first),
+   missed: (.files | find_errors([$params.env_dir])[0]),
    files: [.files.value | list[] | entry
      | select(.path | IN($params.env_ignore | list[]) | not)
-     | select(.path | split("/") | last | endswith(".env") or startswith(".env."))
+     # Redaction may have replaced the end of the path.
+     | select(.path | split("/") | last | endswith(".env") or startswith(".env.") or contains("[secret-"))
      | .others_can = (.mode[7:9] | can)
      | .group_can = (if .group | IN("root", ($params.env_groups | list[])) then null else .mode[4:6] | can end)
      | .line = (if .others_can == "read" then "everybody \(.path)"
          elif .others_can == null and .group_can then "group \(.group) \(.path)" else null end)]}
 rules:
-  - when: .exit == 1 and .files == []
+  - when: .missed != null or (.exit == 1 and .files == [])
     state: unknown
-    say: '"cannot search \(.dir): \(.error)"'
+    say: '"cannot search \(.dir): \(.missed // .error)"'
 items: |
   [.files[] | "\(.mode) \(.owner):\(.group)" as $mode | {name: .path, line}
      + (if .others_can == "write" then crit("its mode lets everybody write it (\($mode)): run chmod 0600")

@@ -98,9 +98,8 @@ facts: |
           | {name: .} + crit("others can read the secrets in it: run chmod go-rwx")]
        + [(.writable.value | list) - $ignored | .[] | {name: .} + crit("everybody can write to it: run chmod o-w")]
        + $own),
-     # In an unprivileged container, lost+found belongs to the root of the node.
-     denied: ([.open.stderr, .writable.stderr | lines[]
-       | select(contains("ermission denied") and (contains("/lost+found") | not))] | first)}
+     denied: ([.open, .writable
+       | find_errors(["/home", "/root", "/srv", "/opt", "/var/www", "/var/lib", "/etc", "/usr/local"])[]] | first)}
 rules:
   - when: .denied != null
     state: unknown

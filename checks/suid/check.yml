@@ -23,7 +23,6 @@ commands:
     argv: [/usr/bin/find, "{each}", -xdev, -perm, /6000, -type, f, -ls]
     sudo: true
     exits: [0, 1]
-    optional: true
     timeout: 25s
     read: {kind: lines, empty: true}
   capabilities:
@@ -44,11 +43,10 @@ facts: |
        | (.[10:] | join(" ")) as $path | {path: $path, mode: $mode, entry: "\($mode) \(.[4]) \(.[5]) \($path)"}],
      capabilities: [.capabilities.value | list[] | words | {path: .[0], gives: .[1], entry: "cap \(.[1]) \(.[0])"}],
      error: (.files.stderr | lines | first),
-     # In an unprivileged container, lost+found belongs to the root of the node.
-     denied: [.files.stderr | lines[] | select(contains("ermission denied") and (contains("/lost+found") | not))]}
+     denied: [(.files | find_errors(["/"])[]), (.more.each | list[] | find_errors([.name])[])]}
   | .suspects = [(.files + .capabilities)[] | select(.entry | IN($excepted[]) | not)]
 rules:
-  - when: .denied != []
+  - when: .denied != [] and .files != []
     state: unknown
     say: >
       "\(.denied | length | count_text("folder"; "folders")) could not be searched: \(.denied[0])"

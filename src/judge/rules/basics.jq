@@ -31,6 +31,13 @@ def after_colon: if . == null or . == "" then "" else ": \(tostring | .[:240])" 
 # Like map, but null stays null: an unread list is not an empty one.
 def map_unless_null(f): if . == null then null else map(f) end;
 
+# ---- commands ----
+# The errors of a find(1) that has missed something below $roots. They quote names that any account can choose, so
+# only what is known to be harmless is left out. In an unprivileged container, lost+found belongs to the node's root.
+def find_errors($roots): [.stderr | lines | list[] | ltrimstr("/usr/bin/") | select(startswith("find: "))
+  | select(endswith(": No such file or directory") or startswith("find: File system loop detected") | not)]
+  - [$roots[] | "find: '\(rtrimstr("/"))/lost+found': Permission denied"];
+
 # ---- time ----
 # RFC 3339 with any fraction and Z or an offset (+0100 too), to epoch seconds; null for anything else.
 def epoch: . as $text | [try fromdateiso8601 catch try ($text | capture("^(?<at>[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2})([.][0-9]+)?(?<zone>Z|[+-][0-9]{2}:?[0-9]{2})$")
