@@ -32,11 +32,21 @@ commands:
   # su takes its tag from the name by which it was called.
   su:
     argv: [/usr/bin/journalctl, -aq, --no-pager, -o, short-iso-precise, "--since=-{sudo_failures_hours}h",
-      -n, "1000", -g, "FAILED SU|login failures|not permitted|failed auth",
+      -n, "1000", -g, "FAILED SU|login failures|command not permitted|failed auth|authentication failure;",
       SYSLOG_IDENTIFIER=su, SYSLOG_IDENTIFIER=su-l, SYSLOG_IDENTIFIER=doas, +, _EXE=/usr/bin/su]
     sudo: true
     present: /usr/bin/journalctl
     exits: [0, 1]
+    cap: 1M
+    read: {kind: log, empty: true}
+  # Successes, which tell a corrected typo from a guess. With this transport, the kernel vouches for the PID.
+  allowed:
+    argv: [/usr/bin/journalctl, -aq, --no-pager, -o, short-iso-precise, "--since=-{sudo_failures_hours}h",
+      -n, "500", -g, "TTY=(pts|tty)|^.to ", -t, sudo, -t, su, _TRANSPORT=syslog]
+    sudo: true
+    present: /usr/bin/journalctl
+    exits: [0, 1]
+    optional: true
     cap: 1M
     read: {kind: log, empty: true}
   alive:
@@ -58,12 +68,6 @@ commands:
     present: /var/log/secure
     cap: 2M
     read: {kind: log, empty: true}
-  # sudo-rs may be installed under the name sudo.
-  sudo_rs:
-    argv: [/usr/bin/grep, -ls, sudo-rs, /usr/local/bin/sudo, /usr/bin/sudo]
-    exits: [0, 1, 2]
-    optional: true
-    read: {kind: lines, empty: true}
 facts: |
   # USER : REASON ; PWD=/ ; USER=root ; COMMAND=/usr/bin/id
   def sudo_failure: (contains(" TTY=") and (contains(" TTY=unknown") | not)) as $tty
@@ -75,31 +79,43 @@ facts: |
     elif contains("a password is required") then "no password given"
     elif contains("account validation failure") or contains("PAM account management error") then "account refused"
     elif contains("you must have a tty") then "no terminal" else empty end)};
-  def failure($original): .tag as $tag | .text
+  def failure: . as {$tag, $matched} | .text
     | if ($tag == "su" or $tag == "su-l") and contains("FAILED SU ") then
         {user: (split(") ")[1] | words[0]), why: "failed su"}
       elif startswith("pam_faillock(") and contains("Consecutive login failures for user ") then
         {user: (split(" for user ")[1] | words[0]), why: "locked by PAM"}
-      elif ($tag == "sudo-rs" or ($tag == "sudo" and ($original | not)))
-        and startswith("pam_") and contains("authentication failure;") then
-        {user: (split("ruser=")[1] | words[0]), why: "wrong password"}
+      elif startswith("pam_") and contains("authentication failure;") then
+        {user: (split("ruser=")[1] // "" | split(" ")[0]), why: "wrong password", pam: true}
       elif $tag == "sudo" then sudo_failure
       elif startswith("command not permitted for ") or startswith("failed auth for ") then
         {user: (split(" for ")[1] | words[0] | rtrimstr(":")), why: "refused by doas"}
+      # The name by which su is called can garble its line, but journalctl has found a failure in it.
+      elif $matched then {user: "?", why: "failed su"}
       else empty end;
+  # "USER : TTY=pts/0 ; ..." or "(to root) USER on pts/0"
+  def success: .text[:200] | words
+    | if .[0] == "(to" then .[2] elif .[1] == ":" and (.[2] // "" | startswith("TTY=")) then .[0] else empty end
+    | {user: .};
+  # PAM logs a wrong password at once, but sudo and su log the outcome only if they are not killed first. So PAM's line
+  # counts unless an outcome follows it. Log files have no PID in these lines, so they are paired by user there.
+  def outcomes($by_pid): group_by(if $by_pid then .pid else .user end)[] | sort_by([.at, (.pam | not)])
+    | (.[] | select(.why and (.pam | not))),
+      (reduce .[] as $event ([];
+         if $event.pam then (if $by_pid then [] else . end) + [$event]
+         elif .[-1].at > $event.at - 300 or ($by_pid and $event.why) then .[:-1] else . end) | .[]);
   # `sudo -n` of opsdeck's own logins, without a terminal, for a command that has no sudoers line. The check that needs
   # it says so. With `!authenticate` sudo words it differently.
   def is_probe: (.tty | not) and (.why | IN("no password given", "command not allowed"))
     and (.user | one_of($params.opsdeck_logins));
   $params.sudo_failures_hours as $hours | ($now - $hours * 3600) as $since
-  | [(.denied, .pam | .value | list[]), (.su.value | list[] | .tag = "su")] as $journal
+  | [(.denied, .pam | .value | list[]), (.su.value | list[] | . + {tag: "su", matched: true})] as $journal
   | ($journal != [] or any(.alive.value | list[]; .at > $since)) as $has_journal
   | (if $has_journal then $journal else [.authlog, .secure | .value | list[]] end) as $lines
-  # The original sudo logs wrong passwords itself. PAM's lines would count them twice, and every corrected typo too.
-  | (if .sudo_rs.value then .sudo_rs.value == []
-     else any($lines[]; .tag == "sudo" and (.text | contains(" incorrect password attempt"))) end) as $original
-  | [$lines[] | select((.tag | IN("sudo", "sudo-rs", "su", "su-l", "doas")) and .at > $since)
-     | {times: (.times // 1)} + failure($original) | select(is_probe | not)] as $failures
+  | def events(f): .[] | select((.tag | IN("sudo", "sudo-rs", "su", "su-l", "doas")) and .at > $since)
+      | {at, pid, times: (.times // 1)} + f;
+    ([($lines | events(failure) | select(is_probe | not)),
+      (if $has_journal then .allowed.value | list else $lines end | events(success))]
+     | [outcomes($has_journal)]) as $failures
   | {hours: $hours, failures: ($failures | map(.times) | add // 0),
      by: ($failures | group_by(.user)
        | map({user: .[0].user, count: (map(.times) | add), why: (map(.why) | unique | join(", "))})),

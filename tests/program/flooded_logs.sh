@@ -23,7 +23,7 @@ flood() {
 }
 
 flood sudo denied 1000
-flood sudo su 1000
+flood sudo pam 1000
 flood sudo authlog 2000
 flood ssh preauth 1000
 flood ssh accepted 200

@@ -14,12 +14,12 @@ samples:
   su:
     exit: 0
     stdout: ''
+  allowed:
+    stdout: |
+      2026-11-22T05:12:46.000000+00:00 db1 sudo[430]:      bob : TTY=pts/0 ; PWD=/ ; USER=root ; COMMAND=/usr/bin/id
   alive:
     status: absent
   authlog:
     status: absent
   secure:
     status: absent
-  sudo_rs:
-    exit: 2
-    stdout: ''

@@ -31,5 +31,3 @@ samples:
     status: absent
   secure:
     status: absent
-  sudo_rs:
-    exit: 2

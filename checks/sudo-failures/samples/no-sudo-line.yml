@@ -17,6 +17,8 @@ samples:
     stdout: ""
     stderr: |
       sudo: a password is required
+  allowed:
+    status: absent
   alive:
     exit: 1
     stdout: ""
@@ -25,6 +27,4 @@ samples:
   authlog:
     status: absent
   secure:
-    status: absent
-  sudo_rs:
     status: absent

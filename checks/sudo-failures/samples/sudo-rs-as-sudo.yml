@@ -18,7 +18,3 @@ samples:
     status: absent
   secure:
     status: absent
-  sudo_rs:
-    exit: 2
-    stdout: |
-      /usr/bin/sudo

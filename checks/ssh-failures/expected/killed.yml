@@ -1,0 +1,2 @@
+state: ok
+summary: "1 failed login in 24 hours"

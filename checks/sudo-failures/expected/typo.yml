@@ -1,0 +1,2 @@
+state: ok
+summary: "no failed attempts to use sudo or su in 24 hours"
