@@ -1,7 +1,8 @@
 title: Restarts needed
 about: >
   Services that still use old libraries after an update, and reboots that a new kernel or a package needs. Services are
-  only checked if needrestart is installed. These are suggestions at first, and warnings once they have waited too long.
+  only checked if needrestart is installed, and not for old modules written in Python, Perl, Ruby or Java.
+  These are suggestions at first, and warnings once they have waited too long.
 system: Restarts
 list: 1
 applies: {tags: [linux]}
@@ -11,8 +12,11 @@ params:
   restarts_ignore: {type: list, help: services that need not be restarted}
   restarts_days: {type: number, unit: days, default: 7, help: how long a restart or reboot may wait before it is a warning}
 commands:
+  # Its scan of interpreters let any account become root (CVE-2024-48990). No option turns that off, so the function
+  # that loads the scanners is replaced.
   needrestart:
-    argv: [/usr/sbin/needrestart, -b, -r, l]
+    argv: [/usr/bin/perl, -MNeedRestart, -e,
+      '*NeedRestart::needrestart_interp_init = sub ($) { 0 }; do "/usr/sbin/needrestart"; die $@ if $@', --, -b, -r, l]
     sudo: true
     present: /usr/sbin/needrestart
     exits: [0, 1, 2]

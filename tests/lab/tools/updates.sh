@@ -73,3 +73,13 @@ replace_module()
 }
 turns restarts replace_module 'systemctl restart nginx.service' warn 'nginx'
 turns restarts 'touch /run/reboot-required' 'rm /run/reboot-required' warn 'reboot'
+
+# Only the scan of interpreters would list this service, before the reboot.
+change_script()
+{
+	echo 'sleep;' >/opt/script.pl
+	systemd-run -q --unit=script -p Type=exec perl /opt/script.pl
+	until_true 20 eval 'touch /opt/script.pl; needrestart -b -r l | grep script.service'
+	touch /run/reboot-required
+}
+turns restarts change_script 'systemctl stop script; rm /run/reboot-required' warn '^(warn.)?reboot'
