@@ -446,7 +446,8 @@ login, the host must have skopeo.
 
 A container has failed if it exits with an error, is unhealthy, or restarts three times.
 Its log stays on the host, and the failure says where. The containers of other users than
-root, and Compose with Podman, are not supported.
+root, and Compose with Podman, are not supported. A project is not started if an ordinary
+account can change its files; see WHAT ROOT OBEYS in *opsdeck-runner*(7).
 
 # REBOOTS
 

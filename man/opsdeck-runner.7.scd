@@ -105,6 +105,9 @@ inspect log /var/log/nginx/*error.log
 	only by a step that names it. A directory is barred with everything in it. Give the real
 	path, without symbolic links.
 
+	A compose step that a *may* line covers is refused if the project has a barred container,
+	compose file or env file. Without that line, the step works with a permit.
+
 	A unit cannot be inspected if the line names it, an alias or its template, with or without
 	".service". To bar steps, give each alias in full. A journal that has lines of a barred container
 	is barred too, and so is the Podman container of a barred unit.
@@ -185,6 +188,27 @@ A runner that is too old for a job refuses it with "the job has an unknown line"
 If the host shuts down, the present step may finish, but the job does not go on. A job
 with a timer is then rolled back. Any other leaves the change interrupted, and *opsdeck
 proposal resolve* keeps it or rolls it back.
+
+# WHAT ROOT OBEYS
+
+Root runs or obeys a path only if no ordinary account can change it, a directory above it, or
+the target of a link on the way. An account is ordinary unless it is root, the runner's own, or
+in a group that leads to root, such as sudo or docker; see "admins" in _risks.txt_. A line in
+sudoers does not count. In a directory like _/tmp_, only existing subdirectories can pass. A path
+with an ACL passes only if its mask allows no writing; BusyBox cannot see ACLs.
+
+The runner tests this right before each use, also in a rollback. The review tests what it may
+see, and names the command that fixes it.
+
+- A command step is refused if its program fails the test. Its arguments are not tested. To
+  run an account's own program, use *runuser*(1).
+- *compose up* is refused if the project's directory, a compose file or an env file fails it.
+  That includes the paths under *include*, *extends*, *env_file*, *label_file* and COMPOSE_FILE,
+  if they are written out and are absolute or relative to the file that has them. Mounted
+  data can belong to anybody.
+- *compose down* takes such a project down without reading its files. No rollback starts it
+  again.
+- A file that fails the test is written, but not validated, except by visudo. The review says so.
 
 # LOCK-OUTS
 

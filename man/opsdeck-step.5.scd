@@ -191,6 +191,11 @@ show_needs reload|restart UNIT...
 	The same, and the proposal must do this with the first of these units that
 	is in use.
 
+may_obey PATH [as_anybody]
+	True if no ordinary account can change the path; otherwise $distrust says why not. Call
+	it before root runs or obeys a file. In *show*, add as_anybody, which keeps it out of
+	closed directories.
+
 refuse TEXT
 	Fail with this reason.
 

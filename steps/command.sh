@@ -3,6 +3,7 @@
 # with `set -efu`.
 
 do_show() {
+	may_obey "$object" as_anybody || refuse "$distrust"
 	if names_access "${object##*/}"; then
 		show_access
 	fi
@@ -10,6 +11,8 @@ do_show() {
 
 # A command that cannot start has not begun, so its rollback steps must not run.
 do_save() {
+	# An earlier step may have made a link, or changed an owner.
+	may_obey "$object" || refuse "$distrust"
 	if [ ! -f "$object" ] || [ ! -x "$object" ]; then
 		refuse "the program is missing or not executable"
 	fi

@@ -57,7 +57,7 @@ in_folder() {
 }
 
 need_usual_file() {
-	if [ -z "$p_files$(in_folder -name 'compose.y*ml' -o -name 'docker-compose.y*ml')" ]; then
+	if [ -z "$(echo "$p_files" | tr -d ,)$(in_folder -name 'compose.y*ml' -o -name 'docker-compose.y*ml')" ]; then
 		refuse "the folder has no compose file of a usual name: name it with files"
 	fi
 }
@@ -86,17 +86,13 @@ is_known() {
 	[ -n "$(containers)" ] || may_read "$object/compose.yaml" || has_line compose up "$object" ''
 }
 
-# Print "OWNER GROUP MODE PATH ..." for the project's folders and files, which are not read. Root follows
+# Print "OWNER GROUP MODE PATH ..." for the project's files, which are not read. Root follows
 # only the links that it has started the project with: another must not tell about its target.
 describe_files() (
-	format='%U %G %A %n %i %s %z' above=$object
+	format='%U %G %A %n %i %s %z'
 	if ! is_known; then
 		reader=as_nobody
 	fi
-	while [ -n "$above" ]; do
-		${reader-} stat -c '%U %G %A %n' "$above" 2>/dev/null || true
-		above=${above%/*}
-	done
 	in_folder \( -name '*.y*ml' -o -name '*.env' \) -exec stat -c "$format" {} +
 	# shellcheck disable=SC2046 # a list of words
 	as_nobody stat -Lc "$format" $(named_files) 2>/dev/null || true
@@ -123,29 +119,8 @@ is_described() {
 	as_nobody test "$2" "$1"
 }
 
-# groups_of user|group NAME: print the groups of a user, or the group itself.
-groups_of() {
-	case $1 in
-	user) id -nG -- "$2" 2>/dev/null | tr ' ' '\n' ;;
-	*) printf '%s\n' "$2" ;;
-	esac
-}
-
-# Print who can write one of the described paths, and cannot become root anyway.
-writers() {
-	local admins what who
-	admins='root|docker|sudo|wheel'
-	describe_files | awk '{ print "user", $1 } $3 ~ /^[d-]....w...[^tT]/ && $2 != $1 { print "group", $2 }
-		$3 ~ /^[d-].......w[^tT]/ { print "everybody" }' | sort -u | while read -r what who; do
-		if ! groups_of "$what" "$who" | grep -Eqx "$admins"; then
-			printf '%s\n' "${who:+the }$what${who:+ $who}"
-		fi
-	done
-}
-
 show_files() {
 	local present file
-	writers | sed 's/.*/warn & can change its files until they are used, which is as good as root/'
 	present=$(describe_files | cut -d ' ' -f 4 | sort -u | grep -Fx "$(named_files)") || true
 	if [ -n "$(old container)" ] && [ -z "$p_files$p_env" ]; then
 		for file in $(echo "$present" | grep '[.]override[.]y' | grep -vxF "$(labelled config_files)"); do
@@ -186,6 +161,60 @@ options() {
 		} | awk '!seen[$0]++')
 	fi
 	echo "$used" | sed -n 's/^./--file=&/p'
+}
+
+# Print the options that the project was started with.
+old_options() {
+	each "--project-name=$(label project)"
+	labelled environment_file | sed -n 's/^./--env-file=&/p'
+	labelled config_files | sed 's/^/--file=/'
+}
+
+# files_of OPTIONS: print the paths that Compose begins with if it gets these options.
+files_of() {
+	local p_files p_env
+	p_files=$(printf '%s\n' "$1" | sed -n 's/^--file=//p')
+	p_env=.env,$(printf '%s\n' "$1" | sed -n 's/^--env-file=//p')
+	named_files
+}
+
+# A `never` line overrides a `may` line for the project. Without the latter, the step needs a permit.
+refuse_barred() {
+	local name
+	has_line compose "$verb" "$object" '' || return 0
+	for name; do
+		if is_barred "$name"; then
+			refuse "the boundary has $name as never: remove the \`may compose\` line for this project, so that the step asks for a permit"
+		fi
+	done
+}
+
+# may_use OPTIONS [VIEWER]: true if root may obey all files that Compose reads with these options.
+# Refuse if one of them is barred.
+may_use() {
+	local file compose_files='' status=0
+	while read -r file; do
+		if ${2-} test -e "$file"; then
+			refuse_barred "$file"
+		fi
+		if [ $status = 0 ] && ! may_obey_compose "$file" "${2-}"; then
+			status=1
+		fi
+	done <<-END
+		$(files_of "$1")
+	END
+	# shellcheck disable=SC2086 # a list of words
+	refuse_barred $compose_files
+	return $status
+}
+
+# Every phase calls this before it lets Compose read the project.
+need_trusted_files() {
+	may_use "$(cat "$options_file")" || refuse "$distrust"
+	# Compose would go on to the directories above.
+	if ! grep -q '^--file=.' "$options_file"; then
+		need_usual_file
+	fi
 }
 
 # Compose prefers the environment to .env, so it gets next to none. It and the daemon may quote a
@@ -294,6 +323,8 @@ do_state() {
 	if [ -n "$forged" ]; then
 		refuse "$forged or its image has labels that Compose has not made: remove it, or use a command step"
 	fi
+	# shellcheck disable=SC2046 # a list of words
+	refuse_barred $(each '{{slice .Name 1}}')
 	if ! [ "$(each "$(label project)" | wc -l)" -le 1 ]; then
 		refuse "several projects were started in this folder: give each its own"
 	fi
@@ -347,12 +378,17 @@ show_containers() {
 }
 
 do_show() {
-	local files env
+	local files env viewer=as_nobody
 	if [ "$verb" != up ] && [ -n "$p_services$p_stays$p_images$p_project$p_files$p_env" ]; then
 		refuse "down takes no params: to drop a service, take it out of the file, and use up"
 	fi
 	old pull | sed 's/^/add /'
 	if [ "$verb" != down ]; then
+		# Whoever proposes can name any path, and must not learn about closed directories.
+		if [ -z "$p_files$p_env" ] && is_known; then
+			viewer=''
+		fi
+		may_use "$(options)" "$viewer" || refuse "$distrust"
 		show_files
 	fi
 	if [ -z "$(old container)" ]; then
@@ -367,6 +403,10 @@ do_show() {
 	files=$(labelled config_files | paste -sd ,) env=$(labelled environment_file | paste -sd ,)
 	echo "note started with $(echo "$files${env:+,$env}" | tr , '\n' | without_folder)"
 	show_containers
+	if ! may_use "$(old_options)"; then
+		echo "rollback NONE: it is not started again, since $distrust"
+		return
+	fi
 	echo "rollback the containers that run now come back with their images; DATA IS NOT ROLLED BACK"
 	case $verb:$files$env in
 	up:*) echo "revert up $object${p_services:+ services=$p_services}${p_stays:+ stays=$p_stays}" ;;
@@ -384,8 +424,7 @@ do_save() {
 	unnamed_volumes >"$dir/volumes"
 	each '{{range .Mounts}}{{println .Source}}{{end}}' >"$dir/mounts"
 	options >"$dir/options"
-	{ each "--project-name=$(label project)" && labelled environment_file | sed -n 's/^./--env-file=&/p'; } >"$dir/old-options"
-	labelled config_files | sed 's/^/--file=/' >>"$dir/old-options"
+	old_options >"$dir/old-options"
 	# shellcheck disable=SC2046 # a list of words
 	describe_containers $(pick "$services" <"$dir/before" | cut -d ' ' -f 2) |
 		awk '$2 == "running" && $4 != "unhealthy" { print $1 }' >"$dir/well"
@@ -410,25 +449,44 @@ check_config() {
 	rm "$dir/config"
 }
 
+# future_containers SERVICE...: print the names that Compose can give to their first containers.
+future_containers() {
+	compose config "$@" | awk -v services="$*" '
+		/^    container_name: / { print $2 }
+		/^name: / { for (i = split(services, list); i > 0; i--) print $2 "-" list[i] "-1" }' | tr -d '"'
+}
+
+take_down() {
+	if may_use "$(cat "$options_file")"; then
+		need_trusted_files
+		check_config
+		: >"$dir/touched"
+		compose --profile '*' down --remove-orphans >/dev/null
+	else
+		# With only a name, and outside the directory, Compose goes by labels and reads no file.
+		: >"$dir/touched"
+		docker compose --env-file /dev/null "$(grep '^--project-name=' "$dir/old-options")" down --remove-orphans >"$dir/compose" 2>&1 ||
+			refuse_quietly "$dir/compose" "\`docker compose down\` has failed"
+	fi
+	if [ -n "$(containers)" ]; then
+		refuse "some of its containers are still there"
+	fi
+}
+
 # Compose leaves out the services of a profile unless they are named, even if they run.
 do_apply() {
 	local wanted images image
-	# Compose would go on to the folders above.
-	if [ ! -s "$dir/before" ]; then
-		need_usual_file
-	fi
-	check_config
 	if [ "$verb" = down ]; then
-		: >"$dir/touched"
-		compose --profile '*' down --remove-orphans >/dev/null
-		if [ -n "$(containers)" ]; then
-			refuse "some of its containers are still there"
-		fi
+		take_down
 		return
 	fi
+	need_trusted_files
+	check_config
 	wanted=${services:-$({ compose config --services && had 1; } | xargs -n 1 | sort -u)}
 	# shellcheck disable=SC2086 # a list of words
 	find_home $wanted
+	# shellcheck disable=SC2046,SC2086 # lists of words
+	refuse_barred $(future_containers $wanted)
 	pull_images
 	# shellcheck disable=SC2086 # a list of words
 	images=$(compose config --images $wanted)
@@ -455,6 +513,7 @@ do_undo() {
 	local container
 	[ -e "$dir/touched" ] || return 0
 	if [ ! -s "$dir/before" ]; then
+		need_trusted_files
 		compose --profile '*' down >/dev/null
 		echo "it is down again"
 		return
@@ -473,6 +532,7 @@ do_settle() {
 		return 0
 	fi
 	options_file=$dir/old-options
+	need_trusted_files
 	# shellcheck disable=SC2031 # each loop has its own variables
 	trap 'while read -r id image; do docker tag "$id" "$image"; done <"$dir/lent"' EXIT
 	: >>"$dir/lent"

@@ -191,11 +191,27 @@ find_validator() {
 	fi
 }
 
+# may_validate [VIEWER]: a validator runs as root, and its input can make it run programs.
+may_validate() {
+	# shellcheck disable=SC2034 # for may_obey_compose
+	local compose_files=''
+	case $validator in
+	# It runs nothing, and rejects a wrong owner or mode, which would disable sudo.
+	visudo*) ;;
+	docker*) may_obey_compose "$object" "$@" ;;
+	*) may_obey "$object" "$@" ;;
+	esac
+}
+
 show_validator() {
 	local validator
 	find_validator
-	if [ -n "$validator" ]; then
+	if [ -z "$validator" ]; then
+		return 0
+	elif may_validate as_anybody; then
 		echo "note \`$validator\` must accept it"
+	else
+		echo "warn it is not validated, since $distrust"
 	fi
 }
 
@@ -204,6 +220,10 @@ run_validator() {
 	local validator line
 	find_validator
 	[ -n "$validator" ] || return 0
+	if ! may_validate; then
+		echo "it is not validated, since $distrust"
+		return
+	fi
 	if $validator >"$dir/validator" 2>&1; then
 		echo "\`$validator\` accepts it"
 		return

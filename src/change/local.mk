@@ -52,7 +52,6 @@ libcore_a_SOURCES += \
 	src/change/run/verify.c \
 	src/change/state/binding.c \
 	src/change/state/facts.c \
-	src/change/state/path_safety.c src/change/state/path_safety.h \
 	src/change/state/programs.c src/change/state/programs.h \
 	src/change/state/restores.c \
 	src/change/state/state.c src/change/state/state.h

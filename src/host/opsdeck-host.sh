@@ -13,7 +13,7 @@
 # The gate runs the first two for the server's keys. They read a request from standard input, and
 # trust nothing in it. The runner starts itself as `work`, `timer`, `phase`, `list` and `inspect`,
 # which no key can do. With -C DIRECTORY, it keeps all its files there.
-# The installed file begins with no_links.sh.
+# The installed file begins with is_trusted.sh and no_links.sh.
 #
 # Lists of words are split at blanks on purpose, and boundary lines are patterns. A limit is tested
 # as `! [ VALUE -lt LIMIT ]` if a program supplies the value, so that a missing value exceeds it.
@@ -520,6 +520,80 @@ show_needs() {
 	esac
 }
 
+# ---- what root may run or obey
+
+# may_obey PATH [VIEWER]: true if only root and accounts that can become root anyway can change it.
+# Otherwise $distrust has the reason and the fix. A review passes the VIEWER as_anybody, so that it
+# reveals nothing about closed directories. Call it again without one right before the path is used.
+may_obey() {
+	local admins untrusted unresolved remedy=''
+	admins=$(sed -n 's/^group  *admins  *[^ ]*  *//p' "${kinds%/*}/risks.txt" | xargs | tr ' ' '|')
+	if is_trusted "$1" "$admins" "${2-}"; then
+		return 0
+	fi
+	distrust="an ordinary account can change $untrusted"
+	if [ -z "$remedy" ]; then
+		distrust="$untrusted is not a plain file or directory: use the real path"
+	elif [ -k "$untrusted" ]; then
+		distrust="$distrust: use another directory"
+	else
+		distrust="$distrust: use another path, or check its content and run \`$remedy $untrusted\`"
+	fi
+	return 1
+}
+
+# Print the paths that the compose or env file on standard input pulls in. Compose cannot list them,
+# and must not see them before they are tested. The text is trusted, so it does not try to hide one.
+compose_references() {
+	tr -d "\"'\r" | awk '
+		{ sub(/(^|[ \t])#.*/, "") }
+		sub(/^(export )?COMPOSE_FILE *= */, "") { gsub(/:/, "\n"); print; next }
+		!NF { next }
+		# A value ends at the next key that is not indented further than its own.
+		{ indent = match($0, /[^ -]/) }
+		indent <= key_indent { key_indent = 0 }
+		!key_indent && match($0, /(^|[ {,])(include|extends|env_file|label_file) *:/) {
+			key_indent = indent
+			$0 = substr($0, RSTART + RLENGTH)
+		}
+		key_indent {
+			gsub(/(service|required|format): +[^ ,}]*/, "")
+			gsub(/^ *- |[a-z_]+:( |$)|\[|\]|[{},]/, "\n")
+			print
+		}'
+}
+
+# may_obey_compose FILE [VIEWER]: may_obey for a file of Compose, the .env beside it, and all that they
+# pull in. The caller empties $compose_files, which gets a line with the real path of each file.
+may_obey_compose() {
+	local real path
+	if [ "$1" = /dev/null ]; then
+		return 0
+	fi
+	may_obey "$@" || return
+	if ${2-} test -d "$1"; then
+		may_obey "$1/.env" "${2-}"
+		return
+	elif ! ${2-} test -f "$1"; then
+		return 0
+	fi
+	real=$(readlink -f "$1")
+	if is_kernel "$real" || printf %s "$compose_files" | grep -qxF -- "$real"; then
+		return 0
+	fi
+	compose_files=$compose_files$real$newline
+	while read -r path; do
+		case $path in
+		'') ;;
+		/*) may_obey_compose "$path" "${2-}" || return ;;
+		*) may_obey_compose "${1%/*}/$path" "${2-}" || return ;;
+		esac
+	done <<-END
+		.env
+		$(${2-} head -c $request_max_bytes "$1" 2>/dev/null | compose_references)
+	END
+}
+
 # ---- look
 
 # show_phase PHASE: print "PHASE BASE64", or exit.
@@ -610,9 +684,10 @@ serve_watch() {
 
 # ---- programs, and the state of the system
 
-# Standard input has the path of a program. See program.sh.
+# Standard input has the path of a program. Print what every account can find out about it:
+# "absent", "hidden", or "MODE UID:GID" and a line that changes when the program does.
 program() {
-	local path real
+	local kinds="$lib/steps" path real
 	IFS= read -r path
 	case $path in
 	/*) ;;
@@ -624,8 +699,26 @@ program() {
 	elif is_kernel "$path" || is_kernel "$real"; then
 		refuse "it is not a plain file"
 	fi
-	if ! as_anybody timeout -s KILL $inspect_seconds /bin/sh "$lib/program.sh" "$path" </dev/null; then
-		refuse "it is not a plain file"
+	may_obey "$path" as_anybody || refuse "$distrust"
+	if ! as_anybody test -e "$path"; then
+		describe_unseen "$path"
+		return
+	fi
+	as_anybody test -f "$path" || refuse "it is not a plain file"
+	as_anybody stat -Lc '%04a %u:%g' "$path"
+	if as_anybody test -r "$path"; then
+		printf 'sum '
+		as_anybody timeout -s KILL $inspect_seconds sha256sum "$real"
+	else
+		as_anybody stat -c 'unread %i %s %z %n' "$real"
+	fi
+}
+
+describe_unseen() {
+	if as_anybody stat -L "$1" 2>&1 | grep -q 'No such file or directory$'; then
+		echo absent
+	else
+		echo hidden
 	fi
 }
 

@@ -144,8 +144,8 @@ as luna sh -ec "rmdir /opt/app/conf; ln -s $state /opt/app/conf"
 refused 5 "a folder that became a link" deck max proposal review "$id"
 audited max review "$id: .*through a link"
 luna_proposes '{command: [/opt/app/run], host: bastion}'
-audited luna propose "$id: .*luna owns /opt/app"
-denied max review 'could replace the program' proposal review "$id"
+audited luna propose "$id: .*ordinary account can change /opt/app"
+denied max review 'chown root /opt/app' proposal review "$id"
 luna_proposes "$(file /opt/closed root 0600)"
 lacks "$(deck max proposal review "$id" </dev/null)" hunter3 "a file that the boundary lets us write, but not read"
 

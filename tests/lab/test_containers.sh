@@ -95,13 +95,11 @@ holds "$view" 'goes on without compose.override.yaml' "an old override"
 on docker1 rm /srv/shop/compose.override.yaml
 
 say "the files of a new project are named and bound"
-on docker1 sh -ec 'install -d -o luna -g cdrom -m 775 /srv/new; cd /srv/new; touch "1\c.yml" real compose.override.yaml; ln -s real compose.yaml'
+on docker1 sh -ec 'mkdir /srv/new; cd /srv/new; touch "1\c.yml" real compose.override.yaml; ln -s real compose.yaml'
 for step in 'compose: /srv/new, do: up' 'compose: /srv/new, do: up, files: real'; do
 	propose_steps "$step"
 	review "$id"
 	holds "$view" 'can show: (compose.override.yaml compose.yaml|real)$' "the review"
-	holds "$view" 'the user luna can change its files' "the review"
-	holds "$view" 'the group cdrom can change its files' "the review"
 	on docker1 sh -c 'echo "# more" >>/srv/new/real'
 	approve_reviewed "$id" docker1 >/dev/null 2>&1 || true
 	same "$(proposal_state "$id")" outdated "after its file has changed"
@@ -113,6 +111,49 @@ for folder in /root/closed /srv/way/closed; do
 	review "$id"
 	holds "$view" 'NOT BOUND' "a closed folder"
 	lacks "$view" compose.yaml "a closed folder"
+done
+
+say "root obeys no file that an ordinary account can change"
+blog='compose: /srv/blog, do: up, stays: 1s'
+on docker1 install -D -m 0664 /dev/stdin /srv/blog/compose.yaml <<<"$(printf %b "include: [db.yml]\nservices:\n$(service a db:1)")"
+on docker1 sh -ec 'useradd -U -G docker dora; cd /srv/blog; echo "services: {}" >db.yml
+	chmod -R g+w .; chown -R dora: .; install -d -o 999 data'
+change committed "$blog"
+refuses 'can change /tmp: use another' "$blog, files: 'compose.yaml,/tmp/site.yml'"
+change rolled-back 'path: /srv/blog/db.yml, do: mode, owner: luna' "$blog"
+holds "$said" 'chown root /srv/blog/db.yml' "the reason"
+on docker1 install -o luna /dev/stdin /srv/blog/.env <<<'"invalid'
+refuses 'chown root /srv/blog/.env' "$blog"
+change committed 'file: /srv/blog/compose.yaml, edit: [{old: "db:1", new: "db:2"}]'
+holds "$view" 'not validated' "the review"
+
+# job STEP: run it with the apply key's rights, and print the output of its phases.
+job()
+{
+	local name=j$RANDOM text
+	text="job $name docker1"$'\n'"step $1"
+	printf '1 start %s 0 %.64s\n%s\n' $name "$(sha256sum <<<"$text")" "$text" | runner_says
+	# shellcheck disable=SC2016 # the host's shell expands it
+	on docker1 timeout 60 sh -c 'until grep -Eq "^(applied|end)" $0/log; do sleep 0.2; done' "/var/lib/opsdeck-host/jobs/$name"
+	echo "1 undo $name 0" | runner_says
+	# shellcheck disable=SC2016
+	on docker1 timeout 60 sh -c 'until grep -q ^end $0/log; do sleep 0.2; done; cat $0/1/*.out' "/var/lib/opsdeck-host/jobs/$name"
+}
+runner_says() { on docker1 /usr/local/lib/opsdeck/opsdeck-host apply >/dev/null; }
+
+say "such a project can be taken down, but no rollback starts it"
+propose_steps 'compose: /srv/blog, do: down'
+review "$id"
+holds "$view" 'it is not started again' "the review"
+holds "$(job 'compose down /srv/blog')" 'chown root /srv/blog/.env' "the rollback"
+same "$(on docker1 docker ps -aqf name=blog)" '' "its containers"
+on docker1 rm /srv/blog/.env
+
+say "a never line holds against a line for the project"
+for each in 'shop-db-1 down /srv/shop' '/srv/shop/compose.yaml down /srv/shop' '/srv/blog/db.yml up /srv/blog' 'blog-a-1 up /srv/blog'; do
+	on docker1 sed -i "1i never ${each%% *}" /usr/local/lib/opsdeck/boundary
+	holds "$(job "compose ${each#* }")" "has ${each%% *} as never" "the job"
+	on docker1 sed -i 1d /usr/local/lib/opsdeck/boundary
 done
 
 for each in 'docker1 docker shop-db-1' 'store1 podman web'; do

@@ -180,21 +180,19 @@ done
 step="a script that others can replace is refused"
 for path in bin/script bin; do
 	chmod o+w "$tmp/$path"
-	fails_with "\`chmod o-w $tmp/web1/../$path\`" "$opsdeck" proposal review "$id"
+	fails_with "\`chmod go-w $tmp/$path\`" "$opsdeck" proposal review "$id"
 	chmod o-w "$tmp/$path"
 done
 chmod 1777 "$tmp/bin"
-fails_with "anybody could replace" "$opsdeck" proposal review "$(runs "steps: [{command: [$tmp/bin/later], host: web2}]")"
-fails_with "only root may write" "$opsdeck" proposal review "$(runs "steps:
-  - {file: $tmp/web2/new, host: web2, content: x, owner: daemon, group: root, mode: '0755'}
-  - {command: [$tmp/web2/new], host: web2}")"
+fails_with "use another directory" "$opsdeck" proposal review "$(runs "steps: [{command: [$tmp/bin/later], host: web2}]")"
+chmod 0755 "$tmp/bin"
 ln -s circle "$tmp/circle"
 fails_with "not a plain file" "$opsdeck" proposal review "$(runs "steps: [{command: [$tmp/circle], host: web2}]")"
 
 step="the audit log says what was refused, and why"
 said=$("$opsdeck" server audit --limit 9)
 is "$(printf '%s\n' "$said" | wc -l)" 9
-has "$(printf '%s\n' "$said" | grep ' review  *refused ')" "only root may write"
+has "$(printf '%s\n' "$said" | grep ' review  *refused ')" "use another directory"
 
 step="the script that was reviewed is run"
 review "$id"

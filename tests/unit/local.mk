@@ -15,7 +15,6 @@ UNIT_TESTS = \
 	tests/unit/base/test_safe \
 	tests/unit/base/test_strs \
 	tests/unit/change/apply/test_apply \
-	tests/unit/change/state/test_path_safety \
 	tests/unit/change/policy/test_agreement \
 	tests/unit/change/policy/test_policy \
 	tests/unit/cmd/check/test_record \

@@ -4,19 +4,13 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
-#include "base/buf.h"
 #include "base/event/loop.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "change/policy/internal.h"
-#include "change/state/path_safety.h"
 #include "codec/doc.h"
 #include "port/transport.h"
-
-#define WAY_MAX 200 /* folders and links on the way to a program */
 
 struct programs_read {
 	struct apply_env env;
@@ -28,7 +22,6 @@ struct programs_read {
 	const struct host *host;
 	const char *path;
 	char *key;
-	struct folders way;
 };
 
 static void read_next(void *arg);
@@ -40,105 +33,51 @@ static void end_read(struct programs_read *r, struct err *e)
 		doc_free(r->programs);
 	}
 	r->fn(r->arg, e ? NULL : r->programs, e);
-	folders_finish(&r->way);
 	free(r->key);
 	free(r);
 }
 
-/* False if the line is not "at MODE UID GID ACL PATH". */
-static bool add_to_way(struct folders *way, char *line)
+/* `lines` are from `program` in opsdeck-host.sh. Return NULL if they make no sense. Caller frees.
+ */
+static char *describe(const struct programs_read *r, const struct strs *lines)
 {
-	struct folder f = {0};
-
-	if (!str_starts(line, "at ") || way->n >= WAY_MAX)
-		return false;
-	f.mode = (unsigned)strtoul(line + 3, &line, 16);
-	f.uid = strtol(line, &line, 10);
-	f.gid = strtol(line, &line, 10);
-	if (!str_starts(line, " - /") && !str_starts(line, " + /"))
-		return false;
-	if (S_ISLNK(f.mode))
-		f.mode = 0; /* only its owner matters */
-	f.has_acl = line[1] == '+';
-	f.path = xstrdup(line + 3);
-	*ARR_ADD(way->v, way->n, way->cap) = f;
-	return true;
-}
-
-/* `last` is the line of src/host/program.sh about the content. Return NULL if it makes no sense.
- * Caller frees. */
-static char *describe(const struct programs_read *r, const char *last)
-{
-	const struct folder *f = &r->way.v[r->way.n - 1];
-	CLEANUP_FREE char *facts = xasprintf("program %s %s", f->path, last);
+	const char *first = lines->n ? lines->v[0] : "", *content = lines->n > 1 ? lines->v[1] : "";
+	CLEANUP_FREE char *facts = xasprintf("program %s", content);
 	char hash[SHA256_HEX];
 
-	if (str_eq(last, "absent"))
+	if (str_eq(first, "absent"))
 		return xstrdup("does not exist now");
-	if (str_eq(last, "hidden"))
-		return xasprintf("NOT BOUND: opsdeck may not look into %.200s", f->path);
-	if (!str_starts(last, "sum ") && !str_starts(last, "unread "))
+	if (str_eq(first, "hidden"))
+		return xstrdup("NOT BOUND: opsdeck may not look into its directory");
+	if (first[strspn(first, "0123456789 :")] ||
+		(!str_starts(content, "sum ") && !str_starts(content, "unread ")))
 		return NULL;
 	/* From a plain hash, readers could guess the secrets in a script. */
 	hmac_sha256_hex(hash, r->env.redact.key, r->env.redact.key_len, facts, strlen(facts));
-	return xasprintf("%04o %ld:%ld, keyed hash %.16s%s", f->mode & 07777, f->uid, f->gid, hash,
-		str_starts(last, "sum ") ? "" : " of its size and time");
-}
-
-static bool parse_walk(struct programs_read *r, const struct strs *lines)
-{
-	CLEANUP_FREE char *text = NULL;
-	size_t i = 0;
-
-	while (i < lines->n && add_to_way(&r->way, lines->v[i]))
-		i++;
-	if (r->way.n && i < lines->n)
-		text = describe(r, lines->v[i]);
-	if (!text)
-		return false;
-	doc_set_str(r->programs, r->key, text);
-	/* The sticky bit protects only what already exists in a folder. */
-	r->way.v[r->way.n - 1].mode &= ~(unsigned)S_ISVTX;
-	return true;
-}
-
-/* The same holds for a program that the plan itself installs. */
-static int check_planned(const struct programs_read *r, struct err *e)
-{
-	for (size_t i = 0; i < r->env.plan->step_count; i++) {
-		const struct step *s = &r->env.plan->steps[i];
-		const char *owner = strmap_get(&s->params, "owner"),
-			   *mode = strmap_get(&s->params, "mode");
-
-		if (!step_is(s, KIND_FILE) || step_removes(s) || !str_eq(s->host, r->host->name) ||
-			!str_eq(s->object, r->path))
-			continue;
-		if ((mode && strtoul(mode, NULL, 8) & 0022) ||
-			(owner && !str_eq(owner, "root") && !str_eq(owner, "0")))
-			return err_set(e, ERR_REFUSED,
-				"%s: the plan installs and runs it, so only root may write to it",
-				r->key);
-	}
-	return 0;
+	return xasprintf("%.26s, keyed hash %.16s%s", first, hash,
+		str_starts(content, "sum ") ? "" : " of its size and time");
 }
 
 static int check_answer(struct programs_read *r, const struct transport_result *res, struct err *e)
 {
-	long own_uid = r->host->transport == TRANSPORT_LOCAL ? (long)geteuid() : 0;
 	CLEANUP(strs_finish) struct strs lines = {0};
-	CLEANUP(buf_finish) struct buf accounts = {0};
+	CLEANUP_FREE char *text = NULL;
 
-	if (runner_answer(&lines, r->host, res, e))
-		return err_prefix(e, "cannot look at %s", r->key);
-	if (!parse_walk(r, &lines))
-		return err_set(e, ERR_FAIL, "cannot look at %s: the answer is incomplete", r->key);
-	for (size_t i = r->way.n + 1; i < lines.n; i++)
-		buf_addf(&accounts, "%s\n", lines.v[i]);
-	return folders_check(&r->way, r->key, buf_str(&accounts), own_uid, e) ? -1
-									      : check_planned(r, e);
+	if (runner_answer(&lines, r->host, res, e)) {
+		/* The proposer and the audit log are told of a refusal. */
+		if (e->code == ERR_INPUT)
+			e->code = ERR_REFUSED;
+		return err_prefix(e, "%s", r->key);
+	}
+	text = describe(r, &lines);
+	if (!text)
+		return err_set(e, ERR_FAIL,
+			"%s: the runner's answer is invalid: run `opsdeck host enrol`", r->key);
+	doc_set_str(r->programs, r->key, text);
+	return 0;
 }
 
-static void on_walked(void *arg, struct transport_result *res)
+static void on_answer(void *arg, struct transport_result *res)
 {
 	struct programs_read *r = arg;
 	struct err e = {0};
@@ -163,7 +102,6 @@ static bool advance(struct programs_read *r)
 {
 	struct step s;
 
-	folders_finish(&r->way);
 	while (r->next < act_count(r->env.plan)) {
 		if (!act_at(r->env.plan, r->next++, &s) || !step_is(&s, KIND_COMMAND) ||
 			is_distributed(s.argv.v[0]))
@@ -195,7 +133,7 @@ static void read_next(void *arg)
 		runner_send(&r->env,
 			&(struct runner_request){
 				.host = r->host, .identity = IDENTITY_READ, .text = text},
-			on_walked, r);
+			on_answer, r);
 	}
 }
 

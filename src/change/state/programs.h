@@ -14,9 +14,7 @@ struct doc;
  * "HOST:PATH" to one line of text that changes when the program does. */
 typedef void programs_done_fn(void *arg, struct doc *programs, const struct err *e);
 
-/* Looks without sudo. Fails with ERR_REFUSED if a user who may not become root can change a
- * program, or a folder or link on the way to it: that user could do so right after any comparison.
- */
+/* The host refuses a program that an ordinary account can change; see may_obey in the runner. */
 void programs_read_start(const struct apply_env *env, programs_done_fn *fn, void *arg);
 
 #endif

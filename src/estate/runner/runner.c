@@ -14,6 +14,7 @@
 #define FILE_MAX ((size_t)1 << 20)
 
 static const char runner[] = "#!/bin/sh\n"
+#include "host/is_trusted.sh.inc"
 #include "host/no_links.sh.inc"
 #include "host/opsdeck-host.sh.inc"
 	;
@@ -54,10 +55,6 @@ static const char exec_functions[] =
 #include "host/exec.sh.inc"
 	;
 
-static const char program_script[] =
-#include "host/program.sh.inc"
-	;
-
 char *runner_own_folder(const char *state, const struct host *h)
 {
 	return xasprintf("%s/runner/%s", state, h->name);
@@ -75,7 +72,6 @@ static void add_shared_files(struct strmap *out, const struct catalogue *c)
 	strmap_set(out, "watch.sh", watch_functions);
 	strmap_set(out, "inspect.sh", inspect_functions);
 	strmap_set(out, "exec.sh", exec_functions);
-	strmap_set(out, "program.sh", program_script);
 	for (size_t i = 0; i < c->kind_count; i++) {
 		CLEANUP_FREE char *path = path_join("steps", c->kinds[i].name);
 
