@@ -31,13 +31,15 @@ job()
 	hash=$(sha256sum <"$tmp/job" | cut -c -64)
 }
 send() { { echo "1 start $name 0 $hash" && cat "$tmp/job"; } | runner apply; }
-# start: send the job, and print all that the runner says of it, once it is at rest.
-start()
+# at_rest NAME ANSWER: print all that the runner says of the job, once no worker runs.
+at_rest()
 {
-	said=$(send)
-	while [ "${said#*busy }" != "$said" ]; do said=$(ask status "$name"); done
+	said=$2
+	while [ "${said#*busy }" != "$said" ]; do said=$(ask status "$1"); done
 	printf '%s\n' "$said"
 }
+start() { at_rest "$name" "$(send)"; }
+undo() { at_rest "$1" "$(ask undo "$1")"; }
 permit() { runner permit "$hash" "${1:-600}" "${2:-$host}"; }
 run() { job "$1" 'step command run /bin/sh' 'timeout 200' "$(data "/bin/sh -c '$2'")"; }
 
@@ -63,6 +65,18 @@ has "$(echo '1 status salted 0 abc' | runner apply)" "output $(echo hidden | bas
 step="only the sender of a job can keep, undo or prolong it"
 for request in keep undo renew; do has "$(ask $request salted)" "another sender"; done
 has "$(echo '1 keep salted 0 abc' | runner apply)" "end kept"
+
+step="a start that another has overtaken does not run"
+job overtaken "step file write $box/large" "$(data "$(seq 9000)")"
+mkfifo "$tmp/slow"
+{ echo "1 start $name 0 $hash" && cat "$tmp/job" "$tmp/slow"; } | runner apply >"$tmp/said" &
+is_arriving() { [ -n "$(ls "$lib/var/new")" ]; }
+wait_for is_arriving
+has "$(start)" "idle applied"
+: >"$tmp/slow"
+wait
+has "$(cat "$tmp/said")" "was received before"
+rm "$box/large"
 
 step="a job with a similar name neither halts a rollback nor causes one"
 fails_with() # NAME SALT ROLLBACK
@@ -122,7 +136,7 @@ has "$(start)" "was received before"
 is "$(cat "$box/f")" other
 
 step="an undo keeps what somebody wrote since"
-has "$(ask undo one)" "end undone"
+has "$(undo one)" "end undone"
 [ ! -e "$box/f" ] || fail "the new file is still there"
 is "$(cat "$lib/var/jobs/one/1/found")" other
 
@@ -131,7 +145,7 @@ has "$(ask keep one)" "idle end undone"
 job two "step file write $box/f" "$(data two)"
 start >/dev/null
 has "$(ask keep two)" "end kept"
-has "$(ask undo two)" "the job was kept"
+has "$(undo two)" "the job was kept"
 is "$(cat "$box/f")" two
 
 step="lines that the review has folded must stay"
@@ -165,7 +179,7 @@ step="an old job cannot be undone"
 job old "step file write $box/old" "$(data old)"
 start >/dev/null
 touch -d '25 hours ago' "$lib/var/jobs/old/steps"
-has "$(ask undo old)" "more than a day old"
+has "$(undo old)" "more than a day old"
 has "$(ask renew old)" "more than a day old"
 # As if the caller had stopped an undo in time, and let it go on now.
 ln -s undo "$lib/var/jobs/old/verdict"
@@ -267,7 +281,7 @@ kill -KILL "$(readlink "$lib/var/jobs/killed/worker.1" | cut -d : -f 1)"
 exec 3>&-
 wait
 has "$(cat "$tmp/said")" "idle begin 2"
-has "$(ask undo killed)" "end undone"
+has "$(undo killed)" "end undone"
 is "$(cat "$box/f")" two
 [ ! -e "$box/later" ] || fail "the job went on"
 
@@ -324,7 +338,7 @@ step="a rollback step that has failed is neither repeated nor forgotten"
 job back 'step command run /bin/false' "$(data /bin/false)" 'rollback command run /bin/false' 'undoes 1' "$(data /bin/false)"
 permit
 has "$(start)" "idle end held"
-has "$(ask undo back)" "idle end held"
+has "$(undo back)" "idle end held"
 is "$(grep -c ^rollback "$lib/var/jobs/back/log")" 1
 
 step="a rollback step must undo a step of its job"
@@ -432,7 +446,7 @@ job refusal 'step command run /bin/true' "$(data /bin/true)" "rollback group add
 permit
 start >/dev/null
 sed -i 's/^do_state() {/& refuse "not this";/; s/^do_apply() {/& exit;/' "$lib/var/jobs/refusal/kinds/group"
-has "$(ask undo refusal)" "end held"
+has "$(undo refusal)" "end held"
 
 step="random edits of a request change nothing outside"
 echo "may file write $box/f mode=0600" >"$lib/boundary"
