@@ -192,16 +192,17 @@ proposal resolve* keeps it or rolls it back.
 # WHAT ROOT OBEYS
 
 Root runs or obeys a path only if no ordinary account can change it, a directory above it, or
-the target of a link on the way. An account is ordinary unless it is root, the runner's own, or
-in a group that leads to root, such as sudo or docker; see "admins" in _risks.txt_. A line in
-sudoers does not count. In a directory like _/tmp_, only existing subdirectories can pass. A path
+the target of a link on the way. An account is ordinary unless it is root, the runner's own,
+allowed all commands by sudo, or in a group that leads to root, such as docker; see "admins" in
+_risks.txt_. In a directory like _/tmp_, only existing subdirectories can pass. A path
 with an ACL passes only if its mask allows no writing; BusyBox cannot see ACLs.
 
 The runner tests this right before each use, also in a rollback. The review tests what it may
 see, and names the command that fixes it.
 
 - A command step is refused if its program fails the test. Its arguments are not tested. To
-  run an account's own program, use *runuser*(1).
+  run an account's own program, call *runuser*(1) in a shell block of a runbook, and propose
+  that block; see *opsdeck-proposal*(5).
 - *compose up* is refused if the project's directory, a compose file or an env file fails it.
   That includes the paths under *include*, *extends*, *env_file*, *label_file* and COMPOSE_FILE,
   if they are written out and are absolute or relative to the file that has them. Mounted

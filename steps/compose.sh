@@ -365,7 +365,7 @@ show_containers() {
 	containers | pick "$services" | cut -d ' ' -f 1 | uniq -d |
 		sed 's/.*/warn & has several containers, and gets as many as its files say/'
 	if [ -n "$(in_folder \( -name '*compose*.y*ml' -o -name .env \) -newerct "$(made)")" ]; then
-		echo "warn its files have changed since its containers were made: such edits take effect too, and no rollback undoes them"
+		echo "warn its files may have changed since its containers were made: such edits take effect too, and no rollback undoes them"
 	fi
 	if [ "$verb" != down ]; then
 		# shellcheck disable=SC2046 # a list of words

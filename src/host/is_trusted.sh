@@ -12,7 +12,18 @@ account_entries() {
 	fi
 }
 
-# is_trusted_account UID: succeed for root, the present account, and the members of $admin_groups.
+# has_full_sudo NAME: succeed if sudo lets the account run every command as root. That means nothing
+# if sudo asks for root's password, as it does for all accounts on SUSE.
+has_full_sudo() {
+	[ "$(id -u)" = 0 ] || return
+	timeout 10 sudo -n -l -U "$1" </dev/null 2>/dev/null | awk '
+		/[ ,](root|target|runas)pw/ || /^ +[(].*!/ { restricted = 1 }
+		/^ +[(](ALL|root)( : [^)]*)?[)] ([A-Z_]+: )*ALL$/ { found = 1 }
+		END { exit restricted || !found }'
+}
+
+# is_trusted_account UID: succeed for root and the present account. If $admin_groups is set, succeed
+# for their members too, and for the administrators that sudoers names.
 is_trusted_account() {
 	local name group
 	if [ "$1" = 0 ] || [ "$1" = "$(id -u)" ]; then
@@ -28,7 +39,7 @@ is_trusted_account() {
 			return 0
 		fi
 	done
-	return 1
+	has_full_sudo "$name"
 }
 
 # is_trusted_group GID: succeed if all of its members are trusted.

@@ -522,6 +522,11 @@ show_needs() {
 
 # ---- what root may run or obey
 
+# is_login_home PATH: true for the home of an account that has a shell.
+is_login_home() {
+	account_entries passwd | grep -Ev '/(nologin|false)$' | cut -d : -f 6 | grep -qxF -- "$1"
+}
+
 # may_obey PATH [VIEWER]: true if only root and accounts that can become root anyway can change it.
 # Otherwise $distrust has the reason and the fix. A review passes the VIEWER as_anybody, so that it
 # reveals nothing about closed directories. Call it again without one right before the path is used.
@@ -536,8 +541,14 @@ may_obey() {
 		distrust="$untrusted is not a plain file or directory: use the real path"
 	elif [ -k "$untrusted" ]; then
 		distrust="$distrust: use another directory"
+	elif [ "$remedy" = 'chown root' ] && is_login_home "$untrusted"; then
+		# Another owner could lock that account out.
+		distrust="$distrust, its home: use a copy in a directory of root, such as /opt"
 	else
-		distrust="$distrust: use another path, or check its content and run \`$remedy $untrusted\`"
+		distrust="$distrust: check its content and run \`$remedy $untrusted\`"
+		if [ -d "$untrusted" ]; then
+			distrust="$distrust, and the same for the scripts, compose files and env files in it"
+		fi
 	fi
 	return 1
 }

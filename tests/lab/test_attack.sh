@@ -146,6 +146,21 @@ audited max review "$id: .*through a link"
 luna_proposes '{command: [/opt/app/run], host: bastion}'
 audited luna propose "$id: .*ordinary account can change /opt/app"
 denied max review 'chown root /opt/app' proposal review "$id"
+
+attack "a program in a home: that of an administrator counts, unless luna has an ACL"
+program() { on bastion /usr/local/lib/opsdeck/opsdeck-host look <<<$'1 program\n'"$1" 2>&1 || true; }
+on bastion sh -ec 'useradd -m dora; chmod 755 /home/dora; install -o dora /usr/bin/true /home/dora/run'
+for rule in 'dora ALL=(ALL) /usr/bin/id' 'dora ALL=(luna) ALL' $'Defaults:dora targetpw\ndora ALL=(ALL) ALL'; do
+	on bastion install -m 440 /dev/stdin /etc/sudoers.d/dora <<<"$rule"
+	holds "$(program /home/dora/run)" 'its home: use a copy' "with $rule"
+done
+on bastion sed -i /targetpw/d /etc/sudoers.d/dora
+lacks "$(program /home/dora/run)" refused "an administrator's program"
+on bastion setfacl -m u:luna:w /home/dora/run
+holds "$(program /home/dora/run)" 'chmod go-w' "a program with an ACL"
+on bastion sh -ec 'rm /etc/sudoers.d/dora; userdel dora'
+
+attack "a file that may be written, but not read"
 luna_proposes "$(file /opt/closed root 0600)"
 lacks "$(deck max proposal review "$id" </dev/null)" hunter3 "a file that the boundary lets us write, but not read"
 
