@@ -148,7 +148,7 @@ read_path_rules() {
 # listed WORD TEXT: true if the boundary has a line "WORD PATTERN" that matches. The status is 1
 # if it has none, and 2 if it cannot be read.
 listed() {
-	local IFS=' ' rule pattern
+	local rule pattern
 	read_path_rules || return 2
 	for rule in $path_rules; do
 		if [ "${rule%%:*}" != "$1" ]; then

@@ -409,8 +409,8 @@ step="no request reads a file in a directory that never names"
 mkdir -p "$box/pay/2026"
 echo wages >"$box/pay/2026/a.log"
 cp "$lib/boundary" "$tmp/boundary"
-for line in "$box/pay" "$box/pay/" "$box/p*y"; do
-	printf '%s\n' "never $line" 'inspect *' "inspect log,variable $box/*" >>"$lib/boundary"
+for line in "never $box/pay" "never $box/pay/" "never $box/p*y" "\tnever\t$box/pay\t"; do
+	printf '%b\n' "$line" 'inspect *' "inspect log,variable $box/*" >>"$lib/boundary"
 	is "$(state_of "$box/pay/2026/a.log")" unread
 	lacks "$(printf '1 watch\npath %s\n' "$box $box/pay/2026 $box/pay/*" | runner look)" a.log
 	for topic in file log variable; do
