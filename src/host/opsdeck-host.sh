@@ -1248,8 +1248,8 @@ make_room() {
 	if [ ! -e "$var/reserve" ] && [ "$(free_kib)" -gt $((reserve_kib * 4)) ]; then
 		head -c $((reserve_kib * 1024)) /dev/urandom >"$var/reserve"
 	fi
-	find "$var/jobs" -mindepth 2 -maxdepth 2 ! -name log ! -name verdict -mtime +$data_days \
-		-exec rm -rf {} +
+	find "$var/jobs" -mindepth 2 -maxdepth 2 ! -name log ! -name verdict ! -name salt \
+		-mtime +$data_days -exec rm -rf {} +
 	find "$var/permits" "$var/new" "$var/waiting" -mindepth 1 -maxdepth 1 -mtime +0 -exec rm -rf {} +
 	set -- $(du -sck "$var/jobs" "$var/new" "$var/copies" 2>/dev/null | tail -n 1)
 	# The apply key must not be able to fill the disk, nor to block a job that has a permit.

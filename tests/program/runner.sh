@@ -59,6 +59,8 @@ step="only the sender of a job gets its output"
 job salted 'salt abc' 'step command run /bin/echo' "$(data '/bin/echo hidden')"
 permit
 start >/dev/null
+touch -d '40 days ago' "$lib/var/jobs/salted/salt"
+ask undo tidy >/dev/null
 lacks "$(ask status salted)" output
 has "$(echo '1 status salted 0 abc' | runner apply)" "output $(echo hidden | base64)"
 
