@@ -203,6 +203,7 @@ see, and names the command that fixes it.
 - A command step is refused if its program fails the test. Its arguments are not tested. To
   run an account's own program, call *runuser*(1) in a shell block of a runbook, and propose
   that block; see *opsdeck-proposal*(5).
+- A user step creates or removes a home only in a directory that passes it.
 - *compose up* is refused if the project's directory, a compose file or an env file fails it.
   That includes the paths under *include*, *extends*, *env_file*, *label_file* and COMPOSE_FILE,
   if they are written out and are absolute or relative to the file that has them. Mounted

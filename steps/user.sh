@@ -28,6 +28,23 @@ is_unused() {
 	[ ! -h "$1" ] && [ "$(stat -c %U "$1")" = "$object" ] && diff -r --no-dereference /etc/skel "$1"
 } >/dev/null 2>&1
 
+# is_safe_home HOME [VIEWER]: useradd and rm follow links on the way to a home, so no ordinary account
+# may be able to put one there.
+is_safe_home() {
+	may_obey "$(dirname "$1")" "${2-}"
+}
+
+# Refuse to add an account whose home would not be safe to create. The argument is the VIEWER.
+check_new_home() {
+	local home="$p_home"
+	if [ -z "$home$p_system" ]; then
+		home=$(useradd -D | sed -n 's/^HOME=//p')/$object
+	fi
+	if [ -n "$home" ] && ! is_safe_home "$home" "$1"; then
+		refuse "an ordinary account can change a directory above $home: choose a home in a directory of root"
+	fi
+}
+
 join() {
 	local group
 	for group; do
@@ -50,7 +67,7 @@ remove_user() {
 	local home unused
 	home=$(field passwd 6)
 	unused=
-	if is_unused "$home"; then
+	if is_safe_home "$home" && is_unused "$home"; then
 		unused=yes
 	fi
 	userdel "$object"
@@ -86,7 +103,7 @@ restore_user() {
 	if ! getent group "$(saved passwd 4)" >/dev/null; then
 		groupadd -g "$(saved passwd 4)" "$object"
 	fi
-	if [ -e "$dir/had-home" ] && [ ! -e "$(saved passwd 6)" ]; then
+	if [ -e "$dir/had-home" ] && is_safe_home "$(saved passwd 6)" && [ ! -e "$(saved passwd 6)" ]; then
 		set -- -m
 	else
 		set -- -M
@@ -140,6 +157,7 @@ do_state() {
 show_account() {
 	if [ "$verb" = add ]; then
 		was absent || refuse "it exists: to give it groups, use do: join"
+		check_new_home as_nobody
 		if [ -n "$p_uid" ] && getent passwd "$p_uid" >/dev/null; then
 			refuse "another account has the number $p_uid"
 		fi
@@ -226,6 +244,7 @@ do_apply() {
 	# shellcheck disable=SC2086 # a list of words
 	case $verb in
 	add)
+		check_new_home ''
 		if [ -n "$p_system" ]; then
 			set -- -r ${p_home:+-m} -d "${p_home:-/nonexistent}" -s "${p_shell:-/usr/sbin/nologin}"
 		else

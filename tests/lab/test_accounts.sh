@@ -67,6 +67,13 @@ propose_steps 'path: /root/closed, do: mode, mode: "0640"'
 review "$id"
 lacks "$view" 0600 "a path in a closed folder"
 
+say "root neither makes nor removes a home below another account's directory"
+refuses 'directory above /srv/app/a/home' 'user: app, do: add, home: /srv/app/a/home'
+change rolled-back 'path: /srv/hers, do: folder, owner: luna' 'user: app, do: add, home: /srv/hers/home'
+on web1 sh -ec 'install -d -o luna /opt/hers; useradd -m -d /opt/hers/lodger lodger'
+change committed 'user: lodger, do: remove'
+on web1 test -d /opt/hers/lodger || fail "the home in luna's directory is removed"
+
 say "the review warns of what opens a path, or gives rights"
 warns() # PATTERN STEP...
 {
