@@ -206,7 +206,7 @@ see, and names the command that fixes it.
 - A user step creates or removes a home only in a directory that passes it.
 - *compose up* is refused if the project's directory, a compose file or an env file fails it.
   That includes the paths under *include*, *extends*, *env_file*, *label_file* and COMPOSE_FILE,
-  if they are written out and are absolute or relative to the file that has them. Mounted
+  taken as relative to the file that has them. A variable, alias or URL there is refused. Mounted
   data can belong to anybody.
 - *compose down* takes such a project down without reading its files. No rollback starts it
   again.

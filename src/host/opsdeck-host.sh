@@ -557,17 +557,19 @@ may_obey() {
 # and must not see them before they are tested. The text is trusted, so it does not try to hide one.
 compose_references() {
 	tr -d "\"'\r" | awk '
-		{ sub(/(^|[ \t])#.*/, "") }
+		# Drop a byte order mark, comments, anchors and tags.
+		{ sub(/^\357\273\277/, ""); sub(/(^|[ \t])#.*/, ""); gsub(/ [&!][!A-Za-z0-9_.-]+/, " ") }
 		sub(/^(export )?COMPOSE_FILE *= */, "") { gsub(/:/, "\n"); print; next }
 		!NF { next }
-		# A value ends at the next key that is not indented further than its own.
+		# A value ends at the next key that is not indented further than its own, outside brackets.
 		{ indent = match($0, /[^ -]/) }
-		indent <= key_indent { key_indent = 0 }
+		indent <= key_indent && depth <= 0 { key_indent = depth = 0 }
 		!key_indent && match($0, /(^|[ {,])(include|extends|env_file|label_file) *:/) {
 			key_indent = indent
 			$0 = substr($0, RSTART + RLENGTH)
 		}
 		key_indent {
+			depth += gsub(/[[{]/, "&") - gsub(/[]}]/, "&")
 			gsub(/(service|required|format): +[^ ,}]*/, "")
 			gsub(/^ *- |[a-z_]+:( |$)|\[|\]|[{},]/, "\n")
 			print
@@ -596,6 +598,11 @@ may_obey_compose() {
 	while read -r path; do
 		case $path in
 		'') ;;
+		# A word that we have misread would pass as a file that does not exist.
+		*[\$\*\&\!\|\<\>\\~:]*)
+			distrust="$1 pulls in a file by a variable, an alias, a URL or other special syntax: write out its path"
+			return 1
+			;;
 		/*) may_obey_compose "$path" "${2-}" || return ;;
 		*) may_obey_compose "${1%/*}/$path" "${2-}" || return ;;
 		esac

@@ -65,9 +65,14 @@ install -d -o 1001 p/eve
 echo 'include: [../compose.yaml, ../eve/x.yml]' >p/sub/more.yml
 for text in 'include: ["eve/x.yml"]' 'include:\n- a.yml\n\n- eve/x.yml # why' 'include:\n  - path: sub/more.yml' \
 	'include:\n  - path: a.yml\n    project_directory: eve' 'a:\n  extends:\n    service: b\n    file: eve/x.yml' \
+	'\0357\0273\0277include: [eve/x.yml]' 'a:\n  env_file: &e !override eve/env' 'include: [\na.yml,\neve/x.yml\n]' \
 	"a: {env_file: $tmp/p/eve/env}"; do
 	printf '%b\n' "$text" >p/compose.yaml
 	says "chown root $tmp/p/eve" "may_obey_compose $tmp/p/compose.yaml"
+done
+for text in 'include: [${DIR}/x.yml]' 'a: {env_file: *e}' 'include: [git@example.org:x.git]' '{"extends":{"file":"eve/x"}}'; do
+	echo "$text" >p/compose.yaml
+	says 'write out its path' "may_obey_compose $tmp/p/compose.yaml"
 done
 printf 'a:\n  extends: {service: eve}\n  env_file:\n  - .env\n  volumes:\n  - eve/data:/data\n' >p/compose.yaml
 says passes "may_obey_compose $tmp/p/compose.yaml"
