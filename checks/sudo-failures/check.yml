@@ -40,15 +40,16 @@ commands:
     cap: 1M
     read: {kind: log, empty: true}
   # Successes, which tell a corrected typo from a guess. With this transport, the kernel vouches for the PID.
+  # The messages are left out, since they have the command lines of administrators.
   allowed:
-    argv: [/usr/bin/journalctl, -aq, --no-pager, -o, short-iso-precise, "--since=-{sudo_failures_hours}h",
-      -n, "500", -g, "TTY=(pts|tty)|^.to ", -t, sudo, -t, su, _TRANSPORT=syslog]
+    argv: [/usr/bin/journalctl, -q, --no-pager, -o, json, --output-fields=_PID, "--since=-{sudo_failures_hours}h",
+      -n, "500", -g, "^ *[^ ]+ : TTY=(pts|tty)|^.to ", -t, sudo, -t, su, _TRANSPORT=syslog]
     sudo: true
     present: /usr/bin/journalctl
     exits: [0, 1]
     optional: true
     cap: 1M
-    read: {kind: log, empty: true}
+    read: {kind: json-lines, empty: true}
   alive:
     # Only a line of systemd: the last line of all could be that of a unit which the boundary bars.
     argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, -n, "1", _PID=1]
@@ -114,7 +115,8 @@ facts: |
   | def events(f): .[] | select((.tag | IN("sudo", "sudo-rs", "su", "su-l", "doas")) and .at > $since)
       | {at, pid, times: (.times // 1)} + f;
     ([($lines | events(failure) | select(is_probe | not)),
-      (if $has_journal then .allowed.value | list else $lines end | events(success))]
+      if $has_journal then .allowed.value | list[] | {at: (.__REALTIME_TIMESTAMP | num / 1e6), pid: (._PID | num)}
+      else $lines | events(success) end]
      | [outcomes($has_journal)]) as $failures
   | {hours: $hours, failures: ($failures | map(.times) | add // 0),
      by: ($failures | group_by(.user)

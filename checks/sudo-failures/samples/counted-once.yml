@@ -16,7 +16,7 @@ samples:
     stdout: ''
   allowed:
     stdout: |
-      2026-11-22T05:12:46.000000+00:00 db1 sudo[430]:      bob : TTY=pts/0 ; PWD=/ ; USER=root ; COMMAND=/usr/bin/id
+      {"_PID":"430","__REALTIME_TIMESTAMP":"1795324366000000"}
   alive:
     status: absent
   authlog:

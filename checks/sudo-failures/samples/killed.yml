@@ -1,5 +1,5 @@
 about: su, sudo and su under another name are killed before they log the outcome
-origin: made
+origin: written
 now: '2026-12-31T08:04:39Z'
 samples:
   denied:
@@ -18,8 +18,8 @@ samples:
   allowed:
     exit: 0
     stdout: |
-      2026-12-31T08:04:33.686968+0000 web1 su[199]: (to max) eve on none
-      2026-12-31T08:04:32.660766+0000 web1 sudo[194]:      eve : TTY=pts/1 ; PWD=/home/eve ; USER=root ; COMMAND=/usr/bin/id
+      {"_PID":"199","__REALTIME_TIMESTAMP":"1798704273686968"}
+      {"_PID":"194","__REALTIME_TIMESTAMP":"1798704272660766"}
   alive:
     exit: 0
     stdout: |

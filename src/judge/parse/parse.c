@@ -370,6 +370,40 @@ static void open_lines(struct parsed *out, const struct redact *redact, const st
 	redact_into(&out->out, &out->out_len, redact, text.data, text.len);
 }
 
+/* Sudo logs whole command lines with their variables, which viewers and agents must not see.
+ * Returns the length of the line without them. */
+static size_t length_without_sudo_command(struct line line)
+{
+	static const char *const marks[] = {
+		" : (command continued)", " ; USER=", " ; ENV=", " ; COMMAND="};
+	const char *tag_end = memmem(line.s, line.n, ": ", 2);
+
+	if (!tag_end || !memmem(line.s, (size_t)(tag_end - line.s), " sudo", strlen(" sudo")))
+		return line.n;
+	for (size_t i = 0; i < sizeof marks / sizeof *marks; i++) {
+		const char *mark = memmem(line.s, line.n, marks[i], strlen(marks[i]));
+
+		if (mark)
+			line.n = (size_t)(mark - line.s) + strlen(marks[i]);
+	}
+	return line.n;
+}
+
+static void open_log(struct parsed *out, const struct redact *redact, const struct sample *s)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+	const char *rest = s->out;
+	size_t left = s->out_len;
+	struct line line;
+
+	while (line_next(&rest, &left, &line)) {
+		buf_add(&text, line.s, length_without_sudo_command(line));
+		if (rest[-1] == '\n')
+			buf_addc(&text, '\n');
+	}
+	redact_into(&out->out, &out->out_len, redact, text.data, text.len);
+}
+
 void parse_sample(struct parsed *out, const struct doc *command, const struct sample *s,
 	const struct redact *redact)
 {
@@ -385,6 +419,8 @@ void parse_sample(struct parsed *out, const struct doc *command, const struct sa
 		open_sudoers(out, redact, s);
 	else if (kind == READ_LINES)
 		open_lines(out, redact, s);
+	else if (kind == READ_LOG)
+		open_log(out, redact, s);
 	else
 		redact_into(&out->out, &out->out_len, redact, s->out, s->out_len);
 	if (out->state == PARSE_READ && !not_ended(out, s) && !unusable(out, command, s, kind))

@@ -69,6 +69,13 @@ turns sudo-failures 'wrong_passwords 10' forget crit '10 failed attempts'
 turns sudo-failures not_allowed forget warn 'luna \(command not allowed\)'
 turns sudo-failures wrong_su forget warn 'luna \(failed su\)'
 
+typo_and_wrong_su()
+{
+	script -qec "printf 'wrong\\nright\\n' | runuser -u luna -- sudo -k -S -p '' id" /dev/null
+	wrong_su
+}
+turns sudo-failures typo_and_wrong_su forget warn 'luna \(failed su\)'
+
 invalid_byte()
 {
 	no runuser -u luna -- sudo -n id $'\xff'

@@ -202,6 +202,22 @@ static void keeps_no_secret(void **state)
 	parsed_finish(&p);
 }
 
+static void keeps_no_command_line_of_sudo(void **state)
+{
+	struct sample s = sample(0,
+		"Dec 31 08:04:32 a sudo: max : PWD=/ ; USER=root ; ENV=A=hunter2 ; COMMAND=/x "
+		"hunter2\n"
+		"Dec 31 08:04:32 a sudo[7]: max : (command continued) hunter2 ; USER=x\n"
+		"Dec 31 08:04:33 a sshd[8]: Invalid user a sudo ; USER= from 192.0.2.1\n",
+		"");
+	struct parsed p = parse("read: log", &s);
+
+	(void)state;
+	assert_null(strstr(p.out, "hunter2"));
+	assert_non_null(strstr(p.out, "from 192.0.2.1\n"));
+	parsed_finish(&p);
+}
+
 static void keeps_no_secret_that_another_column_names(void **state)
 {
 	struct sample s = sample(0, "NAME        VALUE\npassword:   hunter2\n", "");
@@ -243,6 +259,7 @@ int main(void)
 		cmocka_unit_test(what_did_not_end_is_not_read),
 		cmocka_unit_test(what_was_truncated_is_not_read),
 		cmocka_unit_test(keeps_no_secret),
+		cmocka_unit_test(keeps_no_command_line_of_sudo),
 		cmocka_unit_test(keeps_no_secret_that_another_column_names),
 		cmocka_unit_test(bounds_rows_and_fields),
 	};
