@@ -192,7 +192,9 @@ refuse_barred() {
 # may_use OPTIONS [VIEWER]: true if root may obey all files that Compose reads with these options.
 # Refuse if one of them is barred.
 may_use() {
-	local file compose_files='' status=0
+	local file compose_files='' compose_bases status=0
+	# shellcheck disable=SC2034 # for may_obey_compose
+	compose_bases=$(files_of "$1" | sed 's|[^/]*$||')
 	while read -r file; do
 		if ${2-} test -e "$file"; then
 			refuse_barred "$file"

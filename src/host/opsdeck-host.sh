@@ -554,61 +554,85 @@ may_obey() {
 }
 
 # Print the paths that the compose or env file on standard input pulls in. Compose cannot list them,
-# and must not see them before they are tested. The text is trusted, so it does not try to hide one.
+# and must not see them before they are tested. This is no YAML parser: it accepts a few plain forms,
+# and prints "?LINE" for any other line that has one of the keywords or is part of their value.
 compose_references() {
 	tr -d "\"'\r" | awk '
-		# Drop a byte order mark, comments, anchors and tags.
-		{ sub(/^\357\273\277/, ""); sub(/(^|[ \t])#.*/, ""); gsub(/ [&!][!A-Za-z0-9_.-]+/, " ") }
-		sub(/^(export )?COMPOSE_FILE *= */, "") { gsub(/:/, "\n"); print; next }
-		!NF { next }
-		# A value ends at the next key that is not indented further than its own, outside brackets.
-		{ indent = match($0, /[^ -]/) }
-		indent <= key_indent && depth <= 0 { key_indent = depth = 0 }
-		!key_indent && match($0, /(^|[ {,])(include|extends|env_file|label_file) *:/) {
-			key_indent = indent
-			$0 = substr($0, RSTART + RLENGTH)
+		function path(text) {
+			print (text ~ "^[A-Za-z0-9_./][A-Za-z0-9_./@+ -]*$" ? text : "?" NR)
 		}
-		key_indent {
-			depth += gsub(/[[{]/, "&") - gsub(/[]}]/, "&")
-			gsub(/(service|required|format): +[^ ,}]*/, "")
-			gsub(/^ *- |[a-z_]+:( |$)|\[|\]|[{},]/, "\n")
-			print
-		}'
+		function paths(text, separator,   list, i) {
+			for (i = split(text, list, separator); i > 0; i--)
+				path(list[i])
+		}
+		function value(text) {
+			if (text ~ /^\[.*\]$/)
+				paths(substr(text, 2, length(text) - 2), " *, *")
+			else if (text != "")
+				path(text)
+		}
+		BEGIN { keys = "(include|extends|env_file|label_file)" }
+		{ sub(/(^|[ \t])#.*/, ""); sub(/[ \t]+$/, ""); sub(/\[ +/, "["); sub(/ +\]$/, "]") }
+		$0 == "" { next }
+		sub(/^(export )?COMPOSE_FILE=/, "") { paths($0, ":"); next }
+		/COMPOSE_(FILE|ENV_FILES|PATH_SEPARATOR)/ { print "?" NR; next }
+		# The value of a key is all that is indented further, or a list that is indented as far.
+		{ indent = match($0, /[^ ]/) + ($0 ~ /^ *(\t|-( |$))/) }
+		key_indent && indent > key_indent {
+			sub(/^ *(- +)?/, "")
+			if (sub(/^env_file: */, ""))
+				value($0)
+			else if ($0 !~ /^(service|required|format): +[A-Za-z0-9_.-]+$/) {
+				sub(/^(path|file): +/, "")
+				path($0)
+			}
+			next
+		}
+		{ key_indent = 0 }
+		sub("^ *" keys ":( +|$)", "") { key_indent = indent; value($0); next }
+		$0 ~ "(^|[^A-Za-z0-9_./-])" keys "[ \t]*:" || /^ *[?]( |$)/ { print "?" NR }'
 }
 
 # may_obey_compose FILE [VIEWER]: may_obey for a file of Compose, the .env beside it, and all that they
-# pull in. The caller empties $compose_files, which gets a line with the real path of each file.
+# pull in. The caller empties $compose_files, which gets a line with the real path of each file. It
+# may set $compose_bases to the project's directories, one on each line.
 may_obey_compose() {
-	local real path
+	local real path compose_bases="${compose_bases-}$newline${1%/*}/" compose_chain="${compose_chain-}"
 	if [ "$1" = /dev/null ]; then
 		return 0
 	fi
 	may_obey "$@" || return
-	if ${2-} test -d "$1"; then
-		may_obey "$1/.env" "${2-}"
-		return
-	elif ! ${2-} test -f "$1"; then
-		return 0
-	fi
+	${2-} test -f "$1" || return 0
 	real=$(readlink -f "$1")
-	if is_kernel "$real" || printf %s "$compose_files" | grep -qxF -- "$real"; then
+	# A file can refer to itself.
+	if is_kernel "$real" || printf %s "$compose_chain" | grep -qxF -- "$real"; then
 		return 0
 	fi
-	compose_files=$compose_files$real$newline
+	compose_chain=$compose_chain$real$newline compose_files=$compose_files$real$newline
+	may_obey_compose "${1%/*}/.env" "${2-}" || return
 	while read -r path; do
 		case $path in
 		'') ;;
-		# A word that we have misread would pass as a file that does not exist.
-		*[\$\*\&\!\|\<\>\\~:]*)
-			distrust="$1 pulls in a file by a variable, an alias, a URL or other special syntax: write out its path"
+		\?*)
+			distrust="cannot tell which file line ${path#?} of $1 pulls in: write out its path, in a form that opsdeck-runner(7) lists"
 			return 1
 			;;
 		/*) may_obey_compose "$path" "${2-}" || return ;;
-		*) may_obey_compose "${1%/*}/$path" "${2-}" || return ;;
+		*) may_obey_relative "$path" "${2-}" || return ;;
 		esac
 	done <<-END
-		.env
-		$(${2-} head -c $request_max_bytes "$1" 2>/dev/null | compose_references)
+		$(${2-} head -c $request_max_bytes "$1" 2>/dev/null | compose_references | sort -u)
+	END
+}
+
+# may_obey_relative PATH VIEWER: Compose takes a path as relative to its file, to a file that pulls
+# that in, or to the project. Do not guess which, but test them all.
+may_obey_relative() {
+	local base
+	while IFS= read -r base; do
+		may_obey_compose "$base$1" "$2" || return
+	done <<-END
+		$(printf '%s\n' "$compose_bases" | grep . | sort -u)
 	END
 }
 
