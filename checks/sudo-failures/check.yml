@@ -2,6 +2,7 @@ title: Failed sudo and su
 about: >
   Failed attempts to use sudo, su or doas, from the journal or the last 2000 lines of the log file: wrong passwords,
   users without sudo rights, and commands that are not allowed. sudo-rs does not log the latter.
+  Up to three wrong passwords of a user for sudo count as typos, unless sudo then reports a failure.
 system: sudo
 list: 1
 applies: {tags: [linux]}
@@ -39,17 +40,6 @@ commands:
     exits: [0, 1]
     cap: 1M
     read: {kind: log, empty: true}
-  # Successes, which tell a corrected typo from a guess. With this transport, the kernel vouches for the PID.
-  # The messages are left out, since they have the command lines of administrators.
-  allowed:
-    argv: [/usr/bin/journalctl, -q, --no-pager, -o, json, --output-fields=_PID, "--since=-{sudo_failures_hours}h",
-      -n, "500", -g, "^ *[^ ]+ : TTY=(pts|tty)|^.to ", -t, sudo, -t, su, _TRANSPORT=syslog]
-    sudo: true
-    present: /usr/bin/journalctl
-    exits: [0, 1]
-    optional: true
-    cap: 1M
-    read: {kind: json-lines, empty: true}
   alive:
     # Only a line of systemd: the last line of all could be that of a unit which the boundary bars.
     argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, -n, "1", _PID=1]
@@ -69,6 +59,12 @@ commands:
     present: /var/log/secure
     cap: 2M
     read: {kind: log, empty: true}
+  # sudo-rs may be installed under the name sudo.
+  sudo_rs:
+    argv: [/usr/bin/grep, -ls, sudo-rs, /usr/local/bin/sudo, /usr/bin/sudo]
+    exits: [0, 1, 2]
+    optional: true
+    read: {kind: lines, empty: true}
 facts: |
   # USER : REASON ; PWD=/ ; USER=root ; COMMAND=/usr/bin/id
   def sudo_failure: (contains(" TTY=") and (contains(" TTY=unknown") | not)) as $tty
@@ -93,17 +89,13 @@ facts: |
       # The name by which su is called can garble its line, but journalctl has found a failure in it.
       elif $matched then {user: "?", why: "failed su"}
       else empty end;
-  # "USER : TTY=pts/0 ; ..." or "(to root) USER on pts/0"
-  def success: .text[:200] | words
-    | if .[0] == "(to" then .[2] elif .[1] == ":" and (.[2] // "" | startswith("TTY=")) then .[0] else empty end
-    | {user: .};
   # PAM logs a wrong password at once, but sudo and su log the outcome only if they are not killed first. So PAM's line
-  # counts unless an outcome follows it. Log files have no PID in these lines, so they are paired by user there.
+  # counts unless a failure follows it. Log files have no PID in these lines, so they are paired by user there.
   def outcomes($by_pid): group_by(if $by_pid then .pid else .user end)[] | sort_by([.at, (.pam | not)])
-    | (.[] | select(.why and (.pam | not))),
+    | (.[] | select(.pam | not)),
       (reduce .[] as $event ([];
          if $event.pam then (if $by_pid then [] else . end) + [$event]
-         elif .[-1].at > $event.at - 300 or ($by_pid and $event.why) then .[:-1] else . end) | .[]);
+         elif .[-1].at > $event.at - 300 or $by_pid then .[:-1] else . end) | .[]);
   # `sudo -n` of opsdeck's own logins, without a terminal, for a command that has no sudoers line. The check that needs
   # it says so. With `!authenticate` sudo words it differently.
   def is_probe: (.tty | not) and (.why | IN("no password given", "command not allowed"))
@@ -112,13 +104,15 @@ facts: |
   | [(.denied, .pam | .value | list[]), (.su.value | list[] | . + {tag: "su", matched: true})] as $journal
   | ($journal != [] or any(.alive.value | list[]; .at > $since)) as $has_journal
   | (if $has_journal then $journal else [.authlog, .secure | .value | list[]] end) as $lines
-  | def events(f): .[] | select((.tag | IN("sudo", "sudo-rs", "su", "su-l", "doas")) and .at > $since)
-      | {at, pid, times: (.times // 1)} + f;
-    ([($lines | events(failure) | select(is_probe | not)),
-      if $has_journal then .allowed.value | list[] | {at: (.__REALTIME_TIMESTAMP | num / 1e6), pid: (._PID | num)}
-      else $lines | events(success) end]
-     | [outcomes($has_journal)]) as $failures
-  | {hours: $hours, failures: ($failures | map(.times) | add // 0),
+  | ([$lines[] | select((.tag | IN("sudo", "sudo-rs", "su", "su-l", "doas")) and .at > $since)
+      | {at, pid, tag, times: (.times // 1)} + failure | select(is_probe | not)] | [outcomes($has_journal)]) as $all
+  # Any account can forge the line of a success, so only their number tells typos from guesses.
+  # sudo-rs logs no failure itself, so there each of PAM's lines counts.
+  | (.sudo_rs.value | list == []) as $original
+  | [$all | group_by(.user)[] | select($original and all(.pam and .tag == "sudo") and (map(.times) | add) <= 3)
+     | .[]] as $typos
+  | ($all - $typos) as $failures
+  | {hours: $hours, typos: ($typos | map(.times) | add // 0), failures: ($failures | map(.times) | add // 0),
      by: ($failures | group_by(.user)
        | map({user: .[0].user, count: (map(.times) | add), why: (map(.why) | unique | join(", "))})),
      full: (if $has_journal then any(.denied, .pam, .su; .value | length >= 1000)
@@ -153,7 +147,9 @@ rules:
 items: |
   (if .failures >= .crit then "crit" else "warn" end) as $state
   | [.by[:20][] | {name: .user, state: $state, told: true, text: "\(.why), \(.count | count_text("time"; "times"))"}]
-ok: '"no failed attempts to use sudo or su in \(.hours) hours"'
+ok: >
+  "no failed attempts to use sudo or su in \(.hours) hours"
+  + if .typos > 0 then ", apart from \(.typos | count_text("possible typo"; "possible typos"))" else "" end
 metrics:
   - {name: failures, unit: count, value: .failures}
 valid_until: $now + 3600

@@ -1,2 +1,2 @@
 state: warn
-summary: "3 failed attempts to use sudo or su in 24 hours: ? (failed su), eve (wrong password)"
+summary: "4 failed attempts to use sudo or su in 24 hours: ? (failed su), eve (wrong password)"

@@ -14,9 +14,6 @@ samples:
   su:
     exit: 0
     stdout: ''
-  allowed:
-    stdout: |
-      {"_PID":"430","__REALTIME_TIMESTAMP":"1795324366000000"}
   alive:
     status: absent
   authlog:

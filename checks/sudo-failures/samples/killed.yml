@@ -15,11 +15,6 @@ samples:
     stdout: |
       2026-12-31T08:04:36.600501+0000 web1 x[215]: password=: pam_unix(su:auth): authentication failure; logname= uid=1003 euid=0 tty= ruser=eve rhost=  user=root
       2026-12-31T08:04:34.755305+0000 web1 su[209]: pam_unix(su:auth): authentication failure; logname= uid=1003 euid=0 tty= ruser=eve rhost=  user=root
-  allowed:
-    exit: 0
-    stdout: |
-      {"_PID":"199","__REALTIME_TIMESTAMP":"1798704273686968"}
-      {"_PID":"194","__REALTIME_TIMESTAMP":"1798704272660766"}
   alive:
     exit: 0
     stdout: |

@@ -17,8 +17,6 @@ samples:
     stdout: ""
     stderr: |
       sudo: a password is required
-  allowed:
-    status: absent
   alive:
     exit: 1
     stdout: ""
@@ -27,4 +25,6 @@ samples:
   authlog:
     status: absent
   secure:
+    status: absent
+  sudo_rs:
     status: absent

@@ -18,3 +18,7 @@ samples:
     status: absent
   secure:
     status: absent
+  sudo_rs:
+    exit: 2
+    stdout: |
+      /usr/bin/sudo

@@ -12,11 +12,6 @@ samples:
   su:
     exit: 1
     stdout: ''
-  allowed:
-    exit: 0
-    stdout: |
-      {"_PID":"199","__REALTIME_TIMESTAMP":"1798704273686968"}
-      {"_PID":"194","__REALTIME_TIMESTAMP":"1798704272660766"}
   alive:
     exit: 0
     stdout: |

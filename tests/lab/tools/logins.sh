@@ -69,12 +69,14 @@ turns sudo-failures 'wrong_passwords 10' forget crit '10 failed attempts'
 turns sudo-failures not_allowed forget warn 'luna \(command not allowed\)'
 turns sudo-failures wrong_su forget warn 'luna \(failed su\)'
 
-typo_and_wrong_su()
+# A success can be forged, so it excuses nothing.
+four_typos()
 {
-	script -qec "printf 'wrong\\nright\\n' | runuser -u luna -- sudo -k -S -p '' id" /dev/null
-	wrong_su
+	for _ in 1 2 3 4; do printf 'wrong\nright\n' | runuser -u luna -- sudo -k -S -p '' id & done
+	wait
+	until_true 10 logged_times 4 sudo 'authentication failure;'
 }
-turns sudo-failures typo_and_wrong_su forget warn 'luna \(failed su\)'
+turns sudo-failures four_typos forget warn '4 failed attempts'
 
 invalid_byte()
 {
