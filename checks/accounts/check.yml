@@ -53,6 +53,9 @@ facts: |
     elif .size == null then "add a `read` line for it to the boundary"
     elif .secret or .text == null then "it has lines that are neither keys nor plain comments"
     elif .size > 100000 or (.text | lines | length) > 200 then "it is too long"
+    # sshd skips these characters inside a key.
+    elif any(.text | lines[] | trim | select(. != "" and (startswith("#") | not));
+      [key] == [] or any(contains("\u000b", "\f", "\r"); .)) then "it has lines that are neither keys nor plain comments"
     else null end;
   def is_watched: ($params.opsdeck_watch | list) as $watch | "\(.home)/.ssh/authorized_keys"
     | one_of($watch) or (split("/") | .[2] = "*" | join("/") | one_of($watch));

@@ -14,8 +14,8 @@ params:
   env_ignore: {type: list, help: paths to skip}
 commands:
   files:
-    argv: [/usr/bin/find, -H, "{env_dir}", -xdev, -maxdepth, "{env_depth}", -type, f, -regex, .+/.+env, -ls,
-      -o, -type, f, -regex, .+/.env..+, -ls]
+    argv: [/usr/bin/find, -H, "{env_dir}", -xdev, -maxdepth, "{env_depth}", -type, f, -name, "*.env", -ls,
+      -o, -type, f, -name, ".env.*", -ls]
     sudo: true
     exits: [0, 1]
     read: {kind: lines, empty: true}

@@ -78,5 +78,6 @@ turns compose 'home stop' 'home start; until_true 20 shows "\(healthy.* home-db-
 turns container-rights 'docker run -d --name admin --cap-add SYS_ADMIN --network none lab/busybox:1 sleep 1000' \
 	'docker rm -f admin' warn 'admin SYS_ADMIN'
 turns env-files 'chmod 0644 /srv/compose/home/.env' 'chmod 0600 /srv/compose/home/.env' warn 'lets everybody read it'
+turns env-files "install -D -m 0666 /dev/null \$'/srv/compose/a\\nb/.env'" 'rm -r /srv/compose/a?b' crit 'lets everybody write it'
 turns env-files 'chgrp docker /srv/compose/home/.env; chmod 0640 /srv/compose/home/.env' \
 	'chgrp root /srv/compose/home/.env; chmod 0600 /srv/compose/home/.env' warn 'its group can read it'
