@@ -43,6 +43,10 @@ check_new_home() {
 	if [ -n "$home" ] && ! is_safe_home "$home" "$1"; then
 		refuse "an ordinary account can change a directory above $home: choose a home in a directory of root"
 	fi
+	# Its owner could log in as the new account, or have it run startup files.
+	if [ -n "$home" ] && ! may_obey "$home" "$1" && getent passwd "$(stat -Lc %u "$home")" >/dev/null; then
+		refuse "$home exists, and another account can change it: choose another home"
+	fi
 }
 
 join() {
