@@ -112,8 +112,9 @@ services() {
 	{
 		printf '%s\n' "$files" | sed -n 's|.*/systemd/system/\([^/]*[.]service\)$|\1|p'
 		if [ -n "$maps" ]; then
+			# An account can name the cgroups below its own, and systemctl takes patterns.
 			# shellcheck disable=SC2046 # a list of words
-			sed -n 's|.*:/system[.]slice\(/.*\)*/\([^/]*[.]service\).*|\2|p' \
+			sed -n 's|^[^:]*:[^:]*:/system[.]slice\(/.*\)*/\([A-Za-z0-9_.@:\\-]*[.]service\).*|\2|p' \
 				$(echo "$maps" | sed 's/maps$/cgroup/') 2>/dev/null || true
 		fi
 	} | grep -v -e '^run-' -e '@[.]service$' | sort -u | while read -r unit; do
