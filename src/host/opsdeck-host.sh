@@ -557,7 +557,8 @@ may_obey() {
 # and must not see them before they are tested. This is no YAML parser: it accepts a few plain forms,
 # and prints "?LINE" for any other line that has one of the keywords or is part of their value.
 compose_references() {
-	tr -d "\"'\r" | awk '
+	# Without NUL bytes, UTF-16 has the same keywords. A quote inside a word is part of a name.
+	tr -d '\000\r' | sed -E "s/([^][ ,:={])[\"']+([^] ,:}])/\1?\2/g; s/[\"']//g" | awk '
 		function path(text) {
 			print (text ~ "^[A-Za-z0-9_./][A-Za-z0-9_./@+ -]*$" ? text : "?" NR)
 		}
@@ -574,8 +575,10 @@ compose_references() {
 		BEGIN { keys = "(include|extends|env_file|label_file)" }
 		{ sub(/(^|[ \t])#.*/, ""); sub(/[ \t]+$/, ""); sub(/\[ +/, "["); sub(/ +\]$/, "]") }
 		$0 == "" { next }
-		sub(/^(export )?COMPOSE_FILE=/, "") { paths($0, ":"); next }
-		/COMPOSE_(FILE|ENV_FILES|PATH_SEPARATOR)/ { print "?" NR; next }
+		# A first file in another directory would move the project there.
+		/^(export )?COMPOSE_FILE=([.]\/)?[^:\/]*(:|$)/ { sub(/^[^=]*=/, ""); paths($0, ":"); next }
+		$0 == "COMPOSE_PATH_SEPARATOR=:" { next }
+		/(^|[^A-Z_])COMPOSE_(FILE|ENV_FILES|PATH_SEPARATOR)[ \t]*[=:]/ { print "?" NR; next }
 		# The value of a key is all that is indented further, or a list that is indented as far.
 		{ indent = match($0, /[^ ]/) + ($0 ~ /^ *(\t|-( |$))/) }
 		key_indent && indent > key_indent {
@@ -590,7 +593,22 @@ compose_references() {
 		}
 		{ key_indent = 0 }
 		sub("^ *" keys ":( +|$)", "") { key_indent = indent; value($0); next }
-		$0 ~ "(^|[^A-Za-z0-9_./-])" keys "[ \t]*:" || /^ *[?]( |$)/ { print "?" NR }'
+		/^ *(- |export )?[A-Za-z0-9_]+=/ { next }
+		$0 ~ "(^|[^A-Za-z0-9_./-])" keys "[ \t]*:([][ \t{]|$)" || $0 ~ "(^|[{,])[ \t]*" keys "[ \t]*:" { print "?" NR }
+		# An explicit key, an alias or an escape could spell a keyword.
+		/^ *([?]( |$)|[*][^ ]* +:|[a-z_]*\\[xuU][^ ]*:)/ { print "?" NR }'
+}
+
+# without_dots PATH: resolve "." and ".." in an absolute path, whatever the file system has there.
+without_dots() {
+	printf '%s\n' "$1" | awk -F / '{
+		for (i = 1; i <= NF; i++)
+			if ($i == "..")
+				sub("/[^/]*$", "", path)
+			else if ($i != "." && $i != "")
+				path = path "/" $i
+		print (path == "" ? "/" : path)
+	}'
 }
 
 # may_obey_compose FILE [VIEWER]: may_obey for a file of Compose, the .env beside it, and all that they
@@ -601,7 +619,18 @@ may_obey_compose() {
 	if [ "$1" = /dev/null ]; then
 		return 0
 	fi
-	may_obey "$@" || return
+	# Many files refer to the same one, and each test starts several programs.
+	case ${compose_passed-} in
+	*"$newline${2-}:$1$newline"*) ;;
+	*)
+		may_obey "$@" || return
+		compose_passed=${compose_passed:-$newline}${2-}:$1$newline
+		;;
+	esac
+	# Compose removes ".." as text, so behind a link it means another file than it does to the kernel.
+	case $1 in
+	*/../*) may_obey_compose "$(without_dots "$1")" "${2-}" || return ;;
+	esac
 	${2-} test -f "$1" || return 0
 	real=$(readlink -f "$1")
 	# A file can refer to itself.

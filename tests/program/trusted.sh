@@ -64,18 +64,21 @@ install -d p p/sub
 install -d -o 1001 p/eve
 echo 'include: [../compose.yaml, ../eve/x.yml]' >p/sub/more.yml
 printf 'a:\n  extends:\n    file: eve/x.yml\n' >p/sub/prod.yml
-for text in 'include: [ a.yml, "eve/x.yml" ]' 'include:\n- a.yml\n\n- eve/x.yml # why' 'include:\n  - path: sub/more.yml' \
+ln -s ../busybox p/link
+for text in 'include: [link/../eve/x.yml]' 'include: [ a.yml, "eve/x.yml" ]' 'include:\n- a.yml\n\n- eve/x.yml # why' 'include:\n  - path: sub/more.yml' \
 	'a:\n  extends:\n    service: b\n    file: eve/x.yml' "a:\\n  env_file: $tmp/p/eve/env" 'include: [sub/prod.yml]'; do
 	printf '%b\n' "$text" >p/compose.yaml
 	says "chown root $tmp/p/eve" "may_obey_compose $tmp/p/compose.yaml"
 done
 for text in 'include: [${DIR}/x.yml]' 'env_file: *e' 'include: [git@example.org:x.git]' '\t"extends": {' \
 	'\0357\0273\0277include: [x.yml]' 'env_file: &e env' 'include: [\nx.yml\n]' 'include:\n-\n  path: x.yml' \
-	'include:\n  - path: a.yml\n    project_directory: eve' '? include\n: [x.yml]' ' COMPOSE_FILE=x.yml'; do
+	'include:\n  - path: a.yml\n    project_directory: eve' '? include\n: [x.yml]' ' COMPOSE_FILE=x.yml' \
+	COMPOSE_FILE=sub/a.yml:b.yml "include: [eve's.yml]" '\0377\0376i\0n\0c\0l\0u\0d\0e\0:' '"\\x69nclude": [x]' '*key : [x]'; do
 	printf '%b\n' "$text" >p/compose.yaml
 	says 'write out its path' "may_obey_compose $tmp/p/compose.yaml"
 done
 printf 'a:\n  extends:\n    service: eve\n  env_file:\n  - .env\n  volumes:\n  - eve/include:/data\n' >p/compose.yaml
+printf '%s\n' 'SPF="v=spf1 include:example.org"' DOCKER_COMPOSE_FILE=x COMPOSE_PATH_SEPARATOR=: >p/.env
 says passes "may_obey_compose $tmp/p/compose.yaml"
 echo COMPOSE_FILE=compose.yaml:eve/x.yml >p/.env
 says chown "may_obey_compose $tmp/p/compose.yaml"
