@@ -43,9 +43,11 @@ check_new_home() {
 	if [ -n "$home" ] && ! is_safe_home "$home" "$1"; then
 		refuse "an ordinary account can change a directory above $home: choose a home in a directory of root"
 	fi
-	# Its owner could log in as the new account, or have it run startup files.
-	if [ -n "$home" ] && ! may_obey "$home" "$1" && getent passwd "$(stat -Lc %u "$home")" >/dev/null; then
-		refuse "$home exists, and another account can change it: choose another home"
+	# Whoever can change anything in a home could log in as the account, or have it run startup files.
+	# A link counts too, by its mode. A review does not search a closed directory.
+	if [ -n "$home" ] && [ -n "$($1 find "$home" \( -perm /022 -o \
+		! -uid 0 ! -uid "${p_uid:-0}" \) -print -quit 2>/dev/null)" ]; then
+		refuse "$home exists, and another account can change it: choose another home, or move it away first"
 	fi
 }
 

@@ -68,7 +68,10 @@ review "$id"
 lacks "$view" 0600 "a path in a closed folder"
 
 say "root neither makes nor removes a home below another account's directory"
-refuses 'another account can change it' 'user: app, do: add, home: /srv/app'
+on web1 sh -ec 'install -D -o luna /dev/null /opt/profile/.profile; install -d -o 4321 -g luna -m 775 /opt/group'
+for home in /srv/app /srv/door /opt/profile /opt/group; do
+	refuses 'another account can change it' "user: app, do: add, uid: 4321, home: $home"
+done
 refuses 'directory above /srv/app/a/home' 'user: app, do: add, home: /srv/app/a/home'
 change rolled-back 'path: /srv/hers, do: folder, owner: luna' 'user: app, do: add, home: /srv/hers/home'
 on web1 sh -ec 'install -d -o luna /opt/hers; useradd -m -d /opt/hers/lodger lodger'
