@@ -2,7 +2,7 @@ title: Failed sudo and su
 about: >
   Failed attempts to use sudo, su or doas, from the journal or the last 2000 lines of the log file: wrong passwords,
   users without sudo rights, and commands that are not allowed. sudo-rs does not log the latter.
-  Up to three wrong passwords of a user for sudo count as typos, unless sudo then reports a failure.
+  Up to three runs of sudo with a wrong password but no failure count as typos.
 system: sudo
 list: 1
 applies: {tags: [linux]}
@@ -94,8 +94,8 @@ facts: |
   def outcomes($by_pid): group_by(if $by_pid then .pid else .user end)[] | sort_by([.at, (.pam | not)])
     | (.[] | select(.pam | not)),
       (reduce .[] as $event ([];
-         if $event.pam then (if $by_pid then [] else . end) + [$event]
-         elif .[-1].at > $event.at - 300 or $by_pid then .[:-1] else . end) | .[]);
+         if $event.pam then . + [$event]
+         elif $by_pid then [] elif .[-1].at > $event.at - 300 then .[:-1] else . end) | .[]);
   # `sudo -n` of opsdeck's own logins, without a terminal, for a command that has no sudoers line. The check that needs
   # it says so. With `!authenticate` sudo words it differently.
   def is_probe: (.tty | not) and (.why | IN("no password given", "command not allowed"))
@@ -109,8 +109,8 @@ facts: |
   # Any account can forge the line of a success, so only their number tells typos from guesses.
   # sudo-rs logs no failure itself, so there each of PAM's lines counts.
   | (.sudo_rs.value | list == []) as $original
-  | [$all | group_by(.user)[] | select($original and all(.pam and .tag == "sudo") and (map(.times) | add) <= 3)
-     | .[]] as $typos
+  | ([$all | group_by(.user)[] | select($original and all(.pam and .tag == "sudo")) | .[]]
+     | if (map(.times) | add) <= 3 then . else [] end) as $typos
   | ($all - $typos) as $failures
   | {hours: $hours, typos: ($typos | map(.times) | add // 0), failures: ($failures | map(.times) | add // 0),
      by: ($failures | group_by(.user)
