@@ -36,17 +36,24 @@ is_safe_home() {
 
 # Refuse to add an account whose home would not be safe to create. The argument is the VIEWER.
 check_new_home() {
-	local home="$p_home"
+	local home="$p_home" foreign
 	if [ -z "$home$p_system" ]; then
 		home=$(useradd -D | sed -n 's/^HOME=//p')/$object
 	fi
 	if [ -n "$home" ] && ! is_safe_home "$home" "$1"; then
 		refuse "an ordinary account can change a directory above $home: choose a home in a directory of root"
 	fi
+	# A review does not search a closed directory.
+	if [ -z "$home" ] || is_absent "$home" || { [ -n "$1" ] && ! "$1" test -r "$home" -o -h "$home"; }; then
+		return 0
+	fi
 	# Whoever can change anything in a home could log in as the account, or have it run startup files.
-	# A link counts too, by its mode. A review does not search a closed directory.
-	if [ -n "$home" ] && [ -n "$($1 find "$home" \( -perm /022 -o \
-		! -uid 0 ! -uid "${p_uid:-0}" \) -print -quit 2>/dev/null)" ]; then
+	# A link counts too, by its mode, and so does a FUSE mount, which root cannot search.
+	if ! foreign=$($1 find "$home" \( -perm /022 -o ! -uid 0 ! -uid "${p_uid:-0}" \) -print -quit 2>/dev/null) &&
+		[ -z "$1" ]; then
+		foreign=$home
+	fi
+	if [ -n "$foreign" ]; then
 		refuse "$home exists, and another account can change it: choose another home, or move it away first"
 	fi
 }

@@ -89,6 +89,18 @@ is_kept_by_sticky_bit() {
 	has_no_other_writer "$1/$2" && [ -d "$1/$2" ]
 }
 
+# is_absent PATH: succeed if there is nothing of that name that we could use. `test -e` is not enough:
+# it also fails, even for root, while the owner covers the path with a FUSE mount.
+is_absent() {
+	if [ -e "$1" ]; then
+		return 1
+	fi
+	case $(LC_ALL=C stat "$1" 2>&1) in
+	*': No such file or directory') ;;
+	*) [ ! -x "${1%/*}/" ] ;;
+	esac
+}
+
 # is_trusted PATH ['GROUP|...' [VIEWER]]: succeed if only root, the present account and the members
 # of these groups can change or create what this absolute path leads to. Otherwise set $untrusted to
 # the part of the path that others can change, $unresolved to the rest of the path, and $remedy.
@@ -130,7 +142,7 @@ is_trusted() {
 				parent=''
 			fi
 			rest=$target/$rest
-		elif [ ! -e "$untrusted" ] || has_no_other_writer "$untrusted"; then
+		elif is_absent "$untrusted" || has_no_other_writer "$untrusted"; then
 			parent=$untrusted
 		elif is_kept_by_sticky_bit "$untrusted" "${rest%%/*}"; then
 			parent=$untrusted

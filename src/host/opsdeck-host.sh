@@ -558,7 +558,9 @@ may_obey() {
 # and prints "?LINE" for any other line that has one of the keywords or is part of their value.
 compose_references() {
 	# Without NUL bytes, UTF-16 has the same keywords. A quote inside a word is part of a name.
-	tr -d '\000\r' | sed -E "s/([^][ ,:={])[\"']+([^] ,:}])/\1?\2/g; s/[\"']//g" | awk '
+	# A carriage return alone also ends a line.
+	tr -d '\000' | awk '{ sub(/\r$/, ""); gsub(/\r/, "\n"); print }' |
+		sed -E "s/([^][ ,:={])[\"']+([^] ,:}])/\1?\2/g; s/[\"']//g" | awk '
 		function path(text) {
 			print (text ~ "^[A-Za-z0-9_./][A-Za-z0-9_./@+ -]*$" ? text : "?" NR)
 		}
@@ -596,7 +598,7 @@ compose_references() {
 		/^ *(- |export )?[A-Za-z0-9_]+=/ { next }
 		$0 ~ "(^|[^A-Za-z0-9_./-])" keys "[ \t]*:([][ \t{]|$)" || $0 ~ "(^|[{,])[ \t]*" keys "[ \t]*:" { print "?" NR }
 		# An explicit key, an alias or an escape could spell a keyword.
-		/^ *([?]( |$)|[*][^ ]* +:|[a-z_]*\\[xuU][^ ]*:)/ { print "?" NR }'
+		/(^|[{,]) *([?]( |$)|[*][^ ]* +:|[a-z_]*\\[xuU][^ ]*:)/ { print "?" NR }'
 }
 
 # without_dots PATH: resolve "." and ".." in an absolute path, whatever the file system has there.

@@ -59,6 +59,14 @@ directory 0:0 1777 'another directory'
 says passes "may_obey $tmp/d/sub/absent"
 for name in . absent sub/../absent; do says 'another directory' "may_obey $tmp/d/$name"; done
 
+if [ -c /dev/fuse ] && (: <>/dev/fuse) 2>/dev/null; then
+	step="a directory that its owner covers with FUSE is not absent"
+	install -d -o 1001 covered
+	says "can change $tmp/covered" "exec 7<>/dev/fuse
+		/bin/mount -i -t fuse -o fd=7,rootmode=40000,user_id=1001,group_id=1001 x $tmp/covered || exit
+		may_obey $tmp/covered/run"
+fi
+
 step="what a compose file pulls in"
 install -d p p/sub
 install -d -o 1001 p/eve
@@ -73,7 +81,8 @@ done
 for text in 'include: [${DIR}/x.yml]' 'env_file: *e' 'include: [git@example.org:x.git]' '\t"extends": {' \
 	'\0357\0273\0277include: [x.yml]' 'env_file: &e env' 'include: [\nx.yml\n]' 'include:\n-\n  path: x.yml' \
 	'include:\n  - path: a.yml\n    project_directory: eve' '? include\n: [x.yml]' ' COMPOSE_FILE=x.yml' \
-	COMPOSE_FILE=sub/a.yml:b.yml "include: [eve's.yml]" '\0377\0376i\0n\0c\0l\0u\0d\0e\0:' '"\\x69nclude": [x]' '*key : [x]'; do
+	COMPOSE_FILE=sub/a.yml:b.yml "include: [eve's.yml]" '\0377\0376i\0n\0c\0l\0u\0d\0e\0:' '"\\x69nclude": [x]' '*key : [x]' \
+	'#\rinclude: *x' '{"\\u0069nclude": [x]}'; do
 	printf '%b\n' "$text" >p/compose.yaml
 	says 'write out its path' "may_obey_compose $tmp/p/compose.yaml"
 done
