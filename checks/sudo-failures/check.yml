@@ -24,7 +24,7 @@ commands:
     read: {kind: log, empty: true}
   pam:
     argv: [/usr/bin/journalctl, -aq, --no-pager, -o, short-iso-precise, "--since=-{sudo_failures_hours}h",
-      -n, "1000", -g, authentication.failure, -t, sudo, -t, sudo-rs]
+      -n, "1000", -g, authentication.failure, -t, sudo, -t, sudo-rs, -t, sudoedit, -t, sudoedit-rs]
     sudo: true
     present: /usr/bin/journalctl
     exits: [0, 1]
@@ -104,7 +104,8 @@ facts: |
   | [(.denied, .pam | .value | list[]), (.su.value | list[] | . + {tag: "su", matched: true})] as $journal
   | ($journal != [] or any(.alive.value | list[]; .at > $since)) as $has_journal
   | (if $has_journal then $journal else [.authlog, .secure | .value | list[]] end) as $lines
-  | ([$lines[] | select((.tag | IN("sudo", "sudo-rs", "su", "su-l", "doas")) and .at > $since)
+  | ([$lines[] | .tag |= (if . == "sudoedit" then "sudo" elif . == "sudoedit-rs" then "sudo-rs" else . end)
+      | select((.tag | IN("sudo", "sudo-rs", "su", "su-l", "doas")) and .at > $since)
       | {at, pid, tag, times: (.times // 1)} + failure | select(is_probe | not)] | [outcomes($has_journal)]) as $all
   # Any account can forge the line of a success, so only their number tells typos from guesses.
   # sudo-rs logs no failure itself, so there each of PAM's lines counts.

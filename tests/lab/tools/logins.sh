@@ -24,7 +24,7 @@ forgotten()
 {
 	journalctl -q --rotate
 	journalctl -q --vacuum-time=1s
-	[ -z "$(journalctl -q -t sudo -t su -t sshd -t sshd-session)" ]
+	[ -z "$(journalctl -q -t sudo -t sudoedit -t su -t sshd -t sshd-session)" ]
 }
 forget()
 {
@@ -77,6 +77,15 @@ four_typos()
 	until_true 10 logged_times 4 sudo 'authentication failure;'
 }
 turns sudo-failures four_typos forget warn '4 failed attempts'
+
+killed_sudoedit()
+{
+	for _ in 1 2 3 4; do { echo wrong && sleep 8; } | runuser -u luna -- sudoedit -k -S -p '' /etc/hosts & done
+	until_true 10 logged_times 4 sudoedit 'authentication failure;'
+	pkill -KILL -x sudoedit
+	wait
+}
+turns sudo-failures killed_sudoedit forget warn '4 failed attempts'
 
 invalid_byte()
 {
