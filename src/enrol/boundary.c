@@ -7,6 +7,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "codec/doc.h"
+#include "codec/redact/secret.h"
 #include "enrol/steps.h"
 #include "estate/runner/boundary.h"
 #include "model/fleet/inspect_topic.h"
@@ -38,6 +39,9 @@ static bool may_offer(const char *line, const struct catalogue *c)
 
 static bool is_plain_path(const char *path)
 {
+	/* Any account can choose a name that the enrolment could not commit. */
+	if (secret_scan("", path, strlen(path), NULL))
+		return false;
 	return watch_pattern_ok(path) && !strpbrk(path, "*#");
 }
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "codec/redact/secret.h"
 #include "console/console.h"
 #include "enrol/enrol.h"
 #include "enrol/steps.h"
@@ -158,7 +159,11 @@ static void take_value(struct enrol_host *h, const struct check *c, const char *
 	/* Only an operator declares a backup repository, whatever a host prints. */
 	if (words.n > 1 && (str_eq(words.v[1], "restic_repos") || str_eq(words.v[1], "borg_repos")))
 		return;
-	if (words.n == 2 && str_eq(words.v[0], "watch")) {
+	/* Any account can choose such a name, and the enrolment could not commit it. */
+	if (!str_starts(line, "repository") && !str_starts(line, "note ") &&
+		secret_scan("", line, strlen(line), NULL)) {
+		take_note(h, c, "note a name that looks like a secret is left out");
+	} else if (words.n == 2 && str_eq(words.v[0], "watch")) {
 		strs_add(&h->found_watch, words.v[1]);
 	} else if (str_starts(line, "hint ") && is_hint(line)) {
 		if (!strs_has(&h->hints, line + strlen("hint ")))

@@ -50,6 +50,7 @@ prepare_hosts()
 	on docker1 sh -ec 'cd /root/wiki; echo PORT=80 >.env; docker compose up -d 2>/dev/null'
 	on bastion tar -chf - -P /usr/bin/git /usr/lib/git-core/git{,-upload-pack} | on web1 tar -xf - -P
 	on web1 sh -ec 'ln -sf git /usr/bin/git-upload-pack; install -d -o luna /srv/git /srv/site'
+	on web1 runuser -u luna -- install -D /dev/null /srv/git/password=abcdefgh12/.env
 	on web1 runuser -u luna -- sh -ec 'cd /srv/site; git init -q -b trunk; git -c user.name=l -c user.email=l@l commit -q --allow-empty -m one
 		git clone -q --bare . /srv/git/site; git remote add origin /srv/git/site; git fetch -q; git branch -q -u origin/trunk' 2>/dev/null
 	serve_package bind9-dnsutils bastion
