@@ -208,7 +208,7 @@ see, and names the command that fixes it.
   That includes the paths under *include*, *extends*, *env_file*, *label_file* and COMPOSE_FILE.
   Such a key must begin its line, and have a plain path, [PATH, PATH], or lines with paths below
   it. *path:* and *file:* take one path, and COMPOSE_FILE must begin with a file beside _.env_.
-  Any other form is refused, such as a variable, an alias, a
+  Other usual forms are refused, such as a variable, an alias, a
   URL, braces or *project_directory*. To keep one, run Compose in a command step. Mounted
   data can belong to anybody.
 - *compose down* takes such a project down without reading its files. No rollback starts it

@@ -101,6 +101,19 @@ is_absent() {
 	esac
 }
 
+# is_filled_on_demand DIRECTORY VIEWER: succeed if any account can have the system make an entry for it
+# there, for example by logging in. A name that is absent now can then be its own a moment later.
+is_filled_on_demand() {
+	case $1 in
+	/run/user | /run/media | /media | /dev/pts | /var/mail | /var/spool/cron | /var/spool/cron/crontabs | /etc/crontabs) ;;
+	/media/*/* | /run/media/*/*) return 1 ;;
+	/media/* | /run/media/*) id -u -- "${1##*/}" >/dev/null 2>&1 ;;
+	# At the time of a review, an earlier step may still add the account.
+	/home) [ -z "$2" ] ;;
+	*) return 1 ;;
+	esac
+}
+
 # is_trusted PATH ['GROUP|...' [VIEWER]]: succeed if only root, the present account and the members
 # of these groups can change or create what this absolute path leads to. Otherwise set $untrusted to
 # the part of the path that others can change, $unresolved to the rest of the path, and $remedy.
@@ -142,12 +155,18 @@ is_trusted() {
 				parent=''
 			fi
 			rest=$target/$rest
+		elif [ "$untrusted" = /var/spool/cron/crontabs ] && [ -k "$untrusted" ]; then
+			# Only crontab(1) has the group that can write here.
+			parent=$untrusted
+		elif is_filled_on_demand "$parent" "${3-}" && ! has_no_other_writer "$untrusted"; then
+			if [ ! -e "$untrusted" ]; then
+				# shellcheck disable=SC2034 # for the caller
+				remedy=''
+			fi
+			return 1
 		elif is_absent "$untrusted" || has_no_other_writer "$untrusted"; then
 			parent=$untrusted
 		elif is_kept_by_sticky_bit "$untrusted" "${rest%%/*}"; then
-			parent=$untrusted
-		elif [ "$untrusted" = /var/spool/cron/crontabs ] && [ -k "$untrusted" ]; then
-			# Only crontab(1) has the group that can write here.
 			parent=$untrusted
 		else
 			# shellcheck disable=SC2034 # for the caller

@@ -558,8 +558,8 @@ may_obey() {
 # and prints "?LINE" for any other line that has one of the keywords or is part of their value.
 compose_references() {
 	# Without NUL bytes, UTF-16 has the same keywords. A quote inside a word is part of a name.
-	# A carriage return alone also ends a line.
-	tr -d '\000' | awk '{ sub(/\r$/, ""); gsub(/\r/, "\n"); print }' |
+	# A carriage return alone also ends a line, and so do the line breaks of Unicode.
+	tr -d '\000' | awk '{ sub(/\r$/, ""); gsub(/\r|\302\205|\342\200[\250\251]/, "\n"); print }' |
 		sed -E "s/([^][ ,:={])[\"']+([^] ,:}])/\1?\2/g; s/[\"']//g" | awk '
 		function path(text) {
 			print (text ~ "^[A-Za-z0-9_./][A-Za-z0-9_./@+ -]*$" ? text : "?" NR)
@@ -575,6 +575,8 @@ compose_references() {
 				path(text)
 		}
 		BEGIN { keys = "(include|extends|env_file|label_file)" }
+		# In braces, a # may have been part of a string.
+		$0 ~ "^[^#]*[{,].*#.*[{,] *" keys " *:" { print "?" NR }
 		{ sub(/(^|[ \t])#.*/, ""); sub(/[ \t]+$/, ""); sub(/\[ +/, "["); sub(/ +\]$/, "]") }
 		$0 == "" { next }
 		# A first file in another directory would move the project there.
@@ -597,8 +599,8 @@ compose_references() {
 		sub("^ *" keys ":( +|$)", "") { key_indent = indent; value($0); next }
 		/^ *(- |export )?[A-Za-z0-9_]+=/ { next }
 		$0 ~ "(^|[^A-Za-z0-9_./-])" keys "[ \t]*:([][ \t{]|$)" || $0 ~ "(^|[{,])[ \t]*" keys "[ \t]*:" { print "?" NR }
-		# An explicit key, an alias or an escape could spell a keyword.
-		/(^|[{,]) *([?]( |$)|[*][^ ]* +:|[a-z_]*\\[xuU][^ ]*:)/ { print "?" NR }'
+		# An explicit key, an alias, a tag or an escape could spell a keyword.
+		/(^|[{,]) *([?]( |$)|[*][A-Za-z0-9_-]+ *:|!!|[a-z_]*\\[xuU][^ ]*:)/ { print "?" NR }'
 }
 
 # without_dots PATH: resolve "." and ".." in an absolute path, whatever the file system has there.

@@ -67,6 +67,9 @@ if [ -c /dev/fuse ] && (: <>/dev/fuse) 2>/dev/null; then
 		may_obey $tmp/covered/run"
 fi
 
+step="a name that the system creates for an account"
+for name in /run/user/4711 /home/nobody-yet; do says "$name is not a plain" "may_obey $name/x"; done
+
 step="what a compose file pulls in"
 install -d p p/sub
 install -d -o 1001 p/eve
@@ -82,7 +85,7 @@ for text in 'include: [${DIR}/x.yml]' 'env_file: *e' 'include: [git@example.org:
 	'\0357\0273\0277include: [x.yml]' 'env_file: &e env' 'include: [\nx.yml\n]' 'include:\n-\n  path: x.yml' \
 	'include:\n  - path: a.yml\n    project_directory: eve' '? include\n: [x.yml]' ' COMPOSE_FILE=x.yml' \
 	COMPOSE_FILE=sub/a.yml:b.yml "include: [eve's.yml]" '\0377\0376i\0n\0c\0l\0u\0d\0e\0:' '"\\x69nclude": [x]' '*key : [x]' \
-	'#\rinclude: *x' '{"\\u0069nclude": [x]}'; do
+	'#\rinclude: *x' '{"\\u0069nclude": [x]}' '{a: "b #1", include: [x]}' '#\0302\0205include: *x' '!!binary aQ==: x' '*k: x'; do
 	printf '%b\n' "$text" >p/compose.yaml
 	says 'write out its path' "may_obey_compose $tmp/p/compose.yaml"
 done
