@@ -22,7 +22,8 @@ carry_out()
 	id=${said%% *}
 	review "$id"
 	sed '/^(end of change/,$d' <<<"$view" | tee "$tmp/review"
-	lines=$((lines + $(wc -l <"$tmp/review")))
+	# On a busy machine, the reviews also name the hosts with a high load.
+	lines=$((lines + $(grep -cv "^  Already .* load: " "$tmp/review")))
 	screen_wait "$id .*${1:0:12}" 30
 	keys g Enter
 	screen_approve "$2" "Agreed: $1."
