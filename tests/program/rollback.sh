@@ -186,11 +186,11 @@ review "$(propose "{title: t, reason: r, runbook: db, steps: [$save, {$(script m
   rollback: [{$(script restore), undoes: migrate}]}")"
 has "${view%%Reason*}" "if the change fails: run the script \`$tmp/db restore | cat # quietly (line 2) id\`"
 
-step="the first lines show where a command ends, and where a link leads"
+step="the first lines show where a command ends, and the params of a step"
 review "$(propose "{title: t, reason: r, runbook: db, steps: [{command: [/bin/echo, 'x\`,', then, y], host: a},
-  {path: $tmp/link, do: link, to: /srv/x, host: a}]}")"
+  {file: $tmp/open, content: x, mode: '0666', host: a}]}")"
 has "${view%%Reason*}" "run \`/bin/echo 'x<U+0060>,' then y\`, then"
-has "${view%%Reason*}" "$tmp/link to=/srv/x"
+has "${view%%Reason*}" "$tmp/open mode=0666"
 
 step="a stored proposal without links is shown, but does not run"
 id=$(change "$save, $(db a 'migrate, --old')" "$restore")

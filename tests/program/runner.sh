@@ -49,11 +49,12 @@ for kind in "$lib"/steps/*; do sh -n "$kind" || fail "$kind"; done
 step="a program that others can replace is not run, even if the job itself makes the link"
 mkdir -m 0777 "$tmp/open"
 cp /bin/true "$tmp/open/true"
-job linked "step path link $tmp/other/true to=$tmp/open/true" "step command run $tmp/other/true" "$(data "$tmp/other/true")"
+job linked 'step command run /bin/ln' "$(data "/bin/ln -s $tmp/open/true $tmp/other/true")" "step command run $tmp/other/true" "$(data "$tmp/other/true")"
 permit
 has "$(start)" "end undone"
 has "$(cat "$lib/var/jobs/linked/2/apply.out")" "chmod go-w $tmp/open"
 has "$(look "command run $tmp/open/true")" "chmod go-w $tmp/open"
+rm "$tmp/other/true"
 
 step="only the sender of a job gets its output"
 job salted 'salt abc' 'step command run /bin/echo' "$(data '/bin/echo hidden')"
