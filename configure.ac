@@ -46,11 +46,11 @@ AC_SUBST([JQ_LIBS])
 AS_IF([test -z "$JQ_LIBS"], [missing="$missing
   jq >= 1.6 (Debian package: libjq-dev)"])
 
-# libcurl is not linked: src/port/http.c loads it on demand.
+# libcurl is not linked: src/io/http.c loads it on demand.
 AC_CHECK_HEADER([curl/curl.h], [:], [missing="$missing
   libcurl >= 7.66 (Debian package: libcurl4-openssl-dev)"])
 
-# Nor is libpq: see src/port/pg.c.
+# Nor is libpq: see src/io/pg.c.
 OPSDECK_NEED([LIBPQ], [libpq >= 13], [libpq-dev])
 
 AC_CHECK_PROG([SCDOC], [scdoc], [scdoc])

@@ -1,5 +1,5 @@
-# JSON Schemas for the files of an ops repo. src/clone/schemas.c adds the definitions that depend on the estate:
-# host, group, check, tag, params and every. The readers in src/estate/ decide; these only help an editor.
+# JSON Schemas for the files of an ops repo. src/cli/repo/schemas.c adds the definitions that depend on the estate:
+# host, group, check, tag, params and every. The readers in src/config/ decide; these only help an editor.
 definitions:
   duration: {type: [string, integer], pattern: "^[0-9]+[smhd]$", examples: [30s, 15m, 6h, 1d]}
   texts: {type: [string, array], items: {type: string}}

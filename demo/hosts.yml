@@ -1,7 +1,7 @@
 # What the hosts of `opsdeck demo` answer.
 #
 # A scene is a set of files that is laid over a host. A name that starts with / is a file on the host.
-# Any other is a sample (src/port/replay.h), which null removes. A host begins with the scenes that are
+# Any other is a sample (src/io/replay.h), which null removes. A host begins with the scenes that are
 # named like its tags, and then like itself; story.yml shows the others. Samples may contain:
 #
 #   ${host}                      the host's name

@@ -11,8 +11,8 @@
 #include "base/buf.h"
 #include "base/cleanup.h"
 #include "base/mem.h"
-#include "cmd/cmd.h"
-#include "estate/runner/kind.h"
+#include "cli/cmd.h"
+#include "config/runner/kind.h"
 #include "ui/keymap/action.h"
 
 /* Escape scdoc's markup. What stands between backticks becomes bold. */

@@ -10,9 +10,9 @@
 
 #include "base/file.h"
 #include "base/mem.h"
-#include "codec/doc.h"
-#include "codec/yaml.h"
-#include "estate/estate.h"
+#include "base/codec/doc.h"
+#include "base/codec/yaml.h"
+#include "config/estate.h"
 #include "ui/app/app.h"
 
 #define SETTINGS_MAX ((size_t)256 << 10)

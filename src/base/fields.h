@@ -1,6 +1,6 @@
 /*
  * A table that describes the members of a struct, so that one list serves to free the struct and to
- * turn it into JSON and back (codec/fields.h).
+ * turn it into JSON and back (base/codec/fields.h).
  */
 #ifndef OPSDECK_BASE_FIELDS_H
 #define OPSDECK_BASE_FIELDS_H

@@ -12,6 +12,24 @@ libcore_a_SOURCES += \
 	src/base/provenance.c src/base/provenance.h \
 	src/base/safe.c src/base/safe.h \
 	src/base/strs.c src/base/strs.h \
+	src/base/codec/diff.c src/base/codec/diff.h \
+	src/base/codec/doc.c src/base/codec/doc.h \
+	src/base/codec/fields.c src/base/codec/fields.h \
+	src/base/codec/json.c src/base/codec/json.h \
+	src/base/codec/markdown.c src/base/codec/markdown.h \
+	src/base/codec/ssh_config.c src/base/codec/ssh_config.h \
+	src/base/codec/tar.c src/base/codec/tar.h \
+	src/base/codec/xml.c src/base/codec/xml.h \
+	src/base/codec/yaml.c src/base/codec/yaml.h \
+	src/base/codec/yaml_write.c \
+	src/base/codec/redact/argument.c \
+	src/base/codec/redact/file.c \
+	src/base/codec/redact/form.c \
+	src/base/codec/redact/name.c src/base/codec/redact/name.h \
+	src/base/codec/redact/private.c src/base/codec/redact/private.h \
+	src/base/codec/redact/redact.c src/base/codec/redact/redact.h \
+	src/base/codec/redact/scan.c src/base/codec/redact/scan.h \
+	src/base/codec/redact/secret.c src/base/codec/redact/secret.h \
 	src/base/event/child.c src/base/event/child.h \
 	src/base/event/loop.c src/base/event/loop.h \
 	src/base/event/sock.c src/base/event/sock.h

@@ -13,8 +13,8 @@
 #include "base/event/loop.h"
 #include "base/event/sock.h"
 #include "base/mem.h"
-#include "codec/doc.h"
-#include "rpc/wire.h"
+#include "base/codec/doc.h"
+#include "client/wire.h"
 
 #define READ_CHUNK 16384
 

@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "auth/permissions.h"
+#include "model/permissions.h"
 #include "base/cleanup.h"
 #include "base/err.h"
 
@@ -75,7 +75,7 @@ int client_call(struct client *c, enum request request, struct doc *args,
 
 /* After a `stop` request, wait until the server has exited; ERR_TIMEOUT after `ms`. */
 int client_wait_end(struct client *c, int64_t ms, struct err *e) WARN_UNUSED;
-/* True if the answer to an approval asks for the operator's own login (enrol/permit.h). */
+/* True if the answer to an approval asks for the operator's own login (cli/enrol/permit.h). */
 bool client_login_is_asked(const struct doc *answer);
 
 #endif

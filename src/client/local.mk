@@ -1,4 +1,7 @@
 libcore_a_SOURCES += \
+	src/client/briefing.c src/client/briefing.h \
 	src/client/client.c src/client/client.h \
+	src/client/report.c src/client/report.h \
 	src/client/sign.c src/client/sign.h \
-	src/client/start.c
+	src/client/start.c \
+	src/client/wire.c src/client/wire.h

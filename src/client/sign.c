@@ -14,7 +14,7 @@
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/strs.h"
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 
 #define CONFIG_MS 10000
 #define TRIES 5 /* each time another commit was faster */

@@ -1,2 +1,41 @@
 libcore_a_SOURCES += \
-	src/config/serve_file.c src/config/serve_file.h
+	src/config/concern.c src/config/concern.h \
+	src/config/estate.c src/config/estate.h \
+	src/config/finding.c src/config/finding.h \
+	src/config/known.c src/config/known.h \
+	src/config/load.c src/config/load.h \
+	src/config/manifest.c src/config/manifest.h \
+	src/config/note.c src/config/note.h \
+	src/config/notify_rules.c src/config/notify_rules.h \
+	src/config/policy.c src/config/policy.h \
+	src/config/policy_edit.c \
+	src/config/references.c src/config/references.h \
+	src/config/roles.c src/config/roles.h \
+	src/config/runbook.c src/config/runbook.h \
+	src/config/silences.c src/config/silences.h \
+	src/config/check/argv.c src/config/check/argv.h \
+	src/config/check/check.c src/config/check/check.h \
+	src/config/check/columns.c src/config/check/columns.h \
+	src/config/check/limits.c src/config/check/limits.h \
+	src/config/check/params.c src/config/check/params.h \
+	src/config/fleet/edit.c src/config/fleet/edit.h \
+	src/config/fleet/fit.c src/config/fleet/fit.h \
+	src/config/fleet/fleet.c src/config/fleet/fleet.h \
+	src/config/fleet/jump.c src/config/fleet/jump.h \
+	src/config/fleet/settings.c src/config/fleet/settings.h \
+	src/config/gate/gate.c src/config/gate/gate.h \
+	src/config/gate/install.c src/config/gate/install.h \
+	src/config/proposal/concerns.c \
+	src/config/proposal/fold.c src/config/proposal/fold.h \
+	src/config/proposal/job.c src/config/proposal/job.h \
+	src/config/proposal/plan.c src/config/proposal/plan.h \
+	src/config/proposal/proposal.c src/config/proposal/proposal.h \
+	src/config/proposal/review.c src/config/proposal/review.h \
+	src/config/proposal/rollback.c \
+	src/config/proposal/validate.c \
+	src/config/proposal/write.c \
+	src/config/runner/boundary.c src/config/runner/boundary.h \
+	src/config/runner/kind.c src/config/runner/kind.h \
+	src/config/runner/runner.c src/config/runner/runner.h \
+	src/config/sudo/read.c src/config/sudo/read.h \
+	src/config/sudo/sudoers.c src/config/sudo/sudoers.h

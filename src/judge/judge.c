@@ -7,9 +7,9 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "codec/doc.h"
-#include "codec/json.h"
-#include "estate/check/params.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
+#include "config/check/params.h"
 #include "judge/compare/compare.h"
 #include "judge/jq/program.h"
 #include "judge/parse/parse.h"

@@ -20,7 +20,7 @@
 #include "base/err.h"
 #include "base/hash.h"
 #include "base/strs.h"
-#include "estate/references.h"
+#include "config/references.h"
 #include "model/finding/finding.h"
 #include "model/finding/sample.h"
 

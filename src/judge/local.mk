@@ -30,8 +30,8 @@ libcore_a_SOURCES += \
 	src/judge/parse/sudoers.c \
 	src/judge/parse/table.c \
 	src/judge/parse/tar.c \
-	src/judge/parse/watch.c \
 	src/judge/parse/text.c \
+	src/judge/parse/watch.c \
 	src/judge/worker/oneshot.c src/judge/worker/oneshot.h \
 	src/judge/worker/packet.c src/judge/worker/packet.h \
 	src/judge/worker/packet_judge.c \

@@ -7,8 +7,8 @@
 
 #include "base/mem.h"
 #include "base/strs.h"
-#include "codec/doc.h"
-#include "estate/check/argv.h"
+#include "base/codec/doc.h"
+#include "config/check/argv.h"
 
 static const struct sample *sample_of(const struct judge_samples *r, const char *command)
 {

@@ -6,7 +6,7 @@
 #ifndef OPSDECK_SERVER_ASK_H
 #define OPSDECK_SERVER_ASK_H
 
-#include "core/core.h"
+#include "server/state/core.h"
 
 /* sudo starts the agent through this, because the server cannot kill another user's process. */
 #define ASK_TIMEOUT_PROGRAM "/usr/bin/timeout"

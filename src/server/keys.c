@@ -1,18 +1,18 @@
 #include "config.h"
 
-#include "port/ssh/hostkey/known_hosts.h"
+#include "io/ssh/hostkey/known_hosts.h"
 
 #include <string.h>
 
 #include "base/event/child.h"
 #include "base/file.h"
 #include "base/mem.h"
-#include "codec/doc.h"
-#include "core/core.h"
-#include "core/host_keys.h"
-#include "estate/estate.h"
-#include "estate/gate/gate.h"
-#include "port/ssh/ssh.h"
+#include "base/codec/doc.h"
+#include "server/state/core.h"
+#include "server/state/host_keys.h"
+#include "config/estate.h"
+#include "config/gate/gate.h"
+#include "io/ssh/ssh.h"
 
 #define FILE_MAX ((size_t)8 << 20)
 #define KEYGEN_MS 10000

@@ -5,7 +5,113 @@ libcore_a_SOURCES += \
 	src/server/requests.c src/server/requests.h \
 	src/server/server.c src/server/server.h \
 	src/server/silence.c \
-	src/server/trust.c
+	src/server/trust.c \
+	src/server/change/change.c src/server/change/change.h \
+	src/server/change/explain.c \
+	src/server/change/apply/apply.c src/server/change/apply/apply.h \
+	src/server/change/apply/events.c \
+	src/server/change/apply/internal.h \
+	src/server/change/apply/jobs.c src/server/change/apply/jobs.h \
+	src/server/change/apply/lease.c src/server/change/apply/lease.h \
+	src/server/change/apply/reboots.c src/server/change/apply/reboots.h \
+	src/server/change/apply/request.c src/server/change/apply/request.h \
+	src/server/change/apply/targets.c src/server/change/apply/targets.h \
+	src/server/change/apply/waves.c src/server/change/apply/waves.h \
+	src/server/change/approval/approval.c \
+	src/server/change/approval/drift.c \
+	src/server/change/approval/permits.c \
+	src/server/change/approval/rejections.c src/server/change/approval/rejections.h \
+	src/server/change/approval/review.c src/server/change/approval/review.h \
+	src/server/change/auto/auto.c src/server/change/auto/auto.h \
+	src/server/change/auto/request.c \
+	src/server/change/eligibility/eligibility.h \
+	src/server/change/eligibility/history.c \
+	src/server/change/eligibility/object.c \
+	src/server/change/eligibility/report.c \
+	src/server/change/eligibility/stop.c \
+	src/server/change/inspect/held.c src/server/change/inspect/held.h \
+	src/server/change/inspect/inspect.c src/server/change/inspect/inspect.h \
+	src/server/change/inspect/logs.c \
+	src/server/change/inspect/question.c src/server/change/inspect/question.h \
+	src/server/change/policy/boundary.c \
+	src/server/change/policy/internal.h \
+	src/server/change/policy/limits.c \
+	src/server/change/policy/policy.c src/server/change/policy/policy.h \
+	src/server/change/policy/review_lead.c \
+	src/server/change/policy/review_text.c \
+	src/server/change/policy/rights.c \
+	src/server/change/policy/step.c \
+	src/server/change/propose/adopt_step.c \
+	src/server/change/propose/complete.c \
+	src/server/change/propose/edit.c \
+	src/server/change/propose/options.c \
+	src/server/change/propose/propose.c src/server/change/propose/propose.h \
+	src/server/change/propose/repo_steps.c \
+	src/server/change/propose/restore.c \
+	src/server/change/propose/revert.c \
+	src/server/change/propose/shorthand.c \
+	src/server/change/run/commit.c \
+	src/server/change/run/expect.c \
+	src/server/change/run/follow.c \
+	src/server/change/run/follow_files.c \
+	src/server/change/run/login.c \
+	src/server/change/run/own_login.c \
+	src/server/change/run/run.c src/server/change/run/run.h \
+	src/server/change/run/verify.c \
+	src/server/change/state/binding.c \
+	src/server/change/state/facts.c \
+	src/server/change/state/programs.c src/server/change/state/programs.h \
+	src/server/change/state/restores.c \
+	src/server/change/state/state.c src/server/change/state/state.h \
+	src/server/notify/alerts.c src/server/notify/alerts.h \
+	src/server/notify/compose.c src/server/notify/compose.h \
+	src/server/notify/decide.c src/server/notify/decide.h \
+	src/server/notify/explain.c \
+	src/server/notify/problem.c src/server/notify/problem.h \
+	src/server/notify/silence_timer.c src/server/notify/silence_timer.h \
+	src/server/notify/waiting.c src/server/notify/waiting.h \
+	src/server/notify/watchdog.c src/server/notify/watchdog.h \
+	src/server/notify/deliver/delivery.c src/server/notify/deliver/delivery.h \
+	src/server/notify/deliver/document.c src/server/notify/deliver/document.h \
+	src/server/notify/deliver/heartbeat.c src/server/notify/deliver/heartbeat.h \
+	src/server/notify/deliver/outbox.c src/server/notify/deliver/outbox.h \
+	src/server/notify/deliver/payload.c src/server/notify/deliver/payload.h \
+	src/server/notify/deliver/secret_file.c src/server/notify/deliver/secret_file.h \
+	src/server/repo/accept.c \
+	src/server/repo/accepted.c src/server/repo/accepted.h \
+	src/server/repo/adopt.c src/server/repo/adopt.h \
+	src/server/repo/commit.c src/server/repo/commit.h \
+	src/server/repo/commit_text.c \
+	src/server/repo/docs.c src/server/repo/docs.h \
+	src/server/repo/incoming.c src/server/repo/incoming.h \
+	src/server/repo/load.c src/server/repo/load.h \
+	src/server/repo/own_changes.c src/server/repo/own_changes.h \
+	src/server/repo/record.c src/server/repo/record.h \
+	src/server/repo/remote.c src/server/repo/remote.h \
+	src/server/repo/signature.c src/server/repo/signature.h \
+	src/server/socket/admit.c src/server/socket/admit.h \
+	src/server/socket/ratelimit.c src/server/socket/ratelimit.h \
+	src/server/socket/socket.c src/server/socket/socket.h \
+	src/server/state/agent_identity.c src/server/state/agent_identity.h \
+	src/server/state/audit.c src/server/state/audit.h \
+	src/server/state/core.c src/server/state/core.h \
+	src/server/state/host_keys.c src/server/state/host_keys.h \
+	src/server/state/lost_key.c src/server/state/lost_key.h \
+	src/server/state/serve_file.c src/server/state/serve_file.h \
+	src/server/state/snapshot.c src/server/state/snapshot.h \
+	src/server/state/ssh_agents.c src/server/state/ssh_agents.h \
+	src/server/sweep/batch.c src/server/sweep/batch.h \
+	src/server/sweep/batch_store.c src/server/sweep/batch_store.h \
+	src/server/sweep/check_run.c \
+	src/server/sweep/collect.c src/server/sweep/collect.h \
+	src/server/sweep/frame.c src/server/sweep/frame.h \
+	src/server/sweep/known_params.c src/server/sweep/known_params.h \
+	src/server/sweep/package_log.c src/server/sweep/package_log.h \
+	src/server/sweep/reachable.c src/server/sweep/reachable.h \
+	src/server/sweep/recheck.c \
+	src/server/sweep/schedule.c src/server/sweep/schedule.h \
+	src/server/sweep/sweep.c src/server/sweep/sweep.h \
+	src/server/sweep/watch.c src/server/sweep/watch.h
 
 # `opsdeck setup` and `opsdeck site join` make what these units need, and start them.
 systemdunitdir = $(prefix)/lib/systemd/system

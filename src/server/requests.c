@@ -5,18 +5,18 @@
 #include <unistd.h>
 
 #include "base/strs.h"
-#include "change/auto/auto.h"
-#include "codec/doc.h"
-#include "core/agent_identity.h"
-#include "core/ssh_agents.h"
-#include "estate/estate.h"
+#include "server/change/auto/auto.h"
+#include "base/codec/doc.h"
+#include "server/state/agent_identity.h"
+#include "server/state/ssh_agents.h"
+#include "config/estate.h"
 #include "judge/worker/pool.h"
-#include "opsrepo/remote.h"
+#include "server/repo/remote.h"
 #include "model/finding/channel.h"
-#include "rpc/socket/socket.h"
-#include "rpc/wire.h"
+#include "server/socket/socket.h"
+#include "client/wire.h"
 #include "store/write.h"
-#include "sweep/sweep.h"
+#include "server/sweep/sweep.h"
 
 /* {as?, ssh_agent?} -> who the client is, and what this server is */
 int handle_hello(struct req *r, struct err *e)

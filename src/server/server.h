@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 #include "base/err.h"
-#include "core/core.h"
+#include "server/state/core.h"
 
 #define SERVER_LINGER_MS ((int64_t)10 * 60 * 1000)
 

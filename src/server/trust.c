@@ -8,12 +8,12 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "codec/doc.h"
-#include "core/core.h"
-#include "core/host_keys.h"
-#include "estate/estate.h"
-#include "port/ssh/hostkey/known_hosts.h"
-#include "port/ssh/keyscan.h"
+#include "base/codec/doc.h"
+#include "server/state/core.h"
+#include "server/state/host_keys.h"
+#include "config/estate.h"
+#include "io/ssh/hostkey/known_hosts.h"
+#include "io/ssh/keyscan.h"
 
 #define FETCH_MS 30000
 

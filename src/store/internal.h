@@ -11,7 +11,7 @@
 #include <stdint.h>
 
 #include "base/err.h"
-#include "port/db/db.h"
+#include "io/db/db.h"
 #include "store/read.h"
 #include "store/write.h"
 

@@ -8,7 +8,7 @@
  * (finding_finish, samples_free, ...).
  *
  * They fail with ERR_MISSING if there is no store yet, ERR_CONFLICT if it has another schema, and
- * otherwise if the database does (port/db/db.h). Unless a function says otherwise, a failure leaves
+ * otherwise if the database does (io/db/db.h). Unless a function says otherwise, a failure leaves
  * nothing to free, but a list of strings may have grown.
  */
 #ifndef OPSDECK_STORE_READ_H

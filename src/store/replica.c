@@ -14,8 +14,8 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "port/db/copy.h"
-#include "port/db/db.h"
+#include "io/db/copy.h"
+#include "io/db/db.h"
 
 #define WHAT "the readers' replica of the store"
 #define PREFIX "readers-"

@@ -7,7 +7,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "port/db/db.h"
+#include "io/db/db.h"
 
 #define APPLICATION_ID 0x6f707364 /* "opsd": marks a database as ours */
 #define SCHEMA_VERSION 19	  /* raise it whenever a table changes */

@@ -4,7 +4,7 @@
  * readers notice news; it is on disk when the function returns. A file such as findings/finding.c
  * holds both the reading and the writing of its tables.
  *
- * These fail if the database does (port/db/db.h has the codes), and as each one says. A write that
+ * These fail if the database does (io/db/db.h has the codes), and as each one says. A write that
  * fails changes nothing in the store.
  */
 #ifndef OPSDECK_STORE_WRITE_H
@@ -132,7 +132,7 @@ struct proposal_row {
 	struct snap_proposal p; /* id NULL: a new one */
 	long proposer_uid;
 	char *reason;
-	char *source;  /* JSON as accepted (estate/proposal/proposal.h), secrets replaced by their
+	char *source;  /* JSON as accepted (config/proposal/proposal.h), secrets replaced by their
 			  hash */
 	char *review;  /* JSON of the review; from the review */
 	char *shown;   /* sha256 hex of the review's text; from the review */

@@ -12,10 +12,10 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/mem.h"
-#include "codec/doc.h"
-#include "codec/yaml.h"
-#include "estate/check/columns.h"
-#include "estate/fleet/fleet.h"
+#include "base/codec/doc.h"
+#include "base/codec/yaml.h"
+#include "config/check/columns.h"
+#include "config/fleet/fleet.h"
 #include "store/write.h"
 
 #define CHECKS 20

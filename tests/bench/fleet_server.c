@@ -22,7 +22,7 @@
 #include "base/mem.h"
 #include "judge/worker/worker.h"
 #include "server/server.h"
-#include "sweep/batch.h"
+#include "server/sweep/batch.h"
 
 #define SLOW_AFTER_MS 30000
 #define SLOWER 20

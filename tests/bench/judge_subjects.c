@@ -10,9 +10,9 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "codec/doc.h"
-#include "codec/yaml.h"
-#include "estate/check/check.h"
+#include "base/codec/doc.h"
+#include "base/codec/yaml.h"
+#include "config/check/check.h"
 #include "judge/judge.h"
 
 #define FILE_MAX ((size_t)4 << 20)

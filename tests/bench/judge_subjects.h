@@ -6,7 +6,7 @@
 
 #include <stddef.h>
 
-#include "author/sample.h"
+#include "cli/check/sample.h"
 #include "base/err.h"
 #include "model/fleet/check.h"
 

@@ -18,11 +18,11 @@
 #include "base/event/loop.h"
 #include "base/file.h"
 #include "base/mem.h"
-#include "estate/check/check.h"
+#include "config/check/check.h"
 #include "judge/judge.h"
-#include "port/ssh/ssh.h"
+#include "io/ssh/ssh.h"
 #include "store/write.h"
-#include "sweep/collect.h"
+#include "server/sweep/collect.h"
 
 struct bench {
 	struct loop *loop;

@@ -7,8 +7,8 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "estate/check/check.h"
-#include "estate/gate/gate.h"
+#include "config/check/check.h"
+#include "config/gate/gate.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

@@ -7,9 +7,9 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "codec/doc.h"
-#include "codec/yaml.h"
-#include "estate/fleet/edit.h"
+#include "base/codec/doc.h"
+#include "base/codec/yaml.h"
+#include "config/fleet/edit.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

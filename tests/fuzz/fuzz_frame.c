@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sweep/frame.h"
+#include "server/sweep/frame.h"
 
 #define BOUNDARY "0123456789abcdef0123456789abcdef"
 #define CAP 40

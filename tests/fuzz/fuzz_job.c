@@ -6,9 +6,9 @@
 #include <stdlib.h>
 
 #include "base/mem.h"
-#include "estate/proposal/job.h"
-#include "estate/runner/boundary.h"
-#include "estate/runner/kind.h"
+#include "config/proposal/job.h"
+#include "config/runner/boundary.h"
+#include "config/runner/kind.h"
 #include "tests/unit/kinds.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);

@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "codec/doc.h"
-#include "codec/json.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "base/buf.h"
-#include "port/ssh/hostkey/known_hosts.h"
+#include "io/ssh/hostkey/known_hosts.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

@@ -10,12 +10,12 @@
 
 #include "base/clock.h"
 #include "base/mem.h"
-#include "codec/doc.h"
-#include "codec/json.h"
-#include "estate/fleet/fleet.h"
-#include "mcp/call.h"
-#include "mcp/mcp.h"
-#include "mcp/tools.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
+#include "config/fleet/fleet.h"
+#include "cli/mcp/call.h"
+#include "cli/mcp/mcp.h"
+#include "cli/mcp/tools.h"
 #include "store/read.h"
 #include "tests/unit/scratch.h"
 

@@ -8,8 +8,8 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "codec/doc.h"
-#include "codec/yaml.h"
+#include "base/codec/doc.h"
+#include "base/codec/yaml.h"
 #include "judge/parse/parse.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);

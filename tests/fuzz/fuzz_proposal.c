@@ -8,9 +8,9 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "codec/doc.h"
-#include "estate/proposal/plan.h"
-#include "estate/proposal/proposal.h"
+#include "base/codec/doc.h"
+#include "config/proposal/plan.h"
+#include "config/proposal/proposal.h"
 #include "tests/unit/kinds.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);

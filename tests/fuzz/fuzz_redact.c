@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "codec/redact/redact.h"
+#include "base/codec/redact/redact.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

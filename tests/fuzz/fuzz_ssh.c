@@ -4,8 +4,8 @@
 #include <stdint.h>
 
 #include "base/buf.h"
-#include "port/ssh/common/agent.h"
-#include "port/ssh/libssh2/negotiate.h"
+#include "io/ssh/common/agent.h"
+#include "io/ssh/libssh2/negotiate.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

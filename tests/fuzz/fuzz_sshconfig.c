@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "estate/fleet/fleet.h"
-#include "import/sshconfig.h"
+#include "config/fleet/fleet.h"
+#include "cli/import/sshconfig.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

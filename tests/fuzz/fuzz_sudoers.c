@@ -4,8 +4,8 @@
 #include <stdint.h>
 #include <stdlib.h>
 
-#include "codec/doc.h"
-#include "estate/sudo/read.h"
+#include "base/codec/doc.h"
+#include "config/sudo/read.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "codec/tar.h"
+#include "base/codec/tar.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

@@ -7,10 +7,10 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "codec/doc.h"
-#include "codec/yaml.h"
-#include "estate/fleet/fleet.h"
-#include "estate/policy.h"
+#include "base/codec/doc.h"
+#include "base/codec/yaml.h"
+#include "config/fleet/fleet.h"
+#include "config/policy.h"
 #include "tests/unit/kinds.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);

@@ -65,15 +65,15 @@ problems=$(
 		paths "$document"
 	done
 	pages
-	keys check src/estate/check/*.c src/author/sample.c
+	keys check src/config/check/*.c src/cli/check/sample.c
 	keys cockpit ui/settings.c ui/term/theme.c ui/keymap/keymap.c
-	keys fleet src/estate/fleet/fleet.c src/estate/fleet/settings.h
-	keys notify src/estate/notify_rules.c
-	keys policy src/estate/policy.c
-	keys proposal src/estate/proposal/proposal.c src/change/propose/*.c
-	keys repo src/estate/note.c src/judge/compare/except.c
-	keys serve src/config/serve_file.c
-	keys silences src/estate/silences.c
-	keys step src/estate/runner/kind.c
+	keys fleet src/config/fleet/fleet.c src/config/fleet/settings.h
+	keys notify src/config/notify_rules.c
+	keys policy src/config/policy.c
+	keys proposal src/config/proposal/proposal.c src/server/change/propose/*.c
+	keys repo src/config/note.c src/judge/compare/except.c
+	keys serve src/server/state/serve_file.c
+	keys silences src/config/silences.c
+	keys step src/config/runner/kind.c
 )
 [ -z "$problems" ] || { echo "$problems"; exit 1; }

@@ -8,7 +8,7 @@ files=$(find src ui -name '*.c' -o -name '*.h' | sort)
 fail=0
 
 # ---- clients reach hosts and git only through the server, and the cockpit uses only the doors of the store ----
-if grep -rn '^#include "port/' src ui | grep -E '^(ui|src/client|src/console)/' ||
+if grep -rn '^#include "io/' src ui | grep -E '^(ui|src/client|src/cli/console)/' ||
 	grep -rn '^#include "store/' ui | grep -vE '"store/(read|write|changes/audit)\.h"'; then
 	echo "a client may not include that"
 	fail=1
@@ -19,16 +19,16 @@ fi
 awk '
 BEGIN {
 	home["curses.h"] = home["ncurses.h"] = home["term.h"] = "^ui/term/ncurses"
-	home["git2.h"] = "^src/(port/repo/|codec/diff)"
-	home["sqlite3.h"] = "^src/port/db/"
-	home["libssh2.h"] = home["libssh2_sftp.h"] = "^src/port/ssh/"
-	home["curl.h"] = "^src/port/http"
-	home["libpq-fe.h"] = "^src/port/pg"
+	home["git2.h"] = "^src/(io/git/|base/codec/diff)"
+	home["sqlite3.h"] = "^src/io/db/"
+	home["libssh2.h"] = home["libssh2_sftp.h"] = "^src/io/ssh/"
+	home["curl.h"] = "^src/io/http"
+	home["libpq-fe.h"] = "^src/io/pg"
 	home["jq.h"] = home["jv.h"] = "^src/judge/jq/"
-	home["jansson.h"] = "^src/codec/json"
-	home["yaml.h"] = "^src/codec/yaml"
-	home["expat.h"] = "^src/codec/xml"
-	home["md4c.h"] = "^src/codec/markdown"
+	home["jansson.h"] = "^src/base/codec/json"
+	home["yaml.h"] = "^src/base/codec/yaml"
+	home["expat.h"] = "^src/base/codec/xml"
+	home["md4c.h"] = "^src/base/codec/markdown"
 	home["utf8proc.h"] = "^src/base/safe"
 	home["seccomp.h"] = "^src/judge/worker/sandbox"
 }

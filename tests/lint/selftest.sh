@@ -10,19 +10,19 @@ fail=0
 # A tree with nothing wrong.
 fresh() {
 	rm -rf "$tmp/t"
-	mkdir -p "$tmp/t/src/base" "$tmp/t/src/change" "$tmp/t/src/sweep" "$tmp/t/src/cmd/show" "$tmp/t/ui/term" "$tmp/t/man" "$tmp/t/tests/unit" \
+	mkdir -p "$tmp/t/src/base" "$tmp/t/src/server/change" "$tmp/t/src/server/sweep" "$tmp/t/src/cli/commands/show" "$tmp/t/ui/term" "$tmp/t/man" "$tmp/t/tests/unit" \
 		"$tmp/t/checks/disk/samples" "$tmp/t/checks/disk/expected" "$tmp/t/runbooks" "$tmp/t/themes"
 	cd "$tmp/t"
 	header src/base/err.h ERR 'struct err;'
-	header src/change/decide.h DECIDE '#include "base/err.h"'
-	header src/change/apply.h APPLY '#include "base/err.h"'
+	header src/server/change/decide.h DECIDE '#include "base/err.h"'
+	header src/server/change/apply.h APPLY '#include "base/err.h"'
 	# shellcheck disable=SC1003 # a backslash, no quote
 	header ui/term/role.h ROLE 'struct role;' '#define ROLES(X) \' '	X(TEXT, "text") \' '	X(DIM, "dim")'
-	printf '#include "change/apply.h"\n#include "base/err.h"\n' >src/change/apply.c
-	echo '#include "change/decide.h"' >src/change/decide.c
-	printf '\t.name = "sweep",\n\t.args = "",\n' >src/cmd/show/sweep.c
+	printf '#include "server/change/apply.h"\n#include "base/err.h"\n' >src/server/change/apply.c
+	echo '#include "server/change/decide.h"' >src/server/change/decide.c
+	printf '\t.name = "sweep",\n\t.args = "",\n' >src/cli/commands/show/sweep.c
 	# shellcheck disable=SC2016 # backticks of Markdown
-	printf '| `%s` | x | `%s` |\n' src/base/ err.h src/change/ apply.h src/cmd/show/ sweep.c ui/term/ role.h >ARCHITECTURE.md
+	printf '| `%s` | x |\n' src/base/ ui/ src/server/ src/cli/ >ARCHITECTURE.md
 	printf 'name: dark\ntext: 1\ndim: 2\n' >themes/dark.yml
 	echo 'title: Disk' >checks/disk/check.yml
 	echo x | tee checks/disk/samples/a checks/disk/expected/a >runbooks/disk.md
@@ -58,43 +58,39 @@ finds() {
 	fresh
 }
 
-for lint in banned.sh folders.sh headers.sh includes.sh shell.sh sizes.sh closed_world.sh; do
+for lint in banned.sh layers.sh headers.sh includes.sh shell.sh sizes.sh closed_world.sh; do
 	clean $lint
 done
 
-echo 'int f(char *a) { strcpy(a, "x"); return 0; }' >src/change/bad.c
-finds banned.sh 'src/change/bad.c:1: banned: '
-echo 'void *f(void) { return malloc(1); }' >src/change/bad.c
+echo 'int f(char *a) { strcpy(a, "x"); return 0; }' >src/server/change/bad.c
+finds banned.sh 'src/server/change/bad.c:1: banned: '
+echo 'void *f(void) { return malloc(1); }' >src/server/change/bad.c
 finds banned.sh 'raw allocation outside src/base'
 
-header src/change/bad.h BAD 'struct a { size_t n; };'
-finds headers.sh 'src/change/bad.h: does not compile alone'
-printf '#include "base/err.h"\n#include "change/decide.h"\n' >src/change/decide.c
-finds headers.sh 'src/change/decide.c: does not include change/decide.h first'
+header src/server/change/bad.h BAD 'struct a { size_t n; };'
+finds headers.sh 'src/server/change/bad.h: does not compile alone'
+printf '#include "base/err.h"\n#include "server/change/decide.h"\n' >src/server/change/decide.c
+finds headers.sh 'src/server/change/decide.c: does not include server/change/decide.h first'
 sed -i 1d src/base/err.h
 finds headers.sh 'src/base/err.h:1: says not what it is'
 sed -i '/OPSDECK/d; /#endif/d' src/base/err.h
 finds headers.sh 'src/base/err.h: has no include guard'
 
-echo '#include "change/decide.h"' >src/base/bad.c
-finds folders.sh 'src/base/bad.c:1: may not include "change/decide.h"'
-echo 'int x;' >src/sweep/bad.c
-finds folders.sh 'src/sweep/: add its row'
-rm src/change/apply.h
-finds folders.sh 'src/change/: its door apply.h is missing'
-for i in $(seq 22); do : >"src/change/more$i.c"; done
-finds folders.sh 'src/change/: 26 files'
+echo '#include "server/change/decide.h"' >src/base/bad.c
+finds layers.sh 'src/base/bad.c:1: may not include "server/change/decide.h"'
+mkdir src/more && echo 'int x;' >src/more/bad.c
+finds layers.sh 'src/more/: add its row'
 if command -v nm >/dev/null 2>&1; then
 	echo 'int high(void); int low(void); int low(void) { return high(); }' >src/base/low.c
-	echo 'int high(void); int high(void) { return 1; }' >src/change/high.c
-	for f in src/base/low src/change/high; do ${CC:-cc} -c $f.c -o $f.o; done
-	finds folders.sh 'src/base/low.c: may not call high'
+	echo 'int high(void); int high(void) { return 1; }' >src/server/change/high.c
+	for f in src/base/low src/server/change/high; do ${CC:-cc} -c $f.c -o $f.o; done
+	finds layers.sh 'src/base/low.c: may not call high'
 fi
 
-echo '#include "port/repo/repo.h"' >ui/term/canvas.c
+echo '#include "io/git/repo.h"' >ui/term/canvas.c
 finds includes.sh 'a client may not include that'
-echo '#include <sqlite3.h>' >src/change/bad.c
-finds includes.sh '<sqlite3.h> may stand in src/port/db/* only'
+echo '#include <sqlite3.h>' >src/server/change/bad.c
+finds includes.sh '<sqlite3.h> may stand in src/io/db/* only'
 echo '#include <ncursesw/curses.h>' >ui/term/canvas.c
 finds includes.sh '<ncursesw/curses.h> may stand in ui/term/ncurses* only'
 header src/base/one.h ONE '#include "base/two.h"'
@@ -113,10 +109,10 @@ mkdir -p checks/bad
 echo 'run: [/bin/sh, -ec, reboot]' >checks/bad/check.yml
 finds shell.sh 'checks/bad/check.yml:1:run'
 
-{ echo 'int f(void)'; echo '{'; seq 61 | sed 's/.*/	g();/'; echo '}'; } >src/change/bad.c
-finds sizes.sh 'src/change/bad.c:2: f has 61 lines'
-seq 601 | sed 's|.*|/* x */|' >src/change/bad.c
-finds sizes.sh 'src/change/bad.c: 601 lines'
+{ echo 'int f(void)'; echo '{'; seq 61 | sed 's/.*/	g();/'; echo '}'; } >src/server/change/bad.c
+finds sizes.sh 'src/server/change/bad.c:2: f has 61 lines'
+seq 601 | sed 's|.*|/* x */|' >src/server/change/bad.c
+finds sizes.sh 'src/server/change/bad.c: 601 lines'
 
 rm runbooks/disk.md
 finds closed_world.sh 'runbooks/disk.md is missing'

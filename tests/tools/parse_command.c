@@ -4,7 +4,7 @@
 #include <stdio.h>
 
 #include "base/cleanup.h"
-#include "cmd/cmd.h"
+#include "cli/cmd.h"
 
 int main(int argc, char **argv)
 {

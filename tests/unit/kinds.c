@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "estate/estate.h"
-#include "estate/runner/kind.h"
+#include "config/estate.h"
+#include "config/runner/kind.h"
 
 const struct catalogue *shipped_kinds(void)
 {

@@ -1,7 +1,13 @@
 # One program per module: tests/unit/FOLDER/test_MODULE.c, named here. What several of them use is in libunit.a.
 UNIT_TESTS = \
-	tests/unit/author/test_author \
-	tests/unit/author/test_checks \
+	tests/unit/base/codec/redact/test_redact \
+	tests/unit/base/codec/redact/test_secret \
+	tests/unit/base/codec/test_diff \
+	tests/unit/base/codec/test_doc \
+	tests/unit/base/codec/test_json \
+	tests/unit/base/codec/test_markdown \
+	tests/unit/base/codec/test_tar \
+	tests/unit/base/codec/test_yaml \
 	tests/unit/base/event/test_child \
 	tests/unit/base/event/test_loop \
 	tests/unit/base/test_buf \
@@ -14,44 +20,38 @@ UNIT_TESTS = \
 	tests/unit/base/test_provenance \
 	tests/unit/base/test_safe \
 	tests/unit/base/test_strs \
-	tests/unit/change/apply/test_apply \
-	tests/unit/change/policy/test_agreement \
-	tests/unit/change/policy/test_policy \
-	tests/unit/cmd/check/test_record \
-	tests/unit/cmd/test_cmd \
-	tests/unit/codec/redact/test_redact \
-	tests/unit/codec/redact/test_secret \
-	tests/unit/codec/test_diff \
-	tests/unit/codec/test_doc \
-	tests/unit/codec/test_json \
-	tests/unit/port/ssh/hostkey/test_known_hosts \
-	tests/unit/codec/test_markdown \
-	tests/unit/codec/test_tar \
-	tests/unit/rpc/test_wire \
-	tests/unit/codec/test_yaml \
-	tests/unit/audit/test_audit \
-	tests/unit/auth/test_roles \
-	tests/unit/core/test_agent_identity \
-	tests/unit/enrol/test_permit \
-	tests/unit/estate/check/test_check \
-	tests/unit/estate/check/test_schema \
-	tests/unit/estate/fleet/test_edit \
-	tests/unit/estate/fleet/test_fleet \
-	tests/unit/estate/proposal/test_proposal \
-	tests/unit/estate/proposal/test_fold \
-	tests/unit/estate/proposal/test_job \
-	tests/unit/estate/runner/test_boundary \
-	tests/unit/estate/runner/test_kind \
-	tests/unit/estate/sudo/test_sudoers \
-	tests/unit/estate/gate/test_gate \
-	tests/unit/estate/test_concern \
-	tests/unit/estate/test_estate \
-	tests/unit/estate/test_manifest \
-	tests/unit/estate/test_policy \
-	tests/unit/estate/test_runbook \
-	tests/unit/import/test_ansible \
-	tests/unit/import/test_scan_plan \
-	tests/unit/import/test_sshconfig \
+	tests/unit/cli/check/test_author \
+	tests/unit/cli/check/test_checks \
+	tests/unit/cli/commands/check/test_record \
+	tests/unit/cli/enrol/test_permit \
+	tests/unit/cli/import/test_ansible \
+	tests/unit/cli/import/test_scan_plan \
+	tests/unit/cli/import/test_sshconfig \
+	tests/unit/cli/mcp/test_mcp \
+	tests/unit/cli/setup/test_setup \
+	tests/unit/cli/test_cmd \
+	tests/unit/client/test_wire \
+	tests/unit/config/check/test_check \
+	tests/unit/config/check/test_schema \
+	tests/unit/config/fleet/test_edit \
+	tests/unit/config/fleet/test_fleet \
+	tests/unit/config/gate/test_gate \
+	tests/unit/config/proposal/test_fold \
+	tests/unit/config/proposal/test_job \
+	tests/unit/config/proposal/test_proposal \
+	tests/unit/config/runner/test_boundary \
+	tests/unit/config/runner/test_kind \
+	tests/unit/config/sudo/test_sudoers \
+	tests/unit/config/test_concern \
+	tests/unit/config/test_estate \
+	tests/unit/config/test_manifest \
+	tests/unit/config/test_policy \
+	tests/unit/config/test_roles \
+	tests/unit/config/test_runbook \
+	tests/unit/io/db/test_db \
+	tests/unit/io/git/test_repo \
+	tests/unit/io/ssh/hostkey/test_known_hosts \
+	tests/unit/io/ssh/test_ssh \
 	tests/unit/judge/jq/test_program \
 	tests/unit/judge/parse/test_dig \
 	tests/unit/judge/parse/test_kinds \
@@ -61,30 +61,30 @@ UNIT_TESTS = \
 	tests/unit/judge/test_steady \
 	tests/unit/judge/worker/test_pool \
 	tests/unit/judge/worker/test_sandbox \
-	tests/unit/mcp/test_mcp \
 	tests/unit/model/finding/test_forecast \
 	tests/unit/model/fleet/test_as_root \
 	tests/unit/model/test_model \
-	tests/unit/auth/test_permissions \
+	tests/unit/model/test_permissions \
 	tests/unit/model/test_summary \
 	tests/unit/model/test_table \
-	tests/unit/notify/deliver/test_outbox \
-	tests/unit/notify/deliver/test_payload \
-	tests/unit/notify/test_alert_cases \
-	tests/unit/notify/test_night \
-	tests/unit/opsrepo/test_record \
-	tests/unit/port/db/test_db \
-	tests/unit/port/repo/test_repo \
-	tests/unit/port/ssh/test_ssh \
-	tests/unit/rpc/socket/test_socket \
-	tests/unit/config/test_serve_file \
-	tests/unit/setup/test_setup \
+	tests/unit/server/change/apply/test_apply \
+	tests/unit/server/change/policy/test_agreement \
+	tests/unit/server/change/policy/test_policy \
+	tests/unit/server/notify/deliver/test_outbox \
+	tests/unit/server/notify/deliver/test_payload \
+	tests/unit/server/notify/test_alert_cases \
+	tests/unit/server/notify/test_night \
+	tests/unit/server/repo/test_record \
+	tests/unit/server/socket/test_socket \
+	tests/unit/server/state/test_agent_identity \
+	tests/unit/server/state/test_audit \
+	tests/unit/server/state/test_serve_file \
+	tests/unit/server/sweep/test_collect \
+	tests/unit/server/sweep/test_frame \
+	tests/unit/server/sweep/test_schedule \
 	tests/unit/store/findings/test_silence \
 	tests/unit/store/test_replica \
 	tests/unit/store/test_store \
-	tests/unit/sweep/test_collect \
-	tests/unit/sweep/test_frame \
-	tests/unit/sweep/test_schedule \
 	tests/unit/ui/keymap/test_keys \
 	tests/unit/ui/list/test_list \
 	tests/unit/ui/term/test_canvas \

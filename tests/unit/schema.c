@@ -9,8 +9,8 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "codec/doc.h"
-#include "codec/json.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
 
 #define REF "#/definitions/"
 

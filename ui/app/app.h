@@ -12,7 +12,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "auth/permissions.h"
+#include "model/permissions.h"
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/err.h"

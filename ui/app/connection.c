@@ -13,7 +13,7 @@
 #include "base/mem.h"
 #include "client/client.h"
 #include "client/sign.h"
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 #include "ui/app/lend.h"
 #include "ui/app/watch.h"
 #include "base/strs.h"

@@ -8,7 +8,7 @@
 
 #include "base/event/child.h"
 #include "client/sign.h"
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 
 /* With `pause`, let the operator read what the program said first. */
 static void take_back(struct app *a, bool pause)

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "estate/check/limits.h"
-#include "estate/fleet/fleet.h"
+#include "config/check/limits.h"
+#include "config/fleet/fleet.h"
 #include "store/read.h"
 
 bool app_has_marks(struct app *a)

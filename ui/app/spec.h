@@ -5,7 +5,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "auth/permissions.h"
+#include "model/permissions.h"
 
 struct client_start;
 struct clock;
@@ -19,7 +19,7 @@ struct ui_spec {
 	const char *socket;		  /* NULL: work without a server */
 	const struct client_start *start; /* how to start a server; NULL: never start one */
 	const struct strs *command; /* opsdeck, with the options that name this estate; or NULL */
-	/* Those of enrol/permit.h. The first is NULL if this cockpit reaches no host. */
+	/* Those of cli/enrol/permit.h. The first is NULL if this cockpit reaches no host. */
 	int (*permit_answer)(struct permit_session **session, enum request *request,
 		struct doc *args, const struct doc *answer, struct err *e);
 	void (*permit_session_free)(struct permit_session *s);

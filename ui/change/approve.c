@@ -10,7 +10,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 #include "ui/app/dispatch.h"
 #include "ui/app/keyboard.h"
 #include "ui/change/change.h"

@@ -2,7 +2,7 @@
 #include "config.h"
 
 #include "base/strs.h"
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 #include "ui/app/connection.h"
 #include "ui/change/change.h"
 #include "ui/widget/text.h"

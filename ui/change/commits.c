@@ -7,8 +7,8 @@
 
 #include "base/buf.h"
 #include "base/strs.h"
-#include "codec/doc.h"
-#include "estate/proposal/review.h"
+#include "base/codec/doc.h"
+#include "config/proposal/review.h"
 #include "ui/app/connection.h"
 #include "ui/app/selection.h"
 #include "ui/change/change.h"

@@ -11,8 +11,8 @@
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/mem.h"
-#include "codec/doc.h"
-#include "estate/proposal/proposal.h"
+#include "base/codec/doc.h"
+#include "config/proposal/proposal.h"
 
 /* A host may have chosen the name, and editors give a meaning to many characters in one. */
 static char *plain_name(const char *path, const char *suffix)

@@ -10,9 +10,9 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "codec/doc.h"
-#include "codec/json.h"
-#include "estate/check/limits.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
+#include "config/check/limits.h"
 #include "ui/app/dispatch.h"
 #include "ui/app/menu.h"
 #include "ui/app/selection.h"

@@ -8,7 +8,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 #include "store/read.h"
 #include "ui/app/connection.h"
 #include "ui/app/dispatch.h"

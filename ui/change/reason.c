@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 #include "ui/app/connection.h"
 #include "ui/app/selection.h"
 #include "ui/change/change.h"

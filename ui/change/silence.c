@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "base/mem.h"
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 #include "model/finding/cause.h"
 #include "store/read.h"
 #include "ui/app/connection.h"

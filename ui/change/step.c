@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 #include "ui/app/connection.h"
 #include "ui/change/change.h"
 #include "ui/page/detail.h"

@@ -7,8 +7,8 @@
 
 #include "base/event/child.h"
 #include "base/safe.h"
-#include "codec/ssh_config.h"
-#include "estate/fleet/fleet.h"
+#include "base/codec/ssh_config.h"
+#include "config/fleet/fleet.h"
 #include "store/read.h"
 #include "ui/app/lend.h"
 #include "ui/app/selection.h"

@@ -2,7 +2,7 @@
 #include "config.h"
 
 #include "base/mem.h"
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 #include "ui/app/connection.h"
 #include "ui/app/selection.h"
 

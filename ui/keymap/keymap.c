@@ -6,9 +6,9 @@
 #include <string.h>
 
 #include "base/file.h"
-#include "codec/doc.h"
-#include "codec/load.h"
-#include "codec/yaml.h"
+#include "base/codec/doc.h"
+#include "config/load.h"
+#include "base/codec/yaml.h"
 #include "ui/keymap/key.h"
 
 /* Add a key; false if the action already has KEYMAP_KEYS_MAX. */

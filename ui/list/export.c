@@ -7,7 +7,7 @@
 
 #include "base/clock.h"
 #include "base/safe.h"
-#include "codec/json.h"
+#include "base/codec/json.h"
 #include "ui/list/columns.h"
 
 /* True if a spreadsheet would run a cell that begins like this. */

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "base/mem.h"
-#include "codec/diff.h"
+#include "base/codec/diff.h"
 #include "store/read.h"
 #include "ui/app/dispatch.h"
 #include "ui/app/selection.h"

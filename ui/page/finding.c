@@ -4,7 +4,7 @@
 #include <stdio.h>
 
 #include "base/buf.h"
-#include "codec/diff.h"
+#include "base/codec/diff.h"
 #include "model/summary.h"
 #include "store/read.h"
 #include "ui/app/selection.h"

@@ -8,7 +8,7 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "estate/check/limits.h"
+#include "config/check/limits.h"
 #include "store/read.h"
 #include "ui/app/selection.h"
 #include "ui/widget/plot.h"

@@ -5,7 +5,7 @@
 
 #include "base/buf.h"
 #include "base/strs.h"
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 #include "ui/app/selection.h"
 #include "ui/page/detail.h"
 #include "ui/page/page.h"

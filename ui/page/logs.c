@@ -6,7 +6,7 @@
 
 #include "base/event/loop.h"
 #include "base/mem.h"
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 #include "ui/app/connection.h"
 #include "ui/widget/text.h"
 

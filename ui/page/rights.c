@@ -7,7 +7,7 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 #include "ui/widget/text.h"
 
 void rights_request(

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 
 #include "base/mem.h"
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 #include "store/read.h"
 #include "ui/app/app.h"
 

@@ -4,7 +4,7 @@
 #ifndef OPSDECK_UI_PAGE_RUNBOOK_PANE_H
 #define OPSDECK_UI_PAGE_RUNBOOK_PANE_H
 
-#include "estate/runbook.h"
+#include "config/runbook.h"
 #include "ui/list/list.h"
 #include "ui/widget/doctext.h"
 

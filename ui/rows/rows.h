@@ -87,7 +87,7 @@ void rows_show_silence(struct row *r, const struct finding *f, const struct rows
 /* "acknowledged by max until 2027-03-18 08:00: REASON", in local time. Heap. */
 char *rows_silence_text(const struct silence *s);
 
-/* Automatic changes. The server writes the texts (src/change/eligibility/report.c). */
+/* Automatic changes. The server writes the texts (src/server/change/eligibility/report.c). */
 #define AUTO_LABEL_WIDTH 9
 /* Append the lines of an auto rule's page; none if it cannot be read. `r` may be NULL. */
 void auto_read_page(struct strs *lines, struct reader *r, const char *name);

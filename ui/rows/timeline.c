@@ -9,7 +9,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "estate/runner/boundary.h"
+#include "config/runner/boundary.h"
 #include "store/read.h"
 #include "ui/rows/rows.h"
 #include "ui/rows/visit.h"

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "codec/doc.h"
-#include "codec/yaml.h"
+#include "base/codec/doc.h"
+#include "base/codec/yaml.h"
 
 #define X(id, name, attrs) name,
 static const char *const role_names[] = {ROLES(X) NULL};

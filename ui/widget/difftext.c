@@ -7,8 +7,8 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "codec/doc.h"
-#include "codec/json.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
 #include "ui/widget/diffwords.h"
 
 #define LOOK_AHEAD 8   /* lines that are tried as the partner of one */

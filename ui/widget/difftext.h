@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "codec/diff.h"
+#include "base/codec/diff.h"
 #include "model/proposal/review.h"
 #include "ui/keymap/action.h"
 #include "ui/widget/text.h"

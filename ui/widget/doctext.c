@@ -8,7 +8,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/safe.h"
-#include "codec/markdown.h"
+#include "base/codec/markdown.h"
 
 #define COLUMNS_MAX 12 /* further columns of a table are not aligned */
 

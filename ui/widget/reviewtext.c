@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "base/strs.h"
-#include "estate/proposal/fold.h"
-#include "estate/proposal/review.h"
+#include "config/proposal/fold.h"
+#include "config/proposal/review.h"
 #include "ui/widget/difftext.h"
 
 #define VALUE_COLUMN 10

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 
 #include "base/mem.h"
-#include "codec/doc.h"
-#include "codec/json.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
 #include "judge/compare/parts.h"
 #include "judge/jq/program.h"
 #include "model/finding/values.h"

@@ -8,8 +8,8 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "codec/doc.h"
-#include "codec/yaml.h"
+#include "base/codec/doc.h"
+#include "base/codec/yaml.h"
 
 static const struct {
 	const char *name;

@@ -2,7 +2,7 @@
 
 #include "judge/compare/compare.h"
 
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 #include "judge/compare/parts.h"
 #include "judge/jq/program.h"
 

@@ -10,9 +10,9 @@
 #include "base/mem.h"
 #include "base/safe.h"
 #include "base/strs.h"
-#include "codec/diff.h"
-#include "codec/doc.h"
-#include "codec/redact/secret.h"
+#include "base/codec/diff.h"
+#include "base/codec/doc.h"
+#include "base/codec/redact/secret.h"
 #include "judge/compare/compare.h"
 
 /* A line reference has one entry per line. A line that starts with "#" is a comment. " # except:

@@ -5,7 +5,7 @@
 #ifndef OPSDECK_JUDGE_COMPARE_LIVE_H
 #define OPSDECK_JUDGE_COMPARE_LIVE_H
 
-#include "estate/manifest.h"
+#include "config/manifest.h"
 
 struct compare_input;
 struct doc;

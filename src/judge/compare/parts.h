@@ -10,7 +10,7 @@
 
 #include "base/buf.h"
 #include "base/err.h"
-#include "codec/diff.h"
+#include "base/codec/diff.h"
 #include "judge/compare/types.h"
 #include "model/finding/finding.h"
 

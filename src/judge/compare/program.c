@@ -7,8 +7,8 @@
 
 #include "base/buf.h"
 #include "base/strs.h"
-#include "codec/doc.h"
-#include "codec/json.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
 #include "judge/jq/program.h"
 
 const char compare_prelude[] =

@@ -9,12 +9,12 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "codec/diff.h"
-#include "codec/doc.h"
-#include "codec/redact/private.h"
-#include "codec/redact/secret.h"
-#include "estate/manifest.h"
-#include "estate/sudo/sudoers.h"
+#include "base/codec/diff.h"
+#include "base/codec/doc.h"
+#include "base/codec/redact/private.h"
+#include "base/codec/redact/secret.h"
+#include "config/manifest.h"
+#include "config/sudo/sudoers.h"
 #include "judge/compare/except.h"
 #include "judge/compare/live.h"
 #include "model/fleet/host.h"
@@ -217,7 +217,8 @@ static struct side own_side(const struct compare_file *own, const struct side *l
 	return (struct side){.entry = &entry, .data = own->data, .len = own->len};
 }
 
-/* See codec/redact/private.h. `released`: an operator is shown the text before it is stored. */
+/* See base/codec/redact/private.h. `released`: an operator is shown the text before it is stored.
+ */
 static bool is_private(const struct tree *t, const char *path, const struct side *ref,
 	const struct side *live, bool released)
 {

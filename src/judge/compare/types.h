@@ -8,7 +8,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "codec/redact/redact.h"
+#include "base/codec/redact/redact.h"
 
 struct doc;
 struct program;

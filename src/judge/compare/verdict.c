@@ -8,9 +8,9 @@
 
 #include "base/hash.h"
 #include "base/mem.h"
-#include "codec/diff.h"
-#include "codec/doc.h"
-#include "codec/json.h"
+#include "base/codec/diff.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
 #include "model/finding/cause.h"
 
 /* Limits of a finding. */

@@ -11,7 +11,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 
 #define SOURCE_MAX (1024 * 1024)
 #define DEPTH_MAX 200

@@ -10,7 +10,7 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 #include "judge/parse/dig_record.h"
 
 /* Parses the output of dig(1) and kdig: full, +noall +answer, +short, +yaml and zone transfers,

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 
 const char *dig_word(const char **s, size_t *n)
 {

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "codec/doc.h"
-#include "codec/json.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
 #include "judge/parse/line.h"
 
 #define SHOWN 200

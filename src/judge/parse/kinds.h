@@ -11,7 +11,7 @@
 #include <stdint.h>
 
 #include "base/err.h"
-#include "codec/redact/redact.h"
+#include "base/codec/redact/redact.h"
 
 struct buf;
 struct doc;

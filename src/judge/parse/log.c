@@ -8,8 +8,8 @@
 
 #include "base/buf.h"
 #include "base/strs.h"
-#include "codec/doc.h"
-#include "codec/json.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
 #include "judge/parse/line.h"
 #include "judge/parse/log_time.h"
 

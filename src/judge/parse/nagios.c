@@ -10,7 +10,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 
 /* Parses the output of monitoring plugins, "TEXT | perfdata" with exit status 0 to 3:
  * https://nagios-plugins.org/doc/guidelines.html */

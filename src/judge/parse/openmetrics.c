@@ -9,7 +9,7 @@
 
 #include "base/buf.h"
 #include "base/strs.h"
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 #include "judge/parse/line.h"
 
 static bool is_name_char(char c)

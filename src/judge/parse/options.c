@@ -4,8 +4,8 @@
 
 #include "base/buf.h"
 #include "base/strs.h"
-#include "codec/doc.h"
-#include "estate/check/check.h"
+#include "base/codec/doc.h"
+#include "config/check/check.h"
 #include "judge/parse/kinds.h"
 #include "model/fleet/check.h"
 

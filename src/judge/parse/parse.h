@@ -10,7 +10,7 @@
 #include <stddef.h>
 
 #include "base/err.h"
-#include "codec/redact/redact.h"
+#include "base/codec/redact/redact.h"
 #include "model/finding/sample.h"
 
 struct doc;

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 #include "judge/parse/line.h"
 
 #define LINES "lines"

@@ -6,8 +6,8 @@
 
 #include "base/buf.h"
 #include "base/strs.h"
-#include "codec/tar.h"
-#include "estate/sudo/sudoers.h"
+#include "base/codec/tar.h"
+#include "config/sudo/sudoers.h"
 
 /* sudo skips drop-ins with `.` or `~` in their name. */
 static bool is_read_by_sudo(const struct tar_entry *t)

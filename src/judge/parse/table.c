@@ -7,7 +7,7 @@
 
 #include "base/mem.h"
 #include "base/strs.h"
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 #include "judge/parse/line.h"
 
 struct columns {

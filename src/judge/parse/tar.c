@@ -10,11 +10,11 @@
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/strs.h"
-#include "codec/doc.h"
-#include "codec/redact/private.h"
-#include "codec/tar.h"
-#include "codec/yaml.h"
-#include "estate/manifest.h"
+#include "base/codec/doc.h"
+#include "base/codec/redact/private.h"
+#include "base/codec/tar.h"
+#include "base/codec/yaml.h"
+#include "config/manifest.h"
 
 /* Normalise a path: "./a/b" becomes "a/b", the root is ".". Return NULL if it leaves the root. */
 static const char *clean_path(const char *path)

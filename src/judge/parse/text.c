@@ -6,7 +6,7 @@
 
 #include "base/mem.h"
 #include "base/strs.h"
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 #include "judge/parse/line.h"
 
 int parse_lines(struct doc **out, const char *s, size_t n, struct err *e)

@@ -9,8 +9,8 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "codec/doc.h"
-#include "estate/manifest.h"
+#include "base/codec/doc.h"
+#include "config/manifest.h"
 #include "judge/parse/kinds.h"
 
 struct listing {

@@ -1,6 +1,6 @@
 /*
- * What was reported about a finding and what is pending (see notify/decide.h), and the windows in
- * which changes of state are expected. Times are wall times; 0 means "none".
+ * What was reported about a finding and what is pending (see server/notify/decide.h), and the
+ * windows in which changes of state are expected. Times are wall times; 0 means "none".
  */
 #ifndef OPSDECK_MODEL_FINDING_ALERT_H
 #define OPSDECK_MODEL_FINDING_ALERT_H

@@ -1,6 +1,6 @@
 /*
- * A notification, as src/notify/ decides on it and the outbox delivers it. Its texts come from
- * hosts: whoever sends them must escape and cut them.
+ * A notification, as src/server/notify/ decides on it and the outbox delivers it. Its texts come
+ * from hosts: whoever sends them must escape and cut them.
  */
 #ifndef OPSDECK_MODEL_FINDING_MESSAGE_H
 #define OPSDECK_MODEL_FINDING_MESSAGE_H

@@ -156,8 +156,8 @@ struct policy_rule {
 	char *name;
 	struct policy_scope scope;
 	enum action action;
-	/* `action: auto`, see change/auto/auto.h. Its scope has one path or unit, and one group
-	 * or host. It has no effect on how a person approves. */
+	/* `action: auto`, see server/change/auto/auto.h. Its scope has one path or unit, and one
+	 * group or host. It has no effect on how a person approves. */
 	bool automatic;
 	struct budget host, all;
 	int sample; /* one change in this many waits for a person; 0 = none */

@@ -36,7 +36,7 @@ struct review_line {
 	char *text;		  /* already safe to show (safe_text) */
 	enum finding_state state; /* of a key or detail: how bad it is */
 	bool live;     /* of a key or detail: it changes with time, so the hash leaves it out */
-	bool foldable; /* of an unchanged line: it need not be shown; see estate/proposal/job.h */
+	bool foldable; /* of an unchanged line: it need not be shown; see config/proposal/job.h */
 };
 
 struct review {

@@ -10,8 +10,8 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "codec/doc.h"
-#include "codec/json.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
 #include "store/internal.h"
 
 void audit_hash(char out[SHA256_HEX], const struct audit_row *r, const char *prev)

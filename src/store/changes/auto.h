@@ -1,6 +1,6 @@
 /*
- * What change/auto/auto.h keeps in the store: past decisions on steps that could be automatic, and
- * the promotions.
+ * What server/change/auto/auto.h keeps in the store: past decisions on steps that could be
+ * automatic, and the promotions.
  *
  * These fail only if the database does.
  */

@@ -8,9 +8,9 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "codec/doc.h"
-#include "codec/fields.h"
-#include "codec/json.h"
+#include "base/codec/doc.h"
+#include "base/codec/fields.h"
+#include "base/codec/json.h"
 #include "store/internal.h"
 
 long long proposal_number(const char *id)

@@ -10,8 +10,8 @@
 #include "base/clock.h"
 #include "base/hash.h"
 #include "base/mem.h"
-#include "codec/doc.h"
-#include "codec/json.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
 #include "store/findings/pack.h"
 #include "store/internal.h"
 

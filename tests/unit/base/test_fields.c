@@ -9,9 +9,9 @@
 #include <cmocka.h>
 
 #include "base/mem.h"
-#include "codec/doc.h"
-#include "codec/fields.h"
-#include "codec/json.h"
+#include "base/codec/doc.h"
+#include "base/codec/fields.h"
+#include "base/codec/json.h"
 
 enum shade { DARK, LIGHT };
 

@@ -13,7 +13,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "estate/check/check.h"
+#include "config/check/check.h"
 #include "judge/judge.h"
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"

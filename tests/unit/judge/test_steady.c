@@ -10,12 +10,12 @@
 
 #include <cmocka.h>
 
-#include "author/folder.h"
-#include "author/sample.h"
+#include "cli/check/folder.h"
+#include "cli/check/sample.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 #include "judge/judge.h"
 #include "model/fleet/check.h"
 

@@ -10,10 +10,10 @@
 
 #include <cmocka.h>
 
-#include "auth/permissions.h"
+#include "model/permissions.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "codec/diff.h"
+#include "base/codec/diff.h"
 #include "model/finding/finding.h"
 #include "model/finding/sample.h"
 #include "model/fleet/check.h"

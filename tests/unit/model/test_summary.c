@@ -11,14 +11,14 @@
 
 #include <cmocka.h>
 
-#include "author/folder.h"
-#include "author/sample.h"
+#include "cli/check/folder.h"
+#include "cli/check/sample.h"
 #include "base/clock.h"
 #include "base/mem.h"
-#include "codec/doc.h"
+#include "base/codec/doc.h"
 #include "model/finding/cause.h"
 #include "model/summary.h"
-#include "briefing/briefing.h"
+#include "client/briefing.h"
 #include "store/read.h"
 #include "store/write.h"
 #include "tests/unit/scratch.h"

@@ -20,7 +20,7 @@
 #include "base/clock.h"
 #include "base/file.h"
 #include "base/mem.h"
-#include "port/db/db.h"
+#include "io/db/db.h"
 #include "store/read.h"
 #include "store/write.h"
 #include "tests/unit/scratch.h"

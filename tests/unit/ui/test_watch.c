@@ -9,7 +9,7 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "estate/fleet/fleet.h"
+#include "config/fleet/fleet.h"
 #include "store/write.h"
 #include "tests/unit/scratch.h"
 #include "ui/app/app.h"

@@ -13,9 +13,9 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/mem.h"
-#include "codec/doc.h"
-#include "codec/json.h"
-#include "codec/yaml.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
+#include "base/codec/yaml.h"
 #include "judge/parse/kinds.h"
 #include "judge/parse/parse.h"
 

@@ -10,9 +10,9 @@
 #include <cmocka.h>
 
 #include "base/buf.h"
-#include "codec/doc.h"
-#include "codec/json.h"
-#include "codec/yaml.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
+#include "base/codec/yaml.h"
 #include "judge/parse/parse.h"
 
 static const struct redact redact = {.key = "key", .key_len = 3};

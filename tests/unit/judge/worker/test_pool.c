@@ -19,7 +19,7 @@
 #include "base/event/loop.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "estate/check/check.h"
+#include "config/check/check.h"
 #include "judge/worker/pool.h"
 #include "judge/worker/pool_job.h"
 #include "judge/worker/worker.h"

@@ -9,8 +9,8 @@
 
 #include "base/buf.h"
 #include "base/safe.h"
-#include "codec/doc.h"
-#include "codec/xml.h"
+#include "base/codec/doc.h"
+#include "base/codec/xml.h"
 #include "tests/screens/picture.h"
 #include "ui/term/canvas.h"
 #include "ui/term/theme.h"

@@ -1,2 +1,0 @@
-libcore_a_SOURCES += \
-	src/audit/audit.c src/audit/audit.h

@@ -1,0 +1,55 @@
+/*
+ * A host's file is open or private. Everybody may see the text of an open file, with tokens in
+ * place of its secrets. Of a private file, git, the store and the agent get only one token.
+ *
+ * Redaction can miss a secret. So a file is open only if nothing suggests one, or if an operator
+ * has seen the redacted text and released it, by making it a reference.
+ *
+ * Paths are those on the host, with or without the first slash.
+ */
+#ifndef OPSDECK_CODEC_REDACT_PRIVATE_H
+#define OPSDECK_CODEC_REDACT_PRIVATE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/err.h"
+#include "base/codec/redact/redact.h"
+
+/* True if the file is never released: an env file, one of `secret_files` (may be NULL), or a backup
+ * copy beside one. A relative path matches below any folder. */
+bool file_is_secret(const struct strs *secret_files, const char *path);
+/* True for valid UTF-8 without NUL bytes. Other files are private. */
+bool file_is_text(const char *s, size_t n);
+/* True for files that only root may read, but that are meant to be reviewed, such as sudoers. */
+bool file_lists_rights(const char *path);
+/* True if the file needs no release. `is_public`: every account on its host can read it. Ask
+ * file_is_secret first. */
+bool file_is_open(const char *path, bool is_public, const char *s, size_t n);
+/* True if a release of the path also holds for this content. Any account can replace its own
+ * authorized_keys with a file that it cannot read, so that must still have only keys. */
+bool file_stays_open(const char *path, bool is_public, const char *s, size_t n);
+
+/* Like redact_in_file, but with tokens that depend on nothing else than the key and the path. So
+ * references, diffs, proposals and reviews have the same ones. */
+const struct redact *redact_in_host_file(
+	struct redact *out, const struct redact *r, const char *path);
+/* Append the text of a host's file with these tokens. */
+void file_redact(
+	struct buf *out, const struct redact *r, const char *path, const char *s, size_t n);
+
+/*
+ * Find out where the secrets are that the tokens in `text` stand for. For each token, append "AT
+ * FROM LENGTH" in bytes, separated by blanks: its offset in `text`, and the secret's place in the
+ * file's present content, `old`. Both texts end with a NUL. ERR_INPUT if `old` lacks one of the
+ * secrets, or with `check_places` if one would not be recognized in its new place. That answer
+ * depends on the secret's value, so whoever can ask again and again must not get it.
+ */
+int file_find_secrets(struct buf *out, const struct redact *r, const char *path, const char *old,
+	const char *text, bool check_places, struct err *e) WARN_UNUSED;
+/* True if the tokens of file_redact stand for parts of single lines, and nothing else differs. */
+bool file_redacts_exactly(const struct redact *r, const char *path, const char *text);
+/* True if `old` has a token that `text` lacks. `text` may be NULL. */
+bool file_loses_secret(const char *old, const char *text);
+
+#endif

@@ -1,0 +1,106 @@
+/*
+ * One pass of redact_text over a text. For this folder only. Positions are byte offsets.
+ */
+#ifndef OPSDECK_CODEC_REDACT_SCAN_H
+#define OPSDECK_CODEC_REDACT_SCAN_H
+
+#include <ctype.h>
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/codec/redact/redact.h"
+
+/* A cached search: any search that begins between `from` and `to` ends at `to`. A line may hold
+ * thousands of names, and searching it again for each would take minutes. */
+struct reach {
+	size_t from, to;
+	bool known;
+};
+
+enum reach_kind {
+	REACH_LINE,
+	REACH_STRING,
+	REACH_WORD,
+	REACH_JSON,
+	REACH_FLOW,
+	REACH_BRACE,
+	REACHES
+};
+
+/* What is known about the current line. */
+struct scan_line {
+	size_t start, text; /* its first byte, and the first that is not blank */
+	size_t path_len;    /* of the "/PATH" that begins it, or 0 */
+	size_t body;	    /* after the "/PATH:" that grep puts before it; else `start` */
+	bool job;	    /* a cron job, or the command of a unit */
+	char quote;	    /* the quote that is open for a shell, or 0 */
+	size_t lexed;	    /* `quote` holds at this position */
+	size_t seen;	    /* depth and in_string hold at this position */
+	size_t depth;	    /* of open braces */
+	bool in_string;
+	bool rule_known, rule; /* it looks like a line of sudoers */
+};
+
+/* The private key block that the scan is in. */
+struct scan_key {
+	bool open;
+	bool short_ok;		   /* the next line of the key may be short */
+	size_t prefix, prefix_len; /* what stands before BEGIN, such as a log's date */
+};
+
+struct scan {
+	const struct redact *redact;
+	struct buf *out;
+	const char *s;
+	size_t n;
+	size_t at;	   /* next byte to look at */
+	size_t done;	   /* bytes of s that are already in out, copied or replaced */
+	size_t value_line; /* start of the line after "- name: PASSWORD"; or 0 */
+	bool replaced;
+	struct reach reaches[REACHES];
+	struct scan_line line;
+	struct scan_key key;
+	const struct scan_program *program; /* whose arguments follow; or NULL */
+};
+
+static inline bool scan_is_blank(char c)
+{
+	return c == ' ' || c == '\t';
+}
+
+static inline bool scan_is_name_byte(char c)
+{
+	return isalnum((unsigned char)c) || c == '_' || c == '-' || c == '.';
+}
+
+/* Fill in t->line for the line that begins at t->at. */
+void scan_begin_line(struct scan *t);
+bool scan_starts_with(const struct scan *t, size_t at, const char *s);
+/* True if `s` ends just before `at`. */
+bool scan_follows(const struct scan *t, size_t at, const char *s);
+/* The length of the first of `words`, which end with NULL, that stands at `at`; or 0. */
+size_t scan_any(const struct scan *t, size_t at, const char *const *words);
+/* The first position from `at` whose byte is not in `set`. */
+size_t scan_skip(const struct scan *t, size_t at, const char *set);
+/* The same, but letters and digits are skipped too. */
+size_t scan_run_end(const struct scan *t, size_t at, const char *set);
+size_t scan_line_end(struct scan *t, size_t at);
+size_t scan_value_end(struct scan *t, enum reach_kind kind, size_t at);
+/* End of a quoted value whose text begins at `at`. In JSON within JSON the closing quote has
+ * `depth` backslashes before it. Without a closing quote the value ends with the line. */
+size_t scan_quoted_end(struct scan *t, size_t at, char quote, size_t depth);
+/* Update line.depth and line.in_string for `at`, which must not decrease. */
+void scan_advance(struct scan *t, size_t at);
+bool scan_in_rule(struct scan *t);
+
+/* Copy everything before `from` and write a token for [from, to), wrapped in `quote`. */
+void scan_put_token(struct scan *t, size_t from, size_t to, const char *quote);
+/* The same for a value, of which more may stay visible. False if it is harmless. */
+bool scan_replace(struct scan *t, size_t from, size_t to, const char *quote);
+
+/* Each of these replaces the secret that t->at leads to, and returns true if t->at has moved. */
+bool scan_form(struct scan *t);	     /* form.c */
+bool scan_line_form(struct scan *t); /* the same, at the start of a line */
+bool scan_argument(struct scan *t);  /* argument.c, at the start of a word */
+
+#endif

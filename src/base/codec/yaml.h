@@ -1,0 +1,42 @@
+/*
+ * Reads YAML into a doc that knows the position of each value, and writes it. The only user of
+ * libyaml.
+ */
+#ifndef OPSDECK_CODEC_YAML_H
+#define OPSDECK_CODEC_YAML_H
+
+#include <stddef.h>
+
+#include "base/err.h"
+#include "base/codec/doc.h"
+
+struct buf;
+
+/*
+ * Read one document. Unquoted words follow the JSON schema of YAML 1.2, so `no`, `on` and `0440`
+ * are strings. An empty text gives null. Errors carry file:line:col. Refused are duplicate keys,
+ * anchors, aliases, tags, a second document, more than 64 levels or 200,000 values, and invalid
+ * UTF-8. Caller frees. On failure *out is NULL.
+ */
+int yaml_read(
+	struct doc **out, const char *s, size_t n, const char *name, struct err *e) WARN_UNUSED;
+
+/*
+ * Read YAML that other programs wrote: copy the value of an alias, merge "<<", ignore tags, keep
+ * the last of duplicate keys, and return several documents as a list. Owner and failures as for
+ * yaml_read.
+ */
+int yaml_read_foreign(
+	struct doc **out, const char *s, size_t n, const char *name, struct err *e) WARN_UNUSED;
+
+/* What an unquoted word means: null, bool, int, real or string. */
+enum doc_kind yaml_plain_kind(const char *s, size_t n);
+
+/* Append in block style; strings of several lines become literal blocks where YAML allows it.
+ * Invalid bytes become U+FFFD. Writing cannot fail. */
+void yaml_write(struct buf *out, const struct doc *d);
+/* Write on one line: a word, quoted if it has to be; lists in [], maps in {}. */
+void yaml_write_word(struct buf *out, const char *s);
+void yaml_write_flow(struct buf *out, const struct doc *d);
+
+#endif

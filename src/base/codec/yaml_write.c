@@ -1,0 +1,177 @@
+#include "config.h"
+
+#include "base/codec/yaml.h"
+
+#include <stdint.h>
+#include <stdlib.h>
+#include <string.h>
+#include <yaml.h>
+
+#include "base/buf.h"
+#include "base/cleanup.h"
+#include "base/safe.h"
+#include "base/strs.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
+
+struct writer {
+	yaml_emitter_t emitter;
+	bool flow; /* all on one line */
+};
+
+/* True if every reader takes the unquoted word for this very string, also those of YAML 1.1. */
+static bool needs_no_quotes(const char *s, size_t n)
+{
+	static const char *const words[] = {"y", "n", "yes", "no", "on", "off", "true", "false",
+		"null", "Yes", "No", "On", "Off", "True", "False", "Null", "YES", "NO", "ON", "OFF",
+		"TRUE", "FALSE", "NULL", NULL};
+	static const char first[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_/";
+	static const char rest[] =
+		"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_/.@+-=() ";
+
+	if (!n || n > 200 || strlen(s) != n || !strchr(first, *s) || strspn(s, rest) != n ||
+		s[n - 1] == ' ')
+		return false;
+	return !str_in(s, words) && yaml_plain_kind(s, n) == DOC_STRING;
+}
+
+/* Names and addresses that begin with a digit: 10.0.0.1, 3com. */
+static bool is_name(const char *s, size_t n)
+{
+	static const char chars[] =
+		"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
+
+	return n && *s >= '0' && *s <= '9' && strspn(s, chars) == n && strlen(s) == n &&
+	       yaml_plain_kind(s, n) == DOC_STRING;
+}
+
+/* libyaml uses quotes by itself where a literal block is impossible. But it would write the other
+ * line breaks of YAML 1.1 (NEL, LS, PS) into a block as they are. */
+static bool suits_a_block(const char *s)
+{
+	return strchr(s, '\n') && !strchr(" \t\n", *s) && !strstr(s, "\xC2\x85") &&
+	       !strstr(s, "\xE2\x80\xA8") && !strstr(s, "\xE2\x80\xA9");
+}
+
+/* The events are valid UTF-8 and in order, so libyaml fails only if memory runs out. */
+static void must(int ok)
+{
+	if (!ok)
+		abort();
+}
+
+static void write_scalar(struct writer *w, const struct buf *text, yaml_scalar_style_t style)
+{
+	yaml_event_t event;
+
+	must(yaml_scalar_event_initialize(&event, NULL, NULL, (const yaml_char_t *)buf_str(text),
+		(int)text->len, 1, 1, style));
+	must(yaml_emitter_emit(&w->emitter, &event));
+}
+
+static void write_string(struct writer *w, const char *s, size_t n)
+{
+	CLEANUP(buf_finish) struct buf text = {.max = 3 * n + 1};
+	yaml_scalar_style_t style = YAML_DOUBLE_QUOTED_SCALAR_STYLE;
+
+	for (size_t i = 0, used; i < n; i += used) {
+		int32_t cp;
+
+		used = safe_decode(s + i, n - i, &cp);
+		if (cp < 0)
+			buf_adds(&text, "\xEF\xBF\xBD"); /* U+FFFD */
+		else
+			buf_add(&text, s + i, used);
+	}
+	if (needs_no_quotes(s, n) || (w->flow && is_name(s, n)))
+		style = YAML_PLAIN_SCALAR_STYLE;
+	else if (!w->flow && suits_a_block(s))
+		style = YAML_LITERAL_SCALAR_STYLE;
+	write_scalar(w, &text, style);
+}
+
+static void write_value(struct writer *w, const struct doc *d)
+{
+	CLEANUP(buf_finish) struct buf word = {0};
+	yaml_event_t event;
+
+	switch (doc_kind(d)) {
+	case DOC_STRING:
+		write_string(w, doc_str(d), doc_str_len(d));
+		break;
+	case DOC_LIST:
+		must(yaml_sequence_start_event_initialize(&event, NULL, NULL, 1,
+			w->flow ? YAML_FLOW_SEQUENCE_STYLE : YAML_BLOCK_SEQUENCE_STYLE));
+		must(yaml_emitter_emit(&w->emitter, &event));
+		for (size_t i = 0; i < doc_len(d); i++)
+			write_value(w, doc_at(d, i));
+		must(yaml_sequence_end_event_initialize(&event));
+		must(yaml_emitter_emit(&w->emitter, &event));
+		break;
+	case DOC_MAP:
+		must(yaml_mapping_start_event_initialize(&event, NULL, NULL, 1,
+			w->flow ? YAML_FLOW_MAPPING_STYLE : YAML_BLOCK_MAPPING_STYLE));
+		must(yaml_emitter_emit(&w->emitter, &event));
+		for (size_t i = 0; i < doc_len(d); i++) {
+			write_string(w, doc_key(d, i), strlen(doc_key(d, i)));
+			write_value(w, doc_value(d, i));
+		}
+		must(yaml_mapping_end_event_initialize(&event));
+		must(yaml_emitter_emit(&w->emitter, &event));
+		break;
+	case DOC_NULL:
+	case DOC_BOOL:
+	case DOC_INT:
+	case DOC_REAL:
+		json_write(&word, d);
+		write_scalar(w, &word, YAML_PLAIN_SCALAR_STYLE);
+		break;
+	}
+}
+
+static int append(void *out, unsigned char *bytes, size_t n)
+{
+	buf_add(out, bytes, n);
+	return 1;
+}
+
+static void write_document(struct buf *out, const struct doc *d, bool flow)
+{
+	struct writer w = {.flow = flow};
+	yaml_event_t event;
+
+	must(yaml_emitter_initialize(&w.emitter));
+	yaml_emitter_set_output(&w.emitter, append, out);
+	yaml_emitter_set_unicode(&w.emitter, 1);
+	yaml_emitter_set_width(&w.emitter, -1);
+	must(yaml_stream_start_event_initialize(&event, YAML_UTF8_ENCODING));
+	must(yaml_emitter_emit(&w.emitter, &event));
+	must(yaml_document_start_event_initialize(&event, NULL, NULL, NULL, 1));
+	must(yaml_emitter_emit(&w.emitter, &event));
+	write_value(&w, d);
+	/* Ending the document ends the line. */
+	if (!flow) {
+		must(yaml_document_end_event_initialize(&event, 1));
+		must(yaml_emitter_emit(&w.emitter, &event));
+	}
+	must(yaml_emitter_flush(&w.emitter));
+	yaml_emitter_delete(&w.emitter);
+}
+
+void yaml_write(struct buf *out, const struct doc *d)
+{
+	write_document(out, d, false);
+}
+
+void yaml_write_flow(struct buf *out, const struct doc *d)
+{
+	write_document(out, d, true);
+}
+
+void yaml_write_word(struct buf *out, const char *s)
+{
+	struct doc *word = doc_new_str(s);
+
+	yaml_write_flow(out, word);
+	doc_free(word);
+}

@@ -1,2 +1,0 @@
-libcore_a_SOURCES += \
-	src/briefing/briefing.c src/briefing/briefing.h

@@ -1,0 +1,76 @@
+#include "config.h"
+
+#include "cli/check/skeleton.h"
+
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/strs.h"
+
+#define FILE_MARK "@@ " /* begins the line above each file's text */
+#define NAME_MARK "@NAME@"
+
+/* The files of skeleton.txt. Every Linux host can run that check, so `check run` shows a real
+ * finding at once. */
+static const char skeleton[] =
+#include "cli/check/skeleton.inc"
+	;
+
+/* Copies the lines up to the next file's mark and returns what follows them. */
+static const char *fill_in(struct buf *out, const char *text, const char *name)
+{
+	while (*text && !str_starts(text, FILE_MARK)) {
+		const char *end = strchr(text, '\n') + 1, *mark = strstr(text, NAME_MARK);
+
+		if (mark && mark < end) {
+			buf_add(out, text, (size_t)(mark - text));
+			buf_adds(out, name);
+			text = mark + strlen(NAME_MARK);
+		}
+		buf_add(out, text, (size_t)(end - text));
+		text = end;
+	}
+	return text;
+}
+
+static int put(struct strs *made, const char *path, const struct buf *text, struct err *e)
+{
+	CLEANUP_FREE char *folder = path_dir(path);
+
+	if (dir_make(folder, 0755, e))
+		return -1;
+	if (file_exists(path))
+		return err_set(e, ERR_CONFLICT, "%s is there already", path);
+	if (file_write(path, text->data, text->len, 0644, e))
+		return -1;
+	strs_add(made, path);
+	return 0;
+}
+
+int check_skeleton(
+	struct strs *made, const char *dir, const char *runbooks, const char *name, struct err *e)
+{
+	CLEANUP_FREE char *folder = path_join(dir, name);
+	const char *at = skeleton;
+
+	if (!name_is_valid(name))
+		return err_set(e, ERR_INPUT,
+			"\"%.64s\" cannot be a check's name: use a-z, 0-9, '.', '_' and '-'", name);
+	if (file_exists(folder))
+		return err_set(e, ERR_CONFLICT, "%s is there already", folder);
+	while (*at) {
+		const char *end = strchr(at, '\n'), *file = at + strlen(FILE_MARK);
+		CLEANUP_FREE char *base = xstrndup(file, (size_t)(end - file));
+		CLEANUP_FREE char *path = str_eq(base, "runbook")
+						  ? xasprintf("%s/%s.md", runbooks, name)
+						  : path_join(folder, base);
+		CLEANUP(buf_finish) struct buf text = {0};
+
+		at = fill_in(&text, end + 1, name);
+		if (put(made, path, &text, e))
+			return -1;
+	}
+	return 0;
+}

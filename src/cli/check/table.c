@@ -1,0 +1,202 @@
+#include "config.h"
+
+#include "cli/check/table.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/check/folder.h"
+#include "base/buf.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/strs.h"
+#include "base/codec/doc.h"
+
+#define FILE_MAX ((size_t)1 << 20)
+#define LISTS_MAX 5
+#define CODE_MAX 120
+#define TURNS "turns"
+
+/* ---- checks that the lab tries ---- */
+
+static void add_turns(struct strs *out, const char *path)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	if (file_read(&text, path, FILE_MAX, NULL))
+		buf_reset(&text);
+	strs_split(&lines, buf_str(&text), '\n');
+	for (size_t i = 0; i < lines.n; i++) {
+		const char *s = lines.v[i] + strspn(lines.v[i], " \t");
+		size_t n = strlen(TURNS), blanks;
+
+		if (!str_starts(s, TURNS))
+			continue;
+		blanks = strspn(s + n, " \t");
+		if (blanks)
+			strs_addn(out, s + n + blanks, strcspn(s + n + blanks, " \t"));
+	}
+}
+
+static void read_lab(struct strs *out, const char *folder)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+
+	if (!folder || dir_list(&names, folder, NULL))
+		return;
+	for (size_t i = 0; i < names.n; i++) {
+		CLEANUP_FREE char *path = path_join(folder, names.v[i]);
+
+		if (str_ends(path, ".sh"))
+			add_turns(out, path);
+	}
+}
+
+/* ---- samples ---- */
+
+struct samples {
+	size_t made, written;
+};
+
+static void count_samples(struct samples *out, const char *dir, const char *name)
+{
+	CLEANUP_FREE char *folder = xasprintf("%s/%s/samples", dir, name);
+	CLEANUP(strs_finish) struct strs names = {0};
+
+	*out = (struct samples){0};
+	if (!file_is_dir(folder) || dir_list(&names, folder, NULL))
+		return;
+	for (size_t i = 0; i < names.n; i++) {
+		CLEANUP_FREE char *path = path_join(folder, names.v[i]);
+		CLEANUP(doc_freep) struct doc *d = NULL;
+
+		if (str_ends(path, ".yml") && !check_folder_yaml(&d, path, NULL)) {
+			if (str_eq(doc_get_str(d, "origin", "made"), "written"))
+				out->written++;
+			else
+				out->made++;
+		}
+	}
+}
+
+/* ---- cells ---- */
+
+/* Escapes what would end the cell, and cuts long text: check.yml has it in full. */
+static void add_code(struct buf *out, const char *text)
+{
+	bool cut = strlen(text) > CODE_MAX;
+
+	buf_addc(out, '`');
+	for (size_t i = 0; *text && i < CODE_MAX; i++, text++) {
+		if (*text == '|')
+			buf_adds(out, "\\|");
+		else if (*text == '`')
+			buf_addc(out, '\'');
+		else if (*text == '\n')
+			buf_adds(out, "\\n");
+		else
+			buf_addc(out, *text);
+	}
+	buf_adds(out, cut ? " ...`" : "`");
+}
+
+static void add_command(struct buf *out, const struct check_command *cmd)
+{
+	CLEANUP_FREE char *argv = strs_join(&cmd->argv, " ");
+	CLEANUP_FREE char *text = cmd->script ? xasprintf("(script) %s", argv) : xstrdup(argv);
+
+	if (out->len)
+		buf_adds(out, "<br>");
+	add_code(out, text);
+}
+
+static void add_kind(struct buf *out, const struct check *c, size_t at)
+{
+	for (size_t i = 0; i < at; i++)
+		if (c->commands[i].read == c->commands[at].read)
+			return;
+	buf_addf(out, "%s%s", out->len ? ", " : "", read_kind_name(c->commands[at].read));
+}
+
+/* Why one may believe that the check understands its tool. */
+static const char *evidence(const struct check *c, bool ran)
+{
+	if (ran)
+		return c->upstream ? "real tool, source" : "real tool";
+	return c->upstream ? "source" : "neither";
+}
+
+static void print_row(FILE *out, const struct check *c, const char *dir, const struct strs *broken)
+{
+	CLEANUP(buf_finish) struct buf plain = {0}, sudo = {0}, kinds = {0};
+	struct samples n;
+
+	for (size_t i = 0; i < c->command_count; i++) {
+		add_command(c->commands[i].sudo ? &sudo : &plain, &c->commands[i]);
+		add_kind(&kinds, c, i);
+	}
+	count_samples(&n, dir, c->name);
+	fprintf(out,
+		"| %s | [%s](%s/check.yml) | %s | %s | %s | [%s](../runbooks/%s.md) | %zu, %zu | "
+		"%s | %s |\n",
+		c->system ? c->system : "", c->name, c->name,
+		plain.len  ? buf_str(&plain)
+		: sudo.len ? ""
+			   : "built in",
+		sudo.len ? buf_str(&sudo) : "", buf_str(&kinds), c->runbook, c->runbook, n.made,
+		n.written, strs_has(broken, c->name) ? "yes" : "",
+		evidence(c, n.made || strs_has(broken, c->name)));
+}
+
+/* ---- the table ---- */
+
+static int by_system(const void *a, const void *b)
+{
+	const struct check *x = a, *y = b;
+	int systems;
+
+	if (x->list != y->list)
+		return (x->list ? x->list : LISTS_MAX + 1) - (y->list ? y->list : LISTS_MAX + 1);
+	systems = strcmp(x->system ? x->system : "", y->system ? y->system : "");
+	return systems ? systems : strcmp(x->name, y->name);
+}
+
+static int read_checks(
+	struct check **out, size_t *n, const struct strs *names, const char *dir, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs all = {0};
+
+	*n = 0;
+	if (check_folder_names(&all, dir, names, e))
+		return -1;
+	*out = xcalloc(all.n + 1, sizeof **out);
+	for (size_t i = 0; i < all.n; i++) {
+		if (check_folder_read(&(*out)[*n], dir, all.v[i], e))
+			return -1;
+		++*n;
+	}
+	return 0;
+}
+
+int check_table(
+	FILE *out, const struct strs *names, const char *dir, const char *lab, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs broken = {0};
+	CLEANUP_FREE struct check *checks = NULL;
+	size_t n;
+	int rc = read_checks(&checks, &n, names, dir, e);
+
+	read_lab(&broken, lab);
+	arr_sort(checks, n, sizeof *checks, by_system);
+	if (!rc)
+		fputs("| system | check | command | as root | reading | runbook | samples: made, "
+		      "written | lab | tested against |\n|---|---|---|---|---|---|---|---|---|\n",
+			out);
+	for (size_t i = 0; i < n; i++) {
+		if (!rc)
+			print_row(out, &checks[i], dir, &broken);
+		check_finish(&checks[i]);
+	}
+	return rc;
+}

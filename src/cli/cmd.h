@@ -1,0 +1,32 @@
+/*
+ * The command line. This folder decides which subcommands there are (table.c), how arguments are
+ * parsed, what --help and completion offer, and the exit status. The subcommands are in the folders
+ * below, by topic, and build on common/. Read common/common.h next.
+ */
+#ifndef OPSDECK_CMD_CMD_H
+#define OPSDECK_CMD_CMD_H
+
+#include "base/err.h"
+#include "cli/common/common.h"
+
+extern const struct cmd_row *const cmd_table[];
+extern const int cmd_count;
+extern const char *const cmd_group_title[GROUP_HIDDEN];
+
+/* Run the command line. */
+int cmd_main(int argc, char **argv, const struct cmd_ui *ui);
+
+/* Split argv into row, options and args. `out` borrows from argv; finish it even after a failure.
+ * A group alone gives no row, and stays in `args`. Fails with ERR_INPUT. */
+int cmd_parse(struct cmd *out, int argc, char **argv, struct err *e) WARN_UNUSED;
+/* The same, but check only the options. If the words name no command, they all stay in `args`. */
+int cmd_parse_unfinished(struct cmd *out, int argc, char **argv, struct err *e) WARN_UNUSED;
+/* If c->args are the first words of the row's name, return the rest of the name. Otherwise NULL. */
+const char *cmd_name_rest(const struct cmd *c, const struct cmd_row *row);
+/* Append the options of the cockpit and of all commands, each once. */
+void cmd_all_options(struct option_list *out);
+/* Print the help for c->row; without one, for the group that c->args name, or for all commands. */
+void help_print(const struct cmd *c);
+void cmd_finish(struct cmd *c);
+
+#endif

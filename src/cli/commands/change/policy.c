@@ -1,0 +1,156 @@
+#include "config.h"
+
+#include "model/permissions.h"
+#include "cli/common/common.h"
+#include "base/codec/doc.h"
+#include "cli/console/out.h"
+#include "store/read.h"
+
+static void print_explanation(const struct cmd *c, const struct doc *d)
+{
+	const struct doc *lines = doc_get(d, "explain");
+	const char *reason = doc_get_str(d, "reason", NULL);
+
+	if (doc_get(d, "action"))
+		out_printf("%s: %s, by %s%s", c->args[0], doc_get_str(d, "action", ""),
+			doc_get_str(d, "rule", ""), reason ? " " : "\n");
+	if (reason)
+		out_data(NULL, "%s", reason);
+	for (size_t i = 0; i < doc_len(lines); i++)
+		out_data(NULL, "%s", doc_str(doc_at(lines, i)));
+}
+
+static int run_explain(struct cmd *c, struct err *e)
+{
+	struct doc *args = doc_new_map();
+
+	doc_set_str(args, "id", c->args[0]);
+	return cmd_request(c, REQUEST_EXPLAIN, args, print_explanation, e);
+}
+
+static void print_rules(const struct doc *rules)
+{
+	for (size_t i = 0; i < doc_len(rules); i++) {
+		const struct doc *lines = doc_get(doc_at(rules, i), "lines");
+
+		out_printf("name     %s\n", doc_get_str(doc_at(rules, i), "name", ""));
+		for (size_t k = 0; k < doc_len(lines); k++)
+			out_printf("%s\n", doc_str(doc_at(lines, k)));
+	}
+	if (!doc_len(rules))
+		out_printf("no change counts towards automation yet\n");
+}
+
+static int run_auto(struct cmd *c, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+	CLEANUP(reader_closep) struct reader *r = NULL;
+	CLEANUP(doc_freep) struct doc *d = doc_new_map();
+	struct doc *rules = doc_new_list();
+
+	doc_set(d, "rules", rules);
+	if (cmd_reader(c, &r, e) || reader_docs(r, "auto", &names, e))
+		return -1;
+	for (size_t i = 0; i < names.n; i++) {
+		CLEANUP(strs_finish) struct strs lines = {0};
+		CLEANUP_FREE char *page = NULL;
+		struct doc *rule;
+
+		if (reader_doc(r, "auto", names.v[i], &page, e))
+			return -1;
+		strs_split(&lines, page, '\n');
+		rule = doc_new_map();
+		doc_set_str(rule, "name", names.v[i]);
+		doc_set_strs(rule, "lines", &lines);
+		doc_push(rules, rule);
+	}
+	if (cmd_json(c))
+		out_json(d);
+	else
+		print_rules(rules);
+	return 0;
+}
+
+static void print_promotion(const struct cmd *c, const struct doc *d)
+{
+	const char *id = doc_get_str(d, "id", "");
+
+	(void)c;
+	out_printf("%s proposed: `opsdeck proposal review %s`\n", id, id);
+}
+
+static int run_promote(struct cmd *c, struct err *e)
+{
+	struct doc *args = doc_new_map();
+
+	doc_set_str(args, "id", c->args[0]);
+	return cmd_request(c, REQUEST_PROMOTE, args, print_promotion, e);
+}
+
+static void print_stopped(const struct cmd *c, const struct doc *d)
+{
+	(void)c;
+	(void)d;
+	out_printf("nothing runs automatically until it is promoted again\n");
+}
+
+static int run_stop_auto(struct cmd *c, struct err *e)
+{
+	return cmd_request(c, REQUEST_STOP_AUTO, doc_new_map(), print_stopped, e);
+}
+
+const struct cmd_row cmd_policy_explain = {
+	.name = "policy explain",
+	.args = "ID|HOST",
+	.help = "say which rule decides, or why none acts automatically",
+	.description = "For a proposal, it lists the rules of policy.yml that were tried for each "
+		       "step, and then the result of each limit. For a host, it says why each auto"
+		       " rule does not act there.",
+	.example = "opsdeck policy explain P-4",
+	.group = GROUP_MANAGE,
+	.options = OPTIONS(&opt_json),
+	.min_args = 1,
+	.max_args = 1,
+	.needs_paths = true,
+	.run = run_explain,
+};
+
+const struct cmd_row cmd_policy_auto_list = {
+	.name = "policy auto list",
+	.args = "",
+	.help = "show what runs without asking, and what could",
+	.description = "It shows the state and the record of each auto rule, as of the last sweep.",
+	.example = "opsdeck policy auto list",
+	.group = GROUP_MANAGE,
+	.options = OPTIONS(&opt_json),
+	.needs_paths = true,
+	.run = run_auto,
+};
+
+const struct cmd_row cmd_policy_auto_promote = {
+	.name = "policy auto promote",
+	.args = "RULE",
+	.help = "propose that an eligible rule runs without asking",
+	.description = "RULE is a name from `opsdeck policy auto list`. The result is a proposal; "
+		       "type \"auto\" to approve it.",
+	.example = "opsdeck policy auto promote \"$rule\"",
+	.group = GROUP_MANAGE,
+	.options = OPTIONS(&opt_json),
+	.min_args = 1,
+	.max_args = 1,
+	.needs_paths = true,
+	.run = run_promote,
+};
+
+const struct cmd_row cmd_policy_auto_stop = {
+	.name = "policy auto stop",
+	.args = "",
+	.help = "end all automatic changes at once",
+	.description = "One that is being applied is rolled back. Each rule needs a new promotion."
+		       " People can still approve changes.",
+	.example = "opsdeck policy auto stop",
+	.group = GROUP_MANAGE,
+	.options = OPTIONS(&opt_json),
+	.needs_paths = true,
+	.run = run_stop_auto,
+};

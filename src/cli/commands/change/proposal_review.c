@@ -1,0 +1,373 @@
+#include "config.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/mem.h"
+#include "base/strs.h"
+#include "client/client.h"
+#include "client/sign.h"
+#include "cli/common/common.h"
+#include "base/codec/doc.h"
+#include "cli/console/console.h"
+#include "cli/console/out.h"
+#include "cli/enrol/permit.h"
+
+static const struct cmd_option opt_confirm = {
+	.name = "confirm",
+	.arg = "WORD",
+	.help = "the word that the policy wants typed, if any",
+};
+static const struct cmd_option opt_note = {
+	.name = "note",
+	.help = "commit the reason for a rejection as a note",
+};
+
+/* A review and its connection. */
+struct review_cmd {
+	struct cmd *cmd;
+	struct client *client;
+	const char *id;
+	struct doc *shown; /* the server's response */
+	bool goes_on;	   /* there is a second review */
+};
+
+/* ---- showing ---- */
+
+static void progress(void *arg, const struct doc *p)
+{
+	const char *state = doc_get_str(p, "state", ""), *output = doc_get_str(p, "output", "");
+
+	(void)arg;
+	if (str_eq(state, "running"))
+		return;
+	out_printf("%-7s %-8s %s: %s\n", doc_get_str(p, "phase", ""), state,
+		doc_get_str(p, "host", ""), doc_get_str(p, "title", ""));
+	while (*output) {
+		int n = (int)strcspn(output, "\n");
+
+		out_printf("  %.*s\n", n, output);
+		output += n + (output[n] == '\n');
+	}
+	fflush(stdout);
+}
+
+static int print_result(const struct review_cmd *r, const struct doc *result, struct err *e)
+{
+	const char *state = doc_get_str(result, "state", "?"),
+		   *note = doc_get_str(result, "note", NULL);
+	const char *commit = doc_get_str(result, "commit", NULL);
+	const struct doc *hosts = doc_get(result, "hosts");
+
+	for (size_t i = 0; !cmd_json(r->cmd) && i < doc_len(hosts); i++)
+		out_printf(
+			"%s: %s\n", doc_key(hosts, i), doc_get_str(hosts, doc_key(hosts, i), "?"));
+	if (cmd_json(r->cmd))
+		out_json(result);
+	else
+		out_printf("%s %s%s%s%s%s\n", r->id, state, commit ? ": commit " : "",
+			commit ? commit : "", note ? ": " : "", note ? note : "");
+	if (str_eq(state, "committed") || str_eq(state, "rejected") || str_eq(state, "proposed") ||
+		str_eq(state, "answered"))
+		return 0;
+	return err_set(e, str_eq(state, "outdated") ? ERR_CONFLICT : ERR_FAIL, "%s is %s%s%s",
+		r->id, state, note ? ": " : "", note ? note : "");
+}
+
+/* ---- deciding ---- */
+
+/* Send it, and do what the server asks for until the change has ended. */
+static int send_approval(
+	const struct review_cmd *r, struct doc *args, struct doc **result, struct err *e)
+{
+	struct permit_session *session = NULL;
+	enum request request = REQUEST_APPROVE;
+	int rc;
+
+	do {
+		doc_free(TAKE(*result));
+		rc = sign_call(r->client, request, doc_copy(args), cmd_clone(r->cmd),
+			cmd_json(r->cmd) ? NULL : progress, NULL, result, e);
+	} while (!rc && client_login_is_asked(*result) &&
+		 !(rc = permit_answer(&session, &request, args, *result, e)));
+	permit_session_free(session);
+	return rc;
+}
+
+static int approve(const struct review_cmd *r, const char *shown, const char *reason,
+	const char *typed, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *args = doc_new_map(), *result = NULL;
+
+	doc_set_str(args, "id", r->id);
+	doc_set_str(args, "review_hash", shown);
+	if (str_eq(reason, "."))
+		doc_set_bool(args, "taken", true);
+	else if (reason)
+		doc_set_str(args, "reason", reason);
+	if (typed)
+		doc_set_str(args, "typed", typed);
+	return send_approval(r, args, &result, e) ? -1 : print_result(r, result, e);
+}
+
+static int reject(const struct review_cmd *r, const char *reason, struct err *e)
+{
+	struct doc *args = doc_new_map(), *result;
+	int rc;
+
+	doc_set_str(args, "id", r->id);
+	doc_set_str(args, "reason", reason);
+	doc_set_bool(args, "note", cmd_option(r->cmd, &opt_note));
+	if (sign_call(r->client, REQUEST_REJECT, args, cmd_clone(r->cmd), NULL, NULL, &result, e))
+		return -1;
+	rc = print_result(r, result, e);
+	doc_free(result);
+	return rc;
+}
+
+/* Ask for the reason. A single dot takes the proposer's, which was shown. Heap. */
+static char *ask_reason(void)
+{
+	char *words =
+		console_ask("\nwhy, in your own words (. takes the proposer's, and the commit "
+			    "says so; an empty answer cancels):");
+
+	if (!words || !words[strspn(words, " \t")]) {
+		free(words);
+		return NULL;
+	}
+	return words;
+}
+
+static int ask_approval(const struct review_cmd *r, struct err *e)
+{
+	const struct doc *verdict = doc_get(r->shown, "verdict");
+	const char *confirm = doc_get_str(verdict, "confirm", NULL);
+	CLEANUP_FREE char *reason = ask_reason();
+	const char *word = confirm ? confirm : "approve";
+	int rc = 0;
+
+	if (!reason) {
+		out_printf("left as it is\n");
+		return 0;
+	}
+	out_printf("%s\n", doc_get_str(verdict, "reason", ""));
+	out_printf("type %s to approve and apply it now;", word);
+	if (console_ask_word(" anything else leaves it:", word))
+		rc = approve(r, doc_get_str(r->shown, "review_hash", ""), reason, confirm, e);
+	else
+		out_printf("left as it is\n");
+	return rc;
+}
+
+static int ask_reject(const struct review_cmd *r, struct err *e)
+{
+	CLEANUP_FREE char *reason =
+		console_ask("reason (goes back to the proposer; an empty answer cancels):");
+	int rc = 0;
+
+	if (reason && reason[strspn(reason, " \t")])
+		rc = reject(r, reason, e);
+	else
+		out_printf("left as it is\n");
+	return rc;
+}
+
+/* A question needs no reason. Once its command has run, the answer is reviewed in turn. */
+static int ask_question(struct review_cmd *r, const char *what, struct err *e)
+{
+	CLEANUP_FREE char *prompt =
+		xasprintf("\n%s? [y]es, [r]eject, or leave it (default):", what);
+	CLEANUP_FREE char *choice = console_ask(prompt);
+
+	if (str_eq(choice, "r"))
+		return ask_reject(r, e);
+	if (!str_eq(choice, "y")) {
+		out_printf("left as it is\n");
+		return 0;
+	}
+	r->goes_on = str_starts(what, "run");
+	return approve(r, doc_get_str(r->shown, "review_hash", ""), NULL, NULL, e);
+}
+
+static int ask(struct review_cmd *r, bool read, struct err *e)
+{
+	const char *action = doc_get_str(doc_get(r->shown, "verdict"), "action", "");
+	const char *question = doc_get_str(doc_get(r->shown, "verdict"), "question", NULL);
+	bool forbidden = str_eq(action, "forbid");
+	CLEANUP_FREE char *choice = NULL;
+	int rc = 0;
+
+	if (!str_eq(doc_get_str(r->shown, "state", ""), "proposed"))
+		return 0;
+	if (question && read)
+		return ask_question(r, question, e);
+	choice =
+		console_ask(forbidden ? "\nthe policy forbids it; [r]eject, or leave it (default):"
+			    : read    ? "\n[a]pprove, [r]eject, or leave it (default):"
+				   : "\nonly what was shown can be approved; [r]eject, or leave it "
+				     "(default):");
+	if (read && !forbidden && str_eq(choice, "a"))
+		rc = ask_approval(r, e);
+	else if (str_eq(choice, "r"))
+		rc = ask_reject(r, e);
+	else
+		out_printf("left as it is\n");
+	return rc;
+}
+
+static int read_and_ask(struct review_cmd *r, struct err *e)
+{
+	struct doc *args = doc_new_map();
+	bool read = false;
+	CLEANUP(doc_freep) struct doc *answer = NULL;
+
+	doc_set_str(args, "id", r->id);
+	if (client_call(r->client, REQUEST_REVIEW, args, NULL, NULL, &answer, e))
+		return -1;
+	r->shown = answer;
+	if (cmd_json(r->cmd)) {
+		out_json(answer);
+		return 0;
+	}
+	if (console_review(answer, cmd_option(r->cmd, &opt_unfold), &read, e))
+		return -1;
+	out_printf("plan  %s\nstate %s\n", doc_get_str(answer, "plan", ""),
+		doc_get_str(answer, "state", "?"));
+	return console_is_terminal() ? ask(r, read, e) : 0;
+}
+
+static int review_all(struct review_cmd *r, struct err *e)
+{
+	do {
+		r->goes_on = false;
+		if (read_and_ask(r, e))
+			return -1;
+	} while (r->goes_on);
+	return 0;
+}
+
+static int print_output(struct review_cmd *r, struct err *e)
+{
+	struct doc *args = doc_new_map();
+	CLEANUP(doc_freep) struct doc *answer = NULL;
+	const struct doc *steps;
+
+	doc_set_str(args, "id", r->id);
+	if (client_call(r->client, REQUEST_OUTPUT, args, NULL, NULL, &answer, e))
+		return -1;
+	steps = doc_get(answer, "steps");
+	for (size_t i = 0; i < doc_len(steps); i++)
+		progress(NULL, doc_at(steps, i));
+	if (!doc_len(steps))
+		out_printf("%s has no output that only operators may see\n", r->id);
+	return 0;
+}
+
+/* ---- the commands ---- */
+
+/* Connect, and take one step with the proposal that the command names. */
+static int with_proposal(
+	struct cmd *c, int (*step)(struct review_cmd *, struct err *), struct err *e)
+{
+	CLEANUP(client_closep) struct client *client = NULL;
+
+	if (cmd_connect(c, &client, e))
+		return -1;
+	return step(&(struct review_cmd){.cmd = c, .client = client, .id = c->args[0]}, e);
+}
+
+static int approve_by_options(struct review_cmd *r, struct err *e)
+{
+	return approve(r, cmd_option(r->cmd, &opt_review_hash), cmd_option(r->cmd, &opt_reason),
+		cmd_option(r->cmd, &opt_confirm), e);
+}
+
+static int reject_by_options(struct review_cmd *r, struct err *e)
+{
+	return reject(r, cmd_option(r->cmd, &opt_reason), e);
+}
+
+static int run_review(struct cmd *c, struct err *e)
+{
+	return with_proposal(c, review_all, e);
+}
+
+static int run_output(struct cmd *c, struct err *e)
+{
+	return with_proposal(c, print_output, e);
+}
+
+static int run_approve(struct cmd *c, struct err *e)
+{
+	return with_proposal(c, approve_by_options, e);
+}
+
+static int run_reject(struct cmd *c, struct err *e)
+{
+	return with_proposal(c, reject_by_options, e);
+}
+
+const struct cmd_row cmd_proposal_review = {
+	.name = "proposal review",
+	.args = "ID",
+	.help = "read a change, then approve or reject it",
+	.description = "It reads the hosts again, shows what would change, and asks whether to "
+		       "approve it, reject it, or leave it. Give the reason in your own words, or "
+		       "type a single dot to use the proposer's. Without a terminal, it only "
+		       "prints the review and its hash.",
+	.example = "opsdeck proposal review P-4",
+	.group = GROUP_CHANGE,
+	.options = OPTIONS(&opt_json, &opt_unfold, &opt_note),
+	.min_args = 1,
+	.max_args = 1,
+	.needs_paths = true,
+	.run = run_review,
+};
+
+const struct cmd_row cmd_proposal_approve = {
+	.name = "proposal approve",
+	.args = "ID --review-hash HASH -m REASON",
+	.help = "approve and apply a change that you have reviewed",
+	.description = "This is for scripts. HASH is what the last `opsdeck proposal review` "
+		       "printed; if anything has changed since, nothing is applied. You are the "
+		       "author of the commit, and your own git signs it if commit.gpgsign is set.",
+	.example = "opsdeck proposal approve P-4 --review-hash \"$hash\" -m \"as agreed\"",
+	.group = GROUP_CHANGE,
+	.options = OPTIONS(&opt_json, &opt_review_hash, &opt_confirm, &opt_reason),
+	.required = OPTIONS(&opt_review_hash, &opt_reason),
+	.min_args = 1,
+	.max_args = 1,
+	.needs_paths = true,
+	.run = run_approve,
+};
+
+const struct cmd_row cmd_proposal_reject = {
+	.name = "proposal reject",
+	.args = "ID -m REASON",
+	.help = "reject a change",
+	.description = "The reason goes back to the proposer, and later reviews of a similar "
+		       "change show it.",
+	.example = "opsdeck proposal reject P-4 -m \"the line is needed\"",
+	.group = GROUP_CHANGE,
+	.options = OPTIONS(&opt_json, &opt_reason, &opt_note),
+	.required = OPTIONS(&opt_reason),
+	.min_args = 1,
+	.max_args = 1,
+	.needs_paths = true,
+	.run = run_reject,
+};
+
+const struct cmd_row cmd_proposal_output = {
+	.name = "proposal output",
+	.args = "ID",
+	.help = "print what the commands of a change have printed",
+	.description = "That output may hold secrets, so it is in neither the store nor git, and "
+		       "only operators can read it.",
+	.example = "opsdeck proposal output P-4",
+	.group = GROUP_CHANGE,
+	.min_args = 1,
+	.max_args = 1,
+	.needs_paths = true,
+	.run = run_output,
+};

@@ -1,0 +1,234 @@
+#include "config.h"
+
+#include "model/permissions.h"
+#include "base/buf.h"
+#include "cli/common/common.h"
+#include "base/codec/doc.h"
+#include "cli/console/out.h"
+#include "config/silences.h"
+#include "model/outage.h"
+#include "store/read.h"
+
+static const struct cmd_option opt_for = {
+	.name = "for",
+	.arg = "TIME",
+	.help = "how long, such as 30m, 8h or 7d",
+};
+static const struct cmd_option opt_item = {
+	.name = "item",
+	.arg = "NAME",
+	.help = "only this item of the finding",
+};
+static const struct cmd_option opt_tag = {
+	.name = "tag",
+	.arg = "NAME",
+	.help = "for all hosts with this tag",
+};
+static const struct cmd_option opt_check = {
+	.name = "check",
+	.arg = "CHECK",
+	.help = "only this check of the hosts",
+};
+
+static void print_done(const struct doc *result, const char *done)
+{
+	const struct doc *ids = doc_get(result, "ids");
+
+	out_printf("%s", done);
+	if (doc_get(result, "until"))
+		out_printf(" until %s", doc_get_str(result, "until", ""));
+	if (doc_get(result, "commit"))
+		out_printf(": commit %.12s", doc_get_str(result, "commit", ""));
+	for (size_t i = 0; i < doc_len(ids); i++)
+		out_printf("%s%s", i ? ", " : ": ", doc_str(doc_at(ids, i)));
+	out_printf("\n");
+}
+
+/* Add the options and send the request. Takes args. */
+static int send_request(
+	struct cmd *c, enum request request, struct doc *args, const char *done, struct err *e)
+{
+	static const struct cmd_option *const options[] = {
+		&opt_for, &opt_tag, &opt_item, &opt_check, &opt_reason};
+	struct doc *result;
+
+	for (size_t i = 0; i < sizeof options / sizeof *options; i++)
+		if (cmd_option(c, options[i]))
+			doc_set_str(args, options[i]->name, cmd_option(c, options[i]));
+	if (cmd_call(c, request, args, &result, e))
+		return -1;
+	if (cmd_json(c))
+		out_json(result);
+	else
+		print_done(result, done);
+	doc_free(result);
+	return 0;
+}
+
+/* The finding of an outage stands for all the hosts that are down. */
+static int send_finding(struct cmd *c, enum request request, enum silence_kind kind, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs targets = {0};
+	const struct finding *outage = NULL;
+	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
+	struct doc *args;
+
+	if (str_eq(c->args[1], "reachable") && !cmd_snapshot(c, &s, e))
+		outage = outage_named(s, c->args[0]);
+	for (size_t i = 0; outage && i < s->host_count; i++)
+		if (s->hosts[i].outage == outage)
+			strs_addf(&targets, "%s %s", s->hosts[i].name, outage->check);
+	if (!targets.n)
+		strs_addf(&targets, "%s %s", c->args[0], c->args[1]);
+	args = doc_new_map();
+	doc_set_strs(args, "findings", &targets);
+	return send_request(c, request, args, silence_table[kind].done, e);
+}
+
+static int run_ack(struct cmd *c, struct err *e)
+{
+	return send_finding(c, REQUEST_ACK, SILENCE_ACK, e);
+}
+
+static int run_waive(struct cmd *c, struct err *e)
+{
+	return send_finding(c, REQUEST_WAIVE, SILENCE_WAIVER, e);
+}
+
+static int run_maintenance(struct cmd *c, struct err *e)
+{
+	struct doc *args = doc_new_map(), *hosts = doc_new_list();
+
+	for (int i = 0; i < c->arg_count; i++)
+		doc_push_str(hosts, c->args[i]);
+	doc_set(args, "hosts", hosts);
+	return send_request(
+		c, REQUEST_MAINTENANCE, args, silence_table[SILENCE_MAINTENANCE].done, e);
+}
+
+static int run_end(struct cmd *c, struct err *e)
+{
+	struct doc *args = doc_new_map();
+
+	doc_set_str(args, "id", c->args[0]);
+	return send_request(c, REQUEST_UNSILENCE, args, "ended", e);
+}
+
+static void print(const struct silence *list, const struct doc *docs)
+{
+	struct out_table t = {
+		.columns = 6, .heads = HEADS("ID", "KIND", "COVERS", "UNTIL", "BY", "REASON")};
+
+	for (size_t i = 0; i < doc_len(docs); i++) {
+		const struct doc *d = doc_at(docs, i);
+		CLEANUP(buf_finish) struct buf scope = {0};
+
+		silence_scope(&scope, &list[i]);
+		out_row(&t,
+			(const char *[]){doc_get_str(d, "id", ""), doc_get_str(d, "kind", ""),
+				buf_str(&scope), doc_get_str(d, "until", ""),
+				doc_get_str(d, "by", doc_get_str(d, "file", "")), list[i].reason});
+	}
+	out_table_end(&t);
+	if (!doc_len(docs))
+		out_note("nothing is acknowledged, waived or in maintenance");
+}
+
+static int run_list(struct cmd *c, struct err *e)
+{
+	const char *host = cmd_host(c);
+	CLEANUP(doc_freep) struct doc *d = NULL;
+	struct doc *docs;
+	struct silence *list;
+	CLEANUP(reader_closep) struct reader *r = NULL;
+	size_t n;
+
+	if (cmd_known(c, host, NULL, e) || cmd_reader(c, &r, e) ||
+		reader_silences(r, host, NULL, &list, &n, e))
+		return -1;
+	d = doc_new_map();
+	doc_set(d, "silences", docs = doc_new_list());
+	for (size_t i = 0; i < n; i++)
+		doc_push(docs, silence_to_doc(&list[i]));
+	if (cmd_json(c))
+		out_json(d);
+	else
+		print(list, docs);
+	silences_free(list, n);
+	return 0;
+}
+
+const struct cmd_row cmd_silence_ack = {
+	.name = "silence ack",
+	.args = "HOST CHECK -m REASON",
+	.help = "acknowledge a finding, for 24 hours by default",
+	.description = "There are no reminders unless the finding gets worse. The limit is 30 "
+		       "days. For an outage, this covers every host that is down with it.",
+	.example = "opsdeck silence ack nas zpool --for 3d -m \"disk is ordered\"",
+	.group = GROUP_QUIET,
+	.options = OPTIONS(&opt_json, &opt_for, &opt_reason),
+	.required = OPTIONS(&opt_reason),
+	.min_args = 2,
+	.max_args = 2,
+	.needs_paths = true,
+	.run = run_ack,
+};
+
+const struct cmd_row cmd_silence_waive = {
+	.name = "silence waive",
+	.args = "HOST CHECK -m REASON",
+	.help = "commit an exception, for 90 days by default",
+	.description = "It adds the current problems of the finding to waivers.yml, and commits "
+		       "that. A waiver lasts up to a year, and ends at midnight, UTC.",
+	.example = "opsdeck silence waive web1 ports -m \"until the move\"",
+	.group = GROUP_QUIET,
+	.options = OPTIONS(&opt_json, &opt_for, &opt_item, &opt_tag, &opt_reason),
+	.required = OPTIONS(&opt_reason),
+	.min_args = 2,
+	.max_args = 2,
+	.needs_paths = true,
+	.run = run_waive,
+};
+
+const struct cmd_row cmd_silence_maintenance = {
+	.name = "silence maintenance",
+	.args = "[HOST...] -m REASON",
+	.help = "hold back messages, for 2 hours by default",
+	.description = "It covers the named hosts and those with --tag. The limit is 7 days.",
+	.example = "opsdeck silence maintenance nas --for 4h -m \"new disks\"",
+	.group = GROUP_QUIET,
+	.options = OPTIONS(&opt_json, &opt_for, &opt_tag, &opt_check, &opt_reason),
+	.required = OPTIONS(&opt_reason),
+	.max_args = ANY_ARGS,
+	.needs_paths = true,
+	.run = run_maintenance,
+};
+
+const struct cmd_row cmd_silence_list = {
+	.name = "silence list",
+	.args = "[HOST]",
+	.help = "list acknowledgements, waivers and maintenance",
+	.description = "It lists those that are in force, with their ids.",
+	.example = "opsdeck silence list",
+	.group = GROUP_QUIET,
+	.options = OPTIONS(&opt_json),
+	.max_args = 1,
+	.needs_paths = true,
+	.run = run_list,
+};
+
+const struct cmd_row cmd_silence_end = {
+	.name = "silence end",
+	.args = "ID -m REASON",
+	.help = "end an acknowledgement, a waiver or maintenance",
+	.description = "For a waiver, this commits its removal. A planned window opens again at "
+		       "its next start.",
+	.example = "opsdeck silence end S-3 -m \"done early\"",
+	.group = GROUP_QUIET,
+	.options = OPTIONS(&opt_json, &opt_reason),
+	.required = OPTIONS(&opt_reason),
+	.min_args = 1,
+	.max_args = 1,
+	.needs_paths = true,
+	.run = run_end,
+};

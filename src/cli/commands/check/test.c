@@ -1,0 +1,62 @@
+#include "config.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "cli/check/folder.h"
+#include "cli/check/test.h"
+#include "base/strs.h"
+#include "cli/commands/check/check.h"
+#include "cli/common/common.h"
+
+/* True if dir has all named checks or, without names, any check. */
+static bool holds(const char *dir, const struct strs *names)
+{
+	CLEANUP(strs_finish) struct strs all = {0};
+	bool good = !check_folder_names(&all, dir, NULL, NULL) && all.n;
+
+	for (size_t i = 0; good && i < names->n; i++)
+		good = strs_has(&all, names->v[i]);
+	return good;
+}
+
+/* The ops repo's folder if it has the checks, otherwise the shipped one. Heap. */
+static char *folder(const struct cmd *c, const struct strs *names)
+{
+	char *own = check_dir_own(c);
+
+	if (holds(own, names))
+		return own;
+	free(own);
+	return check_dir_shipped(c);
+}
+
+static int report(const struct cmd *c, FILE *out)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+	CLEANUP_FREE char *dir = NULL;
+
+	for (int i = 0; i < c->arg_count; i++)
+		strs_add(&names, c->args[i]);
+	dir = folder(c, &names);
+	return check_test_main(&names, dir, out);
+}
+
+static int run_check_test(struct cmd *c, struct err *e)
+{
+	return check_report(c, report, e);
+}
+
+const struct cmd_row cmd_check_test = {
+	.name = "check test",
+	.args = "[NAME...]",
+	.help = "test checks against their recorded samples",
+	.description = "The checks come from --dir, from the ops repo if it has them, or from the "
+		       "shipped catalogue. The exit status is 1 if a sample gives an unexpected "
+		       "result, and 2 if a file cannot be read.",
+	.example = "opsdeck check test disk",
+	.group = GROUP_MANAGE,
+	.options = OPTIONS(&opt_json, &opt_dir, &opt_repo),
+	.max_args = ANY_ARGS,
+	.run = run_check_test,
+};

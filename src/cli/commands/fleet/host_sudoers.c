@@ -1,0 +1,107 @@
+#include "config.h"
+
+#include "config/roles.h"
+#include "base/buf.h"
+#include "base/mem.h"
+#include "cli/common/common.h"
+#include "cli/common/paths.h"
+#include "cli/console/out.h"
+#include "config/estate.h"
+#include "config/gate/install.h"
+#include "config/sudo/sudoers.h"
+#include "model/snapshot.h"
+#include "server/repo/load.h"
+#include "io/git/repo.h"
+
+static const struct cmd_option opt_installer = {
+	.name = "script",
+	.help = "print a script that installs it, and the gate",
+};
+
+/* The gate's lists must come from an accepted commit. Heap, or NULL with an error. */
+static char *accepted_commit(struct cmd *c, struct err *e)
+{
+	struct snapshot *snap;
+	char *commit;
+
+	if (cmd_snapshot(c, &snap, e))
+		return NULL;
+	commit = xstrdup(snap->accepted);
+	snapshot_free(snap);
+	if (!commit)
+		err_set(e, ERR_MISSING,
+			"no commit is accepted yet: run `opsdeck sweep` or `opsdeck repo accept`");
+	return commit;
+}
+
+static int load_commit(const char *dir, const char *commit, struct estate **out, struct err *e)
+{
+	struct repo *repo;
+	int rc = -1;
+
+	if (repo_open(&repo, dir, e))
+		return -1;
+	if (repo_has_commit(repo, commit))
+		rc = opsrepo_load(out, repo, commit, estate_datadir(), e);
+	else
+		err_set(e, ERR_MISSING, "the accepted commit %.12s is not in %s: pull it first",
+			commit, dir);
+	repo_close(repo);
+	return rc;
+}
+
+static int load(struct cmd *c, struct estate **out, struct err *e)
+{
+	CLEANUP_FREE char *dir = paths_worktree(&c->paths), *commit = NULL;
+
+	if (!dir && c->paths.repo && !c->paths.system)
+		dir = xstrdup(c->paths.repo); /* our own bare repo */
+	if (!dir)
+		return err_set(e, ERR_MISSING,
+			"there is no fleet.yml here: go to your clone of the ops repo, or "
+			"name it with --repo");
+	if (cmd_option(c, &opt_worktree))
+		return estate_load_dir(out, dir, estate_datadir(), NULL, e);
+	commit = accepted_commit(c, e);
+	if (!commit)
+		return err_prefix(e, "no accepted commit (--worktree reads what is there)");
+	return load_commit(dir, commit, out, e);
+}
+
+static int run_sudoers(struct cmd *c, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf script = {0};
+	CLEANUP(estate_freep) struct estate *in = NULL;
+	CLEANUP_FREE char *text = NULL;
+	const struct host *h;
+
+	if (load(c, &in, e))
+		return -1;
+	user_for_local_hosts(in->fleet, !c->paths.config);
+	h = fleet_host(in->fleet, c->args[0]);
+	if (!h)
+		return err_set(e, ERR_MISSING, "there is no host %s in fleet.yml", c->args[0]);
+	gate_installer(&script, in->catalogue, h);
+	text = cmd_option(c, &opt_installer) ? buf_take(&script) : sudoers_text(h);
+	if (!*text)
+		out_note("%s needs no " SUDOERS_FILE, c->args[0]);
+	cmd_print_text(c, text);
+	return 0;
+}
+
+const struct cmd_row cmd_host_sudoers = {
+	.name = "host sudoers",
+	.args = "HOST [--script]",
+	.help = "print the sudoers file that a host needs",
+	.description = "The file lets opsdeck's logins start the gate. The script also installs "
+		       "the gate, its lists and the runner, for the accepted commit; read it, then "
+		       "run it as root on the host. Unlike `opsdeck host enrol`, it creates no "
+		       "logins and confines no keys.",
+	.example = "opsdeck host sudoers web1 --script",
+	.group = GROUP_MANAGE,
+	.options = OPTIONS(&opt_json, &opt_installer, &opt_worktree),
+	.min_args = 1,
+	.max_args = 1,
+	.needs_paths = true,
+	.run = run_sudoers,
+};

@@ -1,0 +1,61 @@
+#include "config.h"
+
+#include "base/cleanup.h"
+#include "cli/common/common.h"
+#include "cli/setup/setup.h"
+
+static const struct cmd_option opt_operators = {
+	.name = "operator",
+	.arg = "NAMES",
+	.help = "who may approve: logins or @groups, like max,@adm",
+};
+static const struct cmd_option opt_viewers = {
+	.name = "viewer",
+	.arg = "NAMES",
+	.help = "who may only look",
+};
+static const struct cmd_option opt_agents = {
+	.name = "agent",
+	.arg = "NAMES",
+	.help = "who may look and propose",
+};
+
+static const struct cmd_option opt_new_keys = {
+	.name = "new-keys",
+	.help = "replace the SSH keys with which the server logs in to the hosts",
+};
+
+static int run_setup(struct cmd *c, struct err *e)
+{
+	const char *repo = cmd_option(c, &opt_repo);
+	CLEANUP_FREE char *around = repo ? NULL : paths_around();
+	const struct setup_options options = {
+		.names[ROLE_OPERATOR] = cmd_option(c, &opt_operators),
+		.names[ROLE_VIEWER] = cmd_option(c, &opt_viewers),
+		.names[ROLE_AGENT] = cmd_option(c, &opt_agents),
+		.serve_yml = cmd_option(c, &opt_config),
+		.self = c->self,
+		.assume_yes = cmd_option(c, &opt_yes),
+		.new_keys = cmd_option(c, &opt_new_keys),
+		.old_repo = repo ? repo : around,
+		.old_state = cmd_option(c, &opt_state),
+		.default_state = paths_state_of,
+	};
+
+	return setup_run(&options, e);
+}
+
+const struct cmd_row cmd_setup = {
+	.name = "setup",
+	.args = "",
+	.help = "make this machine the bastion: run the server as a service",
+	.description =
+		"Run it with sudo. It asks where alarms shall go, and says what it will do; the "
+		"answer d shows every command and file. If you run it again, it changes only what "
+		"is missing or different. The names that you give are added to those in serve.yml.",
+	.example = "sudo opsdeck setup --operator max --agent luna",
+	.group = GROUP_START,
+	.options = OPTIONS(&opt_operators, &opt_viewers, &opt_agents, &opt_new_keys, &opt_yes,
+		&opt_repo, &opt_state, &opt_config),
+	.run = run_setup,
+};

@@ -1,0 +1,129 @@
+#include "config.h"
+
+#include <ctype.h>
+#include <stdio.h>
+
+#include "base/clock.h"
+#include "cli/common/common.h"
+#include "cli/commands/show/show.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
+#include "cli/console/out.h"
+#include "store/read.h"
+#include "ui/get.h"
+
+static const struct cmd_option opt_sort = {
+	.name = "sort",
+	.arg = "COLUMN",
+	.help = "sort by this column, the highest or oldest first",
+};
+static const struct cmd_option opt_reverse = {
+	.name = "reverse",
+	.help = "reverse the order",
+};
+static const struct cmd_option opt_filter = {
+	.name = "filter",
+	.arg = "PATTERN",
+	.help = "list only these rows, as / does in the cockpit",
+};
+static const struct cmd_option opt_csv = {
+	.name = "csv",
+	.help = "print CSV",
+};
+
+static void result_finish(struct get_result *r)
+{
+	buf_finish(&r->text);
+	strs_finish(&r->heads);
+	strs_finish(&r->cells);
+}
+
+/* On a terminal, the sign stands for the first column. In a pipe, all that follows the host's name
+ * is marked as data, and an empty cell is a dash, so that the others keep their place. */
+static void print_table(struct get_result *r)
+{
+	size_t skip = out_is_styled(), n = r->heads.n;
+	struct out_table t = {.columns = n - skip,
+		.data_from = str_eq(r->heads.v[1], "host") ? 2 : 1,
+		.state_column = skip ? n : 0,
+		.heads = (const char *const *)r->heads.v + skip};
+
+	for (size_t i = 0; i < n; i++)
+		for (char *c = r->heads.v[i]; *c; c++)
+			*c = (char)toupper((unsigned char)*c);
+	for (size_t i = 0; i < r->cells.n; i++)
+		if (!skip && !*r->cells.v[i])
+			str_set(&r->cells.v[i], "-");
+	for (size_t i = 0; i < r->cells.n; i += n) {
+		enum finding_state state = FINDING_STATE_COUNT;
+
+		finding_state_parse(r->cells.v[i], &state);
+		out_state_row(&t, state, (const char *const *)r->cells.v + i + skip);
+	}
+	out_table_end(&t);
+}
+
+static int print_json(const struct buf *rows, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *d = doc_new_map();
+	struct doc *list;
+
+	if (json_read(&list, buf_str(rows), rows->len, "the table", e))
+		return -1;
+	doc_set(d, "rows", list);
+	out_json(d);
+	return 0;
+}
+
+static int run_get(struct cmd *c, struct err *e)
+{
+	CLEANUP(reader_closep) struct reader *reader = NULL;
+	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
+	CLEANUP(result_finish) struct get_result r = {0};
+	struct get_spec spec = {.view = cmd_arg(c, 0),
+		.now_ms = clock_wall(clock_system()),
+		.sort = cmd_option(c, &opt_sort),
+		.filter = cmd_option(c, &opt_filter),
+		.reverse = cmd_option(c, &opt_reverse),
+		.format = cmd_json(c)		    ? EXPORT_JSON
+			  : cmd_option(c, &opt_csv) ? EXPORT_CSV
+						    : EXPORT_TEXT};
+
+	if (cmd_json(c) && cmd_option(c, &opt_csv))
+		return err_set(e, ERR_INPUT, "choose either --json or --csv");
+	if (cmd_reader(c, &reader, e) || cmd_snapshot(c, &snap, e))
+		return -1;
+	spec.snap = snap;
+	spec.reader = reader;
+	if (c->ui->get(&r, &spec, e))
+		return -1;
+	if (snap->mirror && snap->server_error)
+		out_note("%s", snap->server_error);
+	findings_note_silent_sites(snap);
+	if (r.text.overflow)
+		return err_set(e, ERR_INPUT, "the table is too large: use --filter");
+	if (spec.format == EXPORT_JSON)
+		return print_json(&r.text, e);
+	if (spec.format == EXPORT_CSV)
+		fputs(buf_str(&r.text), stdout); /* its cells are safe */
+	else
+		print_table(&r);
+	return 0;
+}
+
+const struct cmd_row cmd_get = {
+	.name = "get",
+	.args = "VIEW",
+	.help = "print a table of the cockpit",
+	.description =
+		"VIEW is fleet, containers, backups, quorum, guests, services, certs, updates, "
+		"or any other name that the cockpit takes after a colon. In JSON and CSV, "
+		"figures are exact, and times are in UTC.",
+	.example = "opsdeck get containers --sort memory",
+	.group = GROUP_SEE,
+	.options = OPTIONS(&opt_sort, &opt_reverse, &opt_filter, &opt_json, &opt_csv, &opt_sites),
+	.min_args = 1,
+	.max_args = 1,
+	.needs_paths = true,
+	.run = run_get,
+};

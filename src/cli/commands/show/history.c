@@ -1,0 +1,91 @@
+#include "config.h"
+
+#include "base/clock.h"
+#include "base/mem.h"
+#include "cli/common/common.h"
+#include "base/codec/doc.h"
+#include "cli/console/out.h"
+#include "config/finding.h"
+#include "model/snapshot.h"
+#include "store/read.h"
+
+#define LIMIT_DEFAULT 50
+
+/* They are stored host by host, and a mirror gets them site by site. */
+static int newest_first(const void *left, const void *right)
+{
+	const struct transition *a = left, *b = right;
+
+	if (a->at_ms != b->at_ms)
+		return a->at_ms < b->at_ms ? 1 : -1;
+	return (a->id < b->id) - (a->id > b->id);
+}
+
+static void print(const struct transition *t, size_t n)
+{
+	struct out_table table = {.columns = 5,
+		.data_from = 4,
+		.state_column = 3,
+		.heads = HEADS("TIME", "HOST", "CHECK", "STATE", "SUMMARY")};
+
+	for (size_t i = 0; i < n; i++) {
+		const char *summary = t[i].summary ? t[i].summary : "";
+		CLEANUP_FREE char *text =
+			t[i].cause ? xasprintf("%s (%s)", summary, t[i].cause) : xstrdup(summary);
+		char at[TIME_RFC3339];
+
+		time_format(at, t[i].at_ms);
+		out_state_row(&table, t[i].to,
+			(const char *[]){
+				at, t[i].host, t[i].check, finding_state_name(t[i].to), text});
+	}
+	out_table_end(&table);
+}
+
+static void print_json(const struct transition *t, size_t n)
+{
+	CLEANUP(doc_freep) struct doc *d = doc_new_map();
+	struct doc *list = doc_new_list();
+
+	for (size_t i = 0; i < n; i++)
+		doc_push(list, transition_to_doc(&t[i]));
+	doc_set(d, "transitions", list);
+	out_json(d);
+}
+
+static int run_history(struct cmd *c, struct err *e)
+{
+	const char *host = cmd_host(c), *check = cmd_arg(c, 1);
+	struct transition *t;
+	CLEANUP(reader_closep) struct reader *r = NULL;
+	size_t limit = LIMIT_DEFAULT;
+	size_t n;
+
+	if (cmd_limit(c, &limit, e) || cmd_reader(c, &r, e) ||
+		reader_transitions(r, host, check, limit, &t, &n, e))
+		return -1;
+	/* A host that has left the fleet may still have a history. */
+	if (!n && cmd_known(c, host, check, e))
+		return -1;
+	arr_sort(t, n, sizeof *t, newest_first);
+	if (cmd_json(c))
+		print_json(t, n);
+	else
+		print(t, n);
+	transitions_free(t, n);
+	return 0;
+}
+
+const struct cmd_row cmd_history = {
+	.name = "history",
+	.args = "[HOST [CHECK]]",
+	.help = "list how findings changed, newest first",
+	.description = "It shows the last 50 changes of state, or as many as --limit says. As "
+		       "HOST, '*' stands for every host.",
+	.example = "opsdeck history web1 disk --limit 10",
+	.group = GROUP_SEE,
+	.options = OPTIONS(&opt_json, &opt_limit, &opt_sites),
+	.max_args = 2,
+	.needs_paths = true,
+	.run = run_history,
+};

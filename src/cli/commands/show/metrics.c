@@ -1,0 +1,137 @@
+#include "config.h"
+
+#include <math.h>
+
+#include "cli/commands/show/show.h"
+#include "base/codec/doc.h"
+#include "cli/console/out.h"
+#include "model/finding/forecast.h"
+#include "model/finding/series.h"
+#include "store/read.h"
+
+#define DAY_S 86400
+#define SPARK 24 /* one column per hour of the day */
+
+static const struct cmd_option opt_prometheus = {
+	.name = "prometheus",
+	.arg = "[FILE]",
+	.help = "write all findings and metrics for node_exporter",
+};
+
+static void print(const struct series *list, size_t n)
+{
+	struct out_table t = {.columns = 7,
+		.data_from = 2,
+		.heads = HEADS("HOST", "CHECK", "METRIC", "A DAY AGO", "TREND", "NOW", "FORECAST")};
+
+	for (size_t i = 0; i < n; i++) {
+		const struct series *s = &list[i];
+		struct forecast f = forecast_of(s);
+		char now[48], then[48], spark[4 * SPARK + 1], when[96];
+
+		metric_text(now, sizeof now, s->unit, series_at(s, s->seen_s));
+		metric_text(then, sizeof then, s->unit, series_at(s, s->seen_s - DAY_S));
+		forecast_spark(spark, SPARK, s, forecast_spark_seconds(s));
+		forecast_text(when, sizeof when, &f);
+		out_row(&t, (const char *[]){s->host, s->check, s->name, then, spark, now, when});
+	}
+	out_table_end(&t);
+}
+
+static struct doc *real_or_null(double v)
+{
+	return isfinite(v) ? doc_new_real(v) : doc_new_null();
+}
+
+static struct doc *points_doc(const struct series *s)
+{
+	struct doc *list = doc_new_list();
+
+	for (size_t i = 0; i < s->point_count; i++) {
+		const struct series_point *p = &s->points[i];
+		struct doc *d = doc_new_map();
+
+		doc_set_int(d, "at", p->at_s);
+		doc_set(d, "last", real_or_null(p->last));
+		doc_set(d, "low", real_or_null(p->low));
+		doc_set(d, "high", real_or_null(p->high));
+		doc_push(list, d);
+	}
+	return list;
+}
+
+static struct doc *series_doc(const struct series *s)
+{
+	struct forecast f = forecast_of(s);
+	struct doc *d = doc_new_map(), *full;
+
+	doc_set_str(d, "host", s->host);
+	doc_set_str(d, "check", s->check);
+	doc_set_str(d, "name", s->name);
+	doc_set_str(d, "unit", s->unit);
+	doc_set_int(d, "seen", s->seen_s);
+	doc_set(d, "points", points_doc(s));
+	if (f.kind != FORECAST_FULL)
+		return d;
+	full = doc_new_map();
+	doc_set(full, "seconds", doc_new_real(f.seconds));
+	doc_set(full, "soonest", doc_new_real(f.soonest));
+	doc_set(full, "latest", real_or_null(f.latest));
+	doc_set(d, "full_in", full);
+	return d;
+}
+
+static int show(struct cmd *c, struct err *e)
+{
+	const char *host = cmd_host(c), *check = cmd_arg(c, 1);
+	struct series *list;
+	CLEANUP(reader_closep) struct reader *r = NULL;
+	size_t n;
+
+	if (cmd_reader(c, &r, e) || reader_series(r, host, check, &list, &n, e) ||
+		(!n && cmd_known(c, host, check, e)))
+		return -1;
+	if (cmd_json(c)) {
+		CLEANUP(doc_freep) struct doc *d = doc_new_map();
+		struct doc *all = doc_new_list();
+
+		for (size_t i = 0; i < n; i++)
+			doc_push(all, series_doc(&list[i]));
+		doc_set(d, "metrics", all);
+		out_json(d);
+	} else {
+		print(list, n);
+		if (!n)
+			out_note("no metrics yet");
+	}
+	series_list_free(list, n);
+	return 0;
+}
+
+static int run_metrics(struct cmd *c, struct err *e)
+{
+	const char *file = cmd_option(c, &opt_prometheus);
+
+	if (!file)
+		return show(c, e);
+	if (c->arg_count || cmd_json(c))
+		return err_set(e, ERR_INPUT, "usage: opsdeck metrics --prometheus[=FILE]");
+	return prometheus_write(c, file, e);
+}
+
+const struct cmd_row cmd_metrics = {
+	.name = "metrics",
+	.args = "[HOST [CHECK]]",
+	.help = "show metrics, their trends, and when a limit is reached",
+	.description = "Each line has a metric, its value a day ago, a graph, its current value, "
+		       "and a forecast from the last 14 days. With --prometheus, it prints the "
+		       "stored findings and metrics in the text format of Prometheus, or replaces "
+		       "FILE with them. No host is asked, so alert on the age of "
+		       "opsdeck_last_sweep_timestamp_seconds too.",
+	.example = "opsdeck metrics nas disk",
+	.group = GROUP_SEE,
+	.options = OPTIONS(&opt_json, &opt_prometheus),
+	.max_args = 2,
+	.needs_paths = true,
+	.run = run_metrics,
+};

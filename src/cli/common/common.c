@@ -1,0 +1,180 @@
+#include "config.h"
+
+#include "cli/common/common.h"
+
+#include <stdlib.h>
+
+#include "base/clock.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "client/client.h"
+#include "client/sign.h"
+#include "base/codec/doc.h"
+#include "cli/console/out.h"
+#include "config/known.h"
+#include "model/summary.h"
+#include "cli/site/site.h"
+#include "store/read.h"
+
+const char *cmd_option(const struct cmd *c, const struct cmd_option *option)
+{
+	for (size_t i = 0; i < c->options.n; i++)
+		if (c->options.v[i] == option)
+			return c->values[i];
+	return NULL;
+}
+
+const char *cmd_arg(const struct cmd *c, int index)
+{
+	return index < c->arg_count ? c->args[index] : NULL;
+}
+
+const char *cmd_host(const struct cmd *c)
+{
+	return str_eq(cmd_arg(c, 0), "*") ? NULL : cmd_arg(c, 0);
+}
+
+int cmd_place(struct cmd *c, struct err *e)
+{
+	const struct paths_hints hints = {.repo = cmd_option(c, &opt_repo),
+		.state = cmd_option(c, &opt_state),
+		.socket = cmd_option(c, &opt_socket),
+		.config = cmd_option(c, &opt_config)};
+
+	if (cmd_option(c, &opt_sites)) {
+		c->paths = (struct paths){
+			.state = xstrdup(hints.state ? hints.state : SITE_MIRROR_DIR),
+			.system = !hints.state};
+		if (!file_is_dir(c->paths.state))
+			return err_set(e, ERR_MISSING,
+				"this bastion is not a site: see `opsdeck help site join`");
+		return 0;
+	}
+	return paths_find(&c->paths, &hints, e);
+}
+
+bool cmd_json(const struct cmd *c)
+{
+	return cmd_option(c, &opt_json);
+}
+
+void cmd_print_text(const struct cmd *c, const char *text)
+{
+	CLEANUP(doc_freep) struct doc *d = NULL;
+
+	if (!cmd_json(c)) {
+		out_file(text);
+		return;
+	}
+	d = doc_new_map();
+	doc_set_str(d, "text", text);
+	out_json(d);
+}
+
+struct client_start cmd_start(const struct cmd *c)
+{
+	return (struct client_start){.program = c->self,
+		.repo = c->paths.repo,
+		.state = c->paths.state,
+		.socket = c->paths.socket,
+		.as_agent = c->row && c->row->as_agent,
+		.linger = getenv("OPSDECK_LINGER")};
+}
+
+const char *cmd_clone(const struct cmd *c)
+{
+	return c->paths.system || c->paths.config ? NULL : c->paths.repo;
+}
+
+static int may_ask(const struct cmd *c, struct err *e)
+{
+	if (cmd_option(c, &opt_read_only))
+		return err_set(e, ERR_REFUSED,
+			"this command needs the server: run it without --read-only");
+	return 0;
+}
+
+int cmd_connect_running(const struct cmd *c, struct client **out, struct err *e)
+{
+	return may_ask(c, e) ? -1 : client_open(out, c->paths.socket, e);
+}
+
+int cmd_connect(struct cmd *c, struct client **out, struct err *e)
+{
+	const struct client_start how = cmd_start(c);
+
+	if (may_ask(c, e))
+		return -1;
+	if (!c->paths.system && c->paths.repo)
+		return client_open_or_start(out, &how, e);
+	if (client_open(out, c->paths.socket, e))
+		return c->paths.system ? err_prefix(e, "opsdeck.service") : -1;
+	return 0;
+}
+
+int cmd_call(struct cmd *c, int request, struct doc *args, struct doc **result, struct err *e)
+{
+	CLEANUP(client_closep) struct client *client = NULL;
+
+	if (cmd_connect(c, &client, e)) {
+		doc_free(args);
+		return -1;
+	}
+	if (request_is(request, REQ_COMMITS))
+		return sign_call(client, request, args, cmd_clone(c), NULL, NULL, result, e);
+	return client_call(client, request, args, NULL, NULL, result, e);
+}
+
+int cmd_request(struct cmd *c, int request, struct doc *args, cmd_print_fn *print, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *result = NULL;
+
+	if (cmd_call(c, request, args, &result, e))
+		return -1;
+	if (cmd_json(c))
+		out_json(result);
+	else
+		print(c, result);
+	return 0;
+}
+
+int cmd_reader(struct cmd *c, struct reader **out, struct err *e)
+{
+	if (!reader_open(out, c->paths.state, e))
+		return 0;
+	if (e->code == ERR_MISSING)
+		err_set(e, ERR_MISSING, "nothing has been checked yet: run `opsdeck sweep`");
+	return -1;
+}
+
+int cmd_snapshot(struct cmd *c, struct snapshot **out, struct err *e)
+{
+	CLEANUP(reader_closep) struct reader *r = NULL;
+
+	if (cmd_reader(c, &r, e) || reader_snapshot(r, out, e))
+		return -1;
+	summary_update(*out, clock_wall(clock_system()));
+	return 0;
+}
+
+int cmd_known(struct cmd *c, const char *host, const char *check, struct err *e)
+{
+	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
+
+	if (!host && !check)
+		return 0;
+	return cmd_snapshot(c, &s, e) ? -1 : known_names(s, host, check, e);
+}
+
+int cmd_limit(const struct cmd *c, size_t *limit, struct err *e)
+{
+	const char *text = cmd_option(c, &opt_limit);
+	long long n;
+
+	if (!text)
+		return 0;
+	if (!str_int(text, 1, 1000000, &n))
+		return err_set(e, ERR_INPUT, "--limit wants a number from 1, not %s", text);
+	*limit = (size_t)n;
+	return 0;
+}

@@ -1,0 +1,127 @@
+/*
+ * What all subcommands share. This folder decides what a subcommand and an option are, which ops
+ * repo, store and server a command works on (paths.h), and how it reaches them. A subcommand has
+ * its own file, which declares its own options and ends with its cmd_row.
+ */
+#ifndef OPSDECK_CMD_COMMON_COMMON_H
+#define OPSDECK_CMD_COMMON_COMMON_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/err.h"
+#include "cli/common/options.h"
+#include "cli/common/paths.h"
+
+struct client;
+struct client_start;
+struct demo;
+struct doc;
+struct reader;
+struct snapshot;
+struct strs;
+
+struct cmd;
+struct cmd_row;
+
+struct get_result;
+struct get_spec;
+
+/* What the commands need of ui/, with which they are not linked. */
+struct cmd_ui {
+	int (*cockpit)(struct cmd *c, struct err *e);
+	/* Append the mistakes in the settings of the cockpit. */
+	void (*check_settings)(struct strs *problems);
+	int (*get)(struct get_result *out, const struct get_spec *spec, struct err *e);
+};
+
+/* A parsed command line. */
+struct cmd {
+	const struct cmd_row *row;  /* NULL: the cockpit */
+	struct option_list options; /* all that the command takes */
+	const char **values;	    /* one for each of them; see cmd_option */
+	char **args;
+	int arg_count;
+	struct paths paths;
+	char *self; /* path of the running program */
+	const struct cmd_ui *ui;
+	const struct demo *demo; /* if set, the cockpit shows it instead of `place` */
+};
+
+/* Return the exit status, or -1 with an error, whose code determines the exit status. */
+typedef int cmd_run_fn(struct cmd *c, struct err *e);
+
+enum cmd_group {
+	GROUP_START,
+	GROUP_SEE,
+	GROUP_CHANGE,
+	GROUP_QUIET,
+	GROUP_MANAGE,
+	GROUP_HIDDEN,
+	GROUP_COUNT
+};
+
+#define ANY_ARGS 1000000 /* for max_args */
+
+struct cmd_row {
+	const char *name;	    /* one word or several, such as "check run" */
+	const char *const *aliases; /* other names, ending with NULL; or NULL */
+	const char *args;	    /* "ID", "HOST CHECK", "[HOST...]" */
+	const char *help;	    /* one line, in lower case and without a full stop */
+	const char *description;    /* one paragraph that goes on from `help` */
+	const char *example;	    /* a whole command line */
+	const char *more_help;	    /* lines that are printed as they are; or NULL */
+	enum cmd_group group;
+	const struct cmd_option *const *options;  /* OPTIONS(...), see also common_options */
+	const struct cmd_option *const *required; /* those of them that must be given */
+	int min_args, max_args;
+	bool needs_paths;
+	bool as_agent; /* it connects as an agent, even if an operator runs it */
+	cmd_run_fn *run;
+};
+
+/* The value of an option, or "" if it has none. NULL if it was not given. */
+const char *cmd_option(const struct cmd *c, const struct cmd_option *option);
+
+/* The argument at this index, or NULL if there are fewer. */
+const char *cmd_arg(const struct cmd *c, int index);
+/* The HOST of "[HOST [CHECK]]". NULL for all hosts: if it is missing or "*". */
+const char *cmd_host(const struct cmd *c);
+
+/* How to start a server for c->paths. The result borrows from c. */
+struct client_start cmd_start(const struct cmd *c);
+
+/* Fill in c->paths. Only commands without needs_paths have to call this. Fails as paths_find
+ * does. */
+int cmd_place(struct cmd *c, struct err *e) WARN_UNUSED;
+/* The ops repo if it is the operator's own clone; NULL for that of the system's server. */
+const char *cmd_clone(const struct cmd *c);
+/* Connect to the server. Start one if none is running, unless the server belongs to the system.
+ * The caller closes *out. Fails with ERR_REFUSED under --read-only. */
+int cmd_connect(struct cmd *c, struct client **out, struct err *e) WARN_UNUSED;
+/* The same, but start none: ERR_UNREACHABLE if no server is running. */
+int cmd_connect_running(const struct cmd *c, struct client **out, struct err *e) WARN_UNUSED;
+/* Connect, send one request, sign its commit if asked, and disconnect. Takes ownership of args.
+ * The caller frees *result; `result` may be NULL if the request never commits. Fails with the
+ * server's error. */
+int cmd_call(struct cmd *c, int request, struct doc *args, struct doc **result,
+	struct err *e) WARN_UNUSED;
+/* The same, and print the result: as JSON under --json, otherwise with `print`. */
+typedef void cmd_print_fn(const struct cmd *c, const struct doc *result);
+/* Takes args, and fails as cmd_call does. */
+int cmd_request(struct cmd *c, int request, struct doc *args, cmd_print_fn *print,
+	struct err *e) WARN_UNUSED;
+/* Open the store for reading; the caller closes it. ERR_MISSING if there has been no sweep. */
+int cmd_reader(struct cmd *c, struct reader **out, struct err *e) WARN_UNUSED;
+/* Read the whole state at once. Free it with snapshot_free. Fails as cmd_reader and reader_snapshot
+ * do. */
+int cmd_snapshot(struct cmd *c, struct snapshot **out, struct err *e) WARN_UNUSED;
+/* Call known_names with the present state. ERR_MISSING for an unknown name. */
+int cmd_known(struct cmd *c, const char *host, const char *check, struct err *e) WARN_UNUSED;
+/* Print a text, or under --json the map {text}. */
+void cmd_print_text(const struct cmd *c, const char *text);
+bool cmd_json(const struct cmd *c);
+/* Set *limit if --limit was given. ERR_INPUT unless it is a number from 1 to a million. */
+int cmd_limit(const struct cmd *c, size_t *limit, struct err *e) WARN_UNUSED;
+
+#endif

@@ -1,0 +1,14 @@
+/*
+ * Makes sure that --script cannot touch real hosts: it needs a store of its own in the temporary
+ * folder, and all hosts must be recordings.
+ */
+#ifndef OPSDECK_CMD_COMMON_PRIVATE_H
+#define OPSDECK_CMD_COMMON_PRIVATE_H
+
+#include "base/err.h"
+#include "cli/common/paths.h"
+
+/* Return 0 if a script may run here, or fail with ERR_REFUSED. */
+int private_check(const struct paths *place, struct err *e) WARN_UNUSED;
+
+#endif

@@ -1,0 +1,500 @@
+#include "config.h"
+
+#include "cli/console/out.h"
+
+#include <langinfo.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/ioctl.h>
+#include <unistd.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/mem.h"
+#include "base/provenance.h"
+#include "base/safe.h"
+#include "base/strs.h"
+#include "base/codec/diff.h"
+#include "base/codec/json.h"
+#include "config/proposal/fold.h"
+#include "config/proposal/review.h"
+
+static void put(FILE *to, const char *s, size_t n)
+{
+	CLEANUP(buf_finish) struct buf safe = {.max = (size_t)-1};
+
+	safe_lines(&safe, s, n, SAFE_TEXT);
+	fwrite(buf_str(&safe), 1, safe.len, to);
+}
+
+void out_text(const char *s, size_t n)
+{
+	put(stdout, s, n);
+}
+
+void out_file(const char *text)
+{
+	for (size_t n; *text; text += n) {
+		n = strcspn(text, "\t");
+		put(stdout, text, n);
+		if (text[n])
+			putchar(text[n++]);
+	}
+}
+
+void out_printf(const char *fmt, ...)
+{
+	va_list ap;
+	CLEANUP_FREE char *text = NULL;
+
+	va_start(ap, fmt);
+	text = xvasprintf(fmt, ap);
+	va_end(ap);
+	put(stdout, text, strlen(text));
+}
+
+__attribute__((format(printf, 2, 0))) static void put_err(
+	const char *prefix, const char *fmt, va_list ap)
+{
+	CLEANUP_FREE char *text = xvasprintf(fmt, ap);
+
+	fflush(stdout);
+	fputs(prefix, stderr);
+	put(stderr, text, strlen(text));
+	fputc('\n', stderr);
+}
+
+void out_error(const char *fmt, ...)
+{
+	va_list ap;
+
+	va_start(ap, fmt);
+	put_err("opsdeck: ", fmt, ap);
+	va_end(ap);
+}
+
+void out_note(const char *fmt, ...)
+{
+	va_list ap;
+
+	va_start(ap, fmt);
+	put_err("", fmt, ap);
+	va_end(ap);
+}
+
+void out_suggestions(size_t n, bool sites)
+{
+	if (n)
+		out_printf("%zu suggestion%s: `opsdeck get suggestions%s`\n", n, n == 1 ? "" : "s",
+			sites ? " --sites" : "");
+}
+
+/* ---- colour ---- */
+
+/* The parameters of SGR (ECMA-48, 8.3.117). */
+enum colour { PLAIN = 0, BOLD = 1, RED = 31, GREEN, YELLOW, BLUE, MAGENTA, CYAN };
+
+static const enum colour state_colour[FINDING_STATE_COUNT] = {
+	[FINDING_OK] = GREEN,
+	[FINDING_DRIFT] = CYAN,
+	[FINDING_WARN] = YELLOW,
+	[FINDING_CRIT] = RED,
+	[FINDING_UNKNOWN] = MAGENTA,
+	[FINDING_UNREACHABLE] = RED,
+	[FINDING_SUGGESTION] = BLUE,
+};
+
+bool out_is_styled(void)
+{
+	const char *term = getenv("TERM");
+
+	return str_empty(getenv("NO_COLOR")) && !str_empty(term) && !str_eq(term, "dumb") &&
+	       isatty(STDOUT_FILENO);
+}
+
+static void put_coloured(enum colour colour, const char *s, size_t n)
+{
+	bool coloured = colour != PLAIN && out_is_styled();
+
+	if (coloured)
+		printf("\033[%dm", (int)colour);
+	put(stdout, s, n);
+	if (coloured)
+		fputs("\033[m", stdout);
+}
+
+static void put_sign(enum finding_state state)
+{
+	const char *sign = finding_state_sign(state, !str_eq(nl_langinfo(CODESET), "UTF-8"));
+
+	put_coloured(state_colour[state], sign, strlen(sign));
+	putchar(' ');
+}
+
+void out_state(enum finding_state state)
+{
+	const char *name = finding_state_name(state);
+
+	if (out_is_styled())
+		put_sign(state);
+	put_coloured(state_colour[state], name, strlen(name));
+}
+
+size_t out_lines(const char *s, size_t n, const char *colours)
+{
+	size_t count = 0;
+
+	for (const char *end = s + n; s < end; count++) {
+		const char *newline = memchr(s, '\n', (size_t)(end - s));
+
+		put_coloured(colours ? (enum colour)colours[count] : PLAIN, s,
+			(size_t)((newline ? newline : end) - s));
+		if (newline)
+			putchar('\n');
+		s = newline ? newline + 1 : end;
+	}
+	return count;
+}
+
+/* ---- JSON ---- */
+
+static void put_escaped(struct buf *out, int32_t cp)
+{
+	if (cp >= 0x10000) {
+		cp -= 0x10000;
+		buf_addf(out, "\\u%04x\\u%04x", 0xd800u + ((unsigned)cp >> 10),
+			0xdc00u + ((unsigned)cp & 0x3ff));
+		return;
+	}
+	buf_addf(out, "\\u%04x", (unsigned)cp);
+}
+
+/* JSON has non-ASCII characters only in strings, so they can be escaped without parsing it. */
+void out_json(const struct doc *d)
+{
+	CLEANUP(buf_finish) struct buf json = {0}, out = {0};
+	size_t at = 0;
+
+	json_write_pretty(&json, d);
+	while (at < json.len) {
+		int32_t cp;
+		size_t n = safe_decode(json.data + at, json.len - at, &cp);
+
+		if (cp >= 0x80 && !safe_width(cp))
+			put_escaped(&out, cp);
+		else if (cp == 0x7f)
+			put_escaped(&out, cp);
+		else
+			buf_add(&out, json.data + at, n);
+		at += n;
+	}
+	fwrite(buf_str(&out), 1, out.len, stdout);
+}
+
+/* ---- diffs and views ---- */
+
+void out_last(const char *text)
+{
+	CLEANUP(buf_finish) struct buf line = {0};
+
+	if (!out_is_styled()) {
+		out_data(NULL, "%s", text);
+		return;
+	}
+	safe_text(&line, text, strlen(text), SAFE_TEXT);
+	printf(" %s\n", buf_str(&line));
+}
+
+void out_data(const char *label, const char *fmt, ...)
+{
+	CLEANUP(buf_finish) struct buf text = {0}, lines = {0};
+	va_list ap;
+
+	va_start(ap, fmt);
+	buf_vaddf(&text, fmt, ap);
+	va_end(ap);
+	provenance_bytes(&lines, buf_str(&text), text.len, label);
+	out_text(buf_str(&lines), lines.len);
+}
+
+/* Every line has a prefix, so that no text of a host can pass for a line of another kind. */
+static void put_diff_line(const struct diff_line *l)
+{
+	static const struct {
+		const char *prefix;
+		enum colour colour;
+	} styles[DIFF_KIND_COUNT] = {
+		[DIFF_FILE] = {"file ", BOLD},
+		[DIFF_SAME] = {"  ", PLAIN},
+		[DIFF_REMOVED] = {"- ", RED},
+		[DIFF_ADDED] = {"+ ", GREEN},
+		[DIFF_NOTE] = {"# ", CYAN},
+	};
+	CLEANUP(buf_finish) struct buf line = {0};
+
+	buf_adds(&line, styles[l->kind].prefix);
+	for (const char *s = l->text; *s; s++)
+		if (*s == '\n')
+			safe_text(&line, s, 1, SAFE_TEXT);
+		else
+			buf_addc(&line, *s);
+	put_coloured(styles[l->kind].colour, buf_str(&line), line.len);
+	putchar('\n');
+}
+
+void out_diff_doc(const struct doc *doc)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct diff *d;
+	struct err e;
+
+	if (diff_from_doc(&d, doc, &e)) {
+		out_data("#", "%s", e.msg);
+		return;
+	}
+	diff_make_absolute(d);
+	for (size_t i = 0; i < d->line_count; i++)
+		if (out_is_styled())
+			put_diff_line(&d->lines[i]);
+		else
+			diff_line_marked(&text, &d->lines[i]);
+	out_text(buf_str(&text), text.len);
+	diff_free(d);
+}
+
+static const char *review_prefix(enum review_kind k)
+{
+	switch (k) {
+	case REVIEW_TITLE:
+		return "";
+	case REVIEW_KEY:
+	case REVIEW_DETAIL:
+		return "  ";
+	case REVIEW_HEAD:
+		return "=== "; /* no line of a diff begins like this */
+	case REVIEW_SAME:
+		return " ";
+	case REVIEW_REMOVED:
+		return "-";
+	case REVIEW_ADDED:
+		return "+";
+	case REVIEW_NOTE:
+		return "# ";
+	case REVIEW_FOLD:
+		return "@ ";
+	case REVIEW_TEXT:
+		return "  | ";
+	case REVIEW_WARN:
+		return "! ";
+	case REVIEW_END:
+	case REVIEW_KIND_COUNT:
+		break;
+	}
+	return "";
+}
+
+#define VALUE_COLUMN 12
+
+/* The columns of the terminal; 0 if there is none, or it is too narrow to wrap for. */
+static size_t terminal_width(void)
+{
+	struct winsize size = {0};
+
+	return ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) || size.ws_col < 30 ? 0 : size.ws_col;
+}
+
+/* The bytes of `s` that fit into `cells`; for prose, up to a blank if there is one. */
+static size_t fitting_bytes(const char *s, size_t cells, bool prose)
+{
+	size_t n = strnlen(s, 4 * cells + 4), at = 0, blank = 0;
+
+	for (size_t used = 0, step; at < n; at += step) {
+		int32_t cp;
+
+		step = safe_decode(s + at, n - at, &cp);
+		used += cp > 0 && safe_width(cp) == 2 ? 2 : 1;
+		if (used > cells)
+			return prose && blank ? blank : at;
+		blank = cp == ' ' ? at + 1 : blank;
+	}
+	return at;
+}
+
+/* Wrap the text, and begin each further row with `more`. If the terminal wrapped it, a padded text
+ * could imitate a line of the summary. */
+static void add_wrapped(struct buf *text, const char *first, const char *more, const char *s,
+	size_t width, bool prose)
+{
+	do {
+		size_t used = safe_cells(first);
+		size_t n = width ? fitting_bytes(s, width > used + 2 ? width - used : 2, prose)
+				 : strlen(s);
+
+		buf_addf(text, "%s%.*s\n", first, (int)n, s);
+		s += n;
+		first = more;
+	} while (*s);
+}
+
+static void format_line(struct buf *text, const struct review *v, size_t i, size_t width)
+{
+	const struct review_line *l = &v->lines[i];
+	const char *value = review_value(l), *prefix = review_prefix(l->kind);
+	bool ascii = !out_is_styled() || !str_eq(nl_langinfo(CODESET), "UTF-8");
+	int name = value ? (int)(value - 1 - l->text) : 0;
+	CLEANUP_FREE char *first = NULL, *more = NULL;
+
+	if (l->kind == REVIEW_HEAD || (i && l->kind == REVIEW_DETAIL && l[-1].kind != l->kind))
+		buf_addc(text, '\n');
+	if (!value) {
+		more = l->kind == REVIEW_TITLE || l->kind == REVIEW_TEXT
+			       ? xstrdup(review_prefix(REVIEW_TEXT))
+			       : xasprintf("%c > ", *prefix ? *prefix : ' ');
+		add_wrapped(text, prefix, more, l->text, width, !review_is_content(l));
+		return;
+	}
+	if (width && i && !strncmp(l[-1].text, l->text, (size_t)name + 1))
+		name = 0;
+	first = xasprintf("  %-9.*s %s%s", name, l->text,
+		l->state ? finding_state_sign(l->state, ascii) : "", l->state ? " " : "");
+	more = xasprintf("%*s", VALUE_COLUMN + 2, "");
+	add_wrapped(text, first, more, value, width, true);
+}
+
+void out_format_review(
+	struct buf *text, struct buf *colours, const struct review *whole, bool unfolded)
+{
+	static const char colour[REVIEW_KIND_COUNT] = {[REVIEW_TITLE] = BOLD,
+		[REVIEW_HEAD] = BOLD,
+		[REVIEW_REMOVED] = RED,
+		[REVIEW_ADDED] = GREEN,
+		[REVIEW_NOTE] = CYAN,
+		[REVIEW_FOLD] = CYAN,
+		[REVIEW_WARN] = YELLOW};
+	CLEANUP(review_finish) struct review v = {0};
+	size_t width = terminal_width();
+
+	review_fold(&v, whole, unfolded ? -1 : FOLD_CONTEXT);
+	text->max = colours->max = (size_t)-1; /* every line must be shown */
+	for (size_t i = 0; i < v.line_count; i++) {
+		const struct review_line *l = &v.lines[i];
+		size_t at = text->len;
+
+		format_line(text, &v, i, width);
+		for (; at < text->len; at++)
+			if (text->data[at] == '\n')
+				buf_addc(colours,
+					l->state ? (char)state_colour[l->state] : colour[l->kind]);
+	}
+}
+
+int out_add_review(struct buf *text, const struct doc *answer, struct err *e)
+{
+	CLEANUP(review_finish) struct review v = {0};
+	CLEANUP(buf_finish) struct buf colours = {0};
+
+	if (review_from_answer(&v, answer, e))
+		return -1;
+	out_format_review(text, &colours, &v, false);
+	return 0;
+}
+
+void out_review(const struct review *v, bool unfolded)
+{
+	CLEANUP(buf_finish) struct buf text = {0}, colours = {0};
+
+	out_format_review(&text, &colours, v, unfolded);
+	out_lines(buf_str(&text), text.len, buf_str(&colours));
+}
+
+/* ---- tables ---- */
+
+static void add_row(struct out_table *t, enum finding_state state, const char *const *cells)
+{
+	bool marked = t->data_from && !out_is_styled();
+
+	*ARR_ADD(t->states, t->rows, t->states_cap) = state;
+	for (size_t i = 0; i < t->columns; i++) {
+		struct buf safe = {0};
+		const char *s = cells[i] ? cells[i] : "";
+
+		safe_text(&safe, s, strlen(s), SAFE_TEXT);
+		if (marked && i == t->data_from && safe.len) {
+			char *line = buf_take(&safe);
+
+			provenance_data(&safe, line, NULL);
+			safe.data[--safe.len] = '\0'; /* the newline */
+			free(line);
+		}
+		*ARR_ADD(t->cells, t->count, t->cap) = buf_take(&safe);
+	}
+}
+
+void out_state_row(struct out_table *t, enum finding_state state, const char *const *cells)
+{
+	if (!t->rows && t->heads && out_is_styled())
+		add_row(t, FINDING_STATE_COUNT, t->heads);
+	add_row(t, state, cells);
+}
+
+void out_row(struct out_table *t, const char *const *cells)
+{
+	out_state_row(t, FINDING_STATE_COUNT, cells);
+}
+
+static void put_row(const struct out_table *t, size_t row, const size_t *width, bool styled)
+{
+	enum finding_state state = t->states[row];
+	bool has_state = state != FINDING_STATE_COUNT, is_head = styled && t->heads && !row;
+
+	if (styled && has_state)
+		put_sign(state);
+	else if (styled && t->state_column)
+		fputs("  ", stdout);
+	for (size_t i = 0; i < t->columns; i++) {
+		const char *cell = t->cells[row * t->columns + i];
+		enum colour colour = is_head ? BOLD : PLAIN;
+
+		if (has_state && i == t->state_column)
+			colour = state_colour[state];
+		put_coloured(colour, cell, strlen(cell));
+		if (i + 1 < t->columns)
+			printf("%*s", (int)(width[i] - safe_cells(cell) + 2), "");
+	}
+	putchar('\n');
+}
+
+void out_table_end(struct out_table *t)
+{
+	CLEANUP_FREE size_t *width = xcalloc(t->columns + 1, sizeof *width);
+	bool styled = out_is_styled();
+
+	for (size_t i = 0; i < t->count; i++) {
+		size_t cells = safe_cells(t->cells[i]);
+
+		if (cells > width[i % t->columns])
+			width[i % t->columns] = cells;
+	}
+	for (size_t row = 0; row < t->rows; row++)
+		put_row(t, row, width, styled);
+	for (size_t i = 0; i < t->count; i++)
+		free(t->cells[i]);
+	free(t->cells);
+	free(t->states);
+	*t = (struct out_table){0};
+}
+
+const char *out_age(char *text, size_t size, int64_t at_ms)
+{
+	char age[AGE_MAX];
+
+	if (!at_ms) {
+		snprintf(text, size, "never");
+		return text;
+	}
+	age_format(age, clock_wall(clock_system()) - at_ms);
+	snprintf(text, size, "%s", age);
+	return text;
+}

@@ -1,0 +1,252 @@
+#include "config.h"
+
+#include "cli/demo/commands.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "base/event/loop.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "cli/demo/world.h"
+#include "config/proposal/job.h"
+#include "config/runner/runner.h"
+#include "model/fleet/inspect_topic.h"
+#include "model/proposal/proposal.h"
+#include "io/replay.h"
+#include "io/transport.h"
+
+struct commands {
+	struct transport base;
+	struct loop *loop;
+	struct world *world;
+	struct transport_run *runs;
+	struct job *undo; /* for each job that has run, one that takes it back */
+	size_t undo_count, undo_cap;
+};
+
+/* A result that waits for the loop to deliver it. */
+struct transport_run {
+	struct transport_run *next, **link;
+	struct loop_timer *timer;
+	struct transport_result result;
+	transport_done_fn *fn;
+	void *arg;
+};
+
+/* ---- what a runner would answer. No kind ever runs here. ---- */
+
+static void add_encoded(struct buf *out, const char *key, const char *text, size_t n)
+{
+	buf_addf(out, "%s ", key);
+	base64_encode(out, text, n);
+	buf_addc(out, '\n');
+}
+
+static void add_hash(struct buf *out, const char *key, const char *text)
+{
+	char hash[SHA256_HEX];
+
+	sha256_hex(hash, text, strlen(text));
+	buf_addf(out, "%s %s\n", key, hash);
+}
+
+static void look_at_file(struct buf *out, const char *host, const char *name)
+{
+	CLEANUP_FREE char *path = world_path(host, name);
+	CLEANUP(buf_finish) struct buf text = {0}, state = {0}, show = {0};
+	struct stat st;
+
+	if (stat(path, &st) || file_read(&text, path, BUF_MAX_DEFAULT, NULL)) {
+		buf_adds(&state, "absent");
+		buf_adds(&show, "note a new file\nrollback the file is removed");
+	} else {
+		buf_addf(&state, "owner 0:0\nmode %04o\n", st.st_mode & 0777);
+		add_hash(&state, "content", buf_str(&text));
+		buf_addf(&show, "%snote now root:root, %04o\nrollback the old file is put back",
+			st.st_mode & S_IROTH ? "public\n" : "", st.st_mode & 0777);
+	}
+	add_encoded(out, "state", state.data, state.len);
+	add_encoded(out, "show", show.data, show.len);
+	add_encoded(out, "content", buf_str(&text), text.len);
+}
+
+/* `lines` is the request. */
+static int look(struct buf *out, const struct host *h, const struct strs *lines, struct err *e)
+{
+	add_hash(out, "boundary", h->boundary);
+	for (size_t i = 1; i < lines->n && *lines->v[i]; i++) {
+		CLEANUP(strs_finish) struct strs words = {0};
+		CLEANUP_FREE char *show = NULL;
+
+		strs_split(&words, lines->v[i], ' ');
+		if (!str_eq(words.v[0], KIND_FILE) && !str_starts(lines->v[i], "unit re") &&
+			!str_starts(lines->v[i], "container restart "))
+			return err_set(e, ERR_REFUSED,
+				"the demo runs no commands: it only changes files and restarts "
+				"services and containers");
+		buf_adds(out, "step\n");
+		if (str_eq(words.v[0], KIND_FILE)) {
+			look_at_file(out, h->name, words.v[2]);
+			continue;
+		}
+		show = xasprintf(i > 1 ? "revert %s %s\nrollback it is %sed again"
+				       : "revert %s %s\nrollback a %s cannot be taken back",
+			words.v[1], words.v[2], words.v[1]);
+		add_encoded(out, "show", show, strlen(show));
+	}
+	return 0;
+}
+
+/* The logs are recorded as the samples inspect.TOPIC@NAME. */
+static int inspect(struct buf *out, const struct host *h, const char *request, struct err *e)
+{
+	const struct inspect_topic *topic = inspect_topic_of_log(request);
+	CLEANUP(sample_finish) struct sample s = {0};
+
+	if (!topic)
+		return err_set(e, ERR_REFUSED, "the demo's hosts have only logs to inspect");
+	replay_sample(&s, h->replay, "inspect", topic->name, strchr(request, ' ') + 1,
+		BUF_MAX_DEFAULT, 0);
+	add_hash(out, "boundary", h->boundary);
+	add_encoded(out, "data", s.out, s.out_len);
+	return 0;
+}
+
+/* Add the step that undoes it to `undo`, unless that is NULL. */
+static int run_step(struct world *w, const struct job *j, const struct job_step *s,
+	struct job *undo, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs words = {0};
+	CLEANUP_FREE char *path = NULL;
+	struct job_step *back =
+		undo ? ARR_ADD(undo->steps, undo->step_count, undo->step_cap) : NULL;
+
+	strs_split(&words, s->words, ' ');
+	if (back)
+		back->words = xstrdup(s->words);
+	if (!str_eq(words.v[0], KIND_FILE))
+		return world_restart(w, j->host, words.v[2], e);
+	path = world_path(j->host, words.v[2]);
+	if (back)
+		back->has_data = !file_read(&back->data, path, BUF_MAX_DEFAULT, NULL);
+	return world_set_file(j->host, words.v[2], s->has_data ? buf_str(&s->data) : NULL, e);
+}
+
+static int start_job(struct buf *out, struct commands *c, const char *text, struct err *e)
+{
+	struct job *undo = ARR_ADD(c->undo, c->undo_count, c->undo_cap);
+	CLEANUP(job_finish) struct job j = {0};
+
+	if (job_decode(&j, text, strlen(text), e))
+		return -1;
+	undo->name = xstrdup(j.name);
+	undo->host = xstrdup(j.host);
+	for (size_t i = 0; i < j.step_count && !j.steps[i].rollback; i++) {
+		if (run_step(c->world, &j, &j.steps[i], undo, e))
+			return -1;
+		buf_addf(out, "event apply %zu 0 %zu\n", i + 1, 40 + 10 * i);
+	}
+	buf_adds(out, "idle applied\n");
+	return 0;
+}
+
+static int undo_job(struct buf *out, struct commands *c, const char *name, struct err *e)
+{
+	for (const struct job *j = c->undo; j && j < c->undo + c->undo_count; j++)
+		for (size_t i = 0; str_eq(j->name, name) && i < j->step_count; i++)
+			if (run_step(c->world, j, &j->steps[i], NULL, e))
+				return -1;
+	buf_adds(out, "idle end undone\n");
+	return 0;
+}
+
+static int run(struct transport_result *r, struct commands *c, const struct transport_spec *spec)
+{
+	CLEANUP_FREE char *input = xstrndup(spec->input ? spec->input : "", spec->input_len);
+	CLEANUP(strs_finish) struct strs lines = {0}, words = {0};
+	struct err *e = &r->error;
+
+	if (replay_reach(spec->host->replay, e))
+		return -1;
+	strs_split(&lines, input, '\n');
+	strs_split(&words, lines.n ? lines.v[0] : "", ' ');
+	if (words.n < 2 || str_eq(words.v[1], "exec") || str_eq(words.v[1], "program"))
+		return err_set(e, ERR_REFUSED, "the demo runs no commands");
+	buf_adds(&r->out, "opsdeck-host " RUNNER_VERSION "\n");
+	if (str_eq(words.v[1], "look"))
+		return look(&r->out, spec->host, &lines, e);
+	if (str_eq(words.v[1], "inspect"))
+		return inspect(&r->out, spec->host, lines.v[1], e);
+	if (str_eq(words.v[1], "start"))
+		return start_job(&r->out, c, strchr(input, '\n') + 1, e);
+	if (str_eq(words.v[1], "undo"))
+		return undo_job(&r->out, c, words.v[2], e);
+	buf_adds(&r->out, "idle end kept\n");
+	return 0;
+}
+
+/* ---- the transport ---- */
+
+static void cancel(struct transport_run *r)
+{
+	*r->link = r->next;
+	if (r->next)
+		r->next->link = r->link;
+	loop_timer_del(r->timer);
+	buf_finish(&r->result.out);
+	buf_finish(&r->result.err);
+	free(r);
+}
+
+static void deliver(void *arg)
+{
+	struct transport_run *r = arg;
+
+	r->timer = NULL;
+	r->fn(r->arg, &r->result);
+	cancel(r);
+}
+
+static struct transport_run *start(
+	struct transport *t, const struct transport_spec *spec, transport_done_fn *fn, void *arg)
+{
+	struct commands *c = (struct commands *)t;
+	struct transport_run *r = xcalloc(1, sizeof *r);
+
+	*r = (struct transport_run){.next = c->runs, .link = &c->runs, .fn = fn, .arg = arg};
+	if (r->next)
+		r->next->link = &r->next;
+	c->runs = r;
+	r->result.started = r->result.ended = run(&r->result, c, spec) == 0;
+	r->timer = loop_timer_add(c->loop, 0, deliver, r);
+	return r;
+}
+
+static void forget(struct transport *t, const char *host)
+{
+	(void)t;
+	(void)host;
+}
+
+static void free_commands(struct transport *t)
+{
+	CLEANUP_FREE struct commands *c = (struct commands *)t;
+
+	while (c->runs)
+		cancel(c->runs);
+	for (size_t i = 0; i < c->undo_count; i++)
+		job_finish(&c->undo[i]);
+	free(c->undo);
+}
+
+struct transport *commands_transport_new(struct loop *loop, struct world *w)
+{
+	static const struct transport_ops ops = {
+		.start = start, .cancel = cancel, .forget = forget, .free = free_commands};
+	struct commands *c = xcalloc(1, sizeof *c);
+
+	*c = (struct commands){.base.ops = &ops, .loop = loop, .world = w};
+	return &c->base;
+}

@@ -1,0 +1,229 @@
+#include "config.h"
+
+#include "cli/demo/story.h"
+
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+
+#include "base/event/loop.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/codec/yaml.h"
+#include "cli/demo/clock.h"
+#include "cli/demo/commands.h"
+#include "cli/demo/folder.h"
+#include "cli/demo/people.h"
+#include "cli/demo/world.h"
+#include "config/estate.h"
+#include "config/finding.h"
+#include "io/transport.h"
+#include "server/socket/socket.h"
+#include "server/server.h"
+#include "store/write.h"
+
+#define GLANCE_MS 250 /* how often to read the clock, which a script may move */
+#define AGE_MS 60000
+#define FINISH_MS 120000
+
+struct story {
+	const struct story_spec *spec;
+	const struct clock *clock;
+	struct server *server;
+	struct server_core *core;
+	struct world world;
+	struct person mira, wren;
+	struct loop_io *line; /* NULL once it is closed */
+	int64_t now_ms;	      /* where the past ends */
+	bool present;
+};
+
+static void jump_to(struct story *s, int64_t at_ms)
+{
+	demo_clock_skip(s->clock, at_ms - clock_wall(s->clock));
+}
+
+/* ---- events ---- */
+
+static int age_all(struct story *s, struct err *e)
+{
+	const struct fleet *fleet = s->core->estate->fleet;
+
+	for (size_t i = 0; i < fleet->host_count; i++)
+		if (world_age(&s->world, fleet->hosts[i].name, e))
+			return -1;
+	return 0;
+}
+
+/* `scenes` maps hosts to a scene or to null; without any, all hosts are swept. */
+static int sweep(struct story *s, const struct doc *scenes, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs hosts = {0};
+
+	if (!doc_len(scenes) && age_all(s, e))
+		return -1;
+	for (size_t i = 0; i < doc_len(scenes); i++) {
+		const char *host = doc_key(scenes, i), *scene = doc_str(doc_value(scenes, i));
+
+		strs_add(&hosts, host);
+		if (world_age(&s->world, host, e) ||
+			(scene && world_show(&s->world, host, scene, e)))
+			return -1;
+	}
+	return person_sweep(&s->mira, &hosts, e);
+}
+
+static int happen(struct story *s, const struct doc *event, struct err *e)
+{
+	const char *why = doc_get_str(event, "why", "");
+
+	if (doc_get(event, "adopt"))
+		return person_adopt(&s->mira, why, e);
+	if (doc_get(event, "propose"))
+		return person_propose(&s->wren, doc_get(event, "propose"), e);
+	if (doc_get(event, "approve"))
+		return person_approve(&s->mira, doc_get_str(event, "approve", ""), why, e);
+	if (doc_get(event, "reject"))
+		return person_reject(&s->mira, doc_get_str(event, "reject", ""), why, e);
+	return sweep(s, doc_get(event, "sweep"), e);
+}
+
+/* False if the demo ends first. */
+static bool reach(struct story *s, int64_t at_ms)
+{
+	if (!s->present && at_ms > s->now_ms) {
+		s->present = true;
+		jump_to(s, s->now_ms);
+		if (!s->spec->stopped)
+			demo_clock_run(s->spec->clock);
+		send(s->spec->line, "", 1, MSG_NOSIGNAL);
+	}
+	if (!s->present)
+		jump_to(s, at_ms);
+	while (s->line && clock_wall(s->clock) < at_ms)
+		if (!server_step(s->server, GLANCE_MS))
+			return false;
+	return s->line;
+}
+
+static int play(struct story *s, const struct doc *events, struct err *e)
+{
+	for (size_t i = 0; i < doc_len(events); i++) {
+		const struct doc *event = doc_at(events, i);
+
+		if (!reach(s, time_from_doc(event, "at")))
+			return 0;
+		/* In the present, the operator may have cancelled the sweep. */
+		if (happen(s, event, e) && !s->present)
+			return err_prefix(e, "demo/story.yml:%d", doc_line(event));
+	}
+	while (reach(s, clock_wall(s->clock) + AGE_MS))
+		if (age_all(s, e))
+			return -1;
+	return 0;
+}
+
+/* ---- the beginning and the end ---- */
+
+static void on_line_closed(void *arg, int fd, short revents)
+{
+	struct story *s = arg;
+
+	(void)fd;
+	(void)revents;
+	loop_io_del(s->line);
+	s->line = NULL;
+}
+
+/* A review that is cut off would leave its files for visudo in /tmp. */
+static void finish_requests(struct story *s)
+{
+	int64_t end = clock_mono(s->clock) + FINISH_MS;
+
+	while ((s->core->holds || socket_is_busy(s->core->socket)) && clock_mono(s->clock) < end &&
+		server_step(s->server, GLANCE_MS))
+		;
+}
+
+static int start_server(struct story *s, struct err *e)
+{
+	char *repo = path_join(s->spec->folder, FOLDER_REPO);
+	char *state = path_join(s->spec->folder, FOLDER_STATE), *socket = path_join(state, "sock");
+	struct transport **replay;
+
+	s->server = server_new(&(struct serve_spec){.repo = repo,
+				       .state = state,
+				       .socket = socket,
+				       .clock = s->clock,
+				       .on_demand = true},
+		e);
+	free(socket);
+	free(state);
+	free(repo);
+	if (!s->server)
+		return -1;
+	umask(022); /* for the hosts' files; the folder above them is private */
+	s->core = server_core_of(s->server);
+	s->line = loop_io_add(s->core->loop, s->spec->line, POLLIN, on_line_closed, s);
+	replay = &s->core->transports[TRANSPORT_REPLAY];
+	(*replay)->ops->free(*replay);
+	*replay = commands_transport_new(s->core->loop, &s->world);
+	return s->core->estate ? 0 : err_set(e, ERR_INPUT, "demo/ops is not a valid ops repo");
+}
+
+/* As the cockpit would have left it (ui/rows/visit.h). */
+static int write_visit(int64_t at_ms, struct err *e)
+{
+	CLEANUP_FREE char *text = xasprintf("%lld\n%lld\n", (long long)at_ms, (long long)INT64_MAX);
+
+	return file_write(FOLDER_VISIT, text, strlen(text), 0600, e);
+}
+
+static int run(struct story *s, const struct doc *story, struct err *e)
+{
+	const struct doc *events = doc_get(story, "events");
+
+	s->now_ms = time_from_doc(story, "now");
+	jump_to(s, time_from_doc(doc_at(events, 0), "at"));
+	if (folder_fill(s->spec->data, doc_get(s->world.data, "checks"), clock_wall(s->clock), e) ||
+		write_visit(time_from_doc(story, "last_visit"), e) || start_server(s, e) ||
+		store_reserve_proposal_ids(
+			s->core->store, doc_get_int(story, "earlier_proposals", 0), e) ||
+		world_create(&s->world, s->core->estate, e) ||
+		person_init(&s->mira, s->server, FOLDER_OPERATOR, ROLE_OPERATOR, e) ||
+		person_init(&s->wren, s->server, FOLDER_AGENT, ROLE_AGENT, e) || play(s, events, e))
+		return -1;
+	finish_requests(s);
+	return 0;
+}
+
+/* NULL on error. Caller frees. */
+static struct doc *read_data(const char *data, const char *name, struct err *e)
+{
+	CLEANUP_FREE char *path = path_join(data, name);
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct doc *d = NULL;
+
+	if (file_read(&text, path, BUF_MAX_DEFAULT, e) ||
+		yaml_read_foreign(&d, buf_str(&text), text.len, path, e))
+		d = NULL;
+	return d;
+}
+
+int story_play(const struct story_spec *spec, struct err *e)
+{
+	const struct clock *clock = demo_clock_face(spec->clock);
+	CLEANUP(doc_freep) struct doc *hosts = read_data(spec->data, "demo/hosts.yml", e);
+	CLEANUP(doc_freep)
+	struct doc *story = hosts ? read_data(spec->data, "demo/story.yml", e) : NULL;
+	struct story s = {.spec = spec, .clock = clock, .world = {.data = hosts, .clock = clock}};
+	int rc = story ? run(&s, story, e) : -1;
+
+	person_finish(&s.mira);
+	person_finish(&s.wren);
+	server_free(s.server);
+	world_finish(&s.world);
+	return rc;
+}

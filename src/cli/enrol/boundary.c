@@ -1,0 +1,155 @@
+/* The boundary and the watched files with which a host is enrolled. */
+#include "config.h"
+
+#include <fnmatch.h>
+#include <string.h>
+
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/codec/doc.h"
+#include "base/codec/redact/secret.h"
+#include "cli/enrol/steps.h"
+#include "config/runner/boundary.h"
+#include "model/fleet/inspect_topic.h"
+
+#define OFFERED_MAX 200 /* lines */
+
+/* The enrolment cannot see which of these exist. A final * would also match all that is in a folder
+ * to which an account gives such a name. */
+static const char *const key_files[] = {"/root/.ssh/authorized_keys", "/root/.ssh/authorized_keys2",
+	"/home/*/.ssh/authorized_keys", "/home/*/.ssh/authorized_keys2"};
+
+/* The host chose these lines, so take only the kinds that login.sh makes, and none that is as good
+ * as root. */
+static bool may_offer(const char *line, const struct catalogue *c)
+{
+	static const char *const fixed[] = {"read /etc/sudoers", "read /etc/sudoers.d/*",
+		"may package refresh all", "may package upgrade *",
+		"inspect container,container-log *", "inspect log /var/log/nginx/*error.log",
+		"inspect log /var/log/apache2/*error.log"};
+	bool known =
+		(str_starts(line, "may unit restart ") || str_starts(line, "may unit reload ")) &&
+		!strchr(line, '*');
+
+	for (size_t i = 0; i < sizeof fixed / sizeof *fixed; i++)
+		known = known || str_eq(line, fixed[i]);
+	return known && !boundary_line_as_root(line, c) &&
+	       !boundary_check(line, strlen(line), "", c, NULL);
+}
+
+static bool is_plain_path(const char *path)
+{
+	/* Any account can choose a name that the enrolment could not commit. */
+	if (secret_scan("", path, strlen(path), NULL))
+		return false;
+	return watch_pattern_ok(path) && !strpbrk(path, "*#");
+}
+
+/* The boundary line, if any, that a watched path needs because its folder may be closed. */
+static const char *line_for(const char *path)
+{
+	bool is_compose = !fnmatch("*compose*.y*ml", path_base(path), 0);
+	bool closed = is_plain_path(path) && (is_compose || str_eq(path_base(path), ".env")) &&
+		      !str_starts(path, "/opt/") && !str_starts(path, "/srv/");
+
+	if (str_eq(path, CLUSTER_KEYS) || (closed && is_compose))
+		return "read";
+	return closed ? "hash" : NULL;
+}
+
+/* Homes and /root stay closed. */
+static void offer_inspections(struct buf *text, const struct enrol_host *h)
+{
+	/* `*` includes the topic `command`, which cannot be confined without util-linux. */
+	if (strs_has(&h->has, "util-linux"))
+		buf_adds(text, "inspect *");
+	else
+		for (const struct inspect_topic *t = inspect_topics; t->name; t++)
+			buf_addf(text, "%s%s", t == inspect_topics ? "inspect " : ",", t->name);
+	buf_adds(text,
+		"\n"
+		"inspect folder,size / /etc* /home /media* /mnt* /opt* /srv* /tmp* /usr* /var*\n"
+		"inspect variable /etc/default/* /etc/*.env /opt/*.env /srv/*.env\n"
+		"inspect socket *\n"
+		"inspect journal *\n");
+}
+
+static char *offer(const struct enrol *en, const struct enrol_host *h)
+{
+	struct buf text = {0};
+
+	buf_adds(&text, "# What opsdeck's own logins may do on this host, after an approval. "
+			"Anything else\n"
+			"# needs a permit from the approver's login. See opsdeck-runner(7).\n");
+	for (size_t i = 0; i < h->found_lines.n && i < OFFERED_MAX; i++)
+		if (may_offer(h->found_lines.v[i], en->clone.accepted->catalogue))
+			buf_addf(&text, "%s\n", h->found_lines.v[i]);
+	for (size_t i = 0; i < sizeof key_files / sizeof *key_files; i++)
+		buf_addf(&text, "read %s\n", key_files[i]);
+	for (size_t i = 0; i < h->found_watch.n && i < OFFERED_MAX; i++)
+		if (line_for(h->found_watch.v[i]) && !strstr(buf_str(&text), h->found_watch.v[i]))
+			buf_addf(&text, "%s %s\n", line_for(h->found_watch.v[i]),
+				h->found_watch.v[i]);
+	offer_inspections(&text, h);
+	return buf_take(&text);
+}
+
+void enrol_plan_watch(struct enrol_host *h)
+{
+	CLEANUP(strs_finish) struct strs paths = {0};
+	const char *boundary = h->boundary ? h->boundary : "";
+
+	if (h->host->has_found || h->host->scratch_dir)
+		return;
+	for (size_t i = 0; i < h->found_watch.n && i < OFFERED_MAX; i++) {
+		const char *path = h->found_watch.v[i];
+
+		if (is_plain_path(path) && !strs_has(&paths, path) &&
+			(!line_for(path) || !h->boundary || strstr(boundary, path)))
+			strs_add(&paths, path);
+	}
+	for (size_t i = 0; i < sizeof key_files / sizeof *key_files; i++)
+		if (strstr(boundary, key_files[i]))
+			strs_add(&paths, key_files[i]);
+	if (paths.n)
+		doc_set_strs(h->changes, "watch", &paths);
+}
+
+void enrol_plan_boundary(const struct enrol *en, struct enrol_host *h)
+{
+	const struct host *accepted = fleet_host(en->clone.accepted->fleet, h->name);
+	CLEANUP_FREE char *path = xasprintf(BOUNDARY_FOLDER "%s", h->name);
+	CLEANUP_FREE char *lacks = strs_join(&h->lacks, ", ");
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	if (host_is_own_account(h->host))
+		return;
+	if (!estate_dir_read(en->clone.dir, path, &text, NULL)) {
+		if (!boundary_check(buf_str(&text), text.len, path, en->clone.accepted->catalogue,
+			    &h->error))
+			h->boundary = buf_take(&text);
+	} else if (accepted && accepted->boundary) {
+		h->boundary = xstrdup(accepted->boundary);
+	} else if (h->lacks.n) {
+		strs_addf(&h->notes, "lacks %.200s: it is watched, but cannot be changed", lacks);
+	} else {
+		h->boundary = offer(en, h);
+	}
+	if (h->boundary)
+		boundary_warnings(&h->notes, h->boundary, path, en->clone.accepted->catalogue);
+}
+
+void enrol_changed_files(struct strmap *out, const struct enrol *en)
+{
+	const struct enrol_host *h;
+
+	if (!str_eq(buf_str(&en->accepted_text), buf_str(&en->new_text)))
+		strmap_set(out, "fleet.yml", buf_str(&en->new_text));
+	for (size_t i = 0; (h = enrol_next(en, &i));) {
+		const struct host *accepted = fleet_host(en->clone.accepted->fleet, h->name);
+		CLEANUP_FREE char *path = xasprintf(BOUNDARY_FOLDER "%s", h->name);
+
+		if (h->boundary && !(accepted && str_eq(accepted->boundary, h->boundary)))
+			strmap_set(out, path, h->boundary);
+	}
+}

@@ -1,0 +1,385 @@
+/*
+ * Asks the operator which backup repositories a host has. The survey only suggests them, and any
+ * account on the host can cause a suggestion, so nothing is declared without an answer.
+ */
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/file.h"
+#include "base/mem.h"
+#include "cli/console/console.h"
+#include "cli/console/out.h"
+#include "cli/enrol/enrol.h"
+#include "cli/enrol/steps.h"
+#include "config/check/argv.h"
+
+#define NONE "-"
+#define PLAIN "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_./:@+-"
+#define SUGGESTIONS_MAX 16 /* for one program on one host */
+
+static const char introduction[] =
+	"opsdeck opens only the repositories that you declare.\n"
+	"Each needs an account, and a file on the host that has its password: a password\n"
+	"file, or an env file or script, of which only NAME=value lines are read. If a\n"
+	"script takes its password from another file, name that file.\n";
+
+/* Each of these functions returns advice if the value cannot be used, and otherwise NULL. */
+
+static const char *check_location(const char *value)
+{
+	const char *url = strstr(value, "://"), *at = url ? strrchr(url, '@') : NULL;
+
+	if (at && (strstr(value, "http") || memchr(url + 1, ':', (size_t)(at - url))))
+		return "Leave out the login and password. They are taken from the env file.";
+	if (*value != '/' && (*value == '-' || value[strcspn(value, ":/")] != ':'))
+		return "Give an absolute path, or a URL such as sftp:nas:/backup.";
+	if (value[strspn(value, PLAIN)] || strlen(value) > CHECK_ITEM_MAX)
+		return "Write _ for each blank or special character. The exact location is taken "
+		       "from the env file.";
+	return NULL;
+}
+
+static const char *check_account(const char *value)
+{
+	if (*value == '-' || value[strspn(value, PLAIN)] || strpbrk(value, "/:"))
+		return "Give the name of an account on the host.";
+	return NULL;
+}
+
+static const char *check_file(const char *value)
+{
+	if (str_eq(value, NONE) || (path_is_clean_absolute(value) && !value[strspn(value, PLAIN)]))
+		return NULL;
+	return "Give an absolute path without blanks or special characters, or none.";
+}
+
+static const char *check_hours(const char *value)
+{
+	size_t digits = strspn(value, "0123456789");
+
+	if (str_eq(value, NONE) || (!value[digits] && digits <= 5 && *value != '0'))
+		return NULL;
+	return "Give a number, such as 170 for a weekly backup, or auto.";
+}
+
+static const struct field {
+	const char *key, *label, *fallback;
+	const char *unset; /* the operator's word for NONE */
+	const char *(*check)(const char *value);
+} fields[] = {
+	{"name", "Repository", NONE, "none", check_location},
+	{"user", "Account", "root", "none", check_account},
+	{"env_file", "Env file or script", NONE, "none", check_file},
+	{"password_file", "Password file", NONE, "none", check_file},
+	{"hours", "Hours until a backup is late", NONE, "auto", check_hours},
+};
+#define FIELD_COUNT (sizeof fields / sizeof *fields)
+
+/* Return the field's value in the entry, or its fallback, as a text. Caller frees. */
+static char *value_of(const struct doc *entry, const struct field *f)
+{
+	int64_t number = doc_int(doc_get(entry, f->key));
+
+	return number ? xasprintf("%lld", (long long)number)
+		      : xstrdup(doc_get_str(entry, f->key, f->fallback));
+}
+
+/* Ask for one key of the entry, with its present value as the default. Return false at the end of
+ * the input, or if the operator names no repository. */
+static bool ask_field(struct doc *entry, const struct field *f)
+{
+	CLEANUP_FREE char *present = value_of(entry, f);
+	CLEANUP_FREE char *question =
+		xasprintf("  %s [%s]:", f->label, str_eq(present, NONE) ? f->unset : present);
+
+	for (;;) {
+		CLEANUP_FREE char *answer = console_ask(question);
+		const char *value = str_empty(answer) ? present : answer;
+
+		if (str_eq(value, f->unset))
+			value = NONE;
+		if (!answer || (f == fields && str_eq(value, NONE)))
+			return false;
+		if (!f->check(value)) {
+			doc_set_str(entry, f->key, value);
+			return true;
+		}
+		out_printf("  %s\n", f->check(value));
+	}
+}
+
+/* False for an entry that does not say where its password is, not even that it needs none. */
+static bool is_complete(const struct doc *entry)
+{
+	return doc_get(entry, "name") &&
+	       (doc_get(entry, "env_file") || doc_get(entry, "password_file"));
+}
+
+/* Put the entry into `declared`, which maps names to entries. Leave out a file that is "-", unless
+ * the entry would then be incomplete. */
+static void declare(struct doc *declared, const struct doc *entry)
+{
+	struct doc *new = doc_new_map();
+
+	for (const struct field *f = fields; f < fields + FIELD_COUNT; f++) {
+		CLEANUP_FREE char *value = value_of(entry, f);
+
+		if (str_eq(value, NONE))
+			continue;
+		if (f->check == check_hours)
+			doc_set_int(new, f->key, strtol(value, NULL, 10));
+		else
+			doc_set_str(new, f->key, value);
+	}
+	if (!is_complete(new))
+		doc_set_str(new, "password_file", NONE);
+	doc_set(declared, doc_get_str(entry, "name", ""), new);
+}
+
+/* Ask until the operator types one of the words, and return it. NULL at the end of the input. */
+static const char *choose(const char *question, const char *const *words)
+{
+	for (;;) {
+		CLEANUP_FREE char *answer = console_ask(question);
+
+		if (!answer)
+			return NULL;
+		for (size_t i = 0; words[i]; i++)
+			if (str_eq(answer, words[i]))
+				return words[i];
+	}
+}
+
+/* Ask for the keys from `first` on, and declare the result unless the operator names no repository.
+ */
+static void ask_entry(struct doc *declared, const struct doc *draft, const struct field *first)
+{
+	CLEANUP(doc_freep) struct doc *entry = doc_copy(draft);
+	const char *author = doc_get_str(draft, "user", "root");
+
+	for (const struct field *f = first; f < fields + FIELD_COUNT; f++) {
+		const struct doc *old = doc_get(declared, doc_get_str(entry, "name", ""));
+		bool same_account = str_eq(author, doc_get_str(entry, "user", NULL));
+
+		/* What one account has chosen is no default for another. */
+		if (!same_account && !str_eq(author, "root"))
+			doc_set_str(entry, f->key, NONE);
+		if (doc_get(old, f->key))
+			doc_set(entry, f->key, doc_copy(doc_get(old, f->key)));
+		if (!ask_field(entry, f))
+			return;
+	}
+	declare(declared, entry);
+}
+
+/* True if the suggestion is valid, and is not about a repository that is declared already. */
+static bool is_worth_asking(const struct doc *declared, const struct doc *draft)
+{
+	const char *name = doc_get_str(draft, "name", NULL);
+	const char *env_file = doc_get_str(draft, "env_file", NULL);
+	const struct doc *old = name ? doc_get(declared, name) : NULL;
+
+	for (const struct field *f = fields; f < fields + FIELD_COUNT; f++) {
+		CLEANUP_FREE char *value = value_of(draft, f);
+
+		if (doc_get(draft, f->key) && (str_empty(value) || f->check(value)))
+			return false;
+	}
+	for (size_t i = 0; !name && env_file && i < doc_len(declared); i++)
+		if (str_eq(doc_get_str(doc_value(declared, i), "env_file", NULL), env_file))
+			return false;
+	/* One account's job cannot take over the repository of another. */
+	return !old || (!is_complete(old) && str_eq(doc_get_str(old, "user", "root"),
+						     doc_get_str(draft, "user", NULL)));
+}
+
+static void offer(struct doc *declared, const struct doc *draft, const char *program)
+{
+	const char *job = doc_get_str(draft, "job", ""), *answer;
+
+	if (!is_complete(draft) || !doc_get(draft, "user")) {
+		out_printf("A job in %.200s may make backups", job);
+		if (!doc_get(draft, "name") && !str_eq(doc_get_str(draft, "env_file", job), job))
+			out_printf(" with %s", doc_get_str(draft, "env_file", ""));
+		out_printf(
+			".\nIf it uses %s, name its repository. Otherwise answer none.\n", program);
+		ask_entry(declared, draft, fields);
+		return;
+	}
+	out_printf("A job in %.200s suggests:\n", job);
+	for (const struct field *f = fields; f < fields + FIELD_COUNT; f++) {
+		CLEANUP_FREE char *value = value_of(draft, f);
+
+		if (doc_get(draft, f->key))
+			out_printf("  %s: %s\n", f->label, value);
+	}
+	answer = choose("Declare it? Type yes, no or edit:",
+		(const char *const[]){"yes", "no", "edit", NULL});
+	if (str_eq(answer, "yes"))
+		declare(declared, draft);
+	else if (str_eq(answer, "edit"))
+		ask_entry(declared, draft, fields);
+}
+
+/* Let the operator add, change or remove one repository. Return false if they name none. */
+static bool ask_further(struct doc *declared, const char *program)
+{
+	CLEANUP(doc_freep) struct doc *entry = doc_new_map();
+	const char *name, *answer = "change";
+
+	out_printf("Name a %s repository to add, change or remove, or press Enter to continue.\n",
+		program);
+	if (!ask_field(entry, fields))
+		return false;
+	name = doc_get_str(entry, "name", "");
+	if (doc_kind(doc_get(declared, name)) != DOC_NULL)
+		answer = choose("  It is declared already. Type change or remove:",
+			(const char *const[]){"change", "remove", NULL});
+	if (str_eq(answer, "remove"))
+		doc_set(declared, name, doc_new_null());
+	else if (answer)
+		ask_entry(declared, entry, fields + 1);
+	return true;
+}
+
+/* Return a param of the host, with the changes so far, as a map from names to entries. */
+static struct doc *read_list(const struct enrol_host *h, const char *param)
+{
+	CLEANUP(doc_freep) struct doc *params = check_host_params(h->host);
+	const struct doc *changed = doc_get(doc_get(h->changes, "params"), param);
+	const struct doc *list = changed ? changed : doc_get(params, param);
+	struct doc *entries = doc_new_map();
+
+	for (size_t i = 0; i < doc_len(list); i++) {
+		const struct doc *entry = doc_at(list, i);
+		const char *name = doc_get_str(entry, "name", doc_str(entry));
+
+		if (name)
+			doc_set(entries, name, doc_copy(entry));
+	}
+	return entries;
+}
+
+static void set_tag(struct enrol_host *h, const char *tag, bool wanted)
+{
+	CLEANUP(strs_finish) struct strs old = {0}, new = {0};
+
+	if (doc_get(h->changes, "tags"))
+		doc_strs(&old, doc_get(h->changes, "tags"));
+	else
+		host_check_tags(&old, h->host);
+	if (strs_has(&old, tag) == wanted)
+		return;
+	for (size_t i = 0; i < old.n; i++)
+		if (!str_eq(old.v[i], tag))
+			strs_add(&new, old.v[i]);
+	if (wanted)
+		strs_add(&new, tag);
+	doc_set_strs(h->changes, "tags", &new);
+}
+
+/* If the entries differ from the param, add them to the changes. An entry that is null is removed.
+ * The host has the tag of their check as long as any entry is left. */
+static void write_list(
+	struct enrol_host *h, const char *param, const struct doc *entries, const char *tag)
+{
+	CLEANUP(doc_freep) struct doc *before = read_list(h, param);
+	CLEANUP(doc_freep) struct doc *list = doc_new_list();
+	struct doc *params;
+
+	for (size_t i = 0; i < doc_len(entries); i++)
+		if (doc_kind(doc_value(entries, i)) != DOC_NULL)
+			doc_push(list, doc_copy(doc_value(entries, i)));
+	if (doc_equal(before, entries) || (!doc_len(before) && !doc_len(list)))
+		return;
+	params = doc_get(h->changes, "params") ? doc_copy(doc_get(h->changes, "params"))
+					       : doc_new_map();
+	doc_set(params, param, doc_len(list) ? doc_copy(list) : doc_new_null());
+	doc_set(h->changes, "params", params);
+	set_tag(h, tag, doc_len(list));
+}
+
+/* A repository is opened only every few hours. backup-presence notices sooner that it is gone. */
+static void watch_presence(struct enrol_host *h, const char *name, const struct doc *entry)
+{
+	CLEANUP(doc_freep) struct doc *watched = read_list(h, "backup_repos");
+	CLEANUP(doc_freep) struct doc *new = doc_new_map();
+
+	if (*name != '/' || strs_has(&h->host->without, "backup-presence"))
+		return;
+	doc_set_str(new, "name", name);
+	doc_set_str(new, "user", doc_get_str(entry, "user", "root"));
+	doc_set(watched, name, doc_copy(doc_kind(entry) == DOC_NULL ? entry : new));
+	write_list(h, "backup_repos", watched, "backup-presence");
+}
+
+static bool is_settled(const struct doc *declared)
+{
+	for (size_t i = 0; i < doc_len(declared); i++)
+		if (!is_complete(doc_value(declared, i)))
+			return false;
+	return doc_len(declared);
+}
+
+/* Ask about each suggestion, each entry that is incomplete, and then for further repositories. */
+static void interview(struct doc *declared, const struct doc *drafts, const char *program)
+{
+	/* A job that names no repository is probably one that the operator has dealt with. */
+	bool only_named = is_settled(declared);
+
+	for (size_t i = 0; i < doc_len(declared); i++)
+		out_printf("  fleet.yml has %s\n", doc_key(declared, i));
+	for (size_t i = 0; i < doc_len(drafts) && i < SUGGESTIONS_MAX; i++)
+		if (is_worth_asking(declared, doc_at(drafts, i)) &&
+			(!only_named || doc_get(doc_at(drafts, i), "name")))
+			offer(declared, doc_at(drafts, i), program);
+	for (size_t i = 0; i < doc_len(declared); i++) {
+		CLEANUP(doc_freep) struct doc *draft = doc_new_map();
+
+		if (is_complete(doc_value(declared, i)))
+			continue;
+		out_printf("fleet.yml does not say where this repository's password is.\n");
+		doc_set_str(draft, "name", doc_key(declared, i));
+		ask_entry(declared, draft, fields);
+	}
+	while (ask_further(declared, program))
+		continue;
+}
+
+/* `enrol --all` does not ask again about a host whose repositories are settled. */
+static bool should_ask(const struct enrol *en, const struct enrol_host *h, const char *program,
+	const struct doc *declared)
+{
+	if (en->options->assume_yes || !console_is_terminal() || h->implied)
+		return false;
+	if (en->options->host_count == 1)
+		return !en->options->keep_sudo;
+	return doc_len(declared) ? !is_settled(declared) : !strs_has(&h->former_tags, program);
+}
+
+void enrol_declare_repositories(const struct enrol *en, struct enrol_host *h)
+{
+	for (size_t i = 0; i < doc_len(h->repositories); i++) {
+		const char *program = doc_key(h->repositories, i);
+		CLEANUP_FREE char *param = xasprintf("%s_repos", program);
+		CLEANUP(doc_freep)
+		struct doc *before = read_list(h, param), *declared = doc_copy(before);
+
+		if (should_ask(en, h, program, declared)) {
+			out_printf("\n%s has %s. %s", h->name, program, introduction);
+			interview(declared, doc_value(h->repositories, i), program);
+		}
+		write_list(h, param, declared, program);
+		for (size_t k = 0; k < doc_len(declared); k++)
+			if (k >= doc_len(before) ||
+				!doc_equal(doc_value(before, k), doc_value(declared, k)))
+				watch_presence(h, doc_key(declared, k), doc_value(declared, k));
+		if (!doc_len(declared))
+			strs_addf(&h->gaps,
+				"%s: no repository is declared; `opsdeck host enrol HOST` asks for "
+				"them, unless you give --yes",
+				program);
+	}
+}

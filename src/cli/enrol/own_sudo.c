@@ -1,0 +1,200 @@
+#include "config.h"
+
+#include "cli/enrol/own_sudo.h"
+
+#include <poll.h>
+#include <signal.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/clock.h"
+#include "base/event/child.h"
+#include "base/mem.h"
+#include "cli/console/console.h"
+#include "cli/enrol/own_ssh.h"
+
+#define PROMPT "<opsdeck:password>"
+#define STARTED "<opsdeck:started>"
+#define DEADLINE_MS 120000 /* for an answer to what we sent */
+#define OUTPUT_MAX ((size_t)1 << 20)
+#define ARGUMENT_MAX ((size_t)32 << 10) /* Linux allows 128 KiB */
+
+struct dialogue {
+	struct own_sudo *shared;
+	const char *name;
+	const struct machine *machine;
+	int to, from;
+	int64_t end_ms;
+	struct buf output; /* since the last prompt */
+	int prompts;
+	char *script; /* one that is too long for an argument: it is sent once the shell has started
+		       */
+};
+
+static bool is_ready(const struct dialogue *d, int fd, short events)
+{
+	int64_t left = d->end_ms - clock_mono(clock_system());
+
+	return left > 0 && poll(&(struct pollfd){.fd = fd, .events = events}, 1, (int)left) > 0;
+}
+
+/* A failure shows in the command's output. */
+static void send_text(struct dialogue *d, const char *text)
+{
+	void (*was)(int) = signal(SIGPIPE, SIG_IGN);
+
+	d->end_ms = clock_mono(clock_system()) + DEADLINE_MS;
+	for (ssize_t n = 0; n >= 0 && *(text += n) && is_ready(d, d->to, POLLOUT);)
+		n = write(d->to, text, strlen(text));
+	signal(SIGPIPE, was);
+}
+
+/* Return the place for the machine's own password; with `make` false, NULL if it has none. */
+static char *own_password(struct own_sudo *s, const struct machine *m, bool make)
+{
+	struct own_password *p = s->others;
+
+	while (p && p->machine != m)
+		p = p->next;
+	if (!p && make) {
+		p = xcalloc(1, sizeof *p);
+		*p = (struct own_password){.next = s->others, .machine = m};
+		s->others = p;
+	}
+	return p ? p->text : NULL;
+}
+
+/* Offer the shared password once. What is typed after that is for this host alone. */
+static int answer_prompt(struct dialogue *d, struct err *e)
+{
+	bool first = !d->prompts++, given;
+	char *own = own_password(d->shared, d->machine, !first);
+	char *password = own ? own : d->shared->password;
+	CLEANUP_FREE char *question =
+		first ? xasprintf("sudo password (for %s, and offered once to each further host):",
+				d->name)
+		      : xasprintf("%s refused that. sudo password for this host only:", d->name);
+
+	if (d->shared->withhold)
+		return err_set(
+			e, ERR_REFUSED, "sudo wants a password, but %s", d->shared->withhold);
+	if (!first && !d->shared->worked) /* perhaps a typing error */
+		explicit_bzero(d->shared->password, PASSWORD_MAX);
+	if (!first)
+		explicit_bzero(own, PASSWORD_MAX);
+	prctl(PR_SET_DUMPABLE, 0); /* keep it from core files and the account's other programs */
+	given = *password || console_ask_secret(question, password, PASSWORD_MAX);
+	send_text(d, password);
+	buf_reset(&d->output);
+	return given ? 0 : err_set(e, ERR_REFUSED, "sudo wants a password: type it on a terminal");
+}
+
+static int converse(struct dialogue *d, bool as_root, struct err *e)
+{
+	while (!d->output.overflow && is_ready(d, d->from, POLLIN)) {
+		char chunk[4096];
+		ssize_t n = read(d->from, chunk, sizeof chunk);
+		bool in_sudo;
+
+		if (n <= 0)
+			return 0;
+		buf_add(&d->output, chunk, (size_t)n);
+		if (d->script && strstr(buf_str(&d->output), STARTED)) {
+			send_text(d, d->script);
+			free(TAKE(d->script));
+			close(d->to);
+			d->to = -1;
+		}
+		in_sudo = as_root && !strstr(buf_str(&d->output), STARTED);
+		if (in_sudo && strstr(buf_str(&d->output), PROMPT) && answer_prompt(d, e))
+			return -1;
+	}
+	own_ssh_error(e, ERR_TIMEOUT, buf_str(&d->output));
+	return err_prefix(e, "it did not finish");
+}
+
+/* With `script` NULL, the shell reads it from its input. */
+static void write_call(struct buf *out, const struct own_sudo *s, const char *script, bool as_root)
+{
+	CLEANUP_FREE char *inner =
+		script ? xasprintf("exec </dev/null; echo '" STARTED "'\n%s", script)
+		       : xstrdup("echo '" STARTED "'; eval \"$(cat)\" </dev/null");
+
+	buf_adds(out, "exec ");
+	if (as_root)
+		buf_addf(out, "sudo %s-S -p '" PROMPT "' -- ", s->forget_tickets ? "-k " : "");
+	buf_adds(out, "/bin/sh -c ");
+	shell_quote(out, inner);
+	buf_adds(out, " 2>&1");
+}
+
+static int judge_end(const struct dialogue *d, int status, struct err *e)
+{
+	const char *output = buf_str(&d->output), *started = strstr(output, STARTED "\n");
+
+	if (started && d->prompts == 1 && !own_password(d->shared, d->machine, false))
+		d->shared->worked = true;
+	if (started)
+		return status ? own_ssh_error(e, ERR_FAIL, started + strlen(STARTED)) : 0;
+	if (strstr(output, " is not allowed to ") || strstr(output, " is not in the sudoers"))
+		return err_set(e, ERR_REFUSED, "sudo gives you no root shell there");
+	return own_ssh_error(e, ERR_REFUSED, output);
+}
+
+static void forget_others(struct own_sudo *s)
+{
+	while (s->others) {
+		struct own_password *p = s->others;
+
+		s->others = p->next;
+		explicit_bzero(p, sizeof *p);
+		free(p);
+	}
+}
+
+int own_sudo_run(struct own_sudo *s, const struct machine *m, const char *name, const char *script,
+	bool as_root, struct buf *output, struct err *e)
+{
+	struct dialogue d = {.shared = s, .name = name, .machine = m, .output.max = OUTPUT_MAX};
+	CLEANUP(buf_finish) struct buf call = {0}, input = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
+	bool is_long = strlen(script) > ARGUMENT_MAX;
+	int rc, status = -1;
+	pid_t pid;
+
+	if (m ? str_eq(m->at.user, "root") : !geteuid())
+		as_root = false;
+	write_call(&call, s, is_long ? NULL : script, as_root);
+	/* Keep what the host and ssh print on stderr away from the terminal. */
+	strs_split(&argv, "/bin/sh\n-c\nexec \"$@\" 2>&1\nsh", '\n');
+	own_ssh_command(&argv, &input, m, OWN_SSH_BATCH, buf_str(&call));
+	if (child_pipe(&pid, &d.to, &d.from, (const char *const *)argv.v,
+		    (const char *const *)environ, e))
+		return -1;
+	/* In braces, so that nothing runs if it is cut short. */
+	d.script = is_long ? xasprintf("{\n%s\n}\n", script) : NULL;
+	send_text(&d, buf_str(&input));
+	rc = converse(&d, as_root, e);
+	free(d.script);
+	if (d.to >= 0)
+		close(d.to);
+	close(d.from);
+	if (rc)
+		kill(pid, SIGKILL);
+	waitpid(pid, &status, 0);
+	rc = rc ? -1 : judge_end(&d, status, e);
+	if (output)
+		buf_adds(output, buf_str(&d.output));
+	buf_finish(&d.output);
+	if (!s->remember)
+		forget_others(s);
+	return rc;
+}
+
+void own_sudo_finish(struct own_sudo *s)
+{
+	forget_others(s);
+	explicit_bzero(s, sizeof *s);
+}

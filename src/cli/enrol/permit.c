@@ -1,0 +1,252 @@
+#include "config.h"
+
+#include "cli/enrol/permit.h"
+
+#include <unistd.h>
+
+#include "base/event/child.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/codec/doc.h"
+#include "base/codec/fields.h"
+#include "config/load.h"
+#include "cli/console/console.h"
+#include "cli/console/out.h"
+#include "cli/enrol/fetch.h"
+#include "cli/enrol/own_ssh.h"
+#include "cli/enrol/own_sudo.h"
+#include "config/fleet/fleet.h"
+#include "config/proposal/job.h"
+#include "config/proposal/review.h"
+#include "config/runner/runner.h"
+#include "model/proposal/proposal.h"
+#include "io/ssh/hostkey/known_hosts.h"
+
+#define SSH_PORT 22
+
+struct permit_session {
+	struct own_sudo sudo;
+	int logins_left;
+	struct doc *routes; /* by host, for those that have got a permit */
+};
+
+/* ---- is this what was approved? ---- */
+
+static int read_job(struct job *job, const struct doc *entry, struct err *e)
+{
+	const struct doc *text = doc_get(entry, "job");
+
+	if (job_decode(job, doc_get_str(entry, "job", ""), doc_str_len(text), e))
+		return -1;
+	return name_is_valid(job->host) ? 0 : err_set(e, ERR_INPUT, "the job names no host");
+}
+
+/* Only what the operator typed decides this: a server cannot ask for their login by itself. */
+static int check_jobs(const struct doc *args, const struct doc *answer, struct err *e)
+{
+	const struct doc *list = doc_get(answer, "permit");
+	CLEANUP(review_finish) struct review review = {0};
+	CLEANUP_FREE bool *used = NULL;
+	CLEANUP(strmap_finish) struct strmap secrets = {0};
+
+	if (!str_ends(doc_get_str(args, "typed", ""), CONFIRM_PERSONAL) || doc_get(args, "nonce"))
+		return err_set(
+			e, ERR_REFUSED, "the server asks for a permit that you did not agree to");
+	if (!str_eq(doc_get_str(answer, "review_hash", ""), doc_get_str(args, "review_hash", NULL)))
+		return err_set(e, ERR_REFUSED, "the server asks for a permit for another review");
+	if (review_from_answer(&review, answer, e))
+		return -1;
+	strmap_from_doc(&secrets, doc_get(args, "secrets"));
+	used = xcalloc(review.line_count + 1, sizeof *used);
+	for (size_t i = 0; i < doc_len(list); i++) {
+		CLEANUP(job_finish) struct job job = {0};
+
+		if (read_job(&job, doc_at(list, i), e) ||
+			job_check_review(&job, &review, &secrets, used, e))
+			return -1;
+	}
+	return 0;
+}
+
+/* ---- the way to a host ---- */
+
+/* Follow ssh if it knows the name, and otherwise the route, as the enrolment does. */
+static struct machine *find_machine(
+	struct own_ssh *ssh, const struct doc *route, size_t at, struct err *e)
+{
+	const struct doc *d = doc_at(route, at);
+	int64_t port = doc_get_int(d, "port", 0);
+	CLEANUP(hop_finish) struct hop to = {0};
+	struct machine *via = NULL;
+
+	doc_strs(&to.formerly, doc_get(d, "formerly"));
+	to.name = xstrdup(own_ssh_alias_at(
+		ssh, doc_get_str(d, "name", ""), &to.formerly, doc_get_str(d, "address", "")));
+	if (to.name)
+		return own_ssh_find(ssh, &to, NULL, e);
+	to.name = xstrdup(doc_get_str(d, "address", ""));
+	to.user = xstrdup(doc_get_str(d, "login", NULL));
+	to.port = port == SSH_PORT ? 0 : (int)(port & 0xffff);
+	if (!fleet_is_address(to.name) || (to.user && !load_is_login(to.user)) || at > HOPS_MAX) {
+		err_set(e, ERR_INPUT, "the server names no valid way to it");
+		return NULL;
+	}
+	if (at && !(via = find_machine(ssh, route, at - 1, e)))
+		return NULL;
+	return own_ssh_find(ssh, &to, via, e);
+}
+
+/* Trust the operator's keys for the machine, or else the server's. */
+static int trust(struct machine *m, const struct doc *route, bool *is_own, struct err *e)
+{
+	buf_reset(&m->keys);
+	own_ssh_known_keys(&m->keys, m);
+	*is_own = known_hosts_skip_revoked(buf_str(&m->keys));
+	for (size_t i = 0; !*is_own && i < doc_len(route); i++) {
+		const struct doc *d = doc_at(route, i);
+
+		if (str_eq(doc_get_str(d, "address", ""), m->at.address) &&
+			doc_get_int(d, "port", 0) == m->at.port)
+			buf_adds(&m->keys, doc_get_str(d, "keys", ""));
+	}
+	return own_ssh_trust(m, e);
+}
+
+/* Open the connection here if ssh may have to ask for a passphrase. A failure shows later. */
+static void log_in(const struct machine *m)
+{
+	CLEANUP(child_result_finish) struct child_result r = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
+	CLEANUP(buf_finish) struct buf input = {0};
+	struct err ignored;
+
+	strs_split(&argv, "/bin/sh\n-c\nexec \"$@\" >/dev/null 2>&1\nsh", '\n');
+	own_ssh_command(&argv, &input, m, OWN_SSH_ASK, ":");
+	if (child_run(&r,
+		    &(struct child_spec){.argv = (const char *const *)argv.v,
+			    .env = (const char *const *)environ,
+			    .input = input.data,
+			    .input_len = input.len,
+			    .terminal = true},
+		    &ignored))
+		return;
+}
+
+/* ---- the permits ---- */
+
+static int run_as_root(struct own_ssh *ssh, struct own_sudo *sudo, const struct doc *route,
+	const char *host, const char *script, struct err *e)
+{
+	struct machine *m = doc_len(route) ? find_machine(ssh, route, doc_len(route) - 1, e) : NULL;
+	CLEANUP_FREE char *place = NULL;
+	bool is_own = true, hop_is_own;
+
+	if (m && !str_eq(doc_get_str(doc_at(route, doc_len(route) - 1), "name", ""), host))
+		return err_set(e, ERR_REFUSED, "the server names the way to another host");
+	if (doc_len(route) && (!m || trust(m, route, &is_own, e)))
+		return -1;
+	for (struct machine *via = m ? m->via : NULL; via; via = via->via)
+		if (trust(via, route, &hop_is_own, e))
+			return -1;
+	/* A server that was taken over could name a machine of its own. */
+	sudo->withhold =
+		is_own ? NULL
+		       : "its host key is not in your known_hosts: log in to it once with ssh";
+	if (m && is_own && console_is_terminal())
+		log_in(m);
+	/* Unless ssh knows the name, the address is only the server's word: show it. */
+	place = m && !own_ssh_alias(ssh, host) ? xasprintf("%s (%s)", host, m->at.address)
+					       : xstrdup(host);
+	return own_sudo_run(sudo, m, place, script, true, NULL, e);
+}
+
+static int leave_one(struct permit_session *s, struct own_ssh *ssh, const struct doc *entry,
+	int64_t seconds, struct err *e)
+{
+	const struct doc *text = doc_get(entry, "job"), *route = doc_get(entry, "route");
+	CLEANUP(job_finish) struct job job = {0};
+	CLEANUP_FREE char *script = NULL;
+	char hash[SHA256_HEX];
+
+	if (read_job(&job, entry, e))
+		return -1;
+	sha256_hex(hash, doc_str(text), doc_str_len(text));
+	script = xasprintf(RUNNER " permit %s %lld %s", hash, (long long)seconds, job.host);
+	if (run_as_root(ssh, &s->sudo, route, job.host, script, e))
+		return err_prefix(e, "cannot leave a permit on %s", job.host);
+	s->logins_left += 2;
+	doc_set(s->routes, job.host, route ? doc_copy(route) : doc_new_list());
+	return 0;
+}
+
+static int leave_all(
+	struct permit_session *s, struct doc *args, const struct doc *answer, struct err *e)
+{
+	const struct doc *list = doc_get(answer, "permit");
+	struct own_ssh *ssh;
+	int rc = 0;
+
+	if (check_jobs(args, answer, e) || own_ssh_new(&ssh, NULL, e))
+		return -1;
+	for (size_t i = 0; !rc && i < doc_len(list); i++)
+		rc = leave_one(s, ssh, doc_at(list, i), doc_get_int(answer, "seconds", 0), e);
+	own_ssh_free(ssh);
+	if (!doc_get_bool(answer, "asks_again", false))
+		own_sudo_finish(&s->sudo);
+	if (!rc)
+		doc_set_str(args, "nonce", doc_get_str(answer, "nonce", ""));
+	return rc;
+}
+
+/* ---- logging in again ---- */
+
+/* Only where the operator has left a permit for this change, and not more often than a change and
+ * its rollback need. Put the first failure into `args`. */
+static void log_in_again(struct permit_session *s, struct doc *args, const struct doc *hosts)
+{
+	struct own_ssh *ssh = NULL;
+	struct err e = {0};
+	int rc = own_ssh_new(&ssh, NULL, &e);
+
+	/* Where a key is no longer accepted, ssh may ask for a password. */
+	if (console_is_terminal())
+		out_note("making sure that you can still log in; if you cannot, press Ctrl-C to "
+			 "roll back");
+	s->sudo.forget_tickets = true;
+	for (size_t i = 0; !rc && i < doc_len(hosts); i++) {
+		const char *host = doc_str(doc_at(hosts, i));
+		const struct doc *route = host ? doc_get(s->routes, host) : NULL;
+
+		doc_set_str(args, "host", host);
+		rc = route && s->logins_left-- > 0
+			     ? run_as_root(ssh, &s->sudo, route, host, ":", &e)
+			     : err_set(&e, ERR_REFUSED, "no permit was left there");
+	}
+	own_ssh_free(ssh);
+	doc_set(args, "error", doc_new_str(rc ? e.msg : NULL));
+}
+
+int permit_answer(struct permit_session **session, enum request *request, struct doc *args,
+	const struct doc *answer, struct err *e)
+{
+	if (!*session) {
+		*session = xcalloc(1, sizeof **session);
+		(*session)->routes = doc_new_map();
+	}
+	if (doc_get(answer, "fetch"))
+		return fetch_secrets(args, answer, e) ? err_prefix(e, "not approved") : 0;
+	if (doc_get(answer, "permit"))
+		return leave_all(*session, args, answer, e) ? err_prefix(e, "not approved") : 0;
+	log_in_again(*session, args, doc_get(answer, "login"));
+	*request = REQUEST_CONFIRM;
+	return 0;
+}
+
+void permit_session_free(struct permit_session *s)
+{
+	if (!s)
+		return;
+	own_sudo_finish(&s->sudo);
+	doc_free(s->routes);
+	free(s);
+}

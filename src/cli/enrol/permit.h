@@ -1,0 +1,33 @@
+/*
+ * Leaves the permits that the server asks for after an approval, with the operator's own ssh and
+ * sudo. The server is not trusted: it gets a permit only for what its review has shown. After
+ * a change that could lock the operator out, tries that login again.
+ */
+#ifndef OPSDECK_ENROL_PERMIT_H
+#define OPSDECK_ENROL_PERMIT_H
+
+#include "model/permissions.h"
+#include "base/err.h"
+
+struct doc;
+struct permit_session;
+
+/*
+ * Do what an answer to an approval asks for, and change request and arguments into the ones to send
+ * next. May ask for passwords on the terminal. *session is NULL at first, and is kept until the
+ * approval has its last answer.
+ *
+ * "permit": [{job, route}], with `seconds`, `nonce` and the review: leave the permits. After a
+ * failure, some hosts may have a permit for a job that will never come.
+ *
+ * "fetch": [NAME...], with the review: add these secrets to the arguments; see fetch.h.
+ *
+ * "login": [HOST...]: log in there again, with new connections, and try sudo. A failure of that is
+ * no error here: it goes to the server, which rolls the change back.
+ */
+int permit_answer(struct permit_session **session, enum request *request, struct doc *args,
+	const struct doc *answer, struct err *e) WARN_UNUSED;
+/* Wipes the sudo password. NULL is allowed. */
+void permit_session_free(struct permit_session *s);
+
+#endif

@@ -1,0 +1,294 @@
+#include "config.h"
+
+#include <stdlib.h>
+
+#include "base/clock.h"
+#include "base/event/loop.h"
+#include "base/mem.h"
+#include "base/codec/yaml.h"
+#include "cli/enrol/enrol.h"
+#include "cli/enrol/steps.h"
+#include "config/check/argv.h"
+#include "config/fleet/fleet.h"
+#include "config/fleet/settings.h"
+#include "config/sudo/sudoers.h"
+#include "cli/import/scan_plan.h"
+#include "io/local.h"
+#include "cli/setup/accounts.h"
+
+#define HISTORY_MAX 10000 /* commits */
+#define FLEET_MAX ((size_t)8 << 20)
+
+/* ---- what the hosts run ---- */
+
+static void launch(
+	void *arg, const struct transport_spec *spec, struct strs *argv, struct buf *input)
+{
+	const struct enrol_host *h;
+
+	for (size_t i = 0; (h = enrol_next(arg, &i));)
+		if (h->host == spec->host)
+			own_ssh_command(argv, input, h->machine, OWN_SSH_BATCH, spec->script);
+}
+
+static int scan(struct enrol *en, struct err *e)
+{
+	struct scan_spec spec = {.loop = loop_new(clock_system()),
+		.catalogue = en->clone.accepted->catalogue,
+		.self = en->options->self,
+		.hosts = xcalloc(en->host_count + 1, sizeof *spec.hosts)};
+	struct enrol_host *h;
+	int rc;
+
+	spec.transport = local_transport_new(
+		&(struct local_config){.loop = spec.loop, .launch = launch, .arg = en});
+	for (size_t i = 0; (h = enrol_next(en, &i));) {
+		h->scan.host = h->host;
+		spec.hosts[spec.host_count++] = &h->scan;
+	}
+	rc = scan_hosts(&spec, e);
+	for (size_t i = 0; (h = enrol_next(en, &i));)
+		h->error = h->scan.error;
+	spec.transport->ops->free(spec.transport);
+	loop_free(spec.loop);
+	free(spec.hosts);
+	return rc;
+}
+
+/* A list that is set stays as it is, since the operator may have taken entries out of it. */
+static void note_unlisted(struct enrol_host *h, const char *check, const struct doc *answers)
+{
+	CLEANUP(doc_freep) struct doc *set = check_host_params(h->host);
+
+	for (size_t i = 0; i < doc_len(answers); i++) {
+		const struct doc *found = doc_get(doc_value(answers, i), "value"),
+				 *list = doc_get(set, doc_key(answers, i));
+
+		for (size_t k = 0; doc_kind(list) == DOC_LIST && k < doc_len(found); k++) {
+			const char *name =
+				doc_get_str(doc_at(found, k), "name", doc_str(doc_at(found, k)));
+
+			if (name && !check_each_item(list, name))
+				strs_addf(&h->gaps, "%s: %.200s is not in the param %s", check,
+					name, doc_key(answers, i));
+		}
+	}
+}
+
+static void note_gaps(struct enrol_host *h, const struct catalogue *all, const struct scan_plan *p)
+{
+	for (const struct check *c = all->checks; c && c < all->checks + all->check_count; c++)
+		if (c->detect_script && check_is_chosen(c, h->host))
+			note_unlisted(h, c->name, doc_get(h->scan.checks, c->name));
+	for (const struct scan_tag *t = p->tags; t && t < p->tags + p->tag_count; t++)
+		if (t->verdict == SCAN_NEEDS && t->why && !strs_has(&h->explained, t->checks.v[0]))
+			strs_addf(&h->gaps, "%s: %s", t->checks.v[0], t->why);
+		else if (t->verdict == SCAN_REMOVED)
+			strs_addf(&h->gaps,
+				"the tag %s fits, but was removed from fleet.yml and stays out",
+				t->tag);
+	for (size_t i = 0; i < p->gap_count; i++) {
+		const struct scan_gap *g = &p->gaps[i];
+		const char *more = g->why ? g->why : g->about;
+
+		if (strs_has(&h->explained, g->check))
+			continue;
+		strs_addf(&h->gaps, "%s: the param %s is not set%s%s", g->check, g->param,
+			more ? ": " : "", more ? more : "");
+		if (!g->why)
+			strs_add(&h->explained, g->check);
+	}
+}
+
+/* Add the tags that the hosts had in a commit. Hosts that it lacks are added to `done`. */
+static void add_former_tags(const struct enrol *en, const char *commit, struct strs *done)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct enrol_host *h;
+	struct fleet *fleet;
+	struct err e;
+
+	if (!repo_read(en->clone.repo, commit, "fleet.yml", FLEET_MAX, &text, &e) &&
+		!fleet_read(&fleet, buf_str(&text), text.len, "fleet.yml", &e)) {
+		for (size_t i = 0; (h = enrol_next(en, &i));) {
+			const struct host *then = fleet_host(fleet, h->name);
+
+			if (strs_has(done, h->name))
+				continue;
+			if (then)
+				host_check_tags(&h->former_tags, then);
+			else
+				strs_add(done, h->name);
+		}
+		fleet_free(fleet);
+	}
+}
+
+static int find_former_tags(const struct enrol *en, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs versions = {0}, done = {0};
+	struct repo_commit *log;
+	size_t n;
+
+	if (repo_log(en->clone.repo, en->clone.head.tip, HISTORY_MAX, &log, &n, e))
+		return -1;
+	for (size_t i = 0; i < n && done.n < en->host_count; i++) {
+		char id[REPO_ID_HEX];
+
+		if (repo_blob(en->clone.repo, log[i].id, "fleet.yml", id, NULL) ||
+			strs_has(&versions, id))
+			continue;
+		strs_add(&versions, id);
+		add_former_tags(en, log[i].id, &done);
+	}
+	repo_commits_free(log, n);
+	return 0;
+}
+
+static void plan_checks(const struct enrol *en, struct enrol_host *h)
+{
+	CLEANUP(doc_freep) struct doc *answer = doc_new_map();
+	CLEANUP(strs_finish) struct strs tags = {0}, off = {0};
+	struct scan_plan p;
+
+	doc_set_strs(answer, "paths", &h->scan.paths);
+	doc_set(answer, "checks", doc_copy(h->scan.checks));
+	scan_plan_make(&p, en->clone.accepted->catalogue, h->host, answer, &h->former_tags);
+	host_check_tags(&tags, h->host);
+	strs_copy(&tags, &p.add_tags);
+	if (p.add_tags.n)
+		doc_set_strs(h->changes, "tags", &tags);
+	strs_copy(&off, &h->host->without);
+	strs_copy(&off, &p.add_without);
+	if (p.add_without.n)
+		settings_set_without(h->changes, h->host, &off);
+	if (doc_len(p.add_params))
+		doc_set(h->changes, "params", doc_copy(p.add_params));
+	note_gaps(h, en->clone.accepted->catalogue, &p);
+	scan_plan_finish(&p);
+}
+
+/* ---- logins and sudo ---- */
+
+/* A host that is enrolled for looking only stays so unless the command line names it. */
+static bool plan_sudo(const struct enrol *en, struct enrol_host *h)
+{
+	bool none = h->host->sudo == SUDO_NONE;
+
+	if (en->options->no_sudo && !(h->implied && h->host->has_found))
+		none = true;
+	else if (!h->implied && !en->options->all && !en->options->keep_sudo)
+		none = false;
+	if (none && h->host->has_found && host_uses_sudo(h->host))
+		strs_add(&h->notes, SUDOERS_FILE " is no longer used: remove it there");
+	if (!none && !strs_has(&h->has, "sudo") && !str_eq(h->login, "root")) {
+		strs_add(&h->notes, "has no sudo: enrolled for looking only");
+		none = true;
+	}
+	if (!none && h->host->sudo == SUDO_NONE)
+		strs_add(&h->notes, "gives up `sudo: none`: to keep that, enrol it with --no-sudo");
+	if (!none && h->machine && strs_has(&h->has, "runner") && !h->host->has_found)
+		strs_add(&h->notes, "has opsdeck's files already: if another bastion watches it, "
+				    "that one will be locked out");
+	if (h->host->sudo != (none ? SUDO_NONE : SUDO_LINES))
+		doc_set_str(h->changes, "sudo", none ? "none" : NULL);
+	return !none;
+}
+
+static bool can_have_accounts(struct enrol_host *h)
+{
+	if (!str_eq(h->login, "root"))
+		return true;
+	if (!strs_has(&h->has, "sudo") || !strs_has(&h->has, "useradd"))
+		return false;
+	if (!strs_has(&h->barred, SETUP_READ) && !strs_has(&h->barred, SETUP_APPLY))
+		return true;
+	strs_add(&h->notes, "the server logs in as root, because sshd's AllowUsers or AllowGroups "
+			    "lacks " SETUP_READ " or " SETUP_APPLY);
+	return false;
+}
+
+static void check_jump_account(const struct enrol *en, struct enrol_host *h)
+{
+	CLEANUP(strmap_finish) struct strmap lines = {0};
+
+	enrol_key_lines(&lines, en, h);
+	if (strmap_get(&lines, "jump") && strs_has(&h->barred, JUMP_ACCOUNT))
+		err_set(&h->error, ERR_REFUSED,
+			"it is a jump host, and root's key must not forward: add " JUMP_ACCOUNT
+			" to sshd's AllowUsers or AllowGroups there");
+}
+
+/*
+ * Keep accounts that were made for opsdeck. A server with its own keys gets such accounts where
+ * sudo can create them; otherwise it logs in as the operator does. `top` is the present fleet.yml.
+ */
+static void plan_logins(
+	const struct enrol *en, struct enrol_host *h, bool sudo, const struct doc *top)
+{
+	static const char *const accounts[IDENTITY_COUNT] = {SETUP_READ, SETUP_APPLY};
+	char *const *user = h->host->user;
+	bool named = !str_eq(user[IDENTITY_READ], user[IDENTITY_APPLY]) &&
+		     !str_eq(user[IDENTITY_READ], h->login);
+	/* Accounts on a new host that merely have the default names belong to another server. */
+	bool chosen = doc_get(top, "identities") || doc_get(doc_get(top, "hosts"), h->name);
+	bool make = doc_len(en->server_keys) && sudo && can_have_accounts(h);
+
+	/* A login that came from fleet.yml is needed again for the next run. One from an ssh_config
+	 * would be wrong for colleagues, if the server has any. */
+	if (!h->host->personal && !str_eq(h->login, en->me) &&
+		(!doc_len(en->server_keys) ||
+			!own_ssh_alias_at(en->ssh, h->name, &h->host->formerly, h->host->address)))
+		doc_set_str(h->changes, "personal", h->login);
+	if (!h->machine || (named && (make || (chosen && strs_has(&h->has, "accounts")))))
+		return;
+	for (int i = 0; i < IDENTITY_COUNT; i++)
+		doc_set_str(
+			h->changes, identity_name((enum identity)i), make ? accounts[i] : h->login);
+}
+
+/* This depends on the checks that the host has by now. */
+static void plan_found(const struct enrol *en, struct enrol_host *h)
+{
+	struct doc *found = doc_new_list();
+	CLEANUP(strs_finish) struct strs paths = {0};
+
+	sudoers_paths(&paths, en->clone.accepted->catalogue, h->host);
+	for (size_t i = 0; i < paths.n; i++)
+		if (strs_has(&h->scan.paths, paths.v[i]))
+			doc_push_str(found, paths.v[i]);
+	doc_set(h->changes, "found", found);
+}
+
+int enrol_plan(struct enrol *en, struct err *e)
+{
+	struct enrol_host *h;
+	CLEANUP(doc_freep) struct doc *top = NULL;
+
+	if (scan(en, e) || find_former_tags(en, e) ||
+		yaml_read(&top, buf_str(&en->work_text), en->work_text.len, "fleet.yml", e))
+		return -1;
+	for (size_t i = 0; (h = enrol_next(en, &i));) {
+		bool sudo;
+
+		h->changes = doc_copy(h->route);
+		sudo = plan_sudo(en, h);
+		enrol_survey(en, h, sudo);
+		if (h->error.code)
+			continue;
+		plan_logins(en, h, sudo, top);
+		plan_checks(en, h);
+		enrol_declare_repositories(en, h);
+		if (sudo)
+			enrol_plan_boundary(en, h);
+		if (!doc_get(doc_get(doc_get(top, "hosts"), h->name), "watch"))
+			enrol_plan_watch(h);
+	}
+	if (enrol_make_fleet(en, e))
+		return -1;
+	for (size_t i = 0; (h = enrol_next(en, &i));) {
+		plan_found(en, h);
+		check_jump_account(en, h);
+	}
+	return enrol_make_fleet(en, e);
+}

@@ -1,0 +1,221 @@
+#include "config.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/mem.h"
+#include "client/client.h"
+#include "cli/repo/rename.h"
+#include "cli/console/out.h"
+#include "cli/enrol/enrol.h"
+#include "cli/enrol/own_sudo.h"
+#include "cli/enrol/steps.h"
+#include "config/fleet/fleet.h"
+#include "config/runner/runner.h"
+#include "config/gate/install.h"
+#include "config/sudo/sudoers.h"
+
+#define HISTORY_MAX 10000 /* commits */
+#define UNITS "/etc/systemd/system"
+
+/* The sudoers file comes first: no line may name a file that is missing. */
+#define INSTALLED                                                                                  \
+	SUDOERS_FILE " /var/lib/opsdeck-sudo " RUNNER_DIR " /var/lib/opsdeck-host " UNITS          \
+		     "/opsdeck-boot.service " UNITS                                                \
+		     "/multi-user.target.wants/opsdeck-boot.service"
+
+static const char remove_script[] =
+#include "host/remove.sh.inc"
+	;
+
+/* Take the last fleet.yml that had the host as the text to work from. */
+static int find_entry(struct enrol *en, const char *name, struct err *e)
+{
+	const struct clone *c = &en->clone;
+	char seen[REPO_ID_HEX] = "", id[REPO_ID_HEX];
+	struct repo_commit *log;
+	bool found = false;
+	size_t n;
+
+	if (repo_log(c->repo, c->head.tip, HISTORY_MAX, &log, &n, e))
+		return -1;
+	for (size_t i = 0; i < n && !found; i++) {
+		CLEANUP(fleet_freep) struct fleet *then = NULL;
+		struct buf *text = &en->work_text;
+
+		if (repo_blob(c->repo, log[i].id, "fleet.yml", id, NULL) || str_eq(id, seen))
+			continue;
+		memcpy(seen, id, sizeof id);
+		buf_reset(text);
+		found = !repo_read(c->repo, log[i].id, "fleet.yml", REPO_TEXT_MAX, text, NULL) &&
+			!fleet_read(&then, buf_str(text), text->len, "fleet.yml", NULL) &&
+			fleet_host(then, name);
+	}
+	repo_commits_free(log, n);
+	return found ? 0 : err_set(e, ERR_MISSING, "fleet.yml has never had a host %.64s", name);
+}
+
+/* Another host of the fleet that is the same machine, as after a rename; or NULL. A name
+ * that was given again stands beside the renamed host in its own fleet. */
+static const struct host *twin_of(const struct enrol *en, const struct host *h)
+{
+	const struct fleet *f = en->clone.accepted->fleet;
+
+	for (const struct host *o = f->hosts; o && o < f->hosts + f->host_count; o++)
+		if (!str_eq(o->name, h->name) && h->transport != TRANSPORT_REPLAY &&
+			((strs_has(&o->formerly, h->name) && !fleet_host(en->fleet, o->name)) ||
+				(o->transport == h->transport && o->port == h->port &&
+					str_eq(host_key_name(o), host_key_name(h)))))
+			return o;
+	return NULL;
+}
+
+static bool needs_root(const struct enrol *en, const struct enrol_host *h)
+{
+	return enrol_gets_gate(en, h) && !gate_is_in_home(h->host);
+}
+
+static void describe(struct buf *out, const struct enrol *en, const struct enrol_host *h)
+{
+	for (int id = 0; id < IDENTITY_COUNT; id++)
+		if (enrol_is_own_account(h, h->host->user[id]))
+			buf_addf(out, "  the account %s\n", h->host->user[id]);
+	if (h->host->transport == TRANSPORT_SSH)
+		buf_adds(out, "  any keys of the server in authorized_keys files\n");
+	if (needs_root(en, h))
+		buf_adds(out, "  " SUDOERS_FILE "\n"
+			      "  the gate, with its accounts and their homes\n"
+			      "  the runner, with its old copies of files and its named secrets\n");
+	else if (enrol_gets_gate(en, h))
+		buf_adds(out, "  the gate in " GATE_HOME_DIR "\n");
+}
+
+/* Append a line for each thing that is left. */
+static int clean(struct buf *left, struct enrol *en, const struct enrol_host *h, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf script = {0}, said = {0};
+	CLEANUP(strs_finish) struct strs lines = {0}, nodes = {0}, others = {0};
+	CLEANUP_FREE char *other_rules = sudoers_of_bastion(h->machine, !h->machine);
+	bool as_root = needs_root(en, h);
+
+	enrol_root_nodes(&nodes, en, h, en->clone.accepted->fleet);
+	for (size_t i = 0; i < nodes.n; i++)
+		if (!str_eq(nodes.v[i], h->name))
+			strs_add(&others, nodes.v[i]);
+	enrol_define_logins(&script, en, h);
+	enrol_assign_list(&script, "root_nodes", &others, " ");
+	shell_assign(&script, "other_rules", other_rules);
+	shell_assign(&script, "paths", INSTALLED);
+	shell_assign(&script, "as_root", as_root ? "yes" : "");
+	shell_assign(&script, "over_ssh", h->machine ? "yes" : "");
+	buf_adds(&script, remove_script);
+	if (own_sudo_run(&en->sudo, h->machine, h->name, buf_str(&script), as_root, &said, e))
+		return -1;
+	if (!strstr(buf_str(&said), "opsdeck:done\n"))
+		return err_set(e, ERR_FAIL, "the script did not run to its end");
+	enrol_take_lines(&lines, &said, "opsdeck:note ");
+	for (size_t i = 0; i < lines.n; i++)
+		buf_addf(left, "  %s\n", lines.v[i]);
+	return 0;
+}
+
+/* Its address may be given to another machine. */
+static int forget_key(const struct enrol *en, const struct host *h, struct err *e)
+{
+	struct doc *args;
+
+	if (h->transport != TRANSPORT_SSH)
+		return 0;
+	args = doc_new_map();
+	doc_set_str(args, "name", host_key_name(h));
+	doc_set_int(args, "port", h->port);
+	doc_set_bool(args, "forget", true);
+	return client_call(en->clone.client, REQUEST_KEYS, args, NULL, NULL, NULL, e);
+}
+
+static int take_off(struct enrol *en, struct enrol_host *h, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf left = {0};
+
+	if (h->error.code || clean(&left, en, h, &h->error)) {
+		describe(&left, en, h);
+		out_printf("%s could not be cleaned: %s\n", h->name, h->error.msg);
+	}
+	if (forget_key(en, h->host, e))
+		return -1;
+	if (!left.len) {
+		out_printf("%s is removed, and nothing of opsdeck is left on it.\n", h->name);
+		return 0;
+	}
+	out_printf("This is left on it:\n%s", left.data);
+	fflush(stdout);
+	return err_set(e, ERR_FAIL,
+		"%s is no longer in the fleet, but not clean: unless it is gone for good, run "
+		"`opsdeck host remove %s` again later",
+		h->name, h->name);
+}
+
+static int agree(const struct enrol *en, const struct buf *text, struct err *e)
+{
+	const char *name = en->options->hosts[0];
+	CLEANUP_FREE char *question = xasprintf("Type %s to remove it:", name);
+
+	return clone_confirm(text, question, name, en->options->assume_yes, e);
+}
+
+/* The commit comes first, so that the server has stopped logging in when its accounts go. */
+static int remove_machine(
+	struct enrol *en, const struct clone_commit *commit, struct buf *text, struct err *e)
+{
+	struct enrol_host *h;
+
+	if (enrol_choose(en, e) || enrol_log_in(en, e))
+		return -1;
+	h = en->hosts[0];
+	if (h->error.code)
+		buf_addf(text, "\nYou cannot log in to %s: %s\nSo this stays on it:\n", h->name,
+			h->error.msg);
+	else
+		buf_addf(text, "\nThis is taken off %s:\n", h->name);
+	describe(text, en, h);
+	if (agree(en, text, e) || (commit->title && clone_commit(&en->clone, commit, e)))
+		return -1;
+	return take_off(en, h, e);
+}
+
+int enrol_remove(struct client *client, const struct enrol_options *options, const char *reason,
+	struct err *e)
+{
+	const char *name = options->hosts[0];
+	CLEANUP(enrol_finish) struct enrol en = {0};
+	CLEANUP(clone_commit_finish) struct clone_commit commit = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
+	const struct host *h, *twin;
+
+	if (enrol_init(&en, client, options, e) || find_entry(&en, name, e) ||
+		enrol_make_fleet(&en, e))
+		return -1;
+	h = fleet_host(en.fleet, name);
+	twin = twin_of(&en, h);
+	if (fleet_host(en.clone.accepted->fleet, name)) {
+		if (clone_plan_removal(&commit, &en.clone, name, e) ||
+			enrol_check_settled(options, name, e))
+			return -1;
+		commit.reason = xstrdup(reason ? reason : "Written by `opsdeck host remove`.");
+		clone_diff(&text, &en.clone, &commit.files);
+		buf_adds(
+			&text, "\nIts references, its boundary and its metrics are removed too.\n");
+		if (h->hop_count)
+			buf_adds(&text,
+				"Afterwards, enrol its jump host again to close the way to it.\n");
+	}
+	if (!twin && h->transport != TRANSPORT_REPLAY && !h->not_enrolled)
+		return remove_machine(&en, &commit, &text, e);
+	if (!commit.title)
+		return err_set(e, ERR_CONFLICT, "%s is not in fleet.yml%s%s", name,
+			twin ? ", and its machine is now " : "", twin ? twin->name : "");
+	if (twin)
+		buf_addf(&text, "Nothing is taken off the machine, because it is also %s.\n",
+			twin->name);
+	return agree(&en, &text, e) ? -1 : clone_commit(&en.clone, &commit, e);
+}

@@ -1,0 +1,150 @@
+/*
+ * What the steps of enrolment share; enrol.c calls them in order.
+ *
+ * These fail only if the whole run must stop. A host that fails gets an error, and later steps skip
+ * it.
+ */
+#ifndef OPSDECK_ENROL_STEPS_H
+#define OPSDECK_ENROL_STEPS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/buf.h"
+#include "base/err.h"
+#include "cli/repo/clone.h"
+#include "base/codec/doc.h"
+#include "cli/enrol/own_ssh.h"
+#include "cli/enrol/own_sudo.h"
+#include "config/estate.h"
+#include "cli/import/scan.h"
+
+#define JUMP_ACCOUNT "opsdeck-jump" /* forwards connections where the server's login is root */
+#define CLUSTER_KEYS "/etc/pve/priv/authorized_keys" /* root's, on all nodes of a cluster */
+
+struct client;
+struct enrol_options;
+
+struct enrol_host {
+	char *name;
+	bool implied;		 /* not asked for: others are behind it */
+	struct machine *machine; /* NULL for this machine */
+	const char *login;	 /* the operator's login on the host */
+	struct strs has;	 /* what login.sh has found, such as "sudo" or "dropbear" */
+	struct strs barred;	 /* opsdeck's accounts that sshd would keep out */
+	struct strs cluster;	 /* the name of its Proxmox cluster, if any */
+	struct strs lacks;	 /* programs that the runner needs */
+	struct strs found_watch; /* files and folders that could be watched */
+	struct strs hints;	 /* "CHECK WORDS": what to try from the bastion */
+	struct strs found_lines; /* for a new boundary: what could be allowed there */
+	char *boundary;		 /* the text that it will have; NULL if it gets no runner */
+	struct scan_host scan;
+	/* For each backup program that is installed, a list of suggested entries; or NULL. */
+	struct doc *repositories;
+	struct doc *route;	 /* the changes to fleet.yml that lead to the host */
+	struct doc *changes;	 /* all changes to its entry; NULL until they are planned */
+	const struct host *host; /* its entry in `fleet`; valid until enrol_make_fleet */
+	struct strs former_tags; /* in any commit since it joined the fleet */
+	bool has_shell;		 /* a key of the server ran a command in the test */
+	struct strs notes;
+	struct strs pending;   /* what the installation leaves for the operator to do */
+	struct strs gaps;      /* what is not watched there, and why */
+	struct strs explained; /* the checks whose scripts have said why */
+	struct err error;
+};
+
+struct enrol {
+	const struct enrol_options *options;
+	struct clone clone;
+	struct own_ssh *ssh;
+	struct own_sudo sudo;
+	char *me;
+	struct doc *server_keys; /* public keys by identity; empty if it uses the operator's */
+
+	struct buf accepted_text, work_text, new_text; /* of fleet.yml */
+	struct fleet *fleet;			       /* read from new_text */
+
+	struct enrol_host **hosts;
+	size_t host_count, host_cap;
+};
+
+/* hosts.c: open the clone, and read fleet.yml and the server's keys. Finish `en` in any case. */
+int enrol_init(struct enrol *en, struct client *client, const struct enrol_options *options,
+	struct err *e) WARN_UNUSED;
+void enrol_finish(struct enrol *en);
+/* Choose the hosts, and ask ssh for the way to them. */
+int enrol_choose(struct enrol *en, struct err *e) WARN_UNUSED;
+/* Make new_text and fleet from the changes of the hosts that have not failed. */
+int enrol_make_fleet(struct enrol *en, struct err *e) WARN_UNUSED;
+/* Step through the hosts that have not failed: start with *at = 0, until NULL. Borrowed. */
+struct enrol_host *enrol_next(const struct enrol *en, size_t *at);
+/* Return the host of that name, or NULL if it has failed or is not in this run. Borrowed. */
+const struct enrol_host *enrol_find(const struct enrol *en, const char *name);
+/* To show equal texts once: `texts` maps each text to the names of the hosts that have it. */
+void enrol_group(struct doc *texts, const char *text, const char *host);
+
+/* ERR_CONFLICT while a proposal for the host is open. */
+int enrol_check_settled(
+	const struct enrol_options *options, const char *host, struct err *e) WARN_UNUSED;
+
+/* login.c: settle the host keys, and try the logins. */
+int enrol_log_in(struct enrol *en, struct err *e) WARN_UNUSED;
+/* Add the rest of each line that starts with the prefix. */
+void enrol_take_lines(struct strs *out, const struct buf *text, const char *prefix);
+/* Hand the server the keys of the hosts that are new in the fleet or have moved, or of the others.
+ */
+int enrol_give_keys(struct enrol *en, bool new_hosts, struct err *e) WARN_UNUSED;
+
+/* survey.c: add what the scripts of the checks find to the host's scan. */
+void enrol_survey(struct enrol *en, struct enrol_host *h, bool sudo);
+/* declare.c: ask for the host's backup repositories, and add them and their tags to its changes.
+ * With --yes, or without a terminal, it declares none. */
+void enrol_declare_repositories(const struct enrol *en, struct enrol_host *h);
+/* plan.c: look at what the hosts run, and plan their entries in fleet.yml. */
+int enrol_plan(struct enrol *en, struct err *e) WARN_UNUSED;
+
+/* boundary.c: give a host the boundary of the work tree, or a new one. */
+void enrol_plan_boundary(const struct enrol *en, struct enrol_host *h);
+/* Add `watch` to the changes of a host that is enrolled for the first time. Call it after that. */
+void enrol_plan_watch(struct enrol_host *h);
+/* Add fleet.yml and the boundaries that differ from the accepted commit: each path with its text.
+ */
+void enrol_changed_files(struct strmap *out, const struct enrol *en);
+/* install.c: append what the hosts would get, and return false if that is nothing. */
+bool enrol_show_install(struct buf *out, struct enrol *en);
+void enrol_install(struct enrol *en);
+bool enrol_gets_gate(const struct enrol *en, const struct enrol_host *h);
+
+/* logins.c: add the server's lines for authorized_keys, as "read", "apply" and "jump". */
+void enrol_key_lines(struct strmap *out, const struct enrol *en, const struct enrol_host *h);
+/* own_sudo_run on the host. A failure becomes its error. */
+int enrol_run_script(struct enrol *en, struct enrol_host *h, const char *script, bool as_root,
+	struct buf *output);
+/* The same with the rights of an installation. The script's notes are added to h->pending. */
+void enrol_change_host(struct enrol *en, struct enrol_host *h, const char *script);
+/* Add the lines for CLUSTER_KEYS. */
+void enrol_root_lines(struct strs *out, const struct enrol *en);
+/* Add the hosts of `f` on which the server may be using the CLUSTER_KEYS of `h`. */
+void enrol_root_nodes(struct strs *out, const struct enrol *en, const struct enrol_host *h,
+	const struct fleet *f);
+/* Return {hosts}: those of this run, and the other nodes of their clusters. Caller frees. */
+struct doc *enrol_affected(const struct enrol *en);
+/* Append logins.sh, and its variables except those for clusters. */
+void enrol_define_logins(struct buf *script, const struct enrol *en, const struct enrol_host *h);
+void enrol_assign_list(struct buf *script, const char *name, const struct strs *v, const char *sep);
+/* True for an account that was made for one key, unlike a person's or root's. */
+bool enrol_is_own_account(const struct enrol_host *h, const char *login);
+/* Have the server log in again with each key. Where that works, remove its earlier key lines. */
+int enrol_settle_logins(struct enrol *en, struct err *e) WARN_UNUSED;
+
+/* summary.c: append in a few lines what would be watched, and which rights would be given. */
+void enrol_summarize_plan(struct buf *out, const struct enrol *en);
+/* Print the result, and return it as enrol_run does. */
+int enrol_report(struct doc **out, struct enrol *en, struct err *e) WARN_UNUSED;
+
+/* commit.c: fail if the server would not commit the changed files. */
+int enrol_check_commit(const struct enrol *en, struct err *e) WARN_UNUSED;
+/* Write them into the work tree, and let the server commit them. */
+int enrol_commit(struct enrol *en, struct err *e) WARN_UNUSED;
+
+#endif

@@ -1,0 +1,25 @@
+/*
+ * Reads the output of `ansible-inventory --list`. Takes only names, groups, addresses, ports and
+ * logins: other variables may be secrets.
+ */
+#ifndef OPSDECK_IMPORT_ANSIBLE_H
+#define OPSDECK_IMPORT_ANSIBLE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/err.h"
+#include "cli/import/hosts.h"
+
+/* True if the text looks like that output. Other inventories only Ansible can read. */
+bool ansible_is_list(const char *text);
+
+/*
+ * Add the hosts. Their groups, and the parents of those, become tags. `name` is the file's name for
+ * messages. ERR_INPUT if the text is no inventory, ERR_LIMIT if it is too large; no host is added
+ * then.
+ */
+int ansible_hosts(struct import_hosts *out, const char *text, size_t n, const char *name,
+	struct err *e) WARN_UNUSED;
+
+#endif

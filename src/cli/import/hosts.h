@@ -1,0 +1,57 @@
+/*
+ * src/cli/import/ makes a fleet.yml from what is known already. Hosts come from ssh_config
+ * (sshconfig.h) or from Ansible (ansible.h) and are collected here; scan_plan.h proposes tags and
+ * params for a host by what runs on it.
+ */
+#ifndef OPSDECK_IMPORT_HOSTS_H
+#define OPSDECK_IMPORT_HOSTS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/strs.h"
+
+struct buf;
+struct doc;
+
+#define IMPORT_HOSTS_MAX 5000
+
+struct import_host {
+	char *name;
+	char *address;
+	char *user; /* the login, or NULL */
+	int port;
+	bool not_enrolled; /* write `enrolled: false` */
+	struct strs tags;
+	struct strs notes; /* settings that opsdeck does not take over */
+};
+
+struct import_hosts {
+	struct import_host *v;
+	size_t n, cap;
+	struct strs left_out; /* "PLACE: why" */
+};
+
+void import_hosts_finish(struct import_hosts *f);
+
+/* A host as the other tool has it, not checked yet. Only name and place are required. */
+struct import_entry {
+	const char *place; /* for messages: "FILE:LINE" */
+	const char *name, *address, *port, *user;
+};
+
+/* Add the host, or explain in left_out why fleet.yml cannot have it and return NULL. The pointer is
+ * valid until the next host is added. */
+struct import_host *import_host_add(struct import_hosts *f, const struct import_entry *entry);
+/* Remove a host by name. Returns false if there is none. */
+bool import_host_drop(struct import_hosts *f, const char *name);
+
+/* Return a copy in lower case, as names in fleet.yml must be. Caller frees. */
+char *import_name(const char *s);
+
+/* The host's keys in fleet.yml. Caller frees. */
+struct doc *import_host_entry(const struct import_host *h);
+/* Write the hosts as entries below `hosts:`, indented by `indent` blanks. */
+void import_hosts_write(struct buf *out, const struct import_hosts *f, size_t indent);
+
+#endif

@@ -1,0 +1,384 @@
+#include "config.h"
+
+#include "cli/import/scan_plan.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
+#include "config/check/argv.h"
+#include "config/check/params.h"
+#include "config/gate/gate.h"
+#include "cli/import/detect.h"
+
+#define BASE_TAG "linux" /* added even to a small system, on which few of its checks can run */
+#define ABOUT_MAX 240
+
+struct planner {
+	const struct catalogue *c;
+	const struct host *h;
+	const struct doc *answer;
+	struct scan_plan *p;
+	struct strs paths;   /* that exist on the host */
+	struct host planned; /* the host with the proposal so far; owns only its tags and params */
+};
+
+static void gap_finish(struct scan_gap *g)
+{
+	free(g->check);
+	free(g->param);
+	free(g->why);
+	free(g->about);
+}
+
+void scan_plan_finish(struct scan_plan *p)
+{
+	for (size_t i = 0; i < p->tag_count; i++) {
+		free(p->tags[i].tag);
+		free(p->tags[i].why);
+		strs_finish(&p->tags[i].checks);
+		strs_finish(&p->tags[i].paths);
+	}
+	for (size_t i = 0; i < p->gap_count; i++)
+		gap_finish(&p->gaps[i]);
+	free(p->tags);
+	free(p->gaps);
+	strs_finish(&p->add_tags);
+	strs_finish(&p->add_without);
+	doc_free(p->add_params);
+	*p = (struct scan_plan){0};
+}
+
+/* ---- the planned host ---- */
+
+static void planned_finish(struct planner *t)
+{
+	strs_finish(&t->planned.tags);
+	free(t->planned.params);
+}
+
+/* Rebuild t->planned from the proposal. `extra` is one more tag to try, or NULL. */
+static void plan_with(struct planner *t, const char *extra)
+{
+	CLEANUP(doc_freep) struct doc *params = check_host_params(t->h);
+	struct buf text = {0};
+
+	planned_finish(t);
+	t->planned = *t->h;
+	t->planned.tags = (struct strs){0};
+	t->planned.labels = (struct strs){0};
+	host_check_tags(&t->planned.tags, t->h);
+	strs_copy(&t->planned.tags, &t->p->add_tags);
+	if (extra)
+		strs_add(&t->planned.tags, extra);
+	for (size_t i = 0; i < doc_len(t->p->add_params); i++)
+		doc_set(params, doc_key(t->p->add_params, i),
+			doc_copy(doc_value(t->p->add_params, i)));
+	json_write(&text, params);
+	t->planned.params = buf_take(&text);
+}
+
+/* The host's answer for each parameter: {value: X} or {why: TEXT}. */
+static const struct doc *answers_for(const struct planner *t, const struct check *c)
+{
+	return doc_get(doc_get(t->answer, "checks"), c->name);
+}
+
+/* ---- what is missing ---- */
+
+static bool is_set(const struct planner *t, const char *param)
+{
+	CLEANUP(doc_freep) struct doc *params = check_host_params(&t->planned);
+
+	return doc_get(params, param);
+}
+
+static void find_missing(struct strs *out, const struct planner *t, const struct check *c)
+{
+	CLEANUP(doc_freep)
+	struct doc *given = check_host_params(&t->planned), *declared = params_declared(c->params);
+
+	params_missing(out, declared, given);
+}
+
+/* ---- tags ---- */
+
+/* True if the check's script has found something. */
+static bool was_surveyed(const struct planner *t, const struct check *c)
+{
+	return c->detect_script && doc_len(answers_for(t, c));
+}
+
+/* Return the first of the check's paths that the host has, or "" if only its script has found
+ * something. Otherwise NULL. Borrowed. */
+static const char *existing_path(const struct planner *t, const struct check *c)
+{
+	for (size_t i = 0; i < c->detect_paths.n; i++)
+		if (strs_has(&t->paths, c->detect_paths.v[i]))
+			return c->detect_paths.v[i];
+	return was_surveyed(t, c) ? "" : NULL;
+}
+
+/* A program that the check needs and the host lacks; or NULL. */
+static const char *missing_program(const struct planner *t, const struct check *c)
+{
+	for (size_t i = 0; c->detect_paths.n && !c->on_bastion && i < c->command_count; i++) {
+		const char *program = detect_program(&c->commands[i]);
+
+		if (program && !strs_has(&t->paths, program))
+			return program;
+	}
+	return NULL;
+}
+
+static struct scan_tag *get_tag(struct scan_plan *p, const char *tag)
+{
+	struct scan_tag *new;
+
+	for (size_t i = 0; i < p->tag_count; i++)
+		if (str_eq(p->tags[i].tag, tag))
+			return &p->tags[i];
+	new = ARR_ADD(p->tags, p->tag_count, p->tag_cap);
+	new->tag = xstrdup(tag);
+	return new;
+}
+
+static void count_tags(struct planner *t)
+{
+	for (size_t i = 0; i < t->c->check_count; i++) {
+		const struct check *c = &t->c->checks[i];
+		struct scan_tag *tag;
+		const char *path = existing_path(t, c);
+
+		if (!c->tags.n || strs_has(&t->h->without, c->name) ||
+			(!path && !c->detect_paths.n))
+			continue;
+		tag = get_tag(t->p, c->tags.v[0]);
+		tag->check_count++;
+		if (path) {
+			strs_add(&tag->checks, c->name);
+			strs_add(&tag->paths, path);
+		}
+	}
+}
+
+/* ---- parameters ---- */
+
+/* A value of the wrong type would make the whole fleet.yml invalid. And a check on a host may not
+ * choose what the bastion connects to. */
+static bool may_propose(const struct planner *t, const struct check *from, const char *param,
+	const struct doc *value)
+{
+	struct err e;
+	const struct load l = {.name = "", .e = &e};
+	bool declared = false;
+
+	for (const struct check *c = t->c->checks; c && c < t->c->checks + t->c->check_count; c++) {
+		CLEANUP(doc_freep)
+		struct doc *all =
+			c->params && strstr(c->params, param) ? params_declared(c->params) : NULL;
+
+		if (!doc_get(all, param))
+			continue;
+		if ((c->on_bastion && !from->on_bastion) ||
+			params_check_value(&l, doc_get(all, param), value, param))
+			return false;
+		declared = true;
+	}
+	return declared;
+}
+
+static void propose_param(struct planner *t, const struct check *c, const char *param)
+{
+	const struct doc *value = doc_get(doc_get(answers_for(t, c), param), "value");
+	CLEANUP(doc_freep) struct doc *set = check_host_params(t->h);
+	const char *why;
+	CLEANUP(strs_finish) struct strs lines = {0};
+	struct err e;
+
+	if (!doc_get(set, param) && !doc_get(t->p->add_params, param) &&
+		detect_value_ok(value, &why) && may_propose(t, c, param, value)) {
+		struct doc *before = doc_copy(t->p->add_params);
+
+		doc_set(t->p->add_params, param, doc_copy(value));
+		plan_with(t, NULL);
+		/* Do not propose what no command of root would accept. */
+		if (gate_check_entries(&lines, c, &t->planned, true, &e) && e.code == ERR_INPUT) {
+			doc_free(t->p->add_params);
+			t->p->add_params = before;
+		} else {
+			doc_free(before);
+		}
+	}
+}
+
+static void propose_params(struct planner *t, const struct check *c)
+{
+	const struct doc *answers = answers_for(t, c);
+
+	for (size_t i = 0; i < doc_len(answers); i++)
+		propose_param(t, c, doc_key(answers, i));
+}
+
+/* False when a check of the tag cannot be listed, or lacks a program or a required
+ * parameter. */
+static bool can_add(struct planner *t, struct scan_tag *tag)
+{
+	size_t work = 0, missing = 0;
+
+	plan_with(t, tag->tag);
+	for (size_t i = 0; i < t->c->check_count; i++) {
+		const struct check *c = &t->c->checks[i];
+		CLEANUP(strs_finish) struct strs names = {0}, lines = {0};
+		struct err e;
+
+		if (!strs_has(&c->tags, tag->tag) || !check_applies(c, &t->planned))
+			continue;
+		find_missing(&names, t, c);
+		if (!c->on_bastion && !names.n &&
+			gate_check_entries(&lines, c, &t->planned, true, &e) && !tag->why)
+			tag->why = xstrdup(e.msg);
+		if (!tag->why && !str_eq(tag->tag, BASE_TAG) && missing_program(t, c) &&
+			existing_path(t, c))
+			tag->why = xasprintf("%s is missing", missing_program(t, c));
+		work++;
+		missing += names.n;
+	}
+	return !tag->why && work && !missing;
+}
+
+static void judge_tags(struct planner *t, const struct strs *former)
+{
+	for (size_t i = 0; i < t->p->tag_count; i++) {
+		struct scan_tag *tag = &t->p->tags[i];
+
+		if (host_has_check_tag(t->h, tag->tag))
+			tag->verdict = SCAN_HAS;
+		else if (!tag->checks.n ||
+			 (tag->checks.n * 2 < tag->check_count && !str_eq(tag->tag, BASE_TAG)))
+			tag->verdict = SCAN_FEW;
+		else if (strs_has(former, tag->tag))
+			tag->verdict = SCAN_REMOVED;
+		else
+			tag->verdict = can_add(t, tag) ? SCAN_ADD : SCAN_NEEDS;
+		if (tag->verdict == SCAN_ADD)
+			strs_add(&t->p->add_tags, tag->tag);
+	}
+}
+
+/* True if all of its commands run for the entries of lists that are not set. */
+static bool has_no_work(const struct planner *t, const struct check *c)
+{
+	for (size_t i = 0; i < c->command_count; i++)
+		if (!c->commands[i].each || is_set(t, c->commands[i].each))
+			return false;
+	return true;
+}
+
+/* Leave out the checks of new tags that have nothing to look at. */
+static void find_unfit(struct planner *t)
+{
+	plan_with(t, NULL);
+	for (size_t i = 0; i < t->c->check_count; i++) {
+		const struct check *c = &t->c->checks[i];
+
+		if (check_applies(c, &t->planned) && !check_applies(c, t->h) &&
+			(c->detect_paths.n ? !existing_path(t, c) : has_no_work(t, c)))
+			strs_add(&t->p->add_without, c->name);
+	}
+}
+
+/* Keeps only parameters of checks that will run. */
+static void drop_unused_params(struct planner *t)
+{
+	struct doc *kept = doc_new_map();
+
+	plan_with(t, NULL);
+	for (size_t i = 0; i < t->c->check_count; i++) {
+		const struct check *c = &t->c->checks[i];
+		const struct doc *answers = answers_for(t, c);
+
+		for (size_t k = 0; check_applies(c, &t->planned) && k < doc_len(answers); k++) {
+			const char *param = doc_key(answers, k);
+			const struct doc *value = doc_get(t->p->add_params, param);
+
+			if (value)
+				doc_set(kept, param, doc_copy(value));
+		}
+	}
+	doc_free(t->p->add_params);
+	t->p->add_params = kept;
+}
+
+/* ---- what the user has to fill in ---- */
+
+static void add_gap(struct planner *t, const struct check *c, const char *param)
+{
+	const struct doc *answer = doc_get(answers_for(t, c), param);
+	CLEANUP(doc_freep) struct doc *declared = params_declared(c->params);
+	struct scan_gap *g;
+	const char *why = NULL;
+
+	if (answer && !(why = doc_get_str(answer, "why", NULL)) &&
+		detect_value_ok(doc_get(answer, "value"), &why))
+		why = "what it found has special characters";
+	g = ARR_ADD(t->p->gaps, t->p->gap_count, t->p->gap_cap);
+	*g = (struct scan_gap){.check = xstrdup(c->name),
+		.param = xstrdup(param),
+		.why = why ? xasprintf("%.*s", ABOUT_MAX, why) : NULL,
+		.about = xstrdup(doc_get_str(doc_get(declared, param), "help", NULL))};
+}
+
+static bool was_found(const struct planner *t, const struct check *c, enum scan_verdict with)
+{
+	for (size_t i = 0; i < t->p->tag_count; i++)
+		if (t->p->tags[i].verdict == with && strs_has(&t->p->tags[i].checks, c->name))
+			return true;
+	return false;
+}
+
+/* List the parameters that the user must fill in: those missing for checks that will run or could
+ * run with them, and those that the host was asked for in vain. */
+static void find_gaps(struct planner *t)
+{
+	plan_with(t, NULL);
+	for (size_t i = 0; i < t->c->check_count; i++) {
+		const struct check *c = &t->c->checks[i];
+		const struct doc *answers = answers_for(t, c);
+		CLEANUP(strs_finish) struct strs names = {0};
+
+		if (!check_applies(c, &t->planned) && !was_found(t, c, SCAN_NEEDS))
+			continue;
+		find_missing(&names, t, c);
+		for (size_t k = 0; k < doc_len(answers); k++)
+			if (!is_set(t, doc_key(answers, k)) &&
+				!strs_has(&names, doc_key(answers, k)))
+				strs_add(&names, doc_key(answers, k));
+		for (size_t k = 0; k < names.n; k++)
+			add_gap(t, c, names.v[k]);
+	}
+}
+
+void scan_plan_make(struct scan_plan *out, const struct catalogue *c, const struct host *h,
+	const struct doc *answer, const struct strs *former)
+{
+	struct planner t = {.c = c, .h = h, .answer = answer, .p = out};
+	const struct doc *paths = doc_get(answer, "paths");
+
+	*out = (struct scan_plan){.add_params = doc_new_map()};
+	for (size_t i = 0; i < doc_len(paths); i++)
+		if (doc_str(doc_at(paths, i)))
+			strs_add(&t.paths, doc_str(doc_at(paths, i)));
+	count_tags(&t);
+	for (size_t i = 0; i < c->check_count; i++)
+		propose_params(&t, &c->checks[i]);
+	judge_tags(&t, former);
+	find_unfit(&t);
+	drop_unused_params(&t);
+	find_gaps(&t);
+	planned_finish(&t);
+	strs_finish(&t.paths);
+}

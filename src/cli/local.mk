@@ -1,0 +1,162 @@
+libcore_a_SOURCES += \
+	src/cli/cmd.h \
+	src/cli/complete.c \
+	src/cli/help.c \
+	src/cli/main.c \
+	src/cli/parse.c \
+	src/cli/table.c \
+	src/cli/check/folder.c src/cli/check/folder.h \
+	src/cli/check/lint.c src/cli/check/lint.h \
+	src/cli/check/sample.c src/cli/check/sample.h \
+	src/cli/check/skeleton.c src/cli/check/skeleton.h \
+	src/cli/check/table.c src/cli/check/table.h \
+	src/cli/check/test.c src/cli/check/test.h \
+	src/cli/commands/change/drift_adopt.c \
+	src/cli/commands/change/freeze.c \
+	src/cli/commands/change/policy.c \
+	src/cli/commands/change/proposal_close.c \
+	src/cli/commands/change/proposal_list.c \
+	src/cli/commands/change/proposal_new.c \
+	src/cli/commands/change/proposal_review.c \
+	src/cli/commands/change/silence.c \
+	src/cli/commands/check/check.c src/cli/commands/check/check.h \
+	src/cli/commands/check/lint.c \
+	src/cli/commands/check/list.c \
+	src/cli/commands/check/new.c \
+	src/cli/commands/check/record.c src/cli/commands/check/record.h \
+	src/cli/commands/check/run.c \
+	src/cli/commands/check/table.c \
+	src/cli/commands/check/test.c \
+	src/cli/commands/fleet/host_enrol.c \
+	src/cli/commands/fleet/host_rights.c \
+	src/cli/commands/fleet/host_sudoers.c \
+	src/cli/commands/fleet/host_trust.c \
+	src/cli/commands/fleet/init.c \
+	src/cli/commands/fleet/repo_accept.c \
+	src/cli/commands/fleet/repo_edit.c \
+	src/cli/commands/fleet/repo_incoming.c \
+	src/cli/commands/fleet/repo_validate.c \
+	src/cli/commands/server/agent_ask.c \
+	src/cli/commands/server/agent_mcp.c \
+	src/cli/commands/server/audit.c \
+	src/cli/commands/server/backup.c \
+	src/cli/commands/server/info.c \
+	src/cli/commands/server/notify_explain.c \
+	src/cli/commands/server/notify_test.c \
+	src/cli/commands/server/post.c \
+	src/cli/commands/server/run.c \
+	src/cli/commands/server/setup.c \
+	src/cli/commands/server/site.c \
+	src/cli/commands/server/stop.c \
+	src/cli/commands/server/worker.c \
+	src/cli/commands/show/briefing.c \
+	src/cli/commands/show/demo.c \
+	src/cli/commands/show/diff.c \
+	src/cli/commands/show/findings.c \
+	src/cli/commands/show/get.c \
+	src/cli/commands/show/history.c \
+	src/cli/commands/show/logs.c \
+	src/cli/commands/show/metrics.c \
+	src/cli/commands/show/prometheus.c \
+	src/cli/commands/show/show.h \
+	src/cli/commands/show/status.c \
+	src/cli/commands/show/sweep.c \
+	src/cli/common/common.c src/cli/common/common.h \
+	src/cli/common/options.c src/cli/common/options.h \
+	src/cli/common/paths.c src/cli/common/paths.h \
+	src/cli/common/private.c src/cli/common/private.h \
+	src/cli/console/console.c src/cli/console/console.h \
+	src/cli/console/out.c src/cli/console/out.h \
+	src/cli/console/tool.c src/cli/console/tool.h \
+	src/cli/demo/clock.c src/cli/demo/clock.h \
+	src/cli/demo/commands.c src/cli/demo/commands.h \
+	src/cli/demo/demo.c src/cli/demo/demo.h \
+	src/cli/demo/folder.c src/cli/demo/folder.h \
+	src/cli/demo/people.c src/cli/demo/people.h \
+	src/cli/demo/story.c src/cli/demo/story.h \
+	src/cli/demo/world.c src/cli/demo/world.h \
+	src/cli/enrol/boundary.c \
+	src/cli/enrol/commit.c \
+	src/cli/enrol/declare.c \
+	src/cli/enrol/enrol.c src/cli/enrol/enrol.h \
+	src/cli/enrol/fetch.c src/cli/enrol/fetch.h \
+	src/cli/enrol/hosts.c \
+	src/cli/enrol/install.c \
+	src/cli/enrol/login.c \
+	src/cli/enrol/logins.c \
+	src/cli/enrol/own_ssh.c src/cli/enrol/own_ssh.h \
+	src/cli/enrol/own_sudo.c src/cli/enrol/own_sudo.h \
+	src/cli/enrol/permit.c src/cli/enrol/permit.h \
+	src/cli/enrol/plan.c \
+	src/cli/enrol/remove.c \
+	src/cli/enrol/rename.c \
+	src/cli/enrol/steps.h \
+	src/cli/enrol/summary.c \
+	src/cli/enrol/survey.c \
+	src/cli/import/ansible.c src/cli/import/ansible.h \
+	src/cli/import/detect.c src/cli/import/detect.h \
+	src/cli/import/hosts.c src/cli/import/hosts.h \
+	src/cli/import/scan.c src/cli/import/scan.h \
+	src/cli/import/scan_plan.c src/cli/import/scan_plan.h \
+	src/cli/import/sshconfig.c src/cli/import/sshconfig.h \
+	src/cli/init/ansible.c src/cli/init/ansible.h \
+	src/cli/init/existing.c \
+	src/cli/init/files.c src/cli/init/files.h \
+	src/cli/init/fit.c src/cli/init/fit.h \
+	src/cli/init/init.c src/cli/init/init.h \
+	src/cli/init/keys.c \
+	src/cli/init/ssh.c src/cli/init/ssh.h \
+	src/cli/mcp/call.c src/cli/mcp/call.h \
+	src/cli/mcp/mcp.c src/cli/mcp/mcp.h \
+	src/cli/mcp/stdio.c \
+	src/cli/mcp/tool_checks.c \
+	src/cli/mcp/tool_estate.c \
+	src/cli/mcp/tool_findings.c \
+	src/cli/mcp/tool_inspect.c \
+	src/cli/mcp/tool_propose.c \
+	src/cli/mcp/tool_repo.c \
+	src/cli/mcp/tools.c src/cli/mcp/tools.h \
+	src/cli/repo/clone.c src/cli/repo/clone.h \
+	src/cli/repo/edit.c src/cli/repo/edit.h \
+	src/cli/repo/rename.c src/cli/repo/rename.h \
+	src/cli/repo/schemas.c src/cli/repo/schemas.h \
+	src/cli/setup/accounts.h \
+	src/cli/setup/backup.c src/cli/setup/backup.h \
+	src/cli/setup/channel.c src/cli/setup/channel.h \
+	src/cli/setup/join.c src/cli/setup/join.h \
+	src/cli/setup/roles.c src/cli/setup/roles.h \
+	src/cli/setup/run.c src/cli/setup/run.h \
+	src/cli/setup/setup.c src/cli/setup/setup.h \
+	src/cli/setup/steps.c src/cli/setup/steps.h \
+	src/cli/setup/text.c src/cli/setup/text.h \
+	src/cli/site/database.c src/cli/site/database.h \
+	src/cli/site/publish.c src/cli/site/publish.h \
+	src/cli/site/pull.c src/cli/site/pull.h \
+	src/cli/site/site.c src/cli/site/site.h
+
+# The files of `opsdeck check new`, as a C string.
+src/cli/check/skeleton.inc: src/cli/check/skeleton.txt
+	$(AM_V_GEN)$(MKDIR_P) src/cli/check && sed -e 's/[\\"]/\\&/g' -e 's/.*/"&\\n"/' $(srcdir)/src/cli/check/skeleton.txt >$@.tmp && mv $@.tmp $@
+src/cli/check/skeleton.$(OBJEXT): src/cli/check/skeleton.inc
+CLEANFILES += src/cli/check/skeleton.inc
+EXTRA_DIST += src/cli/check/skeleton.txt
+
+bin_PROGRAMS += opsdeck
+opsdeck_SOURCES = src/main.c
+opsdeck_LDADD = libui.a libcore.a $(CORE_LIBS) $(NCURSESW_LIBS)
+
+# The pictures of README.md.
+picture: tests/screens/with_pictures
+	for theme in dark light; do \
+		printf '%s\n' 'wait-for operator mira' \
+			"save-screen $(srcdir)/data/cockpit-$$theme.svg" \
+			'resize 100x27' pane-6 top down open 'wait-for you have read' \
+			"save-screen $(srcdir)/data/review-$$theme.svg" \
+			back pane-1 'type z>df' 'wait-for full in' \
+			"save-screen $(srcdir)/data/graph-$$theme.svg" >picture.script && \
+		OPSDECK_DATADIR=$(abs_top_srcdir) tests/screens/with_pictures demo --theme $$theme \
+			--size 120x34 --script picture.script || exit 1; done
+CLEANFILES += picture.script
+EXTRA_DIST += data/cockpit-dark.svg data/cockpit-light.svg data/review-dark.svg data/review-light.svg \
+	data/graph-dark.svg data/graph-light.svg
+.PHONY: picture

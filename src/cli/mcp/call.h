@@ -1,0 +1,95 @@
+/*
+ * One call of a tool: its arguments, its answer, and its connections to the store and the server.
+ * Both are opened when first needed and closed with the call, so a server may restart between
+ * calls.
+ */
+#ifndef OPSDECK_MCP_CALL_H
+#define OPSDECK_MCP_CALL_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "model/permissions.h"
+#include "base/buf.h"
+#include "base/err.h"
+
+struct client;
+struct clock;
+struct doc;
+struct reader;
+
+/* Clients give up after 60 seconds. */
+#define CALL_SECONDS_MAX 45
+
+struct call_env {
+	const struct clock *clock;
+	const char *agent; /* the proposer's name; NULL = the login's */
+	int (*open_store)(void *arg, struct reader **out, struct err *e);
+	int (*connect)(void *arg, struct client **out, struct err *e);
+	void *arg;
+};
+
+struct call {
+	const struct call_env *env;
+	const struct doc *args; /* checked against the tool's table */
+	struct buf out;		/* marked lines (base/provenance.h) */
+	struct buf after_error; /* the same, shown if the call fails */
+	int64_t waited_ms;	/* since the first attempt */
+	bool waits;		/* set by the tool: drop the answer and try again soon */
+	struct reader *reader;
+	struct snapshot *snapshot;
+	struct loop *loop;
+	struct client *client;
+	int64_t deadline_ms; /* monotonic, for all requests together */
+};
+
+enum tool_type { TOOL_TEXT, TOOL_NUMBER, TOOL_FLAG, TOOL_MAPS, TOOL_WORDS, TOOL_TYPE_COUNT };
+
+struct tool_arg {
+	const char *name;
+	enum tool_type type;
+	const char *help;		    /* or NULL */
+	void (*more_help)(struct buf *out); /* appends to it; or NULL */
+	bool required;
+};
+
+#define TOOL_ARGS_MAX 12
+/* For every tool whose answer can be longer than a page. */
+#define TOOL_ARG_FROM                                                                              \
+	{                                                                                          \
+		.name = "from", .type = TOOL_NUMBER, .help = "lines to skip"                       \
+	}
+
+struct agent_tool {
+	const char *name, *help;
+	struct tool_arg args[TOOL_ARGS_MAX]; /* the unused ones have no name */
+	bool writes;
+	int (*run)(struct call *c, struct err *e);
+};
+
+extern const struct agent_tool tool_briefing, tool_findings, tool_finding, tool_logs, tool_inspect,
+	tool_metrics, tool_read, tool_grep, tool_checks, tool_commits, tool_boundary, tool_propose,
+	tool_question, tool_proposals, tool_withdraw;
+
+void call_finish(struct call *c);
+/* A text argument; NULL if it is missing or empty. */
+const char *call_text(const struct call *c, const char *name);
+
+/* Set c->reader, which the call owns. After a failure it is NULL. */
+int call_open_store(struct call *c, struct err *e) WARN_UNUSED;
+/* Set c->reader and c->snapshot. Fails if the argument `host` or `check` names nothing in it, and
+ * then suggests names. */
+int call_read_estate(struct call *c, struct err *e) WARN_UNUSED;
+
+/* Copy those of the call's arguments that `names` lists, separated by blanks. The caller frees the
+ * map. */
+struct doc *call_pass(const struct call *c, const char *names);
+/*
+ * Send a request as an agent and wait for the answer. Takes `args`. The caller frees *result. After
+ * a failure it is NULL: the server's error, or ERR_TIMEOUT if the server may still carry out the
+ * request.
+ */
+int call_ask(struct call *c, enum request request, struct doc *args, struct doc **result,
+	struct err *e) WARN_UNUSED;
+
+#endif

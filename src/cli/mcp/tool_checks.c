@@ -1,0 +1,178 @@
+/*
+ * The tools checks and commits.
+ */
+#include "config.h"
+
+#include <string.h>
+
+#include "base/mem.h"
+#include "base/provenance.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
+#include "base/codec/redact/redact.h"
+#include "config/known.h"
+#include "cli/mcp/call.h"
+#include "client/report.h"
+#include "store/read.h"
+#include "store/write.h"
+
+#define COMMITS_READ 1000
+#define COMMITS_SHOWN 20
+
+/* ---- checks ---- */
+
+static void add_catalogue(struct call *c, const char *host)
+{
+	const struct snapshot *s = c->snapshot;
+	CLEANUP(buf_finish) struct buf off = {0};
+
+	for (const struct snap_check *k = s->checks; k && k < s->checks + s->check_count; k++) {
+		if (!host || snapshot_finding(s, host, k->name))
+			provenance_operator(&c->out, k->title, "%s", k->name);
+		else
+			buf_addf(&off, "%s%s", off.len ? " " : "", k->name);
+	}
+	if (off.len)
+		provenance_operator(&c->out, buf_str(&off), "off on %s", host);
+}
+
+/* Add the line "NAME: JSON" with secrets replaced, which the name helps to recognize. */
+static void add_value(struct buf *out, const char *label, const char *name, const struct doc *value)
+{
+	CLEANUP(buf_finish) struct buf line = {0};
+	CLEANUP_FREE char *shown = NULL;
+
+	buf_addf(&line, "%s: ", name);
+	json_write(&line, value);
+	shown = redact_str(&redact_keyless, buf_str(&line));
+	provenance_data(out, shown, "%s", label);
+}
+
+static void add_hosts(struct call *c, const struct fleet *f, const struct snap_check *k,
+	const struct doc *declared)
+{
+	const char *only = call_text(c, "host");
+	CLEANUP(buf_finish) struct buf on = {0};
+
+	for (const struct host *h = f->hosts; h && h < f->hosts + f->host_count; h++) {
+		CLEANUP(doc_freep) struct doc *given = report_json(h->params);
+
+		if (only && !str_eq(only, h->name))
+			continue;
+		if (snapshot_finding(c->snapshot, h->name, k->name))
+			buf_addf(&on, " %s", h->name);
+		for (size_t i = 0; i < doc_len(given); i++)
+			if (doc_get(declared, doc_key(given, i)))
+				add_value(&c->out, h->name, doc_key(given, i), doc_value(given, i));
+	}
+	provenance_data(&c->out,
+		on.len ? buf_str(&on) + 1
+		: only ? "not on this host"
+		       : "no host",
+		"runs on");
+}
+
+static int run_checks(struct call *c, struct err *e)
+{
+	const char *name = call_text(c, "check");
+	CLEANUP(fleet_freep) struct fleet *fleet = NULL;
+	CLEANUP(doc_freep) struct doc *declared = NULL;
+	const struct snap_check *k;
+
+	if (call_open_store(c, e) || reader_snapshot(c->reader, &c->snapshot, e) ||
+		known_names(c->snapshot, call_text(c, "host"), NULL, e))
+		return -1;
+	if (!name) {
+		add_catalogue(c, call_text(c, "host"));
+		return 0;
+	}
+	k = snapshot_check(c->snapshot, name);
+	if (!k)
+		return err_set(
+			e, ERR_MISSING, "there is no check %.64s: leave it out to list them", name);
+	if (report_fleet(&fleet, c->reader, e))
+		return -1;
+	provenance_operator(&c->out, k->title, "%s", k->name);
+	if (k->runbook)
+		provenance_own(&c->out, "runbook: read runbooks/%s.md", k->runbook);
+	declared = report_json(k->params);
+	for (size_t i = 0; i < doc_len(declared); i++)
+		add_value(&c->out, "param", doc_key(declared, i), doc_value(declared, i));
+	add_hosts(c, fleet, k, declared);
+	return 0;
+}
+
+const struct agent_tool tool_checks = {
+	.name = "checks",
+	.help = "List the checks, those of a host, or the params of one and their values.",
+	.args = {{.name = "host"}, {.name = "check"}, TOOL_ARG_FROM},
+	.run = run_checks,
+};
+
+/* ---- commits ---- */
+
+static bool is_about(const struct commit_row *r, const char *text)
+{
+	return !text || strcasestr(r->subject, text) || (r->body && strcasestr(r->body, text)) ||
+	       (r->paths && strcasestr(r->paths, text));
+}
+
+/* The message has the approver's reason. The proposer's is in the record, and in the store. */
+static void add_proposers_reason(struct call *c, const char *commit)
+{
+	for (size_t i = 0; i < c->snapshot->proposal_count; i++) {
+		CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+		const struct snap_proposal *p = &c->snapshot->proposals[i];
+		struct err e;
+
+		if (str_eq(p->commit, commit) && !reader_proposal(c->reader, p->id, &row, &e))
+			provenance_data(&c->out, row.reason, "  %s was proposed because", p->id);
+	}
+}
+
+/* Anybody who can push chooses a commit's author and text. */
+static void add_commit(struct call *c, const struct commit_row *r, bool whole)
+{
+	struct buf *out = &c->out;
+	CLEANUP_FREE char *head = xasprintf("%s: %s", r->author, r->subject);
+	const char *body = r->body ? r->body : "", *end = strstr(body, "\n\n");
+	CLEANUP_FREE char *reason =
+		xstrndup(body, whole || !end ? strlen(body) : (size_t)(end - body));
+
+	provenance_data(out, head, "%.12s %s", r->id, report_time(r->at_ms).text);
+	if (*reason)
+		provenance_data(out, reason, " ");
+	if (whole)
+		add_proposers_reason(c, r->id);
+	if (whole && !str_empty(r->paths))
+		provenance_data(out, r->paths, "changes");
+}
+
+static int run_commits(struct call *c, struct err *e)
+{
+	const char *id = call_text(c, "id"), *match = call_text(c, "match");
+	struct commit_row *rows;
+	size_t n, found = 0;
+
+	if (call_open_store(c, e) || reader_update(c->reader, &c->snapshot, 0, e) ||
+		reader_log(c->reader, COMMITS_READ, &rows, &n, e))
+		return -1;
+	for (size_t i = 0; i < n; i++)
+		if ((id ? str_starts(rows[i].id, id) : is_about(&rows[i], match)) &&
+			found++ < COMMITS_SHOWN)
+			add_commit(c, &rows[i], id);
+	commit_rows_free(rows, n);
+	if (!found)
+		provenance_own(&c->out, "none of the last %zu commits fits", n);
+	if (found > COMMITS_SHOWN)
+		provenance_own(
+			&c->out, "%zu older ones are left out: use match", found - COMMITS_SHOWN);
+	return 0;
+}
+
+const struct agent_tool tool_commits = {
+	.name = "commits",
+	.help = "List the latest commits with their reasons, or show one.",
+	.args = {{.name = "match", .help = "a host, path or word"}, {.name = "id"}, TOOL_ARG_FROM},
+	.run = run_commits,
+};

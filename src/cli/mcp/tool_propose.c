@@ -1,0 +1,406 @@
+/*
+ * The tools propose, question, proposals and withdraw.
+ */
+#include "config.h"
+
+#include "base/mem.h"
+#include "base/provenance.h"
+#include "base/codec/doc.h"
+#include "config/estate.h"
+#include "config/proposal/fold.h"
+#include "config/proposal/proposal.h"
+#include "config/proposal/review.h"
+#include "config/runner/kind.h"
+#include "cli/mcp/call.h"
+#include "client/report.h"
+#include "store/read.h"
+
+#define FINISHED_SHOWN 10
+#define ALLOWED_SHOWN 10
+#define AFTER_TRIAL_MS 15000 /* of a call's time */
+
+/* ---- propose ---- */
+
+/* Any line of a review may quote a host or a proposer, except for the names of its keys. */
+static int add_review(struct buf *out, const struct doc *d, struct err *e)
+{
+	static const char *const signs[REVIEW_KIND_COUNT] = {[REVIEW_HEAD] = "step",
+		[REVIEW_SAME] = " ",
+		[REVIEW_REMOVED] = "-",
+		[REVIEW_ADDED] = "+",
+		[REVIEW_NOTE] = "#"};
+	CLEANUP(review_finish) struct review whole = {0}, v = {0};
+
+	if (review_from_doc(&whole, d, e))
+		return -1;
+	review_fold(&v, &whole, FOLD_CONTEXT);
+	for (size_t i = 0; i < v.line_count; i++) {
+		const struct review_line *l = &v.lines[i];
+		const char *value = review_value(l);
+
+		if (value)
+			provenance_data(out, value, "%.*s", (int)(value - 1 - l->text), l->text);
+		else
+			provenance_data(out, l->text, "%s",
+				signs[l->kind] ? signs[l->kind] : review_kind_name(l->kind));
+	}
+	return 0;
+}
+
+/* The proposal exists, so a failure to explain it must not fail the call. */
+static void add_proposed(struct call *c, const char *id)
+{
+	struct doc *args = doc_new_map();
+	CLEANUP(doc_freep) struct doc *verdict = NULL;
+	struct err e;
+
+	provenance_own(&c->out, "%s proposed", id);
+	doc_set_str(args, "id", id);
+	if (call_ask(c, REQUEST_EXPLAIN, args, &verdict, &e) == 0)
+		report_verdict(&c->out, verdict);
+	provenance_own(&c->out, "call proposals with id: %s and wait: %d for the outcome", id,
+		CALL_SECONDS_MAX);
+}
+
+/* An error message is marked as data, so quote the operator from the store. */
+static void add_obstacle(struct call *c, const struct err *why)
+{
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+	struct err e;
+
+	if (*why->existing && !call_open_store(c, &e) &&
+		!reader_proposal(c->reader, why->existing, &row, &e))
+		report_proposal(&c->after_error, &row);
+}
+
+/* Send the call's proposal. Its arguments are the keys of a proposal, but for `try` and `from`. */
+static int send_proposal(struct call *c, bool trial, struct doc **result, struct err *e)
+{
+	struct doc *args = doc_new_map();
+	CLEANUP(buf_finish) struct buf keys = {0};
+
+	for (const char *const *key = proposal_keys; *key; key++)
+		buf_addf(&keys, "%s ", *key);
+	doc_set_bool(args, "try", trial);
+	doc_set_bool(args, "brief", !doc_get_bool(c->args, "try", false));
+	doc_set(args, "proposal", call_pass(c, buf_str(&keys)));
+	return call_ask(c, REQUEST_PROPOSE, args, result, e);
+}
+
+/* After a refusal by the policy: the steps that it allows on the first host. */
+static void add_allowed(struct call *c, const struct doc *trial)
+{
+	const char *host = doc_str(doc_at(doc_get(trial, "hosts"), 0));
+	CLEANUP(doc_freep) struct doc *result = NULL, *allowed = doc_new_list();
+	const struct doc *options;
+	struct doc *args;
+	struct err e;
+
+	provenance_own(&c->after_error, "nothing was proposed; the rules are in policy.yml");
+	if (!host)
+		return;
+	doc_set_str(args = doc_new_map(), "host", host);
+	if (call_ask(c, REQUEST_OPTIONS, args, &result, &e))
+		return;
+	options = doc_get(result, "options");
+	for (size_t i = 0; i < doc_len(options) && doc_len(allowed) < ALLOWED_SHOWN; i++)
+		if (!doc_get(doc_at(options, i), "problem") &&
+			!doc_get_bool(doc_get(doc_at(options, i), "verdict"), "final", false))
+			doc_push(allowed, doc_copy(doc_at(options, i)));
+	report_options(&c->after_error, allowed);
+}
+
+/* Refuse what no operator could approve. A host that is slow or out of reach may be back by then.
+ */
+static int try_first(struct call *c, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *trial = NULL;
+	const struct doc *verdict;
+	int rc;
+
+	c->deadline_ms -= AFTER_TRIAL_MS;
+	rc = send_proposal(c, true, &trial, e);
+	c->deadline_ms += AFTER_TRIAL_MS;
+	if (rc)
+		return e->code == ERR_TIMEOUT || e->code == ERR_UNREACHABLE ? 0 : -1;
+	verdict = doc_get(trial, "verdict");
+	if (!doc_get_bool(verdict, "final", false))
+		return 0;
+	add_allowed(c, trial);
+	return err_set(e, ERR_REFUSED, "the policy forbids it (%s): %s",
+		doc_get_str(verdict, "rule", "?"), doc_get_str(verdict, "reason", ""));
+}
+
+static int run_propose(struct call *c, struct err *e)
+{
+	bool trial = doc_get_bool(c->args, "try", false);
+	CLEANUP(doc_freep) struct doc *result = NULL;
+
+	if (!trial && doc_get_int(c->args, "from", 0))
+		return err_set(e, ERR_INPUT, "from needs try: true");
+	if ((!trial && try_first(c, e)) || send_proposal(c, trial, &result, e)) {
+		add_obstacle(c, e);
+		return -1;
+	}
+	if (!trial) {
+		add_proposed(c, doc_get_str(result, "id", "?"));
+		return 0;
+	}
+	provenance_own(&c->out, "nothing was proposed; this is what the operator would see");
+	report_verdict(&c->out, doc_get(result, "verdict"));
+	return add_review(&c->out, doc_get(result, "review"), e);
+}
+
+static void add_kinds(struct buf *out)
+{
+	struct catalogue *c = xcalloc(1, sizeof *c);
+	struct err e;
+
+	if (kind_add_shipped(c, estate_datadir(), &e))
+		buf_addf(out, " (%s)", e.msg);
+	for (size_t i = 0; i < c->kind_count; i++) {
+		buf_adds(out, i ? "; " : " ");
+		step_kind_usage(out, &c->kinds[i]);
+	}
+	catalogue_free(c);
+}
+
+const struct agent_tool tool_propose = {
+	.name = "propose",
+	.help = "Propose a change. If the operator approves it, opsdeck applies it, "
+		"verifies it and commits it, or rolls it back if that fails. Prefer the steps that "
+		"finding and boundary offer.",
+	.args =
+		{
+			{.name = "steps",
+				.type = TOOL_MAPS,
+				.required = true,
+				.help =
+#include "cli/mcp/tool_propose.txt.inc"
+					"Steps on a host, each with timeout?:",
+				.more_help = add_kinds},
+			{.name = "reason",
+				.help = "why, for the operator and the commit",
+				.required = true},
+			{.name = "title", .help = "one line; optional for a single short step"},
+			{.name = "verify",
+				.type = TOOL_MAPS,
+				.help = "{check or command: [ARGV], host, within?, stays?, "
+					"timeout?} must be ok. With announce: "
+					"WORDS, such as a new port, lines with these words must "
+					"appear or go, and become the reference"},
+			{.name = "rollback",
+				.type = TOOL_MAPS,
+				.help = "steps to run on failure, each only if the step that it "
+					"undoes has begun on the same host. With several steps, "
+					"add undoes: WORDS that only that step has"},
+			{.name = "runbook", .help = "name of the runbook that you follow"},
+			{.name = "what_changed", .help = "after a rejection: why it is right now"},
+			{.name = "expires", .help = "such as 12h"},
+			{.name = "try",
+				.type = TOOL_FLAG,
+				.help = "only show the review and the verdict"},
+			TOOL_ARG_FROM,
+		},
+	.writes = true,
+	.run = run_propose,
+};
+
+/* ---- question ---- */
+
+static int run_question(struct call *c, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *result = NULL;
+	const char *id;
+
+	if (call_ask(c, REQUEST_QUESTION, call_pass(c, "host command file output reason"), &result,
+		    e))
+		return -1;
+	id = doc_get_str(result, "id", "?");
+	provenance_own(&c->out, "%s asked", id);
+	provenance_own(&c->out, "call proposals with id: %s and wait: %d for the answer", id,
+		CALL_SECONDS_MAX);
+	return 0;
+}
+
+const struct agent_tool tool_question = {
+	.name = "question",
+	.help = "Ask the operator for what inspect does not show. They read the answer before you "
+		"get it. Give one of command, file and output.",
+	.args =
+		{
+			{.name = "host", .help = "as for inspect"},
+			{.name = "command",
+				.type = TOOL_WORDS,
+				.help = "program and arguments; runs without root or groups"},
+			{.name = "file", .help = "the path of a private file"},
+			{.name = "output", .help = "the id of a proposal whose commands have run"},
+			{.name = "reason", .required = true},
+		},
+	.writes = true,
+	.run = run_question,
+};
+
+/* ---- proposals ---- */
+
+/* The output that is worth showing, or NULL. */
+static const char *output_of(const struct step_run *r)
+{
+	bool passed = str_eq(r->state, "ok") && str_eq(r->phase, "verify");
+
+	return passed || str_empty(r->output) ? NULL : r->output;
+}
+
+static bool says_the_same(const struct step_run *a, const struct step_run *b)
+{
+	return str_eq(a->phase, b->phase) && str_eq(a->state, b->state) &&
+	       str_eq(a->title, b->title) && str_eq(output_of(a), output_of(b));
+}
+
+/* Add runs[at] with all hosts that had the same result, unless an earlier one was like it. */
+static void add_step_run(struct call *c, const struct step_run *runs, size_t n, size_t at)
+{
+	const struct step_run *r = &runs[at];
+	CLEANUP(strs_finish) struct strs hosts = {0};
+	CLEANUP_FREE char *names = NULL;
+
+	for (size_t i = 0; i < n; i++) {
+		if (!says_the_same(&runs[i], r))
+			continue;
+		if (i < at)
+			return;
+		if (runs[i].host && !strs_has(&hosts, runs[i].host))
+			strs_add(&hosts, runs[i].host);
+	}
+	names = strs_join(&hosts, ",");
+	provenance_data(&c->out, r->title, "%s %s %s", r->phase, names, r->state);
+	if (output_of(r))
+		provenance_data(&c->out, r->output, NULL);
+}
+
+static int add_step_runs(struct call *c, const char *id, struct err *e)
+{
+	struct step_run *runs;
+	bool is_held = false;
+	size_t n;
+
+	if (reader_step_runs(c->reader, id, &runs, &n, e))
+		return -1;
+	for (size_t i = 0; i < n; i++) {
+		const struct step_run *r = &runs[i];
+
+		is_held = is_held || (r->output && str_ends(r->output, STEP_HELD));
+		if (!str_eq(r->state, "ok") || str_eq(r->phase, "answer") ||
+			str_eq(r->phase, "verify") || str_eq(r->phase, "apply"))
+			add_step_run(c, runs, n, i);
+	}
+	if (is_held)
+		provenance_own(
+			&c->out, "if you need that output, call question with output: %s", id);
+	step_runs_free(runs, n);
+	return 0;
+}
+
+/* True until it is decided and has run, unless its review failed: the proposer must hear that. */
+static bool is_pending(const struct proposal_row *row)
+{
+	if (row->p.state == PROPOSAL_PROPOSED)
+		return row->shown || !row->p.note;
+	return !proposal_state_is_final(row->p.state) && !proposal_state_waits(row->p.state);
+}
+
+static int add_one(struct call *c, const char *id, struct err *e)
+{
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+	CLEANUP(doc_freep) struct doc *review = NULL;
+
+	if (call_open_store(c, e) || reader_proposal(c->reader, id, &row, e))
+		return -1;
+	c->waits = is_pending(&row) && c->waited_ms < doc_get_int(c->args, "wait", 0) * 1000;
+	report_proposal(&c->out, &row);
+	if (!str_empty(row.p.commit))
+		provenance_own(&c->out, "commit %.12s", row.p.commit);
+	if (row.p.state == PROPOSAL_PROPOSED)
+		provenance_own(&c->out, "not decided yet; it expires %s",
+			report_time(row.p.expires_ms).text);
+	if (add_step_runs(c, id, e))
+		return -1;
+	review = doc_get_bool(c->args, "review", false) ? report_json(row.review) : NULL;
+	return review ? add_review(&c->out, review, e) : 0;
+}
+
+static int add_list(struct call *c, struct err *e)
+{
+	size_t finished = 0;
+
+	if (call_read_estate(c, e))
+		return -1;
+	if (!c->snapshot->proposal_count)
+		provenance_own(&c->out, "there are no proposals");
+	for (size_t i = 0; i < c->snapshot->proposal_count; i++) {
+		const struct snap_proposal *p = &c->snapshot->proposals[i];
+		struct proposal_row row = {0};
+
+		if (proposal_state_is_final(p->state) && finished++ >= FINISHED_SHOWN)
+			continue;
+		if (reader_proposal(c->reader, p->id, &row, e))
+			return -1;
+		report_proposal(&c->out, &row);
+		proposal_row_finish(&row);
+	}
+	return 0;
+}
+
+static int run_proposals(struct call *c, struct err *e)
+{
+	const char *id = call_text(c, "id");
+	int64_t wait = doc_get_int(c->args, "wait", 0);
+
+	if (wait > CALL_SECONDS_MAX || (wait && !id))
+		return err_set(e, ERR_INPUT, "wait needs an id, and can be at most %d seconds",
+			CALL_SECONDS_MAX);
+	return id ? add_one(c, id, e) : add_list(c, e);
+}
+
+const struct agent_tool tool_proposals = {
+	.name = "proposals",
+	.help = "List open and recent proposals, or show the outcome of one, with the operator's "
+		"words. A person may take hours to decide.",
+	.args =
+		{
+			{.name = "id", .help = "such as P-12"},
+			{.name = "wait",
+				.type = TOOL_NUMBER,
+				.help = "seconds to wait for the outcome of id, at most 45"},
+			{.name = "review",
+				.type = TOOL_FLAG,
+				.help = "also show the whole change of id"},
+			TOOL_ARG_FROM,
+		},
+	.run = run_proposals,
+};
+
+/* ---- withdraw ---- */
+
+static int run_withdraw(struct call *c, struct err *e)
+{
+	struct doc *result;
+
+	if (call_ask(c, REQUEST_WITHDRAW, call_pass(c, "id reason"), &result, e))
+		return -1;
+	provenance_own(&c->out, "%s withdrawn", doc_get_str(result, "id", "?"));
+	doc_free(result);
+	return 0;
+}
+
+const struct agent_tool tool_withdraw = {
+	.name = "withdraw",
+	.help = "Take back a proposal of yours that is not decided yet.",
+	.args =
+		{
+			{.name = "id", .required = true},
+			{.name = "reason"},
+		},
+	.writes = true,
+	.run = run_withdraw,
+};

@@ -1,0 +1,233 @@
+#include "config.h"
+
+#include "cli/repo/clone.h"
+
+#include <fcntl.h>
+#include <string.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include "config/roles.h"
+#include "base/event/child.h"
+#include "base/event/sock.h"
+#include "base/mem.h"
+#include "client/client.h"
+#include "client/sign.h"
+#include "base/codec/diff.h"
+#include "base/codec/doc.h"
+#include "base/codec/fields.h"
+#include "base/codec/redact/secret.h"
+#include "server/state/serve_file.h"
+#include "cli/console/console.h"
+#include "cli/console/out.h"
+#include "config/estate.h"
+#include "judge/compare/except.h"
+#include "server/repo/load.h"
+
+#define DIFF_CONTEXT 5 /* enough to show whose entry changes */
+
+/* Run `git COMMAND WORDS...`. COMMAND has its words between blanks. */
+static int git(const struct clone *c, const char *command, const struct strs *words, struct err *e)
+{
+	CLEANUP(child_result_finish) struct child_result r = {0};
+	CLEANUP(strs_finish) struct strs argv = {0};
+
+	strs_split(&argv,
+		"/usr/bin/env -uGIT_DIR -uGIT_WORK_TREE -uGIT_INDEX_FILE git --literal-pathspecs",
+		' ');
+	strs_split(&argv, command, ' ');
+	strs_copy(&argv, words);
+	if (child_run(&r,
+		    &(struct child_spec){.argv = (const char *const *)argv.v,
+			    .env = (const char *const *)environ,
+			    .dir = c->dir,
+			    .terminal = true},
+		    e))
+		return -1;
+	if (r.exit_status)
+		return err_set(e, ERR_FAIL, "`git %.*s` failed in %s: fix that, and try again",
+			(int)strcspn(command, " "), command, c->dir);
+	return 0;
+}
+
+/* Pull in the way that `opsdeck setup` allows. */
+int clone_pull(struct clone *c, struct err *e)
+{
+	const char *repo = doc_get_str(c->server, "repo", "");
+	CLEANUP(strs_finish) struct strs words = {0};
+	CLEANUP(sock_close) int lock = open(c->dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+
+	/* Two pulls at once would mix their FETCH_HEAD. */
+	if (lock >= 0)
+		flock(lock, LOCK_EX);
+	strs_addf(&words, "--upload-pack=%sgit-upload-pack",
+		c->system ? "sudo -n -u " UNIT_USER " " : "");
+	strs_addf(&words, "file://%s", repo);
+	if (!str_eq(repo, c->dir) && git(c, "pull -q --no-rebase --ff-only", &words, e))
+		return -1;
+	repo_head_finish(&c->head);
+	return repo_head(c->repo, &c->head, e);
+}
+
+static int check_accepted(struct clone *c, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *in = NULL;
+
+	if (client_call(c->client, REQUEST_INCOMING, NULL, NULL, NULL, &in, e))
+		return -1;
+	if (doc_get_bool(in, "waits", false))
+		return err_set(e, ERR_CONFLICT,
+			"some commits are not accepted yet: run `opsdeck repo accept` first");
+	if (clone_pull(c, e))
+		return -1;
+	if (!str_eq(c->head.tip, doc_get_str(in, "accepted", "")) ||
+		!str_eq(c->head.branch, doc_get_str(in, "branch", "")))
+		return err_set(e, ERR_CONFLICT,
+			"%s is not at the server's branch %s: push and accept your commits first",
+			c->dir, doc_get_str(in, "branch", ""));
+	return 0;
+}
+
+/* Ask for one if git knows none, and keep it in the clone's configuration. */
+static int find_author(const struct clone *c, struct err *e)
+{
+	CLEANUP(repo_person_finish) struct repo_person author = {0};
+	CLEANUP_FREE char *me = user_name(geteuid()), *question = NULL, *answer = NULL;
+	CLEANUP(strs_finish) struct strs name = {0}, mail = {0};
+	char host[65] = "";
+	size_t n;
+
+	if (!repo_author(c->repo, &author, e))
+		return 0;
+	if (!console_is_terminal())
+		return -1;
+	gethostname(host, sizeof host - 1);
+	question = xasprintf(
+		"Who is the author of your commits? (Enter for %s <%s@%s>)", me, me, host);
+	if (!(answer = console_ask(question)))
+		return -1;
+	for (n = strcspn(answer, "<"); n && answer[n - 1] == ' ';)
+		n--;
+	strs_take(&name, n ? xstrndup(answer, n) : xstrdup(me));
+	strs_take(&mail, strchr(answer, '<') ? xstrndup(strchr(answer, '<') + 1,
+						       strcspn(strchr(answer, '<') + 1, ">"))
+					     : xasprintf("%s@%s", me, host));
+	return git(c, "config -- user.name", &name, e) ? -1
+						       : git(c, "config -- user.email", &mail, e);
+}
+
+int clone_open(
+	struct clone *out, struct client *client, const char *dir, bool system, struct err *e)
+{
+	*out = (struct clone){.client = client, .dir = xstrdup(dir), .system = system};
+	if (!dir)
+		return err_set(e, ERR_MISSING,
+			"there is no fleet.yml here: go to your clone of the ops repo");
+	if (client_call(client, REQUEST_INFO, NULL, NULL, NULL, &out->server, e) ||
+		repo_open(&out->repo, dir, e) || find_author(out, e) || check_accepted(out, e))
+		return -1;
+	return opsrepo_load(&out->accepted, out->repo, out->head.tip, estate_datadir(), e);
+}
+
+void clone_finish(struct clone *c)
+{
+	estate_free(c->accepted);
+	repo_head_finish(&c->head);
+	repo_close(c->repo);
+	free(c->dir);
+	doc_free(c->server);
+}
+
+void clone_commit_finish(struct clone_commit *commit)
+{
+	strmap_finish(&commit->files);
+	strmap_finish(&commit->moves);
+	free(commit->title);
+	free(commit->reason);
+}
+
+/* For the files whose mistakes the server reports, but does not refuse. */
+static int check_alone(const char *path, const char *text, size_t n, struct err *e)
+{
+	CLEANUP(planned_finish) struct planned planned = {0};
+	CLEANUP(excepts_finish) struct excepts excepts = {0};
+
+	if (str_eq(path, WAIVERS_FILE))
+		return planned_read(&planned, SILENCE_WAIVER, text, n, e);
+	if (str_eq(path, MAINTENANCE_FILE))
+		return planned_read(&planned, SILENCE_MAINTENANCE, text, n, e);
+	if (str_starts(path, "refs/") && str_ends(path, ".except.yml"))
+		return excepts_read(&excepts, text, n, path, e);
+	return 0;
+}
+
+int clone_check(const struct clone *c, const struct strmap *files, struct err *e)
+{
+	CLEANUP_FREE struct repo_change *v = xcalloc(files->keys.n + 1, sizeof *v);
+
+	for (size_t i = 0; i < files->keys.n; i++) {
+		v[i] = (struct repo_change){.path = files->keys.v[i],
+			.bytes = files->values.v[i],
+			.len = strlen(files->values.v[i])};
+		if (secret_scan(v[i].path, v[i].bytes, v[i].len, e) ||
+			check_alone(v[i].path, v[i].bytes, v[i].len, e))
+			return -1;
+	}
+	return opsrepo_validate(c->repo, c->head.tip, v, files->keys.n, estate_datadir(), e);
+}
+
+bool clone_diff(struct buf *out, const struct clone *c, const struct strmap *files)
+{
+	bool differs = false;
+
+	for (size_t i = 0; i < files->keys.n; i++) {
+		const char *path = files->keys.v[i], *text = files->values.v[i];
+		CLEANUP(diff_freep) struct diff *d = diff_new();
+		CLEANUP(buf_finish) struct buf old = {0};
+
+		if (!repo_read(c->repo, c->head.tip, path, REPO_TEXT_MAX, &old, NULL) &&
+			str_eq(buf_str(&old), text))
+			continue;
+		diff_lines(d, buf_str(&old), old.len, text, strlen(text), path);
+		diff_trim(d, DIFF_CONTEXT);
+		buf_addc(out, '\n');
+		diff_unified(out, d);
+		differs = true;
+	}
+	return differs;
+}
+
+/* The server wants the files unstaged in its own repo; a clone can pull only if they are staged. */
+int clone_commit(struct clone *c, const struct clone_commit *commit, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *result = NULL;
+	struct doc *args;
+
+	if (git(c, "reset -q --", &commit->files.keys, e))
+		return -1;
+	args = doc_new_map();
+	doc_set_str(args, "parent", c->head.tip);
+	doc_set(args, "files", strmap_to_doc(&commit->files));
+	doc_set(args, "moves", strmap_to_doc(&commit->moves));
+	doc_set_str(args, "title", commit->title);
+	doc_set_str(args, "reason", commit->reason);
+	if (sign_call(c->client, REQUEST_EDIT, args, c->dir, NULL, NULL, &result, e) ||
+		git(c, "add -f --", &commit->files.keys, e))
+		return -1;
+	return clone_pull(c, e);
+}
+
+int clone_confirm(const struct buf *text, const char *question, const char *word, bool assume_yes,
+	struct err *e)
+{
+	if (assume_yes) {
+		out_text(buf_str(text), text->len);
+		return 0;
+	}
+	if (console_skim(buf_str(text), text->len) && console_is_terminal() &&
+		console_ask_word(question, word))
+		return 0;
+	if (!console_is_terminal())
+		return err_set(e, ERR_INPUT, "without a terminal say --yes, once you have read it");
+	return err_set(e, ERR_REFUSED, "nothing was changed");
+}

@@ -1,0 +1,60 @@
+/*
+ * src/cli/repo/ decides how an operator changes the ops repo from the command line: by editing
+ * files (edit.h), or by renaming and removing a host (rename.h). The text comes from their own
+ * clone, and the server commits and accepts it. Nothing here logs in to a host.
+ */
+#ifndef OPSDECK_CLONE_CLONE_H
+#define OPSDECK_CLONE_CLONE_H
+
+#include <stdbool.h>
+
+#include "base/err.h"
+#include "base/strs.h"
+#include "io/git/repo.h"
+
+struct client;
+struct doc;
+struct estate;
+
+/* The operator's work tree, at the accepted commit. */
+struct clone {
+	struct client *client; /* borrowed */
+	struct doc *server;    /* its answer to `info` */
+	bool system;	       /* the server is opsdeck.service */
+	char *dir;
+	struct repo *repo;
+	struct repo_head head;
+	struct estate *accepted; /* as it was when the clone was opened */
+};
+
+/* Open the work tree `dir`, and pull from the server if that has its own repo. ERR_MISSING if `dir`
+ * is NULL or git knows no author; ERR_CONFLICT if either side has commits that are not accepted.
+ * The caller finishes *out in any case. */
+int clone_open(struct clone *out, struct client *client, const char *dir, bool system,
+	struct err *e) WARN_UNUSED;
+void clone_finish(struct clone *c);
+/* Catch up with the server's commits. Moves `head`. git prints its own errors. */
+int clone_pull(struct clone *c, struct err *e) WARN_UNUSED;
+
+/* One commit. Start with {0}. */
+struct clone_commit {
+	struct strmap files; /* each path with its new text */
+	struct strmap moves; /* each file or folder with its new path, or with "" to remove it */
+	char *title, *reason;
+};
+void clone_commit_finish(struct clone_commit *commit);
+
+/* Fail if the server would refuse the files: for a mistake (ERR_INPUT), or a secret. */
+int clone_check(const struct clone *c, const struct strmap *files, struct err *e) WARN_UNUSED;
+/* Append the difference between the accepted files and these. Return false if there is none. */
+bool clone_diff(struct buf *out, const struct clone *c, const struct strmap *files);
+/* Have the server commit and accept it, and pull. The work tree may have the new text of a file
+ * already; any other edit of it is a conflict. Fails with the server's error, or git's. */
+int clone_commit(struct clone *c, const struct clone_commit *commit, struct err *e) WARN_UNUSED;
+
+/* Show the text and the question, and return 0 if the operator types `word`. With `assume_yes`,
+ * only show it. Otherwise ERR_REFUSED, or ERR_INPUT without a terminal. */
+int clone_confirm(const struct buf *text, const char *question, const char *word, bool assume_yes,
+	struct err *e) WARN_UNUSED;
+
+#endif

@@ -1,0 +1,15 @@
+/*
+ * The accounts and the group that opsdeck has on the bastion. Enrolment uses the same on the hosts.
+ */
+#ifndef OPSDECK_SETUP_ACCOUNTS_H
+#define OPSDECK_SETUP_ACCOUNTS_H
+
+#include "server/state/serve_file.h"
+
+#define SETUP_SERVER UNIT_USER
+#define SETUP_READ "opsdeck-read"
+#define SETUP_APPLY "opsdeck-apply"
+#define SETUP_SITE "opsdeck-site"	/* runs the publisher of a site */
+#define SETUP_VIEWERS "opsdeck-viewers" /* the unit's group: its members can read the store */
+
+#endif

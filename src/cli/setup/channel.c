@@ -1,0 +1,93 @@
+#include "config.h"
+
+#include "cli/setup/channel.h"
+
+#include <string.h>
+
+#include "base/buf.h"
+#include "cli/console/console.h"
+#include "cli/console/out.h"
+#include "model/finding/channel.h"
+#include "cli/setup/roles.h"
+
+static bool is_url(const char *word)
+{
+	return str_starts(word, "https://") || str_starts(word, "http://");
+}
+
+static enum channel_kind kind_of_url(const char *url)
+{
+	if (strstr(url, "/api/webhooks/"))
+		return CHANNEL_DISCORD;
+	if (strstr(url, "hooks.slack.com/") || strstr(url, "/hooks/"))
+		return CHANNEL_SLACK;
+	return str_ends(url, "/message") || strstr(url, "/message?") ? CHANNEL_GOTIFY
+								     : CHANNEL_NTFY;
+}
+
+/* Append the line for serve.yml, and for a service also the text of its secret. */
+static int read_answer(struct buf *line, struct buf *secret, const char *answer, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs all = {0}, words = {0};
+	const char *kind = NULL;
+	size_t at = 0;
+
+	strs_split(&all, answer, ' ');
+	for (size_t i = 0; i < all.n; i++)
+		if (*all.v[i])
+			strs_add(&words, all.v[i]);
+	if (words.n == 1 && strchr(words.v[0], '@') && mail_address_is_valid(words.v[0])) {
+		buf_addf(line, "channels:\n  mail: {kind: mail, to: [\"%s\"]}\n", words.v[0]);
+		return 0;
+	}
+	for (int k = 0; words.n && k < CHANNEL_MAIL; k++)
+		if (str_eq(words.v[0], channel_kinds[k]))
+			kind = words.v[at++];
+	if (words.n == at || words.n > at + 2 || !is_url(words.v[at]))
+		return err_set(
+			e, ERR_INPUT, "that is neither a URL with https:// nor a mail address");
+	kind = kind ? kind : channel_kinds[kind_of_url(words.v[at])];
+	buf_addf(line, "channels:\n  %s: {kind: %s, secret: /etc/opsdeck/%s.secret}\n", kind, kind,
+		kind);
+	for (; at < words.n; at++)
+		buf_addf(secret, "%s\n", words.v[at]);
+	return 0;
+}
+
+int setup_channel_set(struct setup_roles *r, const char *base, const char *answer, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf text = {0}, secret = {0};
+	CLEANUP(strs_finish) struct strs lines = {0};
+	struct serve_file file;
+
+	strs_split(&lines, base, '\n');
+	for (size_t i = 0; i < lines.n; i++)
+		if (!str_starts(lines.v[i], "channels:") && (*lines.v[i] || i + 1 < lines.n))
+			buf_addf(&text, "%s\n", lines.v[i]);
+	if ((answer && read_answer(&text, &secret, answer, e)) ||
+		serve_file_read(&file, text.data, text.len, "serve.yml", e))
+		return -1;
+	serve_file_finish(&r->file);
+	r->file = file;
+	str_set(&r->text, text.data);
+	str_set(&r->new_secret, secret.len ? secret.data : NULL);
+	return 0;
+}
+
+bool setup_channel_ask(struct setup_roles *r, const char *base)
+{
+	out_printf(
+		"Where shall alarms go? Give a mail address, or the URL of an ntfy topic or of a\n"
+		"webhook of Discord or Slack. For others, write `gotify URL` or `json URL`.\n"
+		"A token may follow the URL. An empty answer leaves this for later.\n");
+	for (;;) {
+		CLEANUP_FREE char *answer = console_ask("Channel:");
+		struct err e;
+
+		if (str_blank(answer))
+			return false;
+		if (!setup_channel_set(r, base, answer, &e))
+			return true;
+		out_error("%s", e.msg);
+	}
+}

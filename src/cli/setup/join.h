@@ -1,0 +1,18 @@
+/*
+ * Makes this bastion a site (cli/site/site.h), or ends that. Both print and ask on the console, and
+ * fail with ERR_REFUSED unless root runs them and agrees.
+ */
+#ifndef OPSDECK_SETUP_JOIN_H
+#define OPSDECK_SETUP_JOIN_H
+
+#include <stdbool.h>
+
+#include "base/err.h"
+
+/* Try the login, and only then install and start the publisher. `password` may be NULL. Also fails
+ * as database_connect does, and if the publisher's first round does. */
+int setup_join(
+	const char *conninfo, const char *password, bool assume_yes, struct err *e) WARN_UNUSED;
+int setup_leave(bool assume_yes, struct err *e) WARN_UNUSED;
+
+#endif

@@ -1,0 +1,37 @@
+/*
+ * serve.yml as `opsdeck setup` wants it: who has which role, and where everything is.
+ */
+#ifndef OPSDECK_SETUP_ROLES_H
+#define OPSDECK_SETUP_ROLES_H
+
+#include "model/permissions.h"
+#include "base/err.h"
+#include "base/strs.h"
+#include "server/state/serve_file.h"
+
+#define SETUP_DEPLOY_KEY "/etc/opsdeck/deploy"
+
+struct setup_roles {
+	struct serve_file file;
+	char *text;			      /* of serve.yml */
+	struct strs secrets_from, secrets_to; /* files that setup must copy, in pairs */
+	char *new_secret;     /* what to write into the secret of the only channel; or NULL */
+	struct strs left_out; /* keys of the old serve.yml that were not taken over */
+};
+
+/*
+ * Add names to what serve.yml at `path` says; without that file, begin a new one. Keeps the rest of
+ * its text. If there is no operator then, `caller` becomes one (may be NULL). Fails if a name has
+ * two roles. The caller finishes *out; after a failure it is empty.
+ */
+int setup_roles_read(struct setup_roles *out, const char *path, const struct strs add[ROLE_COUNT],
+	const char *caller, struct err *e) WARN_UNUSED;
+/* Take over channels and heartbeat from the text of an on-demand server's serve.yml, unless
+ * they are set already. Their secrets get paths in /etc/opsdeck, since the server cannot read a
+ * home folder. `deploy`: also name a key for the remote. Fails if the text is invalid; the caller
+ * finishes `r` in any case. */
+int setup_roles_take_over(struct setup_roles *r, const char *old_text, const char *old_path,
+	bool deploy, struct err *e) WARN_UNUSED;
+void setup_roles_finish(struct setup_roles *r);
+
+#endif

@@ -1,0 +1,14 @@
+/* Shows the commands that steps.h has found, and runs them. */
+#ifndef OPSDECK_SETUP_RUN_H
+#define OPSDECK_SETUP_RUN_H
+
+#include "cli/setup/steps.h"
+
+/* Stops at the first command that fails; those before it stay done. */
+int setup_steps_run(const struct setup_steps *steps, struct err *e) WARN_UNUSED;
+/* Say what they are for, followed by the lines in `more`, and run them if the user agrees. Also
+ * fails as console_agree does. */
+int setup_steps_offer(const struct setup_steps *steps, const char *more, bool assume_yes,
+	struct err *e) WARN_UNUSED;
+
+#endif

@@ -1,0 +1,35 @@
+/*
+ * Makes this machine the bastion. This folder decides which accounts, groups, files and systemd
+ * unit the server needs, who may push to its ops repo, and what it takes over from an on-demand
+ * server. It shows the missing commands before it runs them, and can be run again at any time. Read
+ * steps.h next, which finds those commands.
+ */
+#ifndef OPSDECK_SETUP_SETUP_H
+#define OPSDECK_SETUP_SETUP_H
+
+#include <stdbool.h>
+
+#include "model/permissions.h"
+#include "base/err.h"
+
+/* All borrowed. */
+struct setup_options {
+	const char *names[ROLE_COUNT]; /* to add to each role, such as "max,@adm"; or NULL */
+	const char *serve_yml;	       /* path; NULL = the system's */
+	const char *self;	       /* path of the running program */
+	bool assume_yes;	       /* run the commands without asking */
+
+	bool new_keys;	    /* replace the server's SSH keys */
+	const char *backup; /* the folder of an unpacked backup to restore (backup.h), or NULL */
+
+	const char *old_repo;  /* an ops repo to take over, or NULL */
+	const char *old_state; /* its state folder, or NULL for default_state */
+	/* The state folder of a repo whose owner has this home. Returns heap memory. */
+	char *(*default_state)(const char *home, const char *repo);
+};
+
+/* Print and ask on the console. Fails with ERR_REFUSED unless root runs it and agrees. What was
+ * done before a failure stays, and the next run goes on from there. */
+int setup_run(const struct setup_options *options, struct err *e) WARN_UNUSED;
+
+#endif

@@ -1,0 +1,27 @@
+/*
+ * The two files that let people reach the server's ops repo and nothing else: sudoers on the
+ * bastion itself, and authorized_keys for everybody who comes by SSH.
+ */
+#ifndef OPSDECK_SETUP_TEXT_H
+#define OPSDECK_SETUP_TEXT_H
+
+#include "server/state/serve_file.h"
+
+struct buf;
+
+/* Where git's two server programs are: sudoers needs absolute paths. */
+struct setup_git {
+	char *receive, *upload; /* git-receive-pack, git-upload-pack */
+};
+
+/* Heap. */
+char *setup_sudoers(const struct serve_file *f, const struct setup_git *git);
+
+/* Heap. Takes the keys with which these people log in to this machine. */
+char *setup_authorized_keys(const struct serve_file *f, const struct setup_git *git);
+/* Append the keys of one login; `text` is its authorized_keys. Leaves out keys that `out` has
+ * already, and keys with options of their own, such as a forced command. */
+void setup_add_keys(struct buf *out, const struct serve_file *f, const struct setup_git *git,
+	enum role role, const char *login, const char *text);
+
+#endif

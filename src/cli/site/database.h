@@ -1,0 +1,45 @@
+/*
+ * Setting up the database, and connecting to it. schema.sql has its tables and rules.
+ *
+ * These fail as the functions of io/pg.h do, and with ERR_CONFLICT if another version of opsdeck
+ * has set the database up.
+ */
+#ifndef OPSDECK_SITE_DATABASE_H
+#define OPSDECK_SITE_DATABASE_H
+
+#include <stdbool.h>
+
+#include "base/err.h"
+#include "base/strs.h"
+#include "io/pg.h"
+
+#define SITE_LOGIN_PREFIX "opsdeck_" /* and then the site's name */
+
+/* Connect as a site, and set *name (heap) to its name. ERR_MISSING if the database is not set up,
+ * ERR_REFUSED if the login is no site's. The caller closes *out, which is NULL after a failure. */
+int database_connect(
+	struct pg **out, char **name, const struct pg_login *login, struct err *e) WARN_UNUSED;
+
+/* Fail if another bastion publishes as this site. */
+int database_check_unused(struct pg *pg, struct err *e) WARN_UNUSED;
+
+/* All borrowed. */
+struct database_add {
+	const char *conninfo; /* of an administrator */
+	const struct strs *sites;
+	const char *reader; /* a further login that may read these sites; or NULL */
+	bool new_passwords; /* also for logins that exist */
+};
+
+/* Create what is missing of the database, its schema, the sites and their logins, and let the sites
+ * read each other. Sets *settings (heap) to libpq's dbname and any unusual port, and maps each
+ * login that got a password to it. After a failure, only the empty database may be new. ERR_INPUT
+ * for a name that is not valid. */
+int database_add(const struct database_add *add, char **settings, struct strmap *passwords,
+	struct err *e) WARN_UNUSED;
+
+/* Take away the login of a site, and hide its findings; its history stays. ERR_MISSING if there is
+ * no such site. */
+int database_remove(const char *conninfo, const char *site, struct err *e) WARN_UNUSED;
+
+#endif

@@ -1,0 +1,28 @@
+/*
+ * Sends the news of this site's store to the database. The database says where to go on, so a
+ * publisher keeps nothing that a crash could lose.
+ */
+#ifndef OPSDECK_SITE_PUBLISH_H
+#define OPSDECK_SITE_PUBLISH_H
+
+#include <stdint.h>
+
+#include "base/err.h"
+
+struct pg;
+struct reader;
+
+/* What is due next. Start with {0}, and again after a failure. */
+struct publisher {
+	int64_t heartbeat_ms, points_ms; /* when the last one began */
+	char *points_host;		 /* the last host whose points were sent; or NULL */
+};
+
+void publisher_finish(struct publisher *p);
+
+/* Publish all changes in one transaction, and then some points if they are due. Fails as reading
+ * the store or io/pg.h does; the caller must then roll back. */
+int publisher_send(struct publisher *p, struct pg *pg, struct reader *store, int64_t now_ms,
+	struct err *e) WARN_UNUSED;
+
+#endif

@@ -1,0 +1,33 @@
+/*
+ * Brings the mirror up to date with the database, of which it trusts nothing.
+ */
+#ifndef OPSDECK_SITE_PULL_H
+#define OPSDECK_SITE_PULL_H
+
+#include "base/err.h"
+#include "store/sites/mirror.h"
+
+struct pg;
+
+/* The sites that this one may read. Start with {0}. */
+struct site_list {
+	struct listed_site {
+		struct snap_site site;
+		int64_t heard_ms;	 /* when its publisher last called */
+		struct mirror_mark mark; /* only the versions */
+	} * v;
+	size_t n, cap;
+};
+
+void site_list_finish(struct site_list *l);
+
+/*
+ * Copy the news of each site, in one transaction of the mirror, and replace *sites if the database
+ * has listed them. Times are by the clock that gave `now_ms`. If one site's records are refused,
+ * the others are still copied. Fails as mirror_put and io/pg.h do; the caller must then roll
+ * back.
+ */
+int pull(struct store *mirror, struct site_list *sites, struct pg *pg, int64_t now_ms,
+	struct err *e) WARN_UNUSED;
+
+#endif

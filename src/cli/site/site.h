@@ -1,0 +1,33 @@
+/*
+ * src/cli/site/ shows several bastions on one screen. A site is a bastion with its own ops repo,
+ * keys and store. Its publisher, a process with a viewer's rights, copies the store's news to a
+ * PostgreSQL database (publish.h), and the news of all sites from there into a mirror (pull.h). The
+ * server knows nothing of this, so nothing in the database can cause a change.
+ *
+ * Read schema.sql next.
+ */
+#ifndef OPSDECK_SITE_SITE_H
+#define OPSDECK_SITE_SITE_H
+
+#include "base/err.h"
+
+/* Where the systemd unit has its things. */
+#define SITE_SERVICE_FILE "/etc/opsdeck/pg_service.conf"
+#define SITE_SERVICE "opsdeck" /* its section in that file */
+#define SITE_MIRROR_DIR "/var/lib/opsdeck-site"
+#define SITE_STATUS_DIR "/run/opsdeck-site"
+#define SITE_STATUS_FILE SITE_STATUS_DIR "/status.json"
+
+/* All borrowed. */
+struct site_spec {
+	const char *conninfo;
+	const char *state;  /* folder of the server's store */
+	const char *mirror; /* folder */
+	const char *status; /* file; checks/sites/check.yml reads it */
+};
+
+/* Run the publisher until it is killed, which is safe at any moment. It tries again after every
+ * error of the database or the store, and fails only if it cannot open the mirror. */
+int site_run(const struct site_spec *spec, struct err *e) WARN_UNUSED;
+
+#endif

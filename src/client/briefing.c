@@ -1,0 +1,528 @@
+#include "config.h"
+
+#include "client/briefing.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/mem.h"
+#include "base/provenance.h"
+#include "base/safe.h"
+#include "model/finding/forecast.h"
+#include "model/outage.h"
+#include "model/summary.h"
+#include "store/findings/digest.h"
+#include "store/changes/audit.h"
+#include "store/read.h"
+
+#define DAY_MS ((int64_t)86400000)
+#define AHEAD_MS (14 * DAY_MS)
+#define WAIVER_NOTICE_MS (7 * DAY_MS)
+#define QUOTE_MAX 90	/* bytes of a quoted text */
+#define SECTION_MIN 380 /* bytes that are kept free for each later section */
+#define SECTION_MAX 1400
+#define TITLE_MAX 200
+#define FORECASTS_MAX 200 /* findings */
+#define FORECASTS_A_STEP 4
+#define FOLD_FROM 3 /* so many hosts with the same problem share a line */
+
+struct briefing {
+	const struct briefing_spec *spec;
+	struct reader *reader;
+	struct snapshot *snap;
+	size_t states[FINDING_STATE_COUNT]; /* number of findings in each */
+	bool skipped;			    /* a problem is left out on purpose */
+	struct buf entry, quote;	    /* being written */
+	/* The section that is being written: */
+	struct buf lines;
+	size_t room, shown, omitted;
+};
+
+/* The start of a text, on one line. Valid until the next call. */
+static const char *quote(struct briefing *b, const char *text)
+{
+	buf_reset(&b->quote);
+	for (size_t n; text && *text; text += n) {
+		int32_t cp;
+
+		if (b->quote.len >= QUOTE_MAX) {
+			buf_adds(&b->quote, "...");
+			break;
+		}
+		n = safe_decode(text, strnlen(text, 4), &cp);
+		safe_text(&b->quote, text, n, SAFE_TEXT);
+	}
+	return buf_str(&b->quote);
+}
+
+/* Move b->entry, which is about `count` things, to the section if it has room. */
+static void end_entry(struct briefing *b, size_t count)
+{
+	if (!b->omitted && b->lines.len + b->entry.len <= b->room) {
+		buf_adds(&b->lines, buf_str(&b->entry));
+		b->shown += count;
+	} else {
+		b->omitted += count;
+	}
+	buf_reset(&b->entry);
+}
+
+/* ---- the server ---- */
+
+static void add_notice(struct briefing *b, const char *label, const char *text)
+{
+	if (!text)
+		return;
+	provenance_data(&b->entry, quote(b, text), "%s", label);
+	end_entry(b, 1);
+}
+
+static int add_notices(struct briefing *b, struct err *e)
+{
+	const struct snapshot *s = b->snap;
+	int64_t silent = snapshot_silent_since(s, b->spec->now_ms);
+	char age[AGE_MAX];
+
+	(void)e;
+	if (silent) {
+		age_format(age, b->spec->now_ms - silent);
+		provenance_own(&b->entry, "no sweep for %s: all of this may be out of date", age);
+		end_entry(b, 1);
+	}
+	for (size_t i = 0; !silent && i < s->host_count; i++)
+		if (!s->hosts[i].finding_count)
+			add_notice(b, "not checked", s->hosts[i].name);
+	if (s->frozen) {
+		provenance_operator(&b->entry, quote(b, s->frozen), "frozen");
+		end_entry(b, 1);
+	}
+	add_notice(b, "auto stopped", s->auto_stopped);
+	add_notice(b, "error", s->server_error);
+	add_notice(b, "not delivered", s->channel_error);
+	add_notice(b, "not pushed", s->unpushed_ms ? s->remote_error : NULL);
+	return 0;
+}
+
+/* ---- findings ---- */
+
+/* Silenced ones last, else the worst first. 0 if two findings may share a line. */
+static int by_problem(const struct finding *x, const struct finding *y)
+{
+	int order = strcmp(finding_silence_text(x), finding_silence_text(y));
+
+	if (!order)
+		order = finding_state_rank(y->state) - finding_state_rank(x->state);
+	return order ? order : strcmp(x->check, y->check);
+}
+
+static int by_problem_and_host(const void *a, const void *b)
+{
+	const struct finding *x = *(const struct finding *const *)a;
+	const struct finding *y = *(const struct finding *const *)b;
+	int order = by_problem(x, y);
+
+	return order ? order : strcmp(x->host, y->host);
+}
+
+/* Describe a finding that stands for `hosts` hosts, with the cause of its bad state. */
+static int write_finding(
+	struct briefing *b, const struct finding *f, size_t hosts, bool over, struct err *e)
+{
+	size_t n, bad = over ? 1 : 0;
+	struct transition *last;
+	CLEANUP(buf_finish) struct buf label = {0};
+	char age[AGE_MAX];
+
+	if (reader_transitions(b->reader, f->host, f->check, bad + 1, &last, &n, e))
+		return -1;
+	buf_addf(&label, "%s %s %s", finding_state_name(f->state), f->host, f->check);
+	age_format(age, (over ? f->at_ms : b->spec->now_ms) - f->since_ms);
+	buf_addf(&label, " for %s", str_eq(age, "now") ? "0s" : age);
+	age_format(age, b->spec->now_ms - f->at_ms);
+	if (over && !str_eq(age, "now"))
+		buf_addf(&label, ", %s ago", age);
+	if (hosts > 1)
+		buf_addf(&label, ", and on %zu more hosts", hosts - 1);
+	if (*finding_silence_text(f))
+		buf_addf(&label, ", %s", finding_silence_text(f));
+	provenance_data(&b->entry, quote(b, f->summary), "%s", label.data);
+	if (n > bad && last[bad].cause && (!over || last[bad].at_ms == f->since_ms))
+		provenance_data(&b->entry, quote(b, last[bad].cause), "  cause");
+	transitions_free(last, n);
+	return 0;
+}
+
+/* Takes the list, which ends with NULL. */
+static int add_findings(struct briefing *b, const struct finding **list, bool over, struct err *e)
+{
+	const struct briefing_spec *spec = b->spec;
+	size_t n = 0;
+	int rc = 0;
+
+	for (size_t i = 0; list[i]; i++) {
+		const struct finding *f = list[i];
+
+		if (f->state == FINDING_OK)
+			continue;
+		if (spec->skip && spec->skip(spec->arg, f)) {
+			b->skipped |= !over;
+			continue;
+		}
+		if (f->expired && snapshot_host(b->snap, f->host)->error)
+			continue; /* the host is listed as unreachable */
+		b->states[f->state] += !over;
+		if (finding_state_stands(f->state))
+			list[n++] = f;
+	}
+	qsort(list, n, sizeof *list, by_problem_and_host);
+	for (size_t i = 0, same; !rc && i < n; i += same) {
+		for (same = 1; i + same < n && !by_problem(list[i], list[i + same]);)
+			same++;
+		if (same < FOLD_FROM)
+			same = 1;
+		if (!b->omitted)
+			rc = write_finding(b, list[i], same, over, e);
+		end_entry(b, same);
+	}
+	free(list);
+	return rc;
+}
+
+static int add_standing(struct briefing *b, struct err *e)
+{
+	return add_findings(b, outages_and_findings(b->snap, true), false, e);
+}
+
+static int add_recovered(struct briefing *b, struct err *e)
+{
+	struct finding *found;
+	size_t n;
+	int rc = reader_recovered(b->reader, b->spec->since_ms, &found, &n, e);
+
+	if (!rc) {
+		const struct finding **list = xcalloc(n + 1, sizeof *list);
+
+		for (size_t i = 0; i < n; i++)
+			list[i] = &found[i];
+		rc = add_findings(b, list, true, e);
+	}
+	findings_free(found, n);
+	return rc;
+}
+
+/* ---- what is coming ---- */
+
+struct deadline {
+	int64_t in_ms;
+	char *line;
+};
+
+struct deadlines {
+	struct deadline *v;
+	size_t n, cap;
+};
+
+static void add_deadline(struct briefing *b, struct deadlines *all, const struct finding *f,
+	const char *metric, const char *verb, double seconds)
+{
+	double in_ms = seconds * 1000 - (double)(b->spec->now_ms - f->at_ms);
+	char age[AGE_MAX];
+
+	if (!(in_ms >= 1000 && in_ms <= AHEAD_MS)) /* also for NAN */
+		return;
+	age_format(age, (int64_t)in_ms);
+	provenance_data(
+		&b->entry, quote(b, metric), "%s %s %s in %s", f->host, f->check, verb, age);
+	*ARR_ADD(all->v, all->n, all->cap) = (struct deadline){(int64_t)in_ms, buf_take(&b->entry)};
+}
+
+/* A metric in seconds with one of these names counts down: see opsdeck-check(5). */
+static void find_expiring(struct briefing *b, struct deadlines *all, const struct finding *f)
+{
+	static const char *const names[] = {"left", "certificate", "key"};
+
+	for (size_t i = 0; i < f->metric_count; i++) {
+		const struct metric *m = &f->metrics[i];
+		size_t n = strcspn(m->name, " ");
+
+		for (size_t k = 0; str_eq(m->unit, "seconds") && k < sizeof names / sizeof *names;
+			k++)
+			if (n == strlen(names[k]) && str_starts(m->name, names[k]))
+				add_deadline(b, all, f, m->name[n] ? m->name + n + 1 : f->summary,
+					"expires", m->value);
+	}
+}
+
+static int find_filling(struct fillings *f, struct reader *r, char *host_and_check, struct err *e)
+{
+	char *check = host_and_check, *host = strsep(&check, " ");
+	struct series *list;
+	size_t n;
+
+	if (reader_series(r, host, check, &list, &n, e))
+		return -1;
+	for (size_t i = 0; i < n; i++) {
+		struct forecast full = forecast_of(&list[i]);
+
+		if (full.kind == FORECAST_FULL)
+			*ARR_ADD(f->v, f->n, f->cap) = (struct filling){
+				xstrdup(host), xstrdup(check), xstrdup(list[i].name), full.seconds};
+	}
+	series_list_free(list, n);
+	return 0;
+}
+
+int fillings_step(struct fillings *f, struct reader *r, int64_t now_ms, struct err *e)
+{
+	if (!f->begun && reader_rising(r, now_ms - AHEAD_MS, FORECASTS_MAX, &f->rising, e))
+		return -1;
+	f->begun = true;
+	for (int i = 0; i < FORECASTS_A_STEP; i++) {
+		if (f->done == f->rising.n)
+			return 1;
+		if (find_filling(f, r, f->rising.v[f->done++], e))
+			return -1;
+	}
+	return 0;
+}
+
+void fillings_finish(struct fillings *f)
+{
+	for (size_t i = 0; i < f->n; i++) {
+		free(f->v[i].host);
+		free(f->v[i].check);
+		free(f->v[i].metric);
+	}
+	free(f->v);
+	strs_finish(&f->rising);
+	*f = (struct fillings){0};
+}
+
+static int by_deadline(const void *a, const void *b)
+{
+	const struct deadline *x = a, *y = b;
+
+	return x->in_ms == y->in_ms ? strcmp(x->line, y->line) : x->in_ms < y->in_ms ? -1 : 1;
+}
+
+static int add_deadlines(struct briefing *b, struct err *e)
+{
+	struct deadlines all = {0};
+	CLEANUP(fillings_finish) struct fillings own = {0};
+	struct fillings *fillings = b->spec->fillings ? b->spec->fillings : &own;
+	int rc;
+
+	while (!(rc = fillings_step(fillings, b->reader, b->spec->now_ms, e)))
+		;
+	if (rc < 0)
+		return -1;
+	for (size_t i = 0; i < fillings->n; i++) {
+		const struct filling *x = &fillings->v[i];
+		const struct finding *f = snapshot_finding(b->snap, x->host, x->check);
+
+		if (f)
+			add_deadline(b, &all, f, x->metric, "is full", x->seconds);
+	}
+	for (size_t i = 0; i < b->snap->finding_count; i++)
+		find_expiring(b, &all, &b->snap->findings[i]);
+	arr_sort(all.v, all.n, sizeof *all.v, by_deadline);
+	for (size_t i = 0; i < all.n; i++) {
+		buf_adds(&b->entry, all.v[i].line);
+		end_entry(b, 1);
+		free(all.v[i].line);
+	}
+	free(all.v);
+	return 0;
+}
+
+static int add_ending_waivers(struct briefing *b, struct err *e)
+{
+	struct silence *list;
+	size_t n;
+
+	if (reader_silences(b->reader, NULL, NULL, &list, &n, e))
+		return -1;
+	for (size_t i = 0; i < n; i++) {
+		int64_t left = list[i].until_ms - b->spec->now_ms;
+		CLEANUP(buf_finish) struct buf scope = {0};
+		char age[AGE_MAX];
+
+		if (list[i].kind != SILENCE_WAIVER || left > WAIVER_NOTICE_MS)
+			continue;
+		silence_scope(&scope, &list[i]);
+		age_format(age, left);
+		provenance_operator(&b->entry, quote(b, list[i].reason), "%s ends %s%s",
+			buf_str(&scope), left < 1000 ? "" : "in ", age);
+		end_entry(b, 1);
+	}
+	silences_free(list, n);
+	return 0;
+}
+
+static int add_recovery(struct briefing *b, struct err *e)
+{
+	struct audit_row *row;
+	size_t n;
+
+	if (reader_audit_restart(b->reader, &row, &n, e))
+		return -1;
+	if (n && row->at_ms >= b->spec->since_ms) {
+		CLEANUP_FREE char *text = audit_restart_text(row);
+
+		provenance_own(&b->entry, "%s", text);
+		end_entry(b, 1);
+	}
+	audit_rows_free(row, n);
+	return 0;
+}
+
+static int add_attention(struct briefing *b, struct err *e)
+{
+	return add_notices(b, e) ? -1 : add_recovery(b, e);
+}
+
+/* ---- proposals ---- */
+
+static void add_proposal(struct briefing *b, const struct snap_proposal *p)
+{
+	provenance_data(
+		&b->entry, quote(b, p->title), "%s %s", p->id, proposal_state_name(p->state));
+	end_entry(b, 1);
+}
+
+/* Those that are stuck come before those that wait for a review. */
+static int add_waiting(struct briefing *b, struct err *e)
+{
+	(void)e;
+	for (int fresh = 0; fresh <= 1; fresh++)
+		for (size_t i = 0; i < b->snap->proposal_count; i++) {
+			const struct snap_proposal *p = &b->snap->proposals[i];
+
+			if (proposal_state_waits(p->state) &&
+				(p->state == PROPOSAL_PROPOSED) == fresh)
+				add_proposal(b, p);
+		}
+	return 0;
+}
+
+static int add_automatic(struct briefing *b, struct err *e)
+{
+	struct applied_change *ran;
+	size_t n;
+	int rc = 0;
+
+	if (reader_applied(b->reader, b->spec->since_ms, &ran, &n, e))
+		return -1;
+	for (size_t i = 0; !rc && i < n; i++) {
+		CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+
+		rc = reader_proposal(b->reader, ran[i].id, &row, e);
+		if (!rc && str_eq(row.p.proposer, PROPOSER_POLICY))
+			add_proposal(b, &row.p);
+	}
+	applied_changes_free(ran, n);
+	return rc;
+}
+
+/* ---- the whole ---- */
+
+static const struct {
+	const char *title;
+	int (*add)(struct briefing *b, struct err *e);
+} sections[] = {
+	{"Attention", add_attention},
+	{"Open problems", add_standing},
+	{"Came and went", add_recovered},
+	{"Within 14 days", add_deadlines},
+	{"Waivers that end", add_ending_waivers},
+	{"Proposals that wait", add_waiting},
+	{"Ran automatically", add_automatic},
+};
+
+#define SECTION_COUNT (sizeof sections / sizeof *sections)
+#define SECTION_FRAME 60 /* bytes for the heading and "and N more" */
+
+static int write_sections(struct buf *out, struct briefing *b, struct err *e)
+{
+	for (size_t i = 0; i < SECTION_COUNT; i++) {
+		size_t room =
+			BRIEFING_MAX - TITLE_MAX - out->len - (SECTION_COUNT - 1 - i) * SECTION_MIN;
+
+		b->room = (room < SECTION_MAX ? room : SECTION_MAX) - SECTION_FRAME;
+		b->shown = b->omitted = 0;
+		buf_reset(&b->lines);
+		if (sections[i].add(b, e))
+			return -1;
+		if (b->shown || b->omitted)
+			buf_addf(out, "%s%s (%zu)\n%s", out->len ? "\n" : "", sections[i].title,
+				b->shown + b->omitted, buf_str(&b->lines));
+		if (b->omitted)
+			provenance_own(out, "and %zu more", b->omitted);
+	}
+	if (!out->len)
+		provenance_own(out, "Nothing needs your attention.");
+	return 0;
+}
+
+static void write_title(struct message *m, const struct briefing *b)
+{
+	struct buf title = {0};
+
+	buf_addf(&title, "Briefing for %zu host%s", b->snap->host_count,
+		b->snap->host_count == 1 ? "" : "s");
+	for (int rank = finding_state_rank(FINDING_CRIT); rank > 0; rank--)
+		for (enum finding_state s = 0; s < FINDING_STATE_COUNT; s++) {
+			if (finding_state_rank(s) != rank || !b->states[s])
+				continue;
+			buf_addf(&title, "%s %zu %s", m->state == FINDING_OK ? ":" : ",",
+				b->states[s], finding_state_name(s));
+			if (m->state == FINDING_OK && finding_state_stands(s))
+				m->state = s;
+		}
+	if (m->state == FINDING_OK && b->snap->state == FINDING_UNKNOWN && !b->skipped) {
+		m->state = FINDING_UNKNOWN;
+		buf_adds(&title, " (incomplete)");
+	}
+	m->title = buf_take(&title);
+}
+
+static void briefing_finish(struct briefing *b)
+{
+	buf_finish(&b->entry);
+	buf_finish(&b->quote);
+	buf_finish(&b->lines);
+	if (b->snap != b->spec->snap)
+		snapshot_free(b->snap);
+}
+
+int briefing_make(
+	struct message *out, struct reader *r, const struct briefing_spec *spec, struct err *e)
+{
+	CLEANUP(briefing_finish)
+	struct briefing b = {.spec = spec, .reader = r, .snap = spec->snap};
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	*out = (struct message){.kind = MESSAGE_BRIEFING, .at_ms = spec->now_ms};
+	if (!b.snap && reader_snapshot(r, &b.snap, e))
+		return -1;
+	summary_update(b.snap, spec->now_ms);
+	if (write_sections(&text, &b, e))
+		return -1;
+	write_title(out, &b);
+	out->text = buf_take(&text);
+	return 0;
+}
+
+int briefing_write(struct buf *out, struct reader *r, int64_t now_ms, struct err *e)
+{
+	const struct briefing_spec spec = {.since_ms = now_ms - DAY_MS, .now_ms = now_ms};
+	struct message m;
+
+	if (briefing_make(&m, r, &spec, e))
+		return -1;
+	buf_addf(out, "%s\n\n%s", m.title, m.text);
+	message_finish(&m);
+	return 0;
+}

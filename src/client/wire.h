@@ -1,0 +1,71 @@
+/*
+ * src/client/ decides the form of the messages on the server's socket: one line of JSON each.
+ * Requests (model/permissions.h) go to the server; answers, errors, progress and news come back.
+ * Read socket/ next, for the server's end.
+ */
+#ifndef OPSDECK_RPC_WIRE_H
+#define OPSDECK_RPC_WIRE_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "model/permissions.h"
+#include "base/buf.h"
+#include "base/err.h"
+
+struct doc;
+
+#define WIRE_PROTOCOL 1
+#define WIRE_MAX ((size_t)1 << 20) /* bytes of a line, newline included */
+/* The answer to an operator may be longer: it can hold a review, which must be read as a whole. */
+#define WIRE_ANSWER_MAX ((size_t)256 << 20)
+
+/* Splits received bytes into lines. Begin with {0}. */
+struct wire_in {
+	struct buf buf;
+	size_t max;	/* bytes of a line; 0 = WIRE_MAX */
+	size_t start;	/* of the incomplete line */
+	size_t scanned; /* there is no newline between start and here */
+};
+
+void wire_in_finish(struct wire_in *in);
+void wire_feed(struct wire_in *in, const void *p, size_t n);
+/* Return 1 with a line, borrowed until the next wire_feed; 0 if none is complete; -1 (ERR_LIMIT) if
+ * it is longer than `max`: then close the connection. */
+int wire_line(struct wire_in *in, const char **line, size_t *n, struct err *e) WARN_UNUSED;
+
+struct wire_request {
+	int64_t id;	      /* 0 if it is missing or invalid */
+	enum request request; /* REQUEST_COUNT if the name is unknown */
+	char name[32];	      /* may be hostile and cut */
+	struct doc *args;     /* a map */
+};
+
+/* The caller finishes *out. Fails with ERR_INPUT, but sets id and name if possible even then. */
+int wire_read_request(
+	struct wire_request *out, const char *line, size_t n, struct err *e) WARN_UNUSED;
+void wire_request_finish(struct wire_request *r);
+
+enum wire_kind { WIRE_ANSWER, WIRE_ERROR, WIRE_PROGRESS, WIRE_NEWS };
+
+struct wire_message {
+	enum wire_kind kind;
+	int64_t id;	  /* of the request; for WIRE_NEWS the sequence number */
+	struct doc *doc;  /* result or progress */
+	struct err error; /* WIRE_ERROR */
+};
+
+/* The caller finishes *out. Fails with ERR_INPUT if the line is no message; an error that the
+ * server sent is a message, not a failure. */
+int wire_read_message(
+	struct wire_message *out, const char *line, size_t n, struct err *e) WARN_UNUSED;
+void wire_message_finish(struct wire_message *m);
+
+/* These append one line. A doc may be NULL for {}. */
+void wire_put_request(struct buf *out, int64_t id, enum request request, const struct doc *args);
+void wire_put_answer(struct buf *out, int64_t id, const struct doc *result);
+void wire_put_error(struct buf *out, int64_t id, const struct err *error);
+void wire_put_progress(struct buf *out, int64_t id, const struct doc *progress);
+void wire_put_news(struct buf *out, int64_t seq);
+
+#endif

@@ -1,0 +1,595 @@
+#include "config.h"
+
+#include "config/check/check.h"
+
+#include "config/check/argv.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/file.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
+#include "config/load.h"
+#include "base/codec/yaml.h"
+#include "config/check/columns.h"
+#include "config/check/params.h"
+#include "model/fleet/inspect_topic.h"
+
+struct check_reader {
+	struct load l;
+	struct check *c;
+	check_file_fn *file;
+	void *arg;
+	struct buf hashed; /* check.yml and scripts, for the digest */
+};
+
+/* ---- keys ---- */
+
+const char *const check_keys_top[] = {"title", "about", "system", "source", "list", "applies",
+	"from", "every", "view", "columns", "steps", "commands", "logs", "facts", "rules", "ok",
+	"items", "metrics", "baseline", "valid_until", "fail_after", "recover_after", "verify",
+	"runbook", "builtin", "detect", "params", NULL};
+const char *const check_keys_applies[] = {"tags", "groups", NULL};
+const char *const check_keys_command[] = {"argv", "script", "sudo", "present", "each", "read",
+	"exits", "optional", "timeout", "cap", NULL};
+const char *const check_keys_rule[] = {"when", "state", "say", NULL};
+const char *const check_keys_metric[] = {"name", "unit", "value", "full", NULL};
+const char *const check_keys_baseline[] = {"kind", "from", "root", "follows", NULL};
+const char *const check_keys_detect[] = {"paths", "params", "script", NULL};
+const char *const check_keys_detect_param[] = {"argv", "read", "value", NULL};
+
+#define KEYS(...) ((const char *const[]){"kind", __VA_ARGS__, NULL})
+
+static const char *const *const read_keys[READ_KIND_COUNT] = {
+	[READ_FIELDS] = KEYS("separator", "blocks", "empty"),
+	[READ_TABLE] = KEYS("columns", "header", "separator", "empty"),
+	[READ_LINES] = KEYS("empty"),
+	[READ_JSON] = KEYS("noise", "empty"),
+	[READ_JSON_LINES] = KEYS("noise", "empty"),
+	[READ_NAGIOS] = KEYS(NULL),
+	[READ_TAR] = KEYS("yaml"),
+	[READ_EXIT] = KEYS(NULL),
+	[READ_DIG] = KEYS("empty"),
+	[READ_HTTP] = KEYS(NULL),
+	[READ_LOG] = KEYS("empty"),
+	[READ_SECTIONS] = KEYS("start", "end", "empty"),
+	[READ_XML] = KEYS(NULL),
+	[READ_YAML] = KEYS("empty"),
+	[READ_OPENMETRICS] = KEYS("names", "empty"),
+	[READ_SUDOERS] = KEYS("empty"),
+	[READ_WATCH] = KEYS("only", "yaml"),
+};
+
+const char *const *check_keys_read(enum read_kind k)
+{
+	return read_keys[k];
+}
+
+/* ---- commands ---- */
+
+#define SCRIPT_MAX ((size_t)64 * 1024)
+#define COMMANDS_MAX 16
+#define CAP_DEFAULT ((size_t)256 * 1024)
+#define CAP_MAX ((size_t)8 << 20)
+
+static bool is_file_name(const char *s)
+{
+	return name_is_valid(s) && !str_eq(s, "check.yml");
+}
+
+static int read_argv(const struct check_reader *r, const struct doc *d, const char *what,
+	struct check_command *cmd)
+{
+	const struct doc *argv = doc_get(d, "argv");
+
+	if (load_argv(&r->l, d, what, "argv", &cmd->argv))
+		return -1;
+	for (size_t i = 0; i < cmd->argv.n; i++) {
+		if (check_argv_word(&r->l, doc_at(argv, i), what, cmd->argv.v[i]))
+			return -1;
+	}
+	return 0;
+}
+
+/* Read the file that `script` names. Caller frees *out. */
+static int read_script_file(
+	struct check_reader *r, const struct doc *d, const char *what, char **out)
+{
+	struct load_text script = {.key = "script",
+		.required = true,
+		.max = 64,
+		.ok = is_file_name,
+		.want = "the name of a file beside check.yml"};
+	CLEANUP(buf_finish) struct buf bytes = {.max = SCRIPT_MAX};
+	CLEANUP_FREE char *file = NULL;
+
+	if (load_text(&r->l, d, what, &script, &file))
+		return -1;
+	if (!r->file || r->file(r->arg, file, &bytes, NULL))
+		return load_err(&r->l, doc_get(d, "script"), "%s: there is no file %s", what, file);
+	if (bytes.overflow || !bytes.len || strlen(buf_str(&bytes)) != bytes.len)
+		return load_err(&r->l, doc_get(d, "script"),
+			"%s: %s must be a text of 1 to %zu bytes", what, file, SCRIPT_MAX);
+	buf_add(&r->hashed, bytes.data, bytes.len);
+	*out = buf_take(&bytes);
+	return 0;
+}
+
+static int read_script(
+	struct check_reader *r, const struct doc *d, const char *what, struct check_command *cmd)
+{
+	static const struct load_text word = {.key = "argv", .max = 4096};
+
+	if (load_texts(&r->l, d, what, &word, false, &cmd->argv))
+		return -1;
+	if (cmd->sudo)
+		return load_err(&r->l, doc_get(d, "sudo"),
+			"%s: a bundled script runs without sudo only", what);
+	return read_script_file(r, d, what, &cmd->script);
+}
+
+/* Read `read: KIND` or `read: {kind: KIND, OPTION: ...}`. */
+static int read_kind(
+	const struct check_reader *r, const struct doc *d, const char *what, enum read_kind *out)
+{
+	const struct doc *read = doc_get(d, "read");
+	const char *words[READ_KIND_COUNT + 1] = {0};
+	bool has_options = doc_kind(read) == DOC_MAP;
+	int kind = -1;
+
+	for (int i = 0; i < READ_KIND_COUNT; i++)
+		words[i] = read_kind_name((enum read_kind)i);
+	if (has_options ? load_choice(&r->l, read, "read", "kind", words, &kind)
+			: load_choice(&r->l, d, what, "read", words, &kind))
+		return -1;
+	if (kind < 0)
+		return load_err(&r->l, d,
+			"%s has no read kind: say how to read its output, like \"read: lines\"",
+			what);
+	*out = (enum read_kind)kind;
+	return has_options ? doc_only_keys(read, r->l.name, "read", check_keys_read(*out), r->l.e)
+			   : 0;
+}
+
+static int read_watch(struct check_reader *r, const struct doc *d, const char *what)
+{
+	static const char *const keys[] = {"read", "timeout", "cap", NULL};
+	static const struct load_text only = {.key = "only", .max = 200, .want = "a shell pattern"};
+	const struct doc *read = doc_get(d, "read");
+
+	if (r->c->watches || r->c->watch_only)
+		return load_err(&r->l, read, "only one command can read the watched files");
+	if (doc_kind(read) == DOC_MAP && load_text(&r->l, read, what, &only, &r->c->watch_only))
+		return -1;
+	r->c->watches = !r->c->watch_only;
+	return doc_only_keys(d, r->l.name, what, keys, r->l.e);
+}
+
+static int read_command(struct check_reader *r, const char *name, const struct doc *d)
+{
+	const struct load *l = &r->l;
+	struct load_text present = {.key = "present",
+		.max = 1024,
+		.ok = path_is_clean_absolute,
+		.want = "a clean absolute path"};
+	struct check_command *cmd;
+	char what[96];
+
+	snprintf(what, sizeof what, "command %.64s", name);
+	if (doc_only_keys(d, l->name, what, check_keys_command, l->e))
+		return -1;
+	cmd = ARR_ADD(r->c->commands, r->c->command_count, r->c->command_cap);
+	cmd->name = xstrdup(name);
+	cmd->params = r->c->params;
+	cmd->timeout_ms = 10 * 1000;
+	cmd->cap = CAP_DEFAULT;
+	if (load_bool(l, d, what, "sudo", &cmd->sudo) ||
+		load_bool(l, d, what, "optional", &cmd->optional) ||
+		load_name(l, d, what, "each", false, &cmd->each) ||
+		load_text(l, d, what, &present, &cmd->present) ||
+		load_duration(l, d, what, "timeout", 1, 600, &cmd->timeout_ms) ||
+		load_bytes(l, d, what, "cap", CAP_MAX, &cmd->cap) ||
+		read_kind(r, d, what, &cmd->read))
+		return -1;
+	if (cmd->read == READ_WATCH)
+		return read_watch(r, d, what);
+	return doc_get(d, "script") ? read_script(r, d, what, cmd) : read_argv(r, d, what, cmd);
+}
+
+static int read_commands(struct check_reader *r, const struct doc *top)
+{
+	const struct doc *d = doc_get(top, "commands");
+
+	if (r->c->builtin) {
+		if (d)
+			return load_err(&r->l, d, "a builtin check has no commands: remove them");
+		return 0;
+	}
+	if (doc_kind(d) != DOC_MAP || !doc_len(d) || doc_len(d) > COMMANDS_MAX)
+		return load_err(&r->l, load_place(top, "commands"),
+			"commands must be a map of 1 to %d named commands", COMMANDS_MAX);
+	for (size_t i = 0; i < doc_len(d); i++) {
+		if (load_key(&r->l, d, i, "a command's name") ||
+			read_command(r, doc_key(d, i), doc_value(d, i)))
+			return -1;
+	}
+	return 0;
+}
+
+static bool is_log_entry(const char *entry)
+{
+	for (const char *s = strchr(entry, '{'); s; s = strchr(s + 1, '{'))
+		if (!str_starts(s, CHECK_LOGS_ITEM) && !str_starts(s, CHECK_LOGS_STEM))
+			return false;
+	return inspect_topic_of_log(entry);
+}
+
+static int read_logs(struct check_reader *r, const struct doc *top)
+{
+	static const struct load_text logs = {.key = "logs",
+		.max = 200,
+		.ok = is_log_entry,
+		.want = "journal, container-log or log, and a name that may contain {item} or "
+			"{stem}"};
+
+	/* Earlier versions had a map of commands here. Such a check must keep watching. */
+	if (doc_kind(doc_get(top, "logs")) == DOC_MAP)
+		return 0;
+	return load_texts(&r->l, top, "the check", &logs, true, &r->c->logs);
+}
+
+/* ---- judging ---- */
+
+#define PROGRAM_MAX ((size_t)64 * 1024)
+
+/* Only check that it is a text. The worker compiles it. */
+static int read_program(const struct check_reader *r, const struct doc *d, const char *what,
+	const char *key, bool required)
+{
+	struct load_text t = {.key = key,
+		.required = true,
+		.max = PROGRAM_MAX,
+		.lines = true,
+		.want = "a jq program"};
+	CLEANUP_FREE char *text = NULL;
+
+	if (!required && !doc_get(d, key))
+		return 0;
+	return load_text(&r->l, d, what, &t, &text);
+}
+
+static int read_rules(const struct check_reader *r, const struct doc *top)
+{
+	static const char *const states[] = {"ok", "warn", "crit", "unknown", "drift", NULL};
+	const struct doc *list;
+
+	if (load_list(&r->l, top, "the check", "rules", &list))
+		return -1;
+	for (size_t i = 0; i < doc_len(list); i++) {
+		const struct doc *d = doc_at(list, i);
+		int state = -1;
+		char what[32];
+
+		snprintf(what, sizeof what, "rule %zu", i + 1);
+		if (doc_only_keys(d, r->l.name, what, check_keys_rule, r->l.e) ||
+			read_program(r, d, what, "when", true) ||
+			read_program(r, d, what, "say", true) ||
+			load_choice(&r->l, d, what, "state", states, &state))
+			return -1;
+		if (state < 0)
+			return load_err(&r->l, d,
+				"%s has no state: add \"state: warn\" or \"state: crit\"", what);
+	}
+	return 0;
+}
+
+static int read_metrics(const struct check_reader *r, const struct doc *top)
+{
+	static const char *const units[] = {"bytes", "seconds", "ratio", "count", "celsius", NULL};
+	const struct doc *list;
+	CLEANUP(strs_finish) struct strs names = {0};
+
+	if (load_list(&r->l, top, "the check", "metrics", &list))
+		return -1;
+	for (size_t i = 0; i < doc_len(list); i++) {
+		const struct doc *d = doc_at(list, i);
+		CLEANUP_FREE char *text = NULL;
+		char what[32];
+		int unit = 0;
+
+		snprintf(what, sizeof what, "metric %zu", i + 1);
+		if (doc_only_keys(d, r->l.name, what, check_keys_metric, r->l.e) ||
+			load_name(&r->l, d, what, "name", true, &text) ||
+			load_choice(&r->l, d, what, "unit", units, &unit) ||
+			read_program(r, d, what, "value", true))
+			return -1;
+		if (doc_get(d, "full") && !(doc_real(doc_get(d, "full")) > 0))
+			return load_err(&r->l, doc_get(d, "full"),
+				"full in %s must be a number above 0", what);
+		if (strs_has(&names, text))
+			return load_err(&r->l, d, "metric %s appears twice: remove one", text);
+		strs_take(&names, TAKE(text));
+	}
+	return 0;
+}
+
+static int read_follows(struct check_reader *r, const struct doc *d)
+{
+	bool ok = !d || (doc_kind(d) == DOC_MAP && r->c->baseline == BASELINE_LINES);
+
+	for (size_t i = 0; ok && i < doc_len(d); i++) {
+		ok = doc_str(doc_value(d, i));
+		if (ok)
+			strmap_set(&r->c->follows, doc_key(d, i), doc_str(doc_value(d, i)));
+	}
+	if (ok)
+		return 0;
+	return load_err(&r->l, d,
+		"follows goes with \"kind: lines\", and is a map like {\"unit enable *\": "
+		"\"{name}\"}");
+}
+
+static int read_baseline(struct check_reader *r, const struct doc *top)
+{
+	static const char *const kinds[] = {"lines", "tree", NULL};
+	const struct doc *d = doc_get(top, "baseline");
+	const struct check_command *from;
+	int kind = -1;
+
+	if (!d)
+		return 0;
+	if (doc_only_keys(d, r->l.name, "baseline", check_keys_baseline, r->l.e) ||
+		load_choice(&r->l, d, "baseline", "kind", kinds, &kind) ||
+		read_program(r, d, "baseline", "from", true))
+		return -1;
+	if (kind < 0)
+		return load_err(
+			&r->l, d, "baseline has no kind: add \"kind: lines\" or \"kind: tree\"");
+	r->c->baseline = kind ? BASELINE_TREE : BASELINE_LINES;
+	from = check_find_command(r->c, doc_str(doc_get(d, "from")));
+	if (kind &&
+		(!from ||
+			(from->read != READ_TAR && !(from->read == READ_WATCH && r->c->watches)) ||
+			from->each))
+		return load_err(&r->l, doc_get(d, "from"),
+			"a tree baseline needs a command with \"read: tar\", which \"%.64s\" is "
+			"not",
+			doc_str(doc_get(d, "from")));
+	return read_follows(r, doc_get(d, "follows"));
+}
+
+static int read_judgement(struct check_reader *r, const struct doc *top)
+{
+	if (r->c->builtin)
+		return 0;
+	if (read_program(r, top, "the check", "facts", true) || read_rules(r, top) ||
+		read_program(r, top, "the check", "ok", false) ||
+		read_program(r, top, "the check", "items", false) ||
+		read_program(r, top, "the check", "valid_until", false) || read_metrics(r, top) ||
+		read_baseline(r, top))
+		return -1;
+	if (!doc_len(doc_get(top, "rules")) && !doc_get(top, "items") &&
+		r->c->baseline == BASELINE_NONE)
+		return load_err(
+			&r->l, top, "the check judges nothing: add rules, items or a baseline");
+	return 0;
+}
+
+/* ---- detect ---- */
+
+#define PATHS_MAX 16
+#define PARAMS_MAX 8
+
+/* A command that finds the parameter on a host, and the program that takes it from the output. */
+static int read_param(const struct check_reader *r, const char *name, const struct doc *d)
+{
+	CLEANUP(strs_finish) struct strs argv = {0};
+	enum read_kind kind;
+	char what[96];
+
+	snprintf(what, sizeof what, "detect of %.64s", name);
+	if (doc_only_keys(d, r->l.name, what, check_keys_detect_param, r->l.e) ||
+		load_argv(&r->l, d, what, "argv", &argv) || read_kind(r, d, what, &kind))
+		return -1;
+	return read_program(r, d, what, "value", true);
+}
+
+static int read_detect(struct check_reader *r, const struct doc *top)
+{
+	const struct doc *d = doc_get(top, "detect"), *params = doc_get(d, "params");
+	struct load_text path = {.key = "paths",
+		.required = !doc_get(d, "script"),
+		.max = 1024,
+		.ok = path_is_clean_absolute,
+		.want = "a clean absolute path"};
+	struct buf text = {0};
+
+	if (!d)
+		return 0;
+	if (doc_only_keys(d, r->l.name, "detect", check_keys_detect, r->l.e))
+		return -1;
+	if (load_texts(&r->l, d, "detect", &path, true, &r->c->detect_paths) ||
+		(doc_get(d, "script") && read_script_file(r, d, "detect", &r->c->detect_script)))
+		return -1;
+	if (r->c->detect_script && r->c->command_count && r->c->commands[0].script) {
+		shell_assign(&text, "command_script", r->c->commands[0].script);
+		buf_adds(&text, r->c->detect_script);
+		free(r->c->detect_script);
+		r->c->detect_script = buf_take(&text);
+	}
+	if (r->c->detect_paths.n > PATHS_MAX)
+		return load_err(&r->l, d, "detect has more than %d paths", PATHS_MAX);
+	if (params && (doc_kind(params) != DOC_MAP || doc_len(params) > PARAMS_MAX))
+		return load_err(&r->l, params,
+			"params in detect must be a map of at most %d parameters", PARAMS_MAX);
+	for (size_t i = 0; i < doc_len(params); i++)
+		if (load_key(&r->l, params, i, "a parameter's name") ||
+			read_param(r, doc_key(params, i), doc_value(params, i)))
+			return -1;
+	return 0;
+}
+
+/* ---- the whole check ---- */
+
+static int read_applies(struct check_reader *r, const struct doc *top)
+{
+	static const char *const froms[] = {"host", "bastion", NULL};
+	const struct doc *d = doc_get(top, "applies");
+	int from = 0;
+
+	if (load_choice(&r->l, top, "the check", "from", froms, &from))
+		return -1;
+	r->c->on_bastion = from == 1;
+	if (str_eq(doc_str(d), "everywhere")) {
+		r->c->everywhere = true;
+		return 0;
+	}
+	if (doc_kind(d) != DOC_MAP || !doc_len(d))
+		return load_err(&r->l, load_place(top, "applies"),
+			"applies must be everywhere, {tags: [...]} or {groups: [...]}");
+	if (doc_only_keys(d, r->l.name, "applies", check_keys_applies, r->l.e) ||
+		load_names(&r->l, d, "applies", "tags", false, &r->c->tags))
+		return -1;
+	return load_names(&r->l, d, "applies", "groups", false, &r->c->groups);
+}
+
+static int read_numbers(struct check_reader *r, const struct doc *top)
+{
+	int64_t fail = 1, recover = 1, list = 0;
+
+	r->c->every_ms = 60 * 1000;
+	if (load_duration(
+		    &r->l, top, "the check", "every", EVERY_MIN_S, EVERY_MAX_S, &r->c->every_ms) ||
+		load_int(&r->l, top, "the check", "fail_after", 1, 100, &fail) ||
+		load_int(&r->l, top, "the check", "recover_after", 1, 100, &recover) ||
+		load_int(&r->l, top, "the check", "list", 1, 5, &list))
+		return -1;
+	r->c->fail_after = (int)fail;
+	r->c->recover_after = (int)recover;
+	r->c->list = (int)list;
+	return 0;
+}
+
+/* A check that runs often and has no reference watches something alive, which needs time to start
+ * and can die soon afterwards. */
+static int read_verify(struct check_reader *r, const struct doc *top)
+{
+	static const char *const keys[] = {"within", "stays", "after", NULL};
+	static const struct load_text after = {
+		.key = "after", .max = 200, .want = "a shell pattern"};
+	const struct doc *verify = doc_get(top, "verify");
+
+	if (!doc_get(top, "baseline") && r->c->every_ms <= 300000)
+		r->c->verify = (struct patience){.within_ms = 30000, .stays_ms = 10000};
+	if (!verify)
+		return 0;
+	if (doc_only_keys(verify, r->l.name, "verify", keys, r->l.e) ||
+		load_text(&r->l, verify, "verify", &after, &r->c->verifies))
+		return -1;
+	return load_patience(&r->l, verify, "verify", &r->c->verify);
+}
+
+static int read_params(struct check_reader *r, const struct doc *top)
+{
+	const struct doc *declared = doc_get(top, "params");
+	struct buf text = {0};
+
+	if (!declared)
+		return 0;
+	json_write(&text, declared);
+	r->c->params = buf_take(&text);
+	return params_read(&r->l, declared);
+}
+
+static int read_top(struct check_reader *r, const struct doc *top)
+{
+	struct load_text title = {.key = "title",
+		.required = true,
+		.max = 80,
+		.want = "what is watched, in a few words"};
+	struct load_text about = {.key = "about",
+		.required = true,
+		.max = 4096,
+		.lines = true,
+		.want = "what it watches and why"};
+	struct load_text system = {
+		.key = "system", .max = 64, .want = "the name of the system that is watched"};
+	struct load_text source = {.key = "source",
+		.max = 1024,
+		.want = "the source code and version that the check was held against"};
+
+	r->c->runbook = xstrdup(r->c->name);
+	if (doc_only_keys(top, r->l.name, "the check", check_keys_top, r->l.e) ||
+		load_text(&r->l, top, "the check", &title, &r->c->title) ||
+		load_text(&r->l, top, "the check", &about, &r->c->about) ||
+		load_text(&r->l, top, "the check", &system, &r->c->system) ||
+		load_text(&r->l, top, "the check", &source, &r->c->upstream) ||
+		load_name(&r->l, top, "the check", "runbook", false, &r->c->runbook) ||
+		load_bool(&r->l, top, "the check", "builtin", &r->c->builtin) ||
+		read_applies(r, top) || read_numbers(r, top) || read_verify(r, top) ||
+		read_params(r, top) || read_commands(r, top) || read_logs(r, top) ||
+		columns_read(&r->l, top, r->c) || read_detect(r, top))
+		return -1;
+	return read_judgement(r, top);
+}
+
+int check_read(struct check *out, const char *check_name, const char *text, size_t n,
+	const char *source, check_file_fn *file, void *arg, struct err *e)
+{
+	struct check_reader r = {.l = {.name = source, .e = e}, .c = out, .file = file, .arg = arg};
+	struct buf body = {0};
+	char digest[SHA256_HEX];
+	struct doc *top;
+	int rc;
+
+	*out = (struct check){0};
+	if (!name_is_valid(check_name))
+		return err_set(e, ERR_INPUT,
+			"%s: \"%.64s\" cannot be a check's name: use " NAME_WANT, source,
+			check_name);
+	if (yaml_read(&top, text, n, source, e))
+		return -1;
+	out->name = xstrdup(check_name);
+	out->source = xstrdup(source);
+	buf_add(&r.hashed, text, n);
+	rc = read_top(&r, top);
+	json_write(&body, top);
+	out->body = buf_take(&body);
+	out->uses_previous = strstr(out->body, "$previous");
+	out->uses_hosts = strstr(out->body, "$params.opsdeck_hosts");
+	out->uses_unchosen = strstr(out->body, "$params.opsdeck_unchosen");
+	sha256_hex(digest, buf_str(&r.hashed), r.hashed.len);
+	out->digest = xstrdup(digest);
+	buf_finish(&r.hashed);
+	doc_free(top);
+	if (rc)
+		check_finish(out);
+	return rc;
+}
+
+int check_read_groups(
+	const char *text, size_t n, const char *source, const struct fleet *f, struct err *e)
+{
+	const struct load l = {.name = source, .e = e};
+	const struct doc *applies;
+	CLEANUP(strs_finish) struct strs groups = {0};
+	CLEANUP(doc_freep) struct doc *top = NULL;
+
+	if (yaml_read(&top, text, n, source, e))
+		return -1;
+	applies = doc_get(top, "applies");
+	if (load_names(&l, applies, "applies", "groups", false, &groups))
+		return -1;
+	for (size_t i = 0; i < groups.n; i++)
+		if (!strs_has(&f->groups, groups.v[i]))
+			return load_err(&l, load_item(applies, "groups", i),
+				"the check applies to the group \"%.64s\", which is not in "
+				"fleet.yml",
+				groups.v[i]);
+	return 0;
+}

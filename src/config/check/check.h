@@ -1,0 +1,41 @@
+/*
+ * src/config/check/ decides what check.yml may say. This reads it into a struct check. Knows no
+ * files: scripts come through a callback. Compiles no jq: the worker does. Read params.h next, then
+ * argv.h, which turns the check's commands into those for one host.
+ */
+#ifndef OPSDECK_ESTATE_CHECK_CHECK_H
+#define OPSDECK_ESTATE_CHECK_CHECK_H
+
+#include <stddef.h>
+
+#include "base/err.h"
+#include "model/fleet/check.h"
+#include "model/fleet/host.h"
+
+struct buf;
+
+/* Append the bytes of a file beside check.yml, such as probe.sh. */
+typedef int check_file_fn(void *arg, const char *file, struct buf *out, struct err *e);
+
+/* `source` is the file's name for messages, such as checks/disk/check.yml. `file` may be NULL: then
+ * scripts are refused. Finish with check_finish; on failure *out is empty. */
+int check_read(struct check *out, const char *check_name, const char *text, size_t n,
+	const char *source, check_file_fn *file, void *arg, struct err *e) WARN_UNUSED;
+
+/* Refuse a check.yml whose `applies` names a group that the fleet does not have. */
+int check_read_groups(const char *text, size_t n, const char *source, const struct fleet *f,
+	struct err *e) WARN_UNUSED;
+
+/* The keys that each map in check.yml may have. All lists end with NULL. */
+extern const char *const check_keys_top[];
+extern const char *const check_keys_applies[];
+extern const char *const check_keys_command[];
+extern const char *const check_keys_rule[];
+extern const char *const check_keys_metric[];
+extern const char *const check_keys_baseline[];
+extern const char *const check_keys_detect[];
+extern const char *const check_keys_detect_param[];
+/* The keys of `read` for this kind. */
+const char *const *check_keys_read(enum read_kind k);
+
+#endif

@@ -1,0 +1,139 @@
+#include "config.h"
+
+#include "config/check/columns.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "base/codec/json.h"
+#include "model/finding/values.h"
+#include "model/fleet/check.h"
+
+#define COLUMNS_MAX 16
+#define STEPS_MAX 8
+
+const char *const columns_keys[] = {"name", "unit", "help", "value", "view", "position", NULL};
+
+/* Keys that items have anyway, columns that all tables have, and what steps may name. */
+static bool is_reserved(const char *name)
+{
+	static const char *const words[] = {VALUE_ID, "name", "state", "text", VALUE_TOLD, "line",
+		"host", "status", "problem", "item", "time", NULL};
+
+	return str_in(name, words) || str_ends(name, "_text"); /* exports add such columns */
+}
+
+static bool has_column(const struct check *c, const char *name)
+{
+	for (size_t i = 0; i < c->columns.n; i++)
+		if (str_eq(c->columns.v[i].name, name))
+			return true;
+	return false;
+}
+
+static int read_column(const struct load *l, const struct doc *d, size_t index, struct check *c)
+{
+	static const struct load_text help = {
+		.key = "help", .required = true, .max = 100, .want = "one line that explains it"};
+	static const struct load_text value = {
+		.key = "value", .max = 4096, .lines = true, .want = "a jq program"};
+	const char *units[UNIT_COUNT + 1] = {0};
+	CLEANUP(strs_finish) struct strs views = {0};
+	CLEANUP_FREE char *name = NULL, *explained = NULL, *program = NULL;
+	int64_t position = 10 * ((int64_t)index + 1);
+	int unit = UNIT_TEXT;
+	char what[32];
+
+	for (int i = 0; i < UNIT_COUNT; i++)
+		units[i] = column_unit_name((enum column_unit)i);
+	snprintf(what, sizeof what, "column %zu", index + 1);
+	if (doc_only_keys(d, l->name, what, columns_keys, l->e) ||
+		load_name(l, d, what, "name", true, &name) ||
+		load_choice(l, d, what, "unit", units, &unit) ||
+		load_text(l, d, what, &help, &explained) ||
+		load_text(l, d, what, &value, &program) ||
+		load_names(l, d, what, "view", false, &views) ||
+		load_int(l, d, what, "position", 1, 999, &position))
+		return -1;
+	if (is_reserved(name) || has_column(c, name))
+		return load_err(
+			l, doc_get(d, "name"), "the name %s is taken: choose another", name);
+	if (!views.n)
+		strs_add(&views, c->view);
+	for (size_t i = 0; i < views.n; i++)
+		*ARR_ADD(c->columns.v, c->columns.n, c->columns.cap) =
+			(struct column){.view = xstrdup(views.v[i]),
+				.name = xstrdup(name),
+				.help = xstrdup(explained),
+				.unit = (enum column_unit)unit,
+				.position = (int)position,
+				.of_host = program};
+	return 0;
+}
+
+/* The server checks a step when it is proposed. Here, only refuse one that could never be offered.
+ */
+static int read_step(const struct load *l, const struct doc *d, const struct check *c)
+{
+	if (doc_kind(d) != DOC_MAP || !doc_len(d) || doc_get(d, "host") || doc_get(d, "hosts"))
+		return load_err(l, d,
+			"a step must be a map without a host, like {unit: \"{item}\", do: "
+			"restart}");
+	for (size_t i = 0; i < doc_len(d); i++) {
+		const char *at = doc_str(doc_value(d, i));
+
+		if (!at)
+			return load_err(l, doc_value(d, i), "the values of a step must be texts");
+		while ((at = strchr(at, '{'))) {
+			CLEANUP_FREE char *name = xstrndup(at + 1, strcspn(at + 1, "}"));
+
+			if (!strchr(at++, '}') || (!str_eq(name, "item") && !str_eq(name, "time") &&
+							  !has_column(c, name)))
+				return load_err(l, doc_value(d, i),
+					"unknown {%.64s}: use {item}, {time} or the name of a "
+					"column",
+					name);
+		}
+	}
+	return 0;
+}
+
+static bool has_own_view(const struct doc *columns)
+{
+	for (size_t i = 0; i < doc_len(columns); i++)
+		if (!doc_get(doc_at(columns, i), "view"))
+			return true;
+	return false;
+}
+
+int columns_read(const struct load *l, const struct doc *top, struct check *c)
+{
+	const struct doc *columns, *steps;
+	struct buf json = {0};
+
+	if (load_name(l, top, "the check", "view", false, &c->view) ||
+		load_list(l, top, "the check", "columns", &columns) ||
+		load_list(l, top, "the check", "steps", &steps))
+		return -1;
+	if (doc_len(columns) > COLUMNS_MAX || doc_len(steps) > STEPS_MAX)
+		return load_err(l, doc_len(steps) > STEPS_MAX ? steps : columns,
+			"a check can have %d columns and %d steps: remove some", COLUMNS_MAX,
+			STEPS_MAX);
+	if (!c->view && has_own_view(columns))
+		c->view = xstrdup(c->name);
+	if (!pane_parse(c->view, &c->pane) || c->pane == PANE_DRIFT)
+		c->pane = PANE_NONE;
+	for (size_t i = 0; i < doc_len(columns); i++)
+		if (read_column(l, doc_at(columns, i), i, c))
+			return -1;
+	for (size_t i = 0; i < doc_len(steps); i++)
+		if (read_step(l, doc_at(steps, i), c))
+			return -1;
+	if (steps) {
+		json_write(&json, steps);
+		c->steps = buf_take(&json);
+	}
+	return 0;
+}

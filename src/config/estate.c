@@ -1,0 +1,540 @@
+#include "config.h"
+
+#include "config/estate.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "base/buf.h"
+#include "base/event/child.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/codec/doc.h"
+#include "base/codec/yaml.h"
+#include "config/check/check.h"
+#include "config/check/params.h"
+#include "config/fleet/fit.h"
+#include "config/fleet/fleet.h"
+#include "config/note.h"
+#include "config/notify_rules.h"
+#include "config/policy.h"
+#include "config/runner/boundary.h"
+#include "config/runner/kind.h"
+
+#define FILE_MAX ((size_t)8 << 20)
+#define CHECKS_MAX 1000
+
+struct loading {
+	const struct estate_source *src;
+	struct estate *i;
+	struct strs *problems;
+	struct doc *fleet_doc;
+	struct strs checks; /* names so far, also of broken ones */
+};
+
+static void report(struct loading *l, const struct err *e)
+{
+	if (l->problems)
+		strs_add(l->problems, e->msg);
+}
+
+static void report_misfit(struct loading *l, const struct err *e)
+{
+	report(l, e);
+	if (!l->i->misfit.code)
+		l->i->misfit = *e;
+}
+
+static int read_text(struct loading *l, const char *path, struct buf *out, struct err *e)
+{
+	*out = (struct buf){.max = FILE_MAX};
+	if (l->src->read(l->src->arg, path, out, e))
+		return -1;
+	if (out->overflow)
+		return err_set(e, ERR_LIMIT, "%s: larger than %zu bytes", path, FILE_MAX);
+	return 0;
+}
+
+static int load_fleet(struct loading *l, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	if (read_text(l, "fleet.yml", &text, e)) {
+		if (e->code == ERR_MISSING)
+			err_set(e, ERR_MISSING,
+				"there is no fleet.yml: make an ops repo with `opsdeck init`");
+		return -1;
+	}
+	if (yaml_read(&l->fleet_doc, buf_str(&text), text.len, "fleet.yml", e))
+		return -1;
+	return fleet_from_doc(&l->i->fleet, l->fleet_doc, "fleet.yml", e);
+}
+
+static int load_policy(struct loading *l, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	if (read_text(l, "policy.yml", &text, e)) {
+		if (e->code != ERR_MISSING)
+			return -1;
+		buf_reset(&text);
+	}
+	return policy_read(&l->i->policy, buf_str(&text), text.len, "policy.yml", l->i->fleet,
+		l->i->problem.code ? NULL : l->i->catalogue, e);
+}
+
+static int load_planned(struct loading *l, enum silence_kind kind, const char *path, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+	int rc;
+
+	if (read_text(l, path, &text, e))
+		rc = e->code == ERR_MISSING ? 0 : -1;
+	else
+		rc = planned_read(&l->i->planned, kind, buf_str(&text), text.len, e);
+	return rc;
+}
+
+static int load_waivers(struct loading *l, struct err *e)
+{
+	return load_planned(l, SILENCE_WAIVER, WAIVERS_FILE, e);
+}
+
+static int load_windows(struct loading *l, struct err *e)
+{
+	return load_planned(l, SILENCE_MAINTENANCE, MAINTENANCE_FILE, e);
+}
+
+/* Other YAML files may live in the ops repo, so a name must be very close to count. */
+static bool is_misspelling(const char *name, const char *right, bool right_exists)
+{
+	size_t n = strcspn(name, "."), m = strcspn(right, ".");
+	CLEANUP_FREE char *stem = xstrndup(name, n), *right_stem = xstrndup(right, m);
+	bool yaml = !strcasecmp(name + n, ".yml") || !strcasecmp(name + n, ".yaml");
+	bool near = !right_exists && !strncasecmp(name, right, 1) && n <= m + 2 && m <= n + 2 &&
+		    doc_nearest(stem, (const char *[]){right_stem, NULL});
+
+	return yaml && !str_eq(name, right) && (near || !strcasecmp(stem, right_stem));
+}
+
+int estate_check_name(
+	const char *folder, const struct strs *names, const char *right, struct err *e)
+{
+	bool exists = strs_has(names, right);
+
+	for (size_t i = 0; i < names->n; i++)
+		if (is_misspelling(names->v[i], right, exists))
+			return err_set(e, ERR_INPUT,
+				"%s%s%s is not read: did you mean \"%s\"? Rename or move it",
+				folder, *folder ? "/" : "", names->v[i], right);
+	return 0;
+}
+
+static void find_misnamed(struct loading *l, const char *folder, const char *const *files)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+	struct err e = {0};
+	bool listed = !l->src->list(l->src->arg, folder, &names, &e);
+
+	for (; listed && *files; files++)
+		if (estate_check_name(folder, &names, *files, &e))
+			report_misfit(l, &e);
+}
+
+static bool is_yaml(const char *name)
+{
+	return *path_base(name) != '.' && (str_ends(name, ".yml") || str_ends(name, ".yaml"));
+}
+
+/* Report YAML files in checks/NAME, which gave no check. */
+static void find_unread_check(struct loading *l, const char *path)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+	struct err e = {0};
+	const char *file = is_yaml(path) ? "" : NULL;
+
+	if (!file && !l->src->list(l->src->arg, path, &names, &e))
+		for (size_t i = 0; !file && i < names.n; i++)
+			file = is_yaml(names.v[i]) ? names.v[i] : NULL;
+	if (file) {
+		err_set(&e, ERR_INPUT,
+			"%s%s%s is not read: did you mean checks/NAME/check.yml, with %s?", path,
+			*file ? "/" : "", file, NAME_WANT);
+		report_misfit(l, &e);
+	}
+}
+
+/* The folder of one check, in the ops repo or in the shipped data. */
+struct check_folder {
+	const struct estate_source *src;
+	char *path; /* "checks/NAME" */
+};
+
+static int read_from_folder(void *arg, const char *file, struct buf *out, struct err *e)
+{
+	const struct check_folder *folder = arg;
+	CLEANUP_FREE char *path = path_join(folder->path, file);
+
+	return folder->src->read(folder->src->arg, path, out, e);
+}
+
+static void add_check(
+	struct loading *l, const char *name, struct check_folder *folder, const struct buf *text)
+{
+	struct catalogue *c = l->i->catalogue;
+	CLEANUP_FREE char *source = path_join(folder->path, "check.yml");
+	struct err e = {0};
+	struct check check;
+	bool failed = check_read(
+		&check, name, buf_str(text), text->len, source, read_from_folder, folder, &e);
+
+	if (!failed && check.groups.n &&
+		check_read_groups(buf_str(text), text->len, source, l->i->fleet, &e)) {
+		check_finish(&check);
+		failed = true;
+	}
+	if (failed) {
+		report(l, &e);
+		if (l->i->problem.code == ERR_NONE)
+			l->i->problem = e;
+		return;
+	}
+	if (folder->src == l->src && params_check_uses(buf_str(text), source, check.params, &e))
+		report_misfit(l, &e);
+	check.shipped = folder->src != l->src;
+	*ARR_ADD(c->checks, c->check_count, c->check_cap) = check;
+}
+
+/* Add the checks that were not added before. Skip names without a check.yml, like schema.json. */
+static int add_checks(struct loading *l, const struct estate_source *src, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+
+	if (src->list(src->arg, "checks", &names, e))
+		return -1;
+	for (size_t i = 0; i < names.n && l->i->catalogue->check_count < CHECKS_MAX; i++) {
+		const char *name = names.v[i];
+		struct check_folder folder = {.src = src, .path = path_join("checks", name)};
+		CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX};
+
+		if (name_is_valid(name) && !strs_has(&l->checks, name) &&
+			!read_from_folder(&folder, "check.yml", &text, NULL)) {
+			strs_add(&l->checks, name);
+			add_check(l, name, &folder, &text);
+		}
+		if (src == l->src && strs_has(&l->checks, name))
+			find_misnamed(l, folder.path, (const char *[]){"check.yml", NULL});
+		else if (src == l->src)
+			find_unread_check(l, folder.path);
+		free(folder.path);
+	}
+	return 0;
+}
+
+static int by_name(const void *a, const void *b)
+{
+	return strcmp(((const struct check *)a)->name, ((const struct check *)b)->name);
+}
+
+static int estate_dir_list(void *arg, const char *path, struct strs *names, struct err *e)
+{
+	CLEANUP_FREE char *full = path_join(arg, path);
+
+	return file_is_dir(full) ? dir_list(names, full, e) : 0;
+}
+
+static void add_detect_paths(struct strs *argv, const struct catalogue *all)
+{
+	for (const struct check *c = all->checks; c && c < all->checks + all->check_count; c++)
+		for (size_t i = 0; i < c->detect_paths.n; i++)
+			if (!strs_has(argv, c->detect_paths.v[i]) &&
+				!strchr(c->detect_paths.v[i], '{'))
+				strs_add(argv, c->detect_paths.v[i]);
+}
+
+static int load_catalogue(struct loading *l, struct err *e)
+{
+	const struct estate_source shipped = {.read = estate_dir_read,
+		.list = estate_dir_list,
+		.arg = (void *)(uintptr_t)l->src->datadir}; /* the callbacks do not write */
+	struct catalogue *c = l->i->catalogue;
+
+	if (c->sharers)
+		return 0;
+	if (add_checks(l, l->src, e) || (l->src->datadir && add_checks(l, &shipped, e)))
+		return -1;
+	arr_sort(c->checks, c->check_count, sizeof *c->checks, by_name);
+	for (size_t i = 0; i < c->check_count; i++)
+		if (c->checks[i].uses_unchosen && c->checks[i].command_count &&
+			!c->checks[i].commands->sudo)
+			add_detect_paths(&c->checks[i].commands->argv, c);
+	return 0;
+}
+
+static void add_kind(struct loading *l, const char *name, const struct strs *files)
+{
+	CLEANUP_FREE char *path = path_join("steps", name);
+	CLEANUP_FREE char *script = xasprintf("steps/%.*s.sh", (int)strcspn(name, "."), name);
+	CLEANUP(buf_finish) struct buf text = {0}, shell = {0};
+	struct err e = {0};
+
+	if (!read_text(l, path, &text, &e) &&
+		(!strs_has(files, path_base(script)) || !read_text(l, script, &shell, &e)) &&
+		!kind_add(l->i->catalogue, path, buf_str(&text), text.len, buf_str(&shell), &e))
+		return;
+	report(l, &e);
+	if (!l->i->problem.code)
+		l->i->problem = e;
+}
+
+/* Mistakes must be found again, and a check that names groups depends on the fleet. */
+static bool can_share(const struct estate *like)
+{
+	for (size_t i = 0; like && i < like->catalogue->check_count; i++)
+		if (like->catalogue->checks[i].groups.n)
+			return false;
+	return like && !like->problem.code && !like->misfit.code;
+}
+
+static int load_kinds(struct loading *l, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+
+	if (can_share(l->src->like)) {
+		l->i->catalogue = l->src->like->catalogue;
+		l->i->catalogue->sharers++;
+		return 0;
+	}
+	l->i->catalogue = xcalloc(1, sizeof *l->i->catalogue);
+	if ((l->src->datadir && kind_add_shipped(l->i->catalogue, l->src->datadir, e)) ||
+		l->src->list(l->src->arg, "steps", &names, e))
+		return -1;
+	for (size_t i = 0; i < names.n; i++)
+		if (is_yaml(names.v[i]))
+			add_kind(l, names.v[i], &names);
+	return 0;
+}
+
+static int load_boundaries(struct loading *l, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+	struct fleet *fleet = l->i->fleet;
+
+	if (l->src->list(l->src->arg, "boundary", &names, e))
+		return -1;
+	for (size_t i = 0; i < names.n; i++) {
+		const struct host *h = fleet_host(fleet, names.v[i]);
+		CLEANUP_FREE char *path = xasprintf(BOUNDARY_FOLDER "%s", names.v[i]);
+		CLEANUP(buf_finish) struct buf text = {0};
+		struct err mistake;
+
+		if (!h) /* it may outlive its host, as references do */
+			continue;
+		if (read_text(l, path, &text, e))
+			return -1;
+		if (!l->i->problem.code &&
+			boundary_check(buf_str(&text), text.len, path, l->i->catalogue, &mistake))
+			report_misfit(l, &mistake);
+		fleet->hosts[h - fleet->hosts].boundary = buf_take(&text);
+	}
+	return 0;
+}
+
+static int load_watch_lists(struct loading *l, struct err *e)
+{
+	struct fleet *fleet = l->i->fleet;
+
+	(void)e;
+	for (struct host *h = fleet->hosts; h && h < fleet->hosts + fleet->host_count; h++) {
+		CLEANUP_FREE char *path = NULL;
+		CLEANUP(buf_finish) struct buf text = {0};
+		struct err missing;
+
+		path = xasprintf("refs/%s/" WATCH_LIST, h->name);
+		if (!read_text(l, path, &text, &missing))
+			watch_list_read(&h->watch, buf_str(&text), text.len);
+	}
+	return 0;
+}
+
+/* Do not complain that a check does not exist when it is only broken. */
+static int load_fleet_checks(struct loading *l, struct err *e)
+{
+	struct estate *in = l->i;
+
+	if (!in->problem.code && fleet_fit(in->fleet, l->fleet_doc, in->catalogue, l->problems, e))
+		in->misfit = *e;
+	return 0;
+}
+
+static int load_rule_tags(struct loading *l, struct err *e)
+{
+	static const char *const files[] = {"policy.yml", "notify.yml", NULL};
+	struct estate *in = l->i;
+
+	for (size_t i = 0; !in->problem.code && files[i]; i++) {
+		CLEANUP(buf_finish) struct buf text = {0};
+
+		if (!read_text(l, files[i], &text, e) &&
+			fleet_fit_rules(in->fleet, files[i], buf_str(&text), text.len,
+				in->catalogue, l->problems, e) &&
+			!in->misfit.code)
+			in->misfit = *e;
+	}
+	return 0;
+}
+
+static int load_notify(struct loading *l, struct err *e)
+{
+	const struct catalogue *known = l->i->problem.code == ERR_NONE ? l->i->catalogue : NULL;
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	if (read_text(l, "notify.yml", &text, e) && e->code != ERR_MISSING)
+		return -1;
+	return notify_rules_read(&l->i->notify, buf_str(&text), text.len, l->i->fleet, known, e);
+}
+
+/* A note that names a removed host is reported, but stays in force for the others. */
+static void add_note(struct loading *l, const char *path)
+{
+	struct estate *in = l->i;
+	struct note n;
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct err e = {0};
+	int rc = read_text(l, path, &text, &e) ? -1 : note_read(&n, buf_str(&text), path, &e);
+
+	if (!rc) {
+		*ARR_ADD(in->notes, in->note_count, in->note_cap) = n;
+		rc = note_check_names(&n, in->fleet, in->problem.code ? NULL : in->catalogue, &e);
+	}
+	if (rc)
+		report(l, &e);
+	if (rc && !in->note_problem.code)
+		in->note_problem = e;
+}
+
+static int load_notes(struct loading *l, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+
+	if (l->src->list(l->src->arg, "memory", &names, e))
+		return -1;
+	for (size_t i = 0; i < names.n; i++) {
+		CLEANUP_FREE char *path = path_join("memory", names.v[i]);
+
+		if (note_is_path(path))
+			add_note(l, path);
+	}
+	return 0;
+}
+
+/* Go on after a failure, so that `repo validate` reports all mistakes at once. */
+static int load_all(struct loading *l, struct err *first)
+{
+	static int (*const parts[])(struct loading *, struct err *) = {load_kinds, load_boundaries,
+		load_watch_lists, load_policy, load_waivers, load_windows, load_catalogue,
+		load_fleet_checks, load_rule_tags, load_notify, load_notes};
+	int rc = 0;
+
+	if (load_fleet(l, first)) {
+		report(l, first);
+		return -1;
+	}
+	find_misnamed(l, "",
+		(const char *[]){"fleet.yml", "policy.yml", "notify.yml", WAIVERS_FILE,
+			MAINTENANCE_FILE, NULL});
+	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
+		struct err e = {0};
+
+		if (!parts[i](l, &e))
+			continue;
+		report(l, &e);
+		if (!rc)
+			*first = e;
+		rc = -1;
+	}
+	return rc;
+}
+
+int estate_load(
+	struct estate **out, const struct estate_source *src, struct strs *problems, struct err *e)
+{
+	struct loading l = {.src = src, .problems = problems, .i = xcalloc(1, sizeof *l.i)};
+	struct err first = {0};
+	int rc = load_all(&l, &first);
+
+	*out = NULL;
+	doc_free(l.fleet_doc);
+	strs_finish(&l.checks);
+	if (rc) {
+		estate_free(l.i);
+		return err_set(e, first.code, "%s", first.msg);
+	}
+	*out = l.i;
+	return 0;
+}
+
+void estate_free(struct estate *i)
+{
+	if (!i)
+		return;
+	fleet_free(i->fleet);
+	catalogue_free(i->catalogue);
+	notify_rules_free(i->notify);
+	policy_free(i->policy);
+	for (size_t k = 0; k < i->note_count; k++)
+		note_finish(&i->notes[k]);
+	free(i->notes);
+	planned_finish(&i->planned);
+	free(i);
+}
+
+int estate_dir_read(void *arg, const char *path, struct buf *out, struct err *e)
+{
+	CLEANUP_FREE char *full = path_join(arg, path);
+
+	return file_read(out, full, FILE_MAX, e);
+}
+
+/* Find the source tree that contains the running program: NULL if the program was installed. */
+static char *source_tree(void)
+{
+	char *dir = self_path(), *above, *here;
+	bool found = false;
+
+	while (!found && dir[0] == '/' && dir[1]) {
+		above = path_dir(dir);
+		free(dir);
+		dir = above;
+		here = path_join(dir, "src/config/estate.c");
+		found = file_exists(here);
+		free(here);
+	}
+	if (!found)
+		free(dir);
+	return found ? dir : NULL;
+}
+
+const char *estate_datadir(void)
+{
+	static char *tree;
+	const char *dir = getenv("OPSDECK_DATADIR");
+
+	if (!str_empty(dir))
+		return dir;
+	if (!tree)
+		tree = source_tree();
+	return tree ? tree : PKGDATADIR;
+}
+
+int estate_load_dir(struct estate **out, const char *dir, const char *datadir,
+	struct strs *problems, struct err *e)
+{
+	const struct estate_source src = {.read = estate_dir_read,
+		.list = estate_dir_list,
+		.arg = (void *)(uintptr_t)dir,
+		.datadir = datadir};
+
+	return estate_load(out, &src, problems, e);
+}

@@ -1,0 +1,357 @@
+#include "config.h"
+
+#include "config/fleet/fleet.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/codec/doc.h"
+#include "config/load.h"
+#include "base/codec/yaml.h"
+#include "config/fleet/jump.h"
+#include "config/fleet/settings.h"
+
+#define HOSTS_MAX 20000
+
+struct fleet_reader {
+	struct load l;
+	struct fleet *f;
+	char *user[IDENTITY_COUNT]; /* logins of hosts without their own */
+	char *personal;
+};
+
+bool fleet_is_address(const char *s)
+{
+	static const char chars[] =
+		"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.:%_-";
+	size_t n = strlen(s);
+
+	return n && n <= 255 && *s != '-' && strspn(s, chars) == n;
+}
+
+/* Refuse fields that another transport needs. */
+static int check_transport(
+	const struct load *l, const struct doc *d, const char *what, const struct host *h)
+{
+	bool local = h->transport == TRANSPORT_LOCAL, replay = h->transport == TRANSPORT_REPLAY;
+
+	if (!local && !replay && !h->address)
+		return load_err(l, d,
+			"%s has no address: add \"address:\", or \"transport: local\" for this "
+			"machine",
+			what);
+	if (local && h->address)
+		return load_err(l, doc_get(d, "address"), "%s is local: remove its address", what);
+	if (h->scratch_dir && !local)
+		return load_err(l, doc_get(d, "scratch_dir"),
+			"scratch_dir in %s goes only with \"transport: local\"", what);
+	if (h->replay && !replay)
+		return load_err(l, doc_get(d, "replay"),
+			"replay in %s goes only with \"transport: replay\"", what);
+	if (replay && !h->replay)
+		return load_err(l, d,
+			"%s has no replay: add \"replay:\" with the folder of its recorded samples",
+			what);
+	return 0;
+}
+
+/* Read the keys `read`, `apply` and `personal`. A missing key leaves its login as it is. */
+static int read_logins(const struct load *l, const struct doc *d, const char *what,
+	char *users[IDENTITY_COUNT], char **personal)
+{
+	struct load_text login = {.max = LOGIN_MAX, .ok = load_is_login, .want = LOGIN_WANT};
+
+	for (int i = 0; i < IDENTITY_COUNT; i++) {
+		login.key = identity_name((enum identity)i);
+		if (load_text(l, d, what, &login, &users[i]))
+			return -1;
+	}
+	login.key = "personal";
+	return load_text(l, d, what, &login, personal);
+}
+
+static int read_sudo(const struct load *l, const struct doc *d, const char *what, struct host *h)
+{
+	static const char *const modes[] = {
+		[SUDO_LINES] = "lines", [SUDO_ALL] = "all", [SUDO_NONE] = "none", NULL};
+	struct load_text found = {.key = "found",
+		.max = 1024,
+		.ok = path_is_clean_absolute,
+		.want = "a list of absolute paths"};
+	int mode = SUDO_LINES;
+
+	if (load_choice(l, d, what, "sudo", modes, &mode) ||
+		load_texts(l, d, what, &found, true, &h->found))
+		return -1;
+	h->sudo = (enum sudo_mode)mode;
+	h->has_found = doc_get(d, "found");
+	return 0;
+}
+
+static int read_transport(
+	const struct load *l, const struct doc *d, const char *what, struct host *h)
+{
+	enum { LOCAL = SSH_CLIENT_COUNT, REPLAY };
+	static const char *const words[] = {[SSH_CLIENT_AUTO] = "auto",
+		[SSH_CLIENT_LIBSSH2] = "libssh2",
+		[SSH_CLIENT_OPENSSH] = "openssh",
+		[LOCAL] = "local",
+		[REPLAY] = "replay",
+		NULL};
+	int word = SSH_CLIENT_AUTO;
+
+	if (load_choice(l, d, what, "transport", words, &word))
+		return -1;
+	if (word < SSH_CLIENT_COUNT)
+		h->client = (enum ssh_client)word;
+	else
+		h->transport = word == LOCAL ? TRANSPORT_LOCAL : TRANSPORT_REPLAY;
+	return 0;
+}
+
+static int read_labels(const struct load *l, const struct doc *d, const char *what, struct host *h)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+	int rc = load_names(l, d, what, "labels", false, &names);
+
+	for (size_t i = 0; i < names.n; i++)
+		if (!strs_has(&h->tags, names.v[i]))
+			strs_add(&h->labels, names.v[i]);
+	strs_copy(&h->tags, &h->labels);
+	return rc;
+}
+
+static int read_host_fields(
+	const struct load *l, const struct doc *d, const char *what, struct host *h)
+{
+	struct load_text address = {
+		.key = "address", .max = 255, .ok = fleet_is_address, .want = "a name or address"};
+	struct load_text scratch_dir = {.key = "scratch_dir",
+		.max = 1024,
+		.ok = path_is_clean_absolute,
+		.want = "a clean absolute path"};
+	struct load_text secret_files = {.key = "secret_files",
+		.max = 1024,
+		.ok = path_is_clean_absolute,
+		.want = "a list of absolute paths"};
+	struct load_text replay = {
+		.key = "replay", .required = true, .max = 1024, .want = "a folder"};
+	int64_t port = 22;
+	bool enrolled = true;
+
+	if (load_text(l, d, what, &address, &h->address) ||
+		load_int(l, d, what, "port", 1, 65535, &port) || read_transport(l, d, what, h) ||
+		load_names(l, d, what, "tags", false, &h->tags) || read_labels(l, d, what, h) ||
+		load_texts(l, d, what, &secret_files, true, &h->secret_files) ||
+		load_names(l, d, what, "formerly", false, &h->formerly) ||
+		load_bool(l, d, what, "enrolled", &enrolled) ||
+		load_name(l, d, what, "behind", false, &h->behind) ||
+		load_text(l, d, what, &scratch_dir, &h->scratch_dir) ||
+		(doc_get(d, "replay") && load_text(l, d, what, &replay, &h->replay)) ||
+		load_duration(l, d, what, "deadline", 1, 3600, &h->deadline_ms))
+		return -1;
+	h->port = (int)port;
+	h->not_enrolled = !enrolled;
+	return 0;
+}
+
+static int read_host(struct fleet_reader *r, const char *name, const struct doc *d)
+{
+	static const char *const keys[] = {"address", "port", "jump", "transport", "tags",
+		"secret_files", "read", "apply", "personal", "deadline", "scratch_dir", "replay",
+		"sudo", "found", "behind", "labels", "formerly", "enrolled", SETTINGS_KEYS, NULL};
+	const struct load *l = &r->l;
+	struct host *h;
+	char what[80];
+
+	snprintf(what, sizeof what, "host %s", name);
+	if (doc_only_keys(d, l->name, what, keys, l->e))
+		return -1;
+	h = ARR_ADD(r->f->hosts, r->f->host_count, r->f->host_cap);
+	h->name = xstrdup(name);
+	h->deadline_ms = r->f->deadline_ms;
+	for (int i = 0; i < IDENTITY_COUNT; i++)
+		h->user[i] = xstrdup(r->user[i]);
+	h->personal = xstrdup(r->personal);
+	if (read_host_fields(l, d, what, h) || check_transport(l, d, what, h) ||
+		read_logins(l, d, what, h->user, &h->personal) || read_sudo(l, d, what, h))
+		return -1;
+	if (h->not_enrolled && h->has_found)
+		return load_err(l, doc_get(d, "enrolled"),
+			"%s has been enrolled: remove this key, and use usually_off or `opsdeck "
+			"host remove`",
+			what);
+	if (!h->address)
+		h->address = xstrdup("");
+	return 0;
+}
+
+static int check_behind(const struct fleet_reader *r, const struct doc *hosts)
+{
+	for (size_t i = 0; i < r->f->host_count; i++) {
+		const struct host *h = &r->f->hosts[i];
+
+		for (int links = 0; h && h->behind; h = fleet_host(r->f, h->behind))
+			if (++links > BEHIND_MAX)
+				return load_err(&r->l, doc_get(doc_get(hosts, h->name), "behind"),
+					"behind in host %s makes a circle, or a chain of more than "
+					"%d hosts: remove it",
+					h->name, BEHIND_MAX);
+	}
+	return 0;
+}
+
+/* A name that is in use again no longer leads to the host that had it before. */
+static void drop_reused_names(const struct fleet *f, struct host *h)
+{
+	CLEANUP(strs_finish) struct strs all = h->formerly;
+
+	h->formerly = (struct strs){0};
+	for (size_t i = 0; i < all.n; i++)
+		if (!fleet_host(f, all.v[i]))
+			strs_add(&h->formerly, all.v[i]);
+}
+
+static int read_hosts(struct fleet_reader *r, const struct doc *top)
+{
+	const struct doc *hosts = doc_get(top, "hosts");
+
+	if (doc_kind(hosts) != DOC_MAP || !doc_len(hosts))
+		return load_err(&r->l, load_place(top, "hosts"),
+			"hosts must be a map of host names, like \"hosts: {web1: {address: "
+			"web1}}\"");
+	if (doc_len(hosts) > HOSTS_MAX)
+		return load_err(&r->l, hosts, "more than %d hosts", HOSTS_MAX);
+	for (size_t i = 0; i < doc_len(hosts); i++) {
+		if (load_key(&r->l, hosts, i, "a host's name") ||
+			read_host(r, doc_key(hosts, i), doc_value(hosts, i)))
+			return -1;
+	}
+	fleet_index(r->f);
+	for (size_t i = 0; i < r->f->host_count; i++)
+		drop_reused_names(r->f, &r->f->hosts[i]);
+	return check_behind(r, hosts) || fleet_read_jumps(&r->l, hosts, r->f) ? -1 : 0;
+}
+
+static int read_group(struct fleet_reader *r, const struct doc *top, const char *group)
+{
+	const struct doc *groups = doc_get(top, "groups");
+	struct load_text members = {.key = group, .max = 64, .want = "a list of host names"};
+	CLEANUP(strs_finish) struct strs names = {0};
+
+	strs_add(&r->f->groups, group);
+	if (load_texts(&r->l, groups, "groups", &members, true, &names))
+		return -1;
+	for (size_t i = 0; i < names.n; i++) {
+		const struct host *h = fleet_host(r->f, names.v[i]);
+
+		if (!h)
+			return load_err(&r->l, load_item(groups, group, i),
+				"group %s names \"%.64s\", which is not in hosts", group,
+				names.v[i]);
+		strs_add(&r->f->hosts[h - r->f->hosts].groups, group);
+	}
+	return 0;
+}
+
+static int read_groups(struct fleet_reader *r, const struct doc *top)
+{
+	const struct doc *groups = doc_get(top, "groups");
+
+	if (!groups)
+		return 0;
+	if (doc_kind(groups) != DOC_MAP)
+		return load_err(&r->l, groups, "groups must be a map of names and lists of hosts");
+	for (size_t i = 0; i < doc_len(groups); i++) {
+		if (load_key(&r->l, groups, i, "a group's name") ||
+			read_group(r, top, doc_key(groups, i)))
+			return -1;
+	}
+	strs_sort(&r->f->groups);
+	return 0;
+}
+
+static int read_sweep(struct fleet_reader *r, const struct doc *top)
+{
+	static const char *const keys[] = {"every", "width", "deadline", NULL};
+	const struct doc *d = doc_get(top, "sweep");
+	int64_t width = r->f->width;
+
+	if (!d)
+		return 0;
+	if (doc_only_keys(d, r->l.name, "sweep", keys, r->l.e) ||
+		load_duration(&r->l, d, "sweep", "every", 5, 86400, &r->f->sweep_every_ms) ||
+		load_int(&r->l, d, "sweep", "width", 1, 1024, &width) ||
+		load_duration(&r->l, d, "sweep", "deadline", 1, 3600, &r->f->deadline_ms))
+		return -1;
+	r->f->width = (int)width;
+	return 0;
+}
+
+static int read_identities(struct fleet_reader *r, const struct doc *top)
+{
+	static const char *const keys[] = {"read", "apply", "personal", NULL};
+	const struct doc *d = doc_get(top, "identities");
+
+	r->user[IDENTITY_READ] = xstrdup("opsdeck-read");
+	r->user[IDENTITY_APPLY] = xstrdup("opsdeck-apply");
+	if (d && doc_only_keys(d, r->l.name, "identities", keys, r->l.e))
+		return -1;
+	return read_logins(&r->l, d, "identities", r->user, &r->personal);
+}
+
+static int read_top(struct fleet_reader *r, const struct doc *top)
+{
+	static const char *const keys[] = {
+		"estate", "sweep", "identities", "groups", "hosts", "defaults", "runbooks", NULL};
+	static const struct load_text runbooks = {.key = "runbooks",
+		.max = 200,
+		.ok = path_is_clean_relative,
+		.want = "a folder of the ops repo, like docs/runbooks"};
+	struct load_text estate = {.key = "estate",
+		.required = true,
+		.max = 64,
+		.want = "the name of what is watched, like homelab"};
+
+	r->f->sweep_every_ms = 60 * 1000;
+	r->f->deadline_ms = 30 * 1000;
+	r->f->width = 32;
+	if (doc_only_keys(top, r->l.name, "the fleet", keys, r->l.e) ||
+		load_text(&r->l, top, "the fleet", &estate, &r->f->estate) ||
+		load_text(&r->l, top, "the fleet", &runbooks, &r->f->runbooks) ||
+		read_sweep(r, top) || read_identities(r, top) || read_hosts(r, top))
+		return -1;
+	return read_groups(r, top) ? -1 : settings_read(&r->l, top, r->f);
+}
+
+int fleet_from_doc(struct fleet **out, const struct doc *top, const char *name, struct err *e)
+{
+	struct fleet_reader r = {.l = {.name = name, .e = e}, .f = xcalloc(1, sizeof *r.f)};
+	int rc = read_top(&r, top);
+
+	for (int i = 0; i < IDENTITY_COUNT; i++)
+		free(r.user[i]);
+	free(r.personal);
+	if (rc)
+		fleet_free(TAKE(r.f));
+	*out = r.f;
+	return rc ? -1 : 0;
+}
+
+int fleet_read(struct fleet **out, const char *text, size_t n, const char *name, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *top = NULL;
+
+	*out = NULL;
+	return yaml_read(&top, text, n, name, e) ? -1 : fleet_from_doc(out, top, name, e);
+}
+
+/* If read and apply are the same login, it is a person's. Otherwise both are opsdeck's. */
+char *fleet_personal_login(const struct host *h)
+{
+	return str_eq(h->user[IDENTITY_READ], h->user[IDENTITY_APPLY]) ? h->user[IDENTITY_READ]
+								       : h->personal;
+}

@@ -1,0 +1,35 @@
+/*
+ * The settings of a host that `defaults` in fleet.yml can also give to a group or to all hosts:
+ * params, intervals, checks that are off, watched files, and whether it is usually off.
+ */
+#ifndef OPSDECK_ESTATE_FLEET_SETTINGS_H
+#define OPSDECK_ESTATE_FLEET_SETTINGS_H
+
+#include <stddef.h>
+
+#include "config/load.h"
+#include "model/fleet/host.h"
+
+#define SETTINGS_KEYS "params", "every", "without", "with", "watch", "usually_off"
+
+/* One map of fleet.yml that has settings. */
+struct settings_layer {
+	const struct doc *map; /* borrowed */
+	char what[96];	       /* for messages: "host web1", "the defaults for web" */
+};
+
+/* Return the maps that apply to the host, the weakest first: the defaults for all, those of its
+ * groups in the order of the file, and last its own entry. `top` is the whole file. The caller
+ * frees the array. */
+struct settings_layer *settings_layers(
+	const struct doc *top, const struct fleet *f, const struct host *h, size_t *n);
+/* Return the params of these layers as one map. Caller frees. */
+struct doc *settings_params(const struct settings_layer *layers, size_t n);
+
+/* Give each host its settings. Its groups must be known. Mistakes are ERR_INPUT in l->e. */
+int settings_read(const struct load *l, const struct doc *top, struct fleet *f) WARN_UNUSED;
+
+/* Set `without` and `with` in `changes` (see fleet_edit), so that exactly these checks are off. */
+void settings_set_without(struct doc *changes, const struct host *h, const struct strs *off);
+
+#endif

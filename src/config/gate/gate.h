@@ -1,0 +1,48 @@
+/*
+ * src/config/gate/ has the server's side of the gate, the one entry point on a host (read
+ * src/host/opsdeck-gate.sh first). This header says how a request reaches it, and what its lists
+ * contain. install.h puts it on a host.
+ */
+#ifndef OPSDECK_ESTATE_GATE_GATE_H
+#define OPSDECK_ESTATE_GATE_GATE_H
+
+#include "config/runner/runner.h"
+
+#define GATE_LOGIN "/gate-" /* between a directory and an identity: the forced command */
+#define GATE_HOME_DIR "$HOME/.local/lib/opsdeck" /* where a login without sudo has its gate */
+#define GATE_LIST RUNNER_DIR "/list"
+#define GATE_ROOT_LIST RUNNER_DIR "/list-root"
+#define GATE_CHECK_ACCOUNT "opsdeck-check" /* runs the listed commands that need no rights */
+
+#define GATE_HAS_SHELL "opsdeck: this login has a shell"
+#define GATE_GREETING "opsdeck-gate " /* the sums of both lists follow */
+#define GATE_SUM_DIGITS 16
+#define GATE_MISSING_STATUS 127
+#define GATE_TEST_ENTRY "run check 10 / /usr/bin/true" /* every list has it */
+/* Begins the note of a sample whose command could not run for that reason. */
+#define GATE_UNLISTED "not listed on the host"
+
+/* Return the script to send with a request. Only a login with a shell runs it. It prints
+ * GATE_HAS_SHELL, and starts the gate or exits with GATE_MISSING_STATUS. Caller frees. */
+char *gate_script(enum identity id);
+
+/* Return the entry for a command with these words: one shell command, as src/host/entries.sh
+ * describes it. Its name in a list is its SHA-256. Caller frees. */
+char *gate_entry(const struct check_command *cmd, const struct strs *argv);
+/* The same for a command that lists watched files. Without a runner, `paths` are part of the entry;
+ * otherwise its input names them. Not for a host under the server's own account. */
+char *gate_watch_entry(
+	const struct check_command *cmd, const struct host *h, const struct strs *paths);
+/* Add the patterns of the host's watched files that the check reads. */
+void gate_watch_paths(struct strs *out, const struct check *c, const struct host *h);
+
+/* Add the entries of the check on this host: those that run as root, or the others. A command that
+ * fails as in check_command_argv is left out, and the last such error is returned. */
+int gate_check_entries(struct strs *out, const struct check *c, const struct host *h, bool as_root,
+	struct err *e) WARN_UNUSED;
+/* Return the text of GATE_ROOT_LIST or GATE_LIST. Caller frees. */
+char *gate_list(const struct catalogue *c, const struct host *h, bool as_root);
+/* True if `sums`, from the gate's greeting, are those of the lists that the host needs now. */
+bool gate_is_current(const char *sums, const struct catalogue *c, const struct host *h);
+
+#endif

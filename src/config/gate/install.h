@@ -1,0 +1,18 @@
+/* The shell script that installs the gate on a host, with all that the gate can start. */
+#ifndef OPSDECK_ESTATE_GATE_INSTALL_H
+#define OPSDECK_ESTATE_GATE_INSTALL_H
+
+#include "config/gate/gate.h"
+
+/* True if the host's login has no way to root, so that its gate goes into GATE_HOME_DIR. */
+bool gate_is_in_home(const struct host *h);
+
+/*
+ * Append one shell command, to be run on the host once its logins exist: as root, or as the login
+ * if gate_is_in_home. It installs the gate and its lists, and tests them. As root, it also installs
+ * the accounts that run commands, the helpers, and the runner and the sudoers file if the host
+ * needs them. It reads no input. If it fails, it says why on stderr.
+ */
+void gate_installer(struct buf *out, const struct catalogue *c, const struct host *h);
+
+#endif

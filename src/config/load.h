@@ -1,0 +1,89 @@
+/*
+ * Gets typed values from a doc, with a clear error for each kind of mistake. The readers of
+ * fleet.yml, check.yml, policy.yml and proposals use it.
+ *
+ * All functions return 0, or -1 with file:line:col in l->e. If the key is missing and not required,
+ * they leave *out alone. A string replaces and frees the one in *out, and several are appended to
+ * it; the caller frees them, also after a failure. `what` names the map in errors: "host web1".
+ */
+#ifndef OPSDECK_CODEC_LOAD_H
+#define OPSDECK_CODEC_LOAD_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/err.h"
+#include "base/strs.h"
+#include "base/codec/doc.h"
+
+struct patience;
+
+struct load {
+	const char *name; /* file name for errors */
+	struct err *e;
+};
+
+/* Set the error "NAME:LINE:COL: text" and return -1. */
+#define load_err(l, at, ...) doc_err((l)->e, (l)->name, at, __VA_ARGS__)
+
+typedef bool load_ok_fn(const char *text);
+
+struct load_text {
+	const char *key;
+	bool required;
+	size_t max;	  /* bytes */
+	bool lines;	  /* allow newlines and tabs; other control characters are never valid */
+	load_ok_fn *ok;	  /* returns false for an invalid text; or NULL */
+	const char *want; /* what the text must be, for errors: "a name ([a-z0-9._-])" */
+};
+
+/* Replaces *out, which the caller frees. */
+int load_text(const struct load *l, const struct doc *map, const char *what,
+	const struct load_text *t, char **out) WARN_UNUSED;
+/* A list of texts, or a single text. */
+int load_texts(const struct load *l, const struct doc *map, const char *what,
+	const struct load_text *t, bool unique, struct strs *out) WARN_UNUSED;
+/* A name of a host, check, tag or the like, see name_is_valid. */
+int load_name(const struct load *l, const struct doc *map, const char *what, const char *key,
+	bool required, char **out) WARN_UNUSED;
+int load_names(const struct load *l, const struct doc *map, const char *what, const char *key,
+	bool required, struct strs *out) WARN_UNUSED;
+/* Refuse the i-th key of the map if it is not such a name. `what` is "a host's name". */
+int load_key(const struct load *l, const struct doc *map, size_t i, const char *what) WARN_UNUSED;
+int load_bool(const struct load *l, const struct doc *map, const char *what, const char *key,
+	bool *out) WARN_UNUSED;
+int load_int(const struct load *l, const struct doc *map, const char *what, const char *key,
+	int64_t min, int64_t max, int64_t *out) WARN_UNUSED;
+/* "30s", "15m" or a number of seconds. *out is in milliseconds, the limits are in seconds. */
+int load_duration(const struct load *l, const struct doc *map, const char *what, const char *key,
+	int64_t min_s, int64_t max_s, int64_t *out) WARN_UNUSED;
+/* The keys `within` and `stays`. */
+int load_patience(const struct load *l, const struct doc *map, const char *what,
+	struct patience *out) WARN_UNUSED;
+/* A number of bytes, "64K" or "1M". */
+int load_bytes(const struct load *l, const struct doc *map, const char *what, const char *key,
+	size_t max, size_t *out) WARN_UNUSED;
+/* A command: at least one word, of which the first is an absolute path. */
+int load_argv(const struct load *l, const struct doc *map, const char *what, const char *key,
+	struct strs *out) WARN_UNUSED;
+/* *out is borrowed, and NULL if the key is missing. */
+int load_list(const struct load *l, const struct doc *map, const char *what, const char *key,
+	const struct doc **out) WARN_UNUSED;
+/* *out is the index in `words`, which ends with NULL. */
+int load_choice(const struct load *l, const struct doc *map, const char *what, const char *key,
+	const char *const *words, int *out) WARN_UNUSED;
+
+/* Return what an error should point at: the value of the key, or the map if it is missing. */
+const struct doc *load_place(const struct doc *map, const char *key);
+/* The same for the i-th text that load_texts read. */
+const struct doc *load_item(const struct doc *map, const char *key, size_t i);
+
+#define NAME_WANT "a name of a-z, 0-9, '.', '_' and '-'" /* what name_is_valid takes */
+#define LOGIN_MAX 64
+#define LOGIN_WANT "a login name of letters, digits, '.', '_', '-' and '@', not in capitals only"
+/* Accepts names from directory services (max.muster, max@example.org). Refuses names in capitals:
+ * in sudoers they are aliases, and ALL means everybody. */
+bool load_is_login(const char *s);
+
+#endif

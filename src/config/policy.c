@@ -1,0 +1,342 @@
+#include "config.h"
+
+#include "config/policy.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/clock.h"
+#include "base/mem.h"
+#include "base/codec/doc.h"
+#include "config/load.h"
+#include "base/codec/yaml.h"
+#include "model/fleet/as_root.h"
+#include "model/fleet/check.h"
+#include "model/fleet/hours.h"
+
+#define RULES_MAX 500
+#define EXPIRES_MIN_S 60
+#define EXPIRES_MAX_S ((int64_t)7 * 86400)
+#define BACKUP_MAX_S ((int64_t)366 * 86400)
+#define BUDGET_MAX_MS ((int64_t)30 * 86400 * 1000)
+
+struct policy_reader {
+	struct load l;
+	struct policy *p;
+	const struct fleet *fleet;
+	const struct catalogue *catalogue;
+};
+
+/* Absolute paths are on hosts, relative ones in the ops repo. */
+static bool is_pattern(const char *s)
+{
+	return *s && !str_starts(s, "./") && !str_starts(s, "../");
+}
+
+/* Read the names of hosts or groups, which must be in the fleet. An empty list is refused: it would
+ * look like "none" but mean "any". */
+static int read_members(const struct policy_reader *r, const struct doc *d, const char *what,
+	const char *key, struct strs *out)
+{
+	bool hosts = str_eq(key, "hosts");
+
+	if (doc_get(d, key) && load_names(&r->l, d, what, key, true, out))
+		return -1;
+	for (size_t i = 0; r->fleet && i < out->n; i++) {
+		if (hosts ? fleet_host(r->fleet, out->v[i]) != NULL
+			  : strs_has(&r->fleet->groups, out->v[i]))
+			continue;
+		return load_err(&r->l, load_item(d, key, i),
+			"%s names the %s \"%.64s\", which is not in fleet.yml", what,
+			hosts ? "host" : "group", out->v[i]);
+	}
+	return 0;
+}
+
+static bool is_unit_pattern(const char *s)
+{
+	return strchr(s, '.') && !strpbrk(s, "/ ");
+}
+
+static int read_hours(const struct policy_reader *r, const struct doc *d, const char *what,
+	const char *key, struct strs *out)
+{
+	struct load_text hours = {.key = key,
+		.max = 32,
+		.required = true,
+		.ok = hours_valid,
+		.want = "hours, like mon-fri 08:00-18:00"};
+
+	return doc_get(d, key) ? load_texts(&r->l, d, what, &hours, true, out) : 0;
+}
+
+/* The keys that say which steps a rule or limit is about. */
+#define SCOPE_KEYS                                                                                 \
+	"name", "kinds", "hosts", "groups", "tags", "paths", "units", "proposers", "hours",        \
+		"destructive"
+
+static int read_scope(const struct policy_reader *r, const struct doc *d, const char *what,
+	struct policy_scope *out)
+{
+	const struct {
+		struct load_text text;
+		struct strs *out;
+	} lists[] = {
+		{{.key = "kinds", .max = 32, .want = "a kind of step, like file"}, &out->kinds},
+		{{.key = "paths",
+			 .max = 1024,
+			 .ok = is_pattern,
+			 .want = "a path or pattern, like /etc/sudoers.d/*"},
+			&out->paths},
+		{{.key = "units",
+			 .max = 256,
+			 .ok = is_unit_pattern,
+			 .want = "a unit or pattern, like nginx.service"},
+			&out->units},
+		{{.key = "proposers", .max = LOGIN_MAX, .ok = load_is_login, .want = LOGIN_WANT},
+			&out->proposers},
+	};
+
+	for (size_t i = 0; i < sizeof lists / sizeof *lists; i++) {
+		struct load_text text = lists[i].text;
+
+		text.required = true;
+		if (doc_get(d, text.key) && load_texts(&r->l, d, what, &text, true, lists[i].out))
+			return -1;
+	}
+	for (size_t i = 0; r->catalogue && i < out->kinds.n; i++)
+		if (!str_eq(out->kinds.v[i], KIND_REFERENCE) &&
+			!catalogue_kind(r->catalogue, out->kinds.v[i]))
+			return load_err(&r->l, load_item(d, "kinds", i),
+				"%s names the kind \"%s\", which is not in steps/: see "
+				"opsdeck-proposal(5)",
+				what, out->kinds.v[i]);
+	if (read_members(r, d, what, "hosts", &out->hosts) ||
+		read_members(r, d, what, "groups", &out->groups) ||
+		(doc_get(d, "tags") && load_names(&r->l, d, what, "tags", true, &out->tags)))
+		return -1;
+	return read_hours(r, d, what, "hours", &out->hours) ||
+			       load_bool(&r->l, d, what, "destructive", &out->destructive)
+		       ? -1
+		       : 0;
+}
+
+static int read_name(
+	const struct policy_reader *r, const struct doc *d, const char *what, char **out)
+{
+	struct load_text name = {.key = "name",
+		.required = true,
+		.max = 80,
+		.want = "a few words that say what it is for"};
+
+	return load_text(&r->l, d, what, &name, out);
+}
+
+/* "5/1d": at most five changes a day. */
+static int read_budget(const struct policy_reader *r, const struct doc *d, const char *what,
+	const char *key, struct budget *out)
+{
+	const char *text = doc_get_str(d, key, NULL), *slash = text ? strchr(text, '/') : NULL;
+	CLEANUP_FREE char *count = slash ? xstrndup(text, (size_t)(slash - text)) : NULL;
+	long long n = 0;
+	bool ok = !doc_get(d, key) || (slash && str_int(count, 1, 10000, &n) &&
+					      duration_parse(slash + 1, &out->in_ms) &&
+					      out->in_ms > 0 && out->in_ms <= BUDGET_MAX_MS);
+
+	out->changes = (int)n;
+	return ok ? 0
+		  : load_err(&r->l, doc_get(d, key),
+			    "%s: the budget must be like 5/1d, for five changes a day; 30d at most",
+			    what);
+}
+
+static int read_budgets(const struct policy_reader *r, const struct doc *d, const char *what,
+	struct budget *host, struct budget *all)
+{
+	static const char *const keys[] = {"host", "all", NULL};
+	const struct doc *budget = doc_get(d, "budget");
+
+	if (!budget)
+		return 0;
+	if (doc_only_keys(budget, r->l.name, what, keys, r->l.e))
+		return -1;
+	return read_budget(r, budget, what, "host", host)
+		       ? -1
+		       : read_budget(r, budget, what, "all", all);
+}
+
+static int check_class(const struct policy_reader *r, const struct doc *d, const char *what,
+	const struct policy_scope *s)
+{
+	bool file = strs_has(&s->kinds, "file") && s->paths.n && *s->paths.v[0] == '/' &&
+		    str_eq(doc_get_str(d, "from", NULL), "reference");
+	bool unit = strs_has(&s->kinds, "unit") && s->units.n && !doc_get(d, "from");
+	const char *object;
+
+	if (s->kinds.n != 1 || s->paths.n + s->units.n != 1 || !(file || unit))
+		return load_err(&r->l, d,
+			"%s: auto needs `kinds: [file]`, `from: reference` and one path, or "
+			"`kinds: [unit]` and one unit",
+			what);
+	if (s->groups.n + s->hosts.n != 1)
+		return load_err(&r->l, d, "%s: auto needs one group or one host", what);
+	object = file ? s->paths.v[0] : s->units.v[0];
+	if (never_automatic(object))
+		return load_err(&r->l, d, "%s: %.200s cannot be auto: %s", what, object,
+			never_automatic(object));
+	return 0;
+}
+
+static int read_terms(const struct policy_reader *r, const struct doc *d, const char *what,
+	struct policy_rule *rule)
+{
+	const char *sample = doc_get_str(d, "sample", "");
+	char time[64];
+	long long n = 0;
+
+	if (check_class(r, d, what, &rule->scope) ||
+		read_budgets(r, d, what, &rule->host, &rule->all))
+		return -1;
+	if (!rule->host.changes || !rule->all.changes)
+		return load_err(&r->l, load_place(d, "budget"),
+			"%s: auto needs a budget like {host: 1/1h, all: 5/1d}", what);
+	if (doc_get(d, "sample") && !(str_starts(sample, "1/") && str_int(sample + 2, 1, 1000, &n)))
+		return load_err(&r->l, doc_get(d, "sample"), "%s: sample must be like 1/10", what);
+	rule->sample = (int)n;
+	snprintf(time, sizeof time, "%.20sT00:00:00Z", doc_get_str(d, "expires", ""));
+	if (!time_parse(time, &rule->expires_ms))
+		return load_err(&r->l, load_place(d, "expires"),
+			"%s: auto needs a date like `expires: 2027-03-18`", what);
+	return 0;
+}
+
+static int read_rule(const struct policy_reader *r, const struct doc *d, size_t no)
+{
+	static const char *const keys[] = {SCOPE_KEYS, "action", NULL};
+	static const char *const auto_keys[] = {"name", "kinds", "from", "paths", "units", "groups",
+		"hosts", "hours", "action", "budget", "sample", "expires", NULL};
+	const char *actions[ACTION_COUNT + 2] = {[ACTION_COUNT] = "auto"};
+	bool automatic = str_eq(doc_get_str(d, "action", NULL), "auto");
+	struct policy_rule *rule;
+	int action = -1;
+	char what[32];
+
+	snprintf(what, sizeof what, "rule %zu", no);
+	for (int i = 0; i < ACTION_COUNT; i++)
+		actions[i] = action_name((enum action)i);
+	if (doc_only_keys(d, r->l.name, what, automatic ? auto_keys : keys, r->l.e))
+		return -1;
+	rule = ARR_ADD(r->p->rules, r->p->rule_count, r->p->rule_cap);
+	if (read_name(r, d, what, &rule->name) || read_scope(r, d, what, &rule->scope) ||
+		load_choice(&r->l, d, what, "action", actions, &action))
+		return -1;
+	if (action < 0)
+		return load_err(&r->l, d,
+			"%s has no action: add approve, typed, two-person or forbid", what);
+	rule->automatic = automatic;
+	rule->action = automatic ? ACTION_TYPED : (enum action)action;
+	return automatic ? read_terms(r, d, what, rule) : 0;
+}
+
+static int read_limit(const struct policy_reader *r, const struct doc *d, size_t no)
+{
+	static const char *const keys[] = {
+		SCOPE_KEYS, "window", "budget", "runbook", "fresh_backup", "keep_quorum", NULL};
+	struct policy_limit *limit;
+	int64_t keep = -1;
+	char what[32];
+
+	snprintf(what, sizeof what, "limit %zu", no);
+	if (doc_only_keys(d, r->l.name, what, keys, r->l.e))
+		return -1;
+	limit = ARR_ADD(r->p->limits, r->p->limit_count, r->p->limit_cap);
+	if (read_name(r, d, what, &limit->name) || read_scope(r, d, what, &limit->scope) ||
+		read_hours(r, d, what, "window", &limit->window) ||
+		read_budgets(r, d, what, &limit->host, &limit->all) ||
+		load_bool(&r->l, d, what, "runbook", &limit->runbook) ||
+		load_duration(&r->l, d, what, "fresh_backup", 60, BACKUP_MAX_S,
+			&limit->fresh_backup_ms) ||
+		load_int(&r->l, d, what, "keep_quorum", 0, 100, &keep))
+		return -1;
+	limit->keep_quorum = (int)keep;
+	return 0;
+}
+
+static int read_freeze(const struct policy_reader *r, const struct doc *top)
+{
+	struct load_text reason = {.key = "freeze_reason", .max = 200, .want = "a line of text"};
+
+	if (load_bool(&r->l, top, "the policy", "freeze", &r->p->freeze))
+		return -1;
+	return load_text(&r->l, top, "the policy", &reason, &r->p->freeze_reason);
+}
+
+static int read_eligible(const struct policy_reader *r, const struct doc *d)
+{
+	static const char *const keys[] = {"decisions", "days", NULL};
+
+	if (!d)
+		return 0;
+	if (doc_only_keys(d, r->l.name, "eligible", keys, r->l.e) ||
+		load_int(&r->l, d, "eligible", "decisions", 1, 1000, &r->p->eligible_decisions))
+		return -1;
+	return load_int(&r->l, d, "eligible", "days", 0, 180, &r->p->eligible_days);
+}
+
+typedef int read_fn(const struct policy_reader *r, const struct doc *d, size_t no);
+
+static int read_all(
+	const struct policy_reader *r, const struct doc *top, const char *key, read_fn *fn)
+{
+	const struct doc *list;
+
+	if (load_list(&r->l, top, "the policy", key, &list))
+		return -1;
+	if (doc_len(list) > RULES_MAX)
+		return load_err(&r->l, list, "more than %d %s", RULES_MAX, key);
+	for (size_t i = 0; i < doc_len(list); i++) {
+		if (fn(r, doc_at(list, i), i + 1))
+			return -1;
+	}
+	return 0;
+}
+
+static int read_top(const struct policy_reader *r, const struct doc *top)
+{
+	static const char *const keys[] = {
+		"freeze", "freeze_reason", "expires", "eligible", "rules", "limits", NULL};
+
+	r->p->expires_default_ms = (int64_t)3 * 86400 * 1000;
+	r->p->eligible_decisions = 10;
+	r->p->eligible_days = 14;
+	if (doc_kind(top) == DOC_NULL)
+		return 0;
+	if (doc_only_keys(top, r->l.name, "the policy", keys, r->l.e) || read_freeze(r, top) ||
+		read_eligible(r, doc_get(top, "eligible")) ||
+		load_duration(&r->l, top, "the policy", "expires", EXPIRES_MIN_S, EXPIRES_MAX_S,
+			&r->p->expires_default_ms))
+		return -1;
+	return read_all(r, top, "rules", read_rule) ? -1 : read_all(r, top, "limits", read_limit);
+}
+
+int policy_read(struct policy **out, const char *text, size_t n, const char *name,
+	const struct fleet *fleet, const struct catalogue *catalogue, struct err *e)
+{
+	struct policy_reader r = {
+		.l = {.name = name, .e = e}, .fleet = fleet, .catalogue = catalogue};
+	struct doc *top;
+	int rc;
+
+	*out = NULL;
+	if (yaml_read(&top, text, n, name, e))
+		return -1;
+	r.p = xcalloc(1, sizeof *r.p);
+	rc = read_top(&r, top);
+	doc_free(top);
+	if (rc) {
+		policy_free(r.p);
+		return -1;
+	}
+	*out = r.p;
+	return 0;
+}

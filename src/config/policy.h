@@ -1,0 +1,33 @@
+/*
+ * Reads policy.yml into a struct policy. server/change/policy/policy.h holds proposals against it.
+ */
+#ifndef OPSDECK_ESTATE_POLICY_H
+#define OPSDECK_ESTATE_POLICY_H
+
+#include <stddef.h>
+
+#include "base/err.h"
+#include "model/fleet/host.h"
+#include "model/proposal/proposal.h"
+
+/*
+ * Hosts and groups that rules name must be in `fleet`, unless it is NULL. An empty text makes a
+ * policy without rules: everything is `typed`. Caller frees with policy_free. After a mistake
+ * (ERR_INPUT) *out is NULL.
+ */
+int policy_read(struct policy **out, const char *text, size_t n, const char *name,
+	const struct fleet *fleet, const struct catalogue *catalogue, struct err *e) WARN_UNUSED;
+
+struct buf;
+
+/* These write the edited text of a policy.yml to `out`, which must be empty. ERR_INPUT if its
+ * layout does not allow the edit. */
+
+/* Put an automatic rule before all others. `rule` has one key a line. ERR_INPUT if `text` or the
+ * result is no valid policy; do not use `out` then. */
+int policy_add_rule(struct buf *out, const char *text, const char *rule, struct err *e) WARN_UNUSED;
+/* Give an automatic rule, counted from 0, another date. Fails as policy_add_rule does. */
+int policy_set_expiry(struct buf *out, const char *text, size_t rule, const char *date,
+	struct err *e) WARN_UNUSED;
+
+#endif

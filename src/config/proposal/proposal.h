@@ -1,0 +1,115 @@
+/*
+ * src/config/proposal/ decides what a proposal may say; read plan.h, review.h and job.h next,
+ * for what becomes of it. This reads a proposal as an agent sends it, in YAML or JSON.
+ * Trusts nothing in it. Neither policy nor the state of a host matters here:
+ * server/change/policy/policy.h judges that.
+ *
+ *   title: put web1 sudoers back to its reference     one line, at most 200 bytes
+ *   reason: why                                    at most 16 KiB
+ *   what_changed: why it is right now                 after a rejection
+ *   runbook: sudoers                                  optional, a name below runbooks/
+ *   expires: 1h                                       optional, 1m to 7d
+ *   steps:                                            1 to 64, counting each host
+ *     - {KIND: OBJECT, do: VERB, host: web1, timeout: 30s, PARAM: VALUE}    see steps/
+ *     - {file: /etc/x, host: web1, content: "...", mode: "0440"}
+ *     - {command: [/usr/bin/x, -y], host: web1}
+ *     - {reference: refs/web1/ports, content: "..."}
+ *   verify:
+ *     - {check: sudoers, host: web1}
+ *     - {command: [/usr/sbin/nginx, -t], host: web1, timeout: 30s}
+ *   rollback:                                         optional, steps as above
+ *     - {command: [/usr/bin/x, -n], host: web1, undoes: x -y}
+ *
+ * `hosts: [a, b]` in place of `host: a` makes one step for each host. In place of `content`, a step
+ * may have `content_base64`; a file also `from_reference: refs/web1/x/etc/x`, which the server
+ * replaces with the accepted commit's bytes; with `do: remove` it has none.
+ * A file's param `secrets` is set from the names in its content.
+ */
+#ifndef OPSDECK_ESTATE_PROPOSAL_PROPOSAL_H
+#define OPSDECK_ESTATE_PROPOSAL_PROPOSAL_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/err.h"
+#include "model/fleet/check.h"
+#include "model/fleet/host.h"
+#include "model/proposal/proposal.h"
+
+struct diff;
+struct doc;
+struct finding;
+struct load;
+
+#define PROPOSAL_TIMEOUT_MS ((int64_t)30 * 1000) /* of a verify entry that names none */
+#define PROPOSAL_TITLE_MAX 200			 /* bytes */
+#define PROPOSAL_STEPS_MAX 64			 /* steps and rollback each */
+#define PROPOSAL_VERIFY_MAX 256
+#define PROPOSAL_CONTENT_MAX ((size_t)512 * 1024) /* bytes of all contents together */
+
+/* Parse the text as JSON or YAML, without looking at its keys. The caller frees *out. ERR_LIMIT if
+ * the text is too large, ERR_INPUT if it is neither. After a failure there is nothing to free. */
+int proposal_parse(
+	struct doc **out, const char *text, size_t n, const char *name, struct err *e) WARN_UNUSED;
+/* Append the names under `host` or `hosts` of a map, which must have exactly one of the two. */
+int proposal_read_hosts(const struct load *l, const struct doc *d, const char *what,
+	struct strs *hosts) WARN_UNUSED;
+/* True if a file step may name this path: absolute, clean, printable ASCII without blanks. */
+bool proposal_path_ok(const char *path);
+
+/* Read the proposal with the kinds of this catalogue. Caller finishes with proposal_finish; on
+ * failure *out is empty. */
+int proposal_read(struct proposal *out, const char *text, size_t n, const char *name,
+	const struct catalogue *c, struct err *e) WARN_UNUSED;
+/* The same from a parsed document. */
+int proposal_from_doc(struct proposal *out, const struct doc *d, const char *name,
+	const struct catalogue *c, struct err *e) WARN_UNUSED;
+/* hide_secrets: for the record, leave out what could be taken for a secret. Caller frees. */
+struct doc *proposal_to_doc(const struct proposal *p, bool hide_secrets);
+/* Such a document for a person to edit: what is the same on several hosts stands once, and what the
+ * server derives from a file's text is left out. The caller frees *out. ERR_REFUSED if the
+ * document does not have all that its steps would write. */
+int proposal_editable(struct doc **out, const struct doc *source, struct err *e) WARN_UNUSED;
+/* True if such a document verifies the finding, changes its reference, or changes a file, unit or
+ * package that it names. `d` is the finding's diff, or NULL. */
+bool proposal_concerns(const struct doc *source, const struct finding *f, const struct diff *d);
+
+/* Set p->hosts to all hosts that the steps name, sorted. */
+void proposal_collect_hosts(struct proposal *p);
+/* Add the hosts of steps and rollback that `out` does not have yet. */
+void proposal_changed_hosts(struct strs *out, const struct proposal *p);
+
+/* ERR_INPUT unless the fleet has this host, and it can be changed. `what` begins the message. */
+int proposal_check_host(
+	const struct fleet *f, const char *name, const char *what, struct err *e) WARN_UNUSED;
+/* Check that the fleet has the hosts and checks, and that the steps are possible there. ERR_INPUT
+ * names the step. */
+int proposal_check(const struct proposal *p, const struct fleet *f, const struct catalogue *c,
+	struct err *e) WARN_UNUSED;
+
+/* The step of `p` that a rollback step undoes, which is on the same host. NULL if there is none or
+ * it is ambiguous; never NULL after proposal_check. */
+const struct step *proposal_undone_step(const struct proposal *p, const struct step *rollback);
+/* True if a rollback step undoes `s`, which points into p->steps. */
+bool proposal_has_rollback_for(const struct proposal *p, const struct step *s);
+/* True if a step writes the program of this rollback step. False if the rollback step repeats its
+ * step: then it is meant to run the old version, as with a firewall script. */
+bool proposal_writes_program(const struct proposal *p, const struct step *rollback);
+/* ERR_INPUT unless each rollback step undoes one step, and they undo the last step of a host first.
+ * This is a part of proposal_check. */
+int proposal_check_rollback(const struct proposal *p, struct err *e) WARN_UNUSED;
+
+/* The keys of a proposal, ending with NULL. */
+extern const char *const proposal_keys[];
+
+/* The fleet.yml that the plan writes; NULL if there is none, or it has a mistake. The caller frees
+ * it. */
+struct fleet *proposal_fleet(const struct proposal *p);
+/* True if `proposed` gives the host the checks and params that it has. */
+bool proposal_keeps_checks(const struct fleet *proposed, const struct host *h);
+/* Return the host's GATE_ROOT_LIST, with the checks and params that `proposed` gives it. Caller
+ * frees. */
+char *proposal_root_list(
+	const struct fleet *proposed, const struct host *h, const struct catalogue *c);
+
+#endif

@@ -1,0 +1,224 @@
+#include "config.h"
+
+#include "config/proposal/review.h"
+
+#include <limits.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/strs.h"
+#include "base/codec/diff.h"
+#include "base/codec/doc.h"
+
+#define TAB_COLUMNS 8
+
+static void __attribute__((format(printf, 5, 0))) add_pair(struct review *v, enum review_kind kind,
+	const char *name, enum safe_mode mode, const char *fmt, va_list ap)
+{
+	CLEANUP(buf_finish) struct buf value = {0}, line = {0};
+
+	buf_vaddf(&value, fmt, ap);
+	buf_addf(&line, "%s\t", name);
+	safe_text(&line, buf_str(&value), value.len, mode);
+	review_add(v, kind, buf_str(&line));
+}
+
+void review_add_key(struct review *v, const char *name, enum safe_mode mode, const char *fmt, ...)
+{
+	va_list ap;
+
+	va_start(ap, fmt);
+	add_pair(v, REVIEW_KEY, name, mode, fmt, ap);
+	va_end(ap);
+}
+
+void review_add_detail(
+	struct review *v, const char *name, enum safe_mode mode, const char *fmt, ...)
+{
+	va_list ap;
+
+	va_start(ap, fmt);
+	add_pair(v, REVIEW_DETAIL, name, mode, fmt, ap);
+	va_end(ap);
+}
+
+void review_add_risk(struct review *v, enum finding_state state, const char *fmt, ...)
+{
+	va_list ap;
+
+	va_start(ap, fmt);
+	add_pair(v, REVIEW_KEY, REVIEW_RISKS, SAFE_TEXT, fmt, ap);
+	va_end(ap);
+	review_last(v)->state = state;
+}
+
+const char *review_value(const struct review_line *l)
+{
+	const char *tab = strchr(l->text, '\t');
+
+	return tab && (l->kind == REVIEW_KEY || l->kind == REVIEW_DETAIL) ? tab + 1 : NULL;
+}
+
+/* Make white space visible: a tab becomes an arrow and blanks up to the next tab stop, a blank at
+ * the end of the line a middle dot. */
+static char *content_text(const char *s)
+{
+	struct buf out = {.max = (size_t)-1};
+	CLEANUP(buf_finish) struct buf word = {.max = (size_t)-1};
+	size_t n = strlen(s), end = n, from = 0, column = 0;
+
+	while (end > 0 && (s[end - 1] == ' ' || s[end - 1] == '\t'))
+		end--;
+	for (size_t i = 0; i <= n; i++) {
+		if (i < n && s[i] != '\t' && i < end)
+			continue;
+		buf_reset(&word);
+		safe_text(&word, s + from, i - from, SAFE_TEXT);
+		buf_adds(&out, buf_str(&word));
+		if (i == n)
+			break;
+		column += safe_cells(buf_str(&word)) + 1; /* with the arrow or dot */
+		if (s[i] == '\t') {
+			buf_adds(&out, "→");
+			for (; column % TAB_COLUMNS; column++)
+				buf_addc(&out, ' ');
+		} else {
+			buf_adds(&out, "·");
+		}
+		from = i + 1;
+	}
+	return buf_take(&out);
+}
+
+void review_add_diff(struct review *v, const struct diff *d)
+{
+	static const enum review_kind kinds[DIFF_KIND_COUNT] = {
+		[DIFF_FILE] = REVIEW_HEAD,
+		[DIFF_SAME] = REVIEW_SAME,
+		[DIFF_REMOVED] = REVIEW_REMOVED,
+		[DIFF_ADDED] = REVIEW_ADDED,
+		[DIFF_NOTE] = REVIEW_NOTE,
+	};
+
+	for (size_t i = 0; i < d->line_count; i++) {
+		const struct diff_line *l = &d->lines[i];
+		CLEANUP_FREE char *text = content_text(l->text);
+
+		review_addn(v, kinds[l->kind], l->old_no, l->new_no, text, strlen(text));
+	}
+}
+
+struct doc *review_to_doc(const struct review *v)
+{
+	struct doc *list = doc_new_list();
+
+	for (size_t i = 0; i < v->line_count; i++) {
+		const struct review_line *l = &v->lines[i];
+		struct doc *d = doc_new_map();
+
+		doc_set_str(d, "kind", review_kind_name(l->kind));
+		if (l->old_no)
+			doc_set_int(d, "old", l->old_no);
+		if (l->new_no)
+			doc_set_int(d, "new", l->new_no);
+		doc_set_str(d, "text", l->text);
+		if (l->state)
+			doc_set_str(d, "state", finding_state_name(l->state));
+		if (l->live)
+			doc_set_bool(d, "live", true);
+		if (l->foldable)
+			doc_set_bool(d, "foldable", true);
+		doc_push(list, d);
+	}
+	return list;
+}
+
+static bool line_number(const struct doc *d, const char *key, int *out)
+{
+	int64_t n = doc_get_int(d, key, 0);
+
+	*out = (int)n;
+	return n >= 0 && n <= INT_MAX && (!doc_get(d, key) || n > 0);
+}
+
+/* *in_step says whether only the lines of a step have come since the last heading. */
+static bool read_line(struct review *out, const struct doc *d, bool *in_step)
+{
+	const struct doc *text = doc_get(d, "text");
+	struct review_line l = {.text = (char *)doc_str(text),
+		.live = doc_get_bool(d, "live", false),
+		.foldable = doc_get_bool(d, "foldable", false)};
+
+	if (!review_kind_parse(doc_get_str(d, "kind", NULL), &l.kind) || l.kind == REVIEW_FOLD ||
+		!l.text || strcspn(l.text, "\n") != doc_str_len(text) ||
+		!line_number(d, "old", &l.old_no) || !line_number(d, "new", &l.new_no) ||
+		!finding_state_parse(doc_get_str(d, "state", "ok"), &l.state))
+		return false;
+	/* Otherwise a step or a changed line could escape the hash, or the screen. */
+	if ((l.live && !review_value(&l)) || (l.foldable && l.kind != REVIEW_SAME))
+		return false;
+	/* Or it could appear below the heading of another step. */
+	if (review_is_content(&l) && !*in_step)
+		return false;
+	*in_step = l.kind == REVIEW_HEAD || (*in_step && review_is_of_step(&l));
+	review_copy_line(out, &l);
+	return true;
+}
+
+int review_from_doc(struct review *out, const struct doc *d, struct err *e)
+{
+	bool in_step = false;
+
+	*out = (struct review){0};
+	if (doc_kind(d) != DOC_LIST)
+		return err_set(e, ERR_INPUT, "the review must be a list of lines");
+	for (size_t i = 0; i < doc_len(d); i++) {
+		if (!read_line(out, doc_at(d, i), &in_step)) {
+			review_finish(out);
+			return err_set(e, ERR_INPUT, "line %zu of the review is broken", i + 1);
+		}
+	}
+	return 0;
+}
+
+void review_hash(char out[SHA256_HEX], const struct review *v)
+{
+	/* Without a limit: two texts cut at the same place would have the same hash. */
+	CLEANUP(buf_finish) struct buf b = {.max = (size_t)-1};
+
+	for (size_t i = 0; i < v->line_count; i++) {
+		const struct review_line *l = &v->lines[i];
+
+		if (l->live)
+			continue;
+		buf_addf(&b, "%s %d %d %s %d %zu:", review_kind_name(l->kind), l->old_no, l->new_no,
+			finding_state_name(l->state), l->foldable, strlen(l->text));
+		buf_adds(&b, l->text);
+		buf_addc(&b, '\n');
+	}
+	sha256_hex(out, buf_str(&b), b.len);
+}
+
+struct doc *review_answer(const struct review *v, char hash[SHA256_HEX])
+{
+	struct doc *answer = doc_new_map();
+
+	review_hash(hash, v);
+	doc_set_str(answer, "review_hash", hash);
+	doc_set(answer, "review", review_to_doc(v));
+	return answer;
+}
+
+int review_from_answer(struct review *out, const struct doc *answer, struct err *e)
+{
+	char hash[SHA256_HEX];
+
+	if (review_from_doc(out, doc_get(answer, "review"), e))
+		return -1;
+	review_hash(hash, out);
+	if (str_eq(hash, doc_get_str(answer, "review_hash", "")))
+		return 0;
+	review_finish(out);
+	return err_set(e, ERR_CONFLICT,
+		"the server's text does not match its hash; it cannot be approved");
+}

@@ -1,0 +1,294 @@
+#include "config.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/codec/redact/private.h"
+#include "base/codec/redact/redact.h"
+#include "config/fleet/fit.h"
+#include "config/fleet/fleet.h"
+#include "config/note.h"
+#include "config/proposal/proposal.h"
+#include "config/runner/boundary.h"
+#include "config/gate/gate.h"
+#include "config/sudo/sudoers.h"
+
+static int no_host(const char *what, const char *host, struct err *e)
+{
+	return err_set(e, ERR_INPUT, "%s: there is no host \"%.64s\" in fleet.yml", what, host);
+}
+
+int proposal_check_host(const struct fleet *f, const char *name, const char *what, struct err *e)
+{
+	const struct host *h = fleet_host(f, name);
+
+	if (!h)
+		return no_host(what, name, e);
+	if (host_has_runner(h))
+		return 0;
+	return err_set(e, ERR_INPUT,
+		"%s: %s is only watched: to allow changes, run `opsdeck host enrol %s`", what, name,
+		name);
+}
+
+/* sudo applies the last rule that matches, so what it reads after opsdeck's own file could revoke
+ * the rights of its logins. */
+static int check_sudoers(const struct step *s, struct err *e)
+{
+	const char *name = path_base(s->object), *own = path_base(SUDOERS_FILE);
+
+	if (str_eq(s->object, "/etc/sudoers") && !(s->content && sudoers_drop_ins_last(s->content)))
+		return err_set(e, ERR_INPUT,
+			"it must end with `@includedir /etc/sudoers.d`: rules after that could "
+			"revoke the rights of opsdeck's logins");
+	if (!s->content || !str_starts(s->object, "/etc/sudoers.d/"))
+		return 0;
+	if (strpbrk(s->object + strlen("/etc/sudoers.d/"), ".~/"))
+		return err_set(e, ERR_INPUT, "sudo ignores drop-ins with `.` or `~` in their name");
+	if (strcmp(name, own) > 0)
+		return err_set(e, ERR_INPUT,
+			"it would be read after %s, and could revoke the rights of opsdeck's "
+			"logins: give it a name that sorts before",
+			own);
+	return 0;
+}
+
+/* The boundary on a host must be the one that git has afterwards. */
+static int check_boundary_file(
+	const struct proposal *p, const struct step *s, const struct host *h, struct err *e)
+{
+	CLEANUP_FREE char *path = xasprintf(BOUNDARY_FOLDER "%s", h->name);
+	const char *in_git = h->boundary;
+
+	for (size_t i = 0; i < p->step_count; i++)
+		if (step_is(&p->steps[i], KIND_REFERENCE) && str_eq(p->steps[i].object, path))
+			in_git = p->steps[i].content;
+	if (s->content && str_eq(s->content, in_git) && s->content_len == strlen(in_git) &&
+		!s->params.keys.n)
+		return 0;
+	return err_set(e, ERR_INPUT, "it is a copy of %s: change that reference instead", path);
+}
+
+struct fleet *proposal_fleet(const struct proposal *p)
+{
+	struct fleet *f;
+	struct err e;
+
+	for (const struct step *s = p->steps; s && s < p->steps + p->step_count; s++)
+		if (step_is(s, KIND_REFERENCE) && s->content && str_eq(s->object, "fleet.yml"))
+			return fleet_read(&f, s->content, s->content_len, s->object, &e) ? NULL : f;
+	return NULL;
+}
+
+bool proposal_keeps_checks(const struct fleet *proposed, const struct host *h)
+{
+	const struct host *then = fleet_host(proposed, h->name);
+
+	return !then ||
+	       (strs_equal(&h->tags, &then->tags) && strs_equal(&h->labels, &then->labels) &&
+		       strs_equal(&h->groups, &then->groups) &&
+		       strs_equal(&h->without, &then->without) && str_eq(h->params, then->params));
+}
+
+char *proposal_root_list(
+	const struct fleet *proposed, const struct host *h, const struct catalogue *c)
+{
+	const struct host *then = fleet_host(proposed, h->name);
+	struct host mixed = *h;
+
+	if (then) {
+		mixed.tags = then->tags;
+		mixed.labels = then->labels;
+		mixed.groups = then->groups;
+		mixed.without = then->without;
+		mixed.params = then->params;
+	}
+	return gate_list(c, &mixed, true);
+}
+
+/* True if it writes the list of root's commands just as the enrolment would after the change. *then
+ * keeps the proposed fleet for the next step. */
+static bool renews_root_list(const struct proposal *p, struct fleet **then, const struct step *s,
+	const struct host *h, const struct catalogue *c)
+{
+	CLEANUP_FREE char *text = NULL;
+
+	if (!step_is(s, KIND_FILE) || !str_eq(s->object, GATE_ROOT_LIST) || !step_shows_file(s) ||
+		s->params.keys.n)
+		return false;
+	if (!*then)
+		*then = proposal_fleet(p);
+	if (*then)
+		text = proposal_root_list(*then, h, c);
+	return text && strlen(text) == s->content_len && str_eq(text, s->content);
+}
+
+static bool is_from_enrolment(const struct step *s)
+{
+	CLEANUP_FREE char *below = xasprintf("%s/", s->object);
+
+	if (step_is(s, KIND_FILE) && str_eq(s->object, RUNNER_BOUNDARY))
+		return false;
+	return str_eq(s->object, SUDOERS_FILE) || str_starts(below, RUNNER_DIR "/") ||
+	       str_starts(below, "/var/lib/opsdeck-host/");
+}
+
+static int check_file(
+	const struct proposal *p, const struct step *s, const struct host *h, struct err *e)
+{
+	if (strmap_get(&s->params, "secrets") &&
+		!(s->content && file_is_text(s->content, s->content_len)))
+		return err_set(e, ERR_INPUT, "named secrets go only into a content that is text");
+	if (str_eq(s->verb, "set") &&
+		(!s->content || s->from_reference || str_eq(s->object, RUNNER_BOUNDARY) ||
+			file_lists_rights(s->object)))
+		return err_set(
+			e, ERR_INPUT, "set needs a content, and is only for files of variables");
+	if (str_eq(s->object, RUNNER_BOUNDARY))
+		return check_boundary_file(p, s, h, e);
+	return check_sudoers(s, e);
+}
+
+/* Everybody can read the review, which shows the references that a step copies or replaces. */
+static int check_reference(
+	const struct step *s, const struct fleet *f, const char *what, struct err *e)
+{
+	const char *path = step_is(s, KIND_REFERENCE) ? s->object : s->from_reference;
+
+	if (!path || !fleet_reference_is_secret(f, path) ||
+		(step_is(s, KIND_REFERENCE) &&
+			(!s->content || redact_is_whole(s->content, s->content_len))))
+		return 0;
+	return err_set(e, ERR_REFUSED,
+		"%s: %.300s is secret: a proposal can only restore or adopt it", what, path);
+}
+
+static int check_step(const struct proposal *p, struct fleet **then, const struct step *s,
+	const struct fleet *f, const struct catalogue *c, const char *what, struct err *e)
+{
+	const struct host *h = fleet_host(f, s->host);
+
+	if (check_reference(s, f, what, e))
+		return -1;
+	if (step_is(s, KIND_REFERENCE))
+		return s->content && str_starts(s->object, BOUNDARY_FOLDER)
+			       ? boundary_check(s->content, s->content_len, s->object, c, e)
+			       : 0;
+	if (proposal_check_host(f, s->host ? s->host : "", what, e))
+		return -1;
+	if (!catalogue_kind(c, s->kind))
+		return err_set(e, ERR_INPUT, "%s: there is no kind %.64s any more", what, s->kind);
+	if (step_changes_path(s) && is_from_enrolment(s) && !renews_root_list(p, then, s, h, c))
+		return err_set(e, ERR_INPUT, "%s: %.300s: only `opsdeck host enrol` changes it",
+			what, s->object);
+	if (step_is(s, KIND_FILE) && check_file(p, s, h, e))
+		return err_prefix(e, "%s: %.300s", what, s->object);
+	return 0;
+}
+
+/* A check runs only once it is accepted, so its old version would verify the change. */
+static int check_not_replaced(const struct proposal *p, const char *check, struct err *e)
+{
+	CLEANUP_FREE char *folder = xasprintf("checks/%s/", check);
+
+	for (size_t i = 0; i < p->step_count; i++)
+		if (step_is(&p->steps[i], KIND_REFERENCE) && str_starts(p->steps[i].object, folder))
+			return err_set(e, ERR_INPUT,
+				"the check %s cannot verify a proposal that changes it: "
+				"propose step %zu by itself first",
+				check, i + 1);
+	return 0;
+}
+
+static int check_announced(const struct verify *v, const struct catalogue *c, struct err *e)
+{
+	if (!v->lines.n || catalogue_check(c, v->check)->baseline == BASELINE_LINES)
+		return 0;
+	return err_set(e, ERR_INPUT, "the check %s has no reference of lines: leave announce out",
+		v->check);
+}
+
+/* It runs as the command of a question does, and needs the same line. */
+static int check_verify_command(
+	const struct fleet *f, const struct host *h, const char *what, struct err *e)
+{
+	if (proposal_check_host(f, h->name, what, e))
+		return -1;
+	if (host_is_own_account(h) || boundary_allows_questions(h))
+		return 0;
+	return err_set(e, ERR_INPUT,
+		"%s: the boundary of %s lacks the line `inspect command`: add it, verify with a "
+		"check, or make the command a step",
+		what, h->name);
+}
+
+static int check_verify(const struct proposal *p, const struct verify *v, const struct fleet *f,
+	const struct catalogue *c, const char *what, struct err *e)
+{
+	const struct host *h = fleet_host(f, v->host);
+
+	if (!h)
+		return no_host(what, v->host ? v->host : "", e);
+	if (v->kind != VERIFY_CHECK)
+		return check_verify_command(f, h, what, e);
+	if (!check_not_replaced(p, v->check, e) && !fleet_fit_verify(h, c, v->check, e) &&
+		!check_announced(v, c, e))
+		return 0;
+	return v->place ? err_prefix(e, "%s: %s", v->place, what) : err_prefix(e, "%s", what);
+}
+
+static int check_note(
+	const struct step *s, const struct fleet *f, const struct catalogue *c, struct err *e)
+{
+	CLEANUP(note_finish) struct note n = {0};
+
+	if (!step_is(s, KIND_REFERENCE) || !s->content || !note_is_path(s->object))
+		return 0;
+	return note_read(&n, s->content, s->object, e) ? -1 : note_check_names(&n, f, c, e);
+}
+
+int proposal_check(
+	const struct proposal *p, const struct fleet *f, const struct catalogue *c, struct err *e)
+{
+	CLEANUP(fleet_freep) struct fleet *then = NULL;
+	char what[32];
+
+	if (!p->step_count || p->step_count > PROPOSAL_STEPS_MAX)
+		return err_set(e, ERR_INPUT, "a proposal has 1 to %d steps", PROPOSAL_STEPS_MAX);
+	for (size_t i = 0; i < p->step_count; i++) {
+		snprintf(what, sizeof what, "step %zu", i + 1);
+		if (p->steps[i].undoes)
+			return err_set(e, ERR_INPUT, "%s: only a rollback step has `undoes`", what);
+		if (check_step(p, &then, &p->steps[i], f, c, what, e) ||
+			check_note(&p->steps[i], f, c, e))
+			return -1;
+	}
+	for (size_t i = 0; i < p->verify_count; i++) {
+		snprintf(what, sizeof what, "verify %zu", i + 1);
+		if (check_verify(p, &p->verify[i], f, c, what, e))
+			return -1;
+	}
+	for (size_t i = 0; i < p->rollback_count; i++) {
+		const struct step *s = &p->rollback[i];
+
+		snprintf(what, sizeof what, "rollback %zu", i + 1);
+		if (step_is(s, KIND_FILE) || step_is(s, KIND_REFERENCE) || step_is(s, KIND_SECRET))
+			return err_set(e, ERR_INPUT,
+				"%s: leave it out: files and secrets are restored without being "
+				"named",
+				what);
+		if (step_is(s, KIND_REBOOT))
+			return err_set(e, ERR_INPUT,
+				"%s: leave it out: a rollback does not wait for a reboot", what);
+		if (proposal_writes_program(p, s))
+			return err_set(e, ERR_INPUT,
+				"%s: a rollback first restores or removes %.200s: install "
+				"that program with an earlier proposal",
+				what, s->object);
+		if (check_step(p, &then, s, f, c, what, e))
+			return -1;
+	}
+	return proposal_check_rollback(p, e);
+}

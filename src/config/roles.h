@@ -1,0 +1,42 @@
+/*
+ * Gives a client its role, by comparing its uid and groups with the lists in serve.yml.
+ */
+#ifndef OPSDECK_AUTH_ROLES_H
+#define OPSDECK_AUTH_ROLES_H
+
+#include <stdbool.h>
+#include <sys/types.h>
+
+#include "model/permissions.h"
+#include "base/strs.h"
+#include "model/fleet/host.h"
+
+struct repo_person;
+struct sock_peer;
+
+/* Return the highest role whose `members` name the peer (operator, agent, viewer), or ROLE_NONE.
+ * The uid of an on-demand server (`self`) is an operator. Groups are looked up at each call, so a
+ * change takes effect at once. */
+enum role role_of_peer(const struct strs members[ROLE_COUNT], bool on_demand, uid_t self,
+	const struct sock_peer *peer);
+
+/* The role that a user would have now. */
+enum role role_of_uid(const struct strs members[ROLE_COUNT], bool on_demand, uid_t self, uid_t uid);
+
+/* Append the logins that a role's entry means: itself, or the members of a group. */
+void role_logins(struct strs *out, const char *entry);
+
+/* False if an agent is an operator too, or may become root: it could then approve its own
+ * proposals. */
+bool roles_agent_separated(const struct strs members[ROLE_COUNT], bool on_demand, uid_t self);
+
+/* The login name, or the uid in decimal if there is none. Heap. */
+char *user_name(uid_t uid);
+/* A server that starts on demand runs the commands of this machine as our own user. */
+void user_for_local_hosts(struct fleet *f, bool on_demand);
+
+/* Fill in the author of a commit from the login alone: max <max@bastion>. Return false for the
+ * server's own user, whose name and address git's configuration has. The caller finishes *out. */
+bool user_person(struct repo_person *out, const char *user, uid_t uid);
+
+#endif

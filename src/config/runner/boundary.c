@@ -1,0 +1,342 @@
+#include "config.h"
+
+#include "config/runner/boundary.h"
+
+#include <fnmatch.h>
+#include <string.h>
+
+#include "base/mem.h"
+#include "config/runner/runner.h"
+#include "model/fleet/as_root.h"
+#include "model/fleet/inspect_topic.h"
+
+#define BOUNDARY_MAX ((size_t)32 << 10)
+
+enum { WORD_MAY, WORD_KIND, WORD_VERB, WORD_OBJECT, WORD_PARAMS };
+
+void boundary_split(struct strs *words, const char *line)
+{
+	line += strspn(line, " \t");
+	while (*line && (words->n || *line != '#')) {
+		size_t n = strcspn(line, " \t");
+
+		strs_addn(words, line, n);
+		line += n + strspn(line + n, " \t");
+	}
+}
+
+static bool matches(const char *pattern, const char *word)
+{
+	return !fnmatch(pattern, word, 0);
+}
+
+/* ---- mistakes ---- */
+
+static bool matches_any(const char *pattern, const struct strs *words)
+{
+	for (size_t i = 0; i < words->n; i++)
+		if (matches(pattern, words->v[i]))
+			return true;
+	return false;
+}
+
+static int check_value(const struct step_param *p, const char *value, struct err *e)
+{
+	if (strchr(value, '*') || step_param_accepts(p, value))
+		return 0;
+	return err_set(e, ERR_INPUT, "\"%.100s\" is no valid %s: %s", value, p->name, p->help);
+}
+
+static int check_param(const struct step_kind *k, const char *word, struct err *e)
+{
+	for (const struct step_param *p = k->params; p && p < k->params + k->param_count; p++)
+		if (str_starts(word, p->name) && word[strlen(p->name)] == '=')
+			return check_value(p, word + strlen(p->name) + 1, e);
+	return err_set(e, ERR_INPUT, "\"%.100s\" is not NAME=VALUE with a param of the kind %s",
+		word, k->name);
+}
+
+static int check_may(const struct strs *w, const struct catalogue *c, struct err *e)
+{
+	const struct step_kind *k = catalogue_kind(c, w->v[WORD_KIND]);
+	CLEANUP_FREE char *verbs = k ? strs_join(&k->verbs, ", ") : NULL;
+
+	if (!k)
+		return err_set(e, ERR_INPUT, "there is no kind \"%.64s\": see opsdeck-proposal(5)",
+			w->v[WORD_KIND]);
+	if (str_eq(k->name, KIND_COMMAND))
+		return err_set(e, ERR_INPUT,
+			"no line can allow a command: write a kind, see opsdeck-step(5)");
+	if (!matches_any(w->v[WORD_VERB], &k->verbs))
+		return err_set(e, ERR_INPUT, "the verbs of %s are %s", k->name, verbs);
+	if (*w->v[WORD_OBJECT] != '/' && strchr(w->v[WORD_OBJECT], ','))
+		return err_set(e, ERR_INPUT, "write one line for each item of a list");
+	for (size_t i = WORD_PARAMS; i < w->n; i++)
+		if (check_param(k, w->v[i], e))
+			return -1;
+	return check_value(&k->object, w->v[WORD_OBJECT], e);
+}
+
+/* `w` is "inspect TOPIC,TOPIC... [PATTERN...]". */
+static int check_inspect(const struct strs *w, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+	CLEANUP_FREE char *all = inspect_topic_names();
+
+	if (str_eq(w->v[1], "*"))
+		return w->n == 2 ? 0
+				 : err_set(e, ERR_INPUT,
+					   "name the topics that these patterns are for");
+	strs_split(&names, w->v[1], ',');
+	for (size_t i = 0; i < names.n; i++) {
+		const struct inspect_topic *t = inspect_topic_find(names.v[i]);
+
+		if (str_eq(names.v[i], BOUNDARY_COMMAND) && w->n == 2)
+			continue;
+		if (!t)
+			return err_set(e, ERR_INPUT, "there is no topic \"%.64s\": use %s",
+				names.v[i], all);
+		if (w->n > 2 && str_eq(t->name, "file"))
+			return err_set(
+				e, ERR_INPUT, "the topic file takes no pattern: write `read PATH`");
+		for (size_t k = 2; k < w->n && str_eq(t->object, "PATH"); k++)
+			if (*w->v[k] != '/')
+				return err_set(e, ERR_INPUT, "the patterns of %s must begin with /",
+					t->name);
+	}
+	return 0;
+}
+
+static int check_line(const char *line, const struct catalogue *c, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs w = {0};
+
+	boundary_split(&w, line);
+	if (!w.n)
+		return 0;
+	for (const char *s = line; *s; s++)
+		if ((*s < ' ' && *s != '\t') || *s > '~' || strchr("?[\\#", *s))
+			return err_set(e, ERR_INPUT,
+				"a line may have only printable ASCII, and none of ? [ \\ #; * is "
+				"the only wildcard");
+	if (str_eq(w.v[WORD_MAY], "may") && w.n >= WORD_PARAMS)
+		return check_may(&w, c, e);
+	if (str_eq(w.v[0], "inspect") && w.n >= 2)
+		return check_inspect(&w, e);
+	if (w.n == 2 &&
+		(str_eq(w.v[0], "never") ||
+			((str_eq(w.v[0], "read") || str_eq(w.v[0], "hash")) && *w.v[1] == '/')))
+		return 0;
+	return err_set(e, ERR_INPUT,
+		"a line is `may KIND VERB OBJECT [NAME=VALUE...]`, `read /PATH`, `hash /PATH`, "
+		"`inspect TOPIC [PATTERN...]` or `never OBJECT`");
+}
+
+int boundary_check(
+	const char *text, size_t n, const char *path, const struct catalogue *c, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+
+	if (n > BOUNDARY_MAX || strlen(text) != n)
+		return err_set(e, ERR_INPUT, "%s: it must be text of at most %zu KiB", path,
+			BOUNDARY_MAX >> 10);
+	strs_split(&lines, text, '\n');
+	for (size_t i = 0; i < lines.n; i++)
+		if (check_line(lines.v[i], c, e))
+			return err_prefix(e, "%s:%zu", path, i + 1);
+	return 0;
+}
+
+static const char *as_root_line(const struct strs *w, const struct catalogue *c)
+{
+	const struct step_kind *k = w->n >= WORD_PARAMS ? catalogue_kind(c, w->v[WORD_KIND]) : NULL;
+
+	if (!k)
+		return NULL;
+	if (matches_any(w->v[WORD_VERB], &k->as_root))
+		return "its kind says so";
+	if (str_eq(k->name, "unit"))
+		return as_root_unit(w->v[WORD_OBJECT]);
+	if (str_eq(k->name, "container"))
+		return as_root_container;
+	for (size_t i = WORD_PARAMS; str_eq(k->name, KIND_FILE) && i < w->n; i++)
+		if (str_starts(w->v[i], "copy=") || str_starts(w->v[i], "secrets="))
+			return "it can put secrets into a file that everybody can read";
+	return str_eq(k->name, KIND_FILE) || str_eq(k->name, KIND_PATH)
+		       ? as_root_pattern(w->v[WORD_OBJECT])
+		       : NULL;
+}
+
+const char *boundary_line_as_root(const char *line, const struct catalogue *c)
+{
+	CLEANUP(strs_finish) struct strs words = {0};
+
+	boundary_split(&words, line);
+	return as_root_line(&words, c);
+}
+
+void boundary_warnings(
+	struct strs *out, const char *text, const char *path, const struct catalogue *c)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+
+	strs_split(&lines, text, '\n');
+	for (size_t i = 0; i < lines.n; i++) {
+		const char *why = boundary_line_as_root(lines.v[i], c);
+
+		if (why)
+			strs_addf(
+				out, "%s:%zu: this line is as good as root: %s", path, i + 1, why);
+	}
+}
+
+/* ---- is a step inside? ---- */
+
+#define OWN_INSPECTIONS "inspect *\ninspect journal,container-log *\n"
+
+char *boundary_text(const struct host *h)
+{
+	const char *text = h->boundary ? h->boundary : "", *dir = h->scratch_dir;
+
+	if (!host_is_own_account(h))
+		return xstrdup(text);
+	if (!dir || strpbrk(dir, " \t*?[\\"))
+		return xasprintf("%s\n" OWN_INSPECTIONS, text);
+	return xasprintf("%s\nread %s/*\nmay file * %s/* owner=* group=* mode=*\n" OWN_INSPECTIONS
+			 "inspect folder,size,variable %s %s/*\n",
+		text, dir, dir, dir, dir);
+}
+
+/* Add NAME=ITEM for each item of the list, so that a * cannot match its commas. */
+static void split_param(struct strs *out, const char *name, size_t name_len, const char *list)
+{
+	CLEANUP(strs_finish) struct strs items = {0};
+
+	strs_split(&items, list, ',');
+	for (size_t i = 0; i < items.n; i++)
+		strs_addf(out, "%.*s=%s", (int)name_len, name, items.v[i]);
+}
+
+static bool has_param(const struct strs *w, const char *name, const char *value)
+{
+	CLEANUP(strs_finish) struct strs patterns = {0}, given = {0};
+	size_t found = 0;
+
+	for (size_t i = WORD_PARAMS; i < w->n; i++)
+		if (strchr(w->v[i], '='))
+			split_param(&patterns, w->v[i], strcspn(w->v[i], "="),
+				strchr(w->v[i], '=') + 1);
+	split_param(&given, name, strlen(name), value);
+	for (size_t i = 0; i < given.n; i++)
+		for (size_t k = 0; found == i && k < patterns.n; k++)
+			found += matches(patterns.v[k], given.v[i]);
+	return found && found == given.n;
+}
+
+static bool covers(const struct strs *w, const struct step *s, const char *item)
+{
+	bool ok = w->n >= WORD_PARAMS && str_eq(w->v[WORD_MAY], "may") &&
+		  step_is(s, w->v[WORD_KIND]) && matches(w->v[WORD_VERB], s->verb) &&
+		  matches(w->v[WORD_OBJECT], item);
+
+	for (size_t i = 0; ok && i < s->params.keys.n; i++)
+		ok = has_param(w, s->params.keys.v[i], s->params.values.v[i]);
+	return ok;
+}
+
+/* To bar a directory is to bar everything in it. */
+static bool bars(const char *pattern, const char *item)
+{
+	CLEANUP_FREE char *below = xasprintf("%s%s*", pattern, str_ends(pattern, "/") ? "" : "/");
+	CLEANUP_FREE char *path = xasprintf("%s/", item);
+
+	return matches(below, path);
+}
+
+static bool is_own_file(const char *path)
+{
+	static const char *const patterns[] = {RUNNER_DIR, "/var/lib/opsdeck-host", "/etc/opsdeck",
+		"/var/lib/opsdeck", "/etc/sudoers.d/zz-opsdeck"};
+
+	for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++)
+		if (bars(patterns[i], path))
+			return true;
+	return false;
+}
+
+/* With `needs_line` false, only ask whether something bars the item. */
+static bool allows_item(
+	const struct strs *lines, const struct step *s, const char *item, bool needs_line)
+{
+	bool covered = !needs_line;
+
+	for (size_t i = 0; i < lines->n; i++) {
+		CLEANUP(strs_finish) struct strs w = {0};
+
+		boundary_split(&w, lines->v[i]);
+		if (w.n >= 2 && str_eq(w.v[0], "never") && bars(w.v[1], item))
+			return false;
+		covered = covered || covers(&w, s, item);
+	}
+	return covered && *item && !is_own_file(item);
+}
+
+static bool allows(const struct host *h, const struct step *s, bool needs_line)
+{
+	CLEANUP_FREE char *text = boundary_text(h);
+	CLEANUP(strs_finish) struct strs lines = {0}, items = {0};
+	bool ok =
+		!step_is(s, KIND_COMMAND) && !str_ends(s->object, ",") && !strstr(s->object, ",,");
+
+	strs_split(&lines, text, '\n');
+	if (*s->object == '/')
+		strs_add(&items, s->object);
+	else
+		strs_split(&items, s->object, ',');
+	for (size_t i = 0; ok && i < items.n; i++)
+		ok = allows_item(&lines, s, items.v[i], needs_line);
+	return ok;
+}
+
+bool boundary_allows(const struct host *h, const struct step *s)
+{
+	return allows(h, s, true);
+}
+
+bool boundary_allows_restart(const struct host *h, const char *unit)
+{
+	char kind[] = "unit", verb[] = "restart";
+	CLEANUP_FREE char *object = xstrdup(unit);
+
+	return allows(h, &(struct step){.kind = kind, .verb = verb, .object = object}, true);
+}
+
+bool boundary_bars(const struct host *h, const char *path)
+{
+	char kind[] = KIND_FILE, verb[] = "write";
+	CLEANUP_FREE char *object = xstrdup(path);
+
+	return !allows(h, &(struct step){.kind = kind, .verb = verb, .object = object}, false);
+}
+
+bool boundary_could_allow(const struct host *h, const struct step *s)
+{
+	return allows(h, s, false);
+}
+
+bool boundary_allows_questions(const struct host *h)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+	bool found = false;
+
+	strs_split(&lines, h->boundary ? h->boundary : "", '\n');
+	for (size_t i = 0; !found && i < lines.n; i++) {
+		CLEANUP(strs_finish) struct strs w = {0}, topics = {0};
+
+		boundary_split(&w, lines.v[i]);
+		if (w.n >= 2 && str_eq(w.v[0], "inspect"))
+			strs_split(&topics, w.v[1], ',');
+		found = strs_has(&topics, "*") || strs_has(&topics, BOUNDARY_COMMAND);
+	}
+	return found;
+}

@@ -1,0 +1,135 @@
+#include "config.h"
+
+#include "config/runner/runner.h"
+
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/file.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "config/runner/boundary.h"
+#include "model/fleet/as_root.h"
+
+#define FILE_MAX ((size_t)1 << 20)
+
+static const char runner[] = "#!/bin/sh\n"
+#include "host/is_trusted.sh.inc"
+#include "host/no_links.sh.inc"
+#include "host/opsdeck-host.sh.inc"
+	;
+
+static const char opsdeck_query[] = "#!/bin/sh\n"
+#include "host/is_trusted.sh.inc"
+#include "host/opsdeck-query.sh.inc"
+	;
+
+static const char opsdeck_git[] = "#!/bin/sh\n"
+#include "checks/git-behind/compare.sh.inc"
+	;
+
+static const char opsdeck_as[] = "#!/bin/sh\n"
+#include "host/as_account.sh.inc"
+#include "host/opsdeck-as.sh.inc"
+	;
+
+static const char opsdeck_backup[] = "#!/bin/sh\n"
+#include "host/is_trusted.sh.inc"
+#include "host/opsdeck-backup.sh.inc"
+	;
+
+static const char watch_functions[] =
+#include "host/watch.sh.inc"
+	;
+
+static const char inspect_functions[] =
+#include "host/inspect.sh.inc"
+	;
+
+static const char watch_alone[] =
+#include "host/no_links.sh.inc"
+#include "host/watch_alone.sh.inc"
+	;
+
+static const char exec_functions[] =
+#include "host/exec.sh.inc"
+	;
+
+char *runner_own_folder(const char *state, const struct host *h)
+{
+	return xasprintf("%s/runner/%s", state, h->name);
+}
+
+char *runner_watch_alone(void)
+{
+	return xasprintf("%s%swatch_arguments \"$@\"\n", watch_alone, watch_functions);
+}
+
+static void add_shared_files(struct strmap *out, const struct catalogue *c)
+{
+	strmap_set(out, "risks.txt", risk_table);
+	strmap_set(out, path_base(RUNNER), runner);
+	strmap_set(out, "watch.sh", watch_functions);
+	strmap_set(out, "inspect.sh", inspect_functions);
+	strmap_set(out, "exec.sh", exec_functions);
+	for (size_t i = 0; i < c->kind_count; i++) {
+		CLEANUP_FREE char *path = path_join("steps", c->kinds[i].name);
+
+		strmap_set(out, path, c->kinds[i].script);
+	}
+}
+
+void runner_helpers(struct strmap *out)
+{
+	strmap_set(out, "opsdeck-git", opsdeck_git);
+	strmap_set(out, "opsdeck-query", opsdeck_query);
+	strmap_set(out, path_base(RUN_AS), opsdeck_as);
+	strmap_set(out, "opsdeck-backup", opsdeck_backup);
+}
+
+static void add_host_files(struct strmap *out, const struct host *h)
+{
+	CLEANUP_FREE char *name = xasprintf("%s\n", h->name), *boundary = boundary_text(h);
+
+	strmap_set(out, "name", name);
+	strmap_set(out, path_base(RUNNER_BOUNDARY), boundary);
+}
+
+void runner_files(struct strmap *out, const struct catalogue *c, const struct host *h)
+{
+	add_shared_files(out, c);
+	add_host_files(out, h);
+}
+
+/* With `replace` false, a file that exists stays as it is. */
+static int copy_file(
+	const char *folder, const char *name, const char *text, bool replace, struct err *e)
+{
+	CLEANUP_FREE char *path = path_join(folder, name);
+	CLEANUP(buf_finish) struct buf old = {0};
+
+	if (!file_read(&old, path, FILE_MAX, NULL) && (!replace || str_eq(buf_str(&old), text)))
+		return 0;
+	return file_write(path, text, strlen(text), 0600, e);
+}
+
+int runner_copy(const char *folder, const struct catalogue *c, const struct host *h, struct err *e)
+{
+	static const char *const folders[] = {"steps", "var/copies", "var/jobs", "var/new",
+		"var/permits", "var/sealed", "var/waiting"};
+	CLEANUP(strmap_finish) struct strmap files = {0};
+	char key[2 * RANDOM_HEX_MAX + 1];
+
+	for (size_t i = 0; i < sizeof folders / sizeof *folders; i++) {
+		CLEANUP_FREE char *path = path_join(folder, folders[i]);
+
+		if (dir_make(path, 0700, e))
+			return -1;
+	}
+	runner_files(&files, c, h);
+	for (size_t i = 0; i < files.keys.n; i++)
+		if (copy_file(folder, files.keys.v[i], files.values.v[i], true, e))
+			return -1;
+	random_hex(key, RANDOM_HEX_MAX);
+	return copy_file(folder, "var/key", key, false, e);
+}

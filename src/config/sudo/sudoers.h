@@ -1,0 +1,38 @@
+/*
+ * src/config/sudo/ reads sudoers files (read.h), and writes opsdeck's own, which lets each of its
+ * two logins start the gate.
+ */
+#ifndef OPSDECK_ESTATE_SUDO_SUDOERS_H
+#define OPSDECK_ESTATE_SUDO_SUDOERS_H
+
+#include "model/fleet/check.h"
+#include "model/fleet/host.h"
+
+#define SUDOERS_FILE "/etc/sudoers.d/zz-opsdeck" /* sorts last; sudo skips names with a dot */
+/* What `opsdeck setup` allows on the bastion, and a copy of it that the server can read. */
+#define SETUP_SUDOERS_FILE "/etc/sudoers.d/opsdeck"
+#define SETUP_SUDOERS_COPY "/etc/opsdeck/sudoers"
+
+/* Return the file for a host; "" if it needs none. Caller frees. */
+char *sudoers_text(const struct host *h);
+/* True if the text ends with the checksum that sudoers_text gives it. This tells an older file
+ * from an edited one, but anybody can compute it. */
+bool sudoers_is_intact(const char *text, size_t n);
+/* Return what the file of a host without a gate is compared with. Caller frees. */
+char *sudoers_older_reference(const struct host *h);
+/* True if `reference` is such a text, and an earlier enrolment could have written the file. */
+bool sudoers_is_older(const char *text, size_t n, const char *reference, size_t reference_len);
+
+/* True if /etc/sudoers ends by including /etc/sudoers.d. Otherwise lines after that could override
+ * opsdeck's own file there. */
+bool sudoers_drop_ins_last(const char *text);
+
+/* Add the paths that decide whether a check needs sudo, and sort `out`. Those that exist there
+ * belong in its `found`. If `h` is NULL, add those of all checks. */
+void sudoers_paths(struct strs *out, const struct catalogue *c, const struct host *h);
+
+/* A bastion can also be watched over SSH. Return its file with the rules for its own server, for
+ * the two usual logins, or for both. Caller frees. */
+char *sudoers_of_bastion(bool for_server, bool for_ssh);
+
+#endif

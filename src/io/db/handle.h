@@ -1,0 +1,28 @@
+/*
+ * An open database, as the files of this folder share it.
+ */
+#ifndef OPSDECK_PORT_DB_HANDLE_H
+#define OPSDECK_PORT_DB_HANDLE_H
+
+#include <stddef.h>
+#include <sys/types.h>
+
+#include <sqlite3.h>
+
+#include "io/db/db.h"
+
+struct db {
+	sqlite3 *handle;
+	char *path, *what;
+	enum db_mode mode;
+	dev_t dev;
+	ino_t ino;
+	int wal_pages; /* after the last commit; 0 after a checkpoint */
+	struct db_rows **cache;
+	size_t cache_count, cache_cap;
+};
+
+/* Put SQLite's error `rc` into words. `doing` completes "cannot ...". Returns -1. */
+int db_fail(struct err *e, const struct db *d, int rc, const char *doing);
+
+#endif

@@ -1,0 +1,96 @@
+/*
+ * What the files of this folder share: libgit2's handle, its errors in words, and the update of the
+ * work tree. For this folder only.
+ *
+ * These fail with the codes that repo.h lists.
+ */
+#ifndef OPSDECK_PORT_REPO_GIT_H
+#define OPSDECK_PORT_REPO_GIT_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include <git2.h>
+
+#include "base/cleanup.h"
+#include "base/err.h"
+#include "io/git/repo.h"
+
+DEFINE_CLEANUP(git_commit, git_commit_free)
+DEFINE_CLEANUP(git_filter_list, git_filter_list_free)
+DEFINE_CLEANUP(git_index, git_index_free)
+DEFINE_CLEANUP(git_odb, git_odb_free)
+DEFINE_CLEANUP(git_odb_object, git_odb_object_free)
+DEFINE_CLEANUP(git_reference, git_reference_free)
+DEFINE_CLEANUP(git_signature, git_signature_free)
+DEFINE_CLEANUP(git_tree, git_tree_free)
+DEFINE_CLEANUP(git_tree_entry, git_tree_entry_free)
+
+struct repo {
+	git_repository *git;
+	char *path;
+	char *worktree; /* with a trailing slash; NULL if bare */
+};
+
+/* ---- repo.c ---- */
+
+/* Set `e` to the text, ": " and libgit2's last error. Returns -1. */
+int git_fail(struct err *e, int rc, const char *fmt, ...) __attribute__((format(printf, 3, 4)));
+
+int git_id(git_oid *out, const char *hex, struct err *e) WARN_UNUSED;
+void git_hex(char out[REPO_ID_HEX], const git_oid *id);
+
+/* The caller frees *out. */
+int git_commit_of(git_commit **out, struct repo *r, const char *commit, struct err *e) WARN_UNUSED;
+/* `commit` NULL or "" gives no tree: *out is NULL. The caller frees *out. */
+int git_tree_of(git_tree **out, struct repo *r, const char *commit, struct err *e) WARN_UNUSED;
+/* The entry at a path; *out is NULL if there is none. The caller frees *out. */
+int git_entry_of(git_tree_entry **out, git_tree *tree, const char *path, struct err *e) WARN_UNUSED;
+
+/* ---- read.c ---- */
+
+/* The folder `under` ("" = the top) of a commit; *out is NULL if there is none. The caller frees
+ * it.
+ */
+int git_folder_of(git_tree **out, struct repo *r, const char *commit, const char *under,
+	struct err *e) WARN_UNUSED;
+
+/* ---- tree.c ---- */
+
+/* Write the tree of `parent` (NULL: an empty one) with the changes applied, and its blobs. */
+int git_build_tree(git_oid *out, struct repo *r, git_tree *parent,
+	const struct repo_change *changes, size_t n, struct err *e) WARN_UNUSED;
+
+/* ---- worktree.c ---- */
+
+/* One path before and after a commit. */
+struct path_update {
+	const char *path;
+	bool existed, exists;
+	git_oid old, new;
+	git_filemode_t mode;
+};
+
+/* Check that the file has no uncommitted changes and can be written. ERR_CONFLICT or ERR_INPUT
+ * names it. */
+int worktree_check_clean(
+	struct repo *r, git_index *index, const struct path_update *p, struct err *e) WARN_UNUSED;
+/* ERR_BUSY if a git command holds index.lock. */
+int worktree_check_lock(struct repo *r, struct err *e) WARN_UNUSED;
+/* Whether there is an ordinary file at a path, reached through no link. */
+bool worktree_has_file(struct repo *r, const char *path);
+
+struct worktree; /* an update in progress, with the index locked */
+
+/* Lock the index; ERR_BUSY if it is locked already. Free *out with worktree_free; after a failure
+ * it is NULL. */
+int worktree_begin(struct worktree **out, struct repo *r, struct err *e) WARN_UNUSED;
+/* Update a file and its index entry, or add to `skipped` why not. */
+void worktree_update(struct worktree *w, const struct path_update *p, struct strs *skipped);
+/* Replace the index by the updated one. */
+int worktree_commit(struct worktree *w, struct err *e) WARN_UNUSED;
+/* Release the lock. Without worktree_commit the index stays as it was. */
+void worktree_free(struct worktree *w);
+DEFINE_CLEANUP(struct worktree, worktree_free)
+
+#endif

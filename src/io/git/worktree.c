@@ -1,0 +1,540 @@
+#include "config.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/buf.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/strs.h"
+#include "io/git/git.h"
+
+/* ---- files, reached through no symbolic link ---- */
+
+enum kind {
+	KIND_NONE, /* nothing there */
+	KIND_FILE,
+	KIND_LINK,  /* the path, or a folder on the way, is a symbolic link */
+	KIND_REPO,  /* the path lies in another repository */
+	KIND_OTHER, /* a folder, or a file in place of a folder */
+};
+
+/* The folder that holds the last component of a path. */
+struct parent {
+	int fd;		  /* -1 if it cannot be reached */
+	const char *name; /* the last component; borrowed from the path */
+	enum kind kind;	  /* why it cannot be reached */
+};
+
+static int open_folder(int fd, const char *name, bool create)
+{
+	int flags = O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC;
+	int next = openat(fd, name, flags);
+
+	if (next < 0 && errno == ENOENT && create &&
+		(mkdirat(fd, name, 0777) == 0 || errno == EEXIST))
+		next = openat(fd, name, flags);
+	return next;
+}
+
+static struct parent open_parent(struct repo *r, const char *path, bool create)
+{
+	struct parent p = {.name = path, .kind = KIND_OTHER};
+	const char *slash;
+	struct stat st;
+
+	p.fd = open(r->worktree, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	while (p.fd >= 0 && (slash = strchr(p.name, '/')) != NULL) {
+		char *folder = xstrndup(p.name, (size_t)(slash - p.name));
+		int next = open_folder(p.fd, folder, create);
+
+		if (next < 0 && errno == ENOENT)
+			p.kind = KIND_NONE;
+		else if (next < 0 && fstatat(p.fd, folder, &st, AT_SYMLINK_NOFOLLOW) == 0 &&
+			 S_ISLNK(st.st_mode))
+			p.kind = KIND_LINK;
+		free(folder);
+		close(p.fd);
+		p.fd = next;
+		p.name = slash + 1;
+		if (next >= 0 && fstatat(next, ".git", &st, AT_SYMLINK_NOFOLLOW) == 0) {
+			close(next);
+			p.fd = -1;
+			p.kind = KIND_REPO;
+		}
+	}
+	return p;
+}
+
+static enum kind kind_at(struct repo *r, const char *path)
+{
+	struct parent p = open_parent(r, path, false);
+	struct stat st;
+	int rc;
+
+	if (p.fd < 0)
+		return p.kind;
+	rc = fstatat(p.fd, p.name, &st, AT_SYMLINK_NOFOLLOW);
+	close(p.fd);
+	if (rc != 0)
+		return errno == ENOENT ? KIND_NONE : KIND_OTHER;
+	return S_ISREG(st.st_mode) ? KIND_FILE : S_ISLNK(st.st_mode) ? KIND_LINK : KIND_OTHER;
+}
+
+bool worktree_has_file(struct repo *r, const char *path)
+{
+	return kind_at(r, path) == KIND_FILE;
+}
+
+static int write_all(int fd, const char *p, size_t n)
+{
+	while (n > 0) {
+		ssize_t k = write(fd, p, n);
+
+		if (k < 0 && errno == EINTR)
+			continue;
+		if (k < 0)
+			return -1;
+		p += k;
+		n -= (size_t)k;
+	}
+	return fsync(fd);
+}
+
+#define TEMP_NAME ".opsdeck.new"
+
+/* A link's bytes are where it leads. */
+static int write_temp(int dir, const void *bytes, size_t n, git_filemode_t mode, struct err *e)
+{
+	int fd, errnum;
+
+	if (unlinkat(dir, TEMP_NAME, 0) != 0 && errno != ENOENT)
+		return err_sys(e, errno, "cannot remove an old %s", TEMP_NAME);
+	if (mode == GIT_FILEMODE_LINK) {
+		CLEANUP_FREE char *target = xstrndup(bytes, n);
+
+		errnum = symlinkat(target, dir, TEMP_NAME) == 0 ? 0 : errno;
+		return errnum == 0 ? 0 : err_sys(e, errnum, "cannot make the link");
+	}
+	fd = openat(dir, TEMP_NAME, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC,
+		mode == GIT_FILEMODE_BLOB_EXECUTABLE ? 0777 : 0666);
+	if (fd < 0)
+		return err_sys(e, errno, "cannot write");
+	errnum = write_all(fd, bytes, n) == 0 ? 0 : errno;
+	close(fd);
+	if (errnum == 0)
+		return 0;
+	unlinkat(dir, TEMP_NAME, 0);
+	return err_sys(e, errnum, "cannot write");
+}
+
+/* Write a file or link atomically, with the folders on the way. */
+static int write_file(struct repo *r, const struct path_update *u, struct err *e)
+{
+	struct parent p;
+	git_blob *blob;
+	int rc = git_blob_lookup(&blob, r->git, &u->new);
+
+	if (rc != 0)
+		return git_fail(e, rc, "cannot read it from git");
+	p = open_parent(r, u->path, true);
+	if (p.fd < 0) {
+		git_blob_free(blob);
+		return err_set(e, ERR_FAIL, "cannot open its folder");
+	}
+	rc = write_temp(
+		p.fd, git_blob_rawcontent(blob), (size_t)git_blob_rawsize(blob), u->mode, e);
+	git_blob_free(blob);
+	if (rc == 0 && renameat(p.fd, TEMP_NAME, p.fd, p.name) != 0) {
+		rc = err_sys(e, errno, "cannot replace it");
+		unlinkat(p.fd, TEMP_NAME, 0);
+	}
+	close(p.fd);
+	return rc;
+}
+
+/* Remove the folders above a path that are empty now, as git does. */
+static void remove_empty_folders(struct repo *r, const char *path)
+{
+	CLEANUP_FREE char *folder = xstrdup(path);
+	char *slash;
+
+	while ((slash = strrchr(folder, '/')) != NULL) {
+		struct parent p;
+		int rc;
+
+		*slash = '\0';
+		p = open_parent(r, folder, false);
+		if (p.fd < 0)
+			break;
+		rc = unlinkat(p.fd, p.name, AT_REMOVEDIR);
+		close(p.fd);
+		if (rc != 0)
+			break;
+	}
+}
+
+static int remove_file(struct repo *r, const char *path, struct err *e)
+{
+	struct parent p = open_parent(r, path, false);
+	int rc = 0;
+
+	if (p.fd < 0)
+		return p.kind == KIND_NONE ? 0 : err_set(e, ERR_FAIL, "cannot open its folder");
+	if (unlinkat(p.fd, p.name, 0) != 0 && errno != ENOENT)
+		rc = err_sys(e, errno, "cannot remove it");
+	close(p.fd);
+	if (rc == 0)
+		remove_empty_folders(r, path);
+	return rc;
+}
+
+/* ---- uncommitted changes ---- */
+
+/* Whether git would see the file as unmodified. */
+static bool is_blob(struct repo *r, const char *path, const git_oid *id)
+{
+	CLEANUP_FREE char *full = xasprintf("%s%s", r->worktree, path);
+	git_oid now;
+	int rc = git_repository_hashfile(&now, r->git, full, GIT_OBJECT_BLOB, path);
+
+	return rc == 0 && git_oid_equal(&now, id);
+}
+
+/* The same for a symbolic link. */
+static bool is_link(struct repo *r, const char *path, const git_oid *id)
+{
+	struct parent p = open_parent(r, path, false);
+	char target[4096];
+	git_oid now;
+	ssize_t n;
+
+	if (p.fd < 0)
+		return false;
+	n = readlinkat(p.fd, p.name, target, sizeof target);
+	close(p.fd);
+	return n >= 0 && git_odb_hash(&now, target, (size_t)n, GIT_OBJECT_BLOB) == 0 &&
+	       git_oid_equal(&now, id);
+}
+
+/* Whether the index has this blob at a path; with !exists, whether it has nothing there. */
+static bool entry_is(const git_index_entry *entry, bool exists, const git_oid *id)
+{
+	return exists ? entry != NULL && git_oid_equal(&entry->id, id) : entry == NULL;
+}
+
+/* Sparse checkouts leave such files out of the work tree. */
+static bool is_sparse(const git_index_entry *entry)
+{
+	return entry != NULL && (entry->flags_extended & GIT_INDEX_ENTRY_SKIP_WORKTREE) != 0;
+}
+
+/* Whether something is staged below the path, or a file in place of one of its folders. */
+static bool is_blocked_in_index(git_index *index, const char *path)
+{
+	CLEANUP_FREE char *text = xasprintf("%s/", path);
+	char *slash = text;
+	size_t at;
+	bool blocked = git_index_find_prefix(&at, index, text) == 0;
+
+	text[strlen(text) - 1] = '\0';
+	while (!blocked && (slash = strchr(slash, '/')) != NULL) {
+		*slash = '\0';
+		blocked = git_index_get_bypath(index, text, 0) != NULL;
+		*slash++ = '/';
+	}
+	return blocked;
+}
+
+int worktree_check_clean(
+	struct repo *r, git_index *index, const struct path_update *p, struct err *e)
+{
+	const git_index_entry *entry = git_index_get_bypath(index, p->path, 0);
+
+	if (!entry_is(entry, p->existed, &p->old) || is_blocked_in_index(index, p->path))
+		return err_set(e, ERR_CONFLICT, "%s is staged: commit or unstage it", p->path);
+	switch (kind_at(r, p->path)) {
+	case KIND_LINK:
+		return err_set(
+			e, ERR_INPUT, "%s leads through a symbolic link in the work tree", p->path);
+	case KIND_REPO:
+		return err_set(
+			e, ERR_INPUT, "%s lies in another repository in the work tree", p->path);
+	case KIND_OTHER:
+		return err_set(e, ERR_CONFLICT,
+			"cannot write %s: a folder or file of the work tree is in the way",
+			p->path);
+	case KIND_NONE:
+		if (!p->existed || is_sparse(entry))
+			return 0;
+		return err_set(
+			e, ERR_CONFLICT, "%s is deleted in the work tree: restore it", p->path);
+	case KIND_FILE:
+		break;
+	}
+	if (!p->existed && !(p->exists && is_blob(r, p->path, &p->new)))
+		return err_set(e, ERR_CONFLICT,
+			"%s is in the work tree but not in git: move it away", p->path);
+	if (p->existed && !is_blob(r, p->path, &p->old) &&
+		!(p->exists && is_blob(r, p->path, &p->new)))
+		return err_set(e, ERR_CONFLICT,
+			"%s is edited in the work tree: commit or restore it", p->path);
+	return 0;
+}
+
+/* ---- the lock and the copy of the index ---- */
+
+/* libgit2 can only write an index under a lock that it takes and releases itself. To hold the lock
+ * over the whole commit, take it here and let libgit2 write a copy of the index. */
+struct worktree {
+	struct repo *r;
+	char *index_path, *lock_path, *copy_path;
+	bool locked;
+	git_index *index;     /* the copy */
+	git_index_time mtime; /* of the original */
+};
+
+/* What our index.lock contains, followed by our pid. Git's own holds an index or nothing. */
+#define LOCK_MARK "opsdeck "
+#define INDEX_MAX ((size_t)256 << 20)
+
+/* Remove a lock that a killed opsdeck left behind. */
+static bool remove_stale_lock(const char *lock)
+{
+	CLEANUP(buf_finish) struct buf b = {0};
+	long long pid = 0;
+	bool stale = file_read(&b, lock, 64, NULL) == 0 && str_starts(buf_str(&b), LOCK_MARK) &&
+		     str_int(buf_str(&b) + strlen(LOCK_MARK), 1, INT32_MAX, &pid) &&
+		     kill((pid_t)pid, 0) != 0 && errno == ESRCH;
+
+	return stale && unlink(lock) == 0;
+}
+
+static int fail_locked(const char *lock, struct err *e)
+{
+	return err_set(e, ERR_BUSY,
+		"git is busy in this repository: %s exists; if no git command runs, remove it",
+		lock);
+}
+
+int worktree_check_lock(struct repo *r, struct err *e)
+{
+	CLEANUP_FREE char *lock = xasprintf("%sindex.lock", git_repository_path(r->git));
+
+	return file_exists(lock) && !remove_stale_lock(lock) ? fail_locked(lock, e) : 0;
+}
+
+static int take_lock(struct worktree *w, struct err *e)
+{
+	char text[40];
+	int fd = -1, n;
+
+	for (int tries = 0; fd < 0 && tries < 2; tries++) {
+		fd = open(w->lock_path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+		if (fd < 0 && errno != EEXIST)
+			return err_sys(e, errno, "cannot create %s", w->lock_path);
+		if (fd < 0 && !remove_stale_lock(w->lock_path))
+			break;
+	}
+	if (fd < 0)
+		return fail_locked(w->lock_path, e);
+	w->locked = true;
+	n = snprintf(text, sizeof text, LOCK_MARK "%ld", (long)getpid());
+	/* An error does not matter: then a person has to remove the lock if we are killed. */
+	(void)!write(fd, text, (size_t)n);
+	close(fd);
+	return 0;
+}
+
+static int copy_index(struct worktree *w, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf b = {0};
+	struct stat st;
+
+	if (unlink(w->copy_path) != 0 && errno != ENOENT)
+		return err_sys(e, errno, "cannot remove %s", w->copy_path);
+	if (stat(w->index_path, &st) != 0)
+		return 0; /* a new repository has no index */
+	w->mtime.seconds = (int32_t)st.st_mtim.tv_sec;
+	w->mtime.nanoseconds = (uint32_t)st.st_mtim.tv_nsec;
+	buf_init(&b, INDEX_MAX);
+	if (file_read(&b, w->index_path, INDEX_MAX, e) != 0)
+		return -1;
+	return file_write(w->copy_path, b.data, b.len, st.st_mode & 0777, e);
+}
+
+/*
+ * Clear the size of entries that are as new as the index, so that git compares the contents of
+ * those files. Git does this itself while the index keeps its time; the new index will be younger,
+ * and hide that such a file was edited right after it was staged ("racy git").
+ */
+static int clear_racy_sizes(struct worktree *w)
+{
+	int rc = 0;
+
+	for (size_t i = 0; rc == 0 && i < git_index_entrycount(w->index); i++) {
+		const git_index_entry *entry = git_index_get_byindex(w->index, i);
+		git_index_entry copy = *entry;
+
+		if (entry->mtime.seconds < w->mtime.seconds ||
+			(entry->mtime.seconds == w->mtime.seconds &&
+				entry->mtime.nanoseconds < w->mtime.nanoseconds) ||
+			GIT_INDEX_ENTRY_STAGE(entry) != 0 || entry->file_size == 0)
+			continue;
+		copy.file_size = 0;
+		copy.path = xstrdup(entry->path);
+		rc = git_index_add(w->index, &copy);
+		free((char *)copy.path);
+	}
+	return rc;
+}
+
+int worktree_begin(struct worktree **out, struct repo *r, struct err *e)
+{
+	CLEANUP(worktree_freep) struct worktree *w = xcalloc(1, sizeof *w);
+	const char *git = git_repository_path(r->git);
+	int rc;
+
+	*out = NULL;
+	w->r = r;
+	w->index_path = xasprintf("%sindex", git);
+	w->lock_path = xasprintf("%sindex.lock", git);
+	w->copy_path = xasprintf("%sindex.opsdeck", git);
+	if (take_lock(w, e) != 0 || copy_index(w, e) != 0)
+		return -1;
+	rc = git_index_open(&w->index, w->copy_path);
+	if (rc == 0)
+		rc = clear_racy_sizes(w);
+	if (rc != 0)
+		return git_fail(e, rc, "cannot read the index of %s", r->path);
+	*out = TAKE(w);
+	return 0;
+}
+
+int worktree_commit(struct worktree *w, struct err *e)
+{
+	int rc = git_index_write(w->index);
+
+	if (rc != 0)
+		return git_fail(e, rc, "cannot write the index of %s", w->r->path);
+	if (rename(w->copy_path, w->index_path) != 0)
+		return err_sys(e, errno, "cannot replace the index of %s", w->r->path);
+	return 0;
+}
+
+void worktree_free(struct worktree *w)
+{
+	if (w == NULL)
+		return;
+	git_index_free(w->index);
+	if (w->locked) {
+		unlink(w->copy_path);
+		unlink(w->lock_path);
+	}
+	free(w->index_path);
+	free(w->lock_path);
+	free(w->copy_path);
+	free(w);
+}
+
+/* ---- updating a path ---- */
+
+static void skip(struct strs *skipped, const struct path_update *p, const char *why)
+{
+	strs_addf(skipped, "%s: %s", p->path, why);
+}
+
+/* Whether the path holds nothing but what git has of it, before or after the commit. */
+static bool is_unchanged(struct repo *r, const struct path_update *p)
+{
+	enum kind kind = kind_at(r, p->path);
+	bool (*is)(struct repo *, const char *, const git_oid *) =
+		kind == KIND_LINK ? is_link : is_blob;
+
+	if (kind != KIND_FILE && kind != KIND_LINK)
+		return kind == KIND_NONE;
+	return (p->existed && is(r, p->path, &p->old)) || (p->exists && is(r, p->path, &p->new));
+}
+
+/* Return true if the file now has its new contents. */
+static bool update_file(struct worktree *w, const struct path_update *p, struct strs *skipped)
+{
+	struct err e = {0};
+	int rc;
+
+	if (p->exists && p->mode == GIT_FILEMODE_COMMIT) {
+		skip(skipped, p, "is a submodule, not updated");
+		return false;
+	}
+	if (!is_unchanged(w->r, p)) {
+		skip(skipped, p, "has uncommitted changes, not updated");
+		return false;
+	}
+	rc = p->exists ? write_file(w->r, p, &e) : remove_file(w->r, p->path, &e);
+	if (rc != 0)
+		skip(skipped, p, e.msg);
+	return rc == 0;
+}
+
+/* Record size and times of the file, so that git need not read it to see that it is unmodified. */
+static void set_stat(git_index_entry *entry, struct repo *r)
+{
+	CLEANUP_FREE char *full = xasprintf("%s%s", r->worktree, entry->path);
+	struct stat st;
+
+	if (lstat(full, &st) == 0) {
+		entry->ctime.seconds = (int32_t)st.st_ctim.tv_sec;
+		entry->ctime.nanoseconds = (uint32_t)st.st_ctim.tv_nsec;
+		entry->mtime.seconds = (int32_t)st.st_mtim.tv_sec;
+		entry->mtime.nanoseconds = (uint32_t)st.st_mtim.tv_nsec;
+		entry->dev = (uint32_t)st.st_dev;
+		entry->ino = (uint32_t)st.st_ino;
+		entry->uid = st.st_uid;
+		entry->gid = st.st_gid;
+		entry->file_size = (uint32_t)st.st_size;
+	}
+}
+
+static int update_entry(
+	struct worktree *w, const struct path_update *p, bool sparse, bool file_updated)
+{
+	git_index_entry entry = {.path = p->path, .mode = p->mode, .id = p->new};
+
+	if (!p->exists)
+		return git_index_get_bypath(w->index, p->path, 0) == NULL
+			       ? 0
+			       : git_index_remove(w->index, p->path, 0);
+	if (sparse) {
+		entry.flags_extended = GIT_INDEX_ENTRY_SKIP_WORKTREE;
+		entry.flags = GIT_INDEX_ENTRY_EXTENDED;
+	} else if (file_updated) {
+		set_stat(&entry, w->r);
+	}
+	return git_index_add(w->index, &entry);
+}
+
+void worktree_update(struct worktree *w, const struct path_update *p, struct strs *skipped)
+{
+	const git_index_entry *entry = git_index_get_bypath(w->index, p->path, 0);
+	bool sparse;
+
+	/* The entry is already the new one if an earlier update was interrupted. */
+	if (!entry_is(entry, p->exists, &p->new) &&
+		(!entry_is(entry, p->existed, &p->old) || is_blocked_in_index(w->index, p->path))) {
+		skip(skipped, p, "has staged changes, not updated");
+		return;
+	}
+	sparse = is_sparse(entry);
+	/* This refuses paths that git must not write, such as .git/hooks/x. */
+	if (update_entry(w, p, sparse, false) != 0)
+		skip(skipped, p, "cannot update the index");
+	else if (!sparse && update_file(w, p, skipped) && p->exists &&
+		 update_entry(w, p, false, true) != 0)
+		skip(skipped, p, "cannot update the index");
+}

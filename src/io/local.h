@@ -1,0 +1,28 @@
+/*
+ * The transport to the machine opsdeck runs on: runs /bin/sh -c SCRIPT as a child process with a
+ * clean environment.
+ */
+#ifndef OPSDECK_PORT_LOCAL_H
+#define OPSDECK_PORT_LOCAL_H
+
+#include "io/transport.h"
+
+struct loop;
+
+struct local_config {
+	struct loop *loop;
+	/* The account to run scripts as, through sudo, so that they cannot read our keys. The gate
+	 * chooses its own. Not copied; NULL = our own uid. */
+	const char *account;
+	/* Run nothing and fail each run with this message. Not copied; may be NULL. */
+	const char *refusal;
+	/* If set, it chooses the program that runs a script, and that program's input. The program
+	 * gets our own environment. */
+	void (*launch)(
+		void *arg, const struct transport_spec *spec, struct strs *argv, struct buf *input);
+	void *arg;
+};
+
+struct transport *local_transport_new(const struct local_config *config);
+
+#endif

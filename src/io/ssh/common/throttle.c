@@ -1,0 +1,111 @@
+#include "config.h"
+
+#include "io/ssh/common/throttle.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/hash.h"
+#include "base/mem.h"
+#include "base/strs.h"
+
+#define WIDTH_MAX 4    /* sshd admits 10 by default; leave some to people */
+#define GROW_EVERY 16  /* logins */
+#define DROPS_MAX 4    /* attempts, if nothing explains the drops */
+#define BACKOFF_MS 150 /* doubled with each drop, up to DROPS_MAX */
+
+struct throttle {
+	struct throttle *next;
+	char *address;
+	int port;
+	int users, taken, limit;
+	unsigned admitted;
+};
+
+void slot_init(struct slot *t, struct throttle **all, const char *address, int port)
+{
+	struct throttle *w = *all;
+
+	while (w && (w->port != port || !str_eq(w->address, address)))
+		w = w->next;
+	if (!w) {
+		w = xcalloc(1, sizeof *w);
+		*w = (struct throttle){.next = *all,
+			.address = xstrdup(address),
+			.port = port,
+			.limit = WIDTH_MAX};
+		*all = w;
+	}
+	w->users++;
+	*t = (struct slot){.throttle = w};
+}
+
+void slot_finish(struct slot *t, struct throttle **all)
+{
+	struct throttle *w = t->throttle;
+
+	slot_end(t);
+	if (--w->users)
+		return;
+	while (*all != w)
+		all = &(*all)->next;
+	*all = w->next;
+	free(w->address);
+	free(w);
+}
+
+bool slot_take(struct slot *t)
+{
+	if (!t->taken && t->throttle->taken < t->throttle->limit) {
+		t->throttle->taken++;
+		t->taken = true;
+	}
+	return t->taken;
+}
+
+bool slot_end(struct slot *t)
+{
+	if (!t->taken)
+		return false;
+	t->throttle->taken--;
+	t->taken = false;
+	return true;
+}
+
+void slot_admitted(struct slot *t)
+{
+	struct throttle *w = t->throttle;
+
+	t->drops = 0;
+	if (++w->admitted % GROW_EVERY == 0 && w->limit < WIDTH_MAX)
+		w->limit++;
+}
+
+int64_t slot_dropped(struct slot *t, bool busy)
+{
+	struct throttle *w = t->throttle;
+	unsigned char random;
+	int64_t ms;
+
+	w->limit = w->taken > 1 ? w->taken - 1 : 1;
+	/* Our own logins caused the drop, so do not count it against the host. */
+	if (w->taken > 1 || t->admitted != w->admitted)
+		t->drops = 0;
+	t->admitted = w->admitted;
+	if (t->drops < DROPS_MAX)
+		t->drops++;
+	if (t->drops == DROPS_MAX && !busy) {
+		t->drops = 0;
+		return -1;
+	}
+	/* The random part keeps sessions from coming back all at once. */
+	ms = (int64_t)BACKOFF_MS << (t->drops - 1);
+	random_bytes(&random, 1);
+	return ms + ms * random / 255;
+}
+
+bool throttle_says_busy(const char *text)
+{
+	/* Before and since OpenSSH 9.8. */
+	return strstr(text, "Exceeded MaxStartups") || strstr(text, "Not allowed at this time");
+}

@@ -1,0 +1,50 @@
+/*
+ * Reach a host: consult ssh_config, connect to its jump hosts, and choose the client. The result is
+ * a connection for libssh2, or an ssh master that is logged in. Both live as long as the dial.
+ */
+#ifndef OPSDECK_PORT_SSH_DIAL_H
+#define OPSDECK_PORT_SSH_DIAL_H
+
+#include "io/ssh/mux/master.h"
+
+struct dial_spec {
+	const char *key; /* as in struct master_spec; borrowed until dial_free */
+	bool use_client; /* libssh2 cannot handle this host */
+	/* Only a host key is wanted. Stop at the first jump host whose own key is not trusted. */
+	bool key_only;
+	void (*fn)(void *arg); /* called from the loop when dial_step, or libssh2, can go on */
+	void *arg;
+};
+
+struct dial {
+	struct conn *conn; /* after STEP_DONE, one of these two is set */
+	struct master *master;
+	enum fault fault; /* after STEP_FAILED */
+	struct route *route;
+	size_t target; /* its stop that is dialled: 0 unless key_only */
+
+	/* For dial.c only. */
+	struct ssh *ssh;
+	struct dial_spec spec;
+	struct jump *jumps[HOPS_MAX + 2]; /* for each stop of the route */
+	size_t waits_for;		  /* the stop that is being connected */
+	struct mux *forward;
+	int forward_fd;
+	struct loop_timer *timer;
+	int64_t pause_ms;
+};
+
+/* `route` is copied. */
+struct dial *dial_new(struct ssh *ssh, const struct route *route, const struct dial_spec *spec);
+/* `goodbye` as in conn_free. NULL is fine. */
+void dial_free(struct dial *d, bool goodbye);
+/* Go as far as possible. After STEP_FAILED, `e` and d->fault say why. */
+enum step_result dial_step(struct dial *d, struct err *e);
+/* True if libssh2 has failed at something that ssh may do, and the host's transport allows that. */
+bool dial_wants_client(const struct dial *d);
+/* True while the host, or a jump host, has not answered. */
+bool dial_unanswered(const struct dial *d);
+/* Set `e` to ERR_TIMEOUT and what the dial is waiting for. */
+void dial_explain_deadline(const struct dial *d, struct err *e);
+
+#endif

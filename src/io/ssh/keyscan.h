@@ -1,0 +1,31 @@
+/*
+ * Fetches a host's key through the SSH transport.
+ */
+#ifndef OPSDECK_PORT_SSH_KEYSCAN_H
+#define OPSDECK_PORT_SSH_KEYSCAN_H
+
+#include "io/transport.h"
+
+struct ssh;
+
+/* The key that a host offers; for `opsdeck host trust`. */
+struct ssh_host_key {
+	const struct hop *of; /* borrowed for the callback */
+	bool of_jump_host;
+	char type[64];	    /* "ssh-ed25519" */
+	unsigned char *key; /* in wire format; freed after the callback */
+	size_t n;
+	char fingerprint[64]; /* "SHA256:..." */
+};
+/* `key` is NULL on failure; then `e` says why. */
+typedef void ssh_key_fn(void *arg, const struct ssh_host_key *key, const struct err *e);
+
+/* Fetch a host's key without logging in to it. If a jump host on the way has a key that is not
+ * trusted, fetch that one instead. Calls fn once, and never before returning. */
+void ssh_fetch_key(struct transport *t, const struct host *host, int64_t deadline_ms,
+	ssh_key_fn *fn, void *arg);
+
+/* For ssh.c: end the fetches that are under way, and call their callbacks with an error. */
+void fetch_fail_all(struct ssh *ssh);
+
+#endif

@@ -1,0 +1,85 @@
+/*
+ * src/io/ssh/libssh2/ reaches a host with libssh2. After this header, read login.h (handshake,
+ * host key, user key) and channel.h (one run).
+ *
+ * A conn is one TCP connection with a libssh2 session on it: resolve the name, connect, move bytes
+ * without blocking the event loop.
+ */
+#ifndef OPSDECK_PORT_SSH_LIBSSH2_CONN_H
+#define OPSDECK_PORT_SSH_LIBSSH2_CONN_H
+
+#include <libssh2.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/buf.h"
+#include "base/err.h"
+#include "io/ssh/libssh2/resolve.h"
+
+struct loop;
+struct loop_io;
+struct loop_timer;
+
+enum conn_state {
+	CONN_RESOLVING,
+	CONN_CONNECTING,
+	CONN_OPEN,  /* libssh2 may be called */
+	CONN_FAILED /* `error` says why */
+};
+
+/* Called when the state changes, or when libssh2 can go on. */
+typedef void conn_fn(void *arg);
+
+struct conn {
+	/* For everybody to read. */
+	enum conn_state state;
+	struct err error;
+	LIBSSH2_SESSION *ssh;
+	int fd;
+	bool ended;		 /* the host closed the connection, or it broke */
+	bool unsupported;	 /* libssh2 lacks an algorithm or key type; nothing was offered */
+	uint64_t sent, received; /* bytes */
+	struct buf greeting;	 /* the first bytes received: banner and KEXINIT, not encrypted */
+
+	/* For conn.c only. */
+	struct loop *loop;
+	char *address;
+	int port;
+	struct resolve *resolve;
+	struct addresses addresses;
+	size_t next_address;
+	struct loop_io *io;
+	struct loop_timer *timer;
+	conn_fn *fn;
+	void *arg;
+	size_t round_left; /* bytes that may still be read in this round */
+	int errnum;	   /* of the read or write that failed; 0 = end of file */
+	bool closing;
+	size_t ahead_at, ahead_len; /* what was read ahead for libssh2 */
+	char ahead[1024];
+};
+
+struct conn *conn_new(struct loop *loop, const char *address, int port, conn_fn *fn, void *arg);
+/* Takes a connected, non-blocking socket. The state is CONN_OPEN or CONN_FAILED at once. */
+struct conn *conn_adopt(struct loop *loop, int fd, conn_fn *fn, void *arg);
+/* Close the connection and free its libssh2 session and channels, without blocking. `goodbye` sends
+ * a disconnect message first. */
+void conn_free(struct conn *c, bool goodbye);
+
+/* Call this before a round of libssh2 calls. It limits how much a round reads, so that a host that
+ * sends without end does not hold up the others. */
+void conn_start_round(struct conn *c);
+/* After LIBSSH2_ERROR_EAGAIN: call fn when libssh2 can go on. */
+void conn_wait(struct conn *c);
+/* Call fn when the host sends something or closes the connection. */
+void conn_listen(struct conn *c);
+/* Do not call fn until conn_wait or conn_listen. */
+void conn_pause(struct conn *c);
+/* Call fn now. */
+void conn_resume(struct conn *c);
+
+/* Set `e` to `what` and the reason: errno, a closed connection, or libssh2's last error. */
+void conn_explain(const struct conn *c, struct err *e, const char *what);
+
+#endif

@@ -1,0 +1,23 @@
+/*
+ * Log in on a session's connection: handshake, check the host key, offer keys. A host whose key is
+ * not known is never offered anything.
+ */
+#ifndef OPSDECK_PORT_SSH_LIBSSH2_LOGIN_H
+#define OPSDECK_PORT_SSH_LIBSSH2_LOGIN_H
+
+#include <stdbool.h>
+
+#include "io/ssh/common/shared.h"
+
+struct login *login_new(struct session *s);
+void login_free(struct login *l);
+
+/* Go as far as possible. STEP_DONE: logged in. */
+enum step_result login_step(struct login *l, struct err *e);
+
+/* Whether a key was offered. From then on do not retry: the host may count failures. */
+bool login_offered(const struct login *l);
+/* Whether the host refused every key. */
+bool login_refused(const struct login *l);
+
+#endif

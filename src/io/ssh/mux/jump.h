@@ -1,0 +1,36 @@
+/*
+ * Connections to jump hosts. All hosts behind one share one ssh master, which logs in with the key
+ * of IDENTITY_READ.
+ */
+#ifndef OPSDECK_PORT_SSH_MUX_JUMP_H
+#define OPSDECK_PORT_SSH_MUX_JUMP_H
+
+#include "io/ssh/mux/master.h"
+
+struct jump {
+	struct master *master;
+
+	/* For jump.c only. */
+	struct jump *next;
+	char *id; /* login, machine and the way there */
+	int users;
+	int64_t started_ms; /* monotonic */
+	bool retired;	    /* it gets no new users */
+	struct mux *first_command;
+	struct loop_timer *unused;
+};
+
+/* Find the connection or start it. `via` is the jump host before it, which must be up, or NULL. The
+ * result is shared, never NULL, and valid until jump_release. */
+struct jump *jump_acquire(struct ssh *ssh, const struct stop *to, const struct master *via);
+/* NULL is fine. */
+void jump_release(struct jump *j);
+/* As master_poll. */
+enum step_result jump_poll(struct jump *j);
+/*
+ * Stop reusing connections that are not logged in, or with `all` every connection. Their current
+ * users may finish.
+ */
+void jump_retire(struct ssh *ssh, bool all);
+
+#endif

@@ -1,0 +1,203 @@
+#include "config.h"
+
+#include "io/ssh/mux/muxrun.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "base/event/loop.h"
+#include "base/mem.h"
+#include "io/ssh/mux/master.h"
+#include "io/ssh/mux/mux.h"
+
+#define CHUNK 65536
+#define REFUSALS_MAX 5
+
+enum { IN, OUT, ERR, STREAM_COUNT };
+
+struct muxrun {
+	const struct master *master;
+	struct mux *mux;
+	int fd[STREAM_COUNT];
+	struct loop_io *io[STREAM_COUNT]; /* NULL: the stream is closed */
+	int refusals;			  /* of this run */
+	void (*fn)(void *arg);
+	void *arg;
+};
+
+static void close_stream(struct muxrun *x, int stream)
+{
+	if (!x->io[stream])
+		return;
+	loop_io_del(x->io[stream]);
+	x->io[stream] = NULL;
+	close(x->fd[stream]);
+}
+
+static void close_all(struct muxrun *x)
+{
+	for (int i = 0; i < STREAM_COUNT; i++)
+		close_stream(x, i);
+	mux_free(x->mux);
+}
+
+static void reconnect(struct muxrun *x)
+{
+	close_all(x);
+	x->mux = mux_new(x->master, x->fn, x->arg);
+}
+
+struct muxrun *muxrun_new(const struct master *master, void (*fn)(void *arg), void *arg)
+{
+	struct muxrun *x = xcalloc(1, sizeof *x);
+
+	*x = (struct muxrun){.master = master, .fn = fn, .arg = arg};
+	reconnect(x);
+	return x;
+}
+
+void muxrun_free(struct muxrun *x)
+{
+	if (x)
+		close_all(x);
+	free(x);
+}
+
+static enum step_result lost(struct err *e, const char *when)
+{
+	err_set(e, ERR_UNREACHABLE,
+		"the connection was lost %s, or ssh was killed: the next sweep connects again",
+		when);
+	return STEP_FAILED;
+}
+
+static enum step_result wait_greeted(struct session *s, struct err *e)
+{
+	const struct mux *m = s->muxrun->mux;
+
+	return m->greeted ? STEP_DONE : m->closed ? lost(e, "after the login") : STEP_WAIT;
+}
+
+static enum step_result wait_idle(struct session *s, struct err *e)
+{
+	mux_read(s->muxrun->mux);
+	return s->muxrun->mux->closed ? lost(e, "between two runs") : STEP_WAIT;
+}
+
+static void on_stream(void *arg, int fd, short revents)
+{
+	struct muxrun *x = arg;
+
+	(void)fd;
+	(void)revents;
+	x->fn(x->arg);
+}
+
+/* The input stays untouched until the host has opened a channel, so a second try has all of it. */
+static enum step_result send_command(struct session *s, struct err *e)
+{
+	struct muxrun *x = s->muxrun;
+	struct transport_run *r = s->runs;
+
+	/* With MaxSessions 1, sshd refuses a channel that arrives with the last one's close. */
+	if (x->mux->refused) {
+		r->result.started = false;
+		if (++x->refusals >= REFUSALS_MAX) {
+			err_set(e, ERR_REFUSED, "the host does not let %s run commands",
+				s->at->user);
+			return STEP_FAILED;
+		}
+		reconnect(x);
+	}
+	if (!r->result.started) {
+		if (!mux_command(x->mux, r->command.data, x->fd))
+			return lost(e, "before the script was sent");
+		/* The master may start it and die before it tells us. */
+		r->result.started = true;
+		for (int i = 0; i < STREAM_COUNT; i++)
+			x->io[i] = loop_io_add(s->ssh->loop, x->fd[i], 0, on_stream, x);
+	}
+	if (!x->mux->opened)
+		return x->mux->closed ? lost(e, "while the script ran") : STEP_WAIT;
+	x->refusals = 0;
+	for (int i = 0; i < STREAM_COUNT; i++)
+		loop_io_events(x->io[i], i == IN ? POLLOUT : POLLIN);
+	return STEP_DONE;
+}
+
+static bool must_wait(ssize_t n)
+{
+	return n < 0 && (errno == EAGAIN || errno == EINTR);
+}
+
+/* A script need not read all of its input: the exit status says whether that matters. */
+static void write_input(struct muxrun *x, struct transport_run *r)
+{
+	ssize_t n = send(x->fd[IN], buf_str(&r->input) + r->input_sent,
+		r->input.len - r->input_sent, MSG_NOSIGNAL);
+
+	if (n > 0)
+		r->input_sent += (size_t)n;
+	if (r->input_sent == r->input.len || (n < 0 && !must_wait(n)))
+		close_stream(x, IN);
+}
+
+static void read_stream(struct muxrun *x, struct transport_run *r, int stream)
+{
+	char chunk[CHUNK];
+	ssize_t n = read(x->fd[stream], chunk, sizeof chunk);
+
+	if (n > 0) {
+		buf_add(stream == OUT ? &r->result.out : &r->result.err, chunk, (size_t)n);
+		r->received += (size_t)n;
+	} else if (!must_wait(n)) {
+		close_stream(x, stream);
+	}
+}
+
+static enum step_result transfer(struct session *s, struct err *e)
+{
+	struct muxrun *x = s->muxrun;
+	struct transport_run *r = s->runs;
+
+	if (x->io[IN])
+		write_input(x, r);
+	for (int i = OUT; i <= ERR; i++)
+		if (x->io[i])
+			read_stream(x, r, i);
+	if (r->received_max < r->received) {
+		err_set(e, ERR_LIMIT, "stopped: too much output");
+		return STEP_FAILED;
+	}
+	if (x->io[OUT] || x->io[ERR] || !x->mux->closed)
+		return STEP_WAIT;
+	if (!x->mux->exited)
+		return lost(e, "while the script ran");
+	r->result.exit_status = x->mux->exit_status;
+	reconnect(x);
+	return STEP_DONE;
+}
+
+/* The exit status may come before the last output, and a master that dies ends the streams too. So
+ * the output is complete only if the master still greets us, on the next run's connection. */
+static enum step_result read_status(struct session *s, struct err *e)
+{
+	const struct mux *next = s->muxrun->mux;
+
+	if (!next->greeted)
+		return next->closed ? lost(e, "before all output arrived") : STEP_WAIT;
+	s->runs->result.ended = true;
+	return STEP_DONE;
+}
+
+const struct channel_ops muxrun_ops = {
+	.open = wait_greeted,
+	.wait_idle = wait_idle,
+	.send_command = send_command,
+	.transfer = transfer,
+	.read_status = read_status,
+	.close = wait_greeted,
+};

@@ -1,0 +1,44 @@
+/*
+ * src/io/ssh/openssh/ decides with which options the installed ssh runs: with the user's
+ * ssh_config (config_watch.h), but never with a prompt, a forwarding, or host keys other than
+ * opsdeck's.
+ */
+#ifndef OPSDECK_PORT_SSH_OPENSSH_OPENSSH_H
+#define OPSDECK_PORT_SSH_OPENSSH_OPENSSH_H
+
+#include "base/event/child.h"
+#include "model/fleet/hop.h"
+#include "io/ssh/openssh/config_watch.h"
+
+struct openssh {
+	struct loop *loop;
+	char *folder, *user_config, *known_hosts; /* as in struct ssh_config */
+	struct config_watch settings;
+	char *program; /* NULL until ssh is first needed */
+	int folder_fd; /* valid with `program` */
+};
+
+/* Also removes the folder. */
+void openssh_finish(struct openssh *o);
+/* Check the ssh_config files for changes, and return a number that grows with each. */
+unsigned openssh_config_version(struct openssh *o);
+
+/* Append "-oOPTION=PATH", so that ssh takes the path literally. */
+void openssh_add_path(struct strs *args, const char *option, const char *path);
+/* Append the last arguments, which name the machine. If it has no key_name, it comes from a
+ * ProxyJump, and ssh_config may complete it. */
+void openssh_add_target(struct strs *args, const struct openssh *o, const struct hop *at);
+
+/*
+ * Start ssh in the folder, as child_start does. It ends with this process. `agent` is the socket of
+ * its SSH agent, or NULL. Fails, without calling fn, if ssh is not installed or cannot be started;
+ * *out is freed when fn returns.
+ */
+int openssh_start(struct child **out, struct openssh *o, const struct strs *args, const char *agent,
+	child_done_fn *fn, void *arg, struct err *e) WARN_UNUSED;
+/* The part of ssh's stderr after the greeting, which anyone on the network can have written. */
+const char *openssh_after_greeting(const char *said);
+/* Set `e` to the last messages of an ssh that has exited, in one line. */
+void openssh_explain(const struct child_result *r, struct err *e);
+
+#endif

@@ -1,0 +1,17 @@
+/*
+ * Lists of runs, and the end of a run.
+ */
+#ifndef OPSDECK_PORT_SSH_RUN_H
+#define OPSDECK_PORT_SSH_RUN_H
+
+#include "io/ssh/common/shared.h"
+
+void run_append(struct transport_run **list, struct transport_run *r);
+void run_take_out(struct transport_run **list, struct transport_run *r);
+void run_free(struct transport_run *r);
+
+/* Take a run out of the session's queue; the loop calls its callback and frees it. */
+void run_finish(struct session *s, struct transport_run *r);
+void run_fail(struct session *s, struct transport_run *r, const struct err *why);
+
+#endif

@@ -1,0 +1,47 @@
+/*
+ * src/io/ssh/ is the SSH transport: one event loop, many hosts, and one login for each that stays
+ * open between runs. A host's key must be known before anything is sent to it.
+ *
+ * Read session.h next (one login, its queue of runs, deadlines and retries), then dial.h (the way
+ * to the host, and which client reaches it). The two clients are in libssh2/ and mux/; common/
+ * has what they share.
+ */
+#ifndef OPSDECK_PORT_SSH_SSH_H
+#define OPSDECK_PORT_SSH_SSH_H
+
+#include "base/err.h"
+#include "model/fleet/host.h"
+#include "io/transport.h"
+
+struct log;
+struct loop;
+
+/* Strings are copied. Paths are absolute. */
+struct ssh_config {
+	struct loop *loop;
+	const struct log *log;	 /* or NULL */
+	const char *known_hosts; /* file; read again when it changes */
+	const char *user_config; /* an ssh_config(5), which need not exist; or NULL */
+	/* For the sockets of ssh; it is made, emptied and removed. NULL: never run ssh. */
+	const char *folder;
+
+	/* The private key file of each identity. If it is a .pub file, has a passphrase, or only
+	 * its .pub exists, the agent signs with that key. NULL: the agent's keys, then the user's
+	 * default key file. */
+	const char *key[IDENTITY_COUNT];
+	const char *agent; /* socket of the SSH agent; or NULL */
+};
+
+/* Free it with its ops->free. Fails, with NULL, only if libssh2 cannot be initialized. */
+struct transport *ssh_transport_new(const struct ssh_config *config, struct err *e) WARN_UNUSED;
+
+/* Replace ssh_config.agent for later logins; it is copied. With `new_keys`, hosts that refused a
+ * login are tried again at their next run. */
+void ssh_use_agent(struct transport *t, const char *agent, bool new_keys);
+/* Give no further runs to the open connections to or through this host: they keep the rights that
+ * their key had at the login. Runs that have begun may finish. */
+void ssh_reconnect(struct transport *t, const char *host);
+/* If this host refused a login, try again at its next run. */
+void ssh_unblock(struct transport *t, const char *host);
+
+#endif

@@ -1,0 +1,69 @@
+/*
+ * src/io/ connects opsdeck to the outside: hosts (ssh/, local.h, replay.h), SQLite (db/) and git
+ * (repo/). This is the interface of all transports: run a script on a host under one of its logins,
+ * and return both output streams and the exit status.
+ */
+#ifndef OPSDECK_PORT_TRANSPORT_H
+#define OPSDECK_PORT_TRANSPORT_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/buf.h"
+#include "base/err.h"
+#include "model/fleet/host.h"
+
+struct transport; /* one kind of transport with all its sessions */
+struct transport_run;
+
+/* The exit status of a request for the gate that sudo has refused. If that happens to the read
+ * login, SSH waits before its next run, as after a refused key. */
+#define TRANSPORT_REFUSED_STATUS 77
+
+struct transport_spec {
+	const struct host *host; /* borrowed until `done` was called */
+	enum identity identity;
+	/* Log in again, even if a session is open or the last login was refused. The new session
+	 * replaces the old one only if the script succeeds. */
+	bool new_login;
+	bool aside;   /* use a second session, so that the usual runs never wait for this one */
+	bool to_gate; /* `script` only starts the gate, and `input` is a request for it */
+	const char *script; /* POSIX shell text for /bin/sh -c on the host; copied */
+	const void *input;  /* the script's stdin; copied; NULL = /dev/null */
+	size_t input_len;
+	size_t out_max, err_max; /* bytes kept of each stream; the run is stopped past twice the
+				  * sum */
+	int64_t deadline_ms;	 /* from now, for the whole run including the connection */
+};
+
+struct transport_result {
+	struct buf out, err;
+	int exit_status;    /* valid if `ended`; 128+n after signal n */
+	bool ended;	    /* the script ran to its end; else `error` says why not */
+	bool started;	    /* the script may have run, at least in part */
+	struct err error;   /* if !ended */
+	int64_t connect_ms; /* until the script was sent, or until that failed */
+};
+
+/* Called exactly once, and never before start() returns. `r` belongs to the transport: take out
+ * what you keep with buf_take. */
+typedef void transport_done_fn(void *arg, struct transport_result *r);
+
+struct transport_ops {
+	struct transport_run *(*start)(struct transport *t, const struct transport_spec *spec,
+		transport_done_fn *fn, void *arg);
+	/* Stop the run without calling `done`. */
+	void (*cancel)(struct transport_run *run);
+	/* True while the run waits for any sign that its host is up. May be NULL. */
+	bool (*unanswered)(const struct transport_run *run);
+	/* Close the sessions held for a host that changed or left the fleet (NULL: all hosts). */
+	void (*forget)(struct transport *t, const char *host);
+	void (*free)(struct transport *t);
+};
+
+struct transport {
+	const struct transport_ops *ops;
+};
+
+#endif

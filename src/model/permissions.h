@@ -1,0 +1,105 @@
+/*
+ * src/config/ decides who may do what. This is the table of all requests, with the roles that may
+ * send each one. Read roles.h next, which gives a client its role.
+ */
+#ifndef OPSDECK_AUTH_PERMISSIONS_H
+#define OPSDECK_AUTH_PERMISSIONS_H
+
+#include <stdbool.h>
+
+#include "base/err.h"
+
+enum role { ROLE_NONE, ROLE_VIEWER, ROLE_AGENT, ROLE_OPERATOR, ROLE_COUNT };
+
+#define ROLE_V (1u << ROLE_VIEWER)
+#define ROLE_A (1u << ROLE_AGENT)
+#define ROLE_O (1u << ROLE_OPERATOR)
+
+/* What the server does before it calls a request's handler, in this order. */
+enum request_flag {
+	REQ_AUDITED = 1 << 0,	/* write it to the audit log; a refusal is always written */
+	REQ_SSH_AGENT = 1 << 1, /* ask the SSH agents for keys that were just loaded */
+	REQ_FETCHES = 1 << 2,	/* fetch the ops repo's remote */
+	REQ_COMMITS = 1 << 3,	/* nothing: the client offers to sign, and commit_make fetches */
+	REQ_EXCLUSIVE = 1 << 4, /* refuse it while a change is being applied */
+	REQ_FLEET = 1 << 5,	/* refuse it while no fleet.yml is in force */
+};
+
+/*
+ * One row for each request: id, name on the socket, handler, roles, flags. To add a request, add
+ * its row and define the handler, whose comment gives the arguments and the answer.
+ */
+/* clang-format off */
+#define REQUESTS(X)                                                                                \
+	X(HELLO, "hello", handle_hello, ROLE_V | ROLE_A | ROLE_O, REQ_SSH_AGENT)                   \
+	X(NEWS, "news", handle_news, ROLE_V | ROLE_A | ROLE_O, 0)                                  \
+	X(INFO, "info", handle_info, ROLE_V | ROLE_A | ROLE_O, 0)                                  \
+	X(STOP, "stop", handle_stop, ROLE_O, REQ_AUDITED | REQ_EXCLUSIVE)                          \
+	X(SWEEP, "sweep", handle_sweep, ROLE_A | ROLE_O, REQ_AUDITED | REQ_SSH_AGENT)              \
+	X(CANCEL, "cancel", handle_cancel, ROLE_O, REQ_AUDITED)                                    \
+	X(CHECK_RUN, "check-run", handle_check_run, ROLE_A | ROLE_O, REQ_AUDITED)                  \
+	X(LOGS, "logs", handle_logs, ROLE_A | ROLE_O, REQ_AUDITED)                                 \
+	X(INSPECT, "inspect", handle_inspect, ROLE_A | ROLE_O, REQ_AUDITED | REQ_FLEET)            \
+	X(ASK, "ask", handle_ask, ROLE_O, REQ_AUDITED)                                             \
+	X(KEYS, "keys", handle_keys, ROLE_O, 0) /* its handler audits the keys that it adds */     \
+	X(TRUST, "trust", handle_trust, ROLE_O, REQ_AUDITED)                                       \
+	X(OPTIONS, "options", handle_options, ROLE_A | ROLE_O, REQ_FLEET)                          \
+	X(PROPOSE, "propose", handle_propose, ROLE_A | ROLE_O, REQ_AUDITED | REQ_FLEET)            \
+	X(QUESTION, "question", handle_question, ROLE_A | ROLE_O, REQ_AUDITED | REQ_FLEET)         \
+	X(OUTPUT, "output", handle_output, ROLE_O, 0)                                              \
+	X(WITHDRAW, "withdraw", handle_withdraw, ROLE_A | ROLE_O, REQ_AUDITED)                     \
+	X(EXPLAIN, "explain", handle_explain, ROLE_V | ROLE_A | ROLE_O, REQ_FLEET)                 \
+	X(RIGHTS, "rights", handle_rights, ROLE_V | ROLE_A | ROLE_O, REQ_FLEET) \
+	X(REVIEW, "review", handle_review, ROLE_O, REQ_AUDITED | REQ_FLEET)                        \
+	X(APPROVE, "approve", handle_approve, ROLE_O,                                              \
+		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FETCHES | REQ_FLEET)               \
+	X(CONFIRM, "confirm", handle_confirm, ROLE_O, REQ_AUDITED)                                 \
+	X(REJECT, "reject", handle_reject, ROLE_O, REQ_AUDITED | REQ_COMMITS)                      \
+	X(RESOLVE, "resolve", handle_resolve, ROLE_O,                                        \
+		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FLEET)                             \
+	X(COMMIT, "commit", handle_commit, ROLE_O,                                                 \
+		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FETCHES)                           \
+	X(FREEZE, "freeze", handle_freeze, ROLE_O, REQ_AUDITED)                                    \
+	X(PROMOTE, "promote", handle_promote, ROLE_O, REQ_AUDITED | REQ_FLEET)                     \
+	X(STOP_AUTO, "stop-auto", handle_stop_auto, ROLE_O, REQ_AUDITED)                           \
+	X(REVIEW_ADOPT, "review-adopt", handle_review_adopt, ROLE_O, REQ_AUDITED | REQ_FLEET)      \
+	X(ADOPT, "adopt", handle_adopt, ROLE_O, REQ_AUDITED | REQ_COMMITS | REQ_FLEET)             \
+	X(INCOMING, "incoming", handle_incoming, ROLE_V | ROLE_A | ROLE_O, REQ_FETCHES)            \
+	X(ACCEPT, "accept", handle_accept, ROLE_O,                                                 \
+		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FETCHES)                           \
+	X(EDIT, "edit", handle_edit, ROLE_O, REQ_AUDITED | REQ_COMMITS)          \
+	X(PATCH, "patch", handle_patch, ROLE_V | ROLE_O, 0)                                        \
+	X(ACK, "ack", handle_ack, ROLE_O, REQ_AUDITED | REQ_FLEET)                                 \
+	X(WAIVE, "waive", handle_waive, ROLE_O, REQ_AUDITED | REQ_COMMITS | REQ_FLEET)             \
+	X(MAINTENANCE, "maintenance", handle_maintenance, ROLE_O, REQ_AUDITED | REQ_FLEET)         \
+	X(UNSILENCE, "unsilence", handle_unsilence, ROLE_O, REQ_AUDITED | REQ_COMMITS | REQ_FLEET) \
+	X(NOTIFY_EXPLAIN, "notify-explain", handle_notify_explain, ROLE_V | ROLE_A | ROLE_O, 0)    \
+	X(NOTIFY_TEST, "notify-test", handle_notify_test, ROLE_O, REQ_AUDITED)
+/* clang-format on */
+
+enum request {
+#define X(id, name, handler, roles, flags) REQUEST_##id,
+	REQUESTS(X)
+#undef X
+		REQUEST_COUNT
+};
+
+struct request_row {
+	const char *name;
+	unsigned roles; /* bits 1 << ROLE_... */
+	unsigned flags; /* of enum request_flag */
+};
+
+extern const struct request_row request_table[REQUEST_COUNT];
+
+/* Return REQUEST_COUNT for an unknown name. */
+enum request request_parse(const char *name);
+bool request_allowed(enum request r, enum role role);
+/* Fail with ERR_REFUSED unless `role` may send r, which must be a known request. */
+int request_authorize(enum request r, enum role role, struct err *e) WARN_UNUSED;
+/* True if the request has one of these flags. */
+bool request_is(enum request r, unsigned flags);
+const char *role_name(enum role r);
+bool role_parse(const char *s, enum role *out);
+
+#endif

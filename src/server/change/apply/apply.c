@@ -1,0 +1,354 @@
+#include "config.h"
+
+#include "server/change/apply/apply.h"
+
+#include <string.h>
+
+#include "base/clock.h"
+#include "base/event/loop.h"
+#include "base/mem.h"
+#include "server/change/apply/internal.h"
+#include "server/change/apply/lease.h"
+
+#define REPORT_MS 15000 /* the runner waits up to ten seconds for news */
+#define RETRY_MS 2000
+#define REFUSED_RETRY_MS 10000 /* many refused logins would get us banned */
+#define REFUSALS_MAX 3
+#define REBOOT_MS 900000
+#define SELF_UNDO_MS 8000 /* from the end of a timer until a login should work again */
+#define SPARE_MS 600000	  /* for comparing, saving and validating */
+
+struct apply *apply_new(const struct apply_spec *spec)
+{
+	struct apply *a = xcalloc(1, sizeof *a);
+
+	a->spec = *spec;
+	a->next_index = spec->first_index;
+	a->progress = xcalloc(spec->jobs->n + 1, sizeof *a->progress);
+	return a;
+}
+
+void apply_assume_started(struct apply *a, size_t wave)
+{
+	for (size_t i = 0; i < a->spec.jobs->n; i++) {
+		const struct planned_job *j = &a->spec.jobs->v[i];
+
+		a->progress[i].started = j->wave <= wave;
+		if (j->wave == wave)
+			a->progress[i].lease = lease_start(&a->spec.env, &j->job, true);
+	}
+}
+
+static void end_leases(struct apply *a)
+{
+	for (size_t i = 0; i < a->spec.jobs->n; i++)
+		lease_end(TAKE(a->progress[i].lease));
+}
+
+bool apply_has_timer(const struct apply *a, size_t wave)
+{
+	for (size_t i = 0; i < a->spec.jobs->n; i++)
+		if (a->spec.jobs->v[i].wave == wave && a->spec.jobs->v[i].job.confirm_seconds)
+			return true;
+	return false;
+}
+
+void apply_free(struct apply *a)
+{
+	if (!a)
+		return;
+	end_leases(a);
+	for (size_t i = 0; i < a->spec.jobs->n; i++) {
+		free(a->progress[i].failure);
+		free(a->progress[i].not_undone);
+	}
+	free(a->progress);
+	step_run_finish(&a->running);
+	free(a->stopped);
+	free(a);
+}
+
+static const struct host *host_now(const struct apply *a)
+{
+	return fleet_host(a->spec.env.fleet, job_now(a)->job.host);
+}
+
+/* ---- one job ---- */
+
+static void next_job(void *arg);
+
+/* Takes `why`. */
+static void end_job(struct apply *a, enum apply_end end, char *why)
+{
+	/* After a stop, a step may still be running, and the undo will hear how it ends. */
+	if (end == APPLY_INTERRUPTED || !a->stopped)
+		events_abandon_step(a);
+	if (a->phase != APPLY_START)
+		lease_end(TAKE(a->progress[a->at].lease));
+	if (end > a->end) {
+		a->end = end;
+		str_set(&a->why, why);
+	}
+	free(why);
+	a->timer = loop_timer_add(a->spec.env.loop, 0, next_job, a);
+}
+
+static void fail_job(struct apply *a, enum apply_end end, const char *why)
+{
+	end_job(a, end, xasprintf("%s: %s", job_now(a)->job.host, why));
+}
+
+/* The job is at rest, and `last` is its last event. */
+static void judge_job(struct apply *a, const char *last)
+{
+	struct progress *p = &a->progress[a->at];
+	bool kept = str_eq(last, "end kept"), undone = str_eq(last, "end undone");
+
+	p->undone = undone || str_eq(last, "end held");
+	if (undone)
+		str_set(&p->not_undone, NULL);
+	else if (p->undone && !p->not_undone)
+		p->not_undone = xasprintf("%s: a step could not be undone", job_now(a)->job.host);
+	if (a->phase == APPLY_START	 ? kept || str_eq(last, "applied")
+		: a->phase == APPLY_KEEP ? kept
+					 : undone)
+		end_job(a, APPLY_DONE, NULL);
+	else if (a->phase == APPLY_START &&
+		 (str_starts(last, "received") || str_starts(last, "compare ")))
+		fail_job(a, APPLY_FAILED, "its job stopped before the first step");
+	else if (!p->undone && (a->phase >= APPLY_UNDO || !job_now(a)->job.confirm_seconds))
+		fail_job(a, APPLY_INTERRUPTED,
+			"the host or its runner stopped in the middle of a step");
+	else if (a->phase >= APPLY_UNDO)
+		end_job(a, APPLY_FAILED, xstrdup(p->not_undone));
+	else if (p->failure)
+		end_job(a, p->outdated ? APPLY_OUTDATED : APPLY_FAILED, xstrdup(p->failure));
+	else
+		fail_job(a, APPLY_FAILED,
+			undone	    ? "its job was undone"
+			: p->undone ? "its rollback began, but did not finish"
+				    : "the host or its runner stopped in the middle of a step");
+}
+
+static void send_request(void *arg);
+
+static void send_later(struct apply *a, const char *request, int64_t pause_ms)
+{
+	a->request = request;
+	a->timer = loop_timer_add(a->spec.env.loop, pause_ms, send_request, a);
+}
+
+/* A login or sudo was refused. That may pass; but if the job has caused it, only its timer will end
+ * it. Try rarely, or we could get banned. */
+static int64_t refused_pause_ms(const struct apply *a)
+{
+	int64_t timer_ms = job_now(a)->job.confirm_seconds * 1000;
+
+	if (!timer_ms || job_now(a)->reboots)
+		return REFUSED_RETRY_MS;
+	return a->phase == APPLY_START && a->refusals == 1 ? timer_ms / 3 : timer_ms + SELF_UNDO_MS;
+}
+
+static bool may_retry(const struct apply *a)
+{
+	const struct planned_job *j = job_now(a);
+	int64_t patience_ms = host_now(a)->deadline_ms;
+
+	if (a->phase == APPLY_REVOKE || (a->refusals >= REFUSALS_MAX && !j->reboots))
+		return false;
+	if (!a->stopped)
+		patience_ms += j->reboots ? REBOOT_MS : j->longest_ms;
+	if (!a->stopped && a->phase != APPLY_KEEP)
+		patience_ms += 2 * j->job.confirm_seconds * 1000;
+	return clock_mono(a->spec.env.clock) - a->heard_ms < patience_ms;
+}
+
+/* A start is never sent twice: the status says whether it has arrived. */
+static void on_failure(struct apply *a, const struct transport_result *r, const struct err *e)
+{
+	const struct planned_job *j = job_now(a);
+	bool starting = str_eq(a->request, "start"), timed = j->job.confirm_seconds;
+	bool final = e->code == ERR_INPUT || (e->code == ERR_MISSING && (starting || !timed));
+	bool refused = e->code == ERR_REFUSED || e->code == ERR_MISSING;
+
+	a->failures++;
+	a->refusals += refused;
+	if (starting && (final || !r->started)) {
+		a->progress[a->at].started = false;
+		fail_job(a, APPLY_FAILED, e->msg);
+		return;
+	}
+	if (final || !may_retry(a) || (timed && refused && a->phase == APPLY_KEEP)) {
+		CLEANUP_FREE char *why = xasprintf("%s%s", e->msg,
+			timed && !final ? "; the host rolls back by itself what is not confirmed"
+					: "");
+
+		fail_job(a, APPLY_INTERRUPTED, why);
+		return;
+	}
+	if (refused && !j->reboots)
+		lease_end(TAKE(a->progress[a->at].lease));
+	if (starting && r->ended && !a->progress[a->at].failure)
+		a->progress[a->at].failure = xasprintf("%s: %s", j->job.host, e->msg);
+	if (timed && !j->reboots && !a->warned &&
+		(refused || e->code == ERR_TIMEOUT || a->failures > 1)) {
+		a->warned = true;
+		events_report_timer(a, "unknown",
+			xstrdup("out of reach; if that lasts, it rolls back by itself"), e->msg);
+	}
+	send_later(a, starting ? "status" : a->request, refused ? refused_pause_ms(a) : RETRY_MS);
+}
+
+static void on_answer(void *arg, struct transport_result *r)
+{
+	struct apply *a = arg;
+	const char *failure = a->progress[a->at].failure, *last;
+	CLEANUP(strs_finish) struct strs lines = {0};
+	struct err e = {0};
+
+	a->run = NULL;
+	if (runner_answer(&lines, host_now(a), r, &e)) {
+		on_failure(a, r, &e);
+		return;
+	}
+	a->heard_ms = clock_mono(a->spec.env.clock);
+	a->failures = a->refusals = 0;
+	if (a->phase == APPLY_START && !a->progress[a->at].lease)
+		a->progress[a->at].lease = lease_start(&a->spec.env, &job_now(a)->job, true);
+	last = events_read(a, &lines);
+	if (str_eq(last, "unknown") && failure)
+		end_job(a, APPLY_FAILED, xstrdup(failure));
+	else if (str_eq(last, "unknown"))
+		fail_job(a, APPLY_FAILED, "its job was never started");
+	else if (str_starts(last, "idle "))
+		judge_job(a, last + strlen("idle "));
+	else if (str_starts(last, "busy ") &&
+		 a->heard_ms - a->began_ms < 2 * job_now(a)->total_ms + SPARE_MS)
+		send_later(a, "status", 50);
+	else
+		fail_job(a, APPLY_INTERRUPTED, "its job does not come to an end");
+}
+
+static void send_request(void *arg)
+{
+	struct apply *a = arg;
+	const struct planned_job *j = job_now(a);
+	bool starting = str_eq(a->request, "start");
+	CLEANUP(buf_finish) struct buf job = {0};
+	CLEANUP_FREE char *text = NULL;
+	char hash[SHA256_HEX] = "";
+
+	a->timer = NULL;
+	if (starting) {
+		job_encode(&job, &j->job);
+		sha256_hex(hash, job.data, job.len);
+		a->progress[a->at].started = true;
+		a->progress[a->at].lease = lease_start(&a->spec.env, &j->job, false);
+	}
+	/* Now, because the connection may die without a word. */
+	if (starting && j->access && j->job.confirm_seconds)
+		events_report_timer(a, "ok",
+			xasprintf("if it goes silent, wait: it rolls back after %lld s",
+				(long long)j->job.confirm_seconds),
+			"");
+	text = xasprintf("%s %s %lld %s\n%s", a->request, j->job.name, events_seen(a),
+		starting ? hash : j->job.salt, buf_str(&job));
+	a->run = runner_send(&a->spec.env,
+		&(struct runner_request){.host = host_now(a),
+			.identity = IDENTITY_APPLY,
+			.text = text,
+			.permit = starting && j->permit == PERMIT_SERVER ? hash : NULL,
+			.new_login = a->failures > 0,
+			.wait_ms = REPORT_MS},
+		on_answer, a);
+}
+
+/* ---- a phase ---- */
+
+/* What the phase asks about the present job; NULL if nothing. */
+static const char *first_request(const struct apply *a)
+{
+	const struct progress *p = &a->progress[a->at];
+	bool in_wave = job_now(a)->wave == a->wave;
+
+	switch (a->phase) {
+	case APPLY_START:
+		return !in_wave ? NULL : p->started ? "status" : "start";
+	case APPLY_KEEP:
+		return in_wave ? "keep" : NULL;
+	case APPLY_UNDO:
+		return in_wave && p->started ? "undo" : NULL;
+	case APPLY_REVOKE:
+		break;
+	}
+	return !p->started && job_now(a)->permit == PERMIT_APPROVER ? "undo" : NULL;
+}
+
+static void begin_job(struct apply *a)
+{
+	const struct progress *p = &a->progress[a->at];
+
+	a->began_ms = a->heard_ms = clock_mono(a->spec.env.clock);
+	a->failures = a->refusals = 0;
+	a->warned = false;
+	if (a->phase == APPLY_START && a->stopped)
+		end_job(a, APPLY_FAILED, xstrdup(a->stopped));
+	else if (!host_now(a))
+		fail_job(a, APPLY_INTERRUPTED, "it is no longer in fleet.yml");
+	else if (p->undone)
+		end_job(a, p->not_undone ? APPLY_FAILED : APPLY_DONE, xstrdup(p->not_undone));
+	else
+		send_request(a);
+}
+
+/* Once a job with a timer is not kept, the others must remain able to be undone. */
+static bool stops_at_failure(const struct apply *a)
+{
+	return a->phase == APPLY_START ||
+	       (a->phase == APPLY_KEEP && !a->stopped && apply_has_timer(a, a->wave));
+}
+
+static void next_job(void *arg)
+{
+	struct apply *a = arg;
+	size_t n = a->spec.jobs->n;
+	apply_end_fn *fn = a->on_end;
+	CLEANUP_FREE char *why = NULL;
+
+	a->timer = NULL;
+	while (a->visited < n && (a->end == APPLY_DONE || !stops_at_failure(a))) {
+		a->at = a->phase == APPLY_UNDO ? n - 1 - a->visited : a->visited;
+		a->visited++;
+		a->request = first_request(a);
+		if (a->request) {
+			begin_job(a);
+			return;
+		}
+	}
+	why = TAKE(a->why);
+	a->on_end = NULL;
+	fn(a->spec.arg, a->end, why); /* may free a */
+}
+
+void apply_run(struct apply *a, enum apply_phase phase, size_t wave, apply_end_fn *fn)
+{
+	a->phase = phase;
+	a->wave = wave;
+	a->on_end = fn;
+	a->visited = 0;
+	a->end = APPLY_DONE;
+	if (phase >= APPLY_UNDO)
+		end_leases(a);
+	a->timer = loop_timer_add(a->spec.env.loop, 0, next_job, a);
+}
+
+void apply_stop(struct apply *a, const char *why)
+{
+	str_set(&a->stopped, why);
+	if (!a->on_end || a->phase != APPLY_START || !a->visited)
+		return;
+	if (a->run)
+		a->spec.env.transports[host_now(a)->transport]->ops->cancel(TAKE(a->run));
+	loop_timer_del(a->timer);
+	end_job(a, APPLY_FAILED, xstrdup(why));
+}

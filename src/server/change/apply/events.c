@@ -1,0 +1,323 @@
+/* Turns the events in a job's log into step runs, and notes the first failure. */
+#include "config.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/clock.h"
+#include "base/mem.h"
+#include "base/safe.h"
+#include "server/change/apply/internal.h"
+#include "config/runner/runner.h"
+
+#define EVENTS_MAX 1000 /* of one job */
+#define SHOWN_OUTPUT_MAX 4000
+#define HELD_OUTPUT_MAX 16384
+#define RESULT "result "
+
+long long events_seen(const struct apply *a)
+{
+	const char *count = strmap_get(a->spec.events, job_now(a)->job.name);
+
+	return count ? strtoll(count, NULL, 10) : 0;
+}
+
+/* What the log of a job says about a step: "NAME STEP STATUS MILLISECONDS". */
+static const struct event_kind {
+	const char *name, *phase;
+	const char *prefix;  /* of the title */
+	bool quiet;	     /* not worth a line if it succeeds without a word */
+	const char *skipped; /* why the step did not run; or NULL */
+} event_kinds[] = {
+	{"compare", "compare", "", true, NULL},
+	{"begin", "apply", "", false, NULL},
+	{"apply", "apply", "", false, NULL},
+	{"validate", "apply", "test after ", true, NULL},
+	{"undo", "rollback", "undo ", true, NULL},
+	{"settle", "rollback", "settle after ", true, NULL},
+	{"rollback", "rollback", "", false, NULL},
+	{"skip", "rollback", "", false, "the step that it undoes had not begun"},
+	{"halt", "rollback", "", false, "not run, because an earlier rollback step failed"},
+};
+
+/* "restart nginx.service", "run /usr/bin/id -u". Heap. */
+static char *title_of(const struct job_step *s, const char *prefix)
+{
+	const char *verb = strchr(s->words, ' ') + 1, *object = strchr(verb, ' ') + 1;
+
+	if (str_starts(s->words, KIND_COMMAND " "))
+		return xasprintf("%srun %.*s%s", prefix, (int)strcspn(s->data.data, "\n"),
+			s->data.data, strcspn(s->data.data, "\n") + 1 < s->data.len ? " ..." : "");
+	if (str_starts(s->words, KIND_REBOOT " "))
+		return xasprintf("%sreboot %s", prefix, object);
+	return xasprintf(
+		"%s%.*s", prefix, (int)((size_t)(object - verb) + strcspn(object, " ")), verb);
+}
+
+/* Take secrets out before the text is cut, since half a secret is not recognized. Heap. */
+static char *output_text(const struct apply *a, const char *base64, size_t max)
+{
+	CLEANUP(buf_finish) struct buf raw = {0}, text = {0};
+	struct buf shown = {0};
+
+	if (!base64_decode(&raw, base64, strlen(base64), NULL))
+		redact_text(&text, &a->spec.env.redact, buf_str(&raw), raw.len);
+	safe_lines(&shown, buf_str(&text), text.len < max ? text.len : max, SAFE_TEXT);
+	return buf_take(&shown);
+}
+
+/* The line of a failed step's output that says most: its kind's refusal, or else the first. */
+static char *failure_text(const struct step_run *r)
+{
+	const char *refusal = strstr(r->output, RUNNER_REFUSED);
+	const char *line = refusal ? refusal + strlen(RUNNER_REFUSED) : r->output;
+	const char *first = refusal > r->output ? r->output : "";
+
+	return xasprintf("%s on %s: %.*s%s%.*s", r->title, r->host, (int)strcspn(line, "\n"),
+		*line ? line : "it failed", *first ? ": " : "", (int)strcspn(first, "\n"), first);
+}
+
+static void begin_step(struct apply *a, const struct event_kind *kind, const struct job_step *s)
+{
+	step_run_finish(&a->running);
+	a->running = (struct step_run){.index = a->next_index++,
+		.phase = xstrdup(kind->phase),
+		.host = xstrdup(job_now(a)->job.host),
+		.title = title_of(s, kind->prefix),
+		.state = xstrdup("running"),
+		.started_ms = clock_wall(a->spec.env.clock),
+		.output = xstrdup("")};
+}
+
+/* ---- output that only operators may see ---- */
+
+static bool touches_private_file(const struct job *job)
+{
+	for (const struct job_step *s = job->steps; s < job->steps + job->step_count; s++)
+		if (str_starts(s->words, KIND_FILE " ") &&
+			(!s->text || strstr(s->words, " secrets=")))
+			return true;
+	return false;
+}
+
+/* The shipped kinds print their own words, except that a package's scripts may quote a file when
+ * they fail. */
+static bool may_quote_secret(const struct apply *a, const struct job_step *s, bool failed)
+{
+	CLEANUP_FREE char *name = xstrndup(s->words, strcspn(s->words, " "));
+	const struct step_kind *kind = catalogue_kind(a->spec.env.catalogue, name);
+
+	if (str_eq(name, KIND_COMMAND))
+		return true;
+	return touches_private_file(&job_now(a)->job) &&
+	       (!kind || !kind->shipped || (failed && str_eq(name, KIND_PACKAGE)));
+}
+
+static bool is_ending(const char *line)
+{
+	int n = 0;
+
+	sscanf(line, RUNNER_REFUSED "exit status %*3[0-9]%n", &n);
+	if (!n)
+		sscanf(line, "it took more than %*4[0-9] seconds%n", &n);
+	return n && !line[n];
+}
+
+/* Hold the output back, but for a last line that only says how the step has ended. */
+static void hold_output(struct step_run *r, bool failed)
+{
+	CLEANUP_FREE char *verdict = NULL;
+	size_t n = strlen(r->output);
+	char *last;
+
+	r->output[n - str_ends(r->output, "\n")] = '\0';
+	last = strrchr(r->output, '\n') ? strrchr(r->output, '\n') + 1 : r->output;
+	last = strstr(last, RUNNER_REFUSED) ? strstr(last, RUNNER_REFUSED) : last;
+	verdict = xstrdup(failed && is_ending(last) ? last : "");
+	if (*verdict)
+		*last = '\0';
+	if (str_blank(r->output))
+		str_set(&r->output, verdict);
+	else
+		step_run_hold(r, verdict);
+}
+
+/* ---- events ---- */
+
+/* Takes `output`. */
+static void end_step(struct apply *a, const char *state, char *output, bool is_held)
+{
+	struct step_run *r = &a->running;
+	struct progress *p = &a->progress[a->at];
+	char **failure = str_eq(r->phase, "rollback") ? &p->not_undone : &p->failure;
+	char *refusal;
+
+	free(r->output);
+	r->output = output;
+	if (is_held)
+		hold_output(r, str_eq(state, "failed"));
+	str_set(&r->state, state);
+	if (str_eq(state, "failed") && !*failure) {
+		*failure = failure_text(r);
+		p->outdated = p->outdated || str_eq(r->phase, "compare");
+	}
+	refusal = strstr(r->output, RUNNER_REFUSED);
+	if (refusal && str_eq(state, "failed"))
+		memmove(refusal, refusal + strlen(RUNNER_REFUSED),
+			strlen(refusal) - strlen(RUNNER_REFUSED) + 1);
+	a->spec.on_step(a->spec.arg, r);
+	step_run_finish(r);
+}
+
+void events_report_timer(struct apply *a, const char *state, char *title, const char *output)
+{
+	int64_t now = clock_wall(a->spec.env.clock);
+	struct step_run r = {.index = a->next_index++,
+		.phase = xstrdup("timer"),
+		.host = xstrdup(job_now(a)->job.host),
+		.title = title,
+		.state = xstrdup(state),
+		.started_ms = now,
+		.ended_ms = now,
+		.output = xstrdup(output)};
+
+	a->spec.on_step(a->spec.arg, &r);
+	step_run_finish(&r);
+}
+
+void events_abandon_step(struct apply *a)
+{
+	if (!a->running.title)
+		return;
+	a->running.ended_ms = clock_wall(a->spec.env.clock);
+	end_step(a, "unknown", xstrdup(""), false);
+}
+
+/* If the event says that the job's timer has undone it, take that as its failure. */
+static void read_expiry(struct apply *a, const char *event)
+{
+	struct progress *p = &a->progress[a->at];
+	const char *why = str_eq(event, "expired")    ? "no new login confirmed it in time"
+			  : str_eq(event, "rebooted") ? "the host restarted before it was confirmed"
+			  : str_eq(event, "stopped")  ? "it was cut short in the middle of a step"
+						      : NULL;
+
+	if (!why)
+		return;
+	events_abandon_step(a);
+	events_report_timer(a, "ok", xasprintf("rolls back by itself: %s", why), "");
+	if (!p->failure)
+		p->failure = xasprintf(
+			"%s rolled the change back by itself: %s", job_now(a)->job.host, why);
+}
+
+/* A file, path or package step ends its output with a line for the server: take that out. */
+static void take_result(struct apply *a, const struct job_step *s, char *output)
+{
+	char *line = str_starts(output, RESULT) ? output : strstr(output, "\n" RESULT);
+	CLEANUP(strs_finish) struct strs words = {0};
+	CLEANUP_FREE char *key = NULL;
+
+	strs_split(&words, s->words, ' ');
+	if (!line || !(str_eq(words.v[0], KIND_FILE) || str_eq(words.v[0], KIND_PATH) ||
+			     str_eq(words.v[0], KIND_PACKAGE)))
+		return;
+	key = xasprintf("%s %s:%s", words.v[0], job_now(a)->job.host, words.v[2]);
+	line += *line == '\n';
+	line[strcspn(line, "\n")] = '\0';
+	strmap_set(a->spec.results, key, line + strlen(RESULT));
+	*line = '\0';
+}
+
+static void read_event(struct apply *a, const char *line, const char *base64)
+{
+	const struct event_kind *kind = NULL;
+	const struct job *job = &job_now(a)->job;
+	CLEANUP(strs_finish) struct strs w = {0};
+	long long step, status = 0, ms = 0;
+	char *output;
+	bool is_held;
+
+	read_expiry(a, line);
+	strs_split(&w, line, ' ');
+	for (size_t i = 0; w.n > 1 && i < sizeof event_kinds / sizeof *event_kinds; i++)
+		if (str_eq(w.v[0], event_kinds[i].name))
+			kind = &event_kinds[i];
+	if (!kind || !str_int(w.v[1], 1, (long long)job->step_count, &step) ||
+		(w.n > 3 && !(str_int(w.v[2], 0, 255, &status) &&
+				    str_int(w.v[3], 0, INT32_MAX, &ms))) ||
+		(kind->quiet && !status && !*base64))
+		return;
+	if (!str_eq(kind->name, "apply"))
+		events_abandon_step(a);
+	if (!a->running.title)
+		begin_step(a, kind, &job->steps[step - 1]);
+	if (str_eq(kind->name, "begin")) {
+		a->spec.on_step(a->spec.arg, &a->running);
+		return;
+	}
+	a->running.ended_ms = a->running.started_ms + ms;
+	if (kind->skipped) {
+		end_step(a, "skipped", xstrdup(kind->skipped), false);
+		return;
+	}
+	is_held = may_quote_secret(a, &job->steps[step - 1], status);
+	output = output_text(a, base64, is_held ? HELD_OUTPUT_MAX : SHOWN_OUTPUT_MAX);
+	take_result(a, &job->steps[step - 1], output);
+	end_step(a, status ? "failed" : "ok", output, is_held);
+}
+
+const char *events_read(struct apply *a, const struct strs *lines)
+{
+	long long seen = events_seen(a);
+	const char *last = "";
+	char count[24];
+
+	for (size_t i = 0; i < lines->n; i++) {
+		const char *line = lines->v[i], *next = i + 1 < lines->n ? lines->v[i + 1] : "";
+
+		if (str_starts(line, "event ") && seen++ < EVENTS_MAX)
+			read_event(a, line + strlen("event "),
+				str_starts(next, "output ") ? next + strlen("output ") : "");
+		last = *line ? line : last;
+	}
+	snprintf(count, sizeof count, "%lld", seen);
+	strmap_set(a->spec.events, job_now(a)->job.name, count);
+	return last;
+}
+
+/* ---- what a rollback leaves ---- */
+
+static bool lacks_rollback(const struct job *job, size_t i)
+{
+	for (size_t k = 0; k < job->step_count; k++)
+		if (job->steps[k].undoes == i + 1)
+			return false;
+	return !job->steps[i].rollback && str_starts(job->steps[i].words, KIND_COMMAND " ");
+}
+
+static bool has_succeeded(const struct outcome *o, const char *host, const char *title)
+{
+	for (const struct command_result *r = o->steps; r && r < o->steps + o->step_count; r++)
+		if (str_eq(r->phase, "apply") && str_eq(r->state, "ok") && str_eq(r->host, host) &&
+			str_eq(r->title, title))
+			return true;
+	return false;
+}
+
+void apply_note_remains(char **note, const struct apply *a, size_t wave, const struct outcome *o)
+{
+	const struct job_list *jobs = a->spec.jobs;
+	CLEANUP(buf_finish) struct buf list = {0};
+	CLEANUP_FREE char *old = *note;
+
+	for (const struct planned_job *j = jobs->v; j && j < jobs->v + jobs->n; j++)
+		for (size_t i = 0; j->wave == wave && i < j->job.step_count; i++) {
+			CLEANUP_FREE char *title = title_of(&j->job.steps[i], "");
+
+			if (lacks_rollback(&j->job, i) && has_succeeded(o, j->job.host, title))
+				buf_addf(&list, "%s %s on %s",
+					list.len ? "," : "; NOT UNDONE:", title, j->job.host);
+		}
+	*note = xasprintf("%s%s", old, buf_str(&list));
+}

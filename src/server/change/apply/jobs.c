@@ -1,0 +1,231 @@
+#include "config.h"
+
+#include "server/change/apply/jobs.h"
+
+#include <string.h>
+
+#include "base/mem.h"
+#include "server/change/apply/reboots.h"
+#include "server/change/apply/waves.h"
+#include "config/proposal/proposal.h"
+#include "config/runner/boundary.h"
+
+#define CONFIRM_MIN_S 30
+#define CONFIRM_MAX_S 180
+
+enum permit permit_for(const struct host *h, const struct step *s)
+{
+	if (!h || boundary_allows(h, s))
+		return PERMIT_NONE;
+	if (host_is_own_account(h) || h->transport == TRANSPORT_REPLAY)
+		return PERMIT_SERVER;
+	return PERMIT_APPROVER;
+}
+
+int64_t confirm_seconds(const struct host *h)
+{
+	int64_t seconds = 3 * h->deadline_ms / 1000;
+
+	return seconds < CONFIRM_MIN_S	 ? CONFIRM_MIN_S
+	       : seconds > CONFIRM_MAX_S ? CONFIRM_MAX_S
+					 : seconds;
+}
+
+bool step_has_timer(const struct proposal *p, const struct step *s, const struct catalogue *c)
+{
+	const struct step_kind *kind = catalogue_kind(c, s->kind);
+
+	return (kind && strs_has(&kind->timer, s->verb)) || proposal_has_rollback_for(p, s);
+}
+
+static bool has_timer(const struct proposal *p, const struct host *h, const struct catalogue *c)
+{
+	if (!h || host_is_own_account(h) || h->transport == TRANSPORT_REPLAY)
+		return false;
+	for (size_t i = 0; i < p->step_count; i++)
+		if (str_eq(p->steps[i].host, h->name) && step_has_timer(p, &p->steps[i], c))
+			return true;
+	return false;
+}
+
+bool proposal_needs_own_login(
+	const struct proposal *p, const struct host *h, const struct target *targets)
+{
+	bool permit = false, access = false;
+
+	for (size_t i = 0; h && i < p->step_count + p->rollback_count; i++) {
+		const struct step *s =
+			i < p->step_count ? &p->steps[i] : &p->rollback[i - p->step_count];
+
+		if (!str_eq(s->host, h->name))
+			continue;
+		permit = permit || permit_for(h, s) == PERMIT_APPROVER;
+		access = access || (i < p->step_count && targets[i].access);
+	}
+	return permit && access;
+}
+
+void text_salt(char out[SHA256_HEX], const struct apply_env *env, const char *host)
+{
+	CLEANUP_FREE char *seed = xasprintf("text salt %s", host);
+
+	hmac_sha256_hex(out, env->redact.key, env->redact.key_len, seed, strlen(seed));
+}
+
+struct maker {
+	struct job_list *jobs;
+	const struct apply_env *env;
+	const char *nonce;
+	size_t wave;
+	size_t first; /* the first job of that wave */
+};
+
+/* Any command may be one that reboots. */
+static bool runs_command(const struct proposal *p, const char *host)
+{
+	for (size_t i = 0; i < p->step_count; i++)
+		if (step_is(&p->steps[i], KIND_COMMAND) && str_eq(p->steps[i].host, host))
+			return true;
+	return false;
+}
+
+static struct planned_job *add_job(const struct maker *m, const char *host)
+{
+	struct planned_job *j = ARR_ADD(m->jobs->v, m->jobs->n, m->jobs->cap);
+	const struct proposal *p = m->env->plan;
+	const struct host *h = fleet_host(m->env->fleet, host);
+	CLEANUP_FREE char *seed = NULL;
+
+	if (has_timer(p, h, m->env->catalogue))
+		j->job.confirm_seconds = confirm_seconds(h);
+	j->reboots = proposal_reboots(p, host);
+	j->job.outlasts_boot = j->job.confirm_seconds && (j->reboots || runs_command(p, host));
+	j->job.name = xasprintf("%s-%s-%zu", m->env->plan->id, m->nonce, m->jobs->n);
+	j->job.host = xstrdup(host);
+	j->wave = m->wave;
+	seed = xasprintf("job salt %s-%s %s", p->id, m->nonce, host);
+	hmac_sha256_hex(
+		j->job.salt, m->env->redact.key, m->env->redact.key_len, seed, strlen(seed));
+	return j;
+}
+
+/* The wave's first job on that host, or NULL. */
+static struct planned_job *find_job(const struct maker *m, const char *host)
+{
+	for (size_t i = m->first; i < m->jobs->n; i++)
+		if (str_eq(m->jobs->v[i].job.host, host))
+			return &m->jobs->v[i];
+	return NULL;
+}
+
+static struct job_step *add_step(const struct maker *m, struct planned_job *j, const struct step *s)
+{
+	struct job_step *out = ARR_ADD(j->job.steps, j->job.step_count, j->job.step_cap);
+	const struct step_kind *kind = catalogue_kind(m->env->catalogue, s->kind);
+	enum permit permit = permit_for(fleet_host(m->env->fleet, s->host), s);
+
+	out->words = step_words(s);
+	out->seconds = s->timeout_ms / 1000;
+	out->has_data = step_data(&out->data, s);
+	if (step_fetches(s) && m->env->secrets && strmap_get(m->env->secrets, s->object)) {
+		buf_adds(&out->data, strmap_get(m->env->secrets, s->object));
+		out->has_data = true;
+	}
+	if (kind)
+		sha256_hex(out->kind, kind->script, strlen(kind->script));
+	if (permit > j->permit)
+		j->permit = permit;
+	if (s->timeout_ms > j->longest_ms)
+		j->longest_ms = s->timeout_ms;
+	j->total_ms += s->timeout_ms;
+	return out;
+}
+
+/* True if a job before `j` has a step for the same object, whose state is then another. */
+static bool was_changed(const struct plan_part *part, const struct step *s, size_t in_this_job)
+{
+	for (const struct step *t = part->plan.steps; t + in_this_job < s; t++)
+		if (step_is(t, s->kind) && str_eq(t->object, s->object) && str_eq(t->host, s->host))
+			return true;
+	return false;
+}
+
+/* Where a step has gone: the index of its job, and its position there, from 1. */
+struct job_place {
+	size_t job, position;
+};
+
+static void add_steps(const struct maker *m, const struct plan_part *part, struct job_place *places)
+{
+	bool keep_order = waves_keep_order(m->env->plan);
+
+	for (size_t i = 0; i < part->plan.step_count; i++) {
+		const struct step *s = &part->plan.steps[i];
+		const char *state = part->targets[i].state ? part->targets[i].state : "";
+		struct planned_job *j = s->host ? find_job(m, s->host) : NULL;
+		struct job_step *added;
+		char salt[SHA256_HEX];
+
+		if (!s->host)
+			continue;
+		if (j && keep_order)
+			j = &m->jobs->v[m->jobs->n - 1];
+		if (!j || !str_eq(j->job.host, s->host))
+			j = add_job(m, s->host);
+		added = add_step(m, j, s);
+		places[i] = (struct job_place){(size_t)(j - m->jobs->v), j->job.step_count};
+		added->fill = xstrdup(part->targets[i].fill);
+		j->access = j->access || part->targets[i].access;
+		if (keep_order && was_changed(part, s, j->job.step_count - 1))
+			continue;
+		added->changed = xstrdup(part->targets[i].changed);
+		added->removed = xstrdup(part->targets[i].removed);
+		sha256_hex(added->state, state, strlen(state));
+		text_salt(salt, m->env, s->host);
+		if (part->targets[i].text)
+			added->text = xasprintf("%s %s", salt, part->targets[i].text);
+	}
+}
+
+/* A rollback step goes at the end of the job that has its step. A plan from an earlier version may
+ * have rollback steps without one. It is never started, but if it was running, its jobs must keep
+ * their names: such steps were in the host's first job, or in a job before all others. */
+static void add_wave(const struct maker *m, const struct plan_part *part)
+{
+	const struct proposal *p = &part->plan;
+	CLEANUP_FREE struct job_place *places = xcalloc(p->step_count + 1, sizeof *places);
+
+	for (const struct step *s = p->rollback; s && s < p->rollback + p->rollback_count; s++)
+		if (!proposal_has_step_on(p, s->host) && !find_job(m, s->host))
+			add_job(m, s->host);
+	add_steps(m, part, places);
+	for (const struct step *s = p->rollback; s && s < p->rollback + p->rollback_count; s++) {
+		const struct step *undone = proposal_undone_step(p, s);
+		const struct job_place *at = undone ? &places[undone - p->steps] : NULL;
+		struct job_step *added =
+			add_step(m, at ? &m->jobs->v[at->job] : find_job(m, s->host), s);
+
+		added->rollback = true;
+		added->undoes = at ? at->position : 0;
+	}
+}
+
+void job_list_make(struct job_list *out, const struct apply_env *env, const struct binding *b,
+	const char *nonce)
+{
+	*out = (struct job_list){0};
+	for (size_t wave = 0; !wave || wave < b->waves.n; wave++) {
+		CLEANUP(plan_part_finish) struct plan_part part = {0};
+
+		plan_part_init(&part, env->plan, b->targets, &b->waves, wave, wave + 1);
+		add_wave(&(struct maker){out, env, nonce, wave, out->n}, &part);
+	}
+}
+
+void job_list_finish(struct job_list *jobs)
+{
+	for (size_t i = 0; i < jobs->n; i++)
+		job_finish(&jobs->v[i].job);
+	free(jobs->v);
+	*jobs = (struct job_list){0};
+}

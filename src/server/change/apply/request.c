@@ -1,0 +1,106 @@
+#include "config.h"
+
+#include "server/change/apply/request.h"
+
+#include <string.h>
+
+#include "base/mem.h"
+#include "config/gate/gate.h"
+
+#define OUT_MAX ((size_t)16 << 20)
+#define ERR_MAX ((size_t)64 << 10)
+#define REFUSED_STATUS 3
+#define OWN_RUNNER "/bin/sh \"$copy/opsdeck-host\" -C \"$copy\" "
+#define GREETING "opsdeck-host " RUNNER_VERSION "\n"
+
+/* Under its own account, the server calls its copy of the runner without a gate. Caller frees. */
+static char *own_script(const struct apply_env *env, const struct runner_request *r)
+{
+	CLEANUP_FREE char *folder = runner_own_folder(env->state, r->host);
+	struct buf script = {0};
+	struct err e;
+
+	if (runner_copy(folder, env->catalogue, r->host, &e)) {
+		shell_assign(&script, "error", e.msg);
+		buf_adds(&script, "echo \"$error\" >&2; exit 1\n");
+	}
+	shell_assign(&script, "copy", folder);
+	if (r->permit)
+		buf_addf(&script, OWN_RUNNER "permit %s 600 %s </dev/null || exit\n", r->permit,
+			r->host->name);
+	buf_addf(&script, OWN_RUNNER "%s", r->identity == IDENTITY_READ ? "look" : "apply");
+	return buf_take(&script);
+}
+
+struct transport_run *runner_send(const struct apply_env *env, const struct runner_request *r,
+	transport_done_fn *fn, void *arg)
+{
+	struct transport *t = env->transports[r->host->transport];
+	CLEANUP_FREE char *input = xasprintf(RUNNER_VERSION " %s", r->text);
+	CLEANUP_FREE char *script =
+		host_is_own_account(r->host) ? own_script(env, r) : gate_script(r->identity);
+
+	return t->ops->start(t,
+		&(struct transport_spec){.host = r->host,
+			.identity = r->identity,
+			.new_login = r->new_login,
+			.aside = r->aside,
+			.script = script,
+			.to_gate = true,
+			.input = input,
+			.input_len = strlen(input),
+			.out_max = OUT_MAX,
+			.err_max = ERR_MAX,
+			.deadline_ms = r->host->deadline_ms + r->wait_ms},
+		fn, arg);
+}
+
+static const char *last_line(const char *text)
+{
+	const char *last = "";
+
+	for (; *(text += strspn(text, "\r\n")); text += strcspn(text, "\n"))
+		last = text;
+	return last;
+}
+
+static int judge_exit(
+	const struct host *h, const struct transport_result *r, bool greeted, struct err *e)
+{
+	const char *said = last_line(buf_str(&r->err));
+	int width = (int)strcspn(said, "\n");
+
+	if (r->exit_status == REFUSED_STATUS && str_starts(said, RUNNER_REFUSED))
+		return err_set(e, ERR_INPUT, "%.*s", width - (int)strlen(RUNNER_REFUSED),
+			said + strlen(RUNNER_REFUSED));
+	if (!greeted && (r->exit_status == GATE_MISSING_STATUS ||
+				r->exit_status == TRANSPORT_REFUSED_STATUS))
+		return err_set(e, ERR_MISSING, "%.*s: run `opsdeck host enrol %s`",
+			width > 300 ? 300 : width, said, h->name);
+	if (r->exit_status || !greeted)
+		return err_set(e, ERR_FAIL, "the runner failed with exit status %d%s%.*s",
+			r->exit_status, width ? ": " : "", width, said);
+	return 0;
+}
+
+int runner_answer(
+	struct strs *lines, const struct host *h, const struct transport_result *r, struct err *e)
+{
+	/* A login shell may print something first. */
+	const char *greeting = strstr(buf_str(&r->out), GREETING);
+
+	if (!r->ended) {
+		*e = r->error;
+		if (e->code == ERR_INPUT || e->code == ERR_MISSING)
+			e->code = ERR_UNREACHABLE;
+		return -1;
+	}
+	if (r->out.overflow)
+		return err_set(e, ERR_LIMIT, "the runner printed too much");
+	if (greeting)
+		strs_split(lines, greeting + strlen(GREETING), '\n');
+	if (!judge_exit(h, r, greeting, e))
+		return 0;
+	redact_err(&redact_keyless, e);
+	return -1;
+}

@@ -1,0 +1,52 @@
+/*
+ * Sends one request to a host's runner, and checks the start of its answer.
+ */
+#ifndef OPSDECK_CHANGE_APPLY_REQUEST_H
+#define OPSDECK_CHANGE_APPLY_REQUEST_H
+
+#include "base/codec/redact/redact.h"
+#include "model/fleet/check.h"
+#include "model/proposal/proposal.h"
+#include "model/proposal/target.h"
+#include "io/transport.h"
+
+struct clock;
+struct loop;
+struct refs;
+
+/* A plan, and what is needed to carry it out. All borrowed. */
+struct apply_env {
+	struct loop *loop;
+	const struct clock *clock;
+	struct transport *const *transports; /* by transport_kind */
+	const struct fleet *fleet;
+	const struct catalogue *catalogue;
+	const struct refs *refs; /* they say which files are released */
+	const char *state;	 /* the server's folder */
+	const struct proposal *plan;
+	const struct strmap *secrets; /* the values for its steps that fetch one; may be NULL */
+	struct redact redact;	      /* for all that hosts say */
+	bool for_operator;	      /* an operator has asked or approved; see file_find_secrets */
+};
+
+struct runner_request {
+	const struct host *host;
+	enum identity identity;
+	const char *text;      /* without the version */
+	const char *permit;    /* PERMIT_SERVER: the hash of the job; or NULL */
+	bool new_login, aside; /* see transport_spec */
+	int64_t wait_ms;       /* how long the runner may take */
+};
+
+/* `fn` is called as by the transport. */
+struct transport_run *runner_send(const struct apply_env *env, const struct runner_request *r,
+	transport_done_fn *fn, void *arg);
+/*
+ * Append the lines that the runner printed; also those before a failure. ERR_INPUT if the runner
+ * refused the request, and ERR_MISSING if it was not run at all. With any other code, it is not
+ * known what it did. The message is redacted.
+ */
+int runner_answer(struct strs *lines, const struct host *h, const struct transport_result *r,
+	struct err *e) WARN_UNUSED;
+
+#endif

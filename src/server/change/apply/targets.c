@@ -1,0 +1,499 @@
+#include "config.h"
+
+#include "server/change/apply/targets.h"
+
+#include <string.h>
+
+#include "base/event/loop.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "server/change/apply/jobs.h"
+#include "server/change/apply/waves.h"
+#include "base/codec/doc.h"
+#include "base/codec/redact/private.h"
+#include "base/codec/redact/secret.h"
+#include "config/proposal/job.h"
+#include "config/proposal/proposal.h"
+#include "config/references.h"
+#include "config/runner/boundary.h"
+#include "config/runner/runner.h"
+
+#define LOOK_MS 120000 /* apt takes its time */
+#define CONTENT_MAX ((size_t)1 << 20)
+#define TEXT_MAX ((size_t)100 << 10) /* of a state, and of what a kind shows */
+
+/* What the reference of a file says about it. */
+enum privacy { UNDECIDED, RELEASED, PRIVATE };
+
+/* All hosts are asked at once. Of their errors, that of the first step is reported. */
+struct targets_read {
+	struct apply_env env;
+	targets_done_fn *fn;
+	void *arg;
+	struct target *targets;
+	enum privacy *privacy; /* for each step */
+	size_t waiting;
+	struct err error;
+	size_t error_at;
+};
+
+struct look {
+	struct targets_read *read;
+	const struct host *host;
+	size_t step; /* the one that the answer has come to; at first, the host's first */
+	bool in_step;
+	size_t next_key; /* the first that may still come in that step */
+	bool is_public;	 /* its kind has shown that */
+};
+
+void targets_free(struct target *t, size_t n)
+{
+	for (size_t i = 0; t && i < n; i++)
+		target_release(&t[i]);
+	free(t);
+}
+
+static void end_one(void *arg)
+{
+	struct targets_read *r = arg;
+
+	if (--r->waiting)
+		return;
+	if (r->error.code)
+		targets_free(TAKE(r->targets), r->env.plan->step_count);
+	r->fn(r->arg, r->targets, r->error.code ? &r->error : NULL);
+	free(r->privacy);
+	free(r);
+}
+
+static void set_error(struct targets_read *r, size_t step, const struct err *e)
+{
+	if (r->error.code && r->error_at < step)
+		return;
+	r->error = *e;
+	r->error_at = step;
+}
+
+/* ---- the answer ---- */
+
+static size_t next_step_on(const struct proposal *p, const char *host, size_t from)
+{
+	while (from < p->step_count && !str_eq(p->steps[from].host, host))
+		from++;
+	return from;
+}
+
+static bool has_hash(const char *text, const char *hash)
+{
+	char own[SHA256_HEX];
+
+	sha256_hex(own, text, strlen(text));
+	return str_eq(own, hash);
+}
+
+static int check_boundary(const struct look *l, const char *hash, struct err *e)
+{
+	const struct proposal *p = l->read->env.plan;
+	CLEANUP_FREE char *text = boundary_text(l->host);
+
+	for (const struct step *s = p->steps; s && s < p->steps + p->step_count; s++)
+		if (str_eq(s->host, l->host->name) && str_eq(s->object, RUNNER_BOUNDARY))
+			return 0;
+	if (has_hash(text, hash))
+		return 0;
+	return err_set(e, ERR_CONFLICT,
+		"its boundary differs from " BOUNDARY_FOLDER "%s: run `opsdeck host enrol %s`",
+		l->host->name, l->host->name);
+}
+
+static int take_state(struct target *t, struct buf *text, struct err *e)
+{
+	for (size_t i = 0; i < text->len; i++)
+		if ((text->data[i] < ' ' && text->data[i] != '\n') || text->data[i] > '~')
+			return err_set(e, ERR_FAIL, "its kind printed a state that is not ASCII");
+	free(t->state);
+	t->state = buf_take(text);
+	return 0;
+}
+
+/* Only packages are reverted together with others: those that apt has added or removed. */
+static bool reverts_own_object(const struct step *s, const char *inverse)
+{
+	CLEANUP(strs_finish) struct strs words = {0};
+
+	strs_split(&words, inverse, ' ');
+	return words.n > 1 && (str_eq(words.v[1], s->object) || step_is(s, "package"));
+}
+
+static void take_show(struct look *l, struct target *t, const struct buf *text)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+	const struct step *s = &l->read->env.plan->steps[l->step];
+	size_t reverts = 0;
+
+	free(t->show);
+	t->show = redact_str(&l->read->env.redact, buf_str(text));
+	strs_split(&lines, t->show, '\n');
+	t->access = strs_has(&lines, "access");
+	l->is_public = strs_has(&lines, "public");
+	for (size_t i = 0; i < lines.n; i++) {
+		const char *rest = lines.v[i] + strcspn(lines.v[i], " ");
+
+		if (!str_eq(lines.v[i], "revert") && !str_starts(lines.v[i], "revert "))
+			continue;
+		/* Of two lines, either may be forged. */
+		reverts++;
+		t->revertible =
+			reverts == 1 && (str_blank(rest) || reverts_own_object(s, rest + 1));
+		str_set(&t->revert, t->revertible && !str_blank(rest) ? rest + 1 : NULL);
+	}
+}
+
+static bool is_open(const struct look *l, const struct target *t, const struct buf *text)
+{
+	if (!target_has(t, "content") || target_has(t, "hidden") || text->len > CONTENT_MAX ||
+		file_is_secret(&l->host->secret_files, t->object) ||
+		!file_stays_open(t->object, l->is_public, buf_str(text), text->len))
+		return false;
+	if (l->read->privacy[l->step] != UNDECIDED)
+		return l->read->privacy[l->step] == RELEASED;
+	return file_is_open(t->object, l->is_public, buf_str(text), text->len);
+}
+
+static int find_secrets(const struct look *l, struct target *t, const struct step *s,
+	const struct buf *old, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf fill = {0};
+
+	if (!s->content || !secret_has_placeholder(s->content, s->content_len))
+		return 0;
+	if (!t->content || !file_is_text(s->content, s->content_len))
+		return err_set(e, ERR_INPUT,
+			"a [secret-...] token can stand only for a secret of an open file, and "
+			"this one is %s",
+			target_has(t, "absent") ? "missing" : "private");
+	if (file_find_secrets(&fill, &l->read->env.redact, t->object, buf_str(old), s->content,
+		    l->read->env.for_operator, e))
+		return -1;
+	str_set(&t->fill, buf_str(&fill));
+	return 0;
+}
+
+/* Whoever has the read key can alter the answer. The runner checks this hash, so that a forged line
+ * cannot pass for an unchanged one. */
+static void bind_text(const struct look *l, struct target *t, const struct buf *text)
+{
+	char hex[SHA256_HEX];
+	CLEANUP_FREE char *salted = NULL;
+
+	text_salt(hex, &l->read->env, t->host);
+	salted = xasprintf("%s%s", hex, buf_str(text));
+	sha256_hex(hex, salted, strlen(salted));
+	t->text = xstrdup(hex);
+}
+
+/* The lines of `old` that the review removes, in base64. Heap; NULL if there are none. */
+static char *removed_lines(const struct review *v, const char *old)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct buf encoded = {0};
+
+	strs_split(&lines, old, '\n');
+	for (size_t i = 0; i < v->line_count; i++)
+		if (v->lines[i].kind == REVIEW_REMOVED)
+			buf_addf(&text, "%s\n", lines.v[v->lines[i].old_no - 1]);
+	if (!text.len)
+		return NULL;
+	base64_encode(&encoded, text.data, text.len);
+	return buf_take(&encoded);
+}
+
+/* Lines may be folded only if the host can check that they stay: the text must be shown line for
+ * line, and no earlier step may write the file. */
+static void bind_changed(
+	const struct look *l, struct target *t, const struct step *s, const struct buf *text)
+{
+	CLEANUP(review_finish) struct review v = {0};
+	CLEANUP(buf_finish) struct buf data = {0};
+
+	for (const struct step *earlier = l->read->env.plan->steps; earlier < s; earlier++)
+		if (str_eq(earlier->host, s->host) && str_eq(earlier->object, s->object))
+			return;
+	if (!str_eq(s->verb, "write") || !step_data(&data, s) ||
+		!file_redacts_exactly(&l->read->env.redact, t->object, buf_str(text)))
+		return;
+	job_review_data(&v, t->content, t->content_len, buf_str(&data), data.len, true);
+	t->changed = job_review_changed(&v, 0);
+	t->removed = t->changed ? removed_lines(&v, t->content) : NULL;
+}
+
+/* This is where a file's bytes enter: those of a private one go no further. */
+static int take_content(const struct look *l, struct target *t, const struct step *s,
+	const struct buf *text, struct err *e)
+{
+	CLEANUP_FREE char *id = target_value(t, "content");
+	struct buf shown = {0};
+
+	if (s->edited && !(id && str_starts(id, s->edited)))
+		return err_set(e, ERR_CONFLICT,
+			"it has changed since this was proposed: propose it again");
+	if (!t->content && is_open(l, t, text)) {
+		file_redact(&shown, &l->read->env.redact, t->object, buf_str(text), text->len);
+		t->content_len = shown.len;
+		t->content = buf_take(&shown);
+		bind_text(l, t, text);
+		bind_changed(l, t, s, text);
+	}
+	if (str_eq(s->verb, "set") && t->content_len)
+		return err_set(e, ERR_INPUT, "its text is open: use edit in place of set");
+	t->revertible = target_has(t, "absent") || (id && text->len <= CONTENT_MAX);
+	str_set(&t->revert, NULL);
+	return find_secrets(l, t, s, text, e);
+}
+
+/* Each line comes at most once and in this order, or one could be shown and another one bound. */
+static int read_step_line(struct look *l, const char *key, const char *value, struct err *e)
+{
+	static const char *const keys[] = {"kind", "state", "show", "content", NULL};
+	const struct apply_env *env = &l->read->env;
+	const struct step *s = &env->plan->steps[l->step];
+	struct target *t = &l->read->targets[l->step];
+	bool is_content = str_eq(key, "content") && step_is(s, KIND_FILE);
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	while (keys[l->next_key] && !str_eq(key, keys[l->next_key]))
+		l->next_key++;
+	if (!keys[l->next_key])
+		return err_set(e, ERR_FAIL, "the runner's answer is damaged");
+	l->next_key++;
+	if (str_eq(key, "kind") &&
+		!has_hash(catalogue_kind(env->catalogue, s->kind)->script, value))
+		return err_set(e, ERR_CONFLICT,
+			"the host has another version of the kind %s: run `opsdeck host enrol %s`",
+			s->kind, s->host);
+	if (str_eq(key, "kind"))
+		return 0;
+	if (base64_decode(&text, value, strlen(value), NULL))
+		return err_set(e, ERR_FAIL, "the runner's answer is damaged");
+	if (text.len > (is_content ? CONTENT_MAX + 1 : TEXT_MAX))
+		return err_set(e, ERR_LIMIT, "it is too large for a review");
+	if (is_content)
+		return take_content(l, t, s, &text, e);
+	if (str_eq(key, "show"))
+		take_show(l, t, &text);
+	return str_eq(key, "state") ? take_state(t, &text, e) : 0;
+}
+
+/* Changes `line`. */
+static int read_line(struct look *l, char *line, struct err *e)
+{
+	const struct proposal *p = l->read->env.plan;
+	char *value = strchr(line, ' ');
+
+	if (str_eq(line, "step")) {
+		size_t next = next_step_on(p, l->host->name, l->step + l->in_step);
+
+		if (next == p->step_count)
+			return err_set(e, ERR_FAIL, "the runner's answer is damaged");
+		l->step = next;
+		l->in_step = true;
+		l->next_key = 0;
+	}
+	if (!value)
+		return 0;
+	*value++ = '\0';
+	if (l->in_step)
+		return read_step_line(l, line, value, e);
+	return str_eq(line, "boundary") ? check_boundary(l, value, e) : 0;
+}
+
+static int read_answer(struct look *l, const struct transport_result *result, struct err *e)
+{
+	const struct proposal *p = l->read->env.plan;
+	CLEANUP(strs_finish) struct strs lines = {0};
+	struct err failure = {0};
+	bool failed = runner_answer(&lines, l->host, result, &failure);
+
+	for (size_t i = 0; i < lines.n; i++)
+		if (read_line(l, lines.v[i], e))
+			return -1;
+	if (failed)
+		return err_set(e,
+			failure.code == ERR_INPUT     ? ERR_CONFLICT
+			: failure.code == ERR_MISSING ? ERR_REFUSED
+						      : failure.code,
+			"%s", failure.msg);
+	for (size_t i = 0; i < p->step_count; i++)
+		if (str_eq(p->steps[i].host, l->host->name) && !l->read->targets[i].show)
+			return err_set(e, ERR_FAIL, "the runner's answer is incomplete");
+	return 0;
+}
+
+static void on_answer(void *arg, struct transport_result *result)
+{
+	CLEANUP_FREE struct look *l = arg;
+	struct err e = {0};
+
+	if (read_answer(l, result, &e)) {
+		err_prefix(&e, "%s%s%.300s", l->host->name, l->in_step ? ":" : "",
+			l->in_step ? l->read->env.plan->steps[l->step].object : "");
+		set_error(l->read, l->step, &e);
+	}
+	end_one(l->read);
+}
+
+/* ---- steps that need another ---- */
+
+/* `need` has the words "needs VERB,VERB... UNIT...", or "needs" alone if only a command will do.
+ * With "needs-if-started", the units are not in use yet. */
+static bool acts_on(const struct step *t, const struct strs *need, const char *verbs)
+{
+	CLEANUP(strs_finish) struct strs list = {0};
+
+	strs_split(&list, verbs, ',');
+	return step_is(t, "unit") && strs_has(&list, t->verb) && strs_has(need, t->object);
+}
+
+static bool is_needed(const struct proposal *p, const struct step *s, const struct strs *need)
+{
+	for (const struct step *t = p->steps; t < s; t++)
+		if (str_eq(t->host, s->host) && acts_on(t, need, "start,restart"))
+			return true;
+	return str_eq(need->v[0], "needs");
+}
+
+/* A file must be loaded after it is written, and in the same job: otherwise a rollback would not
+ * load it again after the undo. */
+static bool is_met(const struct proposal *p, const struct step *s, const struct strs *need)
+{
+	bool keeps_order = waves_keep_order(p);
+
+	for (const struct step *t = p->steps; t < p->steps + p->step_count; t++) {
+		if (t > s && t->host && !str_eq(t->host, s->host) && keeps_order)
+			return false;
+		if (!str_eq(t->host, s->host) ||
+			(t < s && !step_is(s, "unit") && !str_eq(t->verb, "disable")))
+			continue;
+		if (need->n > 2 ? acts_on(t, need, need->v[1])
+				: step_is(t, KIND_COMMAND) && proposal_has_rollback_for(p, t))
+			return true;
+	}
+	return false;
+}
+
+/* Set `need` to the words of the first need of step `i` that the plan does not meet. */
+static bool find_need(
+	struct strs *need, const struct proposal *p, const struct target *targets, size_t i)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+
+	strs_split(&lines, targets[i].show, '\n');
+	for (size_t k = 0; k < lines.n; k++) {
+		strs_split(need, lines.v[k], ' ');
+		if (need->n && str_starts(need->v[0], "needs") &&
+			is_needed(p, &p->steps[i], need) && !is_met(p, &p->steps[i], need))
+			return true;
+		strs_finish(need);
+		*need = (struct strs){0};
+	}
+	return false;
+}
+
+struct doc *targets_missing_step(const struct proposal *p, const struct target *targets, size_t i)
+{
+	CLEANUP(strs_finish) struct strs need = {0};
+	struct doc *d;
+
+	if (!find_need(&need, p, targets, i) || need.n <= 2)
+		return NULL;
+	d = doc_new_map();
+	doc_set_str(d, "unit", need.v[2]);
+	doc_set(d, "do", doc_new_strn(need.v[1], strcspn(need.v[1], ",")));
+	doc_set_str(d, "host", p->steps[i].host);
+	return d;
+}
+
+int targets_check_needs(const struct proposal *p, const struct target *targets, struct err *e)
+{
+	for (size_t i = 0; i < p->step_count; i++) {
+		const struct step *s = &p->steps[i];
+		CLEANUP(strs_finish) struct strs need = {0};
+		CLEANUP_FREE char *advice = NULL;
+
+		if (!find_need(&need, p, targets, i))
+			continue;
+		advice = need.n > 2 ? xasprintf("{unit: %.100s, do: %.*s, host: %s}", need.v[2],
+					      (int)strcspn(need.v[1], ","), need.v[1], s->host)
+				    : xstrdup("the command that loads it, and that command as a "
+					      "rollback step that undoes it");
+		return err_set(e, ERR_INPUT,
+			"step %zu, %s:%.200s, could lock you out later, when nothing rolls it "
+			"back: right "
+			"after it, add %s",
+			i + 1, s->host, s->object, advice);
+	}
+	return 0;
+}
+
+/* ---- asking ---- */
+
+static enum privacy privacy_of(const struct apply_env *env, const struct step *s)
+{
+	const struct reference_file *f =
+		refs_of_file(env->refs, env->catalogue, s->host, s->object);
+
+	return !f ? UNDECIDED : redact_is_whole(f->data, f->len) ? PRIVATE : RELEASED;
+}
+
+/* `first` is the host's first step. */
+static int ask(struct targets_read *r, size_t first, struct err *e)
+{
+	const struct proposal *p = r->env.plan;
+	const struct host *h = fleet_host(r->env.fleet, p->steps[first].host);
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct look *l;
+
+	if (!h)
+		return err_set(e, ERR_MISSING, "it is not in fleet.yml");
+	buf_adds(&text, "look\n");
+	for (size_t i = first; i < p->step_count; i = next_step_on(p, h->name, i + 1)) {
+		CLEANUP_FREE char *words = step_words(&p->steps[i]);
+
+		if (!catalogue_kind(r->env.catalogue, p->steps[i].kind))
+			return err_set(e, ERR_CONFLICT, "there is no kind %s", p->steps[i].kind);
+		buf_addf(&text, "%s\n", words);
+		r->privacy[i] = privacy_of(&r->env, &p->steps[i]);
+		r->targets[i].host = xstrdup(h->name);
+		r->targets[i].object = xstrdup(p->steps[i].object);
+	}
+	l = xmemdup(&(struct look){.read = r, .host = h, .step = first}, sizeof *l);
+	r->waiting++;
+	runner_send(&r->env,
+		&(struct runner_request){.host = h,
+			.identity = IDENTITY_READ,
+			.text = buf_str(&text),
+			.wait_ms = LOOK_MS},
+		on_answer, l);
+	return 0;
+}
+
+void targets_read_start(const struct apply_env *env, targets_done_fn *fn, void *arg)
+{
+	const struct proposal *p = env->plan;
+	struct targets_read *r = xcalloc(1, sizeof *r);
+
+	*r = (struct targets_read){.env = *env, .fn = fn, .arg = arg, .waiting = 1};
+	r->targets = xcalloc(p->step_count + 1, sizeof *r->targets);
+	r->privacy = xcalloc(p->step_count + 1, sizeof *r->privacy);
+	for (size_t i = 0; i < p->step_count; i++) {
+		const char *host = p->steps[i].host;
+		struct err e = {0};
+
+		if (host && next_step_on(p, host, 0) == i && ask(r, i, &e)) {
+			err_prefix(&e, "%s", host);
+			set_error(r, i, &e);
+		}
+	}
+	loop_timer_add(env->loop, 0, end_one, r);
+}

@@ -1,0 +1,247 @@
+#include "config.h"
+
+#include "server/change/apply/waves.h"
+
+#include <stdlib.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "server/change/apply/reboots.h"
+#include "config/proposal/proposal.h"
+#include "model/fleet/check.h"
+
+/* ---- dividing a plan ---- */
+
+/* What the plan does on a host, without the contents of files. Heap. */
+static char *outline(const struct proposal *p, const char *host)
+{
+	struct buf b = {.max = (size_t)-1};
+
+	for (size_t i = 0; i < p->step_count; i++) {
+		const struct step *s = &p->steps[i];
+
+		if (!str_eq(s->host, host))
+			continue;
+		buf_addf(&b, "\n%s %s %s ", s->kind, s->verb, s->object);
+		shell_quote_argv(&b, &s->argv);
+	}
+	return buf_take(&b);
+}
+
+static bool same_on_all(const struct proposal *p, const struct strs *hosts)
+{
+	CLEANUP_FREE char *first = outline(p, hosts->v[0]);
+	bool same = true;
+
+	for (size_t i = 1; same && i < hosts->n; i++) {
+		CLEANUP_FREE char *other = outline(p, hosts->v[i]);
+
+		same = str_eq(first, other);
+	}
+	return same;
+}
+
+/* List the hosts that are changed. Return true if the steps come back to an earlier host. */
+static bool list_hosts(struct strs *hosts, const struct proposal *p)
+{
+	bool comes_back = false;
+
+	for (size_t i = 0; i < p->step_count; i++) {
+		const char *host = p->steps[i].host;
+
+		if (host && !strs_has(hosts, host))
+			strs_add(hosts, host);
+		else if (host && !str_eq(host, hosts->v[hosts->n - 1]))
+			comes_back = true;
+	}
+	return comes_back;
+}
+
+bool waves_keep_order(const struct proposal *p)
+{
+	CLEANUP(strs_finish) struct strs hosts = {0};
+
+	return list_hosts(&hosts, p) && !same_on_all(p, &hosts);
+}
+
+static bool has_quorum_check(const struct host *h, const struct catalogue *c)
+{
+	for (size_t i = 0; h && i < c->check_count; i++)
+		if (c->checks[i].pane == PANE_QUORUM && check_applies(&c->checks[i], h))
+			return true;
+	return false;
+}
+
+void waves_make(struct waves *out, const struct proposal *p, const struct fleet *f,
+	const struct catalogue *c)
+{
+	struct strs *wave = NULL;
+	CLEANUP(strs_finish) struct strs hosts = {0};
+	bool keep_order = waves_keep_order(p);
+	size_t room = 0;
+
+	list_hosts(&hosts, p);
+	for (size_t i = 0; i < hosts.n; i++) {
+		/* keep_quorum assumes the loss of one member at a time. Other hosts may stand in
+		 * for each other too, or be the way to another. */
+		bool alone = has_quorum_check(fleet_host(f, hosts.v[i]), c) ||
+			     proposal_reboots(p, hosts.v[i]);
+
+		if (!wave || (!keep_order && (alone || wave->n == room))) {
+			room = alone || !wave ? 1 : 2 * wave->n;
+			wave = ARR_ADD(out->v, out->n, out->cap);
+		}
+		strs_add(wave, hosts.v[i]);
+	}
+}
+
+size_t waves_find(const struct waves *waves, const char *host)
+{
+	size_t i = 0;
+
+	while (i < waves->n && !strs_has(&waves->v[i], host))
+		i++;
+	return i;
+}
+
+char *waves_text(const struct waves *waves)
+{
+	struct buf b = {0};
+
+	for (size_t i = 0; i < waves->n; i++) {
+		CLEANUP_FREE char *hosts = strs_join(&waves->v[i], " ");
+
+		buf_addf(&b, "%s%s", i ? ", then " : "", hosts);
+	}
+	return buf_take(&b);
+}
+
+/* ---- a part of the plan ---- */
+
+static bool in_part(const struct waves *waves, const char *host, size_t from, size_t to)
+{
+	size_t i;
+
+	if (!host)
+		return to >= waves->n;
+	i = waves_find(waves, host);
+	return i == waves->n || (i >= from && i < to);
+}
+
+/* A wave can break a host of an earlier one, as a database breaks its application. */
+static bool verifies_part(const struct waves *waves, const struct verify *v, size_t from, size_t to)
+{
+	return in_part(waves, v->host, verify_may_repeat(v) ? 0 : from, to);
+}
+
+void plan_part_init(struct plan_part *out, const struct proposal *p, const struct target *targets,
+	const struct waves *waves, size_t from, size_t to)
+{
+	struct proposal *part = &out->plan;
+
+	*part = *p;
+	part->hosts = (struct strs){0};
+	part->step_count = part->verify_count = part->rollback_count = 0;
+	part->steps = xcalloc(p->step_count + 1, sizeof *p->steps);
+	part->verify = xcalloc(p->verify_count + 1, sizeof *p->verify);
+	part->rollback = xcalloc(p->rollback_count + 1, sizeof *p->rollback);
+	out->targets = xcalloc(p->step_count + 1, sizeof *targets);
+	for (size_t i = 0; i < p->step_count; i++)
+		if (in_part(waves, p->steps[i].host, from, to)) {
+			out->targets[part->step_count] = targets[i];
+			part->steps[part->step_count++] = p->steps[i];
+		}
+	for (size_t i = 0; i < p->verify_count; i++)
+		if (verifies_part(waves, &p->verify[i], from, to))
+			part->verify[part->verify_count++] = p->verify[i];
+	for (size_t i = 0; i < p->rollback_count; i++)
+		if (in_part(waves, p->rollback[i].host, from, to))
+			part->rollback[part->rollback_count++] = p->rollback[i];
+	proposal_collect_hosts(part);
+}
+
+void plan_part_finish(struct plan_part *part)
+{
+	strs_finish(&part->plan.hosts);
+	free(part->plan.steps);
+	free(part->plan.verify);
+	free(part->plan.rollback);
+	free(part->targets);
+	*part = (struct plan_part){0};
+}
+
+size_t waves_verify_count(const struct proposal *p, const struct waves *waves)
+{
+	size_t n = 0;
+
+	if (!waves->n)
+		return p->verify_count;
+	for (size_t wave = 0; wave < waves->n; wave++)
+		for (size_t i = 0; i < p->verify_count; i++)
+			n += verifies_part(waves, &p->verify[i], wave, wave + 1);
+	return n;
+}
+
+/* ---- what became of each host ---- */
+
+enum proposal_state waves_state(const struct waves *waves, size_t done)
+{
+	return done < waves->n ? PROPOSAL_WAVE_DONE : PROPOSAL_VERIFIED;
+}
+
+bool waves_passed(enum proposal_state state)
+{
+	return state == PROPOSAL_WAVE_DONE || state == PROPOSAL_VERIFIED;
+}
+
+/* True if a command on the host has this phase, or this state. */
+static bool has_step(
+	const struct outcome *o, const char *host, const char *phase, const char *state)
+{
+	for (size_t i = 0; i < o->step_count; i++)
+		if (str_eq(o->steps[i].host, host) &&
+			str_eq(phase ? o->steps[i].phase : o->steps[i].state,
+				phase ? phase : state))
+			return true;
+	return false;
+}
+
+/* Describe a host whose wave has passed. */
+static const char *changed(const struct proposal *p, const struct outcome *o, const char *host)
+{
+	if (has_step(o, host, NULL, "failed"))
+		return "changed; failed after a later wave";
+	if (proposal_verifies(p, host))
+		return "changed and verified";
+	return proposal_is_unchecked(p, host) ? "changed; not verified" : "changed and read back";
+}
+
+/* Describe a host in the first unverified wave. The text must stay true after a crash. */
+static const char *unverified(enum proposal_state state, struct outcome *o, const char *host)
+{
+	if (state == PROPOSAL_RESOLVED)
+		return "not verified; resolved by an operator";
+	if (!waves_passed(state) && state != PROPOSAL_OUTDATED && !proposal_state_is_final(state))
+		return "may be changed; not verified";
+	if (!has_step(o, host, "apply", NULL))
+		return "not touched";
+	o->rolled_back = true;
+	return has_step(o, host, NULL, "failed") ? "failed; rolled back" : "rolled back";
+}
+
+void waves_report(struct outcome *o, const struct proposal *p, const struct waves *waves,
+	enum proposal_state state)
+{
+	size_t done = (size_t)o->waves_done;
+
+	o->rolled_back = false;
+	for (size_t i = 0; i < waves->n; i++)
+		for (size_t k = 0; k < waves->v[i].n; k++) {
+			const char *host = waves->v[i].v[k];
+
+			strmap_set(&o->hosts, host,
+				i < done    ? changed(p, o, host)
+				: i == done ? unverified(state, o, host)
+					    : "not touched");
+		}
+}

@@ -1,0 +1,214 @@
+#include "config.h"
+
+#include <string.h>
+#include <unistd.h>
+
+#include "config/roles.h"
+#include "base/buf.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "base/safe.h"
+#include "server/change/approval/review.h"
+#include "server/change/eligibility/eligibility.h"
+#include "base/codec/doc.h"
+#include "base/codec/fields.h"
+#include "config/estate.h"
+#include "config/proposal/proposal.h"
+#include "server/repo/accepted.h"
+#include "server/repo/commit.h"
+
+#define NONCE_DIGITS 16
+
+/* The approval that the operator sent. With `taken` and no reason, it has the proposer's. */
+static int read_approval(
+	struct decision *d, const struct change *c, const struct req *r, struct err *e)
+{
+	if (decision_from_request(d, r, e) || !(d->shown = xstrdup(req_str(r, "review_hash", e))))
+		return -1;
+	/* The review names the plan, so its hash binds the plan too. */
+	d->plan = xstrdup(doc_get_str(r->args, "plan", c->row.p.plan));
+	d->typed = xstrdup(doc_get_str(r->args, "typed", NULL));
+	if (!d->reason && doc_get_bool(r->args, "taken", false))
+		d->reason = xstrdup(c->p.reason);
+	if (str_blank(d->reason))
+		return err_set(
+			e, ERR_INPUT, "give a reason for the approval: it goes into the commit");
+	return 0;
+}
+
+char *change_new_nonce(void)
+{
+	char nonce[NONCE_DIGITS + 1];
+
+	random_hex(nonce, NONCE_DIGITS / 2);
+	return xstrdup(nonce);
+}
+
+/* A client that has left permits names the nonce of their jobs. */
+static int read_nonce(struct decision *d, const struct req *r, struct err *e)
+{
+	const char *given = doc_get_str(r->args, "nonce", NULL);
+
+	if (given && (strlen(given) != NONCE_DIGITS || given[strspn(given, "0123456789abcdef")]))
+		return err_set(e, ERR_INPUT, "the nonce is not one that the server gave");
+	d->nonce = given ? xstrdup(given) : change_new_nonce();
+	return 0;
+}
+
+static char *permits_text(const struct verdict *v, const char *approver)
+{
+	CLEANUP(strs_finish) struct strs all = {0};
+
+	for (size_t i = 0; i < v->permit_by_approver.n; i++)
+		strs_addf(&all, "%s (%s)", v->permit_by_approver.v[i], approver);
+	for (size_t i = 0; i < v->permit_by_server.n; i++)
+		strs_addf(&all, "%s (the server)", v->permit_by_server.v[i]);
+	return all.n ? strs_join(&all, ", ") : NULL;
+}
+
+/* Every check that needs no host. change_run_start compares the hosts. */
+static int check_approval(struct server_core *core, const struct decision *a,
+	const struct change *c, const struct req *r, struct verdict *v, struct err *e)
+{
+	const struct snap_proposal *p = &c->row.p;
+
+	if (p->state != PROPOSAL_PROPOSED)
+		return err_set(e, ERR_CONFLICT, "%s is %s", p->id, proposal_state_name(p->state));
+	if (change_not_expired(core, p, e))
+		return -1;
+	if (!str_eq(a->plan, p->plan))
+		return err_set(e, ERR_CONFLICT,
+			"%s has another plan than the approved one: review it again", p->id);
+	if (!c->row.shown || !str_eq(a->shown, c->row.shown))
+		return err_set(e, ERR_CONFLICT,
+			"that is not the hash of the latest review of %s: review it again", p->id);
+	/* An accepted fleet.yml may have taken a host away since the review. */
+	if (accepted_is_tip(core, e) ||
+		proposal_check(&c->p, core->estate->fleet, core->estate->catalogue, e) ||
+		change_verdict(v, core, c, e) || decide_confirm(v, a->typed, e))
+		return -1;
+	if (v->action == ACTION_TWO_PERSON && r->uid == c->row.proposer_uid)
+		return err_set(e, ERR_REFUSED,
+			"the policy requires two persons: the proposer cannot approve it");
+	return 0;
+}
+
+/* ---- whose words are the reason? ---- */
+
+/* Only the characters that can be seen, without blanks: a proposer could hide others in the text.
+ */
+static char *visible(const char *text)
+{
+	struct buf b = {0};
+	size_t n = strlen(text);
+
+	while (n) {
+		int32_t cp;
+		size_t used = safe_decode(text, n, &cp);
+
+		if (cp > ' ' && safe_width(cp))
+			buf_add(&b, text, used);
+		text += used;
+		n -= used;
+	}
+	return buf_take(&b);
+}
+
+/* Who wrote the reason, unless that is the approver alone: "luna", or "luna, max" if max added to
+ * it. Heap. */
+static char *written_by(const struct decision *a, const struct change *c, const struct req *r)
+{
+	const char *proposer = c->row.p.proposer;
+	CLEANUP_FREE char *theirs = visible(c->p.reason ? c->p.reason : ""),
+			  *given = visible(a->reason);
+	/* With `taken`, the operator took over the proposer's words, and may have edited them. */
+	bool holds_theirs =
+		doc_get_bool(r->args, "taken", false) || (*theirs && strstr(given, theirs));
+
+	if (!holds_theirs || str_eq(proposer, r->user))
+		return NULL;
+	return str_eq(given, theirs) ? xstrdup(proposer) : xasprintf("%s, %s", proposer, r->user);
+}
+
+/* ---- two persons ---- */
+
+/* An operator who proposes a change is one of the two persons. An agent never is, not even one that
+ * runs with an operator's uid. */
+static bool proposed_by_operator(const struct server_core *core, const struct change *c)
+{
+	uid_t uid = (uid_t)c->row.proposer_uid;
+	CLEANUP_FREE char *user = user_name(uid);
+	bool is_person = str_eq(user, c->row.p.proposer);
+
+	return is_person &&
+	       role_of_uid(core->config.roles, core->on_demand, getuid(), uid) == ROLE_OPERATOR;
+}
+
+/* Make `d` the decision of the change, and leave it empty. If the policy requires two persons, it
+ * waits for the second, or holds the decision of the first. */
+static void set_decision(const struct server_core *core, struct change *c, const struct verdict *v,
+	struct decision *d)
+{
+	struct decision *old = &c->row.decision;
+
+	if (v->action == ACTION_TWO_PERSON && !proposed_by_operator(core, c)) {
+		d->waits = !change_has_first_approval(c) || old->uid == d->uid;
+		if (!d->waits) {
+			d->first = xmemdup(old, sizeof *old);
+			*old = (struct decision){0};
+		}
+	}
+	decision_finish(old);
+	*old = *d;
+	*d = (struct decision){0};
+}
+
+int change_take_approval(struct change *c, const struct req *r, struct err *e)
+{
+	CLEANUP(verdict_finish) struct verdict v = {0};
+	CLEANUP(decision_finish) struct decision d = {0};
+
+	if (read_approval(&d, c, r, e) || read_nonce(&d, r, e) ||
+		check_approval(r->core, &d, c, r, &v, e) || binding_check_size(c, e))
+		return -1;
+	d.reason_by = written_by(&d, c, r);
+	d.permits = permits_text(&v, r->user);
+	set_decision(r->core, c, &v, &d);
+	return 0;
+}
+
+/* ---- storing it ---- */
+
+static int write_approval(
+	struct server_core *core, struct change *c, const struct req *r, struct err *e)
+{
+	const struct decision *d = &c->row.decision;
+	const char *id = c->row.p.id;
+
+	if (store_put_proposal(core->store, &c->row, e))
+		return -1;
+	if (!r && auto_note(core, id, &c->p.steps[0], CASE_AUTOMATIC, e))
+		return -1;
+	if (!r)
+		return core_audit(core, "approved", id, fields_to_doc(decision_fields, d), e);
+	if (!d->waits && auto_note_approval(r, c, e))
+		return -1;
+	return req_audit(r, d->waits ? "approved-first" : "approved", id,
+		fields_to_doc(decision_fields, d), e);
+}
+
+int change_store_approval(
+	struct server_core *core, struct change *c, const struct req *r, struct err *e)
+{
+	if (!c->row.decision.waits)
+		c->row.p.state = PROPOSAL_APPROVED;
+	change_note_approvals(c);
+	/* All or nothing: the audit log must name the approver of every approved change. */
+	if (store_begin(core->store, e))
+		return -1;
+	if (write_approval(core, c, r, e)) {
+		store_rollback(core->store);
+		return -1;
+	}
+	return store_commit(core->store, e);
+}

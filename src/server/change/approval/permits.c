@@ -1,0 +1,142 @@
+/* Asking the approver for secrets, and for permits: the jobs that need one, and the way to their
+ * hosts. */
+#include "config.h"
+
+#include "base/file.h"
+#include "base/mem.h"
+#include "server/change/apply/jobs.h"
+#include "server/change/approval/review.h"
+#include "base/codec/doc.h"
+#include "config/estate.h"
+#include "config/fleet/fleet.h"
+#include "config/runner/runner.h"
+#include "io/ssh/hostkey/known_hosts.h"
+
+#define KNOWN_HOSTS_MAX ((size_t)4 << 20)
+#define SPARE_MS 900000 /* for logins, and for what else happens between two jobs */
+
+static void add_machine(struct doc *route, const struct known_hosts *known, const struct hop *at)
+{
+	struct doc *d = doc_new_map();
+	CLEANUP(buf_finish) struct buf keys = {0};
+
+	known_hosts_export_as(&keys, known, at->key_name, at->port, KEYS_ALIAS, KEYS_PORT);
+	doc_set_str(d, "name", at->name);
+	doc_set_strs(d, "formerly", &at->formerly);
+	doc_set_str(d, "address", at->address);
+	doc_set_int(d, "port", at->port);
+	doc_set_str(d, "login", at->user);
+	doc_set_str(d, "keys", buf_str(&keys));
+	doc_push(route, d);
+}
+
+/* The jump hosts, then the host itself; nothing for this machine. */
+static struct doc *route_to(
+	const struct host *h, const struct fleet *f, const struct known_hosts *known)
+{
+	struct doc *route = doc_new_list();
+	CLEANUP_FREE char *key_name = xstrdup(host_key_name(h));
+
+	for (size_t i = 0; i < h->hop_count; i++) {
+		const struct host *named = fleet_host(f, h->hops[i].name);
+		struct hop hop = h->hops[i];
+
+		hop.user = named ? fleet_personal_login(named) : hop.user;
+		add_machine(route, known, &hop);
+	}
+	if (h->transport == TRANSPORT_SSH)
+		add_machine(route, known,
+			&(struct hop){.name = h->name,
+				.formerly = h->formerly,
+				.address = h->address,
+				.port = h->port,
+				.user = fleet_personal_login(h),
+				.key_name = key_name});
+	return route;
+}
+
+/* The last job may have to wait for all others, and for their verification. */
+static int64_t permit_seconds(
+	const struct job_list *jobs, const struct apply_env *env, size_t waves)
+{
+	int64_t ms = SPARE_MS;
+
+	for (const struct planned_job *j = jobs->v; j && j < jobs->v + jobs->n; j++)
+		ms += j->total_ms + (j->reboots ? SPARE_MS : 0) + j->job.confirm_seconds * 1000;
+	for (size_t i = 0; i < env->plan->verify_count; i++) {
+		const struct verify *v = &env->plan->verify[i];
+		struct patience p = verify_patience(v, env->fleet, env->catalogue);
+
+		ms += (int64_t)waves * (p.within_ms + p.stays_ms + v->timeout_ms);
+	}
+	return ms / 1000 < RUNNER_PERMIT_MAX_S ? ms / 1000 : RUNNER_PERMIT_MAX_S;
+}
+
+static struct doc *list_jobs(struct server_core *core, const struct job_list *jobs)
+{
+	CLEANUP(known_hosts_freep) struct known_hosts *known = known_hosts_new();
+	CLEANUP(buf_finish) struct buf keys = {0};
+	const struct fleet *fleet = core->estate->fleet;
+	struct doc *list = doc_new_list();
+
+	if (!file_read(&keys, core->paths.known_hosts, KNOWN_HOSTS_MAX, NULL))
+		known_hosts_read(known, buf_str(&keys), keys.len, "known_hosts", NULL);
+	for (const struct planned_job *j = jobs->v; j && j < jobs->v + jobs->n; j++) {
+		CLEANUP(buf_finish) struct buf text = {0};
+		struct doc *d;
+
+		if (j->permit != PERMIT_APPROVER)
+			continue;
+		job_encode(&text, &j->job);
+		doc_push(list, d = doc_new_map());
+		doc_set_str(d, "job", buf_str(&text));
+		doc_set(d, "route", route_to(fleet_host(fleet, j->job.host), fleet, known));
+	}
+	return list;
+}
+
+struct doc *change_ask_permits(struct server_core *core, const struct change *c)
+{
+	const struct apply_env env = change_env(core, c);
+	CLEANUP(job_list_finish) struct job_list jobs = {0};
+	CLEANUP(doc_freep) struct doc *list = NULL;
+	struct doc *answer;
+
+	job_list_make(&jobs, &env, &c->row.binding, c->row.decision.nonce);
+	list = list_jobs(core, &jobs);
+	if (!doc_len(list))
+		return NULL;
+	answer = doc_new_map();
+	doc_set(answer, "permit", TAKE(list));
+	doc_set_int(answer, "seconds", permit_seconds(&jobs, &env, c->row.binding.waves.n + 1));
+	for (size_t i = 0; i < c->p.hosts.n; i++)
+		if (proposal_needs_own_login(
+			    &c->p, fleet_host(env.fleet, c->p.hosts.v[i]), c->row.binding.targets))
+			doc_set_bool(answer, "asks_again", true);
+	doc_set_str(answer, "nonce", c->row.decision.nonce);
+	doc_set_str(answer, "review_hash", c->row.shown);
+	doc_set(answer, "review", change_json(c->row.review));
+	return answer;
+}
+
+struct doc *change_ask_secrets(struct change *c, const struct req *r)
+{
+	CLEANUP(strs_finish) struct strs missing = {0};
+	struct doc *answer;
+
+	for (const struct step *s = c->p.steps; s < c->p.steps + c->p.step_count; s++) {
+		const char *value = doc_get_str(doc_get(r->args, "secrets"), s->object, NULL);
+
+		if (step_fetches(s) && value)
+			strmap_set(&c->secrets, s->object, value);
+		else if (step_fetches(s) && !strs_has(&missing, s->object))
+			strs_add(&missing, s->object);
+	}
+	if (!missing.n)
+		return NULL;
+	answer = doc_new_map();
+	doc_set_strs(answer, "fetch", &missing);
+	doc_set_str(answer, "review_hash", c->row.shown);
+	doc_set(answer, "review", change_json(c->row.review));
+	return answer;
+}

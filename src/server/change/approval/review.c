@@ -1,0 +1,421 @@
+#include "config.h"
+
+#include "server/change/approval/review.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "server/state/audit.h"
+#include "config/roles.h"
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/event/loop.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "server/change/approval/rejections.h"
+#include "server/change/inspect/question.h"
+#include "server/change/eligibility/eligibility.h"
+#include "server/change/state/programs.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
+#include "base/codec/redact/redact.h"
+#include "server/state/snapshot.h"
+#include "config/estate.h"
+#include "config/proposal/proposal.h"
+#include "config/proposal/review.h"
+#include "config/references.h"
+#include "model/fleet/hours.h"
+#include "io/git/repo.h"
+
+/* ---- the verdict ---- */
+
+int change_verdict(
+	struct verdict *out, struct server_core *core, const struct change *c, struct err *e)
+{
+	bool *restores = change_restores(core, &c->p);
+	char *frozen = change_frozen(core);
+	int64_t now = clock_wall(core->clock);
+	struct change_facts facts;
+	CLEANUP_FREE char *runbook = NULL;
+	int rc = change_facts_read(&facts, core, &c->p, e);
+
+	if (c->p.runbook && reader_doc(core->reader, "runbook", c->p.runbook, &runbook, NULL))
+		runbook = NULL;
+	if (rc == 0)
+		decide_verdict(out, &(struct decide_input){.p = &c->p,
+					    .fleet = core->estate->fleet,
+					    .policy = core->estate->policy,
+					    .catalogue = core->estate->catalogue,
+					    .restores = restores,
+					    .runbook = runbook,
+					    .proposer = c->row.p.proposer,
+					    .frozen = frozen,
+					    .now_ms = now,
+					    .week_minute = week_minute(now),
+					    .hosts = facts.hosts,
+					    .host_count = facts.host_count,
+					    .applied = facts.applied,
+					    .applied_count = facts.applied_count});
+	if (rc == 0 && c->row.p.id && !c->p.hosts.n)
+		rc = auto_judge_promotion(out, core, c->row.p.id, e);
+	change_facts_finish(&facts);
+	free(restores);
+	free(frozen);
+	return rc;
+}
+
+/* ---- the review ---- */
+
+/* For each step, what the ops repo has at the path it writes; "" if nothing. */
+static int read_references(
+	struct strs *out, struct server_core *core, const struct proposal *p, struct err *e)
+{
+	for (size_t i = 0; i < p->step_count; i++) {
+		struct buf text = {0};
+
+		if (step_is(&p->steps[i], KIND_REFERENCE) &&
+			repo_read(core->repo, core->accepted, p->steps[i].object,
+				PROPOSAL_CONTENT_MAX, &text, e) &&
+			e->code != ERR_MISSING) {
+			buf_finish(&text);
+			return -1;
+		}
+		strs_take(out, buf_take(&text));
+	}
+	return 0;
+}
+
+/* The reference follows a change, so restoring an earlier one would replace the present one. */
+static int check_restores(struct server_core *core, const struct proposal *p, struct err *e)
+{
+	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++) {
+		const struct reference_file *f =
+			s->from_reference
+				? refs_find(core->refs, s->from_reference + strlen("refs/"))
+				: NULL;
+
+		if (s->from_reference &&
+			!(f && f->len == s->content_len && !memcmp(f->data, s->content, f->len)))
+			return err_set(e, ERR_CONFLICT,
+				"%.300s has changed since this was proposed: propose it again",
+				s->from_reference);
+	}
+	return 0;
+}
+
+/* Takes `d`. */
+static void set_json(char **column, struct doc *d)
+{
+	struct buf json = {0};
+
+	json_write(&json, d);
+	doc_free(d);
+	free(*column);
+	*column = buf_take(&json);
+}
+
+struct doc *change_verdict_doc(const struct verdict *v)
+{
+	struct doc *d = doc_new_map();
+
+	doc_set_str(d, "action", action_name(v->action));
+	doc_set_str(d, "rule", v->rule);
+	doc_set_str(d, "reason", v->reason);
+	doc_set_str(d, "confirm", v->confirm);
+	doc_set_bool(d, "outside", v->outside);
+	if (v->is_final)
+		doc_set_bool(d, "final", true);
+	return d;
+}
+
+/* Fill in the row's review, shown, verdict and binding. */
+static int make_review(
+	struct server_core *core, struct change *c, const struct target *targets, struct err *e)
+{
+	CLEANUP(verdict_finish) struct verdict verdict = {0};
+	CLEANUP(strs_finish)
+	struct strs references = {0}, notes = {0}, rejections = {0}, warnings = {0};
+	CLEANUP(review_finish) struct review review = {0}, risks = {0};
+	const struct snapshot *snap;
+	CLEANUP(topic_finish) struct topic topic = {0};
+	const struct redact redact = core_redact(core);
+	char hash[SHA256_HEX];
+
+	drift_warn(&warnings, core, &c->p, targets);
+	binding_finish(&c->row.binding);
+	if (check_restores(core, &c->p, e) || targets_check_needs(&c->p, targets, e) ||
+		change_verdict(&verdict, core, c, e) ||
+		read_references(&references, core, &c->p, e) ||
+		rejections_topic(&topic, core, &c->p, e) ||
+		rejections_for_review(&notes, &rejections, core, &c->p, &topic, e) ||
+		binding_make(&c->row.binding, core, c, targets, e) ||
+		!(snap = core_snapshot(core, e)))
+		return -1;
+	change_risks(&risks, core, snap, &c->p);
+	decide_review(&review, &(struct decide_review){.p = &c->p,
+				       .redact = &redact,
+				       .plan = c->row.p.plan,
+				       .proposer = c->row.p.proposer,
+				       .created_ms = c->row.p.created_ms,
+				       .expires_ms = c->row.p.expires_ms,
+				       .verdict = &verdict,
+				       .targets = targets,
+				       .programs = c->programs,
+				       .references = &references,
+				       .fleet = core->estate->fleet,
+				       .catalogue = core->estate->catalogue,
+				       .waves = &c->row.binding.waves,
+				       .risks = &risks,
+				       .snap = snap,
+				       .mends = &topic.findings,
+				       .notes = &notes,
+				       .rejections = &rejections,
+				       .warnings = &warnings});
+	review_hash(hash, &review);
+	str_set(&c->row.shown, hash);
+	set_json(&c->row.review, review_to_doc(&review));
+	set_json(&c->row.verdict, change_verdict_doc(&verdict));
+	return 0;
+}
+
+/* ---- a review: read the hosts, then make the review ---- */
+
+/* Borrows the fleet, but does not hold the server: whoever can propose could hold it for ever. */
+struct review_run {
+	struct server_core *core;
+	const struct estate *estate; /* at the start */
+	struct change c;
+	struct target *targets;
+	reviewed_fn *fn;
+	void *arg;
+	bool by_operator;
+	bool trial;	  /* the change is not in the store */
+	struct err early; /* an error at the start, reported from the loop */
+};
+
+/*
+ * Reload the row, because other requests may have changed it while the hosts were read. False if
+ * another review has come in between and this one is only the automatic one.
+ */
+static bool reload_row(struct review_run *v)
+{
+	struct proposal_row *row = &v->c.row, now = {0};
+	struct err e = {0};
+
+	if (store_get_proposal(v->core->store, row->p.id, &now, &e))
+		return true; /* storing will fail too, and say why */
+	if (!v->fn && (now.review || !str_eq(now.p.note, row->p.note))) {
+		proposal_row_finish(&now);
+		return false;
+	}
+	proposal_row_finish(row);
+	*row = now;
+	return true;
+}
+
+/* Store the error as the proposal's note, and drop the earlier review, which must not be approved
+ * any more. */
+static void store_error(struct review_run *v, const struct err *e)
+{
+	struct proposal_row *row = &v->c.row;
+	struct err failed = {0};
+
+	if ((row->p.state != PROPOSAL_PROPOSED && row->p.state != PROPOSAL_OUTDATED) ||
+		(!row->shown && str_eq(row->p.note, e->msg)))
+		return;
+	str_set(&row->p.note, e->msg);
+	str_set(&row->shown, NULL);
+	if (store_put_proposal(v->core->store, row, &failed))
+		log_line(v->core->log, LOG_LEVEL_WARN, "%s: %s", row->p.id, failed.msg);
+}
+
+/* Refusals are normally audited with their request, but an automatic review has none. */
+static void audit_refusal(const struct review_run *v, const struct err *why)
+{
+	const struct proposal_row *row = &v->c.row;
+	struct req proposer = {.uid = row->proposer_uid, .role = ROLE_AGENT};
+	struct err e = {0};
+	CLEANUP_FREE char *login = NULL;
+
+	if (v->by_operator || (why->code != ERR_REFUSED && why->code != ERR_CONFLICT))
+		return;
+	proposer.user = login = user_name((uid_t)proposer.uid);
+	if (audit_append(v->core, &proposer, "propose", row->p.id, false, audit_why(why->msg), &e))
+		log_line(v->core->log, LOG_LEVEL_WARN, "%s: %s", row->p.id, e.msg);
+}
+
+static void end_review(struct review_run *v, const struct err *e)
+{
+	if (e && v->c.row.p.id && !v->trial) {
+		audit_refusal(v, e);
+		if (reload_row(v))
+			store_error(v, e);
+	}
+	if (v->fn)
+		v->fn(v->arg, e ? NULL : &v->c, e);
+	core_return(v->core);
+	targets_free(v->targets, v->c.p.step_count);
+	change_finish(&v->c);
+	free(v);
+}
+
+/* A small plan can have a large review, so one that nobody asked for must fit the agent's limit. */
+static int check_review_size(const struct review_run *v, struct err *e)
+{
+	if (v->by_operator || v->fn)
+		return 0;
+	return change_check_room(v->core, v->c.row.proposer_uid, true, strlen(v->c.row.review), e);
+}
+
+static void read_hosts(struct review_run *v);
+
+/* Another commit may have been accepted while hosts were read: begin again with its fleet. */
+static bool began_again(struct review_run *v)
+{
+	if (v->estate == v->core->estate)
+		return false;
+	targets_free(v->targets, v->c.p.step_count);
+	v->targets = NULL;
+	read_hosts(v);
+	return true;
+}
+
+static void on_targets(void *arg, struct target *targets, const struct err *error)
+{
+	struct review_run *v = arg;
+	struct proposal_row *row = &v->c.row;
+	struct err e = {0};
+
+	v->targets = targets;
+	if (began_again(v))
+		return;
+	if (error || (!v->trial && !reload_row(v))) {
+		end_review(v, error);
+		return;
+	}
+	if (make_review(v->core, &v->c, v->targets, &e) == 0 && check_review_size(v, &e) == 0) {
+		row->p.state = PROPOSAL_PROPOSED;
+		change_note_approvals(&v->c);
+		if (v->trial || store_put_proposal(v->core->store, row, &e) == 0) {
+			end_review(v, NULL);
+			return;
+		}
+	}
+	end_review(v, &e);
+}
+
+static void on_programs(void *arg, struct doc *programs, const struct err *e)
+{
+	struct review_run *v = arg;
+	struct apply_env env = change_env(v->core, &v->c);
+
+	env.for_operator = v->by_operator;
+	doc_free(v->c.programs);
+	v->c.programs = programs;
+	if (began_again(v))
+		return;
+	if (e)
+		end_review(v, e);
+	else
+		targets_read_start(&env, on_targets, v);
+}
+
+static int check_waiting(struct server_core *core, const struct snap_proposal *p, struct err *e)
+{
+	if (p->state != PROPOSAL_PROPOSED && p->state != PROPOSAL_OUTDATED)
+		return err_set(e, ERR_CONFLICT, "%s is %s", p->id, proposal_state_name(p->state));
+	return change_not_expired(core, p, e);
+}
+
+static void fail_early(void *arg)
+{
+	struct review_run *v = arg;
+
+	end_review(v, &v->early);
+}
+
+static void read_hosts(struct review_run *v)
+{
+	struct server_core *core = v->core;
+	struct apply_env env;
+
+	v->estate = core->estate;
+	if (proposal_check(&v->c.p, core->estate->fleet, core->estate->catalogue, &v->early)) {
+		loop_timer_add(core->loop, 0, fail_early, v);
+		return;
+	}
+	env = change_env(core, &v->c);
+	programs_read_start(&env, on_programs, v);
+}
+
+void change_review_start(
+	struct server_core *core, const char *id, bool by_operator, reviewed_fn *fn, void *arg)
+{
+	struct review_run *v = xcalloc(1, sizeof *v);
+	struct err *e = &v->early;
+
+	*v = (struct review_run){.core = core, .by_operator = by_operator, .fn = fn, .arg = arg};
+	core_borrow(core);
+	if (core_check_fleet(core, e) == 0 && change_load(core, id, &v->c, e) == 0 &&
+		check_waiting(core, &v->c.row.p, e) == 0) {
+		read_hosts(v);
+		return;
+	}
+	loop_timer_add(core->loop, 0, fail_early, v);
+}
+
+/* ---- the request ---- */
+
+static void on_reviewed(void *arg, struct change *c, const struct err *e)
+{
+	struct req *r = arg;
+	struct doc *result;
+
+	if (e) {
+		req_fail(r, e);
+		return;
+	}
+	result = doc_new_map();
+	doc_set_str(result, "id", c->row.p.id);
+	doc_set_str(result, "title", c->row.p.title);
+	doc_set_str(result, "state", proposal_state_name(c->row.p.state));
+	doc_set_str(result, "plan", c->row.p.plan);
+	doc_set_str(result, "review_hash", c->row.shown);
+	if (!doc_get_bool(r->args, "brief", false))
+		doc_set(result, "review", change_json(c->row.review));
+	doc_set(result, "verdict", change_json(c->row.verdict));
+	doc_set_str(result, "reason", c->row.reason);
+	doc_set_str(result, "runbook", c->row.p.runbook);
+	doc_set_strs(result, "hosts", &c->row.p.hosts);
+	doc_set_int(result, "expires_ms", c->row.p.expires_ms);
+	req_answer(r, result);
+}
+
+void change_try(struct change *c, struct req *r)
+{
+	struct review_run *v = xcalloc(1, sizeof *v);
+
+	*v = (struct review_run){.core = r->core,
+		.c = *c,
+		.by_operator = r->role == ROLE_OPERATOR,
+		.trial = true,
+		.fn = on_reviewed,
+		.arg = r};
+	*c = (struct change){0};
+	core_borrow(r->core);
+	read_hosts(v);
+}
+
+/* {id} -> the text that an approval binds. Reads the targets again. */
+int handle_review(struct req *r, struct err *e)
+{
+	const char *id = req_str(r, "id", e);
+
+	if (!id || store_set_announced(r->core->store, id, e))
+		return -1;
+	if (question_is_named(r))
+		return question_review(r, e);
+	change_review_start(r->core, id, r->role == ROLE_OPERATOR, on_reviewed, r);
+	return 0;
+}

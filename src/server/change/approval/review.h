@@ -1,0 +1,72 @@
+/*
+ * What an operator sees before approving a proposal, and what the policy says about it. A review
+ * reads the hosts, and stores the text and the binding that an approval must match. Read
+ * rejections.h next, for what earlier rejections mean.
+ */
+#ifndef OPSDECK_CHANGE_APPROVAL_REVIEW_H
+#define OPSDECK_CHANGE_APPROVAL_REVIEW_H
+
+#include "server/change/state/state.h"
+
+/* ---- drift.c ---- */
+
+/* Add a warning for each file that has drifted, and whose reference would follow the change; and
+ * for each that a reference step would release. */
+void drift_warn(struct strs *warnings, const struct server_core *core, const struct proposal *p,
+	const struct target *targets);
+/* The summary of a finding that verifies a change; for drift, also what to propose instead. Heap.
+ */
+char *drift_explain(const struct finding *f, const struct check *check);
+
+/* ---- review.c ---- */
+
+/*
+ * Judge the plan by the policy and boundaries of the accepted commit. The caller finishes
+ * *out. A failure may leave it untouched or filled, so begin with {0}.
+ */
+int change_verdict(struct verdict *out, struct server_core *core, const struct change *c,
+	struct err *e) WARN_UNUSED;
+/* The verdict as it is stored and sent. The caller frees it. */
+struct doc *change_verdict_doc(const struct verdict *v);
+/* Answer `r` with the review of a change that is not stored, and store nothing. Takes `c`. */
+void change_try(struct change *c, struct req *r);
+/* Called with the error, or with NULL and the updated change (borrowed). */
+typedef void reviewed_fn(void *arg, struct change *c, const struct err *e);
+/*
+ * Read the targets, and store the review and the binding that an approval must match. An outdated
+ * proposal becomes proposed again. `fn` is NULL for the automatic review of a new proposal, whose
+ * error is only stored as its note.
+ */
+void change_review_start(
+	struct server_core *core, const char *id, bool by_operator, reviewed_fn *fn, void *arg);
+
+/* ---- permits.c ---- */
+
+/*
+ * If the approver's own login must leave permits for the approval in c->row.decision, return the
+ * answer that asks for them (see cli/enrol/permit.h), which the caller frees; else NULL.
+ */
+struct doc *change_ask_permits(struct server_core *core, const struct change *c);
+/* Take the values that the plan fetches from the request's `secrets`. If some are missing, return
+ * the answer that asks for them, which the caller frees; otherwise NULL. */
+struct doc *change_ask_secrets(struct change *c, const struct req *r);
+
+/* ---- approval.c ---- */
+
+/* For a decision. Heap. */
+char *change_new_nonce(void);
+
+/* Check the approval that an operator sent against the review and the policy, and put it into
+ * c->row.decision, where it may wait for a second person. Stores nothing but an expiry.
+ * ERR_CONFLICT if this is not what was shown, ERR_REFUSED if the policy does not allow it. */
+int change_take_approval(struct change *c, const struct req *r, struct err *e) WARN_UNUSED;
+
+/*
+ * Store the approval in c->row.decision, together with its audit row and its case for the automatic
+ * rules. `r` is NULL if the policy approves. Unless the decision waits for a second person, the
+ * change becomes approved. If it fails, nothing is stored, but c->row has changed all the same.
+ */
+int change_store_approval(
+	struct server_core *core, struct change *c, const struct req *r, struct err *e) WARN_UNUSED;
+
+#endif

@@ -1,0 +1,426 @@
+/* After a sweep: find what a rule covers, propose it, and approve it in the name of the policy. */
+#include "config.h"
+
+#include "server/change/auto/auto.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/file.h"
+#include "base/hash.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "server/change/approval/review.h"
+#include "server/change/eligibility/eligibility.h"
+#include "server/change/propose/propose.h"
+#include "server/change/run/run.h"
+#include "base/codec/doc.h"
+#include "base/codec/redact/secret.h"
+#include "config/estate.h"
+#include "config/proposal/proposal.h"
+#include "server/repo/accepted.h"
+#include "server/repo/remote.h"
+
+#define PLANS_MAX 50 /* made after one sweep, because the server waits meanwhile */
+
+static const char no_way_back[] = "the file now holds a secret, which only a person may take out";
+
+/* One auto rule on one host. */
+struct auto_job {
+	struct autonomy *a;
+	struct auto_rule *k;
+	const struct host *h;
+};
+
+static int obstacle(struct err *e, const char *why)
+{
+	return err_set(e, ERR_REFUSED, "%s", why);
+}
+
+/* ---- preconditions: each of these fails with the reason for not acting ---- */
+
+static const struct auto_case *last_case(const struct auto_job *j)
+{
+	for (size_t i = j->a->history.case_count; i--;) {
+		const struct auto_case *c = &j->a->history.cases[i];
+
+		if (str_eq(c->host, j->h->name) && str_eq(c->object, j->k->object))
+			return c;
+	}
+	return NULL;
+}
+
+static bool has_silence(struct server_core *core, const struct finding *f)
+{
+	struct silence *list;
+	struct err e;
+	size_t n;
+
+	if (finding_is_silenced(f) ||
+		reader_silences(core->reader, f->host, f->check, &list, &n, &e))
+		return true;
+	silences_free(list, n);
+	return n > 0;
+}
+
+static int check_finding(const struct auto_job *j, struct err *e)
+{
+	const struct finding *f = auto_finding(j->a, j->h, j->k->object);
+	const char *unfit;
+
+	if (!f)
+		return obstacle(e, "no check could verify it");
+	if (f->state == FINDING_OK)
+		return obstacle(e, "no finding is open");
+	if (f->acknowledged)
+		return obstacle(e, "the finding is acknowledged");
+	if (f->in_maintenance)
+		return obstacle(e, "the host is in maintenance");
+	if (has_silence(j->a->core, f))
+		return obstacle(e, "the finding is waived, or a part of it");
+	switch (auto_fault(j->a->core, j->h, j->k->object)) {
+	case FAULT_NONE:
+		return obstacle(e, "the finding is about something else");
+	case FAULT_AMONG_OTHERS:
+		return obstacle(e, "more is wrong, so the check could not verify it");
+	case FAULT_WITH_SECRET:
+		return obstacle(e, no_way_back);
+	case FAULT_ALONE:
+		break;
+	}
+	unfit = auto_unfit(j->a->core, j->h, j->k->object);
+	return unfit ? obstacle(e, unfit) : 0;
+}
+
+/* Each fault is proposed once, unless that proposal expires. */
+static int check_history(const struct auto_job *j, struct err *e)
+{
+	const struct finding *f = auto_finding(j->a, j->h, j->k->object);
+	const struct auto_case *c = last_case(j);
+
+	if (!c || c->state == PROPOSAL_EXPIRED)
+		return 0;
+	if (!proposal_state_is_final(c->state))
+		return err_set(e, ERR_REFUSED, "%s is %s%s", c->proposal,
+			proposal_state_name(c->state),
+			c->kind == CASE_SAMPLED ? ": it is a sample, and waits for a person" : "");
+	if (c->moved_ms > j->a->snap->sweep.started_ms ||
+		((c->kind == CASE_REJECTED || c->kind == CASE_CORRECTED) &&
+			c->at_ms >= f->since_ms))
+		return err_set(
+			e, ERR_REFUSED, "%s has already decided on this finding", c->proposal);
+	return 0;
+}
+
+static int check_server(const struct autonomy *a, struct err *e)
+{
+	if (changes_of(a->core)->run || a->core->stopping)
+		return obstacle(e, "another change is being applied, or the server is stopping");
+	for (size_t i = 0; i < a->snap->proposal_count; i++) {
+		const struct snap_proposal *p = &a->snap->proposals[i];
+
+		if (p->unrecorded || p->state == PROPOSAL_HELD || p->state == PROPOSAL_INTERRUPTED)
+			return err_set(e, ERR_REFUSED, "%s is not finished", p->id);
+	}
+	return accepted_is_tip(a->core, e);
+}
+
+/* An automatic rule replaces one person's approval, and nothing else of the policy. */
+static int check_policy(const struct auto_job *j, const struct proposal *p, struct err *e)
+{
+	struct server_core *core = j->a->core;
+	CLEANUP(verdict_finish) struct verdict v = {0};
+
+	if (change_verdict(&v, core,
+		    &(struct change){.p = *p, .row.p.proposer = (char *)PROPOSER_POLICY}, e))
+		return -1;
+	if (v.action > ACTION_TYPED)
+		return err_set(e, ERR_REFUSED, "%s, by %s%s%s", action_name(v.action), v.rule,
+			v.reason ? ": " : "", v.reason ? v.reason : "");
+	if (v.auto_rule != (size_t)(j->k->in_policy - core->estate->policy->rules) + 1)
+		return obstacle(e, "an earlier rule decides, or it is outside of the rule's hours");
+	if (v.outside)
+		return err_set(e, ERR_REFUSED, "outside the boundary: %s", v.outside);
+	return 0;
+}
+
+/* ---- the proposal ---- */
+
+/* Set a list of one map, {KEY: VALUE, host: HOST}, and return that map. */
+static struct doc *set_entry(
+	struct doc *d, const char *list_key, const char *key, const char *value, const char *host)
+{
+	struct doc *list = doc_new_list(), *entry = doc_new_map();
+
+	doc_set_str(entry, key, value);
+	doc_set_str(entry, "host", host);
+	doc_push(list, entry);
+	doc_set(d, list_key, list);
+	return entry;
+}
+
+/* The caller finishes *p, also after an error. */
+static int make_proposal(struct proposal *p, const struct auto_job *j, struct err *e)
+{
+	const char *object = j->k->object, *host = j->h->name;
+	const struct check *c = auto_check(j->a->core, j->h, object);
+	bool file = *object == '/';
+	CLEANUP_FREE char *title =
+		xasprintf("%s %.100s on %s", file ? "Restore" : "Restart", path_base(object), host);
+	CLEANUP_FREE char *why = xasprintf("The check %s found that %s %s.", c->name, object,
+		file ? "differs from its reference" : "does not run");
+	CLEANUP(doc_freep) struct doc *d = doc_new_map();
+	int rc;
+
+	doc_set_str(d, "title", title);
+	doc_set_str(d, "reason", why);
+	doc_set_str(d, "runbook", c->runbook);
+	doc_set_str(d, "expires", "24h");
+	if (file) {
+		doc_set_str(d, "restore", c->name);
+		doc_set_str(d, "host", host);
+		rc = change_restore(p, NULL, j->a->core, d, "the proposal", e);
+	} else {
+		doc_set_str(set_entry(d, "steps", "unit", object, host), "do", "restart");
+		set_entry(d, "verify", "check", c->name, host);
+		rc = proposal_from_doc(p, d, "the proposal", j->a->core->estate->catalogue, e);
+	}
+	if (rc == 0 && (p->step_count != 1 || step_removes(&p->steps[0])))
+		rc = obstacle(e, "it would take more than writing the reference");
+	return rc || check_policy(j, p, e) || change_check_own(j->a->core, p, PROPOSER_SERVER, e)
+		       ? -1
+		       : 0;
+}
+
+/* ---- the approval ---- */
+
+/* Lives from the proposal to its approval, and keeps the server from exiting. */
+struct attempt {
+	struct server_core *core;
+	char *id, *rule_name;
+};
+
+static int check_review(const struct change *c, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *review = change_json(c->row.review);
+	int rc = 0;
+
+	for (size_t i = 0; i < doc_len(review); i++)
+		if (str_eq(doc_get_str(doc_at(review, i), "kind", ""),
+			    review_kind_name(REVIEW_WARN)))
+			rc = obstacle(e, "its review has a warning that a person must read");
+	if (secret_has_placeholder(c->row.review, strlen(c->row.review)))
+		rc = obstacle(e, no_way_back);
+	return rc;
+}
+
+/* As a person's approval, but in the name of the rule. */
+static int approve(const struct auto_job *j, struct change *c, struct err *e)
+{
+	decision_finish(&c->row.decision);
+	c->row.decision = (struct decision){.by = xstrdup("policy"),
+		.uid = -1,
+		.nonce = change_new_nonce(),
+		.at_ms = j->a->now_ms,
+		.plan = xstrdup(c->row.p.plan),
+		.shown = xstrdup(c->row.shown),
+		.reason = xstrdup(c->p.reason),
+		.rule = xstrdup(j->k->in_policy->name),
+		.rule_commit = xstrdup(j->k->grant->commit)};
+	if (check_review(c, e) || change_preflight(j->a->core, c, e))
+		return -1;
+	return change_store_approval(j->a->core, c, NULL, e);
+}
+
+/* Reading the host took time, so everything is checked again. `c` is NULL if the review failed with
+ * *e. */
+static int decide(struct autonomy *a, const struct attempt *t, struct change *c, struct err *e)
+{
+	struct auto_job j = {.a = a, .k = auto_rule_find(a, t->rule_name)};
+	struct err failed;
+
+	if (!j.k || auto_stopped(j.k))
+		return obstacle(e, "its rule was stopped");
+	if (c) {
+		j.h = fleet_host(a->core->estate->fleet, c->p.steps[0].host);
+		if (check_finding(&j, e) || check_server(a, e) || check_policy(&j, &c->p, e))
+			return -1;
+		if (approve(&j, c, e) == 0)
+			return 0;
+	}
+	if (auto_stop(a, j.k, xasprintf("failed: %s could not be applied", t->id), &failed) ||
+		auto_publish(a, &failed))
+		*e = failed;
+	return -1;
+}
+
+/* A proposal of the policy never waits for a person. */
+static void withdraw(
+	struct server_core *core, const char *id, enum proposal_state from, const char *why)
+{
+	struct err e;
+
+	if (store_set_proposal_state(core->store, id, from, PROPOSAL_WITHDRAWN, why, &e) ||
+		core_audit(core, "withdrawn", id, NULL, &e))
+		log_line(core->log, LOG_LEVEL_WARN, "%s: %s", id, e.msg);
+}
+
+static void on_reviewed(void *arg, struct change *reviewed, const struct err *error)
+{
+	CLEANUP_FREE struct attempt *t = arg;
+	struct server_core *core = t->core;
+	struct err e = error ? *error : (struct err){0};
+	CLEANUP(change_finish) struct change c = {0};
+	CLEANUP(autonomy_finish) struct autonomy a = {0};
+
+	changes_of(core)->attempting = false;
+	if (autonomy_update(&a, core, &e) || (reviewed && change_load(core, t->id, &c, &e)) ||
+		decide(&a, t, reviewed ? &c : NULL, &e)) {
+		withdraw(core, t->id, PROPOSAL_PROPOSED, e.msg);
+	} else {
+		changes_of(core)->by_policy = true;
+		change_run_start(core, &c, NULL);
+	}
+	free(t->id);
+	free(t->rule_name);
+	core_release(core);
+}
+
+static void on_fetched(void *arg)
+{
+	struct attempt *t = arg;
+
+	change_review_start(t->core, t->id, true, on_reviewed, t);
+}
+
+/* ---- after a sweep ---- */
+
+/* A host can neither predict the random choice nor get a new one by hiding its fault. */
+static bool is_sample(const struct auto_job *j)
+{
+	const struct auto_case *last = last_case(j);
+	uint32_t draw;
+
+	if (last && last->kind == CASE_SAMPLED)
+		return true;
+	random_bytes(&draw, sizeof draw);
+	return j->k->in_policy->sample && draw % (uint32_t)j->k->in_policy->sample == 0;
+}
+
+static int start(const struct auto_job *j, struct proposal *p, struct err *e)
+{
+	struct server_core *core = j->a->core;
+	char *over = auto_stopped(j->k) ? NULL : auto_over_budget(j->a, j->k, j->h->name);
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+	struct attempt *t;
+	bool ask;
+
+	if (over && auto_stop(j->a, j->k, over, e))
+		return -1;
+	ask = auto_stopped(j->k) || is_sample(j);
+	if (change_propose_own(&row, core, p, ask ? PROPOSER_SERVER : PROPOSER_POLICY, -1, e))
+		return -1;
+	if (ask) {
+		int rc = auto_note(core, row.p.id, &p->steps[0],
+			auto_stopped(j->k) ? CASE_ASKED : CASE_SAMPLED, e);
+		change_review_start(core, row.p.id, true, NULL, NULL);
+		return rc;
+	}
+	t = xcalloc(1, sizeof *t);
+	*t = (struct attempt){core, xstrdup(row.p.id), xstrdup(j->k->name)};
+	changes_of(core)->attempting = true;
+	core_hold(core);
+	remote_fetch(core, 0, on_fetched, t);
+	return 0;
+}
+
+static int tend_rule(struct autonomy *a, struct auto_rule *k, struct err *e)
+{
+	const struct fleet *fleet = a->core->estate->fleet;
+	int rc = 0, plans = 0;
+
+	for (size_t i = 0; rc == 0 && i < fleet->host_count && plans < PLANS_MAX; i++) {
+		const struct auto_job j = {a, k, &fleet->hosts[i]};
+		CLEANUP(proposal_finish) struct proposal p = {0};
+		struct err why; /* `policy explain` finds it again */
+
+		if (changes_of(a->core)->attempting)
+			break;
+		if (!auto_rule_has(k, j.h) || check_finding(&j, &why) || check_history(&j, &why) ||
+			auto_finding(a, j.h, k->object)->at_ms < a->snap->sweep.started_ms)
+			continue;
+		plans++;
+		if (check_server(a, &why) == 0 && make_proposal(&p, &j, &why) == 0)
+			rc = start(&j, &p, e);
+	}
+	return rc;
+}
+
+/* Such a proposal is left if the server was killed, or the file changed at the last moment. */
+static void withdraw_leftovers(const struct autonomy *a)
+{
+	for (size_t i = 0; a->snap && i < a->snap->proposal_count; i++) {
+		const struct snap_proposal *p = &a->snap->proposals[i];
+
+		if (str_eq(p->proposer, PROPOSER_POLICY) &&
+			proposal_may_move(p->state, PROPOSAL_WITHDRAWN))
+			withdraw(a->core, p->id, p->state, p->note);
+	}
+}
+
+void auto_after_sweep(struct server_core *core)
+{
+	CLEANUP(autonomy_finish) struct autonomy a = {0};
+	struct err e = {0};
+	int rc = autonomy_update(&a, core, &e);
+
+	if (rc == 0 && !changes_of(core)->attempting)
+		withdraw_leftovers(&a);
+	for (size_t i = 0; rc == 0 && i < a.rule_count; i++)
+		if (a.rules[i].in_policy)
+			rc = tend_rule(&a, &a.rules[i], &e);
+	if (rc || auto_publish(&a, &e))
+		log_line(core->log, LOG_LEVEL_ERROR, "auto: %s", e.msg);
+}
+
+/* ---- explaining why a rule does not act ---- */
+
+static char *explain_job(const struct auto_job *j)
+{
+	CLEANUP(proposal_finish) struct proposal p = {0};
+	struct err e;
+	char *why;
+
+	if (!auto_rule_has(j->k, j->h))
+		return xstrdup("it is not about this host");
+	if (auto_unfit(j->a->core, j->h, j->k->object))
+		return xstrdup(auto_unfit(j->a->core, j->h, j->k->object));
+	if (auto_stopped(j->k))
+		return xasprintf("stopped: %s", auto_stopped(j->k));
+	if (check_finding(j, &e) || check_history(j, &e) || check_server(j->a, &e) ||
+		make_proposal(&p, j, &e))
+		why = xstrdup(e.msg);
+	else
+		why = auto_over_budget(j->a, j->k, j->h->name);
+	return why ? why : xstrdup("it acts when the check has run again");
+}
+
+int auto_explain(struct strs *out, struct server_core *core, const char *host, struct err *e)
+{
+	CLEANUP(autonomy_finish) struct autonomy a = {0};
+
+	if (autonomy_load(&a, core, e))
+		return -1;
+	for (size_t i = 0; i < a.rule_count; i++) {
+		const struct auto_job j = {&a, &a.rules[i], fleet_host(core->estate->fleet, host)};
+		CLEANUP_FREE char *why =
+			j.k->in_policy ? explain_job(&j) : auto_not_eligible(&a, j.k);
+
+		if (j.k->in_policy)
+			strs_addf(out, "auto on %s: %s: %s", host, j.k->in_policy->name, why);
+		else if (auto_rule_has(j.k, j.h))
+			strs_addf(out, "auto on %s: %s has no rule: %s", host, j.k->name,
+				why ? why : "it can be promoted");
+	}
+	return 0;
+}

@@ -1,0 +1,167 @@
+/* What operators ask for: to promote an auto rule, and to stop them all. */
+#include "config.h"
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/file.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "server/change/approval/review.h"
+#include "server/change/auto/auto.h"
+#include "server/change/eligibility/eligibility.h"
+#include "server/change/propose/propose.h"
+#include "server/change/run/run.h"
+#include "base/codec/doc.h"
+#include "base/codec/yaml.h"
+#include "config/estate.h"
+#include "config/policy.h"
+#include "config/proposal/proposal.h"
+#include "io/git/repo.h"
+
+#define VISIT_MS ((int64_t)3600 * 1000) /* a visit is audited at most this often */
+
+static void add_list(struct buf *out, const char *key, const char *word)
+{
+	CLEANUP(doc_freep) struct doc *list = doc_new_list();
+
+	doc_push_str(list, word);
+	buf_addf(out, "%s: ", key);
+	yaml_write_flow(out, list);
+	buf_addc(out, '\n');
+}
+
+static char *rule_text(const struct auto_rule *k, const char *date)
+{
+	bool file = *k->object == '/';
+	CLEANUP_FREE char *name = xasprintf("%.36s %s on %.30s", path_base(k->object),
+		file ? "back" : "restart", k->group ? k->group : k->host);
+	struct buf out = {0};
+
+	buf_adds(&out, "name: ");
+	yaml_write_word(&out, name);
+	buf_adds(&out, file ? "\nkinds: [file]\nfrom: reference\n" : "\nkinds: [unit]\n");
+	add_list(&out, file ? "paths" : "units", k->object);
+	add_list(&out, k->group ? "groups" : "hosts", k->group ? k->group : k->host);
+	buf_addf(&out, "action: auto\nbudget: {host: 1/1h, all: 5/1d}\nsample: 1/10\nexpires: %s",
+		date);
+	return buf_take(&out);
+}
+
+/* A rule that exists keeps its terms, and only gets a new date. */
+static int new_policy(
+	struct buf *out, const struct autonomy *a, const struct auto_rule *k, struct err *e)
+{
+	const struct server_core *core = a->core;
+	char date[TIME_RFC3339];
+	CLEANUP_FREE char *rule = NULL;
+	CLEANUP(buf_finish) struct buf old = {0};
+	int rc;
+
+	time_format(date, a->now_ms + AUTO_TERM_MS);
+	date[sizeof "2000-01-01" - 1] = '\0';
+	rule = rule_text(k, date);
+	if (repo_read(core->repo, core->accepted, "policy.yml", PROPOSAL_CONTENT_MAX, &old, e) &&
+		e->code != ERR_MISSING)
+		rc = -1;
+	else if (k->in_policy)
+		rc = policy_set_expiry(out, buf_str(&old),
+			(size_t)(k->in_policy - core->estate->policy->rules), date, e);
+	else
+		rc = policy_add_rule(out, buf_str(&old), rule, e);
+	return rc;
+}
+
+static int make_promotion(
+	struct proposal *p, const struct autonomy *a, const struct auto_rule *k, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *d = doc_new_map();
+	struct doc *steps = doc_new_list(), *step = doc_new_map();
+	CLEANUP_FREE char *title = xasprintf("Promote %.180s to auto", k->name);
+	CLEANUP(buf_finish) struct buf policy = {0}, why = {0};
+
+	doc_push(steps, step);
+	doc_set(d, "steps", steps);
+	if (new_policy(&policy, a, k, e))
+		return -1;
+	buf_adds(&why, "The server will do this without asking.\n\n");
+	auto_write_record(&why, a, k);
+	doc_set_str(d, "title", title);
+	doc_set_str(d, "reason", buf_str(&why));
+	doc_set_str(step, "reference", "policy.yml");
+	doc_set_str(step, "content", buf_str(&policy));
+	return proposal_from_doc(p, d, "the promotion", a->core->estate->catalogue, e);
+}
+
+static int promote(struct proposal_row *row, const struct autonomy *a, const struct req *r,
+	const char *name, struct err *e)
+{
+	const struct auto_rule *k = auto_rule_find(a, name);
+	CLEANUP_FREE char *missing = NULL, *basis = NULL;
+	CLEANUP(proposal_finish) struct proposal p = {0};
+
+	if (!k)
+		return err_set(e, ERR_MISSING,
+			"there is no auto rule %.200s: `opsdeck policy auto list` lists them",
+			name);
+	missing = auto_not_eligible(a, k);
+	basis = auto_rule_basis(a, k);
+	if (missing)
+		return err_set(e, ERR_REFUSED, "not eligible: %s", missing);
+	if (make_promotion(&p, a, k, e) || change_propose_own(row, a->core, &p, r->user, r->uid, e))
+		return -1;
+	return store_put_grant(a->core->store,
+		&(struct auto_grant){.proposal = row->p.id,
+			.rule_name = k->name,
+			.basis = basis,
+			.at_ms = a->now_ms},
+		e);
+}
+
+/* {id: RULE} -> the new proposal, as change_answer */
+int handle_promote(struct req *r, struct err *e)
+{
+	struct server_core *core = r->core;
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+	CLEANUP(autonomy_finish) struct autonomy a = {0};
+	const char *name = req_str(r, "id", e);
+
+	if (!name || autonomy_update(&a, core, e) || promote(&row, &a, r, name, e))
+		return -1;
+	change_review_start(core, row.p.id, true, NULL, NULL);
+	change_answer(r, &row);
+	return 0;
+}
+
+/* {reason?}. End all automatic changes. */
+int handle_stop_auto(struct req *r, struct err *e)
+{
+	struct server_core *core = r->core;
+	const char *reason = doc_get_str(r->args, "reason", "");
+	CLEANUP_FREE char *why = xasprintf("ended by %s%s%s", r->user, *reason ? ": " : "", reason);
+	struct changes *changes = changes_of(core);
+	CLEANUP(autonomy_finish) struct autonomy a = {0};
+
+	if (changes->by_policy) {
+		changes->halted = true;
+		change_run_stop(core, AUTO_HALTED);
+	}
+	if (store_stop_grants(core->store, NULL, why, e) ||
+		(core->estate && (autonomy_load(&a, core, e) || auto_publish(&a, e))))
+		return -1;
+	req_answer(r, NULL);
+	return 0;
+}
+
+void auto_note_visit(const struct req *r)
+{
+	const struct server_core *core = r->core;
+	bool matters = false;
+	struct err e;
+
+	for (size_t i = 0; core->estate && i < core->estate->policy->rule_count; i++)
+		matters = matters || core->estate->policy->rules[i].automatic;
+	if (matters && r->role == ROLE_OPERATOR &&
+		clock_wall(core->clock) - store_operator_seen(core->store) >= VISIT_MS &&
+		req_audit(r, "seen", NULL, NULL, &e))
+		log_line(core->log, LOG_LEVEL_ERROR, "%s", e.msg);
+}

@@ -1,0 +1,279 @@
+#include "config.h"
+
+#include "server/change/change.h"
+
+#include <string.h>
+
+#include "base/clock.h"
+#include "base/event/loop.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "server/change/apply/waves.h"
+#include "server/change/approval/rejections.h"
+#include "server/change/approval/review.h"
+#include "server/change/inspect/question.h"
+#include "server/change/eligibility/eligibility.h"
+#include "server/change/run/run.h"
+#include "base/codec/doc.h"
+#include "config/proposal/proposal.h"
+#include "server/repo/commit.h"
+#include "server/repo/remote.h"
+
+#define UPKEEP_MS 60000
+#define REASON_MAX 2000 /* bytes; it goes into the audit log */
+
+/* ---- approve ---- */
+
+/*
+ * {id, review_hash, reason or taken, typed?, ticked?, nonce?} -> as change_answer, when it has
+ * ended. If the approver must leave permits, the first answer asks for them, and nothing is stored.
+ * That takes time, so everything is checked again when the approval comes back with their nonce.
+ */
+int handle_approve(struct req *r, struct err *e)
+{
+	struct server_core *core = r->core;
+	CLEANUP(change_finish) struct change c = {0};
+	const char *id = req_str(r, "id", e);
+	struct doc *question = NULL;
+
+	if (question_is_named(r))
+		return question_approve(r, e);
+	if (!id || change_load(core, id, &c, e) || change_take_approval(&c, r, e) ||
+		change_preflight(core, &c, e))
+		return -1;
+	if (!c.row.decision.waits)
+		question = change_ask_secrets(&c, r);
+	if (!c.row.decision.waits && !question && !doc_get(r->args, "nonce"))
+		question = change_ask_permits(core, &c);
+	if (question)
+		req_answer(r, question);
+	else if (change_store_approval(core, &c, r, e))
+		return -1;
+	else if (c.row.decision.waits)
+		change_answer(r, &c.row);
+	else
+		change_run_start(core, &c, r);
+	return 0;
+}
+
+/* ---- withdraw, reject ---- */
+
+/* An agent under an operator's uid does not own what the operator proposed. */
+static bool is_own(const struct proposal_row *row, const struct req *r)
+{
+	return row->proposer_uid == r->uid && !(r->lowered && str_eq(row->p.proposer, r->user));
+}
+
+/* Set the state and the decision in one transaction, because the proposer may be watching. */
+static int store_closed(const struct req *r, struct proposal_row *row, enum proposal_state to,
+	const char *reason, struct err *e)
+{
+	struct store *store = r->core->store;
+
+	if (store_begin(store, e))
+		return -1;
+	if (to == PROPOSAL_REJECTED) {
+		decision_finish(&row->decision);
+		row->decision = (struct decision){.by = xstrdup(r->user),
+			.uid = r->uid,
+			.at_ms = clock_wall(r->core->clock),
+			.rejected = true,
+			.reason = xstrdup(reason)};
+	}
+	if (store_put_proposal(store, row, e) ||
+		store_set_proposal_state(store, row->p.id, row->p.state, to, reason, e) ||
+		(to == PROPOSAL_REJECTED && auto_note_rejection(r->core, row->p.id, e))) {
+		store_rollback(store);
+		return -1;
+	}
+	row->p.state = to;
+	str_set(&row->p.note, reason);
+	return store_commit(store, e);
+}
+
+/* Close a proposal that has not been applied. */
+static int close_proposal(struct req *r, enum proposal_state to, struct err *e)
+{
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+	CLEANUP(commit_result_finish) struct commit_result note = {0};
+	const char *id = req_str(r, "id", e), *reason = doc_get_str(r->args, "reason", NULL);
+	const struct snap_proposal *p = &row.p;
+	struct doc *detail;
+
+	if (!id)
+		return -1;
+	if (to == PROPOSAL_REJECTED && str_empty(reason))
+		return err_set(
+			e, ERR_INPUT, "give a reason for the rejection: the proposer reads it");
+	if (reason && strlen(reason) > REASON_MAX)
+		return err_set(e, ERR_LIMIT, "a reason may have at most %d bytes", REASON_MAX);
+	if (store_get_proposal(r->core->store, id, &row, e))
+		return -1;
+	if (to == PROPOSAL_WITHDRAWN && !is_own(&row, r))
+		return err_set(e, ERR_REFUSED, "%s is %s's; only its proposer can withdraw it", id,
+			p->proposer);
+	if (p->state == PROPOSAL_HELD || p->state == PROPOSAL_APPROVED)
+		return err_set(e, ERR_CONFLICT, "%s is %s", id, proposal_state_name(p->state));
+	if (to == PROPOSAL_REJECTED && doc_get_bool(r->args, "note", false) &&
+		rejections_keep_reason(&note, r, id, reason, e))
+		return -1;
+	if (note.offer) {
+		commit_answer(r, &note);
+		return 0;
+	}
+	if (store_closed(r, &row, to, reason, e))
+		return -1;
+	detail = doc_new_map();
+	doc_set_str(detail, "reason", reason);
+	if (req_audit(r, proposal_state_name(to), id, detail, e))
+		return -1;
+	change_answer(r, &row);
+	return 0;
+}
+
+/* {id, reason?} -> as change_answer */
+int handle_withdraw(struct req *r, struct err *e)
+{
+	return close_proposal(r, PROPOSAL_WITHDRAWN, e);
+}
+
+/* {id, reason, note?} -> as change_answer. With `note`, also commit the reason as a note. */
+int handle_reject(struct req *r, struct err *e)
+{
+	return close_proposal(r, PROPOSAL_REJECTED, e);
+}
+
+/* ---- resolve, commit ---- */
+
+/* {id, reason, rollback?} -> as change_answer. Resolve an interrupted or held change. */
+int handle_resolve(struct req *r, struct err *e)
+{
+	CLEANUP(change_finish) struct change c = {0};
+	const char *id = req_str(r, "id", e), *reason = id ? req_str(r, "reason", e) : NULL;
+	bool rollback = doc_get_bool(r->args, "rollback", false);
+
+	if (!reason || change_load(r->core, id, &c, e))
+		return -1;
+	if (c.row.p.state != PROPOSAL_INTERRUPTED && c.row.p.state != PROPOSAL_HELD)
+		return err_set(e, ERR_CONFLICT, "%s is %s: there is nothing to resolve", id,
+			proposal_state_name(c.row.p.state));
+	if (binding_check_size(&c, e))
+		return -1;
+	/* A job is undone by the copy of the runner that started it. */
+	if (rollback && proposal_check_rollback(&c.p, e))
+		return err_set(e, ERR_INPUT,
+			"%s is from an earlier version, which would also roll back steps that "
+			"never "
+			"began: roll it back by hand, then resolve it without a rollback",
+			id);
+	change_run_resolve(r->core, &c, rollback, reason, r);
+	return 0;
+}
+
+/* Only a change that has ended is recorded: git must not hold the record of one that may still be
+ * approved again. */
+static bool may_commit(const struct snap_proposal *p)
+{
+	return proposal_state_needs_record(p->state) && str_empty(p->commit);
+}
+
+/* {id} -> as change_answer. Try again to commit the record of a change. */
+int handle_commit(struct req *r, struct err *e)
+{
+	CLEANUP(change_finish) struct change c = {0};
+	struct doc *offer = NULL;
+	const char *id = req_str(r, "id", e);
+
+	if (!id || change_load(r->core, id, &c, e))
+		return -1;
+	if (!may_commit(&c.row.p))
+		return err_set(e, ERR_CONFLICT, "%s is %s: there is nothing to commit", id,
+			proposal_state_name(c.row.p.state));
+	if (change_commit(r->core, &c, r, &offer, e))
+		return -1;
+	if (offer)
+		req_answer(r, offer);
+	else
+		change_answer(r, &c.row);
+	return 0;
+}
+
+/* ---- upkeep: at startup and every minute ---- */
+
+static void log_failure(const struct server_core *core, const char *id, int rc, const struct err *e)
+{
+	if (rc)
+		log_line(core->log, LOG_LEVEL_ERROR, "%s: %s", id, e->msg);
+}
+
+static void set_state(struct server_core *core, const struct snap_proposal *p,
+	enum proposal_state to, const char *note)
+{
+	struct err e = {0};
+	int rc = store_set_proposal_state(core->store, p->id, p->state, to, note, &e);
+
+	if (rc == 0)
+		rc = core_audit(core, proposal_state_name(to), p->id, NULL, &e);
+	log_failure(core, p->id, rc, &e);
+}
+
+/* Retry the commit, or ask the hosts how far the change has come. */
+static void resume(struct server_core *core, const struct snap_proposal *p)
+{
+	CLEANUP(change_finish) struct change c = {0};
+	struct err e = {0};
+	int rc;
+
+	if (changes_of(core)->run || !core->estate)
+		return;
+	rc = change_load(core, p->id, &c, &e) ? -1 : binding_check_size(&c, &e);
+	if (rc == 0 && p->unrecorded)
+		/* A commit that waits for its approver's signature is no failure. */
+		rc = change_commit(core, &c, NULL, NULL, &e) && !change_is_unsigned(&c.row) ? -1
+											    : 0;
+	else if (rc == 0)
+		change_run_resume(core, &c);
+	log_failure(core, p->id, rc, &e);
+}
+
+/* A proposal can be in a state of a running change although none runs: the server was killed, or a
+ * full disk kept the run from storing how it ended. */
+static void check_proposal(struct server_core *core, const struct snap_proposal *p)
+{
+	bool expired = clock_wall(core->clock) >= p->expires_ms;
+
+	if ((p->state == PROPOSAL_PROPOSED || p->state == PROPOSAL_OUTDATED) && expired)
+		set_state(core, p, PROPOSAL_EXPIRED, NULL);
+	else if (p->unrecorded)
+		resume(core, p);
+	else if (changes_of(core)->run)
+		return;
+	else if (p->state == PROPOSAL_APPROVED)
+		set_state(core, p, PROPOSAL_OUTDATED,
+			"the server stopped before anything was applied: review it and approve it "
+			"again");
+	else if (p->state == PROPOSAL_APPLYING || p->state == PROPOSAL_APPLIED ||
+		 p->state == PROPOSAL_FAILED || waves_passed(p->state))
+		resume(core, p);
+}
+
+static void upkeep(void *arg)
+{
+	struct server_core *core = arg;
+	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
+	struct err e = {0};
+
+	if (reader_update(core->reader, &snap, 0, &e)) /* without findings */
+		log_line(core->log, LOG_LEVEL_ERROR, "%s", e.msg);
+	for (size_t i = 0; snap && i < snap->proposal_count; i++)
+		check_proposal(core, &snap->proposals[i]);
+	if (change_drop_plans(core, &e))
+		log_line(core->log, LOG_LEVEL_ERROR, "%s", e.msg);
+	remote_upkeep(core);
+	changes_of(core)->upkeep = loop_timer_add(core->loop, UPKEEP_MS, upkeep, core);
+}
+
+void changes_start(struct server_core *core)
+{
+	upkeep(core);
+}

@@ -1,0 +1,201 @@
+/* When an auto rule is eligible, and when it stops. Only a new promotion ends a stop. The functions
+ * that detect a stop return its reason on the heap, or NULL. */
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/clock.h"
+#include "base/mem.h"
+#include "server/change/eligibility/eligibility.h"
+#include "server/change/policy/internal.h"
+#include "base/codec/doc.h"
+#include "config/estate.h"
+#include "model/fleet/as_root.h"
+
+#define ABSENCE_MS (7 * AUTO_DAY_MS)
+#define CLOCK_STEP_MS 60000 /* how far time synchronisation may set the clock back */
+
+/* Findings do not name their cluster, so a weak one stops the rules of all hosts. */
+static char *cluster_stop(const struct autonomy *a)
+{
+	bool exists = false, known = false;
+
+	for (size_t i = 0; i < a->snap->host_count; i++) {
+		const struct finding *f =
+			snapshot_finding(a->snap, a->snap->hosts[i].name, "quorum");
+		struct decide_host h = {0};
+
+		if (!f || f->condition == CONDITION_NOT_CHECKED)
+			continue;
+		change_read_quorum(&h, f, a->now_ms);
+		if (h.spare >= 0 && h.spare < h.votes)
+			return xstrdup("too much is broken: the cluster survives no further loss");
+		exists = true;
+		known = known || h.spare >= 0;
+	}
+	return exists && !known ? xstrdup("too much is broken: the cluster's votes are unknown")
+				: NULL;
+}
+
+static char *estate_stop(const struct autonomy *a)
+{
+	size_t broken = a->snap->states[FINDING_CRIT] + a->snap->states[FINDING_UNREACHABLE];
+
+	if (!a->snap->agent_separated)
+		return xstrdup("agent not separated: it could approve its own proposals");
+	if (broken > 2 && broken * 5 > a->snap->host_count)
+		return xasprintf("too much is broken: %zu of %zu hosts are crit or unreachable",
+			broken, a->snap->host_count);
+	return cluster_stop(a);
+}
+
+static char *basis_stop(const struct autonomy *a, const struct auto_rule *k, const char *before)
+{
+	static const char *const parts[BASIS_PARTS] = {"reference", "check", "runbook", "boundary"};
+	CLEANUP_FREE char *now = auto_rule_basis(a, k), *names = NULL;
+	CLEANUP(strs_finish) struct strs changed = {0};
+
+	for (size_t i = 0; i < BASIS_PARTS; i++)
+		if (strlen(before) != strlen(now) ||
+			memcmp(before + i * BASIS_DIGITS, now + i * BASIS_DIGITS, BASIS_DIGITS))
+			strs_add(&changed, parts[i]);
+	names = strs_join(&changed, ", ");
+	/* All parts differ when a host joins or leaves the group. */
+	return changed.n ? xasprintf("%s changed since it was promoted",
+				   changed.n == BASIS_PARTS ? "hosts" : names)
+			 : NULL;
+}
+
+static char *grant_stop(const struct autonomy *a, const struct auto_rule *k)
+{
+	static const char *const mishaps[MISHAP_COUNT] = {
+		[MISHAP_REJECTED] = "rejected",
+		[MISHAP_CORRECTED] = "corrected",
+		[MISHAP_FAILED] = "failed",
+		[MISHAP_BACK] = "back within 24 h",
+	};
+	const struct auto_record *r = &k->record;
+	char *why;
+
+	if (!k->in_policy)
+		return xstrdup("removed from policy.yml");
+	if (as_root_object(k->object))
+		return xstrdup("as good as root: remove the rule from policy.yml");
+	if ((why = basis_stop(a, k, k->grant->basis)))
+		return why;
+	if (r->last_case && (r->last_ms >= k->grant->at_ms || !r->streak))
+		return xasprintf("%s: %s on %s", mishaps[r->last], r->last_case->proposal,
+			r->last_case->host);
+	if (a->now_ms >= k->in_policy->expires_ms)
+		return xstrdup("expired");
+	if (a->now_ms - k->grant->at_ms >= AUTO_TERM_MS)
+		return xstrdup("expired: a promotion lasts 90 days at most");
+	if (a->now_ms < k->grant->at_ms - CLOCK_STEP_MS)
+		return xstrdup("clock set back");
+	if (a->now_ms - store_operator_seen(a->core->store) >= ABSENCE_MS)
+		return xstrdup("no operator seen for 7 days");
+	return estate_stop(a);
+}
+
+/* `host` NULL counts all hosts of the auto rule. */
+static char *budget_stop(const struct autonomy *a, const struct auto_rule *k,
+	const struct budget *b, const char *host)
+{
+	char period[AGE_MAX];
+	int used = 0;
+
+	for (size_t i = 0; i < a->history.case_count; i++) {
+		const struct auto_case *c = &a->history.cases[i];
+
+		used += c->kind == CASE_AUTOMATIC && c->at_ms > a->now_ms - b->in_ms &&
+			auto_rule_has_case(a, k, c) && (!host || str_eq(c->host, host));
+	}
+	if (used < b->changes)
+		return NULL;
+	age_format(period, b->in_ms);
+	return xasprintf("budget used up: %d in %s on %s", used, period, host ? host : "all hosts");
+}
+
+char *auto_over_budget(const struct autonomy *a, const struct auto_rule *k, const char *host)
+{
+	char *why = budget_stop(a, k, &k->in_policy->all, NULL);
+
+	return why ? why : budget_stop(a, k, &k->in_policy->host, host);
+}
+
+const char *auto_stopped(const struct auto_rule *k)
+{
+	return k->grant ? k->grant->stop : "not promoted on this server";
+}
+
+int auto_stop(struct autonomy *a, struct auto_rule *k, char *why, struct err *e)
+{
+	struct doc *detail;
+
+	free(k->grant->stop);
+	k->grant->stop = why;
+	if (store_stop_grants(a->core->store, k->grant->proposal, why, e))
+		return -1;
+	detail = doc_new_map();
+	doc_set_str(detail, "reason", why);
+	return core_audit(a->core, "auto-stopped", k->name, detail, e);
+}
+
+int autonomy_update(struct autonomy *a, struct server_core *core, struct err *e)
+{
+	if (autonomy_load(a, core, e))
+		return -1;
+	for (size_t i = 0; i < a->rule_count; i++) {
+		struct auto_rule *k = &a->rules[i];
+		char *why = auto_stopped(k) ? NULL : grant_stop(a, k);
+
+		if (why && auto_stop(a, k, why, e))
+			return -1;
+	}
+	return 0;
+}
+
+char *auto_not_eligible(const struct autonomy *a, const struct auto_rule *k)
+{
+	const struct policy *p = a->core->estate->policy;
+	const struct auto_record *r = &k->record;
+	char *why = estate_stop(a);
+
+	if (why || (r->streak >= p->eligible_decisions &&
+			   r->streak_ms >= p->eligible_days * AUTO_DAY_MS))
+		return why;
+	return xasprintf("%d of %d clean decisions, over %d of %d days", r->streak,
+		(int)p->eligible_decisions, (int)(r->streak_ms / AUTO_DAY_MS),
+		(int)p->eligible_days);
+}
+
+static int judge_grant(
+	struct verdict *v, struct server_core *core, const struct auto_grant *g, struct err *e)
+{
+	CLEANUP(autonomy_finish) struct autonomy a = {0};
+	int rc = autonomy_load(&a, core, e);
+	const struct auto_rule *k = rc ? NULL : auto_rule_find(&a, g->rule_name);
+	CLEANUP_FREE char *why = xstrdup(k ? g->stop : "its auto rule no longer exists");
+
+	if (!why)
+		why = basis_stop(&a, k, g->basis);
+	if (!why)
+		why = auto_not_eligible(&a, k);
+	if (why)
+		raise_action(v, ACTION_FORBID, "no longer eligible", why);
+	str_set(&v->confirm, "auto");
+	return rc;
+}
+
+int auto_judge_promotion(struct verdict *v, struct server_core *core, const char *id, struct err *e)
+{
+	struct auto_history h;
+	int rc = store_auto_history(core->store, INT64_MAX, &h, e);
+
+	for (size_t i = 0; rc == 0 && i < h.grant_count; i++)
+		if (str_eq(h.grants[i].proposal, id))
+			rc = judge_grant(v, core, &h.grants[i], e);
+	auto_history_finish(&h);
+	return rc;
+}

@@ -1,0 +1,19 @@
+/*
+ * The output of a change's commands can hold any secret, so it stays out of the store and git. The
+ * server keeps it in a file beside the plan. Operators fetch it from there, and can release it to
+ * the agent by answering a question.
+ */
+#ifndef OPSDECK_CHANGE_INSPECT_HELD_H
+#define OPSDECK_CHANGE_INSPECT_HELD_H
+
+#include "server/change/state/state.h"
+
+/* Store a step run, and keep its `held` output; beyond 1 MiB for one change, that is dropped. Fails
+ * if the store or the file cannot be written. */
+int held_put_step(const struct server_core *core, const struct snap_proposal *p,
+	const struct step_run *step, struct err *e) WARN_UNUSED;
+/* [{phase, index, host, title, state, output}], in order; empty if nothing is kept. The caller
+ * frees it. */
+struct doc *held_read(const struct server_core *core, const struct snap_proposal *p);
+
+#endif

@@ -1,0 +1,20 @@
+/*
+ * A question asks an operator for what an agent cannot inspect: the output of a command, the text
+ * of a private file, or the output of a change. It waits among the proposals, and is reviewed,
+ * approved, rejected and withdrawn by the same requests. But it changes nothing, and is not
+ * committed.
+ *
+ * A command is approved twice: first to run it, then to release its output. Until the release, the
+ * answer is in a file that only the server can read, and not even its hash is in the store.
+ */
+#ifndef OPSDECK_CHANGE_INSPECT_QUESTION_H
+#define OPSDECK_CHANGE_INSPECT_QUESTION_H
+
+#include "server/state/core.h"
+
+/* True if the argument `id` of the request names a question. */
+bool question_is_named(const struct req *r);
+/* The handlers of `review` and `approve` for such a request. An approval needs no reason. */
+req_handler question_review, question_approve;
+
+#endif

@@ -1,0 +1,48 @@
+#include "config.h"
+
+#include "base/mem.h"
+#include "server/change/apply/jobs.h"
+#include "server/change/policy/internal.h"
+#include "config/runner/boundary.h"
+
+/* Why the step is outside, and what would bring it inside. Heap. */
+static char *explain_outside(const struct host *h, const struct step *s, const struct catalogue *c)
+{
+	CLEANUP_FREE char *words = step_words(s), *line = xasprintf("may %s", words);
+
+	if (!boundary_could_allow(h, s))
+		return xasprintf("no line can allow `%s` on %s", words, h->name);
+	if (boundary_line_as_root(line, c))
+		return xasprintf(
+			"%s has no line for `%s`; one would be as good as root", h->name, words);
+	return xasprintf("%s has no line for `%s`; to add one, propose the step {boundary: \"%s\", "
+			 "host: %s}",
+		h->name, words, line, h->name);
+}
+
+void judge_boundary(struct verdict *v, const struct decide_input *in)
+{
+	CLEANUP_FREE char *first = NULL;
+	size_t count = 0;
+	struct step s;
+
+	for (size_t i = 0; i < in->p->step_count + in->p->rollback_count; i++) {
+		const struct host *h = act_at(in->p, i, &s) ? fleet_host(in->fleet, s.host) : NULL;
+		enum permit permit = permit_for(h, &s);
+		struct strs *hosts =
+			permit == PERMIT_SERVER ? &v->permit_by_server : &v->permit_by_approver;
+
+		if (permit == PERMIT_NONE)
+			continue;
+		if (!count++)
+			first = explain_outside(h, &s, in->catalogue);
+		strs_add_once(hosts, h->name);
+	}
+	if (count)
+		v->outside = count == 1 ? xstrdup(first)
+					: xasprintf("%zu steps; the first: %s", count, first);
+	strs_addf(&v->explain, "boundary: %s%s", count ? "typed, outside: " : "no step is outside",
+		count ? v->outside : "");
+	if (count)
+		raise_action(v, ACTION_TYPED, "built in", "it needs a permit");
+}

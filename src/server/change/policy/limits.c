@@ -1,0 +1,271 @@
+#include "config.h"
+
+#include "base/clock.h"
+#include "base/mem.h"
+#include "server/change/apply/waves.h"
+#include "server/change/policy/internal.h"
+#include "config/proposal/proposal.h"
+#include "config/proposal/review.h"
+#include "model/fleet/hours.h"
+
+/* The hosts of all steps that the limit is about. False if there is no such step. */
+static bool hosts_in_scope(
+	struct strs *hosts, const struct policy_limit *l, const struct decide_input *in)
+{
+	bool any = false;
+
+	for (size_t i = 0; i < act_count(in->p); i++) {
+		struct step s;
+		CLEANUP_FREE char *why = NULL;
+
+		if (!act_at(in->p, i, &s))
+			continue;
+		why = scope_mismatch(&l->scope, in, &s);
+		if (!why && s.host && !strs_has(hosts, s.host))
+			strs_add(hosts, s.host);
+		any = any || !why;
+	}
+	return any;
+}
+
+/* Each returns why the limit does not hold (heap), or NULL. */
+
+static char *check_window(const struct policy_limit *l, const struct decide_input *in)
+{
+	CLEANUP_FREE char *hours = NULL;
+
+	if (!l->window.n || hours_any_contain(&l->window, in->week_minute))
+		return NULL;
+	hours = strs_join(&l->window, ", ");
+	return xasprintf("changes are made %s only", hours);
+}
+
+/* `host` NULL counts the changes of all hosts. */
+static char *check_budget(const struct budget *b, const struct decide_input *in, const char *host)
+{
+	int64_t since = in->now_ms - b->in_ms, oldest = in->now_ms;
+	char period[AGE_MAX], wait[AGE_MAX];
+	int n = 0;
+
+	for (size_t i = 0; b->changes && i < in->applied_count; i++) {
+		const struct applied_change *c = &in->applied[i];
+
+		if (c->at_ms <= since || (host && !strs_has(&c->hosts, host)))
+			continue;
+		n++;
+		if (c->at_ms < oldest)
+			oldest = c->at_ms;
+	}
+	if (!b->changes || n < b->changes)
+		return NULL;
+	age_format(period, b->in_ms);
+	age_format(wait, oldest - since);
+	return xasprintf("%s had %d change%s in the last %s, and %d %s allowed: wait %s",
+		host ? host : "the estate", n, n == 1 ? "" : "s", period, b->changes,
+		b->changes == 1 ? "is" : "are", wait);
+}
+
+static const struct decide_host *facts_of(const struct decide_input *in, const char *host)
+{
+	for (size_t i = 0; i < in->host_count; i++)
+		if (str_eq(in->hosts[i].host, host))
+			return &in->hosts[i];
+	return NULL;
+}
+
+static char *check_backup(int64_t limit_ms, const struct decide_input *in, const char *host)
+{
+	const struct decide_host *h = facts_of(in, host);
+	char age[AGE_MAX], limit[AGE_MAX];
+
+	if (!limit_ms || (h && h->backup_age_ms >= 0 && h->backup_age_ms <= limit_ms))
+		return NULL;
+	age_format(limit, limit_ms);
+	if (!h || h->backup_age_ms < 0)
+		return xasprintf(
+			"the checks do not show that all backups of %s are from the last %s", host,
+			limit);
+	age_format(age, h->backup_age_ms);
+	return xasprintf("the last backup of %s is %s old, and %s are allowed", host, age, limit);
+}
+
+/* Findings do not name their cluster, so this counts all members as one cluster. */
+static int votes_of(const struct decide_input *in, const struct strs *hosts)
+{
+	int votes = 0;
+
+	for (size_t i = 0; i < in->host_count; i++)
+		if (in->hosts[i].in_cluster && strs_has(hosts, in->hosts[i].host))
+			votes += in->hosts[i].votes;
+	return votes;
+}
+
+/* True if the cluster can spare this host, but the order of the steps takes others with it. */
+static bool takes_too_many(
+	int keep, const struct decide_input *in, const struct strs *hosts, const char *host)
+{
+	const struct decide_host *h = facts_of(in, host);
+
+	return keep >= 0 && h && h->in_cluster && !h->is_out && h->spare - h->votes >= keep &&
+	       waves_keep_order(in->p) && h->spare - votes_of(in, hosts) < keep;
+}
+
+/* A host that is changed may have to leave its cluster for a while. */
+static char *check_quorum(
+	int keep, const struct decide_input *in, const struct strs *hosts, const char *host)
+{
+	const struct decide_host *h = facts_of(in, host);
+
+	if (keep < 0 || !h || !h->in_cluster || h->is_out)
+		return NULL;
+	if (h->spare < 0)
+		return xasprintf("no check says how many votes the cluster of %s has: see its "
+				 "check quorum, or wait until that has run",
+			host);
+	if (takes_too_many(keep, in, hosts, host))
+		return xasprintf("the cluster of %s cannot spare all of these hosts at once: "
+				 "write the steps of each host together",
+			host);
+	if (h->spare - h->votes >= keep)
+		return NULL;
+	if (h->spare < h->votes)
+		return xasprintf("without %s its cluster would stop", host);
+	return xasprintf("without %s its cluster could lose %d more vote%s, and must keep %d", host,
+		h->spare - h->votes, h->spare - h->votes == 1 ? "" : "s", keep);
+}
+
+static char *check_limit(
+	const struct policy_limit *l, const struct decide_input *in, const struct strs *hosts)
+{
+	char *why = check_window(l, in);
+
+	if (!why && l->runbook && str_empty(in->p->runbook))
+		why = xstrdup("it needs a runbook, and the proposal names none");
+	if (!why)
+		why = check_budget(&l->all, in, NULL);
+	for (size_t i = 0; !why && i < hosts->n; i++) {
+		why = check_budget(&l->host, in, hosts->v[i]);
+		if (!why)
+			why = check_backup(l->fresh_backup_ms, in, hosts->v[i]);
+		if (!why)
+			why = check_quorum(l->keep_quorum, in, hosts, hosts->v[i]);
+	}
+	return why;
+}
+
+void judge_limits(struct verdict *v, const struct decide_input *in)
+{
+	for (size_t i = 0; in->policy && i < in->policy->limit_count; i++) {
+		const struct policy_limit *l = &in->policy->limits[i];
+		CLEANUP_FREE char *name = xasprintf("limit %zu: %s", i + 1, l->name);
+		CLEANUP(strs_finish) struct strs hosts = {0};
+		bool concerned = hosts_in_scope(&hosts, l, in);
+		CLEANUP_FREE char *why = concerned ? check_limit(l, in, &hosts) : NULL;
+
+		strs_addf(&v->explain, "%s: %s%s", name,
+			!concerned ? "not about this change"
+			: why	   ? "refuses, "
+				   : "holds",
+			why ? why : "");
+		v->is_final = v->is_final || (concerned && l->runbook && str_empty(in->p->runbook));
+		for (size_t k = 0; k < hosts.n; k++)
+			v->is_final = v->is_final ||
+				      takes_too_many(l->keep_quorum, in, &hosts, hosts.v[k]);
+		if (why)
+			raise_action(v, ACTION_FORBID, name, why);
+	}
+}
+
+char *decide_quorum(const struct decide_input *in)
+{
+	char *why = NULL;
+
+	for (size_t i = 0; i < in->policy->limit_count; i++) {
+		const struct policy_limit *l = &in->policy->limits[i];
+		CLEANUP(strs_finish) struct strs hosts = {0};
+
+		hosts_in_scope(&hosts, l, in);
+		for (size_t k = 0; !why && k < hosts.n; k++)
+			why = check_quorum(l->keep_quorum, in, &hosts, hosts.v[k]);
+	}
+	return why;
+}
+
+/* ---- the risks ---- */
+
+/* The smallest margin at any time of the change; nothing if no host is in a cluster. */
+static void add_margin(struct review *out, const struct decide_input *in, const struct strs *hosts)
+{
+	const struct decide_host *worst = NULL;
+	bool together = waves_keep_order(in->p);
+	const char *who;
+	int margin = 0;
+
+	for (size_t i = 0; i < hosts->n; i++) {
+		const struct decide_host *h = facts_of(in, hosts->v[i]);
+		int left;
+
+		if (!h || !h->in_cluster)
+			continue;
+		if (h->spare < 0) {
+			review_add_risk(out, h->is_out ? FINDING_CRIT : FINDING_WARN,
+				h->is_out ? "%s has NO QUORUM already"
+					  : "quorum margin of %s unknown",
+				h->host);
+			return;
+		}
+		left = h->spare - (together ? votes_of(in, hosts) : h->votes);
+		if (!worst || left < margin) {
+			worst = h;
+			margin = left;
+		}
+	}
+	if (!worst)
+		return;
+	who = together && hosts->n > 1 ? "these hosts" : worst->host;
+	if (margin < 0)
+		review_add_risk(
+			out, FINDING_CRIT, "quorum margin %d (LOST without %s)", worst->spare, who);
+	else
+		review_add_risk(out, margin ? FINDING_OK : FINDING_WARN,
+			"quorum margin %d (%d without %s)", worst->spare, margin, who);
+}
+
+/* The worst of the hosts. */
+static void add_backup(struct review *out, const struct decide_input *in, const struct strs *hosts)
+{
+	const struct decide_host *worst = NULL;
+	const char *lacking = NULL;
+	size_t unknown = 0;
+
+	for (size_t i = 0; i < hosts->n; i++) {
+		const struct decide_host *h = facts_of(in, hosts->v[i]);
+
+		if (!h || h->backup_age_ms < 0) {
+			if (!unknown++)
+				lacking = hosts->v[i];
+		} else if (!worst || h->backup_age_ms > worst->backup_age_ms) {
+			worst = h;
+		}
+	}
+	if (unknown > 1)
+		review_add_risk(out, FINDING_WARN, "no backup known of %s and %zu more", lacking,
+			unknown - 1);
+	else if (unknown)
+		review_add_risk(out, FINDING_WARN, "no backup known of %s", lacking);
+	if (unknown || !worst)
+		return;
+	review_add_risk(out, FINDING_OK, "newest backup%s under %lldh old",
+		hosts->n > 1 ? " of each host" : "",
+		(long long)(worst->backup_age_ms / 3600000 + 1));
+	review_last(out)->live = true;
+}
+
+void decide_risks(struct review *out, const struct decide_input *in)
+{
+	CLEANUP(strs_finish) struct strs hosts = {0};
+
+	proposal_changed_hosts(&hosts, in->p);
+	add_margin(out, in, &hosts);
+	add_backup(out, in, &hosts);
+}

@@ -1,0 +1,532 @@
+/* The first lines of a review. We write them from the plan; the proposer has no word in them. What
+ * is said of several hosts or steps is said once. */
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "server/change/apply/jobs.h"
+#include "server/change/policy/internal.h"
+#include "config/proposal/fold.h"
+#include "config/proposal/proposal.h"
+#include "config/proposal/review.h"
+#include "config/runner/boundary.h"
+
+#define NAMES_MAX 3 /* in a sentence; the steps have them all */
+
+const char *shown_with_tag(const char *line, const char *tag)
+{
+	return str_starts(line, tag) && line[strlen(tag)] == ' ' ? line + strlen(tag) + 1 : NULL;
+}
+
+/* ---- saying it once ---- */
+
+/* Texts in the order of their first use, each with the names of which it is said. */
+struct groups {
+	struct strs texts, *names;
+	size_t n, cap;
+};
+
+static void groups_finish(struct groups *g)
+{
+	for (size_t i = 0; i < g->n; i++)
+		strs_finish(&g->names[i]);
+	free(g->names);
+	strs_finish(&g->texts);
+}
+
+static void groups_add(struct groups *g, const char *text, const char *name)
+{
+	size_t i = 0;
+
+	while (i < g->n && !str_eq(g->texts.v[i], text))
+		i++;
+	if (i == g->n) {
+		strs_add(&g->texts, text);
+		*ARR_ADD(g->names, g->n, g->cap) = (struct strs){0};
+	}
+	strs_add_once(&g->names[i], name);
+}
+
+/* "a, b", or "a and 7 more". Heap. */
+static char *some_names(const struct strs *names)
+{
+	return names->n <= NAMES_MAX ? strs_join(names, ", ")
+				     : xasprintf("%s and %zu more", names->v[0], names->n - 1);
+}
+
+/* "a, b", or "all 8 hosts". Heap. */
+static char *host_names(const struct strs *hosts, const struct proposal *p)
+{
+	return hosts->n > NAMES_MAX && hosts->n == p->hosts.n ? xasprintf("all %zu hosts", hosts->n)
+							      : strs_join(hosts, ", ");
+}
+
+/* ---- what it does ---- */
+
+/* The words before the object of `s`, which act_at gave for `i`. Heap. */
+static char *verb_of(const struct decide_review *in, const struct step *s, size_t i)
+{
+	bool verifies = i >= in->p->step_count + in->p->rollback_count;
+	const struct step_kind *kind = catalogue_kind(in->catalogue, s->kind);
+	const struct host *h = in->fleet ? fleet_host(in->fleet, s->host) : NULL;
+	const char *words = kind ? strmap_get(&kind->does, s->verb) : NULL;
+
+	if (s->argv.n && h && !host_is_own_account(h))
+		words = verifies ? "run, without rights," : "run, as root,";
+	else if (!s->host)
+		words = step_removes(s) ? "remove" : *in->references->v[i] ? "change" : "create";
+	else if (step_is(s, KIND_FILE) && str_eq(s->verb, "write"))
+		words = in->targets[i].content			? "change"
+			: target_has(&in->targets[i], "absent") ? "create"
+								: "replace";
+	return words ? xstrdup(words) : xasprintf("%s the %s", s->verb, s->kind);
+}
+
+/* The whole command, in backquotes that it cannot close. Without them, its arguments could pass
+ * for the rest of our sentence. Heap. */
+static char *command_of(const struct step *s)
+{
+	CLEANUP(buf_finish) struct buf line = {0};
+	CLEANUP(strs_finish) struct strs script = {0};
+	struct buf quoted = {0};
+
+	if (step_script(s))
+		strs_split(&script, step_script(s), '\n');
+	else
+		shell_quote_argv(&line, &s->argv);
+	/* After a semicolon, a line would seem to be part of a comment that comes before it. */
+	for (size_t i = 0; i < script.n; i++) {
+		if (str_blank(script.v[i]))
+			continue;
+		if (line.len)
+			buf_addf(&line, " (line %zu) ", i + 1);
+		buf_adds(&line, script.v[i]);
+	}
+	buf_adds(&quoted, script.n ? "the script `" : "`");
+	for (const char *p = buf_str(&line); *p; p++) {
+		if (*p == '`')
+			buf_adds(&quoted, "<U+0060>");
+		else
+			buf_addc(&quoted, *p);
+	}
+	buf_addc(&quoted, '`');
+	return buf_take(&quoted);
+}
+
+/* The object with its params, which can decide what runs: the target of a link, for example. The id
+ * of a copy would tell the reader nothing. Heap. */
+static char *object_of(const struct step *s)
+{
+	struct buf text = {0};
+
+	if (s->argv.n)
+		return command_of(s);
+	buf_adds(&text, s->object);
+	for (size_t i = 0; i < s->params.keys.n; i++)
+		if (!str_eq(s->params.keys.v[i], "copy"))
+			buf_addf(&text, " %s=%s", s->params.keys.v[i], s->params.values.v[i]);
+	return buf_take(&text);
+}
+
+/* Only references may be left out: anything else can run, or decide what runs. Heap. */
+static char *object_names(const struct strs *objects, const char *host)
+{
+	for (size_t i = 0; i < objects->n; i++)
+		if (host || !str_starts(objects->v[i], "refs/"))
+			return strs_join(objects, ", ");
+	return some_names(objects);
+}
+
+/* Describe what act_at gives for `from` to `to` - 1 on a host, or with NULL in the ops repo. Heap;
+ * empty if there is nothing. */
+static char *steps_of(const struct decide_review *in, const char *host, size_t from, size_t to)
+{
+	CLEANUP(groups_finish) struct groups runs = {0};
+	CLEANUP_FREE char *last = NULL, *key = NULL;
+	struct buf text = {0};
+
+	/* Only neighbours are joined, to keep the order, and commands never. */
+	for (size_t i = from; i < to; i++) {
+		CLEANUP_FREE char *verb = NULL, *object = NULL;
+		struct step s;
+
+		if (!act_at(in->p, i, &s) || !str_eq(s.host, host))
+			continue;
+		verb = verb_of(in, &s, i);
+		if (!str_eq(verb, last) || s.argv.n) {
+			str_set(&last, verb);
+			free(key);
+			key = xasprintf("%zu %s", i, verb);
+		}
+		groups_add(&runs, key, object = object_of(&s));
+	}
+	for (size_t i = 0; i < runs.n; i++) {
+		CLEANUP_FREE char *objects = object_names(&runs.names[i], host);
+
+		buf_addf(&text, "%s%s %s",
+			!i		 ? ""
+			: i + 1 < runs.n ? "; "
+					 : ", then ",
+			strchr(runs.texts.v[i], ' ') + 1, objects);
+	}
+	return buf_take(&text);
+}
+
+static void add_does(
+	struct review *v, const struct decide_review *in, const char *when, size_t from, size_t to)
+{
+	CLEANUP(groups_finish) struct groups g = {0};
+	CLEANUP_FREE char *in_repo = steps_of(in, NULL, from, to);
+
+	for (size_t i = 0; i < in->p->hosts.n; i++) {
+		CLEANUP_FREE char *text = steps_of(in, in->p->hosts.v[i], from, to);
+
+		if (*text)
+			groups_add(&g, text, in->p->hosts.v[i]);
+	}
+	for (size_t i = 0; i < g.n; i++) {
+		CLEANUP_FREE char *hosts = host_names(&g.names[i], in->p);
+
+		review_add_key(v, "Does", SAFE_ASCII, "On %s%s: %s", hosts, when, g.texts.v[i]);
+	}
+	if (*in_repo)
+		review_add_key(v, "Does", SAFE_ASCII, "In the ops repo: %s", in_repo);
+}
+
+/* ---- findings ---- */
+
+static bool is_mended(const struct decide_review *in, const struct finding *f)
+{
+	CLEANUP_FREE char *name = xasprintf("%s %s", f->host, f->check);
+
+	return strs_has(in->mends, name);
+}
+
+static bool is_other_failure(const struct decide_review *in, const struct finding *f)
+{
+	return (f->state == FINDING_CRIT || f->state == FINDING_UNREACHABLE) &&
+	       !finding_is_silenced(f) && strs_has(&in->p->hosts, f->host) && !is_mended(in, f);
+}
+
+/* Name the worst of the findings that `wanted` picks, and count the others. */
+static void add_worst(struct review *v, const char *name, const struct decide_review *in,
+	bool (*wanted)(const struct decide_review *, const struct finding *))
+{
+	const struct finding *worst = NULL;
+	CLEANUP(buf_finish) struct buf more = {0};
+	size_t count = 0;
+
+	for (size_t i = 0; in->snap && i < in->snap->finding_count; i++) {
+		const struct finding *f = &in->snap->findings[i];
+
+		if (f->state == FINDING_OK || !wanted(in, f))
+			continue;
+		count++;
+		if (!worst || finding_state_rank(f->state) > finding_state_rank(worst->state))
+			worst = f;
+	}
+	if (!worst)
+		return;
+	if (count > 1)
+		buf_addf(&more, " (and %zu more finding%s)", count - 1, count > 2 ? "s" : "");
+	review_add_key(v, name, SAFE_TEXT, "%s %s: %s%s", worst->host, worst->check,
+		worst->summary ? worst->summary : "", buf_str(&more));
+	review_last(v)->state = worst->state;
+	review_last(v)->live = true;
+}
+
+/* ---- risks ---- */
+
+static void add_rights(struct review *v, const struct decide_review *in)
+{
+	CLEANUP(groups_finish) struct groups g = {0};
+	CLEANUP_FREE char *hosts = host_names(&in->verdict->permit_by_approver, in->p);
+
+	for (size_t i = 0; i < in->verdict->risks.n; i++) {
+		const char *risk = in->verdict->risks.v[i];
+		CLEANUP_FREE char *reason = xstrndup(risk, strcspn(risk, "\t"));
+
+		groups_add(&g, reason, risk + strlen(reason) + 1);
+	}
+	for (size_t i = 0; i < act_count(in->p); i++) {
+		struct step s;
+		const char *mode = act_at(in->p, i, &s) && step_changes_path(&s)
+					   ? strmap_get(&s.params, "mode")
+					   : NULL;
+
+		if (mode && (strtol(mode, NULL, 8) & S_IWOTH))
+			groups_add(&g, "EVERYBODY on the host can then write to it", s.object);
+	}
+	for (size_t i = 0; i < g.n; i++) {
+		CLEANUP_FREE char *objects = some_names(&g.names[i]);
+
+		review_add_risk(v, FINDING_WARN, "%s: %s", objects, g.texts.v[i]);
+	}
+	if (*hosts)
+		review_add_risk(
+			v, FINDING_WARN, "it uses YOUR OWN LOGIN and sudo, once, on %s", hosts);
+}
+
+/* The lines that a step adds to a boundary. The others are left empty, to keep the numbers. */
+static void add_wide_lines(struct review *v, const struct decide_review *in, const struct step *s)
+{
+	const struct host *h = fleet_host(in->fleet, s->object + strlen(BOUNDARY_FOLDER));
+	CLEANUP(strs_finish) struct strs old = {0}, lines = {0}, warnings = {0};
+	CLEANUP(buf_finish) struct buf added = {0};
+
+	strs_split(&old, h && h->boundary ? h->boundary : "", '\n');
+	strs_split(&lines, s->content, '\n');
+	for (size_t i = 0; i < lines.n; i++)
+		buf_addf(&added, "%s\n", strs_has(&old, lines.v[i]) ? "" : lines.v[i]);
+	boundary_warnings(&warnings, buf_str(&added), s->object, in->catalogue);
+	for (size_t i = 0; i < warnings.n; i++)
+		review_add_risk(v, FINDING_CRIT, "%s", warnings.v[i]);
+}
+
+/* What protects against a lock-out on this host; NULL if no step there can cause one. Heap. */
+static char *lockout_text(const struct decide_review *in, const struct host *h)
+{
+	bool access = false, own = proposal_needs_own_login(in->p, h, in->targets);
+	const char *logins = h->transport != TRANSPORT_SSH ? NULL
+			     : own			   ? "opsdeck and you can log in again"
+				   : "opsdeck can log in again (your own login is not tried)";
+
+	for (size_t i = 0; i < in->p->step_count; i++) {
+		if (!in->targets[i].access || !str_eq(in->p->steps[i].host, h->name))
+			continue;
+		if (!step_has_timer(in->p, &in->p->steps[i], in->catalogue))
+			return xasprintf("NOTHING ROLLS BACK %s: add a rollback step",
+				in->p->steps[i].object);
+		access = true;
+	}
+	if (!access)
+		return NULL;
+	if (!logins)
+		return xstrdup(
+			"NO LOGIN IS TRIED on the server's own machine: keep a session open");
+	return xasprintf("rolls back by itself after %lld s, unless %s",
+		(long long)confirm_seconds(h), logins);
+}
+
+static void add_lockout(struct review *v, const struct decide_review *in)
+{
+	CLEANUP(groups_finish) struct groups g = {0};
+
+	for (size_t i = 0; i < in->p->hosts.n; i++) {
+		const struct host *h = fleet_host(in->fleet, in->p->hosts.v[i]);
+		CLEANUP_FREE char *text = h ? lockout_text(in, h) : NULL;
+
+		if (text)
+			groups_add(&g, text, h->name);
+	}
+	for (size_t i = 0; i < g.n; i++) {
+		CLEANUP_FREE char *hosts = host_names(&g.names[i], in->p);
+
+		review_add_risk(v, str_starts(g.texts.v[i], "NO") ? FINDING_CRIT : FINDING_WARN,
+			"lock-out on %s: %s", hosts, g.texts.v[i]);
+	}
+}
+
+/* They may be on a later screen. */
+static void count_warnings(
+	struct review *v, const struct decide_review *in, const struct review *steps)
+{
+	CLEANUP(strs_finish) struct strs texts = {0};
+
+	if (in->warnings)
+		strs_copy(&texts, in->warnings);
+	for (size_t i = 0; i < steps->line_count && texts.n < 100; i++)
+		if (steps->lines[i].kind == REVIEW_WARN && !strs_has(&texts, steps->lines[i].text))
+			strs_add(&texts, steps->lines[i].text);
+	if (texts.n)
+		review_add_risk(v, FINDING_WARN, "read the warning%s marked ! below",
+			texts.n > 1 ? "s" : "");
+}
+
+static void add_risks(struct review *v, const struct decide_review *in, const struct review *steps)
+{
+	static const enum finding_state worst_first[] = {FINDING_CRIT, FINDING_WARN, FINDING_OK};
+	CLEANUP(review_finish) struct review risks = {0};
+
+	add_lockout(&risks, in);
+	add_rights(&risks, in);
+	/* The host is not asked about them, since the state that they will find does not exist yet.
+	 */
+	if (in->p->rollback_count)
+		review_add_risk(&risks, FINDING_WARN,
+			"rollback steps are not checked for a lock-out, and are final");
+	for (const struct step *s = in->p->steps; s && s < in->p->steps + in->p->step_count; s++)
+		if (step_is(s, KIND_REFERENCE) && s->content &&
+			str_starts(s->object, BOUNDARY_FOLDER))
+			add_wide_lines(&risks, in, s);
+	count_warnings(&risks, in, steps);
+	for (size_t i = 0; in->risks && i < in->risks->line_count; i++)
+		review_copy_line(&risks, &in->risks->lines[i]);
+	for (size_t k = 0; k < sizeof worst_first / sizeof *worst_first; k++)
+		for (size_t i = 0; i < risks.line_count; i++)
+			if (risks.lines[i].state == worst_first[k])
+				review_copy_line(v, &risks.lines[i]);
+}
+
+/* ---- how it is checked ---- */
+
+/* The entry without its host. Heap. */
+static char *verify_text(const struct decide_review *in, const struct verify *c)
+{
+	struct patience patience = verify_patience(c, in->fleet, in->catalogue);
+	CLEANUP_FREE char *lines = strs_join(&c->lines, "`, `");
+	bool each_wave = in->waves && in->waves->n > 1 && !proposal_has_step_on(in->p, c->host);
+	const char *when = each_wave ? "after each wave, " : "";
+	CLEANUP(buf_finish) struct buf times = {0}, command = {0};
+
+	if (patience.within_ms)
+		buf_addf(&times, " within %lld s", (long long)patience.within_ms / 1000);
+	if (patience.stays_ms)
+		buf_addf(&times, ", and stay so for %lld s", (long long)patience.stays_ms / 1000);
+	if (c->lines.n)
+		return xasprintf(
+			"%s%s must have changed lines with `%s`%s; they become its reference", when,
+			c->check, lines, buf_str(&times));
+	if (c->kind == VERIFY_CHECK)
+		return xasprintf("%s%s must be ok%s", when, c->check, buf_str(&times));
+	shell_quote_argv(&command, &c->argv);
+	return xasprintf("%sthis command%s must succeed%s: %s", when,
+		times.len ? ", repeated," : "", buf_str(&times), buf_str(&command));
+}
+
+static void add_checked(struct review *v, const struct decide_review *in)
+{
+	const struct proposal *p = in->p;
+	CLEANUP(groups_finish) struct groups g = {0};
+
+	for (size_t i = 0; i < p->verify_count; i++) {
+		CLEANUP_FREE char *text = verify_text(in, &p->verify[i]);
+
+		groups_add(&g, text, p->verify[i].host);
+	}
+	for (size_t i = 0; i < p->hosts.n; i++)
+		if (proposal_is_unchecked(p, p->hosts.v[i]))
+			groups_add(
+				&g, "nothing but the exit status of the commands", p->hosts.v[i]);
+		else if (!proposal_verifies(p, p->hosts.v[i]) &&
+			 proposal_has_step_on(p, p->hosts.v[i]))
+			groups_add(&g, "only that each step succeeds", p->hosts.v[i]);
+	for (size_t i = 0; i < g.n; i++) {
+		CLEANUP_FREE char *hosts = host_names(&g.names[i], p);
+
+		review_add_key(v, "Checked", SAFE_ASCII, "On %s: %s", hosts, g.texts.v[i]);
+	}
+}
+
+/* ---- if that fails ---- */
+
+static void group_rollback(struct groups *g, const struct decide_review *in, size_t i)
+{
+	const struct step_kind *kind = catalogue_kind(in->catalogue, in->p->steps[i].kind);
+	CLEANUP(strs_finish) struct strs lines = {0};
+	CLEANUP_FREE char *index = xasprintf("%zu", i);
+	bool has_rollback = proposal_has_rollback_for(in->p, &in->p->steps[i]);
+
+	if (has_rollback)
+		groups_add(g, "if it has begun, its rollback steps run", index);
+	if (!kind || !kind->has_undo) {
+		if (!has_rollback)
+			groups_add(g, "NONE: it is not undone", index);
+		return;
+	}
+	strs_split(&lines, in->targets[i].show ? in->targets[i].show : "", '\n');
+	for (size_t k = 0; k < lines.n; k++)
+		if (shown_with_tag(lines.v[k], "rollback"))
+			groups_add(g, shown_with_tag(lines.v[k], "rollback"), index);
+}
+
+/* Append the object of these steps if that names exactly them, and otherwise their numbers. Append
+ * nothing for all steps. */
+static void name_steps(struct buf *out, const struct proposal *p, const struct strs *indices)
+{
+	CLEANUP_FREE size_t *numbers = xcalloc(indices->n, sizeof *numbers);
+	const char *object = p->steps[strtoul(indices->v[0], NULL, 10)].object;
+	size_t inside = 0, all = 0;
+
+	for (size_t i = 0; i < indices->n; i++) {
+		numbers[i] = strtoul(indices->v[i], NULL, 10) + 1;
+		inside += str_eq(p->steps[numbers[i] - 1].object, object);
+	}
+	for (size_t i = 0; i < p->step_count; i++)
+		all += str_eq(p->steps[i].object, object);
+	if (indices->n == p->step_count)
+		return;
+	if (inside == indices->n && all == inside) {
+		buf_adds(out, object);
+	} else {
+		buf_adds(out, indices->n > 1 ? "steps " : "step ");
+		fold_numbers(out, numbers, indices->n);
+	}
+	buf_adds(out, ": ");
+}
+
+static void add_rollback(struct review *v, const struct decide_review *in)
+{
+	CLEANUP(groups_finish) struct groups g = {0};
+
+	for (size_t i = 0; i < in->p->step_count; i++)
+		if (in->p->steps[i].host)
+			group_rollback(&g, in, i);
+	for (size_t i = 0; i < g.n; i++) {
+		CLEANUP(buf_finish) struct buf steps = {0};
+		const char *final = shown_with_tag(g.texts.v[i], "NONE:");
+
+		name_steps(&steps, in->p, &g.names[i]);
+		review_add_key(v, "Rollback", SAFE_ASCII, "%s%s%s", buf_str(&steps),
+			final ? "NO WAY BACK: " : "", final ? final : g.texts.v[i]);
+		review_last(v)->state = final ? FINDING_WARN : FINDING_OK;
+	}
+	if (in->waves && in->waves->n > 1)
+		review_add_key(v, "Waves", SAFE_ASCII,
+			"%zu, %s first; a failure rolls back its wave, and stops the rest",
+			in->waves->n, in->waves->v[0].v[0]);
+	else if (in->waves && in->waves->n && in->waves->v[0].n > 1)
+		review_add_key(v, "Waves", SAFE_ASCII,
+			"none: the steps go back and forth between hosts, so all run in this "
+			"order before any host is verified");
+}
+
+static void add_revert(struct review *v, const struct decide_review *in)
+{
+	CLEANUP(strs_finish) struct strs final = {0};
+	CLEANUP(buf_finish) struct buf steps = {0};
+
+	for (size_t i = 0; i < in->p->step_count; i++)
+		if (in->p->steps[i].host && !in->targets[i].revertible)
+			strs_addf(&final, "%zu", i);
+	if (!final.n)
+		return;
+	name_steps(&steps, in->p, &final);
+	review_add_key(v, "Revert", SAFE_ASCII, "%sit cannot be reverted later", buf_str(&steps));
+}
+
+void review_lead(struct review *v, const struct decide_review *in, const struct review *steps)
+{
+	const struct verdict *verdict = in->verdict;
+	size_t rollback_at = in->p->step_count, verify_at = rollback_at + in->p->rollback_count;
+
+	if (verdict->action == ACTION_FORBID) {
+		review_add_key(v, "Policy", SAFE_TEXT, "cannot be approved: %s (%s)",
+			verdict->reason ? verdict->reason : "see policy.yml", verdict->rule);
+		review_last(v)->state = FINDING_CRIT;
+	}
+	add_does(v, in, "", 0, rollback_at);
+	/* A proposer can make a change fail, so rollback steps matter as much as the others. */
+	add_does(v, in, ", if the change fails", rollback_at, verify_at);
+	add_does(v, in, ", to verify", verify_at, act_count(in->p));
+	add_worst(v, "For", in, is_mended);
+	add_risks(v, in, steps);
+	add_worst(v, "Already", in, is_other_failure);
+	add_checked(v, in);
+	add_rollback(v, in);
+	add_revert(v, in);
+}

@@ -1,0 +1,240 @@
+#include "config.h"
+
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/mem.h"
+#include "base/safe.h"
+#include "server/change/apply/waves.h"
+#include "server/change/policy/internal.h"
+#include "base/codec/doc.h"
+#include "base/codec/redact/private.h"
+#include "base/codec/redact/redact.h"
+#include "base/codec/redact/secret.h"
+#include "config/proposal/job.h"
+#include "config/proposal/proposal.h"
+#include "config/proposal/review.h"
+#include "model/fleet/agent_files.h"
+
+static void add_prose(struct review *v, const char *text)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+
+	strs_split(&lines, text ? text : "", '\n');
+	for (size_t i = 0; i < lines.n; i++)
+		if (i + 1 < lines.n || *lines.v[i])
+			review_addf(v, REVIEW_TEXT, SAFE_TEXT, "%s", lines.v[i]);
+}
+
+/* A host must not add lines that pass for the data of a step. */
+static void add_shown(struct review *v, const struct target *t, bool has_data)
+{
+	static const struct {
+		const char *tag;
+		enum review_kind kind;
+	} tags[] = {{"note", REVIEW_NOTE}, {"warn", REVIEW_WARN}, {"add", REVIEW_ADDED},
+		{"remove", REVIEW_REMOVED}};
+	CLEANUP(strs_finish) struct strs lines = {0};
+
+	strs_split(&lines, t->show ? t->show : "", '\n');
+	for (size_t i = 0; i < lines.n; i++)
+		for (size_t k = 0; k < (has_data ? 2 : sizeof tags / sizeof *tags); k++)
+			if (shown_with_tag(lines.v[i], tags[k].tag))
+				review_addf(v, tags[k].kind, SAFE_ASCII, "%s",
+					shown_with_tag(lines.v[i], tags[k].tag));
+}
+
+static void add_reference(struct review *v, const struct decide_review *in, size_t i)
+{
+	const struct step *s = &in->p->steps[i];
+	const char *old = in->references->v[i];
+	CLEANUP(buf_finish) struct buf plain = {.max = (size_t)-1};
+
+	review_addf(v, REVIEW_HEAD, SAFE_ASCII, "%zu. ops repo: %s%s", i + 1, s->object,
+		step_removes(s) ? "  is removed" : "");
+	if (s->content && agent_file_warning(s->object))
+		review_add(v, REVIEW_WARN, agent_file_warning(s->object));
+	/* Secrets are taken out of the old text only: all that will be written must be seen. */
+	if (fleet_reference_is_secret(in->fleet, s->object) && !redact_is_whole(old, strlen(old)))
+		redact_whole(&plain, in->redact, old, strlen(old));
+	else
+		secret_hide(&plain, in->redact, old, strlen(old));
+	job_review_data(
+		v, *old ? buf_str(&plain) : NULL, plain.len, s->content, s->content_len, true);
+}
+
+/* True if the new text has a line with a token that the old one lacks. */
+static bool moves_secret(const char *old, const char *new)
+{
+	CLEANUP(strs_finish) struct strs was = {0}, is = {0};
+
+	strs_split(&was, old, '\n');
+	strs_split(&is, new, '\n');
+	for (size_t i = 0; i < is.n; i++)
+		if (secret_has_placeholder(is.v[i], strlen(is.v[i])) && !strs_has(&was, is.v[i]))
+			return true;
+	return false;
+}
+
+static void add_secret_warnings(struct review *v, const struct step *s, const struct target *was)
+{
+	if (!was->content && target_has(was, "content") && !step_copy(s) && !str_eq(s->verb, "set"))
+		review_addf(v, REVIEW_WARN, SAFE_ASCII,
+			"the present text is private and not shown: ALL OF IT is %s",
+			step_removes(s) ? "removed" : "replaced");
+	if (was->content && !step_copy(s) && file_loses_secret(was->content, s->content))
+		review_add(
+			v, REVIEW_WARN, "a secret is taken out; the host keeps a copy of the file");
+	if (was->fill && moves_secret(was->content, s->content))
+		review_add(
+			v, REVIEW_WARN, "a line with a secret changes: see who gets that secret");
+	if (was->content && (step_copy(s) ? !s->copy_text : s->content && !step_shows_file(s)))
+		review_add(v, REVIEW_WARN, "the file is private from then on");
+	if (s->harmless)
+		review_add(v, REVIEW_WARN,
+			"the proposer says that this text has no secret; everybody can read it");
+}
+
+/* A rollback step has the `number` of the step that it undoes. */
+static void add_step(struct review *v, bool rollback, size_t number, const struct step *s,
+	const struct target *was)
+{
+	CLEANUP_FREE char *words = step_words(s);
+	CLEANUP(buf_finish) struct buf data = {0};
+	bool has_data = step_data(&data, s);
+
+	job_review_head(v, rollback, number, s->host, words);
+	add_shown(v, was, has_data || step_is(s, KIND_FILE));
+	if (step_is(s, KIND_FILE))
+		add_secret_warnings(v, s, was);
+	if (has_data || (was->content && !step_copy(s)))
+		job_review_data(v, was->content ? was->content : "", was->content_len,
+			has_data ? buf_str(&data) : NULL, data.len, was->changed);
+}
+
+static void add_steps(struct review *v, const struct decide_review *in)
+{
+	const struct proposal *p = in->p;
+
+	for (size_t i = 0; i < p->step_count; i++)
+		if (p->steps[i].host)
+			add_step(v, false, i + 1, &p->steps[i], &in->targets[i]);
+		else
+			add_reference(v, in, i);
+	for (const struct step *s = p->rollback; s && s < p->rollback + p->rollback_count; s++) {
+		const struct step_kind *kind = catalogue_kind(in->catalogue, s->kind);
+		size_t undone = (size_t)(proposal_undone_step(p, s) - p->steps);
+
+		add_step(v, true, undone + 1, s, &(struct target){0});
+		if (kind && strs_has(&kind->as_root, s->verb))
+			review_add(v, REVIEW_WARN,
+				"NOT BOUND, and as good as root: the proposer can make the change "
+				"fail");
+	}
+}
+
+static void add_boundary(struct review *v, const struct decide_review *in)
+{
+	CLEANUP_FREE char *server = strs_join(&in->verdict->permit_by_server, " ");
+
+	if (in->verdict->outside)
+		review_add_detail(v, "Boundary", SAFE_ASCII, "outside: %s", in->verdict->outside);
+	else if (in->p->hosts.n)
+		review_add_detail(v, "Boundary", SAFE_ASCII, "inside");
+	if (*server)
+		review_add_detail(v, "Permit", SAFE_ASCII,
+			"none is needed on %s: the steps have only the server's rights", server);
+}
+
+static void add_policy(struct review *v, const struct verdict *verdict)
+{
+	CLEANUP_FREE char *action = verdict->action == ACTION_TYPED && verdict->confirm
+					    ? xasprintf("confirm by typing `%s`", verdict->confirm)
+					    : xstrdup(action_name(verdict->action));
+
+	review_add_detail(v, "Policy", SAFE_TEXT, "%s (%s%s%s)", action, verdict->rule,
+		verdict->reason ? ": " : "", verdict->reason ? verdict->reason : "");
+}
+
+/* As in "120s; from step 3, 600s". Left out if the proposal keeps the times of the kinds. */
+static void add_timeouts(struct review *v, const struct decide_review *in)
+{
+	const struct proposal *p = in->p;
+	CLEANUP(buf_finish) struct buf text = {0};
+	bool chosen = false;
+	int64_t last = 0;
+
+	for (size_t i = 0; i < p->step_count; i++) {
+		const struct step_kind *kind = catalogue_kind(in->catalogue, p->steps[i].kind);
+
+		if (!p->steps[i].host)
+			continue;
+		chosen = chosen || !kind || kind->timeout_ms != p->steps[i].timeout_ms;
+		if (p->steps[i].timeout_ms == last)
+			continue;
+		if (last)
+			buf_addf(&text, "; from step %zu, ", i + 1);
+		last = p->steps[i].timeout_ms;
+		buf_addf(&text, "%llds", (long long)(last / 1000));
+	}
+	if (chosen)
+		review_add_detail(v, "Timeout", SAFE_ASCII, "%s", buf_str(&text));
+}
+
+static void add_details(struct review *v, const struct decide_review *in)
+{
+	CLEANUP_FREE char *order = in->waves && in->waves->n > 1 ? waves_text(in->waves) : NULL;
+	char created[TIME_RFC3339], expires[TIME_RFC3339];
+
+	if (order)
+		review_add_detail(v, "Order", SAFE_ASCII, "%s", order);
+	add_policy(v, in->verdict);
+	add_boundary(v, in);
+	add_timeouts(v, in);
+	for (size_t i = 0; i < doc_len(in->programs); i++)
+		review_add_detail(v, "Program", SAFE_ASCII, "%s  %s", doc_key(in->programs, i),
+			doc_str(doc_value(in->programs, i)));
+	if (in->p->runbook)
+		review_add_detail(v, "Runbook", SAFE_ASCII, "%s", in->p->runbook);
+	time_format(created, in->created_ms);
+	time_format(expires, in->expires_ms);
+	review_add_detail(
+		v, "Proposer", SAFE_TEXT, "%s at %s, expires %s", in->proposer, created, expires);
+	review_add_detail(v, "Plan", SAFE_ASCII, "%s", in->plan);
+}
+
+/* One line for each of the texts, which may be NULL. */
+static void add_quotes(struct review *v, const char *name, const struct strs *texts)
+{
+	for (size_t i = 0; texts && i < texts->n; i++) {
+		CLEANUP_FREE char *line = xstrdup(texts->v[i]);
+
+		for (char *at = line; (at = strpbrk(at, "\r\n"));)
+			*at = ' ';
+		review_add_key(v, name, SAFE_TEXT, "%s", line);
+	}
+}
+
+void decide_review(struct review *v, const struct decide_review *in)
+{
+	CLEANUP(review_finish) struct review steps = {0};
+
+	add_steps(&steps, in);
+	review_addf(v, REVIEW_TITLE, SAFE_TEXT, "%s  %s", in->p->id ? in->p->id : "", in->p->title);
+	review_lead(v, in, &steps);
+	add_quotes(v, "Note", in->notes);
+	add_quotes(v, "Earlier", in->rejections);
+	if (in->p->what_changed) {
+		review_add_key(v, "Since", SAFE_TEXT, "%s says:", in->proposer);
+		add_prose(v, in->p->what_changed);
+	}
+	review_add_key(v, "Reason", SAFE_TEXT, "%s says:", in->proposer);
+	add_prose(v, in->p->reason);
+	for (size_t i = 0; in->warnings && i < in->warnings->n; i++)
+		review_addf(v, REVIEW_WARN, SAFE_TEXT, "%s", in->warnings->v[i]);
+	for (size_t i = 0; i < steps.line_count; i++)
+		review_copy_line(v, &steps.lines[i]);
+	add_details(v, in);
+	review_add(v, REVIEW_END, "(end of change)");
+}

@@ -1,0 +1,288 @@
+#include "config.h"
+
+#include <fnmatch.h>
+#include <stdlib.h>
+
+#include "base/file.h"
+#include "base/mem.h"
+#include "server/change/policy/internal.h"
+#include "base/codec/redact/secret.h"
+#include "config/runbook.h"
+#include "model/fleet/as_root.h"
+#include "model/fleet/hours.h"
+
+void raise_action(struct verdict *v, enum action to, const char *rule, const char *reason)
+{
+	if (v->rule && to <= v->action)
+		return;
+	v->action = to;
+	free(v->rule);
+	free(v->reason);
+	v->rule = xstrdup(rule);
+	v->reason = xstrdup(reason);
+}
+
+/* ---- what a step does ---- */
+
+static const char *const destructive_programs[] = {"rm", "rmdir", "shred", "dd", "wipefs",
+	"blkdiscard", "mkswap", "sgdisk", "parted", "fdisk", "lvremove", "vgremove", "pvremove",
+	"shutdown", "reboot", "poweroff", "halt", "userdel", "groupdel", "truncate", "kill",
+	"killall", "pkill", NULL};
+
+static const struct {
+	const char *program, *arguments[8]; /* each of these makes it destructive */
+} destructive_commands[] = {
+	{"zfs", {"destroy", "rollback"}},
+	{"zpool", {"destroy", "labelclear"}},
+	{"systemctl", {"stop", "disable", "mask", "kill", "isolate", "reboot", "poweroff"}},
+	{"docker", {"rm", "rmi", "stop", "kill", "prune"}},
+	{"podman", {"rm", "rmi", "stop", "kill", "prune"}},
+	{"apt-get", {"remove", "purge", "autoremove"}},
+	{"apt", {"remove", "purge"}},
+	{"dpkg", {"--purge", "--remove"}},
+	{"qm", {"destroy", "stop"}},
+	{"pct", {"destroy", "stop"}},
+	{"restic", {"forget", "prune"}},
+	{"borg", {"delete", "prune"}},
+	{"mdadm", {"--zero-superblock", "--stop"}},
+	{"cryptsetup", {"luksErase", "luksFormat"}},
+};
+
+static bool step_is_destructive(const struct step *s, const struct catalogue *c)
+{
+	const struct step_kind *kind = catalogue_kind(c, s->kind);
+	const char *program;
+
+	if (!s->argv.n)
+		return kind && strs_has(&kind->destructive, s->verb);
+	program = path_base(s->argv.v[0]);
+	/* Nobody can tell what a script does. */
+	if (step_script(s) || str_starts(program, "mkfs") || str_in(program, destructive_programs))
+		return true;
+	for (size_t i = 0; i < sizeof destructive_commands / sizeof *destructive_commands; i++) {
+		if (!str_eq(program, destructive_commands[i].program))
+			continue;
+		for (size_t k = 1; k < s->argv.n; k++) /* options may come first */
+			if (str_in(s->argv.v[k], destructive_commands[i].arguments))
+				return true;
+	}
+	return false;
+}
+
+size_t act_count(const struct proposal *p)
+{
+	return p->step_count + p->rollback_count + p->verify_count;
+}
+
+bool act_at(const struct proposal *p, size_t i, struct step *out)
+{
+	static char command[] = KIND_COMMAND, run[] = "run";
+	const struct verify *c;
+
+	if (i < p->step_count) {
+		*out = p->steps[i];
+		return true;
+	}
+	i -= p->step_count;
+	if (i < p->rollback_count) {
+		*out = p->rollback[i];
+		return true;
+	}
+	c = &p->verify[i - p->rollback_count];
+	*out = (struct step){.kind = command,
+		.verb = run,
+		.object = c->argv.n ? c->argv.v[0] : NULL,
+		.host = c->host,
+		.argv = c->argv};
+	return c->kind == VERIFY_COMMAND;
+}
+
+/* ---- is a rule about it? ---- */
+
+static bool matches_one(const struct strs *patterns, const char *text)
+{
+	for (size_t i = 0; i < patterns->n; i++)
+		if (text && !fnmatch(patterns->v[i], text, FNM_PATHNAME | FNM_PERIOD))
+			return true;
+	return false;
+}
+
+static bool has_login_of(const struct strs *logins, const char *proposer)
+{
+	for (size_t i = 0; i < logins->n; i++)
+		if (proposer_has_login(proposer, logins->v[i]))
+			return true;
+	return false;
+}
+
+static bool is_on_host(
+	const struct policy_scope *scope, const struct decide_input *in, const struct step *s)
+{
+	const struct host *h = s->host ? fleet_host(in->fleet, s->host) : NULL;
+
+	return h && (strs_has(&scope->hosts, h->name) || strs_overlap(&scope->groups, &h->groups) ||
+			    strs_overlap(&scope->tags, &h->tags));
+}
+
+static char *not_among(const char *what, const struct strs *list)
+{
+	CLEANUP_FREE char *all = strs_join(list, ", ");
+
+	return xasprintf("%s %s", what, all);
+}
+
+char *scope_mismatch(
+	const struct policy_scope *scope, const struct decide_input *in, const struct step *s)
+{
+	const char *unit = step_is(s, "unit") ? s->object : NULL;
+	const char *path = step_changes_path(s) || step_is(s, KIND_REFERENCE) ? s->object : NULL;
+
+	if (scope->kinds.n && !strs_has(&scope->kinds, s->kind))
+		return not_among("the kind is not", &scope->kinds);
+	if (scope->destructive && !step_is_destructive(s, in->catalogue))
+		return xstrdup("it is not destructive");
+	if (scope->paths.n && !matches_one(&scope->paths, path))
+		return not_among("the path is not", &scope->paths);
+	if (scope->units.n && !matches_one(&scope->units, unit))
+		return not_among("the unit is not", &scope->units);
+	if (scope->proposers.n && !has_login_of(&scope->proposers, in->proposer))
+		return not_among("the proposer is not", &scope->proposers);
+	if (scope->hours.n && !hours_any_contain(&scope->hours, in->week_minute))
+		return not_among("the time is not", &scope->hours);
+	if (!(scope->hosts.n + scope->groups.n + scope->tags.n) || is_on_host(scope, in, s))
+		return NULL;
+	if (scope->hosts.n)
+		return not_among("the host is not", &scope->hosts);
+	return scope->groups.n ? not_among("the host is not in", &scope->groups)
+			       : not_among("the host has no tag", &scope->tags);
+}
+
+/* ---- rules of our own ---- */
+
+/* The reason why a step needs a typed confirmation whatever policy.yml says, or NULL.
+ * `is_reference`: the step restores what the accepted reference says. */
+static const char *demands_typed(
+	const struct step *s, const struct decide_input *in, bool is_reference)
+{
+	const struct host *h = fleet_host(in->fleet, s->host);
+	const struct step_kind *kind = catalogue_kind(in->catalogue, s->kind);
+
+	if (kind && strs_has(&kind->as_root, s->verb))
+		return "it is as good as root";
+	if (s->harmless)
+		return "it has something that looks like a secret";
+	if (step_is(s, KIND_FILE) && !is_reference && s->content &&
+		secret_has_placeholder(s->content, s->content_len))
+		return "it decides what a secret is used for";
+	if (step_is(s, KIND_FILE) && strmap_get(&s->params, "secrets"))
+		return "it decides who gets a secret";
+	if (step_copy(s))
+		return "it brings back a secret or a private content";
+	if (step_is(s, KIND_FILE) && h && host_in_scratch_dir(h, s->object))
+		return NULL;
+	if (step_changes_path(s))
+		return is_reference && !decides_logins(s->object) ? NULL : as_root_path(s->object);
+	if (step_is(s, "unit"))
+		return as_root_unit(s->object);
+	if (step_is(s, KIND_COMMAND))
+		return as_root_command(&s->argv);
+	return step_is(s, KIND_REFERENCE) ? as_root_reference(s->object) : NULL;
+}
+
+/* ---- the judgement ---- */
+
+static char *step_title(const struct step *s)
+{
+	CLEANUP_FREE char *argv = strs_join(&s->argv, " ");
+
+	return xasprintf("%s %s %s%s%s", s->kind, s->verb, s->argv.n ? argv : s->object,
+		s->host ? " on " : "", s->host ? s->host : "");
+}
+
+/* Return the first rule that is about the step, or NULL. Explains why those before it are not. */
+static const struct policy_rule *find_rule(
+	struct verdict *v, const struct decide_input *in, const struct step *s)
+{
+	const struct policy *p = in->policy;
+
+	for (size_t i = 0; p && i < p->rule_count; i++) {
+		CLEANUP_FREE char *why = scope_mismatch(&p->rules[i].scope, in, s);
+
+		if (!why && p->rules[i].automatic) {
+			why = xstrdup("auto is only for what the server does by itself");
+			v->auto_rule = v->auto_rule ? v->auto_rule : i + 1;
+		}
+		strs_addf(&v->explain, "  rule %zu: %s: %s%s", i + 1, p->rules[i].name,
+			why ? "no, " : "decides, ", why ? why : action_name(p->rules[i].action));
+		if (!why)
+			return &p->rules[i];
+	}
+	strs_add(&v->explain, "  no rule matches: typed");
+	return NULL;
+}
+
+/* `s` is the step that is the cause, or NULL. */
+static void demand(struct verdict *v, enum action to, const struct step *s, const char *reason)
+{
+	CLEANUP_FREE char *named =
+		s && to == ACTION_FORBID ? xasprintf("%.200s: %s", s->object, reason) : NULL;
+
+	strs_addf(&v->explain, "  built in: %s, %s", action_name(to), reason);
+	if (s && to == ACTION_TYPED)
+		strs_addf(&v->risks, "%s\t%s", reason, s->object);
+	v->is_final = v->is_final || to == ACTION_FORBID;
+	raise_action(v, to, "built in", named ? named : reason);
+}
+
+/* `restores`: the step restores a file to its accepted reference. */
+static void judge_step(
+	struct verdict *v, const struct decide_input *in, const struct step *s, bool restores)
+{
+	const char *why = demands_typed(s, in, restores);
+	const struct policy_rule *rule;
+	CLEANUP_FREE char *title = step_title(s), *name = NULL, *refusal = NULL;
+
+	strs_add(&v->explain, title);
+	rule = find_rule(v, in, s);
+	name = rule ? xasprintf("rule %zu: %s", (size_t)(rule - in->policy->rules) + 1, rule->name)
+		    : xstrdup("the default");
+	if (rule && rule->action == ACTION_FORBID)
+		refusal = xasprintf("policy.yml does not allow this step: %.300s", title);
+	v->is_final = v->is_final || (refusal && !rule->scope.hours.n);
+	raise_action(v, rule ? rule->action : ACTION_TYPED, name, refusal);
+	if (why)
+		demand(v, ACTION_TYPED, s, why);
+	if (step_script(s) && !runbook_has_script(in->runbook, step_script(s)))
+		demand(v, ACTION_FORBID, s,
+			"a script must be a shell block of the accepted runbook that the proposal "
+			"names, "
+			"with only its placeholders filled in");
+	else if (!step_script(s) && s->argv.n && runs_its_arguments(s->argv.v[0]))
+		demand(v, ACTION_FORBID, s,
+			"the program runs other programs: use the command itself, or [/bin/bash, "
+			"-ec, "
+			"BLOCK] with a shell block of a runbook");
+	if (step_is_destructive(s, in->catalogue))
+		demand(v, ACTION_TYPED, s,
+			step_script(s) ? "a script can do anything" : "it is destructive");
+	if (step_is_destructive(s, in->catalogue) && str_empty(in->p->runbook))
+		demand(v, ACTION_FORBID, s,
+			"a destructive step needs a runbook, and the proposal has none: add "
+			"`runbook: NAME`");
+}
+
+void judge_steps(struct verdict *v, const struct decide_input *in)
+{
+	const size_t verify_at = in->p->step_count + in->p->rollback_count;
+	struct step s;
+
+	for (size_t i = 0; i < act_count(in->p); i++) {
+		if (!act_at(in->p, i, &s))
+			continue;
+		judge_step(v, in, &s, i < in->p->step_count && in->restores && in->restores[i]);
+		if (i >= verify_at && step_is_destructive(&s, in->catalogue))
+			demand(v, ACTION_FORBID, &s, "a verify command is destructive");
+	}
+	if (!in->p->step_count)
+		demand(v, ACTION_FORBID, NULL, "it has no steps");
+}

@@ -1,0 +1,237 @@
+/* What a proposal needs, and its proposer should not have to think of. */
+#include "config.h"
+
+#include <fnmatch.h>
+#include <fnmatch.h>
+#include <string.h>
+
+#include "base/file.h"
+#include "base/mem.h"
+#include "server/change/apply/waves.h"
+#include "server/change/propose/propose.h"
+#include "server/state/snapshot.h"
+#include "config/estate.h"
+#include "config/proposal/proposal.h"
+#include "config/references.h"
+#include "config/runner/boundary.h"
+#include "config/runner/runner.h"
+#include "config/gate/gate.h"
+
+/* ---- the boundary on the host ---- */
+
+static bool writes_boundary(const struct proposal *p, const char *host)
+{
+	for (size_t i = 0; i < p->step_count; i++)
+		if (str_eq(p->steps[i].host, host) && str_eq(p->steps[i].object, RUNNER_BOUNDARY))
+			return true;
+	return false;
+}
+
+/* Add the step at the end, or before the reboot of its host. Takes what it points to. */
+static void insert_step(struct proposal *p, const struct step *s)
+{
+	size_t at = 0;
+
+	while (at < p->step_count &&
+		!(step_is(&p->steps[at], KIND_REBOOT) && str_eq(p->steps[at].host, s->host)))
+		at++;
+	*ARR_ADD(p->steps, p->step_count, p->step_cap) = *s;
+	memmove(p->steps + at + 1, p->steps + at, (p->step_count - 1 - at) * sizeof *s);
+	p->steps[at] = *s;
+}
+
+/* A boundary that changes in git must change on its host too. */
+static int follow_boundaries(struct proposal *p, const struct fleet *f, struct err *e)
+{
+	for (size_t i = 0; i < p->step_count; i++) {
+		const struct step s = p->steps[i];
+		const struct host *h =
+			step_is(&s, KIND_REFERENCE) && str_starts(s.object, BOUNDARY_FOLDER)
+				? fleet_host(f, s.object + strlen(BOUNDARY_FOLDER))
+				: NULL;
+
+		if (!h || !host_has_runner(h) || host_is_own_account(h) ||
+			writes_boundary(p, h->name))
+			continue;
+		if (!s.content)
+			return err_set(e, ERR_INPUT,
+				"%s would stay in force on the host: make it empty instead",
+				s.object);
+		insert_step(p, &(struct step){.kind = xstrdup(KIND_FILE),
+				       .verb = xstrdup("write"),
+				       .object = xstrdup(RUNNER_BOUNDARY),
+				       .host = xstrdup(h->name),
+				       .timeout_ms = PROPOSAL_TIMEOUT_MS,
+				       .content = xmemdup(s.content, s.content_len),
+				       .content_len = s.content_len});
+	}
+	proposal_collect_hosts(p);
+	return 0;
+}
+
+/* ---- the list of root's commands ---- */
+
+/* A revert or an edited proposal has such a step already, perhaps with an older text. */
+static void put_root_list(struct proposal *p, const struct host *h, const char *text)
+{
+	struct step new = {.kind = xstrdup(KIND_FILE),
+		.verb = xstrdup("write"),
+		.object = xstrdup(GATE_ROOT_LIST),
+		.host = xstrdup(h->name),
+		.timeout_ms = PROPOSAL_TIMEOUT_MS,
+		.content = xstrdup(text),
+		.content_len = strlen(text)};
+
+	for (struct step *s = p->steps; s < p->steps + p->step_count; s++)
+		if (str_eq(s->host, h->name) && str_eq(s->object, GATE_ROOT_LIST)) {
+			step_finish(s);
+			*s = new;
+			return;
+		}
+	insert_step(p, &new);
+}
+
+/* A check that is turned on, or gets another param, would otherwise not be listed until the
+ * next enrolment. A fleet.yml with a mistake is refused later, with a better message. */
+static void follow_root_list(struct proposal *p, const struct estate *in)
+{
+	CLEANUP(fleet_freep) struct fleet *then = proposal_fleet(p);
+	const struct fleet *f = in->fleet;
+
+	for (const struct host *h = f->hosts; then && h < f->hosts + f->host_count; h++) {
+		CLEANUP_FREE char *old = NULL, *new = NULL;
+
+		if (!host_has_runner(h) || host_is_own_account(h) ||
+			p->step_count > PROPOSAL_STEPS_MAX || proposal_keeps_checks(then, h))
+			continue;
+		old = gate_list(in->catalogue, h, true);
+		new = proposal_root_list(then, h, in->catalogue);
+		if (!str_eq(old, new))
+			put_root_list(p, h, new);
+	}
+}
+
+/* ---- the images of a compose file ---- */
+
+/* Add the values of the lines "image: NAME". */
+static void find_images(struct strs *out, const char *text)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+
+	strs_split(&lines, text, '\n');
+	for (size_t i = 0; i < lines.n; i++) {
+		const char *at = lines.v[i] + strspn(lines.v[i], " ");
+
+		if (!str_starts(at, "image:"))
+			continue;
+		at += strlen("image:");
+		at += strspn(at, " \"'");
+		strs_addn(out, at, strcspn(at, " \"'\r"));
+	}
+}
+
+/* Add the images that the step brings into its file. Those with variables are left out. */
+static void find_new_images(struct strs *out, const struct server_core *core, const struct step *s,
+	const struct step_kind *image)
+{
+	const struct reference_file *ref =
+		refs_of_file(core->refs, core->estate->catalogue, s->host, s->object);
+	CLEANUP(strs_finish) struct strs old = {0}, new = {0};
+
+	find_images(&old, ref ? ref->data : NULL);
+	find_images(&new, s->copy_text ? s->copy_text : s->content);
+	for (size_t i = 0; i < new.n; i++)
+		if (step_param_accepts(&image->object, new.v[i]) && !strs_has(&old, new.v[i]) &&
+			!strs_has(out, new.v[i]))
+			strs_add(out, new.v[i]);
+}
+
+/* The host sees a new compose file only after the approval, too late to show the digests. */
+static void name_images(struct step *s, const struct server_core *core, const struct proposal *p)
+{
+	const struct step_kind *image = catalogue_kind(core->estate->catalogue, "image");
+	CLEANUP(strs_finish) struct strs images = {0};
+	CLEANUP_FREE char *list = NULL;
+
+	if (!step_is(s, "compose") || !str_eq(s->verb, "up") || strmap_get(&s->params, "images"))
+		return;
+	for (const struct step *t = p->steps; image && t < s; t++) {
+		CLEANUP_FREE char *folder = path_dir(t->object);
+
+		if (step_is(t, KIND_FILE) && str_eq(t->host, s->host) &&
+			str_eq(folder, s->object) &&
+			!fnmatch("*compose*.y*ml", path_base(t->object), 0))
+			find_new_images(&images, core, t, image);
+	}
+	list = strs_join(&images, ",");
+	if (images.n)
+		strmap_set(&s->params, "images", list);
+}
+
+/* ---- the checks that a kind asks for ---- */
+
+/* A check that is not ok now could not tell whether the step has done harm. */
+static void add_checks(struct proposal *p, const struct step *s, const struct estate *in,
+	const struct snapshot *snap)
+{
+	const struct step_kind *kind = catalogue_kind(in->catalogue, s->kind);
+	const struct host *h = fleet_host(in->fleet, s->host);
+	CLEANUP_FREE char *words = xasprintf("%s %s %s", s->kind, s->verb, s->object);
+	CLEANUP(strs_finish) struct strs names = {0};
+
+	if (!h || !kind)
+		return;
+	strs_copy(&names, &kind->verify);
+	for (size_t i = 0; i < in->catalogue->check_count; i++) {
+		const struct check *c = &in->catalogue->checks[i];
+
+		if (c->verifies && !fnmatch(c->verifies, words, 0))
+			strs_add(&names, c->name);
+	}
+	for (size_t i = 0; i < names.n; i++) {
+		const struct check *c = catalogue_check(in->catalogue, names.v[i]);
+		const struct finding *f = c ? snapshot_finding(snap, h->name, c->name) : NULL;
+
+		if (f && f->state == FINDING_OK && check_applies(c, h) &&
+			!proposal_verifies_with(p, h->name, c->name))
+			*ARR_ADD(p->verify, p->verify_count, p->verify_cap) =
+				(struct verify){.kind = VERIFY_CHECK,
+					.host = xstrdup(h->name),
+					.check = xstrdup(c->name),
+					.timeout_ms = PROPOSAL_TIMEOUT_MS,
+					.given = {.within_ms = -1, .stays_ms = -1}};
+	}
+}
+
+/* Within a wave, nothing waits for a host to come back. */
+static int check_reboot(const struct proposal *p, const struct step *s, struct err *e)
+{
+	if (!step_is(s, KIND_REBOOT))
+		return 0;
+	for (const struct step *t = s + 1; t < p->steps + p->step_count; t++)
+		if (t->host && (str_eq(t->host, s->host) || waves_keep_order(p)))
+			return err_set(e, ERR_INPUT,
+				"step %zu would run while %s reboots: write the steps of each host "
+				"together, with its reboot last, or make two proposals",
+				(size_t)(t - p->steps) + 1, s->host);
+	return 0;
+}
+
+int change_complete(struct server_core *core, struct proposal *p, struct err *e)
+{
+	const struct snapshot *snap;
+
+	follow_root_list(p, core->estate);
+	if (follow_boundaries(p, core->estate->fleet, e) || !(snap = core_snapshot(core, e)))
+		return -1;
+	for (struct step *s = p->steps; s < p->steps + p->step_count; s++) {
+		if (check_reboot(p, s, e))
+			return -1;
+		name_images(s, core, p);
+		add_checks(p, s, core->estate, snap);
+	}
+	if (p->verify_count <= PROPOSAL_VERIFY_MAX)
+		return 0;
+	return err_set(e, ERR_LIMIT, "it needs more than %d verify entries: name fewer hosts",
+		PROPOSAL_VERIFY_MAX);
+}

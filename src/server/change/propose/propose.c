@@ -1,0 +1,484 @@
+#include "config.h"
+
+#include "server/change/propose/propose.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "server/change/approval/rejections.h"
+#include "server/change/approval/review.h"
+#include "server/change/policy/policy.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
+#include "base/codec/redact/private.h"
+#include "base/codec/redact/redact.h"
+#include "base/codec/redact/secret.h"
+#include "server/state/agent_identity.h"
+#include "config/estate.h"
+#include "config/manifest.h"
+#include "config/proposal/plan.h"
+#include "config/proposal/proposal.h"
+#include "config/references.h"
+#include "server/repo/docs.h"
+#include "server/repo/load.h"
+#include "server/repo/record.h"
+#include "io/git/repo.h"
+
+#define WAITING_MAX 200
+#define WAITING_PER_USER_MAX 50
+#define HOURLY_PER_USER_MAX 100 /* the store keeps a row of each */
+#define HOUR_MS ((int64_t)3600 * 1000)
+
+static const char *name_of(const struct req *r)
+{
+	return doc_get_str(r->args, "name", "proposal");
+}
+
+static bool is_trial(const struct req *r)
+{
+	return doc_get_bool(r->args, "try", false);
+}
+
+static int read_argument(struct doc **out, const struct req *r, struct err *e)
+{
+	const struct doc *arg = doc_get(r->args, "proposal");
+
+	if (doc_str(arg))
+		return proposal_parse(out, doc_str(arg), doc_str_len(arg), name_of(r), e);
+	if (doc_kind(arg) != DOC_MAP)
+		return err_set(e, ERR_INPUT, "propose: `proposal` must be a text or a map");
+	*out = doc_copy(arg);
+	return 0;
+}
+
+/* If the copy is the one that a MANIFEST names, the reference has its text. */
+static void find_copy_text(const struct server_core *core, struct step *s)
+{
+	CLEANUP(manifest_finish) struct manifest m = {0};
+	CLEANUP_FREE char *path = xasprintf("%s/" WATCH_CHECK "%s", s->host, s->object);
+	const struct reference_file *f = refs_find(core->refs, path);
+	const struct manifest_entry *entry = refs_manifest(&m, core->refs, s->host, WATCH_CHECK)
+						     ? manifest_get(&m, s->object + 1)
+						     : NULL;
+
+	if (f && entry && str_eq(entry->copy, step_copy(s)) && !redact_is_whole(f->data, f->len) &&
+		!secret_scan("", f->data, f->len, NULL))
+		str_set(&s->copy_text, f->data);
+}
+
+/* The plan contains the bytes themselves, as the accepted commit has them. */
+int change_fill_references(struct server_core *core, struct proposal *p, struct err *e)
+{
+	for (size_t i = 0; i < p->step_count; i++) {
+		struct step *s = &p->steps[i];
+		struct buf bytes = {0};
+
+		if (step_copy(s))
+			find_copy_text(core, s);
+		if (!s->from_reference)
+			continue;
+		if (repo_read(core->repo, core->accepted, s->from_reference, PROPOSAL_CONTENT_MAX,
+			    &bytes, e)) {
+			buf_finish(&bytes);
+			return err_prefix(e, "step %zu: from_reference", i + 1);
+		}
+		free(s->content);
+		s->content_len = bytes.len;
+		s->content = buf_take(&bytes);
+	}
+	return 0;
+}
+
+static int check_content(const struct step *s, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct err found;
+
+	secret_hide(&text, s->harmless ? &redact_keyless : NULL, s->content, s->content_len);
+	if (!secret_scan(s->object, buf_str(&text), text.len, &found))
+		return 0;
+	return err_set(e, found.code, "%s%s", found.msg,
+		step_is(s, KIND_FILE) && !s->harmless
+			? "; if it is none, add `harmless: true` to the step"
+			: "");
+}
+
+/* Everybody can read a proposal, so it must not hold secrets. */
+static int check_secrets(const struct proposal *p, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *source = proposal_to_doc(p, true);
+
+	if (record_scan_commands(source, e) ||
+		secret_scan("the title", p->title, strlen(p->title), e) ||
+		(p->reason && secret_scan("the reason", p->reason, strlen(p->reason), e)) ||
+		(p->what_changed &&
+			secret_scan("what_changed", p->what_changed, strlen(p->what_changed), e)))
+		return -1;
+	for (size_t i = 0; i < p->step_count; i++) {
+		const struct step *s = &p->steps[i];
+
+		if (s->content && check_content(s, e))
+			return -1;
+	}
+	return 0;
+}
+
+/* A check that reads files as an archive gets their text, whatever the runner would withhold. */
+static int check_named_secrets(
+	const struct server_core *core, const struct proposal *p, struct err *e)
+{
+	const struct catalogue *all = core->estate->catalogue;
+
+	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++) {
+		const struct host *h = fleet_host(core->estate->fleet, s->host);
+
+		if (!step_is(s, KIND_FILE) || !strmap_get(&s->params, "secrets") ||
+			file_is_secret(&h->secret_files, s->object))
+			continue;
+		for (size_t i = 0; i < all->check_count; i++)
+			if (!all->checks[i].watches &&
+				refs_cover(core->refs, h, &all->checks[i], s->object))
+				return err_set(e, ERR_INPUT,
+					"%s:%.300s is read by the check %s: put the secret into an "
+					"env file, or add this one to secret_files",
+					s->host, s->object, all->checks[i].name);
+	}
+	return 0;
+}
+
+/* The review shows the file that a step replaces, so replacing a file is a way to read it. */
+static int check_foreign_files(struct server_core *core, const struct proposal *p, struct err *e)
+{
+	for (const struct step *s = p->steps; s && s < p->steps + p->step_count; s++) {
+		CLEANUP(buf_finish) struct buf text = {0};
+		struct err why;
+		bool is_new;
+
+		if (!step_is(s, KIND_REFERENCE) ||
+			opsrepo_is_shared(core->estate->fleet, s->object) ||
+			str_starts(s->object, "refs/"))
+			continue;
+		is_new = repo_read(core->repo, core->accepted, s->object, PROPOSAL_CONTENT_MAX,
+				 &text, &why) &&
+			 why.code == ERR_MISSING;
+		if (!is_new)
+			return err_set(e, ERR_REFUSED,
+				"%.300s is not shown to agents: ask an operator to change it",
+				s->object);
+	}
+	return 0;
+}
+
+static bool changes_fleet(const struct proposal *p)
+{
+	size_t n;
+	CLEANUP_FREE struct repo_change *files = change_references(p, &n);
+
+	for (size_t i = 0; i < n; i++)
+		if (str_eq(files[i].path, "fleet.yml"))
+			return true;
+	return false;
+}
+
+/* If the proposal replaces fleet.yml, fail for the mistakes that the ops repo would then have.
+ * Other files are tried only at approval: a proposed check could be used to guess the values of the
+ * accepted params. */
+static int try_fleet(struct server_core *core, const struct proposal *p, struct err *e)
+{
+	size_t n;
+	CLEANUP_FREE struct repo_change *files = change_references(p, &n);
+
+	return changes_fleet(p) ? opsrepo_try(core, core->accepted, files, n, e) : 0;
+}
+
+/* Refuse a plan that already waits, and more proposals than anybody can review. An agent under an
+ * operator's login does not use up the operator's share. */
+static int check_waiting(struct server_core *core, const char *plan, const char *runbook,
+	const char *user, bool by_agent, const struct strs *replaced, struct err *e)
+{
+	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
+	int64_t hour_ago = clock_wall(core->clock) - HOUR_MS;
+	size_t waiting = 0, own = 0, recent = 0;
+
+	if (reader_update(core->reader, &snap, 0, e)) /* without findings */
+		return -1;
+	for (size_t i = 0; i < snap->proposal_count; i++) {
+		const struct snap_proposal *p = &snap->proposals[i];
+		bool is_own = proposer_has_login(p->proposer, user) && (by_agent || !p->agent);
+
+		recent += p->created_ms > hour_ago && is_own;
+		if (!proposal_state_waits(p->state) || strs_has(replaced, p->id))
+			continue;
+		waiting++;
+		own += is_own;
+		if (str_eq(p->plan, plan) && str_eq(p->runbook, runbook)) {
+			err_set(e, ERR_CONFLICT, "%s already proposes exactly this (%s)", p->id,
+				proposal_state_name(p->state));
+			return err_existing(e, p->id);
+		}
+	}
+	if (own >= WAITING_PER_USER_MAX)
+		return err_set(e, ERR_LIMIT, "%zu proposals by %s are waiting; withdraw some first",
+			own, user);
+	if (recent >= HOURLY_PER_USER_MAX)
+		return err_set(e, ERR_LIMIT,
+			"%s has made %zu proposals within an hour; try again later", user, recent);
+	if (waiting >= WAITING_MAX)
+		return err_set(
+			e, ERR_LIMIT, "%zu proposals are waiting; withdraw some first", waiting);
+	return 0;
+}
+
+static void fill_row(struct proposal_row *row, const struct server_core *core,
+	const struct proposal *p, const char *plan)
+{
+	int64_t now = clock_wall(core->clock);
+	int64_t lifetime =
+		p->expires_in_ms > 0 ? p->expires_in_ms : core->estate->policy->expires_default_ms;
+	CLEANUP(doc_freep) struct doc *source = proposal_to_doc(p, true);
+	struct buf json = {0};
+
+	json_write(&json, source);
+	*row = (struct proposal_row){
+		.p = {.title = xstrdup(p->title),
+			.runbook = xstrdup(p->runbook),
+			.plan = xstrdup(plan),
+			.state = PROPOSAL_PROPOSED,
+			.created_ms = now,
+			.moved_ms = now,
+			.expires_ms = now + lifetime},
+		.reason = xstrdup(p->reason),
+		.source = buf_take(&json),
+	};
+	strs_copy(&row->p.hosts, &p->hosts);
+}
+
+/* An operator may replace any proposal that has not been approved. One that is closed stays so. */
+static int find_replaced(struct strs *out, const struct req *r, struct err *e)
+{
+	const char *id = doc_get_str(r->args, "replaces", NULL);
+	CLEANUP(proposal_row_finish) struct proposal_row old = {0};
+
+	if (!id)
+		return 0;
+	if (r->role != ROLE_OPERATOR || doc_get(r->args, "agent"))
+		return err_set(e, ERR_REFUSED, "only an operator can replace a proposal by its id");
+	if (store_get_proposal(r->core->store, id, &old, e))
+		return -1;
+	if (old.p.state == PROPOSAL_PROPOSED || old.p.state == PROPOSAL_OUTDATED)
+		strs_add(out, id);
+	return 0;
+}
+
+static int withdraw_replaced(const struct req *r, const char *id, const char *by, struct err *e)
+{
+	CLEANUP_FREE char *why = xasprintf("replaced by %s", by);
+	CLEANUP(proposal_row_finish) struct proposal_row old = {0};
+
+	if (store_get_proposal(r->core->store, id, &old, e) ||
+		store_set_proposal_state(
+			r->core->store, id, old.p.state, PROPOSAL_WITHDRAWN, why, e))
+		return -1;
+	return req_audit(r, "replaced", id, NULL, e);
+}
+
+static int store_new(const struct req *r, struct proposal_row *row, const struct topic *t,
+	const struct strs *replaced, struct err *e)
+{
+	struct store *store = r->core->store;
+	int rc;
+
+	if (store_begin(store, e))
+		return -1;
+	rc = store_put_proposal(store, row, e) ? -1 : store_put_topic(store, row->p.id, t, e);
+	for (size_t i = 0; rc == 0 && i < replaced->n; i++)
+		rc = withdraw_replaced(r, replaced->v[i], row->p.id, e);
+	if (rc == 0)
+		return store_commit(store, e);
+	store_rollback(store);
+	return -1;
+}
+
+/* No operator could approve it, so it must not take their attention. */
+static int check_allowed(struct server_core *core, const struct proposal_row *row,
+	const struct proposal *p, struct err *e)
+{
+	CLEANUP(verdict_finish) struct verdict v = {0};
+
+	if (change_verdict(&v, core, &(struct change){.row = *row, .p = *p}, e))
+		return -1;
+	return v.is_final ? decide_confirm(&v, NULL, e) : 0;
+}
+
+static int read_proposal(struct proposal *p, struct req *r, const struct doc *full, struct err *e)
+{
+	struct server_core *core = r->core;
+	const char *agent;
+
+	if (agent_named(r, &agent, e) ||
+		(doc_get(full, "revert") ? change_revert(p, r, full, name_of(r), e)
+					 : proposal_from_doc(p, full, name_of(r),
+						   core->estate->catalogue, e)) ||
+		change_fill_references(core, p, e) || change_complete(core, p, e) ||
+		proposal_check(p, core->estate->fleet, core->estate->catalogue, e) ||
+		check_secrets(p, e) || check_named_secrets(core, p, e) ||
+		(r->role != ROLE_OPERATOR && check_foreign_files(core, p, e)))
+		return -1;
+	return 0;
+}
+
+static int propose(struct server_core *core, struct req *r, struct proposal_row *row,
+	struct proposal *p, struct err *e)
+{
+	char plan[SHA256_HEX];
+	CLEANUP(buf_finish) struct buf bytes = {0};
+	CLEANUP(topic_finish) struct topic topic = {0};
+	CLEANUP(strs_finish) struct strs replaced = {0};
+	struct doc *detail;
+	const char *agent;
+	bool by_agent;
+
+	if (agent_named(r, &agent, e) || try_fleet(core, p, e))
+		return -1;
+	plan_encode(&bytes, p);
+	sha256_hex(plan, buf_str(&bytes), bytes.len);
+	by_agent = agent || r->role == ROLE_AGENT;
+	if (find_replaced(&replaced, r, e) ||
+		check_waiting(core, plan, p->runbook, r->user, by_agent, &replaced, e) ||
+		change_check_room(core, r->uid, by_agent, bytes.len, e) ||
+		rejections_topic(&topic, core, p, e))
+		return -1;
+	topic.agent = by_agent ? xstrdup(r->user) : NULL;
+	if (by_agent && rejections_admit(&replaced, core, p, &topic, e))
+		return -1;
+	fill_row(row, core, p, plan);
+	row->p.proposer = agent_proposer(r, agent);
+	row->proposer_uid = r->uid;
+	if (is_trial(r))
+		return 0;
+	if ((by_agent && check_allowed(core, row, p, e)) ||
+		change_put_plan(core, buf_str(&bytes), bytes.len, plan, e) ||
+		agent_proposed(r, agent, e) || store_new(r, row, &topic, &replaced, e))
+		return -1;
+	detail = doc_new_map();
+	doc_set_str(detail, "plan", plan);
+	doc_set_str(detail, "title", p->title);
+	return req_audit(r, "proposed", row->p.id, detail, e);
+}
+
+static int store_own(struct proposal_row *row, struct server_core *core, const struct proposal *p,
+	const char *proposer, long uid, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf bytes = {0};
+	CLEANUP(topic_finish) struct topic topic = {0};
+	char plan[SHA256_HEX];
+
+	plan_encode(&bytes, p);
+	sha256_hex(plan, buf_str(&bytes), bytes.len);
+	fill_row(row, core, p, plan);
+	row->p.proposer = xstrdup(proposer);
+	row->proposer_uid = uid;
+	if (rejections_topic(&topic, core, p, e) ||
+		change_put_plan(core, buf_str(&bytes), bytes.len, plan, e) ||
+		store_put_proposal(core->store, row, e) ||
+		store_put_topic(core->store, row->p.id, &topic, e))
+		return -1;
+	return core_audit(core, "proposed", row->p.id, NULL, e);
+}
+
+int change_check_own(
+	struct server_core *core, struct proposal *p, const char *proposer, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf bytes = {0};
+	char plan[SHA256_HEX];
+
+	if (change_fill_references(core, p, e) ||
+		proposal_check(p, core->estate->fleet, core->estate->catalogue, e) ||
+		check_secrets(p, e))
+		return -1;
+	plan_encode(&bytes, p);
+	sha256_hex(plan, buf_str(&bytes), bytes.len);
+	return check_waiting(core, plan, p->runbook, proposer, false, &(struct strs){0}, e);
+}
+
+int change_propose_own(struct proposal_row *row, struct server_core *core, struct proposal *p,
+	const char *proposer, long uid, struct err *e)
+{
+	return change_check_own(core, p, proposer, e) ? -1
+						      : store_own(row, core, p, proposer, uid, e);
+}
+
+int change_propose_rest(char **id, struct server_core *core, const struct change *c,
+	const struct proposal *rest, struct err *e)
+{
+	CLEANUP_FREE char *title = xasprintf("Rest of %s: %s", c->row.p.id, rest->title);
+	struct proposal titled = *rest;
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+
+	titled.title = strlen(title) <= PROPOSAL_TITLE_MAX ? title : rest->title;
+	if (store_own(&row, core, &titled, c->row.p.proposer, c->row.proposer_uid, e))
+		return -1;
+	change_review_start(core, row.p.id, false, NULL, NULL);
+	*id = xstrdup(row.p.id);
+	return 0;
+}
+
+struct pending {
+	struct req *r;
+	struct change c;
+};
+
+static void on_read(void *arg)
+{
+	CLEANUP_FREE struct pending *x = arg;
+	CLEANUP(change_finish) struct change c = x->c;
+	struct req *r = x->r;
+	struct server_core *core = r->core;
+	struct err e = {0};
+
+	if (propose(core, r, &c.row, &c.p, &e)) {
+		req_fail(r, &e);
+	} else if (is_trial(r)) {
+		change_try(&c, r);
+	} else {
+		/* Now, so that viewers can read the review before an operator opens it. */
+		change_review_start(core, c.row.p.id, r->role == ROLE_OPERATOR, NULL, NULL);
+		change_answer(r, &c.row);
+	}
+	core_return(core);
+}
+
+static void on_expanded(struct req *r, const struct doc *full)
+{
+	struct pending *x = xcalloc(1, sizeof *x);
+	struct err e = {0};
+
+	x->r = r;
+	if (read_proposal(&x->c.p, r, full, &e)) {
+		req_fail(r, &e);
+		change_finish(&x->c);
+		free(x);
+		return;
+	}
+	core_borrow(r->core);	    /* the steps point to their kinds */
+	if (changes_fleet(&x->c.p)) /* trying a large one takes as long again */
+		req_defer(r, on_read, x);
+	else
+		on_read(x);
+}
+
+/* {proposal, name?, agent?, replaces?, try?, brief?} -> as change_answer; with `try`, the review
+ * (with `brief`, only its verdict), and nothing is stored */
+int handle_propose(struct req *r, struct err *e)
+{
+	struct doc *given = NULL;
+
+	if (read_argument(&given, r, e))
+		return -1;
+	change_expand(r, given, name_of(r), on_expanded);
+	return 0;
+}

@@ -1,0 +1,469 @@
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/buf.h"
+#include "base/file.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "server/change/apply/waves.h"
+#include "server/change/propose/propose.h"
+#include "base/codec/doc.h"
+#include "base/codec/redact/private.h"
+#include "base/codec/redact/secret.h"
+#include "config/estate.h"
+#include "config/manifest.h"
+#include "config/proposal/proposal.h"
+#include "server/repo/record.h"
+
+#define HISTORY 1000 /* commits to search */
+#define NOTES_MAX 30 /* the reason has a limit */
+
+/* ---- what files held before a change ---- */
+
+/* The name starts with that of the plan file, so that both are deleted together. */
+static char *kept_path(const struct server_core *core, const struct change *c, size_t step)
+{
+	return xasprintf("%s/%s.%s-%zu", core->paths.plans, c->row.p.plan, c->row.p.id, step + 1);
+}
+
+int revert_keep(const struct server_core *core, const struct change *c,
+	const struct target *targets, struct err *e)
+{
+	int rc = 0;
+
+	for (size_t i = 0; rc == 0 && i < c->p.step_count; i++) {
+		char *path = kept_path(core, c, i);
+
+		if (targets[i].content && targets[i].content_len <= PROPOSAL_CONTENT_MAX &&
+			!secret_scan("", targets[i].content, targets[i].content_len, NULL))
+			rc = file_write(path, targets[i].content, targets[i].content_len, 0400, e);
+		else
+			unlink(path); /* from an attempt that became outdated */
+		free(path);
+	}
+	return rc;
+}
+
+/* ---- the steps of the revert ---- */
+
+struct revert {
+	struct server_core *core;
+	const char *name;	 /* of the change, as it was asked for */
+	struct repo_commit *log; /* from the accepted commit, newest first */
+	size_t log_count, at;	 /* at: the change's commit */
+	struct change c;	 /* empty for an adoption */
+	struct doc *steps;
+	struct strmap copy_texts; /* by id, for open files that come from their host's copy */
+	bool destroys;		  /* one of them is destructive, and so needs a runbook */
+	struct strs notes;	  /* what the approver must know */
+	size_t job_start;	  /* the first of `steps` that reverts the present job */
+};
+
+static void set_content(struct doc *step, const char *bytes, size_t n)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	base64_encode(&text, bytes, n);
+	doc_set_str(step, "content_base64", buf_str(&text));
+}
+
+/* Name only what the step may have changed, as a boundary need not allow more. */
+static void set_owner(struct doc *step, const struct step *s, const struct target *old)
+{
+	static const char *const names[] = {"owner", "group", "mode"};
+	CLEANUP_FREE char *owner = target_value(old, "owner"), *mode = target_value(old, "mode");
+	char *colon = owner ? strchr(owner, ':') : NULL;
+
+	if (!colon)
+		return;
+	*colon = '\0';
+	for (size_t i = 0; i < 3; i++) {
+		const char *value = (const char *[]){owner, colon + 1, mode}[i];
+
+		if (step_removes(s) || strmap_get(&s->params, names[i]))
+			doc_set_str(step, names[i], str_eq(value, "0") ? "root" : value);
+	}
+}
+
+static int add_file(struct revert *u, size_t i, const struct target *old, struct err *e)
+{
+	const struct step *s = &u->c.p.steps[i];
+	struct doc *step = doc_new_map();
+	CLEANUP_FREE char *path = kept_path(u->core, &u->c, i), *id = target_value(old, "content");
+	CLEANUP_FREE char *copy = NULL;
+	CLEANUP(buf_finish) struct buf bytes = {0};
+	int rc = 0;
+
+	doc_push(u->steps, step);
+	doc_set_str(step, "file", s->object);
+	doc_set_str(step, "host", s->host);
+	if (target_has(old, "absent")) {
+		doc_set_str(step, "do", "remove");
+		return 0;
+	}
+	if (!id)
+		return err_set(e, ERR_INPUT,
+			"the old content of %s:%.200s was not read; for 30 days, the host keeps it "
+			"as /var/lib/opsdeck-host/jobs/%s-*/*/old",
+			s->host, s->object, u->c.row.p.id);
+	if (file_exists(path))
+		rc = file_read(&bytes, path, PROPOSAL_CONTENT_MAX, e);
+	if (file_exists(path) &&
+		!file_loses_secret(buf_str(&bytes), step_shows_file(s) ? s->content : NULL) &&
+		(step_shows_file(s) || step_removes(s))) {
+		set_content(step, buf_str(&bytes), bytes.len);
+	} else {
+		copy = xstrndup(id, MANIFEST_COPY_LEN);
+		doc_set_str(step, "copy", copy);
+		if (file_exists(path))
+			strmap_set(&u->copy_texts, copy, buf_str(&bytes));
+	}
+	set_owner(step, s, old);
+	return rc;
+}
+
+/* True for a new file that a package of the change has as its configuration. dpkg would not bring
+ * it back, and the package could then fail to install. */
+static bool became_conffile(const struct revert *u, const struct step *s, const struct target *old)
+{
+	const struct proposal *p = &u->c.p;
+	CLEANUP(strs_finish) struct strs conffiles = {0};
+
+	for (const struct step *t = p->steps; t < p->steps + p->step_count; t++) {
+		const char *result = outcome_result(&u->c.row.outcome, t);
+
+		if (result && step_is(t, KIND_PACKAGE) && str_eq(t->host, s->host))
+			strs_split(&conffiles, result, ' ');
+	}
+	return step_is(s, KIND_FILE) && target_has(old, "absent") &&
+	       strs_has(&conffiles, s->object);
+}
+
+static bool has_step(const struct doc *steps, size_t from, const struct doc *step)
+{
+	for (size_t i = from; i < doc_len(steps); i++)
+		if (doc_equal(doc_at(steps, i), step))
+			return true;
+	return false;
+}
+
+/* Add the step that the kind has named, "VERB OBJECT [NAME=VALUE...]". */
+static void add_inverse(struct revert *u, const struct step *s, const char *inverse)
+{
+	const struct step_kind *kind = catalogue_kind(u->core->estate->catalogue, s->kind);
+	CLEANUP(strs_finish) struct strs words = {0};
+	struct doc *step = doc_new_map();
+
+	strs_split(&words, inverse, ' ');
+	for (size_t i = 2; kind && i < words.n; i++)
+		for (const struct step_param *p = kind->params;
+			p && p < kind->params + kind->param_count; p++)
+			if (str_starts(words.v[i], p->name) && words.v[i][strlen(p->name)] == '=')
+				doc_set_str(step, p->name, words.v[i] + strlen(p->name) + 1);
+	doc_set_str(step, s->kind, words.n > 1 ? words.v[1] : "");
+	doc_set_str(step, "do", words.v[0]);
+	doc_set_str(step, "host", s->host);
+	if (kind && strs_has(&kind->destructive, doc_get_str(step, "do", "")))
+		u->destroys = true;
+	if (has_step(u->steps, u->job_start, step))
+		doc_free(step);
+	else
+		doc_push(u->steps, step);
+}
+
+/* True for a step like a restart, which is reverted by doing it again after the others. */
+static bool is_repeated(const struct step *s, const struct target *old)
+{
+	CLEANUP_FREE char *text = step_words(s);
+	CLEANUP(strs_finish) struct strs own = {0}, inverse = {0};
+
+	strs_split(&own, text, ' ');
+	strs_split(&inverse, old->revert, ' ');
+	for (size_t i = 2; i < inverse.n; i++)
+		if (!strs_has(&own, inverse.v[i]))
+			return false;
+	return inverse.n > 1 && str_eq(inverse.v[0], s->verb) && str_eq(inverse.v[1], s->object);
+}
+
+/* The index of the first step in the job of `s`. Jobs matter only if there are rollback steps. */
+static size_t job_of(const struct proposal *p, const struct step *s, bool keep_order)
+{
+	size_t first = s && p->rollback_count ? (size_t)(s - p->steps) : 0;
+
+	for (size_t i = first; i-- > 0;)
+		if (str_eq(p->steps[i].host, s->host))
+			first = i;
+		else if (keep_order && p->steps[i].host)
+			break;
+	return first;
+}
+
+static struct doc *without_link(const struct doc *step)
+{
+	struct doc *copy = doc_new_map();
+
+	for (size_t i = 0; i < doc_len(step); i++)
+		if (!str_eq(doc_key(step, i), "undoes"))
+			doc_set(copy, doc_key(step, i), doc_copy(doc_value(step, i)));
+	return copy;
+}
+
+/* Keep the order of the runner: undo the steps, repeat the restarts, run the rollback steps. */
+static int add_job(struct revert *u, size_t job, const struct doc *rollback, struct err *e)
+{
+	const struct proposal *p = &u->c.p;
+	const struct target *old = u->c.row.binding.targets;
+	bool keep_order = waves_keep_order(p);
+
+	u->job_start = doc_len(u->steps);
+	for (size_t i = p->step_count; i-- > 0;) {
+		const struct step *s = &p->steps[i];
+
+		if (job_of(p, s, keep_order) != job)
+			continue;
+		if (became_conffile(u, s, &old[i]))
+			strs_addf(&u->notes,
+				"The file %.200s on %s stays, as the configuration of its package.",
+				s->object, s->host);
+		else if (step_is(s, KIND_FILE) && add_file(u, i, &old[i], e))
+			return -1;
+		if (old[i].revert && !is_repeated(s, &old[i]))
+			add_inverse(u, s, old[i].revert);
+		if (s->host && !old[i].revertible)
+			strs_addf(&u->notes, "The %s %.200s on %s is not reverted%s.", s->kind,
+				s->object, s->host,
+				doc_len(rollback) ? ", except by the rollback steps" : "");
+	}
+	for (size_t i = 0; (doc_len(u->steps) || p->rollback_count) && i < p->step_count; i++)
+		if (job_of(p, &p->steps[i], keep_order) == job &&
+			is_repeated(&p->steps[i], &old[i]))
+			add_inverse(u, &p->steps[i], old[i].revert);
+	/* All steps of a committed change have run, so all rollback steps become ordinary steps. */
+	for (size_t i = 0; i < p->rollback_count; i++)
+		if (job_of(p, proposal_undone_step(p, &p->rollback[i]), keep_order) == job)
+			doc_push(u->steps, without_link(doc_at(rollback, i)));
+	return 0;
+}
+
+static int add_host_steps(struct revert *u, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *source = proposal_to_doc(&u->c.p, false);
+
+	if (binding_check_size(&u->c, e))
+		return -1;
+	for (size_t job = u->c.p.step_count; job-- > 0;)
+		if (add_job(u, job, doc_get(source, "rollback"), e))
+			return -1;
+	return 0;
+}
+
+/* Name the first later commit in which a file of the ops repo differs, if it still does. */
+static int note_later_commit(struct revert *u, const char *path, struct err *e)
+{
+	char then[REPO_ID_HEX], now[REPO_ID_HEX];
+	size_t i = u->at;
+
+	if (repo_blob(u->core->repo, u->log[i].id, path, then, e) ||
+		repo_blob(u->core->repo, u->log[0].id, path, now, e))
+		return -1;
+	if (str_eq(then, now))
+		return 0;
+	do {
+		if (repo_blob(u->core->repo, u->log[--i].id, path, now, e))
+			return -1;
+	} while (str_eq(then, now));
+	strs_addf(&u->notes, "Commit %.7s changed %.200s later; that is lost too.", u->log[i].id,
+		path);
+	return 0;
+}
+
+/* True for a reference that has followed the steps by itself, and so will follow the revert. */
+static bool follows_again(const struct revert *u, const char *path)
+{
+	const struct proposal *p = &u->c.p;
+
+	for (size_t i = 0; i < p->step_count; i++)
+		if (step_is(&p->steps[i], KIND_REFERENCE) && str_eq(p->steps[i].object, path))
+			return false;
+	for (const struct verify *v = p->verify; v && v < p->verify + p->verify_count; v++) {
+		CLEANUP_FREE char *announced =
+			v->lines.n ? xasprintf("refs/%s/%s", v->host, v->check) : NULL;
+
+		if (str_eq(announced, path))
+			return false;
+	}
+	return p->id;
+}
+
+static int add_references(struct revert *u, struct err *e)
+{
+	struct repo_commit *two;
+	struct repo_delta *v = NULL;
+	size_t count, n = 0;
+	int rc;
+
+	/* Its neighbour in u->log may come from another branch. */
+	if (repo_log(u->core->repo, u->log[u->at].id, 2, &two, &count, e))
+		return -1;
+	rc = repo_diff(u->core->repo, count > 1 ? two[1].id : NULL, two[0].id, &v, &n, e);
+	for (size_t i = 0; rc == 0 && i < n; i++) {
+		struct doc *step;
+
+		if (str_starts(v[i].path, "changes/") || follows_again(u, v[i].path))
+			continue;
+		doc_push(u->steps, step = doc_new_map());
+		doc_set_str(step, "reference", v[i].path);
+		if (v[i].old)
+			set_content(step, v[i].old, v[i].old_len);
+		else
+			doc_set_str(step, "do", "remove");
+		rc = v[i].old_left_out || doc_len(u->steps) > PROPOSAL_STEPS_MAX
+			     ? err_set(e, ERR_INPUT,
+				       "it is too large for a proposal: use `git revert`")
+			     : note_later_commit(u, v[i].path, e);
+	}
+	repo_deltas_free(v, n);
+	repo_commits_free(two, count);
+	return rc;
+}
+
+static void note_shared_files(struct revert *u, const struct change *later)
+{
+	for (size_t i = 0; i < u->c.p.step_count; i++)
+		for (size_t k = 0; k < later->p.step_count; k++) {
+			const struct step *a = &u->c.p.steps[i], *b = &later->p.steps[k];
+
+			if (step_is(a, KIND_FILE) && str_eq(a->host, b->host) &&
+				str_eq(a->object, b->object))
+				strs_addf(&u->notes, "%s %s %s:%.200s later; that is lost too.",
+					later->row.p.id,
+					later->row.p.state == PROPOSAL_COMMITTED
+						? "changed"
+						: "may have changed",
+					a->host, a->object);
+		}
+}
+
+static void note_later_changes(struct revert *u)
+{
+	for (size_t i = 0; i < u->at; i++) {
+		CLEANUP_FREE char *id = commit_trailer(u->log[i].body, "Proposal");
+		CLEANUP(change_finish) struct change later = {0};
+		struct err e;
+
+		if (id && change_load(u->core, id, &later, &e) == 0 &&
+			later.row.p.state != PROPOSAL_ROLLED_BACK)
+			note_shared_files(u, &later);
+	}
+}
+
+/* ---- the whole proposal ---- */
+
+static int load_committed(struct revert *u, const char *id, struct err *e)
+{
+	if (change_load(u->core, id, &u->c, e))
+		return -1;
+	if (u->c.row.p.state != PROPOSAL_COMMITTED || !u->c.row.p.commit)
+		return err_set(e, ERR_INPUT, "it is %s, not committed",
+			proposal_state_name(u->c.row.p.state));
+	return 0;
+}
+
+static int find_commit(struct revert *u, const char *id, struct err *e)
+{
+	if (repo_log(u->core->repo, u->core->accepted, HISTORY, &u->log, &u->log_count, e))
+		return -1;
+	for (u->at = 0; u->at < u->log_count; u->at++)
+		if (strlen(id) >= 7 && str_starts(u->log[u->at].id, id))
+			return 0;
+	return err_set(e, ERR_INPUT, "it is not among the last %d accepted commits", HISTORY);
+}
+
+static int find_change(struct revert *u, struct err *e)
+{
+	CLEANUP_FREE char *id = NULL, *host = NULL;
+
+	if (str_starts(u->name, "P-"))
+		return load_committed(u, u->name, e) ? -1 : find_commit(u, u->c.row.p.commit, e);
+	if (find_commit(u, u->name, e))
+		return -1;
+	id = commit_trailer(u->log[u->at].body, "Proposal");
+	host = commit_trailer(u->log[u->at].body, "Host");
+	if (id && load_committed(u, id, e))
+		return -1;
+	/* Anybody can write a trailer: the store knows the real commit of a proposal. */
+	if (id ? !str_eq(u->c.row.p.commit, u->log[u->at].id) : !host)
+		return err_set(
+			e, ERR_INPUT, "it is neither a proposal nor an adoption: use `git revert`");
+	return 0;
+}
+
+static void add_prose(struct doc *full, const struct revert *u)
+{
+	const struct repo_commit *commit = &u->log[u->at];
+	CLEANUP_FREE char *name = u->c.p.id ? xstrdup(u->c.p.id) : xstrndup(commit->id, 7);
+	CLEANUP_FREE char *title = xasprintf("Revert %s: %s", name, commit->subject);
+	CLEANUP(buf_finish) struct buf why = {0};
+
+	buf_addf(&why, "Restore what commit %.7s changed.", commit->id);
+	for (size_t i = 0; i < u->notes.n && i < NOTES_MAX; i++)
+		buf_addf(&why, "\n%s", u->notes.v[i]);
+	if (u->notes.n > NOTES_MAX)
+		buf_addf(&why, "\n%zu more such notes are left out.", u->notes.n - NOTES_MAX);
+	doc_set_str(full, "title", title);
+	doc_set_str(full, "reason", buf_str(&why));
+	if (u->c.p.runbook || u->destroys)
+		doc_set_str(full, "runbook", u->c.p.runbook ? u->c.p.runbook : "revert");
+}
+
+static int make_proposal(struct doc *full, struct revert *u, struct err *e)
+{
+	doc_set(full, "steps", u->steps = doc_new_list());
+	if (find_change(u, e))
+		return -1;
+	note_later_changes(u);
+	if ((u->c.p.id && add_host_steps(u, e)) || add_references(u, e))
+		return -1;
+	if (!doc_len(u->steps))
+		return err_set(e, ERR_INPUT,
+			"none of its steps has a way back: propose the steps that revert it");
+	add_prose(full, u);
+	return 0;
+}
+
+int change_revert(struct proposal *out, const struct req *r, const struct doc *given,
+	const char *name, struct err *e)
+{
+	static const char *const keys[] = {"revert", NULL};
+	struct revert u = {.core = r->core, .name = doc_get_str(given, "revert", NULL)};
+	bool may_revert = r->role == ROLE_OPERATOR;
+	CLEANUP(doc_freep) struct doc *full = NULL;
+	int rc = 0;
+
+	*out = (struct proposal){0};
+	if (!may_revert)
+		return err_set(e, ERR_REFUSED,
+			"only an operator may propose a revert, because it publishes the old "
+			"files");
+	if (doc_only_keys(given, name, "the proposal", keys, e))
+		return -1;
+	if (!u.name)
+		return doc_err(e, name, given,
+			"revert must be a proposal such as P-12, or a commit id in quotes");
+	full = doc_new_map();
+	if (make_proposal(full, &u, e) ||
+		proposal_from_doc(out, full, name, r->core->estate->catalogue, e))
+		rc = err_prefix(e, "cannot revert %.12s", u.name);
+	for (size_t i = 0; i < out->step_count; i++)
+		if (step_copy(&out->steps[i]))
+			out->steps[i].copy_text =
+				xstrdup(strmap_get(&u.copy_texts, step_copy(&out->steps[i])));
+	strmap_finish(&u.copy_texts);
+	repo_commits_free(u.log, u.log_count);
+	change_finish(&u.c);
+	strs_finish(&u.notes);
+	return rc;
+}

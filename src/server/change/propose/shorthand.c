@@ -1,0 +1,380 @@
+/*
+ * Short steps, such as {restore: files, host: web1}: the server replaces each by the full steps
+ * that it stands for, before it reads the proposal.
+ */
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "base/safe.h"
+#include "server/change/propose/propose.h"
+#include "base/codec/doc.h"
+#include "config/load.h"
+#include "base/codec/redact/redact.h"
+#include "base/codec/redact/secret.h"
+#include "config/estate.h"
+#include "config/manifest.h"
+#include "config/note.h"
+#include "config/proposal/proposal.h"
+#include "server/repo/adopt.h"
+
+#define LEFT_OUT_NAMED 5
+#define LEFT_OUT_BYTES 200
+
+struct expansion {
+	struct req *r;
+	const char *name; /* of the proposal, for messages */
+	struct doc *given;
+	size_t next;		    /* index in the given steps */
+	struct doc *full;	    /* the result */
+	struct doc *steps, *verify; /* parts of `full` */
+	struct doc *repo_steps;	    /* applied last, when no host is waited for any more */
+	expanded_fn *fn;
+};
+
+/* Call `fn` once, now or later, with a proposal that does what `step` says. Its `left_out` may list
+ * the files that it skips. */
+typedef void expand_fn(struct server_core *core, const struct doc *step, const char *name,
+	adopt_fn *fn, void *arg);
+
+struct restoring {
+	struct server_core *core;
+	struct change c;
+	struct strs left_out;
+	adopt_fn *fn;
+	void *arg;
+};
+
+static void push_once(struct doc *list, struct doc *step)
+{
+	for (size_t i = 0; step && i < doc_len(list); i++)
+		if (doc_equal(doc_at(list, i), step))
+			doc_free(TAKE(step));
+	if (step)
+		doc_push(list, step);
+}
+
+/* After the files of each host, add the reloads without which they would be refused. If the hosts
+ * cannot be asked, the review will say so. */
+static void end_restoring(void *arg, struct target *targets, const struct err *ignored)
+{
+	CLEANUP_FREE struct restoring *x = arg;
+	const struct proposal *p = &x->c.p;
+	CLEANUP(doc_freep) struct doc *d = proposal_to_doc(p, false);
+	struct doc *steps = doc_new_list();
+
+	(void)ignored;
+	for (size_t i = 0, first = 0; i < p->step_count; i++) {
+		struct doc *step = doc_copy(doc_at(doc_get(d, "steps"), i));
+		CLEANUP_FREE char *id = targets ? target_value(&targets[i], "content") : NULL;
+
+		/* A copy does not show that it would undo a later change. */
+		if (id && step_copy(&p->steps[i]))
+			doc_set(step, "edited", doc_new_strn(id, strnlen(id, MANIFEST_COPY_LEN)));
+		doc_push(steps, step);
+		if (i + 1 < p->step_count && str_eq(p->steps[i + 1].host, p->steps[i].host))
+			continue;
+		for (; targets && first <= i; first++)
+			push_once(steps, targets_missing_step(p, targets, first));
+	}
+	doc_set(d, "steps", steps);
+	doc_set_strs(d, "left_out", &x->left_out);
+	targets_free(targets, p->step_count);
+	x->fn(x->arg, d, NULL);
+	change_finish(&x->c);
+	strs_finish(&x->left_out);
+	core_return(x->core);
+}
+
+static void expand_restore(
+	struct server_core *core, const struct doc *step, const char *name, adopt_fn *fn, void *arg)
+{
+	struct restoring x = {.core = core, .fn = fn, .arg = arg}, *kept;
+	struct apply_env env;
+	struct err e = {0};
+
+	if (change_restore(&x.c.p, &x.left_out, core, step, name, &e)) {
+		change_finish(&x.c);
+		strs_finish(&x.left_out);
+		fn(arg, NULL, &e);
+		return;
+	}
+	kept = xmemdup(&x, sizeof x);
+	env = change_env(core, &kept->c);
+	core_borrow(core);
+	if (str_eq(doc_get_str(step, "restore", NULL), WATCH_CHECK))
+		targets_read_start(&env, end_restoring, kept);
+	else
+		end_restoring(kept, NULL, NULL);
+}
+
+static struct doc *note_proposal(const struct doc *step, const char *note, const char *text)
+{
+	struct doc *d = doc_copy(step), *steps = doc_new_list(), *full = doc_new_map();
+	CLEANUP_FREE char *path = xasprintf("memory/%s.md", note),
+			  *title = xasprintf("note %s", note);
+	CLEANUP_FREE char *content = note_write(step, text);
+
+	doc_set_str(full, "reference", path);
+	doc_set_str(full, "content", content);
+	doc_push(steps, full);
+	doc_set(d, "steps", steps);
+	doc_set_str(d, "title", doc_get_str(step, "title", title));
+	doc_set_str(d, "reason", doc_get_str(step, "reason", text));
+	return d;
+}
+
+static void expand_note(
+	struct server_core *core, const struct doc *step, const char *name, adopt_fn *fn, void *arg)
+{
+	static const char *const keys[] = {"note", "text", "hosts", "groups", "checks", "until",
+		"title", "reason", "runbook", "expires", "what_changed", NULL};
+	static const struct load_text rule = {.key = "text",
+		.required = true,
+		.max = 4 * NOTE_TEXT_MAX,
+		.lines = true,
+		.want = "what was learned"};
+	struct err e = {0};
+	const struct load l = {.name = name, .e = &e};
+	CLEANUP_FREE char *note = NULL, *text = NULL;
+	CLEANUP(doc_freep) struct doc *d = NULL;
+
+	(void)core;
+	if (!doc_only_keys(step, name, "the note", keys, &e) &&
+		!load_name(&l, step, "the note", "note", true, &note) &&
+		!load_text(&l, step, "the note", &rule, &text))
+		d = note_proposal(step, note, text);
+	fn(arg, d, d ? NULL : &e);
+}
+
+static const struct {
+	const char *key;
+	expand_fn *expand;
+} short_steps[] = {
+	{"restore", expand_restore},
+	{"adopt", adopt_as_proposal},
+	{"edit", edit_as_proposal},
+	{"note", expand_note},
+};
+
+/* What a short step supplies unless the proposal has its own. */
+static const char *const default_keys[] = {"title", "reason", "runbook", "expires"};
+
+/* NULL for a full step. */
+static expand_fn *expander_of(const struct doc *step)
+{
+	for (size_t i = 0; i < sizeof short_steps / sizeof *short_steps; i++)
+		if (doc_get(step, short_steps[i].key))
+			return short_steps[i].expand;
+	return NULL;
+}
+
+static bool is_short(const struct doc *step)
+{
+	return expander_of(step) || repo_step_is(step);
+}
+
+static void end_expansion(struct expansion *x, const struct err *e)
+{
+	if (e)
+		req_fail(x->r, e);
+	else
+		x->fn(x->r, x->full);
+	doc_free(x->given);
+	doc_free(x->full);
+	doc_free(x->repo_steps);
+	free(x);
+}
+
+static void on_edited(void *arg)
+{
+	end_expansion(arg, NULL);
+}
+
+static void append(struct doc *list, const struct doc *more)
+{
+	for (size_t i = 0; i < doc_len(more); i++)
+		doc_push(list, doc_copy(doc_at(more, i)));
+}
+
+/* Name the files that a short step skipped, so that the approver reads it. */
+static void add_left_out(struct doc *full, const struct doc *paths)
+{
+	CLEANUP(buf_finish) struct buf names = {0}, text = {0};
+
+	if (!doc_len(paths) || str_empty(doc_get_str(full, "reason", NULL)))
+		return;
+	for (size_t i = 0; i < doc_len(paths) && i < LEFT_OUT_NAMED; i++) {
+		const char *path = doc_str(doc_at(paths, i));
+
+		buf_adds(&names, i ? ", " : "Left out because of secrets: ");
+		safe_text(&names, path, strnlen(path, LEFT_OUT_BYTES), SAFE_ASCII);
+	}
+	buf_addf(&text, "%s\n\n", doc_get_str(full, "reason", ""));
+	secret_hide(&text, &redact_keyless, names.data, names.len);
+	if (doc_len(paths) > LEFT_OUT_NAMED)
+		buf_addf(&text, " and %zu more", doc_len(paths) - LEFT_OUT_NAMED);
+	doc_set_str(full, "reason", buf_str(&text));
+}
+
+static void expand_next(struct expansion *x);
+
+static void take_prose(struct expansion *x, const struct doc *part)
+{
+	/* The title of one step would mislead about the others. */
+	for (size_t i = doc_len(doc_get(x->given, "steps")) > 1;
+		i < sizeof default_keys / sizeof *default_keys; i++)
+		if (!doc_get(x->full, default_keys[i]) && doc_get(part, default_keys[i]))
+			doc_set(x->full, default_keys[i], doc_copy(doc_get(part, default_keys[i])));
+}
+
+static int expand_repo_steps(struct expansion *x, struct err *e)
+{
+	CLEANUP(strmap_finish) struct strmap texts = {0};
+
+	for (size_t i = 0; i < doc_len(x->repo_steps); i++) {
+		CLEANUP(doc_freep) struct doc *prose = NULL;
+
+		if (repo_step_apply(&prose, &texts, x->r->core, doc_at(x->repo_steps, i),
+			    &(struct load){.name = x->name, .e = e}))
+			return -1;
+		take_prose(x, prose);
+	}
+	return repo_steps_add(x->steps, &texts, x->r->core, e);
+}
+
+static void on_expanded(void *arg, const struct doc *part, const struct err *e)
+{
+	struct expansion *x = arg;
+
+	if (e) {
+		end_expansion(x, e);
+		return;
+	}
+	append(x->steps, doc_get(part, "steps"));
+	append(x->verify, doc_get(part, "verify"));
+	take_prose(x, part);
+	add_left_out(x->full, doc_get(part, "left_out"));
+	expand_next(x);
+}
+
+static void expand_next(struct expansion *x)
+{
+	const struct doc *steps = doc_get(x->given, "steps");
+	struct err e = {0};
+
+	while (x->next < doc_len(steps) &&
+		doc_len(x->steps) + doc_len(x->repo_steps) <= PROPOSAL_STEPS_MAX) {
+		const struct doc *step = doc_at(steps, x->next++);
+		expand_fn *expand = expander_of(step);
+
+		if (is_short(step) && doc_get(step, "what_changed"))
+			doc_set(x->full, "what_changed", doc_copy(doc_get(step, "what_changed")));
+		if (expand) {
+			expand(x->r->core, step, x->name, on_expanded, x);
+			return;
+		}
+		doc_push(is_short(step) ? x->repo_steps : x->steps, doc_copy(step));
+	}
+	if (x->next < doc_len(steps))
+		err_set(&e, ERR_INPUT, "more than %d steps (one for each host)",
+			PROPOSAL_STEPS_MAX);
+	if (e.code || expand_repo_steps(x, &e))
+		end_expansion(x, &e);
+	else /* editing a large fleet.yml takes long, and so does checking it */
+		req_defer(x->r, on_edited, x);
+}
+
+/* False also if the lists are malformed, which reading the proposal reports. */
+static bool has_short_steps(const struct doc *given)
+{
+	const struct doc *steps = doc_get(given, "steps"), *verify = doc_get(given, "verify");
+
+	if (doc_kind(steps) != DOC_LIST || (verify && doc_kind(verify) != DOC_LIST))
+		return false;
+	for (size_t i = 0; i < doc_len(steps); i++)
+		if (is_short(doc_at(steps, i)))
+			return true;
+	return false;
+}
+
+/* In `hosts`, replace the name of a group by its hosts. A note keeps its own keys. */
+static void expand_group(struct doc *step, const struct fleet *f)
+{
+	const struct doc *given = doc_get(step, "hosts");
+	CLEANUP(strs_finish) struct strs names = {0}, hosts = {0};
+	bool has_group = false;
+
+	if (doc_str(given))
+		strs_add(&names, doc_str(given));
+	else if (!doc_strs(&names, given))
+		return;
+	for (size_t i = 0; i < names.n && i <= PROPOSAL_STEPS_MAX; i++) {
+		bool is_group = !fleet_host(f, names.v[i]) && fleet_has_group(f, names.v[i]);
+
+		has_group = has_group || is_group;
+		if (!is_group && !strs_has(&hosts, names.v[i]))
+			strs_add(&hosts, names.v[i]);
+		for (const struct host *h = f->hosts;
+			is_group && h < f->hosts + f->host_count && hosts.n <= PROPOSAL_STEPS_MAX;
+			h++)
+			if (host_in_group(f, h, names.v[i]) && !strs_has(&hosts, h->name))
+				strs_add(&hosts, h->name);
+	}
+	if (has_group && !doc_get(step, "note"))
+		doc_set_strs(step, "hosts", &hosts);
+}
+
+static void expand_groups(struct doc *given, const struct fleet *f)
+{
+	static const char *const keys[] = {"steps", "verify", "rollback"};
+
+	for (size_t k = 0; k < sizeof keys / sizeof *keys; k++) {
+		const struct doc *list = doc_get(given, keys[k]);
+		struct doc *expanded;
+
+		if (doc_kind(list) != DOC_LIST)
+			continue;
+		expanded = doc_new_list();
+		doc_set_position(expanded, doc_line(list), doc_col(list));
+		for (size_t i = 0; i < doc_len(list); i++) {
+			struct doc *step = doc_copy(doc_at(list, i));
+
+			expand_group(step, f);
+			doc_push(expanded, step);
+		}
+		doc_set(given, keys[k], expanded);
+	}
+}
+
+void change_expand(struct req *r, struct doc *given, const char *name, expanded_fn *fn)
+{
+	struct expansion *x;
+
+	if (is_short(given)) {
+		struct doc *steps = doc_new_list();
+
+		doc_push(steps, given);
+		doc_set(given = doc_new_map(), "steps", steps);
+	}
+	expand_groups(given, r->core->estate->fleet);
+	if (!has_short_steps(given)) {
+		fn(r, given);
+		doc_free(given);
+		return;
+	}
+	x = xcalloc(1, sizeof *x);
+	*x = (struct expansion){.r = r,
+		.name = name,
+		.given = given,
+		.full = doc_copy(given),
+		.repo_steps = doc_new_list(),
+		.fn = fn};
+	doc_set(x->full, "steps", x->steps = doc_new_list());
+	doc_set(x->full, "verify", x->verify = doc_new_list());
+	append(x->verify, doc_get(given, "verify"));
+	expand_next(x);
+}

@@ -1,0 +1,229 @@
+#include "config.h"
+
+#include <stdlib.h>
+
+#include "base/buf.h"
+#include "base/event/loop.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "server/change/propose/propose.h"
+#include "server/change/run/run.h"
+#include "base/codec/doc.h"
+#include "config/proposal/proposal.h"
+#include "server/repo/commit.h"
+#include "server/repo/remote.h"
+#include "server/sweep/sweep.h"
+
+/* A commit_spec and what it borrows. */
+struct commit_input {
+	struct commit_spec spec;
+	struct proposal references;
+	struct repo_change *paths;
+	struct doc *proposal;
+	char *verified;
+};
+
+static void commit_input_finish(struct commit_input *m)
+{
+	free(m->paths);
+	proposal_finish(&m->references);
+	doc_free(m->proposal);
+	free(m->verified);
+}
+
+static void commit_input_make(
+	struct commit_input *m, struct server_core *core, const struct change *c, bool succeeded)
+{
+	m->proposal = proposal_to_doc(&c->p, true);
+	m->spec = (struct commit_spec){.title = c->p.title,
+		.decision = &c->row.decision,
+		.runbook = c->p.runbook,
+		.hosts = &c->p.hosts,
+		.parent = core->accepted,
+		.proposal = c->row.p.id,
+		.plan = c->row.p.plan,
+		.proposed_by = c->row.p.proposer,
+		.proposed_ms = c->row.p.created_ms,
+		.proposal_doc = m->proposal,
+		.state = PROPOSAL_VERIFIED};
+	follow_references(&m->references, core, c,
+		succeeded ? SIZE_MAX : (size_t)c->row.outcome.waves_done, succeeded);
+	m->spec.paths = m->paths = change_references(&m->references, &m->spec.path_count);
+}
+
+int change_preflight(struct server_core *core, const struct change *c, struct err *e)
+{
+	CLEANUP(commit_input_finish) struct commit_input m = {0};
+
+	commit_input_make(&m, core, c, true);
+	return commit_check(core, m.spec, e);
+}
+
+static bool has_succeeded(enum proposal_state state)
+{
+	return state == PROPOSAL_VERIFIED || state == PROPOSAL_UNCOMMITTED;
+}
+
+/* Say how the change ended. It is not called verified if the commands on some host were not, and
+ * the count of an earlier wave must not make a change that stopped look successful. */
+static void set_outcome(struct commit_input *m, const struct change *c)
+{
+	const struct outcome *o = &c->row.outcome;
+	enum proposal_state state = c->row.p.state;
+	struct buf verified = {0};
+	size_t unchecked = 0;
+
+	for (size_t i = 0; i < c->p.hosts.n; i++)
+		unchecked += proposal_is_unchecked(&c->p, c->p.hosts.v[i]);
+	if (!has_succeeded(state))
+		buf_addf(&verified, "no: %s",
+			o->unverified ? o->unverified : proposal_state_name(state));
+	else if (unchecked && !c->p.verify_count)
+		buf_adds(&verified, "no: only the exit status was checked");
+	else if (!c->p.verify_count)
+		buf_adds(&verified, "only what each step tests itself");
+	else
+		buf_addf(&verified, "%zu of %lld", o->check_count, (long long)o->checks_planned);
+	if (has_succeeded(state) && unchecked && c->p.verify_count)
+		buf_addf(&verified, "; nothing on %zu of %zu hosts", unchecked, c->p.hosts.n);
+	m->spec.state = !has_succeeded(state) ? state
+			: unchecked	      ? PROPOSAL_APPLIED
+					      : PROPOSAL_VERIFIED;
+	m->spec.verified = m->verified = buf_take(&verified);
+	m->spec.outcome = o;
+}
+
+/* Why the change did not succeed, followed by what is left to do (which may be NULL). Heap. */
+static char *make_note(const struct proposal_row *row, const char *label, const char *left)
+{
+	CLEANUP_FREE char *why = outcome_note(&row->outcome, row->p.state);
+
+	if (!left)
+		return TAKE(why);
+	return xasprintf("%s%s%s: %s", why ? why : "", why ? "; " : "", label, left);
+}
+
+static int store_committed(struct server_core *core, struct proposal_row *row,
+	const struct commit_written *made, struct err *e)
+{
+	CLEANUP_FREE char *left = made->left.n ? strs_join(&made->left, "; ") : NULL;
+
+	str_set(&row->p.commit, made->commit);
+	if (has_succeeded(row->p.state))
+		row->p.state = PROPOSAL_COMMITTED;
+	free(row->p.note);
+	row->p.note = make_note(row, "committed, but the work tree was not updated", left);
+	return store_put_proposal(core->store, row, e);
+}
+
+static void store_uncommitted(struct server_core *core, struct proposal_row *row, const char *why)
+{
+	CLEANUP_FREE char *note = make_note(row, "not in git yet", why);
+	struct err e = {0};
+
+	if (row->p.state == PROPOSAL_VERIFIED)
+		row->p.state = PROPOSAL_UNCOMMITTED;
+	else if (str_eq(note, row->p.note)) /* tried again in vain: that is no news */
+		return;
+	str_set(&row->p.note, note);
+	if (store_put_proposal(core->store, row, &e))
+		log_line(core->log, LOG_LEVEL_ERROR, "%s: %s", row->p.id, e.msg);
+}
+
+/* The record of a change on its way into git. */
+struct committing {
+	struct server_core *core;
+	struct change *c;
+	struct req *r;
+	struct commit_input input;
+	struct commit_result result;
+	int rc;
+	struct err e;
+	committed_fn *fn;
+	void *arg;
+};
+
+static void committing_finish(struct committing *x)
+{
+	commit_result_finish(&x->result);
+	commit_input_finish(&x->input);
+}
+
+static void write_record(struct committing *x)
+{
+	commit_input_make(&x->input, x->core, x->c, has_succeeded(x->c->row.p.state));
+	set_outcome(&x->input, x->c);
+	x->rc = commit_begin(&x->result, x->core, x->r, x->input.spec, &x->e);
+}
+
+/* The commit is accepted before it is stored: after a crash, only a change that is not stored as
+ * committed comes back here. */
+static int accept_record(struct committing *x)
+{
+	const struct commit_written *made = &x->result.made;
+	struct server_core *core = x->core;
+	struct change *c = x->c;
+	int rc = x->rc ? -1 : commit_end(&x->result, core, x->r, &x->e);
+
+	for (size_t i = 0; i < c->p.hosts.n; i++)
+		sweep_host_changed(core->sweep, c->p.hosts.v[i]);
+	if (!*made->commit) {
+		store_uncommitted(core, &c->row, x->e.msg);
+		return -1;
+	}
+	if (!rc && made->alone && has_succeeded(c->row.p.state))
+		change_expect_mended(core, &c->p);
+	if (!rc && made->alone)
+		change_expect_mended(core, &x->input.references);
+	return store_committed(core, &c->row, made, &x->e) ? -1 : rc;
+}
+
+int change_commit(struct server_core *core, struct change *c, struct req *r, struct doc **offer,
+	struct err *e)
+{
+	CLEANUP(committing_finish) struct committing x = {.core = core, .c = c, .r = r};
+
+	write_record(&x);
+	if (x.result.offer) {
+		*offer = TAKE(x.result.offer);
+		return 0;
+	}
+	if (!accept_record(&x))
+		return 0;
+	*e = x.e;
+	return -1;
+}
+
+static void on_written(void *arg)
+{
+	struct committing *x = arg;
+
+	if (accept_record(x) && !change_is_unsigned(&x->c->row))
+		log_line(x->core->log, LOG_LEVEL_WARN, "%s: %s", x->c->row.p.id, x->e.msg);
+	x->fn(x->arg);
+	committing_finish(x);
+	free(x);
+}
+
+static void on_started(void *arg)
+{
+	struct committing *x = arg;
+
+	write_record(x);
+	loop_timer_add(x->core->loop, 0, on_written, x);
+}
+
+static void on_fetched(void *arg)
+{
+	struct committing *x = arg;
+
+	loop_timer_add(x->core->loop, 0, on_started, x);
+}
+
+void change_commit_start(struct server_core *core, struct change *c, committed_fn *fn, void *arg)
+{
+	struct committing *x = xcalloc(1, sizeof *x);
+
+	*x = (struct committing){.core = core, .c = c, .fn = fn, .arg = arg};
+	remote_fetch(core, 0, on_fetched, x);
+}

@@ -1,0 +1,85 @@
+#include "config.h"
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "server/change/apply/waves.h"
+#include "server/change/run/run.h"
+#include "config/estate.h"
+#include "config/references.h"
+#include "store/findings/alert.h"
+
+/* "P-12", followed by the packages that it changes on the host. Caller frees. */
+static char *cause_on(const char *id, const struct plan_part *wave, const char *host)
+{
+	struct buf cause = {0};
+
+	buf_adds(&cause, id);
+	for (size_t i = 0; i < wave->plan.step_count; i++) {
+		const struct step *s = &wave->plan.steps[i];
+
+		if (step_is(s, KIND_PACKAGE) && str_eq(s->host, host))
+			buf_addf(&cause, ", %s %s", s->verb, s->object);
+	}
+	return buf_take(&cause);
+}
+
+/* A command, a restart or an upgrade can affect any check. */
+static bool runs_programs_on(const struct proposal *plan, const char *host)
+{
+	for (size_t i = 0; i < plan->step_count; i++)
+		if (!step_changes_path(&plan->steps[i]) && str_eq(plan->steps[i].host, host))
+			return true;
+	return false;
+}
+
+static bool follows_file(const struct server_core *core, const struct proposal *plan,
+	const struct host *h, const struct check *c)
+{
+	for (const struct step *s = plan->steps; s && s < plan->steps + plan->step_count; s++)
+		if (step_changes_path(s) && str_eq(s->host, h->name) &&
+			refs_cover(core->refs, h, c, s->object))
+			return true;
+	return false;
+}
+
+static int expect_on(struct server_core *core, const struct proposal *plan,
+	struct expected_change window, struct err *e)
+{
+	const struct catalogue *all = core->estate->catalogue;
+	const struct host *h = fleet_host(core->estate->fleet, window.host);
+
+	if (runs_programs_on(plan, window.host))
+		return store_expect(core->store, &window, e);
+	for (const struct check *c = all->checks; h && c && c < all->checks + all->check_count;
+		c++) {
+		window.check = c->name;
+		if ((proposal_verifies_with(plan, h->name, c->name) ||
+			    follow_concerns(plan, h->name, c) || follows_file(core, plan, h, c)) &&
+			store_expect(core->store, &window, e))
+			return -1;
+	}
+	return 0;
+}
+
+int change_expect(struct server_core *core, const struct change *c, const struct plan_part *wave,
+	struct err *e)
+{
+	struct expected_change window = {.approver = c->row.decision.by,
+		.proposal = c->row.p.id,
+		.from_ms = clock_wall(core->clock)};
+
+	if (c->row.p.state == PROPOSAL_FAILED) /* it is still being rolled back */
+		return 0;
+	if (c->row.p.state != PROPOSAL_APPLYING && c->row.p.state != PROPOSAL_APPLIED)
+		return store_end_expected(core->store, c->row.p.id, e);
+	window.until_ms = window.from_ms + EXPECTED_MS;
+	for (size_t i = 0; i < c->p.hosts.n; i++) {
+		CLEANUP_FREE char *cause = cause_on(c->row.p.id, wave, c->p.hosts.v[i]);
+
+		window.host = c->p.hosts.v[i];
+		window.cause = cause;
+		if (expect_on(core, &wave->plan, window, e))
+			return -1;
+	}
+	return 0;
+}

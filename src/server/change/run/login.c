@@ -1,0 +1,158 @@
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/event/loop.h"
+#include "base/mem.h"
+#include "server/change/apply/reboots.h"
+#include "server/change/run/run.h"
+#include "io/transport.h"
+
+#define CONFIRM_KEY_MS 30000 /* the operator may have to confirm the use of a key */
+#define WITHIN_MS 30000	     /* enough for a restart of sshd */
+#define REBOOT_MS 900000     /* a hypervisor stops and starts its guests too */
+#define PAUSE_MS 2000
+#define REFUSED_PAUSE_MS 10000
+
+struct login_run {
+	struct login_spec spec;
+	enum identity identity;
+	int64_t began_ms; /* monotonic */
+	bool must_reboot; /* the plan reboots the host, or a shutdown was scheduled */
+	bool rebooting;	  /* the same, or the host was seen shutting down */
+};
+
+/* The runner's greeting shows that sudo works too. */
+static void ask(struct login_run *l, bool new_login, transport_done_fn *fn)
+{
+	CLEANUP_FREE char *text =
+		l->identity == IDENTITY_APPLY && l->spec.nonce
+			? xasprintf("intact %s-%s 0\n", l->spec.env.plan->id, l->spec.nonce)
+			: xstrdup("system\n");
+
+	runner_send(&l->spec.env,
+		&(struct runner_request){.host = l->spec.host,
+			.identity = l->identity,
+			.text = text,
+			.new_login = new_login,
+			.wait_ms = CONFIRM_KEY_MS},
+		fn, l);
+}
+
+static bool is_stopping(const struct transport_result *r)
+{
+	return strstr(buf_str(&r->out), "system-state=stopping\n");
+}
+
+static bool is_scheduled(const struct transport_result *r)
+{
+	return strstr(buf_str(&r->out), "shutdown=scheduled\n");
+}
+
+static void notice_reboot(struct login_run *l, const struct transport_result *r)
+{
+	if (!l->spec.may_reboot)
+		return;
+	l->must_reboot = l->must_reboot || is_scheduled(r);
+	l->rebooting = l->rebooting || l->must_reboot || is_stopping(r);
+}
+
+/* Why the host is not ready, or NULL. */
+static const char *obstacle(
+	const struct login_run *l, const struct transport_result *r, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+	const char *out = buf_str(&r->out), *age = strstr(out, "system-age=");
+	int64_t since_apply_s = (clock_mono(l->spec.env.clock) - l->spec.applied_ms) / 1000;
+
+	if (!r->ended)
+		return r->error.msg;
+	if (!age)
+		return runner_answer(&lines, l->spec.host, r, e)
+			       ? e->msg
+			       : "the runner's answer is incomplete";
+	if (is_stopping(r))
+		return "the host is shutting down";
+	if (is_scheduled(r))
+		return "the host is about to shut down";
+	if (l->must_reboot && strtoll(strchr(age, '=') + 1, NULL, 10) > since_apply_s)
+		return "the host has not rebooted";
+	if (l->rebooting && (strstr(out, "system-state=starting\n") ||
+				    strstr(out, "system-state=initializing\n")))
+		return "the host is still starting";
+	return runner_answer(&lines, l->spec.host, r, e) ? e->msg : NULL;
+}
+
+/* Takes `failed`. */
+static void finish(struct login_run *l, char *failed)
+{
+	l->spec.on_end(l->spec.arg, failed);
+	free(failed);
+	free(l);
+}
+
+static void attempt(void *arg);
+
+static void on_attempt(void *arg, struct transport_result *r)
+{
+	struct login_run *l = arg;
+	struct err e = {0};
+	const char *why = obstacle(l, r, &e);
+	bool refused = r->ended ? e.code == ERR_MISSING : r->error.code == ERR_REFUSED;
+	int64_t waited = clock_mono(l->spec.env.clock) - l->began_ms;
+	bool retry;
+
+	if (!why && l->identity == IDENTITY_READ) {
+		l->identity = IDENTITY_APPLY;
+		attempt(l);
+		return;
+	}
+	if (!why) {
+		finish(l, NULL);
+		return;
+	}
+	notice_reboot(l, r);
+	/* Repeated refusals would get us banned, but pam_nologin refuses all during a reboot. */
+	retry = l->rebooting ? waited < REBOOT_MS : waited < WITHIN_MS && !refused && !r->ended;
+	if (retry && e.code != ERR_INPUT) /* the runner's own refusal is final */
+		loop_timer_add(l->spec.env.loop, refused ? REFUSED_PAUSE_MS : PAUSE_MS, attempt, l);
+	else
+		finish(l, xasprintf("as %s: %s", l->spec.host->user[l->identity], why));
+}
+
+static void attempt(void *arg)
+{
+	struct login_run *l = arg;
+	char *frozen = l->rebooting ? change_frozen(l->spec.core) : NULL;
+
+	if (frozen)
+		finish(l, frozen);
+	else
+		ask(l, true, on_attempt);
+}
+
+static void on_state(void *arg, struct transport_result *r)
+{
+	struct login_run *l = arg;
+
+	notice_reboot(l, r);
+	attempt(l);
+}
+
+void login_start(const struct login_spec *spec)
+{
+	struct login_run *l = xcalloc(1, sizeof *l);
+
+	*l = (struct login_run){
+		.spec = *spec, .identity = IDENTITY_READ, .began_ms = clock_mono(spec->env.clock)};
+	l->rebooting = spec->may_reboot && proposal_reboots(spec->env.plan, spec->host->name);
+	l->must_reboot = l->rebooting && proposal_must_reboot(spec->env.plan, spec->host->name);
+	/* A script can reboot too. Then only the connection that is still open can tell us. */
+	if (spec->may_reboot && !l->rebooting)
+		ask(l, false, on_state);
+	else
+		ask(l, true, on_attempt);
+}

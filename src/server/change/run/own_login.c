@@ -1,0 +1,127 @@
+#include "config.h"
+
+#include <string.h>
+
+#include "base/clock.h"
+#include "base/event/loop.h"
+#include "base/mem.h"
+#include "base/safe.h"
+#include "server/change/apply/jobs.h"
+#include "server/change/apply/waves.h"
+#include "server/change/run/run.h"
+#include "base/codec/doc.h"
+#include "config/estate.h"
+#include "config/proposal/proposal.h"
+
+#define WAIT_MS 120000 /* the approver may have to touch a key, or type a passphrase */
+#define PER_HOST_MS 15000
+#define FIRST_INDEX 4000 /* of its step runs */
+#define SHOWN_MAX 500
+#define TITLE "the approver's new login"
+
+struct own_login {
+	struct own_login_spec spec;
+	struct strs hosts;
+	struct loop_timer *timer;
+	int64_t began_ms; /* wall clock */
+	bool lost_login;
+};
+
+static void report(const struct own_login *o, const char *host, const char *why)
+{
+	struct step_run step = {.index = FIRST_INDEX,
+		.phase = xstrdup(o->spec.after_rollback ? "rollback" : "verify"),
+		.host = xstrdup(host),
+		.title = xstrdup(TITLE),
+		.state = xstrdup(why ? "failed" : "ok"),
+		.started_ms = o->began_ms,
+		.ended_ms = clock_wall(o->spec.core->clock),
+		.output = xstrdup(why ? why : "")};
+
+	o->spec.on_step(o->spec.arg, &step);
+	step_run_finish(&step);
+}
+
+/* `why` is NULL on success; otherwise the login on hosts[at] has failed. */
+static void finish(struct own_login *o, struct req *r, size_t at, const char *why)
+{
+	CLEANUP_FREE char *failed = why ? xasprintf(TITLE " on %s: %s", o->hosts.v[at], why) : NULL;
+
+	changes_of(o->spec.core)->own_login = NULL;
+	loop_timer_del(o->timer);
+	*o->spec.req = r;
+	for (size_t i = 0; i < o->hosts.n && (!why || i <= at); i++)
+		report(o, o->hosts.v[i], i == at ? why : NULL);
+	o->spec.on_end(o->spec.arg, failed, o->lost_login);
+	strs_finish(&o->hosts);
+	free(o);
+}
+
+static void on_silence(void *arg)
+{
+	struct own_login *o = arg;
+
+	o->timer = NULL;
+	finish(o, NULL, 0, "their client did not answer in time");
+}
+
+/* {id, host?, error?} -> as change_answer, or the next question. With `error`, the login on `host`
+ * has failed, and later hosts were not tried. */
+int handle_confirm(struct req *r, struct err *e)
+{
+	struct own_login *o = changes_of(r->core)->own_login;
+	const char *id = req_str(r, "id", e), *error = doc_get_str(r->args, "error", NULL);
+	const struct redact redact = core_redact(r->core);
+	CLEANUP_FREE char *plain = error ? redact_str(&redact, error) : NULL;
+	CLEANUP(buf_finish) struct buf why = {0};
+	size_t at = 0;
+
+	if (!id)
+		return -1;
+	if (!o || !str_eq(id, o->spec.change->row.p.id))
+		return err_set(e, ERR_CONFLICT,
+			"%.32s no longer waits for your login: see `opsdeck proposal show %.32s`",
+			id, id);
+	if (r->uid != o->spec.change->row.decision.uid)
+		return err_set(e, ERR_REFUSED, "only its approver can confirm %s", id);
+	for (size_t i = 0; i < o->hosts.n; i++)
+		if (str_eq(o->hosts.v[i], doc_get_str(r->args, "host", NULL)))
+			at = i;
+	o->lost_login = error;
+	if (plain)
+		safe_text(&why, plain, strnlen(plain, SHOWN_MAX), SAFE_TEXT);
+	finish(o, r, at, plain ? buf_str(&why) : NULL);
+	return 0;
+}
+
+static void ask(struct own_login *o)
+{
+	struct doc *question = doc_new_map();
+
+	doc_set_strs(question, "login", &o->hosts);
+	changes_of(o->spec.core)->own_login = o;
+	o->timer = loop_timer_add(
+		o->spec.core->loop, WAIT_MS + PER_HOST_MS * (int64_t)o->hosts.n, on_silence, o);
+	req_answer(TAKE(*o->spec.req), question);
+}
+
+void own_login_start(const struct own_login_spec *spec)
+{
+	struct own_login *o = xcalloc(1, sizeof *o);
+	CLEANUP(strs_finish) struct strs changed = {0};
+	const struct plan_part *wave = spec->wave;
+	struct req *r = *spec->req;
+
+	*o = (struct own_login){.spec = *spec, .began_ms = clock_wall(spec->core->clock)};
+	proposal_changed_hosts(&changed, &wave->plan);
+	for (size_t i = 0; i < changed.n; i++)
+		if (proposal_needs_own_login(&wave->plan,
+			    fleet_host(spec->core->estate->fleet, changed.v[i]), wave->targets))
+			strs_add(&o->hosts, changed.v[i]);
+	if (!o->hosts.n)
+		finish(o, r, 0, NULL);
+	else if (!r || !r->conn)
+		finish(o, r, 0, "their client is no longer connected");
+	else
+		ask(o);
+}

@@ -1,0 +1,598 @@
+#include "config.h"
+
+#include "server/change/run/run.h"
+
+#include <stdlib.h>
+
+#include "base/clock.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "server/change/apply/apply.h"
+#include "server/change/apply/waves.h"
+#include "server/change/propose/propose.h"
+#include "server/change/state/programs.h"
+#include "server/change/inspect/held.h"
+#include "base/codec/doc.h"
+#include "base/codec/fields.h"
+
+/* After a restart step runs are numbered from here, to keep those of the server before. */
+#define RESUMED_INDEX 2000
+
+/* Carry out an approved change. Each function starts one asynchronous phase, and the callback
+ * stores the new state before it starts the next:
+ *
+ *        +----------------------- next wave ----------------------+
+ *        v                                                        |
+ *   start_apply -> on_applied -> start_verify -> on_verified -> on_kept -> commit_and_end
+ *                      |                             |
+ *                      +------- start_rollback ------+-> on_rolled_back
+ */
+struct change_run {
+	struct server_core *core;
+	struct change c;
+	struct req *req;	   /* answered at the end; NULL after a restart */
+	const struct waves *waves; /* in `c`, as approved */
+	struct outcome *outcome;   /* in `c` */
+	size_t done;		   /* number of waves that are verified */
+	struct plan_part wave;	   /* the present one */
+	struct job_list jobs;	   /* of all waves */
+	struct apply *apply;
+	bool resumed;			 /* an earlier run has started the change */
+	bool may_have_verified;		 /* that run may have begun to verify the present wave */
+	int64_t applied_ms;		 /* monotonic: when this run began to apply the wave */
+	bool lost_login;		 /* the verification could not log in */
+	bool lost_own_login;		 /* the approver could not */
+	enum proposal_state rollback_to; /* the state after a successful rollback */
+	char *why;			 /* of the rollback, or of the person who resolves */
+	struct err error;		 /* for the answer */
+};
+
+static void on_revoked(void *arg, enum apply_end end, const char *why)
+{
+	struct change_run *run = arg;
+	struct server_core *core = run->core;
+
+	if (end != APPLY_DONE)
+		log_line(core->log, LOG_LEVEL_WARN, "%s: a permit stays until it expires: %s",
+			run->c.row.p.id, why);
+	changes_of(core)->run = NULL;
+	changes_of(core)->by_policy = changes_of(core)->halted = false;
+	if (run->req && run->error.code)
+		req_fail(run->req, &run->error);
+	else if (run->req)
+		change_answer(run->req, &run->c.row);
+	apply_free(run->apply);
+	job_list_finish(&run->jobs);
+	plan_part_finish(&run->wave);
+	change_finish(&run->c);
+	free(run->why);
+	free(run);
+	core_release(core);
+}
+
+static void end_run(struct change_run *run, const struct err *e)
+{
+	if (e)
+		run->error = *e;
+	apply_run(run->apply, APPLY_REVOKE, 0, on_revoked);
+}
+
+/* When a state cannot be stored, stop here: upkeep() finds the proposal and goes on from the last
+ * stored state. */
+static void abort_run(struct change_run *run, const struct err *e)
+{
+	log_line(run->core->log, LOG_LEVEL_ERROR, "%s: %s", run->c.row.p.id, e->msg);
+	end_run(run, e);
+}
+
+/* Continuing needs a new approval: propose the remaining waves, and say so in the note. */
+static int propose_rest(struct change_run *run, struct err *e)
+{
+	CLEANUP(plan_part_finish) struct plan_part rest = {0};
+
+	plan_part_init(
+		&rest, &run->c.p, run->c.row.binding.targets, run->waves, run->done, run->waves->n);
+	if (change_propose_rest(&run->outcome->rest, run->core, &run->c, &rest.plan, e))
+		return -1;
+	free(run->c.row.p.note);
+	run->c.row.p.note = outcome_note(run->outcome, PROPOSAL_PARTIAL);
+	return 0;
+}
+
+static int store_run(struct change_run *run, struct err *e)
+{
+	struct proposal_row *row = &run->c.row;
+
+	if (row->p.state == PROPOSAL_PARTIAL && propose_rest(run, e))
+		return -1;
+	if (run->c.p.hosts.n > 1) {
+		run->outcome->waves_done = (int64_t)run->done;
+		waves_report(run->outcome, &run->c.p, run->waves, row->p.state);
+	}
+	if (store_put_proposal(run->core->store, row, e) ||
+		change_expect(run->core, &run->c, &run->wave, e))
+		return -1;
+	return core_audit(run->core, proposal_state_name(row->p.state), row->p.id, NULL, e);
+}
+
+/* Write state, note and outcome to disk. On failure end the run and return false. */
+static bool set_state(struct change_run *run, enum proposal_state to, const char *note)
+{
+	struct store *store = run->core->store;
+	struct proposal_row *row = &run->c.row;
+	enum proposal_state from = row->p.state;
+	struct err e = {0};
+
+	row->p.state = to;
+	row->p.moved_ms = clock_wall(run->core->clock);
+	str_set(&row->p.note, note);
+	if (store_begin(store, &e) == 0) {
+		if (store_run(run, &e) == 0 && store_commit(store, &e) == 0)
+			return true;
+		store_rollback(store);
+	}
+	row->p.state = from;
+	abort_run(run, &e);
+	return false;
+}
+
+static void on_step(void *arg, const struct step_run *s)
+{
+	struct change_run *run = arg;
+	struct err e = {0};
+	struct outcome *o = run->outcome;
+
+	if (!str_eq(s->state, "running"))
+		*ARR_ADD(o->steps, o->step_count, o->step_cap) =
+			(struct command_result){.index = s->index,
+				.phase = xstrdup(s->phase),
+				.host = xstrdup(s->host),
+				.title = xstrdup(s->title),
+				.state = xstrdup(s->state),
+				.exit_status = s->exit_status,
+				.ms = s->ended_ms - s->started_ms,
+				.output = str_empty(s->output) ? NULL : xstrdup(s->output)};
+	if (run->req && !str_eq(s->state, "running")) {
+		struct doc *progress = fields_to_doc(step_fields, &o->steps[o->step_count - 1]);
+
+		if (s->held)
+			doc_set_str(progress, "output", s->held);
+		req_progress(run->req, progress);
+	}
+	if (held_put_step(run->core, &run->c.row.p, s, &e))
+		log_line(run->core->log, LOG_LEVEL_ERROR, "%s: %s", run->c.row.p.id, e.msg);
+}
+
+static struct apply_env wave_env(struct change_run *run)
+{
+	struct apply_env env = change_env(run->core, &run->c);
+
+	env.plan = &run->wave.plan;
+	return env;
+}
+
+static void select_wave(struct change_run *run, size_t i)
+{
+	plan_part_finish(&run->wave);
+	plan_part_init(&run->wave, &run->c.p, run->c.row.binding.targets, run->waves, i, i + 1);
+}
+
+/* ---- commit ---- */
+
+/* The request succeeds even if the commit fails: the state uncommitted says so. */
+static void on_committed(void *arg)
+{
+	end_run(arg, NULL);
+}
+
+static void commit_and_end(struct change_run *run)
+{
+	change_commit_start(run->core, &run->c, on_committed, run);
+}
+
+/* End between two waves. */
+static void end_partial(struct change_run *run, const char *why)
+{
+	str_set(&run->outcome->failed, why);
+	if (set_state(run, PROPOSAL_PARTIAL, why))
+		commit_and_end(run);
+}
+
+static void start_next_wave(struct change_run *run);
+
+static void after_wave(struct change_run *run)
+{
+	if (run->done >= run->waves->n)
+		commit_and_end(run);
+	else if (run->resumed)
+		end_partial(run, "the server stopped before the next wave");
+	else
+		start_next_wave(run);
+}
+
+/* ---- rollback ---- */
+
+static void end_rollback(struct change_run *run, bool done, const char *why)
+{
+	enum proposal_state to = done ? run->rollback_to : PROPOSAL_HELD;
+	CLEANUP_FREE char *note = NULL;
+
+	str_set(&run->outcome->rollback, done ? "done" : why);
+	/* An outdated change is still `applying`, and reaches `held` by way of `failed` only. */
+	if (to == PROPOSAL_HELD && run->c.row.p.state == PROPOSAL_APPLYING &&
+		!set_state(run, PROPOSAL_FAILED, run->why))
+		return;
+	if (done)
+		apply_note_remains(&run->why, run->apply, run->done, run->outcome);
+	str_set(&run->outcome->failed, run->why);
+	note = done ? xstrdup(run->why) : xasprintf("%s; rollback failed: %s", run->why, why);
+	if (set_state(run, to, note)) {
+		if (proposal_state_needs_record(to))
+			commit_and_end(run);
+		else /* a held change is recorded after a person has resolved it */
+			end_run(run, NULL);
+	}
+}
+
+static void on_rollback_verified(void *arg, const char *failed, bool lost_login)
+{
+	end_rollback(arg, !lost_login, failed);
+}
+
+static void start_verify(struct change_run *run);
+
+static void start_own_login(struct change_run *run, own_login_fn *fn)
+{
+	own_login_start(&(struct own_login_spec){.core = run->core,
+		.change = &run->c,
+		.wave = &run->wave,
+		.req = &run->req,
+		.after_rollback = run->lost_own_login,
+		.on_step = on_step,
+		.on_end = fn,
+		.arg = run});
+}
+
+/* A lock-out is not rolled back until a login works again. */
+static void on_rolled_back(void *arg, enum apply_end end, const char *why)
+{
+	struct change_run *run = arg;
+
+	if (end == APPLY_DONE && run->lost_login)
+		start_verify(run);
+	else if (end == APPLY_DONE && run->lost_own_login)
+		start_own_login(run, on_rollback_verified);
+	else
+		end_rollback(run, end == APPLY_DONE, why);
+}
+
+static void start_rollback(struct change_run *run, const char *why, enum proposal_state to)
+{
+	str_set(&run->why, why);
+	run->rollback_to = run->done ? PROPOSAL_PARTIAL : to;
+	str_set(&run->outcome->failed, why);
+	if (run->rollback_to != PROPOSAL_OUTDATED && !set_state(run, PROPOSAL_FAILED, run->why))
+		return;
+	apply_run(run->apply, APPLY_UNDO, run->done, on_rolled_back);
+}
+
+/* ---- verify and keep ---- */
+
+/* Commands can act, and one of them may have run before the restart. */
+static const struct verify *left_out(const struct change_run *run)
+{
+	for (size_t i = 0; run->may_have_verified && i < run->wave.plan.verify_count; i++)
+		if (run->wave.plan.verify[i].kind == VERIFY_COMMAND)
+			return &run->wave.plan.verify[i];
+	return NULL;
+}
+
+/* Takes `why`. A wave with a timer cannot wait for a person, so it is rolled back. */
+static void give_up(struct change_run *run, char *why)
+{
+	CLEANUP_FREE char *note = xasprintf("%s: check the host, then resolve", why);
+
+	if (apply_has_timer(run->apply, run->done))
+		start_rollback(run, why, PROPOSAL_ROLLED_BACK);
+	else if (set_state(run, PROPOSAL_FAILED, note) && set_state(run, PROPOSAL_HELD, note))
+		end_run(run, NULL);
+	free(why);
+}
+
+static char *explain_left_out(const struct verify *v)
+{
+	CLEANUP_FREE char *command = strs_join(&v->argv, " ");
+
+	return xasprintf("the server stopped while verifying, and does not run `%s` on %s again",
+		command, v->host);
+}
+
+static void on_kept(void *arg, enum apply_end end, const char *why)
+{
+	struct change_run *run = arg;
+
+	if (end != APPLY_DONE)
+		give_up(run, xasprintf("not kept: %s", why));
+	else if (set_state(run, waves_state(run->waves, ++run->done), NULL))
+		after_wave(run);
+}
+
+static void on_own_login(void *arg, const char *failed, bool lost_login)
+{
+	struct change_run *run = arg;
+	CLEANUP_FREE char *frozen = change_frozen(run->core);
+
+	run->lost_own_login = lost_login;
+	if (failed || frozen)
+		start_rollback(run, failed ? failed : frozen, PROPOSAL_ROLLED_BACK);
+	else
+		apply_run(run->apply, APPLY_KEEP, run->done, on_kept);
+}
+
+static void on_verified(void *arg, const char *failed, bool lost_login)
+{
+	struct change_run *run = arg;
+
+	run->outcome->checks_planned = (int64_t)waves_verify_count(&run->c.p, run->waves);
+	str_set(&run->outcome->unverified, failed);
+	run->lost_login = lost_login;
+	if (failed)
+		start_rollback(run, failed, PROPOSAL_ROLLED_BACK);
+	else if (left_out(run))
+		give_up(run, explain_left_out(left_out(run)));
+	else
+		start_own_login(run, on_own_login);
+}
+
+static void start_verify(struct change_run *run)
+{
+	verify_start(&(struct verify_spec){.core = run->core,
+		.change = &run->c,
+		.env = wave_env(run),
+		.applied_ms = run->applied_ms,
+		.resumed = run->may_have_verified,
+		.after_rollback = run->lost_login,
+		.outcome = run->outcome,
+		.on_step = on_step,
+		.on_end = run->lost_login ? on_rollback_verified : on_verified,
+		.arg = run});
+}
+
+/* ---- apply ---- */
+
+static void on_applied(void *arg, enum apply_end end, const char *why)
+{
+	struct change_run *run = arg;
+
+	switch (end) {
+	case APPLY_DONE:
+		if (set_state(run, PROPOSAL_APPLIED, NULL))
+			start_verify(run);
+		break;
+	case APPLY_FAILED:
+		start_rollback(run, why, PROPOSAL_ROLLED_BACK);
+		break;
+	case APPLY_OUTDATED:
+		start_rollback(run, why, PROPOSAL_OUTDATED);
+		break;
+	case APPLY_INTERRUPTED:
+		str_set(&run->outcome->interrupted, why);
+		if (set_state(run, PROPOSAL_INTERRUPTED, why))
+			end_run(run, NULL);
+		break;
+	}
+}
+
+static void end_outdated(struct change_run *run, const struct err *why);
+
+/* Once `applying` is on disk, no restart starts a job. */
+static void start_apply(void *arg)
+{
+	struct change_run *run = arg;
+	CLEANUP_FREE char *frozen = change_frozen(run->core);
+	struct err e = {0};
+
+	if (frozen) {
+		err_set(&e, ERR_REFUSED, "%s", frozen);
+		end_outdated(run, &e);
+		return;
+	}
+	run->applied_ms = clock_mono(run->core->clock);
+	if (set_state(run, PROPOSAL_APPLYING, NULL))
+		apply_run(run->apply, APPLY_START, run->done, on_applied);
+}
+
+static void note_drift(struct change_run *run)
+{
+	follow_read(&(struct follow_spec){.core = run->core,
+		.plan = &run->c.p,
+		.wave = &run->wave.plan,
+		.outcome = run->outcome,
+		.before = true,
+		.fn = start_apply,
+		.arg = run});
+}
+
+/* ---- before the first command of each wave: is everything as it was approved? ---- */
+
+static void end_outdated(struct change_run *run, const struct err *why)
+{
+	CLEANUP_FREE char *note = xasprintf("%s: review it again", why->msg);
+
+	if (run->done)
+		end_partial(run, why->msg);
+	else if (set_state(run, PROPOSAL_OUTDATED, note))
+		end_run(run, why);
+}
+
+static void on_targets(void *arg, struct target *targets, const struct err *error)
+{
+	struct change_run *run = arg;
+	size_t count = run->c.p.step_count; /* the run may be freed below */
+	struct err e = {0};
+
+	if (error) {
+		end_outdated(run, error);
+	} else if (binding_check(run->core, &run->c, targets, &e) ||
+		   revert_keep(run->core, &run->c, targets, &e)) {
+		end_outdated(run, &e);
+	} else {
+		note_drift(run);
+	}
+	targets_free(targets, count);
+}
+
+static void on_wave_targets(void *arg, struct target *targets, const struct err *error)
+{
+	struct change_run *run = arg;
+	size_t count = run->wave.plan.step_count;
+	struct err e = {0};
+
+	if (error || binding_compare_targets(run->wave.targets, targets, count, &e))
+		end_outdated(run, error ? error : &e);
+	else
+		note_drift(run);
+	targets_free(targets, count);
+}
+
+/* Before the first wave, the whole plan is compared; before a later one, that wave. */
+static void on_programs(void *arg, struct doc *programs, const struct err *error)
+{
+	struct change_run *run = arg;
+	struct apply_env env = run->done ? wave_env(run) : change_env(run->core, &run->c);
+	struct err e = {0};
+
+	env.for_operator = true;
+	if (error || binding_check_programs(&run->c, programs, &e))
+		end_outdated(run, error ? error : &e);
+	else
+		targets_read_start(&env, run->done ? on_wave_targets : on_targets, run);
+	doc_free(programs);
+}
+
+static void on_quorum(void *arg, const struct err *e)
+{
+	struct apply_env env = wave_env(arg);
+
+	if (e)
+		end_outdated(arg, e);
+	else
+		programs_read_start(&env, on_programs, arg);
+}
+
+/* Check again: the cluster may have lost a member during the earlier waves. */
+static void start_next_wave(struct change_run *run)
+{
+	select_wave(run, run->done);
+	change_check_quorum(run->core, &run->c, &run->wave.plan, on_quorum, run);
+}
+
+/* ---- entry points ---- */
+
+/* With `resumed`, continue the outcome that an earlier run has stored. */
+static struct change_run *new_run(
+	struct server_core *core, struct change *c, struct req *r, bool resumed)
+{
+	struct change_run *run = xcalloc(1, sizeof *run);
+	struct apply_env env;
+
+	*run = (struct change_run){.core = core, .c = *c, .req = r, .resumed = resumed};
+	*c = (struct change){0};
+	run->waves = &run->c.row.binding.waves;
+	run->outcome = &run->c.row.outcome;
+	if (!resumed)
+		outcome_finish(run->outcome); /* of an attempt that was outdated */
+	run->done = (size_t)run->outcome->waves_done;
+	env = change_env(core, &run->c);
+	job_list_make(&run->jobs, &env, &run->c.row.binding, run->c.row.decision.nonce);
+	run->apply = apply_new(&(struct apply_spec){.env = env,
+		.jobs = &run->jobs,
+		.events = &run->outcome->events,
+		.results = &run->outcome->results,
+		.on_step = on_step,
+		.arg = run,
+		.first_index = resumed ? RESUMED_INDEX : 0});
+	if (resumed)
+		apply_assume_started(
+			run->apply, run->done - (run->done && waves_passed(run->c.row.p.state)));
+	select_wave(run, run->done);
+	changes_of(core)->run = run;
+	core_hold(core);
+	return run;
+}
+
+void change_run_start(struct server_core *core, struct change *c, struct req *r)
+{
+	struct change_run *run = new_run(core, c, r, false);
+	struct apply_env env = change_env(core, &run->c);
+
+	programs_read_start(&env, on_programs, run);
+}
+
+void change_run_stop(struct server_core *core, const char *why)
+{
+	struct change_run *run = changes_of(core)->run;
+
+	if (run)
+		apply_stop(run->apply, why);
+}
+
+void change_run_resume(struct server_core *core, struct change *c)
+{
+	struct change_run *run = new_run(core, c, NULL, true);
+	const struct snap_proposal *p = &run->c.row.p;
+
+	run->applied_ms = clock_mono(core->clock) - (clock_wall(core->clock) - p->moved_ms);
+	if (p->state == PROPOSAL_APPLYING) {
+		apply_run(run->apply, APPLY_START, run->done, on_applied);
+	} else if (p->state == PROPOSAL_APPLIED) {
+		run->may_have_verified = true;
+		start_verify(run);
+	} else if (p->state == PROPOSAL_FAILED) {
+		run->why = xstrdup(p->note ? p->note : "it failed");
+		run->rollback_to = run->done ? PROPOSAL_PARTIAL : PROPOSAL_ROLLED_BACK;
+		apply_run(run->apply, APPLY_UNDO, run->done, on_rolled_back);
+	} else if (p->state == PROPOSAL_VERIFIED) {
+		commit_and_end(run);
+	} else {
+		after_wave(run);
+	}
+}
+
+/* Without a rollback, it does not matter whether the hosts have heard that the jobs are over. */
+static void on_resolved(void *arg, enum apply_end end, const char *why)
+{
+	struct change_run *run = arg;
+	struct err e = {0};
+
+	if (end == APPLY_FAILED && run->rollback_to == PROPOSAL_RESOLVED) {
+		CLEANUP_FREE char *reason = run->why;
+
+		run->why = xasprintf("%s (NOT KEPT: %s)", reason, why);
+	} else if (end == APPLY_DONE && run->rollback_to == PROPOSAL_ROLLED_BACK) {
+		apply_note_remains(&run->why, run->apply, run->done, run->outcome);
+	}
+	str_set(&run->outcome->resolved, run->why);
+	if (run->c.row.p.state == PROPOSAL_INTERRUPTED && !set_state(run, PROPOSAL_HELD, run->why))
+		return;
+	if (end != APPLY_DONE && run->rollback_to == PROPOSAL_ROLLED_BACK) {
+		err_set(&e, ERR_FAIL, "%s; %s resolve it without a rollback", why,
+			end == APPLY_FAILED && run->wave.plan.rollback_count
+				? "no rollback step runs twice: finish by hand, then"
+				: "try again, or");
+		abort_run(run, &e);
+	} else if (set_state(run, PROPOSAL_RESOLVED, run->why)) {
+		commit_and_end(run);
+	}
+}
+
+void change_run_resolve(struct server_core *core, struct change *c, bool rollback,
+	const char *reason, struct req *r)
+{
+	struct change_run *run = new_run(core, c, r, true);
+
+	run->why = xstrdup(reason);
+	run->rollback_to = rollback ? PROPOSAL_ROLLED_BACK : PROPOSAL_RESOLVED;
+	apply_stop(run->apply, "a person is waiting");
+	apply_run(run->apply, rollback ? APPLY_UNDO : APPLY_KEEP, run->done, on_resolved);
+}

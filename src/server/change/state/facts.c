@@ -1,0 +1,214 @@
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/clock.h"
+#include "base/mem.h"
+#include "server/change/state/state.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
+#include "server/state/snapshot.h"
+#include "config/estate.h"
+#include "model/fleet/hours.h"
+#include "server/sweep/sweep.h"
+
+/* No budget looks back further (config/policy.c). */
+#define LOOK_BACK_MS ((int64_t)30 * 86400 * 1000)
+
+static double metric_of(const struct finding *f, const char *name, double missing)
+{
+	for (size_t i = 0; i < f->metric_count; i++)
+		if (str_eq(f->metrics[i].name, name))
+			return f->metrics[i].value;
+	return missing;
+}
+
+/* Whether the check says how old the backups of a host are: it has the metric "age". */
+static bool tells_backup_age(const struct check *c)
+{
+	const struct doc *metrics;
+	struct doc *body;
+	bool found = false;
+
+	if (c->pane != PANE_BACKUPS || !c->body ||
+		json_read(&body, c->body, strlen(c->body), c->name, NULL))
+		return false;
+	metrics = doc_get(body, "metrics");
+	for (size_t i = 0; i < doc_len(metrics); i++)
+		found = found || str_eq(doc_get_str(doc_at(metrics, i), "name", NULL), "age");
+	doc_free(body);
+	return found;
+}
+
+/* A host is as safe as its oldest backup, so if one of its checks found none, the others do not
+ * count. A backup has grown older since the check ran. */
+static int64_t backup_age(
+	const struct estate *in, const struct snapshot *snap, const char *host, int64_t now_ms)
+{
+	const struct host *h = fleet_host(in->fleet, host);
+	int64_t oldest = -1;
+
+	for (size_t i = 0; h && i < in->catalogue->check_count; i++) {
+		const struct check *c = &in->catalogue->checks[i];
+		const struct finding *f = snapshot_finding(snap, host, c->name);
+		double age = f ? metric_of(f, "age", -1) : -1;
+
+		if (!check_applies(c, h) || !tells_backup_age(c))
+			continue;
+		if (age < 0)
+			return -1;
+		if ((int64_t)(age * 1000) + now_ms - f->at_ms > oldest)
+			oldest = (int64_t)(age * 1000) + now_ms - f->at_ms;
+	}
+	return oldest;
+}
+
+void change_read_quorum(struct decide_host *h, const struct finding *f, int64_t now_ms)
+{
+	double spare = metric_of(f, "spare", -1);
+
+	if (!str_eq(f->check, "quorum"))
+		return;
+	h->in_cluster = true;
+	h->is_out = f->state == FINDING_CRIT && spare < 0 && !finding_is_stale(f, now_ms);
+	h->votes = (int)metric_of(f, "own_votes", 1);
+	h->spare = finding_is_stale(f, now_ms) || spare < 0 ? -1 : (int)spare;
+}
+
+static void read_host(
+	struct decide_host *h, const struct snapshot *snap, const char *name, int64_t now_ms)
+{
+	const struct finding *f = snapshot_finding(snap, name, "quorum");
+	const struct snap_check *c = snapshot_check(snap, "quorum");
+
+	*h = (struct decide_host){.host = name, .spare = -1};
+	if (f && c && c->pane == PANE_QUORUM)
+		change_read_quorum(h, f, now_ms);
+}
+
+static void read_hosts(struct change_facts *out, const struct server_core *core,
+	const struct snapshot *snap, const struct proposal *p)
+{
+	int64_t now = clock_wall(core->clock);
+
+	out->hosts = xcalloc(p->hosts.n + 1, sizeof *out->hosts);
+	out->host_count = p->hosts.n;
+	for (size_t i = 0; i < p->hosts.n; i++) {
+		read_host(&out->hosts[i], snap, p->hosts.v[i], now);
+		out->hosts[i].backup_age_ms = backup_age(core->estate, snap, p->hosts.v[i], now);
+	}
+}
+
+int change_facts_read(
+	struct change_facts *out, struct server_core *core, const struct proposal *p, struct err *e)
+{
+	const struct snapshot *snap;
+	int64_t now = clock_wall(core->clock);
+
+	*out = (struct change_facts){0};
+	if (!core->estate->policy || !core->estate->policy->limit_count)
+		return 0;
+	if (reader_applied(
+		    core->reader, now - LOOK_BACK_MS, &out->applied, &out->applied_count, e) ||
+		!(snap = core_snapshot(core, e))) {
+		change_facts_finish(out);
+		return -1;
+	}
+	read_hosts(out, core, snap, p);
+	return 0;
+}
+
+void change_risks(struct review *out, const struct server_core *core, const struct snapshot *snap,
+	const struct proposal *p)
+{
+	struct change_facts facts = {0};
+
+	read_hosts(&facts, core, snap, p);
+	decide_risks(out, &(struct decide_input){
+				  .p = p, .hosts = facts.hosts, .host_count = facts.host_count});
+	change_facts_finish(&facts);
+}
+
+void change_facts_finish(struct change_facts *f)
+{
+	free(f->hosts);
+	applied_changes_free(f->applied, f->applied_count);
+	*f = (struct change_facts){0};
+}
+
+/* ---- the quorum before a later wave ---- */
+
+struct recount {
+	struct server_core *core;
+	const struct proposal *wave;
+	const char *proposer;
+	quorum_fn *fn;
+	void *arg;
+};
+
+static int judge_quorum(const struct recount *r, struct err *e)
+{
+	struct change_facts facts;
+	CLEANUP_FREE char *why = NULL;
+	int rc;
+
+	if (change_facts_read(&facts, r->core, r->wave, e))
+		return -1;
+	/* An earlier wave may be the cause. */
+	for (size_t i = 0; i < facts.host_count; i++)
+		facts.hosts[i].is_out = false;
+	why = decide_quorum(&(struct decide_input){.p = r->wave,
+		.fleet = r->core->estate->fleet,
+		.policy = r->core->estate->policy,
+		.proposer = r->proposer,
+		.week_minute = week_minute(clock_wall(r->core->clock)),
+		.hosts = facts.hosts,
+		.host_count = facts.host_count});
+	rc = why ? err_set(e, ERR_REFUSED, "keep_quorum: %s", why) : 0;
+	change_facts_finish(&facts);
+	return rc;
+}
+
+static void on_recounted(void *arg, const struct finding *f, const struct sample *samples, size_t n,
+	const struct err *error)
+{
+	CLEANUP_FREE struct recount *r = arg;
+	struct err e = {0};
+
+	(void)f;
+	(void)samples;
+	(void)n;
+	if (!error && judge_quorum(r, &e))
+		error = &e;
+	r->fn(r->arg, error);
+}
+
+static bool needs_recount(const struct estate *in, const char *host)
+{
+	const struct check *c = catalogue_check(in->catalogue, "quorum");
+
+	for (size_t i = 0; c && in->policy && i < in->policy->limit_count; i++)
+		if (in->policy->limits[i].keep_quorum >= 0)
+			return check_applies(c, fleet_host(in->fleet, host));
+	return false;
+}
+
+void change_check_quorum(struct server_core *core, const struct change *c,
+	const struct proposal *wave, quorum_fn *fn, void *arg)
+{
+	const char *host = NULL; /* a member is alone in its wave */
+	struct recount *r;
+	struct err e = {0};
+
+	for (size_t i = 0; !host && i < wave->step_count; i++)
+		host = wave->steps[i].host;
+	if (!needs_recount(core->estate, host)) {
+		fn(arg, NULL);
+		return;
+	}
+	r = xcalloc(1, sizeof *r);
+	*r = (struct recount){core, wave, c->row.p.proposer, fn, arg};
+	if (sweep_run_check(core, host, "quorum", true, on_recounted, r, &e))
+		on_recounted(r, NULL, NULL, 0, &e);
+}

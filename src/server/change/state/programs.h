@@ -1,0 +1,20 @@
+/*
+ * The scripts and programs that a plan's commands run, as they are on the hosts now. An approval
+ * binds them. Those in /bin, /sbin, /usr/bin and /usr/sbin are the distribution's, and are left
+ * out.
+ */
+#ifndef OPSDECK_CHANGE_STATE_PROGRAMS_H
+#define OPSDECK_CHANGE_STATE_PROGRAMS_H
+
+#include "server/change/apply/targets.h"
+
+struct doc;
+
+/* Called once, from the loop. `programs` belongs to the callee, and is NULL on an error. It maps
+ * "HOST:PATH" to one line of text that changes when the program does. */
+typedef void programs_done_fn(void *arg, struct doc *programs, const struct err *e);
+
+/* The host refuses a program that an ordinary account can change; see may_obey in the runner. */
+void programs_read_start(const struct apply_env *env, programs_done_fn *fn, void *arg);
+
+#endif

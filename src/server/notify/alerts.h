@@ -1,0 +1,30 @@
+/*
+ * src/server/notify/ decides when a finding becomes a message (read decide.h next), and raises
+ * alarms about opsdeck itself (watchdog.h). Whenever the store changes, this passes the findings to
+ * decide.h, stores its messages in the outbox (deliver/outbox.h) and has the sweep run the checks
+ * that it asks for. It also sends the daily briefing, and says which proposals wait (waiting.h).
+ */
+#ifndef OPSDECK_NOTIFY_ALERTS_H
+#define OPSDECK_NOTIFY_ALERTS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+struct alarm;
+struct alerts;
+struct server_core;
+struct snapshot;
+
+/* Called with the alarms of one decision, once their messages are in the outbox. All borrowed. */
+typedef void alarms_fn(struct server_core *core, const struct snapshot *problems,
+	const struct alarm *alarms, size_t n);
+
+/* Returns NULL if serve.yml has no channels and `fn` is NULL. The other functions accept that. */
+struct alerts *alerts_new(struct server_core *core, alarms_fn *fn);
+void alerts_free(struct alerts *a);
+/* Call after the store may have changed. */
+void alerts_news(struct alerts *a);
+/* True while a problem waits for its second result, or an emergency is unacknowledged. */
+bool alerts_busy(const struct alerts *a);
+
+#endif

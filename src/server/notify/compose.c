@@ -1,0 +1,186 @@
+#include "config.h"
+
+#include "server/notify/compose.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/mem.h"
+#include "model/outage.h"
+
+#define NAMES_MAX 30 /* in one line */
+#define LINES_MAX 30
+
+static int compare_texts(const char *a, const char *b)
+{
+	return strcmp(a ? a : "", b ? b : "");
+}
+
+static bool is_about_host(const struct topic *t)
+{
+	return str_eq(t->finding->check, "reachable");
+}
+
+/* The worst first; 0 if the two can share a line. */
+static int compare_lines(const struct topic *a, const struct topic *b)
+{
+	int c = finding_state_rank(b->state) - finding_state_rank(a->state);
+
+	if (!c)
+		c = compare_texts(b->outage, a->outage);
+	if (!c)
+		c = strcmp(a->finding->check, b->finding->check);
+	if (!c && !a->outage && a->state != FINDING_OK)
+		c = compare_texts(a->finding->summary, b->finding->summary);
+	if (!c)
+		c = compare_texts(
+			a->change ? a->change->cause : "", b->change ? b->change->cause : "");
+	if (!c)
+		c = compare_texts(a->new_item, b->new_item);
+	return c ? c : compare_texts(a->note, b->note);
+}
+
+/* The cause of an outage comes before the hosts behind it. */
+static int compare_topics(const void *x, const void *y)
+{
+	const struct topic *a = x, *b = y;
+	int c = compare_lines(a, b);
+
+	if (!c)
+		c = str_eq(b->outage, b->finding->host) - str_eq(a->outage, a->finding->host);
+	return c ? c : strcmp(a->finding->host, b->finding->host);
+}
+
+static void add_outage(struct buf *out, const struct topic *t, size_t n)
+{
+	size_t behind = n;
+
+	if (str_eq(t->outage, OUTAGE_BASTION)) {
+		if (t->state == FINDING_OK)
+			buf_addf(out, "the bastion reaches %zu host%s again", n, n == 1 ? "" : "s");
+		else
+			buf_adds(out, "the bastion reaches nothing");
+		return;
+	}
+	for (size_t i = 0; i < n; i++)
+		behind -= str_eq(t[i].finding->host, t->outage);
+	if (behind < n)
+		buf_addf(out, "%s%s", t->outage, behind ? " and " : "");
+	if (behind)
+		buf_addf(out, "%zu host%s behind %s", behind, behind == 1 ? "" : "s",
+			behind < n ? "it" : t->outage);
+}
+
+static void add_hosts(struct buf *out, const struct topic *t, size_t n)
+{
+	for (size_t i = 0; i < n && i < NAMES_MAX; i++)
+		buf_addf(out, "%s%s", i ? ", " : "", t[i].finding->host);
+	if (n > NAMES_MAX)
+		buf_addf(out, " and %zu more", n - NAMES_MAX);
+}
+
+static void add_line(struct buf *out, const struct topic *t, size_t n, int64_t now_ms)
+{
+	bool over = t->state == FINDING_OK;
+	int64_t longest = 1000;
+	char age[AGE_MAX];
+
+	for (size_t i = 0; i < n; i++) {
+		int64_t ms = (over ? t[i].finding->since_ms : now_ms) - t[i].began_ms;
+
+		longest = ms > longest ? ms : longest;
+	}
+	age_format(age, longest);
+	if (!is_about_host(t))
+		buf_addf(out, "%s on ", t->finding->check);
+	add_hosts(out, t, n);
+	buf_addf(out, ": %s %s %s", finding_state_name(t->state), over ? "after" : "for", age);
+	if (t->change)
+		buf_addf(out, ", since %s", t->change->cause);
+	if (t->change && t->change->approver)
+		buf_addf(out, " (approved by %s)", t->change->approver);
+	if (!over && t->finding->summary)
+		buf_addf(out, ": %s", t->finding->summary);
+	if (t->new_item)
+		buf_addf(out, " (new: %s)", t->new_item);
+	if (t->note)
+		buf_addf(out, " (%s)", t->note);
+	buf_addc(out, '\n');
+}
+
+static char *make_text(const struct message *m, const struct topic *t, size_t n)
+{
+	struct buf text = {0};
+	size_t at = 0;
+
+	for (int lines = 0; at < n && lines < LINES_MAX; lines++) {
+		size_t end = at + 1;
+
+		while (end < n && !compare_lines(&t[at], &t[end]))
+			end++;
+		add_line(&text, t + at, end - at, m->at_ms);
+		at = end;
+	}
+	if (at < n)
+		buf_addf(&text, "and %zu more: see `opsdeck status --all`\n", n - at);
+	if (m->kind == MESSAGE_FLAPPING)
+		buf_adds(&text,
+			"It failed three times within an hour. The next message comes when its "
+			"state has not changed for 30 minutes.\n");
+	if (m->kind == MESSAGE_EMERGENCY && t->finding->state != FINDING_WAIVED)
+		buf_addf(&text, "To stop the reminders: opsdeck silence ack %s %s -m REASON\n",
+			n == 1 ? t->finding->host : "HOST", t->finding->check);
+	return buf_take(&text);
+}
+
+static void add_scope(struct buf *out, const struct topic *t, size_t n)
+{
+	bool one_host = true, one_check = true, one_outage = t->outage != NULL;
+
+	for (size_t i = 1; i < n; i++) {
+		one_host &= str_eq(t[i].finding->host, t->finding->host);
+		one_check &= str_eq(t[i].finding->check, t->finding->check);
+		one_outage &= str_eq(t[i].outage, t->outage);
+	}
+	if (!one_check)
+		buf_addf(out, "%zu findings%s", n, one_host ? " on " : "");
+	else if (!is_about_host(t))
+		buf_addf(out, "%s on ", t->finding->check);
+	if (one_outage)
+		add_outage(out, t, n);
+	else if (one_host)
+		buf_adds(out, t->finding->host);
+	else if (one_check)
+		buf_addf(out, "%zu hosts", n);
+}
+
+static char *make_title(const struct message *m, const struct topic *t, size_t n)
+{
+	static const char *const before_state[MESSAGE_KIND_COUNT] = {
+		[MESSAGE_ALARM] = "", [MESSAGE_REMINDER] = "still ", [MESSAGE_IMPROVED] = "now "};
+	struct buf title = {0};
+
+	if (before_state[m->kind])
+		buf_addf(&title, "%s%s: ", before_state[m->kind], finding_state_name(m->state));
+	else
+		buf_addf(&title, "%s: ", message_kind_name(m->kind));
+	add_scope(&title, t, n);
+	return buf_take(&title);
+}
+
+void compose_message(struct message *m, struct topic *topics, size_t n)
+{
+	qsort(topics, n, sizeof *topics, compare_topics);
+	m->state = topics->state;
+	m->title = make_title(m, topics, n);
+	m->text = make_text(m, topics, n);
+	for (const struct topic *t = topics; t < topics + n; t++)
+		*ARR_ADD(m->subjects, m->subject_count, m->subject_cap) =
+			(struct message_subject){.host = xstrdup(t->finding->host),
+				.check = xstrdup(t->finding->check),
+				.summary = xstrdup(t->finding->summary),
+				.state = t->state,
+				.since_ms = t->began_ms};
+}

@@ -1,0 +1,549 @@
+#include "config.h"
+
+#include "server/notify/decide.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/mem.h"
+#include "config/notify_rules.h"
+#include "model/outage.h"
+#include "server/notify/compose.h"
+
+#define MINUTE_MS ((int64_t)60 * 1000)
+#define REMIND_FIRST_MS (4 * 60 * MINUTE_MS)
+#define REMIND_NEXT_MS (24 * 60 * MINUTE_MS)
+#define EXPECTED_MAX_MS (30 * MINUTE_MS) /* a window can be extended again and again */
+#define UNANSWERED_MS (10 * MINUTE_MS)
+#define FLAP_WITHIN_MS (60 * MINUTE_MS)
+#define FLAP_CALM_MS (30 * MINUTE_MS)
+
+/* Problems that share a message. */
+struct group {
+	struct message message;
+	const char *check; /* NULL if checks can be mixed */
+	int64_t due_ms;
+	struct problem **v;
+	size_t n, cap;
+};
+
+struct round {
+	const struct alert_input *in;
+	struct alert_output *out;
+	int64_t now;
+	int64_t reminders_ms; /* until then, reminders wait for those that lack a result */
+	bool quiet, reaches_nothing;
+	struct strs confirmed[TREND_COUNT]; /* see common_cause */
+	/* For each check and state: its latest alarm. */
+	int64_t (*alarm_ms)[FINDING_STATE_COUNT];
+	struct group *groups;
+	size_t group_count, group_cap;
+};
+
+static int64_t later(int64_t a, int64_t b)
+{
+	return a > b ? a : b;
+}
+
+/* If the time has not come yet, plan a decision for then. */
+static bool has_come(struct round *r, int64_t at_ms)
+{
+	if (at_ms > r->now && at_ms < r->out->next_ms)
+		r->out->next_ms = at_ms;
+	return at_ms <= r->now;
+}
+
+/* ---- what is true now ---- */
+
+/* The newest window that was open when the trend began. Later changes cannot delay an alarm. */
+static const struct expected_change *expected_at(
+	const struct alert_input *in, const struct alert *a)
+{
+	size_t low = 0, high = in->expected_count;
+	const struct expected_change *newest = NULL;
+
+	while (low < high) {
+		size_t mid = low + (high - low) / 2;
+
+		if (strcmp(in->expected[mid].host, a->host) < 0)
+			low = mid + 1;
+		else
+			high = mid;
+	}
+	for (; low < in->expected_count && str_eq(in->expected[low].host, a->host); low++) {
+		const struct expected_change *c = &in->expected[low];
+
+		if ((!c->check || str_eq(c->check, a->check)) && c->from_ms <= a->trend_ms &&
+			a->trend_ms < c->until_ms)
+			newest = c;
+	}
+	return newest;
+}
+
+static int by_name(const void *x, const void *y)
+{
+	const struct alert *a = x, *b = y;
+	int c = strcmp(a->host, b->host);
+
+	return c ? c : strcmp(a->check, b->check);
+}
+
+static void add_new_alerts(const struct round *r, struct alert_list *l)
+{
+	const struct snapshot *s = r->in->snap;
+	size_t known = l->n;
+
+	for (size_t i = 0; i < s->host_count; i++) {
+		const struct snap_host *h = &s->hosts[i];
+
+		for (size_t k = 0; h->state != FINDING_OK && k < h->finding_count; k++) {
+			const struct finding *f = &s->findings[h->first_finding + k];
+			struct alert a = {.host = f->host, .check = f->check};
+			struct problem p;
+
+			if (f->state == FINDING_OK ||
+				(known && bsearch(&a, l->v, known, sizeof a, by_name)))
+				continue;
+			p = problem_describe(r->in, r->reaches_nothing, &a, h, f);
+			if (problem_may_alarm(&p) || p.silenced)
+				*ARR_ADD(l->v, l->n, l->cap) = (struct alert){
+					.host = xstrdup(f->host), .check = xstrdup(f->check)};
+		}
+	}
+	if (l->n > known)
+		qsort(l->v, l->n, sizeof *l->v, by_name);
+}
+
+/* ---- confirming ---- */
+
+/* After the clock was set back, nothing may wait for the old time to return. */
+static void limit_times(struct alert *a, int64_t now)
+{
+	int64_t *past[] = {&a->began_ms, &a->trend_ms, &a->confirmed_ms, &a->asked_ms, &a->items_ms,
+		&a->alarm_ms[0], &a->alarm_ms[1], &a->alarm_ms[2]};
+	int64_t latest = now + (a->emergency ? EMERGENCY_REMIND_MS : REMIND_NEXT_MS);
+
+	for (size_t i = 0; i < sizeof past / sizeof *past; i++)
+		if (*past[i] > now)
+			*past[i] = now;
+	if (a->remind_ms > latest)
+		a->remind_ms = latest;
+}
+
+static void close_alert(struct alert *a)
+{
+	a->reported = FINDING_OK;
+	a->emergency = a->flapping = false;
+	a->remind_ms = 0;
+	a->changed = true;
+	strs_finish(&a->channels);
+	free(a->outage);
+	a->outage = NULL;
+}
+
+static void set_silenced(struct alert *a, bool silenced)
+{
+	a->changed |= a->silenced != silenced;
+	a->silenced = silenced;
+	free(a->note);
+	a->note = NULL;
+}
+
+static void follow_trend(struct problem *p)
+{
+	struct alert *a = p->alert;
+	enum trend trend;
+
+	if (p->state == FINDING_WAIVED && a->reported != FINDING_OK) {
+		close_alert(a);
+		p->outage = NULL; /* it was the alert's own */
+	}
+	if (p->silenced || (!p->rule && a->reported == FINDING_OK))
+		set_silenced(a, p->silenced);
+	trend = problem_trend(p);
+	if (trend == a->trend)
+		return;
+	if (a->reported == FINDING_OK && a->trend == TREND_NONE)
+		a->began_ms = p->finding->since_ms;
+	a->trend = trend;
+	a->trend_ms = p->finding->at_ms;
+	a->confirmed_ms = a->asked_ms = 0;
+	a->changed = true;
+}
+
+/* True if the finding is from `at_ms` or later, or is the last one. If not, have it checked at that
+ * time. */
+static bool has_result_from(struct round *r, const struct problem *p, int64_t at_ms)
+{
+	struct alert_output *out = r->out;
+	struct alert *a = p->alert;
+
+	if (!has_come(r, at_ms))
+		return false;
+	if (p->finding->at_ms >= at_ms || p->host_lost)
+		return true;
+	if (has_come(r, a->asked_ms + MINUTE_MS)) {
+		*ARR_ADD(out->rechecks, out->recheck_count, out->recheck_cap) = p->finding;
+		a->asked_ms = r->now;
+		has_come(r, a->asked_ms + MINUTE_MS);
+	}
+	return false;
+}
+
+static int64_t confirm_time(const struct round *r, const struct problem *p)
+{
+	const struct alert *a = p->alert;
+	int64_t at = a->trend_ms + r->in->rules->confirm_ms;
+
+	if (a->trend == TREND_EMERGENCY)
+		return at < a->trend_ms + EMERGENCY_CONFIRM_MS ? at
+							       : a->trend_ms + EMERGENCY_CONFIRM_MS;
+	if (a->flapping && a->trend != TREND_WORSE)
+		return later(at, a->trend_ms + FLAP_CALM_MS);
+	if (p->change && p->change->until_ms > a->trend_ms + EXPECTED_MAX_MS)
+		return later(at, a->trend_ms + EXPECTED_MAX_MS);
+	return p->change ? later(at, p->change->until_ms) : at;
+}
+
+/* The hosts of an outage confirm each other, and so do the nodes that lose their quorum. Otherwise
+ * a failure in the middle of a sweep would make two messages. */
+static const char *common_cause(const struct problem *p)
+{
+	return p->alert->trend == TREND_EMERGENCY ? p->alert->check : p->outage;
+}
+
+static void set_confirmed(const struct round *r, struct alert *a)
+{
+	a->confirmed_ms = r->now;
+	a->changed = true;
+}
+
+static void confirm(struct round *r, struct problem *p)
+{
+	struct alert *a = p->alert;
+	const char *cause = common_cause(p);
+
+	if (a->trend == TREND_WORSE || a->trend == TREND_EMERGENCY)
+		p->change = expected_at(r->in, a);
+	if (!a->confirmed_ms && has_result_from(r, p, confirm_time(r, p)))
+		set_confirmed(r, a);
+	if (a->confirmed_ms && cause && !strs_has(&r->confirmed[a->trend], cause))
+		strs_add(&r->confirmed[a->trend], cause);
+}
+
+/* ---- reminding ---- */
+
+static void plan_reminder(const struct round *r, const struct problem *p, int64_t in_ms)
+{
+	struct alert *a = p->alert;
+
+	if (a->emergency)
+		a->remind_ms = r->now + EMERGENCY_REMIND_MS;
+	else if (a->reported == FINDING_CRIT || a->reported == FINDING_UNREACHABLE || a->outage)
+		a->remind_ms = r->now + in_ms;
+	else
+		a->remind_ms = 0;
+	a->changed = true;
+}
+
+static bool waits_for_briefing(const struct round *r, const struct problem *p)
+{
+	return r->quiet && p->rule->urgency == URGENCY_NORMAL;
+}
+
+/* A reminder needs a recent result: the server may have been stopped for days. */
+static void remind(struct round *r, struct problem *p)
+{
+	const struct alert *a = p->alert;
+
+	if (!a->remind_ms || !has_come(r, a->remind_ms))
+		return;
+	if (!problem_may_alarm(p) || waits_for_briefing(r, p)) {
+		plan_reminder(r, p, REMIND_FIRST_MS);
+		return;
+	}
+	p->remind = has_result_from(r, p, r->now - 2 * MINUTE_MS);
+	if (!p->remind) {
+		r->reminders_ms = later(r->reminders_ms, a->asked_ms + EMERGENCY_CONFIRM_MS);
+		r->out->busy = true;
+	}
+}
+
+/* ---- grouping ---- */
+
+static enum message_kind kind_of(const struct round *r, const struct problem *p)
+{
+	const struct alert *a = p->alert;
+
+	if (a->trend == TREND_OK || a->trend == TREND_BETTER) {
+		bool third = a->alarm_ms[FLAP_ALARMS - 1] > r->now - FLAP_WITHIN_MS;
+
+		if (third && !a->flapping && !a->emergency)
+			return MESSAGE_FLAPPING;
+		return a->trend == TREND_OK ? MESSAGE_RESOLVED : MESSAGE_IMPROVED;
+	}
+	if (problem_is_emergency(p))
+		return MESSAGE_EMERGENCY;
+	return p->remind ? MESSAGE_REMINDER : MESSAGE_ALARM;
+}
+
+/* A message without channels is not sent, but counts as reported: the briefing has it. */
+static void address(const struct round *r, const struct problem *p, struct message *m)
+{
+	const struct strs *all = r->in->channels;
+
+	m->silent = p->alert->trend == TREND_OK || p->alert->trend == TREND_BETTER;
+	for (size_t i = 0; m->silent && i < all->n; i++)
+		if (strs_has(&p->alert->channels, all->v[i]))
+			strs_add(&m->channels, all->v[i]);
+	if (!m->silent && !waits_for_briefing(r, p))
+		notify_rule_channels(&m->channels, p->rule, all);
+}
+
+static int64_t *last_alarm(const struct round *r, const char *check, enum finding_state state)
+{
+	const struct snapshot *s = r->in->snap;
+	const struct snap_check *c = snapshot_check(s, check);
+
+	return &r->alarm_ms[c ? (size_t)(c - s->checks) : s->check_count][state];
+}
+
+static int64_t due_time(const struct round *r, const struct problem *p, enum message_kind kind)
+{
+	const struct notify_rules *rules = r->in->rules;
+	const struct alert *a = p->alert;
+	int64_t due = a->confirmed_ms + rules->group_wait_ms;
+
+	if (p->remind) /* what was reported together stays together */
+		return r->reminders_ms;
+	if (kind == MESSAGE_EMERGENCY)
+		return r->now;
+	if (a->trend != TREND_WORSE)
+		return due;
+	return later(due, *last_alarm(r, a->check, p->state) + rules->group_every_ms);
+}
+
+static bool same_group(const struct group *a, const struct group *b)
+{
+	const struct strs *x = &a->message.channels, *y = &b->message.channels;
+	bool same =
+		a->message.kind == b->message.kind && str_eq(a->check, b->check) && x->n == y->n;
+
+	for (size_t i = 0; same && i < x->n; i++)
+		same = str_eq(x->v[i], y->v[i]);
+	return same;
+}
+
+/* A message goes out when the first of its problems is due. */
+static void join_group(struct round *r, struct problem *p)
+{
+	struct group own = {.message = {.kind = kind_of(r, p), .at_ms = r->now}}, *g = NULL;
+
+	own.due_ms = due_time(r, p, own.message.kind);
+	if (own.message.kind == MESSAGE_EMERGENCY || str_eq(p->alert->check, "reachable"))
+		own.check = p->alert->check;
+	address(r, p, &own.message);
+	for (size_t i = 0; !g && i < r->group_count; i++)
+		g = same_group(&r->groups[i], &own) ? &r->groups[i] : NULL;
+	if (g) {
+		message_finish(&own.message);
+	} else {
+		g = ARR_ADD(r->groups, r->group_count, r->group_cap);
+		*g = own;
+	}
+	if (own.due_ms < g->due_ms)
+		g->due_ms = own.due_ms;
+	*ARR_ADD(g->v, g->n, g->cap) = p;
+}
+
+/* ---- sending ---- */
+
+static void note_state(const struct round *r, const struct problem *p, const struct message *m)
+{
+	struct alert *a = p->alert;
+	char *outage = xstrdup(p->outage); /* it can be the alert's own */
+
+	if (finding_state_rank(p->state) > finding_state_rank(a->reported) && m->channels.n) {
+		memmove(a->alarm_ms + 1, a->alarm_ms, sizeof a->alarm_ms - sizeof *a->alarm_ms);
+		a->alarm_ms[0] = r->now;
+	}
+	strs_merge(&a->channels, &m->channels);
+	problem_note_items(p, r->now);
+	a->reported = p->state;
+	a->emergency = problem_is_emergency(p);
+	a->flapping = false;
+	free(a->outage);
+	a->outage = outage;
+	plan_reminder(r, p, p->remind ? REMIND_NEXT_MS : REMIND_FIRST_MS);
+}
+
+static void note_alarm(struct alert_output *out, const struct problem *p, const struct message *m)
+{
+	if ((m->kind == MESSAGE_ALARM || m->kind == MESSAGE_EMERGENCY) && !p->remind)
+		*ARR_ADD(out->alarms, out->alarm_count, out->alarm_cap) =
+			(struct alarm){.finding = p->finding,
+				.state = p->state,
+				.outage = xstrdup(p->outage),
+				.has_new_item = *p->new_item,
+				.began_ms = p->alert->began_ms,
+				.seen_ms = p->alert->trend_ms};
+}
+
+static void note_sent(struct round *r, const struct problem *p, const struct message *m)
+{
+	struct alert *a = p->alert;
+
+	a->confirmed_ms = a->asked_ms = 0;
+	a->changed = true;
+	if (m->kind == MESSAGE_FLAPPING) {
+		a->flapping = true;
+		has_come(r, confirm_time(r, p));
+		return;
+	}
+	if (m->kind == MESSAGE_RESOLVED)
+		close_alert(a);
+	else
+		note_state(r, p, m);
+	a->trend = TREND_NONE;
+	set_silenced(a, p->silenced);
+}
+
+static void send_group(struct round *r, struct group *g)
+{
+	struct alert_output *out = r->out;
+	struct topic *topics = xcalloc(g->n, sizeof *topics);
+
+	for (size_t i = 0; i < g->n; i++) {
+		const struct problem *p = g->v[i];
+
+		topics[i] = (struct topic){.finding = p->finding,
+			.state = p->state,
+			.outage = p->outage,
+			.note = p->rule ? p->alert->note : NULL,
+			.new_item = *p->new_item ? p->new_item : NULL,
+			.change = p->change,
+			.began_ms = p->state == FINDING_UNKNOWN ? p->finding->since_ms
+								: p->alert->began_ms};
+	}
+	compose_message(&g->message, topics, g->n);
+	free(topics);
+	for (size_t i = 0; i < g->n; i++) {
+		note_alarm(out, g->v[i], &g->message);
+		note_sent(r, g->v[i], &g->message);
+	}
+	if (g->message.channels.n) {
+		*ARR_ADD(out->messages, out->message_count, out->message_cap) = g->message;
+		g->message = (struct message){0};
+	}
+}
+
+/* ---- one round ---- */
+
+/* A check without a result does not refute a bad one: an overloaded host answers only now and then.
+ */
+static bool awaits_answer(struct round *r, const struct problem *p)
+{
+	struct alert *a = p->alert;
+
+	if (a->trend != TREND_WORSE || p->finding->state != FINDING_UNKNOWN || p->held ||
+		problem_may_alarm(p) || a->trend_ms > r->now ||
+		has_come(r, a->trend_ms + UNANSWERED_MS))
+		return false;
+	a->confirmed_ms = 0;
+	has_result_from(r, p, p->finding->at_ms + MINUTE_MS);
+	return true;
+}
+
+/* Returns false if the host or the check is no longer watched. */
+static bool examine(struct round *r, struct problem *p, struct alert *a)
+{
+	const struct finding *f = snapshot_finding(r->in->snap, a->host, a->check);
+	int64_t *last = last_alarm(r, a->check, a->reported);
+
+	if (!f)
+		return false;
+	*p = problem_describe(r->in, r->reaches_nothing, a, snapshot_host(r->in->snap, a->host), f);
+	if (awaits_answer(r, p))
+		return true;
+	follow_trend(p);
+	limit_times(a, r->now);
+	if (!a->emergency)
+		*last = later(*last, a->alarm_ms[0]);
+	if (a->trend != TREND_NONE)
+		confirm(r, p);
+	else
+		remind(r, p);
+	return true;
+}
+
+static void send_due(struct round *r, struct problem *problems, size_t n)
+{
+	for (struct problem *p = problems; p < problems + n; p++) {
+		struct alert *a = p->alert;
+		const char *cause = a->confirmed_ms || a->flapping ? NULL : common_cause(p);
+
+		if (cause && strs_has(&r->confirmed[a->trend], cause))
+			set_confirmed(r, a);
+		if (a->confirmed_ms || p->remind)
+			join_group(r, p);
+	}
+	for (size_t i = 0; i < r->group_count; i++) {
+		if (has_come(r, r->groups[i].due_ms))
+			send_group(r, &r->groups[i]);
+		message_finish(&r->groups[i].message);
+		free(r->groups[i].v);
+	}
+	free(r->groups);
+}
+
+/* A resolved alert is kept for as long as its alarm can count towards flapping. */
+static void conclude(struct round *r, const struct problem *p)
+{
+	struct alert *a = p->alert;
+
+	has_come(r, a->remind_ms);
+	r->out->busy |= a->trend != TREND_NONE || (a->emergency && problem_may_alarm(p));
+	a->over = a->reported == FINDING_OK && a->trend == TREND_NONE && !a->silenced &&
+		  has_come(r, a->alarm_ms[0] + FLAP_WITHIN_MS);
+}
+
+void alerts_decide(
+	struct alert_output *out, struct alert_list *alerts, const struct alert_input *in)
+{
+	struct round r = {.in = in,
+		.out = out,
+		.now = in->now_ms,
+		.quiet = notify_is_quiet(in->rules, in->minute),
+		.reaches_nothing = outage_is_total(in->snap),
+		.alarm_ms = xcalloc(in->snap->check_count + 1, sizeof *r.alarm_ms)};
+	CLEANUP_FREE struct problem *problems = NULL;
+	size_t n = 0;
+
+	*out = (struct alert_output){.next_ms = INT64_MAX};
+	add_new_alerts(&r, alerts);
+	problems = xcalloc(alerts->n + 1, sizeof *problems);
+	for (size_t i = 0; i < alerts->n; i++) {
+		if (examine(&r, &problems[n], &alerts->v[i]))
+			n++;
+		else
+			alerts->v[i].over = true;
+	}
+	send_due(&r, problems, n);
+	for (size_t i = 0; i < n; i++)
+		conclude(&r, &problems[i]);
+	for (int i = 0; i < TREND_COUNT; i++)
+		strs_finish(&r.confirmed[i]);
+	free(r.alarm_ms);
+}
+
+void alert_output_finish(struct alert_output *out)
+{
+	for (size_t i = 0; i < out->message_count; i++)
+		message_finish(&out->messages[i]);
+	for (size_t i = 0; i < out->alarm_count; i++)
+		free(out->alarms[i].outage);
+	free(out->alarms);
+	free(out->messages);
+	free(out->rechecks);
+	*out = (struct alert_output){0};
+}

@@ -1,0 +1,49 @@
+/*
+ * Decides which messages go out, and when. It uses no clock, store or network: alerts.h does that.
+ *
+ * Each finding is compared with what was last reported about it. A difference, its trend, must be
+ * confirmed by a later result; then it waits briefly for others that can share its message. A trend
+ * that ends before that is forgotten. So whatever holds messages back (maintenance, a host that is
+ * down, a stopped server) leaves no backlog: afterwards only the difference is reported.
+ */
+#ifndef OPSDECK_NOTIFY_DECIDE_H
+#define OPSDECK_NOTIFY_DECIDE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "model/finding/alert.h"
+#include "model/finding/message.h"
+#include "server/notify/problem.h"
+
+#define EMERGENCY_CONFIRM_MS 20000
+#define EMERGENCY_REMIND_MS ((int64_t)15 * 60 * 1000)
+
+/* A problem that is reported as new or worse, if only to the briefing because of quiet hours. */
+struct alarm {
+	const struct finding *finding; /* in the snapshot */
+	enum finding_state state;
+	char *outage; /* or NULL */
+	bool has_new_item;
+	int64_t began_ms, seen_ms; /* the problem; the first result that this alarm is about */
+};
+
+struct alert_output {
+	struct alarm *alarms;
+	size_t alarm_count, alarm_cap;
+	struct message *messages;
+	size_t message_count, message_cap;
+	const struct finding **rechecks; /* to check now; they point into the snapshot */
+	size_t recheck_count, recheck_cap;
+	int64_t next_ms; /* decide again then, or when the input changes; INT64_MAX = no need */
+	bool busy;	 /* a message may be due within minutes: the server should not exit */
+};
+
+/* Updates `alerts`. Store them together with the messages, and call alert_list_settle before the
+ * next decision. The caller finishes *out. */
+void alerts_decide(
+	struct alert_output *out, struct alert_list *alerts, const struct alert_input *in);
+void alert_output_finish(struct alert_output *out);
+
+#endif

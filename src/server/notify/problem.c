@@ -1,0 +1,214 @@
+#include "config.h"
+
+#include "server/notify/problem.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/mem.h"
+#include "config/notify_rules.h"
+#include "model/outage.h"
+
+#define ITEMS_MAX 100	       /* items of a finding that are compared */
+#define ITEMS_EVERY_MS 3600000 /* the names of items can change all the time */
+
+/* ---- items ---- */
+
+/* Add the names of the crit items, and of the files and lines that have drifted. */
+static void list_items(struct strs *names, const struct finding *f)
+{
+	const char *at = f->causes;
+	struct cause c;
+
+	for (size_t i = 0; i < f->item_count && names->n < ITEMS_MAX; i++)
+		if (f->items[i].state == FINDING_CRIT)
+			strs_add(names, f->items[i].name);
+	while (names->n < ITEMS_MAX && cause_next(&at, &c))
+		if (c.state == FINDING_DRIFT)
+			strs_add(names, c.name);
+}
+
+static void find_new_item(struct problem *p)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+
+	list_items(&names, p->finding);
+	/* In a list that was cut, an old item moves up when another one is gone. */
+	for (size_t i = 0; names.n < ITEMS_MAX && !*p->new_item && i < names.n; i++)
+		if (!strs_has(&p->alert->items, names.v[i]))
+			snprintf(p->new_item, sizeof p->new_item, "%s", names.v[i]);
+}
+
+void problem_note_items(const struct problem *p, int64_t now_ms)
+{
+	struct alert *a = p->alert;
+	CLEANUP(strs_finish) struct strs names = {0};
+
+	if (a->reported != p->state || a->items.n > ITEMS_MAX)
+		strs_finish(&a->items);
+	if (*p->new_item)
+		a->items_ms = now_ms;
+	list_items(&names, p->finding);
+	strs_merge(&a->items, &names);
+}
+
+/* ---- emergencies ---- */
+
+bool problem_is_emergency(const struct problem *p)
+{
+	return p->rule && p->rule->urgency == URGENCY_EMERGENCY;
+}
+
+/* An emergency that is recognized by its text is worse than its state shows, and so worse than what
+ * a waiver or maintenance allows for. */
+static bool breaks_silence(const struct notify_rule *rule)
+{
+	return rule->urgency == URGENCY_EMERGENCY && rule->says.n;
+}
+
+/* The waiver of a degraded pool also covers the faulted one, because both are crit. A waived
+ * finding cannot be acknowledged, so its emergency is not repeated. */
+static void find_waived_emergency(
+	struct problem *p, const struct alert_input *in, const struct snap_host *h)
+{
+	struct finding bare = *p->finding;
+	bool waived = bare.state == FINDING_WAIVED;
+	const struct notify_rule *rule;
+
+	bare.state = FINDING_CRIT;
+	bare.items = xcalloc(bare.item_count + 1, sizeof *bare.items);
+	for (size_t i = 0; i < bare.item_count; i++)
+		if (p->finding->items[i].state == FINDING_WAIVED) {
+			bare.items[i] = p->finding->items[i];
+			bare.items[i].state = FINDING_CRIT;
+			waived = true;
+		}
+	rule = waived ? notify_rule_for(in->rules, &bare, &h->tags, in->minute) : NULL;
+	if (rule && breaks_silence(rule)) {
+		p->silenced |= p->state != FINDING_CRIT;
+		p->state = FINDING_CRIT;
+		p->rule = rule;
+	}
+	free(bare.items);
+}
+
+/* A check that fails does not end an emergency: `zpool` can hang on a suspended pool. */
+static void keep_emergency(struct problem *p)
+{
+	static const struct notify_rule still = {.urgency = URGENCY_EMERGENCY};
+	const struct alert *a = p->alert;
+
+	if (p->state != FINDING_UNKNOWN || p->rule->checks.n || problem_is_emergency(p))
+		return;
+	if (a->emergency || a->trend == TREND_EMERGENCY) {
+		p->rule = &still;
+		p->state = a->emergency ? a->reported : FINDING_CRIT;
+	}
+}
+
+/* ---- the whole ---- */
+
+/* Hosts that are down behind another one share its acknowledgement. */
+static void describe_down(struct problem *p, const struct snapshot *s, const struct snap_host *h,
+	bool reaches_nothing)
+{
+	const struct snap_host *cause;
+
+	p->outage = h->outage ? h->outage->host : NULL;
+	if (reaches_nothing && p->alert->reported == FINDING_UNREACHABLE)
+		p->outage = p->alert->outage;
+	cause = snapshot_host(s, p->outage);
+	p->silenced |= cause && cause->down && cause->down->acknowledged;
+	if (reaches_nothing && p->alert->reported != FINDING_UNREACHABLE) {
+		p->state = FINDING_UNKNOWN;
+		p->outage = OUTAGE_BASTION;
+	}
+}
+
+static bool is_held(const struct problem *p)
+{
+	const struct finding *f = p->finding;
+	bool urgent = problem_is_emergency(p) ? breaks_silence(p->rule) : p->alert->emergency;
+
+	if (f->in_maintenance && !urgent)
+		return true;
+	/* An empty UPS or a lost quorum can take the host down before the second check. */
+	if (p->host_lost && !(problem_is_emergency(p) && p->alert->trend == TREND_EMERGENCY))
+		return true;
+	return f->condition == CONDITION_CHECKING || f->condition == CONDITION_NOT_CHECKED;
+}
+
+/* A check that stays unknown hides whatever it would find. One without a reference has not begun to
+ * watch yet. */
+static const struct notify_rule *find_rule(
+	const struct alert_input *in, const struct snap_host *h, const struct finding *f)
+{
+	const struct notify_rule *rule = notify_rule_for(in->rules, f, &h->tags, in->minute);
+	int64_t limit = notify_rule_limit_ms(in->rules, rule);
+
+	if (limit && in->now_ms - f->since_ms >= limit && f->condition != CONDITION_NO_REFERENCE)
+		return rule + 1;
+	return rule;
+}
+
+struct problem problem_describe(const struct alert_input *in, bool reaches_nothing, struct alert *a,
+	const struct snap_host *h, const struct finding *f)
+{
+	struct problem p = {.alert = a, .finding = f, .state = f->state};
+	int step;
+
+	if (finding_state_stands(f->state))
+		p.rule = find_rule(in, h, f);
+	else
+		p.outage = a->outage;
+	p.silenced = f->state == FINDING_WAIVED || (p.rule && f->acknowledged);
+	if (!problem_is_emergency(&p))
+		find_waived_emergency(&p, in, h);
+	keep_emergency(&p);
+	/* Whoever acknowledged "on battery" still wants to hear of "battery low". */
+	if (problem_is_emergency(&p) && !a->emergency)
+		p.silenced = false;
+	p.host_lost = h->state == FINDING_UNREACHABLE && f->state != FINDING_UNREACHABLE;
+	p.held = is_held(&p);
+	if (f == h->down)
+		describe_down(&p, in->snap, h, reaches_nothing);
+	/* A milder state is no good news if it has another cause. */
+	step = finding_state_rank(p.state) - finding_state_rank(a->reported);
+	if (p.rule && !a->emergency &&
+		(step < 0 || (!step && in->now_ms >= a->items_ms + ITEMS_EVERY_MS)))
+		find_new_item(&p);
+	return p;
+}
+
+bool problem_may_alarm(const struct problem *p)
+{
+	return p->rule && p->rule->urgency > URGENCY_BRIEFING && !p->silenced && !p->held;
+}
+
+enum trend problem_trend(const struct problem *p)
+{
+	const struct alert *a = p->alert;
+	int step = finding_state_rank(p->state) - finding_state_rank(a->reported);
+
+	if (p->held)
+		return TREND_NONE;
+	if (!p->rule)
+		return a->reported != FINDING_OK ? TREND_OK : TREND_NONE;
+	/* Losing sight of a problem is no improvement. It is reported like any other unknown. */
+	if (step < 0 && p->state == FINDING_UNKNOWN && !problem_is_emergency(p))
+		return problem_may_alarm(p) ? TREND_AGAIN : TREND_NONE;
+	if (problem_may_alarm(p)) {
+		if (problem_is_emergency(p) && (!a->emergency || a->silenced || step > 0))
+			return TREND_EMERGENCY;
+		if (step > 0)
+			return TREND_WORSE;
+		if (step < 0 && a->flapping && !a->silenced)
+			return TREND_BETTER;
+		if (a->silenced || a->flapping)
+			return TREND_AGAIN;
+		if (*p->new_item)
+			return TREND_WORSE;
+	}
+	return step < 0 || (!step && a->emergency && !problem_is_emergency(p)) ? TREND_BETTER
+									       : TREND_NONE;
+}

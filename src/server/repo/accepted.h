@@ -1,0 +1,33 @@
+/*
+ * The accepted commit of the ops repo: opsdeck works by its fleet.yml, policy.yml, checks and
+ * references. It moves when an operator accepts what was pushed, and with every commit of our own.
+ */
+#ifndef OPSDECK_OPSREPO_ACCEPTED_H
+#define OPSDECK_OPSREPO_ACCEPTED_H
+
+#include "base/err.h"
+#include "server/state/core.h"
+
+/* Load the accepted commit at startup; the first time that is the tip of the branch. If it has a
+ * mistake, the store's "server_error" says so and core->estate stays NULL. */
+int accepted_start(struct server_core *core, struct err *e) WARN_UNUSED;
+void accepted_finish(struct server_core *core);
+
+/* ERR_CONFLICT unless the accepted commit is the tip of the branch. */
+int accepted_is_tip(struct server_core *core, struct err *e) WARN_UNUSED;
+/* Accept a commit and load it. `r` (may be NULL) is named in the audit log. If it fails, the old
+ * commit stays in force. */
+int accepted_advance(
+	struct server_core *core, struct req *r, const char *commit, struct err *e) WARN_UNUSED;
+
+/* Give no new proposal the number of a change that the accepted commit records. The store may not
+ * know it, if the commit came from elsewhere or after a backup. Fails as git or the store does. */
+int accepted_reserve_ids(struct server_core *core, struct err *e) WARN_UNUSED;
+
+/* ERR_INPUT if a commit has a mistake that the accepted one does not have. */
+int accepted_validate(struct server_core *core, const char *commit, struct err *e) WARN_UNUSED;
+/* Note that an operator has confirmed the accepted commit after the loss of the store. Fails only
+ * if the store does; the running server takes it as confirmed even then. */
+int accepted_confirm(struct server_core *core, struct err *e) WARN_UNUSED;
+
+#endif

@@ -1,0 +1,591 @@
+#include "config.h"
+
+#include "server/repo/adopt.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/file.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "base/codec/doc.h"
+#include "base/codec/redact/redact.h"
+#include "base/codec/redact/secret.h"
+#include "config/estate.h"
+#include "config/manifest.h"
+#include "config/proposal/review.h"
+#include "config/references.h"
+#include "server/repo/commit.h"
+#include "server/repo/incoming.h"
+#include "server/repo/own_changes.h"
+#include "io/git/repo.h"
+#include "store/read.h"
+#include "store/write.h"
+#include "server/sweep/batch.h"
+#include "server/sweep/sweep.h"
+
+struct adopted {
+	char *host;
+	char *change; /* equal for the same change of the same file on another host */
+	char *path;   /* in the ops repo */
+	char *data;   /* NULL: remove it */
+	size_t len;
+};
+
+struct adopt {
+	struct server_core *core;
+	struct req *r; /* answered when all hosts are read */
+	adopt_fn *fn;  /* or else called then */
+	void *arg;
+	struct adopted *files;
+	size_t file_count, file_cap;
+	struct strs hosts;
+	char *only;	 /* the one path to take, as in a MANIFEST; NULL = all */
+	char *only_path; /* the same with its slash */
+	bool only_seen;
+	struct strs refused;	 /* paths; each also has a problem */
+	struct strmap unsettled; /* hosts that must not be adopted now, and why */
+	struct strs problems;	 /* "HOST CHECK: what" */
+	char shown[SHA256_HEX];	 /* the hash of its review */
+	char *parent;		 /* the accepted commit at that time */
+	int64_t holds_taken;	 /* when the reading began */
+};
+
+static void adopt_free(struct adopt *a)
+{
+	if (!a)
+		return;
+	for (size_t i = 0; i < a->file_count; i++) {
+		free(a->files[i].host);
+		free(a->files[i].change);
+		free(a->files[i].path);
+		free(a->files[i].data);
+	}
+	free(a->files);
+	strs_finish(&a->hosts);
+	strs_finish(&a->refused);
+	strs_finish(&a->problems);
+	strmap_finish(&a->unsettled);
+	free(a->parent);
+	free(a->only);
+	free(a->only_path);
+	free(a);
+}
+
+static void forget_shown(void *state)
+{
+	adopt_free(*(struct adopt **)state);
+}
+
+/* The adoption that was shown to an operator last, or NULL. Only that one can be committed. */
+CORE_PART(last_shown, struct adopt *, forget_shown)
+
+/* ---- what would change ---- */
+
+static const struct reference_file *current_reference(
+	const struct adopt *a, const char *host, const char *below)
+{
+	CLEANUP_FREE char *path = path_join(host, below);
+
+	return refs_find(a->core->refs, path);
+}
+
+static void add_problem(struct adopt *a, const char *host, const char *check, const char *what)
+{
+	strs_addf(&a->problems, "%s%s%s: %s", host, check ? " " : "", check ? check : "", what);
+}
+
+/* Show the change that n files have in common, without secrets. */
+static void add_path(struct review *v, const struct adopt *a, const struct adopted *f, size_t n)
+{
+	const struct reference_file *old = refs_find(a->core->refs, f->path + strlen("refs/"));
+	CLEANUP(buf_finish) struct buf also = {0};
+
+	for (size_t i = 1; i < n; i++)
+		buf_addf(&also, "%s%s", i > 1 ? ", " : "", f[i].host);
+	incoming_add_file(v, a->core,
+		&(struct repo_delta){.path = f->path,
+			.status = !old	    ? 'A'
+				  : f->data ? 'M'
+					    : 'D',
+			.old = old ? (char *)old->data : NULL,
+			.old_len = old ? old->len : 0,
+			.new = f->data,
+			.new_len = f->len},
+		also.data);
+}
+
+static int by_change(const void *a, const void *b)
+{
+	const struct adopted *x = a, *y = b;
+	int order = strcmp(x->change, y->change);
+
+	return order ? order : strcmp(x->host, y->host);
+}
+
+static void add_paths(struct review *v, const struct adopt *a)
+{
+	for (size_t i = 0, n; i < a->file_count; i += n) {
+		const struct adopted *f = &a->files[i];
+
+		for (n = 1; i + n < a->file_count; n++)
+			if (!str_eq(f->change, f[n].change))
+				break;
+		add_path(v, a, f, n);
+	}
+}
+
+/* `data` NULL removes the file. Ignore a file that stays the same. */
+static void add_file(
+	struct adopt *a, const char *host, const char *below, const char *data, size_t len)
+{
+	const struct reference_file *old = current_reference(a, host, below);
+	char before[SHA256_HEX] = "", after[SHA256_HEX] = "";
+	struct err e;
+
+	if (old)
+		sha256_hex(before, old->data, old->len);
+	if (data)
+		sha256_hex(after, data, len);
+	if (str_eq(before, after))
+		return;
+	if (secret_scan("its name", below, strlen(below), &e) ||
+		secret_scan("left out", data, len, &e)) {
+		add_problem(a, host, below, e.msg);
+		strs_take(&a->refused, xasprintf("refs/%s/%s", host, below));
+		return;
+	}
+	*ARR_ADD(a->files, a->file_count, a->file_cap) = (struct adopted){.host = xstrdup(host),
+		.change = xasprintf("%s %s %s", below, before, after),
+		.path = xasprintf("refs/%s/%s", host, below),
+		.data = data ? xmemdup(data, len) : NULL,
+		.len = len};
+	strs_add_once(&a->hosts, host);
+}
+
+/* Add the files of a new reference: all, or only the one that `only` names. */
+static void add_answer(
+	struct adopt *a, const char *host, const struct judge_answer *answer, const char *only)
+{
+	for (size_t i = 0; i < answer->adopted_count; i++) {
+		const struct reference_file *f = &answer->adopted[i];
+
+		if (!only || str_eq(only, f->path))
+			add_file(a, host, f->path, f->data, f->len);
+	}
+	for (size_t i = 0; i < answer->drop.n; i++)
+		if (!only || str_eq(only, answer->drop.v[i]))
+			add_file(a, host, answer->drop.v[i], NULL, 0);
+}
+
+static void add_watch(struct adopt *a, const char *host)
+{
+	const struct reference_file *old = current_reference(a, host, WATCH_LIST);
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	watch_list_change(&text, old ? old->data : NULL, a->only_path, true);
+	add_file(a, host, WATCH_LIST, text.data, text.len);
+}
+
+static void add_only(struct adopt *a, const struct host *h, const struct check_result *c)
+{
+	const char *host = h->name;
+	CLEANUP_FREE char *name = path_join(c->check->name, "MANIFEST");
+	CLEANUP_FREE char *file = path_join(c->check->name, a->only);
+	const struct reference_file *was = current_reference(a, host, name), *is = NULL;
+	CLEANUP(manifest_finish) struct manifest old = {0}, live = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct err e;
+
+	is = reference_files_find(c->answer.adopted, c->answer.adopted_count, name);
+	if (is && (was || c->check->watches) &&
+		((was && manifest_read(&old, was->data, was->len, name, &e)) ||
+			manifest_read(&live, is->data, is->len, name, &e) ||
+			manifest_merge(&text, &old, &live, a->only, &e))) {
+		add_problem(a, host, c->check->name, e.msg);
+	} else if (manifest_get(&old, a->only) || manifest_get(&live, a->only)) {
+		a->only_seen = true;
+		add_file(a, host, name, buf_str(&text), text.len);
+		add_answer(a, host, &c->answer, file);
+		is = reference_files_find(c->answer.adopted, c->answer.adopted_count, file);
+		if (a->r && is && redact_is_whole(is->data, is->len))
+			add_problem(a, host, a->only_path,
+				"it stays private: it is secret, not text, or a list of keys with "
+				"other lines; or the boundary has no `read` line for it");
+		if (c->check->watches && !watch_covers(&h->watch, a->only_path))
+			add_watch(a, host);
+	}
+}
+
+/* A change that waits for a person may still be rolled back. */
+static int find_unsettled(struct server_core *core, struct strmap *unsettled, struct err *e)
+{
+	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
+
+	if (reader_update(core->reader, &snap, 0, e)) /* without findings */
+		return -1;
+	for (size_t i = 0; i < snap->proposal_count; i++) {
+		const struct snap_proposal *p = &snap->proposals[i];
+		CLEANUP_FREE char *why = NULL;
+
+		if (p->state != PROPOSAL_HELD && p->state != PROPOSAL_INTERRUPTED)
+			continue;
+		why = xasprintf("%s is %s: run `opsdeck proposal resolve %s` first", p->id,
+			proposal_state_name(p->state), p->id);
+		for (size_t k = 0; k < p->hosts.n; k++)
+			strmap_set(unsettled, p->hosts.v[k], why);
+	}
+	return 0;
+}
+
+/* For the enrolment, a check that has a reference gives only what opsdeck itself has changed. */
+static void add_own_changes(struct adopt *a, const char *host, const struct check_result *c)
+{
+	CLEANUP(strmap_finish) struct strmap files = {0};
+	CLEANUP(strs_finish) struct strs keys = {0};
+
+	doc_strs(&keys, doc_get(a->r->args, "keys"));
+	own_changes_find(&files, a->core, host, c->check->name, &c->answer, &keys);
+	for (size_t i = 0; i < files.keys.n; i++)
+		add_file(a, host, files.keys.v[i], files.values.v[i],
+			files.values.v[i] ? strlen(files.values.v[i]) : 0);
+}
+
+static void on_host(void *arg, struct host_result *g)
+{
+	struct adopt *a = arg;
+	const char *unsettled = strmap_get(&a->unsettled, g->host->name);
+
+	if (unsettled || !g->reachable) {
+		add_problem(a, g->host->name, NULL, unsettled ? unsettled : g->error.msg);
+		return;
+	}
+	for (size_t i = 0; i < g->check_count; i++) {
+		const struct check_result *c = &g->checks[i];
+		const struct judge_answer *answer = &c->answer;
+
+		if (a->r && doc_get_bool(a->r->args, "missing", false) &&
+			answer->finding.condition != CONDITION_NO_REFERENCE &&
+			refs_has(a->core->refs, g->host->name, c->check))
+			add_own_changes(a, g->host->name, c);
+		else if (!answer->adopted_count && !answer->drop.n)
+			add_problem(a, g->host->name, c->check->name, answer->finding.summary);
+		else if (a->only)
+			add_only(a, g->host, c);
+		else
+			add_answer(a, g->host->name, answer, NULL);
+	}
+}
+
+/* Different bytes can look the same, such as a tab and the arrow that shows it. The hash is keyed,
+ * since the files may be secret. */
+static void add_contents(struct review *v, const struct adopt *a)
+{
+	CLEANUP(buf_finish) struct buf all = {.max = (size_t)-1};
+	char hash[SHA256_HEX];
+
+	for (size_t i = 0; i < a->file_count; i++)
+		buf_addf(&all, "%s %s%c", a->files[i].host, a->files[i].change, 0);
+	hmac_sha256_hex(
+		hash, a->core->estate_key, sizeof a->core->estate_key, buf_str(&all), all.len);
+	review_add_detail(v, "Contents", SAFE_ASCII, "%.32s", hash);
+}
+
+/* Takes `a`. */
+static void answer_review(struct adopt *a)
+{
+	CLEANUP(review_finish) struct review v = {0};
+	struct doc *answer;
+
+	/* Hosts answer in any order. This one puts a file that differs on one host next to the same
+	 * file of the others. */
+	arr_sort(a->files, a->file_count, sizeof *a->files, by_change);
+	if (a->file_count)
+		review_add_key(&v, "Does", SAFE_ASCII,
+			"commit what the hosts have now as their reference (%zu file%s), so "
+			"that it is not drift. It does not touch the hosts",
+			a->file_count, a->file_count == 1 ? "" : "s");
+	for (size_t i = 0; i < a->file_count; i++)
+		incoming_add_risk(&v, a->files[i].path);
+	for (size_t i = 0; i < a->problems.n; i++)
+		review_addf(&v, REVIEW_WARN, SAFE_TEXT, "%s", a->problems.v[i]);
+	add_paths(&v, a);
+	review_add_detail(&v, "Accepted", SAFE_ASCII, "%s", a->parent);
+	if (a->file_count)
+		add_contents(&v, a);
+	review_addf(&v, REVIEW_END, SAFE_ASCII, "(end of change: %zu reference file%s)",
+		a->file_count, a->file_count == 1 ? "" : "s");
+	answer = review_answer(&v, a->shown);
+	doc_set_int(answer, "files", (int64_t)a->file_count);
+	adopt_free(*last_shown(a->core));
+	*last_shown(a->core) = a;
+	req_answer(TAKE(a->r), answer);
+}
+
+static void give_steps(struct adopt *a)
+{
+	CLEANUP(doc_freep) struct doc *result = doc_new_map();
+	struct doc *steps = doc_new_list();
+	struct err e = {0};
+
+	if (a->problems.n > (a->file_count ? a->refused.n : 0))
+		err_set(&e, ERR_CONFLICT, "cannot adopt on %s", a->problems.v[0]);
+	for (size_t i = 0; i < a->file_count; i++) {
+		const struct adopted *f = &a->files[i];
+		struct doc *step = doc_new_map();
+
+		doc_set_str(step, "reference", f->path);
+		if (f->data)
+			doc_set(step, "content", doc_new_strn(f->data, f->len));
+		else
+			doc_set_str(step, "do", "remove");
+		doc_push(steps, step);
+	}
+	doc_set(result, "steps", steps);
+	doc_set_strs(result, "left_out", &a->refused);
+	a->fn(a->arg, result, e.code ? &e : NULL);
+	adopt_free(a);
+}
+
+static int check_reading(const struct adopt *a, struct err *e)
+{
+	if (a->holds_taken != a->core->holds_taken)
+		return err_set(e, ERR_BUSY,
+			"a change began while the hosts were read; try again when it is done");
+	if (a->only && !a->only_seen && !a->problems.n)
+		return err_set(e, ERR_MISSING,
+			"there is no /%.200s, or it lies in a folder that the boundary keeps "
+			"closed: then add the line `read /%.200s` to the boundary first",
+			a->only, a->only);
+	return 0;
+}
+
+static void on_done(void *arg)
+{
+	struct adopt *a = arg;
+	struct req *r = a->r;
+	struct err e;
+
+	if (check_reading(a, &e)) {
+		if (r)
+			req_fail(r, &e);
+		else
+			a->fn(a->arg, NULL, &e);
+		adopt_free(a);
+		return;
+	}
+	if (r)
+		answer_review(a);
+	else
+		give_steps(a);
+}
+
+/* ---- reading the hosts ---- */
+
+/* The absolute path in the arguments, or NULL. Heap. */
+static char *named_path(const struct doc *args)
+{
+	const char *path = doc_get_str(args, "path", NULL);
+
+	return path ? xasprintf("/%s", path + (*path == '/')) : NULL;
+}
+
+/* A file that is adopted by name, and that no check compares, is watched from then on. */
+static bool starts_watching(const struct server_core *core, const char *path, const struct host *h)
+{
+	const struct catalogue *all = core->estate->catalogue;
+
+	for (size_t i = 0; i < all->check_count; i++)
+		if (refs_cover(core->refs, h, &all->checks[i], path))
+			return false;
+	return watch_pattern_ok(path) && !strchr(path, '*') && !strs_has(&h->without, WATCH_CHECK);
+}
+
+static bool wants_check(const struct server_core *core, const struct doc *args,
+	const struct host *h, const struct check *c)
+{
+	CLEANUP_FREE char *path = named_path(args);
+
+	if (c->baseline == BASELINE_NONE || !str_eq(doc_get_str(args, "check", c->name), c->name))
+		return false;
+	if (path && c->watches)
+		return refs_cover(core->refs, h, c, path) || starts_watching(core, path, h);
+	return check_applies(c, h) && (!path || c->baseline == BASELINE_TREE);
+}
+
+static bool wants_host(const struct doc *args, const struct host *h)
+{
+	const struct doc *hosts = doc_get(args, "hosts");
+
+	for (size_t i = 0; i < doc_len(hosts); i++)
+		if (str_eq(doc_str(doc_at(hosts, i)), h->name))
+			return true;
+	return !hosts && str_eq(doc_get_str(args, "host", h->name), h->name);
+}
+
+static size_t plan_host(struct batch_item *item, const struct server_core *core,
+	const struct doc *args, const struct host *h)
+{
+	const struct catalogue *c = core->estate->catalogue;
+
+	*item = (struct batch_item){.host = h};
+	item->checks = xcalloc(c->check_count + 1, sizeof *item->checks);
+	for (size_t i = 0; i < c->check_count; i++) {
+		const struct check *check = &c->checks[i];
+
+		if (wants_check(core, args, h, check))
+			item->checks[item->check_count++] = check;
+	}
+	if (!item->check_count) {
+		free(item->checks);
+		item->checks = NULL;
+	}
+	return item->check_count;
+}
+
+/* `to` says who gets the result. */
+static int start_reading(
+	struct server_core *core, const struct doc *args, const struct adopt *to, struct err *e)
+{
+	const char *host = doc_get_str(args, "host", NULL);
+	const char *check = doc_get_str(args, "check", NULL);
+	const struct estate *in = core->estate;
+	struct batch_item *items;
+	CLEANUP(strmap_finish) struct strmap unsettled = {0};
+	struct adopt *a;
+	size_t n = 0;
+
+	/* A change that is being applied may still fail, and be rolled back. */
+	if (core_check_idle(core, e) || find_unsettled(core, &unsettled, e))
+		return -1;
+	if (host && !fleet_host(in->fleet, host))
+		return err_set(e, ERR_MISSING, "there is no host %s in fleet.yml", host);
+	if (check && !catalogue_check(in->catalogue, check))
+		return err_set(e, ERR_MISSING, "there is no check %s", check);
+	items = xcalloc(in->fleet->host_count + 1, sizeof *items);
+	for (size_t i = 0; i < in->fleet->host_count; i++)
+		if (wants_host(args, &in->fleet->hosts[i]) &&
+			plan_host(&items[n], core, args, &in->fleet->hosts[i]))
+			n++;
+	if (!n && !doc_get_bool(args, "missing", false)) {
+		free(items);
+		return err_set(e, ERR_INPUT, "no check with a reference applies to these hosts");
+	}
+	a = xcalloc(1, sizeof *a);
+	*a = (struct adopt){.core = core,
+		.r = to->r,
+		.fn = to->fn,
+		.arg = to->arg,
+		.parent = xstrdup(core->accepted),
+		.unsettled = unsettled,
+		.holds_taken = core->holds_taken};
+	unsettled = (struct strmap){0};
+	a->only_path = named_path(args);
+	a->only = a->only_path ? xstrdup(a->only_path + 1) : NULL;
+	batch_start(&(struct batch_spec){.core = core,
+		.items = items,
+		.item_count = n,
+		.fresh = true,
+		.adopt = true,
+		.release = !a->r     ? NULL
+			   : a->only ? a->only
+				     : "", /* a proposal is public */
+		.also_watch = a->only_path,
+		.on_host = on_host,
+		.on_done = on_done,
+		.arg = a});
+	return 0;
+}
+
+int adopt_steps(
+	struct server_core *core, const struct doc *args, adopt_fn *fn, void *arg, struct err *e)
+{
+	return start_reading(core, args, &(struct adopt){.fn = fn, .arg = arg}, e);
+}
+
+/* ---- committing ---- */
+
+static char *title_of(const struct adopt *a)
+{
+	if (a->hosts.n == 1)
+		return xasprintf("adopt what is on %s as its reference", a->hosts.v[0]);
+	return xasprintf("adopt what is on %zu hosts as their references", a->hosts.n);
+}
+
+static int commit(struct commit_result *out, const struct adopt *a, struct req *r, struct err *e)
+{
+	CLEANUP_FREE struct repo_change *changes = xcalloc(a->file_count + 1, sizeof *changes);
+	CLEANUP_FREE char *title = title_of(a);
+	CLEANUP(decision_finish) struct decision decision = {0};
+
+	for (size_t i = 0; i < a->file_count; i++)
+		changes[i] = (struct repo_change){.path = a->files[i].path,
+			.bytes = a->files[i].data,
+			.len = a->files[i].len,
+			.remove = !a->files[i].data};
+	if (decision_from_request(&decision, r, e))
+		return -1;
+	return commit_make(out, r->core, r,
+		(struct commit_spec){.title = title,
+			.decision = &decision,
+			.runbook = doc_get_str(r->args, "runbook", NULL),
+			.hosts = &a->hosts,
+			.parent = a->parent,
+			.paths = changes,
+			.path_count = a->file_count},
+		e);
+}
+
+/*
+ * Use one transaction, since there may be thousands of findings. If it fails, the old drift shows
+ * until the next sweep.
+ */
+static void expect_mended(const struct adopt *a)
+{
+	struct err e;
+
+	if (store_begin(a->core->store, &e))
+		return;
+	for (size_t i = 0; i < a->file_count; i++)
+		sweep_expect_reference(a->core->sweep, a->files[i].path, "adopted, checking");
+	if (store_commit(a->core->store, &e))
+		store_rollback(a->core->store);
+}
+
+/* {shown, reason, runbook?, ticked?} -> as commit_answer */
+int handle_adopt(struct req *r, struct err *e)
+{
+	struct server_core *core = r->core;
+	const char *shown = req_str(r, "review_hash", e);
+	CLEANUP(commit_result_finish) struct commit_result result = {0};
+	struct adopt *a = *last_shown(core);
+
+	if (!shown)
+		return -1;
+	if (!a || !str_eq(a->shown, shown))
+		return err_set(e, ERR_CONFLICT, "this is not what was shown last: review it again");
+	if (!a->file_count)
+		return err_set(
+			e, ERR_INPUT, "the references are up to date: there is nothing to adopt");
+	if (!str_eq(a->parent, core->accepted))
+		return err_set(e, ERR_CONFLICT,
+			"another commit was accepted since this was shown: review it again");
+	if (commit(&result, a, r, e))
+		return -1;
+	if (!result.offer) {
+		expect_mended(a);
+		adopt_free(a);
+		*last_shown(core) = NULL;
+	}
+	commit_answer(r, &result);
+	return 0;
+}
+
+/* {host? or hosts?, check?, path?, missing?, keys?} -> the review, with {files}. `path` takes one
+ * file of a folder. `missing` takes no drift: only references that do not exist yet, and what
+ * own_changes.h finds with the lines `keys`. */
+int handle_review_adopt(struct req *r, struct err *e)
+{
+	return start_reading(r->core, r->args, &(struct adopt){.r = r}, e);
+}

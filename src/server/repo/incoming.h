@@ -1,0 +1,68 @@
+/*
+ * Incoming changes: commits on the ops repo's branch that no operator has accepted yet. Only reads;
+ * src/server/repo/accept.c accepts them.
+ */
+#ifndef OPSDECK_OPSREPO_INCOMING_H
+#define OPSDECK_OPSREPO_INCOMING_H
+
+#include <stdbool.h>
+
+#include "base/err.h"
+#include "io/git/repo.h"
+
+struct doc;
+struct estate;
+struct server_core;
+struct review;
+
+/* Where the branch leads: its own tip; or the remote's, if that is ahead; or a merge of both. */
+struct incoming_tip {
+	struct repo_head head;
+	char theirs[REPO_ID_HEX]; /* what only the remote has; "" if nothing */
+	bool fork;		  /* both have commits that the other lacks: `tip` is their merge */
+	char tip[REPO_ID_HEX];
+};
+/* ERR_CONFLICT if both have changed a file. The caller finishes *out, also after an error. */
+int incoming_find_tip(
+	struct incoming_tip *out, struct server_core *core, struct err *e) WARN_UNUSED;
+
+void incoming_tip_finish(struct incoming_tip *t);
+
+/* Append the review of what accepting `t` would bring, without secrets, and count its files. The
+ * caller finishes *out, also after an error. */
+int incoming_review(struct review *out, size_t *files, struct server_core *core,
+	const struct incoming_tip *t, struct err *e) WARN_UNUSED;
+/* Append one changed file of the ops repo to a review. `also` names other hosts with the same
+ * change, or is NULL. */
+void incoming_add_file(struct review *v, const struct server_core *core, const struct repo_delta *d,
+	const char *also);
+/* Add the risk of changing this file, unless the review names that risk already. */
+void incoming_add_risk(struct review *v, const char *path);
+
+/*
+ * What a commit changed, without secrets: {paths: [{path, status, diff}], more}, where `more` says
+ * that large files were left out. The caller frees it. ERR_MISSING unless the commit is the
+ * accepted one or an ancestor of it. Files that may_show refuses are only named. A failure leaves
+ * *out alone.
+ */
+int incoming_patch(struct doc **out, struct server_core *core, const char *commit,
+	bool (*may_show)(const struct server_core *core, const char *path),
+	struct err *e) WARN_UNUSED;
+
+/* Show everybody the first mistake of `in`, which is accepted despite it, or that it has none.
+ * Fails only if the store does. */
+int incoming_show_problem(
+	struct server_core *core, const struct estate *in, struct err *e) WARN_UNUSED;
+/* Show everybody why `tip` was not accepted, until the branch moves on or back. */
+void incoming_show_refusal(struct server_core *core, const char *tip, const struct err *why);
+
+/* Update the counts of incoming paths and uncommitted edits in the store. Called at each sweep.
+ * For `search` see incoming_edits. */
+void incoming_refresh(struct server_core *core, bool search);
+
+/* The files with uncommitted changes: those that were found before, if they are still edited, and
+ * with `search` new ones. To stay cheap in a large fleet, one search covers the references of 50
+ * hosts, which take turns. Borrowed until the next call; NULL if git fails. */
+const struct strs *incoming_edits(struct server_core *core, bool search, struct err *e) WARN_UNUSED;
+
+#endif

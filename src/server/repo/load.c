@@ -1,0 +1,242 @@
+#include "config.h"
+
+#include "server/repo/load.h"
+
+#include <string.h>
+
+#include "config/roles.h"
+#include "base/buf.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "server/state/core.h"
+#include "config/estate.h"
+#include "config/references.h"
+#include "io/git/repo.h"
+
+#define FILE_MAX ((size_t)4 << 20)
+#define ENTRIES_MAX 100000
+#define CHANGES_MAX 2000000 /* a hundred references for each host of the largest fleet */
+
+/* A commit with changes applied to it. */
+struct changed_tree {
+	struct repo *repo;
+	const char *commit;
+	const struct repo_change *changes;
+	size_t change_count;
+	const struct estate *like; /* as in struct estate_source */
+};
+
+static int tree_read(void *arg, const char *path, struct buf *out, struct err *e)
+{
+	const struct changed_tree *t = arg;
+
+	for (size_t i = 0; i < t->change_count; i++) {
+		const struct repo_change *c = &t->changes[i];
+
+		if (!str_eq(c->path, path))
+			continue;
+		if (c->remove)
+			return err_set(e, ERR_MISSING, "%s is removed", path);
+		buf_add(out, c->bytes, c->len);
+		return 0;
+	}
+	return repo_read(t->repo, t->commit, path, FILE_MAX, out, e);
+}
+
+/* Add the names that the changes create in a folder. */
+static void list_changes(const struct changed_tree *t, const char *path, struct strs *names)
+{
+	size_t skip = strlen(path);
+
+	for (size_t i = 0; i < t->change_count; i++) {
+		const char *p = t->changes[i].path;
+		CLEANUP_FREE char *name = NULL;
+
+		if (t->changes[i].remove || !str_starts(p, path) || p[skip] != '/')
+			continue;
+		name = xstrndup(p + skip + 1, strcspn(p + skip + 1, "/"));
+		strs_add_once(names, name);
+	}
+}
+
+/* List the files and folders directly in `path`. */
+static int tree_list(void *arg, const char *path, struct strs *names, struct err *e)
+{
+	const struct changed_tree *t = arg;
+
+	if (repo_names(t->repo, t->commit, path, ENTRIES_MAX, names, e))
+		return -1;
+	list_changes(t, path, names);
+	return 0;
+}
+
+static bool is_estate(const char *path)
+{
+	return str_eq(path, "fleet.yml") || str_eq(path, "policy.yml") ||
+	       str_eq(path, "notify.yml") || str_starts(path, "checks/") ||
+	       str_starts(path, "boundary/") || str_starts(path, "steps/");
+}
+
+/* True if estate_load may read the file, or would complain about its name. */
+static bool shapes_estate(const char *path)
+{
+	return is_estate(path) || str_starts(path, "memory/") || str_ends(path, "/" WATCH_LIST) ||
+	       (!strchr(path, '/') && !str_ends(path, ".md"));
+}
+
+static int load_tree(
+	struct estate **out, struct changed_tree *t, const char *datadir, struct err *e)
+{
+	const struct estate_source src = {.read = tree_read,
+		.list = tree_list,
+		.arg = t,
+		.datadir = datadir,
+		.like = t->like};
+
+	return estate_load(out, &src, NULL, e);
+}
+
+/* *out stays NULL if no change needs to be validated. The caller frees it, also after a failure. */
+static int validate(struct estate **out, struct changed_tree *t, const char *datadir, struct err *e)
+{
+	size_t i = 0;
+
+	while (i < t->change_count && !is_estate(t->changes[i].path))
+		i++;
+	if (i == t->change_count)
+		return 0;
+	if (load_tree(out, t, datadir, e))
+		return err_prefix(e, "the ops repo would be broken by this change");
+	if ((*out)->problem.code) {
+		*e = (*out)->problem;
+		return err_prefix(e, "a check or a kind of step would be broken by this change");
+	}
+	if ((*out)->misfit.code)
+		return err_set(e, ERR_INPUT, "after this change: %s", (*out)->misfit.msg);
+	return 0;
+}
+
+int opsrepo_validate(struct repo *repo, const char *commit, const struct repo_change *changes,
+	size_t n, const char *datadir, struct err *e)
+{
+	CLEANUP(estate_freep) struct estate *estate = NULL;
+
+	return validate(
+		&estate, &(struct changed_tree){repo, commit, changes, n, NULL}, datadir, e);
+}
+
+/* The estate of the last valid edit of fleet.yml. That file grows with the fleet, and an edit is
+ * tried when it is proposed and approved, and read once more when it is committed. */
+struct tried {
+	char *parent;
+	struct buf text;
+	struct estate *estate;
+};
+
+static void tried_finish(void *state)
+{
+	struct tried *t = state;
+
+	free(t->parent);
+	buf_finish(&t->text);
+	estate_free(t->estate);
+	*t = (struct tried){0};
+}
+
+CORE_PART(tried_of, struct tried, tried_finish)
+
+static bool was_tried(const struct tried *t, const char *parent, const void *text, size_t len)
+{
+	return t->estate && str_eq(t->parent, parent) && t->text.len == len &&
+	       !memcmp(t->text.data, text, len);
+}
+
+int opsrepo_try(struct server_core *core, const char *parent, const struct repo_change *changes,
+	size_t n, struct err *e)
+{
+	CLEANUP(estate_freep) struct estate *estate = NULL;
+	const struct repo_change *edit = NULL;
+	struct changed_tree tree = {core->repo, parent, changes, n, NULL};
+	struct tried *t = tried_of(core);
+	size_t shaping = 0;
+
+	for (size_t i = 0; i < n; i++) {
+		shaping += shapes_estate(changes[i].path);
+		if (str_eq(changes[i].path, "fleet.yml") && !changes[i].remove)
+			edit = &changes[i];
+	}
+	if (edit && shaping == 1 && was_tried(t, parent, edit->bytes, edit->len))
+		return 0;
+	if (edit && shaping == 1 && str_eq(parent, core->accepted))
+		tree.like = core->estate;
+	if (validate(&estate, &tree, core->paths.data, e))
+		return -1;
+	if (!edit || shaping != 1)
+		return 0;
+	tried_finish(t);
+	*t = (struct tried){.parent = xstrdup(parent), .estate = TAKE(estate)};
+	buf_add(&t->text, edit->bytes, edit->len);
+	return 0;
+}
+
+int opsrepo_load(struct estate **out, struct repo *repo, const char *commit, const char *datadir,
+	struct err *e)
+{
+	return load_tree(out, &(struct changed_tree){.repo = repo, .commit = commit}, datadir, e);
+}
+
+/* `only_fleet`: fleet.yml is the one file that shapes the estate and differs. */
+static int read_estate(
+	struct commit_data *out, struct server_core *core, bool only_fleet, struct err *e)
+{
+	struct changed_tree tree = {.repo = core->repo,
+		.commit = out->commit,
+		.like = only_fleet ? core->estate : NULL};
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct tried *t = tried_of(core);
+
+	if (only_fleet && !repo_read(core->repo, out->commit, "fleet.yml", FILE_MAX, &text, NULL) &&
+		was_tried(t, core->accepted, buf_str(&text), text.len))
+		out->estate = TAKE(t->estate);
+	else if (load_tree(&out->estate, &tree, core->paths.data, e))
+		return -1;
+	user_for_local_hosts(out->estate->fleet, core->on_demand);
+	return 0;
+}
+
+int commit_data_read(
+	struct commit_data *out, struct server_core *core, const char *commit, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs left_out = {0};
+	bool first = !core->estate;
+	struct repo_entry *v;
+	size_t n, shaping = 0;
+
+	if (repo_changes(core->repo, first ? NULL : core->accepted, commit, first ? "refs" : "",
+		    CHANGES_MAX, &v, &n, e))
+		return -1;
+	*out = (struct commit_data){
+		.commit = xstrdup(commit), .refs = refs_read(core->repo, v, n, &left_out)};
+	for (size_t i = 0; i < n; i++) {
+		shaping += shapes_estate(v[i].path);
+		if (!str_starts(v[i].path, "refs/"))
+			strs_add(&out->paths, v[i].path);
+	}
+	repo_entries_free(v, n);
+	for (size_t i = 0; i < left_out.n; i++)
+		log_line(core->log, LOG_LEVEL_WARN, "reference ignored: %s", left_out.v[i]);
+	if ((!first && !shaping) ||
+		!read_estate(out, core, shaping == 1 && strs_has(&out->paths, "fleet.yml"), e))
+		return 0;
+	commit_data_finish(out);
+	return -1;
+}
+
+void commit_data_finish(struct commit_data *l)
+{
+	free(l->commit);
+	estate_free(l->estate);
+	refs_free(l->refs);
+	strs_finish(&l->paths);
+	*l = (struct commit_data){0};
+}

@@ -1,0 +1,101 @@
+#include "config.h"
+
+#include "server/repo/own_changes.h"
+
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/file.h"
+#include "base/codec/redact/redact.h"
+#include "server/state/core.h"
+#include "server/state/lost_key.h"
+#include "config/manifest.h"
+#include "config/references.h"
+#include "judge/judge.h"
+
+/* Append the lines of an authorized_keys that are not the server's. Those are `only`, or with NULL
+ * all that have one of its comments. */
+static void add_other_keys(struct buf *out, const char *text, const struct strs *only)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+
+	strs_split(&lines, text, '\n');
+	for (size_t i = 0; i < lines.n; i++) {
+		const char *line = lines.v[i];
+		bool ours = only ? strs_has(only, line)
+				 : str_ends(line, " " KEY_COMMENT "read") ||
+					    str_ends(line, " " KEY_COMMENT "apply");
+
+		if (*line && !ours)
+			buf_addf(out, "%s\n", line);
+	}
+}
+
+static bool differs_by_keys(
+	const char *path, const char *old, const char *new, const struct strs *ours)
+{
+	CLEANUP(buf_finish) struct buf before = {0}, after = {0};
+
+	if (!str_eq(path_base(path), "authorized_keys") || (!*old && !*new))
+		return false;
+	add_other_keys(&before, old, NULL);
+	add_other_keys(&after, new, ours);
+	return str_eq(buf_str(&before), buf_str(&after));
+}
+
+/* The enrolment gives opsdeck's accounts homes that only root can change. */
+static bool is_in_new_home(const struct manifest_entry *e)
+{
+	return strstr(e->path, "/opsdeck-") && !e->uid && !e->gid && e->mode == 0644;
+}
+
+/* The enrolment removes this account from a host that is no longer a jump host. */
+static void drop_jump_keys(
+	struct strmap *out, struct manifest *kept, const struct manifest *live, const char *check)
+{
+	static const char path[] = "home/opsdeck-jump/.ssh/authorized_keys";
+	CLEANUP_FREE char *below = path_join(check, path);
+
+	if (manifest_get(kept, path) && !manifest_get(live, path)) {
+		manifest_remove(kept, path);
+		strmap_set(out, below, NULL);
+	}
+}
+
+void own_changes_find(struct strmap *out, const struct server_core *core, const char *host,
+	const char *check, const struct judge_answer *answer, const struct strs *key_lines)
+{
+	CLEANUP_FREE char *name = path_join(check, "MANIFEST"), *lost = lost_key_tokens(core, host);
+	const struct reference_file *list =
+		reference_files_find(answer->adopted, answer->adopted_count, name);
+	CLEANUP(manifest_finish) struct manifest kept = {0}, live = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	if (!list || manifest_read(&live, list->data, list->len, name, NULL) ||
+		!refs_manifest(&kept, core->refs, host, check))
+		return;
+	for (const struct manifest_entry *e = live.entries; e && e < live.entries + live.count;
+		e++) {
+		CLEANUP_FREE char *below = path_join(check, e->path),
+				  *path = path_join(host, below);
+		const struct manifest_entry *was = manifest_get(&kept, e->path);
+		const struct reference_file *old = refs_find(core->refs, path),
+					    *new = reference_files_find(
+						    answer->adopted, answer->adopted_count, below);
+
+		if (!new || strlen(new->data) != new->len || (old && str_eq(old->data, new->data)))
+			continue;
+		if (differs_by_keys(e->path, old ? old->data : "", new->data, key_lines) ||
+			(old && was && str_eq(was->copy, e->copy) &&
+				redact_equal_but(old->data, new->data, lost))) {
+			strmap_set(out, below, new->data);
+			if (!was || is_in_new_home(e))
+				manifest_put(&kept, e);
+		}
+	}
+	drop_jump_keys(out, &kept, &live, check);
+	buf_adds(&text, MANIFEST_HEAD);
+	manifest_write(&text, &kept);
+	if (out->keys.n)
+		strmap_set(out, name, text.data);
+}

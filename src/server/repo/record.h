@@ -1,0 +1,99 @@
+/*
+ * Write a commit to the ops repo: the files it changes, the record changes/YYYY/ID.yml, and a
+ * message with trailers. The server calls this only through commit.h, which decides whether it may
+ * commit.
+ */
+#ifndef OPSDECK_OPSREPO_RECORD_H
+#define OPSDECK_OPSREPO_RECORD_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/err.h"
+#include "base/strs.h"
+#include "model/proposal/change.h"
+#include "io/git/repo.h"
+
+struct doc;
+
+/* All borrowed. A trailer is left out where its value is NULL. */
+struct commit_spec {
+	const char *title;		 /* the subject of the commit */
+	const struct decision *decision; /* its reason must not be blank, except in a merge */
+	const char *runbook;
+	const struct strs *hosts;
+	const char *parent; /* the branch must be at this commit */
+	const struct repo_change *paths;
+	size_t path_count;
+	const char *take, *merge; /* commits of others, as in struct repo_commit_spec; or NULL */
+
+	/* Only for the record of a proposal. */
+	const char *proposal; /* "P-12" */
+	const char *plan;     /* sha256 hex */
+	const char *proposed_by;
+	int64_t proposed_ms;
+	const struct doc *proposal_doc; /* steps, verify, rollback, without secrets */
+	enum proposal_state state;
+	const char *verified;	       /* "3 of 3", "no: ..." */
+	const struct outcome *outcome; /* NULL if not applied yet */
+
+	/* commit_make sets these. */
+	const char *audit; /* head of the audit chain */
+	int64_t at_ms;
+	const struct repo_person *author; /* NULL: user.name and user.email of the git config */
+	bool must_sign;			  /* the author signs: commit_write needs signed_commit */
+	const char *signed_commit;	  /* what the author made of commit_unsigned; or NULL */
+	size_t signed_len;
+};
+
+struct commit_written {
+	char commit[REPO_ID_HEX];
+	bool needs_signature; /* nothing was committed yet */
+	bool already;	      /* the commit existed: found by its Proposal and Plan trailers */
+	bool alone;	      /* it follows the spec's parent, and changes nothing but this */
+	struct strs left;     /* "PATH: why": files not updated in the work tree or index */
+};
+void commit_written_finish(struct commit_written *r);
+
+/* ERR_REFUSED if a command in a proposal's doc holds a secret, such as `--password hunter2`. */
+int record_scan_commands(const struct doc *d, struct err *e) WARN_UNUSED;
+
+/* Check everything that could make commit_write fail, without committing: blank or missing texts
+ * (ERR_INPUT), secrets (ERR_REFUSED), no author (ERR_MISSING), a moved
+ * branch, dirty or staged files, or a commit that already claims this proposal (ERR_CONFLICT). */
+int commit_preflight(struct repo *r, const struct commit_spec *spec, struct err *e) WARN_UNUSED;
+
+/*
+ * Commit at most once: if one of the last 1000 commits has the same Proposal and Plan trailers and
+ * content, return that one. ERR_CONFLICT if it has another plan or content. The caller finishes
+ * *out; after a failure it is empty.
+ */
+int commit_write(struct repo *r, const struct commit_spec *spec, struct commit_written *out,
+	struct err *e) WARN_UNUSED;
+
+/*
+ * Give the commit to its author to sign it. Then call commit_write with the same spec and the
+ * signed one. Also ERR_CONFLICT if the commit exists already: then it needs no signature. The
+ * caller finishes *out, but only after success.
+ */
+int commit_unsigned(struct repo *r, const struct commit_spec *spec, struct repo_unsigned *out,
+	struct err *e) WARN_UNUSED;
+
+/* The highest N of changes/YYYY/P-N.yml, or 0. After the loss of the store it keeps ids unique.
+ * Fails as repo_list does. */
+int record_highest_id(struct repo *r, const char *commit, int64_t *out, struct err *e) WARN_UNUSED;
+
+/* ---- commit_text.c ---- */
+
+/* Append subject, reason and trailers. A line of the reason that could pass for one of our
+ * trailers, or end the message early, is quoted with "> ". */
+void commit_message(struct buf *out, const struct commit_spec *spec);
+/* Append the record. The same change always gives the same bytes: commit_write compares them. */
+void record_yaml(struct buf *out, const struct commit_spec *spec);
+/* "changes/2026/P-12.yml", with the year of the decision in UTC; heap. */
+char *record_path(const struct commit_spec *spec);
+/* The value of a trailer in the last paragraph of a commit message; heap, NULL if missing. */
+char *commit_trailer(const char *message, const char *key);
+
+#endif

@@ -1,0 +1,304 @@
+#include "config.h"
+
+#include "server/repo/remote.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/event/child.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "base/strs.h"
+#include "server/state/core.h"
+#include "server/state/ssh_agents.h"
+#include "server/repo/incoming.h"
+#include "io/git/repo.h"
+#include "store/write.h"
+
+#define GIT "/usr/bin/git"
+#define FETCH_MS 15000
+#define PUSH_MS 60000
+#define FAILED_MS 60000	     /* and so long nobody waits again for a remote that does not answer */
+#define EVERY_MS (5 * 60000) /* between fetches when nothing happens */
+
+struct fetch_waiter {
+	remote_fn *fn;
+	void *arg;
+};
+
+struct remote {
+	struct server_core *core;
+	struct child *child; /* the git that runs, or NULL */
+	char *name, *branch; /* what it works on */
+	char commit[REPO_ID_HEX];
+	struct fetch_waiter *waiters; /* for the fetch */
+	size_t waiter_count, waiter_cap;
+	bool fetched, failed;
+	int64_t fetched_ms; /* monotonic: the end of the last fetch */
+};
+
+/* Stop git; nobody who waits is called any more. */
+static void remote_finish(void *state)
+{
+	struct remote *m = state;
+
+	child_kill(m->child);
+	free(m->waiters);
+	free(m->name);
+	free(m->branch);
+}
+
+CORE_PART(state_of, struct remote, remote_finish)
+
+static struct remote *remote_of(struct server_core *core)
+{
+	state_of(core)->core = core;
+	return state_of(core);
+}
+
+/* Find the branch and its remote; false if there is none. */
+static bool find_remote(struct remote *m)
+{
+	struct repo_head head;
+
+	free(m->name);
+	free(m->branch);
+	m->name = m->branch = NULL;
+	if (repo_head(m->core->repo, &head, NULL))
+		return false;
+	m->branch = xstrdup(head.branch);
+	repo_head_finish(&head);
+	m->name = repo_remote(m->core->repo, m->branch);
+	return m->name;
+}
+
+/* ---- running git ---- */
+
+static void add_env(struct strs *env, const char *name)
+{
+	if (getenv(name))
+		strs_addf(env, "%s=%s", name, getenv(name));
+}
+
+static void git_env(struct strs *env, const struct server_core *core)
+{
+	struct buf ssh = {0};
+
+	strs_add(env, "LC_ALL=C");
+	strs_add(env, "PATH=/usr/sbin:/usr/bin:/sbin:/bin");
+	strs_add(env, "GIT_TERMINAL_PROMPT=0");
+	add_env(env, "HOME");
+	add_env(env, "XDG_CONFIG_HOME");
+	if (ssh_agents_current(core))
+		strs_addf(env, "SSH_AUTH_SOCK=%s", ssh_agents_current(core));
+	if (!core->config.deploy)
+		return;
+	buf_adds(&ssh, "GIT_SSH_COMMAND=ssh -o BatchMode=yes -o IdentitiesOnly=yes -i ");
+	shell_quote(&ssh, core->config.deploy);
+	buf_adds(&ssh, " -o ");
+	buf_adds(&ssh, "UserKnownHostsFile='~/.ssh/known_hosts ");
+	buf_adds(&ssh, core->paths.known_hosts);
+	buf_adds(&ssh, "'");
+	strs_take(env, buf_take(&ssh));
+}
+
+/* Hooks of the repo do not run. */
+static int start_git(struct remote *m, const char *verb, const char *option, const char *refs,
+	int64_t deadline_ms, child_done_fn *fn, struct err *e)
+{
+	const char *const argv[] = {GIT, "-C", m->core->paths.repo, "-c",
+		"core.hooksPath=/dev/null", "-c", "gc.auto=0", verb, "--quiet", option, "--",
+		m->name, refs, NULL};
+	CLEANUP(strs_finish) struct strs env = {0};
+
+	git_env(&env, m->core);
+	return child_start(&m->child, m->core->loop,
+		&(struct child_spec){.argv = argv,
+			.env = (const char *const *)env.v,
+			.out_max = 65536,
+			.err_max = 65536,
+			.deadline_ms = deadline_ms},
+		fn, m, e);
+}
+
+/* ---- what the store says ---- */
+
+/* True if the remote lacks the accepted commit and could take it without force. */
+static bool may_push(struct remote *m, bool *lacks)
+{
+	const char *accepted = m->core->accepted;
+	char tip[REPO_ID_HEX];
+	bool has = false, descends = true;
+
+	repo_remote_tip(m->core->repo, m->name, m->branch, tip);
+	if (*tip && (repo_descends(m->core->repo, tip, accepted, &has, NULL) ||
+			    repo_descends(m->core->repo, accepted, tip, &descends, NULL)))
+		descends = false;
+	*lacks = !has;
+	return !has && descends;
+}
+
+/* Since when something could not be pushed; `why` NULL: nothing is left. */
+static void store_state(struct remote *m, const char *why)
+{
+	struct store *store = m->core->store;
+	CLEANUP_FREE char *since = store_get(store, "unpushed_ms"),
+			  *was = store_get(store, "remote_error");
+	char now[24];
+	struct err e = {0};
+
+	snprintf(now, sizeof now, "%" PRId64, clock_wall(m->core->clock));
+	if (why && !str_eq(was, why))
+		log_line(m->core->log, LOG_LEVEL_WARN, "%s", why);
+	if (!str_eq(was, why) && (store_set(store, "unpushed_ms",
+					  !why	  ? NULL
+					  : since ? since
+						  : now,
+					  &e) ||
+					 store_set(store, "remote_error", why, &e)))
+		log_line(m->core->log, LOG_LEVEL_ERROR, "%s", e.msg);
+}
+
+/* Git's own words: the last line that says what failed. Heap. */
+static char *reason(const struct remote *m, const char *verb, const struct child_result *r)
+{
+	const char *said = buf_str(&r->err), *line = strstr(said, "fatal: ");
+
+	if (!line)
+		line = strstr(said, "error: ");
+	if (!line)
+		line = said;
+	return r->timed_out ? xasprintf("%s: cannot %s: no answer", m->name, verb)
+			    : xasprintf("%s: cannot %s: %.*s", m->name, verb,
+				      (int)strcspn(line, "\n"), line);
+}
+
+static void call_waiters(struct remote *m)
+{
+	CLEANUP_FREE struct fetch_waiter *v = m->waiters;
+	size_t n = m->waiter_count;
+
+	m->waiters = NULL;
+	m->waiter_count = m->waiter_cap = 0;
+	for (size_t i = 0; i < n; i++)
+		v[i].fn(v[i].arg);
+}
+
+/* ---- push ---- */
+
+static void on_pushed(void *arg, struct child_result *r)
+{
+	struct remote *m = arg;
+	struct err e = {0};
+	char *why;
+
+	m->child = NULL;
+	if (r->exit_status == 0 && !r->timed_out) {
+		if (repo_set_remote_tip(m->core->repo, m->name, m->branch, m->commit, &e))
+			log_line(m->core->log, LOG_LEVEL_WARN, "%s", e.msg);
+		store_state(m, NULL);
+	} else {
+		why = reason(m, "push", r);
+		store_state(m, why);
+		free(why);
+		m->fetched = false; /* somebody else may have pushed */
+	}
+	if (m->waiter_count) {
+		m->fetched = false;
+		remote_fetch(m->core, 0, NULL, NULL);
+	} else if (m->fetched && !str_eq(m->commit, m->core->accepted)) {
+		remote_push(m->core); /* another commit came in the meantime */
+	}
+}
+
+void remote_push(struct server_core *core)
+{
+	struct remote *m = remote_of(core);
+	struct err e = {0};
+	CLEANUP_FREE char *refs = NULL;
+	bool lacks;
+
+	if (m->child || !core->accepted || core->unconfirmed || !find_remote(m))
+		return;
+	if (!may_push(m, &lacks)) {
+		store_state(m, lacks ? "the remote has commits that are not accepted yet" : NULL);
+		return;
+	}
+	snprintf(m->commit, sizeof m->commit, "%s", core->accepted);
+	refs = xasprintf("%s:refs/heads/%s", m->commit, m->branch);
+	if (start_git(m, "push", "--no-verify", refs, PUSH_MS, on_pushed, &e))
+		store_state(m, e.msg);
+}
+
+/* ---- fetch ---- */
+
+static void end_fetch(struct remote *m, const char *why)
+{
+	bool lacks;
+
+	m->fetched = true;
+	m->failed = why;
+	m->fetched_ms = clock_mono(m->core->clock);
+	if (why) {
+		may_push(m, &lacks);
+		if (lacks)
+			store_state(m, why);
+	}
+	incoming_refresh(m->core, false);
+	call_waiters(m);
+	if (!why)
+		remote_push(m->core);
+}
+
+static void on_fetched(void *arg, struct child_result *r)
+{
+	struct remote *m = arg;
+	CLEANUP_FREE char *why = r->exit_status || r->timed_out ? reason(m, "fetch", r) : NULL;
+
+	m->child = NULL;
+	end_fetch(m, why);
+}
+
+static bool is_fresh(const struct remote *m, int64_t max_age_ms)
+{
+	int64_t age = clock_mono(m->core->clock) - m->fetched_ms;
+
+	return m->fetched && age < (m->failed ? FAILED_MS : max_age_ms);
+}
+
+void remote_fetch(struct server_core *core, int64_t max_age_ms, remote_fn *fn, void *arg)
+{
+	struct remote *m = remote_of(core);
+	struct err e = {0};
+	CLEANUP_FREE char *refs = NULL;
+
+	if (!m->child && (!core->accepted || is_fresh(m, max_age_ms) || !find_remote(m))) {
+		if (fn)
+			fn(arg);
+		call_waiters(m);
+		return;
+	}
+	if (fn)
+		*ARR_ADD(m->waiters, m->waiter_count, m->waiter_cap) =
+			(struct fetch_waiter){.fn = fn, .arg = arg};
+	if (m->child) /* on_pushed fetches for those who wait */
+		return;
+	refs = xasprintf("+refs/heads/*:refs/remotes/%s/*", m->name);
+	if (start_git(m, "fetch", "--no-tags", refs, FETCH_MS, on_fetched, &e))
+		end_fetch(m, e.msg);
+}
+
+/* ---- upkeep ---- */
+
+void remote_upkeep(struct server_core *core)
+{
+	struct remote *m = remote_of(core);
+	CLEANUP_FREE char *unpushed = store_get(core->store, "unpushed_ms");
+
+	if (!m->fetched || unpushed || clock_mono(core->clock) - m->fetched_ms >= EVERY_MS)
+		remote_fetch(core, 0, NULL, NULL);
+}

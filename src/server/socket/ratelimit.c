@@ -1,0 +1,180 @@
+#include "config.h"
+
+#include "server/socket/ratelimit.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "server/state/audit.h"
+#include "base/clock.h"
+#include "base/event/loop.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "base/strs.h"
+#include "base/codec/doc.h"
+
+#define REST_FACTOR 3 /* rest for this many times the time used: a quarter of the server's time */
+#define ROWS_A_MINUTE 20
+#define MINUTE_MS 60000
+#define SEVERAL (-1) /* uid of a sum over several users */
+
+/* When a user's next request may be read. */
+struct rest {
+	long uid;
+	int64_t until_ms; /* clock_mono */
+};
+
+/* Audit rows of this minute that are alike. */
+struct tally {
+	enum role role;
+	long uid;
+	char *user, *what;
+	bool allowed;
+	int rows;     /* written */
+	int64_t more; /* only counted */
+};
+
+struct ratelimit {
+	struct server_core *core;
+	audit_fn *audit;
+	struct rest *rests;
+	size_t rest_count, rest_cap;
+	struct tally *tallies;
+	size_t tally_count, tally_cap;
+	struct loop_timer *minute;
+};
+
+struct ratelimit *ratelimit_new(struct server_core *core, audit_fn *audit)
+{
+	struct ratelimit *f = xcalloc(1, sizeof *f);
+
+	f->core = core;
+	f->audit = audit;
+	return f;
+}
+
+/* ---- time ---- */
+
+void ratelimit_spent(struct ratelimit *f, enum role role, long uid, int64_t ms)
+{
+	int64_t now = clock_mono(f->core->clock), left = ratelimit_wait(f, role, uid);
+	size_t kept = 0;
+
+	if (role == ROLE_OPERATOR || ms <= 0)
+		return;
+	for (size_t i = 0; i < f->rest_count; i++)
+		if (f->rests[i].until_ms > now && f->rests[i].uid != uid)
+			f->rests[kept++] = f->rests[i];
+	f->rest_count = kept;
+	*ARR_ADD(f->rests, f->rest_count, f->rest_cap) =
+		(struct rest){.uid = uid, .until_ms = now + left + REST_FACTOR * ms};
+}
+
+int64_t ratelimit_wait(const struct ratelimit *f, enum role role, long uid)
+{
+	int64_t now = clock_mono(f->core->clock);
+
+	for (size_t i = 0; role != ROLE_OPERATOR && i < f->rest_count; i++)
+		if (f->rests[i].uid == uid && f->rests[i].until_ms > now)
+			return f->rests[i].until_ms - now;
+	return 0;
+}
+
+/* ---- audit rows ---- */
+
+static int write_sum(struct ratelimit *f, const struct tally *t, struct err *e)
+{
+	const struct req r = {.core = f->core, .role = t->role, .uid = t->uid, .user = t->user};
+	struct doc *detail = doc_new_map();
+	CLEANUP_FREE char *text = xasprintf("and %" PRId64 " more like this", t->more);
+
+	doc_set_int(detail, "more", t->more);
+	return f->audit(f->core, &r, t->what, text, t->allowed, detail, e);
+}
+
+/* Write the sums and start counting afresh. Keep a sum that cannot be written for the next time. */
+static void end_minute(void *arg)
+{
+	struct ratelimit *f = arg;
+	size_t kept = 0;
+	struct err e;
+
+	f->minute = NULL;
+	for (size_t i = 0; i < f->tally_count; i++) {
+		struct tally *t = &f->tallies[i];
+
+		if (t->more && write_sum(f, t, &e)) {
+			log_line(f->core->log, LOG_LEVEL_ERROR,
+				"cannot write a sum to the audit log: %s", e.msg);
+			f->tallies[kept++] = *t;
+			continue;
+		}
+		free(t->user);
+		free(t->what);
+	}
+	f->tally_count = kept;
+	if (kept)
+		f->minute = loop_timer_add(f->core->loop, MINUTE_MS, end_minute, f);
+}
+
+void ratelimit_free(struct ratelimit *f)
+{
+	if (!f)
+		return;
+	loop_timer_del(f->minute);
+	end_minute(f);
+	loop_timer_del(f->minute);
+	for (size_t i = 0; i < f->tally_count; i++) {
+		free(f->tallies[i].user);
+		free(f->tallies[i].what);
+	}
+	free(f->tallies);
+	free(f->rests);
+	free(f);
+}
+
+/* Users without a role share a tally: one person can have very many uids (user_namespaces(7)). */
+static struct tally *tally_of(
+	struct ratelimit *f, const struct req *r, const char *what, bool allowed)
+{
+	struct tally *t;
+
+	for (size_t i = 0; i < f->tally_count; i++) {
+		t = &f->tallies[i];
+		if (t->role != r->role || t->allowed != allowed || !str_eq(t->what, what))
+			continue;
+		if (t->uid == r->uid)
+			return t;
+		if (r->role == ROLE_NONE) {
+			t->uid = SEVERAL;
+			free(t->user);
+			t->user = NULL;
+			return t;
+		}
+	}
+	t = ARR_ADD(f->tallies, f->tally_count, f->tally_cap);
+	*t = (struct tally){.role = r->role,
+		.uid = r->uid,
+		.user = xstrdup(r->user),
+		.what = xstrdup(what),
+		.allowed = allowed};
+	if (!f->minute)
+		f->minute = loop_timer_add(f->core->loop, MINUTE_MS, end_minute, f);
+	return t;
+}
+
+int ratelimit_audit(struct ratelimit *f, const struct req *r, const char *what, const char *subject,
+	bool allowed, const char *why, struct err *e)
+{
+	struct tally *t = r->role == ROLE_OPERATOR ? NULL : tally_of(f, r, what, allowed);
+
+	if (t && t->rows >= ROWS_A_MINUTE) {
+		t->more++;
+		return 0;
+	}
+	if (f->audit(f->core, r, what, subject, allowed, why ? audit_why(why) : NULL, e))
+		return -1;
+	if (t)
+		t->rows++;
+	return 0;
+}

@@ -1,0 +1,38 @@
+/*
+ * Keeps one user from holding up the others: whoever uses much of the server's time waits before
+ * the next request is read, and audit rows that repeat are summed up. Operators are never held
+ * back.
+ */
+#ifndef OPSDECK_RPC_SOCKET_RATELIMIT_H
+#define OPSDECK_RPC_SOCKET_RATELIMIT_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/err.h"
+#include "server/state/core.h"
+
+/* Append an audit row. Takes detail. */
+typedef int audit_fn(struct server_core *core, const struct req *r, const char *what,
+	const char *subject, bool allowed, struct doc *detail, struct err *e);
+
+struct ratelimit;
+
+struct ratelimit *ratelimit_new(struct server_core *core, audit_fn *audit);
+/* Write the sums that are still missing in the audit log. NULL is allowed. */
+void ratelimit_free(struct ratelimit *f);
+
+/* The server spent this time on the user's requests. Adds to a wait that is not over yet. */
+void ratelimit_spent(struct ratelimit *f, enum role role, long uid, int64_t ms);
+/* How long to leave the user's next request unread; 0 = take it now. */
+int64_t ratelimit_wait(const struct ratelimit *f, enum role role, long uid);
+
+/*
+ * Append an audit row for r, or count it if the same user sent the same request many times within a
+ * minute. At the end of that minute one row says how many more there were. `why` (may be NULL) is
+ * the reason for a refusal. Fails only if the row cannot be written.
+ */
+int ratelimit_audit(struct ratelimit *f, const struct req *r, const char *what, const char *subject,
+	bool allowed, const char *why, struct err *e) WARN_UNUSED;
+
+#endif

@@ -1,0 +1,50 @@
+/*
+ * src/server/socket/ is the server's Unix socket. This accepts connections, gives each a role,
+ * calls the handler of each request and sends the answer. src/config/ decides which role that is,
+ * and what it may send. Read admit.h next, then ratelimit.h.
+ */
+#ifndef OPSDECK_RPC_SOCKET_SOCKET_H
+#define OPSDECK_RPC_SOCKET_SOCKET_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "server/state/core.h"
+#include "server/socket/ratelimit.h"
+
+struct socket_server;
+
+struct socket_spec {
+	struct server_core *core;	 /* borrowed: loop, clock, log, store, config, on_demand */
+	void (*dispatch)(struct req *r); /* gets each request that is permitted */
+	int listen_fd;			 /* taken; -1 if connections only come from socket_adopt */
+	audit_fn *audit;		 /* if it fails, the request is refused */
+	/* Called with true when the last client left, with false when the first connected. */
+	void (*idle)(void *arg, bool idle);
+	void *arg;
+};
+
+struct socket_server *socket_server_new(const struct socket_spec *spec);
+/* Close the listener and all connections. Unanswered requests stay valid; their answers are
+ * dropped.
+ */
+void socket_server_close(struct socket_server *s);
+/* Close, and free unanswered requests. No handler may answer after this. */
+void socket_server_free(struct socket_server *s);
+
+/* Serve a connected fd with the given role. Takes the fd. */
+void socket_adopt(struct socket_server *s, int fd, enum role role, long uid, const char *user);
+size_t socket_client_count(const struct socket_server *s);
+/* True while a request is unanswered, even if its client has left. */
+bool socket_is_busy(const struct socket_server *s);
+
+/* Send the store's sequence number to the clients that asked for news, if it changed. */
+void socket_news(struct socket_server *s, int64_t seq);
+/* For `stop`: leave the connection open until the process ends, so that the client knows when every
+ * lock is free. */
+void socket_keep_until_exit(struct req *r);
+/* For the `news` request. */
+void socket_want_news(struct req *r);
+
+#endif

@@ -1,0 +1,20 @@
+/*
+ * Appends rows to the audit chain: who asked for what, and whether it was allowed.
+ */
+#ifndef OPSDECK_AUDIT_AUDIT_H
+#define OPSDECK_AUDIT_AUDIT_H
+
+#include <stdbool.h>
+
+#include "base/err.h"
+#include "server/state/core.h"
+
+/* Append a row for r's sender. subject and detail may be NULL; takes detail. Fails only if the
+ * store does. */
+int audit_append(struct server_core *core, const struct req *r, const char *what,
+	const char *subject, bool allowed, struct doc *detail, struct err *e) WARN_UNUSED;
+
+/* The detail of a refusal: {"why":TEXT}, without secrets. Caller frees. */
+struct doc *audit_why(const char *text);
+
+#endif

@@ -1,0 +1,199 @@
+/*
+ * src/server/state/ has what the parts of the running server share. struct server_core holds
+ * the store, repo, transports and configuration; struct req is a client's request that has not been
+ * answered yet.
+ */
+#ifndef OPSDECK_CORE_CORE_H
+#define OPSDECK_CORE_CORE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "model/permissions.h"
+#include "base/err.h"
+#include "base/strs.h"
+#include "model/fleet/host.h"
+
+struct clock;
+struct doc;
+struct estate;
+struct log;
+struct loop;
+struct notify_channel;
+struct reader;
+struct redact;
+struct refs;
+struct repo;
+struct socket_server;
+struct store;
+struct sweep;
+struct transport;
+struct worker_pool;
+
+/* Absolute paths, owned. */
+struct server_paths {
+	char *repo;
+	char *state; /* the store's folder */
+	char *socket;
+	char *config;	   /* the serve.yml that was read; or NULL */
+	char *plans;	   /* state/plans, 0700 */
+	char *known_hosts; /* opsdeck's own, not ~/.ssh/known_hosts */
+	char *data;	   /* installed checks/, runbooks/, themes/ */
+	char *self;	   /* the running program, to start workers */
+};
+
+/* For which alarms the agent is started. An empty list allows all. */
+struct ask_rule {
+	struct strs checks, hosts, states; /* `hosts` may name groups */
+};
+
+/* How to start the agent for a question. */
+struct ask_config {
+	struct strs run; /* empty if there is no agent to ask */
+	char *user;	 /* run it by sudo as this login; or NULL */
+	char *ssh;	 /* run it by ssh at this LOGIN@HOST; or NULL */
+	char *key;	 /* private key file for that; or NULL */
+	int64_t timeout_ms;
+	struct ask_rule *rules;
+	size_t rule_count, rule_cap;
+	int64_t per_day; /* starts by these rules */
+};
+
+/* serve.yml; all lists may be empty. */
+struct server_config {
+	struct strs roles[ROLE_COUNT]; /* user names, @group names, or decimal uids */
+	char *key[IDENTITY_COUNT];     /* private key file; NULL = agent or the default keys */
+	char *deploy; /* private key file for the ops repo's remote; NULL = as git does */
+	char *agent;  /* socket of an SSH agent; NULL = see ssh_agents.h */
+	struct notify_channel *channels;
+	size_t channel_count;
+	struct ask_config ask;
+	char *heartbeat; /* file with the URL to ping after each sweep; or NULL */
+};
+
+struct server_core {
+	struct loop *loop;
+	const struct clock *clock;
+	const struct log *log;
+	struct store *store;
+	struct reader *reader; /* the same store, opened for reading */
+	struct repo *repo;
+	struct estate *estate;	 /* of the accepted commit; NULL until one could be loaded. `accept`
+				  * replaces it, so do not keep pointers into it across callbacks
+				  * without core_hold or core_borrow */
+	struct estate **retired; /* replaced, but something may still point into them */
+	size_t retired_count, retired_cap;
+	int borrows;
+	struct refs *refs; /* the references of the accepted commit */
+	struct transport *transports[TRANSPORT_KIND_COUNT];
+	struct worker_pool *pool;
+	struct server_paths paths;
+	struct server_config config;
+	char *accepted;	  /* hex id of the accepted commit; NULL before the first */
+	bool unconfirmed; /* the store was lost: `accepted` is from refs/opsdeck/accepted, and
+			   * an operator must confirm it before anything is approved */
+	unsigned char estate_key[32]; /* for redaction tokens */
+	bool on_demand;
+	int holds;	     /* see core_hold */
+	int64_t holds_taken; /* since the start, to notice a change that came and went */
+	bool stopping;
+	struct sweep *sweep;
+	struct core_state *parts; /* see core_part */
+	struct socket_server *socket;
+	int64_t sweeps_stored;	/* sweeps of the whole fleet that left nothing unsaved or overdue */
+	struct err store_error; /* the store's last failure; cleared when a sweep was stored */
+};
+
+/* A module's private state in the server. `finish` frees what it owns, and may be NULL. */
+struct core_part {
+	size_t size;
+	void (*finish)(void *state);
+};
+
+/* The state of a module: zeroed at the first call, and valid until the server stops. */
+void *core_part(const struct server_core *core, const struct core_part *part);
+/* Define `static TYPE *NAME(core)`, which returns that state. */
+#define CORE_PART(name, type, finish)                                                              \
+	static type *name(const struct server_core *core)                                          \
+	{                                                                                          \
+		static const struct core_part part = {sizeof(type), finish};                       \
+                                                                                                   \
+		return core_part(core, &part);                                                     \
+	}
+/* Finish and free the state of all modules, the newest first. */
+void core_free_parts(struct server_core *core);
+
+/* Keep the server running: with at least one hold it neither exits by itself nor obeys `stop`. Used
+ * while a change is applied or committed. */
+void core_hold(struct server_core *core);
+void core_release(struct server_core *core);
+
+/* ERR_BUSY while there is a hold. */
+int core_check_idle(const struct server_core *core, struct err *e) WARN_UNUSED;
+/* ERR_CONFLICT while no fleet.yml is in force, so that `estate` is NULL. */
+int core_check_fleet(const struct server_core *core, struct err *e) WARN_UNUSED;
+
+/* Stop the server after the current event, or when the last hold is released. */
+void core_stop(struct server_core *core);
+
+/* Keep the current estate from being freed. Unlike core_hold this lets the server stop. */
+void core_borrow(struct server_core *core);
+void core_return(struct server_core *core);
+/* Free a replaced estate as soon as no hold or borrow is left. NULL is allowed. */
+void core_retire(struct server_core *core, struct estate *old);
+
+/* How secrets are replaced in this estate. Borrows the key from core. */
+struct redact core_redact(const struct server_core *core);
+
+/* ---- requests ---- */
+
+/* A request is freed by req_answer or req_fail. It outlives its client's connection. */
+struct req {
+	struct server_core *core;
+	enum request request;
+	enum role role;
+	bool lowered; /* an operator's connection that asked for the role of an agent */
+	long uid;
+	const char *user;	  /* login name, or the decimal uid; owned by the request */
+	const struct doc *args;	  /* a map; untrusted */
+	struct server_conn *conn; /* NULL after the client disconnected */
+	bool fetched;		  /* the remote was fetched for it */
+	bool must_fetch; /* its handler failed for want of that: fetch, and call it again */
+	int64_t id;
+	void (*deferred)(void *arg); /* see req_defer */
+	void *deferred_arg;
+	struct req *next, **link; /* the socket's list of unanswered requests */
+};
+
+/* Return -1 to fail the request with *e. Otherwise call exactly one of req_answer and req_fail, now
+ * or later from a callback. */
+typedef int req_handler(struct req *r, struct err *e);
+#define X(id, name, handler, roles, flags) req_handler handler;
+REQUESTS(X)
+#undef X
+
+/* Takes result; NULL sends {}. */
+void req_answer(struct req *r, struct doc *result);
+void req_fail(struct req *r, const struct err *e);
+/* Takes progress. Dropped if the client reads too slowly or has left. */
+void req_progress(struct req *r, struct doc *progress);
+/* Go on with fn(arg) in a later round of the loop; its time counts towards the sender's rate limit.
+ * Do not answer r or defer it again before fn runs. */
+void req_defer(struct req *r, void (*fn)(void *arg), void *arg);
+
+/* Get a string argument, borrowed from the request. NULL with ERR_INPUT if it is missing. */
+const char *req_str(const struct req *r, const char *key, struct err *e) WARN_UNUSED;
+
+/*
+ * Append an audit row for the request's sender. The request itself was already audited before its
+ * handler ran; this is for what happened because of it. Takes detail, which may be NULL. Fails only
+ * if the store does.
+ */
+int req_audit(const struct req *r, const char *what, const char *subject, struct doc *detail,
+	struct err *e) WARN_UNUSED;
+/* The same for what the server did by itself (retries, expiry, first start). It takes detail and
+ * fails in the same way. */
+int core_audit(struct server_core *core, const char *what, const char *subject, struct doc *detail,
+	struct err *e) WARN_UNUSED;
+
+#endif

@@ -1,0 +1,49 @@
+/*
+ * Reads serve.yml, the server's own configuration. The file is next to the store or in
+ * /etc/opsdeck, never in the ops repo: whoever can write to that could otherwise give themselves a
+ * role.
+ */
+#ifndef OPSDECK_CONFIG_SERVE_FILE_H
+#define OPSDECK_CONFIG_SERVE_FILE_H
+
+#include <stddef.h>
+
+#include "base/err.h"
+#include "server/state/core.h"
+
+#define UNIT_USER "opsdeck" /* the account of the systemd unit */
+#define UNIT_SSH_CONFIG "/etc/opsdeck/ssh_config"
+/* In a state folder that comes from a backup, until its server starts. It has the backup's time. */
+#define STATE_BACKUP_MARK "backup-time"
+#define SERVE_FILE_SYSTEM "/etc/opsdeck/serve.yml"
+
+/* Missing keys are NULL. */
+struct serve_file {
+	char *repo, *state, *socket, *known_hosts;
+	struct server_config config;
+};
+
+/*
+ * repo: /srv/ops.git
+ * state: /var/lib/opsdeck
+ * socket: /run/opsdeck/sock
+ * roles: {operators: [max, "@adm"], viewers: ["@viewers"], agents: [luna]}
+ * keys: {read: /path, apply: /path, agent: /path/of/an/agent's/socket, deploy: /path}
+ * known_hosts: /path
+ * channels: {chat: {kind: discord, secret: /path}, mail: {kind: mail, to: [root]}}
+ * heartbeat: /path
+ *
+ * Errors name line and column. The caller finishes *out; after a failure (ERR_INPUT) it is empty.
+ */
+int serve_file_read(struct serve_file *out, const char *text, size_t n, const char *name,
+	struct err *e) WARN_UNUSED;
+/*
+ * Read it from a file, which must belong to this user or root and be writable by its owner only;
+ * else ERR_REFUSED. ERR_MISSING if there is none. The caller finishes *out. After a failure it is
+ * empty.
+ */
+int serve_file_load(struct serve_file *out, const char *path, struct err *e) WARN_UNUSED;
+void config_finish(struct server_config *c);
+void serve_file_finish(struct serve_file *f);
+
+#endif

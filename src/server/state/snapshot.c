@@ -1,0 +1,55 @@
+#include "config.h"
+
+#include "server/state/snapshot.h"
+
+#include "base/clock.h"
+#include "server/state/core.h"
+#include "store/read.h"
+#include "store/write.h"
+
+#define STEP_HOSTS 100
+#define PUT_OFF_MAX 2
+#define STEP_MS 250 /* between two updates while the store is written */
+
+struct kept {
+	struct snapshot *snap; /* or NULL */
+	int64_t next_ms;       /* monotonic */
+	int put_off;	       /* rounds */
+};
+
+static void kept_finish(void *state)
+{
+	snapshot_free(((struct kept *)state)->snap);
+}
+
+CORE_PART(kept_of, struct kept, kept_finish)
+
+const struct snapshot *core_snapshot(struct server_core *core, struct err *e)
+{
+	struct kept *k = kept_of(core);
+
+	return reader_update(core->reader, &k->snap, SIZE_MAX, e) ? NULL : k->snap;
+}
+
+int core_take_snapshot(struct snapshot **out, struct server_core *core, struct err *e)
+{
+	*out = core_snapshot(core, e) ? TAKE(kept_of(core)->snap) : NULL;
+	return *out ? 0 : -1;
+}
+
+bool core_tend_snapshot(struct server_core *core, bool late)
+{
+	struct kept *k = kept_of(core);
+	int64_t now = clock_mono(core->clock);
+	bool more;
+
+	if (now < k->next_ms ||
+		(k->snap && !k->snap->hosts_pending && k->snap->seq == store_seq(core->store)))
+		return false;
+	if (late && k->put_off++ < PUT_OFF_MAX)
+		return true;
+	k->put_off = 0;
+	more = !reader_update(core->reader, &k->snap, STEP_HOSTS, NULL) && k->snap->hosts_pending;
+	k->next_ms = more ? now : now + STEP_MS;
+	return more;
+}

@@ -1,0 +1,22 @@
+/*
+ * Which SSH agent the server uses. An agent ends with the login that it belongs to, so a server
+ * that runs on demand learns the agents of its clients, and uses the newest that has a key.
+ */
+#ifndef OPSDECK_CORE_SSH_AGENTS_H
+#define OPSDECK_CORE_SSH_AGENTS_H
+
+#include "server/state/core.h"
+
+/* Start with the agent of serve.yml, or else of the environment. Needs the SSH transport. */
+void ssh_agents_start(struct server_core *core);
+/* Requests that still wait are not answered. */
+void ssh_agents_stop(struct server_core *core);
+
+/* Learn the agent that the request names as `ssh_agent`, if its sender may choose one. For an
+ * operator, ask the agents for their keys. Then pass the request to `then`. */
+void ssh_agents_refresh(struct req *r, void (*then)(struct req *r));
+
+/* The socket of the agent in use, or NULL. */
+const char *ssh_agents_current(const struct server_core *core);
+
+#endif

@@ -1,0 +1,25 @@
+/*
+ * The built-in check `reachable`, which is judged from the connection itself. One failure makes a
+ * host unreachable; server/notify/decide.h decides when that becomes a message.
+ */
+#ifndef OPSDECK_SWEEP_REACHABLE_H
+#define OPSDECK_SWEEP_REACHABLE_H
+
+#include <stdint.h>
+
+struct catalogue;
+struct check;
+struct collect_access;
+struct err;
+struct finding;
+struct host;
+
+/* Fill in *f, which the caller finishes. `error` is NULL if the host answered. Cannot fail. */
+void reachable_judge(struct finding *f, const struct host *host, const struct check *check,
+	const struct err *error, int64_t at_ms, int64_t connect_ms);
+/* For a host that answers: say if its key is not confined, if its gate is out of date, and what it
+ * cannot show without sudo. */
+void reachable_note_access(struct finding *f, const struct catalogue *all, const struct host *host,
+	const struct collect_access *access);
+
+#endif

@@ -1,0 +1,74 @@
+/*
+ * src/server/sweep/ decides which checks are due (schedule.h) and writes the script that asks a
+ * host (frame.h). The sweep runs the due checks on all hosts at regular intervals, and stores the
+ * findings. Read batch.h next, which runs the checks.
+ */
+#ifndef OPSDECK_SWEEP_SWEEP_H
+#define OPSDECK_SWEEP_SWEEP_H
+
+#include <stddef.h>
+
+#include "base/err.h"
+#include "model/finding/finding.h"
+#include "model/finding/sample.h"
+
+struct concern;
+struct doc;
+struct refs;
+struct server_core;
+struct sweep;
+struct strs;
+
+struct sweep *sweep_new(struct server_core *core);
+/* Call `fn` after each sweep, before those who wait for it get an answer. `current` is false if
+ * another commit was accepted meanwhile. */
+void sweep_on_end(struct sweep *s, void (*fn)(struct server_core *core, bool current));
+void sweep_free(struct sweep *s);
+/* The estate was replaced, and the old one is not freed yet. Make due what that concerns, or
+ * everything if there was no estate before. */
+void sweep_follow(struct sweep *s, const struct concern *concern);
+/* Another commit was accepted: load changed checks into the workers, and sweep soon. The checks of
+ * the changed references (see refs_read) are due. */
+void sweep_reload(struct sweep *s, const struct refs *changed);
+/* Make all checks of a host due, after something was done there. Unknown names are ignored. */
+void sweep_host_changed(struct sweep *s, const char *host);
+
+/* An accepted commit may have mended a drift: show `summary` in its place until the sweep that
+ * follows, in which the check is due. */
+void sweep_expect(struct sweep *s, const char *host, const char *check, const char *summary);
+/* The same for the finding whose reference has this path in the ops repo; other paths are ignored.
+ */
+void sweep_expect_reference(struct sweep *s, const char *path, const char *summary);
+
+/* A client connected: resume sweeps that were paused for lack of clients. */
+void sweep_wake(struct sweep *s);
+
+/* Append the names of the hosts that have overdue checks. Paused sweeps make nothing overdue. */
+void sweep_overdue(const struct sweep *s, struct strs *hosts);
+
+/* Called after a requested sweep; `result` (borrowed) is {hosts, findings: {ok: N, ...}, seconds}.
+ */
+typedef void sweep_done_fn(void *arg, const struct doc *result, const struct err *error);
+/* Run all checks of these hosts (NULL or empty: of all hosts) now, or after the running sweep.
+ * Only a sweep of all hosts replaces the next regular one. ERR_MISSING names a host that is not in
+ * the fleet. */
+int sweep_now(struct sweep *s, const struct strs *hosts, sweep_done_fn *fn, void *arg,
+	struct err *e) WARN_UNUSED;
+
+/* Stop the sweeps that sweep_now has started or queued; their callbacks get an error. Regular
+ * sweeps go on. ERR_MISSING if there is none. */
+int sweep_cancel(struct sweep *s, struct err *e) WARN_UNUSED;
+
+/* Run the checks of these findings now, outside the sweep, and store the results. The findings of a
+ * host must be adjacent. */
+void sweep_recheck(struct server_core *core, const struct finding *const *findings, size_t n);
+
+/* Run one check of one host now, outside the sweep. fn is called once, later, with the finding and
+ * its redacted samples (both borrowed). With `store` the finding is already stored by then. */
+typedef void check_done_fn(void *arg, const struct finding *f, const struct sample *samples,
+	size_t sample_count, const struct err *error);
+/* Fails as batch_find does, and then never calls fn. */
+int sweep_run_check(struct server_core *core, const char *host, const char *check, bool store,
+	check_done_fn *fn, void *arg, struct err *e) WARN_UNUSED;
+
+#endif

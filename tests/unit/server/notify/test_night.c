@@ -1,0 +1,592 @@
+/*
+ * Notifications from the whole server, whose clock the test moves. Its hosts replay the samples of
+ * the shipped checks, and its channel is a program that appends to a file.
+ */
+#include "config.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include <cmocka.h>
+
+#include "cli/check/folder.h"
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
+#include "judge/worker/worker.h"
+#include "io/db/db.h"
+#include "server/server.h"
+#include "store/findings/alert.h"
+#include "store/findings/outbox.h"
+#include "store/findings/silence.h"
+#include "store/read.h"
+#include "server/sweep/batch.h"
+#include "server/sweep/sweep.h"
+#include "tests/unit/scratch.h"
+
+#define MIDNIGHT_MS 1795305600000 /* 2026-11-22, the day of the samples */
+#define AT(hour, minute) (MIDNIGHT_MS + ((hour)*60 + (minute)) * 60000)
+#define TICK_MS 10000
+#define PATIENCE_S 240
+
+struct night {
+	char *dir;
+	struct strs texts; /* see text */
+	int64_t now;
+	struct clock clock;
+	bool on_demand, stopped;
+	struct server *server;
+	struct server_core *core;
+	struct err e;
+};
+
+#define OK(n, call)                                                                                \
+	do {                                                                                       \
+		if ((call) != 0)                                                                   \
+			fail_msg("%s", (n)->e.msg);                                                \
+	} while (0)
+
+/* A string that lives until the end of the test. */
+__attribute__((format(printf, 2, 3))) static char *text(struct night *n, const char *fmt, ...)
+{
+	va_list ap;
+
+	va_start(ap, fmt);
+	strs_take(&n->texts, xvasprintf(fmt, ap));
+	va_end(ap);
+	return n->texts.v[n->texts.n - 1];
+}
+
+static void record(struct night *n, const char *stem, const struct doc *sample)
+{
+	scratch_write(n->dir, text(n, "%s.out", stem), doc_get_str(sample, "stdout", ""));
+	scratch_write(n->dir, text(n, "%s.rc", stem),
+		doc_get_str(sample, "status", text(n, "%d", (int)doc_get_int(sample, "exit", 0))));
+}
+
+/* From now on, the host answers with this sample of the check. */
+static void show(struct night *n, const char *host, const char *check, const char *sample)
+{
+	const char *from = text(n, "%s/checks/%s", getenv("OPSDECK_SRCDIR"), check);
+	char *yaml = scratch_read(from, "check.yml");
+	struct doc *file = NULL;
+	const struct doc *all;
+
+	assert_non_null(yaml);
+	scratch_write(n->dir, text(n, "checks/%s/check.yml", check), yaml);
+	free(yaml);
+	if (sample)
+		OK(n, check_folder_yaml(&file, text(n, "%s/samples/%s.yml", from, sample), &n->e));
+	all = doc_get(file, "samples");
+	for (size_t i = 0; i < doc_len(all); i++) {
+		const char *stem = text(n, "%s/%s.%s", host, check, doc_key(all, i));
+		const struct doc *item = doc_at(doc_get(doc_value(all, i), "each"), 0);
+
+		if (item)
+			record(n, text(n, "%s@%s", stem, doc_get_str(item, "name", "")), item);
+		else
+			record(n, stem, doc_value(all, i));
+	}
+	doc_free(file);
+}
+
+static void step(struct night *n, time_t since)
+{
+	assert_true(time(NULL) < since + PATIENCE_S);
+	n->stopped |= !server_step(n->server, 5);
+}
+
+/* Run the server until it waits for its clock. */
+static void settle(struct night *n)
+{
+	time_t since = time(NULL);
+
+	n->stopped |= !server_step(n->server, 0);
+	while (!n->stopped) {
+		struct strs queue = {0};
+
+		OK(n, store_outbox_read(n->core->store, "phone", 1, &queue, &n->e));
+		if (!queue.n && !batch_is_busy(n->core))
+			return;
+		strs_finish(&queue);
+		step(n, since);
+	}
+}
+
+static void run_until(struct night *n, int64_t at_ms)
+{
+	while (n->now + TICK_MS < at_ms) {
+		n->now += TICK_MS;
+		settle(n);
+	}
+}
+
+/* Run for 6 minutes, then leave out the sweeps of a time in which nothing happens. */
+static void rest_until(struct night *n, int64_t at_ms)
+{
+	run_until(n, n->now + 6 * 60000);
+	n->now = at_ms - TICK_MS;
+}
+
+static void restart(struct night *n)
+{
+	server_free(n->server);
+	n->server = server_new(&(struct serve_spec){.repo = text(n, "%s/ops", n->dir),
+				       .state = text(n, "%s/state", n->dir),
+				       .socket = text(n, "%s/socket", n->dir),
+				       .clock = &n->clock,
+				       .on_demand = n->on_demand,
+				       .linger_ms = 1000},
+		&n->e);
+	if (!n->server)
+		fail_msg("%s", n->e.msg);
+	n->core = server_core_of(n->server);
+	n->stopped = false;
+}
+
+/* Each host is "NAME: KEYS". */
+static void start(struct night *n, const char *const *hosts)
+{
+	const char *ops = text(n, "%s/ops", n->dir), *fleet = "estate: night\nhosts:\n";
+
+	for (; *hosts; hosts++) {
+		int len = (int)strcspn(*hosts, ":");
+		const char *replay =
+			text(n, ", transport: replay, replay: %s/%.*s", n->dir, len, *hosts);
+
+		fleet = text(n, "%s  %.*s: {%s%s}\n", fleet, len, *hosts, *hosts + len + 2,
+			strstr(*hosts, "transport") ? "" : replay);
+	}
+	scratch_write(ops, "fleet.yml", fleet);
+	free(GIT(ops, "init", "-qb", "main"));
+	free(GIT(ops, "add", "."));
+	free(GIT(ops, "-c", "user.name=max", "-c", "user.email=max@example.net", "commit", "-qmx"));
+	restart(n);
+}
+#define START(n, ...) start(n, (const char *const[]){__VA_ARGS__, NULL})
+
+/* This key of every message so far, each followed by a newline. */
+static const char *sent(struct night *n, const char *key)
+{
+	char *file = scratch_read(n->dir, "sent"), *rest = file, *line;
+	const char *all = "";
+
+	while ((line = strsep(&rest, "\n")) && *line) {
+		struct doc *d;
+
+		OK(n, json_read(&d, line, strlen(line), "sent", &n->e));
+		all = text(n, "%s%s\n", all, doc_get_str(d, key, ""));
+		doc_free(d);
+	}
+	free(file);
+	return all;
+}
+
+static void assert_said(struct night *n, const char *part)
+{
+	if (!strstr(sent(n, "text"), part))
+		fail_msg("no \"%s\" in:\n%s", part, sent(n, "text"));
+}
+
+static void a_lively_night(void **state)
+{
+	struct night *n = *state;
+
+	show(n, "web", "load", "fine");
+	show(n, "nas", "load", "fine");
+	show(n, "lab", "load", "crit");
+	show(n, "pve1", "quorum", "node1-fine");
+	show(n, "pve2", "quorum", "node1-fine");
+	scratch_write(n->dir, "ops/notify.yml",
+		"rules:\n"
+		"- {name: backups, hosts: nas, checks: load, hours: 01:30-02:30, notify: "
+		"briefing}\n"
+		"- {hosts: lab, notify: never}\n");
+	START(n, "web: tags: [linux]", "nas: tags: [linux]", "lab: tags: [linux]",
+		"pve1: tags: [cluster]", "pve2: tags: [cluster]");
+
+	rest_until(n, AT(1, 35));
+	show(n, "nas", "load", "crit");
+	rest_until(n, AT(2, 20));
+	show(n, "nas", "load", "fine");
+
+	rest_until(n, AT(3, 0));
+	show(n, "web", "load", "crit");
+	run_until(n, AT(3, 1));
+	show(n, "web", "load", "fine");
+
+	rest_until(n, AT(4, 0));
+	scratch_write(n->dir, "web/unreachable", "connection refused\n");
+	run_until(n, AT(4, 1) + 40000);
+	assert_int_equal(unlink(text(n, "%s/web/unreachable", n->dir)), 0);
+
+	rest_until(n, AT(5, 0));
+	assert_string_equal(sent(n, "title"), "");
+	show(n, "pve1", "quorum", "node1-blocked");
+	show(n, "pve2", "quorum", "node1-blocked");
+	run_until(n, AT(5, 1));
+	assert_string_equal(sent(n, "title"), "emergency: quorum on 2 hosts\n");
+	restart(n);
+	run_until(n, AT(5, 10));
+	show(n, "pve1", "quorum", "node1-fine");
+	show(n, "pve2", "quorum", "node1-fine");
+
+	rest_until(n, AT(7, 29));
+	run_until(n, AT(7, 32));
+	restart(n);
+	run_until(n, AT(7, 34));
+	assert_string_equal(sent(n, "kind"), "emergency\nresolved\nbriefing\n");
+	assert_said(n, "quorum on pve1, pve2: ok after 10m");
+	assert_said(n, "crit nas load");
+	assert_said(n, "crit web load");
+	assert_said(n, "unreachable web reachable");
+	assert_null(strstr(sent(n, "text"), "lab load"));
+}
+
+static void the_shipped_checks_raise_the_emergencies(void **state)
+{
+	struct night *n = *state;
+
+	show(n, "faulted", "zpool", "list-faulted");
+	show(n, "degraded", "zpool", "resilver-spare");
+	show(n, "nut", "ups", "on-battery");
+	show(n, "apc", "apcupsd", "on-battery");
+	START(n, "faulted: tags: [zfs]", "degraded: tags: [zfs]", "apc: tags: [apcupsd]",
+		"nut: tags: [ups], params: {ups: [rack]}");
+	run_until(n, AT(1, 4));
+	assert_string_equal(sent(n, "kind"), "emergency\nemergency\nemergency\nalarm\n");
+	assert_non_null(strstr(sent(n, "title"), "crit: zpool on degraded\n"));
+}
+
+static void on_swept(void *arg, const struct doc *result, const struct err *error)
+{
+	(void)arg;
+	(void)result;
+	assert_null(error);
+}
+
+static void sweep_once(struct night *n)
+{
+	OK(n, sweep_now(n->core->sweep, NULL, on_swept, NULL, &n->e));
+	settle(n);
+	run_until(n, n->now + 5 * 60000);
+	assert_true(n->stopped);
+}
+
+static void a_sweep_from_cron_is_enough(void **state)
+{
+	struct night *n = *state;
+
+	n->on_demand = true;
+	show(n, "web", "load", "crit");
+	START(n, "web: tags: [linux]");
+	sweep_once(n);
+	assert_string_equal(sent(n, "kind"), "alarm\n");
+	show(n, "web", "load", "fine");
+	n->now = AT(9, 0);
+	restart(n);
+	sweep_once(n);
+	assert_string_equal(sent(n, "kind"), "alarm\nbriefing\nresolved\n");
+	assert_said(n, "Came and went");
+}
+
+static int64_t acknowledge(struct night *n, const char *host, const char *check)
+{
+	struct silence ack = {.kind = SILENCE_ACK,
+		.who = xstrdup("max"),
+		.reason = xstrdup("on my way"),
+		.from_ms = n->now,
+		.until_ms = AT(9, 0)};
+	int64_t id;
+
+	strs_add(&ack.hosts, host);
+	strs_add(&ack.checks, check);
+	OK(n, store_silence(n->core->store, &ack, &n->e));
+	id = ack.id;
+	silence_finish(&ack);
+	return id;
+}
+
+static void an_acknowledgement_ends_with_its_reason(void **state)
+{
+	struct night *n = *state;
+	int64_t id;
+
+	show(n, "web", "load", "warn");
+	START(n, "web: tags: [linux]");
+	run_until(n, AT(1, 4));
+	id = acknowledge(n, "web", "load");
+	run_until(n, AT(1, 5));
+	OK(n, store_end_silence(n->core->store, id, "ended by max", &n->e));
+	restart(n);
+	run_until(n, AT(1, 9));
+	assert_string_equal(sent(n, "kind"), "alarm\nalarm\n");
+	assert_said(n, "on my way");
+}
+
+static void an_emergency_ends_an_earlier_acknowledgement(void **state)
+{
+	struct night *n = *state;
+
+	show(n, "nut", "ups", "on-battery");
+	scratch_write(n->dir, "nut/ups.ups@rack.out", "ups.status: OB\n");
+	START(n, "nut: tags: [ups], params: {ups: [rack]}");
+	run_until(n, AT(1, 4));
+	acknowledge(n, "nut", "ups");
+	show(n, "nut", "ups", "on-battery");
+	run_until(n, AT(1, 22));
+	acknowledge(n, "nut", "ups");
+	run_until(n, AT(1, 38));
+	assert_string_equal(sent(n, "kind"), "alarm\nemergency\nemergency\n");
+}
+
+static void an_emergency_under_a_waiver_is_reported_once(void **state)
+{
+	struct night *n = *state;
+
+	show(n, "nas", "zpool", "resilver-spare");
+	scratch_write(n->dir, "ops/waivers.yml",
+		"- {check: zpool, hosts: [nas], state: crit, until: 2026-12-01, reason: "
+		"ordered}\n");
+	START(n, "nas: tags: [zfs]");
+	run_until(n, AT(1, 4));
+	assert_string_equal(sent(n, "kind"), "");
+	show(n, "nas", "zpool", "list-faulted");
+	run_until(n, AT(1, 12));
+	restart(n);
+	run_until(n, AT(1, 30));
+	assert_string_equal(sent(n, "kind"), "emergency\n");
+}
+
+/* A daily check whose failed jobs are the lines of web/jobs.failed.out. */
+static void start_with_jobs(struct night *n)
+{
+	scratch_write(n->dir, "checks/jobs/check.yml",
+		"title: Jobs\nabout: Jobs.\napplies: everywhere\nevery: 1d\nfail_after: 2\n"
+		"commands: {failed: {argv: [/bin/true], read: {kind: lines, empty: true}}}\n"
+		"facts: .failed.value\nitems: '[.[] | {name: .} + crit(\"failed\")]'\n");
+	scratch_write(n->dir, "web/jobs.failed.out", "");
+	START(n, "web: tags: [linux]");
+	run_until(n, AT(1, 1));
+}
+
+static void sweep_jobs(struct night *n, const char *failed)
+{
+	scratch_write(n->dir, "web/jobs.failed.out", failed);
+	OK(n, sweep_now(n->core->sweep, NULL, on_swept, NULL, &n->e));
+	settle(n);
+}
+
+static void a_blip_below_fail_after_is_in_the_briefing(void **state)
+{
+	struct night *n = *state;
+
+	start_with_jobs(n);
+	sweep_jobs(n, "dump\n");
+	run_until(n, AT(1, 2));
+	sweep_jobs(n, "");
+	rest_until(n, AT(7, 29));
+	run_until(n, AT(7, 32));
+	assert_string_equal(sent(n, "kind"), "briefing\n");
+	assert_said(n, "crit web jobs for 1m");
+}
+
+static void each_failed_job_is_reported_soon_and_once(void **state)
+{
+	struct night *n = *state;
+
+	start_with_jobs(n);
+	sweep_jobs(n, "dump\n");
+	run_until(n, AT(1, 9));
+	assert_string_equal(sent(n, "kind"), "alarm\n");
+	restart(n);
+	run_until(n, AT(1, 14));
+	sweep_jobs(n, "dump\nsync\n");
+	run_until(n, AT(1, 19));
+	assert_string_equal(sent(n, "kind"), "alarm\nalarm\n");
+	assert_said(n, "(new: sync)");
+}
+
+/* The upgrade was at 00:59:30. */
+static void an_upgrade_is_an_expected_change(void **state)
+{
+	struct night *n = *state;
+	struct transition *t;
+	size_t count;
+
+	show(n, "web", "load", "crit");
+	show(n, "web", "package-log", "upgraded");
+	START(n, "web: tags: [linux, package-log]");
+	run_until(n, AT(1, 9));
+	assert_string_equal(sent(n, "kind"), "");
+	run_until(n, AT(1, 11));
+	assert_said(n, "since openssh-server 1:9.2p1-2 → 1:9.3p1-1");
+	OK(n, reader_transitions(n->core->reader, "web", "load", 1, &t, &count, &n->e));
+	assert_string_equal(t->cause, "openssh-server 1:9.2p1-2 → 1:9.3p1-1");
+	transitions_free(t, count);
+}
+
+static void an_upgrade_by_a_proposal_delays_nothing_after_its_end(void **state)
+{
+	struct night *n = *state;
+	char host[] = "web", cause[] = "P-1, openssh-server", approver[] = "max";
+	struct expected_change window = {.host = host,
+		.cause = cause,
+		.approver = approver,
+		.proposal = "P-1",
+		.from_ms = AT(0, 59),
+		.until_ms = AT(1, 9)};
+
+	show(n, "web", "load", "crit");
+	show(n, "web", "package-log", "upgraded");
+	START(n, "web: tags: [linux, package-log]");
+	OK(n, store_expect(n->core->store, &window, &n->e));
+	OK(n, store_end_expected(n->core->store, "P-1", &n->e));
+	run_until(n, AT(1, 8));
+	assert_string_equal(sent(n, "kind"), "alarm\n");
+}
+
+static void an_upgrade_in_the_future_counts_from_now(void **state)
+{
+	struct night *n = *state;
+
+	n->now = AT(0, 0);
+	show(n, "web", "load", "crit");
+	show(n, "web", "package-log", "upgraded");
+	START(n, "web: tags: [linux, package-log]");
+	run_until(n, AT(0, 12));
+	assert_said(n, "since openssh-server");
+}
+
+static void alter_store(struct night *n, const char *sql)
+{
+	struct db *db;
+
+	OK(n, db_open(&db, text(n, "%s/state/store.db", n->dir), DB_WRITE, "the store", &n->e));
+	OK(n, db_script(db, sql, &n->e));
+	db_close(db);
+}
+
+static void an_alarm_that_cannot_be_stored_is_not_lost(void **state)
+{
+	struct night *n = *state;
+
+	show(n, "web", "load", "crit");
+	START(n, "web: tags: [linux]");
+	alter_store(n, "CREATE TRIGGER no_room BEFORE INSERT ON outbox"
+		       " BEGIN SELECT raise(ABORT, 'no room'); END");
+	run_until(n, AT(1, 4));
+	for (time_t since = time(NULL); !strstr(sent(n, "text"), "no room"); n->now += 10)
+		step(n, since);
+	assert_null(strstr(sent(n, "title"), "load on web"));
+	alter_store(n, "DROP TRIGGER no_room");
+	run_until(n, n->now + 2 * 60000);
+	assert_non_null(strstr(sent(n, "title"), "crit: load on web"));
+}
+
+static enum finding_state state_of(struct night *n, const char *host, const char *check)
+{
+	enum finding_state state;
+	struct finding f;
+
+	OK(n, reader_finding(n->core->reader, host, check, &f, &n->e));
+	state = f.state;
+	finding_finish(&f);
+	return state;
+}
+
+/* The first run of the check fails, but only after the second has succeeded. */
+static void a_slow_sweep_keeps_a_newer_finding(void **state)
+{
+	struct night *n = *state;
+	const struct finding *again =
+		&(struct finding){.host = text(n, "web"), .check = text(n, "slow")};
+	time_t since = time(NULL);
+
+	n->on_demand = true;
+	scratch_write(n->dir, "slow.sh",
+		"cd \"${0%/*}\"; mkdir first || exit 0\n"
+		"while [ -d first ]; do sleep 0.05; done; exit 1\n");
+	scratch_write(n->dir, "checks/slow/check.yml",
+		text(n,
+			"title: Slow\nabout: Waits.\napplies: everywhere\n"
+			"commands: {run: {argv: [/bin/sh, %s/slow.sh], exits: [0, 1], read: exit, "
+			"timeout: 5m}}\n"
+			"facts: '{status: .run.exit}'\n"
+			"rules: [{when: .status != 0, state: crit, say: '\"old\"'}]\n",
+			n->dir));
+	START(n, "web: transport: local");
+	OK(n, sweep_now(n->core->sweep, NULL, on_swept, NULL, &n->e));
+	while (!file_is_dir(text(n, "%s/first", n->dir)))
+		step(n, since);
+	n->now++;
+	sweep_recheck(n->core, &again, 1);
+	while (state_of(n, "web", "slow") != FINDING_OK)
+		step(n, since);
+	n->now++;
+	assert_int_equal(rmdir(text(n, "%s/first", n->dir)), 0);
+	settle(n);
+	assert_int_equal(state_of(n, "web", "slow"), FINDING_OK);
+}
+
+static int setup(void **state)
+{
+	struct night *n = *state = xcalloc(1, sizeof *n);
+
+	n->dir = scratch_new();
+	n->now = AT(1, 0);
+	n->clock = clock_frozen(&n->now);
+	setenv("HOME", n->dir, 1);
+	setenv("OPSDECK_DATADIR", n->dir, 1);
+	show(n, NULL, "reachable", NULL);
+	scratch_write(n->dir, "state/serve.yml",
+		text(n, "channels: {phone: {kind: program, run: [/usr/bin/tee, -a, %s/sent]}}\n",
+			n->dir));
+	return 0;
+}
+
+static int teardown(void **state)
+{
+	struct night *n = *state;
+
+	server_free(n->server);
+	strs_finish(&n->texts);
+	scratch_free(n->dir);
+	free(n);
+	return 0;
+}
+
+int main(int argc, char **argv)
+{
+#define T(f) cmocka_unit_test_setup_teardown(f, setup, teardown)
+	const struct CMUnitTest tests[] = {
+		T(a_lively_night),
+		T(the_shipped_checks_raise_the_emergencies),
+		T(a_sweep_from_cron_is_enough),
+		T(an_acknowledgement_ends_with_its_reason),
+		T(an_emergency_ends_an_earlier_acknowledgement),
+		T(an_emergency_under_a_waiver_is_reported_once),
+		T(a_blip_below_fail_after_is_in_the_briefing),
+		T(each_failed_job_is_reported_soon_and_once),
+		T(an_upgrade_is_an_expected_change),
+		T(an_upgrade_by_a_proposal_delays_nothing_after_its_end),
+		T(an_upgrade_in_the_future_counts_from_now),
+		T(an_alarm_that_cannot_be_stored_is_not_lost),
+		T(a_slow_sweep_keeps_a_newer_finding),
+	};
+
+	if (argc > 1 && !strcmp(argv[1], "worker"))
+		return worker_main();
+	setenv("TZ", "UTC", 1);
+	tzset();
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
