@@ -205,12 +205,11 @@ see, and names the command that fixes it.
   that block; see *opsdeck-proposal*(5).
 - A user step creates or removes a home only in a directory that passes it.
 - *compose up* is refused if the project's directory, a compose file or an env file fails it.
-  That includes the paths under *include*, *extends*, *env_file*, *label_file* and COMPOSE_FILE.
-  Such a key must begin its line, and have a plain path, [PATH, PATH], or lines with paths below
-  it. *path:* and *file:* take one path, and COMPOSE_FILE must begin with a file beside _.env_.
-  Other usual forms are refused, such as a variable, an alias, a
-  URL, braces or *project_directory*. To keep one, run Compose in a command step. Mounted
-  data can belong to anybody.
+  To find those files, the runner first lets *docker compose config* read the project in a
+  chroot, to which it adds each file that Compose asks for and that passes. So the files of
+  all profiles must exist, on this host and not below a directory like _/tmp_.
+  Otherwise run Compose in a command step.
+  Mounted data can belong to anybody, and files in _/usr/bin_ and _/usr/lib\*_ are not tested.
 - *compose down* takes such a project down without reading its files. No rollback starts it
   again.
 - A file that fails the test is written, but not validated, except by visudo. The review says so.

@@ -170,14 +170,6 @@ old_options() {
 	labelled config_files | sed 's/^/--file=/'
 }
 
-# files_of OPTIONS: print the paths that Compose begins with if it gets these options.
-files_of() {
-	local p_files p_env
-	p_files=$(printf '%s\n' "$1" | sed -n 's/^--file=//p')
-	p_env=.env,$(printf '%s\n' "$1" | sed -n 's/^--env-file=//p')
-	named_files
-}
-
 # A `never` line overrides a `may` line for the project. Without the latter, the step needs a permit.
 refuse_barred() {
 	local name
@@ -189,46 +181,47 @@ refuse_barred() {
 	done
 }
 
-# may_use OPTIONS [VIEWER]: true if root may obey all files that Compose reads with these options.
-# Refuse if one of them is barred.
+# may_use OPTIONS [VIEWER [ERROR_FILE]]: try_compose for the project. Refuse if it reads a barred file.
 may_use() {
-	local file compose_files='' compose_bases status=0
-	# shellcheck disable=SC2034 # for may_obey_compose
-	compose_bases=$(files_of "$1" | sed 's|[^/]*$||')
-	while read -r file; do
-		if ${2-} test -e "$file"; then
-			refuse_barred "$file"
-		fi
-		if [ $status = 0 ] && ! may_obey_compose "$file" "${2-}"; then
-			status=1
-		fi
-	done <<-END
-		$(files_of "$1")
-	END
-	# shellcheck disable=SC2086 # a list of words
-	refuse_barred $compose_files
+	local compose_files status=0 IFS="$newline"
+	# shellcheck disable=SC2086 # a list of lines
+	try_compose "${3:-/dev/null}" "${2-}" "${home:-$HOME}" "$object" $1 --profile '*' || status=$?
+	# shellcheck disable=SC2086 # a list of lines
+	set -- $compose_files
+	unset IFS
+	refuse_barred "$@"
 	return $status
 }
 
 # Every phase calls this before it lets Compose read the project.
 need_trusted_files() {
-	may_use "$(cat "$options_file")" || refuse "$distrust"
+	local status=0
 	# Compose would go on to the directories above.
 	if ! grep -q '^--file=.' "$options_file"; then
 		need_usual_file
 	fi
+	may_use "$(cat "$options_file")" '' "$dir/compose" || status=$?
+	case $status in
+	0) ;;
+	2) refuse_failure config ;;
+	*) refuse "$distrust" ;;
+	esac
 }
 
-# Compose prefers the environment to .env, so it gets next to none. It and the daemon may quote a
-# secret, so only well-known words leave the host.
+# Compose prefers the environment to .env, so it gets next to none.
 compose() {
-	local said
 	# shellcheck disable=SC2046 # a list of words
 	if (cd "$object" && IFS=$(printf '\n\t') &&
 		env -i PATH="$PATH" HOME="${home:-$HOME}" DOCKER_CONFIG="$HOME/.docker" PWD="$object" \
 			docker compose $(cat "$options_file") "$@") 2>"$dir/compose"; then
 		return 0
 	fi
+	refuse_failure "$1"
+}
+
+# refuse_failure SUBCOMMAND: Compose and the daemon may quote a secret, so only well-known words leave the host.
+refuse_failure() {
+	local said
 	said=$(grep -Eo -e 'port is already allocated|(address|is) already in use( by container)?|no space left on device' \
 		-e 'permission denied|no such file or directory|not a directory|is unhealthy' "$dir/compose" | tail -n 1)
 	refuse_quietly "$dir/compose" "\`docker compose $1\` has failed${said:+ ($said)}"
@@ -257,6 +250,8 @@ find_home() {
 	if [ "$(echo "$home" | grep -c .)" != 1 ]; then
 		refuse "a volume begins with ~ or \$HOME, and no container shows whose home that is: write the whole path"
 	fi
+	# Paths with ~ now lead to other files.
+	need_trusted_files
 }
 
 # up 'SERVICE...' [OPTION...]: these alone. --no-deps changes the hash of a service's settings, which
@@ -390,7 +385,8 @@ do_show() {
 		if [ -z "$p_files$p_env" ] && is_known; then
 			viewer=''
 		fi
-		may_use "$(options)" "$viewer" || refuse "$distrust"
+		# An earlier step may still write or fix the files.
+		may_use "$(options)" "$viewer" || [ $? = 2 ] || refuse "$distrust"
 		show_files
 	fi
 	if [ -z "$(old container)" ]; then

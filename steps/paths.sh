@@ -193,12 +193,10 @@ find_validator() {
 
 # may_validate [VIEWER]: a validator runs as root, and its input can make it run programs.
 may_validate() {
-	# shellcheck disable=SC2034 # for may_obey_compose
-	local compose_files=''
 	case $validator in
 	# It runs nothing, and rejects a wrong owner or mode, which would disable sudo.
 	visudo*) ;;
-	docker*) may_obey_compose "$object" "$@" ;;
+	docker*) try_compose /dev/null "${1-}" "$HOME" "$parent" -f "$object" || [ $? = 2 ] ;;
 	*) may_obey "$object" "$@" ;;
 	esac
 }
@@ -215,6 +213,14 @@ show_validator() {
 	fi
 }
 
+validator_accepts() {
+	case $validator in
+	# After an error, nobody knows which other files Compose would have read. So it stays in the view.
+	docker*) try_compose "$dir/validator" '' "$HOME" "$parent" -f "$object" ;;
+	*) $validator >"$dir/validator" 2>&1 ;;
+	esac
+}
+
 # A validator can be made to quote any file, so only a line number leaves the host.
 run_validator() {
 	local validator line
@@ -224,7 +230,7 @@ run_validator() {
 		echo "it is not validated, since $distrust"
 		return
 	fi
-	if $validator >"$dir/validator" 2>&1; then
+	if validator_accepts; then
 		echo "\`$validator\` accepts it"
 		return
 	fi

@@ -11,8 +11,8 @@
 #   opsdeck-host boot                      after a boot, start the timers of unconfirmed jobs again
 #
 # The gate runs the first two for the server's keys. They read a request from standard input, and
-# trust nothing in it. The runner starts itself as `work`, `timer`, `phase`, `list` and `inspect`,
-# which no key can do. With -C DIRECTORY, it keeps all its files there.
+# trust nothing in it. The runner starts itself as `work`, `timer`, `phase`, `view`, `list` and
+# `inspect`, which no key can do. With -C DIRECTORY, it keeps all its files there.
 # The installed file begins with is_trusted.sh and no_links.sh.
 #
 # Lists of words are split at blanks on purpose, and boundary lines are patterns. A limit is tested
@@ -32,7 +32,7 @@
 #   written host_key has_userspec  looked up once by watch
 #   kernel_mounts path_rules       looked up once by is_kernel and read_path_rules
 #   stopping by_timer              the worker has received TERM, or was started by the timer
-# shellcheck disable=SC2046,SC2086,SC2254,SC2154,SC2034,SC2317,SC1090,SC1091,SC3043
+# shellcheck disable=SC2046,SC2086,SC2254,SC2154,SC2034,SC2317,SC1090,SC1091,SC3043,SC3045,SC2016
 set -fu
 # The caller chooses neither the programs nor the meaning of a range in a pattern.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/sbin:/usr/local/bin
@@ -531,13 +531,26 @@ is_login_home() {
 # Otherwise $distrust has the reason and the fix. A review passes the VIEWER as_anybody, so that it
 # reveals nothing about closed directories. Call it again without one right before the path is used.
 may_obey() {
-	local admins untrusted unresolved remedy=''
-	admins=$(sed -n 's/^group  *admins  *[^ ]*  *//p' "${kinds%/*}/risks.txt" | xargs | tr ' ' '|')
-	if is_trusted "$1" "$admins" "${2-}"; then
-		return 0
+	local admin_groups untrusted unresolved remedy=''
+	read_admin_groups
+	if ! is_trusted "$1" "$admin_groups" "${2-}"; then
+		explain_distrust
+		return 1
 	fi
+}
+
+# Set $admin_groups to the groups that lead to root, as is_trusted takes them.
+read_admin_groups() {
+	admin_groups=$(awk '$1 == "group" && $2 == "admins" { for (i = 4; i <= NF; i++) printf "%s%s", n++ ? "|" : "", $i }' \
+		"${kinds%/*}/risks.txt")
+}
+
+# Set $distrust from the $untrusted and $remedy of is_trusted.
+explain_distrust() {
 	distrust="an ordinary account can change $untrusted"
-	if [ -z "$remedy" ]; then
+	if [ -z "$remedy" ] && [ ! -h "$untrusted" ] && is_absent "$untrusted"; then
+		distrust="$untrusted does not exist, and a login can create it: use another directory"
+	elif [ -z "$remedy" ]; then
 		distrust="$untrusted is not a plain file or directory: use the real path"
 	elif [ -k "$untrusted" ]; then
 		distrust="$distrust: use another directory"
@@ -550,123 +563,124 @@ may_obey() {
 			distrust="$distrust, and the same for the scripts, compose files and env files in it"
 		fi
 	fi
-	return 1
 }
 
-# Print the paths that the compose or env file on standard input pulls in. Compose cannot list them,
-# and must not see them before they are tested. This is no YAML parser: it accepts a few plain forms,
-# and prints "?LINE" for any other line that has one of the keywords or is part of their value.
-compose_references() {
-	# Without NUL bytes, UTF-16 has the same keywords. A quote inside a word is part of a name.
-	# A carriage return alone also ends a line, and so do the line breaks of Unicode.
-	tr -d '\000' | awk '{ sub(/\r$/, ""); gsub(/\r|\302\205|\342\200[\250\251]/, "\n"); print }' |
-		sed -E "s/([^][ ,:={])[\"']+([^] ,:}])/\1?\2/g; s/[\"']//g" | awk '
-		function path(text) {
-			print (text ~ "^[A-Za-z0-9_./][A-Za-z0-9_./@+ -]*$" ? text : "?" NR)
-		}
-		function paths(text, separator,   list, i) {
-			for (i = split(text, list, separator); i > 0; i--)
-				path(list[i])
-		}
-		function value(text) {
-			if (text ~ /^\[.*\]$/)
-				paths(substr(text, 2, length(text) - 2), " *, *")
-			else if (text != "")
-				path(text)
-		}
-		BEGIN { keys = "(include|extends|env_file|label_file)" }
-		# In braces, a # may have been part of a string.
-		$0 ~ "^[^#]*[{,].*#.*[{,] *" keys " *:" { print "?" NR }
-		{ sub(/(^|[ \t])#.*/, ""); sub(/[ \t]+$/, ""); sub(/\[ +/, "["); sub(/ +\]$/, "]") }
-		$0 == "" { next }
-		# A first file in another directory would move the project there.
-		/^(export )?COMPOSE_FILE=([.]\/)?[^:\/]*(:|$)/ { sub(/^[^=]*=/, ""); paths($0, ":"); next }
-		$0 == "COMPOSE_PATH_SEPARATOR=:" { next }
-		/(^|[^A-Z_])COMPOSE_(FILE|ENV_FILES|PATH_SEPARATOR)[ \t]*[=:]/ { print "?" NR; next }
-		# The value of a key is all that is indented further, or a list that is indented as far.
-		{ indent = match($0, /[^ ]/) + ($0 ~ /^ *(\t|-( |$))/) }
-		key_indent && indent > key_indent {
-			sub(/^ *(- +)?/, "")
-			if (sub(/^env_file: */, ""))
-				value($0)
-			else if ($0 !~ /^(service|required|format): +[A-Za-z0-9_.-]+$/) {
-				sub(/^(path|file): +/, "")
-				path($0)
-			}
-			next
-		}
-		{ key_indent = 0 }
-		sub("^ *" keys ":( +|$)", "") { key_indent = indent; value($0); next }
-		/^ *(- |export )?[A-Za-z0-9_]+=/ { next }
-		$0 ~ "(^|[^A-Za-z0-9_./-])" keys "[ \t]*:([][ \t{]|$)" || $0 ~ "(^|[{,])[ \t]*" keys "[ \t]*:" { print "?" NR }
-		# An explicit key, an alias, a tag or an escape could spell a keyword.
-		/(^|[{,]) *([?]( |$)|[*][A-Za-z0-9_-]+ *:|!!|[a-z_]*\\[xuU][^ ]*:)/ { print "?" NR }'
-}
+# ---- the trusted view
+#
+# A compose file can pull in others in many ways, and only Compose knows them all. So Compose first
+# runs in a root directory of its own, $view, which has only files that root may obey. Every other
+# name there is a placeholder: a link to itself, whose access time shows that Compose has wanted it.
+# Those files are tested and added, and Compose runs again, until it wants no more.
 
-# without_dots PATH: resolve "." and ".." in an absolute path, whatever the file system has there.
-without_dots() {
-	printf '%s\n' "$1" | awk -F / '{
-		for (i = 1; i <= NF; i++)
-			if ($i == "..")
-				sub("/[^/]*$", "", path)
-			else if ($i != "." && $i != "")
-				path = path "/" $i
-		print (path == "" ? "/" : path)
-	}'
-}
+# add_placeholders DIRECTORY: their times are 0.
+add_placeholders() (
+	cd "$1" || exit
+	find . -mindepth 1 -maxdepth 1 -exec sh -ec 'cd "$0"; ln -s "$@" .; touch -hd @0 "$@"' "$view$1" {} +
+)
 
-# may_obey_compose FILE [VIEWER]: may_obey for a file of Compose, the .env beside it, and all that they
-# pull in. The caller empties $compose_files, which gets a line with the real path of each file. It
-# may set $compose_bases to the project's directories, one on each line.
-may_obey_compose() {
-	local real path compose_bases="${compose_bases-}$newline${1%/*}/" compose_chain="${compose_chain-}"
-	if [ "$1" = /dev/null ]; then
-		return 0
+# fits_view PATH: Compose reads a file into memory, and anybody who proposes can name a huge one.
+fits_view() {
+	if [ ! -f "$1" ] || is_kernel "$1" || ! $viewer test -r "$1"; then
+		return 1
 	fi
-	# Many files refer to the same one, and each test starts several programs.
-	case ${compose_passed-} in
-	*"$newline${2-}:$1$newline"*) ;;
-	*)
-		may_obey "$@" || return
-		compose_passed=${compose_passed:-$newline}${2-}:$1$newline
-		;;
-	esac
-	# Compose removes ".." as text, so behind a link it means another file than it does to the kernel.
+	[ "$label" = program ] || [ "$(stat -c %s "$1")" -lt $request_max_bytes ]
+}
+
+# add_to_view PATH: replace this placeholder, or exit if root may not obey the path. The directories
+# above it have passed already. What $viewer cannot read stays out, so that nothing tells about it.
+add_to_view() {
+	local untrusted="$1" remedy=''
+	touch -h "$view$1" || exit
 	case $1 in
-	*/../*) may_obey_compose "$(without_dots "$1")" "${2-}" || return ;;
+	# What these lead to depends on the process, or on who is logged in.
+	/proc | /sys | /run/user) return ;;
 	esac
-	${2-} test -f "$1" || return 0
-	real=$(readlink -f "$1")
-	# A file can refer to itself.
-	if is_kernel "$real" || printf %s "$compose_chain" | grep -qxF -- "$real"; then
-		return 0
-	fi
-	compose_chain=$compose_chain$real$newline compose_files=$compose_files$real$newline
-	may_obey_compose "${1%/*}/.env" "${2-}" || return
-	while read -r path; do
-		case $path in
-		'') ;;
-		\?*)
-			distrust="cannot tell which file line ${path#?} of $1 pulls in: write out its path, in a form that opsdeck-runner(7) lists"
-			return 1
-			;;
-		/*) may_obey_compose "$path" "${2-}" || return ;;
-		*) may_obey_relative "$path" "${2-}" || return ;;
+	if [ -h "$1" ]; then
+		rm "$view$1" && cp -P "$1" "$view$1" || exit
+	elif [ ! -c "$1" ] && [ ! -S "$1" ] && ! has_no_other_writer "$1"; then
+		explain_distrust
+		one_line "distrust $distrust"
+		exit 1
+	elif [ -d "$1" ] && $viewer test -x "$1"; then
+		rm "$view$1" && mkdir "$view$1" || exit
+		case $1 in
+		# Docker's own programs and libraries would take many rounds.
+		/bin | /lib | /usr/bin | /usr/lib | /usr/lib64 | /usr/libexec) mount --rbind "$1" "$view$1" || exit ;;
+		*) add_placeholders "$1" || exit ;;
 		esac
+	elif [ "$1" = /dev/null ] || fits_view "$1"; then
+		rm "$view$1" && touch "$view$1" && mount --bind "$1" "$view$1" || exit
+		one_line "$label $1"
+	fi
+}
+
+# Add what was looked up since the last call. Fail if there was nothing. A name with a line break
+# could pass for two, so it is never added.
+add_used() {
+	local times used path
+	times=$(cd "$view" && find . -xdev -type l -mtime +9999 ! -name '*[[:cntrl:]]*' -exec stat -c '%X %n' {} +) || exit
+	used=$(printf '%s\n' "$times" | sed -n 's/^[1-9][0-9]* [.]//p') || exit
+	[ -n "$used" ] || return
+	while IFS= read -r path; do
+		add_to_view "$path"
 	done <<-END
-		$(${2-} head -c $request_max_bytes "$1" 2>/dev/null | compose_references | sort -u)
+		$used
 	END
 }
 
-# may_obey_relative PATH VIEWER: Compose takes a path as relative to its file, to a file that pulls
-# that in, or to the project. Do not guess which, but test them all.
-may_obey_relative() {
-	local base
-	while IFS= read -r base; do
-		may_obey_compose "$base$1" "$2" || return
-	done <<-END
-		$(printf '%s\n' "$compose_bases" | grep . | sort -u)
-	END
+# run_in_view COMMAND...: run it until it wants no more files. Set $said to its last error output.
+run_in_view() {
+	local status
+	while true; do
+		said=$(env -i PATH="$PATH" HOME="$home" DOCKER_CONFIG="$HOME/.docker" chroot "$view" "$@" 2>&1 >/dev/null)
+		status=$?
+		add_used || return $status
+	done
+}
+
+# serve_view VIEWER HOME DIRECTORY OPTION...: the part of try_compose that runs in new namespaces.
+serve_view() {
+	local view="$var/view" viewer='' later_viewer="$1" home="$2" directory="$3" label=program admin_groups path said
+	shift 3
+	read_admin_groups
+	mkdir -p "$view" && mount -t tmpfs -o mode=700,strictatime,nr_inodes=200k view "$view" || exit
+	has_no_other_writer / && add_placeholders / || exit
+	ulimit -d 1048576
+	# This only saves time: ls starts much faster than Compose.
+	run_in_view ls -dL /dev/null /proc /sys /sbin /usr/libexec /usr/local/lib /usr/local/libexec /var/run/docker.sock "$HOME/.docker"
+	# If this fails, the fault is not that of the project.
+	run_in_view docker compose version || exit
+	viewer=$later_viewer label=file
+	if run_in_view sh -c 'cd "$0" && exec docker compose "$@" config -q' "$directory" "$@"; then
+		echo accepted
+		return
+	fi
+	case $said in
+	*'dial tcp'* | *'failed to access repository'*) echo "distrust it includes a file from the network: use a local copy" ;;
+	*) echo rejected ;;
+	esac
+	printf '%s\n' "$said" >&3
+}
+
+# try_compose ERROR_FILE VIEWER HOME DIRECTORY OPTION...: run `docker compose config` in the trusted
+# view, without a network. Set $compose_files to the files that it has read. The status is 0 if it
+# accepts them, 2 if it rejects them, and 1 if root may not obey them. $distrust then has the reason.
+try_compose() {
+	local errors="$1" answer
+	shift
+	answer=$(unshare -mn /bin/sh "$self" ${folder:+-C "$folder"} view "$@" 3>"$errors" 2>/dev/null) || true
+	compose_files=$(printf '%s\n' "$answer" | sed -n 's/^file //p')
+	answer=${answer##*"$newline"}
+	case $answer in
+	accepted) return 0 ;;
+	rejected)
+		distrust="\`docker compose --profile '*' config\` rejects its files"
+		return 2
+		;;
+	distrust\ *) distrust=${answer#* } ;;
+	*) distrust="Compose does not start in a chroot here, so its files cannot be tested: run it in a command step" ;;
+	esac
+	return 1
 }
 
 # ---- look
@@ -1662,6 +1676,10 @@ case $#:${1-} in
 *:phase)
 	shift
 	phase "$@"
+	;;
+*:view)
+	shift
+	serve_view "$@"
 	;;
 *) refuse "usage: opsdeck-host look | apply | permit HASH SECONDS HOST" ;;
 esac

@@ -115,7 +115,7 @@ done
 
 say "root obeys no file that an ordinary account can change"
 blog='compose: /srv/blog, do: up, stays: 1s'
-on docker1 install -D -m 0664 /dev/stdin /srv/blog/compose.yaml <<<"$(printf %b "include: [db.yml]\nservices:\n$(service a db:1)")"
+on docker1 install -D -m 0664 /dev/stdin /srv/blog/compose.yaml <<<"$(printf %b "x-key: &k include\n*k : ['\${PART:-db}.yml']\nservices:\n$(service a db:1)")"
 on docker1 sh -ec 'useradd -U -G docker dora; cd /srv/blog; echo "services: {}" >db.yml
 	chmod -R g+w .; chown -R dora: .; install -d -o 999 data'
 change committed "$blog"

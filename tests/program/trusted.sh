@@ -27,7 +27,7 @@ says()
 {
 	for path in $paths; do
 		has "$(unshare -m sh -ec 'mount --bind passwd /etc/passwd; mount --bind group /etc/group; PATH=$0; sh -c "$1"' "$path" \
-			". ./functions; kinds=$src/src/host/steps compose_files=''; if $2; then echo passes; else echo \"\$distrust\"; fi" 2>&1)" "$1"
+			". ./functions; kinds=$src/src/host/steps; if $2; then echo passes; else echo \"\$distrust\"; fi" 2>&1)" "$1"
 	done
 }
 directory() # OWNER MODE TEXT
@@ -68,36 +68,39 @@ if [ -c /dev/fuse ] && (: <>/dev/fuse) 2>/dev/null; then
 fi
 
 step="a name that the system creates for an account"
-for name in /run/user/4711 /home/nobody-yet; do says "$name is not a plain" "may_obey $name/x"; done
+for name in /run/user/4711 /home/nobody-yet; do says "$name does not exist" "may_obey $name/x"; done
 
+# The lab has the real Compose. This stand-in runs compose.yaml, so that a case can say what is read.
+install -d srv/bin srv/p/sub srv/p/closed lib
+install -d -o 1001 srv/p/eve
+chmod 700 srv/p/closed
+install -o 1001 /dev/null srv/p/closed/x
+printf '#!/bin/sh\n[ "$2" = version ] || . ./compose.yaml\n' | install /dev/stdin srv/bin/docker
+sed '/^PATH=/d' "$src/src/host/is_trusted.sh" "$src/src/host/opsdeck-host.sh" >lib/opsdeck-host
+touch srv/p/sub/env
+truncate -s 5M srv/p/huge
+ln -s /srv/p/eve srv/p/link
+cp -a busybox srv
+reading() # CODE TEXT [VIEWER]
+{
+	echo "$1" >srv/p/compose.yaml
+	says "$2" "mount --bind $tmp/srv /srv; export kinds HOME=/; folder=$tmp/lib self=$tmp/lib/opsdeck-host
+		case \$PATH in */busybox) PATH=/srv/bin:/srv/busybox ;; *) PATH=/srv/bin:/usr/sbin:/usr/bin ;; esac
+		try_compose /dev/null '${3-}' / /srv/p && echo \$compose_files"
+}
 step="what a compose file pulls in"
-install -d p p/sub
-install -d -o 1001 p/eve
-echo 'include: [../compose.yaml, ../eve/x.yml]' >p/sub/more.yml
-printf 'a:\n  extends:\n    file: eve/x.yml\n' >p/sub/prod.yml
-ln -s ../busybox p/link
-for text in 'include: [link/../eve/x.yml]' 'include: [ a.yml, "eve/x.yml" ]' 'include:\n- a.yml\n\n- eve/x.yml # why' 'include:\n  - path: sub/more.yml' \
-	'a:\n  extends:\n    service: b\n    file: eve/x.yml' "a:\\n  env_file: $tmp/p/eve/env" 'include: [sub/prod.yml]'; do
-	printf '%b\n' "$text" >p/compose.yaml
-	says "chown root $tmp/p/eve" "may_obey_compose $tmp/p/compose.yaml"
+reading 'cat sub/env' '/srv/p/compose.yaml /srv/p/sub/env'
+for code in 'cat eve/x' 'cat link/optional; true' 'cat sub/env && cat sub/../eve/x'; do
+	reading "$code" 'chown root /srv/p/eve'
 done
-for text in 'include: [${DIR}/x.yml]' 'env_file: *e' 'include: [git@example.org:x.git]' '\t"extends": {' \
-	'\0357\0273\0277include: [x.yml]' 'env_file: &e env' 'include: [\nx.yml\n]' 'include:\n-\n  path: x.yml' \
-	'include:\n  - path: a.yml\n    project_directory: eve' '? include\n: [x.yml]' ' COMPOSE_FILE=x.yml' \
-	COMPOSE_FILE=sub/a.yml:b.yml "include: [eve's.yml]" '\0377\0376i\0n\0c\0l\0u\0d\0e\0:' '"\\x69nclude": [x]' '*key : [x]' \
-	'#\rinclude: *x' '{"\\u0069nclude": [x]}' '{a: "b #1", include: [x]}' '#\0302\0205include: *x' '!!binary aQ==: x' '*k: x'; do
-	printf '%b\n' "$text" >p/compose.yaml
-	says 'write out its path' "may_obey_compose $tmp/p/compose.yaml"
-done
-printf 'a:\n  extends:\n    service: eve\n  env_file:\n  - .env\n  volumes:\n  - eve/include:/data\n' >p/compose.yaml
-printf '%s\n' 'SPF="v=spf1 include:example.org"' DOCKER_COMPOSE_FILE=x COMPOSE_PATH_SEPARATOR=: >p/.env
-says passes "may_obey_compose $tmp/p/compose.yaml"
-echo COMPOSE_FILE=compose.yaml:eve/x.yml >p/.env
-says chown "may_obey_compose $tmp/p/compose.yaml"
+reading 'cat /tmp/optional; true' 'another directory'
+step="what stays out of the view"
+for name in huge /proc/self/environ /dev/zero; do reading "head -c 1 $name" rejects; done
+reading 'cat closed/x' 'chown root /srv/p/closed/x'
+paths=$PATH
+reading 'cat closed/x' rejects as_nobody
 
 step=validators
-for validator in docker nginx; do
-	says 'not validated' "dir=$tmp object=$tmp/p/eve/x; . $src/steps/paths.sh
-		find_validator() { validator=$validator-absent; }; run_validator"
-done
+says 'not validated' "dir=$tmp object=$tmp/srv/p/eve/x; . $src/steps/paths.sh
+	find_validator() { validator=nginx-absent; }; run_validator"
 echo "trusted: passed"
