@@ -101,7 +101,12 @@ is_writable() {
 
 # saved KEY: print that part of the description that do_save has written.
 saved() {
-	sed -n "s/^$1 //p" "$dir/was"
+	local key value
+	while read -r key value; do
+		if [ "$key" = "$1" ]; then
+			printf '%s\n' "$value"
+		fi
+	done <"$dir/was"
 }
 
 # True if the open file is mounted somewhere by itself. Such a mount would keep showing the old
@@ -189,6 +194,7 @@ put() {
 	enter
 	check_folders
 	if is_clustered; then
+		name_stage
 		cat "$1" >"$stage"
 		mv -T "$stage" "$name"
 	elif ! { exists && hold && check_held && is_mounted; }; then

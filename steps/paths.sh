@@ -60,8 +60,10 @@ name_of() {
 
 # To replace the path atomically, make $staged in a directory that only we can enter. Another
 # directory of root may be put in its place, so no file there may have that name.
-stage=.opsdeck-$(printf %s "${dir%/*}" | sum | cut -c 1-12)
-staged=$stage.new
+name_stage() {
+	stage=$(printf .opsdeck-%.12s "$(printf %s "${dir%/*}" | sha256sum)")
+	staged=$stage.new
+}
 
 enter_stage() {
 	remove_stage
@@ -83,6 +85,7 @@ leave_stage() {
 
 # Somebody else may have given a directory this name, so remove only what we leave behind.
 remove_stage() {
+	name_stage
 	(
 		if enter_folder "$stage"; then
 			rm -f "$staged"

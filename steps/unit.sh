@@ -7,9 +7,10 @@ property() {
 }
 
 read_unit_files() {
-	if [ "$(property NeedDaemonReload) $(property LoadState)" != 'no loaded' ]; then
-		systemctl daemon-reload
-	fi
+	case $(property NeedDaemonReload,LoadState) in
+	no?loaded | loaded?no) ;;
+	*) systemctl daemon-reload ;;
+	esac
 }
 
 list_rules() {
@@ -182,7 +183,7 @@ do_healthy() {
 	case $verb in
 	stop | enable | disable) return ;;
 	esac
-	if [ "$(property Type) $(property Result)" = 'oneshot success' ]; then
+	if [ "$(property Type)" = oneshot ] && [ "$(property Result)" = success ]; then
 		return 0
 	fi
 	# A reload may only send a signal, and a login must not come before its effect.

@@ -385,17 +385,24 @@ old() {
 	printf '%s\n' "$state" | sed -n "s/^$1 //p"
 }
 
+# Set $host_key. Its file has one line, which may lack the line break.
+read_host_key() {
+	if [ -z "$host_key" ]; then
+		IFS= read -r host_key <"$var/key" || [ -n "$host_key" ]
+	fi
+}
+
 # Print a hash of standard input that is of no use to somebody who guesses the input.
 keyed_sum() {
-	local key
-	key=$(cat "$var/key")
-	printf '%s\n' "$key" "$object" "$(sum)" | sum
+	read_host_key
+	printf '%s\n%s\n%.64s\n' "$host_key" "$object" "$(sha256sum)" | sum
 }
 
 # name_digest SHA256: set $id to the start of that keyed hash. A content of the file $object is
 # known by it.
 name_digest() {
-	id=$(printf '%s\n' "${host_key:-$(cat "$var/key")}" "$object" "$1" | sha256sum)
+	read_host_key
+	id=$(printf '%s\n' "$host_key" "$object" "$1" | sha256sum)
 	id=${id%"${id#????????????????}"}
 }
 
@@ -441,7 +448,7 @@ need_root() {
 # as_nobody COMMAND...: run it with the rights that every account has. The id 65533 is unused,
 # whereas some files belong to the account "nobody".
 as_nobody() {
-	if [ -n "$has_userspec" ] || chroot --version >/dev/null 2>&1; then
+	if [ -n "$has_userspec" ] || [ -e /etc/debian_version ] || chroot --version >/dev/null 2>&1; then
 		chroot --userspec=65533:65533 --groups=65533 / "$@"
 	elif command -v su >/dev/null; then
 		su -s /bin/sh -c 'exec "$@"' -- nobody sh "$@"
@@ -758,7 +765,7 @@ watch() {
 serve_watch() {
 	written=" $(tr '\n' ' ' 2>/dev/null <"$var/written") "
 	. "$lib/watch.sh"
-	host_key=$(cat "$var/key")
+	read_host_key
 	read_path_rules
 	if chroot --version >/dev/null 2>&1; then
 		has_userspec=yes
