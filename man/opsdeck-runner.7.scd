@@ -108,8 +108,8 @@ inspect log /var/log/nginx/*error.log
 	A compose step that a *may* line covers is refused if the project has a barred container,
 	compose file or env file. Without that line, the step works with a permit.
 
-	A unit cannot be inspected if the line names it, an alias or its template, with or without
-	".service". To bar steps, give each alias in full. A journal that has lines of a barred container
+	A unit is barred if the line names it, an alias or its template, with or without
+	".service". A journal that has lines of a barred container
 	is barred too, and so is the Podman container of a barred unit.
 
 	A check's command is not run if it gives cat, head, tail, grep or tar an absolute path that

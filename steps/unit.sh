@@ -82,12 +82,23 @@ found() {
 	[ "$(cat "$dir/activity")" = "$1" ]
 }
 
+# refuse_barred NAME...: a `may` line for one name must not get around a `never` line for another.
+refuse_barred() {
+	local name
+	for name; do
+		if is_barred "$name" && is_inside unit "$verb" "$object"; then
+			refuse "the boundary has it as \`never $name\`: add \`never $object\`, so that the step asks for a permit"
+		fi
+	done
+}
+
 # ---- phases
 
 # A service that keeps crashing changes its activity all the time, so a restart does not bind that.
 do_state() {
 	need_root
 	[ -d /run/systemd/system ] || refuse "this host does not run systemd"
+	refuse_barred_unit "$object"
 	case $verb in
 	start | stop)
 		if [ "$(property ActiveState)" = active ]; then

@@ -339,23 +339,6 @@ need_unit() {
 	refuse_barred_unit "$object"
 }
 
-# refuse_barred_unit UNIT: a `never` line may name any alias or its template, with or without ".service".
-refuse_barred_unit() {
-	local name template aliases=''
-	if [ -d /run/systemd/system ] && grep -q never "$lib/boundary"; then
-		aliases=$(systemctl show --value -p Names -- "$1") || refuse "systemd cannot list the names of $1"
-	fi
-	for name in "$1" $aliases; do
-		refuse_barred "$name" "${name%.service}"
-		case $name in
-		*@*)
-			template=${name%%@*}@.${name##*.}
-			refuse_barred "$template" "${template%.service}"
-			;;
-		esac
-	done
-}
-
 topic_unit() {
 	[ -d /run/systemd/system ] || refuse "this host has no systemd"
 	if [ -z "$object" ]; then

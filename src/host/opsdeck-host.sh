@@ -177,6 +177,24 @@ is_barred() {
 	[ $? != 1 ]
 }
 
+# refuse_barred_unit UNIT: a `never` line may name any alias or its template, with or without ".service".
+# The caller defines `refuse_barred NAME...`.
+refuse_barred_unit() {
+	local name template aliases=''
+	if [ -d /run/systemd/system ] && grep -q never "$lib/boundary"; then
+		aliases=$(systemctl show --value -p Names -- "$1") || refuse "systemd cannot list the names of $1"
+	fi
+	for name in "$1" $aliases; do
+		refuse_barred "$name" "${name%.service}"
+		case $name in
+		*@*)
+			template=${name%%@*}@.${name##*.}
+			refuse_barred "$template" "${template%.service}"
+			;;
+		esac
+	done
+}
+
 # is_kernel PATH: true for devices and the files of the kernel, wherever they are mounted. They
 # reveal the secrets of processes, and reading one can block or consume it.
 is_kernel() {

@@ -9,7 +9,8 @@ lib=/usr/local/lib/opsdeck
 runner=$lib/opsdeck-host gate=$lib/opsdeck-gate
 boundary_of()
 {
-	printf '%s\n' 'read /home/luna/*' 'never /home/luna/private' 'may file write /home/luna/* owner=luna'
+	printf '%s\n' 'read /home/luna/*' 'never /home/luna/private' 'may file write /home/luna/* owner=luna' \
+		'may unit reload *' 'never ssh.service'
 }
 with_key() { ssh -F "$ssh_config" -o BatchMode=yes "opsdeck-$1@web1" "${@:2}"; } # read|apply COMMAND
 to_gate() { with_key "$1" sudo -n $gate "$1"; }                               # read|apply
@@ -59,6 +60,9 @@ for key in read apply; do
 done
 refused 1 "the read key applies" with_key read sudo -n $gate apply
 holds "$(start read j1 'file write /home/luna/f')" 'invalid request' "a start with the read key"
+
+say "a never line holds for the other names of a unit"
+holds "$(start apply alias 'unit reload sshd.service')" '^event compare 1 3 ' "a step for an alias"
 
 say "a script needs the apply key and a line of the boundary"
 leave_mark() { printf '1 %s\ntouch /tmp/ran\n' "$2" | to_gate "$1"; } # KEY REQUEST
