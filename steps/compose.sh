@@ -375,7 +375,7 @@ show_containers() {
 }
 
 do_show() {
-	local files env viewer=as_nobody
+	local files env given accepted=none viewer=as_nobody
 	if [ "$verb" != up ] && [ -n "$p_services$p_stays$p_images$p_project$p_files$p_env" ]; then
 		refuse "down takes no params: to drop a service, take it out of the file, and use up"
 	fi
@@ -385,8 +385,13 @@ do_show() {
 		if [ -z "$p_files$p_env" ] && is_known; then
 			viewer=''
 		fi
-		# An earlier step may still write or fix the files.
-		may_use "$(options)" "$viewer" || [ $? = 2 ] || refuse "$distrust"
+		given=$(options)
+		# If Compose merely rejects the files, an earlier step may still write or fix them.
+		if may_use "$given" "$viewer"; then
+			accepted=$viewer$given
+		elif [ $? != 2 ]; then
+			refuse "$distrust"
+		fi
 		show_files
 	fi
 	if [ -z "$(old container)" ]; then
@@ -401,7 +406,8 @@ do_show() {
 	files=$(labelled config_files | paste -sd ,) env=$(labelled environment_file | paste -sd ,)
 	echo "note started with $(echo "$files${env:+,$env}" | tr , '\n' | without_folder)"
 	show_containers
-	if ! may_use "$(old_options)"; then
+	given=$(old_options)
+	if [ "$given" != "$accepted" ] && ! may_use "$given"; then
 		echo "rollback NONE: it is not started again, since $distrust"
 		return
 	fi

@@ -199,7 +199,7 @@ may_validate() {
 	case $validator in
 	# It runs nothing, and rejects a wrong owner or mode, which would disable sudo.
 	visudo*) ;;
-	docker*) try_compose /dev/null "${1-}" "$HOME" "$parent" -f "$object" || [ $? = 2 ] ;;
+	docker*) try_compose /dev/null "$1" "$HOME" "$parent" -f "$object" || [ $? = 2 ] ;;
 	*) may_obey "$object" "$@" ;;
 	esac
 }
@@ -216,11 +216,14 @@ show_validator() {
 	fi
 }
 
-validator_accepts() {
+# The status is as for try_compose.
+try_validator() {
 	case $validator in
-	# After an error, nobody knows which other files Compose would have read. So it stays in the view.
 	docker*) try_compose "$dir/validator" '' "$HOME" "$parent" -f "$object" ;;
-	*) $validator >"$dir/validator" 2>&1 ;;
+	*)
+		may_validate || return 1
+		$validator >"$dir/validator" 2>&1 || return 2
+		;;
 	esac
 }
 
@@ -229,12 +232,11 @@ run_validator() {
 	local validator line
 	find_validator
 	[ -n "$validator" ] || return 0
-	if ! may_validate; then
-		echo "it is not validated, since $distrust"
-		return
-	fi
-	if validator_accepts; then
+	if try_validator; then
 		echo "\`$validator\` accepts it"
+		return
+	elif [ $? = 1 ]; then
+		echo "it is not validated, since $distrust"
 		return
 	fi
 	line=$(grep -F "$object" "$dir/validator" | sed -n 's/.*\(line \|[a-z]:\)\([0-9]\{1,6\}\).*/ at line \2/p' | head -n 1)
