@@ -66,6 +66,18 @@ ask: {run: [/home/luna/bin/answer], timeout: 5m, user: luna, when: [{states: cri
 *ask*
 	See ASKING THE AGENT.
 
+*log_level*
+	error, warn, info (the default) or debug. At info, the server logs its start and
+	the states of proposals. Debug adds each request, login, command and delivery
+	with its duration, and each change of state of a finding or a step. The log has
+	no input or output of commands, and is redacted.
+
+	The systemd unit logs to the journal, with these priorities: try *journalctl -u
+	opsdeck -p warning*. A server that runs on demand writes _STATE/serve.log_.
+
+	Whatever the level, an operator who runs a command with *-v* sees the debug log of
+	the whole server until that command ends. Lines are dropped if they are read too slowly.
+
 # SSH KEYS
 
 *read*, *apply*

@@ -8,41 +8,52 @@
 #include <unistd.h>
 
 #include "base/buf.h"
+#include "base/codec/redact/redact.h"
 #include "base/mem.h"
 #include "base/safe.h"
 
 #define LINE_MAX_BYTES 4096
 
-static const struct {
-	const char *name;
-	int syslog; /* priority for the journal's prefix, sd-daemon(3) */
-} levels[] = {
-	[LOG_LEVEL_ERROR] = {"error", 3},
-	[LOG_LEVEL_WARN] = {"warn", 4},
-	[LOG_LEVEL_INFO] = {"info", 6},
-	[LOG_LEVEL_DEBUG] = {"debug", 7},
+const char *const log_level_names[] = {"error", "warn", "info", "debug", NULL};
+
+/* For the journal's prefix; see sd-daemon(3). */
+static const int priorities[] = {
+	[LOG_LEVEL_ERROR] = 3,
+	[LOG_LEVEL_WARN] = 4,
+	[LOG_LEVEL_INFO] = 6,
+	[LOG_LEVEL_DEBUG] = 7,
 };
 
-void log_line(const struct log *l, enum log_level level, const char *fmt, ...)
+static void write_line(int fd, enum log_level level, const char *text)
 {
 	CLEANUP(buf_finish) struct buf line = {.max = LINE_MAX_BYTES};
-	va_list ap;
-	CLEANUP_FREE char *text = NULL;
 
-	if (!l || level > l->level)
-		return;
-	va_start(ap, fmt);
-	text = xvasprintf(fmt, ap);
-	va_end(ap);
 	if (getenv("JOURNAL_STREAM"))
-		buf_addf(&line, "<%d>", levels[level].syslog);
+		buf_addf(&line, "<%d>", priorities[level]);
 	else
-		buf_addf(&line, "opsdeck: %s: ", levels[level].name);
+		buf_addf(&line, "opsdeck: %s: ", log_level_names[level]);
 	safe_text(&line, text, strlen(text), SAFE_TEXT);
 	line.max++;
 	buf_addc(&line, '\n');
 	/* A single write keeps the lines of several processes apart. There is nowhere to report a
 	 * failure. */
-	if (write(l->fd, line.data, line.len) < 0)
+	if (write(fd, line.data, line.len) < 0)
 		line.len = 0;
+}
+
+void log_line(const struct log *l, enum log_level level, const char *fmt, ...)
+{
+	CLEANUP_FREE char *raw = NULL, *text = NULL;
+	va_list ap;
+
+	if (!l || (level > l->level && !l->copy))
+		return;
+	va_start(ap, fmt);
+	raw = xvasprintf(fmt, ap);
+	va_end(ap);
+	text = redact_str(&redact_keyless, raw);
+	if (level <= l->level)
+		write_line(l->fd, level, text);
+	if (l->copy)
+		l->copy(l->arg, level, text);
 }

@@ -64,6 +64,13 @@ static int run(struct cmd *c, char *const *argv, struct err *e)
 	c->self = self_path();
 	if ((!c->row || c->row->needs_paths) && cmd_place(c, e))
 		return -1;
+	if (cmd_option(c, &opt_verbose)) {
+		if (!c->row)
+			return err_set(e, ERR_INPUT,
+				"--verbose needs a command, as in `opsdeck -v sweep`");
+		out_note("debug: the store is in %s, and the server's socket is %s", c->paths.state,
+			c->paths.socket ? c->paths.socket : "not used");
+	}
 	if (c->paths.system && lacks_group()) {
 		join_group(c, argv);
 		return err_set(

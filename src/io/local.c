@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "base/clock.h"
 #include "base/event/child.h"
 #include "base/event/loop.h"
 #include "base/mem.h"
@@ -22,6 +23,8 @@ struct transport_run {
 	struct child *child;
 	struct loop_timer *failed; /* reports a failed start from the loop */
 	struct err error;
+	char *label;	    /* for the log */
+	int64_t started_ms; /* monotonic */
 	transport_done_fn *fn;
 	void *arg;
 };
@@ -34,18 +37,27 @@ static void run_free(struct transport_run *r)
 		r->local->runs = r->next;
 	if (r->next)
 		r->next->prev = r->prev;
+	free(r->label);
 	free(r);
+}
+
+static void end_run(struct transport_run *r, struct transport_result *result)
+{
+	const struct local_config *config = &r->local->config;
+	transport_done_fn *fn = r->fn;
+	void *fn_arg = r->arg;
+
+	transport_log_end(config->log, r->label, result,
+		clock_mono(loop_clock(config->loop)) - r->started_ms);
+	run_free(r);
+	fn(fn_arg, result);
 }
 
 static void on_failed(void *arg)
 {
 	struct transport_run *r = arg;
-	struct transport_result result = {.error = r->error};
-	transport_done_fn *fn = r->fn;
-	void *fn_arg = r->arg;
 
-	run_free(r);
-	fn(fn_arg, &result);
+	end_run(r, &(struct transport_result){.error = r->error});
 }
 
 static void on_child(void *arg, struct child_result *c)
@@ -56,16 +68,13 @@ static void on_child(void *arg, struct child_result *c)
 		.exit_status = c->exit_status,
 		.started = true,
 		.ended = !c->timed_out && !c->flooded};
-	transport_done_fn *fn = r->fn;
-	void *fn_arg = r->arg;
 
 	if (c->flooded)
 		err_set(&result.error, ERR_LIMIT, "stopped: too much output");
 	else if (c->timed_out)
 		err_set(&result.error, ERR_TIMEOUT, "stopped: not done within its deadline");
 	c->out = c->err = (struct buf){0};
-	run_free(r);
-	fn(fn_arg, &result);
+	end_run(r, &result);
 	buf_finish(&result.out);
 	buf_finish(&result.err);
 }
@@ -102,6 +111,8 @@ static struct transport_run *start(
 	if (l->runs)
 		l->runs->prev = r;
 	l->runs = r;
+	r->label = transport_log_start(l->config.log, spec);
+	r->started_ms = clock_mono(loop_clock(l->config.loop));
 	if (l->config.launch)
 		l->config.launch(l->config.arg, spec, &argv, &input);
 	else

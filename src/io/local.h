@@ -11,6 +11,7 @@ struct loop;
 
 struct local_config {
 	struct loop *loop;
+	const struct log *log; /* may be NULL */
 	/* The account to run scripts as, through sudo, so that they cannot read our keys. The gate
 	 * chooses its own. Not copied; NULL = our own uid. */
 	const char *account;

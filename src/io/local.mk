@@ -3,7 +3,7 @@ libcore_a_SOURCES += \
 	src/io/local.c src/io/local.h \
 	src/io/pg.c src/io/pg.h \
 	src/io/replay.c src/io/replay.h \
-	src/io/transport.h \
+	src/io/transport.c src/io/transport.h \
 	src/io/db/busy.c src/io/db/busy.h \
 	src/io/db/copy.c src/io/db/copy.h \
 	src/io/db/db.c src/io/db/db.h \

@@ -14,6 +14,7 @@
 #include "base/err.h"
 #include "model/fleet/host.h"
 
+struct log;
 struct transport; /* one kind of transport with all its sessions */
 struct transport_run;
 
@@ -24,6 +25,7 @@ struct transport_run;
 struct transport_spec {
 	const struct host *host; /* borrowed until `done` was called */
 	enum identity identity;
+	const char *purpose; /* for the log, such as "checks"; copied; may be NULL */
 	/* Log in again, even if a session is open or the last login was refused. The new session
 	 * replaces the old one only if the script succeeds. */
 	bool new_login;
@@ -65,5 +67,11 @@ struct transport_ops {
 struct transport {
 	const struct transport_ops *ops;
 };
+
+/* For transports: log the start of a run, and return its label for transport_log_end. Caller frees.
+ */
+char *transport_log_start(const struct log *log, const struct transport_spec *spec);
+void transport_log_end(const struct log *log, const char *label, const struct transport_result *r,
+	int64_t duration_ms);
 
 #endif

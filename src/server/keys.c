@@ -136,6 +136,7 @@ static void start_logins(struct login_test *test, struct transport *ssh, const s
 		CLEANUP_FREE char *script = gate_script(id);
 		const struct transport_spec spec = {.host = h,
 			.identity = id,
+			.purpose = "login test",
 			.new_login = true,
 			.to_gate = true,
 			.script = script,

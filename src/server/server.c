@@ -117,7 +117,7 @@ static int load_config(struct server *s, const struct serve_spec *spec, struct e
 {
 	char *beside = path_join(spec->state, "serve.yml");
 	const char *path = spec->config ? spec->config : file_exists(beside) ? beside : NULL;
-	struct serve_file file = {0};
+	struct serve_file file = {.config.log_level = LOG_LEVEL_INFO};
 	int rc = path ? serve_file_load(&file, path, e) : 0;
 
 	s->core.paths.config = path ? realpath(path, NULL) : NULL;
@@ -125,6 +125,7 @@ static int load_config(struct server *s, const struct serve_spec *spec, struct e
 	if (rc)
 		return -1;
 	s->core.config = file.config;
+	s->log.level = spec->verbose ? LOG_LEVEL_DEBUG : file.config.log_level;
 	file.config = (struct server_config){0};
 	s->core.paths.known_hosts = file.known_hosts ? xstrdup(file.known_hosts)
 						     : path_join(spec->state, "known_hosts");
@@ -198,7 +199,7 @@ static int make_ssh(struct server_core *core, struct err *e)
 /* As a systemd unit, run nothing on this machine as the user that owns the SSH keys. */
 static void make_local(struct server_core *core)
 {
-	struct local_config config = {.loop = core->loop};
+	struct local_config config = {.loop = core->loop, .log = core->log};
 	CLEANUP(buf_finish) struct buf rules = {0};
 
 	if (!core->on_demand) {
@@ -271,6 +272,7 @@ static int open_ports(struct server *s, struct err *e)
 	loop_signal(core->loop, SIGHUP, on_signal, s);
 	if (open_store(core, e))
 		return -1;
+	store_set_log(core->store, core->log);
 	if (!core->on_demand)
 		store_share(core->store);
 	if (load_key(core, e) || reader_open(&core->reader, core->paths.state, e) ||

@@ -20,6 +20,7 @@ struct serve_spec {
 	const char *config;	   /* serve.yml; NULL = state/serve.yml if it exists */
 	const struct clock *clock; /* must outlive the server; NULL = the system's */
 	bool on_demand;
+	bool verbose;	   /* log at the level debug, whatever serve.yml says */
 	int64_t linger_ms; /* on demand: exit this long after the last client left; 0 = default */
 	int ready_fd;	   /* gets "ready\n" or an error message after the start; -1 = none */
 };

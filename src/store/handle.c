@@ -98,6 +98,11 @@ void store_share(struct store *s)
 	s->replica = replica_open(s->dir, s->db, s->clock);
 }
 
+void store_set_log(struct store *s, const struct log *log)
+{
+	s->log = log;
+}
+
 int store_tend(struct store *s, bool late, int64_t *wait_ms, struct err *e)
 {
 	bool idle = !late && s->tended == s->seq;

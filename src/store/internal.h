@@ -31,6 +31,7 @@ struct replica;
 struct store {
 	struct db *db;
 	struct replica *replica; /* for other users; NULL if there are none */
+	const struct log *log;	 /* may be NULL */
 	const struct clock *clock;
 	char *dir;
 	int lock_fd, seq_fd;

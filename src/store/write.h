@@ -15,6 +15,7 @@
 #include <stdint.h>
 
 #include "base/err.h"
+#include "base/log.h"
 #include "model/finding/finding.h"
 #include "model/finding/sample.h"
 #include "model/fleet/check.h"
@@ -42,6 +43,8 @@ int64_t store_announced(const struct store *s);
 
 /* Keep a copy for readers of other users (see replica.h). Without it, only this user can read. */
 void store_share(struct store *s);
+/* Log each change of state of a finding, a proposal or a step. `log` must outlive the store. */
+void store_set_log(struct store *s, const struct log *log);
 /* Call this from the event loop, and again after *wait_ms; -1 = after the next event. If it fails,
  * readers see an old state for some seconds; log the reason. `late` says that this round of the
  * loop has taken long already, and puts off a checkpoint. */

@@ -78,6 +78,14 @@ step="only operators run checks that are not accepted"
 mkdir -p ops/checks/evil
 refused 3 "only operators may run checks that are not accepted" as $luna check run "$host" evil --worktree
 
+step="only operators see the server's log"
+has "$(as $max -v sweep 2>&1)" "request sweep from"
+for who in $vera $luna; do
+	said=$(as "$who" -v host rights "$host" 2>&1)
+	has "$said" "that is for operators"
+	lacks "$said" "request rights from"
+done
+
 step="without a role nothing is answered, and a viewer only looks"
 refused 3 "has no role" as $nobody sweep
 refused 3 "that is for" as $vera sweep

@@ -3,10 +3,13 @@
 #include "cli/common/common.h"
 
 #include <stdlib.h>
+#include <string.h>
 
+#include "base/buf.h"
 #include "base/clock.h"
 #include "base/file.h"
 #include "base/mem.h"
+#include "base/safe.h"
 #include "client/client.h"
 #include "client/sign.h"
 #include "base/codec/doc.h"
@@ -99,16 +102,38 @@ int cmd_connect_running(const struct cmd *c, struct client **out, struct err *e)
 	return may_ask(c, e) ? -1 : client_open(out, c->paths.socket, e);
 }
 
+static void print_log_line(void *arg, const struct doc *line)
+{
+	const char *text = doc_get_str(line, "text", "");
+	CLEANUP(buf_finish) struct buf one_line = {0};
+
+	(void)arg;
+	safe_text(&one_line, text, strlen(text), SAFE_TEXT);
+	out_note("%s: %s", doc_get_str(line, "level", ""), buf_str(&one_line));
+}
+
+static void on_log_end(void *arg, const struct doc *result, const struct err *error)
+{
+	(void)arg;
+	(void)result;
+	if (error)
+		out_note("cannot show the server's log: %s", error->msg);
+}
+
 int cmd_connect(struct cmd *c, struct client **out, struct err *e)
 {
 	const struct client_start how = cmd_start(c);
 
 	if (may_ask(c, e))
 		return -1;
-	if (!c->paths.system && c->paths.repo)
-		return client_open_or_start(out, &how, e);
-	if (client_open(out, c->paths.socket, e))
+	if (!c->paths.system && c->paths.repo) {
+		if (client_open_or_start(out, &how, e))
+			return -1;
+	} else if (client_open(out, c->paths.socket, e)) {
 		return c->paths.system ? err_prefix(e, "opsdeck.service") : -1;
+	}
+	if (cmd_option(c, &opt_verbose) && !how.as_agent)
+		client_send(*out, REQUEST_FOLLOW_LOG, NULL, print_log_line, on_log_end, NULL);
 	return 0;
 }
 

@@ -33,14 +33,19 @@ const struct cmd_option opt_read_only = {
 	.name = "read-only",
 	.help = "send no requests to the server; only show data",
 };
+const struct cmd_option opt_verbose = {
+	.name = "verbose",
+	.letter = 'v',
+	.help = "show the server's logins, commands and their durations",
+};
 const struct cmd_option opt_help = {
 	.name = "help",
 	.letter = 'h',
 	.help = "show this help",
 };
 
-const struct cmd_option *const common_options[] = {
-	&opt_repo, &opt_state, &opt_socket, &opt_config, &opt_read_only, &opt_help, NULL};
+const struct cmd_option *const common_options[] = {&opt_repo, &opt_state, &opt_socket, &opt_config,
+	&opt_read_only, &opt_verbose, &opt_help, NULL};
 
 /* ---- for the cockpit ---- */
 

@@ -22,7 +22,8 @@ struct cmd_option {
 
 /* The cockpit and the commands with needs_paths take these; the others take only opt_help. */
 extern const struct cmd_option *const common_options[];
-extern const struct cmd_option opt_repo, opt_state, opt_socket, opt_config, opt_read_only, opt_help;
+extern const struct cmd_option opt_repo, opt_state, opt_socket, opt_config, opt_read_only,
+	opt_verbose, opt_help;
 /* The cockpit also takes these. */
 extern const struct cmd_option *const cockpit_options[];
 extern const struct cmd_option opt_version, opt_theme, opt_sites, opt_open, opt_script, opt_size,

@@ -28,6 +28,7 @@ void run_free(struct transport_run *r)
 	buf_finish(&r->input);
 	buf_finish(&r->result.out);
 	buf_finish(&r->result.err);
+	free(r->label);
 	free(r);
 }
 
@@ -56,6 +57,7 @@ void run_finish(struct session *s, struct transport_run *r)
 	r->deadline = NULL;
 	if (!r->result.started)
 		r->result.connect_ms = now_ms(ssh) - r->queued_ms;
+	transport_log_end(ssh->log, r->label, &r->result, now_ms(ssh) - r->queued_ms);
 	if (!ssh->deliver)
 		ssh->deliver = loop_timer_add(ssh->loop, 0, on_deliver, ssh);
 }

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "base/event/loop.h"
+#include "base/log.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "io/ssh/dial.h"
@@ -25,6 +26,13 @@
 
 static void advance(void *arg);
 
+static void log_login(const struct session *s, const char *event)
+{
+	log_line(s->ssh->log, LOG_LEVEL_DEBUG, "%s (%s): %s@%s port %d, %lld ms: %s", s->at->name,
+		identity_name(s->identity), s->at->user, s->at->address, s->at->port,
+		(long long)(now_ms(s->ssh) - s->connected_ms), event);
+}
+
 /* ---- connecting, a limited number at a time ---- */
 
 static bool is_connecting(const struct session *s)
@@ -43,6 +51,7 @@ static void on_connect_next(void *arg)
 		s->state = SESSION_CONNECTING;
 		s->used_ms = 0;
 		s->connected_ms = now_ms(ssh);
+		log_login(s, "connecting");
 		s->dial = dial_new(ssh, s->route,
 			&(struct dial_spec){.key = ssh->key[s->identity],
 				.use_client = s->use_client,
@@ -218,6 +227,7 @@ static void block(struct session *s)
 static void connect_failed(struct session *s, const struct err *why)
 {
 	s->last_error = *why;
+	log_login(s, why->msg);
 	if (dial_wants_client(s->dial)) {
 		s->use_client = true;
 		disconnect(s, false);
@@ -239,6 +249,7 @@ static void session_lost(struct session *s, const struct err *why)
 {
 	struct transport_run *r = s->runs;
 
+	log_login(s, why->msg);
 	if (r && (r->result.started || r->retried || why->code == ERR_REFUSED))
 		run_fail(s, r, why);
 	else if (r)
@@ -281,6 +292,7 @@ static const struct channel_ops *ops(const struct session *s)
 
 static enum step_result logged_in(struct session *s)
 {
+	log_login(s, s->muxrun ? "logged in with ssh" : "logged in with libssh2");
 	s->state = SESSION_OPENING;
 	slot_admitted(&s->slot);
 	slot_end(&s->slot);
@@ -299,6 +311,7 @@ static enum step_result wait_connected(struct session *s, struct err *e)
 		s->muxrun = muxrun_new(s->dial->master, advance, s);
 		return logged_in(s);
 	}
+	log_login(s, "connected, waiting for sshd");
 	s->conn = s->dial->conn;
 	conn_start_round(s->conn);
 	s->login = login_new(s);

@@ -71,6 +71,7 @@ static struct transport_run *start(
 	struct transport_run *r = xcalloc(1, sizeof *r);
 
 	*r = (struct transport_run){.ssh = ssh, .fn = fn, .arg = arg};
+	r->label = transport_log_start(ssh->log, spec);
 	buf_init(&r->result.out, spec->out_max);
 	buf_init(&r->result.err, spec->err_max);
 	r->received_max = 2 * (spec->out_max + spec->err_max);
@@ -161,6 +162,7 @@ struct transport *ssh_transport_new(const struct ssh_config *config, struct err 
 	ssh = xcalloc(1, sizeof *ssh);
 	ssh->base.ops = &ops;
 	ssh->loop = config->loop;
+	ssh->log = config->log;
 	ssh->openssh = (struct openssh){.loop = config->loop,
 		.folder = xstrdup(config->folder),
 		.user_config = xstrdup(config->user_config),

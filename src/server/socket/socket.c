@@ -164,10 +164,19 @@ static void end_turn(struct server_conn *c)
 	free_dead_conns(c->server);
 }
 
+/* Log no message of an error, which may quote the request's arguments. */
+static void log_request(const struct req *r, const char *outcome)
+{
+	log_line(r->core->log, LOG_LEVEL_DEBUG, "request %s from %s (%s): %s after %lld ms",
+		request_table[r->request].name, r->user, role_name(r->role), outcome,
+		(long long)(clock_mono(r->core->clock) - r->received_ms));
+}
+
 void req_answer(struct req *r, struct doc *result)
 {
 	struct server_conn *c = r->conn;
 
+	log_request(r, "answered");
 	if (c && !c->dead) {
 		size_t before = c->out.len;
 
@@ -191,6 +200,7 @@ void req_fail(struct req *r, const struct err *e)
 {
 	struct server_conn *c = r->conn;
 
+	log_request(r, err_code_name(e->code));
 	if (c)
 		admit_failed(c->server->ratelimit, r, e);
 	if (c && !c->dead)
@@ -281,6 +291,7 @@ static void handle(struct server_conn *c, struct wire_request *w)
 		.user = xstrdup(c->user),
 		.args = w->args,
 		.conn = c,
+		.received_ms = clock_mono(c->server->spec.core->clock),
 		.id = w->id};
 	w->args = NULL;
 	r->link = &c->server->live;

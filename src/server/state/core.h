@@ -11,13 +11,13 @@
 
 #include "model/permissions.h"
 #include "base/err.h"
+#include "base/log.h"
 #include "base/strs.h"
 #include "model/fleet/host.h"
 
 struct clock;
 struct doc;
 struct estate;
-struct log;
 struct loop;
 struct notify_channel;
 struct reader;
@@ -69,12 +69,13 @@ struct server_config {
 	size_t channel_count;
 	struct ask_config ask;
 	char *heartbeat; /* file with the URL to ping after each sweep; or NULL */
+	enum log_level log_level;
 };
 
 struct server_core {
 	struct loop *loop;
 	const struct clock *clock;
-	const struct log *log;
+	struct log *log;
 	struct store *store;
 	struct reader *reader; /* the same store, opened for reading */
 	struct repo *repo;
@@ -160,6 +161,7 @@ struct req {
 	bool fetched;		  /* the remote was fetched for it */
 	bool must_fetch; /* its handler failed for want of that: fetch, and call it again */
 	int64_t id;
+	int64_t received_ms;	     /* monotonic */
 	void (*deferred)(void *arg); /* see req_defer */
 	void *deferred_arg;
 	struct req *next, **link; /* the socket's list of unanswered requests */

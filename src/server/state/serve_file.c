@@ -256,11 +256,15 @@ static int read_ask(struct ask_config *out, const struct doc *d, const char *nam
 static int read_all(struct serve_file *out, const struct doc *d, const char *name, struct err *e)
 {
 	static const char *const known[] = {"repo", "state", "socket", "roles", "keys",
-		"known_hosts", "channels", "heartbeat", "ask", NULL};
+		"known_hosts", "channels", "heartbeat", "ask", "log_level", NULL};
+	const struct load l = {.name = name, .e = e};
+	int level = LOG_LEVEL_INFO;
 
+	out->config.log_level = LOG_LEVEL_INFO;
 	if (doc_kind(d) == DOC_NULL)
 		return 0;
 	if (doc_only_keys(d, name, "serve.yml", known, e) ||
+		load_choice(&l, d, "serve.yml", "log_level", log_level_names, &level) ||
 		read_path(&out->repo, d, "repo", name, e) ||
 		read_path(&out->state, d, "state", name, e) ||
 		read_path(&out->socket, d, "socket", name, e) ||
@@ -270,6 +274,7 @@ static int read_all(struct serve_file *out, const struct doc *d, const char *nam
 		read_ask(&out->config.ask, doc_get(d, "ask"), name, e) ||
 		read_roles(&out->config, doc_get(d, "roles"), name, e))
 		return -1;
+	out->config.log_level = (enum log_level)level;
 	return read_keys(&out->config, doc_get(d, "keys"), name, e);
 }
 

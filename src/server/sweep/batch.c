@@ -8,6 +8,7 @@
 #include "base/buf.h"
 #include "base/event/loop.h"
 #include "base/file.h"
+#include "base/log.h"
 #include "base/mem.h"
 #include "server/state/core.h"
 #include "config/estate.h"
@@ -274,12 +275,31 @@ static const struct batch_item *item_of(const struct check_batch *g, const struc
 	return &g->spec.items[low];
 }
 
+static void log_commands(const struct log *log, const struct collect_result *r)
+{
+	for (size_t i = 0; i < r->sample_count; i++) {
+		const struct sample *s = &r->samples[i];
+
+		if (s->status == SAMPLE_RAN)
+			log_line(log, LOG_LEVEL_DEBUG,
+				"%s: command %s/%s%s%s exited with %d after %lld ms, %zu bytes",
+				r->host->name, s->check, s->command, s->item ? " " : "",
+				s->item ? s->item : "", s->exit_status, (long long)s->duration_ms,
+				s->out_len);
+		else if (r->reachable || !r->asked)
+			log_line(log, LOG_LEVEL_DEBUG, "%s: command %s/%s has no result (%s)",
+				r->host->name, s->check, s->command,
+				s->note ? s->note : sample_status_name(s->status));
+	}
+}
+
 static void on_host(void *arg, struct collect_result *r)
 {
 	struct check_batch *g = arg;
 	const struct batch_item *item = item_of(g, r->host);
 	struct host_run *h = xcalloc(1, sizeof *h);
 
+	log_commands(g->spec.core->log, r);
 	*h = (struct host_run){.batch = g,
 		.routine = item->routine,
 		.started_ms = r->started_ms,

@@ -270,8 +270,7 @@ static bool switch_form(struct part *p, const struct transport_result *r)
 	return true;
 }
 
-/* Return true if the commands that the gate did not know can be sent; the part then has only those.
- */
+/* If the commands that the gate did not know can be sent, keep only those and return true. */
 static bool select_unlisted(struct part *p)
 {
 	const struct host *h = p->job->result.host;
@@ -408,6 +407,7 @@ static void start_part(struct part *p)
 	bool by_apply = p->unlisted && kind != TRANSPORT_LOCAL;
 	struct transport_spec spec = {.host = h,
 		.identity = by_apply ? IDENTITY_APPLY : IDENTITY_READ,
+		.purpose = p->place == PLACE_HOST ? "checks" : "checks from the bastion",
 		.aside = by_apply,
 		.to_gate = by_apply || p->form == FRAME_NAMES,
 		.deadline_ms = deadline_of(h)};

@@ -220,6 +220,11 @@ static int read_state(struct store *s, const char *id, enum proposal_state *out,
 		     : err_set(e, ERR_FAIL, "%s is in a state that this version does not know", id);
 }
 
+static void log_state(const struct store *s, const char *id, enum proposal_state state)
+{
+	log_line(s->log, LOG_LEVEL_INFO, "%s is now %s", id, proposal_state_name(state));
+}
+
 static int check_move(
 	const char *id, enum proposal_state from, enum proposal_state to, struct err *e)
 {
@@ -285,6 +290,7 @@ static int put_existing(struct store *s, struct proposal_row *r, struct err *e)
 	if (old != r->p.state) {
 		if (check_move(r->p.id, old, r->p.state, e) != 0)
 			return -1;
+		log_state(s, r->p.id, r->p.state);
 		r->p.moved_ms = clock_wall(s->clock);
 	}
 	return write_row(s, proposal_number(r->p.id), r, e);
@@ -301,6 +307,7 @@ int store_put_proposal(struct store *s, struct proposal_row *r, struct err *e)
 	if (write_end(s, put_new(s, r, &n, e), e) != 0)
 		return -1;
 	r->p.id = xasprintf("P-%" PRId64, n);
+	log_state(s, r->p.id, r->p.state);
 	return 0;
 }
 
@@ -316,6 +323,7 @@ static int set_state(struct store *s, const char *id, enum proposal_state from,
 			proposal_state_name(from));
 	if (check_move(id, from, to, e) != 0)
 		return -1;
+	log_state(s, id, to);
 	return db_run(s->db, "UPDATE proposal SET state=?2, moved_ms=?3, note=?4 WHERE n=?1",
 		DB_ARGS(db_int(proposal_number(id)), db_text(proposal_state_name(to)),
 			db_int(clock_wall(s->clock)), db_text(note)),
@@ -386,6 +394,8 @@ int store_put_step_run(
 
 	if (write_begin(s, e) != 0)
 		return -1;
+	log_line(s->log, LOG_LEVEL_DEBUG, "%s: %s on %s: %s (%s)", proposal, r->phase,
+		r->host ? r->host : "the bastion", r->title, r->state);
 	rc = read_state(s, proposal, &state, e);
 	if (rc == 0)
 		rc = db_run(s->db,

@@ -6,6 +6,9 @@
 int write_transition(struct store *s, const struct finding *f, enum finding_state from,
 	const char *cause, struct err *e)
 {
+	log_line(s->log, LOG_LEVEL_DEBUG, "%s: finding %s changes from %s to %s: %s", f->host,
+		f->check, finding_state_name(from), finding_state_name(f->state),
+		f->summary ? f->summary : "");
 	return db_run(s->db,
 		"INSERT INTO transition(at_ms, host, check_name, was, became, summary, cause)"
 		" VALUES(?1, ?2, ?3, ?4, ?5, ?6, coalesce(?7, (SELECT cause FROM expected"

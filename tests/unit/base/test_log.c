@@ -41,6 +41,9 @@ static void lines_have_name_and_level(void **state)
 	log_line(&l, LOG_LEVEL_WARN, "a");
 	log_line(&l, LOG_LEVEL_ERROR, "b");
 	expect(fds[0], "<4>a\n<3>b\n");
+	log_line(&l, LOG_LEVEL_INFO, "password=%s", "hunter2hunter2");
+	log_line(&l, LOG_LEVEL_DEBUG, "a\n<0>b");
+	expect(fds[0], "<6>password=[secret-xxxxxxxxxxxx]\n<7>a<U+000A><0>b\n");
 	unsetenv("JOURNAL_STREAM");
 	close(fds[0]);
 	close(fds[1]);

@@ -46,6 +46,7 @@ static const struct {
 	{"keys", false, false, true},
 	{"notify-explain", true, true, true},
 	{"notify-test", false, false, true},
+	{"follow-log", false, false, true},
 	{"stop", false, false, true},
 	{"sweep", false, true, true},
 	{"ack", false, false, true},

@@ -28,6 +28,7 @@ static int run_serve(struct cmd *c, struct err *e)
 		.socket = c->paths.socket,
 		.config = c->paths.config,
 		.on_demand = cmd_option(c, &opt_on_demand),
+		.verbose = cmd_option(c, &opt_verbose),
 		.ready_fd = -1};
 	long long fd;
 

@@ -26,6 +26,7 @@ struct loop_timer;
 struct ssh {
 	struct transport base;
 	struct loop *loop;
+	const struct log *log;
 	char *key[IDENTITY_COUNT], *agent; /* as in struct ssh_config */
 	struct known_cache *known;
 	struct session *sessions;
@@ -49,6 +50,7 @@ struct transport_run {
 	struct ssh *ssh;
 	struct session *session;    /* NULL once the run is done */
 	struct transport_run *next; /* in the session's queue, or in ssh->done */
+	char *label;		    /* for the log */
 	struct buf command;	    /* for the exec request */
 	struct buf input;	    /* for the channel */
 	size_t input_sent;

@@ -37,12 +37,16 @@ struct transport_run *runner_send(const struct apply_env *env, const struct runn
 {
 	struct transport *t = env->transports[r->host->transport];
 	CLEANUP_FREE char *input = xasprintf(RUNNER_VERSION " %s", r->text);
+	/* Log only the first word: the rest can hold the job's nonce, and secrets. */
+	CLEANUP_FREE char *purpose =
+		xasprintf("runner %.*s", (int)strcspn(r->text, " \n"), r->text);
 	CLEANUP_FREE char *script =
 		host_is_own_account(r->host) ? own_script(env, r) : gate_script(r->identity);
 
 	return t->ops->start(t,
 		&(struct transport_spec){.host = r->host,
 			.identity = r->identity,
+			.purpose = purpose,
 			.new_login = r->new_login,
 			.aside = r->aside,
 			.script = script,

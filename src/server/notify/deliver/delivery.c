@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <sysexits.h>
 
+#include "base/clock.h"
 #include "base/event/child.h"
 #include "base/event/loop.h"
 #include "base/hash.h"
@@ -27,6 +28,8 @@
 struct delivery {
 	struct server_core *core;
 	struct child *child;
+	char *channel;
+	int64_t started_ms;	  /* monotonic */
 	struct loop_timer *timer; /* reports that the program could not be started */
 	struct buf secret;	  /* of a foreign program, to keep it out of errors */
 	struct delivery_result result;
@@ -46,6 +49,7 @@ void delivery_cancel(struct delivery *d)
 	loop_timer_del(d->timer);
 	buf_finish(&d->secret);
 	free(d->result.config_hash);
+	free(d->channel);
 	free(d);
 }
 
@@ -57,6 +61,9 @@ static void report(void *arg)
 	d->timer = NULL;
 	if (d->result.end != DELIVERY_DONE)
 		d->result.error = d->error.msg;
+	log_line(d->core->log, LOG_LEVEL_DEBUG, "channel %s, %lld ms: %s", d->channel,
+		(long long)(clock_mono(d->core->clock) - d->started_ms),
+		d->result.error ? d->result.error : "delivered");
 	d->fn(d->arg, &d->result);
 	delivery_cancel(d);
 }
@@ -162,6 +169,8 @@ struct delivery *delivery_start(struct server_core *core, const struct notify_ch
 		.deadline_ms = DEADLINE_MS};
 
 	*d = (struct delivery){.core = core, .fn = fn, .arg = arg};
+	d->channel = xstrdup(c->name ? c->name : "heartbeat");
+	d->started_ms = clock_mono(core->clock);
 	d->result.config_hash = delivery_config_hash(c);
 	make_argv(&argv, c, core->paths.self);
 	make_env(&env, c);

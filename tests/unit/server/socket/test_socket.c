@@ -240,6 +240,7 @@ static const struct {
 	{"notify-explain", "vao", false},
 	{"notify-test", "o", true},
 	{"info", "vao", false},
+	{"follow-log", "o", false},
 	{"stop", "o", true},
 };
 
