@@ -21,6 +21,9 @@ Each of the server's two keys is restricted to one command, which starts the gat
 one line of sudoers, or directly for a root login. The gate passes requests to the runner, and
 runs the commands of checks.
 
+Either key can ask the gate for the checksums of the installed files that every account can read.
+*opsdeck doctor* compares them with those of the files that an enrolment would install now.
+
 The read key cannot send a command. It names those that the enrolment has listed on the host,
 with their params filled in. What a change of a check needs depends on what it changes:
 

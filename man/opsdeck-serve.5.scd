@@ -103,7 +103,7 @@ ask: {run: [/home/luna/bin/answer], timeout: 5m, user: luna, when: [{states: cri
 # CHANNELS
 
 *opsdeck-notify*(5) says which messages are sent. Try the channels with *opsdeck
-server notify test*. Without any, the cockpit's header shows NO CHANNEL.
+doctor --channel*. Without any, the cockpit's header shows NO CHANNEL.
 
 *secret* names a file of mode 0600, with a URL on its first line and an optional
 token on its second. It is read again for each message. *opsdeck setup* gives

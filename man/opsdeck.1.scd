@@ -409,8 +409,8 @@ object.
 *server notify explain*
 	state, notes, cases [state, says, current, notify, channels, rule, effect]
 
-*server notify test*
-	channels [name, error]
+*doctor*
+	tests [name, state, text, fix]. The state is ok, note or failed.
 
 # EXIT STATUS
 

@@ -40,9 +40,9 @@ libcore_a_SOURCES += \
 	src/cli/commands/server/agent_mcp.c \
 	src/cli/commands/server/audit.c \
 	src/cli/commands/server/backup.c \
+	src/cli/commands/server/doctor.c \
 	src/cli/commands/server/info.c \
 	src/cli/commands/server/notify_explain.c \
-	src/cli/commands/server/notify_test.c \
 	src/cli/commands/server/post.c \
 	src/cli/commands/server/run.c \
 	src/cli/commands/server/setup.c \

@@ -8,6 +8,7 @@
 	X(demo)                                                                                    \
 	X(init)                                                                                    \
 	X(setup)                                                                                   \
+	X(doctor)                                                                                  \
                                                                                                    \
 	X(status)                                                                                  \
 	X(get)                                                                                     \
@@ -69,7 +70,6 @@
 	X(server_restore)                                                                          \
 	X(server_audit)                                                                            \
 	X(server_audit_verify)                                                                     \
-	X(server_notify_test)                                                                      \
 	X(server_notify_explain)                                                                   \
 	X(site_add)                                                                                \
 	X(site_join)                                                                               \

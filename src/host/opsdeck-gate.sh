@@ -6,9 +6,10 @@
 # The installed file sets $lib, and begins with entries.sh and never.sh.
 #
 # The request is on standard input, and nothing in it is trusted. Its first line is
-# "VERSION REQUEST [ARGUMENT...]". The gate answers two requests, and passes others to the runner:
+# "VERSION REQUEST [ARGUMENT...]". The gate answers three requests, and passes others to the runner:
 #
 #   hello        print a greeting
+#   sums         print the greeting, and the SHA-256 of each installed file
 #   run MARKER   run entries of the list. Each further line is "NAME [INPUT]"; the last is "end".
 set -fu
 umask 022
@@ -98,6 +99,21 @@ greet() {
 	printf 'opsdeck-gate %.16s%.16s\n' "${1-unknown}" "${3-}"
 }
 
+# A gate in a login's home runs the checks as that login.
+require_check_account() {
+	if [ "$lib" = /usr/local/lib/opsdeck ] && ! id -u opsdeck-check >/dev/null 2>&1; then
+		refuse 'the account opsdeck-check is missing'
+	fi
+}
+
+# For `opsdeck doctor`. The request cannot choose the files, and every account can read them.
+print_sums() {
+	echo 'opsdeck-host 1'
+	require_check_account
+	cd "$lib" || exit 2
+	find . -maxdepth 2 -type f -perm -004 -exec sha256sum {} +
+}
+
 # Each list defines a function entry_NAME for each command. NAME is the SHA-256 of the command with
 # its account and arguments, so a name never stands for an older version of a command.
 run_entries() {
@@ -117,8 +133,8 @@ run_entries() {
 
 	if [ "$lib" = /usr/local/lib/opsdeck ]; then
 		as_root=''
-		id -u opsdeck-check >/dev/null 2>&1 || refuse 'the account opsdeck-check is missing'
 	fi
+	require_check_account
 	# Root has only its own entries defined, so it cannot run another by mistake.
 	. "$lib/list-root"
 	greet
@@ -155,6 +171,7 @@ serve() {
 	fi
 	case $1:$line in
 	'read:1 hello' | 'apply:1 hello') echo 'opsdeck-host 1' ;;
+	'read:1 sums' | 'apply:1 sums') print_sums ;;
 	'read:1 run '*)
 		marker=${line#1 run }
 		run_entries

@@ -44,6 +44,7 @@ struct transport_result {
 	int exit_status;    /* valid if `ended`; 128+n after signal n */
 	bool ended;	    /* the script ran to its end; else `error` says why not */
 	bool started;	    /* the script may have run, at least in part */
+	bool login_refused; /* sshd has just refused the account or its key */
 	struct err error;   /* if !ended */
 	int64_t connect_ms; /* until the script was sent, or until that failed */
 };

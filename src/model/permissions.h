@@ -35,6 +35,7 @@ enum request_flag {
 	X(NEWS, "news", handle_news, ROLE_V | ROLE_A | ROLE_O, 0)                                  \
 	X(INFO, "info", handle_info, ROLE_V | ROLE_A | ROLE_O, 0)                                  \
 	X(FOLLOW_LOG, "follow-log", handle_follow_log, ROLE_O, 0)                                  \
+	X(DOCTOR, "doctor", handle_doctor, ROLE_O, REQ_AUDITED | REQ_SSH_AGENT)                    \
 	X(STOP, "stop", handle_stop, ROLE_O, REQ_AUDITED | REQ_EXCLUSIVE)                          \
 	X(SWEEP, "sweep", handle_sweep, ROLE_A | ROLE_O, REQ_AUDITED | REQ_SSH_AGENT)              \
 	X(CANCEL, "cancel", handle_cancel, ROLE_O, REQ_AUDITED)                                    \

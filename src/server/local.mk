@@ -1,6 +1,7 @@
 libcore_a_SOURCES += \
 	src/server/ask.c src/server/ask.h \
 	src/server/ask_rules.c \
+	src/server/doctor.c \
 	src/server/follow_log.c \
 	src/server/keys.c \
 	src/server/requests.c src/server/requests.h \

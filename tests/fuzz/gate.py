@@ -29,7 +29,7 @@ JOB_HASH = hashlib.sha256(JOB).hexdigest().encode()
 EXEC = b"1 exec 60\n" + ATTACK + b"\n"
 
 RUNS = [RUN + A + b"\nend\n", RUN + b"%s some\\ninput\n%s\n%s $(%s)\nend\n" % (B, UNLISTED, A, ATTACK)]
-OTHERS = [b"1 hello\n", EXEC, b"1 ask\n" + ATTACK, b"1 start j 0 %s\n%s" % (JOB_HASH, JOB),
+OTHERS = [b"1 hello\n", b"1 sums\n", EXEC, b"1 ask\n" + ATTACK, b"1 start j 0 %s\n%s" % (JOB_HASH, JOB),
           b"1 permit %s 600 here\n" % JOB_HASH, b"1 look\ncommand run /bin/sh\n",
           b"1 program\n/bin/sh\n", b"1 watch\nknown 0 none\n", b"1 inspect\ncommand\n" + ATTACK]
 # Each of these is stopped by only one of the gate's tests.
@@ -54,7 +54,7 @@ def expected(role, data, real_runner):
         valid = re.fullmatch(rb"1 run [0-9a-f]{32}\n((?:[0-9a-f]{64}(?: .*)?\n){0,2048})end\n?", data)
         lines = valid[1].split(b"\n") if valid else []
         return b"".join(line[:1] + b"\n" for line in lines if line[:64] in (A, B))
-    if real_runner or b"\n" not in data or data.startswith(b"1 hello\n"):
+    if real_runner or b"\n" not in data or data.startswith((b"1 hello\n", b"1 sums\n")):
         return b""
     return (b"look\n" if role == "read" else b"apply\n") + data.replace(b"\0", b"\1")
 

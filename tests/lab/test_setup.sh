@@ -110,7 +110,7 @@ as max sudo opsdeck setup --agent luna --yes >"$tmp/setup" 2>&1 || fail "setup: 
 same "$(deck max server info --json | json "d['system']")" True "the system's server"
 same "$(proposal_state P-1)" proposed "the proposal"
 same "$(on bastion runuser -u opsdeck -- cat /etc/opsdeck/log.secret)" sesame "the channel's secret"
-deck max server notify test >/dev/null || fail "the channel"
+deck max doctor --channel >/dev/null || fail "the channel"
 until_true 60 "a push to the remote" on bastion test -e /srv/mirror.git/refs/heads/main
 holds "$(as max sudo opsdeck setup)" '^Nothing to do' "the next run"
 deck max server audit verify >/dev/null || fail "audit verify"

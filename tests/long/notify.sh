@@ -101,12 +101,12 @@ holds "$(as max sudo opsdeck setup)" '^Nothing to do' "the second run"
 server=$(on bastion systemctl show -p MainPID --value opsdeck.service)
 on bastion systemd-run -q -u trace strace -f -v -s 9999 -e trace=execve -o /var/tmp/started -p "$server"
 until_true 30 "strace" on bastion grep -q 'TracerPid:.[1-9]' "/proc/$server/status"
-refused 3 "an agent's test" deck luna server notify test
+refused 3 "an agent's test" deck luna doctor --channel
 refused 1 "an agent reads the secret" as luna cat /etc/opsdeck/chat
-refused 1 "an unknown certificate" deck max server notify test phone
+refused 1 "an unknown certificate" deck max doctor --channel=phone
 holds "$said" certificate "the reason"
 on bastion sh -c 'cat /etc/ntfy/lab.crt >>/etc/ssl/certs/ca-certificates.crt'
-deck max server notify test || fail "notify test"
+deck max doctor --channel || fail "the test messages"
 on bastion systemctl stop trace
 all_get 1 "test message"
 
@@ -133,7 +133,7 @@ refused 75 "mail without a server" on bastion sh -c "echo '{\"title\": \"x\"}' |
 
 say "a token that ntfy refuses is reported"
 on bastion ntfy token remove max "$access" 2>/dev/null
-refused 1 "the test" deck max server notify test phone
+refused 1 "the test" deck max doctor --channel=phone
 until_true 30 "the report" on bastion grep -q 'channel phone failed' $web/discord
 holds "$(deck vera status)" 'channel phone: HTTP 401' "a viewer's status"
 

@@ -76,9 +76,8 @@ channels:
   hook: {kind: json, secret: $tmp/json}
 heartbeat: $tmp/ping
 END
-is "$("$opsdeck" server notify test)" "phone: delivered
-hook: delivered"
-refused 4 "no channel pigeon" "$opsdeck" server notify test pigeon
+is "$("$opsdeck" doctor --channel | grep -c '^ok .* delivered')" 2
+refused 4 "no channel pigeon" "$opsdeck" doctor --channel=pigeon
 
 step="a sweep is followed by a ping"
 "$opsdeck" sweep >/dev/null
@@ -88,7 +87,7 @@ step="a channel that refuses is shown"
 : >"$web/json"
 answers json "429 1.5" "429 0.5"
 answers ntfy 404
-refused 1 "HTTP 404" "$opsdeck" server notify test phone --json
+refused 1 "HTTP 404" "$opsdeck" doctor --channel=phone --json
 has "$("$opsdeck" status)" "! channel phone: HTTP 404"
 ln -s "$src/themes" "$tmp/data/themes"
 echo "save-screen $tmp/screen" >"$tmp/script"
@@ -106,7 +105,7 @@ git log -p --all >>"$tmp/shown"
 is "$(grep -rls $token "$tmp/shown" "$tmp/state" "$tmp/ops")" ""
 
 step="the other channel hears of it, in order after a 429"
-"$opsdeck" server notify test phone >/dev/null
+"$opsdeck" doctor --channel=phone >/dev/null
 lacks "$("$opsdeck" status)" "! channel"
 wait_for grep -q "works again" "$web/json"
 has "$(head -n 1 "$web/json")" "channel phone failed"

@@ -17,7 +17,7 @@ step="commands and options"
 is "$(offers swe)" sweep
 is "$(offers --read-only che)" check
 is "$(offers check l)" "list lint"
-is "$(offers server notify '')" "test explain"
+is "$(offers server notify '')" explain
 is "$(offers work)" ""
 is "$(offers sweep --fa)" --fail-on
 is "$(offers status --fa)" ""

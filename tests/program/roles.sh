@@ -78,12 +78,13 @@ step="only operators run checks that are not accepted"
 mkdir -p ops/checks/evil
 refused 3 "only operators may run checks that are not accepted" as $luna check run "$host" evil --worktree
 
-step="only operators see the server's log"
+step="only operators see the server's log, and test its keys"
 has "$(as $max -v sweep 2>&1)" "request sweep from"
 for who in $vera $luna; do
 	said=$(as "$who" -v host rights "$host" 2>&1)
 	has "$said" "that is for operators"
 	lacks "$said" "request rights from"
+	refused 3 "that is for operators" as "$who" doctor "$host"
 done
 
 step="without a role nothing is answered, and a viewer only looks"

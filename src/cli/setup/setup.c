@@ -246,7 +246,7 @@ static bool channel_works(const struct setup *s)
 	strs_add(&argv, logins.v[0]);
 	strs_add(&argv, "--");
 	strs_add(&argv, s->self);
-	strs_split(&argv, "server notify test --config", ' ');
+	strs_split(&argv, "doctor --channel --config", ' ');
 	strs_add(&argv, s->serve_yml);
 	out_printf("Sending a test message ...\n");
 	fflush(stdout);
@@ -350,8 +350,7 @@ static void tell_tests(const struct setup *s, bool tested)
 		out_printf(
 			"! Nobody will be told of problems: run setup again to give a channel.\n");
 	else if (!tested)
-		out_printf("To try the channels under the server's account: opsdeck server notify "
-			   "test\n");
+		out_printf("To try the channels under the server's account: opsdeck doctor\n");
 	if (!s->old_remote)
 		return;
 	out_printf("The account " SETUP_SERVER " now pushes to %s, and needs write access.\n",

@@ -30,13 +30,27 @@ bool gate_is_in_home(const struct host *h)
 	return h->sudo == SUDO_NONE && !str_eq(h->user[IDENTITY_READ], "root");
 }
 
-static void add_gate_files(
-	struct strmap *out, const struct catalogue *c, const struct host *h, const char *directory)
+static const char *gate_directory(const struct host *h)
 {
+	return gate_is_in_home(h) ? GATE_HOME_DIR : RUNNER_DIR;
+}
+
+bool gate_has_runner(const struct host *h)
+{
+	return host_has_runner(h) && !host_is_own_account(h);
+}
+
+void gate_files(struct strmap *out, const struct catalogue *c, const struct host *h)
+{
+	const char *directory = gate_directory(h);
 	CLEANUP_FREE char *list = gate_list(c, h, false), *root_list = gate_list(c, h, true);
 	CLEANUP_FREE char *program = xasprintf("#!/bin/sh\nlib=%s\n%s", directory, gate);
 	CLEANUP_FREE char *login = xasprintf("#!/bin/sh\nlib=%s\n%s", directory, gate_login);
 
+	if (!gate_is_in_home(h))
+		runner_helpers(out);
+	if (gate_has_runner(h))
+		runner_files(out, c, h);
 	strmap_set(out, path_base(GATE_LIST), list);
 	strmap_set(out, path_base(GATE_ROOT_LIST), root_list);
 	strmap_set(out, path_base(GATE), program);
@@ -76,22 +90,17 @@ static void admit_logins(struct buf *out, const struct host *h, const struct str
 
 void gate_installer(struct buf *out, const struct catalogue *c, const struct host *h)
 {
-	const char *directory = gate_is_in_home(h) ? GATE_HOME_DIR : RUNNER_DIR;
 	CLEANUP(strmap_finish) struct strmap files = {0};
 	char test[SHA256_HEX];
 
-	buf_addf(out, "(\nlib=%s\n%s\n", directory, functions);
-	if (gate_is_in_home(h)) {
+	buf_addf(out, "(\nlib=%s\n%s\n", gate_directory(h), functions);
+	if (gate_is_in_home(h))
 		buf_adds(out, "make_home_directory\n");
-	} else {
+	else
 		buf_adds(out, "make_root_directory \"$lib\"\nmake_check_account\n");
-		runner_helpers(&files);
-	}
-	if (host_has_runner(h) && !host_is_own_account(h)) {
+	if (gate_has_runner(h))
 		buf_adds(out, "prepare_runner " RUNNER_TOOLS "\n");
-		runner_files(&files, c, h);
-	}
-	add_gate_files(&files, c, h, directory);
+	gate_files(&files, c, h);
 	put_files(out, &files);
 	sha256_hex(test, GATE_TEST_ENTRY, strlen(GATE_TEST_ENTRY));
 	buf_addf(out, "test_gate %s\n", test);

@@ -6,6 +6,10 @@
 
 /* True if the host's login has no way to root, so that its gate goes into GATE_HOME_DIR. */
 bool gate_is_in_home(const struct host *h);
+/* True if the runner is installed with the gate, so that the apply key is used. */
+bool gate_has_runner(const struct host *h);
+/* Add all files that are installed in the gate's directory: each relative path with its text. */
+void gate_files(struct strmap *out, const struct catalogue *c, const struct host *h);
 
 /*
  * Append one shell command, to be run on the host once its logins exist: as root, or as the login

@@ -226,6 +226,8 @@ static void block(struct session *s)
 
 static void connect_failed(struct session *s, const struct err *why)
 {
+	bool refused = s->login ? login_refused(s->login) : s->dial->fault == FAULT_REFUSED;
+
 	s->last_error = *why;
 	log_login(s, why->msg);
 	if (dial_wants_client(s->dial)) {
@@ -236,11 +238,13 @@ static void connect_failed(struct session *s, const struct err *why)
 	}
 	if (retry_later(s))
 		return;
-	if (s->login ? login_refused(s->login) : s->dial->fault == FAULT_REFUSED)
+	if (refused)
 		block(s);
 	disconnect(s, false);
-	while (s->runs)
+	while (s->runs) {
+		s->runs->result.login_refused = refused;
 		run_fail(s, s->runs, why);
+	}
 }
 
 /* Drop a session that is dead: reconnect and retry the run once, or fail it if it may have begun.

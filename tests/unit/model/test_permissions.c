@@ -47,6 +47,7 @@ static const struct {
 	{"notify-explain", true, true, true},
 	{"notify-test", false, false, true},
 	{"follow-log", false, false, true},
+	{"doctor", false, false, true},
 	{"stop", false, false, true},
 	{"sweep", false, true, true},
 	{"ack", false, false, true},

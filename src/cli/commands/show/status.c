@@ -151,8 +151,7 @@ static void print_head(const struct snapshot *s)
 	if (s->channel_error)
 		out_printf("! %s\n", s->channel_error);
 	if (s->no_channel)
-		out_printf("! no channel: nobody is told of problems; see `opsdeck server notify "
-			   "test`\n");
+		out_printf("! no channel: nobody is told of problems; see `opsdeck doctor`\n");
 	if (s->on_demand)
 		out_printf("! watching ends with the cockpit; `sudo opsdeck setup` makes it "
 			   "permanent\n");

@@ -116,7 +116,7 @@ static int report(const struct sender *s, struct err *e)
 
 	if (refused)
 		m.text = xasprintf("%s\nIts messages are kept. After the repair, run: opsdeck "
-				   "server notify test %s\n",
+				   "doctor --channel=%s\n",
 			s->status.error, name);
 	*ARR_ADD(m.subjects, m.subject_count, m.subject_cap) =
 		(struct message_subject){.host = xstrdup("(channel)"),

@@ -241,6 +241,7 @@ static const struct {
 	{"notify-test", "o", true},
 	{"info", "vao", false},
 	{"follow-log", "o", false},
+	{"doctor", "o", true},
 	{"stop", "o", true},
 };
 
