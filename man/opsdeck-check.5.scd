@@ -83,9 +83,8 @@ ok: '"enough file handles left"'  # 4. the summary if no rule fired
 
 *detect*
 	How *opsdeck host enrol* finds out that a host needs the check. If one of the
-	*paths* exists, it proposes the first tag of *applies*. *params* maps a param to a
-	command, with *argv* and *read*, and a jq *value* that gives a word, a number, or
-	a list of at most 64. For *script*, see FINDING PARAMS.
+	*paths* exists, it proposes the first tag of *applies*. For *script*, see FINDING
+	PARAMS. It replaces *params*, which is ignored here.
 
 *params*, *commands*, *logs*
 	See the sections below.

@@ -6,13 +6,7 @@ system: Btrfs
 list: 2
 applies: {tags: [btrfs]}
 every: 5m
-detect:
-  paths: [/usr/bin/btrfs]
-  params:
-    btrfs:
-      argv: [/usr/bin/findmnt, -nr, -t, btrfs, -o, "SOURCE,TARGET"]
-      read: lines
-      value: '[.[] | split(" ") | {d: (.[0] | split("[")[0]), m: .[1]}] | group_by(.d) | map(min_by(.m | length) | .m)'
+detect: {paths: [/usr/bin/btrfs], script: detect.sh}
 params:
   btrfs: {type: list, required: true, help: the mount points to watch}
   btrfs_warn: {type: number, unit: percent, default: 85, help: warn when a file system is this full}

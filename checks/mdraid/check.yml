@@ -6,13 +6,7 @@ system: mdadm
 list: 2
 applies: {tags: [mdraid]}
 every: 2m
-detect:
-  paths: [/proc/mdstat]
-  params:
-    md_arrays:
-      argv: [/usr/bin/cat, /proc/mdstat]
-      read: lines
-      value: '[.[] | select(startswith("md") and contains(" : ")) | split(" ")[0]]'
+detect: {paths: [/proc/mdstat], script: detect.sh}
 params:
   md_arrays: {type: list, help: "arrays that must exist, such as md0; mdadm is asked about each"}
 commands:

@@ -6,13 +6,7 @@ system: nvme-cli
 list: 2
 applies: {tags: [nvme]}
 every: 30m
-detect:
-  paths: [/usr/sbin/nvme]
-  params:
-    nvme:
-      argv: [/usr/bin/ls, /sys/class/nvme]
-      read: lines
-      value: '[.[] | "/dev/" + .]'
+detect: {paths: [/usr/sbin/nvme], script: detect.sh}
 params:
   nvme:
     type: list

@@ -7,14 +7,7 @@ system: smartmontools
 list: 2
 applies: {tags: [smart]}
 every: 30m
-detect:
-  paths: [/usr/sbin/smartctl]
-  params:
-    disks:
-      argv: [/usr/sbin/smartctl, --scan]
-      read: lines
-      value: >
-        [.[] | split(" ")[0] | select(startswith("/dev/") and (startswith("/dev/bus") | not))] | unique
+detect: {paths: [/usr/sbin/smartctl], script: detect.sh}
 params:
   disks:
     type: list

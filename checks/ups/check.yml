@@ -6,10 +6,7 @@ system: Network UPS Tools
 list: 2
 applies: {tags: [ups]}
 every: 60s
-detect:
-  paths: [/usr/bin/upsc]
-  params:
-    ups: {argv: [/usr/bin/upsc, -l], read: lines, value: '[.[] | select(contains(" ") | not)]'}
+detect: {paths: [/usr/bin/upsc], script: detect.sh}
 params:
   ups: {type: list, required: true, help: "names as upsc takes them, such as rack or rack@nas.home.example"}
   ups_charge: {type: number, unit: percent, default: 30, help: the lowest acceptable charge of the battery}

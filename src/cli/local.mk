@@ -94,9 +94,7 @@ libcore_a_SOURCES += \
 	src/cli/enrol/summary.c \
 	src/cli/enrol/survey.c \
 	src/cli/import/ansible.c src/cli/import/ansible.h \
-	src/cli/import/detect.c src/cli/import/detect.h \
 	src/cli/import/hosts.c src/cli/import/hosts.h \
-	src/cli/import/scan.c src/cli/import/scan.h \
 	src/cli/import/scan_plan.c src/cli/import/scan_plan.h \
 	src/cli/import/sshconfig.c src/cli/import/sshconfig.h \
 	src/cli/init/ansible.c src/cli/init/ansible.h \

@@ -3,6 +3,22 @@
 # that of the enrolment's login.
 end=$(($(date +%s) + 80))
 
+# find_paths PATH...: report those that exist.
+# shellcheck disable=SC3043 # dash and BusyBox ash have local
+find_paths() {
+	local path unmerged
+	for path; do
+		# A system without a merged /usr has some programs in /bin and /sbin.
+		case $path in
+		/usr/bin/* | /usr/sbin/*) unmerged=${path#/usr} ;;
+		*) unmerged=$path ;;
+		esac
+		if [ -e "$path" ] || [ -e "$unmerged" ]; then
+			printf 'opsdeck:path %s\n' "$path"
+		fi
+	done
+}
+
 # run CHECK SCRIPT
 run() {
 	echo "opsdeck:check $1"

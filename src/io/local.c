@@ -113,14 +113,10 @@ static struct transport_run *start(
 	l->runs = r;
 	r->label = transport_log_start(l->config.log, spec);
 	r->started_ms = clock_mono(loop_clock(l->config.loop));
-	if (l->config.launch)
-		l->config.launch(l->config.arg, spec, &argv, &input);
-	else
-		shell_argv(&argv, &input, spec->to_gate ? NULL : l->config.account, spec);
+	shell_argv(&argv, &input, spec->to_gate ? NULL : l->config.account, spec);
 	buf_add(&input, spec->input, spec->input_len);
 
 	const struct child_spec child = {.argv = (const char *const *)argv.v,
-		.env = l->config.launch ? (const char *const *)environ : NULL,
 		.input = input.data,
 		.input_len = input.len,
 		.out_max = spec->out_max,

@@ -17,11 +17,6 @@ struct local_config {
 	const char *account;
 	/* Run nothing and fail each run with this message. Not copied; may be NULL. */
 	const char *refusal;
-	/* If set, it chooses the program that runs a script, and that program's input. The program
-	 * gets our own environment. */
-	void (*launch)(
-		void *arg, const struct transport_spec *spec, struct strs *argv, struct buf *input);
-	void *arg;
 };
 
 struct transport *local_transport_new(const struct local_config *config);

@@ -25,22 +25,20 @@ params: {things: {type: list, required: true, help: what is here}}
 applies: {tags: [here]}
 detect:
   paths: [$tmp/absent, $tmp/things]
-  params:
-    things: {argv: [/bin/cat, $tmp/things/list], read: lines, value: '.[0] | words'}
-    wrong: {argv: [/bin/cat, $tmp/things/none], read: lines, value: .}
-    odd: {argv: [/bin/cat, $tmp/things/list], read: lines, value: '["-rf"]'}
+  script: detect.sh
 commands:
   a: {argv: [/bin/echo, "{each}"], each: things, read: lines}
 facts: '{}'
 rules: [{when: 'false', state: warn, say: '""'}]
 ok: '"fine"'
 END
+echo 'item things one; item things two; item odd -rf' >data/checks/here/detect.sh
 check needs <<END
 title: Needs
 about: It needs a param.
 params: {place: {type: text, required: true, help: the file to read}}
 applies: {tags: [needs]}
-detect: {paths: [$tmp/things]}
+detect: {paths: [$tmp/things], params: {place: {argv: [/bin/pwd], read: lines, value: first}}} # an older check
 commands:
   a: {argv: [/bin/cat, "{place}"], sudo: true, read: lines}
 facts: '{}'
@@ -77,6 +75,9 @@ chmod 600 sshd/ssh_config
 "$opsdeck" init ops >/dev/null
 cd ops
 
+step='the older way to find params'
+has "$("$opsdeck" check lint --dir ../data/checks needs 2>&1 || true)" 'params under detect is ignored'
+
 step='without a yes'
 refused 2 'usage: opsdeck host enrol' enrol
 refused 3 --read-only enrol h000 --read-only
@@ -87,7 +88,6 @@ is "$(git status --short; git rev-list --count HEAD)" 1
 step='hosts that fail stop no other'
 refused 1 'h000: enrolled, 2 ok' enrol h001 off h002 h000 --yes
 has "$said" 'needs: the param place is not set: the file to read'
-has "$said" 'here: the param wrong is not set: its command failed, with status 1: '
 has "$said" 'here: the param odd is not set: a text in it is empty, too long or begins like an option'
 has "$said" 'h001: failed: its host key is unknown'
 has "$said" "$(ssh-keygen -lf ../sshd/h001/key.pub | cut -d' ' -f2)"

@@ -224,7 +224,6 @@ static void program_params(struct lint *l, struct strs *used, const char *before
 static void lint_params(struct lint *l)
 {
 	const struct doc *declared = doc_get(l->body, "params");
-	const struct doc *detected = doc_get(doc_get(l->body, "detect"), "params");
 	CLEANUP(strs_finish) struct strs used = {0};
 
 	command_params(l, &used, &l->check);
@@ -235,8 +234,9 @@ static void lint_params(struct lint *l)
 	for (size_t i = 0; i < doc_len(declared); i++)
 		if (!strs_has(&used, doc_key(declared, i)))
 			fault(l, "the param %s is declared but not used", doc_key(declared, i));
-	for (size_t i = 0; i < doc_len(detected); i++)
-		strs_add(&used, doc_key(detected, i));
+	if (doc_get(doc_get(l->body, "detect"), "params"))
+		fault(l, "params under detect is ignored: use a script, as FINDING PARAMS in "
+			 "opsdeck-check(5) describes");
 	strs_sort(&used);
 	for (size_t i = 0; i < used.n; i++)
 		if (!doc_get(declared, used.v[i]) && (!i || !str_eq(used.v[i - 1], used.v[i])))

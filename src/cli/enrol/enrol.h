@@ -28,7 +28,6 @@ struct enrol_options {
 	const char *worktree; /* the operator's clone of the ops repo; NULL if there is none */
 	const char *state;    /* the server's state folder */
 	bool system;	      /* the server is opsdeck.service, with an account of its own */
-	const char *self;     /* path of the running program */
 };
 
 /*

@@ -42,8 +42,8 @@ void enrol_finish(struct enrol *en)
 		CLEANUP_FREE struct enrol_host *h = en->hosts[i];
 
 		free(h->name);
-		strs_finish(&h->scan.paths);
-		doc_free(h->scan.checks);
+		strs_finish(&h->found_paths);
+		doc_free(h->found_params);
 		doc_free(h->route);
 		doc_free(h->changes);
 		doc_free(h->repositories);

@@ -2,8 +2,6 @@
 
 #include <stdlib.h>
 
-#include "base/clock.h"
-#include "base/event/loop.h"
 #include "base/mem.h"
 #include "base/codec/yaml.h"
 #include "cli/enrol/enrol.h"
@@ -13,7 +11,6 @@
 #include "config/fleet/settings.h"
 #include "config/sudo/sudoers.h"
 #include "cli/import/scan_plan.h"
-#include "io/local.h"
 #include "cli/setup/accounts.h"
 
 #define HISTORY_MAX 10000 /* commits */
@@ -21,47 +18,13 @@
 
 /* ---- what the hosts run ---- */
 
-static void launch(
-	void *arg, const struct transport_spec *spec, struct strs *argv, struct buf *input)
-{
-	const struct enrol_host *h;
-
-	for (size_t i = 0; (h = enrol_next(arg, &i));)
-		if (h->host == spec->host)
-			own_ssh_command(argv, input, h->machine, OWN_SSH_BATCH, spec->script);
-}
-
-static int scan(struct enrol *en, struct err *e)
-{
-	struct scan_spec spec = {.loop = loop_new(clock_system()),
-		.catalogue = en->clone.accepted->catalogue,
-		.self = en->options->self,
-		.hosts = xcalloc(en->host_count + 1, sizeof *spec.hosts)};
-	struct enrol_host *h;
-	int rc;
-
-	spec.transport = local_transport_new(
-		&(struct local_config){.loop = spec.loop, .launch = launch, .arg = en});
-	for (size_t i = 0; (h = enrol_next(en, &i));) {
-		h->scan.host = h->host;
-		spec.hosts[spec.host_count++] = &h->scan;
-	}
-	rc = scan_hosts(&spec, e);
-	for (size_t i = 0; (h = enrol_next(en, &i));)
-		h->error = h->scan.error;
-	spec.transport->ops->free(spec.transport);
-	loop_free(spec.loop);
-	free(spec.hosts);
-	return rc;
-}
-
 /* A list that is set stays as it is, since the operator may have taken entries out of it. */
 static void note_unlisted(struct enrol_host *h, const char *check, const struct doc *answers)
 {
 	CLEANUP(doc_freep) struct doc *set = check_host_params(h->host);
 
 	for (size_t i = 0; i < doc_len(answers); i++) {
-		const struct doc *found = doc_get(doc_value(answers, i), "value"),
+		const struct doc *found = doc_value(answers, i),
 				 *list = doc_get(set, doc_key(answers, i));
 
 		for (size_t k = 0; doc_kind(list) == DOC_LIST && k < doc_len(found); k++) {
@@ -79,7 +42,7 @@ static void note_gaps(struct enrol_host *h, const struct catalogue *all, const s
 {
 	for (const struct check *c = all->checks; c && c < all->checks + all->check_count; c++)
 		if (c->detect_script && check_is_chosen(c, h->host))
-			note_unlisted(h, c->name, doc_get(h->scan.checks, c->name));
+			note_unlisted(h, c->name, doc_get(h->found_params, c->name));
 	for (const struct scan_tag *t = p->tags; t && t < p->tags + p->tag_count; t++)
 		if (t->verdict == SCAN_NEEDS && t->why && !strs_has(&h->explained, t->checks.v[0]))
 			strs_addf(&h->gaps, "%s: %s", t->checks.v[0], t->why);
@@ -151,8 +114,8 @@ static void plan_checks(const struct enrol *en, struct enrol_host *h)
 	CLEANUP(strs_finish) struct strs tags = {0}, off = {0};
 	struct scan_plan p;
 
-	doc_set_strs(answer, "paths", &h->scan.paths);
-	doc_set(answer, "checks", doc_copy(h->scan.checks));
+	doc_set_strs(answer, "paths", &h->found_paths);
+	doc_set(answer, "checks", doc_copy(h->found_params));
 	scan_plan_make(&p, en->clone.accepted->catalogue, h->host, answer, &h->former_tags);
 	host_check_tags(&tags, h->host);
 	strs_copy(&tags, &p.add_tags);
@@ -255,7 +218,7 @@ static void plan_found(const struct enrol *en, struct enrol_host *h)
 
 	sudoers_paths(&paths, en->clone.accepted->catalogue, h->host);
 	for (size_t i = 0; i < paths.n; i++)
-		if (strs_has(&h->scan.paths, paths.v[i]))
+		if (strs_has(&h->found_paths, paths.v[i]))
 			doc_push_str(found, paths.v[i]);
 	doc_set(h->changes, "found", found);
 }
@@ -265,7 +228,7 @@ int enrol_plan(struct enrol *en, struct err *e)
 	struct enrol_host *h;
 	CLEANUP(doc_freep) struct doc *top = NULL;
 
-	if (scan(en, e) || find_former_tags(en, e) ||
+	if (find_former_tags(en, e) ||
 		yaml_read(&top, buf_str(&en->work_text), en->work_text.len, "fleet.yml", e))
 		return -1;
 	for (size_t i = 0; (h = enrol_next(en, &i));) {

@@ -17,7 +17,6 @@
 #include "cli/enrol/own_ssh.h"
 #include "cli/enrol/own_sudo.h"
 #include "config/estate.h"
-#include "cli/import/scan.h"
 
 #define JUMP_ACCOUNT "opsdeck-jump" /* forwards connections where the server's login is root */
 #define CLUSTER_KEYS "/etc/pve/priv/authorized_keys" /* root's, on all nodes of a cluster */
@@ -27,18 +26,19 @@ struct enrol_options;
 
 struct enrol_host {
 	char *name;
-	bool implied;		 /* not asked for: others are behind it */
-	struct machine *machine; /* NULL for this machine */
-	const char *login;	 /* the operator's login on the host */
-	struct strs has;	 /* what login.sh has found, such as "sudo" or "dropbear" */
-	struct strs barred;	 /* opsdeck's accounts that sshd would keep out */
-	struct strs cluster;	 /* the name of its Proxmox cluster, if any */
-	struct strs lacks;	 /* programs that the runner needs */
-	struct strs found_watch; /* files and folders that could be watched */
-	struct strs hints;	 /* "CHECK WORDS": what to try from the bastion */
-	struct strs found_lines; /* for a new boundary: what could be allowed there */
-	char *boundary;		 /* the text that it will have; NULL if it gets no runner */
-	struct scan_host scan;
+	bool implied;		  /* not asked for: others are behind it */
+	struct machine *machine;  /* NULL for this machine */
+	const char *login;	  /* the operator's login on the host */
+	struct strs has;	  /* what login.sh has found, such as "sudo" or "dropbear" */
+	struct strs barred;	  /* opsdeck's accounts that sshd would keep out */
+	struct strs cluster;	  /* the name of its Proxmox cluster, if any */
+	struct strs lacks;	  /* programs that the runner needs */
+	struct strs found_watch;  /* files and folders that could be watched */
+	struct strs hints;	  /* "CHECK WORDS": what to try from the bastion */
+	struct strs found_lines;  /* for a new boundary: what could be allowed there */
+	char *boundary;		  /* the text that it will have; NULL if it gets no runner */
+	struct strs found_paths;  /* those that the checks look for, and that exist */
+	struct doc *found_params; /* {CHECK: {PARAM: VALUE}}; untrusted */
 	/* For each backup program that is installed, a list of suggested entries; or NULL. */
 	struct doc *repositories;
 	struct doc *route;	 /* the changes to fleet.yml that lead to the host */
@@ -95,7 +95,7 @@ void enrol_take_lines(struct strs *out, const struct buf *text, const char *pref
  */
 int enrol_give_keys(struct enrol *en, bool new_hosts, struct err *e) WARN_UNUSED;
 
-/* survey.c: add what the scripts of the checks find to the host's scan. */
+/* survey.c: look for the paths of the checks on the host, and run their scripts. */
 void enrol_survey(struct enrol *en, struct enrol_host *h, bool sudo);
 /* declare.c: ask for the host's backup repositories, and add them and their tags to its changes.
  * With --yes, or without a terminal, it declares none. */

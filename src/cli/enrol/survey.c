@@ -1,4 +1,4 @@
-/* Runs the scripts under `detect` of the checks, which find their params on a host. */
+/* Finds out what a host runs, from the paths and scripts under `detect` of the checks. */
 #include "config.h"
 
 #include <stdlib.h>
@@ -9,6 +9,8 @@
 #include "cli/console/console.h"
 #include "cli/enrol/enrol.h"
 #include "cli/enrol/steps.h"
+#include "cli/import/scan_plan.h"
+#include "config/sudo/sudoers.h"
 
 #define PREFIX "opsdeck:"
 #define LINES_MAX 1000 /* of one host */
@@ -111,15 +113,14 @@ static void set_answer(
 	struct doc *checks, const char *check, const char *param, struct doc *value, bool append)
 {
 	struct doc *all = doc_get(checks, check) ? doc_copy(doc_get(checks, check)) : doc_new_map();
-	const struct doc *old = doc_get(doc_get(all, param), "value");
-	struct doc *answer = doc_new_map(), *list = NULL;
+	const struct doc *old = doc_get(all, param);
+	struct doc *list = NULL;
 
 	if (append) {
 		list = doc_kind(old) == DOC_LIST ? doc_copy(old) : doc_new_list();
 		doc_push(list, value);
 	}
-	doc_set(answer, "value", append ? list : value);
-	doc_set(all, param, answer);
+	doc_set(all, param, append ? list : value);
 	doc_set(checks, check, all);
 }
 
@@ -129,7 +130,7 @@ static void take_note(struct enrol_host *h, const struct check *c, const char *l
 	CLEANUP_FREE char *gap = NULL;
 
 	if (!str_starts(line, "note ") ||
-		(check_is_chosen(c, h->host) && !doc_get(h->scan.checks, c->name)))
+		(check_is_chosen(c, h->host) && !doc_get(h->found_params, c->name)))
 		return;
 	gap = xasprintf("%s: %.*s", c->name, NOTE_MAX, line + strlen("note "));
 	if (!strs_has(&h->gaps, gap))
@@ -169,9 +170,9 @@ static void take_value(struct enrol_host *h, const struct check *c, const char *
 		if (!strs_has(&h->hints, line + strlen("hint ")))
 			strs_add(&h->hints, line + strlen("hint "));
 	} else if (words.n == 3 && str_eq(words.v[0], "param")) {
-		set_answer(h->scan.checks, c->name, words.v[1], make_value(words.v[2]), false);
+		set_answer(h->found_params, c->name, words.v[1], make_value(words.v[2]), false);
 	} else if (words.n > 2 && str_eq(words.v[0], "item")) {
-		set_answer(h->scan.checks, c->name, words.v[1],
+		set_answer(h->found_params, c->name, words.v[1],
 			words.n == 3 ? doc_new_str(words.v[2]) : make_map("name", words.v + 2),
 			true);
 	} else if (words.n && str_eq(words.v[0], "repository") &&
@@ -196,11 +197,41 @@ static void take_output(struct enrol_host *h, const struct catalogue *all, const
 			take_line(h, c, lines.v[i] + strlen(PREFIX));
 }
 
+static void list_wanted_paths(struct strs *out, const struct catalogue *all)
+{
+	sudoers_paths(out, all, NULL);
+	for (const struct check *c = all->checks; c && c < all->checks + all->check_count; c++) {
+		strs_copy(out, &c->detect_paths);
+		for (size_t i = 0; c->detect_paths.n && i < c->command_count; i++)
+			if (detect_program(&c->commands[i]))
+				strs_add_once(out, detect_program(&c->commands[i]));
+	}
+}
+
+static void find_paths(struct enrol *en, struct enrol_host *h)
+{
+	CLEANUP(strs_finish) struct strs wanted = {0}, reported = {0};
+	CLEANUP(buf_finish) struct buf script = {0}, output = {0};
+
+	list_wanted_paths(&wanted, en->clone.accepted->catalogue);
+	buf_addf(&script, "%sfind_paths ", runner);
+	shell_quote_argv(&script, &wanted);
+	if (enrol_run_script(en, h, buf_str(&script), false, &output))
+		return;
+	/* The host's answer is untrusted, so take only the paths that were asked for. */
+	enrol_take_lines(&reported, &output, PREFIX "path ");
+	for (size_t i = 0; i < wanted.n; i++)
+		if (strs_has(&reported, wanted.v[i]))
+			strs_add(&h->found_paths, wanted.v[i]);
+}
+
 void enrol_survey(struct enrol *en, struct enrol_host *h, bool sudo)
 {
 	const struct catalogue *all = en->clone.accepted->catalogue;
 	bool is_root = str_eq(h->login, "root");
 
+	h->found_params = doc_new_map();
+	find_paths(en, h);
 	/* Without a terminal and --yes, nothing will be installed. */
 	sudo = sudo && (console_is_terminal() || en->options->assume_yes);
 	for (enum place place = AS_ROOT; place <= ON_BASTION && !h->error.code; place++) {

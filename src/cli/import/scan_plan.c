@@ -6,16 +6,18 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/file.h"
 #include "base/mem.h"
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "config/check/argv.h"
 #include "config/check/params.h"
 #include "config/gate/gate.h"
-#include "cli/import/detect.h"
 
 #define BASE_TAG "linux" /* added even to a small system, on which few of its checks can run */
-#define ABOUT_MAX 240
+#define ITEMS_MAX 64
+#define KEYS_MAX 16
+#define WORD_MAX 200
 
 struct planner {
 	const struct catalogue *c;
@@ -81,7 +83,7 @@ static void plan_with(struct planner *t, const char *extra)
 	t->planned.params = buf_take(&text);
 }
 
-/* The host's answer for each parameter: {value: X} or {why: TEXT}. */
+/* What the check's script has found: {PARAM: VALUE}. */
 static const struct doc *answers_for(const struct planner *t, const struct check *c)
 {
 	return doc_get(doc_get(t->answer, "checks"), c->name);
@@ -120,6 +122,15 @@ static const char *existing_path(const struct planner *t, const struct check *c)
 		if (strs_has(&t->paths, c->detect_paths.v[i]))
 			return c->detect_paths.v[i];
 	return was_surveyed(t, c) ? "" : NULL;
+}
+
+const char *detect_program(const struct check_command *cmd)
+{
+	bool needed = !cmd->optional && !cmd->present && !cmd->script && cmd->argv.n;
+
+	/* The enrolment itself installs the helpers. */
+	needed = needed && !str_starts(cmd->argv.v[0], HELPER_PREFIX);
+	return needed && !strchr(cmd->argv.v[0], '{') ? cmd->argv.v[0] : NULL;
 }
 
 /* A program that the check needs and the host lacks; or NULL. */
@@ -167,6 +178,62 @@ static void count_tags(struct planner *t)
 
 /* ---- parameters ---- */
 
+static bool word_ok(const struct doc *d, const char **why)
+{
+	const char *s = doc_str(d);
+	size_t n = doc_str_len(d);
+
+	if (doc_kind(d) == DOC_INT || doc_kind(d) == DOC_BOOL)
+		return true;
+	*why = "it holds something other than words and numbers";
+	if (!s)
+		return false;
+	*why = "a text in it is empty, too long or begins like an option";
+	if (!n || n > WORD_MAX || strlen(s) != n || *s == '-')
+		return false;
+	*why = "it holds characters that are not plain ASCII";
+	for (size_t i = 0; i < n; i++)
+		if (s[i] < ' ' || s[i] > '~')
+			return false;
+	return true;
+}
+
+static bool item_ok(const struct doc *d, const char **why)
+{
+	if (doc_kind(d) != DOC_MAP)
+		return word_ok(d, why);
+	*why = "a map in it has too many keys, or an invalid one";
+	if (!doc_len(d) || doc_len(d) > KEYS_MAX)
+		return false;
+	for (size_t i = 0; i < doc_len(d); i++)
+		if (!name_is_valid(doc_key(d, i)))
+			return false;
+	for (size_t i = 0; i < doc_len(d); i++)
+		if (!word_ok(doc_value(d, i), why))
+			return false;
+	return true;
+}
+
+/* True if a value that a host sent may go into fleet.yml: a word, a number, or a short list of them
+ * or of flat maps. Otherwise *why explains. */
+static bool detect_value_ok(const struct doc *value, const char **why)
+{
+	bool is_list = doc_kind(value) == DOC_LIST;
+
+	*why = "it found nothing";
+	if (doc_kind(value) == DOC_NULL || (is_list && !doc_len(value)))
+		return false;
+	*why = "it found more than 64";
+	if (is_list && doc_len(value) > ITEMS_MAX)
+		return false;
+	if (!is_list)
+		return word_ok(value, why);
+	for (size_t i = 0; i < doc_len(value); i++)
+		if (!item_ok(doc_at(value, i), why))
+			return false;
+	return true;
+}
+
 /* A value of the wrong type would make the whole fleet.yml invalid. And a check on a host may not
  * choose what the bastion connects to. */
 static bool may_propose(const struct planner *t, const struct check *from, const char *param,
@@ -193,7 +260,7 @@ static bool may_propose(const struct planner *t, const struct check *from, const
 
 static void propose_param(struct planner *t, const struct check *c, const char *param)
 {
-	const struct doc *value = doc_get(doc_get(answers_for(t, c), param), "value");
+	const struct doc *value = doc_get(answers_for(t, c), param);
 	CLEANUP(doc_freep) struct doc *set = check_host_params(t->h);
 	const char *why;
 	CLEANUP(strs_finish) struct strs lines = {0};
@@ -322,13 +389,12 @@ static void add_gap(struct planner *t, const struct check *c, const char *param)
 	struct scan_gap *g;
 	const char *why = NULL;
 
-	if (answer && !(why = doc_get_str(answer, "why", NULL)) &&
-		detect_value_ok(doc_get(answer, "value"), &why))
+	if (answer && detect_value_ok(answer, &why))
 		why = "what it found has special characters";
 	g = ARR_ADD(t->p->gaps, t->p->gap_count, t->p->gap_cap);
 	*g = (struct scan_gap){.check = xstrdup(c->name),
 		.param = xstrdup(param),
-		.why = why ? xasprintf("%.*s", ABOUT_MAX, why) : NULL,
+		.why = xstrdup(why),
 		.about = xstrdup(doc_get_str(doc_get(declared, param), "help", NULL))};
 }
 

@@ -34,7 +34,7 @@ struct scan_tag {
 /* A parameter that the user has to fill in. */
 struct scan_gap {
 	char *check, *param;
-	char *why;   /* why the scan did not find it; NULL if no command can */
+	char *why;   /* why the value that was found is unusable; or NULL */
 	char *about; /* the help of its declaration, or NULL */
 };
 
@@ -48,8 +48,11 @@ struct scan_plan {
 	struct doc *add_params;	 /* a map */
 };
 
-/* `answer` is {paths, checks}, as scan_hosts returns it. The tags in `former`, which the host has
- * had before, are not added again. The caller finishes *out. */
+/* The program without which the command makes its check unknown; borrowed, or NULL. */
+const char *detect_program(const struct check_command *cmd);
+
+/* `answer` is {paths: [PATH], checks: {CHECK: {PARAM: VALUE}}}. The tags in `former`, which the
+ * host has had before, are not added again. The caller finishes *out. */
 void scan_plan_make(struct scan_plan *out, const struct catalogue *c, const struct host *h,
 	const struct doc *answer, const struct strs *former);
 void scan_plan_finish(struct scan_plan *p);

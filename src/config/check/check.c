@@ -41,7 +41,6 @@ const char *const check_keys_rule[] = {"when", "state", "say", NULL};
 const char *const check_keys_metric[] = {"name", "unit", "value", "full", NULL};
 const char *const check_keys_baseline[] = {"kind", "from", "root", "follows", NULL};
 const char *const check_keys_detect[] = {"paths", "params", "script", NULL};
-const char *const check_keys_detect_param[] = {"argv", "read", "value", NULL};
 
 #define KEYS(...) ((const char *const[]){"kind", __VA_ARGS__, NULL})
 
@@ -383,25 +382,11 @@ static int read_judgement(struct check_reader *r, const struct doc *top)
 /* ---- detect ---- */
 
 #define PATHS_MAX 16
-#define PARAMS_MAX 8
 
-/* A command that finds the parameter on a host, and the program that takes it from the output. */
-static int read_param(const struct check_reader *r, const char *name, const struct doc *d)
-{
-	CLEANUP(strs_finish) struct strs argv = {0};
-	enum read_kind kind;
-	char what[96];
-
-	snprintf(what, sizeof what, "detect of %.64s", name);
-	if (doc_only_keys(d, r->l.name, what, check_keys_detect_param, r->l.e) ||
-		load_argv(&r->l, d, what, "argv", &argv) || read_kind(r, d, what, &kind))
-		return -1;
-	return read_program(r, d, what, "value", true);
-}
-
+/* `params` is allowed but ignored, so that an older ops repo still loads. */
 static int read_detect(struct check_reader *r, const struct doc *top)
 {
-	const struct doc *d = doc_get(top, "detect"), *params = doc_get(d, "params");
+	const struct doc *d = doc_get(top, "detect");
 	struct load_text path = {.key = "paths",
 		.required = !doc_get(d, "script"),
 		.max = 1024,
@@ -424,13 +409,6 @@ static int read_detect(struct check_reader *r, const struct doc *top)
 	}
 	if (r->c->detect_paths.n > PATHS_MAX)
 		return load_err(&r->l, d, "detect has more than %d paths", PATHS_MAX);
-	if (params && (doc_kind(params) != DOC_MAP || doc_len(params) > PARAMS_MAX))
-		return load_err(&r->l, params,
-			"params in detect must be a map of at most %d parameters", PARAMS_MAX);
-	for (size_t i = 0; i < doc_len(params); i++)
-		if (load_key(&r->l, params, i, "a parameter's name") ||
-			read_param(r, doc_key(params, i), doc_value(params, i)))
-			return -1;
 	return 0;
 }
 

@@ -34,7 +34,6 @@ extern const char *const check_keys_rule[];
 extern const char *const check_keys_metric[];
 extern const char *const check_keys_baseline[];
 extern const char *const check_keys_detect[];
-extern const char *const check_keys_detect_param[];
 /* The keys of `read` for this kind. */
 const char *const *check_keys_read(enum read_kind k);
 

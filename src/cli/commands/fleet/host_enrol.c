@@ -31,8 +31,7 @@ static struct enrol_options options_of(const struct cmd *c, const char *worktree
 		.ssh_config = str_empty(ssh_config) ? NULL : ssh_config,
 		.worktree = worktree,
 		.state = c->paths.state,
-		.system = c->paths.system,
-		.self = c->self};
+		.system = c->paths.system};
 }
 
 static int enrol(struct doc **report, struct cmd *c, struct err *e)

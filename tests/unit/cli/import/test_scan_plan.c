@@ -15,7 +15,6 @@
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "config/check/check.h"
-#include "cli/import/detect.h"
 #include "cli/import/scan_plan.h"
 
 #define HEAD "title: T\nabout: A\n"
@@ -38,8 +37,7 @@ static const char *const texts[][2] = {
 			  "/d2") "commands: {a: {argv: [/d], read: lines}}\n" TAIL},
 	{"smart", HEAD SMART_PARAMS
 		"applies: {tags: [smart]}\n"
-		"detect: {paths: [/s], params: {disks: {argv: [/s, --scan], read: lines, "
-		"value: .}}}\n"
+		"detect: {paths: [/s]}\n"
 		"commands: {a: {argv: [/s, \"{each}\"], each: disks, sudo: true, read: "
 		"lines}, b: {argv: [/s], optional: true, read: lines}}\n" TAIL},
 };
@@ -124,11 +122,11 @@ static void proposes_what_a_path_speaks_for(void **state)
 	expect(f, "{\"paths\": [\"/c\"]}", "linux", "{}", ""); /* a small system */
 	assert_int_equal(f->p.add_without.n, 2);
 	expect(f, "{\"paths\": [\"/nothing\", 5, null]}", "", "{}", "");
-	expect(f, SMART("{\"value\": [\"/dev/sda\"]}"), "smart", "{\"disks\":[\"/dev/sda\"]}", "");
+	expect(f, SMART("[\"/dev/sda\"]"), "smart", "{\"disks\":[\"/dev/sda\"]}", "");
 	strs_add(&f->h.tags, "smart");
 	strs_add(&f->h.tags, "linux");
 	f->h.params = xstrdup("{\"disks\": [\"/dev/sdb\"]}");
-	expect(f, SMART("{\"value\": [\"/dev/sda\"]}"), "", "{}", "");
+	expect(f, SMART("[\"/dev/sda\"]"), "", "{}", "");
 	strs_add(&f->h.without, "cron");
 	expect(f, "{\"paths\": [\"/c\", \"/d\"]}", "", "{}", "");
 }
@@ -141,10 +139,7 @@ static void names_what_a_person_fills_in(void **state)
 	expect(f, "{\"paths\": [\"/b\"]}", "", "{}", "repo,pass");
 	assert_string_equal(f->p.gaps[0].about, "the repo");
 	assert_null(f->p.gaps[0].why);
-	expect(f, SMART("{\"why\": \"no such tool\"}"), "", "{}", "disks");
-	assert_string_equal(f->p.gaps[0].why, "no such tool");
-	assert_string_equal(f->p.gaps[0].about, "the disks");
-	expect(f, SMART("{\"value\": []}"), "", "{}", "disks");
+	expect(f, SMART("[]"), "", "{}", "disks");
 	assert_string_equal(f->p.gaps[0].why, "it found nothing");
 	f->h.params = xstrdup("{\"repo\": \"/srv\", \"pass\": \"/etc/p\"}");
 	strs_add(&f->h.tags, "backup"); /* a label does not stand in for the tag */
@@ -163,48 +158,19 @@ static void refuses_what_a_host_should_not_say(void **state)
 	struct buf many = {0};
 
 	for (size_t i = 0; i < sizeof values / sizeof *values; i++) {
-		char *answer = xasprintf(SMART("{\"value\": %s}"), values[i]);
+		char *answer = xasprintf(SMART("%s"), values[i]);
 
 		expect(f, answer, "", "{}", "disks");
 		assert_non_null(f->p.gaps[0].why);
 		free(answer);
 	}
-	buf_adds(&many, "{\"paths\": [\"/s\"], \"checks\": {\"smart\": {\"disks\": {\"value\": [");
+	buf_adds(&many, "{\"paths\": [\"/s\"], \"checks\": {\"smart\": {\"disks\": [");
 	for (int i = 0; i < 65; i++)
 		buf_addf(&many, "%s\"d%d\"", i ? "," : "", i);
-	buf_adds(&many, "]}, \"other\": {\"value\": [\"x\"]}}, \"nosuch\": {\"x\": {}}}}");
+	buf_adds(&many, "], \"other\": [\"x\"]}, \"nosuch\": {\"x\": {}}}}");
 	expect(f, buf_str(&many), "", "{}", "disks,other");
 	buf_finish(&many);
 	expect(f, "{\"paths\": 7, \"checks\": [1]}", "", "{}", "");
-}
-
-/* Both kinds of looking are checks like others. */
-static void looks_by_checks(void **state)
-{
-	struct strs paths = {0};
-	struct check probe;
-	struct doc *detect;
-	struct fixture *f = *state;
-	struct err e = {0};
-
-	for (int i = 0; i < 300; i++)
-		strs_addf(&paths, "/usr/bin/p%d", i);
-	assert_int_equal(detect_paths_check(&probe, &paths, &e), 0);
-	assert_int_equal(probe.command_count, 3);
-	assert_string_equal(probe.commands[2].argv.v[3], "/usr/bin/p240");
-	assert_false(probe.commands[0].sudo);
-	check_finish(&probe);
-	for (int i = 0; i < 2000; i++)
-		strs_add(&paths, "/x");
-	assert_int_equal(detect_paths_check(&probe, &paths, &e), -1);
-	assert_int_equal(e.code, ERR_LIMIT);
-	strs_finish(&paths);
-	assert_null(detect_of(&(struct check){0}));
-	detect = detect_of(&f->c.checks[4]);
-	assert_int_equal(detect_params_check(&probe, "smart", doc_get(detect, "params"), &e), 0);
-	assert_string_equal(probe.commands[0].argv.v[1], "--scan");
-	check_finish(&probe);
-	doc_free(detect);
 }
 
 int main(void)
@@ -214,7 +180,6 @@ int main(void)
 		cmocka_unit_test_setup_teardown(names_what_a_person_fills_in, setup, teardown),
 		cmocka_unit_test_setup_teardown(
 			refuses_what_a_host_should_not_say, setup, teardown),
-		cmocka_unit_test_setup_teardown(looks_by_checks, setup, teardown),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

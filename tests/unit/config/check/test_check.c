@@ -159,12 +159,6 @@ static void names_every_mistake(void **state)
 			"c.yml:5:10: unknown key \"path\" in detect"},
 		{HEAD "commands: {x: {argv: [/b], read: lines}}\ndetect: {}\n",
 			"c.yml:5:9: detect has no paths"},
-		{HEAD "commands: {x: {argv: [/b], read: lines}}\n"
-		      "detect: {paths: [/a], params: {b: {argv: [c], read: lines, value: .}}}\n",
-			"c.yml:5:43: the first word of argv in detect of b must be"},
-		{HEAD "commands: {x: {argv: [/b], read: lines}}\n"
-		      "detect: {paths: [/a], params: {b: {argv: [/c], value: .}}}\n",
-			"c.yml:5:35: detect of b has no read"},
 		{COMMAND("script: probe.sh, sudo: true, read: lines"),
 			"c.yml:5:31: command x: a bundled script"},
 		{COMMAND("script: other.sh, read: lines"),

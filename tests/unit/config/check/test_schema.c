@@ -99,7 +99,6 @@ static void schema_and_loader_know_the_same_keys(void **state)
 		{"baseline", check_keys_baseline},
 		{"detect", check_keys_detect},
 		{"param", params_keys},
-		{"detect-param", check_keys_detect_param},
 	};
 	const struct doc *definitions = doc_get(schema, "definitions");
 
