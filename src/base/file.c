@@ -94,7 +94,7 @@ static int write_new(const char *path, const void *p, size_t n, mode_t mode, str
 	return rc;
 }
 
-static int sync_dir(const char *dir, struct err *e)
+int dir_sync(const char *dir, struct err *e)
 {
 	int fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	int rc = 0;
@@ -122,7 +122,7 @@ int file_write(const char *path, const void *p, size_t n, mode_t mode, struct er
 		unlink(temp);
 		return -1;
 	}
-	return sync_dir(dir, e);
+	return dir_sync(dir, e);
 }
 
 bool file_exists(const char *path)

@@ -26,6 +26,8 @@ bool file_is_dir(const char *path);
 /* Create the folder and its parents, as mkdir -p does. On failure the parents that were made
  * stay. */
 int dir_make(const char *path, mode_t mode, struct err *e) WARN_UNUSED;
+/* Write the directory to disk, so that a rename in it survives a power cut. */
+int dir_sync(const char *dir, struct err *e) WARN_UNUSED;
 /* Remove a folder and its contents, as far as possible. Does not follow links. */
 void dir_remove(const char *path);
 /* Append the names in a folder, sorted, without "." and "..". ERR_MISSING if there is no such

@@ -148,9 +148,12 @@ static int close_sweeps(struct store *s, struct err *e)
 static int open_db(struct store *s, struct err *e)
 {
 	CLEANUP_FREE char *path = path_join(s->dir, STORE_DB_NAME);
-	int rc = db_open(&s->db, path, DB_WRITE, "the store", e);
 
-	if (rc != 0 || schema_create(s->db, e) != 0 || load_seq(s, e) != 0)
+	/* Opening and closing it for writing would already change the files of a newer store. */
+	if (schema_check_file(path, e) == ERR_CONFLICT)
+		return -1;
+	if (db_open(&s->db, path, DB_WRITE, "the store", e) != 0 ||
+		schema_update(s->db, path, e) != 0 || load_seq(s, e) != 0)
 		return -1;
 	return close_sweeps(s, e);
 }
@@ -359,9 +362,7 @@ int store_back_up(const char *from, const char *to, struct err *e)
 	if (db_open(&d, source, DB_READ, "the store", e) != 0)
 		return -1;
 	/* The file itself stays read-only. */
-	rc = db_script(d, "PRAGMA query_only=0", e) != 0
-		     ? -1
-		     : db_run(d, "VACUUM INTO ?", DB_ARGS(db_text(copy)), e);
+	rc = db_script(d, "PRAGMA query_only=0", e) != 0 ? -1 : db_save(d, copy, e);
 	db_close(d);
 	return rc;
 }
@@ -372,6 +373,8 @@ int store_verify(const char *dir, struct err *e)
 	int64_t good = 0;
 	struct db *d;
 
+	if (schema_check_file(path, e) == ERR_CONFLICT)
+		return -1;
 	if (!db_open(&d, path, DB_READ, "the store", NULL)) {
 		if (db_one_int(&good, 0, d, "SELECT quick_check=? FROM pragma_quick_check",
 			    DB_ARGS(db_text("ok")), NULL) != 0)

@@ -1,4 +1,4 @@
--- The tables of the store. Raise SCHEMA_VERSION in schema.c whenever one of them changes.
+-- The tables of the store. Each change needs a migration: see schema.h.
 
 -- Enums are stored by name, lists of names as lines, metrics and items as pack.h describes. For
 -- `held`, `streak`, `need` and the ids of findings see finding.c. A host's `seq` is the sequence

@@ -51,8 +51,11 @@ rm -f "$state"/store.db-shm
 [ ! -s "$state/store.db-wal" ] || cp "$state/store.db-wal" "$tmp/wal"
 rm -f "$state/store.db-wal"
 printf '\000\000\047\017' | dd of="$state/store.db" bs=1 seek=60 conv=notrunc 2>/dev/null
+chmod 640 "$state/store.db"
+before=$(stat -c "%a %z" "$state/store.db")
 refused 1 "(schema 9999" "$opsdeck" sweep
 refused 5 "(schema 9999" "$opsdeck" status
+is "$(stat -c "%a %z" "$state/store.db")" "$before"
 
 step="an older store that was restored is told"
 rm -f "$state"/store.db*

@@ -30,7 +30,7 @@ static void open_reader(struct app *a)
 	if (reader_open(&a->reader, a->spec->state, &e) < 0) {
 		a->reader = NULL;
 		a->watch->problem = e;
-		if (e.code != ERR_MISSING)
+		if (e.code != ERR_MISSING && e.code != ERR_BUSY)
 			app_error(a, "%s", e.msg);
 	}
 }

@@ -165,8 +165,13 @@ int cmd_request(struct cmd *c, int request, struct doc *args, cmd_print_fn *prin
 
 int cmd_reader(struct cmd *c, struct reader **out, struct err *e)
 {
+	CLEANUP(client_closep) struct client *client = NULL;
+
 	if (!reader_open(out, c->paths.state, e))
 		return 0;
+	/* Only a server upgrades an older store, so start the one that runs on demand. */
+	if (e->code == ERR_BUSY && c->paths.repo && !c->paths.system && !may_ask(c, NULL))
+		return cmd_connect(c, &client, e) ? -1 : reader_open(out, c->paths.state, e);
 	if (e->code == ERR_MISSING)
 		err_set(e, ERR_MISSING, "nothing has been checked yet: run `opsdeck sweep`");
 	return -1;

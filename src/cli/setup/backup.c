@@ -154,11 +154,12 @@ int backup_unpack(char **dir, const char *file, struct err *e)
 	if (access(file, R_OK))
 		return err_sys(e, errno, "%s", file);
 	state = path_join(*dir, "state");
-	if (run(script, *dir, file, &why) || store_verify(state, &why))
-		return err_set(e, ERR_INPUT,
-			"%s is not a whole backup of `opsdeck server backup`: %.200s", file,
-			why.msg);
-	return 0;
+	if (!run(script, *dir, file, &why) && !store_verify(state, &why))
+		return 0;
+	if (why.code == ERR_CONFLICT)
+		return err_set(e, why.code, "%s: %s", file, why.msg);
+	return err_set(e, ERR_INPUT, "%s is not a whole backup of `opsdeck server backup`: %.200s",
+		file, why.msg);
 }
 
 static int restore_named(const char *dir, struct err *e)

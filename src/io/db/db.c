@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -12,6 +13,7 @@
 #include <sqlite3.h>
 
 #include "base/cleanup.h"
+#include "base/file.h"
 #include "base/mem.h"
 #include "io/db/busy.h"
 #include "io/db/handle.h"
@@ -235,6 +237,27 @@ bool db_is_current(const struct db *d)
 	struct stat st;
 
 	return stat(d->path, &st) == 0 && st.st_ino == d->ino && st.st_dev == d->dev;
+}
+
+int db_save(struct db *d, const char *path, struct err *e)
+{
+	CLEANUP_FREE char *partial = xasprintf("%s.new", path), *dir = path_dir(path);
+	int fd, rc;
+
+	/* SQLite would create the file with mode 0644, but accepts an empty one. */
+	unlink(partial);
+	fd = open(partial, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	if (fd < 0)
+		return err_sys(e, errno, "cannot create %s", partial);
+	rc = db_run(d, "VACUUM INTO ?", DB_ARGS(db_text(partial)), e);
+	if (rc == 0 && (fsync(fd) != 0 || rename(partial, path) != 0))
+		rc = err_sys(e, errno, "cannot write %s", path);
+	close(fd);
+	if (rc != 0) {
+		unlink(partial);
+		return -1;
+	}
+	return dir_sync(dir, e);
 }
 
 /* ---- statements ---- */

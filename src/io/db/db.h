@@ -57,6 +57,10 @@ bool db_is_current(const struct db *d);
 /* Set the mode of a database file and of the -wal and -shm files that belong to it. */
 int db_set_mode(const char *path, mode_t mode, struct err *e) WARN_UNUSED;
 
+/* Write a copy of the database that only this user can read. `path` is replaced only when the copy
+ * is complete and on disk. Call it outside a transaction. */
+int db_save(struct db *d, const char *path, struct err *e) WARN_UNUSED;
+
 /* Run a statement that returns no rows. Prepared statements are cached by their text, so pass
  * constant SQL. */
 int db_run(struct db *d, const char *sql, const struct db_arg *args, size_t n,

@@ -12,6 +12,7 @@
 #include "model/finding/cause.h"
 #include "store/internal.h"
 #include "store/lock.h"
+#include "store/schema.h"
 
 #define MARK_FILE "mirror" /* says that the store in this folder may be deleted */
 #define SIZE_PRAGMA "PRAGMA max_page_count=1048576"
@@ -37,7 +38,7 @@ static void delete_store(const char *dir)
 
 int mirror_open(struct store **out, const char *dir, const struct clock *clock, struct err *e)
 {
-	CLEANUP_FREE char *mark = path_join(dir, MARK_FILE);
+	CLEANUP_FREE char *mark = path_join(dir, MARK_FILE), *db = path_join(dir, STORE_DB_NAME);
 	int rc;
 
 	*out = NULL;
@@ -45,6 +46,9 @@ int mirror_open(struct store **out, const char *dir, const struct clock *clock, 
 		return err_set(e, ERR_REFUSED, "%s has the store of a server, not a mirror", dir);
 	if (make_store_dir(dir, e) != 0 || file_write(mark, "", 0, 0640, e) != 0)
 		return -1;
+	/* Fetch the records again instead of migrating them, which would leave a useless copy. */
+	if (schema_check_file(db, NULL) == ERR_BUSY)
+		delete_store(dir);
 	rc = store_open(out, dir, clock, e);
 	if (rc == 0 && store_verify(dir, e) != 0) {
 		store_close(TAKE(*out));
