@@ -166,44 +166,23 @@ notify:
           notify: {enum: [emergency, now, normal, briefing, never]}
           channels: {$ref: "#/definitions/texts", description: Only these channels of serve.yml.}
 
-waivers:
+exceptions:
   description: Accepted exceptions. See opsdeck-silences(5).
   type: array
   items:
     type: object
+    required: [reason]
     additionalProperties: false
     properties:
-      check: {$ref: "#/definitions/check"}
+      check: {$ref: "#/definitions/checks"}
       hosts: {$ref: "#/definitions/hosts"}
       tags: {$ref: "#/definitions/tags"}
       items: {$ref: "#/definitions/texts", description: "Cover only these items, files or lines."}
       state: {anyOf: [{$ref: "#/definitions/state"}, {const: suggestion}], description: The worst state that is covered.}
       until: {type: string, description: A date within a year.}
       by: {type: string}
-      reason: {type: string}
-
-maintenance:
-  description: Planned windows of maintenance. See opsdeck-silences(5).
-  type: array
-  items:
-    type: object
-    additionalProperties: false
-    properties:
-      hosts: {$ref: "#/definitions/hosts"}
-      tags: {$ref: "#/definitions/tags"}
-      checks: {$ref: "#/definitions/checks"}
       start: {type: string, examples: ["sun 02:30", "mon-fri 22:00"]}
       for: {$ref: "#/definitions/duration"}
-      reason: {type: string}
-
-except:
-  description: What a comparison of files ignores. See opsdeck-repo(5).
-  type: array
-  items:
-    type: object
-    required: [path, reason]
-    additionalProperties: false
-    properties:
       path: {type: string, description: A shell pattern.}
       ignore: {type: [string, array], items: {enum: [content, mode, owner, extra, missing]}}
       lines: {$ref: "#/definitions/texts", description: Shell patterns for lines to ignore.}

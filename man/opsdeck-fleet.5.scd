@@ -96,7 +96,7 @@ hosts:
 	whose key or login is refused keeps its own finding.
 
 *usually_off*
-	If true, it is no problem that the host does not answer: it then counts as waived.
+	If true, it is no problem that the host does not answer: it then counts as excepted.
 	While it is on, it is checked like any other, and a refused login is a problem. The
 	hosts behind it need this setting too.
 
@@ -146,7 +146,7 @@ hosts:
 
 *labels*
 	A list of names of your own. They select no checks, but count as tags in
-	rules, waivers, maintenance windows and filters. In _policy.yml_ and
+	rules, exceptions, silences and filters. In _policy.yml_ and
 	_notify.yml_, a tag is refused unless it is a check's tag or a host's label.
 
 *without*

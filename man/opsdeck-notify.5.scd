@@ -86,8 +86,8 @@ Recoveries
 
 Reminders
 	crit and unreachable are repeated after 4 hours and then daily, unless they are
-	acknowledged. When an acknowledgement or a waiver ends, the finding is reported
-	again. After maintenance, only what differs from the last message is reported.
+	silenced. When a silence or an exception ends, the finding is reported
+	again. After a host's silence, only what differs from the last message is reported.
 
 Flapping
 	A recovery after the third alarm within an hour is reported as flapping. The
@@ -107,12 +107,12 @@ Emergencies
 	A lost quorum, a faulted ZFS pool and a nearly empty UPS are emergencies, unless
 	a rule that names their check says otherwise. An emergency is checked again
 	after 20 seconds. It goes to every channel, every 15 minutes, until it is
-	acknowledged or over. Its first message ends an earlier acknowledgement.
+	silenced or over. Its first message ends an earlier silence.
 
 	An emergency continues while its check has no result. If its host goes down, it
 	is reported, but not repeated. The three above, and those of rules with *says*,
-	are also reported during maintenance: acknowledge one that you caused. Under a
-	waiver they are reported once.
+	are also reported on a silenced host: silence the finding if you caused it. Under an
+	exception they are reported once.
 
 Expected changes
 	While a wave of a proposal runs, and up to 10 minutes after its last step,
@@ -142,7 +142,7 @@ opsdeck itself
 	after three of its intervals plus four deadlines of its host.
 
 A server that runs on demand, as for *opsdeck sweep* from cron, stays until it has
-checked new problems again, and while an emergency is unacknowledged. Other
+checked new problems again, and while an emergency is not silenced. Other
 reminders and the briefing go out with the next sweep.
 
 # SEE ALSO

@@ -90,8 +90,8 @@ auto
 
 Whatever the rules say, these need at least typed:
 
-- changes to _policy.yml_, _fleet.yml_, _notify.yml_, _waivers.yml_,
-  _maintenance.yml_, the checks, kinds and boundaries, and any _CHECK.except.yml_;
+- changes to _policy.yml_, _fleet.yml_, _notify.yml_, _exceptions.yml_,
+  the checks, kinds and boundaries;
 - steps outside the boundary, which include all command steps;
 - the installation of packages;
 - paths and units that are as good as root (see *opsdeck-runner*(7)), and the
@@ -186,7 +186,7 @@ store is lost, each auto rule must become eligible again.
 
 ## What is left to a person
 
-- A finding that is acknowledged, waived or in maintenance, or in which more is
+- A finding that is silenced or excepted, or in which more is
   wrong than the one file or unit.
 - A step that an earlier rule matches, that needs two persons, that a rule, a
   limit or a freeze forbids, or that is outside the boundary.

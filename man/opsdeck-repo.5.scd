@@ -20,7 +20,7 @@ _policy.yml_
 _notify.yml_
 	Which findings become messages; see *opsdeck-notify*(5).
 
-_waivers.yml_, _maintenance.yml_
+_exceptions.yml_
 	See *opsdeck-silences*(5).
 
 _boundary/_
@@ -37,8 +37,8 @@ _changes/_
 	writes, it has only the SHA-256.
 
 _.schemas/_
-	JSON Schemas for _fleet.yml_, _policy.yml_, _notify.yml_, _waivers.yml_, _maintenance.yml_ and
-	the exceptions of references. *opsdeck init* and *opsdeck repo edit* write them, and
+	JSON Schemas for _fleet.yml_, _policy.yml_, _notify.yml_ and
+	_exceptions.yml_. *opsdeck init* and *opsdeck repo edit* write them, and
 	git ignores them. An editor with yaml-language-server finds one by a first line like
 	"# yaml-language-server: $schema=.schemas/fleet.json".
 
@@ -114,26 +114,7 @@ You release another file by adopting it: a new one if its own mode lets everybod
 and otherwise with *opsdeck drift adopt --path*. Env files and a host's secret_files are
 always private.
 
-Exceptions are in _refs/HOST/CHECK.except.yml_, where the first match counts:
-
-```
-# refs/myhost/files.except.yml
-- {path: README, reason: comes with the package}
-- {path: "app/*.conf", ignore: [mode], reason: set by its owner}
-- {path: motd, lines: ["Last update: *"], reason: changes nightly}
-```
-
-*path*
-	A shell pattern. Without *ignore* and *lines*, the path is ignored completely.
-
-*ignore*
-	A list of content, mode, owner, extra (exists only on the host) and missing.
-
-*lines*
-	Shell patterns for lines to ignore.
-
-*reason*
-	Why. Required.
+To let a file differ, add its path to _exceptions.yml_; see *opsdeck-silences*(5).
 
 # RUNBOOKS
 

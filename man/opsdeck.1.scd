@@ -54,7 +54,7 @@ Tables
 
 Suggestions
 	:suggestions lists what could be made safer, and the title of Fleet counts them. They
-	raise no alarm. X waives one for a time. To end it for good, add "# except: REASON" to
+	raise no alarm. To keep one, add an exception with m, or add "# except: REASON" to
 	its line in the check's reference; see *opsdeck-repo*(5).
 
 Graphs
@@ -155,7 +155,7 @@ Some keys need more explanation:
 	For ten minutes, the page asks the host again every five seconds.
 
 *m* *X*
-	On the row of a host, m takes all its problems, and X the worst.
+	On the row of a host, m silences all its problems, or adds an exception for the worst.
 
 *s*
 	If your ssh_config gives the host's name an address, ssh_config is used. Otherwise
@@ -306,7 +306,7 @@ object.
 
 *status HOST*
 	findings [host, check, state, condition, summary, at, since, every_seconds,
-	added, removed, fingerprint, acknowledged, maintenance, items [name, state,
+	added, removed, fingerprint, silenced, items [name, state,
 	text], metrics [name, unit, value]]
 
 *diff*
@@ -350,9 +350,9 @@ object.
 *silence list*
 	silences [id, kind, file, hosts, tags, checks, items, by, reason, from, until]
 
-*silence ack, waive, maintenance, end*
-	count and until, if a silence starts; ids, unless it is a waiver; commit, if
-	waivers.yml changes
+*silence*, *except*, *silence end*
+	count and until, if a silence starts; ids, unless it is an exception; commit, if
+	exceptions.yml changes
 
 *host enrol*
 	accepted, hosts [host, enrolled, error, notes, findings (a count by state)].

@@ -19,7 +19,7 @@
 
 static int draw_counts(struct app *a, int y, int least)
 {
-	static const enum finding_state order[] = {FINDING_OK, FINDING_WAIVED, FINDING_DRIFT,
+	static const enum finding_state order[] = {FINDING_OK, FINDING_EXCEPTED, FINDING_DRIFT,
 		FINDING_WARN, FINDING_CRIT, FINDING_UNREACHABLE, FINDING_UNKNOWN};
 	const size_t *counts = a->snap->states, n = a->snap->host_count;
 	struct canvas *c = &a->now;
@@ -157,8 +157,8 @@ static void add_sweep_details(struct app *a, struct draw *d, struct buf *out, in
 	const struct snapshot *s = a->snap;
 	char age[16], piece[48];
 
-	if (s->silences[SILENCE_ACK]) {
-		snprintf(piece, sizeof piece, " · %zu ack", s->silences[SILENCE_ACK]);
+	if (s->silences[SILENCE_FINDING]) {
+		snprintf(piece, sizeof piece, " · %zu silenced", s->silences[SILENCE_FINDING]);
 		add_fitting(a, out, room, piece);
 	}
 	if (s->on_demand && a->server.connected && a->page_count == 1 && !a->spec->demo_clock)
@@ -333,8 +333,8 @@ static void draw_header(struct app *a, struct draw *d)
 	if (a->snap->channel_error)
 		x = draw_badge(a, x, limit, AS_ALARM, "CHANNEL FAILED");
 	shorten_crumbs(a, &left, limit - x);
-	if (a->snap->silences[SILENCE_MAINTENANCE])
-		x = draw_badge(a, x, limit, AS_BADGE, "MAINTENANCE");
+	if (a->snap->silences[SILENCE_HOSTS])
+		x = draw_badge(a, x, limit, AS_BADGE, "SILENCED");
 	x = canvas_fit(c, x, 1, limit, a->page_count == 1 ? AS_DIM : AS_TEXT, buf_str(&left)) + 2;
 	if (changes.len)
 		x = canvas_fit(c, x, 1, limit, AS_STRONG, buf_str(&changes)) + 2;

@@ -53,7 +53,9 @@ static int print_entry(int at, const char *title)
 	CLEANUP(strs_finish) struct strs words = {0};
 	CLEANUP_FREE char *list = NULL;
 
-	for (; at < cmd_count && !strncmp(cmd_table[at]->name, row->name, n + 1); at++) {
+	for (; at < cmd_count && strcspn(cmd_table[at]->name, " ") == n &&
+		!strncmp(cmd_table[at]->name, row->name, n);
+		at++) {
 		const char *rest = cmd_table[at]->name + n + (row->name[n] == ' ');
 		CLEANUP_FREE char *word = xstrndup(rest, strcspn(rest, " "));
 

@@ -35,6 +35,7 @@ libcore_a_SOURCES += \
 	src/cli/commands/fleet/repo_accept.c \
 	src/cli/commands/fleet/repo_edit.c \
 	src/cli/commands/fleet/repo_incoming.c \
+	src/cli/commands/fleet/repo_upgrade.c \
 	src/cli/commands/fleet/repo_validate.c \
 	src/cli/commands/server/agent_ask.c \
 	src/cli/commands/server/agent_mcp.c \

@@ -34,10 +34,9 @@
 	X(drift_adopt)                                                                             \
 	X(freeze)                                                                                  \
                                                                                                    \
+	X(except)                                                                                  \
+	X(silence)                                                                                 \
 	X(silence_list)                                                                            \
-	X(silence_ack)                                                                             \
-	X(silence_waive)                                                                           \
-	X(silence_maintenance)                                                                     \
 	X(silence_end)                                                                             \
                                                                                                    \
 	X(host_enrol)                                                                              \
@@ -50,6 +49,7 @@
 	X(repo_validate)                                                                           \
 	X(repo_incoming)                                                                           \
 	X(repo_accept)                                                                             \
+	X(repo_upgrade)                                                                            \
 	X(check_list)                                                                              \
 	X(check_run)                                                                               \
 	X(check_show)                                                                              \

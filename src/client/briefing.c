@@ -19,7 +19,7 @@
 
 #define DAY_MS ((int64_t)86400000)
 #define AHEAD_MS (14 * DAY_MS)
-#define WAIVER_NOTICE_MS (7 * DAY_MS)
+#define EXCEPTION_NOTICE_MS (7 * DAY_MS)
 #define QUOTE_MAX 90	/* bytes of a quoted text */
 #define SECTION_MIN 380 /* bytes that are kept free for each later section */
 #define SECTION_MAX 1400
@@ -337,7 +337,7 @@ static int add_deadlines(struct briefing *b, struct err *e)
 	return 0;
 }
 
-static int add_ending_waivers(struct briefing *b, struct err *e)
+static int add_ending_exceptions(struct briefing *b, struct err *e)
 {
 	struct silence *list;
 	size_t n;
@@ -349,7 +349,7 @@ static int add_ending_waivers(struct briefing *b, struct err *e)
 		CLEANUP(buf_finish) struct buf scope = {0};
 		char age[AGE_MAX];
 
-		if (list[i].kind != SILENCE_WAIVER || left > WAIVER_NOTICE_MS)
+		if (list[i].kind != SILENCE_EXCEPTION || left > EXCEPTION_NOTICE_MS)
 			continue;
 		silence_scope(&scope, &list[i]);
 		age_format(age, left);
@@ -436,7 +436,7 @@ static const struct {
 	{"Open problems", add_standing},
 	{"Came and went", add_recovered},
 	{"Within 14 days", add_deadlines},
-	{"Waivers that end", add_ending_waivers},
+	{"Exceptions that end", add_ending_exceptions},
 	{"Proposals that wait", add_waiting},
 	{"Ran automatically", add_automatic},
 };

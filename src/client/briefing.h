@@ -1,5 +1,5 @@
 /*
- * The briefing: open and resolved problems, what fills up or expires, waivers that end,
+ * The briefing: open and resolved problems, what fills up or expires, exceptions that end,
  * proposals that wait, and what ran automatically. It is read from the store alone. Its lines carry
  * the marks of base/provenance.h.
  *

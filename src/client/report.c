@@ -40,9 +40,7 @@ const char *report_remark(const struct finding *f, int64_t now_ms)
 {
 	if (finding_is_stale(f, now_ms))
 		return ", stale";
-	if (f->in_maintenance)
-		return ", in maintenance";
-	return f->acknowledged ? ", acknowledged" : "";
+	return f->host_silenced || f->silenced ? ", silenced" : "";
 }
 
 struct doc *report_json(const char *text)
@@ -252,7 +250,8 @@ static int add_silences(struct buf *out, const struct report *r, struct err *e)
 		return -1;
 	for (size_t i = 0; i < n; i++)
 		provenance_operator(out, s[i].reason, "%s until %s", silence_table[s[i].kind].name,
-			report_time(s[i].until_ms).text);
+			s[i].until_ms == SILENCE_FOREVER ? "it is removed"
+							 : report_time(s[i].until_ms).text);
 	silences_free(s, n);
 	return 0;
 }

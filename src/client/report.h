@@ -43,7 +43,7 @@ struct report_time {
 	char text[12];
 };
 struct report_time report_time(int64_t ms);
-/* ", stale", ", acknowledged" and the like, or "". */
+/* ", stale", ", silenced" and the like, or "". */
 const char *report_remark(const struct finding *f, int64_t now_ms);
 /* Read the accepted fleet.yml. Free it with fleet_free. Fails with ERR_MISSING if no commit is
  * accepted yet. A failure leaves nothing to free. */

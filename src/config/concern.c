@@ -165,6 +165,23 @@ static bool compare_host(
 	return any;
 }
 
+/* Mark the checks of one host that now ignore other paths. */
+static void compare_exceptions(
+	bool *out, const struct comparison *t, const struct host *old, const struct host *h)
+{
+	const struct catalogue *all = t->now->catalogue;
+
+	for (size_t k = 0; k < all->check_count; k++) {
+		CLEANUP(doc_freep) struct doc *before = NULL, *after = NULL;
+
+		if (all->checks[k].baseline != BASELINE_TREE)
+			continue;
+		before = planned_paths(&t->was->planned, old, all->checks[k].name);
+		after = planned_paths(&t->now->planned, h, all->checks[k].name);
+		out[k] |= !doc_equal(before, after);
+	}
+}
+
 static void compare_checks(struct comparison *t)
 {
 	const struct catalogue *all = t->now->catalogue;
@@ -210,10 +227,12 @@ void concern_find(struct concern *out, const struct estate *was, const struct es
 		const struct host *h = &now->fleet->hosts[i];
 		const struct host *old = fleet_host(was->fleet, h->name);
 
-		if (old && same_access(old, h))
+		if (old && same_access(old, h)) {
 			out->unchanged[i] = !compare_host(&out->checks[i * n], &t, old, h);
-		else
+			compare_exceptions(&out->checks[i * n], &t, old, h);
+		} else {
 			memset(&out->checks[i * n], true, n);
+		}
 	}
 }
 

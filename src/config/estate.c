@@ -21,6 +21,7 @@
 #include "config/policy.h"
 #include "config/runner/boundary.h"
 #include "config/runner/kind.h"
+#include "config/upgrade.h"
 
 #define FILE_MAX ((size_t)8 << 20)
 #define CHECKS_MAX 1000
@@ -53,6 +54,8 @@ static int read_text(struct loading *l, const char *path, struct buf *out, struc
 		return -1;
 	if (out->overflow)
 		return err_set(e, ERR_LIMIT, "%s: larger than %zu bytes", path, FILE_MAX);
+	if (upgrade_text(out, path))
+		strs_add_once(&l->i->outdated, path);
 	return 0;
 }
 
@@ -84,26 +87,37 @@ static int load_policy(struct loading *l, struct err *e)
 		l->i->problem.code ? NULL : l->i->catalogue, e);
 }
 
-static int load_planned(struct loading *l, enum silence_kind kind, const char *path, struct err *e)
+/* An exception that cannot be read hides nothing, so it is no reason to stop watching. */
+static int load_exceptions_in(struct loading *l, const char *dir, struct err *e)
 {
-	CLEANUP(buf_finish) struct buf text = {0};
-	int rc;
+	CLEANUP(strs_finish) struct strs names = {0};
 
-	if (read_text(l, path, &text, e))
-		rc = e->code == ERR_MISSING ? 0 : -1;
-	else
-		rc = planned_read(&l->i->planned, kind, buf_str(&text), text.len, e);
+	if (l->src->list(l->src->arg, dir, &names, e))
+		return -1;
+	for (size_t i = 0; i < names.n; i++) {
+		CLEANUP_FREE char *path = *dir ? path_join(dir, names.v[i]) : xstrdup(names.v[i]);
+		CLEANUP(buf_finish) struct buf text = {0};
+
+		if (!str_eq(path, EXCEPTIONS_FILE) && !upgrade_is_merged(path))
+			continue;
+		if ((read_text(l, path, &text, e) ||
+			    planned_read(&l->i->planned, path, buf_str(&text), text.len, e)) &&
+			e->code != ERR_MISSING)
+			report_misfit(l, e);
+	}
+	return 0;
+}
+
+static int load_exceptions(struct loading *l, struct err *e)
+{
+	int rc = load_exceptions_in(l, "", e);
+
+	for (size_t i = 0; !rc && i < l->i->fleet->host_count; i++) {
+		CLEANUP_FREE char *dir = path_join("refs", l->i->fleet->hosts[i].name);
+
+		rc = load_exceptions_in(l, dir, e);
+	}
 	return rc;
-}
-
-static int load_waivers(struct loading *l, struct err *e)
-{
-	return load_planned(l, SILENCE_WAIVER, WAIVERS_FILE, e);
-}
-
-static int load_windows(struct loading *l, struct err *e)
-{
-	return load_planned(l, SILENCE_MAINTENANCE, MAINTENANCE_FILE, e);
 }
 
 /* Other YAML files may live in the ops repo, so a name must be very close to count. */
@@ -433,8 +447,8 @@ static int load_notes(struct loading *l, struct err *e)
 static int load_all(struct loading *l, struct err *first)
 {
 	static int (*const parts[])(struct loading *, struct err *) = {load_kinds, load_boundaries,
-		load_watch_lists, load_policy, load_waivers, load_windows, load_catalogue,
-		load_fleet_checks, load_rule_tags, load_notify, load_notes};
+		load_watch_lists, load_policy, load_exceptions, load_catalogue, load_fleet_checks,
+		load_rule_tags, load_notify, load_notes};
 	int rc = 0;
 
 	if (load_fleet(l, first)) {
@@ -442,8 +456,7 @@ static int load_all(struct loading *l, struct err *first)
 		return -1;
 	}
 	find_misnamed(l, "",
-		(const char *[]){"fleet.yml", "policy.yml", "notify.yml", WAIVERS_FILE,
-			MAINTENANCE_FILE, NULL});
+		(const char *[]){"fleet.yml", "policy.yml", "notify.yml", EXCEPTIONS_FILE, NULL});
 	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
 		struct err e = {0};
 
@@ -487,6 +500,7 @@ void estate_free(struct estate *i)
 		note_finish(&i->notes[k]);
 	free(i->notes);
 	planned_finish(&i->planned);
+	strs_finish(&i->outdated);
 	free(i);
 }
 

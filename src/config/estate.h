@@ -1,7 +1,7 @@
 /*
  * src/config/ reads what the ops repo says. Start here: estate_load reads one commit or folder,
  * with the fleet (fleet/fleet.h), its checks (check/check.h) and its runner (runner/runner.h). This
- * folder decides what the other files may say: policy.h, notify_rules.h, silences.h, note.h and
+ * folder decides what the other files may say: policy.h, notify_rules.h, exceptions.h, note.h and
  * runbook.h.
  *
  * Files are read through two callbacks, so this works on a git commit and on a folder.
@@ -14,7 +14,7 @@
 #include "base/cleanup.h"
 #include "base/err.h"
 #include "base/strs.h"
-#include "config/silences.h"
+#include "config/exceptions.h"
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
 #include "model/proposal/proposal.h"
@@ -41,7 +41,8 @@ struct estate {
 	struct catalogue *catalogue;
 	struct notify_rules *notify; /* never NULL */
 	struct policy *policy;	     /* never NULL; without a policy.yml everything is `typed` */
-	struct planned planned;	     /* waivers.yml and maintenance.yml */
+	struct planned planned;	     /* exceptions.yml */
+	struct strs outdated;	     /* the files that were converted (upgrade.h) */
 	struct note *notes;	     /* memory/NAME.md, except for broken ones */
 	size_t note_count, note_cap;
 	struct err problem;	 /* the first broken check or kind; ERR_NONE if there is none */

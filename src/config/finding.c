@@ -102,8 +102,7 @@ struct doc *finding_to_doc(const struct finding *f, bool whole)
 	doc_set_int(d, "added", f->added);
 	doc_set_int(d, "removed", f->removed);
 	doc_set_str(d, "fingerprint", f->fingerprint);
-	doc_set_bool(d, "acknowledged", f->acknowledged);
-	doc_set_bool(d, "maintenance", f->in_maintenance);
+	doc_set_bool(d, "silenced", f->silenced || f->host_silenced);
 	doc_set(d, "items", finding_items_to_doc(f));
 	doc_set(d, "metrics", metrics_doc(f));
 	if (whole) {

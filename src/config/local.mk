@@ -12,7 +12,8 @@ libcore_a_SOURCES += \
 	src/config/references.c src/config/references.h \
 	src/config/roles.c src/config/roles.h \
 	src/config/runbook.c src/config/runbook.h \
-	src/config/silences.c src/config/silences.h \
+	src/config/exceptions.c src/config/exceptions.h \
+	src/config/upgrade.c src/config/upgrade.h \
 	src/config/check/argv.c src/config/check/argv.h \
 	src/config/check/check.c src/config/check/check.h \
 	src/config/check/columns.c src/config/check/columns.h \

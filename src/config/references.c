@@ -112,8 +112,7 @@ bool reference_belongs(const char *below_host, const char *check)
 
 	if (strncmp(below_host, check, n))
 		return false;
-	return !below_host[n] || below_host[n] == '/' || str_eq(below_host + n, ".except.yml") ||
-	       str_eq(below_host + n, ".watch");
+	return !below_host[n] || below_host[n] == '/' || str_eq(below_host + n, ".watch");
 }
 
 struct reference_file *refs_of(const struct refs *r, const char *host, const char *check, size_t *n)

@@ -9,7 +9,7 @@
 #include <stddef.h>
 
 /* A file of the reference. The path is relative to refs/HOST/: "ports", "sudoers/MANIFEST",
- * "sudoers/etc/sudoers.d/luna", "sudoers.except.yml". */
+ * "sudoers/etc/sudoers.d/luna". */
 struct reference_file {
 	char *path;
 	char *data;
@@ -43,7 +43,7 @@ struct refs *refs_read(
 struct refs *refs_merge(struct refs *old, struct refs *changes);
 void refs_free(struct refs *r);
 
-/* True if the path, below refs/HOST/, is CHECK, CHECK.except.yml, CHECK.watch or below CHECK/. */
+/* True if the path, below refs/HOST/, is CHECK, CHECK.watch or below CHECK/. */
 bool reference_belongs(const char *below_host, const char *check);
 /* Get those files of one host. Free the array, not its contents. r may be NULL. */
 struct reference_file *refs_of(

@@ -89,11 +89,11 @@ static void add_host(struct snapshot *s, struct node *cause, struct snap_host *h
 			.fingerprint = xstrdup(like->fingerprint),
 			.at_ms = like->at_ms,
 			.every_ms = like->every_ms,
-			.acknowledged = like->acknowledged,
-			.in_maintenance = like->in_maintenance};
+			.silenced = like->silenced,
+			.host_silenced = like->host_silenced};
 	}
-	o->acknowledged &= like->acknowledged;
-	o->in_maintenance &= like->in_maintenance;
+	o->silenced &= like->silenced;
+	o->host_silenced &= like->host_silenced;
 	if (like->since_ms > o->since_ms)
 		o->since_ms = like->since_ms;
 	*ARR_ADD(o->items, o->item_count, o->item_cap) =
@@ -157,7 +157,7 @@ bool outage_is_total(const struct snapshot *s)
 
 		if (h->down)
 			down++;
-		else if (!str_eq(h->transport, "local") && !(f && f->state == FINDING_WAIVED))
+		else if (!str_eq(h->transport, "local") && !(f && f->state == FINDING_EXCEPTED))
 			return false;
 	}
 	return down > 1;

@@ -71,9 +71,8 @@ enum request_flag {
 		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FETCHES)                           \
 	X(EDIT, "edit", handle_edit, ROLE_O, REQ_AUDITED | REQ_COMMITS)          \
 	X(PATCH, "patch", handle_patch, ROLE_V | ROLE_O, 0)                                        \
-	X(ACK, "ack", handle_ack, ROLE_O, REQ_AUDITED | REQ_FLEET)                                 \
-	X(WAIVE, "waive", handle_waive, ROLE_O, REQ_AUDITED | REQ_COMMITS | REQ_FLEET)             \
-	X(MAINTENANCE, "maintenance", handle_maintenance, ROLE_O, REQ_AUDITED | REQ_FLEET)         \
+	X(SILENCE, "silence", handle_silence, ROLE_O, REQ_AUDITED | REQ_FLEET) \
+	X(EXCEPT, "except", handle_except, ROLE_O, REQ_AUDITED | REQ_COMMITS | REQ_FLEET) \
 	X(UNSILENCE, "unsilence", handle_unsilence, ROLE_O, REQ_AUDITED | REQ_COMMITS | REQ_FLEET) \
 	X(NOTIFY_EXPLAIN, "notify-explain", handle_notify_explain, ROLE_V | ROLE_A | ROLE_O, 0)    \
 	X(NOTIFY_TEST, "notify-test", handle_notify_test, ROLE_O, REQ_AUDITED)

@@ -135,7 +135,7 @@ bool snapshot_is_off(const struct snapshot *s, const struct snap_host *h)
 {
 	const struct finding *f = h && h->error ? snapshot_finding(s, h->name, "reachable") : NULL;
 
-	return f && f->state == FINDING_WAIVED;
+	return f && f->state == FINDING_EXCEPTED;
 }
 
 void snapshot_sum_host(const struct snapshot *s, struct snap_host *h)

@@ -138,7 +138,8 @@ DEFINE_CLEANUP(struct snapshot, snapshot_free)
 void snapshot_move_fleet(struct snapshot *to, struct snapshot *from);
 /* Speed up the search for hosts. Their array must not move afterwards. */
 void snapshot_index(struct snapshot *s);
-/* True if the host does not answer, and a waiver or `usually_off` allows that. `h` may be NULL. */
+/* True if the host does not answer, and an exception or `usually_off` allows that. `h` may be NULL.
+ */
 bool snapshot_is_off(const struct snapshot *s, const struct snap_host *h);
 /* Update the fields that sum up a host's findings, and those that sum up all hosts. */
 void snapshot_sum_host(const struct snapshot *s, struct snap_host *h);

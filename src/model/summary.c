@@ -30,10 +30,10 @@ static void update_finding(struct finding *f, const struct snapshot *s, const st
 	if (unheard && s->mirror && h->state != FINDING_UNREACHABLE) /* bad ones are stale too */
 		f->every_ms = snapshot_site(s, h->name)->every_ms;
 	if (f->condition == CONDITION_NOT_CHECKED && snapshot_is_off(s, h))
-		f->state = FINDING_WAIVED;
+		f->state = FINDING_EXCEPTED;
 	if (!unheard && !finding_is_stale(f, now_ms))
 		return;
-	state = snapshot_is_off(s, h) ? FINDING_WAIVED : FINDING_UNKNOWN;
+	state = snapshot_is_off(s, h) ? FINDING_EXCEPTED : FINDING_UNKNOWN;
 	for (size_t i = 0; i < f->item_count; i++)
 		worsen(&f->items[i].state, state);
 	if (finding_state_rank(f->state) >= finding_state_rank(state))

@@ -1,7 +1,7 @@
 /*
- * The requests that start and end silences (model/finding/silence.h). `for` is a duration such as
- * "8h". Each of `findings` is "HOST CHECK", or what silence_target gives. A request succeeds for
- * all its targets or for none.
+ * The requests that start and end silences and exceptions (model/finding/silence.h). `for` is a
+ * duration such as "8h". Each of `targets` is "HOST CHECK", or what silence_target gives. A request
+ * succeeds for all its targets or for none.
  */
 #include "config.h"
 
@@ -25,7 +25,7 @@
 #include "store/write.h"
 
 #define DAY_MS ((int64_t)86400000)
-#define WAIVERS_BYTES_MAX ((size_t)8 << 20)
+#define EXCEPTIONS_BYTES_MAX ((size_t)8 << 20)
 
 /* What one request asks for. */
 struct asked {
@@ -56,8 +56,10 @@ static int read_reason(struct asked *a, struct err *e)
 	for (char *at = a->reason; *at; at++)
 		if ((unsigned char)*at < ' ')
 			*at = ' ';
-	if (!a->reason[strspn(a->reason, " ")])
+	if (str_blank(a->reason) && a->r->request == REQUEST_EXCEPT)
 		return err_set(e, ERR_INPUT, "give a reason: others will ask why");
+	if (str_blank(a->reason))
+		str_set(&a->reason, "no reason given");
 	if (strlen(a->reason) > SILENCE_REASON_MAX)
 		return err_set(e, ERR_INPUT, "shorten the reason to %d bytes", SILENCE_REASON_MAX);
 	return 0;
@@ -66,16 +68,19 @@ static int read_reason(struct asked *a, struct err *e)
 static int read_end(struct asked *a, enum silence_kind kind, struct err *e)
 {
 	const struct silence_row *row = &silence_table[kind];
-	const struct doc *given = doc_get(a->r->args, "for");
-	const char *text = given ? doc_str(given) : row->usual;
+	const char *text = doc_get_str(a->r->args, "for", row->usual);
 	int64_t lasts;
 
 	a->kind = kind;
+	a->until_ms = SILENCE_FOREVER;
+	if (kind == SILENCE_EXCEPTION && !*text)
+		return 0;
 	/* Require a unit, because duration_parse reads "3" as three seconds. */
 	if (!duration_parse(text, &lasts) || lasts <= 0 || !text[strspn(text, "0123456789")])
 		return err_set(e, ERR_INPUT, "give the duration like 30m, 8h or 7d");
 	if (lasts > silence_longest_ms(kind))
-		return err_set(e, ERR_INPUT, "the %s can last %s at most", row->name, row->longest);
+		return err_set(e, ERR_INPUT, "give %s at most, or add an exception without an end",
+			row->longest);
 	a->until_ms = a->now_ms + lasts;
 	return 0;
 }
@@ -94,42 +99,45 @@ static struct silence *add_silence(struct asked *a, const char *check)
 	return s;
 }
 
-static int check_target(
-	const struct asked *a, const struct finding *f, const char *seen, struct err *e)
+static bool has_problem(const struct finding *f)
 {
-	CLEANUP_FREE char *now = silence_target(f);
-	bool changed = seen && !str_eq(seen, now);
+	return f->state != FINDING_OK && f->condition != CONDITION_NOT_CHECKED;
+}
 
-	if (changed)
-		return err_set(e, ERR_CONFLICT, "%s on %s has changed: look at it again", f->check,
-			f->host);
-	if (a->kind == SILENCE_WAIVER && finding_suggestions(f))
-		return 0;
-	if (f->state == FINDING_OK || f->condition == CONDITION_NOT_CHECKED)
-		return err_set(e, ERR_CONFLICT, "%s on %s reports no problem", f->check, f->host);
+/* `target` has the words HOST, CHECK and VERSION, or the first of them. */
+typedef int target_fn(struct asked *a, const struct strs *target, struct err *e);
+
+static int each_target(struct asked *a, target_fn *fn, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs targets = {0};
+
+	if (!doc_strs(&targets, doc_get(a->r->args, "targets")) || !targets.n)
+		return err_set(e, ERR_INPUT, "select a host or a finding");
+	for (size_t i = 0; i < targets.n; i++) {
+		CLEANUP(strs_finish) struct strs words = {0};
+
+		strs_split(&words, targets.v[i], ' ');
+		if (!words.n)
+			return err_set(e, ERR_INPUT, "name a host");
+		if (fn(a, &words, e))
+			return -1;
+	}
 	return 0;
 }
 
-typedef int finding_fn(struct asked *a, const struct finding *f, struct err *e);
-
-static int each_finding(struct asked *a, finding_fn *fn, struct err *e)
+static int read_target(
+	struct finding *f, const struct asked *a, const struct strs *target, struct err *e)
 {
-	const struct doc *targets = doc_get(a->r->args, "findings");
+	CLEANUP_FREE char *seen = strs_join(target, " "), *now = NULL;
 
-	if (!doc_len(targets))
-		return err_set(e, ERR_INPUT, "name at least one finding");
-	for (size_t i = 0; i < doc_len(targets); i++) {
-		const char *target = doc_str(doc_at(targets, i));
-		CLEANUP(strs_finish) struct strs words = {0};
-		CLEANUP(finding_finish) struct finding f = {0};
-
-		strs_split(&words, target ? target : "", ' ');
-		if (words.n < 2)
-			return err_set(e, ERR_INPUT, "name a finding by its host and check");
-		if (reader_finding(a->core->reader, words.v[0], words.v[1], &f, e) ||
-			check_target(a, &f, words.n > 2 ? target : NULL, e) || fn(a, &f, e))
-			return -1;
-	}
+	if (target->n < 2)
+		return err_set(e, ERR_INPUT, "name a finding by its host and check");
+	if (reader_finding(a->core->reader, target->v[0], target->v[1], f, e))
+		return -1;
+	now = silence_target(f);
+	if (target->n > 2 && !str_eq(seen, now))
+		return err_set(e, ERR_CONFLICT, "%s on %s has changed: look at it again", f->check,
+			f->host);
 	return 0;
 }
 
@@ -166,48 +174,46 @@ static int store_all(struct asked *a, struct err *e)
 	return 0;
 }
 
-static int add_ack(struct asked *a, const struct finding *f, struct err *e)
-{
-	if (f->state == FINDING_WAIVED)
-		return err_set(e, ERR_CONFLICT, "%s on %s is waived already", f->check, f->host);
-	strs_add(&add_silence(a, f->check)->hosts, f->host);
-	return 0;
-}
-
-static int acknowledge(struct asked *a, struct err *e)
-{
-	return read_end(a, SILENCE_ACK, e) || each_finding(a, add_ack, e) ? -1 : store_all(a, e);
-}
-
 static int check_names(const struct asked *a, const struct silence *s, struct err *e)
 {
 	return silence_check_names(s, a->core->estate->fleet, a->core->estate->catalogue, e);
 }
 
-static int start_maintenance(struct asked *a, struct err *e)
+static int add_target(struct asked *a, const struct strs *target, struct err *e)
 {
-	const struct doc *args = a->r->args, *hosts = doc_get(args, "hosts");
+	const char *tag = doc_get_str(a->r->args, "tag", NULL);
+	const char *host = target->v[0], *check = target->n > 1 ? target->v[1] : NULL;
+	CLEANUP(finding_finish) struct finding f = {.state = FINDING_OK};
 	struct silence *s;
 
-	if (read_end(a, SILENCE_MAINTENANCE, e))
+	if (check && !tag && read_target(&f, a, target, e))
 		return -1;
-	s = add_silence(a, doc_get_str(args, "check", NULL));
-	for (size_t i = 0; i < doc_len(hosts); i++)
-		strs_add(&s->hosts, doc_str(doc_at(hosts, i)) ? doc_str(doc_at(hosts, i)) : "");
-	if (doc_get_str(args, "tag", NULL))
-		strs_add(&s->tags, doc_get_str(args, "tag", NULL));
-	if (!s->hosts.n && !s->tags.n)
-		return err_set(e, ERR_INPUT, "name the hosts, or a tag");
-	return check_names(a, s, e) ? -1 : store_all(a, e);
+	if (read_end(a,
+		    has_problem(&f) && f.state != FINDING_EXCEPTED ? SILENCE_FINDING
+								   : SILENCE_HOSTS,
+		    e))
+		return -1;
+	s = add_silence(a, check);
+	if (tag)
+		strs_add(&s->tags, tag);
+	if (!tag || !str_eq(host, "*"))
+		strs_add(&s->hosts, host);
+	return f.host ? 0 : check_names(a, s, e);
 }
 
-/* ---- in waivers.yml ---- */
+static int start_silences(struct asked *a, struct err *e)
+{
+	return each_target(a, add_target, e) ? -1 : store_all(a, e);
+}
 
-static int commit_text(struct asked *a, const char *title, const struct buf *text, struct err *e)
+/* ---- in exceptions.yml ---- */
+
+static int commit_text(
+	struct asked *a, const char *file, const char *title, const struct buf *text, struct err *e)
 {
 	CLEANUP(commit_result_finish) struct commit_result result = {0};
 
-	if (commit_file(&result, a->r, WAIVERS_FILE, buf_str(text), title, a->reason, e))
+	if (commit_file(&result, a->r, file, buf_str(text), title, a->reason, e))
 		return -1;
 	if (result.offer) {
 		doc_free(a->answer);
@@ -218,30 +224,35 @@ static int commit_text(struct asked *a, const char *title, const struct buf *tex
 	return 0;
 }
 
-/* Add the waivers of the request, or remove one. */
-static int commit_waivers(struct asked *a, const struct silence *remove, struct err *e)
+/* Add the exceptions of the request, or remove one. */
+static int commit_exceptions(struct asked *a, const struct silence *remove, struct err *e)
 {
-	const struct waivers_edit edit = {.add = a->list,
+	const struct exceptions_edit edit = {.add = a->list,
 		.add_count = a->count,
 		.remove = remove ? remove->key : NULL,
 		.now_ms = a->now_ms};
 	struct server_core *core = a->core;
 	CLEANUP(buf_finish) struct buf old = {0}, text = {0}, title = {0};
+	const struct planned *all = &core->estate->planned;
+	const char *file = EXCEPTIONS_FILE;
 
-	buf_adds(&title, remove ? "end the waiver for " : "waive ");
+	for (size_t i = 0; remove && i < all->count; i++)
+		if (str_eq(all->entries[i].silence.key, remove->key))
+			file = all->entries[i].file;
+	buf_adds(&title, remove ? "end the exception for " : "add an exception for ");
 	silence_scope(&title, remove ? remove : a->list);
 	if (a->count > 1)
 		buf_addf(&title, ", and %zu more", a->count - 1);
-	if (repo_read(core->repo, core->accepted, WAIVERS_FILE, WAIVERS_BYTES_MAX, &old, e) &&
+	if (repo_read(core->repo, core->accepted, file, EXCEPTIONS_BYTES_MAX, &old, e) &&
 		e->code != ERR_MISSING)
 		return -1;
-	if (waivers_edit(&text, buf_str(&old), &edit, e))
+	if (exceptions_edit(&text, buf_str(&old), &edit, e))
 		return -1;
-	return commit_text(a, title.data, &text, e);
+	return commit_text(a, file, title.data, &text, e);
 }
 
 /* Hosts with the same causes share an entry. */
-static struct silence *waiver_for(
+static struct silence *exception_for(
 	struct asked *a, const char *check, enum finding_state state, const struct strs *items)
 {
 	struct silence *s;
@@ -262,9 +273,9 @@ static struct silence *waiver_for(
 	return s;
 }
 
-/* The causes that can be waived. Suggestions count if one is named, or if there is no problem.
+/* The causes that can be excepted. Suggestions count if one is named, or if there is no problem.
  * Heap. */
-static char *waivable(const struct finding *f, const char *item)
+static char *exceptable(const struct finding *f, const char *item)
 {
 	struct buf causes = {0};
 
@@ -276,13 +287,19 @@ static char *waivable(const struct finding *f, const char *item)
 }
 
 /* Write one entry for each state, so that no item can get worse unnoticed. */
-static int add_waivers(struct asked *a, const struct finding *f, struct err *e)
+static int add_exceptions(struct asked *a, const struct strs *target, struct err *e)
 {
 	const char *tag = doc_get_str(a->r->args, "tag", NULL);
 	const char *item = doc_get_str(a->r->args, "item", NULL);
-	CLEANUP_FREE char *causes = waivable(f, item);
+	CLEANUP(finding_finish) struct finding f = {0};
+	CLEANUP_FREE char *causes = NULL;
 	bool found = false;
 
+	if (read_target(&f, a, target, e))
+		return -1;
+	if (!has_problem(&f) && !finding_suggestions(&f))
+		return err_set(e, ERR_CONFLICT, "%s on %s reports no problem", f.check, f.host);
+	causes = exceptable(&f, item);
 	for (enum finding_state state = 0; state < FINDING_STATE_COUNT; state++) {
 		CLEANUP(strs_finish) struct strs items = {0};
 		struct silence *s;
@@ -293,27 +310,29 @@ static int add_waivers(struct asked *a, const struct finding *f, struct err *e)
 				strs_add(&items, c.name);
 		if (!items.n)
 			continue;
-		s = waiver_for(a, f->check, state, &items);
-		strs_add_once(tag ? &s->tags : &s->hosts, tag ? tag : f->host);
+		s = exception_for(a, f.check, state, &items);
+		strs_add_once(tag ? &s->tags : &s->hosts, tag ? tag : f.host);
 		found = true;
 	}
 	if (!found)
 		return err_set(
-			e, ERR_MISSING, "%s on %s has no such failing item", f->check, f->host);
+			e, ERR_MISSING, "%s on %s has no such failing item", f.check, f.host);
 	return 0;
 }
 
-/* The end is a date, so the commit stays the same while the operator signs it. */
-static int waive(struct asked *a, struct err *e)
+static int start_exceptions(struct asked *a, struct err *e)
 {
-	if (read_end(a, SILENCE_WAIVER, e))
+	if (read_end(a, SILENCE_EXCEPTION, e))
 		return -1;
-	a->until_ms -= a->until_ms % DAY_MS;
-	if (a->until_ms + DAY_MS <= a->now_ms + silence_longest_ms(SILENCE_WAIVER))
-		a->until_ms += DAY_MS;
-	if (each_finding(a, add_waivers, e) || check_names(a, a->list, e))
+	/* The end is a date, so the commit stays the same while the operator signs it. */
+	if (a->until_ms != SILENCE_FOREVER) {
+		a->until_ms -= a->until_ms % DAY_MS;
+		if (a->until_ms + DAY_MS <= a->now_ms + silence_longest_ms(SILENCE_EXCEPTION))
+			a->until_ms += DAY_MS;
+	}
+	if (each_target(a, add_exceptions, e) || check_names(a, a->list, e))
 		return -1;
-	return commit_waivers(a, NULL, e);
+	return commit_exceptions(a, NULL, e);
 }
 
 /* ---- ending ---- */
@@ -330,8 +349,8 @@ static int end_silence(struct asked *a, struct err *e)
 			e, ERR_INPUT, "give an id such as S-3: `opsdeck silence list` lists them");
 	if (reader_silence(a->core->reader, n, &s, e))
 		return -1;
-	if (s.kind == SILENCE_WAIVER)
-		rc = commit_waivers(a, &s, e);
+	if (s.kind == SILENCE_EXCEPTION)
+		rc = commit_exceptions(a, &s, e);
 	else if (!(rc = store_end_silence(a->core->store, s.id, "taken back", e)))
 		rc = audit(a, "unsilenced", &s, e);
 	silence_finish(&s);
@@ -350,34 +369,29 @@ static int handle(struct req *r, asked_fn *fn, struct err *e)
 
 	if (read_reason(&a, e) || fn(&a, e))
 		return -1;
-	if (a.count) {
+	if (a.count)
 		doc_set_int(a.answer, "count", (int64_t)a.count);
+	if (a.count && a.until_ms != SILENCE_FOREVER)
 		doc_set(a.answer, "until", time_to_doc(a.until_ms));
-	}
 	req_answer(r, TAKE(a.answer));
 	return 0;
 }
 
-/* {findings, reason, for?} -> {count, until, ids} */
-int handle_ack(struct req *r, struct err *e)
+/* {targets, tag?, reason?, for?} -> {count, until, ids}. A target can also be just "HOST". With
+ * `tag`, the host "*" adds no host of its own. */
+int handle_silence(struct req *r, struct err *e)
 {
-	return handle(r, acknowledge, e);
+	return handle(r, start_silences, e);
 }
 
-/* {findings, reason, for?, item?, tag?} -> {count, until, commit}. The waiver covers the present
+/* {targets, reason, for?, item?, tag?} -> {count, until?, commit}. The exception covers the present
  * causes, or only `item`; with `tag`, on all hosts that have it. */
-int handle_waive(struct req *r, struct err *e)
+int handle_except(struct req *r, struct err *e)
 {
-	return handle(r, waive, e);
+	return handle(r, start_exceptions, e);
 }
 
-/* {hosts?, tag?, check?, reason, for?} -> {count, until, ids} */
-int handle_maintenance(struct req *r, struct err *e)
-{
-	return handle(r, start_maintenance, e);
-}
-
-/* {id, reason} -> {commit?} */
+/* {id, reason?} -> {commit?} */
 int handle_unsilence(struct req *r, struct err *e)
 {
 	return handle(r, end_silence, e);

@@ -349,6 +349,9 @@ enum finding_state row_state(struct db_rows *q, int col)
 {
 	enum finding_state state;
 
+	/* A mirror has records that sites published before version 20. */
+	if (str_eq(db_col_text(q, col), "waived"))
+		return FINDING_EXCEPTED;
 	return finding_state_parse(db_col_text(q, col), &state) ? state : FINDING_UNKNOWN;
 }
 

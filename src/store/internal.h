@@ -85,8 +85,8 @@ int write_folded(struct store *s, int64_t now_ms, struct err *e) WARN_UNUSED;
 int write_transition(struct store *s, const struct finding *f, enum finding_state from,
 	const char *cause, struct err *e) WARN_UNUSED;
 
-/* Apply the waivers in force to the current finding. `cause` explains a change of its state. */
-int write_waived(struct store *s, const char *host, const char *check, const char *cause,
+/* Apply the exceptions in force to the current finding. `cause` explains a change of its state. */
+int write_excepted(struct store *s, const char *host, const char *check, const char *cause,
 	struct err *e) WARN_UNUSED;
 
 /* ---- findings/: silence.c, silenced.c ---- */
@@ -94,20 +94,20 @@ int write_waived(struct store *s, const char *host, const char *check, const cha
 /* Like reader_silences without a host, and like reader_silence. The caller frees *out. */
 int read_silences(struct db *d, struct silence **out, size_t *n, struct err *e) WARN_UNUSED;
 int read_silence(struct db *d, int64_t id, struct silence *out, struct err *e) WARN_UNUSED;
-/* Work out again what waivers and maintenance cover, after a change of the fleet. */
+/* Work out again what exceptions and silences of hosts cover, after a change of the fleet. */
 int write_silenced(struct store *s, struct err *e) WARN_UNUSED;
 /* Mark a silence as ended, and remove what it covered. States of findings stay as they are. */
 int write_silence_end(struct store *s, int64_t id, const char *why, struct err *e) WARN_UNUSED;
 /* Make readers see that what a silence covers has changed. */
 int write_silence_stamp(struct store *s, int64_t id, struct err *e) WARN_UNUSED;
-/* End the acknowledgement of a finding, if it has one. */
-int write_ack_end(struct store *s, const char *host, const char *check, const char *why,
+/* End the silence of a finding, if it has one. */
+int write_finding_silence_end(struct store *s, const char *host, const char *check, const char *why,
 	struct err *e) WARN_UNUSED;
-/* End the acknowledgement of a finding with new causes, or note since when the finding is ok. */
-int write_ack_news(struct store *s, const struct finding *f, struct err *e) WARN_UNUSED;
-/* Apply the waivers in force: change f->state, and set *covered (heap) to the causes that they
+/* End the silence of a finding with new causes, or note since when the finding is ok. */
+int write_finding_silence_news(struct store *s, const struct finding *f, struct err *e) WARN_UNUSED;
+/* Apply the exceptions in force: change f->state, and set *covered (heap) to the causes that they
  * cover, or NULL. */
-int read_waived(struct db *d, struct finding *f, char **covered, struct err *e) WARN_UNUSED;
+int read_excepted(struct db *d, struct finding *f, char **covered, struct err *e) WARN_UNUSED;
 
 /* ---- findings/snapshot.c ---- */
 
@@ -121,11 +121,11 @@ int read_strs(struct strs *out, struct db *d, const char *sql, const struct db_a
 enum finding_state row_state(struct db_rows *q, int col);
 
 /* Conditions on a row of `finding j`. */
-#define SQL_ACKNOWLEDGED                                                                           \
-	"EXISTS(SELECT 1 FROM silenced WHERE host=j.host AND kind='acknowledgement' AND "          \
+#define SQL_SILENCED                                                                               \
+	"EXISTS(SELECT 1 FROM silenced WHERE host=j.host AND kind='finding' AND "                  \
 	"check_name=j.check_name)"
-#define SQL_IN_MAINTENANCE                                                                         \
-	"EXISTS(SELECT 1 FROM silenced WHERE host=j.host AND kind='maintenance'"                   \
+#define SQL_HOST_SILENCED                                                                          \
+	"EXISTS(SELECT 1 FROM silenced WHERE host=j.host AND kind='hosts'"                         \
 	" AND +check_name IN ('', j.check_name))"
 
 /* Most findings are ok, and cost no search. */
@@ -139,7 +139,7 @@ enum finding_state row_state(struct db_rows *q, int col);
 	"j.host, j.check_name, j.state, j.cond, j.summary, j.metrics, j.items, j.added, "          \
 	"j.removed,"                                                                               \
 	" j.fingerprint, j.at_ms, j.since_ms, j.valid_until_ms, j.every_ms, "                      \
-	"j.waived, " SQL_ACKNOWLEDGED ", " SQL_IN_MAINTENANCE ", " SQL_CAUSES ", " SQL_DIFFERS     \
+	"j.excepted, " SQL_SILENCED ", " SQL_HOST_SILENCED ", " SQL_CAUSES ", " SQL_DIFFERS        \
 	", j.host_values"
 /* Everything but facts and diff. The caller frees it with finding_finish. */
 void row_finding(struct db_rows *q, struct finding *out);

@@ -127,7 +127,7 @@ int reader_audit_find(struct reader *r, const char *hash, int64_t *seq, struct e
 
 /* True if the folder has a store. */
 bool store_exists(const char *dir);
-/* Fail if the database in the folder is damaged. */
+/* Fail if the database in the folder is damaged, or of an unusable version (ERR_CONFLICT). */
 int store_verify(const char *dir, struct err *e) WARN_UNUSED;
 /* Write the store in the folder `from`, as it is at this moment, into the folder `to`. A server may
  * be running. ERR_MISSING if there is no store. */

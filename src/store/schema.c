@@ -18,6 +18,8 @@ static const char schema[] =
 
 /* Each script raises the version by one, starting from OLDEST_VERSION. */
 static const char *const migrations[] = {
+#include "store/migrations/20.sql.inc"
+	,
 	NULL,
 };
 

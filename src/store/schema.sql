@@ -76,7 +76,7 @@ CREATE TABLE finding (
 	need INTEGER NOT NULL DEFAULT 0,
 	cause TEXT,
 	judged TEXT,
-	waived TEXT,
+	excepted TEXT,
 	host_values TEXT,
 	UNIQUE(host, held, check_name)
 );
@@ -234,9 +234,9 @@ CREATE TABLE reading (
 	data BLOB NOT NULL
 );
 
--- Acknowledgements, waivers and maintenance (silence.c). `silenced` lists what those in force
--- cover; an empty `check_name` means all checks. Where waivers cover causes of a finding, the
--- judgement's `waived` lists these, and `judged` is the state that the check gave.
+-- Silences and exceptions (silence.c). `silenced` lists what those in force
+-- cover; an empty `check_name` means all checks. Where exceptions cover causes of a finding, the
+-- judgement's `excepted` lists these, and `judged` is the state that the check gave.
 CREATE TABLE silence (
 	id INTEGER PRIMARY KEY,
 	kind TEXT NOT NULL,

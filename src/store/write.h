@@ -29,8 +29,8 @@ struct clock;
 
 /*
  * Open or create dir/store.db, and lock it against other servers (ERR_BUSY names the holder's pid).
- * ERR_CONFLICT if it has another schema. `clock` must outlive the store. Close it with store_close;
- * after a failure *out is NULL.
+ * ERR_CONFLICT if it is too new; an older store is migrated (schema.h). `clock` must outlive the
+ * store. Close it with store_close; after a failure *out is NULL.
  */
 int store_open(
 	struct store **out, const char *dir, const struct clock *clock, struct err *e) WARN_UNUSED;

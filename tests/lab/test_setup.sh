@@ -65,15 +65,15 @@ same "$(ops_git rev-parse refs/opsdeck/accepted)" "$accepted" "the accepted comm
 say "silences, the briefing and looks"
 accept >/dev/null
 holds "$(deck luna logs bastion services broken.service)" 'opsdeck host enrol bastion' "logs without a runner"
-for verb in ack waive; do
-	refused 3 "an agent's $verb" deck luna silence $verb bastion sudoers -m mine
-	deck max silence $verb bastion sudoers -m "adopted later" >/dev/null || fail $verb
+for verb in silence except; do
+	refused 3 "an agent's $verb" deck luna $verb bastion sudoers -m mine
+	deck max $verb bastion sudoers -m "adopted later" >/dev/null || fail $verb
 done
-refused 3 "a viewer's maintenance" deck vera silence maintenance bastion -m mine
-deck max silence maintenance bastion -m "new fan" >/dev/null || fail maintenance
-all_shown() { [[ $(deck vera silence list) == *"new fan"* && $(deck vera briefing) == *"1 waived"* ]]; }
+refused 3 "a viewer's silence" deck vera silence bastion -m mine
+deck max silence bastion -m "new fan" >/dev/null || fail silence
+all_shown() { [[ $(deck vera silence list) == *"new fan"* && $(deck vera briefing) == *"1 excepted"* ]]; }
 until_true 60 "the silences" all_shown
-holds "$(ops_git show main:waivers.yml)" 'adopted later' waivers.yml
+holds "$(ops_git show main:exceptions.yml)" 'adopted later' exceptions.yml
 
 say "a repo that others could write to is replaced, without what they left there"
 on bastion sh -ec 'cd /srv/ops.git; chown -R max:luna .; chmod -R g+rwX .'

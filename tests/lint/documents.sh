@@ -71,9 +71,9 @@ problems=$(
 	keys notify src/config/notify_rules.c
 	keys policy src/config/policy.c
 	keys proposal src/config/proposal/proposal.c src/server/change/propose/*.c
-	keys repo src/config/note.c src/judge/compare/except.c
+	keys repo src/config/note.c
 	keys serve src/server/state/serve_file.c
-	keys silences src/config/silences.c
+	keys silences src/config/exceptions.c
 	keys step src/config/runner/kind.c
 )
 [ -z "$problems" ] || { echo "$problems"; exit 1; }

@@ -78,12 +78,12 @@ for shell in bash zsh fish; do
 	max tmux -L $shell kill-server
 done
 
-say "an upgrade waits for a change, and keeps history and acknowledgements"
+say "an upgrade waits for a change, and keeps history and silences"
 on systemd-run -q --wait -u broken false || true # a healthy host has no history
-# The first sweep may come before the gate, and a new problem would end the acknowledgement.
+# The first sweep may come before the gate, and a new problem would end the silence.
 max opsdeck sweep >/dev/null
 must_say 'no reference' max opsdeck status '*' sudoers
-max opsdeck silence ack bare sudoers --for 8h -m 'kept over the upgrade' >/dev/null
+max opsdeck silence bare sudoers --for 8h -m 'kept over the upgrade' >/dev/null
 oldest=$(max opsdeck history --limit 10000 | awk 'END { print $1 " +" $2 " +" $3 }')
 on mkfifo -m 0644 /dev/gate
 max opsdeck proposal new - >/dev/null <<'END'
@@ -109,7 +109,7 @@ wait $upgrade
 wait_for 60 "the new server" max opsdeck sweep
 must_say 'P-1 +committed' max opsdeck proposal list --all
 must_say "$oldest" max opsdeck history --limit 10000
-must_say '"acknowledged": true' max opsdeck status '*' sudoers --json
+must_say '"silenced": true' max opsdeck status '*' sudoers --json
 
 say "remove, then purge"
 repo() { on sh -c 'tar -C /srv --sort=name -cf - ops.git | sha256sum'; }

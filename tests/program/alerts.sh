@@ -97,8 +97,8 @@ has "$("$opsdeck" history)" "(P-2)"
 sent "resolved: files" # or the next drift would belong to this alarm
 
 step="a further drift is reported while the first is open"
-echo "[{check: files, hosts: [a], items: [$tmp/box/noisy], state: drift, until: $(date -d '9 days' +%F), reason: r}]" >waivers.yml
-git add -A && git commit -qm "a waiver"
+echo "[{check: files, hosts: [a], items: [$tmp/box/noisy], state: drift, until: $(date -d '9 days' +%F), reason: r}]" >exceptions.yml
+git add -A && git commit -qm "an exception"
 accept >/dev/null
 touch "$tmp/box/first"
 "$opsdeck" sweep >/dev/null

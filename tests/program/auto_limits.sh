@@ -47,13 +47,13 @@ silenced() # REASON COMMAND...
 	shift
 	"$opsdeck" freeze >/dev/null
 	drift wrong && sweep
-	"$opsdeck" silence "$@" -m "on purpose" >/dev/null
+	"$opsdeck" "$@" -m "on purpose" >/dev/null
 	"$opsdeck" freeze --off >/dev/null
 	does_not_act "$reason"
 }
-silenced acknowledged ack a files
-silenced waived waive a files
-silenced "in maintenance" maintenance a
+silenced "a silence" silence a files
+silenced "an exception" except a files
+silenced "a silence" silence a
 
 from_kept "two persons"
 sed -i 's/action: approve/action: two-person/' policy.yml && accept_edits

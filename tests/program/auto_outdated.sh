@@ -16,6 +16,11 @@ from_kept "the check changes"
 echo 'every: 2m' >>checks/files/check.yml && accept_edits
 stopped "check changed"
 
+from_kept "an exception changes what the check compares"
+echo '- {hosts: a, check: files, path: "*", ignore: [mode], reason: r}' >exceptions.yml
+git add exceptions.yml && accept_edits
+stopped "reference changed"
+
 from_kept "the runbook changes"
 mkdir runbooks && echo 'Ask first.' >runbooks/files.md && accept_edits
 stopped "runbook changed"

@@ -98,15 +98,15 @@ is "$(git status --short)" ''
 sweep
 is "$(of a greet summary)" new
 refused 0 'committed and accepted' edit "\$a confirm_after: 5m" notify.yml -m later --yes
-refused 2 'waivers.yml:' edit "\$a - {check: greet}" waivers.yml -m no --yes
-rm waivers.yml
+refused 2 'exceptions.yml:' edit "\$a - {check: greet}" exceptions.yml -m no --yes
+rm exceptions.yml
 has "$(request edit '{"parent":"'"$(git rev-parse HEAD)"'","files":{"changes/P-1.md":""},"title":"t","reason":"r"}')" \
 	'cannot be edited'
 
 step='a host that is usually off'
 refused 0 'opsdeck host enrol pi' edit "\$a \  pi: {address: 127.0.0.1, port: 1, tags: [polite], usually_off: true}" -m new --yes
 sweep
-is "$(of pi reachable state) $(of pi greet state)" 'waived waived'
+is "$(of pi reachable state) $(of pi greet state)" 'excepted excepted'
 has "$(of pi reachable summary)" 'off, as usual'
 "$opsdeck" sweep --fail-on unknown >/dev/null || fail "it counts as a problem"
 refused 0 'oldest check' "$opsdeck" status

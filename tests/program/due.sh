@@ -57,9 +57,9 @@ ran
 
 step="a reference concerns its check on its host"
 mkdir -p refs/b
-echo '# nothing' >refs/b/right.except.yml
+echo '# nothing' >refs/b/right.watch
 ran b-right
-git rm -q refs/b/right.except.yml
+git rm -q refs/b/right.watch
 ran b-right
 
 step="a param concerns the checks that name it"

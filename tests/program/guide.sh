@@ -82,7 +82,7 @@ done
 step="what the guide promises"
 is "$(proposal_state P-1) $(proposal_state P-2) $(proposal_state P-3)" "committed committed rejected"
 has "$(cat scratch/motd)" "edited by hand"
-has "$("$opsdeck" status "$myhost" files)" waived
+has "$("$opsdeck" status "$myhost" files)" excepted
 sweep
 has "$("$opsdeck" status "$myhost" open-files)" "enough file handles left"
 
@@ -100,7 +100,6 @@ validate() { said=$("$opsdeck" repo validate "$@" 2>&1) || fail "$said"; }
 fits_schema()
 {
 	case $1 in
-	refs/*.except.yml) schema=except ;;
 	*/*) return 0 ;;
 	*) schema=${1%.yml} ;;
 	esac
@@ -145,7 +144,7 @@ for block in "$tmp"/blocks/*; do
 	keys.yml | config.yml) example "$block" >"$tmp/.config/opsdeck/$name" && validate ;;
 	steps/*.yml) mkdir -p steps && example "$block" >"$name" ;; # its script comes next
 	*", continued") example "$block" >>"${name%,*}" && validate ;;
-	fleet.yml | policy.yml | notify.yml | waivers.yml | maintenance.yml | memory/* | refs/* | checks/* | boundary/* | steps/*)
+	fleet.yml | policy.yml | notify.yml | exceptions.yml | memory/* | refs/* | checks/* | boundary/* | steps/*)
 		mkdir -p "$(dirname "$name")" && example "$block" >"$name"
 		echo "# Open files" >runbooks/open-files.md
 		validate

@@ -41,12 +41,12 @@ rules:
     hosts: [h001, h000]
     action: typed
 END
-echo "- {check: tree, hosts: [h000], items: [/x], state: drift, until: $(date -d +30days +%F), reason: r}" >waivers.yml
+echo "- {check: tree, hosts: [h000], items: [/x], state: drift, until: $(date -d +30days +%F), reason: r}" >exceptions.yml
 printf -- '---\nhosts: [h000]\n---\nh000 is old.\n' >memory/old.md
 commit_and_accept
 echo two >../things/list
 sweep
-"$opsdeck" silence ack h000 tree -m later >/dev/null
+"$opsdeck" silence h000 tree -m later >/dev/null
 
 step='what cannot be renamed'
 refused 2 'a host or a group already' host rename h000 h001 --yes
@@ -62,7 +62,7 @@ refused 0 'shop: enrolled' host rename h000 shop --yes -m 'it sells things'
 is "$(git status --short; echo refs/*)" 'refs/h001 refs/shop'
 has "$(cat fleet.yml)" 'both: [shop, "h001"] # a comment'
 has "$(cat fleet.yml)" 'sudo: none'
-lacks "$(cat policy.yml waivers.yml)" h000
+lacks "$(cat policy.yml exceptions.yml)" h000
 is "$(sed -n '2p; 4p' memory/old.md)" 'hosts: [shop]
 h000 is old.'
 sweep

@@ -129,7 +129,7 @@ git add -A && git commit -qm "a mistake"
 refused 2 'did you mean "every"?' accept
 git reset -q --hard HEAD^
 
-for step in notify.yaml notfy.yml Policy.yml waiver.yml fleet.yaml checks/greet/check.yaml \
+for step in notify.yaml notfy.yml Policy.yml exception.yml fleet.yaml checks/greet/check.yaml \
 	checks/mine.yml checks/mine/mine.yml checks/Mine/check.yml; do
 	mkdir -p "$(dirname "$step")"
 	touch "$step"

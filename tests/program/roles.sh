@@ -91,9 +91,9 @@ step="without a role nothing is answered, and a viewer only looks"
 refused 3 "has no role" as $nobody sweep
 refused 3 "that is for" as $vera sweep
 for who in $vera $luna; do
-	refused 3 "that is for operators" as "$who" silence ack "$host" reachable -m "hush"
-	refused 3 "that is for operators" as "$who" silence waive "$host" reachable -m "hush"
-	refused 3 "that is for operators" as "$who" silence maintenance "$host" -m "hush"
+	refused 3 "that is for operators" as "$who" silence "$host" reachable -m "hush"
+	refused 3 "that is for operators" as "$who" except "$host" reachable -m "hush"
+	refused 3 "that is for operators" as "$who" silence "$host" -m "hush"
 done
 has "$(as $vera server info)" "$tmp/ops"
 echo "roles: passed"

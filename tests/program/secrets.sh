@@ -42,7 +42,7 @@ step="a file that git cannot keep stops no other"
 view=$("$opsdeck" drift adopt </dev/null)
 "$opsdeck" drift adopt --review-hash "$(printf '%s\n' "$view" | field review-hash)" -m right >/dev/null
 said=$(drift)
-has "$said" "list it in files.except.yml"
+has "$said" "add its path to exceptions.yml"
 for f in known random encoded safe restic-pass disk.key binary; do
 	has "$(cat "refs/a/files$tmp/box/$f")" "[secret-"
 	lacks "$said" "box/$f"

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Acknowledging, waiving and maintenance from the command line, with real drift and real commits.
+# Silences and exceptions from the command line, with real drift and real commits.
 set -eu
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"
@@ -30,109 +30,139 @@ git commit -qam "fleet: two hosts"
 adopt >/dev/null
 becomes a '"state": "ok"'
 
-step="only a problem can be acknowledged"
-refused 5 "reports no problem" "$opsdeck" silence ack a files -m early
+step="only a problem can be excepted"
+refused 5 "reports no problem" "$opsdeck" except a files -m early
 echo more >>"$box/motd"
 becomes a '"state": "drift"'
 becomes b '"state": "drift"'
 
-step="an acknowledgement needs a reason"
-refused 2 "give a reason" "$opsdeck" silence ack a files -m " "
-step="an acknowledgement lasts 30 days at most"
-refused 2 "30d at most" "$opsdeck" silence ack a files --for 31d -m later
-refused 2 "like 30m" "$opsdeck" silence ack a files --for soon -m later
-refused 2 "like 30m" "$opsdeck" silence ack a files --for 3 -m later
-refused 4 "no finding" "$opsdeck" silence ack nowhere files -m later
+step="an exception needs a reason"
+refused 2 "give a reason" "$opsdeck" except a files -m " "
+step="a silence lasts 30 days at most"
+refused 2 "30d at most" "$opsdeck" silence a files --for 31d -m later
+refused 2 "like 30m" "$opsdeck" silence a files --for soon -m later
+refused 2 "like 30m" "$opsdeck" silence a files --for 3 -m later
+refused 4 "no finding" "$opsdeck" silence nowhere files -m later
 
-step="an acknowledgement says who, why and until when"
-has "$("$opsdeck" silence ack a files -m "Kim knows, password=hunter2hunter2")" ": S-1"
-has "$(finding a)" '"acknowledged": true'
-has "$(finding b)" '"acknowledged": false'
+step="a silence says who, why and until when"
+has "$("$opsdeck" silence a files -m "Kim knows, password=hunter2hunter2")" ": S-1"
+has "$(finding a)" '"silenced": true'
+has "$(finding b)" '"silenced": false'
 text=$("$opsdeck" silence list --json)
 has "$text" "\"by\": \"$(id -un)\""
 has "$text" "Kim knows"
 lacks "$text" hunter2
 seconds() { date -d "$(printf '%s\n' "$text" | sed -n "s/.*\"$1\": \"\(.*\)\".*/\1/p")" +%s; }
 [ $(($(seconds until) - $(seconds from))) = 86400 ] || fail "it does not last 24 hours: $text"
-has "$("$opsdeck" status --all)" "drift, acknowledged"
-has "$("$opsdeck" status)" "1 acknowledged"
+has "$("$opsdeck" status --all)" "drift, silenced"
+has "$("$opsdeck" status)" "1 silenced"
 
-step="an acknowledgement is audited"
+step="a silence is audited"
 has "$("$opsdeck" server audit --json)" "Kim knows"
 
-step="an acknowledgement survives a restart"
+step="a silence survives a restart"
 "$opsdeck" server stop >/dev/null
 "$opsdeck" sweep >/dev/null
-has "$(finding a)" '"acknowledged": true'
+has "$(finding a)" '"silenced": true'
 
-step="another edit of the file ends the acknowledgement"
+step="another edit of the file ends the silence"
 echo evil >>"$box/motd"
-becomes a '"acknowledged": false'
+becomes a '"silenced": false'
 
-step="the server ends an acknowledgement on time"
-"$opsdeck" silence ack a files --for 1s -m "a moment" >/dev/null
+step="the server ends a silence on time"
+"$opsdeck" silence a files --for 1s -m "a moment" >/dev/null
 for _ in $(seq 600); do
-	[ -n "$(id_of acknowledgement)" ] || break
+	[ -n "$(id_of silence)" ] || break
 	sleep 0.1
 done
-has "$(finding a)" '"acknowledged": false'
+has "$(finding a)" '"silenced": false'
 
-step="a waiver is committed and leaves the reference alone"
-refused 2 "366d at most" "$opsdeck" silence waive a files --for 367d -m never
-refused 4 "no such failing item" "$opsdeck" silence waive a files --item /etc/other -m why
+step="an exception is committed and leaves the reference alone"
+refused 2 "366d at most" "$opsdeck" except a files --for 367d -m never
+refused 4 "no such failing item" "$opsdeck" except a files --item /etc/other -m why
 ssh-keygen -q -t ed25519 -N "" -f "$tmp/key"
 git config --global gpg.format ssh
 git config --global user.signingkey "$tmp/key"
 git config --global commit.gpgsign true
-"$opsdeck" silence waive a files -m "until the move: #12" >/dev/null
+"$opsdeck" except a files -m "until the move: #12" >/dev/null
 has "$(git cat-file commit HEAD)" "BEGIN SSH SIGNATURE"
-[ "$(git show --name-only --format= HEAD)" = waivers.yml ] || fail "the commit changes other files"
+[ "$(git show --name-only --format= HEAD)" = exceptions.yml ] || fail "the commit changes other files"
 has "$(git log -1)" "Approved-by: $(id -un)"
-has "$(cat waivers.yml)" "$box/motd"
+has "$(cat exceptions.yml)" "$box/motd"
+lacks "$(cat exceptions.yml)" until:
+has "$("$opsdeck" silence list --json)" '"until": null'
 has "$("$opsdeck" diff a files)" "+ | evil"
 "$opsdeck" repo validate >/dev/null
 
-step="a waived finding is counted as waived"
-has "$(finding a)" '"state": "waived"'
-has "$("$opsdeck" status --json)" '"waived": 1'
-has "$("$opsdeck" sweep)" "1 waived"
-has "$("$opsdeck" briefing)" "1 drift, 1 waived"
+step="an excepted finding is counted as excepted"
+has "$(finding a)" '"state": "excepted"'
+has "$("$opsdeck" status --json)" '"excepted": 1'
+has "$("$opsdeck" sweep)" "1 excepted"
+has "$("$opsdeck" briefing)" "1 drift, 1 excepted"
 
-step="another file is not waived"
+step="another file is not excepted"
 echo evil >"$box/intruder"
 becomes a '"state": "drift"'
 rm "$box/intruder"
-becomes a '"state": "waived"'
+becomes a '"state": "excepted"'
 
-step="ending a waiver is a commit"
-"$opsdeck" silence end "$(id_of waiver)" -m "moved early" >/dev/null
-lacks "$(git show HEAD:waivers.yml)" motd
+step="ending an exception is a commit"
+"$opsdeck" silence end "$(id_of exception)" -m "moved early" >/dev/null
+lacks "$(git show HEAD:exceptions.yml)" motd
 has "$(finding a)" '"state": "drift"'
 refused 4 "not in force" "$opsdeck" silence end S-999 -m why
 
-step="maintenance from now"
-refused 4 "no host c" "$opsdeck" silence maintenance a c -m disks
-"$opsdeck" silence maintenance a --for 3h -m "new disks" >/dev/null
-has "$(finding a)" '"maintenance": true'
-has "$(finding b)" '"maintenance": false'
+step="a whole host"
+refused 4 "no host c" "$opsdeck" silence c
+"$opsdeck" silence a --for 3h -m "new disks" >/dev/null
+has "$(finding a)" '"silenced": true'
+has "$(finding b)" '"silenced": false'
 echo hello >"$box/motd"
 becomes a '"state": "ok"'
-"$opsdeck" silence end "$(id_of maintenance)" -m finished >/dev/null
-has "$(finding a)" '"maintenance": false'
+"$opsdeck" silence end "$(id_of silence)" >/dev/null
+has "$(finding a)" '"silenced": false'
+
+step="a check without a problem stays silenced when it fails"
+"$opsdeck" silence a files >/dev/null
+echo more >>"$box/motd"
+becomes a '"state": "drift"'
+has "$(finding a)" '"silenced": true'
+"$opsdeck" silence end "$(id_of silence)" >/dev/null
+
+step="a tag"
+refused 2 "name a host" "$opsdeck" silence
+"$opsdeck" silence --tag scratch >/dev/null
+has "$(finding b)" '"silenced": true'
+"$opsdeck" silence end "$(id_of silence)" >/dev/null
+
+step="an exception for a path covers only its host and check"
+cat >exceptions.yml <<END
+- {hosts: a, check: files, path: "*/motd", lines: [more], reason: it grows}
+- {hosts: b, check: sudoers, path: "*", reason: another check}
+END
+commit_and_accept "let the motd grow"
+is_ok() { finding a | grep -q '"state": "ok"'; }
+wait_for is_ok # without a sweep: the commit makes the check due
+sweep
+has "$(finding b)" '"state": "drift"'
+
+step="a proposal cannot break exceptions.yml"
+id=$(propose '{title: t, reason: r, steps: [{reference: exceptions.yml, content: "- {}"}]}')
+refused 2 "exceptions.yml:1" approve "$id" repo
 
 step="a window opens by the local time"
 "$opsdeck" server stop
 export TZ=JST-9
-echo "- {hosts: b, start: '$(date '+%F %R')', for: 1h, reason: now}" >maintenance.yml
+echo "- {hosts: b, start: '$(date '+%F %R')', for: 1h, reason: now}" >exceptions.yml
 commit_and_accept "plan a short window"
-has "$(finding b)" '"maintenance": true'
+has "$(finding b)" '"silenced": true'
 
-step="planned maintenance"
-echo '- {tags: scratch, start: "00:00", for: 2d, reason: always}' >maintenance.yml
-echo '- {hosts: a, check: files, state: drift, until: 2999-01-01, reason: for good}' >waivers.yml
+step="a daily window"
+echo '- {tags: scratch, start: "00:00", for: 2d, reason: always}' >exceptions.yml
+echo '- {hosts: a, check: files, state: drift, until: 2999-01-01, reason: a typo}' >>exceptions.yml
 commit_and_accept "plan a window"
-has "$(finding a)" '"maintenance": true'
+has "$(finding a)" '"silenced": true'
 
-step="a waiver without a near end is named"
-has "$("$opsdeck" status)" "waivers.yml:1:3: this waiver is ignored"
-refused 2 "waivers.yml:1:3" "$opsdeck" repo validate
+step="an exception without a near end is named"
+has "$("$opsdeck" status)" "exceptions.yml:2:3: this exception is ignored"
+refused 2 "exceptions.yml:2:3" "$opsdeck" repo validate

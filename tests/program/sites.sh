@@ -40,15 +40,15 @@ id=$(propose "title: Add a file
 reason: planted-in-a-reason
 steps: [{file: $tmp/vps/new, host: web1, content: planted-in-a-plan, owner: $(id -un), group: $(id -gn), mode: '0644'}]")
 review "$id"
-run_opsdeck silence waive web1 lines -m planted-in-a-waiver >/dev/null
-run_opsdeck silence ack web2 word -m planted-in-a-silence >/dev/null
+run_opsdeck except web1 lines -m planted-in-a-exception >/dev/null
+run_opsdeck silence web2 word -m planted-in-a-silence >/dev/null
 at home
 wait_for mirrors vps
 wait_for mirrors home
-is_acknowledged() { all_sites get findings --csv | grep -F '"crit","vps/web2  word","it is bad","ack"' >/dev/null; }
-wait_for is_acknowledged
+is_silenced() { all_sites get findings --csv | grep -F '"crit","vps/web2  word","it is bad","silenced"' >/dev/null; }
+wait_for is_silenced
 has "$(all_sites get proposals)" "vps/$id"
-wait_for is_sql "SELECT host, state, acknowledged FROM findings WHERE state <> 'ok' ORDER BY 1" "web1|waived|f
+wait_for is_sql "SELECT host, state, acknowledged FROM findings WHERE state <> 'ok' ORDER BY 1" "web1|excepted|f
 web2|crit|t" "$grafana"
 is "$(sql "SELECT site, host, was, became FROM transitions WHERE check_name = 'word'" "$grafana")" "vps|web2|ok|crit"
 wait_for is_sql "SELECT DISTINCT site, last FROM metrics WHERE site = 'home'" "home|4" "$grafana"
@@ -87,7 +87,7 @@ refused 1 "another bastion publishes" sql "SELECT opsdeck.publish('heartbeat', '
 
 step="what is old is not ok"
 is "$(sql "BEGIN; UPDATE opsdeck.site SET swept = swept - interval '4h' WHERE name = 'vps';
-	SELECT DISTINCT site, state FROM findings ORDER BY 1, 2; ROLLBACK" | xargs)" "home|ok vps|crit vps|unknown vps|waived"
+	SELECT DISTINCT site, state FROM findings ORDER BY 1, 2; ROLLBACK" | xargs)" "home|ok vps|crit vps|excepted vps|unknown"
 sql "SELECT opsdeck.publish('head', '{\"position\": \"\", \"every_ms\": 60000, \"problem\": \"\"}')" "$(login lone)" >/dev/null
 is "$(sql "SELECT swept IS NULL FROM opsdeck.site WHERE name = 'lone'")" t
 

@@ -60,12 +60,12 @@ said=$("$src/tests/tools/mcp-call" findings '{"host": "b"}' "$opsdeck" agent mcp
 lacks "$said" garden
 refused 4 "the check doors is off on c" "$opsdeck" status c doors
 
-step="a waiver takes it off the list, until it ends"
-"$opsdeck" silence waive a doors --item garden -m "it is summer" >/dev/null
+step="an exception takes it off the list, until it ends"
+"$opsdeck" except a doors --item garden -m "it is summer" >/dev/null
 lacks "$(suggestions)" garden
 has "$("$opsdeck" status)" "2 suggestions:"
 has "$("$opsdeck" status --json)" '"state": "ok"'
-"$opsdeck" silence waive b doors -m "we have guests" >/dev/null
+"$opsdeck" except b doors -m "we have guests" >/dev/null
 lacks "$(suggestions)" "suggestion b"
 "$opsdeck" silence end "$("$opsdeck" silence list | awk '/guests/ { print $1 }')" -m "they have left" >/dev/null
 has "$(suggestions)" "suggestion b | front"
@@ -75,7 +75,7 @@ open a front
 adopt >/dev/null
 open a front garden
 has "$(doors a)" "garden: close it"
-has "$(doors a)" "doors warn" # in spite of the waiver
+has "$(doors a)" "doors warn" # in spite of the exception
 lacks "$(suggestions)" garden
 
 step="a reason ends it"

@@ -25,12 +25,12 @@ echo "rules: []" >policy.yml
 git commit -qam "fleet: recordings"
 "$opsdeck" --state "$tmp/state" sweep >/dev/null
 
-step="the keys m, X and M"
+step="the key m"
 "$opsdeck" --state "$tmp/state" --script "$src/tests/screens/silence.script" --size 80x24 || fail "the script failed"
-is "$(git log -2 --format=%s | paste -sd/)" "end the waiver for web1, web2: disk/waive web1, web2: disk"
+is "$(git log -2 --format=%s | paste -sd/)" "end the exception for web1, web2: disk/add an exception for web1, web2: disk"
 
-step="a finding that has changed is not acknowledged unseen"
-refused 5 "has changed" "$opsdeck" --state "$tmp/state" silence ack web1 "disk warn-0" -m "it was only a warning"
+step="a finding that has changed is not silenced unseen"
+refused 5 "has changed" "$opsdeck" --state "$tmp/state" silence web1 "disk warn-0" -m "it was only a warning"
 
 step="an outage from the command line"
-has "$("$opsdeck" --state "$tmp/state" silence ack switch reachable -m "no power" --json)" '"count": 2'
+has "$("$opsdeck" --state "$tmp/state" silence switch reachable -m "no power" --json)" '"count": 2'

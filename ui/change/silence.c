@@ -1,4 +1,4 @@
-/* The dialog that starts or ends a silence: its targets, a reason and a duration. */
+/* The dialog that starts or ends a silence or an exception. */
 #include "config.h"
 
 #include <stdlib.h>
@@ -10,36 +10,39 @@
 #include "ui/app/connection.h"
 #include "ui/app/selection.h"
 
-#define FORM_LINES 8
+#define FORM_LINES 9
 #define LISTED_MAX 100 /* findings whose items are read */
 
-static const struct form {
-	enum action_id action;
-	enum request request;
-	const struct silence_row *starts; /* NULL: it ends one */
-	const char *targets;		  /* their name in the request */
-	const char *effect;
-} forms[] = {
-	{DO_ACK, REQUEST_ACK, &silence_table[SILENCE_ACK], "findings",
+static const struct {
+	const char *label, *effect;
+} choices[SILENCE_KIND_COUNT] = {
+	[SILENCE_FINDING] = {"silence the problem",
 		"No reminders, unless it gets worse or something else fails."},
-	{DO_WAIVE, REQUEST_WAIVE, &silence_table[SILENCE_WAIVER], "findings",
-		"Commits an exception to waivers.yml. For a file, it covers later edits too."},
-	{DO_MAINTENANCE, REQUEST_MAINTENANCE, &silence_table[SILENCE_MAINTENANCE], "hosts",
+	[SILENCE_HOSTS] = {"silence the host",
 		"Checks go on. At the end, only what differs is reported."},
-	{DO_UNSILENCE, REQUEST_UNSILENCE, NULL, NULL,
-		"It ends now. A waiver is removed by a commit."},
+	[SILENCE_EXCEPTION] = {"add an exception",
+		"Commits it to exceptions.yml. For a file, it covers later edits too."},
+};
+
+/* What a choice applies to. It is fixed when the dialog opens. */
+struct selection {
+	const struct snapshot *snap; /* valid only while the dialog opens */
+	enum silence_kind kind;
+	struct strs targets;
+	struct strs lines; /* that describe the targets */
+	char *item;	   /* an exception is for this item, or for all if it is NULL */
+	bool mixed;	   /* the rows are about different items */
 };
 
 struct silence_page {
-	const struct form *form;
-	char *name;
-	struct strs targets;
-	struct strs lines; /* that describe the targets */
+	struct selection selections[SILENCE_KIND_COUNT];
+	enum silence_kind kind;
+	char *ends; /* the id of the silence to end, or NULL to start one */
 	struct field why, lasts, *focus;
 	bool sent;
 };
 
-static void describe_finding(struct app *a, struct silence_page *p, const char *target)
+static void describe_target(struct app *a, struct selection *s, const char *target)
 {
 	CLEANUP(strs_finish) struct strs words = {0};
 	struct buf line = {0};
@@ -47,23 +50,27 @@ static void describe_finding(struct app *a, struct silence_page *p, const char *
 	struct cause c;
 
 	strs_split(&words, target, ' ');
-	buf_addf(&line, "%s %s", words.v[0], words.v[1]);
-	if (p->name)
-		buf_addf(&line, "  only %s", p->name);
-	else if (a->reader && !reader_finding(a->reader, words.v[0], words.v[1], &f, NULL))
+	buf_addf(&line, "%s %s", words.v[0], words.n > 1 ? words.v[1] : "");
+	if (s->item)
+		buf_addf(&line, "  only %s", s->item);
+	else if (words.n > 1 && a->reader &&
+		 !reader_finding(a->reader, words.v[0], words.v[1], &f, NULL))
 		buf_addf(&line, "  %s", f.summary ? f.summary : "");
-	strs_take(&p->lines, buf_take(&line));
-	for (const char *at = f.causes; p->form->action == DO_WAIVE && cause_next(&at, &c);)
-		strs_addf(&p->lines, "  %s %s", finding_state_sign(c.state, false), c.name);
+	strs_take(&s->lines, buf_take(&line));
+	for (const char *at = f.causes; s->kind == SILENCE_EXCEPTION && cause_next(&at, &c);)
+		strs_addf(&s->lines, "  %s %s", finding_state_sign(c.state, false), c.name);
 }
 
 static void close_silence(void *state)
 {
 	struct silence_page *p = state;
 
-	free(p->name);
-	strs_finish(&p->targets);
-	strs_finish(&p->lines);
+	for (int i = 0; i < SILENCE_KIND_COUNT; i++) {
+		strs_finish(&p->selections[i].targets);
+		strs_finish(&p->selections[i].lines);
+		free(p->selections[i].item);
+	}
+	free(p->ends);
 	field_finish(&p->why);
 	field_finish(&p->lasts);
 }
@@ -78,51 +85,69 @@ static struct rect frame_over(struct canvas *c, struct rect at, const struct fra
 }
 
 /* Draw at the bottom of *at, and shrink it by the lines used. */
-static void draw_targets(const struct silence_page *p, struct canvas *c, struct rect *at)
+static void draw_targets(const struct selection *s, struct canvas *c, struct rect *at)
 {
-	CLEANUP_FREE char *count = xasprintf("%zu", p->targets.n);
-	size_t room = (size_t)at->h - 2, n = p->lines.n < room ? p->lines.n : room;
-	bool cut = n < p->lines.n || p->targets.n > LISTED_MAX;
+	CLEANUP_FREE char *count = xasprintf("%zu", s->targets.n);
+	size_t room = (size_t)at->h - 2, n = s->lines.n < room ? s->lines.n : room;
+	bool cut = n < s->lines.n || s->targets.n > LISTED_MAX;
 	struct rect in = frame_over(c, rect_cut_bottom(at, (int)n + 2),
 		&(struct frame){.title = "Targets", .right = count});
 
 	for (size_t i = 0; i < n; i++)
 		canvas_fit(c, in.x + 1, in.y + (int)i, in.x + in.w - 1, AS_TEXT,
-			cut && i == n - 1 ? "and more" : p->lines.v[i]);
+			cut && i == n - 1 ? "and more" : s->lines.v[i]);
+}
+
+static void draw_choices(const struct silence_page *p, struct canvas *c, int x, int y, int limit)
+{
+	for (enum silence_kind i = 0; i < SILENCE_KIND_COUNT; i++) {
+		x = canvas_fit(c, x, y, limit, AS_TEXT, i == p->kind ? "(*) " : "( ) ");
+		x = canvas_fit(
+			    c, x, y, limit, i == p->kind ? AS_STRONG : AS_TEXT, choices[i].label) +
+		    3;
+	}
 }
 
 static void draw_form(struct silence_page *p, struct canvas *c, struct rect at)
 {
-	const struct frame f = {.title = action_table[p->form->action].name,
+	const struct frame f = {.title = p->ends ? "end" : "silence",
 		.right = p->sent ? "sending ..." : NULL,
 		.focus = true};
 	struct rect in = frame_over(c, at, &f);
 	int x = in.x + 1, limit = in.x + in.w - 1, last = in.y + in.h - 1;
 
 	c->cursor_x = -1;
+	if (!p->ends && in.h > 3) {
+		draw_choices(p, c, x, in.y++, limit);
+		in.h--;
+	}
 	if (in.h < 3)
 		return;
-	canvas_fit(c, x, in.y, limit, AS_DIM, p->form->effect);
+	canvas_fit(c, x, in.y, limit, AS_DIM,
+		p->ends ? "It ends now. An exception is removed by a commit."
+			: choices[p->kind].effect);
 	canvas_fit(c, x, in.y + 1, limit, AS_STRONG, "Why?");
 	field_draw(&p->why, c, (struct rect){x + 6, in.y + 1, in.w - 8, in.h > 3 ? in.h - 3 : 1},
 		p->focus == &p->why);
-	if (!p->form->starts)
+	if (p->ends)
 		return;
 	canvas_fit(c, x, last, limit, AS_STRONG, "For");
 	field_draw(&p->lasts, c, (struct rect){x + 6, last, 8, 1}, p->focus == &p->lasts);
-	x = canvas_fit(c, x + 16, last, limit, AS_DIM, "at most ");
-	canvas_fit(c, x, last, limit, AS_DIM, p->form->starts->longest);
+	x = canvas_fit(c, x + 16, last, limit, AS_DIM,
+		p->kind == SILENCE_EXCEPTION ? "empty for no end, or at most " : "at most ");
+	canvas_fit(c, x, last, limit, AS_DIM, silence_table[p->kind].longest);
 }
 
 static void draw_silence(struct app *a, void *state, struct draw *d, struct rect at)
 {
 	struct open_page *below = &a->pages[a->page_count - 2];
+	struct silence_page *p = state;
 	struct rect form;
 
 	below->class->draw(a, below->state, d, at);
 	form = rect_cut_bottom(&at, at.h >= FORM_LINES + 3 ? FORM_LINES : at.h);
 	if (at.h > 2)
-		draw_targets(state, d->c, &at);
+		draw_targets(&p->selections[p->kind], d->c, &at);
 	draw_form(state, d->c, form);
 }
 
@@ -135,9 +160,9 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 		app_error(a, "%s", error->msg);
 		return;
 	}
-	app_info(a, "%s%s%.7s%s", p->form->starts ? p->form->starts->done : "the silence has ended",
+	app_info(a, "%s%s%.7s%s", p->ends ? "ended" : silence_table[p->kind].done,
 		doc_get(result, "commit") ? ", committed as " : "",
-		doc_get_str(result, "commit", ""), p->form->starts ? "; :silences can end it" : "");
+		doc_get_str(result, "commit", ""), p->ends ? "" : "; :silences can end it");
 	app_back(a);
 	app_unmark(a);
 }
@@ -145,37 +170,54 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 static void send_form(const struct call *c)
 {
 	struct silence_page *p = c->state;
+	enum request request = p->kind == SILENCE_EXCEPTION ? REQUEST_EXCEPT : REQUEST_SILENCE;
 	struct doc *args;
 
 	if (p->sent)
 		return;
 	args = doc_new_map();
 	doc_set_str(args, "reason", field_text(&p->why));
-	if (p->form->starts) {
+	if (p->ends) {
+		request = REQUEST_UNSILENCE;
+		doc_set_str(args, "id", p->ends);
+	} else {
 		doc_set_str(args, "for", field_text(&p->lasts));
-		doc_set_strs(args, p->form->targets, &p->targets);
+		doc_set_strs(args, "targets", &p->selections[p->kind].targets);
+		doc_set_str(args, "item", p->selections[p->kind].item);
 	}
-	if (p->name)
-		doc_set_str(args, p->form->starts ? "item" : "id", p->name);
 	p->sent = true;
-	app_request(c->app, p->form->request, args, NULL, on_answer);
+	app_request(c->app, request, args, NULL, on_answer);
 }
 
-static bool has_duration(const struct call *c)
+static bool is_starting(const struct call *c)
 {
-	return ((struct silence_page *)c->state)->form->starts;
+	return !((struct silence_page *)c->state)->ends;
 }
 
 static void next_field(const struct call *c)
 {
 	struct silence_page *p = c->state;
 
-	if (has_duration(c))
+	if (is_starting(c))
 		p->focus = p->focus == &p->why ? &p->lasts : &p->why;
 }
 
+/* A duration that the operator has typed is kept. */
+static void next_choice(const struct call *c)
+{
+	struct silence_page *p = c->state;
+	bool is_default = str_eq(field_text(&p->lasts), silence_table[p->kind].usual);
+
+	if (p->ends || p->sent)
+		return;
+	p->kind = (p->kind + 1) % SILENCE_KIND_COUNT;
+	if (is_default)
+		field_set(&p->lasts, silence_table[p->kind].usual);
+}
+
 static const struct page_action actions[] = {
-	{DO_NEXT_FIELD, next_field, has_duration},
+	{DO_NEXT_CHOICE, next_choice, is_starting},
+	{DO_NEXT_FIELD, next_field, is_starting},
 	{DO_CONFIRM, send_form, NULL},
 	{0},
 };
@@ -187,7 +229,7 @@ static struct field *focused(void *state)
 
 static void crumb(void *state, struct buf *out)
 {
-	buf_adds(out, action_table[((struct silence_page *)state)->form->action].name);
+	buf_adds(out, ((struct silence_page *)state)->ends ? "end" : "silence");
 }
 
 static const struct page_class page_silence = {
@@ -201,49 +243,21 @@ static const struct page_class page_silence = {
 	.crumb = crumb,
 };
 
-/* Takes `targets`, which are named as the request names them. `name` is the item to waive, or the
- * id of the silence to end. */
-static void open_dialog(const struct call *c, struct strs targets, const char *name)
-{
-	struct silence_page *p = app_open(c->app, &page_silence, NULL);
-
-	p->form = forms;
-	while (p->form->action != c->action)
-		p->form++;
-	p->name = xstrdup(name);
-	p->targets = targets;
-	for (size_t i = 0; i < targets.n && i < LISTED_MAX; i++)
-		if (c->action == DO_ACK || c->action == DO_WAIVE)
-			describe_finding(c->app, p, targets.v[i]);
-		else
-			strs_add(&p->lines, targets.v[i]);
-	field_set(&p->lasts, p->form->starts ? p->form->starts->usual : "");
-	p->focus = &p->why;
-}
-
-/* ---- what the keys apply to ---- */
-
-struct selection {
-	const struct snapshot *snap;
-	enum action_id action;
-	struct strs targets;
-	const char *item; /* a waiver is for this one, or for all if it is NULL */
-	bool mixed;	  /* the rows are about different items */
-};
+/* ---- what the key applies to ---- */
 
 static void add_finding(struct selection *s, const struct finding *f)
 {
-	if (f && s->action == DO_MAINTENANCE)
+	if (f && s->kind == SILENCE_HOSTS)
 		strs_add(&s->targets, f->host);
 	else if (f && finding_state_stands(f->state) && !f->expired &&
 		 f->condition != CONDITION_NOT_CHECKED)
 		strs_take(&s->targets, silence_target(f));
 }
 
-/* The row of a host names all its problems, so all are acknowledged. Only the worst is waived. */
+/* The row of a host names all its problems, so all are silenced. Only the worst is excepted. */
 static void add_host(struct selection *s, const struct snap_host *h)
 {
-	if (s->action == DO_WAIVE || h->state == FINDING_UNREACHABLE)
+	if (s->kind == SILENCE_EXCEPTION || h->state == FINDING_UNREACHABLE)
 		add_finding(s, snapshot_reason(s->snap, h));
 	else
 		for (size_t i = 0; i < h->finding_count; i++)
@@ -279,7 +293,8 @@ static void add_subject(struct selection *s, const struct subject *about)
 /* `row` is NULL outside of lists. */
 static void add_row(struct selection *s, const struct subject *about, const struct row *row)
 {
-	const struct finding_item *item = row && s->action == DO_WAIVE ? row->ref.item : NULL;
+	const struct finding_item *item =
+		row && s->kind == SILENCE_EXCEPTION ? row->ref.item : NULL;
 	const char *name = item ? item->name : NULL;
 	size_t before = s->targets.n;
 
@@ -290,37 +305,53 @@ static void add_row(struct selection *s, const struct subject *about, const stru
 	if (s->targets.n == before)
 		return;
 	s->mixed |= before && name != s->item && !str_eq(name, s->item);
-	s->item = name;
+	str_set(&s->item, name);
 }
 
-static void start(const struct call *c)
+static void select_targets(struct selection *s, const struct call *c)
 {
 	struct app *a = c->app;
-	struct selection s = {.snap = a->snap, .action = c->action};
 	struct list *l = app_list(a);
 	struct strs unique = {0};
 
 	if (!app_has_marks(a))
-		add_row(&s, &c->subject, l ? list_row(l) : NULL);
+		add_row(s, &c->subject, l ? list_row(l) : NULL);
 	for (size_t i = 0; l && app_has_marks(a) && i < l->row_count; i++)
 		if (list_is_marked(l, i))
-			add_row(&s, &list_at(l, i)->subject, list_at(l, i));
-	strs_sort(&s.targets);
-	for (size_t i = 0; !s.mixed && i < s.targets.n; i++)
-		if (!i || !str_eq(s.targets.v[i - 1], s.targets.v[i]))
-			strs_add(&unique, s.targets.v[i]);
-	strs_finish(&s.targets);
-	if (s.mixed)
-		app_error(a, "waive: a waiver is for one item; mark rows with the same name");
-	else if (unique.n)
-		open_dialog(c, unique, s.item);
-	else
-		app_error(a, "%s: select %s", action_table[c->action].name,
-			c->action == DO_MAINTENANCE ? "a host"
-						    : "a problem; :silences lists what is waived");
+			add_row(s, &list_at(l, i)->subject, list_at(l, i));
+	strs_sort(&s->targets);
+	for (size_t i = 0; !s->mixed && i < s->targets.n; i++)
+		if (!i || !str_eq(s->targets.v[i - 1], s->targets.v[i]))
+			strs_add(&unique, s->targets.v[i]);
+	strs_finish(&s->targets);
+	s->targets = unique;
+	for (size_t i = 0; i < unique.n && i < LISTED_MAX; i++)
+		describe_target(a, s, unique.v[i]);
+	if (s->mixed)
+		strs_add(&s->lines, "An exception is for one item: mark rows with the same name.");
+	else if (!unique.n)
+		strs_add(&s->lines, "None: make another choice, or select another row.");
 }
 
-static bool can_acknowledge(const struct call *c)
+static void start(const struct call *c)
+{
+	struct silence_page page = {.kind = SILENCE_FINDING}, *p;
+
+	for (enum silence_kind i = 0; i < SILENCE_KIND_COUNT; i++) {
+		page.selections[i] = (struct selection){.snap = c->app->snap, .kind = i};
+		select_targets(&page.selections[i], c);
+	}
+	p = app_open(c->app, &page_silence, NULL);
+	*p = page;
+	/* Without a problem, the row is a suggestion or a healthy host. */
+	if (!p->selections[SILENCE_FINDING].targets.n)
+		p->kind = p->selections[SILENCE_EXCEPTION].item ? SILENCE_EXCEPTION : SILENCE_HOSTS;
+	field_set(&p->lasts, silence_table[p->kind].usual);
+	p->focus = &p->why;
+}
+
+/* The key works on every row, but the footer names it only for a problem. */
+static bool has_problem(const struct call *c)
 {
 	const struct finding *f = c->finding;
 
@@ -330,14 +361,16 @@ static bool can_acknowledge(const struct call *c)
 static void end(const struct call *c)
 {
 	const struct row *row = app_list(c->app) ? list_row(app_list(c->app)) : NULL;
-	struct strs scope = {0};
+	struct silence_page *p;
 
 	if (!row || c->subject.kind != SUBJECT_SILENCE)
 		return;
-	strs_split(&scope, row->name, '\n');
-	open_dialog(c, scope, c->subject.name);
+	p = app_open(c->app, &page_silence, NULL);
+	p->ends = xstrdup(c->subject.name);
+	strs_add(&p->selections[p->kind].targets, p->ends);
+	strs_add(&p->selections[p->kind].lines, row->name);
+	p->focus = &p->why;
 }
 
-const struct handler do_ack = {.run = start, .offered = can_acknowledge};
-const struct handler do_silence = {.run = start};
+const struct handler do_silence = {.run = start, .offered = has_problem};
 const struct handler do_unsilence = {.run = end};

@@ -110,14 +110,12 @@ enum access {
 		"go to the next step or link of a runbook")                                        \
 	X(PREVIOUS_STEP, "previous-step", "shift-tab", IN_RUNBOOK, VIEW, by_page, NULL,            \
 		"go to the previous step or link")                                                 \
-	X(ACK, "acknowledge", "m", IN_OUTAGE | IN_FINDING | IN_DIFF, CHANGE, do_ack, "ack",        \
-		"acknowledge: no reminders unless it gets worse")                                  \
-	X(WAIVE, "waive", "X", IN_FINDING | IN_DIFF, CHANGE, do_silence, NULL,                     \
-		"waive: commit an exception that has an end")                                      \
-	X(MAINTENANCE, "maintenance", "M", IN_OUTAGE | IN_FINDING, CHANGE, do_silence, NULL,       \
-		"start maintenance of this host")                                                  \
+	X(SILENCE, "silence", "m", IN_OUTAGE | IN_FINDING | IN_DIFF, CHANGE, do_silence,           \
+		"silence", "silence this for a time, or commit an exception")                      \
+	X(NEXT_CHOICE, "next-choice", "ctrl-t", IN_FORM, VIEW, by_page, "next choice",             \
+		"choose between a silence and an exception")                                       \
 	X(UNSILENCE, "end-silence", "ctrl-x", IN_SILENCE, CHANGE, do_unsilence, "end",             \
-		"end this acknowledgement, waiver or maintenance")                                 \
+		"end this silence or exception")                                                   \
 	X(PROMOTE, "promote", "P", IN_AUTO_RULE, CHANGE, by_page, "promote",                       \
 		"propose that this step runs without asking")                                      \
 	X(RAW, "raw", "w", IN_FINDING | IN_DIFF, VIEW, do_raw, "raw",                              \

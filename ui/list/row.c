@@ -103,14 +103,15 @@ uint64_t row_stamp(const struct row *r, const struct rows_input *in)
 	uint64_t stamp =
 		mix(mix(1, (uint64_t)s->fleet_seq), h ? r->state : finding_is_stale(f, in->now_ms));
 
-	for (size_t i = 0; !h && i < f->item_count && i < 64; i++) /* a waiver changes only this */
+	for (size_t i = 0; !h && i < f->item_count && i < 64;
+		i++) /* an exception changes only this */
 		stamp = mix(stamp, f->items[i].state);
 	for (size_t i = 0; i < (h ? h->finding_count : 1); i++) {
 		if (h)
 			f = &s->findings[h->first_finding + i];
 		stamp = mix(mix(stamp, (uint64_t)f->at_ms), (uintptr_t)f->summary);
-		stamp = mix(stamp, f->state << 16 | f->condition << 8 | f->acknowledged << 1 |
-					   f->in_maintenance);
+		stamp = mix(stamp,
+			f->state << 16 | f->condition << 8 | f->silenced << 1 | f->host_silenced);
 	}
 	return stamp | 1;
 }

@@ -269,9 +269,9 @@ static bool is_drift(const struct finding *f)
 	return (differs && f->condition == CONDITION_NONE) || f->condition == CONDITION_CHECKING;
 }
 
-static bool is_waived_drift(const struct finding *f)
+static bool is_excepted_drift(const struct finding *f)
 {
-	return f->state == FINDING_WAIVED && (f->added || f->removed);
+	return f->state == FINDING_EXCEPTED && (f->added || f->removed);
 }
 
 /* Order drifts by check and by the lines that differ: 0 means the same drift on two hosts. */
@@ -399,14 +399,14 @@ static void add_drifts(struct list *l, const struct finding **drifts, size_t n, 
 static void drift_summary(
 	const struct finding *const *notable, bool incomplete, char *out, size_t size)
 {
-	size_t hosts = 0, waived = 0;
+	size_t hosts = 0, excepted = 0;
 	const char *last = "";
 
 	for (size_t i = 0; notable[i]; i++) {
 		const struct finding *f = notable[i];
 
 		incomplete |= f->state == FINDING_UNKNOWN && rows_condition(f->condition);
-		waived += is_waived_drift(f);
+		excepted += is_excepted_drift(f);
 		if (!is_drift(f))
 			continue;
 		hosts += !str_eq(f->host, last);
@@ -414,8 +414,8 @@ static void drift_summary(
 	}
 	if (hosts)
 		snprintf(out, size, "%zu host%s", hosts, hosts == 1 ? "" : "s");
-	else if (waived && !incomplete)
-		snprintf(out, size, "%zu waived", waived);
+	else if (excepted && !incomplete)
+		snprintf(out, size, "%zu excepted", excepted);
 	else
 		snprintf(out, size, "%s", incomplete ? "incomplete" : "none");
 }
@@ -442,14 +442,14 @@ static void drift_rows(
 	add_drifts(l, drifts, n, false);
 	for (size_t i = 0; i < CONDITION_ROWS; i++)
 		add_condition(l, notable, i);
-	for (size_t i = 0; s->silences[SILENCE_WAIVER] && notable[i]; i++)
-		if (is_waived_drift(notable[i]))
+	for (size_t i = 0; s->silences[SILENCE_EXCEPTION] && notable[i]; i++)
+		if (is_excepted_drift(notable[i]))
 			rows_refer(l, notable[i], NULL, strlen(notable[i]->host),
 				rows_describe_finding);
 	if (l->empty == source->empty && incomplete)
 		l->empty = "not everything could be compared";
-	else if (l->empty == source->empty && s->silences[SILENCE_WAIVER])
-		l->empty = "no drift that is not waived";
+	else if (l->empty == source->empty && s->silences[SILENCE_EXCEPTION])
+		l->empty = "no drift that is not excepted";
 	drift_summary(notable, incomplete, l->summary, sizeof l->summary);
 	free(drifts);
 	free(notable);

@@ -84,7 +84,7 @@ size_t rows_reason_length(const char *body);
 
 /* Dim the complete row of a finding that is silenced, and say who did that and why. */
 void rows_show_silence(struct row *r, const struct finding *f, const struct rows_input *in);
-/* "acknowledged by max until 2027-03-18 08:00: REASON", in local time. Heap. */
+/* "silenced by max until 2027-03-18 08:00: REASON", in local time. Heap. */
 char *rows_silence_text(const struct silence *s);
 
 /* Automatic changes. The server writes the texts (src/server/change/eligibility/report.c). */

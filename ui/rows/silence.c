@@ -1,4 +1,4 @@
-/* Acknowledgements, waivers and maintenance: their list, and how they show on other rows. */
+/* Silences and exceptions: their list, and how they show on other rows. */
 #include "config.h"
 
 #include <inttypes.h>
@@ -10,19 +10,14 @@
 #include "store/read.h"
 #include "ui/rows/rows.h"
 
-static const char *const short_names[SILENCE_KIND_COUNT] = {
-	[SILENCE_ACK] = "ack",
-	[SILENCE_WAIVER] = "waived",
-	[SILENCE_MAINTENANCE] = "maint",
-};
-
 static void add_until(struct buf *out, const struct silence *s)
 {
 	time_t at = (time_t)(s->until_ms / 1000);
 	char text[48];
 	struct tm tm;
 
-	if (localtime_r(&at, &tm) && strftime(text, sizeof text, " until %Y-%m-%d %H:%M", &tm))
+	if (s->until_ms != SILENCE_FOREVER && localtime_r(&at, &tm) &&
+		strftime(text, sizeof text, " until %Y-%m-%d %H:%M", &tm))
 		buf_adds(out, text);
 }
 
@@ -40,18 +35,18 @@ char *rows_silence_text(const struct silence *s)
 
 void rows_show_silence(struct row *r, const struct finding *f, const struct rows_input *in)
 {
-	enum silence_kind kind = r->state == FINDING_WAIVED ? SILENCE_WAIVER
-				 : f->in_maintenance	    ? SILENCE_MAINTENANCE
-							    : SILENCE_ACK;
+	enum silence_kind kind = r->state == FINDING_EXCEPTED ? SILENCE_EXCEPTION
+				 : f->host_silenced	      ? SILENCE_HOSTS
+							      : SILENCE_FINDING;
 	struct silence *list;
 	char *old = r->right;
 	size_t n;
 
-	if (kind == SILENCE_ACK && (!f->acknowledged || r->state == FINDING_OK))
+	if (kind == SILENCE_FINDING && (!f->silenced || r->state == FINDING_OK))
 		return;
 	r->dim = true;
-	r->right = str_empty(old) ? xstrdup(short_names[kind])
-				  : xasprintf("%s %s", old, short_names[kind]);
+	r->right = str_empty(old) ? xstrdup(silence_table[kind].done)
+				  : xasprintf("%s %s", old, silence_table[kind].done);
 	free(old);
 	if (!in->reader || reader_silences(in->reader, f->host, f->check, &list, &n, NULL))
 		return;
@@ -81,7 +76,7 @@ static void silence_rows(
 		silence_scope(&text, s);
 		r->name = buf_take(&text);
 		r->text = xstrdup(s->reason);
-		buf_adds(&text, short_names[s->kind]);
+		buf_adds(&text, silence_table[s->kind].done);
 		add_until(&text, s);
 		r->right = buf_take(&text);
 		r->status = rows_silence_text(s);
@@ -95,10 +90,10 @@ static void silence_rows(
 
 const struct rows_source rows_silences = {
 	.name = "silences",
-	.aliases = "acks waivers maintenance",
+	.aliases = "exceptions",
 	.title = "Silences",
-	.empty = "nothing is acknowledged, waived or in maintenance",
-	.help = "acknowledgements, waivers and maintenance in force",
+	.empty = "there are no silences or exceptions",
+	.help = "silences and exceptions in force",
 	.rows = silence_rows,
 	.at_site = true,
 };

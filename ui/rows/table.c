@@ -24,7 +24,7 @@ static void summarize(struct list *l, const struct rows_source *source)
 
 	for (size_t i = 0; i < l->row_count; i++)
 		counts[l->rows[i].state]++;
-	wrong = l->row_count - counts[FINDING_OK] - counts[FINDING_WAIVED] -
+	wrong = l->row_count - counts[FINDING_OK] - counts[FINDING_EXCEPTED] -
 		counts[FINDING_UNKNOWN] - counts[FINDING_SUGGESTION];
 	if (l->wide)
 		snprintf(total, sizeof total, " of %zu", l->row_count);
@@ -34,8 +34,8 @@ static void summarize(struct list *l, const struct rows_source *source)
 		snprintf(l->summary, size, "%zu%s unknown", counts[FINDING_UNKNOWN], total);
 	else if (source->pane && finding_state_stands(l->input.snap->pane_states[source->pane]))
 		snprintf(l->summary, size, "incomplete");
-	else if (counts[FINDING_WAIVED])
-		snprintf(l->summary, size, "%zu%s waived", counts[FINDING_WAIVED], total);
+	else if (counts[FINDING_EXCEPTED])
+		snprintf(l->summary, size, "%zu%s excepted", counts[FINDING_EXCEPTED], total);
 	else if (source->good)
 		snprintf(l->summary, size, "%s", l->row_count ? source->good : "none");
 }

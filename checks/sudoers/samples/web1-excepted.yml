@@ -203,5 +203,6 @@ reference:
     etc/sudoers.d/README 0440 0 0 file -
     etc/sudoers.d/luna 0440 0 0 file -
     etc/sudoers.d/max 0440 0 0 file -
-  sudoers.except.yml: |
+params:
+  opsdeck_exceptions:
     - {path: etc/sudoers.d/luna, lines: ["*NOPASSWD: /bin/bash*"], reason: until the move is done}

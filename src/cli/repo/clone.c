@@ -10,6 +10,7 @@
 #include "config/roles.h"
 #include "base/event/child.h"
 #include "base/event/sock.h"
+#include "base/file.h"
 #include "base/mem.h"
 #include "client/client.h"
 #include "client/sign.h"
@@ -21,7 +22,6 @@
 #include "cli/console/console.h"
 #include "cli/console/out.h"
 #include "config/estate.h"
-#include "judge/compare/except.h"
 #include "server/repo/load.h"
 
 #define DIFF_CONTEXT 5 /* enough to show whose entry changes */
@@ -146,21 +146,6 @@ void clone_commit_finish(struct clone_commit *commit)
 	free(commit->reason);
 }
 
-/* For the files whose mistakes the server reports, but does not refuse. */
-static int check_alone(const char *path, const char *text, size_t n, struct err *e)
-{
-	CLEANUP(planned_finish) struct planned planned = {0};
-	CLEANUP(excepts_finish) struct excepts excepts = {0};
-
-	if (str_eq(path, WAIVERS_FILE))
-		return planned_read(&planned, SILENCE_WAIVER, text, n, e);
-	if (str_eq(path, MAINTENANCE_FILE))
-		return planned_read(&planned, SILENCE_MAINTENANCE, text, n, e);
-	if (str_starts(path, "refs/") && str_ends(path, ".except.yml"))
-		return excepts_read(&excepts, text, n, path, e);
-	return 0;
-}
-
 int clone_check(const struct clone *c, const struct strmap *files, struct err *e)
 {
 	CLEANUP_FREE struct repo_change *v = xcalloc(files->keys.n + 1, sizeof *v);
@@ -169,11 +154,30 @@ int clone_check(const struct clone *c, const struct strmap *files, struct err *e
 		v[i] = (struct repo_change){.path = files->keys.v[i],
 			.bytes = files->values.v[i],
 			.len = strlen(files->values.v[i])};
-		if (secret_scan(v[i].path, v[i].bytes, v[i].len, e) ||
-			check_alone(v[i].path, v[i].bytes, v[i].len, e))
+		if (secret_scan(v[i].path, v[i].bytes, v[i].len, e))
 			return -1;
 	}
 	return opsrepo_validate(c->repo, c->head.tip, v, files->keys.n, estate_datadir(), e);
+}
+
+int clone_check_commit(const struct clone *c, const struct clone_commit *commit, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs edits = {0};
+
+	if (repo_edits(c->repo, NULL, &edits, e))
+		return -1;
+	for (size_t i = 0; i < edits.n; i++) {
+		bool touched = strmap_get(&commit->files, edits.v[i]);
+
+		for (size_t k = 0; k < commit->moves.keys.n; k++)
+			touched = touched || path_is_within(edits.v[i], commit->moves.keys.v[k]);
+		if (touched)
+			return err_set(e, ERR_CONFLICT,
+				"%s has edits: commit them with `opsdeck repo edit %s`, or undo "
+				"them",
+				edits.v[i], edits.v[i]);
+	}
+	return clone_check(c, &commit->files, e);
 }
 
 bool clone_diff(struct buf *out, const struct clone *c, const struct strmap *files)

@@ -46,6 +46,9 @@ void clone_commit_finish(struct clone_commit *commit);
 
 /* Fail if the server would refuse the files: for a mistake (ERR_INPUT), or a secret. */
 int clone_check(const struct clone *c, const struct strmap *files, struct err *e) WARN_UNUSED;
+/* The same, and ERR_CONFLICT if the work tree has edits in a file that the commit touches. */
+int clone_check_commit(
+	const struct clone *c, const struct clone_commit *commit, struct err *e) WARN_UNUSED;
 /* Append the difference between the accepted files and these. Return false if there is none. */
 bool clone_diff(struct buf *out, const struct clone *c, const struct strmap *files);
 /* Have the server commit and accept it, and pull. The work tree may have the new text of a file

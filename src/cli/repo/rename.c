@@ -29,7 +29,9 @@ static int list_files(struct strs *out, const struct clone *c, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs notes = {0};
 
-	strs_split(out, "fleet.yml policy.yml notify.yml " WAIVERS_FILE " " MAINTENANCE_FILE, ' ');
+	strs_split(out, "fleet.yml policy.yml notify.yml " EXCEPTIONS_FILE, ' ');
+	for (size_t i = 0; i < c->accepted->outdated.n; i++)
+		strs_add_once(out, c->accepted->outdated.v[i]);
 	if (repo_names(c->repo, c->head.tip, "memory", FOLDER_MAX, &notes, e))
 		return -1;
 	for (size_t i = 0; i < notes.n; i++)
@@ -88,26 +90,6 @@ static void add_moves(struct clone_commit *out, const char *from, const char *to
 	}
 }
 
-static int check_commit(const struct clone_commit *commit, const struct clone *c, struct err *e)
-{
-	CLEANUP(strs_finish) struct strs edits = {0};
-
-	if (repo_edits(c->repo, NULL, &edits, e))
-		return -1;
-	for (size_t i = 0; i < edits.n; i++) {
-		bool touched = strmap_get(&commit->files, edits.v[i]);
-
-		for (size_t k = 0; k < commit->moves.keys.n; k++)
-			touched = touched || path_is_within(edits.v[i], commit->moves.keys.v[k]);
-		if (touched)
-			return err_set(e, ERR_CONFLICT,
-				"%s has edits: commit them with `opsdeck repo edit %s`, or undo "
-				"them",
-				edits.v[i], edits.v[i]);
-	}
-	return clone_check(c, &commit->files, e);
-}
-
 static int add_former_name(
 	struct clone_commit *out, const struct host *h, const char *to, struct err *e)
 {
@@ -147,7 +129,7 @@ int clone_plan_rename(struct clone_commit *out, const struct clone *c, const cha
 	add_moves(out, from, to);
 	if (change_files(out, c, from, to, e) || add_former_name(out, h, to, e))
 		return -1;
-	return check_commit(out, c, e);
+	return clone_check_commit(c, out, e);
 }
 
 int clone_plan_removal(
@@ -171,5 +153,5 @@ int clone_plan_removal(
 					"another jump host",
 					h->name, host);
 	add_moves(out, host, NULL);
-	return change_files(out, c, host, NULL, e) ? -1 : check_commit(out, c, e);
+	return change_files(out, c, host, NULL, e) ? -1 : clone_check_commit(c, out, e);
 }

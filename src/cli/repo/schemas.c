@@ -2,7 +2,6 @@
 
 #include "cli/repo/schemas.h"
 
-#include <fnmatch.h>
 #include <string.h>
 
 #include "base/file.h"
@@ -16,20 +15,19 @@
 #define SOURCE_MAX ((size_t)1 << 20)
 
 static const struct {
-	const char *name, *pattern;
+	const char *name, *path;
 } files[] = {{"fleet", "fleet.yml"}, {"policy", "policy.yml"}, {"notify", "notify.yml"},
-	{"waivers", WAIVERS_FILE}, {"maintenance", MAINTENANCE_FILE},
-	{"except", "refs/*/*.except.yml"}};
+	{"exceptions", EXCEPTIONS_FILE}};
 
 #define FILE_COUNT (sizeof files / sizeof *files)
 
 char *schemas_modeline(const char *path)
 {
 	for (size_t i = 0; i < FILE_COUNT; i++)
-		if (!fnmatch(files[i].pattern, path, FNM_PATHNAME))
-			return xasprintf("# yaml-language-server: $schema=%s" SCHEMAS_FOLDER
+		if (str_eq(files[i].path, path))
+			return xasprintf("# yaml-language-server: $schema=" SCHEMAS_FOLDER
 					 "/%s.json\n",
-				strchr(path, '/') ? "../../" : "", files[i].name);
+				files[i].name);
 	return xstrdup("");
 }
 

@@ -37,7 +37,6 @@ struct tree {
 	struct verdict_list *verdicts;
 	const struct compare_input *in;
 	struct diff *diff;
-	struct excepts excepts;
 	struct manifest ref;
 	struct live live;
 	struct buf summary;
@@ -68,17 +67,18 @@ add_notef(struct tree *t, struct buf *said, const char *fmt, ...)
 }
 
 static void diff_metadata(struct tree *t, struct buf *said, const struct manifest_entry *ref,
-	const struct manifest_entry *live, unsigned ignore)
+	const struct manifest_entry *live, const struct doc *except)
 {
 	if (!str_eq(ref->type, live->type))
 		add_notef(t, said, "%s -> %s", ref->type, live->type);
 	/* The mode of a symlink has no meaning (symlink(7)). */
-	if (ref->mode != live->mode && !(ignore & EXCEPT_MODE) && !str_eq(live->type, "symlink"))
+	if (ref->mode != live->mode && !except_ignores(except, "mode") &&
+		!str_eq(live->type, "symlink"))
 		add_notef(t, said, "mode %04o -> %04o", ref->mode, live->mode);
-	if ((ref->uid != live->uid || ref->gid != live->gid) && !(ignore & EXCEPT_OWNER))
+	if ((ref->uid != live->uid || ref->gid != live->gid) && !except_ignores(except, "owner"))
 		add_notef(t, said, "owner %lld:%lld -> %lld:%lld", (long long)ref->uid,
 			(long long)ref->gid, (long long)live->uid, (long long)live->gid);
-	if (!str_eq(ref->link, live->link) && !(ignore & EXCEPT_CONTENT))
+	if (!str_eq(ref->link, live->link) && !except_ignores(except, "content"))
 		add_notef(t, said, "link %s -> %s", ref->link ? ref->link : "(none)",
 			live->link ? live->link : "(none)");
 }
@@ -91,7 +91,7 @@ static bool is_file(const struct side *side)
 /* Return the contents, redacted and without the lines that an exception ignores; NULL if there are
  * none. The caller frees the result. */
 static char *normalise(
-	const struct tree *t, const struct side *side, const struct except *except, size_t *len)
+	const struct tree *t, const struct side *side, const struct doc *except, size_t *len)
 {
 	CLEANUP(buf_finish) struct buf text = {0}, kept = {0};
 	struct buf out = {0};
@@ -117,7 +117,7 @@ static char *normalise(
 }
 
 static void diff_contents(struct tree *t, struct buf *said, const struct side *ref,
-	const struct side *live, const struct except *except)
+	const struct side *live, const struct doc *except)
 {
 	size_t old_len, new_len;
 	CLEANUP_FREE char *old = normalise(t, ref, except, &old_len),
@@ -157,12 +157,10 @@ static bool has_same_hash(const struct side *ref, const struct side *live)
 }
 
 static void compare_both(struct tree *t, struct buf *said, const struct side *ref,
-	const struct side *live, const struct except *except)
+	const struct side *live, const struct doc *except)
 {
-	unsigned ignore = except ? except->ignore : 0;
-
-	diff_metadata(t, said, ref->entry, live->entry, ignore);
-	if ((ignore & EXCEPT_CONTENT) || has_same_hash(ref, live))
+	diff_metadata(t, said, ref->entry, live->entry, except);
+	if (except_ignores(except, "content") || has_same_hash(ref, live))
 		return;
 	if (str_eq(ref->entry->type, "file") && !ref->data)
 		add_note(t, said, "the reference has no contents for it");
@@ -171,13 +169,12 @@ static void compare_both(struct tree *t, struct buf *said, const struct side *re
 }
 
 static void compare_one_side(struct tree *t, struct buf *said, const struct side *ref,
-	const struct side *live, const struct except *except)
+	const struct side *live, const struct doc *except)
 {
 	const struct manifest_entry *e = live->entry ? live->entry : ref->entry;
 
 	if (live->entry && !manifest_fits_git(e->path))
-		add_notef(t, said, "git cannot keep this name: list it in %s.except.yml",
-			t->in->name);
+		add_note(t, said, "git cannot keep this name: add its path to exceptions.yml");
 	else if (live->entry)
 		add_note(t, said, "not in the reference");
 	else
@@ -245,13 +242,12 @@ static bool is_watched(const struct tree *t, const char *path)
 static void compare_path(
 	struct tree *t, const char *path, const struct side *ref, const struct side *live)
 {
-	const struct except *except = excepts_find(&t->excepts, path);
-	unsigned ignore = except ? except->ignore : 0;
+	const struct doc *except = except_find(t->in->params, path);
 	CLEANUP(buf_finish) struct buf said = {0};
 	size_t start = t->diff->line_count;
 
-	if ((!live->entry && ((ignore & EXCEPT_MISSING) || !is_watched(t, path))) ||
-		(!ref->entry && (ignore & EXCEPT_EXTRA)))
+	if ((!live->entry && (except_ignores(except, "missing") || !is_watched(t, path))) ||
+		(!ref->entry && except_ignores(except, "extra")))
 		return;
 	t->secret = is_private(t, path, ref, live, false);
 	diff_add(t->diff, DIFF_FILE, 0, 0, path, strlen(path));
@@ -351,9 +347,6 @@ static int tree_open(struct tree *t, const struct compare_input *in, struct err 
 {
 	const struct compare_read *read = tree_read(in);
 	const char *root = live_root(in);
-	const struct compare_file *except;
-	CLEANUP_FREE char *path = NULL;
-	int rc = 0;
 
 	*t = (struct tree){.in = in};
 	if (!read)
@@ -364,16 +357,11 @@ static int tree_open(struct tree *t, const struct compare_input *in, struct err 
 	if (doc_get(read->value, "blind"))
 		read_watched(t);
 	live_read(&t->live, read->raw, root);
-	path = xasprintf("%s.except.yml", in->name);
-	except = compare_ref(in, path);
-	if (except)
-		rc = excepts_read(&t->excepts, except->data, except->len, path, e);
-	return rc;
+	return 0;
 }
 
 static void tree_close(struct tree *t)
 {
-	excepts_finish(&t->excepts);
 	manifest_finish(&t->ref);
 	live_finish(&t->live);
 	strs_finish(&t->secret_files);
@@ -416,9 +404,11 @@ void compare_tree(struct verdict_list *l, const struct compare_input *in)
 
 static bool ignored_whole(const struct tree *t, const char *path)
 {
-	const struct except *except = excepts_find(&t->excepts, path);
+	const struct doc *except = except_find(t->in->params, path);
 
-	return except && (except->ignore & EXCEPT_ALL) == EXCEPT_ALL;
+	return except_ignores(except, "content") && except_ignores(except, "mode") &&
+	       except_ignores(except, "owner") && except_ignores(except, "extra") &&
+	       except_ignores(except, "missing");
 }
 
 static void emit_file(const struct tree *t, const char *below, const char *data, size_t n,
@@ -444,7 +434,7 @@ static bool is_released(const struct tree *t, const struct side *ref, const stru
 static bool emit_redacted(struct tree *t, const struct side *live, compare_file_fn *fn, void *arg)
 {
 	const char *path = live->entry->path;
-	const struct except *except = excepts_find(&t->excepts, path);
+	const struct doc *except = except_find(t->in->params, path);
 	struct side ref = ref_side(t, manifest_get(&t->ref, path));
 	size_t n;
 	CLEANUP_FREE char *text = NULL;

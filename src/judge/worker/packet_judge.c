@@ -269,7 +269,7 @@ static void get_rows(struct finding *f, struct packet_in *in)
 	for (size_t i = 0; i < f->item_count; i++) {
 		f->items[i].name = take_text(in);
 		f->items[i].state = (enum finding_state)packet_get_enum(in, FINDING_STATE_COUNT);
-		in->bad |= f->items[i].state == FINDING_WAIVED;
+		in->bad |= f->items[i].state == FINDING_EXCEPTED;
 		f->items[i].text = take_text(in);
 		f->items[i].values = take_str(in);
 	}
@@ -289,7 +289,7 @@ static void get_finding(struct finding *f, struct packet_in *in)
 {
 	f->host = take_text(in);
 	f->check = take_text(in);
-	f->state = (enum finding_state)packet_get_enum(in, FINDING_WAIVED);
+	f->state = (enum finding_state)packet_get_enum(in, FINDING_EXCEPTED);
 	f->condition = (enum finding_condition)packet_get_enum(in, CONDITION_COUNT);
 	f->summary = take_text(in);
 	f->fingerprint = take_str(in);

@@ -17,7 +17,7 @@ enum trend {
 	TREND_NONE,
 	TREND_WORSE,
 	TREND_EMERGENCY,
-	TREND_AGAIN, /* still bad after an acknowledgement or after flapping */
+	TREND_AGAIN, /* still bad after a silence or after flapping */
 	TREND_BETTER,
 	TREND_OK,
 	TREND_COUNT
@@ -31,7 +31,7 @@ struct alert {
 
 	enum finding_state reported; /* FINDING_OK before the alarm and after its resolve */
 	bool emergency, flapping;
-	bool silenced;		       /* acknowledged or waived since it was last reported */
+	bool silenced;		       /* silenced or excepted since it was last reported */
 	struct strs channels;	       /* that got the alarm */
 	char *outage;		       /* the one that it was reported with; or NULL */
 	int64_t alarm_ms[FLAP_ALARMS]; /* the latest alarms, newest first */

@@ -1,6 +1,6 @@
 /*
  * The causes of a finding: each item, rule, drifted file and drifted line that makes it bad,
- * without figures that change from sweep to sweep. Acknowledgements and waivers cover causes, so
+ * without figures that change from sweep to sweep. Silences and exceptions cover causes, so
  * that they hide nothing new. A list of causes is a text with lines "STATE MARK NAME".
  */
 #ifndef OPSDECK_MODEL_FINDING_CAUSE_H

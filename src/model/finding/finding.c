@@ -15,7 +15,7 @@ static const char *const states[FINDING_STATE_COUNT] = {
 	[FINDING_CRIT] = "crit",
 	[FINDING_UNKNOWN] = "unknown",
 	[FINDING_UNREACHABLE] = "unreachable",
-	[FINDING_WAIVED] = "waived",
+	[FINDING_EXCEPTED] = "excepted",
 	[FINDING_SUGGESTION] = "suggestion",
 };
 NAMES_DEFINE(finding_state, states)
@@ -23,7 +23,7 @@ NAMES_DEFINE(finding_state, states)
 static const int ranks[FINDING_STATE_COUNT] = {
 	[FINDING_OK] = 0,
 	[FINDING_SUGGESTION] = 1,
-	[FINDING_WAIVED] = 2,
+	[FINDING_EXCEPTED] = 2,
 	[FINDING_UNKNOWN] = 3,
 	[FINDING_DRIFT] = 4,
 	[FINDING_WARN] = 5,
@@ -39,7 +39,7 @@ static const char *const signs[2][FINDING_STATE_COUNT] = {
 		[FINDING_CRIT] = "✖",
 		[FINDING_UNKNOWN] = "?",
 		[FINDING_UNREACHABLE] = "⊘",
-		[FINDING_WAIVED] = "○",
+		[FINDING_EXCEPTED] = "○",
 		[FINDING_SUGGESTION] = "◇",
 	},
 	{
@@ -49,7 +49,7 @@ static const char *const signs[2][FINDING_STATE_COUNT] = {
 		[FINDING_CRIT] = "X",
 		[FINDING_UNKNOWN] = "?",
 		[FINDING_UNREACHABLE] = "#",
-		[FINDING_WAIVED] = "o",
+		[FINDING_EXCEPTED] = "o",
 		[FINDING_SUGGESTION] = "+",
 	},
 };
@@ -99,7 +99,7 @@ void findings_free(struct finding *f, size_t n)
 
 bool finding_item_state_parse(const char *s, enum finding_state *out)
 {
-	return !str_eq(s, states[FINDING_WAIVED]) && finding_state_parse(s, out);
+	return !str_eq(s, states[FINDING_EXCEPTED]) && finding_state_parse(s, out);
 }
 
 bool finding_verdict_parse(const char *s, enum finding_state *out)
@@ -109,17 +109,17 @@ bool finding_verdict_parse(const char *s, enum finding_state *out)
 
 bool finding_state_stands(enum finding_state s)
 {
-	return s != FINDING_OK && s != FINDING_WAIVED && s != FINDING_SUGGESTION;
+	return s != FINDING_OK && s != FINDING_EXCEPTED && s != FINDING_SUGGESTION;
 }
 
 bool finding_is_silenced(const struct finding *f)
 {
-	return f->state == FINDING_WAIVED || f->acknowledged || f->in_maintenance;
+	return f->state == FINDING_EXCEPTED || f->silenced || f->host_silenced;
 }
 
 const char *finding_silence_text(const struct finding *f)
 {
-	return f->in_maintenance ? "in maintenance" : f->acknowledged ? "acknowledged" : "";
+	return f->silenced || f->host_silenced ? "silenced" : "";
 }
 
 int finding_state_rank(enum finding_state s)

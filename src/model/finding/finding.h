@@ -19,7 +19,7 @@ enum finding_state {
 	FINDING_CRIT,
 	FINDING_UNKNOWN,
 	FINDING_UNREACHABLE,
-	FINDING_WAIVED,	    /* by a waiver, or a host is usually off; no check gives it */
+	FINDING_EXCEPTED,   /* by an exception, or a host is usually off; no check gives it */
 	FINDING_SUGGESTION, /* of items only: it could be safer, but its finding is ok */
 	FINDING_STATE_COUNT
 };
@@ -67,14 +67,14 @@ struct finding {
 	char *diff;	    /* from diff_to_doc as JSON, redacted; NULL = no drift */
 	int added, removed; /* lines of the diff */
 	char *fingerprint;  /* stable id of the problem */
-	/* See cause.h. Without facts and diff, only those that are not waived, and only if it
+	/* See cause.h. Without facts and diff, only those that are not excepted, and only if it
 	 * differs. */
 	char *causes;
-	int64_t at_ms;		/* when the sample was taken */
-	int64_t since_ms;	/* start of this state */
-	int64_t valid_until_ms; /* judge again then, even if nothing changed; 0 = never */
-	int64_t every_ms;	/* the check's interval */
-	bool acknowledged, in_maintenance; /* set by the store: see silence.h */
+	int64_t at_ms;		      /* when the sample was taken */
+	int64_t since_ms;	      /* start of this state */
+	int64_t valid_until_ms;	      /* judge again then, even if nothing changed; 0 = never */
+	int64_t every_ms;	      /* the check's interval */
+	bool silenced, host_silenced; /* set by the store: see silence.h */
 	/* Set by the store, even if causes and diff are not read: */
 	unsigned char rules_fired; /* 2 stands for more */
 	bool differs;
@@ -86,15 +86,15 @@ void findings_free(struct finding *f, size_t n);
 
 const char *finding_state_name(enum finding_state s);
 bool finding_state_parse(const char *s, enum finding_state *out);
-/* The same for what a check says of an item: "waived" is refused. */
+/* The same for what a check says of an item: "excepted" is refused. */
 bool finding_item_state_parse(const char *s, enum finding_state *out);
 /* The same for what a check or host says of a finding: "suggestion" is refused too. */
 bool finding_verdict_parse(const char *s, enum finding_state *out);
 /* True for the name of such a state other than ok. */
 bool finding_names_problem(const char *s);
-/* True if the state is none of ok, waived and suggestion. */
+/* True if the state is none of ok, excepted and suggestion. */
 bool finding_state_stands(enum finding_state s);
-/* Higher is worse: ok < suggestion < waived < unknown < drift < warn < unreachable < crit. */
+/* Higher is worse: ok < suggestion < excepted < unknown < drift < warn < unreachable < crit. */
 int finding_state_rank(enum finding_state s);
 /* The symbol beside the state's name. */
 const char *finding_state_sign(enum finding_state s, bool ascii);
@@ -104,9 +104,9 @@ bool finding_condition_parse(const char *s, enum finding_condition *out);
 size_t finding_suggestions(const struct finding *f);
 /* True if the check missed three intervals. */
 bool finding_is_stale(const struct finding *f, int64_t now_ms);
-/* True if it is waived, acknowledged or in maintenance. */
+/* True if it is excepted or silenced. */
 bool finding_is_silenced(const struct finding *f);
-/* "in maintenance", "acknowledged" or "". */
+/* "silenced" or "". */
 const char *finding_silence_text(const struct finding *f);
 
 #endif

@@ -12,15 +12,10 @@
 #define NAMED_MAX 3
 
 const struct silence_row silence_table[SILENCE_KIND_COUNT] = {
-	[SILENCE_ACK] = {.name = "acknowledgement",
-		.done = "acknowledged",
-		.usual = "24h",
-		.longest = "30d"},
-	[SILENCE_WAIVER] = {.name = "waiver", .done = "waived", .usual = "90d", .longest = "366d"},
-	[SILENCE_MAINTENANCE] = {.name = "maintenance",
-		.done = "in maintenance",
-		.usual = "2h",
-		.longest = "7d"},
+	[SILENCE_FINDING] = {"finding", "silence", "silenced", .usual = "24h", .longest = "30d"},
+	[SILENCE_HOSTS] = {"hosts", "silence", "silenced", .usual = "2h", .longest = "30d"},
+	[SILENCE_EXCEPTION] = {"exception", "exception", "excepted", .usual = "",
+		.longest = "366d"},
 };
 
 void silence_finish(struct silence *s)
@@ -83,20 +78,20 @@ static int highest_rank(const char *causes, const struct cause *like)
 	return rank;
 }
 
-/* An acknowledgement survives an unreadable check, and a milder rule that replaces a worse one. */
+/* A silence survives an unreadable check, and a milder rule that replaces a worse one. */
 static bool is_milder(const struct cause *c, int worst)
 {
 	return finding_state_rank(c->state) < worst &&
 	       (c->state == FINDING_UNKNOWN || str_eq(c->mark, CAUSE_RULE));
 }
 
-const char *silence_ack_outgrown(const char *acknowledged, const char *causes)
+const char *silence_outgrown(const char *silenced, const char *causes)
 {
-	int worst = highest_rank(acknowledged, NULL);
+	int worst = highest_rank(silenced, NULL);
 	struct cause c;
 
 	while (cause_next(&causes, &c)) {
-		int known = highest_rank(acknowledged, &c);
+		int known = highest_rank(silenced, &c);
 
 		if (finding_state_rank(c.state) > (known ? known : worst))
 			return "the finding got worse";
@@ -106,10 +101,10 @@ const char *silence_ack_outgrown(const char *acknowledged, const char *causes)
 	return NULL;
 }
 
-static bool is_waived(const struct cause *c, const struct silence *waivers, size_t n)
+static bool is_excepted(const struct cause *c, const struct silence *exceptions, size_t n)
 {
 	for (size_t i = 0; i < n; i++) {
-		const struct silence *w = &waivers[i];
+		const struct silence *w = &exceptions[i];
 
 		if (finding_state_rank(c->state) <= finding_state_rank(w->state) &&
 			(!w->items.n || strs_has(&w->items, c->name)))
@@ -118,22 +113,23 @@ static bool is_waived(const struct cause *c, const struct silence *waivers, size
 	return false;
 }
 
-void silence_waive_suggestions(struct buf *covered, const struct silence *waivers, size_t n)
+void silence_except_suggestions(struct buf *covered, const struct silence *exceptions, size_t n)
 {
 	for (size_t i = 0; i < n; i++)
-		for (size_t k = 0; waivers[i].state == FINDING_SUGGESTION && k < waivers[i].items.n;
-			k++)
-			cause_add(covered, FINDING_SUGGESTION, CAUSE_ITEM, waivers[i].items.v[k]);
+		for (size_t k = 0;
+			exceptions[i].state == FINDING_SUGGESTION && k < exceptions[i].items.n; k++)
+			cause_add(
+				covered, FINDING_SUGGESTION, CAUSE_ITEM, exceptions[i].items.v[k]);
 }
 
-enum finding_state silence_waive(
-	struct buf *covered, const char *causes, const struct silence *waivers, size_t n)
+enum finding_state silence_except(
+	struct buf *covered, const char *causes, const struct silence *exceptions, size_t n)
 {
-	enum finding_state left = FINDING_WAIVED;
+	enum finding_state left = FINDING_EXCEPTED;
 	struct cause c;
 
 	while (cause_next(&causes, &c)) {
-		if (is_waived(&c, waivers, n))
+		if (is_excepted(&c, exceptions, n))
 			cause_add(covered, c.state, c.mark, c.name);
 		else if (finding_state_rank(c.state) > finding_state_rank(left))
 			left = c.state;

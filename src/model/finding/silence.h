@@ -1,9 +1,8 @@
 /*
- * The three ways to keep a finding quiet for a time. Checks keep running under all of them.
+ * The two ways to keep a finding quiet. Checks keep running under both.
  *
- *   acknowledgement  an operator knows of one finding as it is now
- *   waiver           an exception in waivers.yml; the finding's state becomes "waived"
- *   maintenance      hosts are being worked on, from now or as maintenance.yml plans it
+ * A silence stops messages until it ends, and lives in the store. An exception changes the state of
+ * a finding to "excepted", and lives in git (config/exceptions.h); the store has a copy of it.
  */
 #ifndef OPSDECK_MODEL_FINDING_SILENCE_H
 #define OPSDECK_MODEL_FINDING_SILENCE_H
@@ -16,15 +15,21 @@
 
 struct buf;
 
-enum silence_kind { SILENCE_ACK, SILENCE_WAIVER, SILENCE_MAINTENANCE, SILENCE_KIND_COUNT };
+enum silence_kind {
+	SILENCE_FINDING, /* for a problem as it is now; ends if the problem gets worse */
+	SILENCE_HOSTS,	 /* for whatever happens to the hosts, or to some of their checks */
+	SILENCE_EXCEPTION,
+	SILENCE_KIND_COUNT
+};
 
+#define SILENCE_FOREVER INT64_MAX /* until_ms of an exception without an end */
 #define SILENCE_REASON_MAX 400
-#define SILENCE_OK_MS ((int64_t)15 * 60000) /* being ok this long ends an acknowledgement */
+#define SILENCE_OK_MS ((int64_t)15 * 60000) /* being ok this long ends a silence */
 
 struct silence_row {
-	const char *name;	     /* "acknowledgement" */
-	const char *done;	     /* "acknowledged" */
-	const char *usual, *longest; /* durations: "24h" */
+	const char *stored;	     /* in the store's column `kind` */
+	const char *name, *done;     /* for people: "silence", "silenced" */
+	const char *usual, *longest; /* durations such as "24h"; "" means no end */
 };
 extern const struct silence_row silence_table[SILENCE_KIND_COUNT];
 
@@ -34,8 +39,8 @@ struct silence {
 	char *key;		  /* identifies an entry of the ops repo; else NULL */
 	struct strs hosts, tags;  /* it covers the hosts that are named or have one of the tags */
 	struct strs checks;	  /* empty: all */
-	struct strs items;	  /* of a waiver: names of causes (cause.h); empty: all */
-	enum finding_state state; /* of a waiver: the worst state that it covers */
+	struct strs items;	  /* of an exception: names of causes (cause.h); empty: all */
+	enum finding_state state; /* of an exception: the worst state that it covers */
 	char *who;		  /* or NULL */
 	char *reason;
 	int64_t from_ms, until_ms;
@@ -52,15 +57,15 @@ void silence_scope(struct buf *out, const struct silence *s);
  * changed since the operator saw it. Heap. */
 char *silence_target(const struct finding *f);
 
-/* Compare the causes of a finding with those that were acknowledged. Returns why the
- * acknowledgement ends, or NULL if it stays. */
-const char *silence_ack_outgrown(const char *acknowledged, const char *causes);
+/* Compare the causes of a finding with those that were silenced. Returns why the
+ * silence ends, or NULL if it stays. */
+const char *silence_outgrown(const char *silenced, const char *causes);
 
-/* Append a cause for each suggestion that the waivers name. */
-void silence_waive_suggestions(struct buf *covered, const struct silence *waivers, size_t n);
-/* Return the worst state of the causes that none of the waivers covers, or FINDING_WAIVED. The
+/* Append a cause for each suggestion that the exceptions name. */
+void silence_except_suggestions(struct buf *covered, const struct silence *exceptions, size_t n);
+/* Return the worst state of the causes that none of the exceptions covers, or FINDING_EXCEPTED. The
  * covered causes are appended to `covered`. */
-enum finding_state silence_waive(
-	struct buf *covered, const char *causes, const struct silence *waivers, size_t n);
+enum finding_state silence_except(
+	struct buf *covered, const char *causes, const struct silence *exceptions, size_t n);
 
 #endif

@@ -291,8 +291,9 @@ const char *as_root_reference(const char *path)
 	if (str_eq(path, "policy.yml") || str_eq(path, "fleet.yml") || is_below(path, "checks") ||
 		is_below(path, "steps") || is_below(path, "boundary"))
 		return "it changes opsdeck's own rules";
+	/* The former names of exceptions.yml are still read: see config/upgrade.h. */
 	if (str_eq(path, "notify.yml") || str_eq(path, "waivers.yml") ||
-		str_eq(path, "maintenance.yml"))
+		str_eq(path, "exceptions.yml") || str_eq(path, "maintenance.yml"))
 		return "it can silence an alarm";
 	if (!path || !str_starts(path, "refs/"))
 		return NULL;

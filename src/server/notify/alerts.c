@@ -116,8 +116,8 @@ static int brief_if_due(struct alerts *a, int64_t now, struct err *e)
 	return store_set(a->core->store, "briefed_ms", text, e);
 }
 
-/* An acknowledgement from before an emergency would stop its reminders. */
-static int end_acknowledgements(struct server_core *core, const struct message *m, struct err *e)
+/* A silence from before an emergency would stop its reminders. */
+static int end_silences(struct server_core *core, const struct message *m, struct err *e)
 {
 	int rc = 0;
 
@@ -129,7 +129,7 @@ static int end_acknowledgements(struct server_core *core, const struct message *
 		if (reader_silences(core->reader, s->host, s->check, &list, &n, e))
 			return -1;
 		for (size_t k = 0; !rc && k < n; k++)
-			if (list[k].kind == SILENCE_ACK &&
+			if (list[k].kind == SILENCE_FINDING &&
 				store_end_silence(
 					core->store, list[k].id, "ended by an emergency", e))
 				rc = e->code == ERR_MISSING ? 0 : -1;
@@ -148,7 +148,7 @@ static int write_output(
 		if (outbox_add(a->core, &out->messages[i], e))
 			return -1;
 	for (size_t i = 0; i < out->message_count; i++)
-		if (end_acknowledgements(a->core, &out->messages[i], e))
+		if (end_silences(a->core, &out->messages[i], e))
 			return -1;
 	if (!a->channels.n)
 		return 0;

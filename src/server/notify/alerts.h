@@ -24,7 +24,7 @@ struct alerts *alerts_new(struct server_core *core, alarms_fn *fn);
 void alerts_free(struct alerts *a);
 /* Call after the store may have changed. */
 void alerts_news(struct alerts *a);
-/* True while a problem waits for its second result, or an emergency is unacknowledged. */
+/* True while a problem waits for its second result, or an emergency is not silenced. */
 bool alerts_busy(const struct alerts *a);
 
 #endif

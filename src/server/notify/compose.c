@@ -129,8 +129,8 @@ static char *make_text(const struct message *m, const struct topic *t, size_t n)
 		buf_adds(&text,
 			"It failed three times within an hour. The next message comes when its "
 			"state has not changed for 30 minutes.\n");
-	if (m->kind == MESSAGE_EMERGENCY && t->finding->state != FINDING_WAIVED)
-		buf_addf(&text, "To stop the reminders: opsdeck silence ack %s %s -m REASON\n",
+	if (m->kind == MESSAGE_EMERGENCY && t->finding->state != FINDING_EXCEPTED)
+		buf_addf(&text, "To stop the reminders: opsdeck silence %s %s -m REASON\n",
 			n == 1 ? t->finding->host : "HOST", t->finding->check);
 	return buf_take(&text);
 }

@@ -154,7 +154,7 @@ static void follow_trend(struct problem *p)
 	struct alert *a = p->alert;
 	enum trend trend;
 
-	if (p->state == FINDING_WAIVED && a->reported != FINDING_OK) {
+	if (p->state == FINDING_EXCEPTED && a->reported != FINDING_OK) {
 		close_alert(a);
 		p->outage = NULL; /* it was the alert's own */
 	}

@@ -3,7 +3,7 @@
  *
  * Each finding is compared with what was last reported about it. A difference, its trend, must be
  * confirmed by a later result; then it waits briefly for others that can share its message. A trend
- * that ends before that is forgotten. So whatever holds messages back (maintenance, a host that is
+ * that ends before that is forgotten. So whatever holds messages back (a silence, a host that is
  * down, a stopped server) leaves no backlog: afterwards only the difference is reported.
  */
 #ifndef OPSDECK_NOTIFY_DECIDE_H

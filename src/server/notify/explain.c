@@ -88,11 +88,8 @@ static void add_notes(struct explanation *x)
 {
 	if (!x->channels.n)
 		strs_add(&x->notes, "serve.yml has no channels, so no message is sent.");
-	if (x->finding.in_maintenance)
-		strs_add(&x->notes, "Nothing is reported until its maintenance ends.");
-	if (x->finding.acknowledged || x->finding.state == FINDING_WAIVED)
-		strs_addf(&x->notes, "No alarm is sent while it is %s.",
-			x->finding.acknowledged ? "acknowledged" : "waived");
+	if (finding_is_silenced(&x->finding))
+		strs_add(&x->notes, "No alarm is sent while it has a silence or an exception.");
 	for (const struct notify_rule *rule = x->rules->v; rule < x->rules->v + x->rules->n; rule++)
 		for (size_t i = 0; i < rule->channels.n; i++)
 			if (!strs_has(&x->channels, rule->channels.v[i]))

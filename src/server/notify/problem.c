@@ -60,30 +60,30 @@ bool problem_is_emergency(const struct problem *p)
 }
 
 /* An emergency that is recognized by its text is worse than its state shows, and so worse than what
- * a waiver or maintenance allows for. */
+ * an exception or a silence allows for. */
 static bool breaks_silence(const struct notify_rule *rule)
 {
 	return rule->urgency == URGENCY_EMERGENCY && rule->says.n;
 }
 
-/* The waiver of a degraded pool also covers the faulted one, because both are crit. A waived
- * finding cannot be acknowledged, so its emergency is not repeated. */
-static void find_waived_emergency(
+/* The exception of a degraded pool also covers the faulted one, because both are crit. No silence
+ * could stop the reminders of an excepted finding, so its emergency is not repeated. */
+static void find_excepted_emergency(
 	struct problem *p, const struct alert_input *in, const struct snap_host *h)
 {
 	struct finding bare = *p->finding;
-	bool waived = bare.state == FINDING_WAIVED;
+	bool excepted = bare.state == FINDING_EXCEPTED;
 	const struct notify_rule *rule;
 
 	bare.state = FINDING_CRIT;
 	bare.items = xcalloc(bare.item_count + 1, sizeof *bare.items);
 	for (size_t i = 0; i < bare.item_count; i++)
-		if (p->finding->items[i].state == FINDING_WAIVED) {
+		if (p->finding->items[i].state == FINDING_EXCEPTED) {
 			bare.items[i] = p->finding->items[i];
 			bare.items[i].state = FINDING_CRIT;
-			waived = true;
+			excepted = true;
 		}
-	rule = waived ? notify_rule_for(in->rules, &bare, &h->tags, in->minute) : NULL;
+	rule = excepted ? notify_rule_for(in->rules, &bare, &h->tags, in->minute) : NULL;
 	if (rule && breaks_silence(rule)) {
 		p->silenced |= p->state != FINDING_CRIT;
 		p->state = FINDING_CRIT;
@@ -108,7 +108,7 @@ static void keep_emergency(struct problem *p)
 
 /* ---- the whole ---- */
 
-/* Hosts that are down behind another one share its acknowledgement. */
+/* Hosts that are down behind another one share its silence. */
 static void describe_down(struct problem *p, const struct snapshot *s, const struct snap_host *h,
 	bool reaches_nothing)
 {
@@ -118,7 +118,7 @@ static void describe_down(struct problem *p, const struct snapshot *s, const str
 	if (reaches_nothing && p->alert->reported == FINDING_UNREACHABLE)
 		p->outage = p->alert->outage;
 	cause = snapshot_host(s, p->outage);
-	p->silenced |= cause && cause->down && cause->down->acknowledged;
+	p->silenced |= cause && cause->down && cause->down->silenced;
 	if (reaches_nothing && p->alert->reported != FINDING_UNREACHABLE) {
 		p->state = FINDING_UNKNOWN;
 		p->outage = OUTAGE_BASTION;
@@ -130,7 +130,7 @@ static bool is_held(const struct problem *p)
 	const struct finding *f = p->finding;
 	bool urgent = problem_is_emergency(p) ? breaks_silence(p->rule) : p->alert->emergency;
 
-	if (f->in_maintenance && !urgent)
+	if (f->host_silenced && !urgent)
 		return true;
 	/* An empty UPS or a lost quorum can take the host down before the second check. */
 	if (p->host_lost && !(problem_is_emergency(p) && p->alert->trend == TREND_EMERGENCY))
@@ -161,11 +161,11 @@ struct problem problem_describe(const struct alert_input *in, bool reaches_nothi
 		p.rule = find_rule(in, h, f);
 	else
 		p.outage = a->outage;
-	p.silenced = f->state == FINDING_WAIVED || (p.rule && f->acknowledged);
+	p.silenced = f->state == FINDING_EXCEPTED || (p.rule && f->silenced);
 	if (!problem_is_emergency(&p))
-		find_waived_emergency(&p, in, h);
+		find_excepted_emergency(&p, in, h);
 	keep_emergency(&p);
-	/* Whoever acknowledged "on battery" still wants to hear of "battery low". */
+	/* Whoever silenced "on battery" still wants to hear of "battery low". */
 	if (problem_is_emergency(&p) && !a->emergency)
 		p.silenced = false;
 	p.host_lost = h->state == FINDING_UNREACHABLE && f->state != FINDING_UNREACHABLE;

@@ -9,7 +9,7 @@
 #include "config/estate.h"
 #include "store/findings/silence.h"
 
-/* The wall clock can jump, and a recovery brings the end of an acknowledgement forward. */
+/* The wall clock can jump, and a recovery brings the end of a silence forward. */
 #define LONGEST_WAIT_MS 60000
 
 /* The loop frees it. */

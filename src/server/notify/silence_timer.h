@@ -1,6 +1,6 @@
 /*
- * Starts and ends silences on time: the server's timer for acknowledgements, waivers and
- * maintenance windows.
+ * Starts and ends silences on time: the server's timer for silences, exceptions and
+ * planned windows.
  */
 #ifndef OPSDECK_NOTIFY_SILENCE_TIMER_H
 #define OPSDECK_NOTIFY_SILENCE_TIMER_H

@@ -299,7 +299,7 @@ static bool has_change(const struct file_changes *c, const char *path)
 static int add_move(struct file_changes *c, struct server_core *core, const char *from,
 	const char *to, struct err *e)
 {
-	CLEANUP_FREE char *folder = path_dir(from);
+	CLEANUP_FREE char *folder = strchr(from, '/') ? path_dir(from) : xstrdup("");
 	struct repo_entry *v;
 	size_t n;
 	int rc = 0;

@@ -3,7 +3,7 @@
  * fetches and pushes (remote.h). Read accepted.h next.
  *
  * This is the one way in which the server commits to the ops repo: the record of a change, an
- * adoption, a waiver, a note, an edited file, or a merge of what others have pushed.
+ * adoption, an exception, a note, an edited file, or a merge of what others have pushed.
  */
 #ifndef OPSDECK_OPSREPO_COMMIT_H
 #define OPSDECK_OPSREPO_COMMIT_H

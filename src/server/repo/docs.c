@@ -12,6 +12,7 @@
 #include "base/codec/redact/secret.h"
 #include "server/state/core.h"
 #include "config/estate.h"
+#include "config/upgrade.h"
 #include "config/note.h"
 #include "config/references.h"
 #include "server/repo/load.h"
@@ -154,7 +155,7 @@ static int put_file(const struct doc_loading *in, const char *kind, const char *
 }
 
 static const char *const shared_files[] = {"AGENTS.md", "CLAUDE.md", "README.md", "fleet.yml",
-	"maintenance.yml", "notify.yml", "policy.yml", "waivers.yml", NULL};
+	"notify.yml", "policy.yml", EXCEPTIONS_FILE, NULL};
 static const char *const shared_folders[] = {
 	"boundary", "checks", "memory", "runbooks", "steps", NULL};
 
@@ -182,7 +183,7 @@ bool opsrepo_is_shared(const struct fleet *f, const char *path)
 {
 	if (opsrepo_runbook_name(f, path))
 		return true;
-	if (str_in(path, shared_files))
+	if (str_in(path, shared_files) || (!strchr(path, '/') && upgrade_is_merged(path)))
 		return true;
 	for (const char *const *folder = shared_folders; *folder; folder++)
 		if (str_starts(path, *folder) && path[strlen(*folder)] == '/')

@@ -11,6 +11,7 @@
 #include "server/state/core.h"
 #include "config/estate.h"
 #include "config/references.h"
+#include "config/upgrade.h"
 #include "io/git/repo.h"
 
 #define FILE_MAX ((size_t)4 << 20)
@@ -46,15 +47,15 @@ static int tree_read(void *arg, const char *path, struct buf *out, struct err *e
 /* Add the names that the changes create in a folder. */
 static void list_changes(const struct changed_tree *t, const char *path, struct strs *names)
 {
-	size_t skip = strlen(path);
+	size_t skip = *path ? strlen(path) + 1 : 0;
 
 	for (size_t i = 0; i < t->change_count; i++) {
 		const char *p = t->changes[i].path;
 		CLEANUP_FREE char *name = NULL;
 
-		if (t->changes[i].remove || !str_starts(p, path) || p[skip] != '/')
+		if (t->changes[i].remove || !str_starts(p, path) || (skip && p[skip - 1] != '/'))
 			continue;
-		name = xstrndup(p + skip + 1, strcspn(p + skip + 1, "/"));
+		name = xstrndup(p + skip, strcspn(p + skip, "/"));
 		strs_add_once(names, name);
 	}
 }
@@ -74,7 +75,8 @@ static bool is_estate(const char *path)
 {
 	return str_eq(path, "fleet.yml") || str_eq(path, "policy.yml") ||
 	       str_eq(path, "notify.yml") || str_starts(path, "checks/") ||
-	       str_starts(path, "boundary/") || str_starts(path, "steps/");
+	       str_starts(path, "boundary/") || str_starts(path, "steps/") ||
+	       str_eq(path, EXCEPTIONS_FILE) || upgrade_is_merged(path);
 }
 
 /* True if estate_load may read the file, or would complain about its name. */

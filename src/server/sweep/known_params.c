@@ -73,9 +73,11 @@ char *known_params_for(const struct server_core *core, const struct host *host,
 	CLEANUP(doc_freep) struct doc *params = NULL;
 	struct buf out = {0};
 
-	if (!in || !(c->uses_hosts || c->uses_unchosen) ||
+	if (!in || !(c->uses_hosts || c->uses_unchosen || c->baseline == BASELINE_TREE) ||
 		json_read(&params, usual, strlen(usual), "params", NULL))
 		return NULL;
+	if (c->baseline == BASELINE_TREE)
+		doc_set(params, "opsdeck_exceptions", planned_paths(&in->planned, host, c->name));
 	if (c->uses_hosts)
 		doc_set(params, "opsdeck_hosts", host_names(in->fleet));
 	if (c->uses_unchosen)

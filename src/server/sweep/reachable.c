@@ -29,10 +29,10 @@ void reachable_judge(struct finding *f, const struct host *host, const struct ch
 	if (error && (error->code == ERR_UNREACHABLE || error->code == ERR_TIMEOUT))
 		f->condition = CONDITION_DOWN;
 	if (f->condition == CONDITION_DOWN && host->usually_off)
-		f->state = FINDING_WAIVED;
+		f->state = FINDING_EXCEPTED;
 	if (error)
 		f->summary = xasprintf(
-			"%s%s", f->state == FINDING_WAIVED ? "off, as usual: " : "", error->msg);
+			"%s%s", f->state == FINDING_EXCEPTED ? "off, as usual: " : "", error->msg);
 	else if (host->transport == TRANSPORT_LOCAL)
 		f->summary = xstrdup("this machine");
 	else

@@ -21,7 +21,7 @@ int reader_recovered(
 		" JOIN transition t ON t.id=(SELECT id FROM transition WHERE host=j.host"
 		" AND check_name=j.check_name ORDER BY id DESC LIMIT 1 OFFSET 1)"
 		" WHERE j.held=0 AND j.state='ok' AND j.since_ms>?1"
-		" AND t.became NOT IN ('ok', 'waived')"
+		" AND t.became NOT IN ('ok', 'excepted')"
 		" UNION ALL SELECT host, check_name, state, summary, from_ms, until_ms "
 		"FROM blip"
 		" WHERE until_ms>?1",

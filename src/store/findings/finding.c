@@ -22,28 +22,28 @@ enum held { CURRENT = 0, PENDING = 1 };
 
 /* ---- reading ---- */
 
-/* A suggestion was no problem, so it must not count as a waived one. */
-static void waive_item(struct finding_item *item)
+/* A suggestion was no problem, so it must not count as an excepted one. */
+static void except_item(struct finding_item *item)
 {
 	CLEANUP_FREE char *text = NULL;
 
 	if (item->state != FINDING_SUGGESTION) {
-		item->state = FINDING_WAIVED;
+		item->state = FINDING_EXCEPTED;
 		return;
 	}
 	text = item->text;
-	item->text = xasprintf("waived: %s", text ? text : "");
+	item->text = xasprintf("excepted: %s", text ? text : "");
 	item->state = FINDING_OK;
 }
 
-static void waive_items(struct finding *f, const char *covered)
+static void except_items(struct finding *f, const char *covered)
 {
 	struct cause c;
 
 	while (cause_next(&covered, &c))
 		for (size_t i = 0; i < f->item_count; i++)
 			if (f->items[i].state == c.state && str_eq(f->items[i].name, c.name))
-				waive_item(&f->items[i]);
+				except_item(&f->items[i]);
 }
 
 static unsigned char count_rules(const char *causes)
@@ -56,17 +56,17 @@ static unsigned char count_rules(const char *causes)
 	return n;
 }
 
-/* The causes that no waiver covers. Caller frees. */
+/* The causes that no exception covers. Caller frees. */
 static char *open_causes(const char *causes, const char *covered)
 {
 	struct buf open = {0};
-	struct cause c, waived = {0};
-	bool more = cause_next(&covered, &waived);
+	struct cause c, excepted = {0};
+	bool more = cause_next(&covered, &excepted);
 
-	/* silence_waive keeps their order. */
+	/* silence_except keeps their order. */
 	while (cause_next(&causes, &c))
-		if (more && c.state == waived.state && str_eq(c.name, waived.name))
-			more = cause_next(&covered, &waived);
+		if (more && c.state == excepted.state && str_eq(c.name, excepted.name))
+			more = cause_next(&covered, &excepted);
 		else
 			cause_add(&open, c.state, c.mark, c.name);
 	return buf_take(&open);
@@ -86,8 +86,8 @@ void row_finding(struct db_rows *q, struct finding *out)
 		.since_ms = db_col_int(q, 11),
 		.valid_until_ms = db_col_int(q, 12),
 		.every_ms = db_col_int(q, 13),
-		.acknowledged = db_col_int(q, 15) != 0,
-		.in_maintenance = db_col_int(q, 16) != 0,
+		.silenced = db_col_int(q, 15) != 0,
+		.host_silenced = db_col_int(q, 16) != 0,
 		.rules_fired = count_rules(db_col_text(q, 17)),
 		.differs = db_col_int(q, 18) != 0,
 		.values = db_col_dup(q, 19),
@@ -98,7 +98,7 @@ void row_finding(struct db_rows *q, struct finding *out)
 		out->condition = CONDITION_NONE;
 	unpack_metrics(out, db_col_text(q, 5));
 	unpack_items(out, db_col_text(q, 6));
-	waive_items(out, db_col_text(q, 14));
+	except_items(out, db_col_text(q, 14));
 }
 
 /* Read the current finding, or a pending one that was seen often enough. Returns 1, or 0 if there
@@ -172,7 +172,7 @@ static int worst_state(struct store *s, const char *host, enum finding_state *ou
 		"SELECT DISTINCT j.state FROM finding j WHERE host=?1 AND held=0"
 		" UNION SELECT 'unreachable' FROM host WHERE name=?1 AND error IS NOT NULL"
 		" AND NOT EXISTS(SELECT 1 FROM finding WHERE host=?1 AND held=0"
-		" AND (judged='unreachable' OR check_name='reachable' AND state='waived'))",
+		" AND (judged='unreachable' OR check_name='reachable' AND state='excepted'))",
 		DB_ARGS(db_text(host)), e);
 	while (db_next(q, e)) {
 		if (!finding_state_parse(db_col_text(q, 0), &state))
@@ -219,7 +219,7 @@ int store_put_host(
 struct stored_finding {
 	int64_t ids[2];		  /* by enum held; 0 if there is no such row */
 	enum finding_state state; /* as the check gave it */
-	enum finding_state shown; /* with waivers applied */
+	enum finding_state shown; /* with exceptions applied */
 	enum finding_condition condition;
 	int64_t since_ms;
 	int streak;	       /* how often the pending finding was seen in a row; 0 = none */
@@ -300,7 +300,7 @@ static int put_row(struct store *s, const struct finding *f, const struct stored
 			"INSERT INTO finding(id, host, check_name, held, " ROW_COLS ")"
 			" VALUES(?1, ?2, ?3, ?4, " ROW_ARGS ")"
 			" ON CONFLICT(id) DO UPDATE SET (" ROW_COLS ")=(" ROW_ARGS "),"
-			" judged=NULL, waived=NULL",
+			" judged=NULL, excepted=NULL",
 			DB_ARGS(db_int(id), db_text(f->host), db_text(f->check), db_int(held),
 				db_text(finding_state_name(f->state)),
 				db_text(finding_condition_name(f->condition)), db_text(f->summary),
@@ -323,12 +323,13 @@ static int delete_pending(struct store *s, const char *host, const char *check, 
 		DB_ARGS(db_text(host), db_text(check)), e);
 }
 
-/* Store the state before waivers (`judged`), after them (f->state), and the causes they cover. */
-static int put_waived(struct store *s, const struct finding *f, enum finding_state judged,
+/* Store the state before exceptions (`judged`), after them (f->state), and the causes they cover.
+ */
+static int put_excepted(struct store *s, const struct finding *f, enum finding_state judged,
 	const char *covered, struct err *e)
 {
 	return db_run(s->db,
-		"UPDATE finding SET state=?3, judged=nullif(?4, ?3), waived=?5, since_ms=?6"
+		"UPDATE finding SET state=?3, judged=nullif(?4, ?3), excepted=?5, since_ms=?6"
 		" WHERE host=?1 AND check_name=?2 AND held=0",
 		DB_ARGS(db_text(f->host), db_text(f->check), db_text(finding_state_name(f->state)),
 			db_text(finding_state_name(judged)), db_text(covered), db_int(f->since_ms)),
@@ -344,13 +345,13 @@ static int make_current(struct store *s, struct finding *f, const struct stored_
 	CLEANUP_FREE char *covered = NULL;
 
 	if ((old->ids[PENDING] && delete_pending(s, f->host, f->check, e) != 0) ||
-		read_waived(s->db, &shown, &covered, e) != 0)
+		read_excepted(s->db, &shown, &covered, e) != 0)
 		return -1;
 	same = shown.state == old->shown;
 	f->since_ms = shown.since_ms = same && !first ? old->since_ms : f->at_ms;
 	if (put_row(s, f, old, CURRENT, f->since_ms, 0, 0, NULL, e) != 0 ||
-		(covered != NULL && put_waived(s, &shown, f->state, covered, e) != 0) ||
-		write_ack_news(s, f, e) != 0)
+		(covered != NULL && put_excepted(s, &shown, f->state, covered, e) != 0) ||
+		write_finding_silence_news(s, f, e) != 0)
 		return -1;
 	if (!same && !(first && f->state == FINDING_OK) &&
 		write_transition(s, &shown, old->shown, cause, e) != 0)
@@ -358,7 +359,7 @@ static int make_current(struct store *s, struct finding *f, const struct stored_
 	return same && !first ? 0 : write_host_state(s, f->host, f->at_ms, e);
 }
 
-int write_waived(
+int write_excepted(
 	struct store *s, const char *host, const char *check, const char *cause, struct err *e)
 {
 	CLEANUP(stored_finish) struct stored_finding old = {0};
@@ -373,17 +374,17 @@ int write_waived(
 		return rc;
 	f.state = old.state;
 	f.at_ms = clock_wall(s->clock);
-	if (read_waived(s->db, &f, &covered, e) != 0)
+	if (read_excepted(s->db, &f, &covered, e) != 0)
 		return -1;
 	if (finding_state_rank(f.state) > finding_state_rank(old.shown) &&
-		write_ack_end(s, host, check, "a waiver ended", e) != 0)
+		write_finding_silence_end(s, host, check, "an exception ended", e) != 0)
 		return -1;
 	if (f.state != old.shown) {
 		f.since_ms = f.at_ms;
 		if (write_transition(s, &f, old.shown, cause, e) != 0)
 			return -1;
 	}
-	if (put_waived(s, &f, old.state, covered, e) != 0 ||
+	if (put_excepted(s, &f, old.state, covered, e) != 0 ||
 		write_host_state(s, host, f.at_ms, e) != 0)
 		return -1;
 	return stamp_host(s, host, e);

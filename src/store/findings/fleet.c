@@ -63,7 +63,7 @@ static int delete_finding(
 	for (size_t i = 0; i < sizeof sql / sizeof sql[0]; i++)
 		if (db_run(s->db, sql[i], DB_ARGS(db_text(host), db_text(check)), e) != 0)
 			return -1;
-	return write_ack_end(s, host, check, "no longer watched", e);
+	return write_finding_silence_end(s, host, check, "no longer watched", e);
 }
 
 /* Give a host a finding for each check that applies, with its interval, and no other. A host that

@@ -24,7 +24,7 @@ static int cover_each(struct store *s, const struct silence *what, const char *s
 {
 	for (size_t i = 0; i < names->n; i++)
 		if (db_run(s->db, sql,
-			    DB_ARGS(db_text(names->v[i]), db_text(silence_table[what->kind].name),
+			    DB_ARGS(db_text(names->v[i]), db_text(silence_table[what->kind].stored),
 				    db_text(check), db_int(what->id)),
 			    e) != 0)
 			return -1;
@@ -45,24 +45,24 @@ static int cover(struct store *s, const struct silence *what, struct err *e)
 	return write_silence_stamp(s, what->id, e);
 }
 
-/* Add the hosts whose finding a waiver may change. */
-static int list_waived(
+/* Add the hosts whose finding an exception may change. */
+static int list_excepted(
 	struct store *s, const struct silence *what, struct strs *hosts, struct err *e)
 {
 	return read_strs(hosts, s->db,
 		"SELECT host FROM silenced JOIN finding USING(host, check_name)"
-		" WHERE silence=? AND kind='waiver' AND held=0",
+		" WHERE silence=? AND kind='exception' AND held=0",
 		DB_ARGS(db_int(what->id)), e);
 }
 
-static int apply_waiver(struct store *s, const struct silence *what, const struct strs *hosts,
+static int apply_exception(struct store *s, const struct silence *what, const struct strs *hosts,
 	const char *event, struct err *e)
 {
 	CLEANUP_FREE char *cause = xasprintf("%s: %s", event, what->reason);
 
 	for (size_t i = 0; i < hosts->n; i++)
 		for (size_t k = 0; k < what->checks.n; k++)
-			if (write_waived(s, hosts->v[i], what->checks.v[k], cause, e) != 0)
+			if (write_excepted(s, hosts->v[i], what->checks.v[k], cause, e) != 0)
 				return -1;
 	return 0;
 }
@@ -73,11 +73,11 @@ static int enforce(struct store *s, const struct silence *what, struct err *e)
 	CLEANUP(strs_finish) struct strs hosts = {0};
 	int rc = -1;
 
-	if (list_waived(s, what, &hosts, e) == 0 &&
+	if (list_excepted(s, what, &hosts, e) == 0 &&
 		db_run(s->db, "DELETE FROM silenced WHERE silence=?", DB_ARGS(db_int(what->id)),
 			e) == 0 &&
-		cover(s, what, e) == 0 && list_waived(s, what, &hosts, e) == 0)
-		rc = apply_waiver(s, what, &hosts, "waiver", e);
+		cover(s, what, e) == 0 && list_excepted(s, what, &hosts, e) == 0)
+		rc = apply_exception(s, what, &hosts, "exception", e);
 	return rc;
 }
 
@@ -88,7 +88,7 @@ int write_silenced(struct store *s, struct err *e)
 	int rc = read_silences(s->db, &list, &n, e);
 
 	for (size_t i = 0; rc == 0 && i < n; i++)
-		if (list[i].kind != SILENCE_ACK)
+		if (list[i].kind != SILENCE_FINDING)
 			rc = enforce(s, &list[i], e);
 	silences_free(list, n);
 	return rc;
@@ -109,7 +109,7 @@ static int insert(struct store *s, const struct silence *what, struct err *e)
 		" VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?8, ?9, ?10, ?11, ?12,"
 		" (SELECT causes FROM finding JOIN detail USING(id)"
 		" WHERE host=?12 AND held=0 AND check_name=?10))",
-		DB_ARGS(db_int(what->id), db_text(silence_table[what->kind].name),
+		DB_ARGS(db_int(what->id), db_text(silence_table[what->kind].stored),
 			db_text(what->key), db_text(finding_state_name(what->state)),
 			db_text(what->who), db_text(what->reason), db_int(what->from_ms),
 			db_int(what->until_ms), db_text(items), db_text(checks), db_text(tags),
@@ -119,8 +119,8 @@ static int insert(struct store *s, const struct silence *what, struct err *e)
 
 static int start(struct store *s, struct silence *what, struct err *e)
 {
-	if (what->kind == SILENCE_ACK &&
-		write_ack_end(s, what->hosts.v[0], what->checks.v[0], "replaced", e) != 0)
+	if (what->kind == SILENCE_FINDING && write_finding_silence_end(s, what->hosts.v[0],
+						     what->checks.v[0], "replaced", e) != 0)
 		return -1;
 	if (write_count(s, "silence", &what->id, e) != 0 || insert(s, what, e) != 0)
 		return -1;
@@ -145,8 +145,8 @@ static int end(struct store *s, int64_t id, const char *why, struct err *e)
 		return -1;
 	if (why == NULL)
 		why = what.until_ms <= clock_wall(s->clock) ? "expired" : "the finding stayed ok";
-	if (list_waived(s, &what, &hosts, e) == 0 && write_silence_end(s, id, why, e) == 0)
-		rc = apply_waiver(s, &what, &hosts, "waiver ended", e);
+	if (list_excepted(s, &what, &hosts, e) == 0 && write_silence_end(s, id, why, e) == 0)
+		rc = apply_exception(s, &what, &hosts, "exception ended", e);
 	silence_finish(&what);
 	return rc;
 }
@@ -195,7 +195,7 @@ static int remove_planned(struct store *s, const char *key, struct err *e)
 	return db_run(s->db, "DELETE FROM silence WHERE id=?", DB_ARGS(db_int(id)), e);
 }
 
-/* Start the new ones first, so that a waiver that is extended has no gap. */
+/* Start the new ones first, so that an exception that is extended has no gap. */
 static int put_planned(struct store *s, struct silence *list, size_t n, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs old = {0}, keys = {0};

@@ -1,5 +1,5 @@
 /*
- * Start and end acknowledgements, waivers and maintenance (model/finding/silence.h). Their effect
+ * Start and end silences and exceptions (model/finding/silence.h). Their effect
  * is part of every finding that is read; store/read.h lists them.
  *
  * These fail as the functions of store/write.h do.
@@ -16,8 +16,8 @@
 struct store;
 
 /*
- * Put a silence in force and set its id. An acknowledgement has one host and one check, covers the
- * present causes of that finding, and replaces an earlier one. Maintenance of all checks also
+ * Put a silence in force and set its id. SILENCE_FINDING has one host and one check, covers the
+ * present causes of that finding, and replaces an earlier one. SILENCE_HOSTS for all checks also
  * covers the check "reachable" of the hosts behind the named ones.
  */
 int store_silence(struct store *s, struct silence *what, struct err *e) WARN_UNUSED;
@@ -28,7 +28,7 @@ int store_expire_silences(struct store *s, int64_t *next_ms, struct err *e) WARN
 /* Set the silences that come from the ops repo, which are those with a key. One that was ended
  * early does not start again. */
 int store_put_planned(struct store *s, struct silence *list, size_t n, struct err *e) WARN_UNUSED;
-/* One line about the last acknowledgement or waiver of a finding that ended, with its reason. Heap;
+/* One line about the last silence or exception of a finding that ended, with its reason. Heap;
  * NULL if there was none. */
 char *store_silence_ended(struct store *s, const char *host, const char *check);
 

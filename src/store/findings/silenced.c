@@ -30,7 +30,7 @@ static void row_silence(struct db_rows *q, struct silence *out)
 		.from_ms = db_col_int(q, 6),
 		.until_ms = db_col_int(q, 7)};
 	for (int i = 0; i < SILENCE_KIND_COUNT; i++)
-		if (str_eq(silence_table[i].name, db_col_text(q, 1)))
+		if (str_eq(silence_table[i].stored, db_col_text(q, 1)))
 			out->kind = (enum silence_kind)i;
 	for (int i = 0; i < 4; i++)
 		if (!db_col_null(q, 8 + i))
@@ -113,10 +113,10 @@ char *store_silence_ended(struct store *s, const char *host, const char *check)
 
 /* ---- a new finding ---- */
 
-int read_waived(struct db *d, struct finding *f, char **covered, struct err *e)
+int read_excepted(struct db *d, struct finding *f, char **covered, struct err *e)
 {
 	struct buf list = {0};
-	struct silence *waivers;
+	struct silence *exceptions;
 	enum finding_state left;
 	CLEANUP_FREE char *causes = NULL;
 	size_t n;
@@ -124,22 +124,22 @@ int read_waived(struct db *d, struct finding *f, char **covered, struct err *e)
 	*covered = NULL;
 	if ((f->state == FINDING_OK && !f->item_count) || f->condition == CONDITION_NOT_CHECKED)
 		return 0;
-	if (read_list(&waivers, &n, d,
+	if (read_list(&exceptions, &n, d,
 		    "SELECT " TERMS ", NULL, NULL, NULL FROM silence WHERE id IN"
-		    " (SELECT silence FROM silenced WHERE host=? AND kind='waiver' AND "
+		    " (SELECT silence FROM silenced WHERE host=? AND kind='exception' AND "
 		    "check_name=?)",
 		    DB_ARGS(db_text(f->host), db_text(f->check)), e) != 0)
 		return -1;
 	if (n == 0)
 		return 0;
 	causes = causes_of(f);
-	left = silence_waive(&list, causes, waivers, n);
+	left = silence_except(&list, causes, exceptions, n);
 	if (list.len > 0)
 		f->state = left;
-	silence_waive_suggestions(&list, waivers, n);
+	silence_except_suggestions(&list, exceptions, n);
 	if (list.len > 0)
 		*covered = buf_take(&list);
-	silences_free(waivers, n);
+	silences_free(exceptions, n);
 	return 0;
 }
 
@@ -155,55 +155,57 @@ int write_silence_end(struct store *s, int64_t id, const char *why, struct err *
 	if (db_run(s->db, "UPDATE silence SET ended=?, causes=NULL WHERE id=?",
 		    DB_ARGS(db_text(why), db_int(id)), e) != 0 ||
 		db_run(s->db,
-			"UPDATE detail SET silence_ended=(SELECT kind || coalesce(' by ' || who, "
-			"'')"
-			" || ' ended (' || ended || '): ' || reason FROM silence WHERE id=?1)"
+			"UPDATE detail SET silence_ended=(SELECT iif(kind='exception', kind, "
+			"'silence')"
+			" || coalesce(' by ' || who, '') || ' ended (' || ended || '): ' || reason"
+			" FROM silence WHERE id=?1)"
 			" WHERE id IN (SELECT id FROM silenced JOIN finding USING(host, check_name)"
-			" WHERE held=0 AND silence=?1 AND kind<>'maintenance')",
+			" WHERE held=0 AND silence=?1 AND kind<>'hosts')",
 			DB_ARGS(db_int(id)), e) != 0 ||
 		write_silence_stamp(s, id, e) != 0)
 		return -1;
 	return db_run(s->db, "DELETE FROM silenced WHERE silence=?", DB_ARGS(db_int(id)), e);
 }
 
-static int read_ack(struct db *d, const char *host, const char *check, int64_t *id, struct err *e)
+static int read_finding_silence(
+	struct db *d, const char *host, const char *check, int64_t *id, struct err *e)
 {
 	return db_one_int(id, 0, d,
-		"SELECT silence FROM silenced WHERE host=? AND kind='acknowledgement' AND "
+		"SELECT silence FROM silenced WHERE host=? AND kind='finding' AND "
 		"check_name=?",
 		DB_ARGS(db_text(host), db_text(check)), e);
 }
 
-int write_ack_end(
+int write_finding_silence_end(
 	struct store *s, const char *host, const char *check, const char *why, struct err *e)
 {
 	int64_t id;
 
-	if (read_ack(s->db, host, check, &id, e) != 0)
+	if (read_finding_silence(s->db, host, check, &id, e) != 0)
 		return -1;
 	return id == 0 ? 0 : write_silence_end(s, id, why, e);
 }
 
-int write_ack_news(struct store *s, const struct finding *f, struct err *e)
+int write_finding_silence_news(struct store *s, const struct finding *f, struct err *e)
 {
-	char *acknowledged;
+	char *silenced;
 	CLEANUP_FREE char *causes = NULL;
 	const char *outgrown;
 	int64_t id;
 
-	if (read_ack(s->db, f->host, f->check, &id, e) != 0)
+	if (read_finding_silence(s->db, f->host, f->check, &id, e) != 0)
 		return -1;
 	if (id == 0)
 		return 0;
 	if (f->state == FINDING_OK)
 		return db_run(s->db, "UPDATE silence SET due_ms=?1 WHERE id=?2 AND due_ms>?1",
 			DB_ARGS(db_int(clock_wall(s->clock) + SILENCE_OK_MS), db_int(id)), e);
-	if (db_one_text(&acknowledged, s->db, "SELECT causes FROM silence WHERE id=?",
+	if (db_one_text(&silenced, s->db, "SELECT causes FROM silence WHERE id=?",
 		    DB_ARGS(db_int(id)), e) != 0)
 		return -1;
 	causes = causes_of(f);
-	outgrown = silence_ack_outgrown(acknowledged, causes);
-	free(acknowledged);
+	outgrown = silence_outgrown(silenced, causes);
+	free(silenced);
 	if (outgrown != NULL)
 		return write_silence_end(s, id, outgrown, e);
 	return db_run(s->db, "UPDATE silence SET due_ms=until_ms WHERE id=? AND due_ms<until_ms",

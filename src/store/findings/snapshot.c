@@ -348,7 +348,7 @@ static int count_silences(struct db *d, struct snapshot *s, struct err *e)
 
 		if (db_one_int(&n, 0, d,
 			    "SELECT count(*) FROM silence WHERE kind=? AND ended IS NULL",
-			    DB_ARGS(db_text(silence_table[i].name)), e) != 0)
+			    DB_ARGS(db_text(silence_table[i].stored)), e) != 0)
 			return -1;
 		s->silences[i] = (size_t)n;
 	}

@@ -93,8 +93,8 @@ static void add_finding(struct export_set *x, const struct finding *f, int64_t s
 			f->values, NUMBER(f->added), NUMBER(f->removed), f->fingerprint,
 			NUMBER(f->at_ms), NUMBER(f->since_ms),
 			NUMBER(f->every_ms > sweep_every_ms ? f->every_ms : sweep_every_ms),
-			NUMBER(f->differs), NUMBER(f->rules_fired), NUMBER(f->acknowledged),
-			NUMBER(f->in_maintenance)});
+			NUMBER(f->differs), NUMBER(f->rules_fired), NUMBER(f->silenced),
+			NUMBER(f->host_silenced)});
 }
 
 /* The hosts that were written after `seq`, with their findings. */

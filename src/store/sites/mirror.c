@@ -129,7 +129,7 @@ static int put_silenced(
 	return db_run(s->db,
 		on ? "INSERT OR IGNORE INTO silenced VALUES(?1||'/'||?2, ?4, ?3, 0)"
 		   : "DELETE FROM silenced WHERE host=?1||'/'||?2 AND kind=?4 AND check_name=?3",
-		DB_ARGS(v[0], v[1], v[2], db_text(silence_table[kind].name)), e);
+		DB_ARGS(v[0], v[1], v[2], db_text(silence_table[kind].stored)), e);
 }
 
 #define FINDING_SET                                                                                \
@@ -157,9 +157,9 @@ static int put_finding(struct store *s, const struct db_arg *v, struct err *e)
 		    " ON CONFLICT(id) DO UPDATE SET (" FINDING_SET ")=(" FINDING_VALUES ")",
 		    row, 16, e) != 0 ||
 		put_detail(s, id, v[15].i, v[16].i, e) != 0 ||
-		put_silenced(s, v, SILENCE_ACK, v[17].i, e) != 0)
+		put_silenced(s, v, SILENCE_FINDING, v[17].i, e) != 0)
 		return -1;
-	return put_silenced(s, v, SILENCE_MAINTENANCE, v[18].i, e);
+	return put_silenced(s, v, SILENCE_HOSTS, v[18].i, e);
 }
 
 /* Readers take the proposals with the highest `n` for the newest, so it begins with the time. */

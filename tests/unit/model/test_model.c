@@ -185,7 +185,7 @@ static void a_check_applies_by_tag_group_or_everywhere(void **state)
 
 static void worse_states_rank_higher(void **state)
 {
-	static const enum finding_state order[] = {FINDING_OK, FINDING_SUGGESTION, FINDING_WAIVED,
+	static const enum finding_state order[] = {FINDING_OK, FINDING_SUGGESTION, FINDING_EXCEPTED,
 		FINDING_UNKNOWN, FINDING_DRIFT, FINDING_WARN, FINDING_UNREACHABLE, FINDING_CRIT};
 
 	(void)state;

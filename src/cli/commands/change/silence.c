@@ -5,7 +5,7 @@
 #include "cli/common/common.h"
 #include "base/codec/doc.h"
 #include "cli/console/out.h"
-#include "config/silences.h"
+#include "config/exceptions.h"
 #include "model/outage.h"
 #include "store/read.h"
 
@@ -23,11 +23,6 @@ static const struct cmd_option opt_tag = {
 	.name = "tag",
 	.arg = "NAME",
 	.help = "for all hosts with this tag",
-};
-static const struct cmd_option opt_check = {
-	.name = "check",
-	.arg = "CHECK",
-	.help = "only this check of the hosts",
 };
 
 static void print_done(const struct doc *result, const char *done)
@@ -49,7 +44,7 @@ static int send_request(
 	struct cmd *c, enum request request, struct doc *args, const char *done, struct err *e)
 {
 	static const struct cmd_option *const options[] = {
-		&opt_for, &opt_tag, &opt_item, &opt_check, &opt_reason};
+		&opt_for, &opt_tag, &opt_item, &opt_reason};
 	struct doc *result;
 
 	for (size_t i = 0; i < sizeof options / sizeof *options; i++)
@@ -66,44 +61,37 @@ static int send_request(
 }
 
 /* The finding of an outage stands for all the hosts that are down. */
-static int send_finding(struct cmd *c, enum request request, enum silence_kind kind, struct err *e)
+static int send_target(struct cmd *c, enum request request, enum silence_kind kind, struct err *e)
 {
+	const char *host = c->arg_count ? c->args[0] : "*", *check = cmd_arg(c, 1);
 	CLEANUP(strs_finish) struct strs targets = {0};
 	const struct finding *outage = NULL;
 	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
 	struct doc *args;
 
-	if (str_eq(c->args[1], "reachable") && !cmd_snapshot(c, &s, e))
-		outage = outage_named(s, c->args[0]);
+	if (str_eq(check, "reachable") && !cmd_snapshot(c, &s, e))
+		outage = outage_named(s, host);
 	for (size_t i = 0; outage && i < s->host_count; i++)
 		if (s->hosts[i].outage == outage)
 			strs_addf(&targets, "%s %s", s->hosts[i].name, outage->check);
 	if (!targets.n)
-		strs_addf(&targets, "%s %s", c->args[0], c->args[1]);
+		strs_addf(&targets, "%s%s%s", host, check ? " " : "", check ? check : "");
 	args = doc_new_map();
-	doc_set_strs(args, "findings", &targets);
+	doc_set_strs(args, "targets", &targets);
 	return send_request(c, request, args, silence_table[kind].done, e);
 }
 
-static int run_ack(struct cmd *c, struct err *e)
+static int run_silence(struct cmd *c, struct err *e)
 {
-	return send_finding(c, REQUEST_ACK, SILENCE_ACK, e);
+	if (!c->arg_count && !cmd_option(c, &opt_tag))
+		return err_set(
+			e, ERR_INPUT, "name a host, or give --tag; see `opsdeck help silence`");
+	return send_target(c, REQUEST_SILENCE, SILENCE_FINDING, e);
 }
 
-static int run_waive(struct cmd *c, struct err *e)
+static int run_except(struct cmd *c, struct err *e)
 {
-	return send_finding(c, REQUEST_WAIVE, SILENCE_WAIVER, e);
-}
-
-static int run_maintenance(struct cmd *c, struct err *e)
-{
-	struct doc *args = doc_new_map(), *hosts = doc_new_list();
-
-	for (int i = 0; i < c->arg_count; i++)
-		doc_push_str(hosts, c->args[i]);
-	doc_set(args, "hosts", hosts);
-	return send_request(
-		c, REQUEST_MAINTENANCE, args, silence_table[SILENCE_MAINTENANCE].done, e);
+	return send_target(c, REQUEST_EXCEPT, SILENCE_EXCEPTION, e);
 }
 
 static int run_end(struct cmd *c, struct err *e)
@@ -126,12 +114,12 @@ static void print(const struct silence *list, const struct doc *docs)
 		silence_scope(&scope, &list[i]);
 		out_row(&t,
 			(const char *[]){doc_get_str(d, "id", ""), doc_get_str(d, "kind", ""),
-				buf_str(&scope), doc_get_str(d, "until", ""),
+				buf_str(&scope), doc_get_str(d, "until", "-"),
 				doc_get_str(d, "by", doc_get_str(d, "file", "")), list[i].reason});
 	}
 	out_table_end(&t);
 	if (!doc_len(docs))
-		out_note("nothing is acknowledged, waived or in maintenance");
+		out_note("there are no silences or exceptions");
 }
 
 static int run_list(struct cmd *c, struct err *e)
@@ -158,56 +146,43 @@ static int run_list(struct cmd *c, struct err *e)
 	return 0;
 }
 
-const struct cmd_row cmd_silence_ack = {
-	.name = "silence ack",
-	.args = "HOST CHECK -m REASON",
-	.help = "acknowledge a finding, for 24 hours by default",
-	.description = "There are no reminders unless the finding gets worse. The limit is 30 "
-		       "days. For an outage, this covers every host that is down with it.",
-	.example = "opsdeck silence ack nas zpool --for 3d -m \"disk is ordered\"",
+const struct cmd_row cmd_silence = {
+	.name = "silence",
+	.args = "[HOST] [CHECK]",
+	.help = "stop the messages about a host or a finding for a time",
+	.description =
+		"A current problem is silenced for 24 hours, or until it gets worse. A whole host, "
+		"or a check without a problem, is silenced for 2 hours. --for allows up to 30 "
+		"days. See also `opsdeck silence list` and `opsdeck silence end`.",
+	.example = "opsdeck silence nas zpool --for 3d -m \"disk is ordered\"",
 	.group = GROUP_QUIET,
-	.options = OPTIONS(&opt_json, &opt_for, &opt_reason),
-	.required = OPTIONS(&opt_reason),
-	.min_args = 2,
+	.options = OPTIONS(&opt_json, &opt_for, &opt_tag, &opt_reason),
 	.max_args = 2,
 	.needs_paths = true,
-	.run = run_ack,
+	.run = run_silence,
 };
 
-const struct cmd_row cmd_silence_waive = {
-	.name = "silence waive",
+const struct cmd_row cmd_except = {
+	.name = "except",
 	.args = "HOST CHECK -m REASON",
-	.help = "commit an exception, for 90 days by default",
-	.description = "It adds the current problems of the finding to waivers.yml, and commits "
-		       "that. A waiver lasts up to a year, and ends at midnight, UTC.",
-	.example = "opsdeck silence waive web1 ports -m \"until the move\"",
+	.help = "accept a finding as it is, with a reason in git",
+	.description = "It adds the current problems of the finding to exceptions.yml, and commits "
+		       "that. The exception stays until `opsdeck silence end` removes it. With "
+		       "--for, it lasts up to a year, and ends at midnight, UTC.",
+	.example = "opsdeck except web1 ports -m \"until the move\"",
 	.group = GROUP_QUIET,
 	.options = OPTIONS(&opt_json, &opt_for, &opt_item, &opt_tag, &opt_reason),
 	.required = OPTIONS(&opt_reason),
 	.min_args = 2,
 	.max_args = 2,
 	.needs_paths = true,
-	.run = run_waive,
-};
-
-const struct cmd_row cmd_silence_maintenance = {
-	.name = "silence maintenance",
-	.args = "[HOST...] -m REASON",
-	.help = "hold back messages, for 2 hours by default",
-	.description = "It covers the named hosts and those with --tag. The limit is 7 days.",
-	.example = "opsdeck silence maintenance nas --for 4h -m \"new disks\"",
-	.group = GROUP_QUIET,
-	.options = OPTIONS(&opt_json, &opt_for, &opt_tag, &opt_check, &opt_reason),
-	.required = OPTIONS(&opt_reason),
-	.max_args = ANY_ARGS,
-	.needs_paths = true,
-	.run = run_maintenance,
+	.run = run_except,
 };
 
 const struct cmd_row cmd_silence_list = {
 	.name = "silence list",
 	.args = "[HOST]",
-	.help = "list acknowledgements, waivers and maintenance",
+	.help = "list silences and exceptions",
 	.description = "It lists those that are in force, with their ids.",
 	.example = "opsdeck silence list",
 	.group = GROUP_QUIET,
@@ -219,14 +194,14 @@ const struct cmd_row cmd_silence_list = {
 
 const struct cmd_row cmd_silence_end = {
 	.name = "silence end",
-	.args = "ID -m REASON",
-	.help = "end an acknowledgement, a waiver or maintenance",
-	.description = "For a waiver, this commits its removal. A planned window opens again at "
-		       "its next start.",
+	.args = "ID",
+	.help = "end a silence or an exception",
+	.description =
+		"For an exception, this commits its removal. A planned window opens again at "
+		"its next start.",
 	.example = "opsdeck silence end S-3 -m \"done early\"",
 	.group = GROUP_QUIET,
 	.options = OPTIONS(&opt_json, &opt_reason),
-	.required = OPTIONS(&opt_reason),
 	.min_args = 1,
 	.max_args = 1,
 	.needs_paths = true,

@@ -154,6 +154,9 @@ static int run_validate(struct cmd *c, struct err *e)
 	if (in && !cmd_json(c)) {
 		print_idle_checks(dir ? dir : ".", in);
 		print_wide_lines(in);
+		if (in->outdated.n)
+			out_note("%s has an older format: run `opsdeck repo upgrade`",
+				in->outdated.v[0]);
 	}
 	if (cmd_json(c))
 		print_json(&problems, in);

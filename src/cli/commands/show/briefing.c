@@ -24,7 +24,7 @@ const struct cmd_row cmd_briefing = {
 	.args = "",
 	.help = "sum up the last 24 hours and what is coming",
 	.description = "In at most 4,000 bytes, it lists open problems, what came and went, what "
-		       "fills up or expires within 14 days, waivers that end within a week, "
+		       "fills up or expires within 14 days, exceptions that end within a week, "
 		       "waiting proposals, and automatic changes. Text after `|` comes from hosts "
 		       "or agents, and text after `>` from operators.",
 	.example = "opsdeck briefing",

@@ -62,7 +62,7 @@ static void add_findings(struct buf *out, const struct snapshot *s)
 		begin_series(out, "finding_state", &s->findings[i]);
 		buf_addf(out, ",state=\"%s\"} 1\n", finding_state_name(s->findings[i].state));
 	}
-	add_family(out, "finding_silenced", "1 if acknowledged, waived or in maintenance.");
+	add_family(out, "finding_silenced", "1 if silenced or excepted.");
 	for (size_t i = 0; i < s->finding_count; i++) {
 		begin_series(out, "finding_silenced", &s->findings[i]);
 		buf_addf(out, "} %d\n", finding_is_silenced(&s->findings[i]));

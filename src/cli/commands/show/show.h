@@ -10,7 +10,7 @@
 struct findings_filter {
 	const char *host, *check; /* NULL: all */
 	enum finding_state state; /* FINDING_STATE_COUNT: all */
-	bool problems;		  /* leave out what is ok, waived or without a recent result */
+	bool problems;		  /* leave out what is ok, excepted or without a recent result */
 };
 
 /* Print the findings as a table, worst first, and then what to do about common conditions. */

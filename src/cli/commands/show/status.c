@@ -189,10 +189,9 @@ static void print_counts(const struct snapshot *s)
 	for (int i = 0; i < FINDING_SUGGESTION; i++)
 		if (n[i])
 			out_printf("%zu %s  ", n[i], finding_state_name((enum finding_state)i));
-	if (s->silences[SILENCE_ACK])
-		out_printf("%zu acknowledged  ", s->silences[SILENCE_ACK]);
-	if (s->silences[SILENCE_MAINTENANCE])
-		out_printf("%zu maintenance  ", s->silences[SILENCE_MAINTENANCE]);
+	if (s->silences[SILENCE_FINDING] || s->silences[SILENCE_HOSTS])
+		out_printf("%zu silenced  ",
+			s->silences[SILENCE_FINDING] + s->silences[SILENCE_HOSTS]);
 	if (not_checked)
 		out_printf("%zu not checked yet  ", not_checked);
 	out_printf("%zu proposal%s waiting  oldest check %s\n\n", waiting(s),
@@ -212,7 +211,7 @@ static int run_status(struct cmd *c, struct err *e)
 	if (only &&
 		(!finding_state_parse(only, &filter.state) || filter.state == FINDING_SUGGESTION))
 		return err_set(e, ERR_INPUT,
-			"--only wants ok, drift, warn, crit, unknown, unreachable or waived, not "
+			"--only wants ok, drift, warn, crit, unknown, unreachable or excepted, not "
 			"%s",
 			only);
 	if (cmd_snapshot(c, &s, e) || known_names(s, filter.host, filter.check, e))

@@ -173,7 +173,7 @@ const struct cmd_row cmd_sweep = {
 	.description = "It returns when every host has been checked or has reached its deadline, "
 		       "and prints the number of findings by state. With --changes, a quiet day "
 		       "gives no output. For --fail-on, the order is "
-		       "unknown, drift, warn, unreachable, crit; acknowledged findings count too.",
+		       "unknown, drift, warn, unreachable, crit; silenced findings count too.",
 	.example = "opsdeck sweep --changes --fail-on crit",
 	.group = GROUP_SEE,
 	.options = OPTIONS(&opt_json, &opt_changes, &opt_fail_on),

@@ -72,12 +72,8 @@ static int check_finding(const struct auto_job *j, struct err *e)
 		return obstacle(e, "no check could verify it");
 	if (f->state == FINDING_OK)
 		return obstacle(e, "no finding is open");
-	if (f->acknowledged)
-		return obstacle(e, "the finding is acknowledged");
-	if (f->in_maintenance)
-		return obstacle(e, "the host is in maintenance");
 	if (has_silence(j->a->core, f))
-		return obstacle(e, "the finding is waived, or a part of it");
+		return obstacle(e, "the finding has a silence or an exception");
 	switch (auto_fault(j->a->core, j->h, j->k->object)) {
 	case FAULT_NONE:
 		return obstacle(e, "the finding is about something else");

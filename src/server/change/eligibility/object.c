@@ -11,6 +11,7 @@
 #include "server/change/eligibility/eligibility.h"
 #include "base/codec/diff.h"
 #include "base/codec/doc.h"
+#include "base/codec/json.h"
 #include "base/codec/redact/secret.h"
 #include "config/estate.h"
 #include "config/manifest.h"
@@ -267,8 +268,12 @@ static char *make_basis(struct server_core *core, const struct host *h, const ch
 		buf_addf(&part, "%o %lld %lld\n", m.mode, (long long)m.uid, (long long)m.gid);
 	}
 	if (c) {
+		CLEANUP(doc_freep)
+		struct doc *ignored = planned_paths(&core->estate->planned, h, c->name);
+
 		add_file(&part, reference_of(core, h, c, *object == '/' ? object : ""));
-		add_file(&part, reference_of(core, h, c, ".except.yml"));
+		if (doc_len(ignored))
+			json_write(&part, ignored);
 	}
 	add_hash(&out, &part);
 	buf_addf(&part, "%s %s", c ? c->digest : "", h->params ? h->params : "");

@@ -167,7 +167,7 @@ static struct row {
 		"03:30:20 emergency: quorum on 3 hosts\n"
 		"03:42:30 resolved: quorum on 3 hosts (silent)\n",
 		.rules = QUIET},
-	{"an emergency is repeated until it is acknowledged",
+	{"an emergency is repeated until it is silenced",
 		"03:00 w01 quorum lost;03:20 w01 quorum ack;05:00 end",
 		.messages = "03:00:20 emergency: quorum on w01\n"
 			    "03:15:20 emergency: quorum on w01\n"},
@@ -189,22 +189,22 @@ static struct row {
 	{"a mistyped channel loses no alarm", "01:00 w01 disk crit;02:00 end",
 		"01:02:30 crit: disk on w01\n", .rules = "rules: [{channels: phoen}]"},
 
-	{"no reminder while acknowledged", "01:00 w01 disk crit;01:10 w01 disk ack;30:00 end",
+	{"no reminder while silenced", "01:00 w01 disk crit;01:10 w01 disk ack;30:00 end",
 		.messages = "01:02:30 crit: disk on w01\n"},
-	{"an acknowledged switch covers its hosts",
+	{"a silenced switch covers its hosts",
 		"01:00 [sh]* reachable unreachable;01:10 sw reachable ack;09:00 end",
 		.messages = "01:02:30 unreachable: sw and 12 hosts behind it\n"},
-	{"an acknowledged problem returns quietly",
+	{"a silenced problem returns quietly",
 		"01:00 w01 disk crit;01:10 w01 disk ack;02:00 w01 disk ok;02:10 w01 disk crit;"
 		"09:00 end",
 		.messages = "01:02:30 crit: disk on w01\n"
 			    "02:02:30 resolved: disk on w01 (silent)\n"},
-	{"reported again when the acknowledgement ends",
+	{"reported again when the silence ends",
 		"01:00 w01 disk warn;01:10 w01 disk ack;02:00 w01 disk ack;03:00 end",
 		.messages = "01:02:30 warn: disk on w01\n"
 			    "02:02:30 warn: disk on w01\n"},
-	{"waived is not resolved, and is reported again at its end",
-		"01:00 w01 disk crit;01:10 w01 disk waived;09:00 w01 disk crit;10:00 end",
+	{"excepted is not resolved, and is reported again at its end",
+		"01:00 w01 disk crit;01:10 w01 disk excepted;09:00 w01 disk crit;10:00 end",
 		.messages = "01:02:30 crit: disk on w01\n"
 			    "09:02:30 crit: disk on w01\n"},
 
@@ -261,8 +261,8 @@ static struct row {
 	{"maintenance covers the reboot of a vital host",
 		"02:00 w01 * maintenance;03:00 w01 reachable unreachable;04:00 end", "",
 		.rules = "rules: [{hosts: w01, notify: emergency}]"},
-	{"the bastion reaches nothing but has a waiver for one host",
-		"00:10 w20 reachable waived;01:00 [shw][w01]* reachable unreachable;02:00 end",
+	{"the bastion reaches nothing but has an exception for one host",
+		"00:10 w20 reachable excepted;01:00 [shw][w01]* reachable unreachable;02:00 end",
 		.messages = "01:02:30 unknown: the bastion reaches nothing\n"},
 
 	{"further items are reported, but at most every hour",
@@ -385,9 +385,9 @@ static void apply(struct world *w, size_t i, const char *what)
 	struct finding *f = &w->snap->findings[i];
 
 	if (str_eq(what, "ack"))
-		f->acknowledged = !f->acknowledged;
+		f->silenced = !f->silenced;
 	else if (str_eq(what, "maintenance"))
-		f->in_maintenance = !f->in_maintenance;
+		f->host_silenced = !f->host_silenced;
 	else if (str_eq(what, "sweep"))
 		sweep_one(w, i);
 	else if (*what == '/')

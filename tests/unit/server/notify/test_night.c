@@ -301,7 +301,7 @@ static void a_sweep_from_cron_is_enough(void **state)
 
 static int64_t acknowledge(struct night *n, const char *host, const char *check)
 {
-	struct silence ack = {.kind = SILENCE_ACK,
+	struct silence ack = {.kind = SILENCE_FINDING,
 		.who = xstrdup("max"),
 		.reason = xstrdup("on my way"),
 		.from_ms = n->now,
@@ -316,7 +316,7 @@ static int64_t acknowledge(struct night *n, const char *host, const char *check)
 	return id;
 }
 
-static void an_acknowledgement_ends_with_its_reason(void **state)
+static void a_silence_ends_with_its_reason(void **state)
 {
 	struct night *n = *state;
 	int64_t id;
@@ -333,7 +333,7 @@ static void an_acknowledgement_ends_with_its_reason(void **state)
 	assert_said(n, "on my way");
 }
 
-static void an_emergency_ends_an_earlier_acknowledgement(void **state)
+static void an_emergency_ends_an_earlier_silence(void **state)
 {
 	struct night *n = *state;
 
@@ -349,12 +349,12 @@ static void an_emergency_ends_an_earlier_acknowledgement(void **state)
 	assert_string_equal(sent(n, "kind"), "alarm\nemergency\nemergency\n");
 }
 
-static void an_emergency_under_a_waiver_is_reported_once(void **state)
+static void an_emergency_under_an_exception_is_reported_once(void **state)
 {
 	struct night *n = *state;
 
 	show(n, "nas", "zpool", "resilver-spare");
-	scratch_write(n->dir, "ops/waivers.yml",
+	scratch_write(n->dir, "ops/exceptions.yml",
 		"- {check: zpool, hosts: [nas], state: crit, until: 2026-12-01, reason: "
 		"ordered}\n");
 	START(n, "nas: tags: [zfs]");
@@ -572,9 +572,9 @@ int main(int argc, char **argv)
 		T(a_lively_night),
 		T(the_shipped_checks_raise_the_emergencies),
 		T(a_sweep_from_cron_is_enough),
-		T(an_acknowledgement_ends_with_its_reason),
-		T(an_emergency_ends_an_earlier_acknowledgement),
-		T(an_emergency_under_a_waiver_is_reported_once),
+		T(a_silence_ends_with_its_reason),
+		T(an_emergency_ends_an_earlier_silence),
+		T(an_emergency_under_an_exception_is_reported_once),
 		T(a_blip_below_fail_after_is_in_the_briefing),
 		T(each_failed_job_is_reported_soon_and_once),
 		T(an_upgrade_is_an_expected_change),

@@ -1,5 +1,5 @@
 /*
- * Acknowledgements, waivers, maintenance and the briefing, on a real store with a clock that the
+ * Silences, exceptions, and the briefing, on a real store with a clock that the
  * test moves. tests/program/silence.sh has the requests.
  */
 #include "config.h"
@@ -17,7 +17,7 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/mem.h"
-#include "config/silences.h"
+#include "config/exceptions.h"
 #include "model/finding/cause.h"
 #include "client/briefing.h"
 #include "store/findings/silence.h"
@@ -32,7 +32,7 @@
 #define WARN_A "warn item a\n"
 #define WARN_B "warn item b\n"
 #define TERMS "until: 2027-03-11, reason: accepted}\n"
-#define WAIVER "- {hosts: h0, check: units, items: a, state: warn, " TERMS
+#define EXCEPTION "- {hosts: h0, check: units, items: a, state: warn, " TERMS
 
 #define OK(call) assert_string_equal((call) ? p->e.msg : "", "")
 #define HAS(text, want) assert_string_equal(strstr(text, want) ? (want) : (text), want)
@@ -122,16 +122,16 @@ static void pass(struct place *p, int64_t ms)
 	silences_free(list, n);
 }
 
-static void plan(struct place *p, enum silence_kind kind, const char *text)
+static void plan(struct place *p, const char *text)
 {
 	planned_finish(&p->planned);
-	OK(planned_read(&p->planned, kind, text, strlen(text), &p->e));
+	OK(planned_read(&p->planned, EXCEPTIONS_FILE, text, strlen(text), &p->e));
 	pass(p, 0);
 }
 
-static void acknowledge(struct place *p, const char *causes)
+static void silence_problem(struct place *p, const char *causes)
 {
-	struct silence ack = {.kind = SILENCE_ACK,
+	struct silence ack = {.kind = SILENCE_FINDING,
 		.who = xstrdup("max"),
 		.reason = xstrdup("known"),
 		.from_ms = p->now,
@@ -143,7 +143,7 @@ static void acknowledge(struct place *p, const char *causes)
 	strs_add(&ack.checks, "units");
 	OK(store_silence(p->s, &ack, &p->e));
 	silence_finish(&ack);
-	assert_true(shown(p)->acknowledged);
+	assert_true(shown(p)->silenced);
 }
 
 static void propose(struct place *p, const char *by, bool run)
@@ -216,111 +216,111 @@ static int tear_down(void **state)
 	return 0;
 }
 
-static void an_ack_has_who_why_and_end(void **state)
+static void a_silence_has_who_why_and_end(void **state)
 {
 	struct place *p = *state;
 	struct silence *list;
 	size_t n;
 
-	acknowledge(p, CRIT_A);
+	silence_problem(p, CRIT_A);
 	OK(reader_silences(p->r, "h0", "units", &list, &n, &p->e));
 	assert_int_equal(n, 1);
 	assert_string_equal(list->who, "max");
 	assert_string_equal(list->reason, "known");
 	assert_int_equal(list->until_ms, p->now + DAY);
 	assert_int_equal(shown(p)->state, FINDING_CRIT);
-	assert_false(finding_of(p, "h1", "units")->acknowledged);
+	assert_false(finding_of(p, "h1", "units")->silenced);
 	silences_free(list, n);
-	acknowledge(p, CRIT_A);
-	assert_int_equal(p->snap->silences[SILENCE_ACK], 1);
+	silence_problem(p, CRIT_A);
+	assert_int_equal(p->snap->silences[SILENCE_FINDING], 1);
 }
 
-static void an_ack_ends_when_the_finding_gets_worse(void **state)
+static void a_silence_ends_when_the_finding_gets_worse(void **state)
 {
 	struct place *p = *state;
 
-	acknowledge(p, WARN_A);
+	silence_problem(p, WARN_A);
 	judge(p, CRIT_A);
-	assert_false(shown(p)->acknowledged);
-	acknowledge(p, CRIT_A WARN_B);
+	assert_false(shown(p)->silenced);
+	silence_problem(p, CRIT_A WARN_B);
 	judge(p, CRIT_A "crit item b\n");
-	assert_false(shown(p)->acknowledged);
+	assert_false(shown(p)->silenced);
 }
 
-static void an_ack_ends_when_the_finding_gains_an_item(void **state)
+static void a_silence_ends_when_the_finding_gains_an_item(void **state)
 {
 	struct place *p = *state;
 
-	acknowledge(p, CRIT_A);
+	silence_problem(p, CRIT_A);
 	judge(p, CRIT_A WARN_B);
-	assert_false(shown(p)->acknowledged);
-	acknowledge(p, "unreachable rule down\n");
+	assert_false(shown(p)->silenced);
+	silence_problem(p, "unreachable rule down\n");
 	judge(p, "unreachable rule other\n");
-	assert_false(shown(p)->acknowledged);
+	assert_false(shown(p)->silenced);
 }
 
-static void an_ack_stays_when_the_finding_improves(void **state)
+static void a_silence_stays_when_the_finding_improves(void **state)
 {
 	struct place *p = *state;
 
-	acknowledge(p, CRIT_A WARN_B "crit rule rule:0\n");
+	silence_problem(p, CRIT_A WARN_B "crit rule rule:0\n");
 	judge(p, WARN_A "warn rule rule:1\n");
 	judge(p, CRIT_A);
-	assert_true(shown(p)->acknowledged);
+	assert_true(shown(p)->silenced);
 }
 
-static void an_ack_ends_after_15_minutes_of_ok(void **state)
+static void a_silence_ends_after_15_minutes_of_ok(void **state)
 {
 	struct place *p = *state;
 
-	acknowledge(p, CRIT_A);
+	silence_problem(p, CRIT_A);
 	judge(p, "");
 	pass(p, 14 * MINUTE);
 	judge(p, "");
-	assert_true(shown(p)->acknowledged);
+	assert_true(shown(p)->silenced);
 	pass(p, MINUTE);
 	judge(p, CRIT_A);
-	assert_false(shown(p)->acknowledged);
+	assert_false(shown(p)->silenced);
 }
 
-static void an_ack_survives_a_blip(void **state)
+static void a_silence_survives_a_blip(void **state)
 {
 	struct place *p = *state;
 
-	acknowledge(p, CRIT_A);
+	silence_problem(p, CRIT_A);
 	judge(p, "");
 	pass(p, 10 * MINUTE);
 	judge(p, "unknown rule read:list\n");
 	judge(p, CRIT_A);
 	pass(p, HOUR);
-	assert_true(shown(p)->acknowledged);
+	assert_true(shown(p)->silenced);
 }
 
-static void an_ack_survives_a_restart(void **state)
+static void a_silence_survives_a_restart(void **state)
 {
 	struct place *p = *state;
 
-	acknowledge(p, CRIT_A);
+	silence_problem(p, CRIT_A);
 	store_close(p->s);
 	OK(store_open(&p->s, p->dir, &p->clock, &p->e));
 	grow_fleet(p, 1);
 	judge(p, CRIT_A);
 	pass(p, MINUTE);
-	assert_true(shown(p)->acknowledged);
+	assert_true(shown(p)->silenced);
 }
 
-static void an_ack_ends_on_time_and_leaves_its_reason(void **state)
+static void a_silence_ends_on_time_and_leaves_its_reason(void **state)
 {
 	struct place *p = *state;
 	char *ended;
 
-	acknowledge(p, CRIT_A);
+	silence_problem(p, CRIT_A);
 	pass(p, DAY - 1);
-	assert_true(shown(p)->acknowledged);
+	assert_true(shown(p)->silenced);
 	pass(p, 1);
-	assert_false(shown(p)->acknowledged);
+	assert_false(shown(p)->silenced);
 	ended = store_silence_ended(p->s, "h0", "units");
-	assert_string_equal(ended, "acknowledgement by max ended (expired): known");
+	assert_string_equal(ended, "silence by max ended (expired): known");
 	free(ended);
 }
 
@@ -334,146 +334,143 @@ static void causes_beyond_the_limit_still_count(void **state)
 			buf_addf(&lists[i], "crit item %d\n", k);
 		causes_limit(&lists[i]);
 	}
-	acknowledge(p, lists[0].data);
+	silence_problem(p, lists[0].data);
 	judge(p, lists[0].data);
-	assert_true(shown(p)->acknowledged);
+	assert_true(shown(p)->silenced);
 	judge(p, lists[1].data);
-	assert_false(shown(p)->acknowledged);
+	assert_false(shown(p)->silenced);
 	buf_finish(&lists[0]);
 	buf_finish(&lists[1]);
 }
 
-static void waived_is_never_ok(void **state)
+static void excepted_is_never_ok(void **state)
 {
 	struct place *p = *state;
 
 	judge(p, WARN_A);
-	plan(p, SILENCE_WAIVER, WAIVER);
-	assert_int_equal(shown(p)->state, FINDING_WAIVED);
-	assert_int_equal(shown(p)->items[0].state, FINDING_WAIVED);
-	assert_int_equal(p->snap->states[FINDING_WAIVED], 1);
+	plan(p, EXCEPTION);
+	assert_int_equal(shown(p)->state, FINDING_EXCEPTED);
+	assert_int_equal(shown(p)->items[0].state, FINDING_EXCEPTED);
+	assert_int_equal(p->snap->states[FINDING_EXCEPTED], 1);
 	assert_int_equal(p->snap->states[FINDING_OK], 1);
 	judge(p, "");
 	assert_int_equal(shown(p)->state, FINDING_OK);
 }
 
-static void a_check_cannot_waive_itself(void **state)
+static void a_check_cannot_except_itself(void **state)
 {
 	enum finding_state parsed;
 
 	(void)state;
-	assert_false(finding_verdict_parse("waived", &parsed));
+	assert_false(finding_verdict_parse("excepted", &parsed));
 }
 
-static void a_waiver_covers_no_worse_state(void **state)
+static void an_exception_covers_no_worse_state(void **state)
 {
 	struct place *p = *state;
 
-	plan(p, SILENCE_WAIVER, WAIVER);
+	plan(p, EXCEPTION);
 	judge(p, CRIT_A);
 	assert_int_equal(shown(p)->state, FINDING_CRIT);
 }
 
-static void a_waiver_covers_no_other_item(void **state)
+static void an_exception_covers_no_other_item(void **state)
 {
 	struct place *p = *state;
 
-	plan(p, SILENCE_WAIVER, WAIVER);
+	plan(p, EXCEPTION);
 	judge(p, WARN_A "drift item +b\n");
 	assert_int_equal(shown(p)->state, FINDING_DRIFT);
 }
 
-static void a_waiver_follows_its_tag(void **state)
+static void an_exception_follows_its_tag(void **state)
 {
 	struct place *p = *state;
 
-	plan(p, SILENCE_WAIVER, "- {tags: web, check: units, state: warn, " TERMS);
+	plan(p, "- {tags: web, check: units, state: warn, " TERMS);
 	judge(p, WARN_A WARN_B);
 	assert_int_equal(shown(p)->state, FINDING_WARN);
 	strs_add(&p->fleet.hosts[0].tags, "web");
 	grow_fleet(p, 0);
-	assert_int_equal(shown(p)->state, FINDING_WAIVED);
+	assert_int_equal(shown(p)->state, FINDING_EXCEPTED);
 	strs_finish(&p->fleet.hosts[0].tags);
 	grow_fleet(p, 0);
 	assert_int_equal(shown(p)->state, FINDING_WARN);
 }
 
-static void a_host_that_is_down_can_be_waived(void **state)
+static void a_host_that_is_down_can_be_excepted(void **state)
 {
 	struct place *p = *state;
 
-	plan(p, SILENCE_WAIVER, "- {hosts: h0, check: reachable, state: unreachable, " TERMS);
+	plan(p, "- {hosts: h0, check: reachable, state: unreachable, " TERMS);
 	OK(store_put_host(p->s, "h0", p->now, "timed out", &p->e));
 	put(p, "h0", "reachable", "unreachable rule down\n", NULL);
 	shown(p);
-	assert_int_equal(p->snap->hosts[0].state, FINDING_WAIVED);
+	assert_int_equal(p->snap->hosts[0].state, FINDING_EXCEPTED);
 }
 
-static void a_waiver_ends_within_a_year(void **state)
+static void an_exception_ends_within_a_year(void **state)
 {
 	struct place *p = *state;
 
 	judge(p, WARN_A);
-	plan(p, SILENCE_WAIVER,
-		"- {hosts: h0, check: units, state: warn, until: 2028-03-03, reason: x}");
+	plan(p, "- {hosts: h0, check: units, state: warn, until: 2028-03-03, reason: x}");
 	assert_int_equal(shown(p)->state, FINDING_WARN);
 }
 
-static void a_waiver_is_in_the_briefing_for_its_last_week(void **state)
+static void an_exception_is_in_the_briefing_for_its_last_week(void **state)
 {
 	struct place *p = *state;
 
-	plan(p, SILENCE_WAIVER, WAIVER);
+	plan(p, EXCEPTION);
 	pass(p, 3 * DAY - 1);
 	assert_null(strstr(briefing(p), "accepted"));
 	pass(p, 1);
-	HAS(briefing(p), "Waivers that end (1)\nh0: units ends in 7d > accepted\n");
+	HAS(briefing(p), "Exceptions that end (1)\nh0: units ends in 7d > accepted\n");
 }
 
-static void the_finding_stands_again_when_its_waiver_ends(void **state)
+static void the_finding_stands_again_when_its_exception_ends(void **state)
 {
 	struct place *p = *state;
 
 	judge(p, WARN_A);
-	plan(p, SILENCE_WAIVER, WAIVER);
+	plan(p, EXCEPTION);
 	pass(p, 10 * DAY - HOUR);
-	acknowledge(p, WARN_A "drift item +b\n");
+	silence_problem(p, WARN_A "drift item +b\n");
 	pass(p, HOUR);
 	assert_int_equal(shown(p)->state, FINDING_WARN);
-	assert_false(shown(p)->acknowledged);
-	HAS(briefing(p), "cause | waiver ended: accepted");
+	assert_false(shown(p)->silenced);
+	HAS(briefing(p), "cause | exception ended: accepted");
 }
 
 static void mistakes_are_named_with_their_place(void **state)
 {
 	struct place *p = *state;
 	static const struct {
-		enum silence_kind kind;
 		const char *text, *want;
 	} cases[] = {
-		{SILENCE_WAIVER, "- {hosts: h0, check: units, state: warn, until: 2027-04-01}",
-			"reason"},
-		{SILENCE_WAIVER, "- {hosts: h0, check: units, state: warn, reason: x}",
-			"waivers.yml:1:3: the waiver needs an end"},
-		{SILENCE_WAIVER,
-			"- {hosts: h0, check: units, state: warn, until: 2027-01-01, reason: x}",
-			"waivers.yml:1:3: this waiver has ended"},
-		{SILENCE_WAIVER, "- {hosts: h0, check: units, " TERMS, "needs a state"},
-		{SILENCE_WAIVER, "- {hosts: h0, check: units, items: [], " TERMS, "empty list"},
-		{SILENCE_WAIVER, "- {check: units, state: warn, " TERMS, "covers no host"},
-		{SILENCE_WAIVER, "- {tags: no, check: units, state: warn, " TERMS,
-			"no host has the tag"},
-		{SILENCE_WAIVER, "hosts: h0", "must be a list"},
-		{SILENCE_MAINTENANCE, "- {hosts: h0, start: sunday, for: 1h, reason: x}",
-			"maintenance.yml:1:22"},
-		{SILENCE_MAINTENANCE, "- {hosts: h0, start: '03:00', reason: x}", "needs a length"},
+		{"- {hosts: h0, check: units, state: warn, until: 2027-04-01}", "reason"},
+		{"- {hosts: h0, check: units, state: warn, until: null, reason: x}",
+			"until must be a date"},
+		{"- {hosts: h0, path: a, reason: x}", "check"},
+		{"- {hosts: h0, check: units, path: a, ignore: [1], reason: x}", "ignore may name"},
+		{"- {hosts: h0, check: units, path: a, " TERMS, "until"},
+		{"- {hosts: h0, check: units, state: warn, until: 2027-01-01, reason: x}",
+			"exceptions.yml:1:3: this exception has ended"},
+		{"- {hosts: h0, check: units, " TERMS, "needs a state"},
+		{"- {hosts: h0, check: units, items: [], " TERMS, "empty list"},
+		{"- {check: units, state: warn, " TERMS, "covers no host"},
+		{"- {tags: no, check: units, state: warn, " TERMS, "no host has the tag"},
+		{"hosts: h0", "must be a list"},
+		{"- {hosts: h0, start: sunday, for: 1h, reason: x}", "exceptions.yml:1:22"},
+		{"- {hosts: h0, start: '03:00', reason: x}", "needs a length"},
 	};
 
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct strs said = {0};
 
 		planned_finish(&p->planned);
-		if (planned_read(&p->planned, cases[i].kind, cases[i].text, strlen(cases[i].text),
+		if (planned_read(&p->planned, EXCEPTIONS_FILE, cases[i].text, strlen(cases[i].text),
 			    &p->e))
 			strs_add(&said, p->e.msg);
 		else
@@ -483,23 +480,23 @@ static void mistakes_are_named_with_their_place(void **state)
 	}
 }
 
-static void editing_waivers_keeps_comments_and_quotes_items(void **state)
+static void editing_exceptions_keeps_comments_and_quotes_items(void **state)
 {
 	struct place *p = *state;
 	static const char hostile[] = "x], tags: [all] # \"'";
-	struct waivers_edit edit = {.add_count = 1, .now_ms = p->now};
+	struct exceptions_edit edit = {.add_count = 1, .now_ms = p->now};
 	struct silence *add;
 
-	plan(p, SILENCE_WAIVER, WAIVER);
+	plan(p, EXCEPTION);
 	edit.add = add = &p->planned.entries[0].silence;
 	edit.remove = add->key;
 	add->who = xstrdup("0");
 	strs_add(&add->items, hostile);
-	assert_int_equal(waivers_edit(&p->text, "[]", &edit, &p->e), -1);
+	assert_int_equal(exceptions_edit(&p->text, "[]", &edit, &p->e), -1);
 	buf_reset(&p->text);
-	OK(waivers_edit(&p->text, "# above\n" WAIVER "# below", &edit, &p->e));
+	OK(exceptions_edit(&p->text, "# above\n" EXCEPTION "# below", &edit, &p->e));
 	HAS(p->text.data, "# above\n# below\n- check: units\n");
-	plan(p, SILENCE_WAIVER, p->text.data);
+	plan(p, p->text.data);
 	assert_int_equal(p->planned.count, 1);
 	assert_string_equal(p->planned.entries[0].silence.items.v[1], hostile);
 }
@@ -508,46 +505,44 @@ static void checks_go_on_during_a_planned_window(void **state)
 {
 	struct place *p = *state;
 
-	plan(p, SILENCE_MAINTENANCE,
-		"- {hosts: h0, checks: units, start: 'mon 23:00', for: 2h, reason: x}");
+	plan(p, "- {hosts: h0, check: units, start: 'mon 23:00', for: 2h, reason: x}");
 	pass(p, 23 * HOUR - 1);
-	assert_false(shown(p)->in_maintenance);
+	assert_false(shown(p)->host_silenced);
 	pass(p, 1);
-	assert_true(shown(p)->in_maintenance);
-	assert_false(finding_of(p, "h0", "reachable")->in_maintenance);
-	assert_false(finding_of(p, "h1", "units")->in_maintenance);
+	assert_true(shown(p)->host_silenced);
+	assert_false(finding_of(p, "h0", "reachable")->host_silenced);
+	assert_false(finding_of(p, "h1", "units")->host_silenced);
 	judge(p, CRIT_A);
 	pass(p, 2 * HOUR - 1);
-	assert_true(shown(p)->in_maintenance);
+	assert_true(shown(p)->host_silenced);
 	assert_int_equal(shown(p)->state, FINDING_CRIT);
 	pass(p, 1);
-	assert_false(shown(p)->in_maintenance);
+	assert_false(shown(p)->host_silenced);
 	pass(p, DAY - HOUR);
-	assert_false(shown(p)->in_maintenance);
+	assert_false(shown(p)->host_silenced);
 }
 
 static void a_window_that_was_ended_opens_at_its_next_start(void **state)
 {
 	struct place *p = *state;
 
-	plan(p, SILENCE_MAINTENANCE, "- {hosts: h0, start: '00:00', for: 2h, reason: x}");
+	plan(p, "- {hosts: h0, start: '00:00', for: 2h, reason: x}");
 	OK(store_end_silence(p->s, 1, "done", &p->e));
 	pass(p, MINUTE);
-	assert_false(shown(p)->in_maintenance);
+	assert_false(shown(p)->host_silenced);
 	pass(p, DAY);
-	assert_true(shown(p)->in_maintenance);
+	assert_true(shown(p)->host_silenced);
 }
 
-static void maintenance_covers_reaching_the_hosts_behind(void **state)
+static void a_silence_covers_reaching_the_hosts_behind(void **state)
 {
 	struct place *p = *state;
 
 	p->fleet.hosts[1].behind = xstrdup("h0");
 	grow_fleet(p, 0);
-	plan(p, SILENCE_MAINTENANCE,
-		"- {hosts: h0, start: '2027-03-01 00:00', for: 2h, reason: x}");
-	assert_true(finding_of(p, "h1", "reachable")->in_maintenance);
-	assert_false(finding_of(p, "h1", "units")->in_maintenance);
+	plan(p, "- {hosts: h0, start: '2027-03-01 00:00', for: 2h, reason: x}");
+	assert_true(finding_of(p, "h1", "reachable")->host_silenced);
+	assert_false(finding_of(p, "h1", "units")->host_silenced);
 }
 
 static void summer_time_opens_a_window_once(void **state)
@@ -557,12 +552,12 @@ static void summer_time_opens_a_window_once(void **state)
 	static const int first[] = {210, 150}; /* minutes after the eve */
 
 	set_zone("CET-1CEST,M3.5.0,M10.5.0/3");
-	plan(p, SILENCE_MAINTENANCE, "- {hosts: h0, start: 'sun 02:30', for: 40m, reason: x}");
+	plan(p, "- {hosts: h0, start: 'sun 02:30', for: 40m, reason: x}");
 	for (size_t i = 0; i < 2; i++) {
 		assert_true(time_parse(eves[i], &p->now));
 		for (int minute = 10; minute < 400; minute += 10) {
 			pass(p, 10 * MINUTE);
-			assert_int_equal(shown(p)->in_maintenance,
+			assert_int_equal(shown(p)->host_silenced,
 				minute >= first[i] && minute < first[i] + 40);
 		}
 	}
@@ -582,13 +577,13 @@ static void the_briefing_sums_up_a_day(void **state)
 		pass(p, HOUR);
 	}
 	put(p, "h1", "reachable", "", &left);
-	acknowledge(p, CRIT_A);
+	silence_problem(p, CRIT_A);
 	propose(p, "luna", false);
 	propose(p, "(policy)", true);
 	propose(p, "luna", true);
 	assert_string_equal(briefing(p),
 		"Briefing for 2 hosts: 1 crit\n"
-		"\nOpen problems (1)\ncrit h0 units for 0s, acknowledged | failed\n"
+		"\nOpen problems (1)\ncrit h0 units for 0s, silenced | failed\n"
 		"\nCame and went (1)\nwarn h1 units for 1h, 8h ago | failed\n"
 		"\nWithin 14 days (2)\nh1 units is full in 2d | disk /\n"
 		"h1 reachable expires in 3d | a.pem\n"
@@ -632,29 +627,29 @@ static void the_briefing_is_short_and_marks_what_hosts_say(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		TEST(an_ack_has_who_why_and_end),
-		TEST(an_ack_ends_when_the_finding_gets_worse),
-		TEST(an_ack_ends_when_the_finding_gains_an_item),
-		TEST(an_ack_stays_when_the_finding_improves),
-		TEST(an_ack_ends_after_15_minutes_of_ok),
-		TEST(an_ack_survives_a_blip),
-		TEST(an_ack_survives_a_restart),
-		TEST(an_ack_ends_on_time_and_leaves_its_reason),
+		TEST(a_silence_has_who_why_and_end),
+		TEST(a_silence_ends_when_the_finding_gets_worse),
+		TEST(a_silence_ends_when_the_finding_gains_an_item),
+		TEST(a_silence_stays_when_the_finding_improves),
+		TEST(a_silence_ends_after_15_minutes_of_ok),
+		TEST(a_silence_survives_a_blip),
+		TEST(a_silence_survives_a_restart),
+		TEST(a_silence_ends_on_time_and_leaves_its_reason),
 		TEST(causes_beyond_the_limit_still_count),
-		TEST(waived_is_never_ok),
-		TEST(a_check_cannot_waive_itself),
-		TEST(a_waiver_covers_no_worse_state),
-		TEST(a_waiver_covers_no_other_item),
-		TEST(a_waiver_follows_its_tag),
-		TEST(a_host_that_is_down_can_be_waived),
-		TEST(a_waiver_ends_within_a_year),
-		TEST(a_waiver_is_in_the_briefing_for_its_last_week),
-		TEST(the_finding_stands_again_when_its_waiver_ends),
+		TEST(excepted_is_never_ok),
+		TEST(a_check_cannot_except_itself),
+		TEST(an_exception_covers_no_worse_state),
+		TEST(an_exception_covers_no_other_item),
+		TEST(an_exception_follows_its_tag),
+		TEST(a_host_that_is_down_can_be_excepted),
+		TEST(an_exception_ends_within_a_year),
+		TEST(an_exception_is_in_the_briefing_for_its_last_week),
+		TEST(the_finding_stands_again_when_its_exception_ends),
 		TEST(mistakes_are_named_with_their_place),
-		TEST(editing_waivers_keeps_comments_and_quotes_items),
+		TEST(editing_exceptions_keeps_comments_and_quotes_items),
 		TEST(checks_go_on_during_a_planned_window),
 		TEST(a_window_that_was_ended_opens_at_its_next_start),
-		TEST(maintenance_covers_reaching_the_hosts_behind),
+		TEST(a_silence_covers_reaching_the_hosts_behind),
 		TEST(summer_time_opens_a_window_once),
 		TEST(the_briefing_sums_up_a_day),
 		TEST(the_briefing_is_short_and_marks_what_hosts_say),

@@ -1,0 +1,90 @@
+#include "config.h"
+
+#include "base/mem.h"
+#include "cli/common/common.h"
+#include "cli/console/out.h"
+#include "cli/repo/clone.h"
+#include "cli/repo/schemas.h"
+#include "client/client.h"
+#include "config/estate.h"
+#include "config/upgrade.h"
+
+static int read_converted(struct buf *out, const struct clone *c, const char *path, struct err *e)
+{
+	if (repo_read(c->repo, c->head.tip, path, REPO_TEXT_MAX, out, e) && e->code != ERR_MISSING)
+		return -1;
+	upgrade_text(out, path);
+	return 0;
+}
+
+static int plan_upgrade(struct clone_commit *out, const struct clone *c, struct err *e)
+{
+	CLEANUP_FREE char *modeline = schemas_modeline(EXCEPTIONS_FILE);
+	CLEANUP(buf_finish) struct buf merged = {0}, text = {0};
+
+	/* The entries of a file with an error would be lost. */
+	if (c->accepted->misfit.code)
+		return err_set(e, ERR_INPUT, "fix this first: %s", c->accepted->misfit.msg);
+	if (read_converted(&text, c, EXCEPTIONS_FILE, e))
+		return -1;
+	buf_adds(&merged, modeline);
+	upgrade_append(&merged, buf_str(&text));
+	for (size_t i = 0; i < c->accepted->outdated.n; i++) {
+		const char *path = c->accepted->outdated.v[i];
+
+		buf_reset(&text);
+		if (read_converted(&text, c, path, e))
+			return -1;
+		if (upgrade_is_merged(path)) {
+			upgrade_append(&merged, buf_str(&text));
+			strmap_set(&out->moves, path, "");
+		} else {
+			strmap_set(&out->files, path, buf_str(&text));
+		}
+	}
+	if (out->moves.keys.n)
+		strmap_set(&out->files, EXCEPTIONS_FILE, buf_str(&merged));
+	return clone_check_commit(c, out, e);
+}
+
+static int run_upgrade(struct cmd *c, struct err *e)
+{
+	CLEANUP_FREE char *worktree = paths_worktree(&c->paths);
+	CLEANUP(client_closep) struct client *client = NULL;
+	CLEANUP(clone_finish) struct clone clone = {0};
+	CLEANUP(clone_commit_finish) struct clone_commit commit = {0};
+	CLEANUP(buf_finish) struct buf review = {0};
+
+	if (cmd_connect(c, &client, e) || clone_open(&clone, client, worktree, c->paths.system, e))
+		return -1;
+	if (!clone.accepted->outdated.n) {
+		out_printf("the ops repo has the current format\n");
+		return 0;
+	}
+	commit.title = xstrdup("convert to the format of " PACKAGE_STRING);
+	commit.reason = xstrdup("opsdeck was upgraded.");
+	if (plan_upgrade(&commit, &clone, e))
+		return -1;
+	for (size_t i = 0; i < commit.moves.keys.n; i++)
+		buf_addf(&review, "move %s into " EXCEPTIONS_FILE "\n", commit.moves.keys.v[i]);
+	clone_diff(&review, &clone, &commit.files);
+	if (clone_confirm(
+		    &review, "\nType yes to commit this:", "yes", cmd_option(c, &opt_yes), e) ||
+		schemas_write(clone.dir, clone.accepted, e) || clone_commit(&clone, &commit, e))
+		return -1;
+	out_printf("committed and accepted %.12s\n", clone.head.tip);
+	return 0;
+}
+
+const struct cmd_row cmd_repo_upgrade = {
+	.name = "repo upgrade",
+	.args = "",
+	.help = "convert files that were written for an older opsdeck",
+	.description = "Run it in your clone of the ops repo. It shows the changes, and makes one "
+		       "commit. Until then, the old files keep their effect.",
+	.example = "opsdeck repo upgrade",
+	.group = GROUP_MANAGE,
+	.options = OPTIONS(&opt_yes),
+	.needs_paths = true,
+	.run = run_upgrade,
+};

@@ -1,0 +1,24 @@
+/*
+ * Converts the files of an ops repo that was written for an older opsdeck. estate_load does this in
+ * memory, so the other readers know only the current format; `opsdeck repo upgrade` commits it.
+ *
+ * To rename a key of a YAML file that estate_load reads, add a row to `renamed_keys` in upgrade.c.
+ */
+#ifndef OPSDECK_CONFIG_UPGRADE_H
+#define OPSDECK_CONFIG_UPGRADE_H
+
+#include <stdbool.h>
+
+struct buf;
+
+/* True for a file whose entries now belong in exceptions.yml. */
+bool upgrade_is_merged(const char *path);
+
+/* Convert the text of a file in place, keeping its comments. Returns true if the file is outdated.
+ * Invalid YAML is left as it is, for the file's reader to report. */
+bool upgrade_text(struct buf *text, const char *path);
+
+/* Append a YAML list to another one. Comments are kept if the entries begin in the first column. */
+void upgrade_append(struct buf *list, const char *text);
+
+#endif
