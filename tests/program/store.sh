@@ -57,6 +57,11 @@ refused 1 "(schema 9999" "$opsdeck" sweep
 refused 5 "(schema 9999" "$opsdeck" status
 is "$(stat -c "%a %z" "$state/store.db")" "$before"
 
+step="its backup is refused before anything is restored"
+"$opsdeck" server backup "$tmp/newer.tgz" >/dev/null
+refused 5 "(schema 9999" "$opsdeck" server restore "$tmp/newer.tgz" --state "$tmp/restored"
+[ ! -e "$tmp/restored/store.db" ] || fail "it was restored"
+
 step="an older store that was restored is told"
 rm -f "$state"/store.db*
 "$opsdeck" sweep >/dev/null

@@ -20,7 +20,7 @@ tests_screens_storm_LDADD = libcore.a $(CORE_LIBS) -lutil
 
 # The whole program, with a clock that a test can move.
 check_PROGRAMS += tests/tools/moved_clock
-tests_tools_moved_clock_SOURCES = src/main.c tests/tools/moved_clock.c
+tests_tools_moved_clock_SOURCES = src/main.c tests/tools/moved_clock.c tests/tools/faulty_disk.c
 tests_tools_moved_clock_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=clock_system
 tests_tools_moved_clock_LDADD = $(opsdeck_LDADD)
 
