@@ -146,7 +146,7 @@ is "$(find "$tmp/.local" -path '*/plans/*')" ""
 
 step="the server refuses it every decision, and audits that"
 says "P-1 proposed" propose "{$restore}"
-decisions=$(sed -n 's/.*X([A-Z_]*, "\([a-z-]*\)", [a-z_]*, ROLE_O,.*/\1/p' "$src/src/auth/permissions.h")
+decisions=$(sed -n 's/.*X([A-Z_]*, "\([a-z-]*\)", [a-z_]*, ROLE_O,.*/\1/p' "$src/src/model/permissions.h")
 has "$decisions" approve
 # shellcheck disable=SC2086 # words
 answers=$("$src/tests/tools/mcp-hijack" "$opsdeck" "$tmp"/.local/state/opsdeck/*/sock $decisions)

@@ -65,7 +65,7 @@ without: [dsik]|did you mean "disk"?
 END
 
 step="the demo"
-has "$(OPSDECK_DATADIR=$src "$opsdeck" repo validate "$src/cli/demo/ops")" "all good"
+has "$(OPSDECK_DATADIR=$src "$opsdeck" repo validate "$src/demo/ops")" "all good"
 
 greeter() # PARAMS
 {
