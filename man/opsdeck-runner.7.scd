@@ -112,7 +112,8 @@ inspect log /var/log/nginx/*error.log
 	compose file or env file. Without that line, the step works with a permit.
 
 	A unit is barred if the line names it, an alias or its template, with or without
-	".service". A journal that has lines of a barred container
+	".service". A step for another unit still has the effects that systemd gives it, as with
+	*Requires* or *Also*. A journal that has lines of a barred container
 	is barred too, and so is the Podman container of a barred unit.
 
 	A check's command is not run if it gives cat, head, tail, grep or tar an absolute path that
@@ -208,11 +209,10 @@ see, and names the command that fixes it.
   that block; see *opsdeck-proposal*(5).
 - A user step creates or removes a home only in a directory that passes it.
 - *compose up* is refused if the project's directory, a compose file or an env file fails it.
-  To find those files, the runner first lets *docker compose config* read the project in a
-  chroot, to which it adds each file that Compose asks for and that passes. So the files of
-  all profiles must exist, on this host and not below a directory like _/tmp_.
-  Otherwise run Compose in a command step.
-  Mounted data can belong to anybody, and files in _/usr/bin_ and _/usr/lib\*_ are not tested.
+  Compose runs in a chroot, to which the runner adds each file that Compose asks for and that
+  passes. So these files must be local, and not below a directory like _/tmp_. Otherwise run
+  Compose in a command step. Mounted data can belong to anybody, and files in _/usr/bin_ and
+  _/usr/lib\*_ are not tested.
 - *compose down* takes such a project down without reading its files. No rollback starts it
   again.
 - A file that fails the test is written, but not validated, except by visudo. The review says so.

@@ -57,6 +57,9 @@ in_folder() {
 }
 
 need_usual_file() {
+	if [ -h "$object" ]; then
+		refuse "it is reached through a link: use the real path"
+	fi
 	if [ -z "$(echo "$p_files" | tr -d ,)$(in_folder -name 'compose.y*ml' -o -name 'docker-compose.y*ml')" ]; then
 		refuse "the folder has no compose file of a usual name: name it with files"
 	fi
@@ -181,11 +184,11 @@ refuse_barred() {
 	done
 }
 
-# may_use OPTIONS [VIEWER [ERROR_FILE]]: try_compose for the project. Refuse if it reads a barred file.
+# may_use OPTIONS [VIEWER]: try_compose for the project. Refuse if it reads a barred file.
 may_use() {
 	local compose_files status=0 IFS="$newline"
 	# shellcheck disable=SC2086 # a list of lines
-	try_compose "${3:-/dev/null}" "${2-}" "${home:-$HOME}" "$object" $1 --profile '*' || status=$?
+	try_compose /dev/null "${2-}" "$object" $1 || status=$?
 	# shellcheck disable=SC2086 # a list of lines
 	set -- $compose_files
 	unset IFS
@@ -193,38 +196,52 @@ may_use() {
 	return $status
 }
 
-# Every phase calls this before it lets Compose read the project.
+# refuse_shared_name NAME: Compose goes by the name, and would replace or remove the containers of
+# another directory, which no review has shown.
+refuse_shared_name() {
+	set -- -aq -f "label=com.docker.compose.project=$1"
+	if [ "$(docker ps "$@" | sort)" != "$(docker ps "$@" -f "label=com.docker.compose.project.working_dir=$object" | sort)" ]; then
+		refuse "a project of its name was started from another folder: use that path, or give each a name of its own"
+	fi
+}
+
+# A phase calls this before it does anything else with Compose.
 need_trusted_files() {
-	local status=0
+	need_namespace
 	# Compose would go on to the directories above.
 	if ! grep -q '^--file=.' "$options_file"; then
 		need_usual_file
 	fi
-	may_use "$(cat "$options_file")" '' "$dir/compose" || status=$?
-	case $status in
-	0) ;;
-	2) refuse_failure config ;;
-	*) refuse "$distrust" ;;
-	esac
+	open_view
+	# shellcheck disable=SC2034 # for add_file
+	on_file=refuse_barred
+	fill_view compose_once config || refuse_failure config
+	refuse_shared_name "$(sed -n 's/^name: //p' "$view.out" | tr -d '"')"
 }
 
-# Compose prefers the environment to .env, so it gets next to none.
+compose_once() {
+	local IFS="$newline"
+	# shellcheck disable=SC2046 # a list of lines
+	compose_in_view "$object" $(cat "$options_file") "$@"
+}
+
+# From here on, a file is added only if Compose fails without it. It also looks at mounted data,
+# which can belong to anybody.
 compose() {
-	# shellcheck disable=SC2046 # a list of words
-	if (cd "$object" && IFS=$(printf '\n\t') &&
-		env -i PATH="$PATH" HOME="${home:-$HOME}" DOCKER_CONFIG="$HOME/.docker" PWD="$object" \
-			docker compose $(cat "$options_file") "$@") 2>"$dir/compose"; then
-		return 0
-	fi
-	refuse_failure "$1"
+	until compose_once "$@"; do
+		if ! grep -qi 'too many levels of symbolic links' "$view.err" || ! add_used; then
+			refuse_failure "$1"
+		fi
+	done
+	cat "$view.out"
 }
 
 # refuse_failure SUBCOMMAND: Compose and the daemon may quote a secret, so only well-known words leave the host.
 refuse_failure() {
 	local said
 	said=$(grep -Eo -e 'port is already allocated|(address|is) already in use( by container)?|no space left on device' \
-		-e 'permission denied|no such file or directory|not a directory|is unhealthy' "$dir/compose" | tail -n 1)
-	refuse_quietly "$dir/compose" "\`docker compose $1\` has failed${said:+ ($said)}"
+		-e 'permission denied|no such file or directory|not a directory|is unhealthy' "$view.err" | tail -n 1)
+	refuse_quietly "$view.err" "\`docker compose $1\` has failed${said:+ ($said)}"
 }
 
 # refuse_quietly FILE TEXT: the file may contain secrets, so say only where it is.
@@ -250,8 +267,6 @@ find_home() {
 	if [ "$(echo "$home" | grep -c .)" != 1 ]; then
 		refuse "a volume begins with ~ or \$HOME, and no container shows whose home that is: write the whole path"
 	fi
-	# Paths with ~ now lead to other files.
-	need_trusted_files
 }
 
 # up 'SERVICE...' [OPTION...]: these alone. --no-deps changes the hash of a service's settings, which
@@ -308,7 +323,7 @@ settings() {
 # ---- phases
 
 do_state() {
-	local forged image
+	local forged image project
 	if ! docker compose version >/dev/null 2>&1; then
 		refuse "this host has no \`docker compose\`: install version 2 of Docker Compose"
 	fi
@@ -322,13 +337,13 @@ do_state() {
 	fi
 	# shellcheck disable=SC2046 # a list of words
 	refuse_barred $(each '{{slice .Name 1}}')
-	if ! [ "$(each "$(label project)" | wc -l)" -le 1 ]; then
-		refuse "several projects were started in this folder: give each its own"
-	fi
-	# shellcheck disable=SC2046 # a list of words
-	if ! among "${p_project:-*}" $(each "$(label project)"); then
-		refuse "it runs as the project $(each "$(label project)"): bring that down first"
-	fi
+	project=$(each "$(label project)")
+	case $project in
+	'') ;;
+	*"$newline"*) refuse "several projects were started in this folder: give each its own" ;;
+	"${p_project:-$project}") refuse_shared_name "$project" ;;
+	*) refuse "it runs as the project $project: bring that down first" ;;
+	esac
 	if [ "$verb" != up ] && [ -z "$(containers)" ]; then
 		refuse "no container was started from this folder"
 	fi
@@ -434,23 +449,12 @@ do_save() {
 		awk '$2 == "running" && $4 != "unhealthy" { print $1 }' >"$dir/well"
 }
 
-check_config() {
-	local name
-	compose config >"$dir/config"
-	if [ -s "$dir/before" ]; then
-		if [ "$verb" != down ] && grep -q 'variable is not set' "$dir/compose"; then
-			refuse_quietly "$dir/compose" \
-				"a variable is not set, and the containers may have got it from a shell: set it in .env, if only to nothing"
-		fi
-	else
-		# Compose would take over the containers of another project with the same name.
-		name=$(sed -n 's/^name: //p' "$dir/config")
-		if [ -n "$(docker ps -aq -f "label=com.docker.compose.project=$name")" ]; then
-			refuse "a project of its name was started from another folder: use that path, or give this one a name with project"
-		fi
+# Call this right after need_trusted_files.
+check_variables() {
+	if [ -s "$dir/before" ] && grep -q 'variable is not set' "$view.err"; then
+		refuse_quietly "$view.err" \
+			"a variable is not set, and the containers may have got it from a shell: set it in .env, if only to nothing"
 	fi
-	# It contains the values of variables, which may be secret.
-	rm "$dir/config"
 }
 
 # future_containers SERVICE...: print the names that Compose can give to their first containers.
@@ -461,9 +465,8 @@ future_containers() {
 }
 
 take_down() {
-	if may_use "$(cat "$options_file")"; then
+	if [ -n "${has_namespace-}" ] || may_use "$(cat "$options_file")"; then
 		need_trusted_files
-		check_config
 		: >"$dir/touched"
 		compose --profile '*' down --remove-orphans >/dev/null
 	else
@@ -485,7 +488,7 @@ do_apply() {
 		return
 	fi
 	need_trusted_files
-	check_config
+	check_variables
 	wanted=${services:-$({ compose config --services && had 1; } | xargs -n 1 | sort -u)}
 	# shellcheck disable=SC2086 # a list of words
 	find_home $wanted

@@ -199,7 +199,7 @@ may_validate() {
 	case $validator in
 	# It runs nothing, and rejects a wrong owner or mode, which would disable sudo.
 	visudo*) ;;
-	docker*) try_compose /dev/null "$1" "$HOME" "$parent" -f "$object" || [ $? = 2 ] ;;
+	docker*) try_compose /dev/null "$1" "$parent" -f "$object" || [ $? = 2 ] ;;
 	*) may_obey "$object" "$@" ;;
 	esac
 }
@@ -219,7 +219,7 @@ show_validator() {
 # The status is as for try_compose.
 try_validator() {
 	case $validator in
-	docker*) try_compose "$dir/validator" '' "$HOME" "$parent" -f "$object" ;;
+	docker*) try_compose "$dir/validator" '' "$parent" -f "$object" ;;
 	*)
 		may_validate || return 1
 		$validator >"$dir/validator" 2>&1 || return 2

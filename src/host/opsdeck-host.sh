@@ -31,6 +31,7 @@
 #   types phases interruptible patience    set by the kind
 #   written host_key has_userspec  looked up once by watch
 #   kernel_mounts path_rules       looked up once by is_kernel and read_path_rules
+#   view viewer on_file admin_groups       set by open_view
 #   stopping by_timer              the worker has received TERM, or was started by the timer
 # shellcheck disable=SC2046,SC2086,SC2254,SC2154,SC2034,SC2317,SC1090,SC1091,SC3043,SC3045,SC2016
 set -fu
@@ -374,7 +375,7 @@ run_phase() {
 
 # phase PHASE KIND VERB OBJECT [NAME=VALUE...]
 phase() {
-	local param
+	local param phase_words="$*"
 	phase=$1 kind=$2 verb=$3 object=$4
 	shift 4
 	. "$kinds/$kind"
@@ -592,10 +593,12 @@ explain_distrust() {
 
 # ---- the trusted view
 #
-# A compose file can pull in others in many ways, and only Compose knows them all. So Compose first
-# runs in a root directory of its own, $view, which has only files that root may obey. Every other
-# name there is a placeholder: a link to itself, whose access time shows that Compose has wanted it.
-# Those files are tested and added, and Compose runs again, until it wants no more.
+# A compose file can make Compose read or run other files in many ways, and only Compose knows them
+# all. So Compose runs in a root directory of its own, $view, which has only files that root may obey.
+# Every other name there is a placeholder: a link to itself, whose access time shows that Compose has
+# wanted it. Those files are tested and added, and Compose runs again.
+
+no_view='Compose does not start in a chroot here, so its files cannot be tested: run it in a command step'
 
 # add_placeholders DIRECTORY: their times are 0.
 add_placeholders() (
@@ -603,39 +606,59 @@ add_placeholders() (
 	find . -mindepth 1 -maxdepth 1 -exec sh -ec 'cd "$0"; ln -s "$@" .; touch -hd @0 "$@"' "$view$1" {} +
 )
 
-# fits_view PATH: Compose reads a file into memory, and anybody who proposes can name a huge one.
-fits_view() {
-	if [ ! -f "$1" ] || is_kernel "$1" || ! $viewer test -r "$1"; then
-		return 1
-	fi
-	[ "$label" = program ] || [ "$(stat -c %s "$1")" -lt $request_max_bytes ]
+bind_file() {
+	rm "$view$1" || exit
+	touch "$view$1" || exit
+	mount --bind "$1" "$view$1" || exit
 }
 
-# add_to_view PATH: replace this placeholder, or exit if root may not obey the path. The directories
-# above it have passed already. What $viewer cannot read stays out, so that nothing tells about it.
+add_directory() {
+	rm "$view$1" || exit
+	mkdir "$view$1" || exit
+	case $1 in
+	# Docker's own programs and libraries would take many rounds.
+	/bin | /lib | /usr/bin | /usr/lib | /usr/lib64 | /usr/libexec) mount --rbind "$1" "$view$1" || exit ;;
+	*) add_placeholders "$1" || exit ;;
+	esac
+}
+
+# add_file PATH: $on_file is empty while Docker's own files are added.
+add_file() {
+	if [ ! -f "$1" ] && [ ! -S "$1" ] || is_kernel "$1"; then
+		refuse "$1 is not a plain file: use a copy"
+	fi
+	if [ -n "$on_file" ]; then
+		"$on_file" "$1"
+		# Compose reads a file into memory, and anybody who proposes can name a huge one.
+		if ! [ "$(stat -c %s "$1")" -lt $request_max_bytes ]; then
+			refuse "$1 is too large: run Compose in a command step"
+		fi
+	fi
+	bind_file "$1"
+}
+
+# add_to_view PATH: replace this placeholder, or refuse if root may not obey the path. The directories
+# above it have passed already. What $viewer cannot see stays out, so that nothing tells about it.
 add_to_view() {
 	local untrusted="$1" remedy=''
 	touch -h "$view$1" || exit
-	case $1 in
-	# What these lead to depends on the process, or on who is logged in.
-	/proc | /sys | /run/user) return ;;
-	esac
-	if [ -h "$1" ]; then
-		rm "$view$1" && cp -P "$1" "$view$1" || exit
-	elif [ ! -c "$1" ] && [ ! -S "$1" ] && ! has_no_other_writer "$1"; then
+	# The links in /proc lead out of the view.
+	if among '/proc /sys' "$1" || ! $viewer test -x "${1%/*}/"; then
+		return 0
+	elif [ -h "$1" ]; then
+		rm "$view$1" || exit
+		cp -P "$1" "$view$1" || exit
+	elif [ "$1" = /dev/null ] || { [ -S "$1" ] && [ -z "$on_file" ]; }; then
+		bind_file "$1"
+	elif [ -c "$1" ]; then
+		return 0
+	elif ! has_no_other_writer "$1"; then
 		explain_distrust
-		one_line "distrust $distrust"
-		exit 1
+		refuse "$distrust"
 	elif [ -d "$1" ] && $viewer test -x "$1"; then
-		rm "$view$1" && mkdir "$view$1" || exit
-		case $1 in
-		# Docker's own programs and libraries would take many rounds.
-		/bin | /lib | /usr/bin | /usr/lib | /usr/lib64 | /usr/libexec) mount --rbind "$1" "$view$1" || exit ;;
-		*) add_placeholders "$1" || exit ;;
-		esac
-	elif [ "$1" = /dev/null ] || fits_view "$1"; then
-		rm "$view$1" && touch "$view$1" && mount --bind "$1" "$view$1" || exit
-		one_line "$label $1"
+		add_directory "$1"
+	elif [ ! -d "$1" ] && $viewer test -r "$1"; then
+		add_file "$1"
 	fi
 }
 
@@ -653,57 +676,88 @@ add_used() {
 	END
 }
 
-# run_in_view COMMAND...: run it until it wants no more files. Set $said to its last error output.
+# run_in_view COMMAND...: its output goes to $view.out and $view.err. Compose prefers the environment
+# to .env, so it gets next to none.
 run_in_view() {
+	env -i PATH="$PATH" HOME="${home:-$HOME}" DOCKER_CONFIG="$HOME/.docker" chroot "$view" "$@" >"$view.out" 2>"$view.err"
+}
+
+# compose_in_view DIRECTORY ARGUMENT...
+compose_in_view() {
+	run_in_view sh -c 'cd "$0" && unset OLDPWD && exec docker compose "$@"' "$@"
+}
+
+# fill_view COMMAND...: repeat it until it wants no more files, and return its last status.
+fill_view() {
 	local status
 	while true; do
-		said=$(env -i PATH="$PATH" HOME="$home" DOCKER_CONFIG="$HOME/.docker" chroot "$view" "$@" 2>&1 >/dev/null)
-		status=$?
+		status=0
+		"$@" || status=$?
 		add_used || return $status
 	done
 }
 
-# serve_view VIEWER HOME DIRECTORY OPTION...: the part of try_compose that runs in new namespaces.
-serve_view() {
-	local view="$var/view" viewer='' later_viewer="$1" home="$2" directory="$3" label=program admin_groups path said
-	shift 3
+# Make a view in which Compose can start. The caller must have a mount namespace of its own. Afterwards
+# it sets $on_file to a function that gets each further file, and may set $viewer.
+open_view() {
+	view=$var/view/root viewer='' on_file=''
 	read_admin_groups
-	mkdir -p "$view" && mount -t tmpfs -o mode=700,strictatime,nr_inodes=200k view "$view" || exit
-	has_no_other_writer / && add_placeholders / || exit
-	ulimit -d 1048576
-	# This only saves time: ls starts much faster than Compose.
-	run_in_view ls -dL /dev/null /proc /sys /sbin /usr/libexec /usr/local/lib /usr/local/libexec /var/run/docker.sock "$HOME/.docker"
-	# If this fails, the fault is not that of the project.
-	run_in_view docker compose version || exit
-	viewer=$later_viewer label=file
-	if run_in_view sh -c 'cd "$0" && exec docker compose "$@" config -q' "$directory" "$@"; then
-		echo accepted
-		return
-	fi
-	case $said in
-	*'dial tcp'* | *'failed to access repository'*) echo "distrust it includes a file from the network: use a local copy" ;;
-	*) echo rejected ;;
-	esac
-	printf '%s\n' "$said" >&3
+	mkdir -p "$var/view" || exit
+	mount -t tmpfs -o mode=700,strictatime,nr_inodes=200k view "$var/view" || exit
+	mkdir "$view" || exit
+	has_no_other_writer / || exit
+	add_placeholders / || exit
+	# This saves time, since ls starts much faster than Compose.
+	fill_view run_in_view ls -dL /dev/null /proc /sys /sbin /usr/libexec /usr/local/lib /usr/local/libexec \
+		/var/run/docker.sock "$HOME/.docker" || true
+	fill_view run_in_view docker compose version || refuse "$no_view"
 }
 
-# try_compose ERROR_FILE VIEWER HOME DIRECTORY OPTION...: run `docker compose config` in the trusted
-# view, without a network. Set $compose_files to the files that it has read. The status is 0 if it
-# accepts them, 2 if it rejects them, and 1 if root may not obey them. $distrust then has the reason.
+# Begin the present phase again, in a mount namespace of its own.
+need_namespace() {
+	if [ -z "${has_namespace-}" ]; then
+		export has_namespace=yes
+		exec unshare -m /bin/sh "$self" ${folder:+-C "$folder"} phase $phase_words
+	fi
+}
+
+report_file() {
+	one_line "file $1"
+}
+
+# serve_view VIEWER DIRECTORY OPTION...: the part of try_compose that runs in new namespaces.
+serve_view() {
+	ulimit -d 1048576
+	open_view
+	viewer=$1 on_file=report_file
+	shift
+	if fill_view compose_in_view "$@" config -q; then
+		echo accepted
+	elif grep -Eq 'dial tcp|failed to access repository' "$view.err"; then
+		refuse "it includes a file from the network: use a local copy"
+	else
+		cat "$view.err" >&3
+		echo rejected
+	fi
+}
+
+# try_compose ERROR_FILE VIEWER DIRECTORY OPTION...: run `docker compose config` in a new view, without
+# a network. Set $compose_files to the files that it has read. The status is 0 if it accepts them,
+# 2 if it rejects them, and 1 if root may not obey them. $distrust then has the reason.
 try_compose() {
 	local errors="$1" answer
 	shift
-	answer=$(unshare -mn /bin/sh "$self" ${folder:+-C "$folder"} view "$@" 3>"$errors" 2>/dev/null) || true
+	answer=$(unshare -mn /bin/sh "$self" ${folder:+-C "$folder"} view "$@" 3>"$errors" 2>&1) || true
 	compose_files=$(printf '%s\n' "$answer" | sed -n 's/^file //p')
 	answer=${answer##*"$newline"}
 	case $answer in
 	accepted) return 0 ;;
 	rejected)
-		distrust="\`docker compose --profile '*' config\` rejects its files"
+		distrust='`docker compose config` rejects its files'
 		return 2
 		;;
-	distrust\ *) distrust=${answer#* } ;;
-	*) distrust="Compose does not start in a chroot here, so its files cannot be tested: run it in a command step" ;;
+	refused:*) distrust=${answer#* } ;;
+	*) distrust=$no_view ;;
 	esac
 	return 1
 }

@@ -149,6 +149,20 @@ holds "$(job 'compose down /srv/blog')" 'chown root /srv/blog/.env' "the rollbac
 same "$(on docker1 docker ps -aqf name=blog)" '' "its containers"
 on docker1 rm /srv/blog/.env
 
+say "a file that only up reads is tested too"
+on docker1 install -D -m 0644 /dev/stdin /srv/one/app/compose.yaml <<<'services: {a: {image: "'"$registry"'/db:1", network_mode: none,
+  security_opt: [seccomp=/srv/one/rules.json]}}'
+on docker1 install -o luna -m 0644 /dev/stdin /srv/one/rules.json <<<'{"defaultAction": "SCMP_ACT_ALLOW"}'
+change rolled-back 'compose: /srv/one/app, do: up, stays: 1s'
+holds "$said" 'chown root /srv/one/rules.json' "the reason"
+on docker1 chown root /srv/one/rules.json
+change committed 'compose: /srv/one/app, do: up, stays: 1s'
+
+say "the containers of another directory with the same name are safe"
+on docker1 sh -ec 'cp -r /srv/one /srv/two; cd /srv/two/app; sed -i s/{a:/{b:/ compose.yaml; docker compose up -d 2>/dev/null'
+for verb in up down; do refuses 'started from another folder' "compose: /srv/one/app, do: $verb"; done
+on docker1 docker rm -f app-{a,b}-1 >/dev/null
+
 say "a never line holds against a line for the project"
 for each in 'shop-db-1 down /srv/shop' '/srv/shop/compose.yaml down /srv/shop' '/srv/blog/db.yml up /srv/blog' 'blog-a-1 up /srv/blog'; do
 	on docker1 sed -i "1i never ${each%% *}" /usr/local/lib/opsdeck/boundary

@@ -84,9 +84,9 @@ cp -a busybox srv
 reading() # CODE TEXT [VIEWER]
 {
 	echo "$1" >srv/p/compose.yaml
-	says "$2" "mount --bind $tmp/srv /srv; export kinds HOME=/; folder=$tmp/lib self=$tmp/lib/opsdeck-host
+	says "$2" "mount --bind $tmp/srv /srv; export kinds HOME=/srv/p/closed; folder=$tmp/lib self=$tmp/lib/opsdeck-host
 		case \$PATH in */busybox) PATH=/srv/bin:/srv/busybox ;; *) PATH=/srv/bin:/usr/sbin:/usr/bin ;; esac
-		try_compose /dev/null '${3-}' / /srv/p && echo \$compose_files"
+		try_compose /dev/null '${3-}' /srv/p && echo \$compose_files"
 }
 step="what a compose file pulls in"
 reading 'cat sub/env' '/srv/p/compose.yaml /srv/p/sub/env'
@@ -95,7 +95,8 @@ for code in 'cat eve/x' 'cat link/optional; true' 'cat sub/env && cat sub/../eve
 done
 reading 'cat /tmp/optional; true' 'another directory'
 step="what stays out of the view"
-for name in huge /proc/self/environ /dev/zero; do reading "head -c 1 $name" rejects; done
+reading 'cat huge' 'too large'
+for name in /proc/self/environ /dev/zero; do reading "head -c 1 $name" rejects; done
 reading 'cat closed/x' 'chown root /srv/p/closed/x'
 paths=$PATH
 reading 'cat closed/x' rejects as_nobody
