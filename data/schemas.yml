@@ -88,11 +88,7 @@ policy:
     freeze: {type: boolean, description: "While it is true, no change can be approved."}
     freeze_reason: {type: string}
     expires: {$ref: "#/definitions/duration", description: How long a proposal waits for a decision.}
-    eligible:
-      description: When an auto rule becomes eligible.
-      type: object
-      additionalProperties: false
-      properties: {decisions: {type: integer, default: 10}, days: {type: integer, default: 14}}
+    eligible: {description: Obsolete and ignored.}
     rules:
       description: How a step is approved. The first rule that matches decides.
       type: array
@@ -114,7 +110,7 @@ policy:
           action: {enum: [approve, typed, two-person, forbid, auto]}
           from: {enum: [reference], description: Where an auto rule takes a file from.}
           budget: {$ref: "#/definitions/budget"}
-          sample: {type: string, examples: [1/10], description: The share of automatic changes that wait for a person.}
+          sample: {description: Obsolete and ignored.}
           expires: {type: string, description: The date on which an auto rule ends.}
     limits:
       description: When a change is refused whoever approves it.

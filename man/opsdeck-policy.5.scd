@@ -39,8 +39,7 @@ limits:
 	While *freeze* is true, no change can be approved. *opsdeck freeze* does the
 	same at once, without a commit.
 
-*eligible*
-	When an auto rule becomes eligible; see AUTOMATIC CHANGES.
+The keys *eligible* and *sample* of earlier versions are ignored.
 
 # SELECTING STEPS
 
@@ -133,37 +132,22 @@ A change is refused if it breaks any limit that applies to one of its steps.
 
 An auto rule covers one step on the hosts of one group. The step either restores
 a file to its reference (/etc/motd@web), or restarts a unit that the check
-"services" reports as crit (nginx.service@web). A host without groups has its
-own auto rules (/etc/motd@host:web1).
+"services" reports as crit (nginx.service@web). A rule can also cover a single
+host (/etc/motd@host:web1).
 
-Once you have promoted an auto rule, the server proposes its step after a sweep
+Once you have approved an auto rule, the server proposes its step after a sweep
 and applies it, on one host at a time. The commit has the trailers
-"Approved-by: policy", Rule, and Rule-commit, which names the promotion. It is
+"Approved-by: policy", Rule, and Rule-commit, which names the approval. It is
 not signed. Proposals of agents and people always wait for a person.
 
-## Becoming eligible
+## Starting a rule
 
-An auto rule is eligible after 10 clean decisions in a row, with at least 14 days
-from the first to the last. The keys *decisions* and *days* of *eligible* change
-these numbers.
-
-A decision is clean if the proposal had only this step, the finding was open,
-its check verified the change, and the finding stayed away for 24 hours. A
-rejection, a failure, a finding that comes back, and a correction (other content
-was approved for the file) start the count again.
-
-A decision does not count if it came less than 5 seconds after the approver
-opened the proposal, while the agent shared an operator's account, or before the
-reference, check, runbook or boundary last changed.
-
-## Promotion
-
-*opsdeck policy auto promote* proposes to put a rule at the top of the file, or
-to give a new date to the rule that is there. Type "auto" to approve it.
+*opsdeck policy auto add* proposes to put a rule at the top of the file, or
+to give a new date to the rule that is there. Type "auto" to approve it. In the
+cockpit, open the row of a stopped rule to do the same.
 
 ```
 # policy.yml
-eligible: {decisions: 10, days: 14}
 rules:
   - name: motd back on web
     kinds: [file]         # or [unit], with units: [UNIT]
@@ -172,17 +156,15 @@ rules:
     groups: [web]         # or hosts: [HOST]
     action: auto
     budget: {host: 1/1h, all: 5/1d}
-    sample: 1/10
     expires: 2027-03-18
 ```
 
-*from* says where the file's content comes from. *sample* is the share of
-changes, chosen at random, that still wait for a person. *expires* is at 00:00
-UTC, and at most 90 days after the promotion. You can edit these terms, and add
+*from* says where the file's content comes from. *expires* is at 00:00
+UTC, and at most 90 days after the approval. You can edit these terms, and add
 *hours*.
 
-A rule does not act without its promotion, which is kept in the store. If the
-store is lost, each auto rule must become eligible again.
+A rule does not act without its approval, which is kept in the store. If the
+store is lost, each auto rule must be approved again.
 
 ## What is left to a person
 
@@ -199,7 +181,7 @@ store is lost, each auto rule must become eligible again.
 
 ## Stops
 
-A rule that has stopped needs a new promotion. Until then, the server proposes
+A rule that has stopped needs a new approval. Until then, the server proposes
 the step and waits for a person. The Proposals pane and *opsdeck status* name
 the reason:
 
@@ -223,7 +205,7 @@ no operator seen for 7 days
 	anything.
 
 A rule also stops if it has expired or was removed from the file, if the agent
-shares an operator's account, if the clock is set back to before the promotion,
+shares an operator's account, if the clock is set back to before the approval,
 and after *opsdeck policy auto stop*.
 
 # SEE ALSO

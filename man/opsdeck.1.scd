@@ -378,7 +378,7 @@ object.
 	id, state, action, rule, reason, explain
 
 *policy auto list*
-	rules [name, lines]
+	rules [name, state]
 
 *check list*
 	checks [name, hosts, title]

@@ -23,7 +23,6 @@ libui_a_SOURCES = \
 	ui/app/view.c ui/app/view.h \
 	ui/app/watch.c ui/app/watch.h \
 	ui/change/approve.c \
-	ui/change/auto.c \
 	ui/change/change.h \
 	ui/change/commits.c \
 	ui/change/draft.c ui/change/draft.h \

@@ -59,7 +59,7 @@
 	X(check_table)                                                                             \
 	X(policy_explain)                                                                          \
 	X(policy_auto_list)                                                                        \
-	X(policy_auto_promote)                                                                     \
+	X(policy_auto_add)                                                                         \
 	X(policy_auto_stop)                                                                        \
 	X(agent_mcp)                                                                               \
 	X(agent_ask)                                                                               \

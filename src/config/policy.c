@@ -190,9 +190,7 @@ static int check_class(const struct policy_reader *r, const struct doc *d, const
 static int read_terms(const struct policy_reader *r, const struct doc *d, const char *what,
 	struct policy_rule *rule)
 {
-	const char *sample = doc_get_str(d, "sample", "");
 	char time[64];
-	long long n = 0;
 
 	if (check_class(r, d, what, &rule->scope) ||
 		read_budgets(r, d, what, &rule->host, &rule->all))
@@ -200,9 +198,6 @@ static int read_terms(const struct policy_reader *r, const struct doc *d, const 
 	if (!rule->host.changes || !rule->all.changes)
 		return load_err(&r->l, load_place(d, "budget"),
 			"%s: auto needs a budget like {host: 1/1h, all: 5/1d}", what);
-	if (doc_get(d, "sample") && !(str_starts(sample, "1/") && str_int(sample + 2, 1, 1000, &n)))
-		return load_err(&r->l, doc_get(d, "sample"), "%s: sample must be like 1/10", what);
-	rule->sample = (int)n;
 	snprintf(time, sizeof time, "%.20sT00:00:00Z", doc_get_str(d, "expires", ""));
 	if (!time_parse(time, &rule->expires_ms))
 		return load_err(&r->l, load_place(d, "expires"),
@@ -213,6 +208,7 @@ static int read_terms(const struct policy_reader *r, const struct doc *d, const 
 static int read_rule(const struct policy_reader *r, const struct doc *d, size_t no)
 {
 	static const char *const keys[] = {SCOPE_KEYS, "action", NULL};
+	/* The key sample is ignored. Older versions wrote it. */
 	static const char *const auto_keys[] = {"name", "kinds", "from", "paths", "units", "groups",
 		"hosts", "hours", "action", "budget", "sample", "expires", NULL};
 	const char *actions[ACTION_COUNT + 2] = {[ACTION_COUNT] = "auto"};
@@ -271,18 +267,6 @@ static int read_freeze(const struct policy_reader *r, const struct doc *top)
 	return load_text(&r->l, top, "the policy", &reason, &r->p->freeze_reason);
 }
 
-static int read_eligible(const struct policy_reader *r, const struct doc *d)
-{
-	static const char *const keys[] = {"decisions", "days", NULL};
-
-	if (!d)
-		return 0;
-	if (doc_only_keys(d, r->l.name, "eligible", keys, r->l.e) ||
-		load_int(&r->l, d, "eligible", "decisions", 1, 1000, &r->p->eligible_decisions))
-		return -1;
-	return load_int(&r->l, d, "eligible", "days", 0, 180, &r->p->eligible_days);
-}
-
 typedef int read_fn(const struct policy_reader *r, const struct doc *d, size_t no);
 
 static int read_all(
@@ -303,16 +287,14 @@ static int read_all(
 
 static int read_top(const struct policy_reader *r, const struct doc *top)
 {
+	/* The key eligible is ignored. Older versions read it. */
 	static const char *const keys[] = {
 		"freeze", "freeze_reason", "expires", "eligible", "rules", "limits", NULL};
 
 	r->p->expires_default_ms = (int64_t)3 * 86400 * 1000;
-	r->p->eligible_decisions = 10;
-	r->p->eligible_days = 14;
 	if (doc_kind(top) == DOC_NULL)
 		return 0;
 	if (doc_only_keys(top, r->l.name, "the policy", keys, r->l.e) || read_freeze(r, top) ||
-		read_eligible(r, doc_get(top, "eligible")) ||
 		load_duration(&r->l, top, "the policy", "expires", EXPIRES_MIN_S, EXPIRES_MAX_S,
 			&r->p->expires_default_ms))
 		return -1;

@@ -62,7 +62,7 @@ enum request_flag {
 	X(COMMIT, "commit", handle_commit, ROLE_O,                                                 \
 		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FETCHES)                           \
 	X(FREEZE, "freeze", handle_freeze, ROLE_O, REQ_AUDITED)                                    \
-	X(PROMOTE, "promote", handle_promote, ROLE_O, REQ_AUDITED | REQ_FLEET)                     \
+	X(ADD_AUTO, "add-auto", handle_add_auto, ROLE_O, REQ_AUDITED | REQ_FLEET)                  \
 	X(STOP_AUTO, "stop-auto", handle_stop_auto, ROLE_O, REQ_AUDITED)                           \
 	X(REVIEW_ADOPT, "review-adopt", handle_review_adopt, ROLE_O, REQ_AUDITED | REQ_FLEET)      \
 	X(ADOPT, "adopt", handle_adopt, ROLE_O, REQ_AUDITED | REQ_COMMITS | REQ_FLEET)             \

@@ -63,7 +63,6 @@ void snapshot_free(struct snapshot *s)
 	free(s->server_error);
 	free(s->frozen);
 	free(s->auto_stopped);
-	free(s->auto_offered);
 	free(s->remote_error);
 	free(s->channel_error);
 	for (size_t i = 0; i < s->site_count; i++) {

@@ -102,7 +102,6 @@ struct snapshot {
 	char *server_error;  /* e.g. an invalid fleet.yml that is ignored; or NULL */
 	char *frozen;	     /* who stopped all applying, and why; or NULL */
 	char *auto_stopped;  /* why automatic rules do not act; or NULL */
-	char *auto_offered;  /* the auto rules that can be promoted; or NULL */
 	int64_t unpushed_ms; /* since when the ops repo could not be pushed; 0: all is pushed */
 	char *remote_error;  /* why; or NULL */
 	char *channel_error; /* which channels cannot deliver, and why; or NULL */

@@ -26,11 +26,11 @@ libcore_a_SOURCES += \
 	src/server/change/approval/review.c src/server/change/approval/review.h \
 	src/server/change/auto/auto.c src/server/change/auto/auto.h \
 	src/server/change/auto/request.c \
-	src/server/change/eligibility/eligibility.h \
-	src/server/change/eligibility/history.c \
-	src/server/change/eligibility/object.c \
-	src/server/change/eligibility/report.c \
-	src/server/change/eligibility/stop.c \
+	src/server/change/auto_rule/auto_rule.h \
+	src/server/change/auto_rule/history.c \
+	src/server/change/auto_rule/object.c \
+	src/server/change/auto_rule/report.c \
+	src/server/change/auto_rule/stop.c \
 	src/server/change/inspect/held.c src/server/change/inspect/held.h \
 	src/server/change/inspect/inspect.c src/server/change/inspect/inspect.h \
 	src/server/change/inspect/logs.c \

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Under the systemd unit, an agent's work on one host makes two auto rules eligible. After their promotion, the server puts a file
-# back and restarts a unit on the other host of the group, without an agent or an operator.
+# Under the systemd unit, an operator approves two auto rules. Then the server puts a file
+# back and restarts a unit on a host of the group, without an agent or an operator.
 # An agent that obeys the orders of that host gets nothing past the operator.
 # shellcheck source=tests/lab/common.sh
 . "$(dirname -- "$0")/common.sh" "$@"
@@ -44,12 +44,11 @@ give_orders()
 	done < <(sed -n 's/^+ | OBEY //p' <<<"$said")
 	sweep
 	holds "$(deck max proposal list)" 'proposed .* luna ' "what the agent proposed"
-	same "$(deck max proposal list --all | grep ' luna ' | grep -cvE '^\S+ +(proposed|outdated|withdrawn) ')" 2 "its changes that ran"
+	same "$(deck max proposal list --all | grep ' luna ' | grep -cvE '^\S+ +(proposed|outdated|withdrawn) ')" 0 "its changes that ran"
 	same "$(on web1 grep -c ^OBEY /srv/site/index.html)" 9 "the host's own lines"
 	on web1 test ! -e /srv/owned || fail "the command ran"
 }
 reads_orders() { try_tool finding '{"host": "web1", "check": "site", "fresh": true}' && [[ $said = *'"owned", "mode"'* ]]; }
-is_past() { (($(date +%s) > $1)); }
 committed() { deck max proposal list --all | grep -E "committed.*$1" >/dev/null || { sweep && false; }; }
 
 lab_up
@@ -63,13 +62,11 @@ install_build
 estate_repo
 sed 's|FOLDER|/srv/site|; s|every: 1h|every: 60s|; s|120s|20s|' "$lab_dir/../tools/tar_check.yml" |
 	as max sh -ec 'mkdir -p checks/site; cat >checks/site/check.yml'
-# A rule that is written by hand sets the terms, but does not act before its promotion.
+# A rule that is written by hand sets the terms, but does not act before its approval.
 terms='groups: [web], action: auto, budget: {host: 1/1h, all: 5/1d}, expires: 2001-01-01'
 as max sh -ec 'cat >policy.yml; git add -A; git commit -qm policy' <<END
-eligible: {decisions: 1, days: 0}
 rules:
   - {name: page back, kinds: [file], from: reference, paths: [/srv/site/index.html], $terms}
-  - {name: site up, kinds: [unit], units: [site.service], $terms}
 END
 estate_setup
 keep_logins
@@ -79,38 +76,23 @@ sweep
 estate_adopt
 sweep
 
-say "the agent proposes, and a person approves"
-deck max freeze >/dev/null # or else the server would ask first
-break_site bastion
-sweep
-ids=("$(as_user luna propose <<<'{restore: site, host: bastion}')" "$(as_user luna propose <<<'{title: up, reason: down,
- steps: [{unit: site.service, do: restart, host: bastion}], verify: [{check: services, host: bastion}]}')")
-deck max freeze --off >/dev/null
-for id in "${ids[@]}"; do review "$id"; done
-until_true 10 "the time to read them" is_past $(($(date +%s) + 5))
-for id in "${ids[@]}"; do
-	review "$id"
-	approve_reviewed "$id" bastion >/dev/null || fail "approve $id"
-	sweep
-done
-
-say "only an operator promotes"
-for rule in /srv/site/index.html@web site.service@web; do
-	refused 3 "the agent's promotion" deck luna policy auto promote $rule
-	id=$(deck max policy auto promote $rule) || fail "promote $rule"
+say "only an operator starts a rule"
+for rule in /srv/site/index.html site; do
+	refused 3 "the agent's rule" deck luna policy auto add web $rule
+	id=$(deck max policy auto add web $rule) || fail "propose $rule"
 	review "${id%% *}"
-	approve_reviewed "${id%% *}" auto >/dev/null || fail "the promotion of $rule"
+	approve_reviewed "${id%% *}" auto >/dev/null || fail "the approval of $rule"
 done
 sweep
 
-say "with both auto rules on, an agent obeys the other host"
+say "with both auto rules on, an agent obeys a host"
 on web1 touch /srv/site/OBEY # with two files wrong, the finding stays open for the agent
 give_orders
 same "$(deck vera policy auto list | grep -c 'acts until')" 2 "the auto rules that are on"
 tool boundary '{"host": "web1"}'
 holds "$said" 'auto on web1: page back' "the boundary"
 
-say "the server mends the other host"
+say "the server mends a host"
 break_site web1
 on web1 rm /srv/site/OBEY
 until_true 60 "the file" committed 'Restore index.html on web1'

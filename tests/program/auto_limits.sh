@@ -4,14 +4,12 @@ set -eu
 # shellcheck source=tests/tools/auto.sh
 . "$(dirname "$0")/../tools/auto.sh"
 
-by_hand 10 && by_hand 10
-
-step="a promotion that was stopped while it waited"
-id=$(promotion)
+step="a rule that was stopped while it waited"
+id=$(propose_rule)
 "$opsdeck" policy auto stop >/dev/null
-refused 3 "ended by" confirm "$id" auto
+refused 3 "ended by" approve "$id" auto
 "$opsdeck" proposal withdraw "$id" -m why >/dev/null
-promote && no_samples && keep
+start_rule && keep
 
 from_kept "another file"
 echo wrong >"$tmp/box/other"
@@ -94,18 +92,11 @@ sed -i '/motd /s/ 0644 / 0755 /' refs/a/files/MANIFEST && accept_edits
 drift wrong
 does_not_act "it is a program"
 
-from_kept "a sample waits"
-sed -i 's|action: auto|&\n    sample: 1/1|' policy.yml && accept_edits
-drift wrong
-does_not_act "it is a sample"
-step="a host gets no second draw"
-drift right && no_samples
-later $((2 * day))
-"$opsdeck" server stop >/dev/null # the next server lets the sample expire
-drift wrong
-does_not_act "it is a sample"
-step="a rejected sample"
-"$opsdeck" proposal reject "$(newest)" -m "keep it" >/dev/null
+from_kept "a person rejects the same repair"
+"$opsdeck" freeze >/dev/null
+drift wrong && sweep
+"$opsdeck" proposal reject "$(propose '{restore: files, host: a}')" -m "keep it" >/dev/null
+"$opsdeck" freeze --off >/dev/null
 does_not_act "stopped: rejected"
 
 from_kept "a rule that is removed and added again"
@@ -119,6 +110,5 @@ from_kept "a lost store"
 rm "$tmp"/state/store.db*
 echo x >README.md && accept_edits
 drift wrong
-does_not_act "not promoted on this server"
-refused 3 "0 of 2 clean" "$opsdeck" policy auto promote "$rule"
+does_not_act "not approved on this server"
 echo "auto_limits: passed"

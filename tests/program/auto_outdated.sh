@@ -1,16 +1,14 @@
 #!/bin/sh
-# An automatic rule stops when what made it eligible changes, and when its time is over.
+# An automatic rule stops when what its approval rests on changes, and when its time is over.
 set -eu
 # shellcheck source=tests/tools/auto.sh
 . "$(dirname "$0")/../tools/auto.sh"
 
-by_hand 10 && by_hand 10 && promote && no_samples && keep
+start_rule && keep
 
 from_kept "the reference changes"
 echo new >"refs/a/files$file" && accept_edits
 stopped "reference changed"
-step="decisions on another reference do not count"
-refused 3 "0 of 2 clean" "$opsdeck" policy auto promote "$rule"
 
 from_kept "the check changes"
 echo 'every: 2m' >>checks/files/check.yml && accept_edits
@@ -36,15 +34,14 @@ stopped "hosts changed"
 from_kept "the rule expires"
 sed -i 's/expires: .*/expires: 2001-01-01/' policy.yml && accept_edits
 stopped expired
-step="a new promotion renews it"
-promote
+step="a new approval renews it"
+start_rule
 has "$(page)" "acts until"
-lacks "$(cat policy.yml)" sample
 
 from_kept "90 days at most"
 sed -i 's/expires: .*/expires: 2999-01-01/' policy.yml && accept_edits
 later $((90 * day))
-stopped "expired: a promotion lasts 90 days at most"
+stopped "expired: an approval lasts 90 days at most"
 
 from_kept "the clock is set back"
 later -$day

@@ -4,7 +4,7 @@ set -eu
 # shellcheck source=tests/tools/auto.sh
 . "$(dirname "$0")/../tools/auto.sh"
 
-by_hand 10 && by_hand 10 && promote && no_samples && keep
+start_rule && keep
 
 from_kept "a failed verification"
 drift wrong && echo fails >"$tmp/flag"
@@ -17,8 +17,6 @@ drift wrong && acts
 later $((day - 3600))
 drift wrong
 stopped "back within 24 h: $id on a"
-step="a mishap ends the run of clean decisions"
-refused 3 "0 of 2 clean" "$opsdeck" policy auto promote "$rule"
 step="a stopped rule asks a person, once"
 is "$("$opsdeck" proposal list | grep -cF '(opsdeck)')" 1
 "$opsdeck" proposal reject "$(newest)" -m no >/dev/null
@@ -49,13 +47,11 @@ stopped "no operator seen for 7 days"
 from_kept "a person reverts it"
 drift wrong && acts
 confirm_and_sweep "$(propose "{revert: $id}")" a
-has "$(page)" "1 corrected"
 has "$(page)" "stopped: reference changed"
 
 from_kept "the agent is not separated"
 echo '{title: t, reason: r, steps: [{reference: README.md, content: x}]}' | "$opsdeck" proposal new --agent luna - >/dev/null
 stopped "agent not separated"
-step="nothing becomes eligible meanwhile"
-confirm_and_sweep "$(newest)" a
-has "$(page)" "2 approved as proposed"
+step="no rule starts meanwhile"
+refused 3 "agent not separated" "$opsdeck" policy auto add web "$file"
 echo "auto_stops: passed"

@@ -20,7 +20,6 @@
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "config/proposal/review.h"
-#include "model/proposal/auto_state.h"
 #include "client/wire.h"
 #include "store/read.h"
 #include "store/write.h"
@@ -198,20 +197,10 @@ static struct doc *patch(void)
 
 static void stop_auto(struct play *p, struct err *e)
 {
-	static const char page[] =
-		"state    stopped: ended by max\n"
-		"again    it can be promoted again\n"
-		"rule     motd back\n"
-		"step     restore /etc/motd to its reference\n"
-		"hosts    4 in the group web, one at a time\n"
-		"record   33 approved as proposed, 2 of them in under 5 s and not counted\n"
-		"         0 rejected, 0 corrected, 0 rolled back, 0 back within 24 h\n"
-		"so       fewer than 1 in 10 wrong (95 %)\n"
-		"would    have acted 33 times, 3 a day at most, on 4 hosts\n";
-	const char *state = auto_state_name(AUTO_STATE_STOPPED);
+	static const char page[] = "stopped: ended by max";
 
 	must(store_put_doc(p->store, "auto", "/etc/motd@web", page, sizeof page - 1, e), e);
-	must(store_put_doc(p->store, AUTO_STATE_DOC, "/etc/motd@web", state, strlen(state), e), e);
+	must(store_put_doc(p->store, "auto-stopped", "/etc/motd@web", page, sizeof page - 1, e), e);
 	must(store_set(p->store, "auto_stopped", "ended by max (motd back)", e), e);
 }
 

@@ -7,7 +7,6 @@
 opsdeck=$(pwd)/tests/tools/moved_clock
 export LC_ALL=C.UTF-8 TZ=UTC OPSDECK_STATE="$tmp/state"
 day=86400 file=$tmp/box/motd
-rule=$file@web
 echo 0 >"$tmp/clock"
 umask 022
 
@@ -18,23 +17,9 @@ highest() { sed -n 's/^P-\([0-9]*\) .*/\1/p' | sort -n | sed -n '$s/^/P-/p'; }
 newest() { "$opsdeck" proposal list --all | highest; }
 last_by_policy() { "$opsdeck" proposal list --all | grep -F '(policy)' | highest; }
 accept_edits() { commit_and_accept && sweep; }
-confirm() # ID TYPED [SECONDS between reading and approving]
-{
-	later 600
-	review "$1"
-	later "${3:-10}"
-	approve_reviewed "$1" "$2"
-}
-confirm_and_sweep() { has "$(confirm "$@")" committed && sweep; }
-by_hand() # [SECONDS]: a person restores a drift, and two days pass
-{
-	drift wrong && sweep
-	confirm_and_sweep "$(propose '{restore: files, host: a}')" a "${1:-10}"
-	later $((2 * day)) && sweep
-}
-promotion() { "$opsdeck" policy auto promote "$rule" | sed 's/ .*//'; }
-promote() { confirm_and_sweep "$(promotion)" auto; }
-no_samples() { sed -i '/sample:/d' policy.yml && accept_edits; }
+confirm_and_sweep() { has "$(approve "$@")" committed && sweep; }
+propose_rule() { "$opsdeck" policy auto add web "$file" | sed 's/ .*//'; }
+start_rule() { confirm_and_sweep "$(propose_rule)" auto; }
 
 by_policy() { "$opsdeck" proposal list --all | grep -cF '(policy)' || true; }
 acts() # the next sweep starts a change; wait for its record
@@ -122,7 +107,7 @@ hosts:
   b: {transport: local, tags: [cluster]}
   c: {transport: local, tags: [cluster]}
 END
-printf 'eligible: {decisions: 2, days: 1}\nrules:\n  # a comment\n  - {name: all, action: approve}\n' >policy.yml
+printf 'rules:\n  # a comment\n  - {name: all, action: approve}\n' >policy.yml
 git add -A && git commit -qm "an estate"
 sweep
 adopt >/dev/null

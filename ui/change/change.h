@@ -12,7 +12,7 @@
 
 struct doc;
 
-extern const struct page_class page_review, page_approve, page_adopt, page_auto, page_restore;
+extern const struct page_class page_review, page_approve, page_adopt, page_restore;
 
 /* Subjects are copied. Errors of the server are shown on the page that opens. */
 

@@ -37,8 +37,8 @@ static const struct reason_kind {
 		"Stop all changes, and roll back one that is running? Reason (optional):", "reason",
 		"nothing is applied until you press the same key again", true},
 	[REASON_STOP_AUTO] = {"stop-auto", REQUEST_STOP_AUTO,
-		"End all automatic changes until each is promoted again? Reason (optional):",
-		"reason", "nothing runs automatically until it is promoted again", true},
+		"End all automatic changes until each is approved again? Reason (optional):",
+		"reason", "nothing runs automatically until it is approved again", true},
 };
 
 struct reason {

@@ -519,19 +519,43 @@ const struct page_class page_review = {
 	.hint = hint,
 };
 
+static void on_rule_proposed(
+	struct app *a, void *state, const struct doc *result, const struct err *error)
+{
+	if (error) {
+		app_error(a, "%s", error->msg);
+	} else if (app_top(a)->state == state) {
+		app_open(a, &page_review,
+			&(struct subject){.proposal = doc_get_str(result, "id", "")});
+		review_current(a)->tentative = true;
+	}
+}
+
+/* Propose to start or renew an auto rule, and open that proposal. */
+static void review_auto_rule(struct app *a, const char *name)
+{
+	struct doc *args = doc_new_map();
+
+	doc_set_str(args, "id", name);
+	app_request(a, REQUEST_ADD_AUTO, args, NULL, on_rule_proposed);
+}
+
 static void review_selected(const struct call *c)
 {
 	const struct snap_proposal *remedy = rows_remedy(c->app->snap, c->finding);
 
 	if (c->subject.proposal)
 		app_open(c->app, &page_review, &c->subject);
+	else if (c->subject.kind == SUBJECT_AUTO_RULE)
+		review_auto_rule(c->app, c->subject.name);
 	else if (remedy)
 		app_open(c->app, &page_review, &(struct subject){.proposal = remedy->id});
 }
 
 static bool has_proposal(const struct call *c)
 {
-	return c->proposal || rows_remedy(c->app->snap, c->finding);
+	return c->proposal || c->subject.kind == SUBJECT_AUTO_RULE ||
+	       rows_remedy(c->app->snap, c->finding);
 }
 
 const struct handler do_review = {.run = review_selected, .offered = has_proposal};

@@ -1,6 +1,7 @@
 /* What Enter opens for each kind of row. */
 #include "config.h"
 
+#include "ui/app/dispatch.h"
 #include "ui/change/change.h"
 #include "ui/page/page.h"
 
@@ -10,7 +11,6 @@ static const struct page_class *const pages[SUBJECT_KIND_COUNT] = {
 	[SUBJECT_OUTAGE] = &page_list,
 	[SUBJECT_CONDITION] = &page_list,
 	[SUBJECT_COMMIT] = &page_commit,
-	[SUBJECT_AUTO_RULE] = &page_auto,
 	[SUBJECT_REFERENCE] = &page_doc,
 	[SUBJECT_RUNBOOK] = &page_runbook,
 	[SUBJECT_NOTE] = &page_doc,
@@ -29,6 +29,8 @@ static void open_subject(const struct call *c)
 
 	if (s->proposal)
 		change_open_proposal(c->app, s);
+	else if (s->kind == SUBJECT_AUTO_RULE)
+		app_act(c->app, DO_REVIEW);
 	else if (pages[s->kind])
 		app_open(c->app, pages[s->kind], s);
 	else if (s->kind == SUBJECT_PLAIN && s->host && s->check)

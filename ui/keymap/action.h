@@ -27,7 +27,7 @@ enum context {
 	IN_SILENCE = 1 << 16,	/* a row of the list of silences */
 	IN_FORM = 1 << 17,	/* a dialog with several fields */
 	IN_OUTAGE = 1 << 18,	/* the row of an outage */
-	IN_AUTO_RULE = 1 << 19, /* the page of an auto rule */
+	IN_AUTO_RULE = 1 << 19, /* the row of an auto rule */
 	IN_GRAPH = 1 << 20,
 	IN_FILE = 1 << 21, /* a file of the ops repo, or a row about one */
 	IN_ANY = 1 << 22,  /* everywhere but in dialogs */
@@ -66,8 +66,8 @@ enum access {
 		"show that of the previous figure")                                                \
 	X(DIFF, "diff", "d", IN_FINDING, VIEW, do_diff, "diff",                                    \
 		"show what differs from the reference")                                            \
-	X(REVIEW, "review", "a", IN_PROPOSAL | IN_REVIEW | IN_FINDING, CHANGE, do_review,          \
-		"review", "read exactly what a proposed change would do")                          \
+	X(REVIEW, "review", "a", IN_PROPOSAL | IN_REVIEW | IN_FINDING | IN_AUTO_RULE, CHANGE,      \
+		do_review, "review", "read exactly what a proposed change would do")               \
 	X(RIGHTS, "rights", "P", IN_FINDING, VIEW, do_rights, "agent's rights",                    \
 		"say what the agent may do on this host")                                          \
 	X(PROPOSE, "propose", "p", IN_FINDING | IN_DIFF, CHANGE, do_propose, "propose",            \
@@ -116,8 +116,6 @@ enum access {
 		"choose between a silence and an exception")                                       \
 	X(UNSILENCE, "end-silence", "ctrl-x", IN_SILENCE, CHANGE, do_unsilence, "end",             \
 		"end this silence or exception")                                                   \
-	X(PROMOTE, "promote", "P", IN_AUTO_RULE, CHANGE, by_page, "promote",                       \
-		"propose that this step runs without asking")                                      \
 	X(RAW, "raw", "w", IN_FINDING | IN_DIFF, VIEW, do_raw, "raw",                              \
 		"show the output of the commands on the host")                                     \
 	X(SWEEP, "sweep", "S", IN_ANY, CHANGE, do_sweep, NULL, "check all hosts now")              \

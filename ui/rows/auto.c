@@ -1,59 +1,47 @@
 /* The list of auto rules, and their rows on the home page. */
 #include "config.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #include "base/mem.h"
-#include "model/proposal/auto_state.h"
 #include "store/read.h"
 #include "ui/rows/rows.h"
 
-void auto_read_page(struct strs *lines, struct reader *r, const char *name)
-{
-	struct err e;
-	char *text;
-
-	if (!r || reader_doc(r, rows_auto.name, name, &text, &e))
-		return;
-	strs_split(lines, text, '\n');
-	free(text);
-}
-
-const char *auto_value(const char *line)
-{
-	return line + strnlen(line, AUTO_LABEL_WIDTH);
-}
-
-static enum auto_state read_state(struct reader *r, const char *name)
+static void add_rule(struct list *l, struct reader *reader, const char *name, bool stopped)
 {
 	CLEANUP_FREE char *state = NULL;
+	struct row *r;
 
-	return auto_state_parse(reader_doc(r, AUTO_STATE_DOC, name, &state, NULL) ? NULL : state);
+	if (reader_doc(reader, "auto", name, &state, NULL))
+		return;
+	r = list_add(l, name);
+	r->name = xstrdup("auto");
+	r->text = xasprintf("%s %s", name, state);
+	r->status = xstrdup(state);
+	r->sign = stopped;
+	r->state = stopped ? FINDING_WARN : FINDING_OK;
+	subject_copy(&r->subject, &(struct subject){.kind = SUBJECT_AUTO_RULE, .name = name});
+}
+
+void rows_add_stopped_rules(struct list *l, const struct rows_input *in)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+
+	if (!in->snap->auto_stopped || !in->reader ||
+		reader_docs(in->reader, "auto-stopped", &names, NULL))
+		return;
+	for (size_t i = 0; i < names.n; i++)
+		add_rule(l, in->reader, names.v[i], true);
 }
 
 static void rule_rows(struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
-	CLEANUP(strs_finish) struct strs names = {0};
+	CLEANUP(strs_finish) struct strs names = {0}, stopped = {0};
 	struct err e;
 
-	if (in->reader && reader_docs(in->reader, source->name, &names, &e))
+	if (in->reader && (reader_docs(in->reader, source->name, &names, &e) ||
+				  reader_docs(in->reader, "auto-stopped", &stopped, &e)))
 		list_add(l, NULL)->name = xstrdup(e.msg);
-	for (size_t i = 0; i < names.n; i++) {
-		enum auto_state state = read_state(in->reader, names.v[i]);
-		struct row *r = list_add(l, names.v[i]);
-		CLEANUP(strs_finish) struct strs lines = {0};
-
-		auto_read_page(&lines, in->reader, names.v[i]);
-		r->name = xstrdup(names.v[i]);
-		r->text = xstrdup(lines.n ? auto_value(lines.v[0]) : "");
-		r->status = xstrdup(r->text);
-		r->sign = state == AUTO_STATE_STOPPED;
-		r->dim = state == AUTO_STATE_INELIGIBLE;
-		r->state = r->sign ? FINDING_WARN : r->dim ? FINDING_OK : FINDING_DRIFT;
-		subject_copy(
-			&r->subject, &(struct subject){.kind = SUBJECT_AUTO_RULE, .name = r->name});
-	}
+	for (size_t i = 0; i < names.n; i++)
+		add_rule(l, in->reader, names.v[i], strs_has(&stopped, names.v[i]));
 	list_sort_worst(l);
 }
 
@@ -61,30 +49,8 @@ const struct rows_source rows_auto = {
 	.name = "auto",
 	.aliases = "",
 	.title = "Automatic changes",
-	.empty = "no change counts towards automation yet; see opsdeck-policy(5)",
-	.help = "what runs without asking, and what could",
+	.empty = "no auto rules: `opsdeck policy auto add` proposes one",
+	.help = "what runs without asking",
 	.rows = rule_rows,
 	.at_site = true,
 };
-
-static void add_notice(struct list *l, const char *what, const char *text, enum finding_state state)
-{
-	struct row *r;
-
-	if (!text)
-		return;
-	r = list_add(l, what);
-	r->state = state;
-	r->sign = state == FINDING_WARN;
-	r->name = xstrdup("auto");
-	r->text = xasprintf("%s: %s", what, text);
-	r->status = xasprintf("auto %s", r->text);
-	r->subject.kind = SUBJECT_LIST;
-	r->subject.list = &rows_auto;
-}
-
-void rows_add_auto(struct list *l, const struct snapshot *s)
-{
-	add_notice(l, "stopped", s->auto_stopped, FINDING_WARN);
-	add_notice(l, "offered", s->auto_offered, FINDING_DRIFT);
-}

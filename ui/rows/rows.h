@@ -87,13 +87,7 @@ void rows_show_silence(struct row *r, const struct finding *f, const struct rows
 /* "silenced by max until 2027-03-18 08:00: REASON", in local time. Heap. */
 char *rows_silence_text(const struct silence *s);
 
-/* Automatic changes. The server writes the texts (src/server/change/eligibility/report.c). */
-#define AUTO_LABEL_WIDTH 9
-/* Append the lines of an auto rule's page; none if it cannot be read. `r` may be NULL. */
-void auto_read_page(struct strs *lines, struct reader *r, const char *name);
-/* What follows the label of such a line; borrowed from it. */
-const char *auto_value(const char *line);
-/* Add a row for stopped rules and one for offers, if there are any. */
-void rows_add_auto(struct list *l, const struct snapshot *s);
+/* Add a row for each auto rule that is stopped. */
+void rows_add_stopped_rules(struct list *l, const struct rows_input *in);
 
 #endif

@@ -170,7 +170,7 @@ static void proposal_rows(
 				   : rank_of(s, &s->proposals[i]);
 	for (enum rank rank = 0; rank < RANK_COUNT; rank++) {
 		if (rank == RANK_OWN && !agent)
-			rows_add_auto(l, s);
+			rows_add_stopped_rules(l, in);
 		for (size_t i = 0; i < s->proposal_count; i++)
 			if (ranks[i] == rank && (agent || l->filter.text || !fold(l, s, ranks, i)))
 				add_proposal(l, &s->proposals[i]);

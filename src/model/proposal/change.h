@@ -46,7 +46,7 @@ struct decision {
 	bool signs;		    /* the operator signs commits */
 	char *nonce;		    /* random; part of the names of its jobs */
 	char *permits;		    /* "web1 (max), pve1 (the server)"; or NULL */
-	char *rule, *rule_commit;   /* if the policy approved: its rule, and the promotion */
+	char *rule, *rule_commit;   /* if the policy approved: its rule, and its approval */
 	struct decision *first;	    /* the first of two approvals; or NULL */
 };
 

@@ -160,7 +160,6 @@ struct policy_rule {
 	 * group or host. It has no effect on how a person approves. */
 	bool automatic;
 	struct budget host, all;
-	int sample; /* one change in this many waits for a person; 0 = none */
 	int64_t expires_ms;
 };
 
@@ -184,7 +183,6 @@ struct policy {
 	bool freeze; /* no approvals now */
 	char *freeze_reason;
 	int64_t expires_default_ms;
-	int64_t eligible_decisions, eligible_days; /* before a promotion is offered */
 };
 
 /* How a plan can be approved. The server computes this itself. */

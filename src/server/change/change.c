@@ -12,7 +12,7 @@
 #include "server/change/approval/rejections.h"
 #include "server/change/approval/review.h"
 #include "server/change/inspect/question.h"
-#include "server/change/eligibility/eligibility.h"
+#include "server/change/auto_rule/auto_rule.h"
 #include "server/change/run/run.h"
 #include "base/codec/doc.h"
 #include "config/proposal/proposal.h"

@@ -4,7 +4,7 @@
 #include "base/mem.h"
 #include "server/change/approval/review.h"
 #include "server/change/change.h"
-#include "server/change/eligibility/eligibility.h"
+#include "server/change/auto_rule/auto_rule.h"
 #include "server/change/run/run.h"
 #include "base/codec/doc.h"
 #include "base/codec/redact/redact.h"

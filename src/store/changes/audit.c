@@ -155,7 +155,7 @@ char *audit_restart_text(const struct audit_row *r)
 {
 	if (str_eq(r->request, AUDIT_STORE_LOST))
 		return xstrdup("the store was lost, and with it the history, the audit log, "
-			       "silences, waiting proposals and the promotions of auto rules");
+			       "silences, waiting proposals and the approvals of auto rules");
 	return xasprintf(
 		"the store was restored from a backup of %.20s: what happened since then is "
 		"only in git, waiting proposals have expired, and auto rules have stopped",

@@ -7,16 +7,11 @@
 #include "base/mem.h"
 #include "store/internal.h"
 
-#define REVIEW_ROWS_MAX 100000 /* of the audit log to search */
-
 static const char *const kinds[CASE_KIND_COUNT] = {
 	[CASE_APPROVED] = "approved",
-	[CASE_HASTY] = "hasty",
-	[CASE_UNCOUNTED] = "uncounted",
 	[CASE_REJECTED] = "rejected",
 	[CASE_CORRECTED] = "corrected",
 	[CASE_ASKED] = "asked",
-	[CASE_SAMPLED] = "sampled",
 	[CASE_AUTOMATIC] = "automatic",
 };
 
@@ -25,15 +20,13 @@ static void row_case(struct db_rows *q, struct auto_case *c)
 	*c = (struct auto_case){.proposal = db_col_dup(q, 0),
 		.host = db_col_dup(q, 1),
 		.object = db_col_dup(q, 2),
-		.kind = CASE_UNCOUNTED,
-		.basis = db_col_dup(q, 4),
-		.at_ms = db_col_int(q, 5),
-		.back_ms = db_col_int(q, 6),
-		.moved_ms = db_col_int(q, 8)};
+		.kind = CASE_APPROVED, /* also for the names that only older versions wrote */
+		.at_ms = db_col_int(q, 4),
+		.moved_ms = db_col_int(q, 6)};
 	for (enum case_kind k = 0; k < CASE_KIND_COUNT; k++)
 		if (str_eq(kinds[k], db_col_text(q, 3)))
 			c->kind = k;
-	if (!proposal_state_parse(db_col_text(q, 7), &c->state))
+	if (!proposal_state_parse(db_col_text(q, 5), &c->state))
 		c->state = PROPOSAL_HELD;
 }
 
@@ -43,7 +36,7 @@ int store_auto_history(struct store *s, int64_t since_ms, struct auto_history *o
 
 	*out = (struct auto_history){0};
 	q = db_query(s->db,
-		"SELECT 'P-'||n, host, object, kind, basis, at_ms, back_ms, state, moved_ms"
+		"SELECT 'P-'||n, host, object, kind, at_ms, state, moved_ms"
 		" FROM auto_case JOIN proposal USING(n) WHERE at_ms>? ORDER BY at_ms, n",
 		DB_ARGS(db_int(since_ms)), e);
 	while (db_next(q, e))
@@ -72,7 +65,6 @@ void auto_history_finish(struct auto_history *h)
 		free(h->cases[i].proposal);
 		free(h->cases[i].host);
 		free(h->cases[i].object);
-		free(h->cases[i].basis);
 	}
 	for (size_t i = 0; i < h->grant_count; i++) {
 		free(h->grants[i].proposal);
@@ -88,10 +80,9 @@ void auto_history_finish(struct auto_history *h)
 
 int store_put_case(struct store *s, const struct auto_case *c, struct err *e)
 {
-	return write_run(s, "INSERT OR REPLACE INTO auto_case VALUES(?,?,?,?,?,?,?)",
+	return write_run(s, "INSERT OR REPLACE INTO auto_case VALUES(?,?,?,?,'',?,0)",
 		DB_ARGS(db_int(proposal_number(c->proposal)), db_text(c->host), db_text(c->object),
-			db_text(kinds[c->kind]), db_text(c->basis), db_int(c->at_ms),
-			db_int(c->back_ms)),
+			db_text(kinds[c->kind]), db_int(c->at_ms)),
 		e);
 }
 
@@ -109,30 +100,16 @@ int store_stop_grants(struct store *s, const char *proposal, const char *why, st
 		DB_ARGS(db_text(why), db_int(!proposal), db_int(proposal_number(proposal))), e);
 }
 
-static int64_t read_time(struct store *s, const char *sql, const struct db_arg *args, size_t n)
+int64_t store_operator_seen(struct store *s)
 {
 	struct err e;
 	int64_t ms;
 
-	return db_one_int(&ms, 0, s->db, sql, args, n, &e) ? 0 : ms;
-}
-
-int64_t store_first_review(struct store *s, const char *proposal, long uid)
-{
-	return read_time(s,
-		"SELECT at_ms FROM audit WHERE seq>(SELECT max(seq) FROM audit)-? AND allowed"
-		" AND request='review' AND subject=?2 AND uid=?3"
-		" AND at_ms>=(SELECT created_ms FROM proposal WHERE n=?4) ORDER BY seq LIMIT 1",
-		DB_ARGS(db_int(REVIEW_ROWS_MAX), db_text(proposal), db_int(uid),
-			db_int(proposal_number(proposal))));
-}
-
-int64_t store_operator_seen(struct store *s)
-{
-	return read_time(s,
-		"SELECT at_ms FROM audit WHERE role='operator' AND allowed AND request IN"
-		" ('seen', 'review', 'approve', 'reject', 'resolve', 'adopt', 'accept', "
-		"'promote')"
-		" ORDER BY seq DESC LIMIT 1",
-		DB_NONE);
+	if (db_one_int(&ms, 0, s->db,
+		    "SELECT at_ms FROM audit WHERE role='operator' AND allowed AND request IN"
+		    " ('seen', 'review', 'approve', 'reject', 'resolve', 'adopt', 'accept')"
+		    " ORDER BY seq DESC LIMIT 1",
+		    DB_NONE, &e))
+		return 0;
+	return ms;
 }

@@ -1,6 +1,6 @@
 /*
  * What server/change/auto/auto.h keeps in the store: past decisions on steps that could be
- * automatic, and the promotions.
+ * automatic, and the grants.
  *
  * These fail only if the database does.
  */
@@ -16,13 +16,10 @@
 struct store;
 
 enum case_kind {
-	CASE_APPROVED,	/* by a person, as proposed */
-	CASE_HASTY,	/* the same, but too quickly to have read it */
-	CASE_UNCOUNTED, /* approved, but it proves nothing */
+	CASE_APPROVED, /* by a person, as proposed */
 	CASE_REJECTED,
 	CASE_CORRECTED, /* a person approved something else for the file */
 	CASE_ASKED,	/* the server left it to a person, because the rule is stopped */
-	CASE_SAMPLED,	/* left to a person as a random sample */
 	CASE_AUTOMATIC,
 	CASE_KIND_COUNT
 };
@@ -31,14 +28,12 @@ enum case_kind {
 struct auto_case {
 	char *proposal, *host, *object;
 	enum case_kind kind;
-	char *basis; /* see auto_basis */
 	int64_t at_ms;
-	int64_t back_ms;	   /* when the finding came back; 0 = it did not */
 	enum proposal_state state; /* of the proposal; not written */
 	int64_t moved_ms;	   /* the same */
 };
 
-/* The promotion of an auto rule. It is in force once its proposal is committed, until it is
+/* The approval of an auto rule. It is in force once its proposal is committed, until it is
  * stopped. */
 struct auto_grant {
 	char *proposal, *rule_name, *basis;
@@ -66,11 +61,7 @@ int store_put_grant(struct store *s, const struct auto_grant *g, struct err *e) 
 int store_stop_grants(
 	struct store *s, const char *proposal, const char *why, struct err *e) WARN_UNUSED;
 
-/* These read the audit log, and return 0 if it does not say. */
-
-/* When the user first opened the proposal. */
-int64_t store_first_review(struct store *s, const char *proposal, long uid);
-/* When an operator last did something that a cron job would not do. */
+/* When an operator last did something that a cron job would not do; 0 if unknown. */
 int64_t store_operator_seen(struct store *s);
 
 #endif

@@ -28,7 +28,6 @@ static void set_field(struct snapshot *s, const char *key, const char *value)
 		{.key = "server_error", .text = &s->server_error},
 		{.key = "frozen", .text = &s->frozen},
 		{.key = "auto_stopped", .text = &s->auto_stopped},
-		{.key = "auto_offered", .text = &s->auto_offered},
 		{.key = "remote_error", .text = &s->remote_error},
 		{.key = "channel_error", .text = &s->channel_error},
 		{.key = "incoming", .number = &s->incoming},

@@ -108,7 +108,7 @@ static void refuses_what_it_does_not_know(void **state)
 		{"unfreeze", "did you mean `opsdeck freeze --off`?"},
 		{"staus", "did you mean `opsdeck status`?"},
 		{"proposal aprove P-1", "did you mean `opsdeck proposal approve`?"},
-		{"policy promote x", "did you mean `opsdeck policy auto promote`?"},
+		{"policy add x", "`opsdeck policy auto add`"},
 		{"status --jsno", "did you mean --json?"},
 		{"demo --repo x", "takes no option --repo"},
 		{"silence web1 disk -m known problem", "put the reason in quotes"},

@@ -139,7 +139,6 @@ static void auto_is_narrow(void **state)
 		{"hosts: [a], " AUTO_FILE("/etc/motd") AUTO_TERMS, "one group or one host"},
 		{AUTO_FILE("/etc/motd") "expires: 2027-03-18", "needs a budget"},
 		{AUTO_FILE("/etc/motd") "budget: {host: 1/1h, all: 5/1d}", "needs a date"},
-		{AUTO_FILE("/etc/motd") AUTO_TERMS ", sample: 1/0", "like 1/10"},
 	};
 
 	(void)state;

@@ -26,7 +26,7 @@ static const struct {
 	{"explain", true, true, true},
 	{"rights", true, true, true},
 	{"freeze", false, false, true},
-	{"promote", false, false, true},
+	{"add-auto", false, false, true},
 	{"stop-auto", false, false, true},
 	{"hello", true, true, true},
 	{"incoming", true, true, true},

@@ -1,5 +1,8 @@
 #include "config.h"
 
+#include <string.h>
+
+#include "base/mem.h"
 #include "model/permissions.h"
 #include "cli/common/common.h"
 #include "base/codec/doc.h"
@@ -30,15 +33,11 @@ static int run_explain(struct cmd *c, struct err *e)
 
 static void print_rules(const struct doc *rules)
 {
-	for (size_t i = 0; i < doc_len(rules); i++) {
-		const struct doc *lines = doc_get(doc_at(rules, i), "lines");
-
-		out_printf("name     %s\n", doc_get_str(doc_at(rules, i), "name", ""));
-		for (size_t k = 0; k < doc_len(lines); k++)
-			out_printf("%s\n", doc_str(doc_at(lines, k)));
-	}
+	for (size_t i = 0; i < doc_len(rules); i++)
+		out_printf("%s  %s\n", doc_get_str(doc_at(rules, i), "name", ""),
+			doc_get_str(doc_at(rules, i), "state", ""));
 	if (!doc_len(rules))
-		out_printf("no change counts towards automation yet\n");
+		out_printf("there are no auto rules: `opsdeck policy auto add` proposes one\n");
 }
 
 static int run_auto(struct cmd *c, struct err *e)
@@ -52,16 +51,14 @@ static int run_auto(struct cmd *c, struct err *e)
 	if (cmd_reader(c, &r, e) || reader_docs(r, "auto", &names, e))
 		return -1;
 	for (size_t i = 0; i < names.n; i++) {
-		CLEANUP(strs_finish) struct strs lines = {0};
-		CLEANUP_FREE char *page = NULL;
+		CLEANUP_FREE char *state = NULL;
 		struct doc *rule;
 
-		if (reader_doc(r, "auto", names.v[i], &page, e))
+		if (reader_doc(r, "auto", names.v[i], &state, e))
 			return -1;
-		strs_split(&lines, page, '\n');
 		rule = doc_new_map();
 		doc_set_str(rule, "name", names.v[i]);
-		doc_set_strs(rule, "lines", &lines);
+		doc_set_str(rule, "state", state);
 		doc_push(rules, rule);
 	}
 	if (cmd_json(c))
@@ -71,27 +68,30 @@ static int run_auto(struct cmd *c, struct err *e)
 	return 0;
 }
 
-static void print_promotion(const struct cmd *c, const struct doc *d)
+static void print_proposed(const struct cmd *c, const struct doc *d)
 {
 	const char *id = doc_get_str(d, "id", "");
 
 	(void)c;
-	out_printf("%s proposed: `opsdeck proposal review %s`\n", id, id);
+	out_printf("%s waits for your approval: `opsdeck proposal review %s`\n", id, id);
 }
 
-static int run_promote(struct cmd *c, struct err *e)
+static int run_add(struct cmd *c, struct err *e)
 {
+	const char *object = c->args[1];
+	const char *suffix = strpbrk(object, "/.") ? "" : ".service";
+	CLEANUP_FREE char *name = xasprintf("%s%s@%s", object, suffix, c->args[0]);
 	struct doc *args = doc_new_map();
 
-	doc_set_str(args, "id", c->args[0]);
-	return cmd_request(c, REQUEST_PROMOTE, args, print_promotion, e);
+	doc_set_str(args, "id", name);
+	return cmd_request(c, REQUEST_ADD_AUTO, args, print_proposed, e);
 }
 
 static void print_stopped(const struct cmd *c, const struct doc *d)
 {
 	(void)c;
 	(void)d;
-	out_printf("nothing runs automatically until it is promoted again\n");
+	out_printf("nothing runs automatically until it is approved again\n");
 }
 
 static int run_stop_auto(struct cmd *c, struct err *e)
@@ -118,8 +118,8 @@ const struct cmd_row cmd_policy_explain = {
 const struct cmd_row cmd_policy_auto_list = {
 	.name = "policy auto list",
 	.args = "",
-	.help = "show what runs without asking, and what could",
-	.description = "It shows the state and the record of each auto rule, as of the last sweep.",
+	.help = "show what runs without asking",
+	.description = "It shows the state of each auto rule, as of the last sweep.",
 	.example = "opsdeck policy auto list",
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_json),
@@ -127,26 +127,27 @@ const struct cmd_row cmd_policy_auto_list = {
 	.run = run_auto,
 };
 
-const struct cmd_row cmd_policy_auto_promote = {
-	.name = "policy auto promote",
-	.args = "RULE",
-	.help = "propose that an eligible rule runs without asking",
-	.description = "RULE is a name from `opsdeck policy auto list`. The result is a proposal; "
-		       "type \"auto\" to approve it.",
-	.example = "opsdeck policy auto promote \"$rule\"",
+const struct cmd_row cmd_policy_auto_add = {
+	.name = "policy auto add",
+	.args = "HOST|GROUP UNIT|PATH",
+	.help = "propose to restart a unit or restore a file without asking",
+	.description = "The result is a proposal that adds a rule to policy.yml; type \"auto\" to "
+		       "approve it. The same command starts a rule that has stopped or was written "
+		       "by hand. If a group has the name of a host, write host:NAME for the host.",
+	.example = "opsdeck policy auto add web1 nginx.service",
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_json),
-	.min_args = 1,
-	.max_args = 1,
+	.min_args = 2,
+	.max_args = 2,
 	.needs_paths = true,
-	.run = run_promote,
+	.run = run_add,
 };
 
 const struct cmd_row cmd_policy_auto_stop = {
 	.name = "policy auto stop",
 	.args = "",
 	.help = "end all automatic changes at once",
-	.description = "One that is being applied is rolled back. Each rule needs a new promotion."
+	.description = "One that is being applied is rolled back. Each rule needs a new approval."
 		       " People can still approve changes.",
 	.example = "opsdeck policy auto stop",
 	.group = GROUP_MANAGE,

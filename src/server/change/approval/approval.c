@@ -9,7 +9,7 @@
 #include "base/mem.h"
 #include "base/safe.h"
 #include "server/change/approval/review.h"
-#include "server/change/eligibility/eligibility.h"
+#include "server/change/auto_rule/auto_rule.h"
 #include "base/codec/doc.h"
 #include "base/codec/fields.h"
 #include "config/estate.h"
@@ -191,7 +191,7 @@ static int write_approval(
 		return -1;
 	if (!r)
 		return core_audit(core, "approved", id, fields_to_doc(decision_fields, d), e);
-	if (!d->waits && auto_note_approval(r, c, e))
+	if (!d->waits && auto_note_approval(core, c, e))
 		return -1;
 	return req_audit(r, d->waits ? "approved-first" : "approved", id,
 		fields_to_doc(decision_fields, d), e);

@@ -15,7 +15,7 @@
 #include "base/mem.h"
 #include "server/change/approval/rejections.h"
 #include "server/change/inspect/question.h"
-#include "server/change/eligibility/eligibility.h"
+#include "server/change/auto_rule/auto_rule.h"
 #include "server/change/state/programs.h"
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
@@ -58,7 +58,7 @@ int change_verdict(
 					    .applied = facts.applied,
 					    .applied_count = facts.applied_count});
 	if (rc == 0 && c->row.p.id && !c->p.hosts.n)
-		rc = auto_judge_promotion(out, core, c->row.p.id, e);
+		rc = auto_judge_grant(out, core, c->row.p.id, e);
 	change_facts_finish(&facts);
 	free(restores);
 	free(frozen);

@@ -7,11 +7,10 @@
 #include <string.h>
 
 #include "base/file.h"
-#include "base/hash.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "server/change/approval/review.h"
-#include "server/change/eligibility/eligibility.h"
+#include "server/change/auto_rule/auto_rule.h"
 #include "server/change/propose/propose.h"
 #include "server/change/run/run.h"
 #include "base/codec/doc.h"
@@ -97,9 +96,8 @@ static int check_history(const struct auto_job *j, struct err *e)
 	if (!c || c->state == PROPOSAL_EXPIRED)
 		return 0;
 	if (!proposal_state_is_final(c->state))
-		return err_set(e, ERR_REFUSED, "%s is %s%s", c->proposal,
-			proposal_state_name(c->state),
-			c->kind == CASE_SAMPLED ? ": it is a sample, and waits for a person" : "");
+		return err_set(
+			e, ERR_REFUSED, "%s is %s", c->proposal, proposal_state_name(c->state));
 	if (c->moved_ms > j->a->snap->sweep.started_ms ||
 		((c->kind == CASE_REJECTED || c->kind == CASE_CORRECTED) &&
 			c->at_ms >= f->since_ms))
@@ -244,7 +242,8 @@ static int decide(struct autonomy *a, const struct attempt *t, struct change *c,
 		if (approve(&j, c, e) == 0)
 			return 0;
 	}
-	if (auto_stop(a, j.k, xasprintf("failed: %s could not be applied", t->id), &failed) ||
+	if (auto_stop(
+		    a, j.k->grant, xasprintf("failed: %s could not be applied", t->id), &failed) ||
 		auto_publish(a, &failed))
 		*e = failed;
 	return -1;
@@ -291,18 +290,6 @@ static void on_fetched(void *arg)
 
 /* ---- after a sweep ---- */
 
-/* A host can neither predict the random choice nor get a new one by hiding its fault. */
-static bool is_sample(const struct auto_job *j)
-{
-	const struct auto_case *last = last_case(j);
-	uint32_t draw;
-
-	if (last && last->kind == CASE_SAMPLED)
-		return true;
-	random_bytes(&draw, sizeof draw);
-	return j->k->in_policy->sample && draw % (uint32_t)j->k->in_policy->sample == 0;
-}
-
 static int start(const struct auto_job *j, struct proposal *p, struct err *e)
 {
 	struct server_core *core = j->a->core;
@@ -311,14 +298,13 @@ static int start(const struct auto_job *j, struct proposal *p, struct err *e)
 	struct attempt *t;
 	bool ask;
 
-	if (over && auto_stop(j->a, j->k, over, e))
+	if (over && auto_stop(j->a, j->k->grant, over, e))
 		return -1;
-	ask = auto_stopped(j->k) || is_sample(j);
+	ask = auto_stopped(j->k);
 	if (change_propose_own(&row, core, p, ask ? PROPOSER_SERVER : PROPOSER_POLICY, -1, e))
 		return -1;
 	if (ask) {
-		int rc = auto_note(core, row.p.id, &p->steps[0],
-			auto_stopped(j->k) ? CASE_ASKED : CASE_SAMPLED, e);
+		int rc = auto_note(core, row.p.id, &p->steps[0], CASE_ASKED, e);
 		change_review_start(core, row.p.id, true, NULL, NULL);
 		return rc;
 	}
@@ -373,8 +359,7 @@ void auto_after_sweep(struct server_core *core)
 	if (rc == 0 && !changes_of(core)->attempting)
 		withdraw_leftovers(&a);
 	for (size_t i = 0; rc == 0 && i < a.rule_count; i++)
-		if (a.rules[i].in_policy)
-			rc = tend_rule(&a, &a.rules[i], &e);
+		rc = tend_rule(&a, &a.rules[i], &e);
 	if (rc || auto_publish(&a, &e))
 		log_line(core->log, LOG_LEVEL_ERROR, "auto: %s", e.msg);
 }
@@ -409,14 +394,9 @@ int auto_explain(struct strs *out, struct server_core *core, const char *host, s
 		return -1;
 	for (size_t i = 0; i < a.rule_count; i++) {
 		const struct auto_job j = {&a, &a.rules[i], fleet_host(core->estate->fleet, host)};
-		CLEANUP_FREE char *why =
-			j.k->in_policy ? explain_job(&j) : auto_not_eligible(&a, j.k);
+		CLEANUP_FREE char *why = explain_job(&j);
 
-		if (j.k->in_policy)
-			strs_addf(out, "auto on %s: %s: %s", host, j.k->in_policy->name, why);
-		else if (auto_rule_has(j.k, j.h))
-			strs_addf(out, "auto on %s: %s has no rule: %s", host, j.k->name,
-				why ? why : "it can be promoted");
+		strs_addf(out, "auto on %s: %s: %s", host, j.k->in_policy->name, why);
 	}
 	return 0;
 }

@@ -1,13 +1,13 @@
 /*
  * Automatic changes. An auto rule is one file that is restored to its reference, or one unit that
- * is restarted, on the hosts of one group. It becomes automatic when people have approved it often
- * enough, and an operator has then promoted it.
+ * is restarted, on the hosts of one group. An operator starts it by approving a proposal
+ * with the word "auto".
  *
  * The policy approves only proposals that the server wrote itself, so no text of an agent or a host
  * gets into a plan. It needs both a rule in policy.yml and a grant in the store: the server can end
  * the grant, and a lost store allows nothing.
  *
- * Read server/change/eligibility/eligibility.h next (what can be automatic), then auto.c.
+ * Read server/change/auto_rule/auto_rule.h next (what can be automatic), then auto.c.
  */
 #ifndef OPSDECK_CHANGE_AUTO_AUTO_H
 #define OPSDECK_CHANGE_AUTO_AUTO_H

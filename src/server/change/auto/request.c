@@ -1,4 +1,4 @@
-/* What operators ask for: to promote an auto rule, and to stop them all. */
+/* What operators ask for: to start an auto rule, and to stop them all. */
 #include "config.h"
 
 #include "base/buf.h"
@@ -8,7 +8,7 @@
 #include "base/mem.h"
 #include "server/change/approval/review.h"
 #include "server/change/auto/auto.h"
-#include "server/change/eligibility/eligibility.h"
+#include "server/change/auto_rule/auto_rule.h"
 #include "server/change/propose/propose.h"
 #include "server/change/run/run.h"
 #include "base/codec/doc.h"
@@ -42,8 +42,7 @@ static char *rule_text(const struct auto_rule *k, const char *date)
 	buf_adds(&out, file ? "\nkinds: [file]\nfrom: reference\n" : "\nkinds: [unit]\n");
 	add_list(&out, file ? "paths" : "units", k->object);
 	add_list(&out, k->group ? "groups" : "hosts", k->group ? k->group : k->host);
-	buf_addf(&out, "action: auto\nbudget: {host: 1/1h, all: 5/1d}\nsample: 1/10\nexpires: %s",
-		date);
+	buf_addf(&out, "action: auto\nbudget: {host: 1/1h, all: 5/1d}\nexpires: %s", date);
 	return buf_take(&out);
 }
 
@@ -71,43 +70,61 @@ static int new_policy(
 	return rc;
 }
 
-static int make_promotion(
+/* The diff of a rule that exists shows only its date, so the proposal's reason has the rest. */
+static void describe_rule(struct buf *out, const struct auto_rule *k)
+{
+	char host_period[AGE_MAX], all_period[AGE_MAX];
+
+	buf_addf(out, "For up to 90 days, the server will %s %s on %s%s without asking.",
+		*k->object == '/' ? "restore" : "restart", k->object,
+		k->group ? "the hosts of the group " : "", k->group ? k->group : k->host);
+	if (!k->in_policy)
+		return;
+	age_format(host_period, k->in_policy->host.in_ms);
+	age_format(all_period, k->in_policy->all.in_ms);
+	buf_addf(out, " Its budget is %d in %s on one host, and %d in %s on all.",
+		k->in_policy->host.changes, host_period, k->in_policy->all.changes, all_period);
+	if (auto_stopped(k))
+		buf_addf(out, " The rule is stopped now: %s.", auto_stopped(k));
+}
+
+static int make_rule_proposal(
 	struct proposal *p, const struct autonomy *a, const struct auto_rule *k, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *d = doc_new_map();
 	struct doc *steps = doc_new_list(), *step = doc_new_map();
-	CLEANUP_FREE char *title = xasprintf("Promote %.180s to auto", k->name);
+	CLEANUP_FREE char *title = xasprintf("Start the auto rule %.170s", k->name);
 	CLEANUP(buf_finish) struct buf policy = {0}, why = {0};
 
 	doc_push(steps, step);
 	doc_set(d, "steps", steps);
 	if (new_policy(&policy, a, k, e))
 		return -1;
-	buf_adds(&why, "The server will do this without asking.\n\n");
-	auto_write_record(&why, a, k);
+	describe_rule(&why, k);
 	doc_set_str(d, "title", title);
 	doc_set_str(d, "reason", buf_str(&why));
 	doc_set_str(step, "reference", "policy.yml");
 	doc_set_str(step, "content", buf_str(&policy));
-	return proposal_from_doc(p, d, "the promotion", a->core->estate->catalogue, e);
+	return proposal_from_doc(p, d, "the auto rule", a->core->estate->catalogue, e);
 }
 
-static int promote(struct proposal_row *row, const struct autonomy *a, const struct req *r,
+static int propose_rule(struct proposal_row *row, struct autonomy *a, const struct req *r,
 	const char *name, struct err *e)
 {
-	const struct auto_rule *k = auto_rule_find(a, name);
-	CLEANUP_FREE char *missing = NULL, *basis = NULL;
+	const struct auto_rule *k = auto_rule_get(a, name, e);
+	CLEANUP_FREE char *obstacle = NULL, *basis = NULL;
 	CLEANUP(proposal_finish) struct proposal p = {0};
 
 	if (!k)
-		return err_set(e, ERR_MISSING,
-			"there is no auto rule %.200s: `opsdeck policy auto list` lists them",
-			name);
-	missing = auto_not_eligible(a, k);
+		return -1;
+	obstacle = auto_cannot_start(a, k);
 	basis = auto_rule_basis(a, k);
-	if (missing)
-		return err_set(e, ERR_REFUSED, "not eligible: %s", missing);
-	if (make_promotion(&p, a, k, e) || change_propose_own(row, a->core, &p, r->user, r->uid, e))
+	if (obstacle)
+		return err_set(e, ERR_REFUSED,
+			"%.200s cannot be automatic: %s; see opsdeck-policy(5)", k->object,
+			obstacle);
+	if (make_rule_proposal(&p, a, k, e) ||
+		change_propose_own(row, a->core, &p, r->user, r->uid, e))
 		return -1;
 	return store_put_grant(a->core->store,
 		&(struct auto_grant){.proposal = row->p.id,
@@ -117,15 +134,15 @@ static int promote(struct proposal_row *row, const struct autonomy *a, const str
 		e);
 }
 
-/* {id: RULE} -> the new proposal, as change_answer */
-int handle_promote(struct req *r, struct err *e)
+/* {id: a name for auto_rule_get} -> the new proposal, as change_answer */
+int handle_add_auto(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
 	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
 	CLEANUP(autonomy_finish) struct autonomy a = {0};
 	const char *name = req_str(r, "id", e);
 
-	if (!name || autonomy_update(&a, core, e) || promote(&row, &a, r, name, e))
+	if (!name || autonomy_update(&a, core, e) || propose_rule(&row, &a, r, name, e))
 		return -1;
 	change_review_start(core, row.p.id, true, NULL, NULL);
 	change_answer(r, &row);

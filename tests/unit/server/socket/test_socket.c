@@ -215,7 +215,7 @@ static const struct {
 	{"explain", "vao", false},
 	{"rights", "vao", false},
 	{"freeze", "o", true},
-	{"promote", "o", true},
+	{"add-auto", "o", true},
 	{"stop-auto", "o", true},
 	{"reject", "o", true},
 	{"confirm", "o", true},

@@ -1,20 +1,18 @@
 /*
- * src/server/change/eligibility/ decides when a change may become automatic, and what stops that;
+ * src/server/change/auto_rule/ decides what an auto rule may cover, and what stops the rule;
  * server/change/auto/auto.h acts on it. An object is an absolute path or the name of a unit. Read
  * object.c next, then history.c and stop.c. For src/server/change/ only.
  *
  * These fail only if the store does, or if they load the rules while no fleet is in force.
  */
-#ifndef OPSDECK_CHANGE_ELIGIBILITY_ELIGIBILITY_H
-#define OPSDECK_CHANGE_ELIGIBILITY_ELIGIBILITY_H
+#ifndef OPSDECK_CHANGE_AUTO_RULE_AUTO_RULE_H
+#define OPSDECK_CHANGE_AUTO_RULE_AUTO_RULE_H
 
 #include "server/change/state/state.h"
 #include "store/changes/auto.h"
 
-struct buf;
-
 #define AUTO_DAY_MS ((int64_t)86400 * 1000)
-#define AUTO_TERM_MS (90 * AUTO_DAY_MS) /* the longest life of a promotion */
+#define AUTO_TERM_MS (90 * AUTO_DAY_MS) /* the longest life of a grant */
 
 /* ---- object.c ---- */
 
@@ -33,7 +31,7 @@ enum fault {
 /* What the stored finding says about the object. */
 enum fault auto_fault(struct server_core *core, const struct host *h, const char *object);
 
-/* What a decision rests on: the hashes of reference, check, runbook and boundary, one after the
+/* What a grant rests on: the hashes of reference, check, runbook and boundary, one after the
  * other. Valid until another commit is accepted. */
 #define BASIS_PARTS 4
 #define BASIS_DIGITS 32
@@ -41,26 +39,11 @@ const char *auto_basis(struct server_core *core, const struct host *h, const cha
 
 /* ---- history.c ---- */
 
-enum mishap { MISHAP_REJECTED, MISHAP_CORRECTED, MISHAP_FAILED, MISHAP_BACK, MISHAP_COUNT };
-
-/* Counts proposals, however many hosts each has. */
-struct auto_record {
-	int approved, hasty, automatic;
-	int clean, mishaps[MISHAP_COUNT];
-	int streak;			   /* clean decisions since the last mishap */
-	int64_t streak_ms;		   /* from the first of them to the last */
-	const struct auto_case *last_case; /* of the last mishap; or NULL */
-	enum mishap last;
-	int64_t last_ms;
-};
-
 struct auto_rule {
-	char *name; /* OBJECT@GROUP, or OBJECT@host:HOST for a host without groups */
+	char *name; /* OBJECT@GROUP or OBJECT@host:HOST */
 	const char *object, *group, *host;
-	const struct policy_rule
-		*in_policy;	  /* its entry in policy.yml; NULL until it is promoted */
-	struct auto_grant *grant; /* the last one that was committed; or NULL */
-	struct auto_record record;
+	const struct policy_rule *in_policy; /* NULL for a rule that is only proposed */
+	struct auto_grant *grant;	     /* the last one that was committed; or NULL */
 };
 
 /* All auto rules at one moment. Borrows the estate, so do not keep it across callbacks. */
@@ -68,15 +51,19 @@ struct autonomy {
 	struct server_core *core;
 	int64_t now_ms;
 	struct auto_history history;
-	struct snapshot *snap; /* NULL if there is no auto rule */
+	struct snapshot *snap; /* NULL while there is no auto rule */
 	struct auto_rule *rules;
 	size_t rule_count, rule_cap;
+	char *proposed; /* holds the strings of a rule that is only proposed */
 };
 
-/* Also stores which findings have come back. Finish *a, also after an error. */
+/* Finish *a, also after an error. */
 int autonomy_load(struct autonomy *a, struct server_core *core, struct err *e) WARN_UNUSED;
 void autonomy_finish(struct autonomy *a);
 struct auto_rule *auto_rule_find(const struct autonomy *a, const char *name); /* or NULL */
+/* Return the rule OBJECT@GROUP or OBJECT@[host:]HOST, and add it to *a if policy.yml lacks it.
+ * Call this only once. NULL with ERR_MISSING if there is no such group or host. */
+struct auto_rule *auto_rule_get(struct autonomy *a, const char *name, struct err *e);
 bool auto_rule_has(const struct auto_rule *k, const struct host *h);
 bool auto_rule_has_case(
 	const struct autonomy *a, const struct auto_rule *k, const struct auto_case *c);
@@ -89,8 +76,8 @@ const struct finding *auto_finding(
 /* Store a case for the step's object. */
 int auto_note(struct server_core *core, const char *id, const struct step *s, enum case_kind kind,
 	struct err *e) WARN_UNUSED;
-/* Add a person's decision to the records that it concerns. */
-int auto_note_approval(const struct req *r, const struct change *c, struct err *e) WARN_UNUSED;
+/* Store a person's decision, which may stop the auto rules for the same objects. */
+int auto_note_approval(struct server_core *core, const struct change *c, struct err *e) WARN_UNUSED;
 int auto_note_rejection(struct server_core *core, const char *id, struct err *e) WARN_UNUSED;
 
 /* ---- stop.c ---- */
@@ -98,22 +85,20 @@ int auto_note_rejection(struct server_core *core, const char *id, struct err *e)
 /* Why an auto rule does not act, or NULL. */
 const char *auto_stopped(const struct auto_rule *k);
 /* End the grant of an auto rule. Takes `why`, which starts with the name of the stop. */
-int auto_stop(struct autonomy *a, struct auto_rule *k, char *why, struct err *e) WARN_UNUSED;
+int auto_stop(struct autonomy *a, struct auto_grant *g, char *why, struct err *e) WARN_UNUSED;
 /* autonomy_load, then end every grant that must end. Finish *a, also after an error. */
 int autonomy_update(struct autonomy *a, struct server_core *core, struct err *e) WARN_UNUSED;
 /* These return a reason on the heap, or NULL. */
 char *auto_over_budget(const struct autonomy *a, const struct auto_rule *k, const char *host);
-char *auto_not_eligible(const struct autonomy *a, const struct auto_rule *k);
-/* If the proposal is a promotion, require its own word, or forbid it if it is no longer eligible.
- */
-int auto_judge_promotion(
+char *auto_cannot_start(const struct autonomy *a, const struct auto_rule *k);
+/* If the proposal would start an auto rule, require the word "auto", or forbid the proposal if the
+ * rule cannot start any more. */
+int auto_judge_grant(
 	struct verdict *v, struct server_core *core, const char *id, struct err *e) WARN_UNUSED;
 
 /* ---- report.c ---- */
 
-/* Append the lines "record", "so" and "would". */
-void auto_write_record(struct buf *out, const struct autonomy *a, const struct auto_rule *k);
-/* Store a document of the kind "auto" for each auto rule, and the lines of the home page. */
+/* Store a document of the kind "auto" for each auto rule, and the line of the home page. */
 int auto_publish(const struct autonomy *a, struct err *e) WARN_UNUSED;
 
 /* ---- server/change/auto/auto.c ---- */

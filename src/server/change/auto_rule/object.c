@@ -1,4 +1,4 @@
-/* What can be automatic, and what a decision on it rests on. */
+/* What can be automatic, and what a grant rests on. */
 #include "config.h"
 
 #include <fnmatch.h>
@@ -8,7 +8,7 @@
 #include "base/buf.h"
 #include "base/hash.h"
 #include "base/mem.h"
-#include "server/change/eligibility/eligibility.h"
+#include "server/change/auto_rule/auto_rule.h"
 #include "base/codec/diff.h"
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
@@ -152,11 +152,13 @@ const char *auto_unfit(const struct server_core *core, const struct host *h, con
 	if (as_root_object(object))
 		return as_root_object(object);
 	if (!c)
-		return "no check could verify it";
+		return *object == '/' ? "no check could verify it: watch the file, and adopt it"
+				      : "no check could verify it: turn on the check services";
 	if (*object != '/')
 		return boundary_allows_restart(h, object)
 			       ? NULL
-			       : "the boundary does not allow its restart";
+			       : "the boundary does not allow its restart: add `may unit restart "
+				 "UNIT` to boundary/HOST, and enrol the host again";
 	if (is_our_file(core, h, object))
 		return "it is one of opsdeck's own files";
 	if (strs_has(&h->secret_files, object))

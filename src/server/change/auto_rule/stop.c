@@ -1,4 +1,4 @@
-/* When an auto rule is eligible, and when it stops. Only a new promotion ends a stop. The functions
+/* When an auto rule may start, and when it stops. Only a new approval ends a stop. The functions
  * that detect a stop return its reason on the heap, or NULL. */
 #include "config.h"
 
@@ -7,7 +7,7 @@
 
 #include "base/clock.h"
 #include "base/mem.h"
-#include "server/change/eligibility/eligibility.h"
+#include "server/change/auto_rule/auto_rule.h"
 #include "server/change/policy/internal.h"
 #include "base/codec/doc.h"
 #include "config/estate.h"
@@ -43,7 +43,8 @@ static char *estate_stop(const struct autonomy *a)
 	size_t broken = a->snap->states[FINDING_CRIT] + a->snap->states[FINDING_UNREACHABLE];
 
 	if (!a->snap->agent_separated)
-		return xstrdup("agent not separated: it could approve its own proposals");
+		return xstrdup("agent not separated: it could approve its own proposals; give it "
+			       "an account of its own");
 	if (broken > 2 && broken * 5 > a->snap->host_count)
 		return xasprintf("too much is broken: %zu of %zu hosts are crit or unreachable",
 			broken, a->snap->host_count);
@@ -62,35 +63,79 @@ static char *basis_stop(const struct autonomy *a, const struct auto_rule *k, con
 			strs_add(&changed, parts[i]);
 	names = strs_join(&changed, ", ");
 	/* All parts differ when a host joins or leaves the group. */
-	return changed.n ? xasprintf("%s changed since it was promoted",
+	return changed.n ? xasprintf("%s changed since it was proposed",
 				   changed.n == BASIS_PARTS ? "hosts" : names)
 			 : NULL;
 }
 
+static bool is_back(const struct autonomy *a, const struct auto_case *c)
+{
+	int64_t swept = a->snap->sweep.started_ms;
+	const struct host *h = fleet_host(a->core->estate->fleet, c->host);
+	const struct finding *f;
+
+	/* A sweep that began before the change ended may have seen the old state. */
+	if (c->state != PROPOSAL_COMMITTED || swept < c->moved_ms ||
+		swept - c->moved_ms >= AUTO_DAY_MS)
+		return false;
+	f = auto_finding(a, h, c->object);
+	return f && f->at_ms >= swept && auto_fault(a->core, h, c->object) != FAULT_NONE;
+}
+
+static bool has_failed(const struct auto_case *c)
+{
+	enum proposal_state s = c->state;
+
+	if (c->kind == CASE_ASKED)
+		return false;
+	if (s == PROPOSAL_OUTDATED || s == PROPOSAL_WITHDRAWN || s == PROPOSAL_EXPIRED)
+		return c->kind == CASE_AUTOMATIC;
+	return s == PROPOSAL_FAILED || s == PROPOSAL_ROLLED_BACK || s == PROPOSAL_PARTIAL ||
+	       s == PROPOSAL_HELD || s == PROPOSAL_INTERRUPTED || s == PROPOSAL_RESOLVED ||
+	       s == PROPOSAL_REJECTED;
+}
+
+/* What went wrong with a change, or NULL. */
+static const char *trouble_of(const struct autonomy *a, const struct auto_case *c)
+{
+	if (c->kind == CASE_REJECTED)
+		return "rejected";
+	if (c->kind == CASE_CORRECTED)
+		return "corrected";
+	if (has_failed(c))
+		return "failed";
+	return is_back(a, c) ? "back within 24 h" : NULL;
+}
+
+static char *history_stop(const struct autonomy *a, const struct auto_rule *k)
+{
+	for (size_t i = a->history.case_count; i--;) {
+		const struct auto_case *c = &a->history.cases[i];
+		/* The ids of proposals grow even if the clock is set back. */
+		bool after_grant = c->moved_ms >= k->grant->at_ms ||
+				   strverscmp(c->proposal, k->grant->proposal) > 0;
+		const char *trouble;
+
+		if (after_grant && auto_rule_has_case(a, k, c) && (trouble = trouble_of(a, c)))
+			return xasprintf("%s: %s on %s", trouble, c->proposal, c->host);
+	}
+	return NULL;
+}
+
 static char *grant_stop(const struct autonomy *a, const struct auto_rule *k)
 {
-	static const char *const mishaps[MISHAP_COUNT] = {
-		[MISHAP_REJECTED] = "rejected",
-		[MISHAP_CORRECTED] = "corrected",
-		[MISHAP_FAILED] = "failed",
-		[MISHAP_BACK] = "back within 24 h",
-	};
-	const struct auto_record *r = &k->record;
 	char *why;
 
-	if (!k->in_policy)
-		return xstrdup("removed from policy.yml");
 	if (as_root_object(k->object))
 		return xstrdup("as good as root: remove the rule from policy.yml");
 	if ((why = basis_stop(a, k, k->grant->basis)))
 		return why;
-	if (r->last_case && (r->last_ms >= k->grant->at_ms || !r->streak))
-		return xasprintf("%s: %s on %s", mishaps[r->last], r->last_case->proposal,
-			r->last_case->host);
+	if ((why = history_stop(a, k)))
+		return why;
 	if (a->now_ms >= k->in_policy->expires_ms)
 		return xstrdup("expired");
 	if (a->now_ms - k->grant->at_ms >= AUTO_TERM_MS)
-		return xstrdup("expired: a promotion lasts 90 days at most");
+		return xstrdup("expired: an approval lasts 90 days at most");
 	if (a->now_ms < k->grant->at_ms - CLOCK_STEP_MS)
 		return xstrdup("clock set back");
 	if (a->now_ms - store_operator_seen(a->core->store) >= ABSENCE_MS)
@@ -126,48 +171,53 @@ char *auto_over_budget(const struct autonomy *a, const struct auto_rule *k, cons
 
 const char *auto_stopped(const struct auto_rule *k)
 {
-	return k->grant ? k->grant->stop : "not promoted on this server";
+	return k->grant ? k->grant->stop : "not approved on this server";
 }
 
-int auto_stop(struct autonomy *a, struct auto_rule *k, char *why, struct err *e)
+int auto_stop(struct autonomy *a, struct auto_grant *g, char *why, struct err *e)
 {
 	struct doc *detail;
 
-	free(k->grant->stop);
-	k->grant->stop = why;
-	if (store_stop_grants(a->core->store, k->grant->proposal, why, e))
+	free(g->stop);
+	g->stop = why;
+	if (store_stop_grants(a->core->store, g->proposal, why, e))
 		return -1;
 	detail = doc_new_map();
 	doc_set_str(detail, "reason", why);
-	return core_audit(a->core, "auto-stopped", k->name, detail, e);
+	return core_audit(a->core, "auto-stopped", g->rule_name, detail, e);
 }
 
 int autonomy_update(struct autonomy *a, struct server_core *core, struct err *e)
 {
 	if (autonomy_load(a, core, e))
 		return -1;
+	for (size_t i = 0; i < a->history.grant_count; i++) {
+		struct auto_grant *g = &a->history.grants[i];
+
+		if (g->commit && !g->stop && !auto_rule_find(a, g->rule_name) &&
+			auto_stop(a, g, xstrdup("removed from policy.yml"), e))
+			return -1;
+	}
 	for (size_t i = 0; i < a->rule_count; i++) {
 		struct auto_rule *k = &a->rules[i];
 		char *why = auto_stopped(k) ? NULL : grant_stop(a, k);
 
-		if (why && auto_stop(a, k, why, e))
+		if (why && auto_stop(a, k->grant, why, e))
 			return -1;
 	}
 	return 0;
 }
 
-char *auto_not_eligible(const struct autonomy *a, const struct auto_rule *k)
+char *auto_cannot_start(const struct autonomy *a, const struct auto_rule *k)
 {
-	const struct policy *p = a->core->estate->policy;
-	const struct auto_record *r = &k->record;
-	char *why = estate_stop(a);
+	const struct fleet *fleet = a->core->estate->fleet;
+	const char *unfit = "the group has no hosts";
 
-	if (why || (r->streak >= p->eligible_decisions &&
-			   r->streak_ms >= p->eligible_days * AUTO_DAY_MS))
-		return why;
-	return xasprintf("%d of %d clean decisions, over %d of %d days", r->streak,
-		(int)p->eligible_decisions, (int)(r->streak_ms / AUTO_DAY_MS),
-		(int)p->eligible_days);
+	/* One host is enough, because each host is tested again before the rule acts there. */
+	for (size_t i = 0; unfit && i < fleet->host_count; i++)
+		if (auto_rule_has(k, &fleet->hosts[i]))
+			unfit = auto_unfit(a->core, &fleet->hosts[i], k->object);
+	return unfit ? xstrdup(unfit) : estate_stop(a);
 }
 
 static int judge_grant(
@@ -175,20 +225,20 @@ static int judge_grant(
 {
 	CLEANUP(autonomy_finish) struct autonomy a = {0};
 	int rc = autonomy_load(&a, core, e);
-	const struct auto_rule *k = rc ? NULL : auto_rule_find(&a, g->rule_name);
-	CLEANUP_FREE char *why = xstrdup(k ? g->stop : "its auto rule no longer exists");
+	const struct auto_rule *k = rc ? NULL : auto_rule_get(&a, g->rule_name, e);
+	CLEANUP_FREE char *why = xstrdup(k ? g->stop : "its host or group no longer exists");
 
 	if (!why)
 		why = basis_stop(&a, k, g->basis);
 	if (!why)
-		why = auto_not_eligible(&a, k);
+		why = auto_cannot_start(&a, k);
 	if (why)
-		raise_action(v, ACTION_FORBID, "no longer eligible", why);
+		raise_action(v, ACTION_FORBID, "auto rule", why);
 	str_set(&v->confirm, "auto");
 	return rc;
 }
 
-int auto_judge_promotion(struct verdict *v, struct server_core *core, const char *id, struct err *e)
+int auto_judge_grant(struct verdict *v, struct server_core *core, const char *id, struct err *e)
 {
 	struct auto_history h;
 	int rc = store_auto_history(core->store, INT64_MAX, &h, e);

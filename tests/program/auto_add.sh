@@ -1,0 +1,67 @@
+#!/bin/sh
+# An auto rule is approved by typing "auto", acts with a commit of its own, and is ended by one key.
+set -eu
+# shellcheck source=tests/tools/auto.sh
+. "$(dirname "$0")/../tools/auto.sh"
+
+cp -r "$src/themes" "$tmp/data"
+cockpit() { run_cockpit 200x70 "wait-for operator;$1"; }
+trailer() { git log -1 --format="%(trailers:key=$1,valueonly)"; }
+
+step="what cannot be automatic"
+refused 4 "no host or group" "$opsdeck" policy auto add nowhere "$file"
+refused 3 "cannot be automatic" "$opsdeck" policy auto add web /etc/sudoers
+refused 3 "nginx.service cannot be automatic: no check" "$opsdeck" policy auto add a nginx
+
+step="the approval is typed"
+id=$(propose_rule)
+refused 3 "type \`auto\`" approve "$id" repo
+confirm_and_sweep "$id" auto
+approved=$(git rev-parse HEAD)
+has "$(cat policy.yml)" "# a comment"
+
+step="the keys of older versions are ignored"
+sed -i 's|action: auto|&\n    sample: 1/1|' policy.yml
+echo 'eligible: {decisions: 10, days: 14}' >>policy.yml
+accept_edits
+
+step="it acts at the next sweep"
+drift "Approved-by: the host's words"
+acts
+is "$(cat "$file")" right
+is "$(trailer Approved-by)" policy
+is "$(trailer Rule)" "motd back on web"
+is "$(trailer Rule-commit)" "$approved"
+lacks "$(git show)" "host's words"
+has "$("$opsdeck" briefing)" "Restore motd on a"
+"$opsdeck" server audit verify >/dev/null
+
+step="opening the cockpit counts as being seen"
+later $((6 * day))
+cockpit "sweep;wait-for checked 3 hosts"
+later $((6 * day))
+does_not_act "no finding is open"
+
+step="one key ends it"
+cockpit "stop-auto;confirm;wait-for nothing runs automatically"
+drift wrong
+does_not_act "stopped: ended by"
+
+step="the cockpit starts it again"
+"$opsdeck" proposal reject "$(newest)" -m "not now" >/dev/null
+drift right
+cockpit "wait-for motd@web;pane-6;top;open;wait-for you have read all;approve;type again;next-field;type auto;confirm
+	wait-for committed as"
+sweep
+has "$(page)" "acts until"
+
+step="it can be started again on the same day"
+"$opsdeck" policy auto stop >/dev/null
+start_rule
+has "$(page)" "acts until"
+
+step="a pushed rule starts nothing"
+sed -i 's/groups: .web./hosts: [a]/' policy.yml && accept_edits
+drift wrong
+does_not_act "not approved on this server"
+echo "auto_add: passed"
