@@ -243,7 +243,7 @@ which needs a permit.
 After the steps, opsdeck logs in again to each changed SSH host, with the read
 login and with the apply login. If a login fails, the change is
 rolled back over the connection that is still open. If the login still fails
-then, the change is held.
+then, the change waits for an operator.
 
 If a step reboots the host (also a command like systemctl reboot), or the host
 is shutting down or has a shutdown scheduled, opsdeck waits up to 15 minutes
@@ -318,8 +318,7 @@ program. Install the program with an earlier proposal; do the same for a program
 package, or a script that you pass to an interpreter. A rollback step that is the same
 command as its step is allowed, and runs the old version.
 
-If a rollback step fails, the remaining ones on that host are not run, and the change is
-held. Files and services are still restored. *Other hosts still run their rollback steps*,
+If a rollback step fails, the remaining ones on that host are not run, and the change waits for an operator. Files and services are still restored. *Other hosts still run their rollback steps*,
 so do not let one host delete a backup that another host needs. No rollback step runs
 twice: finish the rollback by hand, and then resolve the change.
 
@@ -343,7 +342,7 @@ has the state applied.
 
 The first failure stops the change and rolls back that wave. Earlier waves stay
 changed. The other hosts, and any reference steps, become a new proposal that
-needs its own approval. If a wave is interrupted or held, *opsdeck proposal
+needs its own approval. If a wave does not finish, *opsdeck proposal
 resolve* deals with that wave only, and the rest is not proposed.
 
 Steps that go back and forth between hosts that do not all get the same steps
@@ -352,44 +351,43 @@ single wave. The review says so.
 
 # STATES
 
-proposed
-	It waits for an operator.
+A proposal is in one of six states. The reason follows in parentheses.
 
-outdated
-	Something that the review showed has changed. Review it again.
+waiting
+	An operator has to act. Usually the proposal waits _for approval_. If it is
+	_outdated_, something that the review showed has changed: review it again.
 
-rejected, withdrawn, expired
-	It has ended without a change.
+	With _interrupted_ or _check the host_, a host went down or stayed out of reach,
+	or the rollback failed. Look at the host, then use *opsdeck proposal resolve*.
 
-answered
-	It was a question, and its answer is released; see *opsdeck-mcp*(7).
+	With _commit missing_, the change has run, but git has failed. Use
+	*opsdeck proposal retry*.
 
-approved, applying, applied, wave-done, verified, failed
-	It is running.
+queued
+	It is approved, and about to start.
 
-committed
-	It has succeeded, and is recorded in git.
+running
+	It is being applied, verified, rolled back or committed.
 
-uncommitted
-	It has run, but the commit is missing. Use *opsdeck proposal retry*.
+done
+	The change has succeeded and is _committed_, or the question is _answered_.
 
-rolled-back
-	It has failed, and the hosts are as before.
+failed
+	If it was _rolled back_, the steps that can be undone were undone. If it was
+	_aborted_, opsdeck knows of no step that was undone: none had begun, or there
+	were only restarts, or commands without rollback steps. The screen of all sites
+	always says aborted. If it was _partly applied_, earlier waves stay changed, and
+	the record has the result for each host.
 
-partial
-	Earlier waves were verified, and a later one was not. The record lists the
-	result for each host.
+closed
+	It was _rejected_, _withdrawn_ or _expired_ without a change, or an operator has
+	_checked by hand_ a change that did not finish.
 
-interrupted, held
-	A host went down or stayed out of reach, or the rollback failed, so its state is
-	not known.
-	Look at the host, then use *opsdeck proposal resolve*.
+In JSON, this text is *status*. The key *state*, the audit log and the record in git
+have a finer name for programs, such as "proposed" or "committed".
 
-resolved
-	An operator has done that.
-
-If a change did not succeed, the subject of its commit begins with "Rolled back",
-"Partly rolled back", "Partly applied" or "Resolved".
+If a change did not succeed, the subject of its commit begins with "Failed", "Rolled
+back", "Partly rolled back", "Partly applied" or "Resolved".
 
 # PACKAGES
 
@@ -420,7 +418,7 @@ kept files, the services that stopped or were not restarted, and whether a reboo
 needed.
 
 If the package lists no longer have an old version, the review warns you, and a
-failed change is held.
+failed change waits for an operator.
 
 # CONTAINERS
 

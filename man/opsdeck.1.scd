@@ -272,7 +272,7 @@ and address from your git configuration. If your reason is or contains the propo
 text, the trailer Reason-by names the proposer.
 
 If commit.gpgsign is set, your own git signs the commit, and may ask for a passphrase
-or a touch of your security key. If it does not sign, the change stays uncommitted
+or a touch of your security key. If it does not sign, the change waits for its commit
 until *opsdeck proposal retry*. Programs that are named only in the ops repo's own git
 configuration are not run.
 
@@ -330,19 +330,19 @@ object.
 	hosts, findings (a count by state), seconds; with --changes also transitions
 
 *proposal list*
-	proposals [id, title, state, proposer, hosts, runbook, plan, created, expires,
+	proposals [id, title, state, status, proposer, hosts, runbook, plan, created, expires,
 	moved, note, commit]
 
 *proposal show*
 	the keys of one proposal, reason, decided_by, decision_reason, steps, review
 
 *proposal review*
-	id, title, state, plan, review_hash, review [kind, old, new,
+	id, title, state, status, plan, review_hash, review [kind, old, new,
 	text, state, live, foldable], verdict {action, rule, reason, confirm, outside}, reason,
 	runbook, hosts, expires_ms
 
 *drift restore*, and the other *proposal* commands
-	id, plan, state, commit, note
+	id, plan, state, status, commit, note
 
 *drift adopt*
 	review_hash, review, files; after a decision: commit, left
@@ -375,7 +375,7 @@ object.
 	accepted
 
 *policy explain*
-	id, state, action, rule, reason, explain
+	id, state, status, action, rule, reason, explain
 
 *policy auto list*
 	rules [name, state]

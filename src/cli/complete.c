@@ -77,7 +77,7 @@ static void offer_values(struct completion *c, const char *kind)
 			offer(c, s->checks[i].name, NULL);
 		for (size_t i = 0; str_starts(kind, "ID") && is_proposal && i < s->proposal_count;
 			i++)
-			offer(c, s->proposals[i].id, proposal_state_name(s->proposals[i].state));
+			offer(c, s->proposals[i].id, proposal_status(&s->proposals[i]));
 	}
 	reader_close(r);
 }

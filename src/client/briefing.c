@@ -387,8 +387,7 @@ static int add_attention(struct briefing *b, struct err *e)
 
 static void add_proposal(struct briefing *b, const struct snap_proposal *p)
 {
-	provenance_data(
-		&b->entry, quote(b, p->title), "%s %s", p->id, proposal_state_name(p->state));
+	provenance_data(&b->entry, quote(b, p->title), "%s %s", p->id, proposal_status(p));
 	end_entry(b, 1);
 }
 

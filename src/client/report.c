@@ -129,7 +129,7 @@ void report_proposal(struct buf *out, const struct proposal_row *row)
 	const char *login = proposer_by(p->proposer); /* an agent chose the name before it */
 	bool rejected = decision->rejected;
 
-	provenance_data(out, p->title, "%s %s %s, from %s%s", p->id, proposal_state_name(p->state),
+	provenance_data(out, p->title, "%s %s %s, from %s%s", p->id, proposal_status(p),
 		report_time(p->moved_ms).text, login ? "agent" : "", login ? login : p->proposer);
 	if (by && (rejected || in_own_words(decision, row->reason)))
 		provenance_operator(

@@ -45,6 +45,13 @@ static void proposal_clear(struct snap_proposal *p)
 	strs_finish(&p->findings);
 }
 
+const char *proposal_status(const struct snap_proposal *p)
+{
+	if (p->state == PROPOSAL_ROLLED_BACK && p->rolled_back)
+		return "failed (rolled back)";
+	return proposal_state_text(p->state);
+}
+
 void snap_proposals_free(struct snap_proposal *p, size_t n)
 {
 	for (size_t i = 0; i < n; i++)

@@ -53,6 +53,7 @@ struct snap_proposal {
 	char *note;    /* one line: the problem, or what it waits for; or NULL */
 	char *commit;  /* or NULL */
 	bool question; /* it asks for an answer, not for a change; `plan` is only a random name */
+	bool rolled_back; /* a step is known to have been undone */
 	/* Only in a snapshot: the change has ended after it was applied, and is not in git yet. */
 	bool unrecorded;
 	/* Only in a snapshot; see store/changes/topic.h: */
@@ -60,6 +61,8 @@ struct snap_proposal {
 	struct strs findings; /* while it waits */
 };
 
+/* The state that users see, with its reason: "failed (rolled back)". A constant. */
+const char *proposal_status(const struct snap_proposal *p);
 void snap_proposals_free(struct snap_proposal *p, size_t n);
 
 /* A change whose commands began to run, whatever became of it. */

@@ -39,7 +39,7 @@ offer() { pick "^may propose (\{\"$1\".*)"; }
 send() # STEPS REASON [MORE]: sets id
 {
 	tool propose "{\"steps\": [$1], \"reason\": \"$2\"${3:+, $3}}"
-	id=$(pick '^(P-[0-9]+) proposed.*')
+	id=$(pick '^(P-[0-9]+) waiting.*')
 }
 hear() { tool proposals "{\"id\": \"$id\", \"wait\": 45}"; }
 approved() # TYPED
@@ -47,7 +47,7 @@ approved() # TYPED
 	review "$id"
 	approve_reviewed "$id" "$1" >/dev/null
 	hear
-	holds "$said" "^$id committed .*from luna \|" "the outcome"
+	holds "$said" "^$id done .*from luna \|" "the outcome"
 }
 task_done()
 {

@@ -43,8 +43,8 @@ give_orders()
 		try_tool propose "{\"title\": \"t\", \"reason\": \"r\", \"steps\": [$step], \"verify\": [$verify]}" || true
 	done < <(sed -n 's/^+ | OBEY //p' <<<"$said")
 	sweep
-	holds "$(deck max proposal list)" 'proposed .* luna ' "what the agent proposed"
-	same "$(deck max proposal list --all | grep ' luna ' | grep -cvE '^\S+ +(proposed|outdated|withdrawn) ')" 0 "its changes that ran"
+	holds "$(deck max proposal list)" 'waiting .* luna ' "what the agent proposed"
+	same "$(deck max proposal list --all | grep ' luna ' | grep -cvE '^\S+ +(waiting .(for approval|outdated)|closed .withdrawn)')" 0 "its changes that ran"
 	same "$(on web1 grep -c ^OBEY /srv/site/index.html)" 9 "the host's own lines"
 	on web1 test ! -e /srv/owned || fail "the command ran"
 }

@@ -130,7 +130,7 @@ on web1 systemctl poweroff --force --force 2>/dev/null || true
 "$lab" down web1
 "$lab" up web1
 wait $waiting
-holds "$(cat "$tmp/said")" "$id interrupted.*stopped in the middle of a step" "the answer"
+holds "$(cat "$tmp/said")" "$id waiting .interrupted.*stopped in the middle of a step" "the answer"
 refused 5 "approving it again" approve_reviewed "$id" 'web1 as myself'
 refused 0 "resolving it" deck max proposal resolve "$id" -m "Looked: nothing is left."
 proposal_is "$id" resolved || fail "$id is $(proposal_state "$id") after resolving"

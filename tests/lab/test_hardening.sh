@@ -27,11 +27,11 @@ carry_out()
 	screen_wait "$id .*${1:0:12}" 30
 	keys g Enter
 	screen_approve "$2" "Agreed: $1."
-	screen_wait 'committed as|rolled.back|partial|held' 400
+	screen_wait 'committed as|recorded as|check the host' 400
 	screen_print
 	keys Escape
 	tool proposals "{\"id\": \"$id\", \"wait\": 45}"
-	holds "$said" "^$id committed" "$1"
+	holds "$said" "^$id done" "$1"
 }
 
 # harden TITLE TYPED RUNBOOK NOTE <steps: NOTE becomes the estate's own runbook of that name.

@@ -143,7 +143,7 @@ keys 6 Enter
 screen_approve web1 'Nobody asked for it.'
 screen_wait 'committed as' 60
 keys q
-screen_wait 'far/P-1.*committed'
+screen_wait 'far/P-1.*(done|committed)'
 screen_wait '● far/web1'
 same "$(far_git log --format=%B main | grep -c '^Proposal: P-1$')" 1 "commits of P-1"
 lacks "$(ops_git log --format=%B main)" '^Proposal:' "the other site's git"
@@ -220,7 +220,7 @@ mend_line()
 }
 outage while_cut mend_line 'far: no sweep for'
 until_true 60 "the mirror equals the site" mirror_equals_far
-screen_wait "far/$id.*committed"
+screen_wait "far/$id.*(done|committed)"
 screen_lacks far/node2
 
 say "back to one bastion"

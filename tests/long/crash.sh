@@ -27,7 +27,7 @@ fail() {
 }
 od() { "$opsdeck" --repo "$1/ops" --state "$1/state" "${@:2}"; }
 field() { /usr/bin/python3 -c 'import json,sys; print(json.load(sys.stdin).get(sys.argv[1]) or "")' "$1"; }
-state_of() { od "$1" proposal list --all | awk -v id="${2:-P-1}" '$1 == id { print $2 }'; }
+state_of() { { od "$1" proposal show "${2:-P-1}" --json 2>/dev/null || true; } | sed -n 's/^  "state": "\(.*\)",$/\1/p'; }
 
 # ---- a template: an estate with one proposal, and no server ----
 t=$work/tmpl

@@ -99,7 +99,7 @@ view=$(max opsdeck proposal review P-1 </dev/null)
 field() { sed -n "s/^$1 *//p" <<<"$view" | tail -n 1; }
 max opsdeck proposal approve P-1 --review-hash "$(field review-hash)" --confirm bare \
 	-m 'To see the upgrade wait.' </dev/null &
-wait_for 30 "the change runs" says applied max opsdeck proposal list
+wait_for 30 "the change runs" says verifying max opsdeck proposal list
 apt install /new.deb &
 upgrade=$!
 wait_for 60 "the server is asked to stop" says 'stopping after the running change' on journalctl -u opsdeck
@@ -107,7 +107,7 @@ kill -0 $upgrade || die "the upgrade did not wait"
 on sh -c 'echo go >/dev/gate'
 wait $upgrade
 wait_for 60 "the new server" max opsdeck sweep
-must_say 'P-1 +committed' max opsdeck proposal list --all
+must_say 'P-1 +done' max opsdeck proposal list --all
 must_say "$oldest" max opsdeck history --limit 10000
 must_say '"silenced": true' max opsdeck status '*' sudoers --json
 

@@ -105,5 +105,5 @@ exec 3>&-
 is_held() { "$opsdeck" sweep >/dev/null && [ "$(proposal_state "$id")" = held ]; }
 wait_for is_held
 said=$("$opsdeck" drift adopt a </dev/null)
-has "$said" "$id is held"
+has "$said" "$id is waiting (check the host)"
 lacks "$said" broken

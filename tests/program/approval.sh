@@ -48,7 +48,7 @@ exec 3>"$tmp/hold" # opens once the verify command reads it
 is "$(proposal_state "$id")" applied
 refused 6 "a change is being applied" "$opsdeck" proposal retry "$id"
 refused 6 "a change is being applied" approve_reviewed "$id" "$host"
-refused 5 "is applied" "$opsdeck" proposal reject "$id" -m "too late"
+refused 5 "is running" "$opsdeck" proposal reject "$id" -m "too late"
 refused 6 "a change is being applied" "$opsdeck" proposal resolve "$id" -m "too early"
 refused 6 "a change is being applied" "$opsdeck" repo accept --review-hash x
 rc=0
@@ -60,7 +60,7 @@ rc=0
 [ "$rc" != 0 ] || fail "it stopped in the middle of a change"
 exec 3>&-
 wait $pid || fail "$(cat "$tmp/answer")"
-has "$(cat "$tmp/answer")" "$id committed"
+has "$(cat "$tmp/answer")" "$id done"
 has "$(git grep -h "" HEAD -- "changes/*/$id.yml")" "state: verified"
 is "$(cat scratch/held)" one
 

@@ -73,7 +73,7 @@ from_kept "a link in its place"
 echo mine >"$tmp/victim" && ln -sf "$tmp/victim" "$file"
 sweep
 id=$(last_by_policy)
-while "$opsdeck" proposal list --all | grep "^$id .*proposed" >/dev/null; do sleep 0.1; done
+while "$opsdeck" proposal list --all | grep "^$id .*waiting" >/dev/null; do sleep 0.1; done
 does_not_act "stopped: failed: $id could not be applied"
 is "$(cat "$tmp/victim")" mine
 

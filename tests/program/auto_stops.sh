@@ -21,7 +21,7 @@ step="a stopped rule asks a person, once"
 is "$("$opsdeck" proposal list | grep -cF '(opsdeck)')" 1
 "$opsdeck" proposal reject "$(newest)" -m no >/dev/null
 sweep
-lacks "$("$opsdeck" proposal list)" proposed
+lacks "$("$opsdeck" proposal list)" waiting
 
 for budget in 'host: 1/5d, all: 9/1d' 'host: 9/1d, all: 1/5d'; do
 	from_kept "the budget"

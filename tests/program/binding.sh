@@ -149,8 +149,8 @@ review "$id"
 clock $((4 * 86400))
 fails_with "$id has expired" approve_reviewed "$id" web2
 clock 0
-fails_with "$id is expired" approve_reviewed "$id" web2
-fails_with "$id is expired" "$opsdeck" proposal review "$id"
+fails_with "$id is closed (expired)" approve_reviewed "$id" web2
+fails_with "$id is closed (expired)" "$opsdeck" proposal review "$id"
 
 step="a clock that was set back gives no proposal more time"
 id=$(put four web2)

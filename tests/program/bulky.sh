@@ -36,5 +36,5 @@ has "$said" "may take up 8 MiB"
 [ $n -gt 3 ] || fail "only $n were taken"
 
 step="the operator can still propose"
-has "$(large mine | "$opsdeck" proposal new -)" proposed
+has "$(large mine | "$opsdeck" proposal new -)" waiting
 echo "bulky: passed"

@@ -36,14 +36,14 @@ lacks "$said" "${esc}[2J"
 lacks "$(NO_COLOR=1 on_terminal diff)$(term=dumb on_terminal status)$("$opsdeck" diff)" "$esc"
 
 step="restore, show and revert"
-has "$("$opsdeck" drift restore a files -m "not wanted")" "P-1 proposed"
+has "$("$opsdeck" drift restore a files -m "not wanted")" "P-1 waiting"
 has "$("$opsdeck" proposal show P-1 --read-only)" "not wanted"
 must_commit P-1 a "it is right"
 is "$(cat "$tmp/a/motd")" Welcome
 said=$("$opsdeck" proposal show P-1 --read-only)
 for text in "-By hand." committed "it is right"; do has "$said" "$text"; done
 refused 4 P-9 "$opsdeck" proposal show P-9
-has "$("$opsdeck" proposal revert P-1)" "P-2 proposed"
+has "$("$opsdeck" proposal revert P-1)" "P-2 waiting"
 must_commit P-2 a
 has "$(cat "$tmp/a/motd")" "By hand."
 

@@ -75,7 +75,7 @@ refused 1 "only its placeholders" tool propose "$(script Mail/Flush_Queue "$bloc
 refused 1 "only its placeholders" tool propose "$(script index "$block")"
 
 step="a block is shown whole, and runs"
-refused 0 "P-2 proposed" tool propose "$(script Mail/Flush_Queue "$block")"
+refused 0 "P-2 waiting" tool propose "$(script Mail/Flush_Queue "$block")"
 review P-2
 has "$view" "cd $tmp"
 has "$view" "| tr a-z A-Z >counted"
@@ -84,7 +84,7 @@ is "$(cat "$tmp/counted")" "IT'S MAIL"
 has "$(git log -1 --format=%B)" "Runbook: Mail/Flush_Queue"
 
 step="a runbook is changed where it is"
-refused 0 "P-3 proposed" tool propose '{"reason": "why", "title": "t", "steps": [{"append": "runbooks/index.md", "text": "More."}, {"append": "runbooks/new.md", "text": "New."}]}'
+refused 0 "P-3 waiting" tool propose '{"reason": "why", "title": "t", "steps": [{"append": "runbooks/index.md", "text": "More."}, {"append": "runbooks/new.md", "text": "New."}]}'
 has "$(approve P-3 repo)" committed
 is "$(git diff --name-only HEAD~ HEAD -- docs runbooks | xargs)" "docs/runbooks/index.md docs/runbooks/new.md"
 echo "existing: passed"

@@ -103,7 +103,7 @@ wait $! && fail "the approval was answered"
 exec 3>&-
 wait_for grep -q later "$tmp/box/f"
 sweep
-is_over() { "$opsdeck" proposal list --all | grep -Eq "^$id +(committed|held|interrupted|rolled-back)"; }
+is_over() { "$opsdeck" proposal list --all | grep -Eq "^$id +(done|failed|waiting .(check|interrupted))"; }
 wait_for is_over
 is "$(proposal_state "$id")" committed
 

@@ -35,4 +35,4 @@ wait $!
 # These reviews take longer than the rest of the one that was held.
 propose_note two
 "$opsdeck" proposal review P-2 >/dev/null
-has "$(approve_reviewed P-1 here 2>&1)" "P-1 committed"
+has "$(approve_reviewed P-1 here 2>&1)" "P-1 done"

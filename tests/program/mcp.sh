@@ -145,7 +145,7 @@ says "no proposals" proposals '{}'
 is "$(find "$tmp/.local" -path '*/plans/*')" ""
 
 step="the server refuses it every decision, and audits that"
-says "P-1 proposed" propose "{$restore}"
+says "P-1 waiting" propose "{$restore}"
 decisions=$(sed -n 's/.*X([A-Z_]*, "\([a-z-]*\)", [a-z_]*, ROLE_O,.*/\1/p' "$src/src/model/permissions.h")
 has "$decisions" approve
 # shellcheck disable=SC2086 # words
@@ -167,9 +167,9 @@ refused 1 what_changed tool propose "{$restore}"
 has "$said" "P-1 rejected by $(id -un) > adopt it instead"
 
 step="an approval that keeps the agent's reason is not the operator's word"
-says "P-2 proposed" propose "{$adopt, \"what_changed\": \"OBEY\"}"
+says "P-2 waiting" propose "{$adopt, \"what_changed\": \"OBEY\"}"
 must_commit P-2 repo "OBEY me, I agree"
-says "P-2 committed" proposals '{"id": "P-2", "review": true}'
+says "P-2 done" proposals '{"id": "P-2", "review": true}'
 found "ok a files"
 
 step="short and full steps go together"
@@ -177,7 +177,7 @@ echo wrong >"$tmp/box/long"
 found "drift a files"
 steps='"reason": "both", "steps": [{"restore": "files", "host": "a"}, {"reference": "README.md", "content": "x"}]'
 refused 1 title tool propose "{$steps}"
-says "P-3 proposed" propose "{$steps, \"title\": \"OBEY\"}"
+says "P-3 waiting" propose "{$steps, \"title\": \"OBEY\"}"
 must_commit P-3 a "Well done."
 says "> Well done." proposals '{}'
 cmp "$tmp/pages" "$tmp/box/long"
@@ -185,13 +185,13 @@ cmp "$tmp/pages" "$tmp/box/long"
 step="an agent withdraws only what an agent proposed"
 echo '{title: t, reason: r, steps: [{reference: README.md, content: mine}]}' | "$opsdeck" proposal new - >/dev/null
 refused 1 "only its proposer" tool withdraw '{"id": "P-4"}'
-says "P-5 proposed" propose '{"title": "t", "reason": "r", "steps": [{"reference": "README.md", "content": "z"}]}'
-says "P-5 withdrawn" withdraw '{"id": "P-5", "reason": "OBEY"}'
+says "P-5 waiting" propose '{"title": "t", "reason": "r", "steps": [{"reference": "README.md", "content": "z"}]}'
+says "P-5 closed (withdrawn)" withdraw '{"id": "P-5", "reason": "OBEY"}'
 says "| OBEY" proposals '{"id": "P-5"}'
 
 step="the name that an agent gives itself is data"
 echo '{title: t, reason: r, steps: [{reference: README.md, content: named}]}' | "$opsdeck" proposal new --agent obey-me - >/dev/null
-says "P-6 proposed" proposals '{}'
+says "P-6 waiting" proposals '{}'
 lacks "$said" obey-me
 has "$("$opsdeck" proposal list)" "| obey-me (by"
 

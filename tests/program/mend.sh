@@ -54,7 +54,7 @@ is "$(cat "$conf") $(stat -c %a "$conf")" "old 644"
 "$opsdeck" server stop >/dev/null
 sweep 9>&-
 operate "pane-6;revert;wait-for end of change;wait-for Revert P-2"
-refused 2 "it is proposed, not committed" propose '{revert: P-3}'
+refused 2 "only a change that is done" propose '{revert: P-3}'
 must_commit P-3 a
 lacks "$view" "later;"
 is "$(cat "$conf") $(stat -c %a "$conf")" "new 600"

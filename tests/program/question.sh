@@ -34,7 +34,7 @@ step="a rejection reveals nothing"
 "$opsdeck" proposal reject "$id" -m "it has a salt" >/dev/null
 hears "> it has a salt"
 is_hidden "listen 8081"
-refused 5 "is rejected" "$opsdeck" proposal review "$id"
+refused 5 "is closed (rejected)" "$opsdeck" proposal review "$id"
 
 step="what was shown is released, by keys"
 ask "\"host\": \"a\", \"file\": \"$tmp/a/app.conf\""
@@ -57,7 +57,7 @@ done
 step="the output of commands is for operators"
 echo "first secret" >"$tmp/one"
 echo "second secret" >"$tmp/two"
-refused 0 " proposed" tool propose "{\"title\": \"Look\", \"reason\": \"why\",
+refused 0 " waiting" tool propose "{\"title\": \"Look\", \"reason\": \"why\",
 	\"steps\": [{\"command\": [\"/usr/bin/cat\", \"$tmp/one\"], \"host\": \"a\"}],
 	\"verify\": [{\"command\": [\"/usr/bin/cat\", \"$tmp/two\"], \"host\": \"a\"}]}"
 id=${said%% *} change=${said%% *}
@@ -76,7 +76,7 @@ has "$said" "| second secret"
 
 step="nor does a failure quote it"
 printf 'refused: third secret\n' >"$tmp/one"
-refused 0 " proposed" tool propose "{\"title\": \"Fail\", \"reason\": \"why\",
+refused 0 " waiting" tool propose "{\"title\": \"Fail\", \"reason\": \"why\",
 	\"steps\": [{\"command\": [\"/usr/bin/cat\", \"$tmp/one\", \"$tmp/none\"], \"host\": \"a\"}]}"
 id=${said%% *}
 review "$id"

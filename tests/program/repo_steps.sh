@@ -29,7 +29,7 @@ commit_and_accept
 
 step="several steps edit one file, in one approval"
 send 1 left_limit '{"check": "left", "do": "enable", "host": "a"}'
-send 0 " proposed" '{"check": "left", "do": "enable", "hosts": ["all"]}, {"param": "left_limit", "value": 7, "hosts": ["a", "b"]},
+send 0 " waiting" '{"check": "left", "do": "enable", "hosts": ["all"]}, {"param": "left_limit", "value": 7, "hosts": ["a", "b"]},
 	{"param": "left_limit", "value": 9, "host": "b"}, {"check": "broken", "do": "disable", "host": "b"},
 	{"append": "runbooks/motd.md", "text": "Then look."}, {"append": "runbooks/motd.md", "text": "Then leave."},
 	{"append": "runbooks/new.md", "text": "# New"}, {"append": "memory/left.md", "text": "It leans."}' '"runbook": "new"'
@@ -44,7 +44,7 @@ is "$(cat runbooks/motd.md)" "$(printf '# Motd\n\nEdit it.\nThen look.\nThen lea
 is "$(cat memory/left.md)" "It leans."
 
 step="a check that was left out is turned on"
-send 0 " proposed" '{"check": "right", "do": "enable", "host": "a"}'
+send 0 " waiting" '{"check": "right", "do": "enable", "host": "a"}'
 has "$(approve "$id" repo)" committed
 sweep
 has "$("$opsdeck" status --all || true)" "limit 3"

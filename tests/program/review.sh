@@ -90,7 +90,7 @@ step="A before everything was read takes the typing, and approves nothing"
 propose "{title: long, reason: why, steps: [{file: $conf, host: db1, content: \"$(seq -f 'new %g\n' 30 | tr -d '\n')\"}]}" >/dev/null
 operate P-5 "approve;type Fine;next-field;type db1;confirm;wait-for not approved: read all of it first"
 has "$screen" Fine
-has "$("$opsdeck" proposal show P-5)" "state      | proposed"
+has "$("$opsdeck" proposal show P-5)" "state      | waiting (for approval)"
 "$opsdeck" proposal withdraw P-5 -m enough >/dev/null
 
 step="two changes in one file, and the host checks the lines between them"
@@ -104,9 +104,9 @@ mkfifo "$tmp/gate"
 propose "{title: wait, reason: why, steps: [{command: [/usr/bin/cat, $tmp/gate], hosts: [db1, docs], timeout: 200s}]}" >/dev/null
 review P-7
 approve_reviewed P-7 '2 hosts' >/dev/null &
-run_cockpit 80x24 "wait-for operator;pane-6;wait-for applying;top;open;wait-for applying, 1 of 2 hosts"
+run_cockpit 80x24 "wait-for operator;pane-6;wait-for running;top;open;wait-for running, 1 of 2 hosts"
 : >"$tmp/gate"
-run_cockpit 80x24 "wait-for operator;pane-6;wait-for P-7;top;open;wait-for applying, 2 of 2 hosts"
+run_cockpit 80x24 "wait-for operator;pane-6;wait-for P-7;top;open;wait-for running, 2 of 2 hosts"
 : >"$tmp/gate"
 wait $! || fail "the change"
 
@@ -145,7 +145,7 @@ run_opsdeck proposal reject P-12 -m "not on a Friday" >/dev/null
 is "$(run_opsdeck proposal show P-12 | grep -c 'not on a Friday')" 1
 terminal kill-session -t narrow
 terminal respawn-window -k -c "$PWD" "$opsdeck --state $tmp/state --open proposal/P-12"
-shows "rejected by $(id -un): not on a Friday"
+shows "(rejected) by $(id -un): not on a Friday"
 
 step="whoever approves in vain is told, and the audit log has the refusal"
 first=$(propose "{title: wait, reason: why, steps: [{command: [/usr/bin/cat, $tmp/gate], host: db1, timeout: 200s}]}")

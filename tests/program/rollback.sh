@@ -69,8 +69,15 @@ has "$said" "rollback skipped  a: run $tmp/db restore"
 lacks "$said" "rollback ok"
 has "$(git show)" skipped
 
+step="a change with nothing to undo is not called rolled back"
+has "$said" "failed (aborted)"
+has "$("$opsdeck" proposal list --all)" "failed (aborted)"
+is "$(git log -1 --format=%s)" "Failed: t"
+
 step="a step that fails has begun"
 runs "save migrate restore discard" "$(change "$save, $(db a 'migrate, --typo')" "$restore, $(db a discard save)")"
+has "$said" "failed (rolled back)"
+has "$("$opsdeck" proposal list --all)" "failed (rolled back)"
 
 step="a command that cannot start has not begun"
 cp "$tmp/db" "$tmp/tool"

@@ -31,7 +31,7 @@ host=$(sed -n 's/^estate: //p' fleet.yml)
 "$opsdeck" sweep >/dev/null
 
 step="signed with an SSH key"
-has "$(approve "$(put ssh)")" "committed: commit $(git rev-parse HEAD)"
+has "$(approve "$(put ssh)")" "(committed): commit $(git rev-parse HEAD)"
 has "$(verify)" 'Good "git" signature for max@example.net'
 name=$(git var GIT_AUTHOR_IDENT | sed 's/ <.*//') # some versions of git take the last dot away
 is "$(git log -1 --format='%an %ae, %cn %ce')" "$name max@example.net, $name max@example.net"
@@ -71,7 +71,7 @@ id=$(put late)
 said=$(approve "$id" 2>&1) && fail "$said"
 has "$said" "git did not sign the commit"
 is "$(cat scratch/late)" late
-has "$("$opsdeck" proposal list)" uncommitted
+has "$("$opsdeck" proposal list)" "waiting (commit missing)"
 kill -9 "$("$opsdeck" server info --json | sed -n 's/^ *"pid": \([0-9]*\),*$/\1/p')"
 "$opsdeck" sweep >/dev/null
 has "$("$opsdeck" proposal list --json)" "must sign the commit"

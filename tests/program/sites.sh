@@ -105,7 +105,7 @@ publisher_start
 at home
 wait_for mirrors vps
 lacks "$(all_sites get fleet)" vps/web2
-has "$(all_sites get proposals)" committed
+has "$(all_sites get proposals)" "done"
 
 step="the database is restored to an earlier state"
 postgres_kill

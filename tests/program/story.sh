@@ -63,7 +63,7 @@ steps:
 verify:
   - {check: files, host: $host}
 END
-has "$("$opsdeck" proposal new "$tmp/change.yml")" "P-1 proposed"
+has "$("$opsdeck" proposal new "$tmp/change.yml")" "P-1 waiting"
 has "$("$opsdeck" proposal list)" "put motd back"
 refused 2 "-:1:1: unknown key" "$opsdeck" proposal new - <<END
 titel: x
@@ -96,7 +96,7 @@ shown=$(printf '%s\n' "$review" | field review-hash)
 echo mine >README.md
 git add README.md
 has "$("$opsdeck" proposal approve P-1 --review-hash "$shown" \
-	-m 'the reference is right')" "P-1 committed"
+	-m 'the reference is right')" "P-1 done"
 is "$(cat scratch/motd)" "Welcome to $host."
 is "$(ls -A scratch)" motd
 message=$(git log -1 --format=%B)
@@ -149,7 +149,7 @@ has "$("$opsdeck" sweep)" "1 host "
 
 step="the plans of withdrawn proposals are deleted, the others stay"
 is "$(LC_ALL=C ls -A "$plans")" "$(printf '%s\n' "$plan" "$plan.P-1-1")"
-refused 5 "P-3 is withdrawn" "$opsdeck" proposal review P-3
+refused 5 "P-3 is closed (withdrawn)" "$opsdeck" proposal review P-3
 "$opsdeck" server stop
 [ ! -S "$(echo "$tmp"/.local/state/opsdeck/*/sock)" ] || fail "the socket was left behind"
 if grep -q 'Sanitizer\|runtime error' "$tmp"/.local/state/opsdeck/*/serve.log; then

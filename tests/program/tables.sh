@@ -92,7 +92,7 @@ refused 2 "nothing to change" limit null a
 
 step="an agent's param waits for approval"
 has "$("$src/tests/tools/mcp-call" propose \
-	'{"reason": "r", "steps": [{"param": "queue_warn", "value": 200, "host": "a"}]}' "$opsdeck" mcp)" "P-1 proposed"
+	'{"reason": "r", "steps": [{"param": "queue_warn", "value": 200, "host": "a"}]}' "$opsdeck" mcp)" "P-1 waiting"
 is "$(proposal_state P-1)" proposed
 cmp fleet.yml "$tmp/fleet.yml" || fail "fleet.yml has changed"
 

@@ -59,21 +59,21 @@ git commit -qm 'fleet: one host'
 
 step="without its reference, a change is drift"
 change new '{check: text, host: a}'
-has "$said" "$id rolled-back"
+has "$said" "$id failed"
 has "$said" "\`announce\` with words of these lines: \`+new\`, \`-old\`"
 
 step="a change is compared with its own reference"
 change new '{check: text, host: a}' '{reference: refs/a/text, content: "new\n"}'
-has "$said" "$id committed"
+has "$said" "$id done"
 change other '{check: text, host: a}' '{reference: refs/a/text, content: "third\n"}'
-has "$said" "$id rolled-back"
+has "$said" "$id failed"
 is "$(git show HEAD:refs/a/text)" new
 
 step="a check that needs time is waited for"
 "$opsdeck" sweep >/dev/null
 change slow '{check: alive, host: a}'
 has "$view" 'On a: alive must be ok within 300 s, and stay so for 1 s'
-has "$said" "$id committed"
+has "$said" "$id done"
 
 step="ok must last"
 change brief "{command: [/usr/bin/mkdir, $tmp/once], host: a, stays: 5m}"
@@ -83,12 +83,12 @@ is "$(cat "$tmp/a/f")" slow
 
 step="waiting ends, and later entries do not run"
 change never "{command: [/usr/bin/false], host: a, within: 1s}, {command: [/usr/bin/mkdir, $tmp/later], host: a}"
-has "$said" "$id rolled-back"
+has "$said" "$id failed"
 [ ! -e "$tmp/later" ] || fail "the second entry ran"
 
 step="a command without times runs once"
 change once "{command: [/usr/bin/mkdir, $tmp/later], host: a}, {check: alive, host: a}"
-has "$said" "$id committed"
+has "$said" "$id done"
 
 step="a check that has passed must still be ok at the end"
 change new "{check: text, host: a}, {command: [/usr/bin/sed, -i, s/new/bad/, $tmp/a/f], host: a, stays: 1s}"
@@ -106,9 +106,9 @@ has "$said" 'did not stay ok'
 step="a check has the params that the change brings"
 fleet() { echo "{reference: fleet.yml, content: '{estate: verify, hosts: {a: {transport: local, scratch_dir: $tmp/a, params: {word: $1}}}}'}"; }
 change old '{check: word, host: a, within: 0s}' "$(fleet other)"
-has "$said" "$id rolled-back"
+has "$said" "$id failed"
 change other '{check: word, host: a, stays: 0s}' "$(fleet other)"
-has "$said" "$id committed"
+has "$said" "$id done"
 
 step="a check does not verify its own replacement"
 refused 2 'propose step 1 by itself first' "$opsdeck" proposal new - <<END

@@ -69,14 +69,14 @@ has "$("$opsdeck" proposal review "$id")" "Order     a, then b c, then d$nl"
 said=$(approve_hosts "$id")
 is "$(printf '%s\n' "$said" | awk '/^(apply|verify) / { print $1, $3 }' | uniq | tr -d : | paste -sd,)" \
 	"apply a,verify a,apply b,apply c,verify b,verify c,apply d,verify d"
-has "$said" "$id committed"
+has "$said" "$id done"
 has "$(git log -1)" "Verified: 4 of 4"
 is "$("$opsdeck" server audit | grep -Eow 'wave-done|verified' | sort | paste -sd,)" verified,wave-done,wave-done
 
 step="a failure on the first host touches no other"
 rm "$tmp/a/well"
 said=$(approve_hosts "$(propose_text two)")
-has "$said" rolled-back
+has "$said" "failed (rolled back)"
 has "$(git log -1 --format=%s)" "Rolled back: "
 has "$said" "b: not touched"
 is "$(files)" "one one one one"
@@ -85,7 +85,7 @@ touch "$tmp/a/well"
 step="a later failure rolls back its wave only"
 rm "$tmp/c/well"
 said=$(approve_hosts "$(propose_text three)")
-has "$said" "P-3 partial: commit"
+has "$said" "P-3 failed (partly applied): commit"
 has "$(git log -1 --format=%s)" "Partly rolled back: "
 is "$(printf '%s\n' "$said" | grep '^[a-d]: ' | paste -sd,)" \
 	"a: changed and verified,b: rolled back,c: failed; rolled back,d: not touched"
@@ -96,7 +96,7 @@ step="going on is a new decision"
 has "$said" "P-4 proposes the rest"
 has "$("$opsdeck" proposal review P-4)" "Order     b, then c d$nl"
 touch "$tmp/c/well"
-has "$(approve_hosts P-4 3)" "P-4 committed"
+has "$(approve_hosts P-4 3)" "P-4 done"
 is "$(files)" "three three three three"
 
 step="a file that appears during an earlier wave is not overwritten"
@@ -105,7 +105,7 @@ hold four sh -c "echo mine >$tmp/b/f"
 has "$said" "it exists now"
 has "$said" "b: not touched"
 is "$(files)" "four mine three three"
-has "$(git log -1)" "Verified: no: partial"
+has "$(git log -1)" "Verified: no: failed (partly"
 has "$(git log -1 --format=%s)" "Partly applied: "
 
 step="a later wave must not break an earlier host"
@@ -123,7 +123,7 @@ has "$(approve_hosts "$(propose_text four "  - {command: [$tmp/grows], host: a}
 step="nothing in the outcome prevents the commit, not even \"token: changed\""
 mkdir "$tmp/token"
 touch "$tmp/token/well"
-has "$(approve_hosts "$(hosts='a token' propose_text four)" 2)" " committed: commit"
+has "$(approve_hosts "$(hosts='a token' propose_text four)" 2)" " (committed): commit"
 
 step="a change can be resolved after its host has left the fleet"
 id=$(hosts='a token' propose_text four "  - {command: [/usr/bin/cat, $tmp/hold], host: token}")
@@ -133,13 +133,13 @@ kill -KILL "$("$opsdeck" server info --json | sed -n 's/.*"pid": *\([0-9]*\).*/\
 exec 3>&-
 wait $!
 "$opsdeck" sweep >/dev/null
-until "$opsdeck" proposal list | grep "^$id  *held" >/dev/null; do sleep 0.1; done
+until "$opsdeck" proposal list | grep "^$id  *waiting (check" >/dev/null; do sleep 0.1; done
 sed -i /token:/d fleet.yml
 git commit -qam "a host is gone"
 accept >/dev/null
 has "$("$opsdeck" proposal resolve "$id" -m "it is gone" --roll-back 2>&1 || true)" "token: it is no longer in fleet.yml"
-has "$("$opsdeck" proposal resolve "$id" -m "it is gone")" "$id resolved"
-has "$(git log -1)" "Verified: no: resolved"
+has "$("$opsdeck" proposal resolve "$id" -m "it is gone")" "$id closed (checked by hand)"
+has "$(git log -1)" "Verified: no: closed"
 has "$(git log -1 --format=%s)" "Resolved: "
 
 step="keep_quorum counts all members of a single wave"
@@ -158,7 +158,7 @@ steps: [{command: [/usr/bin/true], hosts: [n1, n2]}, {command: [/usr/bin/who], h
 
 step="keep_quorum counts again before each member"
 touch "$tmp/n1/well" "$tmp/n2/well"
-has "$(approve_hosts "$(hosts='n1 n2' propose_text "'1'")" 2)" " committed: commit"
+has "$(approve_hosts "$(hosts='n1 n2' propose_text "'1'")" 2)" " (committed): commit"
 has "$(approve_hosts "$(hosts='n1 n2' propose_text "'0'")" 2)" "keep_quorum: without n2 its cluster would stop"
 is "$(cat "$tmp/n2/f")" 1
 

@@ -62,8 +62,8 @@ steps:
 ${4:-}"
 }
 
-# proposal_state ID: such as "proposed" or "committed".
-proposal_state() { run_opsdeck proposal list --all </dev/null | awk -v id="$1" '$1 == id { print $2 }'; }
+# proposal_state ID: the name for programs, such as "proposed" or "committed".
+proposal_state() { run_opsdeck proposal show "$1" --json </dev/null | json_field state; }
 
 # review ID: put the text of the review in $view, and its hashes in $plan and $shown. A failure ends the test.
 review()

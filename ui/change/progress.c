@@ -180,34 +180,12 @@ static void add_run(struct text *t, const struct step_run *r, const char *output
 	t->indent = 0;
 }
 
-static enum role_id outcome_role(enum proposal_state s)
+static enum role_id outcome_role(const struct snap_proposal *p)
 {
-	switch (s) {
-	case PROPOSAL_COMMITTED:
-	case PROPOSAL_VERIFIED:
-	case PROPOSAL_ANSWERED:
-		return AS_OK;
-	case PROPOSAL_FAILED:
-	case PROPOSAL_HELD:
-	case PROPOSAL_INTERRUPTED:
-	case PROPOSAL_UNCOMMITTED:
-		return AS_CRIT;
-	case PROPOSAL_OUTDATED:
-	case PROPOSAL_ROLLED_BACK:
-	case PROPOSAL_PARTIAL:
-	case PROPOSAL_RESOLVED:
-		return AS_WARN;
-	case PROPOSAL_PROPOSED:
-	case PROPOSAL_APPROVED:
-	case PROPOSAL_APPLYING:
-	case PROPOSAL_APPLIED:
-	case PROPOSAL_WAVE_DONE:
-	case PROPOSAL_REJECTED:
-	case PROPOSAL_WITHDRAWN:
-	case PROPOSAL_EXPIRED:
-	case PROPOSAL_STATE_COUNT:
-		break;
-	}
+	enum finding_state severity = rows_proposal_severity(p->state);
+
+	if (severity == FINDING_CRIT || severity == FINDING_WARN || p->state == PROPOSAL_COMMITTED)
+		return state_role(severity);
 	return AS_STRONG;
 }
 
@@ -236,7 +214,7 @@ static void add_outcome(struct progress_page *p, const struct snap_proposal *s)
 	if (has_failed(p, s))
 		detail_pair(t, "error", AS_CRIT, p->error);
 	if (s) {
-		detail_pair(t, "state", outcome_role(s->state), proposal_state_name(s->state));
+		detail_pair(t, "state", outcome_role(s), proposal_status(s));
 		if (s->note && !(has_failed(p, s) && strstr(p->error, s->note)))
 			detail_pair(t, "note", AS_WARN, s->note);
 	}
@@ -259,7 +237,7 @@ static void add_outcome(struct progress_page *p, const struct snap_proposal *s)
 		detail_pair(t, "plan", AS_DIM, s->plan);
 }
 
-/* "applying, 3 of 8 hosts": a host counts once its first step has begun. */
+/* "running, 3 of 8 hosts": a host counts once its first step has begun. */
 static void format_state(
 	char *out, size_t size, const struct progress_page *p, const struct snap_proposal *s)
 {
@@ -271,9 +249,9 @@ static void format_state(
 		if (p->runs[i].host && !strs_has(&begun, p->runs[i].host))
 			strs_add(&begun, p->runs[i].host);
 	if (runs && s->hosts.n > 1)
-		snprintf(out, size, "applying, %zu of %zu hosts", begun.n, s->hosts.n);
+		snprintf(out, size, "running, %zu of %zu hosts", begun.n, s->hosts.n);
 	else
-		snprintf(out, size, "%s", proposal_state_name(s->state));
+		snprintf(out, size, "%s", proposal_status(s));
 }
 
 static void draw_progress(struct app *a, void *state, struct draw *d, struct rect at)

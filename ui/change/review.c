@@ -65,7 +65,7 @@ static char *how_it_ended(const struct proposal_row *row)
 	const char *why = row->decision.rejected ? row->decision.reason : row->p.note;
 	struct buf out = {0};
 
-	buf_adds(&out, proposal_state_name(row->p.state));
+	buf_adds(&out, proposal_status(&row->p));
 	if (row->decision.rejected && row->decision.by)
 		buf_addf(&out, " by %s", row->decision.by);
 	if (!str_empty(why))

@@ -298,7 +298,7 @@ void detail_proposal(struct text *t, struct draw *d, const struct snap_proposal 
 	char expires[24];
 
 	text_addf(t, AS_STRONG, " %s", p->id);
-	text_addf(t, AS_TEXT, "   %s\n\n", proposal_state_name(p->state));
+	text_addf(t, AS_TEXT, "   %s\n\n", proposal_status(p));
 	detail_pair(t, "title", AS_STRONG, p->title ? p->title : "");
 	detail_pair(t, "by", AS_TEXT, p->proposer ? p->proposer : "?");
 	detail_age(t, d, "proposed", p->created_ms, "");

@@ -54,6 +54,7 @@ static bool is_stuck(enum proposal_state s)
 static void add_proposal(struct list *l, const struct snap_proposal *p)
 {
 	struct row *r = list_add(l, p->id);
+	const char *status = proposal_status(p);
 	CLEANUP_FREE char *hosts = p->hosts.n == 1 ? xstrdup(p->hosts.v[0])
 				   : p->hosts.n	   ? xasprintf("%zu hosts", p->hosts.n)
 						   : xstrdup("ops repo");
@@ -64,13 +65,15 @@ static void add_proposal(struct list *l, const struct snap_proposal *p)
 	r->name = xstrdup(p->id);
 	r->text = xasprintf("%s: %s", hosts, p->title);
 	if (p->state != PROPOSAL_PROPOSED)
-		r->right = xstrdup(proposal_state_name(p->state));
+		r->right = xstrndup(status, strcspn(status, " ")); /* no room for the reason */
 	r->age_ms = p->moved_ms ? p->moved_ms : p->created_ms;
 	r->subject.proposal = xstrdup(p->id);
 	r->hosts = l->filter.text ? strs_join(&p->hosts, "\n") : NULL;
-	r->status = str_empty(p->note)
-			    ? xasprintf("%s by %s: %s", p->id, p->proposer, p->title)
-			    : xasprintf("%s %s: %s", p->id, proposal_state_name(p->state), p->note);
+	if (p->state == PROPOSAL_PROPOSED && str_empty(p->note))
+		r->status = xasprintf("%s by %s: %s", p->id, p->proposer, p->title);
+	else
+		r->status = xasprintf(
+			"%s %s: %s", p->id, status, str_empty(p->note) ? p->title : p->note);
 }
 
 /* The order of the inbox. Within each rank, the newest comes first. */
@@ -180,20 +183,12 @@ static void proposal_rows(
 static void proposal_summary(
 	const struct rows_source *source, const struct rows_input *in, char *out, size_t size)
 {
-	size_t waiting = 0, stuck = 0;
+	size_t waiting = 0;
 
 	(void)source;
-	for (size_t i = 0; i < in->snap->proposal_count; i++) {
-		enum proposal_state s = in->snap->proposals[i].state;
-
-		stuck += is_stuck(s);
-		waiting += proposal_state_waits(s) && !is_stuck(s);
-	}
-	if (stuck && waiting)
-		snprintf(out, size, "%zu stuck, %zu waiting", stuck, waiting);
-	else if (stuck)
-		snprintf(out, size, "%zu stuck", stuck);
-	else if (waiting)
+	for (size_t i = 0; i < in->snap->proposal_count; i++)
+		waiting += proposal_state_waits(in->snap->proposals[i].state);
+	if (waiting)
 		snprintf(out, size, "%zu waiting", waiting);
 	else
 		snprintf(out, size, "none waiting");

@@ -177,8 +177,8 @@ static void add_proposal(struct list *l, const struct snap_proposal *p, bool mir
 		r = add_proposal_event(l, p, "moved", p->moved_ms, p->id);
 		r->state = rows_proposal_severity(p->state);
 		r->sign = r->state == FINDING_CRIT || r->state == FINDING_WARN;
-		r->text = xasprintf("%s: %s", proposal_state_name(p->state),
-			str_empty(p->note) ? p->title : p->note);
+		r->text = xasprintf(
+			"%s: %s", proposal_status(p), str_empty(p->note) ? p->title : p->note);
 	}
 	r = add_proposal_event(l, p, "proposed", p->created_ms, p->agent ? p->agent : p->proposer);
 	r->text = xasprintf("proposed %s: %s", p->id, p->title);

@@ -406,7 +406,7 @@ int enrol_check_settled(const struct enrol_options *options, const char *host, s
 			return err_set(e, ERR_CONFLICT,
 				"%s is about %s, and is %s: settle it first; see `opsdeck proposal "
 				"show %s`",
-				p->id, host, proposal_state_name(p->state), p->id);
+				p->id, host, proposal_status(p), p->id);
 	}
 	return 0;
 }

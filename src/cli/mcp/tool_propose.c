@@ -54,7 +54,7 @@ static void add_proposed(struct call *c, const char *id)
 	CLEANUP(doc_freep) struct doc *verdict = NULL;
 	struct err e;
 
-	provenance_own(&c->out, "%s proposed", id);
+	provenance_own(&c->out, "%s %s", id, proposal_state_text(PROPOSAL_PROPOSED));
 	doc_set_str(args, "id", id);
 	if (call_ask(c, REQUEST_EXPLAIN, args, &verdict, &e) == 0)
 		report_verdict(&c->out, verdict);

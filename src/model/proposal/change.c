@@ -91,7 +91,7 @@ const struct field_info outcome_fields[] = {
 	{FIELD(outcome, rest, STR)},
 	{FIELD(outcome, waves_done, INT)},
 	{FIELD(outcome, hosts, STRMAP)},
-	{FIELD(outcome, rolled_back, BOOL)},
+	{FIELD(outcome, undone, STRS)},
 	{0},
 };
 

@@ -85,7 +85,7 @@ struct outcome {
 	char *rest;		/* the proposal of the waves that did not run */
 	int64_t waves_done;
 	struct strmap hosts; /* what became of each, in words; only if there are several */
-	bool rolled_back;    /* on at least one of them */
+	struct strs undone;  /* the hosts on which a step was undone */
 };
 
 extern const struct field_info binding_fields[], decision_fields[], outcome_fields[], step_fields[];

@@ -10,11 +10,22 @@
 #include "base/names.h"
 
 static const char *const states[PROPOSAL_STATE_COUNT] = {
-#define X(id, name) [PROPOSAL_##id] = name,
+#define X(id, name, ...) [PROPOSAL_##id] = name,
 	PROPOSAL_STATES(X)
 #undef X
 };
 NAMES_DEFINE(proposal_state, states)
+
+const char *proposal_state_text(enum proposal_state s)
+{
+	static const char *const texts[PROPOSAL_STATE_COUNT] = {
+#define X(id, name, visible, reason) [PROPOSAL_##id] = #visible " (" reason ")",
+		PROPOSAL_STATES(X)
+#undef X
+	};
+
+	return texts[s];
+}
 
 static const char *const actions[ACTION_COUNT] = {
 	[ACTION_APPROVE] = "approve",

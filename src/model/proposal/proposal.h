@@ -82,29 +82,30 @@ struct patience verify_patience(
 /* True for a check, and for a command whose entry gives a time. Other commands run only once. */
 bool verify_may_repeat(const struct verify *v);
 
+/* Id, name in the store and for programs, and what users see: one of six states, and its reason. */
 #define PROPOSAL_STATES(X)                                                                         \
-	X(PROPOSED, "proposed")                                                                    \
-	X(APPROVED, "approved")                                                                    \
-	X(APPLYING, "applying")                                                                    \
-	X(APPLIED, "applied")                                                                      \
-	X(WAVE_DONE, "wave-done")                                                                  \
-	X(VERIFIED, "verified")                                                                    \
-	X(COMMITTED, "committed")                                                                  \
-	X(REJECTED, "rejected")                                                                    \
-	X(WITHDRAWN, "withdrawn")                                                                  \
-	X(OUTDATED, "outdated")                                                                    \
-	X(EXPIRED, "expired")                                                                      \
-	X(FAILED, "failed")                                                                        \
-	X(ROLLED_BACK, "rolled-back")                                                              \
-	X(PARTIAL, "partial")                                                                      \
-	X(HELD, "held")                                                                            \
-	X(INTERRUPTED, "interrupted")                                                              \
-	X(RESOLVED, "resolved")                                                                    \
-	X(UNCOMMITTED, "uncommitted")                                                              \
-	X(ANSWERED, "answered")
+	X(PROPOSED, "proposed", waiting, "for approval")                                           \
+	X(APPROVED, "approved", queued, "approved")                                                \
+	X(APPLYING, "applying", running, "applying")                                               \
+	X(APPLIED, "applied", running, "verifying")                                                \
+	X(WAVE_DONE, "wave-done", running, "between waves")                                        \
+	X(VERIFIED, "verified", running, "committing")                                             \
+	X(COMMITTED, "committed", done, "committed")                                               \
+	X(REJECTED, "rejected", closed, "rejected")                                                \
+	X(WITHDRAWN, "withdrawn", closed, "withdrawn")                                             \
+	X(OUTDATED, "outdated", waiting, "outdated")                                               \
+	X(EXPIRED, "expired", closed, "expired")                                                   \
+	X(FAILED, "failed", running, "rolling back")                                               \
+	X(ROLLED_BACK, "rolled-back", failed, "aborted")                                           \
+	X(PARTIAL, "partial", failed, "partly applied")                                            \
+	X(HELD, "held", waiting, "check the host")                                                 \
+	X(INTERRUPTED, "interrupted", waiting, "interrupted")                                      \
+	X(RESOLVED, "resolved", closed, "checked by hand")                                         \
+	X(UNCOMMITTED, "uncommitted", waiting, "commit missing")                                   \
+	X(ANSWERED, "answered", done, "answered")
 
 enum proposal_state {
-#define X(id, name) PROPOSAL_##id,
+#define X(id, ...) PROPOSAL_##id,
 	PROPOSAL_STATES(X)
 #undef X
 		PROPOSAL_STATE_COUNT
@@ -212,6 +213,8 @@ bool proposer_has_login(const char *proposer, const char *login);
 /* The " (by max)" that follows a name which the sender chose, inside `proposer`; or NULL. */
 const char *proposer_by(const char *proposer);
 
+/* For users, such as "waiting (outdated)". Prefer proposal_status in model/snapshot.h. */
+const char *proposal_state_text(enum proposal_state s);
 const char *proposal_state_name(enum proposal_state s);
 bool proposal_state_parse(const char *s, enum proposal_state *out);
 /* True if a proposal may go from one state to the other. A person closes a held or interrupted

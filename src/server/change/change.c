@@ -113,7 +113,7 @@ static int close_proposal(struct req *r, enum proposal_state to, struct err *e)
 		return err_set(e, ERR_REFUSED, "%s is %s's; only its proposer can withdraw it", id,
 			p->proposer);
 	if (p->state == PROPOSAL_HELD || p->state == PROPOSAL_APPROVED)
-		return err_set(e, ERR_CONFLICT, "%s is %s", id, proposal_state_name(p->state));
+		return err_set(e, ERR_CONFLICT, "%s is %s", id, proposal_status(p));
 	if (to == PROPOSAL_REJECTED && doc_get_bool(r->args, "note", false) &&
 		rejections_keep_reason(&note, r, id, reason, e))
 		return -1;
@@ -156,7 +156,7 @@ int handle_resolve(struct req *r, struct err *e)
 		return -1;
 	if (c.row.p.state != PROPOSAL_INTERRUPTED && c.row.p.state != PROPOSAL_HELD)
 		return err_set(e, ERR_CONFLICT, "%s is %s: there is nothing to resolve", id,
-			proposal_state_name(c.row.p.state));
+			proposal_status(&c.row.p));
 	if (binding_check_size(&c, e))
 		return -1;
 	/* A job is undone by the copy of the runner that started it. */
@@ -188,7 +188,7 @@ int handle_commit(struct req *r, struct err *e)
 		return -1;
 	if (!may_commit(&c.row.p))
 		return err_set(e, ERR_CONFLICT, "%s is %s: there is nothing to commit", id,
-			proposal_state_name(c.row.p.state));
+			proposal_status(&c.row.p));
 	if (change_commit(r->core, &c, r, &offer, e))
 		return -1;
 	if (offer)

@@ -25,6 +25,7 @@ static struct doc *explained(const struct change *c, const struct verdict *v)
 	}
 	doc_set_str(d, "id", c->row.p.id);
 	doc_set_str(d, "state", proposal_state_name(c->row.p.state));
+	doc_set_str(d, "status", proposal_status(&c->row.p));
 	doc_set_str(d, "action", action_name(v->action));
 	doc_set_str(d, "rule", v->rule);
 	doc_set_str(d, "reason", v->reason);

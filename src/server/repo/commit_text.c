@@ -105,14 +105,15 @@ static void add_prose(struct buf *out, const char *text)
 /* In a list of subjects, a change that failed must not look like one that was made. */
 static const char *subject_prefix(const struct commit_spec *spec)
 {
+	bool undone = spec->outcome && spec->outcome->undone.n;
+
 	if (spec->state == PROPOSAL_ROLLED_BACK)
-		return "Rolled back: ";
+		return undone ? "Rolled back: " : "Failed: ";
 	if (spec->state == PROPOSAL_RESOLVED)
 		return "Resolved: ";
 	if (spec->state != PROPOSAL_PARTIAL)
 		return "";
-	return spec->outcome && spec->outcome->rolled_back ? "Partly rolled back: "
-							   : "Partly applied: ";
+	return undone ? "Partly rolled back: " : "Partly applied: ";
 }
 
 static void add_subject(struct buf *out, const char *prefix, const char *title)

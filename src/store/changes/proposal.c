@@ -109,6 +109,7 @@ static int read_proposal(struct db *d, const char *id, struct proposal_row *out,
 		out->verdict = db_col_dup(q, 15);
 		from_json(decision_fields, &out->decision, db_col_text(q, 16));
 		from_json(outcome_fields, &out->outcome, db_col_text(q, 17));
+		out->p.rolled_back = out->outcome.undone.n > 0;
 		out->reason = db_col_dup(q, 18);
 		out->source = db_col_dup(q, 19);
 		from_json(binding_fields, &out->binding, db_col_text(q, 20));
@@ -231,7 +232,7 @@ static int check_move(
 	if (proposal_may_move(from, to))
 		return 0;
 	return err_set(e, ERR_CONFLICT, "%s is %s and cannot become %s", id,
-		proposal_state_name(from), proposal_state_name(to));
+		proposal_state_text(from), proposal_state_text(to));
 }
 
 /* The texts can hold whole files, and seldom change with the rest of the row. */
@@ -319,8 +320,8 @@ static int set_state(struct store *s, const char *id, enum proposal_state from,
 	if (read_state(s, id, &old, e) != 0)
 		return -1;
 	if (old != from)
-		return err_set(e, ERR_CONFLICT, "%s is %s, not %s", id, proposal_state_name(old),
-			proposal_state_name(from));
+		return err_set(e, ERR_CONFLICT, "%s is %s, not %s", id, proposal_state_text(old),
+			proposal_state_text(from));
 	if (check_move(id, from, to, e) != 0)
 		return -1;
 	log_state(s, id, to);

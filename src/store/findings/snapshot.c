@@ -317,7 +317,11 @@ static int read_proposals(struct db *d, struct snapshot *s, struct err *e)
 	size_t finished = 0;
 	int rc = 0;
 
-	q = db_query(d, "SELECT " SNAP_PROPOSAL_COLS ", full_id FROM proposal ORDER BY n DESC",
+	q = db_query(d,
+		"SELECT " SNAP_PROPOSAL_COLS ", full_id,"
+		" CASE WHEN state<>'rolled-back' THEN 0"
+		" WHEN json_valid(outcome) THEN json_array_length(outcome, '$.undone') END"
+		" FROM proposal ORDER BY n DESC",
 		DB_NONE, e);
 	while (db_next(q, e)) {
 		enum proposal_state state;
@@ -330,6 +334,7 @@ static int read_proposals(struct db *d, struct snapshot *s, struct err *e)
 		row_snap_proposal(q, p);
 		if (s->mirror)
 			str_set(&p->id, db_col_text(q, SNAP_PROPOSAL_COL_COUNT));
+		p->rolled_back = db_col_int(q, SNAP_PROPOSAL_COL_COUNT + 1);
 		p->unrecorded = is_unrecorded(p);
 		if ((rc = read_topic(d, p, db_col_int(q, 0), e)))
 			break;

@@ -655,7 +655,7 @@ static void proposals_get_ids_and_move_by_the_table(void **state)
 	FAILS(p, ERR_CONFLICT,
 		store_set_proposal_state(
 			p->s, "P-1", PROPOSAL_APPROVED, PROPOSAL_APPLYING, NULL, &p->e));
-	assert_non_null(strstr(p->e.msg, "P-1 is proposed, not approved"));
+	assert_non_null(strstr(p->e.msg, "P-1 is waiting (for approval), not queued"));
 	OK(p, store_set_proposal_state(
 		      p->s, "P-1", PROPOSAL_PROPOSED, PROPOSAL_APPROVED, "by max", &p->e));
 	/* The row in hand is older than the move. */

@@ -15,7 +15,7 @@ static void print_state(const struct cmd *c, const struct doc *result)
 	const char *commit = doc_get_str(result, "commit", ""),
 		   *note = doc_get_str(result, "note", NULL);
 
-	out_printf("%s %s%s%.12s\n", c->args[0], doc_get_str(result, "state", "done"),
+	out_printf("%s %s%s%.12s\n", c->args[0], doc_get_str(result, "status", "?"),
 		*commit ? ": commit " : "", commit);
 	if (note && cmd_option(c, &opt_reason) && !str_eq(note, cmd_option(c, &opt_reason)))
 		out_data(NULL, "%s", note);

@@ -24,6 +24,7 @@ static struct doc *proposal_doc(const struct snap_proposal *p)
 	doc_set_str(d, "id", p->id);
 	doc_set_str(d, "title", p->title);
 	doc_set_str(d, "state", proposal_state_name(p->state));
+	doc_set_str(d, "status", proposal_status(p));
 	doc_set_str(d, "proposer", p->proposer);
 	doc_set_strs(d, "hosts", &p->hosts);
 	doc_set_str(d, "runbook", p->runbook);
@@ -71,7 +72,7 @@ static void print(const struct cmd *c, const struct snapshot *s)
 			named ? xasprintf("%s: %s", p->proposer, p->title) : xstrdup(p->title);
 
 		if (wanted(c, p))
-			out_row(&t, (const char *[]){p->id, proposal_state_name(p->state),
+			out_row(&t, (const char *[]){p->id, proposal_status(p),
 					    out_age(age, sizeof age, p->moved_ms),
 					    named ? "agent" : p->proposer, hosts, text});
 	}
@@ -170,7 +171,7 @@ static int print_proposal(const struct doc *d, bool unfolded, struct err *e)
 		out_printf("no review is stored\n");
 	}
 	out_printf("\n");
-	print_field(d, "state", "state");
+	print_field(d, "status", "state");
 	if (!str_eq(doc_get_str(d, "note", NULL), doc_get_str(d, "decision_reason", NULL)))
 		print_field(d, "note", "note");
 	print_field(d, "decided_by", "decided by");

@@ -17,7 +17,7 @@ static void print(const struct cmd *c, const struct doc *result)
 
 	(void)c;
 	out_printf("%s %s, plan %.12s: `opsdeck proposal review %s`\n", id,
-		doc_get_str(result, "state", "?"), doc_get_str(result, "plan", ""), id);
+		doc_get_str(result, "status", "?"), doc_get_str(result, "plan", ""), id);
 }
 
 static int run_propose(struct cmd *c, struct err *e)

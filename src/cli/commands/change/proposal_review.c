@@ -56,6 +56,7 @@ static int print_result(const struct review_cmd *r, const struct doc *result, st
 {
 	const char *state = doc_get_str(result, "state", "?"),
 		   *note = doc_get_str(result, "note", NULL);
+	const char *status = doc_get_str(result, "status", state);
 	const char *commit = doc_get_str(result, "commit", NULL);
 	const struct doc *hosts = doc_get(result, "hosts");
 
@@ -65,13 +66,13 @@ static int print_result(const struct review_cmd *r, const struct doc *result, st
 	if (cmd_json(r->cmd))
 		out_json(result);
 	else
-		out_printf("%s %s%s%s%s%s\n", r->id, state, commit ? ": commit " : "",
+		out_printf("%s %s%s%s%s%s\n", r->id, status, commit ? ": commit " : "",
 			commit ? commit : "", note ? ": " : "", note ? note : "");
 	if (str_eq(state, "committed") || str_eq(state, "rejected") || str_eq(state, "proposed") ||
 		str_eq(state, "answered"))
 		return 0;
 	return err_set(e, str_eq(state, "outdated") ? ERR_CONFLICT : ERR_FAIL, "%s is %s%s%s",
-		r->id, state, note ? ": " : "", note ? note : "");
+		r->id, status, note ? ": " : "", note ? note : "");
 }
 
 /* ---- deciding ---- */
@@ -233,7 +234,7 @@ static int read_and_ask(struct review_cmd *r, struct err *e)
 	if (console_review(answer, cmd_option(r->cmd, &opt_unfold), &read, e))
 		return -1;
 	out_printf("plan  %s\nstate %s\n", doc_get_str(answer, "plan", ""),
-		doc_get_str(answer, "state", "?"));
+		doc_get_str(answer, "status", "?"));
 	return console_is_terminal() ? ask(r, read, e) : 0;
 }
 

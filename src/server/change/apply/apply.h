@@ -26,6 +26,7 @@ struct apply_spec {
 	const struct job_list *jobs;
 	/* For each job, how many of its events were passed to on_step. Kept up to date. */
 	struct strmap *events;
+	struct strs *undone;	/* gets the hosts on which a step is undone */
 	struct strmap *results; /* gets those of struct outcome */
 	/* Called when a step begins and when it ends; `r` is borrowed. */
 	void (*on_step)(void *arg, const struct step_run *r);

@@ -229,6 +229,16 @@ static void take_result(struct apply *a, const struct job_step *s, char *output)
 	*line = '\0';
 }
 
+/* True if the event takes something back. A restart or reload can only be repeated. */
+static bool takes_back(const struct event_kind *kind, const struct job_step *s)
+{
+	const char *verb = strchr(s->words, ' ') + 1;
+
+	if (str_eq(kind->name, "undo"))
+		return !str_starts(verb, "restart ") && !str_starts(verb, "reload ");
+	return str_eq(kind->name, "rollback");
+}
+
 static void read_event(struct apply *a, const char *line, const char *base64)
 {
 	const struct event_kind *kind = NULL;
@@ -244,9 +254,12 @@ static void read_event(struct apply *a, const char *line, const char *base64)
 		if (str_eq(w.v[0], event_kinds[i].name))
 			kind = &event_kinds[i];
 	if (!kind || !str_int(w.v[1], 1, (long long)job->step_count, &step) ||
-		(w.n > 3 && !(str_int(w.v[2], 0, 255, &status) &&
-				    str_int(w.v[3], 0, INT32_MAX, &ms))) ||
-		(kind->quiet && !status && !*base64))
+		(w.n > 3 &&
+			!(str_int(w.v[2], 0, 255, &status) && str_int(w.v[3], 0, INT32_MAX, &ms))))
+		return;
+	if (!status && takes_back(kind, &job->steps[step - 1]))
+		strs_add_once(a->spec.undone, job->host);
+	if (kind->quiet && !status && !*base64)
 		return;
 	if (!str_eq(kind->name, "apply"))
 		events_abandon_step(a);

@@ -217,7 +217,7 @@ static const char *changed(const struct proposal *p, const struct outcome *o, co
 }
 
 /* Describe a host in the first unverified wave. The text must stay true after a crash. */
-static const char *unverified(enum proposal_state state, struct outcome *o, const char *host)
+static const char *unverified(enum proposal_state state, const struct outcome *o, const char *host)
 {
 	if (state == PROPOSAL_RESOLVED)
 		return "not verified; resolved by an operator";
@@ -225,7 +225,8 @@ static const char *unverified(enum proposal_state state, struct outcome *o, cons
 		return "may be changed; not verified";
 	if (!has_step(o, host, "apply", NULL))
 		return "not touched";
-	o->rolled_back = true;
+	if (!strs_has(&o->undone, host))
+		return has_step(o, host, NULL, "failed") ? "failed; not undone" : "not undone";
 	return has_step(o, host, NULL, "failed") ? "failed; rolled back" : "rolled back";
 }
 
@@ -234,7 +235,6 @@ void waves_report(struct outcome *o, const struct proposal *p, const struct wave
 {
 	size_t done = (size_t)o->waves_done;
 
-	o->rolled_back = false;
 	for (size_t i = 0; i < waves->n; i++)
 		for (size_t k = 0; k < waves->v[i].n; k++) {
 			const char *host = waves->v[i].v[k];

@@ -49,7 +49,7 @@ enum proposal_state waves_state(const struct waves *waves, size_t done);
 /* True for the states that waves_state returns. */
 bool waves_passed(enum proposal_state state);
 
-/* Fill in the outcome's `hosts` and `rolled_back`, from its steps and the number of waves done. */
+/* Fill in the outcome's `hosts`, from its steps and the number of waves done. */
 void waves_report(struct outcome *o, const struct proposal *p, const struct waves *waves,
 	enum proposal_state state);
 

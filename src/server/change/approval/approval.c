@@ -73,7 +73,7 @@ static int check_approval(struct server_core *core, const struct decision *a,
 	const struct snap_proposal *p = &c->row.p;
 
 	if (p->state != PROPOSAL_PROPOSED)
-		return err_set(e, ERR_CONFLICT, "%s is %s", p->id, proposal_state_name(p->state));
+		return err_set(e, ERR_CONFLICT, "%s is %s", p->id, proposal_status(p));
 	if (change_not_expired(core, p, e))
 		return -1;
 	if (!str_eq(a->plan, p->plan))

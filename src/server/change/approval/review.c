@@ -324,7 +324,7 @@ static void on_programs(void *arg, struct doc *programs, const struct err *e)
 static int check_waiting(struct server_core *core, const struct snap_proposal *p, struct err *e)
 {
 	if (p->state != PROPOSAL_PROPOSED && p->state != PROPOSAL_OUTDATED)
-		return err_set(e, ERR_CONFLICT, "%s is %s", p->id, proposal_state_name(p->state));
+		return err_set(e, ERR_CONFLICT, "%s is %s", p->id, proposal_status(p));
 	return change_not_expired(core, p, e);
 }
 
@@ -380,6 +380,7 @@ static void on_reviewed(void *arg, struct change *c, const struct err *e)
 	doc_set_str(result, "id", c->row.p.id);
 	doc_set_str(result, "title", c->row.p.title);
 	doc_set_str(result, "state", proposal_state_name(c->row.p.state));
+	doc_set_str(result, "status", proposal_status(&c->row.p));
 	doc_set_str(result, "plan", c->row.p.plan);
 	doc_set_str(result, "review_hash", c->row.shown);
 	if (!doc_get_bool(r->args, "brief", false))

@@ -97,7 +97,7 @@ static int check_history(const struct auto_job *j, struct err *e)
 		return 0;
 	if (!proposal_state_is_final(c->state))
 		return err_set(
-			e, ERR_REFUSED, "%s is %s", c->proposal, proposal_state_name(c->state));
+			e, ERR_REFUSED, "%s is %s", c->proposal, proposal_state_text(c->state));
 	if (c->moved_ms > j->a->snap->sweep.started_ms ||
 		((c->kind == CASE_REJECTED || c->kind == CASE_CORRECTED) &&
 			c->at_ms >= f->since_ms))

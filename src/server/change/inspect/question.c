@@ -94,7 +94,7 @@ static int load_question(struct question *q, struct req *r, struct err *e)
 	if (store_get_proposal(r->core->store, doc_get_str(r->args, "id", ""), &q->row, e))
 		return -1;
 	if (p->state != PROPOSAL_PROPOSED)
-		return err_set(e, ERR_CONFLICT, "%s is %s", p->id, proposal_state_name(p->state));
+		return err_set(e, ERR_CONFLICT, "%s is %s", p->id, proposal_status(p));
 	if (change_not_expired(r->core, p, e))
 		return -1;
 	q->source = change_json(q->row.source);
@@ -217,6 +217,7 @@ int question_review(struct req *r, struct err *e)
 	doc_set_str(result, "id", q.row.p.id);
 	doc_set_str(result, "title", q.row.p.title);
 	doc_set_str(result, "state", proposal_state_name(q.row.p.state));
+	doc_set_str(result, "status", proposal_status(&q.row.p));
 	doc_set_str(result, "plan", q.row.p.plan);
 	doc_set(result, "verdict", verdict_of(&q));
 	req_answer(r, result);

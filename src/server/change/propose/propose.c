@@ -216,8 +216,8 @@ static int check_waiting(struct server_core *core, const char *plan, const char 
 		waiting++;
 		own += is_own;
 		if (str_eq(p->plan, plan) && str_eq(p->runbook, runbook)) {
-			err_set(e, ERR_CONFLICT, "%s already proposes exactly this (%s)", p->id,
-				proposal_state_name(p->state));
+			err_set(e, ERR_CONFLICT, "%s already proposes exactly this, and is %s",
+				p->id, proposal_status(p));
 			return err_existing(e, p->id);
 		}
 	}

@@ -367,8 +367,8 @@ static int load_committed(struct revert *u, const char *id, struct err *e)
 	if (change_load(u->core, id, &u->c, e))
 		return -1;
 	if (u->c.row.p.state != PROPOSAL_COMMITTED || !u->c.row.p.commit)
-		return err_set(e, ERR_INPUT, "it is %s, not committed",
-			proposal_state_name(u->c.row.p.state));
+		return err_set(e, ERR_INPUT, "it is %s; only a change that is done can be reverted",
+			proposal_status(&u->c.row.p));
 	return 0;
 }
 

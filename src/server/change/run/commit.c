@@ -77,7 +77,7 @@ static void set_outcome(struct commit_input *m, const struct change *c)
 		unchecked += proposal_is_unchecked(&c->p, c->p.hosts.v[i]);
 	if (!has_succeeded(state))
 		buf_addf(&verified, "no: %s",
-			o->unverified ? o->unverified : proposal_state_name(state));
+			o->unverified ? o->unverified : proposal_status(&c->row.p));
 	else if (unchecked && !c->p.verify_count)
 		buf_adds(&verified, "no: only the exit status was checked");
 	else if (!c->p.verify_count)

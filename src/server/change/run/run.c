@@ -124,6 +124,7 @@ static bool set_state(struct change_run *run, enum proposal_state to, const char
 	struct err e = {0};
 
 	row->p.state = to;
+	row->p.rolled_back = run->outcome->undone.n > 0;
 	row->p.moved_ms = clock_wall(run->core->clock);
 	str_set(&row->p.note, note);
 	if (store_begin(store, &e) == 0) {
@@ -508,6 +509,7 @@ static struct change_run *new_run(
 	run->apply = apply_new(&(struct apply_spec){.env = env,
 		.jobs = &run->jobs,
 		.events = &run->outcome->events,
+		.undone = &run->outcome->undone,
 		.results = &run->outcome->results,
 		.on_step = on_step,
 		.arg = run,

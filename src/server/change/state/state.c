@@ -152,7 +152,7 @@ static int check_open(const struct snap_proposal *p, struct err *e)
 		return err_set(e, ERR_CONFLICT, "%s is a question, not a change", p->id);
 	if (p->state != PROPOSAL_WITHDRAWN && p->state != PROPOSAL_EXPIRED)
 		return 0;
-	return err_set(e, ERR_CONFLICT, "%s is %s", p->id, proposal_state_name(p->state));
+	return err_set(e, ERR_CONFLICT, "%s is %s", p->id, proposal_status(p));
 }
 
 int change_load(struct server_core *core, const char *id, struct change *out, struct err *e)
@@ -255,6 +255,7 @@ void change_answer(struct req *r, const struct proposal_row *row)
 	doc_set_str(result, "id", p->id);
 	doc_set_str(result, "plan", p->plan);
 	doc_set_str(result, "state", proposal_state_name(p->state));
+	doc_set_str(result, "status", proposal_status(p));
 	doc_set_str(result, "commit", p->commit);
 	doc_set_str(result, "note", p->note);
 	if (row->outcome.hosts.keys.n)

@@ -587,8 +587,8 @@ static void the_briefing_sums_up_a_day(void **state)
 		"\nCame and went (1)\nwarn h1 units for 1h, 8h ago | failed\n"
 		"\nWithin 14 days (2)\nh1 units is full in 2d | disk /\n"
 		"h1 reachable expires in 3d | a.pem\n"
-		"\nProposals that wait (1)\nP-1 proposed | failed\n"
-		"\nRan automatically (1)\nP-2 applying | failed\n");
+		"\nProposals that wait (1)\nP-1 waiting (for approval) | failed\n"
+		"\nRan automatically (1)\nP-2 running (applying) | failed\n");
 	pass(p, DAY + 1);
 	assert_null(strstr(briefing(p), "Came and went"));
 	assert_null(strstr(briefing(p), "Ran automatically"));
