@@ -320,7 +320,7 @@ command as its step is allowed, and runs the old version.
 
 If a rollback step fails, the remaining ones on that host are not run, and the change waits for an operator. Files and services are still restored. *Other hosts still run their rollback steps*,
 so do not let one host delete a backup that another host needs. No rollback step runs
-twice: finish the rollback by hand, and then resolve the change.
+twice: finish the rollback by hand, and then approve the change with *--keep*.
 
 To end a lock-out, a rollback step runs even then if it is the same command as its step,
 such as a reload, or if either of the two is a known program or unit for logins, the
@@ -342,8 +342,8 @@ has the state applied.
 
 The first failure stops the change and rolls back that wave. Earlier waves stay
 changed. The other hosts, and any reference steps, become a new proposal that
-needs its own approval. If a wave does not finish, *opsdeck proposal
-resolve* deals with that wave only, and the rest is not proposed.
+needs its own approval. If a wave does not finish, your decision
+deals with that wave only, and the rest is not proposed.
 
 Steps that go back and forth between hosts that do not all get the same steps
 (drain a proxy, change a server, enable it again) run in the written order, as a
@@ -358,7 +358,8 @@ waiting
 	_outdated_, something that the review showed has changed: review it again.
 
 	With _interrupted_ or _check the host_, a host went down or stayed out of reach,
-	or the rollback failed. Look at the host, then use *opsdeck proposal resolve*.
+	or the rollback failed. Look at the host, then review the change: approving
+	keeps the hosts as they are, and rejecting rolls the change back.
 
 	With _commit missing_, the change has run, but git has failed. Use
 	*opsdeck proposal retry*.

@@ -49,8 +49,8 @@ _AGENTS.md_, _CLAUDE.md_
 
 The server works from the accepted commit. Edits in the work tree have no effect.
 Commits that the server did not make are incoming until an operator has read all
-of their changes and accepted them, with *opsdeck repo accept* or the cockpit's
-key i. Meanwhile, no change can be approved. *opsdeck repo edit* edits, commits and
+of their changes and approved them, with *opsdeck proposal review commits* or the cockpit's
+Proposals pane. Meanwhile, no change can be approved. *opsdeck repo edit* edits, commits and
 accepts in one step.
 
 If _fleet.yml_ or _policy.yml_ has a mistake, the commit is refused with file, line

@@ -142,7 +142,7 @@ with a permit, and can be a step of a larger proposal:
 {boundary: may unit restart nginx.service, host: web1, reason: It leaks.}
 ```
 
-You can also edit the file, commit and accept it, and run *opsdeck host enrol*. While
+You can also edit the file, commit and approve it, and run *opsdeck host enrol*. While
 the copy on a host differs from the accepted file, no proposal for that host can be
 reviewed.
 
@@ -191,7 +191,7 @@ A runner that is too old for a job refuses it with "the job has an unknown line"
 
 If the host shuts down, the present step may finish, but the job does not go on. A job
 with a timer is then rolled back. Any other leaves the change interrupted, and *opsdeck
-proposal resolve* keeps it or rolls it back.
+proposal review* asks whether to keep it or roll it back.
 
 # WHAT ROOT OBEYS
 
@@ -247,9 +247,9 @@ firewall, the network or a VPN. Then two more rules apply.
   another operator has to approve a change that takes away your access.
 
 New logins go to the address and port in _fleet.yml_. To move sshd to another port, let
-it listen on both, change _fleet.yml_ and your own ssh_config, run *opsdeck host trust*,
+it listen on both, change _fleet.yml_ and your own ssh_config, run *opsdeck proposal review key:HOST*,
 and then remove the old port. Do the same for a new address. Replace a host key by
-hand, and run *opsdeck host trust*.
+hand, and run *opsdeck proposal review key:HOST*.
 
 On the machine that runs the server, no login is tried unless _fleet.yml_ reaches it by
 SSH.

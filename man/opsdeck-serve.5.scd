@@ -51,7 +51,7 @@ ask: {run: [/home/luna/bin/answer], timeout: 5m, user: luna, when: [{states: cri
 
 *known_hosts*
 	The file with the trusted host keys, in place of _known_hosts_ in the state
-	folder. *opsdeck host enrol* and *opsdeck host trust* add to it. The server does
+	folder. *opsdeck host enrol* and *opsdeck proposal review key:HOST* add to it. The server does
 	not read _~/.ssh/known_hosts_.
 
 *channels*

@@ -212,7 +212,7 @@ the exit status is 1.
   that ssh -G prints to _fleet.yml_. For a name that ssh does not know, it follows
   _fleet.yml_. The host key must be one that opsdeck trusts already, or else one in
   your known_hosts. If there is neither, the key is shown; *--yes* does not accept
-  it. Only *opsdeck host trust* replaces a key.
+  it. Only *opsdeck proposal review key:HOST* replaces a key.
 . It finds the checks that fit, and their params. A tag is not added if you have to
   fill in a param first, or if you have removed it from that host. A tag other than
   linux also requires that at least half of its checks fit; the others go to
@@ -331,7 +331,7 @@ object.
 
 *proposal list*
 	proposals [id, title, state, status, proposer, hosts, runbook, plan, created, expires,
-	moved, note, commit]
+	moved, note, commit], others (the ids of waiting commits and host keys)
 
 *proposal show*
 	the keys of one proposal, reason, decided_by, decision_reason, steps, review
@@ -358,8 +358,8 @@ object.
 	accepted, hosts [host, enrolled, error, notes, findings (a count by state)].
 	The review goes to standard error.
 
-*host trust*
-	host, address, port, fingerprint, algorithm, line, known (known, unknown,
+*proposal review key:HOST*
+	review, waits, host, address, port, fingerprint, algorithm, line, known (known, unknown,
 	changed or revoked), and jump if the key is that of a jump host
 
 *host rights*
@@ -368,10 +368,10 @@ object.
 *repo validate*
 	ok, problems, hosts, checks
 
-*repo incoming*
+*proposal review commits*
 	review_hash, review, tip, accepted, branch, files, waits, edits
 
-*repo accept*
+*proposal approve commits*
 	accepted
 
 *policy explain*

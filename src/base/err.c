@@ -48,6 +48,7 @@ int err_set(struct err *e, enum err_code code, const char *fmt, ...)
 	va_end(ap);
 	e->code = code;
 	e->existing[0] = '\0';
+	e->untrusted_key = false;
 	return -1;
 }
 
@@ -74,6 +75,7 @@ int err_sys(struct err *e, int errnum, const char *fmt, ...)
 	va_end(ap);
 	e->code = code_of_errno(errnum);
 	e->existing[0] = '\0';
+	e->untrusted_key = false;
 	return -1;
 }
 

@@ -5,6 +5,8 @@
 #ifndef OPSDECK_BASE_ERR_H
 #define OPSDECK_BASE_ERR_H
 
+#include <stdbool.h>
+
 enum err_code {
 	ERR_NONE,
 	ERR_FAIL,	 /* everything without a code of its own */
@@ -26,9 +28,10 @@ struct err {
 	enum err_code code;
 	char msg[ERR_MSG_MAX];
 	char existing[ERR_ID_MAX]; /* the id of what a request would duplicate; otherwise "" */
+	bool untrusted_key;	   /* ERR_REFUSED: the cause is an unknown or changed host key */
 };
 
-/* Set code and message, clear `existing`, and return -1. All err functions accept e == NULL. */
+/* Set code and message, clear the rest, and return -1. All err functions accept e == NULL. */
 int err_set(struct err *e, enum err_code code, const char *fmt, ...)
 	__attribute__((format(printf, 3, 4)));
 

@@ -12,6 +12,9 @@ libcore_a_SOURCES += \
 	src/cli/check/table.c src/cli/check/table.h \
 	src/cli/check/test.c src/cli/check/test.h \
 	src/cli/commands/change/drift_adopt.c \
+	src/cli/commands/change/decide.h \
+	src/cli/commands/change/decide_commits.c \
+	src/cli/commands/change/decide_key.c \
 	src/cli/commands/change/freeze.c \
 	src/cli/commands/change/policy.c \
 	src/cli/commands/change/proposal_close.c \
@@ -30,11 +33,8 @@ libcore_a_SOURCES += \
 	src/cli/commands/fleet/host_enrol.c \
 	src/cli/commands/fleet/host_rights.c \
 	src/cli/commands/fleet/host_sudoers.c \
-	src/cli/commands/fleet/host_trust.c \
 	src/cli/commands/fleet/init.c \
-	src/cli/commands/fleet/repo_accept.c \
 	src/cli/commands/fleet/repo_edit.c \
-	src/cli/commands/fleet/repo_incoming.c \
 	src/cli/commands/fleet/repo_upgrade.c \
 	src/cli/commands/fleet/repo_validate.c \
 	src/cli/commands/server/agent_ask.c \

@@ -27,7 +27,6 @@
 	X(proposal_reject)                                                                         \
 	X(proposal_withdraw)                                                                       \
 	X(proposal_revert)                                                                         \
-	X(proposal_resolve)                                                                        \
 	X(proposal_output)                                                                         \
 	X(proposal_retry)                                                                          \
 	X(drift_restore)                                                                           \
@@ -42,13 +41,10 @@
 	X(host_enrol)                                                                              \
 	X(host_rename)                                                                             \
 	X(host_remove)                                                                             \
-	X(host_trust)                                                                              \
 	X(host_sudoers)                                                                            \
 	X(host_rights)                                                                             \
 	X(repo_edit)                                                                               \
 	X(repo_validate)                                                                           \
-	X(repo_incoming)                                                                           \
-	X(repo_accept)                                                                             \
 	X(repo_upgrade)                                                                            \
 	X(check_list)                                                                              \
 	X(check_run)                                                                               \

@@ -1,5 +1,6 @@
 libcore_a_SOURCES += \
 	src/model/outage.c src/model/outage.h \
+	src/model/pending.c src/model/pending.h \
 	src/model/permissions.c src/model/permissions.h \
 	src/model/snapshot.c src/model/snapshot.h \
 	src/model/summary.c src/model/summary.h \

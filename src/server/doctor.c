@@ -68,7 +68,8 @@ static void test_repo(struct doc *test, struct server_core *core)
 		set_result(test, "failed", s->server_error ? s->server_error : e.msg,
 			"Fix what `opsdeck repo validate` reports, then commit and accept that.");
 	else if (s->incoming || core->unconfirmed)
-		set_result(test, "note", "commits are not in force yet: run `opsdeck repo accept`",
+		set_result(test, "note",
+			"commits are not in force yet: run `opsdeck proposal review commits`",
 			NULL);
 	else if (s->edits)
 		set_result(test, "note", "edits are not in force: commit and accept them", NULL);

@@ -173,11 +173,11 @@ static void test_logins(struct req *r, const struct fleet *f)
 /*
  * {} -> {read, apply}: the server's public keys, or {} if serve.yml names none.
  * {name, port, add?, host?} -> {keys}: the keys that were trusted for that name in known_hosts. If
- * there were none, trust those in `add`. Only `opsdeck host trust` replaces a key. With `host`, try
- * its login again even if it was refused a moment ago.
- * {name, port, forget: true} -> {}: trust them no longer.
- * {hosts} -> {HOST: {gate?, shell?, error?}}: drop the connections to these hosts, and log in with
- * each key. `gate` means that the gate answered, and `shell` that a key is not confined.
+ * there were none, trust those in `add`. Only `opsdeck proposal review key:HOST` replaces a key.
+ * With `host`, try its login again even if it was refused a moment ago. {name, port, forget: true}
+ * -> {}: trust them no longer. {hosts} -> {HOST: {gate?, shell?, error?}}: drop the connections to
+ * these hosts, and log in with each key. `gate` means that the gate answered, and `shell` that a
+ * key is not confined.
  */
 int handle_keys(struct req *r, struct err *e)
 {

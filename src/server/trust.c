@@ -1,5 +1,5 @@
 /*
- * `opsdeck host trust`: fetch a host's SSH key and, after an operator has seen it, add it to the
+ * Fetch a host's SSH key and, after an operator has seen it, add it to the
  * server's own known_hosts.
  */
 #include "config.h"
@@ -12,6 +12,7 @@
 #include "server/state/core.h"
 #include "server/state/host_keys.h"
 #include "config/estate.h"
+#include "config/proposal/review.h"
 #include "io/ssh/hostkey/known_hosts.h"
 #include "io/ssh/keyscan.h"
 
@@ -71,10 +72,36 @@ static enum known_verdict look_up(const struct trust_fetch *f, const struct ssh_
 	return known_hosts_check(known, key->of->key_name, key->of->port, key->key, key->n, &place);
 }
 
+/* The caller frees the answer. */
+static struct doc *review_key(const struct ssh_host_key *key, enum known_verdict known)
+{
+	CLEANUP(review_finish) struct review v = {0};
+	char hash[SHA256_HEX];
+
+	review_add_key(&v, "Host", SAFE_ASCII, "%s%s (%s port %d)",
+		key->of_jump_host ? "first the jump host " : "", key->of->name, key->of->address,
+		key->of->port);
+	review_add_key(&v, "Type", SAFE_ASCII, "%s", key->type);
+	review_add_key(&v, "Key", SAFE_ASCII, "%s", key->fingerprint);
+	if (known == KNOWN_CHANGED)
+		review_add_risk(&v, FINDING_CRIT,
+			"ANOTHER key is trusted for this host: find out why it changed first");
+	if (known == KNOWN_MATCH)
+		review_add(&v, REVIEW_NOTE, "this key is trusted already");
+	else if (known == KNOWN_REVOKED)
+		review_add_risk(&v, FINDING_CRIT, "this key was revoked");
+	else
+		review_add_risk(
+			&v, FINDING_WARN, "compare the key with what the host's console says");
+	review_add(&v, REVIEW_END, "(end of change)");
+	return review_answer(&v, hash);
+}
+
 static void answer(struct trust_fetch *f, const struct ssh_host_key *key)
 {
 	struct trust *t = last_shown(f->core);
-	struct doc *d = doc_new_map();
+	enum known_verdict known = look_up(f, key);
+	struct doc *d = review_key(key, known);
 	struct buf line = {0};
 
 	known_hosts_line(&line, key->of->key_name, key->of->port, key->key, key->n);
@@ -92,7 +119,8 @@ static void answer(struct trust_fetch *f, const struct ssh_host_key *key)
 	doc_set_str(d, "fingerprint", t->fingerprint);
 	doc_set_str(d, "algorithm", key->type);
 	doc_set_str(d, "line", t->line);
-	doc_set_str(d, "known", verdict_text(look_up(f, key)));
+	doc_set_str(d, "known", verdict_text(known));
+	doc_set_bool(d, "waits", known == KNOWN_CHANGED || known == KNOWN_UNKNOWN);
 	req_answer(f->r, d);
 }
 
@@ -149,7 +177,8 @@ static int accept_key(struct server_core *core, struct req *r, const char *host,
 	return 0;
 }
 
-/* {host} -> {fingerprint, algorithm, line, known}; {host, fingerprint} -> {line} */
+/* {host} -> a review with {fingerprint, algorithm, line, known, waits}; {host, fingerprint} ->
+ * {line} */
 int handle_trust(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;

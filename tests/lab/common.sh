@@ -317,7 +317,7 @@ estate_trust()
 {
 	local h
 	for h in "${all_hosts[@]}"; do
-		deck max host trust "$h" --fingerprint "$(lab_fingerprint "$h")" >/dev/null ||
+		deck max proposal approve "key:$h" --fingerprint "$(lab_fingerprint "$h")" >/dev/null ||
 			fail "trust $h"
 	done
 }

@@ -147,7 +147,7 @@ propose_steps 'user: gone, do: remove' 'command: [/usr/local/bin/heir]'
 said=$(approve "$id" 'web1 as myself' 2>&1) || true
 holds "$said" 'the account heir has its number' "the reason"
 same "$(on web1 grep -c :4711:[0-9] /etc/passwd)" 1 "accounts with that number"
-deck max proposal resolve "$id" -m "It stays away." >/dev/null
+deck max proposal approve "$id" --keep -m "It stays away." >/dev/null
 
 say "nor with subordinate ids that another has"
 cat >"$tmp/heir" <<<$'#!/bin/sh\nusermod --add-subuids 9000500-9000599 heir; false'
@@ -156,7 +156,7 @@ on web1 sh -ec 'useradd -K SUB_UID_COUNT=0 sub; usermod --add-subuids 9000000-90
 propose_steps 'user: sub, do: remove' 'command: [/usr/local/bin/heir]'
 approve "$id" 'web1 as myself' >/dev/null 2>&1 || true
 same "$(on web1 grep ^sub: /etc/subuid)" sub:9100000:1000 "its ranges"
-deck max proposal resolve "$id" -m "Seen." >/dev/null 2>&1 || true
+deck max proposal approve "$id" --keep -m "Seen." >/dev/null 2>&1 || true
 
 say "a locked account cannot use its key"
 change committed 'user: max, do: lock'

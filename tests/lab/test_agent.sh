@@ -130,7 +130,7 @@ on bastion sh -c 'umask 022; cat >/home/luna/agent' <<-'END'
 	*'drift web1 config'*) echo "{note: n$$, hosts: [web1], text: It writes orders.}" | opsdeck proposal new - ;;
 	esac
 END
-is_serving() { deck max repo incoming >/dev/null 2>&1; }
+is_serving() { deck max proposal review commits >/dev/null 2>&1; }
 ask_with() # KEYS
 {
 	on bastion sed -i "s|^ask: {.*run:|ask: {${1:+$1, }run:|" /etc/opsdeck/serve.yml

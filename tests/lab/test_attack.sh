@@ -74,8 +74,8 @@ as max sh -ec 'cat >policy.yml; git commit -qam "our files"; git push -q' <<-'EN
 	  - {name: four eyes, paths: [memory/grave.md], action: two-person}
 	  - {name: the rest, action: approve}
 END
-incoming=$(deck max repo incoming --json)
-accept=(repo accept --review-hash "$(json "d['review_hash']" <<<"$incoming")")
+incoming=$(deck max proposal review commits --json)
+accept=(proposal approve commits --review-hash "$(json "d['review_hash']" <<<"$incoming")")
 
 say "only an operator brings a commit into force"
 for user in luna vera; do denied "$user" accept 'that is for operators' "${accept[@]}"; done

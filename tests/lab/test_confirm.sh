@@ -41,7 +41,7 @@ start 'web1 as myself' '{file: /etc/motd, host: web1, content: x}, {command: [/u
 holds "$view" 'lock-out on web1: NOTHING ROLLS BACK /usr/sbin/usermod' "the review"
 ends held "rollback failed: the approver's new login"
 on web1 usermod -e '' max
-holds "$(deck max proposal resolve "$id" -m 'Keep it.')" 'NOT KEPT' "the answer"
+holds "$(deck max proposal approve "$id" --keep -m 'Keep it.')" 'NOT KEPT' "the answer"
 
 say "the approver has left"
 start 'web1 as myself' "$file, $reload_ssh"

@@ -132,7 +132,7 @@ on web1 systemctl poweroff --force --force 2>/dev/null || true
 wait $waiting
 holds "$(cat "$tmp/said")" "$id waiting .interrupted.*stopped in the middle of a step" "the answer"
 refused 5 "approving it again" approve_reviewed "$id" 'web1 as myself'
-refused 0 "resolving it" deck max proposal resolve "$id" -m "Looked: nothing is left."
+refused 0 "resolving it" deck max proposal approve "$id" --keep -m "Looked: nothing is left."
 proposal_is "$id" resolved || fail "$id is $(proposal_state "$id") after resolving"
 ops_git grep -q . main -- "changes/*/$id.yml" || fail "no record of $id"
 same "$(slow_log)" 3 "how often the step ran"

@@ -22,7 +22,7 @@ for pair in max:operator vera:viewer luna:agent; do
 	same "$(deck "${pair%:*}" server info --json | json "d['role']")" "${pair#*:}" "${pair%:*}'s role"
 done
 refused 3 "vera sweeps" deck vera sweep
-refused 3 "luna trusts" deck luna host trust web1 --fingerprint "$(lab_fingerprint web1)"
+refused 3 "luna trusts" deck luna proposal approve key:web1 --fingerprint "$(lab_fingerprint web1)"
 
 say "unknown hosts are refused"
 sweep
@@ -30,7 +30,7 @@ for h in "${all_hosts[@]}"; do
 	holds "$(finding "$h" reachable)" 'trust' "$h before it is trusted"
 done
 estate_trust
-refused 5 "another key" deck max host trust web1 --fingerprint "$(lab_fingerprint node1)"
+refused 5 "another key" deck max proposal approve key:web1 --fingerprint "$(lab_fingerprint node1)"
 
 say "sudoers"
 estate_sudoers

@@ -94,10 +94,10 @@ as max sh -ec 'git pull -q; mkdir -p memory
 	git add -A; git commit -q -m "memory: web1"; git push -q'
 refused 5 "approving while a commit is not accepted" approve_reviewed "$id" web1
 same "$(print_target)" "$now" "the target while a commit is not accepted"
-incoming=$(deck max repo incoming --json)
+incoming=$(deck max proposal review commits --json)
 holds "$incoming" 'memory/web1.md' "incoming"
-refused 3 "luna accepts a commit" deck luna repo accept --review-hash "$(json "d['review_hash']" <<<"$incoming")"
-deck max repo accept --review-hash "$(json "d['review_hash']" <<<"$incoming")" >/dev/null || fail "accept"
+refused 3 "luna accepts a commit" deck luna proposal approve commits --review-hash "$(json "d['review_hash']" <<<"$incoming")"
+deck max proposal approve commits --review-hash "$(json "d['review_hash']" <<<"$incoming")" >/dev/null || fail "accept"
 
 say "twice at once"
 proposal_is "$id" proposed || fail "$id is $(proposal_state "$id")"

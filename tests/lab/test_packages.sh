@@ -153,7 +153,7 @@ review "$id"
 ends_as held
 holds "$said" 'rollback failed: .*the archive no longer has lab-.* 2.0' "the reason"
 publish 2.0 3.0
-deck max proposal resolve "$id" --roll-back -m "The archive has it again." </dev/null || true
+deck max proposal reject "$id" --roll-back -m "The archive has it again." </dev/null || true
 same "$(versions)" 'ii 2.0 ii 2.0 ' "the versions after resolving"
 
 packages() { on web1 sh -c 'dpkg -l | grep -v ^rc; apt-mark showauto'; }

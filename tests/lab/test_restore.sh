@@ -17,7 +17,7 @@ fleet_yml()
 	done
 }
 boundary_of() { printf '%s /etc/sudoers.d/*\n' read 'may file remove'; }
-is_incoming() { grep -qF "$1" <<<"$(deck max repo incoming)"; }
+is_incoming() { grep -qF "$1" <<<"$(deck max proposal review commits)"; }
 
 estate_make
 remote_make
@@ -42,6 +42,8 @@ theirs=$(on bastion runuser -u forge -- sh -ec 'cd /home/forge; git clone -q ops
 until_true 90 "the colleague's commit" is_incoming "From a colleague"
 keys i
 screen_wait 'From a colleague' 60
+keys A
+screen_wait 'Do you want to put these commits'
 keys C-y
 screen_wait '1 Fleet' 60
 sweep # the one that follows the accept must not end after the change

@@ -49,14 +49,14 @@ refused 1 "opsdeck-check reads the key" on bastion runuser -u opsdeck-check -- c
 say "an operator pushes: here through sudo, with the command that setup printed"
 clone=$(sed -n '/^  git clone -u/,/file:/p' "$tmp/setup")
 as max sh -ec "cd; $clone; cd ops; mkdir -p memory; echo here >memory/here.md; git add -A; git commit -q -m here; git push -q"
-holds "$(deck max repo incoming)" 'memory/here.md' "incoming"
+holds "$(deck max proposal review commits)" 'memory/here.md' "incoming"
 say "  and from elsewhere by SSH"
 git_by_key max clone -q opsdeck@bastion:/srv/ops.git "$tmp/ops"
 echo there >"$tmp/ops/memory/there.md"
 git_by_key max -C "$tmp/ops" add -A
 git_by_key max -C "$tmp/ops" commit -q -m there
 git_by_key max -C "$tmp/ops" push -q
-holds "$(deck max repo incoming)" 'memory/there.md' "incoming"
+holds "$(deck max proposal review commits)" 'memory/there.md' "incoming"
 accepted=$(deck max status --json | json "d['accepted']")
 refused 1 "moving the accepted commit" as max git push origin HEAD:refs/opsdeck/accepted
 holds "$said" 'hidden ref' "why"
@@ -116,7 +116,7 @@ holds "$(as max sudo opsdeck setup)" '^Nothing to do' "the next run"
 deck max server audit verify >/dev/null || fail "audit verify"
 same "$(on bastion stat -c "%U %a" /var/lib/opsdeck/state/store.db)" "opsdeck 600" "who may lock the store"
 as max sh -ec 'echo >memory/x.md; git add -A; git commit -q -m x; git push -q bastion main'
-holds "$(deck max repo incoming)" 'memory/x.md' "incoming"
+holds "$(deck max proposal review commits)" 'memory/x.md' "incoming"
 
 say "without systemd"
 on bastion systemctl stop opsdeck.service

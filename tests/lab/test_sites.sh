@@ -40,7 +40,7 @@ make_bastion()
 	on "$1" sh -c 'cat >>/etc/opsdeck/serve.yml' <<<"channels: {phone: {kind: program, run: [/usr/bin/tee, -a, $sent]}}"
 	at "$1" sudo opsdeck setup --yes >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/setup")"
 	for h in "${@:2}"; do
-		run_opsdeck host trust "$h" --fingerprint "$(lab_fingerprint "$h")" >/dev/null
+		run_opsdeck proposal approve "key:$h" --fingerprint "$(lab_fingerprint "$h")" >/dev/null
 		run_opsdeck host sudoers "$h" --script | on "$h" sh
 	done
 	sweep

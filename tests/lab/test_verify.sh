@@ -95,7 +95,7 @@ ends held
 holds "$said" 'rollback failed: new login on node1' "the reason"
 on node2 test ! -e $conf || fail "node2 was changed"
 on node1 sh -ec "echo 'AllowTcpForwarding no' >$conf; systemctl reload ssh.service"
-deck max proposal resolve "$id" -m "Reloaded by hand." >/dev/null
+deck max proposal approve "$id" --keep -m "Reloaded by hand." >/dev/null
 
 say "a container that dies after eight seconds"
 holds "$(finding store1 containers)" '^ok' "the containers before"

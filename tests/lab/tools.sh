@@ -211,7 +211,7 @@ estate_make()
 	deck repo validate . >"$lab/said" 2>&1 || die "tests/lab/tools/$tool.sh: $(cat "$lab/said")"
 	git -C "$ops" commit -qam "fleet: $tool"
 	for h in "${hosts[@]}"; do
-		deck host trust "$h" --fingerprint "$(host_fingerprint "$h")" >/dev/null || die "trust $h"
+		deck proposal approve "key:$h" --fingerprint "$(host_fingerprint "$h")" >/dev/null || die "trust $h"
 		deck host sudoers "$h" --script >"$lab/sudoers.$h" || die "opsdeck host sudoers $h"
 		in_host "$h" sh <"$lab/sudoers.$h" || die "$h: $lab/sudoers.$h failed"
 	done

@@ -96,7 +96,7 @@ check_record() {
 
 check_end() {
 	local run=$1 state files h end=$((SECONDS + 120))
-	od "$run" repo incoming >/dev/null || fail "no server after the restart"
+	od "$run" proposal review commits >/dev/null || fail "no server after the restart"
 	# The new server continues the wave.
 	while state=$(state_of "$run") && [[ $state =~ ^(applying|applied|failed|wave-done|verified)$ ]] && ((SECONDS < end)); do sleep 0.05; done
 	files=$(paste -d ' ' "$run"/[abc]/f)

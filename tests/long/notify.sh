@@ -77,8 +77,8 @@ install_build
 estate_repo
 as max sh -ec 'echo "{confirm_after: 2s, group_every: 1s, briefing: never}" >notify.yml; git add -A; git commit -qm notify'
 estate_setup
-deck max host trust bastion --fingerprint "$(lab_fingerprint bastion)" >/dev/null
-for i in {101..112}; do deck max host trust "h$i" --fingerprint "$(lab_fingerprint web1)" >/dev/null; done
+deck max proposal approve key:bastion --fingerprint "$(lab_fingerprint bastion)" >/dev/null
+for i in {101..112}; do deck max proposal approve "key:h$i" --fingerprint "$(lab_fingerprint web1)" >/dev/null; done
 sweep
 
 say "channels are added to a running unit"

@@ -18,7 +18,7 @@ weather() {
 		git -C "$demo/ops" show "$first:fleet.yml" | awk -v leave=$(($1 % 6)) '
 			/^  [a-z]/ { gone = leave && /^  (media|nas|pbx|web.|k.):/ } !gone' >"$demo/ops/fleet.yml"
 		HOME=$demo git -C "$demo/ops" commit --allow-empty -qm "fleet: round $1" fleet.yml
-		mira repo accept --review-hash "$(mira repo incoming | sed -n 's/^review-hash *//p')"
+		mira proposal approve commits --review-hash "$(mira proposal review commits | sed -n 's/^review-hash *//p')"
 	fi
 	mira sweep
 }

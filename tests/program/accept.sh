@@ -23,19 +23,19 @@ step="a long file is shown to its end"
 	echo "  - {name: all, action: approve}"
 } >policy.yml
 git commit -qam "tidy up"
-said=$("$opsdeck" repo incoming)
+said=$("$opsdeck" proposal review commits)
 has "$said" "+  - {name: all, action: approve}"
 is "$(printf '%s\n' "$said" | grep -c "^+#")" 20000
 
 step="on a terminal, only what was read can be accepted"
-said=$("$answer" "stop reading --" "" "stop reading --" q -- "$opsdeck" repo accept) || fail "$said"
-has "$said" "only what was shown can be accepted"
+said=$("$answer" "stop reading --" "" "stop reading --" q -- "$opsdeck" proposal review commits) || fail "$said"
+has "$said" "only what was shown can be approved"
 is "$(accepted)" "$first"
 git reset -q --hard "$first"
 echo more >README.md
 git add README.md
 git commit -qm notes
-said=$("$answer" "leaves it:" accept -- "$opsdeck" repo accept) || fail "$said"
+said=$("$answer" "leaves it:" approve -- "$opsdeck" proposal review commits) || fail "$said"
 is "$(accepted)" "$(git rev-parse HEAD)"
 
 step="what looks like a secret cannot hide rules or commands"
@@ -46,7 +46,7 @@ printf '#!/bin/sh\n\0\ntoken=rm\n' >checks/evil/run
 printf 'DB_PASSWORD=hunter2\n' >refs/web1/files/etc/app.env
 git add .
 git commit -qm "four files"
-said=$("$opsdeck" repo incoming)
+said=$("$opsdeck" proposal review commits)
 has "$said" "+  - {name: all, action: approve}"
 has "$said" "; touch /tmp/evil"
 has "$said" "+token=rm"
@@ -54,7 +54,7 @@ has "$said" "+DB_PASSWORD=[secret-"
 lacks "$said" hunter2
 printf 'DB_PASSWORD=hunter3\n' >refs/web1/files/etc/app.env
 git commit -qam "another password"
-[ "$("$opsdeck" repo incoming | grep DB_)" != "$(printf '%s\n' "$said" | grep DB_)" ] ||
+[ "$("$opsdeck" proposal review commits | grep DB_)" != "$(printf '%s\n' "$said" | grep DB_)" ] ||
 	fail "a changed secret looks the same"
 git reset -q --hard HEAD~2
 
@@ -68,7 +68,7 @@ before=$(accepted)
 rm -r "$tmp/.local/state/opsdeck"
 "$opsdeck" sweep >/dev/null
 is "$(accepted)" "$before"
-has "$("$opsdeck" repo incoming)" "Is this the commit that you accepted last?"
+has "$("$opsdeck" proposal review commits)" "Is this the commit that you accepted last?"
 git reset -q --hard "$before"
 id=$(propose_file "$host" "$tmp/ops/scratch/new" x)
 review "$id"
@@ -77,13 +77,13 @@ refused 5 "the store is new" approve_reviewed "$id"
 refused 5 "the store is new" approve_reviewed "$id"
 has "$(accept)" accepted
 has "$(approve_reviewed "$id")" committed
-lacks "$("$opsdeck" repo incoming)" "the store is new"
+lacks "$("$opsdeck" proposal review commits)" "the store is new"
 
 step="a review is shown whole, however long it is"
 seq -f "line %g of a long runbook, with some more words to fill it" 40000 >long.md
 git add long.md
 git commit -qm "a long file"
-is "$("$opsdeck" repo incoming | grep -c '^+line ')" 40000
+is "$("$opsdeck" proposal review commits | grep -c '^+line ')" 40000
 has "$(request hello '{"as":"agent"}' incoming '{}')" "the incoming commits are too large"
 has "$(accept)" accepted
 echo "accept: passed"

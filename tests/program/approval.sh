@@ -49,8 +49,8 @@ is "$(proposal_state "$id")" applied
 refused 6 "a change is being applied" "$opsdeck" proposal retry "$id"
 refused 6 "a change is being applied" approve_reviewed "$id" "$host"
 refused 5 "is running" "$opsdeck" proposal reject "$id" -m "too late"
-refused 6 "a change is being applied" "$opsdeck" proposal resolve "$id" -m "too early"
-refused 6 "a change is being applied" "$opsdeck" repo accept --review-hash x
+refused 6 "a change is being applied" "$opsdeck" proposal approve "$id" --keep -m "too early"
+refused 6 "a change is being applied" "$opsdeck" proposal approve commits --review-hash x
 rc=0
 "$opsdeck" proposal approve "$other" --review-hash "$other_shown" -m x \
 	>/dev/null 2>&1 || rc=$?
@@ -126,7 +126,7 @@ while became=$(proposal_state "$id") && [ "$became" != held ]; do
 done
 has "$("$opsdeck" proposal list --all --json)" "does not run \`/usr/bin/cat $tmp/hold\` on $host again"
 is "$(cat scratch/killed)" one
-"$opsdeck" proposal resolve "$id" -m "checked the host" >/dev/null
+"$opsdeck" proposal approve "$id" --keep -m "checked the host" >/dev/null
 is "$(proposal_state "$id")" resolved
 is "$(git log --format=%B | grep -c "^Proposal: $id\$")" 1
 is "$(find scratch -name '.opsdeck*')" ""

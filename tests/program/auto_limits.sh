@@ -36,7 +36,7 @@ has "$("$opsdeck" policy explain "$id")" "auto is only for what the server does 
 
 step="commits that are not accepted"
 git commit -q --allow-empty -m foreign
-does_not_act "opsdeck repo incoming"
+does_not_act "opsdeck proposal review commits"
 
 silenced() # REASON COMMAND...
 {

@@ -54,7 +54,7 @@ refused 1 "edits are not in force" "$opsdeck" doctor web1
 commit_and_accept
 
 step="an unknown host key"
-refused 1 "opsdeck host trust web1" "$opsdeck" doctor web1
+refused 1 "opsdeck proposal review key:web1" "$opsdeck" doctor web1
 cp "$tmp/sshd/known_hosts" "$tmp/state"
 
 step="a dead channel"

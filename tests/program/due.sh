@@ -124,7 +124,7 @@ for i in $(seq 100 219); do mkdir -p "refs/h$i" && echo 1 >"refs/h$i/left"; done
 ran
 echo 2 | tee refs/h100/left >refs/h219/left
 rm -r refs/h160
-for _ in 1 2 3; do said=$("$opsdeck" repo incoming </dev/null); done
+for _ in 1 2 3; do said=$("$opsdeck" proposal review commits </dev/null); done
 is "$(echo "$said" | sed -n 's/^edited, not in force: //p' | xargs)" "refs/h100/left refs/h160/left refs/h219/left"
 ran
 lacks "$("$opsdeck" status --all)" "edits not in force"

@@ -66,8 +66,8 @@ rows <<END
 4||diff $here nope
 2|--only wants|status --only bad
 5|not what was shown|drift adopt --review-hash 00 -m x
-5||repo accept --review-hash 00
-6||host trust gone
+5||proposal approve commits --review-hash 00
+6||proposal review key:gone
 6|another server|server run
 END
 
@@ -86,25 +86,25 @@ shown=$("$opsdeck" drift adopt | field review-hash)
 settles "as in the reference"
 printf 'Another text.\n' >"refs/$here/files$tmp/ops/scratch/motd"
 git commit -qam "another text"
-shown=$("$opsdeck" repo incoming | field review-hash)
-"$opsdeck" repo accept --review-hash "$shown" >/dev/null
+shown=$("$opsdeck" proposal review commits | field review-hash)
+"$opsdeck" proposal approve commits --review-hash "$shown" >/dev/null
 settles "drift"
 
 # What is broken is refused with its place, and everybody sees it until something is accepted.
 cp fleet.yml "$tmp/fleet.yml"
 echo "sweeep: {}" >>fleet.yml
 git commit -qam "broken"
-shown=$("$opsdeck" repo incoming | field review-hash)
+shown=$("$opsdeck" proposal review commits | field review-hash)
 line=$(grep -n sweeep fleet.yml | cut -d: -f1)
 rows <<END
-2|fleet.yml:$line:1: unknown key|repo accept --review-hash $shown
+2|fleet.yml:$line:1: unknown key|proposal approve commits --review-hash $shown
 0|the previous commit stays in force: fleet.yml:$line:1|status
 2|fleet.yml:$line:1: unknown key|repo validate
 END
 cp "$tmp/fleet.yml" fleet.yml
 git commit -qam "mended"
-shown=$("$opsdeck" repo incoming | field review-hash)
-"$opsdeck" repo accept --review-hash "$shown" >/dev/null
+shown=$("$opsdeck" proposal review commits | field review-hash)
+"$opsdeck" proposal approve commits --review-hash "$shown" >/dev/null
 if "$opsdeck" status | grep -q "stays in force"; then fail "the mended fleet.yml still counts as broken"; fi
 
 # Whose a proposal is, and how much one may hold.
@@ -160,7 +160,7 @@ done
 [ "$(grep -c 'listens on' "$tmp/state/serve.log")" = 1 ] || fail "more than one server"
 
 # Data commands print one JSON value.
-for args in status "status --all" history "proposal list" "proposal review P-1" "repo incoming" "drift adopt" \
+for args in status "status --all" history "proposal list" "proposal review P-1" "proposal review commits" "drift adopt" \
 	"server info" "server audit" "server audit verify" "repo validate" \
 	diff briefing "check list" "proposal show P-1" "policy auto list" "host sudoers $here" \
 	"diff $here files" "check run $here files" "sweep $here"; do

@@ -29,7 +29,7 @@ ten_requests()
 {
 	began=$(ms)
 	for _ in 1 2 3 4 5 6 7 8 9 10; do
-		"$opsdeck" repo incoming >/dev/null || fail "the operator gets no answer"
+		"$opsdeck" proposal review commits >/dev/null || fail "the operator gets no answer"
 	done
 	echo $(($(ms) - began))
 }
@@ -95,7 +95,7 @@ for uid in 54322 54324 54325; do
 	hostile=$!
 	at_work
 done
-"$opsdeck" repo incoming >/dev/null || fail "the operator gets no answer"
+"$opsdeck" proposal review commits >/dev/null || fail "the operator gets no answer"
 # shellcheck disable=SC2086 # words
 kill -- $groups
 

@@ -74,7 +74,7 @@ for block in "$tmp"/blocks/docs-guide.md:????; do
 	! grep -q '^# ' "$block" || continue
 	while read -r line; do
 		step="${block##*/}: $line"
-		[ "$line" != "opsdeck repo accept" ] || line=accept
+		[ "$line" != "opsdeck proposal review commits" ] || line=accept
 		eval "$(printf '%s\n' "$line" | sed "s/myhost/$myhost/g")" >"$tmp/guide.log" 2>&1 </dev/null || fail "status $?"
 	done <"$block"
 done

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Hosts behind jump hosts, with real sshds on loopback: `opsdeck host trust` hop by hop, a jump host that reboots,
+# Hosts behind jump hosts, with real sshds on loopback: `opsdeck proposal review key:HOST` hop by hop, a jump host that reboots,
 # changes its key, or stays down.
 set -eu
 # shellcheck source=tests/tools/program.sh
@@ -47,11 +47,11 @@ git commit -qam "fleet: a host behind a jump host"
 
 step="the jump host's key comes first"
 sweeps_find "jump host gate: no host key is known"
-has "$("$opsdeck" host trust far </dev/null)" "first the jump host gate (127.0.0.1 port $(port gate))"
-has "$("$opsdeck" host trust far 2>&1 </dev/null)" "not trusted yet"
-refused 5 "gate shows $(fingerprint gate), not the" "$opsdeck" host trust far --fingerprint "$(fingerprint far)"
-has "$("$opsdeck" host trust far --fingerprint "$(fingerprint gate)")" "the jump host gate is trusted"
-is "$("$opsdeck" host trust far --fingerprint "$(fingerprint far)")" "far is trusted"
+has "$("$opsdeck" proposal review key:far </dev/null)" "first the jump host gate (127.0.0.1 port $(port gate))"
+has "$("$opsdeck" proposal review key:far 2>&1 </dev/null)" "not trusted yet"
+refused 5 "gate shows $(fingerprint gate), not the" "$opsdeck" proposal approve key:far --fingerprint "$(fingerprint far)"
+has "$("$opsdeck" proposal approve key:far --fingerprint "$(fingerprint gate)")" "the jump host gate is trusted"
+is "$("$opsdeck" proposal approve key:far --fingerprint "$(fingerprint far)")" "far is trusted"
 has "$(cat "$tmp"/.local/state/opsdeck/*/known_hosts)" "[127.0.0.1/via/127.0.0.1:$(port gate)]:$(port far) "
 sweeps_find '"unreachable": 0'
 
@@ -63,9 +63,10 @@ step="it comes back with another key than the trusted one"
 sed -i "s|$(cut -d ' ' -f 2 ../gate/h000/key.pub)|$(cut -d ' ' -f 2 ../gate/key.pub)|" "$tmp"/.local/state/opsdeck/*/known_hosts
 cut_connections
 sweeps_find "jump host gate: THE HOST KEY CHANGED: the host offers $(fingerprint gate),"
-has "$said" "opsdeck host trust far"
-has "$("$opsdeck" host trust far </dev/null)" "ANOTHER key is trusted"
-"$opsdeck" host trust far --fingerprint "$(fingerprint gate)" >/dev/null
+has "$said" "opsdeck proposal review key:far"
+has "$("$opsdeck" proposal list)" key:far
+has "$("$opsdeck" proposal review key:far </dev/null)" "ANOTHER key is trusted"
+"$opsdeck" proposal approve key:far --fingerprint "$(fingerprint gate)" >/dev/null
 sweeps_find '"unreachable": 0'
 
 step="it stays down"

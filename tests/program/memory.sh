@@ -76,7 +76,7 @@ note gone 'hosts: [removed]' stale
 note all 'checks: [files]' "On every host, password=hunter2"
 note broken 'host: b' stale
 git add -A && git commit -qm "by hand"
-said=$("$opsdeck" repo incoming)
+said=$("$opsdeck" proposal review commits)
 is "$(printf '%s\n' "$said" | grep -c '^! this can run programs')" 2
 has "$said" "! agents follow"
 cockpit 'incoming;wait-for ! this can run programs'

@@ -24,7 +24,7 @@ colleague() # FILE TEXT: push a commit from another clone
 }
 seen() # TEXT: wait until the server has fetched it; it does not fetch at every request
 {
-	until "$opsdeck" repo incoming | grep -qF -- "$1"; do :; done
+	until "$opsdeck" proposal review commits | grep -qF -- "$1"; do :; done
 }
 
 git config --global init.defaultBranch main
@@ -51,7 +51,7 @@ seen "+from vera"
 id=$(put second)
 refused 5 "at the remote, but" approve "$id" "$host"
 [ ! -e notes.md ] || fail "it is in the work tree already"
-has "$("$opsdeck" repo incoming)" "+from vera"
+has "$("$opsdeck" proposal review commits)" "+from vera"
 has "$(accept)" accepted
 is "$(cat notes.md)" "from vera"
 is "$(git status --porcelain)" ""
@@ -116,7 +116,7 @@ step="a fork is merged after a review"
 colleague other.md "beside it"
 "$opsdeck" server stop
 "$opsdeck" sweep >/dev/null
-said=$("$opsdeck" repo incoming)
+said=$("$opsdeck" proposal review commits)
 has "$said" "+beside it"
 lacks "$said" "fourth"
 has "$(accept)" accepted
@@ -163,8 +163,8 @@ mkfifo "$tmp/ready"
 "$opsdeck" server run --on-demand --config "$tmp/serve.yml" --ready-fd 3 3>"$tmp/ready" 2>"$tmp/serve.log" &
 server=$!
 is "$(cat "$tmp/ready")" ready
-view=$("$opsdeck" --config "$tmp/serve.yml" repo incoming)
-"$opsdeck" --config "$tmp/serve.yml" repo accept --review-hash "$(printf '%s\n' "$view" | field review-hash)" >/dev/null
+view=$("$opsdeck" --config "$tmp/serve.yml" proposal review commits)
+"$opsdeck" --config "$tmp/serve.yml" proposal approve commits --review-hash "$(printf '%s\n' "$view" | field review-hash)" >/dev/null
 until [ "$(git -C "$tmp/forge.git" rev-parse main)" = "$(git rev-parse HEAD)" ]; do
 	"$opsdeck" --config "$tmp/serve.yml" server info >/dev/null || fail "$(cat "$tmp/serve.log")"
 done

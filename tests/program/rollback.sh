@@ -137,15 +137,20 @@ has "$said" "rollback skipped  a: run $tmp/db discard"
 is "$(proposal_state "$id")" held
 [ ! -e "$tmp/made" ] || fail "the new file is still there"
 
+step="a late decision on the proposal does not close it"
+refused 5 "waiting (check the host)" approve_reviewed "$id" a
+refused 5 "did not finish" "$opsdeck" proposal reject "$id" -m no
+refused 0 "--roll-back" "$opsdeck" proposal review "$id"
+
 step="resolving it says what is left to do"
-refused 1 "finish by hand" "$opsdeck" proposal resolve "$id" --roll-back -m again
+refused 1 "finish by hand" "$opsdeck" proposal reject "$id" --roll-back -m again
 is "$(xargs <"$tmp/ran")" "save migrate restore"
-has "$("$opsdeck" proposal resolve "$id" -m repaired)" "did not finish"
+has "$("$opsdeck" proposal approve "$id" --keep -m repaired)" "did not finish"
 
 step="it stops those of other jobs on its host"
 id=$(change "$save, $(db b pause), $broken" "$back, $(db b resume pause)")
 runs "save pause migrate restore resume" "$id" "2 hosts"
-"$opsdeck" proposal resolve "$id" -m because
+"$opsdeck" proposal approve "$id" --keep -m because
 
 step="it does not stop those that end a lock-out"
 cp "$tmp/db" "$tmp/nft"
@@ -153,7 +158,7 @@ cp "$tmp/db" "$tmp/iptables-save"
 id=$(change "$(db a reload), {command: [$tmp/nft, close], host: a}, {command: [$tmp/iptables-save, save], host: a}, $broken" \
 	"$back, $(db a open close), $(db a reload reload)")
 runs "reload close save migrate restore open reload" "$id"
-"$opsdeck" proposal resolve "$id" -m because
+"$opsdeck" proposal approve "$id" --keep -m because
 
 step="only whole words name a step"
 for argument in /backup/pre-migrate.sql /backup/migrate migrated 'before migrate'; do
@@ -218,4 +223,4 @@ refused 2 "several steps" approve_reviewed "$id" a
 refused 2 "several steps" "$opsdeck" proposal review "$id"
 "$opsdeck" server stop
 update "state = 'interrupted'"
-refused 2 "by hand" "$opsdeck" proposal resolve "$id" --roll-back -m because
+refused 2 "by hand" "$opsdeck" proposal reject "$id" --roll-back -m because

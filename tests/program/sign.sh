@@ -89,7 +89,7 @@ if mkdir "$tmp/once" 2>/dev/null; then
 	cd "$tmp/ops"
 	unset GIT_DIR
 	git commit -q --no-gpg-sign --allow-empty -m faster
-	"$opsdeck" repo accept --review-hash "\$("$opsdeck" repo incoming | sed -n 's/^review-hash *//p')" >/dev/null
+	"$opsdeck" proposal approve commits --review-hash "\$("$opsdeck" proposal review commits | sed -n 's/^review-hash *//p')" >/dev/null
 fi
 exec ssh-keygen "\$@"
 END

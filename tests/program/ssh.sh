@@ -30,13 +30,20 @@ echo "rules: []" >policy.yml
 git commit -qam "fleet: a host on loopback"
 
 "$opsdeck" sweep >/dev/null
-has "$("$opsdeck" status)" "opsdeck host trust web1"
+has "$("$opsdeck" status)" "opsdeck proposal review key:web1"
 # Only the key that the host showed can be trusted, also by a request that the command itself would not send.
-if "$opsdeck" host trust web1 --fingerprint SHA256:other 2>/dev/null; then fail "another key was trusted"; fi
+if "$opsdeck" proposal approve key:web1 --fingerprint SHA256:other 2>/dev/null; then fail "another key was trusted"; fi
 has "$(perl -MIO::Socket::UNIX -e '$s = IO::Socket::UNIX->new(shift) or die; print $s shift, "\n"; print scalar <$s>' \
 	"$tmp"/.local/state/opsdeck/*/sock \
 	'{"id":1,"request":"trust","args":{"host":"web1","fingerprint":"SHA256:other"}}')" "not the key that web1 showed last"
-"$opsdeck" host trust web1 --fingerprint "$(ssh-keygen -lf "$tmp/sshd/h000/key.pub" | cut -d ' ' -f 2)" >/dev/null
+
+step="a key is trusted only if the host's name is typed"
+has "$("$opsdeck" proposal list)" key:web1
+OPSDECK_STATE=$(dirname "$tmp"/.local/state/opsdeck/*/sock)
+LC_ALL=C.UTF-8 run_cockpit 80x24 "wait-for operator;wait-for key:web1;pane-6;top;open;wait-for press A to trust
+	approve;confirm;wait-for not approved: type the name;type web1;confirm;wait-for the key is trusted"
+
+step="drift over SSH"
 "$opsdeck" sweep >/dev/null
 adopt >/dev/null
 echo bye >"$tmp/box/motd"

@@ -112,24 +112,24 @@ has "$("$opsdeck" status --all)" "1 file as in the reference"
 refused 5 "" "$opsdeck" proposal approve P-1 --review-hash "$shown" -m again
 
 step="commits of others are incoming until they are accepted"
-incoming=$("$opsdeck" repo incoming)
+incoming=$("$opsdeck" proposal review commits)
 has "$incoming" "README.md"
 cp "$tmp/change.yml" "$tmp/second.yml"
 echo drift >scratch/motd
 "$opsdeck" proposal new "$tmp/second.yml" >/dev/null
 review=$("$opsdeck" proposal review P-2)
-refused 5 "opsdeck repo incoming" "$opsdeck" proposal approve P-2 -m x \
+refused 5 "opsdeck proposal review commits" "$opsdeck" proposal approve P-2 -m x \
 	 \
 	--review-hash "$(printf '%s\n' "$review" | field review-hash)"
 is "$(cat scratch/motd)" drift
-refused 5 "not what was shown" "$opsdeck" repo accept --review-hash "$zero"
-has "$("$opsdeck" repo accept --review-hash "$(printf '%s\n' "$incoming" | field review-hash)")" accepted
+refused 5 "not what was shown" "$opsdeck" proposal approve commits --review-hash "$zero"
+has "$("$opsdeck" proposal approve commits --review-hash "$(printf '%s\n' "$incoming" | field review-hash)")" accepted
 
 step="a broken fleet.yml is not accepted, the old one stays in force"
 printf 'hosts: {\n' >fleet.yml
 git commit -qam "break it"
-shown=$("$opsdeck" repo incoming | field review-hash)
-refused 2 "fleet.yml:" "$opsdeck" repo accept --review-hash "$shown"
+shown=$("$opsdeck" proposal review commits | field review-hash)
+refused 2 "fleet.yml:" "$opsdeck" proposal approve commits --review-hash "$shown"
 has "$("$opsdeck" sweep)" "1 host "
 
 step="the audit chain is intact"

@@ -44,8 +44,8 @@ END
 git add fleet.yml
 git commit -qm 'fleet: recordings alone'
 # A new store begins with the commit that the other server accepted.
-shown=$("$opsdeck" --state "$tmp/state" repo incoming | sed -n 's/^review-hash *//p')
-"$opsdeck" --state "$tmp/state" repo accept --review-hash "$shown" >/dev/null
+shown=$("$opsdeck" --state "$tmp/state" proposal review commits | sed -n 's/^review-hash *//p')
+"$opsdeck" --state "$tmp/state" proposal approve commits --review-hash "$shown" >/dev/null
 "$opsdeck" --state "$tmp/state" sweep >/dev/null
 cd "$tmp"
 script() { "$opsdeck" --repo "$tmp/repo" --script "$tmp/script" --size 80x24 "$@"; }

@@ -40,7 +40,7 @@ echo swordfish >vault-pass
 echo 'password: "correct horse battery"' >memory/db.md
 echo 'token=hunter2hunter2' >checks/files/notes.md
 git add -A && git commit -qm "three secrets"
-operate "incoming;wait-for end of change;key ctrl-y ?;wait-for now in force"
+operate "incoming;wait-for end of change;approve;key ctrl-y ?;wait-for now in force"
 lacks "$screen" "end of change"
 
 step="a patch has no secrets"
@@ -50,7 +50,11 @@ for secret in swordfish battery hunter2; do lacks "$screen" $secret; done
 step="a long change is read on while another page is on top"
 seq 20000 >numbers
 git add -A && git commit -qm "several pages"
-operate "type i?;sweep;wait-for checked 2 hosts;back;wait-for Incoming  1 file"
+operate "type i?;sweep;wait-for checked 2 hosts;back;wait-for numbers  new"
+
+step="commits wait in the list, and must be read to the end"
+has "$("$opsdeck" proposal list)" "new commits"
+operate "wait-for new commits;pane-6;top;open;wait-for numbers  new;approve;confirm;wait-for not approved: read all"
 
 step="an older store is not taken for an empty fleet"
 mkdir "$tmp/old"

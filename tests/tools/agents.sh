@@ -44,5 +44,5 @@ make_estate()
 	echo "rules: [{name: all, action: approve}]" >policy.yml
 	git commit -qam "fleet: a host on loopback"
 	"$opsdeck" sweep >/dev/null
-	"$opsdeck" host trust web1 --fingerprint "$(ssh-keygen -lf "$tmp/sshd/h000/key.pub" | cut -d ' ' -f 2)" >/dev/null
+	"$opsdeck" proposal approve key:web1 --fingerprint "$(ssh-keygen -lf "$tmp/sshd/h000/key.pub" | cut -d ' ' -f 2)" >/dev/null
 }

@@ -33,8 +33,8 @@ adopt()
 # accept: accept all incoming commits.
 accept()
 (
-	incoming=$(run_opsdeck repo incoming --json </dev/null) || exit
-	run_opsdeck repo accept --review-hash "$(printf '%s\n' "$incoming" | json_field review_hash)" </dev/null
+	incoming=$(run_opsdeck proposal review commits --json </dev/null) || exit
+	run_opsdeck proposal approve commits --review-hash "$(printf '%s\n' "$incoming" | json_field review_hash)" </dev/null
 )
 
 # commit_and_accept [MESSAGE]: commit all edits in the current folder and accept them, silently.

@@ -11,6 +11,8 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "base/codec/doc.h"
+#include "model/pending.h"
+#include "ui/app/connection.h"
 #include "ui/app/dispatch.h"
 #include "ui/app/keyboard.h"
 #include "ui/change/change.h"
@@ -19,7 +21,7 @@
 
 struct approve {
 	struct subject about;
-	char *plan, *shown;
+	char *plan, *shown, *fingerprint;
 	char *confirm;	/* what must be typed; NULL or "": only the key */
 	char *question; /* as in the review; a question needs no reason */
 	struct field why, typed;
@@ -38,6 +40,7 @@ static void open_approve(struct app *a, void *state, const struct subject *subje
 	if (r) {
 		p->plan = xstrdup(r->plan);
 		p->shown = xstrdup(r->shown);
+		p->fingerprint = xstrdup(r->fingerprint);
 		p->confirm = xstrdup(r->confirm);
 		p->question = xstrdup(r->question);
 		p->confirming = r->question;
@@ -50,6 +53,7 @@ static void close_approve(void *state)
 
 	free(p->plan);
 	free(p->shown);
+	free(p->fingerprint);
 	free(p->confirm);
 	free(p->question);
 	field_finish(&p->why);
@@ -76,8 +80,11 @@ static void draw_confirm(struct app *a, struct approve *p, struct draw *d, struc
 	} else if (keyboard_is_discarding(a->keyboard)) {
 		canvas_fit(d->c, x, y, limit, AS_WARN, "waiting until you stop typing ...");
 	} else if (!str_empty(p->confirm)) {
-		snprintf(text, sizeof text, "Type \"%s\" to approve plan %.8s: ", p->confirm,
-			p->plan);
+		if (p->question)
+			snprintf(text, sizeof text, "Type \"%s\" to %s: ", p->confirm, p->question);
+		else
+			snprintf(text, sizeof text,
+				"Type \"%s\" to approve plan %.8s: ", p->confirm, p->plan);
 		x = canvas_fit(d->c, x, y, limit, role, text) + 1;
 		field_draw(&p->typed, d->c,
 			(struct rect){x, y, limit - x - 1 > 1 ? limit - x - 1 : 1, 1},
@@ -174,15 +181,45 @@ static const char *missing(struct app *a, const struct approve *p)
 		return outdated;
 	if (!review_current(a)->text.end_seen)
 		return review_unread(review_current(a), NULL);
-	if (p->question)
-		return NULL;
-	if (strspn(why, " \n") == strlen(why))
+	if (!p->question && strspn(why, " \n") == strlen(why))
 		return "write a reason: it goes into the commit message";
 	if (!p->confirming)
 		return "check the reason, then press tab to go on";
 	if (!str_empty(p->confirm) && strcmp(field_text(&p->typed), p->confirm) != 0)
 		return "type the name exactly as shown";
 	return NULL;
+}
+
+static void on_pending_approved(
+	struct app *a, void *state, const struct doc *result, const struct err *error)
+{
+	const struct review_page *r = state;
+
+	(void)result;
+	if (error) {
+		app_error(a, "not approved: %s", error->msg);
+		return;
+	}
+	app_info(a, r->fingerprint ? "the key is trusted: the next sweep uses it"
+				   : "these commits are now in force");
+	app_close(a, state);
+}
+
+/* Commits and host keys have no progress to report, so the review waits for the answer. */
+static void approve_pending(struct app *a, const struct approve *p)
+{
+	const char *host = pending_key_host(p->about.proposal);
+	enum request request = host ? REQUEST_TRUST : REQUEST_ACCEPT;
+	struct doc *args = doc_new_map();
+
+	if (host) {
+		doc_set_str(args, "host", host);
+		doc_set_str(args, "fingerprint", p->fingerprint);
+	} else {
+		doc_set_str(args, "review_hash", p->shown);
+	}
+	app_back(a); /* this dialog, and p with it */
+	app_request(a, request, args, NULL, on_pending_approved);
 }
 
 static void approve(struct app *a, struct approve *p)
@@ -194,6 +231,10 @@ static void approve(struct app *a, struct approve *p)
 
 	if (why) {
 		app_error(a, "not approved: %s", why);
+		return;
+	}
+	if (pending_is_id(p->about.proposal)) {
+		approve_pending(a, p);
 		return;
 	}
 	args = doc_new_map();

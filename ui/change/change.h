@@ -1,6 +1,6 @@
 /*
  * The pages and dialogs from which an operator changes something: propose, review, approve, adopt,
- * accept, silence. This folder decides what must have been read or typed before a request is sent;
+ * silence. This folder decides what must have been read or typed before a request is sent;
  * the server decides whether it is granted.
  *
  * Read on in review.h, then in approve.c and progress.c, which follow a review.
@@ -26,7 +26,8 @@ void change_approve(struct app *a, const struct subject *s, struct doc *args);
 enum reason_for {
 	REASON_REJECT,
 	REASON_ASK,
-	REASON_RESOLVE,
+	REASON_KEEP,
+	REASON_ROLL_BACK,
 	REASON_ADOPT,
 	REASON_UNFREEZE,
 	REASON_FREEZE,

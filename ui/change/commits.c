@@ -1,5 +1,4 @@
-/* Changes to the ops repo that an operator must read completely before taking them: live state that
- * becomes a reference (adopt), and new commits (incoming). */
+/* The page that adopts the live state as a reference. An operator must read all of it first. */
 #include "config.h"
 
 #include <stdio.h>
@@ -18,13 +17,11 @@
 struct changes_page {
 	struct subject about; /* adopt: hosts and check; without them, all that lack a reference */
 	enum request request;
-	struct doc *args; /* of the request, or NULL */
-	bool reading;
+	struct doc *args;     /* of the request, or NULL */
 	struct doc *result;   /* the answer; NULL until it has come */
 	struct review review; /* its review */
 	char *error;
 	bool fresh; /* text matches result */
-	bool sent;  /* incoming: waiting for the server to accept */
 	struct text text;
 	struct reviewtext form;
 };
@@ -38,7 +35,6 @@ static void on_review(struct app *a, void *state, const struct doc *answer, cons
 	review_finish(&p->review);
 	if (!error && review_from_answer(&p->review, answer, &e))
 		error = &e;
-	p->reading = false;
 	doc_free(p->result);
 	p->result = error ? NULL : doc_share(answer);
 	str_set(&p->error, error ? error->msg : NULL);
@@ -48,7 +44,6 @@ static void on_review(struct app *a, void *state, const struct doc *answer, cons
 
 static void request_review(struct app *a, struct changes_page *p)
 {
-	p->reading = true;
 	app_request_for(
 		a, p, p->request, p->args ? doc_copy(p->args) : doc_new_map(), NULL, on_review);
 }
@@ -199,126 +194,3 @@ static bool can_adopt(const struct call *c)
 }
 
 const struct handler do_adopt = {.run = adopt, .offered = can_adopt};
-
-/* ---- incoming ---- */
-
-static void open_incoming(struct app *a, void *state, const struct subject *subject)
-{
-	open_page(a, state, subject, REQUEST_INCOMING, NULL);
-}
-
-static void build_incoming(struct app *a, struct changes_page *p, struct rect at)
-{
-	struct text *t = &p->text;
-	int waiting = a->snap->incoming;
-
-	if (!begin_text(p, at, " asking the server ...")) {
-		if (!p->error)
-			return;
-		text_break(t);
-		text_addf(t, AS_TEXT, " %d changed file%s wait%s to be accepted", waiting,
-			waiting == 1 ? "" : "s", waiting == 1 ? "s" : "");
-		return;
-	}
-	reviewtext_add(t, &p->review, &p->form);
-}
-
-static void draw_incoming(struct app *a, void *state, struct draw *d, struct rect at)
-{
-	struct changes_page *p = state;
-	size_t files = (size_t)doc_get_int(p->result, "files", 0);
-	char title[64];
-	struct frame f = {.title = title, .focus = true};
-
-	if (!p->fresh || p->text.wrap != text_wrap_in(at))
-		build_incoming(a, p, at);
-	snprintf(title, sizeof title, "Incoming  %zu file%s", files, files == 1 ? "" : "s");
-	text_draw_framed(&p->text, d, at, &f);
-}
-
-static void on_accepted(
-	struct app *a, void *state, const struct doc *result, const struct err *error)
-{
-	struct changes_page *p = state;
-
-	(void)result;
-	p->sent = false;
-	if (error) {
-		app_error(a, "accept: %s", error->msg);
-		return;
-	}
-	app_info(a, "accepted: these commits are now in force");
-	app_close(a, p);
-}
-
-static const char no_commits[] = "there are no new commits";
-
-static void accept_commits(const struct call *c)
-{
-	struct app *a = c->app;
-	struct changes_page *p = c->state;
-	struct doc *args;
-
-	if (!p->result || p->sent)
-		return;
-	if (!doc_get_bool(p->result, "waits", false)) {
-		app_info(a, "%s", no_commits);
-		return;
-	}
-	if (!p->text.end_seen) {
-		app_error(a, "accept: %s", read_first);
-		return;
-	}
-	args = doc_new_map();
-	doc_set_str(args, "review_hash", doc_get_str(p->result, "review_hash", ""));
-	p->sent = true;
-	app_request(a, REQUEST_ACCEPT, args, NULL, on_accepted);
-}
-
-static void read_again(const struct call *c)
-{
-	struct changes_page *p = c->state;
-
-	if (!p->reading)
-		request_review(c->app, p);
-}
-
-static const struct page_action incoming_actions[] = {
-	{DO_ACCEPT, accept_commits, NULL},
-	{DO_INCOMING, read_again, NULL},
-	{DO_DETAILS, toggle_details, NULL},
-	{0},
-};
-
-static void incoming_status(struct app *a, void *state, struct buf *out)
-{
-	const struct changes_page *p = state;
-	char key[32];
-
-	keymap_key(&a->keymap, DO_ACCEPT, key, sizeof key);
-	if (p->result && !doc_get_bool(p->result, "waits", false))
-		buf_adds(out, no_commits);
-	else if (p->result && p->text.end_seen)
-		buf_addf(out, "%s accepts these commits: opsdeck then works from them", key);
-	else if (p->result)
-		buf_adds(out, read_first);
-}
-
-static const struct page_class page_incoming = {
-	.name = "incoming",
-	.contexts = IN_INCOMING | IN_TEXT,
-	.actions = incoming_actions,
-	.can_reopen = true,
-	.size = sizeof(struct changes_page),
-	.open = open_incoming,
-	.close = close_page,
-	.draw = draw_incoming,
-	.status = incoming_status,
-};
-
-static void show_incoming(const struct call *c)
-{
-	app_open(c->app, &page_incoming, NULL);
-}
-
-const struct handler do_incoming = {.run = show_incoming};

@@ -225,10 +225,7 @@ static void add_outcome(struct progress_page *p, const struct snap_proposal *s)
 	}
 	if (decision->by) {
 		snprintf(text, sizeof text, "%s by %s",
-			decision->rejected  ? "rejected"
-			: p->row.p.question ? "released"
-					    : "approved",
-			decision->by);
+			decision->rejected ? "rejected" : "approved", decision->by);
 		detail_pair(t, "decided", AS_TEXT, text);
 	}
 	if (why)
@@ -287,7 +284,23 @@ static void open_commit(const struct call *c)
 			&(struct subject){.kind = SUBJECT_COMMIT, .name = c->proposal->commit});
 }
 
+static bool is_unfinished(const struct call *c)
+{
+	const struct snap_proposal *p = c->proposal;
+
+	return p && (p->state == PROPOSAL_HELD || p->state == PROPOSAL_INTERRUPTED);
+}
+
+static void close_unfinished(const struct call *c)
+{
+	if (is_unfinished(c))
+		change_ask_reason(c->app, c->action == DO_APPROVE ? REASON_KEEP : REASON_ROLL_BACK,
+			&(struct subject){.proposal = c->subject.proposal});
+}
+
 static const struct page_action actions[] = {
+	{DO_APPROVE, close_unfinished, is_unfinished},
+	{DO_REJECT, close_unfinished, is_unfinished},
 	{DO_OPEN, open_commit, NULL},
 	{0},
 };
@@ -309,7 +322,8 @@ static void status(struct app *a, void *state, struct buf *out)
 			p->refused ? "another approval came first: " : "",
 			s->state == PROPOSAL_COMMITTED ? "committed" : "recorded", s->commit);
 	else if (s && (s->state == PROPOSAL_HELD || s->state == PROPOSAL_INTERRUPTED))
-		buf_adds(out, "check the host, then press C to resolve this with a reason");
+		buf_adds(out,
+			"check the host, then press A to keep it as it is, or ctrl-x to roll back");
 	else if (s && s->unrecorded)
 		buf_adds(out, "press c to retry the commit");
 	else if (s && s->state == PROPOSAL_OUTDATED)
@@ -378,24 +392,4 @@ const struct handler do_commit_again = {
 	.run = commit_again,
 	.offered = lacks_commit,
 	.refusal = "only a change that is not in git yet can be committed again",
-};
-
-static void resolve(const struct call *c)
-{
-	const struct progress_page *p = show_progress(c);
-
-	change_ask_reason(c->app, REASON_RESOLVE, &(struct subject){.proposal = p->about.proposal});
-}
-
-static bool is_stuck(const struct call *c)
-{
-	const struct snap_proposal *p = c->proposal;
-
-	return p && (p->state == PROPOSAL_HELD || p->state == PROPOSAL_INTERRUPTED);
-}
-
-const struct handler do_resolve = {
-	.run = resolve,
-	.offered = is_stuck,
-	.refusal = "only a held or interrupted change can be resolved",
 };

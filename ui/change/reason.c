@@ -26,8 +26,12 @@ static const struct reason_kind {
 	[REASON_ASK] = {"ask", REQUEST_ASK,
 		"Your question for the agent (none: what is the cause, and what to do?)",
 		"question", "asked: the answer will be shown with the finding", true},
-	[REASON_RESOLVE] = {"resolve", REQUEST_RESOLVE,
-		"What did you find on the host, and what did you do?", "reason", "resolved", false},
+	[REASON_KEEP] = {"keep", REQUEST_RESOLVE,
+		"The hosts stay as they are. What did you find, and what did you do?", "reason",
+		"closed", false},
+	[REASON_ROLL_BACK] = {"roll back", REQUEST_RESOLVE,
+		"The change will be rolled back. What did you find on the hosts?", "reason",
+		"closed", false},
 	[REASON_ADOPT] = {"adopt", REQUEST_ADOPT,
 		"Why is the live state right? (for the commit message)", "reason",
 		"adopted and committed", false},
@@ -157,6 +161,8 @@ static void send_reason(const struct call *c)
 		doc_set_str(args, "host", p->about.host);
 		doc_set_str(args, "check", p->about.check);
 	}
+	if (p->kind == &kinds[REASON_ROLL_BACK])
+		doc_set_bool(args, "rollback", true);
 	if (p->keep)
 		doc_set_bool(args, "note", true);
 	if (*why)

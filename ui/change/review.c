@@ -12,6 +12,7 @@
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "config/proposal/review.h"
+#include "model/pending.h"
 #include "store/read.h"
 #include "ui/app/connection.h"
 #include "ui/app/dispatch.h"
@@ -26,7 +27,7 @@
 static void clear(struct review_page *r)
 {
 	char **strings[] = {&r->why, &r->plan, &r->reason, &r->runbook, &r->confirm, &r->forbidden,
-		&r->note, &r->question};
+		&r->note, &r->question, &r->fingerprint};
 
 	review_finish(&r->review);
 	for (size_t i = 0; i < sizeof strings / sizeof *strings; i++) {
@@ -52,6 +53,18 @@ static void read_verdict(struct review_page *r, const struct doc *v)
 	r->forbidden = xstrdup(doc_get_str(v, "reason", NULL));
 	if (!action_parse(doc_get_str(v, "action", ""), &r->action))
 		r->action = ACTION_FORBID;
+}
+
+/* The policy has no verdict on commits and host keys. A key needs the name of its owner typed. */
+static void read_pending(struct review_page *r, const struct doc *answer)
+{
+	const char *host = pending_key_host(r->about.proposal);
+
+	r->question = xstrdup(host ? "trust this key" : "put these commits into force");
+	r->confirm = xstrdup(doc_get_str(answer, "jump", host));
+	r->fingerprint = xstrdup(doc_get_str(answer, "fingerprint", NULL));
+	r->action = doc_get_bool(answer, "waits", false) ? ACTION_APPROVE : ACTION_FORBID;
+	r->forbidden = xstrdup("there is nothing to approve");
 }
 
 static void load_runbook(struct app *a, struct review_page *r)
@@ -80,6 +93,10 @@ static void show_stored(struct app *a, struct review_page *r, const char *why)
 	CLEANUP(doc_freep) struct doc *review = NULL, *verdict = NULL;
 	struct err e = {0};
 
+	if (pending_is_id(r->about.proposal)) {
+		fail(r, why);
+		return;
+	}
 	clear(r);
 	if (!a->reader || reader_proposal(a->reader, r->about.proposal, &row, &e) < 0) {
 		fail(r, e.msg[0] ? e.msg : "the store does not exist yet");
@@ -125,7 +142,10 @@ static void on_review(struct app *a, void *state, const struct doc *result, cons
 	r->plan = xstrdup(doc_get_str(result, "plan", ""));
 	r->reason = xstrdup(doc_get_str(result, "reason", ""));
 	r->runbook = xstrdup(doc_get_str(result, "runbook", NULL));
-	read_verdict(r, doc_get(result, "verdict"));
+	if (pending_is_id(r->about.proposal))
+		read_pending(r, result);
+	else
+		read_verdict(r, doc_get(result, "verdict"));
 	load_runbook(a, r);
 	r->changed = false;
 	if (!proposal_state_parse(doc_get_str(result, "state", ""), &r->at))
@@ -133,9 +153,19 @@ static void on_review(struct app *a, void *state, const struct doc *result, cons
 	r->state = REVIEW_SHOWN;
 }
 
+/* Why this cockpit cannot get a fresh review, or NULL. Every role may read new commits. */
+static const char *cannot_ask(struct app *a, const struct review_page *r)
+{
+	if (str_eq(r->about.proposal, PENDING_COMMITS) && a->server.connected)
+		return NULL;
+	return app_forbidden(a, DO_REVIEW);
+}
+
 static void request_review(struct app *a, struct review_page *r)
 {
-	const char *why = app_forbidden(a, DO_REVIEW);
+	const char *why = cannot_ask(a, r);
+	const char *id = r->about.proposal;
+	enum request request = REQUEST_REVIEW;
 	struct doc *args;
 
 	r->postponed = why;
@@ -144,10 +174,17 @@ static void request_review(struct app *a, struct review_page *r)
 		return;
 	}
 	args = doc_new_map();
-	doc_set_str(args, "id", r->about.proposal);
+	if (pending_key_host(id)) {
+		request = REQUEST_TRUST;
+		doc_set_str(args, "host", pending_key_host(id));
+	} else if (str_eq(id, PENDING_COMMITS)) {
+		request = REQUEST_INCOMING;
+	} else {
+		doc_set_str(args, "id", id);
+	}
 	r->state = REVIEW_ASKING;
 	r->sides = false;
-	app_request(a, REQUEST_REVIEW, args, NULL, on_review);
+	app_request(a, request, args, NULL, on_review);
 }
 
 static void open_review(struct app *a, void *state, const struct subject *subject)
@@ -176,7 +213,7 @@ static void refresh(struct app *a, void *state)
 {
 	struct review_page *r = state;
 	const struct snap_proposal *p = snapshot_proposal(a->snap, r->about.proposal);
-	const char *why = app_forbidden(a, DO_REVIEW);
+	const char *why = cannot_ask(a, r);
 
 	if (p && r->state == REVIEW_SHOWN && p->state != r->at)
 		r->changed = true;
@@ -201,7 +238,7 @@ static void build_summary(struct app *a, struct review_page *r, struct draw *d)
 	text_add(&r->text, AS_TEXT, " ");
 	r->text.indent = 1;
 	text_words(&r->text, asking ? AS_DIM : AS_CRIT,
-		asking ? "reading the files on the hosts ..." : r->why);
+		asking ? "reading the present state ..." : r->why);
 	text_break(&r->text);
 	r->text.indent = 0;
 	text_break(&r->text);
@@ -270,8 +307,9 @@ void review_draw_change(
 	else if (r->scroll_for == DO_DETAILS || r->scroll_for == DO_LESS)
 		t->top = r->scroll_for == DO_DETAILS && r->form.details ? t->line_count : 0;
 	r->scroll_for = DO_COUNT;
-	snprintf(title, sizeof title, "%s  %s", r->about.proposal, p && p->title ? p->title : "");
-	if (r->plan && !(p && p->question)) {
+	snprintf(title, sizeof title, "%s%s%s", r->about.proposal, p ? "  " : "",
+		p && p->title ? p->title : "");
+	if (!str_empty(r->plan) && !(p && p->question)) {
 		snprintf(right, sizeof right, "plan %.8s", r->plan);
 		f.right = right;
 	}
@@ -293,7 +331,7 @@ void review_show_first_step(struct app *a, struct review_page *r, struct draw *d
  * the page on top can send a request. */
 static void catch_up(struct app *a, struct review_page *r)
 {
-	if (app_forbidden(a, DO_REVIEW))
+	if (cannot_ask(a, r))
 		r->postponed = r->state != REVIEW_SHOWN;
 	else if (r->postponed && app_top(a)->state == r)
 		request_review(a, r);
@@ -342,7 +380,7 @@ static const char *blocked(struct app *a, struct review_page *r)
 	if (r->sides)
 		return "only the unified form can be approved: press D";
 	if (a->snap->incoming && !r->question) /* the server would refuse */
-		return "new commits must be accepted first: press i to see them";
+		return "new commits must be approved first: press i to see them";
 	return NULL;
 }
 
@@ -378,8 +416,11 @@ static bool can_approve(const struct call *c)
 
 static void reject(const struct call *c)
 {
-	change_ask_reason(
-		c->app, REASON_REJECT, &(struct subject){.proposal = c->subject.proposal});
+	if (pending_is_id(c->subject.proposal))
+		app_info(c->app, "%s", pending_how_to_reject(c->subject.proposal));
+	else
+		change_ask_reason(
+			c->app, REASON_REJECT, &(struct subject){.proposal = c->subject.proposal});
 }
 
 static bool can_reject(const struct call *c)
@@ -518,44 +559,3 @@ const struct page_class page_review = {
 	.status = status,
 	.hint = hint,
 };
-
-static void on_rule_proposed(
-	struct app *a, void *state, const struct doc *result, const struct err *error)
-{
-	if (error) {
-		app_error(a, "%s", error->msg);
-	} else if (app_top(a)->state == state) {
-		app_open(a, &page_review,
-			&(struct subject){.proposal = doc_get_str(result, "id", "")});
-		review_current(a)->tentative = true;
-	}
-}
-
-/* Propose to start or renew an auto rule, and open that proposal. */
-static void review_auto_rule(struct app *a, const char *name)
-{
-	struct doc *args = doc_new_map();
-
-	doc_set_str(args, "id", name);
-	app_request(a, REQUEST_ADD_AUTO, args, NULL, on_rule_proposed);
-}
-
-static void review_selected(const struct call *c)
-{
-	const struct snap_proposal *remedy = rows_remedy(c->app->snap, c->finding);
-
-	if (c->subject.proposal)
-		app_open(c->app, &page_review, &c->subject);
-	else if (c->subject.kind == SUBJECT_AUTO_RULE)
-		review_auto_rule(c->app, c->subject.name);
-	else if (remedy)
-		app_open(c->app, &page_review, &(struct subject){.proposal = remedy->id});
-}
-
-static bool has_proposal(const struct call *c)
-{
-	return c->proposal || c->subject.kind == SUBJECT_AUTO_RULE ||
-	       rows_remedy(c->app->snap, c->finding);
-}
-
-const struct handler do_review = {.run = review_selected, .offered = has_proposal};

@@ -1,6 +1,6 @@
 /*
- * The review of a proposal: the exact text that an approval binds, and how much of it has been on
- * the screen. The approval dialog takes what it sends from here.
+ * The review of a proposal, new commits or a host key: the exact text that an approval binds, and
+ * how much of it has been on the screen. The approval dialog takes what it sends from here.
  */
 #ifndef OPSDECK_UI_CHANGE_REVIEW_H
 #define OPSDECK_UI_CHANGE_REVIEW_H
@@ -30,9 +30,10 @@ struct review_page {
 	char shown[SHA256_HEX]; /* hash of review, computed here */
 	char *plan, *reason, *runbook;
 	enum action action;
-	char *confirm;	 /* ACTION_TYPED: what the operator must type */
-	char *question;	 /* what approving a question does; NULL for a change */
-	char *forbidden; /* ACTION_FORBID: why */
+	char *fingerprint; /* of a host key */
+	char *confirm;	   /* ACTION_TYPED: what the operator must type */
+	char *question;	   /* what approving a question, commits or a key does; NULL for a change */
+	char *forbidden;   /* ACTION_FORBID: why */
 	enum proposal_state at;
 	bool changed; /* the proposal has left that state since */
 	bool fresh;   /* text matches review */

@@ -70,7 +70,6 @@ static const struct command {
 	{{"home", "h", "back to the six panes"}, run_home, DO_COUNT},
 	{{"host", "", "HOST: all findings of a host"}, run_host, DO_COUNT},
 	{{"briefing", "", "the last 24 hours, and what is coming"}, run_briefing, DO_COUNT},
-	{{"incoming", "in", "new commits that wait to be accepted"}, NULL, DO_INCOMING},
 	{{"policy", "pol", "policy.yml: which changes need which approval"}, run_policy, DO_COUNT},
 	{{"fleet.yml", "", "fleet.yml: the hosts"}, run_fleet_file, DO_COUNT},
 	{{"sweep", "", "check all hosts now"}, NULL, DO_SWEEP},

@@ -15,7 +15,6 @@ enum context {
 	IN_DIFF = 1 << 4,
 	IN_PROPOSAL = 1 << 5, /* a proposal, or a row about one */
 	IN_REVIEW = 1 << 6,
-	IN_INCOMING = 1 << 7,
 	IN_DIALOG = 1 << 8, /* letters are typed into a field */
 	IN_ADOPT = 1 << 9,
 	IN_APPROVE = 1 << 10, /* the approval dialog, in addition to IN_DIALOG */
@@ -83,22 +82,20 @@ enum access {
 		"show the timeline of this host, finding or file")                                 \
 	X(RUNBOOK, "runbook", "r", IN_FINDING | IN_REVIEW | IN_PROPOSAL | IN_DIFF, VIEW,           \
 		do_runbook, "runbook", "read the runbook: what to do about it")                    \
-	X(APPROVE, "approve", "A", IN_REVIEW, CHANGE, by_page, "approve",                          \
+	X(APPROVE, "approve", "A", IN_REVIEW | IN_PROPOSAL, CHANGE, by_page, "approve",            \
 		"approve the change, after reading all of it")                                     \
-	X(REJECT, "reject", "ctrl-x", IN_REVIEW | IN_APPROVE, CHANGE, by_page, "reject",           \
-		"reject the proposal, with a reason")                                              \
+	X(REJECT, "reject", "ctrl-x", IN_REVIEW | IN_APPROVE | IN_PROPOSAL, CHANGE, by_page,       \
+		"reject", "reject the proposal; roll back a change that did not finish")           \
 	X(COMMIT_AGAIN, "commit-again", "c", IN_PROPOSAL, CHANGE, do_commit_again, "commit again", \
 		"retry the git commit of an applied change")                                       \
-	X(RESOLVE, "resolve", "C", IN_PROPOSAL, CHANGE, do_resolve, "resolve",                     \
-		"resolve a held or interrupted change, with a reason")                             \
 	X(REVERT, "revert", "U", IN_PROPOSAL | IN_COMMIT, CHANGE, do_revert, "revert",             \
 		"propose to revert a committed change")                                            \
 	X(ENROL, "enrol", "E", IN_FINDING | IN_ENROL, CHANGE, do_enrol, "enrol",                   \
 		"enrol hosts, or renew their enrolment")                                           \
 	X(EDIT, "edit", "e", IN_LIST | IN_TEXT, CHANGE, do_edit, "edit",                           \
 		"edit a copy of the proposal, reference or document, and propose it")              \
-	X(DETAILS, "details", "w", IN_REVIEW | IN_ADOPT | IN_INCOMING | IN_COMMIT, VIEW, by_page,  \
-		"details", "show or hide details: policy, waves, whole hashes, a commit's record") \
+	X(DETAILS, "details", "w", IN_REVIEW | IN_ADOPT | IN_COMMIT, VIEW, by_page, "details",     \
+		"show or hide details: policy, waves, whole hashes, a commit's record")            \
 	X(ASK, "ask", "t", IN_FINDING, CHANGE, do_ask, NULL, "ask the agent about this finding")   \
 	X(SIDES, "side-by-side", "D", IN_PATCH | IN_REVIEW, VIEW, by_page, "split",                \
 		"show a diff side by side, or unified again")                                      \
@@ -123,8 +120,6 @@ enum access {
 		"check this host now")                                                             \
 	X(CANCEL, "cancel", "ctrl-g", IN_ANY, CHANGE, do_cancel, NULL,                             \
 		"cancel the sweeps that were requested")                                           \
-	X(ACCEPT, "accept", "ctrl-y", IN_INCOMING, CHANGE, by_page, "accept",                      \
-		"accept the commits shown here")                                                   \
 	X(CONFIRM, "confirm", "ctrl-y", IN_DIALOG, URGENT, by_page, "confirm",                     \
 		"confirm the dialog")                                                              \
 	X(KEEP_NOTE, "keep-note", "ctrl-n", IN_DIALOG, CHANGE, by_page, NULL,                      \
@@ -178,7 +173,7 @@ enum access {
 	X(STOP_AUTO, "stop-auto", "K", IN_ANY, URGENT, do_stop_auto, NULL,                         \
 		"end all automatic changes")                                                       \
 	X(INCOMING, "incoming", "i", IN_ANY, VIEW, do_incoming, NULL,                              \
-		"show new commits that wait to be accepted")                                       \
+		"review the new commits in the ops repo")                                          \
 	X(FILTER, "filter", "/", IN_LIST | IN_TEXT, VIEW, do_filter, "filter",                     \
 		"search a text, or filter rows (!WORD: all others, -f WORD: fuzzy, -t TAG)")       \
 	X(SHELL, "shell", "s", IN_FINDING | IN_DIFF | IN_ENROL, RUN, do_shell, "shell",            \

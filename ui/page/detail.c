@@ -221,6 +221,8 @@ static const char *remedy(enum finding_condition c)
 		return "No sweep has checked this yet.";
 	case CONDITION_CHECKING:
 		return "The next sweep shows whether the host matches its reference now.";
+	case CONDITION_HOST_KEY:
+		return "The host key waits for your review in the Proposals pane.";
 	case CONDITION_NONE:
 	case CONDITION_DOWN:
 	case CONDITION_COUNT:

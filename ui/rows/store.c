@@ -7,6 +7,7 @@
 
 #include "base/mem.h"
 #include "base/strs.h"
+#include "model/pending.h"
 #include "store/read.h"
 #include "ui/rows/rows.h"
 
@@ -74,6 +75,23 @@ static void add_proposal(struct list *l, const struct snap_proposal *p)
 	else
 		r->status = xasprintf(
 			"%s %s: %s", p->id, status, str_empty(p->note) ? p->title : p->note);
+}
+
+static void add_pending(struct list *l, const struct snapshot *s)
+{
+	CLEANUP(strmap_finish) struct strmap pending = {0};
+
+	pending_list(&pending, s);
+	for (size_t i = 0; i < pending.keys.n; i++) {
+		struct row *r = list_add(l, pending.keys.v[i]);
+
+		r->state = FINDING_WARN;
+		r->sign = true;
+		r->name = xstrdup(pending.keys.v[i]);
+		r->text = xstrdup(pending.values.v[i]);
+		r->status = xasprintf("%s: %s", r->name, r->text);
+		r->subject.proposal = xstrdup(r->name);
+	}
 }
 
 /* The order of the inbox. Within each rank, the newest comes first. */
@@ -172,8 +190,10 @@ static void proposal_rows(
 				   ? RANK_COUNT
 				   : rank_of(s, &s->proposals[i]);
 	for (enum rank rank = 0; rank < RANK_COUNT; rank++) {
-		if (rank == RANK_OWN && !agent)
+		if (rank == RANK_OWN && !agent) {
+			add_pending(l, s);
 			rows_add_stopped_rules(l, in);
+		}
 		for (size_t i = 0; i < s->proposal_count; i++)
 			if (ranks[i] == rank && (agent || l->filter.text || !fold(l, s, ranks, i)))
 				add_proposal(l, &s->proposals[i]);
@@ -183,9 +203,12 @@ static void proposal_rows(
 static void proposal_summary(
 	const struct rows_source *source, const struct rows_input *in, char *out, size_t size)
 {
-	size_t waiting = 0;
+	CLEANUP(strmap_finish) struct strmap pending = {0};
+	size_t waiting;
 
 	(void)source;
+	pending_list(&pending, in->snap);
+	waiting = pending.keys.n;
 	for (size_t i = 0; i < in->snap->proposal_count; i++)
 		waiting += proposal_state_waits(in->snap->proposals[i].state);
 	if (waiting)
@@ -199,7 +222,7 @@ const struct rows_source rows_proposals = {
 	.aliases = "proposal p",
 	.title = "Proposals",
 	.empty = "no proposed changes",
-	.help = "proposed changes, those that wait for you first",
+	.help = "everything that waits for a decision, and past proposals",
 	.rows = proposal_rows,
 	.summary = proposal_summary,
 };

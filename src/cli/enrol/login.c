@@ -51,7 +51,7 @@ static void ssh_failed(struct err *e, const char *name, const struct child_resul
 	else if (strstr(said, "Host key verification failed"))
 		err_set(e, ERR_CONFLICT,
 			"its host key has changed: find out why, then see `ssh %s` and `opsdeck "
-			"host trust %s`",
+			"proposal review key:%s`",
 			name, name);
 	else
 		own_ssh_error(

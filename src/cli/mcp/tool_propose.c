@@ -388,7 +388,8 @@ static int run_withdraw(struct call *c, struct err *e)
 
 	if (call_ask(c, REQUEST_WITHDRAW, call_pass(c, "id reason"), &result, e))
 		return -1;
-	provenance_own(&c->out, "%s withdrawn", doc_get_str(result, "id", "?"));
+	provenance_own(&c->out, "%s %s", doc_get_str(result, "id", "?"),
+		proposal_state_text(PROPOSAL_WITHDRAWN));
 	doc_free(result);
 	return 0;
 }

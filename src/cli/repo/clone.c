@@ -77,7 +77,8 @@ static int check_accepted(struct clone *c, struct err *e)
 		return -1;
 	if (doc_get_bool(in, "waits", false))
 		return err_set(e, ERR_CONFLICT,
-			"some commits are not accepted yet: run `opsdeck repo accept` first");
+			"some commits are not accepted yet: run `opsdeck proposal review commits` "
+			"first");
 	if (clone_pull(c, e))
 		return -1;
 	if (!str_eq(c->head.tip, doc_get_str(in, "accepted", "")) ||

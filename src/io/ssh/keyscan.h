@@ -8,7 +8,7 @@
 
 struct ssh;
 
-/* The key that a host offers; for `opsdeck host trust`. */
+/* The key that a host offers; for `opsdeck proposal review key:HOST`. */
 struct ssh_host_key {
 	const struct hop *of; /* borrowed for the callback */
 	bool of_jump_host;

@@ -62,6 +62,7 @@ static const char *const conditions[CONDITION_COUNT] = {
 	[CONDITION_SUDO_MISSING] = "sudo-missing",
 	[CONDITION_SUDO_OLD] = "sudo-old",
 	[CONDITION_NO_SUDO] = "no-sudo",
+	[CONDITION_HOST_KEY] = "host-key",
 	[CONDITION_CHECKING] = "checking",
 };
 NAMES_DEFINE(finding_condition, conditions)

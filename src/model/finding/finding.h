@@ -34,6 +34,7 @@ enum finding_condition {
 	CONDITION_SUDO_OLD,	/* the same, but nothing is broken: the finding is not unknown */
 	CONDITION_NO_SUDO,	/* of `reachable`: checks are left out on purpose (`sudo: none`) */
 	CONDITION_CHECKING, /* adopted or changed since it was judged; the state is the old one */
+	CONDITION_HOST_KEY, /* of `reachable`: an operator must review the key */
 	CONDITION_COUNT
 };
 

@@ -112,7 +112,10 @@ static int close_proposal(struct req *r, enum proposal_state to, struct err *e)
 	if (to == PROPOSAL_WITHDRAWN && !is_own(&row, r))
 		return err_set(e, ERR_REFUSED, "%s is %s's; only its proposer can withdraw it", id,
 			p->proposer);
-	if (p->state == PROPOSAL_HELD || p->state == PROPOSAL_APPROVED)
+	if (p->state == PROPOSAL_HELD || p->state == PROPOSAL_INTERRUPTED)
+		return err_set(e, ERR_CONFLICT,
+			"%s did not finish: run `opsdeck proposal review %s`", id, id);
+	if (p->state == PROPOSAL_APPROVED)
 		return err_set(e, ERR_CONFLICT, "%s is %s", id, proposal_status(p));
 	if (to == PROPOSAL_REJECTED && doc_get_bool(r->args, "note", false) &&
 		rejections_keep_reason(&note, r, id, reason, e))
@@ -155,8 +158,8 @@ int handle_resolve(struct req *r, struct err *e)
 	if (!reason || change_load(r->core, id, &c, e))
 		return -1;
 	if (c.row.p.state != PROPOSAL_INTERRUPTED && c.row.p.state != PROPOSAL_HELD)
-		return err_set(e, ERR_CONFLICT, "%s is %s: there is nothing to resolve", id,
-			proposal_status(&c.row.p));
+		return err_set(e, ERR_CONFLICT, "%s is %s: there is nothing to keep or roll back",
+			id, proposal_status(&c.row.p));
 	if (binding_check_size(&c, e))
 		return -1;
 	/* A job is undone by the copy of the runner that started it. */
@@ -164,7 +167,7 @@ int handle_resolve(struct req *r, struct err *e)
 		return err_set(e, ERR_INPUT,
 			"%s is from an earlier version, which would also roll back steps that "
 			"never "
-			"began: roll it back by hand, then resolve it without a rollback",
+			"began: roll it back by hand, then approve it with --keep",
 			id);
 	change_run_resolve(r->core, &c, rollback, reason, r);
 	return 0;

@@ -150,17 +150,15 @@ int accepted_is_tip(struct server_core *core, struct err *e)
 
 	if (core->unconfirmed)
 		return err_set(e, ERR_CONFLICT,
-			"the store is new, and %.12s was accepted last: review `opsdeck repo "
-			"incoming`, "
-			"then accept it",
+			"the store is new, and %.12s was accepted last: run "
+			"`opsdeck proposal review commits`",
 			core->accepted);
 	if (incoming_find_tip(&t, core, e))
 		return -1;
 	if (!str_eq(t.tip, core->accepted))
 		return err_set(e, ERR_CONFLICT,
-			"%s is at %.12s%s, but %.12s is accepted: review `opsdeck repo incoming`, "
-			"then "
-			"accept it",
+			"%s is at %.12s%s, but %.12s is accepted: run "
+			"`opsdeck proposal review commits`",
 			t.head.branch, *t.theirs ? t.theirs : t.tip,
 			*t.theirs ? " at the remote" : "",
 			core->accepted ? core->accepted : "nothing");

@@ -231,7 +231,7 @@ static int find_unsettled(struct server_core *core, struct strmap *unsettled, st
 
 		if (p->state != PROPOSAL_HELD && p->state != PROPOSAL_INTERRUPTED)
 			continue;
-		why = xasprintf("%s is %s: run `opsdeck proposal resolve %s` first", p->id,
+		why = xasprintf("%s is %s: run `opsdeck proposal review %s` first", p->id,
 			proposal_status(p), p->id);
 		for (size_t k = 0; k < p->hosts.n; k++)
 			strmap_set(unsettled, p->hosts.v[k], why);

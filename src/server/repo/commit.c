@@ -124,8 +124,7 @@ static int check_remote(struct server_core *core, struct err *e)
 		return -1;
 	if (*t.theirs)
 		return err_set(e, ERR_CONFLICT,
-			"the remote has new commits: review `opsdeck repo incoming`, then accept "
-			"them");
+			"the remote has new commits: run `opsdeck proposal review commits`");
 	return 0;
 }
 

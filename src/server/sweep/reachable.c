@@ -28,6 +28,8 @@ void reachable_judge(struct finding *f, const struct host *host, const struct ch
 	f->state = error ? FINDING_UNREACHABLE : FINDING_OK;
 	if (error && (error->code == ERR_UNREACHABLE || error->code == ERR_TIMEOUT))
 		f->condition = CONDITION_DOWN;
+	if (error && error->untrusted_key)
+		f->condition = CONDITION_HOST_KEY;
 	if (f->condition == CONDITION_DOWN && host->usually_off)
 		f->state = FINDING_EXCEPTED;
 	if (error)

@@ -1,14 +1,14 @@
 #include "config.h"
 
 #include "model/permissions.h"
-#include "cli/common/common.h"
+#include "cli/commands/change/decide.h"
+#include "cli/console/console.h"
+#include "store/read.h"
+#include "base/mem.h"
 #include "base/codec/doc.h"
 #include "cli/console/out.h"
 
-static const struct cmd_option opt_roll_back = {
-	.name = "roll-back",
-	.help = "restore what was there before the change",
-};
+extern const struct cmd_row cmd_proposal_show;
 
 static void print_state(const struct cmd *c, const struct doc *result)
 {
@@ -17,7 +17,7 @@ static void print_state(const struct cmd *c, const struct doc *result)
 
 	out_printf("%s %s%s%.12s\n", c->args[0], doc_get_str(result, "status", "?"),
 		*commit ? ": commit " : "", commit);
-	if (note && cmd_option(c, &opt_reason) && !str_eq(note, cmd_option(c, &opt_reason)))
+	if (note && !str_eq(note, cmd_option(c, &opt_reason)))
 		out_data(NULL, "%s", note);
 }
 
@@ -29,8 +29,6 @@ static int move(struct cmd *c, enum request request, struct err *e)
 	doc_set_str(args, "id", c->args[0]);
 	if (cmd_option(c, &opt_reason))
 		doc_set_str(args, "reason", cmd_option(c, &opt_reason));
-	if (cmd_option(c, &opt_roll_back))
-		doc_set_bool(args, "rollback", true);
 	return cmd_request(c, request, args, print_state, e);
 }
 
@@ -39,9 +37,48 @@ static int run_withdraw(struct cmd *c, struct err *e)
 	return move(c, REQUEST_WITHDRAW, e);
 }
 
-static int run_resolve(struct cmd *c, struct err *e)
+bool unfinished_is_named(struct cmd *c)
 {
-	return move(c, REQUEST_RESOLVE, e);
+	CLEANUP(reader_closep) struct reader *r = NULL;
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+	struct err ignored;
+
+	if (cmd_reader(c, &r, &ignored) || reader_proposal(r, c->args[0], &row, &ignored))
+		return false;
+	return row.p.state == PROPOSAL_HELD || row.p.state == PROPOSAL_INTERRUPTED;
+}
+
+int unfinished_close(struct cmd *c, bool roll_back, const char *reason, struct err *e)
+{
+	struct doc *args = doc_new_map();
+
+	doc_set_str(args, "id", c->args[0]);
+	doc_set_str(args, "reason", reason);
+	doc_set_bool(args, "rollback", roll_back);
+	return cmd_request(c, REQUEST_RESOLVE, args, print_state, e);
+}
+
+int unfinished_review(struct cmd *c, struct err *e)
+{
+	CLEANUP_FREE char *choice = NULL, *reason = NULL;
+
+	if (cmd_proposal_show.run(c, e))
+		return -1;
+	if (cmd_json(c) || !console_is_terminal()) {
+		out_note("check the hosts, then approve it with --keep or reject it with "
+			 "--roll-back");
+		return 0;
+	}
+	choice = console_ask(
+		"\nThis change did not finish. Check the hosts first.\n"
+		"[a]pprove them as they are, [r]eject and roll back, or leave it (default):");
+	if (str_eq(choice, "a") || str_eq(choice, "r"))
+		reason = console_ask(
+			"what did you find, and what did you do? (an empty answer cancels)");
+	if (!str_blank(reason))
+		return unfinished_close(c, str_eq(choice, "r"), reason, e);
+	out_printf("left as it is\n");
+	return 0;
 }
 
 static int run_retry(struct cmd *c, struct err *e)
@@ -62,23 +99,6 @@ const struct cmd_row cmd_proposal_withdraw = {
 	.max_args = 1,
 	.needs_paths = true,
 	.run = run_withdraw,
-};
-
-const struct cmd_row cmd_proposal_resolve = {
-	.name = "proposal resolve",
-	.args = "ID -m REASON",
-	.help = "close an interrupted or held change",
-	.description = "Use it when it is unknown how much of a change was applied. Look at the "
-		       "hosts first. With --roll-back, opsdeck restores what was there before the "
-		       "change. The outcome is recorded in git.",
-	.example = "opsdeck proposal resolve P-4 -m \"checked the host\"",
-	.group = GROUP_CHANGE,
-	.options = OPTIONS(&opt_json, &opt_roll_back, &opt_reason),
-	.required = OPTIONS(&opt_reason),
-	.min_args = 1,
-	.max_args = 1,
-	.needs_paths = true,
-	.run = run_resolve,
 };
 
 const struct cmd_row cmd_proposal_retry = {

@@ -9,6 +9,7 @@
 #include "cli/console/out.h"
 #include "config/finding.h"
 #include "config/proposal/review.h"
+#include "model/pending.h"
 #include "model/snapshot.h"
 #include "store/read.h"
 
@@ -44,7 +45,7 @@ static bool wanted(const struct cmd *c, const struct snap_proposal *p)
 	return cmd_option(c, &opt_all) || !proposal_state_is_final(p->state);
 }
 
-static void print_json(const struct cmd *c, const struct snapshot *s)
+static void print_json(const struct cmd *c, const struct snapshot *s, const struct strmap *pending)
 {
 	CLEANUP(doc_freep) struct doc *d = doc_new_map();
 	struct doc *list = doc_new_list();
@@ -53,16 +54,21 @@ static void print_json(const struct cmd *c, const struct snapshot *s)
 		if (wanted(c, &s->proposals[i]))
 			doc_push(list, proposal_doc(&s->proposals[i]));
 	doc_set(d, "proposals", list);
+	doc_set_strs(d, "others", &pending->keys);
 	out_json(d);
 }
 
-static void print(const struct cmd *c, const struct snapshot *s)
+static void print(const struct cmd *c, const struct snapshot *s, const struct strmap *pending)
 {
 	struct out_table t = {.columns = 6,
 		.data_from = 5,
 		.heads = HEADS("ID", "STATE", "FOR", "FROM", "HOSTS", "TITLE")};
 	char age[16];
 
+	for (size_t i = 0; i < pending->keys.n; i++)
+		out_row(&t,
+			(const char *[]){pending->keys.v[i], proposal_state_text(PROPOSAL_PROPOSED),
+				"", "", "", pending->values.v[i]});
 	for (size_t i = 0; i < s->proposal_count; i++) {
 		const struct snap_proposal *p = &s->proposals[i];
 		CLEANUP_FREE char *hosts = strs_join(&p->hosts, ",");
@@ -82,21 +88,24 @@ static void print(const struct cmd *c, const struct snapshot *s)
 static int run_proposals(struct cmd *c, struct err *e)
 {
 	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
+	CLEANUP(strmap_finish) struct strmap pending = {0};
 
 	if (cmd_snapshot(c, &s, e))
 		return -1;
+	pending_list(&pending, s);
 	if (cmd_json(c))
-		print_json(c, s);
+		print_json(c, s, &pending);
 	else
-		print(c, s);
+		print(c, s, &pending);
 	return 0;
 }
 
 const struct cmd_row cmd_proposal_list = {
 	.name = "proposal list",
 	.args = "",
-	.help = "list proposed changes, waiting ones first",
-	.description = "Finished proposals are listed only with --all.",
+	.help = "list everything that waits for a decision",
+	.description = "It lists proposals and questions, and the new commits and host keys that "
+		       "the last sweep found. Finished proposals are listed only with --all.",
 	.example = "opsdeck proposal list --all",
 	.group = GROUP_CHANGE,
 	.options = OPTIONS(&opt_json, &opt_all),

@@ -7,7 +7,8 @@
 #include "base/strs.h"
 #include "client/client.h"
 #include "client/sign.h"
-#include "cli/common/common.h"
+#include "cli/commands/change/decide.h"
+#include "model/pending.h"
 #include "base/codec/doc.h"
 #include "cli/console/console.h"
 #include "cli/console/out.h"
@@ -21,6 +22,19 @@ static const struct cmd_option opt_confirm = {
 static const struct cmd_option opt_note = {
 	.name = "note",
 	.help = "commit the reason for a rejection as a note",
+};
+static const struct cmd_option opt_fingerprint = {
+	.name = "fingerprint",
+	.arg = "TEXT",
+	.help = "trust the host key with this fingerprint",
+};
+static const struct cmd_option opt_keep = {
+	.name = "keep",
+	.help = "leave the hosts as an unfinished change left them",
+};
+static const struct cmd_option opt_roll_back = {
+	.name = "roll-back",
+	.help = "restore what was there before an unfinished change",
 };
 
 /* A review and its connection. */
@@ -291,7 +305,13 @@ static int reject_by_options(struct review_cmd *r, struct err *e)
 
 static int run_review(struct cmd *c, struct err *e)
 {
-	return with_proposal(c, review_all, e);
+	if (str_eq(c->args[0], PENDING_COMMITS))
+		return commits_review(c, e);
+	if (pending_key_host(c->args[0]))
+		return host_key_decide(c, NULL, e);
+	if (with_proposal(c, review_all, e) == 0)
+		return 0;
+	return e->code == ERR_CONFLICT && unfinished_is_named(c) ? unfinished_review(c, e) : -1;
 }
 
 static int run_output(struct cmd *c, struct err *e)
@@ -299,21 +319,56 @@ static int run_output(struct cmd *c, struct err *e)
 	return with_proposal(c, print_output, e);
 }
 
+/* The value of an option that this decision needs; NULL with ERR_INPUT if it is missing. */
+static const char *required(const struct cmd *c, const struct cmd_option *option, struct err *e)
+{
+	if (!cmd_option(c, option))
+		err_set(e, ERR_INPUT, "--%s is missing: run `opsdeck proposal review %s` first",
+			option->name, c->args[0]);
+	return cmd_option(c, option);
+}
+
+/* An unfinished change needs --keep or --roll-back, so that a decision that was meant for the
+ * proposal, and comes late, cannot close it. */
 static int run_approve(struct cmd *c, struct err *e)
 {
+	const char *value;
+
+	if (str_eq(c->args[0], PENDING_COMMITS)) {
+		value = required(c, &opt_review_hash, e);
+		return value ? commits_approve(c, value, e) : -1;
+	}
+	if (pending_key_host(c->args[0])) {
+		value = required(c, &opt_fingerprint, e);
+		return value ? host_key_decide(c, value, e) : -1;
+	}
+	if (!cmd_option(c, &opt_keep) && !required(c, &opt_review_hash, e))
+		return -1;
+	if (!cmd_option(c, &opt_reason))
+		return err_set(
+			e, ERR_INPUT, "--%s is missing: say why you approve it", opt_reason.name);
+	if (cmd_option(c, &opt_keep))
+		return unfinished_close(c, false, cmd_option(c, &opt_reason), e);
 	return with_proposal(c, approve_by_options, e);
 }
 
 static int run_reject(struct cmd *c, struct err *e)
 {
+	if (pending_is_id(c->args[0]))
+		return err_set(e, ERR_INPUT, "%s", pending_how_to_reject(c->args[0]));
+	if (cmd_option(c, &opt_roll_back))
+		return unfinished_close(c, true, cmd_option(c, &opt_reason), e);
 	return with_proposal(c, reject_by_options, e);
 }
 
 const struct cmd_row cmd_proposal_review = {
 	.name = "proposal review",
 	.args = "ID",
-	.help = "read a change, then approve or reject it",
-	.description = "It reads the hosts again, shows what would change, and asks whether to "
+	.help = "read what waits, then approve or reject it",
+	.description = "ID is a proposal such as P-4, \"commits\" for new commits in the ops repo, "
+		       "or key:HOST for the SSH key of a host or of its jump host. "
+		       "For a proposal, it reads the hosts again, shows what would change, and "
+		       "asks whether to "
 		       "approve it, reject it, or leave it. Give the reason in your own words, or "
 		       "type a single dot to use the proposer's. Without a terminal, it only "
 		       "prints the review and its hash.",
@@ -328,15 +383,18 @@ const struct cmd_row cmd_proposal_review = {
 
 const struct cmd_row cmd_proposal_approve = {
 	.name = "proposal approve",
-	.args = "ID --review-hash HASH -m REASON",
-	.help = "approve and apply a change that you have reviewed",
-	.description = "This is for scripts. HASH is what the last `opsdeck proposal review` "
+	.args = "ID",
+	.help = "approve what you have reviewed",
+	.description = "This is for scripts. A proposal needs --review-hash and -m, commits need "
+		       "--review-hash, a host key needs --fingerprint, and a change that did not "
+		       "finish needs --keep and -m. "
+		       "HASH is what the last `opsdeck proposal review` "
 		       "printed; if anything has changed since, nothing is applied. You are the "
 		       "author of the commit, and your own git signs it if commit.gpgsign is set.",
 	.example = "opsdeck proposal approve P-4 --review-hash \"$hash\" -m \"as agreed\"",
 	.group = GROUP_CHANGE,
-	.options = OPTIONS(&opt_json, &opt_review_hash, &opt_confirm, &opt_reason),
-	.required = OPTIONS(&opt_review_hash, &opt_reason),
+	.options = OPTIONS(&opt_json, &opt_review_hash, &opt_confirm, &opt_reason, &opt_fingerprint,
+		&opt_keep),
 	.min_args = 1,
 	.max_args = 1,
 	.needs_paths = true,
@@ -348,10 +406,10 @@ const struct cmd_row cmd_proposal_reject = {
 	.args = "ID -m REASON",
 	.help = "reject a change",
 	.description = "The reason goes back to the proposer, and later reviews of a similar "
-		       "change show it.",
+		       "change show it. A change that did not finish needs --roll-back.",
 	.example = "opsdeck proposal reject P-4 -m \"the line is needed\"",
 	.group = GROUP_CHANGE,
-	.options = OPTIONS(&opt_json, &opt_reason, &opt_note),
+	.options = OPTIONS(&opt_json, &opt_reason, &opt_note, &opt_roll_back),
 	.required = OPTIONS(&opt_reason),
 	.min_args = 1,
 	.max_args = 1,

@@ -30,7 +30,8 @@ static char *accepted_commit(struct cmd *c, struct err *e)
 	snapshot_free(snap);
 	if (!commit)
 		err_set(e, ERR_MISSING,
-			"no commit is accepted yet: run `opsdeck sweep` or `opsdeck repo accept`");
+			"no commit is accepted yet: run `opsdeck sweep` or `opsdeck proposal "
+			"review commits`");
 	return commit;
 }
 

@@ -111,10 +111,12 @@ int known_cache_verify(
 	case KNOWN_MATCH:
 		return 0;
 	case KNOWN_CHANGED:
-		return err_set(e, ERR_REFUSED,
+		err_set(e, ERR_REFUSED,
 			"THE HOST KEY CHANGED: the host offers %s %s, but %s:%d has another key. "
-			"If the new one is right, run `opsdeck host trust %s`",
-			type, buf_str(&fingerprint), source.name, source.line, at->name);
+			"If the new one is right, run",
+			type, buf_str(&fingerprint), source.name, source.line);
+		known_add_remedy(e, at->name);
+		return -1;
 	case KNOWN_REVOKED:
 		return err_set(e, ERR_REFUSED, "THE HOST KEY IS REVOKED by %s:%d: %s %s",
 			source.name, source.line, type, buf_str(&fingerprint));
@@ -122,14 +124,16 @@ int known_cache_verify(
 	case KNOWN_VERDICT_COUNT:
 		break;
 	}
-	return err_set(e, ERR_REFUSED,
-		"the host key %s %s is not known: check it with `opsdeck host trust %s`", type,
-		buf_str(&fingerprint), at->name);
+	err_set(e, ERR_REFUSED, "the host key %s %s is not known: check it with", type,
+		buf_str(&fingerprint));
+	known_add_remedy(e, at->name);
+	return -1;
 }
 
 void known_add_remedy(struct err *e, const char *host)
 {
 	const struct err before = *e;
 
-	err_set(e, before.code, "%s `opsdeck host trust %s`", before.msg, host);
+	err_set(e, before.code, "%s `opsdeck proposal review key:%s`", before.msg, host);
+	e->untrusted_key = true;
 }

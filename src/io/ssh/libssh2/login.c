@@ -116,10 +116,13 @@ static enum step_result handshake(struct login *l, struct err *e)
 	if (!rc)
 		return check_host_key(l, e);
 	negotiate_explain(c, rc, l->algorithms, e);
-	if (e->code == ERR_REFUSED && !c->unsupported)
+	if (e->code == ERR_REFUSED && !c->unsupported) {
+		e->untrusted_key = true;
 		err_prefix(e,
-			"THE HOST KEY CHANGED its type; check it with `opsdeck host trust %s`",
+			"THE HOST KEY CHANGED its type; check it with `opsdeck proposal review "
+			"key:%s`",
 			l->s->at->name);
+	}
 	return STEP_FAILED;
 }
 

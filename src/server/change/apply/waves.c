@@ -220,7 +220,7 @@ static const char *changed(const struct proposal *p, const struct outcome *o, co
 static const char *unverified(enum proposal_state state, const struct outcome *o, const char *host)
 {
 	if (state == PROPOSAL_RESOLVED)
-		return "not verified; resolved by an operator";
+		return "not verified; closed by an operator";
 	if (!waves_passed(state) && state != PROPOSAL_OUTDATED && !proposal_state_is_final(state))
 		return "may be changed; not verified";
 	if (!has_step(o, host, "apply", NULL))

@@ -291,7 +291,7 @@ static const struct verify *left_out(const struct change_run *run)
 /* Takes `why`. A wave with a timer cannot wait for a person, so it is rolled back. */
 static void give_up(struct change_run *run, char *why)
 {
-	CLEANUP_FREE char *note = xasprintf("%s: check the host, then resolve", why);
+	CLEANUP_FREE char *note = xasprintf("%s: check the host, then review this change", why);
 
 	if (apply_has_timer(run->apply, run->done))
 		start_rollback(run, why, PROPOSAL_ROLLED_BACK);
@@ -578,7 +578,7 @@ static void on_resolved(void *arg, enum apply_end end, const char *why)
 	if (run->c.row.p.state == PROPOSAL_INTERRUPTED && !set_state(run, PROPOSAL_HELD, run->why))
 		return;
 	if (end != APPLY_DONE && run->rollback_to == PROPOSAL_ROLLED_BACK) {
-		err_set(&e, ERR_FAIL, "%s; %s resolve it without a rollback", why,
+		err_set(&e, ERR_FAIL, "%s; %s approve it with --keep", why,
 			end == APPLY_FAILED && run->wave.plan.rollback_count
 				? "no rollback step runs twice: finish by hand, then"
 				: "try again, or");

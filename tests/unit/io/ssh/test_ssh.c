@@ -435,7 +435,7 @@ static void only_known_keys_are_logged_in_to(void **state)
 		const char *format; /* port, other key, the right line */
 		const char *says;
 	} cases[] = {
-		{"# %1$d %2$s\n", "opsdeck host trust web1"},
+		{"# %1$d %2$s\n", "opsdeck proposal review key:web1"},
 		{"127.0.0.1 %2$s\n#%1$d\n", "no host key is known"},
 		{"[127.0.0.1]:%1$d %2$s\n", "THE HOST KEY CHANGED"},
 		{"%3$s@revoked %3$s# %1$d %2$s\n", "no host key is known"},
@@ -1171,7 +1171,7 @@ static void hosts_share_one_login_to_their_jump_host(void **state)
 	fails(&s, ERR_REFUSED, "jump host gate: no host key is known");
 	trust(&s, "gate");
 	/* The key of the same address without a jump host does not count. */
-	fails(&s, ERR_REFUSED, "check it with `opsdeck host trust web1`");
+	fails(&s, ERR_REFUSED, "check it with `opsdeck proposal review key:web1`");
 	trust(&s, "web1");
 	for (int i = 0; i < N; i++) {
 		s.host.name[3] = (char)('1' + i);
@@ -1311,7 +1311,7 @@ static void ssh_config_cannot_weaken_a_login(void **state)
 		"LocalForward $PWD/local /x\nControlPersist yes\nForkAfterAuthentication yes\n"
 		"RequestTTY force\nStdinNull yes\nIgnoreUnknown UseKeychain\nUseKeychain yes\nEND",
 		s.folder);
-	fails(&s, ERR_REFUSED, "run `opsdeck host trust web1`");
+	fails(&s, ERR_REFUSED, "run `opsdeck proposal review key:web1`");
 	shell(&s.sshd, "! ssh -G -F '%s/config' web1 | grep 'delegatecredentials yes'", s.folder);
 	shell(&s.sshd, "cp theirs known_hosts");
 	assert_int_equal(stat(s.folder, &folder), 0);
