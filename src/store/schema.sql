@@ -322,9 +322,7 @@ CREATE TABLE auto_case (
 	host TEXT NOT NULL,
 	object TEXT NOT NULL,
 	kind TEXT NOT NULL,
-	basis TEXT NOT NULL,
 	at_ms INTEGER NOT NULL,
-	back_ms INTEGER NOT NULL,
 	PRIMARY KEY(n, host, object)
 );
 

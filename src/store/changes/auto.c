@@ -80,7 +80,7 @@ void auto_history_finish(struct auto_history *h)
 
 int store_put_case(struct store *s, const struct auto_case *c, struct err *e)
 {
-	return write_run(s, "INSERT OR REPLACE INTO auto_case VALUES(?,?,?,?,'',?,0)",
+	return write_run(s, "INSERT OR REPLACE INTO auto_case VALUES(?,?,?,?,?)",
 		DB_ARGS(db_int(proposal_number(c->proposal)), db_text(c->host), db_text(c->object),
 			db_text(kinds[c->kind]), db_int(c->at_ms)),
 		e);

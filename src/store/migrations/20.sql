@@ -15,3 +15,9 @@ UPDATE alert SET reported = 'excepted' WHERE reported = 'waived';
 UPDATE blip SET state = 'excepted' WHERE state = 'waived';
 UPDATE outbox SET message = replace(message, '"state":"waived"', '"state":"excepted"');
 UPDATE proposal_text SET review = replace(review, '"state":"waived"', '"state":"excepted"');
+
+-- An auto rule no longer has to become eligible.
+ALTER TABLE auto_case DROP COLUMN basis;
+ALTER TABLE auto_case DROP COLUMN back_ms;
+DELETE FROM meta WHERE name = 'auto_offered';
+DELETE FROM doc WHERE kind = 'auto-state';
