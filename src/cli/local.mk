@@ -133,13 +133,6 @@ libcore_a_SOURCES += \
 	src/cli/site/pull.c src/cli/site/pull.h \
 	src/cli/site/site.c src/cli/site/site.h
 
-# The files of `opsdeck check new`, as a C string.
-src/cli/check/skeleton.inc: src/cli/check/skeleton.txt
-	$(AM_V_GEN)$(MKDIR_P) src/cli/check && sed -e 's/[\\"]/\\&/g' -e 's/.*/"&\\n"/' $(srcdir)/src/cli/check/skeleton.txt >$@.tmp && mv $@.tmp $@
-src/cli/check/skeleton.$(OBJEXT): src/cli/check/skeleton.inc
-CLEANFILES += src/cli/check/skeleton.inc
-EXTRA_DIST += src/cli/check/skeleton.txt
-
 bin_PROGRAMS += opsdeck
 opsdeck_SOURCES = src/main.c
 opsdeck_LDADD = libui.a libcore.a $(CORE_LIBS) $(NCURSESW_LIBS)

@@ -15,7 +15,7 @@
 /* The files of skeleton.txt. Every Linux host can run that check, so `check run` shows a real
  * finding at once. */
 static const char skeleton[] =
-#include "cli/check/skeleton.inc"
+#include "cli/check/skeleton.txt.inc"
 	;
 
 /* Copies the lines up to the next file's mark and returns what follows them. */
