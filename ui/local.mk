@@ -47,6 +47,7 @@ libui_a_SOURCES = \
 	ui/keymap/keyin.c ui/keymap/keyin.h \
 	ui/keymap/keymap.c ui/keymap/keymap.h \
 	ui/list/columns.c ui/list/columns.h \
+	ui/list/draw.c \
 	ui/list/export.c ui/list/export.h \
 	ui/list/filter.c \
 	ui/list/list.c ui/list/list.h \

@@ -23,7 +23,7 @@ libcore_a_SOURCES += \
 	src/base/codec/yaml.c src/base/codec/yaml.h \
 	src/base/codec/yaml_write.c \
 	src/base/codec/redact/argument.c \
-	src/base/codec/redact/file.c \
+	src/base/codec/redact/token.c src/base/codec/redact/token.h \
 	src/base/codec/redact/form.c \
 	src/base/codec/redact/name.c src/base/codec/redact/name.h \
 	src/base/codec/redact/private.c src/base/codec/redact/private.h \

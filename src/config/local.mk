@@ -37,6 +37,7 @@ libcore_a_SOURCES += \
 	src/config/proposal/write.c \
 	src/config/runner/boundary.c src/config/runner/boundary.h \
 	src/config/runner/kind.c src/config/runner/kind.h \
-	src/config/runner/runner.c src/config/runner/runner.h \
+	src/config/runner/files.c src/config/runner/files.h \
+	src/config/runner/runner.h \
 	src/config/sudo/read.c src/config/sudo/read.h \
 	src/config/sudo/sudoers.c src/config/sudo/sudoers.h

@@ -102,7 +102,7 @@ libcore_a_SOURCES += \
 	src/server/state/serve_file.c src/server/state/serve_file.h \
 	src/server/state/snapshot.c src/server/state/snapshot.h \
 	src/server/state/ssh_agents.c src/server/state/ssh_agents.h \
-	src/server/sweep/batch.c src/server/sweep/batch.h \
+	src/server/sweep/batch.c src/server/sweep/batch.h src/server/sweep/batch_spec.h \
 	src/server/sweep/batch_store.c src/server/sweep/batch_store.h \
 	src/server/sweep/check_run.c \
 	src/server/sweep/collect.c src/server/sweep/collect.h \

@@ -62,4 +62,20 @@ if ! cycles=$(printf '%s\n' "$edges" | tsort 2>&1 >/dev/null); then
 	fail=1
 fi
 
+# ---- those exceptions do not let two modules with a .c file each include one another ----
+# shellcheck disable=SC2086
+awk -F '"' '
+function module(f) { sub(/^src\//, "", f); sub(/\.[ch]$/, "", f); return f }
+FNR == 1 && FILENAME ~ /\.c$/ { has_code[module(FILENAME)] }
+/^#include "/ { includes[module(FILENAME), module($2)] }
+END {
+	for (pair in includes) {
+		split(pair, m, SUBSEP)
+		if (m[1] < m[2] && m[1] in has_code && m[2] in has_code && (m[2], m[1]) in includes) {
+			printf "%s and %s include each other\n", m[1], m[2]; bad = 1
+		}
+	}
+	exit bad
+}' $files || fail=1
+
 exit $fail

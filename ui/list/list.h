@@ -123,6 +123,11 @@ const struct row *list_row(const struct list *l);
 void list_move(struct list *l, long by);
 /* Move the cursor to the first or last row. */
 void list_to(struct list *l, bool last);
+/* Move the cursor to the row that was drawn at this cell; false if there is none. */
+bool list_click(struct list *l, int x, int y);
+bool list_is_marked(const struct list *l, size_t i);
+
+/* draw.c */
 void list_draw(struct list *l, struct draw *d, struct rect at, bool focus);
 /* Move the highlight of the last draw to the cursor. False if the list must be drawn again. */
 bool list_move_highlight(struct list *l, struct canvas *c);
@@ -130,9 +135,6 @@ bool list_move_highlight(struct list *l, struct canvas *c);
 void list_draw_more(const struct list *l, struct canvas *c);
 /* Draw the frame for a list, with its filter, order and summary, and return what is inside. */
 struct rect list_frame(const struct list *l, struct canvas *c, struct rect at, struct frame f);
-/* Move the cursor to the row that was drawn at this cell; false if there is none. */
-bool list_click(struct list *l, int x, int y);
-bool list_is_marked(const struct list *l, size_t i);
 
 /* row.c */
 /* The row at an index, complete. Borrowed until the next change of the list. */

@@ -9,6 +9,7 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "config/check/argv.h"
+#include "config/runner/files.h"
 
 static const char find_gate[] =
 #include "host/find_gate.sh.inc"

@@ -6,7 +6,10 @@
 #ifndef OPSDECK_ESTATE_GATE_GATE_H
 #define OPSDECK_ESTATE_GATE_GATE_H
 
+#include "base/err.h"
 #include "config/runner/runner.h"
+#include "model/fleet/check.h"
+#include "model/fleet/host.h"
 
 #define GATE_LOGIN "/gate-" /* between a directory and an identity: the forced command */
 #define GATE_HOME_DIR "$HOME/.local/lib/opsdeck" /* where a login without sudo has its gate */

@@ -8,6 +8,7 @@
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/mem.h"
+#include "config/runner/files.h"
 #include "config/sudo/sudoers.h"
 
 static const char functions[] =

@@ -9,7 +9,7 @@
 #include <stdint.h>
 
 #include "base/strs.h"
-#include "server/sweep/batch.h"
+#include "server/sweep/batch_spec.h"
 #include "server/sweep/collect.h"
 
 /* The check of a host_run that an answer belongs to. */

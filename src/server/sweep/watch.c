@@ -9,6 +9,7 @@
 #include "base/mem.h"
 #include "base/codec/redact/redact.h"
 #include "base/codec/redact/secret.h"
+#include "config/runner/files.h"
 #include "server/state/core.h"
 #include "config/estate.h"
 #include "config/manifest.h"

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/codec/redact/name.h"
+#include "base/codec/redact/redact.h"
 #include "base/codec/redact/scan.h"
 
 #define KEY_LINE_MIN 40

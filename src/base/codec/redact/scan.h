@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "base/codec/redact/redact.h"
+#include "base/codec/redact/token.h"
 
 /* A cached search: any search that begins between `from` and `to` ends at `to`. A line may hold
  * thousands of names, and searching it again for each would take minutes. */

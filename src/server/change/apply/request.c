@@ -6,6 +6,7 @@
 
 #include "base/mem.h"
 #include "config/gate/gate.h"
+#include "config/runner/files.h"
 
 #define OUT_MAX ((size_t)16 << 20)
 #define ERR_MAX ((size_t)64 << 10)

@@ -15,6 +15,7 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "config/runner/boundary.h"
+#include "config/runner/files.h"
 #include "config/runner/runner.h"
 #include "tests/unit/kinds.h"
 

@@ -1,5 +1,6 @@
-/* Tokens, and files that are secret as a whole, whatever they contain. */
 #include "config.h"
+
+#include "base/codec/redact/token.h"
 
 #include <string.h>
 
@@ -9,7 +10,6 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "base/codec/redact/name.h"
-#include "base/codec/redact/redact.h"
 
 const struct redact redact_keyless = {0};
 

@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "config/runner/runner.h"
+#include "config/runner/files.h"
 
 #include <string.h>
 
@@ -9,6 +9,7 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "config/runner/boundary.h"
+#include "config/runner/runner.h"
 #include "model/fleet/as_root.h"
 
 #define FILE_MAX ((size_t)1 << 20)
