@@ -96,5 +96,4 @@ libui_a_SOURCES = \
 	ui/widget/plot.c ui/widget/plot.h \
 	ui/widget/reviewtext.c ui/widget/reviewtext.h \
 	ui/widget/text.c ui/widget/text.h \
-	ui/widget/text_search.c \
 	ui/widget/widget.c ui/widget/widget.h

@@ -8,7 +8,6 @@ libcore_a_SOURCES += \
 	src/config/note.c src/config/note.h \
 	src/config/notify_rules.c src/config/notify_rules.h \
 	src/config/policy.c src/config/policy.h \
-	src/config/policy_edit.c \
 	src/config/references.c src/config/references.h \
 	src/config/roles.c src/config/roles.h \
 	src/config/runbook.c src/config/runbook.h \

@@ -15,13 +15,11 @@ libcore_a_SOURCES += \
 	src/judge/jq/clean.c \
 	src/judge/jq/program.c src/judge/jq/program.h \
 	src/judge/parse/dig.c \
-	src/judge/parse/dig_record.c src/judge/parse/dig_record.h \
 	src/judge/parse/http.c \
 	src/judge/parse/json.c \
 	src/judge/parse/kinds.h \
 	src/judge/parse/line.c src/judge/parse/line.h \
 	src/judge/parse/log.c \
-	src/judge/parse/log_time.c src/judge/parse/log_time.h \
 	src/judge/parse/nagios.c \
 	src/judge/parse/openmetrics.c \
 	src/judge/parse/options.c \
@@ -34,7 +32,6 @@ libcore_a_SOURCES += \
 	src/judge/parse/watch.c \
 	src/judge/worker/oneshot.c src/judge/worker/oneshot.h \
 	src/judge/worker/packet.c src/judge/worker/packet.h \
-	src/judge/worker/packet_judge.c \
 	src/judge/worker/pool.c src/judge/worker/pool.h \
 	src/judge/worker/pool_cache.c src/judge/worker/pool_cache.h \
 	src/judge/worker/pool_calls.h \

@@ -55,7 +55,6 @@ libcore_a_SOURCES += \
 	src/server/change/run/commit.c \
 	src/server/change/run/expect.c \
 	src/server/change/run/follow.c \
-	src/server/change/run/follow_files.c \
 	src/server/change/run/login.c \
 	src/server/change/run/own_login.c \
 	src/server/change/run/run.c src/server/change/run/run.h \

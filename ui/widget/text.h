@@ -83,7 +83,6 @@ void text_draw_framed(struct text *t, struct draw *d, struct rect at, struct fra
 /* The columns for text in a frame of this size. */
 int text_wrap_in(struct rect at);
 
-/* text_search.c */
 /* Append line i as it was before wrapping, and return the index of the next such line. */
 size_t text_unwrap(const struct text *t, size_t i, struct buf *out);
 /* Go to the next (step 1) or previous (-1) line that matches, or with 0 to the first from the top

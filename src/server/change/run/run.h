@@ -58,14 +58,6 @@ bool follow_concerns(const struct proposal *p, const char *host, const struct ch
 const char *follow_missing(
 	const struct server_core *core, const struct outcome *o, const struct verify *v);
 
-/* ---- follow_files.c ---- */
-
-/* Set the content of a reference step in *refs, or add that step. NULL removes the file. */
-void follow_put(struct proposal *refs, const char *path, const char *data, size_t n);
-/* Add to *refs what follows from a file step. `result` is what its kind has printed. */
-void follow_file(struct proposal *refs, const struct server_core *core, const struct step *s,
-	const char *result);
-
 /* ---- login.c ---- */
 
 /* Show that an SSH host is up, is not shutting down, and admits new logins and their sudo, the read
