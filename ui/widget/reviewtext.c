@@ -28,8 +28,7 @@ static size_t add_pair(struct text *t, const struct review *v, size_t i, int64_t
 {
 	const struct review_line *l = &v->lines[i];
 	size_t name = (size_t)(review_value(l) - l->text), used = 1;
-	bool is_finding = str_starts(l->text, "For\t") || str_starts(l->text, "Already\t");
-	CLEANUP_FREE char *local = is_finding && now_ms ? localize_times(l->text, now_ms) : NULL;
+	CLEANUP_FREE char *local = l->live && now_ms ? localize_times(l->text, now_ms) : NULL;
 	struct review_line shown = *l;
 
 	text_add(t, AS_TEXT, " ");

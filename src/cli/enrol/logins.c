@@ -198,7 +198,7 @@ int enrol_run_script(struct enrol *en, struct enrol_host *h, const char *script,
 {
 	if (!own_sudo_run(&en->sudo, h->machine, h->name, script, as_root, output, &h->error))
 		return 0;
-	if (h->error.code == ERR_REFUSED && str_starts(h->error.msg, "sudo ")) {
+	if (en->sudo.refused) {
 		struct err why = h->error;
 
 		err_set(&h->error, why.code, "%.500s, or use --no-sudo", why.msg);

@@ -108,8 +108,10 @@ static int converse(struct dialogue *d, bool as_root, struct err *e)
 			d->to = -1;
 		}
 		in_sudo = as_root && !strstr(buf_str(&d->output), STARTED);
-		if (in_sudo && strstr(buf_str(&d->output), PROMPT) && answer_prompt(d, e))
+		if (in_sudo && strstr(buf_str(&d->output), PROMPT) && answer_prompt(d, e)) {
+			d->shared->refused = true;
 			return -1;
+		}
 	}
 	own_ssh_error(e, ERR_TIMEOUT, buf_str(&d->output));
 	return err_prefix(e, "it did not finish");
@@ -138,7 +140,9 @@ static int judge_end(const struct dialogue *d, int status, struct err *e)
 		d->shared->worked = true;
 	if (started)
 		return status ? own_ssh_error(e, ERR_FAIL, started + strlen(STARTED)) : 0;
-	if (strstr(output, " is not allowed to ") || strstr(output, " is not in the sudoers"))
+	d->shared->refused =
+		strstr(output, " is not allowed to ") || strstr(output, " is not in the sudoers");
+	if (d->shared->refused)
 		return err_set(e, ERR_REFUSED, "sudo gives you no root shell there");
 	return own_ssh_error(e, ERR_REFUSED, output);
 }
@@ -164,6 +168,7 @@ int own_sudo_run(struct own_sudo *s, const struct machine *m, const char *name, 
 	int rc, status = -1;
 	pid_t pid;
 
+	s->refused = false;
 	if (m ? str_eq(m->at.user, "root") : !geteuid())
 		as_root = false;
 	write_call(&call, s, is_long ? NULL : script, as_root);

@@ -29,6 +29,7 @@ struct own_sudo {
 	const char *withhold;	     /* why the next machine must get no password; or NULL */
 	bool forget_tickets;	     /* have sudo authenticate, even if it did so a moment ago */
 	bool worked;		     /* on some host */
+	bool refused;		     /* the last run lacked a password, or the right to use sudo */
 };
 
 /* `m` is NULL for this machine; `name` is for questions. Without `as_root`, or if the login is

@@ -197,7 +197,8 @@ struct verdict {
 	struct strs risks; /* REASON TAB OBJECT, for each step that must be typed in any case */
 	bool is_final; /* ACTION_FORBID: waiting will not help, as it may with a freeze or a limit
 			*/
-	size_t auto_rule; /* the number of an automatic rule that matched first; or 0 */
+	bool from_policy_file; /* `rule` names a rule or limit of policy.yml */
+	size_t auto_rule;      /* the number of an automatic rule that matched first; or 0 */
 	/* How the verdict came about: each step, the rules up to the one that decided and why the
 	 * others did not, the limits. */
 	struct strs explain;

@@ -11,8 +11,8 @@
 
 /* ---- step.c ---- */
 
-/* Make the verdict at least as strict as `to`. */
-void raise_action(struct verdict *v, enum action to, const char *rule, const char *reason);
+/* Make the verdict at least as strict as `to`. Return true if `rule` now decides it. */
+bool raise_action(struct verdict *v, enum action to, const char *rule, const char *reason);
 /* What a proposal does, one after the other: its steps, the rollback steps, and the verify
  * commands, which act like steps. Set *out, borrowed; false for the i-th if it only looks. */
 size_t act_count(const struct proposal *p);

@@ -171,8 +171,8 @@ void judge_limits(struct verdict *v, const struct decide_input *in)
 		for (size_t k = 0; k < hosts.n; k++)
 			v->is_final = v->is_final ||
 				      takes_too_many(l->keep_quorum, in, &hosts, hosts.v[k]);
-		if (why)
-			raise_action(v, ACTION_FORBID, name, why);
+		if (why && raise_action(v, ACTION_FORBID, name, why))
+			v->from_policy_file = true;
 	}
 }
 

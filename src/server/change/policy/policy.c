@@ -46,10 +46,8 @@ int decide_confirm(const struct verdict *v, const char *typed, struct err *e)
 {
 	if (v->action == ACTION_FORBID)
 		return err_set(e, ERR_REFUSED, "the policy forbids it (%s%s): %s",
-			str_starts(v->rule, "limit ") || str_starts(v->rule, "rule ")
-				? "policy.yml, "
-				: "",
-			v->rule, v->reason ? v->reason : "see policy.yml");
+			v->from_policy_file ? "policy.yml, " : "", v->rule,
+			v->reason ? v->reason : "see policy.yml");
 	if (v->confirm && !str_eq(v->confirm, typed))
 		return err_set(e, ERR_REFUSED,
 			"the policy requires that you type `%s` to approve it (%s); in a script, "

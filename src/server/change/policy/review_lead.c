@@ -287,8 +287,10 @@ static void add_wide_lines(struct review *v, const struct decide_review *in, con
 		review_add_risk(v, FINDING_CRIT, "%s", warnings.v[i]);
 }
 
-/* What protects against a lock-out on this host; NULL if no step there can cause one. Heap. */
-static char *lockout_text(const struct decide_review *in, const struct host *h)
+/* What protects against a lock-out on this host; NULL if no step there can cause one. Heap.
+ * Adds the host to `unprotected` if nothing does. */
+static char *lockout_text(
+	struct strs *unprotected, const struct decide_review *in, const struct host *h)
 {
 	bool access = false, own = proposal_needs_own_login(in->p, h, in->targets);
 	const char *logins = h->transport != TRANSPORT_SSH ? NULL
@@ -298,27 +300,32 @@ static char *lockout_text(const struct decide_review *in, const struct host *h)
 	for (size_t i = 0; i < in->p->step_count; i++) {
 		if (!in->targets[i].access || !str_eq(in->p->steps[i].host, h->name))
 			continue;
-		if (!step_has_timer(in->p, &in->p->steps[i], in->catalogue))
+		if (!step_has_timer(in->p, &in->p->steps[i], in->catalogue)) {
+			strs_add(unprotected, h->name);
 			return xasprintf("NOTHING ROLLS BACK %s: add a rollback step",
 				in->p->steps[i].object);
+		}
 		access = true;
 	}
 	if (!access)
 		return NULL;
-	if (!logins)
+	if (!logins) {
+		strs_add(unprotected, h->name);
 		return xstrdup(
 			"NO LOGIN IS TRIED on the server's own machine: keep a session open");
+	}
 	return xasprintf("rolls back by itself after %lld s, unless %s",
 		(long long)confirm_seconds(h), logins);
 }
 
 static void add_lockout(struct review *v, const struct decide_review *in)
 {
+	CLEANUP(strs_finish) struct strs unprotected = {0};
 	CLEANUP(groups_finish) struct groups g = {0};
 
 	for (size_t i = 0; i < in->p->hosts.n; i++) {
 		const struct host *h = fleet_host(in->fleet, in->p->hosts.v[i]);
-		CLEANUP_FREE char *text = h ? lockout_text(in, h) : NULL;
+		CLEANUP_FREE char *text = h ? lockout_text(&unprotected, in, h) : NULL;
 
 		if (text)
 			groups_add(&g, text, h->name);
@@ -326,7 +333,8 @@ static void add_lockout(struct review *v, const struct decide_review *in)
 	for (size_t i = 0; i < g.n; i++) {
 		CLEANUP_FREE char *hosts = host_names(&g.names[i], in->p);
 
-		review_add_risk(v, str_starts(g.texts.v[i], "NO") ? FINDING_CRIT : FINDING_WARN,
+		review_add_risk(v,
+			strs_overlap(&unprotected, &g.names[i]) ? FINDING_CRIT : FINDING_WARN,
 			"lock-out on %s: %s", hosts, g.texts.v[i]);
 	}
 }

@@ -11,15 +11,17 @@
 #include "model/fleet/as_root.h"
 #include "model/fleet/hours.h"
 
-void raise_action(struct verdict *v, enum action to, const char *rule, const char *reason)
+bool raise_action(struct verdict *v, enum action to, const char *rule, const char *reason)
 {
 	if (v->rule && to <= v->action)
-		return;
+		return false;
 	v->action = to;
+	v->from_policy_file = false;
 	free(v->rule);
 	free(v->reason);
 	v->rule = xstrdup(rule);
 	v->reason = xstrdup(reason);
+	return true;
 }
 
 /* ---- what a step does ---- */
@@ -249,7 +251,8 @@ static void judge_step(
 	if (rule && rule->action == ACTION_FORBID)
 		refusal = xasprintf("policy.yml does not allow this step: %.300s", title);
 	v->is_final = v->is_final || (refusal && !rule->scope.hours.n);
-	raise_action(v, rule ? rule->action : ACTION_TYPED, name, refusal);
+	if (raise_action(v, rule ? rule->action : ACTION_TYPED, name, refusal))
+		v->from_policy_file = rule != NULL;
 	if (why)
 		demand(v, ACTION_TYPED, s, why);
 	if (step_script(s) && !runbook_has_script(in->runbook, step_script(s)))
