@@ -40,8 +40,16 @@ has_topic() {
 	return 1
 }
 
+# Refuse an inspection that one more line in the boundary would allow. The marker tells the server so.
+refuse_for_line() {
+	if [ "$topic" != command ]; then
+		echo lacks-line >&2
+	fi
+	refuse "$1"
+}
+
 lacks_line() {
-	refuse "the boundary lacks the line \`inspect $topic${1:+ $1}\`"
+	refuse_for_line "the boundary lacks the line \`inspect $topic${1:+ $1}\`"
 }
 
 # refuse_barred NAME...: refuse if a `never` line matches one of these names of the object.
@@ -185,7 +193,7 @@ topic_file() {
 		# Admit this only where every account can see it.
 		refuse "there is no such file"
 	else
-		refuse "it is missing or closed to others, and the boundary lacks the line \`read $object\`"
+		refuse_for_line "it is missing or closed to others, and the boundary lacks the line \`read $object\`"
 	fi
 	if has_named_secret; then
 		refuse "it has a named secret"
@@ -218,7 +226,7 @@ check_folder() {
 	# `never DIRECTORY/*` also bars the list of its entries.
 	refuse_barred "${object%/}/-"
 	if ! has_topic "$object" && ! is_public; then
-		refuse "it is missing or closed to others, and the boundary lacks the line \`inspect $topic $object\`"
+		refuse_for_line "it is missing or closed to others, and the boundary lacks the line \`inspect $topic $object\`"
 	fi
 	with_rights test -d "$source" || refuse "there is no folder of that name, or a link leads to it"
 }
@@ -398,6 +406,9 @@ topic_journal() {
 		shift
 		if ! result=$(check_journal "$unit" 2>&1); then
 			left_out="${left_out:+$left_out; }$unit: ${result##*refused: }"
+			case $result in
+			lacks-line*) echo lacks-line >&2 ;;
+			esac
 		elif [ "$result" = kernel ]; then
 			set -- "$@" -k
 		else

@@ -59,6 +59,9 @@ look 1 "it is secret" a file "$tmp/a/app.env"
 look 1 "lacks the line" a log "$tmp/a/app.conf"
 look 1 "lacks the line" a file "$state/estate.key"
 look 1 "lacks the line" a folder "$state"
+look 1 "to add a line, propose" a folder "$state"
+look 1 "to add a line, propose" a log "$tmp/a/app.conf"
+look 1 "to add a line, propose" a journal ssh
 
 step="mistakes"
 look 1 "one of file, variable" a shell

@@ -3,8 +3,6 @@
  */
 #include "config.h"
 
-#include <string.h>
-
 #include "base/mem.h"
 #include "base/provenance.h"
 #include "base/codec/doc.h"
@@ -41,7 +39,7 @@ static void add_advice(struct buf *out, const struct doc *answers)
 		const struct doc *a = doc_at(answers, i);
 
 		is_private = is_private || doc_get_bool(a, "is_private", false);
-		lacks_line = lacks_line || strstr(doc_get_str(a, "problem", ""), "lacks the line");
+		lacks_line = lacks_line || doc_get_bool(a, "lacks_line", false);
 	}
 	if (is_private)
 		provenance_own(out, "question with file asks the operator to show it to you");

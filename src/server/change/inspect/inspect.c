@@ -21,6 +21,7 @@
 #define OBJECT_MAX 1024
 #define MATCH_MAX 200
 #define ANSWER_MAX ((size_t)256 << 10) /* as in inspect.sh */
+#define LACKS_LINE "lacks-line\n"      /* see refuse_for_line there */
 #define ANSWER_MS 45000
 #define LOG_LINES 60
 #define LINE_BYTES 1000
@@ -197,6 +198,8 @@ static int read_answer(struct host_answer *a, const struct transport_result *r, 
 		return err_set(e, ERR_CONFLICT,
 			"its runner or boundary is out of date: an operator must run `opsdeck host "
 			"enrol`");
+	if (failure.code == ERR_INPUT && strstr(buf_str(&r->err), LACKS_LINE))
+		doc_set_bool(a->of->answers[a->index], "lacks_line", true);
 	if (failed)
 		*e = failure;
 	else if (!a->has_data)
