@@ -5,7 +5,7 @@
 #include "base/strs.h"
 #include "client/client.h"
 #include "cli/cmd.h"
-#include "cli/common/private.h"
+#include "cli/common/script_isolation.h"
 #include "cli/demo/clock.h"
 #include "cli/demo/demo.h"
 #include "cli/enrol/permit.h"

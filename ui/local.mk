@@ -24,7 +24,7 @@ libui_a_SOURCES = \
 	ui/app/watch.c ui/app/watch.h \
 	ui/change/approve.c \
 	ui/change/change.h \
-	ui/change/commits.c \
+	ui/change/adopt.c \
 	ui/change/draft.c ui/change/draft.h \
 	ui/change/offer.c \
 	ui/change/progress.c \

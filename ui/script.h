@@ -1,6 +1,6 @@
 /*
  * Runs the cockpit from a file of actions, for tests. Real hosts are refused
- * (cli/common/private.h).
+ * (cli/common/script_isolation.h).
  */
 #ifndef OPSDECK_UI_SCRIPT_H
 #define OPSDECK_UI_SCRIPT_H

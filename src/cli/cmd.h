@@ -1,7 +1,7 @@
 /*
- * The command line. This folder decides which subcommands there are (table.c), how arguments are
- * parsed, what --help and completion offer, and the exit status. The subcommands are in the folders
- * below, by topic, and build on common/. Read common/common.h next.
+ * The command line. This folder decides which subcommands there are (command_table.c), how
+ * arguments are parsed, what --help and completion offer, and the exit status. The subcommands are
+ * in the folders below, by topic, and build on common/. Read common/common.h next.
  */
 #ifndef OPSDECK_CMD_CMD_H
 #define OPSDECK_CMD_CMD_H

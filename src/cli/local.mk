@@ -4,7 +4,7 @@ libcore_a_SOURCES += \
 	src/cli/help.c \
 	src/cli/main.c \
 	src/cli/parse.c \
-	src/cli/table.c \
+	src/cli/command_table.c \
 	src/cli/check/folder.c src/cli/check/folder.h \
 	src/cli/check/lint.c src/cli/check/lint.h \
 	src/cli/check/sample.c src/cli/check/sample.h \
@@ -65,7 +65,7 @@ libcore_a_SOURCES += \
 	src/cli/common/common.c src/cli/common/common.h \
 	src/cli/common/options.c src/cli/common/options.h \
 	src/cli/common/paths.c src/cli/common/paths.h \
-	src/cli/common/private.c src/cli/common/private.h \
+	src/cli/common/script_isolation.c src/cli/common/script_isolation.h \
 	src/cli/console/console.c src/cli/console/console.h \
 	src/cli/console/out.c src/cli/console/out.h \
 	src/cli/console/tool.c src/cli/console/tool.h \
@@ -80,11 +80,11 @@ libcore_a_SOURCES += \
 	src/cli/enrol/commit.c \
 	src/cli/enrol/declare.c \
 	src/cli/enrol/enrol.c src/cli/enrol/enrol.h \
-	src/cli/enrol/fetch.c src/cli/enrol/fetch.h \
+	src/cli/enrol/fetch_secrets.c src/cli/enrol/fetch_secrets.h \
 	src/cli/enrol/hosts.c \
 	src/cli/enrol/install.c \
-	src/cli/enrol/login.c \
-	src/cli/enrol/logins.c \
+	src/cli/enrol/operator_login.c \
+	src/cli/enrol/server_logins.c \
 	src/cli/enrol/own_ssh.c src/cli/enrol/own_ssh.h \
 	src/cli/enrol/own_sudo.c src/cli/enrol/own_sudo.h \
 	src/cli/enrol/permit.c src/cli/enrol/permit.h \
@@ -127,7 +127,7 @@ libcore_a_SOURCES += \
 	src/cli/setup/run.c src/cli/setup/run.h \
 	src/cli/setup/setup.c src/cli/setup/setup.h \
 	src/cli/setup/steps.c src/cli/setup/steps.h \
-	src/cli/setup/text.c src/cli/setup/text.h \
+	src/cli/setup/repo_access.c src/cli/setup/repo_access.h \
 	src/cli/site/database.c src/cli/site/database.h \
 	src/cli/site/publish.c src/cli/site/publish.h \
 	src/cli/site/pull.c src/cli/site/pull.h \

@@ -14,7 +14,7 @@
 #include "base/codec/json.h"
 #include "config/load.h"
 #include "base/codec/yaml.h"
-#include "config/finding.h"
+#include "config/finding_json.h"
 #include "model/finding/cause.h"
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"

@@ -1,8 +1,8 @@
 libcore_a_SOURCES += \
-	src/config/concern.c src/config/concern.h \
+	src/config/affected_checks.c src/config/affected_checks.h \
 	src/config/estate.c src/config/estate.h \
-	src/config/finding.c src/config/finding.h \
-	src/config/known.c src/config/known.h \
+	src/config/finding_json.c src/config/finding_json.h \
+	src/config/known_names.c src/config/known_names.h \
 	src/config/load.c src/config/load.h \
 	src/config/manifest.c src/config/manifest.h \
 	src/config/note.c src/config/note.h \

@@ -1,5 +1,6 @@
 #!/bin/sh
-# Reports that the login works, and what the host already has. It changes nothing. login.c sets
+# Reports that the login works, and what the host already has. It changes nothing.
+# operator_login.c sets
 # $reader and $apply to the server's logins, $runner to the runner's path, and $tools to what the
 # runner needs.
 # shellcheck disable=SC2154,SC3043 # dash and BusyBox ash have local

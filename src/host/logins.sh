@@ -1,5 +1,5 @@
 #!/bin/sh
-# Defines the functions that create, confine and remove the server's logins. logins.c sets:
+# Defines the functions that create, confine and remove the server's logins. server_logins.c sets:
 #
 #   $lib                        the directory of the gate
 #   $set_key, $server_keys      the text of set_key.sh, and its argument KEYS

@@ -12,7 +12,7 @@ libcore_a_SOURCES += \
 	src/judge/compare/tree.c \
 	src/judge/compare/types.h \
 	src/judge/compare/verdict.c \
-	src/judge/jq/clean.c \
+	src/judge/jq/restrict.c \
 	src/judge/jq/program.c src/judge/jq/program.h \
 	src/judge/parse/dig.c \
 	src/judge/parse/http.c \

@@ -1,15 +1,16 @@
 libcore_a_SOURCES += \
-	src/server/ask.c src/server/ask.h \
-	src/server/ask_rules.c \
+	src/server/ask_agent.c src/server/ask_agent.h \
+	src/server/ask_agent_rules.c \
 	src/server/doctor.c \
 	src/server/follow_log.c \
-	src/server/keys.c \
+	src/server/enrol_keys.c \
 	src/server/requests.c src/server/requests.h \
 	src/server/server.c src/server/server.h \
 	src/server/silence.c \
-	src/server/trust.c \
+	src/server/trust_host_key.c \
 	src/server/change/change.c src/server/change/change.h \
-	src/server/change/explain.c \
+	src/server/change/explain_policy.c \
+	src/server/change/freeze.c \
 	src/server/change/apply/apply.c src/server/change/apply/apply.h \
 	src/server/change/apply/events.c \
 	src/server/change/apply/internal.h \
@@ -20,7 +21,7 @@ libcore_a_SOURCES += \
 	src/server/change/apply/targets.c src/server/change/apply/targets.h \
 	src/server/change/apply/waves.c src/server/change/apply/waves.h \
 	src/server/change/approval/approval.c \
-	src/server/change/approval/drift.c \
+	src/server/change/approval/drift_warnings.c \
 	src/server/change/approval/permits.c \
 	src/server/change/approval/rejections.c src/server/change/approval/rejections.h \
 	src/server/change/approval/review.c src/server/change/approval/review.h \
@@ -31,7 +32,7 @@ libcore_a_SOURCES += \
 	src/server/change/auto_rule/object.c \
 	src/server/change/auto_rule/report.c \
 	src/server/change/auto_rule/stop.c \
-	src/server/change/inspect/held.c src/server/change/inspect/held.h \
+	src/server/change/inspect/held_output.c src/server/change/inspect/held_output.h \
 	src/server/change/inspect/inspect.c src/server/change/inspect/inspect.h \
 	src/server/change/inspect/logs.c \
 	src/server/change/inspect/question.c src/server/change/inspect/question.h \
@@ -54,9 +55,9 @@ libcore_a_SOURCES += \
 	src/server/change/propose/shorthand.c \
 	src/server/change/run/commit.c \
 	src/server/change/run/expect.c \
-	src/server/change/run/follow.c \
-	src/server/change/run/login.c \
-	src/server/change/run/own_login.c \
+	src/server/change/run/update_references.c \
+	src/server/change/run/verify_login.c \
+	src/server/change/run/verify_own_login.c \
 	src/server/change/run/run.c src/server/change/run/run.h \
 	src/server/change/run/verify.c \
 	src/server/change/state/binding.c \

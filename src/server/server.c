@@ -44,7 +44,7 @@
 #include "io/git/repo.h"
 #include "io/ssh/ssh.h"
 #include "server/socket/socket.h"
-#include "server/ask.h"
+#include "server/ask_agent.h"
 #include "server/requests.h"
 #include "store/changes/audit.h"
 #include "store/changes/auto.h"

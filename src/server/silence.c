@@ -15,7 +15,7 @@
 #include "base/codec/redact/redact.h"
 #include "server/state/core.h"
 #include "config/estate.h"
-#include "config/finding.h"
+#include "config/finding_json.h"
 #include "model/finding/cause.h"
 #include "server/notify/silence_timer.h"
 #include "server/repo/commit.h"

@@ -42,7 +42,7 @@ UNIT_TESTS = \
 	tests/unit/config/runner/test_boundary \
 	tests/unit/config/runner/test_kind \
 	tests/unit/config/sudo/test_sudoers \
-	tests/unit/config/test_concern \
+	tests/unit/config/test_affected_checks \
 	tests/unit/config/test_estate \
 	tests/unit/config/test_manifest \
 	tests/unit/config/test_policy \

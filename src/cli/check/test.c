@@ -16,7 +16,7 @@
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "base/codec/yaml.h"
-#include "config/finding.h"
+#include "config/finding_json.h"
 #include "judge/compare/types.h"
 #include "judge/worker/oneshot.h"
 #include "model/finding/values.h"

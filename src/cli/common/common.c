@@ -14,7 +14,7 @@
 #include "client/sign.h"
 #include "base/codec/doc.h"
 #include "cli/console/out.h"
-#include "config/known.h"
+#include "config/known_names.h"
 #include "model/summary.h"
 #include "cli/site/site.h"
 #include "store/read.h"

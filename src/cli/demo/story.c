@@ -18,7 +18,7 @@
 #include "cli/demo/people.h"
 #include "cli/demo/world.h"
 #include "config/estate.h"
-#include "config/finding.h"
+#include "config/finding_json.h"
 #include "io/transport.h"
 #include "server/socket/socket.h"
 #include "server/server.h"

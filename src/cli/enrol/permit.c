@@ -12,7 +12,7 @@
 #include "config/load.h"
 #include "cli/console/console.h"
 #include "cli/console/out.h"
-#include "cli/enrol/fetch.h"
+#include "cli/enrol/fetch_secrets.h"
 #include "cli/enrol/own_ssh.h"
 #include "cli/enrol/own_sudo.h"
 #include "config/fleet/fleet.h"

@@ -20,7 +20,7 @@ struct permit_session;
  * "permit": [{job, route}], with `seconds`, `nonce` and the review: leave the permits. After a
  * failure, some hosts may have a permit for a job that will never come.
  *
- * "fetch": [NAME...], with the review: add these secrets to the arguments; see fetch.h.
+ * "fetch": [NAME...], with the review: add these secrets to the arguments; see fetch_secrets.h.
  *
  * "login": [HOST...]: log in there again, with new connections, and try sudo. A failure of that is
  * no error here: it goes to the server, which rolls the change back.

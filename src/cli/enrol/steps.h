@@ -87,7 +87,7 @@ void enrol_group(struct doc *texts, const char *text, const char *host);
 int enrol_check_settled(
 	const struct enrol_options *options, const char *host, struct err *e) WARN_UNUSED;
 
-/* login.c: settle the host keys, and try the logins. */
+/* operator_login.c: settle the host keys, and try the logins. */
 int enrol_log_in(struct enrol *en, struct err *e) WARN_UNUSED;
 /* Add the rest of each line that starts with the prefix. */
 void enrol_take_lines(struct strs *out, const struct buf *text, const char *prefix);
@@ -115,7 +115,7 @@ bool enrol_show_install(struct buf *out, struct enrol *en);
 void enrol_install(struct enrol *en);
 bool enrol_gets_gate(const struct enrol *en, const struct enrol_host *h);
 
-/* logins.c: add the server's lines for authorized_keys, as "read", "apply" and "jump". */
+/* server_logins.c: add the server's lines for authorized_keys, as "read", "apply" and "jump". */
 void enrol_key_lines(struct strmap *out, const struct enrol *en, const struct enrol_host *h);
 /* own_sudo_run on the host. A failure becomes its error. */
 int enrol_run_script(struct enrol *en, struct enrol_host *h, const char *script, bool as_root,

@@ -6,7 +6,7 @@
 #include "base/event/loop.h"
 #include "client/client.h"
 #include "base/codec/doc.h"
-#include "config/known.h"
+#include "config/known_names.h"
 #include "model/summary.h"
 #include "store/read.h"
 

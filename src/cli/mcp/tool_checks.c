@@ -10,7 +10,7 @@
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "base/codec/redact/redact.h"
-#include "config/known.h"
+#include "config/known_names.h"
 #include "cli/mcp/call.h"
 #include "client/report.h"
 #include "store/read.h"

@@ -10,7 +10,7 @@
 
 #include "base/err.h"
 #include "base/strs.h"
-#include "cli/setup/text.h"
+#include "cli/setup/repo_access.h"
 
 struct setup_roles;
 

@@ -1,5 +1,5 @@
 /*
- * src/judge/jq/ runs the jq expressions of checks with libjq; clean.c decides which are allowed.
+ * src/judge/jq/ runs the jq expressions of checks with libjq; restrict.c decides which are allowed.
  * Read judge/compare/program.c next, which joins a check's expressions into one program.
  *
  * Programs see `.`, $now (epoch seconds), $params, $previous and the definitions of the prelude.

@@ -9,7 +9,7 @@
 #include "base/codec/doc.h"
 #include "server/state/host_keys.h"
 #include "server/state/lost_key.h"
-#include "config/concern.h"
+#include "config/affected_checks.h"
 #include "config/estate.h"
 #include "config/references.h"
 #include "judge/worker/pool.h"

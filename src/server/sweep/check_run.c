@@ -15,7 +15,7 @@
 #include "server/state/core.h"
 #include "config/check/argv.h"
 #include "config/estate.h"
-#include "config/finding.h"
+#include "config/finding_json.h"
 #include "judge/worker/pool.h"
 #include "io/git/repo.h"
 #include "server/sweep/batch.h"

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "config/concern.h"
+#include "config/affected_checks.h"
 #include "config/estate.h"
 #include "config/references.h"
 #include "server/sweep/batch.h"

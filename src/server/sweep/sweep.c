@@ -14,7 +14,7 @@
 #include "base/codec/doc.h"
 #include "server/state/core.h"
 #include "server/state/snapshot.h"
-#include "config/concern.h"
+#include "config/affected_checks.h"
 #include "config/estate.h"
 #include "config/references.h"
 #include "judge/worker/pool.h"

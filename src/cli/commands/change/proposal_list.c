@@ -7,7 +7,7 @@
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "cli/console/out.h"
-#include "config/finding.h"
+#include "config/finding_json.h"
 #include "config/proposal/review.h"
 #include "model/pending.h"
 #include "model/snapshot.h"

@@ -10,7 +10,7 @@
 #include "base/strs.h"
 #include "base/codec/doc.h"
 #include "cli/console/out.h"
-#include "config/finding.h"
+#include "config/finding_json.h"
 #include "model/outage.h"
 
 /* Of a host that is down, only that is a problem: its other findings are old. A host that is fine

@@ -5,7 +5,7 @@
 #include "cli/common/common.h"
 #include "base/codec/doc.h"
 #include "cli/console/out.h"
-#include "config/finding.h"
+#include "config/finding_json.h"
 #include "model/snapshot.h"
 #include "store/read.h"
 

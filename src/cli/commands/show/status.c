@@ -6,8 +6,8 @@
 #include "cli/commands/show/show.h"
 #include "base/codec/doc.h"
 #include "cli/console/out.h"
-#include "config/finding.h"
-#include "config/known.h"
+#include "config/finding_json.h"
+#include "config/known_names.h"
 #include "model/snapshot.h"
 
 static const struct cmd_option opt_all = {

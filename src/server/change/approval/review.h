@@ -8,7 +8,7 @@
 
 #include "server/change/state/state.h"
 
-/* ---- drift.c ---- */
+/* ---- drift_warnings.c ---- */
 
 /* Add a warning for each file that has drifted, and whose reference would follow the change; and
  * for each that a reference step would release. */

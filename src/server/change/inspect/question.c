@@ -8,7 +8,7 @@
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/mem.h"
-#include "server/change/inspect/held.h"
+#include "server/change/inspect/held_output.h"
 #include "server/change/inspect/inspect.h"
 #include "base/codec/doc.h"
 #include "base/codec/json.h"

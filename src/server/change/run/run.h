@@ -26,7 +26,7 @@ typedef void committed_fn(void *arg);
  * and keeps `c` until `fn` is called. */
 void change_commit_start(struct server_core *core, struct change *c, committed_fn *fn, void *arg);
 
-/* ---- follow.c: references follow a change, so that it is not drift ---- */
+/* ---- update_references.c: references follow a change, so that it is not drift ---- */
 
 struct plan_part;
 
@@ -58,7 +58,7 @@ bool follow_concerns(const struct proposal *p, const char *host, const struct ch
 const char *follow_missing(
 	const struct server_core *core, const struct outcome *o, const struct verify *v);
 
-/* ---- login.c ---- */
+/* ---- verify_login.c ---- */
 
 /* Show that an SSH host is up, is not shutting down, and admits new logins and their sudo, the read
  * login first. A connection that is already open would outlive a lock-out. All pointers are
@@ -78,7 +78,7 @@ struct login_spec {
 
 void login_start(const struct login_spec *spec);
 
-/* ---- own_login.c ---- */
+/* ---- verify_own_login.c ---- */
 
 /* `failed` is NULL on success. `lost_login` is true if a login was tried in vain. */
 typedef void own_login_fn(void *arg, const char *failed, bool lost_login);

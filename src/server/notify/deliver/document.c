@@ -13,7 +13,7 @@
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "base/codec/redact/redact.h"
-#include "config/finding.h"
+#include "config/finding_json.h"
 #include "model/finding/message.h"
 
 #define ID_BYTES 12

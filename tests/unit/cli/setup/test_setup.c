@@ -14,7 +14,7 @@
 #include "base/strs.h"
 #include "model/finding/channel.h"
 #include "cli/setup/roles.h"
-#include "cli/setup/text.h"
+#include "cli/setup/repo_access.h"
 #include "tests/unit/scratch.h"
 
 static const struct setup_git git = {(char *)(uintptr_t) "/usr/bin/git-receive-pack",

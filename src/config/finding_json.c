@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "config/finding.h"
+#include "config/finding_json.h"
 
 #include <math.h>
 #include <string.h>

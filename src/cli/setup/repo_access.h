@@ -2,8 +2,8 @@
  * The two files that let people reach the server's ops repo and nothing else: sudoers on the
  * bastion itself, and authorized_keys for everybody who comes by SSH.
  */
-#ifndef OPSDECK_SETUP_TEXT_H
-#define OPSDECK_SETUP_TEXT_H
+#ifndef OPSDECK_CLI_SETUP_REPO_ACCESS_H
+#define OPSDECK_CLI_SETUP_REPO_ACCESS_H
 
 #include "server/state/serve_file.h"
 

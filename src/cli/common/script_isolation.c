@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "cli/common/private.h"
+#include "cli/common/script_isolation.h"
 
 #include <errno.h>
 #include <stdlib.h>

@@ -1,10 +1,10 @@
 /*
- * The operator asks the agent about a finding, or a rule does (ask_rules.c). The server starts the
- * program that serve.yml names, with the finding on its standard input, and stores what it prints
- * (store/changes/memory.h).
+ * The operator asks the agent about a finding, or a rule does (ask_agent_rules.c). The server
+ * starts the program that serve.yml names, with the finding on its standard input, and stores what
+ * it prints (store/changes/memory.h).
  */
-#ifndef OPSDECK_SERVER_ASK_H
-#define OPSDECK_SERVER_ASK_H
+#ifndef OPSDECK_SERVER_ASK_AGENT_H
+#define OPSDECK_SERVER_ASK_AGENT_H
 
 #include "server/state/core.h"
 

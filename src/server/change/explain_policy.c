@@ -5,14 +5,10 @@
 #include "server/change/approval/review.h"
 #include "server/change/change.h"
 #include "server/change/auto_rule/auto_rule.h"
-#include "server/change/run/run.h"
 #include "base/codec/doc.h"
 #include "base/codec/redact/redact.h"
 #include "config/estate.h"
 #include "model/fleet/hours.h"
-#include "io/git/repo.h"
-
-/* ---- why is it judged like this? ---- */
 
 static struct doc *explained(const struct change *c, const struct verdict *v)
 {
@@ -85,53 +81,5 @@ int handle_rights(struct req *r, struct err *e)
 	if (!fleet_host(in.fleet, host))
 		return err_set(e, ERR_MISSING, "there is no host %.64s in fleet.yml", host);
 	req_answer(r, decide_rights(&in, fleet_host(in.fleet, host)));
-	return 0;
-}
-
-/* ---- freeze ---- */
-
-int change_restore_freeze(struct server_core *core, struct err *e)
-{
-	CLEANUP_FREE char *why = repo_frozen(core->repo);
-
-	return why ? store_set(core->store, "frozen", why, e) : 0;
-}
-
-/* Write to both the store and the ops repo, even if one of them fails. */
-static int freeze(struct server_core *core, const char *why, struct err *e)
-{
-	int rc = repo_set_frozen(core->repo, why, e);
-
-	if (rc)
-		err_prefix(e, "changes are frozen, but only in the store");
-	if (store_set(core->store, "frozen", why, e))
-		rc = -1;
-	change_run_stop(core, why);
-	return rc;
-}
-
-static int unfreeze(struct server_core *core, struct err *e)
-{
-	return repo_set_frozen(core->repo, NULL, e) ? -1
-						    : store_set(core->store, "frozen", NULL, e);
-}
-
-/* {reason?, off?}. `off` allows changes again. The reason may be missing: stopping must be quick.
- */
-int handle_freeze(struct req *r, struct err *e)
-{
-	struct server_core *core = r->core;
-	const char *reason = doc_get_str(r->args, "reason", NULL);
-	bool off = doc_get_bool(r->args, "off", false);
-	CLEANUP_FREE char *text = off ? NULL
-				      : xasprintf("%s stopped all changes%s%s", r->user,
-						reason ? ": " : "", reason ? reason : "");
-	CLEANUP(doc_freep) struct doc *detail = doc_new_map();
-
-	doc_set_str(detail, "reason", reason);
-	if ((off ? unfreeze(core, e) : freeze(core, text, e)) ||
-		req_audit(r, off ? "unfrozen" : "frozen", NULL, doc_copy(detail), e))
-		return -1;
-	req_answer(r, NULL);
 	return 0;
 }

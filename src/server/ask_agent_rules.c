@@ -12,7 +12,7 @@
 #include "config/estate.h"
 #include "model/outage.h"
 #include "server/notify/decide.h"
-#include "server/ask.h"
+#include "server/ask_agent.h"
 #include "store/changes/memory.h"
 #include "store/read.h"
 

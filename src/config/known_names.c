@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "config/known.h"
+#include "config/known_names.h"
 
 #include <string.h>
 

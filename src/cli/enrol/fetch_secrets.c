@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "cli/enrol/fetch.h"
+#include "cli/enrol/fetch_secrets.h"
 
 #include <string.h>
 #include <unistd.h>

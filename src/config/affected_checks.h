@@ -3,8 +3,8 @@
  * something else, ask in another way, or judge the same answer differently. References are not part
  * of an estate, and so not considered.
  */
-#ifndef OPSDECK_ESTATE_CONCERN_H
-#define OPSDECK_ESTATE_CONCERN_H
+#ifndef OPSDECK_CONFIG_AFFECTED_CHECKS_H
+#define OPSDECK_CONFIG_AFFECTED_CHECKS_H
 
 #include <stdbool.h>
 

@@ -3,8 +3,8 @@
  * server keeps it in a file beside the plan. Operators fetch it from there, and can release it to
  * the agent by answering a question.
  */
-#ifndef OPSDECK_CHANGE_INSPECT_HELD_H
-#define OPSDECK_CHANGE_INSPECT_HELD_H
+#ifndef OPSDECK_SERVER_CHANGE_INSPECT_HELD_OUTPUT_H
+#define OPSDECK_SERVER_CHANGE_INSPECT_HELD_OUTPUT_H
 
 #include "server/change/state/state.h"
 

@@ -2,8 +2,8 @@
  * Makes sure that --script cannot touch real hosts: it needs a store of its own in the temporary
  * folder, and all hosts must be recordings.
  */
-#ifndef OPSDECK_CMD_COMMON_PRIVATE_H
-#define OPSDECK_CMD_COMMON_PRIVATE_H
+#ifndef OPSDECK_CLI_COMMON_SCRIPT_ISOLATION_H
+#define OPSDECK_CLI_COMMON_SCRIPT_ISOLATION_H
 
 #include "base/err.h"
 #include "cli/common/paths.h"

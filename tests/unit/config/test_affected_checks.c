@@ -10,7 +10,7 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "config/concern.h"
+#include "config/affected_checks.h"
 #include "config/estate.h"
 #include "tests/unit/scratch.h"
 

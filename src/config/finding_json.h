@@ -4,8 +4,8 @@
  *
  * The caller frees each doc.
  */
-#ifndef OPSDECK_ESTATE_FINDING_H
-#define OPSDECK_ESTATE_FINDING_H
+#ifndef OPSDECK_CONFIG_FINDING_JSON_H
+#define OPSDECK_CONFIG_FINDING_JSON_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "cli/setup/text.h"
+#include "cli/setup/repo_access.h"
 
 #include <pwd.h>
 #include <grp.h>
@@ -11,7 +11,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "server/ask.h"
+#include "server/ask_agent.h"
 #include "config/gate/gate.h"
 #include "cli/setup/accounts.h"
 

@@ -1,8 +1,8 @@
 /*
  * Checks the names in a query, because the empty answer to a misspelt name looks like good news.
  */
-#ifndef OPSDECK_ESTATE_KNOWN_H
-#define OPSDECK_ESTATE_KNOWN_H
+#ifndef OPSDECK_CONFIG_KNOWN_NAMES_H
+#define OPSDECK_CONFIG_KNOWN_NAMES_H
 
 #include "base/err.h"
 #include "model/snapshot.h"

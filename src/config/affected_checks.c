@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "config/concern.h"
+#include "config/affected_checks.h"
 
 #include <stdlib.h>
 #include <string.h>

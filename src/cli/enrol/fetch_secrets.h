@@ -2,8 +2,8 @@
  * Fetches secrets with the approver's own commands, such as `pass show db`. They stand in the
  * approver's ~/.config/opsdeck/secrets.yml, so neither a proposal nor the server can choose one.
  */
-#ifndef OPSDECK_ENROL_FETCH_H
-#define OPSDECK_ENROL_FETCH_H
+#ifndef OPSDECK_CLI_ENROL_FETCH_SECRETS_H
+#define OPSDECK_CLI_ENROL_FETCH_SECRETS_H
 
 #include "base/err.h"
 

@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "server/change/inspect/held.h"
+#include "server/change/inspect/held_output.h"
 
 #include "base/file.h"
 #include "base/mem.h"

@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "server/ask.h"
+#include "server/ask_agent.h"
 
 #include <pwd.h>
 #include <stdlib.h>
