@@ -1,5 +1,5 @@
 /*
- * src/client/ decides the form of the messages on the server's socket: one line of JSON each.
+ * The form of the messages on the server's socket: one line of JSON each.
  * Requests (model/permissions.h) go to the server; answers, errors, progress and news come back.
  * Read socket/ next, for the server's end.
  */

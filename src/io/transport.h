@@ -1,6 +1,6 @@
 /*
  * src/io/ connects opsdeck to the outside: hosts (ssh/, local.h, replay.h), SQLite (db/) and git
- * (repo/). This is the interface of all transports: run a script on a host under one of its logins,
+ * (git/). This is the interface of all transports: run a script on a host under one of its logins,
  * and return both output streams and the exit status.
  */
 #ifndef OPSDECK_PORT_TRANSPORT_H

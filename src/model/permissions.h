@@ -1,6 +1,6 @@
 /*
- * src/config/ decides who may do what. This is the table of all requests, with the roles that may
- * send each one. Read roles.h next, which gives a client its role.
+ * Decides who may do what. This is the table of all requests, with the roles that may
+ * send each one. Read config/roles.h next, which gives a client its role.
  */
 #ifndef OPSDECK_AUTH_PERMISSIONS_H
 #define OPSDECK_AUTH_PERMISSIONS_H

@@ -2,6 +2,9 @@
  * The operator asks the agent about a finding, or a rule does (ask_agent_rules.c). The server
  * starts the program that serve.yml names, with the finding on its standard input, and stores what
  * it prints (store/changes/memory.h).
+ *
+ * serve.yml names a login, and the server builds the sudo or ssh command. From a free command line,
+ * it could not tell whether the agent would run with the server's keys.
  */
 #ifndef OPSDECK_SERVER_ASK_AGENT_H
 #define OPSDECK_SERVER_ASK_AGENT_H

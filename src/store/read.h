@@ -1,7 +1,7 @@
 /*
- * src/store/ keeps findings, metrics, proposals and the audit log in one SQLite file. schema.c has
- * the tables, and only the server writes them: read write.h next. The code of both headers is in
- * findings/ and changes/.
+ * src/store/ keeps findings, metrics, proposals and the audit log in one SQLite file. schema.sql
+ * has the tables, and only the server writes them: read write.h next. The code of both headers is
+ * in findings/ and changes/.
  *
  * These functions read the store. Any number of processes may do this, with or without a running
  * server, and never block it. The caller frees each result with the function of its type

@@ -1,6 +1,8 @@
 /*
  * Decodes the bytes of a terminal into keys and pasted text. Unknown escape sequences are skipped
  * completely, so that their letters never run as keys. The caller reads and keeps the timer.
+ *
+ * The decoder of ncurses neither limits a paste nor skips an unknown sequence.
  */
 #ifndef OPSDECK_UI_KEYMAP_KEYIN_H
 #define OPSDECK_UI_KEYMAP_KEYIN_H

@@ -1,6 +1,8 @@
 /*
  * Reads tar archives in memory: ustar, GNU and pax (see POSIX "pax", and tar(5) of libarchive). It
  * writes no files.
+ *
+ * We do not use libarchive: it loads twelve more libraries, and accepts entries that we refuse.
  */
 #ifndef OPSDECK_CODEC_TAR_H
 #define OPSDECK_CODEC_TAR_H

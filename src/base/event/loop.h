@@ -3,6 +3,8 @@
  * and in this event loop for file descriptors, timers and signals.
  *
  * A callback may add and delete any event source, also its own.
+ *
+ * We do not use libevent, because it cannot run on the clock that tests and the demo pass in.
  */
 #ifndef OPSDECK_BASE_EVENT_LOOP_H
 #define OPSDECK_BASE_EVENT_LOOP_H

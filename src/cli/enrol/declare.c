@@ -1,6 +1,9 @@
 /*
  * Asks the operator which backup repositories a host has. The survey only suggests them, and any
  * account on the host can cause a suggestion, so nothing is declared without an answer.
+ *
+ * A script's text does not show reliably what it does, so the repository is not derived from it.
+ * Each check reads the declared env file again, because a copy of a password would go stale.
  */
 #include "config.h"
 

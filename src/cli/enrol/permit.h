@@ -2,6 +2,9 @@
  * Leaves the permits that the server asks for after an approval, with the operator's own ssh and
  * sudo. The server is not trusted: it gets a permit only for what its review has shown. After
  * a change that could lock the operator out, tries that login again.
+ *
+ * Signed plans would need a list of signers on each host, and would make a key as good as root
+ * without sudo's password.
  */
 #ifndef OPSDECK_ENROL_PERMIT_H
 #define OPSDECK_ENROL_PERMIT_H

@@ -1,5 +1,7 @@
 /*
  * The table of an agent's tools. Checks the arguments of a call and cuts its answer to one page.
+ *
+ * Nothing is kept between calls: the next page is named by a line count, and the call runs again.
  */
 #ifndef OPSDECK_MCP_TOOLS_H
 #define OPSDECK_MCP_TOOLS_H

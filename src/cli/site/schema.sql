@@ -1,5 +1,6 @@
 -- The database that sites share. A site changes it only through publish(), and so only its own rows.
 -- Row security lets a login read the sites that opsdeck.access names for it.
+-- A batch is one JSON value, because row security rules out COPY.
 -- People and Grafana read the views at the end; the tables may change with any version of opsdeck.
 
 CREATE SCHEMA opsdeck;

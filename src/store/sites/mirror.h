@@ -1,7 +1,8 @@
 /*
  * A mirror is an ordinary store that holds the records of several sites, so the cockpit reads it
  * like any other. Hosts are called SITE/HOST, and proposals SITE/ID. It is only a copy: a mirror
- * that is damaged, or of another version, is made again.
+ * that is damaged, or of another version, is made again. It has no history of metrics, which would
+ * multiply its size.
  *
  * Records are hostile. Names are checked, numbers are kept in range, no time lies in the future,
  * and the whole mirror cannot grow beyond 1 GiB.

@@ -1,6 +1,9 @@
 /*
  * What earlier proposals and notes mean for a new proposal: rejections that still apply, the limits
  * of an agent, and what the review quotes.
+ *
+ * The findings that a proposal concerns follow from its steps and verifications, and limits follow
+ * the login. So an agent cannot avoid either by leaving out a label or by giving another name.
  */
 #ifndef OPSDECK_CHANGE_APPROVAL_REJECTIONS_H
 #define OPSDECK_CHANGE_APPROVAL_REJECTIONS_H

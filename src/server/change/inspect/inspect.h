@@ -20,8 +20,9 @@ struct inspect_spec {
 	bool for_release; /* an operator reads it first, so it may be the text of a private file */
 };
 
-/* `answers` is [{hosts, text or problem, omitted, is_private}], with one entry for the hosts whose
- * answers are equal. Texts come from the hosts, with secrets replaced. The callee frees it. */
+/* `answers` is [{hosts, text or problem, omitted, is_private, lacks_line}], with one entry for the
+ * hosts whose answers are equal. Texts come from the hosts, with secrets replaced. The callee frees
+ * it. */
 typedef void inspected_fn(void *arg, struct doc *answers);
 
 /* Call `fn` once, from the loop. ERR_BUSY if too many are under way; `fn` is then not called. */

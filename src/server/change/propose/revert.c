@@ -1,3 +1,7 @@
+/*
+ * A revert is an ordinary proposal. The server keeps the old text of open files beside the plan.
+ * Other files come from the copy on their host.
+ */
 #include "config.h"
 
 #include <stdlib.h>
