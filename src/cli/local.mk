@@ -101,7 +101,6 @@ libcore_a_SOURCES += \
 	src/cli/init/ansible.c src/cli/init/ansible.h \
 	src/cli/init/existing.c \
 	src/cli/init/files.c src/cli/init/files.h \
-	src/cli/init/fit.c src/cli/init/fit.h \
 	src/cli/init/init.c src/cli/init/init.h \
 	src/cli/init/keys.c \
 	src/cli/init/ssh.c src/cli/init/ssh.h \

@@ -2,7 +2,7 @@
  * src/judge/ turns the raw output of commands into findings.
  *
  * Start reading at judge_run() in judge.c. For one host and one check it
- *   1. parses each command's output into a value (read.c, parse/),
+ *   1. parses each command's output into a value (parse/),
  *   2. runs the check's jq program on the values (compare/program.c, jq/),
  *   3. compares the result with the reference (compare/lines.c, compare/tree.c),
  *   4. builds the finding (compare/compare.c, compare/verdict.c).

@@ -1,6 +1,5 @@
 libcore_a_SOURCES += \
 	src/judge/judge.c src/judge/judge.h \
-	src/judge/read.c src/judge/read.h \
 	src/judge/compare/compare.c src/judge/compare/compare.h \
 	src/judge/compare/except.c src/judge/compare/except.h \
 	src/judge/compare/explain.c \

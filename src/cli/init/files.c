@@ -6,11 +6,44 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
+#include "cli/check/folder.h"
 #include "cli/repo/schemas.h"
 #include "base/codec/json.h"
-#include "cli/init/fit.h"
+#include "config/estate.h"
+
+/* ---- checks that do not fit this machine ---- */
+
+static bool fits(const struct check *c)
+{
+	bool found = !c->detect_paths.n;
+
+	for (size_t i = 0; i < c->detect_paths.n && !found; i++)
+		found = file_exists(c->detect_paths.v[i]);
+	return found;
+}
+
+/* List the shipped checks for these tags that have no `detect` path on this machine, sorted. Checks
+ * that cannot be read are skipped; the server reports them. */
+static void init_unfit(struct strs *out, const struct strs *tags)
+{
+	CLEANUP_FREE char *dir = path_join(estate_datadir(), "checks");
+	CLEANUP(strs_finish) struct strs names = {0};
+	struct check c;
+
+	if (check_folder_names(&names, dir, NULL, NULL))
+		strs_finish(&names);
+	for (size_t i = 0; i < names.n; i++) {
+		if (!check_folder_read(&c, dir, names.v[i], NULL) && strs_overlap(&c.tags, tags) &&
+			!fits(&c))
+			strs_add(out, c.name);
+		check_finish(&c);
+	}
+}
+
+/* ---- the files ---- */
 
 /* %1$s: machine name, %2$s: tags, %3$s: scratch_dir and `without` list, %4$s: more hosts,
  * %5$s: the line `runbooks`, %6$s: the estate, whose name begins each message. */
