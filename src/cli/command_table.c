@@ -53,12 +53,6 @@
 	X(check_test)                                                                              \
 	X(check_lint)                                                                              \
 	X(check_table)                                                                             \
-	X(policy_explain)                                                                          \
-	X(policy_auto_list)                                                                        \
-	X(policy_auto_add)                                                                         \
-	X(policy_auto_stop)                                                                        \
-	X(agent_mcp)                                                                               \
-	X(agent_ask)                                                                               \
 	X(server_run)                                                                              \
 	X(server_stop)                                                                             \
 	X(server_info)                                                                             \
@@ -67,6 +61,12 @@
 	X(server_audit)                                                                            \
 	X(server_audit_verify)                                                                     \
 	X(server_notify_explain)                                                                   \
+	X(policy_explain)                                                                          \
+	X(policy_auto_list)                                                                        \
+	X(policy_auto_add)                                                                         \
+	X(policy_auto_stop)                                                                        \
+	X(agent_mcp)                                                                               \
+	X(agent_ask)                                                                               \
 	X(site_add)                                                                                \
 	X(site_join)                                                                               \
 	X(site_leave)                                                                              \

@@ -22,6 +22,7 @@ const char *const cmd_group_title[GROUP_HIDDEN] = {
 	[GROUP_CHANGE] = "Change",
 	[GROUP_QUIET] = "Quiet",
 	[GROUP_MANAGE] = "Manage",
+	[GROUP_MORE] = "More",
 };
 
 /* Print text from column `indent`, where the cursor is, and break its lines between words. */
@@ -79,14 +80,25 @@ static int print_entry(int at, const char *title)
 static void print_overview(void)
 {
 	enum cmd_group last = GROUP_HIDDEN;
+	CLEANUP(strs_finish) struct strs more = {0};
+	CLEANUP_FREE char *list = NULL;
 
 	puts("usage: opsdeck [--repo DIR] [--read-only] [COMMAND [-h]] (none: the cockpit)");
 	for (int i = 0; cmd_table[i]->run != run_help;) {
 		enum cmd_group group = cmd_table[i]->group;
 
+		if (group == GROUP_MORE) {
+			const char *name = cmd_table[i++]->name;
+			CLEANUP_FREE char *word = xstrndup(name, strcspn(name, " "));
+
+			strs_add_once(&more, word);
+			continue;
+		}
 		i = print_entry(i, group == last ? "" : cmd_group_title[group]);
 		last = group;
 	}
+	list = strs_join(&more, " | ");
+	printf("%-8s%-10s%s\n", cmd_group_title[GROUP_MORE], "help", list);
 }
 
 /* ---- a group ---- */

@@ -57,6 +57,7 @@ enum cmd_group {
 	GROUP_CHANGE,
 	GROUP_QUIET,
 	GROUP_MANAGE,
+	GROUP_MORE, /* the overview has only their first word */
 	GROUP_HIDDEN,
 	GROUP_COUNT
 };

@@ -102,7 +102,7 @@ static void refuses_what_it_does_not_know(void **state)
 	} cases[] = {
 		{"fly", "no command `fly`"},
 		{"review P-1", "did you mean `opsdeck proposal review`?"},
-		{"stop", "`opsdeck policy auto stop` or `opsdeck server stop`?"},
+		{"stop", "`opsdeck server stop` or `opsdeck policy auto stop`?"},
 		{"notify test", "did you mean `opsdeck server notify`?"},
 		{"version", "did you mean `opsdeck --version`?"},
 		{"unfreeze", "did you mean `opsdeck freeze --off`?"},

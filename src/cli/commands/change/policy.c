@@ -107,7 +107,7 @@ const struct cmd_row cmd_policy_explain = {
 		       "step, and then the result of each limit. For a host, it says why each auto"
 		       " rule does not act there.",
 	.example = "opsdeck policy explain P-4",
-	.group = GROUP_MANAGE,
+	.group = GROUP_MORE,
 	.options = OPTIONS(&opt_json),
 	.min_args = 1,
 	.max_args = 1,
@@ -121,7 +121,7 @@ const struct cmd_row cmd_policy_auto_list = {
 	.help = "show what runs without asking",
 	.description = "It shows the state of each auto rule, as of the last sweep.",
 	.example = "opsdeck policy auto list",
-	.group = GROUP_MANAGE,
+	.group = GROUP_MORE,
 	.options = OPTIONS(&opt_json),
 	.needs_paths = true,
 	.run = run_auto,
@@ -135,7 +135,7 @@ const struct cmd_row cmd_policy_auto_add = {
 		       "approve it. The same command starts a rule that has stopped or was written "
 		       "by hand. If a group has the name of a host, write host:NAME for the host.",
 	.example = "opsdeck policy auto add web1 nginx.service",
-	.group = GROUP_MANAGE,
+	.group = GROUP_MORE,
 	.options = OPTIONS(&opt_json),
 	.min_args = 2,
 	.max_args = 2,
@@ -150,7 +150,7 @@ const struct cmd_row cmd_policy_auto_stop = {
 	.description = "One that is being applied is rolled back. Each rule needs a new approval."
 		       " People can still approve changes.",
 	.example = "opsdeck policy auto stop",
-	.group = GROUP_MANAGE,
+	.group = GROUP_MORE,
 	.options = OPTIONS(&opt_json),
 	.needs_paths = true,
 	.run = run_stop_auto,

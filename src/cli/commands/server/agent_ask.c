@@ -35,7 +35,7 @@ const struct cmd_row cmd_agent_ask = {
 	.description = "The server starts the agent that serve.yml names. The command waits for "
 		       "the answer and prints it. Only operators may ask.",
 	.example = "opsdeck agent ask web1 disk \"what is growing?\"",
-	.group = GROUP_MANAGE,
+	.group = GROUP_MORE,
 	.options = OPTIONS(&opt_json),
 	.min_args = 2,
 	.max_args = 3,

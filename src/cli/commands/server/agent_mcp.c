@@ -46,7 +46,7 @@ const struct cmd_row cmd_agent_mcp = {
 	.more_help =
 #include "cli/commands/server/agent_mcp.txt.inc"
 		,
-	.group = GROUP_MANAGE,
+	.group = GROUP_MORE,
 	.options = OPTIONS(&opt_agent),
 	.needs_paths = true,
 	.as_agent = true,

@@ -111,7 +111,7 @@ const struct cmd_row cmd_site_add = {
 		"of the database, and a login for each SITE. Sites that are named together may "
 		"read each other. It prints each new password once.",
 	.example = "sudo -u postgres opsdeck site add home vps",
-	.group = GROUP_MANAGE,
+	.group = GROUP_MORE,
 	.options = OPTIONS(&opt_admin, &opt_reader, &opt_new_password),
 	.min_args = 1,
 	.max_args = ANY_ARGS,
@@ -136,7 +136,7 @@ const struct cmd_row cmd_site_remove = {
 		"Run it as an administrator of PostgreSQL. The site loses its login, and the "
 		"others no longer show or miss it. Its transitions and metrics stay.",
 	.example = "sudo -u postgres opsdeck site remove vps",
-	.group = GROUP_MANAGE,
+	.group = GROUP_MORE,
 	.options = OPTIONS(&opt_admin),
 	.min_args = 1,
 	.max_args = 1,
@@ -170,7 +170,7 @@ const struct cmd_row cmd_site_join = {
 		"that `opsdeck site add` has made. It asks for the password, tries it, and starts "
 		"opsdeck-site.service. Run it again to change the settings.",
 	.example = "sudo opsdeck site join postgresql://opsdeck_home@db1/opsdeck",
-	.group = GROUP_MANAGE,
+	.group = GROUP_MORE,
 	.options = OPTIONS(&opt_password_stdin, &opt_yes),
 	.min_args = 1,
 	.max_args = 1,
@@ -189,7 +189,7 @@ const struct cmd_row cmd_site_leave = {
 	.description = "Run it with sudo. It removes what `opsdeck site join` has made. The server "
 		       "and its store stay as they are.",
 	.example = "sudo opsdeck site leave",
-	.group = GROUP_MANAGE,
+	.group = GROUP_MORE,
 	.options = OPTIONS(&opt_yes),
 	.run = run_leave,
 };
@@ -211,7 +211,7 @@ const struct cmd_row cmd_site_run = {
 	.description = "This is for the systemd unit. Every second, it sends the news of the store "
 		       "to the database, and copies those of all sites into the mirror.",
 	.example = "opsdeck site run --config /etc/opsdeck/serve.yml",
-	.group = GROUP_MANAGE,
+	.group = GROUP_MORE,
 	.options = OPTIONS(&opt_database, &opt_mirror, &opt_status),
 	.needs_paths = true,
 	.run = run_publisher,
