@@ -172,7 +172,7 @@ static void a_wait_ends_with_the_decision(void **state)
 		    f->store, "P-1", PROPOSAL_PROPOSED, PROPOSAL_REJECTED, "no", &f->e))
 		fail_msg("%s", f->e.msg);
 	assert_false(mcp_resume(f->mcp, false, &f->out));
-	expect(f, "P-1 rejected");
+	expect(f, "P-1 closed (rejected)");
 }
 
 static void a_cancelled_call_gets_no_answer(void **state)

@@ -83,6 +83,7 @@ static void show(struct night *n, const char *host, const char *check, const cha
 
 	assert_non_null(yaml);
 	scratch_write(n->dir, text(n, "checks/%s/check.yml", check), yaml);
+	scratch_write(n->dir, text(n, "checks/%s/detect.sh", check), "true\n");
 	free(yaml);
 	if (sample)
 		OK(n, check_folder_yaml(&file, text(n, "%s/samples/%s.yml", from, sample), &n->e));
