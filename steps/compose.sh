@@ -225,11 +225,20 @@ compose_once() {
 	compose_in_view "$object" $(cat "$options_file") "$@"
 }
 
-# From here on, a file is added only if Compose fails without it. It also looks at mounted data,
-# which can belong to anybody.
+# Compose also looks at mounted data, which can belong to anybody. That stays out of the view.
+add_if_trusted() {
+	(add_to_view "$1") 2>>"$view.refused" || true
+}
+
+# After need_trusted_files, files are added or refused only if Compose fails without them.
 compose() {
 	until compose_once "$@"; do
-		if ! grep -qi 'too many levels of symbolic links' "$view.err" || ! add_used; then
+		if ! grep -qi 'too many levels of symbolic links' "$view.err"; then
+			refuse_failure "$1"
+		elif ! add_used add_if_trusted; then
+			if [ -s "$view.refused" ]; then
+				refuse "$(sed 's/^refused: //' "$view.refused" | paste -sd ';')"
+			fi
 			refuse_failure "$1"
 		fi
 	done

@@ -662,15 +662,15 @@ add_to_view() {
 	fi
 }
 
-# Add what was looked up since the last call. Fail if there was nothing. A name with a line break
-# could pass for two, so it is never added.
+# add_used [FUNCTION]: add what was looked up since the last call, or fail if there was nothing.
+# A name with a line break could pass for two, so it is never added.
 add_used() {
 	local times used path
 	times=$(cd "$view" && find . -xdev -type l -mtime +9999 ! -name '*[[:cntrl:]]*' -exec stat -c '%X %n' {} +) || exit
 	used=$(printf '%s\n' "$times" | sed -n 's/^[1-9][0-9]* [.]//p') || exit
 	[ -n "$used" ] || return
 	while IFS= read -r path; do
-		add_to_view "$path"
+		"${1:-add_to_view}" "$path"
 	done <<-END
 		$used
 	END
