@@ -61,7 +61,7 @@ mkdir "$tmp/old"
 python3 -c 'import sqlite3, sys
 new, old = (sqlite3.connect(d + "/store.db") for d in sys.argv[1:])
 new.backup(old)
-old.execute("PRAGMA user_version = 1")' "$tmp/state" "$tmp/old"
+old.execute("PRAGMA user_version = 19")' "$tmp/state" "$tmp/old"
 store=$tmp/old
 cockpit redraw --read-only
 lacks "$screen" "lists no hosts"
