@@ -134,7 +134,13 @@ step="one reviewed commit converts the ops repo"
 tip=$(git rev-parse HEAD)
 silences=$("$opsdeck" silence list)
 refused 2 "move waivers.yml into exceptions.yml" "$opsdeck" repo upgrade </dev/null
-"$opsdeck" repo upgrade --yes >/dev/null
+git clone -q . "$tmp/clone"
+(
+	cd "$tmp/clone"
+	"$opsdeck" --repo "$tmp/clone" --socket "$tmp/state/sock" repo upgrade --yes >/dev/null
+	is "$(git status --porcelain)" ""
+)
+is "$(git -C "$tmp/clone" rev-parse HEAD)" "$(git rev-parse HEAD)"
 is "$(git rev-parse HEAD^)" "$tip"
 is "$(git ls-files '*.yml' | xargs)" "exceptions.yml fleet.yml"
 is "$(git status --porcelain)" ""

@@ -202,7 +202,8 @@ bool clone_diff(struct buf *out, const struct clone *c, const struct strmap *fil
 	return differs;
 }
 
-/* The server wants the files unstaged in its own repo; a clone can pull only if they are staged. */
+/* The server wants the files unstaged in its own repo; a clone can pull only if they are staged.
+ * Unlike `git add`, update-index accepts a new file that only the pull will bring. */
 int clone_commit(struct clone *c, const struct clone_commit *commit, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *result = NULL;
@@ -217,7 +218,7 @@ int clone_commit(struct clone *c, const struct clone_commit *commit, struct err 
 	doc_set_str(args, "title", commit->title);
 	doc_set_str(args, "reason", commit->reason);
 	if (sign_call(c->client, REQUEST_EDIT, args, c->dir, NULL, NULL, &result, e) ||
-		git(c, "add -f --", &commit->files.keys, e))
+		git(c, "update-index --add --remove --", &commit->files.keys, e))
 		return -1;
 	return clone_pull(c, e);
 }
