@@ -77,6 +77,16 @@ ln -s motd "$tmp/a/link"
 send 1 "through a link" "{\"file\": \"$tmp/a/link\", \"host\": \"a\", \"content\": \"x\"}"
 is "$("$opsdeck" proposal list --all | wc -l)" "$count"
 
+step="files and directories cannot take each other's place"
+for path in notify.yml/x waivers.yml/y/z boundary/a/x refs/a/files.except.yml/x steps refs/c; do
+	send 1 "a directory" "{\"reference\": \"$path\", \"content\": \"# x\"}"
+	mkdir -p "$(dirname "$path")"
+	echo x >"$path"
+	git add -A && git commit -qm misplaced
+	refused 2 "a directory" accept
+	git reset -q --hard HEAD^
+done
+
 step="a freeze ends, so a proposal can wait for that"
 "$opsdeck" freeze -m "not today" >/dev/null
 send 0 "not today" "{\"file\": \"$tmp/a/other\", \"host\": \"a\", \"content\": \"x\"}"

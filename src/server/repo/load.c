@@ -2,6 +2,7 @@
 
 #include "server/repo/load.h"
 
+#include <fnmatch.h>
 #include <string.h>
 
 #include "config/roles.h"
@@ -79,11 +80,29 @@ static bool is_estate(const char *path)
 	       str_eq(path, EXCEPTIONS_FILE) || upgrade_is_merged(path);
 }
 
+int opsrepo_check_path(const char *path, struct err *e)
+{
+	static const char *const directories[] = {
+		"boundary", "changes", "checks", "memory", "refs", "runbooks", "steps", NULL};
+	static const char *const below_files[] = {"*.yml/*", "boundary/*/*", "checks/*/*.yml/*",
+		"memory/*.md/*", "refs/*/*.except.yml/*", ("refs/*/" WATCH_LIST "/*"),
+		"runbooks/*.md/*", "steps/*.yml/*", "steps/*.sh/*", NULL};
+
+	if (str_in(path, directories) ||
+		(!fnmatch("refs/[!.]*", path, FNM_PATHNAME) && !str_ends(path, ".md")))
+		return err_set(e, ERR_INPUT, "%.300s must be a directory: rename the file", path);
+	for (size_t i = 0; below_files[i]; i++)
+		if (!fnmatch(below_files[i], path, FNM_PATHNAME | FNM_LEADING_DIR))
+			return err_set(e, ERR_INPUT,
+				"%.300s puts a directory in the place of a file: rename it", path);
+	return 0;
+}
+
 /* True if estate_load may read the file, or would complain about its name. */
 static bool shapes_estate(const char *path)
 {
 	return is_estate(path) || str_starts(path, "memory/") || str_ends(path, "/" WATCH_LIST) ||
-	       (!strchr(path, '/') && !str_ends(path, ".md"));
+	       (!strchr(path, '/') && !str_ends(path, ".md")) || opsrepo_check_path(path, NULL);
 }
 
 static int load_tree(
@@ -101,11 +120,14 @@ static int load_tree(
 /* *out stays NULL if no change needs to be validated. The caller frees it, also after a failure. */
 static int validate(struct estate **out, struct changed_tree *t, const char *datadir, struct err *e)
 {
-	size_t i = 0;
+	bool needed = false;
 
-	while (i < t->change_count && !is_estate(t->changes[i].path))
-		i++;
-	if (i == t->change_count)
+	for (size_t i = 0; i < t->change_count; i++) {
+		if (!t->changes[i].remove && opsrepo_check_path(t->changes[i].path, e))
+			return -1;
+		needed |= is_estate(t->changes[i].path);
+	}
+	if (!needed)
 		return 0;
 	if (load_tree(out, t, datadir, e))
 		return err_prefix(e, "the ops repo would be broken by this change");
@@ -210,7 +232,7 @@ int commit_data_read(
 	struct commit_data *out, struct server_core *core, const char *commit, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs left_out = {0};
-	bool first = !core->estate;
+	bool first = !core->estate, misplaced = false;
 	struct repo_entry *v;
 	size_t n, shaping = 0;
 
@@ -221,14 +243,16 @@ int commit_data_read(
 		.commit = xstrdup(commit), .refs = refs_read(core->repo, v, n, &left_out)};
 	for (size_t i = 0; i < n; i++) {
 		shaping += shapes_estate(v[i].path);
+		misplaced |= !first && v[i].mode && opsrepo_check_path(v[i].path, e);
 		if (!str_starts(v[i].path, "refs/"))
 			strs_add(&out->paths, v[i].path);
 	}
 	repo_entries_free(v, n);
 	for (size_t i = 0; i < left_out.n; i++)
 		log_line(core->log, LOG_LEVEL_WARN, "reference ignored: %s", left_out.v[i]);
-	if ((!first && !shaping) ||
-		!read_estate(out, core, shaping == 1 && strs_has(&out->paths, "fleet.yml"), e))
+	if (!misplaced && ((!first && !shaping) ||
+				  !read_estate(out, core,
+					  shaping == 1 && strs_has(&out->paths, "fleet.yml"), e)))
 		return 0;
 	commit_data_finish(out);
 	return -1;

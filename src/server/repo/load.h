@@ -15,6 +15,8 @@ struct repo;
 struct repo_change;
 struct server_core;
 
+/* Fail if a file at this path would be where opsdeck needs a directory, or the reverse. */
+int opsrepo_check_path(const char *path, struct err *e) WARN_UNUSED;
 /* Fail if the changes, applied to the commit, would break fleet.yml, policy.yml or a check. */
 int opsrepo_validate(struct repo *repo, const char *commit, const struct repo_change *changes,
 	size_t n, const char *datadir, struct err *e) WARN_UNUSED;

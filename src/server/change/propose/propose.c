@@ -151,19 +151,23 @@ static int check_named_secrets(
 }
 
 /* The review shows the file that a step replaces, so replacing a file is a way to read it. */
-static int check_foreign_files(struct server_core *core, const struct proposal *p, struct err *e)
+static int check_repo_files(const struct req *r, const struct proposal *p, struct err *e)
 {
 	for (const struct step *s = p->steps; s && s < p->steps + p->step_count; s++) {
 		CLEANUP(buf_finish) struct buf text = {0};
 		struct err why;
 		bool is_new;
 
-		if (!step_is(s, KIND_REFERENCE) ||
-			opsrepo_is_shared(core->estate->fleet, s->object) ||
+		if (!step_is(s, KIND_REFERENCE))
+			continue;
+		if (!step_removes(s) && opsrepo_check_path(s->object, e))
+			return -1;
+		if (r->role == ROLE_OPERATOR ||
+			opsrepo_is_shared(r->core->estate->fleet, s->object) ||
 			str_starts(s->object, "refs/"))
 			continue;
-		is_new = repo_read(core->repo, core->accepted, s->object, PROPOSAL_CONTENT_MAX,
-				 &text, &why) &&
+		is_new = repo_read(r->core->repo, r->core->accepted, s->object,
+				 PROPOSAL_CONTENT_MAX, &text, &why) &&
 			 why.code == ERR_MISSING;
 		if (!is_new)
 			return err_set(e, ERR_REFUSED,
@@ -325,8 +329,7 @@ static int read_proposal(struct proposal *p, struct req *r, const struct doc *fu
 						   core->estate->catalogue, e)) ||
 		change_fill_references(core, p, e) || change_complete(core, p, e) ||
 		proposal_check(p, core->estate->fleet, core->estate->catalogue, e) ||
-		check_secrets(p, e) || check_named_secrets(core, p, e) ||
-		(r->role != ROLE_OPERATOR && check_foreign_files(core, p, e)))
+		check_secrets(p, e) || check_named_secrets(core, p, e) || check_repo_files(r, p, e))
 		return -1;
 	return 0;
 }
