@@ -87,6 +87,14 @@ for path in notify.yml/x waivers.yml/y/z boundary/a/x refs/a/files.except.yml/x 
 	git reset -q --hard HEAD^
 done
 
+step="no proposed file but fleet.yml is loaded before the approval"
+sed -i "s/, left_password: hunter2//" fleet.yml
+commit_and_accept
+disable='{"check": "right", "do": "disable", "host": "a"}'
+send 1 "change exceptions.yml" "$disable"', {"reference": "refs/a/files.except.yml", "content": "[]"}'
+send 0 " waiting" "$disable"', {"reference": "notify.yml", "content": "["}'
+refused 2 "would be broken" approve "$id" repo
+
 step="a freeze ends, so a proposal can wait for that"
 "$opsdeck" freeze -m "not today" >/dev/null
 send 0 "not today" "{\"file\": \"$tmp/a/other\", \"host\": \"a\", \"content\": \"x\"}"

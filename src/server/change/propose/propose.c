@@ -23,6 +23,7 @@
 #include "config/proposal/plan.h"
 #include "config/proposal/proposal.h"
 #include "config/references.h"
+#include "config/upgrade.h"
 #include "server/repo/docs.h"
 #include "server/repo/load.h"
 #include "server/repo/record.h"
@@ -160,6 +161,10 @@ static int check_repo_files(const struct req *r, const struct proposal *p, struc
 
 		if (!step_is(s, KIND_REFERENCE))
 			continue;
+		if (!step_removes(s) && upgrade_is_merged(s->object))
+			return err_set(e, ERR_INPUT,
+				"%.300s is obsolete: change " EXCEPTIONS_FILE " instead",
+				s->object);
 		if (!step_removes(s) && opsrepo_check_path(s->object, e))
 			return -1;
 		if (r->role == ROLE_OPERATOR ||
@@ -177,26 +182,22 @@ static int check_repo_files(const struct req *r, const struct proposal *p, struc
 	return 0;
 }
 
-static bool changes_fleet(const struct proposal *p)
+static bool changes_only_fleet(const struct proposal *p)
 {
 	size_t n;
 	CLEANUP_FREE struct repo_change *files = change_references(p, &n);
 
-	for (size_t i = 0; i < n; i++)
-		if (str_eq(files[i].path, "fleet.yml"))
-			return true;
-	return false;
+	return n == 1 && str_eq(files->path, "fleet.yml");
 }
 
-/* If the proposal replaces fleet.yml, fail for the mistakes that the ops repo would then have.
- * Other files are tried only at approval: a proposed check could be used to guess the values of the
- * accepted params. */
+/* Validate a proposed fleet.yml. Other files are loaded only at approval: they could be made slow
+ * to load, and a proposed check could be used to guess the values of the accepted params. */
 static int try_fleet(struct server_core *core, const struct proposal *p, struct err *e)
 {
 	size_t n;
 	CLEANUP_FREE struct repo_change *files = change_references(p, &n);
 
-	return changes_fleet(p) ? opsrepo_try(core, core->accepted, files, n, e) : 0;
+	return changes_only_fleet(p) ? opsrepo_try(core, core->accepted, files, n, e) : 0;
 }
 
 /* Refuse a plan that already waits, and more proposals than anybody can review. An agent under an
@@ -467,8 +468,8 @@ static void on_expanded(struct req *r, const struct doc *full)
 		free(x);
 		return;
 	}
-	core_borrow(r->core);	    /* the steps point to their kinds */
-	if (changes_fleet(&x->c.p)) /* trying a large one takes as long again */
+	core_borrow(r->core);		 /* the steps point to their kinds */
+	if (changes_only_fleet(&x->c.p)) /* trying a large one takes as long again */
 		req_defer(r, on_read, x);
 	else
 		on_read(x);
