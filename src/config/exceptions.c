@@ -140,6 +140,8 @@ static int read_entry(const struct load *l, const struct doc *d, struct planned_
 		.file = xstrdup(l->name),
 		.line = doc_line(d),
 		.col = doc_col(d)};
+	if (str_starts(l->name, "refs/") && (!doc_get(d, "path") || doc_get(d, "tags")))
+		return load_err(l, d, "move this entry to " EXCEPTIONS_FILE);
 	if (doc_get(d, "path"))
 		return read_path(l, d, entry);
 	if (!doc_get(d, "start"))
@@ -245,11 +247,14 @@ static bool covers_host(const struct silence *s, const struct host *h)
 
 struct doc *planned_paths(const struct planned *p, const struct host *h, const char *check)
 {
+	CLEANUP_FREE char *old_file = xasprintf("refs/%s/%s.except.yml", h->name, check);
 	struct doc *list = doc_new_list();
 
 	for (size_t i = 0; i < p->count; i++) {
 		const struct planned_entry *entry = &p->entries[i];
 
+		if (str_starts(entry->file, "refs/") && !str_eq(entry->file, old_file))
+			continue;
 		if (entry->path_rule && strs_has(&entry->silence.checks, check) &&
 			covers_host(&entry->silence, h))
 			doc_push(list, doc_share(entry->path_rule));

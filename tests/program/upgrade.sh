@@ -167,3 +167,9 @@ git rm -q exceptions.yml
 commit_and_accept
 "$opsdeck" silence end S-3 >/dev/null
 lacks "$(cat waivers.yml)" "until the move"
+
+step="an old file for one check holds only paths of its host"
+for entry in 'check: disk, hosts: [nas], state: crit' 'path: a, tags: [all]'; do
+	echo "- {$entry, reason: r}" >refs/web1/files.except.yml
+	refused 2 "move this entry" "$opsdeck" repo validate
+done
