@@ -53,7 +53,9 @@ to. A key that is left out matches every step.
 	The step's host.
 
 *paths*, *units*
-	Shell patterns for the step's file or unit.
+	Shell patterns for the step's file or unit. A pattern for one of the files
+	that exceptions.yml has replaced also matches exceptions.yml. Later rules
+	are then tried too, and the stricter action applies.
 
 *proposers*
 	Logins. The name that an agent gives with *--agent* has no effect, and an

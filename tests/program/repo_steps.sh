@@ -95,6 +95,14 @@ send 1 "change exceptions.yml" "$disable"', {"reference": "refs/a/files.except.y
 send 0 " waiting" "$disable"', {"reference": "notify.yml", "content": "["}'
 refused 2 "would be broken" approve "$id" repo
 
+step="a rule for a former name of exceptions.yml still holds"
+for path in maintenance.yml 'refs/b/*.except.yml' 'refs/*/*'; do
+	echo "rules: [{name: mild, paths: [waivers.yml], action: approve},
+  {name: no hiding, paths: ['$path'], action: forbid}, {name: rest, action: approve}]" >policy.yml
+	commit_and_accept
+	send 1 "no hiding" '{"reference": "exceptions.yml", "content": "[]"}'
+done
+
 step="a freeze ends, so a proposal can wait for that"
 "$opsdeck" freeze -m "not today" >/dev/null
 send 0 "not today" "{\"file\": \"$tmp/a/other\", \"host\": \"a\", \"content\": \"x\"}"

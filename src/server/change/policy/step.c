@@ -7,6 +7,7 @@
 #include "base/mem.h"
 #include "server/change/policy/internal.h"
 #include "base/codec/redact/secret.h"
+#include "config/exceptions.h"
 #include "config/runbook.h"
 #include "model/fleet/as_root.h"
 #include "model/fleet/hours.h"
@@ -109,6 +110,17 @@ static bool matches_one(const struct strs *patterns, const char *text)
 	return false;
 }
 
+/* True if the patterns match exceptions.yml only by one of its former names. */
+static bool matches_old_name(const struct strs *patterns, const char *path)
+{
+	bool old = matches_one(patterns, "waivers.yml") || matches_one(patterns, "maintenance.yml");
+
+	for (size_t i = 0; i < patterns->n; i++)
+		old |= !fnmatch("refs/*/*.yml", patterns->v[i], FNM_PATHNAME) ||
+		       !fnmatch("refs/*/*[*]", patterns->v[i], FNM_PATHNAME);
+	return old && str_eq(path, EXCEPTIONS_FILE) && !matches_one(patterns, path);
+}
+
 static bool has_login_of(const struct strs *logins, const char *proposer)
 {
 	for (size_t i = 0; i < logins->n; i++)
@@ -143,7 +155,8 @@ char *scope_mismatch(
 		return not_among("the kind is not", &scope->kinds);
 	if (scope->destructive && !step_is_destructive(s, in->catalogue))
 		return xstrdup("it is not destructive");
-	if (scope->paths.n && !matches_one(&scope->paths, path))
+	if (scope->paths.n && !matches_one(&scope->paths, path) &&
+		!matches_old_name(&scope->paths, path))
 		return not_among("the path is not", &scope->paths);
 	if (scope->units.n && !matches_one(&scope->units, unit))
 		return not_among("the unit is not", &scope->units);
@@ -201,11 +214,13 @@ static char *step_title(const struct step *s)
 		s->host ? " on " : "", s->host ? s->host : "");
 }
 
-/* Return the first rule that is about the step, or NULL. Explains why those before it are not. */
+/* Return the first rule that is about the step, or NULL. Explains why those before it are not.
+ * A rule for a former name covers only a part of the file, so a stricter one may follow it. */
 static const struct policy_rule *find_rule(
 	struct verdict *v, const struct decide_input *in, const struct step *s)
 {
 	const struct policy *p = in->policy;
+	const struct policy_rule *found = NULL;
 
 	for (size_t i = 0; p && i < p->rule_count; i++) {
 		CLEANUP_FREE char *why = scope_mismatch(&p->rules[i].scope, in, s);
@@ -216,11 +231,14 @@ static const struct policy_rule *find_rule(
 		}
 		strs_addf(&v->explain, "  rule %zu: %s: %s%s", i + 1, p->rules[i].name,
 			why ? "no, " : "decides, ", why ? why : action_name(p->rules[i].action));
-		if (!why)
-			return &p->rules[i];
+		if (!why && (!found || p->rules[i].action > found->action))
+			found = &p->rules[i];
+		if (!why && !matches_old_name(&p->rules[i].scope.paths, s->object))
+			break;
 	}
-	strs_add(&v->explain, "  no rule matches: typed");
-	return NULL;
+	if (!found)
+		strs_add(&v->explain, "  no rule matches: typed");
+	return found;
 }
 
 /* `s` is the step that is the cause, or NULL. */
