@@ -64,4 +64,15 @@ step="a pushed rule starts nothing"
 sed -i 's/groups: .web./hosts: [a]/' policy.yml && accept_edits
 drift wrong
 does_not_act "not approved on this server"
+
+step="an agent cannot hold off the server by proposing the same"
+"$opsdeck" proposal reject "$(newest)" -m "not now" >/dev/null
+drift right && sweep
+"$opsdeck" freeze -m "the agent is first" >/dev/null
+drift wrong && sweep
+twin=$(propose "{title: t, reason: r, restore: files, host: a, expires: 24h, what_changed: time}" --agent luna)
+"$opsdeck" freeze --off -m "go on" >/dev/null
+sweep
+is "$("$opsdeck" proposal show "$(newest)" --json | json_field plan)" "$("$opsdeck" proposal show "$twin" --json | json_field plan)"
+[ "$(newest)" != "$twin" ] || fail "the server proposes nothing"
 echo "auto_add: passed"

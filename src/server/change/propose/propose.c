@@ -201,7 +201,8 @@ static int try_fleet(struct server_core *core, const struct proposal *p, struct 
 }
 
 /* Refuse a plan that already waits, and more proposals than anybody can review. An agent under an
- * operator's login does not use up the operator's share. */
+ * operator's login does not use up the operator's share. `replaced` is NULL for a plan of the
+ * server's own, which no agent may hold off. */
 static int check_waiting(struct server_core *core, const char *plan, const char *runbook,
 	const char *user, bool by_agent, const struct strs *replaced, struct err *e)
 {
@@ -216,7 +217,8 @@ static int check_waiting(struct server_core *core, const char *plan, const char 
 		bool is_own = proposer_has_login(p->proposer, user) && (by_agent || !p->agent);
 
 		recent += p->created_ms > hour_ago && is_own;
-		if (!proposal_state_waits(p->state) || strs_has(replaced, p->id))
+		if (!proposal_state_waits(p->state) ||
+			(replaced ? strs_has(replaced, p->id) : !!p->agent))
 			continue;
 		waiting++;
 		own += is_own;
@@ -406,7 +408,7 @@ int change_check_own(
 		return -1;
 	plan_encode(&bytes, p);
 	sha256_hex(plan, buf_str(&bytes), bytes.len);
-	return check_waiting(core, plan, p->runbook, proposer, false, &(struct strs){0}, e);
+	return check_waiting(core, plan, p->runbook, proposer, false, NULL, e);
 }
 
 int change_propose_own(struct proposal_row *row, struct server_core *core, struct proposal *p,
