@@ -13,6 +13,12 @@ refused 4 "no host or group" "$opsdeck" policy auto add nowhere "$file"
 refused 3 "cannot be automatic" "$opsdeck" policy auto add web /etc/sudoers
 refused 3 "nginx.service cannot be automatic: no check" "$opsdeck" policy auto add a nginx
 
+step="the proposal cannot undo a later edit"
+id=$(propose_rule)
+echo "# later" >>policy.yml && accept_edits
+has "$("$opsdeck" proposal review "$id" 2>&1 </dev/null)" "propose it again"
+"$opsdeck" proposal withdraw "$id" -m outdated >/dev/null
+
 step="the approval is typed"
 id=$(propose_rule)
 refused 3 "type \`auto\`" approve "$id" repo

@@ -95,16 +95,19 @@ static int make_rule_proposal(
 	struct doc *steps = doc_new_list(), *step = doc_new_map();
 	CLEANUP_FREE char *title = xasprintf("Start the auto rule %.170s", k->name);
 	CLEANUP(buf_finish) struct buf policy = {0}, why = {0};
+	char id[REPO_ID_HEX];
 
 	doc_push(steps, step);
 	doc_set(d, "steps", steps);
-	if (new_policy(&policy, a, k, e))
+	if (new_policy(&policy, a, k, e) ||
+		repo_blob(a->core->repo, a->core->accepted, "policy.yml", id, e))
 		return -1;
 	describe_rule(&why, k);
 	doc_set_str(d, "title", title);
 	doc_set_str(d, "reason", buf_str(&why));
 	doc_set_str(step, "reference", "policy.yml");
 	doc_set_str(step, "content", buf_str(&policy));
+	doc_set_str(step, "edited", *id ? id : EDITED_NONE);
 	return proposal_from_doc(p, d, "the auto rule", a->core->estate->catalogue, e);
 }
 
