@@ -64,7 +64,8 @@ static int read_action(
 
 	if (a == DO_COUNT)
 		return doc_err(e, name, v,
-			"no action is called \"%s\"; press ? in the cockpit for a list",
+			"no action is called \"%s\": remove or rename this entry; "
+			"NEWS lists the replaced actions",
 			doc_key(map, i));
 	memset(m->keys[a], 0, sizeof m->keys[a]);
 	if (doc_kind(v) != DOC_LIST)

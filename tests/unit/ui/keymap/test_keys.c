@@ -252,6 +252,8 @@ static void keys_can_be_changed(void **state)
 		assert_int_equal(strncmp(e.msg, "keys.yml:1:", 11), 0);
 		assert_int_equal(keymap_find(&m, x, IN_ANY), DO_QUIT);
 	}
+	assert_int_equal(keymap_read(&m, "waive: X", 8, "keys.yml", &e), -1);
+	assert_non_null(strstr(e.msg, "remove or rename"));
 	assert_int_equal(keymap_read(&m, clash, sizeof clash - 1, "keys.yml", &e), 0);
 	keymap_conflicts(&m, &conflicts);
 	assert_int_equal(conflicts.n, 2);
