@@ -91,6 +91,7 @@ step="no proposed file but fleet.yml is loaded before the approval"
 sed -i "s/, left_password: hunter2//" fleet.yml
 commit_and_accept
 disable='{"check": "right", "do": "disable", "host": "a"}'
+send 1 "cannot replace fleet.yml" '{"reference": "fleet.yml", "content": "{}"}'
 send 1 "change exceptions.yml" "$disable"', {"reference": "refs/a/files.except.yml", "content": "[]"}'
 send 0 " waiting" "$disable"', {"reference": "notify.yml", "content": "["}'
 refused 2 "would be broken" approve "$id" repo

@@ -481,10 +481,18 @@ static void on_expanded(struct req *r, const struct doc *full)
  * (with `brief`, only its verdict), and nothing is stored */
 int handle_propose(struct req *r, struct err *e)
 {
-	struct doc *given = NULL;
+	bool by_agent = r->role != ROLE_OPERATOR || doc_get(r->args, "agent");
+	CLEANUP(doc_freep) struct doc *given = NULL;
 
 	if (read_argument(&given, r, e))
 		return -1;
-	change_expand(r, given, name_of(r), on_expanded);
+	/* Even a short fleet.yml can take minutes to read, since defaults multiply with hosts. */
+	for (size_t i = 0; by_agent && i < doc_len(doc_get(given, "steps")); i++)
+		if (str_eq(doc_get_str(doc_at(doc_get(given, "steps"), i), "reference", ""),
+			    "fleet.yml"))
+			return err_set(e, ERR_REFUSED,
+				"an agent cannot replace fleet.yml: use a `param` or `check` "
+				"step, or ask an operator");
+	change_expand(r, TAKE(given), name_of(r), on_expanded);
 	return 0;
 }
