@@ -27,7 +27,7 @@ refused 3 "luna trusts" deck luna proposal approve key:web1 --fingerprint "$(lab
 say "unknown hosts are refused"
 sweep
 for h in "${all_hosts[@]}"; do
-	holds "$(finding "$h" reachable)" 'trust' "$h before it is trusted"
+	holds "$(finding "$h" reachable)" "review key:$h" "$h before it is trusted"
 done
 estate_trust
 refused 5 "another key" deck max proposal approve key:web1 --fingerprint "$(lab_fingerprint node1)"
