@@ -205,7 +205,7 @@ export_password() {
 	elif [ -n "$computed_password" ]; then
 		refuse_computed "$computed_password"
 	elif [ "$program" = restic ] && [ "$env_file" = - ]; then
-		refuse 'no password is declared: enrol the host, without --yes, to declare a file that has it'
+		refuse 'no password is declared: enrol this host alone, without --yes, to declare a file that has it'
 	elif [ "$program" = restic ]; then
 		refuse "$env_file has no password: enrol the host to declare the file that has it, such as one that this file sources"
 	else
