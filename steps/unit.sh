@@ -2,7 +2,15 @@
 # The phases of unit.yml; see opsdeck-step(5). The runner reads this file before each phase,
 # with `set -efu`.
 
+# A phase that changes nothing may put several NAME=WORD into $properties, which saves calls.
 property() {
+	local each
+	for each in ${properties-}; do
+		if [ "${each%%=*}" = "$1" ]; then
+			printf '%s\n' "${each#*=}"
+			return
+		fi
+	done
 	systemctl show --value -p "$1" -- "$object"
 }
 
@@ -144,6 +152,7 @@ show_way_back() {
 }
 
 do_show() {
+	properties=$(systemctl show -p LoadState,ActiveState,UnitFileState,CanReload -- "$object") || true
 	if [ "$(property LoadState)" = not-found ]; then
 		[ -n "$earlier" ] || refuse "there is no such unit"
 		echo "warn there is no such unit yet"

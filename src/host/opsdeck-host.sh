@@ -1058,7 +1058,10 @@ select_step() {
 	read -r seconds <"$dir/timeout"
 	read -r earlier <"$dir/earlier"
 	kind=${words%% *}
-	state=$(cat "$dir/before" 2>/dev/null)
+	state=''
+	if [ -s "$dir/before" ]; then
+		state=$(cat "$dir/before")
+	fi
 	. "$kinds/$kind"
 	if [ "$interruptible" != yes ]; then
 		seconds=0
