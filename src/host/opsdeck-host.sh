@@ -662,7 +662,7 @@ add_to_view() {
 	fi
 }
 
-# add_used [FUNCTION]: add what was looked up since the last call, or fail if there was nothing.
+# add_used FUNCTION: add what was looked up since the last call, or fail if there was nothing.
 # A name with a line break could pass for two, so it is never added.
 add_used() {
 	local times used path
@@ -670,7 +670,7 @@ add_used() {
 	used=$(printf '%s\n' "$times" | sed -n 's/^[1-9][0-9]* [.]//p') || exit
 	[ -n "$used" ] || return
 	while IFS= read -r path; do
-		"${1:-add_to_view}" "$path"
+		"$1" "$path"
 	done <<-END
 		$used
 	END
@@ -693,7 +693,7 @@ fill_view() {
 	while true; do
 		status=0
 		"$@" || status=$?
-		add_used || return $status
+		add_used add_to_view || return $status
 	done
 }
 
