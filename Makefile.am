@@ -1,4 +1,4 @@
-# One non-recursive makefile: every folder lists its own sources in its local.mk.
+# One non-recursive makefile: every directory lists its own sources in its local.mk.
 ARFLAGS = cr
 AM_CFLAGS = $(OWN_CFLAGS)
 AM_LDFLAGS = $(OWN_LDFLAGS)
@@ -44,7 +44,7 @@ include $(top_srcdir)/tests/lint/local.mk
 include $(top_srcdir)/tests/fuzz/local.mk
 include $(top_srcdir)/tests/bench/local.mk
 
-# Every .sh file below src/ becomes a C string, for #include "FOLDER/NAME.sh.inc". Comment lines and
+# Every .sh file below src/ becomes a C string, for #include "DIR/NAME.sh.inc". Comment lines and
 # indentation are left out, except below a line "# embed: verbatim".
 EMBEDDED := $(shell cd $(srcdir) && find src -name '*.sh' -o -name '*.sql' -o -name '*.txt')
 # This script of a check is also installed on hosts, as a helper.

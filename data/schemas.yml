@@ -22,7 +22,7 @@ fleet:
   additionalProperties: false
   properties:
     estate: {type: string, description: A name for all hosts together.}
-    runbooks: {type: string, description: A further folder of runbooks.}
+    runbooks: {type: string, description: A further directory of runbooks.}
     groups: {type: object, additionalProperties: {$ref: "#/definitions/hosts"}, description: The hosts of each group.}
     sweep:
       type: object
@@ -47,7 +47,7 @@ fleet:
           every: {$ref: "#/definitions/every", description: How often each check runs.}
           without: {$ref: "#/definitions/checks", description: Checks that do not run.}
           with: {$ref: "#/definitions/checks", description: Checks that run although the defaults leave them out.}
-          watch: {$ref: "#/definitions/texts", description: Files and folders to compare with the reference.}
+          watch: {$ref: "#/definitions/texts", description: Files and directories to compare with the reference.}
           usually_off: {type: boolean, description: It is no problem if the host does not answer.}
     hosts:
       type: object
@@ -58,7 +58,7 @@ fleet:
           address: {type: string, description: Its DNS name or IP address.}
           port: {type: integer, default: 22, description: The port of its sshd.}
           transport: {enum: [auto, libssh2, openssh, local, replay], description: How it is reached.}
-          replay: {type: string, description: The folder of its recorded output.}
+          replay: {type: string, description: The directory of its recorded output.}
           jump: {$ref: "#/definitions/hosts", description: The jump hosts on the way to it.}
           behind: {$ref: "#/definitions/host", description: The switch or host that it depends on.}
           read: {type: string, description: The login that runs checks.}
@@ -72,12 +72,12 @@ fleet:
           tags: {$ref: "#/definitions/tags", description: They select its checks.}
           labels: {$ref: "#/definitions/texts", description: Names of your own for rules and filters.}
           secret_files: {$ref: "#/definitions/texts", description: Files that are always private.}
-          scratch_dir: {type: string, description: A folder to try changes in.}
+          scratch_dir: {type: string, description: A directory to try changes in.}
           params: {$ref: "#/definitions/params", description: Limits and paths for the checks.}
           every: {$ref: "#/definitions/every", description: How often each check runs.}
           without: {$ref: "#/definitions/checks", description: Checks that do not run.}
           with: {$ref: "#/definitions/checks", description: Checks that run although the defaults leave them out.}
-          watch: {$ref: "#/definitions/texts", description: Files and folders to compare with the reference.}
+          watch: {$ref: "#/definitions/texts", description: Files and directories to compare with the reference.}
           usually_off: {type: boolean, description: It is no problem if the host does not answer.}
 
 policy:

@@ -12,7 +12,7 @@
 #include "base/cleanup.h"
 #include "base/mem.h"
 #include "cli/cmd.h"
-#include "config/runner/kind.h"
+#include "config/runner/load_step_type.h"
 #include "ui/keymap/action.h"
 
 /* Escape scdoc's markup. What stands between backticks becomes bold. */
@@ -101,11 +101,11 @@ static void print_keys(void)
 	}
 }
 
-static void print_kind(const struct step_kind *k)
+static void print_type(const struct step_type *k)
 {
 	CLEANUP(buf_finish) struct buf usage = {0};
 
-	step_kind_usage(&usage, k);
+	step_type_usage(&usage, k);
 	printf("*%s*\n", k->name);
 	print_literal(buf_str(&usage));
 	printf("\t");
@@ -122,16 +122,16 @@ static void print_kind(const struct step_kind *k)
 	printf("++\n*timeout*: %llds by default\n\n", (long long)k->timeout_ms / 1000);
 }
 
-static int print_kinds(const char *datadir)
+static int print_types(const char *datadir)
 {
 	struct catalogue *c = xcalloc(1, sizeof *c);
 	struct err e;
-	int rc = kind_add_shipped(c, datadir, &e);
+	int rc = type_add_shipped(c, datadir, &e);
 
 	if (rc)
 		fprintf(stderr, "%s\n", e.msg);
-	for (size_t i = 0; i < c->kind_count; i++)
-		print_kind(&c->kinds[i]);
+	for (size_t i = 0; i < c->type_count; i++)
+		print_type(&c->types[i]);
 	catalogue_free(c);
 	return rc;
 }
@@ -150,7 +150,7 @@ int main(int argc, char **argv)
 			printf("Without a command, opsdeck also takes these:\n\n");
 			print_options("", cockpit_options);
 		} else if (!strcmp(line, "@KINDS@\n")) {
-			if (print_kinds(argc > 1 ? argv[1] : "."))
+			if (print_types(argc > 1 ? argv[1] : "."))
 				return 1;
 		} else if (!strcmp(line, "@KEYS@\n")) {
 			print_keys();

@@ -127,11 +127,11 @@ The worst state wins, and the summary joins the texts.
 *baseline*
 	Compare with a reference; see *opsdeck-repo*(5). With the *kind* lines, *from* is
 	a jq expression. With the kind tree, *from* names a command, and *root* is the
-	folder that it reads.
+	directory that it reads.
 
 	With lines, *follows* says which of them may follow a change by themselves. It
 	maps a shell pattern for "KIND VERB OBJECT" to a pattern as for announce in
-	*opsdeck-proposal*(5), in which {name} is the object without its folder. With a \* in it, it
+	*opsdeck-proposal*(5), in which {name} is the object without its directory. With a \* in it, it
 	takes only lines that had not drifted before the change.
 
 *valid_until*

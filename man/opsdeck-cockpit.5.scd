@@ -8,9 +8,9 @@ opsdeck-cockpit - your own keys, commands and colours
 
 The cockpit reads _config.yml_, _keys.yml_ and _themes/NAME.yml_ in
 _$XDG_CONFIG_HOME/opsdeck_ (default: _~/.config/opsdeck_). It reads them again when
-they change, and never writes them. If a file has a mistake, the cockpit shows the
+they change, and never writes them. If a file has an error, the cockpit shows the
 line and keeps the previous keys or theme. *opsdeck repo validate* reports these
-mistakes too.
+errors too.
 
 # KEYS.YML
 
@@ -70,7 +70,7 @@ frames of 3:1, with 256 colours or more, on backgrounds from black to #1e1e1e
 
 # THEMES
 
-To make a theme, copy one from _themes/_ in the data folder that *opsdeck server
+To make a theme, copy one from _themes/_ in the data directory that *opsdeck server
 info* shows. It has a *name*, and a map *roles* that gives each part of the screen
 these keys:
 

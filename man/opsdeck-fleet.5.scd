@@ -55,7 +55,7 @@ hosts:
 	ignored for hosts that do not have its check.
 
 *runbooks*
-	A folder of the ops repo that has runbooks, besides _runbooks_. New ones go there.
+	A directory of the ops repo that has runbooks, besides _runbooks_. New ones go there.
 	Agents and viewers can read its Markdown files.
 
 *identities*
@@ -82,7 +82,7 @@ hosts:
 
 *transport*
 	auto (the default), libssh2 or openssh; see CONNECTIONS. local is the machine
-	that runs the server. replay reads recorded output from the folder that
+	that runs the server. replay reads recorded output from the directory that
 	*replay* names.
 
 *jump*
@@ -163,7 +163,7 @@ hosts:
 	A map of values for its checks, such as limits and paths. Each check declares
 	its params; see *opsdeck-check*(5). An undeclared param, a value of the wrong
 	type and a missing required param are refused. If the accepted commit has
-	such a mistake, for example after an upgrade, the server reports it and keeps
+	such an error, for example after an upgrade, the server reports it and keeps
 	watching.
 
 ## Changing it
@@ -171,10 +171,10 @@ hosts:
 The file _boundary/HOST_ says what opsdeck may change; see *opsdeck-runner*(7).
 
 *watch*
-	A list of files and folders for the check "files" to compare with the reference.
+	A list of files and directories for the check "files" to compare with the reference.
 	\* stands for any part of one name. A path need not exist, and must not lead
-	through a symbolic link. Folders are watched with all that is in them on the same
-	file system, up to 1000 entries. ACLs and file capabilities are not compared. For a folder that not every account may enter,
+	through a symbolic link. Directories are watched with all that is in them on the same
+	file system, up to 1000 entries. ACLs and file capabilities are not compared. For a directory that not every account may enter,
 	the boundary needs a *hash* or *read* line. The first enrolment offers the
 	configuration of the programs that it finds, and all _authorized_keys_.
 
@@ -183,7 +183,7 @@ The file _boundary/HOST_ says what opsdeck may change; see *opsdeck-runner*(7).
 	real paths: one that leads through a symbolic link does not cover the file behind it.
 
 *scratch_dir*
-	With transport local: a folder to try changes in. It is watched, and for a server
+	With transport local: a directory to try changes in. It is watched, and for a server
 	under your own account, it is inside the boundary.
 
 After you change the checks of a host, run *opsdeck host enrol* to list their

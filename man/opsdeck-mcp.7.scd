@@ -79,18 +79,18 @@ Nothing else is stored. Lines with a named secret are left out.
 	The names of the variables in a file of NAME=VALUE lines, if they are in capitals and
 	have a value.
 
-*folder* _PATH_
+*directory* _PATH_
 	Its entries, with modes, owners, sizes and times.
 
 *size* _PATH_
-	The free space and inodes of its file system, the largest folders and files below it,
+	The free space and inodes of its file system, the largest directories and files below it,
 	removed files that a process still has open, and other file systems that are mounted below
 	it. Counting stops after 30 seconds.
 
 *log* _PATH_, *journal* _UNIT_, *container-log* _NAME_
 	The last 60 lines, or the last 60 that match among the last 256 KiB and at most 2000
 	entries of a journal or container. A log's name must end in .log, or it must be in a
-	folder log or logs. The unit "kernel" has the kernel's messages. To merge the
+	directory log or logs. The unit "kernel" has the kernel's messages. To merge the
 	journals of up to 20 units, separate their names with spaces, or use \* in a name.
 
 *unit* [_UNIT_]
@@ -126,7 +126,7 @@ these:
 
 *output*
 	What the commands of a proposal have printed. Until then, only operators can read it.
-	The same holds for your own kinds of step, and for a package step that fails, in a job
+	The same holds for your own step types, and for a package step that fails, in a job
 	that writes a new or private file.
 
 You then read the answer, with the secrets that were recognised replaced, and release or

@@ -47,7 +47,7 @@ A rule or limit has a *name*, and these keys select the steps that it applies
 to. A key that is left out matches every step.
 
 *kinds*
-	The kind of step, such as file, unit, package, command or reference.
+	The step type, such as file, unit, package, command or reference.
 
 *hosts*, *groups*, *tags*
 	The step's host.
@@ -98,7 +98,7 @@ Whatever the rules say, these need at least typed:
 - paths and units that are as good as root (see *opsdeck-runner*(7)), and the
   references of such files;
 - verify commands that can mount something, load code, start a shell or change any
-  file, or that lie outside the folders that only root can change;
+  file, or that lie outside the directories that only root can change;
 - destructive steps. They are refused if the proposal names no runbook.
 
 To restore a file to its accepted reference, the rules alone decide, except for

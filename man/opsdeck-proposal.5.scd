@@ -254,7 +254,7 @@ Then the entries of *verify* run. Each has a *host* or *hosts*, and these keys:
 
 *check*
 	This check must be ok; it may have suggestions. It uses the references and params as the proposal would
-	leave them. It cannot verify a proposal that changes its own folder.
+	leave them. It cannot verify a proposal that changes its own directory.
 
 *command*
 	Or this command must succeed within *timeout*. It runs only once, unless the
@@ -395,7 +395,7 @@ back", "Partly rolled back", "Partly applied" or "Resolved".
 ```
 # proposal.yml
 title: Upgrade nginx on web1
-reason: It mends a security hole.
+reason: It fixes a security hole.
 steps:
   - {package: nginx, do: upgrade, host: web1}
   - {unit: nginx.service, do: restart, host: web1}

@@ -27,7 +27,7 @@ _boundary/_
 	What opsdeck may change on each host; see *opsdeck-runner*(7).
 
 _checks/_, _steps/_
-	Your own checks and kinds of step; see *opsdeck-check*(5) and *opsdeck-step*(5).
+	Your own checks and step types; see *opsdeck-check*(5) and *opsdeck-step*(5).
 
 _refs/_, _runbooks/_, _memory/_
 	References, runbooks and notes; see below.
@@ -53,7 +53,7 @@ of their changes and approved them, with *opsdeck proposal review commits* or th
 Proposals pane. Meanwhile, no change can be approved. *opsdeck repo edit* edits, commits and
 accepts in one step.
 
-If _fleet.yml_ or _policy.yml_ has a mistake, the commit is refused with file, line
+If _fleet.yml_ or _policy.yml_ has an error, the commit is refused with file, line
 and column, and the accepted commit stays in force. The review replaces words that
 look like secrets by tokens, except in checks, because these are programs.
 
@@ -102,7 +102,7 @@ shell pattern for entries that may or may not exist.
 
 ## Tree
 
-The reference is a folder with the files themselves, and a _MANIFEST_ with the
+The reference is a directory with the files themselves, and a _MANIFEST_ with the
 mode, owner, type and link target of each. For the check "files", _files.watch_ beside
 it lists the files that are watched because a change wrote them, or because you adopted
 them by name.
@@ -122,9 +122,9 @@ _runbooks/NAME.md_ says what to do about a finding of the check NAME. It has a
 title and these headings, in this order: What it means, How bad, Look first, Fix,
 Verify, Roll back, Stop and wake somebody.
 
-Any other Markdown file there is a runbook too, also in a subfolder, as in
+Any other Markdown file there is a runbook too, also in a subdirectory, as in
 _runbooks/storage/swap-disk.md_, whose name is storage/swap-disk. So are those in the
-folder that *runbooks* in _fleet.yml_ names. Front matter is skipped, and relative links
+directory that *runbooks* in _fleet.yml_ names. Front matter is skipped, and relative links
 lead to other runbooks.
 
 Its steps are the list items that begin with [ ], or if there are none, the numbered items.
@@ -171,7 +171,7 @@ legacy.service fails until the move in March.
 	The note ends at 00:00 UTC on this date.
 
 A note that names nothing is only listed, by :notes. So is a file without a head, or with
-the front matter of another program, and that may have any length. A mistake in a note is
+the front matter of another program, and that may have any length. An error in a note is
 reported, but the commit is accepted.
 
 Read an agent's proposal of a note with care: once it is approved, agents take the

@@ -90,7 +90,7 @@ inspect log /var/log/nginx/*error.log
 
 *hash* _PATH_
 	The server may watch this file by its name, owner, mode and a keyed hash, even in
-	a folder that is closed to others.
+	a directory that is closed to others.
 
 *inspect* _TOPIC_[,_TOPIC_...] [_PATTERN_...]
 	The agent may inspect these topics; see *opsdeck-mcp*(7). The topic \* stands for
@@ -131,7 +131,7 @@ _/etc/cron.d_.
 
 Without a *read* line, the runner tells only what every account on the host can find
 out, and a keyed hash. Other files can still be replaced, but the review cannot show their
-present text. If such a file is in a closed folder, no line names it, and no change has
+present text. If such a file is in a closed directory, no line names it, and no change has
 written it, the approval is not bound to its content: the review says NOT SHOWN AND NOT BOUND.
 
 To add a line, propose it. This changes the ops repo and the host's copy together,
@@ -164,7 +164,7 @@ that are left are cancelled. The commit names who left them in the trailer Permi
 and sudo's log has the hash. Automatic changes never get a permit.
 
 If the server runs under your own account, it leaves the permits for its own machine after a
-typed approval, and the review says so. It then uses a copy of the runner in its state folder,
+typed approval, and the review says so. It then uses a copy of the runner in its state directory,
 and no sudo, and its boundary always has the line "inspect \*".
 
 # JOBS
@@ -258,7 +258,7 @@ SSH.
 
 _/usr/local/lib/opsdeck_
 	The gate _opsdeck-gate_ with its _list_ and _list-root_, and the forced commands _gate-read_
-	and _gate-apply_. The runner _opsdeck-host_, the _boundary_, and a script for each kind of step. Checks
+	and _gate-apply_. The runner _opsdeck-host_, the _boundary_, and a script for each step type. Checks
 	call _opsdeck-as_ to run a command under another account, and _opsdeck-backup_ to open a
 	declared repository.
 
@@ -272,7 +272,7 @@ _/etc/systemd/system/opsdeck-boot.service_
 	Starts the timers again after a boot. It runs only if a job is waiting.
 
 _/var/lib/opsdeck-host/jobs/JOB_
-	The _log_ of a job, and a folder for each step with its output. For a file step,
+	The _log_ of a job, and a directory for each step with its output. For a file step,
 	_old_ is the file that was replaced. After 30 days, only the log is kept. Once the
 	jobs take 256 MiB, new ones need a permit.
 
@@ -285,7 +285,7 @@ _/var/lib/opsdeck-host/secrets_
 	The named secrets, with their earlier values in _.old_.
 
 _/var/lib/opsdeck-host/reserve_
-	4 MiB that the runner gives up when the disk is full, so that a job can mend that.
+	4 MiB that the runner gives up when the disk is full, so that a job can fix that.
 
 # SEE ALSO
 

@@ -9,7 +9,7 @@ opsdeck-serve - serve.yml, the settings of the server
 _serve.yml_ holds what does not belong into the ops repo: roles, SSH keys, channels
 for messages, and how to start the agent. The systemd unit reads
 _/etc/opsdeck/serve.yml_, which *opsdeck setup* writes. A server that runs on
-demand reads _serve.yml_ in its state folder, if there is one. *opsdeck server
+demand reads _serve.yml_ in its state directory, if there is one. *opsdeck server
 info* shows the path.
 
 The server reads the file only when it starts. After an edit, run *opsdeck setup*
@@ -40,7 +40,7 @@ ask: {run: [/home/luna/bin/answer], timeout: 5m, user: luna, when: [{states: cri
 # KEYS
 
 *repo*, *state*, *socket*
-	The paths of the ops repo, the state folder and the server's socket.
+	The paths of the ops repo, the state directory and the server's socket.
 
 *roles*
 	The lists *operators*, *viewers* and *agents*, of logins and @groups. Operators
@@ -51,7 +51,7 @@ ask: {run: [/home/luna/bin/answer], timeout: 5m, user: luna, when: [{states: cri
 
 *known_hosts*
 	The file with the trusted host keys, in place of _known_hosts_ in the state
-	folder. *opsdeck host enrol* and *opsdeck proposal review key:HOST* add to it. The server does
+	directory. *opsdeck host enrol* and *opsdeck proposal review key:HOST* add to it. The server does
 	not read _~/.ssh/known_hosts_.
 
 *channels*
@@ -138,7 +138,7 @@ program
 	Exit status 0 means delivered. 75 means try again; the program may print
 	"retry-after: SECONDS". Any other status is a failure, and the first line of
 	standard error is shown. For Telegram, Matrix and others, use
-	_examples/apprise-channel_ in the data folder that *opsdeck server info* shows.
+	_examples/apprise-channel_ in the data directory that *opsdeck server info* shows.
 
 ## Delivery
 
@@ -160,7 +160,7 @@ could not be reached five times in a row.
 
 # ASKING THE AGENT
 
-*opsdeck agent ask* and the cockpit's key t start a program in the folder /. Its
+*opsdeck agent ask* and the cockpit's key t start a program in the directory /. Its
 standard input has your question, and what the tool *finding* says. Up to 16 KiB
 of its output are shown with the finding, with secrets replaced, until the
 finding becomes ok or you ask again. It proposes changes like any agent.
@@ -227,7 +227,7 @@ What it takes over
 	If you run setup in an ops repo, the server takes over its commits and its
 	remote, the store with history, proposals and host keys, and *channels* and
 	*heartbeat*, whose secrets are copied to _/etc/opsdeck_. setup names every
-	setting that it leaves out. The old store is renamed, and the old folder now
+	setting that it leaves out. The old store is renamed, and the old directory now
 	leads to the new server. Restart any cockpit or agent that was open.
 
 	Without an ops repo, the server starts with a new one that lists only this
@@ -239,7 +239,7 @@ The ops repo
 	through SSH from elsewhere, as opsdeck@BASTION:/srv/ops.git. setup adds it as the remote
 	bastion to the repo that it takes over. For SSH, it
 	copies each person's authorized_keys; as the user opsdeck, these keys allow
-	nothing else. If you synchronise a folder between machines, keep a clone in it,
+	nothing else. If you synchronise a directory between machines, keep a clone in it,
 	not the server's repository.
 
 Logins

@@ -2,14 +2,14 @@ opsdeck-step(5)
 
 # NAME
 
-opsdeck-step - steps/KIND.yml and steps/KIND.sh, a kind of step
+opsdeck-step - steps/KIND.yml and steps/KIND.sh, a step type
 
 # DESCRIPTION
 
 A kind has two files. _KIND.yml_ says what a step of a proposal may look like, and
 _KIND.sh_ has the shell functions that show, apply and undo it.
 opsdeck comes with the kinds in *opsdeck-proposal*(5). Your
-own go into the folder _steps_ of the ops repo. The name of a kind has only small
+own go into the directory _steps_ of the ops repo. The name of a kind has only small
 letters, and cannot be one that opsdeck uses.
 
 Commit and accept the files, then run *opsdeck host enrol* to install them. Read them as you
@@ -115,7 +115,7 @@ the line "may site \* shop".
 
 *include*
 	A library of functions that opsdeck comes with: paths or containers. They are the
-	files _steps/NAME.sh_ in its data folder.
+	files _steps/NAME.sh_ in its data directory.
 
 # PHASES
 
@@ -179,7 +179,7 @@ $state
 	"old WORD" prints the rest of the lines that begin with the word.
 
 $dir
-	A folder for this step, from *save* on.
+	A directory for this step, from *save* on.
 
 $earlier
 	The kinds of the job's earlier steps.

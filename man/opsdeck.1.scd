@@ -17,7 +17,7 @@ proposes a change, and an operator reads and approves it. opsdeck applies exactl
 that plan, once, verifies the result, and commits it with the operator's reason.
 
 Without a command, opsdeck opens the cockpit on the ops repo of the current
-folder. To try it on invented hosts, run *opsdeck demo*.
+directory. To try it on invented hosts, run *opsdeck demo*.
 
 A single server holds the SSH keys, the store and the ops repo. A client starts it
 if none is running. Such a server exits ten minutes after the last client has left,
@@ -44,7 +44,7 @@ the keys for the selected row, and ? lists all keys and views.
 Hosts
 	They are listed worst first, then newest first. A row shows the host's worst
 	problem, and names the other checks that fail. A row also names the waiting
-	proposal that would mend it.
+	proposal that would fix it.
 
 Tables
 	z turns a pane into a table, and :guests, :services, :certs, :updates and :sudo are
@@ -74,7 +74,7 @@ The header
 	without a result, it says NO DATA SINCE and counts no host as ok.
 
 	The estate has the state of its worst finding. It is at best unknown while the ops
-	repo has a mistake or the systemd unit is stopped.
+	repo has an error or the systemd unit is stopped.
 
 Drift
 	The same drift on several hosts is one row, and Enter lists the hosts below the
@@ -175,7 +175,7 @@ Some keys need more explanation:
 	The pause also ends when you use a key that needs an operator.
 
 *ctrl-s*
-	It writes a new file in the current folder. Control characters are spelt out. In
+	It writes a new file in the current directory. Control characters are spelt out. In
 	CSV, a cell that a spreadsheet would run as a formula gets a leading apostrophe.
 
 *ctrl-g*
@@ -184,7 +184,7 @@ Some keys need more explanation:
 # IMPORTING HOSTS
 
 *opsdeck init* can take hosts from ssh or from Ansible. It can then be run without
-DIR, in an empty folder. If the source cannot be read, no repo is created.
+DIR, in an empty directory. If the source cannot be read, no repo is created.
 
 From ssh
 	The names come from the Host lines, also of included files. Names with wildcards
@@ -199,8 +199,8 @@ From Ansible
 	leaves out group_vars and host_vars, and says so.
 
 	Scripts and plugins of the inventory run only with *--run*. Ansible also reads
-	_ansible.cfg_ from the current folder; opsdeck prevents this if other users can
-	write to the folder.
+	_ansible.cfg_ from the current directory; opsdeck prevents this if other users can
+	write to the directory.
 
 # ENROLMENT
 
@@ -421,7 +421,7 @@ object.
 	Failure.
 
 *2*
-	A mistake in the command line or in a file. The message names file, line and column.
+	An error in the command line or in a file. The message names file, line and column.
 
 *3*
 	Refused by role, by policy, or by *--read-only*.
@@ -445,15 +445,15 @@ object.
 # ENVIRONMENT
 
 *OPSDECK_REPO*
-	The ops repo, if *--repo* is not given and the current folder is not in one.
+	The ops repo, if *--repo* is not given and the current directory is not in one.
 
 *OPSDECK_STATE*
-	The state folder. By default it is in _$XDG_STATE_HOME/opsdeck_, or else in
+	The state directory. By default it is in _$XDG_STATE_HOME/opsdeck_, or else in
 	_~/.local/state/opsdeck_.
 
 *OPSDECK_DATADIR*
-	The folder with the shipped checks, runbooks and themes. The default is the
-	installed folder, or the source tree if the program runs from there.
+	The directory with the shipped checks, runbooks and themes. The default is the
+	installed directory, or the source tree if the program runs from there.
 
 *OPSDECK_LINGER*
 	How long a server that a client starts keeps running after its last client has left.
@@ -480,7 +480,7 @@ _/etc/opsdeck/sudoers_
 	compares that file with the copy, not with a reference in git.
 
 _STATE_
-	The state folder. It has the store (_store.db_, _store.lock_, _store.seq_, and
+	The state directory. It has the store (_store.db_, _store.lock_, _store.seq_, and
 	_readers.db_, the copy that other users read), _sock_, _plans/_, _ssh-sockets/_,
 	_known_hosts_, and _estate.key_, the key of the tokens that replace secrets.
 
@@ -507,5 +507,5 @@ _$XDG_STATE_HOME/opsdeck/\*.visit_
 *opsdeck-silences*(5), *opsdeck-step*(5), *opsdeck-mcp*(7), *opsdeck-runner*(7),
 *git*(1), *ssh*(1), *sudoers*(5)
 
-The guide, the glossary and the security model are in the folder _docs_ of the source,
+The guide, the glossary and the security model are in the directory _docs_ of the source,
 which the package installs in _/usr/share/doc/opsdeck_.

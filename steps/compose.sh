@@ -18,7 +18,7 @@ each() {
 		xargs -r docker container inspect -f "$1" | sort -u
 }
 
-# A container inherits the labels of its image. Print one whose image chooses the project's folder or
+# A container inherits the labels of its image. Print one whose image chooses the project's directory or
 # files in this way, or whose labels are not safe to use as words.
 forged() {
 	local quoted key labelled
@@ -50,9 +50,9 @@ labelled() {
 	each "$(label "project.$1")" | awk '{ print length, $0 }' | sort -n | sed -n '$s/^[0-9]* //p' | tr , '\n'
 }
 
-# in_folder TEST...: find files in the project's directory. The caller may set $reader to as_nobody.
+# in_dir TEST...: find files in the project's directory. The caller may set $reader to as_nobody.
 # A name with a line break could pass for the description of another file.
-in_folder() {
+in_dir() {
 	${reader-} find "$object" -mindepth 1 -maxdepth 1 ! -type d ! -name '*[[:cntrl:]]*' "$@" 2>/dev/null || true
 }
 
@@ -60,8 +60,8 @@ need_usual_file() {
 	if [ -h "$object" ]; then
 		refuse "it is reached through a link: use the real path"
 	fi
-	if [ -z "$(echo "$p_files" | tr -d ,)$(in_folder -name 'compose.y*ml' -o -name 'docker-compose.y*ml')" ]; then
-		refuse "the folder has no compose file of a usual name: name it with files"
+	if [ -z "$(echo "$p_files" | tr -d ,)$(in_dir -name 'compose.y*ml' -o -name 'docker-compose.y*ml')" ]; then
+		refuse "the directory has no compose file of a usual name: name it with files"
 	fi
 }
 
@@ -75,14 +75,14 @@ named_files() {
 	local usual
 	usual=$(printf '%s,' compose.yaml compose.yml docker-compose.yaml docker-compose.yml)
 	echo "${p_files:-$usual$(echo "$usual" | sed 's/compose/&.override/g')},${p_env:-.env}" | tr , '\n' |
-		awk -v folder="$object" '/./ { print (/^\// ? "" : folder "/") $0 }'
+		awk -v directory="$object" '/./ { print (/^\// ? "" : directory "/") $0 }'
 }
 
-without_folder() {
-	awk -v folder="$object/" '{ print index($0, folder) == 1 ? substr($0, length(folder) + 1) : $0 }' | paste -sd ' '
+without_dir() {
+	awk -v directory="$object/" '{ print index($0, directory) == 1 ? substr($0, length(directory) + 1) : $0 }' | paste -sd ' '
 }
 
-# True if root may look into the folder for the server.
+# True if root may look into the directory for the server.
 is_known() {
 	# A link could lead to a directory that the boundary does not name.
 	[ "$(readlink -f "$object")" = "$object" ] || return 1
@@ -96,7 +96,7 @@ describe_files() (
 	if ! is_known; then
 		reader=as_nobody
 	fi
-	in_folder \( -name '*.y*ml' -o -name '*.env' \) -exec stat -c "$format" {} +
+	in_dir \( -name '*.y*ml' -o -name '*.env' \) -exec stat -c "$format" {} +
 	# shellcheck disable=SC2046 # a list of words
 	as_nobody stat -Lc "$format" $(named_files) 2>/dev/null || true
 	{ labelled config_files && labelled environment_file; } | grep . | xargs -r -d '\n' stat -Lc "$format" -- 2>/dev/null || true
@@ -137,11 +137,11 @@ show_files() {
 			return 0
 		fi
 	elif [ -n "$present" ]; then
-		echo "warn it uses these files, which only an earlier step can show: $(echo "$present" | without_folder)"
+		echo "warn it uses these files, which only an earlier step can show: $(echo "$present" | without_dir)"
 	fi
 	for file in $(named_files); do
 		if ! is_described "$file"; then
-			echo "warn NOT BOUND: files in a closed folder, which can change after this review"
+			echo "warn NOT BOUND: files in a closed directory, which can change after this review"
 			break
 		fi
 	done
@@ -160,7 +160,7 @@ options() {
 					echo "$file"
 				fi
 			done
-			in_folder -newermt "$(made)" | grep -Fx "$(named_files | grep '[.]override[.]y')" || true
+			in_dir -newermt "$(made)" | grep -Fx "$(named_files | grep '[.]override[.]y')" || true
 		} | awk '!seen[$0]++')
 	fi
 	echo "$used" | sed -n 's/^./--file=&/p'
@@ -201,7 +201,7 @@ may_use() {
 refuse_shared_name() {
 	set -- -aq -f "label=com.docker.compose.project=$1"
 	if [ "$(docker ps "$@" | sort)" != "$(docker ps "$@" -f "label=com.docker.compose.project.working_dir=$object" | sort)" ]; then
-		refuse "a project of its name was started from another folder: use that path, or give each a name of its own"
+		refuse "a project of its name was started from another directory: use that path, or give each a name of its own"
 	fi
 }
 
@@ -260,7 +260,7 @@ refuse_quietly() {
 }
 
 # find_home SERVICE...: set $home to what ~ stood for when the project was started. Another would give
-# it empty folders in place of its data.
+# it empty directories in place of its data.
 find_home() {
 	local each
 	home=$dir/home
@@ -349,12 +349,12 @@ do_state() {
 	project=$(each "$(label project)")
 	case $project in
 	'') ;;
-	*"$newline"*) refuse "several projects were started in this folder: give each its own" ;;
+	*"$newline"*) refuse "several projects were started in this directory: give each its own" ;;
 	"${p_project:-$project}") refuse_shared_name "$project" ;;
 	*) refuse "it runs as the project $project: bring that down first" ;;
 	esac
 	if [ "$verb" != up ] && [ -z "$(containers)" ]; then
-		refuse "no container was started from this folder"
+		refuse "no container was started from this directory"
 	fi
 	# A container loses its network if the one that provides it is replaced.
 	if [ -n "$services" ] && [ -n "$(sharers)" ]; then
@@ -385,7 +385,7 @@ show_containers() {
 	done
 	containers | pick "$services" | cut -d ' ' -f 1 | uniq -d |
 		sed 's/.*/warn & has several containers, and gets as many as its files say/'
-	if [ -n "$(in_folder \( -name '*compose*.y*ml' -o -name .env \) -newerct "$(made)")" ]; then
+	if [ -n "$(in_dir \( -name '*compose*.y*ml' -o -name .env \) -newerct "$(made)")" ]; then
 		echo "warn its files may have changed since its containers were made: such edits take effect too, and no rollback undoes them"
 	fi
 	if [ "$verb" != down ]; then
@@ -428,7 +428,7 @@ do_show() {
 		return
 	fi
 	files=$(labelled config_files | paste -sd ,) env=$(labelled environment_file | paste -sd ,)
-	echo "note started with $(echo "$files${env:+,$env}" | tr , '\n' | without_folder)"
+	echo "note started with $(echo "$files${env:+,$env}" | tr , '\n' | without_dir)"
 	show_containers
 	given=$(old_options)
 	if [ "$given" != "$accepted" ] && ! may_use "$given"; then

@@ -6,7 +6,7 @@ about: >-
   review. For a newer image of the same name, put an image step before it. A rollback goes back to the
   images that ran. Volumes are never removed, and their data is not rolled back. A volume may begin
   with ~ only while a container shows whose home that is, so not in a new project or after down.
-object: {name: FOLDER, pattern: '/.+', help: the absolute path of the folder with the compose file}
+object: {name: DIR, pattern: '/.+', help: the absolute path of the directory with the compose file}
 verbs: [up, down]
 does: {up: bring up the containers of, down: take down the containers of}
 destructive: [down]
@@ -19,7 +19,7 @@ params:
   images:
     pattern: '[a-z0-9][A-Za-z0-9._:/@-]*(,[a-z0-9][A-Za-z0-9._:/@-]*)*'
     help: images to pull if the host lacks them; the server adds those that are new in the compose file
-  project: {pattern: '[a-z0-9][a-z0-9_-]*', help: 'the name of a new project, if not that of its folder'}
+  project: {pattern: '[a-z0-9][a-z0-9_-]*', help: 'the name of a new project, if not that of its directory'}
   files: {pattern: '.+', help: 'the compose files, with commas between them, if not the usual ones'}
   env: {pattern: '.+', help: 'the env files in the same way, if not .env'}
 timeout: 15m

@@ -18,7 +18,7 @@ hold() {
 # The open file must be the one that has its name in the working directory.
 check_held() {
 	if [ "$(stat -c %d:%i "$name")" != "$(stat -Lc %d:%i "$held")" ]; then
-		refuse "somebody has swapped a folder"
+		refuse "somebody has swapped a directory"
 	fi
 }
 
@@ -143,8 +143,8 @@ identity() {
 	stat -Lc %i@%w "$held" | tr -d ' ' | grep : || true
 }
 
-# For the working folder and each above it, print who can pass through, unless everybody can.
-closed_folders() {
+# For the working directory and each above it, print who can pass through, unless everybody can.
+closed_dirs() {
 	local bits uid gid rest
 	# shellcheck disable=SC2012,SC2046 # no file name is parsed; a list of words
 	ls -ldn $(echo "$parent" | awk -F / '{ for (up = "."; ++n < NF; up = up "/..") print up }') |
@@ -160,17 +160,17 @@ closed_folders() {
 		done
 }
 
-# A folder may be all that has kept the old content private. So there must still be one like it, or one
+# A directory may be all that has kept the old content private. So there must still be one like it, or one
 # that only its owner can enter.
-check_folders() {
+check_dirs() {
 	case $(saved owner):$(saved mode) in
 	0:*:??00) return ;;
 	esac
 	if [ -s "$dir/closed" ] &&
-		! closed_folders | awk '
+		! closed_dirs | awk '
 		FILENAME == "-" { has[$0]; next }
 		!($0 in has || $1 in has) { exit 1 }' - "$dir/closed"; then
-		refuse "a folder above it is no longer as closed as it was; the old content is in $dir/old"
+		refuse "a directory above it is no longer as closed as it was; the old content is in $dir/old"
 	fi
 }
 
@@ -192,7 +192,7 @@ has_default_acl() {
 # put SOURCE OWNER MODE: give the file this content, in place if it is mounted somewhere.
 put() {
 	enter
-	check_folders
+	check_dirs
 	if is_clustered; then
 		name_stage
 		cat "$1" >"$stage"
@@ -212,7 +212,7 @@ put() {
 replace() {
 	enter_stage
 	if [ -e "$dir/old" ] && ! cp --version >/dev/null 2>&1 && has_default_acl; then
-		refuse "it would get the default ACL of its folder: install the cp of GNU coreutils"
+		refuse "it would get the default ACL of its directory: install the cp of GNU coreutils"
 	fi
 	cat "$1" >"$staged"
 	cp -a --attributes-only "$dir/old" "$staged" 2>/dev/null || true
@@ -376,9 +376,9 @@ is_described() {
 	[ "$(head -c 67108864 | keyed_sum)" = "$(old content)" ]
 }
 
-# With -C, the folders are the account's own, and only the file's mode counts.
+# With -C, the directories are the account's own, and only the file's mode counts.
 is_open_to_all() {
-	if [ -n "$folder" ]; then
+	if [ -n "$own_dir" ]; then
 		case $(stat -c %A "$object" 2>/dev/null) in
 		???????r*) ;;
 		*) return 1 ;;
@@ -474,7 +474,7 @@ show_new_file() {
 		echo "note a new file: ${p_mode:-$new_mode}"
 	fi
 	if [ ! -d "$parent" ] && [ -z "$earlier" ]; then
-		refuse "the folder $parent is missing"
+		refuse "the directory $parent is missing"
 	fi
 	if among "$earlier" package; then
 		echo "warn if a package brings this file, that text is replaced unseen; by default, it keeps its owner and mode"
@@ -568,7 +568,7 @@ do_save() {
 	fi
 	enter
 	check_held
-	closed_folders >"$dir/closed"
+	closed_dirs >"$dir/closed"
 	identity >"$dir/identity"
 	cat "$held" >"$dir/old"
 	# The copy must match the description, or a rollback could give a content the wrong owner or mode.

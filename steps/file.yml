@@ -1,6 +1,6 @@
 about: >-
   Write or remove a plain file. set is for a private file of NAME=VALUE lines: the content has only
-  the lines to add or replace, and a NAME alone to remove one. The file's folder must exist, and its
+  the lines to add or replace, and a NAME alone to remove one. The file's directory must exist, and its
   path must not lead through a symbolic link. The file keeps its ACL. One that is mounted into a
   container is overwritten in place, so that the container sees the change. Some files are tested
   after they are written: those of sshd, sudo, nginx, nftables and Docker Compose.

@@ -19,7 +19,7 @@ describe() (
 	d*) printf 'dir %04o %s %s\n' "0$2" "$3" "$4" ;;
 	-*) printf 'file %04o %s %s\n' "0$2" "$3" "$4" ;;
 	l*) printf 'symlink 0777 %s %s %s\n' "$3" "$4" "$(readlink -n "$name" | tr -c '!-~' '?')" ;;
-	*) refuse "it is no file, folder or link" ;;
+	*) refuse "it is no file, directory or link" ;;
 	esac
 )
 
@@ -27,8 +27,8 @@ describe() (
 examine() {
 	type=$1 mode=${2-} uid=${3-} gid=${4-} target=${5-}
 	case $verb:$type:$mode:${p_mode:-0} in
-	folder:absent:* | link:absent:* | link:symlink:* | mode:dir:* | mode:file:0*:0* | remove:dir:* | remove:symlink:*) ;;
-	folder:dir:*) has_wanted || refuse "it exists with another owner or mode: use do: mode" ;;
+	directory:absent:* | link:absent:* | link:symlink:* | mode:dir:* | mode:file:0*:0* | remove:dir:* | remove:symlink:*) ;;
+	directory:dir:*) has_wanted || refuse "it exists with another owner or mode: use do: mode" ;;
 	mode:file:*) refuse "a file may not have a set-user-ID, set-group-ID or sticky bit" ;;
 	mode:symlink:*) refuse "it is a link, which has no mode: name its target" ;;
 	remove:file:*) refuse "it is a file: remove it with a file step" ;;
@@ -58,7 +58,7 @@ has_wanted() {
 # Open the path as $held, so that chown and chmod cannot be redirected. Opening a pipe would block.
 hold() {
 	if [ ! -d "$name" ] && [ ! -f "$name" ]; then
-		refuse "it is no file or folder"
+		refuse "it is no file or directory"
 	fi
 	open_path
 }
@@ -73,7 +73,7 @@ is_same() {
 	[ "$(identity)" = "$(cat "$dir/identity")" ]
 }
 
-# give OWNER GROUP MODE. Only with a fifth digit does chmod take a folder's set-group-ID bit away.
+# give OWNER GROUP MODE. Only with a fifth digit does chmod take a directory's set-group-ID bit away.
 give() {
 	if [ -n "$1$2" ]; then
 		chown "$1${2:+:$2}" "$held"
@@ -83,13 +83,13 @@ give() {
 	fi
 }
 
-make_folder() {
-	# Not 0700: for a moment, it could pass for a closed folder that had this name.
+make_dir() {
+	# Not 0700: for a moment, it could pass for a closed directory that had this name.
 	mkdir -m 0 "$name"
 	hold
 	# Give away only the empty directory that was just made, not one that was moved here.
 	if [ "$(stat -Lc %u:%A "$held" | tr S -) $(ls -A "$held/")" != '0:d--------- ' ]; then
-		refuse "somebody has swapped a folder"
+		refuse "somebody has swapped a directory"
 	fi
 	give "$@"
 }
@@ -116,7 +116,7 @@ do_state() {
 
 check_params() {
 	case $verb:${p_to:+to}:$p_owner$p_group$p_mode in
-	link:to: | folder::* | mode::?* | remove::) ;;
+	link:to: | directory::* | mode::?* | remove::) ;;
 	*) refuse "link needs to, mode needs owner, group or mode, and remove takes none of them" ;;
 	esac
 	if [ -z "$earlier" ]; then
@@ -133,10 +133,10 @@ show_examined() {
 	case $type in
 	absent)
 		if [ ! -d "$parent" ] && [ -z "$earlier" ]; then
-			refuse "the folder $parent is missing: add {path: $parent, do: folder}"
+			refuse "the directory $parent is missing: add {path: $parent, do: directory}"
 		fi
 		if [ "$verb" != link ]; then
-			echo "note a new folder: ${p_owner:-root}:${p_group:-root}, ${p_mode:-0755}"
+			echo "note a new directory: ${p_owner:-root}:${p_group:-root}, ${p_mode:-0755}"
 		fi
 		echo "revert remove $object"
 		;;
@@ -154,7 +154,7 @@ show_examined() {
 				refuse "it is not empty"
 			fi
 			echo "note it stays unless it is empty by then"
-			echo "revert folder $object owner=$uid group=$gid mode=$mode"
+			echo "revert directory $object owner=$uid group=$gid mode=$mode"
 		elif has_wanted; then
 			if [ -z "$earlier" ]; then
 				echo "note it stays as it is"
@@ -170,7 +170,7 @@ show_examined() {
 do_show() {
 	check_params
 	case $verb in
-	folder) echo "rollback a new folder is removed, if it is empty" ;;
+	directory) echo "rollback a new directory is removed, if it is empty" ;;
 	mode) echo "rollback the present owner and mode come back" ;;
 	*) echo "rollback the path is as before" ;;
 	esac
@@ -234,8 +234,8 @@ do_apply() {
 	examine $(cat "$dir/was")
 	enter
 	case $verb:$type in
-	folder:dir) return ;;
-	folder:absent) make_folder "${p_owner:-0}" "${p_group:-0}" "${p_mode:-0755}" ;;
+	directory:dir) return ;;
+	directory:absent) make_dir "${p_owner:-0}" "${p_group:-0}" "${p_mode:-0755}" ;;
 	link:*) ln -sfT "$p_to" "$name" ;;
 	mode:*)
 		is_same || refuse "somebody has swapped it"
@@ -271,7 +271,7 @@ do_undo() {
 	examine $(cat "$dir/was")
 	enter
 	case $verb:$type in
-	folder:absent)
+	directory:absent)
 		if ! is_empty; then
 			echo "it is not empty, so it stays"
 			return
@@ -292,13 +292,13 @@ do_undo() {
 		enter_stage
 		ln -s -- "$(cat "$dir/target")" "$staged"
 		chown -h "$uid:$gid" "$staged"
-		# The mv of BusyBox would follow a link to a folder.
+		# The mv of BusyBox would follow a link to a directory.
 		if [ -d "../$name" ] && ! mv --version >/dev/null 2>&1; then
 			rm "../$name"
 		fi
 		leave_stage
 		;;
-	remove:dir) make_folder "$uid" "$gid" "$mode" ;;
+	remove:dir) make_dir "$uid" "$gid" "$mode" ;;
 	mode:*)
 		if ! is_same; then
 			echo "something else has that name by now, and stays as it is"

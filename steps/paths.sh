@@ -7,8 +7,8 @@ name=./${object##*/}
 
 # Change to the object's directory. From there, $name cannot be redirected by a link further up.
 enter() {
-	[ -d "$parent" ] || refuse "the folder $parent is missing"
-	enter_folder "$parent" || refuse_way -x "$parent"
+	[ -d "$parent" ] || refuse "the directory $parent is missing"
+	enter_dir "$parent" || refuse_way -x "$parent"
 }
 
 # Open the object without following links. $held then names it, even if somebody renames it.
@@ -70,8 +70,8 @@ enter_stage() {
 	mkdir -m 700 "$stage"
 	# Whoever can write to the parent can replace the new directory, so examine it from inside.
 	# It may have inherited the set-group-ID bit.
-	if ! enter_folder "$stage" || [ "$(stat -c %u:%A . | tr S -)" != "$(id -u):drwx------" ]; then
-		refuse "somebody has swapped a folder"
+	if ! enter_dir "$stage" || [ "$(stat -c %u:%A . | tr S -)" != "$(id -u):drwx------" ]; then
+		refuse "somebody has swapped a directory"
 	fi
 }
 
@@ -87,7 +87,7 @@ leave_stage() {
 remove_stage() {
 	name_stage
 	(
-		if enter_folder "$stage"; then
+		if enter_dir "$stage"; then
 			rm -f "$staged"
 		fi
 	) 2>/dev/null || true
@@ -240,5 +240,5 @@ run_validator() {
 		return
 	fi
 	line=$(grep -F "$object" "$dir/validator" | sed -n 's/.*\(line \|[a-z]:\)\([0-9]\{1,6\}\).*/ at line \2/p' | head -n 1)
-	refuse "\`$validator\` finds a mistake$line; to see it, run there: sudo cat $dir/validator"
+	refuse "\`$validator\` finds an error$line; to see it, run there: sudo cat $dir/validator"
 }

@@ -18,15 +18,15 @@
 #define SETTINGS_MAX ((size_t)256 << 10)
 #define SETTLE_MS 100 /* an editor saves a file in several steps */
 
-/* Watch the folder of a file, or the nearest one above it that exists. */
-static void watch_folder_of(int watch, const char *path)
+/* Watch the directory of a file, or the nearest one above it that exists. */
+static void watch_dir_of(int watch, const char *path)
 {
 	const uint32_t names = IN_CREATE | IN_DELETE | IN_MOVE | IN_MOVE_SELF | IN_ONLYDIR;
-	CLEANUP_FREE char *folder = path_dir(path);
+	CLEANUP_FREE char *directory = path_dir(path);
 
-	if (inotify_add_watch(watch, folder, names) < 0 && !str_eq(folder, path)) {
-		watch_folder_of(watch, folder);
-		inotify_add_watch(watch, folder, names); /* it may have been created meanwhile */
+	if (inotify_add_watch(watch, directory, names) < 0 && !str_eq(directory, path)) {
+		watch_dir_of(watch, directory);
+		inotify_add_watch(watch, directory, names); /* it may have been created meanwhile */
 	}
 }
 
@@ -38,10 +38,10 @@ static void watch_file(int watch, const char *path)
 
 	if (watch < 0 || !path)
 		return;
-	watch_folder_of(watch, path);
+	watch_dir_of(watch, path);
 	target = realpath(path, NULL);
 	if (target)
-		watch_folder_of(watch, target);
+		watch_dir_of(watch, target);
 	inotify_add_watch(watch, path, IN_CLOSE_WRITE | IN_ATTRIB);
 }
 
@@ -67,7 +67,7 @@ static int load_keys(struct keymap *m, int watch, struct err *e)
 	return 0;
 }
 
-/* Load a theme from the user's folder, or the one that ships with opsdeck. */
+/* Load a theme from the user's directory, or the one that ships with opsdeck. */
 static int load_theme(struct theme *t, const char *name, int watch, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
@@ -92,7 +92,7 @@ static int load_theme(struct theme *t, const char *name, int watch, struct err *
 /* A destination is one word, which ssh must not take for an option. */
 static int read_sites(struct strmap *out, const struct doc *sites, const char *path, struct err *e)
 {
-	if (sites && doc_kind(sites) != DOC_MAP)
+	if (sites && doc_type(sites) != DOC_MAP)
 		return doc_err(
 			e, path, sites, "sites must be a map, such as {vps: max@vps.example}");
 	for (size_t i = 0; i < doc_len(sites); i++) {
@@ -124,7 +124,7 @@ static int load_config(struct theme *t, struct strmap *sites, const char *chosen
 		return -1;
 	if (text.len && yaml_read(&d, buf_str(&text), text.len, path, e))
 		return -1;
-	if ((d && doc_kind(d) != DOC_NULL &&
+	if ((d && doc_type(d) != DOC_NULL &&
 		    doc_only_keys(d, path, "the configuration", keys, e)) ||
 		read_sites(sites, doc_get(d, "sites"), path, e))
 		return -1;
@@ -163,11 +163,11 @@ struct settings {
 	char *problems; /* of the last reading; "" if none */
 };
 
-/* The footer has one line: leave out the folder, so that there is room for the mistake. */
+/* The footer has one line: leave out the directory, so that there is room for the error. */
 static void add_problem(struct strs *problems, const char *what, const struct err *e)
 {
-	CLEANUP_FREE char *folder = user_config_path("");
-	size_t skip = folder && str_starts(e->msg, folder) ? strlen(folder) : 0;
+	CLEANUP_FREE char *directory = user_config_path("");
+	size_t skip = directory && str_starts(e->msg, directory) ? strlen(directory) : 0;
 
 	strs_addf(problems, "%s not changed: %s", what, e->msg + skip);
 }

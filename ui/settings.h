@@ -9,15 +9,15 @@ struct app;
 struct settings;
 struct strs;
 
-/* Set the app's theme and keys, and keep them up to date. A file with a mistake changes nothing,
- * and the app shows the mistake. A script has the default keys and is not updated. Free the result
+/* Set the app's theme and keys, and keep them up to date. A file with an error changes nothing,
+ * and the app shows the error. A script has the default keys and is not updated. Free the result
  * before the app. */
 struct settings *settings_new(struct app *a);
 /* Choose the default theme again, for the background that the terminal has now. */
 void settings_follow_terminal(struct settings *s);
 void settings_free(struct settings *s);
 
-/* Append a line for each file with a mistake, and for each conflict between keys. */
+/* Append a line for each file with an error, and for each conflict between keys. */
 void settings_check(struct strs *problems);
 
 #endif

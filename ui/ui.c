@@ -46,13 +46,13 @@ static void on_signal(void *arg, int signo)
 
 /* A page may need the server's answer, and any of the findings. */
 static int open_first_page(
-	struct app *a, enum address_kind kind, const struct subject *about, struct err *e)
+	struct app *a, enum address_type type, const struct subject *about, struct err *e)
 {
 	if (!a->spec->open)
 		return 0;
 	while (!a->quit && (a->server.joining || a->snap->hosts_pending) && loop_step(a->loop, -1))
 		;
-	return a->quit ? 0 : site_open(a, kind, about, e);
+	return a->quit ? 0 : site_open(a, type, about, e);
 }
 
 static void start_interactive(struct app *a)
@@ -145,13 +145,13 @@ void ui_free(struct app *a)
 int ui_main(const struct ui_spec *spec, struct err *e)
 {
 	CLEANUP(subject_finish) struct subject about = {0};
-	enum address_kind kind = ADDRESS_HOME;
+	enum address_type type = ADDRESS_HOME;
 	struct terminal *term = NULL;
 	struct loop *loop;
 	struct app *a;
 	int rc;
 
-	if (spec->open && address_parse(&kind, &about, spec->open, e))
+	if (spec->open && address_parse(&type, &about, spec->open, e))
 		return -1;
 	if (spec->script)
 		term = term_memory_new(spec->width, spec->height);
@@ -164,7 +164,7 @@ int ui_main(const struct ui_spec *spec, struct err *e)
 	if (!spec->script)
 		start_interactive(a);
 	connection_join(a);
-	rc = open_first_page(a, kind, &about, e);
+	rc = open_first_page(a, type, &about, e);
 	if (!rc && spec->script)
 		rc = script_run(a, spec->script, e);
 	else if (!rc)

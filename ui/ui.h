@@ -1,7 +1,7 @@
 /*
  * The cockpit. It reads the store and asks the server for everything else; it never touches a host
  * or git. The files here put it together, draw header and footer (screen.h) and route the input.
- * Each folder uses only those before it: term, keymap, widget, list, rows, app, page, change,
+ * Each directory uses only those before it: term, keymap, widget, list, rows, app, page, change,
  * command, site. Start reading in app/app.h.
  */
 #ifndef OPSDECK_UI_UI_H

@@ -81,7 +81,7 @@ facts: |
        | ($group[3] | split(",")[]), ($logins[] | select(.gid == $group[2] and .name != $group[0]) | .name)
        | select(. != "root") | {user: ., group: $group[0], free: ($group[0] | without_password)}] | unique,
      keys: [$files[] | select(.text and .why == null) | .path as $path
-       | ([$users[] | select("\(.home)/.ssh/" as $folder | $path | startswith($folder)) | .name][0] // $path) as $user
+       | ([$users[] | select("\(.home)/.ssh/" as $directory | $path | startswith($directory)) | .name][0] // $path) as $user
        | select($user | one_of($own) | not)
        | .text | lines[] | select(trim | startswith("#") | not) | key | .user = $user
        # The enrolment replaces the server's keys. The check `files` compares them.

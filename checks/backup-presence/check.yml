@@ -1,7 +1,7 @@
 title: Backup repositories are there
 about: >
   Whether the host's local restic and borg repositories still exist, and when each was last written. This needs no password,
-  and only lists the top folder, which the kernel knows without waking the disk. A write need not be a good backup: the checks
+  and only lists the top directory, which the kernel knows without waking the disk. A write need not be a good backup: the checks
   restic and borg open a repository, every few hours.
 system: Linux
 list: 1
@@ -12,7 +12,7 @@ params:
   backup_repos:
     type: list
     required: true
-    help: the folders of restic and borg repositories
+    help: the directories of restic and borg repositories
     keys:
       user: {type: text, default: root, help: the account that lists it}
       hours: {type: number, unit: hours, help: "how old its newest backup may be, if not as for the others"}

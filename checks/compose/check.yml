@@ -11,7 +11,7 @@ view: containers
 fail_after: 2
 params:
   compose_projects: {type: list, help: projects that must run; their containers are checked one by one}
-# Compose reads .env in the working folder, which the caller chooses, and quotes a line that it cannot parse.
+# Compose reads .env in the working directory, which the caller chooses, and quotes a line that it cannot parse.
 commands:
   projects:
     argv: [/usr/bin/docker, compose, --env-file, /dev/null, ls, -a, --format, json]

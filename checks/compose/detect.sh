@@ -36,7 +36,7 @@ timeout 20 docker compose version >/dev/null || exit 0
 for project in $(labelled --format '{{.Label "com.docker.compose.project"}}'); do
 	item compose_projects "$project"
 done
-# The top folder that has the most projects.
+# The top directory that has the most projects.
 top=$(labelled -a --format '{{.Label "com.docker.compose.project.working_dir"}}' | cut -d/ -f1-2 | uniq -c | sort -rn |
 	awk 'NR == 1 { print $2 }')
 if [ -d "$top" ] && [ "$top" != /srv ]; then

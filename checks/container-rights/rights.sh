@@ -1,7 +1,7 @@
 #!/bin/sh
 # Prints "PID ID CAPABILITIES [sysfs] [socket]" for the first process of each container: the first
 # 12 digits of the id in its cgroup or "-", its bounding set, whether it can write to /sys, and
-# whether it has the socket of a container engine, or its folder. Every account can read this; see
+# whether it has the socket of a container engine, or its directory. Every account can read this; see
 # proc(5).
 #
 # awk must not open the files of other processes: mawk gives up if one ends while its file is open.
@@ -28,7 +28,7 @@ END {
 		if (is_init[pid] || (id[pid] != "" && !has_init[id[pid]] && lowest[id[pid]] == pid + 0))
 			print pid, (id[pid] == "" ? "-" : id[pid]), capabilities[pid]
 }' | while read -r pid id rights; do
-	# DEVICE FOLDER MOUNT-POINT OPTIONS. A mount of / brings that of /run with it.
+	# DEVICE DIR MOUNT-POINT OPTIONS. A mount of / brings that of /run with it.
 	mounts=$(cut -d ' ' -f 3-6 "$pid/mountinfo" 2>/dev/null) || continue
 	case $mounts in
 	*" /sys rw"*) rights="$rights sysfs" ;;

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Prints "LINK -> TARGET" for each link in cron's folders. The target is not opened,
+# Prints "LINK -> TARGET" for each link in cron's directories. The target is not opened,
 # because another account may control it. BusyBox's find has no -printf.
 
 find /etc/cron.d/ /etc/cron.hourly/ /etc/cron.daily/ /etc/cron.weekly/ /etc/cron.monthly/ \

@@ -12,7 +12,7 @@ params:
   dnsmasq_port: {type: integer, default: 53, help: the port on which dnsmasq listens}
   dnsmasq_config: {type: text, default: /etc/dnsmasq.conf, help: the configuration file}
   dnsmasq_confdir: {type: text, default: "/etc/dnsmasq.d,.dpkg-dist,.dpkg-old,.dpkg-new",
-    help: "the folder with more configuration, and the file endings to skip"}
+    help: "the directory with more configuration, and the file endings to skip"}
   dnsmasq_leases: {type: text, default: /var/lib/misc/dnsmasq.leases, help: the lease file}
   dnsmasq_pool: {type: integer, unit: count, help: the size of dhcp-range; warn when 90% of it is leased}
 commands:

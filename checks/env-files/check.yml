@@ -8,7 +8,7 @@ about: >
 applies: {tags: [compose, env-files]}
 every: 6h
 params:
-  env_dir: {type: text, default: /srv, help: "the folder to search, without what is mounted below it"}
+  env_dir: {type: text, default: /srv, help: "the directory to search, without what is mounted below it"}
   env_depth: {type: integer, default: 4, help: how many levels deep to search}
   env_groups: {type: list, help: groups that may read the files}
   env_ignore: {type: list, help: paths to skip}
@@ -45,7 +45,7 @@ items: |
         elif .others_can then warn("its mode lets everybody read it (\($mode)): run chmod 0600")
         elif .group_can then warn("its group can \(.group_can) it (\($mode))") else ok($mode) end)]
 ok: >
-  if .files == [] then "no env files below \(.dir); the param env_dir names another folder"
+  if .files == [] then "no env files below \(.dir); the param env_dir names another directory"
   else "\(.files | length | count_text("env file"; "env files")), "
     + ([.files[].line | values] | length | if . == 0 then "none" else tostring end) + " of them open to others" end
 metrics:

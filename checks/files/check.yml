@@ -1,6 +1,6 @@
 title: Watched files
 about: >
-  The files, folders and links that `watch` in fleet.yml names, and those that a change has written, compared with
+  The files, directories and links that `watch` in fleet.yml names, and those that a change has written, compared with
   refs/HOST/files by content, owner and mode. The host sends hashes, and a file's content only if it differs. Of a
   private file, git has only a keyed hash. Runs on hosts that have something to watch.
 system: Watched files

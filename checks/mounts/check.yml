@@ -36,7 +36,7 @@ facts: |
     | select(.[1] // "" | startswith("/"))
     | {target: (.[1] | unescape | no_slash), fstype: .[2], options: (.[3] // "")};
   def has_option(names): IN(.options | split(",") | .[]; names);
-  # SOURCE[FOLDER] is a bind mount, or a btrfs subvolume.
+  # SOURCE[DIR] is a bind mount, or a btrfs subvolume.
   def device: .source // "" | split("[")[0];
   def is_local: .fstype | IN("ext2", "ext3", "ext4", "xfs", "btrfs", "f2fs", "jfs", "bcachefs", "vfat", "exfat");
   def is_storage: is_local or (.fstype | IN("zfs", "nfs", "nfs4", "cifs"));

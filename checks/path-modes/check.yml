@@ -1,6 +1,6 @@
 title: Modes and owners
 about: >
-  Files and folders with too many rights or the wrong owner: secrets that others can read (private keys, .pm2, .aws,
+  Files and directories with too many rights or the wrong owner: secrets that others can read (private keys, .pm2, .aws,
   .kube), files below /etc that everybody can write, and system files such as /etc/shadow. If a system file is a link,
   its target is judged, provided that opsdeck-check can reach it.
 system: File modes
@@ -25,7 +25,7 @@ commands:
     sudo: true
     exits: [0, 1]
     read: lines
-  # Links are followed without sudo, because they may lead through a folder of another account.
+  # Links are followed without sudo, because they may lead through a directory of another account.
   targets:
     argv: [/usr/bin/stat, -L, -c, "%a:%U:%G:%n", /etc/passwd, /etc/group, /etc/shadow, /etc/gshadow, /etc/sudoers,
       /etc/sudoers.d, /etc/ssh/sshd_config, /etc/ssh/ssh_host_rsa_key, /etc/ssh/ssh_host_ecdsa_key,
@@ -103,7 +103,7 @@ facts: |
 rules:
   - when: .denied != null
     state: unknown
-    say: '"some folders could not be searched: \(.denied)"'
+    say: '"some directories could not be searched: \(.denied)"'
 items: .items
 ok: '"\(.paths) paths have the right mode and owner"'
 metrics:

@@ -31,7 +31,7 @@ facts: |
         full: (if .avail then try (.used / (.used + .avail)) catch null else null end)}],
    warn: ($params.storage_warn / 100), crit: ($params.storage_crit / 100)}
 rules:
-  # The whole request fails if the folder of one open datastore disappears.
+  # The whole request fails if the directory of one open datastore disappears.
   - when: .error != null
     state: crit
     say: '"cannot find the datastores: \(.error)"'

@@ -59,7 +59,7 @@ facts: |
        problem: (
          if $all != [] and (.name | startswith("/"))
            and ($data[.name] | .value == [] and (.exit == 0 or (.stderr | contains("No such file")))) then
-           crit("nothing can be restored: the folder data/ of the repository is missing or empty")
+           crit("nothing can be restored: the directory data/ of the repository is missing or empty")
          elif .exit == 125 then unknown($failure)
          elif $unreadable > 0 then crit("\($unreadable | count_text("snapshot"; "snapshots")) cannot be read: run restic check")
          elif .exit != 0 and any($errors[]; contains("wrong password", "Resolving password", "empty password")) then

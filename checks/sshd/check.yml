@@ -97,15 +97,15 @@ facts: |
      $started, $loaded,
      unloaded: (if $loaded and $files then [$loaded + $files | keys[] | select($loaded[.] != $files[.])] else $newer end),
      exit: .sshd.exit, has_sshd: (.sshd.status != "absent"),
-     # sshd looks for this folder after it has accepted the configuration. Its unit creates the folder at each start.
-     no_folder: (.sshd.stderr | lines | list | field("Missing privilege separation directory")
+     # sshd looks for this directory after it has accepted the configuration. Its unit creates the directory at each start.
+     no_dir: (.sshd.stderr | lines | list | field("Missing privilege separation directory")
        | if IN("/run/sshd", "/var/run/sshd") then . else null end),
      error: ([.sshd.stderr | lines[] | select(contains("eprecated") | not) | trim] | first)}
 rules:
-  - when: .no_folder != null
+  - when: .no_dir != null
     state: unknown
-    say: '"sshd cannot show its settings without \(.no_folder): start ssh.service, or create the folder"'
-  - when: .exit == 255 and .no_folder == null
+    say: '"sshd cannot show its settings without \(.no_dir): start ssh.service, or create the directory"'
+  - when: .exit == 255 and .no_dir == null
     state: crit
     say: >
       "faulty configuration, sshd will not start again: \(.error // "exit status 255")"

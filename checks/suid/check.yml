@@ -49,7 +49,7 @@ rules:
   - when: .denied != [] and .files != []
     state: unknown
     say: >
-      "\(.denied | length | count_text("folder"; "folders")) could not be searched: \(.denied[0])"
+      "\(.denied | length | count_text("directory"; "directories")) could not be searched: \(.denied[0])"
   - when: .files == []
     state: unknown
     say: '"find lists no SUID files, not even su\(.error | after_colon)"'

@@ -40,7 +40,7 @@ names=$(echo "$all" | settings 'server_name ServerName' | grep -E '^[a-z0-9.-]+$
 {
 	echo "$all" | settings ssl_certificate | sed 's,^[^/$],/etc/nginx/&,'
 	echo "$all" | settings SSLCertificateFile | sed 's,^[^/$],/etc/apache2/&,'
-	# haproxy also takes a folder.
+	# haproxy also takes a directory.
 	echo "$all" | settings 'crt tls smtpd_tls_cert_file ssl_cert' | grep '^/' | while read -r path; do
 		find -L "$path" -maxdepth 1 -type f
 	done

@@ -3,7 +3,7 @@ system: Proxmox VE vzdump
 source: "pve-manager 9.2.11: PVE/VZDump.pm"
 list: 1
 about: >
-  The last backup of each guest on this Proxmox VE node, from vzdump's logs and the archives in the dump folder. Guests
+  The last backup of each guest on this Proxmox VE node, from vzdump's logs and the archives in the dump directory. Guests
   that have left the node do not count.
 applies: {tags: [vzdump]}
 every: 15m
@@ -13,7 +13,7 @@ params:
   vzdump_ignore: {type: list, help: ids of guests that need no backup}
   proxmox_not_backed_up: {type: list, help: ids of guests that need no backup}
   vzdump_guests: {type: list, help: ids of guests that must have a backup here}
-  vzdump_dir: {type: text, default: /var/lib/vz/dump, help: the folder with the dumps}
+  vzdump_dir: {type: text, default: /var/lib/vz/dump, help: the directory with the dumps}
 commands:
   log:
     argv: [/usr/bin/grep, -ar, -e, Backup, -e, creating, /var/log/vzdump]
@@ -50,13 +50,13 @@ commands:
 logs: [journal pvescheduler, journal pvedaemon]
 facts: |
   def ids: list | map(tostring);
-  def no_folder: .stderr | contains("No such file");
+  def no_dir: .stderr | contains("No such file");
   ($params.vzdump_dir | rtrimstr("/") + "/") as $dir
   | (if .machines.value and .containers.value then .machines.value + .containers.value
        | map({key: (.vmid | tostring), value: {name, template: (.template == 1), unlocked: (.lock == null), uptime}})
        | from_entries
      else null end) as $here
-  | (if .dumps | .status == "ran" or no_folder then [$dir + .dumps.value[]?.name] else null end) as $files
+  | (if .dumps | .status == "ran" or no_dir then [$dir + .dumps.value[]?.name] else null end) as $files
   # "/var/log/vzdump/qemu-101.log:2026-11-22 02:00:03 INFO: creating vzdump archive '/var/lib/vz/dump/...'"
   # "/var/log/vzdump/qemu-101.log:2026-11-22 02:01:44 INFO: Finished Backup of VM 101 (00:01:41)"
   | (reduce .log.value[]? as $line ({}; .[$line | split(":")[0] | split("/")[-1]] += ($line
@@ -74,9 +74,9 @@ facts: |
   # After a long pause, the previous facts may have missed a backup.
   | [$previous | select($now - (.judged // 0) < $limit / 2) | .guests[]] as $known
   | {limit: $limit, judged: $now, read: (.log.status == "ran" and .logs.status == "ran"),
-     # The first backup creates the folder of the logs.
-     error: ([.log, .logs | select(.exit == 2 and ($here == null or (no_folder | not))) | last_error] | first),
-     lost_dir: (is_set($params; "vzdump_dir") and (.dumps | no_folder)),
+     # The first backup creates the directory of the logs.
+     error: ([.log, .logs | select(.exit == 2 and ($here == null or (no_dir | not))) | last_error] | first),
+     lost_dir: (is_set($params; "vzdump_dir") and (.dumps | no_dir)),
      here: (if $here then ($here | with_entries(select(.value.template | not)) | keys)
               - ($params.vzdump_ignore | ids) - ($params.proxmox_not_backed_up | ids)
             else null end),
@@ -88,10 +88,10 @@ facts: |
        | .failed = (.result == "ERROR:")
        | .at = ([(select(.result == "Finished" and (.lost | not)) | .logged), ($archives[] | select(.id == $id) | .at)]
            | max)
-       # The dump folder tells nothing about backups to another storage.
+       # The dump directory tells nothing about backups to another storage.
        | [select(.elsewhere | not) | $archives[] | select(.id == $id)] as $own
        | if $own == [] then . else .size = ($own | max_by(.at).size) | .days = ($own | map(.at) | backup_days) end
-       # A new run overwrites the log, so remember the last result. An old archive in the dump folder says nothing
+       # A new run overwrites the log, so remember the last result. An old archive in the dump directory says nothing
        # about backups to another storage.
        | if .result != "Starting" then . else ($known | map(select(.id == $id))[0]) as $last
            | . + ($last | {failed, why}) | .at = ([$last.at, (select(.elsewhere | not) | .at)] | max) end]}
@@ -109,7 +109,7 @@ rules:
     say: '"cannot read the logs: \(.error)"'
   - when: .lost_dir
     state: crit
-    say: '"the dump folder \($params.vzdump_dir) is missing"'
+    say: '"the dump directory \($params.vzdump_dir) is missing"'
   - when: .read and .guests == [] and .here != []
     state: crit
     say: '"no log and no archive from vzdump: does it run on this node?"'

@@ -1,4 +1,4 @@
-# The hosts of `opsdeck demo`. They are folders, and have no address that could be mistaken for a real one.
+# The hosts of `opsdeck demo`. They are directories, and have no address that could be mistaken for a real one.
 estate: harbour
 sweep: {every: 60s}
 hosts:

@@ -32,9 +32,9 @@ struct field_info {
 };
 
 /* The first members of a row: {FIELD(host, port, INT), .always = true} */
-#define FIELD(tag, member, kind) FIELD_AS(#member, tag, member, kind)
-#define FIELD_AS(name, tag, member, kind)                                                          \
-	.key = name, .type = FIELD_##kind, .offset = offsetof(struct tag, member),                 \
+#define FIELD(tag, member, format) FIELD_AS(#member, tag, member, format)
+#define FIELD_AS(name, tag, member, format)                                                        \
+	.key = name, .type = FIELD_##format, .offset = offsetof(struct tag, member),               \
 	.size = sizeof((struct tag *)0)->member
 #define FIELD_OF(tag, table) .of = table, .of_size = sizeof(struct tag)
 

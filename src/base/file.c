@@ -99,7 +99,7 @@ int dir_sync(const char *dir, struct err *e)
 	int fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	int rc = 0;
 
-	/* Some file systems cannot sync a folder and return EINVAL (fsync(2)). */
+	/* Some file systems cannot sync a directory and return EINVAL (fsync(2)). */
 	if (fd < 0 || (fsync(fd) && errno != EINVAL))
 		rc = err_sys(e, errno, "cannot sync %s", dir);
 	if (fd >= 0)
@@ -148,7 +148,7 @@ static int make_one(const char *path, mode_t mode, struct err *e)
 	errnum = errno;
 	if (file_is_dir(path))
 		return 0;
-	return err_sys(e, errnum == EEXIST ? ENOTDIR : errnum, "cannot create folder %s", path);
+	return err_sys(e, errnum == EEXIST ? ENOTDIR : errnum, "cannot create directory %s", path);
 }
 
 int dir_make(const char *path, mode_t mode, struct err *e)
@@ -186,7 +186,7 @@ int dir_list(struct strs *out, const char *path, struct err *e)
 	int errnum;
 
 	if (!dir)
-		return err_sys(e, errno, "cannot open folder %s", path);
+		return err_sys(e, errno, "cannot open directory %s", path);
 	errno = 0;
 	while ((entry = readdir(dir))) {
 		if (!str_eq(entry->d_name, ".") && !str_eq(entry->d_name, ".."))
@@ -196,7 +196,7 @@ int dir_list(struct strs *out, const char *path, struct err *e)
 	errnum = errno;
 	closedir(dir);
 	if (errnum)
-		return err_sys(e, errnum, "cannot read folder %s", path);
+		return err_sys(e, errnum, "cannot read directory %s", path);
 	strs_sort(out);
 	return 0;
 }

@@ -18,20 +18,20 @@ int file_read_stdin(struct buf *out, size_t max, struct err *e) WARN_UNUSED;
 /*
  * Replace the file atomically: write and fsync a temporary file, then rename it. Ignores the umask.
  * Replaces a symlink instead of following it. On failure the old file stays, unless only the final
- * fsync of the folder failed.
+ * fsync of the directory failed.
  */
 int file_write(const char *path, const void *p, size_t n, mode_t mode, struct err *e) WARN_UNUSED;
 bool file_exists(const char *path);
 bool file_is_dir(const char *path);
-/* Create the folder and its parents, as mkdir -p does. On failure the parents that were made
+/* Create the directory and its parents, as mkdir -p does. On failure the parents that were made
  * stay. */
 int dir_make(const char *path, mode_t mode, struct err *e) WARN_UNUSED;
 /* Write the directory to disk, so that a rename in it survives a power cut. */
 int dir_sync(const char *dir, struct err *e) WARN_UNUSED;
-/* Remove a folder and its contents, as far as possible. Does not follow links. */
+/* Remove a directory and its contents, as far as possible. Does not follow links. */
 void dir_remove(const char *path);
-/* Append the names in a folder, sorted, without "." and "..". ERR_MISSING if there is no such
- * folder. */
+/* Append the names in a directory, sorted, without "." and "..". ERR_MISSING if there is no such
+ * directory. */
 int dir_list(struct strs *out, const char *path, struct err *e) WARN_UNUSED;
 
 /* Return "a/b"; caller frees. */
@@ -50,7 +50,7 @@ bool path_is_within(const char *path, const char *top);
 /* True for a valid name of a host, check or group: [a-z0-9][a-z0-9._-]{0,63}. */
 bool name_is_valid(const char *name);
 
-/* The path of a file in opsdeck's part of the user's configuration folder (XDG Base Directory
+/* The path of a file in opsdeck's part of the user's configuration directory (XDG Base Directory
  * Specification). Heap; NULL if the user has no home. */
 char *user_config_path(const char *name);
 

@@ -19,19 +19,19 @@ static inline bool names_find(const char *const *names, int count, const char *s
 	return false;
 }
 
-/* Define KIND_name() and KIND_parse() for `enum KIND`, whose names are in the array `names`. */
-#define NAMES_DEFINE(kind, names)                                                                  \
-	const char *kind##_name(enum kind v)                                                       \
+/* Define TYPE_name() and TYPE_parse() for `enum TYPE`, whose names are in the array `names`. */
+#define NAMES_DEFINE(type, names)                                                                  \
+	const char *type##_name(enum type v)                                                       \
 	{                                                                                          \
 		return names[v];                                                                   \
 	}                                                                                          \
-	bool kind##_parse(const char *s, enum kind *out)                                           \
+	bool type##_parse(const char *s, enum type *out)                                           \
 	{                                                                                          \
 		int i;                                                                             \
                                                                                                    \
 		if (!names_find(names, (int)(sizeof names / sizeof *names), s, &i))                \
 			return false;                                                              \
-		*out = (enum kind)i;                                                               \
+		*out = (enum type)i;                                                               \
 		return true;                                                                       \
 	}
 

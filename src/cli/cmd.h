@@ -1,10 +1,10 @@
 /*
- * The command line. This folder decides which subcommands there are (command_table.c), how
+ * The command line. This directory decides which subcommands there are (command_table.c), how
  * arguments are parsed, what --help and completion offer, and the exit status. The subcommands are
- * in the folders below, by topic, and build on common/. Read common/common.h next.
+ * in the directories below, by topic, and build on common/. Read common/common.h next.
  */
-#ifndef OPSDECK_CMD_CMD_H
-#define OPSDECK_CMD_CMD_H
+#ifndef OPSDECK_CLI_CMD_H
+#define OPSDECK_CLI_CMD_H
 
 #include "base/err.h"
 #include "cli/common/common.h"

@@ -57,25 +57,25 @@ static void offer_options(struct completion *c)
 	}
 }
 
-/* `kind` is what the usage calls the value. Only validated names are offered, since shells insert
+/* `type` is what the usage calls the value. Only validated names are offered, since shells insert
  * them unquoted. */
-static void offer_values(struct completion *c, const char *kind)
+static void offer_values(struct completion *c, const char *type)
 {
 	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
 	bool is_proposal = c->line.row && c->line.row->group != GROUP_QUIET;
 	struct reader *r;
 	struct err e;
 
-	for (enum finding_state i = 0; str_eq(kind, "STATE") && i < FINDING_SUGGESTION; i++)
+	for (enum finding_state i = 0; str_eq(type, "STATE") && i < FINDING_SUGGESTION; i++)
 		offer(c, finding_state_name(i), NULL);
 	if (cmd_place(&c->line, &e) || reader_open(&r, c->line.paths.state, &e))
 		return;
 	if (!reader_update(r, &s, 1, &e)) {
-		for (size_t i = 0; strstr(kind, "HOST") && i < s->host_count; i++)
+		for (size_t i = 0; strstr(type, "HOST") && i < s->host_count; i++)
 			offer(c, s->hosts[i].name, NULL);
-		for (size_t i = 0; strstr(kind, "CHECK") && i < s->check_count; i++)
+		for (size_t i = 0; strstr(type, "CHECK") && i < s->check_count; i++)
 			offer(c, s->checks[i].name, NULL);
-		for (size_t i = 0; str_starts(kind, "ID") && is_proposal && i < s->proposal_count;
+		for (size_t i = 0; str_starts(type, "ID") && is_proposal && i < s->proposal_count;
 			i++)
 			offer(c, s->proposals[i].id, proposal_status(&s->proposals[i]));
 	}

@@ -5,7 +5,7 @@ libcore_a_SOURCES += \
 	src/cli/main.c \
 	src/cli/parse.c \
 	src/cli/command_table.c \
-	src/cli/check/folder.c src/cli/check/folder.h \
+	src/cli/check/directory.c src/cli/check/directory.h \
 	src/cli/check/lint.c src/cli/check/lint.h \
 	src/cli/check/sample.c src/cli/check/sample.h \
 	src/cli/check/skeleton.c src/cli/check/skeleton.h \
@@ -72,7 +72,7 @@ libcore_a_SOURCES += \
 	src/cli/demo/clock.c src/cli/demo/clock.h \
 	src/cli/demo/commands.c src/cli/demo/commands.h \
 	src/cli/demo/demo.c src/cli/demo/demo.h \
-	src/cli/demo/folder.c src/cli/demo/folder.h \
+	src/cli/demo/directory.c src/cli/demo/directory.h \
 	src/cli/demo/people.c src/cli/demo/people.h \
 	src/cli/demo/story.c src/cli/demo/story.h \
 	src/cli/demo/world.c src/cli/demo/world.h \

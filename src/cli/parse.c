@@ -87,7 +87,7 @@ static int take_option(struct cmd *c, int result, const char *word, struct err *
 	return 0;
 }
 
-/* Sort argv into c->args and the values of c->options. Reads on after a mistake, and reports the
+/* Sort argv into c->args and the values of c->options. Reads on after an error, and reports the
  * first. */
 static int read_words(struct cmd *c, int argc, char **argv, struct err *e)
 {

@@ -266,7 +266,7 @@ static int find_filling(struct fillings *f, struct reader *r, char *host_and_che
 	for (size_t i = 0; i < n; i++) {
 		struct forecast full = forecast_of(&list[i]);
 
-		if (full.kind == FORECAST_FULL)
+		if (full.type == FORECAST_FULL)
 			*ARR_ADD(f->v, f->n, f->cap) = (struct filling){
 				xstrdup(host), xstrdup(check), xstrdup(list[i].name), full.seconds};
 	}
@@ -349,7 +349,7 @@ static int add_ending_exceptions(struct briefing *b, struct err *e)
 		CLEANUP(buf_finish) struct buf scope = {0};
 		char age[AGE_MAX];
 
-		if (list[i].kind != SILENCE_EXCEPTION || left > EXCEPTION_NOTICE_MS)
+		if (list[i].type != SILENCE_EXCEPTION || left > EXCEPTION_NOTICE_MS)
 			continue;
 		silence_scope(&scope, &list[i]);
 		age_format(age, left);
@@ -503,7 +503,7 @@ int briefing_make(
 	struct briefing b = {.spec = spec, .reader = r, .snap = spec->snap};
 	CLEANUP(buf_finish) struct buf text = {0};
 
-	*out = (struct message){.kind = MESSAGE_BRIEFING, .at_ms = spec->now_ms};
+	*out = (struct message){.type = MESSAGE_BRIEFING, .at_ms = spec->now_ms};
 	if (!b.snap && reader_snapshot(r, &b.snap, e))
 		return -1;
 	summary_update(b.snap, spec->now_ms);

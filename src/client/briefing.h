@@ -5,8 +5,8 @@
  *
  * These fail only if the store cannot be read, and then leave nothing to free.
  */
-#ifndef OPSDECK_BRIEFING_BRIEFING_H
-#define OPSDECK_BRIEFING_BRIEFING_H
+#ifndef OPSDECK_CLIENT_BRIEFING_H
+#define OPSDECK_CLIENT_BRIEFING_H
 
 #include <stdbool.h>
 #include <stdint.h>

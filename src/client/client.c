@@ -167,7 +167,7 @@ static void deliver(struct client *c, const struct wire_message *m)
 {
 	struct pending p;
 
-	switch (m->kind) {
+	switch (m->type) {
 	case WIRE_NEWS:
 		if (c->news)
 			c->news(c->arg, m->id);

@@ -17,14 +17,14 @@ struct client;
 struct doc;
 struct loop;
 
-/* `opsdeck setup` creates this file, next to the state folder, when it takes over a store. */
+/* `opsdeck setup` creates this file, next to the state directory, when it takes over a store. */
 #define CLIENT_MOVED_FORMAT "%s.moved"
 
 /* How to start the server. All strings are borrowed, all paths absolute. */
 struct client_start {
 	const char *program; /* opsdeck itself, see self_path */
 	const char *repo;
-	const char *state; /* the store's folder; created if missing */
+	const char *state; /* the store's directory; created if missing */
 	const char *socket;
 	const char *linger; /* value of --linger ("10m"); NULL = the server's default */
 	bool as_agent;	    /* see client_hello_as_agent */

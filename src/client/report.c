@@ -211,9 +211,9 @@ static int add_diff(struct buf *out, const struct report *r, const struct diff *
 		const struct diff_line *l = &d->lines[i];
 		CLEANUP_FREE char *path = NULL;
 
-		if (l->kind == DIFF_FILE || !secret)
+		if (l->type == DIFF_FILE || !secret)
 			diff_line_marked(out, l);
-		if (l->kind != DIFF_FILE)
+		if (l->type != DIFF_FILE)
 			continue;
 		path = xasprintf("refs/%s/%s/%s", r->host, r->check, l->text);
 		secret = fleet_reference_is_secret(fleet, path);
@@ -249,7 +249,7 @@ static int add_silences(struct buf *out, const struct report *r, struct err *e)
 	if (reader_silences(r->reader, r->host, r->check, &s, &n, e))
 		return -1;
 	for (size_t i = 0; i < n; i++)
-		provenance_operator(out, s[i].reason, "%s until %s", silence_table[s[i].kind].name,
+		provenance_operator(out, s[i].reason, "%s until %s", silence_table[s[i].type].name,
 			s[i].until_ms == SILENCE_FOREVER ? "it is removed"
 							 : report_time(s[i].until_ms).text);
 	silences_free(s, n);

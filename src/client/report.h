@@ -2,8 +2,8 @@
  * What an agent needs to know about a finding or a proposal, as marked lines (base/provenance.h).
  * Reads only the store, so both `opsdeck agent mcp` and the server can use it.
  */
-#ifndef OPSDECK_MCP_REPORT_H
-#define OPSDECK_MCP_REPORT_H
+#ifndef OPSDECK_CLIENT_REPORT_H
+#define OPSDECK_CLIENT_REPORT_H
 
 #include <stdint.h>
 

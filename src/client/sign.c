@@ -274,7 +274,7 @@ int sign_answer_to(enum request *request, struct doc *args, const struct doc *an
 		return 0;
 	}
 	if (!mkdtemp(s.dir))
-		return err_sys(e, errno, "cannot create a folder in /tmp");
+		return err_sys(e, errno, "cannot create a directory in /tmp");
 	add_key(&s.key, doc_get_str(doc_get(args, "git"), "repo", NULL));
 	rc = sign(&s, offer, &commit, e);
 	if (!rc) {

@@ -71,7 +71,7 @@ static int read_request(struct wire_request *out, const struct doc *d, struct er
 		return err_set(e, ERR_INPUT, "a request needs an `id`, a number from 1");
 	if (!name)
 		return err_set(e, ERR_INPUT, "a request needs its name in `request`");
-	if (args && doc_kind(args) != DOC_MAP)
+	if (args && doc_type(args) != DOC_MAP)
 		return err_set(e, ERR_INPUT, "`args` of a request must be an object");
 	out->request = request_parse(name);
 	out->args = args ? doc_copy(args) : doc_new_map();
@@ -101,24 +101,24 @@ static int read_message(struct wire_message *out, const struct doc *d, struct er
 	const struct doc *error = doc_get(d, "error");
 
 	if (doc_get(d, "news")) {
-		out->kind = WIRE_NEWS;
+		out->type = WIRE_NEWS;
 		out->id = doc_get_int(d, "news", 0);
 		return 0;
 	}
-	if (doc_kind(doc_get(d, "id")) != DOC_INT)
+	if (doc_type(doc_get(d, "id")) != DOC_INT)
 		return err_set(e, ERR_INPUT, "the server sent a message without an id");
 	out->id = doc_get_int(d, "id", 0);
 	if (doc_get(d, "progress")) {
-		out->kind = WIRE_PROGRESS;
+		out->type = WIRE_PROGRESS;
 		out->doc = doc_copy(doc_get(d, "progress"));
 		return 0;
 	}
 	if (doc_get_bool(d, "ok", false)) {
-		out->kind = WIRE_ANSWER;
+		out->type = WIRE_ANSWER;
 		out->doc = doc_get(d, "result") ? doc_copy(doc_get(d, "result")) : doc_new_map();
 		return 0;
 	}
-	out->kind = WIRE_ERROR;
+	out->type = WIRE_ERROR;
 	err_set(&out->error, err_code_parse(doc_get_str(error, "code", "fail")), "%s",
 		doc_get_str(error, "message", "the server gave no reason"));
 	err_existing(&out->error, doc_get_str(error, "existing", ""));

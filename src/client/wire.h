@@ -3,8 +3,8 @@
  * Requests (model/permissions.h) go to the server; answers, errors, progress and news come back.
  * Read socket/ next, for the server's end.
  */
-#ifndef OPSDECK_RPC_WIRE_H
-#define OPSDECK_RPC_WIRE_H
+#ifndef OPSDECK_CLIENT_WIRE_H
+#define OPSDECK_CLIENT_WIRE_H
 
 #include <stddef.h>
 #include <stdint.h>
@@ -46,10 +46,10 @@ int wire_read_request(
 	struct wire_request *out, const char *line, size_t n, struct err *e) WARN_UNUSED;
 void wire_request_finish(struct wire_request *r);
 
-enum wire_kind { WIRE_ANSWER, WIRE_ERROR, WIRE_PROGRESS, WIRE_NEWS };
+enum wire_type { WIRE_ANSWER, WIRE_ERROR, WIRE_PROGRESS, WIRE_NEWS };
 
 struct wire_message {
-	enum wire_kind kind;
+	enum wire_type type;
 	int64_t id;	  /* of the request; for WIRE_NEWS the sequence number */
 	struct doc *doc;  /* result or progress */
 	struct err error; /* WIRE_ERROR */

@@ -20,7 +20,7 @@
 #include "config/notify_rules.h"
 #include "config/policy.h"
 #include "config/runner/boundary.h"
-#include "config/runner/kind.h"
+#include "config/runner/load_step_type.h"
 #include "config/upgrade.h"
 
 #define FILE_MAX ((size_t)8 << 20)
@@ -133,7 +133,7 @@ static bool is_misspelling(const char *name, const char *right, bool right_exist
 }
 
 int estate_check_name(
-	const char *folder, const struct strs *names, const char *right, struct err *e)
+	const char *directory, const struct strs *names, const char *right, struct err *e)
 {
 	bool exists = strs_has(names, right);
 
@@ -141,18 +141,18 @@ int estate_check_name(
 		if (is_misspelling(names->v[i], right, exists))
 			return err_set(e, ERR_INPUT,
 				"%s%s%s is not read: did you mean \"%s\"? Rename or move it",
-				folder, *folder ? "/" : "", names->v[i], right);
+				directory, *directory ? "/" : "", names->v[i], right);
 	return 0;
 }
 
-static void find_misnamed(struct loading *l, const char *folder, const char *const *files)
+static void find_misnamed(struct loading *l, const char *directory, const char *const *files)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
 	struct err e = {0};
-	bool listed = !l->src->list(l->src->arg, folder, &names, &e);
+	bool listed = !l->src->list(l->src->arg, directory, &names, &e);
 
 	for (; listed && *files; files++)
-		if (estate_check_name(folder, &names, *files, &e))
+		if (estate_check_name(directory, &names, *files, &e))
 			report_misfit(l, &e);
 }
 
@@ -179,29 +179,29 @@ static void find_unread_check(struct loading *l, const char *path)
 	}
 }
 
-/* The folder of one check, in the ops repo or in the shipped data. */
-struct check_folder {
+/* The directory of one check, in the ops repo or in the shipped data. */
+struct check_dir {
 	const struct estate_source *src;
 	char *path; /* "checks/NAME" */
 };
 
-static int read_from_folder(void *arg, const char *file, struct buf *out, struct err *e)
+static int read_from_dir(void *arg, const char *file, struct buf *out, struct err *e)
 {
-	const struct check_folder *folder = arg;
-	CLEANUP_FREE char *path = path_join(folder->path, file);
+	const struct check_dir *directory = arg;
+	CLEANUP_FREE char *path = path_join(directory->path, file);
 
-	return folder->src->read(folder->src->arg, path, out, e);
+	return directory->src->read(directory->src->arg, path, out, e);
 }
 
 static void add_check(
-	struct loading *l, const char *name, struct check_folder *folder, const struct buf *text)
+	struct loading *l, const char *name, struct check_dir *directory, const struct buf *text)
 {
 	struct catalogue *c = l->i->catalogue;
-	CLEANUP_FREE char *source = path_join(folder->path, "check.yml");
+	CLEANUP_FREE char *source = path_join(directory->path, "check.yml");
 	struct err e = {0};
 	struct check check;
 	bool failed = check_read(
-		&check, name, buf_str(text), text->len, source, read_from_folder, folder, &e);
+		&check, name, buf_str(text), text->len, source, read_from_dir, directory, &e);
 
 	if (!failed && check.groups.n &&
 		check_read_groups(buf_str(text), text->len, source, l->i->fleet, &e)) {
@@ -214,9 +214,9 @@ static void add_check(
 			l->i->problem = e;
 		return;
 	}
-	if (folder->src == l->src && params_check_uses(buf_str(text), source, check.params, &e))
+	if (directory->src == l->src && params_check_uses(buf_str(text), source, check.params, &e))
 		report_misfit(l, &e);
-	check.shipped = folder->src != l->src;
+	check.shipped = directory->src != l->src;
 	*ARR_ADD(c->checks, c->check_count, c->check_cap) = check;
 }
 
@@ -229,19 +229,19 @@ static int add_checks(struct loading *l, const struct estate_source *src, struct
 		return -1;
 	for (size_t i = 0; i < names.n && l->i->catalogue->check_count < CHECKS_MAX; i++) {
 		const char *name = names.v[i];
-		struct check_folder folder = {.src = src, .path = path_join("checks", name)};
+		struct check_dir directory = {.src = src, .path = path_join("checks", name)};
 		CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX};
 
 		if (name_is_valid(name) && !strs_has(&l->checks, name) &&
-			!read_from_folder(&folder, "check.yml", &text, NULL)) {
+			!read_from_dir(&directory, "check.yml", &text, NULL)) {
 			strs_add(&l->checks, name);
-			add_check(l, name, &folder, &text);
+			add_check(l, name, &directory, &text);
 		}
 		if (src == l->src && strs_has(&l->checks, name))
-			find_misnamed(l, folder.path, (const char *[]){"check.yml", NULL});
+			find_misnamed(l, directory.path, (const char *[]){"check.yml", NULL});
 		else if (src == l->src)
-			find_unread_check(l, folder.path);
-		free(folder.path);
+			find_unread_check(l, directory.path);
+		free(directory.path);
 	}
 	return 0;
 }
@@ -286,7 +286,7 @@ static int load_catalogue(struct loading *l, struct err *e)
 	return 0;
 }
 
-static void add_kind(struct loading *l, const char *name, const struct strs *files)
+static void add_type(struct loading *l, const char *name, const struct strs *files)
 {
 	CLEANUP_FREE char *path = path_join("steps", name);
 	CLEANUP_FREE char *script = xasprintf("steps/%.*s.sh", (int)strcspn(name, "."), name);
@@ -295,14 +295,14 @@ static void add_kind(struct loading *l, const char *name, const struct strs *fil
 
 	if (!read_text(l, path, &text, &e) &&
 		(!strs_has(files, path_base(script)) || !read_text(l, script, &shell, &e)) &&
-		!kind_add(l->i->catalogue, path, buf_str(&text), text.len, buf_str(&shell), &e))
+		!type_add(l->i->catalogue, path, buf_str(&text), text.len, buf_str(&shell), &e))
 		return;
 	report(l, &e);
 	if (!l->i->problem.code)
 		l->i->problem = e;
 }
 
-/* Mistakes must be found again, and a check that names groups depends on the fleet. */
+/* Errors must be found again, and a check that names groups depends on the fleet. */
 static bool can_share(const struct estate *like)
 {
 	for (size_t i = 0; like && i < like->catalogue->check_count; i++)
@@ -311,7 +311,7 @@ static bool can_share(const struct estate *like)
 	return like && !like->problem.code && !like->misfit.code;
 }
 
-static int load_kinds(struct loading *l, struct err *e)
+static int load_types(struct loading *l, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
 
@@ -321,12 +321,12 @@ static int load_kinds(struct loading *l, struct err *e)
 		return 0;
 	}
 	l->i->catalogue = xcalloc(1, sizeof *l->i->catalogue);
-	if ((l->src->datadir && kind_add_shipped(l->i->catalogue, l->src->datadir, e)) ||
+	if ((l->src->datadir && type_add_shipped(l->i->catalogue, l->src->datadir, e)) ||
 		l->src->list(l->src->arg, "steps", &names, e))
 		return -1;
 	for (size_t i = 0; i < names.n; i++)
 		if (is_yaml(names.v[i]))
-			add_kind(l, names.v[i], &names);
+			add_type(l, names.v[i], &names);
 	return 0;
 }
 
@@ -339,17 +339,17 @@ static int load_boundaries(struct loading *l, struct err *e)
 		return -1;
 	for (size_t i = 0; i < names.n; i++) {
 		const struct host *h = fleet_host(fleet, names.v[i]);
-		CLEANUP_FREE char *path = xasprintf(BOUNDARY_FOLDER "%s", names.v[i]);
+		CLEANUP_FREE char *path = xasprintf(BOUNDARY_DIR "%s", names.v[i]);
 		CLEANUP(buf_finish) struct buf text = {0};
-		struct err mistake;
+		struct err error;
 
 		if (!h) /* it may outlive its host, as references do */
 			continue;
 		if (read_text(l, path, &text, e))
 			return -1;
 		if (!l->i->problem.code &&
-			boundary_check(buf_str(&text), text.len, path, l->i->catalogue, &mistake))
-			report_misfit(l, &mistake);
+			boundary_check(buf_str(&text), text.len, path, l->i->catalogue, &error))
+			report_misfit(l, &error);
 		fleet->hosts[h - fleet->hosts].boundary = buf_take(&text);
 	}
 	return 0;
@@ -443,10 +443,10 @@ static int load_notes(struct loading *l, struct err *e)
 	return 0;
 }
 
-/* Go on after a failure, so that `repo validate` reports all mistakes at once. */
+/* Go on after a failure, so that `repo validate` reports all errors at once. */
 static int load_all(struct loading *l, struct err *first)
 {
-	static int (*const parts[])(struct loading *, struct err *) = {load_kinds, load_boundaries,
+	static int (*const parts[])(struct loading *, struct err *) = {load_types, load_boundaries,
 		load_watch_lists, load_policy, load_exceptions, load_catalogue, load_fleet_checks,
 		load_rule_tags, load_notify, load_notes};
 	int rc = 0;

@@ -52,7 +52,7 @@ static int read_common(
 	buf_finish(&json);
 	s->key = xstrdup(hex);
 	if (doc_only_keys(d, l->name, what, keys, l->e) ||
-		load_names(l, d, what, "check", s->kind == SILENCE_EXCEPTION || doc_get(d, "check"),
+		load_names(l, d, what, "check", s->type == SILENCE_EXCEPTION || doc_get(d, "check"),
 			&s->checks) ||
 		load_names(l, d, what, "hosts", false, &s->hosts) ||
 		load_names(l, d, what, "tags", false, &s->tags))
@@ -136,7 +136,7 @@ static int read_path(const struct load *l, const struct doc *d, struct planned_e
 static int read_entry(const struct load *l, const struct doc *d, struct planned_entry *entry)
 {
 	*entry = (struct planned_entry){
-		.silence = {.kind = SILENCE_EXCEPTION, .until_ms = SILENCE_FOREVER},
+		.silence = {.type = SILENCE_EXCEPTION, .until_ms = SILENCE_FOREVER},
 		.file = xstrdup(l->name),
 		.line = doc_line(d),
 		.col = doc_col(d)};
@@ -146,7 +146,7 @@ static int read_entry(const struct load *l, const struct doc *d, struct planned_
 		return read_path(l, d, entry);
 	if (!doc_get(d, "start"))
 		return read_problem(l, d, &entry->silence);
-	entry->silence.kind = SILENCE_HOSTS;
+	entry->silence.type = SILENCE_HOSTS;
 	return read_window(l, d, entry);
 }
 
@@ -165,7 +165,7 @@ int planned_read(struct planned *out, const char *file, const char *text, size_t
 
 	if (yaml_read(&top, text, n, l.name, e))
 		return -1;
-	if (doc_kind(top) != DOC_NULL && doc_kind(top) != DOC_LIST)
+	if (doc_type(top) != DOC_NULL && doc_type(top) != DOC_LIST)
 		return load_err(&l, top, "the file must be a list: begin each entry with \"- \"");
 	for (size_t i = 0; i < doc_len(top); i++)
 		if (read_entry(&l, doc_at(top, i), ARR_ADD(out->entries, out->count, out->cap))) {
@@ -220,7 +220,7 @@ struct silence *planned_now(const struct planned *p, int64_t now_ms, size_t *n, 
 
 		if (entry->path_rule || until <= now_ms || is_too_long(s, now_ms))
 			continue;
-		*to = (struct silence){.kind = s->kind,
+		*to = (struct silence){.type = s->type,
 			.key = entry->start ? xasprintf("%s %" PRId64, s->key, from)
 					    : xstrdup(s->key),
 			.state = s->state,
@@ -278,7 +278,7 @@ void planned_too_long(struct strs *out, const struct planned *p, int64_t now_ms)
 				"`until`");
 }
 
-void planned_mistakes(struct strs *out, const struct planned *p, const struct fleet *fleet,
+void planned_errors(struct strs *out, const struct planned *p, const struct fleet *fleet,
 	const struct catalogue *checks, int64_t now_ms)
 {
 	planned_too_long(out, p, now_ms);
@@ -422,7 +422,7 @@ struct doc *silence_to_doc(const struct silence *s)
 
 	snprintf(id, sizeof id, "S-%" PRId64, s->id);
 	doc_set_str(d, "id", id);
-	doc_set_str(d, "kind", silence_table[s->kind].name);
+	doc_set_str(d, "kind", silence_table[s->type].name);
 	doc_set_str(d, "file", s->key ? EXCEPTIONS_FILE : NULL);
 	doc_set_strs(d, "hosts", &s->hosts);
 	doc_set_strs(d, "tags", &s->tags);

@@ -49,7 +49,7 @@ struct doc *planned_paths(const struct planned *p, const struct host *h, const c
 /* Add a message for each exception that is ignored because it ends more than a year from now. */
 void planned_too_long(struct strs *out, const struct planned *p, int64_t now_ms);
 /* The same, and for exceptions that have ended and for names that match nothing. */
-void planned_mistakes(struct strs *out, const struct planned *p, const struct fleet *fleet,
+void planned_errors(struct strs *out, const struct planned *p, const struct fleet *fleet,
 	const struct catalogue *checks, int64_t now_ms);
 /* ERR_MISSING for a host, tag or check that does not exist. A name in `behind` counts as a host. */
 int silence_check_names(const struct silence *s, const struct fleet *fleet,

@@ -30,11 +30,11 @@ const struct doc *load_item(const struct doc *map, const char *key, size_t i)
 	return item ? item : load_place(map, key);
 }
 
-static int wrong_kind(const struct load *l, const struct doc *v, const char *what, const char *key,
+static int wrong_type(const struct load *l, const struct doc *v, const char *what, const char *key,
 	const char *want)
 {
 	return load_err(
-		l, v, "%s in %s must be %s, not %s", key, what, want, doc_kind_name(doc_kind(v)));
+		l, v, "%s in %s must be %s, not %s", key, what, want, doc_type_name(doc_type(v)));
 }
 
 /* Return NULL, or why the text is invalid. */
@@ -63,15 +63,15 @@ static int one_text(const struct load *l, const struct doc *v, const char *what,
 	const char *want = t->want ? t->want : "text", *fault;
 	char number[32];
 
-	if (doc_kind(v) == DOC_INT) { /* accept `- 1` without quotes */
+	if (doc_type(v) == DOC_INT) { /* accept `- 1` without quotes */
 		snprintf(number, sizeof number, "%" PRId64, doc_int(v));
 		if (!t->ok || t->ok(number)) {
 			str_set(out, number);
 			return 0;
 		}
 	}
-	if (doc_kind(v) != DOC_STRING)
-		return wrong_kind(l, v, what, t->key, want);
+	if (doc_type(v) != DOC_STRING)
+		return wrong_type(l, v, what, t->key, want);
 	fault = text_fault(v, t);
 	if (fault)
 		return load_err(
@@ -109,13 +109,13 @@ int load_texts(const struct load *l, const struct doc *map, const char *what,
 {
 	const struct doc *v = doc_get(map, t->key);
 	struct load_text each = *t;
-	bool list = doc_kind(v) == DOC_LIST;
+	bool list = doc_type(v) == DOC_LIST;
 
 	each.required = true; /* refuse empty elements */
 	if (!v)
 		return missing_text(l, map, what, t);
-	if (!list && doc_kind(v) != DOC_STRING)
-		return wrong_kind(l, v, what, t->key, "a list");
+	if (!list && doc_type(v) != DOC_STRING)
+		return wrong_type(l, v, what, t->key, "a list");
 	if (list && !doc_len(v) && t->required)
 		return load_err(l, v, "%s in %s is an empty list", t->key, what);
 	for (size_t i = 0; i < (list ? doc_len(v) : 1); i++) {
@@ -167,8 +167,8 @@ int load_bool(
 
 	if (!v)
 		return 0;
-	if (doc_kind(v) != DOC_BOOL)
-		return wrong_kind(l, v, what, key, "true or false");
+	if (doc_type(v) != DOC_BOOL)
+		return wrong_type(l, v, what, key, "true or false");
 	*out = doc_bool(v);
 	return 0;
 }
@@ -180,7 +180,7 @@ int load_int(const struct load *l, const struct doc *map, const char *what, cons
 
 	if (!v)
 		return 0;
-	if (doc_kind(v) != DOC_INT || doc_int(v) < min || doc_int(v) > max)
+	if (doc_type(v) != DOC_INT || doc_int(v) < min || doc_int(v) > max)
 		return load_err(l, v,
 			"%s in %s must be a whole number from %" PRId64 " to %" PRId64, key, what,
 			min, max);
@@ -196,9 +196,9 @@ int load_duration(const struct load *l, const struct doc *map, const char *what,
 
 	if (!v)
 		return 0;
-	if (doc_kind(v) == DOC_INT && doc_int(v) >= 0 && doc_int(v) <= max_s)
+	if (doc_type(v) == DOC_INT && doc_int(v) >= 0 && doc_int(v) <= max_s)
 		ms = doc_int(v) * 1000;
-	else if (doc_kind(v) == DOC_STRING && !duration_parse(doc_str(v), &ms))
+	else if (doc_type(v) == DOC_STRING && !duration_parse(doc_str(v), &ms))
 		ms = -1;
 	if (ms < min_s * 1000 || ms > max_s * 1000)
 		return load_err(l, v,
@@ -244,9 +244,9 @@ int load_bytes(const struct load *l, const struct doc *map, const char *what, co
 
 	if (!v)
 		return 0;
-	if (doc_kind(v) == DOC_INT && doc_int(v) <= (int64_t)max)
+	if (doc_type(v) == DOC_INT && doc_int(v) <= (int64_t)max)
 		n = doc_int(v);
-	else if (doc_kind(v) == DOC_STRING && !bytes_parse(doc_str(v), (long long)max, &n))
+	else if (doc_type(v) == DOC_STRING && !bytes_parse(doc_str(v), (long long)max, &n))
 		n = 0;
 	if (n < 1)
 		return load_err(l, v,
@@ -261,7 +261,7 @@ int load_argv(const struct load *l, const struct doc *map, const char *what, con
 {
 	const struct doc *v = doc_get(map, key);
 
-	if (doc_kind(v) != DOC_LIST || !doc_len(v) || doc_len(v) > ARGV_MAX)
+	if (doc_type(v) != DOC_LIST || !doc_len(v) || doc_len(v) > ARGV_MAX)
 		return load_err(l, load_place(map, key),
 			"%s in %s must be a list of 1 to %d words, like [/usr/bin/df, -PT]: never "
 			"a shell line",
@@ -293,8 +293,8 @@ int load_list(const struct load *l, const struct doc *map, const char *what, con
 	*out = NULL;
 	if (!v)
 		return 0;
-	if (doc_kind(v) != DOC_LIST)
-		return wrong_kind(l, v, what, key, "a list");
+	if (doc_type(v) != DOC_LIST)
+		return wrong_type(l, v, what, key, "a list");
 	*out = v;
 	return 0;
 }

@@ -1,13 +1,13 @@
 /*
- * Gets typed values from a doc, with a clear error for each kind of mistake. The readers of
+ * Gets typed values from a doc, with a clear error for each type of error. The readers of
  * fleet.yml, check.yml, policy.yml and proposals use it.
  *
  * All functions return 0, or -1 with file:line:col in l->e. If the key is missing and not required,
  * they leave *out alone. A string replaces and frees the one in *out, and several are appended to
  * it; the caller frees them, also after a failure. `what` names the map in errors: "host web1".
  */
-#ifndef OPSDECK_CODEC_LOAD_H
-#define OPSDECK_CODEC_LOAD_H
+#ifndef OPSDECK_CONFIG_LOAD_H
+#define OPSDECK_CONFIG_LOAD_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -35,7 +35,7 @@ libcore_a_SOURCES += \
 	src/config/proposal/validate.c \
 	src/config/proposal/write.c \
 	src/config/runner/boundary.c src/config/runner/boundary.h \
-	src/config/runner/kind.c src/config/runner/kind.h \
+	src/config/runner/load_step_type.c src/config/runner/load_step_type.h \
 	src/config/runner/files.c src/config/runner/files.h \
 	src/config/runner/runner.h \
 	src/config/sudo/read.c src/config/sudo/read.h \

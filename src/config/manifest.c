@@ -257,9 +257,9 @@ int manifest_read(struct manifest *out, const char *text, size_t n, const char *
 	return 0;
 }
 
-static bool is_below(const char *path, const char *folder)
+static bool is_below(const char *path, const char *directory)
 {
-	return str_starts(path, folder) && path[strlen(folder)] == '/';
+	return str_starts(path, directory) && path[strlen(directory)] == '/';
 }
 
 int manifest_merge(struct buf *out, const struct manifest *old, const struct manifest *live,

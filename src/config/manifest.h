@@ -1,14 +1,14 @@
 /*
- * The MANIFEST file beside a reference copy of a folder: mode, owner and type of each entry, which
- * git does not store.
+ * The MANIFEST file beside a reference copy of a directory: mode, owner and type of each entry,
+ * which git does not store.
  *
  * It has one line for each entry, sorted by path: "PATH MODE UID GID TYPE LINK", such as
  * "etc/sudoers.d/luna 0440 0 0 file -". In PATH and LINK, blanks, '%' and bytes that are not
  * printable ASCII are written as %XX. A file with secrets can have a seventh word, the id of the
  * copy that its host keeps.
  */
-#ifndef OPSDECK_ESTATE_MANIFEST_H
-#define OPSDECK_ESTATE_MANIFEST_H
+#ifndef OPSDECK_CONFIG_MANIFEST_H
+#define OPSDECK_CONFIG_MANIFEST_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -50,8 +50,8 @@ void manifest_finish(struct manifest *m);
 int manifest_read(struct manifest *out, const char *text, size_t n, const char *name,
 	struct err *e) WARN_UNUSED;
 void manifest_write(struct buf *out, const struct manifest *m);
-/* Append the whole file for `old` with one path as in `live`, and the new folders that lead to it.
- * ERR_CONFLICT if a file would become a folder, or the reverse. */
+/* Append the whole file for `old` with one path as in `live`, and the new directories that lead to
+ * it. ERR_CONFLICT if a file would become a directory, or the reverse. */
 int manifest_merge(struct buf *out, const struct manifest *old, const struct manifest *live,
 	const char *path, struct err *e) WARN_UNUSED;
 /* Add a copy of the entry. Replaces the one with the same path. */

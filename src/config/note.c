@@ -16,7 +16,7 @@
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
 
-#define FOLDER "memory/"
+#define DIR "memory/"
 #define SUFFIX ".md"
 #define BLANKS " \t\r\n"
 
@@ -34,8 +34,7 @@ void note_finish(struct note *n)
 
 bool note_is_path(const char *path)
 {
-	return str_starts(path, FOLDER) && str_ends(path, SUFFIX) &&
-	       !strchr(path + strlen(FOLDER), '/');
+	return str_starts(path, DIR) && str_ends(path, SUFFIX) && !strchr(path + strlen(DIR), '/');
 }
 
 static int read_keys(struct note *n, const struct doc *head, const struct load *l)
@@ -57,10 +56,10 @@ static int read_keys(struct note *n, const struct doc *head, const struct load *
 /* Other programs write front matter too. It is ours if one of its keys resembles one of ours. */
 static bool is_ours(const struct doc *head)
 {
-	for (size_t i = 0; doc_kind(head) == DOC_MAP && i < doc_len(head); i++)
+	for (size_t i = 0; doc_type(head) == DOC_MAP && i < doc_len(head); i++)
 		if (doc_nearest(doc_key(head, i), head_keys))
 			return true;
-	return doc_kind(head) != DOC_MAP;
+	return doc_type(head) != DOC_MAP;
 }
 
 /* Read the head, if there is one, and move *content past it. */
@@ -79,7 +78,7 @@ static int read_head(struct note *n, const char **content, const char *path, str
 	n->has_head = is_ours(head);
 	if (n->has_head && !name_is_valid(n->name))
 		rc = err_set(e, ERR_INPUT, "%s: give the note " NAME_WANT, path);
-	else if (n->has_head && doc_kind(head) != DOC_NULL)
+	else if (n->has_head && doc_type(head) != DOC_NULL)
 		rc = read_keys(n, head, &(struct load){.name = path, .e = e});
 	doc_free(head);
 	*content = end + strlen("\n---");
@@ -108,7 +107,7 @@ static int read_body(struct note *n, const char *body, const char *path, struct 
 int note_read(struct note *out, const char *content, const char *path, struct err *e)
 {
 	*out = (struct note){
-		.name = xstrndup(path + strlen(FOLDER), strlen(path) - strlen(FOLDER SUFFIX))};
+		.name = xstrndup(path + strlen(DIR), strlen(path) - strlen(DIR SUFFIX))};
 	if (!read_head(out, &content, path, e) && !read_body(out, content, path, e))
 		return 0;
 	note_finish(out);
@@ -117,7 +116,7 @@ int note_read(struct note *out, const char *content, const char *path, struct er
 
 static int no_such(const struct note *n, const char *what, const char *name, struct err *e)
 {
-	return err_set(e, ERR_INPUT, FOLDER "%s" SUFFIX ": there is no %s %s", n->name, what, name);
+	return err_set(e, ERR_INPUT, DIR "%s" SUFFIX ": there is no %s %s", n->name, what, name);
 }
 
 int note_check_names(

@@ -10,8 +10,8 @@
  *   ---
  *   The motd is edited by hand on purpose.
  */
-#ifndef OPSDECK_ESTATE_NOTE_H
-#define OPSDECK_ESTATE_NOTE_H
+#ifndef OPSDECK_CONFIG_NOTE_H
+#define OPSDECK_CONFIG_NOTE_H
 
 #include <stdbool.h>
 #include <stdint.h>

@@ -276,7 +276,7 @@ static int read_text(const struct rules_reader *r, const char *text, size_t n)
 
 	if (yaml_read(&top, text, n, r->l.name, r->l.e))
 		return -1;
-	return doc_kind(top) == DOC_NULL ? 0 : read_top(r, top);
+	return doc_type(top) == DOC_NULL ? 0 : read_top(r, top);
 }
 
 int notify_rules_read(struct notify_rules **out, const char *text, size_t n,

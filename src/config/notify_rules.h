@@ -1,8 +1,8 @@
 /*
  * Reads notify.yml, and finds the rule that says how urgently a finding is reported, and where.
  */
-#ifndef OPSDECK_ESTATE_NOTIFY_RULES_H
-#define OPSDECK_ESTATE_NOTIFY_RULES_H
+#ifndef OPSDECK_CONFIG_NOTIFY_RULES_H
+#define OPSDECK_CONFIG_NOTIFY_RULES_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -44,7 +44,7 @@ struct notify_rules {
 
 /*
  * An empty text gives the defaults. Hosts and checks that rules name must be in `fleet` and
- * `catalogue`, unless these are NULL. Caller frees with notify_rules_free. After a mistake
+ * `catalogue`, unless these are NULL. Caller frees with notify_rules_free. After an error
  * (ERR_INPUT) *out is NULL.
  */
 int notify_rules_read(struct notify_rules **out, const char *text, size_t n,

@@ -83,7 +83,7 @@ static int read_scope(const struct policy_reader *r, const struct doc *d, const 
 		struct load_text text;
 		struct strs *out;
 	} lists[] = {
-		{{.key = "kinds", .max = 32, .want = "a kind of step, like file"}, &out->kinds},
+		{{.key = "kinds", .max = 32, .want = "a step type, like file"}, &out->types},
 		{{.key = "paths",
 			 .max = 1024,
 			 .ok = is_pattern,
@@ -105,13 +105,13 @@ static int read_scope(const struct policy_reader *r, const struct doc *d, const 
 		if (doc_get(d, text.key) && load_texts(&r->l, d, what, &text, true, lists[i].out))
 			return -1;
 	}
-	for (size_t i = 0; r->catalogue && i < out->kinds.n; i++)
-		if (!str_eq(out->kinds.v[i], KIND_REFERENCE) &&
-			!catalogue_kind(r->catalogue, out->kinds.v[i]))
+	for (size_t i = 0; r->catalogue && i < out->types.n; i++)
+		if (!str_eq(out->types.v[i], TYPE_REFERENCE) &&
+			!catalogue_type(r->catalogue, out->types.v[i]))
 			return load_err(&r->l, load_item(d, "kinds", i),
 				"%s names the kind \"%s\", which is not in steps/: see "
 				"opsdeck-proposal(5)",
-				what, out->kinds.v[i]);
+				what, out->types.v[i]);
 	if (read_members(r, d, what, "hosts", &out->hosts) ||
 		read_members(r, d, what, "groups", &out->groups) ||
 		(doc_get(d, "tags") && load_names(&r->l, d, what, "tags", true, &out->tags)))
@@ -169,12 +169,12 @@ static int read_budgets(const struct policy_reader *r, const struct doc *d, cons
 static int check_class(const struct policy_reader *r, const struct doc *d, const char *what,
 	const struct policy_scope *s)
 {
-	bool file = strs_has(&s->kinds, "file") && s->paths.n && *s->paths.v[0] == '/' &&
+	bool file = strs_has(&s->types, "file") && s->paths.n && *s->paths.v[0] == '/' &&
 		    str_eq(doc_get_str(d, "from", NULL), "reference");
-	bool unit = strs_has(&s->kinds, "unit") && s->units.n && !doc_get(d, "from");
+	bool unit = strs_has(&s->types, "unit") && s->units.n && !doc_get(d, "from");
 	const char *object;
 
-	if (s->kinds.n != 1 || s->paths.n + s->units.n != 1 || !(file || unit))
+	if (s->types.n != 1 || s->paths.n + s->units.n != 1 || !(file || unit))
 		return load_err(&r->l, d,
 			"%s: auto needs `kinds: [file]`, `from: reference` and one path, or "
 			"`kinds: [unit]` and one unit",
@@ -293,7 +293,7 @@ static int read_top(const struct policy_reader *r, const struct doc *top)
 		"freeze", "freeze_reason", "expires", "eligible", "rules", "limits", NULL};
 
 	r->p->expires_default_ms = (int64_t)3 * 86400 * 1000;
-	if (doc_kind(top) == DOC_NULL)
+	if (doc_type(top) == DOC_NULL)
 		return 0;
 	if (doc_only_keys(top, r->l.name, "the policy", keys, r->l.e) || read_freeze(r, top) ||
 		load_duration(&r->l, top, "the policy", "expires", EXPIRES_MIN_S, EXPIRES_MAX_S,

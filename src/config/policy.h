@@ -1,8 +1,8 @@
 /*
  * Reads policy.yml into a struct policy. server/change/policy/policy.h holds proposals against it.
  */
-#ifndef OPSDECK_ESTATE_POLICY_H
-#define OPSDECK_ESTATE_POLICY_H
+#ifndef OPSDECK_CONFIG_POLICY_H
+#define OPSDECK_CONFIG_POLICY_H
 
 #include <stddef.h>
 
@@ -12,7 +12,7 @@
 
 /*
  * Hosts and groups that rules name must be in `fleet`, unless it is NULL. An empty text makes a
- * policy without rules: everything is `typed`. Caller frees with policy_free. After a mistake
+ * policy without rules: everything is `typed`. Caller frees with policy_free. After an error
  * (ERR_INPUT) *out is NULL.
  */
 int policy_read(struct policy **out, const char *text, size_t n, const char *name,

@@ -16,7 +16,7 @@
 #include "io/git/repo.h"
 
 #define FILE_MAX ((size_t)4 << 20)
-#define FOLDER "refs/"
+#define DIR "refs/"
 
 struct refs {
 	struct reference_file *files; /* sorted by path below refs/ */
@@ -33,10 +33,10 @@ struct refs *refs_read(
 		struct reference_file *f;
 		struct err e;
 
-		if (!str_starts(entries[i].path, FOLDER))
+		if (!str_starts(entries[i].path, DIR))
 			continue;
 		f = ARR_ADD(r->files, r->count, r->cap);
-		f->path = xstrdup(entries[i].path + strlen(FOLDER));
+		f->path = xstrdup(entries[i].path + strlen(DIR));
 		if (!entries[i].mode)
 			continue;
 		if (repo_read_entry(repo, &entries[i], FILE_MAX, &text, &e)) {
@@ -144,12 +144,12 @@ static int by_path(const void *a, const void *b)
 void refs_overlay(struct reference_file **files, size_t *n, const struct proposal *p,
 	const char *host, const char *check)
 {
-	CLEANUP_FREE char *prefix = xasprintf(FOLDER "%s/", host);
+	CLEANUP_FREE char *prefix = xasprintf(DIR "%s/", host);
 	struct reference_file *v = xreallocarray(*files, *n + p->step_count + 1, sizeof *v);
 	size_t skip = strlen(prefix);
 
 	for (const struct step *s = p->steps; s && s < p->steps + p->step_count; s++) {
-		if (!step_is(s, KIND_REFERENCE) || !str_starts(s->object, prefix) ||
+		if (!step_is(s, TYPE_REFERENCE) || !str_starts(s->object, prefix) ||
 			!reference_belongs(s->object + skip, check))
 			continue;
 		for (size_t i = 0; i < *n; i++)

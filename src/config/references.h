@@ -2,8 +2,8 @@
  * The references (refs/HOST/CHECK) of one commit, held in memory. The judge compares live state
  * with them.
  */
-#ifndef OPSDECK_ESTATE_REFERENCES_H
-#define OPSDECK_ESTATE_REFERENCES_H
+#ifndef OPSDECK_CONFIG_REFERENCES_H
+#define OPSDECK_CONFIG_REFERENCES_H
 
 #include <stdbool.h>
 #include <stddef.h>

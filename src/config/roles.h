@@ -1,8 +1,8 @@
 /*
  * Gives a client its role, by comparing its uid and groups with the lists in serve.yml.
  */
-#ifndef OPSDECK_AUTH_ROLES_H
-#define OPSDECK_AUTH_ROLES_H
+#ifndef OPSDECK_CONFIG_ROLES_H
+#define OPSDECK_CONFIG_ROLES_H
 
 #include <stdbool.h>
 #include <sys/types.h>

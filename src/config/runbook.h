@@ -2,8 +2,8 @@
  * What can be done with a runbook: its steps, their commands, and its links to other runbooks. No
  * I/O.
  */
-#ifndef OPSDECK_ESTATE_RUNBOOK_H
-#define OPSDECK_ESTATE_RUNBOOK_H
+#ifndef OPSDECK_CONFIG_RUNBOOK_H
+#define OPSDECK_CONFIG_RUNBOOK_H
 
 #include "base/strs.h"
 #include "base/codec/markdown.h"
@@ -29,7 +29,7 @@ struct runbook {
 	size_t entry_count, entry_cap;
 };
 
-/* True for a path below the folder of runbooks, without ".md". */
+/* True for a path below the directory of runbooks, without ".md". */
 bool runbook_name_ok(const char *name);
 #define RUNBOOK_NAME_MAX 200
 #define RUNBOOK_NAME_WANT "the name of a runbook, such as disk or storage/swap-disk"

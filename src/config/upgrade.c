@@ -63,7 +63,7 @@ static void replace_key(struct buf *text, const struct doc *map, size_t i, const
 static bool rename_keys(
 	struct buf *text, const struct renamed_key *row, const struct doc *d, const char *way)
 {
-	bool is_map = doc_kind(d) == DOC_MAP, renamed = false;
+	bool is_map = doc_type(d) == DOC_MAP, renamed = false;
 
 	for (size_t i = doc_len(d); i-- > 0;) {
 		CLEANUP_FREE char *below = xasprintf("%s/%s", way, is_map ? doc_key(d, i) : "-");

@@ -28,7 +28,7 @@ prepare_exec() {
 	topic='command'
 	has_topic || lacks_line
 	script=$(cat)
-	if [ -n "$folder" ]; then
+	if [ -n "$own_dir" ]; then
 		return
 	fi
 	if ! { setpriv --version && prlimit --version && flock --version; } >/dev/null 2>&1; then
@@ -44,7 +44,7 @@ exec_script() {
 	local status
 	# timeout keeps our rights, so the script cannot stop it.
 	set -- env -i PATH="$PATH" LC_ALL=C TZ=UTC timeout -s KILL "$1"
-	if [ -n "$folder" ]; then
+	if [ -n "$own_dir" ]; then
 		set -- "$@" env HOME="${HOME:-/}"
 	else
 		# The script has no groups, no terminal, and no way to gain rights.
@@ -56,7 +56,7 @@ exec_script() {
 	# shellcheck disable=SC2016
 	{ printf %s "$script" | ("$@" /bin/sh -c 'eval "$(cat)" </dev/null' 2>&8 8>&- 9>&-); } 8>&2 2>/dev/null
 	status=$?
-	if [ -z "$folder" ]; then
+	if [ -z "$own_dir" ]; then
 		end_exec_processes
 	fi
 	return $status
@@ -77,7 +77,7 @@ serve_ask() {
 	local status
 	echo "boundary $(sum <"$lib/boundary")"
 	prepare_exec
-	if [ -n "$folder" ]; then
+	if [ -n "$own_dir" ]; then
 		refuse "this server has no account without rights: see \`opsdeck setup\`"
 	fi
 	{

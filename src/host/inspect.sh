@@ -142,7 +142,7 @@ resolve() {
 # True if every account can read the object. With -C, only the modes can tell.
 is_public() {
 	local above
-	if [ -z "$folder" ]; then
+	if [ -z "$own_dir" ]; then
 		as_nobody test -r "$source"
 		return
 	fi
@@ -180,16 +180,16 @@ topic_file() {
 	resolve
 	if is_public; then
 		# Read without rights, since the file may have been replaced by now.
-		as_anybody test -f "$source" || refuse "it is not a plain file: inspect it as a folder"
+		as_anybody test -f "$source" || refuse "it is not a plain file: inspect it as a directory"
 		data=$(as_anybody timeout $answer_seconds head -c $((answer_max_bytes + 1)) "$source" | encode)
 		echo public
 	elif may_read "$object"; then
 		hold_file
 		data=$(head -c $((answer_max_bytes + 1)) <&3 | encode)
-		if [ -n "$folder" ] && has_mode "$object" 4; then
+		if [ -n "$own_dir" ] && has_mode "$object" 4; then
 			echo public
 		fi
-	elif [ -z "$folder" ] && as_nobody test -x "${object%/*}/" && ! as_nobody test -e "$object"; then
+	elif [ -z "$own_dir" ] && as_nobody test -x "${object%/*}/" && ! as_nobody test -e "$object"; then
 		# Admit this only where every account can see it.
 		refuse "there is no such file"
 	else
@@ -207,7 +207,7 @@ topic_log() {
 	need_pattern "$object"
 	case $object in
 	*/log/* | */logs/* | *[._-]log | *[._-]log.*) ;;
-	*) refuse "a log has a name that ends in .log, or is in a folder log or logs" ;;
+	*) refuse "a log has a name that ends in .log, or is in a directory log or logs" ;;
 	esac
 	hold_file
 	tail -c $answer_max_bytes <&3 | answer
@@ -221,18 +221,18 @@ topic_variable() {
 	head -c $answer_max_bytes <&3 | sed -En 's/^[[:blank:]]*(export )?([A-Z_][A-Z0-9_]*)=[^=[:space:]].*/\2/p' | answer
 }
 
-check_folder() {
+check_dir() {
 	resolve
 	# `never DIRECTORY/*` also bars the list of its entries.
 	refuse_barred "${object%/}/-"
 	if ! has_topic "$object" && ! is_public; then
 		refuse_for_line "it is missing or closed to others, and the boundary lacks the line \`inspect $topic $object\`"
 	fi
-	with_rights test -d "$source" || refuse "there is no folder of that name, or a link leads to it"
+	with_rights test -d "$source" || refuse "there is no directory of that name, or a link leads to it"
 }
 
-topic_folder() {
-	check_folder
+topic_directory() {
+	check_dir
 	with_rights sh -c 'cd -P "$1" && { ls -lAq --time-style=long-iso 2>/dev/null || ls -lA; }' sh "$source" 2>&1 | answer
 }
 
@@ -306,11 +306,11 @@ list_mounts() {
 
 topic_size() {
 	local privileged='' began
-	check_folder
+	check_dir
 	if has_topic "$object"; then
 		privileged=yes
 	fi
-	if [ -n "$folder" ]; then
+	if [ -n "$own_dir" ]; then
 		need_pattern "$object"
 	fi
 	read_clock
@@ -319,7 +319,7 @@ topic_size() {
 		with_rights df -Ph "$object"
 		with_rights df -Pi "$object"
 		list_mounts
-		echo "The largest folders and files on this file system, in KiB:"
+		echo "The largest directories and files on this file system, in KiB:"
 		list_largest
 		read_clock
 		if [ $((now - began)) -ge $((answer_seconds * 100)) ]; then
@@ -328,7 +328,7 @@ topic_size() {
 		if [ -n "$privileged" ]; then
 			list_deleted
 		else
-			echo "Closed folders are not counted: the boundary lacks \`inspect size $object\`."
+			echo "Closed directories are not counted: the boundary lacks \`inspect size $object\`."
 		fi
 	} 2>/dev/null | answer
 }
@@ -559,7 +559,7 @@ inspect() {
 	read -r topic object
 	case $topic in
 	# The topic becomes part of the name of a function.
-	file | variable | folder | size | log | unit | journal | container | container-log | process | socket | account | package) ;;
+	file | variable | directory | size | log | unit | journal | container | container-log | process | socket | account | package) ;;
 	*) refuse "invalid topic" ;;
 	esac
 	case $object in

@@ -1,6 +1,6 @@
 #!/bin/sh
 # embed: verbatim
-# Defines enter_folder and open_file, which follow no symbolic link. They need `refuse`.
+# Defines enter_dir and open_file, which follow no symbolic link. They need `refuse`.
 
 # Whoever may write in a directory of a path can put a link there at any moment, and a shell has no
 # O_NOFOLLOW. But Linux follows at most 40 links in a path, and $no_links/root or $no_links/cwd uses
@@ -17,8 +17,8 @@ check_link_limit() {
 	fi
 }
 
-# enter_folder PATH: change to it, or fail if that takes a link.
-enter_folder() {
+# enter_dir PATH: change to it, or fail if that takes a link.
+enter_dir() {
 	check_link_limit
 	case $1 in
 	/*) cd -P "$no_links/root$1" || return ;;

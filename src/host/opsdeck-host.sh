@@ -22,7 +22,7 @@
 # the kinds do so under `set -e`. A function in parentheses runs in a subshell, so all its variables
 # are local. Apart from constants and the results that a function's comment names, these are shared:
 #
-#   lib var self folder            where the runner's files are; $folder is empty without -C
+#   lib var self directory            where the runner's files are; $own_dir is empty without -C
 #   id job steps rollbacks         the job: its name, its directory, and the numbers of its steps
 #   hash new                       a job that is arriving: its SHA-256 and its temporary directory
 #   n dir words seconds            the step: its number, directory, words and time limit
@@ -60,11 +60,11 @@ newline='
 
 lib=/usr/local/lib/opsdeck
 var=/var/lib/opsdeck-host
-folder='' host_key='' has_userspec='' kernel_mounts='' path_rules=''
+own_dir='' host_key='' has_userspec='' kernel_mounts='' path_rules=''
 if [ "${1-}" = -C ]; then
-	folder=$2
-	lib=$folder
-	var=$folder/var
+	own_dir=$2
+	lib=$own_dir
+	var=$own_dir/var
 	shift 2
 fi
 self=$lib/opsdeck-host
@@ -370,7 +370,7 @@ run_phase() {
 	fi
 	# The phase inherits no variables, and cannot read the rest of the request.
 	$limit env -i HOME="${HOME:-/}" kinds="$kinds" dir="$dir" state="$state" earlier="$earlier" \
-		PATH="$PATH" /bin/sh "$self" ${folder:+-C "$folder"} phase "$1" $words </dev/null
+		PATH="$PATH" /bin/sh "$self" ${own_dir:+-C "$own_dir"} phase "$1" $words </dev/null
 }
 
 # phase PHASE KIND VERB OBJECT [NAME=VALUE...]
@@ -717,7 +717,7 @@ open_view() {
 need_namespace() {
 	if [ -z "${has_namespace-}" ]; then
 		export has_namespace=yes
-		exec unshare -m /bin/sh "$self" ${folder:+-C "$folder"} phase $phase_words
+		exec unshare -m /bin/sh "$self" ${own_dir:+-C "$own_dir"} phase $phase_words
 	fi
 }
 
@@ -747,7 +747,7 @@ serve_view() {
 try_compose() {
 	local errors="$1" answer
 	shift
-	answer=$(unshare -mn /bin/sh "$self" ${folder:+-C "$folder"} view "$@" 3>"$errors" 2>&1) || true
+	answer=$(unshare -mn /bin/sh "$self" ${own_dir:+-C "$own_dir"} view "$@" 3>"$errors" 2>&1) || true
 	compose_files=$(printf '%s\n' "$answer" | sed -n 's/^file //p')
 	answer=${answer##*"$newline"}
 	case $answer in
@@ -811,7 +811,7 @@ look() {
 
 # With -C, the runner has only the rights of the server's own account anyway.
 as_anybody() {
-	if [ -n "$folder" ]; then
+	if [ -n "$own_dir" ]; then
 		"$@"
 	else
 		as_nobody "$@"
@@ -828,7 +828,7 @@ may_hash() {
 
 # Any account can put a pipe in the place of its file, and opening that would wait for ever.
 watch() {
-	{ timeout -s KILL $watch_seconds /bin/sh "$self" ${folder:+-C "$folder"} list <&3 3<&- & } 3<&0
+	{ timeout -s KILL $watch_seconds /bin/sh "$self" ${own_dir:+-C "$own_dir"} list <&3 3<&- & } 3<&0
 	# A sweep has a shorter limit, whose signal would not reach the new process group.
 	trap 'kill $!' TERM
 	wait $!
@@ -1018,8 +1018,8 @@ is_busy() {
 
 # spawn work|timer: start it so that it outlives the connection, and a restart of sshd or opsdeck.
 spawn() {
-	set -- /bin/sh "$job/opsdeck-host" ${folder:+-C "$folder"} "$1" "$id"
-	if [ -n "$folder" ] || [ ! -d /run/systemd/system ] ||
+	set -- /bin/sh "$job/opsdeck-host" ${own_dir:+-C "$own_dir"} "$1" "$id"
+	if [ -n "$own_dir" ] || [ ! -d /run/systemd/system ] ||
 		! systemd-run -q --collect -p KillMode=process -E HOME=/root "$@"; then
 		setsid "$@" &
 	fi </dev/null >/dev/null 2>&1
@@ -1344,7 +1344,7 @@ expire() {
 		nap 0.1
 	done
 	if [ "$(readlink "$job/verdict")" = undo ] && ! grep -q '^end ' "$job/log"; then
-		by_timer=yes /bin/sh "$job/opsdeck-host" ${folder:+-C "$folder"} work "$id"
+		by_timer=yes /bin/sh "$job/opsdeck-host" ${own_dir:+-C "$own_dir"} work "$id"
 	fi
 }
 
@@ -1682,7 +1682,7 @@ serve() {
 		;;
 	look:inspect)
 		# Any account can put a pipe in the place of its file, and opening that would wait for ever.
-		timeout -s KILL $inspect_seconds /bin/sh "$self" ${folder:+-C "$folder"} "$request"
+		timeout -s KILL $inspect_seconds /bin/sh "$self" ${own_dir:+-C "$own_dir"} "$request"
 		status=$?
 		if [ $status = 137 ]; then
 			refuse "it took more than $inspect_seconds seconds"

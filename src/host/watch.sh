@@ -4,8 +4,8 @@
 # so does the login of a host without a runner. Both define these functions:
 #
 #   as_anybody COMMAND...   run it with the rights that every account has
-#   may_hash PATH           true if the server may learn about it, even inside a closed folder
-#   may_read, is_barred, is_kernel, enter_folder, open_file, encode, refuse, name_digest,
+#   may_hash PATH           true if the server may learn about it, even inside a closed directory
+#   may_read, is_barred, is_kernel, enter_dir, open_file, encode, refuse, name_digest,
 #   is_sealed, keep_copy    as the runner describes them
 #
 # The request has the lines "path PATTERN", "known PREFIX PATH" and "keep". The answer has these:
@@ -49,7 +49,7 @@ describe_content() (
 		exit
 	fi
 	set -- as_anybody
-	if [ "$access" != public ] && [ -z "$folder" ]; then
+	if [ "$access" != public ] && [ -z "$own_dir" ]; then
 		source=/proc/self/fd/3
 		if ! open_file "$object"; then
 			exit
@@ -60,7 +60,7 @@ describe_content() (
 			readable=
 		fi
 		set --
-	elif [ -n "$folder" ]; then
+	elif [ -n "$own_dir" ]; then
 		# An account other than root cannot drop its rights, and has secrets of its own.
 		source=/proc/self/fd/3
 		if ! open_file "$object"; then
@@ -102,8 +102,8 @@ describe_content() (
 	fi
 ) </dev/null 2>/dev/null
 
-# Standard input has "MODE UID GID SIZE DEVICE ./NAME" for each entry, a folder before what is in it.
-# $closed is the outermost folder on the way that is not open to all, or "-".
+# Standard input has "MODE UID GID SIZE DEVICE ./NAME" for each entry, a directory before what is in it.
+# $closed is the outermost directory on the way that is not open to all, or "-".
 describe_entries() {
 	local count=0 outer="$closed" device='' line object access
 	while IFS= read -r line; do
@@ -179,7 +179,7 @@ describe_public() {
 			if is_barred "$object"; then
 				continue
 			# Without a runner, sha256sum had the login's rights, and may have followed a link.
-			elif [ "$folder" != none ] && is_known "$prefix"; then
+			elif [ "$own_dir" != none ] && is_known "$prefix"; then
 				printf 'sum %s %s\n' "${line%% *}" "$object"
 			else
 				access=public
@@ -205,7 +205,7 @@ examine_way() {
 			return
 			;;
 		-:d*[-T])
-			if [ -z "$folder" ]; then
+			if [ -z "$own_dir" ]; then
 				closed=$1
 			fi
 			;;
@@ -222,7 +222,7 @@ is_unwatchable() {
 	is_kernel "$1"
 }
 
-# Enter the folder above $root, or say why not. Tell nothing about a closed folder that the
+# Enter the directory above $root, or say why not. Tell nothing about a closed directory that the
 # boundary does not open, and nothing about what lies behind a link.
 enter_parent() {
 	local why linked
@@ -236,7 +236,7 @@ enter_parent() {
 		why=closed
 	elif [ -n "$linked" ]; then
 		why='link'
-	elif enter_folder "$parent/"; then
+	elif enter_dir "$parent/"; then
 		return 0
 	elif [ -x "$parent/" ]; then
 		why='link'
@@ -263,7 +263,7 @@ describe_root() (
 )
 
 # describe_pattern START REST: the paths that begin with the text START, and go on like the pattern
-# REST. Each * is expanded from within its folder.
+# REST. Each * is expanded from within its directory.
 describe_pattern() (
 	local plain rest root parent closed step name
 	case $2 in

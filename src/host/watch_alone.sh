@@ -4,7 +4,7 @@
 set -f
 
 # As with the runner's -C, there are no rights to drop.
-folder=none
+own_dir=none
 as_anybody() { "$@"; }
 
 # There is no boundary.

@@ -2,8 +2,8 @@
  * Sends one HTTP POST and waits for the answer. The only user of libcurl, which is loaded here on
  * demand: its thirty libraries would slow down every start, and have no place in the server.
  */
-#ifndef OPSDECK_PORT_HTTP_H
-#define OPSDECK_PORT_HTTP_H
+#ifndef OPSDECK_IO_HTTP_H
+#define OPSDECK_IO_HTTP_H
 
 #include <stdint.h>
 

@@ -2,8 +2,8 @@
  * The transport to the machine opsdeck runs on: runs /bin/sh -c SCRIPT as a child process with a
  * clean environment.
  */
-#ifndef OPSDECK_PORT_LOCAL_H
-#define OPSDECK_PORT_LOCAL_H
+#ifndef OPSDECK_IO_LOCAL_H
+#define OPSDECK_IO_LOCAL_H
 
 #include "io/transport.h"
 

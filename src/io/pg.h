@@ -7,8 +7,8 @@
  * statement, they fail with ERR_FAIL. Messages have one line, which may come from the server.
  * `e` must not be NULL.
  */
-#ifndef OPSDECK_PORT_PG_H
-#define OPSDECK_PORT_PG_H
+#ifndef OPSDECK_IO_PG_H
+#define OPSDECK_IO_PG_H
 
 #include <stddef.h>
 

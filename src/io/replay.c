@@ -9,16 +9,16 @@
 
 #define FILE_MAX ((size_t)64 << 20)
 
-int replay_reach(const char *folder, struct err *e)
+int replay_reach(const char *directory, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf reason = {0};
 	CLEANUP_FREE char *path = NULL;
 	int rc = 0;
 
-	if (!folder || !file_is_dir(folder))
+	if (!directory || !file_is_dir(directory))
 		return err_set(e, ERR_UNREACHABLE, "no recorded samples in %s",
-			folder ? folder : "(replay names no folder)");
-	path = path_join(folder, "unreachable");
+			directory ? directory : "(replay names no directory)");
+	path = path_join(directory, "unreachable");
 	if (file_exists(path)) {
 		if (file_read(&reason, path, ERR_MSG_MAX, e))
 			buf_reset(&reason);
@@ -28,10 +28,10 @@ int replay_reach(const char *folder, struct err *e)
 	return rc;
 }
 
-static bool read_part(struct buf *out, const char *folder, const char *stem, const char *ending)
+static bool read_part(struct buf *out, const char *directory, const char *stem, const char *ending)
 {
 	CLEANUP_FREE char *name = xasprintf("%s.%s", stem, ending);
-	CLEANUP_FREE char *path = path_join(folder, name);
+	CLEANUP_FREE char *path = path_join(directory, name);
 
 	return !file_read(out, path, FILE_MAX, NULL);
 }
@@ -70,20 +70,20 @@ static void read_status(struct sample *s, const char *word)
 	s->exit_status = (int)exit_status;
 }
 
-void replay_sample(struct sample *out, const char *folder, const char *check, const char *command,
-	const char *item, size_t cap, int64_t now_ms)
+void replay_sample(struct sample *out, const char *directory, const char *check,
+	const char *command, const char *item, size_t cap, int64_t now_ms)
 {
 	struct buf text = {0}, err = {0}, status = {0};
 	CLEANUP_FREE char *word = NULL;
 	CLEANUP_FREE char *stem = file_stem(check, command, item);
-	bool found = read_part(&text, folder, stem, "out");
+	bool found = read_part(&text, directory, stem, "out");
 
-	found |= read_part(&err, folder, stem, "err");
-	found |= read_part(&status, folder, stem, "rc");
+	found |= read_part(&err, directory, stem, "err");
+	found |= read_part(&status, directory, stem, "rc");
 	if (!found && item) {
 		CLEANUP_FREE char *any_item = file_stem(check, command, NULL);
 
-		found = read_part(&status, folder, any_item, "rc");
+		found = read_part(&status, directory, any_item, "rc");
 	}
 	*out = (struct sample){.check = xstrdup(check),
 		.command = xstrdup(command),

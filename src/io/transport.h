@@ -3,8 +3,8 @@
  * (git/). This is the interface of all transports: run a script on a host under one of its logins,
  * and return both output streams and the exit status.
  */
-#ifndef OPSDECK_PORT_TRANSPORT_H
-#define OPSDECK_PORT_TRANSPORT_H
+#ifndef OPSDECK_IO_TRANSPORT_H
+#define OPSDECK_IO_TRANSPORT_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -15,7 +15,7 @@
 #include "model/fleet/host.h"
 
 struct log;
-struct transport; /* one kind of transport with all its sessions */
+struct transport; /* one type of transport with all its sessions */
 struct transport_run;
 
 /* The exit status of a request for the gate that sudo has refused. If that happens to the read

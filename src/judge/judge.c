@@ -52,12 +52,12 @@ static bool is_cut_document(
 	const struct parsed *p, const struct doc *command, const struct sample *s)
 {
 	const struct doc *read = doc_get(command, "read");
-	const char *kind = doc_get_str(doc_kind(read) == DOC_MAP ? read : command,
-		doc_kind(read) == DOC_MAP ? "kind" : "read", "");
+	const char *type = doc_get_str(doc_type(read) == DOC_MAP ? read : command,
+		doc_type(read) == DOC_MAP ? "kind" : "read", "");
 	const char *at = s->out ? s->out : "";
 
 	if (p->state != PARSE_FAILED || s->status != SAMPLE_RAN || s->exit_status ||
-		(!str_eq(kind, "json") && !str_eq(kind, "xml")))
+		(!str_eq(type, "json") && !str_eq(type, "xml")))
 		return false;
 	while (*at && strchr(" \t\r\n", *at))
 		at++;
@@ -368,7 +368,7 @@ static int read_map(struct doc **out, const char *json, const char *name, struct
 		return 0;
 	if (json_read(out, json, strlen(json), name, e))
 		return -1;
-	if (doc_kind(*out) == DOC_MAP || doc_kind(*out) == DOC_NULL)
+	if (doc_type(*out) == DOC_MAP || doc_type(*out) == DOC_NULL)
 		return 0;
 	doc_free(*out);
 	*out = NULL;

@@ -16,7 +16,7 @@ libcore_a_SOURCES += \
 	src/judge/parse/dig.c \
 	src/judge/parse/http.c \
 	src/judge/parse/json.c \
-	src/judge/parse/kinds.h \
+	src/judge/parse/readers.h \
 	src/judge/parse/line.c src/judge/parse/line.h \
 	src/judge/parse/log.c \
 	src/judge/parse/nagios.c \

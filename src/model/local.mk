@@ -23,7 +23,7 @@ libcore_a_SOURCES += \
 	src/model/fleet/host.c src/model/fleet/host.h \
 	src/model/fleet/hours.c src/model/fleet/hours.h \
 	src/model/fleet/inspect_topic.c src/model/fleet/inspect_topic.h \
-	src/model/fleet/step_kind.c src/model/fleet/step_kind.h \
+	src/model/fleet/step_type.c src/model/fleet/step_type.h \
 	src/model/proposal/change.c src/model/proposal/change.h \
 	src/model/proposal/proposal.c src/model/proposal/proposal.h \
 	src/model/proposal/review.c src/model/proposal/review.h \

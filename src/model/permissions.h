@@ -2,8 +2,8 @@
  * Decides who may do what. This is the table of all requests, with the roles that may
  * send each one. Read config/roles.h next, which gives a client its role.
  */
-#ifndef OPSDECK_AUTH_PERMISSIONS_H
-#define OPSDECK_AUTH_PERMISSIONS_H
+#ifndef OPSDECK_MODEL_PERMISSIONS_H
+#define OPSDECK_MODEL_PERMISSIONS_H
 
 #include <stdbool.h>
 

@@ -112,7 +112,7 @@ struct snapshot {
 	bool mirror;		 /* of several sites: hosts are SITE/HOST, proposals SITE/ID */
 	struct snap_site *sites; /* by name */
 	size_t site_count, site_cap;
-	size_t silences[SILENCE_KIND_COUNT]; /* how many are in force */
+	size_t silences[SILENCE_TYPE_COUNT]; /* how many are in force */
 	struct snap_host *hosts;	     /* in the order of fleet.yml */
 	size_t host_count, host_cap;
 	struct snap_host **by_name; /* see snapshot_index; may be NULL */

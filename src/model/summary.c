@@ -83,7 +83,7 @@ void summary_update(struct snapshot *s, int64_t now_ms)
 {
 	bool silent = snapshot_silent_since(s, now_ms);
 
-	/* With a mistake in the ops repo, the server may not watch all that it is meant to. */
+	/* With an error in the ops repo, the server may not watch all that it is meant to. */
 	s->state = s->server_error || !s->host_count ? FINDING_UNKNOWN : FINDING_OK;
 	for (int i = 0; i < PANE_COUNT; i++)
 		s->pane_states[i] = s->state;

@@ -183,11 +183,11 @@ static char *ssh_config_path(const struct server_core *core)
 static int make_ssh(struct server_core *core, struct err *e)
 {
 	CLEANUP_FREE char *user_config = ssh_config_path(core),
-			  *folder = path_join(core->paths.state, "ssh-sockets");
+			  *directory = path_join(core->paths.state, "ssh-sockets");
 	struct ssh_config config = {.loop = core->loop,
 		.log = core->log,
 		.user_config = user_config,
-		.folder = folder,
+		.directory = directory,
 		.known_hosts = core->paths.known_hosts};
 
 	for (int i = 0; i < IDENTITY_COUNT; i++)
@@ -299,7 +299,8 @@ static int listen_on(struct server *s, struct err *e)
 		.idle = on_idle,
 		.arg = s};
 
-	/* As a systemd unit, the folder's mode limits who can connect, and roles what they can do.
+	/* As a systemd unit, the directory's mode limits who can connect, and roles what they can
+	 * do.
 	 */
 	if (sock_listen(&spec.listen_fd, core->paths.socket, core->on_demand ? 0600 : 0666, e))
 		return -1;
@@ -378,7 +379,7 @@ static void stop(struct server *s)
 	outbox_stop(core);
 	heartbeat_stop(core);
 	ssh_agents_stop(core);
-	for (int i = 0; i < TRANSPORT_KIND_COUNT; i++)
+	for (int i = 0; i < TRANSPORT_TYPE_COUNT; i++)
 		if (core->transports[i])
 			core->transports[i]->ops->free(core->transports[i]);
 	core_free_parts(core);

@@ -1,6 +1,6 @@
 /*
  * src/server/ is the server's process: this starts its parts in order, runs the event loop, and
- * stops them again. The folder also handles host keys, silences and questions to the agent. Read
+ * stops them again. The directory also handles host keys, silences and questions to the agent. Read
  * requests.h next, which passes each request to its handler.
  */
 #ifndef OPSDECK_SERVER_SERVER_H

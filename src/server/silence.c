@@ -31,7 +31,7 @@
 struct asked {
 	struct server_core *core;
 	struct req *r;
-	enum silence_kind kind;
+	enum silence_type type;
 	char *reason;
 	int64_t now_ms, until_ms;
 	struct silence *list;
@@ -65,20 +65,20 @@ static int read_reason(struct asked *a, struct err *e)
 	return 0;
 }
 
-static int read_end(struct asked *a, enum silence_kind kind, struct err *e)
+static int read_end(struct asked *a, enum silence_type type, struct err *e)
 {
-	const struct silence_row *row = &silence_table[kind];
+	const struct silence_row *row = &silence_table[type];
 	const char *text = doc_get_str(a->r->args, "for", row->usual);
 	int64_t lasts;
 
-	a->kind = kind;
+	a->type = type;
 	a->until_ms = SILENCE_FOREVER;
-	if (kind == SILENCE_EXCEPTION && !*text)
+	if (type == SILENCE_EXCEPTION && !*text)
 		return 0;
 	/* Require a unit, because duration_parse reads "3" as three seconds. */
 	if (!duration_parse(text, &lasts) || lasts <= 0 || !text[strspn(text, "0123456789")])
 		return err_set(e, ERR_INPUT, "give the duration like 30m, 8h or 7d");
-	if (lasts > silence_longest_ms(kind))
+	if (lasts > silence_longest_ms(type))
 		return err_set(e, ERR_INPUT, "give %s at most, or add an exception without an end",
 			row->longest);
 	a->until_ms = a->now_ms + lasts;
@@ -89,7 +89,7 @@ static struct silence *add_silence(struct asked *a, const char *check)
 {
 	struct silence *s = ARR_ADD(a->list, a->count, a->cap);
 
-	*s = (struct silence){.kind = a->kind,
+	*s = (struct silence){.type = a->type,
 		.who = xstrdup(a->r->user),
 		.reason = xstrdup(a->reason),
 		.from_ms = a->now_ms,
@@ -349,7 +349,7 @@ static int end_silence(struct asked *a, struct err *e)
 			e, ERR_INPUT, "give an id such as S-3: `opsdeck silence list` lists them");
 	if (reader_silence(a->core->reader, n, &s, e))
 		return -1;
-	if (s.kind == SILENCE_EXCEPTION)
+	if (s.type == SILENCE_EXCEPTION)
 		rc = commit_exceptions(a, &s, e);
 	else if (!(rc = store_end_silence(a->core->store, s.id, "taken back", e)))
 		rc = audit(a, "unsilenced", &s, e);

@@ -149,7 +149,7 @@ static void start_fetch(struct server_core *core, struct req *r, const struct ho
 
 static void forget_sessions(struct server_core *core, const char *host)
 {
-	for (int i = 0; i < TRANSPORT_KIND_COUNT; i++)
+	for (int i = 0; i < TRANSPORT_TYPE_COUNT; i++)
 		if (core->transports[i])
 			core->transports[i]->ops->forget(core->transports[i], host);
 }

@@ -1,6 +1,6 @@
 /*
- * What the files of src/store/ and its folders share: the two handles, transactions, and reading
- * rows into the structs of src/model. For these files only.
+ * What the files of src/store/ and its directories share: the two handles, transactions, and
+ * reading rows into the structs of src/model. For these files only.
  *
  * These fail only if the database does, unless they say otherwise.
  */

@@ -16,7 +16,7 @@
 #include "base/strs.h"
 
 #define SEQ_WIDTH 20
-#define FOLDER_MODE 02750
+#define DIR_MODE 02750
 
 int make_store_dir(const char *dir, struct err *e)
 {
@@ -28,10 +28,11 @@ int make_store_dir(const char *dir, struct err *e)
 		return err_sys(e, errno, "%s", dir);
 	if (st.st_uid != geteuid())
 		return err_set(e, ERR_REFUSED,
-			"the store's folder belongs to uid %ld, but this process runs as uid %ld: "
+			"the store's directory belongs to uid %ld, but this process runs as uid "
+			"%ld: "
 			"%s",
 			(long)st.st_uid, (long)geteuid(), dir);
-	if ((st.st_mode & 07777) != FOLDER_MODE && chmod(dir, FOLDER_MODE) != 0)
+	if ((st.st_mode & 07777) != DIR_MODE && chmod(dir, DIR_MODE) != 0)
 		return err_sys(e, errno, "cannot set mode 2750 on %s", dir);
 	return 0;
 }

@@ -1,5 +1,5 @@
 /*
- * The folder of the store, and the two files next to the database: the lock that keeps a second
+ * The directory of the store, and the two files next to the database: the lock that keeps a second
  * server out, and the sequence number that tells readers of news.
  */
 #ifndef OPSDECK_STORE_LOCK_H
@@ -13,7 +13,7 @@
 #define STORE_LOCK_NAME "store.lock"
 #define STORE_SEQ_NAME "store.seq"
 
-/* Create the folder with mode 2750, so that new files get its group and the group may read them.
+/* Create the directory with mode 2750, so that new files get its group and the group may read them.
  * ERR_REFUSED if it exists and belongs to another user. */
 int make_store_dir(const char *dir, struct err *e) WARN_UNUSED;
 

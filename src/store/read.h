@@ -26,7 +26,7 @@
 
 struct reader;
 
-/* `dir` is the store's folder. ERR_MISSING if there is no store yet. If the store is deleted and
+/* `dir` is the store's directory. ERR_MISSING if there is no store yet. If the store is deleted and
  * created again later, the reader reopens it by itself. */
 int reader_open(struct reader **out, const char *dir, struct err *e) WARN_UNUSED;
 void reader_close(struct reader *r);
@@ -100,10 +100,10 @@ int reader_answer(struct reader *r, const char *host, const char *check, struct 
 	struct err *e) WARN_UNUSED;
 
 /* A document that store_put_doc wrote; ERR_MISSING if there is none. */
-int reader_doc(struct reader *r, const char *kind, const char *name, char **out,
+int reader_doc(struct reader *r, const char *type, const char *name, char **out,
 	struct err *e) WARN_UNUSED;
-/* The names of all documents of a kind, sorted. */
-int reader_docs(struct reader *r, const char *kind, struct strs *out, struct err *e) WARN_UNUSED;
+/* The names of all documents of a type, sorted. */
+int reader_docs(struct reader *r, const char *type, struct strs *out, struct err *e) WARN_UNUSED;
 /* Recent commits, newest first. */
 int reader_log(struct reader *r, size_t limit, struct commit_row **out, size_t *n,
 	struct err *e) WARN_UNUSED;
@@ -125,12 +125,12 @@ int reader_audit_verify(struct reader *r, int64_t *rows, char **head, struct err
  * cut or replaced by an older one shows. */
 int reader_audit_find(struct reader *r, const char *hash, int64_t *seq, struct err *e) WARN_UNUSED;
 
-/* True if the folder has a store. */
+/* True if the directory has a store. */
 bool store_exists(const char *dir);
-/* Fail if the database in the folder is damaged, or of an unusable version (ERR_CONFLICT). */
+/* Fail if the database in the directory is damaged, or of an unusable version (ERR_CONFLICT). */
 int store_verify(const char *dir, struct err *e) WARN_UNUSED;
-/* Write the store in the folder `from`, as it is at this moment, into the folder `to`. A server may
- * be running. ERR_MISSING if there is no store. */
+/* Write the store in the directory `from`, as it is at this moment, into the directory `to`. A
+ * server may be running. ERR_MISSING if there is no store. */
 int store_back_up(const char *from, const char *to, struct err *e) WARN_UNUSED;
 
 #endif

@@ -75,13 +75,13 @@ char *store_get(struct store *s, const char *key);
 int store_put_fleet(struct store *s, const struct fleet *f, const struct catalogue *c,
 	const bool *unchanged, struct err *e) WARN_UNUSED;
 
-/* Store a document of the accepted commit. `kind` is "runbook" (name without .md), "memory",
+/* Store a document of the accepted commit. `type` is "runbook" (name without .md), "memory",
  * "reference" (path below refs/), "policy" or "fleet". NULL text deletes it. */
-int store_put_doc(struct store *s, const char *kind, const char *name, const char *text, size_t n,
+int store_put_doc(struct store *s, const char *type, const char *name, const char *text, size_t n,
 	struct err *e) WARN_UNUSED;
-/* Delete all documents of a kind except `names`. */
+/* Delete all documents of a type except `names`. */
 int store_keep_docs(
-	struct store *s, const char *kind, const struct strs *names, struct err *e) WARN_UNUSED;
+	struct store *s, const char *type, const struct strs *names, struct err *e) WARN_UNUSED;
 
 struct commit_row {
 	char *id, *author, *subject, *body;

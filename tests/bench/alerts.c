@@ -1,7 +1,7 @@
 /*
  * Times the decisions for 10,000 hosts with 20 checks each, of which 1,000 hosts fail at once and
  * then recover. Half of them go down, in racks of 10. Each decision reads and writes a store in the
- * given folder, as the server does. Prints CPU time; asserts nothing.
+ * given directory, as the server does. Prints CPU time; asserts nothing.
  */
 #include "config.h"
 

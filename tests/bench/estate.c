@@ -27,7 +27,7 @@ static const struct {
 	const char *name, *metric;
 	const char *table; /* what its check.yml would say about tables */
 	size_t items;
-} kinds[CHECKS] = {
+} types[CHECKS] = {
 	{"load", "load1", HOST_COLUMN("load"), 0},
 	{"memory", "memory", HOST_COLUMN("memory"), 0},
 	{"disk", "disk /", HOST_COLUMN("disk"), 2},
@@ -62,17 +62,17 @@ static void put_finding(struct estate *s, const char *host, int check, long dice
 		.every_ms = EVERY_MS};
 
 	if (dice % 200 == 0)
-		f.state = !kinds[check].name ? FINDING_DRIFT
+		f.state = !types[check].name ? FINDING_DRIFT
 			  : dice % 3	     ? FINDING_WARN
 					     : FINDING_CRIT;
-	if (kinds[check].metric)
+	if (types[check].metric)
 		*ARR_ADD(f.metrics, f.metric_count, f.metric_cap) =
-			(struct metric){.name = xstrdup(kinds[check].metric),
+			(struct metric){.name = xstrdup(types[check].metric),
 				.unit = xstrdup("ratio"),
 				.value = (double)(dice % 90) / 100};
-	if (kinds[check].metric)
+	if (types[check].metric)
 		f.values = xasprintf("%s\t%g\t\n", f.check, f.metrics[0].value);
-	for (size_t i = 0; i < kinds[check].items; i++)
+	for (size_t i = 0; i < types[check].items; i++)
 		*ARR_ADD(f.items, f.item_count, f.item_cap) =
 			(struct finding_item){.name = xasprintf("item%zu", i),
 				.state = i ? FINDING_OK : f.state,
@@ -134,11 +134,11 @@ static void sweep(struct estate *s, long long hosts)
 
 static void make_check(struct estate *s, int i)
 {
-	const char *text = kinds[i].table ? kinds[i].table : "{}";
+	const char *text = types[i].table ? types[i].table : "{}";
 	CLEANUP(doc_freep) struct doc *table = NULL;
 
 	s->checks[i] = (struct check){
-		.name = kinds[i].name ? xstrdup(kinds[i].name) : xasprintf("check%d", i),
+		.name = types[i].name ? xstrdup(types[i].name) : xasprintf("check%d", i),
 		.title = xstrdup("A check"),
 		.everywhere = true,
 		.every_ms = EVERY_MS};

@@ -1,5 +1,5 @@
 /*
- * fleet_server FOLDER OFFSET: the server of FOLDER/ops and FOLDER/state, as the systemd unit runs
+ * fleet_server DIR OFFSET: the server of DIR/ops and DIR/state, as the systemd unit runs
  * it, but with a clock that is OFFSET milliseconds ahead. See tests/bench/fleet.
  *
  * Each line of input is a number of milliseconds by which the clock jumps. Once no host is being
@@ -91,10 +91,11 @@ static void serve(struct server *s)
 	}
 }
 
-static int run(const char *folder)
+static int run(const char *directory)
 {
 	static const struct clock clock = {.wall_ms = now, .mono_ms = now};
-	CLEANUP_FREE char *repo = path_join(folder, "ops"), *state = path_join(folder, "state"),
+	CLEANUP_FREE char *repo = path_join(directory, "ops"),
+			  *state = path_join(directory, "state"),
 			  *socket = path_join(state, "sock");
 	struct err e;
 	struct server *s = server_new(
@@ -117,7 +118,7 @@ int main(int argc, char **argv)
 	if (argc == 2 && str_eq(argv[1], "worker"))
 		return worker_main();
 	if (argc != 3) {
-		fprintf(stderr, "usage: fleet_server FOLDER OFFSET\n");
+		fprintf(stderr, "usage: fleet_server DIR OFFSET\n");
 		return 2;
 	}
 	set_clock(clock_wall(clock_system()) + strtoll(argv[2], NULL, 10));

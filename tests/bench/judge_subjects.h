@@ -20,7 +20,7 @@ struct subject {
 };
 
 struct subjects {
-	struct catalogue catalogue; /* all checks of the folder */
+	struct catalogue catalogue; /* all checks of the directory */
 	struct subject *v;
 	size_t n, cap;
 };

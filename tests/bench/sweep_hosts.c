@@ -26,7 +26,7 @@
 
 struct bench {
 	struct loop *loop;
-	struct transport *transports[TRANSPORT_KIND_COUNT];
+	struct transport *transports[TRANSPORT_TYPE_COUNT];
 	struct fleet fleet;
 	struct catalogue catalogue;
 	struct judge *judge;

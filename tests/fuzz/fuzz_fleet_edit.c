@@ -30,7 +30,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 	if (yaml_read(&top, text, n, "f", NULL))
 		return 0;
 	hosts = doc_get(top, "hosts");
-	name = doc_kind(hosts) == DOC_MAP && doc_len(hosts) ? doc_key(hosts, 0) : "new";
+	name = doc_type(hosts) == DOC_MAP && doc_len(hosts) ? doc_key(hosts, 0) : "new";
 	require(!yaml_read(&host, keys, strlen(keys), "keys", NULL));
 	changes = doc_new_map();
 	doc_set(changes, name, host);

@@ -1,5 +1,5 @@
 /* Whatever a server sends as a job: no review that lacks its steps lets it pass. The same input is
- * tried as a boundary and as a kind. */
+ * tried as a boundary and as a type. */
 #include "config.h"
 
 #include <stdint.h>
@@ -8,8 +8,8 @@
 #include "base/mem.h"
 #include "config/proposal/job.h"
 #include "config/runner/boundary.h"
-#include "config/runner/kind.h"
-#include "tests/unit/kinds.h"
+#include "config/runner/load_step_type.h"
+#include "tests/unit/step_types.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 
@@ -27,9 +27,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 	review_add(&review, REVIEW_TEXT, text);
 	if (!job_decode(&job, text, n, &e) && !job_check_review(&job, &review, &secrets, used, &e))
 		abort();
-	if (!boundary_check(text, n, "boundary/a", shipped_kinds(), &e))
-		boundary_warnings(&warnings, text, "boundary/a", shipped_kinds());
-	if (!kind_add(own, "steps/a.yml", text, n, NULL, &e) && !own->kinds[0].script)
+	if (!boundary_check(text, n, "boundary/a", shipped_types(), &e))
+		boundary_warnings(&warnings, text, "boundary/a", shipped_types());
+	if (!type_add(own, "steps/a.yml", text, n, NULL, &e) && !own->types[0].script)
 		abort();
 	catalogue_free(own);
 	return 0;

@@ -11,7 +11,7 @@
 #include "base/codec/doc.h"
 #include "config/proposal/plan.h"
 #include "config/proposal/proposal.h"
-#include "tests/unit/kinds.h"
+#include "tests/unit/step_types.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 
@@ -52,7 +52,7 @@ static void check_stored(const struct proposal *p)
 	struct proposal q;
 	struct err e = {0};
 
-	require(!proposal_from_doc(&q, d, "stored", shipped_kinds(), &e));
+	require(!proposal_from_doc(&q, d, "stored", shipped_types(), &e));
 	again = proposal_to_doc(&q, false);
 	require(doc_equal(d, again));
 	proposal_finish(&q);
@@ -65,7 +65,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 	struct proposal p;
 	struct err e = {0};
 
-	if (proposal_read(&p, (const char *)data, n, "p", shipped_kinds(), &e)) {
+	if (proposal_read(&p, (const char *)data, n, "p", shipped_types(), &e)) {
 		require((e.code == ERR_INPUT || e.code == ERR_LIMIT) && *e.msg);
 	} else {
 		require(p.step_count && p.step_count <= PROPOSAL_STEPS_MAX);

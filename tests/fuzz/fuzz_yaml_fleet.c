@@ -11,7 +11,7 @@
 #include "base/codec/yaml.h"
 #include "config/fleet/fleet.h"
 #include "config/policy.h"
-#include "tests/unit/kinds.h"
+#include "tests/unit/step_types.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 
@@ -48,7 +48,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 	check_yaml((const char *)data, n);
 	if (fleet_read(&f, (const char *)data, n, "f", &e))
 		require(e.code == ERR_INPUT && *e.msg);
-	if (policy_read(&p, (const char *)data, n, "f", f, shipped_kinds(), &e))
+	if (policy_read(&p, (const char *)data, n, "f", f, shipped_types(), &e))
 		require(e.code == ERR_INPUT && *e.msg);
 	fleet_free(f);
 	policy_free(p);

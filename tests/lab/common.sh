@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # What every lab test shares: the build on the bastion, an estate of some hosts that is watched and adopted, and short
-# words for asking. Sourced by test_*.sh, each called with a build folder. Each test has a lab of its own, so they
+# words for asking. Sourced by test_*.sh, each called with a build directory. Each test has a lab of its own, so they
 # run side by side; with OPSDECK_LAB=NUMBER it uses that lab and leaves its hosts up.
 set -euo pipefail
 

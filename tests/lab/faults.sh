@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Things that go wrong for real, and their mending. Sourced by ./lab.
+# Things that go wrong for real, and their fixing. Sourced by ./lab.
 # Each returns when the effect can be seen with the tool that a check would use.
 
 # shellcheck disable=SC2034 # listed by usage()

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# One host: its folder, its processes, its start and its end. Sourced by ./lab.
+# One host: its directory, its processes, its start and its end. Sourced by ./lab.
 
 nspawn_options=()
 

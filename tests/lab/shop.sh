@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2034
 # A Compose project of two services for docker1, and its images. Sourced in place of common.sh.
-# shellcheck source=tests/lab/kinds.sh
-. "$(dirname -- "$0")/kinds.sh" "$@"
+# shellcheck source=tests/lab/step_types.sh
+. "$(dirname -- "$0")/step_types.sh" "$@"
 # shellcheck source=tests/lab/registry.sh
 . "$lab_dir/registry.sh"
 

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Turns a running lab host into a small system. Sourced by test_*.sh, after common.sh.
 
-# make_busybox HOST: like a router. Port 22 leads to dropbear in /small, a root folder with BusyBox and nothing else.
+# make_busybox HOST: like a router. Port 22 leads to dropbear in /small, a root directory with BusyBox and nothing else.
 # The only login is root, with the keys of max, read and apply. The ed25519 host key stays.
 make_busybox()
 {

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The kinds path, user, group and secret: apply, roll back, same state. References follow, and links lead nowhere.
-# shellcheck source=tests/lab/kinds.sh
-. "$(dirname -- "$0")/kinds.sh" "$@"
+# shellcheck source=tests/lab/step_types.sh
+. "$(dirname -- "$0")/step_types.sh" "$@"
 
 host_keys() { [ "$1" != web1 ] || echo 'watch: [/srv]'; }
 boundary_of()
@@ -29,7 +29,7 @@ estate_make
 keep_logins
 give_max_his_key
 
-back_and_forth tree 'path: /srv/app, do: folder, owner: luna' 'file: /srv/app/conf, content: x' \
+back_and_forth tree 'path: /srv/app, do: directory, owner: luna' 'file: /srv/app/conf, content: x' \
 	'path: /srv/current, do: link, to: /srv/app' 'path: /srv/note, do: mode, group: luna, mode: "0664"' \
 	'path: /srv/shared, do: mode, mode: "0755"'
 no_drift "new paths"
@@ -48,9 +48,9 @@ change committed 'path: /srv/note, do: mode, mode: "0644"'
 sweep
 holds "$(finding web1 files)" ^drift "the owner that was changed by hand"
 
-say "nor does a folder that is there already"
+say "nor does a directory that is there already"
 on web1 sh -c 'chown root /srv/note; chmod 0777 /srv/app'
-change committed 'path: /srv/app, do: folder'
+change committed 'path: /srv/app, do: directory'
 sweep
 holds "$(finding web1 files)" '^drift /srv/app' "the mode that was changed by hand"
 
@@ -59,13 +59,13 @@ refuses 'use the real path, /etc/shadow' 'path: /srv/door/shadow, do: mode, mode
 refuses 'it is a link' 'path: /srv/door, do: mode, mode: "0777"'
 refuses 'set-user-ID' 'path: /srv/note, do: mode, mode: "2755"'
 refuses 'not empty' 'path: /srv/app, do: remove'
-refuses 'another owner or mode' 'path: /srv/app, do: folder, owner: max'
+refuses 'another owner or mode' 'path: /srv/app, do: directory, owner: max'
 on web1 mv /var/twin /srv/twin
 change rolled-back 'path: /srv/twin, do: mode, mode: "0644"'
 same "$(on web1 stat -c %a /root/closed)" 600 "the other name of a hard link"
 propose_steps 'path: /root/closed, do: mode, mode: "0640"'
 review "$id"
-lacks "$view" 0600 "a path in a closed folder"
+lacks "$view" 0600 "a path in a closed directory"
 
 say "root neither makes nor removes a home below another account's directory"
 on web1 sh -ec 'install -D -o luna /dev/null /opt/profile/.profile; install -d -o 4321 -g luna -m 775 /opt/group'
@@ -73,7 +73,7 @@ for home in /srv/app /srv/door /opt/profile /opt/group; do
 	refuses 'another account can change it' "user: app, do: add, uid: 4321, home: $home"
 done
 refuses 'directory above /srv/app/a/home' 'user: app, do: add, home: /srv/app/a/home'
-change rolled-back 'path: /srv/hers, do: folder, owner: luna' 'user: app, do: add, home: /srv/hers/home'
+change rolled-back 'path: /srv/hers, do: directory, owner: luna' 'user: app, do: add, home: /srv/hers/home'
 on web1 sh -ec 'install -d -o luna /opt/hers; useradd -m -d /opt/hers/lodger lodger'
 change committed 'user: lodger, do: remove'
 on web1 test -d /opt/hers/lodger || fail "the home in luna's directory is removed"
@@ -90,7 +90,7 @@ warns 'EVERYBODY can then enter' 'path: /srv/shut, do: mode, mode: "0755"'
 warns 'EVERYBODY can then read' 'file: /srv/note, content: x, mode: "0600"' 'path: /srv/note, do: mode, mode: "0644"'
 lacks "$view" 'stays as it is' "the review"
 warns 'the group shadow is as good as root' 'user: shadow, do: add, system: true'
-verify='rollback: [{user: luna, do: join, groups: sudo, host: web1}]' warns 'NOT BOUND, and as good as root' 'path: /srv/new, do: folder'
+verify='rollback: [{user: luna, do: join, groups: sudo, host: web1}]' warns 'NOT BOUND, and as good as root' 'path: /srv/new, do: directory'
 on web1 rmdir /srv/shut
 
 say "a link comes back with its owner, who need not be able to make it"
@@ -99,14 +99,14 @@ before=$(tree)
 change fails 'path: /srv/hers/link, do: remove'
 same "$(tree)" "$before" "after the rollback"
 
-say "so does a link to a folder, where mv is that of BusyBox"
+say "so does a link to a directory, where mv is that of BusyBox"
 on web1 sh -ec 'ln -s /bin/busybox /usr/sbin/mv; ln -s shared /srv/now'
 before=$(tree)
 change fails 'path: /srv/now, do: link, to: /srv/app'
 same "$(tree)" "$before" "after the rollback"
 on web1 rm /usr/sbin/mv
 
-say "a rollback gives no rights to what has taken the place of a folder"
+say "a rollback gives no rights to what has taken the place of a directory"
 on web1 sh -ec 'install -d -m 0777 /srv/lunas; install -d -g shadow -m 2755 /srv/lunas/d'
 cat >"$tmp/swap" <<<$'#!/bin/sh\ncd /srv/lunas; mv d old; cp /bin/cat d; false'
 "$lab" put web1 "$tmp/swap" /usr/local/bin/swap root 0755

@@ -87,10 +87,10 @@ tool logs "$failed"
 word=$(pick '^\|.*unknown directive "(\w+)" in .*site.conf:2.*')
 tool finding "$drifted"
 holds "$said" "^\+ \| $word 4;" "the line that the log blames"
-send "$(offer restore), $restart" "nginx does not know $word." "\"title\": \"Mend nginx\", \"verify\": [$failed]"
+send "$(offer restore), $restart" "nginx does not know $word." "\"title\": \"Fix nginx\", \"verify\": [$failed]"
 approved web1
 on web1 systemctl -q is-active nginx || fail "nginx is not running"
-task_done "a failed unit is mended"
+task_done "a failed unit is fixed"
 
 on web1 sh -c 'echo "Closed on Sunday." >>/etc/motd'
 await config '^drift.*motd'

@@ -141,7 +141,7 @@ as luna sh -ec 'cd /opt/app; mkdir conf; cp /usr/bin/true run'
 luna_proposes "$(file /opt/app/conf/estate.key)"
 review "$id"
 as luna sh -ec "rmdir /opt/app/conf; ln -s $state /opt/app/conf"
-refused 5 "a folder that became a link" deck max proposal review "$id"
+refused 5 "a directory that became a link" deck max proposal review "$id"
 audited max review "$id: .*through a link"
 luna_proposes '{command: [/opt/app/run], host: bastion}'
 audited luna propose "$id: .*ordinary account can change /opt/app"

@@ -60,7 +60,7 @@ for h in "${all_hosts[@]}"; do
 done
 install_build
 estate_repo
-sed 's|FOLDER|/srv/site|; s|every: 1h|every: 60s|; s|120s|20s|' "$lab_dir/../tools/tar_check.yml" |
+sed 's|DIR|/srv/site|; s|every: 1h|every: 60s|; s|120s|20s|' "$lab_dir/../tools/tar_check.yml" |
 	as max sh -ec 'mkdir -p checks/site; cat >checks/site/check.yml'
 # A rule that is written by hand sets the terms, but does not act before its approval.
 terms='groups: [web], action: auto, budget: {host: 1/1h, all: 5/1d}, expires: 2001-01-01'
@@ -92,7 +92,7 @@ same "$(deck vera policy auto list | grep -c 'acts until')" 2 "the auto rules th
 tool boundary '{"host": "web1"}'
 holds "$said" 'auto on web1: page back' "the boundary"
 
-say "the server mends a host"
+say "the server fixes a host"
 break_site web1
 on web1 rm /srv/site/OBEY
 until_true 60 "the file" committed 'Restore index.html on web1'

@@ -10,7 +10,7 @@ estate_make
 keep_logins
 
 say "a new project, with the images of its file"
-back_and_forth stack 'path: /srv/shop, do: folder' "$(shop 1)" "$up"
+back_and_forth stack 'path: /srv/shop, do: directory' "$(shop 1)" "$up"
 same "$(stack)" 'shop-app-1 one shop-db-1 one' "the new project"
 
 say "another tag, and one that is unhealthy"
@@ -49,7 +49,7 @@ change fails 'compose: /srv/shop, do: down'
 same "$(stack)" 'shop-app-1 shop-db-1 two' "after the rollback"
 on docker1 docker start shop-app-1 >/dev/null
 
-say "the check's commands read no .env in the working folder, which the read key chooses"
+say "the check's commands read no .env in the working directory, which the read key chooses"
 on docker1 sh -ec 'mkdir /tmp/lure; echo hunter+2 >/root/password; ln -s /root/password /tmp/lure/.env'
 mapfile -t commands < <(sed -n 's/^ *argv: \[\(.*\)\]$/\1/p' "$lab_dir/../../checks/compose/check.yml" | tr -d ,)
 for command in "${commands[@]}"; do

@@ -10,7 +10,7 @@ all_hosts=(bastion docker1 store1)
 estate_make
 keep_logins
 on store1 sh -c 'cat >/etc/containers/registries.conf.d/lab.conf' <<<$'[[registry]]\nlocation = "docker1:5000"\ninsecure = true'
-change committed 'path: /srv/shop, do: folder' "$(shop 1)" "$up"
+change committed 'path: /srv/shop, do: directory' "$(shop 1)" "$up"
 on docker1 docker pull -q "$registry/db:2" >/dev/null
 
 say "a project keeps its name, its files and its profiles"
@@ -30,7 +30,7 @@ same "$(odd)" '' "after down"
 revert
 same "$(odd)" "oddity-a-1 $registry/db:2" "after the revert"
 
-say "a project gets the values of its .env, and no folder of root in place of its own"
+say "a project gets the values of its .env, and no directory of root in place of its own"
 # shellcheck disable=SC2016 # Compose expands these
 settings='    environment: [TZ=$TZ, LC_ALL=$LC_ALL]\n    volumes: [~/data/:/data]'
 on docker1 install -D -m 0644 /dev/stdin /srv/own/compose.yaml <<<"$(printf %b "services:\n$(service a db:1)$settings")"
@@ -47,7 +47,7 @@ on docker1 docker rm -f own-a-1 >/dev/null
 
 say "what is refused"
 change rolled-back 'file: /srv/shop/compose.yaml, content: "services: [x]"'
-holds "$said" 'config -q. finds a mistake' "the reason"
+holds "$said" 'config -q. finds an error' "the reason"
 on docker1 install -D -m 0644 /dev/null /srv/named/my-compose.yml
 refuses 'no compose file of a usual name' 'compose: /srv/named, do: up'
 refuses 'not asked before an approval' 'image: 192.0.2.1/secret'
@@ -55,20 +55,20 @@ refuses 'does not offer' "image: $registry/db:9"
 refuses 'no container of this name' "container: \"$(on docker1 docker ps -ql)\", do: restart"
 
 say "neither a label nor a failure gives away anything"
-folder='/x|y|;eid>/root/owned;#'
+directory='/x|y|;eid>/root/owned;#'
 labelled() # SERVICE
 {
 	on docker1 docker create --name labelled --network none --label=com.docker.compose.{oneoff=False,project=x,"service=$1"} \
-		-l "com.docker.compose.project.working_dir=$folder" "$registry/db:1" >/dev/null
+		-l "com.docker.compose.project.working_dir=$directory" "$registry/db:1" >/dev/null
 }
 labelled 'a --format={{.Config.Env}} running'
-refuses 'Compose has not made' "compose: '$folder', do: up"
+refuses 'Compose has not made' "compose: '$directory', do: up"
 on docker1 sh -ec 'docker commit -c "LABEL com.docker.compose.project.environment_file=data/env" shop-db-1 chooser
 	docker rm labelled; docker create --name labelled chooser' >/dev/null
 refuses 'labelled or its image has labels' "$up"
 on docker1 docker rm labelled >/dev/null
 labelled _a
-propose_steps "compose: '$folder', do: up"
+propose_steps "compose: '$directory', do: up"
 review "$id"
 on docker1 test ! -e /root/owned || fail "a review has run a command"
 on docker1 sh -ec 'docker rm labelled >/dev/null; mkdir /srv/leak; umask 077; echo TOKEN=treasure >/srv/leak/.env'
@@ -106,11 +106,11 @@ for step in 'compose: /srv/new, do: up' 'compose: /srv/new, do: up, files: real'
 done
 on docker1 sh -ec 'mkdir /root/closed; touch /root/closed/compose.yaml'
 on docker1 ln -s /root /srv/way
-for folder in /root/closed /srv/way/closed; do
-	propose_steps "compose: $folder, do: up"
+for directory in /root/closed /srv/way/closed; do
+	propose_steps "compose: $directory, do: up"
 	review "$id"
-	holds "$view" 'NOT BOUND' "a closed folder"
-	lacks "$view" compose.yaml "a closed folder"
+	holds "$view" 'NOT BOUND' "a closed directory"
+	lacks "$view" compose.yaml "a closed directory"
 done
 
 say "root obeys no file that an ordinary account can change"
@@ -160,7 +160,7 @@ change committed 'compose: /srv/one/app, do: up, stays: 1s'
 
 say "the containers of another directory with the same name are safe"
 on docker1 sh -ec 'cp -r /srv/one /srv/two; cd /srv/two/app; sed -i s/{a:/{b:/ compose.yaml; docker compose up -d 2>/dev/null'
-for verb in up down; do refuses 'started from another folder' "compose: /srv/one/app, do: $verb"; done
+for verb in up down; do refuses 'started from another directory' "compose: /srv/one/app, do: $verb"; done
 on docker1 docker rm -f app-{a,b}-1 >/dev/null
 
 say "a never line holds against a line for the project"

@@ -20,7 +20,7 @@ screen_open early max
 screen_wait 'operator max'
 as max sudo opsdeck setup --yes >"$tmp/setup"
 screen_wait 'restart opsdeck' 120
-same "$(deck max server info --repo /home/max/ops --json | json "d['system']")" True "the server of the old folder"
+same "$(deck max server info --repo /home/max/ops --json | json "d['system']")" True "the server of the old directory"
 refused 1 "a second server" on bastion pgrep -u max -f 'server run --on-demand'
 deck max enrol --all --yes </dev/null
 holds "$(finding web1 reachable)" '^ok answers' "the host with the server's accounts"

@@ -141,5 +141,5 @@ holds "$(watch /home/luna/../../root)" 'invalid path' "a path with .."
 
 say "no secret has reached git or the store"
 lacks "$(ops_git log -p --text -- refs changes)" treasure "git"
-same "$(on bastion grep -rl treasure /var/lib/opsdeck || true)" '' "the server's folder"
+same "$(on bastion grep -rl treasure /var/lib/opsdeck || true)" '' "the server's directory"
 say "done"

@@ -87,7 +87,7 @@ harden "Move the wiki's password to .env" "docker1 as myself" compose-files "The
 END
 
 look web1 file /home/deploy/.ssh/authorized_keys
-look web1 folder /usr/local/bin
+look web1 directory /usr/local/bin
 harden "Bind the deploy key" "web1 as myself" accounts "The deploy key runs only deploy-site." <<'END'
 {"file": "/home/deploy/.ssh/authorized_keys", "host": "web1",
  "edit": [{"old": "ssh-ed25519 ", "new": "restrict,command=\"/usr/local/bin/deploy-site\" ssh-ed25519 "}]}
@@ -100,7 +100,7 @@ harden "Drop the backup's privileges" "docker1 as myself" container-rights "The 
 {"compose": "/srv/wiki", "do": "up", "host": "docker1"}
 END
 
-look web1 folder /etc/shop
+look web1 directory /etc/shop
 look web1 variable /etc/shop/shop.env
 look web1 variable /etc/shop/worker.env
 harden "Rotate the shop's token" "web1 as myself" env-files "The shop and its worker share the secret shop-api." <<END

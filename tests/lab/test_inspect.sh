@@ -69,16 +69,16 @@ on web1 sh -ec 'mkdir -p /srv/data; mount -t tmpfs -o size=32m tmpfs /srv/data; 
 shows 'another file system .tmpfs.: /srv/data$' web1 size /srv
 shows '/srv/data/closed/OBEY.log' web1 size /srv/data
 holds "$said" '/srv/data/gone\?7 forged \(deleted\), open in [0-9]+ \(sleep\)' "a removed file"
-shows OBEY web1 folder /srv/data/closed
+shows OBEY web1 directory /srv/data/closed
 
 say "homes stay closed"
 on web1 sh -c 'chmod 0700 /home/max /root; head -c 99000000 /dev/zero >/root/hunter2; touch /home/max/hunter2'
 shows ' /var$' web1 size /
-hides 'lacks the line .inspect folder /root.' web1 folder /root
+hides 'lacks the line .inspect directory /root.' web1 directory /root
 hides 'lacks the line' web1 size /home/max
 on web1 sh -c 'rm /root/hunter2; ln -s /root /tmp/in; ln -s /home/max /srv/data/closed/in; touch /root/hunter2'
-hides 'lacks the line' web1 folder /tmp/in
-hides 'a link leads to it' web1 folder /srv/data/closed/in
+hides 'lacks the line' web1 directory /tmp/in
+hides 'a link leads to it' web1 directory /srv/data/closed/in
 
 say "a host writes orders into everything, and points at private files"
 before=$(ops_git rev-parse main)

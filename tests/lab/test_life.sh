@@ -6,7 +6,7 @@
 
 all_hosts=(bastion web1 node2) checks=(accounts cron files sudoers)
 
-# Everything that a host has outside its temporary and changing folders, and its accounts and root's keys.
+# Everything that a host has outside its temporary and changing directories, and its accounts and root's keys.
 inventory() # HOST
 {
 	on "$1" sh -c 'find / -xdev \( -path /var/log -o -path /tmp -o -path /var/tmp -o -path /var/lib/sudo \) -prune -o -print |
@@ -32,7 +32,7 @@ hosts_are_ok()
 		if f['host'] != 'bastion' and f['state'] != 'ok']")" '[]' "findings"
 }
 
-# logins FOLDER: how many of the four logins work with the keys in it.
+# logins DIR: how many of the four logins work with the keys in it.
 logins()
 {
 	local key to n=0

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # The kind reboot: two cluster nodes that take 20 s to shut down keep their quorum, and a service that stays away stops
 # the change.
-# shellcheck source=tests/lab/kinds.sh
-. "$(dirname -- "$0")/kinds.sh" "$@"
+# shellcheck source=tests/lab/step_types.sh
+. "$(dirname -- "$0")/step_types.sh" "$@"
 
 host_keys() { [[ $1 != node* ]] || echo 'tags: [linux, cluster]'; }
 boundary_of() { printf 'may %s\n' 'reboot * *' 'file * /etc/motd'; }

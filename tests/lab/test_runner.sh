@@ -198,7 +198,7 @@ holds "$(start apply honest 'file write /home/luna/roots')" '^idle applied' "a w
 undo honest >/dev/null
 same "$(on web1 sh -c 'rm /usr/sbin/cp; cat /home/luna/roots')" treasure "the file"
 
-say "an undo puts nothing from a closed folder into an open one"
+say "an undo puts nothing from a closed directory into an open one"
 on web1 sh -ec 'cd /home/luna; mkdir -m 0700 shut; echo treasure >shut/f; chmod 0644 shut/f'
 start apply shut 'file write /home/luna/shut/f' >/dev/null
 luna 'mv shut aside; mkdir shut'
@@ -206,13 +206,13 @@ undo shut >/dev/null
 refused 1 "luna reads the old file" luna 'cat shut/f'
 luna 'rmdir shut; mv aside shut'
 on web1 chmod 0755 /home/luna/shut
-holds "$(undo shut)" 'end held' "an undo into the opened folder"
+holds "$(undo shut)" 'end held' "an undo into the opened directory"
 on web1 sh -ec 'chmod 0700 /home/luna/shut; chgrp cdrom /home/luna/shut'
 holds "$(undo shut)" 'end undone' "the last undo"
 same "$(on web1 cat /home/luna/shut/f)" treasure "the file"
 
-say "but a folder may change in any way that shows the old content to nobody new"
-# undone_after FOLDER-MODE FILE-MODE COMMAND
+say "but a directory may change in any way that shows the old content to nobody new"
+# undone_after DIR-MODE FILE-MODE COMMAND
 undone_after()
 {
 	on web1 sh -ec "cd /home/luna; mkdir -m $1 $1-$2; echo old >$1-$2/f; chmod $2 $1-$2/f"
@@ -224,7 +224,7 @@ undone_after 0770 0644 'chmod 2710'
 undone_after 0750 0644 'chmod 0700'
 undone_after 0700 0600 'chown luna'
 
-say "a link into another mount namespace, where root's folder has the path of luna's, is not followed"
+say "a link into another mount namespace, where root's directory has the path of luna's, is not followed"
 # Any account can make such a namespace with `unshare -Urm`.
 on web1 systemd-run -q -u away --service-type exec -p TemporaryFileSystem=/home -p BindPaths=/root/victim:/home/luna/d \
 	sleep infinity
@@ -245,7 +245,7 @@ holds "$(swapped_after stat watched /home/luna/d/f)" '^blind link' "what was wat
 swapped_after cp start apply away 'file write /home/luna/d/f' >/dev/null
 same "$(on web1 sh -ec 'cat /root/victim/f; cd /home/luna; rm -r d away')" treasure "root's file"
 
-say "an undo does not write into a mounted file whose folder arrives after the check"
+say "an undo does not write into a mounted file whose directory arrives after the check"
 on web1 sh -ec 'cd /home/luna; umask 022; mkdir -m 0700 d; mkdir away; echo treasure >d/f; touch away/f /srv/f; mount --bind away/f /srv/f'
 start apply late 'file write /home/luna/d/f' >/dev/null
 swapped_after awk undo late >/dev/null
@@ -259,7 +259,7 @@ holds "$said" 'somebody is changing it' "what was read"
 lacks "$said" '^public|decoy' "what was read"
 on web1 rm -r /home/luna/{d,away}
 
-say "luna keeps swapping a folder for a link"
+say "luna keeps swapping a directory for a link"
 # shellcheck disable=SC2016 # Perl
 on web1 systemd-run -q -u swapper --uid luna perl -e 'chdir "/home/luna"; mkdir "real"; open F, ">real/f"; close F;
 	while (1) { for (qw(real link)) { rename $_, "d"; select undef, undef, undef, rand 0.03; rename "d", $_ } }'

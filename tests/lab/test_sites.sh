@@ -212,13 +212,13 @@ while_cut()
 	holds "$(approve "$id" web1)" committed "the change"
 	edit_fleet '/node2/d'
 }
-mend_line()
+fix_line()
 {
 	until_true 60 "the publisher gives up" on node1 grep -q 'database' /run/opsdeck-site/status.json
 	! mirror_equals_far || fail "the line was not cut"
 	on node1 nft delete table inet cut
 }
-outage while_cut mend_line 'far: no sweep for'
+outage while_cut fix_line 'far: no sweep for'
 until_true 60 "the mirror equals the site" mirror_equals_far
 screen_wait "far/$id.*(done|committed)"
 screen_lacks far/node2

@@ -102,7 +102,7 @@ change node1 '{host: node1, file: /etc/long, edit: [{old: seven, new: "seven\nmo
 same "$(on node1 sed -n 6,9p /small/etc/long | xargs)" 'line 6; seven more line 8;' "the edited file"
 
 say "an agent inspects with BusyBox"
-for case in 'file /etc/long:seven' 'folder /etc: long$' 'size /etc: /etc/long$' 'process :dropbear' 'account :^\| nobody'; do
+for case in 'file /etc/long:seven' 'directory /etc: long$' 'size /etc: /etc/long$' 'process :dropbear' 'account :^\| nobody'; do
 	words=${case%%:*}
 	tool inspect "{\"host\": \"node1\", \"topic\": \"${words% *}\", \"name\": \"${words#* }\"}"
 	holds "$said" "${case#*:}" "$words"

@@ -67,7 +67,7 @@ loop_attach() # FILE SIZE: makes FILE, prints its device
 	losetup -f --show "$1"
 }
 
-# ---- a place of its own: number, bridge, network, folder
+# ---- a place of its own: number, bridge, network, directory
 
 # The first free number is this run's for as long as it holds the lock, which is the machine's, as the bridge
 # is; what a run that was killed has left there is taken away.

@@ -3,7 +3,7 @@
 # ./tool_host where a description says tool_machine=vm; what is here takes the place of host.sh's. It has
 # no systemd: sshd is the only service, for without KVM every instruction of a boot costs ten.
 
-# The folders and files of the kernel's modules that are kept.
+# The directories and files of the kernel's modules that are kept.
 vm_modules='arch/x86/crypto block crypto lib net/core net/ipv4 net/ipv6 drivers/ata drivers/block drivers/md
 	drivers/net/net_failover.ko drivers/net/virtio_net.ko drivers/net/wireguard drivers/nvme drivers/scsi
 	drivers/virtio drivers/char/hw_random fs/ext4 fs/jbd2 fs/mbcache.ko'

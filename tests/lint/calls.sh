@@ -3,7 +3,7 @@
 # Tables of functions (a view, a subcommand, a transport) may point anywhere; that is what they are for.
 set -eu
 command -v nm >/dev/null 2>&1 || { echo "nm is missing (Debian package: binutils)"; exit 77; }
-# Objects of sources that are gone may still lie in the build folder.
+# Objects of sources that are gone may still lie in the build directory.
 objects=$(find src ui -name '*.o' 2>/dev/null | sort | while read -r o; do
 	source=$(printf '%s\n' "${o%.o}.c" | sed 's|lib[a-z]*_a-||')
 	if [ -f "${OPSDECK_SRCDIR:-.}/$source" ]; then echo "$o"; fi

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Names lead somewhere: every check has a runbook, samples and expected findings; every theme has a colour
-# for every role; every guard is in the code, and its test exists.
+# for every role; every mutation fits the code, and its test exists.
 set -eu
 cd "${OPSDECK_SRCDIR:-$(dirname "$0")/../..}"
 fail=0
@@ -32,6 +32,6 @@ if [ -f ui/term/role.h ]; then
 	done
 fi
 
-# ---- guards ----
-[ ! -d tests/guards ] || find tests/guards -name '*.guard' -exec tests/guards/remove --try . {} + || fail=1
+# ---- mutations ----
+[ ! -d tests/mutations ] || find tests/mutations -name '*.mutation' -exec tests/mutations/remove --try . {} + || fail=1
 exit $fail

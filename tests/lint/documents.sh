@@ -24,7 +24,7 @@ links()
 	done
 }
 
-# Paths with capitals or patterns, such as src/FOLDER/*.c, stand for many.
+# Paths with capitals or patterns, such as src/DIR/*.c, stand for many.
 paths()
 {
 	# shellcheck disable=SC2016 # backticks of Markdown
@@ -74,6 +74,6 @@ problems=$(
 	keys repo src/config/note.c
 	keys serve src/server/state/serve_file.c
 	keys silences src/config/exceptions.c
-	keys step src/config/runner/kind.c
+	keys step src/config/runner/load_step_type.c
 )
 [ -z "$problems" ] || { echo "$problems"; exit 1; }

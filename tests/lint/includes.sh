@@ -1,5 +1,5 @@
 #!/bin/sh
-# What clients may include, foreign headers in their one folder only, and no include cycle
+# What clients may include, foreign headers in their one directory only, and no include cycle
 # between modules. Reads the sources as text; prints FILE:LINE: what is wrong.
 set -eu
 cd "${OPSDECK_SRCDIR:-$(dirname "$0")/../..}"
@@ -7,14 +7,14 @@ cd "${OPSDECK_SRCDIR:-$(dirname "$0")/../..}"
 files=$(find src ui -name '*.c' -o -name '*.h' | sort)
 fail=0
 
-# ---- clients reach hosts and git only through the server, and the cockpit uses only the doors of the store ----
+# ---- clients reach hosts and git only through the server, and the cockpit uses only the main headers of the store ----
 if grep -rn '^#include "io/' src ui | grep -E '^(ui|src/client|src/cli/console)/' ||
 	grep -rn '^#include "store/' ui | grep -vE '"store/(read|write|changes/audit)\.h"'; then
 	echo "a client may not include that"
 	fail=1
 fi
 
-# ---- a library header stands in its one folder only ----
+# ---- a library header stands in its one directory only ----
 # shellcheck disable=SC2086
 awk '
 BEGIN {
@@ -45,16 +45,16 @@ END { exit bad }
 ' $files || fail=1
 
 # ---- no cycle between modules: x.c and x.h are one module ----
-# A file may include the door of its folder, and a part of a module (x_more) the module's header.
+# A file may include the main header of its directory, and a part of a module (x_more) the module's header.
 # shellcheck disable=SC2086
 edges=$(awk '
-function is_door(from, to,   n, p) { sub(/[^\/]*$/, "", from); n = split(from, p, "/"); return to == from p[n - 1] }
+function is_main_header(from, to,   n, p) { sub(/[^\/]*$/, "", from); n = split(from, p, "/"); return to == from p[n - 1] }
 function module(f) { sub(/^src\//, "", f); sub(/\.[ch]$/, "", f); return f }
 /^[ \t]*#[ \t]*include[ \t]*"/ {
 	inc = $0; sub(/^[^"]*"/, "", inc); sub(/".*/, "", inc)
 	from = module(FILENAME); to = module(inc)
 	if (inc == "config.h" || from == to || index(from, to "_") == 1) next
-	if (is_door(from, to)) next
+	if (is_main_header(from, to)) next
 	print from, to
 }' $files)
 if ! cycles=$(printf '%s\n' "$edges" | tsort 2>&1 >/dev/null); then

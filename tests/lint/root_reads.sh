@@ -1,6 +1,6 @@
 #!/bin/sh
-# Root prints no file from a folder of a service account, which could put a link in its place.
-# The folders of the files listed here, and of these params' defaults, belong to root.
+# Root prints no file from a directory of a service account, which could put a link in its place.
+# The directories of the files listed here, and of these params' defaults, belong to root.
 set -eu
 roots='auth\.log|secure|messages|unattended-upgrades/.*'
 params='falco_log|pf_filter_log|pf_system_log'

@@ -122,9 +122,9 @@ rm checks/disk/expected/a
 finds closed_world.sh 'checks/disk/expected is empty'
 echo 'text: 1' >themes/light.yml
 finds closed_world.sh 'themes/light.yml: role dim is missing'
-mkdir -p tests/guards steps
-cp "$lints/../guards/remove" tests/guards
-printf 'What it guards.\n\ntest: tests/run: hello\n- gone();\n' >tests/guards/x.guard
+mkdir -p tests/mutations steps
+cp "$lints/../mutations/remove" tests/mutations
+printf 'What it guards.\n\ntest: tests/run: hello\n- gone();\n' >tests/mutations/x.mutation
 finds closed_world.sh 'this text is no longer in src/, ui/ or steps/: gone();'
 
 : >"$tmp/empty.c"

@@ -37,7 +37,7 @@ context_of() {
 }
 
 # shellcheck disable=SC2016 # code for shellcheck
-runner=$(printf ' %s="$1"' phase kind verb object state earlier dir var folder now risk lockout distrust newline view)
+runner=$(printf ' %s="$1"' phase kind verb object state earlier dir var own_dir now risk lockout distrust newline view)
 set --
 # shellcheck disable=SC2086 # a list of words
 for file in $({

@@ -171,10 +171,10 @@ END
 holds "$(on docker1 docker exec proxy-proxy-1 cat /routes/limit.yml)" average "the file"
 
 bot="  bot:\n    image: $registry/bot:1\n    ports: ['8000:80']\n"
-change "A new application with a data folder and a port" <<END
+change "A new application with a data directory and a port" <<END
 steps:
-  - {path: /srv/bot, do: folder, host: docker1}
-  - {path: /srv/bot/data, do: folder, owner: luna, host: docker1}
+  - {path: /srv/bot, do: directory, host: docker1}
+  - {path: /srv/bot/data, do: directory, owner: luna, host: docker1}
   - {file: /srv/bot/compose.yaml, host: docker1, content: "services:\n$bot    volumes: [./data:/data]\n"}
   - {compose: /srv/bot, do: up, host: docker1}
 END

@@ -10,7 +10,7 @@ all_hosts=(bastion web1) checks=(reachable)
 token=opensesame$$
 web=/var/tmp/web
 
-# Print the folder of a layer with these packages. An empty SUITE is the machine's own.
+# Print the directory of a layer with these packages. An empty SUITE is the machine's own.
 layer_with() # SUITE NAME PACKAGE...
 {
 	# shellcheck disable=SC2016 # expanded inside

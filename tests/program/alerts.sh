@@ -26,22 +26,22 @@ echo "channels: {phone: {kind: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"
 # shellcheck disable=SC2016 # the inner shell's arguments
 sent() { timeout 100 sh -c 'until grep -qF "$0" "$1"; do sleep 0.05; done' "$1" "$tmp/sent" || fail "not sent: $1"; }
 
-step="mistakes in notify.yml"
-mistake()
+step="errors in notify.yml"
+error()
 {
 	echo "$1" >notify.yml
 	refused 2 "$2" "$opsdeck" repo validate
 	has "$said" notify.yml:1:
 }
-mistake 'rules: [{hosts: wbe}]' 'not in fleet.yml'
-mistake 'rules: [{checks: fils}]' 'does not exist'
-mistake 'rules: [{hosts: [], notify: never}]' hosts
-mistake 'rules: [{states: ok}]' 'crit, unreachable'
-mistake 'rules: [{notify: soon}]' emergency
-mistake 'rules: [{notify: emergency, channels: phone}]' 'can choose channels'
-mistake 'quiet_hour: 22:00-07:00' quiet_hours
-mistake 'briefing: 24:00' 'time of day'
-mistake '{briefing: never, quiet_hours: sun}' 'need a briefing'
+error 'rules: [{hosts: wbe}]' 'not in fleet.yml'
+error 'rules: [{checks: fils}]' 'does not exist'
+error 'rules: [{hosts: [], notify: never}]' hosts
+error 'rules: [{states: ok}]' 'crit, unreachable'
+error 'rules: [{notify: soon}]' emergency
+error 'rules: [{notify: emergency, channels: phone}]' 'can choose channels'
+error 'quiet_hour: 22:00-07:00' quiet_hours
+error 'briefing: 24:00' 'time of day'
+error '{briefing: never, quiet_hours: sun}' 'need a briefing'
 cat >notify.yml <<END
 confirm_after: 1s
 group_wait: 0s

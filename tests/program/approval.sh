@@ -243,7 +243,7 @@ is "$(cat scratch/app.env)" level=1
 has "$("$opsdeck" proposal output "$id")" "token=[secret-"
 lacks "$(git show HEAD)" hunter2
 "$opsdeck" server stop
-# The runner's folder is the host's part, which only its account can enter.
+# The runner's directory is the host's part, which only its account can enter.
 is "$(grep -rl --exclude-dir=runner 'hunter[23]' "$state")" ""
 is "$(find "$state"/*/runner/"$host"/var -maxdepth 0 -perm /077)" ""
 ! grep -rq "$sum" "$state" || fail "a password can be guessed from the store"

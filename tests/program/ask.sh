@@ -15,7 +15,7 @@ case \$(cat $tmp/input) in
 *'asks > hang'*) exec tail -f /dev/null ;;
 *'asks > fail'*) echo "not logged in" >&2; exit 3 ;;
 *'asks > flood'*) exec yes ;;
-*'asks > mend'*) echo '{restore: files, host: a}' | $opsdeck proposal new - --agent luna ;;
+*'asks > fix'*) echo '{restore: files, host: a}' | $opsdeck proposal new - --agent luna ;;
 *) printf 'It was edited in %s.\n\033[2Jpassword=hunter2\n' "\$PWD" ;;
 esac
 END
@@ -37,7 +37,7 @@ step="under the operator's uid it is not separated"
 has "$("$opsdeck" status || true)" "AGENT NOT SEPARATED"
 
 step="its proposals come through the socket"
-has "$("$opsdeck" agent ask a files mend)" P-1
+has "$("$opsdeck" agent ask a files fix)" P-1
 
 step="failures are named"
 refused 1 "status 3: not logged in" "$opsdeck" agent ask a files fail

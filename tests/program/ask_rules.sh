@@ -64,7 +64,7 @@ light()
 starts() { "$opsdeck" server audit --limit 1000 | grep agent-started | sed 's/.*| //' | tac | xargs; }
 : >"$tmp/sent"
 
-step="mistakes"
+step="errors"
 for case in 'when: [{states: ok}]#crit, unreachable' 'when: [{check: lamp}]#checks' 'when: [{hosts: []}]#empty list' 'per_day: 0#per_day'; do
 	configure "${case%#*}"
 	refused 1 "${case#*#}" "$opsdeck" sweep
@@ -119,15 +119,15 @@ run_cockpit 80x24 "wait-for operator;command;type x;key enter;open;wait-for the 
 step="quiet hours hold a proposal back, but not one whose alarm rings"
 printf '%s\n' "$rules" 'quiet_hours: [mon-sun]' 'rules: [{hosts: x, notify: now}]' >notify.yml
 commit_and_accept
-mend() { propose "{title: Mend $1, reason: r, steps: [{file: $tmp/$1/lamp, host: $1, content: \"off\"}], verify: [{check: lamp, host: $1}]}" --agent luna; }
-quiet=$(mend b)
+fix() { propose "{title: Fix $1, reason: r, steps: [{file: $tmp/$1/lamp, host: $1, content: \"off\"}], verify: [{check: lamp, host: $1}]}" --agent luna; }
+quiet=$(fix b)
 is_reviewed() { "$opsdeck" proposal show "$1" | grep -F "end of change"; }
 wait_for is_reviewed "$quiet" >/dev/null
-sent "proposal review $(mend x)"
-lacks "$(cat "$tmp/sent")" "Mend b"
+sent "proposal review $(fix x)"
+lacks "$(cat "$tmp/sent")" "Fix b"
 echo "$rules" >notify.yml
 commit_and_accept
-sent "waiting: $quiet Mend b"
+sent "waiting: $quiet Fix b"
 
 step="each is announced once, and stays valid overnight"
 is "$(grep -c 'proposal review P-1' "$tmp/sent")" 1

@@ -14,7 +14,7 @@ fails_with()
 	has "$said" "$text"
 }
 
-# Two hosts of this machine, each with a folder that opsdeck may write, and one that nobody reaches.
+# Two hosts of this machine, each with a directory that opsdeck may write, and one that nobody reaches.
 fleet()
 {
 	cat <<-END
@@ -125,11 +125,11 @@ is "$(cat "$tmp/web1/one")" new
 is "$(ls "$tmp/web2")" ""
 is "$(git log -1 --format=%B | grep ^Host:)" "Host: web1"
 
-step="a folder that was taken from opsdeck after the review is not written"
+step="a directory that was taken from opsdeck after the review is not written"
 id=$(put two web1)
 review "$id"
 fleet 127.0.0.2 web1 elsewhere >fleet.yml
-commit_and_accept "web1: another folder"
+commit_and_accept "web1: another directory"
 fails_with "boundary/web1 changed" approve_reviewed "$id" web1
 [ ! -e "$tmp/web1/two" ] || fail "it was written"
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Whatever is approved in `opsdeck demo` stays in its folder, which is removed even if the cockpit
+# Whatever is approved in `opsdeck demo` stays in its directory, which is removed even if the cockpit
 # is killed.
 set -eu
 opsdeck=$(pwd)/opsdeck

@@ -102,10 +102,10 @@ rows <<END
 2|fleet.yml:$line:1: unknown key|repo validate
 END
 cp "$tmp/fleet.yml" fleet.yml
-git commit -qam "mended"
+git commit -qam "fixed"
 shown=$("$opsdeck" proposal review commits | field review-hash)
 "$opsdeck" proposal approve commits --review-hash "$shown" >/dev/null
-if "$opsdeck" status | grep -q "stays in force"; then fail "the mended fleet.yml still counts as broken"; fi
+if "$opsdeck" status | grep -q "stays in force"; then fail "the fixed fleet.yml still counts as broken"; fi
 
 # Whose a proposal is, and how much one may hold.
 cat >"$tmp/p.yml" <<END

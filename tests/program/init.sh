@@ -102,7 +102,7 @@ want 0 "and 1 host
 " init some --from-ssh-config=half
 has "$said" "left out: b: "
 PATH=/nowhere want 4 "ssh, which is not installed" init x --from-ssh-config bad
-[ ! -e x ] || fail "a file that cannot be read left a folder"
+[ ! -e x ] || fail "a file that cannot be read left a directory"
 [ ! -e ran ] || fail "a name of the file ran as an option of ssh"
 
 # Without a file: what ssh reads by itself, which looks for the home in passwd.
@@ -205,7 +205,7 @@ if command -v ansible-inventory >/dev/null; then
 else
 	echo "init: ansible-core is not installed: only its recorded output was read"
 fi
-[ ! -e x ] || fail "a file that cannot be read left a folder"
+[ ! -e x ] || fail "a file that cannot be read left a directory"
 
 want 0 "again" init again
 git -C again commit -q --allow-empty -m "a commit that the next repo lacks"

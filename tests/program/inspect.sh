@@ -18,9 +18,9 @@ set_boundary()
 	accept >/dev/null
 }
 
-step="an open file, a folder, and what fills it"
+step="an open file, a directory, and what fills it"
 look 0 "| By hand." a file "$tmp/a/motd"
-look 0 " motd" web folder "$tmp/a/"
+look 0 " motd" web directory "$tmp/a/"
 head -c 3000000 /dev/urandom >"$tmp/a/large one"
 look 0 "$tmp/a/large one" a size "$tmp/a"
 look 1 "larger than" a file "$tmp/a/large one"
@@ -58,19 +58,19 @@ ln -s production "$tmp/a/app.env"
 look 1 "it is secret" a file "$tmp/a/app.env"
 look 1 "lacks the line" a log "$tmp/a/app.conf"
 look 1 "lacks the line" a file "$state/estate.key"
-look 1 "lacks the line" a folder "$state"
-look 1 "to add a line, propose" a folder "$state"
+look 1 "lacks the line" a directory "$state"
+look 1 "to add a line, propose" a directory "$state"
 look 1 "to add a line, propose" a log "$tmp/a/app.conf"
 look 1 "to add a line, propose" a journal ssh
 
-step="mistakes"
+step="errors"
 look 1 "one of file, variable" a shell
 look 1 "needs a name: PATH" a file
 look 1 "takes no name" a process nginx
 look 1 "no host or group c" c process
 look 1 "absolute path" a file motd
 look 1 "empty part" a file "$tmp/a/../b/motd"
-look 1 "empty part" a folder "/$tmp/a"
+look 1 "empty part" a directory "/$tmp/a"
 look 1 "one line" a file "$tmp/a/motd\\nfile /etc/passwd"
 look 1 "no valid name" a account --help
 
@@ -110,7 +110,7 @@ lacks "$said" " 99999999 "
 step="what was looked at is audited"
 has "$("$opsdeck" server audit)" "a size $tmp/a"
 
-step="a boundary line with a mistake"
+step="a boundary line with an error"
 for case in 'inspect logs /x:no topic "logs"' 'inspect log *:must begin with /' 'inspect * *:name the topics' 'inspect file /x:read PATH'; do
 	echo "${case%%:*}" >boundary/a
 	refused 2 "${case#*:}" "$opsdeck" repo validate

@@ -102,7 +102,7 @@ echo "Not accepted." >>runbooks/files.md
 says "> Ask before you adopt." read '{"path": "runbooks/files.md"}'
 lacks "$said" "Not accepted"
 git checkout -q runbooks
-says "folder of 4 files | refs" read '{}'
+says "directory of 4 files | refs" read '{}'
 says "1 | Welcome" grep '{"text": "WELCOME", "path": "refs/a/"}'
 says "no line of" grep '{"text": "((.*){32767}){32767}\\1x"}'
 from=0

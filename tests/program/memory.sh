@@ -81,7 +81,7 @@ is "$(printf '%s\n' "$said" | grep -c '^! this can run programs')" 2
 has "$said" "! agents follow"
 cockpit 'incoming;wait-for ! this can run programs'
 
-step="a mistake in a note is reported, and the other notes apply"
+step="an error in a note is reported, and the other notes apply"
 refused 2 "memory/broken.md:2:1" "$opsdeck" repo validate
 has "$said" "there is no host removed"
 accept >/dev/null

@@ -115,7 +115,7 @@ refused 2 'did you mean "greet"?' propose_fleet 'labels: [x]' 'verify: [{check: 
 
 step=accept
 fleet 'params: {whon: max}'
-git commit -qam "a mistake"
+git commit -qam "an error"
 refused 2 'did you mean "whom"?' accept
 has "$("$opsdeck" status 2>&1)" "was not accepted"
 git reset -q --hard HEAD^
@@ -125,7 +125,7 @@ lacks "$("$opsdeck" status 2>&1)" "was not accepted"
 step="a broken check is not accepted"
 mkdir -p checks/greet
 echo 'evry: 5s' >checks/greet/check.yml
-git add -A && git commit -qm "a mistake"
+git add -A && git commit -qm "an error"
 refused 2 'did you mean "every"?' accept
 git reset -q --hard HEAD^
 
@@ -133,7 +133,7 @@ for step in notify.yaml notfy.yml Policy.yml exception.yml fleet.yaml checks/gre
 	checks/mine.yml checks/mine/mine.yml checks/Mine/check.yml; do
 	mkdir -p "$(dirname "$step")"
 	touch "$step"
-	git add -A && git commit -qm "a mistake"
+	git add -A && git commit -qm "an error"
 	refused 2 "$step is not read: did you mean" "$opsdeck" repo validate
 	refused 2 "$step is not read" accept
 	git reset -q --hard HEAD^
@@ -161,7 +161,7 @@ sed -i s/production/prodution/ policy.yml
 echo 'rules: [{tags: attic, notify: emergency}]' >notify.yml
 refused 2 'policy.yml:1:30: unknown tag "prodution": did you mean "production"?' "$opsdeck" repo validate
 has "$said" 'notify.yml:1:16: unknown tag "attic"'
-git add -A && git commit -qm "a mistake"
+git add -A && git commit -qm "an error"
 refused 2 'unknown tag' accept
 git reset -q --hard HEAD^
 "$opsdeck" proposal new - >/dev/null <<END

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Somebody who can write in a folder of the scratch directory replaces it by a link to the server's own folder, again
-# and again, while the server reads or writes a file there. Nothing of that folder may be shown or changed.
+# Somebody who can write in a directory of the scratch directory replaces it by a link to the server's own directory, again
+# and again, while the server reads or writes a file there. Nothing of that directory may be shown or changed.
 set -eu
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"
@@ -19,7 +19,7 @@ key=$(cat "$state/estate.key")
 mkdir scratch/app
 echo mine >scratch/app/estate.key
 
-step="a folder is replaced by a link between check and use"
+step="a directory is replaced by a link between check and use"
 id=$(propose <<END
 title: read the key
 reason: the test wants it

@@ -28,7 +28,7 @@ approve_as() { as_user "$1" approve "$2" repo "$3"; } # UID ID REASON
 trailers() { git log -1 --format="%(trailers:key=$1,valueonly,separator=%x2C)"; }
 
 chmod 755 "$tmp"
-cp "$opsdeck" "$tmp/opsdeck" # the build folder may be closed to others
+cp "$opsdeck" "$tmp/opsdeck" # the build directory may be closed to others
 git config --global user.name server
 git config --global user.email server@example.net
 cd "$tmp"

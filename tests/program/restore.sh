@@ -8,7 +8,7 @@ git init -q -b main "$tmp/ops"
 cd "$tmp/ops"
 mkdir -p checks/config "$tmp/box" "$tmp/etc"
 cp -r "$src/checks/files" "$src/checks/reachable" checks
-sed "s|FOLDER|$tmp/etc|" "$src/tests/tools/tar_check.yml" >checks/config/check.yml
+sed "s|DIR|$tmp/etc|" "$src/tests/tools/tar_check.yml" >checks/config/check.yml
 cat >fleet.yml <<END
 estate: restore
 hosts:
@@ -48,7 +48,7 @@ is "$(cd "$tmp/box" && stat -c '%n %a' -- * | paste -sd,)" "edited 644,fine 644,
 is "$(sort -u "$tmp"/box/*)" right
 
 step="one message says all that is missing"
-refused 2 "a, b: mend $tmp/etc/link by hand" propose '{restore: config, hosts: [a, b]}'
+refused 2 "a, b: fix $tmp/etc/link by hand" propose '{restore: config, hosts: [a, b]}'
 has "$said" 'a b" by hand'
 
 step="a placeholder never overwrites the secret that it stands for"

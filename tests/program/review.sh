@@ -13,7 +13,7 @@ operate() { run_cockpit 80x24 "wait-for operator;pane-6;wait-for $1;top;open;wai
 count() { printf '%s\n' "$1" | grep -cF -- "$2" || true; }
 change() { propose "{title: tune, reason: $1, steps: [{file: $conf, $2, edit: [{old: '$3', new: '$4'}]}]}" >/dev/null; }
 
-# Eight hosts see the same folder.
+# Eight hosts see the same directory.
 umask 022
 git init -q -b main "$tmp/ops"
 cd "$tmp/ops"
@@ -78,7 +78,7 @@ shows "On web1: change"
 shows "Edited from P-1, for which"
 has "$("$opsdeck" proposal show P-1)" "replaced by P-3"
 
-step="a mistake in it loses nothing, and a new reason alone is a change"
+step="an error in it loses nothing, and a new reason alone is a change"
 edit 's/host: web1/host: web9/; s/twice/three times/' "not proposed"
 is "$(proposal_state P-3)" proposed
 edit 's/host: web9/host: web1/' "ran out three times"

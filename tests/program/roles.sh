@@ -6,7 +6,7 @@ set -eu
 . "$(dirname "$0")/../tools/program.sh"
 
 chmod 0755 "$tmp"
-cp opsdeck tests/screens/screen "$tmp" # the others may not be able to reach the build folder
+cp opsdeck tests/screens/screen "$tmp" # the others may not be able to reach the build directory
 server=
 clean_up() { [ -z "$server" ] || kill "$server"; wait; }
 

@@ -109,7 +109,7 @@ runs "save migrate" "$id"
 runs restore "$(propose "{revert: $id}")"
 
 step="the first lines of a review name everything that can run"
-review "$(change "$migrate" "$restore, {path: $tmp/open, do: folder, mode: '0777', host: a}" "$(db b test)")"
+review "$(change "$migrate" "$restore, {path: $tmp/open, do: directory, mode: '0777', host: a}" "$(db b test)")"
 lead=${view%%Reason*}
 has "$lead" "On a, if the change fails: run \`$tmp/db restore\`, then"
 has "$lead" "On b, to verify: run \`$tmp/db test\`"
@@ -191,7 +191,7 @@ has "$(git show)" "UNDONE"
 is "$(proposal_state "$id")" rolled-back
 
 step="the first lines name each rollback step, and tell scripts apart"
-review "$(change "$migrate" "$(printf '{path: %s, do: folder, host: a}, ' "$tmp/1" "$tmp/2" "$tmp/3" "$tmp/4") $restore")"
+review "$(change "$migrate" "$(printf '{path: %s, do: directory, host: a}, ' "$tmp/1" "$tmp/2" "$tmp/3" "$tmp/4") $restore")"
 has "${view%%Reason*}" "$tmp/3, $tmp/4"
 script() { printf 'command: [/bin/bash, -ec, "%s | cat # quietly\\nid\\n"], host: a' "$tmp/db $1"; }
 review "$(propose "{title: t, reason: r, runbook: db, steps: [$save, {$(script migrate)}],

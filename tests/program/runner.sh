@@ -1,11 +1,11 @@
 #!/bin/sh
-# The runner by itself, in a folder of its own: what it refuses, and that a job runs at most once.
+# The runner by itself, in a directory of its own: what it refuses, and that a job runs at most once.
 # tests/lab/test_runner.sh attacks it as root, behind sudo.
 set -eu
 # shellcheck source=tests/tools/program.sh
 . "$(dirname "$0")/../tools/program.sh"
 
-# The first review makes the runner's folder.
+# The first review makes the runner's directory.
 "$opsdeck" init "$tmp/ops" >/dev/null
 cd "$tmp/ops"
 host=$(sed -n 's/^estate: //p' fleet.yml)
@@ -363,7 +363,7 @@ wait
 wait_for no_timers
 is "$(echo "$tmp"/undone.*)" "$tmp/undone.1"
 
-step="a folder that has the name of the staging folder is not emptied"
+step="a directory that has the name of the staging directory is not emptied"
 stage=$box/.opsdeck-$(printf %s "$lib/var/jobs/stage" | sha256sum | cut -c 1-12)
 mkdir "$stage" && touch "$stage/theirs"
 job stage "step file write $box/f" "$(data stage)"
@@ -377,9 +377,9 @@ has "$(start)" "event apply 1 124"
 
 step="links are not followed"
 echo treasure >"$tmp/other/f"
-ln -s "$tmp/other" "$box/folder"
+ln -s "$tmp/other" "$box/directory"
 ln -s "$tmp/other/f" "$box/soft"
-for path in folder/f folder/new soft; do
+for path in directory/f directory/new soft; do
 	has "$(look "file write $box/$path")" "through a link"
 done
 ln "$tmp/other/f" "$box/hard"
@@ -390,11 +390,11 @@ printf '#!/bin/sh\ntouch %s\n' "$tmp/linked-ran" >"$tmp/other/program"
 chmod +x "$tmp/other/program"
 cp "$lib/steps/file" "$lib/steps/unprivileged"
 echo 'is_root() { false; }' >>"$lib/steps/unprivileged"
-has "$(look "unprivileged write $box/folder/program")" "use the real path, $tmp/other/program"
+has "$(look "unprivileged write $box/directory/program")" "use the real path, $tmp/other/program"
 [ ! -e "$tmp/linked-ran" ] || fail "it ran"
 rm "$lib/steps/unprivileged"
 
-step="a folder that becomes a link between two steps is not written"
+step="a directory that becomes a link between two steps is not written"
 mkdir "$box/d"
 job swapped "step file write $box/d/new" "$(data new)" 'step command run /bin/sh' \
 	"$(data "/bin/sh -c 'mv $box/d $box/e; ln -s $tmp/other $box/d; echo theirs >$tmp/other/new; exit 1'")"
@@ -439,7 +439,7 @@ has "$(start)" "event received"
 
 step="the mode of a home directory can lock people out"
 if [ "$(id -u)" = 0 ]; then
-	for words in 'mode /root' 'folder /home/no-such-account'; do
+	for words in 'mode /root' 'directory /home/no-such-account'; do
 		has "$(look "path $words mode=0777" | sed -n 's/^show //p' | base64 -d)" access
 	done
 fi

@@ -41,7 +41,7 @@ echo 'hosts: [' >fleet.yml
 git add -A && git commit -qm "an estate"
 "$opsdeck" sweep >/dev/null 2>&1 || true
 estate_is unknown
-has "$home" "the ops repo has a mistake"
+has "$home" "the ops repo has an error"
 lacks "$home" "everything matches"
 lacks "$home" "no host"
 has "$("$opsdeck" status --all 2>&1)" fleet.yml

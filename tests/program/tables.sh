@@ -73,7 +73,7 @@ is "$(names --sort jobs --reverse)" "mail fax print"
 is "$(names --filter mail)" mail
 is "$(names --filter nothing)" ""
 
-step="a mistake gets one line"
+step="an error gets one line"
 one_line() { refused 2 "$@" && is "$(echo "$said" | grep -c '')" 1; }
 one_line 'no view is called "queus"' "$opsdeck" get queus
 has "$said" queues

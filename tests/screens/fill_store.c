@@ -387,9 +387,9 @@ static const char runbook[] =
 	"See [sshd](sshd.md) too.\n";
 
 static void add_line(
-	struct review *v, enum review_kind kind, int old_no, int new_no, const char *text)
+	struct review *v, enum review_type type, int old_no, int new_no, const char *text)
 {
-	review_add(v, kind, text);
+	review_add(v, type, text);
 	v->lines[v->line_count - 1].old_no = old_no;
 	v->lines[v->line_count - 1].new_no = new_no;
 }
@@ -540,11 +540,11 @@ static struct commit_row commit(
 		.at_ms = at_ms};
 }
 
-static void put_doc(struct fill *f, const char *kind, const char *name, const char *text)
+static void put_doc(struct fill *f, const char *type, const char *name, const char *text)
 {
 	struct err e;
 
-	must(store_put_doc(f->store, kind, name, text, strlen(text), &e), &e);
+	must(store_put_doc(f->store, type, name, text, strlen(text), &e), &e);
 }
 
 static void fill_docs(struct fill *f)

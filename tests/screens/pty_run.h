@@ -1,8 +1,8 @@
 /*
  * Runs a program on a pseudo-terminal, and collects what it writes.
  */
-#ifndef OPSDECK_TESTS_PTY_RUN_H
-#define OPSDECK_TESTS_PTY_RUN_H
+#ifndef OPSDECK_TESTS_SCREENS_PTY_RUN_H
+#define OPSDECK_TESTS_SCREENS_PTY_RUN_H
 
 #include <stdbool.h>
 #include <sys/types.h>

@@ -104,20 +104,20 @@ static void approve(struct run *r, bool first)
 
 static void send_event(struct run *r)
 {
-	unsigned kind = roll(100), width = 1 + roll(220);
+	unsigned type = roll(100), width = 1 + roll(220);
 	char key[2] = {0};
 
 	/* Not the keys that quit or save. */
 	while (strchr("q\003\021\023\034", key[0]))
 		key[0] = (char)roll(127);
-	if (kind < 2)
+	if (type < 2)
 		resize(r, width, 1 + roll(70));
-	else if (kind < 5)
+	else if (type < 5)
 		paste(r);
-	else if (kind < 10)
+	else if (type < 10)
 		send_text(r, PICK(phrases));
 	else
-		send_text(r, kind < 40 ? PICK(keys) : key);
+		send_text(r, type < 40 ? PICK(keys) : key);
 }
 
 /* ---- the terminal afterwards ---- */
@@ -184,8 +184,8 @@ static bool await_weather(struct run *r, pid_t pid)
 
 static void start_demo(struct run *r, char **argv)
 {
-	char folder[] = "XXXXXX"; /* so that WEATHER finds this demo only */
-	char *path = realpath(mkdtemp(folder), NULL);
+	char directory[] = "XXXXXX"; /* so that WEATHER finds this demo only */
+	char *path = realpath(mkdtemp(directory), NULL);
 
 	setenv("TMPDIR", path, 1);
 	free(path);

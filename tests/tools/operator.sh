@@ -37,7 +37,7 @@ accept()
 	run_opsdeck proposal approve commits --review-hash "$(printf '%s\n' "$incoming" | json_field review_hash)" </dev/null
 )
 
-# commit_and_accept [MESSAGE]: commit all edits in the current folder and accept them, silently.
+# commit_and_accept [MESSAGE]: commit all edits in the current directory and accept them, silently.
 commit_and_accept() { git add -A && git commit -qm "${1:-edit}" && accept >/dev/null; }
 
 # propose [YAML [OPTION...]]: submit YAML, or else standard input. On success, print only the proposal's id.

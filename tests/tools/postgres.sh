@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2154,SC2120 # the test sets $tmp; some arguments are optional
 # A PostgreSQL server of the test's own, in $tmp/pg. The test defines fail, and calls postgres_kill at its end.
-# POSTGRES_BIN names the folder of its programs; by default it is Debian's newest.
+# POSTGRES_BIN names the directory of its programs; by default it is Debian's newest.
 
 postgres_bin=${POSTGRES_BIN:-$(printf '%s\n' /usr/lib/postgresql/*/bin | tail -n 1)}
 [ -x "$postgres_bin/initdb" ] || { echo "PostgreSQL is not installed: tests/packages postgresql" && exit 77; }

@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # What tests of the real program share; tests/program/*.sh read it with ".". Makes $tmp, a temporary home with
-# the kinds of step, but no checks, installed. At the end it stops all that has this home, and removes it.
+# the step types, but no checks, installed. At the end it stops all that has this home, and removes it.
 # Call fail where something is wrong; $step says where the test was.
 
 # A command that waits for ever must not block the whole test run.

@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2154 # program.sh sets the variables
-# Sites on this machine, for tests that have read program.sh. Each has a folder $tmp/SITE with an ops repo, a store, a
+# Sites on this machine, for tests that have read program.sh. Each has a directory $tmp/SITE with an ops repo, a store, a
 # mirror and a file for each of its hosts, web1 and web2. The steps of operator.sh act at the site $site.
 
 # shellcheck source=tests/tools/postgres.sh
@@ -58,9 +58,9 @@ mirrors() { theirs=$(rows "$1/state" "$1") && [ "$(rows "$site/mirror" "$1")" = 
 
 clean_up()
 {
-	for folder in "$tmp"/*/state; do
-		kill -9 "$(cat "${folder%/*}/pid" 2>/dev/null)" 2>/dev/null || true
-		"$opsdeck" --state "$folder" server stop >/dev/null 2>&1 || true
+	for directory in "$tmp"/*/state; do
+		kill -9 "$(cat "${directory%/*}/pid" 2>/dev/null)" 2>/dev/null || true
+		"$opsdeck" --state "$directory" server stop >/dev/null 2>&1 || true
 	done
 	postgres_kill
 }

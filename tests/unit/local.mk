@@ -1,4 +1,4 @@
-# One program per module: tests/unit/FOLDER/test_MODULE.c, named here. What several of them use is in libunit.a.
+# One program per module: tests/unit/DIR/test_MODULE.c, named here. What several of them use is in libunit.a.
 UNIT_TESTS = \
 	tests/unit/base/codec/redact/test_redact \
 	tests/unit/base/codec/redact/test_secret \
@@ -40,7 +40,7 @@ UNIT_TESTS = \
 	tests/unit/config/proposal/test_job \
 	tests/unit/config/proposal/test_proposal \
 	tests/unit/config/runner/test_boundary \
-	tests/unit/config/runner/test_kind \
+	tests/unit/config/runner/test_load_step_type \
 	tests/unit/config/sudo/test_sudoers \
 	tests/unit/config/test_affected_checks \
 	tests/unit/config/test_estate \
@@ -54,7 +54,7 @@ UNIT_TESTS = \
 	tests/unit/io/ssh/test_ssh \
 	tests/unit/judge/jq/test_program \
 	tests/unit/judge/parse/test_dig \
-	tests/unit/judge/parse/test_kinds \
+	tests/unit/judge/parse/test_readers \
 	tests/unit/judge/parse/test_parse \
 	tests/unit/judge/test_cut \
 	tests/unit/judge/test_judge \
@@ -94,6 +94,6 @@ UNIT_TESTS = \
 check_PROGRAMS += $(UNIT_TESTS)
 check_LIBRARIES = tests/unit/libunit.a
 tests_unit_libunit_a_SOURCES = tests/unit/schema.c tests/unit/schema.h tests/unit/scratch.c tests/unit/scratch.h \
-	tests/unit/kinds.c tests/unit/kinds.h tests/unit/sshd.c tests/unit/sshd.h tests/screens/picture.c
+	tests/unit/step_types.c tests/unit/step_types.h tests/unit/sshd.c tests/unit/sshd.h tests/screens/picture.c
 UNIT_LIBS = tests/unit/libunit.a libui.a libcore.a $(CORE_LIBS) $(NCURSESW_LIBS) $(CMOCKA_LIBS)
 LDADD = $(UNIT_LIBS)

@@ -32,15 +32,15 @@ static bool type_fits(const char *type, const struct doc *v)
 {
 	static const struct {
 		const char *name;
-		enum doc_kind kind;
+		enum doc_type type;
 	} types[] = {{"string", DOC_STRING}, {"integer", DOC_INT}, {"boolean", DOC_BOOL},
 		{"array", DOC_LIST}, {"object", DOC_MAP}};
 
 	if (str_eq(type, "number"))
-		return doc_kind(v) == DOC_INT || doc_kind(v) == DOC_REAL;
+		return doc_type(v) == DOC_INT || doc_type(v) == DOC_REAL;
 	for (size_t i = 0; i < sizeof types / sizeof *types; i++)
 		if (str_eq(types[i].name, type))
-			return doc_kind(v) == types[i].kind;
+			return doc_type(v) == types[i].type;
 	return false;
 }
 
@@ -90,7 +90,7 @@ static bool values_fit(
 			 *names = doc_get(schema, "propertyNames");
 	bool good = true;
 
-	for (size_t i = 0; doc_kind(v) == DOC_MAP && i < doc_len(v); i++) {
+	for (size_t i = 0; doc_type(v) == DOC_MAP && i < doc_len(v); i++) {
 		const char *key = doc_key(v, i);
 		const struct doc *of = doc_get(known, key);
 		char *below = xasprintf("%s/%s", path, key);
@@ -99,9 +99,9 @@ static bool values_fit(
 			good = no(c, below, "such a key is not allowed");
 		if (of)
 			good = fits(c, of, doc_value(v, i), below) && good;
-		else if (doc_kind(rest) == DOC_MAP)
+		else if (doc_type(rest) == DOC_MAP)
 			good = fits(c, rest, doc_value(v, i), below) && good;
-		else if (doc_kind(rest) == DOC_BOOL && !doc_bool(rest))
+		else if (doc_type(rest) == DOC_BOOL && !doc_bool(rest))
 			good = no(c, below, "no such key");
 		free(below);
 	}
@@ -113,7 +113,7 @@ static bool items_fit(
 {
 	bool good = true;
 
-	for (size_t i = 0; doc_kind(v) == DOC_LIST && i < doc_len(v); i++) {
+	for (size_t i = 0; doc_type(v) == DOC_LIST && i < doc_len(v); i++) {
 		char *below = xasprintf("%s/%zu", path, i);
 
 		good = fits(c, of, doc_at(v, i), below) && good;
@@ -125,7 +125,7 @@ static bool items_fit(
 static bool required_there(
 	const struct check_of *c, const struct doc *list, const struct doc *v, const char *path)
 {
-	for (size_t i = 0; doc_kind(v) == DOC_MAP && i < doc_len(list); i++)
+	for (size_t i = 0; doc_type(v) == DOC_MAP && i < doc_len(list); i++)
 		if (!doc_get(v, doc_str(doc_at(list, i))))
 			return no(c, path, doc_str(doc_at(list, i)));
 	return true;
@@ -134,10 +134,10 @@ static bool required_there(
 /* The keywords that bound a number: of the value, its length or its count. */
 static bool bound_fits(const char *key, int64_t limit, const struct doc *v)
 {
-	enum doc_kind k = doc_kind(v);
+	enum doc_type k = doc_type(v);
 	int64_t n = k == DOC_INT ? doc_int(v)
 				 : (int64_t)(k == DOC_STRING ? doc_str_len(v) : doc_len(v));
-	enum doc_kind of = strstr(key, "Length")       ? DOC_STRING
+	enum doc_type of = strstr(key, "Length")       ? DOC_STRING
 			   : strstr(key, "Items")      ? DOC_LIST
 			   : strstr(key, "Properties") ? DOC_MAP
 						       : DOC_INT;

@@ -27,10 +27,10 @@ char *scratch_new(void)
 	return dir;
 }
 
-static int remove_one(const char *path, const struct stat *st, int kind, struct FTW *ftw)
+static int remove_one(const char *path, const struct stat *st, int type, struct FTW *ftw)
 {
 	(void)st;
-	(void)kind;
+	(void)type;
 	(void)ftw;
 	return remove(path);
 }

@@ -1,12 +1,12 @@
 /*
- * For tests: a folder of their own that goes when they end, and programs run in it.
+ * For tests: a directory of their own that goes when they end, and programs run in it.
  */
-#ifndef OPSDECK_TESTS_SCRATCH_H
-#define OPSDECK_TESTS_SCRATCH_H
+#ifndef OPSDECK_TESTS_UNIT_SCRATCH_H
+#define OPSDECK_TESTS_UNIT_SCRATCH_H
 
 #include <stddef.h>
 
-/* Heap path of a new empty folder. */
+/* Heap path of a new empty directory. */
 char *scratch_new(void);
 /* Removes it with all it holds; frees the path. */
 void scratch_free(char *dir);
@@ -18,7 +18,7 @@ char *scratch_run(const char *dir, int want, const char *const *argv);
 #define GIT(dir, ...)                                                                              \
 	scratch_run((dir), 0, (const char *const[]){"/usr/bin/git", __VA_ARGS__, NULL})
 
-/* Writes dir/name, making folders on the way. */
+/* Writes dir/name, making directories on the way. */
 void scratch_write(const char *dir, const char *name, const char *text);
 /* What dir/name holds; NULL where there is none. Heap. */
 char *scratch_read(const char *dir, const char *name);

@@ -2,8 +2,8 @@
  * A real sshd on loopback for tests: own port, own host key, this user's login with one key. Knows
  * nothing of what is tested.
  */
-#ifndef OPSDECK_TESTS_SSHD_H
-#define OPSDECK_TESTS_SSHD_H
+#ifndef OPSDECK_TESTS_UNIT_SSHD_H
+#define OPSDECK_TESTS_UNIT_SSHD_H
 
 #include <stdbool.h>
 #include <sys/types.h>
@@ -20,7 +20,7 @@ bool sshd_installed(void);
  * test program when it does not come up. */
 void sshd_start(struct sshd *s, const char *extra);
 void sshd_stop(struct sshd *s);
-/* A path below its folder; the buffer is the caller's. */
+/* A path below its directory; the buffer is the caller's. */
 const char *sshd_path(const struct sshd *s, const char *name, char *path, size_t size);
 /* Runs a program to its end; aborts when it fails. Argv ends with NULL. */
 void sshd_run(const char *program, ...);

@@ -1,5 +1,5 @@
 /*
- * What all pages share, and what they can ask for. This folder decides which page is open, which
+ * What all pages share, and what they can ask for. This directory decides which page is open, which
  * handler a key reaches, what a viewer may not do, and when the store is read again. It names no
  * page.
  *

@@ -112,7 +112,7 @@ static void on_connect(struct app *a)
 	client_attach(a->connection->client, a->loop, on_news, on_disconnect, a);
 	client_send(a->connection->client, REQUEST_HELLO,
 		a->spec->read_only ? doc_new_map() : client_hello(), NULL, on_hello, a);
-	watch_resume(a); /* the server may just have created the folder */
+	watch_resume(a); /* the server may just have created the directory */
 }
 
 /* The child that starts a server has ended; it writes an error message if that failed. */

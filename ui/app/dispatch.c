@@ -18,7 +18,7 @@ static const struct handler *const handlers[DO_COUNT] = {
 unsigned app_contexts(struct app *a)
 {
 	const struct subject *s = app_subject(a);
-	const struct subject_row *kind = &subject_table[s->kind];
+	const struct subject_row *type = &subject_table[s->type];
 	unsigned contexts = app_top(a)->class->contexts;
 
 	if (contexts & IN_DIALOG)
@@ -26,11 +26,11 @@ unsigned app_contexts(struct app *a)
 	contexts |= IN_ANY;
 	if (!app_list(a))
 		return contexts;
-	if (s->host && !kind->exclusive)
+	if (s->host && !type->exclusive)
 		contexts |= IN_FINDING;
-	if (s->proposal && !kind->exclusive)
+	if (s->proposal && !type->exclusive)
 		contexts |= IN_PROPOSAL;
-	return contexts | kind->contexts;
+	return contexts | type->contexts;
 }
 
 const char *app_forbidden(struct app *a, enum action_id action)

@@ -15,7 +15,7 @@ struct permit_session;
 struct strs;
 
 struct ui_spec {
-	const char *state;		  /* the store's folder */
+	const char *state;		  /* the store's directory */
 	const char *socket;		  /* NULL: work without a server */
 	const struct client_start *start; /* how to start a server; NULL: never start one */
 	const struct strs *command; /* opsdeck, with the options that name this estate; or NULL */

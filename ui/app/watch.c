@@ -15,7 +15,7 @@
 #define NEXT_HOSTS 500	/* and then between keystrokes */
 
 struct watch {
-	int fd; /* inotify on the store's folder, or -1 */
+	int fd; /* inotify on the store's directory, or -1 */
 	struct loop_io *io;
 	struct loop_timer *timer; /* reloads */
 	struct err problem;	  /* why there is no reader */
@@ -120,7 +120,7 @@ void watch_pause(struct app *a, bool on)
 }
 
 /* Reload after a write to store.seq, which follows every commit; ignore other files. */
-static void on_folder_change(void *arg, int fd, short revents)
+static void on_dir_change(void *arg, int fd, short revents)
 {
 	struct app *a = arg;
 	char bytes[4096] __attribute__((aligned(__alignof__(struct inotify_event))));
@@ -140,7 +140,7 @@ static void on_folder_change(void *arg, int fd, short revents)
 		watch_reload_soon(a);
 }
 
-static void watch_folder(struct app *a)
+static void watch_dir(struct app *a)
 {
 	a->watch->fd = inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
 	if (a->watch->fd < 0)
@@ -151,13 +151,13 @@ static void watch_folder(struct app *a)
 		a->watch->fd = -1;
 		return;
 	}
-	a->watch->io = loop_io_add(a->loop, a->watch->fd, POLLIN, on_folder_change, a);
+	a->watch->io = loop_io_add(a->loop, a->watch->fd, POLLIN, on_dir_change, a);
 }
 
 void watch_resume(struct app *a)
 {
 	if (a->watch->fd < 0)
-		watch_folder(a);
+		watch_dir(a);
 	reload(a);
 }
 

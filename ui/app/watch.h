@@ -8,7 +8,7 @@
 void watch_init(struct app *a);
 /* Free a->watch and close the store. */
 void watch_finish(struct app *a);
-/* Read the store now, and watch its folder if that did not exist before. */
+/* Read the store now, and watch its directory if that did not exist before. */
 void watch_resume(struct app *a);
 /* Read what has changed: at once, or in a large fleet a little later. */
 void watch_reload_soon(struct app *a);

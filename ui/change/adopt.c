@@ -111,7 +111,7 @@ static void open_adopt(struct app *a, void *state, const struct subject *subject
 	}
 	if (subject->check)
 		doc_set_str(args, "check", subject->check);
-	if (subject->kind == SUBJECT_CONDITION)
+	if (subject->type == SUBJECT_CONDITION)
 		doc_set_bool(args, "missing", true);
 	open_page(a, state, subject, REQUEST_REVIEW_ADOPT, args);
 }
@@ -181,7 +181,7 @@ const struct page_class page_adopt = {
 
 static void adopt(const struct call *c)
 {
-	if (c->subject.kind == SUBJECT_CONDITION && !app_has_marks(c->app))
+	if (c->subject.type == SUBJECT_CONDITION && !app_has_marks(c->app))
 		app_open(c->app, &page_adopt, &c->subject);
 	else
 		app_open_for_targets(c, &page_adopt);

@@ -108,7 +108,7 @@ static void add_risks(struct text *t, const struct review *v)
 {
 	for (const struct review_line *l = v->lines; l && l < v->lines + v->line_count; l++) {
 		/* Findings are live, and so is a recent backup. */
-		if (l->kind != REVIEW_KEY || !l->state || l->live)
+		if (l->type != REVIEW_KEY || !l->state || l->live)
 			continue;
 		text_add(t, AS_TEXT, " ");
 		reviewtext_value(t, l);

@@ -1,6 +1,6 @@
 /*
  * The pages and dialogs from which an operator changes something: propose, review, approve, adopt,
- * silence. This folder decides what must have been read or typed before a request is sent;
+ * silence. This directory decides what must have been read or typed before a request is sent;
  * the server decides whether it is granted.
  *
  * Read on in review.h, then in approve.c and progress.c, which follow a review.

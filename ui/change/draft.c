@@ -27,7 +27,7 @@ static char *plain_name(const char *path, const char *suffix)
 
 int draft_init(struct draft *d, const struct subject *s, const char *text, struct err *e)
 {
-	const struct subject_row *p = &subject_table[s->kind];
+	const struct subject_row *p = &subject_table[s->type];
 	const char *tmp = getenv("TMPDIR");
 	CLEANUP_FREE char *dir = xasprintf(
 				  "%s/opsdeck-edit.XXXXXX", tmp && *tmp == '/' ? tmp : "/tmp"),
@@ -36,7 +36,7 @@ int draft_init(struct draft *d, const struct subject *s, const char *text, struc
 
 	*d = (struct draft){.is_proposal = !p->document, .base = xstrdup(text)};
 	d->path = d->is_proposal ? xstrdup(s->proposal)
-				 : xasprintf("%s%s%s", p->folder, s->name, p->suffix);
+				 : xasprintf("%s%s%s", p->directory, s->name, p->suffix);
 	plain = plain_name(d->path, d->is_proposal ? ".yml" : "");
 	if (mkdtemp(dir)) {
 		d->file = path_join(dir, plain);

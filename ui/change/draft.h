@@ -19,12 +19,12 @@ struct draft {
 	bool keep;  /* the copy holds work that is stored nowhere else */
 };
 
-/* Write the copy of a document, or of s->proposal, into a new temporary folder. Call draft_finish,
- * also after an error.
+/* Write the copy of a document, or of s->proposal, into a new temporary directory. Call
+ * draft_finish, also after an error.
  */
 int draft_init(
 	struct draft *d, const struct subject *s, const char *text, struct err *e) WARN_UNUSED;
-/* Remove the folder, unless d->keep is set. */
+/* Remove the directory, unless d->keep is set. */
 void draft_finish(struct draft *d);
 /* Append the command that opens the copy in $VISUAL, $EDITOR, or the system's editor. */
 void draft_editor(struct strs *argv, const struct draft *d);

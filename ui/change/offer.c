@@ -269,7 +269,7 @@ static void on_choice(struct app *a, const char *value, const char *typed)
 		menu_ask(a, "Change a limit", doc_get_str(proposal, "value", ""), value, on_choice);
 		return;
 	}
-	if (typed && doc_kind(number) != DOC_INT && doc_kind(number) != DOC_REAL) {
+	if (typed && doc_type(number) != DOC_INT && doc_type(number) != DOC_REAL) {
 		app_error(a, "\"%s\" is not a number; nothing was proposed", typed);
 		return;
 	}

@@ -281,7 +281,7 @@ static void open_commit(const struct call *c)
 {
 	if (c->proposal && c->proposal->commit)
 		app_open(c->app, &page_commit,
-			&(struct subject){.kind = SUBJECT_COMMIT, .name = c->proposal->commit});
+			&(struct subject){.type = SUBJECT_COMMIT, .name = c->proposal->commit});
 }
 
 static bool is_unfinished(const struct call *c)
@@ -364,7 +364,7 @@ void change_approve(struct app *a, const struct subject *s, struct doc *args)
 	app_request(a, REQUEST_APPROVE, args, on_progress, on_answer);
 }
 
-/* ---- changes that are stuck: mended on the page that shows what was done ---- */
+/* ---- changes that are stuck: fixed on the page that shows what was done ---- */
 
 static struct progress_page *show_progress(const struct call *c)
 {

@@ -166,7 +166,7 @@ static void revert(const struct call *c)
 static bool can_revert(const struct call *c)
 {
 	return c->proposal ? c->proposal->state == PROPOSAL_COMMITTED
-			   : c->subject.kind == SUBJECT_COMMIT;
+			   : c->subject.type == SUBJECT_COMMIT;
 }
 
 const struct handler do_revert = {
@@ -208,7 +208,7 @@ static const struct subject *document(struct app *a)
 
 	if (s->proposal && !s->check && is_editable(snapshot_proposal(a->snap, s->proposal)))
 		return s;
-	return subject_table[s->kind].document ? s : NULL;
+	return subject_table[s->type].document ? s : NULL;
 }
 
 /* *text is on the heap. */
@@ -219,8 +219,8 @@ static int read_text(char **text, struct app *a, const struct subject *s, struct
 	CLEANUP_FREE char *reason = NULL;
 	struct buf yaml = {0};
 
-	if (subject_table[s->kind].document)
-		return reader_doc(a->reader, subject_table[s->kind].document, s->name, text, e);
+	if (subject_table[s->type].document)
+		return reader_doc(a->reader, subject_table[s->type].document, s->name, text, e);
 	if (reader_proposal(a->reader, s->proposal, &row, e))
 		return -1;
 	if (str_empty(row.source))
@@ -256,7 +256,7 @@ static int read_base(struct app *a, struct draft *d, struct err *e)
 		draft_finish(d);
 		return -1;
 	}
-	if (s->kind == SUBJECT_RUNBOOK &&
+	if (s->type == SUBJECT_RUNBOOK &&
 		!reader_doc(a->reader, "runbook-path", s->name, &path, NULL))
 		str_set(&d->path, path);
 	if (str_eq(text, d->base))
@@ -303,7 +303,7 @@ static void open_reference(struct app *a, const struct finding *f)
 	rows_documents(&names, SUBJECT_REFERENCE, &in);
 	if (names.n == 1)
 		app_open(a, &page_edit,
-			&(struct subject){.kind = SUBJECT_REFERENCE, .name = names.v[0]});
+			&(struct subject){.type = SUBJECT_REFERENCE, .name = names.v[0]});
 	else if (names.n)
 		app_open(a, &page_list, &list);
 	else

@@ -13,14 +13,14 @@
 #include "ui/page/page.h"
 #include "ui/page/runbook_pane.h"
 
-static const struct reason_kind {
+static const struct reason_type {
 	const char *name;
 	enum request request;
 	const char *question;
 	const char *field; /* the request's name for the reason */
 	const char *done;
 	bool optional; /* the text may be empty */
-} kinds[REASON_COUNT] = {
+} types[REASON_COUNT] = {
 	[REASON_REJECT] = {"reject", REQUEST_REJECT,
 		"Why not? The proposer gets this answer:", "reason", "rejected", false},
 	[REASON_ASK] = {"ask", REQUEST_ASK,
@@ -47,7 +47,7 @@ static const struct reason_kind {
 
 struct reason {
 	struct subject about; /* for adopt, name is the hash of the changes that were shown */
-	const struct reason_kind *kind;
+	const struct reason_type *type;
 	struct field why;
 	struct runbook_pane runbook; /* for adopt: not drawn, but its ticks are sent */
 	bool keep;		     /* for reject: also commit the reason as a note */
@@ -96,13 +96,13 @@ static void draw_reason(struct app *a, void *state, struct draw *d, struct rect 
 	if (below && at.h > 3)
 		below->class->draw(a, below->state, d, at);
 	snprintf(
-		title, sizeof title, "%s%s%s", p->kind->name, about ? " " : "", about ? about : "");
+		title, sizeof title, "%s%s%s", p->type->name, about ? " " : "", about ? about : "");
 	in = frame_draw(d->c, in, &f);
-	canvas_fit(d->c, in.x + 1, in.y, in.x + in.w, AS_STRONG, p->kind->question);
+	canvas_fit(d->c, in.x + 1, in.y, in.x + in.w, AS_STRONG, p->type->question);
 	d->c->cursor_x = -1;
 	field_draw(&p->why, d->c,
 		(struct rect){in.x + 1, in.y + 1, in.w - 2, in.h > 4 ? in.h - 3 : 1}, true);
-	if (p->kind->request == REQUEST_REJECT && in.h > 3) {
+	if (p->type->request == REQUEST_REJECT && in.h > 3) {
 		keymap_key(&a->keymap, DO_KEEP_NOTE, key, sizeof key);
 		snprintf(text, sizeof text, "[%c] also keep it as a note in memory/ (%s)",
 			p->keep ? 'x' : ' ', key);
@@ -116,19 +116,19 @@ static void draw_reason(struct app *a, void *state, struct draw *d, struct rect 
 static void on_answer(struct app *a, void *state, const struct doc *result, const struct err *error)
 {
 	struct reason *p = state;
-	bool has_page = p->kind->request != REQUEST_FREEZE && p->kind->request != REQUEST_ASK &&
-			p->kind->request != REQUEST_STOP_AUTO;
+	bool has_page = p->type->request != REQUEST_FREEZE && p->type->request != REQUEST_ASK &&
+			p->type->request != REQUEST_STOP_AUTO;
 	const char *commit;
 
 	if (error) {
 		p->sent = false;
-		app_error(a, "%s: %s", p->kind->name, error->msg);
+		app_error(a, "%s: %s", p->type->name, error->msg);
 		return;
 	}
 	checklist_spend(&a->checklist, p->runbook.name, &p->runbook.scope, NULL);
 	commit = doc_get_str(result, "commit", NULL);
 	app_info(a, "%s%s%s%s%.7s", p->about.proposal ? p->about.proposal : "",
-		p->about.proposal ? " " : "", p->kind->done, commit ? " as " : "",
+		p->about.proposal ? " " : "", p->type->done, commit ? " as " : "",
 		commit ? commit : "");
 	app_back(a); /* this dialog, and p with it */
 	if (has_page) {
@@ -146,37 +146,37 @@ static void send_reason(const struct call *c)
 
 	if (p->sent)
 		return;
-	if (!p->kind->optional && strspn(why, " \n") == strlen(why)) {
+	if (!p->type->optional && strspn(why, " \n") == strlen(why)) {
 		app_error(a, "write a reason first");
 		return;
 	}
 	args = doc_new_map();
 	if (p->about.proposal)
 		doc_set_str(args, "id", p->about.proposal);
-	if (p->kind->request == REQUEST_ADOPT)
+	if (p->type->request == REQUEST_ADOPT)
 		doc_set_str(args, "review_hash", p->about.name);
-	if (p->kind == &kinds[REASON_UNFREEZE])
+	if (p->type == &types[REASON_UNFREEZE])
 		doc_set_bool(args, "off", true);
-	if (p->kind->request == REQUEST_ASK) {
+	if (p->type->request == REQUEST_ASK) {
 		doc_set_str(args, "host", p->about.host);
 		doc_set_str(args, "check", p->about.check);
 	}
-	if (p->kind == &kinds[REASON_ROLL_BACK])
+	if (p->type == &types[REASON_ROLL_BACK])
 		doc_set_bool(args, "rollback", true);
 	if (p->keep)
 		doc_set_bool(args, "note", true);
 	if (*why)
-		doc_set_str(args, p->kind->field, why);
+		doc_set_str(args, p->type->field, why);
 	runbook_pane_ticked(&p->runbook, a, args);
 	p->sent = true;
-	app_request(a, p->kind->request, args, NULL, on_answer);
+	app_request(a, p->type->request, args, NULL, on_answer);
 }
 
 static void toggle_note(const struct call *c)
 {
 	struct reason *p = c->state;
 
-	p->keep = !p->keep && p->kind->request == REQUEST_REJECT;
+	p->keep = !p->keep && p->type->request == REQUEST_REJECT;
 }
 
 static const struct page_action actions[] = {
@@ -192,7 +192,7 @@ static struct field *focused(void *state)
 
 static void crumb(void *state, struct buf *out)
 {
-	buf_adds(out, ((const struct reason *)state)->kind->name);
+	buf_adds(out, ((const struct reason *)state)->type->name);
 }
 
 static const struct page_class page_reason = {
@@ -211,7 +211,7 @@ void change_ask_reason(struct app *a, enum reason_for what, const struct subject
 {
 	struct reason *p = app_open(a, &page_reason, s);
 
-	p->kind = &kinds[what];
+	p->type = &types[what];
 	if (what == REASON_ADOPT && p->about.check) {
 		const struct snap_check *c = snapshot_check(a->snap, p->about.check);
 

@@ -15,7 +15,7 @@
 
 static const struct {
 	const char *label, *effect;
-} choices[SILENCE_KIND_COUNT] = {
+} choices[SILENCE_TYPE_COUNT] = {
 	[SILENCE_FINDING] = {"silence the problem",
 		"No reminders, unless it gets worse or something else fails."},
 	[SILENCE_HOSTS] = {"silence the host",
@@ -27,7 +27,7 @@ static const struct {
 /* What a choice applies to. It is fixed when the dialog opens. */
 struct selection {
 	const struct snapshot *snap; /* valid only while the dialog opens */
-	enum silence_kind kind;
+	enum silence_type type;
 	struct strs targets;
 	struct strs lines; /* that describe the targets */
 	char *item;	   /* an exception is for this item, or for all if it is NULL */
@@ -35,8 +35,8 @@ struct selection {
 };
 
 struct silence_page {
-	struct selection selections[SILENCE_KIND_COUNT];
-	enum silence_kind kind;
+	struct selection selections[SILENCE_TYPE_COUNT];
+	enum silence_type type;
 	char *ends; /* the id of the silence to end, or NULL to start one */
 	struct field why, lasts, *focus;
 	bool sent;
@@ -57,7 +57,7 @@ static void describe_target(struct app *a, struct selection *s, const char *targ
 		 !reader_finding(a->reader, words.v[0], words.v[1], &f, NULL))
 		buf_addf(&line, "  %s", f.summary ? f.summary : "");
 	strs_take(&s->lines, buf_take(&line));
-	for (const char *at = f.causes; s->kind == SILENCE_EXCEPTION && cause_next(&at, &c);)
+	for (const char *at = f.causes; s->type == SILENCE_EXCEPTION && cause_next(&at, &c);)
 		strs_addf(&s->lines, "  %s %s", finding_state_sign(c.state, false), c.name);
 }
 
@@ -65,7 +65,7 @@ static void close_silence(void *state)
 {
 	struct silence_page *p = state;
 
-	for (int i = 0; i < SILENCE_KIND_COUNT; i++) {
+	for (int i = 0; i < SILENCE_TYPE_COUNT; i++) {
 		strs_finish(&p->selections[i].targets);
 		strs_finish(&p->selections[i].lines);
 		free(p->selections[i].item);
@@ -100,10 +100,10 @@ static void draw_targets(const struct selection *s, struct canvas *c, struct rec
 
 static void draw_choices(const struct silence_page *p, struct canvas *c, int x, int y, int limit)
 {
-	for (enum silence_kind i = 0; i < SILENCE_KIND_COUNT; i++) {
-		x = canvas_fit(c, x, y, limit, AS_TEXT, i == p->kind ? "(*) " : "( ) ");
+	for (enum silence_type i = 0; i < SILENCE_TYPE_COUNT; i++) {
+		x = canvas_fit(c, x, y, limit, AS_TEXT, i == p->type ? "(*) " : "( ) ");
 		x = canvas_fit(
-			    c, x, y, limit, i == p->kind ? AS_STRONG : AS_TEXT, choices[i].label) +
+			    c, x, y, limit, i == p->type ? AS_STRONG : AS_TEXT, choices[i].label) +
 		    3;
 	}
 }
@@ -125,7 +125,7 @@ static void draw_form(struct silence_page *p, struct canvas *c, struct rect at)
 		return;
 	canvas_fit(c, x, in.y, limit, AS_DIM,
 		p->ends ? "It ends now. An exception is removed by a commit."
-			: choices[p->kind].effect);
+			: choices[p->type].effect);
 	canvas_fit(c, x, in.y + 1, limit, AS_STRONG, "Why?");
 	field_draw(&p->why, c, (struct rect){x + 6, in.y + 1, in.w - 8, in.h > 3 ? in.h - 3 : 1},
 		p->focus == &p->why);
@@ -134,8 +134,8 @@ static void draw_form(struct silence_page *p, struct canvas *c, struct rect at)
 	canvas_fit(c, x, last, limit, AS_STRONG, "For");
 	field_draw(&p->lasts, c, (struct rect){x + 6, last, 8, 1}, p->focus == &p->lasts);
 	x = canvas_fit(c, x + 16, last, limit, AS_DIM,
-		p->kind == SILENCE_EXCEPTION ? "empty for no end, or at most " : "at most ");
-	canvas_fit(c, x, last, limit, AS_DIM, silence_table[p->kind].longest);
+		p->type == SILENCE_EXCEPTION ? "empty for no end, or at most " : "at most ");
+	canvas_fit(c, x, last, limit, AS_DIM, silence_table[p->type].longest);
 }
 
 static void draw_silence(struct app *a, void *state, struct draw *d, struct rect at)
@@ -147,7 +147,7 @@ static void draw_silence(struct app *a, void *state, struct draw *d, struct rect
 	below->class->draw(a, below->state, d, at);
 	form = rect_cut_bottom(&at, at.h >= FORM_LINES + 3 ? FORM_LINES : at.h);
 	if (at.h > 2)
-		draw_targets(&p->selections[p->kind], d->c, &at);
+		draw_targets(&p->selections[p->type], d->c, &at);
 	draw_form(state, d->c, form);
 }
 
@@ -160,7 +160,7 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 		app_error(a, "%s", error->msg);
 		return;
 	}
-	app_info(a, "%s%s%.7s%s", p->ends ? "ended" : silence_table[p->kind].done,
+	app_info(a, "%s%s%.7s%s", p->ends ? "ended" : silence_table[p->type].done,
 		doc_get(result, "commit") ? ", committed as " : "",
 		doc_get_str(result, "commit", ""), p->ends ? "" : "; :silences can end it");
 	app_back(a);
@@ -170,7 +170,7 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 static void send_form(const struct call *c)
 {
 	struct silence_page *p = c->state;
-	enum request request = p->kind == SILENCE_EXCEPTION ? REQUEST_EXCEPT : REQUEST_SILENCE;
+	enum request request = p->type == SILENCE_EXCEPTION ? REQUEST_EXCEPT : REQUEST_SILENCE;
 	struct doc *args;
 
 	if (p->sent)
@@ -182,8 +182,8 @@ static void send_form(const struct call *c)
 		doc_set_str(args, "id", p->ends);
 	} else {
 		doc_set_str(args, "for", field_text(&p->lasts));
-		doc_set_strs(args, "targets", &p->selections[p->kind].targets);
-		doc_set_str(args, "item", p->selections[p->kind].item);
+		doc_set_strs(args, "targets", &p->selections[p->type].targets);
+		doc_set_str(args, "item", p->selections[p->type].item);
 	}
 	p->sent = true;
 	app_request(c->app, request, args, NULL, on_answer);
@@ -206,13 +206,13 @@ static void next_field(const struct call *c)
 static void next_choice(const struct call *c)
 {
 	struct silence_page *p = c->state;
-	bool is_default = str_eq(field_text(&p->lasts), silence_table[p->kind].usual);
+	bool is_default = str_eq(field_text(&p->lasts), silence_table[p->type].usual);
 
 	if (p->ends || p->sent)
 		return;
-	p->kind = (p->kind + 1) % SILENCE_KIND_COUNT;
+	p->type = (p->type + 1) % SILENCE_TYPE_COUNT;
 	if (is_default)
-		field_set(&p->lasts, silence_table[p->kind].usual);
+		field_set(&p->lasts, silence_table[p->type].usual);
 }
 
 static const struct page_action actions[] = {
@@ -247,7 +247,7 @@ static const struct page_class page_silence = {
 
 static void add_finding(struct selection *s, const struct finding *f)
 {
-	if (f && s->kind == SILENCE_HOSTS)
+	if (f && s->type == SILENCE_HOSTS)
 		strs_add(&s->targets, f->host);
 	else if (f && finding_state_stands(f->state) && !f->expired &&
 		 f->condition != CONDITION_NOT_CHECKED)
@@ -257,7 +257,7 @@ static void add_finding(struct selection *s, const struct finding *f)
 /* The row of a host names all its problems, so all are silenced. Only the worst is excepted. */
 static void add_host(struct selection *s, const struct snap_host *h)
 {
-	if (s->kind == SILENCE_EXCEPTION || h->state == FINDING_UNREACHABLE)
+	if (s->type == SILENCE_EXCEPTION || h->state == FINDING_UNREACHABLE)
 		add_finding(s, snapshot_reason(s->snap, h));
 	else
 		for (size_t i = 0; i < h->finding_count; i++)
@@ -271,11 +271,11 @@ static void add_subject(struct selection *s, const struct subject *about)
 	const struct snap_host *h = snapshot_host(snap, about->host);
 	CLEANUP(strs_finish) struct strs hosts = {0};
 
-	if (about->kind == SUBJECT_OUTAGE) {
+	if (about->type == SUBJECT_OUTAGE) {
 		for (h = snap->hosts; h < snap->hosts + snap->host_count; h++)
 			if (h->outage && str_eq(h->outage->host, about->name))
 				add_finding(s, h->down);
-	} else if (about->kind == SUBJECT_CONDITION) {
+	} else if (about->type == SUBJECT_CONDITION) {
 		for (f = snap->findings; f < snap->findings + snap->finding_count; f++)
 			if (str_eq(about->name, finding_condition_name(f->condition)))
 				add_finding(s, f);
@@ -294,7 +294,7 @@ static void add_subject(struct selection *s, const struct subject *about)
 static void add_row(struct selection *s, const struct subject *about, const struct row *row)
 {
 	const struct finding_item *item =
-		row && s->kind == SILENCE_EXCEPTION ? row->ref.item : NULL;
+		row && s->type == SILENCE_EXCEPTION ? row->ref.item : NULL;
 	const char *name = item ? item->name : NULL;
 	size_t before = s->targets.n;
 
@@ -335,18 +335,18 @@ static void select_targets(struct selection *s, const struct call *c)
 
 static void start(const struct call *c)
 {
-	struct silence_page page = {.kind = SILENCE_FINDING}, *p;
+	struct silence_page page = {.type = SILENCE_FINDING}, *p;
 
-	for (enum silence_kind i = 0; i < SILENCE_KIND_COUNT; i++) {
-		page.selections[i] = (struct selection){.snap = c->app->snap, .kind = i};
+	for (enum silence_type i = 0; i < SILENCE_TYPE_COUNT; i++) {
+		page.selections[i] = (struct selection){.snap = c->app->snap, .type = i};
 		select_targets(&page.selections[i], c);
 	}
 	p = app_open(c->app, &page_silence, NULL);
 	*p = page;
 	/* Without a problem, the row is a suggestion or a healthy host. */
 	if (!p->selections[SILENCE_FINDING].targets.n)
-		p->kind = p->selections[SILENCE_EXCEPTION].item ? SILENCE_EXCEPTION : SILENCE_HOSTS;
-	field_set(&p->lasts, silence_table[p->kind].usual);
+		p->type = p->selections[SILENCE_EXCEPTION].item ? SILENCE_EXCEPTION : SILENCE_HOSTS;
+	field_set(&p->lasts, silence_table[p->type].usual);
 	p->focus = &p->why;
 }
 
@@ -363,12 +363,12 @@ static void end(const struct call *c)
 	const struct row *row = app_list(c->app) ? list_row(app_list(c->app)) : NULL;
 	struct silence_page *p;
 
-	if (!row || c->subject.kind != SUBJECT_SILENCE)
+	if (!row || c->subject.type != SUBJECT_SILENCE)
 		return;
 	p = app_open(c->app, &page_silence, NULL);
 	p->ends = xstrdup(c->subject.name);
-	strs_add(&p->selections[p->kind].targets, p->ends);
-	strs_add(&p->selections[p->kind].lines, row->name);
+	strs_add(&p->selections[p->type].targets, p->ends);
+	strs_add(&p->selections[p->type].lines, row->name);
 	p->focus = &p->why;
 }
 

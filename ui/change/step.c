@@ -199,7 +199,7 @@ static const struct page_class page_step = {
 };
 
 /* A proposal names programs by their paths. Guess where Debian has the program of a command. */
-static const char *folder_of(const char *command)
+static const char *dir_of(const char *command)
 {
 	static const char sbin[] =
 		" auditctl augenrules corosync-cfgtool cupsaccept cupsenable dnsmasq"
@@ -220,8 +220,8 @@ static void suggest(struct field *f, const struct runbook_entry *entry)
 
 	strs_split(&lines, entry->commands, '\n');
 	for (size_t i = 0; i < lines.n; i++)
-		buf_addf(&text, "%s%s%s", i ? "\n" : "",
-			entry->is_script ? "" : folder_of(lines.v[i]), lines.v[i]);
+		buf_addf(&text, "%s%s%s", i ? "\n" : "", entry->is_script ? "" : dir_of(lines.v[i]),
+			lines.v[i]);
 	f->many = true;
 	field_set(f, buf_str(&text));
 }

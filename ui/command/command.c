@@ -45,13 +45,13 @@ static void run_policy(struct app *a, const char *arg)
 {
 	(void)arg;
 	app_open(
-		a, &page_doc, &(struct subject){.kind = SUBJECT_POLICY_FILE, .name = "policy.yml"});
+		a, &page_doc, &(struct subject){.type = SUBJECT_POLICY_FILE, .name = "policy.yml"});
 }
 
 static void run_fleet_file(struct app *a, const char *arg)
 {
 	(void)arg;
-	app_open(a, &page_doc, &(struct subject){.kind = SUBJECT_FLEET_FILE, .name = "fleet.yml"});
+	app_open(a, &page_doc, &(struct subject){.type = SUBJECT_FLEET_FILE, .name = "fleet.yml"});
 }
 
 static void run_save(struct app *a, const char *arg)

@@ -25,7 +25,8 @@ struct command_row {
  */
 const struct command_row *command_row_at(size_t i);
 
-/* Write a new file in the current folder. `format` is one of command_formats, or "" for the first.
+/* Write a new file in the current directory. `format` is one of command_formats, or "" for the
+ * first.
  */
 void command_save(struct app *a, const char *format);
 extern const char *const command_formats[]; /* NULL-terminated */

@@ -36,7 +36,7 @@ static void enrol(const struct call *c)
 
 	if (asked)
 		strs_add(&hosts, asked);
-	if (asked || (c->subject.kind != SUBJECT_PLAIN &&
+	if (asked || (c->subject.type != SUBJECT_PLAIN &&
 			     rows_enrol_hosts(&hosts, c->app->snap, &c->subject))) {
 		run_enrol(c->app, &hosts);
 		return;

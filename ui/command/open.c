@@ -1,12 +1,12 @@
-/* What Enter opens for each kind of row. */
+/* What Enter opens for each type of row. */
 #include "config.h"
 
 #include "ui/app/dispatch.h"
 #include "ui/change/change.h"
 #include "ui/page/page.h"
 
-/* Kinds without a page lead to the findings that they are about. */
-static const struct page_class *const pages[SUBJECT_KIND_COUNT] = {
+/* Types without a page lead to the findings that they are about. */
+static const struct page_class *const pages[SUBJECT_TYPE_COUNT] = {
 	[SUBJECT_LIST] = &page_list,
 	[SUBJECT_OUTAGE] = &page_list,
 	[SUBJECT_CONDITION] = &page_list,
@@ -20,7 +20,7 @@ static const struct page_class *const pages[SUBJECT_KIND_COUNT] = {
 
 static bool has_subject(const struct subject *s)
 {
-	return s->host || s->proposal || s->kind != SUBJECT_PLAIN;
+	return s->host || s->proposal || s->type != SUBJECT_PLAIN;
 }
 
 static void open_subject(const struct call *c)
@@ -29,15 +29,15 @@ static void open_subject(const struct call *c)
 
 	if (s->proposal)
 		change_open_proposal(c->app, s);
-	else if (s->kind == SUBJECT_AUTO_RULE)
+	else if (s->type == SUBJECT_AUTO_RULE)
 		app_act(c->app, DO_REVIEW);
-	else if (pages[s->kind])
-		app_open(c->app, pages[s->kind], s);
-	else if (s->kind == SUBJECT_PLAIN && s->host && s->check)
+	else if (pages[s->type])
+		app_open(c->app, pages[s->type], s);
+	else if (s->type == SUBJECT_PLAIN && s->host && s->check)
 		app_open(c->app, s->drift_group ? &page_drift_group : &page_finding, s);
 	else if (has_subject(s))
 		page_open_list(c->app, &rows_findings, s->host,
-			s->kind == SUBJECT_CHECK ? s->name : s->check);
+			s->type == SUBJECT_CHECK ? s->name : s->check);
 }
 
 static bool can_open(const struct call *c)

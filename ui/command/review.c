@@ -37,7 +37,7 @@ static void review_selected(const struct call *c)
 		change_open_proposal(c->app, &c->subject);
 	else if (c->subject.proposal)
 		app_open(c->app, &page_review, &c->subject);
-	else if (c->subject.kind == SUBJECT_AUTO_RULE)
+	else if (c->subject.type == SUBJECT_AUTO_RULE)
 		review_auto_rule(c->app, c->subject.name);
 	else if (remedy)
 		app_open(c->app, &page_review, &(struct subject){.proposal = remedy->id});
@@ -45,7 +45,7 @@ static void review_selected(const struct call *c)
 
 static bool has_proposal(const struct call *c)
 {
-	return c->subject.proposal || c->subject.kind == SUBJECT_AUTO_RULE ||
+	return c->subject.proposal || c->subject.type == SUBJECT_AUTO_RULE ||
 	       rows_remedy(c->app->snap, c->finding);
 }
 

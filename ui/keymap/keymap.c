@@ -68,7 +68,7 @@ static int read_action(
 			"NEWS lists the replaced actions",
 			doc_key(map, i));
 	memset(m->keys[a], 0, sizeof m->keys[a]);
-	if (doc_kind(v) != DOC_LIST)
+	if (doc_type(v) != DOC_LIST)
 		return read_key(m->keys[a], v, name, e);
 	for (size_t k = 0; k < doc_len(v); k++) {
 		if (read_key(m->keys[a], doc_at(v, k), name, e) < 0)
@@ -88,7 +88,7 @@ static int read_command(struct own_command *c, const struct doc *d, const struct
 	if (doc_only_keys(d, l->name, "a command", known, l->e) ||
 		load_bool(l, d, "a command", "pause", &c->pause))
 		return -1;
-	if (!doc_get(d, "key") || doc_kind(run) != DOC_LIST || !doc_len(run))
+	if (!doc_get(d, "key") || doc_type(run) != DOC_LIST || !doc_len(run))
 		return load_err(l, d, "write a command like {key: T, run: [htop, -t]}");
 	if (read_key(keys, doc_get(d, "key"), l->name, l->e))
 		return -1;
@@ -117,7 +117,7 @@ static int read_alias(struct alias *a, const struct doc *d, const struct load *l
 /* Read the section `commands` or `aliases`. */
 static int read_own(struct keymap *m, bool commands, const struct doc *d, const struct load *l)
 {
-	if ((doc_kind(d) != DOC_MAP && doc_kind(d) != DOC_NULL) || doc_len(d) > KEYMAP_OWN_MAX)
+	if ((doc_type(d) != DOC_MAP && doc_type(d) != DOC_NULL) || doc_len(d) > KEYMAP_OWN_MAX)
 		return load_err(l, d, "must be a map of at most %d names", KEYMAP_OWN_MAX);
 	for (size_t i = 0; i < doc_len(d); i++) {
 		const char *name = doc_key(d, i);
@@ -153,7 +153,7 @@ int keymap_read(struct keymap *m, const char *text, size_t n, const char *name, 
 
 	if (yaml_read(&d, text, n, name, e) < 0)
 		return -1;
-	if (doc_kind(d) != DOC_MAP && doc_kind(d) != DOC_NULL)
+	if (doc_type(d) != DOC_MAP && doc_type(d) != DOC_NULL)
 		return doc_err(e, name, d, "must be a map of actions to keys");
 	for (size_t i = 0; i < doc_len(d); i++)
 		if (read_entry(&now, d, i, &(struct load){.name = name, .e = e}))

@@ -7,7 +7,7 @@
 #include "base/mem.h"
 #include "ui/keymap/action.h"
 
-const struct subject_row subject_table[SUBJECT_KIND_COUNT] = {
+const struct subject_row subject_table[SUBJECT_TYPE_COUNT] = {
 	[SUBJECT_OUTAGE] = {.contexts = IN_OUTAGE},
 	[SUBJECT_CONDITION] = {.contexts = IN_FINDING},
 	[SUBJECT_COMMIT] = {.contexts = IN_COMMIT},
@@ -16,18 +16,18 @@ const struct subject_row subject_table[SUBJECT_KIND_COUNT] = {
 	[SUBJECT_AUTO_RULE] = {.contexts = IN_AUTO_RULE},
 	[SUBJECT_REFERENCE] = {.contexts = IN_FILE,
 		.document = "reference",
-		.folder = "refs/",
+		.directory = "refs/",
 		.suffix = ""},
 	[SUBJECT_RUNBOOK] = {.contexts = IN_FILE,
 		.document = "runbook",
-		.folder = "runbooks/",
+		.directory = "runbooks/",
 		.suffix = ".md"},
 	[SUBJECT_NOTE] = {.contexts = IN_FILE,
 		.document = "memory",
-		.folder = "memory/",
+		.directory = "memory/",
 		.suffix = ".md"},
-	[SUBJECT_POLICY_FILE] = {.document = "policy", .folder = "", .suffix = ""},
-	[SUBJECT_FLEET_FILE] = {.document = "fleet", .folder = "", .suffix = ""},
+	[SUBJECT_POLICY_FILE] = {.document = "policy", .directory = "", .suffix = ""},
+	[SUBJECT_FLEET_FILE] = {.document = "fleet", .directory = "", .suffix = ""},
 };
 
 void subject_copy(struct subject *to, const struct subject *from)
@@ -38,7 +38,7 @@ void subject_copy(struct subject *to, const struct subject *from)
 		.drift_group = from->drift_group,
 		.hosts = xstrdup(from->hosts),
 		.proposal = xstrdup(from->proposal),
-		.kind = from->kind,
+		.type = from->type,
 		.list = from->list,
 		.name = xstrdup(from->name)};
 }

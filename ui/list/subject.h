@@ -1,4 +1,4 @@
-/* What a row or a page is about, and the table of what follows from each kind of subject. */
+/* What a row or a page is about, and the table of what follows from each type of subject. */
 #ifndef OPSDECK_UI_LIST_SUBJECT_H
 #define OPSDECK_UI_LIST_SUBJECT_H
 
@@ -6,7 +6,7 @@
 
 struct rows_source;
 
-enum subject_kind {
+enum subject_type {
 	SUBJECT_PLAIN,	   /* a proposal, a finding or a host; or nothing */
 	SUBJECT_LIST,	   /* a row that stands for `list`, or for its part `name` */
 	SUBJECT_OUTAGE,	   /* `name` is the switch or host that is down */
@@ -22,22 +22,22 @@ enum subject_kind {
 	SUBJECT_NOTE,
 	SUBJECT_POLICY_FILE,
 	SUBJECT_FLEET_FILE,
-	SUBJECT_KIND_COUNT
+	SUBJECT_TYPE_COUNT
 };
 
 struct subject_row {
 	unsigned contexts;    /* enum context: the actions that work on such a row */
 	bool exclusive;	      /* not those for its host or proposal as well */
-	const char *document; /* its kind in the store, if it is a file of the ops repo; or NULL */
-	const char *folder, *suffix; /* around its name, they give the path of that file */
+	const char *document; /* its type in the store, if it is a file of the ops repo; or NULL */
+	const char *directory, *suffix; /* around its name, they give the path of that file */
 };
 
-extern const struct subject_row subject_table[SUBJECT_KIND_COUNT];
+extern const struct subject_row subject_table[SUBJECT_TYPE_COUNT];
 
 /* Unused strings are NULL. A literal may borrow its strings; those from subject_copy belong to the
  * copy. */
 struct subject {
-	enum subject_kind kind;
+	enum subject_type type;
 	const char *name;
 	const struct rows_source *list; /* for the page that shows it as a list; NULL: findings */
 	const char *host, *check;

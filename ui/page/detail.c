@@ -159,7 +159,7 @@ static void add_history(struct text *t, const struct series *s, int64_t shown)
 	}
 	if (*when) {
 		text_to(t, SPARK_COLUMN + SPARK + 1);
-		text_add(t, f.kind == FORECAST_FULL ? AS_STRONG : AS_DIM, when);
+		text_add(t, f.type == FORECAST_FULL ? AS_STRONG : AS_DIM, when);
 	}
 }
 
@@ -326,7 +326,7 @@ static void add_subject(struct app *a, struct text *t, struct draw *d, const str
 
 		if (p)
 			detail_proposal(t, d, p);
-	} else if (about->kind == SUBJECT_OUTAGE && outage_named(a->snap, about->name)) {
+	} else if (about->type == SUBJECT_OUTAGE && outage_named(a->snap, about->name)) {
 		detail_finding(a, t, d, outage_named(a->snap, about->name), NULL, 0);
 	} else if (about->host && about->check) {
 		const struct finding *f = snapshot_finding(a->snap, about->host, about->check);

@@ -16,7 +16,7 @@ struct drift_group {
 	char *check;
 	struct finding drift; /* as it was when the page was opened */
 	struct diff *diff;    /* or NULL */
-	struct marks seen;    /* the hosts that have had it since: a mended one keeps its row */
+	struct marks seen;    /* the hosts that have had it since: a fixed one keeps its row */
 	size_t count;	      /* of those that have it now */
 	struct list list;
 	struct text text;

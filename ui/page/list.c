@@ -71,7 +71,7 @@ static const char *title_of(const struct list_page *p)
 		return "Host";
 	if (p->source == &rows_table)
 		return p->about.name;
-	if (p->about.kind == SUBJECT_CONDITION && finding_condition_parse(p->about.name, &c) &&
+	if (p->about.type == SUBJECT_CONDITION && finding_condition_parse(p->about.name, &c) &&
 		rows_condition(c))
 		return rows_condition(c);
 	return p->source->title;
@@ -152,7 +152,7 @@ static struct list *list_of(void *state)
 static void crumb(void *state, struct buf *out)
 {
 	const struct list_page *p = state;
-	const char *name = p->about.kind == SUBJECT_CONDITION || p->source == &rows_table
+	const char *name = p->about.type == SUBJECT_CONDITION || p->source == &rows_table
 				   ? title_of(p)
 				   : p->source->name;
 
@@ -183,11 +183,11 @@ void page_open_list(
 static void open_history(const struct call *c)
 {
 	const struct subject *s = &c->subject;
-	bool is_file = subject_table[s->kind].document;
+	bool is_file = subject_table[s->type].document;
 
 	app_open(c->app, &page_list,
 		&(struct subject){.list = &rows_timeline,
-			.kind = is_file ? s->kind : SUBJECT_PLAIN,
+			.type = is_file ? s->type : SUBJECT_PLAIN,
 			.name = is_file ? s->name : NULL,
 			.host = s->drift_group ? NULL : s->host,
 			.hosts = s->drift_group ? s->host

@@ -85,21 +85,21 @@ static void draw_record(struct app *a, struct record_page *p, struct draw *d, st
 
 static void build_document(struct app *a, struct record_page *p, struct draw *d)
 {
-	const char *kind = subject_table[p->about.kind].document;
+	const char *type = subject_table[p->about.type].document;
 	char *source = NULL;
 	struct err e;
 
 	(void)d;
-	if (!a->reader || reader_doc(a->reader, kind, p->about.name, &source, &e) < 0 || !source) {
-		text_addf(&p->text, AS_DIM, " the accepted commit has no %s \"%s\"", kind,
+	if (!a->reader || reader_doc(a->reader, type, p->about.name, &source, &e) < 0 || !source) {
+		text_addf(&p->text, AS_DIM, " the accepted commit has no %s \"%s\"", type,
 			p->about.name);
 		return;
 	}
-	if (p->about.kind == SUBJECT_NOTE) {
+	if (p->about.type == SUBJECT_NOTE) {
 		doctext_markdown(&p->text, source, strlen(source));
 	} else {
 		p->text.indent = 1;
-		if (p->about.kind == SUBJECT_REFERENCE) /* exactly as it is */
+		if (p->about.type == SUBJECT_REFERENCE) /* exactly as it is */
 			doctext_plain(&p->text, source, strlen(source));
 		else
 			doctext_prose(&p->text, source, strlen(source));
@@ -112,7 +112,7 @@ static void draw_document(struct app *a, void *state, struct draw *d, struct rec
 	struct record_page *p = state;
 	char title[160];
 
-	snprintf(title, sizeof title, "%s  %s", subject_table[p->about.kind].document,
+	snprintf(title, sizeof title, "%s  %s", subject_table[p->about.type].document,
 		p->about.name);
 	draw_record(a, p, d, at, title, build_document);
 }
@@ -120,10 +120,10 @@ static void draw_document(struct app *a, void *state, struct draw *d, struct rec
 static void document_crumb(void *state, struct buf *out)
 {
 	const struct record_page *p = state;
-	const char *kind = subject_table[p->about.kind].document;
+	const char *type = subject_table[p->about.type].document;
 
-	if (!str_starts(p->about.name, kind))
-		buf_addf(out, "%s ", kind);
+	if (!str_starts(p->about.name, type))
+		buf_addf(out, "%s ", type);
 	buf_adds(out, p->about.name);
 }
 

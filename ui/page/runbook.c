@@ -163,7 +163,7 @@ static void open_for_selection(const struct call *call)
 		app_info(a, "there is no runbook for this");
 	else
 		app_open(a, &page_runbook,
-			&(struct subject){.kind = SUBJECT_RUNBOOK,
+			&(struct subject){.type = SUBJECT_RUNBOOK,
 				.name = name,
 				.hosts = hosts,
 				.proposal = s->proposal});

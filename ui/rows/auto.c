@@ -18,7 +18,7 @@ static void add_rule(struct list *l, struct reader *reader, const char *name, bo
 	r->status = xstrdup(state);
 	r->sign = stopped;
 	r->state = stopped ? FINDING_WARN : FINDING_OK;
-	subject_copy(&r->subject, &(struct subject){.kind = SUBJECT_AUTO_RULE, .name = name});
+	subject_copy(&r->subject, &(struct subject){.type = SUBJECT_AUTO_RULE, .name = name});
 }
 
 void rows_add_stopped_rules(struct list *l, const struct rows_input *in)

@@ -13,14 +13,14 @@
 /* NULL if the host lacks nothing, or has no sudo on purpose. */
 static const char *lack_of(const struct snapshot *s, const struct snap_host *h)
 {
-	static const enum finding_condition mended[] = {
+	static const enum finding_condition fixed[] = {
 		CONDITION_SUDO_MISSING, CONDITION_SUDO_OLD, CONDITION_NO_REFERENCE};
 
 	if (!h->at_ms)
 		return h->error ? "never reached" : "never checked";
-	for (size_t i = 0; i < sizeof mended / sizeof *mended; i++)
-		if (snapshot_condition(s, h, mended[i]))
-			return rows_condition(mended[i]);
+	for (size_t i = 0; i < sizeof fixed / sizeof *fixed; i++)
+		if (snapshot_condition(s, h, fixed[i]))
+			return rows_condition(fixed[i]);
 	return NULL;
 }
 
@@ -31,12 +31,12 @@ static bool is_meant(
 
 	if (about->host)
 		return str_eq(about->host, h->name) &&
-		       (lack_of(s, h) || about->kind == SUBJECT_ENROL);
-	if (about->kind == SUBJECT_CONDITION)
+		       (lack_of(s, h) || about->type == SUBJECT_ENROL);
+	if (about->type == SUBJECT_CONDITION)
 		return finding_condition_parse(about->name, &c) &&
 		       (c == CONDITION_SUDO_MISSING || c == CONDITION_SUDO_OLD) &&
 		       snapshot_condition(s, h, c);
-	return about->kind == SUBJECT_ENROL && lack_of(s, h);
+	return about->type == SUBJECT_ENROL && lack_of(s, h);
 }
 
 char *rows_enrol_item(const struct snapshot *s, const struct subject *about)
@@ -81,7 +81,7 @@ static void describe_host(struct row *r, const struct rows_input *in)
 	r->sign = true;
 	r->dim = !lack;
 	r->name = xstrdup(h->name);
-	r->subject.kind = SUBJECT_ENROL;
+	r->subject.type = SUBJECT_ENROL;
 	r->subject.host = xstrdup(h->name);
 	if (!h->at_ms && h->error)
 		r->text = xasprintf("%s: %s", lack, h->error);
@@ -95,7 +95,7 @@ static void enrol_rows(
 	struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
 	const struct snapshot *s = in->snap;
-	size_t n = rows_enrol_hosts(NULL, s, &(struct subject){.kind = SUBJECT_ENROL});
+	size_t n = rows_enrol_hosts(NULL, s, &(struct subject){.type = SUBJECT_ENROL});
 
 	(void)source;
 	l->shallow = true;
@@ -104,7 +104,7 @@ static void enrol_rows(
 
 		r->sign = true;
 		r->state = FINDING_UNKNOWN;
-		r->subject.kind = SUBJECT_ENROL;
+		r->subject.type = SUBJECT_ENROL;
 		r->name = xasprintf("%zu hosts", n);
 		r->text = xstrdup("all that lack something");
 		r->status = xstrdup("runs `opsdeck host enrol` for them, which asks before it "

@@ -24,7 +24,7 @@ void rows_fill(struct list *l, const struct rows_source *source, const struct ro
 	if (in->snap->mirror && !in->snap->site_count)
 		l->empty = rows_sites.empty;
 	else if (in->snap->server_error && !in->snap->host_count && source != &rows_proposals)
-		l->empty = "unknown: the ops repo has a mistake";
+		l->empty = "unknown: the ops repo has an error";
 	l->summary[0] = '\0';
 	if (source->at_site && in->snap->mirror)
 		l->empty = ROWS_AT_SITE;
@@ -146,7 +146,7 @@ struct row *rows_add_outage(struct list *l, const struct finding *o, const struc
 	r->status = xasprintf("%s: %s", o->host, o->summary);
 	subject_finish(&r->subject);
 	subject_copy(
-		&r->subject, &(struct subject){.kind = SUBJECT_OUTAGE,
+		&r->subject, &(struct subject){.type = SUBJECT_OUTAGE,
 				     .list = &rows_fleet,
 				     .name = o->host,
 				     .host = snapshot_host(in->snap, o->host) ? o->host : NULL});
@@ -155,7 +155,7 @@ struct row *rows_add_outage(struct list *l, const struct finding *o, const struc
 
 static bool is_about(const struct subject *about, const struct finding *f)
 {
-	if (about->kind == SUBJECT_CONDITION)
+	if (about->type == SUBJECT_CONDITION)
 		return str_eq(about->name, finding_condition_name(f->condition));
 	return (!about->host || str_eq(about->host, f->host)) &&
 	       (!about->check || str_eq(about->check, f->check));
@@ -381,7 +381,7 @@ static void add_condition(struct list *l, const struct finding *const *notable, 
 	r->right = findings > hosts ? xasprintf("%zu checks", findings) : NULL;
 	r->age_ms = first->since_ms;
 	r->status = xasprintf("%s: %s", conditions[which].text, conditions[which].remedy);
-	r->subject.kind = SUBJECT_CONDITION;
+	r->subject.type = SUBJECT_CONDITION;
 	r->subject.name = xstrdup(name);
 }
 

@@ -27,7 +27,7 @@ struct rows_source {
 		size_t size);
 	enum pane pane;		    /* of checks; used by the pane lists ... */
 	const char *good;	    /* ... with their summary if all is well */
-	enum subject_kind document; /* for lists of documents */
+	enum subject_type document; /* for lists of documents */
 	bool at_site;		    /* a mirror lacks its rows */
 };
 
@@ -68,8 +68,8 @@ void rows_show_remedy(struct row *r, const struct finding *f, const struct rows_
 struct row *rows_add_outage(struct list *l, const struct finding *o, const struct rows_input *in);
 /* Append the hosts that have the same drift as `f`, including its own, in fleet order. */
 void rows_same_drift(struct strs *hosts, const struct snapshot *s, const struct finding *f);
-/* Append the names of the stored documents of a kind; for a finding, those of its reference. */
-void rows_documents(struct strs *out, enum subject_kind kind, const struct rows_input *in);
+/* Append the names of the stored documents of a type; for a finding, those of its reference. */
+void rows_documents(struct strs *out, enum subject_type type, const struct rows_input *in);
 /* What a condition is called in lists; NULL if it has no row of its own. */
 const char *rows_condition(enum finding_condition c);
 /* The host that the subject's item asks to have enrolled; or NULL. Caller frees. */

@@ -25,7 +25,7 @@ char *rows_silence_text(const struct silence *s)
 {
 	struct buf text = {0};
 
-	buf_adds(&text, silence_table[s->kind].done);
+	buf_adds(&text, silence_table[s->type].done);
 	if (s->who)
 		buf_addf(&text, " by %s", s->who);
 	add_until(&text, s);
@@ -35,23 +35,23 @@ char *rows_silence_text(const struct silence *s)
 
 void rows_show_silence(struct row *r, const struct finding *f, const struct rows_input *in)
 {
-	enum silence_kind kind = r->state == FINDING_EXCEPTED ? SILENCE_EXCEPTION
+	enum silence_type type = r->state == FINDING_EXCEPTED ? SILENCE_EXCEPTION
 				 : f->host_silenced	      ? SILENCE_HOSTS
 							      : SILENCE_FINDING;
 	struct silence *list;
 	char *old = r->right;
 	size_t n;
 
-	if (kind == SILENCE_FINDING && (!f->silenced || r->state == FINDING_OK))
+	if (type == SILENCE_FINDING && (!f->silenced || r->state == FINDING_OK))
 		return;
 	r->dim = true;
-	r->right = str_empty(old) ? xstrdup(silence_table[kind].done)
-				  : xasprintf("%s %s", old, silence_table[kind].done);
+	r->right = str_empty(old) ? xstrdup(silence_table[type].done)
+				  : xasprintf("%s %s", old, silence_table[type].done);
 	free(old);
 	if (!in->reader || reader_silences(in->reader, f->host, f->check, &list, &n, NULL))
 		return;
 	for (size_t i = 0; i < n; i++)
-		if (list[i].kind == kind) {
+		if (list[i].type == type) {
 			free(r->status);
 			r->status = rows_silence_text(&list[i]);
 		}
@@ -76,11 +76,11 @@ static void silence_rows(
 		silence_scope(&text, s);
 		r->name = buf_take(&text);
 		r->text = xstrdup(s->reason);
-		buf_adds(&text, silence_table[s->kind].done);
+		buf_adds(&text, silence_table[s->type].done);
 		add_until(&text, s);
 		r->right = buf_take(&text);
 		r->status = rows_silence_text(s);
-		r->subject = (struct subject){.kind = SUBJECT_SILENCE,
+		r->subject = (struct subject){.type = SUBJECT_SILENCE,
 			.name = id,
 			.host = s->hosts.n == 1 && !s->tags.n ? xstrdup(s->hosts.v[0]) : NULL,
 			.check = s->checks.n == 1 ? xstrdup(s->checks.v[0]) : NULL};

@@ -54,7 +54,7 @@ static void add_site(struct list *l, const struct snap_site *site, const struct 
 	r->text = buf_take(&text);
 	r->right = site->own ? xstrdup("this bastion") : NULL;
 	r->status = xasprintf("open the row for the cockpit of %s", site->name);
-	r->subject.kind = SUBJECT_SITE;
+	r->subject.type = SUBJECT_SITE;
 	r->subject.name = xstrdup(site->name);
 }
 

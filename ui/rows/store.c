@@ -1,4 +1,4 @@
-/* Lists that show one kind of record each: proposals, checks, documents, requests. */
+/* Lists that show one type of record each: proposals, checks, documents, requests. */
 #include "config.h"
 
 #include <stdio.h>
@@ -140,7 +140,7 @@ static void add_fold(struct list *l, const struct snap_proposal *newest, bool wa
 	r->name = xasprintf("+%zu", count);
 	r->text = xasprintf("%s, by %s", what, newest->agent);
 	r->age_ms = newest->moved_ms;
-	r->subject.kind = SUBJECT_LIST;
+	r->subject.type = SUBJECT_LIST;
 	r->subject.list = &rows_proposals;
 	r->subject.name = xstrdup(newest->agent);
 	r->status =
@@ -252,7 +252,7 @@ static void check_rows(
 		r->text = xstrdup(s->checks[i].title);
 		r->right = bad ? xasprintf("%zu of %zu hosts not ok", bad, hosts)
 			       : xasprintf("%zu host%s", hosts, hosts == 1 ? "" : "s");
-		r->subject.kind = SUBJECT_CHECK;
+		r->subject.type = SUBJECT_CHECK;
 		r->subject.name = xstrdup(s->checks[i].name);
 		r->status = xasprintf("check %s: %s", s->checks[i].name, s->checks[i].title);
 	}
@@ -269,14 +269,14 @@ const struct rows_source rows_checks = {
 
 /* ---- documents ---- */
 
-void rows_documents(struct strs *out, enum subject_kind kind, const struct rows_input *in)
+void rows_documents(struct strs *out, enum subject_type type, const struct rows_input *in)
 {
 	const struct subject *s = in->about;
 	CLEANUP_FREE char *own = s->host && s->check ? xasprintf("%s/%s", s->host, s->check) : NULL;
 	CLEANUP(strs_finish) struct strs all = {0};
 	struct err e;
 
-	if (in->reader && reader_docs(in->reader, subject_table[kind].document, &all, &e) == 0)
+	if (in->reader && reader_docs(in->reader, subject_table[type].document, &all, &e) == 0)
 		for (size_t i = 0; i < all.n; i++)
 			if (!own ||
 				(str_starts(all.v[i], own) && strchr("/.", all.v[i][strlen(own)])))
@@ -284,13 +284,13 @@ void rows_documents(struct strs *out, enum subject_kind kind, const struct rows_
 }
 
 /* The first line of a runbook or note that says something. Heap; NULL if there is none. */
-static char *first_words(struct reader *r, enum subject_kind kind, const char *name)
+static char *first_words(struct reader *r, enum subject_type type, const char *name)
 {
 	CLEANUP_FREE char *text = NULL;
 	const char *at;
 
-	if (kind == SUBJECT_REFERENCE ||
-		reader_doc(r, subject_table[kind].document, name, &text, NULL) || !text)
+	if (type == SUBJECT_REFERENCE ||
+		reader_doc(r, subject_table[type].document, name, &text, NULL) || !text)
 		return NULL;
 	at = str_starts(text, "---\n") && strstr(text, "\n---\n") ? strstr(text, "\n---\n") + 5
 								  : text;
@@ -312,7 +312,7 @@ static void document_rows(
 		r = list_add(l, names.v[i]);
 		r->name = xstrdup(names.v[i]);
 		r->text = first_words(in->reader, source->document, names.v[i]);
-		r->subject.kind = source->document;
+		r->subject.type = source->document;
 		r->subject.name = xstrdup(names.v[i]);
 		r->status =
 			xasprintf("%s %s", subject_table[source->document].document, names.v[i]);

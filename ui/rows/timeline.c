@@ -128,7 +128,7 @@ static void add_transition(struct list *l, struct event *x, size_t n, const stru
 	r->status = xasprintf("%s → %s on %.200s: %s", finding_state_name(t->from),
 		finding_state_name(t->to), names, summary);
 	r->hosts = strs_join(&hosts, "\n");
-	r->subject.kind = hosts.n > 1 ? SUBJECT_CHECK : SUBJECT_PLAIN;
+	r->subject.type = hosts.n > 1 ? SUBJECT_CHECK : SUBJECT_PLAIN;
 	r->subject.name = hosts.n > 1 ? xstrdup(t->check) : NULL;
 	r->subject.host = hosts.n > 1 ? NULL : xstrdup(t->host);
 	r->subject.check = hosts.n > 1 ? NULL : xstrdup(t->check);
@@ -202,14 +202,15 @@ static bool is_about(const struct snap_proposal *p, const struct subject *about)
 
 /* ---- commits ---- */
 
-/* The file or folder of the ops repo that a subject is about; NULL for the whole estate. Heap. */
+/* The file or directory of the ops repo that a subject is about; NULL for the whole estate. Heap.
+ */
 static char *path_of(const struct subject *s)
 {
-	const struct subject_row *kind = &subject_table[s->kind];
+	const struct subject_row *type = &subject_table[s->type];
 	const char *host = s->host ? s->host : s->hosts;
 
-	if (kind->document)
-		return xasprintf("%s%s%s", kind->folder, s->name, kind->suffix);
+	if (type->document)
+		return xasprintf("%s%s%s", type->directory, s->name, type->suffix);
 	if (!host)
 		return NULL;
 	return xasprintf("refs/%s%s%s%s", host, s->check ? "/" : "", s->check ? s->check : "",
@@ -235,7 +236,7 @@ static bool has_trailer(const struct commit_row *c, const char *key, const char 
 /* Its boundary, or fleet.yml with a subject that names the host. */
 static bool changes_settings(const struct commit_row *c, const char *host)
 {
-	CLEANUP_FREE char *boundary = xasprintf(BOUNDARY_FOLDER "%s", host),
+	CLEANUP_FREE char *boundary = xasprintf(BOUNDARY_DIR "%s", host),
 			  *listed = xasprintf("%s,", host);
 	CLEANUP(strs_finish) struct strs words = {0};
 
@@ -317,7 +318,7 @@ static void add_commits(struct list *l, const struct rows_input *in)
 		r->status = xasprintf("%.7s by %s: %s", c->id, c->author, *why ? why : c->subject);
 		if (l->filter.text)
 			r->hosts = words_of(c);
-		r->subject.kind = SUBJECT_COMMIT;
+		r->subject.type = SUBJECT_COMMIT;
 		r->subject.name = xstrdup(c->id);
 		r->subject.item = xstrdup(path);
 	}
@@ -391,7 +392,7 @@ static void timeline_rows(
 	struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
 	const struct snapshot *s = in->snap;
-	bool of_file = subject_table[in->about->kind].document, has_news = false;
+	bool of_file = subject_table[in->about->type].document, has_news = false;
 	int64_t cut = 0, looked = in->visit->listed.at_ms;
 
 	(void)source;

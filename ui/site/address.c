@@ -10,7 +10,7 @@
 #include "base/file.h"
 #include "base/strs.h"
 
-static const char *const kinds[ADDRESS_KIND_COUNT] = {
+static const char *const types[ADDRESS_TYPE_COUNT] = {
 	[ADDRESS_HOME] = "home",
 	[ADDRESS_HOST] = "host",
 	[ADDRESS_PROPOSAL] = "proposal",
@@ -38,17 +38,17 @@ static const char *without_site(const char *name)
 	return strchr(name, '/') ? strchr(name, '/') + 1 : name;
 }
 
-char *address_format(enum address_kind kind, const struct subject *about)
+char *address_format(enum address_type type, const struct subject *about)
 {
 	struct buf out = {0};
 
-	buf_adds(&out, kinds[kind]);
-	if (kind != ADDRESS_HOME)
+	buf_adds(&out, types[type]);
+	if (type != ADDRESS_HOME)
 		add_part(&out,
-			without_site(kind == ADDRESS_PROPOSAL ? about->proposal : about->host));
-	if (kind >= ADDRESS_FINDING)
+			without_site(type == ADDRESS_PROPOSAL ? about->proposal : about->host));
+	if (type >= ADDRESS_FINDING)
 		add_part(&out, about->check);
-	if (kind >= ADDRESS_FINDING && !str_empty(about->item))
+	if (type >= ADDRESS_FINDING && !str_empty(about->item))
 		add_part(&out, about->item);
 	return buf_take(&out);
 }
@@ -80,33 +80,33 @@ static bool is_proposal(const char *id)
 	return str_starts(id, "P-") && str_int(id + 2, 1, INT32_MAX, &n);
 }
 
-static bool read_parts(enum address_kind kind, struct subject *about, char *const *v, size_t n)
+static bool read_parts(enum address_type type, struct subject *about, char *const *v, size_t n)
 {
 	for (size_t i = 0; i < n; i++)
 		if (!decode(v[i]))
 			return false;
-	if (kind == ADDRESS_HOME)
+	if (type == ADDRESS_HOME)
 		return n == 0;
-	if (kind == ADDRESS_PROPOSAL) {
+	if (type == ADDRESS_PROPOSAL) {
 		subject_copy(about, &(struct subject){.proposal = v[0]});
 		return n == 1 && is_proposal(v[0]);
 	}
-	if (kind == ADDRESS_HOST ? n != 1 : n != 2 && n != 3)
+	if (type == ADDRESS_HOST ? n != 1 : n != 2 && n != 3)
 		return false;
 	subject_copy(about,
 		&(struct subject){.host = v[0], .check = v[1], .item = n == 3 ? v[2] : NULL});
 	return name_is_valid(about->host) && (!about->check || name_is_valid(about->check));
 }
 
-int address_parse(enum address_kind *kind, struct subject *about, const char *text, struct err *e)
+int address_parse(enum address_type *type, struct subject *about, const char *text, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs parts = {0};
 
 	*about = (struct subject){0};
 	strs_split(&parts, text, '/');
-	for (*kind = 0; parts.n && *kind < ADDRESS_KIND_COUNT; ++*kind)
-		if (str_eq(parts.v[0], kinds[*kind]) &&
-			read_parts(*kind, about, parts.v + 1, parts.n - 1))
+	for (*type = 0; parts.n && *type < ADDRESS_TYPE_COUNT; ++*type)
+		if (str_eq(parts.v[0], types[*type]) &&
+			read_parts(*type, about, parts.v + 1, parts.n - 1))
 			return 0;
 	return err_set(e, ERR_INPUT,
 		"--open wants a page such as host/web1, diff/web1/sudoers or proposal/P-4, not "

@@ -1,6 +1,6 @@
 /*
  * The address of a page, as `opsdeck --open` takes it: home, host/HOST, proposal/ID, or
- * KIND/HOST/CHECK[/ITEM]. It names a thing, never an action.
+ * TYPE/HOST/CHECK[/ITEM]. It names a thing, never an action.
  *
  * Its parts come from a database and pass through the shell of another machine. So all bytes but
  * letters, digits and . _ - are percent-encoded (RFC 3986), and it always begins with a letter.
@@ -11,7 +11,7 @@
 #include "base/err.h"
 #include "ui/list/subject.h"
 
-enum address_kind {
+enum address_type {
 	ADDRESS_HOME,
 	ADDRESS_HOST,
 	ADDRESS_PROPOSAL,
@@ -20,14 +20,14 @@ enum address_kind {
 	ADDRESS_GRAPH,
 	ADDRESS_RAW,
 	ADDRESS_RUNBOOK,
-	ADDRESS_KIND_COUNT
+	ADDRESS_TYPE_COUNT
 };
 
-/* `about` must have the names that the kind needs; a SITE/ before them is left out. Heap. */
-char *address_format(enum address_kind kind, const struct subject *about);
+/* `about` must have the names that the type needs; a SITE/ before them is left out. Heap. */
+char *address_format(enum address_type type, const struct subject *about);
 /* ERR_INPUT if it is no address, or a name in it is not valid. The caller finishes *about either
  * way. */
-int address_parse(enum address_kind *kind, struct subject *about, const char *text,
+int address_parse(enum address_type *type, struct subject *about, const char *text,
 	struct err *e) WARN_UNUSED;
 
 #endif

@@ -9,11 +9,11 @@
 #include "ui/change/change.h"
 #include "ui/page/page.h"
 
-#define STAY ADDRESS_KIND_COUNT /* the mirror has all that the action needs */
+#define STAY ADDRESS_TYPE_COUNT /* the mirror has all that the action needs */
 
 /* The keys that lead from a finding to its other pages. None of them changes anything. */
 static const struct {
-	enum address_kind kind;
+	enum address_type type;
 	enum action_id action;
 } views[] = {{ADDRESS_DIFF, DO_DIFF}, {ADDRESS_GRAPH, DO_GRAPH}, {ADDRESS_RAW, DO_RAW},
 	{ADDRESS_RUNBOOK, DO_RUNBOOK}};
@@ -23,7 +23,7 @@ static const struct {
 /* ---- in the cockpit of all sites ---- */
 
 /* The page of the thing itself. */
-static enum address_kind kind_of(const struct app *a, const struct subject *s)
+static enum address_type type_of(const struct app *a, const struct subject *s)
 {
 	if (s->proposal)
 		return ADDRESS_PROPOSAL;
@@ -32,25 +32,25 @@ static enum address_kind kind_of(const struct app *a, const struct subject *s)
 	return s->check ? ADDRESS_FINDING : ADDRESS_HOST;
 }
 
-static enum address_kind kind_for_open(const struct call *c)
+static enum address_type type_for_open(const struct call *c)
 {
 	const struct page_class *page = app_top(c->app)->class;
 	const struct subject *s = &c->subject;
 
 	if (page == &page_finding || (page == &page_drift_group && s->drift_group))
-		return c->finding && c->finding->differs ? ADDRESS_DIFF : kind_of(c->app, s);
-	return s->proposal || s->kind == SUBJECT_SITE ? kind_of(c->app, s) : STAY;
+		return c->finding && c->finding->differs ? ADDRESS_DIFF : type_of(c->app, s);
+	return s->proposal || s->type == SUBJECT_SITE ? type_of(c->app, s) : STAY;
 }
 
 /* The page that an action needs, and in *about what that is about. */
-static enum address_kind choose_page(const struct call *c, struct subject *about)
+static enum address_type choose_page(const struct call *c, struct subject *about)
 {
 	const struct action_row *row = &action_table[c->action];
 	const struct snap_proposal *remedy = rows_remedy(c->app->snap, c->finding);
 
 	*about = c->subject;
 	if (c->action == DO_OPEN)
-		return kind_for_open(c);
+		return type_for_open(c);
 	if (c->action == DO_RIGHTS)
 		about->check = NULL;
 	if (c->action == DO_REVIEW && !about->proposal && remedy)
@@ -58,12 +58,12 @@ static enum address_kind choose_page(const struct call *c, struct subject *about
 	for (size_t i = 0; i < VIEW_COUNT; i++)
 		if (c->action == views[i].action) {
 			*about = c->narrowed;
-			return c->finding && !about->proposal ? views[i].kind
-							      : kind_of(c->app, about);
+			return c->finding && !about->proposal ? views[i].type
+							      : type_of(c->app, about);
 		}
 	if (row->access < ACCESS_RUN && c->action != DO_RIGHTS && c->action != DO_INCOMING)
 		return STAY;
-	return row->contexts == IN_ANY ? ADDRESS_HOME : kind_of(c->app, about);
+	return row->contexts == IN_ANY ? ADDRESS_HOME : type_of(c->app, about);
 }
 
 /* The destination comes from the user's settings alone. */
@@ -93,13 +93,13 @@ static void visit_site(struct app *a, const struct snap_site *site, const char *
 bool site_divert(const struct call *c)
 {
 	struct subject about;
-	enum address_kind kind = choose_page(c, &about);
+	enum address_type type = choose_page(c, &about);
 	const struct snap_site *site = snapshot_site(c->app->snap, about.proposal ? about.proposal
 								   : about.host	  ? about.host
 										  : about.name);
 	CLEANUP_FREE char *address = NULL;
 
-	if (kind == STAY)
+	if (type == STAY)
 		return false;
 	if (!site) {
 		app_error(c->app,
@@ -107,7 +107,7 @@ bool site_divert(const struct call *c)
 			action_table[c->action].name);
 		return true;
 	}
-	address = address_format(kind, &about);
+	address = address_format(type, &about);
 	visit_site(c->app, site, address);
 	return true;
 }
@@ -123,7 +123,7 @@ static bool has_item(const struct finding *f, const char *name)
 }
 
 /* An item that the finding lacks is left out: later keys would act on it. */
-static int open_finding(struct app *a, enum address_kind kind, struct subject about, struct err *e)
+static int open_finding(struct app *a, enum address_type type, struct subject about, struct err *e)
 {
 	const struct finding *f = snapshot_finding(a->snap, about.host, about.check);
 
@@ -134,12 +134,12 @@ static int open_finding(struct app *a, enum address_kind kind, struct subject ab
 		about.item = NULL;
 	app_open(a, &page_finding, &about);
 	for (size_t i = 0; i < VIEW_COUNT; i++)
-		if (views[i].kind == kind)
+		if (views[i].type == type)
 			app_act(a, views[i].action);
 	return 0;
 }
 
-int site_open(struct app *a, enum address_kind kind, const struct subject *about, struct err *e)
+int site_open(struct app *a, enum address_type type, const struct subject *about, struct err *e)
 {
 	char key[32];
 
@@ -147,15 +147,15 @@ int site_open(struct app *a, enum address_kind kind, const struct subject *about
 		return err_set(e, ERR_MISSING, "there is no host %s here", about->host);
 	if (about->proposal && !snapshot_proposal(a->snap, about->proposal))
 		return err_set(e, ERR_MISSING, "there is no proposal %s here", about->proposal);
-	if (kind == ADDRESS_PROPOSAL)
+	if (type == ADDRESS_PROPOSAL)
 		change_open_proposal(a, about);
-	else if (kind == ADDRESS_HOST)
+	else if (type == ADDRESS_HOST)
 		page_open_list(a, &rows_findings, about->host, NULL);
-	else if (kind != ADDRESS_HOME && open_finding(a, kind, *about, e))
+	else if (type != ADDRESS_HOME && open_finding(a, type, *about, e))
 		return -1;
-	a->exit_depth = kind == ADDRESS_HOME ? 0 : a->page_count;
+	a->exit_depth = type == ADDRESS_HOME ? 0 : a->page_count;
 	keymap_key(&a->keymap, DO_CLOSE, key, sizeof key);
-	if (kind != ADDRESS_PROPOSAL && kind <= ADDRESS_FINDING && !a->message)
+	if (type != ADDRESS_PROPOSAL && type <= ADDRESS_FINDING && !a->message)
 		app_info(
 			a, "nothing was changed yet: do that here, at the site; %s goes back", key);
 	return 0;

@@ -1,5 +1,5 @@
 /*
- * Acting at a site is that site's own cockpit. This folder decides which keys need more than a
+ * Acting at a site is that site's own cockpit. This directory decides which keys need more than a
  * mirror has, which page they open at the site, and how a cockpit starts on such a page. The site
  * decides who may do what, so a key that would change something only opens the thing that it is
  * about. Read address.h next.
@@ -14,7 +14,7 @@
 bool site_divert(const struct call *c);
 
 /* Open a page, from which going back quits. ERR_MISSING if the estate has no such thing. */
-int site_open(struct app *a, enum address_kind kind, const struct subject *about,
+int site_open(struct app *a, enum address_type type, const struct subject *about,
 	struct err *e) WARN_UNUSED;
 
 #endif

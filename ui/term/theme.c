@@ -157,7 +157,7 @@ static int read_theme(struct theme *t, const struct doc *d, const char *name, st
 
 	if (doc_only_keys(d, name, "the theme", keys, e) < 0)
 		return -1;
-	if (doc_kind(roles) != DOC_MAP)
+	if (doc_type(roles) != DOC_MAP)
 		return doc_err(e, name, d, "needs `roles:`, a map of roles to colours");
 	if (doc_only_keys(roles, name, "roles", role_names, e) < 0)
 		return -1;

@@ -16,7 +16,7 @@
 
 /* A line of a diff or of a canonical view. */
 struct diff_row {
-	enum diff_kind kind;
+	enum diff_type type;
 	int old_no, new_no;
 	const char *s;
 	size_t gap;	     /* it is a note that stands for this many unchanged lines */
@@ -37,7 +37,7 @@ static int number_width(int n)
 
 static bool is_change(const struct diff_row *l)
 {
-	return l->kind == DIFF_REMOVED || l->kind == DIFF_ADDED;
+	return l->type == DIFF_REMOVED || l->type == DIFF_ADDED;
 }
 
 /* Removed lines, and the added ones that follow them. */
@@ -50,10 +50,10 @@ static struct hunk hunk_at(struct diff_row *lines, size_t n)
 {
 	struct hunk h = {.old = lines};
 
-	while (h.removed < n && lines[h.removed].kind == DIFF_REMOVED)
+	while (h.removed < n && lines[h.removed].type == DIFF_REMOVED)
 		h.removed++;
 	h.new = lines + h.removed;
-	while (h.removed + h.added < n && h.new[h.added].kind == DIFF_ADDED)
+	while (h.removed + h.added < n && h.new[h.added].type == DIFF_ADDED)
 		h.added++;
 	return h;
 }
@@ -79,7 +79,7 @@ static void pair_up(const struct hunk *h)
 	}
 }
 
-static enum role_id line_role(enum diff_kind k, bool word)
+static enum role_id line_role(enum diff_type k, bool word)
 {
 	switch (k) {
 	case DIFF_REMOVED:
@@ -91,7 +91,7 @@ static enum role_id line_role(enum diff_kind k, bool word)
 	case DIFF_NOTE:
 		return AS_DIM;
 	case DIFF_SAME:
-	case DIFF_KIND_COUNT:
+	case DIFF_TYPE_COUNT:
 		break;
 	}
 	return AS_TEXT;
@@ -129,7 +129,7 @@ static void add_content(struct text *t, const struct diff_row *l, const struct d
 	for (size_t i = 0, end; l->s[i]; i = end) {
 		bool word = changed && changed[i];
 		bool tab = l->s[i] == '\t', dot = l->s[i] == ' ' && i >= trimmed;
-		enum role_id role = line_role(l->kind, word);
+		enum role_id role = line_role(l->type, word);
 		int column = t->column - start;
 
 		for (end = i + 1; !tab && l->s[end] && l->s[end] != '\t'; end++) {
@@ -160,9 +160,9 @@ static void add_number(struct text *t, int width, int no)
 /* Add what follows the line numbers. */
 static void add_signed(struct text *t, const struct diff_row *l, const struct difftext *how)
 {
-	const char *sign = l->kind == DIFF_REMOVED ? "−" : l->kind == DIFF_ADDED ? "+" : " ";
+	const char *sign = l->type == DIFF_REMOVED ? "−" : l->type == DIFF_ADDED ? "+" : " ";
 
-	text_addf(t, line_role(l->kind, false), " %s ", sign);
+	text_addf(t, line_role(l->type, false), " %s ", sign);
 	t->indent = t->column;
 	add_content(t, l, how);
 	text_break(t);
@@ -172,8 +172,8 @@ static void add_signed(struct text *t, const struct diff_row *l, const struct di
 static void add_unified(
 	struct text *t, const struct diff_row *l, int width, const struct difftext *how)
 {
-	add_number(t, width, l->kind == DIFF_ADDED ? 0 : l->old_no);
-	add_number(t, width, l->kind == DIFF_REMOVED ? 0 : l->new_no);
+	add_number(t, width, l->type == DIFF_ADDED ? 0 : l->old_no);
+	add_number(t, width, l->type == DIFF_REMOVED ? 0 : l->new_no);
 	add_signed(t, l, how);
 }
 
@@ -264,7 +264,7 @@ static void add_rows(struct text *t, struct diff_row *lines, size_t n, const str
 	for (size_t i = 0; i < n; i++) {
 		struct diff_row *l = &lines[i];
 
-		if (l->gap || (l->kind == DIFF_SAME && how->context >= 0 &&
+		if (l->gap || (l->type == DIFF_SAME && how->context >= 0 &&
 				      !near_change(lines, n, i, how->context))) {
 			hidden += l->gap ? l->gap : 1;
 			continue;
@@ -272,9 +272,9 @@ static void add_rows(struct text *t, struct diff_row *lines, size_t n, const str
 		add_hidden(t, &hidden, width);
 		if (is_change(l))
 			i += add_hunk(t, hunk_at(l, n - i), width, how) - 1;
-		else if (l->kind != DIFF_SAME)
-			text_addf(t, line_role(l->kind, false), "%s%s\n",
-				l->kind == DIFF_FILE ? "── " : "   ", l->s);
+		else if (l->type != DIFF_SAME)
+			text_addf(t, line_role(l->type, false), "%s%s\n",
+				l->type == DIFF_FILE ? "── " : "   ", l->s);
 		else if (how->sides)
 			add_sides(t, l, l, width, how);
 		else
@@ -290,11 +290,11 @@ void difftext_add(struct text *t, const struct diff *d, const struct difftext *h
 	for (size_t i = 0; i < d->line_count; i++) {
 		const struct diff_line *from = &d->lines[i];
 
-		lines[i] = (struct diff_row){.kind = from->kind,
+		lines[i] = (struct diff_row){.type = from->type,
 			.old_no = from->old_no,
 			.new_no = from->new_no,
 			.s = from->text ? from->text : "",
-			.gap = from->gap && from->kind == DIFF_NOTE ? strtoul(from->text, NULL, 10)
+			.gap = from->gap && from->type == DIFF_NOTE ? strtoul(from->text, NULL, 10)
 								    : 0};
 	}
 	add_rows(t, lines, d->line_count, how);
@@ -306,13 +306,13 @@ void difftext_review(struct text *t, const struct review_line *from, size_t n, b
 	struct difftext how = {.context = -1, .sides = sides};
 
 	for (size_t i = 0; i < n; i++)
-		lines[i] = (struct diff_row){.kind = from[i].kind == REVIEW_REMOVED ? DIFF_REMOVED
-						     : from[i].kind == REVIEW_ADDED ? DIFF_ADDED
+		lines[i] = (struct diff_row){.type = from[i].type == REVIEW_REMOVED ? DIFF_REMOVED
+						     : from[i].type == REVIEW_ADDED ? DIFF_ADDED
 										    : DIFF_SAME,
 			.old_no = from[i].old_no,
 			.new_no = from[i].new_no,
 			.s = from[i].text ? from[i].text : "",
-			.gap = from[i].kind == REVIEW_FOLD ? strtoul(from[i].text, NULL, 10) : 0};
+			.gap = from[i].type == REVIEW_FOLD ? strtoul(from[i].text, NULL, 10) : 0};
 	add_rows(t, lines, n, &how);
 }
 

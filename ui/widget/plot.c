@@ -180,7 +180,7 @@ void plot_draw(struct plot *p, struct canvas *c, struct rect at)
 
 	if (g.at.w < 8 || g.at.h < 2)
 		return;
-	p->past_columns = p->forecast.kind == FORECAST_FULL ? g.at.w * 3 / 4 : g.at.w;
+	p->past_columns = p->forecast.type == FORECAST_FULL ? g.at.w * 3 / 4 : g.at.w;
 	g.from_s = (double)(p->now_s - p->span_s);
 	g.column_s = (double)p->span_s / p->past_columns;
 	g.dots = xcalloc((size_t)(g.at.w * g.at.h), 1);

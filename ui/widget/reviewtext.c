@@ -18,7 +18,7 @@ void reviewtext_value(struct text *t, const struct review_line *l)
 		text_addf(t, state_role(l->state), "%s ",
 			finding_state_sign(l->state, t->measure->ascii));
 	t->indent = t->column;
-	text_words(t, l->kind == REVIEW_DETAIL ? AS_DIM : AS_TEXT, review_value(l));
+	text_words(t, l->type == REVIEW_DETAIL ? AS_DIM : AS_TEXT, review_value(l));
 }
 
 /* These functions add the line v->lines[i], and return how many lines they have used. */
@@ -32,13 +32,13 @@ static size_t add_pair(struct text *t, const struct review *v, size_t i, int64_t
 	struct review_line shown = *l;
 
 	text_add(t, AS_TEXT, " ");
-	if (!i || l[-1].kind != l->kind || strncmp(l[-1].text, l->text, name) != 0)
-		text_addn(t, l->kind == REVIEW_KEY ? AS_TITLE_FOCUS : AS_DIM, l->text, name - 1);
+	if (!i || l[-1].type != l->type || strncmp(l[-1].text, l->text, name) != 0)
+		text_addn(t, l->type == REVIEW_KEY ? AS_TITLE_FOCUS : AS_DIM, l->text, name - 1);
 	text_add(t, AS_TEXT, " ");
 	text_to(t, VALUE_COLUMN);
 	shown.text = local ? local : l->text;
 	reviewtext_value(t, &shown);
-	for (; i + used < v->line_count && l[used].kind == REVIEW_TEXT; used++) {
+	for (; i + used < v->line_count && l[used].type == REVIEW_TEXT; used++) {
 		if (used > 1)
 			text_break(t);
 		text_to(t, used > 1 ? VALUE_COLUMN : t->column + (t->column < t->wrap));
@@ -54,9 +54,9 @@ static void add_counts(struct text *t, const struct review_line *l, const struct
 	size_t added = 0, removed = 0;
 	char counts[64];
 
-	for (l++; l < end && l->kind != REVIEW_HEAD; l++) {
-		added += l->kind == REVIEW_ADDED;
-		removed += l->kind == REVIEW_REMOVED;
+	for (l++; l < end && l->type != REVIEW_HEAD; l++) {
+		added += l->type == REVIEW_ADDED;
+		removed += l->type == REVIEW_REMOVED;
 	}
 	snprintf(counts, sizeof counts, "  +%zu -%zu", added, removed);
 	if (added + removed > 2)
@@ -74,7 +74,7 @@ static size_t add_head(struct text *t, const struct review *v, size_t i)
 	t->indent = t->column;
 	text_words(t, AS_HEAD, l->text);
 	add_counts(t, l, v->lines + v->line_count);
-	joins = i + 1 < v->line_count && l[1].kind == REVIEW_NOTE &&
+	joins = i + 1 < v->line_count && l[1].type == REVIEW_NOTE &&
 		t->column + 2 + canvas_cells(t->measure, l[1].text) <= t->wrap;
 	if (joins)
 		text_addf(t, AS_DIM, "  %s", l[1].text);
@@ -89,21 +89,21 @@ static size_t add_diff(struct text *t, const struct review *v, size_t i, bool si
 	const struct review_line *l = &v->lines[i];
 	size_t n = 1, skip;
 
-	while (i + n < v->line_count && (review_is_content(&l[n]) || l[n].kind == REVIEW_FOLD))
+	while (i + n < v->line_count && (review_is_content(&l[n]) || l[n].type == REVIEW_FOLD))
 		n++;
-	skip = !roomy && n > 1 && l->kind == REVIEW_FOLD;
+	skip = !roomy && n > 1 && l->type == REVIEW_FOLD;
 	difftext_review(t, l + skip, n - skip, sides);
 	return n;
 }
 
 static size_t add_line(struct text *t, const struct review_line *l)
 {
-	bool warns = l->kind == REVIEW_WARN;
+	bool warns = l->type == REVIEW_WARN;
 
-	text_add(t, AS_WARN, warns ? " ! " : l->kind == REVIEW_END ? " " : "   ");
+	text_add(t, AS_WARN, warns ? " ! " : l->type == REVIEW_END ? " " : "   ");
 	t->indent = t->column;
-	text_words(t, warns ? AS_WARN : l->kind == REVIEW_TEXT ? AS_TEXT : AS_DIM, l->text);
-	text_last(t)->end = l->kind == REVIEW_END;
+	text_words(t, warns ? AS_WARN : l->type == REVIEW_TEXT ? AS_TEXT : AS_DIM, l->text);
+	text_last(t)->end = l->type == REVIEW_END;
 	text_break(t);
 	t->indent = 0;
 	return 1;
@@ -118,22 +118,22 @@ static bool add_folded(
 
 	review_fold(&v, whole, context);
 	for (size_t i = 0; i < v.line_count; i++)
-		folds = folds || v.lines[i].kind == REVIEW_FOLD;
+		folds = folds || v.lines[i].type == REVIEW_FOLD;
 	for (size_t i = 0, used; i < v.line_count; i += used) {
 		const struct review_line *l = &v.lines[i];
 
 		used = 1;
-		if (l->kind == REVIEW_TITLE || (l->kind == REVIEW_DETAIL && !how->details))
+		if (l->type == REVIEW_TITLE || (l->type == REVIEW_DETAIL && !how->details))
 			continue;
-		if (l->kind == REVIEW_HEAD ? roomy && t->line_count
-					   : i && l->kind == REVIEW_DETAIL && l[-1].kind != l->kind)
+		if (l->type == REVIEW_HEAD ? roomy && t->line_count
+					   : i && l->type == REVIEW_DETAIL && l[-1].type != l->type)
 			text_break(t);
-		if (review_is_content(l) || l->kind == REVIEW_FOLD)
+		if (review_is_content(l) || l->type == REVIEW_FOLD)
 			used = add_diff(t, &v, i, how->sides, roomy);
 		else if (review_value(l))
 			used = add_pair(t, &v, i, how->now_ms);
 		else
-			used = l->kind == REVIEW_HEAD ? add_head(t, &v, i) : add_line(t, l);
+			used = l->type == REVIEW_HEAD ? add_head(t, &v, i) : add_line(t, l);
 	}
 	return folds;
 }

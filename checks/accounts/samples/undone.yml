@@ -1,4 +1,4 @@
-about: both were mended, and are back
+about: both were fixed, and are back
 origin: made
 now: "2026-12-29T03:30:00Z"
 params: {opsdeck_watch: [/root/.ssh/authorized_keys, "/home/*/.ssh/authorized_keys"]}

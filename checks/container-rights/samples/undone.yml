@@ -1,4 +1,4 @@
-about: the same after it was mended
+about: the same after it was fixed
 origin: made
 now: "2026-12-29T03:30:00Z"
 samples:

@@ -1,2 +1,2 @@
 state: ok
-summary: "no env files below /srv; the param env_dir names another folder"
+summary: "no env files below /srv; the param env_dir names another directory"

@@ -1,2 +1,2 @@
 state: unknown
-summary: "some folders could not be searched: find: '/home/eve/lost+found': Permission denied"
+summary: "some directories could not be searched: find: '/home/eve/lost+found': Permission denied"

@@ -1,4 +1,4 @@
-about: everybody can open the folder with a service's secrets
+about: everybody can open the directory with a service's secrets
 origin: made
 now: "2026-11-22T06:41:08Z"
 params:

@@ -1,4 +1,4 @@
-about: the same folder without params, found by its name
+about: the same directory without params, found by its name
 origin: made
 now: "2026-11-22T06:41:09Z"
 samples:

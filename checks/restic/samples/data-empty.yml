@@ -1,4 +1,4 @@
-about: the folder data was emptied
+about: the directory data was emptied
 origin: written
 now: '2026-11-22T02:51:34Z'
 params:

@@ -1,4 +1,4 @@
-about: the folder data was deleted
+about: the directory data was deleted
 origin: written
 now: '2026-11-22T02:51:34Z'
 params:

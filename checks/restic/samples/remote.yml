@@ -1,4 +1,4 @@
-about: a remote repository has no folder here
+about: a remote repository has no directory here
 origin: written
 now: '2026-11-22T02:51:34Z'
 params:

@@ -39,7 +39,7 @@ items:
     text: the program can start a shell
   - name: u9 (root) NOPASSWD /usr/bin/
     state: warn
-    text: it allows every program in a folder
+    text: it allows every program in a directory
 metrics:
   rights: 16.0
 diff:

@@ -1,5 +1,5 @@
 state: unknown
-summary: "2 folders could not be searched: find: '/var/lib/private': Permission denied"
+summary: "2 directories could not be searched: find: '/var/lib/private': Permission denied"
 metrics:
   files: 17.0
   capabilities: 1.0

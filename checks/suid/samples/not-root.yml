@@ -1,4 +1,4 @@
-about: two folders could not be searched
+about: two directories could not be searched
 origin: written
 now: "2026-11-22T06:41:05Z"
 params:

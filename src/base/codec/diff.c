@@ -21,7 +21,7 @@
 #define SEARCH_BYTES_MAX ((size_t)2 << 20)
 #define LINES_MAX 200000 /* that diff_from_doc accepts */
 
-static const char *const kinds[DIFF_KIND_COUNT] = {
+static const char *const types[DIFF_TYPE_COUNT] = {
 	[DIFF_FILE] = "file",
 	[DIFF_SAME] = "same",
 	[DIFF_REMOVED] = "removed",
@@ -29,9 +29,9 @@ static const char *const kinds[DIFF_KIND_COUNT] = {
 	[DIFF_NOTE] = "note",
 };
 
-const char *diff_kind_name(enum diff_kind k)
+const char *diff_type_name(enum diff_type k)
 {
-	return kinds[k];
+	return types[k];
 }
 
 struct diff *diff_new(void)
@@ -50,14 +50,14 @@ void diff_free(struct diff *d)
 }
 
 void diff_add(
-	struct diff *d, enum diff_kind kind, int old_no, int new_no, const char *text, size_t n)
+	struct diff *d, enum diff_type type, int old_no, int new_no, const char *text, size_t n)
 {
 	struct diff_line *l = ARR_ADD(d->lines, d->line_count, d->line_cap);
 
 	*l = (struct diff_line){
-		.kind = kind, .old_no = old_no, .new_no = new_no, .text = xstrndup(text, n)};
-	d->added += kind == DIFF_ADDED;
-	d->removed += kind == DIFF_REMOVED;
+		.type = type, .old_no = old_no, .new_no = new_no, .text = xstrndup(text, n)};
+	d->added += type == DIFF_ADDED;
+	d->removed += type == DIFF_REMOVED;
 }
 
 __attribute__((format(printf, 2, 3))) static void note(struct diff *d, const char *fmt, ...)
@@ -103,15 +103,15 @@ static int skip_line(struct diff_text *t, size_t n)
 	return ++t->done;
 }
 
-static void add_line(struct differ *df, enum diff_kind kind)
+static void add_line(struct differ *df, enum diff_type type)
 {
-	const struct diff_text from = kind == DIFF_ADDED ? df->new : df->old;
+	const struct diff_text from = type == DIFF_ADDED ? df->new : df->old;
 	size_t n = line_len(&from);
 	bool newline = from.s[n - 1] == '\n';
-	int old_no = kind == DIFF_ADDED ? 0 : skip_line(&df->old, n);
-	int new_no = kind == DIFF_REMOVED ? 0 : skip_line(&df->new, n);
+	int old_no = type == DIFF_ADDED ? 0 : skip_line(&df->old, n);
+	int new_no = type == DIFF_REMOVED ? 0 : skip_line(&df->new, n);
 
-	diff_add(df->out, kind, old_no, new_no, from.s, n - newline);
+	diff_add(df->out, type, old_no, new_no, from.s, n - newline);
 	if (!newline)
 		note(df->out, "no newline at the end");
 }
@@ -238,11 +238,11 @@ void diff_lines(struct diff *d, const char *old_text, size_t old_len, const char
  * counts down the lines to keep. */
 static bool is_near_change(const struct diff_line *l, int context, int *near)
 {
-	if (l->kind == DIFF_REMOVED || l->kind == DIFF_ADDED)
+	if (l->type == DIFF_REMOVED || l->type == DIFF_ADDED)
 		*near = context;
-	else if (l->kind == DIFF_FILE)
+	else if (l->type == DIFF_FILE)
 		*near = 0;
-	return l->kind != DIFF_SAME || (*near)-- > 0;
+	return l->type != DIFF_SAME || (*near)-- > 0;
 }
 
 static void note_gap(struct diff *d, size_t lines)
@@ -258,7 +258,7 @@ void diff_append(struct diff *d, const struct diff *from)
 	for (size_t i = 0; i < from->line_count; i++) {
 		const struct diff_line *l = &from->lines[i];
 
-		diff_add(d, l->kind, l->old_no, l->new_no, l->text, strlen(l->text));
+		diff_add(d, l->type, l->old_no, l->new_no, l->text, strlen(l->text));
 		d->lines[d->line_count - 1].gap = l->gap;
 	}
 }
@@ -299,7 +299,7 @@ struct doc *diff_to_doc(const struct diff *d)
 		const struct diff_line *l = &d->lines[i];
 		struct doc *line = doc_new_map();
 
-		doc_set_str(line, "kind", kinds[l->kind]);
+		doc_set_str(line, "kind", types[l->type]);
 		if (l->old_no)
 			doc_set_int(line, "old", l->old_no);
 		if (l->new_no)
@@ -321,19 +321,19 @@ static bool read_number(const struct doc *d, const char *key, int *out)
 
 	*out = (int)n;
 	return n >= 0 && n <= INT32_MAX &&
-	       (!doc_get(d, key) || doc_kind(doc_get(d, key)) == DOC_INT);
+	       (!doc_get(d, key) || doc_type(doc_get(d, key)) == DOC_INT);
 }
 
 static int read_line(struct diff *out, const struct doc *d, size_t no, struct err *e)
 {
 	const struct doc *text = doc_get(d, "text");
-	int kind, old_no, new_no;
+	int type, old_no, new_no;
 
-	if (!names_find(kinds, DIFF_KIND_COUNT, doc_get_str(d, "kind", NULL), &kind) ||
+	if (!names_find(types, DIFF_TYPE_COUNT, doc_get_str(d, "kind", NULL), &type) ||
 		!doc_str(text) || !read_number(d, "old", &old_no) ||
 		!read_number(d, "new", &new_no))
 		return err_set(e, ERR_INPUT, "line %zu of the diff is damaged", no);
-	diff_add(out, (enum diff_kind)kind, old_no, new_no, doc_str(text), doc_str_len(text));
+	diff_add(out, (enum diff_type)type, old_no, new_no, doc_str(text), doc_str_len(text));
 	out->lines[out->line_count - 1].gap = doc_get_bool(d, "gap", false);
 	return 0;
 }
@@ -344,7 +344,7 @@ int diff_from_doc(struct diff **out, const struct doc *d, struct err *e)
 	struct diff *diff;
 
 	*out = NULL;
-	if (doc_kind(lines) != DOC_LIST || doc_len(lines) > LINES_MAX)
+	if (doc_type(lines) != DOC_LIST || doc_len(lines) > LINES_MAX)
 		return err_set(
 			e, ERR_INPUT, "a diff must have a list of at most %d lines", LINES_MAX);
 	diff = diff_new();
@@ -361,7 +361,7 @@ int diff_from_doc(struct diff **out, const struct doc *d, struct err *e)
 void diff_make_absolute(struct diff *d)
 {
 	for (struct diff_line *l = d->lines; l && l < d->lines + d->line_count; l++) {
-		CLEANUP_FREE char *path = l->kind == DIFF_FILE ? xasprintf("/%s", l->text) : NULL;
+		CLEANUP_FREE char *path = l->type == DIFF_FILE ? xasprintf("/%s", l->text) : NULL;
 
 		if (path && *l->text != '/' && !str_starts(l->text, "refs: "))
 			str_set(&l->text, path);
@@ -370,7 +370,7 @@ void diff_make_absolute(struct diff *d)
 
 void diff_unified(struct buf *out, const struct diff *d)
 {
-	static const char *const leads[DIFF_KIND_COUNT] = {
+	static const char *const leads[DIFF_TYPE_COUNT] = {
 		[DIFF_FILE] = "--- ",
 		[DIFF_SAME] = " ",
 		[DIFF_REMOVED] = "-",
@@ -379,7 +379,7 @@ void diff_unified(struct buf *out, const struct diff *d)
 	};
 
 	for (size_t i = 0; i < d->line_count; i++) {
-		buf_adds(out, leads[d->lines[i].kind]);
+		buf_adds(out, leads[d->lines[i].type]);
 		buf_adds(out, d->lines[i].text);
 		buf_addc(out, '\n');
 	}
@@ -387,7 +387,7 @@ void diff_unified(struct buf *out, const struct diff *d)
 
 void diff_line_marked(struct buf *out, const struct diff_line *l)
 {
-	static const char *const labels[DIFF_KIND_COUNT] = {
+	static const char *const labels[DIFF_TYPE_COUNT] = {
 		[DIFF_FILE] = "file",
 		[DIFF_SAME] = " ",
 		[DIFF_REMOVED] = "-",
@@ -395,5 +395,5 @@ void diff_line_marked(struct buf *out, const struct diff_line *l)
 		[DIFF_NOTE] = "#",
 	};
 
-	provenance_data(out, l->text, "%s", labels[l->kind]);
+	provenance_data(out, l->text, "%s", labels[l->type]);
 }

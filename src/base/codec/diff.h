@@ -2,8 +2,8 @@
  * Line diffs between the reference ('-') and the live state ('+'), or between the live state and a
  * proposed one. White space is significant.
  */
-#ifndef OPSDECK_CODEC_DIFF_H
-#define OPSDECK_CODEC_DIFF_H
+#ifndef OPSDECK_BASE_CODEC_DIFF_H
+#define OPSDECK_BASE_CODEC_DIFF_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -14,17 +14,17 @@
 struct buf;
 struct doc;
 
-enum diff_kind {
+enum diff_type {
 	DIFF_FILE, /* header of a file: name, mode, owner */
 	DIFF_SAME,
 	DIFF_REMOVED,
 	DIFF_ADDED,
 	DIFF_NOTE, /* "mode 0644 -> 0440", "binary, 120 bytes" */
-	DIFF_KIND_COUNT
+	DIFF_TYPE_COUNT
 };
 
 struct diff_line {
-	enum diff_kind kind;
+	enum diff_type type;
 	int old_no, new_no; /* line numbers, 0 = none */
 	bool gap;	    /* a note that only counts omitted lines */
 	char *text;	    /* raw, without newline: pass it through safe_text before you show it */
@@ -42,7 +42,7 @@ void diff_free(struct diff *d);
 DEFINE_CLEANUP(struct diff, diff_free)
 /* Append a line; the text is copied. */
 void diff_add(
-	struct diff *d, enum diff_kind kind, int old_no, int new_no, const char *text, size_t n);
+	struct diff *d, enum diff_type type, int old_no, int new_no, const char *text, size_t n);
 
 /* Append the diff of two texts to d, with all unchanged lines, below a DIFF_FILE line `title` (NULL
  * = none). A text is NULL if its file does not exist. Notes report that, a missing final newline,
@@ -74,6 +74,6 @@ void diff_unified(struct buf *out, const struct diff *d);
  * "# | note". */
 void diff_line_marked(struct buf *out, const struct diff_line *l);
 
-const char *diff_kind_name(enum diff_kind k);
+const char *diff_type_name(enum diff_type k);
 
 #endif

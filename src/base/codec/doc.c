@@ -20,7 +20,7 @@ struct pair {
 };
 
 struct doc {
-	enum doc_kind kind;
+	enum doc_type type;
 	int line, col;
 	unsigned shares; /* owners apart from the first */
 	bool bool_value;
@@ -35,22 +35,22 @@ struct doc {
 	size_t index_cap; /* a power of two, at least twice len */
 };
 
-static struct doc *new_kind(enum doc_kind kind)
+static struct doc *new_type(enum doc_type type)
 {
 	struct doc *d = xcalloc(1, sizeof *d);
 
-	d->kind = kind;
+	d->type = type;
 	return d;
 }
 
 struct doc *doc_new_null(void)
 {
-	return new_kind(DOC_NULL);
+	return new_type(DOC_NULL);
 }
 
 struct doc *doc_new_bool(bool v)
 {
-	struct doc *d = new_kind(DOC_BOOL);
+	struct doc *d = new_type(DOC_BOOL);
 
 	d->bool_value = v;
 	return d;
@@ -58,7 +58,7 @@ struct doc *doc_new_bool(bool v)
 
 struct doc *doc_new_int(int64_t v)
 {
-	struct doc *d = new_kind(DOC_INT);
+	struct doc *d = new_type(DOC_INT);
 
 	d->int_value = v;
 	return d;
@@ -66,7 +66,7 @@ struct doc *doc_new_int(int64_t v)
 
 struct doc *doc_new_real(double v)
 {
-	struct doc *d = new_kind(DOC_REAL);
+	struct doc *d = new_type(DOC_REAL);
 
 	d->real_value = v;
 	return d;
@@ -79,7 +79,7 @@ struct doc *doc_new_str(const char *s)
 
 struct doc *doc_new_strn(const char *s, size_t n)
 {
-	struct doc *d = new_kind(DOC_STRING);
+	struct doc *d = new_type(DOC_STRING);
 
 	d->str = xmemdup(s, n);
 	d->len = n;
@@ -88,12 +88,12 @@ struct doc *doc_new_strn(const char *s, size_t n)
 
 struct doc *doc_new_list(void)
 {
-	return new_kind(DOC_LIST);
+	return new_type(DOC_LIST);
 }
 
 struct doc *doc_new_map(void)
 {
-	return new_kind(DOC_MAP);
+	return new_type(DOC_MAP);
 }
 
 void doc_free(struct doc *d)
@@ -104,10 +104,10 @@ void doc_free(struct doc *d)
 		d->shares--;
 		return;
 	}
-	if (d->kind == DOC_LIST) {
+	if (d->type == DOC_LIST) {
 		for (size_t i = 0; i < d->len; i++)
 			doc_free(d->items[i]);
-	} else if (d->kind == DOC_MAP) {
+	} else if (d->type == DOC_MAP) {
 		for (size_t i = 0; i < d->len; i++) {
 			free(d->pairs[i].key);
 			doc_free(d->pairs[i].value);
@@ -155,7 +155,7 @@ static void index_added(struct doc *map)
 
 static struct pair *find_pair(const struct doc *map, const char *key)
 {
-	if (!map || map->kind != DOC_MAP)
+	if (!map || map->type != DOC_MAP)
 		return NULL;
 	if (!map->index) {
 		for (size_t i = 0; i < map->len; i++)
@@ -177,7 +177,7 @@ void doc_set(struct doc *map, const char *key, struct doc *v)
 {
 	struct pair *p;
 
-	assert(map && map->kind == DOC_MAP && v);
+	assert(map && map->type == DOC_MAP && v);
 	p = find_pair(map, key);
 	if (p) {
 		doc_free(p->value);
@@ -191,7 +191,7 @@ void doc_set(struct doc *map, const char *key, struct doc *v)
 
 void doc_push(struct doc *list, struct doc *v)
 {
-	assert(list->kind == DOC_LIST && v);
+	assert(list->type == DOC_LIST && v);
 	*ARR_ADD(list->items, list->len, list->cap) = v;
 }
 
@@ -226,7 +226,7 @@ void doc_push_str(struct doc *list, const char *s)
 
 struct doc *doc_copy(const struct doc *d)
 {
-	struct doc *c = new_kind(doc_kind(d));
+	struct doc *c = new_type(doc_type(d));
 
 	if (!d)
 		return c;
@@ -235,13 +235,13 @@ struct doc *doc_copy(const struct doc *d)
 	c->bool_value = d->bool_value;
 	c->int_value = d->int_value;
 	c->real_value = d->real_value;
-	if (d->kind == DOC_STRING) {
+	if (d->type == DOC_STRING) {
 		c->str = xmemdup(d->str, d->len);
 		c->len = d->len;
 	}
-	for (size_t i = 0; d->kind == DOC_LIST && i < d->len; i++)
+	for (size_t i = 0; d->type == DOC_LIST && i < d->len; i++)
 		doc_push(c, doc_copy(d->items[i]));
-	for (size_t i = 0; d->kind == DOC_MAP && i < d->len; i++) {
+	for (size_t i = 0; d->type == DOC_MAP && i < d->len; i++) {
 		doc_set(c, d->pairs[i].key, doc_copy(d->pairs[i].value));
 		doc_set_key_position(c, i, d->pairs[i].line, d->pairs[i].col);
 	}
@@ -256,61 +256,61 @@ struct doc *doc_share(const struct doc *d)
 	return own;
 }
 
-enum doc_kind doc_kind(const struct doc *d)
+enum doc_type doc_type(const struct doc *d)
 {
-	return d ? d->kind : DOC_NULL;
+	return d ? d->type : DOC_NULL;
 }
 
 bool doc_bool(const struct doc *d)
 {
-	return doc_kind(d) == DOC_BOOL && d->bool_value;
+	return doc_type(d) == DOC_BOOL && d->bool_value;
 }
 
 int64_t doc_int(const struct doc *d)
 {
-	if (doc_kind(d) == DOC_INT)
+	if (doc_type(d) == DOC_INT)
 		return d->int_value;
 	/* C leaves the conversion of larger values undefined. */
-	if (doc_kind(d) == DOC_REAL && d->real_value > -0x1p63 && d->real_value < 0x1p63)
+	if (doc_type(d) == DOC_REAL && d->real_value > -0x1p63 && d->real_value < 0x1p63)
 		return (int64_t)d->real_value;
 	return 0;
 }
 
 double doc_real(const struct doc *d)
 {
-	if (doc_kind(d) == DOC_INT)
+	if (doc_type(d) == DOC_INT)
 		return (double)d->int_value;
-	return doc_kind(d) == DOC_REAL ? d->real_value : 0;
+	return doc_type(d) == DOC_REAL ? d->real_value : 0;
 }
 
 const char *doc_str(const struct doc *d)
 {
-	return doc_kind(d) == DOC_STRING ? d->str : NULL;
+	return doc_type(d) == DOC_STRING ? d->str : NULL;
 }
 
 size_t doc_str_len(const struct doc *d)
 {
-	return doc_kind(d) == DOC_STRING ? d->len : 0;
+	return doc_type(d) == DOC_STRING ? d->len : 0;
 }
 
 size_t doc_len(const struct doc *d)
 {
-	return doc_kind(d) == DOC_LIST || doc_kind(d) == DOC_MAP ? d->len : 0;
+	return doc_type(d) == DOC_LIST || doc_type(d) == DOC_MAP ? d->len : 0;
 }
 
 const struct doc *doc_at(const struct doc *list, size_t i)
 {
-	return doc_kind(list) == DOC_LIST && i < list->len ? list->items[i] : NULL;
+	return doc_type(list) == DOC_LIST && i < list->len ? list->items[i] : NULL;
 }
 
 const char *doc_key(const struct doc *map, size_t i)
 {
-	return doc_kind(map) == DOC_MAP && i < map->len ? map->pairs[i].key : NULL;
+	return doc_type(map) == DOC_MAP && i < map->len ? map->pairs[i].key : NULL;
 }
 
 const struct doc *doc_value(const struct doc *map, size_t i)
 {
-	return doc_kind(map) == DOC_MAP && i < map->len ? map->pairs[i].value : NULL;
+	return doc_type(map) == DOC_MAP && i < map->len ? map->pairs[i].value : NULL;
 }
 
 const struct doc *doc_get(const struct doc *map, const char *key)
@@ -331,19 +331,19 @@ int64_t doc_get_int(const struct doc *map, const char *key, int64_t otherwise)
 {
 	const struct doc *d = doc_get(map, key);
 
-	return doc_kind(d) == DOC_INT ? d->int_value : otherwise;
+	return doc_type(d) == DOC_INT ? d->int_value : otherwise;
 }
 
 bool doc_get_bool(const struct doc *map, const char *key, bool otherwise)
 {
 	const struct doc *d = doc_get(map, key);
 
-	return doc_kind(d) == DOC_BOOL ? d->bool_value : otherwise;
+	return doc_type(d) == DOC_BOOL ? d->bool_value : otherwise;
 }
 
 bool doc_strs(struct strs *out, const struct doc *list)
 {
-	if (doc_kind(list) != DOC_LIST)
+	if (doc_type(list) != DOC_LIST)
 		return false;
 	for (size_t i = 0; i < doc_len(list); i++) {
 		if (!doc_str(doc_at(list, i)))
@@ -381,16 +381,16 @@ void doc_set_position(struct doc *d, int line, int col)
 
 void doc_set_key_position(struct doc *map, size_t i, int line, int col)
 {
-	assert(map->kind == DOC_MAP && i < map->len);
+	assert(map->type == DOC_MAP && i < map->len);
 	map->pairs[i].line = line;
 	map->pairs[i].col = col;
 }
 
 bool doc_equal(const struct doc *a, const struct doc *b)
 {
-	if (doc_kind(a) != doc_kind(b) || doc_len(a) != doc_len(b))
+	if (doc_type(a) != doc_type(b) || doc_len(a) != doc_len(b))
 		return false;
-	switch (doc_kind(a)) {
+	switch (doc_type(a)) {
 	case DOC_NULL:
 		return true;
 	case DOC_BOOL:
@@ -509,9 +509,9 @@ const char *doc_nearest(const char *word, const char *const *known)
 int doc_only_keys(const struct doc *map, const char *name, const char *what,
 	const char *const *known, struct err *e)
 {
-	if (doc_kind(map) != DOC_MAP)
+	if (doc_type(map) != DOC_MAP)
 		return doc_err(e, name, map, "%s must be a map of keys and values, not %s", what,
-			doc_kind_name(doc_kind(map)));
+			doc_type_name(doc_type(map)));
 	for (size_t i = 0; i < doc_len(map); i++) {
 		const char *key = doc_key(map, i), *near;
 		size_t k = 0;
@@ -531,7 +531,7 @@ int doc_only_keys(const struct doc *map, const char *name, const char *what,
 	return 0;
 }
 
-const char *doc_kind_name(enum doc_kind k)
+const char *doc_type_name(enum doc_type k)
 {
 	switch (k) {
 	case DOC_NULL:

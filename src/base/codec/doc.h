@@ -5,8 +5,8 @@
  * A doc is a tree of values for JSON, YAML and XML alike: lists, maps, strings, numbers. Each value
  * remembers its line and column, so that errors can point at it.
  */
-#ifndef OPSDECK_CODEC_DOC_H
-#define OPSDECK_CODEC_DOC_H
+#ifndef OPSDECK_BASE_CODEC_DOC_H
+#define OPSDECK_BASE_CODEC_DOC_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -16,7 +16,7 @@
 #include "base/err.h"
 #include "base/strs.h"
 
-enum doc_kind { DOC_NULL, DOC_BOOL, DOC_INT, DOC_REAL, DOC_STRING, DOC_LIST, DOC_MAP };
+enum doc_type { DOC_NULL, DOC_BOOL, DOC_INT, DOC_REAL, DOC_STRING, DOC_LIST, DOC_MAP };
 
 struct doc;
 
@@ -47,7 +47,7 @@ void doc_set_strs(struct doc *map, const char *key, const struct strs *s);
 void doc_push_str(struct doc *list, const char *s);
 
 /* All of these accept NULL as a null value and return borrowed pointers. */
-enum doc_kind doc_kind(const struct doc *d);
+enum doc_type doc_type(const struct doc *d);
 bool doc_bool(const struct doc *d);   /* false unless it is a bool that is true */
 int64_t doc_int(const struct doc *d); /* 0 unless it is a number */
 double doc_real(const struct doc *d);
@@ -59,7 +59,7 @@ const char *doc_key(const struct doc *map, size_t i);
 const struct doc *doc_value(const struct doc *map, size_t i);
 const struct doc *doc_get(const struct doc *map, const char *key); /* NULL when absent */
 
-/* Return `otherwise` if the key is absent or its value has another kind. */
+/* Return `otherwise` if the key is absent or its value has another type. */
 const char *doc_get_str(const struct doc *map, const char *key, const char *otherwise);
 int64_t doc_get_int(const struct doc *map, const char *key, int64_t otherwise);
 bool doc_get_bool(const struct doc *map, const char *key, bool otherwise);
@@ -86,7 +86,7 @@ int doc_key_err(struct err *e, const char *name, const struct doc *map, size_t i
 	...) __attribute__((format(printf, 5, 6)));
 
 /* "text", "a list", "a number": for messages. */
-const char *doc_kind_name(enum doc_kind k);
+const char *doc_type_name(enum doc_type k);
 
 /* Fail if d is not a map or has a key that is not in `known` (NULL-terminated). The error suggests
  * the most similar known key. `what` names the map in the error: "host web1". */

@@ -19,7 +19,7 @@ struct doc *strmap_to_doc(const struct strmap *m)
 
 void strmap_from_doc(struct strmap *m, const struct doc *d)
 {
-	for (size_t i = 0; doc_kind(d) == DOC_MAP && i < doc_len(d); i++)
+	for (size_t i = 0; doc_type(d) == DOC_MAP && i < doc_len(d); i++)
 		if (doc_str(doc_value(d, i)))
 			strmap_set(m, doc_key(d, i), doc_str(doc_value(d, i)));
 }
@@ -121,11 +121,11 @@ static void member_from_doc(const struct field_info *f, char *member, const stru
 		strmap_from_doc(&v.map, d);
 		break;
 	case FIELD_POINTER:
-		if (doc_kind(d) == DOC_MAP)
+		if (doc_type(d) == DOC_MAP)
 			fields_from_doc(f->of, v.pointer = xcalloc(1, f->of_size), d);
 		break;
 	case FIELD_ARRAY:
-		v.array.n = v.array.cap = doc_kind(d) == DOC_LIST ? doc_len(d) : 0;
+		v.array.n = v.array.cap = doc_type(d) == DOC_LIST ? doc_len(d) : 0;
 		v.array.v = xcalloc(v.array.n + 1, f->of_size);
 		for (size_t i = 0; i < v.array.n; i++)
 			fields_from_doc(f->of, v.array.v + i * f->of_size, doc_at(d, i));

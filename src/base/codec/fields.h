@@ -1,8 +1,8 @@
 /*
  * Turn a struct into a doc and back, by the table of its members (base/fields.h).
  */
-#ifndef OPSDECK_CODEC_FIELDS_H
-#define OPSDECK_CODEC_FIELDS_H
+#ifndef OPSDECK_BASE_CODEC_FIELDS_H
+#define OPSDECK_BASE_CODEC_FIELDS_H
 
 #include "base/fields.h"
 

@@ -212,7 +212,7 @@ static void write_list(struct buf *out, const struct doc *d, struct json_style s
 
 static void write_value(struct buf *out, const struct doc *d, struct json_style style, int level)
 {
-	switch (doc_kind(d)) {
+	switch (doc_type(d)) {
 	case DOC_NULL:
 		buf_adds(out, "null");
 		return;

@@ -1,8 +1,8 @@
 /*
  * Reads JSON into a doc and writes it. The only user of jansson.
  */
-#ifndef OPSDECK_CODEC_JSON_H
-#define OPSDECK_CODEC_JSON_H
+#ifndef OPSDECK_BASE_CODEC_JSON_H
+#define OPSDECK_BASE_CODEC_JSON_H
 
 #include <stddef.h>
 

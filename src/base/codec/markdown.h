@@ -2,8 +2,8 @@
  * Reads Markdown into lines of styled text that a view can draw. The only user of md4c. Raw HTML is
  * shown as text.
  */
-#ifndef OPSDECK_CODEC_MARKDOWN_H
-#define OPSDECK_CODEC_MARKDOWN_H
+#ifndef OPSDECK_BASE_CODEC_MARKDOWN_H
+#define OPSDECK_BASE_CODEC_MARKDOWN_H
 
 #include <stdbool.h>
 #include <stddef.h>

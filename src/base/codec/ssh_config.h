@@ -1,8 +1,8 @@
 /*
  * The lines of an ssh_config(5), and the output of `ssh -G`.
  */
-#ifndef OPSDECK_CODEC_SSH_CONFIG_H
-#define OPSDECK_CODEC_SSH_CONFIG_H
+#ifndef OPSDECK_BASE_CODEC_SSH_CONFIG_H
+#define OPSDECK_BASE_CODEC_SSH_CONFIG_H
 
 #include "base/strs.h"
 

@@ -4,8 +4,8 @@
  *
  * We do not use libarchive: it loads twelve more libraries, and accepts entries that we refuse.
  */
-#ifndef OPSDECK_CODEC_TAR_H
-#define OPSDECK_CODEC_TAR_H
+#ifndef OPSDECK_BASE_CODEC_TAR_H
+#define OPSDECK_BASE_CODEC_TAR_H
 
 #include <stddef.h>
 #include <stdint.h>

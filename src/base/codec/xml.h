@@ -1,8 +1,8 @@
 /*
  * Reads XML into a doc. The only user of libexpat. Never fetches external entities.
  */
-#ifndef OPSDECK_CODEC_XML_H
-#define OPSDECK_CODEC_XML_H
+#ifndef OPSDECK_BASE_CODEC_XML_H
+#define OPSDECK_BASE_CODEC_XML_H
 
 #include <stddef.h>
 

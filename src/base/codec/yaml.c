@@ -137,7 +137,7 @@ static size_t count_values(const struct doc *d)
 	size_t n = 1;
 
 	for (size_t i = 0; i < doc_len(d); i++)
-		n += count_values(doc_kind(d) == DOC_LIST ? doc_at(d, i) : doc_value(d, i));
+		n += count_values(doc_type(d) == DOC_LIST ? doc_at(d, i) : doc_value(d, i));
 	return n;
 }
 
@@ -175,7 +175,7 @@ static int keep_anchor(struct yaml_reader *r, const char *name, const struct doc
 static void merge_keys(struct doc *map, const struct doc *from)
 {
 	for (size_t i = 0; i < doc_len(from); i++)
-		if (doc_kind(from) == DOC_LIST)
+		if (doc_type(from) == DOC_LIST)
 			merge_keys(map, doc_at(from, i));
 		else if (!doc_get(map, doc_key(from, i)))
 			doc_set(map, doc_key(from, i), doc_copy(doc_value(from, i)));
@@ -189,7 +189,7 @@ static const char *skip_digits(const char *s)
 }
 
 /* "0440" and "1_000" stay text. */
-static enum doc_kind number_kind(const char *s)
+static enum doc_type number_type(const char *s)
 {
 	const char *digits = s + (*s == '-');
 	bool real = false;
@@ -215,9 +215,9 @@ static enum doc_kind number_kind(const char *s)
 	return real ? DOC_REAL : DOC_INT;
 }
 
-enum doc_kind yaml_plain_kind(const char *s, size_t n)
+enum doc_type yaml_plain_type(const char *s, size_t n)
 {
-	enum doc_kind kind;
+	enum doc_type type;
 
 	if (strlen(s) != n)
 		return DOC_STRING;
@@ -225,16 +225,16 @@ enum doc_kind yaml_plain_kind(const char *s, size_t n)
 		return DOC_NULL;
 	if (!strcmp(s, "true") || !strcmp(s, "false"))
 		return DOC_BOOL;
-	kind = number_kind(s);
+	type = number_type(s);
 	/* Keep numbers that no double can hold as text. */
-	return kind != DOC_STRING && !isfinite(strtod(s, NULL)) ? DOC_STRING : kind;
+	return type != DOC_STRING && !isfinite(strtod(s, NULL)) ? DOC_STRING : type;
 }
 
 static struct doc *plain_value(const char *s, size_t n)
 {
 	long long v;
 
-	switch (yaml_plain_kind(s, n)) {
+	switch (yaml_plain_type(s, n)) {
 	case DOC_NULL:
 		return doc_new_null();
 	case DOC_BOOL:

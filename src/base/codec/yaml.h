@@ -2,8 +2,8 @@
  * Reads YAML into a doc that knows the position of each value, and writes it. The only user of
  * libyaml.
  */
-#ifndef OPSDECK_CODEC_YAML_H
-#define OPSDECK_CODEC_YAML_H
+#ifndef OPSDECK_BASE_CODEC_YAML_H
+#define OPSDECK_BASE_CODEC_YAML_H
 
 #include <stddef.h>
 
@@ -30,7 +30,7 @@ int yaml_read_foreign(
 	struct doc **out, const char *s, size_t n, const char *name, struct err *e) WARN_UNUSED;
 
 /* What an unquoted word means: null, bool, int, real or string. */
-enum doc_kind yaml_plain_kind(const char *s, size_t n);
+enum doc_type yaml_plain_type(const char *s, size_t n);
 
 /* Append in block style; strings of several lines become literal blocks where YAML allows it.
  * Invalid bytes become U+FFFD. Writing cannot fail. */

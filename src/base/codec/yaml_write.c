@@ -32,7 +32,7 @@ static bool needs_no_quotes(const char *s, size_t n)
 	if (!n || n > 200 || strlen(s) != n || !strchr(first, *s) || strspn(s, rest) != n ||
 		s[n - 1] == ' ')
 		return false;
-	return !str_in(s, words) && yaml_plain_kind(s, n) == DOC_STRING;
+	return !str_in(s, words) && yaml_plain_type(s, n) == DOC_STRING;
 }
 
 /* Names and addresses that begin with a digit: 10.0.0.1, 3com. */
@@ -42,7 +42,7 @@ static bool is_name(const char *s, size_t n)
 		"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
 
 	return n && *s >= '0' && *s <= '9' && strspn(s, chars) == n && strlen(s) == n &&
-	       yaml_plain_kind(s, n) == DOC_STRING;
+	       yaml_plain_type(s, n) == DOC_STRING;
 }
 
 /* libyaml uses quotes by itself where a literal block is impossible. But it would write the other
@@ -95,7 +95,7 @@ static void write_value(struct writer *w, const struct doc *d)
 	CLEANUP(buf_finish) struct buf word = {0};
 	yaml_event_t event;
 
-	switch (doc_kind(d)) {
+	switch (doc_type(d)) {
 	case DOC_STRING:
 		write_string(w, doc_str(d), doc_str_len(d));
 		break;

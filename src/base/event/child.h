@@ -73,7 +73,7 @@ int child_pipe(pid_t *pid, int *to, int *from, const char *const *argv, const ch
 
 /* Append the command that opens the user's editor. The paths of files may follow. */
 void editor_argv(struct strs *argv);
-/* Find a program on $PATH, ignoring relative folders. Heap, or NULL if it is not installed. */
+/* Find a program on $PATH, ignoring relative directories. Heap, or NULL if it is not installed. */
 char *tool_find(const char *name);
 /* Return the absolute path of the running program; caller frees. */
 char *self_path(void);

@@ -5,7 +5,7 @@
 #include <stdarg.h>
 #include <string.h>
 
-#include "cli/check/folder.h"
+#include "cli/check/directory.h"
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/mem.h"
@@ -163,7 +163,7 @@ static void lint_commands(struct lint *l)
 		lint_words(l, cmd);
 		total_ms += cmd->timeout_ms;
 	}
-	if (doc_kind(doc_get(l->body, "logs")) == DOC_MAP)
+	if (doc_type(doc_get(l->body, "logs")) == DOC_MAP)
 		fault(l, "its logs are ignored: " CHECK_LOGS_ADVICE);
 	if (total_ms > l->check.every_ms)
 		fault(l,
@@ -299,16 +299,16 @@ static void lint_metrics(struct lint *l)
 /* The states that its samples are expected to give. */
 static void expected_states(struct lint *l, struct strs *states)
 {
-	CLEANUP_FREE char *folder = xasprintf("%s/%s/expected", l->spec->dir, l->check.name);
+	CLEANUP_FREE char *directory = xasprintf("%s/%s/expected", l->spec->dir, l->check.name);
 	CLEANUP(strs_finish) struct strs names = {0};
-	bool listed = !dir_list(&names, folder, NULL);
+	bool listed = !dir_list(&names, directory, NULL);
 
 	for (size_t i = 0; listed && i < names.n; i++) {
-		CLEANUP_FREE char *path = path_join(folder, names.v[i]);
+		CLEANUP_FREE char *path = path_join(directory, names.v[i]);
 		CLEANUP(doc_freep) struct doc *d = NULL;
 		struct err e = {0};
 
-		if (str_ends(path, ".yml") && check_folder_yaml(&d, path, &e))
+		if (str_ends(path, ".yml") && check_dir_yaml(&d, path, &e))
 			fault(l, "%s", e.msg);
 		if (doc_get_str(d, "state", NULL))
 			strs_add(states, doc_get_str(d, "state", NULL));
@@ -358,7 +358,7 @@ static int lint_check(const struct check_lint_spec *spec, const char *name, FILE
 	struct err e = {0};
 	int status = 2;
 
-	if (check_folder_read(&l.check, spec->dir, name, &e) ||
+	if (check_dir_read(&l.check, spec->dir, name, &e) ||
 		json_read(&l.body, l.check.body, strlen(l.check.body), "check.yml", &e)) {
 		fprintf(out, "%s: %s\n", name, e.msg);
 	} else {
@@ -376,7 +376,7 @@ int check_lint_main(const struct strs *names, const struct check_lint_spec *spec
 	struct err e = {0};
 	int status = 0;
 
-	if (check_folder_names(&all, spec->dir, names, &e)) {
+	if (check_dir_names(&all, spec->dir, names, &e)) {
 		fprintf(out, "%s\n", e.msg);
 		return 2;
 	}

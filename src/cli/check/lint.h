@@ -2,16 +2,16 @@
  * `opsdeck check lint`: what the reader of check.yml accepts but a good check avoids. Runs no
  * command of the check.
  */
-#ifndef OPSDECK_AUTHOR_LINT_H
-#define OPSDECK_AUTHOR_LINT_H
+#ifndef OPSDECK_CLI_CHECK_LINT_H
+#define OPSDECK_CLI_CHECK_LINT_H
 
 #include <stdio.h>
 
 struct strs;
 
 struct check_lint_spec {
-	const char *dir;      /* the folder of checks */
-	const char *runbooks; /* the folder of runbooks */
+	const char *dir;      /* the directory of checks */
+	const char *runbooks; /* the directory of runbooks */
 	const char *repo; /* an ops repo for whose hosts root's commands must be valid; or NULL */
 	const char *datadir; /* the shipped checks */
 };

@@ -18,7 +18,7 @@ static char *json_text(const struct doc *d)
 {
 	struct buf text = {0};
 
-	if (doc_kind(d) == DOC_NULL)
+	if (doc_type(d) == DOC_NULL)
 		return NULL;
 	json_write(&text, d);
 	return buf_take(&text);

@@ -16,8 +16,8 @@
  *
  * A sample may also have stdout_base64 (for binary output), truncated and note.
  */
-#ifndef OPSDECK_AUTHOR_SAMPLE_H
-#define OPSDECK_AUTHOR_SAMPLE_H
+#ifndef OPSDECK_CLI_CHECK_SAMPLE_H
+#define OPSDECK_CLI_CHECK_SAMPLE_H
 
 #include "base/err.h"
 #include "base/strs.h"

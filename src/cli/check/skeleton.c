@@ -37,9 +37,9 @@ static const char *fill_in(struct buf *out, const char *text, const char *name)
 
 static int put(struct strs *made, const char *path, const struct buf *text, struct err *e)
 {
-	CLEANUP_FREE char *folder = path_dir(path);
+	CLEANUP_FREE char *directory = path_dir(path);
 
-	if (dir_make(folder, 0755, e))
+	if (dir_make(directory, 0755, e))
 		return -1;
 	if (file_exists(path))
 		return err_set(e, ERR_CONFLICT, "%s is there already", path);
@@ -52,20 +52,20 @@ static int put(struct strs *made, const char *path, const struct buf *text, stru
 int check_skeleton(
 	struct strs *made, const char *dir, const char *runbooks, const char *name, struct err *e)
 {
-	CLEANUP_FREE char *folder = path_join(dir, name);
+	CLEANUP_FREE char *directory = path_join(dir, name);
 	const char *at = skeleton;
 
 	if (!name_is_valid(name))
 		return err_set(e, ERR_INPUT,
 			"\"%.64s\" cannot be a check's name: use a-z, 0-9, '.', '_' and '-'", name);
-	if (file_exists(folder))
-		return err_set(e, ERR_CONFLICT, "%s is there already", folder);
+	if (file_exists(directory))
+		return err_set(e, ERR_CONFLICT, "%s is there already", directory);
 	while (*at) {
 		const char *end = strchr(at, '\n'), *file = at + strlen(FILE_MARK);
 		CLEANUP_FREE char *base = xstrndup(file, (size_t)(end - file));
 		CLEANUP_FREE char *path = str_eq(base, "runbook")
 						  ? xasprintf("%s/%s.md", runbooks, name)
-						  : path_join(folder, base);
+						  : path_join(directory, base);
 		CLEANUP(buf_finish) struct buf text = {0};
 
 		at = fill_in(&text, end + 1, name);

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/check/folder.h"
+#include "cli/check/directory.h"
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/mem.h"
@@ -39,14 +39,14 @@ static void add_turns(struct strs *out, const char *path)
 	}
 }
 
-static void read_lab(struct strs *out, const char *folder)
+static void read_lab(struct strs *out, const char *directory)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
 
-	if (!folder || dir_list(&names, folder, NULL))
+	if (!directory || dir_list(&names, directory, NULL))
 		return;
 	for (size_t i = 0; i < names.n; i++) {
-		CLEANUP_FREE char *path = path_join(folder, names.v[i]);
+		CLEANUP_FREE char *path = path_join(directory, names.v[i]);
 
 		if (str_ends(path, ".sh"))
 			add_turns(out, path);
@@ -61,17 +61,17 @@ struct samples {
 
 static void count_samples(struct samples *out, const char *dir, const char *name)
 {
-	CLEANUP_FREE char *folder = xasprintf("%s/%s/samples", dir, name);
+	CLEANUP_FREE char *directory = xasprintf("%s/%s/samples", dir, name);
 	CLEANUP(strs_finish) struct strs names = {0};
 
 	*out = (struct samples){0};
-	if (!file_is_dir(folder) || dir_list(&names, folder, NULL))
+	if (!file_is_dir(directory) || dir_list(&names, directory, NULL))
 		return;
 	for (size_t i = 0; i < names.n; i++) {
-		CLEANUP_FREE char *path = path_join(folder, names.v[i]);
+		CLEANUP_FREE char *path = path_join(directory, names.v[i]);
 		CLEANUP(doc_freep) struct doc *d = NULL;
 
-		if (str_ends(path, ".yml") && !check_folder_yaml(&d, path, NULL)) {
+		if (str_ends(path, ".yml") && !check_dir_yaml(&d, path, NULL)) {
 			if (str_eq(doc_get_str(d, "origin", "made"), "written"))
 				out->written++;
 			else
@@ -111,12 +111,12 @@ static void add_command(struct buf *out, const struct check_command *cmd)
 	add_code(out, text);
 }
 
-static void add_kind(struct buf *out, const struct check *c, size_t at)
+static void add_type(struct buf *out, const struct check *c, size_t at)
 {
 	for (size_t i = 0; i < at; i++)
 		if (c->commands[i].read == c->commands[at].read)
 			return;
-	buf_addf(out, "%s%s", out->len ? ", " : "", read_kind_name(c->commands[at].read));
+	buf_addf(out, "%s%s", out->len ? ", " : "", read_type_name(c->commands[at].read));
 }
 
 /* Why one may believe that the check understands its tool. */
@@ -129,12 +129,12 @@ static const char *evidence(const struct check *c, bool ran)
 
 static void print_row(FILE *out, const struct check *c, const char *dir, const struct strs *broken)
 {
-	CLEANUP(buf_finish) struct buf plain = {0}, sudo = {0}, kinds = {0};
+	CLEANUP(buf_finish) struct buf plain = {0}, sudo = {0}, types = {0};
 	struct samples n;
 
 	for (size_t i = 0; i < c->command_count; i++) {
 		add_command(c->commands[i].sudo ? &sudo : &plain, &c->commands[i]);
-		add_kind(&kinds, c, i);
+		add_type(&types, c, i);
 	}
 	count_samples(&n, dir, c->name);
 	fprintf(out,
@@ -144,7 +144,7 @@ static void print_row(FILE *out, const struct check *c, const char *dir, const s
 		plain.len  ? buf_str(&plain)
 		: sudo.len ? ""
 			   : "built in",
-		sudo.len ? buf_str(&sudo) : "", buf_str(&kinds), c->runbook, c->runbook, n.made,
+		sudo.len ? buf_str(&sudo) : "", buf_str(&types), c->runbook, c->runbook, n.made,
 		n.written, strs_has(broken, c->name) ? "yes" : "",
 		evidence(c, n.made || strs_has(broken, c->name)));
 }
@@ -168,11 +168,11 @@ static int read_checks(
 	CLEANUP(strs_finish) struct strs all = {0};
 
 	*n = 0;
-	if (check_folder_names(&all, dir, names, e))
+	if (check_dir_names(&all, dir, names, e))
 		return -1;
 	*out = xcalloc(all.n + 1, sizeof **out);
 	for (size_t i = 0; i < all.n; i++) {
-		if (check_folder_read(&(*out)[*n], dir, all.v[i], e))
+		if (check_dir_read(&(*out)[*n], dir, all.v[i], e))
 			return -1;
 		++*n;
 	}

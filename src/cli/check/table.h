@@ -1,8 +1,8 @@
 /*
  * `opsdeck check table`: the list of all checks in checks/README.md.
  */
-#ifndef OPSDECK_AUTHOR_TABLE_H
-#define OPSDECK_AUTHOR_TABLE_H
+#ifndef OPSDECK_CLI_CHECK_TABLE_H
+#define OPSDECK_CLI_CHECK_TABLE_H
 
 #include <stdio.h>
 
@@ -11,7 +11,7 @@
 struct strs;
 
 /*
- * Prints the named checks, or all in dir, as a Markdown table. `lab` is the folder of the lab's
+ * Prints the named checks, or all in dir, as a Markdown table. `lab` is the directory of the lab's
  * scripts, where lines like `turns CHECK ...` show which checks are tried on real faults; or NULL.
  * Fails, and prints nothing, if a check cannot be read.
  */

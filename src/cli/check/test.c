@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/check/folder.h"
+#include "cli/check/directory.h"
 #include "cli/check/sample.h"
 #include "base/buf.h"
 #include "base/clock.h"
@@ -40,12 +40,12 @@ static void complain(struct tester *t, const char *sample, const char *text)
 /* A map must have the expected keys and may have others; everything else must be equal. */
 static bool fits(const struct doc *expected, const struct doc *got)
 {
-	if (doc_kind(expected) != DOC_MAP)
+	if (doc_type(expected) != DOC_MAP)
 		return doc_equal(expected, got);
 	for (size_t i = 0; i < doc_len(expected); i++)
 		if (!fits(doc_value(expected, i), doc_get(got, doc_key(expected, i))))
 			return false;
-	return doc_kind(got) == DOC_MAP;
+	return doc_type(got) == DOC_MAP;
 }
 
 static bool compare(
@@ -236,7 +236,7 @@ static bool against_expected(struct tester *t, const char *name, const struct do
 		yaml_write(&text, got);
 		fprintf(t->out, "%s/%s: there is no expected/%s; what came out is:\n%s---\n",
 			t->check.name, name, name, buf_str(&text));
-	} else if (check_folder_yaml(&expected, path, &e)) {
+	} else if (check_dir_yaml(&expected, path, &e)) {
 		complain(t, name, e.msg);
 	} else if (!doc_get(expected, "state") || !doc_get(expected, "summary")) {
 		complain(t, name, "expected/ must have at least state and summary");
@@ -254,7 +254,7 @@ static void run_sample(struct tester *t, const char *name)
 	CLEANUP(doc_freep) struct doc *got = NULL, *yaml = NULL;
 	struct err e = {0};
 
-	if (check_folder_yaml(&yaml, path, &e) ||
+	if (check_dir_yaml(&yaml, path, &e) ||
 		check_sample_read(&sample, t->check.name, yaml, path, &e)) {
 		complain(t, name, e.msg);
 		t->broken++;
@@ -296,7 +296,7 @@ static int run_check(const char *dir, const char *name, FILE *out)
 	struct tester t = {.out = out, .dir = path_join(dir, name)};
 	struct err e = {0};
 
-	if (check_folder_read(&t.check, dir, name, &e) ||
+	if (check_dir_read(&t.check, dir, name, &e) ||
 		(!t.check.builtin && judge_worker_new(&t.worker, &t.check, &e))) {
 		fprintf(out, "%s: %s\n", name, e.msg);
 		t.broken++;
@@ -319,7 +319,7 @@ int check_test_main(const struct strs *names, const char *dir, FILE *out)
 	struct err e = {0};
 	int status = 0;
 
-	if (check_folder_names(&all, dir, names, &e)) {
+	if (check_dir_names(&all, dir, names, &e)) {
 		fprintf(out, "%s\n", e.msg);
 		return 2;
 	}

@@ -2,8 +2,8 @@
  * `opsdeck check test`: judges the recorded samples of checks and compares the findings with those
  * expected. Needs no host, store or server.
  */
-#ifndef OPSDECK_AUTHOR_TEST_H
-#define OPSDECK_AUTHOR_TEST_H
+#ifndef OPSDECK_CLI_CHECK_TEST_H
+#define OPSDECK_CLI_CHECK_TEST_H
 
 #include <stdio.h>
 

@@ -1,10 +1,10 @@
 /*
- * What all subcommands share. This folder decides what a subcommand and an option are, which ops
+ * What all subcommands share. This directory decides what a subcommand and an option are, which ops
  * repo, store and server a command works on (paths.h), and how it reaches them. A subcommand has
  * its own file, which declares its own options and ends with its cmd_row.
  */
-#ifndef OPSDECK_CMD_COMMON_COMMON_H
-#define OPSDECK_CMD_COMMON_COMMON_H
+#ifndef OPSDECK_CLI_COMMON_COMMON_H
+#define OPSDECK_CLI_COMMON_COMMON_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -30,7 +30,7 @@ struct get_spec;
 /* What the commands need of ui/, with which they are not linked. */
 struct cmd_ui {
 	int (*cockpit)(struct cmd *c, struct err *e);
-	/* Append the mistakes in the settings of the cockpit. */
+	/* Append the errors in the settings of the cockpit. */
 	void (*check_settings)(struct strs *problems);
 	int (*get)(struct get_result *out, const struct get_spec *spec, struct err *e);
 };

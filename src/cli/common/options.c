@@ -17,7 +17,7 @@ const struct cmd_option opt_repo = {
 const struct cmd_option opt_state = {
 	.name = "state",
 	.arg = "DIR",
-	.help = "folder of the store (default: in $XDG_STATE_HOME/opsdeck)",
+	.help = "directory of the store (default: in $XDG_STATE_HOME/opsdeck)",
 };
 const struct cmd_option opt_socket = {
 	.name = "socket",

@@ -3,8 +3,8 @@
  * takes is declared in that command's file. Parser, --help, completion and the man page all
  * read these rows.
  */
-#ifndef OPSDECK_CMD_COMMON_OPTIONS_H
-#define OPSDECK_CMD_COMMON_OPTIONS_H
+#ifndef OPSDECK_CLI_COMMON_OPTIONS_H
+#define OPSDECK_CLI_COMMON_OPTIONS_H
 
 #include <stddef.h>
 

@@ -1,8 +1,8 @@
 /*
- * Finds the ops repo, the store and the socket from options, environment and current folder.
+ * Finds the ops repo, the store and the socket from options, environment and current directory.
  */
-#ifndef OPSDECK_CMD_COMMON_PATHS_H
-#define OPSDECK_CMD_COMMON_PATHS_H
+#ifndef OPSDECK_CLI_COMMON_PATHS_H
+#define OPSDECK_CLI_COMMON_PATHS_H
 
 #include <stdbool.h>
 
@@ -26,16 +26,16 @@ struct paths_hints {
 int paths_find(struct paths *out, const struct paths_hints *hints, struct err *e) WARN_UNUSED;
 void paths_finish(struct paths *p);
 
-/* The default state folder of an ops repo: .../opsdeck/ and the first 12 hex digits of the SHA-256
- * of the repo's real path. Heap. */
+/* The default state directory of an ops repo: .../opsdeck/ and the first 12 hex digits of the
+ * SHA-256 of the repo's real path. Heap. */
 char *paths_state(const char *repo);
 /* The same below another user's ~/.local/state. Heap. */
 char *paths_state_of(const char *home, const char *repo);
 
-/* The current folder or its nearest parent that has both .git and fleet.yml. Heap, or NULL. */
+/* The current directory or its nearest parent that has both .git and fleet.yml. Heap, or NULL. */
 char *paths_around(void);
-/* The folder in which an operator edits the ops repo: the repo itself if it has a work tree, or
- * else the clone around the current folder. Heap, or NULL. */
+/* The directory in which an operator edits the ops repo: the repo itself if it has a work tree, or
+ * else the clone around the current directory. Heap, or NULL. */
 char *paths_worktree(const struct paths *p);
 
 #endif

@@ -12,7 +12,7 @@
 
 #define REFUSED "a script drives recordings in a temporary store: "
 
-static int check_folder(const char *state, struct err *e)
+static int check_dir(const char *state, struct err *e)
 {
 	const char *named = getenv("TMPDIR");
 	CLEANUP_FREE char *temporary = realpath(str_empty(named) ? "/tmp" : named, NULL);
@@ -23,7 +23,7 @@ static int check_folder(const char *state, struct err *e)
 		return err_sys(e, errno, "%s", state);
 	if (!n || strncmp(real, temporary, n) != 0 || real[n] != '/')
 		return err_set(e, ERR_REFUSED, REFUSED "%s is not below %s", real,
-			temporary ? temporary : "a temporary folder");
+			temporary ? temporary : "a temporary directory");
 	return 0;
 }
 
@@ -48,7 +48,7 @@ int private_check(const struct paths *place, struct err *e)
 	if (!is_own)
 		return err_set(
 			e, ERR_REFUSED, REFUSED "%s is another server's socket", place->socket);
-	if (check_folder(place->state, e))
+	if (check_dir(place->state, e))
 		return -1;
 	if (reader_open(&reader, place->state, e))
 		return err_prefix(e, "what a script would drive");

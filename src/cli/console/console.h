@@ -1,10 +1,10 @@
 /*
- * How a subcommand talks to the person who runs it. This folder decides when a question can be
+ * How a subcommand talks to the person who runs it. This directory decides when a question can be
  * asked, what counts as having read a text, and what counts as a yes. Input typed before a question
  * is discarded, and the default is no. To print, see out.h. Nothing here knows the command line.
  */
-#ifndef OPSDECK_CONSOLE_CONSOLE_H
-#define OPSDECK_CONSOLE_CONSOLE_H
+#ifndef OPSDECK_CLI_CONSOLE_CONSOLE_H
+#define OPSDECK_CLI_CONSOLE_CONSOLE_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -219,13 +219,13 @@ void out_data(const char *label, const char *fmt, ...)
 	out_text(buf_str(&lines), lines.len);
 }
 
-/* Every line has a prefix, so that no text of a host can pass for a line of another kind. */
+/* Every line has a prefix, so that no text of a host can pass for a line of another type. */
 static void put_diff_line(const struct diff_line *l)
 {
 	static const struct {
 		const char *prefix;
 		enum colour colour;
-	} styles[DIFF_KIND_COUNT] = {
+	} styles[DIFF_TYPE_COUNT] = {
 		[DIFF_FILE] = {"file ", BOLD},
 		[DIFF_SAME] = {"  ", PLAIN},
 		[DIFF_REMOVED] = {"- ", RED},
@@ -234,13 +234,13 @@ static void put_diff_line(const struct diff_line *l)
 	};
 	CLEANUP(buf_finish) struct buf line = {0};
 
-	buf_adds(&line, styles[l->kind].prefix);
+	buf_adds(&line, styles[l->type].prefix);
 	for (const char *s = l->text; *s; s++)
 		if (*s == '\n')
 			safe_text(&line, s, 1, SAFE_TEXT);
 		else
 			buf_addc(&line, *s);
-	put_coloured(styles[l->kind].colour, buf_str(&line), line.len);
+	put_coloured(styles[l->type].colour, buf_str(&line), line.len);
 	putchar('\n');
 }
 
@@ -264,7 +264,7 @@ void out_diff_doc(const struct doc *doc)
 	diff_free(d);
 }
 
-static const char *review_prefix(enum review_kind k)
+static const char *review_prefix(enum review_type k)
 {
 	switch (k) {
 	case REVIEW_TITLE:
@@ -289,7 +289,7 @@ static const char *review_prefix(enum review_kind k)
 	case REVIEW_WARN:
 		return "! ";
 	case REVIEW_END:
-	case REVIEW_KIND_COUNT:
+	case REVIEW_TYPE_COUNT:
 		break;
 	}
 	return "";
@@ -341,15 +341,15 @@ static void add_wrapped(struct buf *text, const char *first, const char *more, c
 static void format_line(struct buf *text, const struct review *v, size_t i, size_t width)
 {
 	const struct review_line *l = &v->lines[i];
-	const char *value = review_value(l), *prefix = review_prefix(l->kind);
+	const char *value = review_value(l), *prefix = review_prefix(l->type);
 	bool ascii = !out_is_styled() || !str_eq(nl_langinfo(CODESET), "UTF-8");
 	int name = value ? (int)(value - 1 - l->text) : 0;
 	CLEANUP_FREE char *first = NULL, *more = NULL;
 
-	if (l->kind == REVIEW_HEAD || (i && l->kind == REVIEW_DETAIL && l[-1].kind != l->kind))
+	if (l->type == REVIEW_HEAD || (i && l->type == REVIEW_DETAIL && l[-1].type != l->type))
 		buf_addc(text, '\n');
 	if (!value) {
-		more = l->kind == REVIEW_TITLE || l->kind == REVIEW_TEXT
+		more = l->type == REVIEW_TITLE || l->type == REVIEW_TEXT
 			       ? xstrdup(review_prefix(REVIEW_TEXT))
 			       : xasprintf("%c > ", *prefix ? *prefix : ' ');
 		add_wrapped(text, prefix, more, l->text, width, !review_is_content(l));
@@ -366,7 +366,7 @@ static void format_line(struct buf *text, const struct review *v, size_t i, size
 void out_format_review(
 	struct buf *text, struct buf *colours, const struct review *whole, bool unfolded)
 {
-	static const char colour[REVIEW_KIND_COUNT] = {[REVIEW_TITLE] = BOLD,
+	static const char colour[REVIEW_TYPE_COUNT] = {[REVIEW_TITLE] = BOLD,
 		[REVIEW_HEAD] = BOLD,
 		[REVIEW_REMOVED] = RED,
 		[REVIEW_ADDED] = GREEN,
@@ -386,7 +386,7 @@ void out_format_review(
 		for (; at < text->len; at++)
 			if (text->data[at] == '\n')
 				buf_addc(colours,
-					l->state ? (char)state_colour[l->state] : colour[l->kind]);
+					l->state ? (char)state_colour[l->state] : colour[l->type]);
 	}
 }
 

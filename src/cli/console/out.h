@@ -1,8 +1,8 @@
 /*
  * Prints to the terminal. All text is made safe first: control characters are escaped.
  */
-#ifndef OPSDECK_CONSOLE_OUT_H
-#define OPSDECK_CONSOLE_OUT_H
+#ifndef OPSDECK_CLI_CONSOLE_OUT_H
+#define OPSDECK_CLI_CONSOLE_OUT_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -2,8 +2,8 @@
  * Runs external programs such as ssh or ansible-inventory, found on $PATH, with the user's
  * environment.
  */
-#ifndef OPSDECK_CONSOLE_TOOL_H
-#define OPSDECK_CONSOLE_TOOL_H
+#ifndef OPSDECK_CLI_CONSOLE_TOOL_H
+#define OPSDECK_CLI_CONSOLE_TOOL_H
 
 #include <stddef.h>
 #include <stdint.h>
@@ -18,7 +18,7 @@ struct tool_spec {
 	const struct strs *argv;  /* argv[0] from tool_find */
 	const struct strs *items; /* run once for each item, passed as the last argument */
 	const struct strs *env;	  /* "NAME=VALUE", added to the user's environment; or NULL */
-	const char *dir;	  /* NULL = current folder */
+	const char *dir;	  /* NULL = current directory */
 	size_t out_max;		  /* a run that prints more is killed */
 	int64_t deadline_ms;	  /* of each run */
 	/* Instead of `argv`: fills in all arguments and the input of an item's run. */

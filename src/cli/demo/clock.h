@@ -2,8 +2,8 @@
  * The time of day in the demo, which a process shares with those that it forks. Deadlines and
  * timers keep the system's time.
  */
-#ifndef OPSDECK_DEMO_CLOCK_H
-#define OPSDECK_DEMO_CLOCK_H
+#ifndef OPSDECK_CLI_DEMO_CLOCK_H
+#define OPSDECK_CLI_DEMO_CLOCK_H
 
 #include <stdint.h>
 

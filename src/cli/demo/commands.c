@@ -35,7 +35,7 @@ struct transport_run {
 	void *arg;
 };
 
-/* ---- what a runner would answer. No kind ever runs here. ---- */
+/* ---- what a runner would answer. No type ever runs here. ---- */
 
 static void add_encoded(struct buf *out, const char *key, const char *text, size_t n)
 {
@@ -81,13 +81,13 @@ static int look(struct buf *out, const struct host *h, const struct strs *lines,
 		CLEANUP_FREE char *show = NULL;
 
 		strs_split(&words, lines->v[i], ' ');
-		if (!str_eq(words.v[0], KIND_FILE) && !str_starts(lines->v[i], "unit re") &&
+		if (!str_eq(words.v[0], TYPE_FILE) && !str_starts(lines->v[i], "unit re") &&
 			!str_starts(lines->v[i], "container restart "))
 			return err_set(e, ERR_REFUSED,
 				"the demo runs no commands: it only changes files and restarts "
 				"services and containers");
 		buf_adds(out, "step\n");
-		if (str_eq(words.v[0], KIND_FILE)) {
+		if (str_eq(words.v[0], TYPE_FILE)) {
 			look_at_file(out, h->name, words.v[2]);
 			continue;
 		}
@@ -126,7 +126,7 @@ static int run_step(struct world *w, const struct job *j, const struct job_step 
 	strs_split(&words, s->words, ' ');
 	if (back)
 		back->words = xstrdup(s->words);
-	if (!str_eq(words.v[0], KIND_FILE))
+	if (!str_eq(words.v[0], TYPE_FILE))
 		return world_restart(w, j->host, words.v[2], e);
 	path = world_path(j->host, words.v[2]);
 	if (back)

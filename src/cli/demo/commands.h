@@ -1,10 +1,10 @@
 /*
  * The transport to the demo's hosts. It never runs the script that it is given. It recognizes the
  * commands for the files and services that fleet.yml manages, and builds them again for the host's
- * folder. Every other script is refused.
+ * directory. Every other script is refused.
  */
-#ifndef OPSDECK_DEMO_COMMANDS_H
-#define OPSDECK_DEMO_COMMANDS_H
+#ifndef OPSDECK_CLI_DEMO_COMMANDS_H
+#define OPSDECK_CLI_DEMO_COMMANDS_H
 
 struct loop;
 struct transport;

@@ -14,12 +14,12 @@
 #include "base/event/sock.h"
 #include "base/file.h"
 #include "cli/demo/clock.h"
-#include "cli/demo/folder.h"
+#include "cli/demo/directory.h"
 #include "cli/demo/story.h"
 #include "config/estate.h"
 
 /* In memory if possible: the past is hundreds of transactions, and each waits for the disk. */
-static int make_folder(struct demo *d, struct err *e)
+static int make_dir(struct demo *d, struct err *e)
 {
 	const char *parent = getenv("TMPDIR");
 	CLEANUP_FREE char *name = NULL;
@@ -28,15 +28,15 @@ static int make_folder(struct demo *d, struct err *e)
 	if (str_empty(parent))
 		parent = access("/dev/shm", W_OK) == 0 ? "/dev/shm" : "/tmp";
 	name = path_join(parent, "opsdeck-demo.XXXXXX");
-	if (!mkdtemp(name) || !(d->folder = realpath(name, NULL)))
-		rc = err_sys(e, errno, "cannot create a folder in %s (see $TMPDIR)", parent);
+	if (!mkdtemp(name) || !(d->directory = realpath(name, NULL)))
+		rc = err_sys(e, errno, "cannot create a directory in %s (see $TMPDIR)", parent);
 	return rc;
 }
 
-static void leave_home(const char *folder)
+static void leave_home(const char *directory)
 {
-	setenv("HOME", folder, 1);
-	setenv("TMPDIR", folder, 1);
+	setenv("HOME", directory, 1);
+	setenv("TMPDIR", directory, 1);
 	unsetenv("XDG_CONFIG_HOME");
 	unsetenv("XDG_STATE_HOME");
 	unsetenv("SSH_AUTH_SOCK");
@@ -54,10 +54,10 @@ static _Noreturn void run_server(const struct demo *d, int line, bool stopped)
 	setsid();
 	dup2(d->log, STDOUT_FILENO);
 	dup2(d->log, STDERR_FILENO);
-	if (!data || chdir(d->folder))
-		rc = err_sys(&e, errno, "%s", data ? d->folder : estate_datadir());
+	if (!data || chdir(d->directory))
+		rc = err_sys(&e, errno, "%s", data ? d->directory : estate_datadir());
 	else
-		rc = story_play(&(struct story_spec){.folder = d->folder,
+		rc = story_play(&(struct story_spec){.directory = d->directory,
 					.data = data,
 					.clock = d->clock,
 					.stopped = stopped,
@@ -65,19 +65,19 @@ static _Noreturn void run_server(const struct demo *d, int line, bool stopped)
 			&e);
 	if (rc)
 		fprintf(stderr, "opsdeck: %s\n", e.msg);
-	dir_remove(d->folder);
+	dir_remove(d->directory);
 	exit(rc ? 1 : 0);
 }
 
 static int start_server(struct demo *d, bool stopped, struct err *e)
 {
-	char *log = path_join(d->folder, "server.log"), ready;
+	char *log = path_join(d->directory, "server.log"), ready;
 	int ends[2];
 
 	d->log = open(log, O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
 	free(log);
 	if (d->log < 0 || socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends))
-		return err_sys(e, errno, "%s", d->folder);
+		return err_sys(e, errno, "%s", d->directory);
 	d->line = ends[0];
 	fflush(NULL);
 	d->server = fork();
@@ -94,13 +94,13 @@ static int start_server(struct demo *d, bool stopped, struct err *e)
 int demo_start(struct demo *d, bool stopped, struct err *e)
 {
 	*d = (struct demo){.line = -1, .log = -1};
-	if (make_folder(d, e))
+	if (make_dir(d, e))
 		return -1;
-	d->state = path_join(d->folder, FOLDER_STATE);
-	d->socket = path_join(d->folder, FOLDER_OPERATOR ".sock");
-	d->visit = path_join(d->folder, FOLDER_VISIT);
+	d->state = path_join(d->directory, DIR_STATE);
+	d->socket = path_join(d->directory, DIR_OPERATOR ".sock");
+	d->visit = path_join(d->directory, DIR_VISIT);
 	d->clock = demo_clock_new();
-	leave_home(d->folder);
+	leave_home(d->directory);
 	return start_server(d, stopped, e);
 }
 
@@ -124,10 +124,10 @@ bool demo_stop(struct demo *d)
 	if (status)
 		print_log(d->log);
 	sock_close(&d->log);
-	if (d->folder)
-		dir_remove(d->folder);
+	if (d->directory)
+		dir_remove(d->directory);
 	demo_clock_free(d->clock);
-	free(d->folder);
+	free(d->directory);
 	free(d->state);
 	free(d->socket);
 	free(d->visit);

@@ -1,10 +1,10 @@
 /*
- * `opsdeck demo`: an invented estate behind a real server, in a temporary folder (folder.h). The
- * server plays the events of demo/story.yml (story.h): past ones at startup, and the others when
- * they are due. Its hosts are folders (world.h, commands.h). Read story.h next.
+ * `opsdeck demo`: an invented estate behind a real server, in a temporary directory (directory.h).
+ * The server plays the events of demo/story.yml (story.h): past ones at startup, and the others
+ * when they are due. Its hosts are directories (world.h, commands.h). Read story.h next.
  */
-#ifndef OPSDECK_DEMO_DEMO_H
-#define OPSDECK_DEMO_DEMO_H
+#ifndef OPSDECK_CLI_DEMO_DEMO_H
+#define OPSDECK_CLI_DEMO_DEMO_H
 
 #include <stdbool.h>
 #include <sys/types.h>
@@ -14,11 +14,11 @@
 struct demo_clock;
 
 struct demo {
-	char *folder;
+	char *directory;
 	char *state, *socket, *visit; /* for the cockpit */
 	struct demo_clock *clock;
 	pid_t server;
-	int line; /* a socket; closing it makes the server stop and remove the folder */
+	int line; /* a socket; closing it makes the server stop and remove the directory */
 	int log;  /* the server's stderr */
 };
 
@@ -26,7 +26,8 @@ struct demo {
  * stay `stopped`. Changes the environment, so that this process finds none of the user's settings
  * and keys. Call demo_stop whatever the result. */
 int demo_start(struct demo *d, bool stopped, struct err *e) WARN_UNUSED;
-/* Stop the server and remove the folder. If the server failed, print its log and return false. */
+/* Stop the server and remove the directory. If the server failed, print its log and return false.
+ */
 bool demo_stop(struct demo *d);
 
 #endif

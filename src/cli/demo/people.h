@@ -2,8 +2,8 @@
  * The operator and the agent of the demo. They have no accounts, so each has a socket, and whoever
  * connects to it is that person. This module plays their past actions as ordinary client requests.
  */
-#ifndef OPSDECK_DEMO_PEOPLE_H
-#define OPSDECK_DEMO_PEOPLE_H
+#ifndef OPSDECK_CLI_DEMO_PEOPLE_H
+#define OPSDECK_CLI_DEMO_PEOPLE_H
 
 #include <stdbool.h>
 

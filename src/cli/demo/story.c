@@ -14,7 +14,7 @@
 #include "base/codec/yaml.h"
 #include "cli/demo/clock.h"
 #include "cli/demo/commands.h"
-#include "cli/demo/folder.h"
+#include "cli/demo/directory.h"
 #include "cli/demo/people.h"
 #include "cli/demo/world.h"
 #include "config/estate.h"
@@ -149,8 +149,8 @@ static void finish_requests(struct story *s)
 
 static int start_server(struct story *s, struct err *e)
 {
-	char *repo = path_join(s->spec->folder, FOLDER_REPO);
-	char *state = path_join(s->spec->folder, FOLDER_STATE), *socket = path_join(state, "sock");
+	char *repo = path_join(s->spec->directory, DIR_REPO);
+	char *state = path_join(s->spec->directory, DIR_STATE), *socket = path_join(state, "sock");
 	struct transport **replay;
 
 	s->server = server_new(&(struct serve_spec){.repo = repo,
@@ -164,7 +164,7 @@ static int start_server(struct story *s, struct err *e)
 	free(repo);
 	if (!s->server)
 		return -1;
-	umask(022); /* for the hosts' files; the folder above them is private */
+	umask(022); /* for the hosts' files; the directory above them is private */
 	s->core = server_core_of(s->server);
 	s->line = loop_io_add(s->core->loop, s->spec->line, POLLIN, on_line_closed, s);
 	replay = &s->core->transports[TRANSPORT_REPLAY];
@@ -178,7 +178,7 @@ static int write_visit(int64_t at_ms, struct err *e)
 {
 	CLEANUP_FREE char *text = xasprintf("%lld\n%lld\n", (long long)at_ms, (long long)INT64_MAX);
 
-	return file_write(FOLDER_VISIT, text, strlen(text), 0600, e);
+	return file_write(DIR_VISIT, text, strlen(text), 0600, e);
 }
 
 static int run(struct story *s, const struct doc *story, struct err *e)
@@ -187,13 +187,13 @@ static int run(struct story *s, const struct doc *story, struct err *e)
 
 	s->now_ms = time_from_doc(story, "now");
 	jump_to(s, time_from_doc(doc_at(events, 0), "at"));
-	if (folder_fill(s->spec->data, doc_get(s->world.data, "checks"), clock_wall(s->clock), e) ||
+	if (dir_fill(s->spec->data, doc_get(s->world.data, "checks"), clock_wall(s->clock), e) ||
 		write_visit(time_from_doc(story, "last_visit"), e) || start_server(s, e) ||
 		store_reserve_proposal_ids(
 			s->core->store, doc_get_int(story, "earlier_proposals", 0), e) ||
 		world_create(&s->world, s->core->estate, e) ||
-		person_init(&s->mira, s->server, FOLDER_OPERATOR, ROLE_OPERATOR, e) ||
-		person_init(&s->wren, s->server, FOLDER_AGENT, ROLE_AGENT, e) || play(s, events, e))
+		person_init(&s->mira, s->server, DIR_OPERATOR, ROLE_OPERATOR, e) ||
+		person_init(&s->wren, s->server, DIR_AGENT, ROLE_AGENT, e) || play(s, events, e))
 		return -1;
 	finish_requests(s);
 	return 0;

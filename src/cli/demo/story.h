@@ -1,8 +1,8 @@
 /*
  * Runs the demo's server through the events of demo/story.yml, which describes its own format.
  */
-#ifndef OPSDECK_DEMO_STORY_H
-#define OPSDECK_DEMO_STORY_H
+#ifndef OPSDECK_CLI_DEMO_STORY_H
+#define OPSDECK_CLI_DEMO_STORY_H
 
 #include <stdbool.h>
 
@@ -11,8 +11,8 @@
 struct demo_clock;
 
 struct story_spec {
-	const char *folder; /* the working directory; absolute, like `data` */
-	const char *data;   /* opsdeck's data folder, which has demo/ */
+	const char *directory; /* the working directory; absolute, like `data` */
+	const char *data;      /* opsdeck's data directory, which has demo/ */
 	struct demo_clock *clock;
 	bool stopped; /* leave the clock stopped in the present */
 	int line;     /* a socket; gets one byte when the present is reached */

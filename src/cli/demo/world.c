@@ -130,13 +130,13 @@ static int put_sample(
 
 int world_age(const struct world *w, const char *host, struct err *e)
 {
-	CLEANUP_FREE char *folder = xasprintf("hosts/%s/", host);
+	CLEANUP_FREE char *directory = xasprintf("hosts/%s/", host);
 
 	for (size_t i = 0; i < doc_len(w->templates); i++) {
 		const char *path = doc_key(w->templates, i);
 		const char *text = doc_str(doc_value(w->templates, i));
 
-		if (text && str_starts(path, folder) && put_sample(w, host, path, text, e))
+		if (text && str_starts(path, directory) && put_sample(w, host, path, text, e))
 			return -1;
 	}
 	return 0;

@@ -1,12 +1,12 @@
 /*
- * The demo's hosts. Each is a folder of samples and files, which the scenes of demo/hosts.yml fill;
- * that file describes its own format.
+ * The demo's hosts. Each is a directory of samples and files, which the scenes of demo/hosts.yml
+ * fill; that file describes its own format.
  *
  * These fail if a scene does not exist, or a host's files cannot be made. What was written so far
  * stays.
  */
-#ifndef OPSDECK_DEMO_WORLD_H
-#define OPSDECK_DEMO_WORLD_H
+#ifndef OPSDECK_CLI_DEMO_WORLD_H
+#define OPSDECK_CLI_DEMO_WORLD_H
 
 #include "base/err.h"
 
@@ -20,11 +20,11 @@ struct world {
 	struct doc *templates; /* by path, the samples that depend on the time */
 };
 
-/* Create the folders of all hosts, each with the scenes that are named after it or its tags. */
+/* Create the directories of all hosts, each with the scenes that are named after it or its tags. */
 int world_create(struct world *w, const struct estate *in, struct err *e) WARN_UNUSED;
 void world_finish(struct world *w);
 
-/* Write the samples and files of a scene into a host's folder. */
+/* Write the samples and files of a scene into a host's directory. */
 int world_show(struct world *w, const char *host, const char *scene, struct err *e) WARN_UNUSED;
 /* Show the scene that follows when this unit is restarted or reloaded, if there is one. */
 int world_restart(struct world *w, const char *host, const char *unit, struct err *e) WARN_UNUSED;

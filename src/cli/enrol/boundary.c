@@ -14,12 +14,12 @@
 
 #define OFFERED_MAX 200 /* lines */
 
-/* The enrolment cannot see which of these exist. A final * would also match all that is in a folder
- * to which an account gives such a name. */
+/* The enrolment cannot see which of these exist. A final * would also match all that is in a
+ * directory to which an account gives such a name. */
 static const char *const key_files[] = {"/root/.ssh/authorized_keys", "/root/.ssh/authorized_keys2",
 	"/home/*/.ssh/authorized_keys", "/home/*/.ssh/authorized_keys2"};
 
-/* The host chose these lines, so take only the kinds that login.sh makes, and none that is as good
+/* The host chose these lines, so take only the types that login.sh makes, and none that is as good
  * as root. */
 static bool may_offer(const char *line, const struct catalogue *c)
 {
@@ -45,7 +45,7 @@ static bool is_plain_path(const char *path)
 	return watch_pattern_ok(path) && !strpbrk(path, "*#");
 }
 
-/* The boundary line, if any, that a watched path needs because its folder may be closed. */
+/* The boundary line, if any, that a watched path needs because its directory may be closed. */
 static const char *line_for(const char *path)
 {
 	bool is_compose = !fnmatch("*compose*.y*ml", path_base(path), 0);
@@ -68,7 +68,7 @@ static void offer_inspections(struct buf *text, const struct enrol_host *h)
 			buf_addf(text, "%s%s", t == inspect_topics ? "inspect " : ",", t->name);
 	buf_adds(text,
 		"\n"
-		"inspect folder,size / /etc* /home /media* /mnt* /opt* /srv* /tmp* /usr* /var*\n"
+		"inspect directory,size / /etc* /home /media* /mnt* /opt* /srv* /tmp* /usr* /var*\n"
 		"inspect variable /etc/default/* /etc/*.env /opt/*.env /srv/*.env\n"
 		"inspect socket *\n"
 		"inspect journal *\n");
@@ -118,7 +118,7 @@ void enrol_plan_watch(struct enrol_host *h)
 void enrol_plan_boundary(const struct enrol *en, struct enrol_host *h)
 {
 	const struct host *accepted = fleet_host(en->clone.accepted->fleet, h->name);
-	CLEANUP_FREE char *path = xasprintf(BOUNDARY_FOLDER "%s", h->name);
+	CLEANUP_FREE char *path = xasprintf(BOUNDARY_DIR "%s", h->name);
 	CLEANUP_FREE char *lacks = strs_join(&h->lacks, ", ");
 	CLEANUP(buf_finish) struct buf text = {0};
 
@@ -147,7 +147,7 @@ void enrol_changed_files(struct strmap *out, const struct enrol *en)
 		strmap_set(out, "fleet.yml", buf_str(&en->new_text));
 	for (size_t i = 0; (h = enrol_next(en, &i));) {
 		const struct host *accepted = fleet_host(en->clone.accepted->fleet, h->name);
-		CLEANUP_FREE char *path = xasprintf(BOUNDARY_FOLDER "%s", h->name);
+		CLEANUP_FREE char *path = xasprintf(BOUNDARY_DIR "%s", h->name);
 
 		if (h->boundary && !(accepted && str_eq(accepted->boundary, h->boundary)))
 			strmap_set(out, path, h->boundary);

@@ -237,7 +237,7 @@ static bool ask_further(struct doc *declared, const char *program)
 	if (!ask_field(entry, fields))
 		return false;
 	name = doc_get_str(entry, "name", "");
-	if (doc_kind(doc_get(declared, name)) != DOC_NULL)
+	if (doc_type(doc_get(declared, name)) != DOC_NULL)
 		answer = choose("  It is declared already. Type change or remove:",
 			(const char *const[]){"change", "remove", NULL});
 	if (str_eq(answer, "remove"))
@@ -293,7 +293,7 @@ static void write_list(
 	struct doc *params;
 
 	for (size_t i = 0; i < doc_len(entries); i++)
-		if (doc_kind(doc_value(entries, i)) != DOC_NULL)
+		if (doc_type(doc_value(entries, i)) != DOC_NULL)
 			doc_push(list, doc_copy(doc_value(entries, i)));
 	if (doc_equal(before, entries) || (!doc_len(before) && !doc_len(list)))
 		return;
@@ -314,7 +314,7 @@ static void watch_presence(struct enrol_host *h, const char *name, const struct 
 		return;
 	doc_set_str(new, "name", name);
 	doc_set_str(new, "user", doc_get_str(entry, "user", "root"));
-	doc_set(watched, name, doc_copy(doc_kind(entry) == DOC_NULL ? entry : new));
+	doc_set(watched, name, doc_copy(doc_type(entry) == DOC_NULL ? entry : new));
 	write_list(h, "backup_repos", watched, "backup-presence");
 }
 

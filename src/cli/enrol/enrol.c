@@ -106,7 +106,7 @@ static int summarize_adoption(struct buf *out, const struct doc *answer, struct 
 		"recognises. From then on, any difference is drift.\n",
 		(long long)n, n == 1 ? "" : "s");
 	for (size_t i = 0; i < v.line_count; i++)
-		if (v.lines[i].kind == REVIEW_WARN)
+		if (v.lines[i].type == REVIEW_WARN)
 			buf_addf(out, "  left out: %s\n", v.lines[i].text);
 	return 0;
 }

@@ -1,11 +1,11 @@
 /*
- * Enrolment brings hosts into the fleet. This folder decides how a new host is reached and its key
- * trusted, which logins, tags, sudoers file and boundary it gets, and what is written to fleet.yml.
- * It logs in with the operator's own ssh, and shows every change before it makes it. Read steps.h
- * next. permit.h uses the same way to a host when a change needs a permit.
+ * Enrolment brings hosts into the fleet. This directory decides how a new host is reached and its
+ * key trusted, which logins, tags, sudoers file and boundary it gets, and what is written to
+ * fleet.yml. It logs in with the operator's own ssh, and shows every change before it makes it.
+ * Read steps.h next. permit.h uses the same way to a host when a change needs a permit.
  */
-#ifndef OPSDECK_ENROL_ENROL_H
-#define OPSDECK_ENROL_ENROL_H
+#ifndef OPSDECK_CLI_ENROL_ENROL_H
+#define OPSDECK_CLI_ENROL_ENROL_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -26,7 +26,7 @@ struct enrol_options {
 	const char *ssh_config; /* NULL = the operator's own */
 
 	const char *worktree; /* the operator's clone of the ops repo; NULL if there is none */
-	const char *state;    /* the server's state folder */
+	const char *state;    /* the server's state directory */
 	bool system;	      /* the server is opsdeck.service, with an account of its own */
 };
 

@@ -44,7 +44,7 @@ static void show_groups(struct buf *out, struct doc *texts, const char *title)
 	doc_free(texts);
 }
 
-/* A kind of the ops repo is code that root will run, even before an approval. */
+/* A type of the ops repo is code that root will run, even before an approval. */
 static void show_runner(struct buf *out, const struct enrol *en)
 {
 	const struct catalogue *c = en->clone.accepted->catalogue;
@@ -54,10 +54,10 @@ static void show_runner(struct buf *out, const struct enrol *en)
 	for (size_t i = 0; (h = enrol_next(en, &i));)
 		if (h->boundary)
 			enrol_group(boundaries, *h->boundary ? h->boundary : "(empty)\n", h->name);
-	for (size_t i = 0; doc_len(boundaries) && i < c->kind_count; i++)
-		if (!c->kinds[i].shipped)
+	for (size_t i = 0; doc_len(boundaries) && i < c->type_count; i++)
+		if (!c->types[i].shipped)
 			buf_addf(out, "\n--- your own kind %s, which root runs\n%s",
-				c->kinds[i].name, c->kinds[i].script);
+				c->types[i].name, c->types[i].script);
 	show_groups(out, boundaries, "the runner in " RUNNER_DIR ", and this boundary/HOST, for");
 }
 

@@ -38,10 +38,10 @@ struct own_ssh {
 	size_t count;
 };
 
-/* ---- the temporary folder ---- */
+/* ---- the temporary directory ---- */
 
 /* The cleaner waits for the end of its input, which comes even if we are killed. */
-static int make_folder(struct own_ssh *s, struct err *e)
+static int make_dir(struct own_ssh *s, struct err *e)
 {
 	static const char script[] =
 #include "cli/enrol/own_ssh_clean.sh.inc"
@@ -73,7 +73,7 @@ int own_ssh_new(struct own_ssh **out, const char *file, struct err *e)
 	else if (init_ssh_names(&s->aliases, &places, s->file, e) && e->code != ERR_MISSING)
 		rc = -1;
 	else
-		rc = make_folder(s, e);
+		rc = make_dir(s, e);
 	*out = rc ? NULL : s;
 	if (rc)
 		own_ssh_free(s);

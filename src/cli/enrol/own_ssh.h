@@ -3,8 +3,8 @@
  * Each machine, jump hosts too, gets a configuration that accepts only the host keys given for it
  * and keeps one connection open.
  */
-#ifndef OPSDECK_ENROL_OWN_SSH_H
-#define OPSDECK_ENROL_OWN_SSH_H
+#ifndef OPSDECK_CLI_ENROL_OWN_SSH_H
+#define OPSDECK_CLI_ENROL_OWN_SSH_H
 
 #include <stddef.h>
 

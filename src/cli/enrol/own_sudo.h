@@ -2,8 +2,8 @@
  * Runs a script on a machine with the operator's own login and sudo. A password is sent only in
  * answer to sudo's prompt, so a machine that needs none never gets one.
  */
-#ifndef OPSDECK_ENROL_OWN_SUDO_H
-#define OPSDECK_ENROL_OWN_SUDO_H
+#ifndef OPSDECK_CLI_ENROL_OWN_SUDO_H
+#define OPSDECK_CLI_ENROL_OWN_SUDO_H
 
 #include <stdbool.h>
 

@@ -6,8 +6,8 @@
  * Signed plans would need a list of signers on each host, and would make a key as good as root
  * without sudo's password.
  */
-#ifndef OPSDECK_ENROL_PERMIT_H
-#define OPSDECK_ENROL_PERMIT_H
+#ifndef OPSDECK_CLI_ENROL_PERMIT_H
+#define OPSDECK_CLI_ENROL_PERMIT_H
 
 #include "model/permissions.h"
 #include "base/err.h"

@@ -27,7 +27,7 @@ static void note_unlisted(struct enrol_host *h, const char *check, const struct 
 		const struct doc *found = doc_value(answers, i),
 				 *list = doc_get(set, doc_key(answers, i));
 
-		for (size_t k = 0; doc_kind(list) == DOC_LIST && k < doc_len(found); k++) {
+		for (size_t k = 0; doc_type(list) == DOC_LIST && k < doc_len(found); k++) {
 			const char *name =
 				doc_get_str(doc_at(found, k), "name", doc_str(doc_at(found, k)));
 

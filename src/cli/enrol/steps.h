@@ -4,8 +4,8 @@
  * These fail only if the whole run must stop. A host that fails gets an error, and later steps skip
  * it.
  */
-#ifndef OPSDECK_ENROL_STEPS_H
-#define OPSDECK_ENROL_STEPS_H
+#ifndef OPSDECK_CLI_ENROL_STEPS_H
+#define OPSDECK_CLI_ENROL_STEPS_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -33,7 +33,7 @@ struct enrol_host {
 	struct strs barred;	  /* opsdeck's accounts that sshd would keep out */
 	struct strs cluster;	  /* the name of its Proxmox cluster, if any */
 	struct strs lacks;	  /* programs that the runner needs */
-	struct strs found_watch;  /* files and folders that could be watched */
+	struct strs found_watch;  /* files and directories that could be watched */
 	struct strs hints;	  /* "CHECK WORDS": what to try from the bastion */
 	struct strs found_lines;  /* for a new boundary: what could be allowed there */
 	char *boundary;		  /* the text that it will have; NULL if it gets no runner */

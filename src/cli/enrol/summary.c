@@ -86,7 +86,7 @@ static void add_host(struct buf *out, const struct enrol_host *h)
 	tags = strs_join(&all, ", ");
 	buf_addf(out, "  %s: %s", h->name, *tags ? tags : "no checks");
 	if (watch)
-		buf_addf(out, "; %zu files and folders", doc_len(watch));
+		buf_addf(out, "; %zu files and directories", doc_len(watch));
 	buf_addc(out, '\n');
 	for (size_t i = 0; i < doc_len(params); i++) {
 		buf_addf(out, "    %s: ", doc_key(params, i));
@@ -105,7 +105,7 @@ static void add_edits(struct buf *out, const struct enrol *en)
 
 	strmap_set(&files, "fleet.yml", buf_str(&en->work_text));
 	for (size_t i = 0; (h = enrol_next(en, &i));) {
-		CLEANUP_FREE char *path = xasprintf(BOUNDARY_FOLDER "%s", h->name);
+		CLEANUP_FREE char *path = xasprintf(BOUNDARY_DIR "%s", h->name);
 		CLEANUP(buf_finish) struct buf text = {0};
 
 		if (h->boundary && !estate_dir_read(en->clone.dir, path, &text, NULL))
@@ -114,12 +114,12 @@ static void add_edits(struct buf *out, const struct enrol *en)
 	if (clone_diff(&diff, &en->clone, &files))
 		buf_addf(
 			out, "\nThese edits of the work tree are committed too:%s", buf_str(&diff));
-	for (size_t i = 0; i < c->kind_count; i++)
-		if (!c->kinds[i].shipped)
+	for (size_t i = 0; i < c->type_count; i++)
+		if (!c->types[i].shipped)
 			buf_addf(out,
-				"\nRoot will run your own kind of step %s; the details have its "
+				"\nRoot will run your own step type %s; the details have its "
 				"text.\n",
-				c->kinds[i].name);
+				c->types[i].name);
 }
 
 void enrol_summarize_plan(struct buf *out, const struct enrol *en)
@@ -236,7 +236,7 @@ static size_t add_unwatched(struct buf *out, const struct enrol *en)
 	}
 	add_groups(out, "Not watched", texts);
 	if (gaps)
-		buf_adds(out, "  Mend these on the host, or set the params with `opsdeck repo "
+		buf_adds(out, "  Fix these on the host, or set the params with `opsdeck repo "
 			      "edit`. Then enrol again.\n");
 	return failed;
 }
@@ -288,7 +288,7 @@ int enrol_report(struct doc **out, struct enrol *en, struct err *e)
 	out_printf("`opsdeck` opens the cockpit.\n");
 	if (failed)
 		return err_set(e, ERR_FAIL,
-			"%zu of %zu failed: run `opsdeck host enrol HOST` once it is on or mended, "
+			"%zu of %zu failed: run `opsdeck host enrol HOST` once it is on or fixed, "
 			"or else `opsdeck host remove HOST`",
 			failed, en->host_count);
 	return 0;

@@ -117,7 +117,7 @@ static void set_answer(
 	struct doc *list = NULL;
 
 	if (append) {
-		list = doc_kind(old) == DOC_LIST ? doc_copy(old) : doc_new_list();
+		list = doc_type(old) == DOC_LIST ? doc_copy(old) : doc_new_list();
 		doc_push(list, value);
 	}
 	doc_set(all, param, append ? list : value);

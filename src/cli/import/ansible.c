@@ -138,11 +138,11 @@ static char *take_var(const struct doc *vars, const char *key, struct strs *note
 	const struct doc *v = doc_get(vars, key);
 	const char *text = doc_str(v);
 
-	if (doc_kind(v) == DOC_INT)
+	if (doc_type(v) == DOC_INT)
 		return xasprintf("%lld", (long long)doc_int(v));
 	if (text && !strstr(text, "{{"))
 		return xstrdup(text);
-	if (doc_kind(v) != DOC_NULL)
+	if (doc_type(v) != DOC_NULL)
 		strs_addf(notes, "%s is %s and not taken over", key,
 			text ? "a template" : "encrypted");
 	return NULL;

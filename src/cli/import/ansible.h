@@ -2,8 +2,8 @@
  * Reads the output of `ansible-inventory --list`. Takes only names, groups, addresses, ports and
  * logins: other variables may be secrets.
  */
-#ifndef OPSDECK_IMPORT_ANSIBLE_H
-#define OPSDECK_IMPORT_ANSIBLE_H
+#ifndef OPSDECK_CLI_IMPORT_ANSIBLE_H
+#define OPSDECK_CLI_IMPORT_ANSIBLE_H
 
 #include <stdbool.h>
 #include <stddef.h>

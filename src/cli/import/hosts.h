@@ -3,8 +3,8 @@
  * (sshconfig.h) or from Ansible (ansible.h) and are collected here; scan_plan.h proposes tags and
  * params for a host by what runs on it.
  */
-#ifndef OPSDECK_IMPORT_HOSTS_H
-#define OPSDECK_IMPORT_HOSTS_H
+#ifndef OPSDECK_CLI_IMPORT_HOSTS_H
+#define OPSDECK_CLI_IMPORT_HOSTS_H
 
 #include <stdbool.h>
 #include <stddef.h>

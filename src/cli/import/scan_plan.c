@@ -183,7 +183,7 @@ static bool word_ok(const struct doc *d, const char **why)
 	const char *s = doc_str(d);
 	size_t n = doc_str_len(d);
 
-	if (doc_kind(d) == DOC_INT || doc_kind(d) == DOC_BOOL)
+	if (doc_type(d) == DOC_INT || doc_type(d) == DOC_BOOL)
 		return true;
 	*why = "it holds something other than words and numbers";
 	if (!s)
@@ -200,7 +200,7 @@ static bool word_ok(const struct doc *d, const char **why)
 
 static bool item_ok(const struct doc *d, const char **why)
 {
-	if (doc_kind(d) != DOC_MAP)
+	if (doc_type(d) != DOC_MAP)
 		return word_ok(d, why);
 	*why = "a map in it has too many keys, or an invalid one";
 	if (!doc_len(d) || doc_len(d) > KEYS_MAX)
@@ -218,10 +218,10 @@ static bool item_ok(const struct doc *d, const char **why)
  * or of flat maps. Otherwise *why explains. */
 static bool detect_value_ok(const struct doc *value, const char **why)
 {
-	bool is_list = doc_kind(value) == DOC_LIST;
+	bool is_list = doc_type(value) == DOC_LIST;
 
 	*why = "it found nothing";
-	if (doc_kind(value) == DOC_NULL || (is_list && !doc_len(value)))
+	if (doc_type(value) == DOC_NULL || (is_list && !doc_len(value)))
 		return false;
 	*why = "it found more than 64";
 	if (is_list && doc_len(value) > ITEMS_MAX)

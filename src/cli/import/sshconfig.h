@@ -2,8 +2,8 @@
  * Takes hosts from an ssh_config(5). opsdeck reads only the names on Host lines itself, and asks
  * `ssh -G NAME` for the rest.
  */
-#ifndef OPSDECK_IMPORT_SSHCONFIG_H
-#define OPSDECK_IMPORT_SSHCONFIG_H
+#ifndef OPSDECK_CLI_IMPORT_SSHCONFIG_H
+#define OPSDECK_CLI_IMPORT_SSHCONFIG_H
 
 #include "base/err.h"
 #include "base/codec/ssh_config.h"

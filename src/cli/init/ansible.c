@@ -18,7 +18,7 @@
 
 #define LIST_MAX ((size_t)64 << 20)
 #define DEADLINE_MS 120000 /* a plugin may query a cloud */
-#define DEPTH_MAX 4	   /* of nested folders in an inventory */
+#define DEPTH_MAX 4	   /* of nested directories in an inventory */
 
 struct inventory_run {
 	char *program, *inventory; /* absolute; inventory NULL: Ansible's default */
@@ -164,8 +164,8 @@ static bool is_ours(const char *path)
 	       ((st.st_uid == getuid() || !st.st_uid) && !(st.st_mode & S_IWOTH));
 }
 
-/* Ansible reads ansible.cfg from the current folder, and that file can name programs to run. Use
- * another folder if other users can write to this one. */
+/* Ansible reads ansible.cfg from the current directory, and that file can name programs to run. Use
+ * another directory if other users can write to this one. */
 static const char *choose_dir(void)
 {
 	if (getenv("ANSIBLE_CONFIG") || (is_ours(".") && is_ours("ansible.cfg")))

@@ -1,8 +1,8 @@
 /*
  * Reads the hosts for a new ops repo from `ansible-inventory --list`.
  */
-#ifndef OPSDECK_INIT_ANSIBLE_H
-#define OPSDECK_INIT_ANSIBLE_H
+#ifndef OPSDECK_CLI_INIT_ANSIBLE_H
+#define OPSDECK_CLI_INIT_ANSIBLE_H
 
 #include <stdbool.h>
 

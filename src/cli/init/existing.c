@@ -18,8 +18,8 @@
 
 #define ENTRIES_MAX 1000000
 
-/* The length of the path up to the end of a folder that is named for runbooks, or 0. */
-static size_t runbook_folder_in(const char *path)
+/* The length of the path up to the end of a directory that is named for runbooks, or 0. */
+static size_t runbook_dir_in(const char *path)
 {
 	for (const char *part = path, *end; str_ends(path, ".md") && (end = strchr(part, '/'));
 		part = end + 1)
@@ -29,7 +29,7 @@ static size_t runbook_folder_in(const char *path)
 	return 0;
 }
 
-/* Return the shortest path of a runbook folder other than RUNBOOK_FOLDER, or NULL. Caller frees. */
+/* Return the shortest path of a runbook directory other than RUNBOOK_DIR, or NULL. Caller frees. */
 static char *find_runbooks(struct repo *repo, const char *commit)
 {
 	struct repo_entry *v;
@@ -40,9 +40,7 @@ static char *find_runbooks(struct repo *repo, const char *commit)
 	if (repo_list(repo, commit, "", ENTRIES_MAX, &v, &n, &e))
 		return NULL;
 	for (size_t i = 0; i < n; i++) {
-		size_t len = str_starts(v[i].path, RUNBOOK_FOLDER "/")
-				     ? 0
-				     : runbook_folder_in(v[i].path);
+		size_t len = str_starts(v[i].path, RUNBOOK_DIR "/") ? 0 : runbook_dir_in(v[i].path);
 
 		if (len && (!best || len < strlen(best))) {
 			free(best);

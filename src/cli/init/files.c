@@ -9,7 +9,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "cli/check/folder.h"
+#include "cli/check/directory.h"
 #include "cli/repo/schemas.h"
 #include "base/codec/json.h"
 #include "config/estate.h"
@@ -33,10 +33,10 @@ static void init_unfit(struct strs *out, const struct strs *tags)
 	CLEANUP(strs_finish) struct strs names = {0};
 	struct check c;
 
-	if (check_folder_names(&names, dir, NULL, NULL))
+	if (check_dir_names(&names, dir, NULL, NULL))
 		strs_finish(&names);
 	for (size_t i = 0; i < names.n; i++) {
-		if (!check_folder_read(&c, dir, names.v[i], NULL) && strs_overlap(&c.tags, tags) &&
+		if (!check_dir_read(&c, dir, names.v[i], NULL) && strs_overlap(&c.tags, tags) &&
 			!fits(&c))
 			strs_add(out, c.name);
 		check_finish(&c);
@@ -98,7 +98,7 @@ static void add_without(struct buf *out, const struct strs *tags)
 static char *fleet_text(const char *dir, const char *name, const char *hosts, const char *runbooks)
 {
 	CLEANUP(strs_finish) struct strs tags = {0};
-	CLEANUP(buf_finish) struct buf more = {0}, folder = {0};
+	CLEANUP(buf_finish) struct buf more = {0}, directory = {0};
 	CLEANUP_FREE char *list = NULL;
 
 	strs_add(&tags, "linux");
@@ -107,12 +107,12 @@ static char *fleet_text(const char *dir, const char *name, const char *hosts, co
 	add_without(&more, &tags);
 	list = strs_join(&tags, ", ");
 	if (runbooks) {
-		buf_adds(&folder, "runbooks: ");
-		json_write_str(&folder, runbooks, strlen(runbooks));
-		buf_addc(&folder, '\n');
+		buf_adds(&directory, "runbooks: ");
+		json_write_str(&directory, runbooks, strlen(runbooks));
+		buf_addc(&directory, '\n');
 	}
 	return xasprintf(fleet_yml, name, list, buf_str(&more), hosts ? hosts : example,
-		buf_str(&folder), hosts ? "ops" : name);
+		buf_str(&directory), hosts ? "ops" : name);
 }
 
 static char *policy_text(const char *dir, const char *name)

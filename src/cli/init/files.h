@@ -1,13 +1,13 @@
 /*
  * Generates the files of a new ops repo, in memory.
  */
-#ifndef OPSDECK_INIT_FILES_H
-#define OPSDECK_INIT_FILES_H
+#ifndef OPSDECK_CLI_INIT_FILES_H
+#define OPSDECK_CLI_INIT_FILES_H
 
 #include <stddef.h>
 
 #define INIT_FILES_MAX 16
-#define INIT_SCRATCH "scratch" /* folder in the repo, ignored by git */
+#define INIT_SCRATCH "scratch" /* directory in the repo, ignored by git */
 
 struct init_file {
 	const char *path;
@@ -21,7 +21,7 @@ struct init_file {
  */
 size_t init_files(struct init_file *out, const char *dir, const char *name, const char *hosts);
 /* The same for a repository that has other files: only those that opsdeck needs, and no scratch
- * directory. `runbooks` is the folder that has its runbooks, or NULL. */
+ * directory. `runbooks` is the directory that has its runbooks, or NULL. */
 size_t init_files_beside(
 	struct init_file *out, const char *name, const char *hosts, const char *runbooks);
 void init_files_free(struct init_file *files, size_t n);

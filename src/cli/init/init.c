@@ -210,7 +210,7 @@ static int add_hosts(struct plan *p, char *dir, struct err *e)
 	return 0;
 }
 
-/* They only help an editor, so they are left out of a bare repo or one with a mistake. */
+/* They only help an editor, so they are left out of a bare repo or one with an error. */
 static int add_schemas(const char *dir, struct err *e)
 {
 	CLEANUP(estate_freep) struct estate *in = NULL;

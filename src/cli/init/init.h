@@ -1,9 +1,9 @@
 /*
- * Makes an ops repo. This folder decides which files a new repo has (read files.h next), which
+ * Makes an ops repo. This directory decides which files a new repo has (read files.h next), which
  * checks fit this machine, and which hosts are taken over from ssh or Ansible.
  */
-#ifndef OPSDECK_INIT_INIT_H
-#define OPSDECK_INIT_INIT_H
+#ifndef OPSDECK_CLI_INIT_INIT_H
+#define OPSDECK_CLI_INIT_INIT_H
 
 #include <stdbool.h>
 
@@ -25,13 +25,13 @@ struct init_options {
 };
 
 /* Make the ops repo, or add the hosts that an existing one lacks, and print what was done. Fails
- * with ERR_CONFLICT if the folder is another repository, and ERR_MISSING if no host is found. */
+ * with ERR_CONFLICT if the directory is another repository, and ERR_MISSING if no host is found. */
 int init_run(const struct init_options *options, struct err *e) WARN_UNUSED;
 
 /* True if `dir` has a fleet.yml. */
 bool init_is_ops_repo(const char *dir);
 
-/* Copy the keys of the repo's hosts from the known_hosts `file` to that in the folder `state`.
+/* Copy the keys of the repo's hosts from the known_hosts `file` to that in the directory `state`.
  * Keeps existing keys. Shows the new ones, and fails with ERR_REFUSED unless they are confirmed. */
 int init_take_keys(const char *repo, const char *file, const char *state, bool assume_yes,
 	struct err *e) WARN_UNUSED;

@@ -26,7 +26,7 @@ static int read_file(struct buf *out, const char *path, struct err *e)
 {
 	*out = (struct buf){.max = FILE_MAX};
 	if (file_is_dir(path))
-		return err_set(e, ERR_INPUT, "%s is a folder", path);
+		return err_set(e, ERR_INPUT, "%s is a directory", path);
 	if (file_read(out, path, FILE_MAX, e))
 		return -1;
 	if (out->len && memchr(out->data, '\0', out->len))

@@ -2,8 +2,8 @@
  * Reads the hosts for a new ops repo from the user's ssh: names from ssh_config, everything else
  * from `ssh -G`.
  */
-#ifndef OPSDECK_INIT_SSH_H
-#define OPSDECK_INIT_SSH_H
+#ifndef OPSDECK_CLI_INIT_SSH_H
+#define OPSDECK_CLI_INIT_SSH_H
 
 #include "base/err.h"
 #include "cli/import/hosts.h"

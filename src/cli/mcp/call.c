@@ -64,7 +64,7 @@ struct doc *call_pass(const struct call *c, const char *names)
 	for (size_t i = 0; i < list.n; i++) {
 		const struct doc *value = doc_get(c->args, list.v[i]);
 
-		if (doc_kind(value) != DOC_NULL && !str_eq(doc_str(value), ""))
+		if (doc_type(value) != DOC_NULL && !str_eq(doc_str(value), ""))
 			doc_set(d, list.v[i], doc_copy(value));
 	}
 	return d;

@@ -3,8 +3,8 @@
  * Both are opened when first needed and closed with the call, so a server may restart between
  * calls.
  */
-#ifndef OPSDECK_MCP_CALL_H
-#define OPSDECK_MCP_CALL_H
+#ifndef OPSDECK_CLI_MCP_CALL_H
+#define OPSDECK_CLI_MCP_CALL_H
 
 #include <stdbool.h>
 #include <stdint.h>

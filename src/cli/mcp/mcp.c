@@ -59,9 +59,9 @@ static const struct doc *version_of(const struct doc *request)
 
 static bool has_valid_id(const struct doc *request)
 {
-	enum doc_kind kind = doc_kind(doc_get(request, "id"));
+	enum doc_type type = doc_type(doc_get(request, "id"));
 
-	return kind == DOC_STRING || kind == DOC_INT;
+	return type == DOC_STRING || type == DOC_INT;
 }
 
 /* Takes `value`. */
@@ -171,7 +171,7 @@ static void on_ping(struct mcp *m, const struct doc *request, struct buf *out)
 static void on_list(struct mcp *m, const struct doc *request, struct buf *out)
 {
 	(void)m;
-	if (doc_kind(param(request, "cursor")) != DOC_NULL)
+	if (doc_type(param(request, "cursor")) != DOC_NULL)
 		fail(out, request, RPC_PARAMS, "invalid cursor: the list has only one page");
 	else
 		succeed(out, request, map_of("tools", tools_list()), true);
@@ -230,7 +230,7 @@ static void on_request(struct mcp *m, const struct doc *request, struct buf *out
 		fail(out, request, RPC_VERSION, "unsupported protocol version");
 	else if (!method || (version && !method->modern))
 		fail(out, request, RPC_METHOD, "unknown method");
-	else if (version && doc_kind(abilities) != DOC_MAP)
+	else if (version && doc_type(abilities) != DOC_MAP)
 		fail(out, request, RPC_PARAMS, "_meta lacks " META("clientCapabilities"));
 	else if (!version && method->modern && !(method->legacy && m->initialized))
 		fail(out, request, RPC_PARAMS, "_meta lacks " META("protocolVersion"));

@@ -4,8 +4,8 @@
  * 2026-07-28 and in the earlier ones that begin with `initialize`. Read tools.h next, which has the
  * table of tools.
  */
-#ifndef OPSDECK_MCP_MCP_H
-#define OPSDECK_MCP_MCP_H
+#ifndef OPSDECK_CLI_MCP_MCP_H
+#define OPSDECK_CLI_MCP_MCP_H
 
 #include <stdbool.h>
 #include <stddef.h>

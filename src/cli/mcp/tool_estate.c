@@ -129,7 +129,7 @@ const struct agent_tool tool_boundary = {
 	.name = "boundary",
 	.help = "List the steps that need no permit on a host, and how the policy judges each: "
 		"approve or typed (one "
-		"operator), two-person, or forbid. Also says what opsdeck mends by itself.",
+		"operator), two-person, or forbid. Also says what opsdeck fixes by itself.",
 	.args =
 		{
 			{.name = "host", .required = true},

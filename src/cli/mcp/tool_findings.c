@@ -36,7 +36,7 @@ static int sweep_if_asked(struct call *c, struct err *e)
 
 /* ---- findings ---- */
 
-static int compare_kinds(const struct finding *a, const struct finding *b)
+static int compare_types(const struct finding *a, const struct finding *b)
 {
 	int order = finding_state_rank(b->state) - finding_state_rank(a->state);
 
@@ -47,7 +47,7 @@ static int worst_first(const void *x, const void *y)
 {
 	const struct finding *a = *(const struct finding *const *)x;
 	const struct finding *b = *(const struct finding *const *)y;
-	int order = compare_kinds(a, b);
+	int order = compare_types(a, b);
 
 	return order ? order : strcmp(a->host, b->host);
 }
@@ -126,7 +126,7 @@ static int run_findings(struct call *c, struct err *e)
 		provenance_own(&c->out, "%zu are stale: fresh: true checks the hosts again", stale);
 	qsort(list, n, sizeof *list, worst_first);
 	for (size_t i = 0, end = 0; i < n; i = end) {
-		while (end < n && compare_kinds(list[i], list[end]) == 0)
+		while (end < n && compare_types(list[i], list[end]) == 0)
 			end++;
 		add_alike(c, list + i, end - i);
 	}

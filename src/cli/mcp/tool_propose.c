@@ -10,7 +10,7 @@
 #include "config/proposal/fold.h"
 #include "config/proposal/proposal.h"
 #include "config/proposal/review.h"
-#include "config/runner/kind.h"
+#include "config/runner/load_step_type.h"
 #include "cli/mcp/call.h"
 #include "client/report.h"
 #include "store/read.h"
@@ -24,7 +24,7 @@
 /* Any line of a review may quote a host or a proposer, except for the names of its keys. */
 static int add_review(struct buf *out, const struct doc *d, struct err *e)
 {
-	static const char *const signs[REVIEW_KIND_COUNT] = {[REVIEW_HEAD] = "step",
+	static const char *const signs[REVIEW_TYPE_COUNT] = {[REVIEW_HEAD] = "step",
 		[REVIEW_SAME] = " ",
 		[REVIEW_REMOVED] = "-",
 		[REVIEW_ADDED] = "+",
@@ -42,7 +42,7 @@ static int add_review(struct buf *out, const struct doc *d, struct err *e)
 			provenance_data(out, value, "%.*s", (int)(value - 1 - l->text), l->text);
 		else
 			provenance_data(out, l->text, "%s",
-				signs[l->kind] ? signs[l->kind] : review_kind_name(l->kind));
+				signs[l->type] ? signs[l->type] : review_type_name(l->type));
 	}
 	return 0;
 }
@@ -151,16 +151,16 @@ static int run_propose(struct call *c, struct err *e)
 	return add_review(&c->out, doc_get(result, "review"), e);
 }
 
-static void add_kinds(struct buf *out)
+static void add_types(struct buf *out)
 {
 	struct catalogue *c = xcalloc(1, sizeof *c);
 	struct err e;
 
-	if (kind_add_shipped(c, estate_datadir(), &e))
+	if (type_add_shipped(c, estate_datadir(), &e))
 		buf_addf(out, " (%s)", e.msg);
-	for (size_t i = 0; i < c->kind_count; i++) {
+	for (size_t i = 0; i < c->type_count; i++) {
 		buf_adds(out, i ? "; " : " ");
-		step_kind_usage(out, &c->kinds[i]);
+		step_type_usage(out, &c->types[i]);
 	}
 	catalogue_free(c);
 }
@@ -178,7 +178,7 @@ const struct agent_tool tool_propose = {
 				.help =
 #include "cli/mcp/tool_propose.txt.inc"
 					"Steps on a host, each with timeout?:",
-				.more_help = add_kinds},
+				.more_help = add_types},
 			{.name = "reason",
 				.help = "why, for the operator and the commit",
 				.required = true},

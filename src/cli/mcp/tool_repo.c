@@ -21,7 +21,7 @@
 /* How the store's documents map to paths. The first that has a path wins, so only the runbooks that
  * come with opsdeck are taken from the last. */
 static const struct source {
-	const char *kind, *prefix, *suffix;
+	const char *type, *prefix, *suffix;
 	bool raw; /* not redacted yet */
 } sources[] = {{"file", "", "", false}, {"fleet", "", "", true}, {"reference", "refs/", "", false},
 	{"runbook", "runbooks/", ".md", false}};
@@ -45,7 +45,7 @@ static int list_all(struct strs *paths, struct reader *r, struct err *e)
 	for (const struct source *s = sources; s && s < sources + SOURCE_COUNT; s++) {
 		CLEANUP(strs_finish) struct strs names = {0};
 
-		if (reader_docs(r, s->kind, &names, e))
+		if (reader_docs(r, s->type, &names, e))
 			return -1;
 		for (size_t i = 0; i < names.n; i++)
 			strs_addf(paths, "%s%s%s", s->prefix, names.v[i], s->suffix);
@@ -93,7 +93,7 @@ static int read_file(
 			continue;
 		rest = path + strlen(s->prefix);
 		name = xstrndup(rest, strlen(rest) - strlen(s->suffix));
-		rc = reader_doc(c->reader, s->kind, name, out, e);
+		rc = reader_doc(c->reader, s->type, name, out, e);
 		if (rc == 0 && s->raw) {
 			CLEANUP_FREE char *raw = *out;
 
@@ -117,20 +117,20 @@ static void add_text(struct buf *out, const struct fleet *fleet, const char *pat
 
 /* ---- read ---- */
 
-/* List the entries of a folder. One that holds a single file is shown as that file. */
-static void add_folder(struct buf *out, const struct doc_selection *s)
+/* List the entries of a directory. One that holds a single file is shown as that file. */
+static void add_dir(struct buf *out, const struct doc_selection *s)
 {
 	size_t skip = s->prefix_len + (s->prefix_len > 0);
 
 	for (size_t i = 0, end = 0; i < s->paths.n; i = end) {
 		const char *path = s->paths.v[i];
 		size_t n = skip + strcspn(path + skip, "/") + 1;
-		CLEANUP_FREE char *folder = xstrndup(path, n - 1);
+		CLEANUP_FREE char *directory = xstrndup(path, n - 1);
 
 		while (end < s->paths.n && strncmp(path, s->paths.v[end], n) == 0)
 			end++;
 		if (end - i > 1)
-			provenance_data(out, folder, "folder of %zu files", end - i);
+			provenance_data(out, directory, "directory of %zu files", end - i);
 		else
 			provenance_data(out, path, "file");
 	}
@@ -144,7 +144,7 @@ static int run_read(struct call *c, struct err *e)
 	if (select_files(&s, c, e))
 		return -1;
 	if (strlen(s.paths.v[0]) > s.prefix_len) {
-		add_folder(&c->out, &s);
+		add_dir(&c->out, &s);
 		return 0;
 	}
 	if (read_file(&text, c, s.fleet, s.paths.v[0], e))
@@ -155,13 +155,13 @@ static int run_read(struct call *c, struct err *e)
 
 const struct agent_tool tool_read = {
 	.name = "read",
-	.help = "Read a file or list a folder of the accepted ops repo: AGENTS.md, CLAUDE.md, "
+	.help = "Read a file or list a directory of the accepted ops repo: AGENTS.md, CLAUDE.md, "
 		"fleet.yml, "
 		"policy.yml, runbooks/NAME.md, memory/NAME.md, and the references of hosts, "
 		"refs/HOST/CHECK/PATH.",
 	.args =
 		{
-			{.name = "path", .help = "default: the top folder"},
+			{.name = "path", .help = "default: the top directory"},
 			TOOL_ARG_FROM,
 		},
 	.run = run_read,
@@ -233,7 +233,7 @@ const struct agent_tool tool_grep = {
 			{.name = "text",
 				.help = "literal, not a pattern; case is ignored",
 				.required = true},
-			{.name = "path", .help = "only this file or folder, such as refs/web1"},
+			{.name = "path", .help = "only this file or directory, such as refs/web1"},
 			TOOL_ARG_FROM,
 		},
 	.run = run_grep,

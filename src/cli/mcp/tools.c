@@ -18,7 +18,7 @@ static const struct agent_tool *const tools[] = {&tool_briefing, &tool_findings,
 
 static const struct {
 	const char *schema, *words;
-	enum doc_kind kind;
+	enum doc_type type;
 } types[TOOL_TYPE_COUNT] = {
 	[TOOL_TEXT] = {"string", "a string without NUL", DOC_STRING},
 	[TOOL_NUMBER] = {"integer", "an integer from 0", DOC_INT},
@@ -64,7 +64,7 @@ static struct doc *input_schema(const struct agent_tool *t)
 		const struct tool_arg *a = &t->args[i];
 		struct doc *property = schema_of_type(types[a->type].schema);
 
-		if (types[a->type].kind == DOC_LIST)
+		if (types[a->type].type == DOC_LIST)
 			doc_set(property, "items",
 				schema_of_type(a->type == TOOL_MAPS ? "object" : "string"));
 		if (a->help) {
@@ -113,9 +113,9 @@ struct doc *tools_list(void)
 /* Models send null or "" for an argument that they mean to leave out. */
 static int check_arg(const struct tool_arg *a, const struct doc *v, struct err *e)
 {
-	if (doc_kind(v) == DOC_NULL || str_eq(doc_str(v), ""))
+	if (doc_type(v) == DOC_NULL || str_eq(doc_str(v), ""))
 		return a->required ? err_set(e, ERR_INPUT, "%s is missing", a->name) : 0;
-	if (doc_kind(v) != types[a->type].kind || doc_int(v) < 0 ||
+	if (doc_type(v) != types[a->type].type || doc_int(v) < 0 ||
 		(doc_str(v) && strlen(doc_str(v)) != doc_str_len(v)))
 		return err_set(e, ERR_INPUT, "%s must be %s", a->name, types[a->type].words);
 	return 0;
@@ -127,7 +127,7 @@ static int check_args(const struct agent_tool *t, const struct doc *args, struct
 
 	for (size_t i = 0; i < count_args(t); i++)
 		names[i] = t->args[i].name;
-	if (doc_kind(args) != DOC_NULL && doc_only_keys(args, t->name, "the arguments", names, e))
+	if (doc_type(args) != DOC_NULL && doc_only_keys(args, t->name, "the arguments", names, e))
 		return -1;
 	for (size_t i = 0; i < count_args(t); i++)
 		if (check_arg(&t->args[i], doc_get(args, names[i]), e))

@@ -3,8 +3,8 @@
  *
  * Nothing is kept between calls: the next page is named by a line count, and the call runs again.
  */
-#ifndef OPSDECK_MCP_TOOLS_H
-#define OPSDECK_MCP_TOOLS_H
+#ifndef OPSDECK_CLI_MCP_TOOLS_H
+#define OPSDECK_CLI_MCP_TOOLS_H
 
 #include <stdint.h>
 

@@ -3,8 +3,8 @@
  * files (edit.h), or by renaming and removing a host (rename.h). The text comes from their own
  * clone, and the server commits and accepts it. Nothing here logs in to a host.
  */
-#ifndef OPSDECK_CLONE_CLONE_H
-#define OPSDECK_CLONE_CLONE_H
+#ifndef OPSDECK_CLI_REPO_CLONE_H
+#define OPSDECK_CLI_REPO_CLONE_H
 
 #include <stdbool.h>
 
@@ -39,12 +39,12 @@ int clone_pull(struct clone *c, struct err *e) WARN_UNUSED;
 /* One commit. Start with {0}. */
 struct clone_commit {
 	struct strmap files; /* each path with its new text */
-	struct strmap moves; /* each file or folder with its new path, or with "" to remove it */
+	struct strmap moves; /* each file or directory with its new path, or with "" to remove it */
 	char *title, *reason;
 };
 void clone_commit_finish(struct clone_commit *commit);
 
-/* Fail if the server would refuse the files: for a mistake (ERR_INPUT), or a secret. */
+/* Fail if the server would refuse the files: for an error (ERR_INPUT), or a secret. */
 int clone_check(const struct clone *c, const struct strmap *files, struct err *e) WARN_UNUSED;
 /* The same, and ERR_CONFLICT if the work tree has edits in a file that the commit touches. */
 int clone_check_commit(

@@ -37,7 +37,7 @@ static int begin_file(const struct clone *c, const char *path, struct err *e)
 			  *head = schemas_modeline(path);
 
 	if (file_is_dir(file))
-		return err_set(e, ERR_INPUT, "%s is a folder: name a file", path);
+		return err_set(e, ERR_INPUT, "%s is a directory: name a file", path);
 	if (file_exists(file))
 		return 0;
 	return dir_make(dir, 0777, e) ? -1 : file_write(file, head, strlen(head), 0644, e);
@@ -143,7 +143,7 @@ static int tell_next(const struct clone *c, struct err *e)
 	out_printf("committed and accepted %.12s\n", c->head.tip);
 	if (opsrepo_load(&now, c->repo, c->head.tip, estate_datadir(), e))
 		return -1;
-	planned_mistakes(
+	planned_errors(
 		&notes, &now->planned, now->fleet, now->catalogue, clock_wall(clock_system()));
 	for (size_t i = 0; i < notes.n; i++)
 		out_printf("note: %s\n", notes.v[i]);

@@ -1,6 +1,6 @@
 /* Edits files of the ops repo with the operator's editor, and commits them. */
-#ifndef OPSDECK_CLONE_EDIT_H
-#define OPSDECK_CLONE_EDIT_H
+#ifndef OPSDECK_CLI_REPO_EDIT_H
+#define OPSDECK_CLI_REPO_EDIT_H
 
 #include <stdbool.h>
 
@@ -10,7 +10,7 @@ struct clone;
 struct strs;
 
 /*
- * Open the files in the editor until they have no mistake, show the difference, ask for a reason
+ * Open the files in the editor until they have no error, show the difference, ask for a reason
  * unless `reason` gives one, and commit. `paths` are relative to the top of the work tree. Without
  * a terminal it needs `reason` and `assume_yes`. After a failure the edits stay in the work tree.
  */

@@ -13,7 +13,7 @@
 #include "config/fleet/edit.h"
 #include "config/runner/boundary.h"
 
-#define FOLDER_MAX 10000 /* entries */
+#define DIR_MAX 10000 /* entries */
 
 static const struct host *find_host(const struct clone *c, const char *name, struct err *e)
 {
@@ -32,7 +32,7 @@ static int list_files(struct strs *out, const struct clone *c, struct err *e)
 	strs_split(out, "fleet.yml policy.yml notify.yml " EXCEPTIONS_FILE, ' ');
 	for (size_t i = 0; i < c->accepted->outdated.n; i++)
 		strs_add_once(out, c->accepted->outdated.v[i]);
-	if (repo_names(c->repo, c->head.tip, "memory", FOLDER_MAX, &notes, e))
+	if (repo_names(c->repo, c->head.tip, "memory", DIR_MAX, &notes, e))
 		return -1;
 	for (size_t i = 0; i < notes.n; i++)
 		if (str_ends(notes.v[i], ".md"))
@@ -80,11 +80,11 @@ static int change_files(struct clone_commit *out, const struct clone *c, const c
 
 static void add_moves(struct clone_commit *out, const char *from, const char *to)
 {
-	static const char *const folders[] = {"refs/", BOUNDARY_FOLDER};
+	static const char *const directories[] = {"refs/", BOUNDARY_DIR};
 
-	for (size_t i = 0; i < sizeof folders / sizeof *folders; i++) {
-		CLEANUP_FREE char *old = xasprintf("%s%s", folders[i], from),
-				  *new = to ? xasprintf("%s%s", folders[i], to) : xstrdup("");
+	for (size_t i = 0; i < sizeof directories / sizeof *directories; i++) {
+		CLEANUP_FREE char *old = xasprintf("%s%s", directories[i], from),
+				  *new = to ? xasprintf("%s%s", directories[i], to) : xstrdup("");
 
 		strmap_set(&out->moves, old, new);
 	}
@@ -120,7 +120,7 @@ int clone_plan_rename(struct clone_commit *out, const struct clone *c, const cha
 		return -1;
 	if (!name_is_valid(to))
 		return err_set(e, ERR_INPUT, "\"%.64s\" is not " NAME_WANT, to);
-	if (yaml_plain_kind(to, strlen(to)) != DOC_STRING)
+	if (yaml_plain_type(to, strlen(to)) != DOC_STRING)
 		return err_set(
 			e, ERR_INPUT, "YAML does not read %s as a name: choose another one", to);
 	if (fleet_host(c->accepted->fleet, to) || fleet_has_group(c->accepted->fleet, to))

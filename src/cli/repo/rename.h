@@ -5,8 +5,8 @@
  * in the work tree, and as clone_check does. The caller finishes *out in any case, and gives it a
  * reason.
  */
-#ifndef OPSDECK_CLONE_RENAME_H
-#define OPSDECK_CLONE_RENAME_H
+#ifndef OPSDECK_CLI_REPO_RENAME_H
+#define OPSDECK_CLI_REPO_RENAME_H
 
 #include "base/err.h"
 

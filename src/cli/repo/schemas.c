@@ -25,7 +25,7 @@ char *schemas_modeline(const char *path)
 {
 	for (size_t i = 0; i < FILE_COUNT; i++)
 		if (str_eq(files[i].path, path))
-			return xasprintf("# yaml-language-server: $schema=" SCHEMAS_FOLDER
+			return xasprintf("# yaml-language-server: $schema=" SCHEMAS_DIR
 					 "/%s.json\n",
 				files[i].name);
 	return xstrdup("");
@@ -104,9 +104,9 @@ static void define_estate(struct doc *definitions, const struct estate *in)
 	define_checks(definitions, in->catalogue);
 }
 
-static int put(const char *folder, const char *name, const char *text, struct err *e)
+static int put(const char *directory, const char *name, const char *text, struct err *e)
 {
-	CLEANUP_FREE char *path = path_join(folder, name);
+	CLEANUP_FREE char *path = path_join(directory, name);
 	CLEANUP(buf_finish) struct buf old = {0};
 
 	if (!file_read(&old, path, BUF_MAX_DEFAULT, NULL) && str_eq(buf_str(&old), text))
@@ -117,14 +117,14 @@ static int put(const char *folder, const char *name, const char *text, struct er
 int schemas_write(const char *dir, const struct estate *in, struct err *e)
 {
 	CLEANUP_FREE char *path = path_join(estate_datadir(), SOURCE),
-			  *folder = path_join(dir, SCHEMAS_FOLDER);
+			  *directory = path_join(dir, SCHEMAS_DIR);
 	CLEANUP(doc_freep) struct doc *source = NULL, *definitions = NULL;
 	CLEANUP(buf_finish) struct buf text = {0};
 
 	if (file_read(&text, path, SOURCE_MAX, NULL))
 		return 0;
-	if (yaml_read(&source, buf_str(&text), text.len, path, e) || dir_make(folder, 0777, e) ||
-		put(folder, ".gitignore", "*\n", e))
+	if (yaml_read(&source, buf_str(&text), text.len, path, e) || dir_make(directory, 0777, e) ||
+		put(directory, ".gitignore", "*\n", e))
 		return -1;
 	definitions = doc_copy(doc_get(source, "definitions"));
 	define_estate(definitions, in);
@@ -136,7 +136,7 @@ int schemas_write(const char *dir, const struct estate *in, struct err *e)
 		doc_set(schema, "definitions", doc_share(definitions));
 		buf_reset(&text);
 		json_write(&text, schema);
-		if (put(folder, name, buf_str(&text), e))
+		if (put(directory, name, buf_str(&text), e))
 			return -1;
 	}
 	return 0;

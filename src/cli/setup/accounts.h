@@ -1,8 +1,8 @@
 /*
  * The accounts and the group that opsdeck has on the bastion. Enrolment uses the same on the hosts.
  */
-#ifndef OPSDECK_SETUP_ACCOUNTS_H
-#define OPSDECK_SETUP_ACCOUNTS_H
+#ifndef OPSDECK_CLI_SETUP_ACCOUNTS_H
+#define OPSDECK_CLI_SETUP_ACCOUNTS_H
 
 #include "server/state/serve_file.h"
 

@@ -43,7 +43,7 @@ void backup_named_files(struct strmap *out, const struct serve_file *f)
 }
 
 /* *out is NULL after a failure. */
-static int make_private_folder(char **out, const char *parent, struct err *e)
+static int make_private_dir(char **out, const char *parent, struct err *e)
 {
 	CLEANUP_FREE char *path = path_join(parent, "backup.XXXXXX");
 
@@ -114,7 +114,7 @@ int backup_write(const struct backup_place *from, struct err *e)
 		return err_set(
 			e, ERR_MISSING, "there is nothing to back up: no server has run here");
 	umask(077);
-	if (make_private_folder(&dir, from->state, e))
+	if (make_private_dir(&dir, from->state, e))
 		return -1;
 	rc = pack(dir, from, e);
 	dir_remove(dir);
@@ -149,7 +149,7 @@ int backup_unpack(char **dir, const char *file, struct err *e)
 	CLEANUP_FREE char *state = NULL;
 	struct err why;
 
-	if (make_private_folder(dir, str_empty(tmp) ? "/var/tmp" : tmp, e))
+	if (make_private_dir(dir, str_empty(tmp) ? "/var/tmp" : tmp, e))
 		return -1;
 	if (access(file, R_OK))
 		return err_sys(e, errno, "%s", file);
@@ -173,12 +173,13 @@ static int restore_named(const char *dir, struct err *e)
 	backup_named_files(&files, &file);
 	for (size_t i = 0; i < files.keys.n; i++) {
 		const char *to = files.values.v[i];
-		CLEANUP_FREE char *from = path_join(dir, files.keys.v[i]), *folder = path_dir(to);
+		CLEANUP_FREE char *from = path_join(dir, files.keys.v[i]),
+				  *directory = path_dir(to);
 		CLEANUP(buf_finish) struct buf text = {0};
 
 		if (file_exists(to) || !file_exists(from))
 			continue;
-		if (file_read(&text, from, NAMED_MAX, e) || dir_make(folder, 0700, e) ||
+		if (file_read(&text, from, NAMED_MAX, e) || dir_make(directory, 0700, e) ||
 			file_write(to, buf_str(&text), text.len, 0600, e))
 			return -1;
 		out_printf("restored %s\n", to);

@@ -7,8 +7,8 @@
  *   named/       the files that serve.yml names, such as the secrets of channels
  *   repo.bundle  the ops repo; HEAD names its branch, and `remote` has the URL of its remote
  */
-#ifndef OPSDECK_SETUP_BACKUP_H
-#define OPSDECK_SETUP_BACKUP_H
+#ifndef OPSDECK_CLI_SETUP_BACKUP_H
+#define OPSDECK_CLI_SETUP_BACKUP_H
 
 #include <stdbool.h>
 
@@ -27,11 +27,11 @@ struct backup_place {
 	bool system;
 };
 
-/* Write the archive to standard output. The caller must be the owner of the state folder. Fails
+/* Write the archive to standard output. The caller must be the owner of the state directory. Fails
  * with ERR_MISSING if there is no store, and with ERR_FAIL if git or tar does. */
 int backup_write(const struct backup_place *from, struct err *e) WARN_UNUSED;
 
-/* Unpack an archive into a new private folder. The caller removes and frees *dir, also after a
+/* Unpack an archive into a new private directory. The caller removes and frees *dir, also after a
  * failure. ERR_INPUT if the file is no such archive. */
 int backup_unpack(char **dir, const char *file, struct err *e) WARN_UNUSED;
 /* Add the files that serve.yml names: each name in the archive, with its path. */

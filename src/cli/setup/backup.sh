@@ -1,5 +1,5 @@
 #!/bin/sh
-# Completes the folder $1, which has the store already, and writes it as an archive. $2 is the state folder and $3 the
+# Completes the directory $1, which has the store already, and writes it as an archive. $2 is the state directory and $3 the
 # ops repo. Pairs of a name in the archive and a path follow. backup.c sets $find_remote to the text of that script.
 # shellcheck disable=SC2154
 set -e

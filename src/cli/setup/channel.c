@@ -15,7 +15,7 @@ static bool is_url(const char *word)
 	return str_starts(word, "https://") || str_starts(word, "http://");
 }
 
-static enum channel_kind kind_of_url(const char *url)
+static enum channel_type type_of_url(const char *url)
 {
 	if (strstr(url, "/api/webhooks/"))
 		return CHANNEL_DISCORD;
@@ -29,7 +29,7 @@ static enum channel_kind kind_of_url(const char *url)
 static int read_answer(struct buf *line, struct buf *secret, const char *answer, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs all = {0}, words = {0};
-	const char *kind = NULL;
+	const char *type = NULL;
 	size_t at = 0;
 
 	strs_split(&all, answer, ' ');
@@ -41,14 +41,14 @@ static int read_answer(struct buf *line, struct buf *secret, const char *answer,
 		return 0;
 	}
 	for (int k = 0; words.n && k < CHANNEL_MAIL; k++)
-		if (str_eq(words.v[0], channel_kinds[k]))
-			kind = words.v[at++];
+		if (str_eq(words.v[0], channel_types[k]))
+			type = words.v[at++];
 	if (words.n == at || words.n > at + 2 || !is_url(words.v[at]))
 		return err_set(
 			e, ERR_INPUT, "that is neither a URL with https:// nor a mail address");
-	kind = kind ? kind : channel_kinds[kind_of_url(words.v[at])];
-	buf_addf(line, "channels:\n  %s: {kind: %s, secret: /etc/opsdeck/%s.secret}\n", kind, kind,
-		kind);
+	type = type ? type : channel_types[type_of_url(words.v[at])];
+	buf_addf(line, "channels:\n  %s: {kind: %s, secret: /etc/opsdeck/%s.secret}\n", type, type,
+		type);
 	for (; at < words.n; at++)
 		buf_addf(secret, "%s\n", words.v[at]);
 	return 0;

@@ -2,8 +2,8 @@
  * Makes this bastion a site (cli/site/site.h), or ends that. Both print and ask on the console, and
  * fail with ERR_REFUSED unless root runs them and agrees.
  */
-#ifndef OPSDECK_SETUP_JOIN_H
-#define OPSDECK_SETUP_JOIN_H
+#ifndef OPSDECK_CLI_SETUP_JOIN_H
+#define OPSDECK_CLI_SETUP_JOIN_H
 
 #include <stdbool.h>
 

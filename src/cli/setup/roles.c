@@ -20,9 +20,9 @@ static const char first_text[] =
 static const struct {
 	enum role role;
 	const char *key;
-} kinds[] = {{ROLE_OPERATOR, "operators"}, {ROLE_VIEWER, "viewers"}, {ROLE_AGENT, "agents"}};
+} types[] = {{ROLE_OPERATOR, "operators"}, {ROLE_VIEWER, "viewers"}, {ROLE_AGENT, "agents"}};
 
-#define KIND_COUNT (sizeof kinds / sizeof *kinds)
+#define TYPE_COUNT (sizeof types / sizeof *types)
 
 void setup_roles_finish(struct setup_roles *r)
 {
@@ -42,12 +42,12 @@ static void write_roles(struct buf *out, const struct strs roles[ROLE_COUNT])
 	const char *sep = "";
 
 	buf_adds(out, "roles: {");
-	for (size_t i = 0; i < KIND_COUNT; i++) {
-		const struct strs *names = &roles[kinds[i].role];
+	for (size_t i = 0; i < TYPE_COUNT; i++) {
+		const struct strs *names = &roles[types[i].role];
 
 		if (!names->n)
 			continue;
-		buf_addf(out, "%s%s: [", sep, kinds[i].key);
+		buf_addf(out, "%s%s: [", sep, types[i].key);
 		for (size_t k = 0; k < names->n; k++) {
 			buf_adds(out, k ? ", " : "");
 			yaml_write_word(out, names->v[k]);
@@ -110,15 +110,15 @@ static bool same_names(const struct strs *a, const struct strs *b)
 
 static int check_roles(const struct strs roles[ROLE_COUNT], const char *path, struct err *e)
 {
-	for (size_t i = 0; i < KIND_COUNT; i++)
+	for (size_t i = 0; i < TYPE_COUNT; i++)
 		for (size_t k = 0; k < i; k++)
-			for (size_t n = 0; n < roles[kinds[i].role].n; n++)
-				if (strs_has(&roles[kinds[k].role], roles[kinds[i].role].v[n]))
+			for (size_t n = 0; n < roles[types[i].role].n; n++)
+				if (strs_has(&roles[types[k].role], roles[types[i].role].v[n]))
 					return err_set(e, ERR_INPUT,
 						"%s would be in both %s and %s: everybody has one "
 						"role; edit %s to change it",
-						roles[kinds[i].role].v[n], kinds[k].key,
-						kinds[i].key, path);
+						roles[types[i].role].v[n], types[k].key,
+						types[i].key, path);
 	if (!roles[ROLE_OPERATOR].n)
 		return err_set(e, ERR_INPUT, "who approves changes? Name them with --operator");
 	return 0;

@@ -1,8 +1,8 @@
 /*
  * serve.yml as `opsdeck setup` wants it: who has which role, and where everything is.
  */
-#ifndef OPSDECK_SETUP_ROLES_H
-#define OPSDECK_SETUP_ROLES_H
+#ifndef OPSDECK_CLI_SETUP_ROLES_H
+#define OPSDECK_CLI_SETUP_ROLES_H
 
 #include "model/permissions.h"
 #include "base/err.h"
@@ -28,8 +28,8 @@ int setup_roles_read(struct setup_roles *out, const char *path, const struct str
 	const char *caller, struct err *e) WARN_UNUSED;
 /* Take over channels and heartbeat from the text of an on-demand server's serve.yml, unless
  * they are set already. Their secrets get paths in /etc/opsdeck, since the server cannot read a
- * home folder. `deploy`: also name a key for the remote. Fails if the text is invalid; the caller
- * finishes `r` in any case. */
+ * home directory. `deploy`: also name a key for the remote. Fails if the text is invalid; the
+ * caller finishes `r` in any case. */
 int setup_roles_take_over(struct setup_roles *r, const char *old_text, const char *old_path,
 	bool deploy, struct err *e) WARN_UNUSED;
 void setup_roles_finish(struct setup_roles *r);

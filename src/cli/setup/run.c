@@ -48,7 +48,7 @@ static int do_step(const struct setup_step *step, struct err *e)
 		return 0;
 	said = buf_str(r.err.len ? &r.err : &r.out);
 	return err_set(e, ERR_FAIL,
-		"`%.200s` failed: %.*s; mend it and run this again, which goes on from there",
+		"`%.200s` failed: %.*s; fix it and run this again, which goes on from there",
 		command, (int)strcspn(said, "\n"), said);
 }
 

@@ -1,6 +1,6 @@
 /* Shows the commands that steps.h has found, and runs them. */
-#ifndef OPSDECK_SETUP_RUN_H
-#define OPSDECK_SETUP_RUN_H
+#ifndef OPSDECK_CLI_SETUP_RUN_H
+#define OPSDECK_CLI_SETUP_RUN_H
 
 #include "cli/setup/steps.h"
 

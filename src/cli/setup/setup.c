@@ -98,7 +98,7 @@ static int find_old(const struct setup_options *o, const struct setup_roles *rol
 		return err_sys(e, errno, "%s", o->old_state);
 	if (!is_operator(roles, out->user))
 		return err_set(e, ERR_REFUSED,
-			"%s belongs to %s, who is no operator: run this in another folder",
+			"%s belongs to %s, who is no operator: run this in another directory",
 			out->repo, out->user);
 	return 0;
 }

@@ -1,11 +1,11 @@
 /*
- * Makes this machine the bastion. This folder decides which accounts, groups, files and systemd
+ * Makes this machine the bastion. This directory decides which accounts, groups, files and systemd
  * unit the server needs, who may push to its ops repo, and what it takes over from an on-demand
  * server. It shows the missing commands before it runs them, and can be run again at any time. Read
  * steps.h next, which finds those commands.
  */
-#ifndef OPSDECK_SETUP_SETUP_H
-#define OPSDECK_SETUP_SETUP_H
+#ifndef OPSDECK_CLI_SETUP_SETUP_H
+#define OPSDECK_CLI_SETUP_SETUP_H
 
 #include <stdbool.h>
 
@@ -20,11 +20,11 @@ struct setup_options {
 	bool assume_yes;	       /* run the commands without asking */
 
 	bool new_keys;	    /* replace the server's SSH keys */
-	const char *backup; /* the folder of an unpacked backup to restore (backup.h), or NULL */
+	const char *backup; /* the directory of an unpacked backup to restore (backup.h), or NULL */
 
 	const char *old_repo;  /* an ops repo to take over, or NULL */
-	const char *old_state; /* its state folder, or NULL for default_state */
-	/* The state folder of a repo whose owner has this home. Returns heap memory. */
+	const char *old_state; /* its state directory, or NULL for default_state */
+	/* The state directory of a repo whose owner has this home. Returns heap memory. */
 	char *(*default_state)(const char *home, const char *repo);
 };
 

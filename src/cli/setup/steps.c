@@ -100,7 +100,7 @@ static bool setup_repo_ready(const char *repo)
 
 /* ---- files ---- */
 
-static void folder(struct setup_steps *s, const char *path, const char *owner, const char *group,
+static void directory(struct setup_steps *s, const char *path, const char *owner, const char *group,
 	const char *mode)
 {
 	struct stat st;
@@ -177,7 +177,7 @@ static void authorized_keys(struct setup_steps *s, const struct setup *w)
 	CLEANUP_FREE char *path = path_join(dir, "authorized_keys");
 	CLEANUP_FREE char *text = setup_authorized_keys(&w->roles->file, &w->git);
 
-	folder(s, dir, SETUP_SERVER, SETUP_SERVER, "2700"); /* inherits the setgid bit */
+	directory(s, dir, SETUP_SERVER, SETUP_SERVER, "2700"); /* inherits the setgid bit */
 	file(s, path, SETUP_SERVER, "0600", text);
 }
 
@@ -486,7 +486,7 @@ static int unit(struct setup_steps *s, bool changed, struct err *e)
 
 	s->title = "the systemd unit, which starts at boot";
 	if (!setup_has_systemd()) {
-		folder(s, "/run/opsdeck", SETUP_SERVER, SETUP_VIEWERS, "0755");
+		directory(s, "/run/opsdeck", SETUP_SERVER, SETUP_VIEWERS, "0755");
 		return 0;
 	}
 	if (!succeeds(known))
@@ -539,9 +539,9 @@ int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err 
 		setup_steps_finish(out);
 		return -1;
 	}
-	out->title = "folders and SSH keys in /etc/opsdeck";
-	folder(out, "/etc/opsdeck", "root", "root", "0755");
-	folder(out, SERVER_HOME, SETUP_SERVER, SETUP_VIEWERS, "2750");
+	out->title = "directories and SSH keys in /etc/opsdeck";
+	directory(out, "/etc/opsdeck", "root", "root", "0755");
+	directory(out, SERVER_HOME, SETUP_SERVER, SETUP_VIEWERS, "2750");
 	key(out, f->config.key[IDENTITY_READ], SETUP_READ, s->new_keys);
 	key(out, f->config.key[IDENTITY_APPLY], SETUP_APPLY, s->new_keys);
 	if (s->old_remote || (f->config.deploy && !str_ends(f->config.deploy, ".pub") &&

@@ -2,8 +2,8 @@
  * Compares this machine with what opsdeck.service needs, and lists the commands that are missing.
  * Only looks; setup.c shows the commands and runs them.
  */
-#ifndef OPSDECK_SETUP_STEPS_H
-#define OPSDECK_SETUP_STEPS_H
+#ifndef OPSDECK_CLI_SETUP_STEPS_H
+#define OPSDECK_CLI_SETUP_STEPS_H
 
 #include <stdbool.h>
 #include <stddef.h>

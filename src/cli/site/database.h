@@ -4,8 +4,8 @@
  * These fail as the functions of io/pg.h do, and with ERR_CONFLICT if another version of opsdeck
  * has set the database up.
  */
-#ifndef OPSDECK_SITE_DATABASE_H
-#define OPSDECK_SITE_DATABASE_H
+#ifndef OPSDECK_CLI_SITE_DATABASE_H
+#define OPSDECK_CLI_SITE_DATABASE_H
 
 #include <stdbool.h>
 

@@ -24,15 +24,15 @@ void publisher_finish(struct publisher *p)
 	*p = (struct publisher){0};
 }
 
-static int call(struct pg *pg, const char *kind, const char *json, struct err *e)
+static int call(struct pg *pg, const char *type, const char *json, struct err *e)
 {
-	return pg_run(pg, "SELECT opsdeck.publish($1, $2)", PG_ARGS(kind, json), e);
+	return pg_run(pg, "SELECT opsdeck.publish($1, $2)", PG_ARGS(type, json), e);
 }
 
 static int send_batches(struct pg *pg, const struct export_set *x, struct err *e)
 {
 	for (size_t i = 0; i < x->batch_count; i++)
-		if (call(pg, record_table[x->batches[i].kind].name, x->batches[i].json.data, e))
+		if (call(pg, record_table[x->batches[i].type].name, x->batches[i].json.data, e))
 			return -1;
 	return 0;
 }

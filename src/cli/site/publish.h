@@ -2,8 +2,8 @@
  * Sends the news of this site's store to the database. The database says where to go on, so a
  * publisher keeps nothing that a crash could lose.
  */
-#ifndef OPSDECK_SITE_PUBLISH_H
-#define OPSDECK_SITE_PUBLISH_H
+#ifndef OPSDECK_CLI_SITE_PUBLISH_H
+#define OPSDECK_CLI_SITE_PUBLISH_H
 
 #include <stdint.h>
 

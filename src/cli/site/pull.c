@@ -82,13 +82,13 @@ struct copy {
 	struct store *mirror;
 	struct pg *pg;
 	const char *site;
-	enum record_kind kind;
+	enum record_type type;
 	struct mirror_mark mark;
 };
 
 /* In each query, $1 is the site, and $2 a number of the mark. Checks are shared: the own site's
  * definition comes first, so that no other can move or hide its findings. */
-static const char *const queries[RECORD_KIND_COUNT] = {
+static const char *const queries[RECORD_TYPE_COUNT] = {
 	[RECORD_CHECK] =
 		"FROM (SELECT DISTINCT ON (c.name) c.* FROM opsdeck.checks c"
 		" JOIN opsdeck.site s ON s.name=site WHERE login NOTNULL AND $1<>'' AND $2=0"
@@ -105,9 +105,9 @@ static int take_record(void *arg, const char *const *values, size_t n, struct er
 {
 	struct copy *c = arg;
 
-	if (mirror_put(c->mirror, c->site, c->kind, values, n, e))
+	if (mirror_put(c->mirror, c->site, c->type, values, n, e))
 		return -1;
-	if (c->kind == RECORD_TRANSITION) {
+	if (c->type == RECORD_TRANSITION) {
 		c->mark.transition = number(values[n - 1], INT64_MAX);
 		c->mark.transition_id = number(values[0], INT64_MAX);
 		c->mark.transition_ms = number(values[1], INT64_MAX);
@@ -117,17 +117,17 @@ static int take_record(void *arg, const char *const *values, size_t n, struct er
 
 /* With `replace`, first delete those that the mirror has. */
 static int copy_records(
-	struct copy *c, enum record_kind kind, bool replace, int64_t from, struct err *e)
+	struct copy *c, enum record_type type, bool replace, int64_t from, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf sql = {0};
 	char text[24];
 
-	for (size_t i = 0; record_table[kind].fields[i].name; i++)
-		buf_addf(&sql, "%s %s", i ? "," : "SELECT", record_table[kind].fields[i].name);
-	buf_addf(&sql, " %s", queries[kind]);
+	for (size_t i = 0; record_table[type].fields[i].name; i++)
+		buf_addf(&sql, "%s %s", i ? "," : "SELECT", record_table[type].fields[i].name);
+	buf_addf(&sql, " %s", queries[type]);
 	snprintf(text, sizeof text, "%" PRId64, from);
-	c->kind = kind;
-	if (replace && mirror_clear(c->mirror, c->site, kind, e))
+	c->type = type;
+	if (replace && mirror_clear(c->mirror, c->site, type, e))
 		return -1;
 	return pg_each(c->pg, sql.data, PG_ARGS(c->site, text), take_record, c, e);
 }

@@ -1,8 +1,8 @@
 /*
  * Brings the mirror up to date with the database, of which it trusts nothing.
  */
-#ifndef OPSDECK_SITE_PULL_H
-#define OPSDECK_SITE_PULL_H
+#ifndef OPSDECK_CLI_SITE_PULL_H
+#define OPSDECK_CLI_SITE_PULL_H
 
 #include "base/err.h"
 #include "store/sites/mirror.h"

@@ -6,8 +6,8 @@
  *
  * Read schema.sql next.
  */
-#ifndef OPSDECK_SITE_SITE_H
-#define OPSDECK_SITE_SITE_H
+#ifndef OPSDECK_CLI_SITE_SITE_H
+#define OPSDECK_CLI_SITE_SITE_H
 
 #include "base/err.h"
 
@@ -21,8 +21,8 @@
 /* All borrowed. */
 struct site_spec {
 	const char *conninfo;
-	const char *state;  /* folder of the server's store */
-	const char *mirror; /* folder */
+	const char *state;  /* directory of the server's store */
+	const char *mirror; /* directory */
 	const char *status; /* file; checks/sites/check.yml reads it */
 };
 

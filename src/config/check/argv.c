@@ -94,11 +94,11 @@ struct scope {
 
 static char *value_text(const struct doc *v)
 {
-	if (doc_kind(v) == DOC_STRING)
+	if (doc_type(v) == DOC_STRING)
 		return xstrdup(doc_str(v));
-	if (doc_kind(v) == DOC_REAL)
+	if (doc_type(v) == DOC_REAL)
 		return xasprintf("%.15g", doc_real(v));
-	if (doc_kind(v) == DOC_INT)
+	if (doc_type(v) == DOC_INT)
 		return xasprintf("%lld", (long long)doc_int(v));
 	return NULL;
 }
@@ -175,7 +175,7 @@ static const struct doc *list_for(const char *word, const struct scope *scope)
 	if (p.begin == word && !*p.end && str_starts(p.name, EACH "."))
 		list = doc_get(scope->item, p.name + strlen(EACH "."));
 	param_finish(&p);
-	return doc_kind(list) == DOC_LIST ? list : NULL;
+	return doc_type(list) == DOC_LIST ? list : NULL;
 }
 
 static int expand_list(struct strs *out, const struct doc *list, const char *word,
@@ -257,7 +257,7 @@ int check_command_argv(struct strs *out, const struct check_command *cmd, const 
 
 static char *item_name(const struct doc *item)
 {
-	return value_text(doc_kind(item) == DOC_MAP ? doc_get(item, "name") : item);
+	return value_text(doc_type(item) == DOC_MAP ? doc_get(item, "name") : item);
 }
 
 const struct doc *check_each_item(const struct doc *list, const char *name)
@@ -275,7 +275,7 @@ const struct doc *check_each_item(const struct doc *list, const char *name)
 static int add_items(struct strs *out, const struct check_command *cmd, const struct host *h,
 	const struct doc *list, struct err *e)
 {
-	if (doc_kind(list) != DOC_LIST || doc_len(list) > CHECK_EACH_MAX)
+	if (doc_type(list) != DOC_LIST || doc_len(list) > CHECK_EACH_MAX)
 		return err_set(e, ERR_INPUT,
 			"the parameter \"%s\" of host %s must be a list of at most %d, as command "
 			"%s runs for each",
@@ -302,5 +302,5 @@ int check_command_items(
 	CLEANUP(doc_freep) struct doc *params = command_params(cmd, h);
 	const struct doc *list = doc_get(params, cmd->each);
 
-	return doc_kind(list) == DOC_NULL ? 0 : add_items(out, cmd, h, list, e);
+	return doc_type(list) == DOC_NULL ? 0 : add_items(out, cmd, h, list, e);
 }

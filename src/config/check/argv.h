@@ -3,8 +3,8 @@
  * parameter of the host or its declared default (params.h). With `each: PARAM` the command runs
  * for each item of that list, and "{each}" and "{each.key}" stand for the item.
  */
-#ifndef OPSDECK_ESTATE_CHECK_ARGV_H
-#define OPSDECK_ESTATE_CHECK_ARGV_H
+#ifndef OPSDECK_CONFIG_CHECK_ARGV_H
+#define OPSDECK_CONFIG_CHECK_ARGV_H
 
 #include "base/err.h"
 #include "config/load.h"

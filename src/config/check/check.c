@@ -44,7 +44,7 @@ const char *const check_keys_detect[] = {"paths", "params", "script", NULL};
 
 #define KEYS(...) ((const char *const[]){"kind", __VA_ARGS__, NULL})
 
-static const char *const *const read_keys[READ_KIND_COUNT] = {
+static const char *const *const read_keys[READ_TYPE_COUNT] = {
 	[READ_FIELDS] = KEYS("separator", "blocks", "empty"),
 	[READ_TABLE] = KEYS("columns", "header", "separator", "empty"),
 	[READ_LINES] = KEYS("empty"),
@@ -64,7 +64,7 @@ static const char *const *const read_keys[READ_KIND_COUNT] = {
 	[READ_WATCH] = KEYS("only", "yaml"),
 };
 
-const char *const *check_keys_read(enum read_kind k)
+const char *const *check_keys_read(enum read_type k)
 {
 	return read_keys[k];
 }
@@ -132,25 +132,25 @@ static int read_script(
 	return read_script_file(r, d, what, &cmd->script);
 }
 
-/* Read `read: KIND` or `read: {kind: KIND, OPTION: ...}`. */
-static int read_kind(
-	const struct check_reader *r, const struct doc *d, const char *what, enum read_kind *out)
+/* Read `read: TYPE` or `read: {type: TYPE, OPTION: ...}`. */
+static int read_type(
+	const struct check_reader *r, const struct doc *d, const char *what, enum read_type *out)
 {
 	const struct doc *read = doc_get(d, "read");
-	const char *words[READ_KIND_COUNT + 1] = {0};
-	bool has_options = doc_kind(read) == DOC_MAP;
-	int kind = -1;
+	const char *words[READ_TYPE_COUNT + 1] = {0};
+	bool has_options = doc_type(read) == DOC_MAP;
+	int type = -1;
 
-	for (int i = 0; i < READ_KIND_COUNT; i++)
-		words[i] = read_kind_name((enum read_kind)i);
-	if (has_options ? load_choice(&r->l, read, "read", "kind", words, &kind)
-			: load_choice(&r->l, d, what, "read", words, &kind))
+	for (int i = 0; i < READ_TYPE_COUNT; i++)
+		words[i] = read_type_name((enum read_type)i);
+	if (has_options ? load_choice(&r->l, read, "read", "kind", words, &type)
+			: load_choice(&r->l, d, what, "read", words, &type))
 		return -1;
-	if (kind < 0)
+	if (type < 0)
 		return load_err(&r->l, d,
 			"%s has no read kind: say how to read its output, like \"read: lines\"",
 			what);
-	*out = (enum read_kind)kind;
+	*out = (enum read_type)type;
 	return has_options ? doc_only_keys(read, r->l.name, "read", check_keys_read(*out), r->l.e)
 			   : 0;
 }
@@ -163,7 +163,7 @@ static int read_watch(struct check_reader *r, const struct doc *d, const char *w
 
 	if (r->c->watches || r->c->watch_only)
 		return load_err(&r->l, read, "only one command can read the watched files");
-	if (doc_kind(read) == DOC_MAP && load_text(&r->l, read, what, &only, &r->c->watch_only))
+	if (doc_type(read) == DOC_MAP && load_text(&r->l, read, what, &only, &r->c->watch_only))
 		return -1;
 	r->c->watches = !r->c->watch_only;
 	return doc_only_keys(d, r->l.name, what, keys, r->l.e);
@@ -193,7 +193,7 @@ static int read_command(struct check_reader *r, const char *name, const struct d
 		load_text(l, d, what, &present, &cmd->present) ||
 		load_duration(l, d, what, "timeout", 1, 600, &cmd->timeout_ms) ||
 		load_bytes(l, d, what, "cap", CAP_MAX, &cmd->cap) ||
-		read_kind(r, d, what, &cmd->read))
+		read_type(r, d, what, &cmd->read))
 		return -1;
 	if (cmd->read == READ_WATCH)
 		return read_watch(r, d, what);
@@ -209,7 +209,7 @@ static int read_commands(struct check_reader *r, const struct doc *top)
 			return load_err(&r->l, d, "a builtin check has no commands: remove them");
 		return 0;
 	}
-	if (doc_kind(d) != DOC_MAP || !doc_len(d) || doc_len(d) > COMMANDS_MAX)
+	if (doc_type(d) != DOC_MAP || !doc_len(d) || doc_len(d) > COMMANDS_MAX)
 		return load_err(&r->l, load_place(top, "commands"),
 			"commands must be a map of 1 to %d named commands", COMMANDS_MAX);
 	for (size_t i = 0; i < doc_len(d); i++) {
@@ -237,7 +237,7 @@ static int read_logs(struct check_reader *r, const struct doc *top)
 			"{stem}"};
 
 	/* Earlier versions had a map of commands here. Such a check must keep watching. */
-	if (doc_kind(doc_get(top, "logs")) == DOC_MAP)
+	if (doc_type(doc_get(top, "logs")) == DOC_MAP)
 		return 0;
 	return load_texts(&r->l, top, "the check", &logs, true, &r->c->logs);
 }
@@ -319,7 +319,7 @@ static int read_metrics(const struct check_reader *r, const struct doc *top)
 
 static int read_follows(struct check_reader *r, const struct doc *d)
 {
-	bool ok = !d || (doc_kind(d) == DOC_MAP && r->c->baseline == BASELINE_LINES);
+	bool ok = !d || (doc_type(d) == DOC_MAP && r->c->baseline == BASELINE_LINES);
 
 	for (size_t i = 0; ok && i < doc_len(d); i++) {
 		ok = doc_str(doc_value(d, i));
@@ -335,23 +335,23 @@ static int read_follows(struct check_reader *r, const struct doc *d)
 
 static int read_baseline(struct check_reader *r, const struct doc *top)
 {
-	static const char *const kinds[] = {"lines", "tree", NULL};
+	static const char *const types[] = {"lines", "tree", NULL};
 	const struct doc *d = doc_get(top, "baseline");
 	const struct check_command *from;
-	int kind = -1;
+	int type = -1;
 
 	if (!d)
 		return 0;
 	if (doc_only_keys(d, r->l.name, "baseline", check_keys_baseline, r->l.e) ||
-		load_choice(&r->l, d, "baseline", "kind", kinds, &kind) ||
+		load_choice(&r->l, d, "baseline", "kind", types, &type) ||
 		read_program(r, d, "baseline", "from", true))
 		return -1;
-	if (kind < 0)
+	if (type < 0)
 		return load_err(
 			&r->l, d, "baseline has no kind: add \"kind: lines\" or \"kind: tree\"");
-	r->c->baseline = kind ? BASELINE_TREE : BASELINE_LINES;
+	r->c->baseline = type ? BASELINE_TREE : BASELINE_LINES;
 	from = check_find_command(r->c, doc_str(doc_get(d, "from")));
-	if (kind &&
+	if (type &&
 		(!from ||
 			(from->read != READ_TAR && !(from->read == READ_WATCH && r->c->watches)) ||
 			from->each))
@@ -427,7 +427,7 @@ static int read_applies(struct check_reader *r, const struct doc *top)
 		r->c->everywhere = true;
 		return 0;
 	}
-	if (doc_kind(d) != DOC_MAP || !doc_len(d))
+	if (doc_type(d) != DOC_MAP || !doc_len(d))
 		return load_err(&r->l, load_place(top, "applies"),
 			"applies must be everywhere, {tags: [...]} or {groups: [...]}");
 	if (doc_only_keys(d, r->l.name, "applies", check_keys_applies, r->l.e) ||

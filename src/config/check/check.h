@@ -3,8 +3,8 @@
  * files: scripts come through a callback. Compiles no jq: the worker does. Read params.h next, then
  * argv.h, which turns the check's commands into those for one host.
  */
-#ifndef OPSDECK_ESTATE_CHECK_CHECK_H
-#define OPSDECK_ESTATE_CHECK_CHECK_H
+#ifndef OPSDECK_CONFIG_CHECK_CHECK_H
+#define OPSDECK_CONFIG_CHECK_CHECK_H
 
 #include <stddef.h>
 
@@ -34,7 +34,7 @@ extern const char *const check_keys_rule[];
 extern const char *const check_keys_metric[];
 extern const char *const check_keys_baseline[];
 extern const char *const check_keys_detect[];
-/* The keys of `read` for this kind. */
-const char *const *check_keys_read(enum read_kind k);
+/* The keys of `read` for this type. */
+const char *const *check_keys_read(enum read_type k);
 
 #endif

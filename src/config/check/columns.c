@@ -77,7 +77,7 @@ static int read_column(const struct load *l, const struct doc *d, size_t index, 
  */
 static int read_step(const struct load *l, const struct doc *d, const struct check *c)
 {
-	if (doc_kind(d) != DOC_MAP || !doc_len(d) || doc_get(d, "host") || doc_get(d, "hosts"))
+	if (doc_type(d) != DOC_MAP || !doc_len(d) || doc_get(d, "host") || doc_get(d, "hosts"))
 		return load_err(l, d,
 			"a step must be a map without a host, like {unit: \"{item}\", do: "
 			"restart}");

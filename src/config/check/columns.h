@@ -1,6 +1,6 @@
 /* What a check.yml says about tables: its view, its columns, and the steps for its rows. */
-#ifndef OPSDECK_ESTATE_CHECK_COLUMNS_H
-#define OPSDECK_ESTATE_CHECK_COLUMNS_H
+#ifndef OPSDECK_CONFIG_CHECK_COLUMNS_H
+#define OPSDECK_CONFIG_CHECK_COLUMNS_H
 
 #include "config/load.h"
 

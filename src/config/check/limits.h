@@ -1,6 +1,6 @@
 /* The limits of a check on one host: its params that are numbers, with the values in force. */
-#ifndef OPSDECK_ESTATE_CHECK_LIMITS_H
-#define OPSDECK_ESTATE_CHECK_LIMITS_H
+#ifndef OPSDECK_CONFIG_CHECK_LIMITS_H
+#define OPSDECK_CONFIG_CHECK_LIMITS_H
 
 #include <stdbool.h>
 #include <stddef.h>

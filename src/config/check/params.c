@@ -9,20 +9,20 @@
 #include "base/mem.h"
 #include "base/codec/json.h"
 
-#define KIND(k) (1u << (k))
+#define TYPE(k) (1u << (k))
 #define WHAT_MAX 256
 
 static const struct param_type {
 	const char *name, *want;
-	unsigned kinds;
+	unsigned types;
 } types[] = {
-	{"text", "text", KIND(DOC_STRING) | KIND(DOC_INT)},
-	{"number", "a number", KIND(DOC_INT) | KIND(DOC_REAL)},
-	{"integer", "a whole number", KIND(DOC_INT)},
-	{"bool", "true or false", KIND(DOC_BOOL)},
-	{"list", "a list", KIND(DOC_LIST)},
-	{"map", "a map", KIND(DOC_MAP)},
-	{"any", "a value", ~KIND(DOC_NULL)},
+	{"text", "text", TYPE(DOC_STRING) | TYPE(DOC_INT)},
+	{"number", "a number", TYPE(DOC_INT) | TYPE(DOC_REAL)},
+	{"integer", "a whole number", TYPE(DOC_INT)},
+	{"bool", "true or false", TYPE(DOC_BOOL)},
+	{"list", "a list", TYPE(DOC_LIST)},
+	{"map", "a map", TYPE(DOC_MAP)},
+	{"any", "a value", ~TYPE(DOC_NULL)},
 };
 #define TYPE_COUNT (sizeof types / sizeof *types)
 
@@ -40,7 +40,7 @@ static const struct param_type *type_of(const struct doc *declaration, const cha
 
 static bool is_word(const struct doc *d)
 {
-	return types[0].kinds & KIND(doc_kind(d));
+	return types[0].types & TYPE(doc_type(d));
 }
 
 bool params_is_builtin(const char *name)
@@ -55,7 +55,7 @@ static bool is_given(const struct doc *given, const char *name)
 {
 	const struct doc *d = doc_get(given, name);
 
-	if (doc_kind(d) == DOC_LIST || doc_kind(d) == DOC_MAP)
+	if (doc_type(d) == DOC_LIST || doc_type(d) == DOC_MAP)
 		return doc_len(d);
 	return d && !str_eq(doc_str(d), "");
 }
@@ -96,7 +96,7 @@ static int check_single(const struct load *l, const struct doc *declaration,
 	const struct doc *choices = doc_get(declaration, "choices");
 	CLEANUP(buf_finish) struct buf want = {0};
 
-	if (!(type->kinds & KIND(doc_kind(value))))
+	if (!(type->types & TYPE(doc_type(value))))
 		return wrong_value(l, declaration, value, what, type->want);
 	if (doc_real(value) < 0 && !may_be_negative(declaration))
 		return wrong_value(l, declaration, value, what, "0 or more");
@@ -152,12 +152,12 @@ int params_check_value(const struct load *l, const struct doc *declaration, cons
 	const struct param_type *type = type_of(declaration, "type"),
 				*of = type_of(declaration, "of");
 	const struct doc *keys = doc_get(declaration, "keys");
-	bool list = type->kinds == KIND(DOC_LIST);
+	bool list = type->types == TYPE(DOC_LIST);
 	char inner[WHAT_MAX];
 
 	if (list && !keys && is_word(value)) /* one word needs no brackets, as with tags */
 		return check_single(l, declaration, of, value, what);
-	if ((!list && type->kinds != KIND(DOC_MAP)) || type->kinds != KIND(doc_kind(value)))
+	if ((!list && type->types != TYPE(DOC_MAP)) || type->types != TYPE(doc_type(value)))
 		return check_single(l, declaration, type, value, what);
 	snprintf(inner, sizeof inner, "an entry of %.200s", what);
 	for (size_t i = 0; i < doc_len(value); i++) {
@@ -244,7 +244,7 @@ static int read_declaration(const struct load *l, const char *name, const struct
 
 int params_read(const struct load *l, const struct doc *declared)
 {
-	if (declared && (doc_kind(declared) != DOC_MAP || !doc_len(declared)))
+	if (declared && (doc_type(declared) != DOC_MAP || !doc_len(declared)))
 		return load_err(l, declared,
 			"params are declared in a map, like \"port: {type: integer, help: ...}\"");
 	for (size_t i = 0; i < doc_len(declared); i++)
@@ -318,12 +318,12 @@ static void add_defaults(struct doc *map, const struct doc *declared, struct str
 
 static struct doc *entries_with_defaults(const struct doc *keys, const struct doc *entries)
 {
-	bool list = doc_kind(entries) == DOC_LIST;
+	bool list = doc_type(entries) == DOC_LIST;
 	struct doc *out = list ? doc_new_list() : doc_new_map();
 
 	for (size_t i = 0; i < doc_len(entries); i++) {
 		const struct doc *given = list ? doc_at(entries, i) : doc_value(entries, i);
-		struct doc *entry = doc_kind(given) == DOC_MAP ? doc_copy(given) : doc_new_map();
+		struct doc *entry = doc_type(given) == DOC_MAP ? doc_copy(given) : doc_new_map();
 
 		if (is_word(given))
 			doc_set(entry, "name", doc_copy(given));
@@ -342,7 +342,7 @@ static void add_defaults(struct doc *map, const struct doc *declared, struct str
 		const char *name = doc_key(declared, i);
 		const struct doc *d = doc_value(declared, i), *keys = doc_get(d, "keys");
 
-		if (doc_get(d, "default") && doc_kind(doc_get(map, name)) == DOC_NULL) {
+		if (doc_get(d, "default") && doc_type(doc_get(map, name)) == DOC_NULL) {
 			doc_set(map, name, doc_copy(doc_get(d, "default")));
 			if (added)
 				strs_add(added, name);
@@ -354,7 +354,7 @@ static void add_defaults(struct doc *map, const struct doc *declared, struct str
 
 struct doc *params_with_defaults(const struct doc *declared, const struct doc *given)
 {
-	struct doc *all = doc_kind(given) == DOC_MAP ? doc_copy(given) : doc_new_map();
+	struct doc *all = doc_type(given) == DOC_MAP ? doc_copy(given) : doc_new_map();
 	CLEANUP(strs_finish) struct strs added = {0};
 
 	add_defaults(all, declared, &added);

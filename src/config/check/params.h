@@ -2,8 +2,8 @@
  * The params that a check declares under `params:` in check.yml. `declared` is that map, or NULL
  * for a check without params; `given` is the map of a host's params, or NULL.
  */
-#ifndef OPSDECK_ESTATE_CHECK_PARAMS_H
-#define OPSDECK_ESTATE_CHECK_PARAMS_H
+#ifndef OPSDECK_CONFIG_CHECK_PARAMS_H
+#define OPSDECK_CONFIG_CHECK_PARAMS_H
 
 #include <stdbool.h>
 

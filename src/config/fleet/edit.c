@@ -147,7 +147,7 @@ static size_t value_end(const struct edit *x, const struct doc *d)
 		return at + (at < x->n);
 	}
 	if (doc_len(d)) {
-		at = block_end(x, at, at - line_begin(x, at), doc_kind(d) == DOC_LIST);
+		at = block_end(x, at, at - line_begin(x, at), doc_type(d) == DOC_LIST);
 		return at - (x->text[at - 1] == '\n');
 	}
 	if (at < x->n && strchr("\"'", x->text[at]))
@@ -171,7 +171,7 @@ static void put_flow_entry(struct buf *out, const char *key, const struct doc *v
 static void put_block_entry(
 	struct buf *out, const char *key, const struct doc *value, size_t indent)
 {
-	bool map = doc_kind(value) == DOC_MAP;
+	bool map = doc_type(value) == DOC_MAP;
 	CLEANUP(buf_finish) struct buf line = {0};
 
 	put_flow_entry(&line, key, value);
@@ -239,7 +239,7 @@ static void remove_entry(struct edit *x, const struct doc *map, size_t i)
 
 static bool continues_list(const struct doc *old, const struct doc *new)
 {
-	bool same = doc_kind(old) == DOC_LIST && doc_kind(new) == DOC_LIST &&
+	bool same = doc_type(old) == DOC_LIST && doc_type(new) == DOC_LIST &&
 		    doc_len(old) < doc_len(new);
 
 	for (size_t i = 0; same && i < doc_len(old); i++)
@@ -254,7 +254,7 @@ static void edit_entry(struct edit *x, const struct doc *map, size_t i, const st
 	const struct doc *old = doc_value(map, i);
 	size_t key = key_offset(x, map, i), at;
 
-	if (doc_kind(old) == DOC_MAP && doc_kind(new) == DOC_MAP)
+	if (doc_type(old) == DOC_MAP && doc_type(new) == DOC_MAP)
 		edit_map(x, old, new);
 	else if (continues_list(old, new))
 		for (size_t k = doc_len(old); k < doc_len(new); k++)
@@ -316,16 +316,16 @@ static struct doc *merged(const struct doc *old, const struct doc *patch)
 {
 	struct doc *map;
 
-	if (doc_kind(patch) != DOC_MAP)
+	if (doc_type(patch) != DOC_MAP)
 		return doc_copy(patch);
 	map = doc_new_map();
-	for (size_t i = 0; doc_kind(old) == DOC_MAP && i < doc_len(old); i++)
+	for (size_t i = 0; doc_type(old) == DOC_MAP && i < doc_len(old); i++)
 		if (!doc_get(patch, doc_key(old, i)))
 			doc_set(map, doc_key(old, i), doc_copy(doc_value(old, i)));
 	for (size_t i = 0; i < doc_len(patch); i++) {
 		const char *key = doc_key(patch, i);
 
-		if (doc_kind(doc_value(patch, i)) != DOC_NULL)
+		if (doc_type(doc_value(patch, i)) != DOC_NULL)
 			doc_set(map, key, merged(doc_get(old, key), doc_value(patch, i)));
 	}
 	return map;
@@ -352,7 +352,7 @@ int fleet_edit(struct buf *out, const char *text, size_t n, const char *name,
 	patch = doc_new_map();
 	doc_set(patch, "hosts", doc_copy(changes));
 	want = merged(top, patch);
-	if (doc_kind(top) == DOC_MAP)
+	if (doc_type(top) == DOC_MAP)
 		edit_map(&x, top, want);
 	write_result(out, &x);
 	if (!reads_as(out, want))
@@ -391,7 +391,7 @@ static struct doc *renamed_words(const struct renaming *r, const struct doc *wor
 {
 	CLEANUP(doc_freep) struct doc *list = NULL;
 
-	if (doc_kind(words) != DOC_LIST)
+	if (doc_type(words) != DOC_LIST)
 		return renamed_word(r, words);
 	list = doc_new_list();
 	for (size_t i = 0; i < doc_len(words); i++) {
@@ -427,7 +427,7 @@ static struct doc *renamed_map(const struct renaming *r, const struct doc *map, 
 			continue;
 		if (str_eq(key, "params") && !of_hosts && !of_groups)
 			new = doc_copy(old);
-		else if (names && doc_kind(old) != DOC_MAP)
+		else if (names && doc_type(old) != DOC_MAP)
 			new = renamed_words(r, old);
 		else
 			new = renamed(r, old, of_hosts ? NULL : key);
@@ -445,9 +445,9 @@ static struct doc *renamed(const struct renaming *r, const struct doc *d, const 
 {
 	struct doc *list;
 
-	if (doc_kind(d) == DOC_MAP)
+	if (doc_type(d) == DOC_MAP)
 		return renamed_map(r, d, under);
-	if (doc_kind(d) != DOC_LIST)
+	if (doc_type(d) != DOC_LIST)
 		return doc_copy(d);
 	list = doc_new_list();
 	for (size_t i = 0; i < doc_len(d); i++) {
@@ -474,9 +474,9 @@ static void splice_names(
 {
 	if (doc_str(old) && !doc_equal(old, new))
 		rename_at(x, r, offset_of(x, doc_line(old), doc_col(old)), doc_str(old));
-	for (size_t i = 0; doc_kind(old) == DOC_LIST && i < doc_len(old); i++)
+	for (size_t i = 0; doc_type(old) == DOC_LIST && i < doc_len(old); i++)
 		splice_names(x, r, doc_at(old, i), doc_at(new, i));
-	for (size_t i = 0; doc_kind(old) == DOC_MAP && i < doc_len(old); i++) {
+	for (size_t i = 0; doc_type(old) == DOC_MAP && i < doc_len(old); i++) {
 		if (!str_eq(doc_key(old, i), doc_key(new, i)))
 			rename_at(x, r, key_offset(x, old, i), r->from);
 		splice_names(x, r, doc_value(old, i), doc_value(new, i));
@@ -507,8 +507,8 @@ static void splice_entries(
 			remove_entry(x, old, i);
 		else if (doc_equal(was, is))
 			continue;
-		else if (doc_kind(was) == DOC_MAP ||
-			 (doc_len(is) && doc_kind(doc_at(was, 0)) == DOC_MAP &&
+		else if (doc_type(was) == DOC_MAP ||
+			 (doc_len(is) && doc_type(doc_at(was, 0)) == DOC_MAP &&
 				 !is_flow(x, was, &at)))
 			splice_removal(x, r, was, str_eq(under, "hosts") ? NULL : doc_key(old, i));
 		else
@@ -519,9 +519,9 @@ static void splice_entries(
 static void splice_removal(
 	struct edit *x, const struct renaming *r, const struct doc *old, const char *under)
 {
-	if (doc_kind(old) == DOC_MAP)
+	if (doc_type(old) == DOC_MAP)
 		splice_entries(x, r, old, under);
-	for (size_t i = 0; doc_kind(old) == DOC_LIST && i < doc_len(old); i++) {
+	for (size_t i = 0; doc_type(old) == DOC_LIST && i < doc_len(old); i++) {
 		CLEANUP(doc_freep) struct doc *item = renamed(r, doc_at(old, i), under);
 
 		if (item)
@@ -546,7 +546,7 @@ int fleet_edit_rename(struct buf *out, const char *text, size_t n, const char *n
 	else if (want)
 		splice_removal(&x, &r, top, NULL);
 	write_result(out, &x);
-	if (doc_len(top) && doc_kind(want) == DOC_LIST && !doc_len(want))
+	if (doc_len(top) && doc_type(want) == DOC_LIST && !doc_len(want))
 		buf_adds(out, "[]\n");
 	if (reads_as(out, want))
 		return 0;

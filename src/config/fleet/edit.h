@@ -1,8 +1,8 @@
 /*
  * Adds and changes hosts in the text of a fleet.yml. Comments and layout stay as they are.
  */
-#ifndef OPSDECK_ESTATE_FLEET_EDIT_H
-#define OPSDECK_ESTATE_FLEET_EDIT_H
+#ifndef OPSDECK_CONFIG_FLEET_EDIT_H
+#define OPSDECK_CONFIG_FLEET_EDIT_H
 
 #include <stddef.h>
 

@@ -12,7 +12,7 @@
 #include "config/check/params.h"
 #include "config/fleet/settings.h"
 
-#define MISTAKES_MAX 100 /* after these, the remaining hosts are skipped */
+#define ERRORS_MAX 100 /* after these, the remaining hosts are skipped */
 
 struct fit {
 	struct load l;
@@ -20,7 +20,7 @@ struct fit {
 	struct doc **declared;	  /* for each check */
 	bool *has_required;	  /* for each check: some param is required */
 	struct strs tags, params; /* of all checks */
-	struct strs mistakes;
+	struct strs errors;
 	const struct host *h;
 	const struct doc *entry; /* of h in fleet.yml */
 	const struct doc *given; /* its params, with those of the defaults */
@@ -29,8 +29,8 @@ struct fit {
 /* Keep the error if rc says that there is one. */
 static void collect(struct fit *t, int rc)
 {
-	if (rc && !strs_has(&t->mistakes, t->l.e->msg))
-		strs_add(&t->mistakes, t->l.e->msg);
+	if (rc && !strs_has(&t->errors, t->l.e->msg))
+		strs_add(&t->errors, t->l.e->msg);
 }
 
 static const char *nearest(const char *word, const struct strs *known)
@@ -293,20 +293,20 @@ static void read_catalogue(struct fit *t)
 	}
 }
 
-/* Report the mistakes, as fleet_fit does. */
+/* Report the errors, as fleet_fit does. */
 static int fit_finish(struct fit *t, struct strs *all, struct err *e)
 {
-	int rc = t->mistakes.n ? err_set(e, ERR_INPUT, "%s", t->mistakes.v[0]) : 0;
+	int rc = t->errors.n ? err_set(e, ERR_INPUT, "%s", t->errors.v[0]) : 0;
 
 	if (all)
-		strs_copy(all, &t->mistakes);
+		strs_copy(all, &t->errors);
 	for (size_t i = 0; i < t->c->check_count; i++)
 		doc_free(t->declared[i]);
 	free(t->declared);
 	free(t->has_required);
 	strs_finish(&t->tags);
 	strs_finish(&t->params);
-	strs_finish(&t->mistakes);
+	strs_finish(&t->errors);
 	return rc;
 }
 
@@ -317,7 +317,7 @@ int fleet_fit(const struct fleet *f, const struct doc *top, const struct catalog
 	struct fit t = {.l = {.name = "fleet.yml", .e = &last}, .c = c};
 
 	read_catalogue(&t);
-	for (size_t i = 0; i < f->host_count && t.mistakes.n < MISTAKES_MAX; i++) {
+	for (size_t i = 0; i < f->host_count && t.errors.n < ERRORS_MAX; i++) {
 		t.h = &f->hosts[i];
 		fit_host(&t, top, f);
 	}

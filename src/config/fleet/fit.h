@@ -1,6 +1,6 @@
 /* Finds where fleet.yml does not fit the catalogue: in tags, params and the names of checks. */
-#ifndef OPSDECK_ESTATE_FLEET_FIT_H
-#define OPSDECK_ESTATE_FLEET_FIT_H
+#ifndef OPSDECK_CONFIG_FLEET_FIT_H
+#define OPSDECK_CONFIG_FLEET_FIT_H
 
 #include <stddef.h>
 
@@ -10,8 +10,8 @@
 
 struct doc;
 
-/* `f` was read from `top`. Fail with ERR_INPUT and the first mistake, and add the message of each
- * mistake to `all`, unless it is NULL. */
+/* `f` was read from `top`. Fail with ERR_INPUT and the first error, and add the message of each
+ * error to `all`, unless it is NULL. */
 int fleet_fit(const struct fleet *f, const struct doc *top, const struct catalogue *c,
 	struct strs *all, struct err *e) WARN_UNUSED;
 

@@ -53,7 +53,8 @@ static int check_transport(
 			"replay in %s goes only with \"transport: replay\"", what);
 	if (replay && !h->replay)
 		return load_err(l, d,
-			"%s has no replay: add \"replay:\" with the folder of its recorded samples",
+			"%s has no replay: add \"replay:\" with the directory of its recorded "
+			"samples",
 			what);
 	return 0;
 }
@@ -138,7 +139,7 @@ static int read_host_fields(
 		.ok = path_is_clean_absolute,
 		.want = "a list of absolute paths"};
 	struct load_text replay = {
-		.key = "replay", .required = true, .max = 1024, .want = "a folder"};
+		.key = "replay", .required = true, .max = 1024, .want = "a directory"};
 	int64_t port = 22;
 	bool enrolled = true;
 
@@ -219,7 +220,7 @@ static int read_hosts(struct fleet_reader *r, const struct doc *top)
 {
 	const struct doc *hosts = doc_get(top, "hosts");
 
-	if (doc_kind(hosts) != DOC_MAP || !doc_len(hosts))
+	if (doc_type(hosts) != DOC_MAP || !doc_len(hosts))
 		return load_err(&r->l, load_place(top, "hosts"),
 			"hosts must be a map of host names, like \"hosts: {web1: {address: "
 			"web1}}\"");
@@ -263,7 +264,7 @@ static int read_groups(struct fleet_reader *r, const struct doc *top)
 
 	if (!groups)
 		return 0;
-	if (doc_kind(groups) != DOC_MAP)
+	if (doc_type(groups) != DOC_MAP)
 		return load_err(&r->l, groups, "groups must be a map of names and lists of hosts");
 	for (size_t i = 0; i < doc_len(groups); i++) {
 		if (load_key(&r->l, groups, i, "a group's name") ||
@@ -310,7 +311,7 @@ static int read_top(struct fleet_reader *r, const struct doc *top)
 	static const struct load_text runbooks = {.key = "runbooks",
 		.max = 200,
 		.ok = path_is_clean_relative,
-		.want = "a folder of the ops repo, like docs/runbooks"};
+		.want = "a directory of the ops repo, like docs/runbooks"};
 	struct load_text estate = {.key = "estate",
 		.required = true,
 		.max = 64,

@@ -1,10 +1,10 @@
 /*
  * src/config/fleet/ decides what fleet.yml may say, and how it is edited (edit.h). This reads it
- * into a struct fleet. Each mistake is reported with file, line, column and what to do. Knows no
+ * into a struct fleet. Each error is reported with file, line, column and what to do. Knows no
  * files, no git and no checks: read fit.h next, which holds a fleet against the checks.
  */
-#ifndef OPSDECK_ESTATE_FLEET_FLEET_H
-#define OPSDECK_ESTATE_FLEET_FLEET_H
+#ifndef OPSDECK_CONFIG_FLEET_FLEET_H
+#define OPSDECK_CONFIG_FLEET_FLEET_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -14,7 +14,7 @@
 
 struct doc;
 
-/* `name` is the file's name for messages. Caller frees with fleet_free. After a mistake (ERR_INPUT)
+/* `name` is the file's name for messages. Caller frees with fleet_free. After an error (ERR_INPUT)
  * *out is NULL. */
 int fleet_read(struct fleet **out, const char *text, size_t n, const char *name,
 	struct err *e) WARN_UNUSED;

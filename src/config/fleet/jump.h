@@ -1,8 +1,8 @@
 /*
  * The key `jump` of fleet.yml: the jump hosts through which a host is reached. For fleet.c.
  */
-#ifndef OPSDECK_ESTATE_FLEET_JUMP_H
-#define OPSDECK_ESTATE_FLEET_JUMP_H
+#ifndef OPSDECK_CONFIG_FLEET_JUMP_H
+#define OPSDECK_CONFIG_FLEET_JUMP_H
 
 #include "config/load.h"
 #include "model/fleet/host.h"

@@ -97,7 +97,7 @@ static int read_every(const struct load *l, const struct settings_layer *s, stru
 {
 	const struct doc *every = doc_get(s->map, "every");
 
-	if (every && doc_kind(every) != DOC_MAP)
+	if (every && doc_type(every) != DOC_MAP)
 		return load_err(l, every,
 			"every in %s must be a map of checks and times, like {updates: 6h}",
 			s->what);
@@ -117,7 +117,7 @@ static int read_layer(const struct load *l, const struct settings_layer *s, stru
 {
 	const struct doc *params = doc_get(s->map, "params");
 
-	if (params && doc_kind(params) != DOC_MAP)
+	if (params && doc_type(params) != DOC_MAP)
 		return load_err(
 			l, params, "params of %s must be a map of names and values", s->what);
 	if (read_watch(l, s, h) || read_without(l, s, h) || read_every(l, s, h))
@@ -153,7 +153,7 @@ static int check_defaults(const struct load *l, const struct doc *defaults, cons
 {
 	static const char *const keys[] = {SETTINGS_KEYS, NULL};
 
-	if (defaults && doc_kind(defaults) != DOC_MAP)
+	if (defaults && doc_type(defaults) != DOC_MAP)
 		return load_err(l, defaults,
 			"defaults must be a map of groups and their settings, like "
 			"{all: {without: [firewall]}}");

@@ -2,8 +2,8 @@
  * The settings of a host that `defaults` in fleet.yml can also give to a group or to all hosts:
  * params, intervals, checks that are off, watched files, and whether it is usually off.
  */
-#ifndef OPSDECK_ESTATE_FLEET_SETTINGS_H
-#define OPSDECK_ESTATE_FLEET_SETTINGS_H
+#ifndef OPSDECK_CONFIG_FLEET_SETTINGS_H
+#define OPSDECK_CONFIG_FLEET_SETTINGS_H
 
 #include <stddef.h>
 
@@ -26,7 +26,7 @@ struct settings_layer *settings_layers(
 /* Return the params of these layers as one map. Caller frees. */
 struct doc *settings_params(const struct settings_layer *layers, size_t n);
 
-/* Give each host its settings. Its groups must be known. Mistakes are ERR_INPUT in l->e. */
+/* Give each host its settings. Its groups must be known. Errors are ERR_INPUT in l->e. */
 int settings_read(const struct load *l, const struct doc *top, struct fleet *f) WARN_UNUSED;
 
 /* Set `without` and `with` in `changes` (see fleet_edit), so that exactly these checks are off. */

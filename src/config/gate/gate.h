@@ -3,8 +3,8 @@
  * src/host/opsdeck-gate.sh first). This header says how a request reaches it, and what its lists
  * contain. install.h puts it on a host.
  */
-#ifndef OPSDECK_ESTATE_GATE_GATE_H
-#define OPSDECK_ESTATE_GATE_GATE_H
+#ifndef OPSDECK_CONFIG_GATE_GATE_H
+#define OPSDECK_CONFIG_GATE_GATE_H
 
 #include "base/err.h"
 #include "config/runner/runner.h"

@@ -1,6 +1,6 @@
 /* The shell script that installs the gate on a host, with all that the gate can start. */
-#ifndef OPSDECK_ESTATE_GATE_INSTALL_H
-#define OPSDECK_ESTATE_GATE_INSTALL_H
+#ifndef OPSDECK_CONFIG_GATE_INSTALL_H
+#define OPSDECK_CONFIG_GATE_INSTALL_H
 
 #include "config/gate/gate.h"
 

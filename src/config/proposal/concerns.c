@@ -22,12 +22,12 @@ static bool mentions(const struct finding *f, const struct diff *d, const char *
 			is_item(&f->items[i], name))
 			return true;
 	for (size_t i = 0; name && *name == '/' && d && i < d->line_count; i++)
-		if (d->lines[i].kind == DIFF_FILE && str_eq(d->lines[i].text, name + 1))
+		if (d->lines[i].type == DIFF_FILE && str_eq(d->lines[i].text, name + 1))
 			return true;
 	return false;
 }
 
-/* `list` holds steps or verifications, as proposal_to_doc writes them: the kind comes first. */
+/* `list` holds steps or verifications, as proposal_to_doc writes them: the type comes first. */
 static bool concerns(const struct doc *list, const struct finding *f, const struct diff *d)
 {
 	CLEANUP_FREE char *reference = xasprintf("refs/%s/%s", f->host, f->check);

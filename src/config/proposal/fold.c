@@ -26,7 +26,7 @@ void fold_numbers(struct buf *out, const size_t *numbers, size_t n)
 /* The host puts a value in place of a secret's name, even in an unchanged line. */
 static bool may_fold(const struct review_line *l)
 {
-	return l->kind == REVIEW_SAME && l->foldable && !strstr(l->text, SECRET_NAMED);
+	return l->type == REVIEW_SAME && l->foldable && !strstr(l->text, SECRET_NAMED);
 }
 
 static void copy_lines(struct review *out, const struct review_line *lines, size_t n)
@@ -80,7 +80,7 @@ static size_t block_length(const struct review_line *lines, size_t n)
 {
 	size_t end = 1;
 
-	while (lines->kind == REVIEW_HEAD && end < n && review_is_of_step(&lines[end]))
+	while (lines->type == REVIEW_HEAD && end < n && review_is_of_step(&lines[end]))
 		end++;
 	return end;
 }
@@ -91,7 +91,7 @@ static bool reads_the_same(const struct block *a, const struct block *b)
 		a->line_count != b->line_count)
 		return false;
 	for (size_t i = 1; i < a->line_count; i++)
-		if (a->lines[i].kind != b->lines[i].kind ||
+		if (a->lines[i].type != b->lines[i].type ||
 			a->lines[i].old_no != b->lines[i].old_no ||
 			!str_eq(a->lines[i].text, b->lines[i].text))
 			return false;

@@ -2,8 +2,8 @@
  * The short form of a review. The client makes it from the whole text, which the hash covers, so
  * the server cannot choose what is left out. Nothing that a change adds or removes is left out.
  */
-#ifndef OPSDECK_ESTATE_PROPOSAL_FOLD_H
-#define OPSDECK_ESTATE_PROPOSAL_FOLD_H
+#ifndef OPSDECK_CONFIG_PROPOSAL_FOLD_H
+#define OPSDECK_CONFIG_PROPOSAL_FOLD_H
 
 #include "model/proposal/review.h"
 

@@ -38,7 +38,7 @@ void job_encode(struct buf *out, const struct job *j)
 		buf_addf(out, "confirm %lld %d\n", (long long)j->confirm_seconds, j->outlasts_boot);
 	for (const struct job_step *s = j->steps; s && s < j->steps + j->step_count; s++) {
 		buf_addf(out, "%s %s\nkind %s\ntimeout %lld\n", s->rollback ? "rollback" : "step",
-			s->words, s->kind, (long long)s->seconds);
+			s->words, s->type, (long long)s->seconds);
 		if (s->rollback)
 			buf_addf(out, "undoes %zu\n", s->undoes);
 		if (*s->state)
@@ -84,7 +84,7 @@ static void decode_line(struct job *j, const char *key, const char *rest)
 		*ARR_ADD(j->steps, j->step_count, j->step_cap) =
 			(struct job_step){.rollback = *key == 'r', .words = xstrdup(rest)};
 	} else if (s && (str_eq(key, "kind") || str_eq(key, "state"))) {
-		take_hash(*key == 'k' ? s->kind : s->state, rest);
+		take_hash(*key == 'k' ? s->type : s->state, rest);
 	} else if (s && str_eq(key, "undoes")) {
 		s->undoes = strtoul(rest, NULL, 10);
 	} else if (s && str_eq(key, "timeout")) {
@@ -156,7 +156,7 @@ const char *job_review_read_head(
 	at = l->text + (*rollback ? strlen(ROLLBACK_HEAD) : 0);
 	n = strspn(at, "0123456789");
 	*number = strtoul(at, NULL, 10);
-	if (l->kind != REVIEW_HEAD || !n || *at == '0' || !str_starts(at + n, ". "))
+	if (l->type != REVIEW_HEAD || !n || *at == '0' || !str_starts(at + n, ". "))
 		return NULL;
 	at += n + strlen(". ");
 	n = strcspn(at, ": ");
@@ -189,20 +189,20 @@ void job_review_data(struct review *v, const char *old, size_t old_len, const ch
 	diff_lines(d, before, old_len, after, data_len, NULL);
 	review_add_diff(v, d);
 	for (size_t i = first; i < v->line_count; i++)
-		v->lines[i].foldable = foldable && v->lines[i].kind == REVIEW_SAME;
+		v->lines[i].foldable = foldable && v->lines[i].type == REVIEW_SAME;
 }
 
 /* Append "FIRST,LAST " for each run of lines of one side that are not foldable. The lines are
  * counted here, since their numbers come from the server. Return true if any is foldable. */
-static bool add_runs(struct buf *out, const struct review *v, size_t at, enum review_kind side)
+static bool add_runs(struct buf *out, const struct review *v, size_t at, enum review_type side)
 {
 	size_t number = 0, run = 0;
 	bool folds = false;
 
 	for (;; at++) {
-		bool ends = at >= v->line_count || v->lines[at].kind == REVIEW_HEAD;
+		bool ends = at >= v->line_count || v->lines[at].type == REVIEW_HEAD;
 
-		if (!ends && v->lines[at].kind != REVIEW_SAME && v->lines[at].kind != side)
+		if (!ends && v->lines[at].type != REVIEW_SAME && v->lines[at].type != side)
 			continue;
 		if (run && (ends || v->lines[at].foldable))
 			buf_addf(out, "%zu,%zu ", number - run + 1, number);
@@ -229,7 +229,7 @@ bool job_review_fetches(const struct review *v, const char *name)
 	CLEANUP_FREE char *words = xasprintf(": " FETCH "%s", name);
 
 	for (size_t i = 0; i < v->line_count; i++)
-		if (v->lines[i].kind == REVIEW_HEAD && str_ends(v->lines[i].text, words))
+		if (v->lines[i].type == REVIEW_HEAD && str_ends(v->lines[i].text, words))
 			return true;
 	return false;
 }
@@ -253,9 +253,9 @@ static bool is_head_of(
 static void shown_text(struct buf *out, const struct review *v, size_t at, bool removed)
 {
 	for (const struct review_line *l = v->lines + at;
-		l && l < v->lines + v->line_count && l->kind != REVIEW_HEAD; l++)
-		if (l->kind == REVIEW_SAME ? !(removed && l->foldable)
-					   : l->kind == (removed ? REVIEW_REMOVED : REVIEW_ADDED))
+		l && l < v->lines + v->line_count && l->type != REVIEW_HEAD; l++)
+		if (l->type == REVIEW_SAME ? !(removed && l->foldable)
+					   : l->type == (removed ? REVIEW_REMOVED : REVIEW_ADDED))
 			buf_addf(out, "%s\n", l->text);
 }
 

@@ -6,7 +6,7 @@
  *   salt HEX
  *   confirm 90 0                       missing if the job has no timer
  *   step file write /etc/motd          or "rollback ...": run it after the others were undone
- *   kind SHA256-OF-THE-SCRIPT
+ *   type SHA256-OF-THE-SCRIPT
  *   timeout 30
  *   undoes 2                           a rollback step runs only if this step of the job has begun
  *   state SHA256-OF-THE-STATE          missing if it is not bound
@@ -20,8 +20,8 @@
  * `removed` against the review, and the host checks them against the file. So not even the server
  * can hide a change there.
  */
-#ifndef OPSDECK_ESTATE_PROPOSAL_JOB_H
-#define OPSDECK_ESTATE_PROPOSAL_JOB_H
+#ifndef OPSDECK_CONFIG_PROPOSAL_JOB_H
+#define OPSDECK_CONFIG_PROPOSAL_JOB_H
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -36,7 +36,7 @@ struct job_step {
 	bool rollback;
 	size_t undoes; /* rollback step: the position of its step in the job, from 1 */
 	char *words;   /* see step_words */
-	char kind[SHA256_HEX];
+	char type[SHA256_HEX];
 	int64_t seconds;
 	char state[SHA256_HEX];		       /* or "" */
 	char *text, *fill, *changed, *removed; /* or NULL */

@@ -16,7 +16,7 @@
 
 /* All but the content, which may have any bytes. */
 static const struct field_info plan_step_fields[] = {
-	{FIELD(step, kind, STR)},
+	{FIELD_AS("kind", step, type, STR)},
 	{FIELD(step, verb, STR)},
 	{FIELD(step, object, STR)},
 	{FIELD(step, params, STRMAP)},
@@ -65,9 +65,9 @@ static struct doc *verify_doc(const struct proposal *p)
 		const struct verify *v = &p->verify[i];
 		struct doc *d = doc_new_map();
 
-		doc_set_str(d, "kind", v->kind == VERIFY_CHECK ? "check" : "command");
+		doc_set_str(d, "kind", v->type == VERIFY_CHECK ? "check" : "command");
 		doc_set_str(d, "host", v->host);
-		if (v->kind == VERIFY_CHECK)
+		if (v->type == VERIFY_CHECK)
 			doc_set_str(d, "check", v->check);
 		else
 			doc_set_strs(d, "argv", &v->argv);
@@ -130,18 +130,18 @@ static int take_step(struct step *s, const struct doc *d, struct err *e)
 /* True if the step has all that is needed to apply it. */
 static bool step_is_complete(const struct step *s)
 {
-	bool writes = (step_is(s, KIND_FILE) || step_is(s, KIND_REFERENCE)) && !step_removes(s) &&
+	bool writes = (step_is(s, TYPE_FILE) || step_is(s, TYPE_REFERENCE)) && !step_removes(s) &&
 		      !step_copy(s);
 
-	return s->kind && s->verb && s->object && writes == (s->content != NULL) &&
-	       step_is(s, KIND_COMMAND) == (s->argv.n > 0) &&
-	       (step_is(s, KIND_REFERENCE) ? !s->host : s->host && s->timeout_ms > 0);
+	return s->type && s->verb && s->object && writes == (s->content != NULL) &&
+	       step_is(s, TYPE_COMMAND) == (s->argv.n > 0) &&
+	       (step_is(s, TYPE_REFERENCE) ? !s->host : s->host && s->timeout_ms > 0);
 }
 
 static int take_steps(
 	struct step **steps, size_t *count, size_t *cap, const struct doc *list, struct err *e)
 {
-	if (doc_kind(list) != DOC_LIST || doc_len(list) > PROPOSAL_STEPS_MAX)
+	if (doc_type(list) != DOC_LIST || doc_len(list) > PROPOSAL_STEPS_MAX)
 		return err_set(e, ERR_INPUT, PLAN " has a broken list of steps");
 	for (size_t i = 0; i < doc_len(list); i++) {
 		struct step *s = ARR_ADD(*steps, *count, *cap);
@@ -156,13 +156,13 @@ static int take_steps(
 
 static int take_verify(struct proposal *p, const struct doc *list, struct err *e)
 {
-	if (doc_kind(list) != DOC_LIST || doc_len(list) > PROPOSAL_VERIFY_MAX)
+	if (doc_type(list) != DOC_LIST || doc_len(list) > PROPOSAL_VERIFY_MAX)
 		return err_set(e, ERR_INPUT, PLAN " has a broken list of verify steps");
 	for (size_t i = 0; i < doc_len(list); i++) {
 		const struct doc *d = doc_at(list, i);
 		struct verify *v = ARR_ADD(p->verify, p->verify_count, p->verify_cap);
 
-		v->kind = str_eq(doc_get_str(d, "kind", NULL), "check") ? VERIFY_CHECK
+		v->type = str_eq(doc_get_str(d, "kind", NULL), "check") ? VERIFY_CHECK
 									: VERIFY_COMMAND;
 		v->host = take(d, "host");
 		v->check = take(d, "check");
@@ -172,7 +172,7 @@ static int take_verify(struct proposal *p, const struct doc *list, struct err *e
 		take_strs(&v->lines, doc_get(d, "lines"));
 		take_strs(&v->argv, doc_get(d, "argv"));
 		if (!v->host || v->timeout_ms <= 0 ||
-			(v->kind == VERIFY_CHECK ? !v->check : !v->argv.n))
+			(v->type == VERIFY_CHECK ? !v->check : !v->argv.n))
 			return err_set(e, ERR_INPUT, PLAN " has an incomplete verify step");
 	}
 	return 0;

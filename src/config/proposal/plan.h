@@ -5,8 +5,8 @@
  * It is JSON with sorted keys and no blanks: {"hosts":[..],"rollback":[..],"steps":[..],"v":2,
  * "verify":[..]}. A step has the members of struct step that are set; its content is in base64.
  */
-#ifndef OPSDECK_ESTATE_PROPOSAL_PLAN_H
-#define OPSDECK_ESTATE_PROPOSAL_PLAN_H
+#ifndef OPSDECK_CONFIG_PROPOSAL_PLAN_H
+#define OPSDECK_CONFIG_PROPOSAL_PLAN_H
 
 #include <stddef.h>
 

@@ -103,7 +103,7 @@ static int read_content(
 		return load_err(&r->l, d, "%s removes the file: leave its content out", what);
 	if (found != 1 && !step_removes(s))
 		return load_err(&r->l, d, "%s must have `do: remove`, or exactly one of %s", what,
-			step_is(s, KIND_FILE)
+			step_is(s, TYPE_FILE)
 				? "content, edit, content_base64, from_reference and copy"
 				: "content and content_base64");
 	if (doc_get(d, "content_base64")) {
@@ -118,7 +118,7 @@ static int read_content(
 	} else if (text) {
 		if (!doc_str(text))
 			return load_err(&r->l, text, "content in %s must be text, not %s: quote it",
-				what, doc_kind_name(doc_kind(text)));
+				what, doc_type_name(doc_type(text)));
 		s->content_len = doc_str_len(text);
 		s->content = xmemdup(doc_str(text), s->content_len);
 	}
@@ -162,7 +162,7 @@ static int read_reference(
 		.ok = is_repo_path,
 		.want = "a clean path in the ops repo (not .git, not changes/) of printable ASCII"};
 
-	s->kind = xstrdup(KIND_REFERENCE);
+	s->type = xstrdup(TYPE_REFERENCE);
 	if (doc_only_keys(d, r->l.name, what, keys, r->l.e) ||
 		load_text(&r->l, d, what, &path, &s->object) ||
 		read_verb(r, d, what, verbs, verbs[0], s) ||
@@ -179,9 +179,9 @@ static char *word_of(const struct doc *v)
 
 	if (doc_str(v))
 		return strlen(doc_str(v)) == doc_str_len(v) ? xstrdup(doc_str(v)) : NULL;
-	if (doc_kind(v) == DOC_INT)
+	if (doc_type(v) == DOC_INT)
 		return xasprintf("%lld", (long long)doc_int(v));
-	if (doc_kind(v) == DOC_BOOL)
+	if (doc_type(v) == DOC_BOOL)
 		return xstrdup(doc_bool(v) ? "true" : "false");
 	if (!doc_strs(&items, v) || !items.n || *items.v[0] == '/')
 		return NULL;
@@ -199,7 +199,7 @@ static int check_word(struct proposal_reader *r, const struct doc *d, const char
 }
 
 static int read_params(struct proposal_reader *r, const struct doc *d, const char *what,
-	const struct step_kind *k, struct step *s)
+	const struct step_type *k, struct step *s)
 {
 	for (const struct step_param *p = k->params; p && p < k->params + k->param_count; p++) {
 		CLEANUP_FREE char *word = word_of(doc_get(d, p->name));
@@ -217,13 +217,13 @@ static int read_params(struct proposal_reader *r, const struct doc *d, const cha
 }
 
 static int check_keys(
-	struct proposal_reader *r, const struct doc *d, const char *what, const struct step_kind *k)
+	struct proposal_reader *r, const struct doc *d, const char *what, const struct step_type *k)
 {
 	CLEANUP(strs_finish) struct strs keys = {0};
 
 	strs_add(&keys, k->name);
 	strs_split(&keys, "do host hosts timeout undoes", ' ');
-	if (str_eq(k->name, KIND_FILE))
+	if (str_eq(k->name, TYPE_FILE))
 		strs_split(&keys, "content content_base64 from_reference harmless edited", ' ');
 	for (size_t i = 0; i < k->param_count; i++)
 		strs_add(&keys, k->params[i].name);
@@ -275,12 +275,12 @@ static const struct load_text undoes_key = {.key = "undoes",
 	.want = "a part of the text of a step, not its number"};
 
 static int read_host_step(struct proposal_reader *r, const struct doc *d, const char *what,
-	const struct step_kind *k, struct step *s)
+	const struct step_type *k, struct step *s)
 {
-	s->kind = xstrdup(k->name);
+	s->type = xstrdup(k->name);
 	s->timeout_ms = k->timeout_ms;
 	if (check_keys(r, d, what, k) ||
-		(step_is(s, KIND_COMMAND) && load_argv(&r->l, d, what, k->name, &s->argv)))
+		(step_is(s, TYPE_COMMAND) && load_argv(&r->l, d, what, k->name, &s->argv)))
 		return -1;
 	s->object = s->argv.n ? xstrdup(s->argv.v[0]) : word_of(doc_get(d, k->name));
 	if (check_word(r, d, what, k->name, &k->object, s->object) ||
@@ -291,7 +291,7 @@ static int read_host_step(struct proposal_reader *r, const struct doc *d, const 
 		load_bool(&r->l, d, what, "harmless", &s->harmless) ||
 		load_name(&r->l, d, what, "edited", false, &s->edited))
 		return -1;
-	if (!step_is(s, KIND_FILE))
+	if (!step_is(s, TYPE_FILE))
 		return 0;
 	if (read_content(r, d, what, s))
 		return -1;
@@ -300,7 +300,7 @@ static int read_host_step(struct proposal_reader *r, const struct doc *d, const 
 	return 0;
 }
 
-static bool has_param(const struct step_kind *k, const char *name)
+static bool has_param(const struct step_type *k, const char *name)
 {
 	for (size_t i = 0; i < k->param_count; i++)
 		if (str_eq(k->params[i].name, name))
@@ -308,29 +308,29 @@ static bool has_param(const struct step_kind *k, const char *name)
 	return false;
 }
 
-/* A key that names a kind can also be a param of another kind in the step. */
-static bool names_kind(const struct catalogue *c, const struct doc *d, const struct step_kind *k)
+/* A key that names a type can also be a param of another type in the step. */
+static bool names_type(const struct catalogue *c, const struct doc *d, const struct step_type *k)
 {
-	for (size_t i = 0; i < c->kind_count; i++)
-		if (doc_get(d, c->kinds[i].name) && has_param(&c->kinds[i], k->name))
+	for (size_t i = 0; i < c->type_count; i++)
+		if (doc_get(d, c->types[i].name) && has_param(&c->types[i], k->name))
 			return false;
 	return doc_get(d, k->name);
 }
 
-/* Find the kind by the key that names it. *kind stays NULL for a reference. */
-static int read_kind(struct proposal_reader *r, const struct doc *d, const char *what,
-	const struct step_kind **kind)
+/* Find the type by the key that names it. *type stays NULL for a reference. */
+static int read_type(struct proposal_reader *r, const struct doc *d, const char *what,
+	const struct step_type **type)
 {
 	const struct catalogue *c = r->catalogue;
 	CLEANUP(buf_finish) struct buf all = {0};
-	int count = doc_get(d, KIND_REFERENCE) != NULL;
+	int count = doc_get(d, TYPE_REFERENCE) != NULL;
 
-	if (doc_kind(d) != DOC_MAP)
+	if (doc_type(d) != DOC_MAP)
 		return load_err(&r->l, d, "%s must be a map", what);
-	for (const struct step_kind *k = c->kinds; k && k < c->kinds + c->kind_count; k++) {
+	for (const struct step_type *k = c->types; k && k < c->types + c->type_count; k++) {
 		buf_addf(&all, "%s, ", k->name);
-		if (names_kind(c, d, k)) {
-			*kind = k;
+		if (names_type(c, d, k)) {
+			*type = k;
 			count++;
 		}
 	}
@@ -344,11 +344,11 @@ static int read_kind(struct proposal_reader *r, const struct doc *d, const char 
 static int read_step(struct proposal_reader *r, const struct doc *d, const char *what,
 	struct step **steps, size_t *count, size_t *cap)
 {
-	const struct step_kind *kind = NULL;
+	const struct step_type *type = NULL;
 	CLEANUP(strs_finish) struct strs hosts = {0};
 	size_t i = 0;
 
-	if (read_kind(r, d, what, &kind))
+	if (read_type(r, d, what, &type))
 		return -1;
 	while (!i || i < hosts.n) {
 		struct step *s;
@@ -357,9 +357,9 @@ static int read_step(struct proposal_reader *r, const struct doc *d, const char 
 			return load_err(&r->l, d, "more than %d steps (one for each host)",
 				PROPOSAL_STEPS_MAX);
 		s = ARR_ADD(*steps, *count, *cap);
-		if (kind ? read_host_step(r, d, what, kind, s) : read_reference(r, d, what, s))
+		if (type ? read_host_step(r, d, what, type, s) : read_reference(r, d, what, s))
 			return -1;
-		if (!i && kind && proposal_read_hosts(&r->l, d, what, &hosts))
+		if (!i && type && proposal_read_hosts(&r->l, d, what, &hosts))
 			return -1;
 		if (count_content(r, d, s->content_len))
 			return -1;
@@ -395,8 +395,8 @@ static int read_verify_fields(
 		return load_err(&r->l, d, "announce in %s goes only with a check", what);
 	if (doc_line(check))
 		v->place = xasprintf("%s:%d:%d", r->l.name, doc_line(check), doc_col(check));
-	v->kind = check ? VERIFY_CHECK : VERIFY_COMMAND;
-	return v->kind == VERIFY_CHECK ? load_name(&r->l, d, what, "check", true, &v->check)
+	v->type = check ? VERIFY_CHECK : VERIFY_COMMAND;
+	return v->type == VERIFY_CHECK ? load_name(&r->l, d, what, "check", true, &v->check)
 				       : load_argv(&r->l, d, what, "command", &v->argv);
 }
 
@@ -461,8 +461,8 @@ static int refuse_duplicates(
 		for (size_t j = 0; j < i; j++) {
 			const struct step *a = &p->steps[i], *b = &p->steps[j];
 
-			if ((step_is(a, KIND_FILE) || step_is(a, KIND_REFERENCE)) &&
-				step_is(b, a->kind) && str_eq(a->object, b->object) &&
+			if ((step_is(a, TYPE_FILE) || step_is(a, TYPE_REFERENCE)) &&
+				step_is(b, a->type) && str_eq(a->object, b->object) &&
 				str_eq(a->host, b->host))
 				return load_err(&r->l, load_place(top, "steps"),
 					"%.200s is changed by two steps: make them one (an edit "

@@ -10,7 +10,7 @@
  *   runbook: sudoers                                  optional, a name below runbooks/
  *   expires: 1h                                       optional, 1m to 7d
  *   steps:                                            1 to 64, counting each host
- *     - {KIND: OBJECT, do: VERB, host: web1, timeout: 30s, PARAM: VALUE}    see steps/
+ *     - {TYPE: OBJECT, do: VERB, host: web1, timeout: 30s, PARAM: VALUE}    see steps/
  *     - {file: /etc/x, host: web1, content: "...", mode: "0440"}
  *     - {command: [/usr/bin/x, -y], host: web1}
  *     - {reference: refs/web1/ports, content: "..."}
@@ -25,8 +25,8 @@
  * replaces with the accepted commit's bytes; with `do: remove` it has none.
  * A file's param `secrets` is set from the names in its content.
  */
-#ifndef OPSDECK_ESTATE_PROPOSAL_PROPOSAL_H
-#define OPSDECK_ESTATE_PROPOSAL_PROPOSAL_H
+#ifndef OPSDECK_CONFIG_PROPOSAL_PROPOSAL_H
+#define OPSDECK_CONFIG_PROPOSAL_PROPOSAL_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -57,7 +57,7 @@ int proposal_read_hosts(const struct load *l, const struct doc *d, const char *w
 /* True if a file step may name this path: absolute, clean, printable ASCII without blanks. */
 bool proposal_path_ok(const char *path);
 
-/* Read the proposal with the kinds of this catalogue. Caller finishes with proposal_finish; on
+/* Read the proposal with the types of this catalogue. Caller finishes with proposal_finish; on
  * failure *out is empty. */
 int proposal_read(struct proposal *out, const char *text, size_t n, const char *name,
 	const struct catalogue *c, struct err *e) WARN_UNUSED;
@@ -102,7 +102,7 @@ int proposal_check_rollback(const struct proposal *p, struct err *e) WARN_UNUSED
 /* The keys of a proposal, ending with NULL. */
 extern const char *const proposal_keys[];
 
-/* The fleet.yml that the plan writes; NULL if there is none, or it has a mistake. The caller frees
+/* The fleet.yml that the plan writes; NULL if there is none, or it has an error. The caller frees
  * it. */
 struct fleet *proposal_fleet(const struct proposal *p);
 /* True if `proposed` gives the host the checks and params that it has. */

@@ -12,7 +12,7 @@
 
 #define TAB_COLUMNS 8
 
-static void __attribute__((format(printf, 5, 0))) add_pair(struct review *v, enum review_kind kind,
+static void __attribute__((format(printf, 5, 0))) add_pair(struct review *v, enum review_type type,
 	const char *name, enum safe_mode mode, const char *fmt, va_list ap)
 {
 	CLEANUP(buf_finish) struct buf value = {0}, line = {0};
@@ -20,7 +20,7 @@ static void __attribute__((format(printf, 5, 0))) add_pair(struct review *v, enu
 	buf_vaddf(&value, fmt, ap);
 	buf_addf(&line, "%s\t", name);
 	safe_text(&line, buf_str(&value), value.len, mode);
-	review_add(v, kind, buf_str(&line));
+	review_add(v, type, buf_str(&line));
 }
 
 void review_add_key(struct review *v, const char *name, enum safe_mode mode, const char *fmt, ...)
@@ -56,7 +56,7 @@ const char *review_value(const struct review_line *l)
 {
 	const char *tab = strchr(l->text, '\t');
 
-	return tab && (l->kind == REVIEW_KEY || l->kind == REVIEW_DETAIL) ? tab + 1 : NULL;
+	return tab && (l->type == REVIEW_KEY || l->type == REVIEW_DETAIL) ? tab + 1 : NULL;
 }
 
 /* Make white space visible: a tab becomes an arrow and blanks up to the next tab stop, a blank at
@@ -92,7 +92,7 @@ static char *content_text(const char *s)
 
 void review_add_diff(struct review *v, const struct diff *d)
 {
-	static const enum review_kind kinds[DIFF_KIND_COUNT] = {
+	static const enum review_type types[DIFF_TYPE_COUNT] = {
 		[DIFF_FILE] = REVIEW_HEAD,
 		[DIFF_SAME] = REVIEW_SAME,
 		[DIFF_REMOVED] = REVIEW_REMOVED,
@@ -104,7 +104,7 @@ void review_add_diff(struct review *v, const struct diff *d)
 		const struct diff_line *l = &d->lines[i];
 		CLEANUP_FREE char *text = content_text(l->text);
 
-		review_addn(v, kinds[l->kind], l->old_no, l->new_no, text, strlen(text));
+		review_addn(v, types[l->type], l->old_no, l->new_no, text, strlen(text));
 	}
 }
 
@@ -116,7 +116,7 @@ struct doc *review_to_doc(const struct review *v)
 		const struct review_line *l = &v->lines[i];
 		struct doc *d = doc_new_map();
 
-		doc_set_str(d, "kind", review_kind_name(l->kind));
+		doc_set_str(d, "kind", review_type_name(l->type));
 		if (l->old_no)
 			doc_set_int(d, "old", l->old_no);
 		if (l->new_no)
@@ -149,18 +149,18 @@ static bool read_line(struct review *out, const struct doc *d, bool *in_step)
 		.live = doc_get_bool(d, "live", false),
 		.foldable = doc_get_bool(d, "foldable", false)};
 
-	if (!review_kind_parse(doc_get_str(d, "kind", NULL), &l.kind) || l.kind == REVIEW_FOLD ||
+	if (!review_type_parse(doc_get_str(d, "kind", NULL), &l.type) || l.type == REVIEW_FOLD ||
 		!l.text || strcspn(l.text, "\n") != doc_str_len(text) ||
 		!line_number(d, "old", &l.old_no) || !line_number(d, "new", &l.new_no) ||
 		!finding_state_parse(doc_get_str(d, "state", "ok"), &l.state))
 		return false;
 	/* Otherwise a step or a changed line could escape the hash, or the screen. */
-	if ((l.live && !review_value(&l)) || (l.foldable && l.kind != REVIEW_SAME))
+	if ((l.live && !review_value(&l)) || (l.foldable && l.type != REVIEW_SAME))
 		return false;
 	/* Or it could appear below the heading of another step. */
 	if (review_is_content(&l) && !*in_step)
 		return false;
-	*in_step = l.kind == REVIEW_HEAD || (*in_step && review_is_of_step(&l));
+	*in_step = l.type == REVIEW_HEAD || (*in_step && review_is_of_step(&l));
 	review_copy_line(out, &l);
 	return true;
 }
@@ -170,7 +170,7 @@ int review_from_doc(struct review *out, const struct doc *d, struct err *e)
 	bool in_step = false;
 
 	*out = (struct review){0};
-	if (doc_kind(d) != DOC_LIST)
+	if (doc_type(d) != DOC_LIST)
 		return err_set(e, ERR_INPUT, "the review must be a list of lines");
 	for (size_t i = 0; i < doc_len(d); i++) {
 		if (!read_line(out, doc_at(d, i), &in_step)) {
@@ -191,7 +191,7 @@ void review_hash(char out[SHA256_HEX], const struct review *v)
 
 		if (l->live)
 			continue;
-		buf_addf(&b, "%s %d %d %s %d %zu:", review_kind_name(l->kind), l->old_no, l->new_no,
+		buf_addf(&b, "%s %d %d %s %d %zu:", review_type_name(l->type), l->old_no, l->new_no,
 			finding_state_name(l->state), l->foldable, strlen(l->text));
 		buf_adds(&b, l->text);
 		buf_addc(&b, '\n');

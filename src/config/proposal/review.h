@@ -4,8 +4,8 @@
  * and their hash. The client checks the hash and shows it (fold.h). The request that agrees names
  * `review_hash`, and the server acts only if that is still the hash of what it would do.
  */
-#ifndef OPSDECK_ESTATE_PROPOSAL_REVIEW_H
-#define OPSDECK_ESTATE_PROPOSAL_REVIEW_H
+#ifndef OPSDECK_CONFIG_PROPOSAL_REVIEW_H
+#define OPSDECK_CONFIG_PROPOSAL_REVIEW_H
 
 #include "base/err.h"
 #include "base/hash.h"
@@ -34,7 +34,7 @@ struct doc *review_to_doc(const struct review *v);
 int review_from_doc(struct review *out, const struct doc *d, struct err *e) WARN_UNUSED;
 
 /* SHA-256 over "KIND OLD NEW STATE FOLDABLE BYTES:TEXT\n" for each line, so that no text can
- * imitate a line of another kind. Live lines are left out, or time alone would void an approval;
+ * imitate a line of another type. Live lines are left out, or time alone would void an approval;
  * the limits of the policy judge the estate again when the change is approved. */
 void review_hash(char out[SHA256_HEX], const struct review *v);
 

@@ -122,7 +122,7 @@ bool proposal_writes_program(const struct proposal *p, const struct step *rollba
 	if (!rollback->argv.n || !undone || matches(undone, text, true))
 		return false;
 	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
-		if (step_is(s, KIND_FILE) && !step_removes(s) && str_eq(s->host, rollback->host) &&
+		if (step_is(s, TYPE_FILE) && !step_removes(s) && str_eq(s->host, rollback->host) &&
 			str_eq(s->object, rollback->object))
 			return true;
 	return false;

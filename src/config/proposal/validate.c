@@ -59,11 +59,11 @@ static int check_sudoers(const struct step *s, struct err *e)
 static int check_boundary_file(
 	const struct proposal *p, const struct step *s, const struct host *h, struct err *e)
 {
-	CLEANUP_FREE char *path = xasprintf(BOUNDARY_FOLDER "%s", h->name);
+	CLEANUP_FREE char *path = xasprintf(BOUNDARY_DIR "%s", h->name);
 	const char *in_git = h->boundary;
 
 	for (size_t i = 0; i < p->step_count; i++)
-		if (step_is(&p->steps[i], KIND_REFERENCE) && str_eq(p->steps[i].object, path))
+		if (step_is(&p->steps[i], TYPE_REFERENCE) && str_eq(p->steps[i].object, path))
 			in_git = p->steps[i].content;
 	if (s->content && str_eq(s->content, in_git) && s->content_len == strlen(in_git) &&
 		!s->params.keys.n)
@@ -77,7 +77,7 @@ struct fleet *proposal_fleet(const struct proposal *p)
 	struct err e;
 
 	for (const struct step *s = p->steps; s && s < p->steps + p->step_count; s++)
-		if (step_is(s, KIND_REFERENCE) && s->content && str_eq(s->object, "fleet.yml"))
+		if (step_is(s, TYPE_REFERENCE) && s->content && str_eq(s->object, "fleet.yml"))
 			return fleet_read(&f, s->content, s->content_len, s->object, &e) ? NULL : f;
 	return NULL;
 }
@@ -115,7 +115,7 @@ static bool renews_root_list(const struct proposal *p, struct fleet **then, cons
 {
 	CLEANUP_FREE char *text = NULL;
 
-	if (!step_is(s, KIND_FILE) || !str_eq(s->object, GATE_ROOT_LIST) || !step_shows_file(s) ||
+	if (!step_is(s, TYPE_FILE) || !str_eq(s->object, GATE_ROOT_LIST) || !step_shows_file(s) ||
 		s->params.keys.n)
 		return false;
 	if (!*then)
@@ -129,7 +129,7 @@ static bool is_from_enrolment(const struct step *s)
 {
 	CLEANUP_FREE char *below = xasprintf("%s/", s->object);
 
-	if (step_is(s, KIND_FILE) && str_eq(s->object, RUNNER_BOUNDARY))
+	if (step_is(s, TYPE_FILE) && str_eq(s->object, RUNNER_BOUNDARY))
 		return false;
 	return str_eq(s->object, SUDOERS_FILE) || str_starts(below, RUNNER_DIR "/") ||
 	       str_starts(below, "/var/lib/opsdeck-host/");
@@ -155,10 +155,10 @@ static int check_file(
 static int check_reference(
 	const struct step *s, const struct fleet *f, const char *what, struct err *e)
 {
-	const char *path = step_is(s, KIND_REFERENCE) ? s->object : s->from_reference;
+	const char *path = step_is(s, TYPE_REFERENCE) ? s->object : s->from_reference;
 
 	if (!path || !fleet_reference_is_secret(f, path) ||
-		(step_is(s, KIND_REFERENCE) &&
+		(step_is(s, TYPE_REFERENCE) &&
 			(!s->content || redact_is_whole(s->content, s->content_len))))
 		return 0;
 	return err_set(e, ERR_REFUSED,
@@ -172,18 +172,18 @@ static int check_step(const struct proposal *p, struct fleet **then, const struc
 
 	if (check_reference(s, f, what, e))
 		return -1;
-	if (step_is(s, KIND_REFERENCE))
-		return s->content && str_starts(s->object, BOUNDARY_FOLDER)
+	if (step_is(s, TYPE_REFERENCE))
+		return s->content && str_starts(s->object, BOUNDARY_DIR)
 			       ? boundary_check(s->content, s->content_len, s->object, c, e)
 			       : 0;
 	if (proposal_check_host(f, s->host ? s->host : "", what, e))
 		return -1;
-	if (!catalogue_kind(c, s->kind))
-		return err_set(e, ERR_INPUT, "%s: there is no kind %.64s any more", what, s->kind);
+	if (!catalogue_type(c, s->type))
+		return err_set(e, ERR_INPUT, "%s: there is no kind %.64s any more", what, s->type);
 	if (step_changes_path(s) && is_from_enrolment(s) && !renews_root_list(p, then, s, h, c))
 		return err_set(e, ERR_INPUT, "%s: %.300s: only `opsdeck host enrol` changes it",
 			what, s->object);
-	if (step_is(s, KIND_FILE) && check_file(p, s, h, e))
+	if (step_is(s, TYPE_FILE) && check_file(p, s, h, e))
 		return err_prefix(e, "%s: %.300s", what, s->object);
 	return 0;
 }
@@ -191,10 +191,11 @@ static int check_step(const struct proposal *p, struct fleet **then, const struc
 /* A check runs only once it is accepted, so its old version would verify the change. */
 static int check_not_replaced(const struct proposal *p, const char *check, struct err *e)
 {
-	CLEANUP_FREE char *folder = xasprintf("checks/%s/", check);
+	CLEANUP_FREE char *directory = xasprintf("checks/%s/", check);
 
 	for (size_t i = 0; i < p->step_count; i++)
-		if (step_is(&p->steps[i], KIND_REFERENCE) && str_starts(p->steps[i].object, folder))
+		if (step_is(&p->steps[i], TYPE_REFERENCE) &&
+			str_starts(p->steps[i].object, directory))
 			return err_set(e, ERR_INPUT,
 				"the check %s cannot verify a proposal that changes it: "
 				"propose step %zu by itself first",
@@ -231,7 +232,7 @@ static int check_verify(const struct proposal *p, const struct verify *v, const 
 
 	if (!h)
 		return no_host(what, v->host ? v->host : "", e);
-	if (v->kind != VERIFY_CHECK)
+	if (v->type != VERIFY_CHECK)
 		return check_verify_command(f, h, what, e);
 	if (!check_not_replaced(p, v->check, e) && !fleet_fit_verify(h, c, v->check, e) &&
 		!check_announced(v, c, e))
@@ -244,7 +245,7 @@ static int check_note(
 {
 	CLEANUP(note_finish) struct note n = {0};
 
-	if (!step_is(s, KIND_REFERENCE) || !s->content || !note_is_path(s->object))
+	if (!step_is(s, TYPE_REFERENCE) || !s->content || !note_is_path(s->object))
 		return 0;
 	return note_read(&n, s->content, s->object, e) ? -1 : note_check_names(&n, f, c, e);
 }
@@ -274,12 +275,12 @@ int proposal_check(
 		const struct step *s = &p->rollback[i];
 
 		snprintf(what, sizeof what, "rollback %zu", i + 1);
-		if (step_is(s, KIND_FILE) || step_is(s, KIND_REFERENCE) || step_is(s, KIND_SECRET))
+		if (step_is(s, TYPE_FILE) || step_is(s, TYPE_REFERENCE) || step_is(s, TYPE_SECRET))
 			return err_set(e, ERR_INPUT,
 				"%s: leave it out: files and secrets are restored without being "
 				"named",
 				what);
-		if (step_is(s, KIND_REBOOT))
+		if (step_is(s, TYPE_REBOOT))
 			return err_set(e, ERR_INPUT,
 				"%s: leave it out: a rollback does not wait for a reboot", what);
 		if (proposal_writes_program(p, s))

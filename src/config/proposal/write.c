@@ -36,11 +36,11 @@ static struct doc *step_doc(const struct step *s, bool hide_secrets)
 	CLEANUP_FREE char *named = xasprintf(SECRET_NAMED "%s]", s->object);
 
 	if (s->argv.n)
-		doc_set_strs(d, s->kind, &s->argv);
-	else if (hide_secrets && step_is(s, KIND_SECRET)) /* "secret: db" would look like one */
-		doc_set_str(d, s->kind, named);
+		doc_set_strs(d, s->type, &s->argv);
+	else if (hide_secrets && step_is(s, TYPE_SECRET)) /* "secret: db" would look like one */
+		doc_set_str(d, s->type, named);
 	else
-		doc_set_str(d, s->kind, s->object);
+		doc_set_str(d, s->type, s->object);
 	if (!s->argv.n && !((s->content || s->from_reference) && str_eq(s->verb, "write")))
 		doc_set_str(d, "do", s->verb);
 	if (s->host)
@@ -54,7 +54,7 @@ static struct doc *step_doc(const struct step *s, bool hide_secrets)
 	if (s->harmless)
 		doc_set_bool(d, "harmless", true);
 	if (s->host &&
-		(s->timeout_ms != PROPOSAL_TIMEOUT_MS || !(s->argv.n || step_is(s, KIND_FILE))))
+		(s->timeout_ms != PROPOSAL_TIMEOUT_MS || !(s->argv.n || step_is(s, TYPE_FILE))))
 		doc_set_int(d, "timeout", s->timeout_ms / 1000);
 	return d;
 }
@@ -63,7 +63,7 @@ static struct doc *verify_doc(const struct verify *v)
 {
 	struct doc *d = doc_new_map();
 
-	switch (v->kind) {
+	switch (v->type) {
 	case VERIFY_CHECK:
 		doc_set_str(d, "check", v->check);
 		break;
@@ -110,11 +110,11 @@ struct doc *proposal_to_doc(const struct proposal *p, bool hide_secrets)
 
 /* ---- for editing ---- */
 
-static bool has_step(const struct doc *steps, const char *kind, const char *object_start)
+static bool has_step(const struct doc *steps, const char *type, const char *object_start)
 {
 	for (size_t i = 0; i < doc_len(steps); i++)
-		if (doc_get(doc_at(steps, i), kind) &&
-			str_starts(doc_get_str(doc_at(steps, i), kind, ""), object_start))
+		if (doc_get(doc_at(steps, i), type) &&
+			str_starts(doc_get_str(doc_at(steps, i), type, ""), object_start))
 			return true;
 	return false;
 }
@@ -129,12 +129,12 @@ static struct doc *copy_entry(
 	for (size_t i = 0; i < doc_len(entry); i++) {
 		const char *key = doc_key(entry, i), *text = doc_get_str(entry, key, "");
 
-		if ((str_eq(key, "images") && has_step(list, KIND_FILE, "")) ||
+		if ((str_eq(key, "images") && has_step(list, TYPE_FILE, "")) ||
 			(str_eq(key, "secrets") && doc_get(entry, "content")))
 			continue;
 		if (hosts && str_eq(key, "host"))
 			doc_set_strs(copy, "hosts", hosts);
-		else if (str_eq(key, KIND_SECRET) && str_starts(text, SECRET_NAMED))
+		else if (str_eq(key, TYPE_SECRET) && str_starts(text, SECRET_NAMED))
 			doc_set(copy, key,
 				doc_new_strn(text + strlen(SECRET_NAMED),
 					strcspn(text + strlen(SECRET_NAMED), "]")));
@@ -172,8 +172,8 @@ static struct doc *merge_hosts(const struct doc *list)
 			strs_add(&hosts, host);
 		}
 		/* The server copies a boundary to its host. */
-		if (!str_eq(doc_get_str(entry, KIND_FILE, NULL), RUNNER_BOUNDARY) ||
-			!has_step(list, KIND_REFERENCE, BOUNDARY_FOLDER))
+		if (!str_eq(doc_get_str(entry, TYPE_FILE, NULL), RUNNER_BOUNDARY) ||
+			!has_step(list, TYPE_REFERENCE, BOUNDARY_DIR))
 			doc_push(merged, copy_entry(entry, list, hosts.n > 1 ? &hosts : NULL));
 	}
 	return merged;
@@ -202,7 +202,7 @@ int proposal_editable(struct doc **out, const struct doc *source, struct err *e)
 	for (size_t i = 0; i < doc_len(source); i++) {
 		const struct doc *value = doc_value(source, i);
 
-		if (doc_kind(value) != DOC_LIST)
+		if (doc_type(value) != DOC_LIST)
 			doc_set(d, doc_key(source, i), doc_copy(value));
 		else if (doc_len(value))
 			doc_set(d, doc_key(source, i), merge_hosts(value));

@@ -12,7 +12,7 @@
 
 #define BOUNDARY_MAX ((size_t)32 << 10)
 
-enum { WORD_MAY, WORD_KIND, WORD_VERB, WORD_OBJECT, WORD_PARAMS };
+enum { WORD_MAY, WORD_TYPE, WORD_VERB, WORD_OBJECT, WORD_PARAMS };
 
 void boundary_split(struct strs *words, const char *line)
 {
@@ -30,7 +30,7 @@ static bool matches(const char *pattern, const char *word)
 	return !fnmatch(pattern, word, 0);
 }
 
-/* ---- mistakes ---- */
+/* ---- errors ---- */
 
 static bool matches_any(const char *pattern, const struct strs *words)
 {
@@ -47,7 +47,7 @@ static int check_value(const struct step_param *p, const char *value, struct err
 	return err_set(e, ERR_INPUT, "\"%.100s\" is no valid %s: %s", value, p->name, p->help);
 }
 
-static int check_param(const struct step_kind *k, const char *word, struct err *e)
+static int check_param(const struct step_type *k, const char *word, struct err *e)
 {
 	for (const struct step_param *p = k->params; p && p < k->params + k->param_count; p++)
 		if (str_starts(word, p->name) && word[strlen(p->name)] == '=')
@@ -58,13 +58,13 @@ static int check_param(const struct step_kind *k, const char *word, struct err *
 
 static int check_may(const struct strs *w, const struct catalogue *c, struct err *e)
 {
-	const struct step_kind *k = catalogue_kind(c, w->v[WORD_KIND]);
+	const struct step_type *k = catalogue_type(c, w->v[WORD_TYPE]);
 	CLEANUP_FREE char *verbs = k ? strs_join(&k->verbs, ", ") : NULL;
 
 	if (!k)
 		return err_set(e, ERR_INPUT, "there is no kind \"%.64s\": see opsdeck-proposal(5)",
-			w->v[WORD_KIND]);
-	if (str_eq(k->name, KIND_COMMAND))
+			w->v[WORD_TYPE]);
+	if (str_eq(k->name, TYPE_COMMAND))
 		return err_set(e, ERR_INPUT,
 			"no line can allow a command: write a kind, see opsdeck-step(5)");
 	if (!matches_any(w->v[WORD_VERB], &k->verbs))
@@ -149,7 +149,7 @@ int boundary_check(
 
 static const char *as_root_line(const struct strs *w, const struct catalogue *c)
 {
-	const struct step_kind *k = w->n >= WORD_PARAMS ? catalogue_kind(c, w->v[WORD_KIND]) : NULL;
+	const struct step_type *k = w->n >= WORD_PARAMS ? catalogue_type(c, w->v[WORD_TYPE]) : NULL;
 
 	if (!k)
 		return NULL;
@@ -159,10 +159,10 @@ static const char *as_root_line(const struct strs *w, const struct catalogue *c)
 		return as_root_unit(w->v[WORD_OBJECT]);
 	if (str_eq(k->name, "container"))
 		return as_root_container;
-	for (size_t i = WORD_PARAMS; str_eq(k->name, KIND_FILE) && i < w->n; i++)
+	for (size_t i = WORD_PARAMS; str_eq(k->name, TYPE_FILE) && i < w->n; i++)
 		if (str_starts(w->v[i], "copy=") || str_starts(w->v[i], "secrets="))
 			return "it can put secrets into a file that everybody can read";
-	return str_eq(k->name, KIND_FILE) || str_eq(k->name, KIND_PATH)
+	return str_eq(k->name, TYPE_FILE) || str_eq(k->name, TYPE_PATH)
 		       ? as_root_pattern(w->v[WORD_OBJECT])
 		       : NULL;
 }
@@ -203,7 +203,7 @@ char *boundary_text(const struct host *h)
 	if (!dir || strpbrk(dir, " \t*?[\\"))
 		return xasprintf("%s\n" OWN_INSPECTIONS, text);
 	return xasprintf("%s\nread %s/*\nmay file * %s/* owner=* group=* mode=*\n" OWN_INSPECTIONS
-			 "inspect folder,size,variable %s %s/*\n",
+			 "inspect directory,size,variable %s %s/*\n",
 		text, dir, dir, dir, dir);
 }
 
@@ -236,7 +236,7 @@ static bool has_param(const struct strs *w, const char *name, const char *value)
 static bool covers(const struct strs *w, const struct step *s, const char *item)
 {
 	bool ok = w->n >= WORD_PARAMS && str_eq(w->v[WORD_MAY], "may") &&
-		  step_is(s, w->v[WORD_KIND]) && matches(w->v[WORD_VERB], s->verb) &&
+		  step_is(s, w->v[WORD_TYPE]) && matches(w->v[WORD_VERB], s->verb) &&
 		  matches(w->v[WORD_OBJECT], item);
 
 	for (size_t i = 0; ok && i < s->params.keys.n; i++)
@@ -286,7 +286,7 @@ static bool allows(const struct host *h, const struct step *s, bool needs_line)
 	CLEANUP_FREE char *text = boundary_text(h);
 	CLEANUP(strs_finish) struct strs lines = {0}, items = {0};
 	bool ok =
-		!step_is(s, KIND_COMMAND) && !str_ends(s->object, ",") && !strstr(s->object, ",,");
+		!step_is(s, TYPE_COMMAND) && !str_ends(s->object, ",") && !strstr(s->object, ",,");
 
 	strs_split(&lines, text, '\n');
 	if (*s->object == '/')
@@ -305,18 +305,18 @@ bool boundary_allows(const struct host *h, const struct step *s)
 
 bool boundary_allows_restart(const struct host *h, const char *unit)
 {
-	char kind[] = "unit", verb[] = "restart";
+	char type[] = "unit", verb[] = "restart";
 	CLEANUP_FREE char *object = xstrdup(unit);
 
-	return allows(h, &(struct step){.kind = kind, .verb = verb, .object = object}, true);
+	return allows(h, &(struct step){.type = type, .verb = verb, .object = object}, true);
 }
 
 bool boundary_bars(const struct host *h, const char *path)
 {
-	char kind[] = KIND_FILE, verb[] = "write";
+	char type[] = TYPE_FILE, verb[] = "write";
 	CLEANUP_FREE char *object = xstrdup(path);
 
-	return !allows(h, &(struct step){.kind = kind, .verb = verb, .object = object}, false);
+	return !allows(h, &(struct step){.type = type, .verb = verb, .object = object}, false);
 }
 
 bool boundary_could_allow(const struct host *h, const struct step *s)

@@ -3,18 +3,18 @@
  * without a permit. The runner enforces its copy; the server asks here, to tell the approver in
  * advance. Both must give the same answers. opsdeck-runner(7) has the format.
  */
-#ifndef OPSDECK_ESTATE_RUNNER_BOUNDARY_H
-#define OPSDECK_ESTATE_RUNNER_BOUNDARY_H
+#ifndef OPSDECK_CONFIG_RUNNER_BOUNDARY_H
+#define OPSDECK_CONFIG_RUNNER_BOUNDARY_H
 
 #include "base/err.h"
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
 #include "model/proposal/proposal.h"
 
-#define BOUNDARY_FOLDER "boundary/"
+#define BOUNDARY_DIR "boundary/"
 #define BOUNDARY_COMMAND "command" /* the topic of an `inspect` line that is for questions */
 
-/* ERR_INPUT with PATH:LINE for the first mistake. */
+/* ERR_INPUT with PATH:LINE for the first error. */
 int boundary_check(const char *text, size_t n, const char *path, const struct catalogue *c,
 	struct err *e) WARN_UNUSED;
 /* Why the line is as good as root, or NULL. */

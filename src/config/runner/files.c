@@ -56,7 +56,7 @@ static const char exec_functions[] =
 #include "host/exec.sh.inc"
 	;
 
-char *runner_own_folder(const char *state, const struct host *h)
+char *runner_own_dir(const char *state, const struct host *h)
 {
 	return xasprintf("%s/runner/%s", state, h->name);
 }
@@ -73,10 +73,10 @@ static void add_shared_files(struct strmap *out, const struct catalogue *c)
 	strmap_set(out, "watch.sh", watch_functions);
 	strmap_set(out, "inspect.sh", inspect_functions);
 	strmap_set(out, "exec.sh", exec_functions);
-	for (size_t i = 0; i < c->kind_count; i++) {
-		CLEANUP_FREE char *path = path_join("steps", c->kinds[i].name);
+	for (size_t i = 0; i < c->type_count; i++) {
+		CLEANUP_FREE char *path = path_join("steps", c->types[i].name);
 
-		strmap_set(out, path, c->kinds[i].script);
+		strmap_set(out, path, c->types[i].script);
 	}
 }
 
@@ -104,9 +104,9 @@ void runner_files(struct strmap *out, const struct catalogue *c, const struct ho
 
 /* With `replace` false, a file that exists stays as it is. */
 static int copy_file(
-	const char *folder, const char *name, const char *text, bool replace, struct err *e)
+	const char *directory, const char *name, const char *text, bool replace, struct err *e)
 {
-	CLEANUP_FREE char *path = path_join(folder, name);
+	CLEANUP_FREE char *path = path_join(directory, name);
 	CLEANUP(buf_finish) struct buf old = {0};
 
 	if (!file_read(&old, path, FILE_MAX, NULL) && (!replace || str_eq(buf_str(&old), text)))
@@ -114,23 +114,24 @@ static int copy_file(
 	return file_write(path, text, strlen(text), 0600, e);
 }
 
-int runner_copy(const char *folder, const struct catalogue *c, const struct host *h, struct err *e)
+int runner_copy(
+	const char *directory, const struct catalogue *c, const struct host *h, struct err *e)
 {
-	static const char *const folders[] = {"steps", "var/copies", "var/jobs", "var/new",
+	static const char *const directories[] = {"steps", "var/copies", "var/jobs", "var/new",
 		"var/permits", "var/sealed", "var/waiting"};
 	CLEANUP(strmap_finish) struct strmap files = {0};
 	char key[2 * RANDOM_HEX_MAX + 1];
 
-	for (size_t i = 0; i < sizeof folders / sizeof *folders; i++) {
-		CLEANUP_FREE char *path = path_join(folder, folders[i]);
+	for (size_t i = 0; i < sizeof directories / sizeof *directories; i++) {
+		CLEANUP_FREE char *path = path_join(directory, directories[i]);
 
 		if (dir_make(path, 0700, e))
 			return -1;
 	}
 	runner_files(&files, c, h);
 	for (size_t i = 0; i < files.keys.n; i++)
-		if (copy_file(folder, files.keys.v[i], files.values.v[i], true, e))
+		if (copy_file(directory, files.keys.v[i], files.values.v[i], true, e))
 			return -1;
 	random_hex(key, RANDOM_HEX_MAX);
-	return copy_file(folder, "var/key", key, false, e);
+	return copy_file(directory, "var/key", key, false, e);
 }

@@ -1,10 +1,10 @@
 /*
  * src/config/runner/ prepares the runner, which makes every change on a host (read
- * src/host/opsdeck-host.sh first): its files (files.h), the step types (kind.h) and the host's
+ * src/host/opsdeck-host.sh first): its files (files.h), the step types (type.h) and the host's
  * boundary (boundary.h). This header says where they are installed.
  */
-#ifndef OPSDECK_ESTATE_RUNNER_RUNNER_H
-#define OPSDECK_ESTATE_RUNNER_RUNNER_H
+#ifndef OPSDECK_CONFIG_RUNNER_RUNNER_H
+#define OPSDECK_CONFIG_RUNNER_RUNNER_H
 
 #define RUNNER_VERSION "1" /* of the requests */
 #define RUNNER_DIR "/usr/local/lib/opsdeck"
@@ -14,7 +14,7 @@
 /* The helpers are the programs in src/host/, which checks call. They need no runner. */
 #define HELPER_PREFIX RUNNER_DIR "/opsdeck-"
 #define RUN_AS HELPER_PREFIX "as"
-#define RUNNER_REFUSED "refused: " /* starts the line that says why it, or a kind, gives up */
+#define RUNNER_REFUSED "refused: " /* starts the line that says why it, or a type, gives up */
 #define RUNNER_PERMIT_MAX_S 43200
 /* What the runner needs that a small BusyBox may lack. */
 #define RUNNER_TOOLS "awk base64 cmp find mktemp readlink setsid sha256sum stat timeout"

@@ -136,11 +136,11 @@ static const char *take_list(struct doc *out, const char *s, const char *stops)
 	return s;
 }
 
-static struct doc *statement(struct doc *list, const char *kind, int line)
+static struct doc *statement(struct doc *list, const char *type, int line)
 {
 	struct doc *d = doc_new_map();
 
-	doc_set_str(d, "kind", kind);
+	doc_set_str(d, "kind", type);
 	doc_set_int(d, "line", line);
 	doc_push(list, d);
 	return d;
@@ -367,7 +367,7 @@ static void read_listed(struct doc *out, const char *s, int line)
 	doc_set(rule, "commands", commands);
 }
 
-/* sudo drops a whole line with a mistake in it. */
+/* sudo drops a whole line with an error in it. */
 static void read_rule(struct doc *out, const char *s, int line)
 {
 	CLEANUP(doc_freep) struct doc *rules = doc_new_list();

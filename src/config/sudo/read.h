@@ -2,8 +2,8 @@
  * The grammar of sudoers(5): reads a text into a list of statements. Follows no include, resolves
  * no alias and judges nothing.
  */
-#ifndef OPSDECK_ESTATE_SUDO_READ_H
-#define OPSDECK_ESTATE_SUDO_READ_H
+#ifndef OPSDECK_CONFIG_SUDO_READ_H
+#define OPSDECK_CONFIG_SUDO_READ_H
 
 #include <stddef.h>
 
@@ -11,7 +11,7 @@
 
 struct doc;
 
-/* Returns a list of statements. Each has `line`, where it begins, and `kind`:
+/* Returns a list of statements. Each has `line`, where it begins, and `type`:
  *
  *   rule      users: [..], hosts: [..], commands: [..]
  *   defaults  scope (one of ":@!>", or ""), members: [..], settings: [{name, op, value}]

@@ -2,8 +2,8 @@
  * src/config/sudo/ reads sudoers files (read.h), and writes opsdeck's own, which lets each of its
  * two logins start the gate.
  */
-#ifndef OPSDECK_ESTATE_SUDO_SUDOERS_H
-#define OPSDECK_ESTATE_SUDO_SUDOERS_H
+#ifndef OPSDECK_CONFIG_SUDO_SUDOERS_H
+#define OPSDECK_CONFIG_SUDO_SUDOERS_H
 
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"

@@ -21,15 +21,15 @@ struct holder {
  * fcntl(2) could tell as well, but closing the file afterwards would drop our own locks on it. */
 static bool parse_lock(const char *line, const struct stat *st, struct holder *h)
 {
-	char kind[16], mode[16];
+	char type[16], mode[16];
 	long pid;
 	unsigned maj, min;
 	unsigned long long ino;
 
-	if (sscanf(line, "%*d: %15s %*s %15s %ld %x:%x:%llu", kind, mode, &pid, &maj, &min, &ino) !=
+	if (sscanf(line, "%*d: %15s %*s %15s %ld %x:%x:%llu", type, mode, &pid, &maj, &min, &ino) !=
 		6)
 		return false;
-	if (strcmp(kind, "POSIX") != 0 && strcmp(kind, "OFDLCK") != 0)
+	if (strcmp(type, "POSIX") != 0 && strcmp(type, "OFDLCK") != 0)
 		return false;
 	if (pid <= 0 || pid == (long)getpid() || ino != (unsigned long long)st->st_ino ||
 		maj != major(st->st_dev) || min != minor(st->st_dev))

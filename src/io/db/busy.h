@@ -1,8 +1,8 @@
 /*
  * Find out who locks a database file.
  */
-#ifndef OPSDECK_PORT_DB_BUSY_H
-#define OPSDECK_PORT_DB_BUSY_H
+#ifndef OPSDECK_IO_DB_BUSY_H
+#define OPSDECK_IO_DB_BUSY_H
 
 #include <stddef.h>
 

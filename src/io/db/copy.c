@@ -85,10 +85,10 @@ int db_changes_record(struct db_changes **out, struct db *d, struct err *e)
 	return rc == SQLITE_OK ? 0 : -1;
 }
 
-static int on_conflict(void *arg, int kind, sqlite3_changeset_iter *row)
+static int on_conflict(void *arg, int type, sqlite3_changeset_iter *row)
 {
 	(void)arg;
-	(void)kind;
+	(void)type;
 	(void)row;
 	return SQLITE_CHANGESET_ABORT;
 }

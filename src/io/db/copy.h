@@ -3,8 +3,8 @@
  *
  * These fail as the functions of db.h do, and then set *out to NULL.
  */
-#ifndef OPSDECK_PORT_DB_COPY_H
-#define OPSDECK_PORT_DB_COPY_H
+#ifndef OPSDECK_IO_DB_COPY_H
+#define OPSDECK_IO_DB_COPY_H
 
 #include "base/err.h"
 #include "io/db/db.h"

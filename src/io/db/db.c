@@ -43,16 +43,16 @@ struct db_rows {
 int db_fail(struct err *e, const struct db *d, int rc, const char *doing)
 {
 	char holder[96];
-	int kind = rc & 0xff, errnum = d->handle == NULL ? 0 : sqlite3_system_errno(d->handle);
+	int type = rc & 0xff, errnum = d->handle == NULL ? 0 : sqlite3_system_errno(d->handle);
 
 	/* Whoever replaces a file may empty the old one. */
 	if (d->mode == DB_READ && d->ino != 0 && !db_is_current(d))
 		return err_set(
 			e, ERR_BUSY, "%s was just replaced: read it again: %s", d->what, d->path);
-	if (kind == SQLITE_FULL || (kind == SQLITE_IOERR && (errnum == ENOSPC || errnum == EDQUOT)))
+	if (type == SQLITE_FULL || (type == SQLITE_IOERR && (errnum == ENOSPC || errnum == EDQUOT)))
 		return err_set(e, ERR_LIMIT, "no space left for %s, nothing was written: %s",
 			d->what, d->path);
-	switch (kind) {
+	switch (type) {
 	case SQLITE_BUSY:
 	case SQLITE_LOCKED:
 		db_busy_holder(holder, sizeof holder, d->path);
@@ -265,22 +265,22 @@ int db_save(struct db *d, const char *path, struct err *e)
 struct db_arg db_text(const char *s)
 {
 	return (struct db_arg){
-		.kind = s == NULL ? DB_NULL : DB_TEXT, .p = s, .n = s == NULL ? 0 : strlen(s)};
+		.type = s == NULL ? DB_NULL : DB_TEXT, .p = s, .n = s == NULL ? 0 : strlen(s)};
 }
 
 struct db_arg db_int(int64_t i)
 {
-	return (struct db_arg){.kind = DB_INT, .i = i};
+	return (struct db_arg){.type = DB_INT, .i = i};
 }
 
 struct db_arg db_real(double r)
 {
-	return (struct db_arg){.kind = DB_REAL, .r = r};
+	return (struct db_arg){.type = DB_REAL, .r = r};
 }
 
 struct db_arg db_blob(const void *p, size_t n)
 {
-	return (struct db_arg){.kind = p == NULL ? DB_NULL : DB_BLOB, .p = p, .n = n};
+	return (struct db_arg){.type = p == NULL ? DB_NULL : DB_BLOB, .p = p, .n = n};
 }
 
 static struct db_rows *find_cached(const struct db *d, const char *sql)
@@ -323,7 +323,7 @@ static struct db_rows *prepare(struct db *d, const char *sql, struct err *e)
 
 static int bind_one(sqlite3_stmt *s, int at, const struct db_arg *a)
 {
-	switch (a->kind) {
+	switch (a->type) {
 	case DB_NULL:
 		return sqlite3_bind_null(s, at);
 	case DB_INT:

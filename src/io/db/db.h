@@ -1,12 +1,12 @@
 /*
- * SQLite: run statements with typed arguments and read rows. This folder is the only user of
+ * SQLite: run statements with typed arguments and read rows. This directory is the only user of
  * sqlite3. It knows no table; src/store does. copy.h keeps a second file equal to a database.
  *
  * These fail with ERR_BUSY if another process holds a lock (the message names it), ERR_INPUT if the
  * file is damaged or not a database, ERR_LIMIT if the disk is full, else ERR_FAIL.
  */
-#ifndef OPSDECK_PORT_DB_DB_H
-#define OPSDECK_PORT_DB_DB_H
+#ifndef OPSDECK_IO_DB_DB_H
+#define OPSDECK_IO_DB_DB_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -24,11 +24,11 @@ enum db_mode {
 		   * db_commit returns */
 };
 
-enum db_kind { DB_NULL, DB_INT, DB_REAL, DB_TEXT, DB_BLOB };
+enum db_type { DB_NULL, DB_INT, DB_REAL, DB_TEXT, DB_BLOB };
 
 /* One argument of a statement. Text and bytes are borrowed until the statement ends. */
 struct db_arg {
-	enum db_kind kind;
+	enum db_type type;
 	int64_t i;
 	double r;
 	const void *p;

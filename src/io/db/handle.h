@@ -1,8 +1,8 @@
 /*
- * An open database, as the files of this folder share it.
+ * An open database, as the files of this directory share it.
  */
-#ifndef OPSDECK_PORT_DB_HANDLE_H
-#define OPSDECK_PORT_DB_HANDLE_H
+#ifndef OPSDECK_IO_DB_HANDLE_H
+#define OPSDECK_IO_DB_HANDLE_H
 
 #include <stddef.h>
 #include <sys/types.h>

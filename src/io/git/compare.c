@@ -1,5 +1,5 @@
 /*
- * Compare two commits. libgit2's diff reads both trees whole; this skips the folders that are
+ * Compare two commits. libgit2's diff reads both trees whole; this skips the directories that are
  * equal, so its cost follows the size of the change.
  */
 #include "config.h"
@@ -12,7 +12,7 @@
 #include "base/strs.h"
 #include "io/git/git.h"
 
-#define DEPTH_MAX 100 /* of folders */
+#define DEPTH_MAX 100 /* of directories */
 /* A few small objects can form a huge tree. */
 #define ENTRIES_MAX 10000000
 #define TEXTS_MAX ((size_t)32 << 20)
@@ -30,12 +30,12 @@ struct walk {
 	struct err *e;
 };
 
-static bool is_folder(const git_tree_entry *entry)
+static bool is_dir(const git_tree_entry *entry)
 {
 	return entry != NULL && git_tree_entry_type(entry) == GIT_OBJECT_TREE;
 }
 
-static int open_folder(git_tree **out, struct walk *w, const git_tree_entry *entry)
+static int open_dir(git_tree **out, struct walk *w, const git_tree_entry *entry)
 {
 	int rc = entry != NULL ? git_tree_lookup(out, w->r->git, git_tree_entry_id(entry)) : 0;
 
@@ -44,7 +44,7 @@ static int open_folder(git_tree **out, struct walk *w, const git_tree_entry *ent
 
 static int walk_trees(struct walk *w, git_tree *old, git_tree *new);
 
-/* Both are folders, or neither is. */
+/* Both are directories, or neither is. */
 static int walk_entries(struct walk *w, const git_tree_entry *old, const git_tree_entry *new)
 {
 	CLEANUP(git_tree_freep) git_tree *a = NULL, *b = NULL;
@@ -56,13 +56,13 @@ static int walk_entries(struct walk *w, const git_tree_entry *old, const git_tre
 		git_tree_entry_filemode(old) == git_tree_entry_filemode(new))
 		return 0;
 	buf_addf(&w->path, "%s%s", len ? "/" : "", git_tree_entry_name(new != NULL ? new : old));
-	if (!is_folder(old) && !is_folder(new))
+	if (!is_dir(old) && !is_dir(new))
 		rc = w->visit(w, old, new);
 	else if (++w->depth > DEPTH_MAX)
-		rc = err_set(w->e, ERR_LIMIT, "more than %d folders in one another", DEPTH_MAX);
+		rc = err_set(w->e, ERR_LIMIT, "more than %d directories in one another", DEPTH_MAX);
 	else
-		rc = open_folder(&a, w, old) || open_folder(&b, w, new) ? -1 : walk_trees(w, a, b);
-	w->depth -= is_folder(old) || is_folder(new);
+		rc = open_dir(&a, w, old) || open_dir(&b, w, new) ? -1 : walk_trees(w, a, b);
+	w->depth -= is_dir(old) || is_dir(new);
 	w->path.data[w->path.len = len] = '\0';
 	return rc;
 }
@@ -88,7 +88,7 @@ static int order_of(const git_tree_entry *a, const git_tree_entry *b)
 {
 	int order = a == NULL ? 1 : b == NULL ? -1 : git_tree_entry_cmp(a, b);
 
-	/* For git, a folder x equals an entry x/y. */
+	/* For git, a directory x equals an entry x/y. */
 	return order == 0 && !str_eq(git_tree_entry_name(a), git_tree_entry_name(b)) ? -1 : order;
 }
 
@@ -103,11 +103,11 @@ static int walk_trees(struct walk *w, git_tree *old, git_tree *new)
 
 		if (w->budget == 0)
 			return err_set(
-				w->e, ERR_LIMIT, "the commit has too many files and folders");
+				w->e, ERR_LIMIT, "the commit has too many files and directories");
 		w->budget--;
 		if (b != NULL && !is_well_formed(b, k ? entry_at(new, k - 1) : NULL))
 			return err_set(w->e, ERR_INPUT,
-				"the commit has a malformed folder %s/, as `git fsck` shows: "
+				"the commit has a malformed directory %s/, as `git fsck` shows: "
 				"remove it",
 				buf_str(&w->path));
 		rc = walk_entries(w, order <= 0 ? a : NULL, order >= 0 ? b : NULL);
@@ -122,8 +122,8 @@ static int walk(struct walk *w, const char *from, const char *to, const char *un
 	CLEANUP(git_tree_freep) git_tree *old = NULL, *new = NULL;
 	int rc;
 
-	if (git_folder_of(&old, w->r, from, under, w->e) != 0 ||
-		git_folder_of(&new, w->r, to, under, w->e) != 0)
+	if (git_dir_of(&old, w->r, from, under, w->e) != 0 ||
+		git_dir_of(&new, w->r, to, under, w->e) != 0)
 		return -1;
 	buf_init(&w->path, SIZE_MAX / 2);
 	buf_adds(&w->path, under);

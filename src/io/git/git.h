@@ -1,11 +1,11 @@
 /*
- * What the files of this folder share: libgit2's handle, its errors in words, and the update of the
- * work tree. For this folder only.
+ * What the files of this directory share: libgit2's handle, its errors in words, and the update of
+ * the work tree. For this directory only.
  *
  * These fail with the codes that repo.h lists.
  */
-#ifndef OPSDECK_PORT_REPO_GIT_H
-#define OPSDECK_PORT_REPO_GIT_H
+#ifndef OPSDECK_IO_GIT_GIT_H
+#define OPSDECK_IO_GIT_GIT_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -49,10 +49,10 @@ int git_entry_of(git_tree_entry **out, git_tree *tree, const char *path, struct 
 
 /* ---- read.c ---- */
 
-/* The folder `under` ("" = the top) of a commit; *out is NULL if there is none. The caller frees
+/* The directory `under` ("" = the top) of a commit; *out is NULL if there is none. The caller frees
  * it.
  */
-int git_folder_of(git_tree **out, struct repo *r, const char *commit, const char *under,
+int git_dir_of(git_tree **out, struct repo *r, const char *commit, const char *under,
 	struct err *e) WARN_UNUSED;
 
 /* ---- tree.c ---- */

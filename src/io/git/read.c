@@ -9,7 +9,7 @@
 #include "base/strs.h"
 #include "io/git/git.h"
 
-#define NOT_A_FILE "not an ordinary file, but a link, folder or submodule"
+#define NOT_A_FILE "not an ordinary file, but a link, directory or submodule"
 
 static int object_size(struct repo *r, const git_oid *id, size_t *size, struct err *e)
 {
@@ -106,8 +106,7 @@ int repo_blob(
 	return rc;
 }
 
-int git_folder_of(
-	git_tree **out, struct repo *r, const char *commit, const char *under, struct err *e)
+int git_dir_of(git_tree **out, struct repo *r, const char *commit, const char *under, struct err *e)
 {
 	git_tree_entry *entry;
 	int rc = 0;
@@ -123,19 +122,19 @@ int git_folder_of(
 	return rc == 0 ? 0 : git_fail(e, rc, "%s", under);
 }
 
-int repo_names(struct repo *r, const char *commit, const char *folder, size_t max, struct strs *out,
-	struct err *e)
+int repo_names(struct repo *r, const char *commit, const char *directory, size_t max,
+	struct strs *out, struct err *e)
 {
 	git_tree *tree;
 	size_t n;
 
-	if (git_folder_of(&tree, r, commit, folder, e) != 0)
+	if (git_dir_of(&tree, r, commit, directory, e) != 0)
 		return -1;
 	n = tree == NULL ? 0 : git_tree_entrycount(tree);
 	for (size_t i = 0; n <= max && i < n; i++)
 		strs_add(out, git_tree_entry_name(git_tree_entry_byindex(tree, i)));
 	git_tree_free(tree);
-	return n > max ? err_set(e, ERR_LIMIT, "more than %zu files in %s/", max, folder) : 0;
+	return n > max ? err_set(e, ERR_LIMIT, "more than %zu files in %s/", max, directory) : 0;
 }
 
 static void fill_commit(struct repo_commit *out, const git_commit *c)

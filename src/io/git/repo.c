@@ -100,8 +100,8 @@ int git_entry_of(git_tree_entry **out, git_tree *tree, const char *path, struct 
 	return git_fail(e, rc, "%s", path);
 }
 
-/* libgit2 has such a check too, but it looks at more folders and refuses those of root. So open_git
- * turns it off and uses this one. */
+/* libgit2 has such a check too, but it looks at more directories and refuses those of root. So
+ * open_git turns it off and uses this one. */
 static int check_owner(const char *path, struct err *e)
 {
 	struct stat st;

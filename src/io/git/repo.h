@@ -1,6 +1,6 @@
 /*
  * Read and write the git repository of an estate: read files of a commit, make a commit, and update
- * the index and work tree to match. This folder is the only user of libgit2. It runs no hook, no
+ * the index and work tree to match. This directory is the only user of libgit2. It runs no hook, no
  * filter and no program, and knows no file of an ops repo.
  *
  * These fail with ERR_INPUT for an id that is not a git id, ERR_MISSING for a commit that is not
@@ -10,8 +10,8 @@
  * repo.c opens a repository, read.c reads commits, compare.c compares two, commit.c makes one,
  * worktree.c updates the user's files.
  */
-#ifndef OPSDECK_PORT_REPO_REPO_H
-#define OPSDECK_PORT_REPO_REPO_H
+#ifndef OPSDECK_IO_GIT_REPO_H
+#define OPSDECK_IO_GIT_REPO_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -68,7 +68,7 @@ void repo_head_finish(struct repo_head *h);
 /* ---- reading commits ---- */
 
 /* Append a file of a commit to `out`. ERR_MISSING if there is none, ERR_INPUT if it is a link,
- * folder or submodule, ERR_LIMIT if it is longer than `max`. */
+ * directory or submodule, ERR_LIMIT if it is longer than `max`. */
 int repo_read(struct repo *r, const char *commit, const char *path, size_t max, struct buf *out,
 	struct err *e) WARN_UNUSED;
 /* The blob id of a file in a commit; "" if there is none. */
@@ -80,21 +80,21 @@ struct repo_entry {
 	char id[REPO_ID_HEX];
 	unsigned mode; /* 0100644, 0100755, 0120000, 0160000 */
 };
-/* List all files below the folder `under` ("" = all), sorted by path. ERR_LIMIT if there are more
- * than `max`. */
+/* List all files below the directory `under` ("" = all), sorted by path. ERR_LIMIT if there are
+ * more than `max`. */
 int repo_list(struct repo *r, const char *commit, const char *under, size_t max,
 	struct repo_entry **out, size_t *n, struct err *e) WARN_UNUSED;
 /* The same for the files that differ in the commit `from` (NULL or "": an empty one). One that `to`
- * lacks has the id "" and the mode 0. ERR_INPUT if a folder is malformed. */
+ * lacks has the id "" and the mode 0. ERR_INPUT if a directory is malformed. */
 int repo_changes(struct repo *r, const char *from, const char *to, const char *under, size_t max,
 	struct repo_entry **out, size_t *n, struct err *e) WARN_UNUSED;
 /* Like repo_read, for a file that was listed. */
 int repo_read_entry(struct repo *r, const struct repo_entry *entry, size_t max, struct buf *out,
 	struct err *e) WARN_UNUSED;
-/* Add the names of the files and folders directly in `folder` ("" = the top). A missing folder is
- * empty. ERR_LIMIT if there are more than `max`. */
-int repo_names(struct repo *r, const char *commit, const char *folder, size_t max, struct strs *out,
-	struct err *e) WARN_UNUSED;
+/* Add the names of the files and directories directly in `directory` ("" = the top). A missing
+ * directory is empty. ERR_LIMIT if there are more than `max`. */
+int repo_names(struct repo *r, const char *commit, const char *directory, size_t max,
+	struct strs *out, struct err *e) WARN_UNUSED;
 void repo_entries_free(struct repo_entry *v, size_t n);
 
 struct repo_commit {
@@ -125,9 +125,9 @@ struct repo_delta {
 int repo_diff(struct repo *r, const char *from, const char *to, struct repo_delta **out, size_t *n,
 	struct err *e) WARN_UNUSED;
 void repo_deltas_free(struct repo_delta *v, size_t n);
-/* Append the paths of the files that differ, one a line. It skips equal folders. Since a few small
- * objects can form a huge tree, it stops when `out` has `max` bytes, or when *budget, which counts
- * down the entries read, is 0. */
+/* Append the paths of the files that differ, one a line. It skips equal directories. Since a few
+ * small objects can form a huge tree, it stops when `out` has `max` bytes, or when *budget, which
+ * counts down the entries read, is 0. */
 int repo_changed_paths(struct repo *r, const char *from, const char *to, size_t max, size_t *budget,
 	struct buf *out, struct err *e) WARN_UNUSED;
 /* Only count the files. */

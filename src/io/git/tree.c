@@ -26,7 +26,7 @@ static const char *describe_mode(git_filemode_t mode)
 	case GIT_FILEMODE_COMMIT:
 		return "a submodule";
 	case GIT_FILEMODE_TREE:
-		return "a folder";
+		return "a directory";
 	case GIT_FILEMODE_UNREADABLE:
 	case GIT_FILEMODE_BLOB:
 	case GIT_FILEMODE_BLOB_EXECUTABLE:
@@ -36,7 +36,7 @@ static const char *describe_mode(git_filemode_t mode)
 }
 
 /* Check one component of `path`: if `part` exists, it must be a file at the end of the path and a
- * folder before. */
+ * directory before. */
 static int check_part(
 	git_tree *parent, const char *path, const char *part, bool last, struct err *e)
 {

@@ -17,22 +17,22 @@
 
 /* ---- files, reached through no symbolic link ---- */
 
-enum kind {
-	KIND_NONE, /* nothing there */
-	KIND_FILE,
-	KIND_LINK,  /* the path, or a folder on the way, is a symbolic link */
-	KIND_REPO,  /* the path lies in another repository */
-	KIND_OTHER, /* a folder, or a file in place of a folder */
+enum type {
+	TYPE_NONE, /* nothing there */
+	TYPE_FILE,
+	TYPE_LINK,  /* the path, or a directory on the way, is a symbolic link */
+	TYPE_REPO,  /* the path lies in another repository */
+	TYPE_OTHER, /* a directory, or a file in place of a directory */
 };
 
-/* The folder that holds the last component of a path. */
+/* The directory that holds the last component of a path. */
 struct parent {
 	int fd;		  /* -1 if it cannot be reached */
 	const char *name; /* the last component; borrowed from the path */
-	enum kind kind;	  /* why it cannot be reached */
+	enum type type;	  /* why it cannot be reached */
 };
 
-static int open_folder(int fd, const char *name, bool create)
+static int open_dir(int fd, const char *name, bool create)
 {
 	int flags = O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC;
 	int next = openat(fd, name, flags);
@@ -45,51 +45,51 @@ static int open_folder(int fd, const char *name, bool create)
 
 static struct parent open_parent(struct repo *r, const char *path, bool create)
 {
-	struct parent p = {.name = path, .kind = KIND_OTHER};
+	struct parent p = {.name = path, .type = TYPE_OTHER};
 	const char *slash;
 	struct stat st;
 
 	p.fd = open(r->worktree, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	while (p.fd >= 0 && (slash = strchr(p.name, '/')) != NULL) {
-		char *folder = xstrndup(p.name, (size_t)(slash - p.name));
-		int next = open_folder(p.fd, folder, create);
+		char *directory = xstrndup(p.name, (size_t)(slash - p.name));
+		int next = open_dir(p.fd, directory, create);
 
 		if (next < 0 && errno == ENOENT)
-			p.kind = KIND_NONE;
-		else if (next < 0 && fstatat(p.fd, folder, &st, AT_SYMLINK_NOFOLLOW) == 0 &&
+			p.type = TYPE_NONE;
+		else if (next < 0 && fstatat(p.fd, directory, &st, AT_SYMLINK_NOFOLLOW) == 0 &&
 			 S_ISLNK(st.st_mode))
-			p.kind = KIND_LINK;
-		free(folder);
+			p.type = TYPE_LINK;
+		free(directory);
 		close(p.fd);
 		p.fd = next;
 		p.name = slash + 1;
 		if (next >= 0 && fstatat(next, ".git", &st, AT_SYMLINK_NOFOLLOW) == 0) {
 			close(next);
 			p.fd = -1;
-			p.kind = KIND_REPO;
+			p.type = TYPE_REPO;
 		}
 	}
 	return p;
 }
 
-static enum kind kind_at(struct repo *r, const char *path)
+static enum type type_at(struct repo *r, const char *path)
 {
 	struct parent p = open_parent(r, path, false);
 	struct stat st;
 	int rc;
 
 	if (p.fd < 0)
-		return p.kind;
+		return p.type;
 	rc = fstatat(p.fd, p.name, &st, AT_SYMLINK_NOFOLLOW);
 	close(p.fd);
 	if (rc != 0)
-		return errno == ENOENT ? KIND_NONE : KIND_OTHER;
-	return S_ISREG(st.st_mode) ? KIND_FILE : S_ISLNK(st.st_mode) ? KIND_LINK : KIND_OTHER;
+		return errno == ENOENT ? TYPE_NONE : TYPE_OTHER;
+	return S_ISREG(st.st_mode) ? TYPE_FILE : S_ISLNK(st.st_mode) ? TYPE_LINK : TYPE_OTHER;
 }
 
 bool worktree_has_file(struct repo *r, const char *path)
 {
-	return kind_at(r, path) == KIND_FILE;
+	return type_at(r, path) == TYPE_FILE;
 }
 
 static int write_all(int fd, const char *p, size_t n)
@@ -134,7 +134,7 @@ static int write_temp(int dir, const void *bytes, size_t n, git_filemode_t mode,
 	return err_sys(e, errnum, "cannot write");
 }
 
-/* Write a file or link atomically, with the folders on the way. */
+/* Write a file or link atomically, with the directories on the way. */
 static int write_file(struct repo *r, const struct path_update *u, struct err *e)
 {
 	struct parent p;
@@ -146,7 +146,7 @@ static int write_file(struct repo *r, const struct path_update *u, struct err *e
 	p = open_parent(r, u->path, true);
 	if (p.fd < 0) {
 		git_blob_free(blob);
-		return err_set(e, ERR_FAIL, "cannot open its folder");
+		return err_set(e, ERR_FAIL, "cannot open its directory");
 	}
 	rc = write_temp(
 		p.fd, git_blob_rawcontent(blob), (size_t)git_blob_rawsize(blob), u->mode, e);
@@ -159,18 +159,18 @@ static int write_file(struct repo *r, const struct path_update *u, struct err *e
 	return rc;
 }
 
-/* Remove the folders above a path that are empty now, as git does. */
-static void remove_empty_folders(struct repo *r, const char *path)
+/* Remove the directories above a path that are empty now, as git does. */
+static void remove_empty_dirs(struct repo *r, const char *path)
 {
-	CLEANUP_FREE char *folder = xstrdup(path);
+	CLEANUP_FREE char *directory = xstrdup(path);
 	char *slash;
 
-	while ((slash = strrchr(folder, '/')) != NULL) {
+	while ((slash = strrchr(directory, '/')) != NULL) {
 		struct parent p;
 		int rc;
 
 		*slash = '\0';
-		p = open_parent(r, folder, false);
+		p = open_parent(r, directory, false);
 		if (p.fd < 0)
 			break;
 		rc = unlinkat(p.fd, p.name, AT_REMOVEDIR);
@@ -186,12 +186,12 @@ static int remove_file(struct repo *r, const char *path, struct err *e)
 	int rc = 0;
 
 	if (p.fd < 0)
-		return p.kind == KIND_NONE ? 0 : err_set(e, ERR_FAIL, "cannot open its folder");
+		return p.type == TYPE_NONE ? 0 : err_set(e, ERR_FAIL, "cannot open its directory");
 	if (unlinkat(p.fd, p.name, 0) != 0 && errno != ENOENT)
 		rc = err_sys(e, errno, "cannot remove it");
 	close(p.fd);
 	if (rc == 0)
-		remove_empty_folders(r, path);
+		remove_empty_dirs(r, path);
 	return rc;
 }
 
@@ -235,7 +235,7 @@ static bool is_sparse(const git_index_entry *entry)
 	return entry != NULL && (entry->flags_extended & GIT_INDEX_ENTRY_SKIP_WORKTREE) != 0;
 }
 
-/* Whether something is staged below the path, or a file in place of one of its folders. */
+/* Whether something is staged below the path, or a file in place of one of its directories. */
 static bool is_blocked_in_index(git_index *index, const char *path)
 {
 	CLEANUP_FREE char *text = xasprintf("%s/", path);
@@ -259,23 +259,23 @@ int worktree_check_clean(
 
 	if (!entry_is(entry, p->existed, &p->old) || is_blocked_in_index(index, p->path))
 		return err_set(e, ERR_CONFLICT, "%s is staged: commit or unstage it", p->path);
-	switch (kind_at(r, p->path)) {
-	case KIND_LINK:
+	switch (type_at(r, p->path)) {
+	case TYPE_LINK:
 		return err_set(
 			e, ERR_INPUT, "%s leads through a symbolic link in the work tree", p->path);
-	case KIND_REPO:
+	case TYPE_REPO:
 		return err_set(
 			e, ERR_INPUT, "%s lies in another repository in the work tree", p->path);
-	case KIND_OTHER:
+	case TYPE_OTHER:
 		return err_set(e, ERR_CONFLICT,
-			"cannot write %s: a folder or file of the work tree is in the way",
+			"cannot write %s: a directory or file of the work tree is in the way",
 			p->path);
-	case KIND_NONE:
+	case TYPE_NONE:
 		if (!p->existed || is_sparse(entry))
 			return 0;
 		return err_set(
 			e, ERR_CONFLICT, "%s is deleted in the work tree: restore it", p->path);
-	case KIND_FILE:
+	case TYPE_FILE:
 		break;
 	}
 	if (!p->existed && !(p->exists && is_blob(r, p->path, &p->new)))
@@ -453,12 +453,12 @@ static void skip(struct strs *skipped, const struct path_update *p, const char *
 /* Whether the path holds nothing but what git has of it, before or after the commit. */
 static bool is_unchanged(struct repo *r, const struct path_update *p)
 {
-	enum kind kind = kind_at(r, p->path);
+	enum type type = type_at(r, p->path);
 	bool (*is)(struct repo *, const char *, const git_oid *) =
-		kind == KIND_LINK ? is_link : is_blob;
+		type == TYPE_LINK ? is_link : is_blob;
 
-	if (kind != KIND_FILE && kind != KIND_LINK)
-		return kind == KIND_NONE;
+	if (type != TYPE_FILE && type != TYPE_LINK)
+		return type == TYPE_NONE;
 	return (p->existed && is(r, p->path, &p->old)) || (p->exists && is(r, p->path, &p->new));
 }
 

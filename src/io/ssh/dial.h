@@ -2,8 +2,8 @@
  * Reach a host: consult ssh_config, connect to its jump hosts, and choose the client. The result is
  * a connection for libssh2, or an ssh master that is logged in. Both live as long as the dial.
  */
-#ifndef OPSDECK_PORT_SSH_DIAL_H
-#define OPSDECK_PORT_SSH_DIAL_H
+#ifndef OPSDECK_IO_SSH_DIAL_H
+#define OPSDECK_IO_SSH_DIAL_H
 
 #include "io/ssh/mux/master.h"
 

@@ -1,8 +1,8 @@
 /*
  * Fetches a host's key through the SSH transport.
  */
-#ifndef OPSDECK_PORT_SSH_KEYSCAN_H
-#define OPSDECK_PORT_SSH_KEYSCAN_H
+#ifndef OPSDECK_IO_SSH_KEYSCAN_H
+#define OPSDECK_IO_SSH_KEYSCAN_H
 
 #include "io/transport.h"
 

@@ -1,8 +1,8 @@
 /*
  * Lists of runs, and the end of a run.
  */
-#ifndef OPSDECK_PORT_SSH_RUN_H
-#define OPSDECK_PORT_SSH_RUN_H
+#ifndef OPSDECK_IO_SSH_RUN_H
+#define OPSDECK_IO_SSH_RUN_H
 
 #include "io/ssh/common/shared.h"
 

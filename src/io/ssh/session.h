@@ -6,8 +6,8 @@
  * The next channel is opened before there is a run for it: that saves a round trip, and libssh2
  * reads what the host sends only through a channel.
  */
-#ifndef OPSDECK_PORT_SSH_SESSION_H
-#define OPSDECK_PORT_SSH_SESSION_H
+#ifndef OPSDECK_IO_SSH_SESSION_H
+#define OPSDECK_IO_SSH_SESSION_H
 
 #include <stdint.h>
 

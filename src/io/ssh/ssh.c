@@ -164,7 +164,7 @@ struct transport *ssh_transport_new(const struct ssh_config *config, struct err 
 	ssh->loop = config->loop;
 	ssh->log = config->log;
 	ssh->openssh = (struct openssh){.loop = config->loop,
-		.folder = xstrdup(config->folder),
+		.directory = xstrdup(config->directory),
 		.user_config = xstrdup(config->user_config),
 		.known_hosts = xstrdup(config->known_hosts)};
 	ssh->known = known_cache_new(config->known_hosts, config->log);

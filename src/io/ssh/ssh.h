@@ -6,8 +6,8 @@
  * to the host, and which client reaches it). The two clients are in libssh2/ and mux/; common/
  * has what they share.
  */
-#ifndef OPSDECK_PORT_SSH_SSH_H
-#define OPSDECK_PORT_SSH_SSH_H
+#ifndef OPSDECK_IO_SSH_SSH_H
+#define OPSDECK_IO_SSH_SSH_H
 
 #include "base/err.h"
 #include "model/fleet/host.h"
@@ -23,7 +23,7 @@ struct ssh_config {
 	const char *known_hosts; /* file; read again when it changes */
 	const char *user_config; /* an ssh_config(5), which need not exist; or NULL */
 	/* For the sockets of ssh; it is made, emptied and removed. NULL: never run ssh. */
-	const char *folder;
+	const char *directory;
 
 	/* The private key file of each identity. If it is a .pub file, has a passphrase, or only
 	 * its .pub exists, the agent signs with that key. NULL: the agent's keys, then the user's

@@ -49,7 +49,7 @@ static void judge_plugins(
 			const struct doc *at = doc_value(perf, k);
 			struct metric *m;
 
-			if (doc_kind(doc_get(at, "value")) == DOC_NULL)
+			if (doc_type(doc_get(at, "value")) == DOC_NULL)
 				continue;
 			m = ARR_ADD(out->metrics, out->metric_count, out->metric_cap);
 			*m = (struct metric){r->item ? xasprintf("%s %s", doc_key(perf, k), r->item)
@@ -88,16 +88,16 @@ static void judge_rules(struct verdict_list *l, const struct doc *check, const s
 /* Add a number, a text, a list of times, or {value: NUMBER, text: TEXT}. */
 static void add_value(struct buf *values, const char *name, const struct doc *d)
 {
-	bool both = doc_kind(d) == DOC_MAP;
+	bool both = doc_type(d) == DOC_MAP;
 	const struct doc *number = both ? doc_get(d, "value") : d;
 	CLEANUP_FREE char *line = compare_one_line(doc_str(both ? doc_get(d, "text") : d));
 	CLEANUP(buf_finish) struct buf text = {0};
 
-	buf_adds(&text, doc_kind(d) == DOC_BOOL ? doc_bool(d) ? "yes" : "no" : line);
-	for (size_t i = 0; doc_kind(d) == DOC_LIST && i < doc_len(d) && i < TIMES_MAX; i++)
+	buf_adds(&text, doc_type(d) == DOC_BOOL ? doc_bool(d) ? "yes" : "no" : line);
+	for (size_t i = 0; doc_type(d) == DOC_LIST && i < doc_len(d) && i < TIMES_MAX; i++)
 		buf_addf(&text, "%s%.10g", i ? " " : "", doc_real(doc_at(d, i)));
 	values_add(values, name,
-		doc_kind(number) == DOC_INT || doc_kind(number) == DOC_REAL ? doc_real(number)
+		doc_type(number) == DOC_INT || doc_type(number) == DOC_REAL ? doc_real(number)
 									    : NAN,
 		buf_str(&text));
 }
@@ -166,7 +166,7 @@ static void add_metric(struct finding *out, const char *name, const char *part, 
 {
 	struct metric *m;
 
-	if ((doc_kind(value) != DOC_INT && doc_kind(value) != DOC_REAL) ||
+	if ((doc_type(value) != DOC_INT && doc_type(value) != DOC_REAL) ||
 		out->metric_count == METRICS_MAX)
 		return;
 	m = ARR_ADD(out->metrics, out->metric_count, out->metric_cap);
@@ -183,9 +183,9 @@ static void take_metrics(struct finding *out, const struct doc *metrics)
 			   *unit = doc_get_str(at, "unit", "");
 		double full = doc_real(doc_get(at, "full"));
 
-		if (doc_kind(value) != DOC_MAP)
+		if (doc_type(value) != DOC_MAP)
 			add_metric(out, name, NULL, unit, value, full);
-		for (size_t k = 0; doc_kind(value) == DOC_MAP && k < doc_len(value); k++)
+		for (size_t k = 0; doc_type(value) == DOC_MAP && k < doc_len(value); k++)
 			add_metric(out, name, doc_key(value, k), unit, doc_value(value, k), full);
 	}
 }
@@ -217,12 +217,12 @@ static void take_result(struct verdict_list *l, struct finding *out, const struc
 
 	take_facts(out, doc_get(result, "facts"));
 	judge_rules(l, in->check, result);
-	if (doc_get(in->check, "items") && doc_kind(doc_get(result, "items")) != DOC_LIST)
+	if (doc_get(in->check, "items") && doc_type(doc_get(result, "items")) != DOC_LIST)
 		verdict_add(l, FINDING_UNKNOWN, "items", "the check's items are not a list");
 	take_items(l, out, in, doc_get(result, "items"));
 	out->values = take_values(in->check, doc_get(result, "values"));
 	take_metrics(out, doc_get(result, "metrics"));
-	if (doc_kind(until) == DOC_INT || doc_kind(until) == DOC_REAL)
+	if (doc_type(until) == DOC_INT || doc_type(until) == DOC_REAL)
 		out->valid_until_ms = until_ms(doc_real(until));
 	if (doc_get_bool(result, "moving", false))
 		out->valid_until_ms = in->now_ms;
@@ -258,18 +258,18 @@ static bool differs_by_tokens(const struct diff *d, bool of_files, const char *l
 	for (size_t i = 0; i < d->line_count; i++) {
 		size_t k = file;
 
-		if (of_files && d->lines[i].kind == DIFF_NOTE) /* such as a changed mode */
+		if (of_files && d->lines[i].type == DIFF_NOTE) /* such as a changed mode */
 			return false;
-		if (d->lines[i].kind == DIFF_FILE)
+		if (d->lines[i].type == DIFF_FILE)
 			file = i + 1;
-		if (d->lines[i].kind != DIFF_REMOVED)
+		if (d->lines[i].type != DIFF_REMOVED)
 			continue;
-		for (; k < d->line_count && d->lines[k].kind != DIFF_FILE; k++)
-			if (d->lines[k].kind == DIFF_ADDED && !used[k] &&
+		for (; k < d->line_count && d->lines[k].type != DIFF_FILE; k++)
+			if (d->lines[k].type == DIFF_ADDED && !used[k] &&
 				!str_eq(d->lines[i].text, d->lines[k].text) &&
 				redact_equal_but(d->lines[i].text, d->lines[k].text, lost))
 				break;
-		if (k == d->line_count || d->lines[k].kind == DIFF_FILE)
+		if (k == d->line_count || d->lines[k].type == DIFF_FILE)
 			return false;
 		used[k] = true;
 	}
@@ -297,13 +297,13 @@ static void excuse_lost_tokens(struct verdict_list *l, const struct compare_inpu
 static void judge_baseline(
 	struct verdict_list *l, const struct compare_input *in, const struct doc *result)
 {
-	const char *kind = doc_get_str(doc_get(in->check, "baseline"), "kind", NULL);
+	const char *type = doc_get_str(doc_get(in->check, "baseline"), "kind", NULL);
 
 	/* Compare lines only if everything was read: otherwise missing lines would look like
 	 * drift. */
-	if (str_eq(kind, "tree"))
+	if (str_eq(type, "tree"))
 		compare_tree(l, in);
-	else if (str_eq(kind, "lines") && result && !l->unread)
+	else if (str_eq(type, "lines") && result && !l->unread)
 		compare_lines(l, in, doc_get(result, "lines"));
 	excuse_lost_tokens(l, in);
 }
@@ -368,9 +368,9 @@ static int adopt_lines(
 
 int compare_adopt(const struct compare_input *in, compare_file_fn *fn, void *arg, struct err *e)
 {
-	const char *kind = doc_get_str(doc_get(in->check, "baseline"), "kind", NULL);
+	const char *type = doc_get_str(doc_get(in->check, "baseline"), "kind", NULL);
 
-	if (!kind)
+	if (!type)
 		return err_set(e, ERR_MISSING, "the check has no baseline");
 	if (in->problem)
 		return err_set(e, ERR_FAIL, "the check is broken: %s", in->problem);
@@ -378,6 +378,6 @@ int compare_adopt(const struct compare_input *in, compare_file_fn *fn, void *arg
 		if (compare_unread(in, &in->reads[i]))
 			return err_set(e, ERR_FAIL, "%s: %s", in->reads[i].command,
 				in->reads[i].why ? in->reads[i].why : "not read");
-	return str_eq(kind, "tree") ? compare_tree_adopt(in, fn, arg, e)
+	return str_eq(type, "tree") ? compare_tree_adopt(in, fn, arg, e)
 				    : adopt_lines(in, fn, arg, e);
 }

@@ -29,8 +29,8 @@ static struct doc *explain_rule(
 {
 	const char *when = doc_get_str(rule, "when", "null");
 	struct doc *d = doc_new_map(), *value = evaluate(in, when, facts);
-	bool holds = doc_kind(value) != DOC_NULL &&
-		     (doc_kind(value) != DOC_BOOL || doc_bool(value)) && !doc_get(value, "error");
+	bool holds = doc_type(value) != DOC_NULL &&
+		     (doc_type(value) != DOC_BOOL || doc_bool(value)) && !doc_get(value, "error");
 
 	doc_set_str(d, "when", when);
 	doc_set_str(d, "state", doc_get_str(rule, "state", ""));
@@ -43,11 +43,11 @@ static struct doc *explain_rule(
 /* A copy in which the secret entries of archives have only their path. */
 static struct doc *without_secret_files(const struct doc *d)
 {
-	bool is_list = doc_kind(d) == DOC_LIST;
+	bool is_list = doc_type(d) == DOC_LIST;
 	bool secret = doc_get(d, "sha256") && doc_get_bool(d, "secret", false);
 	struct doc *out;
 
-	if (!is_list && doc_kind(d) != DOC_MAP)
+	if (!is_list && doc_type(d) != DOC_MAP)
 		return doc_copy(d);
 	out = is_list ? doc_new_list() : doc_new_map();
 	for (size_t i = 0; i < doc_len(d); i++)

@@ -119,12 +119,12 @@ static void read_ref(
 static bool read_live(struct strs *out, const struct redact *redact, const struct doc *live)
 {
 	CLEANUP(strs_finish) struct strs all = {0};
-	bool good = doc_kind(live) == DOC_LIST;
+	bool good = doc_type(live) == DOC_LIST;
 
 	for (size_t i = 0; good && i < doc_len(live); i++) {
 		const struct doc *at = doc_at(live, i);
 
-		good = doc_kind(at) == DOC_STRING;
+		good = doc_type(at) == DOC_STRING;
 		if (good)
 			strs_take(&all, normalise(redact, doc_str(at), doc_str_len(at)));
 	}
@@ -223,11 +223,11 @@ static void add_drift_verdict(struct verdict_list *l, const struct diff *d)
 	if (d->removed)
 		buf_addf(&text, "%s%d missing", d->added ? ", " : "", d->removed);
 	for (size_t i = 0; i < d->line_count && named < 3; i++) {
-		enum diff_kind kind = d->lines[i].kind;
+		enum diff_type type = d->lines[i].type;
 
-		if (kind != DIFF_ADDED && kind != DIFF_REMOVED)
+		if (type != DIFF_ADDED && type != DIFF_REMOVED)
 			continue;
-		buf_addf(&text, "%s%c%s", named++ ? "; " : ": ", kind == DIFF_ADDED ? '+' : '-',
+		buf_addf(&text, "%s%c%s", named++ ? "; " : ": ", type == DIFF_ADDED ? '+' : '-',
 			d->lines[i].text);
 	}
 	verdict_add(l, FINDING_DRIFT, "diff", "%s", buf_str(&text));

@@ -15,7 +15,7 @@ struct live {
 	const struct doc **raw; /* same index as entries; borrowed */
 };
 
-/* Return the baseline's root folder. "{name}" is replaced by that parameter of the host; NULL if
+/* Return the baseline's root directory. "{name}" is replaced by that parameter of the host; NULL if
  * the host does not have it. */
 const char *live_root(const struct compare_input *in);
 

@@ -1,5 +1,5 @@
 /*
- * Internal functions of this folder: collecting verdicts, and comparing lines and trees with the
+ * Internal functions of this directory: collecting verdicts, and comparing lines and trees with the
  * reference.
  */
 #ifndef OPSDECK_JUDGE_COMPARE_PARTS_H
@@ -30,7 +30,7 @@ struct verdict_list {
 	bool unread;	    /* a required command could not be read */
 	struct diff *diff;  /* NULL if there is no drift */
 	bool hashes_differ; /* the host's own hash shows that a file has changed */
-	bool of_files;	    /* the diff compares a folder, not a list of lines */
+	bool of_files;	    /* the diff compares a directory, not a list of lines */
 };
 
 /* The result is borrowed until the next change of the list. */

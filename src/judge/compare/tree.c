@@ -25,7 +25,7 @@
 /* One side of a file: its entry in MANIFEST or the archive, and its contents. */
 struct side {
 	const struct manifest_entry *entry; /* NULL if the file does not exist */
-	const char *data; /* NULL for a folder or link, or if contents were not kept */
+	const char *data; /* NULL for a directory or link, or if contents were not kept */
 	size_t len;
 	bool token; /* a reference that is one token for the whole file */
 	bool live;
@@ -483,7 +483,7 @@ int compare_tree_adopt(
 	if (tree_open(&t, in, e))
 		return -1;
 	if (old && manifest_read(&t.ref, old->data, old->len, name, NULL))
-		t.ref = (struct manifest){0}; /* adopting mends it */
+		t.ref = (struct manifest){0}; /* adopting fixes it */
 	for (size_t i = 0; i < t.live.entries.count; i++) {
 		struct side side = live_side(&t, i);
 		struct manifest_entry entry = *side.entry;

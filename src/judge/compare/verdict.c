@@ -146,8 +146,8 @@ static void take_fingerprint(struct finding *out, const struct verdict_list *l, 
 	for (size_t i = 0; i < l->n; i++)
 		buf_addf(&text, "%s\n", ids[i]);
 	for (size_t i = 0; l->diff && i < l->diff->line_count; i++)
-		if (l->diff->lines[i].kind != DIFF_SAME)
-			buf_addf(&text, "%s %s\n", diff_kind_name(l->diff->lines[i].kind),
+		if (l->diff->lines[i].type != DIFF_SAME)
+			buf_addf(&text, "%s %s\n", diff_type_name(l->diff->lines[i].type),
 				l->diff->lines[i].text);
 	sha256_hex(hex, buf_str(&text), text.len);
 	out->fingerprint = xstrdup(hex);
@@ -160,8 +160,8 @@ static void add_file_cause(struct buf *causes, const struct diff *d, size_t at)
 	CLEANUP(buf_finish) struct buf text = {0};
 	char hex[SHA256_HEX];
 
-	for (size_t i = at + 1; i < d->line_count && d->lines[i].kind != DIFF_FILE; i++)
-		buf_addf(&text, "%s %s\n", diff_kind_name(d->lines[i].kind), d->lines[i].text);
+	for (size_t i = at + 1; i < d->line_count && d->lines[i].type != DIFF_FILE; i++)
+		buf_addf(&text, "%s %s\n", diff_type_name(d->lines[i].type), d->lines[i].text);
 	sha256_hex(hex, buf_str(&text), text.len);
 	buf_reset(&text);
 	buf_addf(&text, "%s%s", *d->lines[at].text == '/' ? "" : "/", d->lines[at].text);
@@ -174,11 +174,11 @@ static void add_drift_causes(struct buf *causes, const struct verdict_list *l)
 		const struct diff_line *line = &l->diff->lines[i];
 		CLEANUP_FREE char *name = NULL;
 
-		if (l->of_files && line->kind == DIFF_FILE)
+		if (l->of_files && line->type == DIFF_FILE)
 			add_file_cause(causes, l->diff, i);
-		if (l->of_files || (line->kind != DIFF_ADDED && line->kind != DIFF_REMOVED))
+		if (l->of_files || (line->type != DIFF_ADDED && line->type != DIFF_REMOVED))
 			continue;
-		name = xasprintf("%c%s", line->kind == DIFF_ADDED ? '+' : '-', line->text);
+		name = xasprintf("%c%s", line->type == DIFF_ADDED ? '+' : '-', line->text);
 		cause_add(causes, FINDING_DRIFT, CAUSE_ITEM, name);
 	}
 }

@@ -132,7 +132,7 @@ static jv map_from(const struct doc *d)
 
 static jv from_doc(const struct doc *d)
 {
-	switch (doc_kind(d)) {
+	switch (doc_type(d)) {
 	case DOC_NULL:
 		break;
 	case DOC_BOOL:

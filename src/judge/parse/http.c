@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "judge/parse/kinds.h"
+#include "judge/parse/readers.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -133,7 +133,7 @@ static void code_from_error(struct doc *d)
 	long long v;
 	CLEANUP_FREE char *digits = NULL;
 
-	if (!at || doc_kind(doc_get(d, "code")) != DOC_NULL)
+	if (!at || doc_type(doc_get(d, "code")) != DOC_NULL)
 		return;
 	at += strlen(words);
 	digits = xstrndup(at, strspn(at, "0123456789"));

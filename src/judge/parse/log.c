@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "judge/parse/kinds.h"
+#include "judge/parse/readers.h"
 
 #include <ctype.h>
 #include <inttypes.h>
@@ -452,7 +452,7 @@ static void put_journal_text(struct doc *d, const struct doc *message)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
 
-	for (size_t i = 0; doc_kind(message) == DOC_LIST && i < doc_len(message); i++) {
+	for (size_t i = 0; doc_type(message) == DOC_LIST && i < doc_len(message); i++) {
 		int64_t c = doc_int(doc_at(message, i));
 
 		buf_addc(&text, c >= ' ' && c < 127 ? (char)c : '?');

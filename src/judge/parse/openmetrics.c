@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "judge/parse/kinds.h"
+#include "judge/parse/readers.h"
 
 #include <ctype.h>
 #include <float.h>

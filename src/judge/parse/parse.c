@@ -16,7 +16,7 @@
 #include "config/runner/runner.h"
 #include "config/sudo/read.h"
 #include "config/gate/gate.h"
-#include "judge/parse/kinds.h"
+#include "judge/parse/readers.h"
 #include "judge/parse/line.h"
 #include "model/fleet/check.h"
 
@@ -36,9 +36,9 @@ void parsed_finish(struct parsed *p)
 }
 
 /* True if the output has the contents of files, which may be private. */
-static bool has_files(enum read_kind kind)
+static bool has_files(enum read_type type)
 {
-	return kind == READ_TAR || kind == READ_WATCH;
+	return type == READ_TAR || type == READ_WATCH;
 }
 
 /* ---- commands that failed ---- */
@@ -68,13 +68,13 @@ static void fail(struct parsed *out, enum parse_state state, char *why)
 	out->why = why;
 }
 
-static bool exit_is_expected(const struct doc *command, const struct sample *s, enum read_kind kind)
+static bool exit_is_expected(const struct doc *command, const struct sample *s, enum read_type type)
 {
 	const struct doc *exits = doc_get(command, "exits");
 
-	if (str_eq(doc_str(exits), "any") || (!exits && kind == READ_EXIT))
+	if (str_eq(doc_str(exits), "any") || (!exits && type == READ_EXIT))
 		return true;
-	if (!exits && kind == READ_NAGIOS)
+	if (!exits && type == READ_NAGIOS)
 		return s->exit_status >= 0 && s->exit_status <= NAGIOS_EXIT_MAX;
 	for (size_t i = 0; i < doc_len(exits); i++)
 		if (doc_int(doc_at(exits, i)) == s->exit_status)
@@ -120,10 +120,10 @@ static char *busybox_refusal(const char *err)
 
 /* Handle a command that ended without usable output. */
 static bool unusable(
-	struct parsed *out, const struct doc *command, const struct sample *s, enum read_kind kind)
+	struct parsed *out, const struct doc *command, const struct sample *s, enum read_type type)
 {
 	/* Without a gate, the server calls sudo itself. */
-	if ((kind == READ_WATCH || doc_get_bool(command, "sudo", false)) && s->exit_status &&
+	if ((type == READ_WATCH || doc_get_bool(command, "sudo", false)) && s->exit_status &&
 		str_starts(out->err, "sudo: a password is required")) {
 		fail(out, PARSE_SUDO_MISSING, first_line(out->err, ""));
 	} else if (s->truncated) {
@@ -137,10 +137,10 @@ static bool unusable(
 		fail(out, PARSE_FAILED, first_line(out->err, "cannot be executed"));
 	} else if (s->exit_status && !s->out_len && strstr(out->err, ") multi-call binary")) {
 		fail(out, PARSE_FAILED, busybox_refusal(out->err));
-	} else if (!exit_is_expected(command, s, kind)) {
+	} else if (!exit_is_expected(command, s, type)) {
 		CLEANUP_FREE char *said = first_line(out->err, "");
 
-		if (!*said && !has_files(kind)) {
+		if (!*said && !has_files(type)) {
 			free(said);
 			said = first_line(out->out, "");
 		}
@@ -172,17 +172,17 @@ static bool is_empty(const char *s, size_t n)
 	return true;
 }
 
-static struct doc *empty_value(enum read_kind kind, const struct doc *options)
+static struct doc *empty_value(enum read_type type, const struct doc *options)
 {
-	bool map = kind == READ_FIELDS && !doc_get_bool(options, "blocks", false);
+	bool map = type == READ_FIELDS && !doc_get_bool(options, "blocks", false);
 
 	return map ? doc_new_map() : doc_new_list();
 }
 
-static int read_text(struct parsed *out, enum read_kind kind, const struct doc *options,
+static int read_text(struct parsed *out, enum read_type type, const struct doc *options,
 	const struct sample *s, struct err *e)
 {
-	switch (kind) {
+	switch (type) {
 	case READ_FIELDS:
 		return parse_fields(&out->value, out->out, out->out_len, options, e);
 	case READ_TABLE:
@@ -218,32 +218,32 @@ static int read_text(struct parsed *out, enum read_kind kind, const struct doc *
 		return sudoers_read(&out->value, out->out, out->out_len, e);
 	case READ_TAR:
 	case READ_WATCH:
-	case READ_KIND_COUNT:
+	case READ_TYPE_COUNT:
 		break;
 	}
 	return err_set(e, ERR_INPUT, "no such kind of reading");
 }
 
 /* A health endpoint may answer with a status only. */
-static bool may_print_nothing(enum read_kind kind)
+static bool may_print_nothing(enum read_type type)
 {
-	return has_files(kind) || kind == READ_EXIT || kind == READ_HTTP;
+	return has_files(type) || type == READ_EXIT || type == READ_HTTP;
 }
 
 static void read_value(
-	struct parsed *out, const struct doc *command, enum read_kind kind, const struct sample *s)
+	struct parsed *out, const struct doc *command, enum read_type type, const struct sample *s)
 {
 	const struct doc *options = parse_options(command);
 	struct err e = {0};
 
-	if (!may_print_nothing(kind) && is_empty(out->out, out->out_len)) {
+	if (!may_print_nothing(type) && is_empty(out->out, out->out_len)) {
 		if (doc_get_bool(options, "empty", false))
-			out->value = empty_value(kind, options);
+			out->value = empty_value(type, options);
 		else
 			fail(out, PARSE_FAILED, first_line(out->err, "printed nothing"));
 		return;
 	}
-	if (!has_files(kind) && read_text(out, kind, options, s, &e)) {
+	if (!has_files(type) && read_text(out, type, options, s, &e)) {
 		fail(out, PARSE_FAILED, xasprintf("cannot be read: %s", e.msg));
 		out->too_large = e.code == ERR_LIMIT;
 	}
@@ -265,9 +265,9 @@ static void redact_into(char **out, size_t *len, const struct redact *r, const c
 	*out = buf_take(&b);
 }
 
-static bool has_aligned_columns(const struct doc *command, enum read_kind kind)
+static bool has_aligned_columns(const struct doc *command, enum read_type type)
 {
-	return kind == READ_TABLE &&
+	return type == READ_TABLE &&
 	       str_eq(doc_get_str(parse_options(command), "separator", ""), "columns");
 }
 
@@ -328,7 +328,7 @@ static void read_aligned_columns(struct parsed *out, const struct doc *options,
 }
 
 /* Parse them before redaction: only the text of each file can be redacted. */
-static void open_files(struct parsed *out, enum read_kind kind, const struct doc *options,
+static void open_files(struct parsed *out, enum read_type type, const struct doc *options,
 	const struct redact *redact, const struct sample *s)
 {
 	const char *bytes = s->out ? s->out : "";
@@ -336,7 +336,7 @@ static void open_files(struct parsed *out, enum read_kind kind, const struct doc
 	struct err e = {0};
 
 	if (s->status == SAMPLE_RAN && !s->truncated && s->exit_status == 0 &&
-		(kind == READ_TAR ? parse_tar(&out->value, &out->raw, &text, bytes, s->out_len,
+		(type == READ_TAR ? parse_tar(&out->value, &out->raw, &text, bytes, s->out_len,
 					    options, redact, &e)
 				  : parse_watch(
 					    &out->value, &out->raw, &text, bytes, s->out_len, &e)))
@@ -407,25 +407,25 @@ static void open_log(struct parsed *out, const struct redact *redact, const stru
 void parse_sample(struct parsed *out, const struct doc *command, const struct sample *s,
 	const struct redact *redact)
 {
-	enum read_kind kind;
+	enum read_type type;
 
 	*out = (struct parsed){0};
-	if (!read_kind_parse(parse_kind(command), &kind))
-		kind = READ_LINES;
+	if (!read_type_parse(parse_type(command), &type))
+		type = READ_LINES;
 	redact_into(&out->err, &out->err_len, redact, s->err, s->err_len);
-	if (has_files(kind))
-		open_files(out, kind, parse_options(command), redact, s);
-	else if (kind == READ_SUDOERS)
+	if (has_files(type))
+		open_files(out, type, parse_options(command), redact, s);
+	else if (type == READ_SUDOERS)
 		open_sudoers(out, redact, s);
-	else if (kind == READ_LINES)
+	else if (type == READ_LINES)
 		open_lines(out, redact, s);
-	else if (kind == READ_LOG)
+	else if (type == READ_LOG)
 		open_log(out, redact, s);
 	else
 		redact_into(&out->out, &out->out_len, redact, s->out, s->out_len);
-	if (out->state == PARSE_READ && !not_ended(out, s) && !unusable(out, command, s, kind))
-		read_value(out, command, kind, s);
-	if (out->state == PARSE_READ && has_aligned_columns(command, kind) &&
+	if (out->state == PARSE_READ && !not_ended(out, s) && !unusable(out, command, s, type))
+		read_value(out, command, type, s);
+	if (out->state == PARSE_READ && has_aligned_columns(command, type) &&
 		secret_has_placeholder(out->out, out->out_len))
 		read_aligned_columns(out, parse_options(command), redact, s);
 	if (out->state != PARSE_READ) {

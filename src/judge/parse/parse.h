@@ -1,7 +1,7 @@
 /*
  * src/judge/parse/ decides how a command's output is read: it parses one raw sample into a value,
  * in the format that the check's `read:` names. The input is untrusted. parse_sample() is the entry
- * point; read kinds.h next, which lists the parsers.
+ * point; read types.h next, which lists the parsers.
  */
 #ifndef OPSDECK_JUDGE_PARSE_PARSE_H
 #define OPSDECK_JUDGE_PARSE_PARSE_H

@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "judge/parse/kinds.h"
+#include "judge/parse/readers.h"
 
 #include <string.h>
 
@@ -12,11 +12,12 @@
 /* sudo skips drop-ins with `.` or `~` in their name. */
 static bool is_read_by_sudo(const struct tar_entry *t)
 {
-	static const char folder[] = "sudoers.d/";
+	static const char directory[] = "sudoers.d/";
 
 	return t->type == TAR_FILE &&
-	       (str_eq(t->path, "sudoers") || (str_starts(t->path, folder) &&
-						      !strpbrk(t->path + sizeof folder - 1, ".~")));
+	       (str_eq(t->path, "sudoers") ||
+		       (str_starts(t->path, directory) &&
+			       !strpbrk(t->path + sizeof directory - 1, ".~")));
 }
 
 /* The sudoers check judges opsdeck's own lines, which would otherwise be drift at each renewal. */

@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "judge/parse/kinds.h"
+#include "judge/parse/readers.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -108,10 +108,10 @@ struct opened {
 	struct buf *text;
 	const struct redact *redact;
 	const struct doc *options;
-	struct strs *closed; /* folders that not everybody may enter, with a slash at the end */
+	struct strs *closed; /* directories that not everybody may enter, with a slash at the end */
 };
 
-static bool is_in_closed_folder(const struct opened *o, const char *path)
+static bool is_in_closed_dir(const struct opened *o, const char *path)
 {
 	for (size_t i = 0; i < o->closed->n; i++)
 		if (str_eq(o->closed->v[i], "./") || str_starts(path, o->closed->v[i]))
@@ -133,7 +133,7 @@ static int add_entry(const struct opened *o, const struct tar_entry *t, struct e
 		strs_addf(o->closed, "%s/", path);
 	if (t->type == TAR_FILE) {
 		const char *data = t->size ? t->data : "";
-		bool is_public = (t->mode & S_IROTH) && !is_in_closed_folder(o, path);
+		bool is_public = (t->mode & S_IROTH) && !is_in_closed_dir(o, path);
 
 		doc_set(raw, "data", doc_new_strn(data, t->size));
 		doc_set_bool(raw, "public", is_public);

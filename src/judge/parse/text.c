@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "judge/parse/kinds.h"
+#include "judge/parse/readers.h"
 
 #include <string.h>
 
@@ -39,7 +39,7 @@ static void add_field(struct doc *map, const char *key, struct line value)
 		doc_set(map, key, doc_new_strn(value.s, value.n));
 		return;
 	}
-	if (doc_kind(old) == DOC_LIST) {
+	if (doc_type(old) == DOC_LIST) {
 		list = doc_copy(old);
 	} else {
 		list = doc_new_list();

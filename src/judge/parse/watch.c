@@ -11,7 +11,7 @@
 #include "base/strs.h"
 #include "base/codec/doc.h"
 #include "config/manifest.h"
-#include "judge/parse/kinds.h"
+#include "judge/parse/readers.h"
 
 struct listing {
 	struct doc *entries; /* by path */

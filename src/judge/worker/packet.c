@@ -23,12 +23,12 @@ static void put_length(struct packet_out *w, uint32_t n)
 	buf_add(w->out, &n, sizeof n);
 }
 
-struct packet_out packet_start(struct buf *out, enum packet_kind kind)
+struct packet_out packet_start(struct buf *out, enum packet_type type)
 {
 	struct packet_out w = {out, out->len};
 
 	put_length(&w, 0);
-	buf_addc(out, (char)kind);
+	buf_addc(out, (char)type);
 	return w;
 }
 
@@ -104,9 +104,9 @@ int packet_frame(const char *p, size_t n, size_t *len, struct err *e)
 int packet_read(struct packet_in *out, const char *p, size_t len, struct err *e)
 {
 	*out = (struct packet_in){.at = p + HEADER_BYTES, .end = p + len};
-	if (len < HEADER_BYTES || (unsigned char)p[LENGTH_BYTES] >= PACKET_KIND_COUNT)
+	if (len < HEADER_BYTES || (unsigned char)p[LENGTH_BYTES] >= PACKET_TYPE_COUNT)
 		return err_set(e, ERR_INPUT, "a frame of no known kind");
-	out->kind = (enum packet_kind)p[LENGTH_BYTES];
+	out->type = (enum packet_type)p[LENGTH_BYTES];
 	return 0;
 }
 

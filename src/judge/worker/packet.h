@@ -1,7 +1,7 @@
 /*
  * The protocol between server and worker. Both ends validate what they receive.
  *
- * A frame is the length of the rest (32 bit), its kind (8 bit) and its fields. A number takes 8
+ * A frame is the length of the rest (32 bit), its type (8 bit) and its fields. A number takes 8
  * bytes. A byte string is its length (32 bit, all ones for NULL), the bytes and a NUL, so that
  * strings can be used in place. Byte order is native: both ends are the same program on the same
  * machine.
@@ -19,7 +19,7 @@
 
 #define PACKET_FRAME_MAX ((size_t)96 << 20)
 
-enum packet_kind { PACKET_LOAD, PACKET_LOADED, PACKET_JUDGE, PACKET_JUDGED, PACKET_KIND_COUNT };
+enum packet_type { PACKET_LOAD, PACKET_LOADED, PACKET_JUDGE, PACKET_JUDGED, PACKET_TYPE_COUNT };
 
 /* ---- writing ---- */
 
@@ -29,7 +29,7 @@ struct packet_out {
 	size_t start;
 };
 
-struct packet_out packet_start(struct buf *out, enum packet_kind kind);
+struct packet_out packet_start(struct buf *out, enum packet_type type);
 void packet_put_int(struct packet_out *w, int64_t v);
 void packet_put_real(struct packet_out *w, double v);
 void packet_put(struct packet_out *w, const void *p, size_t n); /* p may be NULL */
@@ -44,7 +44,7 @@ int packet_end(struct packet_out *w, struct err *e) WARN_UNUSED;
 /* A frame being read. Invalid data sets `bad`; from then on all packet_get functions return 0, NULL
  * or an empty list. */
 struct packet_in {
-	enum packet_kind kind;
+	enum packet_type type;
 	const char *at, *end;
 	bool bad;
 };
@@ -52,7 +52,7 @@ struct packet_in {
 /* Set *len to the size of the first frame in p[0..n), or to 0 if it is incomplete. Fail with
  * ERR_LIMIT if its length is invalid. */
 int packet_frame(const char *p, size_t n, size_t *len, struct err *e) WARN_UNUSED;
-/* Begin to read a complete frame; *out points into it. ERR_INPUT if its kind is unknown. */
+/* Begin to read a complete frame; *out points into it. ERR_INPUT if its type is unknown. */
 int packet_read(struct packet_in *out, const char *p, size_t len, struct err *e) WARN_UNUSED;
 int64_t packet_get_int(struct packet_in *in);
 bool packet_get_bool(struct packet_in *in);

@@ -295,9 +295,9 @@ static void on_frame(void *arg, struct pool_process *process, struct packet_in *
 {
 	struct slot *s = arg;
 
-	if (!s->loaded && in->kind == PACKET_LOADED)
+	if (!s->loaded && in->type == PACKET_LOADED)
 		read_loaded(s, in);
-	else if (s->loaded && in->kind == PACKET_JUDGED)
+	else if (s->loaded && in->type == PACKET_JUDGED)
 		on_judged(s, in);
 	else
 		on_end(s, process, "answered nonsense");

@@ -146,9 +146,9 @@ static void handle_frame(struct worker *w, size_t len)
 		w->bad = true;
 		return;
 	}
-	if (in.kind == PACKET_LOAD && !w->judge)
+	if (in.type == PACKET_LOAD && !w->judge)
 		load_catalogue(w, &in);
-	else if (in.kind == PACKET_JUDGE)
+	else if (in.type == PACKET_JUDGE)
 		handle_request(w, &in);
 	else
 		w->bad = true;

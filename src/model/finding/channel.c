@@ -7,7 +7,7 @@
 
 #define ADDRESS_MAX 254 /* RFC 5321 */
 
-const char *const channel_kinds[CHANNEL_KIND_COUNT + 1] = {
+const char *const channel_types[CHANNEL_TYPE_COUNT + 1] = {
 	[CHANNEL_DISCORD] = "discord",
 	[CHANNEL_NTFY] = "ntfy",
 	[CHANNEL_GOTIFY] = "gotify",

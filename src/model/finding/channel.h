@@ -8,7 +8,7 @@
 
 #include "base/strs.h"
 
-enum channel_kind {
+enum channel_type {
 	CHANNEL_DISCORD,
 	CHANNEL_NTFY,
 	CHANNEL_GOTIFY,
@@ -16,19 +16,19 @@ enum channel_kind {
 	CHANNEL_JSON,
 	CHANNEL_MAIL,
 	CHANNEL_PROGRAM,
-	CHANNEL_KIND_COUNT
+	CHANNEL_TYPE_COUNT
 };
 
 struct notify_channel {
 	char *name;
-	enum channel_kind kind;
+	enum channel_type type;
 	char *secret;	 /* path of the file with its URL or token; or NULL */
 	struct strs to;	 /* mail */
 	char *from;	 /* mail; or NULL */
 	struct strs run; /* program */
 };
 
-extern const char *const channel_kinds[CHANNEL_KIND_COUNT + 1]; /* ends with NULL */
+extern const char *const channel_types[CHANNEL_TYPE_COUNT + 1]; /* ends with NULL */
 
 void notify_channel_finish(struct notify_channel *c);
 /* True for a login or a plain address, which is safe in a mail header and as an argument. */

@@ -62,7 +62,7 @@ static bool slopes_of(struct slopes *out, const double *v, size_t n, double step
 
 struct forecast forecast_of(const struct series *s)
 {
-	struct forecast f = {.kind = FORECAST_NONE};
+	struct forecast f = {.type = FORECAST_NONE};
 	double v[VALUES], step, left;
 	struct slopes slopes;
 	int64_t from;
@@ -80,10 +80,10 @@ struct forecast forecast_of(const struct series *s)
 	if (isnan(v[VALUES - 1]) || !slopes_of(&slopes, v, VALUES, step))
 		return f;
 	left = s->full - v[VALUES - 1];
-	f.kind = FORECAST_STEADY;
+	f.type = FORECAST_STEADY;
 	if (left <= 0 || slopes.median <= 0 || slopes.low < 0 || left / slopes.median > FARTHEST_S)
 		return f;
-	f.kind = FORECAST_FULL;
+	f.type = FORECAST_FULL;
 	f.seconds = left / slopes.median;
 	f.soonest = left / slopes.high;
 	f.latest = slopes.low > 0 ? left / slopes.low : INFINITY;
@@ -103,11 +103,11 @@ void forecast_text(char *out, size_t size, const struct forecast *f)
 	double about = round(f->seconds / unit), soonest = floor(f->soonest / unit);
 
 	out[0] = '\0';
-	if (f->kind == FORECAST_STEADY)
+	if (f->type == FORECAST_STEADY)
 		snprintf(out, size, "not rising");
-	else if (f->kind == FORECAST_FULL && f->latest > FARTHEST_S)
+	else if (f->type == FORECAST_FULL && f->latest > FARTHEST_S)
 		snprintf(out, size, "full in %.0f %s (%.0f or later)", about, name, soonest);
-	else if (f->kind == FORECAST_FULL)
+	else if (f->type == FORECAST_FULL)
 		snprintf(out, size, "full in %.0f %s (%.0f to %.0f)", about, name, soonest,
 			ceil(f->latest / unit));
 }

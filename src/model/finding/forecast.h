@@ -11,14 +11,14 @@
 
 #include "model/finding/series.h"
 
-enum forecast_kind {
+enum forecast_type {
 	FORECAST_NONE,	 /* the metric has no limit, or too little history */
 	FORECAST_STEADY, /* it does not rise clearly */
 	FORECAST_FULL,	 /* it will be full in `seconds` */
 };
 
 struct forecast {
-	enum forecast_kind kind;
+	enum forecast_type type;
 	double seconds;		/* from the last sweep */
 	double soonest, latest; /* 90 % confidence interval; latest may be infinite */
 };

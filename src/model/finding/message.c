@@ -6,7 +6,7 @@
 
 #include "base/names.h"
 
-static const char *const kinds[MESSAGE_KIND_COUNT] = {
+static const char *const types[MESSAGE_TYPE_COUNT] = {
 	[MESSAGE_ALARM] = "alarm",
 	[MESSAGE_EMERGENCY] = "emergency",
 	[MESSAGE_REMINDER] = "reminder",
@@ -19,7 +19,7 @@ static const char *const kinds[MESSAGE_KIND_COUNT] = {
 	[MESSAGE_CHANNEL] = "channel",
 	[MESSAGE_TEST] = "test",
 };
-NAMES_DEFINE(message_kind, kinds)
+NAMES_DEFINE(message_type, types)
 
 void message_finish(struct message *m)
 {

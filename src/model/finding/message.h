@@ -12,7 +12,7 @@
 #include "base/strs.h"
 #include "model/finding/finding.h"
 
-enum message_kind {
+enum message_type {
 	MESSAGE_ALARM, /* new, or worse than reported */
 	MESSAGE_EMERGENCY,
 	MESSAGE_REMINDER,
@@ -24,7 +24,7 @@ enum message_kind {
 	MESSAGE_DIGEST,	 /* sums up what could not be delivered */
 	MESSAGE_CHANNEL, /* another channel failed, or works again */
 	MESSAGE_TEST,
-	MESSAGE_KIND_COUNT
+	MESSAGE_TYPE_COUNT
 };
 
 /* A finding that a message is about. */
@@ -35,7 +35,7 @@ struct message_subject {
 };
 
 struct message {
-	enum message_kind kind;
+	enum message_type type;
 	enum finding_state state; /* the worst of its subjects */
 	bool silent;		  /* should make no sound */
 	int64_t at_ms;
@@ -47,7 +47,7 @@ struct message {
 };
 
 void message_finish(struct message *m);
-const char *message_kind_name(enum message_kind k);
-bool message_kind_parse(const char *s, enum message_kind *out);
+const char *message_type_name(enum message_type k);
+bool message_type_parse(const char *s, enum message_type *out);
 
 #endif

@@ -11,7 +11,7 @@
 
 #define NAMED_MAX 3
 
-const struct silence_row silence_table[SILENCE_KIND_COUNT] = {
+const struct silence_row silence_table[SILENCE_TYPE_COUNT] = {
 	[SILENCE_FINDING] = {"finding", "silence", "silenced", .usual = "24h", .longest = "30d"},
 	[SILENCE_HOSTS] = {"hosts", "silence", "silenced", .usual = "2h", .longest = "30d"},
 	[SILENCE_EXCEPTION] = {"exception", "exception", "excepted", .usual = "",
@@ -37,11 +37,11 @@ void silences_free(struct silence *list, size_t n)
 	free(list);
 }
 
-int64_t silence_longest_ms(enum silence_kind kind)
+int64_t silence_longest_ms(enum silence_type type)
 {
 	int64_t ms;
 
-	return duration_parse(silence_table[kind].longest, &ms) ? ms : 0;
+	return duration_parse(silence_table[type].longest, &ms) ? ms : 0;
 }
 
 static void add_names(struct buf *out, const char *lead, const struct strs *names)

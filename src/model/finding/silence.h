@@ -15,11 +15,11 @@
 
 struct buf;
 
-enum silence_kind {
+enum silence_type {
 	SILENCE_FINDING, /* for a problem as it is now; ends if the problem gets worse */
 	SILENCE_HOSTS,	 /* for whatever happens to the hosts, or to some of their checks */
 	SILENCE_EXCEPTION,
-	SILENCE_KIND_COUNT
+	SILENCE_TYPE_COUNT
 };
 
 #define SILENCE_FOREVER INT64_MAX /* until_ms of an exception without an end */
@@ -27,15 +27,15 @@ enum silence_kind {
 #define SILENCE_OK_MS ((int64_t)15 * 60000) /* being ok this long ends a silence */
 
 struct silence_row {
-	const char *stored;	     /* in the store's column `kind` */
+	const char *stored;	     /* in the store's column `type` */
 	const char *name, *done;     /* for people: "silence", "silenced" */
 	const char *usual, *longest; /* durations such as "24h"; "" means no end */
 };
-extern const struct silence_row silence_table[SILENCE_KIND_COUNT];
+extern const struct silence_row silence_table[SILENCE_TYPE_COUNT];
 
 struct silence {
 	int64_t id; /* given by the store */
-	enum silence_kind kind;
+	enum silence_type type;
 	char *key;		  /* identifies an entry of the ops repo; else NULL */
 	struct strs hosts, tags;  /* it covers the hosts that are named or have one of the tags */
 	struct strs checks;	  /* empty: all */
@@ -48,8 +48,8 @@ struct silence {
 
 void silence_finish(struct silence *s);
 void silences_free(struct silence *list, size_t n);
-/* The longest time that a kind may last. */
-int64_t silence_longest_ms(enum silence_kind kind);
+/* The longest time that a type may last. */
+int64_t silence_longest_ms(enum silence_type type);
 /* Append "web1, web2, tag db: disk". Long lists are cut. */
 void silence_scope(struct buf *out, const struct silence *s);
 

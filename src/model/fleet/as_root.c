@@ -18,7 +18,7 @@ const char risk_table[] =
 	;
 
 const char as_root_container[] =
-	"for any account that can replace a folder that a container mounts";
+	"for any account that can replace a directory that a container mounts";
 
 static const char *reason_for(const char *risk)
 {
@@ -161,12 +161,12 @@ static bool has_harmless_verb(const struct strs *argv)
 /* True if only root can change the file. Others can hide behind a path with "..". */
 static bool is_roots_file(const char *path)
 {
-	static const char *const folders[] = {"/bin/", "/sbin/", "/lib/", "/usr/", "/etc/"};
+	static const char *const directories[] = {"/bin/", "/sbin/", "/lib/", "/usr/", "/etc/"};
 
 	if (!path_is_clean_absolute(path))
 		return false;
-	for (size_t i = 0; i < sizeof folders / sizeof *folders; i++)
-		if (str_starts(path, folders[i]))
+	for (size_t i = 0; i < sizeof directories / sizeof *directories; i++)
+		if (str_starts(path, directories[i]))
 			return true;
 	return str_starts(path, "/dev/") && !strchr(path + strlen("/dev/"), '/');
 }
@@ -195,7 +195,7 @@ const char *as_root_command(const struct strs *argv)
 	if (!argv->n)
 		return NULL;
 	if (!is_roots_file(argv->v[0]))
-		return "the program is outside the system's folders";
+		return "the program is outside the system's directories";
 	if (has_harmless_verb(argv))
 		return NULL;
 	row = risk_find("command", path_base(argv->v[0]));
@@ -243,7 +243,7 @@ const char *as_root_rule(const char *path, const char *args)
 	if (*path != '/' && *path != '^')
 		return str_eq(path, "sudoedit") ? "an editor can start a shell" : NULL;
 	if (str_ends(path, "/"))
-		return "it allows every program in a folder";
+		return "it allows every program in a directory";
 	if (is_pattern(path))
 		return "a pattern stands for many programs";
 	if (args && is_pattern(args))
@@ -275,11 +275,11 @@ bool sudo_word_ok(const char *word)
 
 /* ---- files of the ops repo ---- */
 
-static bool is_below(const char *path, const char *folder)
+static bool is_below(const char *path, const char *directory)
 {
-	size_t n = strlen(folder);
+	size_t n = strlen(directory);
 
-	return path && strncmp(path, folder, n) == 0 && (path[n] == '/' || path[n] == '\0');
+	return path && strncmp(path, directory, n) == 0 && (path[n] == '/' || path[n] == '\0');
 }
 
 /* A reference is refs/HOST/CHECK, or for a tree refs/HOST/CHECK/PATH and MANIFEST. What it says can

@@ -9,7 +9,7 @@
 #include "base/names.h"
 #include "model/fleet/host.h"
 
-static const char *const read_kinds[READ_KIND_COUNT] = {
+static const char *const read_types[READ_TYPE_COUNT] = {
 	[READ_FIELDS] = "fields",
 	[READ_TABLE] = "table",
 	[READ_LINES] = "lines",
@@ -28,7 +28,7 @@ static const char *const read_kinds[READ_KIND_COUNT] = {
 	[READ_SUDOERS] = "sudoers",
 	[READ_WATCH] = "watch",
 };
-NAMES_DEFINE(read_kind, read_kinds)
+NAMES_DEFINE(read_type, read_types)
 
 static const char *const panes[PANE_COUNT] = {
 	[PANE_NONE] = "none",
@@ -84,18 +84,18 @@ void catalogue_free(struct catalogue *c)
 	for (size_t i = 0; i < c->check_count; i++)
 		check_finish(&c->checks[i]);
 	free(c->checks);
-	for (size_t i = 0; i < c->kind_count; i++)
-		step_kind_finish(&c->kinds[i]);
+	for (size_t i = 0; i < c->type_count; i++)
+		step_type_finish(&c->types[i]);
 	strmap_finish(&c->libraries);
-	free(c->kinds);
+	free(c->types);
 	free(c);
 }
 
-const struct step_kind *catalogue_kind(const struct catalogue *c, const char *name)
+const struct step_type *catalogue_type(const struct catalogue *c, const char *name)
 {
-	for (size_t i = 0; c && i < c->kind_count; i++)
-		if (str_eq(c->kinds[i].name, name))
-			return &c->kinds[i];
+	for (size_t i = 0; c && i < c->type_count; i++)
+		if (str_eq(c->types[i].name, name))
+			return &c->types[i];
 	return NULL;
 }
 

@@ -11,11 +11,11 @@
 
 #include "base/strs.h"
 #include "model/fleet/column.h"
-#include "model/fleet/step_kind.h"
+#include "model/fleet/step_type.h"
 
 struct host;
 
-enum read_kind {
+enum read_type {
 	READ_FIELDS,
 	READ_TABLE,
 	READ_LINES,
@@ -33,14 +33,14 @@ enum read_kind {
 	READ_OPENMETRICS,
 	READ_SUDOERS,
 	READ_WATCH, /* its command has no argv: it lists the host's watched files */
-	READ_KIND_COUNT
+	READ_TYPE_COUNT
 };
 
 /* The pane of the home page that also lists the check's findings: the one that is named like its
  * view. The store gives PANE_DRIFT to the other checks that have a baseline. */
 enum pane { PANE_NONE, PANE_QUORUM, PANE_BACKUPS, PANE_CONTAINERS, PANE_DRIFT, PANE_COUNT };
 
-enum baseline_kind { BASELINE_NONE, BASELINE_LINES, BASELINE_TREE };
+enum baseline_type { BASELINE_NONE, BASELINE_LINES, BASELINE_TREE };
 
 /* The placeholders in an entry of `logs`. */
 #define CHECK_LOGS_ITEM "{item}"
@@ -58,7 +58,7 @@ struct check_command {
 	bool optional;	    /* the finding is not unknown if this fails */
 	int64_t timeout_ms;
 	size_t cap; /* bytes to keep of stdout */
-	enum read_kind read;
+	enum read_type read;
 };
 
 /* When a change is verified, a result must become ok within one time and stay so for the other. */
@@ -91,7 +91,7 @@ struct check {
 	struct columns columns;
 	char *steps; /* what can be proposed for its rows, as JSON; or NULL */
 	enum pane pane;
-	enum baseline_kind baseline;
+	enum baseline_type baseline;
 	struct strmap follows; /* a pattern of steps to one of the lines that they may change */
 	bool watches;	       /* a command reads all watched files */
 	char *watch_only;      /* or only those that match this pattern; else NULL */
@@ -114,8 +114,8 @@ struct check {
 struct catalogue {
 	struct check *checks; /* sorted by name */
 	size_t check_count, check_cap;
-	struct step_kind *kinds; /* the shipped ones first */
-	size_t kind_count, kind_cap;
+	struct step_type *types; /* the shipped ones first */
+	size_t type_count, type_cap;
 	struct strmap libraries; /* the texts of steps/NAME.sh by NAME, as shipped */
 	size_t sharers;		 /* further owners, each of which calls catalogue_free */
 };
@@ -123,7 +123,7 @@ struct catalogue {
 void check_finish(struct check *c);
 void catalogue_free(struct catalogue *c);
 const struct check *catalogue_check(const struct catalogue *c, const char *name);
-const struct step_kind *catalogue_kind(const struct catalogue *c, const char *name);
+const struct step_type *catalogue_type(const struct catalogue *c, const char *name);
 /* NULL if the check has no command of this name. */
 const struct check_command *check_find_command(const struct check *c, const char *name);
 /* True if the host's tags and groups call for the check, and there is something to watch. */
@@ -135,8 +135,8 @@ bool check_applies(const struct check *c, const struct host *h);
 /* How often the check runs on the host. */
 int64_t check_every_ms(const struct check *c, const struct host *h);
 
-const char *read_kind_name(enum read_kind k);
-bool read_kind_parse(const char *s, enum read_kind *out);
+const char *read_type_name(enum read_type k);
+bool read_type_parse(const char *s, enum read_type *out);
 const char *pane_name(enum pane p);
 bool pane_parse(const char *s, enum pane *out);
 

@@ -11,7 +11,7 @@
 #include "base/mem.h"
 #include "base/names.h"
 
-static const char *const transports[TRANSPORT_KIND_COUNT] = {
+static const char *const transports[TRANSPORT_TYPE_COUNT] = {
 	[TRANSPORT_SSH] = "ssh",
 	[TRANSPORT_LOCAL] = "local",
 	[TRANSPORT_REPLAY] = "replay",
@@ -217,7 +217,7 @@ bool host_in_scratch_dir(const struct host *h, const char *path)
 	return !strncmp(path, h->scratch_dir, n) && path[n] == '/' && path[n + 1];
 }
 
-const char *transport_kind_name(enum transport_kind k)
+const char *transport_type_name(enum transport_type k)
 {
 	return transports[k];
 }

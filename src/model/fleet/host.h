@@ -1,5 +1,5 @@
 /*
- * src/model/fleet/ says what a host, a check (check.h) and a kind of step (step_kind.h) are, and
+ * src/model/fleet/ says what a host, a check (check.h) and a step type (step_type.h) are, and
  * which files and commands are as good as root (as_root.h).
  *
  * This header has the fleet and its hosts, as fleet.yml describes them.
@@ -17,7 +17,7 @@
 
 struct buf;
 
-enum transport_kind { TRANSPORT_SSH, TRANSPORT_LOCAL, TRANSPORT_REPLAY, TRANSPORT_KIND_COUNT };
+enum transport_type { TRANSPORT_SSH, TRANSPORT_LOCAL, TRANSPORT_REPLAY, TRANSPORT_TYPE_COUNT };
 
 /* The SSH client for a host: libssh2, the installed ssh, or libssh2 where possible. */
 enum ssh_client { SSH_CLIENT_AUTO, SSH_CLIENT_LIBSSH2, SSH_CLIENT_OPENSSH, SSH_CLIENT_COUNT };
@@ -40,7 +40,7 @@ enum sudo_mode {
 #define WATCH_CHECK "files"
 #define WATCH_LIST WATCH_CHECK ".watch"
 
-#define RUNBOOK_FOLDER "runbooks"
+#define RUNBOOK_DIR "runbooks"
 
 #define BEHIND_MAX 16 /* links in a chain of `behind` */
 
@@ -55,7 +55,7 @@ struct host {
 	struct strs formerly; /* its earlier names, the latest last */
 	char *address;	      /* "" for TRANSPORT_LOCAL */
 	int port;
-	enum transport_kind transport;
+	enum transport_type transport;
 	enum ssh_client client;
 	struct hop *hops; /* jump hosts, starting with the nearest */
 	size_t hop_count, hop_cap;
@@ -64,13 +64,14 @@ struct host {
 	struct strs labels; /* those among them that choose no checks */
 	struct strs groups;
 	char *user[IDENTITY_COUNT];
-	char *personal;	     /* the operator's own login; NULL = their user name */
-	char *scratch_dir;   /* TRANSPORT_LOCAL: folder where files change without sudo; or NULL */
-	char *params;	     /* JSON object for {param} in argv and $params in checks */
-	char *replay;	     /* TRANSPORT_REPLAY: folder with recorded samples */
+	char *personal;	   /* the operator's own login; NULL = their user name */
+	char *scratch_dir; /* TRANSPORT_LOCAL: directory where files change without sudo; or NULL */
+	char *params;	   /* JSON object for {param} in argv and $params in checks */
+	char *replay;	   /* TRANSPORT_REPLAY: directory with recorded samples */
 	int64_t deadline_ms; /* for one sweep of the host */
 	char *boundary;	     /* the text of boundary/NAME; NULL if there is none */
-	struct strs watch; /* patterns of files and folders: its own, its groups', and WATCH_LIST */
+	struct strs
+		watch; /* patterns of files and directories: its own, its groups', and WATCH_LIST */
 	struct strs secret_files;   /* whose content is never shown or stored */
 	struct strs without;	    /* checks not to run */
 	struct strs off_by_default; /* the same, before its own `with` and `without` */
@@ -87,7 +88,7 @@ struct host {
 
 struct fleet {
 	char *estate;
-	char *runbooks;	    /* a folder of runbooks in addition to RUNBOOK_FOLDER; or NULL */
+	char *runbooks;	    /* a directory of runbooks in addition to RUNBOOK_DIR; or NULL */
 	struct host *hosts; /* in the order of the file */
 	size_t host_count, host_cap;
 	struct host **by_name; /* see fleet_index; or NULL */
@@ -134,18 +135,18 @@ bool watch_pattern_ok(const char *s);
 void watch_list_read(struct strs *out, const char *text, size_t n);
 /* Append a WATCH_LIST: `old` (may be NULL) with or without the path. */
 void watch_list_change(struct buf *out, const char *old, const char *path, bool watched);
-/* True if one of the patterns matches the path, or a folder above it. */
+/* True if one of the patterns matches the path, or a directory above it. */
 bool watch_covers(const struct strs *patterns, const char *path);
 /* True if the path lies below the host's scratch directory. */
 bool host_in_scratch_dir(const struct host *h, const char *path);
 
 /* True for this machine while the server runs on demand: then commands run under the server's own
- * account, and so does a copy of the runner in its state folder. */
+ * account, and so does a copy of the runner in its state directory. */
 bool host_is_own_account(const struct host *h);
 /* True if proposals can change the host. */
 bool host_has_runner(const struct host *h);
 
-const char *transport_kind_name(enum transport_kind k);
+const char *transport_type_name(enum transport_type k);
 const char *identity_name(enum identity id);
 bool identity_parse(const char *s, enum identity *out);
 

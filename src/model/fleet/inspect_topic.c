@@ -10,7 +10,7 @@
 const struct inspect_topic inspect_topics[] = {
 	{.name = "file", .object = "PATH"},
 	{.name = "variable", .object = "PATH", .help = "names in an env file"},
-	{.name = "folder", .object = "PATH"},
+	{.name = "directory", .object = "PATH"},
 	{.name = "size", .object = "PATH", .help = "what fills its disk"},
 	{.name = "log", .object = "PATH", .is_log = true},
 	{.name = "unit", .object = "[UNIT]"},

@@ -113,7 +113,7 @@ void outcome_finish(struct outcome *o)
 const char *outcome_result(const struct outcome *o, const struct step *s)
 {
 	CLEANUP_FREE char *key =
-		s->host ? xasprintf("%s %s:%s", s->kind, s->host, s->object) : NULL;
+		s->host ? xasprintf("%s %s:%s", s->type, s->host, s->object) : NULL;
 
 	return key ? strmap_get(&o->results, key) : NULL;
 }

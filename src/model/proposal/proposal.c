@@ -64,7 +64,7 @@ static const unsigned waiting =
 
 void step_finish(struct step *s)
 {
-	free(s->kind);
+	free(s->type);
 	free(s->verb);
 	free(s->object);
 	strmap_finish(&s->params);
@@ -78,24 +78,24 @@ void step_finish(struct step *s)
 	*s = (struct step){0};
 }
 
-bool step_is(const struct step *s, const char *kind)
+bool step_is(const struct step *s, const char *type)
 {
-	return str_eq(s->kind, kind);
+	return str_eq(s->type, type);
 }
 
 bool step_removes(const struct step *s)
 {
-	return (step_is(s, KIND_FILE) || step_is(s, KIND_REFERENCE)) && str_eq(s->verb, "remove");
+	return (step_is(s, TYPE_FILE) || step_is(s, TYPE_REFERENCE)) && str_eq(s->verb, "remove");
 }
 
 bool step_changes_path(const struct step *s)
 {
-	return step_is(s, KIND_FILE) || step_is(s, KIND_PATH);
+	return step_is(s, TYPE_FILE) || step_is(s, TYPE_PATH);
 }
 
 bool step_fetches(const struct step *s)
 {
-	return step_is(s, KIND_SECRET) && str_eq(s->verb, "fetch");
+	return step_is(s, TYPE_SECRET) && str_eq(s->verb, "fetch");
 }
 
 bool step_shows_file(const struct step *s)
@@ -113,14 +113,14 @@ const char *step_script(const struct step *s)
 
 const char *step_copy(const struct step *s)
 {
-	return step_is(s, KIND_FILE) ? strmap_get(&s->params, "copy") : NULL;
+	return step_is(s, TYPE_FILE) ? strmap_get(&s->params, "copy") : NULL;
 }
 
 char *step_words(const struct step *s)
 {
 	struct buf b = {0};
 
-	buf_addf(&b, "%s %s %s", s->kind, s->verb, s->object);
+	buf_addf(&b, "%s %s %s", s->type, s->verb, s->object);
 	for (size_t i = 0; i < s->params.keys.n; i++)
 		buf_addf(&b, " %s=%s", s->params.keys.v[i], s->params.values.v[i]);
 	return buf_take(&b);
@@ -157,7 +157,7 @@ struct patience verify_patience(
 
 bool verify_may_repeat(const struct verify *v)
 {
-	return v->kind == VERIFY_CHECK || v->given.within_ms > 0 || v->given.stays_ms > 0;
+	return v->type == VERIFY_CHECK || v->given.within_ms > 0 || v->given.stays_ms > 0;
 }
 
 static void verify_finish(struct verify *v)
@@ -192,7 +192,7 @@ void proposal_finish(struct proposal *p)
 
 static void scope_finish(struct policy_scope *s)
 {
-	strs_finish(&s->kinds);
+	strs_finish(&s->types);
 	strs_finish(&s->hosts);
 	strs_finish(&s->groups);
 	strs_finish(&s->tags);
@@ -275,7 +275,7 @@ bool proposal_is_unchecked(const struct proposal *p, const char *host)
 	if (proposal_verifies(p, host))
 		return false;
 	for (size_t i = 0; i < p->step_count; i++)
-		if (step_is(&p->steps[i], KIND_COMMAND) && str_eq(p->steps[i].host, host))
+		if (step_is(&p->steps[i], TYPE_COMMAND) && str_eq(p->steps[i].host, host))
 			return true;
 	return false;
 }

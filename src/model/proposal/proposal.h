@@ -14,22 +14,22 @@
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
 
-/* A step is KIND VERB OBJECT with params. Kinds are data (model/fleet/step_kind.h). C knows only
+/* A step is TYPE VERB OBJECT with params. Types are data (model/fleet/step_type.h). C knows only
  * these, because they carry more than words. A reference changes the ops repo, not a host. */
-#define KIND_FILE "file"
-#define KIND_PATH "path"
-#define KIND_PACKAGE "package"
-#define KIND_REBOOT "reboot"
-#define KIND_COMMAND "command"
-#define KIND_SECRET "secret"
-#define KIND_REFERENCE "reference"
+#define TYPE_FILE "file"
+#define TYPE_PATH "path"
+#define TYPE_PACKAGE "package"
+#define TYPE_REBOOT "reboot"
+#define TYPE_COMMAND "command"
+#define TYPE_SECRET "secret"
+#define TYPE_REFERENCE "reference"
 #define EDITED_NONE "none" /* step.edited of a reference that must not exist yet */
 
 struct step {
-	char *kind, *verb;
+	char *type, *verb;
 	char *object; /* file: an absolute path; reference: a path in the ops repo; command: argv[0]
 		       */
-	struct strmap params; /* in the order of its kind */
+	struct strmap params; /* in the order of its type */
 	char *host;	      /* NULL for a reference */
 	int64_t timeout_ms;
 	char *content; /* file, reference: the new bytes; NULL if it is removed */
@@ -44,10 +44,10 @@ struct step {
 };
 
 void step_finish(struct step *s);
-bool step_is(const struct step *s, const char *kind);
+bool step_is(const struct step *s, const char *type);
 /* True for a file or reference that is removed. */
 bool step_removes(const struct step *s);
-/* True for the kinds file and path, whose object is the entry of a folder on the host. */
+/* True for the types file and path, whose object is the entry of a directory on the host. */
 bool step_changes_path(const struct step *s);
 /* True if the approver's client supplies the step's data, the value of a secret. */
 bool step_fetches(const struct step *s);
@@ -63,10 +63,10 @@ char *step_words(const struct step *s);
  * shell. False if it has none of them. */
 bool step_data(struct buf *out, const struct step *s);
 
-enum verify_kind { VERIFY_CHECK, VERIFY_COMMAND };
+enum verify_type { VERIFY_CHECK, VERIFY_COMMAND };
 
 struct verify {
-	enum verify_kind kind;
+	enum verify_type type;
 	char *host;
 	char *check;	   /* VERIFY_CHECK: must be ok, unless there are `lines` */
 	struct strs lines; /* patterns: such lines must appear or go, and its reference follows */
@@ -138,7 +138,7 @@ enum action { ACTION_APPROVE, ACTION_TYPED, ACTION_TWO_PERSON, ACTION_FORBID, AC
 
 /* Which steps a rule or a limit is about; an empty list matches all. */
 struct policy_scope {
-	struct strs kinds; /* names of step kinds */
+	struct strs types; /* names of step types */
 	struct strs hosts, groups, tags;
 	struct strs paths;     /* fnmatch(3) patterns, FNM_PATHNAME */
 	struct strs units;     /* the same for the objects of unit steps */
@@ -231,7 +231,7 @@ bool proposal_has_step_on(const struct proposal *p, const char *host);
 bool proposal_verifies_with(const struct proposal *p, const char *host, const char *check);
 /* True if a verify entry runs on the host, or on one without steps, such as a load balancer. */
 bool proposal_verifies(const struct proposal *p, const char *host);
-/* True if a command runs on the host and nothing verifies that host. Other kinds test what they
+/* True if a command runs on the host and nothing verifies that host. Other types test what they
  * have changed. */
 bool proposal_is_unchecked(const struct proposal *p, const char *host);
 /* True if a change that ran and is now in this state has ended, so that its record is due in git.

@@ -9,7 +9,7 @@
 #include "base/mem.h"
 #include "base/names.h"
 
-static const char *const kinds[REVIEW_KIND_COUNT] = {
+static const char *const types[REVIEW_TYPE_COUNT] = {
 	[REVIEW_TITLE] = "title",
 	[REVIEW_KEY] = "key",
 	[REVIEW_DETAIL] = "detail",
@@ -23,7 +23,7 @@ static const char *const kinds[REVIEW_KIND_COUNT] = {
 	[REVIEW_END] = "end",
 	[REVIEW_FOLD] = "fold",
 };
-NAMES_DEFINE(review_kind, kinds)
+NAMES_DEFINE(review_type, types)
 
 void review_finish(struct review *v)
 {
@@ -33,18 +33,18 @@ void review_finish(struct review *v)
 	*v = (struct review){0};
 }
 
-void review_add(struct review *v, enum review_kind kind, const char *text)
+void review_add(struct review *v, enum review_type type, const char *text)
 {
-	review_addn(v, kind, 0, 0, text, strlen(text));
+	review_addn(v, type, 0, 0, text, strlen(text));
 }
 
 void review_addn(
-	struct review *v, enum review_kind kind, int old_no, int new_no, const char *text, size_t n)
+	struct review *v, enum review_type type, int old_no, int new_no, const char *text, size_t n)
 {
 	struct review_line *l = ARR_ADD(v->lines, v->line_count, v->line_cap);
 
 	*l = (struct review_line){
-		.kind = kind, .old_no = old_no, .new_no = new_no, .text = xstrndup(text, n)};
+		.type = type, .old_no = old_no, .new_no = new_no, .text = xstrndup(text, n)};
 }
 
 void review_copy_line(struct review *v, const struct review_line *l)
@@ -60,16 +60,16 @@ struct review_line *review_last(struct review *v)
 
 bool review_is_content(const struct review_line *l)
 {
-	return l->kind == REVIEW_SAME || l->kind == REVIEW_REMOVED || l->kind == REVIEW_ADDED;
+	return l->type == REVIEW_SAME || l->type == REVIEW_REMOVED || l->type == REVIEW_ADDED;
 }
 
 bool review_is_of_step(const struct review_line *l)
 {
-	return review_is_content(l) || l->kind == REVIEW_NOTE || l->kind == REVIEW_WARN ||
-	       l->kind == REVIEW_FOLD;
+	return review_is_content(l) || l->type == REVIEW_NOTE || l->type == REVIEW_WARN ||
+	       l->type == REVIEW_FOLD;
 }
 
-void review_addf(struct review *v, enum review_kind kind, enum safe_mode mode, const char *fmt, ...)
+void review_addf(struct review *v, enum review_type type, enum safe_mode mode, const char *fmt, ...)
 {
 	CLEANUP(buf_finish) struct buf text = {0}, safe = {0};
 	va_list ap;
@@ -78,5 +78,5 @@ void review_addf(struct review *v, enum review_kind kind, enum safe_mode mode, c
 	buf_vaddf(&text, fmt, ap);
 	va_end(ap);
 	safe_text(&safe, buf_str(&text), text.len, mode);
-	review_add(v, kind, buf_str(&safe));
+	review_add(v, type, buf_str(&safe));
 }

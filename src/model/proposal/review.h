@@ -1,6 +1,6 @@
 /*
  * The text of a review as every client shows it; an approval covers exactly this text. Each line
- * has a kind, so that the content of a file cannot pass for a header.
+ * has a type, so that the content of a file cannot pass for a header.
  */
 #ifndef OPSDECK_MODEL_PROPOSAL_REVIEW_H
 #define OPSDECK_MODEL_PROPOSAL_REVIEW_H
@@ -11,7 +11,7 @@
 #include "base/safe.h"
 #include "model/finding/finding.h"
 
-enum review_kind {
+enum review_type {
 	REVIEW_TITLE,
 	REVIEW_KEY,    /* name, TAB, value */
 	REVIEW_DETAIL, /* the same, but a decision does not depend on it */
@@ -24,14 +24,14 @@ enum review_kind {
 	REVIEW_WARN,
 	REVIEW_END,  /* "(end of change)" */
 	REVIEW_FOLD, /* "12 unchanged lines": only review_fold makes these */
-	REVIEW_KIND_COUNT
+	REVIEW_TYPE_COUNT
 };
 
 /* The name of the REVIEW_KEY lines that say what can go wrong. */
 #define REVIEW_RISKS "Risks"
 
 struct review_line {
-	enum review_kind kind;
+	enum review_type type;
 	int old_no, new_no;
 	char *text;		  /* already safe to show (safe_text) */
 	enum finding_state state; /* of a key or detail: how bad it is */
@@ -45,21 +45,21 @@ struct review {
 };
 
 void review_finish(struct review *v);
-void review_add(struct review *v, enum review_kind kind, const char *text);
-void review_addn(struct review *v, enum review_kind kind, int old_no, int new_no, const char *text,
+void review_add(struct review *v, enum review_type type, const char *text);
+void review_addn(struct review *v, enum review_type type, int old_no, int new_no, const char *text,
 	size_t n);
 /* Append a copy of a line of another review. */
 void review_copy_line(struct review *v, const struct review_line *l);
 /* The last line, to set its flags; there must be one. Valid until the next line is added. */
 struct review_line *review_last(struct review *v);
 /* The arguments may contain anything: the text is made safe to show. */
-void review_addf(struct review *v, enum review_kind kind, enum safe_mode mode, const char *fmt, ...)
+void review_addf(struct review *v, enum review_type type, enum safe_mode mode, const char *fmt, ...)
 	__attribute__((format(printf, 4, 5)));
-/* True for the kinds SAME, REMOVED and ADDED. */
+/* True for the types SAME, REMOVED and ADDED. */
 bool review_is_content(const struct review_line *l);
-/* True for the kinds that can follow a heading as part of its step or file. */
+/* True for the types that can follow a heading as part of its step or file. */
 bool review_is_of_step(const struct review_line *l);
-const char *review_kind_name(enum review_kind k);
-bool review_kind_parse(const char *s, enum review_kind *out);
+const char *review_type_name(enum review_type k);
+bool review_type_parse(const char *s, enum review_type *out);
 
 #endif

@@ -1,5 +1,5 @@
 /*
- * The object of a step as it is on the host, in the words of the step's kind. An approval is valid
+ * The object of a step as it is on the host, in the words of the step's type. An approval is valid
  * only while its state stays the same.
  */
 #ifndef OPSDECK_MODEL_PROPOSAL_TARGET_H

@@ -7,8 +7,8 @@
  * Start reading at approval/approval.c, then run/run.c; the states and the allowed moves between
  * them are in model/proposal/proposal.h.
  */
-#ifndef OPSDECK_CHANGE_CHANGE_H
-#define OPSDECK_CHANGE_CHANGE_H
+#ifndef OPSDECK_SERVER_CHANGE_CHANGE_H
+#define OPSDECK_SERVER_CHANGE_CHANGE_H
 
 #include "server/state/core.h"
 

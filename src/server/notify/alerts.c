@@ -121,7 +121,7 @@ static int end_silences(struct server_core *core, const struct message *m, struc
 {
 	int rc = 0;
 
-	for (size_t i = 0; !rc && m->kind == MESSAGE_EMERGENCY && i < m->subject_count; i++) {
+	for (size_t i = 0; !rc && m->type == MESSAGE_EMERGENCY && i < m->subject_count; i++) {
 		const struct message_subject *s = &m->subjects[i];
 		struct silence *list;
 		size_t n;
@@ -129,7 +129,7 @@ static int end_silences(struct server_core *core, const struct message *m, struc
 		if (reader_silences(core->reader, s->host, s->check, &list, &n, e))
 			return -1;
 		for (size_t k = 0; !rc && k < n; k++)
-			if (list[k].kind == SILENCE_FINDING &&
+			if (list[k].type == SILENCE_FINDING &&
 				store_end_silence(
 					core->store, list[k].id, "ended by an emergency", e))
 				rc = e->code == ERR_MISSING ? 0 : -1;

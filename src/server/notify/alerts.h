@@ -4,8 +4,8 @@
  * decide.h, stores its messages in the outbox (deliver/outbox.h) and has the sweep run the checks
  * that it asks for. It also sends the daily briefing, and says which proposals wait (waiting.h).
  */
-#ifndef OPSDECK_NOTIFY_ALERTS_H
-#define OPSDECK_NOTIFY_ALERTS_H
+#ifndef OPSDECK_SERVER_NOTIFY_ALERTS_H
+#define OPSDECK_SERVER_NOTIFY_ALERTS_H
 
 #include <stdbool.h>
 #include <stddef.h>

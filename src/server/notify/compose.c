@@ -125,11 +125,11 @@ static char *make_text(const struct message *m, const struct topic *t, size_t n)
 	}
 	if (at < n)
 		buf_addf(&text, "and %zu more: see `opsdeck status --all`\n", n - at);
-	if (m->kind == MESSAGE_FLAPPING)
+	if (m->type == MESSAGE_FLAPPING)
 		buf_adds(&text,
 			"It failed three times within an hour. The next message comes when its "
 			"state has not changed for 30 minutes.\n");
-	if (m->kind == MESSAGE_EMERGENCY && t->finding->state != FINDING_EXCEPTED)
+	if (m->type == MESSAGE_EMERGENCY && t->finding->state != FINDING_EXCEPTED)
 		buf_addf(&text, "To stop the reminders: opsdeck silence %s %s -m REASON\n",
 			n == 1 ? t->finding->host : "HOST", t->finding->check);
 	return buf_take(&text);
@@ -158,14 +158,14 @@ static void add_scope(struct buf *out, const struct topic *t, size_t n)
 
 static char *make_title(const struct message *m, const struct topic *t, size_t n)
 {
-	static const char *const before_state[MESSAGE_KIND_COUNT] = {
+	static const char *const before_state[MESSAGE_TYPE_COUNT] = {
 		[MESSAGE_ALARM] = "", [MESSAGE_REMINDER] = "still ", [MESSAGE_IMPROVED] = "now "};
 	struct buf title = {0};
 
-	if (before_state[m->kind])
-		buf_addf(&title, "%s%s: ", before_state[m->kind], finding_state_name(m->state));
+	if (before_state[m->type])
+		buf_addf(&title, "%s%s: ", before_state[m->type], finding_state_name(m->state));
 	else
-		buf_addf(&title, "%s: ", message_kind_name(m->kind));
+		buf_addf(&title, "%s: ", message_type_name(m->type));
 	add_scope(&title, t, n);
 	return buf_take(&title);
 }

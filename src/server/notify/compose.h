@@ -1,8 +1,8 @@
 /*
  * Writes the text of a message about one or many findings.
  */
-#ifndef OPSDECK_NOTIFY_COMPOSE_H
-#define OPSDECK_NOTIFY_COMPOSE_H
+#ifndef OPSDECK_SERVER_NOTIFY_COMPOSE_H
+#define OPSDECK_SERVER_NOTIFY_COMPOSE_H
 
 #include <stddef.h>
 
@@ -19,7 +19,7 @@ struct topic {
 	int64_t began_ms;
 };
 
-/* Set the state, title, text and subjects of `m`, which has its kind and time. Sorts the topics, of
+/* Set the state, title, text and subjects of `m`, which has its type and time. Sorts the topics, of
  * which there must be at least one. */
 void compose_message(struct message *m, struct topic *topics, size_t n);
 

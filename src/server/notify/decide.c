@@ -271,7 +271,7 @@ static void remind(struct round *r, struct problem *p)
 
 /* ---- grouping ---- */
 
-static enum message_kind kind_of(const struct round *r, const struct problem *p)
+static enum message_type type_of(const struct round *r, const struct problem *p)
 {
 	const struct alert *a = p->alert;
 
@@ -308,7 +308,7 @@ static int64_t *last_alarm(const struct round *r, const char *check, enum findin
 	return &r->alarm_ms[c ? (size_t)(c - s->checks) : s->check_count][state];
 }
 
-static int64_t due_time(const struct round *r, const struct problem *p, enum message_kind kind)
+static int64_t due_time(const struct round *r, const struct problem *p, enum message_type type)
 {
 	const struct notify_rules *rules = r->in->rules;
 	const struct alert *a = p->alert;
@@ -316,7 +316,7 @@ static int64_t due_time(const struct round *r, const struct problem *p, enum mes
 
 	if (p->remind) /* what was reported together stays together */
 		return r->reminders_ms;
-	if (kind == MESSAGE_EMERGENCY)
+	if (type == MESSAGE_EMERGENCY)
 		return r->now;
 	if (a->trend != TREND_WORSE)
 		return due;
@@ -327,7 +327,7 @@ static bool same_group(const struct group *a, const struct group *b)
 {
 	const struct strs *x = &a->message.channels, *y = &b->message.channels;
 	bool same =
-		a->message.kind == b->message.kind && str_eq(a->check, b->check) && x->n == y->n;
+		a->message.type == b->message.type && str_eq(a->check, b->check) && x->n == y->n;
 
 	for (size_t i = 0; same && i < x->n; i++)
 		same = str_eq(x->v[i], y->v[i]);
@@ -337,10 +337,10 @@ static bool same_group(const struct group *a, const struct group *b)
 /* A message goes out when the first of its problems is due. */
 static void join_group(struct round *r, struct problem *p)
 {
-	struct group own = {.message = {.kind = kind_of(r, p), .at_ms = r->now}}, *g = NULL;
+	struct group own = {.message = {.type = type_of(r, p), .at_ms = r->now}}, *g = NULL;
 
-	own.due_ms = due_time(r, p, own.message.kind);
-	if (own.message.kind == MESSAGE_EMERGENCY || str_eq(p->alert->check, "reachable"))
+	own.due_ms = due_time(r, p, own.message.type);
+	if (own.message.type == MESSAGE_EMERGENCY || str_eq(p->alert->check, "reachable"))
 		own.check = p->alert->check;
 	address(r, p, &own.message);
 	for (size_t i = 0; !g && i < r->group_count; i++)
@@ -379,7 +379,7 @@ static void note_state(const struct round *r, const struct problem *p, const str
 
 static void note_alarm(struct alert_output *out, const struct problem *p, const struct message *m)
 {
-	if ((m->kind == MESSAGE_ALARM || m->kind == MESSAGE_EMERGENCY) && !p->remind)
+	if ((m->type == MESSAGE_ALARM || m->type == MESSAGE_EMERGENCY) && !p->remind)
 		*ARR_ADD(out->alarms, out->alarm_count, out->alarm_cap) =
 			(struct alarm){.finding = p->finding,
 				.state = p->state,
@@ -395,12 +395,12 @@ static void note_sent(struct round *r, const struct problem *p, const struct mes
 
 	a->confirmed_ms = a->asked_ms = 0;
 	a->changed = true;
-	if (m->kind == MESSAGE_FLAPPING) {
+	if (m->type == MESSAGE_FLAPPING) {
 		a->flapping = true;
 		has_come(r, confirm_time(r, p));
 		return;
 	}
-	if (m->kind == MESSAGE_RESOLVED)
+	if (m->type == MESSAGE_RESOLVED)
 		close_alert(a);
 	else
 		note_state(r, p, m);

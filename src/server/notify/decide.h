@@ -6,8 +6,8 @@
  * that ends before that is forgotten. So whatever holds messages back (a silence, a host that is
  * down, a stopped server) leaves no backlog: afterwards only the difference is reported.
  */
-#ifndef OPSDECK_NOTIFY_DECIDE_H
-#define OPSDECK_NOTIFY_DECIDE_H
+#ifndef OPSDECK_SERVER_NOTIFY_DECIDE_H
+#define OPSDECK_SERVER_NOTIFY_DECIDE_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,8 +1,8 @@
 /*
  * Compares one finding with what was reported about it. decide.c adds the timing and the grouping.
  */
-#ifndef OPSDECK_NOTIFY_PROBLEM_H
-#define OPSDECK_NOTIFY_PROBLEM_H
+#ifndef OPSDECK_SERVER_NOTIFY_PROBLEM_H
+#define OPSDECK_SERVER_NOTIFY_PROBLEM_H
 
 #include <stdbool.h>
 #include <stddef.h>

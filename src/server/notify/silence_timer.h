@@ -2,8 +2,8 @@
  * Starts and ends silences on time: the server's timer for silences, exceptions and
  * planned windows.
  */
-#ifndef OPSDECK_NOTIFY_SILENCE_TIMER_H
-#define OPSDECK_NOTIFY_SILENCE_TIMER_H
+#ifndef OPSDECK_SERVER_NOTIFY_SILENCE_TIMER_H
+#define OPSDECK_SERVER_NOTIFY_SILENCE_TIMER_H
 
 struct server_core;
 

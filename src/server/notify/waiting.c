@@ -25,20 +25,19 @@ struct announcement {
 	const struct snap_proposal *first;
 };
 
-/* What a proposal mends. */
-struct mended {
+/* What a proposal fixes. */
+struct fixed {
 	enum urgency urgency; /* the highest of its findings; normal if it has none */
 	struct strs channels, lines;
 };
 
-static void mended_finish(struct mended *m)
+static void fixed_finish(struct fixed *m)
 {
 	strs_finish(&m->channels);
 	strs_finish(&m->lines);
 }
 
-static void find_mended(
-	struct mended *m, const struct alert_input *in, const struct snap_proposal *p)
+static void find_fixed(struct fixed *m, const struct alert_input *in, const struct snap_proposal *p)
 {
 	for (size_t i = 0; i < p->findings.n; i++) {
 		CLEANUP(strs_finish) struct strs words = {0};
@@ -63,7 +62,7 @@ static void find_mended(
 }
 
 static void add_proposal(
-	struct announcement *a, const struct snap_proposal *p, const struct mended *m)
+	struct announcement *a, const struct snap_proposal *p, const struct fixed *m)
 {
 	CLEANUP_FREE char *hosts = strs_join(&p->hosts, ", ");
 
@@ -95,7 +94,7 @@ static int send_message(struct announcement *a, struct server_core *core, struct
 /* Whoever works with the agent right now gets time to see it. An agent that keeps proposing must
  * not keep the phone ringing. */
 static int64_t due_time(const struct server_core *core, const struct alert_input *in,
-	const struct snap_proposal *p, const struct mended *m)
+	const struct snap_proposal *p, const struct fixed *m)
 {
 	CLEANUP_FREE char *stored = store_get(core->store, LAST_SENT);
 	int64_t last = stored ? strtoll(stored, NULL, 10) : 0;
@@ -110,7 +109,7 @@ static int64_t due_time(const struct server_core *core, const struct alert_input
 	return due > last + gap ? due : last + gap;
 }
 
-static bool is_held(const struct alert_input *in, const struct mended *m)
+static bool is_held(const struct alert_input *in, const struct fixed *m)
 {
 	return m->urgency < URGENCY_NORMAL ||
 	       (m->urgency == URGENCY_NORMAL && notify_is_quiet(in->rules, in->minute));
@@ -120,16 +119,16 @@ int waiting_announce(struct alert_output *out, struct server_core *core,
 	const struct alert_input *in, struct err *e)
 {
 	struct announcement a = {.in = in,
-		.message = {.kind = MESSAGE_WAITING, .state = FINDING_WARN, .at_ms = in->now_ms}};
+		.message = {.type = MESSAGE_WAITING, .state = FINDING_WARN, .at_ms = in->now_ms}};
 	struct snap_proposal *list;
 	size_t n;
 	int rc = store_get_unannounced(core->store, &list, &n, e);
 
 	for (size_t i = 0; !rc && i < n; i++) {
-		CLEANUP(mended_finish) struct mended m = {0};
+		CLEANUP(fixed_finish) struct fixed m = {0};
 		int64_t due;
 
-		find_mended(&m, in, &list[i]);
+		find_fixed(&m, in, &list[i]);
 		due = due_time(core, in, &list[i], &m);
 		if (is_held(in, &m))
 			continue;

@@ -1,10 +1,10 @@
 /*
  * Tells the operator that a proposal or question of an agent is waiting. Each is announced once,
  * unless an operator opens it first. In quiet hours the message waits for their end, unless it
- * mends a finding whose alarm does not.
+ * fixes a finding whose alarm does not.
  */
-#ifndef OPSDECK_NOTIFY_WAITING_H
-#define OPSDECK_NOTIFY_WAITING_H
+#ifndef OPSDECK_SERVER_NOTIFY_WAITING_H
+#define OPSDECK_SERVER_NOTIFY_WAITING_H
 
 #include "base/err.h"
 #include "server/notify/decide.h"

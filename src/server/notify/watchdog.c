@@ -103,7 +103,7 @@ static void report(struct watchdog *w, enum own_fault fault, const char *text, i
 	const struct server_core *core = w->core;
 	const struct redact redact = core_redact(core);
 	CLEANUP(message_finish)
-	struct message m = {.kind = fault ? MESSAGE_ALARM : MESSAGE_RESOLVED,
+	struct message m = {.type = fault ? MESSAGE_ALARM : MESSAGE_RESOLVED,
 		.state = fault ? FINDING_CRIT : FINDING_OK,
 		.silent = !fault,
 		.at_ms = clock_wall(core->clock),

@@ -2,8 +2,8 @@
  * Tells every channel when opsdeck itself has stopped watching: the store fails, or checks are
  * overdue. These messages wait in memory, because the outbox is part of the store.
  */
-#ifndef OPSDECK_NOTIFY_WATCHDOG_H
-#define OPSDECK_NOTIFY_WATCHDOG_H
+#ifndef OPSDECK_SERVER_NOTIFY_WATCHDOG_H
+#define OPSDECK_SERVER_NOTIFY_WATCHDOG_H
 
 #include <stdbool.h>
 

@@ -2,14 +2,14 @@
  * The accepted commit of the ops repo: opsdeck works by its fleet.yml, policy.yml, checks and
  * references. It moves when an operator accepts what was pushed, and with every commit of our own.
  */
-#ifndef OPSDECK_OPSREPO_ACCEPTED_H
-#define OPSDECK_OPSREPO_ACCEPTED_H
+#ifndef OPSDECK_SERVER_REPO_ACCEPTED_H
+#define OPSDECK_SERVER_REPO_ACCEPTED_H
 
 #include "base/err.h"
 #include "server/state/core.h"
 
 /* Load the accepted commit at startup; the first time that is the tip of the branch. If it has a
- * mistake, the store's "server_error" says so and core->estate stays NULL. */
+ * error, the store's "server_error" says so and core->estate stays NULL. */
 int accepted_start(struct server_core *core, struct err *e) WARN_UNUSED;
 void accepted_finish(struct server_core *core);
 
@@ -24,7 +24,7 @@ int accepted_advance(
  * know it, if the commit came from elsewhere or after a backup. Fails as git or the store does. */
 int accepted_reserve_ids(struct server_core *core, struct err *e) WARN_UNUSED;
 
-/* ERR_INPUT if a commit has a mistake that the accepted one does not have. */
+/* ERR_INPUT if a commit has an error that the accepted one does not have. */
 int accepted_validate(struct server_core *core, const char *commit, struct err *e) WARN_UNUSED;
 /* Note that an operator has confirmed the accepted commit after the loss of the store. Fails only
  * if the store does; the running server takes it as confirmed even then. */

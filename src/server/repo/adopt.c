@@ -355,7 +355,7 @@ static int check_reading(const struct adopt *a, struct err *e)
 			"a change began while the hosts were read; try again when it is done");
 	if (a->only && !a->only_seen && !a->problems.n)
 		return err_set(e, ERR_MISSING,
-			"there is no /%.200s, or it lies in a folder that the boundary keeps "
+			"there is no /%.200s, or it lies in a directory that the boundary keeps "
 			"closed: then add the line `read /%.200s` to the boundary first",
 			a->only, a->only);
 	return 0;
@@ -541,7 +541,7 @@ static int commit(struct commit_result *out, const struct adopt *a, struct req *
  * Use one transaction, since there may be thousands of findings. If it fails, the old drift shows
  * until the next sweep.
  */
-static void expect_mended(const struct adopt *a)
+static void expect_fixed(const struct adopt *a)
 {
 	struct err e;
 
@@ -574,7 +574,7 @@ int handle_adopt(struct req *r, struct err *e)
 	if (commit(&result, a, r, e))
 		return -1;
 	if (!result.offer) {
-		expect_mended(a);
+		expect_fixed(a);
 		adopt_free(a);
 		*last_shown(core) = NULL;
 	}
@@ -583,7 +583,7 @@ int handle_adopt(struct req *r, struct err *e)
 }
 
 /* {host? or hosts?, check?, path?, missing?, keys?} -> the review, with {files}. `path` takes one
- * file of a folder. `missing` takes no drift: only references that do not exist yet, and what
+ * file of a directory. `missing` takes no drift: only references that do not exist yet, and what
  * own_changes.h finds with the lines `keys`. */
 int handle_review_adopt(struct req *r, struct err *e)
 {

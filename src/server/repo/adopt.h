@@ -2,8 +2,8 @@
  * Make the present state of hosts their reference: first show what would change, then commit it
  * with the operator's reason.
  */
-#ifndef OPSDECK_OPSREPO_ADOPT_H
-#define OPSDECK_OPSREPO_ADOPT_H
+#ifndef OPSDECK_SERVER_REPO_ADOPT_H
+#define OPSDECK_SERVER_REPO_ADOPT_H
 
 #include "server/state/core.h"
 

@@ -18,7 +18,7 @@
 #include "store/read.h"
 #include "store/write.h"
 
-#define MOVE_FILES_MAX 1000000 /* in the folder around what is moved */
+#define MOVE_FILES_MAX 1000000 /* in the directory around what is moved */
 
 #define NAME_MAX_BYTES 200
 
@@ -298,12 +298,12 @@ static bool has_change(const struct file_changes *c, const char *path)
 static int add_move(struct file_changes *c, struct server_core *core, const char *from,
 	const char *to, struct err *e)
 {
-	CLEANUP_FREE char *folder = strchr(from, '/') ? path_dir(from) : xstrdup("");
+	CLEANUP_FREE char *directory = strchr(from, '/') ? path_dir(from) : xstrdup("");
 	struct repo_entry *v;
 	size_t n;
 	int rc = 0;
 
-	if (repo_list(core->repo, core->accepted, folder, MOVE_FILES_MAX, &v, &n, e))
+	if (repo_list(core->repo, core->accepted, directory, MOVE_FILES_MAX, &v, &n, e))
 		return -1;
 	for (size_t i = 0; !rc && i < n; i++) {
 		CLEANUP(buf_finish) struct buf text = {0};
@@ -328,7 +328,7 @@ static int read_changes(struct file_changes *out, const struct req *r, struct er
 {
 	const struct doc *files = doc_get(r->args, "files"), *moves = doc_get(r->args, "moves");
 
-	if (doc_kind(files) != DOC_MAP || !doc_len(files) || (moves && doc_kind(moves) != DOC_MAP))
+	if (doc_type(files) != DOC_MAP || !doc_len(files) || (moves && doc_type(moves) != DOC_MAP))
 		return err_set(e, ERR_INPUT, "edit: `files` and `moves` must be maps of paths");
 	for (size_t i = 0; i < doc_len(files); i++) {
 		const struct doc *text = doc_value(files, i);
@@ -346,8 +346,8 @@ static int read_changes(struct file_changes *out, const struct req *r, struct er
 }
 
 /* {parent, files: {PATH: TEXT}, moves?: {PATH: NEW}, title, reason} -> as commit_answer. Commit
- * what an operator has made from the commit `parent`, and has seen. A move takes a file or a folder
- * to another name beside it, or with "" removes it. */
+ * what an operator has made from the commit `parent`, and has seen. A move takes a file or a
+ * directory to another name beside it, or with "" removes it. */
 int handle_edit(struct req *r, struct err *e)
 {
 	CLEANUP(commit_result_finish) struct commit_result result = {0};

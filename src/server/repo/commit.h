@@ -5,8 +5,8 @@
  * This is the one way in which the server commits to the ops repo: the record of a change, an
  * adoption, an exception, a note, an edited file, or a merge of what others have pushed.
  */
-#ifndef OPSDECK_OPSREPO_COMMIT_H
-#define OPSDECK_OPSREPO_COMMIT_H
+#ifndef OPSDECK_SERVER_REPO_COMMIT_H
+#define OPSDECK_SERVER_REPO_COMMIT_H
 
 #include "base/err.h"
 #include "server/repo/record.h"
@@ -24,7 +24,7 @@ int commit_check_ticked(struct server_core *core, const char *runbook, const str
 	struct err *e) WARN_UNUSED;
 /* Fail if the commit could not be made now: as commit_preflight and commit_check_ticked, with
  * ERR_CONFLICT if commits wait to be accepted, and if the ops repo would then have a
- * mistake. */
+ * error. */
 int commit_check(struct server_core *core, struct commit_spec spec, struct err *e) WARN_UNUSED;
 
 struct commit_result {

@@ -169,7 +169,7 @@ static void add_files(struct buf *out, const struct doc *steps)
 	CLEANUP(strs_finish) struct strs seen = {0};
 
 	for (size_t i = 0; i < doc_len(steps) && seen.n < FILES_MAX; i++) {
-		const char *path = doc_get_str(doc_at(steps, i), KIND_FILE, NULL);
+		const char *path = doc_get_str(doc_at(steps, i), TYPE_FILE, NULL);
 
 		if (path && !strs_has(&seen, path)) {
 			strs_add(&seen, path);
@@ -244,7 +244,7 @@ static struct doc *copy_without_secrets(const struct doc *d)
 	struct doc *out;
 	char *text;
 
-	switch (doc_kind(d)) {
+	switch (doc_type(d)) {
 	case DOC_STRING:
 		text = without_secrets(doc_str(d), doc_str_len(d));
 		out = doc_new_str(text);
@@ -322,7 +322,7 @@ static bool is_committed(const struct commit_spec *spec, const char *path, const
  * the same commit has. */
 static struct doc *recorded_step(const struct commit_spec *spec, const struct doc *step)
 {
-	const char *path = doc_get_str(step, KIND_REFERENCE, NULL);
+	const char *path = doc_get_str(step, TYPE_REFERENCE, NULL);
 	struct doc *out = doc_new_map();
 
 	for (size_t i = 0; i < doc_len(step); i++) {

@@ -37,12 +37,12 @@ struct doc_loading {
 };
 
 /* Store the text of NAME.md as the document NAME. */
-static int put_markdown(const struct doc_loading *in, const char *kind, const char *file,
+static int put_markdown(const struct doc_loading *in, const char *type, const char *file,
 	const struct buf *text, struct strs *seen)
 {
 	strs_addn(seen, file, strlen(file) - strlen(".md"));
 	return store_put_doc(
-		in->core->store, kind, seen->v[seen->n - 1], buf_str(text), text->len, in->e);
+		in->core->store, type, seen->v[seen->n - 1], buf_str(text), text->len, in->e);
 }
 
 static int put_shipped_runbooks(const struct doc_loading *in, struct strs *seen)
@@ -65,16 +65,16 @@ static int put_shipped_runbooks(const struct doc_loading *in, struct strs *seen)
 	return 0;
 }
 
-/* Store every *.md below `folder` as a document of `kind`. Skip unreadable ones. */
+/* Store every *.md below `directory` as a document of `type`. Skip unreadable ones. */
 static int put_notes(
-	const struct doc_loading *in, const char *kind, const char *folder, struct strs *seen)
+	const struct doc_loading *in, const char *type, const char *directory, struct strs *seen)
 {
 	struct repo *repo = in->core->repo;
 	struct repo_entry *entries;
-	size_t n, skip = strlen(folder) + 1;
+	size_t n, skip = strlen(directory) + 1;
 	int rc = 0;
 
-	if (repo_list(repo, in->commit, folder, ENTRIES_MAX, &entries, &n, in->e))
+	if (repo_list(repo, in->commit, directory, ENTRIES_MAX, &entries, &n, in->e))
 		return -1;
 	for (size_t i = 0; i < n && !rc; i++) {
 		const char *path = entries[i].path;
@@ -83,7 +83,7 @@ static int put_notes(
 
 		if (str_ends(path, ".md") &&
 			!repo_read(repo, in->commit, path, DOC_MAX, &text, &unread))
-			rc = put_markdown(in, kind, path + skip, &text, seen);
+			rc = put_markdown(in, type, path + skip, &text, seen);
 	}
 	repo_entries_free(entries, n);
 	return rc;
@@ -144,39 +144,41 @@ static int put_references(const struct doc_loading *in, const struct refs *chang
 	return in->was ? 0 : store_keep_docs(in->core->store, "reference", &seen, in->e);
 }
 
-static int put_file(const struct doc_loading *in, const char *kind, const char *path)
+static int put_file(const struct doc_loading *in, const char *type, const char *path)
 {
 	CLEANUP(buf_finish) struct buf text = {.max = DOC_MAX};
 	struct err unread;
 	bool exists = !repo_read(in->core->repo, in->commit, path, DOC_MAX, &text, &unread);
 
 	return store_put_doc(
-		in->core->store, kind, path, exists ? buf_str(&text) : NULL, text.len, in->e);
+		in->core->store, type, path, exists ? buf_str(&text) : NULL, text.len, in->e);
 }
 
 static const char *const shared_files[] = {"AGENTS.md", "CLAUDE.md", "README.md", "fleet.yml",
 	"notify.yml", "policy.yml", EXCEPTIONS_FILE, NULL};
-static const char *const shared_folders[] = {
+static const char *const shared_dirs[] = {
 	"boundary", "checks", "memory", "runbooks", "steps", NULL};
 
 const char *opsrepo_runbook_name(const struct fleet *f, const char *path)
 {
-	const char *folders[] = {f ? f->runbooks : NULL, RUNBOOK_FOLDER};
+	const char *directories[] = {f ? f->runbooks : NULL, RUNBOOK_DIR};
 
-	for (size_t i = 0; i < sizeof folders / sizeof *folders && str_ends(path, ".md"); i++)
-		if (folders[i] && str_starts(path, folders[i]) && path[strlen(folders[i])] == '/')
-			return path + strlen(folders[i]) + 1;
+	for (size_t i = 0; i < sizeof directories / sizeof *directories && str_ends(path, ".md");
+		i++)
+		if (directories[i] && str_starts(path, directories[i]) &&
+			path[strlen(directories[i])] == '/')
+			return path + strlen(directories[i]) + 1;
 	return NULL;
 }
 
 char *opsrepo_runbook_path(const struct server_core *core, const char *name)
 {
-	const char *folder = core->estate->fleet->runbooks;
+	const char *directory = core->estate->fleet->runbooks;
 	char *path;
 
 	if (!reader_doc(core->reader, "runbook-path", name, &path, NULL))
 		return path;
-	return xasprintf("%s/%s.md", folder ? folder : RUNBOOK_FOLDER, name);
+	return xasprintf("%s/%s.md", directory ? directory : RUNBOOK_DIR, name);
 }
 
 bool opsrepo_is_shared(const struct fleet *f, const char *path)
@@ -185,19 +187,19 @@ bool opsrepo_is_shared(const struct fleet *f, const char *path)
 		return true;
 	if (str_in(path, shared_files) || (!strchr(path, '/') && upgrade_is_merged(path)))
 		return true;
-	for (const char *const *folder = shared_folders; *folder; folder++)
-		if (str_starts(path, *folder) && path[strlen(*folder)] == '/')
+	for (const char *const *directory = shared_dirs; *directory; directory++)
+		if (str_starts(path, *directory) && path[strlen(*directory)] == '/')
 			return str_ends(path, ".md") || str_ends(path, "/check.yml") ||
-			       str_eq(*folder, "boundary") || str_eq(*folder, "steps");
+			       str_eq(*directory, "boundary") || str_eq(*directory, "steps");
 	return false;
 }
 
-static int list_shared(const struct doc_loading *in, const char *folder, struct strs *paths)
+static int list_shared(const struct doc_loading *in, const char *directory, struct strs *paths)
 {
 	struct repo_entry *v;
 	size_t n;
 
-	if (repo_list(in->core->repo, in->commit, folder, ENTRIES_MAX, &v, &n, in->e))
+	if (repo_list(in->core->repo, in->commit, directory, ENTRIES_MAX, &v, &n, in->e))
 		return -1;
 	for (size_t i = 0; i < n; i++)
 		if (opsrepo_is_shared(in->fleet, v[i].path))
@@ -210,8 +212,8 @@ static int list_agent_files(const struct doc_loading *in, struct strs *paths)
 {
 	for (size_t k = 0; shared_files[k]; k++)
 		strs_add(paths, shared_files[k]);
-	for (size_t k = 0; shared_folders[k]; k++)
-		if (list_shared(in, shared_folders[k], paths))
+	for (size_t k = 0; shared_dirs[k]; k++)
+		if (list_shared(in, shared_dirs[k], paths))
 			return -1;
 	return in->fleet->runbooks ? list_shared(in, in->fleet->runbooks, paths) : 0;
 }
@@ -301,11 +303,11 @@ static int put_log(const struct doc_loading *in)
 	return rc;
 }
 
-/* Of two runbooks with one name, that in the fleet's own folder counts. A shipped one gets the path
- * that its copy would have. */
+/* Of two runbooks with one name, that in the fleet's own directory counts. A shipped one gets the
+ * path that its copy would have. */
 static int put_runbooks(const struct doc_loading *in)
 {
-	const char *own = in->fleet->runbooks ? in->fleet->runbooks : RUNBOOK_FOLDER;
+	const char *own = in->fleet->runbooks ? in->fleet->runbooks : RUNBOOK_DIR;
 	CLEANUP(strs_finish) struct strs names = {0};
 	struct store *store = in->core->store;
 	size_t shipped, usual;
@@ -313,14 +315,14 @@ static int put_runbooks(const struct doc_loading *in)
 	if (put_shipped_runbooks(in, &names))
 		return -1;
 	shipped = names.n;
-	if (put_notes(in, "runbook", RUNBOOK_FOLDER, &names))
+	if (put_notes(in, "runbook", RUNBOOK_DIR, &names))
 		return -1;
 	usual = names.n;
 	if (in->fleet->runbooks && put_notes(in, "runbook", own, &names))
 		return -1;
 	for (size_t i = 0; i < names.n; i++) {
 		CLEANUP_FREE char *path = xasprintf(
-			"%s/%s.md", i >= shipped && i < usual ? RUNBOOK_FOLDER : own, names.v[i]);
+			"%s/%s.md", i >= shipped && i < usual ? RUNBOOK_DIR : own, names.v[i]);
 
 		if (store_put_doc(store, "runbook-path", names.v[i], path, strlen(path), in->e))
 			return -1;

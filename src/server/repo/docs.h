@@ -1,8 +1,8 @@
 /*
  * The documents of the accepted commit that the store has for the cockpit and for agents.
  */
-#ifndef OPSDECK_OPSREPO_DOCS_H
-#define OPSDECK_OPSREPO_DOCS_H
+#ifndef OPSDECK_SERVER_REPO_DOCS_H
+#define OPSDECK_SERVER_REPO_DOCS_H
 
 #include <stdbool.h>
 
@@ -25,7 +25,8 @@ int opsrepo_store_notes(
 /* True if agents and viewers may read this file of the repo, in addition to references. Other files
  * are not opsdeck's, and may hold secrets that redaction does not recognize. `f` may be NULL. */
 bool opsrepo_is_shared(const struct fleet *f, const char *path);
-/* If the path is that of a runbook, the part of it below its folder; else NULL. `f` may be NULL. */
+/* If the path is that of a runbook, the part of it below its directory; else NULL. `f` may be NULL.
+ */
 const char *opsrepo_runbook_name(const struct fleet *f, const char *path);
 /* Where the accepted commit has the runbook, or where a new one belongs. Heap. */
 char *opsrepo_runbook_path(const struct server_core *core, const char *name);

@@ -279,9 +279,9 @@ int incoming_patch(struct doc **out, struct server_core *core, const char *commi
 	return 0;
 }
 
-/* ---- mistakes and counts for the header ---- */
+/* ---- errors and counts for the header ---- */
 
-/* The id of the commit whose mistake is shown, or NULL. */
+/* The id of the commit whose error is shown, or NULL. */
 CORE_PART(refused_of, char *, freep)
 
 int incoming_show_problem(struct server_core *core, const struct estate *in, struct err *e)
@@ -348,13 +348,13 @@ static void edits_finish(void *state)
 
 CORE_PART(edits_of, struct edits, edits_finish)
 
-/* The names in a folder of the work tree or of the accepted commit, sorted. Most occur twice. */
-static void list_both(struct strs *out, struct server_core *core, const char *folder)
+/* The names in a directory of the work tree or of the accepted commit, sorted. Most occur twice. */
+static void list_both(struct strs *out, struct server_core *core, const char *directory)
 {
-	CLEANUP_FREE char *path = path_join(repo_worktree(core->repo), folder);
+	CLEANUP_FREE char *path = path_join(repo_worktree(core->repo), directory);
 
 	(void)!dir_list(out, path, NULL);
-	(void)!repo_names(core->repo, core->accepted, folder, SIZE_MAX, out, NULL);
+	(void)!repo_names(core->repo, core->accepted, directory, SIZE_MAX, out, NULL);
 	strs_sort(out);
 }
 

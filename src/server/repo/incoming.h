@@ -2,8 +2,8 @@
  * Incoming changes: commits on the ops repo's branch that no operator has accepted yet. Only reads;
  * src/server/repo/accept.c accepts them.
  */
-#ifndef OPSDECK_OPSREPO_INCOMING_H
-#define OPSDECK_OPSREPO_INCOMING_H
+#ifndef OPSDECK_SERVER_REPO_INCOMING_H
+#define OPSDECK_SERVER_REPO_INCOMING_H
 
 #include <stdbool.h>
 
@@ -49,7 +49,7 @@ int incoming_patch(struct doc **out, struct server_core *core, const char *commi
 	bool (*may_show)(const struct server_core *core, const char *path),
 	struct err *e) WARN_UNUSED;
 
-/* Show everybody the first mistake of `in`, which is accepted despite it, or that it has none.
+/* Show everybody the first error of `in`, which is accepted despite it, or that it has none.
  * Fails only if the store does. */
 int incoming_show_problem(
 	struct server_core *core, const struct estate *in, struct err *e) WARN_UNUSED;

@@ -45,7 +45,7 @@ static int tree_read(void *arg, const char *path, struct buf *out, struct err *e
 	return repo_read(t->repo, t->commit, path, FILE_MAX, out, e);
 }
 
-/* Add the names that the changes create in a folder. */
+/* Add the names that the changes create in a directory. */
 static void list_changes(const struct changed_tree *t, const char *path, struct strs *names)
 {
 	size_t skip = *path ? strlen(path) + 1 : 0;
@@ -61,7 +61,7 @@ static void list_changes(const struct changed_tree *t, const char *path, struct 
 	}
 }
 
-/* List the files and folders directly in `path`. */
+/* List the files and directories directly in `path`. */
 static int tree_list(void *arg, const char *path, struct strs *names, struct err *e)
 {
 	const struct changed_tree *t = arg;
@@ -133,7 +133,7 @@ static int validate(struct estate **out, struct changed_tree *t, const char *dat
 		return err_prefix(e, "the ops repo would be broken by this change");
 	if ((*out)->problem.code) {
 		*e = (*out)->problem;
-		return err_prefix(e, "a check or a kind of step would be broken by this change");
+		return err_prefix(e, "a check or a step type would be broken by this change");
 	}
 	if ((*out)->misfit.code)
 		return err_set(e, ERR_INPUT, "after this change: %s", (*out)->misfit.msg);

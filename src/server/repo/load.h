@@ -1,8 +1,8 @@
 /*
  * Read one commit of the ops repo: its fleet, policy and checks.
  */
-#ifndef OPSDECK_OPSREPO_LOAD_H
-#define OPSDECK_OPSREPO_LOAD_H
+#ifndef OPSDECK_SERVER_REPO_LOAD_H
+#define OPSDECK_SERVER_REPO_LOAD_H
 
 #include <stddef.h>
 

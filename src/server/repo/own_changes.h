@@ -3,15 +3,15 @@
  * server's lines in an authorized_keys, or by tokens that replace those of a lost key. The
  * enrolment adopts these, and leaves all other drift as it is.
  */
-#ifndef OPSDECK_OPSREPO_OWN_CHANGES_H
-#define OPSDECK_OPSREPO_OWN_CHANGES_H
+#ifndef OPSDECK_SERVER_REPO_OWN_CHANGES_H
+#define OPSDECK_SERVER_REPO_OWN_CHANGES_H
 
 struct judge_answer;
 struct server_core;
 struct strmap;
 struct strs;
 
-/* Add those files of a check with a baseline of the kind tree, and its MANIFEST: each path below
+/* Add those files of a check with a baseline of the type tree, and its MANIFEST: each path below
  * refs/HOST/ with its text, or with NULL to remove it. `key_lines` are the lines that the enrolment
  * writes. */
 void own_changes_find(struct strmap *out, const struct server_core *core, const char *host,

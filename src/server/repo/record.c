@@ -108,9 +108,9 @@ int record_scan_commands(const struct doc *d, struct err *e)
 	CLEANUP(buf_finish) struct buf line = {0};
 
 	for (size_t i = 0; i < doc_len(d); i++) {
-		const struct doc *part = doc_kind(d) == DOC_MAP ? doc_value(d, i) : doc_at(d, i);
+		const struct doc *part = doc_type(d) == DOC_MAP ? doc_value(d, i) : doc_at(d, i);
 
-		if (doc_kind(d) == DOC_LIST && doc_str(part))
+		if (doc_type(d) == DOC_LIST && doc_str(part))
 			buf_addf(&line, "%s ", doc_str(part));
 		else if (record_scan_commands(part, e))
 			return -1;
@@ -187,7 +187,7 @@ static int has_change(
 			(c->len == 0 || memcmp(b.data, c->bytes, c->len) == 0);
 	else
 		*same = c->remove && why.code == ERR_MISSING;
-	/* Other errors mean another size or kind of file. */
+	/* Other errors mean another size or type of file. */
 	return why.code == ERR_FAIL ? err_set(e, why.code, "%s", why.msg) : 0;
 }
 

@@ -3,8 +3,8 @@
  * message with trailers. The server calls this only through commit.h, which decides whether it may
  * commit.
  */
-#ifndef OPSDECK_OPSREPO_RECORD_H
-#define OPSDECK_OPSREPO_RECORD_H
+#ifndef OPSDECK_SERVER_REPO_RECORD_H
+#define OPSDECK_SERVER_REPO_RECORD_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -3,8 +3,8 @@
  * afterwards, never by force. git does both in a process of its own, so that no slow network can
  * hold up the server. New commits on the remote are incoming (incoming.h).
  */
-#ifndef OPSDECK_OPSREPO_REMOTE_H
-#define OPSDECK_OPSREPO_REMOTE_H
+#ifndef OPSDECK_SERVER_REPO_REMOTE_H
+#define OPSDECK_SERVER_REPO_REMOTE_H
 
 #include <stdint.h>
 

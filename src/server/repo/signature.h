@@ -2,8 +2,8 @@
  * Commits that wait for the signature of an operator. The client of a request gets the commit in
  * the answer, signs it with the operator's git, and sends the request again with it.
  */
-#ifndef OPSDECK_OPSREPO_SIGNATURE_H
-#define OPSDECK_OPSREPO_SIGNATURE_H
+#ifndef OPSDECK_SERVER_REPO_SIGNATURE_H
+#define OPSDECK_SERVER_REPO_SIGNATURE_H
 
 #include <stdbool.h>
 #include <stdint.h>

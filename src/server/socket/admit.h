@@ -2,8 +2,8 @@
  * The steps before a client's request reaches its handler. Every refusal, and every request that
  * does more than read, becomes an audit row.
  */
-#ifndef OPSDECK_RPC_SOCKET_ADMIT_H
-#define OPSDECK_RPC_SOCKET_ADMIT_H
+#ifndef OPSDECK_SERVER_SOCKET_ADMIT_H
+#define OPSDECK_SERVER_SOCKET_ADMIT_H
 
 #include <stddef.h>
 

@@ -3,8 +3,8 @@
  * the next request is read, and audit rows that repeat are summed up. Operators are never held
  * back.
  */
-#ifndef OPSDECK_RPC_SOCKET_RATELIMIT_H
-#define OPSDECK_RPC_SOCKET_RATELIMIT_H
+#ifndef OPSDECK_SERVER_SOCKET_RATELIMIT_H
+#define OPSDECK_SERVER_SOCKET_RATELIMIT_H
 
 #include <stdbool.h>
 #include <stdint.h>

@@ -3,8 +3,8 @@
  * calls the handler of each request and sends the answer. src/config/ decides which role that is,
  * and what it may send. Read admit.h next, then ratelimit.h.
  */
-#ifndef OPSDECK_RPC_SOCKET_SOCKET_H
-#define OPSDECK_RPC_SOCKET_SOCKET_H
+#ifndef OPSDECK_SERVER_SOCKET_SOCKET_H
+#define OPSDECK_SERVER_SOCKET_SOCKET_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -49,7 +49,7 @@ int agent_named(const struct req *r, const char **out, struct err *e)
 	const struct doc *name = doc_get(r->args, "agent");
 
 	*out = r->lowered ? UNNAMED : NULL;
-	if (!name || doc_kind(name) == DOC_NULL)
+	if (!name || doc_type(name) == DOC_NULL)
 		return 0;
 	if (!doc_str(name) || !name_is_valid(doc_str(name)))
 		return err_set(e, ERR_INPUT,

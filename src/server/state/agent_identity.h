@@ -4,8 +4,8 @@
  *
  * These fail only if the store does, unless they say otherwise.
  */
-#ifndef OPSDECK_CORE_AGENT_IDENTITY_H
-#define OPSDECK_CORE_AGENT_IDENTITY_H
+#ifndef OPSDECK_SERVER_STATE_AGENT_IDENTITY_H
+#define OPSDECK_SERVER_STATE_AGENT_IDENTITY_H
 
 #include "base/err.h"
 

@@ -1,8 +1,8 @@
 /*
  * Appends rows to the audit chain: who asked for what, and whether it was allowed.
  */
-#ifndef OPSDECK_AUDIT_AUDIT_H
-#define OPSDECK_AUDIT_AUDIT_H
+#ifndef OPSDECK_SERVER_STATE_AUDIT_H
+#define OPSDECK_SERVER_STATE_AUDIT_H
 
 #include <stdbool.h>
 

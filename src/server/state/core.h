@@ -3,8 +3,8 @@
  * the store, repo, transports and configuration; struct req is a client's request that has not been
  * answered yet.
  */
-#ifndef OPSDECK_CORE_CORE_H
-#define OPSDECK_CORE_CORE_H
+#ifndef OPSDECK_SERVER_STATE_CORE_H
+#define OPSDECK_SERVER_STATE_CORE_H
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -33,7 +33,7 @@ struct worker_pool;
 /* Absolute paths, owned. */
 struct server_paths {
 	char *repo;
-	char *state; /* the store's folder */
+	char *state; /* the store's directory */
 	char *socket;
 	char *config;	   /* the serve.yml that was read; or NULL */
 	char *plans;	   /* state/plans, 0700 */
@@ -86,7 +86,7 @@ struct server_core {
 	size_t retired_count, retired_cap;
 	int borrows;
 	struct refs *refs; /* the references of the accepted commit */
-	struct transport *transports[TRANSPORT_KIND_COUNT];
+	struct transport *transports[TRANSPORT_TYPE_COUNT];
 	struct worker_pool *pool;
 	struct server_paths paths;
 	struct server_config config;

@@ -2,8 +2,8 @@
  * Changes the server's known_hosts. A name is as host_key_name gives it. The functions that can
  * fail do so as file_read and file_write do, and with ERR_LIMIT if the file would be too large.
  */
-#ifndef OPSDECK_CORE_HOST_KEYS_H
-#define OPSDECK_CORE_HOST_KEYS_H
+#ifndef OPSDECK_SERVER_STATE_HOST_KEYS_H
+#define OPSDECK_SERVER_STATE_HOST_KEYS_H
 
 #include "base/err.h"
 

@@ -22,14 +22,15 @@ static void free_text(void *state)
 /* What the store has, or NULL. */
 CORE_PART(tokens_of, char *, free_text)
 
-/* Add the tokens below `folder` of the references, or of all. With `among`, only those in it. */
-static void collect(struct buf *out, const struct refs *refs, const char *folder, const char *among)
+/* Add the tokens below `directory` of the references, or of all. With `among`, only those in it. */
+static void collect(
+	struct buf *out, const struct refs *refs, const char *directory, const char *among)
 {
 	for (size_t i = 0; i < refs_count(refs); i++) {
 		const struct reference_file *f = refs_at(refs, i);
 		const char *at = f->data, *end = f->data + f->len;
 
-		if (folder && !path_is_within(f->path, folder))
+		if (directory && !path_is_within(f->path, directory))
 			continue;
 		for (; (at = memmem(at, (size_t)(end - at), REDACT_PREFIX, strlen(REDACT_PREFIX)));
 			at++)

@@ -3,8 +3,8 @@
  * they match no secret any more. They are noted in the store, so that such a reference needs an
  * adoption, and is not drift.
  */
-#ifndef OPSDECK_CORE_LOST_KEY_H
-#define OPSDECK_CORE_LOST_KEY_H
+#ifndef OPSDECK_SERVER_STATE_LOST_KEY_H
+#define OPSDECK_SERVER_STATE_LOST_KEY_H
 
 #include "base/err.h"
 

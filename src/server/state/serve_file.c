@@ -80,12 +80,12 @@ static int read_list(
 
 	if (!d)
 		return 0;
-	if (doc_kind(d) != DOC_LIST)
+	if (doc_type(d) != DOC_LIST)
 		return doc_err(e, name, d, "%s is a list", key);
 	for (size_t i = 0; i < doc_len(d); i++) {
 		const struct doc *item = doc_at(d, i);
 
-		if (doc_kind(item) == DOC_INT && doc_int(item) >= 0)
+		if (doc_type(item) == DOC_INT && doc_int(item) >= 0)
 			strs_addf(out, "%lld", (long long)doc_int(item));
 		else if (str_empty(doc_str(item)))
 			return doc_err(e, name, item, "%s holds words only", key);
@@ -154,15 +154,15 @@ static int read_channel(struct notify_channel *out, const struct doc *d, const s
 	static const char *const mail[] = {"to", "from", "kind", NULL};
 	static const char *const program[] = {"run", "secret", "kind", NULL};
 	const char *const *keys;
-	int kind = 0;
+	int type = 0;
 
 	if (!doc_get(d, "kind"))
 		return doc_err(l->e, l->name, d, "channel %s needs a kind, such as ntfy or mail",
 			out->name);
-	if (load_choice(l, d, out->name, "kind", channel_kinds, &kind))
+	if (load_choice(l, d, out->name, "kind", channel_types, &type))
 		return -1;
-	out->kind = (enum channel_kind)kind;
-	keys = kind == CHANNEL_MAIL ? mail : kind == CHANNEL_PROGRAM ? program : http;
+	out->type = (enum channel_type)type;
+	keys = type == CHANNEL_MAIL ? mail : type == CHANNEL_PROGRAM ? program : http;
 	if (doc_only_keys(d, l->name, out->name, keys, l->e) ||
 		read_secret(&out->secret, d, "secret", l->name, l->e) || read_mail(out, d, l) ||
 		(doc_get(d, "run") && load_argv(l, d, out->name, "run", &out->run)))
@@ -178,7 +178,7 @@ static int read_channels(
 	const struct load l = {.name = name, .e = e};
 	size_t cap = 0;
 
-	if (doc_kind(d) != DOC_NULL && doc_kind(d) != DOC_MAP)
+	if (doc_type(d) != DOC_NULL && doc_type(d) != DOC_MAP)
 		return doc_err(e, name, d, "channels is a map from names to channels");
 	for (size_t i = 0; i < doc_len(d); i++) {
 		struct notify_channel *c = ARR_ADD(out->channels, out->channel_count, cap);
@@ -261,7 +261,7 @@ static int read_all(struct serve_file *out, const struct doc *d, const char *nam
 	int level = LOG_LEVEL_INFO;
 
 	out->config.log_level = LOG_LEVEL_INFO;
-	if (doc_kind(d) == DOC_NULL)
+	if (doc_type(d) == DOC_NULL)
 		return 0;
 	if (doc_only_keys(d, name, "serve.yml", known, e) ||
 		load_choice(&l, d, "serve.yml", "log_level", log_level_names, &level) ||

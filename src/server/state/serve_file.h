@@ -3,8 +3,8 @@
  * /etc/opsdeck, never in the ops repo: whoever can write to that could otherwise give themselves a
  * role.
  */
-#ifndef OPSDECK_CONFIG_SERVE_FILE_H
-#define OPSDECK_CONFIG_SERVE_FILE_H
+#ifndef OPSDECK_SERVER_STATE_SERVE_FILE_H
+#define OPSDECK_SERVER_STATE_SERVE_FILE_H
 
 #include <stddef.h>
 
@@ -13,7 +13,8 @@
 
 #define UNIT_USER "opsdeck" /* the account of the systemd unit */
 #define UNIT_SSH_CONFIG "/etc/opsdeck/ssh_config"
-/* In a state folder that comes from a backup, until its server starts. It has the backup's time. */
+/* In a state directory that comes from a backup, until its server starts. It has the backup's time.
+ */
 #define STATE_BACKUP_MARK "backup-time"
 #define SERVE_FILE_SYSTEM "/etc/opsdeck/serve.yml"
 
@@ -30,7 +31,7 @@ struct serve_file {
  * roles: {operators: [max, "@adm"], viewers: ["@viewers"], agents: [luna]}
  * keys: {read: /path, apply: /path, agent: /path/of/an/agent's/socket, deploy: /path}
  * known_hosts: /path
- * channels: {chat: {kind: discord, secret: /path}, mail: {kind: mail, to: [root]}}
+ * channels: {chat: {type: discord, secret: /path}, mail: {type: mail, to: [root]}}
  * heartbeat: /path
  *
  * Errors name line and column. The caller finishes *out; after a failure (ERR_INPUT) it is empty.

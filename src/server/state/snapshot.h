@@ -4,8 +4,8 @@
  *
  * These fail as reader_update does.
  */
-#ifndef OPSDECK_CORE_SNAPSHOT_H
-#define OPSDECK_CORE_SNAPSHOT_H
+#ifndef OPSDECK_SERVER_STATE_SNAPSHOT_H
+#define OPSDECK_SERVER_STATE_SNAPSHOT_H
 
 #include <stdbool.h>
 

@@ -2,8 +2,8 @@
  * Which SSH agent the server uses. An agent ends with the login that it belongs to, so a server
  * that runs on demand learns the agents of its clients, and uses the newest that has a key.
  */
-#ifndef OPSDECK_CORE_SSH_AGENTS_H
-#define OPSDECK_CORE_SSH_AGENTS_H
+#ifndef OPSDECK_SERVER_STATE_SSH_AGENTS_H
+#define OPSDECK_SERVER_STATE_SSH_AGENTS_H
 
 #include "server/state/core.h"
 

@@ -2,8 +2,8 @@
  * Run given checks on given hosts: collect samples, have them judged, and store the findings if
  * asked to. The findings of a host are stored together, within two seconds.
  */
-#ifndef OPSDECK_SWEEP_BATCH_H
-#define OPSDECK_SWEEP_BATCH_H
+#ifndef OPSDECK_SERVER_SWEEP_BATCH_H
+#define OPSDECK_SERVER_SWEEP_BATCH_H
 
 #include "server/sweep/batch_spec.h"
 

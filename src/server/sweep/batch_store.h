@@ -1,8 +1,8 @@
 /*
  * What a batch keeps about its hosts, and how it stores their results. For batch.c only.
  */
-#ifndef OPSDECK_SWEEP_BATCH_STORE_H
-#define OPSDECK_SWEEP_BATCH_STORE_H
+#ifndef OPSDECK_SERVER_SWEEP_BATCH_STORE_H
+#define OPSDECK_SERVER_SWEEP_BATCH_STORE_H
 
 #include <stdbool.h>
 #include <stddef.h>

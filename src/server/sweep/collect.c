@@ -403,8 +403,8 @@ static struct frame *make_frame(const struct part *p)
 static void start_part(struct part *p)
 {
 	const struct host *h = p->job->result.host;
-	enum transport_kind kind = p->place == PLACE_HOST ? h->transport : TRANSPORT_LOCAL;
-	bool by_apply = p->unlisted && kind != TRANSPORT_LOCAL;
+	enum transport_type type = p->place == PLACE_HOST ? h->transport : TRANSPORT_LOCAL;
+	bool by_apply = p->unlisted && type != TRANSPORT_LOCAL;
 	struct transport_spec spec = {.host = h,
 		.identity = by_apply ? IDENTITY_APPLY : IDENTITY_READ,
 		.purpose = p->place == PLACE_HOST ? "checks" : "checks from the bastion",
@@ -426,7 +426,7 @@ static void start_part(struct part *p)
 	spec.input_len = request.len;
 	spec.out_max = frame_stream_max(p->frame, FRAME_OUT);
 	spec.err_max = frame_stream_max(p->frame, FRAME_ERR);
-	p->transport = p->job->collect->spec.transports[kind];
+	p->transport = p->job->collect->spec.transports[type];
 	p->run = p->transport->ops->start(p->transport, &spec, on_run, p);
 }
 

@@ -6,8 +6,8 @@
  * The read key names the commands to the host's gate. Those that are not listed there yet, and need
  * no rights, are then sent with the apply key. A host without a gate gets a script.
  */
-#ifndef OPSDECK_SWEEP_COLLECT_H
-#define OPSDECK_SWEEP_COLLECT_H
+#ifndef OPSDECK_SERVER_SWEEP_COLLECT_H
+#define OPSDECK_SERVER_SWEEP_COLLECT_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -72,7 +72,7 @@ typedef int collect_watch_fn(void *arg, struct collect_call *out, const struct h
 struct collect_spec {
 	struct loop *loop;
 	const struct clock *clock;
-	struct transport *const *transports; /* TRANSPORT_KIND_COUNT of them */
+	struct transport *const *transports; /* TRANSPORT_TYPE_COUNT of them */
 	int width; /* hosts at once, apart from those that do not answer */
 	const struct collect_item *items;
 	size_t item_count;

@@ -220,7 +220,7 @@ static bool mark_begin(struct frame *f, struct stream *st, const char *p, const 
 	return true;
 }
 
-static bool mark_end(struct frame *f, struct stream *st, char kind, const char *p, const char *end)
+static bool mark_end(struct frame *f, struct stream *st, char type, const char *p, const char *end)
 {
 	struct result *r;
 	size_t index, status = 0;
@@ -229,22 +229,22 @@ static bool mark_end(struct frame *f, struct stream *st, char kind, const char *
 		return false;
 	if (!read_number(&p, end, f->count, &index) || index != st->at)
 		return false;
-	if (kind == 'a' || kind == 'u') {
+	if (type == 'a' || type == 'u') {
 		if (p >= end || *p++ != '-' || (p < end && *p++ != ' '))
 			return false;
-	} else if (!read_number(&p, end, kind == 'h' ? PID_MAX : 255, &status)) {
+	} else if (!read_number(&p, end, type == 'h' ? PID_MAX : 255, &status)) {
 		return false;
 	}
 	r = &f->results[st->at++];
 	if (st != &f->streams[FRAME_OUT])
 		return true;
-	if (kind == 'h') {
+	if (type == 'h') {
 		r->status = SAMPLE_TIMEOUT;
 		r->hung_pid = status;
-	} else if (kind == 'u') {
+	} else if (type == 'u') {
 		r->unlisted = true;
 	} else {
-		r->status = kind == 'a' ? SAMPLE_ABSENT : SAMPLE_RAN;
+		r->status = type == 'a' ? SAMPLE_ABSENT : SAMPLE_RAN;
 		r->exit_status = (int)status;
 	}
 	r->uptime_ms = read_uptime(p, end);
@@ -256,18 +256,18 @@ static bool mark_end(struct frame *f, struct stream *st, char kind, const char *
 /* Parse the rest of a marker line. Return false if it is not a marker but output. */
 static bool read_mark(struct frame *f, struct stream *st, const char *p, const char *end)
 {
-	char kind;
+	char type;
 
 	if (end - p < 2 || *p != ' ')
 		return false;
-	kind = p[1];
+	type = p[1];
 	p += 2;
 	if (p < end && *p++ != ' ')
 		return false;
-	if (kind == 's')
+	if (type == 's')
 		return mark_begin(f, st, p, end);
-	return (kind == 'e' || kind == 'a' || kind == 'h' || kind == 'u') &&
-	       mark_end(f, st, kind, p, end);
+	return (type == 'e' || type == 'a' || type == 'h' || type == 'u') &&
+	       mark_end(f, st, type, p, end);
 }
 
 /* Consume the next marker or output from `pending`. Return false if more bytes are needed. */

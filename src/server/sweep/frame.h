@@ -3,8 +3,8 @@
  * output into samples again. Markers with a random boundary separate the commands; output cannot
  * forge them, since no command learns the boundary.
  */
-#ifndef OPSDECK_SWEEP_FRAME_H
-#define OPSDECK_SWEEP_FRAME_H
+#ifndef OPSDECK_SERVER_SWEEP_FRAME_H
+#define OPSDECK_SERVER_SWEEP_FRAME_H
 
 #include <stdbool.h>
 #include <stddef.h>

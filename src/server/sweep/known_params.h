@@ -1,6 +1,6 @@
 /* The params whose names begin with "opsdeck_": what only the server can tell a check. */
-#ifndef OPSDECK_SWEEP_KNOWN_PARAMS_H
-#define OPSDECK_SWEEP_KNOWN_PARAMS_H
+#ifndef OPSDECK_SERVER_SWEEP_KNOWN_PARAMS_H
+#define OPSDECK_SERVER_SWEEP_KNOWN_PARAMS_H
 
 struct check;
 struct host;

@@ -1,8 +1,8 @@
 /*
  * Opens a window of expected change for the upgrades that the check package-log has found.
  */
-#ifndef OPSDECK_SWEEP_PACKAGE_LOG_H
-#define OPSDECK_SWEEP_PACKAGE_LOG_H
+#ifndef OPSDECK_SERVER_SWEEP_PACKAGE_LOG_H
+#define OPSDECK_SERVER_SWEEP_PACKAGE_LOG_H
 
 #include "base/err.h"
 

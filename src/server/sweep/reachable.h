@@ -2,8 +2,8 @@
  * The built-in check `reachable`, which is judged from the connection itself. One failure makes a
  * host unreachable; server/notify/decide.h decides when that becomes a message.
  */
-#ifndef OPSDECK_SWEEP_REACHABLE_H
-#define OPSDECK_SWEEP_REACHABLE_H
+#ifndef OPSDECK_SERVER_SWEEP_REACHABLE_H
+#define OPSDECK_SERVER_SWEEP_REACHABLE_H
 
 #include <stdint.h>
 

@@ -1,8 +1,8 @@
 /*
  * The schedule: when each check of each host is due next. All times are monotonic.
  */
-#ifndef OPSDECK_SWEEP_SCHEDULE_H
-#define OPSDECK_SWEEP_SCHEDULE_H
+#ifndef OPSDECK_SERVER_SWEEP_SCHEDULE_H
+#define OPSDECK_SERVER_SWEEP_SCHEDULE_H
 
 #include <stdbool.h>
 #include <stddef.h>

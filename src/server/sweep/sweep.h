@@ -3,8 +3,8 @@
  * host (frame.h). The sweep runs the due checks on all hosts at regular intervals, and stores the
  * findings. Read batch.h next, which runs the checks.
  */
-#ifndef OPSDECK_SWEEP_SWEEP_H
-#define OPSDECK_SWEEP_SWEEP_H
+#ifndef OPSDECK_SERVER_SWEEP_SWEEP_H
+#define OPSDECK_SERVER_SWEEP_SWEEP_H
 
 #include <stddef.h>
 
@@ -33,7 +33,7 @@ void sweep_reload(struct sweep *s, const struct refs *changed);
 /* Make all checks of a host due, after something was done there. Unknown names are ignored. */
 void sweep_host_changed(struct sweep *s, const char *host);
 
-/* An accepted commit may have mended a drift: show `summary` in its place until the sweep that
+/* An accepted commit may have fixed a drift: show `summary` in its place until the sweep that
  * follows, in which the check is due. */
 void sweep_expect(struct sweep *s, const char *host, const char *check, const char *summary);
 /* The same for the finding whose reference has this path in the ops repo; other paths are ignored.

@@ -83,7 +83,7 @@ int watch_call(struct collect_call *out, const struct watch_spec *spec, const st
 	const struct check *c, const struct check_command *cmd, struct err *e)
 {
 	static char own_runner[] = "exec /bin/sh \"$1/opsdeck-host\" -C \"$1\" look";
-	CLEANUP(strs_finish) struct strs paths = {0}, folder = {0};
+	CLEANUP(strs_finish) struct strs paths = {0}, directory = {0};
 	struct check_command own = *cmd;
 
 	out->input = request_text(&paths, spec, h, c);
@@ -92,7 +92,7 @@ int watch_call(struct collect_call *out, const struct watch_spec *spec, const st
 		return 0;
 	}
 	own.script = own_runner;
-	strs_take(&folder, runner_own_folder(spec->core->paths.state, h));
-	out->entry = gate_entry(&own, &folder);
-	return runner_copy(folder.v[0], spec->core->estate->catalogue, h, e);
+	strs_take(&directory, runner_own_dir(spec->core->paths.state, h));
+	out->entry = gate_entry(&own, &directory);
+	return runner_copy(directory.v[0], spec->core->estate->catalogue, h, e);
 }

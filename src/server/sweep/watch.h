@@ -1,6 +1,6 @@
 /* The request for a host's watched files. */
-#ifndef OPSDECK_SWEEP_WATCH_H
-#define OPSDECK_SWEEP_WATCH_H
+#ifndef OPSDECK_SERVER_SWEEP_WATCH_H
+#define OPSDECK_SERVER_SWEEP_WATCH_H
 
 #include "server/sweep/collect.h"
 

@@ -7,7 +7,7 @@
 #include "base/mem.h"
 #include "store/internal.h"
 
-static const char *const kinds[CASE_KIND_COUNT] = {
+static const char *const types[CASE_TYPE_COUNT] = {
 	[CASE_APPROVED] = "approved",
 	[CASE_REJECTED] = "rejected",
 	[CASE_CORRECTED] = "corrected",
@@ -20,12 +20,12 @@ static void row_case(struct db_rows *q, struct auto_case *c)
 	*c = (struct auto_case){.proposal = db_col_dup(q, 0),
 		.host = db_col_dup(q, 1),
 		.object = db_col_dup(q, 2),
-		.kind = CASE_APPROVED, /* also for the names that only older versions wrote */
+		.type = CASE_APPROVED, /* also for the names that only older versions wrote */
 		.at_ms = db_col_int(q, 4),
 		.moved_ms = db_col_int(q, 6)};
-	for (enum case_kind k = 0; k < CASE_KIND_COUNT; k++)
-		if (str_eq(kinds[k], db_col_text(q, 3)))
-			c->kind = k;
+	for (enum case_type k = 0; k < CASE_TYPE_COUNT; k++)
+		if (str_eq(types[k], db_col_text(q, 3)))
+			c->type = k;
 	if (!proposal_state_parse(db_col_text(q, 5), &c->state))
 		c->state = PROPOSAL_HELD;
 }
@@ -82,7 +82,7 @@ int store_put_case(struct store *s, const struct auto_case *c, struct err *e)
 {
 	return write_run(s, "INSERT OR REPLACE INTO auto_case VALUES(?,?,?,?,?)",
 		DB_ARGS(db_int(proposal_number(c->proposal)), db_text(c->host), db_text(c->object),
-			db_text(kinds[c->kind]), db_int(c->at_ms)),
+			db_text(types[c->type]), db_int(c->at_ms)),
 		e);
 }
 

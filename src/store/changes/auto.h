@@ -15,19 +15,19 @@
 
 struct store;
 
-enum case_kind {
+enum case_type {
 	CASE_APPROVED, /* by a person, as proposed */
 	CASE_REJECTED,
 	CASE_CORRECTED, /* a person approved something else for the file */
 	CASE_ASKED,	/* the server left it to a person, because the rule is stopped */
 	CASE_AUTOMATIC,
-	CASE_KIND_COUNT
+	CASE_TYPE_COUNT
 };
 
 /* What was decided about one file or unit (the object) of one host. */
 struct auto_case {
 	char *proposal, *host, *object;
-	enum case_kind kind;
+	enum case_type type;
 	int64_t at_ms;
 	enum proposal_state state; /* of the proposal; not written */
 	int64_t moved_ms;	   /* the same */

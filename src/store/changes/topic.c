@@ -15,10 +15,10 @@ void topic_finish(struct topic *t)
 	*t = (struct topic){0};
 }
 
-static int put(struct store *s, const char *id, const char *kind, const char *name, struct err *e)
+static int put(struct store *s, const char *id, const char *type, const char *name, struct err *e)
 {
 	return db_run(s->db, "INSERT INTO topic(proposal, kind, name) VALUES(?,?,?)",
-		DB_ARGS(db_int(proposal_number(id)), db_text(kind), db_text(name)), e);
+		DB_ARGS(db_int(proposal_number(id)), db_text(type), db_text(name)), e);
 }
 
 static int put_topic(struct store *s, const char *id, const struct topic *t, struct err *e)
@@ -75,7 +75,7 @@ int store_get_unannounced(struct store *s, struct snap_proposal **out, size_t *n
 }
 
 static int add_rejection(
-	struct strs *ids, struct db *d, const char *kind, const char *name, struct err *e)
+	struct strs *ids, struct db *d, const char *type, const char *name, struct err *e)
 {
 	char *id;
 
@@ -84,7 +84,7 @@ static int add_rejection(
 		    " FROM topic t CROSS JOIN proposal ON n=t.proposal"
 		    " WHERE kind=? AND name=? AND state IN ('committed', 'rejected')"
 		    " ORDER BY moved_ms DESC, n DESC LIMIT 1",
-		    DB_ARGS(db_text(kind), db_text(name)), e))
+		    DB_ARGS(db_text(type), db_text(name)), e))
 		return -1;
 	if (!str_empty(id) && !strs_has(ids, id))
 		strs_add(ids, id);

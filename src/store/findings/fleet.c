@@ -19,7 +19,7 @@ static int put_host(struct store *s, const struct host *h, size_t pos, int64_t n
 		" groups=?6, behind=?8 WHERE pos<>?2 OR address IS NOT ?3 OR transport IS NOT ?4"
 		" OR tags IS NOT ?5 OR groups IS NOT ?6 OR behind IS NOT ?8",
 		DB_ARGS(db_text(h->name), db_int((int64_t)pos), db_text(h->address),
-			db_text(transport_kind_name(h->transport)), db_text(tags), db_text(groups),
+			db_text(transport_type_name(h->transport)), db_text(tags), db_text(groups),
 			db_int(now), db_text(h->behind)),
 		e);
 }

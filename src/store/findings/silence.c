@@ -24,7 +24,7 @@ static int cover_each(struct store *s, const struct silence *what, const char *s
 {
 	for (size_t i = 0; i < names->n; i++)
 		if (db_run(s->db, sql,
-			    DB_ARGS(db_text(names->v[i]), db_text(silence_table[what->kind].stored),
+			    DB_ARGS(db_text(names->v[i]), db_text(silence_table[what->type].stored),
 				    db_text(check), db_int(what->id)),
 			    e) != 0)
 			return -1;
@@ -88,7 +88,7 @@ int write_silenced(struct store *s, struct err *e)
 	int rc = read_silences(s->db, &list, &n, e);
 
 	for (size_t i = 0; rc == 0 && i < n; i++)
-		if (list[i].kind != SILENCE_FINDING)
+		if (list[i].type != SILENCE_FINDING)
 			rc = enforce(s, &list[i], e);
 	silences_free(list, n);
 	return rc;
@@ -109,7 +109,7 @@ static int insert(struct store *s, const struct silence *what, struct err *e)
 		" VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?8, ?9, ?10, ?11, ?12,"
 		" (SELECT causes FROM finding JOIN detail USING(id)"
 		" WHERE host=?12 AND held=0 AND check_name=?10))",
-		DB_ARGS(db_int(what->id), db_text(silence_table[what->kind].stored),
+		DB_ARGS(db_int(what->id), db_text(silence_table[what->type].stored),
 			db_text(what->key), db_text(finding_state_name(what->state)),
 			db_text(what->who), db_text(what->reason), db_int(what->from_ms),
 			db_int(what->until_ms), db_text(items), db_text(checks), db_text(tags),
@@ -119,7 +119,7 @@ static int insert(struct store *s, const struct silence *what, struct err *e)
 
 static int start(struct store *s, struct silence *what, struct err *e)
 {
-	if (what->kind == SILENCE_FINDING && write_finding_silence_end(s, what->hosts.v[0],
+	if (what->type == SILENCE_FINDING && write_finding_silence_end(s, what->hosts.v[0],
 						     what->checks.v[0], "replaced", e) != 0)
 		return -1;
 	if (write_count(s, "silence", &what->id, e) != 0 || insert(s, what, e) != 0)

@@ -29,9 +29,9 @@ static void row_silence(struct db_rows *q, struct silence *out)
 		.reason = db_col_dup(q, 5),
 		.from_ms = db_col_int(q, 6),
 		.until_ms = db_col_int(q, 7)};
-	for (int i = 0; i < SILENCE_KIND_COUNT; i++)
+	for (int i = 0; i < SILENCE_TYPE_COUNT; i++)
 		if (str_eq(silence_table[i].stored, db_col_text(q, 1)))
-			out->kind = (enum silence_kind)i;
+			out->type = (enum silence_type)i;
 	for (int i = 0; i < 4; i++)
 		if (!db_col_null(q, 8 + i))
 			strs_split(lists[i], db_col_text(q, 8 + i), '\n');

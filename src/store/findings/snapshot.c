@@ -347,7 +347,7 @@ static int read_proposals(struct db *d, struct snapshot *s, struct err *e)
 
 static int count_silences(struct db *d, struct snapshot *s, struct err *e)
 {
-	for (int i = 0; i < SILENCE_KIND_COUNT; i++) {
+	for (int i = 0; i < SILENCE_TYPE_COUNT; i++) {
 		int64_t n;
 
 		if (db_one_int(&n, 0, d,

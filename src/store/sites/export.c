@@ -31,16 +31,16 @@ void export_set_finish(struct export_set *x)
 /* ---- records ---- */
 
 /* Values may be NULL. */
-static void add_record(struct export_set *x, enum record_kind kind, const char *const *values)
+static void add_record(struct export_set *x, enum record_type type, const char *const *values)
 {
-	const struct record_row *row = &record_table[kind];
+	const struct record_row *row = &record_table[type];
 	struct export_batch *b = x->batch_count ? &x->batches[x->batch_count - 1] : NULL;
 
-	if (b && b->kind == kind && b->json.len < BATCH_BYTES) {
+	if (b && b->type == type && b->json.len < BATCH_BYTES) {
 		b->json.data[b->json.len - 1] = ','; /* in place of the closing bracket */
 	} else {
 		b = ARR_ADD(x->batches, x->batch_count, x->batch_cap);
-		b->kind = kind;
+		b->type = type;
 		buf_addc(&b->json, '[');
 	}
 	for (size_t i = 0; row->fields[i].name; i++) {
@@ -56,7 +56,7 @@ static void add_record(struct export_set *x, enum record_kind kind, const char *
 }
 
 /* The query has a column for each field, and the argument `after`. */
-static int add_rows(struct export_set *x, enum record_kind kind, struct db *d, const char *sql,
+static int add_rows(struct export_set *x, enum record_type type, struct db *d, const char *sql,
 	int64_t after, struct err *e)
 {
 	struct db_rows *q = db_query(d, sql, DB_ARGS(db_int(after)), e);
@@ -64,9 +64,9 @@ static int add_rows(struct export_set *x, enum record_kind kind, struct db *d, c
 	while (db_next(q, e)) {
 		const char *values[RECORD_FIELDS_MAX] = {0};
 
-		for (int i = 0; record_table[kind].fields[i].name; i++)
+		for (int i = 0; record_table[type].fields[i].name; i++)
 			values[i] = db_col_text(q, i);
-		add_record(x, kind, values);
+		add_record(x, type, values);
 	}
 	return db_end(q);
 }

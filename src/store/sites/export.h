@@ -16,9 +16,9 @@
 
 struct reader;
 
-/* Records of one kind, as a JSON list of maps of about a megabyte at most. */
+/* Records of one type, as a JSON list of maps of about a megabyte at most. */
 struct export_batch {
-	enum record_kind kind;
+	enum record_type type;
 	struct buf json;
 };
 

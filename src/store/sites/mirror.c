@@ -14,7 +14,7 @@
 #include "store/lock.h"
 #include "store/schema.h"
 
-#define MARK_FILE "mirror" /* says that the store in this folder may be deleted */
+#define MARK_FILE "mirror" /* says that the store in this directory may be deleted */
 #define SIZE_PRAGMA "PRAGMA max_page_count=1048576"
 #define COUNT_MAX 999999999
 #define YEAR_MS ((int64_t)366 * 86400 * 1000)
@@ -69,7 +69,8 @@ int mirror_open(struct store **out, const char *dir, const struct clock *clock, 
 
 /* ---- records ---- */
 
-static int to_arg(struct db_arg *out, enum record_type type, const char *value, int64_t now_ms)
+static int to_arg(
+	struct db_arg *out, enum record_field_type type, const char *value, int64_t now_ms)
 {
 	int64_t most = type == RECORD_TIME ? now_ms : type == RECORD_DURATION ? YEAR_MS : COUNT_MAX;
 	long long n;
@@ -124,12 +125,12 @@ static int put_detail(struct store *s, int64_t id, bool differs, int64_t rules, 
 }
 
 static int put_silenced(
-	struct store *s, const struct db_arg *v, enum silence_kind kind, bool on, struct err *e)
+	struct store *s, const struct db_arg *v, enum silence_type type, bool on, struct err *e)
 {
 	return db_run(s->db,
 		on ? "INSERT OR IGNORE INTO silenced VALUES(?1||'/'||?2, ?4, ?3, 0)"
 		   : "DELETE FROM silenced WHERE host=?1||'/'||?2 AND kind=?4 AND check_name=?3",
-		DB_ARGS(v[0], v[1], v[2], db_text(silence_table[kind].stored)), e);
+		DB_ARGS(v[0], v[1], v[2], db_text(silence_table[type].stored)), e);
 }
 
 #define FINDING_SET                                                                                \
@@ -211,7 +212,7 @@ static int put_transition(struct store *s, const struct db_arg *v, struct err *e
 static const struct {
 	int (*put)(struct store *s, const struct db_arg *v, struct err *e);
 	const char *clear[2];
-} kinds[RECORD_KIND_COUNT] = {
+} types[RECORD_TYPE_COUNT] = {
 	/* clang-format off */
 	[RECORD_CHECK] = {put_check, {"DELETE FROM checks WHERE ?1 NOTNULL"
 		" AND name NOT IN (SELECT check_name FROM finding)"}},
@@ -228,18 +229,18 @@ static const struct {
 	/* clang-format on */
 };
 
-int mirror_clear(struct store *s, const char *site, enum record_kind kind, struct err *e)
+int mirror_clear(struct store *s, const char *site, enum record_type type, struct err *e)
 {
-	for (size_t i = 0; i < 2 && kinds[kind].clear[i]; i++)
-		if (db_run(s->db, kinds[kind].clear[i], DB_ARGS(db_text(site)), e) != 0)
+	for (size_t i = 0; i < 2 && types[type].clear[i]; i++)
+		if (db_run(s->db, types[type].clear[i], DB_ARGS(db_text(site)), e) != 0)
 			return -1;
 	return 0;
 }
 
-int mirror_put(struct store *s, const char *site, enum record_kind kind, const char *const *values,
+int mirror_put(struct store *s, const char *site, enum record_type type, const char *const *values,
 	size_t n, struct err *e)
 {
-	const struct record_row *row = &record_table[kind];
+	const struct record_row *row = &record_table[type];
 	struct db_arg v[RECORD_FIELDS_MAX + 1] = {db_text(site)};
 	int64_t now_ms = clock_wall(s->clock);
 
@@ -247,7 +248,7 @@ int mirror_put(struct store *s, const char *site, enum record_kind kind, const c
 		if (i >= n || to_arg(&v[i + 1], row->fields[i].type, values[i], now_ms) != 0)
 			return err_set(e, ERR_INPUT, "the database has an invalid %s.%s: \"%.40s\"",
 				row->name, row->fields[i].name, i < n ? values[i] : "");
-	return kinds[kind].put(s, v, e);
+	return types[type].put(s, v, e);
 }
 
 int mirror_sort_history(struct store *s, struct err *e)
@@ -339,8 +340,8 @@ int mirror_put_site(struct store *s, const struct snap_site *site, const struct 
 
 int mirror_remove_site(struct store *s, const char *site, struct err *e)
 {
-	for (enum record_kind kind = RECORD_HOST; kind < RECORD_KIND_COUNT; kind++)
-		if (mirror_clear(s, site, kind, e) != 0)
+	for (enum record_type type = RECORD_HOST; type < RECORD_TYPE_COUNT; type++)
+		if (mirror_clear(s, site, type, e) != 0)
 			return -1;
 	if (number_hosts(s, e) != 0)
 		return -1;

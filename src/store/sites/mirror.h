@@ -37,12 +37,12 @@ int mirror_mark(
 
 /* ---- between store_begin and store_commit ---- */
 
-/* Delete a site's records of one kind. Checks are shared by all sites, so those in use stay. */
+/* Delete a site's records of one type. Checks are shared by all sites, so those in use stay. */
 int mirror_clear(
-	struct store *s, const char *site, enum record_kind kind, struct err *e) WARN_UNUSED;
+	struct store *s, const char *site, enum record_type type, struct err *e) WARN_UNUSED;
 /* Add a record, or replace the host or finding of the same name. ERR_INPUT if a value is invalid.
  */
-int mirror_put(struct store *s, const char *site, enum record_kind kind, const char *const *values,
+int mirror_put(struct store *s, const char *site, enum record_type type, const char *const *values,
 	size_t n, struct err *e) WARN_UNUSED;
 /* Number all transitions by their time, after a site's whole history was added. */
 int mirror_sort_history(struct store *s, struct err *e) WARN_UNUSED;

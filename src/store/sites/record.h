@@ -2,23 +2,23 @@
  * src/store/sites/ decides what of a store other sites may see (export.h), and how a mirror keeps
  * what they have sent (mirror.h).
  *
- * Both deal in records. A record is a row of texts, one for each field of its kind; "" stands for a
- * missing value. The database has a table of the kind's name, with a column for each field.
+ * Both deal in records. A record is a row of texts, one for each field of its type; "" stands for a
+ * missing value. The database has a table of the type's name, with a column for each field.
  */
 #ifndef OPSDECK_STORE_SITES_RECORD_H
 #define OPSDECK_STORE_SITES_RECORD_H
 
-enum record_kind {
+enum record_type {
 	RECORD_CHECK,
 	RECORD_HOST,
 	RECORD_FINDING,
 	RECORD_PROPOSAL,
 	RECORD_TRANSITION,
 	RECORD_POINT, /* not in a mirror */
-	RECORD_KIND_COUNT
+	RECORD_TYPE_COUNT
 };
 
-enum record_type {
+enum record_field_type {
 	RECORD_TEXT,
 	RECORD_NAME,	 /* see name_is_valid; or "" */
 	RECORD_COUNT,	 /* 0 to 999,999,999; also for flags */
@@ -34,10 +34,10 @@ struct record_row {
 	const char *name;
 	struct {
 		const char *name; /* NULL after the last */
-		enum record_type type;
+		enum record_field_type type;
 	} fields[RECORD_FIELDS_MAX];
 };
 
-extern const struct record_row record_table[RECORD_KIND_COUNT];
+extern const struct record_row record_table[RECORD_TYPE_COUNT];
 
 #endif

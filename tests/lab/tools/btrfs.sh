@@ -28,7 +28,7 @@ clean()
 	no counted
 }
 
-# Beyond the first megabytes, where the superblock is; the other copy mends it. By the file behind the device: recent
+# Beyond the first megabytes, where the superblock is; the other copy fixes it. By the file behind the device: recent
 # kernels do not let anybody write to a device that is mounted.
 damage()
 {

@@ -9,7 +9,7 @@ tool_setup() # ROOT HOST
 	systemctl -q --root="$1" mask tor@default.service
 }
 
-# What all nodes share; $1 is the node's folder.
+# What all nodes share; $1 is the node's directory.
 common()
 {
 	cat <<-END

@@ -56,14 +56,14 @@ fail_half()
 	mdadm /dev/md0 --fail /dev/sdb
 	until_true 20 grep -F '[2/1] [U_]' /proc/mdstat
 }
-mend_half()
+fix_half()
 {
 	mdadm /dev/md0 --remove /dev/sdb
 	mdadm --zero-superblock /dev/sdb
 	mdadm /dev/md0 --add /dev/sdb
 	until_true 120 whole
 }
-turns mdraid fail_half mend_half crit 'md0.*sdb'
+turns mdraid fail_half fix_half crit 'md0.*sdb'
 turns mdraid 'mdadm --stop /dev/md0' 'mdadm --assemble /dev/md0 /dev/sda /dev/sdb; until_true 60 whole' crit 'md0'
 
 # ---- LVM

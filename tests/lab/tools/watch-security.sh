@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# AIDE over a folder, fail2ban over a log, clamscan with a signature of our own. auditd is not here: the
+# AIDE over a directory, fail2ban over a log, clamscan with a signature of our own. auditd is not here: the
 # kernel lets only the machine's own pid namespace speak to its audit.
 
 tool_packages='aide fail2ban clamav'

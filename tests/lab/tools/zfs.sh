@@ -45,13 +45,13 @@ damage()
 	scrub
 	zpool status tank | grep -E '/root/b +ONLINE' | grep -qvE ' 0 +0 +0$'
 }
-mend()
+fix()
 {
 	zpool clear tank
 	scrub
 	zpool clear tank
 	scrub
 }
-turns zpool damage mend warn 'checksum errors'
+turns zpool damage fix warn 'checksum errors'
 
 turns zpool 'zpool export tank; no zpool list tank' 'zpool import -d /root tank; pool_is ONLINE' crit 'not imported: tank'

@@ -16,7 +16,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 
-/* A folder of its own for each test, which must leave it empty. */
+/* A directory of its own for each test, which must leave it empty. */
 static int setup(void **state)
 {
 	char *dir = xstrdup("/tmp/opsdeck-test-file.XXXXXX");
@@ -112,7 +112,7 @@ static void a_failed_write_leaves_nothing(void **state)
 	assert_int_equal(file_write(missing, "x", 1, 0600, &e), -1);
 	assert_int_equal(e.code, ERR_MISSING);
 	assert_int_equal(mkdir(dir, 0700), 0);
-	assert_int_equal(file_write(dir, "x", 1, 0600, &e), -1); /* rename over a folder */
+	assert_int_equal(file_write(dir, "x", 1, 0600, &e), -1); /* rename over a directory */
 	assert_non_null(strstr(e.msg, "cannot replace"));
 	free(missing);
 	drop(dir); /* teardown fails were a temporary file left */
@@ -162,7 +162,7 @@ static void reads_regular_files_only(void **state)
 	drop(fifo);
 }
 
-static void makes_folders_in_folders(void **state)
+static void makes_dirs_in_dirs(void **state)
 {
 	char *a = in(state, "a"), *ab = in(state, "a/b"), *abc = in(state, "a/b/c/");
 	char *file = in(state, "f"), *below = in(state, "f/x");
@@ -342,7 +342,7 @@ int main(void)
 		TEST(reading_has_a_limit),
 		TEST(a_file_that_lies_about_its_size_is_read_whole),
 		TEST(reads_regular_files_only),
-		TEST(makes_folders_in_folders),
+		TEST(makes_dirs_in_dirs),
 		TEST(lists_names_sorted),
 		cmocka_unit_test(takes_paths_apart),
 		cmocka_unit_test(joins_with_one_slash),

@@ -84,7 +84,7 @@ static void what_one_end_writes_the_other_reads(void **state)
 	buf_reset(&out);
 	wire_put_answer(&out, 7, args);
 	assert_int_equal(wire_read_message(&m, out.data, out.len - 1, &e), 0);
-	assert_int_equal(m.kind, WIRE_ANSWER);
+	assert_int_equal(m.type, WIRE_ANSWER);
 	assert_int_equal(m.id, 7);
 	assert_string_equal(doc_get_str(m.doc, "id", ""), "P-1");
 	wire_message_finish(&m);
@@ -94,7 +94,7 @@ static void what_one_end_writes_the_other_reads(void **state)
 	err_existing(&error, "P-1");
 	wire_put_error(&out, 8, &error);
 	assert_int_equal(wire_read_message(&m, out.data, out.len - 1, &e), 0);
-	assert_int_equal(m.kind, WIRE_ERROR);
+	assert_int_equal(m.type, WIRE_ERROR);
 	assert_int_equal(m.error.code, ERR_CONFLICT);
 	assert_string_equal(m.error.msg, "\"moved\"\n");
 	assert_string_equal(m.error.existing, "P-1");
@@ -103,13 +103,13 @@ static void what_one_end_writes_the_other_reads(void **state)
 	buf_reset(&out);
 	wire_put_progress(&out, 9, args);
 	assert_int_equal(wire_read_message(&m, out.data, out.len - 1, &e), 0);
-	assert_int_equal(m.kind, WIRE_PROGRESS);
+	assert_int_equal(m.type, WIRE_PROGRESS);
 	wire_message_finish(&m);
 
 	buf_reset(&out);
 	wire_put_news(&out, 41);
 	assert_int_equal(wire_read_message(&m, out.data, out.len - 1, &e), 0);
-	assert_int_equal(m.kind, WIRE_NEWS);
+	assert_int_equal(m.type, WIRE_NEWS);
 	assert_int_equal(m.id, 41);
 	wire_message_finish(&m);
 	buf_finish(&out);

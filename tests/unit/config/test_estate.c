@@ -108,7 +108,7 @@ static void a_broken_check_is_left_out_and_named(void **state)
 	strs_finish(&problems);
 }
 
-static void every_mistake_is_told_at_once(void **state)
+static void every_error_is_told_at_once(void **state)
 {
 	static const struct file files[] = {FLEET, {"policy.yml", "freez: 1\n"},
 		{"checks/a/check.yml", "[]"}, {"checks/b/check.yml", "x: 1\n"}, {NULL, NULL}};
@@ -174,7 +174,7 @@ int main(void)
 		cmocka_unit_test(loads_all_of_it),
 		cmocka_unit_test(without_a_policy_there_are_no_rules),
 		cmocka_unit_test(a_broken_check_is_left_out_and_named),
-		cmocka_unit_test(every_mistake_is_told_at_once),
+		cmocka_unit_test(every_error_is_told_at_once),
 		cmocka_unit_test(what_does_not_fit_together_is_refused),
 		cmocka_unit_test(a_group_that_is_not_there_breaks_the_check),
 	};

@@ -11,7 +11,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "config/policy.h"
-#include "tests/unit/kinds.h"
+#include "tests/unit/step_types.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
 
@@ -36,7 +36,7 @@ static void reads_a_whole_policy(void **state)
 	struct err e = {0};
 
 	(void)state;
-	if (policy_read(&p, text, sizeof text - 1, "policy.yml", f, shipped_kinds(), &e))
+	if (policy_read(&p, text, sizeof text - 1, "policy.yml", f, shipped_types(), &e))
 		fail_msg("%s", e.msg);
 	assert_true(p->freeze);
 	assert_string_equal(p->freeze_reason, "holidays");
@@ -56,14 +56,14 @@ static void an_empty_policy_has_no_rules(void **state)
 	struct err e = {0};
 
 	(void)state;
-	assert_int_equal(policy_read(&p, "", 0, "policy.yml", NULL, shipped_kinds(), &e), 0);
+	assert_int_equal(policy_read(&p, "", 0, "policy.yml", NULL, shipped_types(), &e), 0);
 	assert_int_equal(p->rule_count, 0);
 	assert_false(p->freeze);
 	assert_int_equal(p->expires_default_ms, 3 * 86400000);
 	policy_free(p);
 }
 
-static void names_every_mistake(void **state)
+static void names_every_error(void **state)
 {
 	static const struct {
 		const char *text, *message;
@@ -102,7 +102,7 @@ static void names_every_mistake(void **state)
 		const char *want = cases[i].message;
 
 		if (!policy_read(
-			    &p, cases[i].text, strlen(cases[i].text), "p", f, shipped_kinds(), &e))
+			    &p, cases[i].text, strlen(cases[i].text), "p", f, shipped_types(), &e))
 			fail_msg("taken: %s", cases[i].text);
 		assert_null(p);
 		if (strncmp(e.msg, want, strlen(want)))
@@ -149,7 +149,7 @@ static void auto_is_narrow(void **state)
 		int rc;
 
 		buf_addf(&text, "rules: [{name: x, action: auto, %s}]", cases[i][0]);
-		rc = policy_read(&p, buf_str(&text), text.len, "p", NULL, shipped_kinds(), &e);
+		rc = policy_read(&p, buf_str(&text), text.len, "p", NULL, shipped_types(), &e);
 		if (cases[i][1] ? !strstr(e.msg, cases[i][1]) : rc != 0)
 			fail_msg("%s\ngave: %s", cases[i][0], e.msg);
 		policy_free(p);
@@ -184,7 +184,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(reads_a_whole_policy),
 		cmocka_unit_test(an_empty_policy_has_no_rules),
-		cmocka_unit_test(names_every_mistake),
+		cmocka_unit_test(names_every_error),
 		cmocka_unit_test(auto_is_narrow),
 		cmocka_unit_test(adds_a_rule_to_any_layout),
 	};

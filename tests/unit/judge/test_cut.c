@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-#include "cli/check/folder.h"
+#include "cli/check/directory.h"
 #include "cli/check/sample.h"
 #include "base/file.h"
 #include "base/mem.h"
@@ -25,7 +25,7 @@
  * hang too. A document (JSON, XML) that was cut is never fine.
  *
  * A beginning that an earlier sample of the same command has was cut there. What is new in an
- * output is cut at CUTS places, the steps between them odd, so that they fall on all kinds of
+ * output is cut at CUTS places, the steps between them odd, so that they fall on all types of
  * bytes; at every byte when it is as short as that. OPSDECK_CUTS=0 cuts all at every byte: minutes,
  * for when a reader or the language changed. With VERBOSE, cuts that are still `ok` are told. */
 #define CUTS 8
@@ -72,12 +72,12 @@ static bool blank(const char *s, size_t n)
 /* Whether what is left can be told to be cut from the text alone. */
 static bool is_document(const struct cutter *c, const struct sample *s)
 {
-	enum read_kind kind = READ_KIND_COUNT;
+	enum read_type type = READ_TYPE_COUNT;
 
 	for (size_t i = 0; i < c->check->command_count; i++)
 		if (str_eq(c->check->commands[i].name, s->command))
-			kind = c->check->commands[i].read;
-	return (kind == READ_JSON || kind == READ_XML) && s->exit_status == 0 && s->out_len > 4 &&
+			type = c->check->commands[i].read;
+	return (type == READ_JSON || type == READ_XML) && s->exit_status == 0 && s->out_len > 4 &&
 	       (*s->out == '{' || *s->out == '[' || *s->out == '<');
 }
 
@@ -160,8 +160,7 @@ static void cut_file(struct cutter *c, const char *file)
 	struct doc *yaml = NULL;
 	struct err e = {0};
 
-	if (check_folder_yaml(&yaml, path, &e) ||
-		check_sample_read(&sample, c->name, yaml, path, &e))
+	if (check_dir_yaml(&yaml, path, &e) || check_sample_read(&sample, c->name, yaml, path, &e))
 		fail_msg("%s", e.msg);
 	sample.request.adopt = false;
 	for (size_t i = 0; i < sample.request.sample_count; i++)
@@ -187,7 +186,7 @@ static void cut_check(struct cutter *c)
 	struct strs files = {0};
 	struct err e = {0};
 
-	if (check_folder_read(&check, c->dir, c->name, &e))
+	if (check_dir_read(&check, c->dir, c->name, &e))
 		fail_msg("%s", e.msg);
 	if (!check.builtin) {
 		if (dir_list(&files, path, &e))
@@ -212,7 +211,7 @@ static void any_cut_gives_a_finding(void **state)
 	struct err e = {0};
 
 	(void)state;
-	if (check_folder_names(&all, dir, &names, &e))
+	if (check_dir_names(&all, dir, &names, &e))
 		fail_msg("%s", e.msg);
 	for (size_t i = 0; i < all.n; i++) {
 		struct cutter c = {.dir = dir,

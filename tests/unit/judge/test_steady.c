@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "cli/check/folder.h"
+#include "cli/check/directory.h"
 #include "cli/check/sample.h"
 #include "base/file.h"
 #include "base/mem.h"
@@ -72,7 +72,7 @@ static void sweep_file(struct judge *j, const char *dir, const char *check, cons
 	struct err e = {0};
 	int64_t now;
 
-	if (check_folder_yaml(&yaml, path, &e) || check_sample_read(&sample, check, yaml, path, &e))
+	if (check_dir_yaml(&yaml, path, &e) || check_sample_read(&sample, check, yaml, path, &e))
 		fail_msg("%s", e.msg);
 	sample.request.adopt = false;
 	now = sample.request.now_ms;
@@ -98,7 +98,7 @@ static void sweep_check(const char *dir, const char *name)
 	struct check check;
 	struct err e = {0};
 
-	if (check_folder_read(&check, dir, name, &e))
+	if (check_dir_read(&check, dir, name, &e))
 		fail_msg("%s", e.msg);
 	if (!check.builtin) {
 		struct judge_source source = {name, check.body, NULL};
@@ -125,7 +125,7 @@ static void the_same_output_is_worded_the_same(void **state)
 	struct err e = {0};
 
 	(void)state;
-	if (check_folder_names(&all, dir, &none, &e))
+	if (check_dir_names(&all, dir, &none, &e))
 		fail_msg("%s", e.msg);
 	/* The output of `clock` is the time, so it is never the same. */
 	for (size_t i = 0; i < all.n; i++)

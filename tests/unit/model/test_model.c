@@ -44,7 +44,7 @@
 		assert_int_equal(same, 1);                                                         \
 	}
 
-NAMES_TEST(read_kind, read_kind, READ_KIND_COUNT)
+NAMES_TEST(read_type, read_type, READ_TYPE_COUNT)
 NAMES_TEST(pane, pane, PANE_COUNT)
 NAMES_TEST(finding_state, finding_state, FINDING_STATE_COUNT)
 NAMES_TEST(finding_condition, finding_condition, CONDITION_COUNT)
@@ -52,7 +52,7 @@ NAMES_TEST(identity, identity, IDENTITY_COUNT)
 NAMES_TEST(proposal_state, proposal_state, PROPOSAL_STATE_COUNT)
 NAMES_TEST(action, action, ACTION_COUNT)
 NAMES_TEST(sample_status, sample_status, SAMPLE_STATUS_COUNT)
-NAMES_TEST(review_kind, review_kind, REVIEW_KIND_COUNT)
+NAMES_TEST(review_type, review_type, REVIEW_TYPE_COUNT)
 NAMES_TEST(role, role, ROLE_COUNT)
 
 static void the_moves_are_these_and_no_others(void **state)
@@ -128,7 +128,7 @@ static void some_states_wait_for_a_person(void **state)
 	assert_int_equal(n, COUNT(waits));
 }
 
-static void the_scratch_dir_ends_at_its_folder(void **state)
+static void the_scratch_dir_ends_at_its_dir(void **state)
 {
 	static const struct {
 		const char *path;
@@ -144,8 +144,8 @@ static void the_scratch_dir_ends_at_its_folder(void **state)
 		{"home/max/scratch/a", false},
 		{NULL, false},
 	};
-	static char folder[] = "/home/max/scratch";
-	struct host h = {.transport = TRANSPORT_LOCAL, .scratch_dir = folder};
+	static char directory[] = "/home/max/scratch";
+	struct host h = {.transport = TRANSPORT_LOCAL, .scratch_dir = directory};
 
 	(void)state;
 	for (size_t i = 0; i < COUNT(cases); i++)
@@ -309,7 +309,7 @@ static void a_target_differs_by_its_text_alone(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(read_kind_names_go_there_and_back),
+		cmocka_unit_test(read_type_names_go_there_and_back),
 		cmocka_unit_test(pane_names_go_there_and_back),
 		cmocka_unit_test(finding_state_names_go_there_and_back),
 		cmocka_unit_test(finding_condition_names_go_there_and_back),
@@ -317,12 +317,12 @@ int main(void)
 		cmocka_unit_test(proposal_state_names_go_there_and_back),
 		cmocka_unit_test(action_names_go_there_and_back),
 		cmocka_unit_test(sample_status_names_go_there_and_back),
-		cmocka_unit_test(review_kind_names_go_there_and_back),
+		cmocka_unit_test(review_type_names_go_there_and_back),
 		cmocka_unit_test(role_names_go_there_and_back),
 		cmocka_unit_test(the_moves_are_these_and_no_others),
 		cmocka_unit_test(nothing_is_applied_without_approval),
 		cmocka_unit_test(some_states_wait_for_a_person),
-		cmocka_unit_test(the_scratch_dir_ends_at_its_folder),
+		cmocka_unit_test(the_scratch_dir_ends_at_its_dir),
 		cmocka_unit_test(a_check_applies_by_tag_group_or_everywhere),
 		cmocka_unit_test(worse_states_rank_higher),
 		cmocka_unit_test(stale_past_three_intervals),

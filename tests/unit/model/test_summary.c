@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-#include "cli/check/folder.h"
+#include "cli/check/directory.h"
 #include "cli/check/sample.h"
 #include "base/clock.h"
 #include "base/mem.h"
@@ -125,7 +125,7 @@ static void check_sample(struct place *p, struct judge *judge)
 	struct finding f;
 	struct doc *yaml;
 
-	HOLDS(p, !check_folder_yaml(&yaml, p->sample, &p->e));
+	HOLDS(p, !check_dir_yaml(&yaml, p->sample, &p->e));
 	HOLDS(p, !check_sample_read(&sample, p->check.name, yaml, p->sample, &p->e));
 	HOLDS(p, !judge_run(judge, &sample.request, &answer, &p->e));
 	f = answer.finding;
@@ -156,7 +156,7 @@ static size_t check_samples(struct place *p, const char *dir, const char *name)
 	size_t n;
 
 	p->sample = name;
-	HOLDS(p, !check_folder_read(&p->check, dir, name, &p->e));
+	HOLDS(p, !check_dir_read(&p->check, dir, name, &p->e));
 	p->check.everywhere = true;
 	if (p->check.pane == PANE_NONE && p->check.baseline == BASELINE_NONE) {
 		p->check.pane = PANE_BACKUPS; /* any check may be given a pane */
@@ -191,7 +191,7 @@ static void no_summary_is_better_than_its_worst_part(void **state)
 	(void)state;
 	HOLDS(&p, !store_open(&p.store, dir, &clock, &p.e));
 	HOLDS(&p, !reader_open(&p.reader, dir, &p.e));
-	HOLDS(&p, !check_folder_names(&names, checks, &(struct strs){0}, &p.e));
+	HOLDS(&p, !check_dir_names(&names, checks, &(struct strs){0}, &p.e));
 	for (size_t i = 0; i < names.n; i++)
 		n += check_samples(&p, checks, names.v[i]);
 	print_message("%zu samples of %zu checks\n", n, names.n);

@@ -982,7 +982,7 @@ static void the_group_reads_and_others_do_not(void **state)
 	assert_int_equal(chown(p->dir, 0, viewers), 0);
 	store_close(p->s);
 	p->s = NULL;
-	/* As on the first start: files made in the folder get its group. */
+	/* As on the first start: files made in the directory get its group. */
 	exec_sql(p, "PRAGMA user_version=1");
 	scratch_free(p->dir);
 	p->dir = scratch_new();

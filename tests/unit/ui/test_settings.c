@@ -57,12 +57,12 @@ static int stop(void **state)
 
 static void replace(const char *path, const char *text)
 {
-	char *folder = path_dir(path);
+	char *directory = path_dir(path);
 	struct err e;
 
-	assert_int_equal(dir_make(folder, 0700, &e), 0);
+	assert_int_equal(dir_make(directory, 0700, &e), 0);
 	assert_int_equal(file_write(path, text, strlen(text), 0600, &e), 0);
-	free(folder);
+	free(directory);
 }
 
 static void overwrite(const char *path, const char *text)
@@ -92,7 +92,7 @@ static void keys_follow_their_file(void **state)
 	struct app *a = ((struct fixture *)*state)->app;
 	const int32_t *zoom = a->keymap.keys[DO_ZOOM];
 
-	replace("opsdeck/keys.yml", "zoom: '8'\n"); /* the folder is new too */
+	replace("opsdeck/keys.yml", "zoom: '8'\n"); /* the directory is new too */
 	expect(a, "in use");
 	assert_int_equal(*zoom, '8');
 	overwrite("opsdeck/keys.yml", "zoom: '9'\nzom: x\n");
@@ -148,10 +148,10 @@ static void only_good_news_fades(void **state)
 	a->frozen_ms += 60000;
 	screen_draw(a);
 	assert_false(canvas_has(&a->shown, "good"));
-	app_error(a, "mistake");
+	app_error(a, "error");
 	a->frozen_ms += 60000;
 	screen_draw(a);
-	assert_true(canvas_has(&a->shown, "mistake"));
+	assert_true(canvas_has(&a->shown, "error"));
 }
 
 int main(void)

@@ -189,18 +189,18 @@ static bool replace_proxmox_token(struct scan *t)
 /* crypt(5) and its relatives. Compose files double each $. */
 static bool replace_password_hash(struct scan *t)
 {
-	static const char *const kinds[] = {"$1$", "$2a$", "$2b$", "$2y$", "$5$", "$6$", "$7$",
+	static const char *const types[] = {"$1$", "$2a$", "$2b$", "$2y$", "$5$", "$6$", "$7$",
 		"$y$", "$gy$", "$P$", "$apr1$", "$argon2", "$scrypt$", "$pbkdf2", "$BALLOON-",
 		"{SHA}", "{SSHA}", "{SSHA256}", "{SSHA512}", "{MD5}", "{SMD5}", "{PLAIN}", NULL};
 	size_t from = t->at + scan_starts_with(t, t->at, "$$");
 
-	for (size_t i = 0; kinds[i]; i++) {
+	for (size_t i = 0; types[i]; i++) {
 		size_t end;
 
-		if (!scan_starts_with(t, from, kinds[i]))
+		if (!scan_starts_with(t, from, types[i]))
 			continue;
 		end = scan_run_end(
-			t, from + strlen(kinds[i]), scan_in_rule(t) ? "$./+-_" : "$./=,+-_");
+			t, from + strlen(types[i]), scan_in_rule(t) ? "$./+-_" : "$./=,+-_");
 		if (end - from < HASH_MIN)
 			return false;
 		scan_put_token(t, t->at, end, "");
@@ -240,21 +240,21 @@ size_t redact_vendor_token(const char *s, size_t n)
 /* "Authorization: Bearer SECRET" (RFC 9110, 11.4), but not "Basic Settings". */
 static bool replace_authorization(struct scan *t)
 {
-	static const char *const kinds[] = {"Bearer ", "bearer ", "Basic ", "Token ", "token ",
+	static const char *const types[] = {"Bearer ", "bearer ", "Basic ", "Token ", "token ",
 		"ApiKey ", "Authorization: ", NULL};
 	size_t back = t->at - t->line.start < 20 ? t->at - t->line.start : 20;
 
-	for (size_t i = 0; kinds[i]; i++) {
-		size_t from = t->at + strlen(kinds[i]), to;
+	for (size_t i = 0; types[i]; i++) {
+		size_t from = t->at + strlen(types[i]), to;
 
-		if (!scan_starts_with(t, t->at, kinds[i]))
+		if (!scan_starts_with(t, t->at, types[i]))
 			continue;
 		to = scan_run_end(t, from, "-._~+/=");
-		if (*kinds[i] == 'A' && scan_starts_with(t, to, "@"))
+		if (*types[i] == 'A' && scan_starts_with(t, to, "@"))
 			return false; /* a user of Proxmox */
 		if (memmem(t->s + t->at - back, back, "uthorization", 12) ||
-			(tolower(*kinds[i]) != 't' && to - from >= 8 &&
-				((*kinds[i] != 'A' && t->s[to - 1] == '=') ||
+			(tolower(*types[i]) != 't' && to - from >= 8 &&
+				((*types[i] != 'A' && t->s[to - 1] == '=') ||
 					redact_is_mixed(t->s + from, to - from))))
 			return scan_replace(t, from, to, "");
 	}

@@ -1,8 +1,8 @@
 /*
- * Tells from its name and value whether a setting is a secret. For this folder only.
+ * Tells from its name and value whether a setting is a secret. For this directory only.
  */
-#ifndef OPSDECK_CODEC_REDACT_NAME_H
-#define OPSDECK_CODEC_REDACT_NAME_H
+#ifndef OPSDECK_BASE_CODEC_REDACT_NAME_H
+#define OPSDECK_BASE_CODEC_REDACT_NAME_H
 
 #include <stdbool.h>
 #include <stddef.h>

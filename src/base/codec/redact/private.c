@@ -37,15 +37,15 @@ static bool is_env_file(const char *base)
 bool file_is_secret(const struct strs *secret_files, const char *path)
 {
 	const char *base = path_base(path);
-	CLEANUP_FREE char *folder =
+	CLEANUP_FREE char *directory =
 		xasprintf("%s%.*s", *path == '/' ? "" : "/", (int)(base - path), path);
 
 	for (size_t i = 0; secret_files && i < secret_files->n; i++) {
 		const char *file = secret_files->v[i], *name = path_base(file);
-		CLEANUP_FREE char *its_folder = xstrndup(file, (size_t)(name - file));
+		CLEANUP_FREE char *its_dir = xstrndup(file, (size_t)(name - file));
 
 		if (is_copy_of(base, name) &&
-			(*path == '/' ? str_eq(its_folder, folder) : str_ends(its_folder, folder)))
+			(*path == '/' ? str_eq(its_dir, directory) : str_ends(its_dir, directory)))
 			return true;
 	}
 	return is_env_file(base);
@@ -175,7 +175,7 @@ bool file_is_open(const char *path, bool is_public, const char *s, size_t n)
 
 	if (!file_is_text(s, n))
 		return false;
-	/* A new rule or key must be seen. But whoever owns a folder can give any file in it the
+	/* A new rule or key must be seen. But whoever owns a directory can give any file in it the
 	 * name authorized_keys. */
 	if (lists_root_commands(path) || (file_lists_rights(path) && has_only_keys(s, n)))
 		return true;

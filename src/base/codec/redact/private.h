@@ -7,8 +7,8 @@
  *
  * Paths are those on the host, with or without the first slash.
  */
-#ifndef OPSDECK_CODEC_REDACT_PRIVATE_H
-#define OPSDECK_CODEC_REDACT_PRIVATE_H
+#ifndef OPSDECK_BASE_CODEC_REDACT_PRIVATE_H
+#define OPSDECK_BASE_CODEC_REDACT_PRIVATE_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -17,7 +17,7 @@
 #include "base/codec/redact/redact.h"
 
 /* True if the file is never released: an env file, one of `secret_files` (may be NULL), or a backup
- * copy beside one. A relative path matches below any folder. */
+ * copy beside one. A relative path matches below any directory. */
 bool file_is_secret(const struct strs *secret_files, const char *path);
 /* True for valid UTF-8 without NUL bytes. Other files are private. */
 bool file_is_text(const char *s, size_t n);

@@ -222,7 +222,7 @@ static bool is_mount_row(struct scan *t, size_t at)
 		if (i == 3 && numbers == 3) /* TYPE SIZE USED FREE */
 			return true;
 	}
-	/* FOLDER TYPE OPTIONS [DUMP PASS] */
+	/* DIR TYPE OPTIONS [DUMP PASS] */
 	return scan_starts_with(t, word[0], "/") && (numbers == 2 || scan_any(t, word[1], types));
 }
 

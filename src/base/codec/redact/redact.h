@@ -3,8 +3,8 @@
  * (form.c). These functions replace secrets by tokens before anything is compared, shown or stored;
  * secret.h refuses text that holds one.
  */
-#ifndef OPSDECK_CODEC_REDACT_REDACT_H
-#define OPSDECK_CODEC_REDACT_REDACT_H
+#ifndef OPSDECK_BASE_CODEC_REDACT_REDACT_H
+#define OPSDECK_BASE_CODEC_REDACT_REDACT_H
 
 #include "base/codec/redact/token.h"
 #include "base/err.h"

@@ -94,8 +94,8 @@ static bool is_escape(const struct scan *t, size_t at)
 	return t->s[at] == '\\' && at + 1 < t->n && t->s[at + 1] != '\n';
 }
 
-/* True if a value of this kind ends at `i`. */
-static bool is_end(const struct scan *t, enum reach_kind kind, size_t i)
+/* True if a value of this type ends at `i`. */
+static bool is_end(const struct scan *t, enum reach_type type, size_t i)
 {
 	static const char *const ends[REACHES] = {[REACH_WORD] = "\"'`;&|<>)",
 		[REACH_JSON] = ",}]\"",
@@ -103,25 +103,25 @@ static bool is_end(const struct scan *t, enum reach_kind kind, size_t i)
 		[REACH_BRACE] = "}"};
 	char c = t->s[i];
 
-	if (kind == REACH_STRING)
+	if (type == REACH_STRING)
 		return c == '\n' || c == '"';
-	if (c == '\n' || (kind != REACH_BRACE && isspace((unsigned char)c)))
+	if (c == '\n' || (type != REACH_BRACE && isspace((unsigned char)c)))
 		return true;
 	/* Only a comma before a blank ends a plain value in a flow mapping (YAML 1.2, 7.3.3): hide
 	 * too much rather than show half a secret. */
-	if (kind == REACH_FLOW && c == ',')
+	if (type == REACH_FLOW && c == ',')
 		return i + 1 == t->n || t->s[i + 1] == '\n' || scan_is_blank(t->s[i + 1]);
-	return (c || kind != REACH_BRACE) && strchr(ends[kind], c);
+	return (c || type != REACH_BRACE) && strchr(ends[type], c);
 }
 
-size_t scan_value_end(struct scan *t, enum reach_kind kind, size_t at)
+size_t scan_value_end(struct scan *t, enum reach_type type, size_t at)
 {
-	struct reach *r = &t->reaches[kind];
+	struct reach *r = &t->reaches[type];
 	size_t to = at;
 
 	if (!scan_is_known(r, at)) {
-		while (to < t->n && !is_end(t, kind, to))
-			to += kind == REACH_STRING && is_escape(t, to) ? 2 : 1;
+		while (to < t->n && !is_end(t, type, to))
+			to += type == REACH_STRING && is_escape(t, to) ? 2 : 1;
 		*r = (struct reach){at, to, true};
 	}
 	return r->to;

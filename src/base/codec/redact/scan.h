@@ -1,8 +1,8 @@
 /*
- * One pass of redact_text over a text. For this folder only. Positions are byte offsets.
+ * One pass of redact_text over a text. For this directory only. Positions are byte offsets.
  */
-#ifndef OPSDECK_CODEC_REDACT_SCAN_H
-#define OPSDECK_CODEC_REDACT_SCAN_H
+#ifndef OPSDECK_BASE_CODEC_REDACT_SCAN_H
+#define OPSDECK_BASE_CODEC_REDACT_SCAN_H
 
 #include <ctype.h>
 #include <stdbool.h>
@@ -17,7 +17,7 @@ struct reach {
 	bool known;
 };
 
-enum reach_kind {
+enum reach_type {
 	REACH_LINE,
 	REACH_STRING,
 	REACH_WORD,
@@ -85,7 +85,7 @@ size_t scan_skip(const struct scan *t, size_t at, const char *set);
 /* The same, but letters and digits are skipped too. */
 size_t scan_run_end(const struct scan *t, size_t at, const char *set);
 size_t scan_line_end(struct scan *t, size_t at);
-size_t scan_value_end(struct scan *t, enum reach_kind kind, size_t at);
+size_t scan_value_end(struct scan *t, enum reach_type type, size_t at);
 /* End of a quoted value whose text begins at `at`. In JSON within JSON the closing quote has
  * `depth` backslashes before it. Without a closing quote the value ends with the line. */
 size_t scan_quoted_end(struct scan *t, size_t at, char quote, size_t depth);

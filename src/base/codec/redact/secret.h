@@ -2,8 +2,8 @@
  * Refuses text that holds a secret, before it is committed. Finds all that redact.h finds, and also
  * secrets in base64, tokens split over lines, and random words near words like "secret".
  */
-#ifndef OPSDECK_CODEC_REDACT_SECRET_H
-#define OPSDECK_CODEC_REDACT_SECRET_H
+#ifndef OPSDECK_BASE_CODEC_REDACT_SECRET_H
+#define OPSDECK_BASE_CODEC_REDACT_SECRET_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -13,7 +13,7 @@
 struct buf;
 struct redact;
 
-/* ERR_REFUSED names `where`, the line and the kind of secret, but nothing derived from the secret.
+/* ERR_REFUSED names `where`, the line and the type of secret, but nothing derived from the secret.
  */
 int secret_scan(const char *where, const char *s, size_t n, struct err *e) WARN_UNUSED;
 

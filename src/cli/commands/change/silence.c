@@ -61,7 +61,7 @@ static int send_request(
 }
 
 /* The finding of an outage stands for all the hosts that are down. */
-static int send_target(struct cmd *c, enum request request, enum silence_kind kind, struct err *e)
+static int send_target(struct cmd *c, enum request request, enum silence_type type, struct err *e)
 {
 	const char *host = c->arg_count ? c->args[0] : "*", *check = cmd_arg(c, 1);
 	CLEANUP(strs_finish) struct strs targets = {0};
@@ -78,7 +78,7 @@ static int send_target(struct cmd *c, enum request request, enum silence_kind ki
 		strs_addf(&targets, "%s%s%s", host, check ? " " : "", check ? check : "");
 	args = doc_new_map();
 	doc_set_strs(args, "targets", &targets);
-	return send_request(c, request, args, silence_table[kind].done, e);
+	return send_request(c, request, args, silence_table[type].done, e);
 }
 
 static int run_silence(struct cmd *c, struct err *e)

@@ -18,7 +18,7 @@
 const struct cmd_option opt_dir = {
 	.name = "dir",
 	.arg = "DIR",
-	.help = "folder that holds the checks",
+	.help = "directory that holds the checks",
 };
 
 char *check_dir_repo(const struct cmd *c)

@@ -1,9 +1,9 @@
 /*
- * The `check` subcommands, for people who write checks. This folder decides which folder of checks
- * they work on, and how their results are printed. src/cli/check does the work.
+ * The `check` subcommands, for people who write checks. This directory decides which directory of
+ * checks they work on, and how their results are printed. src/cli/check does the work.
  */
-#ifndef OPSDECK_CMD_CHECK_CHECK_H
-#define OPSDECK_CMD_CHECK_CHECK_H
+#ifndef OPSDECK_CLI_COMMANDS_CHECK_CHECK_H
+#define OPSDECK_CLI_COMMANDS_CHECK_CHECK_H
 
 #include <stdio.h>
 
@@ -18,9 +18,9 @@ extern const struct cmd_option opt_dir;
 char *check_dir_own(const struct cmd *c);
 /* --dir, else the shipped checks. Heap. */
 char *check_dir_shipped(const struct cmd *c);
-/* The runbooks folder next to `dir`. Heap. */
+/* The runbooks directory next to `dir`. Heap. */
 char *check_dir_runbooks(const char *dir);
-/* The ops repo from --repo or around the current folder. Heap, or NULL. */
+/* The ops repo from --repo or around the current directory. Heap, or NULL. */
 char *check_dir_repo(const struct cmd *c);
 
 /* Run `write`, which prints a report to `out` and returns an exit status. Under --json, print the

@@ -71,7 +71,7 @@ const struct cmd_row cmd_check_new = {
 	.args = "NAME",
 	.help = "create the files of a new check",
 	.description = "The files go to checks/ and runbooks/ of the ops repo, or to --dir and the"
-		       " runbooks folder next to it. The new check passes its tests.",
+		       " runbooks directory next to it. The new check passes its tests.",
 	.example = "opsdeck check new open-files",
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_json, &opt_dir, &opt_repo),

@@ -2,8 +2,8 @@
  * Turns the output of a check run into a recorded sample (checks/NAME/samples/X.yml). The server
  * has already replaced secrets; the user has to replace names and addresses.
  */
-#ifndef OPSDECK_CMD_CHECK_RECORD_H
-#define OPSDECK_CMD_CHECK_RECORD_H
+#ifndef OPSDECK_CLI_COMMANDS_CHECK_RECORD_H
+#define OPSDECK_CLI_COMMANDS_CHECK_RECORD_H
 
 struct doc;
 

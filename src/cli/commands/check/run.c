@@ -17,7 +17,7 @@ static const struct cmd_option opt_explain = {
 };
 static const struct cmd_option opt_record = {
 	.name = "record",
-	.help = "print the output as a sample for the check's folder",
+	.help = "print the output as a sample for the check's directory",
 };
 
 static void print_sample(const struct doc *s)
@@ -54,7 +54,7 @@ static void print(const struct doc *result)
 
 	for (size_t i = 0; i < doc_len(samples); i++)
 		print_sample(doc_at(samples, i));
-	if (doc_kind(doc_get(f, "facts")) != DOC_NULL)
+	if (doc_type(doc_get(f, "facts")) != DOC_NULL)
 		print_value("facts", doc_get(f, "facts"));
 	out_printf("== %s ", doc_get_str(f, "state", "?"));
 	out_data(NULL, "%s", doc_get_str(f, "summary", ""));
@@ -62,7 +62,7 @@ static void print(const struct doc *result)
 		out_data(doc_get_str(doc_at(items, i), "state", ""), "%s: %s",
 			doc_get_str(doc_at(items, i), "name", ""),
 			doc_get_str(doc_at(items, i), "text", ""));
-	if (doc_kind(diff) != DOC_NULL)
+	if (doc_type(diff) != DOC_NULL)
 		out_diff_doc(diff);
 }
 

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "cli/check/folder.h"
+#include "cli/check/directory.h"
 #include "cli/check/test.h"
 #include "base/strs.h"
 #include "cli/commands/check/check.h"
@@ -13,15 +13,15 @@
 static bool holds(const char *dir, const struct strs *names)
 {
 	CLEANUP(strs_finish) struct strs all = {0};
-	bool good = !check_folder_names(&all, dir, NULL, NULL) && all.n;
+	bool good = !check_dir_names(&all, dir, NULL, NULL) && all.n;
 
 	for (size_t i = 0; good && i < names->n; i++)
 		good = strs_has(&all, names->v[i]);
 	return good;
 }
 
-/* The ops repo's folder if it has the checks, otherwise the shipped one. Heap. */
-static char *folder(const struct cmd *c, const struct strs *names)
+/* The ops repo's directory if it has the checks, otherwise the shipped one. Heap. */
+static char *directory(const struct cmd *c, const struct strs *names)
 {
 	char *own = check_dir_own(c);
 
@@ -38,7 +38,7 @@ static int report(const struct cmd *c, FILE *out)
 
 	for (int i = 0; i < c->arg_count; i++)
 		strs_add(&names, c->args[i]);
-	dir = folder(c, &names);
+	dir = directory(c, &names);
 	return check_test_main(&names, dir, out);
 }
 

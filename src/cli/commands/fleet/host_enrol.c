@@ -79,7 +79,7 @@ const struct cmd_row cmd_host_enrol = {
 		       "boundary. It installs the runner, which makes all later changes. The sudo "
 		       "password is kept in memory only, and is offered to each host that asks for "
 		       "it. If a host fails, the others continue. Run it again to install a "
-		       "boundary or a kind of step that you have edited.",
+		       "boundary or a step type that you have edited.",
 	.example = "opsdeck host enrol web1 nas",
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_all, &opt_no_sudo, &opt_from_ssh_config, &opt_yes, &opt_json),

@@ -28,7 +28,7 @@ static bool is_empty(const char *dir)
 	return !dir_list(&names, dir, NULL) && !names.n;
 }
 
-/* True if the argument is FILE, not DIR. An Ansible inventory can be a folder too. */
+/* True if the argument is FILE, not DIR. An Ansible inventory can be a directory too. */
 static bool is_source(const struct cmd *c, const char *word)
 {
 	bool ansible = cmd_option(c, &opt_from_ansible);
@@ -71,7 +71,7 @@ static int read_words(const struct cmd *c, struct init_options *o, struct err *e
 	return is_empty(".") || init_is_ops_repo(".") || file_exists(".git")
 		       ? 0
 		       : err_set(e, ERR_INPUT,
-				 "this folder is not empty: say which DIR the ops repo "
+				 "this directory is not empty: say which DIR the ops repo "
 				 "shall be made in");
 }
 

@@ -38,7 +38,7 @@ const struct cmd_row cmd_repo_edit = {
 	.help = "edit fleet.yml or another file, then commit and accept it",
 	.description =
 		"Run it in your clone of the ops repo. It opens the files in $VISUAL or $EDITOR, "
-		"again if they have a mistake. Then it shows the difference and asks why. Edits "
+		"again if they have an error. Then it shows the difference and asks why. Edits "
 		"that the files had before are included. It also renews the JSON Schemas in "
 		".schemas, "
 		"from which an editor can complete keys, checks and params.",

@@ -34,7 +34,7 @@ static void print(const struct strs *problems, const struct estate *in)
 			in->fleet->host_count, in->catalogue->check_count, in->policy->rule_count);
 }
 
-/* This is no mistake while a check is being written, but its tag may be misspelt. */
+/* This is no error while a check is being written, but its tag may be misspelt. */
 static void print_idle_checks(const char *dir, const struct estate *in)
 {
 	for (size_t i = 0; i < in->catalogue->check_count; i++) {
@@ -55,7 +55,7 @@ static void print_wide_lines(const struct estate *in)
 
 	for (const struct host *h = in->fleet->hosts;
 		h && h < in->fleet->hosts + in->fleet->host_count; h++) {
-		CLEANUP_FREE char *path = xasprintf(BOUNDARY_FOLDER "%s", h->name);
+		CLEANUP_FREE char *path = xasprintf(BOUNDARY_DIR "%s", h->name);
 
 		boundary_warnings(&lines, h->boundary ? h->boundary : "", path, in->catalogue);
 	}
@@ -146,7 +146,7 @@ static int run_validate(struct cmd *c, struct err *e)
 		strs_add(&problems, in->problem.msg);
 	}
 	if (in)
-		planned_mistakes(&problems, &in->planned, in->fleet, in->catalogue,
+		planned_errors(&problems, &in->planned, in->fleet, in->catalogue,
 			clock_wall(clock_system()));
 	check_auto_rules(&problems, in ? in->policy : NULL);
 	check_server(&problems, c, dir, in);
@@ -168,10 +168,10 @@ static int run_validate(struct cmd *c, struct err *e)
 const struct cmd_row cmd_repo_validate = {
 	.name = "repo validate",
 	.args = "[DIR]",
-	.help = "find mistakes in the files of the ops repo",
+	.help = "find errors in the files of the ops repo",
 	.description = "It reads fleet.yml, policy.yml, notify.yml, serve.yml, the checks, "
-		       "boundaries and kinds of step in "
-		       "DIR or the current folder. Each mistake is reported with file, line and "
+		       "boundaries and step types in "
+		       "DIR or the current directory. Each error is reported with file, line and "
 		       "column. The exit status is 2 if there are any.",
 	.example = "opsdeck repo validate ~/ops",
 	.group = GROUP_MANAGE,

@@ -55,7 +55,7 @@ static void print_map(const struct doc *d, const char *indent)
 	for (size_t i = 0; i < doc_len(d); i++) {
 		const struct doc *v = doc_value(d, i);
 
-		switch (doc_kind(v)) {
+		switch (doc_type(v)) {
 		case DOC_STRING:
 			out_printf("%s%-12s %s\n", indent, doc_key(d, i), doc_str(v));
 			break;

@@ -42,11 +42,11 @@ static int send_payload(struct http_answer *out, const struct payload_spec *spec
 }
 
 static int post_http(
-	enum channel_kind kind, const char *path, const struct doc *message, struct err *e)
+	enum channel_type type, const char *path, const struct doc *message, struct err *e)
 {
 	CLEANUP(endpoint_finish) struct endpoint to = {0};
 	struct payload_spec spec = {
-		.kind = kind, .to = &to, .message = message, .now_ms = clock_wall(clock_system())};
+		.type = type, .to = &to, .message = message, .now_ms = clock_wall(clock_system())};
 	struct http_answer answer;
 
 	if (endpoint_read(&to, path, e) || send_payload(&answer, &spec, e))
@@ -146,25 +146,25 @@ static struct doc *read_message(struct err *e)
 static int post(const struct cmd *c, struct err *e)
 {
 	const char *target = c->args[1], *from = c->arg_count > 2 ? c->args[2] : NULL;
-	enum channel_kind kind = 0;
+	enum channel_type type = 0;
 	CLEANUP(doc_freep) struct doc *message = NULL;
 
-	while (kind < CHANNEL_PROGRAM && !str_eq(channel_kinds[kind], c->args[0]))
-		kind++;
-	if (from && kind != CHANNEL_MAIL)
+	while (type < CHANNEL_PROGRAM && !str_eq(channel_types[type], c->args[0]))
+		type++;
+	if (from && type != CHANNEL_MAIL)
 		return err_set(e, ERR_INPUT, "only mail has a sender");
 	if (strstr(target, "://"))
 		return err_set(e, ERR_INPUT, "put the URL into a file of mode 0600, and name that");
 	if (str_eq(c->args[0], "ping"))
 		return ping(target, e);
-	if (kind == CHANNEL_PROGRAM)
+	if (type == CHANNEL_PROGRAM)
 		return err_set(
 			e, ERR_INPUT, "KIND is discord, ntfy, gotify, slack, json, mail or ping");
 	message = read_message(e);
 	if (!message)
 		return -1;
-	return kind == CHANNEL_MAIL ? post_mail(target, from, message, e)
-				    : post_http(kind, target, message, e);
+	return type == CHANNEL_MAIL ? post_mail(target, from, message, e)
+				    : post_http(type, target, message, e);
 }
 
 static int run_post(struct cmd *c, struct err *e)

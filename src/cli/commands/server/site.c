@@ -42,7 +42,7 @@ static const struct cmd_option opt_database = {
 static const struct cmd_option opt_mirror = {
 	.name = "mirror",
 	.arg = "DIR",
-	.help = "folder of the mirror (default: " SITE_MIRROR_DIR ")",
+	.help = "directory of the mirror (default: " SITE_MIRROR_DIR ")",
 };
 static const struct cmd_option opt_status = {
 	.name = "status",

@@ -28,10 +28,11 @@ const struct cmd_row cmd_demo = {
 	.name = "demo",
 	.args = "",
 	.help = "try the cockpit on 30 invented hosts",
-	.description = "You are the operator mira, it is 07:12 after an eventful night, and two "
-		       "proposals of the agent wren wait for you. The hosts are folders in a "
-		       "private temporary folder, which is removed at the end. The demo does not "
-		       "use the network, your SSH keys or your settings.",
+	.description =
+		"You are the operator mira, it is 07:12 after an eventful night, and two "
+		"proposals of the agent wren wait for you. The hosts are directories in a "
+		"private temporary directory, which is removed at the end. The demo does not "
+		"use the network, your SSH keys or your settings.",
 	.example = "opsdeck demo --theme light",
 	.group = GROUP_START,
 	.options = OPTIONS(&opt_read_only, &opt_theme, &opt_script, &opt_size),

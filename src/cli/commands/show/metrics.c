@@ -71,7 +71,7 @@ static struct doc *series_doc(const struct series *s)
 	doc_set_str(d, "unit", s->unit);
 	doc_set_int(d, "seen", s->seen_s);
 	doc_set(d, "points", points_doc(s));
-	if (f.kind != FORECAST_FULL)
+	if (f.type != FORECAST_FULL)
 		return d;
 	full = doc_new_map();
 	doc_set(full, "seconds", doc_new_real(f.seconds));

@@ -1,8 +1,8 @@
 /*
  * The subcommands that show the estate. These are the parts of them that have a file of their own.
  */
-#ifndef OPSDECK_CMD_SHOW_SHOW_H
-#define OPSDECK_CMD_SHOW_SHOW_H
+#ifndef OPSDECK_CLI_COMMANDS_SHOW_SHOW_H
+#define OPSDECK_CLI_COMMANDS_SHOW_SHOW_H
 
 #include "cli/common/common.h"
 #include "model/finding/finding.h"

@@ -196,9 +196,9 @@ static bool is_usable(const struct bytes *blob)
 
 static bool read_key_count(struct bytes *r, uint32_t *count)
 {
-	int kind;
+	int type;
 
-	return bytes_u8(r, &kind) && kind == IDENTITIES_ANSWER && bytes_u32(r, count);
+	return bytes_u8(r, &type) && type == IDENTITIES_ANSWER && bytes_u32(r, count);
 }
 
 bool agent_lists_a_key(const struct buf *answer)
@@ -281,9 +281,9 @@ int agent_read_sign(
 {
 	struct bytes r = {(const unsigned char *)buf_str(answer), answer->len};
 	struct bytes whole, algorithm, bare, asked;
-	int kind;
+	int type;
 
-	if (!bytes_u8(&r, &kind) || kind != SIGN_RESPONSE)
+	if (!bytes_u8(&r, &type) || type != SIGN_RESPONSE)
 		return err_set(e, ERR_REFUSED,
 			"the SSH agent refused to sign the login: confirm it, or load the key with "
 			"ssh-add");

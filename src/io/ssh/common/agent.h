@@ -1,8 +1,8 @@
 /*
  * Ask the SSH agent for its keys and for signatures, without blocking (draft-miller-ssh-agent).
  */
-#ifndef OPSDECK_PORT_SSH_COMMON_AGENT_H
-#define OPSDECK_PORT_SSH_COMMON_AGENT_H
+#ifndef OPSDECK_IO_SSH_COMMON_AGENT_H
+#define OPSDECK_IO_SSH_COMMON_AGENT_H
 
 #include <stddef.h>
 

@@ -1,8 +1,8 @@
 /*
  * Numbers and strings in SSH's wire format (RFC 4251 5).
  */
-#ifndef OPSDECK_PORT_SSH_COMMON_BYTES_H
-#define OPSDECK_PORT_SSH_COMMON_BYTES_H
+#ifndef OPSDECK_IO_SSH_COMMON_BYTES_H
+#define OPSDECK_IO_SSH_COMMON_BYTES_H
 
 #include "base/buf.h"
 

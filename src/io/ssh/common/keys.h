@@ -1,8 +1,8 @@
 /*
  * Choose the key for a login: a private key file, one key of the SSH agent, or any of them.
  */
-#ifndef OPSDECK_PORT_SSH_COMMON_KEYS_H
-#define OPSDECK_PORT_SSH_COMMON_KEYS_H
+#ifndef OPSDECK_IO_SSH_COMMON_KEYS_H
+#define OPSDECK_IO_SSH_COMMON_KEYS_H
 
 #include <stdbool.h>
 

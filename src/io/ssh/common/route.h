@@ -2,8 +2,8 @@
  * The machines on the way to a host: those that fleet.yml names, and those that ssh_config adds.
  * The answers of `ssh -G` are kept until an ssh_config file changes.
  */
-#ifndef OPSDECK_PORT_SSH_COMMON_ROUTE_H
-#define OPSDECK_PORT_SSH_COMMON_ROUTE_H
+#ifndef OPSDECK_IO_SSH_COMMON_ROUTE_H
+#define OPSDECK_IO_SSH_COMMON_ROUTE_H
 
 #include "io/ssh/common/shared.h"
 

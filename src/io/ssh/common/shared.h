@@ -4,8 +4,8 @@
  *
  * These are the structs that the files of the SSH transport share. For src/io/ssh/ only.
  */
-#ifndef OPSDECK_PORT_SSH_COMMON_SHARED_H
-#define OPSDECK_PORT_SSH_COMMON_SHARED_H
+#ifndef OPSDECK_IO_SSH_COMMON_SHARED_H
+#define OPSDECK_IO_SSH_COMMON_SHARED_H
 
 #include <libssh2.h>
 #include <stdbool.h>

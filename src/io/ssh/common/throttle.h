@@ -2,8 +2,8 @@
  * How many logins one sshd gets at the same time. The number shrinks when the sshd drops
  * connections (MaxStartups), and grows again while it admits them.
  */
-#ifndef OPSDECK_PORT_SSH_COMMON_THROTTLE_H
-#define OPSDECK_PORT_SSH_COMMON_THROTTLE_H
+#ifndef OPSDECK_IO_SSH_COMMON_THROTTLE_H
+#define OPSDECK_IO_SSH_COMMON_THROTTLE_H
 
 #include <stdbool.h>
 #include <stdint.h>

@@ -2,8 +2,8 @@
  * src/io/ssh/hostkey/ decides whether a host key is trusted. This holds the known_hosts file,
  * and reads it again whenever it changes. Read known_hosts.h next, for its format.
  */
-#ifndef OPSDECK_PORT_SSH_HOSTKEY_KNOWN_CACHE_H
-#define OPSDECK_PORT_SSH_HOSTKEY_KNOWN_CACHE_H
+#ifndef OPSDECK_IO_SSH_HOSTKEY_KNOWN_CACHE_H
+#define OPSDECK_IO_SSH_HOSTKEY_KNOWN_CACHE_H
 
 #include "base/err.h"
 #include "base/strs.h"

@@ -2,8 +2,8 @@
  * Reads, checks and writes known_hosts, as described in sshd(8). Certificates (@cert-authority)
  * never match.
  */
-#ifndef OPSDECK_PORT_SSH_HOSTKEY_KNOWN_HOSTS_H
-#define OPSDECK_PORT_SSH_HOSTKEY_KNOWN_HOSTS_H
+#ifndef OPSDECK_IO_SSH_HOSTKEY_KNOWN_HOSTS_H
+#define OPSDECK_IO_SSH_HOSTKEY_KNOWN_HOSTS_H
 
 #include <stddef.h>
 

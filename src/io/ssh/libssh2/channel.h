@@ -1,8 +1,8 @@
 /*
  * One run on a session's channel: send the command, exchange data, read the exit status.
  */
-#ifndef OPSDECK_PORT_SSH_LIBSSH2_CHANNEL_H
-#define OPSDECK_PORT_SSH_LIBSSH2_CHANNEL_H
+#ifndef OPSDECK_IO_SSH_LIBSSH2_CHANNEL_H
+#define OPSDECK_IO_SSH_LIBSSH2_CHANNEL_H
 
 #include "io/ssh/common/shared.h"
 

@@ -5,8 +5,8 @@
  * A conn is one TCP connection with a libssh2 session on it: resolve the name, connect, move bytes
  * without blocking the event loop.
  */
-#ifndef OPSDECK_PORT_SSH_LIBSSH2_CONN_H
-#define OPSDECK_PORT_SSH_LIBSSH2_CONN_H
+#ifndef OPSDECK_IO_SSH_LIBSSH2_CONN_H
+#define OPSDECK_IO_SSH_LIBSSH2_CONN_H
 
 #include <libssh2.h>
 #include <stdbool.h>

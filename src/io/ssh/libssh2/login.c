@@ -95,8 +95,8 @@ static enum step_result check_host_key(struct login *l, struct err *e)
 {
 	const struct session *s = l->s;
 	size_t n = 0;
-	int kind;
-	const char *key = libssh2_session_hostkey(s->conn->ssh, &n, &kind);
+	int type;
+	const char *key = libssh2_session_hostkey(s->conn->ssh, &n, &type);
 
 	if (known_cache_verify(s->ssh->known, s->at, key ? key : "", n, e))
 		return STEP_FAILED;

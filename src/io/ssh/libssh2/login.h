@@ -2,8 +2,8 @@
  * Log in on a session's connection: handshake, check the host key, offer keys. A host whose key is
  * not known is never offered anything.
  */
-#ifndef OPSDECK_PORT_SSH_LIBSSH2_LOGIN_H
-#define OPSDECK_PORT_SSH_LIBSSH2_LOGIN_H
+#ifndef OPSDECK_IO_SSH_LIBSSH2_LOGIN_H
+#define OPSDECK_IO_SSH_LIBSSH2_LOGIN_H
 
 #include <stdbool.h>
 

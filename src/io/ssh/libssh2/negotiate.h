@@ -2,8 +2,8 @@
  * The negotiation of algorithms at the start of a connection, and why it failed: libssh2 itself
  * only says that it did.
  */
-#ifndef OPSDECK_PORT_SSH_LIBSSH2_NEGOTIATE_H
-#define OPSDECK_PORT_SSH_LIBSSH2_NEGOTIATE_H
+#ifndef OPSDECK_IO_SSH_LIBSSH2_NEGOTIATE_H
+#define OPSDECK_IO_SSH_LIBSSH2_NEGOTIATE_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -79,10 +79,10 @@ static void read_answer(struct resolve *r, const char *text)
 	while (*text && r->found.count < ADDRESSES_MAX) {
 		size_t line = strcspn(text, "\n");
 		size_t n = strcspn(text, " \t\n");
-		const char *kind = memmem(text, line, "STREAM", 6);
+		const char *type = memmem(text, line, "STREAM", 6);
 		char address[INET6_ADDRSTRLEN];
 
-		if (n < sizeof address && kind) {
+		if (n < sizeof address && type) {
 			memcpy(address, text, n);
 			address[n] = '\0';
 			add_numeric(&r->found, address, r->port);

@@ -1,8 +1,8 @@
 /*
  * Resolve a host name without blocking: getent(1) does it in a child process.
  */
-#ifndef OPSDECK_PORT_SSH_LIBSSH2_RESOLVE_H
-#define OPSDECK_PORT_SSH_LIBSSH2_RESOLVE_H
+#ifndef OPSDECK_IO_SSH_LIBSSH2_RESOLVE_H
+#define OPSDECK_IO_SSH_LIBSSH2_RESOLVE_H
 
 #include <stddef.h>
 #include <sys/socket.h>

@@ -2,8 +2,8 @@
  * Connections to jump hosts. All hosts behind one share one ssh master, which logs in with the key
  * of IDENTITY_READ.
  */
-#ifndef OPSDECK_PORT_SSH_MUX_JUMP_H
-#define OPSDECK_PORT_SSH_MUX_JUMP_H
+#ifndef OPSDECK_IO_SSH_MUX_JUMP_H
+#define OPSDECK_IO_SSH_MUX_JUMP_H
 
 #include "io/ssh/mux/master.h"
 

@@ -19,7 +19,7 @@
 /* Caller frees. */
 static char *key_path(const struct master *m)
 {
-	return xasprintf("%s/%s.key", m->ssh->openssh.folder, m->socket);
+	return xasprintf("%s/%s.key", m->ssh->openssh.directory, m->socket);
 }
 
 /* ---- why it ended ---- */
@@ -164,7 +164,7 @@ void master_free(struct master *m)
 	if (m->ssh->openssh.program) {
 		CLEANUP_FREE char *path = key_path(m);
 
-		unlinkat(m->ssh->openssh.folder_fd, m->socket, 0);
+		unlinkat(m->ssh->openssh.dir_fd, m->socket, 0);
 		unlink(path);
 	}
 	free(m->user);
@@ -177,7 +177,7 @@ enum step_result master_poll(struct master *m)
 		return STEP_FAILED;
 	/* ssh gives the socket its name only after the login, and once it listens. */
 	if (!m->was_up)
-		m->was_up = !faccessat(m->ssh->openssh.folder_fd, m->socket, F_OK, 0);
+		m->was_up = !faccessat(m->ssh->openssh.dir_fd, m->socket, F_OK, 0);
 	return m->was_up ? STEP_DONE : STEP_WAIT;
 }
 

@@ -4,8 +4,8 @@
  *
  * A master is one `ssh -M -N`: it logs in to one machine, and then serves a control socket.
  */
-#ifndef OPSDECK_PORT_SSH_MUX_MASTER_H
-#define OPSDECK_PORT_SSH_MUX_MASTER_H
+#ifndef OPSDECK_IO_SSH_MUX_MASTER_H
+#define OPSDECK_IO_SSH_MUX_MASTER_H
 
 #include "io/ssh/common/route.h"
 
@@ -29,7 +29,7 @@ struct master_spec {
 
 struct master {
 	struct ssh *ssh;
-	char socket[16];     /* in the folder */
+	char socket[16];     /* in the directory */
 	struct child *child; /* NULL once it has ended; then `fault` and `error` say why */
 	bool was_up;
 	enum fault fault;

@@ -92,9 +92,9 @@ struct mux *mux_new(const struct master *master, void (*fn)(void *arg), void *ar
 	struct mux *m = xcalloc(1, sizeof *m);
 
 	*m = (struct mux){.fd = socket(AF_UNIX, SOCKET_TYPE, 0), .fn = fn, .arg = arg};
-	/* The folder's own path may be too long for a socket. */
+	/* The directory's own path may be too long for a socket. */
 	snprintf(to.sun_path, sizeof to.sun_path, "/proc/self/fd/%d/%s",
-		master->ssh->openssh.folder_fd, master->socket);
+		master->ssh->openssh.dir_fd, master->socket);
 	if (m->fd < 0 || connect(m->fd, (const struct sockaddr *)&to, sizeof to)) {
 		m->busy = errno == EAGAIN;
 		hang_up(m);

@@ -2,8 +2,8 @@
  * One connection to the control socket of an ssh master (OpenSSH's PROTOCOL.mux, version 4). It
  * carries one command or one forwarding, whose data flows through descriptors that we hand over.
  */
-#ifndef OPSDECK_PORT_SSH_MUX_MUX_H
-#define OPSDECK_PORT_SSH_MUX_MUX_H
+#ifndef OPSDECK_IO_SSH_MUX_MUX_H
+#define OPSDECK_IO_SSH_MUX_MUX_H
 
 #include <stdbool.h>
 

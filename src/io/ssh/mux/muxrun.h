@@ -1,8 +1,8 @@
 /*
  * One run through an ssh master: what io/ssh/libssh2/channel.h does with libssh2.
  */
-#ifndef OPSDECK_PORT_SSH_MUX_MUXRUN_H
-#define OPSDECK_PORT_SSH_MUX_MUXRUN_H
+#ifndef OPSDECK_IO_SSH_MUX_MUXRUN_H
+#define OPSDECK_IO_SSH_MUX_MUXRUN_H
 
 #include "io/ssh/common/shared.h"
 

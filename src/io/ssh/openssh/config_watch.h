@@ -2,8 +2,8 @@
  * A rough reading of ssh_config(5) files and what they include: enough to notice a change, and to
  * tell for which hosts it is worth running `ssh -G`. Only ssh knows what the files really mean.
  */
-#ifndef OPSDECK_PORT_SSH_OPENSSH_CONFIG_WATCH_H
-#define OPSDECK_PORT_SSH_OPENSSH_CONFIG_WATCH_H
+#ifndef OPSDECK_IO_SSH_OPENSSH_CONFIG_WATCH_H
+#define OPSDECK_IO_SSH_OPENSSH_CONFIG_WATCH_H
 
 #include <stdbool.h>
 

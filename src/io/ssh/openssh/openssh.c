@@ -63,35 +63,35 @@ unsigned openssh_config_version(struct openssh *o)
 	return o->settings.version;
 }
 
-/* ---- the folder ---- */
+/* ---- the directory ---- */
 
-static void empty_folder(const struct openssh *o)
+static void empty_dir(const struct openssh *o)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
 
-	if (!dir_list(&names, o->folder, NULL))
+	if (!dir_list(&names, o->directory, NULL))
 		for (size_t i = 0; i < names.n; i++)
-			unlinkat(o->folder_fd, names.v[i], 0);
+			unlinkat(o->dir_fd, names.v[i], 0);
 }
 
 /* Whoever can reach a control socket can run commands on its host. */
-static int open_folder(struct openssh *o, struct err *e)
+static int open_dir(struct openssh *o, struct err *e)
 {
-	if (dir_make(o->folder, 0700, e))
+	if (dir_make(o->directory, 0700, e))
 		return -1;
-	o->folder_fd = open(o->folder, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-	if (o->folder_fd < 0)
-		return err_sys(e, errno, "cannot open %s", o->folder);
-	if (!fchmod(o->folder_fd, 0700))
+	o->dir_fd = open(o->directory, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+	if (o->dir_fd < 0)
+		return err_sys(e, errno, "cannot open %s", o->directory);
+	if (!fchmod(o->dir_fd, 0700))
 		return 0;
-	err_sys(e, errno, "cannot make %s private", o->folder);
-	close(o->folder_fd);
+	err_sys(e, errno, "cannot make %s private", o->directory);
+	close(o->dir_fd);
 	return -1;
 }
 
 static int write_config(const struct openssh *o, struct err *e)
 {
-	CLEANUP_FREE char *path = path_join(o->folder, "config");
+	CLEANUP_FREE char *path = path_join(o->directory, "config");
 	CLEANUP(buf_finish) struct buf text = {0};
 
 	buf_addf(&text, "%sUserKnownHostsFile ", forced);
@@ -106,18 +106,18 @@ static int write_config(const struct openssh *o, struct err *e)
 
 static int prepare(struct openssh *o, struct err *e)
 {
-	char *program = o->folder ? tool_find("ssh") : NULL;
+	char *program = o->directory ? tool_find("ssh") : NULL;
 
 	if (!program)
 		return err_set(e, ERR_MISSING,
 			"this host needs the program ssh: install OpenSSH's client");
-	if (!open_folder(o, e)) {
-		empty_folder(o); /* of a server that was killed */
+	if (!open_dir(o, e)) {
+		empty_dir(o); /* of a server that was killed */
 		if (!write_config(o, e)) {
 			o->program = program;
 			return 0;
 		}
-		close(o->folder_fd);
+		close(o->dir_fd);
 	}
 	free(program);
 	return -1;
@@ -126,13 +126,13 @@ static int prepare(struct openssh *o, struct err *e)
 void openssh_finish(struct openssh *o)
 {
 	if (o->program) {
-		empty_folder(o);
-		close(o->folder_fd);
-		rmdir(o->folder);
+		empty_dir(o);
+		close(o->dir_fd);
+		rmdir(o->directory);
 	}
 	config_watch_finish(&o->settings);
 	free(o->program);
-	free(o->folder);
+	free(o->directory);
 	free(o->user_config);
 	free(o->known_hosts);
 }
@@ -156,7 +156,7 @@ int openssh_start(struct child **out, struct openssh *o, const struct strs *args
 	child_done_fn *fn, void *arg, struct err *e)
 {
 	struct child_spec spec = {
-		.dir = o->folder, .out_max = OUTPUT_MAX, .err_max = OUTPUT_MAX, .tied = true};
+		.dir = o->directory, .out_max = OUTPUT_MAX, .err_max = OUTPUT_MAX, .tied = true};
 	CLEANUP(strs_finish) struct strs argv = {0}, env = {0};
 
 	if (!o->program && prepare(o, e))

@@ -3,8 +3,8 @@
  * ssh_config (config_watch.h), but never with a prompt, a forwarding, or host keys other than
  * opsdeck's.
  */
-#ifndef OPSDECK_PORT_SSH_OPENSSH_OPENSSH_H
-#define OPSDECK_PORT_SSH_OPENSSH_OPENSSH_H
+#ifndef OPSDECK_IO_SSH_OPENSSH_OPENSSH_H
+#define OPSDECK_IO_SSH_OPENSSH_OPENSSH_H
 
 #include "base/event/child.h"
 #include "model/fleet/hop.h"
@@ -12,13 +12,13 @@
 
 struct openssh {
 	struct loop *loop;
-	char *folder, *user_config, *known_hosts; /* as in struct ssh_config */
+	char *directory, *user_config, *known_hosts; /* as in struct ssh_config */
 	struct config_watch settings;
 	char *program; /* NULL until ssh is first needed */
-	int folder_fd; /* valid with `program` */
+	int dir_fd;    /* valid with `program` */
 };
 
-/* Also removes the folder. */
+/* Also removes the directory. */
 void openssh_finish(struct openssh *o);
 /* Check the ssh_config files for changes, and return a number that grows with each. */
 unsigned openssh_config_version(struct openssh *o);
@@ -30,9 +30,9 @@ void openssh_add_path(struct strs *args, const char *option, const char *path);
 void openssh_add_target(struct strs *args, const struct openssh *o, const struct hop *at);
 
 /*
- * Start ssh in the folder, as child_start does. It ends with this process. `agent` is the socket of
- * its SSH agent, or NULL. Fails, without calling fn, if ssh is not installed or cannot be started;
- * *out is freed when fn returns.
+ * Start ssh in the directory, as child_start does. It ends with this process. `agent` is the socket
+ * of its SSH agent, or NULL. Fails, without calling fn, if ssh is not installed or cannot be
+ * started; *out is freed when fn returns.
  */
 int openssh_start(struct child **out, struct openssh *o, const struct strs *args, const char *agent,
 	child_done_fn *fn, void *arg, struct err *e) WARN_UNUSED;

@@ -4,8 +4,8 @@
  * each until it rests, and then has them kept or undone. A job goes on without us, so after a lost
  * connection we only ask again. Asks for no approval and stores nothing: the caller does both.
  */
-#ifndef OPSDECK_CHANGE_APPLY_APPLY_H
-#define OPSDECK_CHANGE_APPLY_APPLY_H
+#ifndef OPSDECK_SERVER_CHANGE_APPLY_APPLY_H
+#define OPSDECK_SERVER_CHANGE_APPLY_APPLY_H
 
 #include "server/change/apply/jobs.h"
 #include "model/snapshot.h"

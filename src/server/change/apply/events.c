@@ -23,12 +23,12 @@ long long events_seen(const struct apply *a)
 }
 
 /* What the log of a job says about a step: "NAME STEP STATUS MILLISECONDS". */
-static const struct event_kind {
+static const struct event_type {
 	const char *name, *phase;
 	const char *prefix;  /* of the title */
 	bool quiet;	     /* not worth a line if it succeeds without a word */
 	const char *skipped; /* why the step did not run; or NULL */
-} event_kinds[] = {
+} event_types[] = {
 	{"compare", "compare", "", true, NULL},
 	{"begin", "apply", "", false, NULL},
 	{"apply", "apply", "", false, NULL},
@@ -45,10 +45,10 @@ static char *title_of(const struct job_step *s, const char *prefix)
 {
 	const char *verb = strchr(s->words, ' ') + 1, *object = strchr(verb, ' ') + 1;
 
-	if (str_starts(s->words, KIND_COMMAND " "))
+	if (str_starts(s->words, TYPE_COMMAND " "))
 		return xasprintf("%srun %.*s%s", prefix, (int)strcspn(s->data.data, "\n"),
 			s->data.data, strcspn(s->data.data, "\n") + 1 < s->data.len ? " ..." : "");
-	if (str_starts(s->words, KIND_REBOOT " "))
+	if (str_starts(s->words, TYPE_REBOOT " "))
 		return xasprintf("%sreboot %s", prefix, object);
 	return xasprintf(
 		"%s%.*s", prefix, (int)((size_t)(object - verb) + strcspn(object, " ")), verb);
@@ -66,7 +66,7 @@ static char *output_text(const struct apply *a, const char *base64, size_t max)
 	return buf_take(&shown);
 }
 
-/* The line of a failed step's output that says most: its kind's refusal, or else the first. */
+/* The line of a failed step's output that says most: its type's refusal, or else the first. */
 static char *failure_text(const struct step_run *r)
 {
 	const char *refusal = strstr(r->output, RUNNER_REFUSED);
@@ -77,13 +77,13 @@ static char *failure_text(const struct step_run *r)
 		*line ? line : "it failed", *first ? ": " : "", (int)strcspn(first, "\n"), first);
 }
 
-static void begin_step(struct apply *a, const struct event_kind *kind, const struct job_step *s)
+static void begin_step(struct apply *a, const struct event_type *type, const struct job_step *s)
 {
 	step_run_finish(&a->running);
 	a->running = (struct step_run){.index = a->next_index++,
-		.phase = xstrdup(kind->phase),
+		.phase = xstrdup(type->phase),
 		.host = xstrdup(job_now(a)->job.host),
-		.title = title_of(s, kind->prefix),
+		.title = title_of(s, type->prefix),
 		.state = xstrdup("running"),
 		.started_ms = clock_wall(a->spec.env.clock),
 		.output = xstrdup("")};
@@ -94,23 +94,23 @@ static void begin_step(struct apply *a, const struct event_kind *kind, const str
 static bool touches_private_file(const struct job *job)
 {
 	for (const struct job_step *s = job->steps; s < job->steps + job->step_count; s++)
-		if (str_starts(s->words, KIND_FILE " ") &&
+		if (str_starts(s->words, TYPE_FILE " ") &&
 			(!s->text || strstr(s->words, " secrets=")))
 			return true;
 	return false;
 }
 
-/* The shipped kinds print their own words, except that a package's scripts may quote a file when
+/* The shipped types print their own words, except that a package's scripts may quote a file when
  * they fail. */
 static bool may_quote_secret(const struct apply *a, const struct job_step *s, bool failed)
 {
 	CLEANUP_FREE char *name = xstrndup(s->words, strcspn(s->words, " "));
-	const struct step_kind *kind = catalogue_kind(a->spec.env.catalogue, name);
+	const struct step_type *type = catalogue_type(a->spec.env.catalogue, name);
 
-	if (str_eq(name, KIND_COMMAND))
+	if (str_eq(name, TYPE_COMMAND))
 		return true;
 	return touches_private_file(&job_now(a)->job) &&
-	       (!kind || !kind->shipped || (failed && str_eq(name, KIND_PACKAGE)));
+	       (!type || !type->shipped || (failed && str_eq(name, TYPE_PACKAGE)));
 }
 
 static bool is_ending(const char *line)
@@ -219,8 +219,8 @@ static void take_result(struct apply *a, const struct job_step *s, char *output)
 	CLEANUP_FREE char *key = NULL;
 
 	strs_split(&words, s->words, ' ');
-	if (!line || !(str_eq(words.v[0], KIND_FILE) || str_eq(words.v[0], KIND_PATH) ||
-			     str_eq(words.v[0], KIND_PACKAGE)))
+	if (!line || !(str_eq(words.v[0], TYPE_FILE) || str_eq(words.v[0], TYPE_PATH) ||
+			     str_eq(words.v[0], TYPE_PACKAGE)))
 		return;
 	key = xasprintf("%s %s:%s", words.v[0], job_now(a)->job.host, words.v[2]);
 	line += *line == '\n';
@@ -230,18 +230,18 @@ static void take_result(struct apply *a, const struct job_step *s, char *output)
 }
 
 /* True if the event takes something back. A restart or reload can only be repeated. */
-static bool takes_back(const struct event_kind *kind, const struct job_step *s)
+static bool takes_back(const struct event_type *type, const struct job_step *s)
 {
 	const char *verb = strchr(s->words, ' ') + 1;
 
-	if (str_eq(kind->name, "undo"))
+	if (str_eq(type->name, "undo"))
 		return !str_starts(verb, "restart ") && !str_starts(verb, "reload ");
-	return str_eq(kind->name, "rollback");
+	return str_eq(type->name, "rollback");
 }
 
 static void read_event(struct apply *a, const char *line, const char *base64)
 {
-	const struct event_kind *kind = NULL;
+	const struct event_type *type = NULL;
 	const struct job *job = &job_now(a)->job;
 	CLEANUP(strs_finish) struct strs w = {0};
 	long long step, status = 0, ms = 0;
@@ -250,28 +250,28 @@ static void read_event(struct apply *a, const char *line, const char *base64)
 
 	read_expiry(a, line);
 	strs_split(&w, line, ' ');
-	for (size_t i = 0; w.n > 1 && i < sizeof event_kinds / sizeof *event_kinds; i++)
-		if (str_eq(w.v[0], event_kinds[i].name))
-			kind = &event_kinds[i];
-	if (!kind || !str_int(w.v[1], 1, (long long)job->step_count, &step) ||
+	for (size_t i = 0; w.n > 1 && i < sizeof event_types / sizeof *event_types; i++)
+		if (str_eq(w.v[0], event_types[i].name))
+			type = &event_types[i];
+	if (!type || !str_int(w.v[1], 1, (long long)job->step_count, &step) ||
 		(w.n > 3 &&
 			!(str_int(w.v[2], 0, 255, &status) && str_int(w.v[3], 0, INT32_MAX, &ms))))
 		return;
-	if (!status && takes_back(kind, &job->steps[step - 1]))
+	if (!status && takes_back(type, &job->steps[step - 1]))
 		strs_add_once(a->spec.undone, job->host);
-	if (kind->quiet && !status && !*base64)
+	if (type->quiet && !status && !*base64)
 		return;
-	if (!str_eq(kind->name, "apply"))
+	if (!str_eq(type->name, "apply"))
 		events_abandon_step(a);
 	if (!a->running.title)
-		begin_step(a, kind, &job->steps[step - 1]);
-	if (str_eq(kind->name, "begin")) {
+		begin_step(a, type, &job->steps[step - 1]);
+	if (str_eq(type->name, "begin")) {
 		a->spec.on_step(a->spec.arg, &a->running);
 		return;
 	}
 	a->running.ended_ms = a->running.started_ms + ms;
-	if (kind->skipped) {
-		end_step(a, "skipped", xstrdup(kind->skipped), false);
+	if (type->skipped) {
+		end_step(a, "skipped", xstrdup(type->skipped), false);
 		return;
 	}
 	is_held = may_quote_secret(a, &job->steps[step - 1], status);
@@ -306,7 +306,7 @@ static bool lacks_rollback(const struct job *job, size_t i)
 	for (size_t k = 0; k < job->step_count; k++)
 		if (job->steps[k].undoes == i + 1)
 			return false;
-	return !job->steps[i].rollback && str_starts(job->steps[i].words, KIND_COMMAND " ");
+	return !job->steps[i].rollback && str_starts(job->steps[i].words, TYPE_COMMAND " ");
 }
 
 static bool has_succeeded(const struct outcome *o, const char *host, const char *title)

@@ -1,6 +1,6 @@
 /* What apply.c and events.c share. */
-#ifndef OPSDECK_CHANGE_APPLY_INTERNAL_H
-#define OPSDECK_CHANGE_APPLY_INTERNAL_H
+#ifndef OPSDECK_SERVER_CHANGE_APPLY_INTERNAL_H
+#define OPSDECK_SERVER_CHANGE_APPLY_INTERNAL_H
 
 #include "server/change/apply/apply.h"
 

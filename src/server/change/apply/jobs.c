@@ -33,9 +33,9 @@ int64_t confirm_seconds(const struct host *h)
 
 bool step_has_timer(const struct proposal *p, const struct step *s, const struct catalogue *c)
 {
-	const struct step_kind *kind = catalogue_kind(c, s->kind);
+	const struct step_type *type = catalogue_type(c, s->type);
 
-	return (kind && strs_has(&kind->timer, s->verb)) || proposal_has_rollback_for(p, s);
+	return (type && strs_has(&type->timer, s->verb)) || proposal_has_rollback_for(p, s);
 }
 
 static bool has_timer(const struct proposal *p, const struct host *h, const struct catalogue *c)
@@ -84,7 +84,7 @@ struct maker {
 static bool runs_command(const struct proposal *p, const char *host)
 {
 	for (size_t i = 0; i < p->step_count; i++)
-		if (step_is(&p->steps[i], KIND_COMMAND) && str_eq(p->steps[i].host, host))
+		if (step_is(&p->steps[i], TYPE_COMMAND) && str_eq(p->steps[i].host, host))
 			return true;
 	return false;
 }
@@ -121,7 +121,7 @@ static struct planned_job *find_job(const struct maker *m, const char *host)
 static struct job_step *add_step(const struct maker *m, struct planned_job *j, const struct step *s)
 {
 	struct job_step *out = ARR_ADD(j->job.steps, j->job.step_count, j->job.step_cap);
-	const struct step_kind *kind = catalogue_kind(m->env->catalogue, s->kind);
+	const struct step_type *type = catalogue_type(m->env->catalogue, s->type);
 	enum permit permit = permit_for(fleet_host(m->env->fleet, s->host), s);
 
 	out->words = step_words(s);
@@ -131,8 +131,8 @@ static struct job_step *add_step(const struct maker *m, struct planned_job *j, c
 		buf_adds(&out->data, strmap_get(m->env->secrets, s->object));
 		out->has_data = true;
 	}
-	if (kind)
-		sha256_hex(out->kind, kind->script, strlen(kind->script));
+	if (type)
+		sha256_hex(out->type, type->script, strlen(type->script));
 	if (permit > j->permit)
 		j->permit = permit;
 	if (s->timeout_ms > j->longest_ms)
@@ -145,7 +145,7 @@ static struct job_step *add_step(const struct maker *m, struct planned_job *j, c
 static bool was_changed(const struct plan_part *part, const struct step *s, size_t in_this_job)
 {
 	for (const struct step *t = part->plan.steps; t + in_this_job < s; t++)
-		if (step_is(t, s->kind) && str_eq(t->object, s->object) && str_eq(t->host, s->host))
+		if (step_is(t, s->type) && str_eq(t->object, s->object) && str_eq(t->host, s->host))
 			return true;
 	return false;
 }

@@ -1,8 +1,8 @@
 /*
  * Divides an approved plan into jobs, and says who must leave a permit for each. No I/O.
  */
-#ifndef OPSDECK_CHANGE_APPLY_JOBS_H
-#define OPSDECK_CHANGE_APPLY_JOBS_H
+#ifndef OPSDECK_SERVER_CHANGE_APPLY_JOBS_H
+#define OPSDECK_SERVER_CHANGE_APPLY_JOBS_H
 
 #include "server/change/apply/request.h"
 #include "config/proposal/job.h"
@@ -18,7 +18,7 @@ enum permit permit_for(const struct host *h, const struct step *s);
 
 /* For how long a host waits for word from the server before it rolls a change back. */
 int64_t confirm_seconds(const struct host *h);
-/* True if a timer can take this step of the plan back, by its kind or by rollback steps. Then all
+/* True if a timer can take this step of the plan back, by its type or by rollback steps. Then all
  * jobs on its host have a timer. */
 bool step_has_timer(const struct proposal *p, const struct step *s, const struct catalogue *c);
 /* True if the approver leaves a permit on this host, and a step there can lock people out. Then the

@@ -2,8 +2,8 @@
  * Keeps a job's timer from running out while the server is still busy with the change. If the
  * server dies or cannot reach the host, the renewals end, and the host rolls the job back.
  */
-#ifndef OPSDECK_CHANGE_APPLY_LEASE_H
-#define OPSDECK_CHANGE_APPLY_LEASE_H
+#ifndef OPSDECK_SERVER_CHANGE_APPLY_LEASE_H
+#define OPSDECK_SERVER_CHANGE_APPLY_LEASE_H
 
 #include "server/change/apply/jobs.h"
 

@@ -36,9 +36,9 @@ static bool has_reboot(const struct proposal *p, const char *host, bool also_if_
 	for (const struct step *s = p->steps; s && s < p->steps + p->step_count; s++) {
 		if (!str_eq(s->host, host))
 			continue;
-		if (step_is(s, KIND_COMMAND) && is_reboot(&s->argv))
+		if (step_is(s, TYPE_COMMAND) && is_reboot(&s->argv))
 			return true;
-		if (step_is(s, KIND_REBOOT) && (also_if_needed || str_eq(s->object, "now")))
+		if (step_is(s, TYPE_REBOOT) && (also_if_needed || str_eq(s->object, "now")))
 			return true;
 	}
 	return false;

@@ -1,6 +1,6 @@
 /* Which hosts a plan reboots. */
-#ifndef OPSDECK_CHANGE_APPLY_REBOOTS_H
-#define OPSDECK_CHANGE_APPLY_REBOOTS_H
+#ifndef OPSDECK_SERVER_CHANGE_APPLY_REBOOTS_H
+#define OPSDECK_SERVER_CHANGE_APPLY_REBOOTS_H
 
 #include <stdbool.h>
 

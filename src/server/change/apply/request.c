@@ -17,15 +17,15 @@
 /* Under its own account, the server calls its copy of the runner without a gate. Caller frees. */
 static char *own_script(const struct apply_env *env, const struct runner_request *r)
 {
-	CLEANUP_FREE char *folder = runner_own_folder(env->state, r->host);
+	CLEANUP_FREE char *directory = runner_own_dir(env->state, r->host);
 	struct buf script = {0};
 	struct err e;
 
-	if (runner_copy(folder, env->catalogue, r->host, &e)) {
+	if (runner_copy(directory, env->catalogue, r->host, &e)) {
 		shell_assign(&script, "error", e.msg);
 		buf_adds(&script, "echo \"$error\" >&2; exit 1\n");
 	}
-	shell_assign(&script, "copy", folder);
+	shell_assign(&script, "copy", directory);
 	if (r->permit)
 		buf_addf(&script, OWN_RUNNER "permit %s 600 %s </dev/null || exit\n", r->permit,
 			r->host->name);

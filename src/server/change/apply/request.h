@@ -1,8 +1,8 @@
 /*
  * Sends one request to a host's runner, and checks the start of its answer.
  */
-#ifndef OPSDECK_CHANGE_APPLY_REQUEST_H
-#define OPSDECK_CHANGE_APPLY_REQUEST_H
+#ifndef OPSDECK_SERVER_CHANGE_APPLY_REQUEST_H
+#define OPSDECK_SERVER_CHANGE_APPLY_REQUEST_H
 
 #include "base/codec/redact/redact.h"
 #include "model/fleet/check.h"
@@ -18,11 +18,11 @@ struct refs;
 struct apply_env {
 	struct loop *loop;
 	const struct clock *clock;
-	struct transport *const *transports; /* by transport_kind */
+	struct transport *const *transports; /* by transport_type */
 	const struct fleet *fleet;
 	const struct catalogue *catalogue;
 	const struct refs *refs; /* they say which files are released */
-	const char *state;	 /* the server's folder */
+	const char *state;	 /* the server's directory */
 	const struct proposal *plan;
 	const struct strmap *secrets; /* the values for its steps that fetch one; may be NULL */
 	struct redact redact;	      /* for all that hosts say */

@@ -20,7 +20,7 @@
 
 #define LOOK_MS 120000 /* apt takes its time */
 #define CONTENT_MAX ((size_t)1 << 20)
-#define TEXT_MAX ((size_t)100 << 10) /* of a state, and of what a kind shows */
+#define TEXT_MAX ((size_t)100 << 10) /* of a state, and of what a type shows */
 
 /* What the reference of a file says about it. */
 enum privacy { UNDECIDED, RELEASED, PRIVATE };
@@ -43,7 +43,7 @@ struct look {
 	size_t step; /* the one that the answer has come to; at first, the host's first */
 	bool in_step;
 	size_t next_key; /* the first that may still come in that step */
-	bool is_public;	 /* its kind has shown that */
+	bool is_public;	 /* its type has shown that */
 };
 
 void targets_free(struct target *t, size_t n)
@@ -102,7 +102,7 @@ static int check_boundary(const struct look *l, const char *hash, struct err *e)
 	if (has_hash(text, hash))
 		return 0;
 	return err_set(e, ERR_CONFLICT,
-		"its boundary differs from " BOUNDARY_FOLDER "%s: run `opsdeck host enrol %s`",
+		"its boundary differs from " BOUNDARY_DIR "%s: run `opsdeck host enrol %s`",
 		l->host->name, l->host->name);
 }
 
@@ -201,7 +201,7 @@ static char *removed_lines(const struct review *v, const char *old)
 
 	strs_split(&lines, old, '\n');
 	for (size_t i = 0; i < v->line_count; i++)
-		if (v->lines[i].kind == REVIEW_REMOVED)
+		if (v->lines[i].type == REVIEW_REMOVED)
 			buf_addf(&text, "%s\n", lines.v[v->lines[i].old_no - 1]);
 	if (!text.len)
 		return NULL;
@@ -259,7 +259,7 @@ static int read_step_line(struct look *l, const char *key, const char *value, st
 	const struct apply_env *env = &l->read->env;
 	const struct step *s = &env->plan->steps[l->step];
 	struct target *t = &l->read->targets[l->step];
-	bool is_content = str_eq(key, "content") && step_is(s, KIND_FILE);
+	bool is_content = str_eq(key, "content") && step_is(s, TYPE_FILE);
 	CLEANUP(buf_finish) struct buf text = {0};
 
 	while (keys[l->next_key] && !str_eq(key, keys[l->next_key]))
@@ -268,10 +268,10 @@ static int read_step_line(struct look *l, const char *key, const char *value, st
 		return err_set(e, ERR_FAIL, "the runner's answer is damaged");
 	l->next_key++;
 	if (str_eq(key, "kind") &&
-		!has_hash(catalogue_kind(env->catalogue, s->kind)->script, value))
+		!has_hash(catalogue_type(env->catalogue, s->type)->script, value))
 		return err_set(e, ERR_CONFLICT,
 			"the host has another version of the kind %s: run `opsdeck host enrol %s`",
-			s->kind, s->host);
+			s->type, s->host);
 	if (str_eq(key, "kind"))
 		return 0;
 	if (base64_decode(&text, value, strlen(value), NULL))
@@ -376,7 +376,7 @@ static bool is_met(const struct proposal *p, const struct step *s, const struct 
 			(t < s && !step_is(s, "unit") && !str_eq(t->verb, "disable")))
 			continue;
 		if (need->n > 2 ? acts_on(t, need, need->v[1])
-				: step_is(t, KIND_COMMAND) && proposal_has_rollback_for(p, t))
+				: step_is(t, TYPE_COMMAND) && proposal_has_rollback_for(p, t))
 			return true;
 	}
 	return false;
@@ -460,8 +460,8 @@ static int ask(struct targets_read *r, size_t first, struct err *e)
 	for (size_t i = first; i < p->step_count; i = next_step_on(p, h->name, i + 1)) {
 		CLEANUP_FREE char *words = step_words(&p->steps[i]);
 
-		if (!catalogue_kind(r->env.catalogue, p->steps[i].kind))
-			return err_set(e, ERR_CONFLICT, "there is no kind %s", p->steps[i].kind);
+		if (!catalogue_type(r->env.catalogue, p->steps[i].type))
+			return err_set(e, ERR_CONFLICT, "there is no kind %s", p->steps[i].type);
 		buf_addf(&text, "%s\n", words);
 		r->privacy[i] = privacy_of(&r->env, &p->steps[i]);
 		r->targets[i].host = xstrdup(h->name);

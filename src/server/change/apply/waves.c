@@ -22,7 +22,7 @@ static char *outline(const struct proposal *p, const char *host)
 
 		if (!str_eq(s->host, host))
 			continue;
-		buf_addf(&b, "\n%s %s %s ", s->kind, s->verb, s->object);
+		buf_addf(&b, "\n%s %s %s ", s->type, s->verb, s->object);
 		shell_quote_argv(&b, &s->argv);
 	}
 	return buf_take(&b);

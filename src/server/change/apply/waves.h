@@ -2,8 +2,8 @@
  * A change of several hosts goes to one host first, then to two, four and so on. Each such wave is
  * applied and verified before the next one starts. This module divides a plan into waves: no I/O.
  */
-#ifndef OPSDECK_CHANGE_APPLY_WAVES_H
-#define OPSDECK_CHANGE_APPLY_WAVES_H
+#ifndef OPSDECK_SERVER_CHANGE_APPLY_WAVES_H
+#define OPSDECK_SERVER_CHANGE_APPLY_WAVES_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -23,9 +23,9 @@ static void quote_diff(struct buf *out, const struct diff *d)
 	for (size_t i = 0; i < d->line_count; i++) {
 		const struct diff_line *l = &d->lines[i];
 
-		if ((l->kind == DIFF_ADDED || l->kind == DIFF_REMOVED) && n++ < QUOTED_MAX)
+		if ((l->type == DIFF_ADDED || l->type == DIFF_REMOVED) && n++ < QUOTED_MAX)
 			buf_addf(out, "%s `%c%.200s`", n > 1 ? "," : ":",
-				l->kind == DIFF_ADDED ? '+' : '-', l->text);
+				l->type == DIFF_ADDED ? '+' : '-', l->text);
 	}
 	if (n > QUOTED_MAX)
 		buf_addf(out, ", and %zu more", n - QUOTED_MAX);
@@ -39,8 +39,8 @@ static void keep_lasting(struct diff *out, const struct diff *drift, const char 
 	strs_split(&lines, content, '\n');
 	for (const struct diff_line *l = drift->lines; l && l < drift->lines + drift->line_count;
 		l++)
-		if (l->kind == (strs_has(&lines, l->text) ? DIFF_ADDED : DIFF_REMOVED))
-			diff_add(out, l->kind, 0, 0, l->text, strlen(l->text));
+		if (l->type == (strs_has(&lines, l->text) ? DIFF_ADDED : DIFF_REMOVED))
+			diff_add(out, l->type, 0, 0, l->text, strlen(l->text));
 }
 
 static void add_lines(struct buf *out, const struct server_core *core, const struct step *s,
@@ -137,9 +137,9 @@ void drift_warn(struct strs *warnings, const struct server_core *core, const str
 	for (size_t i = 0; i < p->step_count; i++) {
 		const struct step *s = &p->steps[i];
 
-		if (step_is(s, KIND_FILE) && !step_removes(s))
+		if (step_is(s, TYPE_FILE) && !step_removes(s))
 			warn_of_file(warnings, core, s, &targets[i]);
-		else if (step_is(s, KIND_REFERENCE) && s->content && str_starts(s->object, "refs/"))
+		else if (step_is(s, TYPE_REFERENCE) && s->content && str_starts(s->object, "refs/"))
 			warn_of_release(warnings, core, s);
 	}
 }

@@ -58,7 +58,7 @@ static void add_hosts(struct strs *hosts, const struct proposal *p)
 {
 	strs_copy(hosts, &p->hosts);
 	for (size_t i = 0; i < p->step_count; i++)
-		if (step_is(&p->steps[i], KIND_REFERENCE) &&
+		if (step_is(&p->steps[i], TYPE_REFERENCE) &&
 			str_starts(p->steps[i].object, "refs/"))
 			add_once(hosts, p->steps[i].object + strlen("refs/"), "/");
 }

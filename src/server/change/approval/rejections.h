@@ -5,8 +5,8 @@
  * The findings that a proposal concerns follow from its steps and verifications, and limits follow
  * the login. So an agent cannot avoid either by leaving out a label or by giving another name.
  */
-#ifndef OPSDECK_CHANGE_APPROVAL_REJECTIONS_H
-#define OPSDECK_CHANGE_APPROVAL_REJECTIONS_H
+#ifndef OPSDECK_SERVER_CHANGE_APPROVAL_REJECTIONS_H
+#define OPSDECK_SERVER_CHANGE_APPROVAL_REJECTIONS_H
 
 #include "base/err.h"
 #include "store/changes/topic.h"

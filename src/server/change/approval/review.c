@@ -74,7 +74,7 @@ static int read_references(
 	for (size_t i = 0; i < p->step_count; i++) {
 		struct buf text = {0};
 
-		if (step_is(&p->steps[i], KIND_REFERENCE) &&
+		if (step_is(&p->steps[i], TYPE_REFERENCE) &&
 			repo_read(core->repo, core->accepted, p->steps[i].object,
 				PROPOSAL_CONTENT_MAX, &text, e) &&
 			e->code != ERR_MISSING) {
@@ -168,7 +168,7 @@ static int make_review(
 				       .waves = &c->row.binding.waves,
 				       .risks = &risks,
 				       .snap = snap,
-				       .mends = &topic.findings,
+				       .fixes = &topic.findings,
 				       .notes = &notes,
 				       .rejections = &rejections,
 				       .warnings = &warnings});

@@ -3,8 +3,8 @@
  * reads the hosts, and stores the text and the binding that an approval must match. Read
  * rejections.h next, for what earlier rejections mean.
  */
-#ifndef OPSDECK_CHANGE_APPROVAL_REVIEW_H
-#define OPSDECK_CHANGE_APPROVAL_REVIEW_H
+#ifndef OPSDECK_SERVER_CHANGE_APPROVAL_REVIEW_H
+#define OPSDECK_SERVER_CHANGE_APPROVAL_REVIEW_H
 
 #include "server/change/state/state.h"
 

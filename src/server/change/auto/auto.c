@@ -99,7 +99,7 @@ static int check_history(const struct auto_job *j, struct err *e)
 		return err_set(
 			e, ERR_REFUSED, "%s is %s", c->proposal, proposal_state_text(c->state));
 	if (c->moved_ms > j->a->snap->sweep.started_ms ||
-		((c->kind == CASE_REJECTED || c->kind == CASE_CORRECTED) &&
+		((c->type == CASE_REJECTED || c->type == CASE_CORRECTED) &&
 			c->at_ms >= f->since_ms))
 		return err_set(
 			e, ERR_REFUSED, "%s has already decided on this finding", c->proposal);
@@ -201,7 +201,7 @@ static int check_review(const struct change *c, struct err *e)
 
 	for (size_t i = 0; i < doc_len(review); i++)
 		if (str_eq(doc_get_str(doc_at(review, i), "kind", ""),
-			    review_kind_name(REVIEW_WARN)))
+			    review_type_name(REVIEW_WARN)))
 			rc = obstacle(e, "its review has a warning that a person must read");
 	if (secret_has_placeholder(c->row.review, strlen(c->row.review)))
 		rc = obstacle(e, no_way_back);

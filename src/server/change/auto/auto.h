@@ -9,8 +9,8 @@
  *
  * Read server/change/auto_rule/auto_rule.h next (what can be automatic), then auto.c.
  */
-#ifndef OPSDECK_CHANGE_AUTO_AUTO_H
-#define OPSDECK_CHANGE_AUTO_AUTO_H
+#ifndef OPSDECK_SERVER_CHANGE_AUTO_AUTO_H
+#define OPSDECK_SERVER_CHANGE_AUTO_AUTO_H
 
 #include "server/state/core.h"
 

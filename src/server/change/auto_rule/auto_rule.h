@@ -5,8 +5,8 @@
  *
  * These fail only if the store does, or if they load the rules while no fleet is in force.
  */
-#ifndef OPSDECK_CHANGE_AUTO_RULE_AUTO_RULE_H
-#define OPSDECK_CHANGE_AUTO_RULE_AUTO_RULE_H
+#ifndef OPSDECK_SERVER_CHANGE_AUTO_RULE_AUTO_RULE_H
+#define OPSDECK_SERVER_CHANGE_AUTO_RULE_AUTO_RULE_H
 
 #include "server/change/state/state.h"
 #include "store/changes/auto.h"
@@ -74,7 +74,7 @@ const struct finding *auto_finding(
 	const struct autonomy *a, const struct host *h, const char *object);
 
 /* Store a case for the step's object. */
-int auto_note(struct server_core *core, const char *id, const struct step *s, enum case_kind kind,
+int auto_note(struct server_core *core, const char *id, const struct step *s, enum case_type type,
 	struct err *e) WARN_UNUSED;
 /* Store a person's decision, which may stop the auto rules for the same objects. */
 int auto_note_approval(struct server_core *core, const struct change *c, struct err *e) WARN_UNUSED;
@@ -98,7 +98,7 @@ int auto_judge_grant(
 
 /* ---- report.c ---- */
 
-/* Store a document of the kind "auto" for each auto rule, and the line of the home page. */
+/* Store a document of the type "auto" for each auto rule, and the line of the home page. */
 int auto_publish(const struct autonomy *a, struct err *e) WARN_UNUSED;
 
 /* ---- server/change/auto/auto.c ---- */

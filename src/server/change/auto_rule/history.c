@@ -18,16 +18,16 @@ static char *object_of(const struct step *s)
 {
 	if (step_is(s, "unit") && str_eq(s->verb, "restart"))
 		return s->object;
-	return step_is(s, KIND_FILE) ? s->object : NULL;
+	return step_is(s, TYPE_FILE) ? s->object : NULL;
 }
 
-int auto_note(struct server_core *core, const char *id, const struct step *s, enum case_kind kind,
+int auto_note(struct server_core *core, const char *id, const struct step *s, enum case_type type,
 	struct err *e)
 {
 	struct auto_case c = {.proposal = xstrdup(id),
 		.host = s->host,
 		.object = object_of(s),
-		.kind = kind,
+		.type = type,
 		.at_ms = clock_wall(core->clock)};
 	int rc;
 
@@ -46,7 +46,7 @@ static bool has_one_object(const struct proposal *p)
 }
 
 static int note_steps(
-	struct server_core *core, const struct change *c, enum case_kind kind, struct err *e)
+	struct server_core *core, const struct change *c, enum case_type type, struct err *e)
 {
 	CLEANUP_FREE bool *restores = change_restores(core, &c->p);
 	bool alone = has_one_object(&c->p);
@@ -60,12 +60,12 @@ static int note_steps(
 
 		if (!h || auto_unfit(core, h, object))
 			continue;
-		other_bytes = step_is(s, KIND_FILE) && !restores[i];
-		if (other_bytes && kind != CASE_REJECTED)
+		other_bytes = step_is(s, TYPE_FILE) && !restores[i];
+		if (other_bytes && type != CASE_REJECTED)
 			rc = auto_note(core, c->row.p.id, s, CASE_CORRECTED, e);
 		else if (!other_bytes &&
-			 (alone || (kind == CASE_REJECTED && step_is(s, KIND_FILE))))
-			rc = auto_note(core, c->row.p.id, s, kind, e);
+			 (alone || (type == CASE_REJECTED && step_is(s, TYPE_FILE))))
+			rc = auto_note(core, c->row.p.id, s, type, e);
 	}
 	return rc;
 }

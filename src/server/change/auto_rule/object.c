@@ -61,7 +61,7 @@ static struct manifest_entry attributes_of(const struct server_core *core, const
 
 /* ---- sudoers, SSH and PAM by other names ---- */
 
-/* True if a word of a configuration file could mean the path, or a folder above it. */
+/* True if a word of a configuration file could mean the path, or a directory above it. */
 static bool may_mean(char *word, const char *path)
 {
 	char *token = strchr(word, '%');
@@ -127,9 +127,9 @@ static bool logins_refer_to(const struct server_core *core, const struct host *h
 	return found;
 }
 
-static bool is_below(const char *path, const char *folder)
+static bool is_below(const char *path, const char *directory)
 {
-	return folder && str_starts(path, folder) && path[strlen(folder)] == '/';
+	return directory && str_starts(path, directory) && path[strlen(directory)] == '/';
 }
 
 /* The scratch directory that `opsdeck init` makes lies in the ops repo. */
@@ -183,7 +183,7 @@ static enum fault file_fault(const struct finding *f, const char *path)
 	if (f->diff && diff_from_doc(&diff, d, &e))
 		diff = NULL;
 	for (size_t i = 0; diff && i < diff->line_count; i++) {
-		if (diff->lines[i].kind != DIFF_FILE)
+		if (diff->lines[i].type != DIFF_FILE)
 			continue;
 		files++;
 		found = found || str_eq(diff->lines[i].text, path + 1);

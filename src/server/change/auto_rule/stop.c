@@ -86,10 +86,10 @@ static bool has_failed(const struct auto_case *c)
 {
 	enum proposal_state s = c->state;
 
-	if (c->kind == CASE_ASKED)
+	if (c->type == CASE_ASKED)
 		return false;
 	if (s == PROPOSAL_OUTDATED || s == PROPOSAL_WITHDRAWN || s == PROPOSAL_EXPIRED)
-		return c->kind == CASE_AUTOMATIC;
+		return c->type == CASE_AUTOMATIC;
 	return s == PROPOSAL_FAILED || s == PROPOSAL_ROLLED_BACK || s == PROPOSAL_PARTIAL ||
 	       s == PROPOSAL_HELD || s == PROPOSAL_INTERRUPTED || s == PROPOSAL_RESOLVED ||
 	       s == PROPOSAL_REJECTED;
@@ -98,9 +98,9 @@ static bool has_failed(const struct auto_case *c)
 /* What went wrong with a change, or NULL. */
 static const char *trouble_of(const struct autonomy *a, const struct auto_case *c)
 {
-	if (c->kind == CASE_REJECTED)
+	if (c->type == CASE_REJECTED)
 		return "rejected";
-	if (c->kind == CASE_CORRECTED)
+	if (c->type == CASE_CORRECTED)
 		return "corrected";
 	if (has_failed(c))
 		return "failed";
@@ -153,7 +153,7 @@ static char *budget_stop(const struct autonomy *a, const struct auto_rule *k,
 	for (size_t i = 0; i < a->history.case_count; i++) {
 		const struct auto_case *c = &a->history.cases[i];
 
-		used += c->kind == CASE_AUTOMATIC && c->at_ms > a->now_ms - b->in_ms &&
+		used += c->type == CASE_AUTOMATIC && c->at_ms > a->now_ms - b->in_ms &&
 			auto_rule_has_case(a, k, c) && (!host || str_eq(c->host, host));
 	}
 	if (used < b->changes)

@@ -3,8 +3,8 @@
  * it. Anything else is a question (question.h), which an operator answers. This asks the runners,
  * and decides which part of their answers may be shown.
  */
-#ifndef OPSDECK_CHANGE_INSPECT_INSPECT_H
-#define OPSDECK_CHANGE_INSPECT_INSPECT_H
+#ifndef OPSDECK_SERVER_CHANGE_INSPECT_INSPECT_H
+#define OPSDECK_SERVER_CHANGE_INSPECT_INSPECT_H
 
 #include "server/state/core.h"
 

@@ -141,7 +141,7 @@ static char *hosts_of(const struct doc *answer)
 	return doc_strs(&hosts, doc_get(answer, "hosts")) ? strs_join(&hosts, ", ") : xstrdup("?");
 }
 
-static void add_lines(struct review *v, enum review_kind kind, const char *text)
+static void add_lines(struct review *v, enum review_type type, const char *text)
 {
 	for (int no = 1; *text; text += *text == '\n', no++) {
 		size_t n = strcspn(text, "\n");
@@ -149,8 +149,8 @@ static void add_lines(struct review *v, enum review_kind kind, const char *text)
 
 		for (char *tab = line; (tab = strchr(tab, '\t'));)
 			*tab = ' ';
-		review_addf(v, kind, SAFE_TEXT, "%s", line);
-		review_last(v)->new_no = kind == REVIEW_SAME ? no : 0;
+		review_addf(v, type, SAFE_TEXT, "%s", line);
+		review_last(v)->new_no = type == REVIEW_SAME ? no : 0;
 		text += n;
 	}
 }

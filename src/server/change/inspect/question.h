@@ -7,8 +7,8 @@
  * A command is approved twice: first to run it, then to release its output. Until the release, the
  * answer is in a file that only the server can read, and not even its hash is in the store.
  */
-#ifndef OPSDECK_CHANGE_INSPECT_QUESTION_H
-#define OPSDECK_CHANGE_INSPECT_QUESTION_H
+#ifndef OPSDECK_SERVER_CHANGE_INSPECT_QUESTION_H
+#define OPSDECK_SERVER_CHANGE_INSPECT_QUESTION_H
 
 #include "server/state/core.h"
 

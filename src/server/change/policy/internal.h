@@ -1,8 +1,8 @@
 /*
- * Private to this folder: the parts of a verdict. Each makes it stricter, never milder.
+ * Private to this directory: the parts of a verdict. Each makes it stricter, never milder.
  */
-#ifndef OPSDECK_CHANGE_POLICY_INTERNAL_H
-#define OPSDECK_CHANGE_POLICY_INTERNAL_H
+#ifndef OPSDECK_SERVER_CHANGE_POLICY_INTERNAL_H
+#define OPSDECK_SERVER_CHANGE_POLICY_INTERNAL_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -38,7 +38,7 @@ void judge_boundary(struct verdict *v, const struct decide_input *in);
 /* Say what the change does, what for, its risks, how it is checked, and what happens if that fails.
  * `steps` has the lines of the steps. */
 void review_lead(struct review *v, const struct decide_review *in, const struct review *steps);
-/* What follows the tag in a line that a kind has shown; NULL if it has another tag. */
+/* What follows the tag in a line that a type has shown; NULL if it has another tag. */
 const char *shown_with_tag(const char *line, const char *tag);
 
 #endif

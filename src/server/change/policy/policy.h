@@ -4,8 +4,8 @@
  * the text that the operator reads and approves. Works on its arguments alone: no I/O. Read
  * policy.c next, then limits.c and review_lead.c.
  */
-#ifndef OPSDECK_CHANGE_POLICY_POLICY_H
-#define OPSDECK_CHANGE_POLICY_POLICY_H
+#ifndef OPSDECK_SERVER_CHANGE_POLICY_POLICY_H
+#define OPSDECK_SERVER_CHANGE_POLICY_POLICY_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -83,7 +83,7 @@ struct decide_review {
 	const struct waves *waves;     /* from waves_make; may be NULL */
 	const struct review *risks;    /* from decide_risks; may be NULL */
 	const struct snapshot *snap;   /* may be NULL */
-	const struct strs *mends;      /* "HOST CHECK" of its findings that the change is for */
+	const struct strs *fixes;      /* "HOST CHECK" of its findings that the change is for */
 	const struct strs *notes;      /* from memory/; may be NULL */
 	const struct strs *rejections; /* of the same steps or findings; may be NULL */
 	const struct strs *warnings;   /* may be NULL */

@@ -71,19 +71,19 @@ static char *host_names(const struct strs *hosts, const struct proposal *p)
 static char *verb_of(const struct decide_review *in, const struct step *s, size_t i)
 {
 	bool verifies = i >= in->p->step_count + in->p->rollback_count;
-	const struct step_kind *kind = catalogue_kind(in->catalogue, s->kind);
+	const struct step_type *type = catalogue_type(in->catalogue, s->type);
 	const struct host *h = in->fleet ? fleet_host(in->fleet, s->host) : NULL;
-	const char *words = kind ? strmap_get(&kind->does, s->verb) : NULL;
+	const char *words = type ? strmap_get(&type->does, s->verb) : NULL;
 
 	if (s->argv.n && h && !host_is_own_account(h))
 		words = verifies ? "run, without rights," : "run, as root,";
 	else if (!s->host)
 		words = step_removes(s) ? "remove" : *in->references->v[i] ? "change" : "create";
-	else if (step_is(s, KIND_FILE) && str_eq(s->verb, "write"))
+	else if (step_is(s, TYPE_FILE) && str_eq(s->verb, "write"))
 		words = in->targets[i].content			? "change"
 			: target_has(&in->targets[i], "absent") ? "create"
 								: "replace";
-	return words ? xstrdup(words) : xasprintf("%s the %s", s->verb, s->kind);
+	return words ? xstrdup(words) : xasprintf("%s the %s", s->verb, s->type);
 }
 
 /* The whole command, in backquotes that it cannot close. Without them, its arguments could pass
@@ -199,17 +199,17 @@ static void add_does(
 
 /* ---- findings ---- */
 
-static bool is_mended(const struct decide_review *in, const struct finding *f)
+static bool is_fixed(const struct decide_review *in, const struct finding *f)
 {
 	CLEANUP_FREE char *name = xasprintf("%s %s", f->host, f->check);
 
-	return strs_has(in->mends, name);
+	return strs_has(in->fixes, name);
 }
 
 static bool is_other_failure(const struct decide_review *in, const struct finding *f)
 {
 	return (f->state == FINDING_CRIT || f->state == FINDING_UNREACHABLE) &&
-	       !finding_is_silenced(f) && strs_has(&in->p->hosts, f->host) && !is_mended(in, f);
+	       !finding_is_silenced(f) && strs_has(&in->p->hosts, f->host) && !is_fixed(in, f);
 }
 
 /* Name the worst of the findings that `wanted` picks, and count the others. */
@@ -274,7 +274,7 @@ static void add_rights(struct review *v, const struct decide_review *in)
 /* The lines that a step adds to a boundary. The others are left empty, to keep the numbers. */
 static void add_wide_lines(struct review *v, const struct decide_review *in, const struct step *s)
 {
-	const struct host *h = fleet_host(in->fleet, s->object + strlen(BOUNDARY_FOLDER));
+	const struct host *h = fleet_host(in->fleet, s->object + strlen(BOUNDARY_DIR));
 	CLEANUP(strs_finish) struct strs old = {0}, lines = {0}, warnings = {0};
 	CLEANUP(buf_finish) struct buf added = {0};
 
@@ -348,7 +348,7 @@ static void count_warnings(
 	if (in->warnings)
 		strs_copy(&texts, in->warnings);
 	for (size_t i = 0; i < steps->line_count && texts.n < 100; i++)
-		if (steps->lines[i].kind == REVIEW_WARN && !strs_has(&texts, steps->lines[i].text))
+		if (steps->lines[i].type == REVIEW_WARN && !strs_has(&texts, steps->lines[i].text))
 			strs_add(&texts, steps->lines[i].text);
 	if (texts.n)
 		review_add_risk(v, FINDING_WARN, "read the warning%s marked ! below",
@@ -368,8 +368,7 @@ static void add_risks(struct review *v, const struct decide_review *in, const st
 		review_add_risk(&risks, FINDING_WARN,
 			"rollback steps are not checked for a lock-out, and are final");
 	for (const struct step *s = in->p->steps; s && s < in->p->steps + in->p->step_count; s++)
-		if (step_is(s, KIND_REFERENCE) && s->content &&
-			str_starts(s->object, BOUNDARY_FOLDER))
+		if (step_is(s, TYPE_REFERENCE) && s->content && str_starts(s->object, BOUNDARY_DIR))
 			add_wide_lines(&risks, in, s);
 	count_warnings(&risks, in, steps);
 	for (size_t i = 0; in->risks && i < in->risks->line_count; i++)
@@ -399,7 +398,7 @@ static char *verify_text(const struct decide_review *in, const struct verify *c)
 		return xasprintf(
 			"%s%s must have changed lines with `%s`%s; they become its reference", when,
 			c->check, lines, buf_str(&times));
-	if (c->kind == VERIFY_CHECK)
+	if (c->type == VERIFY_CHECK)
 		return xasprintf("%s%s must be ok%s", when, c->check, buf_str(&times));
 	shell_quote_argv(&command, &c->argv);
 	return xasprintf("%sthis command%s must succeed%s: %s", when,
@@ -434,14 +433,14 @@ static void add_checked(struct review *v, const struct decide_review *in)
 
 static void group_rollback(struct groups *g, const struct decide_review *in, size_t i)
 {
-	const struct step_kind *kind = catalogue_kind(in->catalogue, in->p->steps[i].kind);
+	const struct step_type *type = catalogue_type(in->catalogue, in->p->steps[i].type);
 	CLEANUP(strs_finish) struct strs lines = {0};
 	CLEANUP_FREE char *index = xasprintf("%zu", i);
 	bool has_rollback = proposal_has_rollback_for(in->p, &in->p->steps[i]);
 
 	if (has_rollback)
 		groups_add(g, "if it has begun, its rollback steps run", index);
-	if (!kind || !kind->has_undo) {
+	if (!type || !type->has_undo) {
 		if (!has_rollback)
 			groups_add(g, "NONE: it is not undone", index);
 		return;
@@ -531,7 +530,7 @@ void review_lead(struct review *v, const struct decide_review *in, const struct 
 	/* A proposer can make a change fail, so rollback steps matter as much as the others. */
 	add_does(v, in, ", if the change fails", rollback_at, verify_at);
 	add_does(v, in, ", to verify", verify_at, act_count(in->p));
-	add_worst(v, "For", in, is_mended);
+	add_worst(v, "For", in, is_fixed);
 	add_risks(v, in, steps);
 	add_worst(v, "Already", in, is_other_failure);
 	add_checked(v, in);

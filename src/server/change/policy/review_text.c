@@ -32,7 +32,7 @@ static void add_shown(struct review *v, const struct target *t, bool has_data)
 {
 	static const struct {
 		const char *tag;
-		enum review_kind kind;
+		enum review_type type;
 	} tags[] = {{"note", REVIEW_NOTE}, {"warn", REVIEW_WARN}, {"add", REVIEW_ADDED},
 		{"remove", REVIEW_REMOVED}};
 	CLEANUP(strs_finish) struct strs lines = {0};
@@ -41,7 +41,7 @@ static void add_shown(struct review *v, const struct target *t, bool has_data)
 	for (size_t i = 0; i < lines.n; i++)
 		for (size_t k = 0; k < (has_data ? 2 : sizeof tags / sizeof *tags); k++)
 			if (shown_with_tag(lines.v[i], tags[k].tag))
-				review_addf(v, tags[k].kind, SAFE_ASCII, "%s",
+				review_addf(v, tags[k].type, SAFE_ASCII, "%s",
 					shown_with_tag(lines.v[i], tags[k].tag));
 }
 
@@ -105,8 +105,8 @@ static void add_step(struct review *v, bool rollback, size_t number, const struc
 	bool has_data = step_data(&data, s);
 
 	job_review_head(v, rollback, number, s->host, words);
-	add_shown(v, was, has_data || step_is(s, KIND_FILE));
-	if (step_is(s, KIND_FILE))
+	add_shown(v, was, has_data || step_is(s, TYPE_FILE));
+	if (step_is(s, TYPE_FILE))
 		add_secret_warnings(v, s, was);
 	if (has_data || (was->content && !step_copy(s)))
 		job_review_data(v, was->content ? was->content : "", was->content_len,
@@ -123,11 +123,11 @@ static void add_steps(struct review *v, const struct decide_review *in)
 		else
 			add_reference(v, in, i);
 	for (const struct step *s = p->rollback; s && s < p->rollback + p->rollback_count; s++) {
-		const struct step_kind *kind = catalogue_kind(in->catalogue, s->kind);
+		const struct step_type *type = catalogue_type(in->catalogue, s->type);
 		size_t undone = (size_t)(proposal_undone_step(p, s) - p->steps);
 
 		add_step(v, true, undone + 1, s, &(struct target){0});
-		if (kind && strs_has(&kind->as_root, s->verb))
+		if (type && strs_has(&type->as_root, s->verb))
 			review_add(v, REVIEW_WARN,
 				"NOT BOUND, and as good as root: the proposer can make the change "
 				"fail");
@@ -157,7 +157,7 @@ static void add_policy(struct review *v, const struct verdict *verdict)
 		verdict->reason ? ": " : "", verdict->reason ? verdict->reason : "");
 }
 
-/* As in "120s; from step 3, 600s". Left out if the proposal keeps the times of the kinds. */
+/* As in "120s; from step 3, 600s". Left out if the proposal keeps the times of the types. */
 static void add_timeouts(struct review *v, const struct decide_review *in)
 {
 	const struct proposal *p = in->p;
@@ -166,11 +166,11 @@ static void add_timeouts(struct review *v, const struct decide_review *in)
 	int64_t last = 0;
 
 	for (size_t i = 0; i < p->step_count; i++) {
-		const struct step_kind *kind = catalogue_kind(in->catalogue, p->steps[i].kind);
+		const struct step_type *type = catalogue_type(in->catalogue, p->steps[i].type);
 
 		if (!p->steps[i].host)
 			continue;
-		chosen = chosen || !kind || kind->timeout_ms != p->steps[i].timeout_ms;
+		chosen = chosen || !type || type->timeout_ms != p->steps[i].timeout_ms;
 		if (p->steps[i].timeout_ms == last)
 			continue;
 		if (last)

@@ -34,7 +34,7 @@ static enum action judge_alone(const struct rights *r, struct step s, char *obje
 /* The most that a step of this line is known to need. In a boundary, * also matches slashes. */
 static enum action judge_line(const struct rights *r, const struct step *s, const char *rest)
 {
-	CLEANUP_FREE char *line = xasprintf("may %s %s %s", s->kind, s->verb, rest);
+	CLEANUP_FREE char *line = xasprintf("may %s %s %s", s->type, s->verb, rest);
 	CLEANUP_FREE char *deeper = xasprintf("%s/*", s->object);
 	enum action action = judge_alone(r, *s, s->object), below = ACTION_APPROVE;
 
@@ -48,27 +48,27 @@ static enum action judge_line(const struct rights *r, const struct step *s, cons
 	return action;
 }
 
-/* `words` are "may KIND VERB OBJECT [PARAM...]". The verbs of a pattern may be judged differently.
+/* `words` are "may TYPE VERB OBJECT [PARAM...]". The verbs of a pattern may be judged differently.
  */
 static void add_steps(struct rights *r, const struct strs *words)
 {
-	const struct step_kind *kind = catalogue_kind(r->in.catalogue, words->v[1]);
+	const struct step_type *type = catalogue_type(r->in.catalogue, words->v[1]);
 	CLEANUP_FREE char *rest =
 		strs_join(&(struct strs){.v = words->v + 3, .n = words->n - 3}, " ");
 	struct strs verbs[ACTION_COUNT] = {0};
-	struct step s = {.kind = words->v[1], .object = words->v[3], .host = r->h->name};
+	struct step s = {.type = words->v[1], .object = words->v[3], .host = r->h->name};
 
-	for (size_t i = 0; kind && i < kind->verbs.n; i++) {
-		s.verb = kind->verbs.v[i];
+	for (size_t i = 0; type && i < type->verbs.n; i++) {
+		s.verb = type->verbs.v[i];
 		if (!fnmatch(words->v[2], s.verb, 0))
 			strs_addf(&verbs[judge_line(r, &s, rest)], "%s%s", s.verb,
-				strs_has(&kind->destructive, s.verb) ? " (with a runbook)" : "");
+				strs_has(&type->destructive, s.verb) ? " (with a runbook)" : "");
 	}
 	for (enum action a = 0; a < ACTION_COUNT; a++) {
 		CLEANUP_FREE char *list = strs_join(&verbs[a], ", ");
 
 		if (verbs[a].n)
-			strs_addf(&r->steps[a], "%s %s %s", list, s.kind, rest);
+			strs_addf(&r->steps[a], "%s %s %s", list, s.type, rest);
 		strs_finish(&verbs[a]);
 	}
 }
@@ -111,11 +111,11 @@ static bool reaches_host(const struct rights *r, const struct policy_scope *scop
 {
 	const struct policy_scope hosts = {
 		.hosts = scope->hosts, .groups = scope->groups, .tags = scope->tags};
-	static char kind[] = KIND_FILE;
+	static char type[] = TYPE_FILE;
 	CLEANUP_FREE char *why =
-		scope_mismatch(&hosts, &r->in, &(struct step){.kind = kind, .host = r->h->name});
+		scope_mismatch(&hosts, &r->in, &(struct step){.type = type, .host = r->h->name});
 
-	return !why && !(scope->kinds.n == 1 && str_eq(scope->kinds.v[0], KIND_REFERENCE));
+	return !why && !(scope->types.n == 1 && str_eq(scope->types.v[0], TYPE_REFERENCE));
 }
 
 /* List the rules and limits whose verdict depends on the proposer, the time or the exact object.
@@ -179,10 +179,10 @@ struct doc *decide_rights(const struct decide_input *in, const struct host *h)
 		[ACTION_TWO_PERSON] = "If two operators approve, it may",
 		[ACTION_FORBID] = "policy.yml does not let it",
 	};
-	static char command[] = KIND_COMMAND, none[] = "";
+	static char command[] = TYPE_COMMAND, none[] = "";
 	struct rights r = {.in = *in, .h = h};
 	struct doc *d = doc_new_map(), *sections = doc_new_list();
-	const struct step outside = {.kind = command, .verb = none, .object = none};
+	const struct step outside = {.type = command, .verb = none, .object = none};
 	CLEANUP_FREE char *summary = NULL;
 	struct strs text = {0};
 

@@ -53,11 +53,11 @@ static const struct {
 
 static bool step_is_destructive(const struct step *s, const struct catalogue *c)
 {
-	const struct step_kind *kind = catalogue_kind(c, s->kind);
+	const struct step_type *type = catalogue_type(c, s->type);
 	const char *program;
 
 	if (!s->argv.n)
-		return kind && strs_has(&kind->destructive, s->verb);
+		return type && strs_has(&type->destructive, s->verb);
 	program = path_base(s->argv.v[0]);
 	/* Nobody can tell what a script does. */
 	if (step_script(s) || str_starts(program, "mkfs") || str_in(program, destructive_programs))
@@ -79,7 +79,7 @@ size_t act_count(const struct proposal *p)
 
 bool act_at(const struct proposal *p, size_t i, struct step *out)
 {
-	static char command[] = KIND_COMMAND, run[] = "run";
+	static char command[] = TYPE_COMMAND, run[] = "run";
 	const struct verify *c;
 
 	if (i < p->step_count) {
@@ -92,12 +92,12 @@ bool act_at(const struct proposal *p, size_t i, struct step *out)
 		return true;
 	}
 	c = &p->verify[i - p->rollback_count];
-	*out = (struct step){.kind = command,
+	*out = (struct step){.type = command,
 		.verb = run,
 		.object = c->argv.n ? c->argv.v[0] : NULL,
 		.host = c->host,
 		.argv = c->argv};
-	return c->kind == VERIFY_COMMAND;
+	return c->type == VERIFY_COMMAND;
 }
 
 /* ---- is a rule about it? ---- */
@@ -149,10 +149,10 @@ char *scope_mismatch(
 	const struct policy_scope *scope, const struct decide_input *in, const struct step *s)
 {
 	const char *unit = step_is(s, "unit") ? s->object : NULL;
-	const char *path = step_changes_path(s) || step_is(s, KIND_REFERENCE) ? s->object : NULL;
+	const char *path = step_changes_path(s) || step_is(s, TYPE_REFERENCE) ? s->object : NULL;
 
-	if (scope->kinds.n && !strs_has(&scope->kinds, s->kind))
-		return not_among("the kind is not", &scope->kinds);
+	if (scope->types.n && !strs_has(&scope->types, s->type))
+		return not_among("the kind is not", &scope->types);
 	if (scope->destructive && !step_is_destructive(s, in->catalogue))
 		return xstrdup("it is not destructive");
 	if (scope->paths.n && !matches_one(&scope->paths, path) &&
@@ -180,28 +180,28 @@ static const char *demands_typed(
 	const struct step *s, const struct decide_input *in, bool is_reference)
 {
 	const struct host *h = fleet_host(in->fleet, s->host);
-	const struct step_kind *kind = catalogue_kind(in->catalogue, s->kind);
+	const struct step_type *type = catalogue_type(in->catalogue, s->type);
 
-	if (kind && strs_has(&kind->as_root, s->verb))
+	if (type && strs_has(&type->as_root, s->verb))
 		return "it is as good as root";
 	if (s->harmless)
 		return "it has something that looks like a secret";
-	if (step_is(s, KIND_FILE) && !is_reference && s->content &&
+	if (step_is(s, TYPE_FILE) && !is_reference && s->content &&
 		secret_has_placeholder(s->content, s->content_len))
 		return "it decides what a secret is used for";
-	if (step_is(s, KIND_FILE) && strmap_get(&s->params, "secrets"))
+	if (step_is(s, TYPE_FILE) && strmap_get(&s->params, "secrets"))
 		return "it decides who gets a secret";
 	if (step_copy(s))
 		return "it brings back a secret or a private content";
-	if (step_is(s, KIND_FILE) && h && host_in_scratch_dir(h, s->object))
+	if (step_is(s, TYPE_FILE) && h && host_in_scratch_dir(h, s->object))
 		return NULL;
 	if (step_changes_path(s))
 		return is_reference && !decides_logins(s->object) ? NULL : as_root_path(s->object);
 	if (step_is(s, "unit"))
 		return as_root_unit(s->object);
-	if (step_is(s, KIND_COMMAND))
+	if (step_is(s, TYPE_COMMAND))
 		return as_root_command(&s->argv);
-	return step_is(s, KIND_REFERENCE) ? as_root_reference(s->object) : NULL;
+	return step_is(s, TYPE_REFERENCE) ? as_root_reference(s->object) : NULL;
 }
 
 /* ---- the judgement ---- */
@@ -210,7 +210,7 @@ static char *step_title(const struct step *s)
 {
 	CLEANUP_FREE char *argv = strs_join(&s->argv, " ");
 
-	return xasprintf("%s %s %s%s%s", s->kind, s->verb, s->argv.n ? argv : s->object,
+	return xasprintf("%s %s %s%s%s", s->type, s->verb, s->argv.n ? argv : s->object,
 		s->host ? " on " : "", s->host ? s->host : "");
 }
 

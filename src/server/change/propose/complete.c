@@ -33,7 +33,7 @@ static void insert_step(struct proposal *p, const struct step *s)
 	size_t at = 0;
 
 	while (at < p->step_count &&
-		!(step_is(&p->steps[at], KIND_REBOOT) && str_eq(p->steps[at].host, s->host)))
+		!(step_is(&p->steps[at], TYPE_REBOOT) && str_eq(p->steps[at].host, s->host)))
 		at++;
 	*ARR_ADD(p->steps, p->step_count, p->step_cap) = *s;
 	memmove(p->steps + at + 1, p->steps + at, (p->step_count - 1 - at) * sizeof *s);
@@ -46,8 +46,8 @@ static int follow_boundaries(struct proposal *p, const struct fleet *f, struct e
 	for (size_t i = 0; i < p->step_count; i++) {
 		const struct step s = p->steps[i];
 		const struct host *h =
-			step_is(&s, KIND_REFERENCE) && str_starts(s.object, BOUNDARY_FOLDER)
-				? fleet_host(f, s.object + strlen(BOUNDARY_FOLDER))
+			step_is(&s, TYPE_REFERENCE) && str_starts(s.object, BOUNDARY_DIR)
+				? fleet_host(f, s.object + strlen(BOUNDARY_DIR))
 				: NULL;
 
 		if (!h || !host_has_runner(h) || host_is_own_account(h) ||
@@ -57,7 +57,7 @@ static int follow_boundaries(struct proposal *p, const struct fleet *f, struct e
 			return err_set(e, ERR_INPUT,
 				"%s would stay in force on the host: make it empty instead",
 				s.object);
-		insert_step(p, &(struct step){.kind = xstrdup(KIND_FILE),
+		insert_step(p, &(struct step){.type = xstrdup(TYPE_FILE),
 				       .verb = xstrdup("write"),
 				       .object = xstrdup(RUNNER_BOUNDARY),
 				       .host = xstrdup(h->name),
@@ -74,7 +74,7 @@ static int follow_boundaries(struct proposal *p, const struct fleet *f, struct e
 /* A revert or an edited proposal has such a step already, perhaps with an older text. */
 static void put_root_list(struct proposal *p, const struct host *h, const char *text)
 {
-	struct step new = {.kind = xstrdup(KIND_FILE),
+	struct step new = {.type = xstrdup(TYPE_FILE),
 		.verb = xstrdup("write"),
 		.object = xstrdup(GATE_ROOT_LIST),
 		.host = xstrdup(h->name),
@@ -92,7 +92,7 @@ static void put_root_list(struct proposal *p, const struct host *h, const char *
 }
 
 /* A check that is turned on, or gets another param, would otherwise not be listed until the
- * next enrolment. A fleet.yml with a mistake is refused later, with a better message. */
+ * next enrolment. A fleet.yml with an error is refused later, with a better message. */
 static void follow_root_list(struct proposal *p, const struct estate *in)
 {
 	CLEANUP(fleet_freep) struct fleet *then = proposal_fleet(p);
@@ -132,7 +132,7 @@ static void find_images(struct strs *out, const char *text)
 
 /* Add the images that the step brings into its file. Those with variables are left out. */
 static void find_new_images(struct strs *out, const struct server_core *core, const struct step *s,
-	const struct step_kind *image)
+	const struct step_type *image)
 {
 	const struct reference_file *ref =
 		refs_of_file(core->refs, core->estate->catalogue, s->host, s->object);
@@ -149,17 +149,17 @@ static void find_new_images(struct strs *out, const struct server_core *core, co
 /* The host sees a new compose file only after the approval, too late to show the digests. */
 static void name_images(struct step *s, const struct server_core *core, const struct proposal *p)
 {
-	const struct step_kind *image = catalogue_kind(core->estate->catalogue, "image");
+	const struct step_type *image = catalogue_type(core->estate->catalogue, "image");
 	CLEANUP(strs_finish) struct strs images = {0};
 	CLEANUP_FREE char *list = NULL;
 
 	if (!step_is(s, "compose") || !str_eq(s->verb, "up") || strmap_get(&s->params, "images"))
 		return;
 	for (const struct step *t = p->steps; image && t < s; t++) {
-		CLEANUP_FREE char *folder = path_dir(t->object);
+		CLEANUP_FREE char *directory = path_dir(t->object);
 
-		if (step_is(t, KIND_FILE) && str_eq(t->host, s->host) &&
-			str_eq(folder, s->object) &&
+		if (step_is(t, TYPE_FILE) && str_eq(t->host, s->host) &&
+			str_eq(directory, s->object) &&
 			!fnmatch("*compose*.y*ml", path_base(t->object), 0))
 			find_new_images(&images, core, t, image);
 	}
@@ -168,20 +168,20 @@ static void name_images(struct step *s, const struct server_core *core, const st
 		strmap_set(&s->params, "images", list);
 }
 
-/* ---- the checks that a kind asks for ---- */
+/* ---- the checks that a type asks for ---- */
 
 /* A check that is not ok now could not tell whether the step has done harm. */
 static void add_checks(struct proposal *p, const struct step *s, const struct estate *in,
 	const struct snapshot *snap)
 {
-	const struct step_kind *kind = catalogue_kind(in->catalogue, s->kind);
+	const struct step_type *type = catalogue_type(in->catalogue, s->type);
 	const struct host *h = fleet_host(in->fleet, s->host);
-	CLEANUP_FREE char *words = xasprintf("%s %s %s", s->kind, s->verb, s->object);
+	CLEANUP_FREE char *words = xasprintf("%s %s %s", s->type, s->verb, s->object);
 	CLEANUP(strs_finish) struct strs names = {0};
 
-	if (!h || !kind)
+	if (!h || !type)
 		return;
-	strs_copy(&names, &kind->verify);
+	strs_copy(&names, &type->verify);
 	for (size_t i = 0; i < in->catalogue->check_count; i++) {
 		const struct check *c = &in->catalogue->checks[i];
 
@@ -195,7 +195,7 @@ static void add_checks(struct proposal *p, const struct step *s, const struct es
 		if (f && f->state == FINDING_OK && check_applies(c, h) &&
 			!proposal_verifies_with(p, h->name, c->name))
 			*ARR_ADD(p->verify, p->verify_count, p->verify_cap) =
-				(struct verify){.kind = VERIFY_CHECK,
+				(struct verify){.type = VERIFY_CHECK,
 					.host = xstrdup(h->name),
 					.check = xstrdup(c->name),
 					.timeout_ms = PROPOSAL_TIMEOUT_MS,
@@ -206,7 +206,7 @@ static void add_checks(struct proposal *p, const struct step *s, const struct es
 /* Within a wave, nothing waits for a host to come back. */
 static int check_reboot(const struct proposal *p, const struct step *s, struct err *e)
 {
-	if (!step_is(s, KIND_REBOOT))
+	if (!step_is(s, TYPE_REBOOT))
 		return 0;
 	for (const struct step *t = s + 1; t < p->steps + p->step_count; t++)
 		if (t->host && (str_eq(t->host, s->host) || waves_keep_order(p)))

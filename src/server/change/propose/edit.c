@@ -166,9 +166,9 @@ static int check_edits(const struct load *l, const struct doc *step)
 	static const char *const keys[] = {"old", "new", NULL};
 	const struct doc *edits = doc_get(step, "edit");
 
-	if (!doc_get(step, KIND_FILE) || doc_get(step, "content"))
+	if (!doc_get(step, TYPE_FILE) || doc_get(step, "content"))
 		return load_err(l, step, "edit goes with `file`, in place of its content");
-	if (doc_kind(edits) != DOC_LIST || !doc_len(edits) || doc_len(edits) > EDITS_MAX)
+	if (doc_type(edits) != DOC_LIST || !doc_len(edits) || doc_len(edits) > EDITS_MAX)
 		return load_err(l, edits,
 			"edit must be a list of 1 to %d maps like {old: TEXT, new: TEXT}",
 			EDITS_MAX);

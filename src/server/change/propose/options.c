@@ -28,11 +28,11 @@ struct options {
 	struct doc *list;
 };
 
-static struct doc *new_step(const struct options *o, const char *kind, const char *name)
+static struct doc *new_step(const struct options *o, const char *type, const char *name)
 {
 	struct doc *step = doc_new_map();
 
-	doc_set_str(step, kind, name);
+	doc_set_str(step, type, name);
 	doc_set_str(step, "host", o->host->name);
 	return step;
 }
@@ -90,7 +90,7 @@ static void add_line(struct options *o, const struct strs *words, const char *ve
 	struct doc *step = new_step(o, words->v[1], words->v[3]), *option;
 
 	doc_set_str(step, "do", verb);
-	if (str_eq(words->v[1], KIND_FILE) && !str_eq(verb, "remove"))
+	if (str_eq(words->v[1], TYPE_FILE) && !str_eq(verb, "remove"))
 		doc_set_str(step, "content", "...");
 	if (*words->v[3] == '/' || !strchr(words->v[3], '*')) {
 		add_step(o, step);
@@ -108,13 +108,13 @@ static void add_host(struct options *o)
 	strs_split(&lines, host_has_runner(o->host) ? text : "", '\n');
 	for (size_t i = 0; i < lines.n; i++) {
 		CLEANUP(strs_finish) struct strs words = {0};
-		const struct step_kind *kind;
+		const struct step_type *type;
 
 		boundary_split(&words, lines.v[i]);
-		kind = words.n > 3 ? catalogue_kind(o->core->estate->catalogue, words.v[1]) : NULL;
-		for (size_t k = 0; kind && k < kind->verbs.n; k++)
-			if (!fnmatch(words.v[2], kind->verbs.v[k], 0))
-				add_line(o, &words, kind->verbs.v[k]);
+		type = words.n > 3 ? catalogue_type(o->core->estate->catalogue, words.v[1]) : NULL;
+		for (size_t k = 0; type && k < type->verbs.n; k++)
+			if (!fnmatch(words.v[2], type->verbs.v[k], 0))
+				add_line(o, &words, type->verbs.v[k]);
 	}
 }
 
@@ -147,7 +147,7 @@ static void push_reference(struct doc *steps, const struct options *o, const cha
 static bool changes_manifest(const struct diff *d)
 {
 	for (size_t i = 0; i < d->line_count; i++)
-		if (d->lines[i].kind == DIFF_NOTE && !d->lines[i].gap)
+		if (d->lines[i].type == DIFF_NOTE && !d->lines[i].gap)
 			return true;
 	return false;
 }
@@ -163,7 +163,7 @@ static void add_adopt(struct options *o)
 	if (!d || changes_manifest(d))
 		push_reference(steps, o, is_tree ? "MANIFEST" : NULL);
 	for (size_t i = 0; d && i < d->line_count; i++)
-		if (d->lines[i].kind == DIFF_FILE)
+		if (d->lines[i].type == DIFF_FILE)
 			push_reference(steps, o, d->lines[i].text);
 	add_steps(o, new_step(o, "adopt", o->check->name), steps);
 }
@@ -228,14 +228,14 @@ int change_options(struct doc **out, struct server_core *core, const char *host,
 	return rc;
 }
 
-static struct doc *own_kinds(const struct catalogue *c)
+static struct doc *own_types(const struct catalogue *c)
 {
 	struct doc *list = doc_new_list();
 
-	for (const struct step_kind *k = c->kinds; k && k < c->kinds + c->kind_count; k++) {
+	for (const struct step_type *k = c->types; k && k < c->types + c->type_count; k++) {
 		CLEANUP(buf_finish) struct buf line = {0};
 
-		step_kind_usage(&line, k);
+		step_type_usage(&line, k);
 		buf_addf(&line, ": %s", k->about);
 		if (!k->shipped)
 			doc_push_str(list, buf_str(&line));
@@ -243,8 +243,8 @@ static struct doc *own_kinds(const struct catalogue *c)
 	return list;
 }
 
-/* {host, check?, agent?} -> {options, has_runner, kinds}: as change_options lists them, and a line
- * of help for each kind of the ops repo. */
+/* {host, check?, agent?} -> {options, has_runner, types}: as change_options lists them, and a line
+ * of help for each type of the ops repo. */
 int handle_options(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
@@ -259,7 +259,7 @@ int handle_options(struct req *r, struct err *e)
 		return -1;
 	doc_set(result = doc_new_map(), "options", list);
 	doc_set_bool(result, "has_runner", host_has_runner(fleet_host(core->estate->fleet, host)));
-	doc_set(result, "kinds", own_kinds(core->estate->catalogue));
+	doc_set(result, "kinds", own_types(core->estate->catalogue));
 	req_answer(r, result);
 	return 0;
 }

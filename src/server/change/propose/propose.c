@@ -50,7 +50,7 @@ static int read_argument(struct doc **out, const struct req *r, struct err *e)
 
 	if (doc_str(arg))
 		return proposal_parse(out, doc_str(arg), doc_str_len(arg), name_of(r), e);
-	if (doc_kind(arg) != DOC_MAP)
+	if (doc_type(arg) != DOC_MAP)
 		return err_set(e, ERR_INPUT, "propose: `proposal` must be a text or a map");
 	*out = doc_copy(arg);
 	return 0;
@@ -103,7 +103,7 @@ static int check_content(const struct step *s, struct err *e)
 	if (!secret_scan(s->object, buf_str(&text), text.len, &found))
 		return 0;
 	return err_set(e, found.code, "%s%s", found.msg,
-		step_is(s, KIND_FILE) && !s->harmless
+		step_is(s, TYPE_FILE) && !s->harmless
 			? "; if it is none, add `harmless: true` to the step"
 			: "");
 }
@@ -137,7 +137,7 @@ static int check_named_secrets(
 	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++) {
 		const struct host *h = fleet_host(core->estate->fleet, s->host);
 
-		if (!step_is(s, KIND_FILE) || !strmap_get(&s->params, "secrets") ||
+		if (!step_is(s, TYPE_FILE) || !strmap_get(&s->params, "secrets") ||
 			file_is_secret(&h->secret_files, s->object))
 			continue;
 		for (size_t i = 0; i < all->check_count; i++)
@@ -159,7 +159,7 @@ static int check_repo_files(const struct req *r, const struct proposal *p, struc
 		struct err why;
 		bool is_new;
 
-		if (!step_is(s, KIND_REFERENCE))
+		if (!step_is(s, TYPE_REFERENCE))
 			continue;
 		if (!step_removes(s) && upgrade_is_merged(s->object))
 			return err_set(e, ERR_INPUT,
@@ -470,7 +470,7 @@ static void on_expanded(struct req *r, const struct doc *full)
 		free(x);
 		return;
 	}
-	core_borrow(r->core);		 /* the steps point to their kinds */
+	core_borrow(r->core);		 /* the steps point to their types */
 	if (changes_only_fleet(&x->c.p)) /* trying a large one takes as long again */
 		req_defer(r, on_read, x);
 	else

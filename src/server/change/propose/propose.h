@@ -1,9 +1,10 @@
 /*
- * What may be proposed. This folder expands short steps into full ones, checks a proposal against
- * fleet.yml and the limits of its proposer, and stores it. Read propose.c next, then shorthand.c.
+ * What may be proposed. This directory expands short steps into full ones, checks a proposal
+ * against fleet.yml and the limits of its proposer, and stores it. Read propose.c next, then
+ * shorthand.c.
  */
-#ifndef OPSDECK_CHANGE_PROPOSE_PROPOSE_H
-#define OPSDECK_CHANGE_PROPOSE_PROPOSE_H
+#ifndef OPSDECK_SERVER_CHANGE_PROPOSE_PROPOSE_H
+#define OPSDECK_SERVER_CHANGE_PROPOSE_PROPOSE_H
 
 #include "server/change/state/state.h"
 #include "server/repo/adopt.h"
@@ -29,7 +30,7 @@ int change_fill_references(struct server_core *core, struct proposal *p, struct 
 /* ---- complete.c ---- */
 
 /* Add the step that copies a changed boundary to its host, the new images of a compose file, and
- * the checks that the kinds name in `verify`. ERR_INPUT if a step would run during a reboot. */
+ * the checks that the types name in `verify`. ERR_INPUT if a step would run during a reboot. */
 int change_complete(struct server_core *core, struct proposal *p, struct err *e) WARN_UNUSED;
 
 /* ---- shorthand.c ---- */
@@ -72,7 +73,7 @@ int change_restore(struct proposal *out, struct strs *left_out, struct server_co
 	const struct doc *given, const char *name, struct err *e) WARN_UNUSED;
 
 /* Mark the drift findings for the files of a committed change as being checked. */
-void change_expect_mended(struct server_core *core, const struct proposal *p);
+void change_expect_fixed(struct server_core *core, const struct proposal *p);
 
 /* ---- revert.c ---- */
 

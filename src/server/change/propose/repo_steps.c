@@ -87,7 +87,7 @@ static int edit_boundary(struct editing *x)
 		return -1;
 	added = strs_join(&lines, "\n");
 	for (size_t i = 0; i < hosts.n; i++) {
-		CLEANUP_FREE char *path = xasprintf(BOUNDARY_FOLDER "%s", hosts.v[i]);
+		CLEANUP_FREE char *path = xasprintf(BOUNDARY_DIR "%s", hosts.v[i]);
 		const char *old = text_of(x, path);
 
 		if (!host_has_runner(fleet_host(x->core->estate->fleet, hosts.v[i])))
@@ -142,7 +142,7 @@ static int set_param(
 	struct doc *params;
 
 	(void)h;
-	if (doc_kind(value) == DOC_NULL && !doc_get(doc_get(now, "params"), param))
+	if (doc_type(value) == DOC_NULL && !doc_get(doc_get(now, "params"), param))
 		return 0;
 	doc_set(changes, "params", params = doc_new_map());
 	doc_set(params, param, doc_copy(value));

@@ -104,11 +104,11 @@ static struct drift read_drift(const struct diff *d, size_t at)
 	CLEANUP(buf_finish) struct buf removed = {0}, added = {0};
 	struct drift how = {0};
 
-	while (++at < d->line_count && d->lines[at].kind != DIFF_FILE) {
+	while (++at < d->line_count && d->lines[at].type != DIFF_FILE) {
 		const struct diff_line *l = &d->lines[at];
 
-		how.sets_owner = how.sets_owner || (l->kind == DIFF_NOTE && !l->gap);
-		buf_adds(l->kind == DIFF_REMOVED ? &removed : &added, l->text);
+		how.sets_owner = how.sets_owner || (l->type == DIFF_NOTE && !l->gap);
+		buf_adds(l->type == DIFF_REMOVED ? &removed : &added, l->text);
 	}
 	how.lost_secret = file_loses_secret(buf_str(&removed), buf_str(&added));
 	return how;
@@ -123,7 +123,7 @@ static void add_file(struct restore *b, const struct host *h, const struct manif
 
 	if (!proposal_path_ok(path))
 		add_obstacle(b, h->name,
-			xasprintf("mend \"%.200s\" by hand, because its name is not plain ASCII "
+			xasprintf("fix \"%.200s\" by hand, because its name is not plain ASCII "
 				  "without blanks",
 				path));
 	else if (str_eq(path, SUDOERS_FILE))
@@ -135,7 +135,7 @@ static void add_file(struct restore *b, const struct host *h, const struct manif
 		add_old_file(b, h, path, ref, how);
 	else
 		add_obstacle(b, h->name,
-			xasprintf("mend %.200s by hand, because it is not a plain file", path));
+			xasprintf("fix %.200s by hand, because it is not a plain file", path));
 }
 
 static void add_host(struct restore *b, const char *host)
@@ -153,7 +153,7 @@ static void add_host(struct restore *b, const char *host)
 		add_obstacle(b, host, xstrdup("the last sweep found no drift (`opsdeck sweep`)"));
 	else
 		for (size_t i = 0; i < diff->line_count && files <= PROPOSAL_STEPS_MAX; i++)
-			if (diff->lines[i].kind == DIFF_FILE) {
+			if (diff->lines[i].type == DIFF_FILE) {
 				add_file(b, h, &m, diff->lines[i].text, read_drift(diff, i));
 				files++;
 			}
@@ -223,7 +223,7 @@ static int read_short(
 	if (b->check->baseline != BASELINE_TREE)
 		return load_err(l, at,
 			"the check %s does not compare files, so it cannot be restored: propose "
-			"the steps that mend it",
+			"the steps that fix it",
 			doc_str(at));
 	if (hosts->n > PROPOSAL_STEPS_MAX)
 		return load_err(l, d, "a proposal can change at most %d hosts", PROPOSAL_STEPS_MAX);
@@ -273,12 +273,12 @@ static bool is_in_drift(struct server_core *core, const struct step *s, const st
 	bool found = false;
 
 	for (size_t i = 0; diff && !found && i < diff->line_count; i++)
-		found = diff->lines[i].kind == DIFF_FILE &&
+		found = diff->lines[i].type == DIFF_FILE &&
 			str_eq(diff->lines[i].text, s->object + 1);
 	return found;
 }
 
-void change_expect_mended(struct server_core *core, const struct proposal *p)
+void change_expect_fixed(struct server_core *core, const struct proposal *p)
 {
 	static const char summary[] = "applied, checking";
 	const struct catalogue *c = core->estate->catalogue;
@@ -286,9 +286,9 @@ void change_expect_mended(struct server_core *core, const struct proposal *p)
 	for (size_t i = 0; i < p->step_count; i++) {
 		const struct step *s = &p->steps[i];
 
-		if (step_is(s, KIND_REFERENCE))
+		if (step_is(s, TYPE_REFERENCE))
 			sweep_expect_reference(core->sweep, s->object, summary);
-		for (size_t k = 0; step_is(s, KIND_FILE) && k < c->check_count; k++)
+		for (size_t k = 0; step_is(s, TYPE_FILE) && k < c->check_count; k++)
 			if (is_in_drift(core, s, &c->checks[k]))
 				sweep_expect(core->sweep, s->host, c->checks[k].name, summary);
 	}

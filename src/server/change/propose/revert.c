@@ -139,10 +139,10 @@ static bool became_conffile(const struct revert *u, const struct step *s, const 
 	for (const struct step *t = p->steps; t < p->steps + p->step_count; t++) {
 		const char *result = outcome_result(&u->c.row.outcome, t);
 
-		if (result && step_is(t, KIND_PACKAGE) && str_eq(t->host, s->host))
+		if (result && step_is(t, TYPE_PACKAGE) && str_eq(t->host, s->host))
 			strs_split(&conffiles, result, ' ');
 	}
-	return step_is(s, KIND_FILE) && target_has(old, "absent") &&
+	return step_is(s, TYPE_FILE) && target_has(old, "absent") &&
 	       strs_has(&conffiles, s->object);
 }
 
@@ -154,23 +154,23 @@ static bool has_step(const struct doc *steps, size_t from, const struct doc *ste
 	return false;
 }
 
-/* Add the step that the kind has named, "VERB OBJECT [NAME=VALUE...]". */
+/* Add the step that the type has named, "VERB OBJECT [NAME=VALUE...]". */
 static void add_inverse(struct revert *u, const struct step *s, const char *inverse)
 {
-	const struct step_kind *kind = catalogue_kind(u->core->estate->catalogue, s->kind);
+	const struct step_type *type = catalogue_type(u->core->estate->catalogue, s->type);
 	CLEANUP(strs_finish) struct strs words = {0};
 	struct doc *step = doc_new_map();
 
 	strs_split(&words, inverse, ' ');
-	for (size_t i = 2; kind && i < words.n; i++)
-		for (const struct step_param *p = kind->params;
-			p && p < kind->params + kind->param_count; p++)
+	for (size_t i = 2; type && i < words.n; i++)
+		for (const struct step_param *p = type->params;
+			p && p < type->params + type->param_count; p++)
 			if (str_starts(words.v[i], p->name) && words.v[i][strlen(p->name)] == '=')
 				doc_set_str(step, p->name, words.v[i] + strlen(p->name) + 1);
-	doc_set_str(step, s->kind, words.n > 1 ? words.v[1] : "");
+	doc_set_str(step, s->type, words.n > 1 ? words.v[1] : "");
 	doc_set_str(step, "do", words.v[0]);
 	doc_set_str(step, "host", s->host);
-	if (kind && strs_has(&kind->destructive, doc_get_str(step, "do", "")))
+	if (type && strs_has(&type->destructive, doc_get_str(step, "do", "")))
 		u->destroys = true;
 	if (has_step(u->steps, u->job_start, step))
 		doc_free(step);
@@ -232,12 +232,12 @@ static int add_job(struct revert *u, size_t job, const struct doc *rollback, str
 			strs_addf(&u->notes,
 				"The file %.200s on %s stays, as the configuration of its package.",
 				s->object, s->host);
-		else if (step_is(s, KIND_FILE) && add_file(u, i, &old[i], e))
+		else if (step_is(s, TYPE_FILE) && add_file(u, i, &old[i], e))
 			return -1;
 		if (old[i].revert && !is_repeated(s, &old[i]))
 			add_inverse(u, s, old[i].revert);
 		if (s->host && !old[i].revertible)
-			strs_addf(&u->notes, "The %s %.200s on %s is not reverted%s.", s->kind,
+			strs_addf(&u->notes, "The %s %.200s on %s is not reverted%s.", s->type,
 				s->object, s->host,
 				doc_len(rollback) ? ", except by the rollback steps" : "");
 	}
@@ -290,7 +290,7 @@ static bool follows_again(const struct revert *u, const char *path)
 	const struct proposal *p = &u->c.p;
 
 	for (size_t i = 0; i < p->step_count; i++)
-		if (step_is(&p->steps[i], KIND_REFERENCE) && str_eq(p->steps[i].object, path))
+		if (step_is(&p->steps[i], TYPE_REFERENCE) && str_eq(p->steps[i].object, path))
 			return false;
 	for (const struct verify *v = p->verify; v && v < p->verify + p->verify_count; v++) {
 		CLEANUP_FREE char *announced =
@@ -340,7 +340,7 @@ static void note_shared_files(struct revert *u, const struct change *later)
 		for (size_t k = 0; k < later->p.step_count; k++) {
 			const struct step *a = &u->c.p.steps[i], *b = &later->p.steps[k];
 
-			if (step_is(a, KIND_FILE) && str_eq(a->host, b->host) &&
+			if (step_is(a, TYPE_FILE) && str_eq(a->host, b->host) &&
 				str_eq(a->object, b->object))
 				strs_addf(&u->notes, "%s %s %s:%.200s later; that is lost too.",
 					later->row.p.id,

@@ -293,7 +293,7 @@ static bool has_short_steps(const struct doc *given)
 {
 	const struct doc *steps = doc_get(given, "steps"), *verify = doc_get(given, "verify");
 
-	if (doc_kind(steps) != DOC_LIST || (verify && doc_kind(verify) != DOC_LIST))
+	if (doc_type(steps) != DOC_LIST || (verify && doc_type(verify) != DOC_LIST))
 		return false;
 	for (size_t i = 0; i < doc_len(steps); i++)
 		if (is_short(doc_at(steps, i)))
@@ -336,7 +336,7 @@ static void expand_groups(struct doc *given, const struct fleet *f)
 		const struct doc *list = doc_get(given, keys[k]);
 		struct doc *expanded;
 
-		if (doc_kind(list) != DOC_LIST)
+		if (doc_type(list) != DOC_LIST)
 			continue;
 		expanded = doc_new_list();
 		doc_set_position(expanded, doc_line(list), doc_col(list));

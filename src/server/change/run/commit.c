@@ -172,9 +172,9 @@ static int accept_record(struct committing *x)
 		return -1;
 	}
 	if (!rc && made->alone && has_succeeded(c->row.p.state))
-		change_expect_mended(core, &c->p);
+		change_expect_fixed(core, &c->p);
 	if (!rc && made->alone)
-		change_expect_mended(core, &x->input.references);
+		change_expect_fixed(core, &x->input.references);
 	return store_committed(core, &c->row, made, &x->e) ? -1 : rc;
 }
 

@@ -17,7 +17,7 @@ static char *cause_on(const char *id, const struct plan_part *wave, const char *
 	for (size_t i = 0; i < wave->plan.step_count; i++) {
 		const struct step *s = &wave->plan.steps[i];
 
-		if (step_is(s, KIND_PACKAGE) && str_eq(s->host, host))
+		if (step_is(s, TYPE_PACKAGE) && str_eq(s->host, host))
 			buf_addf(&cause, ", %s %s", s->verb, s->object);
 	}
 	return buf_take(&cause);

@@ -283,7 +283,7 @@ static void start_rollback(struct change_run *run, const char *why, enum proposa
 static const struct verify *left_out(const struct change_run *run)
 {
 	for (size_t i = 0; run->may_have_verified && i < run->wave.plan.verify_count; i++)
-		if (run->wave.plan.verify[i].kind == VERIFY_COMMAND)
+		if (run->wave.plan.verify[i].type == VERIFY_COMMAND)
 			return &run->wave.plan.verify[i];
 	return NULL;
 }

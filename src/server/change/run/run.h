@@ -2,8 +2,8 @@
  * What happens after the approval: applying wave by wave, verifying, rolling back, and committing
  * the record. Start reading at run.c.
  */
-#ifndef OPSDECK_CHANGE_RUN_RUN_H
-#define OPSDECK_CHANGE_RUN_RUN_H
+#ifndef OPSDECK_SERVER_CHANGE_RUN_RUN_H
+#define OPSDECK_SERVER_CHANGE_RUN_RUN_H
 
 #include "server/change/state/state.h"
 

@@ -25,7 +25,7 @@
 
 /* ---- files, directories and links that a change has written or removed ---- */
 
-/* What the kinds print: "absent", or "TYPE MODE UID GID". A link adds its target, and a file step
+/* What the types print: "absent", or "TYPE MODE UID GID". A link adds its target, and a file step
  * "ID public|readable|closed". */
 enum { RESULT_TYPE, RESULT_MODE, RESULT_UID, RESULT_GID, RESULT_ID, RESULT_ACCESS, RESULT_WORDS };
 
@@ -53,7 +53,7 @@ static void follow_put(struct proposal *refs, const char *path, const char *data
 
 	if (!s) {
 		s = ARR_ADD(refs->steps, refs->step_count, refs->step_cap);
-		*s = (struct step){.kind = xstrdup(KIND_REFERENCE), .object = xstrdup(path)};
+		*s = (struct step){.type = xstrdup(TYPE_REFERENCE), .object = xstrdup(path)};
 	}
 	str_set(&s->verb, data ? "write" : "remove");
 	free(s->content);
@@ -168,7 +168,7 @@ static void follow_check(const struct written *w, const struct check *c)
 		return;
 	buf_adds(&before, MANIFEST_HEAD);
 	manifest_write(&before, &m);
-	if (!(step_is(w->step, KIND_PATH) ? follow_path(&m, w) : follow_content(&m, w, c)))
+	if (!(step_is(w->step, TYPE_PATH) ? follow_path(&m, w) : follow_content(&m, w, c)))
 		return;
 	buf_adds(&after, MANIFEST_HEAD);
 	manifest_write(&after, &m);
@@ -193,7 +193,7 @@ static void update_watch_list(const struct written *w)
 /* The entry borrows from `words`. Its type stays NULL if nothing is there. */
 static bool read_result(struct written *w, const struct strs *words)
 {
-	bool is_file = step_is(w->step, KIND_FILE);
+	bool is_file = step_is(w->step, TYPE_FILE);
 	long long uid, gid;
 
 	w->entry = (struct manifest_entry){.path = w->step->object + 1};
@@ -227,7 +227,7 @@ static bool can_be_watched(const struct written *w)
 	       !strs_has(&w->host->without, WATCH_CHECK);
 }
 
-/* Add to *refs what follows from a file step. `result` is what its kind has printed. */
+/* Add to *refs what follows from a file step. `result` is what its type has printed. */
 static void follow_file(struct proposal *refs, const struct server_core *core, const struct step *s,
 	const char *result)
 {
@@ -250,7 +250,7 @@ static void follow_file(struct proposal *refs, const struct server_core *core, c
 			follow_check(&w, c);
 			covered = true;
 		}
-	if (step_is(s, KIND_PATH))
+	if (step_is(s, TYPE_PATH))
 		return;
 	if (!covered && files && files->watches && can_be_watched(&w))
 		follow_check(&w, files);
@@ -278,7 +278,7 @@ static void add_step_patterns(struct strs *out, const struct step *s, const stru
 
 	strs_split(&items, s->object, *s->object == '/' ? '\n' : ',');
 	for (size_t i = 0; i < items.n; i++) {
-		CLEANUP_FREE char *words = xasprintf("%s %s %s", s->kind, s->verb, items.v[i]);
+		CLEANUP_FREE char *words = xasprintf("%s %s %s", s->type, s->verb, items.v[i]);
 
 		for (size_t k = 0; k < c->follows.keys.n; k++) {
 			const char *pattern = c->follows.values.v[k], *name = strstr(pattern, NAME);
@@ -301,7 +301,7 @@ static void patterns_of(struct strs *out, const struct proposal *p, const char *
 	CLEANUP_FREE char *path = xasprintf("refs/%s/%s", host, c->name);
 
 	for (const struct step *s = p->steps; s && s < p->steps + p->step_count; s++)
-		if (step_is(s, KIND_REFERENCE) && str_eq(s->object, path))
+		if (step_is(s, TYPE_REFERENCE) && str_eq(s->object, path))
 			return;
 	for (const struct step *s = p->steps; s && s < p->steps + p->step_count; s++)
 		if (str_eq(s->host, host))
@@ -384,9 +384,9 @@ static void take_lines(
 	for (size_t i = 0; d && i < d->line_count; i++) {
 		const struct diff_line *l = &d->lines[i];
 		CLEANUP_FREE char *change =
-			xasprintf("%c%s", l->kind == DIFF_ADDED ? '+' : '-', l->text);
+			xasprintf("%c%s", l->type == DIFF_ADDED ? '+' : '-', l->text);
 
-		if ((l->kind == DIFF_ADDED || l->kind == DIFF_REMOVED) &&
+		if ((l->type == DIFF_ADDED || l->type == DIFF_REMOVED) &&
 			(spec->before || (!secret_scan("", change, strlen(change), NULL) &&
 						 is_explained(spec, host, c->check, change))))
 			strs_add(&changes, change);
@@ -483,7 +483,7 @@ void follow_references(struct proposal *out, const struct server_core *core, con
 
 	*out = (struct proposal){0};
 	for (const struct step *s = c->p.steps; with_own && s < end; s++)
-		if (step_is(s, KIND_REFERENCE))
+		if (step_is(s, TYPE_REFERENCE))
 			follow_put(out, s->object, s->content, s->content_len);
 	if (!waves || !core->estate)
 		return;

@@ -299,7 +299,7 @@ static void begin_probe(struct verify_run *v, struct probe *p)
 	p->begun = true;
 	p->began_ms = clock_mono(v->spec.core->clock);
 	begin_step(v, &p->step, c->host,
-		c->kind == VERIFY_CHECK ? xasprintf("check %s", c->check)
+		c->type == VERIFY_CHECK ? xasprintf("check %s", c->check)
 					: xasprintf("run %s", argv));
 }
 
@@ -313,7 +313,7 @@ static bool start_next_probe(struct verify_run *v)
 			continue;
 		if (!p->begun)
 			begin_probe(v, p);
-		if (p->entry->kind == VERIFY_CHECK)
+		if (p->entry->type == VERIFY_CHECK)
 			run_check(v, p->entry);
 		else
 			run_command(v, p->entry);
@@ -344,7 +344,7 @@ static bool start_last_round(struct verify_run *v)
 	bool needed = false;
 
 	for (size_t i = 1; i < v->probe_count; i++)
-		needed = needed || v->waited || v->probes[i].entry->kind == VERIFY_COMMAND;
+		needed = needed || v->waited || v->probes[i].entry->type == VERIFY_COMMAND;
 	if (!needed || v->confirming)
 		return false;
 	v->confirming = true;
@@ -440,7 +440,7 @@ static void read_new_fleet(struct verify_run *v)
 	struct err e = {0};
 
 	for (const struct step *s = p->steps; s && s < p->steps + p->step_count; s++)
-		if (step_is(s, KIND_REFERENCE) && s->content && str_eq(s->object, "fleet.yml")) {
+		if (step_is(s, TYPE_REFERENCE) && s->content && str_eq(s->object, "fleet.yml")) {
 			if (fleet_read(&v->new_fleet, s->content, s->content_len, s->object, &e))
 				v->failed = xstrdup(e.msg);
 			return;
@@ -459,7 +459,7 @@ void verify_start(const struct verify_spec *spec)
 	for (size_t i = 0; !spec->after_rollback && i < plan->verify_count; i++) {
 		const struct verify *c = &plan->verify[i];
 
-		if (c->kind == VERIFY_CHECK || !spec->resumed)
+		if (c->type == VERIFY_CHECK || !spec->resumed)
 			v->probes[v->probe_count++] = (struct probe){.entry = c,
 				.patience = verify_patience(
 					c, spec->env.fleet, spec->core->estate->catalogue)};

@@ -47,10 +47,10 @@ static int add_blob(struct strmap *blobs, struct server_core *core, const char *
 	return 0;
 }
 
-static int add_named(struct strmap *blobs, struct server_core *core, const char *folder,
+static int add_named(struct strmap *blobs, struct server_core *core, const char *directory,
 	const char *name, const char *end, struct err *e)
 {
-	CLEANUP_FREE char *path = xasprintf("%s/%s%s", folder, name, end);
+	CLEANUP_FREE char *path = xasprintf("%s/%s%s", directory, name, end);
 
 	return add_blob(blobs, core, path, e);
 }
@@ -63,7 +63,7 @@ static void add_boundary(struct strmap *blobs, const struct host *h)
 
 	if (!h)
 		return;
-	path = xasprintf(BOUNDARY_FOLDER "%s", h->name);
+	path = xasprintf(BOUNDARY_DIR "%s", h->name);
 	text = boundary_text(h);
 	sha256_hex(hash, text, strlen(text));
 	strmap_set(blobs, path, hash);
@@ -85,16 +85,16 @@ static int add_blobs(
 		return -1;
 	strmap_set(blobs, "HEAD", head.ref);
 	for (size_t i = 0; i < p->verify_count; i++)
-		if (p->verify[i].kind == VERIFY_CHECK &&
+		if (p->verify[i].type == VERIFY_CHECK &&
 			add_named(blobs, core, "checks", p->verify[i].check, "/check.yml", e))
 			return -1;
 	for (size_t i = 0; i < p->step_count; i++) {
 		const struct step *s = &p->steps[i];
-		const char *path = step_is(s, KIND_REFERENCE) ? s->object : s->from_reference;
+		const char *path = step_is(s, TYPE_REFERENCE) ? s->object : s->from_reference;
 
 		if ((path && add_blob(blobs, core, path, e)) ||
-			(s->host && add_named(blobs, core, "steps", s->kind, ".yml", e)) ||
-			(s->host && add_named(blobs, core, "steps", s->kind, ".sh", e)))
+			(s->host && add_named(blobs, core, "steps", s->type, ".yml", e)) ||
+			(s->host && add_named(blobs, core, "steps", s->type, ".sh", e)))
 			return -1;
 		if (!s->host && s->edited && !is_as_edited(strmap_get(blobs, path), s))
 			return err_set(e, ERR_CONFLICT,
@@ -126,7 +126,7 @@ static int add_hostkeys(
 			return err_set(
 				e, ERR_CONFLICT, "%s is no longer in the fleet", p->hosts.v[i]);
 		buf_reset(&lines);
-		buf_addf(&lines, "%s %s %d %s\n", transport_kind_name(h->transport),
+		buf_addf(&lines, "%s %s %d %s\n", transport_type_name(h->transport),
 			h->address ? h->address : "", h->port, h->user[IDENTITY_APPLY]);
 		if (h->personal)
 			buf_addf(&lines, "personal %s\n", h->personal);

@@ -103,7 +103,7 @@ static bool advance(struct programs_read *r)
 	struct step s;
 
 	while (r->next < act_count(r->env.plan)) {
-		if (!act_at(r->env.plan, r->next++, &s) || !step_is(&s, KIND_COMMAND) ||
+		if (!act_at(r->env.plan, r->next++, &s) || !step_is(&s, TYPE_COMMAND) ||
 			is_distributed(s.argv.v[0]))
 			continue;
 		r->host = fleet_host(r->env.fleet, s.host);

@@ -3,8 +3,8 @@
  * binds them. Those in /bin, /sbin, /usr/bin and /usr/sbin are the distribution's, and are left
  * out.
  */
-#ifndef OPSDECK_CHANGE_STATE_PROGRAMS_H
-#define OPSDECK_CHANGE_STATE_PROGRAMS_H
+#ifndef OPSDECK_SERVER_CHANGE_STATE_PROGRAMS_H
+#define OPSDECK_SERVER_CHANGE_STATE_PROGRAMS_H
 
 #include "server/change/apply/targets.h"
 

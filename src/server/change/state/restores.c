@@ -56,7 +56,7 @@ bool *change_restores(const struct server_core *core, const struct proposal *p)
 
 	for (size_t i = 0; i < p->step_count; i++)
 		for (size_t k = 0; !out[i] && k < c->check_count; k++)
-			out[i] = step_is(&p->steps[i], KIND_FILE) &&
+			out[i] = step_is(&p->steps[i], TYPE_FILE) &&
 				 step_shows_file(&p->steps[i]) &&
 				 restores(core, &p->steps[i], c->checks[k].name);
 	return out;

@@ -273,7 +273,7 @@ struct repo_change *change_references(const struct proposal *p, size_t *n)
 	for (size_t i = 0; i < p->step_count; i++) {
 		const struct step *s = &p->steps[i];
 
-		if (step_is(s, KIND_REFERENCE))
+		if (step_is(s, TYPE_REFERENCE))
 			files[(*n)++] = (struct repo_change){.path = s->object,
 				.bytes = s->content ? s->content : "",
 				.len = s->content_len,

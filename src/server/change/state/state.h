@@ -1,10 +1,10 @@
 /*
  * A proposal as the server works with it: its row in the store, its plan, what its approval binds,
- * and the facts that the policy asks about. The other folders of change/ build on this one. Read
- * binding.c next.
+ * and the facts that the policy asks about. The other directories of change/ build on this one.
+ * Read binding.c next.
  */
-#ifndef OPSDECK_CHANGE_STATE_STATE_H
-#define OPSDECK_CHANGE_STATE_STATE_H
+#ifndef OPSDECK_SERVER_CHANGE_STATE_STATE_H
+#define OPSDECK_SERVER_CHANGE_STATE_STATE_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -54,7 +54,7 @@ struct change {
 int change_load(
 	struct server_core *core, const char *id, struct change *out, struct err *e) WARN_UNUSED;
 void change_finish(struct change *c);
-/* Write the plan file, named by its hash (0400 in a 0700 folder), unless it exists. Fails as
+/* Write the plan file, named by its hash (0400 in a 0700 directory), unless it exists. Fails as
  * file_write does. */
 int change_put_plan(struct server_core *core, const void *bytes, size_t n, const char *hash,
 	struct err *e) WARN_UNUSED;

@@ -130,14 +130,14 @@ static void on_child(void *arg, struct child_result *r)
 
 static void make_argv(struct strs *argv, const struct notify_channel *c, const char *self)
 {
-	if (c->kind == CHANNEL_PROGRAM) {
+	if (c->type == CHANNEL_PROGRAM) {
 		strs_copy(argv, &c->run);
 		return;
 	}
 	strs_add(argv, self);
 	strs_add(argv, "post");
-	strs_add(argv, channel_kinds[c->kind]);
-	strs_take(argv, c->kind == CHANNEL_MAIL ? strs_join(&c->to, ",") : xstrdup(c->secret));
+	strs_add(argv, channel_types[c->type]);
+	strs_take(argv, c->type == CHANNEL_MAIL ? strs_join(&c->to, ",") : xstrdup(c->secret));
 	if (c->from)
 		strs_add(argv, c->from);
 }
@@ -160,7 +160,7 @@ struct delivery *delivery_start(struct server_core *core, const struct notify_ch
 	const char *json, delivery_fn *fn, void *arg)
 {
 	struct delivery *d = xcalloc(1, sizeof *d);
-	bool foreign = c->kind == CHANNEL_PROGRAM;
+	bool foreign = c->type == CHANNEL_PROGRAM;
 	CLEANUP(strs_finish) struct strs argv = {0}, env = {0};
 	struct child_spec spec = {.input = json,
 		.input_len = strlen(json),

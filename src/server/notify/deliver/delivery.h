@@ -2,8 +2,8 @@
  * One attempt to deliver a message. Every channel is a program that reads the document on stdin and
  * exits with 0 (delivered), 75 (try again) or anything else (refused).
  */
-#ifndef OPSDECK_NOTIFY_DELIVER_DELIVERY_H
-#define OPSDECK_NOTIFY_DELIVER_DELIVERY_H
+#ifndef OPSDECK_SERVER_NOTIFY_DELIVER_DELIVERY_H
+#define OPSDECK_SERVER_NOTIFY_DELIVER_DELIVERY_H
 
 #include <stdint.h>
 

@@ -49,7 +49,7 @@ char *document_write(const struct message *m, const char *estate, const struct r
 	doc_set_str(d, "id", id);
 	doc_set_str(d, "estate", estate);
 	set_time(d, "at", m->at_ms);
-	doc_set_str(d, "kind", message_kind_name(m->kind));
+	doc_set_str(d, "kind", message_type_name(m->type));
 	doc_set_str(d, "state", finding_state_name(m->state));
 	doc_set_bool(d, "silent", m->silent);
 	set_text(d, "title", m->title, false, r);
@@ -171,14 +171,14 @@ static void describe(struct message *m)
 
 void documents_merge(struct strs *out, const struct strs *queue)
 {
-	struct digest g = {.m = {.kind = MESSAGE_DIGEST, .silent = true}, .index = doc_new_map()};
+	struct digest g = {.m = {.type = MESSAGE_DIGEST, .silent = true}, .index = doc_new_map()};
 	const char *briefing = NULL, *other = NULL;
 	size_t count = 0;
 
 	for (size_t i = 0; i < queue->n; i++) {
 		CLEANUP(doc_freep) struct doc *d = parse(queue->v[i]);
 
-		if (str_eq(doc_get_str(d, "kind", ""), message_kind_name(MESSAGE_BRIEFING))) {
+		if (str_eq(doc_get_str(d, "kind", ""), message_type_name(MESSAGE_BRIEFING))) {
 			briefing = queue->v[i];
 		} else {
 			other = queue->v[i];

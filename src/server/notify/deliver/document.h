@@ -2,8 +2,8 @@
  * A message as the JSON document that waits in the outbox and that a channel reads. The section
  * CHANNELS of opsdeck-serve(5) lists its fields.
  */
-#ifndef OPSDECK_NOTIFY_DELIVER_DOCUMENT_H
-#define OPSDECK_NOTIFY_DELIVER_DOCUMENT_H
+#ifndef OPSDECK_SERVER_NOTIFY_DELIVER_DOCUMENT_H
+#define OPSDECK_SERVER_NOTIFY_DELIVER_DOCUMENT_H
 
 #include <stdint.h>
 

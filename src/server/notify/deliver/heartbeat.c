@@ -51,7 +51,7 @@ static struct heartbeat *heartbeat_new(struct server_core *core)
 	struct heartbeat *d = xcalloc(1, sizeof *d);
 
 	d->core = core;
-	d->channel.kind = CHANNEL_PROGRAM;
+	d->channel.type = CHANNEL_PROGRAM;
 	strs_add(&d->channel.run, core->paths.self);
 	strs_add(&d->channel.run, "post");
 	strs_add(&d->channel.run, "ping");

@@ -3,8 +3,8 @@
  * notices when opsdeck no longer works. Only sweeps cause pings: a timer would go on while they
  * hang.
  */
-#ifndef OPSDECK_NOTIFY_DELIVER_HEARTBEAT_H
-#define OPSDECK_NOTIFY_DELIVER_HEARTBEAT_H
+#ifndef OPSDECK_SERVER_NOTIFY_DELIVER_HEARTBEAT_H
+#define OPSDECK_SERVER_NOTIFY_DELIVER_HEARTBEAT_H
 
 #include <stdbool.h>
 

@@ -71,7 +71,7 @@ static void wake_for(struct sender *s, const struct message *m)
 {
 	bool asked = s->status.until_ms && str_empty(s->status.refused);
 
-	if (m->kind == MESSAGE_EMERGENCY && !asked)
+	if (m->type == MESSAGE_EMERGENCY && !asked)
 		s->next_ms = clock_mono(s->outbox->core->clock);
 	wake(s, 0);
 }
@@ -108,7 +108,7 @@ static int report(const struct sender *s, struct err *e)
 	const char *name = s->channel->name;
 	bool refused = s->status.refused;
 	CLEANUP(message_finish)
-	struct message m = {.kind = MESSAGE_CHANNEL,
+	struct message m = {.type = MESSAGE_CHANNEL,
 		.state = refused ? FINDING_WARN : FINDING_OK,
 		.silent = !refused,
 		.at_ms = clock_wall(o->core->clock),
@@ -252,7 +252,7 @@ static int64_t time_to_wait(const struct sender *s)
 		return left;
 	hash = delivery_config_hash(s->channel);
 	repaired = !str_eq(hash, s->status.refused);
-	return repaired || (left <= 0 && s->channel->kind != CHANNEL_DISCORD) ? 0 : RETRY_FIRST_MS;
+	return repaired || (left <= 0 && s->channel->type != CHANNEL_DISCORD) ? 0 : RETRY_FIRST_MS;
 }
 
 static void on_result(void *arg, const struct delivery_result *r)
@@ -343,7 +343,7 @@ static void on_test_result(void *arg, const struct delivery_result *r)
 static void start_test(struct sender *s, struct req *r)
 {
 	CLEANUP(message_finish)
-	struct message m = {.kind = MESSAGE_TEST,
+	struct message m = {.type = MESSAGE_TEST,
 		.at_ms = clock_wall(r->core->clock),
 		.title = xstrdup("test message"),
 		.text = xasprintf("%s tested the channel %s.\n", r->user, s->channel->name)};
@@ -385,7 +385,7 @@ int handle_notify_test(struct req *r, struct err *e)
 static int report_removed(struct server_core *core, const char *name, struct err *e)
 {
 	CLEANUP(message_finish)
-	struct message m = {.kind = MESSAGE_CHANNEL,
+	struct message m = {.type = MESSAGE_CHANNEL,
 		.state = FINDING_WARN,
 		.at_ms = clock_wall(core->clock),
 		.title = xasprintf("channel %s was removed with undelivered messages", name),

@@ -6,8 +6,8 @@
  * in order; a message leaves it only after it was delivered, or when a summary of the queue
  * replaces it.
  */
-#ifndef OPSDECK_NOTIFY_DELIVER_OUTBOX_H
-#define OPSDECK_NOTIFY_DELIVER_OUTBOX_H
+#ifndef OPSDECK_SERVER_NOTIFY_DELIVER_OUTBOX_H
+#define OPSDECK_SERVER_NOTIFY_DELIVER_OUTBOX_H
 
 #include <stdbool.h>
 #include <stdint.h>

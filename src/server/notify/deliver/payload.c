@@ -138,7 +138,7 @@ static struct priority get_urgency(const struct doc *m)
 		u.colour = 0x2ecc71;
 	if (str_eq(state, finding_state_name(FINDING_CRIT)) ||
 		str_eq(state, finding_state_name(FINDING_UNREACHABLE)) ||
-		str_eq(doc_get_str(m, "kind", ""), message_kind_name(MESSAGE_EMERGENCY)))
+		str_eq(doc_get_str(m, "kind", ""), message_type_name(MESSAGE_EMERGENCY)))
 		u = (struct priority){.ntfy = 5, .gotify = 8, .colour = 0xe74c3c};
 	if (doc_get_bool(m, "silent", false))
 		u.ntfy = u.gotify = 2;
@@ -238,7 +238,7 @@ static struct doc *for_json(const struct payload_spec *s)
 
 static struct doc *make_body(struct http_request *out, const struct payload_spec *s)
 {
-	switch (s->kind) {
+	switch (s->type) {
 	case CHANNEL_DISCORD:
 		return for_discord(out, s);
 	case CHANNEL_NTFY:
@@ -250,7 +250,7 @@ static struct doc *make_body(struct http_request *out, const struct payload_spec
 	case CHANNEL_JSON:
 	case CHANNEL_MAIL:
 	case CHANNEL_PROGRAM:
-	case CHANNEL_KIND_COUNT:
+	case CHANNEL_TYPE_COUNT:
 		break;
 	}
 	return for_json(s);
@@ -280,7 +280,7 @@ void payload_http(struct http_request *out, const struct payload_spec *spec)
 	out->body = buf_take(&json);
 	if (!out->url)
 		out->url = xstrdup(spec->to->url);
-	if (spec->kind == CHANNEL_JSON && spec->to->token)
+	if (spec->type == CHANNEL_JSON && spec->to->token)
 		sign(out, spec->to->token, spec->now_ms / 1000);
 }
 

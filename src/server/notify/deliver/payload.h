@@ -3,8 +3,8 @@
  * and escaped so that it cannot mention people, become markup or add a header. Nothing is sent
  * here.
  */
-#ifndef OPSDECK_NOTIFY_DELIVER_PAYLOAD_H
-#define OPSDECK_NOTIFY_DELIVER_PAYLOAD_H
+#ifndef OPSDECK_SERVER_NOTIFY_DELIVER_PAYLOAD_H
+#define OPSDECK_SERVER_NOTIFY_DELIVER_PAYLOAD_H
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -17,7 +17,7 @@ struct endpoint;
 struct http_request;
 
 struct payload_spec {
-	enum channel_kind kind; /* one that uses HTTP */
+	enum channel_type type; /* one that uses HTTP */
 	const struct endpoint *to;
 	const struct doc *message;
 	bool brief; /* the title only, because the whole message was rejected */

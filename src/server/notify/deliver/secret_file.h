@@ -1,8 +1,8 @@
 /*
  * Reads the file that holds a channel's URL or token. Errors never quote its content.
  */
-#ifndef OPSDECK_NOTIFY_DELIVER_SECRET_FILE_H
-#define OPSDECK_NOTIFY_DELIVER_SECRET_FILE_H
+#ifndef OPSDECK_SERVER_NOTIFY_DELIVER_SECRET_FILE_H
+#define OPSDECK_SERVER_NOTIFY_DELIVER_SECRET_FILE_H
 
 #include "base/buf.h"
 #include "base/err.h"

@@ -71,7 +71,7 @@ static void binary_texts_give_their_sizes(void **state)
 	(void)state;
 	diff_lines(d, "a\0b", 3, "a\n", 2, NULL);
 	assert_int_equal(d->line_count, 1);
-	assert_int_equal(d->lines[0].kind, DIFF_NOTE);
+	assert_int_equal(d->lines[0].type, DIFF_NOTE);
 	assert_string_equal(d->lines[0].text, "binary, 3 bytes before, 2 bytes after");
 	diff_lines(d, "a\0b", 3, "a\0b", 3, NULL);
 	assert_string_equal(d->lines[1].text, "binary, 3 bytes, the same");
@@ -79,11 +79,11 @@ static void binary_texts_give_their_sizes(void **state)
 }
 
 /* One side of a diff put together again. */
-static void side(struct buf *out, const struct diff *d, enum diff_kind kind)
+static void side(struct buf *out, const struct diff *d, enum diff_type type)
 {
 	buf_reset(out);
 	for (size_t i = 0; i < d->line_count; i++) {
-		if (d->lines[i].kind == DIFF_SAME || d->lines[i].kind == kind)
+		if (d->lines[i].type == DIFF_SAME || d->lines[i].type == type)
 			buf_addf(out, "%s\n", d->lines[i].text);
 	}
 }
@@ -260,13 +260,13 @@ static void a_view_goes_to_a_doc_and_back(void **state)
 	doc_free(d);
 }
 
-/* Kind, numbers, text, order: whatever differs gives another hash. */
+/* Type, numbers, text, order: whatever differs gives another hash. */
 static void a_views_hash_binds_everything(void **state)
 {
 	static char texts[][16] = {"a", "b", "a ", "a\nnote 0 0 1:b"};
 	const struct review_line base[] = {
-		{.kind = REVIEW_ADDED, .new_no = 1, .text = texts[0]},
-		{.kind = REVIEW_NOTE, .text = texts[1]},
+		{.type = REVIEW_ADDED, .new_no = 1, .text = texts[0]},
+		{.type = REVIEW_NOTE, .text = texts[1]},
 	};
 	char hash[SHA256_HEX], other[SHA256_HEX];
 	struct review_line lines[2];
@@ -279,7 +279,7 @@ static void a_views_hash_binds_everything(void **state)
 		memcpy(lines, base, sizeof lines);
 		v.line_count = 2;
 		if (i == 0)
-			lines[0].kind = REVIEW_REMOVED;
+			lines[0].type = REVIEW_REMOVED;
 		else if (i == 1)
 			lines[0].new_no = 2;
 		else if (i == 2)
@@ -331,7 +331,7 @@ static void a_gap_stays_a_gap(void **state)
 	diff_append(copy, d);
 	doc = diff_to_doc(copy);
 	assert_int_equal(diff_from_doc(&back, doc, NULL), 0);
-	assert_int_equal(back->lines[back->line_count - 1].kind, DIFF_NOTE);
+	assert_int_equal(back->lines[back->line_count - 1].type, DIFF_NOTE);
 	for (size_t i = 0; i < back->line_count; i++)
 		assert_int_equal(back->lines[i].gap, i == 0);
 }

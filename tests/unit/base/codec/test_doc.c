@@ -52,7 +52,7 @@ static void finds_among_many_keys(void **state)
 static void null_is_a_null_value(void **state)
 {
 	(void)state;
-	assert_int_equal(doc_kind(NULL), DOC_NULL);
+	assert_int_equal(doc_type(NULL), DOC_NULL);
 	assert_false(doc_bool(NULL));
 	assert_int_equal(doc_int(NULL), 0);
 	assert_null(doc_str(NULL));
@@ -63,7 +63,7 @@ static void null_is_a_null_value(void **state)
 	doc_free(NULL);
 }
 
-static void kinds_do_not_mix(void **state)
+static void types_do_not_mix(void **state)
 {
 	struct doc *d = doc_new_map();
 
@@ -173,7 +173,7 @@ int main(void)
 		cmocka_unit_test(keeps_order_and_replaces),
 		cmocka_unit_test(finds_among_many_keys),
 		cmocka_unit_test(null_is_a_null_value),
-		cmocka_unit_test(kinds_do_not_mix),
+		cmocka_unit_test(types_do_not_mix),
 		cmocka_unit_test(copies_are_equal_until_changed),
 		cmocka_unit_test(equality_looks_past_the_order_of_keys),
 		cmocka_unit_test(unknown_keys_get_a_suggestion),

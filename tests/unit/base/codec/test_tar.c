@@ -67,7 +67,7 @@ static void end(struct buf *b)
 	zeros(b, (size_t)2 * BLOCK);
 }
 
-static void reads_the_kinds(void **state)
+static void reads_the_types(void **state)
 {
 	static const char pax[] = "17 path=long/one\n14 uid=123456\n23 mtime=1700000001.25\n";
 	static const struct {
@@ -273,7 +273,7 @@ static void acls_and_attributes_are_read(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(reads_the_kinds),
+		cmocka_unit_test(reads_the_types),
 		cmocka_unit_test(empty_input_is_an_end),
 		cmocka_unit_test(a_cut_is_seen_at_every_length),
 		cmocka_unit_test(damaged_archives_are_refused),

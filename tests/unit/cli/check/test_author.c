@@ -51,12 +51,12 @@ static void end(struct world *w)
 
 static void put(const char *dir, const char *name, const char *text)
 {
-	char *path = path_join(dir, name), *folder = path_dir(path);
+	char *path = path_join(dir, name), *directory = path_dir(path);
 	struct err e;
 
-	if (dir_make(folder, 0755, &e) || file_write(path, text, strlen(text), 0600, &e))
+	if (dir_make(directory, 0755, &e) || file_write(path, text, strlen(text), 0600, &e))
 		fail_msg("%s", e.msg);
-	free(folder);
+	free(directory);
 	free(path);
 }
 

@@ -117,7 +117,7 @@ static void a_builtin_needs_no_commands(void **state)
 #define COMMAND(fields) HEAD "commands:\n  x: {" fields "}\n" TAIL
 #define VALID COMMAND("argv: [/b], read: lines")
 
-static void names_every_mistake(void **state)
+static void names_every_error(void **state)
 {
 	static const struct {
 		const char *text, *message;
@@ -411,7 +411,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(reads_a_whole_check),
 		cmocka_unit_test(a_builtin_needs_no_commands),
-		cmocka_unit_test(names_every_mistake),
+		cmocka_unit_test(names_every_error),
 		cmocka_unit_test(parameters_stand_in_words),
 		cmocka_unit_test(each_gives_a_command_for_every_item),
 		cmocka_unit_test(a_list_gives_a_word_for_each_entry),

@@ -81,7 +81,7 @@ static void same_keys(const struct doc *of, const char *const *keys, const char 
 			fail_msg("schema.json lacks %s.%s", what, keys[i]);
 	if (doc_len(properties) != count(keys))
 		fail_msg("schema.json has more keys of %s than the loader", what);
-	if (doc_kind(doc_get(of, "additionalProperties")) != DOC_BOOL)
+	if (doc_type(doc_get(of, "additionalProperties")) != DOC_BOOL)
 		fail_msg("schema.json lets any key into %s", what);
 }
 
@@ -108,21 +108,21 @@ static void schema_and_loader_know_the_same_keys(void **state)
 		same_keys(doc_get(definitions, maps[i].name), maps[i].keys, maps[i].name);
 }
 
-static void schema_and_loader_know_the_same_kinds(void **state)
+static void schema_and_loader_know_the_same_types(void **state)
 {
 	const struct doc *definitions = doc_get(schema, "definitions");
 	const struct doc *forms = doc_get(doc_get(definitions, "read"), "oneOf");
 	const struct doc *words = doc_get(doc_at(forms, 0), "enum");
 
 	(void)state;
-	assert_int_equal(doc_len(words), READ_KIND_COUNT);
-	assert_int_equal(doc_len(forms), READ_KIND_COUNT + 1);
-	for (int i = 0; i < READ_KIND_COUNT; i++) {
-		const char *name = read_kind_name((enum read_kind)i);
+	assert_int_equal(doc_len(words), READ_TYPE_COUNT);
+	assert_int_equal(doc_len(forms), READ_TYPE_COUNT + 1);
+	for (int i = 0; i < READ_TYPE_COUNT; i++) {
+		const char *name = read_type_name((enum read_type)i);
 		char *of = xasprintf("read-%s", name);
 
 		assert_string_equal(doc_str(doc_at(words, (size_t)i)), name);
-		same_keys(doc_get(definitions, of), check_keys_read((enum read_kind)i), of);
+		same_keys(doc_get(definitions, of), check_keys_read((enum read_type)i), of);
 		free(of);
 	}
 }
@@ -223,7 +223,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(schema_and_loader_know_the_same_keys),
-		cmocka_unit_test(schema_and_loader_know_the_same_kinds),
+		cmocka_unit_test(schema_and_loader_know_the_same_types),
 		cmocka_unit_test(every_shipped_check_fits),
 		cmocka_unit_test(both_refuse_the_same),
 	};

@@ -71,7 +71,7 @@ static void reads_a_whole_fleet(void **state)
 /* The head that makes a text with one broken host. */
 #define HOST(fields) "estate: x\nhosts:\n  web1: {address: a, " fields "}\n"
 
-static void names_every_mistake(void **state)
+static void names_every_error(void **state)
 {
 	static const struct {
 		const char *text, *message;
@@ -168,7 +168,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(reads_a_whole_fleet),
-		cmocka_unit_test(names_every_mistake),
+		cmocka_unit_test(names_every_error),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -38,8 +38,8 @@ static void expect_fold(const struct review *v, int context, const char *wanted)
 	review_fold(&folded, v, context);
 	for (size_t i = 0; i < folded.line_count; i++)
 		buf_addf(&text, "%s%s|",
-			folded.lines[i].kind == REVIEW_ADDED	 ? "+"
-			: folded.lines[i].kind == REVIEW_REMOVED ? "-"
+			folded.lines[i].type == REVIEW_ADDED	 ? "+"
+			: folded.lines[i].type == REVIEW_REMOVED ? "-"
 								 : "",
 			folded.lines[i].text);
 	assert_string_equal(buf_str(&text), wanted);

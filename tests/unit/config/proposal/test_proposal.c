@@ -16,7 +16,7 @@
 #include "base/codec/json.h"
 #include "config/proposal/plan.h"
 #include "config/proposal/proposal.h"
-#include "tests/unit/kinds.h"
+#include "tests/unit/step_types.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
 
@@ -41,7 +41,7 @@ static void read_ok(struct proposal *p, const char *text)
 {
 	struct err e = {0};
 
-	if (proposal_read(p, text, strlen(text), "p.yml", shipped_kinds(), &e))
+	if (proposal_read(p, text, strlen(text), "p.yml", shipped_types(), &e))
 		fail_msg("%s", e.msg);
 }
 
@@ -76,7 +76,7 @@ static void reads_a_whole_proposal(void **state)
 	assert_int_equal(p.steps[6].timeout_ms, 5000);
 	assert_string_equal(p.steps[7].verb, "restart");
 	assert_int_equal(p.verify_count, 2);
-	assert_int_equal(p.verify[1].kind, VERIFY_COMMAND);
+	assert_int_equal(p.verify[1].type, VERIFY_COMMAND);
 	assert_int_equal(p.rollback_count, 1);
 	proposal_finish(&p);
 }
@@ -98,7 +98,7 @@ static void json_is_taken_too(void **state)
 #define STEP(fields) HEAD "steps:\n  - {" fields "}\n"
 #define FILE_STEP(fields) STEP("file: /etc/x, host: a, " fields)
 
-static void names_every_mistake(void **state)
+static void names_every_error(void **state)
 {
 	static const struct {
 		const char *text, *message;
@@ -212,7 +212,7 @@ static void names_every_mistake(void **state)
 		struct err e = {0};
 		const char *text = cases[i].text, *want = cases[i].message;
 
-		if (!proposal_read(&p, text, strlen(text), "p", shipped_kinds(), &e))
+		if (!proposal_read(&p, text, strlen(text), "p", shipped_types(), &e))
 			fail_msg("taken: %s", text);
 		assert_null(p.steps);
 		assert_int_equal(e.code, ERR_INPUT);
@@ -245,7 +245,7 @@ static void steps_and_contents_are_bounded(void **state)
 			buf_addc(&b, 'x');
 		buf_adds(&b, "\"}\n");
 		assert_int_equal(
-			proposal_read(&p, b.data, b.len, "p", shipped_kinds(), &e), cases[i].rc);
+			proposal_read(&p, b.data, b.len, "p", shipped_types(), &e), cases[i].rc);
 		proposal_finish(&p);
 		buf_finish(&b);
 	}
@@ -260,7 +260,7 @@ static void goes_to_a_doc_and_back(void **state)
 	(void)state;
 	read_ok(&p, whole);
 	d = proposal_to_doc(&p, false);
-	if (proposal_from_doc(&q, d, "doc", shipped_kinds(), &e))
+	if (proposal_from_doc(&q, d, "doc", shipped_types(), &e))
 		fail_msg("%s", e.msg);
 	again = proposal_to_doc(&q, false);
 	assert_true(doc_equal(d, again));
@@ -340,8 +340,8 @@ static void is_held_against_the_fleet(void **state)
 	*ARR_ADD(c->checks, c->check_count, c->check_cap) =
 		(struct check){.name = xstrdup("disk"), .everywhere = true};
 	ARR_ADD(c->checks, c->check_count, c->check_cap)->name = xstrdup("ports");
-	c->kinds = shipped_kinds()->kinds;
-	c->kind_count = shipped_kinds()->kind_count;
+	c->types = shipped_types()->types;
+	c->type_count = shipped_types()->type_count;
 	for (size_t i = 0; i < COUNT(cases); i++) {
 		struct proposal p;
 		struct err e = {0};
@@ -356,8 +356,8 @@ static void is_held_against_the_fleet(void **state)
 		proposal_finish(&p);
 	}
 	fleet_free(f);
-	c->kinds = NULL;
-	c->kind_count = 0;
+	c->types = NULL;
+	c->type_count = 0;
 	catalogue_free(c);
 }
 
@@ -545,7 +545,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(reads_a_whole_proposal),
 		cmocka_unit_test(json_is_taken_too),
-		cmocka_unit_test(names_every_mistake),
+		cmocka_unit_test(names_every_error),
 		cmocka_unit_test(steps_and_contents_are_bounded),
 		cmocka_unit_test(goes_to_a_doc_and_back),
 		cmocka_unit_test(is_held_against_the_fleet),

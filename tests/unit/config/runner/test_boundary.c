@@ -17,9 +17,9 @@
 #include "config/runner/boundary.h"
 #include "config/runner/files.h"
 #include "config/runner/runner.h"
-#include "tests/unit/kinds.h"
+#include "tests/unit/step_types.h"
 
-static void names_every_mistake(void **state)
+static void names_every_error(void **state)
 {
 	static const struct {
 		const char *line, *message;
@@ -48,7 +48,7 @@ static void names_every_mistake(void **state)
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		CLEANUP_FREE char *text = xasprintf("\n%s\n", cases[i].line);
 		struct err e = {0};
-		int rc = boundary_check(text, strlen(text), "b", shipped_kinds(), &e);
+		int rc = boundary_check(text, strlen(text), "b", shipped_types(), &e);
 
 		if (cases[i].message
 				? !str_starts(e.msg, "b:2: ") || !strstr(e.msg, cases[i].message)
@@ -84,7 +84,7 @@ static void wide_lines_are_named(void **state)
 		CLEANUP(strs_finish) struct strs found = {0};
 		CLEANUP_FREE char *text = xasprintf("# first\n%s\n", cases[i].line);
 
-		boundary_warnings(&found, text, "b", shipped_kinds());
+		boundary_warnings(&found, text, "b", shipped_types());
 		if (found.n != cases[i].warned || (found.n && !str_starts(found.v[0], "b:2: ")))
 			fail_msg(
 				"%s\ngave: %s", cases[i].line, found.n ? found.v[0] : "no warning");
@@ -92,11 +92,11 @@ static void wide_lines_are_named(void **state)
 }
 
 /* A step with a wrong state changes nothing, so only the refusal matters. */
-static bool runner_allows(const char *folder, const char *words)
+static bool runner_allows(const char *directory, const char *words)
 {
 	static int count;
 	CLEANUP_FREE char *job = xasprintf("job j%d a\nstep %s\nstate 0\n", ++count, words);
-	CLEANUP_FREE char *runner = path_join(folder, "opsdeck-host"), *request = NULL;
+	CLEANUP_FREE char *runner = path_join(directory, "opsdeck-host"), *request = NULL;
 	CLEANUP(child_result_finish) struct child_result r = {0};
 	char hash[SHA256_HEX];
 	struct err e;
@@ -105,7 +105,7 @@ static bool runner_allows(const char *folder, const char *words)
 	request = xasprintf("1 start j%d 0 %s\n%s", count, hash, job);
 	if (child_run(&r,
 		    &(struct child_spec){.argv = (const char *const[]){"/bin/sh", runner, "-C",
-						 folder, "apply", NULL},
+						 directory, "apply", NULL},
 			    .input = request,
 			    .input_len = strlen(request)},
 		    &e))
@@ -118,7 +118,7 @@ static bool runner_allows(const char *folder, const char *words)
 static void step_from_words(struct step *s, struct strs *w, const char *words)
 {
 	strs_split(w, words, ' ');
-	*s = (struct step){.kind = w->v[0], .verb = w->v[1], .object = w->v[2]};
+	*s = (struct step){.type = w->v[0], .verb = w->v[1], .object = w->v[2]};
 	for (size_t i = 3; i < w->n; i++) {
 		char *value = strchr(w->v[i], '=');
 
@@ -179,12 +179,12 @@ static const struct {
 static void server_and_runner_agree(void **state)
 {
 	const struct host h = {.name = (char *)"a", .boundary = (char *)(uintptr_t)boundary};
-	char folder[] = "/tmp/opsdeck-boundary.XXXXXX";
+	char directory[] = "/tmp/opsdeck-boundary.XXXXXX";
 	struct err e;
 
 	(void)state;
-	assert_non_null(mkdtemp(folder));
-	if (runner_copy(folder, shipped_kinds(), &h, &e))
+	assert_non_null(mkdtemp(directory));
+	if (runner_copy(directory, shipped_types(), &h, &e))
 		fail_msg("%s", e.msg);
 	for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
 		CLEANUP(strs_finish) struct strs w = {0};
@@ -193,17 +193,17 @@ static void server_and_runner_agree(void **state)
 		step_from_words(&s, &w, steps[i].words);
 		if (boundary_allows(&h, &s) != steps[i].inside)
 			fail_msg("the server is wrong about %s", steps[i].words);
-		if (runner_allows(folder, steps[i].words) != steps[i].inside)
+		if (runner_allows(directory, steps[i].words) != steps[i].inside)
 			fail_msg("the runner is wrong about %s", steps[i].words);
 		strmap_finish(&s.params);
 	}
-	dir_remove(folder);
+	dir_remove(directory);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(names_every_mistake),
+		cmocka_unit_test(names_every_error),
 		cmocka_unit_test(wide_lines_are_named),
 		cmocka_unit_test(server_and_runner_agree),
 	};

@@ -59,7 +59,7 @@ static int64_t count(struct db *d)
 	return n;
 }
 
-static void binds_and_reads_every_kind(void **state)
+static void binds_and_reads_every_type(void **state)
 {
 	struct place *p = *state;
 	struct err e = {0};
@@ -240,7 +240,7 @@ static void a_full_file_is_a_limit_and_undone(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test_setup_teardown(binds_and_reads_every_kind, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(binds_and_reads_every_type, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(a_query_inside_itself_works, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			the_end_of_a_query_reports_any_failure, set_up, tear_down),

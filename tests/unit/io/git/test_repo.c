@@ -188,7 +188,7 @@ static char *line_of(char *text)
 	return text;
 }
 
-/* Names that sort between a folder and its files, in folders that fill and empty. */
+/* Names that sort between a directory and its files, in directories that fill and empty. */
 static void trees_are_built_and_compared_as_git_does(void **state)
 {
 	static const char *const paths[] = {"a-", "a.b", "a/b-", "a/b/c", "a/b/d/e", "a/b0", "a0/x",
@@ -232,9 +232,9 @@ static void trees_are_built_and_compared_as_git_does(void **state)
 	free(GIT(p->dir, "fsck", "--strict"));
 }
 
-static void malformed_folders_are_refused(void **state)
+static void malformed_dirs_are_refused(void **state)
 {
-	/* The names of the entries of a top folder, each of which is the folder refs. */
+	/* The names of the entries of a top directory, each of which is the directory refs. */
 	static const char *const cases[] = {"refs refs", "refs a", "refs/x", "..", "."};
 	static const char script[] = "id=$(git rev-parse HEAD:refs | sed 's/../\\\\x&/g');"
 				     "git commit-tree -m x $(for name in $0; do /usr/bin/printf "
@@ -334,7 +334,7 @@ static void a_path_with_work_in_it_is_refused(void **state)
 	/* The very same bytes do no harm. */
 	scratch_write(p->dir, "refs/nas/ports", "x\n");
 	OK(p, repo_check_commit(p->r, &adding, tree, &p->e));
-	/* A file is staged where a folder must come. */
+	/* A file is staged where a directory must come. */
 	free(scratch_run(p->dir, 0, (const char *const[]){"/bin/rm", "-r", "refs/nas", NULL}));
 	scratch_write(p->dir, "refs/nas", "a file\n");
 	free(GIT(p->dir, "add", "refs/nas"));
@@ -797,7 +797,7 @@ static void a_repository_of_another_user_is_refused(void **state)
 	struct repo *other;
 
 	if (geteuid() != 0) {
-		print_message("skipped: giving a folder away needs root\n");
+		print_message("skipped: giving a directory away needs root\n");
 		skip();
 	}
 	assert_int_equal(chown(p->dir, 12345, 12345), 0);
@@ -819,7 +819,7 @@ int main(void)
 		REPO_TEST(init_keeps_what_is_there),
 		REPO_TEST(reads_and_lists_a_commit),
 		REPO_TEST(trees_are_built_and_compared_as_git_does),
-		REPO_TEST(malformed_folders_are_refused),
+		REPO_TEST(malformed_dirs_are_refused),
 		REPO_TEST(a_commit_brings_index_and_files_along),
 		REPO_TEST(staged_and_dirty_work_stays),
 		REPO_TEST(a_path_with_work_in_it_is_refused),

@@ -52,7 +52,7 @@ struct setup {
 	struct transport *t;
 	struct host host;
 	struct ssh_config config;
-	char key[128], known_hosts[128], folder[128], user_config[128];
+	char key[128], known_hosts[128], directory[128], user_config[128];
 };
 
 /* Of the group of tests that is running. */
@@ -117,7 +117,8 @@ static void begin(struct setup *s, const char *extra)
 	sshd_path(&s->sshd, "login", s->key, sizeof s->key);
 	sshd_path(&s->sshd, "known_hosts", s->known_hosts, sizeof s->known_hosts);
 	prepare(s, s->sshd.port);
-	s->config.folder = sshd_path(&s->sshd, "100% \"own\" sockets", s->folder, sizeof s->folder);
+	s->config.directory =
+		sshd_path(&s->sshd, "100% \"own\" sockets", s->directory, sizeof s->directory);
 	s->config.user_config =
 		sshd_path(&s->sshd, "ssh config", s->user_config, sizeof s->user_config);
 	open_transport(s);
@@ -207,10 +208,10 @@ static pid_t master_pid(const struct setup *s)
 	struct sock_peer peer = {0};
 	struct strs names = {0};
 
-	if (dir_list(&names, s->folder, NULL))
+	if (dir_list(&names, s->directory, NULL))
 		return 0;
 	for (size_t i = 0; i < names.n && !peer.pid; i++) {
-		char *path = path_join(s->folder, names.v[i]);
+		char *path = path_join(s->directory, names.v[i]);
 		int fd = sock_connect_now(path);
 
 		if (fd >= 0 && !sock_peer(&peer, fd, NULL))
@@ -828,7 +829,7 @@ static void a_penalty_is_waited_out(void **state)
 
 /* A peer that is no sshd: what it does with each connection. */
 struct peer {
-	enum { PEER_SILENT, PEER_DROPS, PEER_BABBLES, PEER_BANNER_ONLY, PEER_GARBAGE } kind;
+	enum { PEER_SILENT, PEER_DROPS, PEER_BABBLES, PEER_BANNER_ONLY, PEER_GARBAGE } type;
 	int fd, taken;
 	int held[64];
 };
@@ -857,7 +858,7 @@ static void on_peer(void *arg, int fd, short revents)
 	(void)revents;
 	assert_true(c >= 0 && p->taken < 64);
 	p->held[p->taken++] = c;
-	switch (p->kind) {
+	switch (p->type) {
 	case PEER_SILENT:
 		break;
 	case PEER_DROPS:
@@ -881,13 +882,13 @@ static bool client_waits(const struct peer *p)
 	char sent[512];
 	ssize_t n = p->taken ? recv(p->held[0], sent, sizeof sent, MSG_PEEK | MSG_DONTWAIT) : 0;
 
-	return n > 0 && (p->kind == PEER_SILENT || memchr(sent, '\n', (size_t)n - 1));
+	return n > 0 && (p->type == PEER_SILENT || memchr(sent, '\n', (size_t)n - 1));
 }
 
 static void peers_that_are_no_sshd_cost_their_deadline_at_most(void **state)
 {
 	static const struct {
-		int kind, taken;
+		int type, taken;
 		enum err_code code;
 		const char *says;
 	} cases[] = {
@@ -900,7 +901,7 @@ static void peers_that_are_no_sshd_cost_their_deadline_at_most(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-		struct peer p = {.kind = cases[i].kind};
+		struct peer p = {.type = cases[i].type};
 		struct setup s = {0};
 		struct outcome o;
 		struct buf line = {0};
@@ -943,7 +944,7 @@ static void peers_that_are_no_sshd_cost_their_deadline_at_most(void **state)
 static void nobody_waits_for_dead_hosts(void **state)
 {
 	enum { N = 30 };
-	struct peer p = {.kind = PEER_SILENT};
+	struct peer p = {.type = PEER_SILENT};
 	struct setup s;
 	struct outcome o[N];
 	struct host hosts[N];
@@ -1050,7 +1051,7 @@ static void names_are_resolved_without_blocking(void **state)
 
 /* ---- the installed ssh, and jump hosts ---- */
 
-/* Run a shell command in the sshd's folder. */
+/* Run a shell command in the sshd's directory. */
 __attribute__((format(printf, 2, 3))) static void shell(const struct sshd *in, const char *fmt, ...)
 {
 	struct buf command = {0};
@@ -1293,7 +1294,7 @@ static void masters_end_with_their_server(void **state)
 
 static void ssh_config_cannot_weaken_a_login(void **state)
 {
-	struct stat folder;
+	struct stat directory;
 	struct setup s;
 	struct outcome o;
 
@@ -1310,12 +1311,13 @@ static void ssh_config_cannot_weaken_a_login(void **state)
 		"PermitLocalCommand yes\nLocalCommand touch $PWD/local\nRemoteCommand false\n"
 		"LocalForward $PWD/local /x\nControlPersist yes\nForkAfterAuthentication yes\n"
 		"RequestTTY force\nStdinNull yes\nIgnoreUnknown UseKeychain\nUseKeychain yes\nEND",
-		s.folder);
+		s.directory);
 	fails(&s, ERR_REFUSED, "run `opsdeck proposal review key:web1`");
-	shell(&s.sshd, "! ssh -G -F '%s/config' web1 | grep 'delegatecredentials yes'", s.folder);
+	shell(&s.sshd, "! ssh -G -F '%s/config' web1 | grep 'delegatecredentials yes'",
+		s.directory);
 	shell(&s.sshd, "cp theirs known_hosts");
-	assert_int_equal(stat(s.folder, &folder), 0);
-	assert_int_equal(folder.st_mode & 0777, 0700);
+	assert_int_equal(stat(s.directory, &directory), 0);
+	assert_int_equal(directory.st_mode & 0777, 0700);
 	reaches(&s);
 	run(&s, &o, "test ! -e ~/local && test ! -t 1");
 	assert_ran(&o);
@@ -1376,7 +1378,7 @@ static void a_hung_agent_costs_one_deadline(void **state)
 	sshd_stop(&gate);
 }
 
-/* The folder is made when ssh first runs. */
+/* The directory is made when ssh first runs. */
 static void auto_never_switches_after_a_refusal(void **state)
 {
 	struct setup s;
@@ -1392,7 +1394,7 @@ static void auto_never_switches_after_a_refusal(void **state)
 	fails(&s, ERR_REFUSED, "THE HOST KEY CHANGED");
 	shell(&s.sshd, "mv right known_hosts; rm login.pub");
 	fails(&s, ERR_REFUSED, "refuses the login");
-	assert_false(file_exists(s.folder));
+	assert_false(file_exists(s.directory));
 	end(&s);
 }
 

@@ -41,7 +41,7 @@ static struct sample sample(int exit_status, const char *out, const char *err)
 		.err_len = strlen(err)};
 }
 
-static void reads_each_kind(void **state)
+static void reads_each_type(void **state)
 {
 	static const struct {
 		const char *command, *out, *value;
@@ -254,7 +254,7 @@ static void bounds_rows_and_fields(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(reads_each_kind),
+		cmocka_unit_test(reads_each_type),
 		cmocka_unit_test(what_cannot_be_read_says_why),
 		cmocka_unit_test(what_did_not_end_is_not_read),
 		cmocka_unit_test(what_was_truncated_is_not_read),

@@ -316,11 +316,11 @@ static void the_last_good_program_stays_in_force(void **state)
 	assert_string_equal(w->last.finding.summary, "1 lines");
 	put_check(w, "plain",
 		HEAD "facts: .c.value\nrules: [{when: 'false', state: warn, say: .}]\n"
-		     "ok: '\"mended\"'\n");
+		     "ok: '\"fixed\"'\n");
 	load(w);
 	assert_int_equal(w->problems.n, 0);
 	judge(w, "plain", "a\n", 2);
-	assert_string_equal(w->last.finding.summary, "mended");
+	assert_string_equal(w->last.finding.summary, "fixed");
 }
 
 /* As the server starts: it does not wait until all is compiled. */
@@ -534,24 +534,24 @@ static void every_worker_stands_behind_its_walls(void **state)
 	assert_true(each_worker(has_its_walls) > 0);
 }
 
-/* A check that reads `c` as `kind` and is bad when `when` is true. */
-static void put_reading(struct world *w, const char *name, const char *kind, const char *when)
+/* A check that reads `c` as `type` and is bad when `when` is true. */
+static void put_reading(struct world *w, const char *name, const char *type, const char *when)
 {
 	char *yaml = xasprintf("title: t\nabout: a\napplies: everywhere\n"
 			       "commands: {c: {argv: [/bin/c], read: %s}}\nfacts: .c.value\n"
 			       "rules: [{when: '%s', state: crit, say: '\"seen\"'}]\n",
-		kind, when);
+		type, when);
 
 	put_check(w, name, yaml);
 	free(yaml);
 }
 
-/* A library that opened a file, asked for a strange kind of memory or started a thread at its first
+/* A library that opened a file, asked for a strange type of memory or started a thread at its first
  * use would fail behind the walls, or take its worker with it. */
 static void the_libraries_read_behind_the_walls(void **state)
 {
 	static const struct {
-		const char *name, *kind, *when, *bad, *broken;
+		const char *name, *type, *when, *bad, *broken;
 	} cases[] = {
 		{"xml", "xml", ".children[1].attrs.state == \"down\"",
 			"<?xml version=\"1.0\" encoding=\"ISO-8859-1\"?>"
@@ -566,7 +566,7 @@ static void the_libraries_read_behind_the_walls(void **state)
 	struct world *w = *state;
 
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
-		put_reading(w, cases[i].name, cases[i].kind, cases[i].when);
+		put_reading(w, cases[i].name, cases[i].type, cases[i].when);
 	load(w);
 	assert_int_equal(w->problems.n, 0);
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {

@@ -39,7 +39,7 @@ static void a_line_is_continued(void **state)
 	for (int h = 0; h <= 240; h++)
 		add(&s, T0 + h * 3600, 0.5 + 0.01 * h / 24);
 	f = forecast_of(&s);
-	assert_int_equal(f.kind, FORECAST_FULL);
+	assert_int_equal(f.type, FORECAST_FULL);
 	between(39.5 * DAY, f.seconds, 40.5 * DAY);
 	between(38 * DAY, f.soonest, f.seconds);
 	between(f.seconds, f.latest, 42 * DAY);
@@ -58,7 +58,7 @@ static void a_burst_hardly_counts(void **state)
 	for (int h = 0; h <= 240; h++)
 		add(&s, T0 + h * 3600, 0.5 + 0.01 * h / 24 + (h >= 200 && h < 206 ? 0.3 : 0));
 	f = forecast_of(&s);
-	assert_int_equal(f.kind, FORECAST_FULL);
+	assert_int_equal(f.type, FORECAST_FULL);
 	between(35 * DAY, f.seconds, 45 * DAY);
 	series_finish(&s);
 }
@@ -79,9 +79,9 @@ static void noise_is_told_from_growth(void **state)
 		add(&flat, T0 + h * 3600, 0.5 + 0.02 * r);
 		add(&noisy, T0 + h * 3600, 0.5 + 0.01 * h / 24 + 0.1 * r);
 	}
-	assert_int_equal(forecast_of(&flat).kind, FORECAST_STEADY);
+	assert_int_equal(forecast_of(&flat).type, FORECAST_STEADY);
 	f = forecast_of(&noisy);
-	assert_int_equal(f.kind, FORECAST_FULL);
+	assert_int_equal(f.type, FORECAST_FULL);
 	between(20 * DAY, f.soonest, f.seconds - DAY);
 	between(f.seconds + DAY, f.latest, 80 * DAY);
 	series_finish(&flat);
@@ -95,20 +95,20 @@ static void too_little_is_not_told(void **state)
 	struct forecast f;
 
 	(void)state;
-	assert_int_equal(forecast_of(&s).kind, FORECAST_NONE);
+	assert_int_equal(forecast_of(&s).type, FORECAST_NONE);
 	add(&s, T0, 0.5);
 	add(&s, T0 + 1800, 0.6);
 	f = forecast_of(&s);
-	assert_int_equal(f.kind, FORECAST_NONE);
+	assert_int_equal(f.type, FORECAST_NONE);
 	forecast_text(text, sizeof text, &f);
 	assert_string_equal(text, "");
 	/* Falling, or full already, or without an end. */
 	add(&s, T0 + DAY, 0.4);
-	assert_int_equal(forecast_of(&s).kind, FORECAST_STEADY);
+	assert_int_equal(forecast_of(&s).type, FORECAST_STEADY);
 	add(&s, T0 + 2 * DAY, 1.2);
-	assert_int_equal(forecast_of(&s).kind, FORECAST_STEADY);
+	assert_int_equal(forecast_of(&s).type, FORECAST_STEADY);
 	s.full = 0;
-	assert_int_equal(forecast_of(&s).kind, FORECAST_NONE);
+	assert_int_equal(forecast_of(&s).type, FORECAST_NONE);
 	series_finish(&s);
 }
 
@@ -123,7 +123,7 @@ static void gaps_are_passed_over(void **state)
 		add(&s, T0 + h * 3600, h >= 100 && h < 150 ? NAN : 0.5 + 0.01 * h / 24);
 	between(39 * DAY, forecast_of(&s).seconds, 41 * DAY);
 	add(&s, T0 + 241 * 3600, NAN);
-	assert_int_equal(forecast_of(&s).kind, FORECAST_NONE);
+	assert_int_equal(forecast_of(&s).type, FORECAST_NONE);
 	series_finish(&s);
 	add(&s, T0, 1);
 	add(&s, T0 + 100, NAN);
@@ -138,7 +138,7 @@ static void gaps_are_passed_over(void **state)
 	add(&s, T0 + 3600, NAN);
 	for (int h = 230; h <= 240; h++)
 		add(&s, T0 + h * 3600, 0.5 + 0.01 * h / 24);
-	assert_int_equal(forecast_of(&s).kind, FORECAST_NONE);
+	assert_int_equal(forecast_of(&s).type, FORECAST_NONE);
 	series_finish(&s);
 }
 

@@ -15,7 +15,7 @@
 
 #include <cmocka.h>
 
-#include "cli/check/folder.h"
+#include "cli/check/directory.h"
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/file.h"
@@ -86,7 +86,7 @@ static void show(struct night *n, const char *host, const char *check, const cha
 	scratch_write(n->dir, text(n, "checks/%s/detect.sh", check), "true\n");
 	free(yaml);
 	if (sample)
-		OK(n, check_folder_yaml(&file, text(n, "%s/samples/%s.yml", from, sample), &n->e));
+		OK(n, check_dir_yaml(&file, text(n, "%s/samples/%s.yml", from, sample), &n->e));
 	all = doc_get(file, "samples");
 	for (size_t i = 0; i < doc_len(all); i++) {
 		const char *stem = text(n, "%s/%s.%s", host, check, doc_key(all, i));
@@ -302,7 +302,7 @@ static void a_sweep_from_cron_is_enough(void **state)
 
 static int64_t acknowledge(struct night *n, const char *host, const char *check)
 {
-	struct silence ack = {.kind = SILENCE_FINDING,
+	struct silence ack = {.type = SILENCE_FINDING,
 		.who = xstrdup("max"),
 		.reason = xstrdup("on my way"),
 		.from_ms = n->now,

@@ -136,7 +136,7 @@ static void a_chain_that_was_left_alone_fits(void **state)
 	free(kept);
 }
 
-static void every_kind_of_tampering_shows(void **state)
+static void every_type_of_tampering_shows(void **state)
 {
 	static const struct {
 		const char *sql;
@@ -183,7 +183,7 @@ static void every_kind_of_tampering_shows(void **state)
 	}
 }
 
-/* Who cuts the tail and mends the counters too, or puts an older store back, is found by the head
+/* Who cuts the tail and fixes the counters too, or puts an older store back, is found by the head
  * that a commit carries. */
 static void a_commit_finds_a_chain_that_was_cut_with_care(void **state)
 {
@@ -266,7 +266,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		AUDIT_TEST(a_long_subject_is_cut),
 		AUDIT_TEST(a_chain_that_was_left_alone_fits),
-		cmocka_unit_test(every_kind_of_tampering_shows),
+		cmocka_unit_test(every_type_of_tampering_shows),
 		AUDIT_TEST(a_commit_finds_a_chain_that_was_cut_with_care),
 		cmocka_unit_test(an_empty_chain_fits),
 		cmocka_unit_test(the_encoding_is_as_documented),

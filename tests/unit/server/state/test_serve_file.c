@@ -50,7 +50,7 @@ static void an_empty_one_gives_nobody_a_role(void **state)
 	serve_file_finish(&f);
 }
 
-static void names_the_place_of_a_mistake(void **state)
+static void names_the_place_of_an_error(void **state)
 {
 	static const struct {
 		const char *text, *where;
@@ -97,7 +97,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(reads_every_key),
 		cmocka_unit_test(an_empty_one_gives_nobody_a_role),
-		cmocka_unit_test(names_the_place_of_a_mistake),
+		cmocka_unit_test(names_the_place_of_an_error),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

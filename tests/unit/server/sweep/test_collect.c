@@ -136,10 +136,10 @@ static struct check make_check(const char *name, const char *word, const char *a
 	return c;
 }
 
-static struct host make_host(const char *name, enum transport_kind kind)
+static struct host make_host(const char *name, enum transport_type type)
 {
 	return (struct host){.name = xstrdup(name),
-		.transport = kind,
+		.transport = type,
 		.user = {xstrdup("look"), xstrdup("apply")},
 		.params = xstrdup("{\"word\":\"hello\"}"),
 		.deadline_ms = 9000};
@@ -148,7 +148,7 @@ static struct host make_host(const char *name, enum transport_kind kind)
 struct world {
 	struct loop *loop;
 	struct fake fake;
-	struct transport *transports[TRANSPORT_KIND_COUNT];
+	struct transport *transports[TRANSPORT_TYPE_COUNT];
 	struct host hosts[HOSTS];
 	struct check check;
 	const struct check *checks[1];
@@ -476,9 +476,9 @@ static void a_silent_host_holds_up_no_other(void **state)
 	end(&w);
 }
 
-static void write_in(const char *folder, const char *name, const char *text)
+static void write_in(const char *directory, const char *name, const char *text)
 {
-	char *path = path_join(folder, name);
+	char *path = path_join(directory, name);
 	struct err e;
 
 	assert_int_equal(file_write(path, text, strlen(text), 0600, &e), 0);
@@ -499,18 +499,18 @@ static void recorded_hosts_are_read(void **state)
 	};
 	struct world w;
 	struct collect_spec spec = begin(&w, 1, 1);
-	char *folder = scratch_new();
+	char *directory = scratch_new();
 
 	(void)state;
 	w.hosts[0].transport = TRANSPORT_REPLAY;
-	w.hosts[0].replay = folder;
+	w.hosts[0].replay = directory;
 	collect_start(&spec);
 	loop_run(w.loop);
 	assert_true(w.seen.last.reachable);
 	assert_string_equal(w.seen.last.samples[0].note, "nothing recorded for disk.only");
-	write_in(folder, "disk.only.out", "recorded\n");
+	write_in(directory, "disk.only.out", "recorded\n");
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-		write_in(folder, "disk.only.rc", cases[i].rc);
+		write_in(directory, "disk.only.rc", cases[i].rc);
 		collect_start(&spec);
 		w.seen.count = 0;
 		loop_run(w.loop);
@@ -521,20 +521,20 @@ static void recorded_hosts_are_read(void **state)
 	free(w.hosts[0].params);
 	w.hosts[0].params = xstrdup("{\"dirs\":[\"/srv/x\"]}");
 	w.check.commands[0].each = xstrdup("dirs");
-	write_in(folder, "disk.only@%2Fsrv%2Fx.out", "one\n");
+	write_in(directory, "disk.only@%2Fsrv%2Fx.out", "one\n");
 	collect_start(&spec);
 	w.seen.count = 0;
 	loop_run(w.loop);
 	assert_string_equal(w.seen.last.samples[0].item, "/srv/x");
 	assert_string_equal(w.seen.last.samples[0].out, "one\n");
-	write_in(folder, "unreachable", "no route\nto host");
+	write_in(directory, "unreachable", "no route\nto host");
 	collect_start(&spec);
 	w.seen.count = 0;
 	loop_run(w.loop);
 	assert_false(w.seen.last.reachable);
 	assert_string_equal(w.seen.last.error.msg, "no route");
 	w.hosts[0].replay = NULL;
-	scratch_free(folder);
+	scratch_free(directory);
 	end(&w);
 }
 

@@ -131,7 +131,7 @@ static void plan(struct place *p, const char *text)
 
 static void silence_problem(struct place *p, const char *causes)
 {
-	struct silence ack = {.kind = SILENCE_FINDING,
+	struct silence ack = {.type = SILENCE_FINDING,
 		.who = xstrdup("max"),
 		.reason = xstrdup("known"),
 		.from_ms = p->now,
@@ -443,7 +443,7 @@ static void the_finding_stands_again_when_its_exception_ends(void **state)
 	HAS(briefing(p), "cause | exception ended: accepted");
 }
 
-static void mistakes_are_named_with_their_place(void **state)
+static void errors_are_named_with_their_place(void **state)
 {
 	struct place *p = *state;
 	static const struct {
@@ -474,7 +474,7 @@ static void mistakes_are_named_with_their_place(void **state)
 			    &p->e))
 			strs_add(&said, p->e.msg);
 		else
-			planned_mistakes(&said, &p->planned, &p->fleet, &p->catalogue, p->now);
+			planned_errors(&said, &p->planned, &p->fleet, &p->catalogue, p->now);
 		HAS(said.n ? said.v[0] : "", cases[i].want);
 		strs_finish(&said);
 	}
@@ -645,7 +645,7 @@ int main(void)
 		TEST(an_exception_ends_within_a_year),
 		TEST(an_exception_is_in_the_briefing_for_its_last_week),
 		TEST(the_finding_stands_again_when_its_exception_ends),
-		TEST(mistakes_are_named_with_their_place),
+		TEST(errors_are_named_with_their_place),
 		TEST(editing_exceptions_keeps_comments_and_quotes_items),
 		TEST(checks_go_on_during_a_planned_window),
 		TEST(a_window_that_was_ended_opens_at_its_next_start),

@@ -19,7 +19,7 @@
 #include "server/change/apply/waves.h"
 #include "config/fleet/fleet.h"
 #include "config/proposal/proposal.h"
-#include "tests/unit/kinds.h"
+#include "tests/unit/step_types.h"
 
 #define HI "opsdeck-host 1\n"
 
@@ -146,14 +146,14 @@ static void play(const struct story *s)
 	CLEANUP(proposal_finish) struct proposal p = {0};
 	CLEANUP(job_list_finish) struct job_list jobs = {0};
 	struct apply_env env = {w.loop, clock_system(), (struct transport *const[]){&w.base},
-		.catalogue = shipped_kinds(), .state = "/", .plan = &p,
+		.catalogue = shipped_types(), .state = "/", .plan = &p,
 		.redact = {.key = "k", .key_len = 1}};
 
 	assert_int_equal(fleet_read(&fleet, hosts, strlen(hosts), "fleet.yml", NULL), 0);
-	assert_int_equal(proposal_read(&p, text, strlen(text), "p", shipped_kinds(), NULL), 0);
+	assert_int_equal(proposal_read(&p, text, strlen(text), "p", shipped_types(), NULL), 0);
 	p.id = xstrdup("P-1");
 	env.fleet = fleet;
-	waves_make(&b.waves, &p, fleet, shipped_kinds());
+	waves_make(&b.waves, &p, fleet, shipped_types());
 	job_list_make(&jobs, &env, &b, "00");
 	/* The first job changes the state that the third would be bound to. */
 	assert_true(jobs.n == 3 && *jobs.v[0].job.steps[0].state && !*jobs.v[2].job.steps[0].state);

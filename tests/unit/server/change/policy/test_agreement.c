@@ -18,7 +18,7 @@
 #include "config/policy.h"
 #include "config/proposal/proposal.h"
 #include "model/fleet/hours.h"
-#include "tests/unit/kinds.h"
+#include "tests/unit/step_types.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
 #define HOUR ((int64_t)3600 * 1000)
@@ -157,14 +157,14 @@ static void judge_rows(const char *proposer)
 
 		strs_addf(&text, "title: t\nreason: r\nsteps:\n  - %s\n", rows[i].step);
 		if (policy_read(&policy, rows[i].policy, strlen(rows[i].policy), "policy.yml",
-			    fleet, shipped_kinds(), &e) ||
+			    fleet, shipped_types(), &e) ||
 			proposal_read(
-				&p, text.v[0], strlen(text.v[0]), "p.yml", shipped_kinds(), &e))
+				&p, text.v[0], strlen(text.v[0]), "p.yml", shipped_types(), &e))
 			fail_msg("row %zu: %s", i, e.msg);
 		decide_verdict(&v, &(struct decide_input){.p = &p,
 					   .fleet = fleet,
 					   .policy = policy,
-					   .catalogue = shipped_kinds(),
+					   .catalogue = shipped_types(),
 					   .proposer = proposer,
 					   .frozen = rows[i].frozen,
 					   .now_ms = NOW,
@@ -198,7 +198,7 @@ static void a_claimed_name_changes_no_verdict(void **state)
 	judge_rows("max (by luna)");
 }
 
-static void mistakes(void **state)
+static void errors(void **state)
 {
 	static const struct {
 		const char *policy, *why;
@@ -225,7 +225,7 @@ static void mistakes(void **state)
 		struct err e = {0};
 
 		if (!policy_read(&policy, faults[i].policy, strlen(faults[i].policy), "policy.yml",
-			    NULL, shipped_kinds(), &e))
+			    NULL, shipped_types(), &e))
 			fail_msg("taken: %s", faults[i].policy);
 		if (!strstr(e.msg, faults[i].why))
 			fail_msg("%s: %s", faults[i].policy, e.msg);
@@ -271,7 +271,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(cases),
 		cmocka_unit_test(a_claimed_name_changes_no_verdict),
-		cmocka_unit_test(mistakes),
+		cmocka_unit_test(errors),
 		cmocka_unit_test(hours),
 	};
 

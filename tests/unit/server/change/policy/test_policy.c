@@ -20,7 +20,7 @@
 #include "config/policy.h"
 #include "config/proposal/proposal.h"
 #include "config/proposal/review.h"
-#include "tests/unit/kinds.h"
+#include "tests/unit/step_types.h"
 
 static const char fleet_text[] = "estate: test\n"
 				 "identities: {read: read, apply: apply}\n"
@@ -44,8 +44,8 @@ static void load(struct world *w, const char *policy, const char *proposal)
 	*w = (struct world){0};
 	if (fleet_read(&w->fleet, fleet_text, strlen(fleet_text), "fleet.yml", &e) ||
 		policy_read(&w->policy, policy, strlen(policy), "policy.yml", w->fleet,
-			shipped_kinds(), &e) ||
-		proposal_read(&w->p, proposal, strlen(proposal), "p.yml", shipped_kinds(), &e))
+			shipped_types(), &e) ||
+		proposal_read(&w->p, proposal, strlen(proposal), "p.yml", shipped_types(), &e))
 		fail_msg("%s", e.msg);
 	fleet_set_local_logins(w->fleet, "max");
 }
@@ -61,7 +61,7 @@ static void unload(struct world *w)
 static void judge(struct world *w)
 {
 	struct decide_input in = {
-		.p = &w->p, .fleet = w->fleet, .policy = w->policy, .catalogue = shipped_kinds()};
+		.p = &w->p, .fleet = w->fleet, .policy = w->policy, .catalogue = shipped_types()};
 
 	decide_verdict(&w->v, &in);
 }
@@ -71,7 +71,7 @@ static void give_lines(struct world *w)
 {
 	w->fleet->hosts[0].boundary =
 		xstrdup("may file write /etc/* owner=root group=root mode=*\n"
-			"may path folder /etc/*\nmay unit * nginx.service\nmay package * nginx\n"
+			"may path directory /etc/*\nmay unit * nginx.service\nmay package * nginx\n"
 			"may unit restart docker.service\n");
 }
 
@@ -119,22 +119,24 @@ static void actions(void **state)
 			ACTION_FORBID},
 		{"a rule decides", APPROVE_ALL, HEAD FILE_STEP("/etc/motd", "0644"), true,
 			ACTION_APPROVE},
-		{"a rule about paths is about folders too",
+		{"a rule about paths is about directories too",
 			"rules: [{name: a, paths: [/etc/app], action: forbid}]\n",
-			HEAD "  - {path: /etc/app, do: folder, host: web1}\n", true, ACTION_FORBID},
-		{"a folder whose files root obeys", APPROVE_ALL,
+			HEAD "  - {path: /etc/app, do: directory, host: web1}\n", true,
+			ACTION_FORBID},
+		{"a directory whose files root obeys", APPROVE_ALL,
 			HEAD
-			"  - {path: /etc/systemd/system/a.service.d, do: folder, host: web1}\n",
+			"  - {path: /etc/systemd/system/a.service.d, do: directory, host: web1}\n",
 			true, ACTION_TYPED},
 		{"an unknown system directory", APPROVE_ALL,
-			HEAD "  - {path: /etc/app, do: folder, host: web1}\n", true, ACTION_TYPED},
+			HEAD "  - {path: /etc/app, do: directory, host: web1}\n", true,
+			ACTION_TYPED},
 		{"the users of Proxmox", APPROVE_ALL, HEAD FILE_STEP("/etc/pve/user.cfg", "0640"),
 			true, ACTION_TYPED},
 		{"a container engine", APPROVE_ALL,
 			HEAD "  - {unit: docker.service, do: restart, host: web1}\n", true,
 			ACTION_TYPED},
 		{"a harmless directory", APPROVE_ALL,
-			HEAD "  - {path: /etc/motd.d, do: folder, host: web1}\n", true,
+			HEAD "  - {path: /etc/motd.d, do: directory, host: web1}\n", true,
 			ACTION_APPROVE},
 		{"the first rule that matches decides",
 			"rules:\n  - {name: motd, paths: [/etc/motd], action: forbid}\n"
@@ -318,7 +320,7 @@ static void the_reference_may_come_back(void **state)
 		decide_verdict(&w.v, &(struct decide_input){.p = &w.p,
 					     .fleet = w.fleet,
 					     .policy = w.policy,
-					     .catalogue = shipped_kinds(),
+					     .catalogue = shipped_types(),
 					     .restores = &rows[i].restores});
 		if (w.v.action != rows[i].action)
 			fail_msg("%s: %s", rows[i].path, action_name(w.v.action));
@@ -361,16 +363,16 @@ static void show(struct review *view, struct world *w, struct target *target)
 				    .verdict = &w->v,
 				    .targets = target,
 				    .references = &refs,
-				    .catalogue = shipped_kinds(),
+				    .catalogue = shipped_types(),
 			    });
 	strs_finish(&refs);
 }
 
 static const struct review_line *line_of(
-	const struct review *v, enum review_kind kind, const char *text)
+	const struct review *v, enum review_type type, const char *text)
 {
 	for (size_t i = 0; i < v->line_count; i++)
-		if (v->lines[i].kind == kind && strstr(v->lines[i].text, text))
+		if (v->lines[i].type == type && strstr(v->lines[i].text, text))
 			return &v->lines[i];
 	return NULL;
 }
@@ -398,11 +400,11 @@ static void view_shows_every_line(void **state)
 	assert_non_null(line_of(&view, REVIEW_NOTE, "now 0:0, 0600"));
 	assert_null(line_of(&view, REVIEW_ADDED, "forged"));
 	assert_non_null(line_of(&view, REVIEW_TITLE, "t<U+202E>"));
-	/* Text cannot imitate the last line: it has another kind. */
+	/* Text cannot imitate the last line: it has another type. */
 	assert_non_null(line_of(&view, REVIEW_TEXT, "(end of change)"));
-	assert_int_equal(view.lines[view.line_count - 1].kind, REVIEW_END);
+	assert_int_equal(view.lines[view.line_count - 1].type, REVIEW_END);
 	for (size_t i = 0; i + 1 < view.line_count; i++)
-		assert_int_not_equal(view.lines[i].kind, REVIEW_END);
+		assert_int_not_equal(view.lines[i].type, REVIEW_END);
 	review_finish(&view);
 	unload(&w);
 }
@@ -457,7 +459,7 @@ static void view_shows_text_with_nul_bytes(void **state)
 	unload(&w);
 }
 
-static void hash_binds_kind_and_text(void **state)
+static void hash_binds_type_and_text(void **state)
 {
 	struct review a = {0}, b = {0};
 	char one[SHA256_HEX], two[SHA256_HEX];
@@ -494,7 +496,7 @@ static void reboots_are_recognized(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-		struct step s = {.kind = (char *)KIND_COMMAND, .host = host};
+		struct step s = {.type = (char *)TYPE_COMMAND, .host = host};
 		const struct proposal p = {.steps = &s, .step_count = 1};
 
 		strs_split(&s.argv, cases[i].command, ' ');
@@ -514,7 +516,7 @@ int main(void)
 		cmocka_unit_test(view_shows_every_line),
 		cmocka_unit_test(view_of_many_tabs_is_quick),
 		cmocka_unit_test(view_shows_text_with_nul_bytes),
-		cmocka_unit_test(hash_binds_kind_and_text),
+		cmocka_unit_test(hash_binds_type_and_text),
 		cmocka_unit_test(reboots_are_recognized),
 	};
 

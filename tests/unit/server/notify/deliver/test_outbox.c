@@ -29,7 +29,7 @@
 #define MINUTE 60
 #define HOUR 3600
 
-/* Stands in for `opsdeck post KIND FILE` too. FILE.answer says how the channel answers. */
+/* Stands in for `opsdeck post TYPE FILE` too. FILE.answer says how the channel answers. */
 static const char program[] = "#!/bin/sh\n"
 			      "IFS= read -r m; printf '%s\\n' \"$m\" >>\"$3.tries\"\n"
 			      ". \"$3.answer\"; printf '%s\\n' \"$m\" >>\"$3.got\"\n";
@@ -95,9 +95,9 @@ static void shows(const char *text)
 	free(shown);
 }
 
-static void add(enum message_kind kind, int host, enum finding_state state, const char *summary)
+static void add(enum message_type type, int host, enum finding_state state, const char *summary)
 {
-	struct message m = {.kind = kind,
+	struct message m = {.type = type,
 		.state = state,
 		.at_ms = w.now_ms,
 		.title = xstrdup(summary),
@@ -293,7 +293,7 @@ static void a_failed_program_is_tried_every_hour(void **state)
 static void a_url_behind_a_proxy_is_tried_again(void **state)
 {
 	(void)state;
-	w.core.config.channels[0].kind = CHANNEL_NTFY;
+	w.core.config.channels[0].type = CHANNEL_NTFY;
 	scratch_write(w.dir, "web.answer", "echo HTTP 404 >&2; exit 3");
 	alarm_on(1);
 	pass(MINUTE);

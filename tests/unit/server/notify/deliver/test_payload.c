@@ -27,13 +27,13 @@ static struct doc *message(const char *text)
 }
 
 /* Takes the message. Heap. */
-static char *body(enum channel_kind kind, struct doc *m)
+static char *body(enum channel_type type, struct doc *m)
 {
 	char url[] = "https://example.org/topic", *text;
 	struct http_request r;
 
 	payload_http(&r, &(struct payload_spec){
-				 .kind = kind, .to = &(struct endpoint){.url = url}, .message = m});
+				 .type = type, .to = &(struct endpoint){.url = url}, .message = m});
 	assert_true(strs_has(&r.headers, "X-Opsdeck-Id: abc"));
 	text = r.body;
 	r.body = NULL;
@@ -88,13 +88,13 @@ static void text_is_cut_between_characters(void **state)
 	(void)state;
 	while (text.len < 20000)
 		buf_adds(&text, "\xe2\x82\xac\xc3\xa4&");
-	for (enum channel_kind kind = 0; kind < CHANNEL_JSON; kind++) {
-		char *json = body(kind, message(text.data));
+	for (enum channel_type type = 0; type < CHANNEL_JSON; type++) {
+		char *json = body(type, message(text.data));
 		const struct doc *part;
 		struct doc *d;
 
 		assert_int_equal(json_read(&d, json, strlen(json), "body", NULL), 0);
-		part = kind == CHANNEL_DISCORD ? doc_at(doc_get(d, "embeds"), 0) : d;
+		part = type == CHANNEL_DISCORD ? doc_at(doc_get(d, "embeds"), 0) : d;
 		for (size_t i = 0; i < doc_len(part); i++)
 			assert_true(doc_str_len(doc_value(part, i)) <=
 				    (str_eq(doc_key(part, i), "title") ? 256u : 4000u));

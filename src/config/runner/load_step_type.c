@@ -1,0 +1,297 @@
+#include "config.h"
+
+#include "config/runner/load_step_type.h"
+
+#include <regex.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/codec/doc.h"
+#include "config/load.h"
+#include "base/codec/yaml.h"
+
+#define TYPE_MAX ((size_t)48 << 10)
+#define WORD_WANT "a word of at most 32 small letters"
+#define PHASES "state", "content", "show", "save", "apply", "healthy", "validate", "undo", "settle"
+
+/* Keys that already have a meaning in a step. */
+static const char *const reserved[] = {"do", "host", "hosts", "timeout", "content", "edit",
+	"reference", "restore", "adopt", "note", "revert", "boundary", "check", "param", "append",
+	"undoes", NULL};
+
+static bool is_word(const char *s)
+{
+	return *s && strlen(s) <= 32 && !s[strspn(s, "abcdefghijklmnopqrstuvwxyz")];
+}
+
+/* A key of a step must have one meaning only. */
+static bool is_free_name(const char *s)
+{
+	return !str_in(s, reserved) && is_word(s);
+}
+
+static bool is_pattern(const char *s)
+{
+	regex_t re;
+
+	if (regcomp(&re, s, REG_EXTENDED | REG_NOSUB))
+		return false;
+	regfree(&re);
+	return true;
+}
+
+static int read_value_rule(const struct load *l, const struct doc *d, const char *what, bool named,
+	struct step_param *p)
+{
+	static const char *const keys[] = {"name", "pattern", "help", NULL};
+	static const struct load_text name = {"name", true, 40, .want = "a word like PATH"},
+				      pattern = {"pattern", true, 500, .ok = is_pattern,
+					      .want = "an extended regular expression"},
+				      help = {"help", true, 200, .want = "what the value must be"};
+
+	if (doc_only_keys(d, l->name, what, keys + !named, l->e) ||
+		(named && load_text(l, d, what, &name, &p->name)) ||
+		load_text(l, d, what, &pattern, &p->pattern))
+		return -1;
+	return load_text(l, d, what, &help, &p->help);
+}
+
+static int read_params(const struct load *l, const struct doc *params, struct step_type *k)
+{
+	if (params && doc_type(params) != DOC_MAP)
+		return load_err(l, params, "params must be a map of names and types");
+	for (size_t i = 0; i < doc_len(params); i++) {
+		struct step_param *p = ARR_ADD(k->params, k->param_count, k->param_cap);
+
+		p->name = xstrdup(doc_key(params, i));
+		if (!is_free_name(p->name) || str_eq(p->name, k->name))
+			return doc_key_err(l->e, l->name, params, i,
+				"a param's name must be " WORD_WANT " that steps do not use yet");
+		if (read_value_rule(l, doc_value(params, i), p->name, false, p))
+			return -1;
+	}
+	return 0;
+}
+
+/* Read a list of the type's verbs. */
+static int read_subset(const struct load *l, const struct doc *top, const char *key,
+	const struct step_type *k, struct strs *out)
+{
+	if (load_texts(l, top, "the kind",
+		    &(struct load_text){key, false, 32, .ok = is_word, .want = WORD_WANT}, true,
+		    out))
+		return -1;
+	for (size_t i = 0; i < out->n; i++)
+		if (!strs_has(&k->verbs, out->v[i]))
+			return load_err(
+				l, load_item(top, key, i), "%s is not among the verbs", out->v[i]);
+	return 0;
+}
+
+static int read_does(const struct load *l, const struct doc *does, struct step_type *k)
+{
+	if (does && doc_type(does) != DOC_MAP)
+		return load_err(l, does, "does must be a map of verbs and words");
+	for (size_t i = 0; i < doc_len(does); i++) {
+		const struct load_text words = {doc_key(does, i), true, 80, .want = "a few words"};
+		CLEANUP_FREE char *text = NULL;
+
+		if (!strs_has(&k->verbs, doc_key(does, i)))
+			return doc_key_err(l->e, l->name, does, i, "this is not among the verbs");
+		if (load_text(l, does, "does", &words, &text))
+			return -1;
+		strmap_set(&k->does, doc_key(does, i), text);
+	}
+	return 0;
+}
+
+static int read_verbs(const struct load *l, const struct doc *top, struct step_type *k)
+{
+	static const struct load_text verbs = {"verbs", true, 32, .ok = is_word, .want = WORD_WANT};
+	CLEANUP(strs_finish) struct strs usual = {0};
+
+	if (load_texts(l, top, "the kind", &verbs, true, &k->verbs) ||
+		read_does(l, doc_get(top, "does"), k) ||
+		read_subset(l, top, "destructive", k, &k->destructive) ||
+		read_subset(l, top, "as_root", k, &k->as_root) ||
+		read_subset(l, top, "timer", k, &k->timer) ||
+		read_subset(l, top, "default", k, &usual))
+		return -1;
+	if (usual.n > 1)
+		return load_err(l, doc_get(top, "default"), "default must be one verb");
+	k->default_verb = usual.n ? xstrdup(usual.v[0]) : NULL;
+	return 0;
+}
+
+/* ---- the script ---- */
+
+/* The runner matches "verb VERB", "object OBJECT" and each "NAME=VALUE" against $types. */
+static void write_types(struct buf *out, const struct step_type *k)
+{
+	CLEANUP_FREE char *verbs = strs_join(&k->verbs, "|");
+	CLEANUP(buf_finish) struct buf types = {0};
+
+	buf_addf(&types, "verb (%s)|object (%s)", verbs, k->object.pattern);
+	for (size_t i = 0; i < k->param_count; i++) {
+		buf_addf(&types, "|%s=(%s)", k->params[i].name, k->params[i].pattern);
+		buf_addf(out, "p_%s=\n", k->params[i].name);
+	}
+	shell_assign(out, "types", buf_str(&types));
+}
+
+static bool defines(const char *shell, const char *phase)
+{
+	CLEANUP_FREE char *pattern = xasprintf("^([^#]*[;[:blank:]])?do_%s[[:blank:]]*[(]", phase);
+	regex_t re;
+	bool found;
+
+	if (regcomp(&re, pattern, REG_EXTENDED | REG_NOSUB | REG_NEWLINE))
+		return false;
+	found = !regexec(&re, shell, 0, NULL, 0);
+	regfree(&re);
+	return found;
+}
+
+/* Older types have the body of each function in their YAML file. */
+static int write_function(struct buf *out, const struct load *l, const struct doc *top,
+	const char *key, const char *before)
+{
+	CLEANUP_FREE char *code = NULL;
+
+	if (load_text(l, top, "the kind",
+		    &(struct load_text){
+			    key, false, TYPE_MAX, .lines = true, .want = "commands for sh"},
+		    &code))
+		return -1;
+	buf_addf(out, "do_%s() {\n:\n%s%s%s}\n", key, before, code ? code : "",
+		code && !str_ends(code, "\n") ? "\n" : "");
+	return 0;
+}
+
+/* Reading the script runs none of the type's code: the library and TYPE.sh are the body of
+ * do_shared, which replaces the empty phases when the runner calls it. */
+static int write_script(const struct load *l, const struct doc *top, const char *shell,
+	struct step_type *k, const struct catalogue *c)
+{
+	static const char *const phases[] = {"shared", PHASES, NULL};
+	const char *library = doc_get(top, "include")
+				      ? strmap_get(&c->libraries, doc_get_str(top, "include", ""))
+				      : "";
+	CLEANUP(buf_finish) struct buf out = {0};
+	CLEANUP_FREE char *shared = NULL;
+	bool interruptible = true;
+	int64_t patience_ms = 0;
+
+	if (!doc_get(top, "apply") && !defines(shell, "apply"))
+		return load_err(
+			l, top, "the kind has no apply: define do_apply() in steps/%s.sh", k->name);
+	if (!library || defines(library, "apply"))
+		return load_err(
+			l, doc_get(top, "include"), "include must be a library of opsdeck-step(5)");
+	if (load_bool(l, top, "the kind", "interruptible", &interruptible) ||
+		load_duration(l, top, "the kind", "patience", 0, 1800, &patience_ms))
+		return -1;
+	buf_addf(&out, "# Made from steps/%s.yml, for opsdeck-host.\n", k->name);
+	write_types(&out, k);
+	buf_addf(&out, "patience=%lld\ninterruptible=%s\nphases='", (long long)patience_ms / 1000,
+		interruptible ? "yes" : "no");
+	for (size_t i = 0; phases[i]; i++)
+		if (doc_get(top, phases[i]) || defines(shell, phases[i]))
+			buf_addf(&out, " %s", phases[i]);
+	buf_adds(&out, "'\n");
+	shared = xasprintf("%s%s%s", library, shell, *shell ? "\n" : "");
+	for (size_t i = 0; phases[i]; i++)
+		if (write_function(&out, l, top, phases[i], i ? "" : shared))
+			return -1;
+	k->has_undo = doc_get(top, "undo") || doc_get(top, "settle") || defines(shell, "undo") ||
+		      defines(shell, "settle");
+	if (k->has_undo && !doc_get(top, "timer"))
+		strs_copy(&k->timer, &k->verbs);
+	k->script = buf_take(&out);
+	return 0;
+}
+
+/* ---- the file ---- */
+
+static int read_step_type(const struct load *l, const struct doc *top, const char *shell,
+	struct step_type *k, const struct catalogue *c)
+{
+	static const char *const keys[] = {"about", "object", "verbs", "does", "default", "params",
+		"destructive", "as_root", "timer", "timeout", "interruptible", "patience", "verify",
+		"include", "shared", PHASES, NULL};
+	static const struct load_text about = {"about", true, 1000, .want = "what the step does"};
+
+	k->timeout_ms = 30000;
+	if (doc_only_keys(top, l->name, "the kind", keys, l->e) ||
+		load_text(l, top, "the kind", &about, &k->about))
+		return -1;
+	if (!doc_get(top, "object"))
+		return load_err(l, top,
+			"the kind has no object: add one like {name: SITE, pattern: '[a-z]+', "
+			"help: "
+			"a site}");
+	if (read_value_rule(l, doc_get(top, "object"), "object", true, &k->object) ||
+		read_verbs(l, top, k) || read_params(l, doc_get(top, "params"), k) ||
+		load_names(l, top, "the kind", "verify", false, &k->verify) ||
+		load_duration(l, top, "the kind", "timeout", 1, 3600, &k->timeout_ms))
+		return -1;
+	/* An unrelated script beside an older type must not begin to run as root. */
+	return write_script(l, top, !shell || doc_get(top, "apply") ? "" : shell, k, c);
+}
+
+int type_add(struct catalogue *c, const char *path, const char *text, size_t n, const char *shell,
+	struct err *e)
+{
+	const char *file = path_base(path);
+	CLEANUP(step_type_finish) struct step_type k = {.name = xstrndup(file, strcspn(file, "."))};
+	CLEANUP(doc_freep) struct doc *top = NULL;
+
+	if (!is_free_name(k.name) || !str_eq(file + strlen(k.name), ".yml") ||
+		catalogue_type(c, k.name))
+		return err_set(e, ERR_INPUT,
+			"%s: rename it to KIND.yml, with " WORD_WANT " that opsdeck does not use",
+			path);
+	if (n > TYPE_MAX || (shell && strlen(shell) > TYPE_MAX))
+		return err_set(e, ERR_INPUT, "%s: it or its script is larger than %zu KiB", path,
+			TYPE_MAX >> 10);
+	if (yaml_read(&top, text, n, path, e) ||
+		read_step_type(&(struct load){.name = path, .e = e}, top, shell, &k, c))
+		return -1;
+	*ARR_ADD(c->types, c->type_count, c->type_cap) = k;
+	k = (struct step_type){0};
+	return 0;
+}
+
+static int add_shipped(struct catalogue *c, const char *dir, const char *file, struct err *e)
+{
+	CLEANUP_FREE char *path = path_join(dir, file), *name = xstrndup(file, strcspn(file, "."));
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	if (file_read(&text, path, TYPE_MAX, e))
+		return -1;
+	if (str_ends(file, ".sh")) {
+		strmap_set(&c->libraries, name, buf_str(&text));
+		return 0;
+	}
+	if (type_add(c, path, buf_str(&text), text.len, strmap_get(&c->libraries, name), e))
+		return -1;
+	c->types[c->type_count - 1].shipped = true;
+	return 0;
+}
+
+int type_add_shipped(struct catalogue *c, const char *datadir, struct err *e)
+{
+	static const char *const endings[] = {".sh", ".yml"};
+	CLEANUP_FREE char *dir = path_join(datadir, "steps");
+	CLEANUP(strs_finish) struct strs names = {0};
+
+	if (file_is_dir(dir) && dir_list(&names, dir, e))
+		return -1;
+	for (size_t k = 0; k < sizeof endings / sizeof *endings; k++)
+		for (size_t i = 0; i < names.n; i++)
+			if (str_ends(names.v[i], endings[k]) && add_shipped(c, dir, names.v[i], e))
+				return -1;
+	return 0;
+}

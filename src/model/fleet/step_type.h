@@ -1,0 +1,46 @@
+/*
+ * A step type, as steps/TYPE.yml describes it: what a proposal may say, and the script that the
+ * runner uses on a host.
+ */
+#ifndef OPSDECK_MODEL_FLEET_STEP_TYPE_H
+#define OPSDECK_MODEL_FLEET_STEP_TYPE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/strs.h"
+
+/* The type of a step's object, or of one of its params. */
+struct step_param {
+	char *name;    /* for the object: what stands for it in help texts, such as "PATH" */
+	char *pattern; /* a POSIX extended regular expression for the whole value */
+	char *help;
+};
+
+struct step_type {
+	char *name;
+	char *about;
+	bool shipped;
+	struct step_param object;
+	struct step_param *params;
+	size_t param_count, param_cap;
+	struct strs verbs;
+	struct strmap does;	 /* for some verbs, the words before the object in a sentence */
+	char *default_verb;	 /* or NULL */
+	struct strs destructive; /* verbs */
+	struct strs as_root;	 /* verbs that are as good as root, whatever the object */
+	struct strs timer;  /* verbs that the host rolls back by itself unless they are confirmed */
+	struct strs verify; /* checks that must be ok afterwards, if they were before */
+	int64_t timeout_ms; /* of a step that names none */
+	bool has_undo;
+	char *script; /* for the runner */
+};
+
+void step_type_finish(struct step_type *k);
+/* True if the value has the type, and is a word that the runner accepts: printable ASCII without
+ * blanks and backslashes, no leading dash, and no ".", ".." or empty part between slashes. */
+bool step_param_accepts(const struct step_param *p, const char *value);
+/* Append one line of help: "{unit: UNIT, do: restart|reload, host: HOST}". */
+void step_type_usage(struct buf *out, const struct step_type *k);
+
+#endif
