@@ -30,7 +30,7 @@ fleet:
       properties:
         every: {$ref: "#/definitions/duration", description: The time between two sweeps.}
         deadline: {$ref: "#/definitions/duration", description: The time for one sweep of a host.}
-        width: {type: integer, description: How many hosts are checked at once.}
+        parallel: {type: integer, description: How many hosts are checked at once.}
     identities:
       description: The logins of hosts that name none.
       type: object
@@ -98,7 +98,7 @@ policy:
         additionalProperties: false
         properties:
           name: {type: string}
-          kinds: {$ref: "#/definitions/texts", examples: [file, unit, package, command, reference]}
+          types: {$ref: "#/definitions/texts", examples: [file, unit, package, command, reference]}
           hosts: {$ref: "#/definitions/hosts"}
           groups: {$ref: "#/definitions/groups"}
           tags: {$ref: "#/definitions/tags"}
@@ -120,7 +120,7 @@ policy:
         additionalProperties: false
         properties:
           name: {type: string}
-          kinds: {$ref: "#/definitions/texts", examples: [file, unit, package, command, reference]}
+          types: {$ref: "#/definitions/texts", examples: [file, unit, package, command, reference]}
           hosts: {$ref: "#/definitions/hosts"}
           groups: {$ref: "#/definitions/groups"}
           tags: {$ref: "#/definitions/tags"}

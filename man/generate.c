@@ -149,7 +149,7 @@ int main(int argc, char **argv)
 			print_options("", common_options);
 			printf("Without a command, opsdeck also takes these:\n\n");
 			print_options("", cockpit_options);
-		} else if (!strcmp(line, "@KINDS@\n")) {
+		} else if (!strcmp(line, "@STEP_TYPES@\n")) {
 			if (print_types(argc > 1 ? argv[1] : "."))
 				return 1;
 		} else if (!strcmp(line, "@KEYS@\n")) {

@@ -35,7 +35,7 @@ params:
 commands:
   handles:                        # 1. run this on the host
     argv: [/usr/bin/cat, /proc/sys/fs/file-nr]
-    read: {kind: table, columns: [used, free, max]}
+    read: {type: table, columns: [used, free, max]}
 facts: |                          # 2. take out what matters
   (.handles.value // [])[0]
   | {share: (try ((.used | num) / (.max | num)) catch null)}
@@ -103,7 +103,7 @@ The worst state wins, and the summary joins the texts.
 
 *items*
 	jq: a list of {name, state, text}, for checks that judge many things of a kind. A
-	state other than ok counts like a rule. With told: true, the item repeats a rule or
+	state other than ok counts like a rule. With in_summary: true, the item repeats a rule or
 	a line of drift: the summary has only that, and a table only the item. Its other
 	keys are the values of columns. With enrol: NAME, the cockpit's key E enrols that host.
 
@@ -130,7 +130,7 @@ The worst state wins, and the summary joins the texts.
 	directory that it reads.
 
 	With lines, *follows* says which of them may follow a change by themselves. It
-	maps a shell pattern for "KIND VERB OBJECT" to a pattern as for announce in
+	maps a shell pattern for "TYPE VERB OBJECT" to a pattern as for announce in
 	*opsdeck-proposal*(5), in which {name} is the object without its directory. With a \* in it, it
 	takes only lines that had not drifted before the change.
 
@@ -145,7 +145,7 @@ The worst state wins, and the summary joins the texts.
 	long it *stays* so (10s). By default, a check that has a baseline, or runs less
 	often than every 5 minutes, runs only once.
 
-	*after* is a shell pattern for "KIND VERB OBJECT". If the check is ok when such a step is
+	*after* is a shell pattern for "TYPE VERB OBJECT". If the check is ok when such a step is
 	proposed, it verifies that change, even if the proposal does not name it.
 
 # TABLES

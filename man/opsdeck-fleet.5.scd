@@ -15,7 +15,7 @@ To change it yourself, run *opsdeck repo edit*; see *opsdeck-repo*(5).
 ```
 # fleet.yml
 estate: homelab
-sweep: {every: 60s, width: 32, deadline: 30s}
+sweep: {every: 60s, parallel: 32, deadline: 30s}
 groups: {web: [web1, web2]}
 defaults:
   all: {params: {disk_warn: 80}}
@@ -65,7 +65,7 @@ hosts:
 	*every* is the time between two sweeps (default 60s). *deadline* is the default deadline of a
 	host (30s).
 
-	*width* is the number of hosts that are checked at once (32). A host that has
+	*parallel* is the number of hosts that are checked at once (32). A host that has
 	not answered the connection after a second does not count. One sshd gets at
 	most four logins at once, and fewer after it has dropped one. If it says that
 	it is busy (MaxStartups, PerSourcePenalties), opsdeck keeps trying until the

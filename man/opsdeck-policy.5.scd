@@ -18,7 +18,7 @@ freeze: false
 expires: 3d
 rules:
   - {name: sudoers, paths: ["/etc/sudoers.d/*"], action: two-person}
-  - {name: scratch, hosts: [myhost], kinds: [file], action: approve}
+  - {name: scratch, hosts: [myhost], types: [file], action: approve}
 limits:
   - {name: one at a time, budget: {host: 1/1h, all: 5/1d}}
   - {name: by day, window: [mon-fri 08:00-18:00, sat 10:00-12:00]}
@@ -152,7 +152,7 @@ cockpit, open the row of a stopped rule to do the same.
 # policy.yml
 rules:
   - name: motd back on web
-    kinds: [file]         # or [unit], with units: [UNIT]
+    types: [file]         # or [unit], with units: [UNIT]
     from: reference
     paths: [/etc/motd]
     groups: [web]         # or hosts: [HOST]

@@ -67,7 +67,7 @@ later. Only then does the rollback begin. This does not reach work in another se
 as a daemon, a container, or the dpkg that apt starts. Package and guest steps are never
 interrupted, so use a package step instead of a command that runs apt or dpkg.
 
-@KINDS@
+@STEP_TYPES@
 
 What a command prints may hold secrets, so it goes into neither the store nor git.
 Operators see it in the cockpit, and with *opsdeck proposal output*.

@@ -78,7 +78,7 @@ inspect journal nginx.service
 inspect log /var/log/nginx/*error.log
 ```
 
-*may* _KIND VERB OBJECT_ [_NAME_=_VALUE_...]
+*may* _TYPE VERB OBJECT_ [_NAME_=_VALUE_...]
 	Such a step needs no permit. It still needs an approval. A step may set only
 	the params that the line names, so the third line above does not allow a step
 	with a mode, a copy or secrets. For a list of packages, each one needs a line.

@@ -31,8 +31,8 @@ keys:
   apply: /etc/opsdeck/apply
   deploy: /etc/opsdeck/deploy
 channels:
-  phone: {kind: ntfy, secret: /etc/opsdeck/phone}
-  mail: {kind: mail, to: [max@example.org], from: ops@example.org}
+  phone: {type: ntfy, secret: /etc/opsdeck/phone}
+  mail: {type: mail, to: [max@example.org], from: ops@example.org}
 heartbeat: /etc/opsdeck/ping
 ask: {run: [/home/luna/bin/answer], timeout: 5m, user: luna, when: [{states: crit}]}
 ```

@@ -2,12 +2,12 @@ opsdeck-step(5)
 
 # NAME
 
-opsdeck-step - steps/KIND.yml and steps/KIND.sh, a step type
+opsdeck-step - steps/TYPE.yml and steps/TYPE.sh, a step type
 
 # DESCRIPTION
 
-A kind has two files. _KIND.yml_ says what a step of a proposal may look like, and
-_KIND.sh_ has the shell functions that show, apply and undo it.
+A kind has two files. _TYPE.yml_ says what a step of a proposal may look like, and
+_TYPE.sh_ has the shell functions that show, apply and undo it.
 opsdeck comes with the kinds in *opsdeck-proposal*(5). Your
 own go into the directory _steps_ of the ops repo. The name of a kind has only small
 letters, and cannot be one that opsdeck uses.
@@ -119,10 +119,10 @@ the line "may site \* shop".
 
 # PHASES
 
-Each phase is a function in _KIND.sh_, such as *do_apply()* for *apply*, which is the only
+Each phase is a function in _TYPE.sh_, such as *do_apply()* for *apply*, which is the only
 one that is required. It runs as root in a new sh, with "set -efu". Commands outside the
 functions run before every phase. (Older kinds have the phases and *shared* as keys in
-_KIND.yml_. If *apply* is such a key, _KIND.sh_ is not used.)
+_TYPE.yml_. If *apply* is such a key, _TYPE.sh_ is not used.)
 
 *state*
 	Print what the approval is bound to, as lines that begin with a word. Change

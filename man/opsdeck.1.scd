@@ -115,7 +115,7 @@ Sites
 	A key that needs more than findings and their history runs
 	"ssh -t DESTINATION opsdeck --open PAGE"; see *opsdeck-cockpit*(5).
 
-	PAGE is home, host/HOST, proposal/ID, or KIND/HOST/CHECK with an optional /ITEM, where KIND
+	PAGE is home, host/HOST, proposal/ID, or TYPE/HOST/CHECK with an optional /ITEM, where TYPE
 	is finding, diff, graph, raw or runbook. Other characters than letters, digits and ".\_-" are
 	written as in a URL, such as %2F. Going back from that page quits.
 

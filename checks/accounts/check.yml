@@ -21,7 +21,7 @@ commands:
     sudo: true
     present: /usr/bin/chage
     exits: any
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   # Only names, and the days on which they expire. A step `user lock` makes an account expire.
   expiry:
     argv: [/usr/bin/cut, "-d:", "-f1,8", /etc/shadow]
@@ -29,7 +29,7 @@ commands:
     present: /usr/bin/chage
     read: lines
   keys:
-    read: {kind: watch, only: "*/authorized_keys*"}
+    read: {type: watch, only: "*/authorized_keys*"}
     cap: 2M
     timeout: 20s
 facts: |
@@ -119,7 +119,7 @@ metrics:
   - {name: accounts, unit: count, value: .accounts | length}
   - {name: keys, unit: count, value: .keys | length}
 baseline:
-  kind: lines
+  type: lines
   from: |
     [(.accounts[] | "\(.name) account \(.uid) \(.shell)"), "\(.locked[]) is locked",
      "\(.passwords[]) has a password", "\((.empty - .locked)[]) empty password",

@@ -21,7 +21,7 @@ commands:
     argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{anubis_curl_config}",
            "{anubis_url}/metrics"]
     optional: true
-    read: {kind: openmetrics, names: [
+    read: {type: openmetrics, names: [
       anubis_policy_results, anubis_challenges_issued, anubis_challenges_validated,
       anubis_failed_validations, anubis_proxied_requests_total]}
     cap: 1M

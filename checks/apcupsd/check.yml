@@ -15,7 +15,7 @@ commands:
   status:
     argv: [/usr/sbin/apcaccess, status]
     exits: [0, 1]
-    read: {kind: fields, empty: true}
+    read: {type: fields, empty: true}
     timeout: 15s
 facts: |
   # The number in "42.5 Minutes".

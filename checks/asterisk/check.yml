@@ -17,28 +17,28 @@ commands:
       asterisk-channels]
     sudo: true
     exits: [0, 1]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   registrations:
     argv: [/usr/local/lib/opsdeck/opsdeck-as, "{asterisk_user}", /usr/local/lib/opsdeck/opsdeck-query,
       asterisk-registrations]
     sudo: true
     optional: true
     exits: [0, 1]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   contacts:
     argv: [/usr/local/lib/opsdeck/opsdeck-as, "{asterisk_user}", /usr/local/lib/opsdeck/opsdeck-query,
       asterisk-contacts]
     sudo: true
     optional: true
     exits: [0, 1]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   sip:
     argv: [/usr/local/lib/opsdeck/opsdeck-as, "{asterisk_user}", /usr/local/lib/opsdeck/opsdeck-query,
       asterisk-sip]
     sudo: true
     optional: true
     exits: [0, 1]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   process:
     argv: [/usr/bin/pgrep, -c, -x, asterisk]
     optional: true
@@ -51,7 +51,7 @@ commands:
     present: /usr/sbin/fwconsole
     optional: true
     timeout: 60s
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
 facts: |
   def number_before($what): [.channels.value // [] | .[] | select(contains($what)) | words[0] | num] | first;
   # Each list ends with a count. If the module is not loaded, there is no such command.

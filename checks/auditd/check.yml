@@ -10,7 +10,7 @@ commands:
   status:
     argv: [/usr/sbin/auditctl, -s]
     sudo: true
-    read: {kind: fields, separator: blank}
+    read: {type: fields, separator: blank}
   rules:
     argv: [/usr/sbin/auditctl, -l]
     sudo: true
@@ -23,7 +23,7 @@ commands:
     optional: true
     exits: [0, 1]
     timeout: 60s
-    read: {kind: fields, separator: ":"}
+    read: {type: fields, separator: ":"}
   anomalies:
     argv: [/usr/sbin/ausearch, --raw,
       -m, "ANOM_ABEND,ANOM_PROMISCUOUS,ANOM_LOGIN_FAILURES,ANOM_ROOT_TRANS", -ts, today]
@@ -31,7 +31,7 @@ commands:
     optional: true
     exits: [0, 1]
     timeout: 60s
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
     cap: 1M
 facts: |
   # The value of " KEY=" in a record, without quotes.

@@ -25,7 +25,7 @@ commands:
     argv: [/usr/local/lib/opsdeck/opsdeck-as, "{each.user}", /usr/local/lib/opsdeck/opsdeck-query, repository, "{each}"]
     sudo: true
     exits: [0, 1, 2]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
 facts: |
   # "drwx------ 2 0 0 4096 2026-11-22 00:10:03.123456789 +0100 snapshots"
   def entry: words | select(length == 9) | {name: .[8], at: ("\(.[5])T\(.[6])\(.[7])" | epoch)};

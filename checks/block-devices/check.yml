@@ -11,7 +11,7 @@ detect: {paths: [/usr/bin/lsblk]}
 commands:
   lsblk:
     argv: [/usr/bin/lsblk, -J, -b, -d, -o, "NAME,TYPE,SIZE,MODEL,SERIAL"]
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
 facts: |
   def text: words | join("_");
   {disks: [.lsblk.value.blockdevices[]? | select(.type == "disk")
@@ -25,5 +25,5 @@ ok: '"\(.disks | length | count_text("disk"; "disks")) as in the reference"'
 metrics:
   - {name: disks, unit: count, value: .disks | length}
 baseline:
-  kind: lines
+  type: lines
   from: '[.disks[] | "\(.model) \(.serial) \(.size)"]'

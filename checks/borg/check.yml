@@ -29,7 +29,7 @@ commands:
       borg, --bypass-lock, list, --json]
     sudo: true
     exits: [0, 1, 2, 125]
-    read: {kind: json, noise: true, empty: true}
+    read: {type: json, noise: true, empty: true}
     cap: 8M
     timeout: 60s
 logs: journal *borg* *backup*

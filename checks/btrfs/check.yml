@@ -23,7 +23,7 @@ commands:
     argv: [/usr/bin/findmnt, -nr, -t, btrfs, -o, "SOURCE,TARGET"]
     optional: true
     exits: [0, 1]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   stats:
     argv: [/usr/bin/btrfs, device, stats, "{each}"]
     each: btrfs

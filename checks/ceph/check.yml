@@ -18,7 +18,7 @@ commands:
     exits: any
     timeout: 20s
     cap: 1M
-    read: {kind: json, noise: true, empty: true}
+    read: {type: json, noise: true, empty: true}
   usage:
     argv: [/usr/bin/ceph, -c, /etc/ceph/ceph.conf, --connect-timeout, "10", osd, df, -f, json]
     sudo: true
@@ -26,7 +26,7 @@ commands:
     exits: any
     timeout: 20s
     cap: 4M
-    read: {kind: json, noise: true, empty: true}
+    read: {type: json, noise: true, empty: true}
 facts: |
   (.status.value | if type == "object" then . else {} end) as $status
   # Before Octopus the map is one level deeper.
@@ -67,7 +67,7 @@ rules:
   - when: .fullest.used >= .warn
     state: warn
     say: '"\(.fullest.name) is \(.fullest.used | percent) full: at 95% the cluster stops writing"'
-items: '[.problems[] | .told = true]'
+items: '[.problems[] | .in_summary = true]'
 ok: >
   "HEALTH_OK, \(.up) OSDs up, \(.quorum | length) monitors"
   + (if .fullest == null then "" else ", the fullest OSD \(.fullest.used | percent)" end)

@@ -11,7 +11,7 @@ commands:
     sudo: true
     timeout: 60s
     cap: 4M
-    read: {kind: sections, start: "<<<", end: ">>>"}
+    read: {type: sections, start: "<<<", end: ">>>"}
 facts: |
   def state: {"0": "ok", "1": "warn", "2": "crit"}[.] // "unknown";
   # A level is "80", or "5:30" if the value may also be too low.

@@ -22,7 +22,7 @@ commands:
       /usr/bin/tail, -n, "2000", "{clamav_log}"]
     sudo: true
     optional: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
     cap: 1M
   scan:
     argv: [/usr/bin/clamscan, -ri, "{each}"]

@@ -15,30 +15,30 @@ commands:
     present: /usr/bin/chronyc
     optional: true
     exits: [0, 1]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   ntpd:
     argv: [/usr/bin/ntpq, -n, -c, "rv 0 leap,stratum,refid,offset"]
     present: /usr/bin/ntpq
     optional: true
     exits: [0, 1]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   timesyncd:
     argv: [/usr/bin/timedatectl, timesync-status]
     present: /usr/bin/timedatectl
     optional: true
     exits: [0, 1]
-    read: {kind: fields, empty: true}
+    read: {type: fields, empty: true}
   system:
     argv: [/usr/bin/timedatectl, show]
     present: /usr/bin/timedatectl
     optional: true
     exits: [0, 1]
-    read: {kind: fields, separator: "=", empty: true}
+    read: {type: fields, separator: "=", empty: true}
   container:
     argv: [/bin/cat, /run/systemd/container]
     present: /run/systemd/container
     optional: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   date:
     argv: [/bin/date, +%s]
     read: lines

@@ -10,7 +10,7 @@ applies: {tags: [compose]}
 every: 15m
 commands:
   tree:
-    read: {kind: watch, only: "*.y*ml", yaml: true}
+    read: {type: watch, only: "*.y*ml", yaml: true}
     cap: 4M
     timeout: 20s
   projects:
@@ -57,7 +57,7 @@ ok: >
 metrics:
   - {name: secrets, unit: count, value: '[.files[].secrets[]] | length'}
 baseline:
-  kind: lines
+  type: lines
   from: '[.files[] | (.secrets - .inherited)[]]'
   follows: {"file * *.y*ml": "in */{name}"}
 detect: {paths: [/usr/libexec/docker/cli-plugins/docker-compose, /usr/lib/docker/cli-plugins/docker-compose]}

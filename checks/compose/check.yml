@@ -22,7 +22,7 @@ commands:
     argv: [/usr/bin/docker, compose, --env-file, /dev/null, -p, "{each}", ps, -a, --format, json]
     each: compose_projects
     sudo: true
-    read: {kind: json-lines, empty: true}
+    read: {type: json-lines, empty: true}
     timeout: 20s
 facts: |
   # "exited(1), running(2)"

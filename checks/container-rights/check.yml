@@ -21,11 +21,11 @@ commands:
       '{"Id": {{json .ID}}, "Names": [{{json .Names}}], "Pid": {{.Pid}}, "State": {{json .ListContainer.State}} }']
     sudo: true
     present: /usr/bin/podman
-    read: {kind: json-lines, empty: true}
+    read: {type: json-lines, empty: true}
     cap: 2M
   processes:
     script: rights.sh
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
 facts: |
   # The numbers are those of capabilities(7). A container has none of these by default.
   def capabilities: (.[-6:] | explode | reduce .[] as $c (0; . * 16 + $c - (if $c > 57 then 87 else 48 end))) as $mask
@@ -62,7 +62,7 @@ ok: >
 metrics:
   - {name: rights, unit: count, value: .rights | length}
 baseline:
-  kind: lines
+  type: lines
   from: '[.rights[] | "\(.name) \(.right)"] + .stopped'
   # A right is added only by a change that shows it.
   follows: {"file * *.y*ml": "*", "compose * *": "-*", "container * *": "-{name} *"}

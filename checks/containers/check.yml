@@ -25,14 +25,14 @@ commands:
       "com.docker.compose.project": {{json .}} {{end}} } }']
     sudo: true
     present: /usr/bin/podman
-    read: {kind: json-lines, empty: true}
+    read: {type: json-lines, empty: true}
     cap: 2M
   died:
     argv: [/usr/bin/podman, events, --since, 10m, --stream=false, --filter, event=died,
       --format, '{"ID": {{json .ID}} }']
     sudo: true
     present: /usr/bin/podman
-    read: {kind: json-lines, empty: true}
+    read: {type: json-lines, empty: true}
   podman_inspect:
     argv: [/usr/bin/podman, container, inspect, "{each}"]
     each: containers
@@ -41,20 +41,20 @@ commands:
     present: /usr/bin/podman
     exits: [0, 125]
     timeout: 8s
-    read: {kind: json, empty: true}
+    read: {type: json, empty: true}
   docker:
     argv: [/usr/bin/docker, ps, -a, --no-trunc, --format,
       'table {{.ID}}\t{{.Image}}\t{{.Status}}\t{{.Ports}}\t{{.Names}}']
     sudo: true
     present: /usr/bin/docker
-    read: {kind: table, separator: columns}
+    read: {type: table, separator: columns}
     cap: 2M
   ended:
     argv: [/usr/bin/docker, events, --since, 10m, --until, 0s, --filter, event=die, --filter, event=oom,
       --format, '{{.Time}} {{.Type}} {{.Action}} {{.Actor.ID}}']
     sudo: true
     present: /usr/bin/docker
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   docker_inspect:
     argv: [/usr/bin/docker, inspect, --type, container, "{each}"]
     each: containers
@@ -63,7 +63,7 @@ commands:
     present: /usr/bin/docker
     exits: [0, 1]
     timeout: 8s
-    read: {kind: json, empty: true}
+    read: {type: json, empty: true}
   usage:
     script: usage.sh
     optional: true
@@ -86,7 +86,7 @@ facts: |
       | if $before.up != null and ($before.status == .status or ($before.up > $start - $unit - 30
           and $before.up < $start + (if $unit >= 3600 then 1830 else 30 end)))
         then $before.up else $start end end;
-  # The share of one CPU since the last look. A restart sets the counter back.
+  # The share of one CPU since the last run. A restart sets the counter back.
   def cpu_since($before; $seconds):
     if .cpu_time == null or $before.cpu_time == null or .cpu_time < $before.cpu_time then null
     elif $seconds > 0 then ((.cpu_time - $before.cpu_time) / $seconds / 1000 | round) / 1000
@@ -167,11 +167,11 @@ items: |
     if .name == "" then {name: "?", id: null} + unknown("its line was cut off")
     elif .deaths >= 3 and (.state != "running" or .began != null or (.status | contains("About a minute"))) then
       crit("restart loop: exited at least 3 times in 10 minutes")
-    elif .new_restarts >= 2 then crit("restart loop: restarted \(.new_restarts) times since the last look")
+    elif .new_restarts >= 2 then crit("restart loop: restarted \(.new_restarts) times since the last run")
     elif .state == "restarting" then crit("restart loop")
     elif .state == "running" then
       if .status | contains("(unhealthy)") then crit("unhealthy")
-      elif .young >= 2 then crit("restart loop: newly started at every look")
+      elif .young >= 2 then crit("restart loop: newly started at every run")
       elif .status | contains("(healthy)") then ok("running, healthy")
       elif .status | contains("starting)") then ok("running, starting")
       else ok("running") end
@@ -195,7 +195,7 @@ valid_until: 'if any(.containers[]; .began != null) then $now else [.lasting[].g
 columns:
   - {name: up, unit: time, help: how long it has been running; for Docker it may be an estimate}
   - {name: restarts, unit: count, help: how often it was restarted; Docker tells only for those in the param containers}
-  - {name: cpu, unit: ratio, help: its use of CPU since the last look; 100% is one CPU}
+  - {name: cpu, unit: ratio, help: its use of CPU since the last run; 100% is one CPU}
   - {name: memory, unit: bytes, help: "its memory, without cached files that are not in use"}
   - {name: image, position: 50, help: "its image, without the registry and path"}
   - {name: project, position: 60, help: the compose project that it belongs to}

@@ -36,7 +36,7 @@ rules:
     say: '"no link to node \(.lost | join(", "))"'
 items: |
   .lost as $lost
-  | [.peers[] | .node as $node | {name: "node \(.node) link \(.link)", told: ($lost | holds($node))}
+  | [.peers[] | .node as $node | {name: "node \(.node) link \(.link)", in_summary: ($lost | holds($node))}
      + if .connected then ok("connected")
        elif $lost | holds($node) then crit("disconnected") else warn("disconnected") end]
   + [.rings[] | {name: "link \(.link)"} + if .good then ok(.status) else warn(.status) end]

@@ -16,7 +16,7 @@ commands:
     argv: [/bin/grep, -arsowE, -m, "1", "restic|borg", /etc/crontab, /etc/cron.d, /etc/cron.daily, /etc/systemd/system]
     optional: true
     exits: [0, 1, 2]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
 facts: |
   (.paths.value | list) as $found
   # "/etc/cron.d/backup:restic"

@@ -21,11 +21,11 @@ commands:
       -type, f]
     exits: [0, 1]
     optional: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   links:
     script: links.sh
     optional: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
 facts: |
   def has_schedule: .[:1] as $first | "0123456789*@~-" | contains($first);
   # The scripts of at(1) and their output, and BusyBox's list of changed crontabs.
@@ -70,7 +70,7 @@ ok: >
 metrics:
   - {name: jobs, unit: count, value: .jobs | length}
 baseline:
-  kind: lines
+  type: lines
   from: >
     [(.jobs[] | "\(.file) \(.line)"), .variables[], (.scripts[] | "script \(.)"), (.links[] | "link \(.)")] | unique
   follows:

@@ -25,7 +25,7 @@ commands:
       +time=2, +tries=2]
     exits: [0, 9]
     timeout: 15s
-    read: {kind: dig, empty: true}
+    read: {type: dig, empty: true}
 facts: |
   def plain: ascii_downcase | rtrimstr(".");
   def problem: if .error then "no answer (\(.error))"

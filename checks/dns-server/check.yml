@@ -20,7 +20,7 @@ commands:
     argv: [/usr/bin/dig, "@{address|127.0.0.1}", -q, "{each}", -t, "{each.type}", +time=2, +tries=2]
     exits: [0, 9]
     timeout: 15s
-    read: {kind: dig, empty: true}
+    read: {type: dig, empty: true}
 facts: |
   {answers: [.replies.each[]? | select(.status == "ran") | .item.type as $type | {name, $type}
     + (.value[0] | {error, status, ms, data: ([.records[]? | select(.type == $type).data] | sort)})]}

@@ -31,7 +31,7 @@ commands:
     argv: ["{each}", "{each.servers}", "{each.port}"]
     exits: [0, 3]
     timeout: 60s
-    read: {kind: dig, empty: true}
+    read: {type: dig, empty: true}
   records:
     each: zone_records
     argv: [/usr/bin/dig, "@{each.server}", -p, "{each.port}", "{each.query}", "{each.type}",
@@ -39,7 +39,7 @@ commands:
     exits: [0, 9]
     timeout: 15s
     optional: true
-    read: {kind: dig, empty: true}
+    read: {type: dig, empty: true}
 facts: |
   def plain: ascii_downcase | rtrimstr(".");
   def problem: if .error then "no answer (\(.error))" elif .status != "NOERROR" then "answers \(.status)"

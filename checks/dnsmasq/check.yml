@@ -22,13 +22,13 @@ commands:
       misses.bind, hits.bind]
     exits: [0, 9]
     timeout: 25s
-    read: {kind: dig, empty: true}
+    read: {type: dig, empty: true}
   forwards:
     each: dnsmasq_forwards
     argv: [/usr/bin/dig, "@{dnsmasq_address}", -p, "{dnsmasq_port}", "{each}", +time=4, +tries=1]
     exits: [0, 9]
     optional: true
-    read: {kind: dig, empty: true}
+    read: {type: dig, empty: true}
   test:
     argv: [/usr/sbin/dnsmasq, --test, -C, "{dnsmasq_config}",
       "--conf-dir={dnsmasq_confdir}"]
@@ -38,7 +38,7 @@ commands:
   leases:
     argv: [/usr/bin/cat, "{dnsmasq_leases}"]
     optional: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
 facts: |
   # The texts of a counter: version.bind. 0 CH TXT "dnsmasq-2.90"
   def texts($name): [.counters.value // [] | .[].records[] | select(.name // "" | startswith("\($name).bind"))

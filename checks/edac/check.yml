@@ -17,13 +17,13 @@ commands:
       --include=dimm_label, --include=size_mb, ., /sys/devices/system/edac/mc]
     present: /sys/devices/system/edac/mc
     exits: [0, 1, 2]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   ras:
     argv: [/usr/sbin/ras-mc-ctl, --summary]
     sudo: true
     present: /usr/sbin/ras-mc-ctl
     optional: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
 facts: |
   # "/sys/devices/system/edac/mc/mc0/ce_count:12" for a controller, ".../mc0/dimm1/dimm_ce_count:12" for a module
   .ras.value as $recorded

@@ -18,7 +18,7 @@ commands:
       -o, -type, f, -name, ".env.*", -ls]
     sudo: true
     exits: [0, 1]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
     timeout: 30s
 facts: |
   # INODE BLOCKS MODE LINKS OWNER GROUP SIZE MONTH DAY TIME PATH. A blank in the path is written "\ ".
@@ -51,6 +51,6 @@ ok: >
 metrics:
   - {name: files, unit: count, value: .files | length}
 baseline:
-  kind: lines
+  type: lines
   from: '[.files[].line | values]'
   follows: {"file * *env*": "* */{name}"}

@@ -21,7 +21,7 @@ commands:
     present: /etc/rancher/k3s/k3s.yaml
     optional: true
     exits: [0, 1]
-    read: {kind: json, empty: true}
+    read: {type: json, empty: true}
     cap: 1M
     timeout: 20s
   deployment_admin:
@@ -31,7 +31,7 @@ commands:
     present: /etc/kubernetes/admin.conf
     optional: true
     exits: [0, 1]
-    read: {kind: json, empty: true}
+    read: {type: json, empty: true}
     cap: 1M
     timeout: 20s
   deployment_kubectl:
@@ -40,7 +40,7 @@ commands:
     present: /usr/bin/kubectl
     optional: true
     exits: [0, 1]
-    read: {kind: json, empty: true}
+    read: {type: json, empty: true}
     cap: 1M
     timeout: 20s
   metrics_k3s:
@@ -52,7 +52,7 @@ commands:
     present: /etc/rancher/k3s/k3s.yaml
     optional: true
     exits: [0, 1]
-    read: {kind: openmetrics, empty: true}
+    read: {type: openmetrics, empty: true}
     cap: 1M
     timeout: 20s
   metrics_admin:
@@ -64,7 +64,7 @@ commands:
     present: /etc/kubernetes/admin.conf
     optional: true
     exits: [0, 1]
-    read: {kind: openmetrics, empty: true}
+    read: {type: openmetrics, empty: true}
     cap: 1M
     timeout: 20s
   metrics_kubectl:
@@ -75,7 +75,7 @@ commands:
     present: /usr/bin/kubectl
     optional: true
     exits: [0, 1]
-    read: {kind: openmetrics, empty: true}
+    read: {type: openmetrics, empty: true}
     cap: 1M
     timeout: 20s
 facts: |

@@ -13,20 +13,20 @@ commands:
     argv: [/usr/bin/fail2ban-client, status]
     sudo: true
     exits: [0, 1, 255]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   banned:
     argv: [/usr/bin/fail2ban-client, banned]
     sudo: true
     optional: true
     exits: [0, 1, 255]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   jail:
     argv: [/usr/bin/fail2ban-client, status, "{each}"]
     each: fail2ban_jails
     sudo: true
     optional: true
     exits: [0, 1, 255]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
 facts: |
   def after($text): [.[] | select(contains($text)) | split($text)[1] | trim] | first;
   def names: if . == null then null else split(",") | map(trim) | map(select(. != "")) end;

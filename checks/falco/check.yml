@@ -24,7 +24,7 @@ commands:
     argv: [/usr/bin/tail, -n, "1000", "{falco_log}"]
     sudo: true
     optional: true
-    read: {kind: json-lines, noise: true, empty: true}
+    read: {type: json-lines, noise: true, empty: true}
     cap: 4M
 facts: |
   $params.falco_minutes as $minutes

@@ -24,4 +24,4 @@ items: |
 ok: '"\(.files | count_text("file"; "files")) as in the reference"'
 metrics:
   - {name: files, unit: count, value: .files}
-baseline: {kind: tree, from: tree}
+baseline: {type: tree, from: tree}

@@ -20,13 +20,13 @@ commands:
     sudo: true
     present: /usr/bin/firewall-cmd
     exits: any
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   nft:
     argv: [/usr/sbin/nft, -s, list, ruleset]
     sudo: true
     present: /usr/sbin/nft
     cap: 1M
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   iptables:
     argv: [/usr/sbin/iptables, -w, "5", -S]
     sudo: true
@@ -107,7 +107,7 @@ ok: >
 metrics:
   - {name: rules, unit: count, value: .rules}
 baseline:
-  kind: lines
+  type: lines
   from: '[select(.by == []) | "no firewall"]'
   follows:
     "* * *tables*": "-no firewall"

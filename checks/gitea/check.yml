@@ -58,7 +58,7 @@ rules:
     say: '"Gitea reports the unknown status \(.status)"'
 items: |
   [(.failure | named("gitea")),
-   (.checks[] | {name, told: true}
+   (.checks[] | {name, in_summary: true}
     + if .status == "pass" then ok("pass") elif .status == "warn" then warn("warn") else crit(.status) end)]
 ok: >
   "healthy: \([.checks[].name] | join(", "))" +

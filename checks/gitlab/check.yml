@@ -48,6 +48,6 @@ rules:
     say: '"the answer is not from GitLab: check gitlab_url"'
 items: |
   [(.failure | named("gitlab")),
-   (.parts[] | {name, told: true} + if .status == "ok" then ok("ok") else crit(.status) end)]
+   (.parts[] | {name, in_summary: true} + if .status == "ok" then ok("ok") else crit(.status) end)]
 ok: '"ready: \([.parts[].name | rtrimstr("_check")] | unique | join(", "))"'
 detect: {paths: [/opt/gitlab/bin/gitlab-ctl]}

@@ -26,14 +26,14 @@ commands:
       /usr/bin/tail, -n, "2000", "{cowrie_log}"]
     sudo: true
     optional: true
-    read: {kind: json-lines, noise: true, empty: true}
+    read: {type: json-lines, noise: true, empty: true}
     cap: 4M
   opencanary:
     argv: [/usr/local/lib/opsdeck/opsdeck-as, "{opencanary_user}:{opencanary_group}",
       /usr/bin/tail, -n, "2000", "{opencanary_log}"]
     sudo: true
     optional: true
-    read: {kind: json-lines, noise: true, empty: true}
+    read: {type: json-lines, noise: true, empty: true}
     cap: 4M
 facts: |
   # The service is the log type divided by 1000 (opencanary/logger.py).

@@ -17,7 +17,7 @@ commands:
     argv: [/usr/bin/podman, images, --format, json]
     sudo: true
     present: /usr/bin/podman
-    read: {kind: json, empty: true}
+    read: {type: json, empty: true}
     cap: 2M
     timeout: 20s
   podman_ps:
@@ -25,7 +25,7 @@ commands:
       '{"Names": [{{json .Names}}], "Image": {{json .Image}}, "ImageID": {{json .ImageID}} }']
     sudo: true
     present: /usr/bin/podman
-    read: {kind: json-lines, empty: true}
+    read: {type: json-lines, empty: true}
     cap: 2M
     timeout: 20s
   auto_update:
@@ -33,20 +33,20 @@ commands:
     sudo: true
     optional: true
     present: /usr/bin/podman
-    read: {kind: json, empty: true}
+    read: {type: json, empty: true}
     timeout: 60s
   docker_images:
     argv: [/usr/bin/docker, images, --digests, --no-trunc]
     sudo: true
     present: /usr/bin/docker
-    read: {kind: table, separator: columns}
+    read: {type: table, separator: columns}
     cap: 1M
     timeout: 20s
   docker_ps:
     argv: [/usr/bin/docker, ps, --no-trunc, --format, 'table {{.Image}}\t{{.Names}}']
     sudo: true
     present: /usr/bin/docker
-    read: {kind: table, separator: columns}
+    read: {type: table, separator: columns}
     cap: 1M
     timeout: 20s
   registry:

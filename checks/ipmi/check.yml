@@ -22,7 +22,7 @@ commands:
     sudo: true
     present: /usr/bin/ipmitool
     optional: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
     timeout: 40s
 facts: |
   def cells: split("|") | map(trim);

@@ -22,7 +22,7 @@ commands:
     present: /etc/rancher/k3s/k3s.yaml
     optional: true
     exits: [0, 1]
-    read: {kind: json, empty: true}
+    read: {type: json, empty: true}
     cap: 8M
     timeout: 30s
   admin:
@@ -32,7 +32,7 @@ commands:
     present: /etc/kubernetes/admin.conf
     optional: true
     exits: [0, 1]
-    read: {kind: json, empty: true}
+    read: {type: json, empty: true}
     cap: 8M
     timeout: 30s
   kubectl:
@@ -41,7 +41,7 @@ commands:
     present: /usr/bin/kubectl
     optional: true
     exits: [0, 1]
-    read: {kind: json, empty: true}
+    read: {type: json, empty: true}
     cap: 8M
     timeout: 30s
 facts: |

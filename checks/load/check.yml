@@ -37,12 +37,12 @@ commands:
     argv: [/usr/bin/cat, /sys/fs/cgroup/cpu.pressure]
     present: /run/systemd/container
     optional: true
-    read: {kind: table, separator: blank, columns: [kind, avg10, avg60, avg300, total]}
+    read: {type: table, separator: blank, columns: [kind, avg10, avg60, avg300, total]}
   own_io:
     argv: [/usr/bin/cat, /sys/fs/cgroup/io.pressure]
     present: /run/systemd/container
     optional: true
-    read: {kind: table, separator: blank, columns: [kind, avg10, avg60, avg300, total]}
+    read: {type: table, separator: blank, columns: [kind, avg10, avg60, avg300, total]}
 facts: |
   def first_line: .value // [] | first // "";
   # "0-3,6" means five CPUs.
@@ -88,7 +88,7 @@ ok: >
   if .counts then "load below \(.warn) per CPU (\(.cpus // "unknown number of" | count_text("CPU"; "CPUs")))"
   else "this container is not overloaded (the load is that of its node)" end
 columns:
-  - {name: cpu, unit: ratio, view: fleet, position: 10, value: .cpu, help: how busy all CPUs were since the last look}
+  - {name: cpu, unit: ratio, view: fleet, position: 10, value: .cpu, help: how busy all CPUs were since the last run}
   - {name: up, unit: time, view: fleet, position: 80, value: .booted, help: how long ago the host booted}
 metrics:
   - {name: load1, unit: count, value: '.load[0]'}

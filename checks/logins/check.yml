@@ -20,16 +20,16 @@ commands:
     present: /usr/bin/last
     optional: true
     cap: 1M
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   failed:
     argv: [/usr/bin/lastb, -w, -i, -n, "300"]
     sudo: true
     present: /usr/bin/lastb
     optional: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   who:
     argv: [/usr/bin/who, -a]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
 facts: |
   # USER TTY [FROM] WEEKDAY ...
   def place: if IN(null, "0.0.0.0", "::", "-", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun") then "local"
@@ -60,6 +60,6 @@ metrics:
   - {name: users, unit: count, value: .users | length}
   - {name: failed, unit: count, value: .failed}
 baseline:
-  kind: lines
+  type: lines
   from: .places + .known | unique
 detect: {paths: [/usr/bin/last, /usr/bin/who]}

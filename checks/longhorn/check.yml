@@ -19,7 +19,7 @@ commands:
     present: /etc/rancher/k3s/k3s.yaml
     optional: true
     exits: [0, 1]
-    read: {kind: json, empty: true}
+    read: {type: json, empty: true}
     cap: 8M
     timeout: 20s
   admin:
@@ -30,7 +30,7 @@ commands:
     present: /etc/kubernetes/admin.conf
     optional: true
     exits: [0, 1]
-    read: {kind: json, empty: true}
+    read: {type: json, empty: true}
     cap: 8M
     timeout: 20s
   kubectl:
@@ -39,7 +39,7 @@ commands:
     present: /usr/bin/kubectl
     optional: true
     exits: [0, 1]
-    read: {kind: json, empty: true}
+    read: {type: json, empty: true}
     cap: 8M
     timeout: 20s
 facts: |

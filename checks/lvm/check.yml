@@ -15,14 +15,14 @@ commands:
     argv: [/usr/sbin/lvs, --reportformat, json, --units, b, --nosuffix, -o,
       "vg_name,lv_name,lv_size,data_percent,metadata_percent,lv_attr"]
     sudo: true
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
     cap: 1M
     timeout: 20s
   groups:
     argv: [/usr/sbin/vgs, --reportformat, json, --units, b, --nosuffix, -o,
       "vg_name,vg_size,vg_free,vg_attr,pv_count,vg_missing_pv_count"]
     sudo: true
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
     timeout: 20s
 facts: |
   {read: (.volumes.status == "ran"),

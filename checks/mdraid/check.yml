@@ -18,7 +18,7 @@ commands:
     each: md_arrays
     sudo: true
     exits: [0, 1]
-    read: {kind: fields, separator: " : "}
+    read: {type: fields, separator: " : "}
     timeout: 20s
 facts: |
   # "md0 : active raid1 sdb[1](F) sda[0]", then "203776 blocks super 1.2 [2/1] [U_]", and work in progress

@@ -18,7 +18,7 @@ commands:
     argv: [/usr/bin/cat, /proc/spl/kstat/zfs/arcstats]
     present: /dev/zfs
     optional: true
-    read: {kind: table, columns: [name, type, data]}
+    read: {type: table, columns: [name, type, data]}
   container:
     argv: [/usr/bin/cat, /run/systemd/container]
     present: /run/systemd/container

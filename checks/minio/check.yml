@@ -31,7 +31,7 @@ commands:
     optional: true
     timeout: 15s
     cap: 1M
-    read: {kind: openmetrics, empty: true}
+    read: {type: openmetrics, empty: true}
 facts: |
   ([.metrics.value[]? | {key: (.name | ltrimstr("minio_cluster_")), value}] | from_entries) as $cluster
   | {failure: ([.live, .cluster | curl_failure | select(. != null)] | first),

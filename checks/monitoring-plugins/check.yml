@@ -43,6 +43,6 @@ rules:
     say: >
       .contradicting | "\(.name) says \(.text | trim | .[:60]), but its exit status is 0: check the wrapper script"
 items: |
-  [.plugins[] | {name, state, told: true, text: ([.state, (.beyond | join(", "))] | join_nonempty(": "))}]
+  [.plugins[] | {name, state, in_summary: true, text: ([.state, (.beyond | join(", "))] | join_nonempty(": "))}]
 ok: '"\(.plugins | length | count_text("plugin"; "plugins")) ok"'
 detect: {paths: [/usr/lib/nagios/plugins/check_ping]}

@@ -20,12 +20,12 @@ commands:
   fstab:
     argv: [/usr/bin/cat, /etc/fstab]
     optional: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   probe:
     script: probe.sh
     optional: true
     timeout: 20s
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
 facts: |
   def unescape: split("\\040") | join(" ");
   def no_slash: if . == "/" then . else rtrimstr("/") end;

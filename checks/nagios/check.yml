@@ -16,7 +16,7 @@ commands:
     argv: [/usr/local/lib/opsdeck/opsdeck-as, "{nagios_user}:{nagios_group}",
       /usr/bin/cat, "{nagios_status}"]
     sudo: true
-    read: {kind: fields, separator: "=", blocks: true}
+    read: {type: fields, separator: "=", blocks: true}
     cap: 8M
     timeout: 20s
 facts: |

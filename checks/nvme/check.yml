@@ -20,18 +20,18 @@ commands:
     argv: [/usr/sbin/nvme, smart-log, "{each}", -o, json]
     each: nvme
     sudo: true
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
     timeout: 20s
   there:
     argv: [/usr/bin/ls, /sys/class/nvme]
     optional: true
     exits: [0, 2]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   list:
     argv: [/usr/sbin/nvme, list, -o, json]
     sudo: true
     optional: true
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
     timeout: 20s
 facts: |
   ($params.nvme | list | map(.name)) as $watched

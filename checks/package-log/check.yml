@@ -13,7 +13,7 @@ commands:
     present: /var/log/dpkg.log
     exits: [0, 1]
     cap: 1M
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   # The log is in local time, but commands run with TZ=UTC.
   zone:
     argv: [/usr/bin/env, -u, TZ, date, "+%z"]

@@ -33,14 +33,14 @@ commands:
       /root, /boot/grub/grub.cfg, /tmp, /var/tmp, /dev/shm]
     exits: [0, 1]
     optional: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   paths:
     each: paths
     argv: [/usr/bin/stat, -c, "%a:%U:%G:%n", "{each}"]
     sudo: true
     exits: [0, 1]
     optional: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   open:
     argv: [/usr/bin/find, /home, /root, /srv, /opt, /var/www, /var/lib, -xdev, -maxdepth, "3",
       -type, d, -not, -perm, "-0001", -prune,
@@ -54,13 +54,13 @@ commands:
     sudo: true
     exits: [0, 1]
     timeout: 20s
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   writable:
     argv: [/usr/bin/find, /etc, /usr/local, /root, -xdev, -perm, "-0002", -not, -type, l]
     sudo: true
     exits: [0, 1]
     timeout: 20s
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
 facts: |
   def limits: {"/etc/passwd": "0644", "/etc/group": "0644", "/etc/shadow": "0640", "/etc/gshadow": "0640",
     "/etc/sudoers": "0440", "/etc/sudoers.d": "0755", "/etc/ssh/sshd_config": "0644",

@@ -21,7 +21,7 @@ commands:
     argv: [/usr/bin/env, "PBS_PASSWORD_FILE={pbs_password_file}", TZ=UTC, /usr/bin/proxmox-backup-client,
       snapshot, list, --repository, "{pbs_repository}", --ns, "{pbs_namespace}", --output-format, json]
     exits: [0, 255]
-    read: {kind: json, empty: true}
+    read: {type: json, empty: true}
     cap: 8M
     timeout: 60s
 logs: journal *backup* pbs* pvescheduler*
@@ -76,7 +76,7 @@ items: |
        elif $now - .newest > $limit then crit("no finished snapshot")
        else warn("its first backup has not finished") end
      | if $verified then .text += ", verified" else . end]
-  + [select(.snapshots > 0) | .missing[] | {name: tostring, last: "never", told: true} + crit("no snapshot")]
+  + [select(.snapshots > 0) | .missing[] | {name: tostring, last: "never", in_summary: true} + crit("no snapshot")]
   | map(. + {id: (.name | guest_id), by: "pbs", backup: .last})
 columns:
   - {name: by, position: 35, help: what makes the backups}

@@ -20,7 +20,7 @@ commands:
     argv: [/usr/sbin/proxmox-backup-debug, api, get, /status/datastore-usage, --output-format, json]
     sudo: true
     exits: [0, 255]
-    read: {kind: json, noise: true, empty: true}
+    read: {type: json, noise: true, empty: true}
     cap: 2M
     timeout: 30s
 facts: |

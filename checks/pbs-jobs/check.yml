@@ -17,28 +17,28 @@ commands:
   gc:
     argv: [/usr/sbin/proxmox-backup-manager, garbage-collection, list, --output-format, json]
     sudo: true
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
     timeout: 30s
   verify:
     argv: [/usr/sbin/proxmox-backup-debug, api, get, /admin/verify, --output-format, json]
     sudo: true
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
     timeout: 30s
   prune:
     argv: [/usr/sbin/proxmox-backup-debug, api, get, /admin/prune, --output-format, json]
     sudo: true
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
     timeout: 30s
   sync:
     argv: [/usr/sbin/proxmox-backup-debug, api, get, /admin/sync, --output-format, json]
     sudo: true
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
     timeout: 30s
   push:
     argv: [/usr/sbin/proxmox-backup-debug, api, get, /admin/sync, --sync-direction, push, --output-format, json]
     sudo: true
     optional: true # versions without push jobs refuse the option
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
     timeout: 30s
 logs: journal proxmox-backup proxmox-backup-proxy
 facts: |

@@ -25,7 +25,7 @@ commands:
     exits: [0, 1]
     timeout: 90s
     cap: 2M
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
 facts: |
   # A column of an SNMP table: ".1.3.6.1.4.1.318.1.1.26.6.3.1.4.2 3" is the value 3 in row 2.
   def column($oid): to_entries[] | select(.key | startswith($oid + ".")) | {at: .key[($oid | length) + 1:], value};

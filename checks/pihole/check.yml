@@ -22,13 +22,13 @@ commands:
     sudo: true
     present: /opt/pihole/api.sh
     optional: true
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
   messages:
     argv: [/usr/local/lib/opsdeck/opsdeck-as, pihole, /usr/local/lib/opsdeck/opsdeck-query, pihole-messages]
     sudo: true
     present: /opt/pihole/api.sh
     optional: true
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
   gravity:
     argv: [/usr/bin/stat, -c, "%Y", /etc/pihole/gravity.db]
     optional: true
@@ -39,7 +39,7 @@ commands:
     argv: ["{each}"]
     optional: true
     timeout: 60s
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
 facts: |
   (.status.value // [] | join("\n")) as $status | (.summary.value // {}) as $summary
   | def says($text): $status | contains($text);

@@ -15,26 +15,26 @@ commands:
     argv: [/usr/bin/ss, -tulpnH]
     sudo: true
     present: /usr/bin/ss
-    read: {kind: table, columns: [net, state, recv, send, local, peer, process]}
+    read: {type: table, columns: [net, state, recv, send, local, peer, process]}
   # RHEL and its like.
   sbin:
     argv: [/usr/sbin/ss, -tulpnH]
     sudo: true
     present: /usr/sbin/ss
-    read: {kind: table, columns: [net, state, recv, send, local, peer, process]}
+    read: {type: table, columns: [net, state, recv, send, local, peer, process]}
   # ss prints the names of programs as they are, so any account can add lines to the output above, but not to this.
   sockets:
     argv: [/usr/bin/ss, -tulnH]
     sudo: true
     present: /usr/bin/ss
     optional: true
-    read: {kind: table, columns: [net, state, recv, send, local, peer]}
+    read: {type: table, columns: [net, state, recv, send, local, peer]}
   sbin_sockets:
     argv: [/usr/sbin/ss, -tulnH]
     sudo: true
     present: /usr/sbin/ss
     optional: true
-    read: {kind: table, columns: [net, state, recv, send, local, peer]}
+    read: {type: table, columns: [net, state, recv, send, local, peer]}
 facts: |
   def scope: if any(startswith("127.", "::ffff:127."); .) or . == "::1" then "loopback"
     elif IN("*", "0.0.0.0", "::") then "any" elif startswith("fe80:") then "link" else . end;
@@ -70,7 +70,7 @@ metrics:
   - {name: listeners, unit: count, value: .open | length}
 detect: {paths: [/usr/bin/ss, /usr/sbin/ss]}
 baseline:
-  kind: lines
+  type: lines
   from: '[.open[] | "\(.net) \(.scope) \(.port) \(.program)"]'
   follows:
     "compose * *": "* docker-proxy"

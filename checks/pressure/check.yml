@@ -21,34 +21,34 @@ commands:
   cpu:
     argv: [/usr/bin/cat, /proc/pressure/cpu]
     present: /proc/pressure
-    read: {kind: table, separator: blank, columns: [kind, avg10, avg60, avg300, total]}
+    read: {type: table, separator: blank, columns: [kind, avg10, avg60, avg300, total]}
   memory:
     argv: [/usr/bin/cat, /proc/pressure/memory]
     present: /proc/pressure
-    read: {kind: table, separator: blank, columns: [kind, avg10, avg60, avg300, total]}
+    read: {type: table, separator: blank, columns: [kind, avg10, avg60, avg300, total]}
   io:
     argv: [/usr/bin/cat, /proc/pressure/io]
     present: /proc/pressure
-    read: {kind: table, separator: blank, columns: [kind, avg10, avg60, avg300, total]}
+    read: {type: table, separator: blank, columns: [kind, avg10, avg60, avg300, total]}
   # In a container, /proc/pressure describes the whole node.
   own_cpu:
     argv: [/usr/bin/cat, /sys/fs/cgroup/cpu.pressure]
     present: /run/systemd/container
     optional: true
     timeout: 5s
-    read: {kind: table, separator: blank, columns: [kind, avg10, avg60, avg300, total]}
+    read: {type: table, separator: blank, columns: [kind, avg10, avg60, avg300, total]}
   own_memory:
     argv: [/usr/bin/cat, /sys/fs/cgroup/memory.pressure]
     present: /run/systemd/container
     optional: true
     timeout: 5s
-    read: {kind: table, separator: blank, columns: [kind, avg10, avg60, avg300, total]}
+    read: {type: table, separator: blank, columns: [kind, avg10, avg60, avg300, total]}
   own_io:
     argv: [/usr/bin/cat, /sys/fs/cgroup/io.pressure]
     present: /run/systemd/container
     optional: true
     timeout: 5s
-    read: {kind: table, separator: blank, columns: [kind, avg10, avg60, avg300, total]}
+    read: {type: table, separator: blank, columns: [kind, avg10, avg60, avg300, total]}
   loadavg:
     argv: [/usr/bin/cat, /proc/loadavg]
     present: /proc/pressure
@@ -60,7 +60,7 @@ commands:
     present: /proc/pressure
     optional: true
     timeout: 5s
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
 facts: |
   def share: split("=")[1] | num / 100;
   def waiting($kind): if .value == null then null else

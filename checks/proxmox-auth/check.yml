@@ -15,7 +15,7 @@ commands:
     argv: [/usr/bin/journalctl, -a, -u, pvedaemon.service, --since=-24h, -o, short-iso, --no-pager]
     sudo: true
     present: /usr/bin/pvesh
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
     cap: 2M
     timeout: 30s
   pbs:
@@ -23,7 +23,7 @@ commands:
       /usr/bin/tail, -n, "1000", /var/log/proxmox-backup/api/auth.log]
     sudo: true
     present: /usr/sbin/proxmox-backup-manager
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
     cap: 1M
 facts: |
   # "2026-11-22T00:00:10+0000 pve1 pvedaemon[1204]: authentication failure; rhost=::ffff:192.0.2.50 user=root@pam ..."

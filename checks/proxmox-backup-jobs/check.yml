@@ -16,12 +16,12 @@ commands:
   jobs:
     argv: [/usr/bin/pvesh, get, /cluster/backup, --output-format, json]
     sudo: true
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
     timeout: 30s
   uncovered:
     argv: [/usr/bin/pvesh, get, /cluster/backup-info/not-backed-up, --output-format, json]
     sudo: true
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
     timeout: 30s
   # A job's `next-run` is computed from the current time, so it never shows a missed run.
   scheduler:
@@ -61,7 +61,7 @@ items: |
      else warn("disabled") end]
   # A finding holds 500 items. The rule counts all guests.
   + [.uncovered[:400][] | {name: "guest \(.id)", id: "guest/\(.id)", guest: .name, by: "no job", backup: "no job"}
-     + warn("no job backs it up") + {told: true}]
+     + warn("no job backs it up") + {in_summary: true}]
 columns:
   - {name: guest, position: 5, help: the name of the guest}
   - {name: by, position: 35, help: what makes the backups}

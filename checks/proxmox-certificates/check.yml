@@ -17,7 +17,7 @@ commands:
     # Not pvesh: for the node "localhost" the API finds only the cluster's CA.
     argv: [/usr/bin/pvenode, cert, info, --output-format, json]
     sudo: true
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
     timeout: 30s
 facts: |
   # "/C=US/O=Let's Encrypt/CN=R11": the common name, or else the organization.

@@ -20,20 +20,20 @@ commands:
   machines:
     argv: [/usr/bin/pvesh, get, /nodes/localhost/qemu, --full, "1", --output-format, json]
     sudo: true
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
     cap: 2M
     timeout: 40s
   containers:
     argv: [/usr/bin/pvesh, get, /nodes/localhost/lxc, --output-format, json]
     sudo: true
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
     cap: 2M
     timeout: 40s
   onboot:
     argv: [/usr/bin/grep, -arF, -e, "memory:", -e, "onboot:", /etc/pve/qemu-server, /etc/pve/lxc]
     sudo: true
     exits: [0, 1, 2]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
     cap: 1M
 facts: |
   # A configuration also holds those of its snapshots. In each, `memory` comes before `onboot`: use the first.

@@ -15,7 +15,7 @@ commands:
   cluster:
     argv: [/usr/bin/pvesh, get, /cluster/status, --output-format, json]
     sudo: true
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
     timeout: 30s
   versions:
     argv: [/usr/bin/pveversion, -v]

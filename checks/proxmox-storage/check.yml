@@ -15,7 +15,7 @@ commands:
   storage:
     argv: [/usr/bin/pvesh, get, /nodes/localhost/storage, --output-format, json]
     sudo: true
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
     cap: 1M
     timeout: 60s
 facts: |

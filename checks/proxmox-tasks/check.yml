@@ -16,7 +16,7 @@ commands:
   tasks:
     argv: [/usr/bin/pvesh, get, /nodes/localhost/tasks, --limit, "300", --output-format, json]
     sudo: true
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
     cap: 1M
     timeout: 40s
 facts: |

@@ -64,7 +64,7 @@ items: |
   # The id is that of the quorum device in the check quorum.
   [select(.state != null)
    | {name: .witness, id: (if .first_member then "qdevice/\(.first_member)" else null end), votes: .device_votes,
-      told: true}
+      in_summary: true}
    + if .state == "Connected" and .vote_cast then ok("Connected, vote cast") else warn("\(.state), no vote") end]
 columns:
   - {name: votes, unit: count, position: 10, help: the votes that it has in the cluster}

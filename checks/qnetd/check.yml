@@ -14,7 +14,7 @@ commands:
   list:
     argv: [/usr/bin/corosync-qnetd-tool, -lv]
     sudo: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   status:
     argv: [/usr/bin/corosync-qnetd-tool, -s]
     sudo: true

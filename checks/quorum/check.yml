@@ -29,7 +29,7 @@ commands:
     sudo: true
     present: /usr/sbin/corosync-cmapctl
     optional: true
-    read: {kind: fields, separator: "="}
+    read: {type: fields, separator: "="}
   unit:
     argv: [/usr/bin/systemctl, is-active, corosync.service]
     optional: true
@@ -118,7 +118,7 @@ items: |
      | {name: "qdevice", id: "qdevice/\([$cluster.nodes[].name] | min)", votes: .}
      + if . > 0 then ok(votes) + {reboot: without(.)}
      elif $removed then ok("removed; this row goes when corosync is restarted on each node") else warn(votes) end)]
-  | map(.told = true)
+  | map(.in_summary = true)
 columns:
   - {name: votes, unit: count, position: 10, help: the votes that it has in the cluster}
   - {name: reboot, position: 20, help: whether the cluster keeps its quorum without it}

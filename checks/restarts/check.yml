@@ -26,7 +26,7 @@ commands:
     argv: [/usr/bin/find, /run/reboot-required, /run/reboot-required.pkgs, -maxdepth, "0"]
     exits: [0, 1, 2]
     optional: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   kernel:
     argv: [/usr/bin/uname, -r]
     read: lines
@@ -34,7 +34,7 @@ commands:
     argv: [/usr/bin/find, /lib/modules/, -maxdepth, "1", -mindepth, "1"]
     exits: [0, 1]
     optional: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   dnf:
     argv: [/usr/bin/dnf, -C, -q, needs-restarting, -r]
     present: /usr/bin/dnf
@@ -42,7 +42,7 @@ commands:
     exits: [0, 1]
     optional: true
     timeout: 30s
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   container:
     argv: [/usr/bin/cat, /run/systemd/container]
     present: /run/systemd/container

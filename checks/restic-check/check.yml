@@ -25,7 +25,7 @@ commands:
       restic, --no-lock, check]
     sudo: true
     exits: [0, 1, 10, 11, 12, 125]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
     timeout: 10m
     cap: 1M
 facts: |

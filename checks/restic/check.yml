@@ -31,7 +31,7 @@ commands:
       restic, --no-cache, --no-lock, snapshots, --json]
     sudo: true
     exits: [0, 1, 10, 11, 12, 125]
-    read: {kind: json, empty: true}
+    read: {type: json, empty: true}
     cap: 8M
     timeout: 60s
   # Snapshots can be listed without their data. `restic list packs` would print megabytes.
@@ -42,7 +42,7 @@ commands:
     sudo: true
     optional: true
     exits: [0, 1]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
 logs: journal *restic* *backup*
 facts: |
   def repository($data): [.value[]? | {host: .hostname, set: "\(.hostname):\(.paths | join(","))", at: (.time | epoch),

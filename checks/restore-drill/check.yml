@@ -16,7 +16,7 @@ commands:
   stamp:
     argv: [/usr/bin/tail, -n, "20", "{restore_drill_file}"]
     exits: [0, 1]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
 facts: |
   [.stamp.value[]? | select(startswith("#") | not) | words as $words
    | {at: ($words[0] | epoch // (. + "T00:00:00Z" | epoch)), what: ($words[2:] | join(" ")),
@@ -50,7 +50,7 @@ rules:
     state: warn
     say: '"the last successful drill was on \(.good | todate[:10]), more than \(.limit / 86400) days ago"'
 items: |
-  [select(.last.at != null) | {name: "restore drill", restored: (.good // "never"), told: true}
+  [select(.last.at != null) | {name: "restore drill", restored: (.good // "never"), in_summary: true}
    + if .last.failed then crit("failed\(.last.what | select(. != "") // null | after_colon)")
      elif .last.at > $now + 86400 then warn("dated in the future")
      elif $now - .good > .limit then warn("more than \(.limit / 86400) days ago")

@@ -22,14 +22,14 @@ commands:
     argv: [/usr/bin/systemctl, show, -p, "Id,LoadState,ActiveState,SubState", gitlab-runner.service,
       act_runner.service, act-runner.service, gitea-act-runner.service, forgejo-runner.service]
     optional: true
-    read: {kind: fields, separator: "=", blocks: true}
+    read: {type: fields, separator: "=", blocks: true}
   verify:
     argv: [/usr/bin/gitlab-runner, verify]
     sudo: true
     present: /usr/bin/gitlab-runner
     exits: [0, 1]
     timeout: 60s
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   api:
     argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{each.curl}", -w, "\\n%{json}",
       "{each.url}"]

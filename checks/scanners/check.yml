@@ -13,7 +13,7 @@ commands:
     argv: [/usr/local/lib/opsdeck/opsdeck-as, "nobody:{scanners_group}", /usr/bin/scanimage, -L]
     sudo: true
     timeout: 60s
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
 facts: |
   # device `escl:http://192.0.2.7:80' is a Example MFP 1000 platen,adf scanner
   (.list.value | map(select(startswith("device `")))) as $lines

@@ -16,22 +16,22 @@ params:
 commands:
   failed:
     argv: [/usr/bin/systemctl, list-units, --failed, --no-legend, --plain, --full, --no-pager]
-    read: {kind: table, columns: [unit, load, active, sub, description], empty: true}
+    read: {type: table, columns: [unit, load, active, sub, description], empty: true}
   services:
     argv: [/usr/bin/systemctl, list-units, --all, --type=service, --no-legend, --plain, --full, --no-pager]
-    read: {kind: table, columns: [unit, load, active, sub, description]}
+    read: {type: table, columns: [unit, load, active, sub, description]}
     cap: 1M
   shown:
     argv: [/usr/bin/systemctl, show, "*.service", --no-pager, -p,
       "Id,LoadState,ActiveState,SubState,Result,NRestarts,ExecMainStatus,ExecMainStartTimestamp,UnitFileState,TriggeredBy,Restart"]
     optional: true
-    read: {kind: fields, separator: "=", blocks: true}
+    read: {type: fields, separator: "=", blocks: true}
     cap: 1M
   # `systemctl list-unit-files` would take more CPU time than all other checks together.
   masked:
     argv: [/usr/bin/find, /etc/systemd/system, /run/systemd/system, /lib/systemd/system, -maxdepth, "1", -lname, /dev/null]
     optional: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   system:
     argv: [/usr/bin/systemctl, is-system-running]
     exits: [0, 1]
@@ -105,7 +105,7 @@ items: |
      (select(.services > 0) | .wanted[] | select(.unit | IN($reported[]) | not) | {name: .unit}
       + if .is | startswith("active") | not then crit("must run, but is \(.is)")
         elif .file == "disabled" then warn("running, but not enabled: it will not start at boot") else ok(.is) end)]
-  | . + [($stopped - map(.name))[:100][] | {name: ., state: "drift", text: "not running", told: true}]
+  | . + [($stopped - map(.name))[:100][] | {name: ., state: "drift", text: "not running", in_summary: true}]
   | . + [($running - map(.name))[:200][] | {name: .} + ok("running")]
   | map(. + $units[.name])
 ok: '"none of \(.services) services failed"'
@@ -122,7 +122,7 @@ metrics:
   - {name: flapping, unit: count, value: .flapping | length}
 valid_until: '[(.restarted[].at | select(. > $now - 600) | . + 601), $now + 86400] | min'
 baseline:
-  kind: lines
+  type: lines
   from: .enabled // .adopted
   follows:
     "unit enable *": "+{name}"

@@ -12,7 +12,7 @@ commands:
   status:
     argv: [/bin/cat, "{sites_status}"]
     exits: [0, 1]
-    read: {kind: json, empty: true}
+    read: {type: json, empty: true}
 facts: |
   def late($at): $at - .swept > 3 * .every;
   (.status.value | if type == "object" then . else {} end) as $status
@@ -32,8 +32,8 @@ rules:
 items: |
   .cut as $cut
   # An item of its own raises an alarm even if a site is down already.
-  | [select($cut) | {name: "link to the database"} + crit("down") + {told: true}] + [.sites[] | {name} +
-    if $cut then crit("no news") + {told: true}
+  | [select($cut) | {name: "link to the database"} + crit("down") + {in_summary: true}] + [.sites[] | {name} +
+    if $cut then crit("no news") + {in_summary: true}
     elif .joined | not then crit("has published no sweep to this database: let it join, or remove it")
     elif .late | not then ok("on time")
     elif .heard then crit("no sweep for over \(.limit | age_text): its server has stopped")

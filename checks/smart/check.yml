@@ -44,7 +44,7 @@ commands:
     each: disks
     sudo: true
     exits: any
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
     cap: 1M
     timeout: 60s
   members:
@@ -52,14 +52,14 @@ commands:
     each: smart_raid
     sudo: true
     exits: any
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
     cap: 1M
     timeout: 60s
   scan:
     argv: [/usr/sbin/smartctl, -j, --scan]
     present: /usr/sbin/smartctl
     optional: true
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
     timeout: 30s
 facts: |
   def disk: (.ata_smart_attributes.table // []) as $attributes

@@ -21,7 +21,7 @@ commands:
     present: /usr/bin/journalctl
     exits: [0, 1]
     cap: 1M
-    read: {kind: log, empty: true}
+    read: {type: log, empty: true}
   preauth:
     argv: [/usr/bin/journalctl, -aq, --no-pager, -o, short-iso-precise, "--since=-{ssh_failures_hours}h",
       -n, "1000", -g, preauth, -t, sshd, -t, sshd-session, -t, sshd-auth, _UID=0]
@@ -29,7 +29,7 @@ commands:
     present: /usr/bin/journalctl
     exits: [0, 1]
     cap: 1M
-    read: {kind: log, empty: true}
+    read: {type: log, empty: true}
   accepted:
     argv: [/usr/bin/journalctl, -aq, --no-pager, -o, short-iso-precise, "--since=-{ssh_failures_hours}h",
       -n, "200", -g, Accepted.password, -t, sshd, -t, sshd-session, -t, sshd-auth, _UID=0]
@@ -37,7 +37,7 @@ commands:
     present: /usr/bin/journalctl
     exits: [0, 1]
     cap: 1M
-    read: {kind: log, empty: true}
+    read: {type: log, empty: true}
   keyboard:
     argv: [/usr/bin/journalctl, -aq, --no-pager, -o, short-iso-precise, "--since=-{ssh_failures_hours}h",
       -n, "200", -g, Accepted.keyboard, -t, sshd, -t, sshd-session, -t, sshd-auth, _UID=0]
@@ -45,32 +45,32 @@ commands:
     present: /usr/bin/journalctl
     exits: [0, 1]
     cap: 1M
-    read: {kind: log, empty: true}
+    read: {type: log, empty: true}
   alive:
     # Only a line of systemd: the last line of all could be that of a unit which the boundary bars.
     argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, -n, "1", _PID=1]
     sudo: true
     present: /usr/bin/journalctl
     optional: true
-    read: {kind: log, empty: true}
+    read: {type: log, empty: true}
   authlog:
     argv: [/usr/bin/tail, -n, "2000", /var/log/auth.log]
     sudo: true
     present: /var/log/auth.log
     cap: 1M
-    read: {kind: log, empty: true}
+    read: {type: log, empty: true}
   secure:
     argv: [/usr/bin/tail, -n, "2000", /var/log/secure]
     sudo: true
     present: /var/log/secure
     cap: 1M
-    read: {kind: log, empty: true}
+    read: {type: log, empty: true}
   messages:
     argv: [/usr/bin/tail, -n, "2000", /var/log/messages]
     sudo: true
     present: /etc/alpine-release
     cap: 1M
-    read: {kind: log, empty: true}
+    read: {type: log, empty: true}
 facts: |
   # "try": a connection that failed without a password.
   def kind: if startswith("Accepted ") then "login"
@@ -141,7 +141,7 @@ rules:
       + "most from \(.from[0].from)"
 items: |
   (if .failures >= .warn then "warn" else "ok" end) as $state
-  | [.from[:10][] | {name: .from, state: $state, told: true,
+  | [.from[:10][] | {name: .from, state: $state, in_summary: true,
                      text: (.count | count_text("failed login"; "failed logins"))}]
 ok: >
   "\(if .failures == 0 then "no" else .failures end | count_text("failed login"; "failed logins")) in \(.hours) hours"

@@ -16,7 +16,7 @@ commands:
     sudo: true
     present: /usr/sbin/sshd
     exits: [0, 255]
-    read: {kind: fields, separator: blank, empty: true}
+    read: {type: fields, separator: blank, empty: true}
   config:
     argv: [/usr/bin/grep, -ar, ".", /etc/ssh/sshd_config, /etc/ssh/sshd_config.d]
     sudo: true
@@ -35,7 +35,7 @@ commands:
     optional: true
     present: /run/sshd.pid
     exits: [0, 1]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
 facts: |
   def compared: "permitrootlogin", "passwordauthentication", "kbdinteractiveauthentication",
     "challengeresponseauthentication", "permitemptypasswords", "pubkeyauthentication", "hostbasedauthentication",
@@ -140,7 +140,7 @@ items: |
   | map(.line = .name)
 ok: '"\(.settings | unique | length) settings as in the reference"'
 baseline:
-  kind: lines
+  type: lines
   from: 'if .exit == 0 then [.settings[].name] | unique else .adopted end'
   follows: {"file * /etc/ssh/sshd_config*": "*"}
 detect: {paths: [/usr/sbin/sshd]}

@@ -21,7 +21,7 @@ commands:
     present: /usr/bin/journalctl
     exits: [0, 1]
     cap: 1M
-    read: {kind: log, empty: true}
+    read: {type: log, empty: true}
   pam:
     argv: [/usr/bin/journalctl, -aq, --no-pager, -o, short-iso-precise, "--since=-{sudo_failures_hours}h",
       -n, "1000", -g, authentication.failure, -t, sudo, -t, sudo-rs, -t, sudoedit, -t, sudoedit-rs]
@@ -29,7 +29,7 @@ commands:
     present: /usr/bin/journalctl
     exits: [0, 1]
     cap: 1M
-    read: {kind: log, empty: true}
+    read: {type: log, empty: true}
   # su takes its tag from the name by which it was called.
   su:
     argv: [/usr/bin/journalctl, -aq, --no-pager, -o, short-iso-precise, "--since=-{sudo_failures_hours}h",
@@ -39,32 +39,32 @@ commands:
     present: /usr/bin/journalctl
     exits: [0, 1]
     cap: 1M
-    read: {kind: log, empty: true}
+    read: {type: log, empty: true}
   alive:
     # Only a line of systemd: the last line of all could be that of a unit which the boundary bars.
     argv: [/usr/bin/journalctl, -q, --no-pager, -o, short-iso-precise, -n, "1", _PID=1]
     sudo: true
     present: /usr/bin/journalctl
     optional: true
-    read: {kind: log, empty: true}
+    read: {type: log, empty: true}
   authlog:
     argv: [/usr/bin/tail, -n, "2000", /var/log/auth.log]
     sudo: true
     present: /var/log/auth.log
     cap: 2M
-    read: {kind: log, empty: true}
+    read: {type: log, empty: true}
   secure:
     argv: [/usr/bin/tail, -n, "2000", /var/log/secure]
     sudo: true
     present: /var/log/secure
     cap: 2M
-    read: {kind: log, empty: true}
+    read: {type: log, empty: true}
   # sudo-rs may be installed under the name sudo.
   sudo_rs:
     argv: [/usr/bin/grep, -ls, sudo-rs, /usr/local/bin/sudo, /usr/bin/sudo]
     exits: [0, 1, 2]
     optional: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
 facts: |
   # USER : REASON ; PWD=/ ; USER=root ; COMMAND=/usr/bin/id
   def sudo_failure: (contains(" TTY=") and (contains(" TTY=unknown") | not)) as $tty
@@ -147,7 +147,7 @@ rules:
       + ([.by[] | "\(.user) (\(.why))"] | join(", "))
 items: |
   (if .failures >= .crit then "crit" else "warn" end) as $state
-  | [.by[:20][] | {name: .user, state: $state, told: true, text: "\(.why), \(.count | count_text("time"; "times"))"}]
+  | [.by[:20][] | {name: .user, state: $state, in_summary: true, text: "\(.why), \(.count | count_text("time"; "times"))"}]
 ok: >
   "no failed attempts to use sudo or su in \(.hours) hours"
   + if .typos > 0 then ", apart from \(.typos | count_text("possible typo"; "possible typos"))" else "" end

@@ -22,7 +22,7 @@ commands:
     sudo: true
     present: /usr/sbin/visudo
     exits: [0, 1]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   asked:
     each: sudo_users
     argv: [/usr/bin/sudo, -l, -U, "{each}"]
@@ -93,5 +93,5 @@ items: '[.risky[] | . + {state: "warn", line: .name}]'
 ok: '"\(.rights | length | count_text("right"; "rights")) as in the reference"'
 metrics:
   - {name: rights, unit: count, value: .rights | length}
-baseline: {kind: lines, from: .rights, follows: {"file * /etc/sudoers*": "*"}}
+baseline: {type: lines, from: .rights, follows: {"file * /etc/sudoers*": "*"}}
 detect: {paths: [/etc/sudoers]}

@@ -35,5 +35,5 @@ ok: >
   + "\(.nopasswd | count_text("NOPASSWD line"; "NOPASSWD lines"))"
 metrics:
   - {name: nopasswd, unit: count, value: .nopasswd}
-baseline: {kind: tree, from: tree, root: /etc}
+baseline: {type: tree, from: tree, root: /etc}
 detect: {paths: [/etc/sudoers]}

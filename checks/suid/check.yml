@@ -17,21 +17,21 @@ commands:
     sudo: true
     exits: [0, 1]
     timeout: 25s
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   more:
     each: suid_paths
     argv: [/usr/bin/find, "{each}", -xdev, -perm, /6000, -type, f, -ls]
     sudo: true
     exits: [0, 1]
     timeout: 25s
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   capabilities:
     argv: [/usr/sbin/getcap, -r, /usr, /opt]
     sudo: true
     present: /usr/sbin/getcap
     exits: [0, 1]
     timeout: 30s
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
 facts: |
   # -rwsr-xr-x is 4755.
   def digit: (if .[:1] == "r" then 4 else 0 end) + (if .[1:2] == "w" then 2 else 0 end)
@@ -70,6 +70,6 @@ metrics:
   - {name: files, unit: count, value: .files | length}
   - {name: capabilities, unit: count, value: .capabilities | length}
 baseline:
-  kind: lines
+  type: lines
   from: '[(.files[], .capabilities[]) | .entry] | unique'
 detect: {paths: [/usr/bin/find]}

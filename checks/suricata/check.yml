@@ -33,7 +33,7 @@ commands:
     sudo: true
     optional: true
     exits: [0, 1]
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
     cap: 1M
 facts: |
   # The share of packets dropped between the first and the last of these statistics, or since the start.

@@ -15,25 +15,25 @@ commands:
   nodes:
     argv: [/usr/bin/docker, node, ls]
     sudo: true
-    read: {kind: table, separator: columns}
+    read: {type: table, separator: columns}
     timeout: 15s
   services:
     argv: [/usr/bin/docker, service, ls]
     sudo: true
-    read: {kind: table, separator: columns}
+    read: {type: table, separator: columns}
     timeout: 15s
   tasks:
     argv: [/usr/bin/docker, node, ps, --no-trunc]
     sudo: true
     optional: true
-    read: {kind: table, separator: columns}
+    read: {type: table, separator: columns}
     timeout: 15s
   service:
     argv: [/usr/bin/docker, service, ps, --no-trunc, "{each}"]
     each: swarm_services
     sudo: true
     optional: true
-    read: {kind: table, separator: columns}
+    read: {type: table, separator: columns}
     timeout: 15s
 facts: |
   def short_image: (. // "" | split("@")[0] // "" | split("/") | last)

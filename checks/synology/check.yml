@@ -16,7 +16,7 @@ commands:
     sudo: true
     timeout: 60s
     cap: 2M
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
 facts: |
   .storage.value as $answer | ($answer.data // {})
   | {success: $answer.success, error: $answer.error.code, system: (.env.status // {}),

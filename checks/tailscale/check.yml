@@ -15,7 +15,7 @@ commands:
     argv: [/usr/bin/tailscale, status, --json]
     exits: [0, 1]
     cap: 4M
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   netcheck:
     argv: [/usr/bin/tailscale, netcheck]
     optional: true

@@ -16,7 +16,7 @@ commands:
   units:
     argv: [/usr/bin/systemctl, list-units, --all, --type=timer, --no-legend, --plain, --full, --no-pager]
     present: /run/systemd/system
-    read: {kind: table, columns: [unit, load, active, sub, description], empty: true}
+    read: {type: table, columns: [unit, load, active, sub, description], empty: true}
 logs: journal {item} {stem}.service
 facts: |
   def full: if endswith(".timer") then . else "\(.).timer" end;
@@ -47,7 +47,7 @@ steps:
 metrics:
   - {name: timers, unit: count, value: .timers | length}
 baseline:
-  kind: lines
+  type: lines
   from: >
     [.timers[] | "\(if .on then "" else "off " end)\(.unit) \(.activates)"] | unique
   follows:

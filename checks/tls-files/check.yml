@@ -30,21 +30,21 @@ commands:
     argv: [/usr/bin/openssl, x509, -in, "{each}", -noout, -dates, -subject, -issuer, -nameopt, RFC2253,
       -ext, subjectAltName]
     exits: [0, 1]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   root-files:
     each: tls_root_files
     argv: [/usr/bin/openssl, x509, -in, "{each}", -noout, -dates, -subject, -issuer, -nameopt, RFC2253,
       -ext, subjectAltName]
     sudo: true
     exits: [0, 1]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   chains:
     each: tls_files
     argv: [/usr/bin/openssl, verify, -CAfile, "{each.ca}",
       -untrusted, "{each}", "{each}"]
     exits: [0, 1, 2]
     optional: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
 facts: |
   def value($key): map(select(startswith("\($key)=")) | ltrimstr("\($key)=")) | first;
   def covers($host): any(.[]; (ltrimstr("DNS:") | ltrimstr("IP Address:") | ascii_downcase) as $name

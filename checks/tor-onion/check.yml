@@ -20,14 +20,14 @@ params:
 commands:
   unit:
     argv: [/usr/bin/systemctl, show, -p, "Id,LoadState,ActiveState,SubState", "{tor_unit}"]
-    read: {kind: fields, separator: "="}
+    read: {type: fields, separator: "="}
   metrics:
     argv: [/usr/bin/curl, -sS, --max-time, "10", "{tor_metrics}/metrics"]
     optional: true
     exits: [0, 7, 28, 52, 56]
     cap: 1M
     timeout: 15s
-    read: {kind: openmetrics, empty: true, names: [tor_hs_intro_established_count]}
+    read: {type: openmetrics, empty: true, names: [tor_hs_intro_established_count]}
   fetch:
     argv: [/usr/bin/curl, -sS, --max-time, "60", --socks5-hostname, "{tor_socks}", -w, "\\n%{json}",
       "http://{each.onion}{each.path}"]

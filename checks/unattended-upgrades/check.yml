@@ -15,7 +15,7 @@ commands:
   periodic:
     argv: [/usr/bin/apt-config, dump, "APT::Periodic"]
     present: /usr/bin/apt-config
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   stamps:
     argv: [/usr/bin/ls, -l, --time-style=full-iso, /var/lib/apt/periodic]
     present: /var/lib/apt/periodic
@@ -26,23 +26,23 @@ commands:
     sudo: true
     present: /usr/bin/apt-config
     exits: [0, 1]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   timers:
     argv: [/usr/bin/systemctl, show, apt-daily.timer, apt-daily-upgrade.timer, dnf-automatic.timer,
       dnf-automatic-install.timer, dnf5-automatic.timer, --no-pager, -p, "Id,LoadState,ActiveState,UnitFileState"]
     present: /run/systemd/system
     optional: true
-    read: {kind: fields, separator: "=", blocks: true}
+    read: {type: fields, separator: "=", blocks: true}
   # Asks no server: prints what `apt-get update` would fetch.
   sources:
     argv: [/usr/bin/apt-get, --print-uris, -o, "Debug::NoLocking=true", update]
     present: /usr/bin/unattended-upgrade
     optional: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   programs:
     argv: [/usr/bin/ls, /usr/bin/unattended-upgrade, /usr/bin/dnf]
     exits: [0, 1, 2]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
 facts: |
   # APT::Periodic::Unattended-Upgrade "1";
   def setting($name): [.periodic.value | list[] | select(startswith("APT::Periodic::\($name) "))] | first // ""
@@ -106,7 +106,7 @@ metrics:
   - {name: age, unit: seconds, value: 'if .ran == null then null else $now - .ran end'}
 valid_until: '[.due | values + 1] | next_time($now; 86400)'
 baseline:
-  kind: lines
+  type: lines
   from: '[select(.off) | "automatic updates off"]'
   follows:
     "package * unattended-upgrades": "*"

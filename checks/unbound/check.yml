@@ -14,13 +14,13 @@ commands:
     argv: [/usr/sbin/unbound-control, -c, "{unbound_config}", status]
     sudo: true
     exits: [0, 1, 3]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   stats:
     argv: [/usr/sbin/unbound-control, -c, "{unbound_config}", stats_noreset]
     sudo: true
     optional: true
     cap: 1M
-    read: {kind: fields, separator: "="}
+    read: {type: fields, separator: "="}
   unit:
     argv: [/usr/bin/systemctl, is-active, "{unbound_unit}"]
     exits: [0, 3, 4]

@@ -32,33 +32,33 @@ commands:
     argv: [/usr/bin/apt-get, --print-uris, -o, "Debug::NoLocking=true", update]
     present: /usr/bin/apt-get
     optional: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   indexes:
     argv: [/usr/bin/find, /var/lib/apt/lists, -maxdepth, "1", -name, "*_*"]
     present: /usr/bin/apt-get
     optional: true
     exits: [0, 1]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   expiry:
     argv: [/usr/bin/grep, -ars, "^Valid-Until:", "--include=*Release", /var/lib/apt/lists]
     present: /usr/bin/apt-get
     optional: true
     exits: [0, 1, 2]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   dnf:
     argv: [/usr/bin/dnf, -C, -q, check-update]
     present: /usr/bin/dnf
     sudo: true
     exits: [0, 100]
     timeout: 30s
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   advisories:
     argv: [/usr/bin/dnf, -C, -q, updateinfo, list, --security]
     present: /usr/bin/dnf
     sudo: true
     optional: true
     timeout: 30s
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   fetched:
     argv: [/usr/bin/stat, -c, "%Y:%n", /var/cache/dnf, /var/cache/libdnf5]
     present: /usr/bin/dnf
@@ -67,18 +67,18 @@ commands:
   apk:
     argv: [/sbin/apk, list, --upgradable]
     present: /sbin/apk
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   index:
     argv: [/usr/bin/find, /var/cache/apk, /etc/apk/cache, -name, "APKINDEX*", -mtime, "-7"]
     present: /sbin/apk
     exits: [0, 1]
     optional: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   pacman:
     argv: [/usr/bin/pacman, -Qu]
     present: /usr/bin/pacman
     exits: [0, 1]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   zypper:
     argv: [/usr/bin/zypper, --non-interactive, --no-refresh, list-updates]
     present: /usr/bin/zypper
@@ -98,7 +98,7 @@ commands:
     present: /usr/bin/zypper
     exits: [0, 1]
     optional: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   databases:
     argv: [/usr/bin/stat, -c, "%Y:%n", /var/lib/pacman/sync]
     present: /usr/bin/pacman
@@ -181,7 +181,7 @@ rules:
   - when: .fetched != null and .fetched < $now - .days * 86400
     state: warn
     say: '"the package lists are from \(.fetched | todate | .[:10]): newer updates are missing"'
-items: '[.security[:20][] | {name: ., state: "warn", told: true, text: "security update"}]'
+items: '[.security[:20][] | {name: ., state: "warn", in_summary: true, text: "security update"}]'
 ok: >
   if .updates == 0 then "no updates available"
   else "\(.updates | count_text("update"; "updates")) available\(if .marked then ", none for security" else "" end)" end

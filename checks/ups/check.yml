@@ -19,13 +19,13 @@ commands:
     argv: [/usr/bin/upsc, "{each}"]
     each: ups
     exits: [0, 1]
-    read: {kind: fields, empty: true}
+    read: {type: fields, empty: true}
     timeout: 15s
   names:
     argv: [/usr/bin/upsc, -l, "{ups_host}"]
     present: /usr/bin/upsc
     optional: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
     timeout: 15s
 facts: |
   # A driver that does not know reports 0, -143 or 1000% of charge, or 65535 seconds left.

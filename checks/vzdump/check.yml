@@ -19,32 +19,32 @@ commands:
     argv: [/usr/bin/grep, -ar, -e, Backup, -e, creating, /var/log/vzdump]
     sudo: true
     exits: [0, 1, 2]
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
     cap: 2M
     timeout: 20s
   logs:
     argv: [/usr/bin/ls, -ln, --time-style=+%s, /var/log/vzdump]
     sudo: true
     exits: [0, 2]
-    read: {kind: table, header: true, columns: [mode, links, user, group, size, at, name], empty: true}
+    read: {type: table, header: true, columns: [mode, links, user, group, size, at, name], empty: true}
   dumps:
     argv: [/usr/bin/ls, -ln, --time-style=+%s, "{vzdump_dir}"]
     sudo: true
     optional: true
-    read: {kind: table, header: true, columns: [mode, links, user, group, size, at, name], empty: true}
+    read: {type: table, header: true, columns: [mode, links, user, group, size, at, name], empty: true}
     cap: 1M
   machines:
     argv: [/usr/bin/pvesh, get, /nodes/localhost/qemu, --output-format, json]
     sudo: true
     present: /usr/bin/pvesh
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
     cap: 2M
     timeout: 40s
   containers:
     argv: [/usr/bin/pvesh, get, /nodes/localhost/lxc, --output-format, json]
     sudo: true
     present: /usr/bin/pvesh
-    read: {kind: json, noise: true}
+    read: {type: json, noise: true}
     cap: 2M
     timeout: 40s
 logs: [journal pvescheduler, journal pvedaemon]
@@ -131,7 +131,7 @@ items: |
        else backup_age(.at; $limit; $now) end]
   + [select(.read and .guests != []) | .waiting | to_entries[] | guest(.key) + {last: "never"}
      + if $now - .value > $limit then warn("never backed up on this node") else ok("waits for its first backup") end]
-  + [select(.read) | .missing[] | guest(.) + {by: "vzdump", last: "never", told: true} + crit("no backup")]
+  + [select(.read) | .missing[] | guest(.) + {by: "vzdump", last: "never", in_summary: true} + crit("no backup")]
   | map(.backup = .last)
 columns:
   - {name: guest, position: 5, help: the name of the guest}

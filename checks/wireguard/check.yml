@@ -18,16 +18,16 @@ commands:
   handshakes:
     argv: [/usr/bin/wg, show, all, latest-handshakes]
     sudo: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   keepalives:
     argv: [/usr/bin/wg, show, all, persistent-keepalive]
     sudo: true
     optional: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
   interfaces:
     argv: [/usr/bin/wg, show, interfaces]
     optional: true
-    read: {kind: lines, empty: true}
+    read: {type: lines, empty: true}
 facts: |
   ($params.wireguard_peers | list) as $named
   | [.keepalives.value | list[] | split("\t") | select(.[2] != "off") | .[:2]] as $kept

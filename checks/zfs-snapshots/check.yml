@@ -15,7 +15,7 @@ commands:
   snapshots:
     argv: [/usr/sbin/zfs, list, -H, -p, -t, snapshot, -o, "name,creation,used"]
     exits: [0, 1]
-    read: {kind: table, columns: [name, creation, used], separator: "\t", empty: true}
+    read: {type: table, columns: [name, creation, used], separator: "\t", empty: true}
     cap: 8M
     timeout: 30s
 logs: journal sanoid* syncoid* zrepl* zfs*snap*
@@ -56,7 +56,7 @@ rules:
 items: |
   .limit as $limit
   | [(.datasets[] | {name, last: .newest, days} + backup_age(.newest; $limit; $now)),
-     (select(.snapshots > 0) | .missing[] | {name: tostring, last: "never", told: true} + crit("no snapshot"))
+     (select(.snapshots > 0) | .missing[] | {name: tostring, last: "never", in_summary: true} + crit("no snapshot"))
      | .by = "zfs"]
 columns:
   - {name: by, position: 35, help: what makes the backups}

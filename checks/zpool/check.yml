@@ -17,14 +17,14 @@ commands:
     argv: [/usr/sbin/zpool, status]
     present: /usr/sbin/zpool
     optional: true
-    read: {kind: lines}
+    read: {type: lines}
     cap: 1M
     timeout: 30s
   list:
     argv: [/usr/sbin/zpool, list, -Hp]
     present: /usr/sbin/zpool
     optional: true
-    read: {kind: table, separator: "\t",
+    read: {type: table, separator: "\t",
       columns: [name, size, alloc, free, checkpoint, expand, frag, cap, dedup, health, altroot]}
     timeout: 30s
 facts: |

@@ -40,7 +40,7 @@ struct client {
 	struct loop *loop;
 	struct loop_io *io;
 	struct loop_timer *fail_timer; /* fails requests that were sent on a broken connection */
-	client_news_fn *news;
+	client_update_fn *news;
 	client_closed_fn *on_closed;
 	void *arg;
 };
@@ -168,7 +168,7 @@ static void deliver(struct client *c, const struct wire_message *m)
 	struct pending p;
 
 	switch (m->type) {
-	case WIRE_NEWS:
+	case WIRE_UPDATE:
 		if (c->news)
 			c->news(c->arg, m->id);
 		break;
@@ -252,7 +252,7 @@ static void ignore_answer(void *arg, const struct doc *result, const struct err 
 	(void)error;
 }
 
-void client_attach(struct client *c, struct loop *loop, client_news_fn *news,
+void client_attach(struct client *c, struct loop *loop, client_update_fn *news,
 	client_closed_fn *closed, void *arg)
 {
 	c->loop = loop;
@@ -261,7 +261,7 @@ void client_attach(struct client *c, struct loop *loop, client_news_fn *news,
 	c->arg = arg;
 	c->io = loop_io_add(loop, c->fd, POLLIN, on_io, c);
 	if (news)
-		client_send(c, REQUEST_NEWS, NULL, NULL, ignore_answer, NULL);
+		client_send(c, REQUEST_SUBSCRIBE, NULL, NULL, ignore_answer, NULL);
 }
 
 static void on_fail_timer(void *arg)

@@ -52,13 +52,13 @@ DEFINE_CLEANUP(struct client, client_close)
 /* result and progress are borrowed for the call. error is NULL if the request succeeded. */
 typedef void client_answer_fn(void *arg, const struct doc *result, const struct err *error);
 typedef void client_progress_fn(void *arg, const struct doc *progress);
-typedef void client_news_fn(void *arg, int64_t seq);
+typedef void client_update_fn(void *arg, int64_t seq);
 typedef void client_closed_fn(void *arg, const struct err *why);
 
 /* Asynchronous use: serve the connection from a loop. Subscribes to news unless `news` is NULL.
  * When the connection ends, all open requests fail, then `closed` is called once: call client_close
  * there, not in the callback of a request. */
-void client_attach(struct client *c, struct loop *loop, client_news_fn *news,
+void client_attach(struct client *c, struct loop *loop, client_update_fn *news,
 	client_closed_fn *closed, void *arg);
 /* Takes ownership of args (may be NULL). `progress` may be NULL. The loop calls `answer`, never
  * client_send itself. */

@@ -100,9 +100,9 @@ static int read_message(struct wire_message *out, const struct doc *d, struct er
 {
 	const struct doc *error = doc_get(d, "error");
 
-	if (doc_get(d, "news")) {
-		out->type = WIRE_NEWS;
-		out->id = doc_get_int(d, "news", 0);
+	if (doc_get(d, "update")) {
+		out->type = WIRE_UPDATE;
+		out->id = doc_get_int(d, "update", 0);
 		return 0;
 	}
 	if (doc_type(doc_get(d, "id")) != DOC_INT)
@@ -178,7 +178,7 @@ void wire_put_progress(struct buf *out, int64_t id, const struct doc *progress)
 	buf_adds(out, "}\n");
 }
 
-void wire_put_news(struct buf *out, int64_t seq)
+void wire_put_update(struct buf *out, int64_t seq)
 {
-	buf_addf(out, "{\"news\":%" PRId64 "}\n", seq);
+	buf_addf(out, "{\"update\":%" PRId64 "}\n", seq);
 }

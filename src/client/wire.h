@@ -46,11 +46,11 @@ int wire_read_request(
 	struct wire_request *out, const char *line, size_t n, struct err *e) WARN_UNUSED;
 void wire_request_finish(struct wire_request *r);
 
-enum wire_type { WIRE_ANSWER, WIRE_ERROR, WIRE_PROGRESS, WIRE_NEWS };
+enum wire_type { WIRE_ANSWER, WIRE_ERROR, WIRE_PROGRESS, WIRE_UPDATE };
 
 struct wire_message {
 	enum wire_type type;
-	int64_t id;	  /* of the request; for WIRE_NEWS the sequence number */
+	int64_t id;	  /* of the request; for WIRE_UPDATE the sequence number */
 	struct doc *doc;  /* result or progress */
 	struct err error; /* WIRE_ERROR */
 };
@@ -66,6 +66,6 @@ void wire_put_request(struct buf *out, int64_t id, enum request request, const s
 void wire_put_answer(struct buf *out, int64_t id, const struct doc *result);
 void wire_put_error(struct buf *out, int64_t id, const struct err *error);
 void wire_put_progress(struct buf *out, int64_t id, const struct doc *progress);
-void wire_put_news(struct buf *out, int64_t seq);
+void wire_put_update(struct buf *out, int64_t seq);
 
 #endif

@@ -235,6 +235,8 @@ static int add_checks(struct loading *l, const struct estate_source *src, struct
 		if (name_is_valid(name) && !strs_has(&l->checks, name) &&
 			!read_from_dir(&directory, "check.yml", &text, NULL)) {
 			strs_add(&l->checks, name);
+			if (src == l->src && upgrade_text(&text, UPGRADE_CHECK_FILE))
+				strs_addf(&l->i->outdated, "%s/check.yml", directory.path);
 			add_check(l, name, &directory, &text);
 		}
 		if (src == l->src && strs_has(&l->checks, name))

@@ -11,6 +11,7 @@
 #include "base/codec/doc.h"
 #include "config/load.h"
 #include "base/codec/yaml.h"
+#include "config/upgrade.h"
 #include "model/fleet/as_root.h"
 #include "model/fleet/check.h"
 #include "model/fleet/hours.h"
@@ -73,7 +74,7 @@ static int read_hours(const struct policy_reader *r, const struct doc *d, const 
 
 /* The keys that say which steps a rule or limit is about. */
 #define SCOPE_KEYS                                                                                 \
-	"name", "kinds", "hosts", "groups", "tags", "paths", "units", "proposers", "hours",        \
+	"name", "types", "hosts", "groups", "tags", "paths", "units", "proposers", "hours",        \
 		"destructive"
 
 static int read_scope(const struct policy_reader *r, const struct doc *d, const char *what,
@@ -83,7 +84,7 @@ static int read_scope(const struct policy_reader *r, const struct doc *d, const 
 		struct load_text text;
 		struct strs *out;
 	} lists[] = {
-		{{.key = "kinds", .max = 32, .want = "a step type, like file"}, &out->types},
+		{{.key = "types", .max = 32, .want = "a step type, like file"}, &out->types},
 		{{.key = "paths",
 			 .max = 1024,
 			 .ok = is_pattern,
@@ -108,7 +109,7 @@ static int read_scope(const struct policy_reader *r, const struct doc *d, const 
 	for (size_t i = 0; r->catalogue && i < out->types.n; i++)
 		if (!str_eq(out->types.v[i], TYPE_REFERENCE) &&
 			!catalogue_type(r->catalogue, out->types.v[i]))
-			return load_err(&r->l, load_item(d, "kinds", i),
+			return load_err(&r->l, load_item(d, "types", i),
 				"%s names the kind \"%s\", which is not in steps/: see "
 				"opsdeck-proposal(5)",
 				what, out->types.v[i]);
@@ -176,8 +177,8 @@ static int check_class(const struct policy_reader *r, const struct doc *d, const
 
 	if (s->types.n != 1 || s->paths.n + s->units.n != 1 || !(file || unit))
 		return load_err(&r->l, d,
-			"%s: auto needs `kinds: [file]`, `from: reference` and one path, or "
-			"`kinds: [unit]` and one unit",
+			"%s: auto needs `types: [file]`, `from: reference` and one path, or "
+			"`types: [unit]` and one unit",
 			what);
 	if (s->groups.n + s->hosts.n != 1)
 		return load_err(&r->l, d, "%s: auto needs one group or one host", what);
@@ -210,7 +211,7 @@ static int read_rule(const struct policy_reader *r, const struct doc *d, size_t 
 {
 	static const char *const keys[] = {SCOPE_KEYS, "action", NULL};
 	/* The key sample is ignored. Older versions wrote it. */
-	static const char *const auto_keys[] = {"name", "kinds", "from", "paths", "units", "groups",
+	static const char *const auto_keys[] = {"name", "types", "from", "paths", "units", "groups",
 		"hosts", "hours", "action", "budget", "sample", "expires", NULL};
 	const char *actions[ACTION_COUNT + 2] = {[ACTION_COUNT] = "auto"};
 	bool automatic = str_eq(doc_get_str(d, "action", NULL), "auto");
@@ -311,7 +312,7 @@ int policy_read(struct policy **out, const char *text, size_t n, const char *nam
 	int rc;
 
 	*out = NULL;
-	if (yaml_read(&top, text, n, name, e))
+	if (upgrade_read(&top, "policy.yml", text, n, name, e))
 		return -1;
 	r.p = xcalloc(1, sizeof *r.p);
 	rc = read_top(&r, top);

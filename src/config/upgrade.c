@@ -3,6 +3,7 @@
 #include "config/upgrade.h"
 
 #include <fnmatch.h>
+#include <regex.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -17,7 +18,12 @@
 static const struct renamed_key {
 	const char *file, *key, *new_name;
 } renamed_keys[] = {
-	{"maintenance.yml", "/-/checks", "check"},
+	{"maintenance.yml", "-/checks", "check"},
+	{"fleet.yml", "sweep/width", "parallel"},
+	{"policy.yml", "*/-/kinds", "types"},
+	{"serve.yml", "channels/*/kind", "type"},
+	{UPGRADE_CHECK_FILE, "commands/*/read/kind", "type"},
+	{UPGRADE_CHECK_FILE, "baseline/kind", "type"},
 	{0},
 };
 
@@ -40,54 +46,94 @@ static struct doc *parse_yaml(const char *text)
 	return yaml_read(&d, text, strlen(text), "", NULL) ? NULL : d;
 }
 
-/* Replace the i-th key of a map in the text. This moves all that follows, so edit from the end. */
-static void replace_key(struct buf *text, const struct doc *map, size_t i, const char *with)
-{
-	CLEANUP_FREE char *old = xstrdup(buf_str(text));
-	const char *at = old, *key = doc_key(map, i);
-	size_t quote;
+/* Copies a text from beginning to end, with some of its keys replaced. */
+struct rewriter {
+	struct buf *out;
+	const char *at; /* the first byte that is not copied yet */
+	int line, col;	/* the position of `at`, counted from 1 */
+};
 
-	for (int line = 1; *at && line < doc_key_line(map, i); at++)
-		line += *at == '\n';
-	/* Columns count characters, so skip the continuation bytes of UTF-8. */
-	for (int col = 1; *at && col < doc_key_col(map, i); at++)
-		col += (at[1] & 0xc0) != 0x80;
-	quote = *at == '"' || *at == '\'';
-	if (!str_starts(at + quote, key) || !at[quote + strlen(key)])
-		return;
-	buf_reset(text);
-	buf_addf(text, "%.*s%s%s", (int)(at - old), old, with, at + strlen(key) + 2 * quote);
+static struct rewriter start_rewriter(struct buf *out, const char *text)
+{
+	bool has_byte_order_mark = str_starts(text, "\xef\xbb\xbf");
+
+	buf_reset(out);
+	return (struct rewriter){
+		.out = out, .at = text, .line = 1, .col = has_byte_order_mark ? 0 : 1};
 }
 
-/* Apply one row to `d`, which is at `way` in the text. Returns true if a key was renamed. */
-static bool rename_keys(
-	struct buf *text, const struct renamed_key *row, const struct doc *d, const char *way)
+static void advance(struct rewriter *w)
 {
-	bool is_map = doc_type(d) == DOC_MAP, renamed = false;
-
-	for (size_t i = doc_len(d); i-- > 0;) {
-		CLEANUP_FREE char *below = xasprintf("%s/%s", way, is_map ? doc_key(d, i) : "-");
-
-		if (is_map && matches(row->key, below)) {
-			replace_key(text, d, i, row->new_name);
-			renamed = true;
-		} else {
-			renamed |= rename_keys(
-				text, row, is_map ? doc_value(d, i) : doc_at(d, i), below);
-		}
+	if (*w->at++ == '\n') {
+		w->line++;
+		w->col = 1;
+	} else if ((*w->at & 0xc0) != 0x80) { /* a column is a character of UTF-8, not a byte */
+		w->col++;
 	}
-	return renamed;
+}
+
+/* Replace the i-th key of a map. Call this in the order of the text: an earlier key, to which a
+ * YAML alias can lead, is skipped. */
+static void replace_key(struct rewriter *w, const struct doc *map, size_t i, const char *with)
+{
+	const char *key = doc_key(map, i);
+	int line = doc_key_line(map, i), col = doc_key_col(map, i);
+	size_t quote;
+
+	while (*w->at && (w->line < line || (w->line == line && w->col < col))) {
+		buf_addc(w->out, *w->at);
+		advance(w);
+	}
+	quote = *w->at == '"' || *w->at == '\'';
+	if (w->line != line || w->col != col || !str_starts(w->at + quote, key) ||
+		!w->at[quote + strlen(key)])
+		return;
+	buf_adds(w->out, with);
+	for (size_t n = strlen(key) + 2 * quote; n > 0; n--)
+		advance(w);
+}
+
+/* Apply one row to `d`. `pattern` is the part of the row's `key` that is still to be followed. */
+static void rename_keys(
+	struct rewriter *w, const struct doc *d, const char *pattern, const char *new_name)
+{
+	CLEANUP_FREE char *first = xstrndup(pattern, strcspn(pattern, "/"));
+	const char *rest = pattern + strlen(first);
+	bool is_map = doc_type(d) == DOC_MAP;
+
+	for (size_t i = 0; i < doc_len(d); i++) {
+		if (!matches(first, is_map ? doc_key(d, i) : "-"))
+			continue;
+		if (*rest)
+			rename_keys(w, is_map ? doc_value(d, i) : doc_at(d, i), rest + 1, new_name);
+		else
+			replace_key(w, d, i, new_name);
+	}
+}
+
+/* Returns true if a key was renamed. */
+static bool apply_rename(struct buf *text, const struct renamed_key *row)
+{
+	CLEANUP_FREE char *old = xstrdup(buf_str(text));
+	CLEANUP(doc_freep) struct doc *top = parse_yaml(old);
+	struct rewriter w = start_rewriter(text, old);
+
+	rename_keys(&w, top, row->key, row->new_name);
+	buf_adds(text, w.at);
+	return !str_eq(old, buf_str(text));
 }
 
 /* The entries of refs/HOST/CHECK.except.yml must now name their host and check. */
 static void add_host_and_check(struct buf *text, const char *path)
 {
-	CLEANUP(doc_freep) struct doc *list = parse_yaml(buf_str(text));
+	CLEANUP_FREE char *old = xstrdup(buf_str(text));
+	CLEANUP(doc_freep) struct doc *list = parse_yaml(old);
+	struct rewriter w = start_rewriter(text, old);
 	CLEANUP_FREE char *stem = xstrndup(path, strlen(path) - strlen(EXCEPT_SUFFIX));
 	CLEANUP(strs_finish) struct strs names = {0};
 
 	strs_split(&names, stem, '/');
-	for (size_t i = doc_len(list); names.n == 3 && i-- > 0;) {
+	for (size_t i = 0; names.n == 3 && i < doc_len(list); i++) {
 		const struct doc *entry = doc_at(list, i);
 		CLEANUP(buf_finish) struct buf keys = {0}, separator = {0};
 
@@ -104,23 +150,62 @@ static void add_host_and_check(struct buf *text, const char *path)
 		buf_addf(&keys, "]%scheck: ", separator.data);
 		yaml_write_word(&keys, names.v[2]);
 		buf_addf(&keys, "%s%s", separator.data, doc_key(entry, 0));
-		replace_key(text, entry, 0, keys.data);
+		replace_key(&w, entry, 0, keys.data);
 	}
+	buf_adds(text, w.at);
+}
+
+const char *upgrade_verb(const char *step_type, const char *verb)
+{
+	return str_eq(step_type, "path") && str_eq(verb, "folder") ? "directory" : verb;
+}
+
+/* In a boundary, "folder" was a topic of `inspect` and a verb of `may path`. */
+static bool upgrade_boundary(struct buf *text)
+{
+	static const char pattern[] =
+		"^[ \t]*(inspect|may[ \t]+path)[ \t]+([a-z-]+,)*(folder)[, \t]";
+	CLEANUP_FREE char *old = xstrdup(buf_str(text));
+	const char *rest = old;
+	regmatch_t match[4];
+	regex_t re;
+
+	if (!strstr(old, "folder") || regcomp(&re, pattern, REG_EXTENDED | REG_NEWLINE))
+		return false;
+	buf_reset(text);
+	while (regexec(&re, rest, 4, match, rest == old ? 0 : REG_NOTBOL) == 0) {
+		buf_addf(text, "%.*sdirectory", (int)match[3].rm_so, rest);
+		rest += match[3].rm_eo;
+	}
+	buf_adds(text, rest);
+	regfree(&re);
+	return rest != old;
 }
 
 bool upgrade_text(struct buf *text, const char *path)
 {
 	bool outdated = upgrade_is_merged(path);
 
+	if (strlen(buf_str(text)) != text->len) /* the file's reader reports the NUL byte */
+		return outdated;
+	if (matches("boundary/*", path))
+		return upgrade_boundary(text);
 	if (matches(EXCEPT_FILES, path))
 		add_host_and_check(text, path);
 	for (const struct renamed_key *row = renamed_keys; row->file; row++)
-		if (matches(row->file, path)) {
-			CLEANUP(doc_freep) struct doc *top = parse_yaml(buf_str(text));
-
-			outdated |= rename_keys(text, row, top, "");
-		}
+		if (matches(row->file, path) && strstr(buf_str(text), strrchr(row->key, '/') + 1))
+			outdated |= apply_rename(text, row);
 	return outdated;
+}
+
+int upgrade_read(struct doc **out, const char *path, const char *text, size_t n, const char *name,
+	struct err *e)
+{
+	CLEANUP(buf_finish) struct buf converted = {.max = (size_t)-1};
+
+	buf_add(&converted, text, n);
+	upgrade_text(&converted, path);
+	return yaml_read(out, buf_str(&converted), converted.len, name, e);
 }
 
 void upgrade_append(struct buf *list, const char *text)

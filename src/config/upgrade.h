@@ -8,8 +8,14 @@
 #define OPSDECK_CONFIG_UPGRADE_H
 
 #include <stdbool.h>
+#include <stddef.h>
+
+#include "base/err.h"
+
+#define UPGRADE_CHECK_FILE "checks/*/check.yml"
 
 struct buf;
+struct doc;
 
 /* True for a file whose entries now belong in exceptions.yml. */
 bool upgrade_is_merged(const char *path);
@@ -17,6 +23,14 @@ bool upgrade_is_merged(const char *path);
 /* Convert the text of a file in place, keeping its comments. Returns true if the file is outdated.
  * Invalid YAML is left as it is, for the file's reader to report. */
 bool upgrade_text(struct buf *text, const char *path);
+
+/* Like yaml_read, but convert the text first. `path` selects the conversion, as for upgrade_text;
+ * `name` appears in error messages. */
+int upgrade_read(struct doc **out, const char *path, const char *text, size_t n, const char *name,
+	struct err *e) WARN_UNUSED;
+
+/* Return the current name of a step's verb, for plans and reverts that an older version stored. */
+const char *upgrade_verb(const char *step_type, const char *verb);
 
 /* Append a YAML list to another one. Comments are kept if the entries begin in the first column. */
 void upgrade_append(struct buf *list, const char *text);

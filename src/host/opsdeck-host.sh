@@ -762,7 +762,7 @@ try_compose() {
 	return 1
 }
 
-# ---- look
+# ---- preview
 
 # show_phase PHASE: print "PHASE BASE64", or exit.
 show_phase() {
@@ -783,7 +783,7 @@ show_phase() {
 }
 
 # Standard input has a step on each line.
-look() {
+preview() {
 	local count=0
 	kinds=$lib/steps dir=/nonexistent earlier=''
 	echo "boundary $(sum <"$lib/boundary")"
@@ -1670,7 +1670,7 @@ serve() {
 	fi
 	# The mode comes from the gate, not from the request. Only `apply` reaches jobs and scripts.
 	case $1:$request in
-	look:look | look:watch | look:program | *:system)
+	look:preview | look:watch | look:program | *:system)
 		"$request"
 		return
 		;;

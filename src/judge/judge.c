@@ -53,7 +53,7 @@ static bool is_cut_document(
 {
 	const struct doc *read = doc_get(command, "read");
 	const char *type = doc_get_str(doc_type(read) == DOC_MAP ? read : command,
-		doc_type(read) == DOC_MAP ? "kind" : "read", "");
+		doc_type(read) == DOC_MAP ? "type" : "read", "");
 	const char *at = s->out ? s->out : "";
 
 	if (p->state != PARSE_FAILED || s->status != SAMPLE_RAN || s->exit_status ||

@@ -32,7 +32,7 @@ enum request_flag {
 /* clang-format off */
 #define REQUESTS(X)                                                                                \
 	X(HELLO, "hello", handle_hello, ROLE_V | ROLE_A | ROLE_O, REQ_SSH_AGENT)                   \
-	X(NEWS, "news", handle_news, ROLE_V | ROLE_A | ROLE_O, 0)                                  \
+	X(SUBSCRIBE, "subscribe", handle_subscribe, ROLE_V | ROLE_A | ROLE_O, 0)                                  \
 	X(INFO, "info", handle_info, ROLE_V | ROLE_A | ROLE_O, 0)                                  \
 	X(FOLLOW_LOG, "follow-log", handle_follow_log, ROLE_O, 0)                                  \
 	X(DOCTOR, "doctor", handle_doctor, ROLE_O, REQ_AUDITED | REQ_SSH_AGENT)                    \

@@ -111,7 +111,7 @@ bool summary_exceeds_items(const struct finding *f)
 		enum finding_state state = f->items[i].state;
 
 		worsen(&worst, state);
-		if (state == FINDING_OK || !values_get(f->items[i].values, VALUE_TOLD, &v))
+		if (state == FINDING_OK || !values_get(f->items[i].values, VALUE_IN_SUMMARY, &v))
 			continue;
 		told_lines += state == FINDING_DRIFT;
 		tells_rule = tells_rule || state != FINDING_DRIFT;

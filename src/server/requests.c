@@ -39,11 +39,11 @@ int handle_hello(struct req *r, struct err *e)
 }
 
 /* {}. From now on, send the store's sequence number after each change. */
-int handle_news(struct req *r, struct err *e)
+int handle_subscribe(struct req *r, struct err *e)
 {
 	(void)e;
 	auto_note_visit(r);
-	socket_want_news(r);
+	socket_subscribe(r);
 	return 0;
 }
 

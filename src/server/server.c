@@ -452,14 +452,14 @@ bool server_step(struct server *s, int64_t max_ms)
 	if ((core->stopping && !core->holds) || !loop_step(core->loop, max_ms))
 		return false;
 	/* After each event, report what it changed in the store. */
-	alerts_news(s->alerts);
+	alerts_store_changed(s->alerts);
 	heartbeat_send(core);
 	late = loop_busy_ms(core->loop) >= LONG_ROUND_MS;
 	if (store_tend(core->store, late, &s->tend_ms, &e))
 		log_line(&s->log, LOG_LEVEL_WARN, "%s", e.msg);
 	if (core_tend_snapshot(core, late || !s->tend_ms))
 		s->tend_ms = 0;
-	socket_news(core->socket, store_announced(core->store));
+	socket_send_update(core->socket, store_announced(core->store));
 	return true;
 }
 

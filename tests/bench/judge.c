@@ -31,7 +31,7 @@
 #define MINUTE_MS 60000
 #define SAME_SWEEPS 5
 #define PRICE_ROUNDS 5
-#define WIDTH 32 /* hosts under way at a time: sweep.width as init has it */
+#define WIDTH 32 /* hosts under way at a time: sweep.parallel as init has it */
 
 static const char key[] = "bench";
 

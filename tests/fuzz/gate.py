@@ -30,7 +30,7 @@ EXEC = b"1 exec 60\n" + ATTACK + b"\n"
 
 RUNS = [RUN + A + b"\nend\n", RUN + b"%s some\\ninput\n%s\n%s $(%s)\nend\n" % (B, UNLISTED, A, ATTACK)]
 OTHERS = [b"1 hello\n", b"1 sums\n", EXEC, b"1 ask\n" + ATTACK, b"1 start j 0 %s\n%s" % (JOB_HASH, JOB),
-          b"1 permit %s 600 here\n" % JOB_HASH, b"1 look\ncommand run /bin/sh\n",
+          b"1 permit %s 600 here\n" % JOB_HASH, b"1 preview\ncommand run /bin/sh\n",
           b"1 program\n/bin/sh\n", b"1 watch\nknown 0 none\n", b"1 inspect\ncommand\n" + ATTACK]
 # Each of these is stopped by only one of the gate's tests.
 INVALID = [RUN + A + b"\n", RUNS[0] + b"x", RUNS[0] + b"\n", RUN + A + b"\0\nend\n",

@@ -250,7 +250,7 @@ has_check() { [ ${#checks[@]} = 0 ] || [[ " ${checks[*]} " = *" $1 "* ]]; }
 fleet_yml()
 {
 	local h
-	printf 'estate: lab\nsweep: {every: 10m, width: 32, deadline: %s}\nhosts:\n' "$deadline"
+	printf 'estate: lab\nsweep: {every: 10m, parallel: 32, deadline: %s}\nhosts:\n' "$deadline"
 	for h in "${all_hosts[@]}"; do
 		printf '  %s:\n    address: %s\n' "$h" "$("$lab" addr "$h")"
 		[ ${#checks[@]} -gt 0 ] || printf '    without: [load, pressure]\n' # the machine's, not the host's

@@ -29,7 +29,7 @@ fleet_yml()
 		  tree: {argv: [/usr/bin/tar, --numeric-owner, -cf, "-", -C, /, etc/motd, etc/nginx/conf.d], read: tar}
 		facts: "{}"
 		ok: '"as in the reference"'
-		baseline: {kind: tree, from: tree}
+		baseline: {type: tree, from: tree}
 	END
 }
 

@@ -66,7 +66,7 @@ sed 's|DIR|/srv/site|; s|every: 1h|every: 60s|; s|120s|20s|' "$lab_dir/../tools/
 terms='groups: [web], action: auto, budget: {host: 1/1h, all: 5/1d}, expires: 2001-01-01'
 as max sh -ec 'cat >policy.yml; git add -A; git commit -qm policy' <<END
 rules:
-  - {name: page back, kinds: [file], from: reference, paths: [/srv/site/index.html], $terms}
+  - {name: page back, types: [file], from: reference, paths: [/srv/site/index.html], $terms}
 END
 estate_setup
 keep_logins

@@ -67,7 +67,7 @@ estate_repo
 as max sh -ec 'echo "{confirm_after: 1s, group_wait: 0s, group_every: 0s, briefing: never}" >notify.yml
 	git add -A; git commit -qm notify'
 estate_setup
-on bastion sh -c 'cat >>/etc/opsdeck/serve.yml' <<<'channels: {phone: {kind: program, run: [/usr/bin/logger, -S, "8000", -t, phone]}}'
+on bastion sh -c 'cat >>/etc/opsdeck/serve.yml' <<<'channels: {phone: {type: program, run: [/usr/bin/logger, -S, "8000", -t, phone]}}'
 on bastion sh -c 'cat >/root/pings.pl && systemd-run -q perl /root/pings.pl' <<'END'
 use IO::Socket::INET;
 my $listener = IO::Socket::INET->new(Listen => 5, LocalPort => 8080);
@@ -143,7 +143,7 @@ holds "$(finding web1 disk)" '%' "the disks"
 
 say "all hosts wait for a slow one: the checks are overdue, and the pings stop"
 on web1 touch /run/slow
-edit_fleet 's/deadline: 20s/deadline: 2s, width: 1/; s/web1: {/&deadline: 10m, /'
+edit_fleet 's/deadline: 20s/deadline: 2s, parallel: 1/; s/web1: {/&deadline: 10m, /'
 until_true 20 "the slow check" on web1 pgrep -x slow
 sent 'checks are overdue.*store1'
 on bastion rm -f /run/pinged
@@ -152,7 +152,7 @@ on bastion test ! -e /run/pinged || fail "the pings went on"
 on web1 rm /run/slow
 sent 'watching again'
 pinged
-edit_fleet 's/deadline: 2s, width: 1/deadline: 20s/'
+edit_fleet 's/deadline: 2s, parallel: 1/deadline: 20s/'
 
 say "the bastion's disk is full"
 on bastion journalctl -q --rotate --vacuum-time=1us # forget "watching again"

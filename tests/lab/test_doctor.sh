@@ -80,7 +80,7 @@ on bastion journalctl --sync
 holds "$(on bastion journalctl -u opsdeck -p debug..debug -o cat)" '^web1 .* logged in' "the journal"
 
 say "a dead channel, a hanging sshd, and an sshd on another port"
-on bastion sh -ec 'echo "channels: {pager: {kind: program, run: [/bin/false]}}" >>/etc/opsdeck/serve.yml
+on bastion sh -ec 'echo "channels: {pager: {type: program, run: [/bin/false]}}" >>/etc/opsdeck/serve.yml
 	systemctl restart opsdeck'
 until_true 30 "the server" server_answers
 finds 'channel pager'

@@ -83,7 +83,7 @@ goes_on()
 # A program channel that appends each message to a file.
 add_channel()
 {
-	on bastion sh -c 'cat >>/etc/opsdeck/serve.yml' <<<'channels: {log: {kind: program, run: [/usr/bin/tee, -a, /var/lib/opsdeck/sent]}}'
+	on bastion sh -c 'cat >>/etc/opsdeck/serve.yml' <<<'channels: {log: {type: program, run: [/usr/bin/tee, -a, /var/lib/opsdeck/sent]}}'
 	on bastion systemctl restart opsdeck.service
 	until_true 20 "the server listens" server_answers
 }

@@ -111,7 +111,7 @@ on node2 sed -i '/ eve$/d' /root/.ssh/authorized_keys
 
 say "a lost bastion, with a backup"
 on bastion sh -ec 'cd /etc/opsdeck; echo http://127.0.0.1:1/topic >phone; chmod 600 phone
-	echo "channels: {phone: {kind: ntfy, secret: /etc/opsdeck/phone}}" >>serve.yml'
+	echo "channels: {phone: {type: ntfy, secret: /etc/opsdeck/phone}}" >>serve.yml'
 as_root setup --yes
 refused 3 "a backup without sudo" deck max server backup /tmp/backup
 as_root server backup /root/backup

@@ -46,7 +46,7 @@ lab_up
 all_hosts=(bastion web1 node1) # the others only vote
 estate_fill
 on bastion sh -c 'cat >>/etc/opsdeck/serve.yml' <<-END
-	channels: {phone: {kind: program, run: [/usr/bin/tee, -a, $sent]}}
+	channels: {phone: {type: program, run: [/usr/bin/tee, -a, $sent]}}
 	ask: {user: luna, run: [/bin/sh, /usr/local/lib/agent], when: [{checks: services, states: crit}]}
 END
 as max sudo opsdeck setup --yes >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/setup")"

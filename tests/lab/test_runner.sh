@@ -17,7 +17,7 @@ to_gate() { with_key "$1" sudo -n $gate "$1"; }                               # 
 # look PATH: all that the read key learns of it, decoded.
 look()
 {
-	printf '1 look\nfile write %s\n' "$1" | { to_gate read 2>"$tmp/refusal" || true; } | while read -r key rest; do
+	printf '1 preview\nfile write %s\n' "$1" | { to_gate read 2>"$tmp/refusal" || true; } | while read -r key rest; do
 		case $key in
 		state | show | content) base64 -d <<<"$rest" && echo ;;
 		*) echo "$key $rest" ;;

@@ -101,7 +101,7 @@ as max sh -e <<-'END'
 	git config branch.main.remote mirror
 	ln -sf /etc/shadow ~/token
 	cd ~/.local/state/opsdeck/*/
-	echo 'channels: {log: {kind: program, run: [/usr/bin/logger], secret: /home/max/token}}' >serve.yml
+	echo 'channels: {log: {type: program, run: [/usr/bin/logger], secret: /home/max/token}}' >serve.yml
 END
 refused 1 "a secret that max cannot read" as max sudo opsdeck setup --agent luna --yes
 holds "$said" 'token: Permission denied' "why"

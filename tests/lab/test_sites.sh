@@ -37,7 +37,7 @@ make_bastion()
 	at "$1" sh -ec 'git add -A && git commit -qm "fleet: the lab"'
 	for k in read apply; do "$lab" put "$1" "$("$lab" dir)/keys/$k" "/etc/opsdeck/$k" root:root 0600; done
 	at "$1" sudo opsdeck setup --yes >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/setup")"
-	on "$1" sh -c 'cat >>/etc/opsdeck/serve.yml' <<<"channels: {phone: {kind: program, run: [/usr/bin/tee, -a, $sent]}}"
+	on "$1" sh -c 'cat >>/etc/opsdeck/serve.yml' <<<"channels: {phone: {type: program, run: [/usr/bin/tee, -a, $sent]}}"
 	at "$1" sudo opsdeck setup --yes >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/setup")"
 	for h in "${@:2}"; do
 		run_opsdeck proposal approve "key:$h" --fingerprint "$(lab_fingerprint "$h")" >/dev/null

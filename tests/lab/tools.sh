@@ -179,7 +179,7 @@ estate_env()
 fleet_yml()
 {
 	local h own text
-	printf 'estate: %s\nsweep: {every: 6h, width: 8, deadline: 60s}\nhosts:\n' "$tool"
+	printf 'estate: %s\nsweep: {every: 6h, parallel: 8, deadline: 60s}\nhosts:\n' "$tool"
 	for h in "${hosts[@]}"; do
 		own=tool_fleet_${h//-/_}
 		text=${!own:-$tool_fleet}

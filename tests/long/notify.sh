@@ -23,7 +23,7 @@ layer_with() # SUITE NAME PACKAGE...
 put() { on bastion sh -c "cat >$1"; }
 fleet_yml()
 {
-	printf 'estate: lab\nsweep: {every: 1d, width: 32, deadline: 20s}\nhosts:\n  bastion: {address: %s}\n' "$("$lab" addr bastion)"
+	printf 'estate: lab\nsweep: {every: 1d, parallel: 32, deadline: 20s}\nhosts:\n  bastion: {address: %s}\n' "$("$lab" addr bastion)"
 	for i in {101..112}; do echo "  h$i: {address: $net.$i, behind: switch-2}"; done
 }
 
@@ -89,10 +89,10 @@ put /etc/opsdeck/phone <<<"https://127.0.0.1/ntfy-$token"$'\n'"$access"
 put /etc/opsdeck/other <<<"ntfy://max:max@127.0.0.1:2586/apprise-$token"
 on bastion sh -c 'cat >>/etc/opsdeck/serve.yml' <<END
 channels:
-  chat: {kind: discord, secret: /etc/opsdeck/chat}
-  phone: {kind: ntfy, secret: /etc/opsdeck/phone}
-  mail: {kind: mail, to: [max@lab.example, vera@lab.example], from: opsdeck@lab.example}
-  other: {kind: program, run: [/usr/local/share/opsdeck/examples/apprise-channel], secret: /etc/opsdeck/other}
+  chat: {type: discord, secret: /etc/opsdeck/chat}
+  phone: {type: ntfy, secret: /etc/opsdeck/phone}
+  mail: {type: mail, to: [max@lab.example, vera@lab.example], from: opsdeck@lab.example}
+  other: {type: program, run: [/usr/local/share/opsdeck/examples/apprise-channel], secret: /etc/opsdeck/other}
 heartbeat: /etc/opsdeck/ping
 END
 as max sudo opsdeck setup --yes >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/setup")"

@@ -23,7 +23,7 @@ echo "{confirm_after: 1s, group_wait: 1s, group_every: 1s, briefing: never}" >no
 git add -A
 git commit -qm crash
 echo channels: >"$tmp/state/serve.yml"
-for c in one two; do echo "  $c: {kind: program, run: [/bin/sh, -c, 'cat >>$tmp/$c']}"; done >>"$tmp/state/serve.yml"
+for c in one two; do echo "  $c: {type: program, run: [/bin/sh, -c, 'cat >>$tmp/$c']}"; done >>"$tmp/state/serve.yml"
 "$opsdeck" sweep >/dev/null
 "$opsdeck" server stop
 cp -a "$tmp/state" "$tmp/template"

@@ -21,7 +21,7 @@ hosts:
   a: {transport: local, scratch_dir: $tmp/box}
   web: {transport: replay, replay: $tmp/web, tags: [cluster]}
 END
-echo "channels: {phone: {kind: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"$tmp/state/serve.yml"
+echo "channels: {phone: {type: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"$tmp/state/serve.yml"
 : >"$tmp/sent"
 # shellcheck disable=SC2016 # the inner shell's arguments
 sent() { timeout 100 sh -c 'until grep -qF "$0" "$1"; do sleep 0.05; done' "$1" "$tmp/sent" || fail "not sent: $1"; }

@@ -50,7 +50,7 @@ END
 configure()
 {
 	"$opsdeck" server stop >/dev/null
-	printf '%s\n' "channels: {phone: {kind: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" \
+	printf '%s\n' "channels: {phone: {type: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" \
 		"ask: {run: [/bin/sh, $tmp/agent], $1}" >"$state/serve.yml"
 }
 sent() { wait_for grep -F "$1" "$tmp/sent" >/dev/null; }

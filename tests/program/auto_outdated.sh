@@ -51,8 +51,8 @@ from_kept "a rule for what is as good as root is invalid, but the server goes on
 objects='/etc/pve/user.cfg /etc/vzdump.conf /etc/ufw/user.rules /etc/cron.d/x docker.service'
 for object in $objects; do
 	case $object in
-	/*) scope="kinds: [file], from: reference, paths: [$object]" ;;
-	*) scope="kinds: [unit], units: [$object]" ;;
+	/*) scope="types: [file], from: reference, paths: [$object]" ;;
+	*) scope="types: [unit], units: [$object]" ;;
 	esac
 	echo "  - {name: $object, $scope, groups: [web], action: auto, budget: {host: 1/1h, all: 5/1d}, expires: 2999-01-01}"
 done >>policy.yml

@@ -89,7 +89,7 @@ down
 step="a channel gets one message for an outage"
 "$opsdeck" server stop >/dev/null
 flock "$tmp/state/store.lock" true
-echo "channels: {log: {kind: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"$tmp/state/serve.yml"
+echo "channels: {log: {type: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"$tmp/state/serve.yml"
 : >"$tmp/sent"
 down pve vm1 vm2
 until grep -qF "pve and 2 hosts behind it" "$tmp/sent"; do sleep 0.05; done

@@ -40,7 +40,7 @@ hosts:
 END
 echo '{confirm_after: 1s, group_wait: 0s, group_every: 0s, briefing: never}' >notify.yml
 git add -A && git commit -qm "an estate"
-(umask 077 && echo "channels: {phone: {kind: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"$tmp/state/serve.yml")
+(umask 077 && echo "channels: {phone: {type: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"$tmp/state/serve.yml")
 /usr/bin/python3 "$src/tests/tools/receiver.py" "$tmp" &
 receiver=$!
 until [ -s "$tmp/port" ]; do sleep 0.1; done
@@ -87,7 +87,7 @@ step="a check that stays unknown is reported"
 wait_for sent '"check": *"stuck"'
 
 step="overdue checks are reported"
-sed -i 's/every: 5s/&, width: 1/' fleet.yml # now all hosts wait for the slow one
+sed -i 's/every: 5s/&, parallel: 1/' fleet.yml # now all hosts wait for the slow one
 commit_and_accept
 wait_for sent "checks are overdue.*on time: d"
 rm "$tmp/ping"

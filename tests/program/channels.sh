@@ -72,8 +72,8 @@ git add -A
 git commit -qm home
 cat >"$tmp/state/serve.yml" <<END
 channels:
-  phone: {kind: ntfy, secret: $tmp/ntfy}
-  hook: {kind: json, secret: $tmp/json}
+  phone: {type: ntfy, secret: $tmp/ntfy}
+  hook: {type: json, secret: $tmp/json}
 heartbeat: $tmp/ping
 END
 is "$("$opsdeck" doctor --channel | grep -c '^ok .* delivered')" 2
@@ -129,7 +129,7 @@ cat >>$tmp/tries
 [ -e $tmp/open ] || { echo retry-after: 1; exit 75; }
 END
 chmod +x "$tmp/gate"
-echo "channels: {gate: {kind: program, run: [$tmp/gate]}}" >"$tmp/state/serve.yml"
+echo "channels: {gate: {type: program, run: [$tmp/gate]}}" >"$tmp/state/serve.yml"
 echo "no route" >"$tmp/a/unreachable"
 "$opsdeck" sweep >/dev/null
 wait_for grep -q '"kind":"alarm"' "$tmp/tries"

@@ -16,7 +16,7 @@ write_fleet()
 {
 	cat >fleet.yml <<END
 estate: e
-sweep: {deadline: $2, width: 1}
+sweep: {deadline: $2, parallel: 1}
 identities: {read: $(id -un), apply: $(id -un)}
 hosts:
   here: {transport: local, sudo: none}
@@ -31,7 +31,7 @@ mkdir "$tmp/state"
 cp "$tmp/sshd/key" "$tmp/key"
 install -m 600 /dev/stdin "$tmp/state/serve.yml" <<END
 keys: {read: $tmp/key, apply: $tmp/key}
-channels: {pager: {kind: program, run: [/bin/cat, $tmp/pager]}}
+channels: {pager: {type: program, run: [/bin/cat, $tmp/pager]}}
 END
 git init -q -b main "$tmp/ops"
 cd "$tmp/ops"

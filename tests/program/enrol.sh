@@ -62,7 +62,7 @@ applies: {tags: [here]}
 commands: {tree: {argv: [/usr/bin/tar, --numeric-owner, -cf, "-", -C, $tmp, things], read: tar}}
 facts: '{}'
 ok: '"fine"'
-baseline: {kind: tree, from: tree, root: $tmp}
+baseline: {type: tree, from: tree, root: $tmp}
 END
 
 # h000 is known to ssh, h001 is unknown, and h002 is known with another key.

@@ -58,7 +58,7 @@ fleet.yml|2:16|not in hosts|estate: home\ngroups: {web: [web9]}\nhosts:\n  web1:
 fleet.yml|3:32|nope|estate: home\nhosts:\n  web1: {address: x, without: [nope]}\n
 fleet.yml|2:16|like 30s|estate: home\nsweep: {every: soon}\nhosts:\n  web1: {address: x}\n
 policy.yml|2:23|approve, typed, two-person, forbid|rules:\n  - {name: a, action: allow}\n
-policy.yml|2:23|not in steps/|rules:\n  - {name: a, kinds: [files], action: typed}\n
+policy.yml|2:23|not in steps/|rules:\n  - {name: a, types: [files], action: typed}\n
 policy.yml|2:5|add approve, typed|rules:\n  - {name: a}\n
 policy.yml|1:9|true or false|freeze: maybe\nrules: []\n
 policy.yml|2:23|which is not in fleet.yml|rules:\n  - {name: a, hosts: [web9], action: typed}\n

@@ -84,7 +84,7 @@ has "$(send apply '1 exec 9' 'exit 7')" 'exit 7'
 for request in 'exec 9' ask 'start a 0 0' 'keep a 0' 'undo a 0' 'permit a 0'; do
 	refused 3 invalid send read "1 $request" "touch $tmp/ran"
 done
-for request in "run $marker" look watch inspect 'permit a 0'; do
+for request in "run $marker" preview watch inspect 'permit a 0'; do
 	refused 3 invalid send apply "1 $request" end
 done
 

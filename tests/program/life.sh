@@ -21,7 +21,7 @@ commands: {tree: {argv: [/usr/bin/tar, --numeric-owner, -cf, "-", -C, $tmp, thin
 facts: '{}'
 ok: '"fine"'
 metrics: [{name: answer, unit: count, value: "42"}]
-baseline: {kind: tree, from: tree, root: $tmp}
+baseline: {type: tree, from: tree, root: $tmp}
 END
 LOOPBACK_EXTRA="SetEnv HOME=$tmp" "$src/tests/lab/loopback" 2 "$tmp/sshd"
 # Only the Host lines know the key.

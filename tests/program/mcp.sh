@@ -37,7 +37,7 @@ hosts:
 END
 mkdir -p "$tmp/data/checks/vault"
 echo 'params: {password: {type: text, help: a secret}}' | cat checks/files/check.yml - >"$tmp/data/checks/vault/check.yml"
-echo 'rules: [{name: box, kinds: [file], action: approve}]' >policy.yml
+echo 'rules: [{name: box, types: [file], action: approve}]' >policy.yml
 printf 'Ask before you adopt.\npassword=hunter2-in-a-runbook\n' >runbooks/files.md
 echo hunter2 | tee vault >"$tmp/box/safe"
 git add -A && git commit -qm "an estate"

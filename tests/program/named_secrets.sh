@@ -30,7 +30,7 @@ is "$(xargs <"$box/app.env")" "DB_PASSWORD=$generated NEW=1"
 
 step="a file stays sealed when another variable is set"
 runner=$(echo "$tmp"/.local/state/opsdeck/*/runner/a)
-has "$(printf '1 look\nfile set %s\n' "$box/app.env" | sh "$runner/opsdeck-host" -C "$runner" look |
+has "$(printf '1 preview\nfile set %s\n' "$box/app.env" | sh "$runner/opsdeck-host" -C "$runner" look |
 	sed -n 's/^state //p' | base64 -d)" hidden
 
 step="a secret comes from the approver's own command"

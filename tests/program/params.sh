@@ -186,7 +186,7 @@ refused 2 'did you mean "channels"?' "$opsdeck" repo validate --config "$state/s
 rm "$state/serve.yaml"
 
 step="a rule names a channel that serve.yml lacks"
-(umask 077 && echo 'channels: {phone: {kind: program, run: [/bin/true]}}' >"$state/serve.yml")
+(umask 077 && echo 'channels: {phone: {type: program, run: [/bin/true]}}' >"$state/serve.yml")
 echo 'rules: [{states: crit, channels: phnoe}]' >notify.yml
 refused 2 'names the channel phnoe, but serve.yml has only phone' "$opsdeck" repo validate
 sed -i s/phnoe/phone/ notify.yml
@@ -205,7 +205,7 @@ step="a check that breaks all the same is reported"
 "$opsdeck" server stop >/dev/null
 echo 'evry: 5s' >>"$tmp/data/checks/greet/check.yml"
 for state in "$tmp"/.local/state/opsdeck/*/; do
-	echo "channels: {phone: {kind: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"$state/serve.yml"
+	echo "channels: {phone: {type: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"$state/serve.yml"
 done
 "$opsdeck" sweep >/dev/null
 until grep -qs 'cannot be loaded' "$tmp/sent"; do sleep 0.1; done

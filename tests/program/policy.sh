@@ -32,7 +32,7 @@ about: How old a backup is, from a file.
 applies: {tags: [saved]}
 view: backups
 commands:
-  age: {argv: [/usr/bin/cat, $tmp/$name], read: {kind: lines, empty: true}}
+  age: {argv: [/usr/bin/cat, $tmp/$name], read: {type: lines, empty: true}}
 facts: '{age: (.age.value[0] | num)}'
 rules: [{when: '.age == null', state: crit, say: '"there is no backup"'}]
 ok: '"there is a backup"'

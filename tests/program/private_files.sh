@@ -176,7 +176,7 @@ has "$view" "RELEASES a:$box/login"
 
 step="no message has a secret"
 "$opsdeck" server stop >/dev/null
-echo "channels: {log: {kind: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"$(echo "$tmp"/.local/state/opsdeck/*)/serve.yml"
+echo "channels: {log: {type: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"$(echo "$tmp"/.local/state/opsdeck/*)/serve.yml"
 echo "{confirm_after: 1s, group_wait: 0s, group_every: 0s, briefing: never}" >notify.yml
 commit_and_accept
 for f in compose .env login plain; do echo "API_TOKEN=hunter10" >>"$box/$f"; done

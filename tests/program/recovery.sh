@@ -28,7 +28,7 @@ applies: everywhere
 commands: {tree: {argv: [/usr/bin/tar, --numeric-owner, -cf, "-", -C, $tmp, things], read: tar}}
 facts: '{}'
 ok: '"fine"'
-baseline: {kind: tree, from: tree, root: $tmp}
+baseline: {type: tree, from: tree, root: $tmp}
 END
 cat >data/checks/jobs/check.yml <<END
 title: Jobs
@@ -37,7 +37,7 @@ applies: everywhere
 commands: {jobs: {argv: [/bin/cat, $tmp/jobs], read: lines}}
 facts: .jobs.value
 ok: '"fine"'
-baseline: {kind: lines, from: .}
+baseline: {type: lines, from: .}
 END
 printf 'user=app\npassword=correct-horse\n' >things/app.conf
 printf 'backup password=battery-staple\nreport\n' >./jobs

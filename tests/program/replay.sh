@@ -86,7 +86,7 @@ has "$("$opsdeck" status web3)" "ok fine"
 "$opsdeck" server stop
 
 step="a channel that is added later gets no old problems"
-echo "channels: {log: {kind: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"$tmp/state/serve.yml"
+echo "channels: {log: {type: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"$tmp/state/serve.yml"
 : >"$tmp/sent"
 echo "crit two" >"$tmp/web2/mood.say.out"
 "$opsdeck" sweep >/dev/null

@@ -24,7 +24,7 @@ check left 'left_limit: {type: number, required: true, help: how far left}, left
 check right 'right_limit: {type: number, default: 3, help: how far right}'
 mkdir runbooks
 printf '# Motd\n\nEdit it.' >runbooks/motd.md
-echo "rules: [{name: not the vault, kinds: [file], paths: [$tmp/a/vault], action: forbid}]" >policy.yml
+echo "rules: [{name: not the vault, types: [file], paths: [$tmp/a/vault], action: forbid}]" >policy.yml
 commit_and_accept
 
 step="several steps edit one file, in one approval"

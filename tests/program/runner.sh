@@ -19,7 +19,7 @@ printf '%s\n' "read $box/*" "never $box/never*" "may file write $box/* mode=0600
 
 runner() { sh "$lib/opsdeck-host" -C "$lib" "$@" 2>&1 || true; }
 ask() { echo "1 $1 $2 0" | runner apply; } # status|keep|undo NAME
-look() { printf '1 look\n%s\n' "$1" | runner look; }
+look() { printf '1 preview\n%s\n' "$1" | runner look; }
 state_of() { look "file write $1" | sed -n 's/^state //p' | base64 -d; }
 data() { echo "data $(echo "$1" | base64 -w 0)"; }
 # job NAME LINE...: write it into $tmp/job, and its hash into $hash.
@@ -118,7 +118,7 @@ has "$(watched '/proc/sys/kernel/ostyp*')" "$(data Linux)"
 has "$(printf '1 program\n/proc/%s/cmdline\n' $$ | runner look)" 'not a plain file'
 mkdir "$tmp/jail"
 if unshare -m mount --rbind /proc "$tmp/jail" 2>/dev/null; then
-	for request in 'watch\npath' 'look\nfile write' 'look\npath remove'; do
+	for request in 'watch\npath' 'preview\nfile write' 'preview\npath remove'; do
 		said=$(printf '1 %b %s\n' "$request" "$tmp/jail/$$/environ" |
 			unshare -m sh -c "mount --rbind /proc $tmp/jail && sh $lib/opsdeck-host -C $lib look" 2>&1) || true
 		lacks "$said" 'entry '
@@ -156,7 +156,7 @@ step="lines that the review has folded must stay"
 folded()
 {
 	printf '%s\n' a b c d >"$box/long"
-	state=$(printf '1 look\nfile write %s\n' "$box/long" | runner look | sed -n 's/^state //p' | base64 -d)
+	state=$(printf '1 preview\nfile write %s\n' "$box/long" | runner look | sed -n 's/^state //p' | base64 -d)
 	job "$1" "step file write $box/long" "state $(printf %s "$state" | sha256sum | cut -c -64)" \
 		"text salt $({ printf salt && cat "$box/long"; } | sha256sum | cut -c -64)" "changed $2" \
 		${fill:+"fill $fill"} "removed $(printf '%b' "${removed-b\n}" | base64)" \
@@ -209,7 +209,7 @@ has "$(start)" "enrolled as"
 job kind "step file write $box/f" "kind 0000" "$(data kind)"
 has "$(start)" "has changed since the review"
 has "$(echo "1 keep two 0" | runner look)" "invalid request"
-has "$(echo "0 look" | runner look)" "has version"
+has "$(echo "0 preview" | runner look)" "has version"
 has "$(ask status ../jobs/two)" "invalid job name"
 
 step="a state that has moved stops all steps"

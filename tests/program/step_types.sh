@@ -126,4 +126,4 @@ has "$("$opsdeck" host sudoers a --script)" "$(printf '\texit 3')"
 step="a kind cannot replace one of opsdeck's"
 cp steps/lamp.yml steps/file.yml
 refused 2 "rename it" "$opsdeck" repo validate
-echo "kinds: passed"
+echo "types: passed"

@@ -24,11 +24,11 @@ title: Doors
 about: Which doors are open.
 applies: everywhere
 commands:
-  list: {argv: [/bin/cat, /run/doors], read: {kind: lines, empty: true}}
+  list: {argv: [/bin/cat, /run/doors], read: {type: lines, empty: true}}
 facts: .list.value
 items: 'map({name: ., line: .} + if . == "vault" then crit("lock it") else warn("close it") end)'
 ok: '"as in the reference"'
-baseline: {kind: lines, from: .}
+baseline: {type: lines, from: .}
 END
 cat >fleet.yml <<END
 estate: house

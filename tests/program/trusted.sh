@@ -84,7 +84,7 @@ cp -a busybox srv
 reading() # CODE TEXT [VIEWER]
 {
 	echo "$1" >srv/p/compose.yaml
-	says "$2" "mount --bind $tmp/srv /srv; export kinds HOME=/srv/p/closed; directory=$tmp/lib self=$tmp/lib/opsdeck-host
+	says "$2" "mount --bind $tmp/srv /srv; export kinds HOME=/srv/p/closed; own_dir=$tmp/lib self=$tmp/lib/opsdeck-host
 		case \$PATH in */busybox) PATH=/srv/bin:/srv/busybox ;; *) PATH=/srv/bin:/usr/sbin:/usr/bin ;; esac
 		try_compose /dev/null '${3-}' /srv/p && echo \$compose_files"
 }

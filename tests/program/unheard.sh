@@ -11,7 +11,7 @@ cockpit 'wait-for NO CHANNEL;wait-for stops when you quit' 160x40
 
 step="with a channel"
 "$opsdeck" server stop
-echo 'channels: {sink: {kind: program, run: [/usr/bin/cat]}}' >"$state/serve.yml"
+echo 'channels: {sink: {type: program, run: [/usr/bin/cat]}}' >"$state/serve.yml"
 "$opsdeck" sweep >/dev/null
 lacks "$("$opsdeck" status)" "nobody is told"
 cockpit 'wait-for the disk is on fire'

@@ -28,7 +28,7 @@ about: The lines of a file.
 applies: everywhere
 commands: {f: {argv: [/usr/bin/cat, $tmp/a/f], read: lines}}
 facts: .f.value
-baseline: {kind: lines, from: .}
+baseline: {type: lines, from: .}
 ok: '"as in the reference"'
 END
 cat >checks/alive/check.yml <<END

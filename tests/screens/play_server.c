@@ -233,7 +233,7 @@ static int answer(
 			     doc_get_bool(args, "off", false) ? NULL : "max stopped all changes",
 			     e),
 			e);
-	else if (!str_eq(name, "news") && !str_eq(name, "accept") && !str_eq(name, "adopt"))
+	else if (!str_eq(name, "subscribe") && !str_eq(name, "accept") && !str_eq(name, "adopt"))
 		return err_set(e, ERR_REFUSED, "this server only plays");
 	return 0;
 }

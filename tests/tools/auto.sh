@@ -85,7 +85,7 @@ commands:
   flag: {argv: [/bin/cat, $tmp/flag], read: lines, timeout: 120s}
 facts: "{flag: .flag.value[0]}"
 rules: [{when: '.flag == "fails"', state: warn, say: '"fails"'}]
-baseline: {kind: tree, from: tree, root: "{scratch_dir}"}
+baseline: {type: tree, from: tree, root: "{scratch_dir}"}
 END
 cat >checks/quorum/check.yml <<END
 title: Quorum

@@ -22,7 +22,7 @@ applies: everywhere
 commands: {all: {argv: [/bin/cat, $tmp/settings, $tmp/listeners], read: lines}}
 facts: '{lines: .all.value}'
 ok: '"as in the reference"'
-baseline: {kind: lines, from: .lines, follows: {"file * $tmp/settings": "*"}}
+baseline: {type: lines, from: .lines, follows: {"file * $tmp/settings": "*"}}
 END
 cat >fleet.yml <<END
 estate: files

@@ -33,7 +33,7 @@ site_make()
 		applies: everywhere
 		commands: {file: {argv: [/bin/cat, '$tmp/$1/{name}'], read: lines}}
 		facts: '{lines: .file.value[1:]}'
-		baseline: {kind: lines, from: .lines}
+		baseline: {type: lines, from: .lines}
 		ok: '"as it was"'
 	END
 	printf '%s\n' "estate: $1" 'sweep: {every: 1h}' hosts: '  web1: {transport: local}' '  web2: {transport: local}' >fleet.yml

@@ -7,4 +7,4 @@ commands:
   tree: {argv: [/usr/bin/tar, --numeric-owner, -cf, "-", -C, DIR, .], read: tar, timeout: 120s}
 facts: '{}'
 ok: '"as in the reference"'
-baseline: {kind: tree, from: tree, root: DIR}
+baseline: {type: tree, from: tree, root: DIR}

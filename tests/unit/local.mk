@@ -44,6 +44,7 @@ UNIT_TESTS = \
 	tests/unit/config/sudo/test_sudoers \
 	tests/unit/config/test_affected_checks \
 	tests/unit/config/test_estate \
+	tests/unit/config/test_upgrade \
 	tests/unit/config/test_manifest \
 	tests/unit/config/test_policy \
 	tests/unit/config/test_roles \

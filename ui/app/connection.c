@@ -43,7 +43,7 @@ struct request_wait {
 	struct permit_session *permits;
 };
 
-static void on_news(void *arg, int64_t seq)
+static void on_update(void *arg, int64_t seq)
 {
 	struct app *a = arg;
 
@@ -109,7 +109,7 @@ static void on_hello(void *arg, const struct doc *result, const struct err *erro
 static void on_connect(struct app *a)
 {
 	a->server.connected = a->server.joining = true;
-	client_attach(a->connection->client, a->loop, on_news, on_disconnect, a);
+	client_attach(a->connection->client, a->loop, on_update, on_disconnect, a);
 	client_send(a->connection->client, REQUEST_HELLO,
 		a->spec->read_only ? doc_new_map() : client_hello(), NULL, on_hello, a);
 	watch_resume(a); /* the server may just have created the directory */

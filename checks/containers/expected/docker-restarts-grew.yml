@@ -1,5 +1,5 @@
 state: crit
-summary: "not running: crashy, hungry; hungry: killed: out of memory; crashy: restart loop: restarted 3 times since the last look; db: unhealthy; and 3 more"
+summary: "not running: crashy, hungry; hungry: killed: out of memory; crashy: restart loop: restarted 3 times since the last run; db: unhealthy; and 3 more"
 items:
   - name: hungry
     state: crit
@@ -21,7 +21,7 @@ items:
     text: exited (0)
   - name: crashy
     state: crit
-    text: "restart loop: restarted 3 times since the last look"
+    text: "restart loop: restarted 3 times since the last run"
   - name: db
     state: crit
     text: unhealthy

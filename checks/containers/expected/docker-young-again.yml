@@ -1,9 +1,9 @@
 state: crit
-summary: "queue: restart loop: newly started at every look"
+summary: "queue: restart loop: newly started at every run"
 items:
   - name: queue
     state: crit
-    text: "restart loop: newly started at every look"
+    text: "restart loop: newly started at every run"
   - name: web
     state: ok
     text: "running, healthy"

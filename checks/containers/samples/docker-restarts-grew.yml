@@ -1,4 +1,4 @@
-about: RestartCount has grown since the last look
+about: RestartCount has grown since the last run
 origin: made
 now: '2026-11-22T06:06:23Z'
 params:

@@ -1,4 +1,4 @@
-about: three queries were dropped since the last look
+about: three queries were dropped since the last run
 origin: written
 now: '2026-11-22T06:30:00Z'
 previous:

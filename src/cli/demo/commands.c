@@ -175,7 +175,7 @@ static int run(struct transport_result *r, struct commands *c, const struct tran
 	if (words.n < 2 || str_eq(words.v[1], "exec") || str_eq(words.v[1], "program"))
 		return err_set(e, ERR_REFUSED, "the demo runs no commands");
 	buf_adds(&r->out, "opsdeck-host " RUNNER_VERSION "\n");
-	if (str_eq(words.v[1], "look"))
+	if (str_eq(words.v[1], "preview"))
 		return look(&r->out, spec->host, &lines, e);
 	if (str_eq(words.v[1], "inspect"))
 		return inspect(&r->out, spec->host, lines.v[1], e);

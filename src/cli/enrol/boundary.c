@@ -10,6 +10,7 @@
 #include "base/codec/redact/secret.h"
 #include "cli/enrol/steps.h"
 #include "config/runner/boundary.h"
+#include "config/upgrade.h"
 #include "model/fleet/inspect_topic.h"
 
 #define OFFERED_MAX 200 /* lines */
@@ -125,6 +126,7 @@ void enrol_plan_boundary(const struct enrol *en, struct enrol_host *h)
 	if (host_is_own_account(h->host))
 		return;
 	if (!estate_dir_read(en->clone.dir, path, &text, NULL)) {
+		upgrade_text(&text, path);
 		if (!boundary_check(buf_str(&text), text.len, path, en->clone.accepted->catalogue,
 			    &h->error))
 			h->boundary = buf_take(&text);

@@ -16,6 +16,7 @@
 #include "config/fleet/fit.h"
 #include "config/fleet/fleet.h"
 #include "cli/import/hosts.h"
+#include "config/upgrade.h"
 #include "model/snapshot.h"
 #include "store/read.h"
 
@@ -334,7 +335,7 @@ int enrol_make_fleet(struct enrol *en, struct err *e)
 	en->fleet = NULL;
 	buf_reset(text);
 	if (edit_fleet(en, changes, e) ||
-		yaml_read(&top, buf_str(text), text->len, "fleet.yml", e) ||
+		upgrade_read(&top, "fleet.yml", buf_str(text), text->len, "fleet.yml", e) ||
 		fleet_from_doc(&en->fleet, top, "fleet.yml", e) ||
 		fleet_fit(en->fleet, top, en->clone.accepted->catalogue, NULL, e))
 		return -1;

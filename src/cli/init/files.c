@@ -118,7 +118,7 @@ static char *fleet_text(const char *dir, const char *name, const char *hosts, co
 static char *policy_text(const char *dir, const char *name)
 {
 	CLEANUP_FREE char *rule = dir ? xasprintf("  # The scratch directory is there to play in.\n"
-						  "  - {name: scratch, hosts: [%s], kinds: [file], "
+						  "  - {name: scratch, hosts: [%s], types: [file], "
 						  "action: approve}\n",
 						name)
 				      : xstrdup("");

@@ -108,8 +108,8 @@ static int run_boundary(struct call *c, struct err *e)
 	if (c->snapshot->frozen)
 		provenance_operator(&c->out, c->snapshot->frozen, "frozen");
 	report_options(&c->out, doc_get(result, "options"));
-	for (size_t i = 0; i < doc_len(doc_get(result, "kinds")); i++)
-		provenance_operator(&c->out, doc_str(doc_at(doc_get(result, "kinds"), i)), "kind");
+	for (size_t i = 0; i < doc_len(doc_get(result, "types")); i++)
+		provenance_operator(&c->out, doc_str(doc_at(doc_get(result, "types"), i)), "type");
 	if (doc_get_bool(result, "has_runner", false))
 		provenance_own(&c->out,
 			"you may propose other steps too, unless the policy forbids them: they are "

@@ -37,7 +37,7 @@ static int read_answer(struct buf *line, struct buf *secret, const char *answer,
 		if (*all.v[i])
 			strs_add(&words, all.v[i]);
 	if (words.n == 1 && strchr(words.v[0], '@') && mail_address_is_valid(words.v[0])) {
-		buf_addf(line, "channels:\n  mail: {kind: mail, to: [\"%s\"]}\n", words.v[0]);
+		buf_addf(line, "channels:\n  mail: {type: mail, to: [\"%s\"]}\n", words.v[0]);
 		return 0;
 	}
 	for (int k = 0; words.n && k < CHANNEL_MAIL; k++)
@@ -47,7 +47,7 @@ static int read_answer(struct buf *line, struct buf *secret, const char *answer,
 		return err_set(
 			e, ERR_INPUT, "that is neither a URL with https:// nor a mail address");
 	type = type ? type : channel_types[type_of_url(words.v[at])];
-	buf_addf(line, "channels:\n  %s: {kind: %s, secret: /etc/opsdeck/%s.secret}\n", type, type,
+	buf_addf(line, "channels:\n  %s: {type: %s, secret: /etc/opsdeck/%s.secret}\n", type, type,
 		type);
 	for (; at < words.n; at++)
 		buf_addf(secret, "%s\n", words.v[at]);

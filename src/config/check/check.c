@@ -18,6 +18,7 @@
 #include "base/codec/yaml.h"
 #include "config/check/columns.h"
 #include "config/check/params.h"
+#include "config/upgrade.h"
 #include "model/fleet/inspect_topic.h"
 
 struct check_reader {
@@ -39,10 +40,10 @@ const char *const check_keys_command[] = {"argv", "script", "sudo", "present", "
 	"exits", "optional", "timeout", "cap", NULL};
 const char *const check_keys_rule[] = {"when", "state", "say", NULL};
 const char *const check_keys_metric[] = {"name", "unit", "value", "full", NULL};
-const char *const check_keys_baseline[] = {"kind", "from", "root", "follows", NULL};
+const char *const check_keys_baseline[] = {"type", "from", "root", "follows", NULL};
 const char *const check_keys_detect[] = {"paths", "params", "script", NULL};
 
-#define KEYS(...) ((const char *const[]){"kind", __VA_ARGS__, NULL})
+#define KEYS(...) ((const char *const[]){"type", __VA_ARGS__, NULL})
 
 static const char *const *const read_keys[READ_TYPE_COUNT] = {
 	[READ_FIELDS] = KEYS("separator", "blocks", "empty"),
@@ -143,12 +144,12 @@ static int read_type(
 
 	for (int i = 0; i < READ_TYPE_COUNT; i++)
 		words[i] = read_type_name((enum read_type)i);
-	if (has_options ? load_choice(&r->l, read, "read", "kind", words, &type)
+	if (has_options ? load_choice(&r->l, read, "read", "type", words, &type)
 			: load_choice(&r->l, d, what, "read", words, &type))
 		return -1;
 	if (type < 0)
 		return load_err(&r->l, d,
-			"%s has no read kind: say how to read its output, like \"read: lines\"",
+			"%s has no read type: say how to read its output, like \"read: lines\"",
 			what);
 	*out = (enum read_type)type;
 	return has_options ? doc_only_keys(read, r->l.name, "read", check_keys_read(*out), r->l.e)
@@ -329,7 +330,7 @@ static int read_follows(struct check_reader *r, const struct doc *d)
 	if (ok)
 		return 0;
 	return load_err(&r->l, d,
-		"follows goes with \"kind: lines\", and is a map like {\"unit enable *\": "
+		"follows goes with \"type: lines\", and is a map like {\"unit enable *\": "
 		"\"{name}\"}");
 }
 
@@ -343,12 +344,12 @@ static int read_baseline(struct check_reader *r, const struct doc *top)
 	if (!d)
 		return 0;
 	if (doc_only_keys(d, r->l.name, "baseline", check_keys_baseline, r->l.e) ||
-		load_choice(&r->l, d, "baseline", "kind", types, &type) ||
+		load_choice(&r->l, d, "baseline", "type", types, &type) ||
 		read_program(r, d, "baseline", "from", true))
 		return -1;
 	if (type < 0)
 		return load_err(
-			&r->l, d, "baseline has no kind: add \"kind: lines\" or \"kind: tree\"");
+			&r->l, d, "baseline has no type: add \"type: lines\" or \"type: tree\"");
 	r->c->baseline = type ? BASELINE_TREE : BASELINE_LINES;
 	from = check_find_command(r->c, doc_str(doc_get(d, "from")));
 	if (type &&
@@ -530,7 +531,7 @@ int check_read(struct check *out, const char *check_name, const char *text, size
 		return err_set(e, ERR_INPUT,
 			"%s: \"%.64s\" cannot be a check's name: use " NAME_WANT, source,
 			check_name);
-	if (yaml_read(&top, text, n, source, e))
+	if (upgrade_read(&top, UPGRADE_CHECK_FILE, text, n, source, e))
 		return -1;
 	out->name = xstrdup(check_name);
 	out->source = xstrdup(source);

@@ -19,8 +19,8 @@ const char *const columns_keys[] = {"name", "unit", "help", "value", "view", "po
 /* Keys that items have anyway, columns that all tables have, and what steps may name. */
 static bool is_reserved(const char *name)
 {
-	static const char *const words[] = {VALUE_ID, "name", "state", "text", VALUE_TOLD, "line",
-		"host", "status", "problem", "item", "time", NULL};
+	static const char *const words[] = {VALUE_ID, "name", "state", "text", VALUE_IN_SUMMARY,
+		"line", "host", "status", "problem", "item", "time", NULL};
 
 	return str_in(name, words) || str_ends(name, "_text"); /* exports add such columns */
 }

@@ -13,6 +13,7 @@
 #include "base/codec/yaml.h"
 #include "config/fleet/jump.h"
 #include "config/fleet/settings.h"
+#include "config/upgrade.h"
 
 #define HOSTS_MAX 20000
 
@@ -277,18 +278,18 @@ static int read_groups(struct fleet_reader *r, const struct doc *top)
 
 static int read_sweep(struct fleet_reader *r, const struct doc *top)
 {
-	static const char *const keys[] = {"every", "width", "deadline", NULL};
+	static const char *const keys[] = {"every", "parallel", "deadline", NULL};
 	const struct doc *d = doc_get(top, "sweep");
-	int64_t width = r->f->width;
+	int64_t parallel = r->f->parallel;
 
 	if (!d)
 		return 0;
 	if (doc_only_keys(d, r->l.name, "sweep", keys, r->l.e) ||
 		load_duration(&r->l, d, "sweep", "every", 5, 86400, &r->f->sweep_every_ms) ||
-		load_int(&r->l, d, "sweep", "width", 1, 1024, &width) ||
+		load_int(&r->l, d, "sweep", "parallel", 1, 1024, &parallel) ||
 		load_duration(&r->l, d, "sweep", "deadline", 1, 3600, &r->f->deadline_ms))
 		return -1;
-	r->f->width = (int)width;
+	r->f->parallel = (int)parallel;
 	return 0;
 }
 
@@ -319,7 +320,7 @@ static int read_top(struct fleet_reader *r, const struct doc *top)
 
 	r->f->sweep_every_ms = 60 * 1000;
 	r->f->deadline_ms = 30 * 1000;
-	r->f->width = 32;
+	r->f->parallel = 32;
 	if (doc_only_keys(top, r->l.name, "the fleet", keys, r->l.e) ||
 		load_text(&r->l, top, "the fleet", &estate, &r->f->estate) ||
 		load_text(&r->l, top, "the fleet", &runbooks, &r->f->runbooks) ||
@@ -347,7 +348,9 @@ int fleet_read(struct fleet **out, const char *text, size_t n, const char *name,
 	CLEANUP(doc_freep) struct doc *top = NULL;
 
 	*out = NULL;
-	return yaml_read(&top, text, n, name, e) ? -1 : fleet_from_doc(out, top, name, e);
+	return upgrade_read(&top, "fleet.yml", text, n, name, e)
+		       ? -1
+		       : fleet_from_doc(out, top, name, e);
 }
 
 /* If read and apply are the same login, it is a person's. Otherwise both are opsdeck's. */

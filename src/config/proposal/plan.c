@@ -11,6 +11,7 @@
 #include "base/codec/fields.h"
 #include "base/codec/json.h"
 #include "config/proposal/proposal.h"
+#include "config/upgrade.h"
 
 #define PLAN "the plan"
 
@@ -193,6 +194,15 @@ static int take_plan(struct proposal *p, const struct doc *d, struct err *e)
 	return 0;
 }
 
+static void upgrade_verbs(struct step *steps, size_t count)
+{
+	for (size_t i = 0; i < count; i++) {
+		CLEANUP_FREE char *old = steps[i].verb;
+
+		steps[i].verb = xstrdup(upgrade_verb(steps[i].type, old));
+	}
+}
+
 int plan_decode(struct proposal *out, const char *bytes, size_t n, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf again = {.max = (size_t)-1};
@@ -205,6 +215,8 @@ int plan_decode(struct proposal *out, const char *bytes, size_t n, struct err *e
 	plan_encode(&again, &plan);
 	if (again.len != n || memcmp(buf_str(&again), bytes, n) != 0)
 		return err_set(e, ERR_INPUT, PLAN "'s bytes are not canonical");
+	upgrade_verbs(plan.steps, plan.step_count);
+	upgrade_verbs(plan.rollback, plan.rollback_count);
 	*out = plan;
 	plan = (struct proposal){0};
 	return 0;

@@ -102,6 +102,12 @@ static void add_value(struct buf *values, const char *name, const struct doc *d)
 		buf_str(&text));
 }
 
+/* Checks that were written for older versions call this key "told". */
+static bool is_in_summary(const struct doc *item)
+{
+	return doc_get_bool(item, VALUE_IN_SUMMARY, doc_get_bool(item, "told", false));
+}
+
 /* Take the keys of a map that the check declares as columns, and the id. Heap; NULL if none. */
 static char *take_values(const struct doc *check, const struct doc *map)
 {
@@ -110,8 +116,8 @@ static char *take_values(const struct doc *check, const struct doc *map)
 
 	add_value(&values, VALUE_ID, doc_get(map, VALUE_ID));
 	add_value(&values, VALUE_ENROL, doc_get(map, VALUE_ENROL));
-	if (doc_get_bool(map, VALUE_TOLD, false))
-		values_add(&values, VALUE_TOLD, 1, "");
+	if (is_in_summary(map))
+		values_add(&values, VALUE_IN_SUMMARY, 1, "");
 	for (size_t i = 0; i < doc_len(columns); i++) {
 		const char *name = doc_get_str(doc_at(columns, i), "name", "");
 
@@ -154,7 +160,7 @@ static void take_items(struct verdict_list *l, struct finding *out, const struct
 		id = xasprintf("item:%s", item->name);
 		verdict_add(l, item->state, id, "%s%s%s", item->name, *item->text ? ": " : "",
 			item->text)
-			->told = doc_get_bool(at, VALUE_TOLD, false);
+			->in_summary = is_in_summary(at);
 	}
 	if (doc_len(items) > ITEMS_MAX)
 		verdict_add(l, FINDING_UNKNOWN, "items",
@@ -297,7 +303,7 @@ static void excuse_lost_tokens(struct verdict_list *l, const struct compare_inpu
 static void judge_baseline(
 	struct verdict_list *l, const struct compare_input *in, const struct doc *result)
 {
-	const char *type = doc_get_str(doc_get(in->check, "baseline"), "kind", NULL);
+	const char *type = doc_get_str(doc_get(in->check, "baseline"), "type", NULL);
 
 	/* Compare lines only if everything was read: otherwise missing lines would look like
 	 * drift. */
@@ -368,7 +374,7 @@ static int adopt_lines(
 
 int compare_adopt(const struct compare_input *in, compare_file_fn *fn, void *arg, struct err *e)
 {
-	const char *type = doc_get_str(doc_get(in->check, "baseline"), "kind", NULL);
+	const char *type = doc_get_str(doc_get(in->check, "baseline"), "type", NULL);
 
 	if (!type)
 		return err_set(e, ERR_MISSING, "the check has no baseline");

@@ -20,7 +20,7 @@ struct verdict_line {
 	enum finding_state state;
 	char *text;
 	char *id;
-	bool told; /* leave the text out if another one explains a state as bad */
+	bool in_summary; /* leave the text out if another one explains a state as bad */
 };
 
 struct verdict_list {

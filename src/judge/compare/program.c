@@ -140,7 +140,7 @@ static int add_ok(struct buf *out, const struct doc *check, const char *source, 
 int compare_program(struct buf *out, const struct doc *check, const char *source, struct err *e)
 {
 	const struct doc *baseline = doc_get(check, "baseline");
-	bool lines = str_eq(doc_get_str(baseline, "kind", NULL), "lines");
+	bool lines = str_eq(doc_get_str(baseline, "type", NULL), "lines");
 	size_t start = out->len;
 	bool moving;
 

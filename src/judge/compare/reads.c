@@ -79,7 +79,7 @@ struct doc *compare_program_input(const struct compare_input *in)
 		else if (!doc_get(input, r->command))
 			doc_set(input, r->command, each_doc(in, i));
 	}
-	if (str_eq(doc_get_str(doc_get(in->check, "baseline"), "kind", NULL), "lines")) {
+	if (str_eq(doc_get_str(doc_get(in->check, "baseline"), "type", NULL), "lines")) {
 		struct doc *entries = compare_lines_entries(in);
 
 		doc_set(input, "reference", entries ? entries : doc_new_null());

@@ -92,7 +92,7 @@ static void take_diff(struct finding *out, struct verdict_list *l)
 static int explained_rank(const struct verdict_list *l)
 {
 	for (size_t i = 0; i < l->n; i++)
-		if (!l->v[i].told && l->v[i].text[0])
+		if (!l->v[i].in_summary && l->v[i].text[0])
 			return finding_state_rank(l->v[i].state);
 	return -1;
 }
@@ -107,7 +107,7 @@ static void take_summary(struct finding *out, const struct verdict_list *l)
 
 	for (size_t i = 0; i < l->n; i++) {
 		if (!l->v[i].text[0] ||
-			(l->v[i].told && finding_state_rank(l->v[i].state) <= explained))
+			(l->v[i].in_summary && finding_state_rank(l->v[i].state) <= explained))
 			continue;
 		if (said == SAID_MAX)
 			more++;

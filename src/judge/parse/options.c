@@ -13,7 +13,7 @@ const char *parse_type(const struct doc *command)
 {
 	const struct doc *read = doc_get(command, "read");
 
-	return doc_str(read) ? doc_str(read) : doc_get_str(read, "kind", "");
+	return doc_str(read) ? doc_str(read) : doc_get_str(read, "type", "");
 }
 
 const struct doc *parse_options(const struct doc *command)

@@ -76,9 +76,9 @@ void generation_tell(struct generation *g, const struct strs *names, const struc
 {
 	static const struct strs none = {0};
 
-	if (g->told)
+	if (g->notified)
 		return;
-	g->told = true;
+	g->notified = true;
 	if (g->fn)
 		g->fn(g->arg, names ? names : &none, texts ? texts : &none, error);
 }

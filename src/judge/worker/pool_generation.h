@@ -24,8 +24,8 @@ struct generation {
 	struct strs names, hashes, bodies;
 	pool_loaded_fn *fn;
 	void *arg;
-	bool told; /* fn has been called */
-	int fails; /* workers that died before they had loaded it */
+	bool notified; /* fn has been called */
+	int fails;     /* workers that died before they had loaded it */
 };
 
 /* The caller owns one reference. */

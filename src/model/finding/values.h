@@ -14,7 +14,7 @@ struct buf;
 /* Items with the same text under this name are about the same thing. */
 #define VALUE_ID "id"
 /* An item with a value under this name repeats a rule of its check, or a line of drift. */
-#define VALUE_TOLD "told"
+#define VALUE_IN_SUMMARY "in_summary"
 /* The text under this name is the host whose enrolment would settle the item. */
 #define VALUE_ENROL "enrol"
 

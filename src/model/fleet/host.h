@@ -95,7 +95,7 @@ struct fleet {
 	struct strs groups;    /* sorted */
 	int64_t sweep_every_ms;
 	int64_t deadline_ms; /* default for hosts */
-	int width;	     /* hosts to sweep at once */
+	int parallel;	     /* hosts to sweep at once */
 };
 
 void host_finish(struct host *h);

@@ -280,7 +280,7 @@ static void on_timer(void *arg)
 	schedule(a, a->decided_ms + (wait < NEWS_MS ? NEWS_MS : wait < IDLE_MS ? wait : IDLE_MS));
 }
 
-void alerts_news(struct alerts *a)
+void alerts_store_changed(struct alerts *a)
 {
 	if (a && a->seq != store_seq(a->core->store) && a->timer_ms > a->decided_ms + NEWS_MS)
 		schedule(a, a->decided_ms + NEWS_MS);

@@ -23,7 +23,7 @@ typedef void alarms_fn(struct server_core *core, const struct snapshot *problems
 struct alerts *alerts_new(struct server_core *core, alarms_fn *fn);
 void alerts_free(struct alerts *a);
 /* Call after the store may have changed. */
-void alerts_news(struct alerts *a);
+void alerts_store_changed(struct alerts *a);
 /* True while a problem waits for its second result, or an emergency is not silenced. */
 bool alerts_busy(const struct alerts *a);
 

@@ -47,7 +47,7 @@ struct server_conn {
 	struct req **open;
 	size_t open_count, open_cap;
 	bool until_exit; /* left open: the kernel closes it when the process ends */
-	bool wants_news;
+	bool subscribed;
 	int64_t told_seq;
 	bool ending; /* read nothing more; close once `out` is sent */
 	bool dead;   /* to be freed at the end of the turn */
@@ -128,12 +128,12 @@ static void conn_flush(struct server_conn *c)
 			(short)((c->ending || c->again ? 0 : POLLIN) | (c->out.len ? POLLOUT : 0)));
 }
 
-static void conn_news(struct server_conn *c)
+static void conn_send_update(struct server_conn *c)
 {
-	if (!c->wants_news || c->ending || c->told_seq == c->server->seq || c->out.len > OUT_LAG)
+	if (!c->subscribed || c->ending || c->told_seq == c->server->seq || c->out.len > OUT_LAG)
 		return;
 	c->told_seq = c->server->seq;
-	wire_put_news(&c->out, c->told_seq);
+	wire_put_update(&c->out, c->told_seq);
 	conn_flush(c);
 }
 
@@ -383,7 +383,7 @@ static void turn(struct server_conn *c, bool more)
 	if (more)
 		take_lines(c);
 	conn_flush(c);
-	conn_news(c);
+	conn_send_update(c);
 	s->depth--;
 	free_dead_conns(s);
 }
@@ -563,14 +563,14 @@ size_t socket_client_count(const struct socket_server *s)
 	return s->conn_count;
 }
 
-void socket_news(struct socket_server *s, int64_t seq)
+void socket_send_update(struct socket_server *s, int64_t seq)
 {
 	if (s->seq == seq)
 		return;
 	s->seq = seq;
 	s->depth++;
 	for (size_t i = 0; i < s->conn_count; i++)
-		conn_news(s->conns[i]);
+		conn_send_update(s->conns[i]);
 	s->depth--;
 	free_dead_conns(s);
 }
@@ -581,11 +581,11 @@ void socket_keep_until_exit(struct req *r)
 		r->conn->until_exit = true;
 }
 
-void socket_want_news(struct req *r)
+void socket_subscribe(struct req *r)
 {
 	if (!r->conn)
 		return;
-	r->conn->wants_news = true;
+	r->conn->subscribed = true;
 	r->conn->told_seq = 0;
 	req_answer(r, NULL);
 }

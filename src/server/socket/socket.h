@@ -40,11 +40,11 @@ size_t socket_client_count(const struct socket_server *s);
 bool socket_is_busy(const struct socket_server *s);
 
 /* Send the store's sequence number to the clients that asked for news, if it changed. */
-void socket_news(struct socket_server *s, int64_t seq);
+void socket_send_update(struct socket_server *s, int64_t seq);
 /* For `stop`: leave the connection open until the process ends, so that the client knows when every
  * lock is free. */
 void socket_keep_until_exit(struct req *r);
 /* For the `news` request. */
-void socket_want_news(struct req *r);
+void socket_subscribe(struct req *r);
 
 #endif

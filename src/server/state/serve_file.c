@@ -17,6 +17,7 @@
 #include "base/codec/doc.h"
 #include "config/load.h"
 #include "base/codec/yaml.h"
+#include "config/upgrade.h"
 #include "model/finding/channel.h"
 #include "model/finding/finding.h"
 
@@ -150,16 +151,16 @@ static int read_mail(struct notify_channel *out, const struct doc *d, const stru
 static int read_channel(struct notify_channel *out, const struct doc *d, const struct load *l)
 {
 	/* The first key of each list is required. */
-	static const char *const http[] = {"secret", "kind", NULL};
-	static const char *const mail[] = {"to", "from", "kind", NULL};
-	static const char *const program[] = {"run", "secret", "kind", NULL};
+	static const char *const http[] = {"secret", "type", NULL};
+	static const char *const mail[] = {"to", "from", "type", NULL};
+	static const char *const program[] = {"run", "secret", "type", NULL};
 	const char *const *keys;
 	int type = 0;
 
-	if (!doc_get(d, "kind"))
+	if (!doc_get(d, "type"))
 		return doc_err(l->e, l->name, d, "channel %s needs a kind, such as ntfy or mail",
 			out->name);
-	if (load_choice(l, d, out->name, "kind", channel_types, &type))
+	if (load_choice(l, d, out->name, "type", channel_types, &type))
 		return -1;
 	out->type = (enum channel_type)type;
 	keys = type == CHANNEL_MAIL ? mail : type == CHANNEL_PROGRAM ? program : http;
@@ -285,7 +286,7 @@ int serve_file_read(
 	int rc;
 
 	*out = (struct serve_file){0};
-	if (yaml_read(&d, text, n, name, e))
+	if (upgrade_read(&d, "serve.yml", text, n, name, e))
 		return -1;
 	rc = read_all(out, d, name, e);
 	doc_free(d);

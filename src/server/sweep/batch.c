@@ -390,7 +390,7 @@ struct check_batch *batch_start(const struct batch_spec *spec)
 	struct collect_spec collect = {.loop = core->loop,
 		.clock = core->clock,
 		.transports = core->transports,
-		.width = core->estate ? core->estate->fleet->width : 1,
+		.parallel = core->estate ? core->estate->fleet->parallel : 1,
 		.items = items,
 		.item_count = spec->item_count,
 		.watch = on_watch,

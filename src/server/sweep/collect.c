@@ -18,7 +18,7 @@
 #include "server/sweep/frame.h"
 
 #define DEADLINE_DEFAULT_MS 30000
-#define SILENT_MS 1000	 /* a host that has not answered by then no longer counts for the width */
+#define SILENT_MS 1000	 /* a host that has not answered by then no longer counts as active */
 #define STARTS_A_ROUND 4 /* of the loop, so that it stays responsive */
 #define NOISE_SHOWN 160
 
@@ -553,9 +553,9 @@ static void next_round(void *arg)
 
 static void fill(struct collect *c)
 {
-	int width = c->spec.width > 0 ? c->spec.width : 1;
+	int parallel = c->spec.parallel > 0 ? c->spec.parallel : 1;
 
-	while (!c->paused && c->active < width && c->next_item < c->spec.item_count &&
+	while (!c->paused && c->active < parallel && c->next_item < c->spec.item_count &&
 		c->started < STARTS_A_ROUND) {
 		start_job(c, &c->items[c->next_item++]);
 		if (!c->started++)

@@ -73,7 +73,7 @@ struct collect_spec {
 	struct loop *loop;
 	const struct clock *clock;
 	struct transport *const *transports; /* TRANSPORT_TYPE_COUNT of them */
-	int width; /* hosts at once, apart from those that do not answer */
+	int parallel; /* hosts at once, apart from those that do not answer */
 	const struct collect_item *items;
 	size_t item_count;
 	/* A map that remembers which hosts have no gate, to save a round trip. With NULL, all get

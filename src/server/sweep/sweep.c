@@ -371,7 +371,7 @@ static void overtake(struct sweep *s)
 {
 	struct batch_spec spec;
 
-	if (due_running_count(s->due) >= (size_t)s->core->estate->fleet->width)
+	if (due_running_count(s->due) >= (size_t)s->core->estate->fleet->parallel)
 		return;
 	spec = plan(s, &(struct asks){0});
 	batch_start(&spec);

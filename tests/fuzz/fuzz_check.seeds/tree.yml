@@ -5,9 +5,9 @@ every: 5m
 view: quorum
 commands:
   x: {argv: [/usr/bin/tar, -cf, -, "{a}"], sudo: true, read: tar, timeout: 5s, cap: 64K, present: /etc}
-  s: {script: p.sh, read: {kind: table, columns: [a]}}
+  s: {script: p.sh, read: {type: table, columns: [a]}}
 facts: .
 rules: [{when: ., state: crit, say: .}]
 ok: .
 metrics: [{name: a, unit: bytes, value: .}]
-baseline: {kind: tree, from: x}
+baseline: {type: tree, from: x}

@@ -1,5 +1,5 @@
 estate: x
-sweep: {every: 2m, width: 8, deadline: 20s}
+sweep: {every: 2m, parallel: 8, deadline: 20s}
 identities: {read: a}
 groups: {g: [web1]}
 hosts:

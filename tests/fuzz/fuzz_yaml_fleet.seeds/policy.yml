@@ -1,7 +1,7 @@
 freeze: false
 expires: 1h
 rules:
-  - {name: r, kinds: [file], paths: [/etc/*], hosts: [web1], action: typed}
+  - {name: r, types: [file], paths: [/etc/*], hosts: [web1], action: typed}
 text: |
   a
    b

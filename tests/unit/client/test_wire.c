@@ -107,9 +107,9 @@ static void what_one_end_writes_the_other_reads(void **state)
 	wire_message_finish(&m);
 
 	buf_reset(&out);
-	wire_put_news(&out, 41);
+	wire_put_update(&out, 41);
 	assert_int_equal(wire_read_message(&m, out.data, out.len - 1, &e), 0);
-	assert_int_equal(m.type, WIRE_NEWS);
+	assert_int_equal(m.type, WIRE_UPDATE);
 	assert_int_equal(m.id, 41);
 	wire_message_finish(&m);
 	buf_finish(&out);

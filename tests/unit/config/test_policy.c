@@ -28,7 +28,7 @@ static void reads_a_whole_policy(void **state)
 {
 	static const char text[] =
 		"freeze: true\nfreeze_reason: holidays\nexpires: 2h\nrules:\n"
-		"  - {name: sudoers, kinds: [file], paths: [/etc/sudoers.d/*], action: typed}\n"
+		"  - {name: sudoers, types: [file], paths: [/etc/sudoers.d/*], action: typed}\n"
 		"  - {name: rest, hosts: [here], groups: [dns], tags: [web], destructive: true, "
 		"action: forbid}\n";
 	struct fleet *f = small_fleet();
@@ -79,10 +79,10 @@ static void names_every_error(void **state)
 		{"rules: [{name: x, action: aprove}]\n",
 			"p:1:27: action in rule 1 is \"aprove\": did you mean "
 			"\"approve\"?"},
-		{"rules: [{name: x, action: typed, kinds: [files]}]\n",
+		{"rules: [{name: x, action: typed, types: [files]}]\n",
 			"p:1:42: rule 1 names the kind \"files\""},
-		{"rules: [{name: x, action: typed, kinds: []}]\n",
-			"p:1:41: kinds in rule 1 is an empty list"},
+		{"rules: [{name: x, action: typed, types: []}]\n",
+			"p:1:41: types in rule 1 is an empty list"},
 		{"rules: [{name: x, action: typed, hosts: [web9]}]\n",
 			"p:1:42: rule 1 names the host \"web9\""},
 		{"rules: [{name: x, action: typed, groups: [d]}]\n",
@@ -112,8 +112,8 @@ static void names_every_error(void **state)
 }
 
 #define AUTO_TERMS "budget: {host: 1/1h, all: 5/1d}, expires: 2027-03-18"
-#define AUTO_FILE(path) "groups: [web], kinds: [file], from: reference, paths: ['" path "'], "
-#define AUTO_UNIT(unit) "groups: [web], kinds: [unit], units: ['" unit "'], "
+#define AUTO_FILE(path) "groups: [web], types: [file], from: reference, paths: ['" path "'], "
+#define AUTO_UNIT(unit) "groups: [web], types: [unit], units: ['" unit "'], "
 
 static void auto_is_narrow(void **state)
 {
@@ -133,8 +133,8 @@ static void auto_is_narrow(void **state)
 		{AUTO_UNIT("opsdeck.service") AUTO_TERMS, "cannot be auto"},
 		{AUTO_UNIT("*.service") AUTO_TERMS, "cannot be auto"},
 		{AUTO_UNIT("backup.timer") AUTO_TERMS, "cannot be auto"},
-		{"groups: [web], kinds: [command], " AUTO_TERMS, "auto needs `kinds"},
-		{"groups: [web], kinds: [file], paths: [/etc/motd], " AUTO_TERMS,
+		{"groups: [web], types: [command], " AUTO_TERMS, "auto needs `kinds"},
+		{"groups: [web], types: [file], paths: [/etc/motd], " AUTO_TERMS,
 			"from: reference"},
 		{"hosts: [a], " AUTO_FILE("/etc/motd") AUTO_TERMS, "one group or one host"},
 		{AUTO_FILE("/etc/motd") "expires: 2027-03-18", "needs a budget"},

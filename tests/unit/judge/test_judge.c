@@ -22,7 +22,7 @@
 
 #define HEAD "title: t\nabout: a\napplies: everywhere\n"
 #define LINES HEAD "commands: {c: {argv: [/bin/c], read: lines}}\n"
-#define SET LINES "facts: .c.value\nbaseline: {kind: lines, from: .}\nok: '\"fine\"'\n"
+#define SET LINES "facts: .c.value\nbaseline: {type: lines, from: .}\nok: '\"fine\"'\n"
 
 static struct judge_answer judged_of(const char *yaml, const struct judge_request *r)
 {
@@ -103,7 +103,8 @@ static void an_item_that_a_rule_tells_is_left_out_only_if_one_does(void **state)
 		bool fires = cases[i].rule_state[0];
 		char *yaml = xasprintf(LINES
 			"facts: .c.value\nrules: [{when: '%s', state: %s, say: '\"rule\"'}]\n"
-			"items: '[{name: \"i\", state: \"crit\", text: \"full\", told: true}]'\n",
+			"items: '[{name: \"i\", state: \"crit\", text: \"full\", in_summary: "
+			"true}]'\n",
 			fires ? "true" : "false", fires ? cases[i].rule_state : "warn");
 		struct judge_answer a = judged(yaml, "x\n", NULL, 0, false);
 
@@ -121,7 +122,7 @@ static void what_fails_in_jq_is_unknown(void **state)
 		LINES "facts: '1'\nrules: [{when: '.x', state: warn, say: '\"s\"'}]\n",
 		LINES "facts: empty\nrules: [{when: 'false', state: warn, say: .}]\n",
 		LINES "facts: '1'\nitems: 'error(\"gone\")'\n",
-		LINES "facts: '1'\nbaseline: {kind: lines, from: '{}'}\n",
+		LINES "facts: '1'\nbaseline: {type: lines, from: '{}'}\n",
 	};
 
 	(void)state;
@@ -296,7 +297,7 @@ static void the_reference_is_there_for_programs(void **state)
 	struct judge_answer a =
 		judged(LINES "facts: '.reference'\nrules: [{when: '.[0].reason == \"because\" and "
 			     ".[1].reason == null', state: crit, say: '.[1].entry'}]\n"
-			     "baseline: {kind: lines, from: '[\"a\", \"b\"]'}\n",
+			     "baseline: {type: lines, from: '[\"a\", \"b\"]'}\n",
 			"x\n", &file, 1, false);
 
 	(void)state;

@@ -32,7 +32,7 @@ static const struct {
 	{"incoming", true, true, true},
 	{"patch", true, false, true},
 	{"info", true, true, true},
-	{"news", true, true, true},
+	{"subscribe", true, true, true},
 	{"propose", false, true, true},
 	{"confirm", false, false, true},
 	{"resolve", false, false, true},

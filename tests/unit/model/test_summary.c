@@ -56,7 +56,7 @@ static bool repeats_a_rule(const struct row *r)
 	struct value v;
 
 	return r->state != FINDING_OK && r->ref.item &&
-	       values_get(r->ref.item->values, VALUE_TOLD, &v);
+	       values_get(r->ref.item->values, VALUE_IN_SUMMARY, &v);
 }
 
 static void check_pane(struct place *p, const struct rows_source *source,

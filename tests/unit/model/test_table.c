@@ -221,9 +221,10 @@ static void a_rule_has_a_row_unless_an_item_repeats_it(void **state)
 {
 	(void)state;
 	ROWS("vms", NULL, "a - crit;a web crit;", {"a", VMS, "web", FINDING_CRIT, NULL, false, 1});
-	ROWS("vms", NULL, "a web crit;", {"a", VMS, "web", FINDING_CRIT, "told\t1\t\n", false, 1});
+	ROWS("vms", NULL, "a web crit;",
+		{"a", VMS, "web", FINDING_CRIT, "in_summary\t1\t\n", false, 1});
 	ROWS("vms", NULL, "a - crit;a web crit;",
-		{"a", VMS, "web", FINDING_CRIT, "told\t1\t\n", false, 2});
+		{"a", VMS, "web", FINDING_CRIT, "in_summary\t1\t\n", false, 2});
 }
 
 static void a_table_of_hosts_shows_the_worst_finding(void **state)

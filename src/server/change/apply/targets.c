@@ -456,7 +456,7 @@ static int ask(struct targets_read *r, size_t first, struct err *e)
 
 	if (!h)
 		return err_set(e, ERR_MISSING, "it is not in fleet.yml");
-	buf_adds(&text, "look\n");
+	buf_adds(&text, "preview\n");
 	for (size_t i = first; i < p->step_count; i = next_step_on(p, h->name, i + 1)) {
 		CLEANUP_FREE char *words = step_words(&p->steps[i]);
 

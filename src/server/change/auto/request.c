@@ -39,7 +39,7 @@ static char *rule_text(const struct auto_rule *k, const char *date)
 
 	buf_adds(&out, "name: ");
 	yaml_write_word(&out, name);
-	buf_adds(&out, file ? "\nkinds: [file]\nfrom: reference\n" : "\nkinds: [unit]\n");
+	buf_adds(&out, file ? "\ntypes: [file]\nfrom: reference\n" : "\ntypes: [unit]\n");
 	add_list(&out, file ? "paths" : "units", k->object);
 	add_list(&out, k->group ? "groups" : "hosts", k->group ? k->group : k->host);
 	buf_addf(&out, "action: auto\nbudget: {host: 1/1h, all: 5/1d}\nexpires: %s", date);

@@ -259,7 +259,7 @@ int handle_options(struct req *r, struct err *e)
 		return -1;
 	doc_set(result = doc_new_map(), "options", list);
 	doc_set_bool(result, "has_runner", host_has_runner(fleet_host(core->estate->fleet, host)));
-	doc_set(result, "kinds", own_types(core->estate->catalogue));
+	doc_set(result, "types", own_types(core->estate->catalogue));
 	req_answer(r, result);
 	return 0;
 }

@@ -22,6 +22,7 @@
 #include "config/proposal/proposal.h"
 #include "config/runbook.h"
 #include "config/runner/boundary.h"
+#include "config/upgrade.h"
 #include "server/repo/docs.h"
 #include "io/git/repo.h"
 
@@ -43,8 +44,10 @@ static const char *text_of(struct editing *x, const char *path)
 	CLEANUP(buf_finish) struct buf text = {0};
 
 	if (!strmap_get(x->texts, path) && !repo_read(x->core->repo, x->core->accepted, path,
-						   PROPOSAL_CONTENT_MAX, &text, NULL))
+						   PROPOSAL_CONTENT_MAX, &text, NULL)) {
+		upgrade_text(&text, path);
 		strmap_set(x->texts, path, buf_str(&text));
+	}
 	return strmap_get(x->texts, path);
 }
 

@@ -20,6 +20,7 @@
 #include "config/estate.h"
 #include "config/manifest.h"
 #include "config/proposal/proposal.h"
+#include "config/upgrade.h"
 #include "server/repo/record.h"
 
 #define HISTORY 1000 /* commits to search */
@@ -168,7 +169,7 @@ static void add_inverse(struct revert *u, const struct step *s, const char *inve
 			if (str_starts(words.v[i], p->name) && words.v[i][strlen(p->name)] == '=')
 				doc_set_str(step, p->name, words.v[i] + strlen(p->name) + 1);
 	doc_set_str(step, s->type, words.n > 1 ? words.v[1] : "");
-	doc_set_str(step, "do", words.v[0]);
+	doc_set_str(step, "do", upgrade_verb(s->type, words.v[0]));
 	doc_set_str(step, "host", s->host);
 	if (type && strs_has(&type->destructive, doc_get_str(step, "do", "")))
 		u->destroys = true;

@@ -106,8 +106,8 @@ static void refuses_what_would_not_hold(void **state)
 static void takes_over_the_channels(void **state)
 {
 	static const char old[] = "channels:\n"
-				  "  pager: {kind: ntfy, secret: /home/max/url}\n"
-				  "  post: {kind: mail, to: [root]}\n"
+				  "  pager: {type: ntfy, secret: /home/max/url}\n"
+				  "  post: {type: mail, to: [root]}\n"
 				  "heartbeat: /home/max/ping\n"
 				  "known_hosts: /k/old\n"
 				  "roles: {operators: [bin]}\n";
@@ -120,7 +120,7 @@ static void takes_over_the_channels(void **state)
 		read_roles(&r, PATHS "roles: {operators: [max]}\nkeys: {}\nknown_hosts: /k/new",
 			ROLE_AGENT, NULL, &e),
 		0);
-	assert_int_equal(setup_roles_take_over(&r, "channels: {../x: {kind: ntfy, secret: /x}}",
+	assert_int_equal(setup_roles_take_over(&r, "channels: {../x: {type: ntfy, secret: /x}}",
 				 "old.yml", false, &e),
 		-1);
 	assert_int_equal(setup_roles_take_over(&r, old, "old.yml", true, &e), 0);

@@ -36,7 +36,7 @@ static const char whole[] = "title: Disk\n"
 			    "every: 5m\n"
 			    "view: backups\n"
 			    "commands:\n"
-			    "  df: {argv: [/usr/bin/df, -PT], read: {kind: table, header: true}, "
+			    "  df: {argv: [/usr/bin/df, -PT], read: {type: table, header: true}, "
 			    "timeout: 5s, cap: 64K, each: dirs}\n"
 			    "  tree:\n"
 			    "    argv: [/usr/bin/tar, -cf, -, -C, \"{dir}\", x]\n"
@@ -50,7 +50,7 @@ static const char whole[] = "title: Disk\n"
 			    "  - {when: .n > 1, state: crit, say: '\"x\"'}\n"
 			    "ok: '\"fine\"'\n"
 			    "metrics: [{name: used, unit: ratio, value: .n}]\n"
-			    "baseline: {kind: tree, from: tree}\n"
+			    "baseline: {type: tree, from: tree}\n"
 			    "fail_after: 2\n"
 			    "runbook: disks\n";
 
@@ -136,7 +136,7 @@ static void names_every_error(void **state)
 		{COMMAND("argv: [/bin/x], read: tabel"),
 			"c.yml:5:29: read in command x is \"tabel\": did you "
 			"mean \"table\"?"},
-		{COMMAND("argv: [/bin/x], read: {kind: table, colums: [a]}"),
+		{COMMAND("argv: [/bin/x], read: {type: table, colums: [a]}"),
 			"c.yml:5:43: unknown key \"colums\" in read: did you mean \"columns\"?"},
 		{COMMAND("argv: df -PT, read: lines"),
 			"c.yml:5:13: argv in command x must be a list"},
@@ -152,7 +152,7 @@ static void names_every_error(void **state)
 			"c.yml:5:22: \"{A b}\" in command x: a para"},
 		{COMMAND("argv: [/bin/x], read: lines, each: A"),
 			"c.yml:5:42: each in command x must be a name"},
-		{COMMAND("argv: [/bin/x], read: {kind: lines, blocks: true}"),
+		{COMMAND("argv: [/bin/x], read: {type: lines, blocks: true}"),
 			"c.yml:5:43: unknown key \"blocks\" in read"},
 		{HEAD "list: 6\n", "c.yml:4:7: list in the check must be a whole number"},
 		{HEAD "commands: {x: {argv: [/b], read: lines}}\ndetect: {path: [/a]}\n",
@@ -184,10 +184,10 @@ static void names_every_error(void **state)
 		{HEAD "commands: {x: {argv: [/b], read: lines}}\nfacts: .\nrules: [{when: ., "
 		      "state: bad, say: .}]\n",
 			"c.yml:6:26: state in rule 1 must be one of ok, warn, crit"},
-		{HEAD "commands: {x: {argv: [/b], read: lines}}\nfacts: .\nbaseline: {kind: tree, "
+		{HEAD "commands: {x: {argv: [/b], read: lines}}\nfacts: .\nbaseline: {type: tree, "
 		      "from: x}\n",
 			"c.yml:6:30: a tree baseline needs a command with \"read: tar\""},
-		{HEAD "commands: {x: {argv: [/b], read: tar, each: y}}\nfacts: .\nbaseline: {kind: "
+		{HEAD "commands: {x: {argv: [/b], read: tar, each: y}}\nfacts: .\nbaseline: {type: "
 		      "tree, from: x}\n",
 			"c.yml:6:30: a tree baseline needs a command with \"read: tar\""},
 		{COMMAND("argv: [/b], read: lines") "metrics: [{name: a, value: .}, {name: a, "

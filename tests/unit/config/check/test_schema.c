@@ -176,14 +176,14 @@ static void both_refuse_the_same(void **state)
 		bool good;
 	} cases[] = {
 		{HEAD "commands: {x: {argv: [/b], read: lines}}\n" TAIL, true},
-		{HEAD "commands: {x: {argv: [/b], read: {kind: table, columns: [a]}}}\n" TAIL,
+		{HEAD "commands: {x: {argv: [/b], read: {type: table, columns: [a]}}}\n" TAIL,
 			true},
 		{HEAD "commands: {x: {argv: [/b], read: lines, exits: any}}\n" TAIL, true},
 		{HEAD "commands: {x: {argv: [/b], read: lines, timeout: 5}}\n" TAIL, true},
 		{HEAD "commands: {x: {argv: [/b], read: tabel}}\n" TAIL, false},
 		{HEAD "commands: {x: {argv: [/b]}}\n" TAIL, false},
 		{HEAD "commands: {X: {argv: [/b], read: lines}}\n" TAIL, false},
-		{HEAD "commands: {x: {argv: [/b], read: {kind: lines, blocks: true}}}\n" TAIL,
+		{HEAD "commands: {x: {argv: [/b], read: {type: lines, blocks: true}}}\n" TAIL,
 			false},
 		{HEAD "commands: {x: {argv: [/b], read: lines, sudo: 1}}\n" TAIL, false},
 		{HEAD "commands: {x: {argv: [/b], read: lines, timeout: soon}}\n" TAIL, false},

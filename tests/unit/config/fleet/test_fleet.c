@@ -14,7 +14,7 @@
 #define COUNT(a) (sizeof(a) / sizeof *(a))
 
 static const char whole[] = "estate: homelab\n"
-			    "sweep: {every: 2m, width: 8, deadline: 20s}\n"
+			    "sweep: {every: 2m, parallel: 8, deadline: 20s}\n"
 			    "identities: {read: watcher}\n"
 			    "groups: {dns: [nas, web1], empty: []}\n"
 			    "hosts:\n"
@@ -42,7 +42,7 @@ static void reads_a_whole_fleet(void **state)
 		fail_msg("%s", e.msg);
 	assert_string_equal(f->estate, "homelab");
 	assert_int_equal(f->sweep_every_ms, 120000);
-	assert_int_equal(f->width, 8);
+	assert_int_equal(f->parallel, 8);
 	assert_int_equal(f->host_count, 4);
 	assert_string_equal(f->hosts[0].name, "web1");
 	assert_int_equal(f->groups.n, 2);

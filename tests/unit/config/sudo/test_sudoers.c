@@ -29,7 +29,7 @@ static const char check_text[] = "title: t\nabout: a\napplies: {tags: [linux]}\n
 				 "  tree: {argv: [/usr/bin/tar, --numeric-owner, -cf, -, -C, "
 				 "\"{dir}\", sudoers], sudo: true, read: tar}\n"
 				 "  plain: {argv: [/usr/bin/df], read: lines}\n"
-				 "facts: .\nbaseline: {kind: tree, from: tree}\n";
+				 "facts: .\nbaseline: {type: tree, from: tree}\n";
 
 struct estate {
 	struct fleet *f;
@@ -64,7 +64,7 @@ static void an_unset_list_needs_no_root(void **state)
 		"  a: {each: open, argv: [/bin/ls, \"{each}\"], read: lines}\n"
 		"  b: {each: closed, sudo: true, read: lines,\n"
 		"    argv: [/usr/local/lib/opsdeck/opsdeck-as, max, /bin/ls, \"{each}\"]}\n"
-		"facts: .\nbaseline: {kind: lines, from: .}\n";
+		"facts: .\nbaseline: {type: lines, from: .}\n";
 	char open[] = "{\"open\":[\"/a\"]}", both[] = "{\"open\":[\"/a\"],\"closed\":[\"/b\"]}";
 	struct estate s = estate();
 	struct check *c = ARR_ADD(s.c->checks, s.c->check_count, s.c->check_cap);

@@ -19,7 +19,7 @@ static const struct redact redact = {.key = "key", .key_len = 3};
 
 static struct parsed parse(const char *out, size_t n)
 {
-	static const char command[] = "{read: {kind: dig, empty: true}, exits: any}";
+	static const char command[] = "{read: {type: dig, empty: true}, exits: any}";
 	const struct sample s = {.check = (char *)"t",
 		.command = (char *)"c",
 		.out = (char *)out,

@@ -50,25 +50,25 @@ static void reads_each_type(void **state)
 		{"read: lines", "a\n\nb  \r\n c", "[\"a\",\"b\",\" c\"]", 0},
 		{"read: fields", "A: 1\n B :2: x\nnone\nA: 3\n",
 			"{\"A\":[\"1\",\"3\"],\"B\":\"2: x\"}", 0},
-		{"read: {kind: fields, separator: '='}", "a=1=2\nb=\n",
+		{"read: {type: fields, separator: '='}", "a=1=2\nb=\n",
 			"{\"a\":\"1=2\",\"b\":\"\"}", 0},
-		{"read: {kind: fields, separator: blank}", "port 22\nusers max  vera\nflag\n",
+		{"read: {type: fields, separator: blank}", "port 22\nusers max  vera\nflag\n",
 			"{\"port\":\"22\",\"users\":\"max  vera\",\"flag\":\"\"}", 0},
-		{"read: {kind: fields, separator: '=', blocks: true}", "I=a\nS=x\n\nI=b\n",
+		{"read: {type: fields, separator: '=', blocks: true}", "I=a\nS=x\n\nI=b\n",
 			"[{\"I\":\"a\",\"S\":\"x\"},{\"I\":\"b\"}]", 0},
 		{"read: table", "NAME  SIZE TEXT\na 1 two words\n\nb 2\n",
 			"[{\"NAME\":\"a\",\"SIZE\":\"1\",\"TEXT\":\"two words\"},"
 			"{\"NAME\":\"b\",\"SIZE\":\"2\"}]",
 			0},
-		{"read: {kind: table, header: true, columns: [a, b]}", "HEAD ER x\n1 2 3\n",
+		{"read: {type: table, header: true, columns: [a, b]}", "HEAD ER x\n1 2 3\n",
 			"[{\"a\":\"1\",\"b\":\"2 3\"}]", 0},
-		{"read: {kind: table, columns: [a, b, c], separator: ';'}", "1;;3;4\n",
+		{"read: {type: table, columns: [a, b, c], separator: ';'}", "1;;3;4\n",
 			"[{\"a\":\"1\",\"b\":\"\",\"c\":\"3;4\"}]", 0},
 		{"read: json", "{\"a\": [1, \"\\u00e9\"]}", "{\"a\":[1,\"\xc3\xa9\"]}", 0},
 		{"read: json-lines", "{\"a\":1}\n\n[2]\n", "[{\"a\":1},[2]]", 0},
 		{"read: json-lines", "{\n \"a\":\n[1]\n}\n[\n2]\n{}", "[{\"a\":[1]},[2],{}]", 0},
 		{"read: json-lines", "{\"a\":1,\"a\":2}\n", "[{\"a\":2}]", 0},
-		{"read: {kind: json-lines, empty: true}", "", "[]", 0},
+		{"read: {type: json-lines, empty: true}", "", "[]", 0},
 		{"read: exit", "inactive\n", "{\"exit\":3,\"text\":\"inactive\"}", 3},
 		{"{read: lines, exits: [0, 2]}", "x\n", "[\"x\"]", 2},
 		{"{read: lines, exits: any}", "x\n", "[\"x\"]", 99},
@@ -221,7 +221,7 @@ static void keeps_no_command_line_of_sudo(void **state)
 static void keeps_no_secret_that_another_column_names(void **state)
 {
 	struct sample s = sample(0, "NAME        VALUE\npassword:   hunter2\n", "");
-	struct parsed p = parse("read: {kind: table, separator: columns}", &s);
+	struct parsed p = parse("read: {type: table, separator: columns}", &s);
 
 	(void)state;
 	assert_null(strstr(doc_get_str(doc_at(p.value, 0), "VALUE", "hunter2"), "hunter2"));

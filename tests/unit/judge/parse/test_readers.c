@@ -92,7 +92,7 @@ static void run(const struct read_case *cases, size_t n)
 static void columns_begin_where_the_header_does(void **state)
 {
 	static const struct read_case cases[] = {
-		{.command = "read: {kind: table, separator: columns}",
+		{.command = "read: {type: table, separator: columns}",
 			"CONTAINER ID   IMAGE     STATUS\n"
 			"4e0f1c2d3b4a   web:1     Up 2 hours\n"
 			"5a                       Exited (1)\n",
@@ -100,20 +100,20 @@ static void columns_begin_where_the_header_does(void **state)
 			"hours\"},{\"CONTAINER ID\":\"5a\",\"IMAGE\":\"\",\"STATUS\":\"Exited "
 			"(1)\"}]"},
 		/* Figures stand to the right of their column. */
-		{.command = "read: {kind: table, separator: columns}",
+		{.command = "read: {type: table, separator: columns}",
 			"NAME     SIZE  USED\na       12345   1 %\n",
 			"[{\"NAME\":\"a\",\"SIZE\":\"12345\",\"USED\":\"1 %\"}]"},
 		/* Columns are of characters, not of bytes. */
-		{.command = "read: {kind: table, separator: columns}",
+		{.command = "read: {type: table, separator: columns}",
 			"UNIT   STATE\n\xe2\x97\x8f a.b  on\n",
 			"[{\"UNIT\":\"\xe2\x97\x8f a.b\",\"STATE\":\"on\"}]"},
-		{.command = "read: {kind: table, separator: columns, columns: [NEXT, GONE, UNIT]}",
+		{.command = "read: {type: table, separator: columns, columns: [NEXT, GONE, UNIT]}",
 			"NEXT                LEFT UNIT\nSun 2026-11-22 1:00 5min a.timer\n",
 			"[{\"NEXT\":\"Sun 2026-11-22 1:00 5min\",\"UNIT\":\"a.timer\"}]"},
-		{.command = "read: {kind: table, separator: columns}",
+		{.command = "read: {type: table, separator: columns}",
 			"A B\n1 2\n",
 			"[{\"A\":\"1\",\"B\":\"2\"}]"},
-		{.command = "read: {kind: table, separator: columns, columns: [X]}",
+		{.command = "read: {type: table, separator: columns, columns: [X]}",
 			"A B\n1 2\n",
 			NULL,
 			"the header has none of the columns"},
@@ -126,44 +126,44 @@ static void columns_begin_where_the_header_does(void **state)
 static void json_stands_among_noise(void **state)
 {
 	static const struct read_case cases[] = {
-		{.command = "read: {kind: json, noise: true}",
+		{.command = "read: {type: json, noise: true}",
 			"WARNING: old\n{\"a\": [\n1,\n\"}\"]}\nbye\n",
 			"{\"a\":[1,\"}\"]}"},
-		{.command = "read: {kind: json, noise: true}", "[warning] old\n [1]\n", "[1]"},
-		{.command = "read: {kind: json, noise: true}",
+		{.command = "read: {type: json, noise: true}", "[warning] old\n [1]\n", "[1]"},
+		{.command = "read: {type: json, noise: true}",
 			"Fatal: wrong password\nmore\n",
 			NULL,
 			"no JSON: Fatal: wrong password"},
-		{.command = "read: {kind: json, noise: true}", "x\n{\"a\": 1", NULL, "cut short"},
-		{.command = "read: {kind: json, noise: true}", "{\"a\": 1}", "{\"a\":1}"},
-		{.command = "read: {kind: json, noise: true}", "\xEF\xBB\xBF[\n{}\n]\n", "[{}]"},
+		{.command = "read: {type: json, noise: true}", "x\n{\"a\": 1", NULL, "cut short"},
+		{.command = "read: {type: json, noise: true}", "{\"a\": 1}", "{\"a\":1}"},
+		{.command = "read: {type: json, noise: true}", "\xEF\xBB\xBF[\n{}\n]\n", "[{}]"},
 		/* A part of what was cut is not the whole. */
-		{.command = "read: {kind: json, noise: true}",
+		{.command = "read: {type: json, noise: true}",
 			"[\n {\"a\": 1},\n {",
 			NULL,
 			"cut short"},
-		{.command = "read: {kind: json, noise: true}",
+		{.command = "read: {type: json, noise: true}",
 			"said: {\n \"a\":\n {\"b\": 1}\n}\n",
 			NULL,
 			"no JSON: said: {"},
-		{.command = "read: {kind: json, noise: true}",
+		{.command = "read: {type: json, noise: true}",
 			"{\"report\": [\n  WARNING: a disk is \"gone\nFile left open\n{\"vg\": "
 			"[]}\n]}\n",
 			"{\"report\":[{\"vg\":[]}]}"},
-		{.command = "read: {kind: json, noise: true}",
+		{.command = "read: {type: json, noise: true}",
 			"{\"a\": [\nNo 1\n",
 			NULL,
 			"cut short"},
-		{.command = "read: {kind: json, noise: true}", "7", "7"},
+		{.command = "read: {type: json, noise: true}", "7", "7"},
 		{.command = "read: json", "x\n{}", NULL, "cannot be read"},
-		{.command = "read: {kind: json-lines, noise: true}",
+		{.command = "read: {type: json-lines, noise: true}",
 			"x\n{\"a\":1}\n[y] z\n[2]\n",
 			"[{\"a\":1},[2]]"},
-		{.command = "read: {kind: json-lines, noise: true}",
+		{.command = "read: {type: json-lines, noise: true}",
 			"{\"a\":1}\n{\"a\":",
 			NULL,
 			"line 2"},
-		{.command = "read: {kind: json-lines, noise: true}",
+		{.command = "read: {type: json-lines, noise: true}",
 			"cannot connect\n",
 			NULL,
 			"no JSON: cannot connect"},
@@ -254,7 +254,7 @@ static void reads_each_form_of_a_log(void **state)
 			"[" ENTRY("null", "null", "null", "null", "\"a\"", "1") "," ENTRY("null",
 				"null", "null", "null", "\"\"",
 				"1") "," ENTRY("null", "null", "null", "null", "\"b\"", "1") "]"},
-		{.command = "read: {kind: log, empty: true}", "", "[]"},
+		{.command = "read: {type: log, empty: true}", "", "[]"},
 	};
 
 	(void)state;
@@ -355,7 +355,7 @@ static void reads_sections_and_settings(void **state)
 			"x\n<<<df:sep(0)>>>\na b\n\n<<<mem>>>\n",
 			"[{\"name\":\"\",\"lines\":[\"x\"]},{\"name\":\"df:sep(0)\",\"lines\":[\"a "
 			"b\"]},{\"name\":\"mem\",\"lines\":[]}]"},
-		{.command = "read: {kind: sections, start: '==> ', end: ' <=='}",
+		{.command = "read: {type: sections, start: '==> ', end: ' <=='}",
 			"==> /etc/crontab <==\n1 * * * * root x\n",
 			"[{\"name\":\"/etc/crontab\",\"lines\":[\"1 * * * * root x\"]}]"},
 	};
@@ -427,11 +427,11 @@ static void reads_metrics(void **state)
 		"# HELP a b\n# TYPE a gauge\na 1\n"
 		"b{x=\"1\",y=\"q\\\"\\n\\\\\"} 2.5e3 1795305600\nc NaN\nd +Inf\n";
 	static const struct read_case cases[] = {
-		{.command = "read: {kind: openmetrics, names: [a, b]}",
+		{.command = "read: {type: openmetrics, names: [a, b]}",
 			text,
 			"[{\"name\":\"a\",\"labels\":{},\"value\":1.0},{\"name\":\"b\",\"labels\":{"
 			"\"x\":\"1\",\"y\":\"q\\\"\\n\\\\\"},\"value\":2500.0}]"},
-		{.command = "read: {kind: openmetrics, names: [c, d]}",
+		{.command = "read: {type: openmetrics, names: [c, d]}",
 			text,
 			"[{\"name\":\"c\",\"labels\":{},\"value\":null},{\"name\":\"d\",\"labels\":"
 			"{},"
@@ -529,7 +529,7 @@ static void add_tar(struct buf *out, const char *path, const char *text)
 
 static void a_tar_gives_what_its_yaml_says(void **state)
 {
-	static const struct read_case c = {.command = "read: {kind: tar, yaml: true}"};
+	static const struct read_case c = {.command = "read: {type: tar, yaml: true}"};
 	struct buf tar = {0}, text = {0};
 	char end[1024] = {0};
 	struct parsed p;
@@ -572,12 +572,12 @@ static void options_are_checked(void **state)
 	static const struct {
 		const char *command, *message;
 	} cases[] = {
-		{.command = "read: {kind: openmetrics, names: []}",
+		{.command = "read: {type: openmetrics, names: []}",
 			"names must be a list of metrics"},
-		{.command = "read: {kind: openmetrics, names: ['']}", "a metric needs a name"},
-		{.command = "read: {kind: sections, start: 1}", "start must be a text"},
-		{.command = "read: {kind: table, separator: ''}", "separator must be a text"},
-		{.command = "read: {kind: log, names: [a]}", "unknown key \"names\" in read"},
+		{.command = "read: {type: openmetrics, names: ['']}", "a metric needs a name"},
+		{.command = "read: {type: sections, start: 1}", "start must be a text"},
+		{.command = "read: {type: table, separator: ''}", "separator must be a text"},
+		{.command = "read: {type: log, names: [a]}", "unknown key \"names\" in read"},
 		{.command = "read: nothing", "read must be one of fields, table, lines"},
 	};
 

@@ -373,7 +373,7 @@ static void start_with_jobs(struct night *n)
 {
 	scratch_write(n->dir, "checks/jobs/check.yml",
 		"title: Jobs\nabout: Jobs.\napplies: everywhere\nevery: 1d\nfail_after: 2\n"
-		"commands: {failed: {argv: [/bin/true], read: {kind: lines, empty: true}}}\n"
+		"commands: {failed: {argv: [/bin/true], read: {type: lines, empty: true}}}\n"
 		"facts: .failed.value\nitems: '[.[] | {name: .} + crit(\"failed\")]'\n");
 	scratch_write(n->dir, "web/jobs.failed.out", "");
 	START(n, "web: tags: [linux]");
@@ -550,7 +550,7 @@ static int setup(void **state)
 	setenv("OPSDECK_DATADIR", n->dir, 1);
 	show(n, NULL, "reachable", NULL);
 	scratch_write(n->dir, "state/serve.yml",
-		text(n, "channels: {phone: {kind: program, run: [/usr/bin/tee, -a, %s/sent]}}\n",
+		text(n, "channels: {phone: {type: program, run: [/usr/bin/tee, -a, %s/sent]}}\n",
 			n->dir));
 	return 0;
 }

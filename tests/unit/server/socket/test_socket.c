@@ -69,8 +69,8 @@ static void keep(struct server_core *core, struct req *r)
 static void news(struct server_core *core, struct req *r)
 {
 	(void)core;
-	handled[REQUEST_NEWS]++;
-	socket_want_news(r);
+	handled[REQUEST_SUBSCRIBE]++;
+	socket_subscribe(r);
 }
 
 static void (*handlers[REQUEST_COUNT])(struct server_core *core, struct req *r);
@@ -108,7 +108,7 @@ static int set_up(void **state)
 
 	for (int i = 0; i < REQUEST_COUNT; i++)
 		handlers[i] = answer;
-	handlers[REQUEST_NEWS] = news;
+	handlers[REQUEST_SUBSCRIBE] = news;
 	memset(handled, 0, sizeof handled);
 	kept = NULL;
 	f->ms = 1000;
@@ -202,7 +202,7 @@ static const struct {
 	bool audited;
 } matrix[] = {
 	{"hello", "vao", false},
-	{"news", "vao", false},
+	{"subscribe", "vao", false},
 	{"sweep", "ao", true},
 	{"cancel", "o", true},
 	{"check-run", "ao", true},
@@ -716,12 +716,12 @@ static void news_come_once_a_change_to_who_asked(void **state)
 	int asks = join(f, ROLE_VIEWER), other = join(f, ROLE_VIEWER);
 	char *got;
 
-	say(asks, "{\"id\":1,\"request\":\"news\"}\n");
+	say(asks, "{\"id\":1,\"request\":\"subscribe\"}\n");
 	expect(f, asks, "{\"id\":1,\"ok\":true");
-	socket_news(f->server, 41);
-	socket_news(f->server, 41);
+	socket_send_update(f->server, 41);
+	socket_send_update(f->server, 41);
 	got = hear(f, asks);
-	assert_string_equal(got, "{\"news\":41}\n");
+	assert_string_equal(got, "{\"update\":41}\n");
 	free(got);
 	got = hear(f, other);
 	assert_string_equal(got, "");

@@ -157,7 +157,7 @@ struct world {
 	struct doc *without_gate;
 };
 
-static struct collect_spec begin(struct world *w, size_t hosts, int width)
+static struct collect_spec begin(struct world *w, size_t hosts, int parallel)
 {
 	static const char *const names[HOSTS] = {"web1", "web2", "web3", "web4"};
 
@@ -172,7 +172,7 @@ static struct collect_spec begin(struct world *w, size_t hosts, int width)
 	return (struct collect_spec){.loop = w->loop,
 		.clock = clock_system(),
 		.transports = w->transports,
-		.width = width,
+		.parallel = parallel,
 		.items = w->items,
 		.item_count = hosts,
 		.on_host = on_host,

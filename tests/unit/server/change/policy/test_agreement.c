@@ -60,7 +60,7 @@ static const struct {
 } rows[] = {
 	/* rules: the first that fits decides */
 	{"", FILE_ON("web1"), ACTION_TYPED, "no rule matches: typed", NULL},
-	{"rules: [{name: a, kinds: [unit], action: approve}, {name: b, action: two-person}]",
+	{"rules: [{name: a, types: [unit], action: approve}, {name: b, action: two-person}]",
 		FILE_ON("web1"), ACTION_TWO_PERSON, "rule 1: a: no, the kind is not unit", NULL},
 	{"rules: [{name: a, action: approve}, {name: b, action: forbid}]", FILE_ON("web1"),
 		ACTION_APPROVE, "rule 1: a: decides, approve", NULL},
@@ -111,7 +111,7 @@ static const struct {
 	/* runbook and backup */
 	{LIMIT("runbook: true"), FILE_ON("nas"), ACTION_FORBID,
 		"refuses, it needs a runbook, and the proposal names none", NULL},
-	{LIMIT("runbook: true, kinds: [unit]"), FILE_ON("nas"), ACTION_APPROVE,
+	{LIMIT("runbook: true, types: [unit]"), FILE_ON("nas"), ACTION_APPROVE,
 		"not about this change", NULL},
 	{LIMIT("fresh_backup: 24h"), FILE_ON("web1"), ACTION_APPROVE, "limit 1: l: holds", NULL},
 	{LIMIT("fresh_backup: 24h"), FILE_ON("pve1"), ACTION_FORBID,

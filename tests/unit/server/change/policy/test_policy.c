@@ -102,7 +102,7 @@ static void actions(void **state)
 							    "/etc/motd], host: web1}]\n",
 			true, ACTION_FORBID},
 		{"a verify command is a command to the rules",
-			"rules:\n  - {name: files, kinds: [file], action: approve}\n",
+			"rules:\n  - {name: files, types: [file], action: approve}\n",
 			HEAD FILE_STEP("/etc/motd",
 				"0644") "verify: [{command: [/usr/sbin/nginx, -t], host: web1}]\n",
 			true, ACTION_TYPED},

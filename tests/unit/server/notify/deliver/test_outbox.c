@@ -134,8 +134,8 @@ static int set_up(void **state)
 	w.dir = scratch_new();
 	w.now_ms = 1800000000000;
 	w.clock = clock_frozen(&w.now_ms);
-	text = xasprintf("heartbeat: %s/ping\nchannels:\n  web: {kind: discord, secret: %s/web}\n"
-			 "  own: {kind: program, run: [%s/post, a, b, %s/own], secret: %s/own}\n",
+	text = xasprintf("heartbeat: %s/ping\nchannels:\n  web: {type: discord, secret: %s/web}\n"
+			 "  own: {type: program, run: [%s/post, a, b, %s/own], secret: %s/own}\n",
 		w.dir, w.dir, w.dir, w.dir, w.dir);
 	assert_int_equal(serve_file_read(&f, text, strlen(text), "serve.yml", NULL), 0);
 	free(text);

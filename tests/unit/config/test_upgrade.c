@@ -1,0 +1,98 @@
+#include "config.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "base/buf.h"
+#include ""
+#include "config/check/check.h"
+#include "config/fleet/fleet.h"
+#include "config/policy.h"
+#include "config/proposal/plan.h"
+#include "config/upgrade.h"
+#include "server/state/serve_file.h"
+
+#define TEXT(literal) literal, strlen(literal)
+
+static void old_words_are_converted(void **state)
+{
+	static const struct {
+		const char *path, *old, *converted;
+	} cases[] = {
+		{"fleet.yml", "# width\nsweep: {width: 8}\nparams: {width: 1}\n",
+			"# width\nsweep: {parallel: 8}\nparams: {width: 1}\n"},
+		{"policy.yml", "rules: [{name: äö, 'kinds': a}, {kinds: b}]\nlimits:\n- kinds: c\n",
+			"rules: [{name: äö, types: a}, {types: b}]\nlimits:\n- types: c\n"},
+		{"policy.yml", "\xef\xbb\xbfrules: [{kinds: a}]\r\nlimits:\r\n- kinds: c\r\n",
+			"\xef\xbb\xbfrules: [{types: a}]\r\nlimits:\r\n- types: c\r\n"},
+		{"checks/a/check.yml", "baseline: {kind: lines, from: '{kind: 1}'}\n",
+			"baseline: {type: lines, from: '{kind: 1}'}\n"},
+		{"boundary/web1",
+			"inspect folder,size /folder\nmay path link,folder /a\nmay own folder a\n",
+			"inspect directory,size /folder\nmay path link,directory /a\nmay own "
+			"folder a\n"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(cases); i++) {
+		CLEANUP(buf_finish) struct buf text = {0};
+
+		buf_adds(&text, cases[i].old);
+		assert_true(upgrade_text(&text, cases[i].path));
+		assert_string_equal(text.data, cases[i].converted);
+		assert_false(upgrade_text(&text, cases[i].path));
+	}
+}
+
+static void readers_accept_old_keys(void **state)
+{
+	CLEANUP(fleet_freep) struct fleet *fleet = NULL;
+	struct policy *policy = NULL;
+	struct serve_file serve;
+	struct check check;
+	struct err e = {0};
+
+	(void)state;
+	if (fleet_read(&fleet, TEXT("estate: a\nsweep: {width: 8}\nhosts: {}\n"), "f", &e) ||
+		policy_read(&policy, TEXT("rules: [{name: a, kinds: [file], action: approve}]\n"),
+			"p", NULL, NULL, &e) ||
+		serve_file_read(
+			&serve, TEXT("channels: {a: {kind: program, run: [/a]}}\n"), "s", &e) ||
+		check_read(&check, "a",
+			TEXT("title: a\nabout: a\nfacts: .\nsummary: .\n"
+			     "commands: {a: {argv: [/a], read: {kind: lines}}}\n"),
+			"c", NULL, NULL, &e))
+		fail_msg("%s", e.msg);
+	assert_int_equal(fleet->parallel, 8);
+	policy_free(policy);
+	serve_file_finish(&serve);
+	check_finish(&check);
+}
+
+static void a_stored_plan_gets_the_new_verb(void **state)
+{
+	static const char plan[] = "{\"hosts\":[\"a\"],\"rollback\":[],\"steps\":[{\"host\":\"a\","
+				   "\"kind\":\"path\",\"object\":\"/b\",\"timeout_ms\":1,"
+				   "\"verb\":\"folder\"}],\"v\":2,\"verify\":[]}";
+	CLEANUP(proposal_finish) struct proposal p = {0};
+
+	(void)state;
+	assert_int_equal(plan_decode(&p, TEXT(plan), NULL), 0);
+	assert_string_equal(p.steps[0].verb, "directory");
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(old_words_are_converted),
+		cmocka_unit_test(readers_accept_old_keys),
+		cmocka_unit_test(a_stored_plan_gets_the_new_verb),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
