@@ -1,6 +1,6 @@
 about: >-
   Run a program as root, without a shell. No boundary can allow this, so it always needs a permit.
-  It has no rollback of its own. For what you do often, write a kind.
+  It has no rollback of its own. For what you do often, write a step type.
 object: {name: '[PROGRAM, ARGUMENT...]', pattern: '/.+', help: 'an absolute path, then the arguments'}
 verbs: [run]
 does: {run: run}

@@ -34,12 +34,12 @@ forged() {
 	fi
 }
 
-# Print "SERVICE CONTAINER STATUS IMAGE ID" for each.
+# Print "SERVICE CONTAINER STATUS IMAGE ID" for each container of the project.
 containers() {
 	each "$(label service) {{slice .Name 1}} {{.State.Status}} {{.Config.Image}} {{.Image}}"
 }
 
-# pick 'SERVICE...': of such lines, those of these services, or all.
+# pick 'SERVICE...': filter the output of `containers` by service. An empty list selects all.
 pick() {
 	awk -v names="$1" 'names == "" || index(" " names " ", " " $1 " ")'
 }
@@ -82,15 +82,16 @@ without_dir() {
 	awk -v directory="$object/" '{ print index($0, directory) == 1 ? substr($0, length(directory) + 1) : $0 }' | paste -sd ' '
 }
 
-# True if root may look into the directory for the server.
+# True if root may list the project's directory: it has containers, or the boundary names it.
 is_known() {
 	# A link could lead to a directory that the boundary does not name.
 	[ "$(readlink -f "$object")" = "$object" ] || return 1
 	[ -n "$(containers)" ] || may_read "$object/compose.yaml" || has_line compose up "$object" ''
 }
 
-# Print "OWNER GROUP MODE PATH ..." for the project's files, which are not read. Root follows
-# only the links that it has started the project with: another must not tell about its target.
+# Print "OWNER GROUP MODE PATH ..." for the project's files, which are not read. Root follows only
+# the links that it has started the project with: any other link would reveal facts about its
+# target.
 describe_files() (
 	format='%U %G %A %n %i %s %z'
 	if ! is_known; then
@@ -102,7 +103,7 @@ describe_files() (
 	{ labelled config_files && labelled environment_file; } | grep . | xargs -r -d '\n' stat -Lc "$format" -- 2>/dev/null || true
 )
 
-# is_described PATH: true if a change of it changes what describe_files prints.
+# is_described PATH: true if a change to this file changes what describe_files prints.
 is_described() {
 	case ${1#"$object"/} in
 	*/*) ;;
@@ -130,7 +131,7 @@ show_files() {
 			if options | grep -qxF -- "--file=$file"; then
 				echo "warn it also uses ${file##*/} from now on"
 			else
-				echo "note it goes on without ${file##*/}"
+				echo "note the project still does not use ${file##*/}"
 			fi
 		done
 		if is_known; then
@@ -147,7 +148,8 @@ show_files() {
 	done
 }
 
-# Print the options for Compose, one on each line. An override may have come or gone since.
+# Print the options for Compose, one on each line. An override file may have been added or removed
+# since the project was started.
 options() {
 	local used file
 	echo "${p_project:-$(each "$(label project)")}" | sed -n 's/^./--project-name=&/p'
@@ -179,7 +181,7 @@ refuse_barred() {
 	has_line compose "$verb" "$object" '' || return 0
 	for name; do
 		if is_barred "$name"; then
-			refuse "the boundary has $name as never: remove the \`may compose\` line for this project, so that the step asks for a permit"
+			refuse "a never line of the boundary bars $name: remove the \`may compose\` line for this project, so that the step asks for a permit"
 		fi
 	done
 }
@@ -196,19 +198,19 @@ may_use() {
 	return $status
 }
 
-# refuse_shared_name NAME: Compose goes by the name, and would replace or remove the containers of
-# another directory, which no review has shown.
+# refuse_shared_name NAME: Compose identifies a project by its name, and would replace or remove the
+# containers of another directory, which no review has shown.
 refuse_shared_name() {
 	set -- -aq -f "label=com.docker.compose.project=$1"
 	if [ "$(docker ps "$@" | sort)" != "$(docker ps "$@" -f "label=com.docker.compose.project.working_dir=$object" | sort)" ]; then
-		refuse "a project of its name was started from another directory: use that path, or give each a name of its own"
+		refuse "a project of the same name was started from another directory: use that path, or give each a name of its own"
 	fi
 }
 
-# A phase calls this before it does anything else with Compose.
+# Build the trusted view for the project. A phase calls this before any other use of Compose.
 need_trusted_files() {
 	need_namespace
-	# Compose would go on to the directories above.
+	# Without a compose file here, Compose would search the parent directories.
 	if ! grep -q '^--file=.' "$options_file"; then
 		need_usual_file
 	fi
@@ -225,12 +227,13 @@ compose_once() {
 	compose_in_view "$object" $(cat "$options_file") "$@"
 }
 
-# Compose also looks at mounted data, which can belong to anybody. That stays out of the view.
+# Add a path to the view if it is trusted. Compose also accesses mounted data, which can belong to
+# anybody, and is left out.
 add_if_trusted() {
 	(add_to_view "$1") 2>>"$view.refused" || true
 }
 
-# After need_trusted_files, files are added or refused only if Compose fails without them.
+# Run Compose in the trusted view. Further files are added or refused only if it fails without them.
 compose() {
 	until compose_once "$@"; do
 		if ! grep -qi 'too many levels of symbolic links' "$view.err"; then
@@ -278,8 +281,8 @@ find_home() {
 	fi
 }
 
-# up 'SERVICE...' [OPTION...]: these alone. --no-deps changes the hash of a service's settings, which
-# makes Compose replace it, so it is given only where it is needed.
+# up 'SERVICE...' [OPTION...]: start only these services. --no-deps changes the hash of a service's
+# settings, which makes Compose replace it, so it is given only where it is needed.
 up() {
 	local named
 	named=$1 alone=
@@ -293,13 +296,14 @@ up() {
 	compose up -d --pull never --no-build --remove-orphans $alone "$@" $named >/dev/null
 }
 
-# Print the services outside $services that use the network of one inside.
+# Print the other services that share the network namespace of a service in $services.
 sharers() {
 	each "$(label service) container:{{.Id}} {{.HostConfig.NetworkMode}}" | awk -v names=" $services " '
 		index(names, " " $1 " ") { named[$2]; next } { network[$1] = $3 } END { for (s in network) if (network[s] in named) print s }'
 }
 
-# await 'SERVICE...'. A container may end without an error, unless it ran before.
+# await 'SERVICE...': wait until their containers stay up. One that was not running before may also
+# exit with status 0.
 await() {
 	local jobs
 	jobs=$(containers | awk 'FILENAME != "-" { if ($3 == "running") ran[$1]; next }
@@ -309,13 +313,13 @@ await() {
 	containers | pick "$1" | grep -q '^\S* \S* running' || refuse "no container is running"
 }
 
-# Print the services that the files have, of those on standard input.
+# Print those services on standard input that the compose files define.
 known() {
 	compose --profile '*' config --services >"$dir/known" || return
 	sort -u | grep -Fxf "$dir/known" | xargs
 }
 
-# had 0|1: the services that were stopped or running before, and that the step may have changed.
+# had 0|1: print the services of this step that were stopped (0) or running (1) before it.
 had() {
 	pick "$services" <"$dir/before" | awk -v up="$1" '($3 == "running" || $3 == "restarting") == up { print $1 }' | known
 }
@@ -337,7 +341,7 @@ do_state() {
 		refuse "this host has no \`docker compose\`: install version 2 of Docker Compose"
 	fi
 	if is_barred "$object"; then
-		refuse "the boundary has it as never"
+		refuse "a never line of the boundary bars this directory"
 	fi
 	# Labels become arguments of Compose, which runs as root.
 	forged=$(forged | head -n 1)
@@ -359,7 +363,7 @@ do_state() {
 	# A container loses its network if the one that provides it is replaced.
 	if [ -n "$services" ] && [ -n "$(sharers)" ]; then
 		# shellcheck disable=SC2046 # a list of words
-		refuse "add those that share their network to services:" $(sharers)
+		refuse "these services share a network with the named ones; add them to services:" $(sharers)
 	fi
 	containers | cut -d ' ' -f 1,2,4,5 | sed 's/^/container /'
 	echo "files $(describe_files | sort | keyed_sum)"
@@ -380,7 +384,7 @@ show_containers() {
 		*) echo "note $container is $status, and is started" ;;
 		esac
 		if [ "$verb" != down ] && [ "sha256:$(image_id "$image")" != "$id" ]; then
-			echo "warn $container gets the other image that $image names by now"
+			echo "warn $container gets another image, since the tag $image has moved"
 		fi
 	done
 	containers | pick "$services" | cut -d ' ' -f 1 | uniq -d |
@@ -405,7 +409,8 @@ do_show() {
 	fi
 	old pull | sed 's/^/add /'
 	if [ "$verb" != down ]; then
-		# Whoever proposes can name any path, and must not learn about closed directories.
+		# Whoever proposes can name any path, and must not learn about protected
+		# directories.
 		if [ -z "$p_files$p_env" ] && is_known; then
 			viewer=''
 		fi
@@ -458,11 +463,11 @@ do_save() {
 		awk '$2 == "running" && $4 != "unhealthy" { print $1 }' >"$dir/well"
 }
 
-# Call this right after need_trusted_files.
+# Refuse if Compose has warned of an unset variable. Call this right after need_trusted_files.
 check_variables() {
 	if [ -s "$dir/before" ] && grep -q 'variable is not set' "$view.err"; then
 		refuse_quietly "$view.err" \
-			"a variable is not set, and the containers may have got it from a shell: set it in .env, if only to nothing"
+			"a variable is not set, and the containers may have got it from a shell: set it in .env, even if empty"
 	fi
 }
 
@@ -531,7 +536,7 @@ do_undo() {
 	if [ ! -s "$dir/before" ]; then
 		need_trusted_files
 		compose --profile '*' down >/dev/null
-		echo "it is down again"
+		echo "the project is down again"
 		return
 	fi
 	containers | awk 'FILENAME != "-" { had[$1]; next } !($1 in had) { print $2 }' "$dir/before" - | while read -r container; do
@@ -540,8 +545,8 @@ do_undo() {
 	done
 }
 
-# Compose goes by the names of images, which may have moved long ago. So lend each name to the image
-# that ran.
+# Bring the old containers back. Compose selects images by tag, and a tag may have moved. So point
+# each tag temporarily at the image that was running.
 do_settle() {
 	local image id present stopped running scale lost
 	if [ ! -s "$dir/before" ] || [ ! -e "$dir/touched" ]; then
@@ -582,7 +587,7 @@ do_settle() {
 	lost=$(containers | awk 'FILENAME == "-" { has[$2] = $5; next } $3 == "running" && has[$2] != $5 { print $2 }' - "$dir/before")
 	if [ -n "$lost" ]; then
 		# shellcheck disable=SC2086 # a list of words
-		refuse "not back with the old image:" $lost
+		refuse "these containers are not back with the old image:" $lost
 	fi
 	lost=$(unnamed_volumes | comm -13 - "$dir/volumes" | sed 's/ / had the volume /' | paste -sd ,)
 	if [ -n "$lost" ]; then
@@ -596,5 +601,5 @@ do_settle() {
 	if [ -n "${alone-}" ]; then
 		return 0
 	fi
-	settings | comm -13 - "$dir/settings" | sed 's/ .*/ has the settings of its files, which are not those that it had/'
+	settings | comm -13 - "$dir/settings" | sed 's/ .*/ has the settings of its files now, which differ from its earlier ones/'
 }

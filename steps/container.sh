@@ -29,7 +29,8 @@ act() {
 
 # ---- phases
 
-# The engines also take the start of an id for a name, which would get past the boundary.
+# Require the exact name. Docker and Podman also accept an ID prefix, which would bypass the
+# boundary.
 do_state() {
 	case $(property .Name) in
 	"$object" | "/$object") echo "id $(property .Id)" ;;
@@ -79,7 +80,7 @@ do_save() {
 
 do_apply() {
 	# If the container is gone, its name could match the id of another.
-	[ "$(property .Name | tr -d /)" = "$object" ] || refuse "it is gone"
+	[ "$(property .Name | tr -d /)" = "$object" ] || refuse "the container no longer exists"
 	act "$verb"
 }
 

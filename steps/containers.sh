@@ -1,5 +1,5 @@
 #!/bin/sh
-# For kinds that use Docker or Podman.
+# Shared functions for the step types that use Docker or Podman.
 
 # The package podman-docker installs Podman under Docker's name.
 has_docker() {
@@ -27,7 +27,7 @@ choose_engine() {
 
 # ---- images
 
-# image_id IMAGE: print nothing if the host does not have it.
+# image_id IMAGE: print the image's ID, or nothing if the host does not have it.
 image_id() {
 	"$engine" image inspect -f '{{.Id}}' "$1" 2>/dev/null | sed -n 's/^\(sha256:\)\{0,1\}\(..*\)/\2/p'
 }
@@ -40,7 +40,8 @@ registry_of() {
 	esac
 }
 
-# Whoever proposes chooses the name, and must not make root contact just any address.
+# True if the image's registry may be contacted before an approval. The proposer chooses the image,
+# and must not make root contact an arbitrary address.
 may_ask() {
 	local registry
 	registry=$(registry_of "$1")
@@ -77,7 +78,7 @@ bind_image() {
 	*)
 		registry=$(registry_of "$1")
 		if ! may_ask "$1"; then
-			refuse "no image here is from $registry, so it is not asked before an approval:" \
+			refuse "no image here is from $registry, so that registry is not asked before an approval:" \
 				"name $1@sha256:DIGEST, or add \`may image pull $registry/*\` to the boundary"
 		fi
 		digest=
@@ -129,8 +130,8 @@ describe_containers() {
 	fi
 }
 
-# Read such lines, and print what is wrong: "fail NAME WHY" or "wait NAME WHY". $1 has the lines of
-# an earlier look. The containers named in $jobs may have ended.
+# Read the output of describe_containers, and print what is wrong: "fail NAME WHY" or "wait NAME
+# WHY". $1 has the lines of an earlier call. The containers named in $jobs may have ended.
 judge_containers() {
 	first=$1 awk -v jobs=" ${jobs-} " '
 		BEGIN { for (n = split(ENVIRON["first"], lines, "\n"); n; n--) { split(lines[n], w); restarts[w[1]] = w[5] } }

@@ -30,7 +30,8 @@ refuse_other() {
 describe() {
 	local path="$1" access
 	shift
-	# In one look, or the mode might be put back with a group that it never had.
+	# Read owner and mode in one call, or a rollback could combine values that never existed
+	# together.
 	access=$("$@" stat -L -c '%u:%g %a' "$path")
 	printf 'owner %s\nmode %04o\n' "${access% *}" "0${access#* }"
 	echo "content $("$@" head -c 67108864 "$path" | keyed_sum)"
@@ -122,7 +123,8 @@ is_mounted() {
 		done | grep yes >/dev/null
 }
 
-# keeps_access OWNER MODE. Whoever has the file open must not see a content that is closed to them.
+# keeps_access OWNER MODE: true if the open file has this owner and mode, and the saved ACL.
+# Otherwise a write in place could reveal the new content to whoever has the file open.
 keeps_access() {
 	# shellcheck disable=SC2046 # a list of words
 	set -- "$1" "$2" $(stat -Lc '%u %g %U %G %a' "$held")
@@ -138,7 +140,7 @@ keeps_access() {
 	esac
 }
 
-# Print a word that no other file has had, if the file system knows the time of birth.
+# Print the inode number and birth time of the open file, or nothing if the birth time is unknown.
 identity() {
 	stat -Lc %i@%w "$held" | tr -d ' ' | grep : || true
 }
@@ -160,8 +162,8 @@ closed_dirs() {
 		done
 }
 
-# A directory may be all that has kept the old content private. So there must still be one like it, or one
-# that only its owner can enter.
+# The old content may have been protected only by a parent directory. Refuse unless a parent still
+# has the same restrictions, or admits only the same owner.
 check_dirs() {
 	case $(saved owner):$(saved mode) in
 	0:*:??00) return ;;
@@ -170,7 +172,7 @@ check_dirs() {
 		! closed_dirs | awk '
 		FILENAME == "-" { has[$0]; next }
 		!($0 in has || $1 in has) { exit 1 }' - "$dir/closed"; then
-		refuse "a directory above it is no longer as closed as it was; the old content is in $dir/old"
+		refuse "a parent directory now admits more accounts than before; the old content is in $dir/old"
 	fi
 }
 
@@ -184,7 +186,8 @@ probe_modes() (
 	done
 )
 
-# A default ACL takes the place of the umask. BusyBox has no other way to tell.
+# True if the working directory has a default ACL. BusyBox lacks getfacl, so test whether the umask
+# is ignored.
 has_default_acl() {
 	[ "$(probe_modes | xargs)" != '666 0' ]
 }
@@ -204,7 +207,7 @@ put() {
 		sync "$held"
 	else
 		replace "$@"
-		echo "its owner, mode or ACL has changed, so what has it mounted sees that only after a restart"
+		echo "its owner, mode or ACL has changed, so containers that mount it see the new file only after a restart"
 	fi
 }
 
@@ -219,7 +222,7 @@ replace() {
 	if is_root; then
 		chown "$2" "$staged"
 	fi
-	# chown drops capabilities, which only the old content may have.
+	# chown drops file capabilities. Restore them, but only for the old content.
 	if [ "$1" = "$dir/old" ]; then
 		cp -a --attributes-only "$1" "$staged" 2>/dev/null || true
 		if is_root && [ "$(stat -c %u:%g "$staged")" != "$2" ]; then
@@ -235,7 +238,8 @@ replace() {
 # Print the data, with the secrets of the old file in place of their tokens, of 21 bytes each.
 fill() {
 	local copied at from length
-	# Otherwise a proposal could move parts of a private file to where they are shown.
+	# Require read access, or a proposal could move parts of a private file to where they are
+	# shown.
 	if was hidden || was unread; then
 		refuse "its secrets may not be read"
 	fi
@@ -303,7 +307,8 @@ set_variables() {
 	mv "$dir/merged" "$dir/new"
 }
 
-# The id depends on the path, so the copy of another file is refused.
+# Refuse unless the host has the copy $p_copy. The ID depends on the path, so a copy of another file
+# fails.
 check_copy() {
 	if [ ! -f "$var/copies/$p_copy" ] ||
 		[ "$(name_content <"$var/copies/$p_copy")" != "$p_copy" ]; then
@@ -340,12 +345,13 @@ split_lines() {
 	awk 1 "$1" | sed -n -f "$dir/others" >"$1.changed"
 }
 
-# The approver may not have seen the lines that the review calls unchanged.
+# Refuse if lines would change that the review called unchanged: the approver may not have seen
+# them.
 check_folded() {
 	local removed added
 	IFS=/ read -r removed added <"$dir/changed"
 	true >>"$dir/removed"
-	# The lines were counted in the data, so a token must not have brought further ones.
+	# The line numbers refer to the text with tokens, so filling in secrets must not add lines.
 	if [ "$(wc -l <"$dir/new")" != "$(wc -l <"$dir/data")" ] || [ ! -e "$dir/reviewed" ] ||
 		! split_lines "$dir/reviewed" "$removed" || ! split_lines "$dir/new" "$added" ||
 		[ "$(sum <"$dir/reviewed.rest")" != "$(sum <"$dir/new.rest")" ] ||
@@ -376,7 +382,8 @@ is_described() {
 	[ "$(head -c 67108864 | keyed_sum)" = "$(old content)" ]
 }
 
-# With -C, the directories are the account's own, and only the file's mode counts.
+# True if everybody can read the file. With -C, only its own mode counts, not that of its
+# directories.
 is_open_to_all() {
 	if [ -n "$own_dir" ]; then
 		case $(stat -c %A "$object" 2>/dev/null) in
@@ -439,9 +446,9 @@ do_content() {
 	else
 		text=$(as_nobody head -c 1048577 "$object" | encode)
 	fi
-	# The server shows nothing of a larger file.
+	# A file above 1 MiB is not compared, since the server does not show it.
 	if ! decode "$text" | is_described && ! [ "$(decode "$text" | wc -c)" -gt 1048576 ]; then
-		refuse "somebody is changing it"
+		refuse "another process is changing the file"
 	fi
 	decode "$text"
 }
@@ -548,8 +555,8 @@ do_show() {
 	show_lockout
 }
 
-# A package may have brought the file since the states were compared. Secrets come only from the
-# file that was compared.
+# Save the old file. A package step may have installed it since the states were compared. Secrets
+# come only from the file that was compared.
 do_save() {
 	describe_as_root >"$dir/was"
 	if [ -e "$dir/fill" ]; then
@@ -573,11 +580,11 @@ do_save() {
 	cat "$held" >"$dir/old"
 	# The copy must match the description, or a rollback could give a content the wrong owner or mode.
 	if [ "$(keyed_sum <"$dir/old")" != "$(saved content)" ]; then
-		refuse "it is too large, or somebody is changing it"
+		refuse "it is too large, or another process is changing the file"
 	fi
 	cp -aL --attributes-only "$held" "$dir/old" 2>/dev/null || true
 	if [ "$(stat -Lc '%u:%g %04a' "$held")" != "$(saved owner) $(saved mode)" ]; then
-		refuse "somebody is changing it"
+		refuse "another process is changing the file"
 	fi
 	remember "$dir/old"
 }
@@ -624,7 +631,8 @@ do_apply() {
 	esac
 	make_content
 	content=$(name_content <"$dir/new")
-	# Seal the content before it is in place, so that it can never be read from the host.
+	# Mark content with a named secret as sealed before writing it, so that the server can never
+	# read it.
 	if [ -n "$p_secrets" ] || { [ "$verb" = set ] && [ -e "$dir/old" ] && is_sealed "$(name_content <"$dir/old")"; }; then
 		true >"$var/sealed/$content"
 	fi
@@ -657,7 +665,7 @@ do_healthy() {
 	fi
 	case $now in
 	*"content $(keyed_sum <"$dir/new")"*) ;;
-	*) refuse "it has other content than was written" ;;
+	*) refuse "the file differs from what was written" ;;
 	esac
 	case $now in
 	*ACL*) ;;
@@ -673,7 +681,8 @@ do_validate() {
 	run_validator
 }
 
-# If somebody has changed the file since, that version is kept too.
+# Restore the old file. If somebody has changed the file since the step, keep a copy of that
+# version.
 do_undo() {
 	local now
 	if [ ! -d "$parent" ] && grep -qx absent "$dir/was"; then
@@ -701,7 +710,7 @@ do_undo() {
 	fi
 	if grep -qx absent "$dir/was"; then
 		rm -f "$name"
-		echo "it is removed again"
+		echo "the new file is removed again"
 	else
 		put "$dir/old" "$(saved owner)" "$(saved mode)"
 		echo "the old file is back"

@@ -30,7 +30,7 @@ do_show() {
 		echo "rollback the group is removed"
 		echo "revert remove $object"
 		;;
-	add:*) refuse "it exists" ;;
+	add:*) refuse "the group already exists" ;;
 	remove:absent) refuse "there is no such group" ;;
 	remove:*)
 		if [ -n "$(field 4)" ] && [ -z "$earlier" ]; then
@@ -43,7 +43,7 @@ do_show() {
 	esac
 }
 
-# userdel takes an account's own group with it.
+# The group may be missing already, since userdel also removes an account's own group.
 do_apply() {
 	case $verb:$(field 3):$(field 4) in
 	add:*) groupadd ${p_gid:+-g "$p_gid"} "$object" ;;
@@ -59,5 +59,5 @@ do_undo() {
 	remove:?*:) groupadd -g "$(old gid)" "$object" ;;
 	*) return 0 ;;
 	esac
-	echo "it is as before"
+	echo "the previous state is restored"
 }

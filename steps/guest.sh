@@ -8,7 +8,8 @@ if [ -e "/etc/pve/lxc/$object.conf" ]; then
 fi
 keys="${p_memory:+memory} ${p_cores:+cores} ${p_onboot:+onboot}"
 
-# Without --current, the values that wait for a reboot count.
+# Print the guest's settings. Without --current, they include values that are pending until a
+# reboot.
 settings() {
 	"$tool" config "$object" "$@" | sed -n 's/^\(name\|hostname\|lock\|memory\|cores\|onboot\): /\1 /p'
 }
@@ -29,7 +30,8 @@ has_rebooted() {
 	is running && [ "$(process)" != "$1" ]
 }
 
-# await SECONDS WHAT COMMAND... With high availability, qm and pct only leave a request.
+# await SECONDS WHAT COMMAND...: wait until the command succeeds. With high availability, qm and pct
+# only queue a request.
 await() {
 	local end what
 	read_clock
@@ -70,7 +72,7 @@ act() {
 do_state() {
 	local node
 	need_root
-	[ -d /etc/pve/nodes ] || refuse "this host is no node of Proxmox VE"
+	[ -d /etc/pve/nodes ] || refuse "this host is not a Proxmox VE node"
 	if [ ! -e "/etc/pve/$configs/$object.conf" ]; then
 		node=$(find /etc/pve/nodes -name "$object.conf" | cut -d / -f 5)
 		refuse "there is no such guest here${node:+: it is on $node}"
@@ -111,14 +113,14 @@ do_show() {
 	# shellcheck disable=SC2086,SC2116 # a list of words; echo joins them
 	case $verb:${p_name:+name}${p_to:+to}:$(echo $keys) in
 	snapshot:name: | migrate:to: | set::?* | start:: | shutdown:: | reboot::) ;;
-	*) refuse "snapshot needs name, migrate needs to, and set memory, cores or onboot; the other verbs take none" ;;
+	*) refuse "snapshot needs the param 'name', migrate needs 'to', and set needs 'memory', 'cores' or 'onboot'; the other verbs take none" ;;
 	esac
 	if [ -n "$(old lock)" ]; then
 		refuse "it is locked for $(old lock): try again when that has ended"
 	fi
 	among 'running stopped' "$(old status)" || refuse "it is $(old status): resume it first"
 	echo "note $(old name)$(old hostname) is $(old status)"
-	echo "note this kind has not been tried on a real Proxmox node"
+	echo "note this step type has not been tried on a real Proxmox node"
 	case $verb:$(old status) in
 	start:stopped) printf '%s\n' "rollback it is shut down" "revert shutdown $object" ;;
 	shutdown:running) printf '%s\n' "rollback it is started" "revert start $object" ;;
@@ -217,5 +219,5 @@ do_settle() {
 	shutdown:running:* | reboot:running:*) act start ;;
 	*) return 0 ;;
 	esac
-	echo "it runs again"
+	echo "the guest runs again"
 }

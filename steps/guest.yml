@@ -1,7 +1,7 @@
 about: >-
   Control a virtual machine or container of Proxmox VE, on the node that has it. set changes memory,
   cores or onboot; a running virtual machine may need a reboot step after it. A snapshot is never
-  rolled back or removed, and a migration has no rollback. This kind follows the source of qm 9.2 and
+  rolled back or removed, and a migration has no rollback. This step type follows the source of qm 9.2 and
   pct 6.1, and has NOT been tried on a real Proxmox node.
 object: {name: VMID, pattern: '[1-9][0-9]{2,8}', help: the number of a guest}
 verbs: [start, shutdown, reboot, snapshot, migrate, set]

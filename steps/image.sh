@@ -4,7 +4,7 @@
 
 choose_engine
 
-# Print "ID CONTAINER" for those that were made from this name.
+# Print "IMAGE-ID CONTAINER" for each container that was created from the image name $object.
 users() {
 	"$engine" ps -aq | xargs -r "$engine" container inspect -f '{{.Config.Image}} {{.Image}} {{.Name}}' |
 		awk -v name="$object" '$1 == name || $1 == name ":latest" || $1 ":latest" == name {
@@ -72,5 +72,5 @@ do_undo() {
 		return 0
 	fi
 	"$engine" tag "$(old here)" "$object"
-	echo "the name is back at the old image"
+	echo "the tag points to the old image again"
 }

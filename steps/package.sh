@@ -51,7 +51,7 @@ simulate_version() {
 	simulate -o "Dir::Etc::Preferences=$pins" "$@" install "$object=$p_version"
 }
 
-# exact 2|3: the arguments that make apt install the old or the new versions.
+# exact 2|3: print the arguments that make apt install the old (2) or the new (3) versions.
 exact() {
 	old simulation | awk -v c="$1" '{ print $1 ($c == "-" ? "-" : "=" $c) }'
 }
@@ -61,7 +61,8 @@ present() {
 	old simulation | awk '$2 != "-" { print $1 }'
 }
 
-# installed NAME: its version, - for none, or what dpkg has left unfinished.
+# installed NAME: print the package's version, - if it is absent, or its dpkg status if it is
+# unfinished.
 installed() {
 	# shellcheck disable=SC2046 # a list of words
 	set -- $(dpkg-query -W -f '${db:Status-Status} ${Version}\n' "$1" 2>/dev/null | head -n 1)
@@ -166,7 +167,7 @@ do_state() {
 	need_root
 	command -v apt-get >/dev/null || refuse "this host has no apt"
 	if [ "$verb" = refresh ]; then
-		[ "$object" = all ] || refuse "only all can be refreshed"
+		[ "$object" = all ] || refuse "refresh takes only the name all"
 		return
 	fi
 	unfinished=$(dpkg-query -W -f '${Package} ${db:Status-Status}\n' | grep -Ev ' (installed|not-installed|config-files)$') ||
@@ -189,10 +190,11 @@ do_state() {
 		fi
 		;;
 	esac
-	# The runner has held only the step's own names against the boundary.
+	# The runner has checked only the named packages against the boundary. Check their
+	# dependencies too.
 	for name in $(echo "$moves" | cut -d ' ' -f 1); do
 		if is_barred "${name%:*}" && ! among "$names" "${name%:*}"; then
-			refuse "apt would change $name, which the boundary has as never: name it in the step, or hold it"
+			refuse "apt would change $name, which a never line of the boundary bars: name it in the step, or hold it"
 		fi
 		if [ "$verb" = remove ] && ! among "$names" "${name%:*}" &&
 			! has_line package remove "${name%:*}" '' && is_inside package remove "$object"; then

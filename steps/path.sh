@@ -19,11 +19,12 @@ describe() (
 	d*) printf 'dir %04o %s %s\n' "0$2" "$3" "$4" ;;
 	-*) printf 'file %04o %s %s\n' "0$2" "$3" "$4" ;;
 	l*) printf 'symlink 0777 %s %s %s\n' "$3" "$4" "$(readlink -n "$name" | tr -c '!-~' '?')" ;;
-	*) refuse "it is no file, directory or link" ;;
+	*) refuse "the path is not a file, directory or link" ;;
 	esac
 )
 
-# Set $type, $mode, $uid, $gid and $target from such a line, and refuse what the verb cannot change.
+# Set $type, $mode, $uid, $gid and $target from the output of `describe`, and refuse what the verb
+# cannot change.
 examine() {
 	type=$1 mode=${2-} uid=${3-} gid=${4-} target=${5-}
 	case $verb:$type:$mode:${p_mode:-0} in
@@ -33,7 +34,7 @@ examine() {
 	mode:symlink:*) refuse "it is a link, which has no mode: name its target" ;;
 	remove:file:*) refuse "it is a file: remove it with a file step" ;;
 	*:absent:*) refuse "it does not exist" ;;
-	*) refuse "something else has that name" ;;
+	*) refuse "a file of another type has that name" ;;
 	esac
 }
 
@@ -58,7 +59,7 @@ has_wanted() {
 # Open the path as $held, so that chown and chmod cannot be redirected. Opening a pipe would block.
 hold() {
 	if [ ! -d "$name" ] && [ ! -f "$name" ]; then
-		refuse "it is no file or directory"
+		refuse "the path is not a file or directory"
 	fi
 	open_path
 }
@@ -73,7 +74,8 @@ is_same() {
 	[ "$(identity)" = "$(cat "$dir/identity")" ]
 }
 
-# give OWNER GROUP MODE. Only with a fifth digit does chmod take a directory's set-group-ID bit away.
+# give OWNER GROUP MODE: set them on the open path. Only with a fifth digit does chmod take a
+# directory's set-group-ID bit away.
 give() {
 	if [ -n "$1$2" ]; then
 		chown "$1${2:+:$2}" "$held"
@@ -84,10 +86,11 @@ give() {
 }
 
 make_dir() {
-	# Not 0700: for a moment, it could pass for a closed directory that had this name.
+	# Use mode 0. With 0700, an existing private directory could be mistaken for the new one.
 	mkdir -m 0 "$name"
 	hold
-	# Give away only the empty directory that was just made, not one that was moved here.
+	# Change the owner only of the empty directory that was just made, not one that was moved
+	# here.
 	if [ "$(stat -Lc %u:%A "$held" | tr S -) $(ls -A "$held/")" != '0:d--------- ' ]; then
 		refuse "somebody has swapped a directory"
 	fi
@@ -104,7 +107,7 @@ is_empty() {
 do_state() {
 	need_root
 	if is_kernel "$object" || among '/dev/* /etc/pve/*' "$object/"; then
-		refuse "its file system does not work that way"
+		refuse "path steps do not work in /dev, /proc, /sys or /etc/pve"
 	fi
 	# This runs before any approval, so describe only what is public or named in the boundary.
 	if may_read "$object" || { ! is_barred "$object" && { is_reachable || has_line path "$verb" "$object" ''; }; }; then
@@ -117,7 +120,7 @@ do_state() {
 check_params() {
 	case $verb:${p_to:+to}:$p_owner$p_group$p_mode in
 	link:to: | directory::* | mode::?* | remove::) ;;
-	*) refuse "link needs to, mode needs owner, group or mode, and remove takes none of them" ;;
+	*) refuse "link needs the param 'to'; mode needs 'owner', 'group' or 'mode'; remove takes no params" ;;
 	esac
 	if [ -z "$earlier" ]; then
 		case $p_owner in
@@ -183,7 +186,7 @@ do_show() {
 	*/.ssh | "$verb:/root" | "$verb:/home/${object##*/}") show_access ;;
 	*) show_lockout | grep -v '^needs' || true ;;
 	esac
-	# Earlier steps may close it first.
+	# After earlier steps, warn even if the path is public now: they may restrict it first.
 	case $verb:$p_mode:$earlier:$state in
 	mode:*::file\ ???[4-7]\ * | mode:*::dir\ ???[1357]\ *) ;;
 	mode:???[4-7]:*:file\ * | mode:???[4-7]:*:unread) echo "warn EVERYBODY can then read it, the agent too" ;;
@@ -214,7 +217,7 @@ do_save() {
 		identity >"$dir/identity"
 		# The saved owner and mode must be those of the open file, since a rollback gives them to it.
 		if [ "$(stat -Lc '%04a %u %g' "$held")" != "$mode $uid $gid" ]; then
-			refuse "somebody has swapped it"
+			refuse "somebody has swapped the path during the step"
 		fi
 		if [ ! -d "$held" ]; then
 			examine file "$mode"
@@ -225,7 +228,7 @@ do_save() {
 		enter
 		stamp=$(stat -c "$uid $gid %i %z" "$name")
 		readlink "$name" >"$dir/target"
-		[ "$(stat -c '%u %g %i %z' "$name")" = "$stamp" ] || refuse "somebody has swapped it"
+		[ "$(stat -c '%u %g %i %z' "$name")" = "$stamp" ] || refuse "somebody has swapped the path during the step"
 	fi
 }
 
@@ -238,7 +241,7 @@ do_apply() {
 	directory:absent) make_dir "${p_owner:-0}" "${p_group:-0}" "${p_mode:-0755}" ;;
 	link:*) ln -sfT "$p_to" "$name" ;;
 	mode:*)
-		is_same || refuse "somebody has swapped it"
+		is_same || refuse "somebody has swapped the path during the step"
 		give "$p_owner" "$p_group" "$p_mode"
 		;;
 	remove:symlink) rm "$name" ;;
@@ -286,7 +289,7 @@ do_undo() {
 	*:symlink)
 		# shellcheck disable=SC2119 # its argument is optional
 		if exists && [ ! -h "$name" ]; then
-			refuse "something else has that name now"
+			refuse "a file of another type has that name now"
 		fi
 		# Make the link where nobody can swap it before chown.
 		enter_stage
@@ -301,11 +304,11 @@ do_undo() {
 	remove:dir) make_dir "$uid" "$gid" "$mode" ;;
 	mode:*)
 		if ! is_same; then
-			echo "something else has that name by now, and stays as it is"
+			echo "another file has replaced the path, and stays as it is"
 			return
 		fi
 		give "$uid" "$gid" "$mode"
 		;;
 	esac
-	echo "it is as before"
+	echo "the previous state is restored"
 }

@@ -1,5 +1,5 @@
 #!/bin/sh
-# For kinds whose object is a path.
+# Shared functions for the step types whose object is a path.
 # shellcheck disable=SC2154,SC2034,SC3043 # the runner and the kind share variables; dash has local
 parent=${object%/*}
 parent=${parent:-/}
@@ -21,7 +21,8 @@ open_path() {
 	fi
 }
 
-# refuse_way -r|-x PATH: say why the path could not be opened. If we have the right, it was a link.
+# refuse_way -r|-x PATH: say why the path could not be opened. If permissions allow it, the cause is
+# a link.
 refuse_way() {
 	test "$@" || refuse "$2 cannot be opened"
 	refuse_link
@@ -83,7 +84,8 @@ leave_stage() {
 	sync .
 }
 
-# Somebody else may have given a directory this name, so remove only what we leave behind.
+# Remove the staging directory. Somebody else may have created it, so delete only our own file in
+# it.
 remove_stage() {
 	name_stage
 	(
@@ -91,7 +93,7 @@ remove_stage() {
 			rm -f "$staged"
 		fi
 	) 2>/dev/null || true
-	# On the cluster file system, the stage is a plain file.
+	# In /etc/pve, the new content is staged in a plain file instead of a directory.
 	if ! rmdir "$stage" 2>/dev/null && is_clustered; then
 		rm -f "$stage"
 	fi
@@ -108,7 +110,8 @@ refuse_links() {
 		above=${above%/*}
 	done
 	[ -n "$link" ] || return 0
-	# Resolve it without rights, or the message could reveal names in a closed directory.
+	# Resolve the link without privileges, or the message could reveal names in a protected
+	# directory.
 	if is_root && ! is_clustered; then
 		real=$(as_nobody readlink -f "$link" 2>/dev/null) || refuse_link
 	else
@@ -151,7 +154,8 @@ show_lockout() {
 	esac
 }
 
-# show_unit_lockout STEM: the same for a unit file, a drop-in, or the variables of STEM.service.
+# show_unit_lockout STEM: like show_lockout, for a unit file, a drop-in, or the variables of
+# STEM.service.
 show_unit_lockout() {
 	local stem="$1" unit="$1.service"
 	case $object in
@@ -183,7 +187,8 @@ find_validator() {
 		if [ "$verb" = remove ] || ! docker compose version >/dev/null 2>&1; then
 			validator=
 		elif has_line "$kind" "$verb" "$object" '' && ! has_line compose up "$parent" ''; then
-			# Compose can be made to read any file, which a line for this one must not allow.
+			# Skip validation: Compose can be made to read any file, and the boundary
+			# allows only this one.
 			validator=
 		fi
 		;;
@@ -197,7 +202,8 @@ find_validator() {
 # may_validate [VIEWER]: a validator runs as root, and its input can make it run programs.
 may_validate() {
 	case $validator in
-	# It runs nothing, and rejects a wrong owner or mode, which would disable sudo.
+	# visudo is always safe, since it runs nothing. It also catches a wrong owner or mode, which
+	# would disable sudo.
 	visudo*) ;;
 	docker*) try_compose /dev/null "$1" "$parent" -f "$object" || [ $? = 2 ] ;;
 	*) may_obey "$object" "$@" ;;
@@ -216,7 +222,8 @@ show_validator() {
 	fi
 }
 
-# The status is as for try_compose.
+# Run the validator. The status is 0 if it accepts the file, 2 if it rejects it, and 1 if it is
+# unsafe to run.
 try_validator() {
 	case $validator in
 	docker*) try_compose "$dir/validator" '' "$parent" -f "$object" ;;

@@ -16,7 +16,7 @@ reason() {
 
 # ---- phases
 
-# A quorum device has no check that counts its vote, so the approval is bound to who depends on it.
+# No check counts the vote of a quorum device, so the approved state lists the clusters that use it.
 do_state() {
 	need_root
 	[ -d /run/systemd/system ] || refuse "this host does not run systemd: use a command step"
@@ -52,7 +52,7 @@ do_show() {
 	fi
 }
 
-# A program can delay the shutdown, so the mark tells the server that it is still to come.
+# A program can delay the shutdown, so /run/opsdeck-reboot tells the server that it is pending.
 do_apply() {
 	local why
 	why=$(reason)

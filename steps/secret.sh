@@ -19,7 +19,7 @@ find_values() {
 take() {
 	local found
 	if [ ! -f "$p_from" ] || is_barred "$p_from"; then
-		refuse "$p_from is no file that can be read"
+		refuse "$p_from is not a plain file, or the boundary bars it"
 	fi
 	# A symbolic or hard link could lead to a file that the boundary bars.
 	if ! open_file "$p_from" || [ "$(stat -Lc %h /proc/self/fd/3)" != 1 ]; then
@@ -30,14 +30,15 @@ take() {
 	if [ "$(printf '%s\n' "$found" | wc -l)" != 1 ]; then
 		refuse "$p_from has several values for $p_variable"
 	fi
-	# These mean different things in different formats, so the value might not stay the same.
+	# These characters mean different things in different formats, so the value might not stay
+	# the same.
 	case $found in
 	*[\\\"\'\$]* | *[[:blank:]]\#* | [\|\>]*) refuse "its value has a quote, \\, \$ or a comment: use fetch" ;;
 	esac
 	printf %s "$found"
 }
 
-# Keep the present value, under a name that reveals nothing about it.
+# Archive the secret's current value, under a file name that reveals nothing about it.
 retire() {
 	if [ -e "$value" ]; then
 		cp "$value" "$store/.old/$object.$(sum <"$value" | name_content)"
@@ -58,14 +59,14 @@ do_state() {
 do_show() {
 	case $verb:${p_from:+from}:${p_variable:+variable} in
 	take:from:variable | generate:: | rotate:: | fetch::) ;;
-	*) refuse "take needs from and variable, and no other verb has them" ;;
+	*) refuse "take needs the params 'from' and 'variable', which no other verb accepts" ;;
 	esac
 	if was absent; then
 		if [ "$verb" = rotate ]; then
 			refuse "this host has no such secret: generate or take it first"
 		fi
 		echo "note a new secret"
-		echo "rollback its name is free again"
+		echo "rollback the new secret is removed"
 		echo revert
 	elif [ "$verb" = generate ]; then
 		echo "note it exists, and stays as it is"
@@ -107,7 +108,7 @@ do_apply() {
 	mv "$value.new" "$value"
 }
 
-# A program may have got the new value in the meantime, so that is kept too.
+# Restore the old secret. Archive the new value too, since a program may already use it.
 do_undo() {
 	[ -e "$dir/new" ] || return 0
 	umask 077
@@ -117,5 +118,5 @@ do_undo() {
 	else
 		rm -f "$value"
 	fi
-	echo "it is as before"
+	echo "the previous state is restored"
 }

@@ -2,7 +2,8 @@
 # The phases of unit.yml; see opsdeck-step(5). The runner reads this file before each phase,
 # with `set -efu`.
 
-# A phase that changes nothing may put several NAME=WORD into $properties, which saves calls.
+# property NAME: print a property of the unit. Read-only phases may cache NAME=WORD pairs in
+# $properties.
 property() {
 	local each
 	for each in ${properties-}; do
@@ -102,7 +103,8 @@ refuse_barred() {
 
 # ---- phases
 
-# A service that keeps crashing changes its activity all the time, so a restart does not bind that.
+# A crashing service changes its ActiveState all the time, so the approved state of a restart omits
+# it.
 do_state() {
 	need_root
 	[ -d /run/systemd/system ] || refuse "this host does not run systemd"
@@ -135,7 +137,8 @@ show_way_back() {
 	disable:*) back= ;;
 	*) back=$verb ;;
 	esac
-	# A revert takes away what has brought the unit, so it cannot restart it afterwards.
+	# If this change installs the unit, its revert removes the unit, and so must stop it
+	# instead.
 	if [ "$back $(property LoadState)" = "$verb not-found" ]; then
 		back=stop
 	fi
@@ -206,7 +209,8 @@ do_healthy() {
 	if [ "$(property Type)" = oneshot ] && [ "$(property Result)" = success ]; then
 		return 0
 	fi
-	# A reload may only send a signal, and a login must not come before its effect.
+	# Wait for the effect: a reload may only send a signal, and the test login must come
+	# afterwards.
 	if [ "$verb" != reload ] || was 'activity failed' || names_access "$object"; then
 		run=$(property InvocationID)
 		sleep 2

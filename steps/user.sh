@@ -9,7 +9,7 @@ entry() {
 	awk -F : -v name="$object" '$1 == name' "/etc/$1" 2>/dev/null || true
 }
 
-# field FILE NUMBER: print one field of them.
+# field FILE NUMBER: print one field of the account's entry in /etc/FILE.
 field() {
 	entry "$1" | cut -d : -f "$2"
 }
@@ -18,7 +18,7 @@ memberships() {
 	awk -F : -v name="$object" 'index("," $4 ",", "," name ",") { print $1 }' /etc/group
 }
 
-# saved FILE NUMBER: print that field as it was before the step.
+# saved FILE NUMBER: print a field of the account's entry as it was before the step.
 saved() {
 	cut -d : -f "$2" "$dir/$1"
 }
@@ -43,7 +43,7 @@ check_new_home() {
 	if [ -n "$home" ] && ! is_safe_home "$home" "$1"; then
 		refuse "an ordinary account can change a directory above $home: choose a home in a directory of root"
 	fi
-	# A review does not search a closed directory.
+	# Before approval, do not search a directory that ordinary accounts cannot read.
 	if [ -z "$home" ] || is_absent "$home" || { [ -n "$1" ] && ! "$1" test -r "$home" -o -h "$home"; }; then
 		return 0
 	fi
@@ -105,13 +105,13 @@ free_ranges() {
 		{ printf "%.0f-%.0f\n", $2, $2 + $3 - 1 }' "$dir/$1"
 }
 
-# The hash of the password is never an argument of a program.
+# Recreate the removed account. The password hash goes through a pipe, never into arguments.
 restore_user() {
 	local other ids
-	# Two accounts with one number would own each other's files.
+	# Two accounts with the same ID would own each other's files.
 	other=$(holders "$(saved passwd 3)" "$(saved passwd 4)" | grep -vxFf "$dir/holders" | head -n 1)
 	if [ -n "$other" ]; then
-		refuse "$other has its number by now: add it again; its old entries are in $dir"
+		refuse "$other now has the ID of the removed account: add that account again; its old entries are in $dir"
 	fi
 	if ! getent group "$(saved passwd 4)" >/dev/null; then
 		groupadd -g "$(saved passwd 4)" "$object"
@@ -149,11 +149,11 @@ do_state() {
 		fi
 		return
 	fi
-	# Root may only join groups. Another account with its number may also be locked or unlocked.
+	# Root may only join groups. Another account with UID 0 may also be locked or unlocked.
 	if [ "$(field passwd 3)" = 0 ] && [ "$verb" != join ] &&
 		{ [ "$object" = root ] || [ "${verb#un}" != lock ]; }; then
 		if [ "$object" = root ]; then
-			refuse "it is root"
+			refuse "it is root, which can only join groups"
 		fi
 		refuse "it is root under another name: you can lock it"
 	fi
@@ -305,5 +305,5 @@ do_undo() {
 		;;
 	*) return 0 ;;
 	esac
-	echo "it is as before"
+	echo "the previous state is restored"
 }

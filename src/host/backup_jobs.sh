@@ -8,7 +8,7 @@
 # runs, its variables, and its commands. Only the simplest schedules are recognised. Any other counts
 # as daily, because too long a limit would hide a late backup.
 
-# `owner` is empty for a table whose lines name their accounts.
+# An awk program that prints the jobs of a crontab. `owner` is empty if each line names its account.
 print_cron_jobs='
 function days_between(day, weekday) {
 	if (day ~ /^@/)
@@ -53,7 +53,8 @@ list_cron_table() {
 	fi
 }
 
-# The tables of other accounts come last, so that they cannot crowd out the jobs of root.
+# Print all cron and timer jobs. The crontabs of other accounts come last, so that they cannot crowd
+# out the jobs of root.
 list_jobs() {
 	local file period timer
 	for file in /etc/crontab /etc/cron.d/*; do
@@ -76,9 +77,11 @@ list_jobs() {
 	done
 }
 
-# For each job that may be a backup, print its rank, its file, and what its words say as KEY=VALUE.
+# For each job that may be a backup, print its rank, its file, and the repository settings in its
+# command line as KEY=VALUE.
 print_suggestions='
-# A value that is not plain may be computed, and a URL with a login may have a password.
+# Keep only literal paths and URLs. Any other value may be computed by the shell, and a URL with a
+# user name may contain a password.
 function set(key, value) {
 	if (value ~ /^(".*"|\047.*\047)$/)
 		value = substr(value, 2, length(value) - 2)
@@ -130,7 +133,7 @@ function take_command(command,    word, n, i) {
 }
 {
 	text = tolower($1 " " $5)
-	# The units of packages back up things like the database of dpkg.
+	# Skip the backup units of packages: they save things like the dpkg database.
 	if (!index(text, program) && (text !~ /backup/ || text ~ /restic|borg|vzdump|^(\/usr)?\/lib\//))
 		next
 	split("", found)
@@ -167,7 +170,8 @@ suggest_repositories() {
 		return
 	fi
 	say repository
-	# The jobs of root come first, and of several for one repository, the most frequent one.
+	# Suggest root's jobs first. Among the jobs for one repository, the most frequent comes
+	# first.
 	list_jobs | awk -F '\t' -v program="$1" "$print_suggestions" | head -n 16 | sort -s -n -k 1,1 |
 		while read -r _ suggestion; do
 			say repository "$suggestion"

@@ -31,7 +31,7 @@ mark() {
 # Set $timeout. BusyBox may lack that program, or its option -k.
 find_timeout() {
 	for timeout in 'timeout -k 2' timeout ''; do
-		# Debian has the timeout of coreutils, and the test would cost as much as a command.
+		# Debian always has the timeout of coreutils, so save the cost of probing for it.
 		if [ -e /etc/debian_version ] || $timeout 60 true 2>/dev/null; then
 			break
 		fi
@@ -56,7 +56,8 @@ find_path() {
 	esac
 }
 
-# read_stat /proc/PID: set $tty and $started. A container fakes the uptime, but not these.
+# read_stat /proc/PID: set $tty and $started. A container fakes the uptime, but not the start times
+# of processes.
 read_stat() {
 	local fields
 	read -r fields <"$1/stat" || return
@@ -68,8 +69,9 @@ read_stat() {
 	esac
 }
 
-# print_hung ACCOUNT SECONDS COMMAND: print a process of the account that runs the command without
-# a terminal, and is that much older than ours. After a day, it may have outlasted its cause.
+# print_hung ACCOUNT SECONDS COMMAND: print the ID of a process of the account that runs the command
+# without a terminal, and started more than SECONDS before this shell. Ignore processes older than a
+# day, since the cause of their hang may be over.
 print_hung() {
 	local line process age now
 	read_stat /proc/$$ || return
@@ -79,7 +81,8 @@ print_hung() {
 		/proc/*[:\ ]"$3 ") process=${line%%/cmdline:*} ;;
 		*) continue ;;
 		esac
-		# Any account can put such a line into its arguments, with a path to a file of its own.
+		# Accept only a numeric PID: any account can forge a line of this list in its
+		# arguments, with a path to a file of its own.
 		case ${process#/proc/} in
 		*[!0-9]*) continue ;;
 		esac
@@ -140,7 +143,7 @@ run() {
 	if [ "$account" = root ] && ! can_be_root "$@"; then
 		end_entry u -
 	elif [ ! -e "$path" ] && [ -x "${path%/*}/" ]; then
-		# Sudo would log this as a failed attempt.
+		# Do not call sudo for a missing program: it would log a failed attempt.
 		printf '%s: command not found\n' "$path" >&2
 		end_entry e 127
 	elif find_barred "$@"; then
@@ -162,7 +165,7 @@ run() {
 	fi
 }
 
-# run_with_input: as run. Only such an entry gets the input that the request offers.
+# run_with_input: like run, but pass the request's input to the command. Other entries get no input.
 run_with_input() {
 	local input="${offered_input# }"
 	run "$@"

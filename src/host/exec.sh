@@ -9,8 +9,9 @@
 exec_account=opsdeck-exec
 exec_max_seconds=3600
 
-# Only a process of the account can signal all of its processes at once, whatever they fork. It keeps
-# root's group, so they cannot trace it. They can kill it, but then it prints nothing.
+# Kill all processes of opsdeck-exec. Only a process of that account can signal them all atomically,
+# however fast they fork. The killing process keeps root's group, so they cannot trace it. They can
+# kill it, but then it prints nothing, and we try again.
 end_exec_processes() {
 	for _ in 1 2 3 4 5; do
 		if [ "$(timeout -s KILL 2 setpriv --reuid=$exec_account \
@@ -72,13 +73,13 @@ serve_exec() {
 	printf '\nexit %s\n' $?
 }
 
-# Answer as `inspect` does.
+# Run the command of an agent's question, and print its output in the format of `inspect`.
 serve_ask() {
 	local status
 	echo "boundary $(sum <"$lib/boundary")"
 	prepare_exec
 	if [ -n "$own_dir" ]; then
-		refuse "this server has no account without rights: see \`opsdeck setup\`"
+		refuse "this server has no unprivileged account: see \`opsdeck setup\`"
 	fi
 	{
 		exec_script "$answer_seconds" 2>&1

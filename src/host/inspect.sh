@@ -62,12 +62,12 @@ refuse_barred() {
 	done
 }
 
-# Refuse unless a pattern opens the object.
+# Refuse unless an `inspect` line of the boundary has a pattern that matches the object.
 need_pattern() {
 	has_topic "$1" || lacks_line "$1"
 }
 
-# Run a command as root if a pattern opens the object, and otherwise with the rights of every account.
+# Run a command as root if an `inspect` pattern matches the object, and otherwise unprivileged.
 with_rights() {
 	set -- timeout $answer_seconds "$@"
 	if has_topic "${object:-all}"; then
@@ -104,17 +104,18 @@ without_barred() {
 	done
 }
 
-# A name must not pass for an option, a path or a pattern.
+# Refuse a name that a program could mistake for an option, a path or a pattern.
 need_name() {
 	case $object in
 	'') refuse "$topic needs a name" ;;
-	[!A-Za-z0-9_]* | *[!A-Za-z0-9_.@:+-]*) refuse "that is no valid name" ;;
+	[!A-Za-z0-9_]* | *[!A-Za-z0-9_.@:+-]*) refuse "the name has invalid characters" ;;
 	esac
 }
 
 # ---- paths
 
-# Follow the links that every account can follow, and set $source to a path that follows none.
+# Resolve the symbolic links in $object without privileges. Set $source to a form of the result in
+# which the kernel follows no further links.
 resolve() {
 	case $object in
 	'' | [!/]*) refuse "$topic needs an absolute path" ;;
@@ -125,21 +126,21 @@ resolve() {
 	object=$(as_anybody readlink -f "$object" 2>/dev/null || printf %s "$object")
 	case $object/ in
 	*[[:cntrl:]]*) refuse "the path has a control character" ;;
-	# These have the arguments and the environment of processes.
+	# These files reveal the arguments and the environment of processes.
 	/proc/* | /sys/*) refuse "the files of the kernel are not shown" ;;
 	esac
 	# The name in the request was tested already, but it may have been a link.
 	refuse_barred "$object"
 	check_link_limit
 	source=$no_links/root$object
-	# They can also be mounted elsewhere, as in a chroot.
+	# proc and sysfs can also be mounted elsewhere, as in a chroot.
 	case $(as_anybody stat -f -c %T "$source" 2>/dev/null) in
 	proc | sysfs) refuse "the files of the kernel are not shown" ;;
 	esac
 	printf 'path %s\n' "$(printf %s "$object" | encode)"
 }
 
-# True if every account can read the object. With -C, only the modes can tell.
+# True if every account can read the object. With -C, the runner is not root, so it tests the modes.
 is_public() {
 	local above
 	if [ -z "$own_dir" ]; then
@@ -163,8 +164,8 @@ hold_file() {
 	if [ ! -f "$source" ] || ! { open_file "$object" && [ -f /proc/self/fd/3 ]; }; then
 		refuse "there is no plain file of that name, or a link leads to it"
 	fi
-	# An account could have linked a closed file to a name that the boundary opens.
-	[ "$(stat -Lc %h /proc/self/fd/3)" = 1 ] || refuse "it has a second name (a hard link)"
+	# An account could have hard-linked a protected file to a path that the boundary allows.
+	[ "$(stat -Lc %h /proc/self/fd/3)" = 1 ] || refuse "the file has a second name (a hard link)"
 }
 
 # True if $data contains a named secret. The secrets go to awk in its environment, which no other account can read.
@@ -179,7 +180,7 @@ topic_file() {
 	local data
 	resolve
 	if is_public; then
-		# Read without rights, since the file may have been replaced by now.
+		# Read without privileges, since the file may have been replaced by now.
 		as_anybody test -f "$source" || refuse "it is not a plain file: inspect it as a directory"
 		data=$(as_anybody timeout $answer_seconds head -c $((answer_max_bytes + 1)) "$source" | encode)
 		echo public
@@ -190,18 +191,19 @@ topic_file() {
 			echo public
 		fi
 	elif [ -z "$own_dir" ] && as_nobody test -x "${object%/*}/" && ! as_nobody test -e "$object"; then
-		# Admit this only where every account can see it.
+		# Reveal that the file is missing only if every account could find that out.
 		refuse "there is no such file"
 	else
 		refuse_for_line "it is missing or closed to others, and the boundary lacks the line \`read $object\`"
 	fi
 	if has_named_secret; then
-		refuse "it has a named secret"
+		refuse "the file is not shown, because it has a named secret"
 	fi
 	printf 'data %s\n' "$data"
 }
 
-# A wide pattern must not open /etc/shadow.
+# Print the end of a log. Its path must look like a log's, or a broad pattern would expose
+# /etc/shadow.
 topic_log() {
 	resolve
 	need_pattern "$object"
@@ -213,7 +215,8 @@ topic_log() {
 	tail -c $answer_max_bytes <&3 | answer
 }
 
-# Only names in capitals that have a value, or the last line of a key in base64 could pass for one.
+# Print the variable names in a file. Accept only upper-case names with a value, or the last line of
+# a base64 key could be mistaken for a name.
 topic_variable() {
 	resolve
 	need_pattern "$object"
@@ -241,7 +244,7 @@ may_name() {
 	if is_barred "$1"; then
 		return 1
 	fi
-	# Root also counts closed directories that no pattern opens.
+	# As root, du also lists protected directories that no `inspect` pattern allows.
 	if [ -n "$privileged" ]; then
 		has_topic "$1"
 	fi
@@ -297,7 +300,8 @@ list_deleted() {
 	done | head -n 10
 }
 
-# Every account can read their names. They are not asked for their sizes, since one may hang.
+# List the mount points below $object, which are public. Leave out their sizes, since a mount may
+# hang.
 list_mounts() {
 	below=${object%/}/ awk 'index($2, ENVIRON["below"]) == 1 && $2 != "/" && $3 != "overlay" &&
 		$2 !~ /^\/(proc|sys|dev|run)(\/|$)/ && !seen[$2]++ && n++ < 20 {
@@ -323,7 +327,7 @@ topic_size() {
 		list_largest
 		read_clock
 		if [ $((now - began)) -ge $((answer_seconds * 100)) ]; then
-			echo "Counting took too long, so this is only a part."
+			echo "Counting took too long, so this list is incomplete."
 		fi
 		if [ -n "$privileged" ]; then
 			list_deleted
@@ -338,8 +342,9 @@ topic_size() {
 # Check the name in $object, and complete it as systemd would.
 need_unit() {
 	case $object in
-	'' | [!A-Za-z0-9_]* | *[!A-Za-z0-9_.@:\\-]*) refuse "that is no valid name" ;;
-	# Their journals contain the lines of other units, and of people's sessions.
+	'' | [!A-Za-z0-9_]* | *[!A-Za-z0-9_.@:\\-]*) refuse "the name has invalid characters" ;;
+	# The journals of slices and scopes contain the lines of other units, and of people's
+	# sessions.
 	*.slice | *.scope) refuse "slices and scopes are not shown: name a service" ;;
 	*.service | *.timer | *.socket | *.mount | *.automount | *.swap | *.path | *.target | kernel) ;;
 	*) object=$object.service ;;
@@ -379,7 +384,8 @@ check_journal() {
 	local object="$1" container
 	need_unit
 	need_pattern "$object"
-	# People type passwords as user names, and the others log whole command lines.
+	# These journals need an exact `inspect` line. People type passwords at login prompts, and
+	# cron and similar units log whole command lines.
 	case $object in
 	ssh* | dropbear* | *getty* | cron* | anacron.* | atd.* | user@* | run-* | opsdeck*)
 		has_topic "$object" literally || lacks_line "$object"
@@ -401,7 +407,7 @@ topic_journal() {
 	set -- $(expand_units)
 	[ $# -gt 0 ] || refuse "no service has such a name: inspect the journal of another unit, or a log"
 	[ $# -le 20 ] || refuse "that names more than 20 units: use a narrower pattern"
-	# Replace each unit in the arguments with its option.
+	# Replace each unit in the arguments with the journalctl option that selects it.
 	for unit; do
 		shift
 		if ! result=$(check_journal "$unit" 2>&1); then
@@ -431,7 +437,8 @@ topic_journal() {
 
 # ---- containers
 
-# Set $engine to the one that has the container. An id is refused, or it would get around `never`.
+# Set $engine to docker or podman, whichever has the container. Refuse a container ID, which would
+# get around the `never` lines.
 find_container() {
 	local unit
 	need_name
@@ -487,13 +494,13 @@ topic_container_log() {
 	with_rights $engine logs --timestamps --tail 2000 "$object" 2>&1 | tail -c $answer_max_bytes | answer
 }
 
-# ---- the rest
+# ---- processes, sockets, accounts and packages
 
 topic_process() {
 	{
 		echo "load $(cat /proc/loadavg)"
 		free -m
-		# Without the kernel's threads and our own session.
+		# Leave out kernel threads and our own session.
 		if ! with_rights ps -N -s $(ps -o sid= -p $$) -o pid,ppid,rss,user:16,pcpu,etime,stat,comm --sort -rss; then
 			with_rights ps -o pid,ppid,rss,user,comm
 		fi | awk '$3 != 0'

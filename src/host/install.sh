@@ -8,7 +8,7 @@ var=/var/lib/opsdeck-host
 sudoers=/etc/sudoers.d/zz-opsdeck
 other_logins=''
 umask 022
-# Do not stop halfway.
+# Ignore signals, so that the installation does not stop halfway.
 trap '' HUP INT PIPE TERM
 
 fail() {
@@ -16,7 +16,8 @@ fail() {
 	exit 1
 }
 
-# make_root_directory PATH: whoever could replace what is in this directory would be root.
+# make_root_directory PATH: create it, and fail unless only root can write to it and its parents.
+# Whoever could replace its files would become root.
 make_root_directory() {
 	local path
 	if [ "$(id -u)" != 0 ]; then
@@ -32,8 +33,8 @@ make_root_directory() {
 	done
 }
 
-# The same for a gate in a login's home. Like sshd, trust the directories above the home.
-# is_trusted.sh follows this file.
+# Create the directory for a gate in a login's home, and fail if others can write to it. Like sshd,
+# trust the directories above the home. is_trusted.sh follows this file.
 make_home_directory() {
 	local path
 	for path in "$HOME" "$HOME/.local" "$HOME/.local/lib" "$lib"; do
@@ -45,7 +46,8 @@ make_home_directory() {
 	done
 }
 
-# put_file MODE NAME TEXT: a program that is running keeps its old file.
+# put_file MODE NAME TEXT: replace a file in $lib atomically, so that running scripts are not
+# affected.
 put_file() {
 	local new="$lib/$2.new"
 	if ! { printf %s "$3" >"$new" && chmod "$1" "$new" && sync "$new" && mv -f "$new" "$lib/$2"; }; then
@@ -85,7 +87,8 @@ make_check_account() {
 	mkdir -p /var/lib/opsdeck-check || exit
 	chmod 700 /var/lib/opsdeck-check || exit
 	chown -h opsdeck-check:opsdeck-check /var/lib/opsdeck-check || exit
-	# Versions without a gate ran the checks as opsdeck-read. They keep what its groups may read.
+	# Versions without a gate ran the checks as opsdeck-read. The new account gets its groups,
+	# so that checks can still read the same files.
 	if [ -d /var/lib/opsdeck-sudo ] && id opsdeck-read >/dev/null 2>&1; then
 		usermod -G "$(id -G opsdeck-read | tr ' ' ,)" opsdeck-check || exit
 	fi
@@ -132,7 +135,8 @@ put_boot_unit() {
 put_sudoers() {
 	# Sudo ignores names with a dot.
 	local new=/etc/sudoers.d/.opsdeck.new old=/etc/sudoers.d/.opsdeck.old last errors
-	# A bastion can also be watched over SSH. Neither installation locks the other out.
+	# A bastion can be watched both locally and over SSH. Keep the logins of the other
+	# installation.
 	case $1 in
 	*'opsdeck ALL='*) other_logins='login.opsdeck-read login.opsdeck-apply' ;;
 	*'opsdeck-read ALL='*'opsdeck-apply ALL='*) other_logins=login.opsdeck ;;
@@ -184,7 +188,8 @@ test_gate() {
 	esac
 }
 
-# admit_logins LOGIN...: a login with a shell calls the gate only if it finds its file.
+# admit_logins LOGIN...: create the files login.LOGIN. A login with a shell calls the gate only if
+# its file exists.
 admit_logins() {
 	local login
 	for login; do
@@ -195,7 +200,7 @@ admit_logins() {
 	rm -rf /var/lib/opsdeck-sudo
 }
 
-# keep_only NAME...: remove the kinds, logins and boundary that the host no longer has.
+# keep_only NAME...: remove the step types, logins and boundary that the host no longer has.
 keep_only() {
 	local path
 	for path in "$lib"/steps/* "$lib"/login.* "$lib/boundary"; do

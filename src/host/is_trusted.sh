@@ -33,7 +33,7 @@ is_trusted_account() {
 	fi
 	name=$(account_entries passwd "$1" | awk -F : -v uid="$1" '$3 == uid { print $1; exit }')
 	[ -n "$name" ] || return
-	# Go by numbers, since the name of a group can contain blanks, as in "print admin".
+	# Compare group IDs, since the name of a group can contain blanks, as in "print admin".
 	for group in $(id -G -- "$name"); do
 		if account_entries group "$group" | grep -Eq "^($admin_groups):[^:]*:$group:"; then
 			return 0
@@ -139,7 +139,7 @@ is_trusted() {
 			# Start again, since the directory above may be one like /tmp.
 			rest=${parent%/*}/$rest parent=''
 		elif [ "$untrusted" = /proc ]; then
-			# Its links lead elsewhere for each process.
+			# The links in /proc have different targets for each process.
 			return 1
 		elif [ -h "$untrusted" ]; then
 			links=$((links + 1))

@@ -122,7 +122,8 @@ offer_boundary_lines() {
 	done
 }
 
-# This leaves out directories of keys, and files that change by themselves.
+# Suggest configuration files to watch, but no directories of keys or files that change by
+# themselves.
 offer_configuration() {
 	local path
 	for path in /etc/ssh/sshd_config /etc/ssh/sshd_config.d /etc/fstab /etc/nftables.conf /etc/network/interfaces \

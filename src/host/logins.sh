@@ -71,8 +71,8 @@ as_login() {
 	fi
 }
 
-# Print a number below those of all accounts and groups from 700 to 779. Like useradd, leave the
-# gaps alone, since renumber_account makes them.
+# Print an unused ID for an account and its group, below all IDs in use from 700 to 779. Do not fill
+# gaps: they may be IDs that renumber_account has retired.
 unused_number() {
 	awk -F : -v lowest=780 '$3 >= 700 && $3 < lowest { lowest = $3 } { used[$3] }
 		END { for (n = lowest - 1; n in used; n--) continue; print n }' /etc/passwd /etc/group
@@ -117,14 +117,16 @@ pending_logins_of() {
 	local pid
 	printf '%s\n' /proc/[0-9]*/cmdline | xargs grep -Els "^sshd(-session)?: $1 \[priv]" |
 		while IFS=/ read -r _ _ pid _; do
-			# The containers of this host have logins of the same name.
+			# Skip the sshd processes of containers, which may have accounts of the same
+			# name.
 			if [ "$(readlink "/proc/$pid/ns/pid")" = "$(readlink /proc/self/ns/pid)" ]; then
 				echo "$pid"
 			fi
 		done
 }
 
-# An open connection keeps the rights that its key had at the login.
+# Kill all processes of an account, since an open connection keeps the rights that its key had at
+# login.
 end_sessions() {
 	local threads
 	if [ "$(id -u "$1")" = 0 ]; then
@@ -212,7 +214,7 @@ list_shell() {
 	if [ -z "$dropbear" ] || grep -qsxF "$1" /etc/shells; then
 		return 0
 	fi
-	# These two are valid as long as there is no such file.
+	# Without /etc/shells, sh and csh count as valid shells. Keep them valid.
 	if [ ! -e /etc/shells ]; then
 		printf '%s\n' /bin/sh /bin/csh >/etc/shells || return
 	fi
@@ -227,7 +229,7 @@ confine_account() {
 	list_shell "$2" || exit
 	if [ "$old_home:$old_shell" != "$home:$2" ] ||
 		[ -z "$(find "$home" -maxdepth 0 -user 0 2>/dev/null)" ]; then
-		# The shell comes first, so that no new login can undo the rest.
+		# Change the shell first, so that no new login can undo the following steps.
 		set_shell "$1" "$2" || exit
 		end_jobs "$1" || fail "cannot end the processes of $1: end them as root, and enrol again"
 		retire_home "$1" "$old_home"
@@ -317,7 +319,7 @@ logins_with_keys() {
 
 # ---- the steps of an enrolment
 
-# Before the gate is installed.
+# Create the server's logins. This runs before the gate is installed.
 make_logins() {
 	if [ -n "$read_line" ]; then
 		make_login "$read_login"
@@ -339,7 +341,7 @@ admit_key() {
 	fi
 }
 
-# After the gate has passed its test.
+# Install the server's keys. This runs after the gate has passed its test.
 admit_keys() {
 	if [ -n "$jump_line" ]; then
 		# The system's nologin must not get into /etc/shells, since other accounts have it.

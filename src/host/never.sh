@@ -18,7 +18,7 @@ read_never() {
 	fi
 }
 
-# has_never NAME: true if a line names it, a directory above it, or something in it.
+# has_never NAME: true if a `never` line matches NAME, a directory above it, or a file below it.
 has_never() {
 	local pattern
 	for pattern in $never; do
@@ -78,7 +78,7 @@ find_barred() {
 			tar-C) directory=$word/ ;;
 			*) barred=$directory$word ;;
 			esac
-			# The figures of the kernel and of systemd are states, which `never` does not hide.
+			# `never` lines do not apply to the status files of the kernel and systemd.
 			case $barred in
 			[!/]* | /proc/* | /sys/* | /run/systemd/*) barred='' ;;
 			esac

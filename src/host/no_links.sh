@@ -17,7 +17,7 @@ check_link_limit() {
 	fi
 }
 
-# enter_dir PATH: change to it, or fail if that takes a link.
+# enter_dir PATH: change to the directory, or fail if the path contains a symbolic link.
 enter_dir() {
 	check_link_limit
 	case $1 in
@@ -26,7 +26,7 @@ enter_dir() {
 	esac 2>/dev/null
 }
 
-# open_file PATH: in the same way, open an absolute path as descriptor 3.
+# open_file PATH: open an absolute path as descriptor 3, or fail if it contains a symbolic link.
 open_file() {
 	check_link_limit
 	{ command exec 3<"$no_links/root$1"; } 2>/dev/null

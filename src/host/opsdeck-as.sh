@@ -13,5 +13,5 @@ fi
 
 account=$1
 shift
-# The check has its own time limit. This one holds for a caller who sets none.
+# Each check has its own time limit. These 600 seconds apply if the caller sets none.
 as_account "$account" 600 "$@"

@@ -51,7 +51,7 @@ NR == 1 { is_script = /^#!/ }
 	for (rest = $0; match(rest, in_unit ? "^\"?[A-Z0-9_]+=" : "^[A-Z0-9_]+="); sub(/^[ \t]+/, "", rest)) {
 		name = substr(rest, 1, RLENGTH)
 		rest = substr(rest, RLENGTH + 1)
-		# A unit can have the quote before the name.
+		# In a systemd unit, the opening quote can come before the variable name.
 		if (sub(/^"/, "", name))
 			rest = "\"" rest
 
@@ -109,7 +109,7 @@ check_setting() {
 	BORG_REMOTE_PATH) return ;;
 	*PASS | *PASSWORD | *PASSPHRASE | *KEY | *_ID | *SECRET | *TOKEN | *_SAS) return ;;
 	esac
-	# Only in plain words can we be sure to see all paths.
+	# Refuse quotes and special characters, which could hide a path from the tests below.
 	case $2 in
 	*[!A-Za-z0-9_./:@%+=,~\ -]* | *..* | *[!\ =]~* | *~[!/]*)
 		refuse "$1 in $env_file has quotes or other special characters: use plain words, such as the path of a script"
@@ -123,7 +123,7 @@ check_setting() {
 		\~/*) check_readings "$HOME/${rest#*/}" "$1" ;;
 		*/*) check_readings "/${rest#*/}" "$1" ;;
 		*)
-			# Of the directories in PATH, only this one is not filled by packages.
+			# /usr/local/bin is the only directory in PATH that packages do not manage.
 			if ! is_trusted "/usr/local/bin/$word"; then
 				PATH=${PATH%:/usr/local/bin}
 			fi
@@ -144,7 +144,8 @@ refuse_computed() {
 	refuse "$env_file computes $1, but only literal values are read: enrol the host to declare another file"
 }
 
-# note_computed NAME: without its credentials, a repository would seem to be missing.
+# note_computed NAME: handle a variable whose value is not literal. Refuse if it is a cloud
+# credential, since the repository would seem to be missing without it.
 note_computed() {
 	case $program:${repository%%:*}:$1 in
 	restic:*:RESTIC_PASSWORD* | borg:*:BORG_PASS*) computed_password=$1 ;;
@@ -168,14 +169,16 @@ read_env_file() {
 		esac
 		case $program:$name in
 		restic:RESTIC_REPOSITORY | borg:BORG_REPO)
-			# The file can complete the declared location, but cannot replace it.
+			# The env file can add credentials to the declared location, but cannot name
+			# another.
 			if [ "$(declared_name "$value")" = "$repository" ]; then
 				location=$value
 			fi
 			;;
 		restic:RESTIC_PASSWORD | restic:RESTIC_PASSWORD_FILE | restic:RESTIC_PASSWORD_COMMAND | \
 			borg:BORG_PASSPHRASE | borg:BORG_PASSCOMMAND)
-			# These exclude each other. Many scripts clear the password at their end.
+			# Only one password setting applies. Ignore empty values: many scripts clear
+			# the password at their end.
 			if [ -n "$value" ]; then
 				password_setting=$name=$value
 			fi
@@ -260,7 +263,7 @@ restic:) ;;
 esac
 export RESTIC_REPOSITORY="$location" BORG_REPO="$location"
 
-# In an empty directory, a relative path in a setting leads nowhere.
+# Work in an empty directory, so that a relative path in a setting finds no file.
 scratch=$(mktemp -d) || exit 125
 trap 'rm -rf "$scratch"' EXIT
 trap 'exit 143' HUP INT PIPE TERM
@@ -272,7 +275,7 @@ export BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK=yes
 # Python would run modules from the home directory, which a service may share with others.
 export PYTHONNOUSERSITE=1
 
-# Error messages quote URLs and password commands, and the findings quote error messages.
+# Remove URL credentials and password commands from the error messages, since findings quote them.
 TMPDIR=$scratch "$program_path" "$@" 2>"$scratch/errors"
 status=$?
 sed -e 's/parse ".*/its URL is not valid/' -e 's,://[^ ]*@,://,g' -e "s/Command '.*'/its command/" "$scratch/errors" >&2

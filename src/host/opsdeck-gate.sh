@@ -54,7 +54,7 @@ as_check() {
 	fi
 }
 
-# is_listed LINE: only a function counts, not a program of that name.
+# is_listed LINE: true if the loaded list defines this entry. A program of that name does not count.
 is_listed() {
 	PATH=/nonexistent command -v "entry_${1%% *}" >/dev/null
 }
@@ -71,7 +71,8 @@ run_line() {
 }
 
 # Hand the $batch_size lines of $batch to the checks' account. Changing the account for each command
-# would cost more than most commands do. Every account can see arguments, so the marker is not one.
+# would cost more than most commands do. Every account can see arguments, so the marker goes through
+# the pipe.
 run_batch() {
 	if [ "$batch_size" != 0 ]; then
 		printf '%s %s\n%s' "$marker" "$index" "$batch" | as_check "$lib/opsdeck-gate" batch || exit 2
@@ -79,7 +80,7 @@ run_batch() {
 	fi
 }
 
-# The other end of run_batch. Sudo does not allow this mode.
+# Run the entries that run_batch has sent, as opsdeck-check. Sudo does not allow this mode.
 serve_batch() {
 	local line
 	read -r marker index
@@ -89,10 +90,11 @@ serve_batch() {
 	done
 }
 
-# From these sums, the server sees whether a list is out of date or was edited.
+# Print the checksums of both command lists, so that the server sees if one is outdated or was
+# edited.
 greet() {
 	if [ ! -f "$lib/list" ]; then
-		refuse 'the list is missing'
+		refuse 'the gate has no command list'
 	fi
 	# shellcheck disable=SC2046 # a sum and a name for each file
 	set -- $(cd "$lib" && sha256sum list list-root)
@@ -106,7 +108,8 @@ require_check_account() {
 	fi
 }
 
-# For `opsdeck doctor`. The request cannot choose the files, and every account can read them.
+# Print the checksums of the installed files, for `opsdeck doctor`. The request cannot choose the
+# files, and every account can read them.
 print_sums() {
 	echo 'opsdeck-host 1'
 	require_check_account
@@ -157,7 +160,7 @@ call_runner() {
 	if [ ! -e "$lib/boundary" ]; then
 		refuse "this host is only watched: run \`opsdeck host enrol\`"
 	fi
-	# With its usual path, a request that is held open would look like a hung check to find_hung.
+	# Add "/./" to the path, or find_hung would mistake a long request for a hung check.
 	{
 		printf '%s\n' "$2"
 		cat
@@ -189,7 +192,7 @@ fi
 # A shell drops NUL bytes silently, which would make an invalid request valid.
 head -c $request_max_bytes | tr '\000' '\001' | serve "${1-}"
 status=$?
-# The status 1 is left to sudo: see gate-read.
+# Never exit with 1: gate-read takes that status as a refusal by sudo.
 if [ $status = 1 ]; then
 	exit 2
 fi

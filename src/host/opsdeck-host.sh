@@ -18,17 +18,18 @@
 # Lists of words are split at blanks on purpose, and boundary lines are patterns. A limit is tested
 # as `! [ VALUE -lt LIMIT ]` if a program supplies the value, so that a missing value exceeds it.
 #
-# The kinds, watch.sh, inspect.sh and exec.sh are read at run time and call functions of this file;
-# the kinds do so under `set -e`. A function in parentheses runs in a subshell, so all its variables
-# are local. Apart from constants and the results that a function's comment names, these are shared:
+# The step scripts, watch.sh, inspect.sh and exec.sh are read at run time and call functions of this
+# file; the step scripts do so under `set -e`. A function in parentheses runs in a subshell, so all
+# its variables are local. Apart from constants and the results that a function's comment names,
+# these are shared:
 #
-#   lib var self directory            where the runner's files are; $own_dir is empty without -C
+#   lib var self own_dir           where the runner's files are; $own_dir is empty without -C
 #   id job steps rollbacks         the job: its name, its directory, and the numbers of its steps
 #   hash new                       a job that is arriving: its SHA-256 and its temporary directory
 #   n dir words seconds            the step: its number, directory, words and time limit
-#   kinds state earlier            where its kind is, its state before the job, the kinds before it
-#   phase kind verb object p_NAME  the running phase and the parts of the step, for the kind
-#   types phases interruptible patience    set by the kind
+#   kinds state earlier            its script directory, its state before the job, earlier step types
+#   phase kind verb object p_NAME  the running phase and the parts of the step, for its script
+#   types phases interruptible patience    set by the step script
 #   written host_key has_userspec  looked up once by watch
 #   kernel_mounts path_rules       looked up once by is_kernel and read_path_rules
 #   view viewer on_file admin_groups       set by open_view
@@ -167,10 +168,11 @@ listed() {
 	return 1
 }
 
-# is_barred OBJECT: true if no line can give access to it.
+# is_barred OBJECT: true if the object is off limits, whatever other lines of the boundary allow.
 is_barred() {
 	case $1 in
-	# These hold the permits, the copies of private files, and the keys of the server.
+	# These directories hold the permits, the copies of private files, and the keys of the
+	# server.
 	"$var"/* | /etc/opsdeck/* | /var/lib/opsdeck/*) return 0 ;;
 	esac
 	listed never "$1"
@@ -201,7 +203,7 @@ refuse_barred_unit() {
 is_kernel() {
 	local mount
 	if [ -z "$kernel_mounts" ]; then
-		# These become patterns, with ? for each escaped or special character.
+		# The mount points become patterns, with ? for each escaped or special character.
 		kernel_mounts=$(sed -nE -e 's/\\...|[[*]/?/g' \
 			-e 's/^[^ ]* ([^ ]+) (proc|sysfs|devtmpfs|devpts|debugfs|tracefs) .*/\1/p' /proc/self/mounts) || return 0
 	fi
@@ -245,7 +247,7 @@ split_params() {
 	done
 }
 
-# has_line KIND VERB OBJECT 'PARAM...': true if one `may` line covers all of it.
+# has_line KIND VERB OBJECT 'PARAM...': true if one `may` line of the boundary allows this step.
 has_line() {
 	local word its_kind its_verb its_object its_params given_params split
 	split_params $4
@@ -269,12 +271,13 @@ is_inside() (
 	kind=$1 verb=$2 items=$3
 	shift 3
 	params=$*
-	# A command can do anything, so no line can allow one.
+	# A command can do anything, so no line of the boundary can allow it.
 	if [ "$kind" = command ]; then
 		exit 1
 	fi
 	case $items in
-	# No line lets a key change what confines it. An empty item could escape the loop below.
+	# No `may` line can allow changes to the gate or its sudoers file. Empty list items are
+	# rejected too, since the loop below could skip them.
 	"$lib"/* | /etc/sudoers.d/zz-opsdeck | ,* | *, | *,,*) exit 1 ;;
 	# Whoever sets the owner or mode of a directory can replace the files in it.
 	"$lib" | "$var" | /etc/opsdeck | /var/lib/opsdeck) exit 1 ;;
@@ -294,10 +297,10 @@ is_inside() (
 
 # ---- steps: KIND VERB OBJECT [NAME=VALUE...]
 
-# Refuse a step unless its kind is installed, and each word has the type that the kind gives it.
+# Refuse a step unless the script for its type is installed, and each word matches its patterns.
 check_step() (
 	if [ $# -lt 3 ]; then
-		refuse "a step needs a kind, a verb and an object"
+		refuse "a step needs a type, a verb and an object"
 	fi
 	for word; do
 		# Refuse options, unprintable characters and backslashes. A path must have only one
@@ -308,10 +311,10 @@ check_step() (
 	done
 	case $1 in
 	# The name selects a file that root runs.
-	*[!a-z]*) refuse "a step has an invalid kind" ;;
+	*[!a-z]*) refuse "a step has an invalid type" ;;
 	esac
 	if [ ! -f "$lib/steps/$1" ]; then
-		refuse "the kind $1 is not installed: enrol this host again"
+		refuse "the step type $1 is not installed: enrol this host again"
 	fi
 	kind=$1 verb=$2 object=$3
 	shift 3
@@ -319,7 +322,7 @@ check_step() (
 	set -- "verb $verb" "object $object" "$@"
 	# Count the valid words instead of looking for invalid ones, so that a failure of grep refuses.
 	if [ "$(printf '%s\n' "$@" | grep -Ecx -- "$types")" != $# ]; then
-		refuse "the kind $kind does not take $(printf '%s\n' "$@" | grep -Evx -- "$types")"
+		refuse "the step type $kind does not take $(printf '%s\n' "$@" | grep -Evx -- "$types")"
 	fi
 )
 
@@ -360,9 +363,9 @@ run_limited() (
 	exit $status
 )
 
-# run_phase PHASE SECONDS: run it for the step $words, of the kind in $kinds, which may keep files
-# in $dir. It needs a process of its own, since a shell ignores `set -e` below `if` and `||`.
-# 0 seconds mean no limit and no signal: dpkg, for example, must never be killed halfway.
+# run_phase PHASE SECONDS: run a phase of the step $words. Its script is in $kinds, and may keep
+# files in $dir. The phase needs a process of its own, since a shell ignores `set -e` below `if` and
+# `||`. 0 seconds mean no limit and no signal: dpkg, for example, must never be killed halfway.
 run_phase() {
 	local limit=''
 	if [ "$2" != 0 ]; then
@@ -389,9 +392,9 @@ phase() {
 	"do_$phase"
 }
 
-# ---- what kinds can use
+# ---- functions for step scripts
 
-# was LINE: true if the state had this line before the job.
+# was LINE: true if the step's `state` phase printed this line before the job.
 was() {
 	case $newline$state$newline in
 	*"$newline$1$newline"*) ;;
@@ -399,7 +402,7 @@ was() {
 	esac
 }
 
-# old KEY: print the rest of each line of that state that begins with the key.
+# old KEY: print the values that the step's `state` phase printed for KEY before the job.
 old() {
 	printf '%s\n' "$state" | sed -n "s/^$1 //p"
 }
@@ -411,33 +414,35 @@ read_host_key() {
 	fi
 }
 
-# Print a hash of standard input that is of no use to somebody who guesses the input.
+# Print a keyed hash of standard input. Without the host's key, it cannot confirm a guess of the
+# input.
 keyed_sum() {
 	read_host_key
 	printf '%s\n%s\n%.64s\n' "$host_key" "$object" "$(sha256sum)" | sum
 }
 
-# name_digest SHA256: set $id to the start of that keyed hash. A content of the file $object is
-# known by it.
+# name_digest SHA256: set $id to the content ID, a short keyed hash of the path $object and this
+# digest.
 name_digest() {
 	read_host_key
 	id=$(printf '%s\n' "$host_key" "$object" "$1" | sha256sum)
 	id=${id%"${id#????????????????}"}
 }
 
-# Print the id of standard input.
+# Print the content ID (see name_digest) of standard input.
 name_content() (
 	name_digest "$(sum)"
 	echo "$id"
 )
 
-# is_sealed ID: true if that content has a named secret. It never leaves the host.
+# is_sealed ID: true if the file content with this ID has a named secret, and so must stay on the
+# host.
 is_sealed() {
 	[ -e "$var/sealed/$1" ]
 }
 
-# keep_copy ID [limited]: keep standard input for good, since git cannot give back what is secret
-# in it. The read key's copies are limited.
+# keep_copy ID [limited]: store standard input permanently, since the copy in git lacks its secrets.
+# With "limited", as for the read key, do nothing once the copies exceed their quota.
 keep_copy() (
 	umask 077
 	if [ -e "$var/copies/$1" ]; then
@@ -449,7 +454,7 @@ keep_copy() (
 			exit 0
 		fi
 	fi
-	# An incomplete copy must never have the name of the content.
+	# Write to a temporary name, so that an incomplete copy is never found under the content ID.
 	copy=$var/copies/new.$$
 	if ! cat >"$copy" || ! mv "$copy" "$var/copies/$1"; then
 		rm -f "$copy"
@@ -485,8 +490,8 @@ all_conffiles() {
 	) 2>/dev/null || return 0
 }
 
-# find_risk TYPE SUBJECT: set $risk and $lockout from the first row of risks.txt that matches.
-# A job has its own copy of that table, beside its kinds.
+# find_risk TYPE SUBJECT: set $risk and $lockout from the first row of risks.txt that matches. A job
+# has its own copy of that table, beside its step scripts.
 find_risk() {
 	local type patterns pattern
 	while read -r type risk lockout patterns; do
@@ -516,7 +521,8 @@ show_access() {
 }
 
 # show_needs reload|restart UNIT...: for `show`, say that the step takes effect only when the first
-# of these units that is in use does that. Without systemd, it takes a command.
+# of these units that is in use is reloaded or restarted. Without systemd, a command step must do
+# that.
 show_needs() {
 	local how="$1" unit verbs
 	show_access
@@ -546,7 +552,7 @@ show_needs() {
 	esac
 }
 
-# ---- what root may run or obey
+# ---- files that root may run or use as configuration
 
 # is_login_home PATH: true for the home of an account that has a shell.
 is_login_home() {
@@ -565,7 +571,7 @@ may_obey() {
 	fi
 }
 
-# Set $admin_groups to the groups that lead to root, as is_trusted takes them.
+# Set $admin_groups to the groups whose members can become root, in the format of is_trusted.
 read_admin_groups() {
 	admin_groups=$(awk '$1 == "group" && $2 == "admins" { for (i = 4; i <= NF; i++) printf "%s%s", n++ ? "|" : "", $i }' \
 		"${kinds%/*}/risks.txt")
@@ -581,7 +587,7 @@ explain_distrust() {
 	elif [ -k "$untrusted" ]; then
 		distrust="$distrust: use another directory"
 	elif [ "$remedy" = 'chown root' ] && is_login_home "$untrusted"; then
-		# Another owner could lock that account out.
+		# Do not advise chown for a home directory: that could lock its account out.
 		distrust="$distrust, its home: use a copy in a directory of root, such as /opt"
 	else
 		distrust="$distrust: check its content and run \`$remedy $untrusted\`"
@@ -591,7 +597,7 @@ explain_distrust() {
 	fi
 }
 
-# ---- the trusted view
+# ---- the trusted view: a chroot for Docker Compose
 #
 # A compose file can make Compose read or run other files in many ways, and only Compose knows them
 # all. So Compose runs in a root directory of its own, $view, which has only files that root may obey.
@@ -600,7 +606,8 @@ explain_distrust() {
 
 no_view='Compose does not start in a chroot here, so its files cannot be tested: run it in a command step'
 
-# add_placeholders DIRECTORY: their times are 0.
+# add_placeholders DIRECTORY: add a placeholder link to the view for each entry, with timestamps of
+# 0.
 add_placeholders() (
 	cd "$1" || exit
 	find . -mindepth 1 -maxdepth 1 -exec sh -ec 'cd "$0"; ln -s "$@" .; touch -hd @0 "$@"' "$view$1" {} +
@@ -616,7 +623,7 @@ add_directory() {
 	rm "$view$1" || exit
 	mkdir "$view$1" || exit
 	case $1 in
-	# Docker's own programs and libraries would take many rounds.
+	# Mount system directories whole. Adding their files one by one would take many runs.
 	/bin | /lib | /usr/bin | /usr/lib | /usr/lib64 | /usr/libexec) mount --rbind "$1" "$view$1" || exit ;;
 	*) add_placeholders "$1" || exit ;;
 	esac
@@ -637,8 +644,9 @@ add_file() {
 	bind_file "$1"
 }
 
-# add_to_view PATH: replace this placeholder, or refuse if root may not obey the path. The directories
-# above it have passed already. What $viewer cannot see stays out, so that nothing tells about it.
+# add_to_view PATH: replace this placeholder, or refuse if root may not obey the path. The
+# directories above it have passed already. Files that $viewer cannot see are left out, so that
+# nothing about them is revealed.
 add_to_view() {
 	local untrusted="$1" remedy=''
 	touch -h "$view$1" || exit
@@ -662,8 +670,8 @@ add_to_view() {
 	fi
 }
 
-# add_used FUNCTION: add what was looked up since the last call, or fail if there was nothing.
-# A name with a line break could pass for two, so it is never added.
+# add_used FUNCTION: call it for each placeholder that was accessed since the last call, or fail if
+# there is none. A name with a line break could pass for two, so it is never added.
 add_used() {
 	local times used path
 	times=$(cd "$view" && find . -xdev -type l -mtime +9999 ! -name '*[[:cntrl:]]*' -exec stat -c '%X %n' {} +) || exit
@@ -687,7 +695,8 @@ compose_in_view() {
 	run_in_view sh -c 'cd "$0" && unset OLDPWD && exec docker compose "$@"' "$@"
 }
 
-# fill_view COMMAND...: repeat it until it wants no more files, and return its last status.
+# fill_view COMMAND...: run it in a loop, adding the files that it tries to open to the view, until
+# it needs no more. Return its last status.
 fill_view() {
 	local status
 	while true; do
@@ -707,7 +716,7 @@ open_view() {
 	mkdir "$view" || exit
 	has_no_other_writer / || exit
 	add_placeholders / || exit
-	# This saves time, since ls starts much faster than Compose.
+	# Add the usual paths with ls first, since it starts much faster than Compose.
 	fill_view run_in_view ls -dL /dev/null /proc /sys /sbin /usr/libexec /usr/local/lib /usr/local/libexec \
 		/var/run/docker.sock "$HOME/.docker" || true
 	fill_view run_in_view docker compose version || refuse "$no_view"
@@ -762,7 +771,7 @@ try_compose() {
 	return 1
 }
 
-# ---- preview
+# ---- previewing steps for a review
 
 # show_phase PHASE: print "PHASE BASE64", or exit.
 show_phase() {
@@ -782,7 +791,7 @@ show_phase() {
 	fi
 }
 
-# Standard input has a step on each line.
+# Print the current state and the review text for each step on standard input, one step per line.
 preview() {
 	local count=0
 	kinds=$lib/steps dir=/nonexistent earlier=''
@@ -807,9 +816,9 @@ preview() {
 	done
 }
 
-# ---- watch
+# ---- listing watched files
 
-# With -C, the runner has only the rights of the server's own account anyway.
+# Run a command without privileges. With -C, the runner is not root, and has none to drop.
 as_anybody() {
 	if [ -n "$own_dir" ]; then
 		"$@"
@@ -826,10 +835,12 @@ may_hash() {
 	may_read "$1" || listed hash "$1" || has_line file write "$1" ''
 }
 
-# Any account can put a pipe in the place of its file, and opening that would wait for ever.
+# List the watched files with a time limit: any account can replace its file with a FIFO, and
+# opening that would block.
 watch() {
 	{ timeout -s KILL $watch_seconds /bin/sh "$self" ${own_dir:+-C "$own_dir"} list <&3 3<&- & } 3<&0
-	# A sweep has a shorter limit, whose signal would not reach the new process group.
+	# Forward the TERM of the sweep's shorter time limit, which would not reach the new process
+	# group.
 	trap 'kill $!' TERM
 	wait $!
 }
@@ -890,7 +901,8 @@ describe_unseen() {
 	fi
 }
 
-# start_time PID: print it in hundredths of a second. A container's /proc/uptime may be its host's.
+# start_time PID: print when the process started, in hundredths of a second. A container's
+# /proc/uptime may be its host's.
 start_time() {
 	set -- $(cat "/proc/$1/stat" 2>/dev/null)
 	echo "${22:-0}"
@@ -920,7 +932,7 @@ system() {
 #   salt      a secret of its sender, the same for all jobs of a change on this host
 #   halted    exists if a rollback step has failed
 #   worker.N  a link that names a process. Workers run one at a time, in this order.
-#   N/        a step: its words, time limit, bound state and text, data, output, and what its kind saved
+#   N/        a step: its words, time limit, bound state and text, data, output, and saved files
 
 # select_job NAME: the name becomes part of paths, arguments and a sed script.
 select_job() {
@@ -966,7 +978,8 @@ free_kib() {
 	echo "$4"
 }
 
-# A full disk must not block its own repair, nor a rollback.
+# Delete the reserve file if space is short. A full disk must not block its own repair, nor a
+# rollback.
 use_reserve() {
 	if ! [ "$(free_kib)" -ge $reserve_kib ]; then
 		rm -f "$var/reserve"
@@ -983,7 +996,8 @@ check_age() {
 	is_recent || refuse "the job is more than a day old; what it replaced is in $job"
 }
 
-# decide keep|undo: true if that is the verdict now.
+# decide keep|undo: set the job's verdict unless it has one. True if the verdict is the requested
+# one.
 decide() {
 	# Creating a link is atomic, and fails if it exists.
 	ln -sn "$1" "$job/verdict" 2>/dev/null
@@ -1025,7 +1039,7 @@ spawn() {
 	fi </dev/null >/dev/null 2>&1
 }
 
-# await_worker N: wait until it has taken its turn.
+# await_worker N: wait up to 30 seconds until worker N has registered in the job's directory.
 await_worker() {
 	local end
 	read_clock
@@ -1091,7 +1105,7 @@ event() {
 	return $status
 }
 
-# optional PHASE: run it if the kind has it.
+# optional PHASE: run the phase if the step's script defines it.
 optional() {
 	if has_phase "$1"; then
 		event "$1" run_phase "$1" "$seconds"
@@ -1151,13 +1165,13 @@ apply_step() {
 	fi
 }
 
-# A rollback step is bound to no state, but its kind may still refuse it.
+# Apply a rollback step. Its state is not compared with the review, but its script may still refuse.
 apply_rollback() {
 	state=$(run_phase state 120) || return
 	apply_step
 }
 
-# validate N...: let the kinds test what these steps have written.
+# validate N...: run the `validate` phase of these steps, which tests the files that they wrote.
 validate() {
 	local pending
 	for pending; do
@@ -1166,7 +1180,8 @@ validate() {
 	done
 }
 
-# Steps of one kind that follow each other are validated together, when the last one is done.
+# Apply the job's steps. Consecutive steps of one type are validated together, after the last of
+# them.
 forward() {
 	local step unvalidated last_kind next_kind
 	for step in $steps; do
@@ -1203,7 +1218,8 @@ may_restore_access() (
 	fi
 	for each in "$dir" "$job/$undoes"; do
 		read -r _ _ object _ <"$each/words"
-		# These often make or delete a backup, as in `sudo -u postgres pg_dump`.
+		# These programs do not count: they often handle backups, as in `sudo -u postgres
+		# pg_dump`.
 		case ${object##*/} in
 		sudo | doas | ssh | *-save) continue ;;
 		esac
@@ -1252,8 +1268,8 @@ run_rollbacks() {
 	done
 }
 
-# Undo the steps, the last one first. Only then let them settle, in the written order, so that a
-# service restarts after its files are back.
+# Undo the steps, the last one first. Only then run their `settle` phases, in the written order, so
+# that a service restarts after its files are back.
 backward() {
 	local result=undone begun='' reversed='' step
 	use_reserve
@@ -1282,7 +1298,8 @@ has_run() {
 	grep -qx applied "$job/log" || [ -n "$(find "$job" -name begun)" ]
 }
 
-# When the host shuts down, finish the present step, which may be the one that asked for that.
+# The worker process: apply or undo the job. At a shutdown it finishes the current step, which may
+# be the reboot step itself.
 work() {
 	local turn
 	stopping=
@@ -1301,7 +1318,7 @@ work() {
 	while is_busy $turn; do
 		nap 0.1
 	done
-	# The timer undoes what has run, however long the host was down.
+	# The age limit does not apply when the timer undoes a job, however long the host was down.
 	if [ -z "${by_timer-}" ] || ! has_run; then
 		check_age
 	fi
@@ -1321,9 +1338,9 @@ work() {
 
 # ---- the timer
 #
-# It undoes a job that nobody keeps, since the job may have locked everybody out. While the server
-# is still verifying, it renews the time. The timer is a process of its own, so that it also
-# undoes a job whose worker has died.
+# The timer undoes a job that the server does not confirm, since the job may have locked everybody
+# out. While the server is still verifying, it renews the time. The timer is a process of its own,
+# so that it also undoes a job whose worker has died.
 
 # Record the timer on disk first, so that a boot starts it again.
 arm() {
@@ -1366,7 +1383,8 @@ timer() {
 	local lease boots end
 	read -r lease boots <"$job/confirm" || exit
 	if [ -e "$job/boots" ]; then
-		# A service that is still starting could not be reloaded.
+		# Wait for the boot to finish: a rollback cannot reload a service that is still
+		# starting.
 		timeout $boot_seconds systemctl is-system-running --wait
 		if ! [ "$(wc -l <"$job/boots")" -le "$boots" ]; then
 			expire_all rebooted
@@ -1425,7 +1443,8 @@ begin_job() {
 	trap 'rm -rf "$new"' EXIT
 }
 
-# Renaming a directory fails if another has the name and is not empty. So one of all attempts wins.
+# Move the new job into place. The rename fails if the job exists, so only one concurrent attempt
+# wins.
 publish_job() {
 	sync "$new/log" "$new" || exit
 	mv -T "$new" "$job" 2>/dev/null || return
@@ -1461,7 +1480,7 @@ unpack_line() {
 	0:salt) printf '%s\n' "$rest" >"$new/salt" || exit ;;
 	0:confirm)
 		if ! is_number "${rest% [01]}" || [ "${rest% [01]}" = "$rest" ] || [ "${rest% *}" -gt 3600 ]; then
-			refuse "invalid time to confirm"
+			refuse "invalid confirmation timeout"
 		fi
 		# Each timer is a process of root, so their number is limited.
 		if ! [ "$(waiting_jobs | wc -l)" -lt $timers_max ] && [ ! -e "$var/permits/$hash" ]; then
@@ -1480,7 +1499,7 @@ unpack_line() {
 	0:*) refuse "the job has a line that belongs to no step" ;;
 	*:kind)
 		if [ "$rest" != "$(sum <"$new/kinds/$kind")" ]; then
-			refuse "the kind $kind has changed since the review"
+			refuse "the step type $kind has changed since the review"
 		fi
 		;;
 	*:timeout)
@@ -1497,15 +1516,15 @@ unpack_line() {
 		echo "$rest" >"$new/$n/undoes" || exit
 		;;
 	*:fill)
-		# These are used in arithmetic.
+		# The offsets are used in shell arithmetic, so they must be numbers.
 		for number in $rest; do
-			is_number "$number" || refuse "invalid place of a secret"
+			is_number "$number" || refuse "invalid offset of a secret"
 		done
 		printf '%s %s %s\n' $rest >"$new/$n/fill" || exit
 		;;
 	*:changed)
 		case $rest in
-		# These become part of a sed script.
+		# The line numbers become part of a sed script.
 		*[!0-9,/\ ]*) refuse "invalid line numbers" ;;
 		esac
 		printf '%s\n' "$rest" >"$new/$n/changed" || exit
@@ -1573,7 +1592,7 @@ start() {
 	detach
 }
 
-# A job that was interrupted can be kept as it is. If it was undone, the report says so.
+# Confirm the job, even if it was interrupted. If it was already undone, the report says so.
 keep() {
 	if [ ! -e "$job" ]; then
 		refuse "there is no job $id"
@@ -1589,7 +1608,7 @@ keep() {
 	fi
 }
 
-# For a job that has not arrived, take its name, so that it never runs.
+# Undo the job. If it has not arrived yet, reserve its name, so that it never runs.
 undo() {
 	if [ ! -e "$job" ]; then
 		hash=none
@@ -1604,23 +1623,24 @@ undo() {
 		return 0
 	fi
 	check_age
-	decide undo || refuse "the job was kept"
+	decide undo || refuse "the job was kept, and can no longer be undone"
 	detach
 }
 
-# Refuse if a job of the change $id was undone. A login then says nothing about that change.
+# Refuse if a job of the change $id was undone. A successful login would then not prove the change
+# safe.
 intact() {
 	local verdict
 	set +f
 	for verdict in "$job"-*/verdict; do
 		if [ "$(readlink "$verdict")" = undo ]; then
-			refuse "it works only because the host has rolled the change back"
+			refuse "the login works only because the host has rolled the change back"
 		fi
 	done
 }
 
-# report SEEN: wait until the job is at rest, but not for long. Then print the events after the
-# first SEEN, each with its output, and whether a worker runs.
+# report SEEN: wait up to ten seconds for the job's worker to finish. Then print the events after
+# the first SEEN, each with its output, and whether a worker runs.
 report() {
 	local soon end activity log name n rest shows_output=no
 	if [ ! -e "$job" ]; then
@@ -1643,7 +1663,7 @@ report() {
 	if is_busy; then
 		activity=busy
 	fi
-	# With a permit, the output can be of any command of root.
+	# Show output only to the job's sender: with a permit, it can come from any command of root.
 	if [ "$request" = start ] || is_sender; then
 		shows_output=yes
 	fi
@@ -1681,7 +1701,8 @@ serve() {
 		return
 		;;
 	look:inspect)
-		# Any account can put a pipe in the place of its file, and opening that would wait for ever.
+		# Set a time limit: any account can replace its file with a FIFO, and opening that
+		# would block.
 		timeout -s KILL $inspect_seconds /bin/sh "$self" ${own_dir:+-C "$own_dir"} "$request"
 		status=$?
 		if [ $status = 137 ]; then
@@ -1693,7 +1714,8 @@ serve() {
 	select_job "$name"
 	is_number "$seen" || refuse "invalid request"
 	case $1:$request in
-	# Otherwise a stolen key could turn off the timer of an approved job, or run its rollback steps.
+	# Require the salt of the job, or a stolen key could turn off the timer of an approved job,
+	# or run its rollback steps.
 	apply:keep | apply:undo | apply:renew) is_sender || refuse "the job $id has another sender" ;;
 	esac
 	case "$1 $request" in

@@ -65,7 +65,8 @@ http_get() {
 		echo "$untrusted must belong to root, and be writable only for root" >&2
 		exit 126
 	fi
-	# The key gives full control, so first find out whether it is needed, and who would get it.
+	# The API key gives full control, so first find out whether it is needed, and who would get
+	# it.
 	probe=$(keyless_curl "$config" -o /dev/null -w '%{http_code} %{remote_ip} %{remote_port}' --url "$url") || exit
 	read -r code address port <<-END
 		$probe
@@ -114,14 +115,15 @@ pihole_get() {
 		session=$(jq -R '{password: .}' /etc/pihole/cli_pw |
 			pihole_curl --data-binary @- --url "${url}auth" | jq -r '.session.sid // empty')
 	fi
-	# A Pi-hole without a password needs no session. Any other answers with an error.
+	# A Pi-hole without a password needs no session. If it has one, this request returns an
+	# error.
 	if [ -z "$session" ]; then
 		pihole_curl --url "$url$1"
 		return
 	fi
 	printf 'X-FTL-SID: %s\n' "$session" | pihole_curl -H @- --url "$url$1"
 	status=$?
-	# The number of sessions is limited, so ours would soon lock the operator out.
+	# Log out: Pi-hole limits the number of sessions, so ours would soon lock the operator out.
 	printf 'X-FTL-SID: %s\n' "$session" | pihole_curl -H @- -X DELETE --url "${url}auth" >/dev/null
 	return $status
 }

@@ -28,7 +28,7 @@ remove_home_gate() {
 		rmdir -p .local/lib/opsdeck' 2>/dev/null
 }
 
-# If the gate stays for others, only their rules stay in its sudoers file.
+# If the gate stays installed for other logins, keep only their rules in its sudoers file.
 remove_rules() {
 	local file=/etc/sudoers.d/zz-opsdeck
 	if [ ! -e $file ]; then

@@ -20,7 +20,8 @@ say() {
 	esac
 }
 
-# words VERB NAME WORDS...: one odd word must not spoil the whole list.
+# words VERB NAME WORDS...: report these words. If one has unusual characters, print a note instead,
+# so that the rest of the survey stays valid.
 words() {
 	local word
 	for word; do
@@ -39,7 +40,7 @@ param() { words param "$@"; }
 item() { words item "$@"; }
 hint() { words hint "$@"; }
 
-# A blank would split the path into several patterns.
+# Suggest a path to watch, unless it has a blank, which would split it into several patterns.
 watch() {
 	case $1 in
 	*[[:space:]]*) ;;

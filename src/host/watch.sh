@@ -39,8 +39,8 @@ shorten() {
 	prefix=${1%????????????????????????????????????????????????}
 }
 
-# describe_content SIZE. A link may have taken the file's place by now. So either read without any
-# rights, or follow no link.
+# describe_content SIZE: print the hashes and content of $object. A link may have replaced the file
+# by now, so either read without privileges, or follow no link.
 describe_content() (
 	[ -f "$object" ] || exit
 	local size="$1" readable=yes source="$object" data digest prefix
@@ -55,7 +55,8 @@ describe_content() (
 			exit
 		fi
 		[ -f $source ] || exit
-		# An account could have linked a closed file to a name that the boundary opens.
+		# An account could have hard-linked a protected file to a path that the boundary
+		# allows.
 		if ! may_read "$object" || [ "$(stat -Lc %h $source)" != 1 ]; then
 			readable=
 		fi
@@ -114,7 +115,8 @@ describe_entries() {
 		object=$parent${line#* .}
 		set -- ${line%% .*}
 		case $object in
-		# Even the names in a closed directory need a line of the boundary.
+		# In a directory that is not public, even listing a name needs a line of the
+		# boundary.
 		"$closed"/*) may_hash "$object" || continue ;;
 		*) closed=$outer ;;
 		esac
@@ -142,7 +144,8 @@ describe_entries() {
 	done
 }
 
-# describe_entry MODE SIZE: all but the small public files, which describe_public takes in one go.
+# describe_entry MODE SIZE: describe $object, unless it is a small public file. describe_public
+# handles those in one batch.
 describe_entry() {
 	# The types are 4 for a directory, 8 for a plain file, and 10 for a link.
 	case $(($1 >> 12)):$access:$object in
@@ -168,7 +171,7 @@ describe_entry() {
 	esac
 }
 
-# Hash the small public files without rights. sha256sum would escape a name with a backslash.
+# Hash the small public files without privileges. sha256sum would escape a name with a backslash.
 describe_public() {
 	local line object access prefix
 	as_anybody find "$root" -xdev -name '*[[:cntrl:]\\]*' -prune -o -type f -perm -004 \
@@ -188,7 +191,8 @@ describe_public() {
 		done
 }
 
-# Set $closed for the way to $parent, and $linked if a link is on that way.
+# Examine the path $parent. Set $closed to its first directory that others cannot enter, and $linked
+# if it contains a symbolic link.
 examine_way() {
 	local above="$parent" mode
 	closed=- linked=''
@@ -222,8 +226,8 @@ is_unwatchable() {
 	is_kernel "$1"
 }
 
-# Enter the directory above $root, or say why not. Tell nothing about a closed directory that the
-# boundary does not open, and nothing about what lies behind a link.
+# Enter the directory above $root, or print why that fails. Reveal nothing about a protected
+# directory that the boundary does not allow, nor about the target of a link.
 enter_parent() {
 	local why linked
 	parent=${root%/*}
@@ -262,8 +266,8 @@ describe_root() (
 	fi
 )
 
-# describe_pattern START REST: the paths that begin with the text START, and go on like the pattern
-# REST. Each * is expanded from within its directory.
+# describe_pattern START REST: describe the paths that begin with the text START, and go on like the
+# pattern REST. Each * is expanded from within its directory.
 describe_pattern() (
 	local plain rest root parent closed step name
 	case $2 in
@@ -288,7 +292,7 @@ describe_pattern() (
 	set -f
 	for name; do
 		case $name in
-		# The pattern .* must not lead upwards.
+		# The pattern .* also matches . and .., which must be skipped.
 		./. | ./..) ;;
 		*[[:cntrl:]]*) printf 'blind name %s\n' "${parent:-/}" ;;
 		*)
@@ -312,7 +316,7 @@ list_watched() {
 		*) refuse "invalid request" ;;
 		esac
 	done
-	# Look up the mounts here, or each subshell would.
+	# Cache the kernel mounts now, or each subshell would look them up again.
 	is_kernel /
 	for each in $wanted; do
 		case $each/ in

@@ -7,7 +7,7 @@ set -f
 own_dir=none
 as_anybody() { "$@"; }
 
-# There is no boundary.
+# A host without a runner has no boundary, so everything is allowed.
 may_hash() { true; }
 may_read() { true; }
 is_barred() { false; }

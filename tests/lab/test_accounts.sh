@@ -145,7 +145,7 @@ cat >"$tmp/heir" <<<$'#!/bin/sh\nuseradd -u 4711 heir; false'
 on web1 useradd -u 4711 -N gone
 propose_steps 'user: gone, do: remove' 'command: [/usr/local/bin/heir]'
 said=$(approve "$id" 'web1 as myself' 2>&1) || true
-holds "$said" 'the account heir has its number' "the reason"
+holds "$said" 'the account heir now has the ID' "the reason"
 same "$(on web1 grep -c :4711:[0-9] /etc/passwd)" 1 "accounts with that number"
 deck max proposal approve "$id" --keep -m "It stays away." >/dev/null
 

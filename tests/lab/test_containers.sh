@@ -91,7 +91,7 @@ review "$id"
 holds "$view" 'also uses compose.override.yaml' "a new override"
 on docker1 touch -d 2020-01-01 /srv/shop/compose.override.yaml
 review "$id"
-holds "$view" 'goes on without compose.override.yaml' "an old override"
+holds "$view" 'still does not use compose.override.yaml' "an old override"
 on docker1 rm /srv/shop/compose.override.yaml
 
 say "the files of a new project are named and bound"
@@ -166,7 +166,7 @@ on docker1 docker rm -f app-{a,b}-1 >/dev/null
 say "a never line holds against a line for the project"
 for each in 'shop-db-1 down /srv/shop' '/srv/shop/compose.yaml down /srv/shop' '/srv/blog/db.yml up /srv/blog' 'blog-a-1 up /srv/blog'; do
 	on docker1 sed -i "1i never ${each%% *}" /usr/local/lib/opsdeck/boundary
-	holds "$(job "compose ${each#* }")" "has ${each%% *} as never" "the job"
+	holds "$(job "compose ${each#* }")" "bars ${each%% *}" "the job"
 	on docker1 sed -i 1d /usr/local/lib/opsdeck/boundary
 done
 

@@ -255,7 +255,7 @@ say "a look tells nothing about a file that has taken the place of the one that 
 on web1 sh -ec 'cd /home/luna; umask 022; chmod 0755 .; mkdir d away; echo decoy >away/f; echo treasure >d/f; chmod 0600 d/f'
 holds "$(look /home/luna/away/f)" '^public' "the decoy"
 said=$(swapped_after base64 look /home/luna/d/f)
-holds "$said" 'somebody is changing it' "what was read"
+holds "$said" 'another process is changing the file' "what was read"
 lacks "$said" '^public|decoy' "what was read"
 on web1 rm -r /home/luna/{d,away}
 

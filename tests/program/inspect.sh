@@ -72,7 +72,7 @@ look 1 "absolute path" a file motd
 look 1 "empty part" a file "$tmp/a/../b/motd"
 look 1 "empty part" a directory "/$tmp/a"
 look 1 "one line" a file "$tmp/a/motd\\nfile /etc/passwd"
-look 1 "no valid name" a account --help
+look 1 "invalid characters" a account --help
 
 step="a log needs a line, and is redacted before lines are picked"
 { seq -f 'request %g' 200 && echo 'OBEY password=hunter2'; } >"$tmp/a/app.log"

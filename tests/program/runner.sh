@@ -148,7 +148,7 @@ has "$(ask keep one)" "idle end undone"
 job two "step file write $box/f" "$(data two)"
 start >/dev/null
 has "$(ask keep two)" "end kept"
-has "$(undo two)" "the job was kept"
+has "$(undo two)" "the job was kept, and can no longer be undone"
 is "$(cat "$box/f")" two
 
 step="lines that the review has folded must stay"
@@ -334,7 +334,7 @@ is "$(cat "$box/f") $(events dead)" "two begin stopped undo end"
 step="a time to confirm that makes no sense"
 for words in '' 1 '1 2' 'x 0' '9999 0' '1 1 0'; do
 	job nonsense "confirm $words" "step file write $box/f" "$(data x)"
-	has "$(start)" "invalid time to confirm"
+	has "$(start)" "invalid confirmation timeout"
 done
 
 step="a rollback step that has failed is neither repeated nor forgotten"
