@@ -1,4 +1,4 @@
-/* Any list of the cockpit for the command line, without a screen. */
+/* Produces any list of the cockpit for the command line, without a screen. */
 #ifndef OPSDECK_UI_GET_H
 #define OPSDECK_UI_GET_H
 
@@ -19,8 +19,8 @@ struct get_spec {
 
 struct get_result {
 	struct buf text;   /* CSV or JSON */
-	struct strs heads; /* for EXPORT_TEXT: "state", and the columns that have something ... */
-	struct strs cells; /* ... and their cells, row by row, not yet safe to print */
+	struct strs heads; /* for EXPORT_TEXT: the headings of the non-empty columns */
+	struct strs cells; /* for EXPORT_TEXT: the cells, row by row, not yet sanitized */
 };
 
 /* ERR_INPUT for an unknown view or column, or a bad filter. The caller finishes the parts of *out.

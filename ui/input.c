@@ -19,7 +19,7 @@ static void type_into_prompt(struct app *a, int32_t key)
 
 	if (!command)
 		return;
-	screen_draw(a); /* without the prompt, in case the screen is saved */
+	screen_draw(a); /* remove the prompt first, in case the command saves the screen */
 	command_run(a, command);
 }
 
@@ -58,7 +58,7 @@ void input_key(struct app *a, int32_t key)
 	}
 	action = keymap_find(&a->keymap, key, app_contexts(a));
 	if (!top->text && (action == DO_FILTER || action == DO_COPY))
-		screen_draw(a); /* typed ahead: a page builds its text when it is drawn */
+		screen_draw(a); /* these actions need the text, which drawing builds */
 	if (action != DO_COUNT)
 		app_act(a, action);
 	else if ((app_contexts(a) & IN_ANY) && keymap_command(&a->keymap, key))

@@ -15,7 +15,7 @@
 
 #define SMALLEST_W 40
 #define SMALLEST_H 10
-#define AGE_LEAST_MS 30000 /* redraw for ages alone at most this often */
+#define AGE_LEAST_MS 30000 /* minimum interval of redraws that only update ages */
 
 static int draw_counts(struct app *a, int y, int least)
 {
@@ -151,7 +151,7 @@ static void add_sweep(struct app *a, struct draw *d, struct buf *out)
 		buf_adds(out, " · no server");
 }
 
-/* What the header says about sweeps if there is room, most important first. */
+/* Append details about sweeps to the header while they fit, most important first. */
 static void add_sweep_details(struct app *a, struct draw *d, struct buf *out, int room)
 {
 	const struct snapshot *s = a->snap;
@@ -195,8 +195,10 @@ static int draw_unpushed(struct app *a, int x, int limit)
 	return draw_badge(a, x, limit, AS_WARN, text);
 }
 
-/* What is wrong with the mirror and its sites. A mirror that is behind comes first: it makes sites
- * look silent, and what it says of their problems may be over. */
+/*
+ * Draw badges for problems of the mirror and its sites. An outdated mirror comes first, since its
+ * data about the sites is unreliable.
+ */
 static int draw_site_trouble(struct app *a, const struct draw *d, int x, int limit)
 {
 	const struct snapshot *s = a->snap;
@@ -231,7 +233,7 @@ static int draw_silence(struct app *a, struct draw *d, int x, int limit)
 	if (a->snap->mirror)
 		x = draw_site_trouble(a, d, x, limit);
 	if (!last) {
-		if (d->change_ms > 2 * AGE_LEAST_MS) /* no event reports that sweeps have stopped */
+		if (d->change_ms > 2 * AGE_LEAST_MS) /* poll, to notice when sweeps stop */
 			d->change_ms = 2 * AGE_LEAST_MS;
 		return x;
 	}
@@ -249,11 +251,11 @@ static void add_user(struct app *a, struct buf *out)
 	buf_adds(out, a->spec->read_only ? "viewer" : role_name(a->server.role));
 	if (a->server.user)
 		buf_addf(out, " %s", a->server.user);
-	if (!a->visit.changes.n || a->now.w >= 100) /* the changes need the room */
+	if (!a->visit.changes.n || a->now.w >= 100) /* leave room for the recent changes */
 		buf_addf(out, "%s%s", a->server.user ? "@" : " ", a->host);
 }
 
-/* Append the words that are not among those before, or the last one if all are. */
+/* Append a breadcrumb without the words that earlier ones have, but with at least one word. */
 static void add_new_words(struct buf *out, struct strs *before, const char *crumb)
 {
 	CLEANUP(strs_finish) struct strs words = {0};
@@ -370,8 +372,7 @@ static int draw_hint(struct app *a, enum action_id action, int x, int y, int lim
 	return draw_key(&a->now, key, hint, x, y, limit);
 }
 
-/* Draw the user's own commands before `limit`, in about a third of the line; return the new limit.
- */
+/* Draw hints for the user's own commands, right-aligned at `limit`; return the new limit. */
 static int draw_own_hints(struct app *a, int y, int limit)
 {
 	const struct keymap *m = &a->keymap;
@@ -387,7 +388,7 @@ static int draw_own_hints(struct app *a, int y, int limit)
 	return limit;
 }
 
-/* Draw the keys that work here; help and the way out are always on the right. */
+/* Draw the footer's key hints. Help, back and quit are always on the right. */
 static void draw_hints(struct app *a, int y)
 {
 	static const enum action_id right[] = {DO_LEAVE, DO_CLOSE, DO_BACK, DO_HELP};
@@ -474,7 +475,7 @@ static void fade_message(struct app *a, struct draw *d)
 	app_clear_message(a);
 }
 
-/* Ages can wait, but a site that falls silent is shown at once. In a pause, time stands still. */
+/* Schedule the next redraw: when ages change, or as soon as a site's data becomes overdue. */
 static void plan_redraw(struct app *a, const struct draw *d)
 {
 	int64_t ages_ms = d->change_ms > AGE_LEAST_MS ? d->change_ms : AGE_LEAST_MS;
@@ -488,7 +489,7 @@ static void draw_all(struct app *a)
 	struct draw d = {.c = &a->now, .now_ms = app_now(a), .change_ms = INT64_MAX};
 	struct open_page *top = app_top(a);
 
-	/* Findings go stale without any update. */
+	/* Refresh regularly: findings become stale even if the store does not change. */
 	if (d.now_ms - a->refreshed_ms >= AGE_LEAST_MS ||
 		snapshot_next_silence(a->snap, a->refreshed_ms) <= d.now_ms)
 		app_refresh(a);
@@ -509,8 +510,7 @@ static void draw_all(struct app *a)
 		plan_redraw(a, &d);
 }
 
-/* The most frequent key need not format every row again. False if more than the cursor and the
- * footer has changed. */
+/* Fast path for cursor keys: redraw only highlight and footer. False if more has changed. */
 static bool draw_cursor(struct app *a)
 {
 	if (!a->cursor_only || a->page_has_detail || a->now.w < SMALLEST_W ||

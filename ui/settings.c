@@ -16,7 +16,7 @@
 #include "ui/app/app.h"
 
 #define SETTINGS_MAX ((size_t)256 << 10)
-#define SETTLE_MS 100 /* an editor saves a file in several steps */
+#define SETTLE_MS 100 /* delay before a reload: editors save in several steps */
 
 /* Watch the directory of a file, or the nearest one above it that exists. */
 static void watch_dir_of(int watch, const char *path)
@@ -100,7 +100,7 @@ static int read_sites(struct strmap *out, const struct doc *sites, const char *p
 
 		if (str_empty(to) || *to == '-' || to[strcspn(to, " \t\n")])
 			return doc_key_err(e, path, sites, i,
-				"a site needs a destination of ssh, such as max@vps.example");
+				"a site needs an ssh destination, such as max@vps.example");
 	}
 	strmap_finish(out);
 	for (size_t i = 0; i < doc_len(sites); i++)
@@ -160,7 +160,7 @@ struct settings {
 	int watch; /* inotify, or -1 */
 	struct loop_io *io;
 	struct loop_timer *timer;
-	char *problems; /* of the last reading; "" if none */
+	char *problems; /* errors of the last load; "" if none */
 };
 
 /* The footer has one line: leave out the directory, so that there is room for the error. */
@@ -173,7 +173,7 @@ static void add_problem(struct strs *problems, const char *what, const struct er
 }
 
 /* Read all files into the app. Return their problems in one line; the caller frees it. */
-static char *load(struct app *a, int watch)
+static char *load_settings(struct app *a, int watch)
 {
 	static const char *const defaults[] = {[BACKGROUND_UNKNOWN] = "terminal",
 		[BACKGROUND_DARK] = "dark",
@@ -190,18 +190,18 @@ static char *load(struct app *a, int watch)
 	return strs_join(&problems, "; ");
 }
 
-static void apply(struct settings *s)
+static void apply_settings(struct settings *s)
 {
 	struct app *a = s->app;
 
 	a->term->ops->theme(a->term, &a->theme);
-	canvas_resize(&a->shown, 1, 1); /* cells hold roles, so none would differ */
+	canvas_resize(&a->shown, 1, 1); /* force a full redraw with the new colours */
 	if (*s->problems)
 		app_error(a, "%s", s->problems);
 	app_refresh(a);
 }
 
-/* As one text, to compare them. Heap. */
+/* Join the sites' ssh destinations, to detect changes. Caller frees. */
 static char *destinations(const struct app *a)
 {
 	return strs_join(&a->destinations.values, " ");
@@ -217,12 +217,12 @@ static void reload(void *arg)
 
 	s->timer = NULL;
 	memcpy(&keys, &a->keymap, sizeof keys);
-	s->problems = load(a, s->watch);
+	s->problems = load_settings(a, s->watch);
 	new_sites = destinations(a);
 	if (!str_eq(sites, new_sites) || memcmp(&theme, &a->theme, sizeof theme) ||
 		memcmp(&keys, &a->keymap, sizeof keys) || !str_eq(problems, s->problems)) {
 		app_info(a, "the new settings are in use");
-		apply(s);
+		apply_settings(s);
 	}
 }
 
@@ -231,9 +231,9 @@ void settings_follow_terminal(struct settings *s)
 	struct theme theme = s->app->theme;
 
 	free(s->problems);
-	s->problems = load(s->app, s->watch);
+	s->problems = load_settings(s->app, s->watch);
 	if (memcmp(&theme, &s->app->theme, sizeof theme))
-		apply(s);
+		apply_settings(s);
 }
 
 static void on_change(void *arg, int fd, short revents)
@@ -256,8 +256,8 @@ struct settings *settings_new(struct app *a)
 	s->watch = a->spec->script ? -1 : inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
 	if (s->watch >= 0)
 		s->io = loop_io_add(a->loop, s->watch, POLLIN, on_change, s);
-	s->problems = load(a, s->watch);
-	apply(s);
+	s->problems = load_settings(a, s->watch);
+	apply_settings(s);
 	return s;
 }
 

@@ -44,7 +44,7 @@ static void on_signal(void *arg, int signo)
 	}
 }
 
-/* A page may need the server's answer, and any of the findings. */
+/* Open the page that --open names, once the server is connected and all findings are loaded. */
 static int open_first_page(
 	struct app *a, enum address_type type, const struct subject *about, struct err *e)
 {

@@ -107,7 +107,7 @@ shows "sites: {vps: USER@HOST}"
 echo 'sites: {vps: nowhere}' >"$tmp/.config/opsdeck/config.yml"
 shows "the new settings are in use"
 echo 'sites: {vps: -oProxyCommand=id}' >"$tmp/.config/opsdeck/config.yml"
-shows "a site needs a destination"
+shows "a site needs an ssh destination"
 echo 'sites: {vps: max@vps.example}' >"$tmp/.config/opsdeck/config.yml"
 shows "the new settings are in use"
 keys d

@@ -101,7 +101,9 @@ const struct subject *app_subject(struct app *a)
 	struct open_page *top = app_top(a);
 	const struct row *r = app_list(a) ? list_row(app_list(a)) : NULL;
 
-	return top->class->acts_on_subject ? &top->about : r ? &r->subject : &nothing;
+	if (top->class->acts_on_subject)
+		return &top->about;
+	return r ? &r->subject : &nothing;
 }
 
 static void drop_page(struct app *a, size_t i)
@@ -127,7 +129,7 @@ void *app_open(struct app *a, const struct page_class *class, const struct subje
 
 	if (subject)
 		subject_copy(&about, subject);
-	if (a->page_count == PAGES_MAX) /* the oldest makes room */
+	if (a->page_count == PAGES_MAX) /* close the oldest page after home */
 		drop_page(a, 1);
 	a->pages[a->page_count++] = (struct open_page){
 		.class = class, .state = state, .serial = ++a->last_serial, .about = about};

@@ -1,10 +1,8 @@
 /*
- * What all pages share, and what they can ask for. This directory decides which page is open, which
- * handler a key reaches, what a viewer may not do, and when the store is read again. It names no
- * page.
- *
- * Read on in page_class.h (what a page is), handler.h (what a key does),
- * connection.h (requests to the server) and selection.h (which hosts an action is for).
+ * The state and services that all cockpit pages share. This directory decides which page is open,
+ * which handler a key reaches, what a viewer may not do, and when the store is read again. It names
+ * no page.  Read on in page_class.h (what a page is), handler.h (what a key does), connection.h
+ * (requests to the server) and selection.h (which hosts an action is for).
  */
 #ifndef OPSDECK_UI_APP_APP_H
 #define OPSDECK_UI_APP_APP_H
@@ -32,38 +30,38 @@
 struct open_page {
 	const struct page_class *class;
 	void *state;
-	int64_t serial;	      /* never reused: identifies the page when an answer comes */
-	struct subject about; /* what it was opened with */
-	struct text *text;    /* had the focus in the last draw; or NULL */
-	struct filter search; /* in that text */
+	int64_t serial;	      /* unique ID; routes a server's answer to this page */
+	struct subject about; /* the subject that the page was opened for */
+	struct text *text;    /* the text that had the focus in the last draw, or NULL */
+	struct filter search; /* the search pattern for `text` */
 };
 
-/* Only connection.c writes this. */
+/* The state of the server connection. Only connection.c writes it. */
 struct server_status {
 	bool connected;
 	bool joining;	  /* connecting: the server has not answered hello yet */
-	enum role role;	  /* as the server said; viewer until then */
-	bool is_operator; /* as the server said last; outlasts the connection */
-	char *user;	  /* NULL before hello */
+	enum role role;	  /* as granted by the server; viewer while not connected */
+	bool is_operator; /* the last granted role was operator; kept after a disconnect */
+	char *user;	  /* our user name according to the server; NULL before hello */
 };
 
 struct app {
 	const struct ui_spec *spec;
 	struct loop *loop;
-	struct clock clock; /* for ages; frozen in scripts */
+	struct clock clock; /* used to compute ages; frozen in scripts */
 	int64_t frozen_ms;  /* time of the frozen clock */
 	char host[64];	    /* name of this machine */
 	struct terminal *term;
-	struct canvas now, shown; /* being drawn, and what the terminal shows */
+	struct canvas now, shown; /* the frame being drawn, and the one on the terminal */
 	struct theme theme;
 	struct keymap keymap;
-	struct strmap destinations; /* for ssh, by the name of a site; from config.yml */
+	struct strmap destinations; /* site name -> ssh destination, from config.yml */
 
-	/* What pages show. */
+	/* The data that pages show. */
 	struct reader *reader; /* NULL: there is no store that can be read */
 	struct snapshot *snap; /* never NULL */
-	int64_t paused_ms;     /* since when the screen is paused; 0: it is not */
-	int64_t refreshed_ms;  /* of the last app_refresh */
+	int64_t paused_ms;     /* when the screen was paused; 0 if it is not paused */
+	int64_t refreshed_ms;  /* time of the last app_refresh */
 	struct server_status server;
 	struct visit visit;
 	struct checklist checklist;
@@ -72,26 +70,26 @@ struct app {
 	struct open_page pages[PAGES_MAX];
 	size_t page_count;
 	int64_t last_serial;
-	size_t exit_depth; /* going back from so many pages quits; 0: only `close` at home does */
+	size_t exit_depth; /* quit when fewer pages than this remain open; 0: never */
 
-	char *message; /* below the page, until the next key */
+	char *message; /* shown below the page until the next key */
 	bool message_bad;
 	int64_t message_ms;
 
 	bool dirty, quit;
 	bool cursor_only;     /* since the last draw, only the cursor of a list has moved */
-	bool page_has_detail; /* in that draw, a part of the page was about the cursor's row */
+	bool page_has_detail; /* the last draw showed details of the selected row */
 	struct loop_timer *dirty_timer;
 
-	/* For a mirror: true if the action was one for a site, and is dealt with (ui/site/). */
+	/* In a mirror, pass an action on to its site (ui/site/). Returns true if it did. */
 	bool (*divert)(const struct call *c);
 
-	/* Each of these is private to the module of its name. ui_new creates them. */
+	/* Opaque states of other modules. `menu` and `settings` may be NULL. */
 	struct connection *connection;
 	struct keyboard *keyboard;
-	struct menu *menu; /* or NULL */
+	struct menu *menu;
 	struct prompt *prompt;
-	struct settings *settings; /* or NULL */
+	struct settings *settings;
 	struct trail *trail;
 	struct watch *watch;
 };
@@ -109,11 +107,11 @@ void app_back(struct app *a);
 void app_close(struct app *a, const void *state);
 void app_home(struct app *a);
 
-/* The results of these are borrowed until a page opens or closes, or the snapshot changes. */
+/* These four return pointers that last until a page opens or closes, or the snapshot changes. */
 struct open_page *app_top(struct app *a);
 /* The list with the cursor, borrowed from the page on top; or NULL. */
 struct list *app_list(struct app *a);
-/* What the cursor is on, or the page is about; never NULL. */
+/* The subject of the selected row, or of the page; never NULL. */
 const struct subject *app_subject(struct app *a);
 /* The state of an open page, or NULL if it was closed. */
 void *app_state_of(struct app *a, int64_t serial);
@@ -125,12 +123,11 @@ void app_error(struct app *a, const char *fmt, ...) __attribute__((format(printf
 void app_clear_message(struct app *a);
 /* Draw the screen again before the next wait. */
 void app_dirty(struct app *a);
-/* The same after some milliseconds; INT64_MAX: never. It replaces the previous call. */
+/* Schedule a redraw in `ms` milliseconds (INT64_MAX: never), replacing any earlier schedule. */
 void app_dirty_in(struct app *a, int64_t ms);
-/* Let all open pages take over a new snapshot or size. */
+/* Refresh all open pages after the snapshot or the screen size has changed. */
 void app_refresh(struct app *a);
 int64_t app_now(const struct app *a);
-/* Adopt the terminal's size. */
 void app_resize(struct app *a);
 /* Write the screen to a text file; fails as file_write does. */
 int app_save_screen(struct app *a, const char *path, struct err *e) WARN_UNUSED;

@@ -27,7 +27,7 @@ void checklist_finish(struct checklist *t)
 	*t = (struct checklist){0};
 }
 
-static bool counts(const struct tick *tick, const char *runbook, const struct strs *scope)
+static bool tick_applies(const struct tick *tick, const char *runbook, const struct strs *scope)
 {
 	for (size_t i = 0; str_eq(tick->runbook, runbook) && i < scope->n; i++)
 		if (strs_has(&tick->scope, scope->v[i]))
@@ -39,7 +39,7 @@ bool checklist_has(
 	const struct checklist *t, const char *runbook, const struct strs *scope, const char *step)
 {
 	for (size_t i = 0; i < t->n; i++)
-		if (str_eq(t->v[i].step, step) && counts(&t->v[i], runbook, scope))
+		if (str_eq(t->v[i].step, step) && tick_applies(&t->v[i], runbook, scope))
 			return true;
 	return false;
 }
@@ -51,7 +51,7 @@ void checklist_toggle(
 	struct tick *tick;
 
 	for (size_t i = t->n; i-- > 0;)
-		if (str_eq(t->v[i].step, step) && counts(&t->v[i], runbook, scope))
+		if (str_eq(t->v[i].step, step) && tick_applies(&t->v[i], runbook, scope))
 			remove_at(t, i);
 	if (t->n < before)
 		return;
@@ -64,7 +64,7 @@ void checklist_spend(
 	struct checklist *t, const char *runbook, const struct strs *scope, const char *proposal)
 {
 	for (size_t i = t->n; i-- > 0;) {
-		if (!counts(&t->v[i], runbook, scope))
+		if (!tick_applies(&t->v[i], runbook, scope))
 			continue;
 		strs_finish(&t->v[i].scope);
 		if (proposal)

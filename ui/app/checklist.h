@@ -17,8 +17,10 @@ bool checklist_has(
 	const struct checklist *t, const char *runbook, const struct strs *scope, const char *step);
 void checklist_toggle(
 	struct checklist *t, const char *runbook, const struct strs *scope, const char *step);
-/* Narrow the ticks of a scope to one proposal, or to nothing if that is NULL, so that they do not
- * count for the next change of the same hosts. */
+/*
+ * Tie the ticked runbook steps of a scope to one proposal, or drop them if that is NULL, so that
+ * they do not count for the next change of the same hosts.
+ */
 void checklist_spend(
 	struct checklist *t, const char *runbook, const struct strs *scope, const char *proposal);
 

@@ -39,7 +39,7 @@ struct request_wait {
 	app_progress_fn *progress;
 	app_answer_fn *answer;
 	enum request request;
-	struct doc *args; /* to send again with a signature; NULL if that cannot happen */
+	struct doc *args; /* kept to resend the request with a signature or permit; or NULL */
 	struct permit_session *permits;
 };
 
@@ -181,7 +181,7 @@ void connection_join(struct app *a)
 
 	if (!a->spec->socket || c->client)
 		return;
-	if (a->server.joining) /* the first screen said "connecting" */
+	if (a->server.joining)
 		app_dirty(a);
 	a->server.joining = false;
 	if (client_open(&c->client, a->spec->socket, &e) == 0) {
@@ -189,7 +189,7 @@ void connection_join(struct app *a)
 		return;
 	}
 	c->client = NULL;
-	if (a->spec->read_only) { /* starts no server, and needs none: look again quietly */
+	if (a->spec->read_only) { /* a read-only cockpit starts no server: retry silently */
 		c->retry_timer = loop_timer_add(a->loop, RETRY_FIRST_MS, on_retry, a);
 		return;
 	}
@@ -240,7 +240,7 @@ void connection_finish(struct app *a)
 static void on_progress(void *arg, const struct doc *progress);
 
 /* True for a request that a page sends by itself, to get its contents. It changes nothing. */
-static bool only_shows(enum request request)
+static bool is_read_request(enum request request)
 {
 	return request == REQUEST_PATCH || request == REQUEST_RIGHTS;
 }
@@ -251,7 +251,7 @@ static void on_answer(void *arg, const struct doc *result, const struct err *err
 	struct app *a = w->app;
 	void *state = app_state_of(a, w->page);
 	app_answer_fn *answer = w->answer;
-	bool matters = !only_shows(w->request);
+	bool matters = !is_read_request(w->request);
 	struct err e;
 
 	if (!error && w->args && (sign_is_asked(result) || client_login_is_asked(result))) {
@@ -296,7 +296,7 @@ void app_request_for(struct app *a, void *state, enum request request, struct do
 	struct request_wait *w;
 	struct err e;
 
-	if (!c->client || (a->spec->read_only && !only_shows(request))) {
+	if (!c->client || (a->spec->read_only && !is_read_request(request))) {
 		doc_free(args);
 		err_set(&e, a->spec->read_only ? ERR_REFUSED : ERR_UNREACHABLE, "%s",
 			a->spec->read_only ? "this cockpit is read-only"

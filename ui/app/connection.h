@@ -1,6 +1,6 @@
 /*
  * The connection to the server, which is started or reconnected as needed, and the requests that
- * pages send. a->server says how it stands.
+ * pages send. a->server holds its state.
  */
 #ifndef OPSDECK_UI_APP_CONNECTION_H
 #define OPSDECK_UI_APP_CONNECTION_H
@@ -9,12 +9,11 @@
 
 struct doc;
 
-/* Create a->connection. It counts as joining if the spec names a socket. */
+/* Create a->connection. The status is "connecting" if a socket is configured. */
 void connection_init(struct app *a);
-/* Close and free it. Requests that still wait get no answer. */
+/* Close and free the connection. Pending requests get no answer. */
 void connection_finish(struct app *a);
-/* Connect to the server, or start one if the spec says how. Returns at once; the app shows any
- * error. */
+/* Connect to the server, or start one, without blocking. Errors are shown on the screen. */
 void connection_join(struct app *a);
 
 /* The documents and the error are borrowed for the call. */
@@ -25,7 +24,7 @@ typedef void app_progress_fn(struct app *a, void *state, const struct doc *progr
  * first; without a server it runs before this returns, with an error. `progress` may be NULL. */
 void app_request(struct app *a, enum request request, struct doc *args, app_progress_fn *progress,
 	app_answer_fn *answer);
-/* The same for the open page with this state, which need not be on top. */
+/* Like app_request, but for the open page with this state, which need not be on top. */
 void app_request_for(struct app *a, void *state, enum request request, struct doc *args,
 	app_progress_fn *progress, app_answer_fn *answer);
 

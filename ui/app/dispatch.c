@@ -41,7 +41,7 @@ const char *app_forbidden(struct app *a, enum action_id action)
 		return "a read-only cockpit writes no files";
 	if (access == ACCESS_VIEW || access == ACCESS_SAVE)
 		return NULL;
-	if (access == ACCESS_RUN || a->snap->mirror) /* there, the site decides */
+	if (access == ACCESS_RUN || a->snap->mirror) /* in a mirror, the site checks roles */
 		return app_may_not_run(a);
 	if (a->spec->read_only)
 		return "this cockpit is read-only";
@@ -70,7 +70,7 @@ static struct call call_for(struct app *a, enum action_id action)
 	return c;
 }
 
-/* The row of the page on top for this action, or NULL. */
+/* The top page's own handler for this action, or NULL. */
 static const struct page_action *page_row(const struct call *c)
 {
 	for (const struct page_action *r = app_top(c->app)->class->actions;
@@ -121,7 +121,7 @@ void app_act(struct app *a, enum action_id action)
 		app_error(a, "%s: %s", action_table[action].name, why);
 		return;
 	}
-	if (access != ACCESS_VIEW && access != ACCESS_SAVE) /* decide on the current state */
+	if (access != ACCESS_VIEW && access != ACCESS_SAVE) /* never act on a paused screen */
 		watch_pause(a, false);
 	trail_note(a);
 	if (handler->refusal && !is_offered(&c))

@@ -1,4 +1,4 @@
-/* Which actions work now, and the way from an action to its handler (handler.h). */
+/* Decides which actions are available, and dispatches each to its handler (handler.h). */
 #ifndef OPSDECK_UI_APP_DISPATCH_H
 #define OPSDECK_UI_APP_DISPATCH_H
 
@@ -8,7 +8,7 @@
 void app_act(struct app *a, enum action_id action);
 /* The contexts of the page on top and of its selected row. */
 unsigned app_contexts(struct app *a);
-/* Why this cockpit may not do this now; NULL if it may. The text is a constant. */
+/* Why the action is forbidden now, as a constant string; NULL if it is allowed. */
 const char *app_forbidden(struct app *a, enum action_id action);
 /* True if the action would do anything to what is selected. */
 bool app_offers(struct app *a, enum action_id action);

@@ -1,6 +1,6 @@
 /*
- * What an action does, and when it is offered. The row of an action (ui/keymap/action.h) names a
- * constant that any file may define. A page may have a row of its own for the action.
+ * Each entry of the action table (ui/keymap/action.h) names a handler, which any file may define. A
+ * page can override it with a page_action.
  */
 #ifndef OPSDECK_UI_APP_HANDLER_H
 #define OPSDECK_UI_APP_HANDLER_H
@@ -17,20 +17,20 @@ struct app;
 struct call {
 	struct app *app;
 	enum action_id action;
-	void *state;		       /* of the page on top */
-	struct subject subject;	       /* what the cursor is on, or the page is about */
-	struct subject narrowed;       /* the same, but a host stands for its worst finding */
-	const struct finding *finding; /* that finding, or NULL */
-	const struct snap_proposal *proposal; /* of the subject, or NULL */
+	void *state;		       /* the state of the top page */
+	struct subject subject;	       /* the subject of the selected row, or of the page */
+	struct subject narrowed;       /* `subject`, with a host narrowed to its worst finding */
+	const struct finding *finding; /* the finding of `narrowed`, or NULL */
+	const struct snap_proposal *proposal; /* the subject's proposal, or NULL */
 };
 
 struct handler {
 	void (*run)(const struct call *c);
-	/* Whether it would do anything now: the footer shows only such keys. NULL: always. */
+	/* True if the action applies now; only then is it in the footer. NULL: always. */
 	bool (*offered)(const struct call *c);
-	/* The error for a key that is not offered. NULL: run it anyway. */
+	/* The error to show if `offered` returns false. NULL: run the action anyway. */
 	const char *refusal;
-	/* Its word in the footer, if that depends on what is selected. */
+	/* The action's label in the footer, if that depends on the selection. */
 	const char *(*hint)(const struct call *c);
 };
 
@@ -41,8 +41,8 @@ ACTIONS(X)
 /* How a page handles an action. */
 struct page_action {
 	enum action_id action;
-	void (*run)(const struct call *c);     /* replaces the handler's, unless it is NULL */
-	bool (*offered)(const struct call *c); /* in addition to the handler's; may be NULL */
+	void (*run)(const struct call *c);     /* overrides handler.run; may be NULL */
+	bool (*offered)(const struct call *c); /* tested with handler.offered; may be NULL */
 };
 
 #endif

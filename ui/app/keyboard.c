@@ -18,7 +18,7 @@ struct keyboard {
 	struct keyin keyin;
 	struct loop_io *io;
 	struct loop_timer *key_timer;
-	struct loop_timer *discard_timer; /* while it runs, input is discarded */
+	struct loop_timer *discard_timer; /* input is discarded while this timer is set */
 };
 
 static void discard_done(void *arg)
@@ -49,7 +49,7 @@ static void on_key(void *arg, int32_t key)
 	struct keyboard *k = arg;
 
 	if (k->discard_timer)
-		keyboard_discard(k); /* start waiting again */
+		keyboard_discard(k);
 	else
 		k->to.input.key(k->to.input.arg, key);
 }

@@ -8,13 +8,12 @@
 #include "ui/term/term.h"
 
 struct keyboard_handlers {
-	struct keyin_handlers input; /* its `arg` is also passed to the others */
+	struct keyin_handlers input; /* input.arg is also passed to `quiet` and `closed` */
 	void (*quiet)(void *arg);    /* keyboard_discard has ended */
 	void (*closed)(void *arg);   /* the terminal was closed */
 };
 
-/* Start to listen, if the terminal is a real one. The handlers are copied. Free the result with
- * keyboard_free. */
+/* Start reading the terminal's input. The handlers are copied. Free it with keyboard_free. */
 struct keyboard *keyboard_new(
 	struct terminal *term, struct loop *loop, const struct keyboard_handlers *to);
 void keyboard_free(struct keyboard *k);

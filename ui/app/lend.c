@@ -10,8 +10,8 @@
 #include "client/sign.h"
 #include "base/codec/doc.h"
 
-/* With `pause`, let the operator read what the program said first. */
-static void take_back(struct app *a, bool pause)
+/* Take the terminal back from a program. With `pause`, wait for Enter first. */
+static void reclaim_terminal(struct app *a, bool pause)
 {
 	sigset_t typed;
 	int c;
@@ -23,7 +23,7 @@ static void take_back(struct app *a, bool pause)
 			;
 		clearerr(stdin);
 	}
-	/* Signals from the keyboard were meant for the program. */
+	/* Discard pending keyboard signals: they were meant for the program. */
 	sigemptyset(&typed);
 	sigaddset(&typed, SIGINT);
 	sigaddset(&typed, SIGQUIT);
@@ -46,7 +46,7 @@ int app_sign(struct app *a, enum request *request, struct doc *args, const struc
 		a->term->ops->suspend(a->term);
 	rc = sign_answer_to(request, args, answer, e);
 	if (real)
-		take_back(a, rc != 0);
+		reclaim_terminal(a, rc != 0);
 	return rc;
 }
 
@@ -66,7 +66,7 @@ int app_permit(struct app *a, struct permit_session **session, enum request *req
 	}
 	rc = a->spec->permit_answer(session, request, args, answer, e);
 	if (real)
-		take_back(a, false);
+		reclaim_terminal(a, false);
 	return rc;
 }
 
@@ -80,7 +80,7 @@ const char *app_may_not_run(struct app *a)
 							 : "not connected to a server";
 }
 
-/* A shell that is killed does not give the terminal back. */
+/* Become the foreground process group again; a killed shell does not restore it. */
 static void become_foreground(int fd)
 {
 	void (*old)(int) = signal(SIGTTOU, SIG_IGN);
@@ -106,7 +106,7 @@ int app_run(struct app *a, const char *what, const struct strs *argv, int pause_
 	a->term->ops->suspend(a->term);
 	status = child_foreground((const char *const *)all.v, &e);
 	become_foreground(a->term->fd);
-	take_back(a, status >= pause_from);
+	reclaim_terminal(a, status >= pause_from);
 	if (status < 0)
 		app_error(a, "%s: %s", what, e.msg);
 	return status;

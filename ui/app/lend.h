@@ -16,7 +16,7 @@ int app_run(struct app *a, const char *what, const struct strs *argv, int pause_
  * the terminal, since it may ask for a passphrase. */
 int app_sign(struct app *a, enum request *request, struct doc *args, const struct doc *answer,
 	struct err *e) WARN_UNUSED;
-/* The same for permit_answer (cli/enrol/permit.h): ssh and sudo get the terminal. */
+/* Call permit_answer (cli/enrol/permit.h), with the terminal available to ssh and sudo. */
 int app_permit(struct app *a, struct permit_session **session, enum request *request,
 	struct doc *args, const struct doc *answer, struct err *e) WARN_UNUSED;
 

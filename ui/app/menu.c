@@ -79,7 +79,7 @@ bool menu_is_open(const struct app *a)
 	return a->menu && a->menu->labels.n;
 }
 
-static void answer(struct app *a, size_t entry)
+static void choose_entry(struct app *a, size_t entry)
 {
 	struct menu *m = TAKE(a->menu);
 
@@ -95,11 +95,11 @@ void menu_key(struct app *a, int32_t key)
 	if (key == KEYCODE_ESC || key == (KEY_MOD_CTRL | 'c') || key == (KEY_MOD_CTRL | 'g'))
 		menu_close(a);
 	else if (m->asks && key == KEYCODE_ENTER)
-		answer(a, 0);
+		choose_entry(a, 0);
 	else if (m->asks)
 		field_key(&m->input, key);
 	else if (chosen)
-		answer(a, (size_t)(chosen - m->keys));
+		choose_entry(a, (size_t)(chosen - m->keys));
 }
 
 static void draw_entries(const struct menu *m, struct canvas *c, struct rect at)

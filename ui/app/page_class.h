@@ -1,5 +1,5 @@
 /*
- * A page of the cockpit is one constant of functions. The app keeps the open pages on a stack and
+ * Each type of page is a constant table of callbacks. The app keeps the open pages on a stack and
  * calls the one on top.
  */
 #ifndef OPSDECK_UI_APP_PAGE_CLASS_H
@@ -18,22 +18,22 @@ struct field;
 
 /* Every function may be NULL, except close and draw. */
 struct page_class {
-	const char *name;  /* also its word in the breadcrumbs, unless crumb is set */
-	unsigned contexts; /* actions that work here; dialogs: IN_DIALOG, others get IN_ANY too */
-	const struct page_action *actions; /* ends with {0}; may be NULL */
-	bool acts_on_subject; /* actions apply to what it was opened with, not to a row */
-	bool can_reopen;      /* opening it changes nothing, so the trail may lead back to it */
-	size_t size;	      /* of its state, which the app allocates, zeroes and frees */
+	const char *name;  /* shown in the breadcrumbs, unless `crumb` is set */
+	unsigned contexts; /* IN_* bits that select actions; all but dialogs also get IN_ANY */
+	const struct page_action *actions; /* page-specific handlers, ending with {0}; or NULL */
+	bool acts_on_subject;		   /* actions apply to the page's subject, not to a row */
+	bool can_reopen; /* opening has no side effects, so back/forward may reopen it */
+	size_t size;	 /* size of the page's state, which the app allocates and zeroes */
 	/* The strings of the subject last until the page closes. */
 	void (*open)(struct app *a, void *state, const struct subject *subject);
 	void (*close)(void *state);
 	void (*draw)(struct app *a, void *state, struct draw *d, struct rect at);
 	/* For dialogs: the field that takes pasted text, and keys that are bound to no action. */
 	struct field *(*field)(void *state);
-	/* For a dialog that decides by itself what to do with those. */
+	/* For dialogs that handle unbound keys and pasted text themselves. */
 	void (*key)(struct app *a, void *state, int32_t key);
 	void (*paste)(struct app *a, void *state, const char *text, size_t n);
-	/* Take over a new snapshot, size or filter. */
+	/* Called when the snapshot, the screen size or the filter has changed. */
 	void (*refresh)(struct app *a, void *state);
 	/* The list with the cursor. */
 	struct list *(*list)(void *state);

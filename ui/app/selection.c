@@ -22,7 +22,7 @@ void app_unmark(struct app *a)
 		marks_finish(&app_list(a)->marks);
 }
 
-static void report(struct app *a, struct list *l)
+static void show_mark_count(struct app *a, struct list *l)
 {
 	char key[32];
 	size_t n = 0;
@@ -55,10 +55,10 @@ void app_extend_range(struct app *a)
 			strs_take(&l->marks.range, key);
 	}
 	strs_sort(&l->marks.range);
-	report(a, l);
+	show_mark_count(a, l);
 }
 
-static void mark(const struct call *c)
+static void mark_row(const struct call *c)
 {
 	struct list *l = app_list(c->app);
 
@@ -73,10 +73,10 @@ static void mark(const struct call *c)
 		l->marks.anchor = xstrdup(list_row(l)->key);
 		app_extend_range(c->app);
 	}
-	report(c->app, l);
+	show_mark_count(c->app, l);
 }
 
-const struct handler do_mark = {.run = mark};
+const struct handler do_mark = {.run = mark_row};
 
 const struct finding *app_finding(struct app *a, const struct subject *s)
 {
@@ -136,7 +136,7 @@ bool app_targets(struct app *a, const struct subject *s, struct targets *out)
 	struct list *l = app_has_marks(a) ? app_list(a) : NULL;
 	CLEANUP(targets_finish) struct targets all = {0};
 
-	if (a->snap->hosts_pending) { /* a row for many hosts does not know all of them yet */
+	if (a->snap->hosts_pending) { /* grouped rows do not have all their hosts yet */
 		app_error(a, "the findings are still being read; try again in a moment");
 		return false;
 	}

@@ -7,7 +7,7 @@
 
 #include "ui/app/app.h"
 
-/* Let an open range follow the cursor. */
+/* If a range of rows is being marked, extend it to the cursor. */
 void app_extend_range(struct app *a);
 bool app_has_marks(struct app *a);
 void app_unmark(struct app *a);
@@ -25,15 +25,17 @@ void app_limits(struct app *a, struct check_limits *out, const char *host, const
 struct targets {
 	struct strs hosts; /* sorted */
 	const char *check; /* borrowed from the snapshot */
-	bool mixed;	   /* the rows are not all about that check */
+	bool mixed;	   /* the rows are about different checks */
 };
 
 /* Find the hosts of the marked rows that are shown; without marks, those of `s`. If there are none,
  * show an error and return false. Free the result with targets_finish. */
 bool app_targets(struct app *a, const struct subject *s, struct targets *out);
 void targets_finish(struct targets *t);
-/* Open a page for the targets of a call, which must be about one check; otherwise show an error.
- * Its hosts are fixed from here on. */
+/*
+ * Open a page for the targets of a call, which must be about one check; otherwise show an error.
+ * The page keeps these hosts even if the rows change.
+ */
 void app_open_for_targets(const struct call *c, const struct page_class *page);
 
 #endif

@@ -18,8 +18,8 @@ struct ui_spec {
 	const char *state;		  /* the store's directory */
 	const char *socket;		  /* NULL: work without a server */
 	const struct client_start *start; /* how to start a server; NULL: never start one */
-	const struct strs *command; /* opsdeck, with the options that name this estate; or NULL */
-	/* Those of cli/enrol/permit.h. The first is NULL if this cockpit reaches no host. */
+	const struct strs *command;	  /* argv that runs opsdeck on this ops repo; or NULL */
+	/* Functions of cli/enrol/permit.h. permit_answer is NULL if no host is reachable. */
 	int (*permit_answer)(struct permit_session **session, enum request *request,
 		struct doc *args, const struct doc *answer, struct err *e);
 	void (*permit_session_free)(struct permit_session *s);
@@ -32,7 +32,7 @@ struct ui_spec {
 	int64_t now_ms;	    /* frozen clock for the script; 0: the system's clock */
 	const char *host;   /* this machine's name in the header; NULL: ask the system */
 
-	/* In the demo, its clock and how a script moves it; else NULL. */
+	/* The demo's clock, and the function that advances it; NULL outside the demo. */
 	const struct clock *demo_clock;
 	void (*skip)(const struct clock *clock, int64_t ms);
 };

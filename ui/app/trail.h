@@ -4,7 +4,6 @@
 
 #include "ui/app/app.h"
 
-/* Free the result with trail_free. */
 struct trail *trail_new(void);
 void trail_free(struct trail *t);
 /* Remember the view on top. Call it before each action. */

@@ -54,8 +54,7 @@ bool app_set_filter(struct app *a, const char *text)
 	else if (changed)
 		refresh_top(a);
 	if (changed && *text && app_list(a) && f == &app_list(a)->filter)
-		list_to(app_list(a),
-			false); /* the old row may match for a reason that is not shown */
+		list_to(app_list(a), false); /* the old row may match only in hidden text */
 	return true;
 }
 
@@ -71,7 +70,7 @@ static void sort_by(struct app *a, const char *column, const char *typed)
 		(!column || (*column && str_eq(column, l->order.column))) && !l->order.reverse;
 	if (column)
 		snprintf(l->order.column, sizeof l->order.column, "%s", column);
-	if (!l->at) { /* stay on top, to see what comes first now */
+	if (!l->at) { /* a cursor on the first row stays there after sorting */
 		free(l->selected);
 		l->selected = NULL;
 	}
@@ -107,7 +106,7 @@ const struct handler do_sort = {.run = sort, .offered = shows_table};
 
 /* ---- moving ---- */
 
-static void move(const struct call *c)
+static void move_cursor(const struct call *c)
 {
 	int step = c->action == DO_UP || c->action == DO_PAGE_UP ? -1 : 1;
 	bool whole_page = c->action != DO_UP && c->action != DO_DOWN;
@@ -121,7 +120,7 @@ static void move(const struct call *c)
 	app_extend_range(c->app);
 }
 
-static void jump(const struct call *c)
+static void jump_to_end(const struct call *c)
 {
 	struct text *t = app_top(c->app)->text;
 
@@ -139,7 +138,7 @@ static void pan(const struct call *c)
 }
 
 /* Go to the next match, or without a search to the next change or heading. */
-static void next(const struct call *c)
+static void go_to_next_match(const struct call *c)
 {
 	struct open_page *top = app_top(c->app);
 	int step = c->action == DO_NEXT ? 1 : -1;
@@ -149,10 +148,10 @@ static void next(const struct call *c)
 		text_scroll_to_mark(top->text, step);
 }
 
-const struct handler do_move = {.run = move};
-const struct handler do_jump = {.run = jump};
+const struct handler do_move = {.run = move_cursor};
+const struct handler do_jump = {.run = jump_to_end};
 const struct handler do_pan = {.run = pan};
-const struct handler do_next = {.run = next};
+const struct handler do_next = {.run = go_to_next_match};
 
 /* ---- leaving ---- */
 
@@ -174,7 +173,7 @@ static bool has_way_back(const struct call *c)
 	return !is_home(c);
 }
 
-static void back(const struct call *c)
+static void go_back(const struct call *c)
 {
 	if (!app_clear_view(c->app))
 		app_back(c->app);
@@ -191,6 +190,6 @@ static void quit(const struct call *c)
 	c->app->quit = true;
 }
 
-const struct handler do_back = {.run = back, .offered = has_way_back};
+const struct handler do_back = {.run = go_back, .offered = has_way_back};
 const struct handler do_close = {.run = close_view, .offered = is_home};
 const struct handler do_quit = {.run = quit};

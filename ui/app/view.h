@@ -6,7 +6,7 @@
 
 /* The filter or search that `/` edits here, which the page owns; or NULL. */
 struct filter *app_filter(struct app *a);
-/* Change and apply it. A bad pattern shows an error and returns false. */
+/* Set and apply the top page's filter. A bad pattern shows an error and returns false. */
 bool app_set_filter(struct app *a, const char *text);
 /* Remove the marks, or else the filter; false if there is neither. */
 bool app_clear_view(struct app *a);

@@ -10,15 +10,15 @@
 #include "base/mem.h"
 #include "store/read.h"
 
-#define LARGE_FLEET 100 /* hosts */
-#define FIRST_HOSTS 40	/* of a large fleet are read in full before the first screen */
-#define NEXT_HOSTS 500	/* and then between keystrokes */
+#define LARGE_FLEET 100 /* number of hosts from which loading is incremental */
+#define FIRST_HOSTS 40	/* hosts loaded before the first screen */
+#define NEXT_HOSTS 500	/* hosts loaded in each later batch */
 
 struct watch {
 	int fd; /* inotify on the store's directory, or -1 */
 	struct loop_io *io;
-	struct loop_timer *timer; /* reloads */
-	struct err problem;	  /* why there is no reader */
+	struct loop_timer *timer; /* timer for a delayed reload */
+	struct err problem;	  /* why the store could not be opened */
 };
 
 static void open_reader(struct app *a)
@@ -40,7 +40,9 @@ static size_t hosts_to_read(const struct app *a)
 {
 	if (a->spec->script)
 		return SIZE_MAX;
-	return !a->snap->host_count ? FIRST_HOSTS : a->snap->hosts_pending ? NEXT_HOSTS : SIZE_MAX;
+	if (!a->snap->host_count)
+		return FIRST_HOSTS;
+	return a->snap->hosts_pending ? NEXT_HOSTS : SIZE_MAX;
 }
 
 static int read_next(struct app *a, struct err *e)
@@ -53,7 +55,7 @@ static int read_next(struct app *a, struct err *e)
 }
 
 /* Bring the snapshot up to date; false if the store cannot be read. */
-static bool update(struct app *a, int64_t announced)
+static bool update_snapshot(struct app *a, int64_t announced)
 {
 	struct err e;
 
@@ -79,10 +81,10 @@ static void reload(struct app *a)
 	open_reader(a);
 	if (!a->reader || (a->paused_ms && !a->snap->hosts_pending))
 		return;
-	announced = reader_seq(a->reader); /* first, since the server may commit at any time */
+	announced = reader_seq(a->reader); /* before the update: the server may commit */
 	if (a->snap->seq && announced == a->snap->seq && !a->snap->hosts_pending)
 		return;
-	if (update(a, announced) && a->snap->hosts_pending) {
+	if (update_snapshot(a, announced) && a->snap->hosts_pending) {
 		loop_timer_del(a->watch->timer);
 		a->watch->timer = loop_timer_add(a->loop, 1, on_reload_due, a);
 	}
@@ -113,8 +115,7 @@ void watch_reload_soon(struct app *a)
 
 void watch_pause(struct app *a, bool on)
 {
-	if (a->paused_ms &&
-		!a->watch->timer) /* not at once: the caller may point into the snapshot */
+	if (a->paused_ms && !a->watch->timer) /* deferred: the caller may use the snapshot */
 		a->watch->timer = loop_timer_add(a->loop, 0, on_reload_due, a);
 	a->paused_ms = on ? app_now(a) : 0;
 }

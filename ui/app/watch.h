@@ -10,9 +10,9 @@ void watch_init(struct app *a);
 void watch_finish(struct app *a);
 /* Read the store now, and watch its directory if that did not exist before. */
 void watch_resume(struct app *a);
-/* Read what has changed: at once, or in a large fleet a little later. */
+/* Reload the snapshot: immediately, or after a short delay in a large fleet. */
 void watch_reload_soon(struct app *a);
-/* Stop the clock and ignore news, or catch up. Any request ends the pause. */
+/* Pause the clock and the reloads, or resume them. Any request ends the pause. */
 void watch_pause(struct app *a, bool on);
 /* True if a change of the store would be noticed without a server. */
 bool watch_is_active(const struct app *a);

@@ -15,13 +15,13 @@
 #include "ui/widget/reviewtext.h"
 
 struct changes_page {
-	struct subject about; /* adopt: hosts and check; without them, all that lack a reference */
+	struct subject about; /* hosts and check; if unset, all findings without a reference */
 	enum request request;
-	struct doc *args;     /* of the request, or NULL */
-	struct doc *result;   /* the answer; NULL until it has come */
-	struct review review; /* its review */
+	struct doc *args;
+	struct doc *result; /* the server's answer; NULL until it arrives */
+	struct review review;
 	char *error;
-	bool fresh; /* text matches result */
+	bool fresh; /* `text` is up to date with `result` */
 	struct text text;
 	struct reviewtext form;
 };
@@ -136,7 +136,7 @@ static void draw_adopt(struct app *a, void *state, struct draw *d, struct rect a
 	text_draw_framed(t, d, at, &f);
 }
 
-static void ask_why(const struct call *c)
+static void ask_reason(const struct call *c)
 {
 	struct changes_page *p = c->state;
 
@@ -150,8 +150,8 @@ static void ask_why(const struct call *c)
 }
 
 static const struct page_action adopt_actions[] = {
-	{DO_ADOPT, ask_why, NULL},
-	{DO_APPROVE, ask_why, NULL},
+	{DO_ADOPT, ask_reason, NULL},
+	{DO_APPROVE, ask_reason, NULL},
 	{DO_DETAILS, toggle_details, NULL},
 	{0},
 };

@@ -22,10 +22,10 @@
 struct approve {
 	struct subject about;
 	char *plan, *shown, *fingerprint;
-	char *confirm;	/* what must be typed; NULL or "": only the key */
-	char *question; /* as in the review; a question needs no reason */
+	char *confirm;	/* the word to type as confirmation; NULL or "" if none is needed */
+	char *question; /* see review_page.question; if set, no reason is asked for */
 	struct field why, typed;
-	bool taken;	 /* the reason began as the proposer's words */
+	bool taken;	 /* the reason was copied from the proposer's */
 	bool placed;	 /* the change has been scrolled to its first step */
 	bool confirming; /* the cursor is in the confirmation, not in the reason */
 };
@@ -36,7 +36,7 @@ static void open_approve(struct app *a, void *state, const struct subject *subje
 	const struct review_page *r = review_current(a);
 
 	p->about = *subject;
-	p->why.many = true;
+	p->why.multiline = true;
 	if (r) {
 		p->plan = xstrdup(r->plan);
 		p->shown = xstrdup(r->shown);
@@ -107,7 +107,7 @@ static void draw_confirm(struct app *a, struct approve *p, struct draw *d, struc
 static void add_risks(struct text *t, const struct review *v)
 {
 	for (const struct review_line *l = v->lines; l && l < v->lines + v->line_count; l++) {
-		/* Findings are live, and so is a recent backup. */
+		/* Skip live lines, such as current findings and recent backups. */
 		if (l->type != REVIEW_KEY || !l->state || l->live)
 			continue;
 		text_add(t, AS_TEXT, " ");
@@ -121,7 +121,8 @@ static struct rect draw_frames(struct app *a, struct approve *p, struct draw *d,
 {
 	struct review_page *r = review_current(a);
 	size_t ticked = r ? runbook_pane_ticked(&r->beside, a, NULL) : 0;
-	int fields = p->question ? 1 : at.h > 30 ? 8 : at.h > 16 ? 5 : 3;
+	int form_rows = at.h > 30 ? 8 : at.h > 16 ? 5 : 3;
+	int fields = p->question ? 1 : form_rows;
 	char title[96], right[64] = "";
 	CLEANUP(text_finish) struct text risks = {0};
 	struct rect panel, room;
@@ -173,7 +174,7 @@ static void draw_approve(struct app *a, void *state, struct draw *d, struct rect
 }
 
 /* What the operator still has to do; NULL if the approval can be sent. */
-static const char *missing(struct app *a, const struct approve *p)
+static const char *approval_obstacle(struct app *a, const struct approve *p)
 {
 	const char *why = field_text(&p->why);
 
@@ -218,13 +219,13 @@ static void approve_pending(struct app *a, const struct approve *p)
 	} else {
 		doc_set_str(args, "review_hash", p->shown);
 	}
-	app_back(a); /* this dialog, and p with it */
+	app_back(a); /* closes this dialog and frees p */
 	app_request(a, request, args, NULL, on_pending_approved);
 }
 
 static void approve(struct app *a, struct approve *p)
 {
-	const char *why = missing(a, p);
+	const char *why = approval_obstacle(a, p);
 	const struct runbook_pane *runbook;
 	CLEANUP(subject_finish) struct subject about = {0};
 	struct doc *args;
@@ -249,8 +250,8 @@ static void approve(struct app *a, struct approve *p)
 	runbook_pane_ticked(runbook, a, args);
 	checklist_spend(&a->checklist, runbook->name, &runbook->scope, p->about.proposal);
 	subject_copy(&about, &p->about);
-	app_back(a); /* this dialog */
-	app_back(a); /* the review: "back" from the progress leads to where it was opened */
+	app_back(a); /* close this dialog */
+	app_back(a); /* close the review too, so that "back" skips it */
 	change_approve(a, &about, args);
 }
 
@@ -288,7 +289,7 @@ static void confirm_approval(const struct call *c)
 	approve(c->app, c->state);
 }
 
-/* The review below handles it. */
+/* Close the dialog, and let the review page handle the rejection. */
 static void reject(const struct call *c)
 {
 	app_back(c->app);
@@ -341,7 +342,7 @@ static void paste(struct app *a, void *state, const char *text, size_t n)
 static void status(struct app *a, void *state, struct buf *out)
 {
 	const struct approve *p = state;
-	const char *why = missing(a, p);
+	const char *why = approval_obstacle(a, p);
 	char k[32];
 
 	keymap_key(&a->keymap, DO_CONFIRM, k, sizeof k);

@@ -14,7 +14,7 @@
 #include "base/codec/doc.h"
 #include "config/proposal/proposal.h"
 
-/* A host may have chosen the name, and editors give a meaning to many characters in one. */
+/* Make a safe file name: a host may have chosen it, and editors interpret many characters. */
 static char *plain_name(const char *path, const char *suffix)
 {
 	char *name = xasprintf("copy-%.200s%s", path_base(path), suffix);
@@ -53,7 +53,7 @@ void draft_finish(struct draft *d)
 	CLEANUP(strs_finish) struct strs names = {0};
 	struct err e;
 
-	if (dir && dir_list(&names, dir, &e) == 0) { /* editors leave backups */
+	if (dir && dir_list(&names, dir, &e) == 0) { /* also delete the editor's backup files */
 		for (size_t i = 0; i < names.n; i++) {
 			CLEANUP_FREE char *file = path_join(dir, names.v[i]);
 

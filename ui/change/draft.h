@@ -12,10 +12,10 @@
 struct doc;
 
 struct draft {
-	char *path; /* in the ops repo; or the id of the proposal */
+	char *path; /* the file's path in the ops repo, or the ID of the proposal */
 	bool is_proposal;
-	char *file; /* the copy */
-	char *base; /* the accepted text that it is compared with */
+	char *file; /* path of the temporary copy */
+	char *base; /* the original text, to detect edits */
 	bool keep;  /* the copy holds work that is stored nowhere else */
 };
 

@@ -1,6 +1,6 @@
 /*
- * What can be proposed for a row: to restore its drift, or else the steps that its check names, an
- * edit of its reference, and a new limit. Each leads to an ordinary review.
+ * The "propose" menu of a row: restore its drift, or else run a step that its check offers, edit
+ * its reference, or change a limit. Each leads to an ordinary review.
  */
 #include "config.h"
 
@@ -18,10 +18,10 @@
 #include "ui/app/selection.h"
 #include "ui/change/change.h"
 
-#define NAMED_MAX 3 /* things in a title */
+#define NAMED_MAX 3 /* objects named in a proposal's title */
 #define EDIT "edit"
 
-static struct doc *parse(const char *json)
+static struct doc *parse_json(const char *json)
 {
 	struct doc *d;
 
@@ -39,7 +39,7 @@ static void add_entry(struct app *a, const char *keys, const char *label, const 
 
 /* ---- steps ---- */
 
-/* Append what stands for {name}; false if the row does not have it. */
+/* Append the value of the placeholder {name}; false if the row has none. */
 static bool add_field(
 	struct buf *out, const char *name, struct app *a, const struct finding *f, const char *item)
 {
@@ -65,8 +65,8 @@ static bool add_field(
 	return !value_is_empty(&v);
 }
 
-/* The step for one row; NULL if it does not fit. Caller frees. */
-static struct doc *fill(
+/* Fill in a step template for a finding; NULL if a placeholder has no value. Caller frees. */
+static struct doc *fill_template(
 	struct app *a, const struct doc *pattern, const struct finding *f, const char *item)
 {
 	CLEANUP(doc_freep) struct doc *step = doc_new_map();
@@ -89,7 +89,7 @@ static struct doc *fill(
 	return TAKE(step);
 }
 
-/* The item that a finding's own row stands for: its only one that is not ok; or NULL. */
+/* The name of the finding's only item that is not ok; NULL if there are none or several. */
 static const char *only_problem(const struct finding *f)
 {
 	const char *name = NULL;
@@ -104,7 +104,7 @@ static const char *only_problem(const struct finding *f)
 	return name;
 }
 
-/* The step of this pattern for a subject; NULL if it does not fit. Caller frees. */
+/* Fill in a step template for a subject; NULL if it does not apply. Caller frees. */
 static struct doc *step_for(
 	struct app *a, const struct doc *pattern, const char *check, const struct subject *s)
 {
@@ -112,11 +112,11 @@ static struct doc *step_for(
 
 	if (!f || (s->item && !str_eq(s->check, check)))
 		return NULL;
-	return fill(a, pattern, f, s->item || f != app_finding(a, s) ? s->item : only_problem(f));
+	return fill_template(
+		a, pattern, f, s->item || f != app_finding(a, s) ? s->item : only_problem(f));
 }
 
-/* The steps for all marked rows, or for the selected one; NULL unless it fits each. Caller frees.
- */
+/* One step for each marked row, or for the selected one; NULL if any fails. Caller frees. */
 static struct doc *steps_for(const struct call *c, const struct doc *pattern, const char *check)
 {
 	struct list *l = app_has_marks(c->app) ? app_list(c->app) : NULL;
@@ -169,8 +169,10 @@ static const char *key_of(const char *verb)
 	return "xyzwv";
 }
 
-/* A check that is ok must be so again after a restart. One that is not may have other reasons, and
- * a failed verification would undo the start of a service. */
+/*
+ * Verify a restart or reload only on hosts where the check is ok now. Elsewhere it may fail for
+ * other reasons, and the rollback would stop the service again.
+ */
 static void add_verify(struct doc *proposal, const struct snapshot *s, const char *check)
 {
 	const struct doc *steps = doc_get(proposal, "steps");
@@ -197,7 +199,7 @@ static void add_verify(struct doc *proposal, const struct snapshot *s, const cha
 
 static void offer_steps(const struct call *c, const struct snap_check *check)
 {
-	CLEANUP(doc_freep) struct doc *patterns = parse(check ? check->steps : NULL);
+	CLEANUP(doc_freep) struct doc *patterns = parse_json(check ? check->steps : NULL);
 
 	for (size_t i = 0; i < doc_len(patterns); i++) {
 		const struct doc *pattern = doc_at(patterns, i);
@@ -239,7 +241,7 @@ static void offer_limits(const struct call *c)
 
 		doc_set_str(step, "param", l->name);
 		doc_set_str(step, "host", host);
-		doc_set_str(step, "value", question); /* until the answer replaces it */
+		doc_set_str(step, "value", question); /* the prompt, until the user answers */
 		add_entry(c->app, "123456789", l->name, help, step);
 	}
 }
@@ -259,7 +261,7 @@ static void offer_edit(const struct call *c)
 
 static void on_choice(struct app *a, const char *value, const char *typed)
 {
-	CLEANUP(doc_freep) struct doc *proposal = parse(value), *number = parse(typed);
+	CLEANUP(doc_freep) struct doc *proposal = parse_json(value), *number = parse_json(typed);
 
 	if (str_eq(value, EDIT)) {
 		app_act(a, DO_EDIT);
@@ -278,10 +280,10 @@ static void on_choice(struct app *a, const char *value, const char *typed)
 	change_propose(a, TAKE(proposal));
 }
 
-/* ---- the key ---- */
+/* ---- the "propose" action ---- */
 
-/* True if the selected row, or every marked one, has drift that no step of its check is for. */
-static bool restores(const struct call *c)
+/* True if "propose" means restore: the rows have drift that their check offers no step for. */
+static bool means_restore(const struct call *c)
 {
 	const struct snap_check *check = snapshot_check(c->app->snap, c->narrowed.check);
 	struct list *l = app_has_marks(c->app) ? app_list(c->app) : NULL;
@@ -295,18 +297,18 @@ static bool restores(const struct call *c)
 			    !(check && check->steps && only_problem(c->finding)));
 }
 
-/* A host has the steps of all its checks; so has a row of a table of hosts. */
+/* True if the row represents a whole host, and so offers the steps of all its checks. */
 static bool stands_for_host(const struct call *c)
 {
 	return !c->subject.check || (app_list(c->app) && app_list(c->app)->table.by_host);
 }
 
-static void offer(const struct call *c)
+static void open_propose_menu(const struct call *c)
 {
 	const struct snapshot *s = c->app->snap;
 	const struct snap_host *h = snapshot_host(s, c->subject.host);
 
-	if (restores(c)) {
+	if (means_restore(c)) {
 		app_open_for_targets(c, &page_restore);
 		return;
 	}
@@ -320,9 +322,9 @@ static void offer(const struct call *c)
 		(c->subject.check || c->finding->state != FINDING_OK))
 		offer_limits(c);
 	if (!menu_is_open(c->app))
-		app_error(c->app, app_has_marks(c->app) ? "propose: no step fits all marked rows"
-							: "propose: this has no drift, and its "
-							  "check has no steps or limits");
+		app_error(c->app, app_has_marks(c->app)
+					  ? "propose: no step fits all marked rows"
+					  : "propose: this row has no drift, steps or limits");
 }
 
 static bool host_has_steps(const struct snapshot *s, const char *host)
@@ -349,7 +351,7 @@ static bool has_offers(const struct call *c)
 
 static const char *hint(const struct call *c)
 {
-	return restores(c) ? "restore" : "propose";
+	return means_restore(c) ? "restore" : "propose";
 }
 
-const struct handler do_propose = {.run = offer, .offered = has_offers, .hint = hint};
+const struct handler do_propose = {.run = open_propose_menu, .offered = has_offers, .hint = hint};

@@ -22,11 +22,11 @@ struct progress_page {
 	struct step_run *runs;
 	size_t run_count;
 	char *error;		 /* the server's answer to the last request, if it failed */
-	bool waiting;		 /* for the answer to the approval */
+	bool waiting;		 /* the server has not answered the approval yet */
 	bool started;		 /* the approval has made a step run */
-	bool refused;		 /* the approval: any commit is the work of another */
-	struct proposal_row row; /* for its decision and outcome */
-	struct doc *held; /* the steps whose output only operators get, as the server sent them */
+	bool refused;		 /* our approval was refused, so any commit is somebody else's */
+	struct proposal_row row; /* the stored proposal, with its decision and outcome */
+	struct doc *held;	 /* step results with output that only operators may see */
 	struct text text;
 };
 
@@ -98,7 +98,6 @@ static void request_output(struct app *a, const struct progress_page *p)
 	app_request(a, REQUEST_OUTPUT, args, NULL, on_output);
 }
 
-/* Borrowed. */
 static const char *output_of(const struct progress_page *p, const struct step_run *r)
 {
 	for (size_t i = doc_len(p->held); is_held(r) && i-- > 0;) {
@@ -189,7 +188,7 @@ static enum role_id outcome_role(const struct snap_proposal *p)
 	return AS_STRONG;
 }
 
-/* An error counts unless there is a commit: a restarted server finishes what it was doing. */
+/* True after an error, unless a restarted server has since committed the change. */
 static bool has_failed(const struct progress_page *p, const struct snap_proposal *s)
 {
 	return p->error && !(s && s->commit);
@@ -251,6 +250,17 @@ static void format_state(
 		snprintf(out, size, "%s", proposal_status(s));
 }
 
+static const char *explain_no_steps(const struct progress_page *p, const struct snap_proposal *s)
+{
+	if (s && s->question)
+		return " waiting for the hosts ...";
+	if (p->waiting)
+		return " checking that nothing has changed since the review ...";
+	if (s && s->state == PROPOSAL_COMMITTED)
+		return " only the ops repo was changed";
+	return " no step was run";
+}
+
 static void draw_progress(struct app *a, void *state, struct draw *d, struct rect at)
 {
 	struct progress_page *p = state;
@@ -266,11 +276,7 @@ static void draw_progress(struct app *a, void *state, struct draw *d, struct rec
 	for (size_t i = 0; i < p->run_count; i++)
 		add_run(t, &p->runs[i], output_of(p, &p->runs[i]));
 	if (!p->run_count)
-		text_add(t, AS_DIM,
-			s && s->question ? " waiting for the hosts ..."
-			: p->waiting	 ? " checking that nothing has changed since the review ..."
-			: s && s->state == PROPOSAL_COMMITTED ? " only the ops repo was changed"
-							      : " no step was run");
+		text_add(t, AS_DIM, explain_no_steps(p, s));
 	snprintf(title, sizeof title, "%s  %s", p->about.proposal, s && s->title ? s->title : "");
 	if (s)
 		format_state(right, sizeof right, p, s);
@@ -347,7 +353,7 @@ static const struct page_class page_progress = {
 void change_open_proposal(struct app *a, const struct subject *s)
 {
 	const struct snap_proposal *p = snapshot_proposal(a->snap, s->proposal);
-	/* One that the snapshot lacks was proposed a moment ago. */
+	/* A proposal that is not in the snapshot yet was made a moment ago. */
 	bool review =
 		!p || (p->state == PROPOSAL_PROPOSED || p->state == PROPOSAL_OUTDATED ||
 			      p->state == PROPOSAL_EXPIRED || p->state == PROPOSAL_WITHDRAWN ||
@@ -364,7 +370,7 @@ void change_approve(struct app *a, const struct subject *s, struct doc *args)
 	app_request(a, REQUEST_APPROVE, args, on_progress, on_answer);
 }
 
-/* ---- changes that are stuck: fixed on the page that shows what was done ---- */
+/* ---- retrying a failed commit ---- */
 
 static struct progress_page *show_progress(const struct call *c)
 {

@@ -24,7 +24,7 @@
 struct proposing {
 	const char *title;
 	char *refusal;
-	struct draft draft; /* of an edit */
+	struct draft draft; /* the edited copy, if this is an edit */
 	bool from_menu;
 	struct text text;
 };
@@ -192,7 +192,7 @@ static const struct page_class page_edit = {
 	.draw = draw_page,
 };
 
-/* True if it waits for an approval, or has ended without a change. */
+/* True if the proposal waits for an approval, or has ended without a change. */
 static bool is_editable(const struct snap_proposal *p)
 {
 	return p && !p->question &&
@@ -202,7 +202,7 @@ static bool is_editable(const struct snap_proposal *p)
 }
 
 /* The document or proposal that is selected or shown, if it can be edited; otherwise NULL. */
-static const struct subject *document(struct app *a)
+static const struct subject *editable_subject(struct app *a)
 {
 	const struct subject *s = app_list(a) ? app_subject(a) : &app_top(a)->about;
 
@@ -211,7 +211,6 @@ static const struct subject *document(struct app *a)
 	return subject_table[s->type].document ? s : NULL;
 }
 
-/* *text is on the heap. */
 static int read_text(char **text, struct app *a, const struct subject *s, struct err *e)
 {
 	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
@@ -225,7 +224,7 @@ static int read_text(char **text, struct app *a, const struct subject *s, struct
 		return -1;
 	if (str_empty(row.source))
 		return err_set(e, ERR_MISSING, "the text of %s is no longer stored", s->proposal);
-	/* Its files are whole texts, which would undo what has changed since. */
+	/* An outdated proposal contains whole files, and would overwrite newer changes. */
 	if (!row.shown && row.p.note && row.p.state == PROPOSAL_PROPOSED)
 		return err_set(
 			e, ERR_CONFLICT, "%s cannot be reviewed: %s", s->proposal, row.p.note);
@@ -316,24 +315,24 @@ static void edit(const struct call *c)
 	struct app *a = c->app;
 	const struct finding *f = c->subject.drift_group ? NULL : c->finding;
 
-	if (!a->reader || (!document(a) && !f)) {
+	if (!a->reader || (!editable_subject(a) && !f)) {
 		app_error(
 			a, "edit: select a waiting proposal, a document, or a finding of one host");
 		return;
 	}
-	if (!document(a))
+	if (!editable_subject(a))
 		open_reference(a, f);
 	else if (app_top(a)->class != &page_edit)
-		app_open(a, &page_edit, document(a));
+		app_open(a, &page_edit, editable_subject(a));
 	else if (!((struct proposing *)app_top(a)->state)->refusal)
-		return; /* the answer is still to come */
+		return; /* still waiting for the server's answer */
 	if (app_top(a)->class == &page_edit)
 		run_editor(a, app_top(a)->state);
 }
 
 static bool can_edit(const struct call *c)
 {
-	return document(c->app) || (!app_list(c->app) && call_has_drift(c));
+	return editable_subject(c->app) || (!app_list(c->app) && call_has_drift(c));
 }
 
 const struct handler do_edit = {.run = edit, .offered = can_edit};

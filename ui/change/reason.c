@@ -17,7 +17,7 @@ static const struct reason_type {
 	const char *name;
 	enum request request;
 	const char *question;
-	const char *field; /* the request's name for the reason */
+	const char *field; /* the request argument that carries the text */
 	const char *done;
 	bool optional; /* the text may be empty */
 } types[REASON_COUNT] = {
@@ -49,7 +49,7 @@ struct reason {
 	struct subject about; /* for adopt, name is the hash of the changes that were shown */
 	const struct reason_type *type;
 	struct field why;
-	struct runbook_pane runbook; /* for adopt: not drawn, but its ticks are sent */
+	struct runbook_pane runbook; /* for adopt: supplies the ticked steps; not drawn */
 	bool keep;		     /* for reject: also commit the reason as a note */
 	bool sent;
 };
@@ -60,7 +60,7 @@ static void open_reason(struct app *a, void *state, const struct subject *subjec
 
 	(void)a;
 	p->about = *subject;
-	p->why.many = true;
+	p->why.multiline = true;
 }
 
 static void close_reason(void *state)
@@ -130,9 +130,9 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 	app_info(a, "%s%s%s%s%.7s", p->about.proposal ? p->about.proposal : "",
 		p->about.proposal ? " " : "", p->type->done, commit ? " as " : "",
 		commit ? commit : "");
-	app_back(a); /* this dialog, and p with it */
+	app_back(a); /* closes this dialog and frees p */
 	if (has_page) {
-		app_back(a); /* the page that opened it */
+		app_back(a); /* also close the page that opened the dialog */
 		app_unmark(a);
 	}
 }

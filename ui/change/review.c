@@ -24,7 +24,7 @@
 
 /* ---- getting the review ---- */
 
-static void clear(struct review_page *r)
+static void clear_review(struct review_page *r)
 {
 	char **strings[] = {&r->why, &r->plan, &r->reason, &r->runbook, &r->confirm, &r->forbidden,
 		&r->note, &r->question, &r->fingerprint};
@@ -39,9 +39,9 @@ static void clear(struct review_page *r)
 	r->split.wrap = 0;
 }
 
-static void fail(struct review_page *r, const char *why)
+static void show_failure(struct review_page *r, const char *why)
 {
-	clear(r);
+	clear_review(r);
 	r->state = REVIEW_FAILED;
 	r->why = xstrdup(why);
 }
@@ -55,7 +55,7 @@ static void read_verdict(struct review_page *r, const struct doc *v)
 		r->action = ACTION_FORBID;
 }
 
-/* The policy has no verdict on commits and host keys. A key needs the name of its owner typed. */
+/* Commits and host keys have no policy verdict. To trust a key, the user types a host name. */
 static void read_pending(struct review_page *r, const struct doc *answer)
 {
 	const char *host = pending_key_host(r->about.proposal);
@@ -72,7 +72,7 @@ static void load_runbook(struct app *a, struct review_page *r)
 	runbook_pane_load(&r->beside, a, r->runbook, &r->about);
 }
 
-/* "rejected by max: not now". Heap. */
+/* Describe how a proposal ended, as in "rejected by max: not now". Caller frees. */
 static char *how_it_ended(const struct proposal_row *row)
 {
 	const char *why = row->decision.rejected ? row->decision.reason : row->p.note;
@@ -86,7 +86,7 @@ static char *how_it_ended(const struct proposal_row *row)
 	return buf_take(&out);
 }
 
-/* Show the last review in the store, for reading only; `why` there is no fresh one. */
+/* Show the stored review, read-only. `why` explains why there is no fresh one. */
 static void show_stored(struct app *a, struct review_page *r, const char *why)
 {
 	struct proposal_row row = {0};
@@ -94,12 +94,12 @@ static void show_stored(struct app *a, struct review_page *r, const char *why)
 	struct err e = {0};
 
 	if (pending_is_id(r->about.proposal)) {
-		fail(r, why);
+		show_failure(r, why);
 		return;
 	}
-	clear(r);
+	clear_review(r);
 	if (!a->reader || reader_proposal(a->reader, r->about.proposal, &row, &e) < 0) {
-		fail(r, e.msg[0] ? e.msg : "the store does not exist yet");
+		show_failure(r, e.msg[0] ? e.msg : "the store does not exist yet");
 		return;
 	}
 	r->state = REVIEW_STORED;
@@ -130,12 +130,12 @@ static void on_review(struct app *a, void *state, const struct doc *result, cons
 	if (error) {
 		show_stored(a, r, error->msg);
 		if (!r->review.line_count)
-			fail(r, error->msg);
+			show_failure(r, error->msg);
 		return;
 	}
-	clear(r);
+	clear_review(r);
 	if (review_from_answer(&r->review, result, &e) < 0) {
-		fail(r, e.msg);
+		show_failure(r, e.msg);
 		return;
 	}
 	snprintf(r->shown, sizeof r->shown, "%s", doc_get_str(result, "review_hash", ""));
@@ -154,7 +154,7 @@ static void on_review(struct app *a, void *state, const struct doc *result, cons
 }
 
 /* Why this cockpit cannot get a fresh review, or NULL. Every role may read new commits. */
-static const char *cannot_ask(struct app *a, const struct review_page *r)
+static const char *request_obstacle(struct app *a, const struct review_page *r)
 {
 	if (str_eq(r->about.proposal, PENDING_COMMITS) && a->server.connected)
 		return NULL;
@@ -163,7 +163,7 @@ static const char *cannot_ask(struct app *a, const struct review_page *r)
 
 static void request_review(struct app *a, struct review_page *r)
 {
-	const char *why = cannot_ask(a, r);
+	const char *why = request_obstacle(a, r);
 	const char *id = r->about.proposal;
 	enum request request = REQUEST_REVIEW;
 	struct doc *args;
@@ -203,7 +203,7 @@ static void close_review(void *state)
 {
 	struct review_page *r = state;
 
-	clear(r);
+	clear_review(r);
 	text_finish(&r->text);
 	text_finish(&r->split);
 	runbook_pane_finish(&r->beside);
@@ -213,7 +213,7 @@ static void refresh(struct app *a, void *state)
 {
 	struct review_page *r = state;
 	const struct snap_proposal *p = snapshot_proposal(a->snap, r->about.proposal);
-	const char *why = cannot_ask(a, r);
+	const char *why = request_obstacle(a, r);
 
 	if (p && r->state == REVIEW_SHOWN && p->state != r->at)
 		r->changed = true;
@@ -227,7 +227,7 @@ static void refresh(struct app *a, void *state)
 	}
 }
 
-/* ---- its text ---- */
+/* ---- building the review's text ---- */
 
 /* While there is no review: say why, and show what the snapshot knows of the proposal. */
 static void build_summary(struct app *a, struct review_page *r, struct draw *d)
@@ -246,7 +246,7 @@ static void build_summary(struct app *a, struct review_page *r, struct draw *d)
 		detail_proposal(&r->text, d, p);
 }
 
-static void build(struct app *a, struct review_page *r, struct draw *d, struct rect at)
+static void build_text(struct app *a, struct review_page *r, struct draw *d, struct rect at)
 {
 	bool has_review = r->state == REVIEW_SHOWN || r->state == REVIEW_STORED;
 	int wrap = text_wrap_in(at);
@@ -301,7 +301,7 @@ void review_draw_change(
 	char title[200], right[80];
 	struct frame f = {.title = title, .focus = focus};
 
-	build(a, r, d, at);
+	build_text(a, r, d, at);
 	if (r->scroll_for == DO_MORE)
 		scroll_to_change(t, at);
 	else if (r->scroll_for == DO_DETAILS || r->scroll_for == DO_LESS)
@@ -320,7 +320,7 @@ void review_show_first_step(struct app *a, struct review_page *r, struct draw *d
 {
 	size_t first, last;
 
-	build(a, r, d, at);
+	build_text(a, r, d, at);
 	if (!r->text.end_seen && text_unseen(&r->text, &first, &last))
 		r->text.top = first - 1;
 	else
@@ -329,9 +329,9 @@ void review_show_first_step(struct app *a, struct review_page *r, struct draw *d
 
 /* Ask for the review that was postponed while the cockpit was starting or had no server. Only
  * the page on top can send a request. */
-static void catch_up(struct app *a, struct review_page *r)
+static void request_postponed(struct app *a, struct review_page *r)
 {
-	if (cannot_ask(a, r))
+	if (request_obstacle(a, r))
 		r->postponed = r->state != REVIEW_SHOWN;
 	else if (r->postponed && app_top(a)->state == r)
 		request_review(a, r);
@@ -341,7 +341,7 @@ static void draw_review(struct app *a, void *state, struct draw *d, struct rect 
 {
 	struct review_page *r = state;
 
-	catch_up(a, r);
+	request_postponed(a, r);
 	if (r->beside.source && d->c->w >= WIDE && !r->sides)
 		runbook_pane_draw(&r->beside, a, d, rect_cut_right(&at, at.w / 3), false);
 	d->c->cursor_x = -1;
@@ -355,18 +355,17 @@ const char *review_unread(struct review_page *r, const char *key)
 	if (r->text.end_seen)
 		return NULL;
 	if (!text_unseen(&r->text, &first, &last))
-		return "the text has no end";
+		return "review is truncated";
+	if (!key)
+		key = first <= r->text.top ? "page-up" : "page-down";
 	snprintf(r->unread, sizeof r->unread,
-		"read all of it first: press %s for lines %zu-%zu of %zu",
-		key		       ? key
-		: first <= r->text.top ? "page-up"
-				       : "page-down",
-		first, last, r->text.line_count);
+		"read all of it first: press %s for lines %zu-%zu of %zu", key, first, last,
+		r->text.line_count);
 	return r->unread;
 }
 
 /* Why the change cannot be approved now, even if it was read; NULL if it can. */
-static const char *blocked(struct app *a, struct review_page *r)
+static const char *approval_obstacle(struct app *a, struct review_page *r)
 {
 	if (r->state != REVIEW_SHOWN)
 		return r->state == REVIEW_ASKING ? "still reading the files on the hosts"
@@ -396,7 +395,7 @@ struct review_page *review_current(struct app *a)
 static void approve(const struct call *c)
 {
 	struct review_page *r = c->state;
-	const char *why = blocked(c->app, r);
+	const char *why = approval_obstacle(c->app, r);
 
 	if (why && why == r->forbidden) /* a freeze or a limit may have ended since the review */
 		app_error(c->app, "approve: forbidden (press a to check again): %s", why);
@@ -430,7 +429,7 @@ static bool can_reject(const struct call *c)
 	return !p || p->state == PROPOSAL_PROPOSED || p->state == PROPOSAL_OUTDATED;
 }
 
-/* True if reading it again would help. */
+/* True if the review is stale or has failed, and should be requested again. */
 static bool is_outdated(const struct call *c)
 {
 	const struct review_page *r = c->state;
@@ -449,10 +448,11 @@ static void toggle_sides(const struct call *c)
 	struct review_page *r = c->state;
 
 	r->sides = !r->sides && r->review.line_count;
-	app_top(c->app)->text = r->sides ? &r->split : &r->text; /* for keys before the next draw */
+	/* keys may precede the next draw */
+	app_top(c->app)->text = r->sides ? &r->split : &r->text;
 }
 
-/* Every form has all changed lines, so reading any of them counts. */
+/* Toggle details or folding. All forms show every changed line, so each counts as reading. */
 static void change_form(const struct call *c)
 {
 	struct review_page *r = c->state;
@@ -469,7 +469,7 @@ static void change_form(const struct call *c)
 	r->scroll_for = c->action;
 }
 
-/* True if leaving the review should take the proposal back: nobody else is waiting for it. */
+/* True if leaving the review should withdraw the proposal: nobody else is waiting for it. */
 static bool is_unwanted(const struct review_page *r)
 {
 	return r->tentative && !r->changed && r->at == PROPOSAL_PROPOSED &&
@@ -486,7 +486,7 @@ static void on_withdrawn(
 		app_info(a, "%s is withdrawn; nothing was done", doc_get_str(result, "id", ""));
 }
 
-static void leave(const struct call *c)
+static void leave_review(const struct call *c)
 {
 	const struct review_page *r = c->state;
 	struct doc *args = NULL;
@@ -508,8 +508,8 @@ static const char *hint(void *state, enum action_id action, const char *usual)
 }
 
 static const struct page_action actions[] = {
-	{DO_BACK, leave, NULL},
-	{DO_CLOSE, leave, NULL},
+	{DO_BACK, leave_review, NULL},
+	{DO_CLOSE, leave_review, NULL},
 	{DO_APPROVE, approve, can_approve},
 	{DO_REJECT, reject, can_reject},
 	{DO_REVIEW, read_again, is_outdated},
@@ -529,7 +529,8 @@ static void crumb(void *state, struct buf *out)
 static void status(struct app *a, void *state, struct buf *out)
 {
 	struct review_page *r = state;
-	const char *why = blocked(a, r) ? blocked(a, r) : review_unread(r, "space");
+	const char *why =
+		approval_obstacle(a, r) ? approval_obstacle(a, r) : review_unread(r, "space");
 
 	if (r->state == REVIEW_STORED && proposal_state_is_final(r->at))
 		buf_adds(out, r->note);

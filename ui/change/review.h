@@ -25,26 +25,26 @@ struct review_page {
 		REVIEW_FAILED
 	} state;
 	char *why;  /* REVIEW_FAILED: the error; REVIEW_STORED: why there is no fresh review */
-	char *note; /* REVIEW_STORED: why that review no longer holds; or NULL */
+	char *note; /* REVIEW_STORED: why the stored review is obsolete; or NULL */
 	struct review review;
-	char shown[SHA256_HEX]; /* hash of review, computed here */
+	char shown[SHA256_HEX]; /* hash of `review`, computed by the client */
 	char *plan, *reason, *runbook;
 	enum action action;
-	char *fingerprint; /* of a host key */
+	char *fingerprint; /* fingerprint of the host key under review */
 	char *confirm;	   /* ACTION_TYPED: what the operator must type */
-	char *question;	   /* what approving a question, commits or a key does; NULL for a change */
-	char *forbidden;   /* ACTION_FORBID: why */
+	char *question;	   /* what approval does, such as "trust this key"; NULL for a change */
+	char *forbidden;   /* ACTION_FORBID: why the policy forbids the change */
 	enum proposal_state at;
-	bool changed; /* the proposal has left that state since */
-	bool fresh;   /* text matches review */
+	bool changed; /* the proposal is no longer in the state `at` */
+	bool fresh;   /* `text` is up to date with `review` */
 	char unread[120];
-	bool postponed; /* ask the server as soon as that is possible */
-	bool tentative; /* it was proposed only to show this review */
+	bool postponed; /* request the review as soon as the server is available */
+	bool tentative; /* proposed from a menu: leaving the review withdraws it */
 	struct text text;
 	struct reviewtext form;
 	bool folds;		   /* the text leaves out unchanged lines */
-	enum action_id scroll_for; /* the next draw shows what this action has brought */
-	/* Side by side it is another text, so that reading it does not count for the approval. */
+	enum action_id scroll_for; /* the action whose result the next draw scrolls to */
+	/* The side-by-side view has its own text, so reading it does not count for approval. */
 	bool sides;
 	struct text split;
 	struct runbook_pane beside;
@@ -55,7 +55,7 @@ struct review_page *review_current(struct app *a);
 /* Scroll so that a frame of this size, at least 3 rows high, shows the first line that is still
  * unread, or else the first changed one. */
 void review_show_first_step(struct app *a, struct review_page *r, struct draw *d, struct rect at);
-/* Which lines still have to be read; NULL if none. `key` is NULL for the page keys. Borrowed. */
+/* A borrowed hint that names the unread lines and `key` (NULL: page keys); NULL if all is read. */
 const char *review_unread(struct review_page *r, const char *key);
 /* Draw the change without the runbook. */
 void review_draw_change(

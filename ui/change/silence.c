@@ -11,7 +11,7 @@
 #include "ui/app/selection.h"
 
 #define FORM_LINES 9
-#define LISTED_MAX 100 /* findings whose items are read */
+#define LISTED_MAX 100 /* maximum number of targets that the dialog describes */
 
 static const struct {
 	const char *label, *effect;
@@ -24,12 +24,12 @@ static const struct {
 		"Commits it to exceptions.yml. For a file, it covers later edits too."},
 };
 
-/* What a choice applies to. It is fixed when the dialog opens. */
+/* The targets for one type of silence, determined when the dialog opens. */
 struct selection {
 	const struct snapshot *snap; /* valid only while the dialog opens */
 	enum silence_type type;
 	struct strs targets;
-	struct strs lines; /* that describe the targets */
+	struct strs lines; /* descriptions of the targets */
 	char *item;	   /* an exception is for this item, or for all if it is NULL */
 	bool mixed;	   /* the rows are about different items */
 };
@@ -202,7 +202,7 @@ static void next_field(const struct call *c)
 		p->focus = p->focus == &p->why ? &p->lasts : &p->why;
 }
 
-/* A duration that the operator has typed is kept. */
+/* Switch to the next type of silence, keeping a duration that the operator has typed. */
 static void next_choice(const struct call *c)
 {
 	struct silence_page *p = c->state;
@@ -243,7 +243,7 @@ static const struct page_class page_silence = {
 	.crumb = crumb,
 };
 
-/* ---- what the key applies to ---- */
+/* ---- finding the targets of a silence ---- */
 
 static void add_finding(struct selection *s, const struct finding *f)
 {
@@ -254,7 +254,7 @@ static void add_finding(struct selection *s, const struct finding *f)
 		strs_take(&s->targets, silence_target(f));
 }
 
-/* The row of a host names all its problems, so all are silenced. Only the worst is excepted. */
+/* For a host, a silence covers all its problems, but an exception only the worst. */
 static void add_host(struct selection *s, const struct snap_host *h)
 {
 	if (s->type == SILENCE_EXCEPTION || h->state == FINDING_UNREACHABLE)
@@ -333,7 +333,7 @@ static void select_targets(struct selection *s, const struct call *c)
 		strs_add(&s->lines, "None: make another choice, or select another row.");
 }
 
-static void start(const struct call *c)
+static void start_silence(const struct call *c)
 {
 	struct silence_page page = {.type = SILENCE_FINDING}, *p;
 
@@ -350,7 +350,7 @@ static void start(const struct call *c)
 	p->focus = &p->why;
 }
 
-/* The key works on every row, but the footer names it only for a problem. */
+/* Any row can be silenced, but the footer offers that only for a problem. */
 static bool has_problem(const struct call *c)
 {
 	const struct finding *f = c->finding;
@@ -358,7 +358,7 @@ static bool has_problem(const struct call *c)
 	return app_has_marks(c->app) || !f || (finding_state_stands(f->state) && !f->expired);
 }
 
-static void end(const struct call *c)
+static void end_silence(const struct call *c)
 {
 	const struct row *row = app_list(c->app) ? list_row(app_list(c->app)) : NULL;
 	struct silence_page *p;
@@ -372,5 +372,5 @@ static void end(const struct call *c)
 	p->focus = &p->why;
 }
 
-const struct handler do_silence = {.run = start, .offered = has_problem};
-const struct handler do_unsilence = {.run = end};
+const struct handler do_silence = {.run = start_silence, .offered = has_problem};
+const struct handler do_unsilence = {.run = end_silence};

@@ -15,13 +15,13 @@
 
 struct step_dialog {
 	char *runbook, *step;
-	struct strs hosts; /* those of the runbook's page; without any, the dialog asks */
+	struct strs hosts; /* hosts of the runbook page; if empty, the dialog asks for them */
 	struct field commands, on;
-	bool in_hosts;	/* the cursor is in `on` */
-	char *original; /* the commands as the runbook has them */
-	char *doubted;	/* the commands when a placeholder was last pointed out; or NULL */
-	char *refusal;	/* or NULL */
-	bool is_script; /* see struct runbook_entry */
+	bool in_hosts;	   /* the cursor is in the hosts field */
+	char *original;	   /* the commands as the runbook has them */
+	char *warned_text; /* the commands at the last placeholder warning; or NULL */
+	char *refusal;	   /* the last error, or NULL */
+	bool is_script;	   /* see struct runbook_entry */
 	bool sent;
 };
 
@@ -32,7 +32,7 @@ static void close_dialog(void *state)
 	free(p->runbook);
 	free(p->step);
 	free(p->original);
-	free(p->doubted);
+	free(p->warned_text);
 	free(p->refusal);
 	strs_finish(&p->hosts);
 	field_finish(&p->commands);
@@ -86,16 +86,16 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 	app_open(a, &page_review, &(struct subject){.proposal = doc_get_str(result, "id", "")});
 }
 
-/* Refuse once what seems to have a placeholder left. */
+/* Refuse commands that seem to contain a placeholder, unless they are confirmed twice. */
 static int check_filled(struct step_dialog *p, struct err *e)
 {
 	const char *text = field_text(&p->commands);
 	CLEANUP_FREE char *word =
-		str_eq(text, p->doubted) ? NULL : runbook_placeholder(text, p->original);
+		str_eq(text, p->warned_text) ? NULL : runbook_placeholder(text, p->original);
 
 	if (!word)
 		return 0;
-	str_set(&p->doubted, text);
+	str_set(&p->warned_text, text);
 	err_set(e, ERR_INPUT, "fill in %s, or confirm again if it is meant literally", word);
 	return -1;
 }
@@ -106,7 +106,7 @@ static int read_hosts(struct strs *out, struct step_dialog *p, struct err *e)
 	for (const char *s = field_text(&p->on); *(s += strspn(s, " ,")); s += strcspn(s, " ,"))
 		strs_addn(out, s, strcspn(s, " ,"));
 	p->in_hosts = !out->n;
-	return out->n ? 0 : err_set(e, ERR_INPUT, "name the hosts on which it shall run");
+	return out->n ? 0 : err_set(e, ERR_INPUT, "name the hosts to run the step on");
 }
 
 static void propose(const struct call *c)
@@ -213,7 +213,7 @@ static const char *dir_of(const char *command)
 	return strstr(sbin, name) ? "/usr/sbin/" : "/usr/bin/";
 }
 
-static void suggest(struct field *f, const struct runbook_entry *entry)
+static void prefill_commands(struct field *f, const struct runbook_entry *entry)
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
 	CLEANUP(buf_finish) struct buf text = {0};
@@ -222,7 +222,7 @@ static void suggest(struct field *f, const struct runbook_entry *entry)
 	for (size_t i = 0; i < lines.n; i++)
 		buf_addf(&text, "%s%s%s", i ? "\n" : "", entry->is_script ? "" : dir_of(lines.v[i]),
 			lines.v[i]);
-	f->many = true;
+	f->multiline = true;
 	field_set(f, buf_str(&text));
 }
 
@@ -243,7 +243,7 @@ static void open_step(const struct call *c)
 		field_set(&p->on, c->app->snap->hosts[0].name);
 	p->in_hosts = !p->hosts.n && !*field_text(&p->on);
 	p->is_script = entry->is_script;
-	suggest(&p->commands, entry);
+	prefill_commands(&p->commands, entry);
 }
 
 const struct handler do_propose_step = {.run = open_step};

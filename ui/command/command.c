@@ -64,7 +64,7 @@ static void run_save(struct app *a, const char *arg)
 
 static const struct command {
 	struct command_row row;
-	void (*run)(struct app *a, const char *arg); /* NULL: do the action instead */
+	void (*run)(struct app *a, const char *arg); /* if NULL, `action` runs instead */
 	enum action_id action;
 } commands[] = {
 	{{"home", "h", "back to the six panes"}, run_home, DO_COUNT},
@@ -131,8 +131,8 @@ static void trim(char *s)
 		s[--n] = '\0';
 }
 
-/* The line with its first word replaced, if that is one of the user's aliases. Heap. */
-static char *expand(const struct keymap *m, const char *line)
+/* Expand the line's first word if it is one of the user's aliases. Caller frees. */
+static char *expand_alias(const struct keymap *m, const char *line)
 {
 	size_t n = strcspn(line, " ");
 
@@ -144,7 +144,7 @@ static char *expand(const struct keymap *m, const char *line)
 
 void command_run(struct app *a, const char *line)
 {
-	CLEANUP_FREE char *full = expand(&a->keymap, line + strspn(line, " :"));
+	CLEANUP_FREE char *full = expand_alias(&a->keymap, line + strspn(line, " :"));
 	char *filter;
 	int64_t before = a->last_serial;
 
@@ -155,13 +155,13 @@ void command_run(struct app *a, const char *line)
 		app_set_filter(a, filter + 2);
 }
 
-#define OFFERS_MAX 100 /* more than a line can show */
+#define OFFERS_MAX 100 /* completions listed; more than fit on a line */
 
 struct completions {
 	const char *typed;
-	char *prefix; /* common to all completions */
+	char *prefix; /* longest common prefix of the completions */
 	size_t count;
-	struct buf *names; /* list them here; may be NULL */
+	struct buf *names; /* receives the list of completions; may be NULL */
 };
 
 static void add_completion(struct completions *o, const char *name)
@@ -181,8 +181,7 @@ static void add_completion(struct completions *o, const char *name)
 	o->prefix[n] = '\0';
 }
 
-/* Collect the completions for the end of the line. */
-static void collect(struct app *a, struct completions *o, const char *line)
+static void collect_completions(struct app *a, struct completions *o, const char *line)
 {
 	bool first = !strchr(line, ' ');
 	bool hosts = first || str_starts(line, "host ") || str_starts(line, "adopt ");
@@ -215,7 +214,7 @@ void command_complete(struct app *a, struct field *f)
 	struct completions o = {0};
 	CLEANUP_FREE char *whole = NULL;
 
-	collect(a, &o, line);
+	collect_completions(a, &o, line);
 	if (!o.count)
 		return;
 	whole = xasprintf("%.*s%s%s", (int)(o.typed - line), line, o.prefix,
@@ -229,8 +228,8 @@ void command_offers(struct app *a, const struct field *f, struct buf *out)
 	struct completions o = {.names = out};
 
 	if (field_text(f)[0])
-		collect(a, &o, field_text(f));
-	else /* the lists that have no pane */
+		collect_completions(a, &o, field_text(f));
+	else /* suggest the lists that are not on the home page */
 		for (size_t i = HOME_PANES; rows_sources[i]; i++)
 			buf_addf(out, "%s  ", rows_sources[i]->name);
 	free(o.prefix);

@@ -8,13 +8,11 @@
 
 #include "ui/app/app.h"
 
-/* All of these show their errors on the screen. */
-
 /* Run what was typed after ":". */
 void command_run(struct app *a, const char *line);
 /* Complete the word at the end of the field. */
 void command_complete(struct app *a, struct field *f);
-/* List the possible completions; nothing while the field is empty. */
+/* Append the possible completions of the field's text. */
 void command_offers(struct app *a, const struct field *f, struct buf *out);
 
 struct command_row {
@@ -25,8 +23,9 @@ struct command_row {
  */
 const struct command_row *command_row_at(size_t i);
 
-/* Write a new file in the current directory. `format` is one of command_formats, or "" for the
- * first.
+/*
+ * Save the current view to a new file in the current directory. `format` is one of command_formats,
+ * or "" for the first.
  */
 void command_save(struct app *a, const char *format);
 extern const char *const command_formats[]; /* NULL-terminated */

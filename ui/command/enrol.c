@@ -26,7 +26,7 @@ static void run_enrol(struct app *a, const struct strs *hosts)
 	app_run(a, "enrol", &argv, 0);
 }
 
-/* A host or finding leads to the enrol page first, since other hosts are likely to need it too. */
+/* On a host or finding, open the enrol page first: other hosts may need enrolment too. */
 static void enrol(const struct call *c)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};
@@ -46,11 +46,11 @@ static void enrol(const struct call *c)
 		list_move(l, (long)list_find(l, host));
 }
 
-static bool lacks_something(const struct call *c)
+static bool needs_enrolment(const struct call *c)
 {
 	CLEANUP_FREE char *asked = rows_enrol_item(c->app->snap, &c->subject);
 
 	return asked || rows_enrol_hosts(NULL, c->app->snap, &c->subject) > 0;
 }
 
-const struct handler do_enrol = {.run = enrol, .offered = lacks_something};
+const struct handler do_enrol = {.run = enrol, .offered = needs_enrolment};

@@ -29,7 +29,7 @@ static void copy(const struct call *c)
 	} else if (text.len > CLIPBOARD_MAX) {
 		app_error(a, "this is too much for a terminal's clipboard; use :save");
 	} else {
-		text.data[--text.len] = '\0'; /* a final newline would run it in a shell */
+		text.data[--text.len] = '\0'; /* with a final newline, a shell would run it */
 		if (a->term->ops->copy)
 			a->term->ops->copy(a->term, text.data);
 		if (n == 1)

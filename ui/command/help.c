@@ -14,10 +14,10 @@
 #define FILTER_TITLE 240
 #define KEYS_COLUMN 3
 #define HELP_COLUMN 21
-#define NAMES_FROM 100 /* columns; a narrower page shows the names only while it is searched */
+#define NAMES_FROM 100 /* screen width from which action names are always shown */
 
 struct help {
-	unsigned contexts; /* of the page below */
+	unsigned contexts; /* contexts of the page that the help was opened from */
 	struct filter filter;
 	struct text text;
 };
@@ -46,7 +46,7 @@ static void heading(struct text *t, const char *s)
 	text_addf(t, AS_HEADING, " %s\n", s);
 }
 
-/* Add a line if it matches the filter; `why` it cannot be used now, or NULL. */
+/* Add a help line if it matches the filter. `why` explains why it is disabled, or is NULL. */
 static void add_entry(
 	struct help *h, const char *keys, const char *name, const char *help, const char *why)
 {

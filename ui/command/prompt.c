@@ -12,7 +12,7 @@
 struct prompt {
 	enum { PROMPT_CLOSED, PROMPT_COMMAND, PROMPT_FILTER } mode;
 	struct field input;
-	struct strs history; /* of commands */
+	struct strs history; /* earlier commands */
 	size_t history_at;
 	char *old_filter; /* restored when the prompt is cancelled */
 };
@@ -82,8 +82,7 @@ static char *submit(struct app *a, struct prompt *p)
 	return xstrdup(line);
 }
 
-/* Put an older or newer command into the prompt. */
-static void recall(struct prompt *p, bool older)
+static void recall_history(struct prompt *p, bool older)
 {
 	if (older && p->history_at > 0)
 		p->history_at--;
@@ -111,7 +110,7 @@ char *prompt_key(struct app *a, int32_t key)
 	case KEYCODE_UP:
 	case KEYCODE_DOWN:
 		if (p->mode == PROMPT_COMMAND)
-			recall(p, key == KEYCODE_UP);
+			recall_history(p, key == KEYCODE_UP);
 		break;
 	default:
 		if (key == KEYCODE_BACKSPACE && !field_text(&p->input)[0])

@@ -4,16 +4,14 @@
 
 #include "ui/app/app.h"
 
-/* Free the result with prompt_free. */
 struct prompt *prompt_new(void);
 void prompt_free(struct prompt *p);
 bool prompt_is_open(const struct prompt *p);
 
-/* Call these only while it is open. */
-/* Return the command that this key has completed, for the caller to run and free; or NULL. */
+/* Handle a key in the open prompt. After Enter, return the command to run and free; else NULL. */
 char *prompt_key(struct app *a, int32_t key);
 void prompt_paste(struct app *a, const char *text, size_t n);
-/* Draw it in row y, and below it the message, the completions or its keys. */
+/* Draw the open prompt in row y, and below it a message, completions or key hints. */
 void prompt_draw(struct app *a, int y);
 
 #endif

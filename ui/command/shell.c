@@ -51,7 +51,7 @@ static void add_jump(struct buf *out, const struct fleet *fleet, const struct ho
 		buf_addf(out, ":%d", hop->port);
 }
 
-/* Follow ssh if it knows the name, and otherwise fleet.yml. */
+/* Build the ssh command from the user's ssh_config if it knows the host, else from fleet.yml. */
 static void ssh_argv(struct strs *out, const struct fleet *fleet, const struct host *h)
 {
 	struct buf jumps = {0};

@@ -18,7 +18,7 @@ static void sweep_done(
 		app_info(a, "checked %lld host%s", hosts, hosts == 1 ? "" : "s");
 }
 
-/* Sweep these hosts, or all if that is NULL. */
+/* Sweep these hosts, or all hosts if `hosts` is NULL. */
 static void sweep(struct app *a, const struct strs *hosts)
 {
 	CLEANUP_FREE char *names = hosts ? strs_join(hosts, " ") : xstrdup("all hosts");

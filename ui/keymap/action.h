@@ -21,7 +21,7 @@ enum context {
 	IN_HELP = 1 << 11,
 	IN_ENROL = 1 << 12,  /* a row of the enrol page */
 	IN_COMMIT = 1 << 13, /* a commit, or a row about one */
-	IN_PATCH = 1 << 14,  /* a diff whose form can be chosen */
+	IN_PATCH = 1 << 14,  /* a diff with display options */
 	IN_RUNBOOK = 1 << 15,
 	IN_SILENCE = 1 << 16,	/* a row of the list of silences */
 	IN_FORM = 1 << 17,	/* a dialog with several fields */
@@ -34,16 +34,16 @@ enum context {
 
 /* What an action needs. app_forbidden decides whether this cockpit has it. */
 enum access {
-	ACCESS_VIEW,   /* nothing */
-	ACCESS_SAVE,   /* a cockpit that may write files */
-	ACCESS_RUN,    /* an operator, even while the server is down */
-	ACCESS_URGENT, /* an operator and a server */
-	ACCESS_CHANGE, /* those, and all findings */
+	ACCESS_VIEW,   /* always allowed */
+	ACCESS_SAVE,   /* needs a cockpit that may write files */
+	ACCESS_RUN,    /* needs an operator, but no server connection */
+	ACCESS_URGENT, /* needs an operator and a server connection */
+	ACCESS_CHANGE, /* like ACCESS_URGENT, and all findings must be loaded */
 };
 
 /*
- * id, script name, default keys, contexts, access, handler, word in the footer (or NULL), help.
- * The handler by_page does nothing: the action works only on pages that have a row for it.
+ * id, script name, default keys, contexts, access, handler, word in the footer (or NULL), help. The
+ * handler by_page does nothing: the action works only on pages that override it.
  */
 #define ACTIONS(X)                                                                                 \
 	X(OPEN, "open", "enter", IN_LIST | IN_FINDING | IN_PROPOSAL | IN_RUNBOOK, VIEW, do_open,   \
@@ -62,7 +62,7 @@ enum access {
 	X(NEXT_FIGURE, "next-figure", "tab", IN_GRAPH, VIEW, by_page, "figure",                    \
 		"show the graph of the next figure")                                               \
 	X(PREVIOUS_FIGURE, "previous-figure", "shift-tab", IN_GRAPH, VIEW, by_page, NULL,          \
-		"show that of the previous figure")                                                \
+		"show the previous figure's graph")                                                \
 	X(DIFF, "diff", "d", IN_FINDING, VIEW, do_diff, "diff",                                    \
 		"show what differs from the reference")                                            \
 	X(REVIEW, "review", "a", IN_PROPOSAL | IN_REVIEW | IN_FINDING | IN_AUTO_RULE, CHANGE,      \
@@ -169,7 +169,7 @@ enum access {
 	X(PANE_5, "pane-5", "5", IN_HOME, VIEW, by_page, NULL, "go to Containers")                 \
 	X(PANE_6, "pane-6", "6", IN_HOME, VIEW, by_page, NULL, "go to Proposals")                  \
 	X(FREEZE, "freeze", "F", IN_ANY, URGENT, do_freeze, NULL,                                  \
-		"stop all applying; again: allow it")                                              \
+		"freeze or unfreeze all changes")                                                  \
 	X(STOP_AUTO, "stop-auto", "K", IN_ANY, URGENT, do_stop_auto, NULL,                         \
 		"end all automatic changes")                                                       \
 	X(INCOMING, "incoming", "i", IN_ANY, VIEW, do_incoming, NULL,                              \
@@ -181,7 +181,7 @@ enum access {
 	X(HELP, "help", "?", IN_ANY, VIEW, do_help, "help", "show all keys and commands")          \
 	X(SAVE, "save", "ctrl-s", IN_ANY, SAVE, do_command, NULL,                                  \
 		"save the screen or view as text, CSV or JSON")                                    \
-	X(PAUSE, "pause", "Z", IN_ANY, VIEW, do_pause, NULL, "pause the screen; again: update it") \
+	X(PAUSE, "pause", "Z", IN_ANY, VIEW, do_pause, NULL, "pause or resume screen updates")     \
 	X(EARLIER, "earlier", ", [", IN_ANY, VIEW, do_travel, NULL,                                \
 		"go to the view where you were before")                                            \
 	X(LATER, "later", ". ]", IN_ANY, VIEW, do_travel, NULL, "go forward again")                \

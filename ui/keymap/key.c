@@ -84,7 +84,7 @@ int32_t key_latin(int32_t key)
 	int32_t mods = key & (KEY_MOD_CTRL | KEY_MOD_ALT), cp = key & ~mods;
 	char letter[5] = "";
 
-	if (cp < 0x80 || cp >= 0x800) /* each of those letters takes two bytes */
+	if (cp < 0x80 || cp >= 0x800) /* Greek and Cyrillic letters take two bytes in UTF-8 */
 		return key;
 	safe_encode(letter, cp);
 	for (size_t i = 0; i < sizeof layouts / sizeof *layouts; i++) {

@@ -10,7 +10,6 @@
 #include "ui/keymap/key.h"
 
 #define ESC 0x1b
-/* How long to wait for the rest of a sequence. */
 #define ESC_QUIET_MS 25
 #define SEQUENCE_QUIET_MS 500
 #define PASTE_QUIET_MS 5000
@@ -134,7 +133,7 @@ static void paste_byte(struct keyin *k, unsigned char byte, const struct keyin_h
 	size_t n = sizeof end - 1;
 
 	buf_addc(&k->paste, (char)byte);
-	k->seq[k->len++] = byte; /* the last bytes: paste may be full */
+	k->seq[k->len++] = byte; /* track the end marker here, since `paste` may be full */
 	if (k->len > n) {
 		memmove(k->seq, k->seq + 1, n);
 		k->len = n;
@@ -174,7 +173,6 @@ static void sequence_byte(struct keyin *k, unsigned char byte, const struct keyi
 		sequence_done(k, to);
 }
 
-/* Handle the byte after ESC. */
 static void esc_byte(struct keyin *k, unsigned char byte, const struct keyin_handlers *to)
 {
 	int32_t key;
@@ -202,7 +200,7 @@ static void esc_byte(struct keyin *k, unsigned char byte, const struct keyin_han
 		break;
 	}
 	k->len = 0;
-	if (byte >= 0x80) { /* the first byte of a letter */
+	if (byte >= 0x80) { /* ESC followed by a UTF-8 character */
 		k->seq[k->len++] = byte;
 		send_key(to, KEYCODE_ESC);
 		return;
@@ -212,7 +210,7 @@ static void esc_byte(struct keyin *k, unsigned char byte, const struct keyin_han
 		send_key(to, KEY_MOD_ALT | key);
 }
 
-/* "11;rgb:RED/GREEN/BLUE", each with one to four hexadecimal digits. */
+/* Parse the background colour report: "11;rgb:R/G/B", with one to four hex digits each. */
 static void string_done(const char *s, const struct keyin_handlers *to)
 {
 	static const double luma[3] = {0.299, 0.587, 0.114}; /* ITU-R BT.601 */
@@ -306,7 +304,7 @@ int keyin_wait_ms(const struct keyin *k)
 void keyin_timeout(struct keyin *k, const struct keyin_handlers *to)
 {
 	bool lone = k->len == 1 && k->seq[0] == ESC;
-	/* Nothing followed the start of a sequence, so it was typed. */
+	/* An escape sequence that stops after two bytes was really an Alt key. */
 	int32_t typed =
 		k->string || (!k->pasting && k->len == 2 && k->seq[0] == ESC) ? k->seq[1] : 0;
 

@@ -18,8 +18,8 @@ struct keyin {
 	size_t len;
 	bool skip;	 /* the sequence is too long: ignore it */
 	bool string;	 /* inside OSC, DCS, APC, PM or SOS, until ST or BEL */
-	bool string_esc; /* ... and the last byte was ESC */
-	char answer[32]; /* the start of that string */
+	bool string_esc; /* the last byte of the control string was ESC */
+	char answer[32]; /* the first bytes of the control string */
 	size_t answer_len;
 	bool pasting; /* between ESC[200~ and ESC[201~ */
 	struct buf paste;
@@ -34,7 +34,7 @@ struct keyin_handlers {
 	/* The left button was pressed at this cell, counted from 0. May be NULL. The wheel sends
 	 * the keys up and down. */
 	void (*click)(void *arg, int x, int y);
-	/* The terminal has told the colour of its background. May be NULL. */
+	/* Called when the terminal reports its background colour. May be NULL. */
 	void (*background)(void *arg, bool light);
 };
 

@@ -172,7 +172,7 @@ static bool has_key(const int32_t *keys, int32_t key)
 }
 
 /* True if two actions can be available at the same time; IN_ANY is everywhere but in dialogs. */
-static bool can_meet(unsigned a, unsigned b)
+static bool contexts_overlap(unsigned a, unsigned b)
 {
 	const unsigned dialogs = IN_DIALOG | IN_APPROVE;
 	const unsigned lists = IN_LIST | IN_HOME | IN_FINDING | IN_PROPOSAL | IN_ENROL | IN_COMMIT;
@@ -190,7 +190,7 @@ static bool can_meet(unsigned a, unsigned b)
 	return (a & b) != 0 || ((a & dialogs) && (b & dialogs));
 }
 
-static enum action_id find(const struct keymap *m, int32_t key, unsigned contexts)
+static enum action_id find_action(const struct keymap *m, int32_t key, unsigned contexts)
 {
 	for (int a = 0; a < DO_COUNT; a++) {
 		if ((action_table[a].contexts & contexts) && has_key(m->keys[a], key))
@@ -201,7 +201,7 @@ static enum action_id find(const struct keymap *m, int32_t key, unsigned context
 
 static enum action_id action_outside_dialogs(const struct keymap *m, int32_t key)
 {
-	return find(m, key, ~(unsigned)(IN_DIALOG | IN_APPROVE));
+	return find_action(m, key, ~(unsigned)(IN_DIALOG | IN_APPROVE));
 }
 
 const struct own_command *keymap_command(const struct keymap *m, int32_t key)
@@ -230,7 +230,7 @@ void keymap_conflicts(const struct keymap *m, struct strs *out)
 {
 	for (int a = 0; a < DO_COUNT; a++) {
 		for (int b = a + 1; b < DO_COUNT; b++) {
-			if (!can_meet(action_table[a].contexts, action_table[b].contexts))
+			if (!contexts_overlap(action_table[a].contexts, action_table[b].contexts))
 				continue;
 			for (size_t i = 0; i < KEYMAP_KEYS_MAX && m->keys[a][i]; i++)
 				if (has_key(m->keys[b], m->keys[a][i]))
@@ -250,19 +250,19 @@ void keymap_conflicts(const struct keymap *m, struct strs *out)
 
 enum action_id keymap_find(const struct keymap *m, int32_t key, unsigned contexts)
 {
-	enum action_id a = find(m, key, contexts);
+	enum action_id a = find_action(m, key, contexts);
 
 	if (a == DO_COUNT && key_latin(key) != key)
-		a = find(m, key_latin(key), contexts);
+		a = find_action(m, key_latin(key), contexts);
 	return a;
 }
 
 /* True if another action gets this key: see keymap_conflicts. */
-static bool is_lost(const struct keymap *m, enum action_id a, int32_t key)
+static bool is_shadowed(const struct keymap *m, enum action_id a, int32_t key)
 {
 	for (enum action_id b = 0; b < a; b++)
 		if (has_key(m->keys[b], key) &&
-			can_meet(action_table[a].contexts, action_table[b].contexts))
+			contexts_overlap(action_table[a].contexts, action_table[b].contexts))
 			return true;
 	return false;
 }
@@ -270,7 +270,7 @@ static bool is_lost(const struct keymap *m, enum action_id a, int32_t key)
 int32_t keymap_first(const struct keymap *m, enum action_id a)
 {
 	for (size_t i = 0; i < KEYMAP_KEYS_MAX && m->keys[a][i]; i++)
-		if (!is_lost(m, a, m->keys[a][i]))
+		if (!is_shadowed(m, a, m->keys[a][i]))
 			return m->keys[a][i];
 	return 0;
 }
@@ -294,7 +294,7 @@ void keymap_keys(const struct keymap *m, enum action_id a, char *out, size_t siz
 		char word[KEY_NAME_MAX];
 		int wrote;
 
-		if (is_lost(m, a, m->keys[a][i]))
+		if (is_shadowed(m, a, m->keys[a][i]))
 			continue;
 		key_name(word, m->keys[a][i]);
 		wrote = snprintf(out + n, size - n, "%s%s", n ? " " : "", word);

@@ -13,16 +13,16 @@
 #include "base/strs.h"
 #include "ui/keymap/action.h"
 
-#define KEYMAP_KEYS_MAX 6 /* for one action */
+#define KEYMAP_KEYS_MAX 6 /* keys per action */
 
-#define KEYMAP_OWN_MAX 32 /* commands, and aliases */
+#define KEYMAP_OWN_MAX 32 /* limit for user commands, and for aliases */
 #define KEYMAP_NAME_SIZE 24
 
 /* A program that the user has bound to a key. */
 struct own_command {
 	char name[KEYMAP_NAME_SIZE];
 	int32_t key;
-	bool pause;	  /* wait for Enter after it has succeeded */
+	bool pause;	  /* wait for Enter even if the program succeeds */
 	char words[1024]; /* its argv; each word ends with a NUL */
 	size_t size;
 };
@@ -33,7 +33,7 @@ struct alias {
 };
 
 struct keymap {
-	int32_t keys[DO_COUNT][KEYMAP_KEYS_MAX]; /* unused ones are 0 */
+	int32_t keys[DO_COUNT][KEYMAP_KEYS_MAX]; /* unused slots are 0 */
 	struct own_command commands[KEYMAP_OWN_MAX];
 	struct alias aliases[KEYMAP_OWN_MAX];
 	size_t command_count, alias_count;
@@ -52,13 +52,12 @@ void keymap_conflicts(const struct keymap *m, struct strs *out);
 enum action_id keymap_find(const struct keymap *m, int32_t key, unsigned contexts);
 /* The first key of an action, or 0. */
 int32_t keymap_first(const struct keymap *m, enum action_id a);
-/* Write the name of that key, or "". */
+/* Write the name of the action's first key, or "". */
 void keymap_key(const struct keymap *m, enum action_id a, char *out, size_t size);
 /* Write all keys of an action, separated by blanks. */
 void keymap_keys(const struct keymap *m, enum action_id a, char *out, size_t size);
 /* The user's command for a key; NULL if there is none, or an action has that key. */
 const struct own_command *keymap_command(const struct keymap *m, int32_t key);
-/* Append the command's words. */
 void own_command_argv(struct strs *out, const struct own_command *c);
 
 #endif

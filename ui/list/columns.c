@@ -10,14 +10,14 @@
 #include "base/buf.h"
 #include "base/clock.h"
 
-#define MEASURED_MAX 100 /* rows */
+#define MEASURED_MAX 100 /* tables with more rows measure only the visible ones */
 #define CELL_MAX 32
 #define REMARK_MIN 14
 #define GAP 2
 #define BAR 5
 #define PERCENT 4 /* the width of "100%" */
 
-static void add(struct list_columns *out, const char *name, enum row_field field)
+static void add_column(struct list_columns *out, const char *name, enum row_field field)
 {
 	out->v[out->n++] = (struct list_column){.name = name, .field = field};
 }
@@ -37,22 +37,22 @@ void list_columns(struct list_columns *out, const struct list *l, bool used)
 	const struct table *t = &l->table;
 
 	out->n = 0;
-	add(out, "state", ROW_STATE);
-	add(out, t->view ? "host" : "name", ROW_NAME);
+	add_column(out, "state", ROW_STATE);
+	add_column(out, t->view ? "host" : "name", ROW_NAME);
 	if (t->view && !t->by_host)
-		add(out, "name", ROW_ITEM);
+		add_column(out, "name", ROW_ITEM);
 	for (size_t i = 0; i < t->column_count && out->n < LIST_COLUMNS_MAX - 3; i++) {
 		out->v[out->n] =
 			(struct list_column){t->columns[i]->name, ROW_VALUE, t->columns[i]};
 		out->n += !used || is_used(l, &out->v[out->n]);
 	}
 	if (t->view) {
-		add(out, t->by_host ? "problem" : "status", ROW_REMARK);
+		add_column(out, t->by_host ? "problem" : "status", ROW_REMARK);
 		return;
 	}
-	add(out, "text", ROW_TEXT);
-	add(out, "detail", ROW_DETAIL);
-	add(out, "time", ROW_AGE);
+	add_column(out, "text", ROW_TEXT);
+	add_column(out, "detail", ROW_DETAIL);
+	add_column(out, "time", ROW_AGE);
 }
 
 const struct list_column *list_column_named(const struct list_columns *all, const char *name)
@@ -110,7 +110,7 @@ void list_cell(
 	buf_adds(out, text ? text : "");
 }
 
-/* ---- on the screen ---- */
+/* ---- drawing tables ---- */
 
 static enum column_unit unit_of(const struct list_column *c)
 {
@@ -122,7 +122,7 @@ static bool is_right_aligned(const struct list_column *c)
 	return unit_of(c) != UNIT_TEXT && unit_of(c) != UNIT_RATIO && unit_of(c) != UNIT_DAYS;
 }
 
-/* The text of a cell, with the percent signs of its column below each other. */
+/* Format a cell, padded so that the percent signs of its column line up. */
 static void pad_cell(
 	struct buf *out, const struct list *l, const struct row *r, const struct list_column *c)
 {
@@ -180,9 +180,11 @@ static int total_width(const struct layout *t, int bar)
 	return sum;
 }
 
-/* Give up the bars, then the ends of long texts, then columns from the right. The column by which
- * the rows are sorted stays. */
-static void fit(struct layout *t, const struct list *l, int room)
+/*
+ * To fit the table, drop the bars, then shorten long texts, then drop columns from the right. The
+ * column by which the rows are sorted stays.
+ */
+static void fit_columns(struct layout *t, const struct list *l, int room)
 {
 	size_t last = t->columns.n - 1;
 
@@ -246,11 +248,11 @@ void layout_begin(struct layout *t, struct list *l, struct draw *d, struct rect 
 		if (t->widths[i] < head && (t->widths[i] || is_sorted_by(l, &t->columns.v[i])))
 			t->widths[i] = head;
 	}
-	fit(t, l, at.w);
+	fit_columns(t, l, at.w);
 	draw_headings(t, l, d->c, at);
 }
 
-/* From 0 to 100%, in half cells. */
+/* Draw a bar for a ratio from 0 to 1, with a resolution of half a cell. */
 static void draw_bar(struct canvas *c, struct rect *cell, enum role_id role, double ratio)
 {
 	int halves = isnan(ratio) ? 0 : (int)lround(fmin(fmax(ratio, 0), 1) * 2 * BAR);
@@ -264,7 +266,7 @@ static void draw_bar(struct canvas *c, struct rect *cell, enum role_id role, dou
 	cell->w -= BAR + 1;
 }
 
-/* A value has the colour of a problem if it comes from one, unless the row is that problem. */
+/* Colour a value by the state of its source, unless the row itself shows that state. */
 static enum role_id value_role(const struct row *r, const struct table_part *from)
 {
 	if (from->stale)

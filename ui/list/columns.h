@@ -1,6 +1,6 @@
 /*
- * The columns of a list. A table (model/table.h) has those of its checks, between the names and a
- * remark. Any other list has the fields of its rows.
+ * The columns of a list. A table (model/table.h) has the columns that its checks declare, between
+ * the names and a remark. Any other list has the fields of its rows.
  */
 #ifndef OPSDECK_UI_LIST_COLUMNS_H
 #define OPSDECK_UI_LIST_COLUMNS_H
@@ -21,7 +21,7 @@ enum row_field {
 struct list_column {
 	const char *name;
 	enum row_field field;
-	const struct column *declared; /* of ROW_VALUE */
+	const struct column *declared; /* for ROW_VALUE: the check's declaration */
 };
 
 /* The columns are borrowed until the list is filled again. */
@@ -32,25 +32,25 @@ struct list_columns {
 
 /* With `used`, leave out the columns in which no row has a value. */
 void list_columns(struct list_columns *out, const struct list *l, bool used);
-/* NULL if there is none of that name. */
+/* Find a column by name, ignoring case; NULL if there is none. */
 const struct list_column *list_column_named(const struct list_columns *all, const char *name);
-/* The value of a ROW_VALUE column, as table_value gives it. The row need not be complete. */
+/* The value of a ROW_VALUE column (see table_value). Also works on a row without strings. */
 struct table_part list_value(
 	struct value *out, const struct list *l, const struct row *r, const struct list_column *c);
-/* Append the text of a cell. The row must be complete. */
+/* Append the text of a cell. The row must come from list_at or row_peek. */
 void list_cell(
 	struct buf *out, const struct list *l, const struct row *r, const struct list_column *c);
 
 /* Where the columns of a table are on the screen. */
 struct layout {
 	struct list_columns columns;
-	int widths[LIST_COLUMNS_MAX]; /* 0: not shown */
+	int widths[LIST_COLUMNS_MAX]; /* 0 for a hidden column */
 	bool bars;
 };
 
 /* Choose the columns that fit into the first row of `at`, and draw their headings there. */
 void layout_begin(struct layout *out, struct list *l, struct draw *d, struct rect at);
-/* Draw a complete row into the first row of `at`. */
+/* Draw a row from list_at into the first line of `at`. */
 void layout_draw(const struct layout *t, const struct list *l, const struct row *r, struct draw *d,
 	struct rect at);
 

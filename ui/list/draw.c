@@ -1,4 +1,3 @@
-/* Draws a list and its frame. */
 #include "config.h"
 
 #include <stdio.h>
@@ -63,7 +62,7 @@ static void draw_row(
 		CLEANUP_FREE char *head = xstrndup(r->text, r->head);
 		int end = limit - (int)r->keep;
 
-		if (end > x + 3) /* one letter of a name says nothing */
+		if (end > x + 3) /* omit a name that would be cut to almost nothing */
 			x = canvas_fit(c, x, y, end, role, head);
 	}
 	if (r->text)
@@ -85,7 +84,7 @@ static int clock_width(const struct list *l, const struct draw *d)
 	return width;
 }
 
-/* Start after the sign, to save three colour changes per move. */
+/* Highlight the row except for its state symbol, which saves three colour changes per move. */
 static void set_background(const struct list *l, struct canvas *c, enum role_id role)
 {
 	canvas_background(c, l->area.x + 2, l->highlight, l->area.w - 2, role);

@@ -31,8 +31,10 @@ static void add_csv(struct buf *out, const char *cell)
 	buf_addc(out, '"');
 }
 
-/* Append a value for a program: a number, or the text if there is none. Times are RFC 3339. Returns
- * true for a number. */
+/*
+ * Append a machine-readable value: a number, or the text if there is none. Times are RFC 3339.
+ * Returns true for a number.
+ */
 static bool add_exact(
 	struct buf *out, const struct list *l, const struct row *r, const struct list_column *c)
 {
@@ -75,8 +77,10 @@ static void add_cell(struct buf *out, const struct list *l, const struct row *r,
 		json_write_str(out, buf_str(&safe), safe.len);
 }
 
-/* A figure may come with a text, such as the mount point of the fullest disk. For a program, that
- * text is a column of its own, NAME_text. Mark the columns that need one. */
+/*
+ * A number may come with a text, such as the mount point of the fullest disk. In CSV and JSON, that
+ * text is a column of its own, NAME_text. Mark the columns that need one.
+ */
 static void find_texts(bool *has_text, const struct list *l, const struct list_columns *all)
 {
 	struct value v;

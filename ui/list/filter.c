@@ -1,4 +1,3 @@
-/* Which rows pass a filter. */
 #include "config.h"
 
 #include <stdlib.h>
@@ -15,7 +14,7 @@ static void add_word(struct buf *out, const char *word)
 	buf_adds(out, word);
 }
 
-/* "HOST NAME STATE TEXT". Nearly every host has something that is ok, so that word is left out. */
+/* Append "HOST NAME STATE TEXT" for the filter. Omit "ok", which would match every host. */
 static void add_line(struct buf *out, const char *host, const char *name, enum finding_state state,
 	const char *text)
 {
@@ -33,7 +32,7 @@ static void add_finding(struct buf *out, const struct finding *f)
 		add_line(out, f->host, f->items[i].name, f->items[i].state, f->items[i].text);
 }
 
-/* What the row stands for but has no room to show. */
+/* Append the findings and items behind a row, so that the filter matches them too. */
 static void add_hidden(struct buf *out, const struct list *l, const struct row *r)
 {
 	const struct snapshot *s = l->input.snap;
@@ -49,7 +48,7 @@ static void add_hidden(struct buf *out, const struct list *l, const struct row *
 		buf_addf(out, "\n%s", r->hosts);
 }
 
-/* The words in the columns of a table. Figures are left out: they would match by chance. */
+/* Append the text cells of a table row. Numbers are left out: they would match by chance. */
 static void add_values(struct buf *out, const struct list *l, const struct row *r)
 {
 	for (size_t i = 0; i < l->table.column_count; i++) {
@@ -131,11 +130,14 @@ static bool has_pattern_cached(struct list *l, const struct row *r, struct buf *
 	return m->found >> bit & 1;
 }
 
-static bool passes(struct list *l, const struct row *r, struct buf *text)
+static bool passes_filter(struct list *l, const struct row *r, struct buf *text)
 {
-	bool found = l->filter.tag    ? has_tag(l, r)
-		     : row_is_bare(r) ? has_pattern_cached(l, r, text)
-				      : has_pattern(l, r, text);
+	bool found;
+
+	if (l->filter.tag)
+		found = has_tag(l, r);
+	else
+		found = row_is_bare(r) ? has_pattern_cached(l, r, text) : has_pattern(l, r, text);
 
 	return found != l->filter.invert;
 }
@@ -153,7 +155,7 @@ void list_filter(struct list *l)
 		struct row *r = &l->rows[i];
 
 		if (row_takes_cursor(r)) {
-			keep = passes(l, r, &text);
+			keep = passes_filter(l, r, &text);
 			l->total++;
 			l->matched += keep;
 		}

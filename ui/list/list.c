@@ -75,7 +75,7 @@ static void select_near(struct list *l, size_t i)
 	}
 }
 
-/* A row that sinks must not take an untouched cursor, and the view, away from the urgent ones. */
+/* True if following its row would scroll a cursor that the user never moved off page one. */
 static bool is_dragged(const struct list *l, size_t to)
 {
 	return !l->chosen && l->height > 0 && to >= (size_t)l->height;
@@ -141,7 +141,7 @@ static void permute(struct list *l, size_t *from)
 	}
 }
 
-/* Most rows are ok: those only move to the end. A row without a key stays below its owner. */
+/* Sort only the few rows that are not ok. A row without a key stays below its parent row. */
 void list_sort_worst(struct list *l)
 {
 	CLEANUP_FREE size_t *from = xcalloc(l->row_count, sizeof *from);

@@ -33,7 +33,7 @@ struct rows_input {
 };
 
 struct row;
-/* Complete a row from list_add_ref. If it is only for the filter, in->reader is NULL. */
+/* Fill in the strings of a row from list_add_ref. For filtering, in->reader is NULL. */
 typedef void row_describe_fn(struct row *r, const struct rows_input *in);
 
 /* A host, a finding, or a finding and one of its items; borrowed from the snapshot. */
@@ -41,29 +41,29 @@ struct row_ref {
 	const struct snap_host *host;
 	const struct finding *finding;
 	const struct finding_item *item;
-	const struct table_part *parts; /* of a row of list.table */
+	const struct table_part *parts; /* the sources of a table row's values */
 	row_describe_fn *describe;
 };
 
 struct row {
-	struct row_ref ref; /* if set, the row has only state and age until list_at returns it */
+	struct row_ref ref; /* if set, the strings are filled in lazily, by list_at */
 	char *key;	    /* identifies the row in the next snapshot; NULL: the cursor skips it */
 	enum finding_state state;
-	bool sign; /* show the state's sign */
+	bool sign; /* show the symbol for the row's state */
 	bool dim;
 	char *name, *text, *right;
-	char *remark; /* in a table, in place of `text`, which repeats its columns; or NULL */
+	char *remark; /* replaces `text` when the list is drawn as a table; or NULL */
 	size_t head,
 		keep;	/* shorten the first `head` bytes of text to show the next `keep` cells */
 	int64_t age_ms; /* wall-clock time whose age is shown on the right; 0: none */
 	bool stale;
 	char *status; /* shown below the page while the cursor is on this row */
-	char *hosts;  /* of a row for several, one a line; needed only while a filter is set */
+	char *hosts;  /* for filtering: the hosts of a grouped row, one per line */
 	struct subject subject;
 };
 
 struct order {
-	char column[65]; /* its name; "": as the rows were added */
+	char column[65]; /* name of the sort column; "" for the original order */
 	bool reverse;
 };
 
@@ -77,29 +77,29 @@ struct list {
 	struct row *rows;
 	size_t row_count, row_cap;
 	char *selected; /* key of the row with the cursor */
-	size_t at;	/* its index */
+	size_t at;	/* index of the row with the cursor */
 	bool chosen;	/* the user has moved the cursor or filtered */
 	size_t top;
-	int height;	  /* in the last draw */
-	struct rect area; /* of the last draw */
-	int highlight;	  /* the screen row of the cursor in it; 0: none */
+	int height;	  /* rows visible in the last draw */
+	struct rect area; /* where the list was last drawn */
+	int highlight;	  /* screen row of the cursor's highlight; 0 if none */
 	struct order order;
-	struct sort_memo *sort_memo; /* for each host; see sort.c */
+	struct sort_memo *sort_memo; /* cached sort values, one per host */
 	size_t sort_memo_count;
-	struct table table; /* the columns and values of its rows; or {0} */
-	bool wide;	    /* it is filled and drawn as a table, if it has one */
+	struct table table; /* columns and values, if the list is a table; else {0} */
+	bool wide;	    /* show the list as a table, if it has columns */
 	bool clock;	    /* rows begin with their time, in place of an age on the right */
 	struct filter filter;
 	bool shallow; /* the filter does not see the findings of hosts */
 	struct marks marks;
 	const char *empty;	 /* shown when there are no rows; may be NULL */
-	struct rows_input input; /* of the last filling */
-	/* Computed once after each filling: */
-	char summary[64];      /* for the title */
+	struct rows_input input; /* the input from which the rows were built */
+	/* Computed whenever the rows are rebuilt: */
+	char summary[64];      /* counts shown in the frame's title */
 	bool crit;	       /* a row is critical, even if the filter hides it */
 	bool partial;	       /* findings were still being read */
 	size_t urgent;	       /* number of rows up to the last that is not ok */
-	size_t matched, total; /* rows that pass the filter, if one is set, and all */
+	size_t matched, total; /* with a filter: number of matching rows, and of all rows */
 	bool measured, has_text, has_age;
 	int name_cells;
 	struct cell_widths cells;
@@ -118,10 +118,8 @@ void list_finish(struct list *l);
 void list_settle(struct list *l);
 /* Sort the worst first, then the newest. Rows that are ok keep their order. */
 void list_sort_worst(struct list *l);
-/* The row with the cursor, or NULL. */
 const struct row *list_row(const struct list *l);
 void list_move(struct list *l, long by);
-/* Move the cursor to the first or last row. */
 void list_to(struct list *l, bool last);
 /* Move the cursor to the row that was drawn at this cell; false if there is none. */
 bool list_click(struct list *l, int x, int y);
@@ -137,9 +135,9 @@ void list_draw_more(const struct list *l, struct canvas *c);
 struct rect list_frame(const struct list *l, struct canvas *c, struct rect at, struct frame f);
 
 /* row.c */
-/* The row at an index, complete. Borrowed until the next change of the list. */
+/* The row at an index, with its strings filled in. Borrowed until the list changes. */
 struct row *list_at(struct list *l, size_t i);
-/* The key of a row, without completing the row. Heap; NULL if it has none. */
+/* A row's key, or NULL, without filling in its other strings. Caller frees. */
 char *list_key(const struct list *l, size_t i);
 /* The index of the row with this key, or row_count. */
 size_t list_find(const struct list *l, const char *key);
@@ -147,13 +145,12 @@ size_t list_find(const struct list *l, const char *key);
 bool row_is_bare(const struct row *r);
 /* True if the row can be selected. Other rows belong to the one above them. */
 bool row_takes_cursor(const struct row *r);
-/* True if that is its key, even if the row is not complete yet. */
 bool row_has_key(const struct row *r, const char *key);
 void row_finish(struct row *r);
 /* The row with its strings, without reading the store or keeping them in the list. `scratch` must
  * be {0}; finish it afterwards. */
 const struct row *row_peek(const struct row *r, const struct rows_input *in, struct row *scratch);
-/* For a row from list_add_ref: a number other than 0 that changes with its host or finding. */
+/* A non-zero cache key for a row from list_add_ref; it changes with the host or finding. */
 uint64_t row_stamp(const struct row *r, const struct rows_input *in);
 
 /* filter.c */
@@ -163,7 +160,7 @@ void list_filter(struct list *l);
 /* sort.c */
 /* Sort by l->order. Equal rows keep their order, and those without a value come last. */
 void list_sort(struct list *l);
-/* Free what list_sort remembers. */
+/* Free the cache of list_sort. */
 void list_sort_forget(struct list *l);
 
 #endif

@@ -7,17 +7,16 @@
 #include "base/strs.h"
 
 struct marks {
-	struct strs fixed; /* sorted */
-	char *anchor;	   /* where the open range began; NULL: there is none */
-	struct strs range; /* sorted: from the anchor to the cursor, as of its last move */
+	struct strs fixed;
+	char *anchor;	   /* key of the row where the range being marked began; or NULL */
+	struct strs range; /* sorted keys of the rows from the anchor to the cursor */
 };
 
 /* Remove all marks; the struct can be used again. */
 void marks_finish(struct marks *m);
 bool marks_any(const struct marks *m);
-/* `key` may be NULL. */
 bool marks_has(const struct marks *m, const char *key);
-/* Call this only while no range is open. */
+/* Mark or unmark a row. No range may be in progress. */
 void marks_toggle(struct marks *m, const char *key);
 /* Close the range. Its rows stay marked. */
 void marks_end_range(struct marks *m);

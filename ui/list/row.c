@@ -1,4 +1,4 @@
-/* A single row: its key, and how it is completed. */
+/* A single row of a list: its key, and how its strings are filled in on demand. */
 #include "config.h"
 
 #include <stdlib.h>
@@ -104,7 +104,7 @@ uint64_t row_stamp(const struct row *r, const struct rows_input *in)
 		mix(mix(1, (uint64_t)s->fleet_seq), h ? r->state : finding_is_stale(f, in->now_ms));
 
 	for (size_t i = 0; !h && i < f->item_count && i < 64;
-		i++) /* an exception changes only this */
+		i++) /* exceptions alter item states */
 		stamp = mix(stamp, f->items[i].state);
 	for (size_t i = 0; i < (h ? h->finding_count : 1); i++) {
 		if (h)

@@ -9,12 +9,12 @@
 #include "base/mem.h"
 #include "ui/list/columns.h"
 
-/* A row with the lines below it. */
+/* A selectable row and its continuation lines, which are sorted as a unit. */
 struct sort_entry {
 	size_t first, count;
-	double number;		 /* the highest comes first; NAN: last, also in reverse */
-	const char *text, *more; /* compared next; may be NULL */
-	char *own;		 /* to free; or NULL */
+	double number;		 /* primary sort key, highest first; NAN is always last */
+	const char *text, *more; /* second and third sort keys; may be NULL */
+	char *own;		 /* `text`, if it must be freed; else NULL */
 };
 
 /* A host's value in the column, kept until the host changes. */
@@ -24,7 +24,7 @@ struct sort_memo {
 	struct sort_entry value;
 };
 
-/* A list can have 200,000 findings: take their words from the snapshot instead of making rows. */
+/* A list can have 200,000 findings, so sort by the snapshot's strings without building rows. */
 static void set_text(struct sort_entry *e, const struct list *l, const struct row *r,
 	const struct list_column *c)
 {
@@ -42,7 +42,7 @@ static void set_text(struct sort_entry *e, const struct list *l, const struct ro
 		e->text = item ? item->text : f->summary;
 	} else if (r->ref.host && c->field == ROW_NAME) {
 		e->text = r->ref.host->name;
-	} else if (!f || f->state != FINDING_OK) { /* a good finding has no detail */
+	} else if (!f || f->state != FINDING_OK) { /* an ok finding has no detail */
 		list_cell(&text, l, row_peek(r, &l->input, &scratch), c);
 		e->text = e->own = buf_take(&text);
 		row_finish(&scratch);

@@ -8,13 +8,13 @@ struct rows_source;
 
 enum subject_type {
 	SUBJECT_PLAIN,	   /* a proposal, a finding or a host; or nothing */
-	SUBJECT_LIST,	   /* a row that stands for `list`, or for its part `name` */
+	SUBJECT_LIST,	   /* a link to `list`, or to its part `name` */
 	SUBJECT_OUTAGE,	   /* `name` is the switch or host that is down */
 	SUBJECT_CONDITION, /* all findings with the condition `name` */
 	SUBJECT_CHECK,
 	SUBJECT_COMMIT,
 	SUBJECT_SILENCE,
-	SUBJECT_ENROL, /* a host to enrol; without `host`, all that lack something */
+	SUBJECT_ENROL, /* a host to enrol; without `host`, all hosts that need it */
 	SUBJECT_AUTO_RULE,
 	SUBJECT_SITE,
 	SUBJECT_REFERENCE,
@@ -27,9 +27,9 @@ enum subject_type {
 
 struct subject_row {
 	unsigned contexts;    /* enum context: the actions that work on such a row */
-	bool exclusive;	      /* not those for its host or proposal as well */
+	bool exclusive;	      /* do not also offer the actions for its host or proposal */
 	const char *document; /* its type in the store, if it is a file of the ops repo; or NULL */
-	const char *directory, *suffix; /* around its name, they give the path of that file */
+	const char *directory, *suffix; /* the file's path is directory + name + suffix */
 };
 
 extern const struct subject_row subject_table[SUBJECT_TYPE_COUNT];
@@ -39,10 +39,10 @@ extern const struct subject_row subject_table[SUBJECT_TYPE_COUNT];
 struct subject {
 	enum subject_type type;
 	const char *name;
-	const struct rows_source *list; /* for the page that shows it as a list; NULL: findings */
+	const struct rows_source *list; /* the list that page_list shows; NULL for findings */
 	const char *host, *check;
-	const char *item;  /* of the finding; of a commit, the path to show first; or NULL */
-	bool drift_group;  /* it also stands for the other hosts with the same drift */
+	const char *item;  /* an item of the finding, or a commit's path to show first; or NULL */
+	bool drift_group;  /* includes all other hosts with the same drift */
 	const char *hosts; /* the targets of an action, separated by blanks */
 	const char *proposal;
 };

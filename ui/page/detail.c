@@ -10,7 +10,7 @@
 #include "store/read.h"
 
 #define VALUE_COLUMN 11
-#define SPARK 24 /* characters of a metric's graph */
+#define SPARK 24 /* width of a sparkline, in characters */
 #define SPARK_COLUMN 33
 
 void detail_pair(struct text *t, const char *name, enum role_id role, const char *value)
@@ -43,7 +43,7 @@ void detail_age(struct text *t, struct draw *d, const char *name, int64_t at_ms,
 	detail_pair(t, name, AS_TEXT, value);
 }
 
-static void add_said(
+static void add_localized(
 	struct text *t, struct draw *d, int column, enum role_id role, const char *text)
 {
 	CLEANUP_FREE char *local = localize_times(text, d->now_ms);
@@ -56,7 +56,7 @@ static void add_state(struct text *t, struct draw *d, enum finding_state s, cons
 {
 	text_addf(
 		t, state_role(s), " %s %s   ", finding_state_sign(s, false), finding_state_name(s));
-	add_said(t, d, 3, AS_STRONG, summary);
+	add_localized(t, d, 3, AS_STRONG, summary);
 	text_break(t);
 }
 
@@ -75,7 +75,7 @@ static void add_silences(struct app *a, struct text *t, const char *host, const 
 	silences_free(list, n);
 }
 
-/* Every line is indented, so that none can imitate a name and its value. */
+/* Add a multi-line value. Indent each line, so that none can imitate a label. */
 static void add_lines(struct text *t, const char *name, enum role_id role, const char *text)
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
@@ -94,7 +94,7 @@ void detail_notes(struct app *a, struct text *t, const char *host, const char *c
 			add_lines(t, "note", AS_STRONG, notes.v[i]);
 }
 
-/* An answer is shown until the finding becomes ok. */
+/* Add the agent's answer about a finding. It is shown until the finding becomes ok. */
 static void add_answer(struct app *a, struct text *t, struct draw *d, const struct finding *f)
 {
 	struct agent_answer answer;
@@ -132,7 +132,7 @@ static void add_items(struct text *t, struct draw *d, const struct finding *f)
 		text_addf(t, state_role(it->state), " %s ", finding_state_sign(it->state, false));
 		text_add(
 			t, it->state == FINDING_OK ? AS_TEXT : AS_STRONG, it->name ? it->name : "");
-		add_said(t, d, widest + 5, AS_TEXT, it->text);
+		add_localized(t, d, widest + 5, AS_TEXT, it->text);
 	}
 }
 
@@ -290,7 +290,7 @@ static void add_host(struct app *a, struct text *t, struct draw *d, const struct
 
 		text_addf(t, state_role(f->state), " %s ", finding_state_sign(f->state, false));
 		text_add(t, f->state == FINDING_OK ? AS_TEXT : AS_STRONG, f->check);
-		add_said(t, d, 18, AS_TEXT, f->summary);
+		add_localized(t, d, 18, AS_TEXT, f->summary);
 	}
 }
 
@@ -341,7 +341,7 @@ static void add_subject(struct app *a, struct text *t, struct draw *d, const str
 	}
 }
 
-/* For a row that is about nothing with details of its own: its words, which a list may cut. */
+/* For a row without a detail view, show its texts in full, since the list may cut them. */
 static void add_row(struct text *t, struct draw *d, const struct row *r)
 {
 	const char *const parts[] = {r->name, r->text, r->right, r->status};

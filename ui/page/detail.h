@@ -10,18 +10,16 @@
 
 struct series;
 
-/* Add a line with a name and its value. */
 void detail_pair(struct text *t, const char *name, enum role_id role, const char *value);
 /* Add a line with a time and its age, or "never" for 0; tail follows the age. */
 void detail_age(struct text *t, struct draw *d, const char *name, int64_t at_ms, const char *tail);
 
 /* Add the notes on a finding, or with `check` NULL on a host. */
 void detail_notes(struct app *a, struct text *t, const char *host, const char *check);
-/* `past` holds the history of its metrics. */
+/* Add the details of a finding. `past` holds the history of its metrics. */
 void detail_finding(struct app *a, struct text *t, struct draw *d, const struct finding *f,
 	const struct series *past, size_t past_count);
 void detail_proposal(struct text *t, struct draw *d, const struct snap_proposal *p);
-/* Write a title for the frame. */
 void detail_title(const struct subject *about, char *out, size_t size);
 /* Draw a frame with the details of the selected row; `t` is scratch space. */
 void detail_draw(struct app *a, struct text *t, struct draw *d, struct rect at, struct list *l);

@@ -14,15 +14,15 @@
 
 struct drift_group {
 	char *check;
-	struct finding drift; /* as it was when the page was opened */
-	struct diff *diff;    /* or NULL */
-	struct marks seen;    /* the hosts that have had it since: a fixed one keeps its row */
-	size_t count;	      /* of those that have it now */
+	struct finding drift; /* the finding as it was when the page opened */
+	struct diff *diff;
+	struct marks seen; /* all hosts listed so far; a fixed host keeps its row */
+	size_t count;	   /* number of hosts that have the drift now */
 	struct list list;
 	struct text text;
 };
 
-static bool has_it(const struct drift_group *p, const struct finding *f)
+static bool has_same_drift(const struct drift_group *p, const struct finding *f)
 {
 	return f->fingerprint && f->condition == p->drift.condition &&
 	       finding_state_stands(f->state) && str_eq(f->fingerprint, p->drift.fingerprint);
@@ -51,11 +51,12 @@ static void refresh(struct app *a, void *state)
 	for (size_t i = 0; i < a->snap->finding_count && n < a->snap->host_count; i++) {
 		const struct finding *f = &a->snap->findings[i];
 
-		if (!str_eq(f->check, p->check) || !(has_it(p, f) || marks_has(&p->seen, f->host)))
+		if (!str_eq(f->check, p->check) ||
+			!(has_same_drift(p, f) || marks_has(&p->seen, f->host)))
 			continue;
 		shown[n++] = f;
-		/* Above filtered hosts, "all of them" would seem to mean only those. */
-		if (has_it(p, f) && !p->count++ && !p->list.filter.text)
+		/* Omit the row "all of them" under a filter: it includes hidden hosts. */
+		if (has_same_drift(p, f) && !p->count++ && !p->list.filter.text)
 			add_row(p, "all of them", f)->subject.drift_group = true;
 	}
 	if (p->list.row_count)
@@ -67,7 +68,7 @@ static void refresh(struct app *a, void *state)
 		r->text = xstrdup(shown[i]->summary);
 		r->age_ms = shown[i]->since_ms;
 		r->stale = finding_is_stale(shown[i], app_now(a));
-		r->dim = !has_it(p, shown[i]);
+		r->dim = !has_same_drift(p, shown[i]);
 		strs_add(&p->seen.fixed, shown[i]->host);
 	}
 	strs_sort(&p->seen.fixed);

@@ -13,20 +13,20 @@
 #include "ui/page/runbook_pane.h"
 #include "ui/widget/difftext.h"
 
-#define WIDE 120 /* columns from which diff and runbook are shown beside the finding */
+#define WIDE 120 /* screen width from which diff and runbook are shown at the side */
 
 struct finding_page {
 	struct subject about;
 	bool found;
 	struct finding finding;
 	struct diff *diff;   /* NULL: there is no drift */
-	struct series *past; /* of its metrics */
+	struct series *past; /* history of the finding's metrics */
 	size_t past_count;
 	struct text text, beside;
 	struct runbook_pane runbook;
-	/* Of the diff page. */
+	/* Used only by the diff page. */
 	struct difftext style;
-	bool fresh; /* text matches diff and style */
+	bool fresh; /* `text` is up to date with `diff` and `style` */
 };
 
 static void refresh(struct app *a, void *state)
@@ -79,7 +79,7 @@ static void close_finding(void *state)
 
 /* ---- the finding ---- */
 
-/* The diff, and the runbook in the rows that it leaves. */
+/* Draw the diff beside the finding, and the runbook in the remaining rows. */
 static void draw_beside(struct app *a, struct finding_page *p, struct draw *d, struct rect at)
 {
 	int rows = at.h;
@@ -175,7 +175,7 @@ const struct page_class page_finding = {
 	.status = finding_status,
 };
 
-/* ---- its diff ---- */
+/* ---- the diff page ---- */
 
 static void build_diff(struct finding_page *p, int wrap)
 {

@@ -28,26 +28,26 @@ struct plot_marks {
 	size_t n, cap;
 };
 
-/* The page's subject names the figure: its check, and as `name` the metric. */
+/* about.check and about.name select the metric to plot. */
 struct graph_page {
 	struct subject about;
 	size_t range;
-	struct series *all; /* of the check */
+	struct series *all; /* the series of all metrics of the check */
 	size_t count;
 	struct plot_marks levels, events;
 	struct plot plot;
-	int64_t read_ms;   /* of the finding, when its series were read */
+	int64_t read_ms;   /* the finding's time when the series were read */
 	char accepted[72]; /* the commit from which the limits were read */
 };
 
-/* ---- choosing a figure ---- */
+/* ---- choosing a metric ---- */
 
 struct figure {
 	const struct finding *finding;
 	const struct metric *metric;
 };
 
-/* The figures of the subject's host; with `check`, only of that. Heap; ends with {0}. */
+/* The metrics of a host, or of one of its checks, ending with {0}. Caller frees. */
 static struct figure *figures_of(const struct snapshot *s, const char *host, const char *check)
 {
 	const struct snap_host *h = snapshot_host(s, host);
@@ -70,9 +70,8 @@ static bool is_named(const char *metric, const char *name)
 	return str_starts(metric, name) && strcspn(metric, " ") == strlen(name);
 }
 
-/* Prefer the row's item, the column by which it is sorted, what is wrong, and then what is fullest.
- */
-static double interest(const struct figure *f, const struct call *c)
+/* Score a metric: prefer the row's item, then the sort column, problems, and high usage. */
+static double score_metric(const struct figure *f, const struct call *c)
 {
 	const struct metric *m = f->metric;
 	const char *item = strchr(m->name, ' ');
@@ -84,7 +83,7 @@ static double interest(const struct figure *f, const struct call *c)
 	       (str_eq(m->unit, "ratio") ? 1 + fmin(fmax(m->value, 0), 1) : 0);
 }
 
-/* ---- reading ---- */
+/* ---- reading series, limits and events ---- */
 
 static void add_mark(
 	struct plot_marks *to, double at, enum role_id role, const char *sign, const char *text)
@@ -262,8 +261,8 @@ static struct graph_page *open_figure(struct app *a, const struct figure *f)
 			.name = f->metric->name});
 }
 
-/* Go through all figures of the host. The page is replaced, so that keys act on the new check. */
-static void cycle(const struct call *c)
+/* Show the host's next or previous metric, in a new page so that keys act on its check. */
+static void cycle_metric(const struct call *c)
 {
 	const struct graph_page *p = c->state;
 	CLEANUP_FREE struct figure *all = figures_of(c->app->snap, p->about.host, NULL);
@@ -291,9 +290,9 @@ static const struct page_action actions[] = {
 	{DO_SHORTER, change_range, NULL},
 	{DO_LEFT, move_cursor, NULL},
 	{DO_RIGHT, move_cursor, NULL},
-	{DO_NEXT_FIGURE, cycle, NULL},
-	{DO_PREVIOUS_FIGURE, cycle, NULL},
-	{DO_GRAPH, cycle, never},
+	{DO_NEXT_FIGURE, cycle_metric, NULL},
+	{DO_PREVIOUS_FIGURE, cycle_metric, NULL},
+	{DO_GRAPH, cycle_metric, never},
 	{0},
 };
 
@@ -318,7 +317,7 @@ static void open_graph(const struct call *c)
 	const struct figure *best = all;
 
 	for (const struct figure *f = all; f->metric; f++)
-		if (interest(f, c) > interest(best, c))
+		if (score_metric(f, c) > score_metric(best, c))
 			best = f;
 	if (best->metric)
 		open_figure(c->app, best);
@@ -333,4 +332,4 @@ static bool has_figures(const struct call *c)
 }
 
 const struct handler do_graph = {
-	.run = open_graph, .offered = has_figures, .refusal = "graph: this has no figures"};
+	.run = open_graph, .offered = has_figures, .refusal = "graph: this has no metrics"};

@@ -10,13 +10,13 @@
 
 #define PANES HOME_PANES
 #define QUORUM 2
-#define GUESTS PANES /* the next list, shown below Quorum when that is zoomed */
+#define GUESTS PANES /* index of the guest list, shown below a zoomed Quorum pane */
 #define LISTS (PANES + 1)
-#define FRAME 2	     /* rows */
+#define FRAME 2	     /* rows that a pane's frame takes */
 #define BESIDE_W 110 /* minimum room for Fleet beside the other panes */
 #define BESIDE_H 24
-#define WIDE 160    /* columns from which Fleet is a table, and details are shown */
-#define DETAIL_H 16 /* below the other panes */
+#define WIDE 160    /* screen width from which Fleet is a table, with details */
+#define DETAIL_H 16 /* minimum height of the detail pane */
 
 struct home {
 	struct list panes[LISTS];
@@ -47,9 +47,11 @@ static void refresh(struct app *a, void *state)
 
 	list_clear(&h->panes[GUESTS]);
 	for (size_t i = 0; i < (size_t)PANES + shows_cluster(h); i++) {
-		h->panes[i].wide =
-			h->zoom ? i == h->focus || i == GUESTS || (i == QUORUM && shows_cluster(h))
-				: !i && is_wide(&a->now);
+		if (h->zoom)
+			h->panes[i].wide =
+				i == h->focus || i == GUESTS || (i == QUORUM && shows_cluster(h));
+		else
+			h->panes[i].wide = i == 0 && is_wide(&a->now);
 		rows_fill(&h->panes[i], rows_sources[i], &in);
 	}
 	if (h->focus == GUESTS && !has_guests(h))
@@ -88,7 +90,7 @@ static void draw_pane(struct home *h, struct draw *d, size_t i, struct rect at)
 }
 
 /* The height that the panes from `first` to before `end` need for all rows, or the urgent ones. */
-static int wanted(const struct home *h, size_t first, size_t end, bool all)
+static int wanted_height(const struct home *h, size_t first, size_t end, bool all)
 {
 	size_t sum = 0;
 
@@ -112,7 +114,7 @@ static void draw_column(struct home *h, struct draw *d, size_t first, size_t end
 		int before = left;
 
 		for (size_t i = first; i < end && left > 0; i++) {
-			if (round > 1 || heights[i] < wanted(h, i, i + 1, round == 1)) {
+			if (round > 1 || heights[i] < wanted_height(h, i, i + 1, round == 1)) {
 				heights[i]++;
 				left--;
 			}
@@ -135,10 +137,10 @@ static int larger(int a, int b)
 static void draw_fleet_above(struct home *h, struct draw *d, struct rect at)
 {
 	const size_t split = 3;
-	int others = larger(wanted(h, 1, split, true), wanted(h, split, PANES, true));
+	int others = larger(wanted_height(h, 1, split, true), wanted_height(h, split, PANES, true));
 	int fleet = larger(at.h * 2 / 5, at.h - others);
 	struct rect below =
-		rect_cut_bottom(&at, larger(at.h - fleet, at.h - wanted(h, 0, 1, true)));
+		rect_cut_bottom(&at, larger(at.h - fleet, at.h - wanted_height(h, 0, 1, true)));
 
 	draw_pane(h, d, 0, at);
 	draw_column(h, d, split, PANES, rect_cut_right(&below, below.w / 2));
@@ -154,7 +156,7 @@ static void draw_home(struct app *a, void *state, struct draw *d, struct rect at
 	if (h->zoom && d->c->w >= WIDE)
 		detail_draw(a, &h->detail, d, rect_cut_right(&at, at.w / 3), &h->panes[h->focus]);
 	if (has_guests(h)) {
-		int members = wanted(h, QUORUM, QUORUM + 1, true) + 1;
+		int members = wanted_height(h, QUORUM, QUORUM + 1, true) + 1;
 
 		draw_pane(h, d, GUESTS, rect_cut_bottom(&at, larger(at.h - members, at.h / 2)));
 		draw_pane(h, d, QUORUM, at);
@@ -164,9 +166,9 @@ static void draw_home(struct app *a, void *state, struct draw *d, struct rect at
 		struct rect right = rect_cut_right(&at, at.w * 7 / 20);
 
 		/* The details take the room that Fleet leaves, or else some from the others. */
-		if (at.h - wanted(h, 0, 1, true) - 1 >= DETAIL_H)
+		if (at.h - wanted_height(h, 0, 1, true) - 1 >= DETAIL_H)
 			detail_draw(a, &h->detail, d,
-				rect_cut_bottom(&at, at.h - wanted(h, 0, 1, true) - 1),
+				rect_cut_bottom(&at, at.h - wanted_height(h, 0, 1, true) - 1),
 				&h->panes[h->focus]);
 		else if (right.h >= BESIDE_H + DETAIL_H)
 			detail_draw(a, &h->detail, d, rect_cut_bottom(&right, DETAIL_H),
@@ -181,7 +183,7 @@ static void draw_home(struct app *a, void *state, struct draw *d, struct rect at
 	}
 }
 
-/* A small pane must show the worst. */
+/* Reset the sort order, so that an unzoomed pane shows the worst rows first. */
 static void forget_order(struct list *l)
 {
 	if (!*l->order.column && !l->order.reverse)
@@ -191,8 +193,8 @@ static void forget_order(struct list *l)
 	l->at = 0;
 }
 
-/* A zoomed pane has other rows. */
-static void go(const struct call *c, size_t focus, bool zoom)
+/* Set the focus and the zoom. Zooming changes a pane's rows, so rebuild them. */
+static void set_focus(const struct call *c, size_t focus, bool zoom)
 {
 	struct home *h = c->state;
 	bool refill = h->zoom || zoom;
@@ -211,29 +213,29 @@ static void cycle_pane(const struct call *c)
 	bool next = c->action == DO_NEXT_PANE;
 
 	if (h->focus == GUESTS)
-		go(c, QUORUM + next, true);
+		set_focus(c, QUORUM + next, true);
 	else if (next && has_guests(h))
-		go(c, GUESTS, true);
+		set_focus(c, GUESTS, true);
 	else
-		go(c, (h->focus + (next ? 1 : PANES - 1)) % PANES, h->zoom);
+		set_focus(c, (h->focus + (next ? 1 : PANES - 1)) % PANES, h->zoom);
 }
 
 static void go_to_pane(const struct call *c)
 {
-	go(c, (size_t)(c->action - DO_PANE_1), ((struct home *)c->state)->zoom);
+	set_focus(c, (size_t)(c->action - DO_PANE_1), ((struct home *)c->state)->zoom);
 }
 
 static void zoom(const struct call *c)
 {
 	struct home *h = c->state;
 
-	go(c, h->focus, !h->zoom);
+	set_focus(c, h->focus, !h->zoom);
 }
 
 static void back(const struct call *c)
 {
 	if (!app_clear_view(c->app))
-		go(c, ((struct home *)c->state)->focus, false);
+		set_focus(c, ((struct home *)c->state)->focus, false);
 }
 
 static const struct page_action actions[] = {
@@ -273,7 +275,7 @@ static void status(struct app *a, void *state, struct buf *out)
 		buf_adds(out, watch_problem(a));
 }
 
-/* In a table, the keys for its rows need the room. */
+/* While zoomed, hide general key hints to make room for those of the rows. */
 static const char *hint(void *state, enum action_id action, const char *usual)
 {
 	const struct home *h = state;

@@ -11,14 +11,14 @@
 #include "ui/page/page.h"
 #include "ui/page/rights.h"
 
-#define WIDE 160 /* columns from which details are shown beside the list */
+#define WIDE 160 /* screen width from which details are shown beside the list */
 
 struct list_page {
 	const struct rows_source *source;
 	struct subject about;
 	struct list list;
 	struct text detail;
-	struct rights rights; /* on the page of a host */
+	struct rights rights; /* the agent's rights; only on the page of a host */
 };
 
 static void refresh(struct app *a, void *state)
@@ -122,10 +122,8 @@ static void draw_list(struct app *a, void *state, struct draw *d, struct rect at
 	const char *part =
 		p->source == &rows_fleet || p->source == &rows_proposals ? p->about.name : NULL;
 	const char *host = part ? part : p->about.host;
-	const char *check = p->source != &rows_timeline ? p->about.check
-			    : p->about.item		? p->about.item
-			    : p->about.name		? p->about.name
-							: p->about.check;
+	const char *file = p->about.item ? p->about.item : p->about.name;
+	const char *check = p->source == &rows_timeline && file ? file : p->about.check;
 	char title[160], right[64];
 	struct frame f = {.title = title, .right = part ? right : NULL, .focus = true};
 
@@ -179,7 +177,7 @@ void page_open_list(
 	app_open(a, &page_list, &(struct subject){.list = source, .host = host, .check = check});
 }
 
-/* A file narrows the timeline; another item of a finding has no events of its own. */
+/* Open the timeline of the selection. Of a finding's items, only files have their own. */
 static void open_history(const struct call *c)
 {
 	const struct subject *s = &c->subject;
@@ -190,8 +188,7 @@ static void open_history(const struct call *c)
 			.type = is_file ? s->type : SUBJECT_PLAIN,
 			.name = is_file ? s->name : NULL,
 			.host = s->drift_group ? NULL : s->host,
-			.hosts = s->drift_group ? s->host
-						: NULL, /* whose file a commit shows first */
+			.hosts = s->drift_group ? s->host : NULL, /* commits show its file first */
 			.check = s->check,
 			.item = s->item && *s->item == '/' && call_has_drift(c) ? s->item : NULL});
 }
@@ -206,7 +203,7 @@ static void open_rights(const struct call *c)
 	rights_open(c->app, c->subject.host);
 }
 
-/* The key works on any row about a host, but only the host's page names it. */
+/* The footer offers "rights" only on a host's page, though the key works elsewhere. */
 static bool is_on_host_page(const struct call *c)
 {
 	return app_top(c->app)->class == &page_list && is_host(c->state);

@@ -1,5 +1,7 @@
-/* The logs behind a finding, which the server fetches from the host. To follow them,
- * the page asks again and again. */
+/*
+ * The logs behind a finding, which the server fetches from the host. To follow them, the page
+ * polls.
+ */
 #include "config.h"
 
 #include <stdlib.h>
@@ -10,13 +12,13 @@
 #include "ui/app/connection.h"
 #include "ui/widget/text.h"
 
-/* Each request runs sudo on the host, so a page that was forgotten stops asking. */
+/* Polling ends after ten minutes, because each request runs sudo on the host. */
 #define FOLLOW_EVERY_MS 5000
 #define FOLLOW_TIMES 120
 
 struct logs_page {
 	struct app *app;
-	struct loop_timer *timer; /* or NULL */
+	struct loop_timer *timer;
 	int times_left;
 	struct subject about;
 	char *title;
@@ -24,7 +26,7 @@ struct logs_page {
 	char *error;
 	struct text text;
 	bool waiting;
-	bool changed; /* build the text again */
+	bool changed; /* the text must be rebuilt */
 };
 
 static void on_timer(void *arg);
@@ -45,7 +47,7 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 	l->changed = true;
 }
 
-static void ask(struct app *a, struct logs_page *l)
+static void request_logs(struct app *a, struct logs_page *l)
 {
 	struct doc *args = doc_new_map();
 
@@ -65,7 +67,7 @@ static void on_timer(void *arg)
 	l->times_left--;
 	l->timer = NULL;
 	if (app_top(a)->state == l && !a->paused_ms)
-		ask(a, l);
+		request_logs(a, l);
 	else if (l->times_left)
 		l->timer = loop_timer_add(a->loop, FOLLOW_EVERY_MS, on_timer, l);
 }
@@ -79,7 +81,7 @@ static void open_page(struct app *a, void *state, const struct subject *s)
 	l->about = *s;
 	l->title = xasprintf("Logs of %s on %s", s->item ? s->item : s->check, s->host);
 	text_init(&l->text, &a->now, 0);
-	ask(a, l);
+	request_logs(a, l);
 }
 
 static void close_page(void *state)
@@ -117,7 +119,7 @@ static void add_part(struct text *t, const struct doc *part)
 		text_column(t, 1, AS_WARN, doc_get_str(part, "problem", ""));
 }
 
-static void build(struct logs_page *l, int wrap)
+static void build_text(struct logs_page *l, int wrap)
 {
 	struct text *t = &l->text;
 	bool at_end = t->top + (size_t)t->height >= t->line_count;
@@ -142,7 +144,7 @@ static void draw_page(struct app *a, void *state, struct draw *d, struct rect at
 
 	(void)a;
 	if (l->changed || l->text.wrap != text_wrap_in(at))
-		build(l, text_wrap_in(at));
+		build_text(l, text_wrap_in(at));
 	text_draw_framed(&l->text, d, at,
 		&(struct frame){.title = l->title,
 			.right = l->waiting && !l->parts ? "asking the host ..."
@@ -151,14 +153,14 @@ static void draw_page(struct app *a, void *state, struct draw *d, struct rect at
 			.focus = true});
 }
 
-static void ask_again(const struct call *c)
+static void resume_following(const struct call *c)
 {
 	struct logs_page *l = c->state;
 
 	l->times_left = FOLLOW_TIMES;
 	loop_timer_del(TAKE(l->timer));
 	if (!l->waiting)
-		ask(c->app, l);
+		request_logs(c->app, l);
 }
 
 static const char *hint(void *state, enum action_id action, const char *usual)
@@ -169,7 +171,7 @@ static const char *hint(void *state, enum action_id action, const char *usual)
 }
 
 static const struct page_action actions[] = {
-	{DO_LOGS, ask_again, NULL},
+	{DO_LOGS, resume_following, NULL},
 	{0},
 };
 

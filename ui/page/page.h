@@ -1,10 +1,8 @@
 /*
- * The pages that show the estate: one file for each, which decides its layout and holds the handler
- * of the key that opens it. The rows of lists come from ui/rows; pages that change something are in
- * ui/change.
- *
- * Read on in ui/app/page_class.h. logs.c is a short example of a page. A page is named here only if
- * another file opens it.
+ * The pages that show hosts and findings: one file for each, which decides its layout and holds the
+ * handler of the key that opens it. The rows of lists come from ui/rows; pages that change
+ * something are in ui/change.  Read on in ui/app/page_class.h. logs.c is a short example of a page.
+ * A page is named here only if another file opens it.
  */
 #ifndef OPSDECK_UI_PAGE_PAGE_H
 #define OPSDECK_UI_PAGE_PAGE_H

@@ -21,18 +21,18 @@
 #include "ui/widget/doctext.h"
 
 #define LOG_MAX 500   /* commits to search */
-#define OLDER_MS 5000 /* output that is this much older than its finding says so */
+#define OLDER_MS 5000 /* warn if stored output is this much older than its finding */
 
 struct record_page {
 	struct subject about;
 	struct text text;
 	int64_t until_ms; /* build the text again at this time; 0: now */
-	/* Of a commit. */
+	/* Used only by the commit page. */
 	struct difftext style;
 	struct doc *patch; /* NULL until the server has sent it */
-	char *error;	   /* why it has not */
+	char *error;	   /* why the patch could not be fetched */
 	bool asked;
-	bool details; /* show its trailers, and the record of the change */
+	bool details; /* also show the commit's trailers and its file in changes/ */
 };
 
 static void open_record(struct app *a, void *state, const struct subject *subject)
@@ -99,7 +99,7 @@ static void build_document(struct app *a, struct record_page *p, struct draw *d)
 		doctext_markdown(&p->text, source, strlen(source));
 	} else {
 		p->text.indent = 1;
-		if (p->about.type == SUBJECT_REFERENCE) /* exactly as it is */
+		if (p->about.type == SUBJECT_REFERENCE)
 			doctext_plain(&p->text, source, strlen(source));
 		else
 			doctext_prose(&p->text, source, strlen(source));
@@ -162,7 +162,7 @@ static void on_patch(struct app *a, void *state, const struct doc *result, const
 	refresh(a, p);
 }
 
-/* Ask once on each connection, until the patch has come. */
+/* Request the commit's patch, at most once per connection. */
 static void request_patch(struct app *a, struct record_page *p)
 {
 	struct doc *args;
@@ -177,7 +177,7 @@ static void request_patch(struct app *a, struct record_page *p)
 	app_request(a, REQUEST_PATCH, args, NULL, on_patch);
 }
 
-/* 0 for the files that the user came for, 1 for others, and 2 for those that are not shown. */
+/* Display order of a commit's file: 0 if the user selected it, 1 otherwise, 2 to hide it. */
 static int rank_of(const struct record_page *p, const char *path)
 {
 	const char *wanted = p->about.item;
@@ -292,7 +292,7 @@ const struct page_class page_commit = {
 
 /* ---- the briefing ---- */
 
-/* A line may begin with a state, and has what came from a host after a bar. */
+/* A briefing line may begin with a state. Text from a host follows after " | ". */
 static void add_briefing_line(struct text *t, const char *line)
 {
 	CLEANUP_FREE char *first = xstrndup(line, strcspn(line, " "));
@@ -361,7 +361,7 @@ static void add_stream(struct text *t, const char *name, const char *s, size_t n
 	t->indent = 0;
 }
 
-/* The output of a check that stays ok is not stored every time, but its facts are. */
+/* Warn if the output is older than the finding: while a check is ok, it is rarely stored. */
 static void add_age(struct text *t, const struct sample *s, const struct finding *f)
 {
 	char age[AGE_MAX];
@@ -391,7 +391,6 @@ static void add_sample(struct text *t, const struct sample *s)
 	text_break(t);
 }
 
-/* Show what the check read from the output. */
 static void add_facts(struct text *t, const char *facts)
 {
 	struct doc *d = NULL;

@@ -6,7 +6,7 @@
 #include "ui/page/runbook_pane.h"
 
 struct runbook_page {
-	struct subject about; /* with the hosts or the proposal that it was opened for */
+	struct subject about; /* the runbook, and the hosts or proposal it was opened for */
 	struct runbook_pane pane;
 };
 

@@ -125,7 +125,7 @@ void runbook_pane_move(struct runbook_pane *p, bool forward)
 	if (runbook_pane_entry(p) || forward == (row_of(p, p->cursor) < p->text.top))
 		p->cursor = (p->cursor + (forward ? 1 : n - 1)) % n;
 	row = row_of(p, p->cursor);
-	if (!is_shown(p, row) || !is_shown(p, row + third)) /* with room for its commands */
+	if (!is_shown(p, row) || !is_shown(p, row + third)) /* also show the step's commands */
 		p->text.top = row > third ? row - third : 0;
 }
 

@@ -10,15 +10,15 @@
 
 struct app;
 
-/* Begin with {0}. */
+/* Initialize with {0}. */
 struct runbook_pane {
 	char *name;
 	char *source; /* NULL: there is no such runbook */
 	struct runbook book;
-	struct strs hosts; /* that it was opened for */
-	struct strs scope; /* of its ticks: those hosts, and the proposal if there is one */
+	struct strs hosts; /* the hosts that the runbook was opened for */
+	struct strs scope; /* what ticked steps apply to: `hosts`, and any proposal */
 	struct text text;
-	struct doctext_place *places; /* of the lines of the book; NULL until it is drawn */
+	struct doctext_place *places; /* text rows of each runbook line; NULL until drawn */
 	size_t cursor;		      /* index of an entry */
 };
 
@@ -27,7 +27,7 @@ struct runbook_pane {
 void runbook_pane_load(
 	struct runbook_pane *p, struct app *a, const char *name, const struct subject *about);
 void runbook_pane_finish(struct runbook_pane *p);
-/* Only with `focus` does it have a cursor, which stays on the screen when the text scrolls. */
+/* Draw the runbook. With `focus`, it has a cursor, which stays visible when the text scrolls. */
 void runbook_pane_draw(
 	struct runbook_pane *p, struct app *a, struct draw *d, struct rect at, bool focus);
 /* The entry with the cursor; NULL if none is on the screen. */

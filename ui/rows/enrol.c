@@ -10,8 +10,8 @@
 #include "model/finding/values.h"
 #include "ui/rows/rows.h"
 
-/* NULL if the host lacks nothing, or has no sudo on purpose. */
-static const char *lack_of(const struct snapshot *s, const struct snap_host *h)
+/* Why the host needs enrolment; NULL if it does not, or has no sudo on purpose. */
+static const char *enrolment_reason(const struct snapshot *s, const struct snap_host *h)
 {
 	static const enum finding_condition fixed[] = {
 		CONDITION_SUDO_MISSING, CONDITION_SUDO_OLD, CONDITION_NO_REFERENCE};
@@ -24,19 +24,19 @@ static const char *lack_of(const struct snapshot *s, const struct snap_host *h)
 	return NULL;
 }
 
-static bool is_meant(
+static bool is_target(
 	const struct snapshot *s, const struct snap_host *h, const struct subject *about)
 {
 	enum finding_condition c;
 
 	if (about->host)
 		return str_eq(about->host, h->name) &&
-		       (lack_of(s, h) || about->type == SUBJECT_ENROL);
+		       (enrolment_reason(s, h) || about->type == SUBJECT_ENROL);
 	if (about->type == SUBJECT_CONDITION)
 		return finding_condition_parse(about->name, &c) &&
 		       (c == CONDITION_SUDO_MISSING || c == CONDITION_SUDO_OLD) &&
 		       snapshot_condition(s, h, c);
-	return about->type == SUBJECT_ENROL && lack_of(s, h);
+	return about->type == SUBJECT_ENROL && enrolment_reason(s, h);
 }
 
 char *rows_enrol_item(const struct snapshot *s, const struct subject *about)
@@ -63,7 +63,7 @@ size_t rows_enrol_hosts(struct strs *out, const struct snapshot *s, const struct
 	size_t n = 0, first = only ? (size_t)(only - s->hosts) : 0;
 
 	for (size_t i = first; i < (only ? first + 1 : s->host_count); i++) {
-		if (!is_meant(s, &s->hosts[i], about))
+		if (!is_target(s, &s->hosts[i], about))
 			continue;
 		n++;
 		if (out)
@@ -76,7 +76,7 @@ static void describe_host(struct row *r, const struct rows_input *in)
 {
 	const struct snap_host *h = r->ref.host;
 	const struct finding *unseen = snapshot_condition(in->snap, h, CONDITION_NO_SUDO);
-	const char *lack = lack_of(in->snap, h);
+	const char *lack = enrolment_reason(in->snap, h);
 
 	r->sign = true;
 	r->dim = !lack;
@@ -106,7 +106,7 @@ static void enrol_rows(
 		r->state = FINDING_UNKNOWN;
 		r->subject.type = SUBJECT_ENROL;
 		r->name = xasprintf("%zu hosts", n);
-		r->text = xstrdup("all that lack something");
+		r->text = xstrdup("all that need enrolment");
 		r->status = xstrdup("runs `opsdeck host enrol` for them, which asks before it "
 				    "changes anything");
 	}
@@ -115,7 +115,7 @@ static void enrol_rows(
 		struct row *r = list_add_ref(
 			l, (struct row_ref){.host = h, .describe = describe_host}, strlen(h->name));
 
-		r->state = n && lack_of(s, h) ? FINDING_UNKNOWN : FINDING_OK;
+		r->state = n && enrolment_reason(s, h) ? FINDING_UNKNOWN : FINDING_OK;
 	}
 	list_sort_worst(l);
 	snprintf(l->summary, sizeof l->summary, "%zu of %zu to do", n, s->host_count);
@@ -126,7 +126,7 @@ const struct rows_source rows_enrol = {
 	.aliases = "enroll",
 	.title = "Enrol",
 	.empty = "fleet.yml lists no hosts",
-	.help = "what hosts lack before they can be judged",
+	.help = "which hosts need enrolment, and why",
 	.rows = enrol_rows,
 	.at_site = true,
 };

@@ -12,12 +12,12 @@
 #include "store/read.h"
 #include "ui/rows/rows.h"
 
-#define OTHERS_MAX 18 /* columns for the names of further checks */
+#define OTHERS_MAX 18 /* screen columns for the names of further failing checks */
 #define SPARK 3
 
 /* ---- a healthy host ---- */
 
-/* The highest metric of a check that has this name, or this name and an item; or NULL. */
+/* The check's metric "NAME" or "NAME ITEM" with the highest value; or NULL. */
 static const struct metric *highest(
 	const struct snapshot *s, const struct snap_host *h, const char *check, const char *name)
 {
@@ -48,7 +48,7 @@ static void add_spark(struct buf *out, struct reader *reader, const struct snap_
 	}
 }
 
-/* "load 0.4  mem 61%  / 71% ▂▃▅", with the fullest file system. Heap. */
+/* "load 0.4  mem 61%  / 71% ▂▃▅", with the fullest file system. Caller frees. */
 static char *vitals(const struct snap_host *h, const struct rows_input *in)
 {
 	const struct metric *load = highest(in->snap, h, "load", "load1");
@@ -118,7 +118,7 @@ static const char *after_name(const struct finding *f)
 	return str_starts(text, f->check) && text[n] == ' ' ? text + n + 1 : text;
 }
 
-/* The first problem in full, the others by name. */
+/* Describe a host's worst problem in full, and name the checks of the others. */
 static void describe_problems(
 	struct row *r, const struct finding **bad, size_t n, const struct rows_input *in)
 {
@@ -146,7 +146,7 @@ static void describe_problems(
 
 /* ---- the list ---- */
 
-/* A host looks silenced only if all its problems are, or, without any, all its checks. */
+/* Mark a host as silenced if all its problems are; for a healthy host, all its checks. */
 static void show_silence(struct row *r, const struct snap_host *h, const struct rows_input *in)
 {
 	const struct finding *reason = snapshot_reason(in->snap, h);

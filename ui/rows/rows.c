@@ -13,7 +13,7 @@
 
 void rows_fill(struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
-	if (l->partial && !l->at) { /* stay on top while worse rows arrive */
+	if (l->partial && !l->at) { /* keep the cursor on the first row during loading */
 		free(l->selected);
 		l->selected = NULL;
 	}
@@ -85,7 +85,7 @@ void rows_show_remedy(struct row *r, const struct finding *f, const struct rows_
 	r->right = xasprintf("%s%s%s", p->id, str_empty(old) ? "" : " ", old ? old : "");
 }
 
-/* In a pane, the age of a backup fits where its date would not. */
+/* Describe an item, with the age of its value `last` if it has one; a date would not fit. */
 static void describe_item(struct row *r, const struct finding_item *item, int64_t now_ms)
 {
 	char ago[AGO_MAX];
@@ -131,7 +131,7 @@ void rows_describe_finding(struct row *r, const struct rows_input *in)
 	rows_show_silence(r, f, in);
 }
 
-/* Add a complete row, which the caller may change. */
+/* Add a row for a finding with its strings filled in, so that the caller can change them. */
 static struct row *add_finding(struct list *l, const struct finding *f)
 {
 	rows_refer(l, f, NULL, 0, rows_describe_finding);
@@ -161,7 +161,7 @@ static bool is_about(const struct subject *about, const struct finding *f)
 	       (!about->check || str_eq(about->check, f->check));
 }
 
-/* The name leaves out what all rows of the list share. */
+/* Label a finding's row, omitting the host or check if the whole list is about it. */
 static void name_finding(struct row *r, const struct subject *about)
 {
 	const struct finding *f = r->ref.finding;
@@ -179,7 +179,7 @@ static size_t name_cells(const struct finding *f, const struct subject *about)
 	return strlen(f->check) + (about->host ? 0 : strlen(f->host) + 2);
 }
 
-/* What a finding has measured for its host, as in "cpu 12%  load 0.4". Heap. */
+/* What a finding has measured for its host, as in "cpu 12%  load 0.4". Caller frees. */
 static char *figures_of(const struct finding *f, const struct rows_input *in)
 {
 	const struct snap_check *check = snapshot_check(in->snap, f->check);
@@ -260,7 +260,7 @@ const char *rows_condition(enum finding_condition c)
 	return NULL;
 }
 
-/* A rule that fires too makes the state worse than drift. */
+/* True if the finding has drift, even if a rule has raised its state to warn or crit. */
 static bool is_drift(const struct finding *f)
 {
 	bool differs = f->state == FINDING_DRIFT ||
@@ -449,7 +449,7 @@ static void drift_rows(
 	if (l->empty == source->empty && incomplete)
 		l->empty = "not everything could be compared";
 	else if (l->empty == source->empty && s->silences[SILENCE_EXCEPTION])
-		l->empty = "no drift that is not excepted";
+		l->empty = "all drift is excepted";
 	drift_summary(notable, incomplete, l->summary, sizeof l->summary);
 	free(drifts);
 	free(notable);

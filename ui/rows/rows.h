@@ -15,20 +15,20 @@
 #include "ui/list/list.h"
 
 struct rows_source {
-	const char *name;    /* as typed after ":" */
+	const char *name;    /* the list's name at the ":" prompt */
 	const char *aliases; /* separated by blanks */
 	const char *title;
-	const char *empty; /* shown instead of rows */
+	const char *empty; /* message for an empty list */
 	const char *help;
 	void (*rows)(struct list *l, const struct rows_source *source, const struct rows_input *in);
 	/* Write the text on the right of the title. NULL: what `rows` wrote to l->summary, or else
 	 * the number of rows. */
 	void (*summary)(const struct rows_source *source, const struct rows_input *in, char *out,
 		size_t size);
-	enum pane pane;		    /* of checks; used by the pane lists ... */
-	const char *good;	    /* ... with their summary if all is well */
-	enum subject_type document; /* for lists of documents */
-	bool at_site;		    /* a mirror lacks its rows */
+	enum pane pane;		    /* for a pane of the home page: selects its checks */
+	const char *good;	    /* the pane's summary if all rows are ok */
+	enum subject_type document; /* for a list of documents: their type */
+	bool at_site;		    /* available only at a site, not in a mirror */
 };
 
 extern const struct rows_source rows_fleet, rows_drift, rows_quorum, rows_backups, rows_containers,
@@ -37,7 +37,7 @@ extern const struct rows_source rows_fleet, rows_drift, rows_quorum, rows_backup
 
 /* The table that about->name names. */
 extern const struct rows_source rows_table;
-/* Only in a mirror. */
+/* The list of sites, which exists only in a mirror. */
 extern const struct rows_source rows_sites;
 #define ROWS_AT_SITE "only a site has this: open its cockpit from :sites"
 
@@ -46,12 +46,11 @@ extern const struct rows_source rows_sites;
 extern const struct rows_source *const rows_sources[];
 /* Find a list by name or alias, or else rows_table if the word names a table; NULL if neither. */
 const struct rows_source *rows_source_find(const struct snapshot *s, const char *word);
-/* True if word is the name or one of the aliases. */
 bool rows_is_named(const char *name, const char *aliases, const char *word);
 
 /* Refill a list, keeping its cursor and filter. */
 void rows_fill(struct list *l, const struct rows_source *source, const struct rows_input *in);
-/* The rows of the table that is named like the source. */
+/* Fill the list from the table that has the source's name. */
 void rows_of_table(struct list *l, const struct rows_source *source, const struct rows_input *in);
 /* Add a row without text for a finding, or for one of its items. It is borrowed, as from list_add.
  */
@@ -61,7 +60,7 @@ void rows_describe_finding(struct row *r, const struct rows_input *in);
 /* The proposal that waits for approval and concerns this finding, if the finding is not ok; or
  * NULL. */
 const struct snap_proposal *rows_remedy(const struct snapshot *s, const struct finding *f);
-/* Name that proposal in a complete row. */
+/* If a waiting proposal concerns the finding, show its ID in the row. */
 void rows_show_remedy(struct row *r, const struct finding *f, const struct rows_input *in);
 /* Add the row of an outage, which leads to the list of the hosts that are down. The row is
  * borrowed, as from list_add. */
@@ -77,17 +76,16 @@ char *rows_enrol_item(const struct snapshot *s, const struct subject *about);
 /* Count the hosts that enrolling would take for a row, and add their names unless `out` is NULL. */
 size_t rows_enrol_hosts(struct strs *out, const struct snapshot *s, const struct subject *about);
 
-/* How urgent a proposal looks: what went wrong is red. */
+/* The finding state whose colour and symbol represent a proposal's state. */
 enum finding_state rows_proposal_severity(enum proposal_state s);
 /* The bytes of a commit's body before the trailers that opsdeck has added. `body` may be NULL. */
 size_t rows_reason_length(const char *body);
 
-/* Dim the complete row of a finding that is silenced, and say who did that and why. */
+/* Dim the row of a silenced finding, and say who silenced it and why. */
 void rows_show_silence(struct row *r, const struct finding *f, const struct rows_input *in);
-/* "silenced by max until 2027-03-18 08:00: REASON", in local time. Heap. */
+/* "silenced by max until 2027-03-18 08:00: REASON", in local time. Caller frees. */
 char *rows_silence_text(const struct silence *s);
 
-/* Add a row for each auto rule that is stopped. */
 void rows_add_stopped_rules(struct list *l, const struct rows_input *in);
 
 #endif

@@ -29,7 +29,7 @@ static void count_hosts(
 static void add_site(struct list *l, const struct snap_site *site, const struct rows_input *in)
 {
 	bool silent = snap_site_is_silent(site, in->now_ms);
-	bool cut_off = in->snap->server_error; /* then the mirror cannot know how the site is */
+	bool cut_off = in->snap->server_error; /* the mirror itself is out of date */
 	struct row *r = list_add(l, site->name);
 	struct buf text = {0};
 	char ago[AGO_MAX];

@@ -4,7 +4,7 @@
 #include "base/strs.h"
 #include "ui/rows/rows.h"
 
-/* A table of the shipped checks, with more names and a line of help. */
+/* Define a list for a table of the shipped checks, with aliases and a line of help. */
 #define TABLE(name_, aliases_, title_, help_)                                                      \
 	&(const struct rows_source)                                                                \
 	{                                                                                          \

@@ -11,7 +11,7 @@
 #include "store/read.h"
 #include "ui/rows/rows.h"
 
-#define ROWS_MAX 500 /* newest records shown; the command line shows all */
+#define ROWS_MAX 500 /* audit rows shown; the command line shows all */
 
 /* ---- proposals ---- */
 
@@ -66,7 +66,7 @@ static void add_proposal(struct list *l, const struct snap_proposal *p)
 	r->name = xstrdup(p->id);
 	r->text = xasprintf("%s: %s", hosts, p->title);
 	if (p->state != PROPOSAL_PROPOSED)
-		r->right = xstrndup(status, strcspn(status, " ")); /* no room for the reason */
+		r->right = xstrndup(status, strcspn(status, " ")); /* first word only */
 	r->age_ms = p->moved_ms ? p->moved_ms : p->created_ms;
 	r->subject.proposal = xstrdup(p->id);
 	r->hosts = l->filter.text ? strs_join(&p->hosts, "\n") : NULL;
@@ -97,7 +97,7 @@ static void add_pending(struct list *l, const struct snapshot *s)
 /* The order of the inbox. Within each rank, the newest comes first. */
 enum rank { RANK_STUCK, RANK_OWN, RANK_URGENT, RANK_AGENT, RANK_ENDED, RANK_DROPPED, RANK_COUNT };
 
-#define FOLD_FROM 3 /* proposals of one agent and rank */
+#define FOLD_FROM 3 /* this many proposals of one agent and rank collapse into one row */
 
 /* Urgency comes from the findings, not from anything that the proposer says. */
 static bool is_urgent(const struct snapshot *s, const struct snap_proposal *p)
@@ -124,7 +124,7 @@ static enum rank rank_of(const struct snapshot *s, const struct snap_proposal *p
 		return RANK_DROPPED;
 	if (proposal_state_is_final(p->state))
 		return RANK_ENDED;
-	if (!p->agent || !proposal_state_waits(p->state)) /* or an operator has approved it */
+	if (!p->agent || !proposal_state_waits(p->state)) /* a person proposed or approved it */
 		return RANK_OWN;
 	return is_urgent(s, p) ? RANK_URGENT : RANK_AGENT;
 }
@@ -155,8 +155,7 @@ static bool folds_with(
 	return str_eq(p->agent, first->agent) && !str_eq(p->id, l->selected);
 }
 
-/* If the agent of proposal `first` has many of its rank, add one row and take them out of `ranks`.
- */
+/* Collapse an agent's many proposals of one rank into one row, and clear them in `ranks`. */
 static bool fold(struct list *l, const struct snapshot *s, enum rank *ranks, size_t first)
 {
 	const struct snap_proposal *p = &s->proposals[first];
@@ -283,7 +282,7 @@ void rows_documents(struct strs *out, enum subject_type type, const struct rows_
 				strs_add(out, all.v[i]);
 }
 
-/* The first line of a runbook or note that says something. Heap; NULL if there is none. */
+/* The title line of a runbook or note, or NULL. Caller frees. */
 static char *first_words(struct reader *r, enum subject_type type, const char *name)
 {
 	CLEANUP_FREE char *text = NULL;
@@ -307,7 +306,7 @@ static void document_rows(
 	for (size_t i = 0; i < names.n; i++) {
 		struct row *r;
 
-		if (names.v[i][0] == '.') /* .gitkeep */
+		if (names.v[i][0] == '.') /* skip files such as .gitkeep */
 			continue;
 		r = list_add(l, names.v[i]);
 		r->name = xstrdup(names.v[i]);

@@ -1,4 +1,4 @@
-/* The lists that are tables (model/table.h), and the shorter form of three of them in the panes. */
+/* Lists that are tables (model/table.h), including the Quorum, Backups and Containers panes. */
 #include "config.h"
 
 #include <stdio.h>
@@ -8,7 +8,7 @@
 #include "base/mem.h"
 #include "ui/rows/rows.h"
 
-/* In a table of hosts, the columns already say what a good finding would. */
+/* In a table of hosts, an ok row needs no remark: its columns say the same. */
 static void describe_host(struct row *r, const struct rows_input *in)
 {
 	rows_describe_finding(r, in);
@@ -40,7 +40,7 @@ static void summarize(struct list *l, const struct rows_source *source)
 		snprintf(l->summary, size, "%s", l->row_count ? source->good : "none");
 }
 
-/* What ends first comes first, among the rows that are ok. */
+/* If the table has a deadline column, such as an expiry date, sort the earliest first. */
 static void sort_by_deadline(struct list *l)
 {
 	struct order chosen = l->order;
@@ -54,7 +54,7 @@ static void sort_by_deadline(struct list *l)
 	snprintf(l->order.column, sizeof l->order.column, "%s", l->table.columns[i]->name);
 	list_sort(l);
 	l->order = chosen;
-	for (i = 0; i < l->row_count; i++) /* or the newest problem would come first */
+	for (i = 0; i < l->row_count; i++) /* keeps list_sort_worst from sorting by age */
 		l->rows[i].age_ms = 0;
 }
 
@@ -129,7 +129,6 @@ static bool is_same_cluster(const struct finding *a, const struct finding *b)
 	return true;
 }
 
-/* Show the state of each node below the cluster's row. */
 static void add_nodes(struct list *l, const struct finding *f)
 {
 	struct buf nodes = {0};

@@ -14,11 +14,11 @@
 #include "ui/rows/rows.h"
 #include "ui/rows/visit.h"
 
-#define TRANSITIONS_MAX 1000 /* the newest; `opsdeck history` prints all */
+#define TRANSITIONS_MAX 1000 /* state changes shown; `opsdeck history` prints all */
 #define PROPOSALS_MAX 500
 #define COMMITS_MAX 500
 #define TOGETHER_MS 60000 /* hosts that change within this time share a row */
-#define NAMED_MAX 3	  /* hosts in such a row */
+#define NAMED_MAX 3	  /* a shared row names up to this many hosts */
 
 static struct row *add_event(struct list *l, char *key, int64_t at_ms, const char *who)
 {
@@ -34,8 +34,8 @@ static struct row *add_event(struct list *l, char *key, int64_t at_ms, const cha
 
 struct event {
 	const struct transition *t;
-	int64_t until_ms; /* of the finding's next transition; 0: there is none */
-	bool taken;	  /* it needs no row, or has one */
+	int64_t until_ms; /* time of the finding's next state change; 0 if none */
+	bool taken;	  /* already part of a row, or not to be shown */
 };
 
 static int by_finding(const void *a, const void *b)
@@ -48,7 +48,7 @@ static int by_finding(const void *a, const void *b)
 	return c ? c : (x->id > y->id) - (x->id < y->id);
 }
 
-/* Find how long each state lasted. That a check was ok when it first ran is not an event. Heap. */
+/* Find how long each state lasted, and hide a check's first result if it is ok. Caller frees. */
 static struct event *events_of(const struct transition *t, size_t n)
 {
 	struct event *v = xcalloc(n + 1, sizeof *v);
@@ -77,8 +77,8 @@ static bool is_alike(const struct event *a, const struct event *b)
 	       !a->until_ms == !b->until_ms && llabs(a->until_ms - b->until_ms) < TOGETHER_MS;
 }
 
-/* "still", "for 2h", or nothing if that is not known. Heap. */
-static char *lasted(const struct event *x, const struct rows_input *in)
+/* How long a state lasted: "still", "for 2h", or NULL if unknown. Caller frees. */
+static char *duration_text(const struct event *x, const struct rows_input *in)
 {
 	const struct finding *f = snapshot_finding(in->snap, x->t->host, x->t->check);
 	struct buf out = {0};
@@ -124,7 +124,7 @@ static void add_transition(struct list *l, struct event *x, size_t n, const stru
 		hosts.n > 1 && hosts.n <= NAMED_MAX ? names : "",
 		hosts.n > 1 && hosts.n <= NAMED_MAX ? ": " : "", summary, t->cause ? "; " : "",
 		t->cause ? t->cause : "");
-	r->right = lasted(x, in);
+	r->right = duration_text(x, in);
 	r->status = xasprintf("%s → %s on %.200s: %s", finding_state_name(t->from),
 		finding_state_name(t->to), names, summary);
 	r->hosts = strs_join(&hosts, "\n");
@@ -167,7 +167,7 @@ static struct row *add_proposal_event(struct list *l, const struct snap_proposal
 	return r;
 }
 
-/* One that was committed ends with the row of its commit, but a mirror has no commits. */
+/* Add a proposal's events. Except in a mirror, the commit's row represents its success. */
 static void add_proposal(struct list *l, const struct snap_proposal *p, bool mirror)
 {
 	bool waits = p->state == PROPOSAL_PROPOSED;
@@ -202,8 +202,7 @@ static bool is_about(const struct snap_proposal *p, const struct subject *about)
 
 /* ---- commits ---- */
 
-/* The file or directory of the ops repo that a subject is about; NULL for the whole estate. Heap.
- */
+/* The path in the ops repo that a subject is about, or NULL for all. Caller frees. */
 static char *path_of(const struct subject *s)
 {
 	const struct subject_row *type = &subject_table[s->type];
@@ -233,7 +232,7 @@ static bool has_trailer(const struct commit_row *c, const char *key, const char 
 	return c->body && has_line(c->body + rows_reason_length(c->body), line);
 }
 
-/* Its boundary, or fleet.yml with a subject that names the host. */
+/* True if the commit changes the host's boundary, or fleet.yml with the host in its subject. */
 static bool changes_settings(const struct commit_row *c, const char *host)
 {
 	CLEANUP_FREE char *boundary = xasprintf(BOUNDARY_DIR "%s", host),
@@ -246,7 +245,7 @@ static bool changes_settings(const struct commit_row *c, const char *host)
 		       (strs_has(&words, host) || strs_has(&words, listed)));
 }
 
-/* True if it changed the check's reference on any host. */
+/* True if the commit changed the check's reference on any host. */
 static bool changes_check(const struct commit_row *c, const char *check)
 {
 	for (const char *at = c->paths; at && (at = strstr(at, "refs/")); at++) {
@@ -259,7 +258,7 @@ static bool changes_check(const struct commit_row *c, const char *check)
 	return has_trailer(c, "Runbook", check);
 }
 
-/* True if it changed that path of the ops repo, or the host or file itself. */
+/* True if the commit belongs in the timeline of in->about, whose path in the repo is `path`. */
 static bool concerns(const struct commit_row *c, const struct rows_input *in, const char *path)
 {
 	const struct subject *about = in->about;
@@ -282,7 +281,7 @@ static bool concerns(const struct commit_row *c, const struct rows_input *in, co
 	return has_trailer(c, "Runbook", about->check);
 }
 
-/* The paths, hosts and files of a commit, one per line, for the filter to search. Heap. */
+/* The paths, hosts and files of a commit, one per line, for the filter to search. Caller frees. */
 static char *words_of(const struct commit_row *c)
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
@@ -365,8 +364,8 @@ static void sort_by_time(struct list *l)
 	l->row_cap = l->row_count + 1;
 }
 
-/* A line between the events. It would be out of place in any other order. */
-static void add_rule(struct list *l, int64_t at_ms, const char *text)
+/* Add a separator line to the timeline, unless the user has filtered or sorted it. */
+static void add_separator(struct list *l, int64_t at_ms, const char *text)
 {
 	struct row *r;
 
@@ -377,13 +376,13 @@ static void add_rule(struct list *l, int64_t at_ms, const char *text)
 	r->text = xasprintf("── %s ──", text);
 }
 
-/* Otherwise the author of the last commit would seem to have caused the drift. */
+/* Note that the cause of a drift is unknown, lest the last commit's author be blamed. */
 static void explain_drift(struct list *l)
 {
 	for (size_t i = 0; i < l->row_count; i++)
 		if (l->rows[i].sign && l->rows[i].state == FINDING_DRIFT) {
-			add_rule(l, l->rows[i].age_ms,
-				"who changes a host outside opsdeck is not known");
+			add_separator(l, l->rows[i].age_ms,
+				"changes made outside opsdeck have no author");
 			return;
 		}
 }
@@ -411,9 +410,9 @@ static void timeline_rows(
 	if (in->about->check)
 		explain_drift(l);
 	if (has_news)
-		add_rule(l, looked, "you last looked");
+		add_separator(l, looked, "you last looked");
 	if (cut)
-		add_rule(l, cut, "for older changes of state, run `opsdeck history`");
+		add_separator(l, cut, "for older changes of state, run `opsdeck history`");
 	sort_by_time(l);
 }
 

@@ -104,7 +104,7 @@ void visit_touch(struct visit *v, int64_t now_ms)
 
 void visit_list(struct visit *v, int64_t now_ms)
 {
-	if (!v->changes.n) /* leave the line where it is */
+	if (!v->changes.n) /* keep the timeline's "you last looked" line in place */
 		return;
 	visit_touch(v, now_ms);
 	v->listed = v->since;

@@ -1,4 +1,4 @@
-/* When this user last looked at the estate, and what has changed since. */
+/* When this user last used the cockpit, and which findings have changed since. */
 #ifndef OPSDECK_UI_ROWS_VISIT_H
 #define OPSDECK_UI_ROWS_VISIT_H
 
@@ -16,22 +16,22 @@ struct reader;
  */
 struct moment {
 	int64_t at_ms;
-	int64_t last_id; /* of the newest transition; INT64_MAX: not known yet */
+	int64_t last_id; /* ID of the newest transition; INT64_MAX: not known yet */
 };
 
 /* The last transition of each finding that has changed its state. */
 struct changes {
 	struct transition *v;
 	size_t n;
-	bool cut; /* there were too many to read all */
+	bool cut; /* some transitions were left out because of the limit */
 	int64_t last_id;
 };
 
 struct visit {
-	struct moment since;	/* the header counts from here */
-	struct moment listed;	/* the timeline draws its line here */
+	struct moment since;	/* the header counts changes after this moment */
+	struct moment listed;	/* position of the timeline's "you last looked" line */
 	struct moment active;	/* the last keystroke; the next visit counts from here */
-	struct changes changes; /* for the header */
+	struct changes changes; /* the changes that the header summarizes */
 };
 
 /* `path` is the file that remembers the last visit; it may be NULL. If it cannot be read or

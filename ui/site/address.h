@@ -23,10 +23,10 @@ enum address_type {
 	ADDRESS_TYPE_COUNT
 };
 
-/* `about` must have the names that the type needs; a SITE/ before them is left out. Heap. */
+/* `about` must have the names that the type needs; a SITE/ before them is left out. Caller frees.
+ */
 char *address_format(enum address_type type, const struct subject *about);
-/* ERR_INPUT if it is no address, or a name in it is not valid. The caller finishes *about either
- * way. */
+/* Parse an address; ERR_INPUT if it is invalid. The caller always finishes *about. */
 int address_parse(enum address_type *type, struct subject *about, const char *text,
 	struct err *e) WARN_UNUSED;
 

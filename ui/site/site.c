@@ -9,7 +9,7 @@
 #include "ui/change/change.h"
 #include "ui/page/page.h"
 
-#define STAY ADDRESS_TYPE_COUNT /* the mirror has all that the action needs */
+#define STAY ADDRESS_TYPE_COUNT /* the action works in the mirror, without a site */
 
 /* The keys that lead from a finding to its other pages. None of them changes anything. */
 static const struct {
@@ -22,7 +22,7 @@ static const struct {
 
 /* ---- in the cockpit of all sites ---- */
 
-/* The page of the thing itself. */
+/* The address type of the subject's own page. */
 static enum address_type type_of(const struct app *a, const struct subject *s)
 {
 	if (s->proposal)
@@ -42,7 +42,7 @@ static enum address_type type_for_open(const struct call *c)
 	return s->proposal || s->type == SUBJECT_SITE ? type_of(c->app, s) : STAY;
 }
 
-/* The page that an action needs, and in *about what that is about. */
+/* Choose the page to open at the site for an action, and set *about to its subject. */
 static enum address_type choose_page(const struct call *c, struct subject *about)
 {
 	const struct action_row *row = &action_table[c->action];
@@ -66,7 +66,7 @@ static enum address_type choose_page(const struct call *c, struct subject *about
 	return row->contexts == IN_ANY ? ADDRESS_HOME : type_of(c->app, about);
 }
 
-/* The destination comes from the user's settings alone. */
+/* Run a site's cockpit. The ssh destination comes only from the user's own settings. */
 static void visit_site(struct app *a, const struct snap_site *site, const char *address)
 {
 	const char *destination = strmap_get(&a->destinations, site->name);
@@ -122,7 +122,7 @@ static bool has_item(const struct finding *f, const char *name)
 	return false;
 }
 
-/* An item that the finding lacks is left out: later keys would act on it. */
+/* Open a finding's page. Drop an item that it does not have, or later keys would act on it. */
 static int open_finding(struct app *a, enum address_type type, struct subject about, struct err *e)
 {
 	const struct finding *f = snapshot_finding(a->snap, about.host, about.check);

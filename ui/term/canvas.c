@@ -10,12 +10,12 @@
 #include "base/mem.h"
 #include "base/safe.h"
 
-/* ASCII forms of the signs that we draw ourselves: each sign is followed by its own. */
+/* Pairs of a symbol that the cockpit draws and its ASCII replacement. */
 static const char plain_forms[] = "─-━=│|┃|┏+┓+┗+┛+╭+╮+╯+╰+├|┤|┼+●.≠~▲!✖X⊘#…~·.›>−-▏|▕|▁_☑x☐o•*"
 				  "→>←<↑^↓v–-—-█#░.↳>✓+▸>▀-○o◇+▄_’'‘'“\"”\"×x▂_▃.▅-▆=▇#"
 				  "■#▌#◆*╌-┬+";
 
-#define RETURN_SIGN 0x23ce /* no single character can stand for it */
+#define RETURN_SIGN 0x23ce /* the Enter symbol, written as "enter" in ASCII */
 
 /* How the next character of a text is drawn: as itself, or spelt out. */
 struct glyph_step {
@@ -57,7 +57,7 @@ static void step_at(struct glyph_step *st, const char *s, size_t n, bool ascii)
 			st->spelt, sizeof st->spelt, "<0x%02X>", (unsigned)(unsigned char)*s);
 		return;
 	}
-	st->width = st->cp >= 0x2500 && st->cp < 0x2580 ? 1 : safe_width(st->cp); /* frames */
+	st->width = st->cp >= 0x2500 && st->cp < 0x2580 ? 1 : safe_width(st->cp); /* box drawing */
 	if (st->width)
 		st->used += emoji_selector(st->cp, s + st->used, n - st->used);
 	if (ascii && st->cp == RETURN_SIGN) {

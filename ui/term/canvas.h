@@ -24,8 +24,8 @@ struct cell {
 struct canvas {
 	int w, h;
 	struct cell *cells;	/* w*h */
-	bool ascii;		/* use ASCII only: our own signs have plain forms */
-	int cursor_x, cursor_y; /* of the hardware cursor; x < 0: hidden */
+	bool ascii;		/* replace symbols with ASCII */
+	int cursor_x, cursor_y; /* position of the terminal's cursor; x < 0: hidden */
 };
 
 struct rect {
@@ -45,13 +45,11 @@ void canvas_clear_rows(struct canvas *c, int first);
 int canvas_text(struct canvas *c, int x, int y, int limit, enum role_id role, const char *text);
 int canvas_textn(
 	struct canvas *c, int x, int y, int limit, enum role_id role, const char *text, size_t n);
-/* The same, with an ellipsis if the text is cut. */
+/* Like canvas_text, with an ellipsis if the text is cut. */
 int canvas_fit(struct canvas *c, int x, int y, int limit, enum role_id role, const char *text);
 /* Draw text right-aligned before `limit`, but not left of x; return its first column. */
 int canvas_right(struct canvas *c, int x, int y, int limit, enum role_id role, const char *text);
-/* Draw the same character n times. */
 void canvas_repeat(struct canvas *c, int x, int y, int n, enum role_id role, const char *sign);
-/* Set the background of w cells. */
 void canvas_background(struct canvas *c, int x, int y, int w, enum role_id role);
 void canvas_cursor(struct canvas *c, int x, int y);
 /* Hide the cursor, but keep it on this row for screen readers. */

@@ -1,4 +1,4 @@
-/* A terminal that only has a size: what it would show is in struct app. */
+/* A dummy terminal for scripts and tests. It has a size, and discards all output. */
 #include "config.h"
 
 #include <stdlib.h>

@@ -25,7 +25,7 @@ struct real {
 	SCREEN *screen;
 	struct theme theme;
 	int colours;			/* 0: none; 8, 16, 256; 1<<24: direct */
-	int fg[AS_COUNT], bg[AS_COUNT]; /* of the theme, as this terminal has them */
+	int fg[AS_COUNT], bg[AS_COUNT]; /* the theme's colours in this terminal's numbering */
 	bool has_paste;			/* bracketed paste works */
 	bool mouse_on;
 	struct termios original;
@@ -36,8 +36,8 @@ static struct real *real_of(struct terminal *t)
 	return (struct real *)t;
 }
 
-/* Write around curses, for modes that terminfo does not know. */
-static void send(const char *bytes)
+/* Write directly to the terminal, for modes that terminfo does not know. */
+static void write_raw(const char *bytes)
 {
 	size_t n = strlen(bytes);
 
@@ -59,14 +59,14 @@ static void send(const char *bytes)
 static void paste_mode(struct real *r, bool on)
 {
 	if (r->has_paste)
-		send(on ? "\033[?2004h" : "\033[?2004l");
+		write_raw(on ? "\033[?2004h" : "\033[?2004l");
 }
 
 /* Switch reports of mouse buttons (xterm's modes 1000 and 1006). */
 static void mouse_mode(struct real *r, bool on)
 {
 	if (r->has_paste && on != r->mouse_on)
-		send(on ? "\033[?1006h\033[?1000h" : "\033[?1000l\033[?1006l");
+		write_raw(on ? "\033[?1006h\033[?1000h" : "\033[?1000l\033[?1006l");
 	r->mouse_on = on;
 }
 
@@ -174,11 +174,11 @@ static bool blank_fits(
 	       !((own->attrs | before->attrs) & SHOWS_ON_BLANKS);
 }
 
-static void run(struct terminal *t, int x, int y, const struct cell *cells, int n)
+static void draw_run(struct terminal *t, int x, int y, const struct cell *cells, int n)
 {
 	const struct real *r = real_of(t);
 	struct cell_style own = {0};
-	struct cell_style style = {.bg = -2}; /* never matches */
+	struct cell_style style = {.bg = -2};
 	cchar_t out[256];
 	int count = 0, at = x;
 
@@ -191,7 +191,7 @@ static void run(struct terminal *t, int x, int y, const struct cell *cells, int 
 			continue;
 		/* The C library may know another version of Unicode than base/safe.c. */
 		if (cells[i].cp >= 0x80 && wcwidth((wchar_t)cells[i].cp) != 1 + cells[i].wide)
-			text[0] = cells[i].wide ? 0xff1f : L'?'; /* a narrower one shifts the row */
+			text[0] = cells[i].wide ? 0xff1f : L'?'; /* same width as the original */
 		if (!own.pair || cells[i].role != cells[i - 1].role ||
 			cells[i].background != cells[i - 1].background || !cells[i - 1].cp)
 			cell_style(r, &cells[i], &own);
@@ -265,11 +265,11 @@ static void copy(struct terminal *t, const char *text)
 	CLEANUP(buf_finish) struct buf bytes = {0};
 
 	clipboard_set(&bytes, text);
-	send(buf_str(&bytes));
+	write_raw(buf_str(&bytes));
 	redraw(t); /* a terminal that does not know the sequence may have printed it */
 }
 
-static void end(struct terminal *t)
+static void free_terminal(struct terminal *t)
 {
 	CLEANUP_FREE struct real *r = real_of(t);
 
@@ -295,14 +295,14 @@ static void set_theme(struct terminal *t, const struct theme *theme)
 static const struct term_ops real_ops = {
 	.size = size,
 	.theme = set_theme,
-	.run = run,
+	.run = draw_run,
 	.flush = flush,
 	.redraw = redraw,
 	.drain = drain,
 	.suspend = suspend,
 	.resume = resume,
 	.copy = copy,
-	.free = end,
+	.free = free_terminal,
 };
 
 static int count_colours(void)
@@ -351,7 +351,7 @@ static void begin(struct real *r)
 	refresh();
 	paste_mode(r, true);
 	if (r->has_paste && r->colours)
-		send("\033]11;?\033\\"); /* xterm's query for the colour of the background */
+		write_raw("\033]11;?\033\\"); /* xterm's query for the colour of the background */
 }
 
 int term_ncurses_new(struct terminal **out, struct err *e)

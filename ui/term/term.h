@@ -19,7 +19,6 @@ struct terminal;
 struct term_ops {
 	void (*size)(struct terminal *t, int *w, int *h);
 	void (*theme)(struct terminal *t, const struct theme *theme);
-	/* Draw a run of cells; see canvas_run_fn. */
 	void (*run)(struct terminal *t, int x, int y, const struct cell *cells, int n);
 	/* Show what was drawn, and the cursor at (x, y); x < 0 hides it on row y, if any. */
 	void (*flush)(struct terminal *t, int x, int y);
@@ -30,7 +29,7 @@ struct term_ops {
 	/* Restore the terminal for the shell, and take it back. */
 	void (*suspend)(struct terminal *t);
 	void (*resume)(struct terminal *t);
-	/* Put a text on the clipboard. NULL if there is none. */
+	/* Put a text on the clipboard. NULL if the terminal has no clipboard. */
 	void (*copy)(struct terminal *t, const char *text);
 	void (*free)(struct terminal *t);
 };
@@ -39,9 +38,9 @@ enum background { BACKGROUND_UNKNOWN, BACKGROUND_DARK, BACKGROUND_LIGHT };
 
 struct terminal {
 	const struct term_ops *ops;
-	int fd;			    /* for input; -1: none */
+	int fd;			    /* input descriptor; -1 for a dummy terminal */
 	bool ascii;		    /* can show only ASCII */
-	enum background background; /* a real one is asked, and its answer is input (keyin.h) */
+	enum background background; /* light or dark, once the terminal has reported it */
 	bool mouse;		    /* set it to get clicks and the wheel from the next flush on */
 };
 

@@ -11,15 +11,15 @@
 #include "base/codec/json.h"
 #include "ui/widget/diffwords.h"
 
-#define LOOK_AHEAD 8   /* lines that are tried as the partner of one */
-#define SIDES_LEAST 48 /* columns; a narrower text stays unified */
+#define LOOK_AHEAD 8   /* candidates tried when pairing a removed with an added line */
+#define SIDES_LEAST 48 /* minimum width for a side-by-side diff */
 
-/* A line of a diff or of a canonical view. */
+/* A line of a diff or of a review. */
 struct diff_row {
 	enum diff_type type;
 	int old_no, new_no;
 	const char *s;
-	size_t gap;	     /* it is a note that stands for this many unchanged lines */
+	size_t gap;	     /* if not 0, the row replaces this many unchanged lines */
 	const char *partner; /* the other version of a changed line, or NULL */
 };
 
@@ -121,8 +121,7 @@ static void add_run(struct text *t, enum role_id role, const char *s, size_t n, 
 /* Add the line itself: tabs reach to the next multiple of 8 columns, visible spaces are dots. */
 static void add_content(struct text *t, const struct diff_row *l, const struct difftext *how)
 {
-	size_t trimmed =
-		how->spaces ? 0 : trimmed_length(l->s); /* spaces from here on are visible */
+	size_t trimmed = how->spaces ? 0 : trimmed_length(l->s); /* first visible space */
 	CLEANUP_FREE bool *changed = l->partner ? diffwords_mark(l->s, l->partner) : NULL;
 	int start = t->column;
 
@@ -157,7 +156,7 @@ static void add_number(struct text *t, int width, int no)
 		text_addf(t, AS_LINE_NO, " %*s", width, "");
 }
 
-/* Add what follows the line numbers. */
+/* Add a diff line's + or - and its content. */
 static void add_signed(struct text *t, const struct diff_row *l, const struct difftext *how)
 {
 	const char *sign = l->type == DIFF_REMOVED ? "−" : l->type == DIFF_ADDED ? "+" : " ";
@@ -183,7 +182,7 @@ static void copy_line(struct text *t, const struct text *from, size_t i)
 		text_add(t, from->lines[i].spans[k].role, from->lines[i].spans[k].s);
 }
 
-/* Wrap each line in its own half. Either may be NULL. */
+/* Add an old and a new line side by side, each wrapped in its half. Either may be NULL. */
 static void add_sides(struct text *t, const struct diff_row *old, const struct diff_row *new,
 	int width, const struct difftext *how)
 {

@@ -22,9 +22,9 @@ struct difftext {
 
 /* Apply one of the actions that change the form of a diff. */
 void difftext_act(struct difftext *how, enum action_id action);
-/* The `wrap` of a text with such a diff in a frame of this size. */
+/* The wrap width for a diff in a frame of this size; 0 if lines are cut. */
 int difftext_wrap(const struct difftext *how, struct rect at);
-/* Describe the form, for the line below the page. */
+/* Describe the diff's display options, for the status line. */
 void difftext_status(struct buf *out, const struct difftext *how);
 
 void difftext_add(struct text *t, const struct diff *d, const struct difftext *how);

@@ -9,7 +9,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 
-#define WORDS_MAX 64 /* between the first and the last difference; the rest counts as one */
+#define WORDS_MAX 64 /* words compared per line; the rest counts as one word */
 
 /* Bytes above ASCII belong to words, so that no character is split. */
 static bool in_word(char c)
@@ -60,7 +60,7 @@ struct words {
 	size_t n;
 };
 
-static struct words split(const char *s, size_t from, size_t to)
+static struct words split_words(const char *s, size_t from, size_t to)
 {
 	struct words w = {.s = s};
 
@@ -72,7 +72,7 @@ static struct words split(const char *s, size_t from, size_t to)
 }
 
 /* The length of two words if they are the same, otherwise 0. */
-static size_t same(const struct words *a, size_t i, const struct words *b, size_t k)
+static size_t match_length(const struct words *a, size_t i, const struct words *b, size_t k)
 {
 	size_t n = a->at[i + 1] - a->at[i];
 
@@ -80,19 +80,20 @@ static size_t same(const struct words *a, size_t i, const struct words *b, size_
 }
 
 /* Mark the words of `a` outside a longest common subsequence, and return its length in bytes. */
-static size_t mark(bool *changed, const struct words *a, const struct words *b)
+static size_t mark_changed(bool *changed, const struct words *a, const struct words *b)
 {
 	size_t rest[WORDS_MAX + 1][WORDS_MAX + 1] = {{0}};
 	bool is_first = strcmp(a->s, b->s) < 0; /* both directions must break ties alike */
 
 	for (size_t i = a->n; i-- > 0;)
 		for (size_t k = b->n; k-- > 0;) {
-			size_t n = same(a, i, b, k), down = rest[i + 1][k], right = rest[i][k + 1];
+			size_t n = match_length(a, i, b, k), down = rest[i + 1][k],
+			       right = rest[i][k + 1];
 
 			rest[i][k] = n ? n + rest[i + 1][k + 1] : down > right ? down : right;
 		}
 	for (size_t i = 0, k = 0; i < a->n;) {
-		if (k < b->n && same(a, i, b, k)) {
+		if (k < b->n && match_length(a, i, b, k)) {
 			i++;
 			k++;
 		} else if (k < b->n && rest[i][k + 1] + is_first > rest[i + 1][k]) {
@@ -112,9 +113,9 @@ bool *diffwords_mark(const char *line, const char *other)
 	struct words a, b;
 
 	common_ends(line, other, &head, &tail);
-	a = split(line, head, n - tail);
-	b = split(other, head, other_n - tail);
-	common = head + tail + mark(changed, &a, &b);
+	a = split_words(line, head, n - tail);
+	b = split_words(other, head, other_n - tail);
+	common = head + tail + mark_changed(changed, &a, &b);
 	if (3 * common > (n < other_n ? n : other_n))
 		return changed;
 	free(changed);

@@ -22,7 +22,7 @@ void doctext_add(struct text *t, const struct markdown *m, struct doctext_place 
 void doctext_markdown(struct text *t, const char *markdown, size_t n);
 /* Add plain text at the text's indent, with tabs expanded; long lines are cut anywhere. */
 void doctext_plain(struct text *t, const char *s, size_t n);
-/* The same, but wrapped between words. */
+/* Like doctext_plain, but wrapped between words. */
 void doctext_prose(struct text *t, const char *s, size_t n);
 
 #endif

@@ -135,7 +135,7 @@ static bool move_key(struct field *f, int32_t key)
 		return true;
 	case KEYCODE_UP:
 	case KEYCODE_DOWN:
-		if (!f->many)
+		if (!f->multiline)
 			return false;
 		f->cursor = line_above_or_below(f, key == KEYCODE_UP);
 		return true;
@@ -174,7 +174,7 @@ bool field_key(struct field *f, int32_t key)
 
 	if (key == KEYCODE_SPACE)
 		key = ' ';
-	if (key == KEYCODE_ENTER && f->many) {
+	if (key == KEYCODE_ENTER && f->multiline) {
 		insert(f, "\n", 1);
 		return true;
 	}
@@ -194,7 +194,7 @@ void field_paste(struct field *f, const char *text, size_t n)
 		size_t used = safe_decode(text, n, &cp);
 
 		if (cp == '\n' || cp == '\r' || cp == '\t')
-			insert(f, cp == '\t' || !f->many ? " " : "\n", 1);
+			insert(f, cp == '\t' || !f->multiline ? " " : "\n", 1);
 		else if (cp >= 0 && safe_width(cp))
 			insert(f, text, used);
 		if (cp == '\r' && n > 1 && text[1] == '\n')
@@ -233,7 +233,7 @@ static void lay_out(const struct field *f, struct canvas *c, struct rect at, siz
 		size_t used;
 		int cells = 0;
 
-		if (f->many && x && wraps_here(f, c, i, at.w - x, at.w)) {
+		if (f->multiline && x && wraps_here(f, c, i, at.w - x, at.w)) {
 			x = 0;
 			y++;
 		}

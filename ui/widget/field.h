@@ -13,9 +13,9 @@
 struct field {
 	char *text; /* NULL: empty */
 	size_t len, cap;
-	size_t cursor; /* byte offset, at the start of a code point */
-	bool many;     /* newlines allowed */
-	size_t top;    /* first row shown */
+	size_t cursor;	/* byte offset, at the start of a code point */
+	bool multiline; /* newlines allowed */
+	size_t top;	/* first row shown */
 };
 
 #define FIELD_MAX 8192 /* bytes; further input is ignored */
@@ -23,10 +23,10 @@ struct field {
 void field_finish(struct field *f);
 void field_set(struct field *f, const char *text);
 const char *field_text(const struct field *f);
-/* Handle a key: text, arrows, home, end, enter (if many), and the usual ones that delete. Return
- * false for any other. */
+/* Handle a key: text, arrows, home, end, enter (if multiline), and the usual ones that delete.
+ * Return false for any other. */
 bool field_key(struct field *f, int32_t key);
-/* Insert text. Newlines become blanks unless `many`; other control characters are dropped. */
+/* Insert text. Newlines become blanks unless `multiline`; other control characters are dropped. */
 void field_paste(struct field *f, const char *text, size_t n);
 /* Draw the text, wrapped, and place the cursor in it if `focus`. */
 void field_draw(struct field *f, struct canvas *c, struct rect at, bool focus);

@@ -78,7 +78,7 @@ bool filter_occurs(const struct filter *f, const char *text)
 {
 	if (f->fuzzy)
 		return fuzzy(f->letters, text);
-	if (f->tag) /* a text has no tags: "-t nat" stands for itself */
+	if (f->tag) /* plain text has no tags, so search for "-t ..." literally */
 		return strcasestr(text, f->text + f->invert);
 	if (f->literal)
 		return strcasestr(text, f->literal);

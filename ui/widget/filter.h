@@ -12,7 +12,7 @@
 
 #include "base/err.h"
 
-/* Results for one host or finding. Bit 0 is for itself, the others are for its first items. */
+/* Cached filter results for a host or finding: bit 0 for itself, the others for its items. */
 struct filter_memo {
 	uint64_t stamp, known, found;
 };
@@ -20,9 +20,9 @@ struct filter_memo {
 struct filter {
 	char *text; /* as typed; NULL: show everything */
 	bool invert, fuzzy, compiled;
-	char *letters;	     /* of a fuzzy filter */
-	const char *tag;     /* points into text; or NULL */
-	const char *literal; /* the same, if the pattern is plain ASCII without operators */
+	char *letters;	     /* the pattern of a fuzzy filter */
+	const char *tag;     /* the tag after "-t"; points into `text`, or is NULL */
+	const char *literal; /* the pattern if it is plain ASCII without operators; else NULL */
 	regex_t re;
 	struct filter_memo *memo; /* the caller's cache; freed when the filter changes */
 	size_t memo_count;

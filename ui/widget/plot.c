@@ -11,14 +11,14 @@
 #include "model/table.h"
 
 #define AXIS_W 7
-#define TICK_EVERY 14 /* columns */
-#define DOTS_X 2      /* in a cell of braille */
+#define TICK_EVERY 14 /* columns between labels of the time axis */
+#define DOTS_X 2      /* dots across a braille character */
 #define DOTS_Y 4
 
 struct grid {
 	struct rect at;
 	double low, high;
-	double from_s, column_s; /* the time at the left edge, and that of a column */
+	double from_s, column_s; /* time at the left edge, and seconds per column */
 	unsigned char *dots;	 /* for each cell, the bits of its braille pattern */
 };
 
@@ -37,7 +37,7 @@ static bool range_of(const struct series *s, double from, double to, double *low
 	return isfinite(*low) && isfinite(*high);
 }
 
-/* The next number of which a quarter reads well. Bytes go by 1024, and seconds by the clock. */
+/* Round up the axis maximum so that its quarters are round numbers in the metric's unit. */
 static double round_up(double v, const char *unit)
 {
 	double base = 1, step;
@@ -85,13 +85,15 @@ static void set_dot(struct grid *g, int x, int y)
 
 static void flush_dots(struct grid *g, struct canvas *c, enum role_id role)
 {
+	const char *ascii = role == AS_DIM ? "." : "*";
+
 	for (int i = 0; i < g->at.w * g->at.h; i++) {
 		const char braille[] = {'\xe2', (char)(0xa0 | g->dots[i] >> 6),
 			(char)(0x80 | (g->dots[i] & 63)), 0};
 
 		if (g->dots[i])
 			canvas_repeat(c, g->at.x + i % g->at.w, g->at.y + i / g->at.w, 1, role,
-				c->ascii ? role == AS_DIM ? "." : "*" : braille);
+				c->ascii ? ascii : braille);
 		g->dots[i] = 0;
 	}
 }

@@ -5,7 +5,7 @@
 #include "model/finding/forecast.h"
 #include "ui/term/canvas.h"
 
-/* A level across the graph, or an event on its time axis. */
+/* A horizontal line for a limit, or an event on the time axis. */
 struct plot_mark {
 	double at; /* in the metric's unit; for an event, epoch seconds */
 	enum role_id role;
@@ -15,10 +15,10 @@ struct plot_mark {
 struct plot {
 	const struct series *series;
 	struct forecast forecast;
-	int64_t now_s, span_s; /* it shows this many seconds before now */
+	int64_t now_s, span_s; /* the graph covers the span_s seconds before now_s */
 	const struct plot_mark *levels, *events;
 	size_t level_count, event_count;
-	int cursor; /* 1 is the last column before now, 2 the one before it; 0: none */
+	int cursor; /* column of the cursor, counted leftwards from now (1); 0: none */
 	/* Set by plot_draw: */
 	int past_columns;
 	int64_t cursor_s;

@@ -21,9 +21,7 @@ void reviewtext_value(struct text *t, const struct review_line *l)
 	text_words(t, l->type == REVIEW_DETAIL ? AS_DIM : AS_TEXT, review_value(l));
 }
 
-/* These functions add the line v->lines[i], and return how many lines they have used. */
-
-/* A name is not repeated. The proposer's text begins in the line that announces it. */
+/* Add the "name: value" line i and any text after it. Return the number of lines consumed. */
 static size_t add_pair(struct text *t, const struct review *v, size_t i, int64_t now_ms)
 {
 	const struct review_line *l = &v->lines[i];
@@ -63,7 +61,7 @@ static void add_counts(struct text *t, const struct review_line *l, const struct
 		text_words(t, AS_DIM, counts);
 }
 
-/* The first note joins the heading if there is room. */
+/* Add the heading at line i, with the next note if it fits. Return the lines consumed. */
 static size_t add_head(struct text *t, const struct review *v, size_t i)
 {
 	const struct review_line *l = &v->lines[i];
@@ -83,7 +81,7 @@ static size_t add_head(struct text *t, const struct review *v, size_t i)
 	return 1 + joins;
 }
 
-/* Without room, a fold at the start gets no line: the line numbers show it. */
+/* Add the diff at line i; unless `roomy`, without a leading fold. Return the lines consumed. */
 static size_t add_diff(struct text *t, const struct review *v, size_t i, bool sides, bool roomy)
 {
 	const struct review_line *l = &v->lines[i];
@@ -109,7 +107,7 @@ static size_t add_line(struct text *t, const struct review_line *l)
 	return 1;
 }
 
-/* With the least context, there are no empty lines either. Return true if lines are folded. */
+/* Add the review with `context` lines around changes. Return true if any lines are folded. */
 static bool add_folded(
 	struct text *t, const struct review *whole, const struct reviewtext *how, int context)
 {
@@ -149,7 +147,7 @@ static size_t rows_to_change(const struct text *t)
 	return 0;
 }
 
-/* The most context with which all of the text fits, or else its first change. */
+/* The largest diff context with which the review, or else its first change, fits the screen. */
 static int fitting_context(
 	const struct text *t, const struct review *v, const struct reviewtext *how)
 {

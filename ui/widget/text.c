@@ -12,7 +12,7 @@
 #include "ui/widget/filter.h"
 
 #define LINES_MAX 400000 /* the rest of a longer text is dropped */
-#define SIDE_STEP 8	 /* columns */
+#define SIDE_STEP 8	 /* columns per horizontal scroll */
 
 void text_init(struct text *t, const struct canvas *measure, int wrap)
 {
@@ -56,7 +56,7 @@ void text_break(struct text *t)
 	t->column = 0;
 }
 
-static void put(struct text *t, enum role_id role, const char *s, size_t n, int cells)
+static void add_span(struct text *t, enum role_id role, const char *s, size_t n, int cells)
 {
 	struct text_line *line = text_last(t);
 	struct text_span *span = ARR_ADD(line->spans, line->span_count, line->span_cap);
@@ -72,11 +72,10 @@ void text_to(struct text *t, int column)
 	while (t->column < column) {
 		int n = column - t->column < 32 ? column - t->column : 32;
 
-		put(t, AS_TEXT, "                                ", (size_t)n, n);
+		add_span(t, AS_TEXT, "                                ", (size_t)n, n);
 	}
 }
 
-/* Continue the text on a new line, indented, with the same background. */
 static void wrap_line(struct text *t)
 {
 	enum role_id background = text_last(t)->background;
@@ -108,7 +107,7 @@ static void add_row(struct text *t, enum role_id role, const char *s, size_t n)
 		} else {
 			used = canvas_cellsn(t->measure, s, n);
 		}
-		put(t, role, s, take, used);
+		add_span(t, role, s, take, used);
 		s += take;
 		n -= take;
 	}
@@ -161,7 +160,7 @@ void text_words(struct text *t, enum role_id role, const char *s)
 		blanks = strspn(s, " \n");
 		text_last(t)->lost_blank = blanks && t->wrap > 0 && t->column >= t->wrap;
 		for (size_t i = 0; i < blanks && (t->wrap <= 0 || t->column < t->wrap); i++)
-			put(t, role, " ", 1, 1);
+			add_span(t, role, " ", 1, 1);
 		s += blanks;
 	}
 }
@@ -210,7 +209,7 @@ void text_scroll(struct text *t, long rows)
 
 void text_draw(struct text *t, struct canvas *c, struct rect at)
 {
-	if (t->wrap) /* it may have been scrolled before its width was known */
+	if (t->wrap) /* wrapped text never scrolls sideways */
 		t->left = 0;
 	t->height = at.h;
 	text_scroll(t, 0);

@@ -22,23 +22,23 @@ struct text_line {
 	bool mark;	     /* a change or a heading: `next` stops here */
 	bool end;	     /* the end of a change that must be read completely */
 	bool seen;	     /* has been on the screen */
-	bool wrapped;	     /* it continues the line above ... */
-	size_t indent_spans; /* ... after this many spans of blanks */
-	bool lost_blank;     /* a blank at its end did not fit */
+	bool wrapped;	     /* continues the line above */
+	size_t indent_spans; /* leading spans that only indent a wrapped line */
+	bool lost_blank;     /* a trailing blank was dropped by wrapping */
 	enum role_id background;
 };
 
 struct text {
 	const struct canvas *measure; /* borrowed; tells how wide characters are */
-	int wrap;		      /* columns; 0: do not wrap */
-	int indent;		      /* of continued lines */
+	int wrap;		      /* wrap width in columns; 0: do not wrap */
+	int indent;		      /* indentation of continuation lines */
 	struct text_line *lines;
 	size_t line_count, line_cap;
-	int column;	   /* on the last line */
+	int column;	   /* current column in the last line */
 	bool open;	   /* the last line is not finished */
 	size_t top;	   /* first line shown */
 	int left;	   /* columns scrolled to the right */
-	int height;	   /* in the last draw */
+	int height;	   /* rows visible in the last draw */
 	size_t match;	   /* the line that the search is at, counted from 1; 0: none */
 	size_t seen_count; /* lines that have been on the screen since they were built */
 	bool end_seen;	   /* all lines were on the screen, including one marked as end */

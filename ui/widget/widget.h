@@ -24,13 +24,13 @@ struct draw {
 	struct canvas *c;
 	int64_t now_ms;
 	int64_t change_ms; /* milliseconds until an age on the screen changes; INT64_MAX: never */
-	const struct filter *search; /* marked in the text that has the focus; may be NULL */
-	struct text *text;	     /* set to that text */
+	const struct filter *search; /* pattern to highlight in the focused text; may be NULL */
+	struct text *text;	     /* output: the text that was drawn with the focus */
 };
 
 /* The age of a wall-clock time, as in "12s"; "" for 0. */
 void draw_age_text(struct draw *d, char *out, size_t size, int64_t since_ms);
-/* The same as in "12s ago", or "now". */
+/* The age of a wall-clock time, as in "12s ago", or "now". */
 void draw_ago_text(struct draw *d, char out[AGO_MAX], int64_t since_ms);
 void ago_format(char out[AGO_MAX], int64_t age_ms);
 /* The time left until at_ms, as in "in 48s", or "now". */
@@ -39,15 +39,15 @@ void draw_until_text(struct draw *d, char *out, size_t size, int64_t at_ms);
 void draw_time_text(char *out, size_t size, int64_t at_ms, int64_t now_ms);
 /* "Tue 03:10" in local time within six days of now, else "2026-11-24 03:10". */
 void draw_clock_text(char out[CLOCK_MAX], int64_t at_ms, int64_t now_ms);
-/* A copy of a text in which every time in the form 2026-11-24T03:10:00Z reads like that. Heap. */
+/* Copy a text, converting each 2026-11-24T03:10:00Z as draw_clock_text does. Caller frees. */
 char *localize_times(const char *text, int64_t now_ms);
 enum role_id state_role(enum finding_state s);
 
 struct frame {
 	const char *title;
-	const char *right; /* on the right of the upper edge; may be NULL */
-	bool focus;	   /* heavy lines */
-	bool bad;	   /* in the colour of a problem */
+	const char *right; /* text on the right of the upper edge; may be NULL */
+	bool focus;	   /* draw with heavy lines */
+	bool bad;	   /* draw in the colour for problems */
 };
 
 /* Draw a frame along the edge of the rectangle and return what is inside (may be empty). */

@@ -282,7 +282,7 @@ static void exported_cells_are_harmless(void **state)
 
 static void typed_text_is_edited(void **state)
 {
-	struct field f = {.many = true};
+	struct field f = {.multiline = true};
 
 	(void)state;
 	field_paste(&f, "one two\r\nthr\033ee\xe2\x80\xae", 18);
@@ -296,7 +296,7 @@ static void typed_text_is_edited(void **state)
 	field_key(&f, KEYCODE_LEFT);
 	field_key(&f, KEYCODE_DELETE);
 	assert_string_equal(field_text(&f), "\n");
-	f.many = false;
+	f.multiline = false;
 	field_set(&f, "a\nb");
 	assert_string_equal(field_text(&f), "a b");
 	field_finish(&f);
