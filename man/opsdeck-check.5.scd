@@ -125,8 +125,8 @@ The worst state wins, and the summary joins the texts.
 	expiry, which the briefing lists.
 
 *baseline*
-	Compare with a reference; see *opsdeck-repo*(5). With the *kind* lines, *from* is
-	a jq expression. With the kind tree, *from* names a command, and *root* is the
+	Compare with a reference; see *opsdeck-repo*(5). With the *type* lines, *from* is
+	a jq expression. With the type tree, *from* names a command, and *root* is the
 	directory that it reads.
 
 	With lines, *follows* says which of them may follow a change by themselves. It
@@ -290,12 +290,12 @@ is_trusted FILE
 	The limits for time (10s) and output (256K).
 
 *read*
-	How to read the output: a kind, or a map with *kind* and its options.
+	How to read the output: a type, or a map with *type* and its options.
 
 # READING OUTPUT
 
 A missing program, an unlisted command, a timeout and output beyond *cap* are errors. So
-is empty output, unless the option *empty* is true. These are the kinds, and the
+is empty output, unless the option *empty* is true. These are the types, and the
 values that they give:
 
 fields
@@ -331,7 +331,7 @@ tar
 	true, the .yml files are also read into "value".
 
 watch
-	The host's watched files, for a baseline of the kind tree: {files, blind}, their
+	The host's watched files, for a baseline of the type tree: {files, blind}, their
 	number, and {path, why} for what cannot be watched. Such a command has no *argv*.
 
 	With *only*, a shell pattern, it reads just the watched paths that match, and adds
@@ -472,7 +472,7 @@ next_time($now; 86400)
 	For *valid_until*: the next time in a list, a day away at most.
 
 body_object, curl_failure, http_problem("NAME"; VALID)
-	For the kind http: the JSON answer; why there was none; what is wrong with it.
+	For the type http: the JSON answer; why there was none; what is wrong with it.
 
 first_run, last_error, kubectl_list, condition("Ready")
 	For kubectl, and other programs that exist under several paths.

@@ -46,7 +46,7 @@ The keys *eligible* and *sample* of earlier versions are ignored.
 A rule or limit has a *name*, and these keys select the steps that it applies
 to. A key that is left out matches every step.
 
-*kinds*
+*types*
 	The step type, such as file, unit, package, command or reference.
 
 *hosts*, *groups*, *tags*
@@ -92,7 +92,7 @@ auto
 Whatever the rules say, these need at least typed:
 
 - changes to _policy.yml_, _fleet.yml_, _notify.yml_, _exceptions.yml_,
-  the checks, kinds and boundaries;
+  the checks, step types and boundaries;
 - steps outside the boundary, which include all command steps;
 - the installation of packages;
 - paths and units that are as good as root (see *opsdeck-runner*(7)), and the

@@ -45,7 +45,7 @@ verify:
 
 *rollback*
 	More steps to run if the change fails, such as one that takes back a command.
-	The other kinds are rolled back without them. See ROLLBACK STEPS.
+	The other step types are rolled back without them. See ROLLBACK STEPS.
 
 *runbook*
 	The name of a runbook that describes the change.
@@ -58,9 +58,9 @@ verify:
 
 # STEPS
 
-A step begins with its kind and names a *host*, or a list of *hosts*. That list may
+A step begins with its type and names a *host*, or a list of *hosts*. That list may
 name groups, and "all". *do* says what to do, and *timeout* how long that may take, at
-most 1h. To add a kind, see *opsdeck-step*(5).
+most 1h. To add a step type, see *opsdeck-step*(5).
 
 When the time is up, the step gets SIGTERM, and what is left of it gets SIGKILL ten seconds
 later. Only then does the rollback begin. This does not reach work in another session, such
@@ -106,7 +106,7 @@ References follow a change in the same commit, so that it is not drift.
 - Lines that the steps explain follow by themselves: the settings of sshd, cron jobs and
   sudo rights after a change of their files, a service or timer that a step names, and
   the units that are named after an installed or removed package. A line that had drifted
-  before stays drift, unless a step names its unit. The approver is told which lines have
+  before stays drift, unless a step names its unit. The review says which lines have
   followed, since somebody else could have changed one at the same moment.
 - So do the ports that Docker publishes, after a compose or container step.
 - Any other line, such as a new port, follows only if the proposal announces it; see

@@ -176,7 +176,7 @@ only once.
 . The runner compares the state of every step, and the old text of every open file,
   with what the review showed. If one differs, nothing is changed.
 . For each step, it saves what it needs to undo it, applies it, and waits until it is
-  healthy. When steps of one kind are done, it validates them. So a wrong
+  healthy. When steps of one type are done, it validates them. So a wrong
   configuration file is noticed before the reload. It does not write a file if a line
   would change that the review may have folded.
 . If anything fails, it undoes the steps, the last one first. Then it restarts or

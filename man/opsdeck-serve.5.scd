@@ -110,7 +110,7 @@ token on its second. It is read again for each message. *opsdeck setup* gives
 such files to the server's account. Certificates are checked against the
 system's, and redirects are not followed.
 
-*kind* is one of these:
+*type* is one of these:
 
 ntfy
 	The secret is the URL of a topic, and an access token if the topic needs one.
@@ -154,7 +154,7 @@ drops its messages, and the other channels report that.
 
 A channel that refuses a message, as with HTTP 404, is reported through the
 others. It is used again when its settings or its secret file change, or when it
-passes the test. All kinds but discord are also tried every hour, and for each
+passes the test. All types but discord are also tried every hour, and for each
 emergency. The cockpit and *opsdeck status* show such a channel, and also one that
 could not be reached five times in a row.
 

@@ -6,10 +6,10 @@ opsdeck-step - steps/TYPE.yml and steps/TYPE.sh, a step type
 
 # DESCRIPTION
 
-A kind has two files. _TYPE.yml_ says what a step of a proposal may look like, and
+A step type has two files. _TYPE.yml_ says what a step of a proposal may look like, and
 _TYPE.sh_ has the shell functions that show, apply and undo it.
-opsdeck comes with the kinds in *opsdeck-proposal*(5). Your
-own go into the directory _steps_ of the ops repo. The name of a kind has only small
+opsdeck comes with the step types in *opsdeck-proposal*(5). Your
+own go into the directory _steps_ of the ops repo. The name of a step type has only small
 letters, and cannot be one that opsdeck uses.
 
 Commit and accept the files, then run *opsdeck host enrol* to install them. Read them as you
@@ -93,14 +93,14 @@ the line "may site \* shop".
 *does*
 	For a verb, the words that stand before the object where the review says what
 	a change does, as in _does: {up: start the containers of}_. By default, the
-	verb and the name of the kind.
+	verb and the name of the type.
 
 *as_root*
 	The verbs that are as good as root. They need a typed approval.
 
 *timer*
 	The verbs that the host rolls back by itself unless a new login confirms them;
-	see *opsdeck-runner*(7). By default all, if the kind has *undo* or *settle*.
+	see *opsdeck-runner*(7). By default all, if the type has *undo* or *settle*.
 
 *timeout*
 	The default time limit of each phase that changes something (30s). If
@@ -121,7 +121,7 @@ the line "may site \* shop".
 
 Each phase is a function in _TYPE.sh_, such as *do_apply()* for *apply*, which is the only
 one that is required. It runs as root in a new sh, with "set -efu". Commands outside the
-functions run before every phase. (Older kinds have the phases and *shared* as keys in
+functions run before every phase. (Older step types have the phases and *shared* as keys in
 _TYPE.yml_. If *apply* is such a key, _TYPE.sh_ is not used.)
 
 *state*
@@ -140,7 +140,7 @@ _TYPE.yml_. If *apply* is such a key, _TYPE.sh_ is not used.)
 	  with an object other than the step's, the review says that the step cannot be reverted.
 
 *content*
-	Print the present content of a file. Only the kind file uses it.
+	Print the present content of a file. Only the type file uses it.
 
 *save*
 	Write into $dir what *undo* will need. That is on disk before *apply* begins.
@@ -152,7 +152,7 @@ _TYPE.yml_. If *apply* is such a key, _TYPE.sh_ is not used.)
 	Succeed if the change has worked.
 
 *validate*
-	Test the result, once the steps of this kind that follow each other are done.
+	Test the result, once the steps of this type that follow each other are done.
 
 *undo*
 	Take the change back, also if *apply* has done only a part of it, or nothing.
@@ -182,7 +182,7 @@ $dir
 	A directory for this step, from *save* on.
 
 $earlier
-	The kinds of the job's earlier steps.
+	The types of the job's earlier steps.
 
 show_access
 	In *show*, say that the step can lock people out.

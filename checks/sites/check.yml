@@ -28,12 +28,12 @@ facts: |
 rules:
   - when: .cut
     state: crit
-    say: '"no news of other sites: \(.error // "the publisher on this bastion is not running")"'
+    say: '"no data from other sites: \(.error // "the publisher on this bastion is not running")"'
 items: |
   .cut as $cut
   # An item of its own raises an alarm even if a site is down already.
   | [select($cut) | {name: "link to the database"} + crit("down") + {in_summary: true}] + [.sites[] | {name} +
-    if $cut then crit("no news") + {in_summary: true}
+    if $cut then crit("no data") + {in_summary: true}
     elif .joined | not then crit("has published no sweep to this database: let it join, or remove it")
     elif .late | not then ok("on time")
     elif .heard then crit("no sweep for over \(.limit | age_text): its server has stopped")

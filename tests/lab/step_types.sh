@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# What the tests of step kinds share. Sourced in place of common.sh. A STEP is the inside of a YAML map.
+# What the tests of step types share. Sourced in place of common.sh. A STEP is the inside of a YAML map.
 # shellcheck source=tests/lab/common.sh
 . "$(dirname -- "$0")/common.sh" "$@"
 

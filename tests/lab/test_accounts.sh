@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The kinds path, user, group and secret: apply, roll back, same state. References follow, and links lead nowhere.
+# The types path, user, group and secret: apply, roll back, same state. References follow, and links lead nowhere.
 # shellcheck source=tests/lab/step_types.sh
 . "$(dirname -- "$0")/step_types.sh" "$@"
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The kinds compose and image, with Docker, Compose 2 and a registry.
+# The types compose and image, with Docker, Compose 2 and a registry.
 # shellcheck source=tests/lab/shop.sh
 . "$(dirname -- "$0")/shop.sh" "$@"
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Unusual and hostile Compose projects. The kinds container and image, with Docker and with Podman.
+# Unusual and hostile Compose projects. The types container and image, with Docker and with Podman.
 # shellcheck source=tests/lab/shop.sh
 . "$(dirname -- "$0")/shop.sh" "$@"
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The kind reboot: two cluster nodes that take 20 s to shut down keep their quorum, and a service that stays away stops
+# The type reboot: two cluster nodes that take 20 s to shut down keep their quorum, and a service that stays away stops
 # the change.
 # shellcheck source=tests/lab/step_types.sh
 . "$(dirname -- "$0")/step_types.sh" "$@"

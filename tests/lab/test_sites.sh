@@ -183,7 +183,7 @@ outage 'kill_unit opsdeck' 'on node1 systemctl start opsdeck' 'far: no sweep for
 say "the publisher is killed"
 outage 'kill_unit opsdeck-site' 'on node1 systemctl start opsdeck-site' 'far: no sweep for'
 say "the database is killed"
-outage postgres_kill postgres_start 'no news of other sites: cannot use the database'
+outage postgres_kill postgres_start 'no data from other sites: cannot use the database'
 
 say "a server that is stopped says so"
 forget_alarms

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# The kinds file and unit, with real systemd, nginx and sudo: apply, roll back, same state. test_packages.sh has the kind
-# package, and test_permit.sh the kind command.
+# The types file and unit, with real systemd, nginx and sudo: apply, roll back, same state. test_packages.sh has the type
+# package, and test_permit.sh the type command.
 # shellcheck source=tests/lab/step_types.sh
 . "$(dirname -- "$0")/step_types.sh" "$@"
 

@@ -1,5 +1,5 @@
 state: crit
-summary: "no news of other sites: the publisher on this bastion is not running"
+summary: "no data from other sites: the publisher on this bastion is not running"
 items:
 - name: link to the database
   state: crit

@@ -1,12 +1,12 @@
 state: crit
-summary: "no news of other sites: the publisher on this bastion is not running"
+summary: "no data from other sites: the publisher on this bastion is not running"
 items:
 - name: link to the database
   state: crit
   text: down
 - name: office
   state: crit
-  text: no news
+  text: no data
 - name: vps
   state: crit
-  text: no news
+  text: no data
