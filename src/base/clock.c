@@ -41,7 +41,7 @@ const struct clock *clock_system(void)
 	return &clock;
 }
 
-static int64_t frozen(void *arg)
+static int64_t read_frozen(void *arg)
 {
 	const int64_t *ms = arg;
 
@@ -50,7 +50,7 @@ static int64_t frozen(void *arg)
 
 struct clock clock_frozen(int64_t *ms)
 {
-	return (struct clock){.wall_ms = frozen, .mono_ms = frozen, .arg = ms};
+	return (struct clock){.wall_ms = read_frozen, .mono_ms = read_frozen, .arg = ms};
 }
 
 int64_t clock_wall(const struct clock *c)
@@ -102,7 +102,7 @@ void time_format(char out[TIME_RFC3339], int64_t ms)
 	put_digits(out + 17, rest / SECOND % 60, 2);
 }
 
-/* The take_ functions parse one part and advance *s behind it. */
+/* The take_ functions parse one part and advance *s past it. */
 static bool take_digits(const char **s, int width, int *out)
 {
 	int value = 0;
@@ -146,7 +146,7 @@ static bool take_hour_minute(const char **s, int64_t *ms)
 	return hour < 24 && minute < 60;
 }
 
-/* ".123456", cut to milliseconds. */
+/* Parse an optional fraction such as ".123456", truncated to milliseconds. */
 static bool take_fraction(const char **s, int64_t *ms)
 {
 	int64_t unit = 100;
@@ -225,7 +225,7 @@ void age_format(char out[AGE_MAX], int64_t age_ms)
 		memcpy(out, "now", sizeof "now");
 		return;
 	}
-	/* Without printf, because each row of each screen has an age. */
+	/* Avoid printf for speed: every row on every screen shows an age. */
 	out[digits] = u->letter;
 	out[digits + 1] = '\0';
 	for (; digits--; n /= 10)
@@ -236,7 +236,7 @@ int64_t age_next_change(int64_t age_ms)
 {
 	const struct unit *u = unit_of_age(age_ms);
 
-	if (age_ms < SECOND) /* also avoid an overflow */
+	if (age_ms < SECOND) /* clamp far future times to avoid an overflow */
 		return SECOND - (age_ms < -DAY ? -DAY : age_ms);
 	return u->ms - age_ms % u->ms;
 }

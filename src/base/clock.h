@@ -9,7 +9,7 @@
 #include <stdint.h>
 
 struct clock {
-	int64_t (*wall_ms)(void *arg); /* can jump */
+	int64_t (*wall_ms)(void *arg); /* wall-clock time, which can jump */
 	int64_t (*mono_ms)(void *arg); /* never goes back: use it for deadlines */
 	void *arg;
 };

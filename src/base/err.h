@@ -27,7 +27,7 @@ enum err_code {
 struct err {
 	enum err_code code;
 	char msg[ERR_MSG_MAX];
-	char existing[ERR_ID_MAX]; /* the id of what a request would duplicate; otherwise "" */
+	char existing[ERR_ID_MAX]; /* id of the existing object if the request is a duplicate */
 	bool untrusted_key;	   /* ERR_REFUSED: the cause is an unknown or changed host key */
 };
 

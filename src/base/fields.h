@@ -11,13 +11,13 @@
 enum field_type {
 	FIELD_BOOL,
 	FIELD_INT,     /* int or int64_t, or another type of such a size */
-	FIELD_ENUM,    /* with `names` */
+	FIELD_ENUM,    /* an enum, written as one of `names` */
 	FIELD_STR,     /* char *, on the heap; may be NULL */
 	FIELD_CHARS,   /* char[N] */
 	FIELD_STRS,    /* struct strs */
 	FIELD_STRMAP,  /* struct strmap */
-	FIELD_POINTER, /* to a struct on the heap, which `of` describes; may be NULL */
-	FIELD_ARRAY,   /* of such structs, followed by two size_t: their count and the capacity */
+	FIELD_POINTER, /* pointer to a heap struct that `of` describes; may be NULL */
+	FIELD_ARRAY,   /* pointer to an array of structs, then size_t count and capacity */
 };
 
 /* A table ends with {0}. */
@@ -25,8 +25,8 @@ struct field_info {
 	const char *key;
 	enum field_type type;
 	size_t offset, size;
-	bool always;		  /* write it even if it is 0, false or empty */
-	const char *const *names; /* of each value, and NULL */
+	bool always;		  /* write the member even if it is 0, false or empty */
+	const char *const *names; /* names of the enum's values, NULL-terminated */
 	const struct field_info *of;
 	size_t of_size;
 };

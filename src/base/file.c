@@ -139,7 +139,7 @@ bool file_is_dir(const char *path)
 	return !stat(path, &st) && S_ISDIR(st.st_mode);
 }
 
-static int make_one(const char *path, mode_t mode, struct err *e)
+static int make_directory(const char *path, mode_t mode, struct err *e)
 {
 	int errnum;
 
@@ -159,14 +159,14 @@ int dir_make(const char *path, mode_t mode, struct err *e)
 		if (*at != '/' || at == copy)
 			continue;
 		*at = '\0';
-		if (make_one(copy, mode, e))
+		if (make_directory(copy, mode, e))
 			return -1;
 		*at = '/';
 	}
-	return make_one(copy, mode, e);
+	return make_directory(copy, mode, e);
 }
 
-static int remove_one(const char *path, const struct stat *st, int type, struct FTW *at)
+static int remove_entry(const char *path, const struct stat *st, int type, struct FTW *at)
 {
 	(void)st;
 	(void)type;
@@ -176,7 +176,7 @@ static int remove_one(const char *path, const struct stat *st, int type, struct 
 
 void dir_remove(const char *path)
 {
-	nftw(path, remove_one, 16, FTW_DEPTH | FTW_PHYS);
+	nftw(path, remove_entry, 16, FTW_DEPTH | FTW_PHYS);
 }
 
 int dir_list(struct strs *out, const char *path, struct err *e)

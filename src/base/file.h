@@ -23,15 +23,13 @@ int file_read_stdin(struct buf *out, size_t max, struct err *e) WARN_UNUSED;
 int file_write(const char *path, const void *p, size_t n, mode_t mode, struct err *e) WARN_UNUSED;
 bool file_exists(const char *path);
 bool file_is_dir(const char *path);
-/* Create the directory and its parents, as mkdir -p does. On failure the parents that were made
- * stay. */
+/* Create a directory like mkdir -p. Parents already created remain after a failure. */
 int dir_make(const char *path, mode_t mode, struct err *e) WARN_UNUSED;
 /* Write the directory to disk, so that a rename in it survives a power cut. */
 int dir_sync(const char *dir, struct err *e) WARN_UNUSED;
 /* Remove a directory and its contents, as far as possible. Does not follow links. */
 void dir_remove(const char *path);
-/* Append the names in a directory, sorted, without "." and "..". ERR_MISSING if there is no such
- * directory. */
+/* Append a directory's entries, sorted, without "." and "..". ERR_MISSING if it is absent. */
 int dir_list(struct strs *out, const char *path, struct err *e) WARN_UNUSED;
 
 /* Return "a/b"; caller frees. */
@@ -43,15 +41,14 @@ char *path_dir(const char *path);
 /* True if the path is absolute, has no ".", ".." or empty component (so is not "/"), no control
  * byte, and at most 1024 bytes. */
 bool path_is_clean_absolute(const char *path);
-/* The same for a relative path, which therefore stays below its root. */
+/* Like path_is_clean_absolute, for a relative path. Such a path cannot leave its root. */
 bool path_is_clean_relative(const char *path);
 /* True if the path is `top`, or lies below it. Both must be clean. */
 bool path_is_within(const char *path, const char *top);
 /* True for a valid name of a host, check or group: [a-z0-9][a-z0-9._-]{0,63}. */
 bool name_is_valid(const char *name);
 
-/* The path of a file in opsdeck's part of the user's configuration directory (XDG Base Directory
- * Specification). Heap; NULL if the user has no home. */
+/* Return the path of $XDG_CONFIG_HOME/opsdeck/NAME, or NULL without a home. Caller frees. */
 char *user_config_path(const char *name);
 
 #endif

@@ -91,7 +91,7 @@ int base64_decode(struct buf *out, const char *s, size_t n, struct err *e)
 
 	if (len > 0) /* EVP_DecodeBlock counts the padding */
 		len -= (s[n - 1] == '=') + (s[n - 2] == '=');
-	/* It also skips blanks and stray bits: accept only the text that encoding gives. */
+	/* EVP_DecodeBlock ignores blanks and stray bits, so re-encode and compare. */
 	if (len > 0)
 		base64_encode(&again, bytes, (size_t)len);
 	valid = len >= 0 && again.len == n && !memcmp(buf_str(&again), s, n);

@@ -11,7 +11,7 @@
 struct buf;
 
 #define SHA256_BYTES 32
-#define SHA256_HEX 65 /* with the NUL */
+#define SHA256_HEX 65 /* 64 hex digits and a NUL */
 
 void sha256(unsigned char out[SHA256_BYTES], const void *p, size_t n);
 void sha256_hex(char out[SHA256_HEX], const void *p, size_t n);

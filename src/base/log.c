@@ -16,7 +16,7 @@
 
 const char *const log_level_names[] = {"error", "warn", "info", "debug", NULL};
 
-/* For the journal's prefix; see sd-daemon(3). */
+/* Syslog priorities for the journal's line prefix; see sd-daemon(3). */
 static const int priorities[] = {
 	[LOG_LEVEL_ERROR] = 3,
 	[LOG_LEVEL_WARN] = 4,
@@ -35,8 +35,7 @@ static void write_line(int fd, enum log_level level, const char *text)
 	safe_text(&line, text, strlen(text), SAFE_TEXT);
 	line.max++;
 	buf_addc(&line, '\n');
-	/* A single write keeps the lines of several processes apart. There is nowhere to report a
-	 * failure. */
+	/* One write keeps lines of several processes apart. A failure cannot be reported. */
 	if (write(fd, line.data, line.len) < 0)
 		line.len = 0;
 }

@@ -14,7 +14,7 @@ extern const char *const log_level_names[];
 struct log {
 	int fd;
 	enum log_level level; /* drop lines above this level */
-	/* If set, it also gets the text of each line, whatever the level. */
+	/* An optional callback that gets every line, whatever its level. */
 	void (*copy)(void *arg, enum log_level level, const char *text);
 	void *arg;
 };

@@ -15,7 +15,7 @@ static _Noreturn void out_of_memory(void)
 	abort();
 }
 
-static size_t times(size_t n, size_t size)
+static size_t checked_multiply(size_t n, size_t size)
 {
 	if (size && n > SIZE_MAX / size)
 		out_of_memory();
@@ -34,7 +34,7 @@ void *xmalloc(size_t size)
 /* Before glibc 2.41, malloc is much faster than calloc for small sizes. */
 void *xcalloc(size_t n, size_t size)
 {
-	size_t bytes = times(n, size);
+	size_t bytes = checked_multiply(n, size);
 	void *p;
 
 	if (bytes <= SMALL)
@@ -56,7 +56,7 @@ void *xrealloc(void *p, size_t size)
 
 void *xreallocarray(void *p, size_t n, size_t size)
 {
-	return xrealloc(p, times(n, size));
+	return xrealloc(p, checked_multiply(n, size));
 }
 
 char *xstrdup(const char *s)
@@ -105,7 +105,7 @@ char *xvasprintf(const char *fmt, va_list ap)
 void *arr_room(void *base, size_t n, size_t *cap, size_t size)
 {
 	if (n >= *cap) {
-		*cap = times(*cap ? *cap : 4, 2);
+		*cap = checked_multiply(*cap ? *cap : 4, 2);
 		base = xreallocarray(base, *cap, size);
 	}
 	memset((char *)base + n * size, 0, size);

@@ -13,8 +13,10 @@
 /* How much text after a "<" decides whether it opens a tag. */
 #define TAG_MAX 64
 
-/* Beginnings of the one-word tags that agents' programs use. Other tags stay as they are, because
- * configuration files have them: <VirtualHost *:80>. */
+/*
+ * Prefixes of the tags that structure an AI agent's prompt. Other tags are not escaped, because
+ * configuration files use them: <VirtualHost *:80>.
+ */
 static const char *const tag_words[] = {"assistant", "bos", "context", "developer", "document",
 	"eos", "error", "function", "human", "important", "inst", "invoke", "message", "model",
 	"output", "parameter", "prompt", "reminder", "result", "sys", "task", "think", "tool",
@@ -25,7 +27,7 @@ static bool is_letter(char c)
 	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
 }
 
-/* True if the n bytes after a "<" could make it a tag of an agent's program. */
+/* True if the n bytes after a "<" could form a tag of an AI agent's prompt. */
 static bool opens_tag(const char *s, size_t n)
 {
 	char head[TAG_MAX + 1] = {0};
@@ -77,7 +79,7 @@ static size_t add_quoted(struct buf *out, const char *s, size_t n)
 	return at;
 }
 
-static void quote(struct buf *out, char mark, const char *text, size_t n, const char *label)
+static void quote_lines(struct buf *out, char mark, const char *text, size_t n, const char *label)
 {
 	bool broken = false;
 	size_t at = 0;
@@ -98,12 +100,12 @@ static void quote(struct buf *out, char mark, const char *text, size_t n, const 
 	} while (at < n);
 }
 
-__attribute__((format(printf, 4, 0))) static void vquote(
+__attribute__((format(printf, 4, 0))) static void vquote_lines(
 	struct buf *out, char mark, const char *text, const char *fmt, va_list ap)
 {
 	CLEANUP_FREE char *label = fmt ? xvasprintf(fmt, ap) : NULL;
 
-	quote(out, mark, text, text ? strlen(text) : 0, label);
+	quote_lines(out, mark, text, text ? strlen(text) : 0, label);
 }
 
 void provenance_own(struct buf *out, const char *fmt, ...)
@@ -123,13 +125,13 @@ void provenance_data(struct buf *out, const char *text, const char *label, ...)
 	va_list ap;
 
 	va_start(ap, label);
-	vquote(out, '|', text, label, ap);
+	vquote_lines(out, '|', text, label, ap);
 	va_end(ap);
 }
 
 void provenance_bytes(struct buf *out, const char *text, size_t n, const char *label)
 {
-	quote(out, '|', text, n, label);
+	quote_lines(out, '|', text, n, label);
 }
 
 void provenance_operator(struct buf *out, const char *text, const char *label, ...)
@@ -137,6 +139,6 @@ void provenance_operator(struct buf *out, const char *text, const char *label, .
 	va_list ap;
 
 	va_start(ap, label);
-	vquote(out, '>', text, label, ap);
+	vquote_lines(out, '>', text, label, ap);
 	va_end(ap);
 }

@@ -1,5 +1,5 @@
 /*
- * Lines that show who is speaking. The first "|" or ">" of a line is its mark. Only opsdeck speaks
+ * Marks where text comes from. The first "|" or ">" of a line is its mark. Only opsdeck writes
  * before the mark, and in a line that has none:
  *
  *     drift web1 files
@@ -18,8 +18,10 @@ struct buf;
 /* Quoted text wraps after about this many bytes, and continues with the label "...". */
 #define PROVENANCE_LINE_MAX 2000
 
-/* Append a line of opsdeck's own; `fmt` has no newline. Pass only numbers, times and validated
- * names. As a last defence, marks and unsafe characters become "?". */
+/*
+ * Append a line of opsdeck's own text; `fmt` has no newline. Pass only numbers, times and validated
+ * names. As a last defence, "|", "<", ">" and unsafe characters become "?".
+ */
 void provenance_own(struct buf *out, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 
 /*
@@ -29,9 +31,9 @@ void provenance_own(struct buf *out, const char *fmt, ...) __attribute__((format
  */
 void provenance_data(struct buf *out, const char *text, const char *label, ...)
 	__attribute__((format(printf, 3, 4)));
-/* The same for n bytes that may contain NUL. */
+/* Like provenance_data, for n bytes that may contain NUL. */
 void provenance_bytes(struct buf *out, const char *text, size_t n, const char *label);
-/* The same with ">", for text that an operator wrote or accepted. */
+/* Like provenance_data, but marked with ">": for text that an operator wrote or accepted. */
 void provenance_operator(struct buf *out, const char *text, const char *label, ...)
 	__attribute__((format(printf, 3, 4)));
 

@@ -9,7 +9,7 @@
 
 #define TAB_COLUMNS 8
 
-/* Printable by their category, but blank, or drawn with a width that depends on the terminal. */
+/* Characters that Unicode calls printable, but that are blank or vary in width by terminal. */
 static const struct {
 	int32_t first, last;
 } unreliable[] = {

@@ -23,13 +23,13 @@ void strs_addn(struct strs *s, const char *text, size_t n);
 void strs_addf(struct strs *s, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 void strs_take(struct strs *s, char *text); /* takes ownership of text */
 void strs_copy(struct strs *to, const struct strs *from);
-/* As strs_add and strs_copy, but leave out what the list has already. */
+/* Like strs_add and strs_copy, but skip strings that are already in the list. */
 void strs_add_once(struct strs *s, const char *text);
 void strs_merge(struct strs *to, const struct strs *from);
 bool strs_has(const struct strs *s, const char *text);
 bool strs_overlap(const struct strs *a, const struct strs *b); /* true if they share an element */
-bool strs_equal(const struct strs *a, const struct strs *b);   /* also in their order */
-void strs_sort(struct strs *s);				       /* byte order */
+bool strs_equal(const struct strs *a, const struct strs *b);   /* the order must match too */
+void strs_sort(struct strs *s);				       /* sorts in byte order */
 /* Append the parts of text. An empty text has none; "a,,b" has an empty one. */
 void strs_split(struct strs *s, const char *text, char sep);
 /* Return the elements with `sep` between them; caller frees. */
@@ -55,8 +55,8 @@ bool str_eq(const char *a, const char *b);	     /* both may be NULL */
 bool str_in(const char *s, const char *const *list); /* the list ends with NULL */
 bool str_starts(const char *s, const char *prefix);
 bool str_ends(const char *s, const char *suffix);
-bool str_empty(const char *s); /* NULL or "" */
-bool str_blank(const char *s); /* NULL, or nothing but white space */
+bool str_empty(const char *s); /* true for NULL or "" */
+bool str_blank(const char *s); /* true for NULL or only white space */
 /* Free *s, and replace it by a copy of `text`, which may be NULL. */
 void str_set(char **s, const char *text);
 

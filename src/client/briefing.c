@@ -173,7 +173,7 @@ static int add_findings(struct briefing *b, const struct finding **list, bool ov
 		if (f->expired && snapshot_host(b->snap, f->host)->error)
 			continue; /* the host is listed as unreachable */
 		b->states[f->state] += !over;
-		if (finding_state_stands(f->state))
+		if (finding_state_is_problem(f->state))
 			list[n++] = f;
 	}
 	qsort(list, n, sizeof *list, by_problem_and_host);
@@ -477,7 +477,7 @@ static void write_title(struct message *m, const struct briefing *b)
 				continue;
 			buf_addf(&title, "%s %zu %s", m->state == FINDING_OK ? ":" : ",",
 				b->states[s], finding_state_name(s));
-			if (m->state == FINDING_OK && finding_state_stands(s))
+			if (m->state == FINDING_OK && finding_state_is_problem(s))
 				m->state = s;
 		}
 	if (m->state == FINDING_OK && b->snap->state == FINDING_UNKNOWN && !b->skipped) {

@@ -287,7 +287,7 @@ static int add_context(struct buf *out, const struct report *r, const struct fin
 	if (check && check->has_logs)
 		provenance_own(out, "logs shows what is behind this finding");
 	report_options(out, r->options);
-	if (!doc_len(r->options) && finding_state_stands(f->state))
+	if (!doc_len(r->options) && finding_state_is_problem(f->state))
 		provenance_own(out, "boundary lists the steps that need no permit on %s", r->host);
 	return 0;
 }

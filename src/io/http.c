@@ -23,7 +23,7 @@ struct curl {
 	void (*easy_cleanup)(CURL *);
 };
 
-static int load(struct curl *c, struct err *e)
+static int load_libcurl(struct curl *c, struct err *e)
 {
 	void *library = dlopen(LIBRARY, RTLD_LAZY);
 
@@ -59,7 +59,7 @@ static size_t on_header(char *p, size_t size, size_t n, void *arg)
 	return size * n;
 }
 
-static CURLcode perform(
+static CURLcode perform_request(
 	struct http_answer *out, const struct curl *c, CURL *h, const struct http_request *r)
 {
 	CLEANUP_FREE struct curl_slist *headers = xcalloc(r->headers.n + 1, sizeof *headers);
@@ -93,10 +93,10 @@ int http_post(struct http_answer *out, const struct http_request *r, struct err 
 	CURL *h;
 
 	*out = (struct http_answer){0};
-	if (load(&c, e))
+	if (load_libcurl(&c, e))
 		return -1;
 	h = c.easy_init();
-	rc = h ? perform(out, &c, h, r) : CURLE_FAILED_INIT;
+	rc = h ? perform_request(out, &c, h, r) : CURLE_FAILED_INIT;
 	c.easy_cleanup(h);
 	if (rc == CURLE_OK)
 		return 0;

@@ -12,13 +12,13 @@
 
 struct http_request {
 	char *url;
-	struct strs headers; /* "Name: value" */
+	struct strs headers; /* each header is "Name: value" */
 	char *body;
 };
 
 struct http_answer {
 	long status;
-	int64_t retry_after_s; /* rounded up; 0 = not given */
+	int64_t retry_after_s; /* the Retry-After header, rounded up; 0 if absent */
 };
 
 /* Checks the certificate, follows no redirect, and gives up after 10 s. ERR_UNREACHABLE if a later

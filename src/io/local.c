@@ -23,8 +23,8 @@ struct transport_run {
 	struct child *child;
 	struct loop_timer *failed; /* reports a failed start from the loop */
 	struct err error;
-	char *label;	    /* for the log */
-	int64_t started_ms; /* monotonic */
+	char *label;	    /* names the run in the log */
+	int64_t started_ms; /* on the monotonic clock */
 	transport_done_fn *fn;
 	void *arg;
 };
@@ -79,13 +79,13 @@ static void on_child(void *arg, struct child_result *c)
 	buf_finish(&result.err);
 }
 
-/* sudo would write the whole script into the log, so that goes through the input if it is free. */
+/* Pass the script on stdin if that is unused, since sudo logs its whole command line. */
 static void shell_argv(struct strs *argv, struct buf *input, const char *account,
 	const struct transport_spec *spec)
 {
 	bool piped = account && !spec->input_len;
 
-	if (piped) /* in braces, so that nothing runs if it is cut short */
+	if (piped) /* the braces keep a truncated script from running */
 		buf_addf(input, "{\n%s\n}", spec->script);
 	if (account) {
 		strs_add(argv, "/usr/bin/sudo");
@@ -99,7 +99,7 @@ static void shell_argv(struct strs *argv, struct buf *input, const char *account
 	strs_add(argv, piped ? "eval \"$(cat)\" </dev/null" : spec->script);
 }
 
-static struct transport_run *start(
+static struct transport_run *local_start(
 	struct transport *t, const struct transport_spec *spec, transport_done_fn *fn, void *arg)
 {
 	struct local *l = (struct local *)t;
@@ -132,14 +132,14 @@ static struct transport_run *start(
 	return r;
 }
 
-static void cancel(struct transport_run *r)
+static void local_cancel(struct transport_run *r)
 {
 	child_kill(r->child);
 	loop_timer_del(r->failed);
 	run_free(r);
 }
 
-static void forget(struct transport *t, const char *host)
+static void local_forget(struct transport *t, const char *host)
 {
 	(void)t;
 	(void)host;
@@ -150,13 +150,15 @@ static void free_local(struct transport *t)
 	CLEANUP_FREE struct local *l = (struct local *)t;
 
 	while (l->runs)
-		cancel(l->runs);
+		local_cancel(l->runs);
 }
 
 struct transport *local_transport_new(const struct local_config *config)
 {
-	static const struct transport_ops ops = {
-		.start = start, .cancel = cancel, .forget = forget, .free = free_local};
+	static const struct transport_ops ops = {.start = local_start,
+		.cancel = local_cancel,
+		.forget = local_forget,
+		.free = free_local};
 	struct local *l = xcalloc(1, sizeof *l);
 
 	l->base.ops = &ops;

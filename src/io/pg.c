@@ -35,7 +35,7 @@ struct pg {
 	PGconn *conn;
 };
 
-static int load(struct libpq *pq, struct err *e)
+static int load_libpq(struct libpq *pq, struct err *e)
 {
 	void *library = dlopen(LIBRARY, RTLD_LAZY);
 
@@ -46,20 +46,20 @@ static int load(struct libpq *pq, struct err *e)
 	return -1;
 }
 
-static int fail(struct err *e, enum err_code code, const char *message)
+static int set_error(struct err *e, enum err_code code, const char *message)
 {
 	return err_set(e, code, "%.*s", (int)strcspn(message, "\n"), message);
 }
 
-/* libpq ends a long line with the cause, where a narrow screen would cut it off. */
-static int lost(struct pg *p, struct err *e)
+/* Move the cause to the front of libpq's long message, so that a narrow screen shows it. */
+static int connection_error(struct pg *p, struct err *e)
 {
 	static const char failed[] = " failed: ";
 	const char *message = p->pq.errorMessage(p->conn), *at = strstr(message, failed);
 	const char *cause = at ? at + strlen(failed) : NULL;
 
 	if (!cause || !str_starts(message, "connection to "))
-		return fail(e, ERR_UNREACHABLE, message);
+		return set_error(e, ERR_UNREACHABLE, message);
 	cause += str_starts(cause, "FATAL:  ") ? strlen("FATAL:  ") : 0;
 	return err_set(e, ERR_UNREACHABLE, "%.*s (%.*s)", (int)strcspn(cause, "\n"), cause,
 		(int)(at - message), message);
@@ -81,12 +81,12 @@ int pg_connect(struct pg **out, const struct pg_login *login, struct err *e)
 	CLEANUP(pg_closep) struct pg *p = xcalloc(1, sizeof *p);
 
 	*out = NULL;
-	if (load(&p->pq, e))
+	if (load_libpq(&p->pq, e))
 		return -1;
-	setenv("PGCONNECT_TIMEOUT", CONNECT_S, 0); /* any other setting overrides it */
+	setenv("PGCONNECT_TIMEOUT", CONNECT_S, 0); /* only a default */
 	p->conn = p->pq.connectdbParams(keys, values, 1);
 	if (p->pq.status(p->conn) != CONNECTION_OK || p->pq.setnonblocking(p->conn, 1))
-		return lost(p, e);
+		return connection_error(p, e);
 	p->pq.setNoticeProcessor(p->conn, drop_notice, NULL);
 	*out = TAKE(p);
 	return 0;
@@ -105,11 +105,11 @@ int pg_parse(struct strmap *out, const char *conninfo, struct err *e)
 	char *message = NULL;
 	struct libpq pq;
 
-	if (load(&pq, e))
+	if (load_libpq(&pq, e))
 		return -1;
 	options = pq.conninfoParse(conninfo, &message);
 	if (!options) {
-		fail(e, ERR_INPUT, message ? message : "out of memory");
+		set_error(e, ERR_INPUT, message ? message : "out of memory");
 		pq.freemem(message);
 		return -1;
 	}
@@ -120,8 +120,10 @@ int pg_parse(struct strmap *out, const char *conninfo, struct err *e)
 	return 0;
 }
 
-/* Send what is left, and wait for the next result. A server that was stopped, or a line that was
- * cut, closes no connection, so libpq alone would wait for ever. */
+/*
+ * Flush the output and wait for the next result, with a timeout. libpq alone would wait forever if
+ * the server hangs or the network fails.
+ */
 static int wait_for_result(struct pg *p, struct err *e)
 {
 	int unsent;
@@ -133,9 +135,9 @@ static int wait_for_result(struct pg *p, struct err *e)
 		if (!poll(&fd, 1, SILENCE_S * 1000))
 			return err_set(e, ERR_UNREACHABLE, "no answer for %d seconds", SILENCE_S);
 		if (!p->pq.consumeInput(p->conn))
-			return lost(p, e);
+			return connection_error(p, e);
 	}
-	return unsent ? lost(p, e) : 0;
+	return unsent ? connection_error(p, e) : 0;
 }
 
 static int take_result(struct pg *p, const PGresult *r, pg_row_fn *fn, void *arg, struct err *e)
@@ -148,7 +150,7 @@ static int take_result(struct pg *p, const PGresult *r, pg_row_fn *fn, void *arg
 	if (status == PGRES_COMMAND_OK || status == PGRES_TUPLES_OK)
 		return 0;
 	if (status != PGRES_SINGLE_TUPLE)
-		return message ? fail(e, ERR_FAIL, message) : lost(p, e);
+		return message ? set_error(e, ERR_FAIL, message) : connection_error(p, e);
 	values = xcalloc(n + 1, sizeof *values);
 	for (size_t i = 0; i < n; i++)
 		values[i] = p->pq.getvalue(r, 0, (int)i);
@@ -164,7 +166,7 @@ int pg_each(struct pg *p, const char *sql, const char *const *args, pg_row_fn *f
 		n++;
 	if (n ? !p->pq.sendQueryParams(p->conn, sql, n, NULL, args, NULL, NULL, 0)
 	      : !p->pq.sendQuery(p->conn, sql))
-		return lost(p, e);
+		return connection_error(p, e);
 	p->pq.setSingleRowMode(p->conn);
 	for (;;) {
 		PGresult *r;

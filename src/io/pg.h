@@ -20,8 +20,8 @@ struct strmap;
 
 struct pg_login {
 	const char *conninfo; /* a connection string or URI of libpq */
-	const char *dbname;   /* in place of the one that it names; or NULL */
-	const char *password; /* likewise */
+	const char *dbname;   /* overrides the database in conninfo; or NULL */
+	const char *password; /* overrides the password in conninfo; or NULL */
 };
 
 /* The caller closes *out, which is NULL after a failure. ERR_MISSING if libpq is not installed. */
@@ -42,14 +42,13 @@ typedef int pg_row_fn(void *arg, const char *const *values, size_t n, struct err
 /* Call `fn` for each row, as it arrives. Fails with its first error. */
 int pg_each(struct pg *p, const char *sql, const char *const *args, pg_row_fn *fn, void *arg,
 	struct err *e) WARN_UNUSED;
-/* Run a statement and drop its rows. Without arguments, it may be several. */
+/* Run a statement and discard its rows. Without arguments, `sql` may hold several statements. */
 int pg_run(struct pg *p, const char *sql, const char *const *args, struct err *e) WARN_UNUSED;
-/* The first value of the last row; heap, or NULL if there is no row. */
+/* Get the first column of the last row, or NULL if there is no row. The caller frees *out. */
 int pg_value(char **out, struct pg *p, const char *sql, const char *const *args,
 	struct err *e) WARN_UNUSED;
 
-/* The SCRAM verifier of a password, which keeps it out of the server's log. Heap; NULL on failure.
- */
+/* Hash a password with SCRAM, to keep it out of the server's log. Caller frees; NULL on error. */
 char *pg_verifier(struct pg *p, const char *password);
 
 #endif

@@ -16,7 +16,7 @@
 #include "base/err.h"
 #include "model/finding/sample.h"
 
-/* Fail with ERR_UNREACHABLE and the recorded reason if the directory says so. */
+/* Fail with ERR_UNREACHABLE if the recording is missing or has a file named `unreachable`. */
 int replay_reach(const char *directory, struct err *e) WARN_UNUSED;
 
 /* Read one recorded sample, at most `cap` bytes of its stdout. The status is SAMPLE_NOT_MADE, with

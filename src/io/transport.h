@@ -45,8 +45,8 @@ struct transport_result {
 	bool ended;	    /* the script ran to its end; else `error` says why not */
 	bool started;	    /* the script may have run, at least in part */
 	bool login_refused; /* sshd has just refused the account or its key */
-	struct err error;   /* if !ended */
-	int64_t connect_ms; /* until the script was sent, or until that failed */
+	struct err error;   /* set unless `ended` */
+	int64_t connect_ms; /* time taken to connect and send the script, or to fail */
 };
 
 /* Called exactly once, and never before start() returns. `r` belongs to the transport: take out
@@ -69,8 +69,7 @@ struct transport {
 	const struct transport_ops *ops;
 };
 
-/* For transports: log the start of a run, and return its label for transport_log_end. Caller frees.
- */
+/* Log the start of a run, and return its label for transport_log_end. Caller frees. */
 char *transport_log_start(const struct log *log, const struct transport_spec *spec);
 void transport_log_end(const struct log *log, const char *label, const struct transport_result *r,
 	int64_t duration_ms);

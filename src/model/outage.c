@@ -8,12 +8,12 @@
 #include "base/mem.h"
 #include "model/fleet/host.h"
 
-/* A host, or another name that hosts are behind. */
+/* A host, or another device that hosts depend on, such as a switch. */
 struct node {
 	const char *name;
-	struct snap_host *host; /* or NULL */
+	struct snap_host *host; /* NULL if the node is not a host */
 	struct node *parent;
-	size_t behind, behind_down; /* hosts at any depth */
+	size_t behind, behind_down; /* numbers of dependent hosts, at any depth */
 	struct finding *outage;
 };
 

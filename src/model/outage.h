@@ -14,17 +14,21 @@
 /* The outage of all hosts when none of them answers. No host can have this name. */
 #define OUTAGE_BASTION "(all)"
 
-/* Set s->outages and each host's `outage` from the hosts' `down`. Frees the earlier ones. */
+/* Recompute s->outages and each host's `outage` from the hosts that are down. */
 void outages_find(struct snapshot *s);
 /* True if there are several remote hosts and none of them answers. */
 bool outage_is_total(const struct snapshot *s);
-/* In that case, replace what outages_find found by OUTAGE_BASTION, whose state is unknown. Hosts
- * that have never answered stay apart. */
+/*
+ * If no remote host answers, replace all outages by OUTAGE_BASTION, whose state is unknown. Hosts
+ * that have never answered are not included.
+ */
 void outages_merge_total(struct snapshot *s);
 /* The outage of this host or switch, or NULL. */
 const struct finding *outage_named(const struct snapshot *s, const char *name);
-/* All findings; with `fold`, outages replace those that they explain. The caller frees the array,
- * which ends with NULL. */
+/*
+ * Return all findings. With `fold`, each outage replaces the findings that it explains. The caller
+ * frees the array, which ends with NULL.
+ */
 const struct finding **outages_and_findings(const struct snapshot *s, bool fold);
 
 #endif

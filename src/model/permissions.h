@@ -17,12 +17,12 @@ enum role { ROLE_NONE, ROLE_VIEWER, ROLE_AGENT, ROLE_OPERATOR, ROLE_COUNT };
 
 /* What the server does before it calls a request's handler, in this order. */
 enum request_flag {
-	REQ_AUDITED = 1 << 0,	/* write it to the audit log; a refusal is always written */
+	REQ_AUDITED = 1 << 0,	/* write the request to the audit log; refusals always are */
 	REQ_SSH_AGENT = 1 << 1, /* ask the SSH agents for keys that were just loaded */
 	REQ_FETCHES = 1 << 2,	/* fetch the ops repo's remote */
-	REQ_COMMITS = 1 << 3,	/* nothing: the client offers to sign, and commit_make fetches */
-	REQ_EXCLUSIVE = 1 << 4, /* refuse it while a change is being applied */
-	REQ_FLEET = 1 << 5,	/* refuse it while no fleet.yml is in force */
+	REQ_COMMITS = 1 << 3,	/* only a hint that the client should offer to sign a commit */
+	REQ_EXCLUSIVE = 1 << 4, /* refuse the request while a change is being applied */
+	REQ_FLEET = 1 << 5,	/* refuse the request while no fleet.yml is loaded */
 };
 
 /*
@@ -88,7 +88,7 @@ enum request {
 struct request_row {
 	const char *name;
 	unsigned roles; /* bits 1 << ROLE_... */
-	unsigned flags; /* of enum request_flag */
+	unsigned flags; /* bits from enum request_flag */
 };
 
 extern const struct request_row request_table[REQUEST_COUNT];

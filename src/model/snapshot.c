@@ -131,7 +131,7 @@ void snapshot_index(struct snapshot *s)
 	qsort(s->by_name, s->host_count, sizeof *s->by_name, by_name);
 }
 
-/* 0 means that the time is not set. */
+/* Return the earlier of two times, where 0 means "not set". */
 static int64_t earlier(int64_t a, int64_t b)
 {
 	return a && (!b || a < b) ? a : b;

@@ -1,8 +1,8 @@
 /*
  * src/model/ holds the plain data that all other parts share. summary.h decides the state of a
- * host, a pane and the estate, and outage.h what is an outage.
+ * host, a pane and the fleet, and outage.h what is an outage.
  *
- * A snapshot is the state of the whole estate at one moment, read from the store in one
+ * A snapshot is the state of the whole fleet at one moment, read from the store in one
  * transaction. The screen and the subcommands show it.
  */
 #ifndef OPSDECK_MODEL_SNAPSHOT_H
@@ -22,22 +22,22 @@
 struct snap_host {
 	char *name, *address, *transport;
 	struct strs tags, groups;
-	enum finding_state state;	     /* the worst of its findings */
+	enum finding_state state;	     /* the worst state of the host's findings */
 	bool checked;			     /* false = not swept yet */
-	int64_t since_ms;		     /* start of this state */
+	int64_t since_ms;		     /* when the host entered this state */
 	int64_t at_ms;			     /* last successful sweep; 0 = never */
 	char *error;			     /* why the host is unreachable; or NULL */
-	size_t first_finding, finding_count; /* its part of snapshot.findings */
-	char *behind;			     /* as in fleet.yml; or NULL */
-	const struct finding *down;	     /* its finding with CONDITION_DOWN; or NULL */
-	const struct finding *outage; /* the one of snapshot.outages that it is part of; or NULL */
-	/* From its findings, by snapshot_sum_host: */
-	int64_t reason_ms; /* start of snapshot_reason, or else since_ms */
-	int64_t oldest_ms; /* the oldest sample; 0 = none */
+	size_t first_finding, finding_count; /* the host's range in snapshot.findings */
+	char *behind;		      /* the host or switch that this host depends on; or NULL */
+	const struct finding *down;   /* its finding with CONDITION_DOWN; or NULL */
+	const struct finding *outage; /* the outage that includes this host; or NULL */
+	/* snapshot_sum_host computes these from the host's findings: */
+	int64_t reason_ms; /* since_ms of the finding that explains the state, else of the host */
+	int64_t oldest_ms; /* time of the oldest sample; 0 = none */
 	size_t suggestions;
 };
 
-struct snap_check { /* of the accepted catalogue */
+struct snap_check {
 	char *name, *title, *runbook;
 	char *view, *steps, *params; /* as in struct check */
 	struct columns columns;
@@ -49,23 +49,23 @@ struct snap_proposal {
 	char *id, *title, *proposer, *runbook, *plan; /* plan: SHA-256 */
 	enum proposal_state state;
 	struct strs hosts;
-	int64_t created_ms, expires_ms, moved_ms; /* moved: start of this state */
-	char *note;    /* one line: the problem, or what it waits for; or NULL */
-	char *commit;  /* or NULL */
-	bool question; /* it asks for an answer, not for a change; `plan` is only a random name */
+	int64_t created_ms, expires_ms, moved_ms; /* moved_ms: time of the last state change */
+	char *note;	  /* one line: the problem, or what it waits for; or NULL */
+	char *commit;	  /* id of the git commit; or NULL */
+	bool question;	  /* a question to an operator, not a change; `plan` is then random */
 	bool rolled_back; /* a step is known to have been undone */
 	/* Only in a snapshot: the change has ended after it was applied, and is not in git yet. */
 	bool unrecorded;
 	/* Only in a snapshot; see store/changes/topic.h: */
 	char *agent;
-	struct strs findings; /* while it waits */
+	struct strs findings; /* the related findings, while the proposal waits */
 };
 
 /* The state that users see, with its reason: "failed (rolled back)". A constant. */
 const char *proposal_status(const struct snap_proposal *p);
 void snap_proposals_free(struct snap_proposal *p, size_t n);
 
-/* A change whose commands began to run, whatever became of it. */
+/* A change whose commands began to run, whether or not it succeeded. */
 struct applied_change {
 	char *id;
 	int64_t at_ms;
@@ -74,25 +74,25 @@ struct applied_change {
 void applied_changes_free(struct applied_change *c, size_t n);
 
 struct snap_sweep {
-	int64_t started_ms, ended_ms; /* ended 0 = running */
+	int64_t started_ms, ended_ms; /* ended_ms is 0 while the sweep runs */
 	int hosts_total, hosts_done;
-	int64_t next_ms;       /* 0 = none planned */
-	int64_t last_ended_ms; /* of the last complete sweep; 0 = none */
+	int64_t next_ms;       /* start of the next sweep; 0 = none planned */
+	int64_t last_ended_ms; /* end of the last complete sweep; 0 = none */
 	int64_t every_ms;      /* the interval; 0 = not stored */
 };
 
 /* A bastion whose hosts are in a mirror (store/sites/mirror.h). */
 struct snap_site {
 	char *name;
-	bool own;	  /* the mirror is on that bastion */
-	int64_t swept_ms; /* its last sweep that has arrived; 0 = none */
+	bool own;	  /* this is the local site */
+	int64_t swept_ms; /* time of the last sweep received from the site; 0 = none */
 	int64_t every_ms; /* the interval of its sweeps */
-	char *problem;	  /* of its server; or NULL */
+	char *problem;	  /* an error of the site's server; or NULL */
 };
 
 struct snapshot {
 	int64_t seq;	   /* sequence number of the last change */
-	int64_t fleet_seq; /* that of the last change to the fleet or the catalogue */
+	int64_t fleet_seq; /* sequence number of the last change to hosts or checks */
 	char *estate;
 	char *repo, *branch, *accepted; /* path, short name, commit id */
 	int incoming;			/* changed paths from the accepted commit to the branch */
@@ -103,34 +103,34 @@ struct snapshot {
 	bool no_channel;     /* serve.yml names neither a channel nor a program to notify */
 	bool on_demand;	     /* the server sweeps only while clients are connected */
 	char *server_error;  /* e.g. an invalid fleet.yml that is ignored; or NULL */
-	char *frozen;	     /* who stopped all applying, and why; or NULL */
+	char *frozen;	     /* who froze all changes, and why; or NULL */
 	char *auto_stopped;  /* why automatic rules do not act; or NULL */
 	int64_t unpushed_ms; /* since when the ops repo could not be pushed; 0: all is pushed */
-	char *remote_error;  /* why; or NULL */
+	char *remote_error;  /* why the push failed; or NULL */
 	char *channel_error; /* which channels cannot deliver, and why; or NULL */
 	struct snap_sweep sweep;
-	bool mirror;		 /* of several sites: hosts are SITE/HOST, proposals SITE/ID */
-	struct snap_site *sites; /* by name */
+	bool mirror;		 /* a multi-site view: hosts are SITE/HOST, proposals SITE/ID */
+	struct snap_site *sites; /* sorted by name */
 	size_t site_count, site_cap;
-	size_t silences[SILENCE_TYPE_COUNT]; /* how many are in force */
+	size_t silences[SILENCE_TYPE_COUNT]; /* number of active silences of each type */
 	struct snap_host *hosts;	     /* in the order of fleet.yml */
 	size_t host_count, host_cap;
 	struct snap_host **by_name; /* see snapshot_index; may be NULL */
-	/* This many hosts, the last ones, still lack findings, address, transport, tags, groups. */
+	/* The number of hosts, at the end of the array, whose details are not loaded yet. */
 	size_t hosts_pending;
-	size_t states[FINDING_STATE_COUNT]; /* number of hosts in each; no pending one is ok */
-	int64_t oldest_ms;		    /* the oldest sample; 0 = none */
-	size_t suggestions;		    /* of all hosts */
-	struct finding *findings;	    /* by host, then check name */
+	size_t states[FINDING_STATE_COUNT]; /* hosts per state; omits ok hosts not yet loaded */
+	int64_t oldest_ms;		    /* time of the oldest sample; 0 = none */
+	size_t suggestions;		    /* total over all hosts */
+	struct finding *findings;	    /* sorted by host, then check name */
 	size_t finding_count, finding_cap;
-	const struct snap_check **check_of; /* for each finding; NULL if its check is unknown */
+	const struct snap_check **check_of; /* the check of each finding; NULL if unknown */
 	struct finding *outages;	    /* see outage.h */
 	size_t outage_count;
 	struct snap_check *checks;
 	size_t check_count, check_cap;
 	struct snap_proposal *proposals; /* waiting ones first, newest first */
 	size_t proposal_count, proposal_cap;
-	/* Of the estate and of each pane; set by summary_update: */
+	/* The overall state and that of each pane, set by summary_update. */
 	enum finding_state state, pane_states[PANE_COUNT];
 };
 
@@ -150,22 +150,24 @@ void snapshot_sum(struct snapshot *s);
 bool snapshot_has_findings(const struct snapshot *s, const struct snap_host *h);
 /*
  * If no sweep has ended and no host has answered for three intervals, return the time of the last
- * sweep or answer. Otherwise 0, and always for a mirror, where this is a matter of each site.
+ * sweep or answer. Otherwise 0, and always for a mirror, where each site is tested separately.
  */
 int64_t snapshot_silent_since(const struct snapshot *s, int64_t now_ms);
 /* True if no sweep of the site has arrived for three intervals, or the clock was set back by as
  * much. `site` may be NULL. */
 bool snap_site_is_silent(const struct snap_site *site, int64_t now_ms);
-/* When the next site falls silent, unless a sweep arrives first; INT64_MAX if none does. */
+/* Return when the next site becomes overdue unless it reports a sweep; or INT64_MAX. */
 int64_t snapshot_next_silence(const struct snapshot *s, int64_t after_ms);
-/* The site of SITE, or of SITE/NAME; or NULL. */
+/* Find a site by "SITE" or "SITE/NAME", or return NULL. */
 const struct snap_site *snapshot_site(const struct snapshot *s, const char *name);
-/* These return NULL if there is none. */
+/* These lookups return NULL if nothing matches. */
 const struct snap_host *snapshot_host(const struct snapshot *s, const char *name);
 const struct finding *snapshot_finding(
 	const struct snapshot *s, const char *host, const char *check);
-/* The finding that explains the host's state: the newest of its findings in that state. An
- * unreachable host has none but "reachable", however bad the others were before. */
+/*
+ * The finding that explains the host's state: the newest of its findings in that state. For an
+ * unreachable host this is always "reachable".
+ */
 const struct finding *snapshot_reason(const struct snapshot *s, const struct snap_host *h);
 /* The host's first finding with this condition, or NULL. */
 const struct finding *snapshot_condition(
@@ -177,7 +179,7 @@ enum pane snapshot_pane(const struct snapshot *s, size_t finding);
 
 /* A finding's change of state, for history and log. */
 struct transition {
-	int64_t id; /* rises in the order of writing */
+	int64_t id; /* increases with each stored transition */
 	int64_t at_ms;
 	char *host, *check;
 	enum finding_state from, to;
@@ -210,10 +212,10 @@ struct step_run {
 	char *output; /* redacted and safe to show */
 	char *held;   /* never stored: the output that only operators may see; or NULL */
 };
-/* How `output` ends if some was held back. */
+/* The suffix of `output` if the real output is restricted to operators. */
 #define STEP_HELD " of output, for operators only)"
 void step_run_finish(struct step_run *r);
-/* Move the output to `held`, unless it is blank. `verdict` stays; it may be "". */
+/* Move non-blank output to `held`, and leave only `verdict` (may be "") and a line count. */
 void step_run_hold(struct step_run *r, const char *verdict);
 void step_runs_free(struct step_run *r, size_t n);
 

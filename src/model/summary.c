@@ -13,25 +13,26 @@ static void worsen(enum finding_state *state, enum finding_state part)
 		*state = part;
 }
 
-/* True if nothing is heard of the host, or of its whole site. */
-static bool is_unheard(const struct snapshot *s, const struct snap_host *h, int64_t now_ms)
+/* True if the host is unreachable, or its site has stopped reporting. */
+static bool is_out_of_contact(const struct snapshot *s, const struct snap_host *h, int64_t now_ms)
 {
 	return h && (h->state == FINDING_UNREACHABLE ||
 			    snap_site_is_silent(snapshot_site(s, h->name), now_ms));
 }
 
 static void update_finding(struct finding *f, const struct snapshot *s, const struct snap_host *h,
-	bool unheard, int64_t now_ms)
+	bool no_contact, int64_t now_ms)
 {
 	enum finding_state state;
 
 	if (f->every_ms && f->every_ms < s->sweep.every_ms) /* checks run only in sweeps */
 		f->every_ms = s->sweep.every_ms;
-	if (unheard && s->mirror && h->state != FINDING_UNREACHABLE) /* bad ones are stale too */
+	if (no_contact && s->mirror &&
+		h->state != FINDING_UNREACHABLE) /* mark problems stale too */
 		f->every_ms = snapshot_site(s, h->name)->every_ms;
 	if (f->condition == CONDITION_NOT_CHECKED && snapshot_is_off(s, h))
 		f->state = FINDING_EXCEPTED;
-	if (!unheard && !finding_is_stale(f, now_ms))
+	if (!no_contact && !finding_is_stale(f, now_ms))
 		return;
 	state = snapshot_is_off(s, h) ? FINDING_EXCEPTED : FINDING_UNKNOWN;
 	for (size_t i = 0; i < f->item_count; i++)
@@ -49,7 +50,7 @@ void summary_update_finding(struct finding *f, const struct snapshot *s, int64_t
 {
 	const struct snap_host *h = snapshot_host(s, f->host);
 
-	update_finding(f, s, h, is_unheard(s, h, now_ms), now_ms);
+	update_finding(f, s, h, is_out_of_contact(s, h, now_ms), now_ms);
 }
 
 /* True if the finding is bad although it has just been compared and shows no difference. */
@@ -59,14 +60,14 @@ static bool only_breaks_rules(const struct finding *f, int64_t now_ms)
 	       f->condition == CONDITION_NONE && !finding_is_stale(f, now_ms);
 }
 
-static void update_host(struct snapshot *s, struct snap_host *h, bool unheard, int64_t now_ms)
+static void update_host(struct snapshot *s, struct snap_host *h, bool no_contact, int64_t now_ms)
 {
 	enum finding_state before = h->state;
 
 	for (size_t i = h->first_finding; i < h->first_finding + h->finding_count; i++) {
 		struct finding *f = &s->findings[i];
 
-		update_finding(f, s, h, unheard, now_ms);
+		update_finding(f, s, h, no_contact, now_ms);
 		if (f->state == FINDING_OK)
 			continue;
 		if (snapshot_pane(s, i) != PANE_DRIFT || !only_breaks_rules(f, now_ms))
@@ -88,11 +89,11 @@ void summary_update(struct snapshot *s, int64_t now_ms)
 	for (int i = 0; i < PANE_COUNT; i++)
 		s->pane_states[i] = s->state;
 	for (struct snap_host *h = s->hosts; h && h < s->hosts + s->host_count; h++) {
-		bool unheard = is_unheard(s, h, now_ms);
+		bool no_contact = is_out_of_contact(s, h, now_ms);
 
-		if (!h->checked || (!snapshot_has_findings(s, h) && (silent || unheard)))
+		if (!h->checked || (!snapshot_has_findings(s, h) && (silent || no_contact)))
 			worsen(&h->state, FINDING_UNKNOWN);
-		update_host(s, h, unheard, now_ms);
+		update_host(s, h, no_contact, now_ms);
 		worsen(&s->state, h->state);
 	}
 	if (silent)
@@ -103,8 +104,8 @@ void summary_update(struct snapshot *s, int64_t now_ms)
 bool summary_exceeds_items(const struct finding *f)
 {
 	enum finding_state worst = FINDING_OK;
-	bool tells_rule = false;
-	int told_lines = 0;
+	bool shows_rule = false;
+	int shown_lines = 0;
 	struct value v;
 
 	for (size_t i = 0; i < f->item_count; i++) {
@@ -113,10 +114,10 @@ bool summary_exceeds_items(const struct finding *f)
 		worsen(&worst, state);
 		if (state == FINDING_OK || !values_get(f->items[i].values, VALUE_IN_SUMMARY, &v))
 			continue;
-		told_lines += state == FINDING_DRIFT;
-		tells_rule = tells_rule || state != FINDING_DRIFT;
+		shown_lines += state == FINDING_DRIFT;
+		shows_rule = shows_rule || state != FINDING_DRIFT;
 	}
-	return !f->item_count || f->rules_fired > tells_rule ||
-	       (f->differs && (!told_lines || told_lines != f->added + f->removed)) ||
+	return !f->item_count || f->rules_fired > shows_rule ||
+	       (f->differs && (!shown_lines || shown_lines != f->added + f->removed)) ||
 	       finding_state_rank(f->state) > finding_state_rank(worst);
 }

@@ -36,7 +36,7 @@ bool table_exists(const struct snapshot *s, const char *view)
 	return false;
 }
 
-/* For each check, whether some host has it. Heap. */
+/* Return a flag for each check: true if any host uses it. Caller frees. */
 static bool *checks_in_use(const struct snapshot *s)
 {
 	bool *used = xcalloc(s->check_count + 1, sizeof *used);
@@ -76,10 +76,10 @@ static void add_column(struct table *t, const struct column *c)
 	t->columns[at] = c;
 }
 
-/* What a check gives to the table. */
+/* What a check contributes to the table. */
 enum share { SHARE_NOTHING, SHARE_VALUES, SHARE_ROWS };
 
-/* Set the columns, and return the share of each check. Heap. */
+/* Set the table's columns, and return what each check contributes. Caller frees. */
 static enum share *find_columns(struct table *t)
 {
 	const struct snapshot *s = t->snap;
@@ -93,7 +93,8 @@ static enum share *find_columns(struct table *t)
 		for (const struct column *c = own->v; c && c < own->v + own->n; c++) {
 			if (!str_eq(c->view, t->view))
 				continue;
-			*(c->of_host ? &of_hosts : &of_items) = true;
+			of_hosts |= c->of_host;
+			of_items |= !c->of_host;
 			shares[i] = SHARE_VALUES;
 			if (used[i])
 				add_column(t, c);
@@ -153,7 +154,7 @@ static void add_for_host(struct parts *all, struct table_part p)
 	}
 }
 
-/* The summary of a cluster is worth a row, but only one for all nodes that agree. */
+/* True if the finding needs a row of its own. Cluster nodes that agree share one row. */
 static bool needs_summary(const struct parts *all, const struct table_part *p, bool for_one_host)
 {
 	const struct finding *f = p->finding;
@@ -184,7 +185,7 @@ static void add_suggestions(struct parts *all, struct table_part p)
 	}
 }
 
-/* Equal suggestions stand together, in the order of the fleet. */
+/* Sort equal suggestions together, in fleet order. */
 static int by_suggestion(const void *a, const void *b)
 {
 	const struct table_part *x = a, *y = b;
@@ -223,7 +224,7 @@ static int by_id(const void *a, const void *b)
 	return c ? c : (x->index > y->index) - (x->index < y->index);
 }
 
-/* Two clusters can both have a guest 100. Its name tells them apart. */
+/* True if items share an id but not a name, such as guest 100 in two clusters. */
 static bool is_ambiguous(const struct table_part *p, size_t n)
 {
 	for (size_t i = 1; i < n; i++)
@@ -232,8 +233,10 @@ static bool is_ambiguous(const struct table_part *p, size_t n)
 	return false;
 }
 
-/* Make one row of n parts, unless none of them is listed in this table. What a host said before it
- * fell silent gives way to what the same check says on another host. */
+/*
+ * Make one row from n parts, unless none of them belongs in this table. A stale result is ignored
+ * if the same check has a fresh result from another host.
+ */
 static void add_row(struct table *t, struct table_part *p, size_t n, const char *host)
 {
 	struct table_part *worst = NULL, first;
@@ -369,7 +372,7 @@ struct table_part table_value(struct value *out, const struct table_part *row,
 	return from;
 }
 
-/* The number of the local day; -1 if that is no time before the year 10000. */
+/* Return the local day number since 1970, or -1 if the time is out of range. */
 static long day_of(double seconds)
 {
 	time_t at = seconds > 0 && seconds < 253402300800.0 ? (time_t)seconds : 0;

@@ -11,19 +11,19 @@
 #include "model/finding/values.h"
 #include "model/snapshot.h"
 
-#define TABLE_FLEET "fleet"		/* always has a row for each host */
-#define TABLE_SUGGESTIONS "suggestions" /* the items of all checks that have this state */
-#define TABLE_DAYS 14			/* shown in a column of days */
+#define TABLE_FLEET "fleet"		/* this table always has a row for each host */
+#define TABLE_SUGGESTIONS "suggestions" /* lists the suggestions of all checks */
+#define TABLE_DAYS 14			/* number of days in a UNIT_DAYS column */
 
 /* A finding, or one of its items, as a part of a row. */
 struct table_part {
 	const struct finding *finding;
-	const struct finding_item *item; /* or NULL */
+	const struct finding_item *item; /* NULL for the finding itself */
 	const struct snap_check *check;
 	bool stale;
 	bool more; /* the next part belongs to the same row */
 	/* Only for table.c: */
-	const struct snap_site *site; /* an id holds only there; or NULL */
+	const struct snap_site *site; /* ids are unique only within this site; or NULL */
 	struct value id;
 	size_t index;
 };
@@ -31,12 +31,14 @@ struct table_part {
 struct table {
 	const struct snapshot *snap;
 	char *view;		       /* NULL: there is no table */
-	const struct column **columns; /* of the checks that some host has, from left to right */
+	const struct column **columns; /* the columns of the checks in use, from left to right */
 	size_t column_count;
 	bool by_host;
-	/* The first and worst part of each row, in the order of the fleet. A row without an item is
-	 * a finding that says more than its items; by host, it is the host's worst finding. The
-	 * fleet has none: its rows are the hosts. */
+	/*
+	 * The first (and worst) part of each row, in fleet order. A row without an item shows a
+	 * problem that the finding's items do not, or with by_host the host's worst finding.
+	 * TABLE_FLEET has no entries here: its rows are the hosts.
+	 */
 	const struct table_part **rows;
 	size_t row_count;
 	struct table_part *parts;
@@ -44,9 +46,9 @@ struct table {
 
 /* True if a check of the catalogue has this view, or a column in it. */
 bool table_exists(const struct snapshot *s, const char *view);
-/* Append the names of the tables to which the checks of some host add, each once. */
+/* Append the names of the tables that the checks in use contribute to, without duplicates. */
 void table_names(struct strs *out, const struct snapshot *s);
-/* Replace *t, which may be {0}. With `host`, leave out the rows that it has no part in. */
+/* Rebuild *t, which may be {0}. If `host` is set, keep only the rows that involve it. */
 void table_build(struct table *t, const struct snapshot *s, const char *view, const char *host,
 	int64_t now_ms);
 void table_finish(struct table *t);

@@ -115,14 +115,14 @@ int store_tend(struct store *s, bool late, int64_t *wait_ms, struct err *e)
 		announce(s);
 	}
 	/* A checkpoint takes as long as a large commit, so each gets a round of its own. */
-	if (db_tend(s->db, idle) || replica_checkpoint(s->replica, idle))
+	if (db_checkpoint_if_due(s->db, idle) || replica_checkpoint(s->replica, idle))
 		*wait_ms = 0;
 	return rc;
 }
 
 bool store_wants_rest(struct store *s)
 {
-	return db_tend(s->db, false) || replica_checkpoint(s->replica, false);
+	return db_checkpoint_if_due(s->db, false) || replica_checkpoint(s->replica, false);
 }
 
 /* ---- writing ---- */

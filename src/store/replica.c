@@ -200,7 +200,7 @@ bool replica_is_current(const struct replica *c)
 
 bool replica_checkpoint(struct replica *c, bool idle)
 {
-	return c != NULL && c->db != NULL && db_tend(c->db, idle);
+	return c != NULL && c->db != NULL && db_checkpoint_if_due(c->db, idle);
 }
 
 static void check_wal(struct replica *c)

@@ -32,7 +32,7 @@ void replica_after(struct replica *c);
 /* True if readers see the last transaction. */
 bool replica_is_current(const struct replica *c);
 
-/* As db_tend. */
+/* As db_checkpoint_if_due. */
 bool replica_checkpoint(struct replica *c, bool idle);
 
 /* Replace a replica that could not be updated, a little at each call. *wait_ms says when to call

@@ -123,7 +123,7 @@ int main(int argc, char **argv)
 		alerts_decide(&out, &alerts, &in);
 		print_lap(&start);
 		must(store_put_alerts(store, &alerts, &e));
-		alert_list_settle(&alerts);
+		alert_list_mark_saved(&alerts);
 		print_lap(&start);
 		printf(" %8zu\n", out.message_count);
 		alert_output_finish(&out);

@@ -54,7 +54,7 @@ has "$said" 'a b" by hand'
 step="a placeholder never overwrites the secret that it stands for"
 line='password=[secret-0123456789ab]'
 id=$(propose "{title: t, reason: r, steps: [{file: $tmp/box/fine, host: a, mode: '0644', content: '$line'}]}")
-refused 2 "stands for no secret" "$opsdeck" proposal review "$id"
+refused 2 "does not match any secret" "$opsdeck" proposal review "$id"
 echo "$line" >"refs/a/files$tmp/box/fine"
 git commit -qam "a reference without its secret"
 accept >/dev/null

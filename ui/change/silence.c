@@ -249,7 +249,7 @@ static void add_finding(struct selection *s, const struct finding *f)
 {
 	if (f && s->type == SILENCE_HOSTS)
 		strs_add(&s->targets, f->host);
-	else if (f && finding_state_stands(f->state) && !f->expired &&
+	else if (f && finding_state_is_problem(f->state) && !f->expired &&
 		 f->condition != CONDITION_NOT_CHECKED)
 		strs_take(&s->targets, silence_target(f));
 }
@@ -300,7 +300,7 @@ static void add_row(struct selection *s, const struct subject *about, const stru
 
 	if (item && item->state == FINDING_SUGGESTION)
 		strs_take(&s->targets, silence_target(row->ref.finding));
-	else if (!item || finding_state_stands(item->state))
+	else if (!item || finding_state_is_problem(item->state))
 		add_subject(s, about);
 	if (s->targets.n == before)
 		return;
@@ -355,7 +355,7 @@ static bool has_problem(const struct call *c)
 {
 	const struct finding *f = c->finding;
 
-	return app_has_marks(c->app) || !f || (finding_state_stands(f->state) && !f->expired);
+	return app_has_marks(c->app) || !f || (finding_state_is_problem(f->state) && !f->expired);
 }
 
 static void end_silence(const struct call *c)

@@ -273,7 +273,7 @@ static enum role_id value_role(const struct row *r, const struct table_part *fro
 		return AS_STALE;
 	if (!from->finding || r->dim)
 		return AS_DIM;
-	if (!finding_state_stands(table_part_state(from)) ||
+	if (!finding_state_is_problem(table_part_state(from)) ||
 		(from->item && from->item == r->ref.item))
 		return AS_TEXT;
 	return state_role(table_part_state(from));

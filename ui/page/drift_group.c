@@ -25,7 +25,7 @@ struct drift_group {
 static bool has_same_drift(const struct drift_group *p, const struct finding *f)
 {
 	return f->fingerprint && f->condition == p->drift.condition &&
-	       finding_state_stands(f->state) && str_eq(f->fingerprint, p->drift.fingerprint);
+	       finding_state_is_problem(f->state) && str_eq(f->fingerprint, p->drift.fingerprint);
 }
 
 static struct row *add_row(struct drift_group *p, const char *key, const struct finding *f)

@@ -63,7 +63,7 @@ const struct snap_proposal *rows_remedy(const struct snapshot *s, const struct f
 {
 	CLEANUP_FREE char *topic = NULL;
 
-	if (!f || !finding_state_stands(f->state))
+	if (!f || !finding_state_is_problem(f->state))
 		return NULL;
 	topic = xasprintf("%s %s", f->host, f->check);
 	for (size_t i = 0; i < s->proposal_count && proposal_state_waits(s->proposals[i].state);
@@ -264,7 +264,7 @@ const char *rows_condition(enum finding_condition c)
 static bool is_drift(const struct finding *f)
 {
 	bool differs = f->state == FINDING_DRIFT ||
-		       (finding_state_stands(f->state) && !f->expired && f->differs);
+		       (finding_state_is_problem(f->state) && !f->expired && f->differs);
 
 	return (differs && f->condition == CONDITION_NONE) || f->condition == CONDITION_CHECKING;
 }
@@ -426,7 +426,7 @@ static void drift_rows(
 	const struct snapshot *s = in->snap;
 	const struct finding **notable = NULL, **drifts;
 	size_t count = 0, cap = 0, n = 0;
-	bool incomplete = finding_state_stands(s->pane_states[PANE_DRIFT]);
+	bool incomplete = finding_state_is_problem(s->pane_states[PANE_DRIFT]);
 
 	for (size_t i = 0; i < s->finding_count; i++) /* the only pass over all findings */
 		if (s->findings[i].state != FINDING_OK ||

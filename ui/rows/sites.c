@@ -17,7 +17,7 @@ static void count_hosts(
 		if (snapshot_site(s, s->hosts[i].name) != site)
 			continue;
 		hosts++;
-		bad += finding_state_stands(state);
+		bad += finding_state_is_problem(state);
 		if (finding_state_rank(state) > finding_state_rank(r->state))
 			r->state = state;
 	}

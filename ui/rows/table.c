@@ -32,7 +32,7 @@ static void summarize(struct list *l, const struct rows_source *source)
 		snprintf(l->summary, size, "%zu%s not ok", wrong, total);
 	else if (counts[FINDING_UNKNOWN])
 		snprintf(l->summary, size, "%zu%s unknown", counts[FINDING_UNKNOWN], total);
-	else if (source->pane && finding_state_stands(l->input.snap->pane_states[source->pane]))
+	else if (source->pane && finding_state_is_problem(l->input.snap->pane_states[source->pane]))
 		snprintf(l->summary, size, "incomplete");
 	else if (counts[FINDING_EXCEPTED])
 		snprintf(l->summary, size, "%zu%s excepted", counts[FINDING_EXCEPTED], total);

@@ -19,7 +19,7 @@
  * parts of both texts from the first change to the last are larger than this together. */
 #define SEARCH_LINES_MAX 20000
 #define SEARCH_BYTES_MAX ((size_t)2 << 20)
-#define LINES_MAX 200000 /* that diff_from_doc accepts */
+#define LINES_MAX 200000 /* the most lines that diff_from_doc accepts */
 
 static const char *const types[DIFF_TYPE_COUNT] = {
 	[DIFF_FILE] = "file",
@@ -60,7 +60,7 @@ void diff_add(
 	d->removed += type == DIFF_REMOVED;
 }
 
-__attribute__((format(printf, 2, 3))) static void note(struct diff *d, const char *fmt, ...)
+__attribute__((format(printf, 2, 3))) static void add_note(struct diff *d, const char *fmt, ...)
 {
 	va_list ap;
 	char *text;
@@ -78,7 +78,7 @@ __attribute__((format(printf, 2, 3))) static void note(struct diff *d, const cha
 struct diff_text {
 	const char *s;
 	size_t n;
-	int done; /* lines before s */
+	int done; /* number of lines already consumed */
 };
 
 struct differ {
@@ -113,7 +113,7 @@ static void add_line(struct differ *df, enum diff_type type)
 
 	diff_add(df->out, type, old_no, new_no, from.s, n - newline);
 	if (!newline)
-		note(df->out, "no newline at the end");
+		add_note(df->out, "no newline at the end");
 }
 
 /* Add up to `count` lines as unchanged. The bytes are compared here, so whatever libgit2 reports,
@@ -149,7 +149,7 @@ static int add_hunk(const git_diff_delta *delta, const git_diff_hunk *hunk, void
 	return 0;
 }
 
-/* Bytes of the whole lines that both texts end with. */
+/* Return the size in bytes of the whole lines that both texts end with. */
 static size_t common_tail(const struct diff_text *a, const struct diff_text *b)
 {
 	size_t tail = 0;
@@ -212,19 +212,19 @@ void diff_lines(struct diff *d, const char *old_text, size_t old_len, const char
 	if (title)
 		diff_add(d, DIFF_FILE, 0, 0, title, strlen(title));
 	if (!old_text) {
-		note(d, "not there before");
+		add_note(d, "not there before");
 		old_len = 0;
 	}
 	if (!new_text) {
-		note(d, "not there after");
+		add_note(d, "not there after");
 		new_len = 0;
 	}
 	if ((old_len && memchr(old_text, '\0', old_len)) ||
 		(new_len && memchr(new_text, '\0', new_len))) {
 		if (new_text && old_len == new_len && !memcmp(old_text, new_text, old_len))
-			note(d, "binary, %zu bytes, the same", old_len);
+			add_note(d, "binary, %zu bytes, the same", old_len);
 		else
-			note(d, "binary, %zu bytes before, %zu bytes after", old_len, new_len);
+			add_note(d, "binary, %zu bytes before, %zu bytes after", old_len, new_len);
 		return;
 	}
 	diff_texts(&(struct differ){.out = d,
@@ -234,8 +234,7 @@ void diff_lines(struct diff *d, const char *old_text, size_t old_len, const char
 
 /* ---- trimming, reading, writing ---- */
 
-/* True for all but unchanged lines that are more than `context` lines from the last change. `near`
- * counts down the lines to keep. */
+/* True if the line is within `context` lines of a change. `near` counts down those to keep. */
 static bool is_near_change(const struct diff_line *l, int context, int *near)
 {
 	if (l->type == DIFF_REMOVED || l->type == DIFF_ADDED)
@@ -249,7 +248,7 @@ static void note_gap(struct diff *d, size_t lines)
 {
 	if (!lines)
 		return;
-	note(d, "%zu unchanged line%s not shown", lines, lines == 1 ? "" : "s");
+	add_note(d, "%zu unchanged line%s not shown", lines, lines == 1 ? "" : "s");
 	d->lines[d->line_count - 1].gap = true;
 }
 
@@ -370,7 +369,7 @@ void diff_make_absolute(struct diff *d)
 
 void diff_unified(struct buf *out, const struct diff *d)
 {
-	static const char *const leads[DIFF_TYPE_COUNT] = {
+	static const char *const prefixes[DIFF_TYPE_COUNT] = {
 		[DIFF_FILE] = "--- ",
 		[DIFF_SAME] = " ",
 		[DIFF_REMOVED] = "-",
@@ -379,7 +378,7 @@ void diff_unified(struct buf *out, const struct diff *d)
 	};
 
 	for (size_t i = 0; i < d->line_count; i++) {
-		buf_adds(out, leads[d->lines[i].type]);
+		buf_adds(out, prefixes[d->lines[i].type]);
 		buf_adds(out, d->lines[i].text);
 		buf_addc(out, '\n');
 	}

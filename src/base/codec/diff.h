@@ -19,7 +19,7 @@ enum diff_type {
 	DIFF_SAME,
 	DIFF_REMOVED,
 	DIFF_ADDED,
-	DIFF_NOTE, /* "mode 0644 -> 0440", "binary, 120 bytes" */
+	DIFF_NOTE, /* a remark such as "mode 0644 -> 0440" or "binary, 120 bytes" */
 	DIFF_TYPE_COUNT
 };
 
@@ -57,8 +57,7 @@ void diff_append(struct diff *d, const struct diff *from);
 
 /* Keep only `context` unchanged lines around changes; notes count the omitted lines. */
 void diff_trim(struct diff *d, int context);
-/* Give the paths of a finding's diff their first slash, which references omit. A title such as
- * "refs: ports" stays as it is. */
+/* Add the leading slash to the file titles of a diff, except titles like "refs: ports". */
 void diff_make_absolute(struct diff *d);
 
 /* {"added":n,"removed":n,"lines":[{"kind":"added","old":0,"new":3,"text":"..."}]}

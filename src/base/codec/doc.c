@@ -22,12 +22,12 @@ struct pair {
 struct doc {
 	enum doc_type type;
 	int line, col;
-	unsigned shares; /* owners apart from the first */
+	unsigned shares; /* number of additional owners */
 	bool bool_value;
 	int64_t int_value;
 	double real_value;
 	char *str;
-	size_t len; /* of str, items or pairs */
+	size_t len; /* length of str, items or pairs */
 	size_t cap;
 	struct doc **items;
 	struct pair *pairs;
@@ -120,7 +120,7 @@ void doc_free(struct doc *d)
 	free(d);
 }
 
-static uint32_t hash(const char *s) /* FNV-1a */
+static uint32_t hash_key(const char *s) /* FNV-1a */
 {
 	uint32_t h = 2166136261u;
 
@@ -131,7 +131,7 @@ static uint32_t hash(const char *s) /* FNV-1a */
 
 static void index_put(struct doc *map, size_t i)
 {
-	size_t at = hash(map->pairs[i].key) & (map->index_cap - 1);
+	size_t at = hash_key(map->pairs[i].key) & (map->index_cap - 1);
 
 	while (map->index[at])
 		at = (at + 1) & (map->index_cap - 1);
@@ -163,7 +163,7 @@ static struct pair *find_pair(const struct doc *map, const char *key)
 				return &map->pairs[i];
 		return NULL;
 	}
-	for (size_t at = hash(key);; at++) {
+	for (size_t at = hash_key(key);; at++) {
 		uint32_t i = map->index[at & (map->index_cap - 1)];
 
 		if (!i)
@@ -250,7 +250,7 @@ struct doc *doc_copy(const struct doc *d)
 
 struct doc *doc_share(const struct doc *d)
 {
-	struct doc *own = (struct doc *)(uintptr_t)d; /* only the count changes */
+	struct doc *own = (struct doc *)(uintptr_t)d; /* only the reference count changes */
 
 	own->shares++;
 	return own;
@@ -463,7 +463,7 @@ static size_t min3(size_t a, size_t b, size_t c)
 }
 
 /* Levenshtein distance; both at most NEAREST_MAX bytes. */
-static size_t distance(const char *a, const char *b)
+static size_t edit_distance(const char *a, const char *b)
 {
 	size_t row[NEAREST_MAX + 1], n = strlen(b);
 
@@ -495,7 +495,7 @@ const char *doc_nearest(const char *word, const char *const *known)
 
 		if (strlen(*known) > NEAREST_MAX)
 			continue;
-		d = distance(word, *known);
+		d = edit_distance(word, *known);
 		if (str_starts(*known, word) || str_starts(word, *known))
 			d = 1;
 		if (d <= least && (!best || d < least)) {

@@ -1,6 +1,6 @@
 /*
  * src/base/codec/ reads and writes general formats, one in each file: JSON, YAML, XML, tar,
- * Markdown and diffs. Read load.h next, which gets typed values from a doc.
+ * Markdown and diffs. config/load.h gets typed values from a doc.
  *
  * A doc is a tree of values for JSON, YAML and XML alike: lists, maps, strings, numbers. Each value
  * remembers its line and column, so that errors can point at it.
@@ -53,7 +53,7 @@ int64_t doc_int(const struct doc *d); /* 0 unless it is a number */
 double doc_real(const struct doc *d);
 const char *doc_str(const struct doc *d); /* NULL unless it is a string */
 size_t doc_str_len(const struct doc *d);
-size_t doc_len(const struct doc *d); /* of a list or map; 0 otherwise */
+size_t doc_len(const struct doc *d); /* 0 unless d is a list or map */
 const struct doc *doc_at(const struct doc *list, size_t i);
 const char *doc_key(const struct doc *map, size_t i);
 const struct doc *doc_value(const struct doc *map, size_t i);
@@ -64,7 +64,7 @@ const char *doc_get_str(const struct doc *map, const char *key, const char *othe
 int64_t doc_get_int(const struct doc *map, const char *key, int64_t otherwise);
 bool doc_get_bool(const struct doc *map, const char *key, bool otherwise);
 
-/* Append the strings of a list. False if it is no list, or holds anything else. */
+/* Append the strings of a list. Return false unless it is a list of strings only. */
 bool doc_strs(struct strs *out, const struct doc *list);
 
 /* Position in the text, from 1; 0 for a value that was not parsed. */
@@ -73,7 +73,7 @@ int doc_col(const struct doc *d);
 /* Position of the i-th key. */
 int doc_key_line(const struct doc *map, size_t i);
 int doc_key_col(const struct doc *map, size_t i);
-/* For parsers. */
+/* Parsers call these to record the position of a value or key. */
 void doc_set_position(struct doc *d, int line, int col);
 void doc_set_key_position(struct doc *map, size_t i, int line, int col);
 
@@ -81,7 +81,7 @@ void doc_set_key_position(struct doc *map, size_t i, int line, int col);
 int doc_err(struct err *e, const char *name, const struct doc *at, const char *fmt, ...)
 	__attribute__((format(printf, 4, 5)));
 
-/* The same, pointing at the i-th key. */
+/* Like doc_err, with the position of the i-th key. */
 int doc_key_err(struct err *e, const char *name, const struct doc *map, size_t i, const char *fmt,
 	...) __attribute__((format(printf, 5, 6)));
 

@@ -9,13 +9,13 @@
 struct doc;
 struct strmap;
 
-/* A map, without the members that are empty. The caller frees it. */
+/* Convert a struct to a map, omitting empty members. Caller frees. */
 struct doc *fields_to_doc(const struct field_info *table, const void *object);
 /* Fill a zeroed struct. It never fails: a member that is missing, or of another type, stays zero.
  * The caller frees the members with fields_finish. */
 void fields_from_doc(const struct field_info *table, void *object, const struct doc *d);
 
-/* A map of strings. The caller frees it. */
+/* Convert a strmap to a map of strings. Caller frees. */
 struct doc *strmap_to_doc(const struct strmap *m);
 /* Add the pairs of a map whose values are strings. */
 void strmap_from_doc(struct strmap *m, const struct doc *d);

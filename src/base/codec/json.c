@@ -139,7 +139,7 @@ static void write_real(struct buf *out, double v)
 	char text[40];
 	int digits = 15;
 
-	if (!isfinite(v)) { /* JSON cannot express it */
+	if (!isfinite(v)) { /* JSON has no NaN or infinity */
 		buf_adds(out, "null");
 		return;
 	}

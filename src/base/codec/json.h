@@ -20,13 +20,13 @@ int json_read(
 int json_read_foreign(
 	struct doc **out, const char *s, size_t n, const char *name, struct err *e) WARN_UNUSED;
 
-/* One line without blanks. Invalid UTF-8 becomes U+FFFD. */
+/* Write compact JSON on one line. Invalid UTF-8 becomes U+FFFD. */
 void json_write(struct buf *out, const struct doc *d);
-/* The same with sorted keys, for hashing. */
+/* Like json_write, with sorted keys, for hashing. */
 void json_write_canonical(struct buf *out, const struct doc *d);
-/* Indented, with a final newline. */
+/* Write indented JSON, with a final newline. */
 void json_write_pretty(struct buf *out, const struct doc *d);
-/* A single string in quotes. */
+/* Write one quoted JSON string. */
 void json_write_str(struct buf *out, const char *s, size_t n);
 
 #endif

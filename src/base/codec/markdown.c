@@ -22,7 +22,7 @@ struct markdown_reader {
 	int quotes;
 	bool item_open; /* the next paragraph is the first of its item */
 	enum markdown_box box;
-	enum markdown_code code; /* of the block whose first line comes next */
+	enum markdown_code code; /* language of the code block that starts next */
 	bool in_code, in_head;
 	bool loose;	/* put a blank line before the next block */
 	bool line_open; /* text goes to the last line */
@@ -292,7 +292,7 @@ static void add_code(struct markdown_reader *r, const char *s, size_t n)
 	}
 }
 
-static enum markdown_style style_now(const struct markdown_reader *r)
+static enum markdown_style current_style(const struct markdown_reader *r)
 {
 	int depth = r->style_depth < DEPTH_MAX ? r->style_depth : DEPTH_MAX;
 
@@ -302,7 +302,7 @@ static enum markdown_style style_now(const struct markdown_reader *r)
 	return MARKDOWN_PLAIN;
 }
 
-static const char *entity(const char *s, size_t n)
+static const char *decode_entity(const char *s, size_t n)
 {
 	static const struct {
 		const char *name, *text;
@@ -315,7 +315,7 @@ static const char *entity(const char *s, size_t n)
 	return NULL;
 }
 
-static int text(MD_TEXTTYPE type, const MD_CHAR *s, MD_SIZE n, void *arg)
+static int on_text(MD_TEXTTYPE type, const MD_CHAR *s, MD_SIZE n, void *arg)
 {
 	struct markdown_reader *r = arg;
 	const char *known = NULL;
@@ -327,16 +327,16 @@ static int text(MD_TEXTTYPE type, const MD_CHAR *s, MD_SIZE n, void *arg)
 	if (!r->line_open) /* items of a tight list have no paragraphs */
 		open_paragraph(r);
 	if (type == MD_TEXT_BR || type == MD_TEXT_SOFTBR) {
-		add_span(r, style_now(r), type == MD_TEXT_BR ? "\n" : " ", 1);
+		add_span(r, current_style(r), type == MD_TEXT_BR ? "\n" : " ", 1);
 		return 0;
 	}
 	if (type == MD_TEXT_NULLCHAR) {
-		add_span(r, style_now(r), "\xef\xbf\xbd", 3);
+		add_span(r, current_style(r), "\xef\xbf\xbd", 3);
 		return 0;
 	}
 	if (type == MD_TEXT_ENTITY)
-		known = entity(s, n);
-	add_span(r, style_now(r), known ? known : s, known ? strlen(known) : n);
+		known = decode_entity(s, n);
+	add_span(r, current_style(r), known ? known : s, known ? strlen(known) : n);
 	return 0;
 }
 
@@ -350,7 +350,7 @@ int markdown_read(struct markdown *out, const char *source, size_t n, struct err
 		.leave_block = leave_block,
 		.enter_span = enter_span,
 		.leave_span = leave_span,
-		.text = text,
+		.text = on_text,
 	};
 
 	*out = (struct markdown){0};

@@ -32,24 +32,24 @@ enum markdown_block {
 
 enum markdown_box { MARKDOWN_NO_BOX, MARKDOWN_BOX_OPEN, MARKDOWN_BOX_DONE };
 
-/* What a code block says that it is. */
+/* The declared language of a code block. */
 enum markdown_code { MARKDOWN_NO_CODE, MARKDOWN_UNLABELLED, MARKDOWN_SHELL, MARKDOWN_OTHER_CODE };
 
 struct markdown_span {
 	enum markdown_style style;
 	char *text;
-	char *target; /* where a link leads, in its last span; otherwise NULL */
+	char *target; /* a link's URL, set in its last span; otherwise NULL */
 };
 
 struct markdown_line {
 	enum markdown_block block;
-	int level;  /* of a heading: 1 to 6 */
-	int depth;  /* nested lists around the line */
-	int number; /* of an item; 0 = a bullet */
+	int level;  /* heading level, 1 to 6 */
+	int depth;  /* list nesting depth */
+	int number; /* list item number; 0 = a bullet */
 	bool first; /* the first line of an item, which has the marker */
-	bool loose; /* draw a blank line before it */
+	bool loose; /* draw a blank line before this line */
 	enum markdown_box box;
-	enum markdown_code code; /* in the first line of a code block */
+	enum markdown_code code; /* set only in the first line of a code block */
 	struct markdown_span *spans;
 	size_t span_count, span_cap;
 };
@@ -57,13 +57,13 @@ struct markdown_line {
 struct markdown {
 	struct markdown_line *lines;
 	size_t line_count, line_cap;
-	bool cut; /* there were more than MARKDOWN_LINES_MAX */
+	bool cut; /* truncated at MARKDOWN_LINES_MAX lines */
 };
 
 #define MARKDOWN_BYTES_MAX ((size_t)1 << 20)
 #define MARKDOWN_LINES_MAX 50000
 
-/* ERR_LIMIT past MARKDOWN_BYTES_MAX. Caller finishes. */
+/* Parse the text; ERR_LIMIT past MARKDOWN_BYTES_MAX. The caller calls markdown_finish. */
 int markdown_read(struct markdown *out, const char *text, size_t n, struct err *e) WARN_UNUSED;
 void markdown_finish(struct markdown *m);
 

@@ -8,7 +8,7 @@
 #include "base/mem.h"
 
 /* Split like ssh: at blanks, with quotes and backslashes, up to a "#". */
-static void split(struct strs *words, const char *s)
+static void split_arguments(struct strs *words, const char *s)
 {
 	while (*(s += strspn(s, " \t\r\f")) && *s != '#') {
 		struct buf word = {0};
@@ -34,7 +34,7 @@ char *ssh_config_split(struct strs *words, const char *line)
 		buf_addc(
 			&keyword, (char)(*line >= 'A' && *line <= 'Z' ? *line - 'A' + 'a' : *line));
 	line += strspn(line, " \t\r\f");
-	split(words, line + (*line == '='));
+	split_arguments(words, line + (*line == '='));
 	return buf_take(&keyword);
 }
 

@@ -1,6 +1,4 @@
-/*
- * The lines of an ssh_config(5), and the output of `ssh -G`.
- */
+/* Parses the lines of an ssh_config(5), and the output of `ssh -G`. */
 #ifndef OPSDECK_BASE_CODEC_SSH_CONFIG_H
 #define OPSDECK_BASE_CODEC_SSH_CONFIG_H
 

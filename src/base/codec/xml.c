@@ -37,7 +37,7 @@ static void refuse(struct xml_reader *r, const char *why)
 	XML_StopParser(r->parser, XML_FALSE);
 }
 
-static struct doc *attributes(struct xml_reader *r, const XML_Char **attrs)
+static struct doc *read_attributes(struct xml_reader *r, const XML_Char **attrs)
 {
 	struct doc *map = doc_new_map();
 
@@ -64,7 +64,7 @@ static void on_start(void *arg, const XML_Char *name, const XML_Char **attrs)
 	el = &r->open[r->depth++];
 	*el = (struct element){.map = doc_new_map(), .children = doc_new_list()};
 	doc_set_str(el->map, "name", name);
-	doc_set(el->map, "attrs", attributes(r, attrs));
+	doc_set(el->map, "attrs", read_attributes(r, attrs));
 }
 
 static void on_text(void *arg, const XML_Char *s, int n)

@@ -18,10 +18,10 @@
 #define VALUES_MAX 200000
 
 struct yaml_reader {
-	bool foreign;	     /* as yaml_read_foreign says */
-	struct doc *anchors; /* by name, the last one of a name */
+	bool foreign;	     /* accept aliases, tags and so on; see yaml_read_foreign */
+	struct doc *anchors; /* anchor name -> its latest value */
 	yaml_parser_t parser;
-	yaml_event_t event; /* the current one */
+	yaml_event_t event; /* the current parser event */
 	const char *name;
 	const char *text;
 	size_t len;
@@ -49,8 +49,8 @@ static int offset_err(struct yaml_reader *r, size_t offset, const char *msg)
 	return mark_err(r, at, msg);
 }
 
-/* Say libyaml's most common messages in words for the author of the file. */
-static const char *clear_message(const char *problem)
+/* Reword libyaml's most common errors so that the file's author can act on them. */
+static const char *reword_error(const char *problem)
 {
 	static const struct {
 		const char *theirs, *ours;
@@ -72,7 +72,7 @@ static const char *clear_message(const char *problem)
 static int parser_err(struct yaml_reader *r)
 {
 	const yaml_parser_t *p = &r->parser;
-	const char *problem = clear_message(p->problem ? p->problem : "not YAML");
+	const char *problem = reword_error(p->problem ? p->problem : "not YAML");
 	char msg[300];
 
 	if (p->error == YAML_READER_ERROR)
@@ -85,7 +85,7 @@ static int parser_err(struct yaml_reader *r)
 	return mark_err(r, p->problem_mark, msg);
 }
 
-static int next(struct yaml_reader *r)
+static int next_event(struct yaml_reader *r)
 {
 	yaml_event_delete(&r->event);
 	if (!yaml_parser_parse(&r->parser, &r->event))
@@ -99,7 +99,7 @@ static int here_err(struct yaml_reader *r, const char *msg)
 }
 
 /* Get the &anchor and !tag of a value, or NULL; borrowed from the event. */
-static void get_extras(const yaml_event_t *ev, const char **anchor, const char **tag)
+static void get_anchor_and_tag(const yaml_event_t *ev, const char **anchor, const char **tag)
 {
 	*anchor = *tag = NULL;
 	if (ev->type == YAML_SCALAR_EVENT) {
@@ -122,7 +122,7 @@ static int refuse_extras(struct yaml_reader *r)
 		return 0;
 	if (r->event.type == YAML_ALIAS_EVENT)
 		return here_err(r, "aliases (*name) are not allowed: write the value out");
-	get_extras(&r->event, &anchor, &tag);
+	get_anchor_and_tag(&r->event, &anchor, &tag);
 	if (anchor)
 		return here_err(r, "anchors (&name) are not allowed: remove it");
 	if (tag)
@@ -130,7 +130,7 @@ static int refuse_extras(struct yaml_reader *r)
 	return 0;
 }
 
-/* ---- only in foreign texts: aliases and merge keys ---- */
+/* ---- aliases and merge keys, for yaml_read_foreign ---- */
 
 static size_t count_values(const struct doc *d)
 {
@@ -141,8 +141,7 @@ static size_t count_values(const struct doc *d)
 	return n;
 }
 
-/* An alias counts with all its values towards VALUES_MAX: a few aliases of aliases can stand for a
- * huge one. */
+/* Count an alias's values towards VALUES_MAX, since nested aliases grow exponentially. */
 static int share_counted(struct yaml_reader *r, const struct doc *from, struct doc **out)
 {
 	r->values += count_values(from);
@@ -274,7 +273,7 @@ static int read_list(struct yaml_reader *r, struct doc *d, int depth)
 	for (;;) {
 		struct doc *v;
 
-		if (next(r))
+		if (next_event(r))
 			return -1;
 		if (r->event.type == YAML_SEQUENCE_END_EVENT)
 			return 0;
@@ -315,14 +314,14 @@ static int read_map(struct yaml_reader *r, struct doc *d, int depth)
 		yaml_mark_t at;
 		char *k = NULL;
 
-		if (next(r))
+		if (next_event(r))
 			return -1;
 		if (r->event.type == YAML_MAPPING_END_EVENT)
 			return 0;
 		at = r->event.start_mark;
 		if (read_key(r, d, &k))
 			return -1;
-		if (next(r) || read_value(r, &v, depth)) {
+		if (next_event(r) || read_value(r, &v, depth)) {
 			free(k);
 			return -1;
 		}
@@ -355,7 +354,7 @@ static int read_value(struct yaml_reader *r, struct doc **out, int depth)
 		return here_err(r, "nested deeper than 64 levels");
 	if (++r->values > VALUES_MAX)
 		return here_err(r, "more than 200000 values");
-	get_extras(&r->event, &anchor, &tag);
+	get_anchor_and_tag(&r->event, &anchor, &tag);
 	name = xstrdup(anchor); /* the next event frees the anchor */
 	if (type == YAML_SCALAR_EVENT) {
 		value = read_scalar(r);
@@ -375,12 +374,12 @@ static int read_value(struct yaml_reader *r, struct doc **out, int depth)
 	return 0;
 }
 
-/* All documents: one as it is, several as a list, none as null. */
+/* Read all documents. Several become a list, and none becomes null. */
 static int read_stream(struct yaml_reader *r, struct doc **out)
 {
 	CLEANUP(doc_freep) struct doc *all = doc_new_list();
 
-	if (next(r) || next(r)) /* STREAM-START, then DOCUMENT-START or STREAM-END */
+	if (next_event(r) || next_event(r)) /* STREAM-START, then DOCUMENT-START or STREAM-END */
 		return -1;
 	while (r->event.type != YAML_STREAM_END_EVENT) {
 		struct doc *one;
@@ -388,10 +387,11 @@ static int read_stream(struct yaml_reader *r, struct doc **out)
 		if (doc_len(all) && !r->foreign)
 			return here_err(
 				r, "a second document begins here: a file must hold only one");
-		if (next(r) || read_value(r, &one, 0))
+		if (next_event(r) || read_value(r, &one, 0))
 			return -1;
 		doc_push(all, one);
-		if (next(r) || next(r)) /* DOCUMENT-END, then as above */
+		if (next_event(r) ||
+			next_event(r)) /* DOCUMENT-END, then DOCUMENT-START or STREAM-END */
 			return -1;
 	}
 	if (doc_len(all)) {

@@ -19,7 +19,7 @@ struct writer {
 	bool flow; /* all on one line */
 };
 
-/* True if every reader takes the unquoted word for this very string, also those of YAML 1.1. */
+/* True if every YAML parser, even for YAML 1.1, reads the unquoted word as this string. */
 static bool needs_no_quotes(const char *s, size_t n)
 {
 	static const char *const words[] = {"y", "n", "yes", "no", "on", "off", "true", "false",
@@ -54,7 +54,7 @@ static bool suits_a_block(const char *s)
 }
 
 /* The events are valid UTF-8 and in order, so libyaml fails only if memory runs out. */
-static void must(int ok)
+static void abort_unless(int ok)
 {
 	if (!ok)
 		abort();
@@ -64,9 +64,9 @@ static void write_scalar(struct writer *w, const struct buf *text, yaml_scalar_s
 {
 	yaml_event_t event;
 
-	must(yaml_scalar_event_initialize(&event, NULL, NULL, (const yaml_char_t *)buf_str(text),
-		(int)text->len, 1, 1, style));
-	must(yaml_emitter_emit(&w->emitter, &event));
+	abort_unless(yaml_scalar_event_initialize(&event, NULL, NULL,
+		(const yaml_char_t *)buf_str(text), (int)text->len, 1, 1, style));
+	abort_unless(yaml_emitter_emit(&w->emitter, &event));
 }
 
 static void write_string(struct writer *w, const char *s, size_t n)
@@ -100,24 +100,24 @@ static void write_value(struct writer *w, const struct doc *d)
 		write_string(w, doc_str(d), doc_str_len(d));
 		break;
 	case DOC_LIST:
-		must(yaml_sequence_start_event_initialize(&event, NULL, NULL, 1,
+		abort_unless(yaml_sequence_start_event_initialize(&event, NULL, NULL, 1,
 			w->flow ? YAML_FLOW_SEQUENCE_STYLE : YAML_BLOCK_SEQUENCE_STYLE));
-		must(yaml_emitter_emit(&w->emitter, &event));
+		abort_unless(yaml_emitter_emit(&w->emitter, &event));
 		for (size_t i = 0; i < doc_len(d); i++)
 			write_value(w, doc_at(d, i));
-		must(yaml_sequence_end_event_initialize(&event));
-		must(yaml_emitter_emit(&w->emitter, &event));
+		abort_unless(yaml_sequence_end_event_initialize(&event));
+		abort_unless(yaml_emitter_emit(&w->emitter, &event));
 		break;
 	case DOC_MAP:
-		must(yaml_mapping_start_event_initialize(&event, NULL, NULL, 1,
+		abort_unless(yaml_mapping_start_event_initialize(&event, NULL, NULL, 1,
 			w->flow ? YAML_FLOW_MAPPING_STYLE : YAML_BLOCK_MAPPING_STYLE));
-		must(yaml_emitter_emit(&w->emitter, &event));
+		abort_unless(yaml_emitter_emit(&w->emitter, &event));
 		for (size_t i = 0; i < doc_len(d); i++) {
 			write_string(w, doc_key(d, i), strlen(doc_key(d, i)));
 			write_value(w, doc_value(d, i));
 		}
-		must(yaml_mapping_end_event_initialize(&event));
-		must(yaml_emitter_emit(&w->emitter, &event));
+		abort_unless(yaml_mapping_end_event_initialize(&event));
+		abort_unless(yaml_emitter_emit(&w->emitter, &event));
 		break;
 	case DOC_NULL:
 	case DOC_BOOL:
@@ -140,21 +140,21 @@ static void write_document(struct buf *out, const struct doc *d, bool flow)
 	struct writer w = {.flow = flow};
 	yaml_event_t event;
 
-	must(yaml_emitter_initialize(&w.emitter));
+	abort_unless(yaml_emitter_initialize(&w.emitter));
 	yaml_emitter_set_output(&w.emitter, append, out);
 	yaml_emitter_set_unicode(&w.emitter, 1);
 	yaml_emitter_set_width(&w.emitter, -1);
-	must(yaml_stream_start_event_initialize(&event, YAML_UTF8_ENCODING));
-	must(yaml_emitter_emit(&w.emitter, &event));
-	must(yaml_document_start_event_initialize(&event, NULL, NULL, NULL, 1));
-	must(yaml_emitter_emit(&w.emitter, &event));
+	abort_unless(yaml_stream_start_event_initialize(&event, YAML_UTF8_ENCODING));
+	abort_unless(yaml_emitter_emit(&w.emitter, &event));
+	abort_unless(yaml_document_start_event_initialize(&event, NULL, NULL, NULL, 1));
+	abort_unless(yaml_emitter_emit(&w.emitter, &event));
 	write_value(&w, d);
 	/* Ending the document ends the line. */
 	if (!flow) {
-		must(yaml_document_end_event_initialize(&event, 1));
-		must(yaml_emitter_emit(&w.emitter, &event));
+		abort_unless(yaml_document_end_event_initialize(&event, 1));
+		abort_unless(yaml_emitter_emit(&w.emitter, &event));
 	}
-	must(yaml_emitter_flush(&w.emitter));
+	abort_unless(yaml_emitter_flush(&w.emitter));
 	yaml_emitter_delete(&w.emitter);
 }
 

@@ -23,9 +23,9 @@
 
 #define TERM_TO_KILL_MS 2000
 #define KILL_TO_GIVE_UP_MS 1000
-#define KILL_WAIT_MS 2000 /* for a busy machine */
+#define KILL_WAIT_MS 2000 /* wait for a killed child, even on a busy machine */
 #define READ_CHUNK 16384
-#define STATUS_LOST 255 /* somebody else reaped the child */
+#define STATUS_LOST 255 /* reported if other code has reaped the child */
 
 enum { END_IN, END_OUT, END_ERR, END_COUNT }; /* the child's fds 0 to 2 */
 
@@ -33,13 +33,13 @@ struct child {
 	struct loop *loop;
 	pid_t pid;
 	int pidfd;
-	int fd[END_COUNT]; /* our ends; -1 once closed */
+	int fd[END_COUNT]; /* our ends of the pipes; -1 once closed */
 	struct loop_io *io[END_COUNT];
 	struct loop_io *exit_io;
 	struct loop_timer *timer; /* deadline, then KILL, then giving up */
 	struct buf input;
 	size_t input_sent;
-	size_t total, flood_max; /* bytes of both streams */
+	size_t total, flood_max; /* bytes of stdout and stderr together */
 	struct child_result result;
 	bool tied;
 	bool done; /* fn was called: child_kill from inside it does nothing */
@@ -66,7 +66,7 @@ static bool signal_all(const struct child *c, int signo)
 	return !kill(c->pid, signo);
 }
 
-/* ---- bytes in and out ---- */
+/* ---- input and output ---- */
 
 static void close_end(struct child *c, int end)
 {
@@ -150,7 +150,7 @@ static void on_readable(void *arg, int fd, short revents)
 
 /* Read what the child left in the pipe. Stop after the pipe's size, because descendants may go on
  * writing. */
-static void drain(struct child *c, int end)
+static void drain_pipe(struct child *c, int end)
 {
 	ssize_t left, got;
 
@@ -164,9 +164,9 @@ static void drain(struct child *c, int end)
 	}
 }
 
-/* ---- ending ---- */
+/* ---- termination ---- */
 
-static void release(struct child *c)
+static void release_resources(struct child *c)
 {
 	for (int end = 0; end < END_COUNT; end++)
 		close_end(c, end);
@@ -176,10 +176,10 @@ static void release(struct child *c)
 	buf_finish(&c->input);
 }
 
-static void finish(struct child *c)
+static void report_and_free(struct child *c)
 {
 	c->done = true;
-	release(c);
+	release_resources(c);
 	c->fn(c->arg, &c->result);
 	child_result_finish(&c->result);
 	free(c);
@@ -198,16 +198,16 @@ static void on_exited(void *arg, int fd, short revents)
 
 	(void)fd;
 	(void)revents;
-	drain(c, END_OUT);
-	drain(c, END_ERR);
+	drain_pipe(c, END_OUT);
+	drain_pipe(c, END_ERR);
 	if (c->result.timed_out || c->tied)
-		signal_all(c, SIGKILL); /* its descendants */
+		signal_all(c, SIGKILL); /* kill the child's descendants */
 	reaped = waitpid(c->pid, &status, WNOHANG);
 	if (!reaped)
 		return;
 	/* Without a status, do not report success. */
 	c->result.exit_status = reaped < 0 ? STATUS_LOST : exit_status_of(status);
-	finish(c);
+	report_and_free(c);
 }
 
 /* We may not signal a program that became another user (sudo): leave it running. */
@@ -217,7 +217,7 @@ static void on_give_up(void *arg)
 
 	c->timer = NULL;
 	c->result.exit_status = 128 + SIGKILL;
-	finish(c);
+	report_and_free(c);
 }
 
 static void on_kill_time(void *arg)
@@ -247,7 +247,7 @@ void child_kill(struct child *c)
 	if (signal_all(c, SIGKILL))
 		poll(&ended, 1, KILL_WAIT_MS);
 	waitpid(c->pid, NULL, WNOHANG);
-	release(c);
+	release_resources(c);
 	child_result_finish(&c->result);
 	free(c);
 }
@@ -276,7 +276,7 @@ static int open_pipe(int pair[2], struct err *e)
 }
 
 /* If our parent left SIGCHLD ignored, the kernel would reap our children before we can. */
-static void keep_children(void)
+static void reset_sigchld(void)
 {
 	struct sigaction now, dfl = {.sa_handler = SIG_DFL};
 
@@ -298,7 +298,7 @@ static int start_process(pid_t *pid, const char *const *argv, const char *const 
 	if (!argv[0] || argv[0][0] != '/')
 		return err_set(e, ERR_INPUT, "cannot run \"%s\": not an absolute path",
 			argv[0] ? argv[0] : "");
-	keep_children();
+	reset_sigchld();
 	sigfillset(&all);
 	sigemptyset(&none);
 	posix_spawnattr_init(&attr);
@@ -331,7 +331,7 @@ static int start_tied(
 	pid_t parent = getpid();
 	sigset_t none;
 
-	keep_children();
+	reset_sigchld();
 	*pid = fork();
 	if (*pid)
 		return *pid < 0 ? err_sys(e, errno, "cannot run %s", spec->argv[0]) : 0;
@@ -489,7 +489,7 @@ int child_pipe(pid_t *pid, int *to, int *from, const char *const *argv, const ch
 
 char *self_path(void)
 {
-	static const char replaced[] = " (deleted)"; /* the kernel appends it: see proc(5) */
+	static const char replaced[] = " (deleted)"; /* suffix added by the kernel; see proc(5) */
 	char path[4096];
 	ssize_t n = readlink("/proc/self/exe", path, sizeof path);
 	char *self = xmemdup(path, n > 0 && (size_t)n < sizeof path ? (size_t)n : 0);
@@ -524,6 +524,6 @@ void editor_argv(struct strs *argv)
 	if (str_empty(editor))
 		editor = access("/usr/bin/editor", X_OK) ? "vi" : "/usr/bin/editor";
 	strs_split(argv, "/bin/sh -c", ' ');
-	strs_addf(argv, "trap : INT QUIT; %s \"$@\"", editor); /* it may have options */
+	strs_addf(argv, "trap : INT QUIT; %s \"$@\"", editor); /* $EDITOR may have options */
 	strs_add(argv, "editor");
 }

@@ -21,15 +21,16 @@ struct child_spec {
 	const char *const *argv; /* argv[0] is an absolute path; borrowed for the call */
 	const char *const *env; /* NULL = LC_ALL=C TZ=UTC PATH=/usr/sbin:/usr/bin:/sbin:/bin only */
 	const char *dir;	/* working directory; NULL = ours */
-	const void *input;	/* for stdin; copied */
+	const void *input;	/* data for stdin; copied */
 	size_t input_len;
 	size_t out_max, err_max; /* bytes to keep of stdout and stderr; 0 = BUF_MAX_DEFAULT */
 	size_t flood_max;	 /* kill the child when it has written more than this; 0 = never */
 	int64_t deadline_ms;	 /* from now; send TERM, and KILL 2 s later; 0 = no deadline */
-	bool terminal; /* it may ask on our terminal: keep it in our process group, with our stderr
-			*/
-	/* It gets SIGTERM if we die, has no terminal, and its process group ends with it. Needs
-	 * `env`. A program that cannot be run exits with 127. */
+	bool terminal; /* let the child prompt on our terminal: same process group and stderr */
+	/*
+	 * Tie the child to us: it gets SIGTERM if we die, has no terminal, and its process group is
+	 * killed when it exits. Requires `env`. A failed exec gives exit status 127.
+	 */
 	bool tied;
 };
 
@@ -37,7 +38,7 @@ struct child_result {
 	struct buf out, err;
 	int exit_status; /* 0-255, or 128+signal */
 	bool timed_out;
-	bool flooded; /* killed for flood_max */
+	bool flooded; /* killed because its output exceeded flood_max */
 };
 
 /* Called when the child has exited and its output was read. Use buf_take to keep the output.
@@ -73,7 +74,7 @@ int child_pipe(pid_t *pid, int *to, int *from, const char *const *argv, const ch
 
 /* Append the command that opens the user's editor. The paths of files may follow. */
 void editor_argv(struct strs *argv);
-/* Find a program on $PATH, ignoring relative directories. Heap, or NULL if it is not installed. */
+/* Find a program in the absolute directories of $PATH, or return NULL. Caller frees. */
 char *tool_find(const char *name);
 /* Return the absolute path of the running program; caller frees. */
 char *self_path(void);

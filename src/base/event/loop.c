@@ -17,14 +17,14 @@
 #include "base/mem.h"
 
 #define TIMERS_MS 10
-#define WAKE_MAX 64 /* resting sources in one round */
+#define WAKE_MAX 64 /* idle sources to wake in one iteration */
 
 struct loop_io {
 	struct loop *loop;
 	int fd;
 	short events;
-	bool dead;  /* deleted; freed when the outermost round ends */
-	bool rests; /* in loop.resting at `at`, not in loop.ios */
+	bool dead;  /* deleted; freed when the outermost loop_step ends */
+	bool rests; /* idle: stored in loop.resting[at], not in loop.ios */
 	size_t at;
 	loop_io_fn *fn;
 	void *arg;
@@ -32,9 +32,9 @@ struct loop_io {
 
 struct loop_timer {
 	struct loop *loop;
-	int64_t due;  /* clock_mono */
+	int64_t due;  /* expiry time on the monotonic clock */
 	uint64_t seq; /* order in which timers were added */
-	size_t at;    /* in loop.timers */
+	size_t at;    /* index in loop.timers */
 	bool fired;   /* no longer in loop.timers, its callback runs */
 	loop_timer_fn *fn;
 	void *arg;
@@ -53,7 +53,7 @@ struct loop {
 	size_t io_count, io_cap, io_live;
 	struct loop_io **resting;
 	size_t resting_count, resting_cap;
-	int epoll_fd;		    /* watches them; -1 until loop_io_rest */
+	int epoll_fd;		    /* watches the idle sources; -1 until loop_io_rest */
 	struct loop_timer **timers; /* a binary heap, earliest first */
 	size_t timer_count, timer_cap;
 	uint64_t next_seq;
@@ -106,7 +106,7 @@ void loop_io_rest(struct loop_io *io)
 	io->events = POLLIN;
 	if (l->epoll_fd < 0)
 		l->epoll_fd = epoll_create1(EPOLL_CLOEXEC);
-	/* If epoll fails, poll still watches it. */
+	/* If epoll fails, poll keeps watching the fd. */
 	if (io->rests || epoll_ctl(l->epoll_fd, EPOLL_CTL_ADD, io->fd, &event))
 		return;
 	while (l->ios[i] != io)
@@ -118,7 +118,7 @@ void loop_io_rest(struct loop_io *io)
 	*ARR_ADD(l->resting, l->resting_count, l->resting_cap) = io;
 }
 
-static void wake(struct loop_io *io)
+static void wake_source(struct loop_io *io)
 {
 	struct loop *l = io->loop;
 
@@ -133,19 +133,19 @@ static void wake(struct loop_io *io)
 	l->io_live++;
 }
 
-/* The next round handles them. */
+/* Move idle sources that have input back to poll; the next iteration handles them. */
 static void wake_ready(struct loop *l)
 {
 	struct epoll_event ready[WAKE_MAX];
 	int n = epoll_wait(l->epoll_fd, ready, WAKE_MAX, 0);
 
 	for (int i = 0; i < n; i++)
-		wake(ready[i].data.ptr);
+		wake_source(ready[i].data.ptr);
 }
 
 void loop_io_events(struct loop_io *io, short events)
 {
-	wake(io);
+	wake_source(io);
 	io->events = events;
 }
 
@@ -171,7 +171,7 @@ void loop_io_del(struct loop_io *io)
 	if (!io || io->dead)
 		return;
 	l = io->loop;
-	wake(io);
+	wake_source(io);
 	io->dead = true;
 	l->io_live--;
 	if (!l->depth)
@@ -197,7 +197,7 @@ static void put_timer(struct loop *l, size_t at, struct loop_timer *t)
 }
 
 /* Put the timer into the heap, which has a gap at `at`. */
-static void sift(struct loop *l, size_t at, struct loop_timer *t)
+static void sift_timer(struct loop *l, size_t at, struct loop_timer *t)
 {
 	for (; at && is_earlier(t, l->timers[(at - 1) / 2]); at = (at - 1) / 2)
 		put_timer(l, at, l->timers[(at - 1) / 2]);
@@ -222,7 +222,7 @@ struct loop_timer *loop_timer_add(struct loop *l, int64_t ms, loop_timer_fn *fn,
 	*t = (struct loop_timer){.loop = l, .fn = fn, .arg = arg, .seq = l->next_seq++};
 	t->due = ms > INT64_MAX - now ? INT64_MAX : now + ms;
 	*ARR_ADD(l->timers, l->timer_count, l->timer_cap) = t;
-	sift(l, l->timer_count - 1, t);
+	sift_timer(l, l->timer_count - 1, t);
 	return t;
 }
 
@@ -232,7 +232,7 @@ static void remove_timer(struct loop_timer *t)
 	struct loop_timer *last = l->timers[--l->timer_count];
 
 	if (last != t)
-		sift(l, t->at, last);
+		sift_timer(l, t->at, last);
 }
 
 void loop_timer_del(struct loop_timer *t)
@@ -243,8 +243,10 @@ void loop_timer_del(struct loop_timer *t)
 	free(t);
 }
 
-/* Run the timers that are due. Those that callbacks add wait for the next round, so that a timer of
- * 0 ms that renews itself cannot starve the rest. So do those that are left after TIMERS_MS. */
+/*
+ * Run the timers that are due, for at most TIMERS_MS. Timers added by callbacks wait for the next
+ * iteration, so that a 0 ms timer that renews itself cannot starve the rest.
+ */
 static void run_timers(struct loop *l, uint64_t seq_end)
 {
 	int64_t now = clock_mono(l->clock);
@@ -352,7 +354,7 @@ void loop_free(struct loop *l)
 	free(l);
 }
 
-/* ---- rounds ---- */
+/* ---- running the loop ---- */
 
 static bool has_work(const struct loop *l)
 {
@@ -413,7 +415,7 @@ static void dispatch(struct loop *l, const struct pollfd *fds, struct loop_io **
 				wake_ready(l);
 			continue;
 		}
-		/* An earlier callback of this round may have deleted it or changed its events. */
+		/* An earlier callback may have deleted this source or changed its events. */
 		if (io->dead || !io->events)
 			continue;
 		revents &= io->events | POLLERR | POLLHUP | POLLNVAL;
@@ -444,7 +446,7 @@ bool loop_step(struct loop *l, int64_t max_ms)
 	seq_end = l->next_seq;
 	if (ready > 0)
 		dispatch(l, fds, ios, n);
-	/* Slow callbacks leave the timers that they have added to the next round. */
+	/* If the callbacks were slow, the timers that they added wait for the next iteration. */
 	run_timers(l, clock_mono(l->clock) - began < TIMERS_MS ? l->next_seq : seq_end);
 	l->busy_ms = clock_mono(l->clock) - began;
 	if (!--l->depth)

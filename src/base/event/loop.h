@@ -31,8 +31,10 @@ const struct clock *loop_clock(const struct loop *l);
  * owns the source; loop_io_del frees it early. */
 struct loop_io *loop_io_add(struct loop *l, int fd, short events, loop_io_fn *fn, void *arg);
 void loop_io_events(struct loop_io *io, short events);
-/* Watch for POLLIN that is not expected soon: until then, the source adds nothing to the cost of a
- * round. Delete the source before closing its fd. */
+/*
+ * Watch for POLLIN on an fd that is usually idle. It moves to epoll, so that it does not slow down
+ * each poll call. Delete the source before closing its fd.
+ */
 void loop_io_rest(struct loop_io *io);
 void loop_io_del(struct loop_io *io);
 

@@ -26,7 +26,7 @@
 
 /* Fill the address. A path that is too long for it goes through /proc/self/fd/DIRFD; the caller
  * closes *dirfd unless it is -1. */
-static int address(struct sockaddr_un *a, int *dirfd, const char *path, struct err *e)
+static int fill_address(struct sockaddr_un *a, int *dirfd, const char *path, struct err *e)
 {
 	CLEANUP_FREE char *dir = NULL;
 	int n;
@@ -79,7 +79,7 @@ int sock_connect(int *fd, const char *path, struct err *e)
 	struct sockaddr_un a;
 	int dirfd, failed, s;
 
-	if (address(&a, &dirfd, path, e))
+	if (fill_address(&a, &dirfd, path, e))
 		return -1;
 	s = new_socket(e);
 	if (s < 0) {
@@ -98,7 +98,7 @@ int sock_connect(int *fd, const char *path, struct err *e)
 	if (failed == ENOENT || failed == ECONNREFUSED)
 		return err_set(e, ERR_UNREACHABLE, "no server listens on %s", path);
 	if (failed == EAGAIN)
-		return err_set(e, ERR_BUSY, "the server on %s takes no more connections", path);
+		return err_set(e, ERR_BUSY, "the server on %s is not accepting connections", path);
 	return err_sys(e, failed, "%s", path);
 }
 
@@ -107,7 +107,7 @@ int sock_connect_now(const char *path)
 	struct sockaddr_un a;
 	int dirfd, fd;
 
-	if (!path || !*path || address(&a, &dirfd, path, NULL))
+	if (!path || !*path || fill_address(&a, &dirfd, path, NULL))
 		return -1;
 	fd = new_socket(NULL);
 	if (fd >= 0 && connect(fd, (const struct sockaddr *)&a, sizeof a))
@@ -164,7 +164,7 @@ int sock_listen(int *fd, const char *path, mode_t mode, struct err *e)
 	int dirfd, failed = 0, s;
 	mode_t was;
 
-	if (remove_stale(path, e) || address(&a, &dirfd, path, e))
+	if (remove_stale(path, e) || fill_address(&a, &dirfd, path, e))
 		return -1;
 	s = new_socket(e);
 	if (s >= 0) {

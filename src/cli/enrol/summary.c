@@ -201,7 +201,7 @@ static void add_problems(struct buf *out, const struct enrol *en, const struct s
 		for (const struct finding *f = snap->findings;
 			f && f < snap->findings + snap->finding_count; f++) {
 			if (finding_state_rank(f->state) != rank ||
-				!finding_state_stands(f->state) || !enrol_find(en, f->host) ||
+				!finding_state_is_problem(f->state) || !enrol_find(en, f->host) ||
 				++n > PROBLEMS_SHOWN)
 				continue;
 			buf_addf(out, "%s  %s %s %s | %s\n", n == 1 ? "\nNeeds a look\n" : "",

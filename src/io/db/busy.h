@@ -1,6 +1,4 @@
-/*
- * Find out who locks a database file.
- */
+/* Finds out which process has locked a database file. */
 #ifndef OPSDECK_IO_DB_BUSY_H
 #define OPSDECK_IO_DB_BUSY_H
 

@@ -2,7 +2,7 @@
 
 #include "io/db/copy.h"
 
-/* sqlite3.h declares the session extension only for these. */
+/* sqlite3.h declares the session extension only if these macros are defined. */
 #define SQLITE_ENABLE_SESSION 1
 #define SQLITE_ENABLE_PREUPDATE_HOOK 1
 
@@ -13,9 +13,7 @@
 #include "base/mem.h"
 #include "io/db/handle.h"
 
-#define PAGES_A_STEP 1024 /* of 1 KiB */
-
-/* ---- the whole file ---- */
+#define PAGES_A_STEP 1024 /* pages of 1 KiB to copy in one step */
 
 struct db_copy {
 	struct db *to;
@@ -28,8 +26,7 @@ int db_copy_start(
 	struct db_copy *c = xcalloc(1, sizeof *c);
 
 	*out = NULL;
-	/* A journal in memory holds nothing, because the file is new. A -wal file would hold it
-	 * all. */
+	/* For a new file, an in-memory journal stays empty, while a WAL would hold every page. */
 	if (db_open(&c->to, path, DB_WRITE, what, e) != 0 ||
 		db_script(c->to, "PRAGMA journal_mode=MEMORY; PRAGMA synchronous=OFF", e) != 0) {
 		db_copy_end(c);
@@ -62,8 +59,6 @@ void db_copy_end(struct db_copy *c)
 	db_close(c->to);
 	free(c);
 }
-
-/* ---- changes ---- */
 
 struct db_changes {
 	sqlite3_session *session;
@@ -104,7 +99,7 @@ int db_changes_apply(struct db_changes *c, struct db *copy, struct err *e)
 	if (rc == SQLITE_ABORT)
 		return err_set(e, ERR_CONFLICT, "%s is not equal to its original: %s", copy->what,
 			copy->path);
-	return rc == SQLITE_OK ? 0 : db_fail(e, copy, rc, "carry over changes");
+	return rc == SQLITE_OK ? 0 : db_fail(e, copy, rc, "update the copy");
 }
 
 void db_changes_free(struct db_changes *c)

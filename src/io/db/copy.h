@@ -1,5 +1,5 @@
 /*
- * Copies a database to a second file, and then carries over what each transaction changes.
+ * Copies a database to a second file, and then replays each transaction's changes there.
  *
  * These fail as the functions of db.h do, and then set *out to NULL.
  */
@@ -12,8 +12,7 @@
 struct db_copy;
 struct db_changes;
 
-/* Start to copy `from` to a new file. `from` may be written meanwhile: the copy follows.
- * db_copy_end frees *out. */
+/* Start to copy `from` to a new file, including writes made meanwhile. db_copy_end frees *out. */
 int db_copy_start(struct db_copy **out, struct db *from, const char *path, const char *what,
 	struct err *e) WARN_UNUSED;
 /* Copy about 1 MiB more. Returns 1 if the copy is complete, 0 if not yet. */
@@ -23,7 +22,7 @@ void db_copy_end(struct db_copy *c);
 
 /* Record the changes of the next transaction. Free *out with db_changes_free. */
 int db_changes_record(struct db_changes **out, struct db *d, struct err *e) WARN_UNUSED;
-/* Make the same changes in a copy. ERR_CONFLICT if it differs from what the changes begin with. */
+/* Apply recorded changes to a copy. ERR_CONFLICT if the copy has diverged from the original. */
 int db_changes_apply(struct db_changes *c, struct db *copy, struct err *e) WARN_UNUSED;
 void db_changes_free(struct db_changes *c);
 

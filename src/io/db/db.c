@@ -19,13 +19,12 @@
 #include "io/db/handle.h"
 
 #define BUSY_WAIT_MS 1500 /* how long a statement waits for a lock; blocks the event loop */
-/* A checkpoint copies each page of the -wal file once, however often it was written. So the fewer
- * there are, the less is written. */
+/* A checkpoint writes each changed page once, so fewer checkpoints mean fewer disk writes. */
 #define WAL_DUE_PAGES 6000
-#define WAL_MAX_PAGES 9000 /* then the commit itself makes the checkpoint */
-/* The file is truncated to this size after a checkpoint. */
+#define WAL_MAX_PAGES 9000 /* at this size, checkpoint during the commit */
+/* The -wal file is truncated to this size after a checkpoint. */
 #define WAL_PRAGMA "PRAGMA journal_size_limit=8388608;"
-/* Most commits change a few bytes on each of their pages. */
+/* Use small pages, since most commits change only a few bytes of each page. */
 #define PAGE_PRAGMA "PRAGMA page_size=1024;"
 /* 16 MiB of pages in memory: the findings of a thousand hosts. */
 #define CACHE_PRAGMA "PRAGMA cache_size=-16384;"
@@ -45,7 +44,7 @@ int db_fail(struct err *e, const struct db *d, int rc, const char *doing)
 	char holder[96];
 	int type = rc & 0xff, errnum = d->handle == NULL ? 0 : sqlite3_system_errno(d->handle);
 
-	/* Whoever replaces a file may empty the old one. */
+	/* The error may come from the file having been replaced and the old one truncated. */
 	if (d->mode == DB_READ && d->ino != 0 && !db_is_current(d))
 		return err_set(
 			e, ERR_BUSY, "%s was just replaced: read it again: %s", d->what, d->path);
@@ -150,7 +149,7 @@ static int on_wal(void *arg, sqlite3 *handle, const char *name, int pages)
 	return SQLITE_OK;
 }
 
-bool db_tend(struct db *d, bool idle)
+bool db_checkpoint_if_due(struct db *d, bool idle)
 {
 	if (d->wal_pages < WAL_DUE_PAGES)
 		return false;
@@ -159,7 +158,7 @@ bool db_tend(struct db *d, bool idle)
 	return true;
 }
 
-static int set_up(struct db *d, struct err *e)
+static int configure_connection(struct db *d, struct err *e)
 {
 	int persist = 1, rc;
 
@@ -168,7 +167,7 @@ static int set_up(struct db *d, struct err *e)
 	/* The schema in the file may not call functions (sqlite.org/security.html). */
 	sqlite3_db_config(d->handle, SQLITE_DBCONFIG_DEFENSIVE, 1, NULL);
 	sqlite3_db_config(d->handle, SQLITE_DBCONFIG_TRUSTED_SCHEMA, 0, NULL);
-	/* Else a statement that could use a partial index is compiled again for each argument. */
+	/* Without this, a statement that could use a partial index is recompiled for each value. */
 	sqlite3_db_config(d->handle, SQLITE_DBCONFIG_ENABLE_QPSG, 1, NULL);
 	rc = sqlite3_file_control(d->handle, NULL, SQLITE_FCNTL_PERSIST_WAL, &persist);
 	if (rc != SQLITE_OK)
@@ -200,7 +199,7 @@ int db_open(struct db **out, const char *path, enum db_mode mode, const char *wh
 	rc = sqlite3_open_v2(path, &d->handle, flags | SQLITE_OPEN_NOMUTEX, NULL);
 	if (rc != SQLITE_OK)
 		return db_fail(e, d, rc, "open the database");
-	if (set_up(d, e) != 0)
+	if (configure_connection(d, e) != 0)
 		return -1;
 	*out = TAKE(d);
 	return 0;
@@ -294,10 +293,10 @@ static struct db_rows *find_cached(const struct db *d, const char *sql)
 	return NULL;
 }
 
-static struct db_rows *prepare(struct db *d, const char *sql, struct err *e)
+static struct db_rows *prepare_statement(struct db *d, const char *sql, struct err *e)
 {
 	struct db_rows *q = find_cached(d, sql);
-	bool cache = q == NULL; /* else a second query of the same text runs at the same time */
+	bool cache = q == NULL; /* if the cached statement is in use, prepare a temporary one */
 	int rc;
 
 	if (q != NULL && !q->in_use) {
@@ -352,7 +351,7 @@ static void release_rows(struct db_rows *q)
 struct db_rows *db_query(
 	struct db *d, const char *sql, const struct db_arg *args, size_t n, struct err *e)
 {
-	struct db_rows *q = d ? prepare(d, sql, e) : NULL;
+	struct db_rows *q = d ? prepare_statement(d, sql, e) : NULL;
 	size_t i;
 	int rc;
 

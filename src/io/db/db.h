@@ -20,8 +20,7 @@ struct db_rows; /* a running query */
 
 enum db_mode {
 	DB_READ,  /* read-only; never blocks the writer */
-	DB_WRITE, /* create the file if missing, for this user only; commits are on disk when
-		   * db_commit returns */
+	DB_WRITE, /* create the file with mode 0600 if missing; commits are synced to disk */
 };
 
 enum db_type { DB_NULL, DB_INT, DB_REAL, DB_TEXT, DB_BLOB };
@@ -85,22 +84,21 @@ int64_t db_col_int(struct db_rows *q, int col);
 double db_col_real(struct db_rows *q, int col);
 const char *db_col_text(struct db_rows *q, int col); /* NULL for SQL NULL */
 size_t db_col_len(struct db_rows *q, int col);
-char *db_col_dup(struct db_rows *q, int col); /* heap; NULL for SQL NULL */
+char *db_col_dup(struct db_rows *q, int col); /* caller frees; NULL for SQL NULL */
 bool db_col_null(struct db_rows *q, int col);
 
-/* The first column of the first row. Without a row, or for SQL NULL: `otherwise`, or NULL. */
+/* Get the first column of the first row. No row or SQL NULL gives `otherwise` (text: NULL). */
 int db_one_int(int64_t *out, int64_t otherwise, struct db *d, const char *sql,
 	const struct db_arg *args, size_t n, struct err *e) WARN_UNUSED;
 int db_one_text(char **out, struct db *d, const char *sql, const struct db_arg *args, size_t n,
-	struct err *e) WARN_UNUSED; /* heap */
+	struct err *e) WARN_UNUSED; /* caller frees *out */
 
-/* DB_WRITE takes the write lock at once; DB_READ begins a snapshot. */
+/* Begin a transaction. DB_WRITE takes the write lock immediately; DB_READ reads a snapshot. */
 int db_begin(struct db *d, struct err *e) WARN_UNUSED;
 int db_commit(struct db *d, struct err *e) WARN_UNUSED; /* rolls back on failure */
 void db_rollback(struct db *d);				/* does nothing outside a transaction */
 bool db_in_transaction(const struct db *d);
-/* True if a checkpoint is due; with `idle`, it is made. Otherwise a later commit makes it, and
- * takes that much longer. */
-bool db_tend(struct db *d, bool idle);
+/* True if a WAL checkpoint is due. With `idle`, run it now instead of in a later commit. */
+bool db_checkpoint_if_due(struct db *d, bool idle);
 
 #endif

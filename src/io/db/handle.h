@@ -1,6 +1,4 @@
-/*
- * An open database, as the files of this directory share it.
- */
+/* The handle of an open database. Private to this directory. */
 #ifndef OPSDECK_IO_DB_HANDLE_H
 #define OPSDECK_IO_DB_HANDLE_H
 
@@ -17,7 +15,7 @@ struct db {
 	enum db_mode mode;
 	dev_t dev;
 	ino_t ino;
-	int wal_pages; /* after the last commit; 0 after a checkpoint */
+	int wal_pages; /* size of the WAL after the last commit; 0 after a checkpoint */
 	struct db_rows **cache;
 	size_t cache_count, cache_cap;
 };

@@ -9,8 +9,8 @@
 
 /* ---- checks ---- */
 
-/* A commit in the making. */
-struct making {
+/* The state of a commit that is being built. */
+struct commit_build {
 	struct repo *r;
 	const struct repo_commit_spec *spec;
 	git_commit *parent, *merge;
@@ -18,7 +18,7 @@ struct making {
 	struct path_update *updates; /* one for each change */
 };
 
-static void making_finish(struct making *m)
+static void commit_build_finish(struct commit_build *m)
 {
 	free(m->updates);
 	git_tree_free(m->new_tree);
@@ -69,8 +69,8 @@ static int fill_update(struct path_update *u, const char *path, git_tree *old_tr
 	return 0;
 }
 
-/* The tree of `take`, or that of the parent with the changes. */
-static int new_tree_id(git_oid *out, struct making *m, struct err *e)
+/* Get the tree to commit: that of spec->take, or the parent's tree with the changes applied. */
+static int new_tree_id(git_oid *out, struct commit_build *m, struct err *e)
 {
 	const struct repo_commit_spec *spec = m->spec;
 	git_tree *tree;
@@ -87,7 +87,7 @@ static int new_tree_id(git_oid *out, struct making *m, struct err *e)
 }
 
 static int make_tree(
-	struct making *m, struct repo *r, const struct repo_commit_spec *spec, struct err *e)
+	struct commit_build *m, struct repo *r, const struct repo_commit_spec *spec, struct err *e)
 {
 	git_oid id;
 	int rc;
@@ -99,7 +99,7 @@ static int make_tree(
 		return -1;
 	if (spec->take == NULL && m->old_tree != NULL &&
 		git_oid_equal(&id, git_tree_id(m->old_tree)))
-		return err_set(e, ERR_INPUT, "nothing to commit: the files are already like this");
+		return err_set(e, ERR_INPUT, "nothing to commit: the files are unchanged");
 	rc = git_tree_lookup(&m->new_tree, r->git, &id);
 	if (rc != 0)
 		return git_fail(e, rc, "cannot read the new tree");
@@ -142,7 +142,7 @@ static int check_attributes(struct repo *r, const struct repo_change *c, struct 
 	return 0;
 }
 
-static int check_worktree(struct making *m, struct err *e)
+static int check_worktree(struct commit_build *m, struct err *e)
 {
 	CLEANUP(git_index_freep) git_index *index = NULL;
 	int rc;
@@ -167,7 +167,7 @@ static int check_worktree(struct making *m, struct err *e)
 int repo_check_commit(
 	struct repo *r, const struct repo_commit_spec *spec, char tree[REPO_ID_HEX], struct err *e)
 {
-	CLEANUP(making_finish) struct making m = {0};
+	CLEANUP(commit_build_finish) struct commit_build m = {0};
 
 	tree[0] = '\0';
 	if (check_head(r, spec, e) != 0 || make_tree(&m, r, spec, e) != 0 ||
@@ -188,7 +188,7 @@ static int new_signature(
 }
 
 /* The commit as git stores it, without signature. */
-static int write_buffer(git_buf *out, const struct making *m, struct err *e)
+static int write_buffer(git_buf *out, const struct commit_build *m, struct err *e)
 {
 	const struct repo_commit_spec *spec = m->spec;
 	git_signature *author = NULL, *committer = NULL;
@@ -229,7 +229,7 @@ void repo_strip_signature(struct buf *out, const char *commit, size_t n)
 	buf_add(out, to, (size_t)(commit + n - to));
 }
 
-static int write_commit(git_oid *out, struct making *m, struct err *e)
+static int write_commit(git_oid *out, struct commit_build *m, struct err *e)
 {
 	const struct repo_commit_spec *spec = m->spec;
 	CLEANUP(buf_finish) struct buf stripped = {0};
@@ -243,7 +243,7 @@ static int write_commit(git_oid *out, struct making *m, struct err *e)
 		repo_strip_signature(&stripped, spec->signed_commit, spec->signed_len);
 		if (stripped.len != own.size || memcmp(stripped.data, own.ptr, own.size) != 0 ||
 			stripped.len == spec->signed_len)
-			return err_set(e, ERR_CONFLICT, "another commit was signed than this one");
+			return err_set(e, ERR_CONFLICT, "the signature is for a different commit");
 	}
 	rc = git_repository_odb(&odb, m->r->git);
 	if (rc == 0)
@@ -256,7 +256,7 @@ static int write_commit(git_oid *out, struct making *m, struct err *e)
 
 /* Move the branch from the parent to the new commit, unless somebody else has moved it. The first
  * commit creates the branch. */
-static int move_branch(struct making *m, const git_oid *id, struct err *e)
+static int move_branch(struct commit_build *m, const git_oid *id, struct err *e)
 {
 	git_reference *ref = NULL;
 	CLEANUP_FREE char *log = xasprintf(
@@ -272,8 +272,8 @@ static int move_branch(struct making *m, const git_oid *id, struct err *e)
 }
 
 /* While we hold the lock of the index, no git command can switch branches or stage files. */
-static int commit_locked(
-	struct making *m, struct worktree *w, git_oid *id, struct strs *skipped, struct err *e)
+static int commit_locked(struct commit_build *m, struct worktree *w, git_oid *id,
+	struct strs *skipped, struct err *e)
 {
 	struct err why = {0};
 
@@ -296,7 +296,7 @@ static int commit_locked(
 int repo_commit(struct repo *r, const struct repo_commit_spec *spec, char id[REPO_ID_HEX],
 	struct strs *skipped, struct err *e)
 {
-	CLEANUP(making_finish) struct making m = {0};
+	CLEANUP(commit_build_finish) struct commit_build m = {0};
 	CLEANUP(worktree_freep) struct worktree *w = NULL;
 	git_oid oid;
 
@@ -337,7 +337,7 @@ static int read_object(struct buf *out, struct repo *r, const git_oid *id, struc
 int repo_unsigned(struct repo *r, const struct repo_commit_spec *spec, struct repo_unsigned *out,
 	struct err *e)
 {
-	CLEANUP(making_finish) struct making m = {0};
+	CLEANUP(commit_build_finish) struct commit_build m = {0};
 	CLEANUP(git_buf_dispose) git_buf commit = {0};
 
 	*out = (struct repo_unsigned){0};

@@ -12,8 +12,8 @@
 #include "base/strs.h"
 #include "io/git/git.h"
 
-#define DEPTH_MAX 100 /* of directories */
-/* A few small objects can form a huge tree. */
+#define DEPTH_MAX 100 /* maximum nesting of directories */
+/* These limits are needed because a few small git objects can describe a huge tree. */
 #define ENTRIES_MAX 10000000
 #define TEXTS_MAX ((size_t)32 << 20)
 #define DELTAS_MAX 20000
@@ -44,7 +44,7 @@ static int open_dir(git_tree **out, struct walk *w, const git_tree_entry *entry)
 
 static int walk_trees(struct walk *w, git_tree *old, git_tree *new);
 
-/* Both are directories, or neither is. */
+/* Compare two tree entries. Both are directories, or neither is; one may be NULL. */
 static int walk_entries(struct walk *w, const git_tree_entry *old, const git_tree_entry *new)
 {
 	CLEANUP(git_tree_freep) git_tree *a = NULL, *b = NULL;
@@ -59,7 +59,8 @@ static int walk_entries(struct walk *w, const git_tree_entry *old, const git_tre
 	if (!is_dir(old) && !is_dir(new))
 		rc = w->visit(w, old, new);
 	else if (++w->depth > DEPTH_MAX)
-		rc = err_set(w->e, ERR_LIMIT, "more than %d directories in one another", DEPTH_MAX);
+		rc = err_set(
+			w->e, ERR_LIMIT, "directories nested deeper than %d levels", DEPTH_MAX);
 	else
 		rc = open_dir(&a, w, old) || open_dir(&b, w, new) ? -1 : walk_trees(w, a, b);
 	w->depth -= is_dir(old) || is_dir(new);
@@ -72,8 +73,10 @@ static const git_tree_entry *entry_at(git_tree *tree, size_t i)
 	return tree != NULL ? git_tree_entry_byindex(tree, i) : NULL;
 }
 
-/* Git does not make other entries, but takes them. They would let a review show one file and the
- * server read another, or none. `last` is the entry before, or NULL. */
+/*
+ * Reject invalid names and unsorted entries, which git accepts but never creates. They could make a
+ * review show one file while the server reads another. `last` is the previous entry.
+ */
 static bool is_well_formed(const git_tree_entry *entry, const git_tree_entry *last)
 {
 	const char *name = git_tree_entry_name(entry);
@@ -83,7 +86,7 @@ static bool is_well_formed(const git_tree_entry *entry, const git_tree_entry *la
 	return last == NULL || git_tree_entry_cmp(last, entry) < 0;
 }
 
-/* As strcmp. A missing entry comes last. */
+/* Order two tree entries like strcmp. A missing entry comes last. */
 static int order_of(const git_tree_entry *a, const git_tree_entry *b)
 {
 	int order = a == NULL ? 1 : b == NULL ? -1 : git_tree_entry_cmp(a, b);
@@ -117,7 +120,7 @@ static int walk_trees(struct walk *w, git_tree *old, git_tree *new)
 	return rc;
 }
 
-static int walk(struct walk *w, const char *from, const char *to, const char *under)
+static int walk_commits(struct walk *w, const char *from, const char *to, const char *under)
 {
 	CLEANUP(git_tree_freep) git_tree *old = NULL, *new = NULL;
 	int rc;
@@ -163,7 +166,7 @@ int repo_changes(struct repo *r, const char *from, const char *to, const char *u
 {
 	struct listing l = {.max = max, .under = under};
 	struct walk w = {.r = r, .visit = add_entry, .arg = &l, .budget = ENTRIES_MAX, .e = e};
-	int rc = walk(&w, from, to, under);
+	int rc = walk_commits(&w, from, to, under);
 
 	if (rc != 0)
 		repo_entries_free(l.v, l.n);
@@ -208,7 +211,7 @@ int repo_changed_paths(struct repo *r, const char *from, const char *to, size_t 
 {
 	struct path_lines lines = {out, max};
 	struct walk w = {.r = r, .visit = add_path, .arg = &lines, .budget = *budget, .e = e};
-	int rc = walk(&w, from, to, "");
+	int rc = walk_commits(&w, from, to, "");
 
 	*budget = w.budget;
 	return w.budget == 0 ? 0 : rc;
@@ -225,7 +228,7 @@ static int count_one(struct walk *w, const git_tree_entry *old, const git_tree_e
 int repo_count_changes(struct repo *r, const char *from, const char *to, size_t *n, struct err *e)
 {
 	*n = 0;
-	return walk(
+	return walk_commits(
 		&(struct walk){.r = r, .visit = count_one, .arg = n, .budget = ENTRIES_MAX, .e = e},
 		from, to, "");
 }
@@ -235,7 +238,7 @@ int repo_count_changes(struct repo *r, const char *from, const char *to, size_t 
 struct deltas {
 	struct repo_delta *v;
 	size_t n, cap;
-	size_t total; /* bytes of contents */
+	size_t total; /* total size of the file contents */
 };
 
 /* Copy the old or new contents, if there are any. Return false if they are too large. */
@@ -286,7 +289,7 @@ int repo_diff(struct repo *r, const char *from, const char *to, struct repo_delt
 {
 	struct deltas all = {0};
 	struct walk w = {.r = r, .visit = add_delta, .arg = &all, .budget = ENTRIES_MAX, .e = e};
-	int rc = walk(&w, from, to, "");
+	int rc = walk_commits(&w, from, to, "");
 
 	if (rc == 0 && all.total > TEXTS_MAX)
 		rc = err_set(e, ERR_LIMIT,

@@ -40,7 +40,7 @@ int git_fail(struct err *e, int rc, const char *fmt, ...) __attribute__((format(
 int git_id(git_oid *out, const char *hex, struct err *e) WARN_UNUSED;
 void git_hex(char out[REPO_ID_HEX], const git_oid *id);
 
-/* The caller frees *out. */
+/* Look up a commit by its hex id. The caller frees *out. */
 int git_commit_of(git_commit **out, struct repo *r, const char *commit, struct err *e) WARN_UNUSED;
 /* `commit` NULL or "" gives no tree: *out is NULL. The caller frees *out. */
 int git_tree_of(git_tree **out, struct repo *r, const char *commit, struct err *e) WARN_UNUSED;
@@ -49,9 +49,7 @@ int git_entry_of(git_tree_entry **out, git_tree *tree, const char *path, struct 
 
 /* ---- read.c ---- */
 
-/* The directory `under` ("" = the top) of a commit; *out is NULL if there is none. The caller frees
- * it.
- */
+/* Get a commit's directory `under` ("" = the top), or NULL. The caller frees *out. */
 int git_dir_of(git_tree **out, struct repo *r, const char *commit, const char *under,
 	struct err *e) WARN_UNUSED;
 
@@ -71,19 +69,17 @@ struct path_update {
 	git_filemode_t mode;
 };
 
-/* Check that the file has no uncommitted changes and can be written. ERR_CONFLICT or ERR_INPUT
- * names it. */
+/* Fail with ERR_CONFLICT or ERR_INPUT if the file has uncommitted changes or is unwritable. */
 int worktree_check_clean(
 	struct repo *r, git_index *index, const struct path_update *p, struct err *e) WARN_UNUSED;
 /* ERR_BUSY if a git command holds index.lock. */
 int worktree_check_lock(struct repo *r, struct err *e) WARN_UNUSED;
-/* Whether there is an ordinary file at a path, reached through no link. */
+/* True if the path is a regular file, and none of its components is a symbolic link. */
 bool worktree_has_file(struct repo *r, const char *path);
 
 struct worktree; /* an update in progress, with the index locked */
 
-/* Lock the index; ERR_BUSY if it is locked already. Free *out with worktree_free; after a failure
- * it is NULL. */
+/* Lock the index, or fail with ERR_BUSY and *out = NULL. Free *out with worktree_free. */
 int worktree_begin(struct worktree **out, struct repo *r, struct err *e) WARN_UNUSED;
 /* Update a file and its index entry, or add to `skipped` why not. */
 void worktree_update(struct worktree *w, const struct path_update *p, struct strs *skipped);

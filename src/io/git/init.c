@@ -39,7 +39,7 @@ static int create_repository(const char *path, struct err *e)
 	return rc == 0 ? 0 : -1;
 }
 
-/* If the file exists in the work tree, let the change have its contents. `text` holds them. */
+/* If the file exists in the work tree, commit its current contents, read into `text`. */
 static int keep_existing(struct repo *r, struct repo_change *c, struct buf *text, struct err *e)
 {
 	CLEANUP_FREE char *full = NULL;

@@ -61,7 +61,7 @@ static int refuse_conflict(git_index *index, struct err *e)
 	return -1;
 }
 
-/* The time is that of `theirs`, so that the same merge has the same id. */
+/* Use the timestamp of `theirs`, so that the same merge always gets the same commit id. */
 static int write_merge(
 	git_oid *out, struct repo *r, git_index *index, git_commit *ours, git_commit *theirs)
 {

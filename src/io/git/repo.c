@@ -100,8 +100,10 @@ int git_entry_of(git_tree_entry **out, git_tree *tree, const char *path, struct 
 	return git_fail(e, rc, "%s", path);
 }
 
-/* libgit2 has such a check too, but it looks at more directories and refuses those of root. So
- * open_git turns it off and uses this one. */
+/*
+ * Refuse a repository of another user. This replaces libgit2's owner check, which tests more
+ * directories and also refuses those of root.
+ */
 static int check_owner(const char *path, struct err *e)
 {
 	struct stat st;
@@ -144,7 +146,7 @@ int repo_open(struct repo **out, const char *path, struct err *e)
 	git_libgit2_init();
 	/* A commit must survive a power cut, since the store refers to it. */
 	git_libgit2_opts(GIT_OPT_ENABLE_FSYNC_GITDIR, 1);
-	/* By default it would read and hash refs/ again for each path, from 100 hosts on. */
+	/* Cache large trees, or libgit2 rereads refs/ for each path with 100 or more hosts. */
 	git_libgit2_opts(GIT_OPT_SET_CACHE_OBJECT_LIMIT, GIT_OBJECT_TREE, TREE_CACHED_MAX);
 	git_libgit2_opts(GIT_OPT_SET_CACHE_MAX_SIZE, (ssize_t)CACHE_MAX);
 	r->path = xstrdup(real);

@@ -1,5 +1,5 @@
 /*
- * Read and write the git repository of an estate: read files of a commit, make a commit, and update
+ * Read and write the git repository (ops repo): read files of a commit, make a commit, and update
  * the index and work tree to match. This directory is the only user of libgit2. It runs no hook, no
  * filter and no program, and knows no file of an ops repo.
  *
@@ -34,7 +34,7 @@ void repo_person_finish(struct repo_person *p);
 
 /* One file to write or remove in a new commit. */
 struct repo_change {
-	const char *path; /* clean relative */
+	const char *path; /* a clean relative path */
 	const void *bytes;
 	size_t len;
 	bool remove;
@@ -54,11 +54,11 @@ int repo_init(const char *path, const struct repo_change *files, size_t n, const
 /* Return whether `path` looks like the top of a repository, without opening it. */
 bool repo_is_at(const char *path);
 
-const char *repo_worktree(const struct repo *r); /* NULL if bare */
+const char *repo_worktree(const struct repo *r); /* NULL for a bare repository */
 
 struct repo_head {
-	char *branch;	       /* short name */
-	char *ref;	       /* full name */
+	char *branch;	       /* for example "main" */
+	char *ref;	       /* for example "refs/heads/main" */
 	char tip[REPO_ID_HEX]; /* "" if there is no commit yet */
 };
 /* The current branch. ERR_INPUT if HEAD is detached. */
@@ -78,14 +78,15 @@ int repo_blob(struct repo *r, const char *commit, const char *path, char out[REP
 struct repo_entry {
 	char *path;
 	char id[REPO_ID_HEX];
-	unsigned mode; /* 0100644, 0100755, 0120000, 0160000 */
+	unsigned mode; /* git file mode: 0100644, 0100755, 0120000 or 0160000 */
 };
-/* List all files below the directory `under` ("" = all), sorted by path. ERR_LIMIT if there are
- * more than `max`. */
+/* List the files below `under` ("" = all), sorted by path. ERR_LIMIT past `max` files. */
 int repo_list(struct repo *r, const char *commit, const char *under, size_t max,
 	struct repo_entry **out, size_t *n, struct err *e) WARN_UNUSED;
-/* The same for the files that differ in the commit `from` (NULL or "": an empty one). One that `to`
- * lacks has the id "" and the mode 0. ERR_INPUT if a directory is malformed. */
+/*
+ * List the files that differ between the commits `from` (NULL or "" = empty) and `to`. A deleted
+ * file has the id "" and the mode 0. ERR_INPUT if a directory is malformed.
+ */
 int repo_changes(struct repo *r, const char *from, const char *to, const char *under, size_t max,
 	struct repo_entry **out, size_t *n, struct err *e) WARN_UNUSED;
 /* Like repo_read, for a file that was listed. */
@@ -99,11 +100,11 @@ void repo_entries_free(struct repo_entry *v, size_t n);
 
 struct repo_commit {
 	char id[REPO_ID_HEX];
-	char parent[REPO_ID_HEX]; /* the first; "" if there is none */
-	char *author;		  /* name only */
+	char parent[REPO_ID_HEX]; /* the first parent; "" if there is none */
+	char *author;
 	char *email;
-	char *subject; /* first line */
-	char *body;    /* the rest, with trailers */
+	char *subject; /* first line of the message */
+	char *body;    /* rest of the message, including trailers */
 	int64_t at_ms; /* the author's time */
 };
 /* The last `limit` commits up to `from`, newest first. */
@@ -117,7 +118,7 @@ struct repo_delta {
 	unsigned old_mode, new_mode;
 	char *old, *new; /* the contents, NUL-terminated; NULL if the file does not exist */
 	size_t old_len, new_len;
-	bool old_left_out, new_left_out; /* missing because larger than REPO_TEXT_MAX */
+	bool old_left_out, new_left_out; /* contents omitted: larger than REPO_TEXT_MAX */
 };
 #define REPO_TEXT_MAX ((size_t)4 << 20)
 /* Compare the files of two commits, sorted by path. `from` NULL or "" is an empty tree. Renames
@@ -130,7 +131,7 @@ void repo_deltas_free(struct repo_delta *v, size_t n);
  * counts down the entries read, is 0. */
 int repo_changed_paths(struct repo *r, const char *from, const char *to, size_t max, size_t *budget,
 	struct buf *out, struct err *e) WARN_UNUSED;
-/* Only count the files. */
+/* Count the files that differ between two commits. */
 int repo_count_changes(
 	struct repo *r, const char *from, const char *to, size_t *n, struct err *e) WARN_UNUSED;
 
@@ -139,13 +140,13 @@ int repo_descends(struct repo *r, const char *commit, const char *ancestor, bool
 	struct err *e) WARN_UNUSED;
 bool repo_has_commit(struct repo *r, const char *commit);
 
-/* ---- a remote that others push to; git itself fetches and pushes ---- */
+/* ---- remotes (the git program does the fetching and pushing) ---- */
 
-/* The remote that a branch follows, or "origin"; heap, NULL if there is none. */
+/* Return the branch's remote (default "origin"), or NULL if it has none. Caller frees. */
 char *repo_remote(struct repo *r, const char *branch);
-/* Where its branch was at the last fetch; "" if it has none. */
+/* Get the commit of the remote-tracking branch, or "" if there is none. */
 void repo_remote_tip(struct repo *r, const char *remote, const char *branch, char out[REPO_ID_HEX]);
-/* After a push. */
+/* Update the remote-tracking branch after a push. */
 int repo_set_remote_tip(struct repo *r, const char *remote, const char *branch, const char *commit,
 	struct err *e) WARN_UNUSED;
 /* Merge two commits into one that is on no branch. The same commits always give the same id.
@@ -155,17 +156,16 @@ int repo_merge(struct repo *r, const char *ours, const char *theirs, char out[RE
 
 /* Point refs/opsdeck/accepted at a commit, so that git does not delete it as garbage. */
 int repo_pin(struct repo *r, const char *commit, struct err *e) WARN_UNUSED;
-/* The commit it points at; "" if there is none. */
+/* Get the commit that refs/opsdeck/accepted points at, or "". */
 void repo_pinned(struct repo *r, char out[REPO_ID_HEX]);
 
 /* Keep the reason for a freeze in refs/opsdeck/frozen; NULL removes it. ERR_BUSY if git holds a
  * lock on that ref. */
 int repo_set_frozen(struct repo *r, const char *why, struct err *e) WARN_UNUSED;
-/* That reason; heap, NULL if there is no freeze. A ref that cannot be read counts as a freeze. */
+/* Return the reason for a freeze, or NULL. An unreadable ref counts as frozen. Caller frees. */
 char *repo_frozen(struct repo *r);
 
-/* List the uncommitted changes: modified, staged and untracked files. With `paths`, only those at
- * or below one of them. */
+/* List modified, staged and untracked files; with `paths`, only those at or below them. */
 int repo_edits(
 	struct repo *r, const struct strs *paths, struct strs *out, struct err *e) WARN_UNUSED;
 
@@ -176,15 +176,16 @@ int repo_author(struct repo *r, struct repo_person *out, struct err *e) WARN_UNU
 
 struct repo_commit_spec {
 	const char *ref;    /* full name of the branch, from repo_head */
-	const char *parent; /* the commit that must be its tip; "" for the first one */
+	const char *parent; /* the expected tip of the branch; "" for the first commit */
 	const struct repo_change *changes;
 	size_t change_count;
 	const struct repo_person *author, *committer;
 	int64_t at_ms;
 	const char *message; /* UTF-8 */
-	/* Take over the commit of somebody else, or a merge that repo_merge made; the changes must
-	 * lead to it. `merge` is the second parent of the new commit; without it there is none, and
-	 * the branch just moves. */
+	/*
+	 * `take` is an existing commit whose tree to use; `changes` must lead to that tree. With
+	 * `merge` as the second parent, make a merge commit; otherwise fast-forward to `take`.
+	 */
 	const char *take, *merge;
 	/* The commit as repo_unsigned gave it, plus a gpgsig header; NULL: do not sign.
 	 * ERR_CONFLICT if anything else differs. */

@@ -7,7 +7,7 @@
 #include "base/mem.h"
 #include "io/git/git.h"
 
-/* Git gives these names a meaning: who writes them can change more than a file. */
+/* These names control git itself, so writing them could change more than one file. */
 static const char *const reserved[] = {".git", "git~1", ".gitmodules", ".gitattributes"};
 
 static bool is_reserved(const char *name, size_t n)
@@ -35,8 +35,7 @@ static const char *describe_mode(git_filemode_t mode)
 	return "a file";
 }
 
-/* Check one component of `path`: if `part` exists, it must be a file at the end of the path and a
- * directory before. */
+/* If `part` of the path exists, it must be a directory, or a file if it is the last part. */
 static int check_part(
 	git_tree *parent, const char *path, const char *part, bool last, struct err *e)
 {

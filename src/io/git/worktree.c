@@ -15,21 +15,21 @@
 #include "base/strs.h"
 #include "io/git/git.h"
 
-/* ---- files, reached through no symbolic link ---- */
+/* ---- file access that never follows symbolic links ---- */
 
 enum type {
-	TYPE_NONE, /* nothing there */
+	TYPE_NONE, /* the path does not exist */
 	TYPE_FILE,
-	TYPE_LINK,  /* the path, or a directory on the way, is a symbolic link */
+	TYPE_LINK,  /* the path or one of its parent directories is a symbolic link */
 	TYPE_REPO,  /* the path lies in another repository */
 	TYPE_OTHER, /* a directory, or a file in place of a directory */
 };
 
 /* The directory that holds the last component of a path. */
 struct parent {
-	int fd;		  /* -1 if it cannot be reached */
+	int fd;		  /* -1 if the directory cannot be opened */
 	const char *name; /* the last component; borrowed from the path */
-	enum type type;	  /* why it cannot be reached */
+	enum type type;	  /* why the directory cannot be opened */
 };
 
 static int open_dir(int fd, const char *name, bool create)
@@ -84,7 +84,9 @@ static enum type type_at(struct repo *r, const char *path)
 	close(p.fd);
 	if (rc != 0)
 		return errno == ENOENT ? TYPE_NONE : TYPE_OTHER;
-	return S_ISREG(st.st_mode) ? TYPE_FILE : S_ISLNK(st.st_mode) ? TYPE_LINK : TYPE_OTHER;
+	if (S_ISREG(st.st_mode))
+		return TYPE_FILE;
+	return S_ISLNK(st.st_mode) ? TYPE_LINK : TYPE_OTHER;
 }
 
 bool worktree_has_file(struct repo *r, const char *path)
@@ -109,7 +111,7 @@ static int write_all(int fd, const char *p, size_t n)
 
 #define TEMP_NAME ".opsdeck.new"
 
-/* A link's bytes are where it leads. */
+/* Create the temporary file. For a symbolic link, `bytes` is its target. */
 static int write_temp(int dir, const void *bytes, size_t n, git_filemode_t mode, struct err *e)
 {
 	int fd, errnum;
@@ -134,7 +136,7 @@ static int write_temp(int dir, const void *bytes, size_t n, git_filemode_t mode,
 	return err_sys(e, errnum, "cannot write");
 }
 
-/* Write a file or link atomically, with the directories on the way. */
+/* Write a file or link atomically, creating its parent directories. */
 static int write_file(struct repo *r, const struct path_update *u, struct err *e)
 {
 	struct parent p;
@@ -142,7 +144,7 @@ static int write_file(struct repo *r, const struct path_update *u, struct err *e
 	int rc = git_blob_lookup(&blob, r->git, &u->new);
 
 	if (rc != 0)
-		return git_fail(e, rc, "cannot read it from git");
+		return git_fail(e, rc, "cannot read the file from git");
 	p = open_parent(r, u->path, true);
 	if (p.fd < 0) {
 		git_blob_free(blob);
@@ -152,7 +154,7 @@ static int write_file(struct repo *r, const struct path_update *u, struct err *e
 		p.fd, git_blob_rawcontent(blob), (size_t)git_blob_rawsize(blob), u->mode, e);
 	git_blob_free(blob);
 	if (rc == 0 && renameat(p.fd, TEMP_NAME, p.fd, p.name) != 0) {
-		rc = err_sys(e, errno, "cannot replace it");
+		rc = err_sys(e, errno, "cannot replace the file");
 		unlinkat(p.fd, TEMP_NAME, 0);
 	}
 	close(p.fd);
@@ -188,7 +190,7 @@ static int remove_file(struct repo *r, const char *path, struct err *e)
 	if (p.fd < 0)
 		return p.type == TYPE_NONE ? 0 : err_set(e, ERR_FAIL, "cannot open its directory");
 	if (unlinkat(p.fd, p.name, 0) != 0 && errno != ENOENT)
-		rc = err_sys(e, errno, "cannot remove it");
+		rc = err_sys(e, errno, "cannot remove the file");
 	close(p.fd);
 	if (rc == 0)
 		remove_empty_dirs(r, path);
@@ -207,7 +209,7 @@ static bool is_blob(struct repo *r, const char *path, const git_oid *id)
 	return rc == 0 && git_oid_equal(&now, id);
 }
 
-/* The same for a symbolic link. */
+/* Whether git would see the symbolic link as unmodified. */
 static bool is_link(struct repo *r, const char *path, const git_oid *id)
 {
 	struct parent p = open_parent(r, path, false);
@@ -296,11 +298,11 @@ struct worktree {
 	struct repo *r;
 	char *index_path, *lock_path, *copy_path;
 	bool locked;
-	git_index *index;     /* the copy */
-	git_index_time mtime; /* of the original */
+	git_index *index;     /* our copy of the index */
+	git_index_time mtime; /* modification time of the original index */
 };
 
-/* What our index.lock contains, followed by our pid. Git's own holds an index or nothing. */
+/* Our index.lock contains this text and our pid, which tells it apart from git's own. */
 #define LOCK_MARK "opsdeck "
 #define INDEX_MAX ((size_t)256 << 20)
 
@@ -346,7 +348,7 @@ static int take_lock(struct worktree *w, struct err *e)
 		return fail_locked(w->lock_path, e);
 	w->locked = true;
 	n = snprintf(text, sizeof text, LOCK_MARK "%ld", (long)getpid());
-	/* An error does not matter: then a person has to remove the lock if we are killed. */
+	/* Ignore errors: without the pid, a stale lock just has to be removed by hand. */
 	(void)!write(fd, text, (size_t)n);
 	close(fd);
 	return 0;
@@ -445,12 +447,12 @@ void worktree_free(struct worktree *w)
 
 /* ---- updating a path ---- */
 
-static void skip(struct strs *skipped, const struct path_update *p, const char *why)
+static void add_skipped(struct strs *skipped, const struct path_update *p, const char *why)
 {
 	strs_addf(skipped, "%s: %s", p->path, why);
 }
 
-/* Whether the path holds nothing but what git has of it, before or after the commit. */
+/* True if the file is missing, or matches its version from before or after the commit. */
 static bool is_unchanged(struct repo *r, const struct path_update *p)
 {
 	enum type type = type_at(r, p->path);
@@ -469,16 +471,16 @@ static bool update_file(struct worktree *w, const struct path_update *p, struct 
 	int rc;
 
 	if (p->exists && p->mode == GIT_FILEMODE_COMMIT) {
-		skip(skipped, p, "is a submodule, not updated");
+		add_skipped(skipped, p, "is a submodule, not updated");
 		return false;
 	}
 	if (!is_unchanged(w->r, p)) {
-		skip(skipped, p, "has uncommitted changes, not updated");
+		add_skipped(skipped, p, "has uncommitted changes, not updated");
 		return false;
 	}
 	rc = p->exists ? write_file(w->r, p, &e) : remove_file(w->r, p->path, &e);
 	if (rc != 0)
-		skip(skipped, p, e.msg);
+		add_skipped(skipped, p, e.msg);
 	return rc == 0;
 }
 
@@ -527,14 +529,14 @@ void worktree_update(struct worktree *w, const struct path_update *p, struct str
 	/* The entry is already the new one if an earlier update was interrupted. */
 	if (!entry_is(entry, p->exists, &p->new) &&
 		(!entry_is(entry, p->existed, &p->old) || is_blocked_in_index(w->index, p->path))) {
-		skip(skipped, p, "has staged changes, not updated");
+		add_skipped(skipped, p, "has staged changes, not updated");
 		return;
 	}
 	sparse = is_sparse(entry);
 	/* This refuses paths that git must not write, such as .git/hooks/x. */
 	if (update_entry(w, p, sparse, false) != 0)
-		skip(skipped, p, "cannot update the index");
+		add_skipped(skipped, p, "cannot update the index");
 	else if (!sparse && update_file(w, p, skipped) && p->exists &&
 		 update_entry(w, p, false, true) != 0)
-		skip(skipped, p, "cannot update the index");
+		add_skipped(skipped, p, "cannot update the index");
 }

@@ -23,8 +23,8 @@ static void on_timer(void *arg)
 	d->spec.fn(d->spec.arg);
 }
 
-/* ssh gives no sign when its socket is ready, so look again, less and less often. */
-static enum step_result look_again(struct dial *d)
+/* ssh does not signal when its control socket is ready, so poll at growing intervals. */
+static enum step_result poll_later(struct dial *d)
 {
 	if (!d->timer)
 		d->timer = loop_timer_add(d->ssh->loop, d->pause_ms, on_timer, d);
@@ -38,7 +38,7 @@ struct dial *dial_new(struct ssh *ssh, const struct route *route, const struct d
 	struct dial *d = xcalloc(1, sizeof *d);
 
 	*d = (struct dial){.ssh = ssh, .route = route_copy(route), .spec = *spec, .forward_fd = -1};
-	look_again(d);
+	poll_later(d);
 	return d;
 }
 
@@ -90,7 +90,7 @@ static enum step_result master_failed(
 		known_add_remedy(e, hop_at(d, 0)->name);
 	if (stop)
 		err_prefix(e, "jump host %s", hop_at(d, stop)->name);
-	/* A jump host remembers its own refusal. */
+	/* jump.c handles a jump host's refusal, so do not block the destination too. */
 	d->fault = stop && m->fault == FAULT_REFUSED ? FAULT_OTHER : m->fault;
 	return STEP_FAILED;
 }
@@ -117,12 +117,12 @@ bool dial_unanswered(const struct dial *d)
 	return d->conn ? d->conn->state == CONN_CONNECTING : d->forward || d->waits_for;
 }
 
-bool dial_wants_client(const struct dial *d)
+bool dial_wants_openssh(const struct dial *d)
 {
 	return d->route->client == SSH_CLIENT_AUTO && d->conn && d->conn->unsupported;
 }
 
-/* ---- the steps ---- */
+/* ---- connecting ---- */
 
 static enum step_result reach_jump_hosts(struct dial *d, struct err *e)
 {
@@ -145,19 +145,19 @@ static enum step_result reach_jump_hosts(struct dial *d, struct err *e)
 	return STEP_DONE;
 }
 
-static bool needs_client(const struct dial *d)
+static bool needs_openssh(const struct dial *d)
 {
 	const struct stop *host = &d->route->stops[0];
 
 	if (d->target || d->route->client != SSH_CLIENT_AUTO)
 		return d->target || d->route->client == SSH_CLIENT_OPENSSH;
-	if (d->spec.use_client || host->needs_client)
+	if (d->spec.use_openssh || host->needs_openssh)
 		return true;
 	return !d->spec.key_only &&
-	       ((host->has_key && !d->spec.key) || key_needs_client(d->spec.key));
+	       ((host->has_key && !d->spec.key) || key_needs_openssh(d->spec.key));
 }
 
-static void start(struct dial *d)
+static void start_connection(struct dial *d)
 {
 	const struct hop *at = hop_at(d, d->target);
 	const struct master_spec spec = {.to = &d->route->stops[d->target],
@@ -165,7 +165,7 @@ static void start(struct dial *d)
 		.key = d->spec.key,
 		.key_only = d->spec.key_only};
 
-	if (needs_client(d)) {
+	if (needs_openssh(d)) {
 		d->master = master_new(d->ssh, &spec);
 	} else if (spec.via) {
 		d->forward = mux_new(spec.via, d->spec.fn, d->spec.arg);
@@ -181,7 +181,7 @@ static enum step_result wait_master(struct dial *d, struct err *e)
 
 	if (r == STEP_FAILED)
 		return master_failed(d, d->target, d->master, e);
-	return r == STEP_WAIT ? look_again(d) : r;
+	return r == STEP_WAIT ? poll_later(d) : r;
 }
 
 static enum step_result wait_conn(const struct dial *d, struct err *e)
@@ -198,7 +198,7 @@ static enum step_result wait_forward(struct dial *d, struct err *e)
 	if (d->forward->busy) {
 		mux_free(d->forward);
 		d->forward = NULL;
-		return look_again(d);
+		return poll_later(d);
 	}
 	if (d->forward->refused)
 		return not_forwarded(d, 0, e);
@@ -223,8 +223,10 @@ enum step_result dial_step(struct dial *d, struct err *e)
 		if (r == STEP_DONE)
 			r = reach_jump_hosts(d, e);
 		if (r != STEP_DONE)
-			return r == STEP_WAIT ? look_again(d) : r;
-		start(d);
+			return r == STEP_WAIT ? poll_later(d) : r;
+		start_connection(d);
 	}
-	return d->master ? wait_master(d, e) : d->conn ? wait_conn(d, e) : wait_forward(d, e);
+	if (d->master)
+		return wait_master(d, e);
+	return d->conn ? wait_conn(d, e) : wait_forward(d, e);
 }

@@ -8,8 +8,8 @@
 #include "io/ssh/mux/master.h"
 
 struct dial_spec {
-	const char *key; /* as in struct master_spec; borrowed until dial_free */
-	bool use_client; /* libssh2 cannot handle this host */
+	const char *key;  /* as in struct master_spec; borrowed until dial_free */
+	bool use_openssh; /* libssh2 cannot handle this host */
 	/* Only a host key is wanted. Stop at the first jump host whose own key is not trusted. */
 	bool key_only;
 	void (*fn)(void *arg); /* called from the loop when dial_step, or libssh2, can go on */
@@ -17,16 +17,16 @@ struct dial_spec {
 };
 
 struct dial {
-	struct conn *conn; /* after STEP_DONE, one of these two is set */
+	struct conn *conn; /* after STEP_DONE, either conn or master is set */
 	struct master *master;
-	enum fault fault; /* after STEP_FAILED */
+	enum fault fault; /* set after STEP_FAILED */
 	struct route *route;
-	size_t target; /* its stop that is dialled: 0 unless key_only */
+	size_t target; /* index of the stop to connect to: 0 unless key_only */
 
 	/* For dial.c only. */
 	struct ssh *ssh;
 	struct dial_spec spec;
-	struct jump *jumps[HOPS_MAX + 2]; /* for each stop of the route */
+	struct jump *jumps[HOPS_MAX + 2]; /* the jump connection for each stop of the route */
 	size_t waits_for;		  /* the stop that is being connected */
 	struct mux *forward;
 	int forward_fd;
@@ -36,12 +36,12 @@ struct dial {
 
 /* `route` is copied. */
 struct dial *dial_new(struct ssh *ssh, const struct route *route, const struct dial_spec *spec);
-/* `goodbye` as in conn_free. NULL is fine. */
+/* Close the connection; `goodbye` sends an SSH disconnect message first. Accepts NULL. */
 void dial_free(struct dial *d, bool goodbye);
-/* Go as far as possible. After STEP_FAILED, `e` and d->fault say why. */
+/* Continue connecting without blocking. After STEP_FAILED, `e` and d->fault give the reason. */
 enum step_result dial_step(struct dial *d, struct err *e);
-/* True if libssh2 has failed at something that ssh may do, and the host's transport allows that. */
-bool dial_wants_client(const struct dial *d);
+/* True if libssh2 lacks a needed feature, and the host may fall back to OpenSSH. */
+bool dial_wants_openssh(const struct dial *d);
 /* True while the host, or a jump host, has not answered. */
 bool dial_unanswered(const struct dial *d);
 /* Set `e` to ERR_TIMEOUT and what the dial is waiting for. */

@@ -27,13 +27,13 @@ struct keyscan {
 	struct dial *dial;
 	struct buf key;
 	struct loop_timer *deadline;
-	bool started; /* the handshake */
+	bool started; /* the handshake has started */
 	ssh_key_fn *fn;
 	void *arg;
 };
 
 /* Call the callback and free everything. */
-static void finish(struct keyscan *f, const struct ssh_host_key *key, const struct err *e)
+static void finish_scan(struct keyscan *f, const struct ssh_host_key *key, const struct err *e)
 {
 	struct keyscan **link = &f->ssh->fetches;
 
@@ -60,13 +60,13 @@ static void report_key(struct keyscan *f)
 	key_type(key.type, sizeof key.type, buf_str(&f->key), key.n);
 	if (!key.type[0]) {
 		err_set(&e, ERR_FAIL, "cannot read the host's key");
-		finish(f, NULL, &e);
+		finish_scan(f, NULL, &e);
 		return;
 	}
 	buf_init(&fingerprint, sizeof key.fingerprint - 1);
 	key_fingerprint(&fingerprint, key.key, key.n);
 	memcpy(key.fingerprint, buf_str(&fingerprint), fingerprint.len);
-	finish(f, &key, &e);
+	finish_scan(f, &key, &e);
 }
 
 /* Return 1 once the key is there, 0 while waiting, -1 on failure. */
@@ -97,8 +97,8 @@ static int handshake(struct keyscan *f, struct err *e)
 	return 0;
 }
 
-/* Returns as handshake does. ssh fails even when it has seen the key, since it offers no login. */
-static int step(struct keyscan *f, struct err *e)
+/* Return 1 with a key, 0 to wait, or -1. ssh fails even after saving the key: it has no login. */
+static int scan_step(struct keyscan *f, struct err *e)
 {
 	enum step_result r = dial_step(f->dial, e);
 
@@ -109,29 +109,29 @@ static int step(struct keyscan *f, struct err *e)
 	return r == STEP_DONE ? handshake(f, e) : -1;
 }
 
-static void advance(void *arg);
+static void advance_scan(void *arg);
 
-static void start_dial(struct keyscan *f, bool use_client)
+static void start_dial(struct keyscan *f, bool use_openssh)
 {
 	const struct dial_spec spec = {
-		.use_client = use_client, .key_only = true, .fn = advance, .arg = f};
+		.use_openssh = use_openssh, .key_only = true, .fn = advance_scan, .arg = f};
 
 	dial_free(f->dial, false);
 	f->dial = dial_new(f->ssh, f->route, &spec);
 }
 
-static void advance(void *arg)
+static void advance_scan(void *arg)
 {
 	struct keyscan *f = arg;
 	struct err e = {0};
-	int rc = step(f, &e);
+	int rc = scan_step(f, &e);
 
 	if (rc > 0)
 		report_key(f);
-	else if (rc < 0 && dial_wants_client(f->dial))
+	else if (rc < 0 && dial_wants_openssh(f->dial))
 		start_dial(f, true);
 	else if (rc < 0)
-		finish(f, NULL, &e);
+		finish_scan(f, NULL, &e);
 }
 
 static void on_deadline(void *arg)
@@ -141,7 +141,7 @@ static void on_deadline(void *arg)
 
 	f->deadline = NULL;
 	dial_explain_deadline(f->dial, &e);
-	finish(f, NULL, &e);
+	finish_scan(f, NULL, &e);
 }
 
 void ssh_fetch_key(struct transport *t, const struct host *host, int64_t deadline_ms,
@@ -155,14 +155,14 @@ void ssh_fetch_key(struct transport *t, const struct host *host, int64_t deadlin
 	f->route = route_new(host, IDENTITY_READ);
 	f->deadline = loop_timer_add(
 		ssh->loop, deadline_ms > 0 ? deadline_ms : DEADLINE_DEFAULT_MS, on_deadline, f);
-	jump_retire(ssh, false); /* a person is asking: do not answer with an old refusal */
+	jump_retire(ssh, false); /* an operator is asking, so retry refused jump hosts */
 	start_dial(f, false);
 }
 
-void fetch_fail_all(struct ssh *ssh)
+void keyscan_fail_all(struct ssh *ssh)
 {
 	static const struct err stopped = {.code = ERR_FAIL, .msg = "the server is stopping"};
 
 	while (ssh->fetches)
-		finish(ssh->fetches, NULL, &stopped);
+		finish_scan(ssh->fetches, NULL, &stopped);
 }

@@ -10,7 +10,7 @@ struct ssh;
 
 /* The key that a host offers; for `opsdeck proposal review key:HOST`. */
 struct ssh_host_key {
-	const struct hop *of; /* borrowed for the callback */
+	const struct hop *of; /* the machine that has this key; valid during the callback */
 	bool of_jump_host;
 	char type[64];	    /* "ssh-ed25519" */
 	unsigned char *key; /* in wire format; freed after the callback */
@@ -26,6 +26,6 @@ void ssh_fetch_key(struct transport *t, const struct host *host, int64_t deadlin
 	ssh_key_fn *fn, void *arg);
 
 /* For ssh.c: end the fetches that are under way, and call their callbacks with an error. */
-void fetch_fail_all(struct ssh *ssh);
+void keyscan_fail_all(struct ssh *ssh);
 
 #endif

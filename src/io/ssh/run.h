@@ -1,6 +1,4 @@
-/*
- * Lists of runs, and the end of a run.
- */
+/* Queues of runs (scripts sent to a host), and the delivery of their results. */
 #ifndef OPSDECK_IO_SSH_RUN_H
 #define OPSDECK_IO_SSH_RUN_H
 

@@ -15,16 +15,16 @@
 #include "io/ssh/mux/muxrun.h"
 #include "io/ssh/run.h"
 
-#define BLOCK_MS ((int64_t)300000) /* after a refused login; doubled each time */
+#define BLOCK_MS ((int64_t)300000) /* pause after a refused login; doubled each time */
 #define BLOCK_MAX_MS (8 * BLOCK_MS)
 #define KEEPALIVE_MS 20000
-#define AGE_MAX_MS 3600000 /* log in again, or a host that refuses the key would stay ok */
+#define AGE_MAX_MS 3600000 /* log in again after this time, to notice a revoked key */
 #define IDLE_MAX_MS 900000 /* close a session that nobody used for this long */
 #define CHANNEL_RETRIES 3
 #define CHANNEL_RETRY_MS 50
 #define LOGIN_BYTES_MAX ((uint64_t)256 << 10) /* a login takes about 5 KB */
 
-static void advance(void *arg);
+static void advance_session(void *arg);
 
 static void log_login(const struct session *s, const char *event)
 {
@@ -54,8 +54,8 @@ static void on_connect_next(void *arg)
 		log_login(s, "connecting");
 		s->dial = dial_new(ssh, s->route,
 			&(struct dial_spec){.key = ssh->key[s->identity],
-				.use_client = s->use_client,
-				.fn = advance,
+				.use_openssh = s->use_openssh,
+				.fn = advance_session,
 				.arg = s});
 	}
 }
@@ -80,7 +80,7 @@ static struct session *session_new(struct ssh *ssh, struct route *route, enum id
 
 	*s = (struct session){
 		.ssh = ssh, .route = route, .at = &route->stops[0].at, .identity = identity};
-	slot_init(&s->slot, &ssh->widths, s->at->key_name, s->at->port);
+	slot_init(&s->slot, &ssh->throttles, s->at->key_name, s->at->port);
 	s->next = ssh->sessions;
 	if (s->next)
 		s->next->prev = s;
@@ -141,7 +141,7 @@ struct session *session_for(struct ssh *ssh, const struct transport_spec *spec)
 	return s;
 }
 
-/* Close the connection. If it still works, say goodbye first. */
+/* Close the connection. If it still works, send an SSH disconnect message first. */
 static void disconnect(struct session *s, bool works)
 {
 	login_free(s->login);
@@ -175,7 +175,7 @@ void session_free(struct session *s, const struct err *why)
 		s->ssh->sessions = s->next;
 	if (s->next)
 		s->next->prev = s->prev;
-	slot_finish(&s->slot, &s->ssh->widths);
+	slot_finish(&s->slot, &s->ssh->throttles);
 	route_free(s->route);
 	free(s);
 }
@@ -215,7 +215,7 @@ static bool retry_later(struct session *s)
 }
 
 /* After a refused login wait a while, so that the host does not ban us. */
-static void block(struct session *s)
+static void block_logins(struct session *s)
 {
 	s->block_ms = s->block_ms ? 2 * s->block_ms : BLOCK_MS;
 	if (s->block_ms > BLOCK_MAX_MS)
@@ -230,8 +230,8 @@ static void connect_failed(struct session *s, const struct err *why)
 
 	s->last_error = *why;
 	log_login(s, why->msg);
-	if (dial_wants_client(s->dial)) {
-		s->use_client = true;
+	if (dial_wants_openssh(s->dial)) {
+		s->use_openssh = true;
 		disconnect(s, false);
 		queue_connect(s);
 		return;
@@ -239,7 +239,7 @@ static void connect_failed(struct session *s, const struct err *why)
 	if (retry_later(s))
 		return;
 	if (refused)
-		block(s);
+		block_logins(s);
 	disconnect(s, false);
 	while (s->runs) {
 		s->runs->result.login_refused = refused;
@@ -265,8 +265,7 @@ static void session_lost(struct session *s, const struct err *why)
 
 static void step_failed(struct session *s, const struct err *why)
 {
-	/* A host that never opens a first channel counts as unreachable, or we would log in to it
-	 * again and again. */
+	/* A host that never opens a channel counts as unreachable, to avoid endless logins. */
 	if (is_connecting(s) || (s->state == SESSION_OPENING && !s->used_ms))
 		connect_failed(s, why);
 	else
@@ -280,7 +279,7 @@ static void on_soon(void *arg)
 	struct session *s = arg;
 
 	s->soon = NULL;
-	advance(s);
+	advance_session(s);
 }
 
 static void advance_soon(struct session *s, int64_t ms)
@@ -289,7 +288,7 @@ static void advance_soon(struct session *s, int64_t ms)
 		s->soon = loop_timer_add(s->ssh->loop, ms, on_soon, s);
 }
 
-static const struct channel_ops *ops(const struct session *s)
+static const struct channel_ops *channel_ops_of(const struct session *s)
 {
 	return s->muxrun ? &muxrun_ops : &channel_ops;
 }
@@ -312,7 +311,7 @@ static enum step_result wait_connected(struct session *s, struct err *e)
 	if (r != STEP_DONE)
 		return r;
 	if (s->dial->master) {
-		s->muxrun = muxrun_new(s->dial->master, advance, s);
+		s->muxrun = muxrun_new(s->dial->master, advance_session, s);
 		return logged_in(s);
 	}
 	log_login(s, "connected, waiting for sshd");
@@ -348,8 +347,7 @@ static void on_keepalive(void *arg)
 		disconnect(s, true);
 		return;
 	}
-	/* Do not ask for a reply, because libssh2 would store each one. If the host is gone, TCP
-	 * notices. */
+	/* Ask for no reply, since libssh2 would store each one. TCP detects a dead host. */
 	if (s->state == SESSION_IDLE && s->conn && libssh2_keepalive_send(s->conn->ssh, &next) &&
 		s->conn->ended) {
 		disconnect(s, false);
@@ -373,14 +371,13 @@ static void become_idle(struct session *s)
 
 static enum step_result open_channel(struct session *s, struct err *e)
 {
-	enum step_result r = ops(s)->open(s, e);
+	enum step_result r = channel_ops_of(s)->open(s, e);
 
 	if (r == STEP_DONE) {
 		become_idle(s);
 	} else if (r == STEP_FAILED && s->used_ms && s->conn && !s->conn->ended &&
 		   s->refused_channels++ < CHANNEL_RETRIES) {
-		/* With MaxSessions 1, sshd refuses the next channel until it has seen the last one
-		 * close. */
+		/* With MaxSessions 1, sshd refuses a channel until the last one has closed. */
 		conn_pause(s->conn);
 		advance_soon(s, CHANNEL_RETRY_MS);
 		r = STEP_WAIT;
@@ -390,7 +387,7 @@ static enum step_result open_channel(struct session *s, struct err *e)
 
 static enum step_result start_next_run(struct session *s, struct err *e)
 {
-	enum step_result result = ops(s)->wait_idle(s, e);
+	enum step_result result = channel_ops_of(s)->wait_idle(s, e);
 	struct transport_run *r = s->runs;
 
 	if (result == STEP_FAILED || !r)
@@ -411,13 +408,13 @@ static void end_run(struct session *s)
 	if (s->runs->may_block && status == TRANSPORT_REFUSED_STATUS) {
 		err_set(&s->last_error, ERR_REFUSED,
 			"sudo refuses the login: run `opsdeck host enrol %s`", s->at->name);
-		block(s);
+		block_logins(s);
 	}
 	run_finish(s, s->runs);
 }
 
-/* Do the work of the current state. STEP_DONE: the session is in the next one. */
-static enum step_result step(struct session *s, struct err *e)
+/* Do the work of the current state. STEP_DONE means that the session entered the next state. */
+static enum step_result run_state(struct session *s, struct err *e)
 {
 	enum step_result r = STEP_WAIT;
 	enum session_state next = s->state;
@@ -436,21 +433,21 @@ static enum step_result step(struct session *s, struct err *e)
 	case SESSION_IDLE:
 		return start_next_run(s, e);
 	case SESSION_SENDING:
-		r = ops(s)->send_command(s, e);
+		r = channel_ops_of(s)->send_command(s, e);
 		next = SESSION_RUNNING;
 		break;
 	case SESSION_RUNNING:
-		r = ops(s)->transfer(s, e);
+		r = channel_ops_of(s)->transfer(s, e);
 		next = SESSION_ENDING;
 		break;
 	case SESSION_ENDING:
-		r = ops(s)->read_status(s, e);
+		r = channel_ops_of(s)->read_status(s, e);
 		next = SESSION_CLOSING;
 		if (r == STEP_DONE)
 			end_run(s);
 		break;
 	case SESSION_CLOSING:
-		r = ops(s)->close(s, e);
+		r = channel_ops_of(s)->close(s, e);
 		next = SESSION_OPENING;
 		break;
 	}
@@ -459,7 +456,7 @@ static enum step_result step(struct session *s, struct err *e)
 	return r;
 }
 
-static void advance(void *arg)
+static void advance_session(void *arg)
 {
 	struct session *s = arg;
 	struct err e = {0};
@@ -467,7 +464,7 @@ static void advance(void *arg)
 
 	if (s->conn)
 		conn_start_round(s->conn);
-	while ((r = step(s, &e)) == STEP_DONE)
+	while ((r = run_state(s, &e)) == STEP_DONE)
 		continue;
 	if (r == STEP_FAILED)
 		step_failed(s, &e);
@@ -490,16 +487,18 @@ static void explain_deadline(const struct session *s, const struct transport_run
 		*e = s->last_error;
 		return;
 	case SESSION_QUEUED:
-		why = "other logins to the same sshd took until the deadline";
+		why = "timed out waiting for other logins to the same sshd";
 		break;
 	case SESSION_CONNECTING:
 		dial_explain_deadline(s->dial, e);
 		return;
 	case SESSION_LOGIN:
-		why = !s->conn->received ? "connected, but no SSH banner before the deadline"
-		      : login_offered(s->login)
-			      ? "the login did not finish before the deadline"
-			      : "the SSH handshake did not finish before the deadline";
+		if (!s->conn->received)
+			why = "connected, but no SSH banner before the deadline";
+		else if (login_offered(s->login))
+			why = "the login did not finish before the deadline";
+		else
+			why = "the SSH handshake did not finish before the deadline";
 		break;
 	case SESSION_OPENING:
 	case SESSION_CLOSING:
@@ -517,8 +516,7 @@ static void explain_deadline(const struct session *s, const struct transport_run
 	err_set(e, ERR_TIMEOUT, "%s", why);
 }
 
-/* After a run was removed: reconnect if its channel still hangs, or stop a login that no run waits
- * for. */
+/* After removing a run, reconnect if its channel hangs, or stop a login that no run needs. */
 static void after_removal(struct session *s, bool hangs)
 {
 	if (hangs)

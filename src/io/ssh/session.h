@@ -22,7 +22,7 @@ void session_free(struct session *s, const struct err *why);
 void session_add(struct session *s, struct transport_run *r, int64_t deadline_ms);
 /* Stop a run and free it, without its callback. */
 void session_cancel(struct transport_run *r);
-/* As `unanswered` in struct transport_ops. */
+/* True while the run's host has not answered the connection attempt. */
 bool session_unanswered(const struct transport_run *r);
 
 #endif

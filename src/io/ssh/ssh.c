@@ -64,7 +64,7 @@ static void write_command(struct transport_run *r, const struct transport_spec *
 		buf_adds(&r->command, " </dev/null");
 }
 
-static struct transport_run *start(
+static struct transport_run *ssh_start(
 	struct transport *t, const struct transport_spec *spec, transport_done_fn *fn, void *arg)
 {
 	struct ssh *ssh = (struct ssh *)t;
@@ -82,7 +82,7 @@ static struct transport_run *start(
 	return r;
 }
 
-static void forget(struct transport *t, const char *host)
+static void ssh_forget(struct transport *t, const char *host)
 {
 	static const struct err removed = {
 		.code = ERR_CONFLICT, .msg = "the host changed or left the fleet in the meantime"};
@@ -133,7 +133,7 @@ static void free_ssh(struct transport *t)
 		session_free(ssh->sessions, NULL);
 	while (ssh->done)
 		session_cancel(ssh->done);
-	fetch_fail_all(ssh);
+	keyscan_fail_all(ssh);
 	jump_retire(ssh, true);
 	route_forget_answers(ssh);
 	openssh_finish(&ssh->openssh);
@@ -148,10 +148,10 @@ static void free_ssh(struct transport *t)
 
 struct transport *ssh_transport_new(const struct ssh_config *config, struct err *e)
 {
-	static const struct transport_ops ops = {.start = start,
+	static const struct transport_ops ops = {.start = ssh_start,
 		.cancel = session_cancel,
 		.unanswered = session_unanswered,
-		.forget = forget,
+		.forget = ssh_forget,
 		.free = free_ssh};
 	struct ssh *ssh;
 

@@ -19,10 +19,10 @@ struct loop;
 /* Strings are copied. Paths are absolute. */
 struct ssh_config {
 	struct loop *loop;
-	const struct log *log;	 /* or NULL */
-	const char *known_hosts; /* file; read again when it changes */
+	const struct log *log;	 /* may be NULL */
+	const char *known_hosts; /* path of the file, which is reread when it changes */
 	const char *user_config; /* an ssh_config(5), which need not exist; or NULL */
-	/* For the sockets of ssh; it is made, emptied and removed. NULL: never run ssh. */
+	/* A temporary directory for ssh's control sockets. If NULL, ssh is never run. */
 	const char *directory;
 
 	/* The private key file of each identity. If it is a .pub file, has a passphrase, or only
@@ -32,7 +32,7 @@ struct ssh_config {
 	const char *agent; /* socket of the SSH agent; or NULL */
 };
 
-/* Free it with its ops->free. Fails, with NULL, only if libssh2 cannot be initialized. */
+/* Create the transport; free it with ops->free. NULL if libssh2 cannot be initialized. */
 struct transport *ssh_transport_new(const struct ssh_config *config, struct err *e) WARN_UNUSED;
 
 /* Replace ssh_config.agent for later logins; it is copied. With `new_keys`, hosts that refused a

@@ -155,7 +155,7 @@ static void take_items(struct verdict_list *l, struct finding *out, const struct
 				       ? take_values(in->check, at)
 				       : NULL;
 		item->state = item_state(at, standing);
-		if (!finding_state_stands(item->state))
+		if (!finding_state_is_problem(item->state))
 			continue;
 		id = xasprintf("item:%s", item->name);
 		verdict_add(l, item->state, id, "%s%s%s", item->name, *item->text ? ": " : "",

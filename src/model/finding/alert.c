@@ -26,7 +26,7 @@ static void alert_finish(struct alert *a)
 	strs_finish(&a->items);
 }
 
-void alert_list_settle(struct alert_list *l)
+void alert_list_mark_saved(struct alert_list *l)
 {
 	size_t kept = 0;
 

@@ -1,6 +1,6 @@
 /*
- * What was reported about a finding and what is pending (see server/notify/decide.h), and the
- * windows in which changes of state are expected. Times are wall times; 0 means "none".
+ * The notifications sent and pending for a finding (see server/notify/decide.h), and the periods in
+ * which state changes are expected. Times are wall-clock times; 0 means "none".
  */
 #ifndef OPSDECK_MODEL_FINDING_ALERT_H
 #define OPSDECK_MODEL_FINDING_ALERT_H
@@ -12,7 +12,7 @@
 #include "base/strs.h"
 #include "model/finding/finding.h"
 
-/* How a finding differs from what was reported. */
+/* How a finding has changed since its last notification. */
 enum trend {
 	TREND_NONE,
 	TREND_WORSE,
@@ -32,22 +32,22 @@ struct alert {
 	enum finding_state reported; /* FINDING_OK before the alarm and after its resolve */
 	bool emergency, flapping;
 	bool silenced;		       /* silenced or excepted since it was last reported */
-	struct strs channels;	       /* that got the alarm */
-	char *outage;		       /* the one that it was reported with; or NULL */
+	struct strs channels;	       /* the channels that received the alarm */
+	char *outage;		       /* the outage that the alarm was part of; or NULL */
 	int64_t alarm_ms[FLAP_ALARMS]; /* the latest alarms, newest first */
 	int64_t remind_ms;
-	struct strs items; /* that were reported as crit or drifted */
-	int64_t items_ms;  /* the latest alarm for a further item */
+	struct strs items; /* the items reported as crit or drifted */
+	int64_t items_ms;  /* time of the last alarm about an additional item */
 
 	enum trend trend;
-	int64_t trend_ms;     /* the first result with this trend */
-	int64_t confirmed_ms; /* when a second result confirmed it */
+	int64_t trend_ms;     /* time of the first result with this trend */
+	int64_t confirmed_ms; /* when a second result confirmed the trend */
 
-	/* Not stored: */
-	char *note;	  /* why it is no longer silenced; or NULL */
-	int64_t asked_ms; /* the last request to check again */
-	bool changed;	  /* since it was stored */
-	bool over;	  /* to be deleted */
+	/* The remaining members are not saved in the store. */
+	char *note;	  /* why the finding's silence ended; or NULL */
+	int64_t asked_ms; /* when a recheck was last requested */
+	bool changed;	  /* modified since the last save */
+	bool over;	  /* the alert has ended and will be deleted */
 };
 
 /* Sorted by host, then by check. */
@@ -56,8 +56,8 @@ struct alert_list {
 	size_t n, cap;
 };
 
-/* Call this when the list was stored: it drops the alerts that are over, and clears `changed`. */
-void alert_list_settle(struct alert_list *l);
+/* After the list is saved, drop the alerts that have ended and clear `changed`. */
+void alert_list_mark_saved(struct alert_list *l);
 void alert_list_finish(struct alert_list *l);
 const char *trend_name(enum trend t);
 bool trend_parse(const char *s, enum trend *out);
@@ -66,10 +66,10 @@ bool trend_parse(const char *s, enum trend *out);
 
 struct expected_change {
 	char *host;
-	char *check;	      /* NULL = all */
-	char *cause;	      /* "P-12", "openssh-server 9.2 → 9.3" */
-	char *approver;	      /* or NULL */
-	const char *proposal; /* its id, or NULL. Borrowed; the store does not return it. */
+	char *check;	      /* NULL means all checks */
+	char *cause;	      /* for example "P-12" or "openssh-server 9.2 → 9.3" */
+	char *approver;	      /* who approved the change; or NULL */
+	const char *proposal; /* borrowed proposal id, or NULL; not read back from the store */
 	int64_t from_ms, until_ms;
 };
 

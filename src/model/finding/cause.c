@@ -23,7 +23,7 @@ void cause_add(struct buf *list, enum finding_state state, const char *mark, con
 	if (safe.len < CAUSE_NAME_MAX) {
 		buf_addf(list, "%s\n", safe.len ? safe.data : "?");
 	} else {
-		while ((safe.data[kept] & 0xc0) == 0x80) /* inside a character */
+		while ((safe.data[kept] & 0xc0) == 0x80) /* do not split a UTF-8 character */
 			kept--;
 		sha256_hex(hex, safe.data, safe.len);
 		buf_addf(list, "%.*s... %.32s\n", kept, safe.data, hex);

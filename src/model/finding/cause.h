@@ -21,16 +21,16 @@ struct buf;
 struct cause {
 	enum finding_state state;
 	char mark[33]; /* CAUSE_ITEM, CAUSE_RULE, or a hash of the differences in a file */
-	char name[CAUSE_NAME_MAX]; /* safe to show */
+	char name[CAUSE_NAME_MAX]; /* escaped for display */
 };
 
 /* Append a cause. A long name is cut and ends with its hash. */
 void cause_add(struct buf *list, enum finding_state state, const char *mark, const char *name);
-/* Replace all but the first CAUSES_MAX causes by one that is named after their hash. */
+/* Merge all causes after the first CAUSES_MAX into a single cause, named after their hash. */
 void causes_limit(struct buf *list);
-/* Read the cause at *at, which may be NULL, and move on. False at the end. */
+/* Parse the cause at *at (may be NULL) and advance *at. Return false at the end of the list. */
 bool cause_next(const char **at, struct cause *out);
-/* The causes of a finding; one without a list has its condition as its only cause. Heap. */
+/* Return a finding's causes, or its condition if no cause is listed. Caller frees. */
 char *causes_of(const struct finding *f);
 
 #endif

@@ -1,6 +1,4 @@
-/*
- * A way for messages to reach people, as serve.yml lists it.
- */
+/* A destination for notifications, as configured in serve.yml. */
 #ifndef OPSDECK_MODEL_FINDING_CHANNEL_H
 #define OPSDECK_MODEL_FINDING_CHANNEL_H
 
@@ -23,9 +21,9 @@ struct notify_channel {
 	char *name;
 	enum channel_type type;
 	char *secret;	 /* path of the file with its URL or token; or NULL */
-	struct strs to;	 /* mail */
-	char *from;	 /* mail; or NULL */
-	struct strs run; /* program */
+	struct strs to;	 /* mail recipients */
+	char *from;	 /* mail sender; or NULL */
+	struct strs run; /* argv for CHANNEL_PROGRAM */
 };
 
 extern const char *const channel_types[CHANNEL_TYPE_COUNT + 1]; /* ends with NULL */

@@ -108,7 +108,7 @@ bool finding_verdict_parse(const char *s, enum finding_state *out)
 	return !str_eq(s, states[FINDING_SUGGESTION]) && finding_item_state_parse(s, out);
 }
 
-bool finding_state_stands(enum finding_state s)
+bool finding_state_is_problem(enum finding_state s)
 {
 	return s != FINDING_OK && s != FINDING_EXCEPTED && s != FINDING_SUGGESTION;
 }

@@ -19,22 +19,22 @@ enum finding_state {
 	FINDING_CRIT,
 	FINDING_UNKNOWN,
 	FINDING_UNREACHABLE,
-	FINDING_EXCEPTED,   /* by an exception, or a host is usually off; no check gives it */
-	FINDING_SUGGESTION, /* of items only: it could be safer, but its finding is ok */
+	FINDING_EXCEPTED,   /* by an exception or `usually_off`; never set by a check */
+	FINDING_SUGGESTION, /* items only: a possible improvement; the finding stays ok */
 	FINDING_STATE_COUNT
 };
 
-/* What many hosts can share: the screen shows it as one row with the fix. */
+/* A cause that many hosts can share. The cockpit shows it as one row, with the fix. */
 enum finding_condition {
 	CONDITION_NONE,
 	CONDITION_DOWN, /* unreachable, and not because a key was refused: see model/outage.h */
 	CONDITION_NOT_CHECKED,	/* not swept yet */
-	CONDITION_NO_REFERENCE, /* fix: adopt */
+	CONDITION_NO_REFERENCE, /* fixed by adopting the live state */
 	CONDITION_SUDO_MISSING, /* fix: opsdeck host enrol HOST */
-	CONDITION_SUDO_OLD,	/* the same, but nothing is broken: the finding is not unknown */
-	CONDITION_NO_SUDO,	/* of `reachable`: checks are left out on purpose (`sudo: none`) */
-	CONDITION_CHECKING, /* adopted or changed since it was judged; the state is the old one */
-	CONDITION_HOST_KEY, /* of `reachable`: an operator must review the key */
+	CONDITION_SUDO_OLD,	/* the enrolment is outdated, but the check still works */
+	CONDITION_NO_SUDO,	/* on `reachable`: root checks are skipped (`sudo: none`) */
+	CONDITION_CHECKING,	/* the old state is shown until a recheck after a change */
+	CONDITION_HOST_KEY,	/* on `reachable`: an operator must review the host key */
 	CONDITION_COUNT
 };
 
@@ -50,7 +50,7 @@ struct finding_item {
 	char *name;
 	enum finding_state state;
 	char *text;
-	char *values; /* see values.h */
+	char *values; /* values for table columns; see values.h */
 };
 
 struct finding {
@@ -63,23 +63,25 @@ struct finding {
 	size_t metric_count, metric_cap;
 	struct finding_item *items;
 	size_t item_count, item_cap;
-	char *values;	    /* about the host as a whole; see values.h */
+	char *values;	    /* column values for the whole host; see values.h */
 	char *facts;	    /* JSON, redacted */
 	char *diff;	    /* from diff_to_doc as JSON, redacted; NULL = no drift */
-	int added, removed; /* lines of the diff */
+	int added, removed; /* numbers of changed lines in the diff */
 	char *fingerprint;  /* stable id of the problem */
-	/* See cause.h. Without facts and diff, only those that are not excepted, and only if it
-	 * differs. */
+	/*
+	 * See cause.h. If the finding was loaded without facts and diff, this is set only if there
+	 * is drift, and omits excepted causes.
+	 */
 	char *causes;
 	int64_t at_ms;		      /* when the sample was taken */
-	int64_t since_ms;	      /* start of this state */
-	int64_t valid_until_ms;	      /* judge again then, even if nothing changed; 0 = never */
+	int64_t since_ms;	      /* when the finding entered this state */
+	int64_t valid_until_ms;	      /* when to re-evaluate even unchanged output; 0 = never */
 	int64_t every_ms;	      /* the check's interval */
 	bool silenced, host_silenced; /* set by the store: see silence.h */
 	/* Set by the store, even if causes and diff are not read: */
-	unsigned char rules_fired; /* 2 stands for more */
+	unsigned char rules_fired; /* number of rules that matched, capped at 2 */
 	bool differs;
-	bool expired; /* a good result that no longer counts: see model/summary.h */
+	bool expired; /* a good result that is too old to trust; see model/summary.h */
 };
 
 void finding_finish(struct finding *f);
@@ -87,27 +89,27 @@ void findings_free(struct finding *f, size_t n);
 
 const char *finding_state_name(enum finding_state s);
 bool finding_state_parse(const char *s, enum finding_state *out);
-/* The same for what a check says of an item: "excepted" is refused. */
+/* Parse a state that a check may give to an item: any but "excepted". */
 bool finding_item_state_parse(const char *s, enum finding_state *out);
-/* The same for what a check or host says of a finding: "suggestion" is refused too. */
+/* Parse a state that a check may give to a finding: any but "excepted" and "suggestion". */
 bool finding_verdict_parse(const char *s, enum finding_state *out);
-/* True for the name of such a state other than ok. */
+/* True if finding_verdict_parse accepts the name, and it is not "ok". */
 bool finding_names_problem(const char *s);
 /* True if the state is none of ok, excepted and suggestion. */
-bool finding_state_stands(enum finding_state s);
+bool finding_state_is_problem(enum finding_state s);
 /* Higher is worse: ok < suggestion < excepted < unknown < drift < warn < unreachable < crit. */
 int finding_state_rank(enum finding_state s);
 /* The symbol beside the state's name. */
 const char *finding_state_sign(enum finding_state s, bool ascii);
 const char *finding_condition_name(enum finding_condition c);
 bool finding_condition_parse(const char *s, enum finding_condition *out);
-/* The number of its items that are suggestions. */
+/* Count the finding's items that are suggestions. */
 size_t finding_suggestions(const struct finding *f);
 /* True if the check missed three intervals. */
 bool finding_is_stale(const struct finding *f, int64_t now_ms);
-/* True if it is excepted or silenced. */
+/* True if the finding is excepted or silenced. */
 bool finding_is_silenced(const struct finding *f);
-/* "silenced" or "". */
+/* Return "silenced" if the finding or its host is silenced, otherwise "". */
 const char *finding_silence_text(const struct finding *f);
 
 #endif

@@ -13,9 +13,9 @@
 #define LOOK_BACK_S (14 * 86400)
 #define SHORTEST_S 3600
 #define VALUES 64
-#define VALUES_MIN 16 /* that are known */
+#define VALUES_MIN 16 /* a forecast needs this many known values */
 #define PAIRS (VALUES * (VALUES - 1) / 2)
-#define Z_90 1.6449 /* two-sided */
+#define Z_90 1.6449 /* z-score of a two-sided 90% interval */
 #define FARTHEST_S (3.0 * 365 * 86400)
 
 static int by_size(const void *a, const void *b)
@@ -90,10 +90,12 @@ struct forecast forecast_of(const struct series *s)
 	return f;
 }
 
-/* Minutes, hours or days. */
+/* Choose minutes, hours or days to display a duration; return the unit in seconds. */
 static double unit_of(double seconds)
 {
-	return seconds < 2 * 3600 ? 60 : seconds < 2 * 86400 ? 3600 : 86400;
+	if (seconds < 2 * 3600)
+		return 60;
+	return seconds < 2 * 86400 ? 3600 : 86400;
 }
 
 void forecast_text(char *out, size_t size, const struct forecast *f)
@@ -116,7 +118,9 @@ int64_t forecast_spark_seconds(const struct series *s)
 {
 	int64_t known = s->point_count ? s->seen_s - s->points[0].at_s : 0;
 
-	return known < SPARK_MIN_S ? SPARK_MIN_S : known > SPARK_MAX_S ? SPARK_MAX_S : known;
+	if (known < SPARK_MIN_S)
+		return SPARK_MIN_S;
+	return known > SPARK_MAX_S ? SPARK_MAX_S : known;
 }
 
 void forecast_spark(char *out, size_t width, const struct series *s, int64_t seconds)

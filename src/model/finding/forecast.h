@@ -13,17 +13,17 @@
 
 enum forecast_type {
 	FORECAST_NONE,	 /* the metric has no limit, or too little history */
-	FORECAST_STEADY, /* it does not rise clearly */
-	FORECAST_FULL,	 /* it will be full in `seconds` */
+	FORECAST_STEADY, /* the metric shows no clear rise */
+	FORECAST_FULL,	 /* the metric reaches its limit in `seconds` */
 };
 
 struct forecast {
 	enum forecast_type type;
-	double seconds;		/* from the last sweep */
+	double seconds;		/* time until full, counted from the last sweep */
 	double soonest, latest; /* 90 % confidence interval; latest may be infinite */
 };
 
-/* Uses the last 14 days and needs at least an hour. */
+/* Compute a forecast from the last 14 days. It needs at least an hour of history. */
 struct forecast forecast_of(const struct series *s);
 
 /* "full in 12 days (9 to 20)", "not rising", or "" for FORECAST_NONE. */
@@ -32,8 +32,10 @@ void forecast_text(char *out, size_t size, const struct forecast *f);
 /* Return how many seconds of history a sparkline should cover: an hour to a day. */
 int64_t forecast_spark_seconds(const struct series *s);
 
-/* Draw the past `seconds` as `width` block characters, from 0 to 100%, to what is full, or to the
- * highest value. `out` has 4 * width + 1 bytes. */
+/*
+ * Draw the past `seconds` as a sparkline of `width` characters. The scale ends at 100%, at the
+ * metric's limit, or at the highest value. `out` must hold 4 * width + 1 bytes.
+ */
 void forecast_spark(char *out, size_t width, const struct series *s, int64_t seconds);
 
 #endif

@@ -13,7 +13,7 @@
 #include "model/finding/finding.h"
 
 enum message_type {
-	MESSAGE_ALARM, /* new, or worse than reported */
+	MESSAGE_ALARM, /* a problem is new, or has become worse */
 	MESSAGE_EMERGENCY,
 	MESSAGE_REMINDER,
 	MESSAGE_FLAPPING,
@@ -21,7 +21,7 @@ enum message_type {
 	MESSAGE_RESOLVED,
 	MESSAGE_WAITING, /* a proposal waits for an operator */
 	MESSAGE_BRIEFING,
-	MESSAGE_DIGEST,	 /* sums up what could not be delivered */
+	MESSAGE_DIGEST,	 /* summarizes messages that could not be delivered */
 	MESSAGE_CHANNEL, /* another channel failed, or works again */
 	MESSAGE_TEST,
 	MESSAGE_TYPE_COUNT
@@ -36,12 +36,12 @@ struct message_subject {
 
 struct message {
 	enum message_type type;
-	enum finding_state state; /* the worst of its subjects */
-	bool silent;		  /* should make no sound */
+	enum finding_state state; /* the worst state among the subjects */
+	bool silent;		  /* deliver without a notification sound */
 	int64_t at_ms;
 	char *title;	      /* one line */
 	char *text;	      /* plain lines, the most important first */
-	struct strs channels; /* names in serve.yml */
+	struct strs channels; /* channel names from serve.yml */
 	struct message_subject *subjects;
 	size_t subject_count, subject_cap;
 };

@@ -13,8 +13,8 @@ enum sample_status {
 	SAMPLE_ABSENT,	 /* skipped: the path of `present:` does not exist */
 	SAMPLE_TIMEOUT,	 /* the command's own time limit passed */
 	SAMPLE_CUT,	 /* the connection broke or the host's deadline passed */
-	SAMPLE_NOT_MADE, /* not started: see note */
-	SAMPLE_UNLISTED, /* not started, but only because the host's lists are out of date */
+	SAMPLE_NOT_MADE, /* not started; sample.note has the reason */
+	SAMPLE_UNLISTED, /* not started: the host's list of allowed commands is outdated */
 	SAMPLE_STATUS_COUNT
 };
 
@@ -23,15 +23,15 @@ struct sample {
 	char *command;
 	char *item; /* name of the item of `each:`; or NULL */
 	enum sample_status status;
-	int exit_status; /* SAMPLE_RAN */
-	char *out;	 /* with a NUL after out_len */
+	int exit_status; /* valid only for SAMPLE_RAN */
+	char *out;	 /* stdout, NUL-terminated */
 	size_t out_len;
 	char *err;
 	size_t err_len;
-	bool truncated; /* out reached the command's cap */
+	bool truncated; /* stdout reached the command's size limit */
 	int64_t at_ms;	/* when the command ended */
 	int64_t duration_ms;
-	char *note; /* SAMPLE_NOT_MADE: why; or NULL */
+	char *note; /* the reason for SAMPLE_NOT_MADE; or NULL */
 };
 
 void sample_finish(struct sample *s);

@@ -32,7 +32,7 @@ double series_at(const struct series *s, int64_t at_s)
 
 	if (!s->point_count)
 		return NAN;
-	/* Find the last point that is not later. */
+	/* Find the last point at or before at_s. */
 	while (low + 1 < high) {
 		size_t mid = low + (high - low) / 2;
 

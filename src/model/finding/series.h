@@ -7,7 +7,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* A minute, an hour or a day; older points cover more time. */
+/* A point covers a minute, an hour or a day; older points cover more time. */
 struct series_point {
 	int64_t at_s; /* start, in seconds since 1970 */
 	double low, high, last;
@@ -24,7 +24,7 @@ struct series {
 
 void series_finish(struct series *s);
 void series_list_free(struct series *list, size_t n);
-/* "1.5 GiB", "83.0%", "4m" */
+/* Format a value in its unit: "1.5 GiB", "83%", "4m". */
 void metric_text(char *out, size_t size, const char *unit, double value);
 /* Return the value at a time. Times before the first point give its value. */
 double series_at(const struct series *s, int64_t at_s);

@@ -44,10 +44,10 @@ int64_t silence_longest_ms(enum silence_type type)
 	return duration_parse(silence_table[type].longest, &ms) ? ms : 0;
 }
 
-static void add_names(struct buf *out, const char *lead, const struct strs *names)
+static void add_names(struct buf *out, const char *prefix, const struct strs *names)
 {
 	for (size_t i = 0; i < names->n && i < NAMED_MAX; i++)
-		buf_addf(out, "%s%s", i ? ", " : lead, names->v[i]);
+		buf_addf(out, "%s%s", i ? ", " : prefix, names->v[i]);
 	if (names->n > NAMED_MAX)
 		buf_addf(out, " and %zu more", names->n - NAMED_MAX);
 }
@@ -65,7 +65,7 @@ char *silence_target(const struct finding *f)
 		f->fingerprint ? f->fingerprint : "");
 }
 
-/* The highest rank of the causes with the name and mark of `like`, or with NULL of all. */
+/* Return the highest rank among the causes that match `like`, or among all if it is NULL. */
 static int highest_rank(const char *causes, const struct cause *like)
 {
 	struct cause c;
@@ -85,7 +85,7 @@ static bool is_milder(const struct cause *c, int worst)
 	       (c->state == FINDING_UNKNOWN || str_eq(c->mark, CAUSE_RULE));
 }
 
-const char *silence_outgrown(const char *silenced, const char *causes)
+const char *silence_end_reason(const char *silenced, const char *causes)
 {
 	int worst = highest_rank(silenced, NULL);
 	struct cause c;

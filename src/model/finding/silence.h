@@ -24,31 +24,31 @@ enum silence_type {
 
 #define SILENCE_FOREVER INT64_MAX /* until_ms of an exception without an end */
 #define SILENCE_REASON_MAX 400
-#define SILENCE_OK_MS ((int64_t)15 * 60000) /* being ok this long ends a silence */
+#define SILENCE_OK_MS ((int64_t)15 * 60000) /* a finding ok this long loses its silence */
 
 struct silence_row {
 	const char *stored;	     /* in the store's column `type` */
-	const char *name, *done;     /* for people: "silence", "silenced" */
+	const char *name, *done;     /* words shown to users: "silence", "silenced" */
 	const char *usual, *longest; /* durations such as "24h"; "" means no end */
 };
 extern const struct silence_row silence_table[SILENCE_TYPE_COUNT];
 
 struct silence {
-	int64_t id; /* given by the store */
+	int64_t id; /* assigned by the store */
 	enum silence_type type;
-	char *key;		  /* identifies an entry of the ops repo; else NULL */
-	struct strs hosts, tags;  /* it covers the hosts that are named or have one of the tags */
-	struct strs checks;	  /* empty: all */
-	struct strs items;	  /* of an exception: names of causes (cause.h); empty: all */
-	enum finding_state state; /* of an exception: the worst state that it covers */
-	char *who;		  /* or NULL */
+	char *key;		 /* identifies an entry of the ops repo; else NULL */
+	struct strs hosts, tags; /* covers these hosts, and all hosts with one of these tags */
+	struct strs checks;	 /* empty means all checks */
+	struct strs items; /* exceptions only: the covered causes (cause.h); empty means all */
+	enum finding_state state; /* exceptions only: the worst state covered */
+	char *who;		  /* the author; or NULL */
 	char *reason;
 	int64_t from_ms, until_ms;
 };
 
 void silence_finish(struct silence *s);
 void silences_free(struct silence *list, size_t n);
-/* The longest time that a type may last. */
+/* Return the maximum duration of this type of silence. */
 int64_t silence_longest_ms(enum silence_type type);
 /* Append "web1, web2, tag db: disk". Long lists are cut. */
 void silence_scope(struct buf *out, const struct silence *s);
@@ -59,7 +59,7 @@ char *silence_target(const struct finding *f);
 
 /* Compare the causes of a finding with those that were silenced. Returns why the
  * silence ends, or NULL if it stays. */
-const char *silence_outgrown(const char *silenced, const char *causes);
+const char *silence_end_reason(const char *silenced, const char *causes);
 
 /* Append a cause for each suggestion that the exceptions name. */
 void silence_except_suggestions(struct buf *covered, const struct silence *exceptions, size_t n);

@@ -1,7 +1,7 @@
 /*
  * What an item or a finding shows in the columns of a table (model/fleet/column.h). The values are
  * kept as one text with a line for each, "NAME TAB NUMBER TAB TEXT", since few of them are ever
- * looked at. NULL is the same as no values.
+ * read. NULL is the same as no values.
  */
 #ifndef OPSDECK_MODEL_FINDING_VALUES_H
 #define OPSDECK_MODEL_FINDING_VALUES_H
@@ -11,16 +11,16 @@
 
 struct buf;
 
-/* Items with the same text under this name are about the same thing. */
+/* Items with the same "id" value describe the same object and share a table row. */
 #define VALUE_ID "id"
-/* An item with a value under this name repeats a rule of its check, or a line of drift. */
+/* Marks an item that only repeats a rule of its check, or a line of drift. */
 #define VALUE_IN_SUMMARY "in_summary"
-/* The text under this name is the host whose enrolment would settle the item. */
+/* Names the host that must be enrolled to fix the item. */
 #define VALUE_ENROL "enrol"
 
 /* A number, a text, or both: 0.87 and "/srv". */
 struct value {
-	double number;	  /* NAN: none */
+	double number;	  /* NAN if there is no number */
 	const char *text; /* borrowed, and not terminated; may be NULL if len is 0 */
 	size_t len;
 };

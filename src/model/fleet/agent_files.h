@@ -1,10 +1,8 @@
-/*
- * The files of a repo that agents' programs and editors obey when they start in a clone of it.
- */
+/* Recognizes the files in a repository that AI agents and editors execute or obey. */
 #ifndef OPSDECK_MODEL_FLEET_AGENT_FILES_H
 #define OPSDECK_MODEL_FLEET_AGENT_FILES_H
 
-/* Why such a path needs a close look; NULL for any other. */
+/* Return a warning for reviewers if agents or editors obey this file, otherwise NULL. */
 const char *agent_file_warning(const char *path);
 
 #endif

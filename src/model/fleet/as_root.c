@@ -11,8 +11,6 @@
 #include "base/mem.h"
 #include "model/fleet/host.h"
 
-/* ---- the table ---- */
-
 const char risk_table[] =
 #include "host/risks.txt.inc"
 	;
@@ -27,7 +25,7 @@ static const char *reason_for(const char *risk)
 		{"logins", "it decides who may log in or use sudo"},
 		{"rights", "it decides who has which rights"},
 		{"runs", "root runs what it says"},
-		{"loads", "programs of root load it"},
+		{"loads", "root's programs load it"},
 		{"containers", "containers can be given the host's files"},
 		{"rescue", "some units open a shell, or guard the host"},
 		{"engine", "it starts containers, which can be given the host's files"},
@@ -77,14 +75,12 @@ static const char *find_reason(const char *type, const char *subject)
 	return reason_for(row.risk);
 }
 
-/* ---- paths and units ---- */
-
 const char *as_root_path(const char *path)
 {
 	return path ? find_reason("path", path) : NULL;
 }
 
-/* A * also matches slashes, so it counts like the whole directory in which it stands. */
+/* A * also matches slashes, so treat the pattern like its whole parent directory. */
 const char *as_root_pattern(const char *pattern)
 {
 	CLEANUP_FREE char *directory = xstrndup(pattern, strcspn(pattern, "*"));
@@ -139,8 +135,6 @@ const char *never_automatic(const char *object)
 	return has_risk("own", object, "opsdeck") ? "it may decide what opsdeck does" : NULL;
 }
 
-/* ---- commands ---- */
-
 bool runs_its_arguments(const char *program)
 {
 	return has_risk("program", path_base(program), "wrapper");
@@ -158,7 +152,7 @@ static bool has_harmless_verb(const struct strs *argv)
 	return has_risk("verb", verb, "-");
 }
 
-/* True if only root can change the file. Others can hide behind a path with "..". */
+/* True for a file in a directory that only root can write to. Paths with ".." are rejected. */
 static bool is_roots_file(const char *path)
 {
 	static const char *const directories[] = {"/bin/", "/sbin/", "/lib/", "/usr/", "/etc/"};
@@ -171,8 +165,10 @@ static bool is_roots_file(const char *path)
 	return str_starts(path, "/dev/") && !strchr(path + strlen("/dev/"), '/');
 }
 
-/* Whether each path in the argument is a file of root: "/etc/a", "-c/etc/a", "--a=/etc/a:/etc/b".
- * The slash in "tank/data" begins none. */
+/*
+ * True if only root can change each path in an argument such as "/etc/a", "-c/etc/a" or
+ * "--a=/etc/a:/etc/b". A name like "tank/data" is not treated as a path.
+ */
 static bool names_roots_files(const char *arg)
 {
 	bool option = *arg == '-';
@@ -205,11 +201,9 @@ const char *as_root_command(const struct strs *argv)
 		return reason_for(row.risk);
 	for (size_t i = 1; i < argv->n; i++)
 		if (!names_roots_files(argv->v[i]))
-			return "others than root may change a file that it is given";
+			return "other users may be able to change its input files";
 	return NULL;
 }
-
-/* ---- sudoers rules ---- */
 
 static bool is_pattern(const char *s)
 {
@@ -250,7 +244,7 @@ const char *as_root_rule(const char *path, const char *args)
 		return "a pattern in the arguments also matches blanks and ..";
 	row = risk_of_rule(path, args);
 	if (str_eq(row.risk, "arguments"))
-		return args ? NULL : "with free arguments it can overwrite any file";
+		return args ? NULL : "with any arguments it can overwrite any file";
 	return row.found ? "the program can start a shell" : NULL;
 }
 
@@ -273,8 +267,6 @@ bool sudo_word_ok(const char *word)
 	return true;
 }
 
-/* ---- files of the ops repo ---- */
-
 static bool is_below(const char *path, const char *directory)
 {
 	size_t n = strlen(directory);
@@ -282,8 +274,10 @@ static bool is_below(const char *path, const char *directory)
 	return path && strncmp(path, directory, n) == 0 && (path[n] == '/' || path[n] == '\0');
 }
 
-/* A reference is refs/HOST/CHECK, or for a tree refs/HOST/CHECK/PATH and MANIFEST. What it says can
- * be put on the host with a milder approval, so it needs that of the host's file itself. */
+/*
+ * A reference is refs/HOST/CHECK, or for a tree refs/HOST/CHECK/PATH and MANIFEST. Restoring it
+ * needs only a weak approval, so changing it counts as changing the file on the host.
+ */
 const char *as_root_reference(const char *path)
 {
 	const char *check, *file;

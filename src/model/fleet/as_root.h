@@ -1,7 +1,7 @@
 /*
- * What is as good as root: files that decide what root runs, programs that start others, and
- * sudoers rules that allow more than they say. The facts are in src/host/risks.txt, which the
- * runner reads too.
+ * Recognizes access that is equivalent to root: files that control what root runs, programs that
+ * start others, and sudoers rules that allow more than they seem to. The data is in
+ * src/host/risks.txt, which the runner reads too.
  */
 #ifndef OPSDECK_MODEL_FLEET_AS_ROOT_H
 #define OPSDECK_MODEL_FLEET_AS_ROOT_H
@@ -22,29 +22,31 @@ struct risk_row {
  * be a pattern. */
 struct risk_row risk_find(const char *type, const char *subject);
 
-/* These return the reason in a few words, or NULL. */
+/* Each as_root_ function returns a short reason if the access can give root, otherwise NULL. */
 
-/* Whoever writes this file on a host can become root there. */
+/* Can writing this file on a host give root? */
 const char *as_root_path(const char *path);
-/* The same for a file of the ops repo; also if it can hide drift or silence an alarm. */
+/* Can changing this file of the ops repo give root, hide drift or silence an alarm? */
 const char *as_root_reference(const char *path);
-/* The same for a pattern in which "*" stands for any text. */
+/* Like as_root_path, for a pattern in which "*" matches any text. */
 const char *as_root_pattern(const char *pattern);
-/* The same for whoever starts or stops the units that match such a pattern. */
+/* Can starting or stopping the units that match this pattern give root? */
 const char *as_root_unit(const char *pattern);
-/* The same for the path or unit of an auto rule. */
+/* Call as_root_path or as_root_unit for the object of an auto rule. */
 const char *as_root_object(const char *object);
-/* The reason for any container. */
+/* Explains why control of any container can give root. */
 extern const char as_root_container[];
-/* The same for a command that root runs: a mount, a copy to any place, or a program or an input
- * file that others may change. */
+/*
+ * Can this command give root to others when root runs it? Examples are a mount, a copy to any
+ * location, and a program or input file that other users can change.
+ */
 const char *as_root_command(const struct strs *argv);
-/* The same for a command in a sudoers rule. `args` is NULL for a bare path, which allows all. */
+/* Can this sudoers command give root? `args` is NULL if the rule allows any arguments. */
 const char *as_root_rule(const char *path, const char *args);
 
 /* True if the file decides who may log in or use sudo: sudoers, SSH and PAM. */
 bool decides_logins(const char *path);
-/* True if a word in the name is that of a program that decides on logins, such as "sshd". */
+/* True if the name contains the name of a program that controls logins, such as "sshd". */
 bool names_logins(const char *name);
 /* Why policy.yml may not have an auto rule for this file or unit, or NULL. A rule that only
  * as_root_object rejects is loaded but never acts, so that a new row cannot stop the server. */

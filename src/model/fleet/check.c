@@ -140,7 +140,7 @@ static bool has_list(const struct check_command *cmd, const struct host *h)
 	return key && h->params && strstr(h->params, key);
 }
 
-/* True if a required command needs root, or if nothing is left without those that do. */
+/* True if a required command needs root, or if all commands do. */
 static bool needs_root(const struct check *c, const struct host *h)
 {
 	bool with = false, without = false, listed = false;

@@ -32,7 +32,7 @@ enum read_type {
 	READ_YAML,
 	READ_OPENMETRICS,
 	READ_SUDOERS,
-	READ_WATCH, /* its command has no argv: it lists the host's watched files */
+	READ_WATCH, /* the command has no argv; it reads the host's watched files */
 	READ_TYPE_COUNT
 };
 
@@ -54,20 +54,20 @@ struct check_command {
 	char *present;	    /* run only if this path exists; NULL = always */
 	char *script;	    /* text for /bin/sh, with argv as its arguments; or NULL */
 	char *each;	    /* run once for each item of this list param; or NULL */
-	const char *params; /* borrowed from its check */
-	bool optional;	    /* the finding is not unknown if this fails */
+	const char *params; /* the check's param declarations; borrowed */
+	bool optional;	    /* a failure does not make the finding unknown */
 	int64_t timeout_ms;
 	size_t cap; /* bytes to keep of stdout */
 	enum read_type read;
 };
 
-/* When a change is verified, a result must become ok within one time and stay so for the other. */
+/* To verify a change, a result must become ok within `within_ms` and stay ok for `stays_ms`. */
 struct patience {
 	int64_t within_ms, stays_ms;
 };
 #define PATIENCE_MAX_S 1800
 
-/* The limits of an interval. */
+/* The shortest and longest interval between runs of a check. */
 #define EVERY_MIN_S 5
 #define EVERY_MAX_S (7 * 86400)
 
@@ -76,37 +76,36 @@ struct check {
 	char *title;
 	char *about;
 	char *system;		  /* the watched product: "Proxmox VE"; or NULL */
-	char *upstream;		  /* `source` in check.yml: what it was held against; or NULL */
+	char *upstream;		  /* `source` in check.yml: what the check is based on; or NULL */
 	int list;		  /* section of the catalogue, 1 to 5; 0 = none */
 	char *runbook;		  /* name below runbooks/, without .md; or NULL */
-	struct strs tags, groups; /* the check applies to hosts with one of these */
-	bool everywhere;	  /* or to every host */
-	bool on_bastion;	  /* from: bastion */
+	struct strs tags, groups; /* the check applies to hosts with one of these tags or groups */
+	bool everywhere;	  /* the check applies to every host */
+	bool on_bastion;	  /* the commands run on the bastion (`from: bastion`) */
 	bool builtin;		  /* "reachable": has no commands, the server judges it */
-	int64_t every_ms;	  /* unless the host has its own: see check_every_ms */
+	int64_t every_ms;	  /* default interval; see check_every_ms */
 	int fail_after, recover_after; /* bad or good results in a row that change the state */
-	struct patience verify;	       /* unless the proposal gives other times */
-	char *verifies; /* it verifies the steps whose "KIND VERB OBJECT" matches this; or NULL */
-	char *view;	/* the table that lists its items; or NULL */
+	struct patience verify;	       /* default times for verifying a change */
+	char *verifies; /* pattern of the steps ("TYPE VERB OBJECT") that it verifies; or NULL */
+	char *view;	/* the table that lists the check's items; or NULL */
 	struct columns columns;
-	char *steps; /* what can be proposed for its rows, as JSON; or NULL */
+	char *steps; /* steps that can be proposed for an item, as JSON; or NULL */
 	enum pane pane;
 	enum baseline_type baseline;
-	struct strmap follows; /* a pattern of steps to one of the lines that they may change */
+	struct strmap follows; /* step pattern -> pattern of reference lines that may change */
 	bool watches;	       /* a command reads all watched files */
-	char *watch_only;      /* or only those that match this pattern; else NULL */
+	char *watch_only;      /* read only watched files that match this pattern; or NULL */
 	struct check_command *commands;
 	size_t command_count, command_cap;
-	struct strs logs;   /* what to inspect for the logs of a finding: "TOPIC NAME" */
-	char *body;	    /* the whole check.yml as JSON */
-	char *params;	    /* the declarations of its params as JSON; or NULL */
-	bool uses_previous; /* its jq needs the facts of the last judgement */
-	bool uses_hosts;    /* and the names of all hosts */
-	bool uses_unchosen; /* and the checks that a host lacks; its first command gets their paths
-			     */
-	struct strs detect_paths; /* a host that has one of them needs this check */
-	char *detect_script;	  /* finds its params on a host; or NULL */
-	bool shipped;		  /* it does not come from the ops repo */
+	struct strs logs;	  /* what to inspect for the logs of a finding: "TOPIC NAME" */
+	char *body;		  /* the whole check.yml as JSON */
+	char *params;		  /* the declarations of its params as JSON; or NULL */
+	bool uses_previous;	  /* the jq code needs the facts from the previous run */
+	bool uses_hosts;	  /* the jq code needs the names of all hosts */
+	bool uses_unchosen;	  /* the check looks for other checks that the host should have */
+	struct strs detect_paths; /* a host with one of these paths needs this check */
+	char *detect_script;	  /* detects the check's params on a host; or NULL */
+	bool shipped;		  /* comes with opsdeck, not from the ops repo */
 	char *source;		  /* path for messages: "checks/sudoers/check.yml" */
 	char *digest;		  /* SHA-256 of check.yml and its scripts */
 };
@@ -114,10 +113,10 @@ struct check {
 struct catalogue {
 	struct check *checks; /* sorted by name */
 	size_t check_count, check_cap;
-	struct step_type *types; /* the shipped ones first */
+	struct step_type *types; /* shipped step types come first */
 	size_t type_count, type_cap;
 	struct strmap libraries; /* the texts of steps/NAME.sh by NAME, as shipped */
-	size_t sharers;		 /* further owners, each of which calls catalogue_free */
+	size_t sharers;		 /* number of additional owners; each calls catalogue_free */
 };
 
 void check_finish(struct check *c);
@@ -128,9 +127,9 @@ const struct step_type *catalogue_type(const struct catalogue *c, const char *na
 const struct check_command *check_find_command(const struct check *c, const char *name);
 /* True if the host's tags and groups call for the check, and there is something to watch. */
 bool check_is_for(const struct check *c, const struct host *h);
-/* The same, but false if the host leaves it out with `without`. */
+/* Like check_is_for, but false if the host disables the check with `without`. */
 bool check_is_chosen(const struct check *c, const struct host *h);
-/* The same, but false if the check needs root and the host has `sudo: none`, or is not enrolled. */
+/* Like check_is_chosen, but false if the host is not enrolled, or lacks sudo that is needed. */
 bool check_applies(const struct check *c, const struct host *h);
 /* How often the check runs on the host. */
 int64_t check_every_ms(const struct check *c, const struct host *h);

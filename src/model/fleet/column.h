@@ -25,8 +25,8 @@ struct column {
 	char *view; /* the name of the table */
 	char *name, *help;
 	enum column_unit unit;
-	int position; /* the lowest is on the left */
-	bool of_host; /* the finding has its value, not the items */
+	int position; /* columns are sorted by this, from left to right */
+	bool of_host; /* the value belongs to the finding, not to its items */
 };
 
 struct columns {

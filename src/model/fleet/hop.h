@@ -11,11 +11,11 @@
 #define HOPS_MAX 8
 
 struct hop {
-	char *name;	      /* as it was written: a host of the fleet, or the address */
-	struct strs formerly; /* of that host, since an ssh_config may still use them */
+	char *name;	      /* a host name from fleet.yml, or an address */
+	struct strs formerly; /* the host's former names, which ssh_config may still use */
 	char *address;
 	int port;
-	char *user;	/* NULL = as ssh chooses */
+	char *user;	/* NULL lets ssh choose the user */
 	char *key_name; /* stands for the address in opsdeck's known_hosts; see host_key_name */
 };
 

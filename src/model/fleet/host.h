@@ -25,14 +25,14 @@ enum ssh_client { SSH_CLIENT_AUTO, SSH_CLIENT_LIBSSH2, SSH_CLIENT_OPENSSH, SSH_C
 /* The two SSH logins of a host. The gate decides what each may do. */
 enum identity { IDENTITY_READ, IDENTITY_APPLY, IDENTITY_COUNT };
 
-/* In authorized_keys, the comment of a key of the server is this and the identity's name. */
+/* In authorized_keys, the server's keys have this comment, followed by "read" or "apply". */
 #define KEY_COMMENT "opsdeck-"
 
 /* What a host's logins may do with sudo. */
 enum sudo_mode {
-	SUDO_LINES, /* start the gate, once it is installed */
-	SUDO_ALL,   /* everything, without a password: checks need no gate */
-	SUDO_NONE,  /* nothing: checks that need root do not run */
+	SUDO_LINES, /* sudo may only start the gate */
+	SUDO_ALL,   /* full sudo without a password: checks need no gate */
+	SUDO_NONE,  /* no sudo: checks that need root do not run */
 };
 
 /* The check that compares the watched files. Files that a change has written are watched from then
@@ -42,9 +42,9 @@ enum sudo_mode {
 
 #define RUNBOOK_DIR "runbooks"
 
-#define BEHIND_MAX 16 /* links in a chain of `behind` */
+#define BEHIND_MAX 16 /* maximum length of a chain of `behind` settings */
 
-/* How often a check runs on one host, if not as its check.yml says. */
+/* Overrides the interval of a check for one host. */
 struct interval {
 	char *check;
 	int64_t ms;
@@ -52,7 +52,7 @@ struct interval {
 
 struct host {
 	char *name;
-	struct strs formerly; /* its earlier names, the latest last */
+	struct strs formerly; /* the host's former names, oldest first */
 	char *address;	      /* "" for TRANSPORT_LOCAL */
 	int port;
 	enum transport_type transport;
@@ -61,29 +61,28 @@ struct host {
 	size_t hop_count, hop_cap;
 	char *key_name;	    /* NULL without hops; see host_key_name */
 	struct strs tags;   /* `tags`, then `labels`: rules and filters match both */
-	struct strs labels; /* those among them that choose no checks */
+	struct strs labels; /* the tags that select no checks */
 	struct strs groups;
 	char *user[IDENTITY_COUNT];
 	char *personal;	   /* the operator's own login; NULL = their user name */
 	char *scratch_dir; /* TRANSPORT_LOCAL: directory where files change without sudo; or NULL */
 	char *params;	   /* JSON object for {param} in argv and $params in checks */
 	char *replay;	   /* TRANSPORT_REPLAY: directory with recorded samples */
-	int64_t deadline_ms; /* for one sweep of the host */
+	int64_t deadline_ms; /* time limit for one sweep of the host */
 	char *boundary;	     /* the text of boundary/NAME; NULL if there is none */
-	struct strs
-		watch; /* patterns of files and directories: its own, its groups', and WATCH_LIST */
-	struct strs secret_files;   /* whose content is never shown or stored */
+	struct strs watch; /* patterns of watched paths, from the host, its groups and WATCH_LIST */
+	struct strs secret_files;   /* files whose content is never shown or stored */
 	struct strs without;	    /* checks not to run */
-	struct strs off_by_default; /* the same, before its own `with` and `without` */
-	struct interval *intervals; /* the last one for a check counts; see check_every_ms */
+	struct strs off_by_default; /* checks disabled before its own `with` and `without` apply */
+	struct interval *intervals; /* the last entry for a check wins; see check_every_ms */
 	size_t interval_count, interval_cap;
-	bool not_enrolled; /* it was imported, and is left alone until its enrolment */
-	bool usually_off;  /* it is no problem if it does not answer */
+	bool not_enrolled; /* imported, but not checked until it is enrolled */
+	bool usually_off;  /* raise no alarm if the host is unreachable */
 	bool own_account;  /* see host_is_own_account */
 	enum sudo_mode sudo;
-	struct strs found; /* the paths of the checks' `present` that exist there */
-	bool has_found;	   /* false if fleet.yml does not say */
-	char *behind; /* what it depends on: another host, or a name such as a switch's; or NULL */
+	struct strs found; /* the checks' `present` paths that exist on the host */
+	bool has_found;	   /* fleet.yml has a `found` list for the host */
+	char *behind;	   /* the host or switch that this host depends on; or NULL */
 };
 
 struct fleet {
@@ -94,8 +93,8 @@ struct fleet {
 	struct host **by_name; /* see fleet_index; or NULL */
 	struct strs groups;    /* sorted */
 	int64_t sweep_every_ms;
-	int64_t deadline_ms; /* default for hosts */
-	int parallel;	     /* hosts to sweep at once */
+	int64_t deadline_ms; /* default time limit for sweeping one host */
+	int parallel;	     /* number of hosts to sweep in parallel */
 };
 
 void host_finish(struct host *h);
@@ -111,9 +110,9 @@ const char *host_key_name(const struct host *h);
 /* Give the hosts with TRANSPORT_LOCAL the logins under which their commands really run: `login`, or
  * with NULL those of the systemd unit. */
 void fleet_set_local_logins(struct fleet *f, const char *login);
-/* NULL if there is none. */
+/* Find a host by name, or return NULL. */
 const struct host *fleet_host(const struct fleet *f, const char *name);
-/* For these two, GROUP_ALL has every host, unless fleet.yml has a group of that name. */
+/* This implicit group contains every host, unless fleet.yml defines a group of that name. */
 #define GROUP_ALL "all"
 bool fleet_has_group(const struct fleet *f, const char *group);
 bool host_in_group(const struct fleet *f, const struct host *h, const char *group);
@@ -121,19 +120,20 @@ bool host_in_group(const struct fleet *f, const struct host *h, const char *grou
 bool fleet_reference_is_secret(const struct fleet *f, const char *path);
 /* True if the host has the tag, and not just as a label. */
 bool host_has_check_tag(const struct host *h, const char *tag);
-/* Add all such tags. */
+/* Append the host's tags, without its labels. */
 void host_check_tags(struct strs *out, const struct host *h);
-/* False with `sudo: none`, and if both logins are root. */
+/* False if the host has `sudo: none`, or if both of its logins are root. */
 bool host_uses_sudo(const struct host *h);
-/* True if fleet.yml lists what was found on the host, and `path` is not among it. False for NULL.
- */
+/* True if the host has a `found` list in fleet.yml, and `path` (may be NULL) is not in it. */
 bool host_lacks(const struct host *h, const char *path);
-/* True if the text can stand in `watch`: a clean absolute path of printable ASCII, in which * is
- * the only wildcard. */
+/*
+ * True if the text is valid in `watch`: a clean absolute path of printable ASCII, in which * is the
+ * only wildcard.
+ */
 bool watch_pattern_ok(const char *s);
 /* Add the valid lines of a WATCH_LIST that `out` does not have yet. */
 void watch_list_read(struct strs *out, const char *text, size_t n);
-/* Append a WATCH_LIST: `old` (may be NULL) with or without the path. */
+/* Append the text of the watch list `old` (may be NULL), with `path` added or removed. */
 void watch_list_change(struct buf *out, const char *old, const char *path, bool watched);
 /* True if one of the patterns matches the path, or a directory above it. */
 bool watch_covers(const struct strs *patterns, const char *path);

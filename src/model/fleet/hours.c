@@ -103,7 +103,7 @@ bool hours_contain(const char *text, int minute)
 	return false;
 }
 
-#define DATED_LEN 16 /* "2027-01-10 22:00" */
+#define DATED_LEN 16 /* length of "2027-01-10 22:00" */
 
 static bool read_start(struct span *out, const char *text)
 {

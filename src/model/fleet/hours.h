@@ -23,8 +23,10 @@ bool hours_any_contain(const struct strs *hours, int week_minute);
 
 /* A start is a local time: "03:00" every day, "sun 02:30", "mon-fri 22:00", "2027-01-10 22:00". */
 bool start_valid(const char *text);
-/* When the start happens on the day that is `days` after wall_ms; 0 if not on that day. If a clock
- * change repeats the time, the first occurrence counts; a skipped time is read as standard time. */
+/*
+ * Return the start time on the day `days` after wall_ms, or 0 if that day has none. If a clock
+ * change repeats the time, the first occurrence counts; a skipped time is read as standard time.
+ */
 int64_t start_on_day(const char *text, int64_t wall_ms, int days);
 
 #endif

@@ -8,17 +8,17 @@
 
 struct inspect_topic {
 	const char *name;
-	const char *object; /* what stands for it in the help, in [] if it is optional; or NULL */
-	const char *help;   /* or NULL */
-	bool is_log;	    /* its last lines matter most */
+	const char *object; /* placeholder in the help, in [] if optional; or NULL */
+	const char *help;   /* extra help text; or NULL */
+	bool is_log;	    /* the end of the output matters most */
 };
 
 /* Ends with a topic that has no name. */
 extern const struct inspect_topic inspect_topics[];
 
-/* NULL if there is none. */
+/* Find a topic by name, or return NULL. */
 const struct inspect_topic *inspect_topic_find(const char *name);
-/* The topic of "TOPIC NAME", or NULL unless that names a log. */
+/* Return the topic of the entry "TOPIC NAME" if it is a log, otherwise NULL. */
 const struct inspect_topic *inspect_topic_of_log(const char *entry);
 /* The names of all topics, separated by commas. Heap. */
 char *inspect_topic_names(void);

@@ -12,7 +12,7 @@
 
 /* The type of a step's object, or of one of its params. */
 struct step_param {
-	char *name;    /* for the object: what stands for it in help texts, such as "PATH" */
+	char *name;    /* for the object, its placeholder in help texts, such as "PATH" */
 	char *pattern; /* a POSIX extended regular expression for the whole value */
 	char *help;
 };
@@ -25,15 +25,15 @@ struct step_type {
 	struct step_param *params;
 	size_t param_count, param_cap;
 	struct strs verbs;
-	struct strmap does;	 /* for some verbs, the words before the object in a sentence */
-	char *default_verb;	 /* or NULL */
-	struct strs destructive; /* verbs */
-	struct strs as_root;	 /* verbs that are as good as root, whatever the object */
+	struct strmap does;	 /* verb -> phrase that describes the step to users */
+	char *default_verb;	 /* NULL if a step must name its verb */
+	struct strs destructive; /* the verbs that count as destructive */
+	struct strs as_root;	 /* verbs that can give root, whatever the object */
 	struct strs timer;  /* verbs that the host rolls back by itself unless they are confirmed */
 	struct strs verify; /* checks that must be ok afterwards, if they were before */
-	int64_t timeout_ms; /* of a step that names none */
+	int64_t timeout_ms; /* default timeout of a step */
 	bool has_undo;
-	char *script; /* for the runner */
+	char *script; /* the shell code that the runner executes */
 };
 
 void step_type_finish(struct step_type *k);

@@ -1,6 +1,6 @@
 /*
- * What a proposal gains on its way: the binding at its review, the decision of an operator, and the
- * outcome of applying it. Each struct owns its members, and is empty when it is {0}.
+ * The data that a proposal collects: the binding made at its review, the operator's decision, and
+ * the outcome of applying it. Each struct owns its members; {0} is empty.
  */
 #ifndef OPSDECK_MODEL_PROPOSAL_CHANGE_H
 #define OPSDECK_MODEL_PROPOSAL_CHANGE_H
@@ -20,34 +20,34 @@ struct waves {
 	size_t n, cap;
 };
 
-/* What an approval binds in addition to the plan. */
+/* The state of hosts and repo that the approver saw. The approval is void if it changes. */
 struct binding {
 	struct target *targets; /* one for each step, without contents */
 	size_t target_count, target_cap;
-	struct strmap programs; /* "HOST:PATH" to a line that changes when the program does */
-	struct strmap blobs;	/* a path of the ops repo to its id */
-	struct strmap hostkeys; /* a host to the hash of its keys, address and login */
+	struct strmap programs; /* "HOST:PATH" -> fingerprint of that program */
+	struct strmap blobs;	/* path in the ops repo -> git blob id */
+	struct strmap hostkeys; /* host -> hash of its keys, address and login */
 	struct waves waves;
 };
 
 /* Who agreed to a commit, or rejected a proposal, and why. */
 struct decision {
 	char *by;    /* a login, or "policy"; NULL while there is no decision */
-	int64_t uid; /* -1 for the policy */
+	int64_t uid; /* -1 if the policy approved */
 	int64_t at_ms;
 	bool rejected;
-	bool waits; /* for a second person */
+	bool waits; /* a second approval is still needed */
 	char *reason;
-	char *reason_by;	    /* who wrote that, if not `by` alone; or NULL */
+	char *reason_by;	    /* author of the reason, if not `by` alone; or NULL */
 	struct strs ticked;	    /* the steps of the runbook that were ticked */
-	char *plan, *shown;	    /* the hashes of what was read */
-	char *typed;		    /* to confirm it; or NULL */
+	char *plan, *shown;	    /* hashes of the plan and of the review text */
+	char *typed;		    /* the confirmation text that the operator typed; or NULL */
 	char *git_name, *git_email; /* from the operator's git config; or NULL */
 	bool signs;		    /* the operator signs commits */
-	char *nonce;		    /* random; part of the names of its jobs */
-	char *permits;		    /* "web1 (max), pve1 (the server)"; or NULL */
-	char *rule, *rule_commit;   /* if the policy approved: its rule, and its approval */
-	struct decision *first;	    /* the first of two approvals; or NULL */
+	char *nonce;		    /* random text used in the names of the change's jobs */
+	char *permits;		  /* who issued permits: "web1 (max), pve1 (the server)"; or NULL */
+	char *rule, *rule_commit; /* the auto rule that approved, and the commit that allowed it */
+	struct decision *first;	  /* the first of two approvals; or NULL */
 };
 
 /* A command that ran; see struct step_run. */
@@ -59,32 +59,32 @@ struct command_result {
 	char *output;
 };
 
-/* An entry of the plan's verification that has ended. */
+/* The result of one `verify` entry of the plan. */
 struct verify_result {
 	char *what, *host;
 	bool ok;
 	char *said;
 };
 
-/* Texts are NULL unless that has happened. */
+/* The result of applying a change. Each text is NULL unless its event has happened. */
 struct outcome {
 	struct command_result *steps;
 	size_t step_count, step_cap;
 	struct verify_result *checks;
 	size_t check_count, check_cap;
 	struct strmap events;  /* for each job, how many of its events are in `steps` */
-	struct strmap results; /* "KIND HOST:OBJECT" to what its step has printed after "result" */
-	/* "HOST/CHECK" to the lines of a diff: before the change, and those that follow it. */
+	struct strmap results; /* "TYPE HOST:OBJECT" -> the "result" line that the step printed */
+	/* "HOST/CHECK" -> diff lines: the drift before the change, and that caused by it. */
 	struct strmap drifted, followed;
-	int64_t checks_planned; /* in all waves */
+	int64_t checks_planned; /* number of verifications in all waves */
 	char *unverified;	/* why the verification failed */
 	char *failed;		/* why the change stopped */
 	char *rollback;		/* "done", or why the rollback failed */
 	char *interrupted;	/* why it is not known how a job ended */
 	char *resolved;		/* the reason of the operator who closed it */
-	char *rest;		/* the proposal of the waves that did not run */
+	char *rest;		/* id of the new proposal for the waves that did not run */
 	int64_t waves_done;
-	struct strmap hosts; /* what became of each, in words; only if there are several */
+	struct strmap hosts; /* host -> its outcome in words; only with several hosts */
 	struct strs undone;  /* the hosts on which a step was undone */
 };
 
@@ -96,7 +96,7 @@ void outcome_finish(struct outcome *o);
 
 /* What the step has printed after "result", or NULL. Borrowed. */
 const char *outcome_result(const struct outcome *o, const struct step *s);
-/* Why a change that has ended in `state` did not succeed. On the heap; NULL if it did. */
+/* Explain why a change that ended in `state` failed; NULL if it succeeded. Caller frees. */
 char *outcome_note(const struct outcome *o, enum proposal_state state);
 
 #endif

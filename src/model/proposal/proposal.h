@@ -14,8 +14,10 @@
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
 
-/* A step is TYPE VERB OBJECT with params. Types are data (model/fleet/step_type.h). C knows only
- * these, because they carry more than words. A reference changes the ops repo, not a host. */
+/*
+ * A step is TYPE VERB OBJECT with params. Step types are data (model/fleet/step_type.h); only these
+ * need special handling in C. A reference step changes the ops repo, not a host.
+ */
 #define TYPE_FILE "file"
 #define TYPE_PATH "path"
 #define TYPE_PACKAGE "package"
@@ -29,18 +31,17 @@ struct step {
 	char *type, *verb;
 	char *object; /* file: an absolute path; reference: a path in the ops repo; command: argv[0]
 		       */
-	struct strmap params; /* in the order of its type */
+	struct strmap params; /* in the order that the step type declares */
 	char *host;	      /* NULL for a reference */
 	int64_t timeout_ms;
 	char *content; /* file, reference: the new bytes; NULL if it is removed */
 	size_t content_len;
 	char *from_reference; /* file: take the content from this path in the ops repo; or NULL */
-	char *edited;	  /* file, reference: it is only for the content with this id; or NULL */
-	char *copy_text;  /* file with a copy: its text with tokens, if the server knows that; or
-			     NULL */
-	bool harmless;	  /* file: the proposer says that what looks like a secret in it is none */
-	struct strs argv; /* command */
-	char *undoes;	  /* rollback step: a part of the text of its step; or NULL */
+	char *edited;	 /* file, reference: id of the content that the edit is based on; or NULL */
+	char *copy_text; /* redacted text of the saved copy that a file step restores; or NULL */
+	bool harmless;	 /* file: the proposer declares that apparent secrets in it are not real */
+	struct strs argv; /* for a command step */
+	char *undoes;	  /* rollback step: text that identifies the step to undo; or NULL */
 };
 
 void step_finish(struct step *s);
@@ -51,13 +52,13 @@ bool step_removes(const struct step *s);
 bool step_changes_path(const struct step *s);
 /* True if the approver's client supplies the step's data, the value of a secret. */
 bool step_fetches(const struct step *s);
-/* True for a file step whose content is all of the new file, with at most tokens in it. */
+/* True if the step contains the complete new file, apart from redacted secrets. */
 bool step_shows_file(const struct step *s);
 /* The script of a command [SHELL, -ec, SCRIPT], for /bin/sh or /bin/bash; or NULL. */
 const char *step_script(const struct step *s);
-/* The id of the host's copy that a file step writes in place of a content; or NULL. */
+/* Return the id of the saved copy on the host that a file step restores, or NULL. */
 const char *step_copy(const struct step *s);
-/* "file write /etc/motd mode=0644": as the runner, the boundary and the review have it. Heap. */
+/* Format a step as one line: "file write /etc/motd mode=0644". Caller frees. */
 char *step_words(const struct step *s);
 /* Append a file's content, the text that its copy must have, or a command's argv as a line for the
  * shell. False if it has none of them. */
@@ -68,21 +69,21 @@ enum verify_type { VERIFY_CHECK, VERIFY_COMMAND };
 struct verify {
 	enum verify_type type;
 	char *host;
-	char *check;	   /* VERIFY_CHECK: must be ok, unless there are `lines` */
-	struct strs lines; /* patterns: such lines must appear or go, and its reference follows */
+	char *check;	   /* VERIFY_CHECK: this check must be ok, unless `lines` is set */
+	struct strs lines; /* patterns of lines that must change; the reference is updated */
 	char *place;	   /* FILE:LINE:COL of the check's name, for messages; or NULL */
 	struct strs argv;
 	int64_t timeout_ms;
-	struct patience given; /* -1 for a time that the proposal leaves open */
+	struct patience given; /* times from the proposal; -1 where it sets none */
 };
 
-/* The entry's own times, or else its check's. By default a command runs once. `c` may be NULL. */
+/* Return the entry's waiting times, by default those of its check. `c` may be NULL. */
 struct patience verify_patience(
 	const struct verify *v, const struct fleet *f, const struct catalogue *c);
 /* True for a check, and for a command whose entry gives a time. Other commands run only once. */
 bool verify_may_repeat(const struct verify *v);
 
-/* Id, name in the store and for programs, and what users see: one of six states, and its reason. */
+/* Columns: id, name in the store and in JSON, state shown to users, and the reason shown. */
 #define PROPOSAL_STATES(X)                                                                         \
 	X(PROPOSED, "proposed", waiting, "for approval")                                           \
 	X(APPROVED, "approved", queued, "approved")                                                \
@@ -115,23 +116,23 @@ struct proposal {
 	char *id; /* "P-12"; NULL until the server assigns one */
 	char *title;
 	char *reason;
-	char *what_changed; /* since a rejection; or NULL */
-	char *runbook;	    /* or NULL */
-	struct strs hosts;  /* of all steps and verifications, sorted */
+	char *what_changed; /* how it differs from a rejected proposal; or NULL */
+	char *runbook;	    /* name of the runbook followed; or NULL */
+	struct strs hosts;  /* the hosts of all steps and verifications, sorted */
 	struct step *steps;
 	size_t step_count, step_cap;
 	struct verify *verify;
 	size_t verify_count, verify_cap;
-	struct step *rollback; /* each runs after the undo, if its step has begun */
+	struct step *rollback; /* extra steps to run after undoing a step that had started */
 	size_t rollback_count, rollback_cap;
 	int64_t expires_in_ms; /* 0 = the policy's default */
 };
 
-/* The server as proposer, when it acts by itself and when it asks a person. Not valid logins. */
+/* Proposer names for the server's automatic and manually approved changes. Not valid logins. */
 #define PROPOSER_POLICY "(policy)"
 #define PROPOSER_SERVER "(opsdeck)"
 
-/* The end of the text that the operator types if their own login leaves a permit. */
+/* Suffix of the confirmation text if the operator's own login is used to issue a permit. */
 #define CONFIRM_PERSONAL " as myself"
 
 enum action { ACTION_APPROVE, ACTION_TYPED, ACTION_TWO_PERSON, ACTION_FORBID, ACTION_COUNT };
@@ -141,8 +142,8 @@ struct policy_scope {
 	struct strs types; /* names of step types */
 	struct strs hosts, groups, tags;
 	struct strs paths;     /* fnmatch(3) patterns, FNM_PATHNAME */
-	struct strs units;     /* the same for the objects of unit steps */
-	struct strs proposers; /* logins */
+	struct strs units;     /* fnmatch(3) patterns of unit names */
+	struct strs proposers; /* login names */
 	struct strs hours;     /* see model/fleet/hours.h */
 	bool destructive;      /* only destructive steps */
 };
@@ -169,11 +170,11 @@ struct policy_rule {
 struct policy_limit {
 	char *name;
 	struct policy_scope scope;
-	struct strs window;	 /* hours in which it may happen; empty = always */
-	struct budget host, all; /* for one host, and for the whole estate */
-	bool runbook;		 /* the proposal must name one */
-	int64_t fresh_backup_ms; /* the host's last backup may be this old; 0 = not asked */
-	int keep_quorum;	 /* votes that the cluster can still lose without the host; -1 */
+	struct strs window;	 /* hours in which changes are allowed; empty = always */
+	struct budget host, all; /* budgets for each host, and for all hosts together */
+	bool runbook;		 /* the proposal must name a runbook */
+	int64_t fresh_backup_ms; /* maximum age of the host's last backup; 0 = no limit */
+	int keep_quorum; /* spare votes that the cluster must have without the host; -1 = unset */
 };
 
 struct policy {
@@ -181,7 +182,7 @@ struct policy {
 	size_t rule_count, rule_cap;
 	struct policy_limit *limits;
 	size_t limit_count, limit_cap;
-	bool freeze; /* no approvals now */
+	bool freeze; /* refuse all approvals */
 	char *freeze_reason;
 	int64_t expires_default_ms;
 };
@@ -189,12 +190,12 @@ struct policy {
 /* How a plan can be approved. The server computes this itself. */
 struct verdict {
 	enum action action;
-	char *rule;    /* "rule 7: sudoers, any host" */
+	char *rule;    /* the deciding rule: "rule 7: sudoers, any host" */
 	char *reason;  /* why the action is this strict */
 	char *confirm; /* ACTION_TYPED: the text to type, a host's name or "N hosts" */
-	char *outside; /* which steps leave a boundary; NULL if none does */
-	struct strs permit_by_approver, permit_by_server; /* the hosts of those steps */
-	struct strs risks; /* REASON TAB OBJECT, for each step that must be typed in any case */
+	char *outside; /* the steps that a host's boundary does not allow; or NULL */
+	struct strs permit_by_approver, permit_by_server; /* hosts that need a permit */
+	struct strs risks; /* REASON TAB OBJECT for each step that forces typed confirmation */
 	bool is_final; /* ACTION_FORBID: waiting will not help, as it may with a freeze or a limit
 			*/
 	bool from_policy_file; /* `rule` names a rule or limit of policy.yml */
@@ -208,10 +209,12 @@ void proposal_finish(struct proposal *p);
 void policy_free(struct policy *p);
 void verdict_finish(struct verdict *v);
 
-/* Both "max" and "luna (by max)" have the login max. The name before a login proves nothing, since
- * the sender chose it. */
+/*
+ * True if the proposer is this login: "max" and "luna (by max)" both match max. The name "luna"
+ * proves nothing, since the sender chose it.
+ */
 bool proposer_has_login(const char *proposer, const char *login);
-/* The " (by max)" that follows a name which the sender chose, inside `proposer`; or NULL. */
+/* Return a pointer to the " (by max)" in a proposer such as "luna (by max)", or NULL. */
 const char *proposer_by(const char *proposer);
 
 /* For users, such as "waiting (outdated)". Prefer proposal_status in model/snapshot.h. */
@@ -226,16 +229,14 @@ bool proposal_may_move(enum proposal_state from, enum proposal_state to);
 /* True if the proposal waits for a person. */
 bool proposal_state_waits(enum proposal_state s);
 bool proposal_state_is_final(enum proposal_state s);
-/* Rollback steps do not count. */
+/* True if the proposal has a step on the host, not counting rollback steps. */
 bool proposal_has_step_on(const struct proposal *p, const char *host);
 bool proposal_verifies_with(const struct proposal *p, const char *host, const char *check);
 /* True if a verify entry runs on the host, or on one without steps, such as a load balancer. */
 bool proposal_verifies(const struct proposal *p, const char *host);
-/* True if a command runs on the host and nothing verifies that host. Other types test what they
- * have changed. */
+/* True if a command step runs on the host unverified. Other step types verify themselves. */
 bool proposal_is_unchecked(const struct proposal *p, const char *host);
-/* True if a change that ran and is now in this state has ended, so that its record is due in git.
- */
+/* True if a change in this state has ended and its record must still be committed to git. */
 bool proposal_state_needs_record(enum proposal_state s);
 
 const char *action_name(enum action a);

@@ -14,15 +14,15 @@
 enum review_type {
 	REVIEW_TITLE,
 	REVIEW_KEY,    /* name, TAB, value */
-	REVIEW_DETAIL, /* the same, but a decision does not depend on it */
-	REVIEW_HEAD,   /* "1. web1: file write /etc/motd" */
-	REVIEW_SAME,   /* a line of the file, as the next two */
+	REVIEW_DETAIL, /* like REVIEW_KEY, but not essential for the decision */
+	REVIEW_HEAD,   /* a step's heading: "1. web1: file write /etc/motd" */
+	REVIEW_SAME,   /* an unchanged line of a file */
 	REVIEW_REMOVED,
 	REVIEW_ADDED,
 	REVIEW_NOTE,
-	REVIEW_TEXT, /* by the proposer */
+	REVIEW_TEXT, /* free text by the proposer */
 	REVIEW_WARN,
-	REVIEW_END,  /* "(end of change)" */
+	REVIEW_END,  /* the closing line "(end of change)" */
 	REVIEW_FOLD, /* "12 unchanged lines": only review_fold makes these */
 	REVIEW_TYPE_COUNT
 };
@@ -34,9 +34,9 @@ struct review_line {
 	enum review_type type;
 	int old_no, new_no;
 	char *text;		  /* already safe to show (safe_text) */
-	enum finding_state state; /* of a key or detail: how bad it is */
-	bool live;     /* of a key or detail: it changes with time, so the hash leaves it out */
-	bool foldable; /* of an unchanged line: it need not be shown; see config/proposal/job.h */
+	enum finding_state state; /* severity of a key or detail line */
+	bool live;		  /* the line changes over time, so the review hash omits it */
+	bool foldable; /* an unchanged line that may be hidden; see config/proposal/job.h */
 };
 
 struct review {
@@ -55,7 +55,6 @@ struct review_line *review_last(struct review *v);
 /* The arguments may contain anything: the text is made safe to show. */
 void review_addf(struct review *v, enum review_type type, enum safe_mode mode, const char *fmt, ...)
 	__attribute__((format(printf, 4, 5)));
-/* True for the types SAME, REMOVED and ADDED. */
 bool review_is_content(const struct review_line *l);
 /* True for the types that can follow a heading as part of its step or file. */
 bool review_is_of_step(const struct review_line *l);

@@ -242,7 +242,7 @@ static int64_t run(struct alerts *a)
 	a->loaded = !decide_and_store(a, &out, now, &e);
 	a->busy = a->loaded && out.busy;
 	if (a->loaded) {
-		alert_list_settle(&a->list);
+		alert_list_mark_saved(&a->list);
 		sweep_recheck(a->core, out.rechecks, out.recheck_count);
 		a->busy |= recheck_suspects(a, now);
 		if (a->on_alarms && out.alarm_count)

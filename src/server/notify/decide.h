@@ -40,8 +40,8 @@ struct alert_output {
 	bool busy;	 /* a message may be due within minutes: the server should not exit */
 };
 
-/* Updates `alerts`. Store them together with the messages, and call alert_list_settle before the
- * next decision. The caller finishes *out. */
+/* Updates `alerts`. Store them together with the messages, and call alert_list_mark_saved before
+ * the next decision. The caller finishes *out. */
 void alerts_decide(
 	struct alert_output *out, struct alert_list *alerts, const struct alert_input *in);
 void alert_output_finish(struct alert_output *out);

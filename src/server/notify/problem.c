@@ -157,7 +157,7 @@ struct problem problem_describe(const struct alert_input *in, bool reaches_nothi
 	struct problem p = {.alert = a, .finding = f, .state = f->state};
 	int step;
 
-	if (finding_state_stands(f->state))
+	if (finding_state_is_problem(f->state))
 		p.rule = find_rule(in, h, f);
 	else
 		p.outage = a->outage;

@@ -46,7 +46,7 @@ static void find_fixed(struct fixed *m, const struct alert_input *in, const stru
 
 		strs_split(&words, p->findings.v[i], ' ');
 		f = words.n == 2 ? snapshot_finding(in->snap, words.v[0], words.v[1]) : NULL;
-		if (!f || !finding_state_stands(f->state) || finding_is_silenced(f))
+		if (!f || !finding_state_is_problem(f->state) || finding_is_silenced(f))
 			continue;
 		rule = notify_rule_for(
 			in->rules, f, &snapshot_host(in->snap, f->host)->tags, in->minute);

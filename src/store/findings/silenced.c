@@ -204,7 +204,7 @@ int write_finding_silence_news(struct store *s, const struct finding *f, struct 
 		    DB_ARGS(db_int(id)), e) != 0)
 		return -1;
 	causes = causes_of(f);
-	outgrown = silence_outgrown(silenced, causes);
+	outgrown = silence_end_reason(silenced, causes);
 	free(silenced);
 	if (outgrown != NULL)
 		return write_silence_end(s, id, outgrown, e);

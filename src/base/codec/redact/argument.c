@@ -1,4 +1,4 @@
-/* Secrets that are known by their place among the arguments of a program or a directive. */
+/* Finds secrets by their position among the arguments of a program or a directive. */
 #include "config.h"
 
 #include <string.h>
@@ -9,10 +9,10 @@
 
 static const struct scan_program {
 	const char *name;
-	const char *options[9]; /* the secret follows; a final blank means "as the next word" */
+	const char *options[9]; /* options that take a secret; with a final blank, as next word */
 	char user_end;		/* the value begins with a user's name and this byte */
 	char value_end;		/* the secret ends before this byte */
-	bool wraps;		/* another command follows */
+	bool wraps;		/* the program runs another command, as sshpass does */
 } programs[] = {
 	{.name = "mysql", .options = {"-p"}},
 	{.name = "mysqldump", .options = {"-p"}},
@@ -125,7 +125,7 @@ static bool replace_option(struct scan *t, const struct scan_program *p)
 
 	if (scan_any(t, t->at, of_find))
 		return false;
-	/* Options in one word, as in curl -sku */
+	/* Handle combined options, as in curl -sku. */
 	if (p->user_end && t->s[t->at] == '-' && scan_starts_with(t, flags, "u "))
 		return replace_word(t, next_word(t, flags + 1), p->user_end, 0);
 	for (const char *const *option = p->options; *option; option++) {
@@ -161,7 +161,7 @@ static bool replace_directive(struct scan *t)
 	return false;
 }
 
-/* "echo SECRET | PROGRAM", for programs that read a password. */
+/* Redact "echo SECRET | PROGRAM" if the program reads a password. */
 static bool replace_piped(struct scan *t)
 {
 	static const char *const readers[] = {"sudo -S", "docker login", "podman login",

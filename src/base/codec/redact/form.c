@@ -1,4 +1,4 @@
-/* Secrets that are known by their form. */
+/* Finds secrets by their format: private keys, URLs, password hashes and API tokens. */
 #include "config.h"
 
 #include <ctype.h>
@@ -11,7 +11,7 @@
 #define KEY_LINE_MIN 40
 #define HASH_MIN 20
 #define UUID_LEN 36
-#define VENDOR_TOKEN_MIN 20 /* the shortest of all forms */
+#define VENDOR_TOKEN_MIN 20 /* length of the shortest known API token */
 
 /* ---- private keys (RFC 7468) ----
  * Anybody can write BEGIN and END into comments, so only the base64 between them is replaced. */
@@ -28,7 +28,7 @@ static size_t skip_key_gap(const struct scan *t, size_t at)
 	}
 }
 
-/* True for "/sbin/halt" and "reboot", which have only bytes of base64. */
+/* True for commands such as "/sbin/halt" and "reboot", which could be mistaken for base64. */
 static bool is_command(const struct scan *t, size_t at, size_t end)
 {
 	return redact_is_path(t->s + at, end - at) ||
@@ -111,8 +111,7 @@ static bool replace_url_password(struct scan *t, size_t host)
 	return colon && scan_replace(t, colon + 1, sign, "");
 }
 
-/* True for "healthy" in http://app/ping/healthy. Any other word may be a secret that was chosen by
- * hand. */
+/* True for a well-known URL path such as /ping/healthy. Any other word may be a secret. */
 static bool is_route(const struct scan *t, size_t from, size_t end)
 {
 	static const char *const words[] = {
@@ -148,7 +147,7 @@ static bool replace_url_path(struct scan *t, size_t host)
 	return false;
 }
 
-/* All that follows these is secret: the URLs of Apprise and Shoutrrr, and some keys and hashes. */
+/* Redact what follows a known prefix: Apprise and Shoutrrr URLs, and some keys and hashes. */
 static bool replace_prefixed(struct scan *t)
 {
 	static const char *const prefixes[] = {"discord://", "slack://", "tgram://", "gotify://",
@@ -166,7 +165,7 @@ static bool replace_prefixed(struct scan *t)
 
 /* ---- single words ---- */
 
-/* ":SECRET@tcp(HOST)", as Go programs name a MySQL server. */
+/* Redact ":SECRET@tcp(HOST)", the MySQL connection string of Go programs. */
 static bool replace_dsn_password(struct scan *t)
 {
 	size_t end = scan_run_end(t, t->at + 1, "!#%*+./=^_~-");
@@ -186,7 +185,7 @@ static bool replace_proxmox_token(struct scan *t)
 	return end - from == UUID_LEN && t->s[from + 8] == '-' && scan_replace(t, from, end, "");
 }
 
-/* crypt(5) and its relatives. Compose files double each $. */
+/* Redact password hashes such as those of crypt(5). Compose files double each $. */
 static bool replace_password_hash(struct scan *t)
 {
 	static const char *const types[] = {"$1$", "$2a$", "$2b$", "$2y$", "$5$", "$6$", "$7$",
@@ -221,7 +220,7 @@ size_t redact_vendor_token(const char *s, size_t n)
 		{"tk_", 32}, {"glsa_", 30}, {"dckr_pat_", 30}, {"JDJhJD", 40}, {"cHJpdmtleT", 40}};
 	const struct scan t = {.s = s, .n = n};
 
-	/* Every word comes here, and few are long enough. */
+	/* Reject short words early, since this runs for every word. */
 	for (size_t i = 0; i < VENDOR_TOKEN_MIN; i++)
 		if (i == n || !scan_is_name_byte(s[i]))
 			return 0;
@@ -251,7 +250,7 @@ static bool replace_authorization(struct scan *t)
 			continue;
 		to = scan_run_end(t, from, "-._~+/=");
 		if (*types[i] == 'A' && scan_starts_with(t, to, "@"))
-			return false; /* a user of Proxmox */
+			return false; /* a Proxmox user name, not a secret */
 		if (memmem(t->s + t->at - back, back, "uthorization", 12) ||
 			(tolower(*types[i]) != 't' && to - from >= 8 &&
 				((*types[i] != 'A' && t->s[to - 1] == '=') ||
@@ -294,7 +293,7 @@ static void replace_pgpass(struct scan *t)
 		return;
 	for (int field = 0; field < 3; field++) {
 		if (field && scan_skip(t, at + 1, "0123456789:") > at + 1)
-			return; /* ports, or a line of shadow(5) */
+			return; /* a port mapping, or a line of shadow(5) */
 		at = scan_run_end(t, at + 1, "*._-");
 		if (!scan_starts_with(t, at, ":"))
 			return;
@@ -345,8 +344,7 @@ static void replace_mailbox_pin(struct scan *t)
 		scan_replace(t, at, end, "");
 }
 
-/* In a file that is named like a secret: one word that is no setting, or a phrase in the first
- * line. */
+/* In a file named like a secret, redact single-word lines and a passphrase in the first line. */
 static void replace_bare(struct scan *t)
 {
 	static const char *const other_files[] = {"#!", "-----BEGIN", "{", "<", "ssh-", NULL};

@@ -21,7 +21,7 @@ static bool ends_with(const char *plain, size_t n, const char *suffix, size_t m)
 		s, sizeof(s) - 1                                                                   \
 	}
 
-/* `plain` is in lower case. Every name in every output comes here, so try the last letter first. */
+/* `plain` is in lower case. This runs for every name, so test the last letter first. */
 static bool ends_as_secret(const char *plain, size_t n)
 {
 	static const struct {
@@ -140,7 +140,7 @@ bool redact_is_secret_name(const char *name, size_t n)
 	return true;
 }
 
-static size_t count(const char *s, size_t n, int (*is)(int))
+static size_t count_if(const char *s, size_t n, int (*is)(int))
 {
 	size_t found = 0;
 
@@ -151,29 +151,31 @@ static size_t count(const char *s, size_t n, int (*is)(int))
 
 bool redact_is_mixed(const char *s, size_t n)
 {
-	return count(s, n, isalpha) && count(s, n, isdigit);
+	return count_if(s, n, isalpha) && count_if(s, n, isdigit);
 }
 
 bool redact_is_random(const char *s, size_t n)
 {
-	if ((n == 32 || (n == 36 && s[8] == '-')) && count(s, n, isxdigit) == 32)
+	if ((n == 32 || (n == 36 && s[8] == '-')) && count_if(s, n, isxdigit) == 32)
 		return true;
-	return n >= RANDOM_MIN && !memchr(s, '.', n) && count(s, n, ispunct) <= n / 10 &&
-	       count(s, n, isupper) > 3 && count(s, n, islower) > 3 && count(s, n, isdigit) > 1;
+	return n >= RANDOM_MIN && !memchr(s, '.', n) && count_if(s, n, ispunct) <= n / 10 &&
+	       count_if(s, n, isupper) > 3 && count_if(s, n, islower) > 3 &&
+	       count_if(s, n, isdigit) > 1;
 }
 
 /* True for "hunter2" and "hUNTer", but not for words and names such as "k8s-app". */
 static bool is_like_password(const char *s, size_t n)
 {
 	return n >= SHORT_KEY_MIN && !memchr(s, '(', n) &&
-	       ((count(s, n, isupper) > 2 && count(s, n, islower)) ||
-		       (redact_is_mixed(s, n) && !count(s, n, ispunct)));
+	       ((count_if(s, n, isupper) > 2 && count_if(s, n, islower)) ||
+		       (redact_is_mixed(s, n) && !count_if(s, n, ispunct)));
 }
 
 /* True for the fingerprint "1a:2b:3c:...". */
 static bool is_fingerprint(const char *s, size_t n)
 {
-	return n > RANDOM_MIN && s[2] == ':' && s[5] == ':' && count(s, n, isxdigit) == n - n / 3;
+	return n > RANDOM_MIN && s[2] == ':' && s[5] == ':' &&
+	       count_if(s, n, isxdigit) == n - n / 3;
 }
 
 bool redact_value_fits(const char *name, size_t name_len, const char *s, size_t n)
@@ -187,7 +189,7 @@ bool redact_value_fits(const char *name, size_t name_len, const char *s, size_t 
 	name_len = without_number(name, name_len);
 	while (word < n && word < NAME_MAX_BYTES && !isspace((unsigned char)s[word]))
 		word++;
-	/* A call in a program: lookup($name) */
+	/* A function call such as lookup($name) is not a secret. */
 	if (memmem(s, word, "($", 2) || memmem(s, word, "(\"", 2) || (*s == '(' && word < n))
 		return false;
 	if (is_fingerprint(s, n))
@@ -195,39 +197,40 @@ bool redact_value_fits(const char *name, size_t name_len, const char *s, size_t 
 	/* Common names need a value that looks like a secret. */
 	if (name_len == 3 && has_suffix(name, name_len, "key"))
 		return (!json && is_like_password(s, word)) ||
-		       (word >= KEY_VALUE_MIN && (redact_is_mixed(s, n) || !count(s, n, ispunct)));
+		       (word >= KEY_VALUE_MIN &&
+			       (redact_is_mixed(s, n) || !count_if(s, n, ispunct)));
 	if (is_other_key(name, name_len) || is_word(name, name_len, common))
 		return !json && is_like_password(s, word);
 	if (name_len == 3 && has_suffix(name, name_len, "pin"))
-		return n > 3 && count(s, n, isdigit) == n;
+		return n > 3 && count_if(s, n, isdigit) == n;
 	if (has_suffix(name, name_len, "_auth") && name[name_len - 1] == 'H')
 		return (memchr(s, ':', word) || memchr(s, '/', word)) && !memmem(s, word, "://", 3);
 	if (name_len == 4 && has_suffix(name, name_len, "auth"))
 		return word >= KEY_VALUE_MIN && (redact_is_random(s, n) || s[n - 1] == '=');
-	/* nsswitch.conf(5), and what passwd(1) prints */
+	/* "passwd:" also occurs in nsswitch.conf(5) and in the output of passwd(1). */
 	if (name_len == 6 && has_suffix(name, name_len, "passwd"))
 		return !is_word(s, word, sources);
-	/* A limit, corosync's timeout, or the number of a pass */
+	/* Here a number is no secret, but a limit, corosync's token timeout or a pass number. */
 	if ((name_len > 4 && !strncasecmp(name, "max_", 4) &&
 		    has_suffix(name, name_len, "token")) ||
 		(ends_with_part(name, name_len, "token") && !json && n <= 5) ||
 		(has_suffix(name, name_len, "pass") && n <= 3))
-		return count(s, n, isdigit) != n;
+		return count_if(s, n, isdigit) != n;
 	return true;
 }
 
-/* $NAME, $name/file or $1; a compose file doubles the $. */
+/* True for $NAME, $name/file or $1; a compose file doubles the $. */
 static bool is_variable(const char *s, size_t n)
 {
 	const char *slash = memchr(s, '/', n < NAME_MAX_BYTES ? n : NAME_MAX_BYTES);
 
 	if (slash)
 		n = (size_t)(slash - s);
-	if (n < 2 || s[0] != '$' || (count(s, n, isupper) && count(s, n, islower)))
+	if (n < 2 || s[0] != '$' || (count_if(s, n, isupper) && count_if(s, n, islower)))
 		return false;
 	for (size_t i = 1 + (s[1] == '$'); i < n; i++)
 		if (!isalpha((unsigned char)s[i]) && s[i] != '_' && s[i] != ':' &&
-			!(isdigit((unsigned char)s[i]) && !count(s, n, islower)))
+			!(isdigit((unsigned char)s[i]) && !count_if(s, n, islower)))
 			return false;
 	return true;
 }
@@ -235,7 +238,7 @@ static bool is_variable(const char *s, size_t n)
 bool redact_is_path(const char *s, size_t n)
 {
 	return n > 1 && n < NAME_MAX_BYTES && *s == '/' && memchr(s + 1, '/', n - 1) &&
-	       count(s, n, isupper) * 10 < n;
+	       count_if(s, n, isupper) * 10 < n;
 }
 
 bool redact_value_is_plain(const char *s, size_t n)
@@ -244,7 +247,8 @@ bool redact_value_is_plain(const char *s, size_t n)
 		"none", "ask", "prompt", "required", "optional", "enabled", "disabled", "always",
 		"never", "auto", "read", "write", "0", "1", "...", "TOKEN", "ALL", "NOPASSWD",
 		"from", "ok", "failed", "expired", "invalid", "missing", "ed25519", "rsa2048",
-		"rsa4096", "id_rsa", "id_ed25519", "insta", "pass:insta", /* openssl.cnf */
+		/* examples in the default openssl.cnf */
+		"rsa4096", "id_rsa", "id_ed25519", "insta", "pass:insta",
 
 		NULL};
 	static const char *const prefixes[] = {"${", "$${", "$(", "`", "{{", "{ ", "{\"", "{\\",

@@ -1,6 +1,4 @@
-/*
- * Tells from its name and value whether a setting is a secret. For this directory only.
- */
+/* Decides from its name and value whether a setting is a secret. Private to this directory. */
 #ifndef OPSDECK_BASE_CODEC_REDACT_NAME_H
 #define OPSDECK_BASE_CODEC_REDACT_NAME_H
 
@@ -9,7 +7,7 @@
 
 /* True for "db_password", "API-KEY", "clientSecret"; false for "NOPASSWD". */
 bool redact_is_secret_name(const char *name, size_t n);
-/* False if the value shows that such a name means something else, as in "passwd: files". */
+/* False if the value shows that a secret-like name is harmless, as in "passwd: files". */
 bool redact_value_fits(const char *name, size_t name_len, const char *s, size_t n);
 /* True for values that are never secret: switches, paths, references to variables, tokens. */
 bool redact_value_is_plain(const char *s, size_t n);

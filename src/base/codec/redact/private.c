@@ -16,8 +16,6 @@
 #define PASSWORD_MIN 6
 #define RANDOM_MIN 20
 
-/* ---- by its name ---- */
-
 /* True for NAME itself, and for NAME.bak, NAME~, .NAME.swp and their like. */
 static bool is_copy_of(const char *base, const char *name)
 {
@@ -66,8 +64,6 @@ bool file_lists_rights(const char *path)
 	       str_eq(base, "authorized_keys2");
 }
 
-/* ---- by its content ---- */
-
 bool file_is_text(const char *s, size_t n)
 {
 	for (size_t at = 0; at < n;) {
@@ -92,7 +88,7 @@ static bool hints_at_secret(const char *word)
 	return false;
 }
 
-/* Letters and digits, but not a path, an address, or a name like "ssh-ed25519". */
+/* True for a mix of letters and digits that is not a path, address or name ("ssh-ed25519"). */
 static bool could_be_password(const char *word)
 {
 	size_t n = strlen(word), other = strcspn(word, "ABCDEFGHIJKLMNOPQRSTUVWXYZ!#%&+^");
@@ -101,8 +97,10 @@ static bool could_be_password(const char *word)
 	       (other < n || !strpbrk(word, "-./@"));
 }
 
-/* Much wider than redaction: such a word after a hint, alone in its line, or a long one anywhere.
- * Changes `line`. */
+/*
+ * True if the line has a password-like word that is long, stands alone, or follows a word such as
+ * "pass". This matches much more than redaction does. Modifies `line`.
+ */
 static bool line_is_suspect(char *line)
 {
 	static const char separators[] = " \t\r=:,;\"'`<>(){}[]";
@@ -134,7 +132,7 @@ static bool is_suspect(const char *s, size_t n)
 	return false;
 }
 
-/* True if a key follows its type. In base64, all keys begin alike. Changes `line`. */
+/* True if the line has an SSH key type followed by a key ("AAAA..."). Modifies `line`. */
 static bool has_key(char *line)
 {
 	const char *last = "";
@@ -148,7 +146,7 @@ static bool has_key(char *line)
 	return false;
 }
 
-/* True if each line is empty or has a public key, but for comments beside keys. */
+/* True if the text has only public keys and empty lines. Comments are allowed if it has a key. */
 static bool has_only_keys(const char *s, size_t n)
 {
 	CLEANUP_FREE char *copy = xstrndup(s, n);
@@ -175,8 +173,10 @@ bool file_is_open(const char *path, bool is_public, const char *s, size_t n)
 
 	if (!file_is_text(s, n))
 		return false;
-	/* A new rule or key must be seen. But whoever owns a directory can give any file in it the
-	 * name authorized_keys. */
+	/*
+	 * Operators must see new sudo rules and SSH keys. But the owner of a directory can rename
+	 * any file in it to authorized_keys, so check the content.
+	 */
 	if (lists_root_commands(path) || (file_lists_rights(path) && has_only_keys(s, n)))
 		return true;
 	file_redact(&shown, &redact_keyless, path, s, n);
@@ -189,19 +189,17 @@ bool file_stays_open(const char *path, bool is_public, const char *s, size_t n)
 	return file_lists_rights(path) ? file_is_open(path, is_public, s, n) : file_is_text(s, n);
 }
 
-/* ---- tokens ---- */
-
 const struct redact *redact_in_host_file(
 	struct redact *out, const struct redact *r, const char *path)
 {
-	struct redact estate;
+	struct redact unscoped;
 
 	if (!r)
 		return NULL;
-	estate = *r;
-	*estate.place = '\0';
-	estate.exact = true;
-	return redact_in_file(out, &estate, path + (*path == '/'));
+	unscoped = *r;
+	*unscoped.place = '\0';
+	unscoped.exact = true;
+	return redact_in_file(out, &unscoped, path + (*path == '/'));
 }
 
 void file_redact(struct buf *out, const struct redact *r, const char *path, const char *s, size_t n)
@@ -277,7 +275,7 @@ int file_find_secrets(struct buf *out, const struct redact *r, const char *path,
 
 		if (!place)
 			return err_set(e, ERR_INPUT,
-				"%s stands for no secret that is in this file now", token);
+				"%s does not match any secret in the current file", token);
 		buf_addf(out, "%s%td %td %zu", done == text ? "" : " ", at - text, place - old,
 			strlen(value));
 		buf_addf(&filled, "%.*s%s", (int)(at - done), done, value);

@@ -23,18 +23,24 @@ bool file_is_secret(const struct strs *secret_files, const char *path);
 bool file_is_text(const char *s, size_t n);
 /* True for files that only root may read, but that are meant to be reviewed, such as sudoers. */
 bool file_lists_rights(const char *path);
-/* True if the file needs no release. `is_public`: every account on its host can read it. Ask
- * file_is_secret first. */
+/*
+ * True if the file may be shown without an operator's release. `is_public` means that every account
+ * on its host can read it. Call file_is_secret first.
+ */
 bool file_is_open(const char *path, bool is_public, const char *s, size_t n);
-/* True if a release of the path also holds for this content. Any account can replace its own
- * authorized_keys with a file that it cannot read, so that must still have only keys. */
+/*
+ * True if a released file may still be shown with this content. A user could replace their
+ * authorized_keys with a file that they cannot read, so it must still contain only keys.
+ */
 bool file_stays_open(const char *path, bool is_public, const char *s, size_t n);
 
-/* Like redact_in_file, but with tokens that depend on nothing else than the key and the path. So
- * references, diffs, proposals and reviews have the same ones. */
+/*
+ * Like redact_in_file, but the tokens depend only on the secret, the key and the path. They are
+ * therefore equal in references, diffs, proposals and reviews.
+ */
 const struct redact *redact_in_host_file(
 	struct redact *out, const struct redact *r, const char *path);
-/* Append the text of a host's file with these tokens. */
+/* Append the text of a host's file, with its secrets replaced by tokens. */
 void file_redact(
 	struct buf *out, const struct redact *r, const char *path, const char *s, size_t n);
 
@@ -42,8 +48,8 @@ void file_redact(
  * Find out where the secrets are that the tokens in `text` stand for. For each token, append "AT
  * FROM LENGTH" in bytes, separated by blanks: its offset in `text`, and the secret's place in the
  * file's present content, `old`. Both texts end with a NUL. ERR_INPUT if `old` lacks one of the
- * secrets, or with `check_places` if one would not be recognized in its new place. That answer
- * depends on the secret's value, so whoever can ask again and again must not get it.
+ * secrets, or with `check_places` if one would not be recognized in its new place. That result
+ * leaks information about the secret, so hide it from clients that can retry freely.
  */
 int file_find_secrets(struct buf *out, const struct redact *r, const char *path, const char *old,
 	const char *text, bool check_places, struct err *e) WARN_UNUSED;

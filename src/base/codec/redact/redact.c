@@ -19,7 +19,7 @@ struct setting {
 	char separator; /* '=', ':', '>' in XML, or a blank */
 	bool first;	/* the name begins the line: the value is the rest of the line */
 	bool quoted;	/* the name is in quotes, as in JSON: a bare value ends at a comma */
-	bool flow;	/* it stands in a YAML flow mapping { } */
+	bool flow;	/* the setting is inside a YAML flow mapping { } */
 };
 
 /* Go back from `at` over the bytes in `set`. */
@@ -111,7 +111,7 @@ static size_t plain_end(struct scan *t, const struct setting *p)
 			t, scan_starts_with(t, at, "${") ? REACH_BRACE : REACH_FLOW, at);
 	if (p->separator == '>')
 		return scan_quoted_end(t, at, '<', 0);
-	/* Among mount options, those that follow matter to a check. */
+	/* In mount options, stop at the comma: checks need the options that follow. */
 	if (scan_follows(t, p->name, ",") || scan_follows(t, p->name, "-o ") ||
 		scan_follows(t, skip_back(t, p->name, " \t"), "cifs"))
 		return scan_value_end(t, REACH_JSON, at);
@@ -125,7 +125,7 @@ static size_t plain_end(struct scan *t, const struct setting *p)
 	return end;
 }
 
-/* `at` follows "${NAME". A default is a value; the message after ":?" is not. */
+/* Redact the default in ${NAME:-VALUE}, but not the message after ":?". `at` follows NAME. */
 static void replace_default(struct scan *t, size_t at)
 {
 	size_t end;
@@ -144,7 +144,7 @@ static void replace_default(struct scan *t, size_t at)
 			"");
 }
 
-/* True for "# password = secret". */
+/* True for a commented-out example such as "# password = secret". */
 static bool is_example(const struct scan *t, size_t from, size_t to)
 {
 	static const char *const words[] = {"secret", "password", "changeme", NULL};
@@ -195,7 +195,7 @@ static bool is_in_flow(struct scan *t, size_t at)
 	return t->line.depth && (scan_follows(t, before, "{") || scan_follows(t, before, ","));
 }
 
-/* True for "password= user=max". */
+/* True if the value is empty, as in "password= user=max". */
 static bool is_empty(const struct scan *t, const struct setting *p)
 {
 	size_t end = scan_run_end(t, p->value, "_-");
@@ -219,10 +219,10 @@ static bool is_mount_row(struct scan *t, size_t at)
 		at = scan_run_end(t, word[i], "/\\.,:=@_-");
 		numbers =
 			at > word[i] && scan_skip(t, word[i], "0123456789") == at ? numbers + 1 : 0;
-		if (i == 3 && numbers == 3) /* TYPE SIZE USED FREE */
+		if (i == 3 && numbers == 3) /* a df row: TYPE SIZE USED FREE */
 			return true;
 	}
-	/* DIR TYPE OPTIONS [DUMP PASS] */
+	/* An fstab row: DIR TYPE OPTIONS [DUMP PASS] */
 	return scan_starts_with(t, word[0], "/") && (numbers == 2 || scan_any(t, word[1], types));
 }
 
@@ -232,7 +232,7 @@ static bool colon_assigns(struct scan *t, const struct setting *p)
 	size_t before = skip_back(t, p->name, "-."), word = scan_run_end(t, p->value, "*!");
 	size_t letters = scan_skip(t, p->value + (word > p->value), "abcdefghijklmnopqrstuvwxyz");
 
-	/* "/etc/passwd:/etc/passwd:ro", or grep's "/etc/cron.d/token:0 1 * * *" */
+	/* Skip paths: "/etc/passwd:/etc/passwd:ro", or grep's "/etc/cron.d/token:0 1 * * *". */
 	if (scan_follows(t, before, "/") && !scan_follows(t, before, "//") &&
 		!scan_follows(t, before, " /"))
 		return false;
@@ -241,12 +241,12 @@ static bool colon_assigns(struct scan *t, const struct setting *p)
 	/* In sudoers(5), "luna ALL=(root) PASSWD: /bin/ls" holds a tag. */
 	if (!p->first && scan_starts_with(t, p->name, "PASSWD"))
 		return false;
-	/* The volume "secret:/data", the account "token:x:0:0", or an image and its tag */
+	/* Skip the volume "secret:/data", the account "token:x:0:0", and an image's tag. */
 	if (p->value == p->name_end + 1)
 		return !scan_starts_with(t, p->value, "/") && !scan_starts_with(t, p->value, "!") &&
 		       !scan_starts_with(t, scan_run_end(t, word, "@!._-"), ":") &&
 		       !scan_follows(t, p->name, "image: ");
-	/* "without a password: see below" */
+	/* Skip prose such as "without a password: see below". */
 	return p->first || p->flow || scan_run_end(t, p->name, "") != p->name_end ||
 	       letters != word || !scan_starts_with(t, scan_skip(t, word, ",."), " ") ||
 	       is_last(t, word);
@@ -417,8 +417,8 @@ static void replace_assigned(struct scan *t)
 		replace_value(t, &p);
 }
 
-/* Move on by at least one byte. */
-static void step(struct scan *t)
+/* Advance the scan by at least one byte, redacting any secret that starts here. */
+static void scan_next(struct scan *t)
 {
 	char c = t->s[t->at];
 	bool word = isalnum((unsigned char)c) || c == '_';
@@ -452,7 +452,7 @@ static bool redact_once(struct buf *out, const struct redact *r, const char *s, 
 	struct scan t = {.redact = r, .out = out, .s = s, .n = n};
 
 	while (t.at < n)
-		step(&t);
+		scan_next(&t);
 	buf_add(out, s + t.done, n - t.done);
 	return t.replaced;
 }

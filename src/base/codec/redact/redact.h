@@ -16,7 +16,7 @@ size_t redact_vendor_token(const char *s, size_t n);
  * key blocks written as "[secret-0123456789ab]". The rest stays byte for byte, and a second run
  * changes nothing. With r == NULL, just copy. Returns true if something was replaced. */
 bool redact_text(struct buf *out, const struct redact *r, const char *s, size_t n);
-/* The text without secrets; heap, NULL for NULL. */
+/* Return a redacted copy of the text, or NULL for NULL. Caller frees. */
 char *redact_str(const struct redact *r, const char *s);
 /* Take secrets out of a message that may quote a host. */
 void redact_err(const struct redact *r, struct err *e);

@@ -178,7 +178,7 @@ void scan_put_token(struct scan *t, size_t from, size_t to, const char *quote)
 		return;
 	buf_add(t->out, t->s + t->done, from - t->done);
 	buf_adds(t->out, quote);
-	/* One output may hold the crontabs of all users. */
+	/* Make tokens depend on the line's path: one output may hold all users' crontabs. */
 	if (t->line.path_len)
 		r = redact_within(&of_line, r, t->s + t->line.start, t->line.path_len);
 	redact_token(t->out, r, t->s + from, to - from);
@@ -187,7 +187,7 @@ void scan_put_token(struct scan *t, size_t from, size_t to, const char *quote)
 	t->replaced = true;
 }
 
-/* End of the first word, which no shell, sudoers file or YAML can take for more than that. */
+/* Return the end of the first word, before any character special to sh, sudoers or YAML. */
 static size_t word_end(struct scan *t, size_t at, size_t to)
 {
 	const char *signs = scan_in_rule(t) ? "+/_.@%^~!?-" : "+/=_.,:@%^~!?*-";
@@ -198,7 +198,7 @@ static size_t word_end(struct scan *t, size_t at, size_t to)
 	return at;
 }
 
-/* End of a value in a job: stop where a shell could begin another command. */
+/* Return the end of a value in a command line: stop where another command could begin. */
 static size_t shell_end(struct scan *t, size_t at, size_t to)
 {
 	struct scan_line *l = &t->line;

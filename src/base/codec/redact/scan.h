@@ -29,23 +29,23 @@ enum reach_type {
 
 /* What is known about the current line. */
 struct scan_line {
-	size_t start, text; /* its first byte, and the first that is not blank */
-	size_t path_len;    /* of the "/PATH" that begins it, or 0 */
-	size_t body;	    /* after the "/PATH:" that grep puts before it; else `start` */
-	bool job;	    /* a cron job, or the command of a unit */
-	char quote;	    /* the quote that is open for a shell, or 0 */
-	size_t lexed;	    /* `quote` holds at this position */
-	size_t seen;	    /* depth and in_string hold at this position */
-	size_t depth;	    /* of open braces */
+	size_t start, text; /* offsets of the first byte and the first non-blank byte */
+	size_t path_len;    /* length of a "/PATH" at the start of the line, or 0 */
+	size_t body;	    /* offset after grep's "/PATH:" prefix; otherwise `start` */
+	bool job;	    /* the line is a cron job, or the command of a systemd unit */
+	char quote;	    /* the currently open shell quote, or 0 */
+	size_t lexed;	    /* the offset for which `quote` is valid */
+	size_t seen;	    /* the offset for which depth and in_string are valid */
+	size_t depth;	    /* number of open braces */
 	bool in_string;
-	bool rule_known, rule; /* it looks like a line of sudoers */
+	bool rule_known, rule; /* rule: the line looks like a sudoers rule */
 };
 
 /* The private key block that the scan is in. */
 struct scan_key {
 	bool open;
 	bool short_ok;		   /* the next line of the key may be short */
-	size_t prefix, prefix_len; /* what stands before BEGIN, such as a log's date */
+	size_t prefix, prefix_len; /* the text before BEGIN, such as a log's timestamp */
 };
 
 struct scan {
@@ -60,7 +60,7 @@ struct scan {
 	struct reach reaches[REACHES];
 	struct scan_line line;
 	struct scan_key key;
-	const struct scan_program *program; /* whose arguments follow; or NULL */
+	const struct scan_program *program; /* the program whose arguments follow; or NULL */
 };
 
 static inline bool scan_is_blank(char c)
@@ -78,11 +78,11 @@ void scan_begin_line(struct scan *t);
 bool scan_starts_with(const struct scan *t, size_t at, const char *s);
 /* True if `s` ends just before `at`. */
 bool scan_follows(const struct scan *t, size_t at, const char *s);
-/* The length of the first of `words`, which end with NULL, that stands at `at`; or 0. */
+/* Return the length of the first of `words` (NULL-terminated) that matches at `at`, or 0. */
 size_t scan_any(const struct scan *t, size_t at, const char *const *words);
 /* The first position from `at` whose byte is not in `set`. */
 size_t scan_skip(const struct scan *t, size_t at, const char *set);
-/* The same, but letters and digits are skipped too. */
+/* Like scan_skip, but also skip letters and digits. */
 size_t scan_run_end(const struct scan *t, size_t at, const char *set);
 size_t scan_line_end(struct scan *t, size_t at);
 size_t scan_value_end(struct scan *t, enum reach_type type, size_t at);
@@ -95,12 +95,12 @@ bool scan_in_rule(struct scan *t);
 
 /* Copy everything before `from` and write a token for [from, to), wrapped in `quote`. */
 void scan_put_token(struct scan *t, size_t from, size_t to, const char *quote);
-/* The same for a value, of which more may stay visible. False if it is harmless. */
+/* Like scan_put_token, but keep any commands in the value visible. False if it is no secret. */
 bool scan_replace(struct scan *t, size_t from, size_t to, const char *quote);
 
-/* Each of these replaces the secret that t->at leads to, and returns true if t->at has moved. */
-bool scan_form(struct scan *t);	     /* form.c */
-bool scan_line_form(struct scan *t); /* the same, at the start of a line */
-bool scan_argument(struct scan *t);  /* argument.c, at the start of a word */
+/* Each of these redacts a secret found at t->at, and returns true if t->at has moved. */
+bool scan_form(struct scan *t);	     /* defined in form.c */
+bool scan_line_form(struct scan *t); /* call at the start of a line */
+bool scan_argument(struct scan *t);  /* call at the start of a word */
 
 #endif

@@ -14,11 +14,11 @@
 #include "base/codec/redact/redact.h"
 
 #define BASE64_MIN 24  /* shorter text holds no usable secret */
-#define BASE64_DEPTH 2 /* base64 in base64 */
+#define BASE64_DEPTH 2 /* levels of nested base64 to decode */
 #define RANDOM_MIN 20
-#define RANDOM_BITS 4.0 /* entropy of a byte; hex never reaches this, words hardly ever */
+#define RANDOM_BITS 4.0 /* minimum entropy per byte; hex and most words stay below it */
 
-/* A text, or the decoded base64 from within another one. */
+/* The text being searched: the input, or base64 decoded from it. */
 struct search {
 	const char *where;
 	const char *text;
@@ -56,7 +56,7 @@ static int scan_plain(const struct search *c, const char *s, size_t n)
 	return found ? refuse(c, line_of(s, at), "a password, token or key") : 0;
 }
 
-/* ---- split over lines ---- */
+/* ---- tokens split over lines ---- */
 
 static bool is_word(char c)
 {
@@ -139,8 +139,8 @@ static int scan_decoded(const struct search *c, const char *run, size_t n, size_
 	return rc;
 }
 
-/* Copy the base64 at *at, which may go on over several lines, and move *at behind it. */
-static void take_run(struct buf *run, const char *s, size_t n, size_t *at)
+/* Copy the base64 at *at, which may go on over several lines, and move *at past it. */
+static void take_base64(struct buf *run, const char *s, size_t n, size_t *at)
 {
 	while (*at < n) {
 		size_t next = *at;
@@ -175,7 +175,7 @@ static int scan_base64(const struct search *c, const char *s, size_t n)
 			continue;
 		}
 		buf_reset(&run);
-		take_run(&run, s, n, &i);
+		take_base64(&run, s, n, &i);
 		/* A path or name right before the base64 shifts its start. */
 		for (size_t skip = 0; !rc && skip < 4 && run.len >= BASE64_MIN + skip; skip++)
 			rc = scan_decoded(c, run.data + skip, run.len - skip, line);
@@ -191,7 +191,7 @@ static int scan_base64(const struct search *c, const char *s, size_t n)
 
 /* ---- random words ---- */
 
-static double bits_a_byte(const char *s, size_t n)
+static double entropy_per_byte(const char *s, size_t n)
 {
 	size_t count[256] = {0};
 	double bits = 0;
@@ -221,7 +221,7 @@ static bool is_random(const char *s, size_t n)
 	if (n < RANDOM_MIN || strncmp(s, "AAAA", 4) == 0 || s[0] == '/' || slash * 8 > n)
 		return false;
 	return upper > 1 && lower > 1 && digit > 1 && turns * 4 > n &&
-	       bits_a_byte(s, n) >= RANDOM_BITS;
+	       entropy_per_byte(s, n) >= RANDOM_BITS;
 }
 
 static bool has_word(const char *s, size_t n, const char *const *words)
@@ -291,8 +291,10 @@ static int scan_random(const struct search *c, const char *s, size_t n)
 			near = near_before = false;
 		if ((near || near_before) && scan_words(c, s, from, to))
 			return -1;
-		/* A token is the secret that its line names. Lines of a reference are hidden one by
-		 * one. */
+		/*
+		 * If the line's secret is already redacted, the next line is not suspect, except
+		 * while hiding secrets.
+		 */
 		near_before = near && (c->hidden || !secret_has_placeholder(s + from, to - from));
 		from = to + 1;
 	}
@@ -309,7 +311,7 @@ static int scan_text(const struct search *c)
 
 int secret_scan(const char *where, const char *s, size_t n, struct err *e)
 {
-	CLEANUP_FREE char *text = xmemdup(n ? s : "", n); /* ends with a NUL */
+	CLEANUP_FREE char *text = xmemdup(n ? s : "", n);
 	const struct search c = {.where = where, .text = text, .len = n, .e = e};
 
 	return n ? scan_text(&c) : 0;
@@ -331,7 +333,7 @@ void secret_hide(struct buf *out, const struct redact *r, const char *s, size_t 
 	for (size_t at = 0, end = 0; at < n; at = end) {
 		while (end < n && c.hidden[end] == c.hidden[at])
 			end++;
-		/* A run of base64 takes in the short word that begins the next line. */
+		/* Keep a short word that starts the next line and was mistaken for base64. */
 		if (c.hidden[at] && (end - at >= RANDOM_MIN || strchr("=\n", s[end])))
 			redact_token(out, r, s + at, end - at);
 		else

@@ -30,7 +30,7 @@ const struct redact *redact_within(
 	if (r->key) {
 		char hex[SHA256_HEX];
 
-		/* A second round, since the keyed hash of a binary file is shown in full. */
+		/* Hash twice, since the keyed hash of a binary file is shown in full. */
 		keyed_hash(hex, r, place, n);
 		hmac_sha256_hex(out->place, hex, SHA256_HEX - 1, r->key, r->key_len);
 	}

@@ -1,6 +1,6 @@
 /*
- * The tokens that stand for secrets. A token is an HMAC with the estate's key: equal secrets in
- * the same place give equal tokens, so a changed secret still shows as a difference.
+ * The tokens that stand for secrets. A token is an HMAC with the server's redaction key: equal
+ * secrets in the same place give equal tokens, so a changed secret still shows as a difference.
  */
 #ifndef OPSDECK_BASE_CODEC_REDACT_TOKEN_H
 #define OPSDECK_BASE_CODEC_REDACT_TOKEN_H
@@ -22,18 +22,22 @@ struct strs;
 struct redact {
 	const void *key; /* borrowed; NULL: see redact_keyless */
 	size_t key_len;
-	/* The text is about to be approved: hide single words only, and lines of base64 in a block.
-	 * Whoever wrote it could else hide commands or rules, as in "password=x; rm -r /srv". */
+	/*
+	 * The text is about to be approved: hide single words only, and lines of base64 in a block.
+	 * Otherwise its author could hide commands or rules, as in "password=x; rm -r /srv".
+	 */
 	bool approval;
 	const struct strs *files; /* absolute paths of files that are secret as a whole; or NULL */
-	struct strmap *values;	/* if not NULL, gets each token that is written, with its secret */
-	char place[SHA256_HEX]; /* the key that redact_within derived; or empty */
-	bool exact;		/* add no quotes to keep JSON valid: the text may be written back */
-	bool bare, table;	/* see redact_in_file */
+	struct strmap *values;	  /* if not NULL, collects each token with its secret */
+	char place[SHA256_HEX];	  /* the key that redact_within derived; or empty */
+	bool exact;	  /* add no quotes to keep JSON valid: the text may be written back */
+	bool bare, table; /* see redact_in_file */
 };
 
-/* Writes every token as "[secret-xxxxxxxxxxxx]". Use it for text that a caller can choose: with the
- * estate's key, they could compare the token of a guess with that of a real secret. */
+/*
+ * Writes every token as "[secret-xxxxxxxxxxxx]". Use it for text that a caller can choose: with the
+ * real key, they could compare the token of a guess with that of a real secret.
+ */
 extern const struct redact redact_keyless;
 
 /*
@@ -43,17 +47,18 @@ extern const struct redact redact_keyless;
  */
 const struct redact *redact_within(
 	struct redact *out, const struct redact *r, const char *place, size_t n);
-/* The same for a file. If it has a name like "restic-password" or "secrets/db", a line that is only
- * a value is secret, and so is binary content. In a table like "chap-secrets", so is all that
- * follows the first word of a line. */
+/*
+ * Like redact_within, with a file as the place. If it has a name like "restic-password" or
+ * "secrets/db", a line that is only a value is secret, and so is binary content. In a table like
+ * "chap-secrets", so is all that follows the first word of a line.
+ */
 const struct redact *redact_in_file(struct redact *out, const struct redact *r, const char *path);
 
 /* Append the token for n bytes. */
 void redact_token(struct buf *out, const struct redact *r, const char *s, size_t n);
 /* True if the text begins with a token. */
 bool redact_is_token(const char *s, size_t n);
-/* True if the texts are equal, except that `b` has any token where `a` has one of those in
- * `tokens`, which may be NULL. */
+/* True if the texts are equal. A token of `a` listed in `tokens` (or NULL) matches any token. */
 bool redact_equal_but(const char *a, const char *b, const char *tokens);
 /* "[secret:NAME]" stands for a secret that a host keeps under that name, and is not redacted.
  * Return its length if the text begins with one, or else 0. */
@@ -64,7 +69,7 @@ size_t redact_named(const char *s, size_t n);
 void redact_forged_tokens(struct buf *out, const struct redact *r, const char *s, size_t n);
 /* Append one line with a single token for all n bytes. With r == NULL, just copy. */
 void redact_whole(struct buf *out, const struct redact *r, const char *s, size_t n);
-/* True for such a line. */
+/* True for a line that redact_whole wrote. */
 bool redact_is_whole(const char *s, size_t n);
 
 #endif

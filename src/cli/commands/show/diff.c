@@ -60,7 +60,8 @@ static int show_all(const struct cmd *c, struct reader *r, const struct snapshot
 		const struct finding *brief = &s->findings[i];
 		CLEANUP(finding_finish) struct finding f = {0};
 
-		if (!finding_state_stands(brief->state) || (host && !str_eq(host, brief->host)) ||
+		if (!finding_state_is_problem(brief->state) ||
+			(host && !str_eq(host, brief->host)) ||
 			(check && !str_eq(check, brief->check)))
 			continue;
 		if (reader_finding(r, brief->host, brief->check, &f, e))

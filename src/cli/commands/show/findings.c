@@ -21,7 +21,8 @@ static bool is_problem(const struct snapshot *s, const struct finding *f)
 
 	if (h && h->state == FINDING_OK && f == snapshot_condition(s, h, CONDITION_NO_SUDO))
 		return true;
-	return finding_state_stands(f->state) && !(h && h->error && !str_eq(f->check, "reachable"));
+	return finding_state_is_problem(f->state) &&
+	       !(h && h->error && !str_eq(f->check, "reachable"));
 }
 
 /* After a long pause, these would be all findings, and the real problems would scroll away. */

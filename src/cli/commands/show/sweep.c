@@ -146,7 +146,7 @@ static int run_sweep(struct cmd *c, struct err *e)
 	CLEANUP_FREE char *cursor = NULL;
 	int64_t seen;
 
-	if (fail_on && !(finding_state_parse(fail_on, &limit) && finding_state_stands(limit)))
+	if (fail_on && !(finding_state_parse(fail_on, &limit) && finding_state_is_problem(limit)))
 		return err_set(e, ERR_INPUT,
 			"--fail-on wants unknown, drift, warn, unreachable or crit, not %s",
 			fail_on);

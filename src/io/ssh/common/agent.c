@@ -52,8 +52,6 @@ static bool take_message(struct buf *message, struct buf *in)
 	return true;
 }
 
-/* ---- one call ---- */
-
 static void call_free(struct agent_call *c)
 {
 	loop_io_del(c->io);
@@ -66,27 +64,27 @@ static void call_free(struct agent_call *c)
 	free(c);
 }
 
-static void finish(struct agent_call *c)
+static void finish_call(struct agent_call *c)
 {
 	c->fn(c->arg, c->error.code ? NULL : &c->answer, &c->error);
 	call_free(c);
 }
 
-static void on_time(void *arg)
+static void on_timeout(void *arg)
 {
 	struct agent_call *c = arg;
 
 	c->timer = NULL;
 	if (!c->error.code)
 		err_set(&c->error, ERR_TIMEOUT, "the SSH agent does not answer");
-	finish(c);
+	finish_call(c);
 }
 
-static void fail(struct agent_call *c, int errnum)
+static void fail_call(struct agent_call *c, int errnum)
 {
 	err_set(&c->error, ERR_FAIL, "the SSH agent closed the connection%s%s", errnum ? ": " : "",
 		errnum ? strerror(errnum) : "");
-	finish(c);
+	finish_call(c);
 }
 
 static void on_io(void *arg, int fd, short revents)
@@ -100,7 +98,7 @@ static void on_io(void *arg, int fd, short revents)
 		if (n > 0)
 			buf_consume(&c->out, (size_t)n);
 		else if (errno != EAGAIN && errno != EINTR) {
-			fail(c, errno);
+			fail_call(c, errno);
 			return;
 		}
 		if (!c->out.len)
@@ -114,12 +112,12 @@ static void on_io(void *arg, int fd, short revents)
 	if (n > 0)
 		buf_add(&c->in, chunk, (size_t)n);
 	if (take_message(&c->answer, &c->in))
-		finish(c);
+		finish_call(c);
 	else if (n <= 0 || c->in.overflow)
-		fail(c, n < 0 ? errno : 0);
+		fail_call(c, n < 0 ? errno : 0);
 }
 
-/* Takes `fd`. If it is -1, the call fails with `why`. */
+/* Takes ownership of `fd`. If it is -1, the call fails with the error `why`. */
 static struct agent_call *call_new(struct loop *loop, int fd, const struct err *why,
 	const struct buf *request, agent_fn *fn, void *arg)
 {
@@ -130,13 +128,15 @@ static struct agent_call *call_new(struct loop *loop, int fd, const struct err *
 	bytes_add_string(&c->out, buf_str(request), request->len);
 	if (fd >= 0)
 		c->io = loop_io_add(loop, fd, POLLIN | POLLOUT, on_io, c);
-	c->timer = loop_timer_add(loop, fd >= 0 ? DEADLINE_MS : 0, on_time, c);
+	c->timer = loop_timer_add(loop, fd >= 0 ? DEADLINE_MS : 0, on_timeout, c);
 	return c;
 }
 
-/* When a login has ended, any user can take the name that its socket had in /tmp. After su or sudo,
- * the agent is that of the user who logged in. */
-static bool is_stranger(int fd)
+/*
+ * True if the SSH agent belongs to another user: after a logout, anyone can reuse its socket's name
+ * in /tmp. After su or sudo, the agent of the original login is accepted.
+ */
+static bool is_other_users_agent(int fd)
 {
 	struct sock_peer peer;
 	CLEANUP(buf_finish) struct buf login = {0};
@@ -162,7 +162,7 @@ struct agent_call *agent_ask(
 			"cannot reach the SSH agent (%s): run `opsdeck sweep` from a login that "
 			"has one",
 			str_empty(socket) ? "SSH_AUTH_SOCK is not set" : socket);
-	if (fd >= 0 && is_stranger(fd)) {
+	if (fd >= 0 && is_other_users_agent(fd)) {
 		err_set(&e, ERR_REFUSED, "the SSH agent %s belongs to another user: start your own",
 			socket);
 		sock_close(&fd);
@@ -291,8 +291,7 @@ int agent_read_sign(
 		!bytes_string(&whole, &bare) || !read_algorithm(&asked, data, n))
 		return err_set(e, ERR_FAIL, "the SSH agent's signature is cut short");
 	if (algorithm.n != asked.n || memcmp(algorithm.p, asked.p, asked.n) != 0)
-		return err_set(
-			e, ERR_FAIL, "the SSH agent signed with another algorithm than requested");
+		return err_set(e, ERR_FAIL, "the SSH agent signed with the wrong algorithm");
 	buf_add(signature, bare.p, bare.n);
 	return 0;
 }

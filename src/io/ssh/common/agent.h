@@ -16,7 +16,7 @@ struct loop;
 #define AGENT_MESSAGE_MAX ((size_t)256 << 10) /* bytes; OpenSSH's own limit */
 
 struct agent_keys {
-	struct buf blobs[AGENT_KEYS_MAX]; /* in wire format */
+	struct buf blobs[AGENT_KEYS_MAX]; /* public keys in SSH wire format */
 	size_t count, left_out;
 };
 
@@ -27,26 +27,24 @@ typedef void agent_fn(void *arg, const struct buf *answer, const struct err *e);
  * is freed after fn, or by agent_cancel. */
 struct agent_call *agent_ask(
 	struct loop *loop, const char *socket, const struct buf *request, agent_fn *fn, void *arg);
-/* Only before fn was called. NULL is fine. */
+/* Cancel a request whose callback has not run yet. Accepts NULL. */
 void agent_cancel(struct agent_call *c);
 
 /* The request for all keys, and its answer. Keys of types that libssh2 cannot use are left out. */
 void agent_write_list(struct buf *request);
-/* Finish *out with agent_keys_finish. Fails if the answer is no complete list; *out is then
- * empty. */
+/* Parse the agent's key list; *out is empty on failure. Free it with agent_keys_finish. */
 int agent_read_list(struct agent_keys *out, const struct buf *answer, struct err *e) WARN_UNUSED;
 void agent_keys_finish(struct agent_keys *k);
 /* True if the answer has a key of any type. */
 bool agent_lists_a_key(const struct buf *answer);
 
 /*
- * The request to sign a login with the key `blob`, and its answer: the bare signature, as libssh2
- * wants it. `data` is what libssh2 wants signed (RFC 4252 7); it names the algorithm. Fails if
- * `data` is no login.
+ * Build the request to sign a login with the key `blob`. `data` is the login request from libssh2
+ * (RFC 4252 7), which names the algorithm. Fails if `data` is anything else.
  */
 int agent_write_sign(struct buf *request, const struct buf *blob, const void *data, size_t n,
 	struct err *e) WARN_UNUSED;
-/* ERR_REFUSED if the agent did not sign. */
+/* Extract the bare signature from the answer. ERR_REFUSED if the agent did not sign. */
 int agent_read_sign(struct buf *signature, const struct buf *answer, const void *data, size_t n,
 	struct err *e) WARN_UNUSED;
 

@@ -159,12 +159,12 @@ static bool choose_default(struct key_choice *out)
 	return out->path;
 }
 
-bool key_type_needs_client(const char *type)
+bool key_type_needs_openssh(const char *type)
 {
 	return str_starts(type, "sk-") || (str_eq(type, "ssh-rsa") && !libssh2_version(0x010b00));
 }
 
-static bool file_needs_client(const char *key)
+static bool file_needs_openssh(const char *key)
 {
 	int stem = (int)(strlen(key) - (str_ends(key, ".pub") ? strlen(".pub") : 0));
 	CLEANUP_FREE char *pub = xasprintf("%.*s.pub", stem, key),
@@ -175,17 +175,17 @@ static bool file_needs_client(const char *key)
 	if (!read_public(&blob, pub, NULL))
 		key_type(type, sizeof type, blob.data, blob.len);
 	return file_exists(cert) ||
-	       key_type_needs_client(!*type && key_file_is_rsa(key) ? "ssh-rsa" : type);
+	       key_type_needs_openssh(!*type && key_file_is_rsa(key) ? "ssh-rsa" : type);
 }
 
-bool key_needs_client(const char *key)
+bool key_needs_openssh(const char *key)
 {
 	CLEANUP(strs_finish) struct strs paths = {0};
 
 	if (key)
-		return file_needs_client(key);
+		return file_needs_openssh(key);
 	key_list_defaults(&paths);
-	return paths.n > 1 || (paths.n && file_needs_client(paths.v[0]));
+	return paths.n > 1 || (paths.n && file_needs_openssh(paths.v[0]));
 }
 
 int key_choose(struct key_choice *out, const char *key, const char *agent, struct err *e)

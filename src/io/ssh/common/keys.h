@@ -19,7 +19,7 @@ enum key_source {
 struct key_choice {
 	enum key_source source;
 	char *path;
-	struct buf blob; /* in wire format */
+	struct buf blob; /* the public key in SSH wire format */
 };
 
 /* `key` and `agent` as in struct ssh_config. The caller finishes *out. ERR_MISSING if there is no
@@ -37,7 +37,7 @@ bool key_file_is_rsa(const char *path);
 void key_list_defaults(struct strs *out);
 /* True for a key that only ssh can log in with: a security key, one with a certificate, or RSA
  * before libssh2 1.11. NULL stands for the default files, of which libssh2 tries only one. */
-bool key_needs_client(const char *key);
-bool key_type_needs_client(const char *type);
+bool key_needs_openssh(const char *key);
+bool key_type_needs_openssh(const char *type);
 
 #endif

@@ -10,16 +10,16 @@
 
 #define ASK_MS 120000 /* the command of a `Match exec` may hang */
 
-/* What `ssh -G` said about one machine. */
+/* The cached output of `ssh -G` for one machine. */
 struct answer {
 	struct answer *next;
 	char *question;
-	struct child *child; /* while ssh runs */
-	int64_t asked_ms;    /* monotonic */
-	char *error;	     /* if it failed */
+	struct child *child; /* set while ssh runs */
+	int64_t asked_ms;    /* when ssh was started (monotonic clock) */
+	char *error;	     /* set if ssh failed */
 	char *address, *jump;
 	int port;
-	bool needs_client, has_key;
+	bool needs_openssh, has_key;
 };
 
 struct route *route_new(const struct host *h, enum identity identity)
@@ -98,7 +98,7 @@ static void on_answer(void *arg, struct child_result *r)
 	for (size_t i = 0; i < sizeof options / sizeof *options; i++) {
 		CLEANUP_FREE char *value = ssh_config_value(text, options[i]);
 
-		a->needs_client |= value != NULL;
+		a->needs_openssh |= value != NULL;
 	}
 	if (r->exit_status || !a->address || !port || !str_int(port, 1, 65535, &number)) {
 		openssh_explain(r, &e);
@@ -125,8 +125,8 @@ void route_forget_answers(struct ssh *ssh)
 		drop_answer(&ssh->answers);
 }
 
-/* Find the answer, or start ssh for it. It is borrowed until the next call. */
-static const struct answer *ask(struct ssh *ssh, const struct hop *at, struct err *e)
+/* Return the cached `ssh -G` result, starting ssh if needed. Valid until the next call. */
+static const struct answer *query_ssh_config(struct ssh *ssh, const struct hop *at, struct err *e)
 {
 	int64_t now = now_ms(ssh);
 	struct answer **link = &ssh->answers, *a;
@@ -134,7 +134,7 @@ static const struct answer *ask(struct ssh *ssh, const struct hop *at, struct er
 	CLEANUP_FREE char *question = NULL;
 
 	strs_add(&args, "-G");
-	strs_add(&args, "-oIdentityFile=none"); /* so that it lists no defaults */
+	strs_add(&args, "-oIdentityFile=none"); /* keeps ssh from listing its default keys */
 	openssh_add_target(&args, &ssh->openssh, at);
 	question = strs_join(&args, " ");
 	while (*link && !str_eq((*link)->question, question))
@@ -166,8 +166,8 @@ static int add_jumps(struct route *r, const char *list, struct err *e)
 
 		if (r->count > HOPS_MAX)
 			return err_set(e, ERR_INPUT,
-				"ProxyJump in ssh_config leads in a circle: give the outermost "
-				"jump host `ProxyJump none`");
+				"ProxyJump in ssh_config forms a loop: give the outermost jump "
+				"host `ProxyJump none`");
 		if (!hop_parse(&r->stops[r->count++].at, text))
 			return err_set(e, ERR_INPUT,
 				"ProxyJump %.100s in ssh_config is not [USER@]HOST[:PORT]: set "
@@ -181,19 +181,19 @@ static int take_answer(struct route *r, struct stop *s, const struct answer *a, 
 {
 	if (a->error)
 		return err_set(e, ERR_INPUT, "correct the ssh_config: %s", a->error);
-	s->needs_client |= a->needs_client;
+	s->needs_openssh |= a->needs_openssh;
 	s->has_key = a->has_key;
 	if (!s->at.key_name) {
 		str_set(&s->at.address, a->address);
 		s->at.key_name = xstrdup(a->address);
 		s->at.port = a->port;
 	}
-	/* As in ssh, only the nearest machine brings its own jump hosts. */
+	/* As in ssh, only the first hop's own ProxyJump setting is followed. */
 	return a->jump && s == &r->stops[r->count - 1] ? add_jumps(r, a->jump, e) : 0;
 }
 
 /* `ssh -G` costs several times as much as a login with libssh2. */
-static bool worth_asking(const struct ssh *ssh, const struct hop *at)
+static bool needs_ssh_config(const struct ssh *ssh, const struct hop *at)
 {
 	const struct config_watch *settings = &ssh->openssh.settings;
 	bool own_keys = ssh->key[IDENTITY_READ] && ssh->key[IDENTITY_APPLY];
@@ -217,10 +217,10 @@ enum step_result route_resolve(struct route *r, struct ssh *ssh, struct err *e)
 		struct stop *s = &r->stops[r->resolved];
 		const struct answer *a;
 
-		s->needs_client = config_watch_match(&settings->kerberos, &s->at);
-		if (!worth_asking(ssh, &s->at))
+		s->needs_openssh = config_watch_match(&settings->kerberos, &s->at);
+		if (!needs_ssh_config(ssh, &s->at))
 			continue;
-		a = ask(ssh, &s->at, e);
+		a = query_ssh_config(ssh, &s->at, e);
 		if (a && a->child)
 			return STEP_WAIT;
 		if (!a || take_answer(r, s, a, e))

@@ -1,6 +1,6 @@
 /*
- * The machines on the way to a host: those that fleet.yml names, and those that ssh_config adds.
- * The answers of `ssh -G` are kept until an ssh_config file changes.
+ * The route to a host: the jump hosts from fleet.yml, and those that ssh_config adds. The output of
+ * `ssh -G` is cached until an ssh_config file changes.
  */
 #ifndef OPSDECK_IO_SSH_COMMON_ROUTE_H
 #define OPSDECK_IO_SSH_COMMON_ROUTE_H
@@ -9,8 +9,8 @@
 
 struct stop {
 	struct hop at;
-	bool needs_client; /* its ssh_config asks for what libssh2 cannot do */
-	bool has_key;	   /* its ssh_config names an IdentityFile that libssh2 would not try */
+	bool needs_openssh; /* ssh_config sets an option that libssh2 does not support */
+	bool has_key;	    /* its ssh_config names an IdentityFile that libssh2 would not try */
 };
 
 struct route {
@@ -20,14 +20,14 @@ struct route {
 	enum ssh_client client;
 };
 
-/* Both copy all that they need. */
+/* Create the route to a host. It keeps no pointers into `h`. */
 struct route *route_new(const struct host *h, enum identity identity);
 /* Free the copy with route_free. */
 struct route *route_copy(const struct route *from);
 void route_free(struct route *r);
 bool route_equal(const struct route *a, const struct route *b);
 
-/* Add what ssh_config says. After STEP_WAIT, call it again later: there is no callback. */
+/* Complete the route from ssh_config. After STEP_WAIT, poll again: there is no callback. */
 enum step_result route_resolve(struct route *r, struct ssh *ssh, struct err *e);
 void route_forget_answers(struct ssh *ssh);
 

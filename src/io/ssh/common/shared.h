@@ -1,6 +1,6 @@
 /*
  * src/io/ssh/common/ decides which key (keys.h), SSH agent (agent.h) and route (route.h) a login
- * uses, and how many logins run at once (throttle.h).
+ * uses, and how many logins run in parallel (throttle.h).
  *
  * These are the structs that the files of the SSH transport share. For src/io/ssh/ only.
  */
@@ -30,17 +30,17 @@ struct ssh {
 	char *key[IDENTITY_COUNT], *agent; /* as in struct ssh_config */
 	struct known_cache *known;
 	struct session *sessions;
-	struct throttle *widths;
+	struct throttle *throttles;
 	struct openssh openssh;
-	struct answer *answers;	  /* of `ssh -G` */
-	unsigned answers_version; /* of the ssh_config files */
+	struct answer *answers;	  /* cached results of `ssh -G` */
+	unsigned answers_version; /* version of the ssh_config files that they came from */
 	struct jump *jumps;
 	struct keyscan *fetches;
 	struct transport_run *done; /* finished runs whose callback is still to be called */
 	struct loop_timer *deliver, *connect_next;
 };
 
-/* Monotonic. */
+/* Return the time on the monotonic clock. */
 static inline int64_t now_ms(const struct ssh *ssh)
 {
 	return clock_mono(loop_clock(ssh->loop));
@@ -50,15 +50,15 @@ struct transport_run {
 	struct ssh *ssh;
 	struct session *session;    /* NULL once the run is done */
 	struct transport_run *next; /* in the session's queue, or in ssh->done */
-	char *label;		    /* for the log */
-	struct buf command;	    /* for the exec request */
-	struct buf input;	    /* for the channel */
+	char *label;		    /* names the run in the log */
+	struct buf command;	    /* the command line of the SSH exec request */
+	struct buf input;	    /* the data for the command's stdin */
 	size_t input_sent;
 	bool eof_sent;
 	bool may_block;			 /* see TRANSPORT_REFUSED_STATUS */
-	uint64_t received, received_max; /* bytes of both streams */
-	bool retried;			 /* once already, because the held session was dead */
-	int64_t queued_ms;		 /* monotonic */
+	uint64_t received, received_max; /* bytes of stdout and stderr together */
+	bool retried;			 /* already retried once because the connection was dead */
+	int64_t queued_ms;		 /* on the monotonic clock */
 	struct loop_timer *deadline;
 	struct transport_result result;
 	transport_done_fn *fn;
@@ -72,7 +72,7 @@ enum step_result {
 	STEP_FAILED /* the connection cannot be used any more; `e` says why */
 };
 
-/* The steps of one run, for each of the two clients. */
+/* The steps of running a command, implemented for both libssh2 and OpenSSH. */
 struct channel_ops {
 	enum step_result (*open)(struct session *s, struct err *e);
 	enum step_result (*send_command)(struct session *s, struct err *e);
@@ -87,15 +87,15 @@ struct channel_ops {
 enum session_state {
 	SESSION_DOWN,
 	SESSION_BACKOFF,    /* the connection was dropped before the login: wait and retry */
-	SESSION_QUEUED,	    /* until fewer sessions connect at the same time */
+	SESSION_QUEUED,	    /* waiting for a free login slot */
 	SESSION_CONNECTING, /* see io/ssh/dial.h */
-	SESSION_LOGIN,	    /* with libssh2 */
-	SESSION_OPENING,    /* a channel */
+	SESSION_LOGIN,	    /* logging in with libssh2 */
+	SESSION_OPENING,    /* opening a channel */
 	SESSION_IDLE,
-	SESSION_SENDING, /* the command */
+	SESSION_SENDING, /* sending the command */
 	SESSION_RUNNING,
-	SESSION_ENDING, /* the output has ended, the exit status is missing */
-	SESSION_CLOSING /* the channel */
+	SESSION_ENDING, /* the output has ended; waiting for the exit status */
+	SESSION_CLOSING /* closing the channel */
 };
 
 /* Only a current session takes further runs. The others are freed when they have none left. */
@@ -104,30 +104,30 @@ enum session_use { SESSION_CURRENT, SESSION_ON_TRIAL, SESSION_REPLACED };
 struct session {
 	struct ssh *ssh;
 	struct session *next, *prev;
-	struct route *route;  /* as in fleet.yml */
-	const struct hop *at; /* its first stop: the host */
+	struct route *route;  /* the route from fleet.yml, without ssh_config */
+	const struct hop *at; /* the destination host */
 	enum identity identity;
 	enum session_state state;
 	enum session_use use;
-	bool aside;	 /* see transport_spec */
-	bool use_client; /* libssh2 cannot handle this host */
+	bool aside;	  /* see transport_spec */
+	bool use_openssh; /* libssh2 cannot handle this host */
 	struct dial *dial;
-	struct muxrun *muxrun; /* with ssh */
-	struct conn *conn;     /* with libssh2; belongs to the dial */
+	struct muxrun *muxrun; /* set when using OpenSSH */
+	struct conn *conn;     /* set when using libssh2; owned by `dial` */
 	struct login *login;
 	LIBSSH2_CHANNEL *channel;
 	struct transport_run *runs; /* queue; from SENDING to ENDING the first one is running */
 	struct loop_timer *timer;   /* for the backoff or the next keepalive */
-	struct loop_timer *soon;    /* calls advance() from the loop */
-	struct slot slot;	    /* to log in */
-	int refused_channels;	    /* in a row, after a first channel worked */
+	struct loop_timer *soon;    /* calls advance_session() from the loop */
+	struct slot slot;	    /* limits concurrent logins to the sshd */
+	int refused_channels;	    /* consecutive refusals after a first channel worked */
 	uint64_t sent_before;	    /* bytes sent before the command */
-	int64_t connected_ms;	    /* monotonic: when it began to connect */
-	int64_t used_ms;	    /* monotonic: end of the last run; 0 = never used */
-	int64_t blocked_until_ms;   /* monotonic: do not log in before; 0 = not blocked */
-	int64_t block_ms;	    /* length of that block */
-	unsigned block_version;	    /* of the ssh_config files; a change ends the block */
-	struct err last_error;	    /* why it is in backoff or blocked */
+	int64_t connected_ms;	    /* monotonic time when connecting began */
+	int64_t used_ms;	    /* monotonic time when the last run ended; 0 = never */
+	int64_t blocked_until_ms;   /* no login before this monotonic time; 0 = not blocked */
+	int64_t block_ms;	    /* length of the current login block */
+	unsigned block_version;	    /* ssh_config version; a change ends the block */
+	struct err last_error;	    /* the reason for the backoff or block */
 };
 
 #endif

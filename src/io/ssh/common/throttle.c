@@ -9,9 +9,9 @@
 #include "base/mem.h"
 #include "base/strs.h"
 
-#define WIDTH_MAX 4    /* sshd admits 10 by default; leave some to people */
-#define GROW_EVERY 16  /* logins */
-#define DROPS_MAX 4    /* attempts, if nothing explains the drops */
+#define LOGINS_MAX 4   /* concurrent logins; sshd allows 10 by default */
+#define GROW_EVERY 16  /* raise the limit after this many successful logins */
+#define DROPS_MAX 4    /* give up after this many unexplained drops */
 #define BACKOFF_MS 150 /* doubled with each drop, up to DROPS_MAX */
 
 struct throttle {
@@ -33,7 +33,7 @@ void slot_init(struct slot *t, struct throttle **all, const char *address, int p
 		*w = (struct throttle){.next = *all,
 			.address = xstrdup(address),
 			.port = port,
-			.limit = WIDTH_MAX};
+			.limit = LOGINS_MAX};
 		*all = w;
 	}
 	w->users++;
@@ -77,7 +77,7 @@ void slot_admitted(struct slot *t)
 	struct throttle *w = t->throttle;
 
 	t->drops = 0;
-	if (++w->admitted % GROW_EVERY == 0 && w->limit < WIDTH_MAX)
+	if (++w->admitted % GROW_EVERY == 0 && w->limit < LOGINS_MAX)
 		w->limit++;
 }
 
@@ -98,7 +98,7 @@ int64_t slot_dropped(struct slot *t, bool busy)
 		t->drops = 0;
 		return -1;
 	}
-	/* The random part keeps sessions from coming back all at once. */
+	/* Add jitter, so that the sessions do not all reconnect at the same time. */
 	ms = (int64_t)BACKOFF_MS << (t->drops - 1);
 	random_bytes(&random, 1);
 	return ms + ms * random / 255;
@@ -106,6 +106,6 @@ int64_t slot_dropped(struct slot *t, bool busy)
 
 bool throttle_says_busy(const char *text)
 {
-	/* Before and since OpenSSH 9.8. */
+	/* OpenSSH changed this message in version 9.8. */
 	return strstr(text, "Exceeded MaxStartups") || strstr(text, "Not allowed at this time");
 }

@@ -8,17 +8,17 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-struct throttle; /* of one sshd */
+struct throttle; /* the login limit of one sshd */
 
-/* One session's share of a width. */
+/* A session's claim to one of the concurrent logins that a throttle allows. */
 struct slot {
 	struct throttle *throttle;
 	bool taken;
-	int drops;	   /* in a row */
-	unsigned admitted; /* the width's count of logins at the last drop */
+	int drops;	   /* consecutive dropped connections */
+	unsigned admitted; /* the throttle's count of logins at the last drop */
 };
 
-/* Join the width of this sshd in `all`, a list that starts as NULL. */
+/* Attach the slot to this sshd's throttle in the list `all`, creating it if needed. */
 void slot_init(struct slot *t, struct throttle **all, const char *address, int port);
 void slot_finish(struct slot *t, struct throttle **all);
 

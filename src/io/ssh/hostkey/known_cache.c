@@ -64,8 +64,8 @@ static int reload(struct known_cache *c, const struct stat *now, bool exists, st
 	return 0;
 }
 
-/* The current contents; none if the file does not exist. NULL if it cannot be read. */
-static const struct known_hosts *current(struct known_cache *c, struct err *e)
+/* Return the parsed known_hosts, reloaded if it changed. NULL if it exists but is unreadable. */
+static const struct known_hosts *load_if_changed(struct known_cache *c, struct err *e)
 {
 	struct stat now = {0};
 	bool exists = !stat(c->path, &now);
@@ -82,7 +82,7 @@ static const struct known_hosts *current(struct known_cache *c, struct err *e)
 int known_cache_algorithms(
 	struct strs *out, struct known_cache *c, const struct hop *at, struct err *e)
 {
-	const struct known_hosts *known = current(c, e);
+	const struct known_hosts *known = load_if_changed(c, e);
 	struct known_source source;
 
 	if (!known)
@@ -98,7 +98,7 @@ int known_cache_algorithms(
 int known_cache_verify(
 	struct known_cache *c, const struct hop *at, const void *key, size_t n, struct err *e)
 {
-	const struct known_hosts *known = current(c, e);
+	const struct known_hosts *known = load_if_changed(c, e);
 	CLEANUP(buf_finish) struct buf fingerprint = {0};
 	struct known_source source;
 	char type[64];

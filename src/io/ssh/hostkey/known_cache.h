@@ -23,7 +23,7 @@ int known_cache_algorithms(
  * cannot be read. The installed ssh makes the same test by itself. */
 int known_cache_verify(struct known_cache *c, const struct hop *at, const void *key, size_t n,
 	struct err *e) WARN_UNUSED;
-/* Append the command that trusts a host of the fleet and its jump hosts. */
+/* Append to the error the command with which an operator reviews the host's key. */
 void known_add_remedy(struct err *e, const char *host);
 
 #endif

@@ -131,14 +131,14 @@ static bool decode_sha1(unsigned char out[SHA1_BYTES], const char *p, size_t n)
 	return ok;
 }
 
-/* "|1|BASE64(salt)|BASE64(HMAC-SHA1(salt, name))" */
+/* Parse a hashed name: "|1|BASE64(salt)|BASE64(HMAC-SHA1(salt, name))". */
 static const char *read_hashed(struct known_entry *e, struct known_span names)
 {
 	const char *salt = names.p + 3;
 	const char *bar;
 
 	if (names.n < 3 || memcmp(names.p, "|1|", 3))
-		return "unknown kind of hashed name";
+		return "unknown type of hashed name";
 	bar = memchr(salt, '|', names.n - 3);
 	if (!bar)
 		return "hashed name without a hash";
@@ -182,11 +182,11 @@ static const char *read_key(struct known_entry *e, struct known_span type, struc
 		return "the key is not base64";
 	key_type(in_key, sizeof in_key, e->key.data, e->key.len);
 	if (!span_is(type, in_key))
-		return "the key is of another type than the line says";
+		return "the key does not match the stated key type";
 	return NULL;
 }
 
-/* Like the functions above, return NULL or why the line is invalid. */
+/* Parse one line. Return NULL, or the reason why it is invalid. */
 static const char *read_entry(struct known_entry *e, struct known_span rest)
 {
 	struct known_span word = next_word(&rest);
@@ -259,7 +259,7 @@ void known_hosts_read(struct known_hosts *k, const char *text, size_t n, const c
 
 /* ---- looking up ---- */
 
-/* '*' and '?' as in PATTERNS of ssh_config(5). Only ever goes back to the last star. */
+/* Match '*' and '?' as ssh_config(5) does. Backtracks only to the last star. */
 static bool glob_matches(const char *glob, const char *s)
 {
 	const char *star = NULL, *retry = NULL;

@@ -21,10 +21,10 @@ enum known_verdict {
 	KNOWN_VERDICT_COUNT
 };
 
-/* The line that decided; name is borrowed from the list, NULL if there is none. */
+/* The known_hosts line that decided a verdict. `name` is borrowed, or NULL if no line did. */
 struct known_source {
 	const char *name;
-	int line; /* from 1 */
+	int line; /* counted from 1 */
 };
 
 struct known_hosts *known_hosts_new(void);
@@ -49,10 +49,10 @@ void known_hosts_algorithms(
 /* Write the host's keys as new lines for exactly this name, revoked ones as @revoked, to copy them
  * into another known_hosts. Return their number. */
 size_t known_hosts_export(struct buf *out, const struct known_hosts *k, const char *host, int port);
-/* The same, for another name. */
+/* Like known_hosts_export, but write the lines for another name and port. */
 size_t known_hosts_export_as(struct buf *out, const struct known_hosts *k, const char *host,
 	int port, const char *new_host, int new_port);
-/* The first of these exported lines that does not revoke a key, or NULL. */
+/* Return the first exported line that is not marked @revoked, or NULL. */
 const char *known_hosts_skip_revoked(const char *lines);
 
 /* Write a name as known_hosts has it: lower case, "[host]:port" unless the port is 22. */
@@ -65,7 +65,7 @@ void key_fingerprint(struct buf *out, const void *key, size_t n);
 /* Copy the key's type ("ssh-ed25519") to `type`, cut at size; "" if the key is damaged. */
 void key_type(char *type, size_t size, const void *key, size_t n);
 
-/* The name and port under which keys travel between the server and an operator's ssh. */
+/* The placeholder name and port in host keys that the server and a client exchange. */
 #define KEYS_ALIAS "host"
 #define KEYS_PORT 22
 

@@ -15,7 +15,7 @@ static enum step_result wait_for_data(struct session *s)
 	return STEP_WAIT;
 }
 
-static enum step_result fail(struct session *s, struct err *e, const char *what)
+static enum step_result fail_step(struct session *s, struct err *e, const char *what)
 {
 	conn_explain(s->conn, e, what);
 	return STEP_FAILED;
@@ -30,7 +30,7 @@ static enum step_result channel_open(struct session *s, struct err *e)
 		return STEP_DONE;
 	if (libssh2_session_last_errno(ssh) == LIBSSH2_ERROR_EAGAIN)
 		return wait_for_data(s);
-	return fail(s, e, "the host did not open a channel");
+	return fail_step(s, e, "the host did not open a channel");
 }
 
 static enum step_result channel_send_command(struct session *s, struct err *e)
@@ -49,7 +49,7 @@ static enum step_result channel_send_command(struct session *s, struct err *e)
 		err_set(e, ERR_REFUSED, "the host does not let %s run commands", s->at->user);
 		return STEP_FAILED;
 	}
-	return fail(s, e, "cannot send the script");
+	return fail_step(s, e, "cannot send the script");
 }
 
 /* Read what has arrived of one stream. Returns 0, LIBSSH2_ERROR_EAGAIN or an error. */
@@ -88,7 +88,7 @@ static int write_input(struct session *s)
 		else
 			r->input_sent += (size_t)n;
 	}
-	/* Even without input: a forced command may be waiting for it. */
+	/* Send EOF even without input: a forced command may be waiting for it. */
 	if (!r->eof_sent) {
 		rc = libssh2_channel_send_eof(s->channel);
 		if (rc == LIBSSH2_ERROR_EAGAIN || (rc && s->conn->ended))
@@ -126,14 +126,14 @@ static enum step_result channel_transfer(struct session *s, struct err *e)
 	if (!failed && libssh2_channel_eof(s->channel) == 1)
 		return STEP_DONE;
 	if (failed || s->conn->ended)
-		return fail(s, e, "the connection was lost while the script ran");
+		return fail_step(s, e, "the connection was lost while the script ran");
 	return wait_for_data(s);
 }
 
-/* 128+n, as a shell reports it. */
+/* Convert a signal name to the exit status 128+n, as a shell reports it. */
 static int signal_status(const char *name)
 {
-	/* RFC 4254 6.10 */
+	/* The signal names of RFC 4254 6.10. */
 	static const struct {
 		const char *name;
 		int number;
@@ -158,7 +158,7 @@ static enum step_result channel_read_status(struct session *s, struct err *e)
 	if (rc == LIBSSH2_ERROR_EAGAIN)
 		return wait_for_data(s);
 	if (rc)
-		return fail(s, e, "the connection was lost before the exit status arrived");
+		return fail_step(s, e, "the connection was lost before the exit status arrived");
 	r->result.exit_status = libssh2_channel_get_exit_status(s->channel);
 	if (!libssh2_channel_get_exit_signal(s->channel, &name, &n, NULL, NULL, NULL, NULL) &&
 		name) {
@@ -176,7 +176,7 @@ static enum step_result channel_close(struct session *s, struct err *e)
 	if (rc == LIBSSH2_ERROR_EAGAIN)
 		return wait_for_data(s);
 	if (rc)
-		return fail(s, e, "cannot close the channel");
+		return fail_step(s, e, "cannot close the channel");
 	s->channel = NULL;
 	return STEP_DONE;
 }
@@ -190,7 +190,7 @@ static enum step_result channel_wait_idle(struct session *s, struct err *e)
 		conn_listen(s->conn);
 		return STEP_WAIT;
 	}
-	return fail(s, e, "the host closed the session");
+	return fail_step(s, e, "the host closed the session");
 }
 
 const struct channel_ops channel_ops = {

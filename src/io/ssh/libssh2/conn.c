@@ -19,7 +19,7 @@
 
 #define ROUND_BYTES ((size_t)512 << 10)
 #define GREETING_MAX ((size_t)8 << 10)
-#define ADDRESS_MS 5000	      /* for each address, if there are several */
+#define ADDRESS_MS 5000	      /* connect timeout per address, if there are several */
 #define USER_TIMEOUT_MS 45000 /* TCP gives up after this time without acknowledgement (tcp(7)) */
 #define SMALL_READ 64	      /* libssh2 reads the banner byte by byte: read ahead for it */
 
@@ -27,7 +27,7 @@
 
 /* Avoid delayed acknowledgements, which slow down the handshake. The kernel resets this option, so
  * set it again each time (tcp(7)). */
-static void ack_at_once(int fd)
+static void set_quickack(int fd)
 {
 	int one = 1;
 
@@ -52,7 +52,7 @@ static ssize_t read_socket(struct conn *c, void *p, size_t n)
 		c->errnum = got ? errno : 0;
 		return got ? -errno : 0;
 	}
-	ack_at_once(c->fd);
+	set_quickack(c->fd);
 	c->round_left -= (size_t)got;
 	c->received += (size_t)got;
 	if (c->greeting.len < GREETING_MAX)
@@ -100,7 +100,7 @@ static LIBSSH2_SEND_FUNC(on_send)
 	} while (put < 0 && errno == EINTR);
 	if (put >= 0) {
 		c->sent += (size_t)put;
-		ack_at_once(c->fd);
+		set_quickack(c->fd);
 		return put;
 	}
 	if (errno == EAGAIN || errno == EWOULDBLOCK)
@@ -112,7 +112,7 @@ static LIBSSH2_SEND_FUNC(on_send)
 
 /* ---- connecting ---- */
 
-static void fail(struct conn *c)
+static void fail_connection(struct conn *c)
 {
 	c->state = CONN_FAILED;
 	c->fn(c->arg);
@@ -123,7 +123,7 @@ static void on_io(void *arg, int fd, short revents)
 	struct conn *c = arg;
 
 	(void)fd;
-	/* Allow a read, so that it finds the error. */
+	/* Allow a read, so that libssh2 sees the socket error. */
 	if (revents & (POLLERR | POLLNVAL))
 		c->round_left = ROUND_BYTES;
 	c->fn(c->arg);
@@ -219,7 +219,7 @@ static void connect_next(struct conn *c)
 	socklen_t n;
 
 	if (c->next_address == c->addresses.count) {
-		fail(c);
+		fail_connection(c);
 		return;
 	}
 	to = &c->addresses.v[c->next_address++];
@@ -235,7 +235,7 @@ static void connect_next(struct conn *c)
 		address_failed(c, errno);
 		return;
 	}
-	ack_at_once(c->fd);
+	set_quickack(c->fd);
 	c->io = loop_io_add(c->loop, c->fd, POLLOUT, on_connected, c);
 	if (c->next_address < c->addresses.count)
 		c->timer = loop_timer_add(c->loop, ADDRESS_MS, on_address_timeout, c);
@@ -248,7 +248,7 @@ static void on_resolved(void *arg, const struct addresses *found, const struct e
 	c->resolve = NULL;
 	if (!found) {
 		c->error = *e;
-		fail(c);
+		fail_connection(c);
 		return;
 	}
 	c->addresses = *found;

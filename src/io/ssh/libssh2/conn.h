@@ -32,14 +32,14 @@ enum conn_state {
 typedef void conn_fn(void *arg);
 
 struct conn {
-	/* For everybody to read. */
+	/* Callers may read these members. */
 	enum conn_state state;
 	struct err error;
 	LIBSSH2_SESSION *ssh;
 	int fd;
 	bool ended;		 /* the host closed the connection, or it broke */
 	bool unsupported;	 /* libssh2 lacks an algorithm or key type; nothing was offered */
-	uint64_t sent, received; /* bytes */
+	uint64_t sent, received; /* byte counts */
 	struct buf greeting;	 /* the first bytes received: banner and KEXINIT, not encrypted */
 
 	/* For conn.c only. */
@@ -54,14 +54,14 @@ struct conn {
 	conn_fn *fn;
 	void *arg;
 	size_t round_left; /* bytes that may still be read in this round */
-	int errnum;	   /* of the read or write that failed; 0 = end of file */
+	int errnum;	   /* errno of the failed read or write; 0 = end of file */
 	bool closing;
 	size_t ahead_at, ahead_len; /* what was read ahead for libssh2 */
 	char ahead[1024];
 };
 
 struct conn *conn_new(struct loop *loop, const char *address, int port, conn_fn *fn, void *arg);
-/* Takes a connected, non-blocking socket. The state is CONN_OPEN or CONN_FAILED at once. */
+/* Take over a connected, non-blocking socket. The result is CONN_OPEN or CONN_FAILED. */
 struct conn *conn_adopt(struct loop *loop, int fd, conn_fn *fn, void *arg);
 /* Close the connection and free its libssh2 session and channels, without blocking. `goodbye` sends
  * a disconnect message first. */
@@ -76,7 +76,7 @@ void conn_wait(struct conn *c);
 void conn_listen(struct conn *c);
 /* Do not call fn until conn_wait or conn_listen. */
 void conn_pause(struct conn *c);
-/* Call fn now. */
+/* Call the connection's callback now. */
 void conn_resume(struct conn *c);
 
 /* Set `e` to `what` and the reason: errno, a closed connection, or libssh2's last error. */

@@ -20,10 +20,10 @@
 #define OFFERS_MAX 5
 
 enum phase {
-	PHASE_ALGORITHMS, /* choose those of the known host keys */
+	PHASE_ALGORITHMS, /* choose the algorithms of the known host keys */
 	PHASE_HANDSHAKE,
 	PHASE_CHOOSE_KEY,
-	PHASE_LIST_KEYS, /* of the agent */
+	PHASE_LIST_KEYS, /* ask the SSH agent for its keys */
 	PHASE_OFFER,
 	PHASE_DONE
 };
@@ -31,12 +31,12 @@ enum phase {
 struct login {
 	struct session *s;
 	enum phase phase;
-	char *algorithms; /* for the host key, best first */
+	char *algorithms; /* host key algorithms, best first */
 	struct key_choice choice;
-	struct agent_keys keys; /* to offer through the agent */
+	struct agent_keys keys; /* the SSH agent's keys to offer */
 	size_t next_key;
 	struct agent_call *call; /* a request to the agent */
-	bool answered;		 /* it is done: see `answer` or `agent_error` */
+	bool answered;		 /* the agent request has ended: see `answer` or `agent_error` */
 	struct buf answer;
 	struct err agent_error;
 	bool offered, refused;
@@ -158,14 +158,14 @@ static bool fall_back_to_file(struct login *l)
 	return true;
 }
 
-/* Decide this before the first offer: after a refusal, no other client may try. */
-static bool agent_needs_client(const struct agent_keys *keys)
+/* True if a key needs OpenSSH. Decide before offering any key: a refused login is not retried. */
+static bool agent_needs_openssh(const struct agent_keys *keys)
 {
 	char type[64];
 
 	for (size_t i = 0; i < keys->count; i++) {
 		key_type(type, sizeof type, keys->blobs[i].data, keys->blobs[i].len);
-		if (key_type_needs_client(type))
+		if (key_type_needs_openssh(type))
 			return true;
 	}
 	return keys->left_out;
@@ -188,7 +188,7 @@ static enum step_result list_keys(struct login *l, struct err *e)
 		!l->keys.count)
 		err_set(&l->agent_error, ERR_MISSING,
 			"the SSH agent has no usable key: load one with ssh-add");
-	if (l->s->route->client == SSH_CLIENT_AUTO && agent_needs_client(&l->keys)) {
+	if (l->s->route->client == SSH_CLIENT_AUTO && agent_needs_openssh(&l->keys)) {
 		l->s->conn->unsupported = true;
 		err_set(e, ERR_FAIL, "libssh2 cannot use all keys of the SSH agent");
 		return STEP_FAILED;
@@ -202,7 +202,7 @@ static enum step_result list_keys(struct login *l, struct err *e)
 }
 
 /* libssh2 calls this for a signature, and again after EAGAIN. It frees *sig with free(3). */
-static LIBSSH2_USERAUTH_PUBLICKEY_SIGN_FUNC(sign)
+static LIBSSH2_USERAUTH_PUBLICKEY_SIGN_FUNC(sign_with_agent)
 {
 	struct login *l = *abstract;
 	struct buf request = {0}, signature = {0};
@@ -265,7 +265,7 @@ static int offer_key(struct login *l)
 		return libssh2_userauth_publickey_fromfile_ex(
 			ssh, user, (unsigned)strlen(user), NULL, l->choice.path, NULL);
 	return libssh2_userauth_publickey(
-		ssh, user, (const unsigned char *)blob->data, blob->len, sign, &self);
+		ssh, user, (const unsigned char *)blob->data, blob->len, sign_with_agent, &self);
 }
 
 static bool is_rsa(const struct login *l)
@@ -292,7 +292,7 @@ static void explain_refusal(struct login *l, struct err *e)
 		too_old ? libssh2_version(0) : "");
 }
 
-static enum step_result offer(struct login *l, struct err *e)
+static enum step_result try_next_key(struct login *l, struct err *e)
 {
 	struct conn *c = l->s->conn;
 	int rc = offer_key(l);
@@ -346,7 +346,7 @@ enum step_result login_step(struct login *l, struct err *e)
 			r = list_keys(l, e);
 			break;
 		case PHASE_OFFER:
-			r = offer(l, e);
+			r = try_next_key(l, e);
 			break;
 		case PHASE_DONE:
 			break;

@@ -12,7 +12,7 @@
 struct login *login_new(struct session *s);
 void login_free(struct login *l);
 
-/* Go as far as possible. STEP_DONE: logged in. */
+/* Continue the login without blocking. STEP_DONE means logged in. */
 enum step_result login_step(struct login *l, struct err *e);
 
 /* Whether a key was offered. From then on do not retry: the host may count failures. */

@@ -13,7 +13,7 @@
 
 #define KEXINIT 20
 #define COOKIE 16
-#define SHOWN 200 /* bytes of a list in a message */
+#define SHOWN 200 /* bytes of an algorithm list to show in an error */
 
 /* ---- what the host supports ---- */
 
@@ -140,7 +140,7 @@ int negotiate_prefer(struct conn *c, const char *algorithms, struct err *e)
 	return 0;
 }
 
-/* A host that has none of the wanted host keys has changed; that is not libssh2's fault. */
+/* True if the host offers a known key type. If not, its key changed; libssh2 is not at fault. */
 static bool has_wanted_key(const struct kex_offer *host, const char *algorithms)
 {
 	CLEANUP(strs_finish) struct strs wanted = {0};
@@ -163,8 +163,7 @@ void negotiate_explain(struct conn *c, int rc, const char *algorithms, struct er
 	for (int i = 0; i < KEX_CLASS_COUNT; i++)
 		add_supported(
 			&ours.lists[i], c->ssh, methods[i], i == KEX_HOST_KEY ? algorithms : NULL);
-	/* Look for a missing common algorithm first, even if the host closed the connection: that
-	 * is why it did. */
+	/* Check for a missing common algorithm first: it makes the host disconnect. */
 	if (!kex_read(&host, buf_str(&c->greeting), c->greeting.len) ||
 		!kex_explain(e, &host, &ours, library)) {
 		if (rc == LIBSSH2_ERROR_BANNER_RECV && !c->ended)

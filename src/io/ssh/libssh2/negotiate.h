@@ -1,7 +1,4 @@
-/*
- * The negotiation of algorithms at the start of a connection, and why it failed: libssh2 itself
- * only says that it did.
- */
+/* Negotiates SSH algorithms, and explains failures, for which libssh2 gives no details. */
 #ifndef OPSDECK_IO_SSH_LIBSSH2_NEGOTIATE_H
 #define OPSDECK_IO_SSH_LIBSSH2_NEGOTIATE_H
 
@@ -16,8 +13,7 @@ struct conn;
 /* Ask for these host key algorithms, best first, separated by commas. ERR_REFUSED if libssh2
  * supports none of them. */
 int negotiate_prefer(struct conn *c, const char *algorithms, struct err *e) WARN_UNUSED;
-/* Explain a failed handshake, and set c->unsupported. `algorithms` are those given to
- * negotiate_prefer. */
+/* Explain a failed handshake and set c->unsupported. Pass negotiate_prefer's `algorithms`. */
 void negotiate_explain(struct conn *c, int rc, const char *algorithms, struct err *e);
 
 enum kex_class {

@@ -56,7 +56,7 @@ static void resolve_free(struct resolve *r)
 	free(r);
 }
 
-static void finish(struct resolve *r)
+static void finish_lookup(struct resolve *r)
 {
 	if (r->found.count)
 		r->fn(r->arg, &r->found, NULL);
@@ -65,12 +65,12 @@ static void finish(struct resolve *r)
 	resolve_free(r);
 }
 
-static void on_known(void *arg)
+static void on_immediate_result(void *arg)
 {
 	struct resolve *r = arg;
 
 	r->timer = NULL;
-	finish(r);
+	finish_lookup(r);
 }
 
 /* Parse getent's lines, "ADDRESS  STREAM name". They are in the order of getaddrinfo(3). */
@@ -102,7 +102,7 @@ static void on_child(void *arg, struct child_result *c)
 	safe_text(&name, r->name, strlen(r->name), SAFE_ASCII);
 	err_set(&r->error, ERR_UNREACHABLE, "cannot resolve the host name %s%s", buf_str(&name),
 		c->timed_out ? " in time" : "");
-	finish(r);
+	finish_lookup(r);
 }
 
 struct resolve *resolve_start(
@@ -121,7 +121,7 @@ struct resolve *resolve_start(
 	else if (!add_numeric(&r->found, name, port) &&
 		 !child_start(&r->child, loop, &spec, on_child, r, &r->error))
 		return r;
-	r->timer = loop_timer_add(loop, 0, on_known, r);
+	r->timer = loop_timer_add(loop, 0, on_immediate_result, r);
 	return r;
 }
 

@@ -26,7 +26,7 @@ typedef void resolve_fn(void *arg, const struct addresses *found, const struct e
  * by resolve_cancel. */
 struct resolve *resolve_start(
 	struct loop *loop, const char *name, int port, resolve_fn *fn, void *arg);
-/* Only before fn was called. NULL is fine. */
+/* Cancel a lookup whose callback has not run yet. Accepts NULL. */
 void resolve_cancel(struct resolve *r);
 
 #endif

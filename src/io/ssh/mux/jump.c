@@ -9,7 +9,7 @@
 #include "base/mem.h"
 #include "io/ssh/mux/mux.h"
 
-#define LOGIN_MS 60000	  /* a login that takes longer hangs, perhaps at the SSH agent */
+#define LOGIN_MS 60000	  /* a slower login is assumed to hang, perhaps at the SSH agent */
 #define REFUSED_MS 300000 /* no new login after a refused one, so that the host does not ban us */
 #define UNUSED_MS REFUSED_MS
 
@@ -27,7 +27,7 @@ static void jump_free(struct jump *j)
 	free(j);
 }
 
-/* Whether a new user gets this connection, or its refusal, rather than a new one. */
+/* True if this connection, or its recent refusal, should be reused instead of connecting. */
 static bool is_current(const struct jump *j)
 {
 	const struct master *m = j->master;

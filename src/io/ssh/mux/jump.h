@@ -12,10 +12,10 @@ struct jump {
 
 	/* For jump.c only. */
 	struct jump *next;
-	char *id; /* login, machine and the way there */
+	char *id; /* identifies the user, the machine and the route */
 	int users;
-	int64_t started_ms; /* monotonic */
-	bool retired;	    /* it gets no new users */
+	int64_t started_ms; /* on the monotonic clock */
+	bool retired;	    /* the connection is not reused any more */
 	struct mux *first_command;
 	struct loop_timer *unused;
 };
@@ -23,9 +23,9 @@ struct jump {
 /* Find the connection or start it. `via` is the jump host before it, which must be up, or NULL. The
  * result is shared, never NULL, and valid until jump_release. */
 struct jump *jump_acquire(struct ssh *ssh, const struct stop *to, const struct master *via);
-/* NULL is fine. */
+/* Release a connection from jump_acquire. Accepts NULL. */
 void jump_release(struct jump *j);
-/* As master_poll. */
+/* Return the state of the login to the jump host, like master_poll. */
 enum step_result jump_poll(struct jump *j);
 /*
  * Stop reusing connections that are not logged in, or with `all` every connection. Their current

@@ -16,19 +16,19 @@
 #define KEY_LINE_MAX ((size_t)64 << 10)
 #define FINGERPRINT_LEN 50 /* "SHA256:" and 43 digits */
 
-/* Caller frees. */
+/* Return the path of the file in which ssh saves a fetched host key. Caller frees. */
 static char *key_path(const struct master *m)
 {
 	return xasprintf("%s/%s.key", m->ssh->openssh.directory, m->socket);
 }
 
-/* ---- why it ended ---- */
+/* ---- why ssh exited ---- */
 
-static void explain_host_key(struct master *m, const char *said)
+static void explain_host_key(struct master *m, const char *output)
 {
-	const char *fingerprint = strstr(said, "SHA256:");
+	const char *fingerprint = strstr(output, "SHA256:");
 
-	if (strstr(said, "REVOKED HOST KEY")) {
+	if (strstr(output, "REVOKED HOST KEY")) {
 		err_set(&m->error, ERR_REFUSED, "THE HOST KEY IS REVOKED by %s",
 			m->ssh->openssh.known_hosts);
 		return;
@@ -45,7 +45,7 @@ static void explain_host_key(struct master *m, const char *said)
 static void on_ended(void *arg, struct child_result *r)
 {
 	struct master *m = arg;
-	const char *said = buf_str(&r->err), *later = openssh_after_greeting(said);
+	const char *output = buf_str(&r->err), *later = openssh_after_greeting(output);
 
 	m->child = NULL;
 	openssh_explain(r, &m->error);
@@ -60,13 +60,13 @@ static void on_ended(void *arg, struct child_result *r)
 			"the host refuses the login of %s with the keys that ssh offers: authorize "
 			"the key there, or load it with ssh-add",
 			m->user ? m->user : "the default user");
-	} else if (strstr(said, "Stdio forwarding request failed")) {
+	} else if (strstr(output, "Stdio forwarding request failed")) {
 		m->fault = FAULT_FORWARD;
-	} else if (!strstr(said, "Remote protocol version")) {
-		if (throttle_says_busy(said))
+	} else if (!strstr(output, "Remote protocol version")) {
+		if (throttle_says_busy(output))
 			m->fault = FAULT_BUSY;
-		else if (strstr(said, "Connection closed by") ||
-			 strstr(said, "Connection reset by") || strstr(said, "Broken pipe"))
+		else if (strstr(output, "Connection closed by") ||
+			 strstr(output, "Connection reset by") || strstr(output, "Broken pipe"))
 			m->fault = FAULT_DROPPED;
 	}
 }
@@ -125,7 +125,7 @@ static void add_key_only(struct strs *args, const struct master *m)
 	strs_addf(args, "-oUserKnownHostsFile=%s.key", m->socket);
 }
 
-/* Without its own ProxyCommand, the inner ssh would connect by itself if the socket were gone. */
+/* ProxyCommand=false keeps the inner ssh from connecting directly if the socket is missing. */
 static void add_proxy(struct strs *args, const struct master *via)
 {
 	strs_add(args, "-oProxyUseFdpass=no");

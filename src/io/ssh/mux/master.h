@@ -9,28 +9,28 @@
 
 #include "io/ssh/common/route.h"
 
-/* Why a connection was not made, as far as that decides what happens next. */
+/* The reasons for a failed connection that are handled differently. */
 enum fault {
 	FAULT_OTHER,
 	FAULT_DROPPED,	/* closed before any key was offered: trying again does no harm */
-	FAULT_BUSY,	/* the same, and sshd said that it admits no login now */
-	FAULT_HOST_KEY, /* unknown or changed; see known_add_remedy for the message */
-	FAULT_REFUSED,	/* the login */
-	FAULT_FORWARD	/* the jump host before it did not connect to it */
+	FAULT_BUSY,	/* dropped, and sshd reported that it is too busy */
+	FAULT_HOST_KEY, /* the host key is unknown or has changed */
+	FAULT_REFUSED,	/* the host refused the login */
+	FAULT_FORWARD	/* the jump host could not connect to the destination */
 };
 
-/* Borrowed for the call. */
+/* The arguments of master_new, which keeps none of the pointers. */
 struct master_spec {
 	const struct stop *to;
-	const struct master *via; /* of the jump host before it; or NULL */
+	const struct master *via; /* the connection to the preceding jump host; or NULL */
 	const char *key;	  /* as in struct ssh_config */
-	bool key_only;		  /* accept any host key, for master_read_key, and offer nothing */
+	bool key_only;		  /* only fetch the host key for master_read_key; do not log in */
 };
 
 struct master {
 	struct ssh *ssh;
-	char socket[16];     /* in the directory */
-	struct child *child; /* NULL once it has ended; then `fault` and `error` say why */
+	char socket[16];     /* name of the control socket in openssh.directory */
+	struct child *child; /* NULL after ssh has exited; see `fault` and `error` */
 	bool was_up;
 	enum fault fault;
 	struct err error;
@@ -39,9 +39,9 @@ struct master {
 
 /* Never fails: master_poll reports all errors. */
 struct master *master_new(struct ssh *ssh, const struct master_spec *spec);
-/* End the process. NULL is fine. */
+/* Kill ssh and remove its socket. Accepts NULL. */
 void master_free(struct master *m);
-/* STEP_DONE while it is logged in. After STEP_WAIT, call it again later: there is no callback. */
+/* Return STEP_DONE while ssh is logged in. After STEP_WAIT, poll again: there is no callback. */
 enum step_result master_poll(struct master *m);
 /* With key_only: append the host key in wire format. False if ssh saw none. */
 bool master_read_key(const struct master *m, struct buf *key);

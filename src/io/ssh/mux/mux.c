@@ -133,11 +133,11 @@ static int send_stream(const struct mux *m, int times)
 static void begin_request(struct buf *request, uint32_t type)
 {
 	bytes_add_u32(request, type);
-	bytes_add_u32(request, 1);	  /* its id */
+	bytes_add_u32(request, 1);	  /* request id */
 	bytes_add_string(request, "", 0); /* reserved */
 }
 
-/* Send our hello and the request, which is finished here. Both fit into the empty socket. */
+/* Send the hello message and the request, and free the request. Both fit the socket buffer. */
 static bool send_request(struct mux *m, struct buf *request)
 {
 	CLEANUP(buf_finish) struct buf out = {0};

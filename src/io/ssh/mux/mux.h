@@ -13,13 +13,13 @@ struct loop_io;
 struct master;
 
 struct mux {
-	/* What the master has said so far. */
+	/* The messages received from the ssh master so far. */
 	bool greeted;
-	bool opened, refused; /* the request; after `refused` nothing was started */
+	bool opened, refused; /* the reply to our request; after `refused` nothing ran */
 	bool exited;
 	int exit_status;
-	bool closed; /* nothing more will come; also if there never was a connection */
-	bool busy;   /* not connected: too many others are waiting */
+	bool closed; /* the connection has ended, or was never made */
+	bool busy;   /* not connected: the socket's backlog is full */
 
 	/* For mux.c only. */
 	int fd;
@@ -29,9 +29,9 @@ struct mux {
 	void *arg;
 };
 
-/* Connect. The loop calls fn, unless it is NULL, whenever the master has said something. */
+/* Connect to the master. The loop calls fn, unless it is NULL, whenever a message arrives. */
 struct mux *mux_new(const struct master *master, void (*fn)(void *arg), void *arg);
-/* This ends the command's channel, or the forwarding. NULL is fine. */
+/* Close the connection, which ends its command or forwarding. Accepts NULL. */
 void mux_free(struct mux *m);
 /* Read what has arrived, without waiting for the loop. */
 void mux_read(struct mux *m);

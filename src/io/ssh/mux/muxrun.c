@@ -23,7 +23,7 @@ struct muxrun {
 	struct mux *mux;
 	int fd[STREAM_COUNT];
 	struct loop_io *io[STREAM_COUNT]; /* NULL: the stream is closed */
-	int refusals;			  /* of this run */
+	int refusals;			  /* channels refused for the current run */
 	void (*fn)(void *arg);
 	void *arg;
 };
@@ -66,7 +66,7 @@ void muxrun_free(struct muxrun *x)
 	free(x);
 }
 
-static enum step_result lost(struct err *e, const char *when)
+static enum step_result connection_lost(struct err *e, const char *when)
 {
 	err_set(e, ERR_UNREACHABLE,
 		"the connection was lost %s, or ssh was killed: the next sweep connects again",
@@ -78,13 +78,15 @@ static enum step_result wait_greeted(struct session *s, struct err *e)
 {
 	const struct mux *m = s->muxrun->mux;
 
-	return m->greeted ? STEP_DONE : m->closed ? lost(e, "after the login") : STEP_WAIT;
+	if (m->greeted)
+		return STEP_DONE;
+	return m->closed ? connection_lost(e, "after the login") : STEP_WAIT;
 }
 
 static enum step_result wait_idle(struct session *s, struct err *e)
 {
 	mux_read(s->muxrun->mux);
-	return s->muxrun->mux->closed ? lost(e, "between two runs") : STEP_WAIT;
+	return s->muxrun->mux->closed ? connection_lost(e, "between two runs") : STEP_WAIT;
 }
 
 static void on_stream(void *arg, int fd, short revents)
@@ -114,14 +116,14 @@ static enum step_result send_command(struct session *s, struct err *e)
 	}
 	if (!r->result.started) {
 		if (!mux_command(x->mux, r->command.data, x->fd))
-			return lost(e, "before the script was sent");
-		/* The master may start it and die before it tells us. */
+			return connection_lost(e, "before the script was sent");
+		/* Assume that the command ran: the master may die before confirming it. */
 		r->result.started = true;
 		for (int i = 0; i < STREAM_COUNT; i++)
 			x->io[i] = loop_io_add(s->ssh->loop, x->fd[i], 0, on_stream, x);
 	}
 	if (!x->mux->opened)
-		return x->mux->closed ? lost(e, "while the script ran") : STEP_WAIT;
+		return x->mux->closed ? connection_lost(e, "while the script ran") : STEP_WAIT;
 	x->refusals = 0;
 	for (int i = 0; i < STREAM_COUNT; i++)
 		loop_io_events(x->io[i], i == IN ? POLLOUT : POLLIN);
@@ -175,7 +177,7 @@ static enum step_result transfer(struct session *s, struct err *e)
 	if (x->io[OUT] || x->io[ERR] || !x->mux->closed)
 		return STEP_WAIT;
 	if (!x->mux->exited)
-		return lost(e, "while the script ran");
+		return connection_lost(e, "while the script ran");
 	r->result.exit_status = x->mux->exit_status;
 	reconnect(x);
 	return STEP_DONE;
@@ -188,7 +190,7 @@ static enum step_result read_status(struct session *s, struct err *e)
 	const struct mux *next = s->muxrun->mux;
 
 	if (!next->greeted)
-		return next->closed ? lost(e, "before all output arrived") : STEP_WAIT;
+		return next->closed ? connection_lost(e, "before all output arrived") : STEP_WAIT;
 	s->runs->result.ended = true;
 	return STEP_DONE;
 }

@@ -13,7 +13,7 @@
 #include "base/codec/ssh_config.h"
 
 #define FILE_MAX ((size_t)4 << 20)
-#define DEPTH_MAX 16   /* ssh's own limit */
+#define DEPTH_MAX 16   /* ssh's own limit for nested Include lines */
 #define FILES_MAX 5000 /* a file that includes itself twice would read 2^16 files */
 
 struct reading {
@@ -94,7 +94,7 @@ static void read_line(struct reading *r, const char *line, struct strs *block)
 			if (!str_eq(word, SETTINGS_USUAL_KEY))
 				add_all(&r->s->keyed, block);
 		} else if (str_eq(keyword, "gssapiauthentication")) {
-			/* Debian's own file says yes for all hosts. */
+			/* Ignore the system file: Debian enables GSSAPI there for all hosts. */
 			if (!r->system && !strcasecmp(word, "yes"))
 				add_all(&r->s->kerberos, block);
 		}

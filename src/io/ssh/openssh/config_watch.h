@@ -12,7 +12,7 @@
 #include "model/fleet/hop.h"
 
 #define SETTINGS_SYSTEM "/etc/ssh/ssh_config"
-#define SETTINGS_USUAL_KEY "~/.ssh/id_ed25519" /* libssh2 tries it anyway */
+#define SETTINGS_USUAL_KEY "~/.ssh/id_ed25519" /* the default key, which libssh2 tries too */
 /* Options that only ssh can follow. `ssh -G` prints them only if they are set. */
 #define SETTINGS_CLIENT_ONLY                                                                       \
 	"proxycommand", "certificatefile", "pkcs11provider", "identityagent", "bindaddress",       \
@@ -20,13 +20,13 @@
 
 struct config_watch {
 	unsigned version;  /* grows with each change; 0 = not read yet */
-	struct strs globs; /* of all files */
-	struct buf stamp;  /* their names, sizes and times */
+	struct strs globs; /* glob patterns of all configuration files */
+	struct buf stamp;  /* the files' names, sizes and times, to detect changes */
 	/* Patterns of Host lines. */
-	struct strs named;    /* all but "*" */
-	struct strs special;  /* with an option that libssh2 may be unable to follow */
-	struct strs keyed;    /* with an IdentityFile other than SETTINGS_USUAL_KEY */
-	struct strs kerberos; /* with GSSAPIAuthentication in the user's files */
+	struct strs named;    /* all Host patterns except "*" */
+	struct strs special;  /* hosts with an option that libssh2 may not support */
+	struct strs keyed;    /* hosts with an IdentityFile other than SETTINGS_USUAL_KEY */
+	struct strs kerberos; /* hosts with GSSAPIAuthentication in the user's files */
 };
 
 /* Read `file` (may be NULL or missing) and the system's file again if anything changed. */

@@ -12,17 +12,17 @@
 #include "base/file.h"
 #include "base/safe.h"
 
-#define OUTPUT_MAX ((size_t)2 << 20) /* ssh repeats up to 1 MB of a greeting */
+#define OUTPUT_MAX ((size_t)2 << 20) /* ssh may log up to 1 MB of a server's banner */
 #define GREETING_TAG "kex_exchange_identification()"
-#define LINE_SHOWN 250 /* bytes */
+#define LINE_SHOWN 250 /* bytes of each stderr line to show */
 
 /* The first value of an option wins, so the files that are included below cannot change these. */
 static const char forced[] =
 #include "io/ssh/openssh/ssh_config.txt.inc"
-	/* Shows the greeting, or what a busy sshd sends instead. */
+	/* Log the server's banner, or what a busy sshd sends instead. */
 	"LogVerbose *:" GREETING_TAG ":*\n";
 
-/* `tokens`: the option expands "%". */
+/* Quote a value for ssh_config. Set `tokens` if the option expands "%". */
 static void add_quoted(struct buf *out, const char *text, bool tokens)
 {
 	buf_addc(out, '"');
@@ -63,7 +63,7 @@ unsigned openssh_config_version(struct openssh *o)
 	return o->settings.version;
 }
 
-/* ---- the directory ---- */
+/* ---- the directory of control sockets ---- */
 
 static void empty_dir(const struct openssh *o)
 {
@@ -74,7 +74,7 @@ static void empty_dir(const struct openssh *o)
 			unlinkat(o->dir_fd, names.v[i], 0);
 }
 
-/* Whoever can reach a control socket can run commands on its host. */
+/* Keep the directory private: whoever can open a control socket can run commands on its host. */
 static int open_dir(struct openssh *o, struct err *e)
 {
 	if (dir_make(o->directory, 0700, e))
@@ -104,7 +104,7 @@ static int write_config(const struct openssh *o, struct err *e)
 	return file_write(path, text.data, text.len, 0600, e);
 }
 
-static int prepare(struct openssh *o, struct err *e)
+static int prepare_directory(struct openssh *o, struct err *e)
 {
 	char *program = o->directory ? tool_find("ssh") : NULL;
 
@@ -112,7 +112,7 @@ static int prepare(struct openssh *o, struct err *e)
 		return err_set(e, ERR_MISSING,
 			"this host needs the program ssh: install OpenSSH's client");
 	if (!open_dir(o, e)) {
-		empty_dir(o); /* of a server that was killed */
+		empty_dir(o); /* remove sockets left by a killed server */
 		if (!write_config(o, e)) {
 			o->program = program;
 			return 0;
@@ -139,7 +139,7 @@ void openssh_finish(struct openssh *o)
 
 /* ---- the process ---- */
 
-/* Kerberos and a ProxyCommand may need any of our variables. */
+/* Pass on most of our environment: Kerberos or a ProxyCommand may need any variable. */
 static void make_environment(struct strs *env, const char *agent)
 {
 	for (char **v = environ; *v; v++)
@@ -159,7 +159,7 @@ int openssh_start(struct child **out, struct openssh *o, const struct strs *args
 		.dir = o->directory, .out_max = OUTPUT_MAX, .err_max = OUTPUT_MAX, .tied = true};
 	CLEANUP(strs_finish) struct strs argv = {0}, env = {0};
 
-	if (!o->program && prepare(o, e))
+	if (!o->program && prepare_directory(o, e))
 		return -1;
 	strs_add(&argv, o->program);
 	strs_add(&argv, "-Fconfig");
@@ -170,11 +170,11 @@ int openssh_start(struct child **out, struct openssh *o, const struct strs *args
 	return child_start(out, o->loop, &spec, fn, arg, e);
 }
 
-const char *openssh_after_greeting(const char *said)
+const char *openssh_after_greeting(const char *output)
 {
-	for (const char *at; (at = strstr(said, GREETING_TAG));)
-		said = strchrnul(at, '\n');
-	return said;
+	for (const char *at; (at = strstr(output, GREETING_TAG));)
+		output = strchrnul(at, '\n');
+	return output;
 }
 
 void openssh_explain(const struct child_result *r, struct err *e)
@@ -183,7 +183,7 @@ void openssh_explain(const struct child_result *r, struct err *e)
 	CLEANUP(buf_finish) struct buf text = {0};
 
 	strs_split(&lines, buf_str(&r->err), '\n');
-	/* The cause is often two lines above the last one; the last part is empty. */
+	/* Show the last three lines, since the cause often precedes the final message. */
 	for (size_t i = lines.n > 4 ? lines.n - 4 : 0; i < lines.n; i++) {
 		const char *line = lines.v[i] + (str_starts(lines.v[i], "ssh: ") ? 5 : 0);
 		size_t n = strcspn(line, "\r");

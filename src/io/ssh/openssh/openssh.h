@@ -15,10 +15,10 @@ struct openssh {
 	char *directory, *user_config, *known_hosts; /* as in struct ssh_config */
 	struct config_watch settings;
 	char *program; /* NULL until ssh is first needed */
-	int dir_fd;    /* valid with `program` */
+	int dir_fd;    /* valid once `program` is set */
 };
 
-/* Also removes the directory. */
+/* Free the members, and remove the directory of control sockets. */
 void openssh_finish(struct openssh *o);
 /* Check the ssh_config files for changes, and return a number that grows with each. */
 unsigned openssh_config_version(struct openssh *o);
@@ -36,8 +36,8 @@ void openssh_add_target(struct strs *args, const struct openssh *o, const struct
  */
 int openssh_start(struct child **out, struct openssh *o, const struct strs *args, const char *agent,
 	child_done_fn *fn, void *arg, struct err *e) WARN_UNUSED;
-/* The part of ssh's stderr after the greeting, which anyone on the network can have written. */
-const char *openssh_after_greeting(const char *said);
+/* Return ssh's stderr after the server's banner, since an attacker can forge the banner. */
+const char *openssh_after_greeting(const char *output);
 /* Set `e` to the last messages of an ssh that has exited, in one line. */
 void openssh_explain(const struct child_result *r, struct err *e);
 

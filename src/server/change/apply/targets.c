@@ -49,7 +49,7 @@ struct look {
 void targets_free(struct target *t, size_t n)
 {
 	for (size_t i = 0; t && i < n; i++)
-		target_release(&t[i]);
+		target_finish(&t[i]);
 	free(t);
 }
 

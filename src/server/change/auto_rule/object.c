@@ -203,7 +203,7 @@ static enum fault unit_fault(const struct finding *f, const char *unit)
 		if (str_eq(f->items[i].name, unit))
 			found = found || f->items[i].state == FINDING_CRIT;
 		else
-			others = others || finding_state_stands(f->items[i].state);
+			others = others || finding_state_is_problem(f->items[i].state);
 	return !found ? FAULT_NONE : others ? FAULT_AMONG_OTHERS : FAULT_ALONE;
 }
 

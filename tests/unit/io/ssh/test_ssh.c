@@ -1414,7 +1414,7 @@ static void auto_follows_ssh_config_and_its_includes(void **state)
 	reaches(&s);
 	s.t->ops->forget(s.t, NULL);
 	shell(&s.sshd, "printf 'Host Web1 outer\\nProxyJump inner\\n' >a.conf");
-	fails(&s, ERR_INPUT, "leads in a circle");
+	fails(&s, ERR_INPUT, "forms a loop");
 	shell(&s.sshd, "printf 'ProxyJump inner\\nNonsense 1\\n' >a.conf");
 	fails(&s, ERR_INPUT, "a.conf: line 2");
 	shell(&s.sshd, "printf 'Match originalhost web1 exec \"echo >>%%s\"\\nProxyJump inner\\n' "

@@ -421,7 +421,7 @@ static void decide(struct world *w)
 	outages_find(s);
 	w->in.minute = w->second / 60;
 	alerts_decide(&out, &w->alerts, &w->in);
-	alert_list_settle(&w->alerts);
+	alert_list_mark_saved(&w->alerts);
 	assert_true(out.next_ms > w->in.now_ms);
 	w->next_ms = out.next_ms;
 	w->news = false;
