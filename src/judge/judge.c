@@ -65,8 +65,10 @@ static bool is_cut_document(
 	       (*at == '[' && strchr(" \t\r\n{[\"", at[1]));
 }
 
-/* `optional` excuses a tool that fails. It does not excuse what opsdeck has not seen, or any
- * account could hide something by making a command slow or its output long. */
+/*
+ * True if output is missing. That is a failure even for an `optional` command, or any account could
+ * hide a problem by making the command slow or its output long.
+ */
 static bool is_incomplete(const struct sample *s)
 {
 	return s->status == SAMPLE_UNLISTED || s->status == SAMPLE_TIMEOUT ||
@@ -137,9 +139,10 @@ static void read_each(struct judge_reading *g, const struct judge_samples *r, co
 		read_no_items(g, name, command, list);
 }
 
-/* Parse the samples. `body` is check.yml. Files that a
- * running change keeps on the host (listed in `params`) are left out. Cannot fail: a read says why
- * it has no value. `g` borrows from the arguments; the caller finishes it. */
+/*
+ * Parse the samples. `body` is check.yml. Cannot fail: a read says why it has no value. `g` borrows
+ * from the arguments; the caller finishes it.
+ */
 static void judge_read(struct judge_reading *g, const struct doc *body,
 	const struct judge_samples *r, const struct redact *redact, const struct doc *params)
 {
@@ -150,7 +153,7 @@ static void judge_read(struct judge_reading *g, const struct doc *body,
 
 	doc_strs(&files, doc_get(params, "opsdeck_secret"));
 	with_files.files = &files;
-	/* Only a comparison needs keyed tokens, and anybody can get a guess into a log. */
+	/* Use keyed tokens only with a baseline: otherwise anybody could test guesses via a log. */
 	if (!doc_get(body, "baseline"))
 		with_files.key = NULL;
 	redact = &with_files;
@@ -206,7 +209,6 @@ void judge_answer_finish(struct judge_answer *a)
 
 /* ---- the catalogue ---- */
 
-/* Parse a check's body and build its jq program. */
 static int read_body(
 	struct doc **body, struct buf *program, const char *name, const char *text, struct err *e)
 {
@@ -225,7 +227,6 @@ static int read_body(
 	return compare_program(program, *body, source, e);
 }
 
-/* Replace the check's body. */
 static void load_body(struct judge_check *c, const char *text)
 {
 	CLEANUP(buf_finish) struct buf program = {0};
@@ -250,7 +251,7 @@ static void compile(struct judge_check *c)
 
 	if (c->problem || !program_compile(c->program, &e))
 		return;
-	compare_blame(c->body, &e);
+	compare_find_compile_error(c->body, &e);
 	c->problem = xasprintf("checks/%s/check.yml: %s", c->name, e.msg);
 }
 
@@ -299,7 +300,6 @@ void judge_free(struct judge *j)
 
 /* ---- one judgement ---- */
 
-/* Copy the redacted samples into the answer. */
 static void copy_samples(struct judge_answer *out, const struct judge_reading *g)
 {
 	out->samples = xcalloc(g->n + 1, sizeof *out->samples);
@@ -393,7 +393,7 @@ static char *explain(const struct compare_input *in)
 	json_write(&text, d);
 	if (text.overflow) {
 		buf_reset(&text);
-		doc_set_str(d, "read", "more than is shown");
+		doc_set_str(d, "read", "too large to show");
 		json_write(&text, d);
 	}
 	return buf_take(&text);

@@ -65,7 +65,7 @@ void judge_answer_finish(struct judge_answer *a);
 /* One check of the catalogue, as sent to the worker. */
 struct judge_source {
 	const char *name;
-	const char *body; /* struct check's body */
+	const char *body; /* the check's definition as JSON */
 	/* The last body that compiled, or NULL. It is used if `body` does not compile. If both are
 	 * the same, compile it only when the first sample arrives. */
 	const char *last_good;

@@ -1,2 +1,2 @@
 state: unknown
-summary: "health: cannot be read: curl's file cannot be read"
+summary: "health: cannot be read: the curl config file cannot be read"

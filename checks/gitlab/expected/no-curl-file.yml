@@ -1,2 +1,2 @@
 state: unknown
-summary: "readiness, liveness: cannot be read: curl's file cannot be read"
+summary: "readiness, liveness: cannot be read: the curl config file cannot be read"

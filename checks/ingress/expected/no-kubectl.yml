@@ -1,2 +1,2 @@
 state: unknown
-summary: nothing that this check looks at is there
+summary: found nothing to check on this host

@@ -1,6 +1,6 @@
 state: unknown
 condition: no-reference
-summary: "no reference yet: adopt takes what is there"
+summary: "no reference yet: adopt the live state"
 items:
   - name: vera seat0
     state: ok

@@ -1,5 +1,5 @@
 state: unknown
 condition: no-reference
-summary: "no reference yet: adopt takes what is there"
+summary: "no reference yet: adopt the live state"
 metrics:
   listeners: 2.0

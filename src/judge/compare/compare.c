@@ -14,7 +14,7 @@
 
 /* Limits of a finding. */
 #define ITEMS_MAX 500
-#define TIMES_MAX 32 /* in one value */
+#define TIMES_MAX 32 /* timestamps in one column value */
 #define METRICS_MAX 200
 #define FACTS_MAX (64 * 1024)
 
@@ -29,7 +29,7 @@ static void add_plugin_verdict(
 	verdict_add(l, state, id, "%s%s%s", r->item ? r->item : "", r->item ? ": " : "", text);
 }
 
-/* Take over the state and the metrics of monitoring plugins. */
+/* Copy the state and the metrics from the results of Nagios plugins. */
 static void judge_plugins(
 	struct verdict_list *l, struct finding *out, const struct compare_input *in)
 {
@@ -93,7 +93,10 @@ static void add_value(struct buf *values, const char *name, const struct doc *d)
 	CLEANUP_FREE char *line = compare_one_line(doc_str(both ? doc_get(d, "text") : d));
 	CLEANUP(buf_finish) struct buf text = {0};
 
-	buf_adds(&text, doc_type(d) == DOC_BOOL ? doc_bool(d) ? "yes" : "no" : line);
+	if (doc_type(d) == DOC_BOOL)
+		buf_adds(&text, doc_bool(d) ? "yes" : "no");
+	else
+		buf_adds(&text, line);
 	for (size_t i = 0; doc_type(d) == DOC_LIST && i < doc_len(d) && i < TIMES_MAX; i++)
 		buf_addf(&text, "%s%.10g", i ? " " : "", doc_real(doc_at(d, i)));
 	values_add(values, name,
@@ -108,7 +111,7 @@ static bool is_in_summary(const struct doc *item)
 	return doc_get_bool(item, VALUE_IN_SUMMARY, doc_get_bool(item, "told", false));
 }
 
-/* Take the keys of a map that the check declares as columns, and the id. Heap; NULL if none. */
+/* Encode an item's ID and its values for the check's columns; NULL if none. Caller frees. */
 static char *take_values(const struct doc *check, const struct doc *map)
 {
 	const struct doc *columns = doc_get(check, "columns");
@@ -203,7 +206,7 @@ static void take_facts(struct finding *out, const struct doc *facts)
 	json_write(&text, facts);
 	if (text.overflow) {
 		buf_finish(&text);
-		out->facts = xstrdup("{\"note\":\"more facts than are kept\"}");
+		out->facts = xstrdup("{\"note\":\"the facts are too large to store\"}");
 	} else {
 		out->facts = buf_take(&text);
 	}
@@ -254,8 +257,7 @@ static struct doc *run_program(struct verdict_list *l, const struct compare_inpu
 	return result;
 }
 
-/* True if each removed line has come back with other tokens in place of lost ones, and nothing else
- * differs. */
+/* True if the diff only replaces redaction tokens that were made with a lost key. */
 static bool differs_by_tokens(const struct diff *d, bool of_files, const char *lost)
 {
 	CLEANUP_FREE bool *used = xcalloc(d->line_count + 1, sizeof *used);
@@ -282,7 +284,7 @@ static bool differs_by_tokens(const struct diff *d, bool of_files, const char *l
 	return d->added == d->removed;
 }
 
-/* Whether such a secret has changed cannot be known. */
+/* Tokens from a lost key cannot be compared, so report "no reference" instead of drift. */
 static void excuse_lost_tokens(struct verdict_list *l, const struct compare_input *in)
 {
 	const char *lost = doc_get_str(in->params, "opsdeck_lost", NULL);
@@ -293,7 +295,7 @@ static void excuse_lost_tokens(struct verdict_list *l, const struct compare_inpu
 		if (str_eq(v->id, "diff")) {
 			v->state = FINDING_UNKNOWN;
 			str_set(&v->id, "no-reference");
-			str_set(&v->text, "a key that is lost hid the secrets of the reference: "
+			str_set(&v->text, "the reference was redacted with a key that is lost: "
 					  "adopt it again");
 		}
 	l->condition = CONDITION_NO_REFERENCE;

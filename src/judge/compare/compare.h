@@ -21,7 +21,7 @@ struct strs;
 int compare_program(
 	struct buf *out, const struct doc *check, const char *source, struct err *e) WARN_UNUSED;
 /* Find out which expression of a check does not compile, and why. Always set a message. */
-void compare_blame(const struct doc *check, struct err *e);
+void compare_find_compile_error(const struct doc *check, struct err *e);
 /* jq definitions that every check may use; documented in opsdeck-check(5). */
 extern const char compare_prelude[];
 

@@ -40,7 +40,7 @@ static struct doc *explain_rule(
 	return d;
 }
 
-/* A copy in which the secret entries of archives have only their path. */
+/* Copy a document, reducing each secret file entry to its path. */
 static struct doc *without_secret_files(const struct doc *d)
 {
 	bool is_list = doc_type(d) == DOC_LIST;

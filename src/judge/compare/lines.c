@@ -23,8 +23,8 @@
 static const char except_mark[] = " # except:", note_mark[] = " # note:";
 
 struct ref_line {
-	char *text;   /* normalised */
-	char *reason; /* text after the mark; or NULL */
+	char *text;   /* the entry, redacted and sanitized */
+	char *reason; /* text after "# except:" or "# note:"; or NULL */
 	int no;	      /* line number in the file */
 	bool except;
 };
@@ -140,7 +140,6 @@ static int by_text(const void *a, const void *b)
 	return strcmp(((const struct ref_line *)a)->text, ((const struct ref_line *)b)->text);
 }
 
-/* qsort() must not get NULL, which is what an empty reference has. */
 static void sort_ref(struct ref_lines *ref)
 {
 	arr_sort(ref->v, ref->n, sizeof *ref->v, by_text);
@@ -153,7 +152,7 @@ static struct ref_line *find_line(const struct ref_lines *r, const char *text)
 	return r->n ? bsearch(&key, r->v, r->n, sizeof *r->v, by_text) : NULL;
 }
 
-/* A token stands for itself, although it looks like a bracket expression. */
+/* Like fnmatch(), but a [secret-...] token is literal text, not a bracket expression. */
 static bool matches(const char *pattern, const char *text)
 {
 	CLEANUP(buf_finish) struct buf escaped = {0};

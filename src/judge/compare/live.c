@@ -15,14 +15,12 @@ const char *live_root(const struct compare_input *in)
 {
 	const char *root = doc_get_str(doc_get(in->check, "baseline"), "root", "/");
 	size_t n = strlen(root);
-	const char *value;
 	CLEANUP_FREE char *name = NULL;
 
 	if (n < 3 || root[0] != '{' || root[n - 1] != '}')
 		return root;
 	name = xstrndup(root + 1, n - 2);
-	value = doc_get_str(in->params, name, NULL);
-	return value;
+	return doc_get_str(in->params, name, NULL);
 }
 
 /* Join root and path: "/etc" and "sudoers.d" give "etc/sudoers.d"; "." is the root itself. Return

@@ -20,7 +20,7 @@ struct verdict_line {
 	enum finding_state state;
 	char *text;
 	char *id;
-	bool in_summary; /* leave the text out if another one explains a state as bad */
+	bool in_summary; /* omit from the summary if another verdict is at least as bad */
 };
 
 struct verdict_list {
@@ -33,7 +33,7 @@ struct verdict_list {
 	bool of_files;	    /* the diff compares a directory, not a list of lines */
 };
 
-/* The result is borrowed until the next change of the list. */
+/* Append a verdict. The result is borrowed until the list changes again. */
 struct verdict_line *verdict_add(struct verdict_list *l, enum finding_state state, const char *id,
 	const char *fmt, ...) __attribute__((format(printf, 4, 5)));
 void verdict_list_finish(struct verdict_list *l);
@@ -57,7 +57,6 @@ struct doc *compare_program_input(const struct compare_input *in);
 bool compare_unread(const struct compare_input *in, const struct compare_read *r);
 /* Add verdicts for commands that could not be read. Return true if at least one could be read. */
 bool compare_reads(struct verdict_list *l, const struct compare_input *in);
-/* Add the verdict "no reference yet". */
 void compare_no_reference(struct verdict_list *l);
 
 /* ---- lines ---- */
@@ -69,8 +68,8 @@ void compare_lines(struct verdict_list *l, const struct compare_input *in, const
 struct doc *compare_lines_entries(const struct compare_input *in);
 enum line_standing {
 	LINE_NEW,
-	LINE_KNOWN,    /* the reference has it, or there is no reference yet */
-	LINE_EXCEPTED, /* the reference gives a reason for it */
+	LINE_KNOWN,    /* the line is in the reference, or there is no reference yet */
+	LINE_EXCEPTED, /* the reference has an exception or a note for the line */
 };
 enum line_standing compare_lines_standing(const struct compare_input *in, const char *line);
 /* Append the new reference. Fails if `live` is not a list of strings. */

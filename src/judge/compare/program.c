@@ -188,7 +188,7 @@ static bool list_compiles(const struct doc *check, const char *list, const char 
 	return true;
 }
 
-void compare_blame(const struct doc *check, struct err *e)
+void compare_find_compile_error(const struct doc *check, struct err *e)
 {
 	static const char *const keys[] = {"facts", "ok", "items", "valid_until"};
 	const char *from = doc_get_str(doc_get(check, "baseline"), "from", NULL);

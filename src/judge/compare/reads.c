@@ -11,7 +11,11 @@
 
 static const char *read_status(const struct compare_read *r)
 {
-	return r->read ? "ran" : r->absent ? "absent" : r->sudo_missing ? "sudo" : "failed";
+	if (r->read)
+		return "ran";
+	if (r->absent)
+		return "absent";
+	return r->sudo_missing ? "sudo" : "failed";
 }
 
 /* Skip sudo's warnings that the host's own name does not resolve. They are harmless and come before
@@ -143,7 +147,7 @@ static const char *why_absent(const struct compare_input *in)
 	for (size_t i = 0; i < in->read_count; i++)
 		if (in->reads[i].why)
 			return in->reads[i].why;
-	return "nothing that this check looks at is there";
+	return "found nothing to check on this host";
 }
 
 /* A required command that could not be read makes the finding unknown, never ok. */

@@ -27,7 +27,7 @@ struct side {
 	const struct manifest_entry *entry; /* NULL if the file does not exist */
 	const char *data; /* NULL for a directory or link, or if contents were not kept */
 	size_t len;
-	bool token; /* a reference that is one token for the whole file */
+	bool token; /* the reference has only a token for the file's content */
 	bool live;
 	bool is_public;
 	const char *sum; /* live: the SHA-256 of contents that the host has not sent; or NULL */
@@ -48,14 +48,14 @@ struct tree {
 
 /* ---- comparing ---- */
 
-static void add_note(struct tree *t, struct buf *said, const char *text)
+static void add_note(struct tree *t, struct buf *notes, const char *text)
 {
 	diff_add(t->diff, DIFF_NOTE, 0, 0, text, strlen(text));
-	buf_addf(said, "%s%s", said->len ? ", " : "", text);
+	buf_addf(notes, "%s%s", notes->len ? ", " : "", text);
 }
 
 static void __attribute__((format(printf, 3, 4)))
-add_notef(struct tree *t, struct buf *said, const char *fmt, ...)
+add_notef(struct tree *t, struct buf *notes, const char *fmt, ...)
 {
 	va_list ap;
 	CLEANUP_FREE char *text = NULL;
@@ -63,23 +63,23 @@ add_notef(struct tree *t, struct buf *said, const char *fmt, ...)
 	va_start(ap, fmt);
 	text = xvasprintf(fmt, ap);
 	va_end(ap);
-	add_note(t, said, text);
+	add_note(t, notes, text);
 }
 
-static void diff_metadata(struct tree *t, struct buf *said, const struct manifest_entry *ref,
+static void diff_metadata(struct tree *t, struct buf *notes, const struct manifest_entry *ref,
 	const struct manifest_entry *live, const struct doc *except)
 {
 	if (!str_eq(ref->type, live->type))
-		add_notef(t, said, "%s -> %s", ref->type, live->type);
+		add_notef(t, notes, "%s -> %s", ref->type, live->type);
 	/* The mode of a symlink has no meaning (symlink(7)). */
 	if (ref->mode != live->mode && !except_ignores(except, "mode") &&
 		!str_eq(live->type, "symlink"))
-		add_notef(t, said, "mode %04o -> %04o", ref->mode, live->mode);
+		add_notef(t, notes, "mode %04o -> %04o", ref->mode, live->mode);
 	if ((ref->uid != live->uid || ref->gid != live->gid) && !except_ignores(except, "owner"))
-		add_notef(t, said, "owner %lld:%lld -> %lld:%lld", (long long)ref->uid,
+		add_notef(t, notes, "owner %lld:%lld -> %lld:%lld", (long long)ref->uid,
 			(long long)ref->gid, (long long)live->uid, (long long)live->gid);
 	if (!str_eq(ref->link, live->link) && !except_ignores(except, "content"))
-		add_notef(t, said, "link %s -> %s", ref->link ? ref->link : "(none)",
+		add_notef(t, notes, "link %s -> %s", ref->link ? ref->link : "(none)",
 			live->link ? live->link : "(none)");
 }
 
@@ -116,7 +116,7 @@ static char *normalise(
 	return buf_take(&out);
 }
 
-static void diff_contents(struct tree *t, struct buf *said, const struct side *ref,
+static void diff_contents(struct tree *t, struct buf *notes, const struct side *ref,
 	const struct side *live, const struct doc *except)
 {
 	size_t old_len, new_len;
@@ -132,13 +132,13 @@ static void diff_contents(struct tree *t, struct buf *said, const struct side *r
 	diff_lines(d, old, old_len, new, new_len, NULL);
 	diff_trim(d, CONTEXT_LINES);
 	diff_append(t->diff, d);
-	buf_adds(said, said->len ? ", " : "");
+	buf_adds(notes, notes->len ? ", " : "");
 	if (t->secret)
-		buf_adds(said, old && new ? "private content changed" : "private");
+		buf_adds(notes, old && new ? "private content changed" : "private");
 	else if (d->added || d->removed)
-		buf_addf(said, "+%d -%d", d->added, d->removed);
+		buf_addf(notes, "+%d -%d", d->added, d->removed);
 	else
-		buf_adds(said, "contents differ");
+		buf_adds(notes, "contents differ");
 }
 
 /* True if the host's hashes alone show that the contents are those of the reference. */
@@ -156,32 +156,32 @@ static bool has_same_hash(const struct side *ref, const struct side *live)
 	return str_eq(sum, live->sum);
 }
 
-static void compare_both(struct tree *t, struct buf *said, const struct side *ref,
+static void compare_both(struct tree *t, struct buf *notes, const struct side *ref,
 	const struct side *live, const struct doc *except)
 {
-	diff_metadata(t, said, ref->entry, live->entry, except);
+	diff_metadata(t, notes, ref->entry, live->entry, except);
 	if (except_ignores(except, "content") || has_same_hash(ref, live))
 		return;
 	if (str_eq(ref->entry->type, "file") && !ref->data)
-		add_note(t, said, "the reference has no contents for it");
+		add_note(t, notes, "the reference has no contents for it");
 	else
-		diff_contents(t, said, ref, live, except);
+		diff_contents(t, notes, ref, live, except);
 }
 
-static void compare_one_side(struct tree *t, struct buf *said, const struct side *ref,
+static void compare_one_side(struct tree *t, struct buf *notes, const struct side *ref,
 	const struct side *live, const struct doc *except)
 {
 	const struct manifest_entry *e = live->entry ? live->entry : ref->entry;
 
 	if (live->entry && !manifest_fits_git(e->path))
-		add_note(t, said, "git cannot keep this name: add its path to exceptions.yml");
+		add_note(t, notes, "git cannot keep this name: add its path to exceptions.yml");
 	else if (live->entry)
-		add_note(t, said, "not in the reference");
+		add_note(t, notes, "not in the reference");
 	else
-		add_note(t, said, "missing on the host");
-	add_notef(t, said, "%s %04o %lld:%lld%s%s", e->type, e->mode, (long long)e->uid,
+		add_note(t, notes, "missing on the host");
+	add_notef(t, notes, "%s %04o %lld:%lld%s%s", e->type, e->mode, (long long)e->uid,
 		(long long)e->gid, e->link ? " -> " : "", e->link ? e->link : "");
-	diff_contents(t, said, ref, live, except);
+	diff_contents(t, notes, ref, live, except);
 }
 
 static bool is_shared_sudoers(const struct compare_file *own, const struct side *live)
@@ -201,7 +201,7 @@ static const struct compare_file *own_sudoers(const struct tree *t, const char *
 	return str_eq(path, &SUDOERS_FILE[1]) ? compare_ref(t->in, JUDGE_OWN_SUDOERS) : NULL;
 }
 
-/* A host that has no gate yet may have the file of an earlier enrolment. */
+/* The expected content of opsdeck's own sudoers file; older and shared forms also pass. */
 static struct side own_side(const struct compare_file *own, const struct side *live)
 {
 	static char type[] = "file", path[] = SUDOERS_FILE;
@@ -214,8 +214,7 @@ static struct side own_side(const struct compare_file *own, const struct side *l
 	return (struct side){.entry = &entry, .data = own->data, .len = own->len};
 }
 
-/* See base/codec/redact/private.h. `released`: an operator is shown the text before it is stored.
- */
+/* True if the file's text must be hidden. `released`: an operator reviews it for adoption. */
 static bool is_private(const struct tree *t, const char *path, const struct side *ref,
 	const struct side *live, bool released)
 {
@@ -230,7 +229,7 @@ static bool is_private(const struct tree *t, const char *path, const struct side
 	return is_file(live) && !file_is_open(path, live->is_public, live->data, live->len);
 }
 
-/* What is no longer watched stays in the reference until the next adoption. */
+/* True if the path is still watched. Others stay in the reference until the next adoption. */
 static bool is_watched(const struct tree *t, const char *path)
 {
 	CLEANUP_FREE char *absolute = xasprintf("/%s", path);
@@ -243,7 +242,7 @@ static void compare_path(
 	struct tree *t, const char *path, const struct side *ref, const struct side *live)
 {
 	const struct doc *except = except_find(t->in->params, path);
-	CLEANUP(buf_finish) struct buf said = {0};
+	CLEANUP(buf_finish) struct buf notes = {0};
 	size_t start = t->diff->line_count;
 
 	if ((!live->entry && (except_ignores(except, "missing") || !is_watched(t, path))) ||
@@ -252,14 +251,14 @@ static void compare_path(
 	t->secret = is_private(t, path, ref, live, false);
 	diff_add(t->diff, DIFF_FILE, 0, 0, path, strlen(path));
 	if (ref->entry && live->entry)
-		compare_both(t, &said, ref, live, except);
+		compare_both(t, &notes, ref, live, except);
 	else
-		compare_one_side(t, &said, ref, live, except);
-	if (!said.len) {
+		compare_one_side(t, &notes, ref, live, except);
+	if (!notes.len) {
 		free(t->diff->lines[start].text);
 		t->diff->line_count = start;
 	} else if (t->files++ < SUMMARY_FILES) {
-		buf_addf(&t->summary, "%s/%s: %s", t->summary.len ? "; " : "", path, said.data);
+		buf_addf(&t->summary, "%s/%s: %s", t->summary.len ? "; " : "", path, notes.data);
 		if (own_sudoers(t, path))
 			buf_addf(&t->summary, " (`%s` restores it)",
 				str_eq(path, &SETUP_SUDOERS_FILE[1]) ? "sudo opsdeck setup"
@@ -376,15 +375,13 @@ void compare_tree(struct verdict_list *l, const struct compare_input *in)
 	struct err e = {0};
 	struct tree t;
 
-	if (!tree_read(in)) {
-		/* compare_reads() has already reported it. */
-	} else if (tree_open(&t, in, &e) ||
-		   (file && manifest_read(&t.ref, file->data, file->len, path, &e))) {
+	if (!tree_read(in)) /* compare_reads() has already reported the failure */
+		return;
+	if (tree_open(&t, in, &e) ||
+		(file && manifest_read(&t.ref, file->data, file->len, path, &e))) {
 		verdict_add(l, FINDING_UNKNOWN, "baseline", "%s", e.msg);
-		tree_close(&t);
 	} else if (!file) {
 		compare_no_reference(l);
-		tree_close(&t);
 	} else {
 		t.verdicts = l;
 		t.diff = diff_new();
@@ -398,8 +395,8 @@ void compare_tree(struct verdict_list *l, const struct compare_input *in)
 		} else {
 			diff_free(t.diff);
 		}
-		tree_close(&t);
 	}
+	tree_close(&t);
 }
 
 static bool ignored_whole(const struct tree *t, const char *path)
@@ -419,8 +416,10 @@ static void emit_file(const struct tree *t, const char *below, const char *data,
 	fn(arg, path, data, n);
 }
 
-/* An operator's adoption releases the file that it names, and new files whose own mode lets
- * everybody read them. */
+/*
+ * True if this adoption may store the file's text: the operator has named the file, or it is new
+ * and world-readable.
+ */
 static bool is_released(const struct tree *t, const struct side *ref, const struct side *live)
 {
 	const char *named = doc_get_str(t->in->params, "opsdeck_release", NULL);
@@ -483,7 +482,7 @@ int compare_tree_adopt(
 	if (tree_open(&t, in, e))
 		return -1;
 	if (old && manifest_read(&t.ref, old->data, old->len, name, NULL))
-		t.ref = (struct manifest){0}; /* adopting fixes it */
+		t.ref = (struct manifest){0}; /* the adoption replaces a broken MANIFEST */
 	for (size_t i = 0; i < t.live.entries.count; i++) {
 		struct side side = live_side(&t, i);
 		struct manifest_entry entry = *side.entry;

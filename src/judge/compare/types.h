@@ -18,16 +18,16 @@ struct compare_read {
 	const char *command;
 	const char *item;	    /* name of the item; NULL without `each` */
 	const struct doc *item_doc; /* the item from the host's params; NULL if not there */
-	bool read;		    /* value is set */
+	bool read;		    /* the output was parsed into `value` */
 	bool absent; /* skipped: its `present:` path does not exist, or `each:` has no items (then
 			`why` is set) */
 	bool sudo_missing; /* sudo refused the command */
 	bool optional;	   /* may fail without making the finding unknown */
-	const char *why;   /* why it could not be read, one line */
+	const char *why;   /* why the output could not be parsed; one line */
 	int exit_status;
 	bool unfinished;	 /* the output does not end with a newline */
 	const char *err;	 /* redacted stderr */
-	const struct doc *value; /* redacted */
+	const struct doc *value; /* the parsed output, redacted */
 	const struct doc *raw;	 /* tar: unredacted entries; otherwise NULL */
 };
 
@@ -37,23 +37,25 @@ struct compare_file {
 	size_t len;
 };
 
-/* One such file is not in git, since it follows from fleet.yml and the checks: the sudoers file
- * that opsdeck itself needs on the host now. */
+/*
+ * A generated reference file that is not in git: the sudoers file that opsdeck needs on the host,
+ * according to fleet.yml and the checks.
+ */
 #define JUDGE_OWN_SUDOERS "sudoers.own"
-/* Nor is the one that `opsdeck setup` has written on the bastion, which follows from serve.yml. */
+/* Also generated, from serve.yml: the sudoers file that `opsdeck setup` writes on the bastion. */
 #define JUDGE_SETUP_SUDOERS "sudoers.setup"
 
 struct compare_input {
 	const char *name;	 /* name of the check */
 	const struct doc *check; /* check.yml */
-	const char *problem;	 /* why its programs do not compile; or NULL */
+	const char *problem;	 /* why the check does not compile; or NULL */
 	struct program *program; /* compiled from the text of compare_program() */
 	const struct compare_read *reads;
 	size_t read_count;
 	const struct compare_file *refs;
 	size_t ref_count;
 	int64_t now_ms;
-	const struct doc *params, *previous; /* maps, or NULL */
+	const struct doc *params, *previous; /* $params and $previous for jq; maps, or NULL */
 	const struct redact *redact;
 };
 

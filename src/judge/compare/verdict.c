@@ -15,7 +15,7 @@
 
 /* Limits of a finding. */
 #define SUMMARY_MAX 400
-#define SAID_MAX 4
+#define SHOWN_MAX 4
 #define TEXT_MAX 400
 #define DIFF_LINES_MAX 4000
 
@@ -44,8 +44,7 @@ void verdict_list_finish(struct verdict_list *l)
 
 void compare_no_reference(struct verdict_list *l)
 {
-	verdict_add(
-		l, FINDING_UNKNOWN, "no-reference", "no reference yet: adopt takes what is there");
+	verdict_add(l, FINDING_UNKNOWN, "no-reference", "no reference yet: adopt the live state");
 	l->condition = CONDITION_NO_REFERENCE;
 }
 
@@ -88,7 +87,7 @@ static void take_diff(struct finding *out, struct verdict_list *l)
 	out->diff = buf_take(&text);
 }
 
-/* The rank of the worst state that has a text of its own; -1 if none has. */
+/* The rank of the worst verdict whose text must be in the summary; -1 if there is none. */
 static int explained_rank(const struct verdict_list *l)
 {
 	for (size_t i = 0; i < l->n; i++)
@@ -97,26 +96,26 @@ static int explained_rank(const struct verdict_list *l)
 	return -1;
 }
 
-/* The list is sorted, the worst first. */
+/* Build the finding's summary from the verdicts, which must be sorted worst first. */
 static void take_summary(struct finding *out, const struct verdict_list *l)
 {
 	CLEANUP(buf_finish) struct buf text = {.max = SUMMARY_MAX};
 	int explained = explained_rank(l);
-	size_t said = 0, more = 0;
+	size_t shown = 0, more = 0;
 	const char *blank;
 
 	for (size_t i = 0; i < l->n; i++) {
 		if (!l->v[i].text[0] ||
 			(l->v[i].in_summary && finding_state_rank(l->v[i].state) <= explained))
 			continue;
-		if (said == SAID_MAX)
+		if (shown == SHOWN_MAX)
 			more++;
 		else
-			buf_addf(&text, "%s%s", said++ ? "; " : "", l->v[i].text);
+			buf_addf(&text, "%s%s", shown++ ? "; " : "", l->v[i].text);
 	}
 	if (more)
 		buf_addf(&text, "; and %zu more", more);
-	if (!said)
+	if (!shown)
 		buf_adds(&text, "this is not ok, but the check gives no reason");
 	free(out->summary);
 	out->summary = compare_one_line(buf_str(&text));
@@ -154,7 +153,7 @@ static void take_fingerprint(struct finding *out, const struct verdict_list *l, 
 	free(ids);
 }
 
-/* The cause for the file whose header is at `at`. Its mark changes with every further edit. */
+/* Add a cause for the file at diff line `at`, with a hash that changes on every further edit. */
 static void add_file_cause(struct buf *causes, const struct diff *d, size_t at)
 {
 	CLEANUP(buf_finish) struct buf text = {0};

@@ -21,7 +21,7 @@ struct program {
 	const char *prelude;
 	char *text;
 	jq_state *jq;	  /* NULL until compiled */
-	struct err error; /* why it does not compile */
+	struct err error; /* why the program does not compile */
 };
 
 struct program *program_new(const char *prelude, const char *text)

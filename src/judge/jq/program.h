@@ -29,7 +29,7 @@ int program_compile(struct program *p, struct err *e) WARN_UNUSED;
 
 struct program_vars {
 	int64_t now_s;
-	const struct doc *params, *previous; /* NULL = null */
+	const struct doc *params, *previous; /* NULL becomes jq's null */
 };
 
 /* Run the program and return its first result, which the caller frees. Compile it first if needed.

@@ -33,7 +33,7 @@ static bool dig_is_class(const char *s, size_t n)
 	return n == 2 && (!memcmp(s, "IN", 2) || !memcmp(s, "CH", 2) || !memcmp(s, "HS", 2));
 }
 
-static void put(struct doc *d, const char *key, const char *s, size_t n)
+static void set_text(struct doc *d, const char *key, const char *s, size_t n)
 {
 	doc_set(d, key, doc_new_strn(s, n));
 }
@@ -72,11 +72,11 @@ static struct doc *dig_record(const char *s)
 		w = dig_word(&at, &n);
 	}
 	if (w && dig_is_class(w, n)) {
-		put(d, "class", w, n);
+		set_text(d, "class", w, n);
 		w = dig_word(&at, &n);
 		if (w && name) {
-			put(d, "name", name, name_len);
-			put(d, "type", w, n);
+			set_text(d, "name", name, name_len);
+			set_text(d, "type", w, n);
 			doc_set_str(d, "data", at + strspn(at, " \t"));
 			return d;
 		}
@@ -103,7 +103,7 @@ struct dig_reading {
 	size_t rows;
 };
 
-static struct doc *reply(struct dig_reading *r)
+static struct doc *begin_reply(struct dig_reading *r)
 {
 	struct doc *d = doc_new_map();
 
@@ -120,9 +120,9 @@ static struct doc *reply(struct dig_reading *r)
 	return d;
 }
 
-static struct doc *current(struct dig_reading *r)
+static struct doc *current_reply(struct dig_reading *r)
 {
-	return r->now ? r->now : reply(r);
+	return r->now ? r->now : begin_reply(r);
 }
 
 /* ---- records ---- */
@@ -132,7 +132,7 @@ static void add_record(struct dig_reading *r, const char *s)
 	if (r->section == SECTION_OTHER || r->rows == PARSE_ROWS_MAX)
 		return;
 	r->rows++;
-	current(r);
+	current_reply(r);
 	doc_push(r->section == SECTION_AUTHORITY ? r->authority : r->records, dig_record(s));
 }
 
@@ -168,13 +168,13 @@ static bool in_brackets(struct dig_reading *r, char *line)
 	return true;
 }
 
-/* ---- plain ---- */
+/* ---- dig's default format ---- */
 
 static void set_error(struct dig_reading *r, const char *text)
 {
 	/* Start a new reply, because a question without an answer has no header of its own. */
 	if (!r->now || doc_get(r->now, "status") || doc_get(r->now, "error"))
-		reply(r);
+		begin_reply(r);
 	doc_set_str(r->now, "error", text);
 	r->now = NULL;
 	/* The packet follows in hexadecimal. */
@@ -182,16 +182,16 @@ static void set_error(struct dig_reading *r, const char *text)
 		r->section = SECTION_OTHER;
 }
 
-static void header(struct dig_reading *r, const char *line)
+static void read_header(struct dig_reading *r, const char *line)
 {
 	const char *status = strstr(line, "status: ");
 
-	reply(r);
+	begin_reply(r);
 	if (status)
-		put(r->now, "status", status + 8, strcspn(status + 8, ",; "));
+		set_text(r->now, "status", status + 8, strcspn(status + 8, ",; "));
 }
 
-/* "flags: qr aa rd ra; QUERY: 1, ..." and YAML's "flags: qr aa rd ra" */
+/* Parse dig's flags: "qr aa rd ra; QUERY: 1, ...", or in YAML "qr aa rd ra". */
 static void set_flags(struct doc *reply, const char *s)
 {
 	struct doc *list = doc_new_list();
@@ -205,12 +205,12 @@ static void set_flags(struct doc *reply, const char *s)
 	doc_set(reply, "flags", list);
 }
 
-/* "127.0.0.1#53(name) (UDP)" */
+/* Parse dig's server address, as in "127.0.0.1#53(name) (UDP)". */
 static void set_server(struct doc *reply, const char *s)
 {
 	size_t n = strcspn(s, "#( ");
 
-	put(reply, "server", s, n);
+	set_text(reply, "server", s, n);
 	if (s[n] == '#')
 		doc_set_int(reply, "port", strtol(s + n + 1, NULL, 10));
 }
@@ -222,11 +222,11 @@ static void set_question(struct doc *reply, const char *s)
 	const char *w = dig_word(&s, &n);
 
 	if (w)
-		put(d, "name", w, n);
+		set_text(d, "name", w, n);
 	while ((w = dig_word(&s, &n)) && dig_is_class(w, n))
 		;
 	if (w)
-		put(d, "type", w, n);
+		set_text(d, "type", w, n);
 	doc_set(reply, "question", d);
 }
 
@@ -241,7 +241,7 @@ static bool is_failure(const char *s)
 	return false;
 }
 
-static void banner(struct dig_reading *r, const char *line)
+static void read_banner(struct dig_reading *r, const char *line)
 {
 	const char *at = strstr(line, " @");
 
@@ -249,31 +249,31 @@ static void banner(struct dig_reading *r, const char *line)
 	r->asked = at ? xstrndup(at + 2, strcspn(at + 2, " #")) : NULL;
 }
 
-static void section(struct dig_reading *r, const char *name)
+static void begin_section(struct dig_reading *r, const char *name)
 {
 	r->section = str_starts(name, "ANSWER")	     ? SECTION_ANSWER
 		     : str_starts(name, "AUTHORITY") ? SECTION_AUTHORITY
 						     : SECTION_OTHER;
 }
 
-static void remark(struct dig_reading *r, const char *line)
+static void read_comment(struct dig_reading *r, const char *line)
 {
 	const char *text = line + strspn(line, "; ");
 
 	if (str_starts(text, "<<>>"))
-		banner(r, line);
+		read_banner(r, line);
 	else if (str_starts(text, "->>HEADER<<-"))
-		header(r, text);
+		read_header(r, text);
 	else if (is_failure(text))
 		set_error(r, text);
 	else if (str_starts(text, "flags: "))
-		set_flags(current(r), text + 7);
+		set_flags(current_reply(r), text + 7);
 	else if (str_ends(text, " SECTION:"))
-		section(r, text);
+		begin_section(r, text);
 	else if (str_starts(text, "Query time: "))
-		doc_set_int(current(r), "ms", strtol(text + 12, NULL, 10));
+		doc_set_int(current_reply(r), "ms", strtol(text + 12, NULL, 10));
 	else if (str_starts(text, "SERVER: "))
-		set_server(current(r), text + 8);
+		set_server(current_reply(r), text + 8);
 	else if (line[1] != ';' && line[1] != ' ' && r->now && !doc_get(r->now, "question"))
 		set_question(r->now, text);
 }
@@ -309,11 +309,11 @@ static int64_t yaml_time(const char *s)
 
 static void yaml_key(struct dig_reading *r, char *line)
 {
-	struct doc *d = current(r);
+	struct doc *d = current_reply(r);
 	char *value = strstr(line, ": ");
 
 	if (str_ends(line, "_SECTION:")) {
-		section(r, line);
+		begin_section(r, line);
 		return;
 	}
 	if (!value)
@@ -337,7 +337,7 @@ static void yaml_key(struct dig_reading *r, char *line)
 static void yaml_line(struct dig_reading *r, char *line)
 {
 	if (str_eq(line, "- type: MESSAGE")) {
-		reply(r);
+		begin_reply(r);
 	} else if (str_eq(line, "- type: DIG_ERROR")) {
 		r->now = NULL;
 		r->section = SECTION_ERROR;
@@ -346,7 +346,7 @@ static void yaml_line(struct dig_reading *r, char *line)
 			set_error(r, line);
 	} else if (str_starts(line, "- ") && r->section != SECTION_NONE) {
 		line = unquote(line + 2);
-		if (r->section == SECTION_OTHER && !doc_get(current(r), "question"))
+		if (r->section == SECTION_OTHER && !doc_get(current_reply(r), "question"))
 			set_question(r->now, line);
 		else
 			add_record(r, line);
@@ -372,7 +372,7 @@ static void read_line(struct dig_reading *r, char *line)
 	if (in_brackets(r, line))
 		return;
 	if (*line == ';')
-		remark(r, line);
+		read_comment(r, line);
 	else if (r->yaml)
 		yaml_line(r, line);
 	else
@@ -419,8 +419,8 @@ int parse_dig(struct doc **out, const char *s, size_t n, struct err *e)
 	free(r.asked);
 	if (r.rows == PARSE_ROWS_MAX || !doc_len(r.replies)) {
 		doc_free(r.replies);
-		return err_set(e, ERR_INPUT,
-			r.rows ? "more records than can be held" : "no reply of dig is in it");
+		return err_set(
+			e, ERR_INPUT, r.rows ? "too many DNS records" : "dig printed no reply");
 	}
 	*out = r.replies;
 	return 0;

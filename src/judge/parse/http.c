@@ -37,7 +37,7 @@ static struct doc *take_transfer_info(struct line *text)
 	}
 	text->n = (size_t)(last.s - text->s);
 	if (text->n)
-		text->n--; /* the newline before it */
+		text->n--; /* also drop the newline before curl's JSON line */
 	return d;
 }
 
@@ -64,7 +64,7 @@ static int64_t take_headers(struct line *text)
 	return code;
 }
 
-static void copy(struct doc *out, const char *key, const struct doc *from, const char *theirs)
+static void copy_field(struct doc *out, const char *key, const struct doc *from, const char *theirs)
 {
 	const struct doc *v = doc_get(from, theirs);
 
@@ -113,15 +113,15 @@ static void put_error(struct doc *out, const struct doc *trailer, struct line te
 	size_t err_len, int exit_status)
 {
 	const char *msg = doc_get_str(trailer, "errormsg", NULL);
-	CLEANUP_FREE char *said = NULL;
+	CLEANUP_FREE char *message = NULL;
 
 	if (exit_status)
-		said = curl_error(err, err_len);
-	if (exit_status && !said && !msg)
-		said = curl_error(text.s, text.n);
-	if (exit_status && !said && !msg)
-		said = xasprintf("curl ended with %d", exit_status);
-	doc_set(out, "error", doc_new_str(said ? said : exit_status ? msg : NULL));
+		message = curl_error(err, err_len);
+	if (exit_status && !message && !msg)
+		message = curl_error(text.s, text.n);
+	if (exit_status && !message && !msg)
+		message = xasprintf("curl ended with %d", exit_status);
+	doc_set(out, "error", doc_new_str(message ? message : exit_status ? msg : NULL));
 }
 
 /* `curl -f` gives the status code only in its error message. */
@@ -151,14 +151,14 @@ static bool sent_no_request(int exit_status)
 	return exit_status >= 124 || (exit_status > 0 && memchr(own, exit_status, sizeof own));
 }
 
-static int fail_unasked(struct doc *d, int exit_status, struct err *e)
+static int fail_unsent(struct doc *d, int exit_status, struct err *e)
 {
 	const char *error = doc_get_str(d, "error", "");
 
 	if (exit_status == 2 || exit_status == 26)
-		err_set(e, ERR_INPUT, "curl's file cannot be read");
+		err_set(e, ERR_INPUT, "the curl config file cannot be read");
 	else
-		err_set(e, ERR_INPUT, "nothing was asked: %s", error);
+		err_set(e, ERR_INPUT, "no request was sent: %s", error);
 	doc_free(d);
 	return -1;
 }
@@ -181,14 +181,14 @@ int parse_http(struct doc **out, const char *s, size_t n, const char *err, size_
 	int64_t code = take_headers(&text);
 	const char *redirect = doc_get_str(about, "redirect_url", NULL);
 
-	copy(d, "code", about, doc_get(about, "http_code") ? "http_code" : "response_code");
+	copy_field(d, "code", about, doc_get(about, "http_code") ? "http_code" : "response_code");
 	if (!about && code > 0)
 		doc_set_int(d, "code", code);
-	copy(d, "seconds", about, "time_total");
-	copy(d, "ip", about, "remote_ip");
-	copy(d, "type", about, "content_type");
-	copy(d, "size", about, "size_download");
-	copy(d, "verify", about, "ssl_verify_result");
+	copy_field(d, "seconds", about, "time_total");
+	copy_field(d, "ip", about, "remote_ip");
+	copy_field(d, "type", about, "content_type");
+	copy_field(d, "size", about, "size_download");
+	copy_field(d, "verify", about, "ssl_verify_result");
 	put_cert_time(d, "starts", about, "Start date:");
 	put_cert_time(d, "expires", about, "Expire date:");
 	doc_set(d, "redirect", doc_new_str(str_empty(redirect) ? NULL : redirect));
@@ -197,7 +197,7 @@ int parse_http(struct doc **out, const char *s, size_t n, const char *err, size_
 	put_error(d, about, text, err, err_len, exit_status);
 	code_from_error(d);
 	if (sent_no_request(exit_status))
-		return fail_unasked(d, exit_status, e);
+		return fail_unsent(d, exit_status, e);
 	*out = d;
 	return 0;
 }

@@ -17,17 +17,15 @@ bool line_is_blank(char c); /* space, tab, carriage return */
 /* Take the next line off the text, without its newline and trailing blanks. Return false at the
  * end. *out points into the text. */
 bool line_next(const char **s, size_t *n, struct line *out);
-/* Remove blanks at both ends. */
 struct line line_trim(const char *s, size_t n);
 bool line_starts(struct line l, const char *prefix);
 bool line_ends(struct line l, const char *suffix);
 bool line_is(struct line l, const char *text);
 /* Take the first word off the line, and the blanks after it. */
 struct line line_word(struct line *l);
-/* Skip the first n bytes. */
 struct line line_after(struct line l, size_t n);
 /* Return the index of the first c, or l.n if there is none. */
 size_t line_find(struct line l, char c);
-char *line_text(struct line l); /* heap */
+char *line_text(struct line l); /* caller frees */
 
 #endif

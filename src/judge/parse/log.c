@@ -219,12 +219,12 @@ static bool log_time_take(struct line *l, int64_t now_s, double *at)
 
 /* ---- lines ---- */
 
-static void put(struct doc *d, const char *key, struct line value)
+static void set_text(struct doc *d, const char *key, struct line value)
 {
 	doc_set(d, key, value.n ? doc_new_strn(value.s, value.n) : doc_new_null());
 }
 
-static struct doc *number(struct line digits)
+static struct doc *parse_number(struct line digits)
 {
 	CLEANUP_FREE char *text = line_text(digits);
 	long long v;
@@ -233,7 +233,7 @@ static struct doc *number(struct line digits)
 	return good ? doc_new_int(v) : doc_new_null();
 }
 
-static struct doc *entry(struct line text)
+static struct doc *new_entry(struct line text)
 {
 	struct doc *d = doc_new_map();
 
@@ -250,14 +250,12 @@ static struct doc *entry(struct line text)
 static void put_text(struct doc *d, struct line text)
 {
 	struct line rest = line_after(text, strlen(REPEATED)), digits;
-	const struct doc *times;
 
 	if (line_starts(text, REPEATED)) {
-		CLEANUP(doc_freep) struct doc *n = NULL;
+		CLEANUP(doc_freep) struct doc *times = NULL;
 
 		digits = line_word(&rest);
-		n = number(digits);
-		times = n;
+		times = parse_number(digits);
 		if (doc_int(times) > 0 && line_starts(rest, "times: [") && line_ends(rest, "]")) {
 			rest = line_after(rest, strlen("times: ["));
 			text = line_trim(rest.s, rest.n - 1);
@@ -294,8 +292,8 @@ static bool take_tag(struct line *l, struct line *tag, struct line *pid)
 
 static void put_tag(struct doc *d, struct line tag, struct line pid)
 {
-	put(d, "tag", tag);
-	doc_set(d, "pid", number(pid));
+	set_text(d, "tag", tag);
+	doc_set(d, "pid", parse_number(pid));
 }
 
 /* Skip the priority that busybox writes between host and tag ("auth.info"). */
@@ -322,7 +320,7 @@ static void put_message(struct doc *d, struct line rest)
 	if (take_tag(&rest, &tag, &pid)) {
 		put_tag(d, tag, pid);
 	} else {
-		put(d, "host", line_word(&first));
+		set_text(d, "host", line_word(&first));
 		rest = without_priority(first);
 		if (take_tag(&rest, &tag, &pid))
 			put_tag(d, tag, pid);
@@ -372,9 +370,9 @@ static bool put_5424(struct doc *d, struct line rest, int64_t now_s)
 		return false;
 	rest = line_trim(rest.s, rest.n);
 	doc_set(d, "at", at > 0 ? doc_new_real(at) : doc_new_null());
-	put(d, "host", or_none(line_word(&rest)));
-	put(d, "tag", or_none(line_word(&rest)));
-	doc_set(d, "pid", number(line_word(&rest)));
+	set_text(d, "host", or_none(line_word(&rest)));
+	set_text(d, "tag", or_none(line_word(&rest)));
+	doc_set(d, "pid", parse_number(line_word(&rest)));
 	line_word(&rest);
 	rest = line_after(rest, structured_data(rest));
 	rest = line_trim(rest.s, rest.n);
@@ -419,14 +417,14 @@ static void put_undated(struct doc *d, struct line rest)
 
 	if (!take_undated(&rest, &host, &tag, &pid))
 		return;
-	put(d, "host", host);
+	set_text(d, "host", host);
 	put_tag(d, tag, pid);
 	put_text(d, rest);
 }
 
 static struct doc *text_entry(struct line line, int64_t now_s)
 {
-	struct doc *d = entry(line);
+	struct doc *d = new_entry(line);
 	struct line rest = line;
 	double at;
 
@@ -469,7 +467,7 @@ static const char *first_of(const struct doc *j, const char *a, const char *b)
 
 static struct doc *journal_entry(const struct doc *j)
 {
-	struct doc *d = entry((struct line){"", 0});
+	struct doc *d = new_entry((struct line){"", 0});
 	const char *pid = first_of(j, "_PID", "SYSLOG_PID");
 	const char *at = first_of(j, "__REALTIME_TIMESTAMP", "_SOURCE_REALTIME_TIMESTAMP");
 	long long us;
@@ -479,7 +477,7 @@ static struct doc *journal_entry(const struct doc *j)
 	doc_set(d, "host", doc_new_str(doc_get_str(j, "_HOSTNAME", NULL)));
 	doc_set(d, "tag", doc_new_str(first_of(j, "SYSLOG_IDENTIFIER", "_COMM")));
 	if (pid)
-		doc_set(d, "pid", number((struct line){pid, strlen(pid)}));
+		doc_set(d, "pid", parse_number((struct line){pid, strlen(pid)}));
 	put_journal_text(d, doc_get(j, "MESSAGE"));
 	return d;
 }

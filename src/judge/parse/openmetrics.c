@@ -33,7 +33,7 @@ static void skip_blanks(struct line *l)
 		*l = line_after(*l, 1);
 }
 
-static bool take(struct line *l, char c)
+static bool take_char(struct line *l, char c)
 {
 	if (!l->n || *l->s != c)
 		return false;
@@ -45,7 +45,7 @@ static bool take(struct line *l, char c)
 static bool take_quoted(struct line *l, struct buf *out)
 {
 	buf_reset(out);
-	if (!take(l, '"'))
+	if (!take_char(l, '"'))
 		return false;
 	while (l->n && *l->s != '"') {
 		char c = *l->s;
@@ -57,7 +57,7 @@ static bool take_quoted(struct line *l, struct buf *out)
 		buf_addc(out, c);
 		*l = line_after(*l, 1);
 	}
-	return take(l, '"');
+	return take_char(l, '"');
 }
 
 static bool take_labels(struct line *l, struct doc *labels)
@@ -65,21 +65,21 @@ static bool take_labels(struct line *l, struct doc *labels)
 	CLEANUP(buf_finish) struct buf value = {0};
 	bool good = true;
 
-	if (!take(l, '{'))
+	if (!take_char(l, '{'))
 		return true;
 	skip_blanks(l);
-	while (good && !take(l, '}')) {
+	while (good && !take_char(l, '}')) {
 		struct line name = take_name(l);
 		CLEANUP_FREE char *key = line_text(name);
 
 		skip_blanks(l);
-		good = name.n && take(l, '=') && doc_len(labels) < PARSE_COLUMNS_MAX;
+		good = name.n && take_char(l, '=') && doc_len(labels) < PARSE_COLUMNS_MAX;
 		skip_blanks(l);
 		good = good && take_quoted(l, &value);
 		if (good)
 			doc_set(labels, key, doc_new_strn(buf_str(&value), value.len));
 		skip_blanks(l);
-		take(l, ',');
+		take_char(l, ',');
 		skip_blanks(l);
 	}
 	return good;
@@ -100,7 +100,7 @@ static bool take_value(struct line *l, struct doc **out)
 	return good;
 }
 
-static struct doc *sample(struct line line)
+static struct doc *parse_metric(struct line line)
 {
 	struct doc *d = doc_new_map(), *labels = doc_new_map(), *value = NULL;
 	struct line name = take_name(&line);
@@ -148,9 +148,9 @@ int parse_openmetrics(
 		seen = true;
 		if (doc_len(list) == PARSE_ROWS_MAX)
 			return err_set(e, ERR_LIMIT, "more than %d samples", PARSE_ROWS_MAX);
-		d = sample(line);
+		d = parse_metric(line);
 		if (!d)
-			return err_set(e, ERR_INPUT, "line %zu is no metric", number);
+			return err_set(e, ERR_INPUT, "line %zu is not a metric", number);
 		if (!is_wanted(names, d))
 			doc_free(d);
 		else

@@ -83,7 +83,7 @@ static bool exit_is_expected(const struct doc *command, const struct sample *s, 
 }
 
 /* Handle a command that did not run to its end. */
-static bool not_ended(struct parsed *out, const struct sample *s)
+static bool handle_unfinished(struct parsed *out, const struct sample *s)
 {
 	switch (s->status) {
 	case SAMPLE_RAN:
@@ -112,14 +112,14 @@ static bool not_ended(struct parsed *out, const struct sample *s)
  * never discards output. */
 static char *busybox_refusal(const char *err)
 {
-	CLEANUP_FREE char *said = first_line(err, "");
+	CLEANUP_FREE char *message = first_line(err, "");
 
 	return xasprintf("BusyBox cannot do this: %s",
-		str_starts(said, "BusyBox v") ? "it lacks an option" : said);
+		str_starts(message, "BusyBox v") ? "it lacks an option" : message);
 }
 
 /* Handle a command that ended without usable output. */
-static bool unusable(
+static bool handle_unusable(
 	struct parsed *out, const struct doc *command, const struct sample *s, enum read_type type)
 {
 	/* Without a gate, the server calls sudo itself. */
@@ -138,14 +138,15 @@ static bool unusable(
 	} else if (s->exit_status && !s->out_len && strstr(out->err, ") multi-call binary")) {
 		fail(out, PARSE_FAILED, busybox_refusal(out->err));
 	} else if (!exit_is_expected(command, s, type)) {
-		CLEANUP_FREE char *said = first_line(out->err, "");
+		CLEANUP_FREE char *message = first_line(out->err, "");
 
-		if (!*said && !has_files(type)) {
-			free(said);
-			said = first_line(out->out, "");
+		if (!*message && !has_files(type)) {
+			free(message);
+			message = first_line(out->out, "");
 		}
 		fail(out, PARSE_FAILED,
-			xasprintf("exit status %d%s%s", s->exit_status, *said ? ": " : "", said));
+			xasprintf("exit status %d%s%s", s->exit_status, *message ? ": " : "",
+				message));
 	} else {
 		return false;
 	}
@@ -221,10 +222,10 @@ static int read_text(struct parsed *out, enum read_type type, const struct doc *
 	case READ_TYPE_COUNT:
 		break;
 	}
-	return err_set(e, ERR_INPUT, "no such kind of reading");
+	return err_set(e, ERR_INPUT, "unknown output format");
 }
 
-/* A health endpoint may answer with a status only. */
+/* True if empty output is valid. An HTTP endpoint, for example, may send only a status. */
 static bool may_print_nothing(enum read_type type)
 {
 	return has_files(type) || type == READ_EXIT || type == READ_HTTP;
@@ -271,8 +272,10 @@ static bool has_aligned_columns(const struct doc *command, enum read_type type)
 	       str_eq(doc_get_str(parse_options(command), "separator", ""), "columns");
 }
 
-/* `line` is the redacted row. If it lacks the cell's text, a name in another cell made that secret.
- * Caller frees. */
+/*
+ * Redact a table cell. If the redacted row `line` lacks the cell's text, another cell has marked it
+ * as a secret, and it becomes a token. Caller frees.
+ */
 static char *redact_cell(const struct redact *redact, const char *raw, struct line line)
 {
 	struct buf token = {0};
@@ -327,7 +330,7 @@ static void read_aligned_columns(struct parsed *out, const struct doc *options,
 	doc_free(rows);
 }
 
-/* Parse them before redaction: only the text of each file can be redacted. */
+/* Parse an archive or file listing first, then redact the text of each file. */
 static void open_files(struct parsed *out, enum read_type type, const struct doc *options,
 	const struct redact *redact, const struct sample *s)
 {
@@ -356,8 +359,10 @@ static void open_sudoers(struct parsed *out, const struct redact *redact, const 
 	redact_into(&out->out, &out->out_len, redact, text.data, text.len);
 }
 
-/* A NUL ends a line, as it does for cron. Otherwise a comment or a secret would hide the rest. That
- * rest is indented, so that it cannot pass for a line that the command has begun. */
+/*
+ * Treat NUL as a line end, as cron does, or a comment or a secret would hide the text after it.
+ * Indent that text, so that it cannot be mistaken for a line of the command's own.
+ */
 static void open_lines(struct parsed *out, const struct redact *redact, const struct sample *s)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
@@ -423,7 +428,8 @@ void parse_sample(struct parsed *out, const struct doc *command, const struct sa
 		open_log(out, redact, s);
 	else
 		redact_into(&out->out, &out->out_len, redact, s->out, s->out_len);
-	if (out->state == PARSE_READ && !not_ended(out, s) && !unusable(out, command, s, type))
+	if (out->state == PARSE_READ && !handle_unfinished(out, s) &&
+		!handle_unusable(out, command, s, type))
 		read_value(out, command, type, s);
 	if (out->state == PARSE_READ && has_aligned_columns(command, type) &&
 		secret_has_placeholder(out->out, out->out_len))

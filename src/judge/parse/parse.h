@@ -1,7 +1,7 @@
 /*
  * src/judge/parse/ decides how a command's output is read: it parses one raw sample into a value,
  * in the format that the check's `read:` names. The input is untrusted. parse_sample() is the entry
- * point; read types.h next, which lists the parsers.
+ * point; read readers.h next, which lists the parsers.
  */
 #ifndef OPSDECK_JUDGE_PARSE_PARSE_H
 #define OPSDECK_JUDGE_PARSE_PARSE_H
@@ -15,9 +15,8 @@
 
 struct doc;
 
-/* Result of one command. */
 enum parse_state {
-	PARSE_READ,	    /* value is set */
+	PARSE_READ,
 	PARSE_ABSENT,	    /* skipped: its `present:` path does not exist */
 	PARSE_FAILED,	    /* failed or unreadable; `why` is set */
 	PARSE_SUDO_MISSING, /* sudo refused */

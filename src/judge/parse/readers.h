@@ -57,14 +57,14 @@ int parse_openmetrics(struct doc **out, const char *s, size_t n, const struct do
  * list of them without any content, to be stored. */
 int parse_tar(struct doc **value, struct doc **raw, struct buf *text, const char *s, size_t n,
 	const struct doc *options, const struct redact *redact, struct err *e) WARN_UNUSED;
-/* Add to `value` what a check may see of the file that an entry of `raw` has in `data`. */
+/* Add the size, hash and redacted text of the file entry `raw` to `value`. */
 void parse_content(struct doc *value, const struct doc *raw, const struct doc *options,
 	const struct redact *redact);
 /* Like parse_tar, for the answer of host/watch.sh. `value` is {files, blind: [{why,
  * path}]}. An entry of `raw` has `data`, `sum` and `id` only if the host has sent them. */
 int parse_watch(struct doc **value, struct doc **raw, struct buf *text, const char *s, size_t n,
 	struct err *e) WARN_UNUSED;
-/* Return the entries of its `raw` as parse_tar has them in `value`. Caller frees. */
+/* Convert the `raw` of parse_watch to redacted entries like those of parse_tar. Caller frees. */
 struct doc *parse_watch_entries(
 	const struct doc *raw, const struct doc *options, const struct redact *redact);
 

@@ -24,13 +24,13 @@ struct section {
 	struct doc *map, *lines;
 };
 
-static void begin(struct section *s, struct line name)
+static void begin_section(struct section *s, struct line name)
 {
 	*s = (struct section){doc_new_map(), doc_new_list()};
 	doc_set(s->map, "name", doc_new_strn(name.s, name.n));
 }
 
-static void end(struct section *s, struct doc *list)
+static void end_section(struct section *s, struct doc *list)
 {
 	if (!s->map)
 		return;
@@ -57,15 +57,15 @@ int parse_sections(
 		if (++rows > PARSE_ROWS_MAX) {
 			rc = err_set(e, ERR_LIMIT, "more than %d lines", PARSE_ROWS_MAX);
 		} else if (is_header(line, start, stop, &name)) {
-			end(&section, *out);
-			begin(&section, name);
+			end_section(&section, *out);
+			begin_section(&section, name);
 		} else {
 			if (!section.map)
-				begin(&section, (struct line){"", 0});
+				begin_section(&section, (struct line){"", 0});
 			doc_push(section.lines, doc_new_strn(line.s, line.n));
 		}
 	}
-	end(&section, *out);
+	end_section(&section, *out);
 	if (rc) {
 		doc_free(*out);
 		*out = NULL;

@@ -20,7 +20,7 @@ static bool is_read_by_sudo(const struct tar_entry *t)
 			       !strpbrk(t->path + sizeof directory - 1, ".~")));
 }
 
-/* The sudoers check judges opsdeck's own lines, which would otherwise be drift at each renewal. */
+/* Skip opsdeck's own file: the sudoers check covers it, and each enrolment would be drift. */
 static bool is_own(const struct tar_entry *t)
 {
 	return str_eq(t->path, &SUDOERS_FILE[strlen("/etc/")]) &&

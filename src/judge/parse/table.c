@@ -70,7 +70,7 @@ static void named_columns(struct columns *c, const struct doc *names)
 
 struct layout {
 	struct columns columns;
-	size_t at[PARSE_COLUMNS_MAX]; /* in characters */
+	size_t at[PARSE_COLUMNS_MAX]; /* start of each column, in characters */
 };
 
 /* Return the length in bytes of the line's first n characters. */
@@ -218,7 +218,7 @@ static int parse_columns(
 
 /* ---- columns by a separator ---- */
 
-static struct doc *row(const struct columns *c, struct line line, const char *separator)
+static struct doc *parse_row(const struct columns *c, struct line line, const char *separator)
 {
 	struct doc *map = doc_new_map();
 
@@ -250,7 +250,7 @@ static int parse_cells(struct doc *out, const char *s, size_t n, const char *sep
 		}
 		if (doc_len(out) == PARSE_ROWS_MAX)
 			return err_set(e, ERR_LIMIT, "more than %d rows", PARSE_ROWS_MAX);
-		doc_push(out, row(&columns, line, separator));
+		doc_push(out, parse_row(&columns, line, separator));
 	}
 	return 0;
 }

@@ -1,4 +1,4 @@
-/* Reads the list of a host's watched files; host/watch.sh has its form. */
+/* Parses the list of a host's watched files; host/watch.sh describes the format. */
 #include "config.h"
 
 #include <stdio.h>
@@ -14,7 +14,7 @@
 #include "judge/parse/readers.h"
 
 struct listing {
-	struct doc *entries; /* by path */
+	struct doc *entries; /* map from path to entry */
 	struct doc *blind;
 	struct buf *text;
 };
@@ -44,8 +44,10 @@ static bool is_path(const char *s)
 	return *s == '/' && manifest_path_ok(s + 1);
 }
 
-/* Two watched paths can lead to the same entry. Another file may have had its name in between, and
- * the data can be that of either. */
+/*
+ * Parse an "entry" line. Two watched paths can list the same name, and the file may be replaced in
+ * between, so it is public only if both lines say so.
+ */
 static bool read_entry(struct listing *l, const char *access, char *rest)
 {
 	unsigned long mode = strtoul(take_word(&rest), NULL, 16);
@@ -96,7 +98,7 @@ static bool read_line(struct listing *l, char *rest)
 	return true;
 }
 
-/* A file of which nothing is known must not pass for unchanged. */
+/* Copy the entries, and return the number of files. Report files without a hash as unread. */
 static int64_t take_entries(struct doc *raw, const struct listing *l)
 {
 	int64_t files = 0;

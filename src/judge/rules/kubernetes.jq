@@ -1,4 +1,4 @@
-# kubectl and similar tools, of which a host has one of several.
+# Helpers for kubectl and its variants, any one of which a host may have.
 
 # The first command of a list that succeeded, else the first that ran, else null.
 def first_run: [.[] | select(.status == "ran")] | ([.[] | select(.exit == 0)] + .) | first;

@@ -12,7 +12,7 @@
 #include "judge/worker/pool.h"
 #include "model/fleet/check.h"
 
-/* Fixed, so that redaction tokens in expected/ do not change. */
+/* A fixed redaction key, so that the tokens in expected/ do not change. */
 static const char key[] = "check test";
 
 struct judge_worker {

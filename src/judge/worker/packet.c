@@ -95,7 +95,7 @@ int packet_frame(const char *p, size_t n, size_t *len, struct err *e)
 		return 0;
 	memcpy(&rest, p, sizeof rest);
 	if (!rest || rest > PACKET_FRAME_MAX - LENGTH_BYTES)
-		return err_set(e, ERR_LIMIT, "a frame of %zu bytes", (size_t)rest);
+		return err_set(e, ERR_LIMIT, "invalid worker frame size: %zu bytes", (size_t)rest);
 	if (n >= LENGTH_BYTES + rest)
 		*len = LENGTH_BYTES + rest;
 	return 0;
@@ -105,7 +105,7 @@ int packet_read(struct packet_in *out, const char *p, size_t len, struct err *e)
 {
 	*out = (struct packet_in){.at = p + HEADER_BYTES, .end = p + len};
 	if (len < HEADER_BYTES || (unsigned char)p[LENGTH_BYTES] >= PACKET_TYPE_COUNT)
-		return err_set(e, ERR_INPUT, "a frame of no known kind");
+		return err_set(e, ERR_INPUT, "unknown worker frame type");
 	out->type = (enum packet_type)p[LENGTH_BYTES];
 	return 0;
 }
@@ -206,7 +206,7 @@ void packet_get_strs(struct packet_in *in, struct strs *out)
 int packet_done(const struct packet_in *in, struct err *e)
 {
 	if (in->bad || in->at != in->end)
-		return err_set(e, ERR_INPUT, "a frame that is not what it says");
+		return err_set(e, ERR_INPUT, "malformed worker frame");
 	return 0;
 }
 
@@ -262,7 +262,7 @@ static struct sample get_sample(struct packet_in *in)
 	return s;
 }
 
-/* Only the list itself is made here. */
+/* The caller frees the array; its strings point into the frame. */
 static struct sample *get_samples(struct packet_in *in, size_t *n)
 {
 	size_t count = packet_get_count(in, ROWS_MAX);
@@ -297,7 +297,7 @@ static void put_files(struct packet_out *w, const struct reference_file *f, size
 	}
 }
 
-/* Only the list itself is made here. */
+/* The caller frees the array; its strings point into the frame. */
 static struct reference_file *get_files(struct packet_in *in, size_t *n)
 {
 	size_t count = packet_get_count(in, ROWS_MAX);
@@ -453,7 +453,6 @@ static char *take_text(struct packet_in *in)
 	return to_utf8(packet_get_text(in));
 }
 
-/* Replace NaN and infinity by 0. */
 static double take_real(struct packet_in *in)
 {
 	double v = packet_get_real(in);

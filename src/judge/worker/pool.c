@@ -21,12 +21,12 @@
 #define WORKERS_DEFAULT 2
 #define WORKERS_MAX 16
 #define DEADLINE_DEFAULT_MS 10000
-#define LOAD_DEFAULT_MS 300000 /* the old catalogue stays active meanwhile */
+#define LOAD_DEFAULT_MS 300000 /* time limit for compiling a catalogue */
 #define QUEUE_PER_WORKER 16
 #define IN_FLIGHT 4 /* requests sent ahead, so that a worker never waits for the pipe */
 #define TRIES 2	    /* a request that kills two workers is given up */
 #define START_FAILS_MAX 3
-#define JUDGED_MAX 20000 /* per worker: libjq 1.6 leaks memory */
+#define JUDGED_MAX 20000 /* requests before a worker is replaced: libjq 1.6 leaks memory */
 
 struct slot {
 	struct worker_pool *pool;
@@ -52,7 +52,7 @@ struct worker_pool {
 	struct good_bodies good; /* last versions that compiled */
 	struct pool_stats stats;
 	int64_t next_id;
-	bool cannot_start; /* the last attempt failed, and the log says so */
+	bool cannot_start; /* starting a worker has failed, and that was logged */
 };
 
 static void dispatch(struct worker_pool *p);
@@ -89,7 +89,7 @@ static void on_callbacks_due(void *arg)
 	p->settle_timer = NULL;
 	if (p->cannot_start && (p->loading || p->waiting.n))
 		dispatch(p);
-	/* Handle only the present ones: a callback may add new jobs. */
+	/* Handle only the jobs that are done now: a callback may add new ones. */
 	while (n-- && (j = jobs_pop(&p->done))) {
 		j->fn(j->arg, &j->answer);
 		job_free(j);
@@ -153,8 +153,7 @@ static void requeue_jobs(struct slot *s, const char *why)
 	if (++first->tries < TRIES) {
 		jobs_push_front(&p->waiting, first);
 	} else {
-		CLEANUP_FREE char *summary =
-			xasprintf("could not be judged: the worker %s over it", why);
+		CLEANUP_FREE char *summary = xasprintf("could not be judged: the worker %s", why);
 
 		p->stats.set_aside++;
 		log_line(p->spec.log, LOG_LEVEL_WARN, "%s of %s is set aside: the worker %s",
@@ -165,7 +164,7 @@ static void requeue_jobs(struct slot *s, const char *why)
 }
 
 /* Handle a catalogue with which no worker can start. */
-static void give_up(struct worker_pool *p, struct generation *g, const char *why)
+static void abandon_catalogue(struct worker_pool *p, struct generation *g, const char *why)
 {
 	struct err e = {0};
 	struct job *j;
@@ -174,11 +173,11 @@ static void give_up(struct worker_pool *p, struct generation *g, const char *why
 	err_set(&e, ERR_FAIL, "no worker can be started: %s", why);
 	if (g == p->loading) {
 		p->loading = NULL;
-		if (!p->active) /* there is no older one to fall back on */
+		if (!p->active) /* no older catalogue to fall back on */
 			p->active = generation_hold(g);
 		release_deferred(p);
 		close_slots(p, g);
-		generation_tell(g, NULL, NULL, &e);
+		generation_notify(g, NULL, NULL, &e);
 		generation_drop(g);
 	}
 	if (p->loading || g != p->active)
@@ -199,7 +198,7 @@ static void on_end(void *arg, struct pool_process *process, const char *why)
 	log_end(p, failed_load ? "did not load the catalogue" : "ended", why);
 	requeue_jobs(s, why);
 	if (failed_load && ++g->fails >= START_FAILS_MAX)
-		give_up(p, g, why);
+		abandon_catalogue(p, g, why);
 	close_slot(s);
 	if (!failed_load || p->loading || p->waiting.n)
 		dispatch(p);
@@ -239,7 +238,7 @@ static void on_loaded(struct slot *s, const struct strs *names, const struct str
 			log_line(p->spec.log, LOG_LEVEL_ERROR, "checks: %s", e.msg);
 		activate(p, s->gen);
 	}
-	generation_tell(s->gen, names, texts, NULL);
+	generation_notify(s->gen, names, texts, NULL);
 	dispatch(p);
 }
 
@@ -254,7 +253,7 @@ static void on_judged(struct slot *s, struct packet_in *in)
 		!str_eq(j->answer.finding.host, j->host) ||
 		!str_eq(j->answer.finding.check, j->check)) {
 		/* Replace the worker: it can no longer be trusted. */
-		requeue_jobs(s, "answered nonsense");
+		requeue_jobs(s, "sent an invalid answer");
 		p->stats.restarts++;
 		close_slot(s);
 		dispatch(p);
@@ -284,7 +283,7 @@ static void read_loaded(struct slot *s, struct packet_in *in)
 	packet_get_strs(in, &texts);
 	error = packet_get_str(in);
 	if (packet_done(in, &e) || names.n != texts.n)
-		error = "answered nonsense";
+		error = "sent an invalid answer";
 	if (error)
 		on_end(s, s->process, error);
 	else
@@ -300,7 +299,7 @@ static void on_frame(void *arg, struct pool_process *process, struct packet_in *
 	else if (s->loaded && in->type == PACKET_JUDGED)
 		on_judged(s, in);
 	else
-		on_end(s, process, "answered nonsense");
+		on_end(s, process, "sent an invalid answer");
 }
 
 static size_t count_workers(const struct worker_pool *p, const struct generation *g)
@@ -330,9 +329,9 @@ static void start_worker(struct worker_pool *p, struct slot *s, struct generatio
 		log_end(p, "cannot be started", e.msg);
 	if (count_workers(p, g))
 		return;
-	schedule_callbacks(p); /* no worker will cause the next attempt */
+	schedule_callbacks(p); /* retry from a timer, since no worker event will come */
 	if (++g->fails >= START_FAILS_MAX)
-		give_up(p, g, e.msg);
+		abandon_catalogue(p, g, e.msg);
 }
 
 /* Start with one worker and add more as the queue grows. Each worker compiles the checks it judges,
@@ -440,8 +439,8 @@ static void cancel_load(struct worker_pool *p)
 	if (!g)
 		return;
 	close_slots(p, g);
-	err_set(&e, ERR_CONFLICT, "a newer catalogue came");
-	generation_tell(g, NULL, NULL, &e);
+	err_set(&e, ERR_CONFLICT, "superseded by a newer catalogue");
+	generation_notify(g, NULL, NULL, &e);
 	generation_drop(g);
 }
 
@@ -455,7 +454,7 @@ void pool_load(struct worker_pool *p, const struct catalogue *c, pool_loaded_fn 
 	if (p->spec.known && !p->active)
 		good_bodies_keep(&p->good, g, &none);
 	if (generation_encode(g, &p->good, p->key, p->spec.key_len, &e)) {
-		generation_tell(g, NULL, NULL, &e);
+		generation_notify(g, NULL, NULL, &e);
 		generation_drop(g);
 		return;
 	}
@@ -478,7 +477,7 @@ void pool_judge(struct worker_pool *p, const struct judge_request *r, pool_judge
 	snprintf(j->body_hash, sizeof j->body_hash, "%s", g ? generation_hash(g, r->check) : "");
 	pool_cache_key(j->key, r, j->body_hash);
 	if (!r->fresh && !r->adopt &&
-		pool_cache_stands(p->cache, r->host, r->check, j->key, r->now_ms)) {
+		pool_cache_is_valid(p->cache, r->host, r->check, j->key, r->now_ms)) {
 		p->stats.unchanged++;
 		j->answer.unchanged = true;
 		finish_job(p, j);

@@ -22,9 +22,9 @@ struct pool_spec {
 	struct loop *loop;
 	const struct log *log; /* may be NULL */
 	const char *self;      /* absolute path of the program; run as SELF worker */
-	const void *key;       /* the estate's key for redaction tokens; copied */
+	const void *key;       /* the key for redaction tokens; copied */
 	size_t key_len;
-	int workers;	     /* maximum; 0 = 2 */
+	int workers;	     /* maximum number of workers; 0 = 2 */
 	int64_t deadline_ms; /* CPU time for judging one request; 0 = 10 s */
 	int64_t load_ms;     /* CPU time for loading a catalogue; 0 = 5 minutes */
 	/* The first catalogue was already active before a restart: compile each check only when its
@@ -33,7 +33,7 @@ struct pool_spec {
 	bool known;
 };
 
-/* Does not start any worker yet. */
+/* Create a pool. Workers start only when a catalogue is loaded. */
 struct worker_pool *pool_new(const struct pool_spec *spec);
 /* Kill the workers. No callback is called afterwards. NULL is fine. */
 void pool_free(struct worker_pool *p);

@@ -108,7 +108,7 @@ void pool_cache_key(char out[SHA256_HEX], const struct judge_request *r, const c
 	sha256_hex(out, buf_str(&b), b.len);
 }
 
-bool pool_cache_stands(const struct pool_cache *c, const char *host, const char *check,
+bool pool_cache_is_valid(const struct pool_cache *c, const char *host, const char *check,
 	const char *key, int64_t now_ms)
 {
 	const struct cache_entry *e = find_entry(c, host, check);

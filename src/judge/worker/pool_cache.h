@@ -23,7 +23,7 @@ void pool_cache_free(struct pool_cache *c);
 void pool_cache_key(char out[SHA256_HEX], const struct judge_request *r, const char *body_hash);
 
 /* True if the finding made from `key` is still valid at now_ms. */
-bool pool_cache_stands(const struct pool_cache *c, const char *host, const char *check,
+bool pool_cache_is_valid(const struct pool_cache *c, const char *host, const char *check,
 	const char *key, int64_t now_ms);
 /* valid_until_ms 0: valid until the input changes. */
 void pool_cache_put(struct pool_cache *c, const char *host, const char *check, const char *key,

@@ -71,7 +71,7 @@ int generation_encode(struct generation *g, const struct good_bodies *good, cons
 	return packet_end(&w, e);
 }
 
-void generation_tell(struct generation *g, const struct strs *names, const struct strs *texts,
+void generation_notify(struct generation *g, const struct strs *names, const struct strs *texts,
 	const struct err *error)
 {
 	static const struct strs none = {0};

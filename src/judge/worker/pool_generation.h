@@ -20,12 +20,12 @@ struct good_bodies {
 
 struct generation {
 	int refs;
-	struct buf frame; /* LOAD */
+	struct buf frame; /* the encoded PACKET_LOAD for new workers */
 	struct strs names, hashes, bodies;
 	pool_loaded_fn *fn;
 	void *arg;
-	bool notified; /* fn has been called */
-	int fails;     /* workers that died before they had loaded it */
+	bool notified;
+	int fails; /* workers that died while loading this catalogue */
 };
 
 /* The caller owns one reference. */
@@ -37,7 +37,7 @@ void generation_drop(struct generation *g); /* NULL is fine */
 int generation_encode(struct generation *g, const struct good_bodies *good, const void *key,
 	size_t key_len, struct err *e) WARN_UNUSED;
 /* Call the callback, unless it has been called before. */
-void generation_tell(struct generation *g, const struct strs *names, const struct strs *texts,
+void generation_notify(struct generation *g, const struct strs *names, const struct strs *texts,
 	const struct err *error);
 /* Return the SHA-256 of the check's body, or "" if the catalogue does not have the check. */
 const char *generation_hash(const struct generation *g, const char *check);

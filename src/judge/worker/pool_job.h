@@ -16,18 +16,17 @@ struct job {
 	struct job *next;
 	int64_t id;
 	char *host, *check;
-	char body_hash[SHA256_HEX]; /* of the check's version at the time of the request */
+	char body_hash[SHA256_HEX]; /* hash of the check's body at the time of the request */
 	char key[SHA256_HEX];
 	int64_t now_ms;
 	struct buf frame;
-	int tries;  /* workers that died while judging it */
-	int passed; /* later jobs that overtook it */
+	int tries;  /* workers that died on this job */
+	int passed; /* number of later jobs that overtook this one */
 	pool_judged_fn *fn;
 	void *arg;
 	struct judge_answer answer; /* set once the job is done */
 };
 
-/* A FIFO queue. */
 struct job_list {
 	struct job *first, *last;
 	size_t n;

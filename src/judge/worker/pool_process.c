@@ -26,7 +26,6 @@
 
 struct pool_process {
 	struct process_spec spec;
-	char *self;
 	pid_t pid; /* 0 once reaped */
 	int to, from;
 	struct loop_io *to_io, *from_io;
@@ -73,7 +72,6 @@ static void leave_callback(struct pool_process *p)
 		return;
 	buf_finish(&p->out);
 	buf_finish(&p->in);
-	free(p->self);
 	free(p);
 }
 

@@ -14,7 +14,6 @@ struct loop;
 struct pool_process;
 struct packet_in;
 
-/* A complete frame was received. */
 typedef void process_frame_fn(void *arg, struct pool_process *p, struct packet_in *in);
 /* The process died, hung or sent invalid data; `why` is one line. It has already been reaped; the
  * callee only calls process_free(). Called at most once. */

@@ -23,7 +23,7 @@
 #define UNDER_ASAN 0
 #endif
 
-static int limit(int what, rlim_t value, const char *name, struct err *e)
+static int set_limit(int what, rlim_t value, const char *name, struct err *e)
 {
 	const struct rlimit r = {value, value};
 
@@ -34,10 +34,10 @@ static int limit(int what, rlim_t value, const char *name, struct err *e)
 
 int sandbox_limit(struct err *e)
 {
-	if (!UNDER_ASAN && limit(RLIMIT_AS, MEMORY_MAX, "memory", e))
+	if (!UNDER_ASAN && set_limit(RLIMIT_AS, MEMORY_MAX, "memory", e))
 		return -1;
-	if (limit(RLIMIT_CORE, 0, "core dumps", e) || limit(RLIMIT_FSIZE, 0, "files", e) ||
-		limit(RLIMIT_NOFILE, 3, "file descriptors", e))
+	if (set_limit(RLIMIT_CORE, 0, "core dumps", e) || set_limit(RLIMIT_FSIZE, 0, "files", e) ||
+		set_limit(RLIMIT_NOFILE, 3, "file descriptors", e))
 		return -1;
 	return 0;
 }

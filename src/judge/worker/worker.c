@@ -106,7 +106,7 @@ static void send_answer(struct worker *w, int64_t id, struct judge_answer *a)
 		a->samples = NULL;
 		a->adopted = NULL;
 		a->sample_count = a->adopted_count = 0;
-		str_set(&a->adopt_error, "too large to be taken over");
+		str_set(&a->adopt_error, "too large to adopt");
 		if (packet_put_answer(&frame, id, a, &e)) {
 			w->bad = true;
 			buf_finish(&frame);

@@ -328,19 +328,19 @@ static void reads_what_curl_gives(void **state)
 		{.command = "{read: http, exits: any}",
 			"",
 			NULL,
-			"curl's file cannot be read",
+			"the curl config file cannot be read",
 			26,
 			"curl: cannot read config from '/x'\n"},
 		{.command = "{read: http, exits: any}",
 			"",
 			NULL,
-			"nothing was asked: curl: (3) URL using bad/illegal format",
+			"no request was sent: curl: (3) URL using bad/illegal format",
 			3,
 			"curl: (3) URL using bad/illegal format\n"},
 		{.command = "{read: http, exits: any}",
 			"",
 			NULL,
-			"nothing was asked: curl ended with 137",
+			"no request was sent: curl ended with 137",
 			137},
 	};
 
@@ -436,10 +436,13 @@ static void reads_metrics(void **state)
 			"[{\"name\":\"c\",\"labels\":{},\"value\":null},{\"name\":\"d\",\"labels\":"
 			"{},"
 			"\"value\":1.7976931348623157e+308}]"},
-		{.command = "read: openmetrics", "<html>\n", NULL, "line 1 is no metric"},
-		{.command = "read: openmetrics", "page not found\n", NULL, "line 1 is no metric"},
+		{.command = "read: openmetrics", "<html>\n", NULL, "line 1 is not a metric"},
+		{.command = "read: openmetrics",
+			"page not found\n",
+			NULL,
+			"line 1 is not a metric"},
 		{.command = "read: openmetrics", "# EOF\n", NULL, "no metric in the output"},
-		{.command = "read: openmetrics", "a{b=\"c} 1\n", NULL, "line 1 is no metric"},
+		{.command = "read: openmetrics", "a{b=\"c} 1\n", NULL, "line 1 is not a metric"},
 	};
 
 	(void)state;
