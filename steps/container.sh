@@ -37,7 +37,7 @@ do_state() {
 	*) refuse "$engine has no container of this name" ;;
 	esac
 	if [ "$(property .State.Status)" = paused ]; then
-		refuse "it is paused: run \`$engine unpause $object\` first"
+		refuse "the container is paused: run \`$engine unpause $object\` first"
 	fi
 	if [ "$verb" != restart ]; then
 		echo "activity $(activity)"

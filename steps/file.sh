@@ -18,7 +18,7 @@ hold() {
 # The open file must be the one that has its name in the working directory.
 check_held() {
 	if [ "$(stat -c %d:%i "$name")" != "$(stat -Lc %d:%i "$held")" ]; then
-		refuse "somebody has swapped a directory"
+		refuse "somebody has swapped a directory of the path during the step"
 	fi
 }
 
@@ -215,7 +215,7 @@ put() {
 replace() {
 	enter_stage
 	if [ -e "$dir/old" ] && ! cp --version >/dev/null 2>&1 && has_default_acl; then
-		refuse "it would get the default ACL of its directory: install the cp of GNU coreutils"
+		refuse "the file would get the default ACL of its directory: install the cp of GNU coreutils"
 	fi
 	cat "$1" >"$staged"
 	cp -a --attributes-only "$dir/old" "$staged" 2>/dev/null || true
@@ -699,13 +699,13 @@ do_undo() {
 		if ! cmp -s "$held" "$dir/new"; then
 			# The file's owner must not be able to fill root's disk with the copy.
 			if ! [ "$(stat -Lc %s "$held")" -le 67108864 ]; then
-				refuse "it has grown too large to keep a copy: move it away"
+				refuse "the file has grown too large to keep a copy: move it away"
 			fi
 			if [ -e "$dir/found" ]; then
 				mv "$dir/found" "$dir/found.$$"
 			fi
 			head -c 67108864 "$held" >"$dir/found"
-			echo "it had been changed again; that version is in $dir/found"
+			echo "the file had been changed again; that version is in $dir/found"
 		fi
 	fi
 	if grep -qx absent "$dir/was"; then

@@ -49,7 +49,7 @@ do_apply() {
 	add:*) groupadd ${p_gid:+-g "$p_gid"} "$object" ;;
 	remove::) ;;
 	remove:*:) groupdel "$object" ;;
-	*) refuse "it still has members: $(field 4)" ;;
+	*) refuse "the group still has members: $(field 4)" ;;
 	esac
 }
 

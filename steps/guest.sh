@@ -116,7 +116,7 @@ do_show() {
 	*) refuse "snapshot needs the param 'name', migrate needs 'to', and set needs 'memory', 'cores' or 'onboot'; the other verbs take none" ;;
 	esac
 	if [ -n "$(old lock)" ]; then
-		refuse "it is locked for $(old lock): try again when that has ended"
+		refuse "the guest is locked for $(old lock): try again when that has ended"
 	fi
 	among 'running stopped' "$(old status)" || refuse "it is $(old status): resume it first"
 	echo "note $(old name)$(old hostname) is $(old status)"
@@ -175,7 +175,7 @@ do_apply() {
 	set)
 		"$tool" set "$object" ${p_memory:+--memory "$p_memory"} ${p_cores:+--cores "$p_cores"} ${p_onboot:+--onboot "$p_onboot"}
 		if [ "$(settings)" != "$(settings --current 1)" ]; then
-			echo "it takes effect when the guest is rebooted"
+			echo "the change takes effect when the guest is rebooted"
 		fi
 		;;
 	*) act "$verb" ;;
@@ -187,12 +187,12 @@ do_undo() {
 	case $verb:$(cat "$dir/status") in
 	migrate:*)
 		if [ ! -e "/etc/pve/$configs/$object.conf" ]; then
-			refuse "it has moved to $p_to: migrate it back there"
+			refuse "the guest has moved to $p_to: migrate it back there"
 		fi
 		;;
 	start:stopped)
 		act shutdown
-		echo "it is stopped again"
+		echo "the guest is stopped again"
 		;;
 	set:*)
 		for key in $keys; do

@@ -29,7 +29,7 @@ examine() {
 	type=$1 mode=${2-} uid=${3-} gid=${4-} target=${5-}
 	case $verb:$type:$mode:${p_mode:-0} in
 	directory:absent:* | link:absent:* | link:symlink:* | mode:dir:* | mode:file:0*:0* | remove:dir:* | remove:symlink:*) ;;
-	directory:dir:*) has_wanted || refuse "it exists with another owner or mode: use do: mode" ;;
+	directory:dir:*) has_wanted || refuse "the path exists with another owner or mode: use do: mode" ;;
 	mode:file:*) refuse "a file may not have a set-user-ID, set-group-ID or sticky bit" ;;
 	mode:symlink:*) refuse "it is a link, which has no mode: name its target" ;;
 	remove:file:*) refuse "it is a file: remove it with a file step" ;;
@@ -41,10 +41,10 @@ examine() {
 # Refuse to destroy what a rollback could not restore.
 refuse_loss() {
 	case $verb:$type:$(ls -ld "$object" 2>/dev/null) in
-	remove:dir:d?????????+*) refuse "it has an ACL, which a rollback would not bring back: use a command step" ;;
+	remove:dir:d?????????+*) refuse "the path has an ACL, which a rollback would not bring back: use a command step" ;;
 	mode:file:*)
 		if [ -n "$p_owner$p_group" ] && [ -n "$(getcap "$object" 2>/dev/null)" ]; then
-			refuse "it has capabilities, which a new owner or group would take away: use a command step"
+			refuse "the path has capabilities, which a new owner or group would take away: use a command step"
 		fi
 		;;
 	esac
@@ -92,7 +92,7 @@ make_dir() {
 	# Change the owner only of the empty directory that was just made, not one that was moved
 	# here.
 	if [ "$(stat -Lc %u:%A "$held" | tr S -) $(ls -A "$held/")" != '0:d--------- ' ]; then
-		refuse "somebody has swapped a directory"
+		refuse "somebody has swapped a directory of the path during the step"
 	fi
 	give "$@"
 }

@@ -72,7 +72,7 @@ enter_stage() {
 	# Whoever can write to the parent can replace the new directory, so examine it from inside.
 	# It may have inherited the set-group-ID bit.
 	if ! enter_dir "$stage" || [ "$(stat -c %u:%A . | tr S -)" != "$(id -u):drwx------" ]; then
-		refuse "somebody has swapped a directory"
+		refuse "somebody has swapped a directory of the path during the step"
 	fi
 }
 

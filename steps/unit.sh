@@ -214,7 +214,7 @@ do_healthy() {
 	if [ "$verb" != reload ] || was 'activity failed' || names_access "$object"; then
 		run=$(property InvocationID)
 		sleep 2
-		[ "$run" = "$(property InvocationID)" ] || refuse "it keeps restarting"
+		[ "$run" = "$(property InvocationID)" ] || refuse "the unit keeps restarting"
 	fi
 	[ "$(property ActiveState)" = active ] || refuse "it is $(property ActiveState)"
 	for _ in 1 2 3 4 5 6 7 8 9 10; do
@@ -223,7 +223,7 @@ do_healthy() {
 		fi
 		nap 0.05
 	done
-	refuse "it has kept its old configuration: is a port in use? See its error log"
+	refuse "the unit has kept its old configuration: is a port in use? See its error log"
 }
 
 do_undo() {

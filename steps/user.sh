@@ -158,7 +158,7 @@ do_state() {
 		refuse "it is root under another name: you can lock it"
 	fi
 	if [ "$verb" = leave ] && among "$groups" "$(id -gn "$object")"; then
-		refuse "it cannot leave its primary group"
+		refuse "the account cannot leave its primary group"
 	fi
 	echo "account $(field passwd 3,4,6,7 | tr -c '!-~\n' '?')"
 	memberships | sed 's/^/group /'
@@ -169,7 +169,7 @@ do_state() {
 
 show_account() {
 	if [ "$verb" = add ]; then
-		was absent || refuse "it exists: to give it groups, use do: join"
+		was absent || refuse "the account exists: to give it groups, use do: join"
 		check_new_home as_nobody
 		if [ -n "$p_uid" ] && getent passwd "$p_uid" >/dev/null; then
 			refuse "another account has the number $p_uid"

@@ -26,7 +26,7 @@ static void watch_dir_of(int watch, const char *path)
 
 	if (inotify_add_watch(watch, directory, names) < 0 && !str_eq(directory, path)) {
 		watch_dir_of(watch, directory);
-		inotify_add_watch(watch, directory, names); /* it may have been created meanwhile */
+		inotify_add_watch(watch, directory, names); /* retry: it may exist by now */
 	}
 }
 

@@ -59,7 +59,7 @@ struct app {
 
 	/* The data that pages show. */
 	struct reader *reader; /* NULL: there is no store that can be read */
-	struct snapshot *snap; /* never NULL */
+	struct snapshot *snap; /* the data read from the store; never NULL */
 	int64_t paused_ms;     /* when the screen was paused; 0 if it is not paused */
 	int64_t refreshed_ms;  /* time of the last app_refresh */
 	struct server_status server;

@@ -23,7 +23,7 @@ struct check_limits;
 void app_limits(struct app *a, struct check_limits *out, const char *host, const char *check);
 
 struct targets {
-	struct strs hosts; /* sorted */
+	struct strs hosts; /* host names, sorted */
 	const char *check; /* borrowed from the snapshot */
 	bool mixed;	   /* the rows are about different checks */
 };

@@ -71,7 +71,7 @@ static void close_reason(void *state)
 	runbook_pane_finish(&p->runbook);
 }
 
-/* Name the hosts above the dialog, and take those lines off *at. */
+/* Draw the target hosts above the dialog, and shrink *at by the rows used. */
 static void draw_hosts(const char *hosts, struct draw *d, struct rect *at)
 {
 	CLEANUP(text_finish) struct text t = {0};

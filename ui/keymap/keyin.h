@@ -29,7 +29,7 @@ struct keyin {
 
 struct keyin_handlers {
 	void (*key)(void *arg, int32_t key);
-	void (*paste)(void *arg, const char *text, size_t n); /* raw bytes */
+	void (*paste)(void *arg, const char *text, size_t n);
 	void *arg;
 	/* The left button was pressed at this cell, counted from 0. May be NULL. The wheel sends
 	 * the keys up and down. */

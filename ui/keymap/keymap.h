@@ -23,7 +23,7 @@ struct own_command {
 	char name[KEYMAP_NAME_SIZE];
 	int32_t key;
 	bool pause;	  /* wait for Enter even if the program succeeds */
-	char words[1024]; /* its argv; each word ends with a NUL */
+	char words[1024]; /* the command's argv; each word ends with a NUL */
 	size_t size;
 };
 

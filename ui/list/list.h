@@ -125,7 +125,7 @@ void list_to(struct list *l, bool last);
 bool list_click(struct list *l, int x, int y);
 bool list_is_marked(const struct list *l, size_t i);
 
-/* draw.c */
+/* ---- drawing (draw.c) ---- */
 void list_draw(struct list *l, struct draw *d, struct rect at, bool focus);
 /* Move the highlight of the last draw to the cursor. False if the list must be drawn again. */
 bool list_move_highlight(struct list *l, struct canvas *c);
@@ -134,7 +134,7 @@ void list_draw_more(const struct list *l, struct canvas *c);
 /* Draw the frame for a list, with its filter, order and summary, and return what is inside. */
 struct rect list_frame(const struct list *l, struct canvas *c, struct rect at, struct frame f);
 
-/* row.c */
+/* ---- single rows (row.c) ---- */
 /* The row at an index, with its strings filled in. Borrowed until the list changes. */
 struct row *list_at(struct list *l, size_t i);
 /* A row's key, or NULL, without filling in its other strings. Caller frees. */
@@ -153,11 +153,11 @@ const struct row *row_peek(const struct row *r, const struct rows_input *in, str
 /* A non-zero cache key for a row from list_add_ref; it changes with the host or finding. */
 uint64_t row_stamp(const struct row *r, const struct rows_input *in);
 
-/* filter.c */
+/* ---- filtering (filter.c) ---- */
 /* Drop the rows that do not pass the filter. It sees all findings of a host, and their items. */
 void list_filter(struct list *l);
 
-/* sort.c */
+/* ---- sorting (sort.c) ---- */
 /* Sort by l->order. Equal rows keep their order, and those without a value come last. */
 void list_sort(struct list *l);
 /* Free the cache of list_sort. */

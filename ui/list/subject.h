@@ -28,7 +28,7 @@ enum subject_type {
 struct subject_row {
 	unsigned contexts;    /* enum context: the actions that work on such a row */
 	bool exclusive;	      /* do not also offer the actions for its host or proposal */
-	const char *document; /* its type in the store, if it is a file of the ops repo; or NULL */
+	const char *document; /* for a file of the ops repo, its document type; else NULL */
 	const char *directory, *suffix; /* the file's path is directory + name + suffix */
 };
 

@@ -101,7 +101,7 @@ static void close_drift_group(void *state)
 	text_finish(&p->text);
 }
 
-/* Take as much off the top of *at as the diff needs, but leave the hosts up to half of it. */
+/* Draw the diff at the top of *at and shrink *at, leaving up to half for the list of hosts. */
 static void draw_diff(struct drift_group *p, struct draw *d, struct rect *at)
 {
 	int rows = (int)p->list.row_count + 2, h = at->h - (rows < at->h / 2 ? rows : at->h / 2);

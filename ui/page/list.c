@@ -77,7 +77,7 @@ static const char *title_of(const struct list_page *p)
 	return p->source->title;
 }
 
-/* Draw some lines about the host and take them off *at. */
+/* Draw the host's address, tags and rights, and shrink *at by the rows used. */
 static void draw_host(struct app *a, struct list_page *p, struct draw *d, struct rect *at)
 {
 	const struct snap_host *h = snapshot_host(a->snap, p->about.host);
@@ -101,7 +101,7 @@ static void draw_host(struct app *a, struct list_page *p, struct draw *d, struct
 	at->h -= 3;
 }
 
-/* Draw the notes on the host, and take at most a third off *at. */
+/* Draw the notes on the host in at most a third of *at, and shrink *at accordingly. */
 static void draw_notes(struct app *a, const char *host, struct draw *d, struct rect *at)
 {
 	int most = at->h / 3, rows;

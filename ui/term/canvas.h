@@ -23,7 +23,7 @@ struct cell {
 
 struct canvas {
 	int w, h;
-	struct cell *cells;	/* w*h */
+	struct cell *cells;	/* w * h cells, row by row */
 	bool ascii;		/* replace symbols with ASCII */
 	int cursor_x, cursor_y; /* position of the terminal's cursor; x < 0: hidden */
 };

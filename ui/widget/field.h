@@ -11,11 +11,11 @@
 #include "ui/term/canvas.h"
 
 struct field {
-	char *text; /* NULL: empty */
+	char *text; /* NULL if the field is empty */
 	size_t len, cap;
-	size_t cursor;	/* byte offset, at the start of a code point */
-	bool multiline; /* newlines allowed */
-	size_t top;	/* first row shown */
+	size_t cursor; /* byte offset, at the start of a code point */
+	bool multiline;
+	size_t top; /* first row shown */
 };
 
 #define FIELD_MAX 8192 /* bytes; further input is ignored */

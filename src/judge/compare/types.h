@@ -47,7 +47,7 @@ struct compare_file {
 
 struct compare_input {
 	const char *name;	 /* name of the check */
-	const struct doc *check; /* check.yml */
+	const struct doc *check; /* the parsed check.yml */
 	const char *problem;	 /* why the check does not compile; or NULL */
 	struct program *program; /* compiled from the text of compare_program() */
 	const struct compare_read *reads;
