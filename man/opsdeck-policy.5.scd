@@ -195,7 +195,7 @@ budget used up
 
 too much is broken
 	More than two hosts, and more than a fifth of all, are crit or unreachable.
-	Or the check "quorum" shows that a cluster survives no further loss, or does
+	Or the check "quorum" shows that a cluster cannot lose another member, or does
 	not know its votes.
 
 reference, check, runbook, boundary or hosts changed

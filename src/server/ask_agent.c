@@ -26,24 +26,24 @@
 #include "store/read.h"
 
 #define BY_RULE "a rule"
-#define QUESTION_MAX 2000 /* bytes */
+#define QUESTION_MAX 2000
 #define INPUT_MAX 32768
 #define ANSWER_MAX 16384
 #define FLOOD_MAX ((size_t)1 << 20)
-#define AT_ONCE_MAX 4
+#define CONCURRENT_MAX 4
 #define SUDO_GRACE_MS 10000
 #define TIMEOUT_STATUS 124
 
 struct question {
 	struct server_core *core;
 	struct agent_answer answer;
-	struct strs findings; /* if a rule has asked: all that it is about */
+	struct strs findings; /* the findings to diagnose, if a rule started the agent */
 	struct child *child;
-	struct req *waiting; /* or NULL */
+	struct req *waiting; /* the request that waits for the answer; or NULL */
 	struct question *next;
 };
 
-/* ---- who runs it ---- */
+/* ---- the agent's account and command line ---- */
 
 bool ask_user_is_agent(const struct server_config *config)
 {
@@ -69,7 +69,7 @@ static bool runs_as_server(const struct ask_config *c)
 	return !c->user && (!c->ssh || is_own_login(c->ssh));
 }
 
-/* The agent reads what hosts wrote. Under the unit's account it would hold all their keys. */
+/* Refuse to run the agent as the service's account: hostile output could get at the SSH keys. */
 static int check_config(const struct server_core *core, struct err *e)
 {
 	const struct ask_config *c = &core->config.ask;
@@ -129,7 +129,7 @@ static void make_argv(struct strs *argv, const struct server_core *core)
 	strs_copy(argv, &c->run);
 }
 
-/* Our environment, in which `opsdeck agent mcp` finds this estate. sudo and ssh replace it. */
+/* Copy the environment, and add the paths by which `opsdeck agent mcp` finds this server. */
 static void make_env(struct strs *env, const struct server_core *core)
 {
 	for (char **v = environ; *v; v++)
@@ -139,7 +139,7 @@ static void make_env(struct strs *env, const struct server_core *core)
 	strs_addf(env, "OPSDECK_STATE=%s", core->paths.state);
 }
 
-/* ---- the answer ---- */
+/* ---- the agent's answer ---- */
 
 static void end_asking(struct question *a)
 {
@@ -153,7 +153,7 @@ static void end_asking(struct question *a)
 	free(a);
 }
 
-/* Store the answer under each of the findings, or else under its own. */
+/* Store the answer for each of `findings` or, if there are none, for its own host and check. */
 static int put_answer(struct server_core *core, const struct agent_answer *answer,
 	const struct strs *findings, struct err *e)
 {
@@ -170,8 +170,8 @@ static int put_answer(struct server_core *core, const struct agent_answer *answe
 	return findings->n ? 0 : store_put_answer(core->store, answer, e);
 }
 
-/* Redacted, without trailing newlines. Heap. */
-static char *clean(const char *text)
+/* Return a copy without secrets and trailing newlines. The caller frees the result. */
+static char *redact_and_trim(const char *text)
 {
 	char *out = redact_str(&redact_keyless, text);
 
@@ -183,8 +183,8 @@ static char *clean(const char *text)
 static void find_problem(const struct question *a, const struct child_result *r, struct err *e)
 {
 	const struct ask_config *c = &a->core->config.ask;
-	CLEANUP_FREE char *said = clean(buf_str(r->err.len ? &r->err : &r->out));
-	const char *last = strrchr(said, '\n');
+	CLEANUP_FREE char *output = redact_and_trim(buf_str(r->err.len ? &r->err : &r->out));
+	const char *last = strrchr(output, '\n');
 
 	if (r->timed_out || (c->user && r->exit_status == TIMEOUT_STATUS))
 		err_set(e, ERR_TIMEOUT, "the agent did not finish within %lld s",
@@ -194,7 +194,7 @@ static void find_problem(const struct question *a, const struct child_result *r,
 			ANSWER_MAX);
 	else if (r->exit_status)
 		err_set(e, ERR_FAIL, "%s failed with status %d%s%.400s", c->run.v[0],
-			r->exit_status, *said ? ": " : "", last ? last + 1 : said);
+			r->exit_status, *output ? ": " : "", last ? last + 1 : output);
 	else if (!*a->answer.text)
 		err_set(e, ERR_FAIL, "the agent printed no answer");
 }
@@ -204,7 +204,7 @@ static void on_end(void *arg, struct child_result *r)
 	struct question *a = arg;
 	struct err problem = {0}, e;
 
-	a->answer.text = clean(buf_str(&r->out));
+	a->answer.text = redact_and_trim(buf_str(&r->out));
 	a->answer.at_ms = clock_wall(a->core->clock);
 	find_problem(a, r, &problem);
 	a->answer.problem = problem.code ? xstrdup(problem.msg) : NULL;
@@ -222,7 +222,7 @@ static void on_end(void *arg, struct child_result *r)
 	end_asking(a);
 }
 
-/* ---- the question ---- */
+/* ---- starting the agent ---- */
 
 static void write_task(struct buf *out, const struct question *a)
 {
@@ -272,12 +272,12 @@ static int write_input(struct buf *out, const struct question *a, struct err *e)
 	if (out->len > INPUT_MAX) {
 		out->len = INPUT_MAX + strcspn(out->data + INPUT_MAX, "\n");
 		buf_addc(out, '\n');
-		provenance_own(out, "the tool finding shows the rest");
+		provenance_own(out, "the tool `finding` shows the rest");
 	}
 	return rc;
 }
 
-static int start(struct question *a, struct err *e)
+static int spawn_agent(struct question *a, struct err *e)
 {
 	const struct ask_config *c = &a->core->config.ask;
 	CLEANUP(strs_finish) struct strs argv = {0}, env = {0};
@@ -290,7 +290,7 @@ static int start(struct question *a, struct err *e)
 	if (child_start(&a->child, a->core->loop,
 		    &(struct child_spec){.argv = (const char *const *)argv.v,
 			    .env = (const char *const *)env.v,
-			    .dir = "/", /* in the ops repo, it would obey a pushed .mcp.json */
+			    .dir = "/", /* in the ops repo, the agent would obey any .mcp.json */
 			    .input = input.data,
 			    .input_len = input.len,
 			    .out_max = ANSWER_MAX,
@@ -316,14 +316,14 @@ static int check_question(const struct server_core *core, const char *host, cons
 	for (const struct question *a = *questions(core); a; a = a->next, open++)
 		if (str_eq(a->answer.host, host) && str_eq(a->answer.check, check))
 			return err_set(e, ERR_BUSY, "the agent is still working on this finding");
-	if (open >= AT_ONCE_MAX)
+	if (open >= CONCURRENT_MAX)
 		return err_set(e, ERR_BUSY,
 			"the agent is working on %d questions; wait for an answer", open);
 	return 0;
 }
 
 /* Start the agent. `findings` may be NULL. The result lives until the agent ends. */
-static struct question *ask(struct server_core *core, const struct agent_answer *q,
+static struct question *ask_agent(struct server_core *core, const struct agent_answer *q,
 	const struct strs *findings, struct err *e)
 {
 	struct question *a;
@@ -336,12 +336,12 @@ static struct question *ask(struct server_core *core, const struct agent_answer 
 		.answer = {.host = xstrdup(q->host),
 			.check = xstrdup(q->check),
 			.who = xstrdup(q->who),
-			.question = clean(q->question),
+			.question = redact_and_trim(q->question),
 			.at_ms = clock_wall(core->clock)}};
 	if (findings)
 		strs_copy(&a->findings, findings);
 	*questions(core) = a;
-	if (!start(a, e))
+	if (!spawn_agent(a, e))
 		return a;
 	end_asking(a);
 	return NULL;
@@ -353,7 +353,7 @@ int ask_by_rule(struct server_core *core, const struct strs *findings, struct er
 	CLEANUP(strs_finish) struct strs first = {0};
 
 	strs_split(&first, findings->v[0], ' ');
-	if (!ask(core,
+	if (!ask_agent(core,
 		    &(struct agent_answer){
 			    .host = first.v[0], .check = first.v[1], .who = who, .question = none},
 		    findings, e))
@@ -377,7 +377,7 @@ void ask_note_refusal(struct server_core *core, const struct strs *findings, con
 		log_line(core->log, LOG_LEVEL_ERROR, "%s", e.msg);
 }
 
-/* {host, check, question?, wait?}. Answers at once; with `wait`, {text} when the agent exits. */
+/* Request: {host, check, question?, wait?}. With `wait`, respond {text} when the agent exits. */
 int handle_ask(struct req *r, struct err *e)
 {
 	CLEANUP(agent_answer_finish)
@@ -385,7 +385,7 @@ int handle_ask(struct req *r, struct err *e)
 		.check = xstrdup(req_str(r, "check", e)),
 		.who = xstrdup(r->user),
 		.question = xstrdup(doc_get_str(r->args, "question", ""))};
-	struct question *a = q.host && q.check ? ask(r->core, &q, NULL, e) : NULL;
+	struct question *a = q.host && q.check ? ask_agent(r->core, &q, NULL, e) : NULL;
 
 	if (!a)
 		return -1;

@@ -17,11 +17,10 @@
 struct alarm;
 struct snapshot;
 
-/* An alarms_fn: start the agent once for those alarms that a rule chooses. */
+/* Start the agent once for all alarms that match a rule in serve.yml. This is an alarms_fn. */
 void ask_on_alarms(struct server_core *core, const struct snapshot *problems,
 	const struct alarm *alarms, size_t n);
-/* Start it for these findings, each "HOST CHECK", the most important first. Fails as the request
- * `ask` does. */
+/* Start the agent for these findings, each "HOST CHECK", the most important first. */
 int ask_by_rule(struct server_core *core, const struct strs *findings, struct err *e) WARN_UNUSED;
 /* Show under these findings why the agent was not started. */
 void ask_note_refusal(struct server_core *core, const struct strs *findings, const struct err *why);
@@ -30,7 +29,7 @@ void ask_note_refusal(struct server_core *core, const struct strs *findings, con
 bool ask_is_busy(const struct server_core *core);
 /* Cancel the open questions. */
 void ask_stop(struct server_core *core);
-/* True if `user` of `ask` is the login of an agent, and neither root nor the caller. */
+/* True if ask.user in serve.yml has the role of an agent, and is neither root nor this user. */
 bool ask_user_is_agent(const struct server_config *config);
 
 #endif

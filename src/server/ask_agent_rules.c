@@ -1,6 +1,4 @@
-/*
- * Starts the agent for an alarm, by the rules under `when` in serve.yml.
- */
+/* Start the agent for an alarm, by the rules under `when` in serve.yml. */
 #include "config.h"
 
 #include <stdlib.h>
@@ -17,9 +15,9 @@
 #include "store/read.h"
 
 #define HOUR_MS ((int64_t)3600 * 1000)
-#define FINDINGS_MAX 50 /* under which one diagnosis stands */
+#define FINDINGS_MAX 50 /* findings that one run of the agent diagnoses */
 
-static bool allows(const struct strs *list, const char *word)
+static bool list_matches(const struct strs *list, const char *word)
 {
 	return !list->n || strs_has(list, word);
 }
@@ -31,7 +29,7 @@ static bool has_host(const struct ask_rule *rule, const struct fleet *f, const c
 	for (size_t i = 0; h && i < rule->hosts.n; i++)
 		if (host_in_group(f, h, rule->hosts.v[i]))
 			return true;
-	return allows(&rule->hosts, name);
+	return list_matches(&rule->hosts, name);
 }
 
 static bool has_rule(const struct server_core *core, const struct alarm *a)
@@ -39,8 +37,8 @@ static bool has_rule(const struct server_core *core, const struct alarm *a)
 	const struct ask_config *c = &core->config.ask;
 
 	for (const struct ask_rule *rule = c->rules; rule < c->rules + c->rule_count; rule++)
-		if (allows(&rule->checks, a->finding->check) &&
-			allows(&rule->states, finding_state_name(a->state)) &&
+		if (list_matches(&rule->checks, a->finding->check) &&
+			list_matches(&rule->states, finding_state_name(a->state)) &&
 			has_host(rule, core->estate->fleet, a->finding->host))
 			return true;
 	return false;
@@ -57,7 +55,8 @@ static bool has_waiting_proposal(const struct snapshot *snap, const struct findi
 }
 
 /* True if the proposal changes that host, or how hosts are judged. */
-static bool reaches(const struct server_core *core, const struct snap_proposal *p, const char *host)
+static bool affects_host(
+	const struct server_core *core, const struct snap_proposal *p, const char *host)
 {
 	static const char *const paths[] = {"fleet.yml", "checks/", "refs/"};
 	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
@@ -74,8 +73,10 @@ static bool reaches(const struct server_core *core, const struct snap_proposal *
 	return false;
 }
 
-/* The change by an agent that may have caused it, or NULL. A check sees a change of a host only at
- * its next run. */
+/*
+ * Return the agent's change that may have caused the alarm, or NULL. A check sees a change of a
+ * host only at its next run.
+ */
 static const struct snap_proposal *own_change(
 	const struct server_core *core, const struct snapshot *snap, const struct alarm *a)
 {
@@ -90,13 +91,13 @@ static const struct snap_proposal *own_change(
 
 		if (p->agent && was_approved && began_ms >= p->created_ms &&
 			began_ms <= p->moved_ms + EXPECTED_MS + (p->hosts.n ? f->every_ms : 0) &&
-			reaches(core, p, f->host))
+			affects_host(core, p, f->host))
 			return p;
 	}
 	return NULL;
 }
 
-/* Equal on all hosts that have the same problem. Heap. */
+/* Return a key that is equal for all hosts with the same problem. The caller frees the result. */
 static char *cause_of(const struct alarm *a)
 {
 	if (a->outage)
@@ -136,7 +137,7 @@ static int note_start(
 	return 0;
 }
 
-/* The start is stored first: a crash may lose one, but cannot get around the budget. */
+/* Record the start first, so that crashes cannot be used to exceed the daily limit. */
 static int start_agent(struct server_core *core, const struct alarm *const *alarms, size_t n,
 	const struct strs *findings, struct err *e)
 {
@@ -158,7 +159,7 @@ static void add_finding(struct strs *findings, const char *host, const char *che
 		strs_add(findings, name);
 }
 
-/* If its own change holds the agent back, the finding says so. */
+/* True if the agent should diagnose this alarm. It is not started for its own change's effects. */
 static bool is_chosen(
 	struct server_core *core, const struct snapshot *snap, const struct alarm *a, struct err *e)
 {
@@ -197,7 +198,7 @@ void ask_on_alarms(struct server_core *core, const struct snapshot *problems,
 	struct err e = {0};
 	size_t count = 0;
 
-	if (reader_update(core->reader, &snap, 0, &e)) /* without findings */
+	if (reader_update(core->reader, &snap, 0, &e))
 		n = 0;
 	for (const struct alarm *a = alarms; a < alarms + n; a++)
 		if (is_chosen(core, snap, a, &e))

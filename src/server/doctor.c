@@ -23,16 +23,16 @@
 
 struct doctor {
 	struct req *request;
-	const struct estate *estate; /* kept by core_borrow */
+	const struct estate *estate; /* stays valid because of core_borrow */
 	size_t next_host, end_host;  /* indexes into the fleet */
-	int running;		     /* host tests */
+	int running;		     /* number of host tests in progress */
 	struct doc *tests;
 };
 
 struct host_test {
 	struct doctor *doctor;
 	const struct host *host;
-	enum identity identity; /* of the present login */
+	enum identity identity; /* the key that is being tested */
 	struct doc *result;	/* owned by doctor->tests */
 };
 
@@ -79,9 +79,7 @@ static void test_repo(struct doc *test, struct server_core *core)
 		set_result(test, "ok", "the last commit is in force", NULL);
 }
 
-/* ---- one login ---- */
-
-/* What to do about a run that did not end, or NULL if its error says so itself. Caller frees. */
+/* Return advice for a failed connection, or NULL if the error already gives some. Caller frees. */
 static char *connection_fix(const struct host_test *t, const struct transport_result *r)
 {
 	const struct host *h = t->host;
@@ -123,7 +121,7 @@ static int compare_files(const struct host_test *t, const struct strs *sums, str
 		CLEANUP_FREE char *line = NULL;
 		char sum[SHA256_HEX];
 
-		/* As in gate_is_current, the bastion does not need this list. */
+		/* The bastion does not need the gate's command list; see gate_is_current. */
 		if (t->host->transport == TRANSPORT_LOCAL && str_eq(name, path_base(GATE_LIST)))
 			continue;
 		sha256_hex(sum, files.values.v[i], strlen(files.values.v[i]));
@@ -181,8 +179,6 @@ static bool judge_login(const struct host_test *t, const struct transport_result
 	}
 	return false;
 }
-
-/* ---- all hosts ---- */
 
 static void start_login(struct host_test *t);
 static void start_hosts(struct doctor *d);
@@ -244,12 +240,12 @@ static void start_host(struct doctor *d, const struct host *h)
 	}
 }
 
-/* Test as many hosts at once as a sweep does. After the last host, answer and free `d`. */
+/* Test as many hosts in parallel as a sweep does. After the last host, answer and free `d`. */
 static void start_hosts(struct doctor *d)
 {
 	struct doc *answer;
 
-	while (d->next_host < d->end_host && d->running < d->estate->fleet->width)
+	while (d->next_host < d->end_host && d->running < d->estate->fleet->parallel)
 		start_host(d, &d->estate->fleet->hosts[d->next_host++]);
 	if (d->running)
 		return;
@@ -260,17 +256,15 @@ static void start_hosts(struct doctor *d)
 	free(d);
 }
 
-/* ---- the bastion ---- */
-
 static void on_bastion(void *arg, struct transport_result *r)
 {
 	struct doctor *d = arg;
 	struct doc *test = add_test(d->tests, "local checks");
-	const char *said = buf_str(&r->err);
+	const char *message = buf_str(&r->err);
 
 	if (r->ended && r->exit_status)
 		err_set(&r->error, ERR_FAIL, "cannot run commands as " GATE_CHECK_ACCOUNT ": %.*s",
-			(int)strcspn(said, "\n"), said);
+			(int)strcspn(message, "\n"), message);
 	if (r->error.code)
 		set_result(test, "failed", r->error.msg,
 			"Run `sudo opsdeck setup` to restore the accounts and sudoers rules.");
@@ -295,8 +289,7 @@ static void test_bastion(struct doctor *d)
 	local->ops->start(local, &spec, on_bastion, d);
 }
 
-/* {host?} -> {tests: [{name, state: ok|note|failed, text, fix}]}. Without `host`, test all hosts.
- */
+/* Request: {host?}. Response: {tests: [{name, state: ok|note|failed, text, fix}]}. */
 int handle_doctor(struct req *r, struct err *e)
 {
 	const char *name = doc_get_str(r->args, "host", NULL);

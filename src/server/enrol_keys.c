@@ -72,7 +72,8 @@ static int host_keys(struct doc *out, struct req *r, const char *name, struct er
 	CLEANUP(known_hosts_freep) struct known_hosts *known = NULL;
 
 	if (!*name || name[strspn(name, NAME_CHARS)] || port < 1 || port > 65535)
-		return err_set(e, ERR_INPUT, "\"%.64s\" and its port do not name one host", name);
+		return err_set(e, ERR_INPUT,
+			"\"%.64s\" is not a valid host name, or its port is invalid", name);
 	if (doc_get_bool(r->args, "forget", false))
 		return req_audit(r, "distrusted", name, NULL, e)
 			       ? -1
@@ -85,17 +86,15 @@ static int host_keys(struct doc *out, struct req *r, const char *name, struct er
 	return 0;
 }
 
-/* ---- testing the server's logins ---- */
-
 struct login_test {
 	struct req *r;
 	struct doc *answer;
-	int left; /* logins, and one more while they are being started */
+	int left; /* unfinished logins, plus one while they are being started */
 };
 
 struct tested_login {
 	struct login_test *test;
-	struct doc *result; /* of its host, inside the answer */
+	struct doc *result; /* this host's entry in test->answer */
 };
 
 static void end_login(struct login_test *test)
@@ -171,11 +170,11 @@ static void test_logins(struct req *r, const struct fleet *f)
 }
 
 /*
- * {} -> {read, apply}: the server's public keys, or {} if serve.yml names none.
- * {name, port, add?, host?} -> {keys}: the keys that were trusted for that name in known_hosts. If
- * there were none, trust those in `add`. Only `opsdeck proposal review key:HOST` replaces a key.
- * With `host`, try its login again even if it was refused a moment ago. {name, port, forget: true}
- * -> {}: trust them no longer. {hosts} -> {HOST: {gate?, shell?, error?}}: drop the connections to
+ * {} -> {read, apply}: the server's public keys, or {} if serve.yml names none. {name, port, add?,
+ * host?} -> {keys}: the keys that were trusted for that name in known_hosts. If there were none,
+ * trust those in `add`. Only `opsdeck proposal review key:HOST` replaces a key. With `host`, try
+ * its login again even if it was refused a moment ago. {name, port, forget: true} -> {}: stop
+ * trusting that name's keys. {hosts} -> {HOST: {gate?, shell?, error?}}: drop the connections to
  * these hosts, and log in with each key. `gate` means that the gate answered, and `shell` that a
  * key is not confined.
  */

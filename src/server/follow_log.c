@@ -26,7 +26,7 @@ static void send_line(void *arg, enum log_level level, const char *text)
 	struct followers *f = arg;
 	size_t kept = 0;
 
-	/* req_answer writes to the log, and must not come back here. */
+	/* Avoid recursion: req_answer also writes to the log. */
 	f->log->copy = NULL;
 	for (size_t i = 0; i < f->count; i++) {
 		struct req *r = f->requests[i];
@@ -47,7 +47,7 @@ static void send_line(void *arg, enum log_level level, const char *text)
 		f->log->copy = send_line;
 }
 
-/* {}. Send each line of the log as the progress {level, text}, until the client disconnects. */
+/* Stream the server's log as progress messages {level, text}, until the client disconnects. */
 int handle_follow_log(struct req *r, struct err *e)
 {
 	struct followers *f = followers_of(r->core);

@@ -40,7 +40,7 @@ libcore_a_SOURCES += \
 	src/server/change/policy/internal.h \
 	src/server/change/policy/limits.c \
 	src/server/change/policy/policy.c src/server/change/policy/policy.h \
-	src/server/change/policy/review_lead.c \
+	src/server/change/policy/review_summary.c \
 	src/server/change/policy/review_text.c \
 	src/server/change/policy/rights.c \
 	src/server/change/policy/step.c \
@@ -54,7 +54,7 @@ libcore_a_SOURCES += \
 	src/server/change/propose/revert.c \
 	src/server/change/propose/shorthand.c \
 	src/server/change/run/commit.c \
-	src/server/change/run/expect.c \
+	src/server/change/run/expected_changes.c \
 	src/server/change/run/update_references.c \
 	src/server/change/run/verify_login.c \
 	src/server/change/run/verify_own_login.c \

@@ -18,7 +18,7 @@
 #include "store/write.h"
 #include "server/sweep/sweep.h"
 
-/* {as?, ssh_agent?} -> who the client is, and what this server is */
+/* Request: {as?, ssh_agent?}. Response: the client's role, and the server's version and paths. */
 int handle_hello(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
@@ -38,7 +38,7 @@ int handle_hello(struct req *r, struct err *e)
 	return 0;
 }
 
-/* {}. From now on, send the store's sequence number after each change. */
+/* Subscribe the client: it gets the store's sequence number whenever the store changes. */
 int handle_subscribe(struct req *r, struct err *e)
 {
 	(void)e;
@@ -47,7 +47,7 @@ int handle_subscribe(struct req *r, struct err *e)
 	return 0;
 }
 
-/* {} -> versions, paths and counts */
+/* Report the server's version, paths and statistics. */
 int handle_info(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
@@ -82,7 +82,7 @@ int handle_info(struct req *r, struct err *e)
 	return 0;
 }
 
-/* {}. The connection stays open until the server has exited. */
+/* Stop the server. The client's connection stays open until the server has exited. */
 int handle_stop(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
@@ -94,7 +94,7 @@ int handle_stop(struct req *r, struct err *e)
 	return 0;
 }
 
-static void swept(void *arg, const struct doc *result, const struct err *error)
+static void on_swept(void *arg, const struct doc *result, const struct err *error)
 {
 	if (error)
 		req_fail(arg, error);
@@ -102,7 +102,7 @@ static void swept(void *arg, const struct doc *result, const struct err *error)
 		req_answer(arg, doc_copy(result));
 }
 
-/* {}. Stop the sweeps that were requested. */
+/* Cancel the sweeps that clients have requested. */
 int handle_cancel(struct req *r, struct err *e)
 {
 	if (sweep_cancel(r->core->sweep, e))
@@ -111,20 +111,18 @@ int handle_cancel(struct req *r, struct err *e)
 	return 0;
 }
 
-/* {hosts?} -> the result of sweep_now */
+/* Request: {hosts?}. Response: the result of sweep_now. */
 int handle_sweep(struct req *r, struct err *e)
 {
 	const struct doc *list = doc_get(r->args, "hosts");
 	CLEANUP(strs_finish) struct strs hosts = {0};
 
 	if (list && !doc_strs(&hosts, list))
-		return err_set(e, ERR_INPUT, "`hosts` of sweep is a list of names");
-	return sweep_now(r->core->sweep, &hosts, swept, r, e);
+		return err_set(e, ERR_INPUT, "`hosts` of sweep must be a list of names");
+	return sweep_now(r->core->sweep, &hosts, on_swept, r, e);
 }
 
-/* ---- dispatching ---- */
-
-#define FETCH_AGE_MS 3000 /* for requests that only read, or repeat one with its signature */
+#define FETCH_AGE_MS 3000 /* a git fetch this recent is reused, except before a new commit */
 
 static req_handler *const handlers[REQUEST_COUNT] = {
 #define X(id, name, handler, roles, flags) [REQUEST_##id] = handler,

@@ -1,12 +1,10 @@
-/*
- * Passes a request to its handler, as its row in model/permissions.h says.
- */
+/* Pass each request to its handler, according to the table in model/permissions.h. */
 #ifndef OPSDECK_SERVER_REQUESTS_H
 #define OPSDECK_SERVER_REQUESTS_H
 
 #include "server/state/core.h"
 
-/* Takes `r`, which is answered now or later. */
+/* Pass a request to its handler, which answers and frees it, now or later. */
 void request_dispatch(struct req *r);
 
 #endif

@@ -59,7 +59,7 @@
 #define KEY_TEXT_MAX 256
 #define LOCK_WAIT_MS 5000
 #define LOCK_POLL_MS 20
-#define LONG_ROUND_MS 20 /* then housekeeping waits for a later round */
+#define LONG_ROUND_MS 20 /* after a loop iteration this long, housekeeping is postponed */
 
 struct server {
 	struct server_core core;
@@ -68,8 +68,8 @@ struct server {
 	struct log log;
 	struct loop_timer *linger;
 	int64_t linger_ms; /* on demand: exit this long after the last client left */
-	int64_t idle_ms;   /* mono: when the last client left */
-	int64_t tend_ms;   /* until the store needs attention; -1 = after the next event */
+	int64_t idle_ms;   /* monotonic time when the last client left */
+	int64_t tend_ms;   /* time until store_tend must run; -1 = after the next event */
 	bool listening;
 };
 
@@ -101,7 +101,7 @@ static void on_idle(void *arg, bool idle)
 		sweep_wake(s->core.sweep);
 }
 
-/* A change that is being applied is finished first. */
+/* Stop the server, but let a running change finish first. */
 static void on_signal(void *arg, int signo)
 {
 	struct server *s = arg;
@@ -116,7 +116,7 @@ static void on_signal(void *arg, int signo)
 static int load_config(struct server *s, const struct serve_spec *spec, struct err *e)
 {
 	char *beside = path_join(spec->state, "serve.yml");
-	const char *path = spec->config ? spec->config : file_exists(beside) ? beside : NULL;
+	const char *path = !spec->config && file_exists(beside) ? beside : spec->config;
 	struct serve_file file = {.config.log_level = LOG_LEVEL_INFO};
 	int rc = path ? serve_file_load(&file, path, e) : 0;
 
@@ -170,7 +170,6 @@ static int load_key(struct server_core *core, struct err *e)
 
 /* ---- transports ---- */
 
-/* Caller frees. */
 static char *ssh_config_path(const struct server_core *core)
 {
 	const char *home = getenv("HOME");
@@ -203,7 +202,7 @@ static void make_local(struct server_core *core)
 	CLEANUP(buf_finish) struct buf rules = {0};
 
 	if (!core->on_demand) {
-		/* Until `opsdeck setup` is run again, the rule of an earlier version holds. */
+		/* An older sudoers rule stays in effect until `opsdeck setup` runs again. */
 		bool is_old = !file_read(&rules, SETUP_SUDOERS_COPY, BUF_MAX_DEFAULT, NULL) &&
 			      strstr(buf_str(&rules), "=(opsdeck-read)");
 
@@ -219,7 +218,7 @@ static void make_local(struct server_core *core)
 
 /* ---- starting ---- */
 
-/* Since the backup, a proposal may have been decided, and an auto rule may have stopped. */
+/* After a restore from backup, expire proposals and stop auto rules: their state may be stale. */
 static int note_restore(struct server_core *core, struct err *e)
 {
 	CLEANUP_FREE char *mark = path_join(core->paths.state, STATE_BACKUP_MARK);
@@ -238,7 +237,7 @@ static int note_restore(struct server_core *core, struct err *e)
 	return unlink(mark) ? err_sys(e, errno, "%s", mark) : 0;
 }
 
-static int put_facts(struct server_core *core, struct err *e)
+static int store_startup_state(struct server_core *core, struct err *e)
 {
 	if (store_set(core->store, "on_demand", core->on_demand ? "1" : "0", e) ||
 		store_set(core->store, "no_channel", core->config.channel_count ? "0" : "1", e) ||
@@ -262,7 +261,7 @@ static int open_store(struct server_core *core, struct err *e)
 	return 0;
 }
 
-static int open_ports(struct server *s, struct err *e)
+static int open_subsystems(struct server *s, struct err *e)
 {
 	struct server_core *core = &s->core;
 
@@ -328,7 +327,7 @@ static void after_sweep(struct server_core *core, bool current)
 		auto_after_sweep(core);
 }
 
-static int start(struct server *s, const struct serve_spec *spec, struct err *e)
+static int start_server(struct server *s, const struct serve_spec *spec, struct err *e)
 {
 	struct server_core *core = &s->core;
 
@@ -340,7 +339,7 @@ static int start(struct server *s, const struct serve_spec *spec, struct err *e)
 	core->clock = spec->clock ? spec->clock : clock_system();
 	core->on_demand = spec->on_demand;
 	s->linger_ms = spec->linger_ms > 0 ? spec->linger_ms : SERVER_LINGER_MS;
-	if (make_paths(s, spec, e) || open_ports(s, e) || put_facts(core, e) ||
+	if (make_paths(s, spec, e) || open_subsystems(s, e) || store_startup_state(core, e) ||
 		accepted_start(core, e))
 		return -1;
 	if (outbox_start(core, e) || listen_on(s, e))
@@ -352,7 +351,7 @@ static int start(struct server *s, const struct serve_spec *spec, struct err *e)
 	return 0;
 }
 
-/* Readers would otherwise take the last results for current ones. The next start clears this. */
+/* Mark the server as stopped, so that clients do not take its last results for current ones. */
 static void record_stop(struct server_core *core)
 {
 	struct err e;
@@ -361,7 +360,7 @@ static void record_stop(struct server_core *core)
 		log_line(core->log, LOG_LEVEL_WARN, "%s", e.msg);
 }
 
-static void stop(struct server *s)
+static void stop_server(struct server *s)
 {
 	struct server_core *core = &s->core;
 
@@ -402,7 +401,7 @@ static void stop(struct server *s)
 	free(core->paths.self);
 }
 
-static void tell_ready(const struct serve_spec *spec, const char *text)
+static void report_ready(const struct serve_spec *spec, const char *text)
 {
 	char *line;
 
@@ -410,7 +409,7 @@ static void tell_ready(const struct serve_spec *spec, const char *text)
 		return;
 	line = xasprintf("%s\n", text);
 	if (write(spec->ready_fd, line, strlen(line)) < 0)
-		errno = 0; /* the process that started us is gone */
+		errno = 0; /* the parent process has exited */
 	free(line);
 	close(spec->ready_fd);
 }
@@ -418,7 +417,7 @@ static void tell_ready(const struct serve_spec *spec, const char *text)
 void server_free(struct server *s)
 {
 	if (s)
-		stop(s);
+		stop_server(s);
 	free(s);
 }
 
@@ -427,7 +426,7 @@ struct server *server_new(const struct serve_spec *spec, struct err *e)
 	struct server *s = xcalloc(1, sizeof *s);
 
 	s->tend_ms = -1;
-	if (start(s, spec, e)) {
+	if (start_server(s, spec, e)) {
 		watchdog_failed_start(&s->core, e);
 		server_free(s);
 		return NULL;
@@ -467,7 +466,7 @@ int server_run(const struct serve_spec *spec, struct err *e)
 {
 	struct server *s = server_new(spec, e);
 
-	tell_ready(spec, s ? "ready" : e->msg);
+	report_ready(spec, s ? "ready" : e->msg);
 	if (!s)
 		return -1;
 	while (server_step(s, -1))

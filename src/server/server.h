@@ -14,7 +14,7 @@
 
 #define SERVER_LINGER_MS ((int64_t)10 * 60 * 1000)
 
-/* Absolute paths, borrowed. */
+/* How to run the server. The paths are absolute, and stay owned by the caller. */
 struct serve_spec {
 	const char *repo, *state, *socket;
 	const char *config;	   /* serve.yml; NULL = state/serve.yml if it exists */
@@ -30,11 +30,11 @@ int server_run(const struct serve_spec *spec, struct err *e) WARN_UNUSED;
 
 /* The parts of server_run, for a caller that acts between the server's events. */
 struct server;
-/* NULL if it fails to start: ERR_BUSY if another server has the store. Ignores ready_fd. */
+/* Start a server, ignoring ready_fd. NULL on error: ERR_BUSY if another server has the store. */
 struct server *server_new(const struct serve_spec *spec, struct err *e);
 /* Wait at most max_ms (-1 = forever) for events and handle them. False once it has stopped. */
 bool server_step(struct server *s, int64_t max_ms);
-/* Borrowed until server_free. */
+/* Return the server's shared state, which is valid until server_free. */
 struct server_core *server_core_of(struct server *s);
 void server_free(struct server *s);
 

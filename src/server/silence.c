@@ -27,8 +27,8 @@
 #define DAY_MS ((int64_t)86400000)
 #define EXCEPTIONS_BYTES_MAX ((size_t)8 << 20)
 
-/* What one request asks for. */
-struct asked {
+/* A parsed request for silences or exceptions. */
+struct silence_request {
 	struct server_core *core;
 	struct req *r;
 	enum silence_type type;
@@ -39,25 +39,26 @@ struct asked {
 	struct doc *answer;
 };
 
-static void asked_finish(struct asked *a)
+static void request_finish(struct silence_request *a)
 {
 	silences_free(a->list, a->count);
 	free(a->reason);
 	doc_free(a->answer);
 }
 
-typedef int asked_fn(struct asked *a, struct err *e);
+typedef int request_fn(struct silence_request *a, struct err *e);
 
 /* ---- arguments ---- */
 
-static int read_reason(struct asked *a, struct err *e)
+static int read_reason(struct silence_request *a, struct err *e)
 {
 	a->reason = redact_str(&redact_keyless, doc_get_str(a->r->args, "reason", ""));
 	for (char *at = a->reason; *at; at++)
 		if ((unsigned char)*at < ' ')
 			*at = ' ';
 	if (str_blank(a->reason) && a->r->request == REQUEST_EXCEPT)
-		return err_set(e, ERR_INPUT, "give a reason: others will ask why");
+		return err_set(
+			e, ERR_INPUT, "give a reason for the exception: it goes into the commit");
 	if (str_blank(a->reason))
 		str_set(&a->reason, "no reason given");
 	if (strlen(a->reason) > SILENCE_REASON_MAX)
@@ -65,7 +66,7 @@ static int read_reason(struct asked *a, struct err *e)
 	return 0;
 }
 
-static int read_end(struct asked *a, enum silence_type type, struct err *e)
+static int read_end(struct silence_request *a, enum silence_type type, struct err *e)
 {
 	const struct silence_row *row = &silence_table[type];
 	const char *text = doc_get_str(a->r->args, "for", row->usual);
@@ -85,7 +86,7 @@ static int read_end(struct asked *a, enum silence_type type, struct err *e)
 	return 0;
 }
 
-static struct silence *add_silence(struct asked *a, const char *check)
+static struct silence *add_silence(struct silence_request *a, const char *check)
 {
 	struct silence *s = ARR_ADD(a->list, a->count, a->cap);
 
@@ -104,10 +105,10 @@ static bool has_problem(const struct finding *f)
 	return f->state != FINDING_OK && f->condition != CONDITION_NOT_CHECKED;
 }
 
-/* `target` has the words HOST, CHECK and VERSION, or the first of them. */
-typedef int target_fn(struct asked *a, const struct strs *target, struct err *e);
+/* `target` is HOST, optionally followed by CHECK and the VERSION of the finding. */
+typedef int target_fn(struct silence_request *a, const struct strs *target, struct err *e);
 
-static int each_target(struct asked *a, target_fn *fn, struct err *e)
+static int each_target(struct silence_request *a, target_fn *fn, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs targets = {0};
 
@@ -125,8 +126,8 @@ static int each_target(struct asked *a, target_fn *fn, struct err *e)
 	return 0;
 }
 
-static int read_target(
-	struct finding *f, const struct asked *a, const struct strs *target, struct err *e)
+static int read_target(struct finding *f, const struct silence_request *a,
+	const struct strs *target, struct err *e)
 {
 	CLEANUP_FREE char *seen = strs_join(target, " "), *now = NULL;
 
@@ -136,14 +137,16 @@ static int read_target(
 		return -1;
 	now = silence_target(f);
 	if (target->n > 2 && !str_eq(seen, now))
-		return err_set(e, ERR_CONFLICT, "%s on %s has changed: look at it again", f->check,
+		return err_set(e, ERR_CONFLICT,
+			"%s on %s has changed since it was shown: read the finding again", f->check,
 			f->host);
 	return 0;
 }
 
-/* ---- in the store ---- */
+/* ---- silences, which are kept in the store ---- */
 
-static int audit(struct asked *a, const char *what, const struct silence *s, struct err *e)
+static int audit_silence(
+	struct silence_request *a, const char *what, const struct silence *s, struct err *e)
 {
 	struct doc *detail = silence_to_doc(s);
 	CLEANUP(buf_finish) struct buf scope = {0};
@@ -153,7 +156,7 @@ static int audit(struct asked *a, const char *what, const struct silence *s, str
 	return req_audit(a->r, what, buf_str(&scope), detail, e);
 }
 
-static int store_all(struct asked *a, struct err *e)
+static int store_all(struct silence_request *a, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs ids = {0};
 
@@ -161,7 +164,7 @@ static int store_all(struct asked *a, struct err *e)
 		return -1;
 	for (size_t i = 0; i < a->count; i++)
 		if (store_silence(a->core->store, &a->list[i], e) ||
-			audit(a, "silenced", &a->list[i], e)) {
+			audit_silence(a, "silenced", &a->list[i], e)) {
 			store_rollback(a->core->store);
 			return -1;
 		}
@@ -174,12 +177,12 @@ static int store_all(struct asked *a, struct err *e)
 	return 0;
 }
 
-static int check_names(const struct asked *a, const struct silence *s, struct err *e)
+static int check_names(const struct silence_request *a, const struct silence *s, struct err *e)
 {
 	return silence_check_names(s, a->core->estate->fleet, a->core->estate->catalogue, e);
 }
 
-static int add_target(struct asked *a, const struct strs *target, struct err *e)
+static int add_target(struct silence_request *a, const struct strs *target, struct err *e)
 {
 	const char *tag = doc_get_str(a->r->args, "tag", NULL);
 	const char *host = target->v[0], *check = target->n > 1 ? target->v[1] : NULL;
@@ -201,15 +204,15 @@ static int add_target(struct asked *a, const struct strs *target, struct err *e)
 	return f.host ? 0 : check_names(a, s, e);
 }
 
-static int start_silences(struct asked *a, struct err *e)
+static int start_silences(struct silence_request *a, struct err *e)
 {
 	return each_target(a, add_target, e) ? -1 : store_all(a, e);
 }
 
-/* ---- in exceptions.yml ---- */
+/* ---- exceptions, which are kept in exceptions.yml ---- */
 
-static int commit_text(
-	struct asked *a, const char *file, const char *title, const struct buf *text, struct err *e)
+static int commit_text(struct silence_request *a, const char *file, const char *title,
+	const struct buf *text, struct err *e)
 {
 	CLEANUP(commit_result_finish) struct commit_result result = {0};
 
@@ -225,7 +228,7 @@ static int commit_text(
 }
 
 /* Add the exceptions of the request, or remove one. */
-static int commit_exceptions(struct asked *a, const struct silence *remove, struct err *e)
+static int commit_exceptions(struct silence_request *a, const struct silence *remove, struct err *e)
 {
 	const struct exceptions_edit edit = {.add = a->list,
 		.add_count = a->count,
@@ -251,9 +254,9 @@ static int commit_exceptions(struct asked *a, const struct silence *remove, stru
 	return commit_text(a, file, title.data, &text, e);
 }
 
-/* Hosts with the same causes share an entry. */
-static struct silence *exception_for(
-	struct asked *a, const char *check, enum finding_state state, const struct strs *items)
+/* Find or add the exception for these items. Hosts with the same failing items share an entry. */
+static struct silence *exception_for(struct silence_request *a, const char *check,
+	enum finding_state state, const struct strs *items)
 {
 	struct silence *s;
 
@@ -273,9 +276,8 @@ static struct silence *exception_for(
 	return s;
 }
 
-/* The causes that can be excepted. Suggestions count if one is named, or if there is no problem.
- * Heap. */
-static char *exceptable(const struct finding *f, const char *item)
+/* List the finding's causes, and its suggestions if it is ok or `item` is given. Caller frees. */
+static char *exceptable_causes(const struct finding *f, const char *item)
 {
 	struct buf causes = {0};
 
@@ -287,7 +289,7 @@ static char *exceptable(const struct finding *f, const char *item)
 }
 
 /* Write one entry for each state, so that no item can get worse unnoticed. */
-static int add_exceptions(struct asked *a, const struct strs *target, struct err *e)
+static int add_exceptions(struct silence_request *a, const struct strs *target, struct err *e)
 {
 	const char *tag = doc_get_str(a->r->args, "tag", NULL);
 	const char *item = doc_get_str(a->r->args, "item", NULL);
@@ -299,7 +301,7 @@ static int add_exceptions(struct asked *a, const struct strs *target, struct err
 		return -1;
 	if (!has_problem(&f) && !finding_suggestions(&f))
 		return err_set(e, ERR_CONFLICT, "%s on %s reports no problem", f.check, f.host);
-	causes = exceptable(&f, item);
+	causes = exceptable_causes(&f, item);
 	for (enum finding_state state = 0; state < FINDING_STATE_COUNT; state++) {
 		CLEANUP(strs_finish) struct strs items = {0};
 		struct silence *s;
@@ -320,7 +322,7 @@ static int add_exceptions(struct asked *a, const struct strs *target, struct err
 	return 0;
 }
 
-static int start_exceptions(struct asked *a, struct err *e)
+static int start_exceptions(struct silence_request *a, struct err *e)
 {
 	if (read_end(a, SILENCE_EXCEPTION, e))
 		return -1;
@@ -335,9 +337,9 @@ static int start_exceptions(struct asked *a, struct err *e)
 	return commit_exceptions(a, NULL, e);
 }
 
-/* ---- ending ---- */
+/* ---- ending a silence or exception ---- */
 
-static int end_silence(struct asked *a, struct err *e)
+static int end_silence(struct silence_request *a, struct err *e)
 {
 	const char *id = doc_get_str(a->r->args, "id", "");
 	struct silence s;
@@ -352,17 +354,17 @@ static int end_silence(struct asked *a, struct err *e)
 	if (s.type == SILENCE_EXCEPTION)
 		rc = commit_exceptions(a, &s, e);
 	else if (!(rc = store_end_silence(a->core->store, s.id, "taken back", e)))
-		rc = audit(a, "unsilenced", &s, e);
+		rc = audit_silence(a, "unsilenced", &s, e);
 	silence_finish(&s);
 	return rc;
 }
 
 /* ---- requests ---- */
 
-static int handle(struct req *r, asked_fn *fn, struct err *e)
+static int handle_request(struct req *r, request_fn *fn, struct err *e)
 {
-	CLEANUP(asked_finish)
-	struct asked a = {.core = r->core,
+	CLEANUP(request_finish)
+	struct silence_request a = {.core = r->core,
 		.r = r,
 		.now_ms = clock_wall(r->core->clock),
 		.answer = doc_new_map()};
@@ -377,22 +379,26 @@ static int handle(struct req *r, asked_fn *fn, struct err *e)
 	return 0;
 }
 
-/* {targets, tag?, reason?, for?} -> {count, until, ids}. A target can also be just "HOST". With
- * `tag`, the host "*" adds no host of its own. */
+/*
+ * {targets, tag?, reason?, for?} -> {count, until, ids}. A target can also be just "HOST". With
+ * `tag`, the target "*" selects hosts by that tag alone.
+ */
 int handle_silence(struct req *r, struct err *e)
 {
-	return handle(r, start_silences, e);
+	return handle_request(r, start_silences, e);
 }
 
-/* {targets, reason, for?, item?, tag?} -> {count, until?, commit}. The exception covers the present
- * causes, or only `item`; with `tag`, on all hosts that have it. */
+/*
+ * Request: {targets, reason, for?, item?, tag?}. Response: {count, until?, commit}. The exception
+ * covers the present causes, or only `item`; with `tag`, on all hosts that have it.
+ */
 int handle_except(struct req *r, struct err *e)
 {
-	return handle(r, start_exceptions, e);
+	return handle_request(r, start_exceptions, e);
 }
 
-/* {id, reason?} -> {commit?} */
+/* Request: {id, reason?}. Response: {commit?}. */
 int handle_unsilence(struct req *r, struct err *e)
 {
-	return handle(r, end_silence, e);
+	return handle_request(r, end_silence, e);
 }

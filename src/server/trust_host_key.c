@@ -1,7 +1,4 @@
-/*
- * Fetch a host's SSH key and, after an operator has seen it, add it to the
- * server's own known_hosts.
- */
+/* Fetch a host's SSH key and, once an operator approves, add it to the server's known_hosts. */
 #include "config.h"
 
 #include <stdlib.h>
@@ -18,12 +15,12 @@
 
 #define FETCH_MS 30000
 
-/* The last key that was shown. No other key can be accepted. */
+/* The host key that was last shown to an operator. No other key can be accepted. */
 struct trust {
-	char *key_name; /* with `port`, whose key it is */
+	char *key_name; /* the host's name in known_hosts */
 	int port;
 	char *host, *fingerprint;
-	char *line; /* for known_hosts, with newline */
+	char *line; /* the line for known_hosts, including its newline */
 };
 
 struct trust_fetch {
@@ -45,8 +42,6 @@ static void trust_finish(void *state)
 
 CORE_PART(last_shown, struct trust, trust_finish)
 
-/* ---- fetching ---- */
-
 static const char *verdict_text(enum known_verdict v)
 {
 	switch (v) {
@@ -64,7 +59,8 @@ static const char *verdict_text(enum known_verdict v)
 	return "unknown";
 }
 
-static enum known_verdict look_up(const struct trust_fetch *f, const struct ssh_host_key *key)
+static enum known_verdict check_known_hosts(
+	const struct trust_fetch *f, const struct ssh_host_key *key)
 {
 	CLEANUP(known_hosts_freep) struct known_hosts *known = host_keys_load(f->core);
 	struct known_source place;
@@ -72,7 +68,7 @@ static enum known_verdict look_up(const struct trust_fetch *f, const struct ssh_
 	return known_hosts_check(known, key->of->key_name, key->of->port, key->key, key->n, &place);
 }
 
-/* The caller frees the answer. */
+/* Build the review of a host key. The caller frees the result. */
 static struct doc *review_key(const struct ssh_host_key *key, enum known_verdict known)
 {
 	CLEANUP(review_finish) struct review v = {0};
@@ -97,10 +93,10 @@ static struct doc *review_key(const struct ssh_host_key *key, enum known_verdict
 	return review_answer(&v, hash);
 }
 
-static void answer(struct trust_fetch *f, const struct ssh_host_key *key)
+static void send_key_review(struct trust_fetch *f, const struct ssh_host_key *key)
 {
 	struct trust *t = last_shown(f->core);
-	enum known_verdict known = look_up(f, key);
+	enum known_verdict known = check_known_hosts(f, key);
 	struct doc *d = review_key(key, known);
 	struct buf line = {0};
 
@@ -129,7 +125,7 @@ static void on_key(void *arg, const struct ssh_host_key *key, const struct err *
 	CLEANUP_FREE struct trust_fetch *f = arg;
 
 	if (key)
-		answer(f, key);
+		send_key_review(f, key);
 	else
 		req_fail(f->r, error);
 	core_return(f->core);
@@ -144,8 +140,6 @@ static void start_fetch(struct server_core *core, struct req *r, const struct ho
 	core_borrow(core);
 	ssh_fetch_key(core->transports[TRANSPORT_SSH], h, FETCH_MS, on_key, f);
 }
-
-/* ---- accepting ---- */
 
 static void forget_sessions(struct server_core *core, const char *host)
 {
@@ -165,7 +159,7 @@ static int accept_key(struct server_core *core, struct req *r, const char *host,
 			"this is not the key that %s showed last: fetch it again", host);
 	d = doc_new_map();
 	doc_set_str(d, "fingerprint", fingerprint);
-	doc_set_str(d, "line", t->line); /* it may be that of a jump host */
+	doc_set_str(d, "line", t->line); /* the key may belong to a jump host */
 	if (req_audit(r, "trusted", host, d, e) ||
 		host_keys_replace(core, t->key_name, t->port, t->line, e))
 		return -1;

@@ -13,9 +13,9 @@ start_rule && keep
 
 from_kept "another file"
 echo wrong >"$tmp/box/other"
-does_not_act "about something else"
+does_not_act "about another file or unit"
 drift wrong
-does_not_act "more is wrong"
+does_not_act "reports other problems too"
 echo right >"$tmp/box/other"
 
 step="no way back"

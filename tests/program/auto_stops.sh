@@ -38,7 +38,7 @@ stopped "too much is broken: 3 of 3"
 
 from_kept "the cluster is weak"
 echo weak >"$tmp/flag"
-stopped "too much is broken: the cluster survives no further loss"
+stopped "too much is broken: the cluster cannot lose another member"
 
 from_kept "no operator is seen"
 later $((7 * day))

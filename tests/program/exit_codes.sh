@@ -118,7 +118,7 @@ END
 head -c 1000000 /dev/zero | tr '\0' 'x' >"$tmp/big.yml"
 rows <<END
 7||proposal new $tmp/big.yml
-2|wants a name|proposal new $tmp/p.yml --agent a/b
+2|needs a name|proposal new $tmp/p.yml --agent a/b
 0|P-1 waiting|proposal new $tmp/p.yml --agent luna
 5|P-1 already proposes exactly this|proposal new $tmp/p.yml
 0|luna (by |proposal list

@@ -49,7 +49,7 @@ has "$("$opsdeck" server audit)" released
 
 step="what could not be answered is not asked"
 echo A=hunter2 >"$tmp/a/.env"
-for case in "\"host\": \"a\", \"file\": \"$tmp/a/.env\"#never shown" '"host": "a", "command": ["id"]#no account without rights' \
+for case in "\"host\": \"a\", \"file\": \"$tmp/a/.env\"#never shown" '"host": "a", "command": ["id"]#no unprivileged account' \
 	'"output": "P-1"#no output' '"output": "P-99"#no proposal' '"host": "a"#one of command' '"file": "/x"#host'; do
 	refused 1 "${case#*#}" tool question "{\"reason\": \"why\", ${case%#*}}"
 done

@@ -20,14 +20,13 @@
 #include "server/repo/remote.h"
 
 #define UPKEEP_MS 60000
-#define REASON_MAX 2000 /* bytes; it goes into the audit log */
-
-/* ---- approve ---- */
+#define REASON_MAX 2000 /* bytes; the reason is copied into the audit log */
 
 /*
- * {id, review_hash, reason or taken, typed?, ticked?, nonce?} -> as change_answer, when it has
- * ended. If the approver must leave permits, the first answer asks for them, and nothing is stored.
- * That takes time, so everything is checked again when the approval comes back with their nonce.
+ * {id, review_hash, reason or taken, typed?, ticked?, nonce?} -> as change_answer, when the change
+ * has ended. If the approver must leave permits, the first answer asks for them, and nothing is
+ * stored. That takes time, so everything is checked again when the approval comes back with their
+ * nonce.
  */
 int handle_approve(struct req *r, struct err *e)
 {
@@ -55,8 +54,6 @@ int handle_approve(struct req *r, struct err *e)
 		change_run_start(core, &c, r);
 	return 0;
 }
-
-/* ---- withdraw, reject ---- */
 
 /* An agent under an operator's uid does not own what the operator proposed. */
 static bool is_own(const struct proposal_row *row, const struct req *r)
@@ -110,7 +107,8 @@ static int close_proposal(struct req *r, enum proposal_state to, struct err *e)
 	if (store_get_proposal(r->core->store, id, &row, e))
 		return -1;
 	if (to == PROPOSAL_WITHDRAWN && !is_own(&row, r))
-		return err_set(e, ERR_REFUSED, "%s is %s's; only its proposer can withdraw it", id,
+		return err_set(e, ERR_REFUSED,
+			"%s was proposed by %s; only its proposer can withdraw it", id,
 			p->proposer);
 	if (p->state == PROPOSAL_HELD || p->state == PROPOSAL_INTERRUPTED)
 		return err_set(e, ERR_CONFLICT,
@@ -134,21 +132,19 @@ static int close_proposal(struct req *r, enum proposal_state to, struct err *e)
 	return 0;
 }
 
-/* {id, reason?} -> as change_answer */
+/* Request: {id, reason?}. Response: see change_answer. */
 int handle_withdraw(struct req *r, struct err *e)
 {
 	return close_proposal(r, PROPOSAL_WITHDRAWN, e);
 }
 
-/* {id, reason, note?} -> as change_answer. With `note`, also commit the reason as a note. */
+/* Reject a proposal. Request: {id, reason, note?}; `note` also commits the reason as a note. */
 int handle_reject(struct req *r, struct err *e)
 {
 	return close_proposal(r, PROPOSAL_REJECTED, e);
 }
 
-/* ---- resolve, commit ---- */
-
-/* {id, reason, rollback?} -> as change_answer. Resolve an interrupted or held change. */
+/* Keep or roll back an interrupted or held change. Request: {id, reason, rollback?}. */
 int handle_resolve(struct req *r, struct err *e)
 {
 	CLEANUP(change_finish) struct change c = {0};
@@ -162,7 +158,7 @@ int handle_resolve(struct req *r, struct err *e)
 			id, proposal_status(&c.row.p));
 	if (binding_check_size(&c, e))
 		return -1;
-	/* A job is undone by the copy of the runner that started it. */
+	/* The host would roll back with the runner version that started the job. */
 	if (rollback && proposal_check_rollback(&c.p, e))
 		return err_set(e, ERR_INPUT,
 			"%s is from an earlier version, which would also roll back steps that "
@@ -180,7 +176,7 @@ static bool may_commit(const struct snap_proposal *p)
 	return proposal_state_needs_record(p->state) && str_empty(p->commit);
 }
 
-/* {id} -> as change_answer. Try again to commit the record of a change. */
+/* Request: {id}. Response: see change_answer. Try again to commit the record of a change. */
 int handle_commit(struct req *r, struct err *e)
 {
 	CLEANUP(change_finish) struct change c = {0};
@@ -201,8 +197,6 @@ int handle_commit(struct req *r, struct err *e)
 	return 0;
 }
 
-/* ---- upkeep: at startup and every minute ---- */
-
 static void log_failure(const struct server_core *core, const char *id, int rc, const struct err *e)
 {
 	if (rc)
@@ -221,7 +215,7 @@ static void set_state(struct server_core *core, const struct snap_proposal *p,
 }
 
 /* Retry the commit, or ask the hosts how far the change has come. */
-static void resume(struct server_core *core, const struct snap_proposal *p)
+static void resume_change(struct server_core *core, const struct snap_proposal *p)
 {
 	CLEANUP(change_finish) struct change c = {0};
 	struct err e = {0};
@@ -230,17 +224,18 @@ static void resume(struct server_core *core, const struct snap_proposal *p)
 	if (changes_of(core)->run || !core->estate)
 		return;
 	rc = change_load(core, p->id, &c, &e) ? -1 : binding_check_size(&c, &e);
-	if (rc == 0 && p->unrecorded)
-		/* A commit that waits for its approver's signature is no failure. */
-		rc = change_commit(core, &c, NULL, NULL, &e) && !change_is_unsigned(&c.row) ? -1
-											    : 0;
-	else if (rc == 0)
+	/* A commit that only waits for its approver's signature has not failed. */
+	if (rc == 0 && !p->unrecorded)
 		change_run_resume(core, &c);
+	else if (rc == 0 && change_commit(core, &c, NULL, NULL, &e) && !change_is_unsigned(&c.row))
+		rc = -1;
 	log_failure(core, p->id, rc, &e);
 }
 
-/* A proposal can be in a state of a running change although none runs: the server was killed, or a
- * full disk kept the run from storing how it ended. */
+/*
+ * Expire a proposal, or resume one that is stored as running but is not. That happens when the
+ * server was killed, or a full disk kept it from storing the result.
+ */
 static void check_proposal(struct server_core *core, const struct snap_proposal *p)
 {
 	bool expired = clock_wall(core->clock) >= p->expires_ms;
@@ -248,7 +243,7 @@ static void check_proposal(struct server_core *core, const struct snap_proposal 
 	if ((p->state == PROPOSAL_PROPOSED || p->state == PROPOSAL_OUTDATED) && expired)
 		set_state(core, p, PROPOSAL_EXPIRED, NULL);
 	else if (p->unrecorded)
-		resume(core, p);
+		resume_change(core, p);
 	else if (changes_of(core)->run)
 		return;
 	else if (p->state == PROPOSAL_APPROVED)
@@ -257,7 +252,7 @@ static void check_proposal(struct server_core *core, const struct snap_proposal 
 			"again");
 	else if (p->state == PROPOSAL_APPLYING || p->state == PROPOSAL_APPLIED ||
 		 p->state == PROPOSAL_FAILED || waves_passed(p->state))
-		resume(core, p);
+		resume_change(core, p);
 }
 
 static void upkeep(void *arg)
@@ -266,7 +261,7 @@ static void upkeep(void *arg)
 	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
 	struct err e = {0};
 
-	if (reader_update(core->reader, &snap, 0, &e)) /* without findings */
+	if (reader_update(core->reader, &snap, 0, &e))
 		log_line(core->log, LOG_LEVEL_ERROR, "%s", e.msg);
 	for (size_t i = 0; snap && i < snap->proposal_count; i++)
 		check_proposal(core, &snap->proposals[i]);

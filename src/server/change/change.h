@@ -1,11 +1,9 @@
 /*
  * The life of one change: an agent proposes it (propose/), an operator reviews (approval/) and
  * approves it, the server applies and verifies it and commits the record to the ops repo (run/).
- * The files here take the requests that move a proposal on, and decide on freezes and on recovery
- * after a crash.
- *
- * Start reading at approval/approval.c, then run/run.c; the states and the allowed moves between
- * them are in model/proposal/proposal.h.
+ * The files here handle the requests that change a proposal's state, freezes, and recovery after a
+ * crash.  Start reading at approval/approval.c, then run/run.c; the states and the allowed moves
+ * between them are in model/proposal/proposal.h.
  */
 #ifndef OPSDECK_SERVER_CHANGE_CHANGE_H
 #define OPSDECK_SERVER_CHANGE_CHANGE_H
@@ -16,8 +14,10 @@
  * store cannot be written. */
 int change_restore_freeze(struct server_core *core, struct err *e) WARN_UNUSED;
 
-/* Call once at startup, when store, repo and estate are open: picks up what the last server left
- * unfinished, expires old proposals, and repeats both every minute. */
+/*
+ * Call once at startup, when store, repo and configuration are loaded. It resumes unfinished
+ * changes, expires old proposals, and repeats both every minute.
+ */
 void changes_start(struct server_core *core);
 
 #endif

@@ -10,7 +10,7 @@
 #include "config/estate.h"
 #include "model/fleet/hours.h"
 
-static struct doc *explained(const struct change *c, const struct verdict *v)
+static struct doc *explanation_doc(const struct change *c, const struct verdict *v)
 {
 	struct doc *d = doc_new_map(), *lines = doc_new_list();
 
@@ -47,7 +47,7 @@ static int explain_host(struct server_core *core, struct req *r, const char *hos
 	return 0;
 }
 
-/* {id: PROPOSAL or HOST} -> {explain: [LINE], ...}. Judge it as it would be judged now. */
+/* Request: {id: PROPOSAL or HOST}. Response: {explain: [LINE], ...}, by the current policy. */
 int handle_explain(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
@@ -60,11 +60,11 @@ int handle_explain(struct req *r, struct err *e)
 	if (!id || change_load(core, id, &c, e) || change_verdict(&v, core, &c, e) ||
 		(v.auto_rule && auto_explain(&v.explain, core, c.p.hosts.v[0], e)))
 		return -1;
-	req_answer(r, explained(&c, &v));
+	req_answer(r, explanation_doc(&c, &v));
 	return 0;
 }
 
-/* {host} -> what decide_rights returns. */
+/* Request: {host}. Response: what decide_rights returns. */
 int handle_rights(struct req *r, struct err *e)
 {
 	const struct estate *estate = r->core->estate;

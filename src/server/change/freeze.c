@@ -33,8 +33,7 @@ static int unfreeze(struct server_core *core, struct err *e)
 						    : store_set(core->store, "frozen", NULL, e);
 }
 
-/* {reason?, off?}. `off` allows changes again. The reason may be missing: stopping must be quick.
- */
+/* Request: {reason?, off?}. `off` ends the freeze. No reason is required in an emergency. */
 int handle_freeze(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;

@@ -24,25 +24,25 @@
 #include "store/read.h"
 #include "server/sweep/sweep.h"
 
-#define NEWS_MS 1000	  /* between two decisions while a sweep writes */
-#define SUSPECT_MS 300000 /* how long a host gets to repeat a bad result */
+#define MIN_WAIT_MS 1000  /* minimum interval between two evaluations of the alerts */
+#define SUSPECT_MS 300000 /* how long an unconfirmed bad result keeps being rechecked */
 #define RETRY_MS 10000
-#define IDLE_MS 60000 /* rules depend on the hour, and the wall clock can jump */
+#define IDLE_MS 60000 /* longest wait: rules depend on the hour, and the clock can jump */
 
 struct alerts {
 	struct server_core *core;
-	alarms_fn *on_alarms; /* or NULL */
+	alarms_fn *on_alarms;
 	struct strs channels;
 	struct snapshot *snap;
 	struct alert_list list;
-	bool loaded; /* `list` is as in the store */
+	bool loaded; /* `list` matches the store */
 	bool busy;
-	struct fillings fillings; /* for the briefing that is due */
-	struct snapshot *briefed; /* of the last one; freeing it is left to the next decision */
+	struct fillings fillings; /* forecasts of what fills up, for the next briefing */
+	struct snapshot *briefed; /* snapshot of the last briefing; freed in the next run */
 	struct loop_timer *timer;
-	int64_t timer_ms, decided_ms, suspects_ms; /* monotonic */
-	int64_t started_ms;			   /* wall time */
-	int64_t seq;				   /* of the store after the last decision */
+	int64_t timer_ms, decided_ms, suspects_ms; /* from the monotonic clock */
+	int64_t started_ms;			   /* from the wall clock */
+	int64_t seq; /* the store's sequence number after the last evaluation */
 };
 
 static void add_notes(struct alerts *a)
@@ -116,7 +116,7 @@ static int brief_if_due(struct alerts *a, int64_t now, struct err *e)
 	return store_set(a->core->store, "briefed_ms", text, e);
 }
 
-/* A silence from before an emergency would stop its reminders. */
+/* End the silences of findings that became an emergency, or they would stop its reminders. */
 static int end_silences(struct server_core *core, const struct message *m, struct err *e)
 {
 	int rc = 0;
@@ -138,7 +138,7 @@ static int end_silences(struct server_core *core, const struct message *m, struc
 	return rc;
 }
 
-/* One transaction: after a crash, a problem has both its message and its mark, or neither. */
+/* Queue the messages and mark their problems as reported. Call this within one transaction. */
 static int write_output(
 	struct alerts *a, struct alert_output *out, const struct alert_input *in, struct err *e)
 {
@@ -167,7 +167,7 @@ static int store_output(
 	return store_commit(a->core->store, e);
 }
 
-/* After a rename, the store has a host's alerts under its new name. */
+/* Drop the cached alerts if a host was renamed: the store has them under the new name. */
 static void forget_if_renamed(struct alerts *a)
 {
 	const struct fleet *f = a->core->estate->fleet;
@@ -209,8 +209,10 @@ static int decide_and_store(struct alerts *a, struct alert_output *out, int64_t 
 	return rc;
 }
 
-/* A bad result that `fail_after` hides must not wait for the next interval of its check either.
- * Returns true if there is one. */
+/*
+ * Rerun the checks whose bad result is still hidden by `fail_after`, instead of waiting for their
+ * next interval. Return true if there are any.
+ */
 static bool recheck_suspects(struct alerts *a, int64_t now)
 {
 	int64_t due = now - a->core->estate->notify->confirm_ms, mono = clock_mono(a->core->clock);
@@ -232,8 +234,8 @@ static bool recheck_suspects(struct alerts *a, int64_t now)
 	return count > 0;
 }
 
-/* Returns the milliseconds until the next run. */
-static int64_t run(struct alerts *a)
+/* Evaluate the alerts and queue messages. Return the milliseconds until the next run. */
+static int64_t evaluate_alerts(struct alerts *a)
 {
 	int64_t now = clock_wall(a->core->clock), wait = RETRY_MS;
 	struct alert_output out = {0};
@@ -250,7 +252,7 @@ static int64_t run(struct alerts *a)
 		a->busy |= a->fillings.begun;
 		wait = a->fillings.begun ? 0 : out.next_ms - now;
 	} else {
-		alert_list_finish(&a->list); /* what it marks as reported is not in the outbox */
+		alert_list_finish(&a->list); /* reload later: the messages were not stored */
 		a->core->store_error = e;
 		log_line(a->core->log, LOG_LEVEL_ERROR, "notifications: %s", e.msg);
 	}
@@ -260,7 +262,7 @@ static int64_t run(struct alerts *a)
 
 static void on_timer(void *arg);
 
-static void schedule(struct alerts *a, int64_t at_ms)
+static void set_timer(struct alerts *a, int64_t at_ms)
 {
 	int64_t now = clock_mono(a->core->clock);
 
@@ -272,18 +274,20 @@ static void schedule(struct alerts *a, int64_t at_ms)
 static void on_timer(void *arg)
 {
 	struct alerts *a = arg;
-	int64_t wait = a->core->estate ? run(a) : IDLE_MS;
+	int64_t wait = a->core->estate ? evaluate_alerts(a) : IDLE_MS;
 
 	a->timer = NULL;
 	a->seq = store_seq(a->core->store);
 	a->decided_ms = clock_mono(a->core->clock);
-	schedule(a, a->decided_ms + (wait < NEWS_MS ? NEWS_MS : wait < IDLE_MS ? wait : IDLE_MS));
+	if (wait < MIN_WAIT_MS)
+		wait = MIN_WAIT_MS;
+	set_timer(a, a->decided_ms + (wait < IDLE_MS ? wait : IDLE_MS));
 }
 
 void alerts_store_changed(struct alerts *a)
 {
-	if (a && a->seq != store_seq(a->core->store) && a->timer_ms > a->decided_ms + NEWS_MS)
-		schedule(a, a->decided_ms + NEWS_MS);
+	if (a && a->seq != store_seq(a->core->store) && a->timer_ms > a->decided_ms + MIN_WAIT_MS)
+		set_timer(a, a->decided_ms + MIN_WAIT_MS);
 }
 
 bool alerts_busy(const struct alerts *a)
@@ -304,7 +308,7 @@ struct alerts *alerts_new(struct server_core *core, alarms_fn *fn)
 		.on_alarms = fn,
 		.channels = channels,
 		.started_ms = clock_wall(core->clock)};
-	schedule(a, 0);
+	set_timer(a, 0);
 	return a;
 }
 

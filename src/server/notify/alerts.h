@@ -15,14 +15,14 @@ struct alerts;
 struct server_core;
 struct snapshot;
 
-/* Called with the alarms of one decision, once their messages are in the outbox. All borrowed. */
+/* Called with new alarms once their messages are queued. The callee must not keep the pointers. */
 typedef void alarms_fn(struct server_core *core, const struct snapshot *problems,
 	const struct alarm *alarms, size_t n);
 
-/* Returns NULL if serve.yml has no channels and `fn` is NULL. The other functions accept that. */
+/* Return NULL if there are no channels and `fn` is NULL; the other functions accept NULL. */
 struct alerts *alerts_new(struct server_core *core, alarms_fn *fn);
 void alerts_free(struct alerts *a);
-/* Call after the store may have changed. */
+/* Schedule a check for new alerts if the store has changed. */
 void alerts_store_changed(struct alerts *a);
 /* True while a problem waits for its second result, or an emergency is not silenced. */
 bool alerts_busy(const struct alerts *a);

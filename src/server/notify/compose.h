@@ -1,6 +1,4 @@
-/*
- * Writes the text of a message about one or many findings.
- */
+/* Write the text of a notification about one or more findings. */
 #ifndef OPSDECK_SERVER_NOTIFY_COMPOSE_H
 #define OPSDECK_SERVER_NOTIFY_COMPOSE_H
 
@@ -9,13 +7,13 @@
 #include "model/finding/alert.h"
 #include "model/finding/message.h"
 
-/* All borrowed. */
+/* One finding that a message reports. The struct owns none of its pointers. */
 struct topic {
 	const struct finding *finding;
-	enum finding_state state;	      /* to report */
-	const char *outage;		      /* the host or switch that took it down; or NULL */
-	const char *note, *new_item;	      /* or NULL */
-	const struct expected_change *change; /* or NULL */
+	enum finding_state state;    /* the state that the message reports */
+	const char *outage;	     /* the host or switch whose failure caused this; or NULL */
+	const char *note, *new_item; /* each may be NULL */
+	const struct expected_change *change; /* the change that may be the cause; or NULL */
 	int64_t began_ms;
 };
 

@@ -13,7 +13,7 @@
 #define MINUTE_MS ((int64_t)60 * 1000)
 #define REMIND_FIRST_MS (4 * 60 * MINUTE_MS)
 #define REMIND_NEXT_MS (24 * 60 * MINUTE_MS)
-#define EXPECTED_MAX_MS (30 * MINUTE_MS) /* a window can be extended again and again */
+#define EXPECTED_MAX_MS (30 * MINUTE_MS) /* longest that a running change can delay an alarm */
 #define UNANSWERED_MS (10 * MINUTE_MS)
 #define FLAP_WITHIN_MS (60 * MINUTE_MS)
 #define FLAP_CALM_MS (30 * MINUTE_MS)
@@ -31,31 +31,31 @@ struct round {
 	const struct alert_input *in;
 	struct alert_output *out;
 	int64_t now;
-	int64_t reminders_ms; /* until then, reminders wait for those that lack a result */
+	int64_t reminders_ms; /* delay reminders until then, while some await a recheck */
 	bool quiet, reaches_nothing;
-	struct strs confirmed[TREND_COUNT]; /* see common_cause */
-	/* For each check and state: its latest alarm. */
+	struct strs confirmed[TREND_COUNT]; /* confirmed outages and emergencies */
+	/* The time of the latest alarm, indexed by check and state. */
 	int64_t (*alarm_ms)[FINDING_STATE_COUNT];
 	struct group *groups;
 	size_t group_count, group_cap;
 };
 
-static int64_t later(int64_t a, int64_t b)
+static int64_t later_time(int64_t a, int64_t b)
 {
 	return a > b ? a : b;
 }
 
-/* If the time has not come yet, plan a decision for then. */
-static bool has_come(struct round *r, int64_t at_ms)
+/* True if `at_ms` has passed. Otherwise schedule the next evaluation no later than that. */
+static bool is_due(struct round *r, int64_t at_ms)
 {
 	if (at_ms > r->now && at_ms < r->out->next_ms)
 		r->out->next_ms = at_ms;
 	return at_ms <= r->now;
 }
 
-/* ---- what is true now ---- */
+/* ---- matching alerts with the current findings ---- */
 
-/* The newest window that was open when the trend began. Later changes cannot delay an alarm. */
+/* Return the newest change that was in progress when the finding got worse, or NULL. */
 static const struct expected_change *expected_at(
 	const struct alert_input *in, const struct alert *a)
 {
@@ -114,9 +114,9 @@ static void add_new_alerts(const struct round *r, struct alert_list *l)
 		qsort(l->v, l->n, sizeof *l->v, by_name);
 }
 
-/* ---- confirming ---- */
+/* ---- confirming a change of state by a second result ---- */
 
-/* After the clock was set back, nothing may wait for the old time to return. */
+/* Clamp times in the future, so that setting the clock back does not delay messages. */
 static void limit_times(struct alert *a, int64_t now)
 {
 	int64_t *past[] = {&a->began_ms, &a->trend_ms, &a->confirmed_ms, &a->asked_ms, &a->items_ms,
@@ -156,7 +156,7 @@ static void follow_trend(struct problem *p)
 
 	if (p->state == FINDING_EXCEPTED && a->reported != FINDING_OK) {
 		close_alert(a);
-		p->outage = NULL; /* it was the alert's own */
+		p->outage = NULL; /* close_alert has freed this string */
 	}
 	if (p->silenced || (!p->rule && a->reported == FINDING_OK))
 		set_silenced(a, p->silenced);
@@ -171,21 +171,23 @@ static void follow_trend(struct problem *p)
 	a->changed = true;
 }
 
-/* True if the finding is from `at_ms` or later, or is the last one. If not, have it checked at that
- * time. */
+/*
+ * True if the finding is from `at_ms` or later, or its host is down and cannot give a newer one.
+ * Otherwise have the check run again at that time.
+ */
 static bool has_result_from(struct round *r, const struct problem *p, int64_t at_ms)
 {
 	struct alert_output *out = r->out;
 	struct alert *a = p->alert;
 
-	if (!has_come(r, at_ms))
+	if (!is_due(r, at_ms))
 		return false;
 	if (p->finding->at_ms >= at_ms || p->host_lost)
 		return true;
-	if (has_come(r, a->asked_ms + MINUTE_MS)) {
+	if (is_due(r, a->asked_ms + MINUTE_MS)) {
 		*ARR_ADD(out->rechecks, out->recheck_count, out->recheck_cap) = p->finding;
 		a->asked_ms = r->now;
-		has_come(r, a->asked_ms + MINUTE_MS);
+		is_due(r, a->asked_ms + MINUTE_MS);
 	}
 	return false;
 }
@@ -199,10 +201,10 @@ static int64_t confirm_time(const struct round *r, const struct problem *p)
 		return at < a->trend_ms + EMERGENCY_CONFIRM_MS ? at
 							       : a->trend_ms + EMERGENCY_CONFIRM_MS;
 	if (a->flapping && a->trend != TREND_WORSE)
-		return later(at, a->trend_ms + FLAP_CALM_MS);
+		return later_time(at, a->trend_ms + FLAP_CALM_MS);
 	if (p->change && p->change->until_ms > a->trend_ms + EXPECTED_MAX_MS)
-		return later(at, a->trend_ms + EXPECTED_MAX_MS);
-	return p->change ? later(at, p->change->until_ms) : at;
+		return later_time(at, a->trend_ms + EXPECTED_MAX_MS);
+	return p->change ? later_time(at, p->change->until_ms) : at;
 }
 
 /* The hosts of an outage confirm each other, and so do the nodes that lose their quorum. Otherwise
@@ -218,7 +220,7 @@ static void set_confirmed(const struct round *r, struct alert *a)
 	a->changed = true;
 }
 
-static void confirm(struct round *r, struct problem *p)
+static void confirm_trend(struct round *r, struct problem *p)
 {
 	struct alert *a = p->alert;
 	const char *cause = common_cause(p);
@@ -252,11 +254,11 @@ static bool waits_for_briefing(const struct round *r, const struct problem *p)
 }
 
 /* A reminder needs a recent result: the server may have been stopped for days. */
-static void remind(struct round *r, struct problem *p)
+static void check_reminder(struct round *r, struct problem *p)
 {
 	const struct alert *a = p->alert;
 
-	if (!a->remind_ms || !has_come(r, a->remind_ms))
+	if (!a->remind_ms || !is_due(r, a->remind_ms))
 		return;
 	if (!problem_may_alarm(p) || waits_for_briefing(r, p)) {
 		plan_reminder(r, p, REMIND_FIRST_MS);
@@ -264,7 +266,7 @@ static void remind(struct round *r, struct problem *p)
 	}
 	p->remind = has_result_from(r, p, r->now - 2 * MINUTE_MS);
 	if (!p->remind) {
-		r->reminders_ms = later(r->reminders_ms, a->asked_ms + EMERGENCY_CONFIRM_MS);
+		r->reminders_ms = later_time(r->reminders_ms, a->asked_ms + EMERGENCY_CONFIRM_MS);
 		r->out->busy = true;
 	}
 }
@@ -287,8 +289,8 @@ static enum message_type type_of(const struct round *r, const struct problem *p)
 	return p->remind ? MESSAGE_REMINDER : MESSAGE_ALARM;
 }
 
-/* A message without channels is not sent, but counts as reported: the briefing has it. */
-static void address(const struct round *r, const struct problem *p, struct message *m)
+/* Choose the message's channels. With none, the problem appears only in the daily briefing. */
+static void choose_channels(const struct round *r, const struct problem *p, struct message *m)
 {
 	const struct strs *all = r->in->channels;
 
@@ -314,13 +316,13 @@ static int64_t due_time(const struct round *r, const struct problem *p, enum mes
 	const struct alert *a = p->alert;
 	int64_t due = a->confirmed_ms + rules->group_wait_ms;
 
-	if (p->remind) /* what was reported together stays together */
+	if (p->remind) /* problems that were reported together share their reminder */
 		return r->reminders_ms;
 	if (type == MESSAGE_EMERGENCY)
 		return r->now;
 	if (a->trend != TREND_WORSE)
 		return due;
-	return later(due, *last_alarm(r, a->check, p->state) + rules->group_every_ms);
+	return later_time(due, *last_alarm(r, a->check, p->state) + rules->group_every_ms);
 }
 
 static bool same_group(const struct group *a, const struct group *b)
@@ -342,7 +344,7 @@ static void join_group(struct round *r, struct problem *p)
 	own.due_ms = due_time(r, p, own.message.type);
 	if (own.message.type == MESSAGE_EMERGENCY || str_eq(p->alert->check, "reachable"))
 		own.check = p->alert->check;
-	address(r, p, &own.message);
+	choose_channels(r, p, &own.message);
 	for (size_t i = 0; !g && i < r->group_count; i++)
 		g = same_group(&r->groups[i], &own) ? &r->groups[i] : NULL;
 	if (g) {
@@ -361,7 +363,7 @@ static void join_group(struct round *r, struct problem *p)
 static void note_state(const struct round *r, const struct problem *p, const struct message *m)
 {
 	struct alert *a = p->alert;
-	char *outage = xstrdup(p->outage); /* it can be the alert's own */
+	char *outage = xstrdup(p->outage); /* p->outage may be a->outage, which is freed below */
 
 	if (finding_state_rank(p->state) > finding_state_rank(a->reported) && m->channels.n) {
 		memmove(a->alarm_ms + 1, a->alarm_ms, sizeof a->alarm_ms - sizeof *a->alarm_ms);
@@ -397,7 +399,7 @@ static void note_sent(struct round *r, const struct problem *p, const struct mes
 	a->changed = true;
 	if (m->type == MESSAGE_FLAPPING) {
 		a->flapping = true;
-		has_come(r, confirm_time(r, p));
+		is_due(r, confirm_time(r, p));
 		return;
 	}
 	if (m->type == MESSAGE_RESOLVED)
@@ -437,17 +439,16 @@ static void send_group(struct round *r, struct group *g)
 	}
 }
 
-/* ---- one round ---- */
+/* ---- one evaluation of all alerts ---- */
 
-/* A check without a result does not refute a bad one: an overloaded host answers only now and then.
- */
+/* An unknown result does not cancel a pending alarm: an overloaded host answers only at times. */
 static bool awaits_answer(struct round *r, const struct problem *p)
 {
 	struct alert *a = p->alert;
 
 	if (a->trend != TREND_WORSE || p->finding->state != FINDING_UNKNOWN || p->held ||
 		problem_may_alarm(p) || a->trend_ms > r->now ||
-		has_come(r, a->trend_ms + UNANSWERED_MS))
+		is_due(r, a->trend_ms + UNANSWERED_MS))
 		return false;
 	a->confirmed_ms = 0;
 	has_result_from(r, p, p->finding->at_ms + MINUTE_MS);
@@ -455,7 +456,7 @@ static bool awaits_answer(struct round *r, const struct problem *p)
 }
 
 /* Returns false if the host or the check is no longer watched. */
-static bool examine(struct round *r, struct problem *p, struct alert *a)
+static bool examine_alert(struct round *r, struct problem *p, struct alert *a)
 {
 	const struct finding *f = snapshot_finding(r->in->snap, a->host, a->check);
 	int64_t *last = last_alarm(r, a->check, a->reported);
@@ -468,11 +469,11 @@ static bool examine(struct round *r, struct problem *p, struct alert *a)
 	follow_trend(p);
 	limit_times(a, r->now);
 	if (!a->emergency)
-		*last = later(*last, a->alarm_ms[0]);
+		*last = later_time(*last, a->alarm_ms[0]);
 	if (a->trend != TREND_NONE)
-		confirm(r, p);
+		confirm_trend(r, p);
 	else
-		remind(r, p);
+		check_reminder(r, p);
 	return true;
 }
 
@@ -488,7 +489,7 @@ static void send_due(struct round *r, struct problem *problems, size_t n)
 			join_group(r, p);
 	}
 	for (size_t i = 0; i < r->group_count; i++) {
-		if (has_come(r, r->groups[i].due_ms))
+		if (is_due(r, r->groups[i].due_ms))
 			send_group(r, &r->groups[i]);
 		message_finish(&r->groups[i].message);
 		free(r->groups[i].v);
@@ -497,14 +498,14 @@ static void send_due(struct round *r, struct problem *problems, size_t n)
 }
 
 /* A resolved alert is kept for as long as its alarm can count towards flapping. */
-static void conclude(struct round *r, const struct problem *p)
+static void conclude_alert(struct round *r, const struct problem *p)
 {
 	struct alert *a = p->alert;
 
-	has_come(r, a->remind_ms);
+	is_due(r, a->remind_ms);
 	r->out->busy |= a->trend != TREND_NONE || (a->emergency && problem_may_alarm(p));
 	a->over = a->reported == FINDING_OK && a->trend == TREND_NONE && !a->silenced &&
-		  has_come(r, a->alarm_ms[0] + FLAP_WITHIN_MS);
+		  is_due(r, a->alarm_ms[0] + FLAP_WITHIN_MS);
 }
 
 void alerts_decide(
@@ -523,14 +524,14 @@ void alerts_decide(
 	add_new_alerts(&r, alerts);
 	problems = xcalloc(alerts->n + 1, sizeof *problems);
 	for (size_t i = 0; i < alerts->n; i++) {
-		if (examine(&r, &problems[n], &alerts->v[i]))
+		if (examine_alert(&r, &problems[n], &alerts->v[i]))
 			n++;
 		else
 			alerts->v[i].over = true;
 	}
 	send_due(&r, problems, n);
 	for (size_t i = 0; i < n; i++)
-		conclude(&r, &problems[i]);
+		conclude_alert(&r, &problems[i]);
 	for (int i = 0; i < TREND_COUNT; i++)
 		strs_finish(&r.confirmed[i]);
 	free(r.alarm_ms);

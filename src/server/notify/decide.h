@@ -20,13 +20,13 @@
 #define EMERGENCY_CONFIRM_MS 20000
 #define EMERGENCY_REMIND_MS ((int64_t)15 * 60 * 1000)
 
-/* A problem that is reported as new or worse, if only to the briefing because of quiet hours. */
+/* A new or worse problem. It counts even if quiet hours leave it to the daily briefing. */
 struct alarm {
-	const struct finding *finding; /* in the snapshot */
+	const struct finding *finding; /* points into the snapshot */
 	enum finding_state state;
-	char *outage; /* or NULL */
+	char *outage; /* the host or switch whose failure caused this; or NULL */
 	bool has_new_item;
-	int64_t began_ms, seen_ms; /* the problem; the first result that this alarm is about */
+	int64_t began_ms, seen_ms; /* when the problem began, and when it got worse */
 };
 
 struct alert_output {
@@ -34,9 +34,9 @@ struct alert_output {
 	size_t alarm_count, alarm_cap;
 	struct message *messages;
 	size_t message_count, message_cap;
-	const struct finding **rechecks; /* to check now; they point into the snapshot */
+	const struct finding **rechecks; /* findings of the snapshot to check again now */
 	size_t recheck_count, recheck_cap;
-	int64_t next_ms; /* decide again then, or when the input changes; INT64_MAX = no need */
+	int64_t next_ms; /* latest time for the next call; INT64_MAX if none is needed */
 	bool busy;	 /* a message may be due within minutes: the server should not exit */
 };
 

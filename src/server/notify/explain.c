@@ -1,6 +1,4 @@
-/*
- * Says what would be reported about a check of a host at this hour, where, and by which rule.
- */
+/* Explain which notifications a host's check would cause at this hour, and by which rule. */
 #include "config.h"
 
 #include "base/buf.h"
@@ -97,7 +95,7 @@ static void add_notes(struct explanation *x)
 					rule->channels.v[i], rule->label);
 }
 
-static int find(struct explanation *x, const struct req *r, struct err *e)
+static int find_finding(struct explanation *x, const struct req *r, struct err *e)
 {
 	const char *host = req_str(r, "host", e), *check = host ? req_str(r, "check", e) : NULL;
 	const struct estate *in = r->core->estate;
@@ -111,8 +109,10 @@ static int find(struct explanation *x, const struct req *r, struct err *e)
 	return reader_finding(r->core->reader, host, check, &x->finding, e);
 }
 
-/* {host, check} -> {state, notes: [TEXT], cases: [{state, says,
- * current, notify, channels, rule, effect}]}. */
+/*
+ * Request: {host, check}. Response: {state, notes: [TEXT], cases: [{state, says, current, notify,
+ * channels, rule, effect}]}.
+ */
 int handle_notify_explain(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
@@ -121,7 +121,7 @@ int handle_notify_explain(struct req *r, struct err *e)
 	struct explanation x = {.minute = week_minute(clock_wall(core->clock))};
 	struct doc *d;
 
-	if (find(&x, r, e))
+	if (find_finding(&x, r, e))
 		return -1;
 	outbox_channels(core, &x.channels);
 	x.cases = doc_new_list();

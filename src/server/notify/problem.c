@@ -9,10 +9,10 @@
 #include "config/notify_rules.h"
 #include "model/outage.h"
 
-#define ITEMS_MAX 100	       /* items of a finding that are compared */
-#define ITEMS_EVERY_MS 3600000 /* the names of items can change all the time */
-
-/* ---- items ---- */
+#define ITEMS_MAX 100 /* items of a finding that are compared */
+#define ITEMS_EVERY_MS                                                                             \
+	3600000 /* report new items at most hourly: their names may keep changing                  \
+		 */
 
 /* Add the names of the crit items, and of the files and lines that have drifted. */
 static void list_items(struct strs *names, const struct finding *f)
@@ -33,7 +33,7 @@ static void find_new_item(struct problem *p)
 	CLEANUP(strs_finish) struct strs names = {0};
 
 	list_items(&names, p->finding);
-	/* In a list that was cut, an old item moves up when another one is gone. */
+	/* Ignore a truncated list, in which an old item can move up and look new. */
 	for (size_t i = 0; names.n < ITEMS_MAX && !*p->new_item && i < names.n; i++)
 		if (!strs_has(&p->alert->items, names.v[i]))
 			snprintf(p->new_item, sizeof p->new_item, "%s", names.v[i]);
@@ -52,22 +52,24 @@ void problem_note_items(const struct problem *p, int64_t now_ms)
 	strs_merge(&a->items, &names);
 }
 
-/* ---- emergencies ---- */
-
 bool problem_is_emergency(const struct problem *p)
 {
 	return p->rule && p->rule->urgency == URGENCY_EMERGENCY;
 }
 
-/* An emergency that is recognized by its text is worse than its state shows, and so worse than what
- * an exception or a silence allows for. */
+/*
+ * True for an emergency that is recognized by the finding's text. It overrides silences and
+ * exceptions, because it is worse than the state that they accepted.
+ */
 static bool breaks_silence(const struct notify_rule *rule)
 {
 	return rule->urgency == URGENCY_EMERGENCY && rule->says.n;
 }
 
-/* The exception of a degraded pool also covers the faulted one, because both are crit. No silence
- * could stop the reminders of an excepted finding, so its emergency is not repeated. */
+/*
+ * Look for an emergency hidden by an exception: that for a degraded ZFS pool also covers a faulted
+ * pool, as both are crit. It is reported only once, since no silence could stop its reminders.
+ */
 static void find_excepted_emergency(
 	struct problem *p, const struct alert_input *in, const struct snap_host *h)
 {
@@ -106,8 +108,6 @@ static void keep_emergency(struct problem *p)
 	}
 }
 
-/* ---- the whole ---- */
-
 /* Hosts that are down behind another one share its silence. */
 static void describe_down(struct problem *p, const struct snapshot *s, const struct snap_host *h,
 	bool reaches_nothing)
@@ -138,8 +138,10 @@ static bool is_held(const struct problem *p)
 	return f->condition == CONDITION_CHECKING || f->condition == CONDITION_NOT_CHECKED;
 }
 
-/* A check that stays unknown hides whatever it would find. One without a reference has not begun to
- * watch yet. */
+/*
+ * Find the notification rule. A check that stays unknown too long gets the next, more urgent rule,
+ * because it may hide a problem. A check that only lacks its reference does not.
+ */
 static const struct notify_rule *find_rule(
 	const struct alert_input *in, const struct snap_host *h, const struct finding *f)
 {
@@ -172,7 +174,7 @@ struct problem problem_describe(const struct alert_input *in, bool reaches_nothi
 	p.held = is_held(&p);
 	if (f == h->down)
 		describe_down(&p, in->snap, h, reaches_nothing);
-	/* A milder state is no good news if it has another cause. */
+	/* A less severe state is not an improvement if a new item causes it. */
 	step = finding_state_rank(p.state) - finding_state_rank(a->reported);
 	if (p.rule && !a->emergency &&
 		(step < 0 || (!step && in->now_ms >= a->items_ms + ITEMS_EVERY_MS)))
@@ -194,7 +196,7 @@ enum trend problem_trend(const struct problem *p)
 		return TREND_NONE;
 	if (!p->rule)
 		return a->reported != FINDING_OK ? TREND_OK : TREND_NONE;
-	/* Losing sight of a problem is no improvement. It is reported like any other unknown. */
+	/* A problem that becomes unknown has not improved. Report it like any other unknown. */
 	if (step < 0 && p->state == FINDING_UNKNOWN && !problem_is_emergency(p))
 		return problem_may_alarm(p) ? TREND_AGAIN : TREND_NONE;
 	if (problem_may_alarm(p)) {

@@ -1,6 +1,4 @@
-/*
- * Compares one finding with what was reported about it. decide.c adds the timing and the grouping.
- */
+/* Compare a finding with what was last reported about it. decide.c adds timing and grouping. */
 #ifndef OPSDECK_SERVER_NOTIFY_PROBLEM_H
 #define OPSDECK_SERVER_NOTIFY_PROBLEM_H
 
@@ -15,7 +13,7 @@ struct notify_rules;
 struct snap_host;
 struct snapshot;
 
-/* All borrowed. */
+/* The input for deciding on alerts. The struct owns none of its pointers. */
 struct alert_input {
 	const struct snapshot *snap;
 	const struct notify_rules *rules;
@@ -23,24 +21,24 @@ struct alert_input {
 	const struct expected_change *expected; /* sorted by host, then by their end */
 	size_t expected_count;
 	int64_t now_ms;
-	int minute; /* week_minute of now_ms */
+	int minute; /* now_ms as a minute of the week, in local time */
 };
 
-/* An alert with the current facts about its finding. All borrowed. */
+/* An alert with the current facts about its finding. The struct owns none of its pointers. */
 struct problem {
 	struct alert *alert;
 	const struct finding *finding;
 	const struct notify_rule *rule; /* NULL if there is nothing to report */
 	const struct expected_change *change;
-	enum finding_state state; /* to report */
+	enum finding_state state; /* the state that a message would report */
 	const char *outage;
 	/* An item that became crit, or has drifted, since the finding was reported; or empty. */
 	char new_item[CAUSE_NAME_MAX];
-	bool host_lost; /* it cannot be checked again */
+	bool host_lost; /* the host is down, so the check cannot run again */
 	bool silenced, held, remind;
 };
 
-/* `f` is a finding of `h`; `reaches_nothing` is from outage_is_total. */
+/* Collect the facts about finding `f` of host `h`. `reaches_nothing`: all hosts are down. */
 struct problem problem_describe(const struct alert_input *in, bool reaches_nothing, struct alert *a,
 	const struct snap_host *h, const struct finding *f);
 bool problem_is_emergency(const struct problem *p);

@@ -9,10 +9,10 @@
 #include "config/estate.h"
 #include "store/findings/silence.h"
 
-/* The wall clock can jump, and a recovery brings the end of a silence forward. */
+/* Wake up regularly: the clock can jump, and a silence ends early if its finding recovers. */
 #define LONGEST_WAIT_MS 60000
 
-/* The loop frees it. */
+/* The timer is freed with the event loop. */
 CORE_PART(timer_of, struct loop_timer *, NULL)
 
 static void on_due(void *arg)

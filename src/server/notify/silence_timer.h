@@ -1,14 +1,10 @@
-/*
- * Starts and ends silences on time: the server's timer for silences, exceptions and
- * planned windows.
- */
+/* The timer that starts and ends silences, exceptions and maintenance windows. */
 #ifndef OPSDECK_SERVER_NOTIFY_SILENCE_TIMER_H
 #define OPSDECK_SERVER_NOTIFY_SILENCE_TIMER_H
 
 struct server_core;
 
-/* Bring the store in line with the accepted commit and the time, and set the timer to do it again.
- * A failure is logged and retried. */
+/* Start and end the silences that are due, and set a timer to repeat this. Errors are logged. */
 void planned_enforce(struct server_core *core);
 
 #endif

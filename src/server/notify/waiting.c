@@ -14,7 +14,7 @@
 #include "store/write.h"
 
 #define NAMED_MAX 5   /* proposals in one message, and findings of one proposal */
-#define QUIET_GAPS 12 /* an hour, by default */
+#define QUIET_GAPS 12 /* in quiet hours, the gap between messages is this many times longer */
 #define LAST_SENT "announced_ms"
 
 struct announcement {
@@ -25,9 +25,9 @@ struct announcement {
 	const struct snap_proposal *first;
 };
 
-/* What a proposal fixes. */
+/* The findings that a proposal would fix. */
 struct fixed {
-	enum urgency urgency; /* the highest of its findings; normal if it has none */
+	enum urgency urgency; /* that of the most urgent finding; normal if there is none */
 	struct strs channels, lines;
 };
 
@@ -91,8 +91,10 @@ static int send_message(struct announcement *a, struct server_core *core, struct
 	return outbox_add(core, &a->message, e) ? -1 : store_set(core->store, LAST_SENT, now, e);
 }
 
-/* Whoever works with the agent right now gets time to see it. An agent that keeps proposing must
- * not keep the phone ringing. */
+/*
+ * Return when to announce a proposal. Wait briefly, since an operator may be working with the
+ * agent, and keep a gap between messages, so that an agent cannot flood the operator.
+ */
 static int64_t due_time(const struct server_core *core, const struct alert_input *in,
 	const struct snap_proposal *p, const struct fixed *m)
 {

@@ -1,7 +1,7 @@
 /*
  * Tells the operator that a proposal or question of an agent is waiting. Each is announced once,
- * unless an operator opens it first. In quiet hours the message waits for their end, unless it
- * fixes a finding whose alarm does not.
+ * unless an operator opens it first. In quiet hours the message waits for their end, unless the
+ * proposal fixes an urgent finding.
  */
 #ifndef OPSDECK_SERVER_NOTIFY_WAITING_H
 #define OPSDECK_SERVER_NOTIFY_WAITING_H

@@ -50,11 +50,11 @@ struct recipient {
 	bool pending, tried;
 };
 
-/* Times are monotonic. */
+/* All times in this struct are from the monotonic clock. */
 struct watchdog {
 	struct server_core *core;
 	struct loop_timer *timer;
-	struct recipient *recipients; /* one for each channel */
+	struct recipient *recipients; /* one entry for each channel */
 	char *document;		      /* the latest message */
 	enum own_fault reported;
 	int64_t started_ms, reported_ms;
@@ -98,7 +98,7 @@ static enum own_fault find_fault(struct buf *text, struct watchdog *w, int64_t n
 	return FAULT_OVERDUE;
 }
 
-static void report(struct watchdog *w, enum own_fault fault, const char *text, int64_t now)
+static void report_fault(struct watchdog *w, enum own_fault fault, const char *text, int64_t now)
 {
 	const struct server_core *core = w->core;
 	const struct redact redact = core_redact(core);
@@ -150,11 +150,11 @@ static void tick(void *arg)
 
 	if (fault)
 		w->fault_ms = now;
-	/* On a disk that is nearly full, writes fail and succeed in turn. */
+	/* Wait before reporting recovery: on a nearly full disk, only some writes fail. */
 	calm = core->estate && now - w->fault_ms >= core->estate->notify->confirm_ms;
 	if (fault > w->reported || (fault && now - w->reported_ms >= REMIND_MS) ||
 		(w->reported && calm))
-		report(w, fault, buf_str(&text), now);
+		report_fault(w, fault, buf_str(&text), now);
 	buf_finish(&text);
 	for (size_t i = 0; i < core->config.channel_count; i++) {
 		struct recipient *r = &w->recipients[i];
@@ -203,8 +203,10 @@ void watchdog_free(struct watchdog *w)
 	free(w);
 }
 
-/* systemd and cron start the server again and again. The time of an empty file, which needs no
- * space, limits the messages. */
+/*
+ * True if the full disk should be reported now. systemd and cron keep restarting the server, so the
+ * messages are limited by the mtime of an empty file, which needs no space.
+ */
 static bool claim_report(const struct server_core *core)
 {
 	CLEANUP_FREE char *path = path_join(core->paths.state, "full-reported");
@@ -230,7 +232,7 @@ void watchdog_failed_start(const struct server_core *core, const struct err *why
 		statvfs(core->paths.state, &fs) ||
 		(uint64_t)fs.f_bavail * fs.f_frsize >= FULL_BYTES || !claim_report(core))
 		return;
-	/* The estate's key may not have been read yet. */
+	/* Use a random redaction key, since estate.key may not have been read yet. */
 	random_bytes(bare.estate_key, sizeof bare.estate_key);
 	err_set(&bare.store_error, why->code, "The disk is full, and the server cannot start: %s",
 		why->msg);

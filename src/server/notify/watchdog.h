@@ -11,10 +11,9 @@ struct err;
 struct server_core;
 struct watchdog;
 
-/* Returns NULL if serve.yml has no channels. The other functions accept that. `core` must outlive
- * the watchdog. */
+/* Return NULL, which the other functions accept, if there are no channels. Keeps `core`. */
 struct watchdog *watchdog_new(struct server_core *core);
-/* Drops the messages that were not delivered. */
+/* Free the watchdog, dropping any undelivered messages. */
 void watchdog_free(struct watchdog *w);
 /* True until each channel has had one attempt at the latest message. */
 bool watchdog_is_busy(const struct watchdog *w);

@@ -1,6 +1,4 @@
-/*
- * The requests that show what others have committed, and accept it.
- */
+/* The requests that review and accept incoming commits. */
 #include "config.h"
 
 #include <string.h>
@@ -16,10 +14,9 @@
 #include "server/repo/incoming.h"
 #include "client/wire.h"
 
-/* The last review that was made. Anybody with a role may ask for it, and a large one takes seconds.
- */
+/* Cache of the last review, because any client may request it, and a large one takes seconds. */
 struct cached_review {
-	char *key; /* all that it depends on */
+	char *key; /* the commit ids and flags for which the review was made */
 	struct doc *answer;
 	size_t files, bytes;
 	char hash[SHA256_HEX];
@@ -36,7 +33,7 @@ static void cached_finish(void *state)
 
 CORE_PART(cached_of, struct cached_review, cached_finish)
 
-/* Borrowed until the next call; NULL on failure. */
+/* Return the review of the incoming commits, valid until the next call; NULL on failure. */
 static const struct cached_review *review_of(
 	struct server_core *core, const struct incoming_tip *t, struct err *e)
 {
@@ -58,7 +55,7 @@ static const struct cached_review *review_of(
 	return c;
 }
 
-/* Make the branch lead to what was shown: move it to the remote's tip, or merge both. */
+/* Fast-forward the branch to the remote's tip, or merge the two, as the review showed. */
 static int take_remote(
 	struct commit_result *out, struct req *r, const struct incoming_tip *t, struct err *e)
 {
@@ -101,7 +98,7 @@ static int take_tip(
 	return *t->theirs ? take_remote(out, r, t, e) : accepted_advance(r->core, r, t->tip, e);
 }
 
-/* {shown} -> {accepted}, or the offer of a merge to sign */
+/* Request: {review_hash}. Response: {accepted}, or a merge commit for the client to sign. */
 int handle_accept(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
@@ -134,8 +131,11 @@ int handle_accept(struct req *r, struct err *e)
 	return 0;
 }
 
-/* {} -> the review, with {tip, accepted, branch, files, waits, edits}. `waits` says that there is
- * something to accept; `edits` lists the files that are changed but not committed. */
+/*
+ * Request: {}. Response: the review, with {tip, accepted, branch, files, waits, edits}. `waits`
+ * says that there is something to accept; `edits` lists the files that are changed but not
+ * committed.
+ */
 int handle_incoming(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
@@ -172,7 +172,7 @@ static bool is_ours(const struct server_core *core, const char *path)
 	       opsrepo_is_shared(core->estate ? core->estate->fleet : NULL, path);
 }
 
-/* {commit} -> as incoming_patch */
+/* Request: {commit}. Response: see incoming_patch. */
 int handle_patch(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;

@@ -26,9 +26,7 @@
 #include "store/write.h"
 #include "server/sweep/sweep.h"
 
-#define HISTORY_MAX 1000 /* commits */
-
-/* ---- in force ---- */
+#define HISTORY_MAX 1000 /* number of commits that had_server searches */
 
 static void commit_data_forget(void *state)
 {
@@ -39,7 +37,7 @@ static void commit_data_forget(void *state)
 CORE_PART(loaded_of, struct commit_data, commit_data_forget)
 
 /* Read what a commit changes. The result is borrowed; NULL on failure. */
-static struct commit_data *load(struct server_core *core, const char *commit, struct err *e)
+static struct commit_data *load_commit(struct server_core *core, const char *commit, struct err *e)
 {
 	struct commit_data *l = loaded_of(core);
 
@@ -120,7 +118,7 @@ static void replace_estate(
 }
 
 /* Put a loaded commit into force. On failure the present one stays. */
-static int enforce(struct server_core *core, struct commit_data *l, struct err *e)
+static int activate_commit(struct server_core *core, struct commit_data *l, struct err *e)
 {
 	CLEANUP(concern_finish) struct concern concern = {0};
 	struct err keep;
@@ -140,7 +138,7 @@ static int enforce(struct server_core *core, struct commit_data *l, struct err *
 	if (lost_key_note_tokens(core, core->refs, &keep))
 		log_line(core->log, LOG_LEVEL_ERROR, "%s", keep.msg);
 	planned_enforce(core);
-	incoming_refresh(core, !core->socket); /* NULL while the server starts */
+	incoming_refresh(core, !core->socket); /* there is no socket yet at startup */
 	return 0;
 }
 
@@ -165,8 +163,6 @@ int accepted_is_tip(struct server_core *core, struct err *e)
 	return 0;
 }
 
-/* ---- accept another commit ---- */
-
 static int audit_accepted(
 	struct server_core *core, const struct req *r, const char *commit, struct err *e)
 {
@@ -189,9 +185,9 @@ int accepted_reserve_ids(struct server_core *core, struct err *e)
 
 int accepted_advance(struct server_core *core, struct req *r, const char *commit, struct err *e)
 {
-	struct commit_data *l = load(core, commit, e);
+	struct commit_data *l = load_commit(core, commit, e);
 
-	if (!l || audit_accepted(core, r, commit, e) || enforce(core, l, e))
+	if (!l || audit_accepted(core, r, commit, e) || activate_commit(core, l, e))
 		return -1;
 	remote_push(core);
 	return 0;
@@ -211,7 +207,7 @@ int accepted_confirm(struct server_core *core, struct err *e)
 
 int accepted_validate(struct server_core *core, const char *commit, struct err *e)
 {
-	const struct commit_data *l = load(core, commit, e);
+	const struct commit_data *l = load_commit(core, commit, e);
 	const struct estate *in = l ? estate_of(core, l) : NULL;
 
 	if (!in)
@@ -222,8 +218,6 @@ int accepted_validate(struct server_core *core, const char *commit, struct err *
 		return err_set(e, ERR_INPUT, "%s", in->problem.msg);
 	return 0;
 }
-
-/* ---- startup ---- */
 
 /* True if a server has made one of the recent commits. */
 static bool had_server(struct repo *repo, const char *tip)
@@ -293,9 +287,9 @@ int accepted_start(struct server_core *core, struct err *e)
 		store_set(core->store, "accepted", core->accepted, e) ||
 		accepted_reserve_ids(core, e))
 		return -1;
-	l = load(core, core->accepted, &broken);
+	l = load_commit(core, core->accepted, &broken);
 	if (l)
-		return enforce(core, l, e);
+		return activate_commit(core, l, e);
 	log_line(core->log, LOG_LEVEL_ERROR, "%s", broken.msg);
 	incoming_refresh(core, true);
 	return store_set(core->store, "server_error", broken.msg, e);

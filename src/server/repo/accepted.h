@@ -8,12 +8,14 @@
 #include "base/err.h"
 #include "server/state/core.h"
 
-/* Load the accepted commit at startup; the first time that is the tip of the branch. If it has a
- * error, the store's "server_error" says so and core->estate stays NULL. */
+/*
+ * Load the accepted commit at startup; the first time that is the tip of the branch. If it has an
+ * error, the store's "server_error" says so and core->estate stays NULL.
+ */
 int accepted_start(struct server_core *core, struct err *e) WARN_UNUSED;
 void accepted_finish(struct server_core *core);
 
-/* ERR_CONFLICT unless the accepted commit is the tip of the branch. */
+/* Fail with ERR_CONFLICT unless the accepted commit is the tip of the branch. */
 int accepted_is_tip(struct server_core *core, struct err *e) WARN_UNUSED;
 /* Accept a commit and load it. `r` (may be NULL) is named in the audit log. If it fails, the old
  * commit stays in force. */
@@ -24,10 +26,9 @@ int accepted_advance(
  * know it, if the commit came from elsewhere or after a backup. Fails as git or the store does. */
 int accepted_reserve_ids(struct server_core *core, struct err *e) WARN_UNUSED;
 
-/* ERR_INPUT if a commit has an error that the accepted one does not have. */
+/* Fail with ERR_INPUT if a commit has an error that the accepted one does not have. */
 int accepted_validate(struct server_core *core, const char *commit, struct err *e) WARN_UNUSED;
-/* Note that an operator has confirmed the accepted commit after the loss of the store. Fails only
- * if the store does; the running server takes it as confirmed even then. */
+/* Record that an operator has confirmed the accepted commit after the store was lost. */
 int accepted_confirm(struct server_core *core, struct err *e) WARN_UNUSED;
 
 #endif

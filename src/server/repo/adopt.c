@@ -28,28 +28,28 @@
 struct adopted {
 	char *host;
 	char *change; /* equal for the same change of the same file on another host */
-	char *path;   /* in the ops repo */
-	char *data;   /* NULL: remove it */
+	char *path;   /* path of the reference in the ops repo */
+	char *data;   /* the new content; NULL removes the file */
 	size_t len;
 };
 
 struct adopt {
 	struct server_core *core;
 	struct req *r; /* answered when all hosts are read */
-	adopt_fn *fn;  /* or else called then */
+	adopt_fn *fn;  /* called instead if there is no request */
 	void *arg;
 	struct adopted *files;
 	size_t file_count, file_cap;
 	struct strs hosts;
-	char *only;	 /* the one path to take, as in a MANIFEST; NULL = all */
-	char *only_path; /* the same with its slash */
+	char *only;	 /* the only path to adopt, without leading slash; NULL for all */
+	char *only_path; /* `only` as an absolute path */
 	bool only_seen;
-	struct strs refused;	 /* paths; each also has a problem */
+	struct strs refused;	 /* paths that were left out because of secrets */
 	struct strmap unsettled; /* hosts that must not be adopted now, and why */
-	struct strs problems;	 /* "HOST CHECK: what" */
-	char shown[SHA256_HEX];	 /* the hash of its review */
-	char *parent;		 /* the accepted commit at that time */
-	int64_t holds_taken;	 /* when the reading began */
+	struct strs problems;	 /* warnings, each "HOST CHECK: TEXT" */
+	char shown[SHA256_HEX];	 /* hash of the adoption's review */
+	char *parent;		 /* the accepted commit when the hosts were read */
+	int64_t holds_taken;	 /* core->holds_taken when the reading began */
 };
 
 static void adopt_free(struct adopt *a)
@@ -218,12 +218,12 @@ static void add_only(struct adopt *a, const struct host *h, const struct check_r
 	}
 }
 
-/* A change that waits for a person may still be rolled back. */
+/* Find the hosts with an unresolved change, which may still be rolled back. */
 static int find_unsettled(struct server_core *core, struct strmap *unsettled, struct err *e)
 {
 	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
 
-	if (reader_update(core->reader, &snap, 0, e)) /* without findings */
+	if (reader_update(core->reader, &snap, 0, e))
 		return -1;
 	for (size_t i = 0; i < snap->proposal_count; i++) {
 		const struct snap_proposal *p = &snap->proposals[i];
@@ -239,7 +239,7 @@ static int find_unsettled(struct server_core *core, struct strmap *unsettled, st
 	return 0;
 }
 
-/* For the enrolment, a check that has a reference gives only what opsdeck itself has changed. */
+/* During enrolment, update an existing reference only with what opsdeck itself has changed. */
 static void add_own_changes(struct adopt *a, const char *host, const struct check_result *c)
 {
 	CLEANUP(strmap_finish) struct strmap files = {0};
@@ -278,8 +278,10 @@ static void on_host(void *arg, struct host_result *g)
 	}
 }
 
-/* Different bytes can look the same, such as a tab and the arrow that shows it. The hash is keyed,
- * since the files may be secret. */
+/*
+ * Add a hash of the contents, because different bytes can look the same on the screen. The hash is
+ * keyed, since the files may be secret.
+ */
 static void add_contents(struct review *v, const struct adopt *a)
 {
 	CLEANUP(buf_finish) struct buf all = {.max = (size_t)-1};
@@ -292,14 +294,13 @@ static void add_contents(struct review *v, const struct adopt *a)
 	review_add_detail(v, "Contents", SAFE_ASCII, "%.32s", hash);
 }
 
-/* Takes `a`. */
+/* Send the review, and keep `a` as the adoption that may be committed. */
 static void answer_review(struct adopt *a)
 {
 	CLEANUP(review_finish) struct review v = {0};
 	struct doc *answer;
 
-	/* Hosts answer in any order. This one puts a file that differs on one host next to the same
-	 * file of the others. */
+	/* Sort by file and change, so that equal changes on several hosts are adjacent. */
 	arr_sort(a->files, a->file_count, sizeof *a->files, by_change);
 	if (a->file_count)
 		review_add_key(&v, "Does", SAFE_ASCII,
@@ -383,7 +384,7 @@ static void on_done(void *arg)
 
 /* ---- reading the hosts ---- */
 
-/* The absolute path in the arguments, or NULL. Heap. */
+/* The absolute path in the arguments, or NULL. The caller frees the result. */
 static char *named_path(const struct doc *args)
 {
 	const char *path = doc_get_str(args, "path", NULL);
@@ -444,13 +445,14 @@ static size_t plan_host(struct batch_item *item, const struct server_core *core,
 	return item->check_count;
 }
 
-/* `to` says who gets the result. */
+/* Start reading the hosts. `to` has the request or callback that receives the result. */
 static int start_reading(
 	struct server_core *core, const struct doc *args, const struct adopt *to, struct err *e)
 {
 	const char *host = doc_get_str(args, "host", NULL);
 	const char *check = doc_get_str(args, "check", NULL);
 	const struct estate *in = core->estate;
+	const char *named;
 	struct batch_item *items;
 	CLEANUP(strmap_finish) struct strmap unsettled = {0};
 	struct adopt *a;
@@ -483,14 +485,13 @@ static int start_reading(
 	unsettled = (struct strmap){0};
 	a->only_path = named_path(args);
 	a->only = a->only_path ? xstrdup(a->only_path + 1) : NULL;
+	named = a->only ? a->only : "";
 	batch_start(&(struct batch_spec){.core = core,
 		.items = items,
 		.item_count = n,
 		.fresh = true,
 		.adopt = true,
-		.release = !a->r     ? NULL
-			   : a->only ? a->only
-				     : "", /* a proposal is public */
+		.release = a->r ? named : NULL, /* proposals must not show private files */
 		.also_watch = a->only_path,
 		.on_host = on_host,
 		.on_done = on_done,
@@ -513,7 +514,8 @@ static char *title_of(const struct adopt *a)
 	return xasprintf("adopt what is on %zu hosts as their references", a->hosts.n);
 }
 
-static int commit(struct commit_result *out, const struct adopt *a, struct req *r, struct err *e)
+static int commit_adoption(
+	struct commit_result *out, const struct adopt *a, struct req *r, struct err *e)
 {
 	CLEANUP_FREE struct repo_change *changes = xcalloc(a->file_count + 1, sizeof *changes);
 	CLEANUP_FREE char *title = title_of(a);
@@ -537,10 +539,7 @@ static int commit(struct commit_result *out, const struct adopt *a, struct req *
 		e);
 }
 
-/*
- * Use one transaction, since there may be thousands of findings. If it fails, the old drift shows
- * until the next sweep.
- */
+/* Mark the adopted findings as being checked, in one transaction: there may be thousands. */
 static void expect_fixed(const struct adopt *a)
 {
 	struct err e;
@@ -553,7 +552,7 @@ static void expect_fixed(const struct adopt *a)
 		store_rollback(a->core->store);
 }
 
-/* {shown, reason, runbook?, ticked?} -> as commit_answer */
+/* Request: {review_hash, reason, runbook?, ticked?}. Response: see commit_answer. */
 int handle_adopt(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
@@ -571,7 +570,7 @@ int handle_adopt(struct req *r, struct err *e)
 	if (!str_eq(a->parent, core->accepted))
 		return err_set(e, ERR_CONFLICT,
 			"another commit was accepted since this was shown: review it again");
-	if (commit(&result, a, r, e))
+	if (commit_adoption(&result, a, r, e))
 		return -1;
 	if (!result.offer) {
 		expect_fixed(a);
@@ -582,9 +581,11 @@ int handle_adopt(struct req *r, struct err *e)
 	return 0;
 }
 
-/* {host? or hosts?, check?, path?, missing?, keys?} -> the review, with {files}. `path` takes one
- * file of a directory. `missing` takes no drift: only references that do not exist yet, and what
- * own_changes.h finds with the lines `keys`. */
+/*
+ * {host? or hosts?, check?, path?, missing?, keys?} -> the review, with {files}. `path` selects one
+ * file of a directory. `missing` adopts no drift: only references that do not exist yet, and what
+ * own_changes.h finds with the lines `keys`.
+ */
 int handle_review_adopt(struct req *r, struct err *e)
 {
 	return start_reading(r->core, r->args, &(struct adopt){.r = r}, e);

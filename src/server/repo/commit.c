@@ -18,7 +18,7 @@
 #include "store/read.h"
 #include "store/write.h"
 
-#define MOVE_FILES_MAX 1000000 /* in the directory around what is moved */
+#define MOVE_FILES_MAX 1000000 /* files in the parent directory of a moved path */
 
 #define NAME_MAX_BYTES 200
 
@@ -54,7 +54,7 @@ int decision_from_request(struct decision *out, const struct req *r, struct err 
 	return out->reason ? 0 : -1;
 }
 
-/* What a spec borrows from the moment of the commit. */
+/* The author and the audit log's head, which a commit_spec points to. */
 struct stamp {
 	struct repo_person author;
 	char *audit;
@@ -66,7 +66,7 @@ static void stamp_finish(struct stamp *s)
 	free(s->audit);
 }
 
-static void stamp(struct commit_spec *spec, struct stamp *s, struct server_core *core)
+static void stamp_commit(struct commit_spec *spec, struct stamp *s, struct server_core *core)
 {
 	const struct decision *d = spec->decision;
 
@@ -78,7 +78,7 @@ static void stamp(struct commit_spec *spec, struct stamp *s, struct server_core 
 	spec->at_ms = clock_wall(core->clock);
 }
 
-/* ---- may it be committed? ---- */
+/* ---- checks before a commit ---- */
 
 int commit_check_ticked(
 	struct server_core *core, const char *runbook, const struct strs *ticked, struct err *e)
@@ -106,8 +106,8 @@ int commit_check(struct server_core *core, struct commit_spec spec, struct err *
 {
 	CLEANUP(stamp_finish) struct stamp s = {0};
 
-	stamp(&spec, &s, core);
-	if (spec.take) /* those commits were checked when they were shown */
+	stamp_commit(&spec, &s, core);
+	if (spec.take) /* incoming commits were already validated */
 		return commit_preflight(core->repo, &spec, e);
 	if (commit_check_ticked(core, spec.runbook, &spec.decision->ticked, e) ||
 		accepted_is_tip(core, e) || commit_preflight(core->repo, &spec, e))
@@ -115,7 +115,7 @@ int commit_check(struct server_core *core, struct commit_spec spec, struct err *
 	return opsrepo_try(core, spec.parent, spec.paths, spec.path_count, e);
 }
 
-/* A commit beside what the remote has would make a fork. */
+/* Refuse to commit while the remote has new commits, since the histories would diverge. */
 static int check_remote(struct server_core *core, struct err *e)
 {
 	CLEANUP(incoming_tip_finish) struct incoming_tip t = {0};
@@ -128,7 +128,7 @@ static int check_remote(struct server_core *core, struct err *e)
 	return 0;
 }
 
-/* The record of a proposal was checked at its approval. After a crash, it may be the tip. */
+/* A proposal's record was checked at its approval, and after a crash may be committed already. */
 static int check_now(struct server_core *core, const struct commit_spec *spec, struct err *e)
 {
 	if (spec->proposal)
@@ -138,8 +138,10 @@ static int check_now(struct server_core *core, const struct commit_spec *spec, s
 
 /* ---- committing ---- */
 
-/* Use the signed commit that came with the request. If there is none, or it was for a commit that
- * cannot be made any more, make an offer. */
+/*
+ * Use the signed commit that came with the request. If there is none, or it was for a commit that
+ * cannot be made any more, ask the client to sign a new one.
+ */
 static int write_signed(
 	struct commit_result *out, struct req *r, const struct commit_spec *spec, struct err *e)
 {
@@ -171,7 +173,7 @@ static int write_commit(struct commit_result *out, struct server_core *core, str
 	bool present = r && r->uid == spec->decision->uid;
 	bool is_new = !spec->take || spec->merge;
 
-	/* An approver who has stopped signing may commit without. */
+	/* An approver who has since turned off signing may commit without a signature. */
 	spec->must_sign = is_new && spec->decision->signs && (!present || can_sign(r));
 	if (spec->must_sign && present)
 		return write_signed(out, r, spec, e);
@@ -196,14 +198,14 @@ int commit_begin(struct commit_result *out, struct server_core *core, struct req
 		r->must_fetch = true;
 		return err_set(e, ERR_BUSY, "the remote has not been fetched yet");
 	}
-	stamp(&spec, &s, core);
+	stamp_commit(&spec, &s, core);
 	return write_commit(out, core, r, &spec, e);
 }
 
 int commit_end(
 	const struct commit_result *result, struct server_core *core, struct req *r, struct err *e)
 {
-	/* A commit that brings more than this change is accepted already, or needs a review. */
+	/* Accept the commit only if it adds nothing but this change to the accepted commit. */
 	if (result->made.alone && accepted_advance(core, r, result->made.commit, e))
 		return err_prefix(e, "commit %.12s was made, but", result->made.commit);
 	return 0;
@@ -273,7 +275,7 @@ static void file_changes_finish(struct file_changes *c)
 	free(c->v);
 }
 
-/* NULL bytes remove the file. The records of changes are the server's alone. */
+/* Add a file change; NULL `bytes` removes the file. Only the server may write to changes/. */
 static int add_change(
 	struct file_changes *c, const char *path, const char *bytes, size_t len, struct err *e)
 {
@@ -294,7 +296,7 @@ static bool has_change(const struct file_changes *c, const char *path)
 	return false;
 }
 
-/* Move the files at or below `from`, and remove all others that are in the way. */
+/* Move the files at or below `from` to `to`, and remove any other files at the destination. */
 static int add_move(struct file_changes *c, struct server_core *core, const char *from,
 	const char *to, struct err *e)
 {
@@ -345,9 +347,11 @@ static int read_changes(struct file_changes *out, const struct req *r, struct er
 	return 0;
 }
 
-/* {parent, files: {PATH: TEXT}, moves?: {PATH: NEW}, title, reason} -> as commit_answer. Commit
- * what an operator has made from the commit `parent`, and has seen. A move takes a file or a
- * directory to another name beside it, or with "" removes it. */
+/*
+ * {parent, files: {PATH: TEXT}, moves?: {PATH: NEW}, title, reason} -> as commit_answer. Commit
+ * what an operator has made from the commit `parent`, and has seen. A move renames a file or
+ * directory within its parent; the name "" removes it.
+ */
 int handle_edit(struct req *r, struct err *e)
 {
 	CLEANUP(commit_result_finish) struct commit_result result = {0};

@@ -20,7 +20,7 @@
 #include "server/repo/record.h"
 
 #define SUBJECT_MAX 72
-#define FILES_MAX 100 /* trailers */
+#define FILES_MAX 100 /* "File:" trailers in one commit message */
 
 static const char *const trailer_keys[] = {"Proposal", "Plan", "Proposed-by", "Approved-by",
 	"Reason-by", "Identity", "Permit", "Host", "File", "Runbook", "Runbook-step", "Verified",
@@ -69,7 +69,7 @@ static bool ends_a_message(const char *line, size_t n)
 	return false;
 }
 
-/* Trimmed, and safe to show. Heap. */
+/* Return the text trimmed, and with control characters escaped. The caller frees the result. */
 static char *safe_prose(const char *text)
 {
 	struct buf b = {0};
@@ -163,7 +163,7 @@ static char *clean_verified(const struct commit_spec *spec)
 	return spec->verified ? without_secrets(spec->verified, strlen(spec->verified)) : NULL;
 }
 
-/* A restore changes no reference, so nothing else would lead from the file to the commit. */
+/* Add "File:" trailers, so that a file's history also shows commits that changed no reference. */
 static void add_files(struct buf *out, const struct doc *steps)
 {
 	CLEANUP(strs_finish) struct strs seen = {0};
@@ -237,7 +237,7 @@ char *commit_trailer(const char *message, const char *key)
 	return NULL;
 }
 
-/* ---- the record ---- */
+/* ---- the record in changes/ ---- */
 
 static struct doc *copy_without_secrets(const struct doc *d)
 {
@@ -318,8 +318,10 @@ static bool is_committed(const struct commit_spec *spec, const char *path, const
 	return false;
 }
 
-/* A step that edits one line of fleet.yml holds the whole file. Give only the hash of a text that
- * the same commit has. */
+/*
+ * Copy a step for the record. If the same commit contains the step's content, keep only its hash,
+ * since even a one-line edit of fleet.yml holds the whole file.
+ */
 static struct doc *recorded_step(const struct commit_spec *spec, const struct doc *step)
 {
 	const char *path = doc_get_str(step, TYPE_REFERENCE, NULL);

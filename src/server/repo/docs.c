@@ -24,15 +24,17 @@
 #define DOC_MAX ((size_t)1 << 20)
 #define ENTRIES_MAX 100000
 #define LOG_MAX 300
-#define LOG_PATHS_MAX ((size_t)128 << 10) /* bytes for each commit */
-#define LOG_ENTRIES_MAX 500000		  /* of trees, to find the paths of all commits */
+#define LOG_PATHS_MAX ((size_t)128 << 10) /* bytes of changed paths stored for each commit */
+#define LOG_ENTRIES_MAX                                                                            \
+	500000 /* git tree entries to visit, for the changed paths of all commits                  \
+		*/
 
 struct doc_loading {
 	struct server_core *core;
 	const struct fleet *fleet;
-	const struct fleet *was; /* of the documents in the store; NULL if that is not known */
+	const struct fleet *was; /* the previous fleet; NULL at the first load */
 	const char *commit;
-	const struct strs *changed; /* since then, outside refs/ */
+	const struct strs *changed; /* paths outside refs/ that the new commit changes */
 	struct err *e;
 };
 
@@ -113,7 +115,7 @@ static bool has_secret_files(const struct fleet *f)
 	return false;
 }
 
-/* A reference that stays as it is may become a secret, or stop being one. */
+/* Store again the references of files that were added to or removed from secret_files. */
 static int put_secret_references(const struct doc_loading *in)
 {
 	if (!has_secret_files(in->fleet) && !has_secret_files(in->was))
@@ -246,8 +248,10 @@ static int put_agent_files(const struct doc_loading *in)
 	return store_keep_docs(in->core->store, "file", &seen, in->e);
 }
 
-/* One commit may use up a tenth of the budget. Heap; NULL if its parent is missing, as in a shallow
- * clone. */
+/*
+ * Return the paths that a commit changed, visiting at most a tenth of LOG_ENTRIES_MAX entries; NULL
+ * if its parent is missing, as in a shallow clone. The caller frees the result.
+ */
 static char *paths_of(struct repo *repo, const struct repo_commit *c, size_t *budget)
 {
 	CLEANUP(buf_finish) struct buf paths = {0};
@@ -260,7 +264,7 @@ static char *paths_of(struct repo *repo, const struct repo_commit *c, size_t *bu
 	return rc ? NULL : buf_take(&paths);
 }
 
-/* Take the paths of a commit from the rows that the store has; NULL if they lack it. */
+/* Reuse the changed paths that the store already has for a commit; NULL if it has none. */
 static char *take_paths(struct commit_row *known, size_t n, const char *id)
 {
 	for (size_t i = 0; i < n; i++)
@@ -269,7 +273,7 @@ static char *take_paths(struct commit_row *known, size_t n, const char *id)
 	return NULL;
 }
 
-/* Others write commits too, with any text and date. None is shown in the future. */
+/* Store the git log. Commit messages are redacted, and dates in the future are corrected. */
 static int put_log(const struct doc_loading *in)
 {
 	int64_t now = clock_wall(in->core->clock), latest = now;
@@ -303,8 +307,10 @@ static int put_log(const struct doc_loading *in)
 	return rc;
 }
 
-/* Of two runbooks with one name, that in the fleet's own directory counts. A shipped one gets the
- * path that its copy would have. */
+/*
+ * Store the runbooks and their paths. The directory named in fleet.yml overrides runbooks/, which
+ * overrides the shipped runbooks. Those get the path at which an edited copy would be saved.
+ */
 static int put_runbooks(const struct doc_loading *in)
 {
 	const char *own = in->fleet->runbooks ? in->fleet->runbooks : RUNBOOK_DIR;
@@ -349,15 +355,14 @@ int opsrepo_store_docs(struct server_core *core, const struct commit_data *l, st
 		.changed = &l->paths,
 		.e = e};
 	CLEANUP(strs_finish) struct strs memory = {0};
-	int rc = -1;
 
-	if (!(needs_runbooks(&in) && put_runbooks(&in)) &&
-		!put_notes(&in, "memory", "memory", &memory) &&
-		!store_keep_docs(core->store, "memory", &memory, e) &&
-		!put_references(&in, l->refs) && !put_file(&in, "policy", "policy.yml") &&
-		!put_file(&in, "fleet", "fleet.yml"))
-		rc = put_agent_files(&in) ? -1 : put_log(&in);
-	return rc;
+	if ((needs_runbooks(&in) && put_runbooks(&in)) ||
+		put_notes(&in, "memory", "memory", &memory) ||
+		store_keep_docs(core->store, "memory", &memory, e) ||
+		put_references(&in, l->refs) || put_file(&in, "policy", "policy.yml") ||
+		put_file(&in, "fleet", "fleet.yml") || put_agent_files(&in))
+		return -1;
+	return put_log(&in);
 }
 
 static int put_note(

@@ -1,6 +1,4 @@
-/*
- * The documents of the accepted commit that the store has for the cockpit and for agents.
- */
+/* Copy documents of the accepted commit into the store, where clients and agents read them. */
 #ifndef OPSDECK_SERVER_REPO_DOCS_H
 #define OPSDECK_SERVER_REPO_DOCS_H
 
@@ -25,10 +23,9 @@ int opsrepo_store_notes(
 /* True if agents and viewers may read this file of the repo, in addition to references. Other files
  * are not opsdeck's, and may hold secrets that redaction does not recognize. `f` may be NULL. */
 bool opsrepo_is_shared(const struct fleet *f, const char *path);
-/* If the path is that of a runbook, the part of it below its directory; else NULL. `f` may be NULL.
- */
+/* Return a runbook's path relative to its directory, or NULL for other files. `f` may be NULL. */
 const char *opsrepo_runbook_name(const struct fleet *f, const char *path);
-/* Where the accepted commit has the runbook, or where a new one belongs. Heap. */
+/* Where the accepted commit has the runbook, or where a new one belongs. Caller frees. */
 char *opsrepo_runbook_path(const struct server_core *core, const char *name);
 
 #endif

@@ -23,9 +23,9 @@
 
 #define CONTEXT 3
 #define COMMITS_MAX 5
-#define EDITS_HOSTS 50		      /* see incoming_edits */
-#define PATCH_MAX ((size_t)900 << 10) /* bytes of JSON, so that viewers can read it */
-#define PATCH_CONTEXT 100	      /* the reader chooses how much of it to show */
+#define EDITS_HOSTS 50 /* hosts whose references one search for uncommitted edits covers */
+#define PATCH_MAX ((size_t)900 << 10) /* bytes of JSON; must fit into a response to a viewer */
+#define PATCH_CONTEXT 100	      /* context lines; the client chooses how many to show */
 
 /* An operator who accepts a change must see all that takes effect: tokens replace secrets, but
  * nothing that could be a command or a rule, and nothing in checks, which are programs. A patch is
@@ -49,7 +49,7 @@ static char *text_for(enum purpose purpose, const struct server_core *core, cons
 	return buf_take(&out);
 }
 
-static void note(struct diff *d, const char *text)
+static void add_note(struct diff *d, const char *text)
 {
 	diff_add(d, DIFF_NOTE, 0, 0, text, strlen(text));
 }
@@ -63,11 +63,11 @@ static struct diff *diff_of(
 	CLEANUP_FREE char *new = text_for(purpose, core, d->path, d->new, d->new_len, &new_len);
 
 	if (d->old_left_out)
-		note(diff, "the old text is too large to compare: all of the new one follows");
+		add_note(diff, "the old text is too large to compare: all of the new one follows");
 	if (purpose == NAME_ONLY)
-		note(diff, "not shown: this file may hold secrets; use `git show`");
+		add_note(diff, "not shown: this file may hold secrets; use `git show`");
 	else if (d->new_left_out)
-		note(diff, "not shown: opsdeck does not read files of this size");
+		add_note(diff, "not shown: opsdeck does not read files of this size");
 	else
 		diff_lines(diff, old, old_len, new, new_len, NULL);
 	return diff;
@@ -75,7 +75,9 @@ static struct diff *diff_of(
 
 static const char *status_word(char status)
 {
-	return status == 'A' ? "new" : status == 'D' ? "removed" : "changed";
+	if (status == 'A')
+		return "new";
+	return status == 'D' ? "removed" : "changed";
 }
 
 void incoming_add_file(struct review *v, const struct server_core *core, const struct repo_delta *d,
@@ -106,7 +108,7 @@ void incoming_add_risk(struct review *v, const char *path)
 		review_add_risk(v, FINDING_WARN, "%s: %s", path, why);
 }
 
-/* The commit that was accepted last, for an operator who must confirm it. */
+/* Show the last accepted commit, which an operator must confirm after the store was lost. */
 static int add_last(struct review *v, struct server_core *core, struct err *e)
 {
 	struct repo_commit *log;
@@ -263,7 +265,8 @@ int incoming_patch(struct doc **out, struct server_core *core, const char *commi
 	if (rc)
 		return -1;
 	doc_set(*out = doc_new_map(), "paths", paths = doc_new_list());
-	for (size_t i = 0; i < 2 * n; i++) { /* records last, since they repeat the message */
+	/* Changes/ comes last: it repeats the commit message. */
+	for (size_t i = 0; i < 2 * n; i++) {
 		const struct repo_delta *d = &deltas[i % n];
 		struct doc *file;
 
@@ -279,7 +282,7 @@ int incoming_patch(struct doc **out, struct server_core *core, const char *commi
 	return 0;
 }
 
-/* ---- errors and counts for the header ---- */
+/* ---- errors and counts for the cockpit's header ---- */
 
 /* The id of the commit whose error is shown, or NULL. */
 CORE_PART(refused_of, char *, freep)
@@ -319,7 +322,7 @@ static int count_incoming(
 	*rewritten = false;
 	if (str_eq(tip, core->accepted))
 		return 0;
-	/* A malformed commit waits too, and its review says what is wrong. */
+	/* Count a malformed commit as incoming too; its review will explain the error. */
 	if ((repo_count_changes(core->repo, core->accepted, tip, n, e) && e->code != ERR_INPUT) ||
 		repo_descends(core->repo, tip, core->accepted, &descends, e))
 		return -1;
@@ -338,7 +341,7 @@ static int set_count(struct server_core *core, const char *key, size_t n, struct
 
 struct edits {
 	struct strs known;
-	size_t next; /* in the names of refs/ */
+	size_t next; /* index of the next directory in refs/ to search */
 };
 
 static void edits_finish(void *state)
@@ -348,7 +351,7 @@ static void edits_finish(void *state)
 
 CORE_PART(edits_of, struct edits, edits_finish)
 
-/* The names in a directory of the work tree or of the accepted commit, sorted. Most occur twice. */
+/* List a directory in both the work tree and the accepted commit, sorted and with duplicates. */
 static void list_both(struct strs *out, struct server_core *core, const char *directory)
 {
 	CLEANUP_FREE char *path = path_join(repo_worktree(core->repo), directory);
@@ -384,7 +387,7 @@ const struct strs *incoming_edits(struct server_core *core, bool search, struct 
 	return paths.n && repo_edits(core->repo, &paths, known, e) ? NULL : known;
 }
 
-static int refresh(struct server_core *core, bool search, struct err *e)
+static int refresh_counts(struct server_core *core, bool search, struct err *e)
 {
 	CLEANUP(incoming_tip_finish) struct incoming_tip t = {0};
 	const struct strs *edits;
@@ -412,7 +415,7 @@ void incoming_refresh(struct server_core *core, bool search)
 {
 	struct err e;
 
-	if (core->accepted && refresh(core, search, &e))
+	if (core->accepted && refresh_counts(core, search, &e))
 		log_line(core->log, LOG_LEVEL_WARN,
 			"cannot compare the ops repo with the accepted commit: %s", e.msg);
 }

@@ -15,14 +15,14 @@ struct estate;
 struct server_core;
 struct review;
 
-/* Where the branch leads: its own tip; or the remote's, if that is ahead; or a merge of both. */
+/* The commit to accept next: the local tip, the remote's tip if it is ahead, or their merge. */
 struct incoming_tip {
 	struct repo_head head;
-	char theirs[REPO_ID_HEX]; /* what only the remote has; "" if nothing */
-	bool fork;		  /* both have commits that the other lacks: `tip` is their merge */
+	char theirs[REPO_ID_HEX]; /* the remote's tip if it has new commits; otherwise "" */
+	bool fork; /* the local and remote branches have diverged; `tip` is their merge */
 	char tip[REPO_ID_HEX];
 };
-/* ERR_CONFLICT if both have changed a file. The caller finishes *out, also after an error. */
+/* ERR_CONFLICT if local and remote commits change one file. The caller always finishes *out. */
 int incoming_find_tip(
 	struct incoming_tip *out, struct server_core *core, struct err *e) WARN_UNUSED;
 
@@ -49,20 +49,21 @@ int incoming_patch(struct doc **out, struct server_core *core, const char *commi
 	bool (*may_show)(const struct server_core *core, const char *path),
 	struct err *e) WARN_UNUSED;
 
-/* Show everybody the first error of `in`, which is accepted despite it, or that it has none.
- * Fails only if the store does. */
+/* Publish the first error of the accepted configuration `in`, or that there is none. */
 int incoming_show_problem(
 	struct server_core *core, const struct estate *in, struct err *e) WARN_UNUSED;
-/* Show everybody why `tip` was not accepted, until the branch moves on or back. */
+/* Publish why `tip` was not accepted. The message stays until the branch's tip changes. */
 void incoming_show_refusal(struct server_core *core, const char *tip, const struct err *why);
 
 /* Update the counts of incoming paths and uncommitted edits in the store. Called at each sweep.
  * For `search` see incoming_edits. */
 void incoming_refresh(struct server_core *core, bool search);
 
-/* The files with uncommitted changes: those that were found before, if they are still edited, and
+/*
+ * The files with uncommitted changes: those that were found before, if they are still edited, and
  * with `search` new ones. To stay cheap in a large fleet, one search covers the references of 50
- * hosts, which take turns. Borrowed until the next call; NULL if git fails. */
+ * hosts, which take turns. The result is valid until the next call; NULL if git fails.
+ */
 const struct strs *incoming_edits(struct server_core *core, bool search, struct err *e) WARN_UNUSED;
 
 #endif

@@ -25,7 +25,7 @@ struct changed_tree {
 	const char *commit;
 	const struct repo_change *changes;
 	size_t change_count;
-	const struct estate *like; /* as in struct estate_source */
+	const struct estate *like; /* a loaded configuration whose checks can be reused; or NULL */
 };
 
 static int tree_read(void *arg, const char *path, struct buf *out, struct err *e)
@@ -72,7 +72,7 @@ static int tree_list(void *arg, const char *path, struct strs *names, struct err
 	return 0;
 }
 
-static bool is_estate(const char *path)
+static bool is_config_file(const char *path)
 {
 	return str_eq(path, "fleet.yml") || str_eq(path, "policy.yml") ||
 	       str_eq(path, "notify.yml") || str_starts(path, "checks/") ||
@@ -99,10 +99,11 @@ int opsrepo_check_path(const char *path, struct err *e)
 }
 
 /* True if estate_load may read the file, or would complain about its name. */
-static bool shapes_estate(const char *path)
+static bool affects_config(const char *path)
 {
-	return is_estate(path) || str_starts(path, "memory/") || str_ends(path, "/" WATCH_LIST) ||
-	       (!strchr(path, '/') && !str_ends(path, ".md")) || opsrepo_check_path(path, NULL);
+	return is_config_file(path) || str_starts(path, "memory/") ||
+	       str_ends(path, "/" WATCH_LIST) || (!strchr(path, '/') && !str_ends(path, ".md")) ||
+	       opsrepo_check_path(path, NULL);
 }
 
 static int load_tree(
@@ -118,14 +119,15 @@ static int load_tree(
 }
 
 /* *out stays NULL if no change needs to be validated. The caller frees it, also after a failure. */
-static int validate(struct estate **out, struct changed_tree *t, const char *datadir, struct err *e)
+static int validate_changes(
+	struct estate **out, struct changed_tree *t, const char *datadir, struct err *e)
 {
 	bool needed = false;
 
 	for (size_t i = 0; i < t->change_count; i++) {
 		if (!t->changes[i].remove && opsrepo_check_path(t->changes[i].path, e))
 			return -1;
-		needed |= is_estate(t->changes[i].path);
+		needed |= is_config_file(t->changes[i].path);
 	}
 	if (!needed)
 		return 0;
@@ -145,12 +147,14 @@ int opsrepo_validate(struct repo *repo, const char *commit, const struct repo_ch
 {
 	CLEANUP(estate_freep) struct estate *estate = NULL;
 
-	return validate(
+	return validate_changes(
 		&estate, &(struct changed_tree){repo, commit, changes, n, NULL}, datadir, e);
 }
 
-/* The estate of the last valid edit of fleet.yml. That file grows with the fleet, and an edit is
- * tried when it is proposed and approved, and read once more when it is committed. */
+/*
+ * Cache of the configuration after the last valid edit of fleet.yml. Otherwise that large file
+ * would be parsed three times: when the edit is proposed, approved and committed.
+ */
 struct tried {
 	char *parent;
 	struct buf text;
@@ -185,7 +189,7 @@ int opsrepo_try(struct server_core *core, const char *parent, const struct repo_
 	size_t shaping = 0;
 
 	for (size_t i = 0; i < n; i++) {
-		shaping += shapes_estate(changes[i].path);
+		shaping += affects_config(changes[i].path);
 		if (str_eq(changes[i].path, "fleet.yml") && !changes[i].remove)
 			edit = &changes[i];
 	}
@@ -193,7 +197,7 @@ int opsrepo_try(struct server_core *core, const char *parent, const struct repo_
 		return 0;
 	if (edit && shaping == 1 && str_eq(parent, core->accepted))
 		tree.like = core->estate;
-	if (validate(&estate, &tree, core->paths.data, e))
+	if (validate_changes(&estate, &tree, core->paths.data, e))
 		return -1;
 	if (!edit || shaping != 1)
 		return 0;
@@ -209,7 +213,7 @@ int opsrepo_load(struct estate **out, struct repo *repo, const char *commit, con
 	return load_tree(out, &(struct changed_tree){.repo = repo, .commit = commit}, datadir, e);
 }
 
-/* `only_fleet`: fleet.yml is the one file that shapes the estate and differs. */
+/* `only_fleet` means that fleet.yml is the only configuration file that has changed. */
 static int read_estate(
 	struct commit_data *out, struct server_core *core, bool only_fleet, struct err *e)
 {
@@ -242,7 +246,7 @@ int commit_data_read(
 	*out = (struct commit_data){
 		.commit = xstrdup(commit), .refs = refs_read(core->repo, v, n, &left_out)};
 	for (size_t i = 0; i < n; i++) {
-		shaping += shapes_estate(v[i].path);
+		shaping += affects_config(v[i].path);
 		misplaced |= !first && v[i].mode && opsrepo_check_path(v[i].path, e);
 		if (!str_starts(v[i].path, "refs/"))
 			strs_add(&out->paths, v[i].path);

@@ -1,6 +1,4 @@
-/*
- * Read one commit of the ops repo: its fleet, policy and checks.
- */
+/* Read one commit of the ops repo: its fleet, policy and checks. */
 #ifndef OPSDECK_SERVER_REPO_LOAD_H
 #define OPSDECK_SERVER_REPO_LOAD_H
 
@@ -20,21 +18,21 @@ int opsrepo_check_path(const char *path, struct err *e) WARN_UNUSED;
 /* Fail if the changes, applied to the commit, would break fleet.yml, policy.yml or a check. */
 int opsrepo_validate(struct repo *repo, const char *commit, const struct repo_change *changes,
 	size_t n, const char *datadir, struct err *e) WARN_UNUSED;
-/* The same in the server, for changes that it may commit next. */
+/* Like opsrepo_validate, but cache the parsed fleet.yml for the commit that may follow. */
 int opsrepo_try(struct server_core *core, const char *parent, const struct repo_change *changes,
 	size_t n, struct err *e) WARN_UNUSED;
-/* estate_load for a commit, with the same owner and failures. */
+/* Load the configuration of a commit. Ownership and errors are as for estate_load. */
 int opsrepo_load(struct estate **out, struct repo *repo, const char *commit, const char *datadir,
 	struct err *e) WARN_UNUSED;
 
-/* A commit, as far as it differs from the one in force. */
+/* The parts of a commit that differ from the accepted commit. */
 struct commit_data {
 	char *commit;
-	struct estate *estate; /* NULL if it stays as it is */
-	struct refs *refs;     /* as refs_read gives them */
-	struct strs paths;     /* sorted; outside refs/. Empty if no commit is in force */
+	struct estate *estate; /* NULL if the configuration is unchanged */
+	struct refs *refs;     /* the changed references (see refs_read) */
+	struct strs paths;     /* changed paths outside refs/, sorted; empty at the first load */
 };
-/* Fails as estate_load and repo_changes do, and then leaves *out empty. */
+/* Load what a commit changes. After a failure, *out is empty. */
 int commit_data_read(struct commit_data *out, struct server_core *core, const char *commit,
 	struct err *e) WARN_UNUSED;
 void commit_data_finish(struct commit_data *l);

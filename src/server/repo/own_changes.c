@@ -13,8 +13,10 @@
 #include "config/references.h"
 #include "judge/judge.h"
 
-/* Append the lines of an authorized_keys that are not the server's. Those are `only`, or with NULL
- * all that have one of its comments. */
+/*
+ * Append the lines of an authorized_keys that are not the server's. The server's lines are those in
+ * `only` or, if that is NULL, those with opsdeck's key comment.
+ */
 static void add_other_keys(struct buf *out, const char *text, const struct strs *only)
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
@@ -49,7 +51,7 @@ static bool is_in_new_home(const struct manifest_entry *e)
 	return strstr(e->path, "/opsdeck-") && !e->uid && !e->gid && e->mode == 0644;
 }
 
-/* The enrolment removes this account from a host that is no longer a jump host. */
+/* Drop the reference of opsdeck-jump's keys if enrolment has removed that account. */
 static void drop_jump_keys(
 	struct strmap *out, struct manifest *kept, const struct manifest *live, const char *check)
 {

@@ -11,9 +11,11 @@ struct server_core;
 struct strmap;
 struct strs;
 
-/* Add those files of a check with a baseline of the type tree, and its MANIFEST: each path below
- * refs/HOST/ with its text, or with NULL to remove it. `key_lines` are the lines that the enrolment
- * writes. */
+/*
+ * For a check that compares files, add the files that opsdeck changed, and the MANIFEST: each path
+ * below refs/HOST/ with its text, or with NULL to remove it. `key_lines` are the lines that the
+ * enrolment writes.
+ */
 void own_changes_find(struct strmap *out, const struct server_core *core, const char *host,
 	const char *check, const struct judge_answer *answer, const struct strs *key_lines);
 

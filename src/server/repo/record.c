@@ -11,18 +11,18 @@
 #include "base/codec/doc.h"
 #include "base/codec/redact/secret.h"
 
-#define HISTORY 1000 /* commits to search for one of the same proposal */
+#define HISTORY 1000 /* commits to search for an existing record of the proposal */
 #define CHANGES_MAX 1000000
 
 /* A commit that is prepared but not made. */
 struct commit_draft {
 	const struct commit_spec *spec;
-	struct repo_change *changes; /* the paths, then the record */
+	struct repo_change *changes; /* the changed files, followed by the record */
 	size_t change_count;
 	struct buf message, yaml;
-	char *path; /* of the record; NULL without a proposal */
+	char *path; /* path of the record; NULL without a proposal */
 	struct repo_head head;
-	struct repo_person author; /* from the git config */
+	struct repo_person author; /* the default author, from the git config */
 	struct repo_commit_spec commit;
 };
 
@@ -36,7 +36,7 @@ static void draft_finish(struct commit_draft *m)
 	repo_person_finish(&m->author);
 }
 
-/* "P-12". Strict, because it becomes a file name. */
+/* True for an id like "P-12". The test is strict, because the id becomes a file name. */
 static bool is_proposal_id(const char *id)
 {
 	size_t n;
@@ -118,8 +118,10 @@ int record_scan_commands(const struct doc *d, struct err *e)
 	return secret_scan("a command", buf_str(&line), line.len, e);
 }
 
-/* Leave out what happened on the hosts: its secrets are already replaced, and after a false alarm
- * the change could never be committed. */
+/*
+ * Scan the record for secrets, except for the hosts' output. That is already redacted, and a false
+ * positive there would keep an applied change from ever being committed.
+ */
 static int scan_record(const struct commit_draft *m, struct err *e)
 {
 	struct commit_spec approved = *m->spec;
@@ -139,7 +141,7 @@ static int scan_secrets(const struct commit_draft *m, struct err *e)
 {
 	const char *reason = m->spec->decision->reason;
 
-	if (m->spec->take) /* it is in git already */
+	if (m->spec->take) /* incoming commits are already in git */
 		return 0;
 	for (size_t i = 0; i < m->spec->path_count; i++) {
 		const struct repo_change *c = &m->spec->paths[i];
@@ -173,7 +175,7 @@ static int check_content(struct repo *r, const struct commit_draft *m, struct er
 	return check_new(r, m, e) || scan_secrets(m, e) ? -1 : 0;
 }
 
-/* ---- at most once ---- */
+/* ---- committing each change at most once ---- */
 
 static int has_change(
 	struct repo *r, const char *commit, const struct repo_change *c, bool *same, struct err *e)
@@ -282,7 +284,8 @@ static bool is_alone(struct repo *r, const struct commit_draft *m, const char *c
 	return ours == n;
 }
 
-static int commit(struct repo *r, struct commit_draft *m, struct commit_written *out, struct err *e)
+static int commit_once(
+	struct repo *r, struct commit_draft *m, struct commit_written *out, struct err *e)
 {
 	struct err why = {0};
 
@@ -311,7 +314,7 @@ int commit_write(
 	CLEANUP(draft_finish) struct commit_draft m = {0};
 
 	*out = (struct commit_written){0};
-	if (!make_draft(&m, r, spec, e) && !commit(r, &m, out, e))
+	if (!make_draft(&m, r, spec, e) && !commit_once(r, &m, out, e))
 		return 0;
 	commit_written_finish(out);
 	return -1;
@@ -326,7 +329,7 @@ int commit_unsigned(
 	if (make_draft(&m, r, spec, e) || find_commit(r, &m, false, id, e))
 		return -1;
 	if (id[0] != '\0')
-		return err_set(e, ERR_CONFLICT, "commit %.12s has it already", id);
+		return err_set(e, ERR_CONFLICT, "commit %.12s already records this change", id);
 	return check_content(r, &m, e) ? -1 : repo_unsigned(r, &m.commit, out, e);
 }
 

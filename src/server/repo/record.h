@@ -17,7 +17,7 @@
 
 struct doc;
 
-/* All borrowed. A trailer is left out where its value is NULL. */
+/* What to commit. The struct owns none of its pointers. NULL members produce no trailer. */
 struct commit_spec {
 	const char *title;		 /* the subject of the commit */
 	const struct decision *decision; /* its reason must not be blank, except in a merge */
@@ -26,24 +26,24 @@ struct commit_spec {
 	const char *parent; /* the branch must be at this commit */
 	const struct repo_change *paths;
 	size_t path_count;
-	const char *take, *merge; /* commits of others, as in struct repo_commit_spec; or NULL */
+	const char *take, *merge; /* incoming commits (see struct repo_commit_spec); or NULL */
 
 	/* Only for the record of a proposal. */
-	const char *proposal; /* "P-12" */
-	const char *plan;     /* sha256 hex */
+	const char *proposal; /* the proposal's id, such as "P-12" */
+	const char *plan;     /* the plan's SHA-256, in hex */
 	const char *proposed_by;
 	int64_t proposed_ms;
 	const struct doc *proposal_doc; /* steps, verify, rollback, without secrets */
 	enum proposal_state state;
-	const char *verified;	       /* "3 of 3", "no: ..." */
+	const char *verified;	       /* result of the verification, such as "3 of 3" */
 	const struct outcome *outcome; /* NULL if not applied yet */
 
-	/* commit_make sets these. */
+	/* The remaining members are set by commit_make. */
 	const char *audit; /* head of the audit chain */
 	int64_t at_ms;
 	const struct repo_person *author; /* NULL: user.name and user.email of the git config */
 	bool must_sign;			  /* the author signs: commit_write needs signed_commit */
-	const char *signed_commit;	  /* what the author made of commit_unsigned; or NULL */
+	const char *signed_commit;	  /* the output of commit_unsigned, signed; or NULL */
 	size_t signed_len;
 };
 
@@ -51,8 +51,8 @@ struct commit_written {
 	char commit[REPO_ID_HEX];
 	bool needs_signature; /* nothing was committed yet */
 	bool already;	      /* the commit existed: found by its Proposal and Plan trailers */
-	bool alone;	      /* it follows the spec's parent, and changes nothing but this */
-	struct strs left;     /* "PATH: why": files not updated in the work tree or index */
+	bool alone;	  /* the commit is a child of spec->parent, and contains only this change */
+	struct strs left; /* "PATH: why": files not updated in the work tree or index */
 };
 void commit_written_finish(struct commit_written *r);
 
@@ -73,7 +73,7 @@ int commit_write(struct repo *r, const struct commit_spec *spec, struct commit_w
 	struct err *e) WARN_UNUSED;
 
 /*
- * Give the commit to its author to sign it. Then call commit_write with the same spec and the
+ * Build the commit object for its author to sign. Then call commit_write with the same spec and the
  * signed one. Also ERR_CONFLICT if the commit exists already: then it needs no signature. The
  * caller finishes *out, but only after success.
  */
@@ -91,9 +91,9 @@ int record_highest_id(struct repo *r, const char *commit, int64_t *out, struct e
 void commit_message(struct buf *out, const struct commit_spec *spec);
 /* Append the record. The same change always gives the same bytes: commit_write compares them. */
 void record_yaml(struct buf *out, const struct commit_spec *spec);
-/* "changes/2026/P-12.yml", with the year of the decision in UTC; heap. */
+/* Return a path like "changes/2026/P-12.yml", with the decision's year in UTC. Caller frees. */
 char *record_path(const struct commit_spec *spec);
-/* The value of a trailer in the last paragraph of a commit message; heap, NULL if missing. */
+/* Return the value of a trailer in a commit message, or NULL. The caller frees the result. */
 char *commit_trailer(const char *message, const char *key);
 
 #endif

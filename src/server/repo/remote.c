@@ -22,8 +22,8 @@
 #define GIT "/usr/bin/git"
 #define FETCH_MS 15000
 #define PUSH_MS 60000
-#define FAILED_MS 60000	     /* and so long nobody waits again for a remote that does not answer */
-#define EVERY_MS (5 * 60000) /* between fetches when nothing happens */
+#define FAILED_MS 60000	     /* after a failed fetch, do not try again for this long */
+#define EVERY_MS (5 * 60000) /* interval between background fetches */
 
 struct fetch_waiter {
 	remote_fn *fn;
@@ -32,16 +32,16 @@ struct fetch_waiter {
 
 struct remote {
 	struct server_core *core;
-	struct child *child; /* the git that runs, or NULL */
-	char *name, *branch; /* what it works on */
+	struct child *child; /* the running git process, or NULL */
+	char *name, *branch; /* the remote's name, and the branch to push */
 	char commit[REPO_ID_HEX];
-	struct fetch_waiter *waiters; /* for the fetch */
+	struct fetch_waiter *waiters; /* callbacks to run when the fetch ends */
 	size_t waiter_count, waiter_cap;
 	bool fetched, failed;
 	int64_t fetched_ms; /* monotonic: the end of the last fetch */
 };
 
-/* Stop git; nobody who waits is called any more. */
+/* Kill git without calling the waiting callbacks. */
 static void remote_finish(void *state)
 {
 	struct remote *m = state;
@@ -76,8 +76,6 @@ static bool find_remote(struct remote *m)
 	return m->name;
 }
 
-/* ---- running git ---- */
-
 static void add_env(struct strs *env, const char *name)
 {
 	if (getenv(name))
@@ -106,7 +104,7 @@ static void git_env(struct strs *env, const struct server_core *core)
 	strs_take(env, buf_take(&ssh));
 }
 
-/* Hooks of the repo do not run. */
+/* Start git fetch or git push, with the repository's hooks disabled. */
 static int start_git(struct remote *m, const char *verb, const char *option, const char *refs,
 	int64_t deadline_ms, child_done_fn *fn, struct err *e)
 {
@@ -125,8 +123,6 @@ static int start_git(struct remote *m, const char *verb, const char *option, con
 		fn, m, e);
 }
 
-/* ---- what the store says ---- */
-
 /* True if the remote lacks the accepted commit and could take it without force. */
 static bool may_push(struct remote *m, bool *lacks)
 {
@@ -142,7 +138,7 @@ static bool may_push(struct remote *m, bool *lacks)
 	return !has && descends;
 }
 
-/* Since when something could not be pushed; `why` NULL: nothing is left. */
+/* Store why pushing fails, and since when. If `why` is NULL, clear both. */
 static void store_state(struct remote *m, const char *why)
 {
 	struct store *store = m->core->store;
@@ -152,26 +148,25 @@ static void store_state(struct remote *m, const char *why)
 	struct err e = {0};
 
 	snprintf(now, sizeof now, "%" PRId64, clock_wall(m->core->clock));
+	if (!since)
+		since = xstrdup(now);
 	if (why && !str_eq(was, why))
 		log_line(m->core->log, LOG_LEVEL_WARN, "%s", why);
-	if (!str_eq(was, why) && (store_set(store, "unpushed_ms",
-					  !why	  ? NULL
-					  : since ? since
-						  : now,
-					  &e) ||
+	if (!str_eq(was, why) && (store_set(store, "unpushed_ms", why ? since : NULL, &e) ||
 					 store_set(store, "remote_error", why, &e)))
 		log_line(m->core->log, LOG_LEVEL_ERROR, "%s", e.msg);
 }
 
-/* Git's own words: the last line that says what failed. Heap. */
-static char *reason(const struct remote *m, const char *verb, const struct child_result *r)
+/* Describe a failure by git's first "fatal:" or "error:" line. The caller frees the result. */
+static char *describe_failure(
+	const struct remote *m, const char *verb, const struct child_result *r)
 {
-	const char *said = buf_str(&r->err), *line = strstr(said, "fatal: ");
+	const char *message = buf_str(&r->err), *line = strstr(message, "fatal: ");
 
 	if (!line)
-		line = strstr(said, "error: ");
+		line = strstr(message, "error: ");
 	if (!line)
-		line = said;
+		line = message;
 	return r->timed_out ? xasprintf("%s: cannot %s: no answer", m->name, verb)
 			    : xasprintf("%s: cannot %s: %.*s", m->name, verb,
 				      (int)strcspn(line, "\n"), line);
@@ -188,8 +183,6 @@ static void call_waiters(struct remote *m)
 		v[i].fn(v[i].arg);
 }
 
-/* ---- push ---- */
-
 static void on_pushed(void *arg, struct child_result *r)
 {
 	struct remote *m = arg;
@@ -202,7 +195,7 @@ static void on_pushed(void *arg, struct child_result *r)
 			log_line(m->core->log, LOG_LEVEL_WARN, "%s", e.msg);
 		store_state(m, NULL);
 	} else {
-		why = reason(m, "push", r);
+		why = describe_failure(m, "push", r);
 		store_state(m, why);
 		free(why);
 		m->fetched = false; /* somebody else may have pushed */
@@ -234,8 +227,6 @@ void remote_push(struct server_core *core)
 		store_state(m, e.msg);
 }
 
-/* ---- fetch ---- */
-
 static void end_fetch(struct remote *m, const char *why)
 {
 	bool lacks;
@@ -257,7 +248,8 @@ static void end_fetch(struct remote *m, const char *why)
 static void on_fetched(void *arg, struct child_result *r)
 {
 	struct remote *m = arg;
-	CLEANUP_FREE char *why = r->exit_status || r->timed_out ? reason(m, "fetch", r) : NULL;
+	CLEANUP_FREE char *why =
+		r->exit_status || r->timed_out ? describe_failure(m, "fetch", r) : NULL;
 
 	m->child = NULL;
 	end_fetch(m, why);
@@ -285,14 +277,12 @@ void remote_fetch(struct server_core *core, int64_t max_age_ms, remote_fn *fn, v
 	if (fn)
 		*ARR_ADD(m->waiters, m->waiter_count, m->waiter_cap) =
 			(struct fetch_waiter){.fn = fn, .arg = arg};
-	if (m->child) /* on_pushed fetches for those who wait */
+	if (m->child) /* a fetch is running, or on_pushed will start one */
 		return;
 	refs = xasprintf("+refs/heads/*:refs/remotes/%s/*", m->name);
 	if (start_git(m, "fetch", "--no-tags", refs, FETCH_MS, on_fetched, &e))
 		end_fetch(m, e.msg);
 }
-
-/* ---- upkeep ---- */
 
 void remote_upkeep(struct server_core *core)
 {

@@ -10,8 +10,11 @@
 
 struct server_core;
 
-/* Called once: at once if there is no remote or its last fetch is not older than max_age_ms, else
- * from the loop. If the fetch failed, the store says since when nothing could be pushed. */
+/*
+ * Called when the fetch has ended: immediately if there is no remote or its last fetch is not older
+ * than max_age_ms, else from the event loop. If the fetch failed, the store says since when nothing
+ * could be pushed.
+ */
 typedef void remote_fn(void *arg);
 void remote_fetch(struct server_core *core, int64_t max_age_ms, remote_fn *fn, void *arg);
 /* Push the accepted commit, if the remote lacks it. */

@@ -14,9 +14,9 @@
 
 #define OFFERS_MAX 16
 
-/* What cannot be seen in the state of a change: with it, the same commit can be built again. */
+/* A commit that was sent out for signing, with the values needed to build it again. */
 struct offer {
-	char hash[SHA256_HEX]; /* of the unsigned commit */
+	char hash[SHA256_HEX]; /* SHA-256 of the unsigned commit */
 	int64_t at_ms;
 	char *audit;
 };

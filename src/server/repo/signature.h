@@ -15,19 +15,23 @@ struct repo_unsigned;
 struct req;
 struct server_core;
 
-/* The answer {sign: {commit, tree, parents}}, which the caller frees. Remembers at_ms and audit,
- * so that the same commit can be built again. */
+/*
+ * Return the response {sign: {commit, tree, parents}}, which the caller frees. Remembers at_ms and
+ * audit, so that the same commit can be built again.
+ */
 struct doc *signature_offer(
 	struct server_core *core, const struct repo_unsigned *u, int64_t at_ms, const char *audit);
 
-/* A signed commit that came back, and with what the server had made it. */
+/* A commit that the client has signed, and the values needed to build the same commit again. */
 struct signature {
 	struct buf commit;
 	int64_t at_ms;
 	char *audit;
 };
-/* False if the request has none, or one that was not offered since the server started. The caller
- * finishes *out. */
+/*
+ * Get the signed commit from a request. Return false if there is none, or if this server did not
+ * ask for that commit to be signed. The caller finishes *out.
+ */
 bool signature_take(struct signature *out, struct req *r);
 void signature_finish(struct signature *s);
 

@@ -10,8 +10,10 @@
 
 #define OPEN_REQUESTS_MAX 16
 
-/* The audit row's subject: the first argument that names something, and what is inspected there.
- * Heap; NULL if there is none. */
+/*
+ * The audit row's subject: the first argument that names something, and what is inspected there.
+ * NULL if there is none; the caller frees the result.
+ */
 static char *subject_of(const struct doc *args)
 {
 	static const char *const keys[] = {"id", "host", "check", "review_hash", NULL};

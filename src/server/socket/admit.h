@@ -1,5 +1,5 @@
 /*
- * The steps before a client's request reaches its handler. Every refusal, and every request that
+ * The checks before a client's request reaches its handler. Every refusal, and every request that
  * does more than read, becomes an audit row.
  */
 #ifndef OPSDECK_SERVER_SOCKET_ADMIT_H

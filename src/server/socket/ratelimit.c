@@ -13,25 +13,25 @@
 #include "base/strs.h"
 #include "base/codec/doc.h"
 
-#define REST_FACTOR 3 /* rest for this many times the time used: a quarter of the server's time */
+#define REST_FACTOR 3 /* delay per unit of time used; a user gets a quarter of the server */
 #define ROWS_A_MINUTE 20
 #define MINUTE_MS 60000
-#define SEVERAL (-1) /* uid of a sum over several users */
+#define SEVERAL (-1) /* uid in an audit row that summarizes several users */
 
 /* When a user's next request may be read. */
 struct rest {
 	long uid;
-	int64_t until_ms; /* clock_mono */
+	int64_t until_ms; /* from the monotonic clock */
 };
 
-/* Audit rows of this minute that are alike. */
+/* Counts the similar audit rows of the current minute. */
 struct tally {
 	enum role role;
 	long uid;
 	char *user, *what;
 	bool allowed;
-	int rows;     /* written */
-	int64_t more; /* only counted */
+	int rows;     /* rows that were written */
+	int64_t more; /* rows that were suppressed */
 };
 
 struct ratelimit {
@@ -52,8 +52,6 @@ struct ratelimit *ratelimit_new(struct server_core *core, audit_fn *audit)
 	f->audit = audit;
 	return f;
 }
-
-/* ---- time ---- */
 
 void ratelimit_spent(struct ratelimit *f, enum role role, long uid, int64_t ms)
 {
@@ -80,8 +78,6 @@ int64_t ratelimit_wait(const struct ratelimit *f, enum role role, long uid)
 	return 0;
 }
 
-/* ---- audit rows ---- */
-
 static int write_sum(struct ratelimit *f, const struct tally *t, struct err *e)
 {
 	const struct req r = {.core = f->core, .role = t->role, .uid = t->uid, .user = t->user};
@@ -92,7 +88,7 @@ static int write_sum(struct ratelimit *f, const struct tally *t, struct err *e)
 	return f->audit(f->core, &r, t->what, text, t->allowed, detail, e);
 }
 
-/* Write the sums and start counting afresh. Keep a sum that cannot be written for the next time. */
+/* Write a summary of the suppressed rows, and reset the counts. Retry failed writes later. */
 static void end_minute(void *arg)
 {
 	struct ratelimit *f = arg;

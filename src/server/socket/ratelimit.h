@@ -12,17 +12,17 @@
 #include "base/err.h"
 #include "server/state/core.h"
 
-/* Append an audit row. Takes detail. */
+/* Append an audit row. Takes ownership of detail. */
 typedef int audit_fn(struct server_core *core, const struct req *r, const char *what,
 	const char *subject, bool allowed, struct doc *detail, struct err *e);
 
 struct ratelimit;
 
 struct ratelimit *ratelimit_new(struct server_core *core, audit_fn *audit);
-/* Write the sums that are still missing in the audit log. NULL is allowed. */
+/* Write the pending summary rows to the audit log, and free `f`, which may be NULL. */
 void ratelimit_free(struct ratelimit *f);
 
-/* The server spent this time on the user's requests. Adds to a wait that is not over yet. */
+/* Charge a user for server time, which delays their next request. */
 void ratelimit_spent(struct ratelimit *f, enum role role, long uid, int64_t ms);
 /* How long to leave the user's next request unread; 0 = take it now. */
 int64_t ratelimit_wait(const struct ratelimit *f, enum role role, long uid);

@@ -21,13 +21,13 @@
 #include "server/socket/admit.h"
 #include "client/wire.h"
 
-#define CONNS_MAX 128	    /* operators may always connect */
+#define CONNS_MAX 128	    /* does not apply to operators, who may always connect */
 #define CONNS_OF_UID_MAX 48 /* so that one user cannot use up all connections */
 #define ACCEPTS_A_TURN 16
-#define LINES_A_TURN 8 /* then the next connection has its turn */
+#define LINES_A_TURN 8 /* requests read from one connection before others are served */
 #define READ_CHUNK 16384
 #define OUT_LAG                                                                                    \
-	((size_t)256 << 10) /* unsent bytes; beyond this, progress is dropped and news wait */
+	((size_t)256 << 10) /* unsent bytes beyond which progress and updates are withheld */
 /* Unsent bytes; beyond this, the connection is closed. A user can have many connections. */
 #define OUT_MAX ((size_t)2 << 20)
 #define OUT_MAX_OPERATOR (WIRE_ANSWER_MAX + OUT_MAX)
@@ -36,10 +36,10 @@ struct server_conn {
 	struct socket_server *server;
 	int fd;
 	struct loop_io *io;
-	struct loop_timer *again; /* set while lines are left for the next turn */
+	struct loop_timer *again; /* set while buffered requests wait to be handled */
 	struct wire_in in;
 	struct buf out;
-	size_t sent; /* bytes at the start of `out` */
+	size_t sent; /* bytes at the start of `out` that are already sent */
 	enum role role;
 	bool lowered;
 	long uid;
@@ -48,9 +48,9 @@ struct server_conn {
 	size_t open_count, open_cap;
 	bool until_exit; /* left open: the kernel closes it when the process ends */
 	bool subscribed;
-	int64_t told_seq;
+	int64_t sent_seq;
 	bool ending; /* read nothing more; close once `out` is sent */
-	bool dead;   /* to be freed at the end of the turn */
+	bool dead;   /* the connection is waiting for free_dead_conns */
 };
 
 struct socket_server {
@@ -60,7 +60,7 @@ struct socket_server {
 	struct server_conn **conns;
 	size_t conn_count, conn_cap;
 	int64_t seq;
-	int depth;	  /* turns in progress: connections are freed at 0 */
+	int depth;	  /* nesting depth of handlers; connections are freed only at 0 */
 	struct req *live; /* unanswered requests, also of clients that left */
 };
 
@@ -112,7 +112,7 @@ static void conn_flush(struct server_conn *c)
 		else if (n >= 0 || errno != EINTR)
 			c->dead = true;
 	}
-	/* Not after each piece, which would move a long answer again and again. */
+	/* Compact the buffer only when half is sent, to avoid moving a long answer many times. */
 	if (c->sent == c->out.len && c->out.cap > OUT_MAX) {
 		free(buf_take(&c->out));
 		c->sent = 0;
@@ -130,10 +130,10 @@ static void conn_flush(struct server_conn *c)
 
 static void conn_send_update(struct server_conn *c)
 {
-	if (!c->subscribed || c->ending || c->told_seq == c->server->seq || c->out.len > OUT_LAG)
+	if (!c->subscribed || c->ending || c->sent_seq == c->server->seq || c->out.len > OUT_LAG)
 		return;
-	c->told_seq = c->server->seq;
-	wire_put_update(&c->out, c->told_seq);
+	c->sent_seq = c->server->seq;
+	wire_put_update(&c->out, c->sent_seq);
 	conn_flush(c);
 }
 
@@ -164,7 +164,7 @@ static void end_turn(struct server_conn *c)
 	free_dead_conns(c->server);
 }
 
-/* Log no message of an error, which may quote the request's arguments. */
+/* Log only an error's code, since its message may quote the request's arguments. */
 static void log_request(const struct req *r, const char *outcome)
 {
 	log_line(r->core->log, LOG_LEVEL_DEBUG, "request %s from %s (%s): %s after %lld ms",
@@ -252,8 +252,10 @@ const char *req_str(const struct req *r, const char *key, struct err *e)
 	return NULL;
 }
 
-/* The unanswered requests before `r`: an operator's of this connection, anybody else's of all
- * connections, including closed ones, whose work goes on. */
+/*
+ * Count the sender's earlier unanswered requests. For operators, count only this connection. For
+ * others, count all connections, including closed ones whose requests are still running.
+ */
 static size_t count_open(const struct req *r)
 {
 	size_t n = 0;
@@ -268,7 +270,7 @@ static size_t count_open(const struct req *r)
 /* ---- requests ---- */
 
 /* `hello` with {as: agent} takes an operator's rights from the connection until it ends. */
-static void lower(struct server_conn *c, const struct doc *hello)
+static void drop_to_agent_role(struct server_conn *c, const struct doc *hello)
 {
 	if (c->role != ROLE_OPERATOR || !str_eq(doc_get_str(hello, "as", NULL), "agent"))
 		return;
@@ -276,13 +278,13 @@ static void lower(struct server_conn *c, const struct doc *hello)
 	c->lowered = true;
 }
 
-static void handle(struct server_conn *c, struct wire_request *w)
+static void handle_request(struct server_conn *c, struct wire_request *w)
 {
 	struct req *r = xcalloc(1, sizeof *r);
 	struct err e;
 
 	if (w->request == REQUEST_HELLO)
-		lower(c, w->args);
+		drop_to_agent_role(c, w->args);
 	*r = (struct req){.core = c->server->spec.core,
 		.request = w->request,
 		.role = c->role,
@@ -328,12 +330,12 @@ static void handle_line(struct server_conn *c, const char *line, size_t n)
 		err_set(&e, ERR_MISSING, "there is no request `%s`", buf_str(&name));
 		bad_request(c, w.id, &e);
 	} else {
-		handle(c, &w);
+		handle_request(c, &w);
 	}
 	wire_request_finish(&w);
 }
 
-/* ---- turns ---- */
+/* ---- serving the connections in turn ---- */
 
 static void more_lines(void *arg);
 
@@ -359,8 +361,7 @@ static void take_lines(struct server_conn *c)
 		int rc;
 
 		if (i == LINES_A_TURN || wait) {
-			/* 1 ms after the other connections of this user, so that they have a turn.
-			 */
+			/* Wait 1 ms longer, so that this user's other connections go first. */
 			take_lines_in(c, wait ? wait + 1 : 0);
 			return;
 		}
@@ -375,7 +376,7 @@ static void take_lines(struct server_conn *c)
 	}
 }
 
-static void turn(struct server_conn *c, bool more)
+static void serve_conn(struct server_conn *c, bool more)
 {
 	struct socket_server *s = c->server;
 
@@ -397,7 +398,7 @@ static void more_lines(void *arg)
 	if (wait)
 		take_lines_in(c, wait);
 	else
-		turn(c, true);
+		serve_conn(c, true);
 }
 
 static void on_conn(void *arg, int fd, short revents)
@@ -408,7 +409,7 @@ static void on_conn(void *arg, int fd, short revents)
 
 	if (!(revents & (POLLIN | POLLHUP | POLLERR)) ||
 		(c->ending && !(revents & (POLLHUP | POLLERR)))) {
-		turn(c, false);
+		serve_conn(c, false);
 		return;
 	}
 	n = recv(fd, chunk, sizeof chunk, 0);
@@ -416,10 +417,10 @@ static void on_conn(void *arg, int fd, short revents)
 		wire_feed(&c->in, chunk, (size_t)n);
 	else if (n == 0 || (n < 0 && errno != EAGAIN && errno != EINTR))
 		c->dead = true;
-	/* Timers run after all descriptors: whatever operators sent is taken first. */
+	/* Defer other roles to a timer, so that operators' requests are handled first. */
 	if (n > 0 && !c->again && c->role != ROLE_OPERATOR)
 		take_lines_in(c, wait_of(c));
-	turn(c, n > 0 && !c->again);
+	serve_conn(c, n > 0 && !c->again);
 }
 
 static struct server_conn *conn_new(
@@ -433,7 +434,7 @@ static struct server_conn *conn_new(
 		.role = role,
 		.uid = uid,
 		.user = xstrdup(user),
-		.told_seq = s->seq};
+		.sent_seq = s->seq};
 	c->io = loop_io_add(s->spec.core->loop, fd, POLLIN, on_conn, c);
 	*ARR_ADD(s->conns, s->conn_count, s->conn_cap) = c;
 	if (s->conn_count == 1 && s->spec.idle)
@@ -459,7 +460,7 @@ static void reject_conn(struct server_conn *c, const char *request, const struct
 		log_line(spec->core->log, LOG_LEVEL_ERROR,
 			"cannot write a refusal to the audit log: %s", audit.msg);
 	bad_request(c, 0, e);
-	turn(c, false);
+	serve_conn(c, false);
 }
 
 static size_t count_of_uid(const struct socket_server *s, long uid)
@@ -586,6 +587,6 @@ void socket_subscribe(struct req *r)
 	if (!r->conn)
 		return;
 	r->conn->subscribed = true;
-	r->conn->told_seq = 0;
+	r->conn->sent_seq = 0;
 	req_answer(r, NULL);
 }

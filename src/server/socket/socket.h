@@ -16,10 +16,10 @@
 struct socket_server;
 
 struct socket_spec {
-	struct server_core *core;	 /* borrowed: loop, clock, log, store, config, on_demand */
+	struct server_core *core;	 /* must outlive the socket server */
 	void (*dispatch)(struct req *r); /* gets each request that is permitted */
-	int listen_fd;			 /* taken; -1 if connections only come from socket_adopt */
-	audit_fn *audit;		 /* if it fails, the request is refused */
+	int listen_fd;	 /* closed by the socket server; -1 if only socket_adopt is used */
+	audit_fn *audit; /* writes an audit row; if that fails, the request is refused */
 	/* Called with true when the last client left, with false when the first connected. */
 	void (*idle)(void *arg, bool idle);
 	void *arg;
@@ -33,18 +33,18 @@ void socket_server_close(struct socket_server *s);
 /* Close, and free unanswered requests. No handler may answer after this. */
 void socket_server_free(struct socket_server *s);
 
-/* Serve a connected fd with the given role. Takes the fd. */
+/* Serve a connected fd with the given role. Takes ownership of the fd. */
 void socket_adopt(struct socket_server *s, int fd, enum role role, long uid, const char *user);
 size_t socket_client_count(const struct socket_server *s);
 /* True while a request is unanswered, even if its client has left. */
 bool socket_is_busy(const struct socket_server *s);
 
-/* Send the store's sequence number to the clients that asked for news, if it changed. */
+/* If the store's sequence number has changed, send it to the clients that have subscribed. */
 void socket_send_update(struct socket_server *s, int64_t seq);
 /* For `stop`: leave the connection open until the process ends, so that the client knows when every
  * lock is free. */
 void socket_keep_until_exit(struct req *r);
-/* For the `news` request. */
+/* Subscribe the request's connection to changes of the store, and answer the request. */
 void socket_subscribe(struct req *r);
 
 #endif

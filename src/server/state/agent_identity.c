@@ -16,14 +16,14 @@
 #define UNNAMED "agent"
 #define SHARED "agent_shared" /* store key: an agent that ran with an operator's uid */
 
-static int put(struct server_core *core, bool seen, bool separated, struct err *e)
+static int store_agent_state(struct server_core *core, bool seen, bool separated, struct err *e)
 {
 	if (seen && store_set(core->store, "agent_seen", "1", e))
 		return -1;
 	return store_set(core->store, "agent_separated", separated ? "1" : "0", e);
 }
 
-static bool configured(const struct server_core *core)
+static bool has_separate_account(const struct server_core *core)
 {
 	return roles_agent_separated(core->config.roles, core->on_demand, getuid());
 }
@@ -32,16 +32,16 @@ int agent_start(struct server_core *core, struct err *e)
 {
 	const struct strs *agents = &core->config.roles[ROLE_AGENT];
 	CLEANUP_FREE char *shared = store_get(core->store, SHARED);
-	bool separated = configured(core);
+	bool separated = has_separate_account(core);
 	int rc = 0;
 
 	/* An agent that gave no name is taken to be one of those that serve.yml now names. */
 	if (shared && separated &&
 		(strs_has(agents, shared) || (agents->n && str_eq(shared, UNNAMED))))
-		rc = store_set(core->store, SHARED, NULL, e); /* has its own uid now */
+		rc = store_set(core->store, SHARED, NULL, e); /* the agent has its own uid now */
 	else if (shared)
 		separated = false;
-	return rc ? -1 : put(core, agents->n > 0, separated, e);
+	return rc ? -1 : store_agent_state(core, agents->n > 0, separated, e);
 }
 
 int agent_named(const struct req *r, const char **out, struct err *e)
@@ -53,7 +53,7 @@ int agent_named(const struct req *r, const char **out, struct err *e)
 		return 0;
 	if (!doc_str(name) || !name_is_valid(doc_str(name)))
 		return err_set(e, ERR_INPUT,
-			"--agent wants a name of small letters, digits, `-`, `_` and `.`");
+			"--agent needs a name of lower-case letters, digits, `-`, `_` and `.`");
 	*out = doc_str(name);
 	return 0;
 }
@@ -67,7 +67,8 @@ char *agent_proposer(const struct req *r, const char *agent)
 
 static int put_shared(struct server_core *core, const char *agent, struct err *e)
 {
-	return store_set(core->store, SHARED, agent, e) ? -1 : put(core, true, false, e);
+	return store_set(core->store, SHARED, agent, e) ? -1
+							: store_agent_state(core, true, false, e);
 }
 
 int agent_runs_as_operator(struct server_core *core, struct err *e)
@@ -91,11 +92,11 @@ int agent_proposed(const struct req *r, const char *agent, struct err *e)
 	shared = store_get(core->store, SHARED);
 	if (shared && str_eq(shared, r->user))
 		rc = store_set(core->store, SHARED, NULL, e);
-	else if (shared &&
-		 str_eq(shared, agent)) /* any agent can claim a name: wait for a restart */
+	else if (shared && str_eq(shared, agent)) /* unverified name: warn until a restart */
 		rc = store_set(core->store, SHARED, UNNAMED, e) ? -1 : 1;
 	else if (shared)
 		rc = 1; /* another agent still shares a uid */
 	free(shared);
-	return rc < 0 ? -1 : put(core, true, rc == 0 && configured(core), e);
+	return rc < 0 ? -1
+		      : store_agent_state(core, true, rc == 0 && has_separate_account(core), e);
 }

@@ -15,15 +15,16 @@ struct server_core;
 /* At server start: set "agent_seen" and "agent_separated" in the store. */
 int agent_start(struct server_core *core, struct err *e) WARN_UNUSED;
 
-/* Get the argument `agent` of a proposal request, borrowed, or NULL; "agent" if the connection is
- * lowered and names none. ERR_INPUT if it is not a valid name. */
+/*
+ * Get the argument `agent` of a proposal request, borrowed, or NULL; "agent" if an operator's
+ * connection acts as an unnamed agent. ERR_INPUT if it is not a valid name.
+ */
 int agent_named(const struct req *r, const char **out, struct err *e) WARN_UNUSED;
-/* The proposer as shown and committed: "luna", or "luna (by max)" if the login max named the
- * agent. Heap. */
+/* Return the proposer's name: "LOGIN", or "AGENT (by LOGIN)" for a named agent. Caller frees. */
 char *agent_proposer(const struct req *r, const char *agent);
-/* Note that an agent has an operator's uid, although it may never propose as an agent. */
+/* Record that an agent runs under an operator's uid, even if it has not proposed anything. */
 int agent_runs_as_operator(struct server_core *core, struct err *e) WARN_UNUSED;
-/* Update both settings after a proposal arrived. agent: as returned by agent_named. */
+/* Update "agent_seen" and "agent_separated" after a proposal. `agent` is from agent_named. */
 int agent_proposed(const struct req *r, const char *agent, struct err *e) WARN_UNUSED;
 
 #endif

@@ -15,9 +15,9 @@
 #include "base/codec/redact/redact.h"
 #include "store/write.h"
 
-#define SUBJECT_MAX 200 /* bytes; clients may send anything */
+#define SUBJECT_MAX 200 /* bytes; longer subjects from clients are truncated */
 
-/* A long subject is cut after a whole character. Heap. */
+/* Copy the subject, truncating a long one at a character boundary. The caller frees the result. */
 static char *short_subject(const char *s)
 {
 	size_t n = s ? strlen(s) : 0, end = 0;
@@ -40,8 +40,8 @@ static char *detail_text(const struct doc *detail)
 	return buf_take(&text);
 }
 
-/* subject may be NULL. Takes detail. */
-static int append(struct server_core *core, struct audit_row *row, const char *subject,
+/* Complete and store an audit row. `subject` may be NULL. Frees `detail`. */
+static int append_row(struct server_core *core, struct audit_row *row, const char *subject,
 	struct doc *detail, struct err *e)
 {
 	int rc;
@@ -62,13 +62,13 @@ static int append(struct server_core *core, struct audit_row *row, const char *s
 int audit_append(struct server_core *core, const struct req *r, const char *what,
 	const char *subject, bool allowed, struct doc *detail, struct err *e)
 {
-	/* store_audit copies; the row's strings are borrowed here. */
+	/* The casts are safe: store_audit only copies these strings. */
 	struct audit_row row = {.uid = r->uid, .allowed = allowed};
 
 	row.who = (char *)(uintptr_t)r->user;
 	row.role = (char *)(uintptr_t)role_name(r->role);
 	row.request = (char *)(uintptr_t)what;
-	return append(core, &row, subject, detail, e);
+	return append_row(core, &row, subject, detail, e);
 }
 
 struct doc *audit_why(const char *text)
@@ -95,5 +95,5 @@ int core_audit(struct server_core *core, const char *what, const char *subject, 
 	row.who = (char *)(uintptr_t)self.user;
 	row.role = (char *)(uintptr_t) "server";
 	row.request = (char *)(uintptr_t)what;
-	return append(core, &row, subject, detail, e);
+	return append_row(core, &row, subject, detail, e);
 }

@@ -1,6 +1,4 @@
-/*
- * Appends rows to the audit chain: who asked for what, and whether it was allowed.
- */
+/* Append rows to the audit log: who asked for what, and whether it was allowed. */
 #ifndef OPSDECK_SERVER_STATE_AUDIT_H
 #define OPSDECK_SERVER_STATE_AUDIT_H
 
@@ -9,12 +7,11 @@
 #include "base/err.h"
 #include "server/state/core.h"
 
-/* Append a row for r's sender. subject and detail may be NULL; takes detail. Fails only if the
- * store does. */
+/* Append an audit row for r's sender, and free `detail`. It and `subject` may be NULL. */
 int audit_append(struct server_core *core, const struct req *r, const char *what,
 	const char *subject, bool allowed, struct doc *detail, struct err *e) WARN_UNUSED;
 
-/* The detail of a refusal: {"why":TEXT}, without secrets. Caller frees. */
+/* The detail of a refusal: {"why":TEXT}, without secrets. The caller frees the result. */
 struct doc *audit_why(const char *text);
 
 #endif

@@ -9,8 +9,6 @@
 #include "base/codec/redact/redact.h"
 #include "config/estate.h"
 
-/* ---- the private state of modules ---- */
-
 struct core_state {
 	const struct core_part *part;
 	void *state;
@@ -45,8 +43,6 @@ void core_free_parts(struct server_core *core)
 		free(s->state);
 	}
 }
-
-/* ---- holds ---- */
 
 static void free_retired(struct server_core *core)
 {

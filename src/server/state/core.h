@@ -30,40 +30,40 @@ struct sweep;
 struct transport;
 struct worker_pool;
 
-/* Absolute paths, owned. */
+/* The server's absolute paths. The struct owns the strings. */
 struct server_paths {
 	char *repo;
 	char *state; /* the store's directory */
 	char *socket;
 	char *config;	   /* the serve.yml that was read; or NULL */
-	char *plans;	   /* state/plans, 0700 */
-	char *known_hosts; /* opsdeck's own, not ~/.ssh/known_hosts */
+	char *plans;	   /* directory of the plan files, with mode 0700 */
+	char *known_hosts; /* opsdeck's own file, not ~/.ssh/known_hosts */
 	char *data;	   /* installed checks/, runbooks/, themes/ */
 	char *self;	   /* the running program, to start workers */
 };
 
-/* For which alarms the agent is started. An empty list allows all. */
+/* Selects the alarms for which the agent is started. An empty list matches everything. */
 struct ask_rule {
 	struct strs checks, hosts, states; /* `hosts` may name groups */
 };
 
 /* How to start the agent for a question. */
 struct ask_config {
-	struct strs run; /* empty if there is no agent to ask */
-	char *user;	 /* run it by sudo as this login; or NULL */
-	char *ssh;	 /* run it by ssh at this LOGIN@HOST; or NULL */
-	char *key;	 /* private key file for that; or NULL */
+	struct strs run; /* the agent's command; empty if none is configured */
+	char *user;	 /* run the agent through sudo as this user; or NULL */
+	char *ssh;	 /* run the agent through ssh at this LOGIN@HOST; or NULL */
+	char *key;	 /* private key file for the ssh login; or NULL */
 	int64_t timeout_ms;
 	struct ask_rule *rules;
 	size_t rule_count, rule_cap;
-	int64_t per_day; /* starts by these rules */
+	int64_t per_day; /* how often the rules may start the agent in 24 hours */
 };
 
-/* serve.yml; all lists may be empty. */
+/* The settings of serve.yml. All lists may be empty. */
 struct server_config {
 	struct strs roles[ROLE_COUNT]; /* user names, @group names, or decimal uids */
 	char *key[IDENTITY_COUNT];     /* private key file; NULL = agent or the default keys */
-	char *deploy; /* private key file for the ops repo's remote; NULL = as git does */
+	char *deploy; /* private key file for the ops repo's remote; NULL = git's default */
 	char *agent;  /* socket of an SSH agent; NULL = see ssh_agents.h */
 	struct notify_channel *channels;
 	size_t channel_count;
@@ -79,10 +79,12 @@ struct server_core {
 	struct store *store;
 	struct reader *reader; /* the same store, opened for reading */
 	struct repo *repo;
-	struct estate *estate;	 /* of the accepted commit; NULL until one could be loaded. `accept`
-				  * replaces it, so do not keep pointers into it across callbacks
-				  * without core_hold or core_borrow */
-	struct estate **retired; /* replaced, but something may still point into them */
+	/*
+	 * The configuration of the accepted commit; NULL until one could be loaded. To keep
+	 * pointers into it across callbacks, use core_hold or core_borrow.
+	 */
+	struct estate *estate;
+	struct estate **retired; /* replaced configurations that may still be in use */
 	size_t retired_count, retired_cap;
 	int borrows;
 	struct refs *refs; /* the references of the accepted commit */
@@ -93,15 +95,15 @@ struct server_core {
 	char *accepted;	  /* hex id of the accepted commit; NULL before the first */
 	bool unconfirmed; /* the store was lost: `accepted` is from refs/opsdeck/accepted, and
 			   * an operator must confirm it before anything is approved */
-	unsigned char estate_key[32]; /* for redaction tokens */
+	unsigned char estate_key[32]; /* key for the tokens that replace secrets */
 	bool on_demand;
-	int holds;	     /* see core_hold */
-	int64_t holds_taken; /* since the start, to notice a change that came and went */
+	int holds;	     /* number of unreleased core_hold calls */
+	int64_t holds_taken; /* total of core_hold calls, to detect that a change has run */
 	bool stopping;
 	struct sweep *sweep;
-	struct core_state *parts; /* see core_part */
+	struct core_state *parts; /* the modules' private state; see core_part */
 	struct socket_server *socket;
-	int64_t sweeps_stored;	/* sweeps of the whole fleet that left nothing unsaved or overdue */
+	int64_t sweeps_stored;	/* number of full sweeps that left nothing unsaved or overdue */
 	struct err store_error; /* the store's last failure; cleared when a sweep was stored */
 };
 
@@ -113,7 +115,7 @@ struct core_part {
 
 /* The state of a module: zeroed at the first call, and valid until the server stops. */
 void *core_part(const struct server_core *core, const struct core_part *part);
-/* Define `static TYPE *NAME(core)`, which returns that state. */
+/* Define `static TYPE *NAME(core)`, which returns a module's private state. */
 #define CORE_PART(name, type, finish)                                                              \
 	static type *name(const struct server_core *core)                                          \
 	{                                                                                          \
@@ -129,21 +131,21 @@ void core_free_parts(struct server_core *core);
 void core_hold(struct server_core *core);
 void core_release(struct server_core *core);
 
-/* ERR_BUSY while there is a hold. */
+/* Fail with ERR_BUSY while a change is being applied or committed (see core_hold). */
 int core_check_idle(const struct server_core *core, struct err *e) WARN_UNUSED;
-/* ERR_CONFLICT while no fleet.yml is in force, so that `estate` is NULL. */
+/* Fail with ERR_CONFLICT while no fleet.yml is in force, so that `estate` is NULL. */
 int core_check_fleet(const struct server_core *core, struct err *e) WARN_UNUSED;
 
 /* Stop the server after the current event, or when the last hold is released. */
 void core_stop(struct server_core *core);
 
-/* Keep the current estate from being freed. Unlike core_hold this lets the server stop. */
+/* Keep core->estate from being freed until core_return. Unlike core_hold, the server may stop. */
 void core_borrow(struct server_core *core);
 void core_return(struct server_core *core);
-/* Free a replaced estate as soon as no hold or borrow is left. NULL is allowed. */
+/* Free a replaced configuration as soon as nothing uses it. NULL is allowed. */
 void core_retire(struct server_core *core, struct estate *old);
 
-/* How secrets are replaced in this estate. Borrows the key from core. */
+/* Return the settings for replacing secrets with tokens. They point to the key in `core`. */
 struct redact core_redact(const struct server_core *core);
 
 /* ---- requests ---- */
@@ -156,13 +158,13 @@ struct req {
 	bool lowered; /* an operator's connection that asked for the role of an agent */
 	long uid;
 	const char *user;	  /* login name, or the decimal uid; owned by the request */
-	const struct doc *args;	  /* a map; untrusted */
+	const struct doc *args;	  /* the arguments as a map; untrusted */
 	struct server_conn *conn; /* NULL after the client disconnected */
-	bool fetched;		  /* the remote was fetched for it */
-	bool must_fetch; /* its handler failed for want of that: fetch, and call it again */
+	bool fetched;		  /* the git remote has been fetched for this request */
+	bool must_fetch;	  /* fetch the git remote, then call the handler again */
 	int64_t id;
-	int64_t received_ms;	     /* monotonic */
-	void (*deferred)(void *arg); /* see req_defer */
+	int64_t received_ms;	     /* from the monotonic clock */
+	void (*deferred)(void *arg); /* the callback of req_defer */
 	void *deferred_arg;
 	struct req *next, **link; /* the socket's list of unanswered requests */
 };
@@ -174,10 +176,10 @@ typedef int req_handler(struct req *r, struct err *e);
 REQUESTS(X)
 #undef X
 
-/* Takes result; NULL sends {}. */
+/* Send the response, and free the request and `result`. NULL sends {}. */
 void req_answer(struct req *r, struct doc *result);
 void req_fail(struct req *r, const struct err *e);
-/* Takes progress. Dropped if the client reads too slowly or has left. */
+/* Send and free a progress message. It is dropped if the client is too slow or has left. */
 void req_progress(struct req *r, struct doc *progress);
 /* Go on with fn(arg) in a later round of the loop; its time counts towards the sender's rate limit.
  * Do not answer r or defer it again before fn runs. */
@@ -188,13 +190,12 @@ const char *req_str(const struct req *r, const char *key, struct err *e) WARN_UN
 
 /*
  * Append an audit row for the request's sender. The request itself was already audited before its
- * handler ran; this is for what happened because of it. Takes detail, which may be NULL. Fails only
- * if the store does.
+ * handler ran; this is for what happened because of it. Takes ownership of detail, which may be
+ * NULL. Fails only if the store does.
  */
 int req_audit(const struct req *r, const char *what, const char *subject, struct doc *detail,
 	struct err *e) WARN_UNUSED;
-/* The same for what the server did by itself (retries, expiry, first start). It takes detail and
- * fails in the same way. */
+/* Like req_audit, for what the server does by itself, such as retries and expiry. */
 int core_audit(struct server_core *core, const char *what, const char *subject, struct doc *detail,
 	struct err *e) WARN_UNUSED;
 

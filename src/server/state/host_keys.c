@@ -22,8 +22,8 @@ struct known_hosts *host_keys_load(const struct server_core *core)
 	return known;
 }
 
-/* `drop` is how the lines to remove begin, or NULL. */
-static int rewrite(const char *path, const char *drop, const char *lines, struct err *e)
+/* Rewrite the file without the lines that begin with `drop` (may be NULL), and append `lines`. */
+static int rewrite_known_hosts(const char *path, const char *drop, const char *lines, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX}, out = {.max = FILE_MAX};
 
@@ -44,7 +44,7 @@ static int rewrite(const char *path, const char *drop, const char *lines, struct
 
 int host_keys_add(const struct server_core *core, const char *lines, struct err *e)
 {
-	return rewrite(core->paths.known_hosts, NULL, lines, e);
+	return rewrite_known_hosts(core->paths.known_hosts, NULL, lines, e);
 }
 
 int host_keys_replace(const struct server_core *core, const char *name, int port, const char *lines,
@@ -54,7 +54,7 @@ int host_keys_replace(const struct server_core *core, const char *name, int port
 
 	known_hosts_name(&start, name, port);
 	buf_addc(&start, ' ');
-	return rewrite(core->paths.known_hosts, start.data, lines, e);
+	return rewrite_known_hosts(core->paths.known_hosts, start.data, lines, e);
 }
 
 static bool has_moved(const struct host *was, const struct host *is)

@@ -18,8 +18,10 @@ int host_keys_add(const struct server_core *core, const char *lines, struct err 
 /* Remove the lines of exactly this name and port, and append `lines`. */
 int host_keys_replace(const struct server_core *core, const char *name, int port, const char *lines,
 	struct err *e) WARN_UNUSED;
-/* A host whose address, port or jump host differs between the fleets keeps its keys, unless others
- * are trusted at the new place. */
+/*
+ * Copy the trusted keys of each host whose address, port or jump host has changed, unless the new
+ * address already has trusted keys.
+ */
 int host_keys_follow(struct server_core *core, const struct fleet *was, const struct fleet *is,
 	struct err *e) WARN_UNUSED;
 

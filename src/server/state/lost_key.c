@@ -11,7 +11,7 @@
 #include "config/references.h"
 #include "store/write.h"
 
-#define NAME "lost_tokens" /* in the store */
+#define NAME "lost_tokens" /* key in the store */
 #define NOT_NOTED "?"
 
 static void free_text(void *state)
@@ -19,11 +19,11 @@ static void free_text(void *state)
 	free(*(char **)state);
 }
 
-/* What the store has, or NULL. */
+/* Cached copy of the lost key's tokens, or NULL. */
 CORE_PART(tokens_of, char *, free_text)
 
-/* Add the tokens below `directory` of the references, or of all. With `among`, only those in it. */
-static void collect(
+/* Append the tokens of the references below `directory` that are in `among`. NULL means all. */
+static void collect_tokens(
 	struct buf *out, const struct refs *refs, const char *directory, const char *among)
 {
 	for (size_t i = 0; i < refs_count(refs); i++) {
@@ -52,7 +52,7 @@ int lost_key_note_tokens(struct server_core *core, const struct refs *refs, stru
 
 	if (!before)
 		return 0;
-	collect(&now, refs, NULL, str_eq(before, NOT_NOTED) ? NULL : before);
+	collect_tokens(&now, refs, NULL, str_eq(before, NOT_NOTED) ? NULL : before);
 	str_set(tokens_of(core), now.len ? now.data : NULL);
 	return store_set(core->store, NAME, *tokens_of(core), e);
 }
@@ -62,6 +62,6 @@ char *lost_key_tokens(const struct server_core *core, const char *host)
 	struct buf found = {0};
 
 	if (*tokens_of(core))
-		collect(&found, core->refs, host, *tokens_of(core));
+		collect_tokens(&found, core->refs, host, *tokens_of(core));
 	return found.len ? buf_take(&found) : NULL;
 }

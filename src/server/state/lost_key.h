@@ -1,7 +1,7 @@
 /*
- * The tokens that were in the references when the estate's key was made. Another key wrote them, so
- * they match no secret any more. They are noted in the store, so that such a reference needs an
- * adoption, and is not drift.
+ * If estate.key is lost and created again, the secret tokens in the references no longer match any
+ * secret. This module remembers those tokens in the store, so that their references are reported as
+ * needing adoption, and not as drift.
  */
 #ifndef OPSDECK_SERVER_STATE_LOST_KEY_H
 #define OPSDECK_SERVER_STATE_LOST_KEY_H
@@ -11,12 +11,14 @@
 struct refs;
 struct server_core;
 
-/* Call this before a new key is written, and then the next for each commit that comes into force.
- * Both fail only if the store does. */
+/*
+ * Call this before a new key is written, and lost_key_note_tokens for each commit that comes into
+ * force. Both fail only if the store does.
+ */
 int lost_key_begin(struct server_core *core, struct err *e) WARN_UNUSED;
 int lost_key_note_tokens(
 	struct server_core *core, const struct refs *refs, struct err *e) WARN_UNUSED;
-/* Those that the host's references still have, one after the other; NULL if none. Caller frees. */
+/* Return the lost key's tokens in the host's references, concatenated, or NULL. Caller frees. */
 char *lost_key_tokens(const struct server_core *core, const char *host);
 
 #endif

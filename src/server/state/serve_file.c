@@ -69,7 +69,7 @@ static int read_path(
 	if (!d)
 		return 0;
 	if (!doc_str(d) || !path_is_clean_absolute(doc_str(d)))
-		return doc_err(e, name, d, "%s is an absolute path", key);
+		return doc_err(e, name, d, "%s must be an absolute path", key);
 	*out = xstrdup(doc_str(d));
 	return 0;
 }
@@ -82,14 +82,15 @@ static int read_list(
 	if (!d)
 		return 0;
 	if (doc_type(d) != DOC_LIST)
-		return doc_err(e, name, d, "%s is a list", key);
+		return doc_err(e, name, d, "%s must be a list", key);
 	for (size_t i = 0; i < doc_len(d); i++) {
 		const struct doc *item = doc_at(d, i);
 
 		if (doc_type(item) == DOC_INT && doc_int(item) >= 0)
 			strs_addf(out, "%lld", (long long)doc_int(item));
 		else if (str_empty(doc_str(item)))
-			return doc_err(e, name, item, "%s holds words only", key);
+			return doc_err(
+				e, name, item, "%s must contain only names or numeric ids", key);
 		else
 			strs_add(out, doc_str(item));
 	}
@@ -132,7 +133,7 @@ static int read_secret(
 	if (!read_path(out, map, key, name, e))
 		return 0;
 	return doc_err(e, name, doc_get(map, key),
-		"%s is the absolute path of a file of mode 0600 that holds the URL", key);
+		"%s must be the absolute path of a file of mode 0600 that holds the URL", key);
 }
 
 static int read_mail(struct notify_channel *out, const struct doc *d, const struct load *l)
@@ -163,7 +164,12 @@ static int read_channel(struct notify_channel *out, const struct doc *d, const s
 	if (load_choice(l, d, out->name, "type", channel_types, &type))
 		return -1;
 	out->type = (enum channel_type)type;
-	keys = type == CHANNEL_MAIL ? mail : type == CHANNEL_PROGRAM ? program : http;
+	if (type == CHANNEL_MAIL)
+		keys = mail;
+	else if (type == CHANNEL_PROGRAM)
+		keys = program;
+	else
+		keys = http;
 	if (doc_only_keys(d, l->name, out->name, keys, l->e) ||
 		read_secret(&out->secret, d, "secret", l->name, l->e) || read_mail(out, d, l) ||
 		(doc_get(d, "run") && load_argv(l, d, out->name, "run", &out->run)))
@@ -180,7 +186,7 @@ static int read_channels(
 	size_t cap = 0;
 
 	if (doc_type(d) != DOC_NULL && doc_type(d) != DOC_MAP)
-		return doc_err(e, name, d, "channels is a map from names to channels");
+		return doc_err(e, name, d, "channels must be a map from names to channels");
 	for (size_t i = 0; i < doc_len(d); i++) {
 		struct notify_channel *c = ARR_ADD(out->channels, out->channel_count, cap);
 
@@ -336,10 +342,11 @@ int serve_file_load(struct serve_file *out, const char *path, struct err *e)
 		return err_sys(e, errno, "%s", path);
 	if (st.st_uid != getuid() && st.st_uid != 0)
 		return err_set(
-			e, ERR_REFUSED, "%s gives roles, so it must be yours or root's", path);
+			e, ERR_REFUSED, "%s assigns roles, so it must be yours or root's", path);
 	if (others_can_write(path, &st))
 		return err_set(e, ERR_REFUSED,
-			"%s gives roles, but others can write to it: run `chmod go-w` on it", path);
+			"%s assigns roles, but others can write to it: run `chmod go-w` on it",
+			path);
 	if (file_read(&text, path, FILE_MAX, e))
 		return -1;
 	return serve_file_read(out, buf_str(&text), text.len, path, e);

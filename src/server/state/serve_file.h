@@ -13,35 +13,26 @@
 
 #define UNIT_USER "opsdeck" /* the account of the systemd unit */
 #define UNIT_SSH_CONFIG "/etc/opsdeck/ssh_config"
-/* In a state directory that comes from a backup, until its server starts. It has the backup's time.
- */
+/* This file marks a restored state directory until the server starts. It has the backup's time. */
 #define STATE_BACKUP_MARK "backup-time"
 #define SERVE_FILE_SYSTEM "/etc/opsdeck/serve.yml"
 
-/* Missing keys are NULL. */
+/* The parsed serve.yml. Members for missing keys are NULL. */
 struct serve_file {
 	char *repo, *state, *socket, *known_hosts;
 	struct server_config config;
 };
 
 /*
- * repo: /srv/ops.git
- * state: /var/lib/opsdeck
- * socket: /run/opsdeck/sock
- * roles: {operators: [max, "@adm"], viewers: ["@viewers"], agents: [luna]}
- * keys: {read: /path, apply: /path, agent: /path/of/an/agent's/socket, deploy: /path}
- * known_hosts: /path
- * channels: {chat: {type: discord, secret: /path}, mail: {type: mail, to: [root]}}
- * heartbeat: /path
- *
- * Errors name line and column. The caller finishes *out; after a failure (ERR_INPUT) it is empty.
+ * Parse serve.yml (see opsdeck-serve(5)). Errors name line and column. The caller finishes *out;
+ * after a failure (ERR_INPUT) it is empty.
  */
 int serve_file_read(struct serve_file *out, const char *text, size_t n, const char *name,
 	struct err *e) WARN_UNUSED;
 /*
- * Read it from a file, which must belong to this user or root and be writable by its owner only;
- * else ERR_REFUSED. ERR_MISSING if there is none. The caller finishes *out. After a failure it is
- * empty.
+ * Read serve.yml from a file, which must belong to this user or root and be writable by its owner
+ * only; else ERR_REFUSED. ERR_MISSING if there is none. The caller finishes *out. After a failure
+ * it is empty.
  */
 int serve_file_load(struct serve_file *out, const char *path, struct err *e) WARN_UNUSED;
 void config_finish(struct server_config *c);

@@ -9,12 +9,12 @@
 
 #define STEP_HOSTS 100
 #define PUT_OFF_MAX 2
-#define STEP_MS 250 /* between two updates while the store is written */
+#define STEP_MS 250 /* interval between updates while the store keeps changing */
 
 struct kept {
-	struct snapshot *snap; /* or NULL */
-	int64_t next_ms;       /* monotonic */
-	int put_off;	       /* rounds */
+	struct snapshot *snap; /* NULL until it is read */
+	int64_t next_ms;       /* from the monotonic clock */
+	int put_off;	       /* how often the update has been postponed */
 };
 
 static void kept_finish(void *state)

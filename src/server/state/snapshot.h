@@ -1,8 +1,7 @@
 /*
  * The server keeps a snapshot of the store up to date, a little at a time, because reading all
- * findings at once would stop it for a tenth of a second with a thousand hosts.
- *
- * These fail as reader_update does.
+ * findings in one step would stop it for a tenth of a second with a thousand hosts.  These fail as
+ * reader_update does.
  */
 #ifndef OPSDECK_SERVER_STATE_SNAPSHOT_H
 #define OPSDECK_SERVER_STATE_SNAPSHOT_H
@@ -14,12 +13,14 @@
 struct server_core;
 struct snapshot;
 
-/* The current state. Borrowed until the next call of a function in this file; NULL on failure. */
+/* Return a current snapshot, valid until the next call to this module; NULL on failure. */
 const struct snapshot *core_snapshot(struct server_core *core, struct err *e) WARN_UNUSED;
-/* The same, for a caller that changes or keeps it, and frees it. The server begins another. */
+/* Like core_snapshot, but the caller owns the snapshot and must free it. */
 int core_take_snapshot(struct snapshot **out, struct server_core *core, struct err *e) WARN_UNUSED;
-/* Call this after each event; `late` puts the work off by a round or two. Returns true if it should
- * be called again at once. */
+/*
+ * Update a part of the snapshot; call this after each event. `late` postpones the work by up to two
+ * calls. Return true if work remains.
+ */
 bool core_tend_snapshot(struct server_core *core, bool late);
 
 #endif

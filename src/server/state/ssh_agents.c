@@ -25,24 +25,24 @@ struct waiter {
 
 struct ssh_agents {
 	struct server_core *core;
-	struct strs sockets; /* the newest first */
+	struct strs sockets; /* paths of the SSH agents' sockets, newest first */
 	char *current;
-	char keys[SHA256_HEX]; /* hash of the last list that had a key */
-	size_t asking;	       /* index in `sockets` */
-	bool stranger;	       /* the first socket is another user's: ssh and git must not use it */
+	char keys[SHA256_HEX]; /* hash of the last non-empty key list */
+	size_t asking;	       /* index of the socket that is being queried */
+	bool foreign_socket;   /* the first socket is another user's: ssh and git must not use it */
 	struct agent_call *call;
 	struct loop_timer *timer; /* the deadline of `call`, or the next refresh */
 	struct waiter *waiters;
 	size_t waiter_count, waiter_cap;
 };
 
-/* NULL unless they were started. */
+/* The state of the SSH agents; NULL until ssh_agents_start. */
 CORE_PART(agents_of, struct ssh_agents *, NULL)
 
 static void refresh(void *arg);
-static void ask(struct ssh_agents *a);
+static void request_keys(struct ssh_agents *a);
 
-/* Drop the call, if there is one, and replace the timer. */
+/* Cancel any pending query to an SSH agent, and replace the timer. */
 static void set_timer(struct ssh_agents *a, int64_t ms, loop_timer_fn *fn)
 {
 	agent_cancel(a->call);
@@ -51,9 +51,11 @@ static void set_timer(struct ssh_agents *a, int64_t ms, loop_timer_fn *fn)
 	a->timer = loop_timer_add(a->core->loop, ms, fn, a);
 }
 
-/* `keys` is the agent's list, or NULL if it has none. Hosts that refused a login are tried again
- * only when the list changes, because they count failures. */
-static void use(struct ssh_agents *a, const char *socket, const struct buf *keys)
+/*
+ * Switch to an SSH agent. `keys` is its key list, or NULL. Hosts that refused a login are tried
+ * again only when the list changes, because they count failures.
+ */
+static void use_agent(struct ssh_agents *a, const char *socket, const struct buf *keys)
 {
 	char before[SHA256_HEX];
 
@@ -68,14 +70,14 @@ static void use(struct ssh_agents *a, const char *socket, const struct buf *keys
 	a->waiter_count = 0;
 }
 
-static void ask_next(void *arg)
+static void try_next_agent(void *arg)
 {
 	struct ssh_agents *a = arg;
 
 	if (++a->asking < a->sockets.n)
-		ask(a);
+		request_keys(a);
 	else
-		use(a, a->stranger ? NULL : a->sockets.v[0], NULL);
+		use_agent(a, a->foreign_socket ? NULL : a->sockets.v[0], NULL);
 }
 
 static void on_keys(void *arg, const struct buf *answer, const struct err *e)
@@ -83,19 +85,19 @@ static void on_keys(void *arg, const struct buf *answer, const struct err *e)
 	struct ssh_agents *a = arg;
 
 	if (!a->asking)
-		a->stranger = e->code == ERR_REFUSED;
+		a->foreign_socket = e->code == ERR_REFUSED;
 	a->call = NULL;
 	if (answer && agent_lists_a_key(answer))
-		use(a, a->sockets.v[a->asking], answer);
+		use_agent(a, a->sockets.v[a->asking], answer);
 	else
-		ask_next(a);
+		try_next_agent(a);
 }
 
-static void ask(struct ssh_agents *a)
+static void request_keys(struct ssh_agents *a)
 {
 	CLEANUP(buf_finish) struct buf request = {0};
 
-	set_timer(a, ANSWER_MS, ask_next);
+	set_timer(a, ANSWER_MS, try_next_agent);
 	agent_write_list(&request);
 	a->call = agent_ask(a->core->loop, a->sockets.v[a->asking], &request, on_keys, a);
 }
@@ -105,11 +107,11 @@ static void refresh(void *arg)
 	struct ssh_agents *a = arg;
 
 	a->asking = 0;
-	ask(a);
+	request_keys(a);
 }
 
-/* Put a socket first, and forget those that are gone. Return false if it was first already. */
-static bool learn(struct ssh_agents *a, const char *socket)
+/* Move a socket to the front, and drop deleted ones. Return false if nothing was changed. */
+static bool add_socket(struct ssh_agents *a, const char *socket)
 {
 	CLEANUP(strs_finish) struct strs old = {0};
 
@@ -131,7 +133,7 @@ void ssh_agents_refresh(struct req *r, void (*then)(struct req *r))
 	struct ssh_agents *a = *agents_of(core);
 	bool may_choose = core->on_demand && r->uid == (long)getuid() && !core->config.agent;
 	bool is_new = r->role == ROLE_OPERATOR && may_choose &&
-		      learn(a, doc_get_str(r->args, "ssh_agent", NULL));
+		      add_socket(a, doc_get_str(r->args, "ssh_agent", NULL));
 
 	if (r->role != ROLE_OPERATOR || !a->sockets.n) {
 		then(r);
@@ -153,8 +155,8 @@ void ssh_agents_start(struct server_core *core)
 
 	a->core = core;
 	*agents_of(core) = a;
-	if (learn(a, core->config.agent ? core->config.agent : getenv("SSH_AUTH_SOCK")))
-		use(a, a->sockets.v[0], NULL);
+	if (add_socket(a, core->config.agent ? core->config.agent : getenv("SSH_AUTH_SOCK")))
+		use_agent(a, a->sockets.v[0], NULL);
 }
 
 void ssh_agents_stop(struct server_core *core)

@@ -7,9 +7,9 @@
 
 #include "server/state/core.h"
 
-/* Start with the agent of serve.yml, or else of the environment. Needs the SSH transport. */
+/* Start with the SSH agent from serve.yml or SSH_AUTH_SOCK. Needs the SSH transport. */
 void ssh_agents_start(struct server_core *core);
-/* Requests that still wait are not answered. */
+/* Free the state of the SSH agents. Waiting requests are not answered. */
 void ssh_agents_stop(struct server_core *core);
 
 /* Learn the agent that the request names as `ssh_agent`, if its sender may choose one. For an

@@ -27,14 +27,16 @@
 
 #define SETUP_SUDOERS_MAX ((size_t)1 << 20)
 
-#define HARVESTS_MAX 64 /* hosts whose output waits in memory for the workers */
+#define PENDING_HOSTS_MAX 64 /* hosts whose output waits in memory for the workers */
 
-/* A transaction has a price of its own, in CPU time and in pages written. So hosts are stored in
- * groups: when there are this many, when no other is left, or after this wait. */
+/*
+ * Each transaction has a fixed cost in CPU time and in pages written. So hosts are stored in
+ * groups: when there are this many, when no other is left, or after this wait.
+ */
 #define GROUP_HOSTS 32
 #define GROUP_WAIT_MS 2000
 
-#define RESTS_MAX 8 /* rounds in a row that a group leaves to a checkpoint */
+#define RESTS_MAX 8 /* how often in a row storing may yield to a database checkpoint */
 
 static void free_map(void *state)
 {
@@ -42,7 +44,7 @@ static void free_map(void *state)
 }
 
 CORE_PART(running, struct check_batch *, NULL)
-CORE_PART(without_gate, struct doc *, free_map) /* see struct collect_spec */
+CORE_PART(without_gate, struct doc *, free_map) /* hosts that are known to have no gate */
 
 /* ---- freeing ---- */
 
@@ -85,12 +87,12 @@ static void host_run_free(struct host_run *h)
 	free(h);
 }
 
-/* ---- groups of hosts ---- */
+/* ---- storing the results in groups of hosts ---- */
 
-static void keep_pace(struct check_batch *g)
+static void throttle_collection(struct check_batch *g)
 {
 	if (g->collect)
-		collect_pause(g->collect, g->run_count >= HARVESTS_MAX);
+		collect_pause(g->collect, g->run_count >= PENDING_HOSTS_MAX);
 }
 
 static void end_group(void *arg);
@@ -129,7 +131,7 @@ static void end_group(void *arg)
 	g->run_count -= n;
 	memmove(g->runs, g->runs + n, g->run_count * sizeof *g->runs);
 	schedule_group(g);
-	keep_pace(g);
+	throttle_collection(g);
 	finish_when_done(g);
 }
 
@@ -205,7 +207,7 @@ static void add_own_sudoers(const struct host_run *h, char **needed, struct buf 
 		(*refs)[(*n)++] = (struct reference_file){setup_path, setups->data, setups->len};
 }
 
-static void judge(struct host_run *h, size_t index)
+static void judge_check(struct host_run *h, size_t index)
 {
 	const struct batch_spec *spec = &h->batch->spec;
 	const struct check *c = h->g.checks[index].check;
@@ -254,7 +256,7 @@ static void take_check(struct host_run *h, size_t index)
 				h->batch->spec.core->estate->catalogue, h->g.host, &h->access);
 		c->judged = true;
 	} else if (h->g.reachable || c->check->on_bastion) {
-		judge(h, index);
+		judge_check(h, index);
 	}
 }
 
@@ -318,7 +320,7 @@ static void on_host(void *arg, struct collect_result *r)
 	h->g.checks = xcalloc(item->check_count + 1, sizeof *h->g.checks);
 	h->tickets = xcalloc(item->check_count + 1, sizeof *h->tickets);
 	*ARR_ADD(g->runs, g->run_count, g->run_cap) = h;
-	keep_pace(g);
+	throttle_collection(g);
 	h->waiting = 1; /* so that an immediate answer does not finish the host_run */
 	for (size_t i = 0; i < item->check_count; i++) {
 		h->g.checks[i].check = item->checks[i];
@@ -427,7 +429,7 @@ void batch_stop(struct check_batch *g)
 	g->later = loop_timer_add(g->spec.core->loop, 0, nothing_to_do, g);
 }
 
-static void cancel(struct check_batch *g)
+static void cancel_batch(struct check_batch *g)
 {
 	loop_timer_del(g->later);
 	loop_timer_del(g->group);
@@ -441,7 +443,7 @@ static void cancel(struct check_batch *g)
 void batch_cancel_all(struct server_core *core)
 {
 	while (*running(core))
-		cancel(*running(core));
+		cancel_batch(*running(core));
 }
 
 bool batch_is_busy(const struct server_core *core)

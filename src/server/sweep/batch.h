@@ -7,15 +7,16 @@
 
 #include "server/sweep/batch_spec.h"
 
-/* Find a host and one of its checks in the accepted estate. ERR_MISSING if either is not there,
- * ERR_INPUT if the check does not apply to the host. */
+/*
+ * Find a host and one of its checks in the accepted configuration. ERR_MISSING if either is not
+ * there, ERR_INPUT if the check does not apply to the host.
+ */
 int batch_find(const struct host **h, const struct check **c, const struct server_core *core,
 	const char *host, const char *check, struct err *e) WARN_UNUSED;
-/* Make an item for one check of one host. Heap, for batch_start to take. */
+/* Allocate an item for one check of one host. batch_start takes ownership of it. */
 struct batch_item *batch_one(const struct host *host, const struct check *check);
 
-/* Callbacks never run from within this call. Keeps the estate with its hosts and checks valid until
- * on_done. */
+/* Start a batch. Callbacks only run later; the hosts and checks stay valid until on_done. */
 struct check_batch *batch_start(const struct batch_spec *spec);
 /* Give up on the hosts that have not answered yet. on_done is still called, later. */
 void batch_stop(struct check_batch *g);
@@ -23,7 +24,7 @@ void batch_stop(struct check_batch *g);
  * before freeing the transports. */
 void batch_cancel_all(struct server_core *core);
 
-/* True while any hosts are being asked. */
+/* True while any batch of checks is running. */
 bool batch_is_busy(const struct server_core *core);
 
 #endif

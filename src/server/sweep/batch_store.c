@@ -11,7 +11,7 @@
 #include "store/write.h"
 #include "server/sweep/package_log.h"
 
-#define GROUP_WORK_MS 20 /* then a transaction takes no further host */
+#define GROUP_WORK_MS 20 /* after this time, no further host is added to a transaction */
 
 /* Of two runs of a check, the one that started later counts. The times of findings cannot decide
  * that: they are taken when the whole host is done, and the wall clock can go back. */
@@ -28,7 +28,7 @@ static void mark_overtaken(struct host_run *h)
 	}
 }
 
-/* By name, because the batch may be of another estate. */
+/* Compare by name, because the batch may use an older configuration. */
 static bool has_host(const struct check_batch *g, const char *name)
 {
 	for (size_t i = 0; i < g->spec.item_count; i++)
@@ -37,7 +37,7 @@ static bool has_host(const struct check_batch *g, const char *name)
 	return false;
 }
 
-static void tell_other_batches(const struct host_run *h, struct check_batch *all)
+static void notify_other_batches(const struct host_run *h, struct check_batch *all)
 {
 	for (struct check_batch *g = all; g; g = g->next) {
 		struct stored *s;
@@ -102,7 +102,7 @@ static int put_host(struct host_run *h, struct err *e)
 	return 0;
 }
 
-static void remember(struct worker_pool *pool, const struct host_run *h)
+static void cache_answers(struct worker_pool *pool, const struct host_run *h)
 {
 	for (size_t i = 0; i < h->g.check_count; i++)
 		if (h->g.checks[i].judged && !h->g.checks[i].answer.unchanged &&
@@ -110,8 +110,8 @@ static void remember(struct worker_pool *pool, const struct host_run *h)
 			pool_stored(pool, &h->g.checks[i].answer, h->tickets[i].unsampled_ms);
 }
 
-/* A check may have been turned off while it ran. Nothing would ever replace its finding. */
-static void drop_turned_off(struct host_run *h, const struct estate *in)
+/* Discard the results of checks that were disabled meanwhile: nothing would ever replace them. */
+static void drop_disabled_checks(struct host_run *h, const struct estate *in)
 {
 	const struct host *now = fleet_host(in->fleet, h->g.host->name);
 
@@ -127,16 +127,15 @@ static int put_host_run(struct host_run *h, struct err *e)
 {
 	const struct estate *in = h->batch->spec.core->estate;
 
-	h->gone = !in || !fleet_host(in->fleet, h->g.host->name);
-	if (h->gone)
+	h->removed = !in || !fleet_host(in->fleet, h->g.host->name);
+	if (h->removed)
 		return 0;
 	mark_overtaken(h);
-	drop_turned_off(h, in);
+	drop_disabled_checks(h, in);
 	return put_host(h, e);
 }
 
-/* Store the first *n runs in one transaction, or as many as there is time for; that is the new *n.
- */
+/* Store up to *n hosts in one transaction, as time allows, and set *n to the number stored. */
 static int store_group(struct check_batch *g, struct check_batch *all, size_t *n, struct err *e)
 {
 	struct server_core *core = g->spec.core;
@@ -154,15 +153,15 @@ static int store_group(struct check_batch *g, struct check_batch *all, size_t *n
 		return -1;
 	}
 	for (size_t i = 0; i < count; i++)
-		if (!g->runs[i]->gone) {
-			remember(core->pool, g->runs[i]);
-			tell_other_batches(g->runs[i], all);
+		if (!g->runs[i]->removed) {
+			cache_answers(core->pool, g->runs[i]);
+			notify_other_batches(g->runs[i], all);
 		}
 	*n = count;
 	return 0;
 }
 
-/* A host that cannot be stored takes no others with it. But a lock is waited for only once. */
+/* If a group fails, retry its first host alone, unless the store was locked. */
 size_t batch_store(struct check_batch *g, struct check_batch *all)
 {
 	struct server_core *core = g->spec.core;

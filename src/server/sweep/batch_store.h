@@ -1,6 +1,4 @@
-/*
- * What a batch keeps about its hosts, and how it stores their results. For batch.c only.
- */
+/* The internal state of a batch of checks, and the storing of its results. For batch.c only. */
 #ifndef OPSDECK_SERVER_SWEEP_BATCH_STORE_H
 #define OPSDECK_SERVER_SWEEP_BATCH_STORE_H
 
@@ -12,25 +10,25 @@
 #include "server/sweep/batch_spec.h"
 #include "server/sweep/collect.h"
 
-/* The check of a host_run that an answer belongs to. */
+/* Identifies the host and check to which a worker's answer belongs. */
 struct ticket {
 	struct host_run *host_run;
 	size_t index;
 	bool overtaken;	      /* a newer result is stored already */
-	int64_t unsampled_ms; /* it was stored without its samples, which are due then; or 0 */
+	int64_t unsampled_ms; /* if the samples were not stored, when they are due; otherwise 0 */
 };
 
 /* One host whose samples are being judged. */
 struct host_run {
 	struct check_batch *batch;
 	struct host_result g;
-	struct ticket *tickets;		       /* one for each check */
-	int64_t started_ms, at_ms, connect_ms; /* as in collect_result */
+	struct ticket *tickets;		       /* one entry for each check */
+	int64_t started_ms, at_ms, connect_ms; /* copied from struct collect_result */
 	struct collect_access access;
 	char *params;	/* the host's params as JSON */
-	size_t waiting; /* judgements not finished yet */
-	bool routine;	/* as in batch_item */
-	bool gone;	/* it has left the fleet */
+	size_t waiting; /* checks that the workers have not judged yet */
+	bool routine;	/* the samples need not be stored */
+	bool removed;	/* the host is no longer in the fleet */
 };
 
 /* Findings of one host that another batch has stored. */
@@ -41,17 +39,17 @@ struct stored {
 };
 
 struct check_batch {
-	struct check_batch *next, **link; /* in the list of those that run */
+	struct check_batch *next, **link; /* links in the list of running batches */
 	struct batch_spec spec;
-	char *cause; /* the spec's, owned */
+	char *cause; /* a copy of spec.cause */
 	struct collect *collect;
 	struct loop_timer *later;
 	bool collected;
-	struct host_run **runs; /* not finished yet; first those that are judged */
+	struct host_run **runs; /* unfinished hosts; the judged ones come first */
 	size_t run_count, run_cap, judged_count;
-	struct loop_timer *group; /* stores these */
-	int rests;		  /* how often `group` has been put off */
-	struct stored *others;	  /* since this one started */
+	struct loop_timer *group; /* timer for storing the judged hosts */
+	int rests;		  /* how often storing has been postponed */
+	struct stored *others;	  /* what other batches have stored since this batch started */
 	size_t other_count, other_cap;
 };
 

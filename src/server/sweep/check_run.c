@@ -44,8 +44,6 @@ static void on_checked(void *arg, const struct finding *f, const struct sample *
 		req_answer(arg, result_doc(f, samples, sample_count));
 }
 
-/* ---- a check from the work tree, with an estate and a worker of its own ---- */
-
 struct trial {
 	struct server_core *core;
 	struct req *r;
@@ -71,7 +69,10 @@ static void add_sent(
 		buf_adds(&line, "(list) ");
 		shell_quote_argv(&line, &h->watch);
 	} else {
-		buf_adds(&line, cmd->script ? "(script) " : cmd->sudo ? "sudo -n " : "");
+		if (cmd->script)
+			buf_adds(&line, "(script) ");
+		else if (cmd->sudo)
+			buf_adds(&line, "sudo -n ");
 		shell_quote_argv(&line, &argv);
 	}
 	doc_set_str(d, "command", cmd->name);
@@ -81,7 +82,7 @@ static void add_sent(
 	doc_push(list, d);
 }
 
-/* The params of the host whose names occur in the check. */
+/* Return the host's params whose names occur in the check's definition. */
 static struct doc *params_named(const struct host *h, const struct check *c)
 {
 	CLEANUP(doc_freep) struct doc *all = NULL;
@@ -245,7 +246,7 @@ static int explain_accepted(
 	return 0;
 }
 
-/* {check, host, worktree} -> {samples, finding} */
+/* Request: {check, host, worktree}. Response: {samples, finding}. */
 int handle_check_run(struct req *r, struct err *e)
 {
 	const char *check = req_str(r, "check", e), *host = check ? req_str(r, "host", e) : NULL;

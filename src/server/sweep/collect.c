@@ -18,19 +18,19 @@
 #include "server/sweep/frame.h"
 
 #define DEADLINE_DEFAULT_MS 30000
-#define SILENT_MS 1000	 /* a host that has not answered by then no longer counts as active */
-#define STARTS_A_ROUND 4 /* of the loop, so that it stays responsive */
+#define SILENT_MS 1000	 /* after this time, a silent host gives up its parallel slot */
+#define STARTS_A_ROUND 4 /* hosts started per loop iteration, to keep the server responsive */
 #define NOISE_SHOWN 160
 
 /* Commands run on the host, or on the bastion for checks with `from: bastion`. */
 enum place { PLACE_HOST, PLACE_BASTION, PLACE_COUNT };
 
-/* One command, for one item. */
+/* One run of a check's command. A command with `each` runs once for each item. */
 struct task {
 	const struct check *check;
 	const struct check_command *command;
-	char *item; /* NULL without `each` */
-	char *why;  /* why it cannot run, or NULL */
+	char *item; /* NULL unless the command has `each` */
+	char *why;  /* why the command cannot run, or NULL */
 	struct collect_call call;
 };
 
@@ -38,24 +38,24 @@ struct part {
 	struct collect_job *job;
 	enum place place;
 	enum frame_form form;
-	bool switched;	     /* between the gate and a script, since the other did not start */
+	bool switched;	     /* already retried with a script instead of the gate, or the reverse */
 	bool unlisted;	     /* only the commands that the gate did not know are left */
 	struct frame *frame; /* NULL if there is nothing to run */
 	struct task **tasks;
 	size_t count;
-	size_t first; /* the command with which the frame begins */
+	size_t first; /* index of the first command in the current request */
 	struct transport *transport;
 	struct transport_run *run;
 };
 
 struct collect_job {
 	struct collect *collect;
-	struct collect_job *next, *prev; /* running jobs */
-	struct task *tasks;		 /* one for each sample */
+	struct collect_job *next, *prev; /* links in the list of running jobs */
+	struct task *tasks;		 /* indexed like result.samples */
 	size_t task_count, task_cap;
 	struct part parts[PLACE_COUNT];
 	int left;    /* parts still running */
-	bool silent; /* see SILENT_MS */
+	bool silent; /* the host has not answered within SILENT_MS */
 	struct loop_timer *timer;
 	struct collect_result result;
 };
@@ -65,8 +65,8 @@ struct collect {
 	struct collect_item *items;
 	const struct check **checks;
 	size_t next_item;
-	int started; /* jobs, in this round of the loop */
-	int active;  /* jobs that are not silent */
+	int started; /* jobs started in this iteration of the event loop */
+	int active;  /* running jobs, not counting unresponsive hosts */
 	struct collect_job *jobs;
 	struct loop_timer *timer;
 	bool in_callback, cancelled, paused;
@@ -123,7 +123,7 @@ void collect_cancel(struct collect *c)
 		collect_free(c);
 }
 
-static void fill(struct collect *c);
+static void start_more_jobs(struct collect *c);
 static void start_part(struct part *p);
 
 static void all_done(void *arg)
@@ -152,7 +152,7 @@ static void job_done(struct collect_job *j)
 	}
 	c->active -= !j->silent;
 	job_free(j);
-	fill(c);
+	start_more_jobs(c);
 	if (!c->jobs && c->next_item == c->spec.item_count)
 		all_done(c);
 }
@@ -231,7 +231,7 @@ static size_t next_check(const struct part *p, size_t command)
 
 /* The first command that lost its result because another check used up the script's time or output;
  * p->count if there is none. Only the first check of a script has had all the time. */
-static size_t first_victim(const struct part *p, bool flooded)
+static size_t first_starved_command(const struct part *p, bool flooded)
 {
 	for (size_t i = p->first; i < p->count; i++) {
 		const struct sample *s = sample_at(p, i);
@@ -245,12 +245,12 @@ static size_t first_victim(const struct part *p, bool flooded)
 }
 
 /* Return true if the rest of the commands needs a new request. */
-static bool resume(struct part *p, const struct transport_result *r)
+static bool prepare_retry(struct part *p, const struct transport_result *r)
 {
 	const struct collect_job *j = p->job;
 	int64_t spent = clock_mono(j->collect->spec.clock) - j->result.started_ms;
 
-	p->first = first_victim(p, r->out.overflow || r->err.overflow);
+	p->first = first_starved_command(p, r->out.overflow || r->err.overflow);
 	return p->first < p->count && spent < (COLLECT_DEADLINES - 1) * deadline_of(j->result.host);
 }
 
@@ -301,7 +301,7 @@ static bool select_unlisted(struct part *p)
 	return true;
 }
 
-/* Only what comes before the first marker counts: any account may have a say in the rest. */
+/* Trust only the output before the first marker: any account on the host may affect the rest. */
 static void note_access(struct collect_access *out, const struct part *p)
 {
 	const char *noise = frame_noise(p->frame), *greeting = strstr(noise, GATE_GREETING);
@@ -331,7 +331,7 @@ static void on_run(void *arg, struct transport_result *r)
 	note_access(&result->access, p);
 	if (!p->unlisted || frame_began(p->frame))
 		take_samples(p, result->error.code ? result->error.msg : "cut");
-	if (result->error.code != ERR_UNREACHABLE && (resume(p, r) || select_unlisted(p)))
+	if (result->error.code != ERR_UNREACHABLE && (prepare_retry(p, r) || select_unlisted(p)))
 		start_part(p);
 	else if (!--j->left)
 		job_done(j);
@@ -395,7 +395,7 @@ static struct frame *make_frame(const struct part *p)
 			.cap = t->command->cap};
 	}
 	random_hex(boundary, 16);
-	/* For a check on the bastion, the operator writes the sudoers line. */
+	/* Allow any sudo on the bastion, where the operator maintains the sudoers rules. */
 	return frame_new(commands + p->first, p->count - p->first, p->form,
 		p->place == PLACE_HOST ? p->job->result.host->sudo : SUDO_ALL, boundary);
 }
@@ -430,7 +430,7 @@ static void start_part(struct part *p)
 	p->run = p->transport->ops->start(p->transport, &spec, on_run, p);
 }
 
-static void not_made(struct collect_job *j, const struct task *t, const char *note)
+static void skip_task(struct collect_job *j, const struct task *t, const char *note)
 {
 	j->result.samples[t - j->tasks] = (struct sample){.check = xstrdup(t->check->name),
 		.command = xstrdup(t->command->name),
@@ -442,7 +442,7 @@ static void not_made(struct collect_job *j, const struct task *t, const char *no
 		.note = xstrdup(note)};
 }
 
-static void replay(struct collect_job *j)
+static void replay_job(struct collect_job *j)
 {
 	struct collect_result *r = &j->result;
 
@@ -456,7 +456,7 @@ static void replay(struct collect_job *j)
 				t->command->name, t->item, t->command->cap,
 				clock_wall(j->collect->spec.clock));
 		else
-			not_made(j, t, t->why ? t->why : r->error.msg);
+			skip_task(j, t, t->why ? t->why : r->error.msg);
 	}
 }
 
@@ -483,7 +483,7 @@ static void start_commands(struct collect_job *j)
 		struct err e = {0};
 
 		if (t->why || make_call(j, t, &e))
-			not_made(j, t, t->why ? t->why : e.msg);
+			skip_task(j, t, t->why ? t->why : e.msg);
 		else
 			p->tasks[p->count++] = t;
 	}
@@ -494,7 +494,7 @@ static void start_commands(struct collect_job *j)
 		start_part(&j->parts[PLACE_BASTION]);
 }
 
-/* Waiting for a host that is down costs nothing, so hundreds of them must not delay the others. */
+/* Give the slot of an unresponsive host to the next, so that hosts that are down delay nobody. */
 static void on_slow(void *arg)
 {
 	struct collect_job *j = arg;
@@ -507,7 +507,7 @@ static void on_slow(void *arg)
 	j->silent = p->transport->ops->unanswered(p->run);
 	if (j->silent) {
 		c->active--;
-		fill(c);
+		start_more_jobs(c);
 	} else {
 		j->timer = loop_timer_add(c->spec.loop, SILENT_MS, on_slow, j);
 	}
@@ -533,7 +533,7 @@ static void start_job(struct collect *c, const struct collect_item *item)
 	j->result.sample_count = j->task_count;
 	j->result.samples = xcalloc(j->result.sample_count + 1, sizeof *j->result.samples);
 	if (item->host->transport == TRANSPORT_REPLAY)
-		replay(j);
+		replay_job(j);
 	else
 		start_commands(j);
 	if (!j->left)
@@ -548,10 +548,10 @@ static void next_round(void *arg)
 
 	c->timer = NULL;
 	c->started = 0;
-	fill(c);
+	start_more_jobs(c);
 }
 
-static void fill(struct collect *c)
+static void start_more_jobs(struct collect *c)
 {
 	int parallel = c->spec.parallel > 0 ? c->spec.parallel : 1;
 
@@ -567,7 +567,7 @@ void collect_pause(struct collect *c, bool paused)
 {
 	c->paused = paused;
 	if (!c->in_callback)
-		fill(c);
+		start_more_jobs(c);
 }
 
 static void copy_items(struct collect *c)
@@ -593,7 +593,7 @@ struct collect *collect_start(const struct collect_spec *spec)
 
 	c->spec = *spec;
 	copy_items(c);
-	fill(c);
+	start_more_jobs(c);
 	if (!spec->item_count)
 		c->timer = loop_timer_add(spec->loop, 0, all_done, c);
 	return c;

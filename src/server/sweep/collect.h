@@ -1,10 +1,9 @@
 /*
  * Run the commands of due checks on their hosts and collect the output as samples. Each host gets
- * one request; several hosts run at once. If a host is cut off, the samples received so far are
- * kept, and the checks after the one at fault get a new request.
- *
- * The read key names the commands to the host's gate. Those that are not listed there yet, and need
- * no rights, are then sent with the apply key. A host without a gate gets a script.
+ * one request; hosts run in parallel. If a host is cut off, the samples received so far are kept,
+ * and the checks after the one at fault get a new request.  The read key names the commands to the
+ * host's gate. Those that are not listed there yet, and need no privileges, are then sent with the
+ * apply key. A host without a gate gets a script.
  */
 #ifndef OPSDECK_SERVER_SWEEP_COLLECT_H
 #define OPSDECK_SERVER_SWEEP_COLLECT_H
@@ -25,7 +24,7 @@ struct collect;
 struct doc;
 struct loop;
 
-#define COLLECT_DEADLINES 4 /* all scripts of a host end within this many of its deadlines */
+#define COLLECT_DEADLINES 4 /* total time for a host, as a multiple of its deadline */
 
 /* The host and its checks must stay valid until on_done; the array `checks` only during
  * collect_start. */
@@ -38,7 +37,7 @@ struct collect_item {
 /* How a host was reached. */
 struct collect_access {
 	bool has_shell;			    /* the read login ran a script */
-	char sums[2 * GATE_SUM_DIGITS + 1]; /* for gate_is_current; empty without a gate */
+	char sums[2 * GATE_SUM_DIGITS + 1]; /* checksums of the gate's files; empty if none */
 };
 
 struct collect_result {
@@ -47,33 +46,32 @@ struct collect_result {
 	bool reachable; /* the login worked and started the script */
 	struct collect_access access;
 	struct err error;	/* why the host was unreachable or cut off; else ERR_NONE */
-	struct sample *samples; /* one for each command, in order; set to NULL to keep them */
+	struct sample *samples; /* one per command; the callee sets this to NULL to keep them */
 	size_t sample_count;
-	int64_t started_ms; /* monotonic */
+	int64_t started_ms; /* from the monotonic clock */
 	int64_t at_ms;	    /* wall time at the end */
 	int64_t connect_ms;
 };
 
 /* Called once for each item when its host is done; never from within collect_start. */
 typedef void collect_host_fn(void *arg, struct collect_result *r);
-/* Called once after the last host. The collect is freed when this returns. */
+/* Called once after the last host. The struct collect is freed when this returns. */
 typedef void collect_done_fn(void *arg);
 
-/* A command as it is sent. */
+/* A check's command in the form that is sent to the host. */
 struct collect_call {
 	char *entry;
-	char *input; /* or NULL */
+	char *input; /* the command's standard input, or NULL */
 };
-/* Say how to list the watched files of a host. The members of *out then belong to the caller; also
- * after a failure. */
+/* Build the command that lists a host's watched files. The caller always frees out's members. */
 typedef int collect_watch_fn(void *arg, struct collect_call *out, const struct host *h,
 	const struct check *c, const struct check_command *cmd, struct err *e);
 
 struct collect_spec {
 	struct loop *loop;
 	const struct clock *clock;
-	struct transport *const *transports; /* TRANSPORT_TYPE_COUNT of them */
-	int parallel; /* hosts at once, apart from those that do not answer */
+	struct transport *const *transports; /* indexed by enum transport_type */
+	int parallel; /* hosts to check in parallel, not counting unresponsive ones */
 	const struct collect_item *items;
 	size_t item_count;
 	/* A map that remembers which hosts have no gate, to save a round trip. With NULL, all get
@@ -81,7 +79,7 @@ struct collect_spec {
 	struct doc *without_gate;
 	collect_watch_fn *watch; /* needed only if a check watches files */
 	collect_host_fn *on_host;
-	collect_done_fn *on_done; /* or NULL */
+	collect_done_fn *on_done; /* may be NULL */
 	void *arg;
 };
 

@@ -13,10 +13,10 @@
 #define CAP_DEFAULT ((size_t)64 << 10)
 #define NOISE_MAX 4096
 #define MARK_MAX 96   /* longest marker line, without the boundary */
-#define OVERHEAD 8192 /* for output before the first marker */
+#define OVERHEAD 8192 /* bytes allowed for output before the first marker */
 #define PID_MAX 4194304
 #define UPTIME_MAX_DIGITS 12
-#define AGE_MAX_MS 600000 /* trust a host's uptime no further than this */
+#define AGE_MAX_MS 600000 /* limit for a sample's age, as computed from the host's uptime */
 
 /*
  * Markers that the script writes between the commands' output, on stdout and (without UPTIME) on
@@ -44,7 +44,7 @@ struct stream {
 	struct buf pending; /* unread bytes: possibly the start of a marker */
 	struct buf noise;
 	bool began;
-	size_t at; /* command whose output this is */
+	size_t at; /* index of the command whose output is being read */
 };
 
 struct frame {
@@ -53,7 +53,7 @@ struct frame {
 	struct stream streams[FRAME_STREAM_COUNT];
 	struct buf text;
 	struct buf noise;
-	char needle[FRAME_BOUNDARY + 1]; /* newline and boundary */
+	char needle[FRAME_BOUNDARY + 1]; /* what each marker begins with */
 	int64_t begin_uptime_ms, last_uptime_ms;
 };
 
@@ -160,7 +160,7 @@ size_t frame_stream_max(const struct frame *f, enum frame_stream s)
 
 /* ---- reading ---- */
 
-static void keep(struct frame *f, enum frame_stream s, const char *p, size_t n)
+static void keep_output(struct frame *f, enum frame_stream s, const char *p, size_t n)
 {
 	struct stream *st = &f->streams[s];
 
@@ -271,7 +271,7 @@ static bool read_mark(struct frame *f, struct stream *st, const char *p, const c
 }
 
 /* Consume the next marker or output from `pending`. Return false if more bytes are needed. */
-static bool advance(struct frame *f, enum frame_stream s)
+static bool consume_pending(struct frame *f, enum frame_stream s)
 {
 	struct stream *st = &f->streams[s];
 	const size_t needle_len = FRAME_BOUNDARY; /* newline and 32 digits */
@@ -284,7 +284,7 @@ static bool advance(struct frame *f, enum frame_stream s)
 		return false;
 	found = memmem(data, len, f->needle, needle_len);
 	before = found ? (size_t)(found - data) : len - needle_len + 1;
-	keep(f, s, data, before);
+	keep_output(f, s, data, before);
 	buf_consume(&st->pending, before);
 	if (!found)
 		return false;
@@ -296,7 +296,7 @@ static bool advance(struct frame *f, enum frame_stream s)
 	if (eol && read_mark(f, st, rest, eol)) {
 		buf_consume(&st->pending, (size_t)(eol + 1 - st->pending.data));
 	} else {
-		keep(f, s, st->pending.data, 1);
+		keep_output(f, s, st->pending.data, 1);
 		buf_consume(&st->pending, 1);
 	}
 	return true;
@@ -304,12 +304,12 @@ static bool advance(struct frame *f, enum frame_stream s)
 
 void frame_feed(struct frame *f, enum frame_stream s, const char *p, size_t n)
 {
-	/* In small pieces, since consuming a marker moves all bytes after it. */
+	/* Feed small pieces, since consuming a marker moves all bytes after it. */
 	while (n) {
 		size_t part = n < 4096 ? n : 4096;
 
 		buf_add(&f->streams[s].pending, p, part);
-		while (advance(f, s))
+		while (consume_pending(f, s))
 			continue;
 		p += part;
 		n -= part;
@@ -331,7 +331,7 @@ static void flush_pending(struct frame *f)
 	for (int s = 0; s < FRAME_STREAM_COUNT; s++) {
 		struct buf *pending = &f->streams[s].pending;
 
-		keep(f, (enum frame_stream)s, buf_str(pending), pending->len);
+		keep_output(f, (enum frame_stream)s, buf_str(pending), pending->len);
 		buf_reset(pending);
 	}
 }

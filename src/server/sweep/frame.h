@@ -18,30 +18,29 @@ struct frame;
 #define FRAME_BOUNDARY 33		 /* 32 hex digits and a NUL: random_hex(b, 16) */
 #define FRAME_ERR_CAP ((size_t)16 << 10) /* bytes kept of one command's stderr */
 
-/* Only needed during frame_new. */
+/* A command to run. The pointers need to stay valid only during frame_new. */
 struct frame_command {
 	const char *check, *command, *item; /* copied into the sample; item may be NULL */
-	const char *entry;		    /* from gate_entry */
-	const char *input;		    /* for an entry that takes any; or NULL */
-	int64_t timeout_ms;		    /* as in the entry */
+	const char *entry;		    /* the command line, as made by gate_entry */
+	const char *input;		    /* the command's standard input, or NULL */
+	int64_t timeout_ms;		    /* must match the timeout in `entry` */
 	size_t cap;			    /* bytes kept of stdout */
 };
 
 enum frame_form {
-	FRAME_NAMES,		  /* a request for the gate, with the names of the entries */
-	FRAME_SCRIPT,		  /* a script with the entries themselves */
-	FRAME_SCRIPT_UNLESS_GATE, /* the same, but it does not start if the login has a gate */
+	FRAME_NAMES,  /* a request for the gate, which names the commands by their hashes */
+	FRAME_SCRIPT, /* a shell script that contains the commands */
+	FRAME_SCRIPT_UNLESS_GATE, /* such a script, which exits if the login has a gate */
 };
 
 enum frame_stream { FRAME_OUT, FRAME_ERR, FRAME_STREAM_COUNT };
 
-/* A frame without commands only proves that the login works. `sudo` says whether a script may call
- * it. */
+/* Build a request. Without commands, it only tests the login. `sudo` applies to scripts. */
 struct frame *frame_new(const struct frame_command *commands, size_t n, enum frame_form form,
 	enum sudo_mode sudo, const char boundary[FRAME_BOUNDARY]);
 void frame_free(struct frame *f);
 
-/* The request or the script; borrowed. */
+/* Return the text to send to the host. The frame owns it. */
 const char *frame_text(const struct frame *f);
 /* Bytes of a stream that a transport must keep so that no command is cut below its cap. */
 size_t frame_stream_max(const struct frame *f, enum frame_stream s);
@@ -49,12 +48,14 @@ size_t frame_stream_max(const struct frame *f, enum frame_stream s);
 /* Add received bytes, in chunks of any size and streams in any order. */
 void frame_feed(struct frame *f, enum frame_stream s, const char *p, size_t n);
 
-/* The script has started. */
+/* True if the host has started running the commands. */
 bool frame_began(const struct frame *f);
-/* All commands have ended. */
+/* True if all commands have ended. */
 bool frame_complete(const struct frame *f);
-/* The first output before the script started ("account not available"), stderr first. Borrowed and
- * not made safe. */
+/*
+ * The first output before the script started ("account not available"), stderr first. The frame
+ * owns it. Control characters are not escaped.
+ */
 const char *frame_noise(struct frame *f);
 
 /* Return one sample for each command; free with samples_free. now_ms: wall time at the end.

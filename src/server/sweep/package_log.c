@@ -12,8 +12,7 @@
 
 #define CAUSE_MAX 300
 
-/* The host's clock may be ahead, or the host may lie: no window ends more than EXPECTED_MS from
- * now. */
+/* Convert a host's time to ms, but never beyond now: its clock may be ahead, or it may lie. */
 static int64_t time_of(const struct doc *seconds, int64_t now_ms)
 {
 	double ms = doc_real(seconds) * 1000;
@@ -23,7 +22,7 @@ static int64_t time_of(const struct doc *seconds, int64_t now_ms)
 	return ms > 0 ? (int64_t)ms : 0;
 }
 
-/* An upgrade by a proposal has its own window, which ends with the verification. */
+/* Skip an upgrade that a proposal made: that has already recorded its period of change. */
 static int expect_unless_proposed(
 	struct store *s, const struct expected_change *window, struct err *e)
 {
@@ -56,7 +55,7 @@ int package_log_expect(struct store *s, const struct finding *f, struct err *e)
 	window.cause = cause.data;
 	window.from_ms = time_of(doc_get(facts, "first"), f->at_ms);
 	window.until_ms = time_of(doc_get(facts, "last"), f->at_ms) + EXPECTED_MS;
-	/* Nor can it give a cause to the whole history. */
+	/* Limit how far back the period reaches, since the host's times are not trusted. */
 	if (window.from_ms && window.from_ms < window.until_ms - 2 * EXPECTED_MS)
 		window.from_ms = window.until_ms - 2 * EXPECTED_MS;
 	if (cause.len && window.from_ms)

@@ -1,6 +1,4 @@
-/*
- * Opens a window of expected change for the upgrades that the check package-log has found.
- */
+/* Record the upgrades that the check package-log has found as periods of expected change. */
 #ifndef OPSDECK_SERVER_SWEEP_PACKAGE_LOG_H
 #define OPSDECK_SERVER_SWEEP_PACKAGE_LOG_H
 
@@ -9,8 +7,7 @@
 struct finding;
 struct store;
 
-/* Ignores the findings of other checks, and facts that make no sense. Fails only if the store
- * does. */
+/* Record the upgrades in a package-log finding; ignore others. Fails only if the store does. */
 int package_log_expect(struct store *s, const struct finding *f, struct err *e) WARN_UNUSED;
 
 #endif

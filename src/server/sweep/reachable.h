@@ -17,8 +17,10 @@ struct host;
 /* Fill in *f, which the caller finishes. `error` is NULL if the host answered. Cannot fail. */
 void reachable_judge(struct finding *f, const struct host *host, const struct check *check,
 	const struct err *error, int64_t at_ms, int64_t connect_ms);
-/* For a host that answers: say if its key is not confined, if its gate is out of date, and what it
- * cannot show without sudo. */
+/*
+ * Report in a reachable host's summary whether the server's key has a shell, whether the gate is
+ * out of date, and which checks cannot run without sudo.
+ */
 void reachable_note_access(struct finding *f, const struct catalogue *all, const struct host *host,
 	const struct collect_access *access);
 

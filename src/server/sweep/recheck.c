@@ -1,6 +1,4 @@
-/*
- * Run checks outside the sweep.
- */
+/* Run checks outside the regular sweep. */
 #include "config.h"
 
 #include <stdlib.h>
@@ -11,8 +9,6 @@
 #include "server/sweep/batch.h"
 #include "server/sweep/reachable.h"
 #include "server/sweep/sweep.h"
-
-/* ---- checking again ---- */
 
 static int by_host(const void *a, const void *b)
 {
@@ -44,7 +40,7 @@ void sweep_recheck(struct server_core *core, const struct finding *const *findin
 		if (!item || item->host != h) {
 			item = ARR_ADD(spec.items, spec.item_count, cap);
 			item->host = h;
-			/* The host may have gone down, and no sweep may follow. */
+			/* Also test reachability, since the host may have gone down. */
 			add_check(item, catalogue_check(in->catalogue, "reachable"));
 		}
 		add_check(item, catalogue_check(in->catalogue, findings[i]->check));
@@ -54,8 +50,6 @@ void sweep_recheck(struct server_core *core, const struct finding *const *findin
 	qsort(spec.items, spec.item_count, sizeof *spec.items, by_host);
 	batch_start(&spec);
 }
-
-/* ---- one check of one host ---- */
 
 struct one_check {
 	check_done_fn *fn;

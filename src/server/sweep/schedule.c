@@ -19,9 +19,9 @@
 struct due {
 	const struct estate *in;
 	int64_t *at;	/* next run, indexed by host, then by check */
-	int64_t *ended; /* last run, indexed in the same way */
-	bool *settled;	/* it was judged since a commit last concerned it; in the same way */
-	bool *running;	/* by host */
+	int64_t *ended; /* end of the last run, indexed like `at` */
+	bool *settled;	/* the check has run since a commit last affected it; indexed like `at` */
+	bool *running;	/* indexed by host */
 };
 
 struct due *due_new(const struct estate *in)
@@ -55,7 +55,7 @@ static int64_t *of_host(const struct due *d, int64_t *table, const struct host *
 }
 
 /* NULL if the schedule has no such host or check. */
-static int64_t *slot(const struct due *d, int64_t *table, const char *host, const char *check)
+static int64_t *find_slot(const struct due *d, int64_t *table, const char *host, const char *check)
 {
 	const struct host *h = fleet_host(d->in->fleet, host);
 	const struct check *c = catalogue_check(d->in->catalogue, check);
@@ -96,7 +96,7 @@ struct due *due_follow(struct due *old, const struct estate *in, const struct co
 
 void due_now(struct due *d, const char *host, const char *check)
 {
-	int64_t *at = slot(d, d->at, host, check);
+	int64_t *at = find_slot(d, d->at, host, check);
 
 	if (at)
 		*at = 0;
@@ -114,7 +114,7 @@ void due_reference(struct due *d, const char *path)
 }
 
 /* The sum of the check's timeouts. */
-static int64_t cost(const struct check *c)
+static int64_t total_timeout(const struct check *c)
 {
 	int64_t all = 0;
 
@@ -127,9 +127,11 @@ static int by_cost(const void *a, const void *b)
 {
 	const struct check *x = *(const struct check *const *)a,
 			   *y = *(const struct check *const *)b;
-	int64_t p = cost(x), q = cost(y);
+	int64_t p = total_timeout(x), q = total_timeout(y);
 
-	return p != q ? (p < q ? -1 : 1) : strcmp(x->name, y->name);
+	if (p != q)
+		return p < q ? -1 : 1;
+	return strcmp(x->name, y->name);
 }
 
 void due_plan(struct due *d, const struct host *h, bool all, int64_t now, int64_t every,
@@ -163,10 +165,10 @@ void due_again(struct due *d, const struct host_result *g, int64_t now, int64_t 
 	int64_t soon = now + AGAIN_SWEEPS * every;
 	bool current = fleet_host(d->in->fleet, g->host->name) == g->host;
 
-	/* By name, because the result may be of an earlier estate. */
+	/* Look up by name, because the result may be from an older configuration. */
 	for (size_t i = 0; i < g->check_count; i++) {
 		const struct check_result *c = &g->checks[i];
-		int64_t *at = slot(d, d->at, g->host->name, c->check->name);
+		int64_t *at = find_slot(d, d->at, g->host->name, c->check->name);
 
 		if (!at)
 			continue;

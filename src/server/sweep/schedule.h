@@ -1,6 +1,4 @@
-/*
- * The schedule: when each check of each host is due next. All times are monotonic.
- */
+/* The schedule: when each check of each host is due next. All times are monotonic. */
 #ifndef OPSDECK_SERVER_SWEEP_SCHEDULE_H
 #define OPSDECK_SERVER_SWEEP_SCHEDULE_H
 
@@ -19,16 +17,18 @@ struct strs;
 /* Make a schedule in which everything is due now. `in` must outlive it. */
 struct due *due_new(const struct estate *in);
 void due_free(struct due *d);
-/* Replace a schedule by one for the next estate, in which only what is concerned is due now. */
+/* Carry a schedule over to a new configuration, and free `old`. Affected checks become due. */
 struct due *due_follow(struct due *old, const struct estate *in, const struct concern *concern);
-/* Unknown names are ignored. */
+/* Make a host's check due now. Unknown names are ignored. */
 void due_now(struct due *d, const char *host, const char *check);
-/* The same for the check that has this reference. The path is below refs/. */
+/* Make the check that owns this reference due now. The path is relative to refs/. */
 void due_reference(struct due *d, const char *path);
 
-/* Fill `item` with the host's due checks (or all of them) and schedule their next run. Checks with
- * short timeouts come first, so that a host's deadline cuts off only the slow ones. The item is
- * routine unless a commit has concerned one of them. every: interval between sweeps. */
+/*
+ * Fill `item` with the host's due checks (or all of them) and schedule their next run. Checks with
+ * short timeouts come first, so that a host's deadline cuts off only the slow ones. item->routine
+ * is false if a commit has affected one of them. `every` is the interval between sweeps.
+ */
 void due_plan(struct due *d, const struct host *h, bool all, int64_t now, int64_t every,
 	struct batch_item *item);
 
@@ -36,7 +36,7 @@ void due_plan(struct due *d, const struct host *h, bool all, int64_t now, int64_
  * interval may be hours. */
 void due_again(struct due *d, const struct host_result *g, int64_t now, int64_t every);
 
-/* True between due_plan, if that found any checks, and due_again. */
+/* True while the host's checks are running: from due_plan until due_again. */
 bool due_is_running(const struct due *d, const struct host *h);
 size_t due_running_count(const struct due *d);
 

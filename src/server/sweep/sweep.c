@@ -25,20 +25,19 @@
 #include "server/sweep/batch.h"
 #include "server/sweep/schedule.h"
 
-#define FIRST_MS                                                                                   \
-	300 /* wait this long, so that an immediate `sweep` request joins the first sweep */
-#define PROGRESS_MS 250 /* at least this long between two writes of the progress */
+#define FIRST_MS 300	/* delay of the first sweep, so that an early request can join it */
+#define PROGRESS_MS 250 /* minimum interval between two writes of the sweep's progress */
 #define PRUNE_MS 3600000
 
 /* A request that waits for a sweep. */
-struct ask {
-	struct strs hosts; /* empty = all */
+struct waiter {
+	struct strs hosts; /* empty means all hosts */
 	sweep_done_fn *fn;
 	void *arg;
 };
 
-struct asks {
-	struct ask *v;
+struct waiters {
+	struct waiter *v;
 	size_t n, cap;
 };
 
@@ -49,46 +48,46 @@ struct sweep {
 	struct check_batch *run;
 	struct strs run_hosts;
 	size_t total, done;
-	int64_t started_ms, ended_ms; /* mono */
-	struct asks joined;	      /* answered by this run */
-	struct asks queue;	      /* for the next one */
+	int64_t started_ms, ended_ms; /* from the monotonic clock */
+	struct waiters joined;	      /* requests that the running sweep will answer */
+	struct waiters queue;	      /* requests that wait for the next sweep */
 	int64_t pruned_ms;
-	int64_t next_ms;     /* mono: when the timer fires */
-	int64_t watching_ms; /* mono: when the schedule was made, or last paused */
+	int64_t next_ms;     /* monotonic time when the timer fires */
+	int64_t watching_ms; /* monotonic time when the schedule was made, or last paused */
 	void (*on_end)(struct server_core *core, bool current);
 	bool outdated; /* another commit was accepted since this run started */
-	bool loaded;   /* the workers have compiled all checks of the estate */
+	bool loaded;   /* the workers have compiled all accepted checks */
 	bool lost;     /* some findings of this run could not be stored */
 	bool owed;     /* sweep once even if no client is connected */
 	bool regular;  /* this run covers the whole fleet */
 	bool late;     /* a regular sweep is waiting for this run to end, or for a client */
 };
 
-static void start(struct sweep *s, bool regular);
+static void start_sweep(struct sweep *s, bool regular);
 static void start_queued(struct sweep *s);
 static void tick(void *arg);
 
-/* ---- asks ---- */
+/* ---- requests for a sweep ---- */
 
-static void asks_finish(struct asks *a)
+static void waiters_finish(struct waiters *a)
 {
 	for (size_t i = 0; i < a->n; i++)
 		strs_finish(&a->v[i].hosts);
 	free(a->v);
-	*a = (struct asks){0};
+	*a = (struct waiters){0};
 }
 
-static void answer(struct asks *a, const struct doc *result, const struct err *error)
+static void answer_waiters(struct waiters *a, const struct doc *result, const struct err *error)
 {
-	struct asks mine = *a;
+	struct waiters mine = *a;
 
-	*a = (struct asks){0};
+	*a = (struct waiters){0};
 	for (size_t i = 0; i < mine.n; i++)
 		mine.v[i].fn(mine.v[i].arg, result, error);
-	asks_finish(&mine);
+	waiters_finish(&mine);
 }
 
-static bool asked_for(const struct asks *a, const char *host)
+static bool asked_for(const struct waiters *a, const char *host)
 {
 	for (size_t i = 0; i < a->n; i++)
 		if (!a->v[i].hosts.n || strs_has(&a->v[i].hosts, host))
@@ -96,7 +95,7 @@ static bool asked_for(const struct asks *a, const char *host)
 	return false;
 }
 
-static bool asked_for_all(const struct asks *a, const struct fleet *fleet)
+static bool asked_for_all(const struct waiters *a, const struct fleet *fleet)
 {
 	for (size_t i = 0; i < fleet->host_count; i++)
 		if (!asked_for(a, fleet->hosts[i].name))
@@ -106,7 +105,7 @@ static bool asked_for_all(const struct asks *a, const struct fleet *fleet)
 
 /* ---- the schedule ---- */
 
-static int64_t every(const struct sweep *s)
+static int64_t interval_ms(const struct sweep *s)
 {
 	const struct estate *estate = s->core->estate;
 
@@ -119,7 +118,7 @@ static void log_store(const struct sweep *s, const struct err *e)
 	s->core->store_error = *e;
 }
 
-static void schedule(struct sweep *s, int64_t in_ms)
+static void schedule_sweep(struct sweep *s, int64_t in_ms)
 {
 	char when[24];
 	struct err e;
@@ -142,7 +141,8 @@ static void make_all_due(struct sweep *s)
 void sweep_overdue(const struct sweep *s, struct strs *hosts)
 {
 	if (s->core->estate)
-		due_overdue(hosts, s->due, s->watching_ms, clock_mono(s->core->clock), every(s));
+		due_overdue(
+			hosts, s->due, s->watching_ms, clock_mono(s->core->clock), interval_ms(s));
 }
 
 static void on_loaded(
@@ -187,7 +187,7 @@ void sweep_reload(struct sweep *s, const struct refs *changed)
 	char interval[24];
 	struct err e;
 
-	snprintf(interval, sizeof interval, "%" PRId64, every(s));
+	snprintf(interval, sizeof interval, "%" PRId64, interval_ms(s));
 	if (store_set(s->core->store, "sweep_every_ms", interval, &e))
 		log_store(s, &e);
 	for (size_t i = 0; i < refs_count(changed); i++)
@@ -195,9 +195,9 @@ void sweep_reload(struct sweep *s, const struct refs *changed)
 	if (!s->loaded)
 		pool_load(s->core->pool, s->core->estate->catalogue, on_loaded, s);
 	s->outdated = true;
-	s->owed = s->core->socket; /* NULL while the server starts */
+	s->owed = s->core->socket; /* there is no socket yet at startup */
 	if (!s->run)
-		schedule(s, FIRST_MS);
+		schedule_sweep(s, FIRST_MS);
 }
 
 void sweep_expect(struct sweep *s, const char *host, const char *check, const char *summary)
@@ -205,7 +205,7 @@ void sweep_expect(struct sweep *s, const char *host, const char *check, const ch
 	struct err e;
 
 	due_now(s->due, host, check);
-	pool_forget(s->core->pool, host, check); /* the same output must replace the summary too */
+	pool_forget(s->core->pool, host, check); /* judge again even if the output is unchanged */
 	if (store_put_checking(s->core->store, host, check, summary, &e))
 		log_store(s, &e);
 }
@@ -219,13 +219,13 @@ void sweep_expect_reference(struct sweep *s, const char *path, const char *summa
 		sweep_expect(s, parts.v[1], parts.v[2], summary);
 }
 
-/* ---- a run ---- */
+/* ---- running a sweep ---- */
 
 static void note_host(void *arg, struct host_result *g)
 {
 	struct sweep *s = arg;
 
-	due_again(s->due, g, clock_mono(s->core->clock), every(s));
+	due_again(s->due, g, clock_mono(s->core->clock), interval_ms(s));
 	s->lost = s->lost || g->lost;
 }
 
@@ -295,7 +295,7 @@ static void answer_joined(struct sweep *s)
 	CLEANUP(doc_freep) struct doc *result = s->joined.n ? run_result(s, &e) : NULL;
 
 	strs_finish(&s->run_hosts);
-	answer(&s->joined, result, result ? NULL : &e);
+	answer_waiters(&s->joined, result, result ? NULL : &e);
 }
 
 /* Regular and requested sweeps take turns, so that neither can starve the other. */
@@ -305,11 +305,11 @@ static void start_next(struct sweep *s)
 	int64_t left = s->next_ms - clock_mono(s->core->clock);
 
 	if (in && s->late && !s->regular && !asked_for_all(&s->queue, in->fleet))
-		start(s, true);
+		start_sweep(s, true);
 	else if (s->queue.n)
 		start_queued(s);
 	if (!s->run && (s->late || left < 0 || !s->timer))
-		schedule(s, s->late || left < 0 ? 0 : left);
+		schedule_sweep(s, s->late || left < 0 ? 0 : left);
 }
 
 static void note_stored(struct sweep *s)
@@ -345,7 +345,7 @@ static void on_done(void *arg)
 }
 
 /* Plan all checks of the requested hosts or, without requests, the due checks of idle hosts. */
-static struct batch_spec plan(struct sweep *s, const struct asks *asks)
+static struct batch_spec plan_batch(struct sweep *s, const struct waiters *waiters)
 {
 	const struct fleet *fleet = s->core->estate->fleet;
 	struct batch_spec spec = {.core = s->core, .store = true, .on_host = note_host, .arg = s};
@@ -358,33 +358,33 @@ static struct batch_spec plan(struct sweep *s, const struct asks *asks)
 
 		if (h->not_enrolled)
 			continue;
-		if (asks->n ? !asked_for(asks, h->name) : due_is_running(s->due, h))
+		if (waiters->n ? !asked_for(waiters, h->name) : due_is_running(s->due, h))
 			continue;
-		due_plan(s->due, h, asks->n > 0, now, every(s), item);
-		spec.item_count += asks->n || item->check_count;
+		due_plan(s->due, h, waiters->n > 0, now, interval_ms(s), item);
+		spec.item_count += waiters->n || item->check_count;
 	}
 	return spec;
 }
 
 /* While a run waits for a few slow hosts, check the others on time. */
-static void overtake(struct sweep *s)
+static void check_idle_hosts(struct sweep *s)
 {
 	struct batch_spec spec;
 
 	if (due_running_count(s->due) >= (size_t)s->core->estate->fleet->parallel)
 		return;
-	spec = plan(s, &(struct asks){0});
+	spec = plan_batch(s, &(struct waiters){0});
 	batch_start(&spec);
 }
 
-/* One transaction writes fewer pages than two. */
+/* Store the start of this sweep and the time of the next in one transaction, to save writes. */
 static int put_start(struct sweep *s, struct err *e)
 {
 	struct store *store = s->core->store;
 	int rc = store_begin(store, e);
 
 	if (s->regular)
-		schedule(s, every(s));
+		schedule_sweep(s, interval_ms(s));
 	if (rc)
 		return -1;
 	if (!store_sweep_start(store, (int)s->total, e))
@@ -393,9 +393,9 @@ static int put_start(struct sweep *s, struct err *e)
 	return -1;
 }
 
-static void start(struct sweep *s, bool regular)
+static void start_sweep(struct sweep *s, bool regular)
 {
-	struct batch_spec spec = plan(s, &s->joined);
+	struct batch_spec spec = plan_batch(s, &s->joined);
 	struct err e;
 
 	for (size_t i = 0; i < spec.item_count; i++)
@@ -406,7 +406,7 @@ static void start(struct sweep *s, bool regular)
 	s->started_ms = clock_mono(s->core->clock);
 	s->outdated = false;
 	s->regular = regular;
-	s->owed = !regular; /* a client that polls one host may be gone when the others are due */
+	s->owed = !regular; /* sweep the other hosts later, even if this client has left */
 	s->late &= !regular;
 	if (put_start(s, &e)) {
 		log_store(s, &e);
@@ -424,12 +424,12 @@ static void start_queued(struct sweep *s)
 	if (!s->core->estate) {
 		err_set(&e, ERR_INPUT,
 			"no accepted fleet.yml is in force: `opsdeck repo validate` says why");
-		answer(&s->queue, NULL, &e);
+		answer_waiters(&s->queue, NULL, &e);
 		return;
 	}
 	s->joined = s->queue;
-	s->queue = (struct asks){0};
-	start(s, asked_for_all(&s->joined, s->core->estate->fleet));
+	s->queue = (struct waiters){0};
+	start_sweep(s, asked_for_all(&s->joined, s->core->estate->fleet));
 }
 
 static void tick(void *arg)
@@ -451,24 +451,24 @@ static void tick(void *arg)
 	if (s->core->on_demand && !s->owed && !socket_client_count(s->core->socket))
 		s->watching_ms = now;
 	else if (s->run)
-		overtake(s);
+		check_idle_hosts(s);
 	else
-		start(s, true);
+		start_sweep(s, true);
 	if (!s->timer)
-		schedule(s, every(s));
+		schedule_sweep(s, interval_ms(s));
 }
 
 void sweep_wake(struct sweep *s)
 {
 	if (!s->run && s->late && s->ended_ms && s->next_ms > clock_mono(s->core->clock) + FIRST_MS)
-		schedule(s, FIRST_MS);
+		schedule_sweep(s, FIRST_MS);
 }
 
 int sweep_now(
 	struct sweep *s, const struct strs *hosts, sweep_done_fn *fn, void *arg, struct err *e)
 {
 	const struct estate *in = s->core->estate;
-	struct ask *a;
+	struct waiter *a;
 
 	if (!in)
 		return err_set(e, ERR_INPUT,
@@ -481,7 +481,7 @@ int sweep_now(
 		return err_set(e, ERR_CONFLICT, "%s is not enrolled: run `opsdeck host enrol %s`",
 			hosts->v[0], hosts->v[0]);
 	a = ARR_ADD(s->queue.v, s->queue.n, s->queue.cap);
-	*a = (struct ask){.fn = fn, .arg = arg};
+	*a = (struct waiter){.fn = fn, .arg = arg};
 	if (hosts)
 		strs_copy(&a->hosts, hosts);
 	if (!s->run)
@@ -500,12 +500,12 @@ int sweep_cancel(struct sweep *s, struct err *e)
 		make_all_due(s); /* the schedule counts the skipped checks as done */
 	}
 	err_set(&why, ERR_CONFLICT, "an operator cancelled the sweep");
-	answer(&s->queue, NULL, &why);
-	answer(&s->joined, NULL, &why);
+	answer_waiters(&s->queue, NULL, &why);
+	answer_waiters(&s->joined, NULL, &why);
 	return 0;
 }
 
-/* ---- beginning and end ---- */
+/* ---- creating and freeing ---- */
 
 struct sweep *sweep_new(struct server_core *core)
 {
@@ -527,8 +527,8 @@ void sweep_free(struct sweep *s)
 		return;
 	loop_timer_del(s->timer);
 	loop_timer_del(s->progress);
-	asks_finish(&s->joined);
-	asks_finish(&s->queue);
+	waiters_finish(&s->joined);
+	waiters_finish(&s->queue);
 	strs_finish(&s->run_hosts);
 	due_free(s->due);
 	free(s);

@@ -24,8 +24,10 @@ struct sweep *sweep_new(struct server_core *core);
  * another commit was accepted meanwhile. */
 void sweep_on_end(struct sweep *s, void (*fn)(struct server_core *core, bool current));
 void sweep_free(struct sweep *s);
-/* The estate was replaced, and the old one is not freed yet. Make due what that concerns, or
- * everything if there was no estate before. */
+/*
+ * Call this after replacing core->estate, and before freeing the old one. It makes the affected
+ * checks due, or all checks after the first load.
+ */
 void sweep_follow(struct sweep *s, const struct concern *concern);
 /* Another commit was accepted: load changed checks into the workers, and sweep soon. The checks of
  * the changed references (see refs_read) are due. */
@@ -36,8 +38,7 @@ void sweep_host_changed(struct sweep *s, const char *host);
 /* An accepted commit may have fixed a drift: show `summary` in its place until the sweep that
  * follows, in which the check is due. */
 void sweep_expect(struct sweep *s, const char *host, const char *check, const char *summary);
-/* The same for the finding whose reference has this path in the ops repo; other paths are ignored.
- */
+/* Call sweep_expect for the finding whose reference has this path. Other paths are ignored. */
 void sweep_expect_reference(struct sweep *s, const char *path, const char *summary);
 
 /* A client connected: resume sweeps that were paused for lack of clients. */

@@ -18,8 +18,10 @@
 
 #define KNOWN_MAX ((size_t)64 << 10) /* bytes; the request can be part of a command line */
 
-/* A private file is known by the id of its copy, an open one by the start of its SHA-256. One
- * with tokens in it is always sent, and redacted here. */
+/*
+ * List the contents that the host need not send: private files by the id of their copy, others by
+ * the start of their SHA-256. Files with secret tokens are always sent, and redacted here.
+ */
 static void add_known(
 	struct buf *out, const struct check *c, const struct reference_file *refs, size_t n)
 {
@@ -44,7 +46,7 @@ static void add_known(
 	}
 }
 
-/* Add the patterns that a proposal or an adoption brings. */
+/* Add the paths that a proposal or an adoption would start watching. */
 static void add_new_paths(struct strs *paths, const struct watch_spec *spec,
 	const struct reference_file *refs, size_t n)
 {

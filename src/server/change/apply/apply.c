@@ -10,13 +10,13 @@
 #include "server/change/apply/internal.h"
 #include "server/change/apply/lease.h"
 
-#define REPORT_MS 15000 /* the runner waits up to ten seconds for news */
+#define REPORT_MS 15000 /* the runner waits up to ten seconds for new events */
 #define RETRY_MS 2000
 #define REFUSED_RETRY_MS 10000 /* many refused logins would get us banned */
 #define REFUSALS_MAX 3
 #define REBOOT_MS 900000
-#define SELF_UNDO_MS 8000 /* from the end of a timer until a login should work again */
-#define SPARE_MS 600000	  /* for comparing, saving and validating */
+#define SELF_UNDO_MS 8000 /* time that a host needs to roll back after its timer expires */
+#define SPARE_MS 600000	  /* extra time for a job to compare, back up and validate */
 
 struct apply *apply_new(const struct apply_spec *spec)
 {
@@ -68,19 +68,19 @@ void apply_free(struct apply *a)
 	free(a);
 }
 
-static const struct host *host_now(const struct apply *a)
+static const struct host *current_host(const struct apply *a)
 {
-	return fleet_host(a->spec.env.fleet, job_now(a)->job.host);
+	return fleet_host(a->spec.env.fleet, current_job(a)->job.host);
 }
 
-/* ---- one job ---- */
+/* ---- running one job ---- */
 
 static void next_job(void *arg);
 
-/* Takes `why`. */
+/* Record the result of the current job and schedule the next job. Takes ownership of `why`. */
 static void end_job(struct apply *a, enum apply_end end, char *why)
 {
-	/* After a stop, a step may still be running, and the undo will hear how it ends. */
+	/* After apply_stop, a step may still be running; the undo phase reads its result. */
 	if (end == APPLY_INTERRUPTED || !a->stopped)
 		events_abandon_step(a);
 	if (a->phase != APPLY_START)
@@ -95,39 +95,40 @@ static void end_job(struct apply *a, enum apply_end end, char *why)
 
 static void fail_job(struct apply *a, enum apply_end end, const char *why)
 {
-	end_job(a, end, xasprintf("%s: %s", job_now(a)->job.host, why));
+	end_job(a, end, xasprintf("%s: %s", current_job(a)->job.host, why));
 }
 
-/* The job is at rest, and `last` is its last event. */
+/* Decide how an idle job has ended, given its last event. */
 static void judge_job(struct apply *a, const char *last)
 {
 	struct progress *p = &a->progress[a->at];
 	bool kept = str_eq(last, "end kept"), undone = str_eq(last, "end undone");
+	bool succeeded = a->phase >= APPLY_UNDO ? undone : kept;
 
 	p->undone = undone || str_eq(last, "end held");
 	if (undone)
 		str_set(&p->not_undone, NULL);
 	else if (p->undone && !p->not_undone)
-		p->not_undone = xasprintf("%s: a step could not be undone", job_now(a)->job.host);
-	if (a->phase == APPLY_START	 ? kept || str_eq(last, "applied")
-		: a->phase == APPLY_KEEP ? kept
-					 : undone)
+		p->not_undone =
+			xasprintf("%s: a step could not be undone", current_job(a)->job.host);
+	if (succeeded || (a->phase == APPLY_START && str_eq(last, "applied")))
 		end_job(a, APPLY_DONE, NULL);
 	else if (a->phase == APPLY_START &&
 		 (str_starts(last, "received") || str_starts(last, "compare ")))
 		fail_job(a, APPLY_FAILED, "its job stopped before the first step");
-	else if (!p->undone && (a->phase >= APPLY_UNDO || !job_now(a)->job.confirm_seconds))
+	else if (!p->undone && (a->phase >= APPLY_UNDO || !current_job(a)->job.confirm_seconds))
 		fail_job(a, APPLY_INTERRUPTED,
 			"the host or its runner stopped in the middle of a step");
 	else if (a->phase >= APPLY_UNDO)
 		end_job(a, APPLY_FAILED, xstrdup(p->not_undone));
 	else if (p->failure)
 		end_job(a, p->outdated ? APPLY_OUTDATED : APPLY_FAILED, xstrdup(p->failure));
+	else if (undone)
+		fail_job(a, APPLY_FAILED, "its job was undone");
+	else if (p->undone)
+		fail_job(a, APPLY_FAILED, "its rollback began, but did not finish");
 	else
-		fail_job(a, APPLY_FAILED,
-			undone	    ? "its job was undone"
-			: p->undone ? "its rollback began, but did not finish"
-				    : "the host or its runner stopped in the middle of a step");
+		fail_job(a, APPLY_FAILED, "the host or its runner stopped in the middle of a step");
 }
 
 static void send_request(void *arg);
@@ -138,21 +139,23 @@ static void send_later(struct apply *a, const char *request, int64_t pause_ms)
 	a->timer = loop_timer_add(a->spec.env.loop, pause_ms, send_request, a);
 }
 
-/* A login or sudo was refused. That may pass; but if the job has caused it, only its timer will end
- * it. Try rarely, or we could get banned. */
+/*
+ * Return the delay after a refused login or sudo. If the job caused the refusal, it lasts until the
+ * rollback timer expires. Frequent attempts could get the server's address banned.
+ */
 static int64_t refused_pause_ms(const struct apply *a)
 {
-	int64_t timer_ms = job_now(a)->job.confirm_seconds * 1000;
+	int64_t timer_ms = current_job(a)->job.confirm_seconds * 1000;
 
-	if (!timer_ms || job_now(a)->reboots)
+	if (!timer_ms || current_job(a)->reboots)
 		return REFUSED_RETRY_MS;
 	return a->phase == APPLY_START && a->refusals == 1 ? timer_ms / 3 : timer_ms + SELF_UNDO_MS;
 }
 
 static bool may_retry(const struct apply *a)
 {
-	const struct planned_job *j = job_now(a);
-	int64_t patience_ms = host_now(a)->deadline_ms;
+	const struct planned_job *j = current_job(a);
+	int64_t patience_ms = current_host(a)->deadline_ms;
 
 	if (a->phase == APPLY_REVOKE || (a->refusals >= REFUSALS_MAX && !j->reboots))
 		return false;
@@ -160,13 +163,13 @@ static bool may_retry(const struct apply *a)
 		patience_ms += j->reboots ? REBOOT_MS : j->longest_ms;
 	if (!a->stopped && a->phase != APPLY_KEEP)
 		patience_ms += 2 * j->job.confirm_seconds * 1000;
-	return clock_mono(a->spec.env.clock) - a->heard_ms < patience_ms;
+	return clock_mono(a->spec.env.clock) - a->answered_ms < patience_ms;
 }
 
-/* A start is never sent twice: the status says whether it has arrived. */
+/* Retry a failed request or give up. "start" is never repeated: "status" shows if it arrived. */
 static void on_failure(struct apply *a, const struct transport_result *r, const struct err *e)
 {
-	const struct planned_job *j = job_now(a);
+	const struct planned_job *j = current_job(a);
 	bool starting = str_eq(a->request, "start"), timed = j->job.confirm_seconds;
 	bool final = e->code == ERR_INPUT || (e->code == ERR_MISSING && (starting || !timed));
 	bool refused = e->code == ERR_REFUSED || e->code == ERR_MISSING;
@@ -194,7 +197,7 @@ static void on_failure(struct apply *a, const struct transport_result *r, const 
 		(refused || e->code == ERR_TIMEOUT || a->failures > 1)) {
 		a->warned = true;
 		events_report_timer(a, "unknown",
-			xstrdup("out of reach; if that lasts, it rolls back by itself"), e->msg);
+			xstrdup("out of reach; if that lasts, the host rolls back"), e->msg);
 	}
 	send_later(a, starting ? "status" : a->request, refused ? refused_pause_ms(a) : RETRY_MS);
 }
@@ -207,14 +210,14 @@ static void on_answer(void *arg, struct transport_result *r)
 	struct err e = {0};
 
 	a->run = NULL;
-	if (runner_answer(&lines, host_now(a), r, &e)) {
+	if (runner_answer(&lines, current_host(a), r, &e)) {
 		on_failure(a, r, &e);
 		return;
 	}
-	a->heard_ms = clock_mono(a->spec.env.clock);
+	a->answered_ms = clock_mono(a->spec.env.clock);
 	a->failures = a->refusals = 0;
 	if (a->phase == APPLY_START && !a->progress[a->at].lease)
-		a->progress[a->at].lease = lease_start(&a->spec.env, &job_now(a)->job, true);
+		a->progress[a->at].lease = lease_start(&a->spec.env, &current_job(a)->job, true);
 	last = events_read(a, &lines);
 	if (str_eq(last, "unknown") && failure)
 		end_job(a, APPLY_FAILED, xstrdup(failure));
@@ -223,16 +226,16 @@ static void on_answer(void *arg, struct transport_result *r)
 	else if (str_starts(last, "idle "))
 		judge_job(a, last + strlen("idle "));
 	else if (str_starts(last, "busy ") &&
-		 a->heard_ms - a->began_ms < 2 * job_now(a)->total_ms + SPARE_MS)
+		 a->answered_ms - a->began_ms < 2 * current_job(a)->total_ms + SPARE_MS)
 		send_later(a, "status", 50);
 	else
-		fail_job(a, APPLY_INTERRUPTED, "its job does not come to an end");
+		fail_job(a, APPLY_INTERRUPTED, "its job has not finished within the time limit");
 }
 
 static void send_request(void *arg)
 {
 	struct apply *a = arg;
-	const struct planned_job *j = job_now(a);
+	const struct planned_job *j = current_job(a);
 	bool starting = str_eq(a->request, "start");
 	CLEANUP(buf_finish) struct buf job = {0};
 	CLEANUP_FREE char *text = NULL;
@@ -245,7 +248,7 @@ static void send_request(void *arg)
 		a->progress[a->at].started = true;
 		a->progress[a->at].lease = lease_start(&a->spec.env, &j->job, false);
 	}
-	/* Now, because the connection may die without a word. */
+	/* Announce the rollback timer first, because the job may cut the connection. */
 	if (starting && j->access && j->job.confirm_seconds)
 		events_report_timer(a, "ok",
 			xasprintf("if it goes silent, wait: it rolls back after %lld s",
@@ -254,7 +257,7 @@ static void send_request(void *arg)
 	text = xasprintf("%s %s %lld %s\n%s", a->request, j->job.name, events_seen(a),
 		starting ? hash : j->job.salt, buf_str(&job));
 	a->run = runner_send(&a->spec.env,
-		&(struct runner_request){.host = host_now(a),
+		&(struct runner_request){.host = current_host(a),
 			.identity = IDENTITY_APPLY,
 			.text = text,
 			.permit = starting && j->permit == PERMIT_SERVER ? hash : NULL,
@@ -263,17 +266,19 @@ static void send_request(void *arg)
 		on_answer, a);
 }
 
-/* ---- a phase ---- */
+/* ---- running all jobs of a phase ---- */
 
-/* What the phase asks about the present job; NULL if nothing. */
+/* Return the runner request that this phase sends for the current job, or NULL to skip the job. */
 static const char *first_request(const struct apply *a)
 {
 	const struct progress *p = &a->progress[a->at];
-	bool in_wave = job_now(a)->wave == a->wave;
+	bool in_wave = current_job(a)->wave == a->wave;
 
 	switch (a->phase) {
 	case APPLY_START:
-		return !in_wave ? NULL : p->started ? "status" : "start";
+		if (!in_wave)
+			return NULL;
+		return p->started ? "status" : "start";
 	case APPLY_KEEP:
 		return in_wave ? "keep" : NULL;
 	case APPLY_UNDO:
@@ -281,19 +286,19 @@ static const char *first_request(const struct apply *a)
 	case APPLY_REVOKE:
 		break;
 	}
-	return !p->started && job_now(a)->permit == PERMIT_APPROVER ? "undo" : NULL;
+	return !p->started && current_job(a)->permit == PERMIT_APPROVER ? "undo" : NULL;
 }
 
 static void begin_job(struct apply *a)
 {
 	const struct progress *p = &a->progress[a->at];
 
-	a->began_ms = a->heard_ms = clock_mono(a->spec.env.clock);
+	a->began_ms = a->answered_ms = clock_mono(a->spec.env.clock);
 	a->failures = a->refusals = 0;
 	a->warned = false;
 	if (a->phase == APPLY_START && a->stopped)
 		end_job(a, APPLY_FAILED, xstrdup(a->stopped));
-	else if (!host_now(a))
+	else if (!current_host(a))
 		fail_job(a, APPLY_INTERRUPTED, "it is no longer in fleet.yml");
 	else if (p->undone)
 		end_job(a, p->not_undone ? APPLY_FAILED : APPLY_DONE, xstrdup(p->not_undone));
@@ -301,7 +306,7 @@ static void begin_job(struct apply *a)
 		send_request(a);
 }
 
-/* Once a job with a timer is not kept, the others must remain able to be undone. */
+/* If keeping a job with a timer fails, keep no further jobs, so that they can still be undone. */
 static bool stops_at_failure(const struct apply *a)
 {
 	return a->phase == APPLY_START ||
@@ -327,7 +332,7 @@ static void next_job(void *arg)
 	}
 	why = TAKE(a->why);
 	a->on_end = NULL;
-	fn(a->spec.arg, a->end, why); /* may free a */
+	fn(a->spec.arg, a->end, why); /* the callback may free `a` */
 }
 
 void apply_run(struct apply *a, enum apply_phase phase, size_t wave, apply_end_fn *fn)
@@ -348,7 +353,7 @@ void apply_stop(struct apply *a, const char *why)
 	if (!a->on_end || a->phase != APPLY_START || !a->visited)
 		return;
 	if (a->run)
-		a->spec.env.transports[host_now(a)->transport]->ops->cancel(TAKE(a->run));
+		a->spec.env.transports[current_host(a)->transport]->ops->cancel(TAKE(a->run));
 	loop_timer_del(a->timer);
 	end_job(a, APPLY_FAILED, xstrdup(why));
 }

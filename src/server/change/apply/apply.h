@@ -1,8 +1,8 @@
 /*
- * src/server/change/apply/ talks to the runners of the hosts. targets.h asks them what a plan would
- * find; waves.h and jobs.h divide it. This starts the jobs of a wave one after the other, follows
- * each until it rests, and then has them kept or undone. A job goes on without us, so after a lost
- * connection we only ask again. Asks for no approval and stores nothing: the caller does both.
+ * This directory talks to the runners on the hosts. targets.h reads the state of the objects that a
+ * plan changes; waves.h and jobs.h divide the plan. This module starts the jobs of a wave in turn,
+ * polls each until it is idle, and then keeps or undoes them. A job survives a lost connection, so
+ * polling simply continues. The caller checks the approval and stores the results.
  */
 #ifndef OPSDECK_SERVER_CHANGE_APPLY_APPLY_H
 #define OPSDECK_SERVER_CHANGE_APPLY_APPLY_H
@@ -12,7 +12,7 @@
 
 struct apply;
 
-/* From the best to the worst. */
+/* How a phase ended, ordered from best to worst. */
 enum apply_end {
 	APPLY_DONE,
 	APPLY_FAILED,
@@ -20,14 +20,14 @@ enum apply_end {
 	APPLY_INTERRUPTED, /* it is not known how a job ended: a person must check the host */
 };
 
-/* All borrowed until apply_free. */
+/* All pointers must stay valid until apply_free. */
 struct apply_spec {
 	struct apply_env env;
 	const struct job_list *jobs;
 	/* For each job, how many of its events were passed to on_step. Kept up to date. */
 	struct strmap *events;
-	struct strs *undone;	/* gets the hosts on which a step is undone */
-	struct strmap *results; /* gets those of struct outcome */
+	struct strs *undone;	/* output: the hosts on which a step was undone */
+	struct strmap *results; /* output: the result lines of steps (see struct outcome) */
 	/* Called when a step begins and when it ends; `r` is borrowed. */
 	void (*on_step)(void *arg, const struct step_run *r);
 	void *arg;
@@ -35,27 +35,29 @@ struct apply_spec {
 };
 
 struct apply *apply_new(const struct apply_spec *spec);
-void apply_free(struct apply *a); /* only between phases */
-/* After a restart: an earlier server may have started the jobs of this wave, so none starts now. */
+void apply_free(struct apply *a); /* must not be called while a phase is running */
+/* After a restart, treat the jobs up to this wave as started, so that none is started twice. */
 void apply_assume_started(struct apply *a, size_t wave);
-/* True if a host of the wave rolls back by itself unless the server keeps its job. From a job's
- * start until it is kept or undone, its time is renewed, also between phases. */
+/*
+ * True if a job of the wave has a rollback timer on its host. The server renews that timer from the
+ * job's start until the job is kept or undone, also between phases.
+ */
 bool apply_has_timer(const struct apply *a, size_t wave);
 /* Append to the heap text *note the wave's commands that succeeded and have no rollback step. */
 void apply_note_remains(char **note, const struct apply *a, size_t wave, const struct outcome *o);
 
 enum apply_phase {
-	APPLY_START, /* stops at the first job that fails; then APPLY_UNDO is due */
+	APPLY_START, /* stops at the first failed job; the caller must then run APPLY_UNDO */
 	APPLY_KEEP,
-	APPLY_UNDO,   /* the last job first */
-	APPLY_REVOKE, /* try once to void the permits of all waves' jobs that have not started */
+	APPLY_UNDO,   /* undoes the jobs in reverse order */
+	APPLY_REVOKE, /* tries once to revoke the permits of all jobs that have not started */
 };
 
-/* Called once, from the loop, with the spec's `arg`. `why` is NULL for APPLY_DONE. */
+/* Called once, from the event loop, with the spec's `arg`. `why` is NULL for APPLY_DONE. */
 typedef void apply_end_fn(void *arg, enum apply_end end, const char *why);
-/* One phase at a time. */
+/* Run a phase for the jobs of a wave. The previous phase must have ended. */
 void apply_run(struct apply *a, enum apply_phase phase, size_t wave, apply_end_fn *fn);
-/* Let APPLY_START fail at once, and from now on wait less for hosts that do not answer. */
+/* Make APPLY_START fail immediately, and shorten later waits for hosts that do not answer. */
 void apply_stop(struct apply *a, const char *why);
 
 #endif

@@ -1,4 +1,4 @@
-/* Turns the events in a job's log into step runs, and notes the first failure. */
+/* Convert the events in a job's log into step results, and remember the first failure. */
 #include "config.h"
 
 #include <stdio.h>
@@ -10,14 +10,14 @@
 #include "server/change/apply/internal.h"
 #include "config/runner/runner.h"
 
-#define EVENTS_MAX 1000 /* of one job */
+#define EVENTS_MAX 1000 /* events that are read from the log of one job */
 #define SHOWN_OUTPUT_MAX 4000
 #define HELD_OUTPUT_MAX 16384
 #define RESULT "result "
 
 long long events_seen(const struct apply *a)
 {
-	const char *count = strmap_get(a->spec.events, job_now(a)->job.name);
+	const char *count = strmap_get(a->spec.events, current_job(a)->job.name);
 
 	return count ? strtoll(count, NULL, 10) : 0;
 }
@@ -25,8 +25,8 @@ long long events_seen(const struct apply *a)
 /* What the log of a job says about a step: "NAME STEP STATUS MILLISECONDS". */
 static const struct event_type {
 	const char *name, *phase;
-	const char *prefix;  /* of the title */
-	bool quiet;	     /* not worth a line if it succeeds without a word */
+	const char *prefix;  /* put before the step's title */
+	bool quiet;	     /* hide the event if it succeeded without output */
 	const char *skipped; /* why the step did not run; or NULL */
 } event_types[] = {
 	{"compare", "compare", "", true, NULL},
@@ -40,7 +40,7 @@ static const struct event_type {
 	{"halt", "rollback", "", false, "not run, because an earlier rollback step failed"},
 };
 
-/* "restart nginx.service", "run /usr/bin/id -u". Heap. */
+/* Return a step's title, such as "restart nginx.service". The caller frees the result. */
 static char *title_of(const struct job_step *s, const char *prefix)
 {
 	const char *verb = strchr(s->words, ' ') + 1, *object = strchr(verb, ' ') + 1;
@@ -54,7 +54,7 @@ static char *title_of(const struct job_step *s, const char *prefix)
 		"%s%.*s", prefix, (int)((size_t)(object - verb) + strcspn(object, " ")), verb);
 }
 
-/* Take secrets out before the text is cut, since half a secret is not recognized. Heap. */
+/* Decode a step's output. Redact before truncating: half a secret is not recognized. */
 static char *output_text(const struct apply *a, const char *base64, size_t max)
 {
 	CLEANUP(buf_finish) struct buf raw = {0}, text = {0};
@@ -66,7 +66,7 @@ static char *output_text(const struct apply *a, const char *base64, size_t max)
 	return buf_take(&shown);
 }
 
-/* The line of a failed step's output that says most: its type's refusal, or else the first. */
+/* Describe a failed step by the refusal in its output, or else by the first line. Caller frees. */
 static char *failure_text(const struct step_run *r)
 {
 	const char *refusal = strstr(r->output, RUNNER_REFUSED);
@@ -82,14 +82,12 @@ static void begin_step(struct apply *a, const struct event_type *type, const str
 	step_run_finish(&a->running);
 	a->running = (struct step_run){.index = a->next_index++,
 		.phase = xstrdup(type->phase),
-		.host = xstrdup(job_now(a)->job.host),
+		.host = xstrdup(current_job(a)->job.host),
 		.title = title_of(s, type->prefix),
 		.state = xstrdup("running"),
 		.started_ms = clock_wall(a->spec.env.clock),
 		.output = xstrdup("")};
 }
-
-/* ---- output that only operators may see ---- */
 
 static bool touches_private_file(const struct job *job)
 {
@@ -100,8 +98,10 @@ static bool touches_private_file(const struct job *job)
 	return false;
 }
 
-/* The shipped types print their own words, except that a package's scripts may quote a file when
- * they fail. */
+/*
+ * True if the step's output could contain a secret. The shipped step types print only their own
+ * messages, but a package's maintainer scripts may quote a file when they fail.
+ */
 static bool may_quote_secret(const struct apply *a, const struct job_step *s, bool failed)
 {
 	CLEANUP_FREE char *name = xstrndup(s->words, strcspn(s->words, " "));
@@ -109,11 +109,11 @@ static bool may_quote_secret(const struct apply *a, const struct job_step *s, bo
 
 	if (str_eq(name, TYPE_COMMAND))
 		return true;
-	return touches_private_file(&job_now(a)->job) &&
+	return touches_private_file(&current_job(a)->job) &&
 	       (!type || !type->shipped || (failed && str_eq(name, TYPE_PACKAGE)));
 }
 
-static bool is_ending(const char *line)
+static bool is_status_line(const char *line)
 {
 	int n = 0;
 
@@ -123,7 +123,7 @@ static bool is_ending(const char *line)
 	return n && !line[n];
 }
 
-/* Hold the output back, but for a last line that only says how the step has ended. */
+/* Restrict the output to operators, except for a last line with the exit status or timeout. */
 static void hold_output(struct step_run *r, bool failed)
 {
 	CLEANUP_FREE char *verdict = NULL;
@@ -133,7 +133,7 @@ static void hold_output(struct step_run *r, bool failed)
 	r->output[n - str_ends(r->output, "\n")] = '\0';
 	last = strrchr(r->output, '\n') ? strrchr(r->output, '\n') + 1 : r->output;
 	last = strstr(last, RUNNER_REFUSED) ? strstr(last, RUNNER_REFUSED) : last;
-	verdict = xstrdup(failed && is_ending(last) ? last : "");
+	verdict = xstrdup(failed && is_status_line(last) ? last : "");
 	if (*verdict)
 		*last = '\0';
 	if (str_blank(r->output))
@@ -142,9 +142,7 @@ static void hold_output(struct step_run *r, bool failed)
 		step_run_hold(r, verdict);
 }
 
-/* ---- events ---- */
-
-/* Takes `output`. */
+/* Report the result of the running step. Takes ownership of `output`. */
 static void end_step(struct apply *a, const char *state, char *output, bool is_held)
 {
 	struct step_run *r = &a->running;
@@ -174,7 +172,7 @@ void events_report_timer(struct apply *a, const char *state, char *title, const 
 	int64_t now = clock_wall(a->spec.env.clock);
 	struct step_run r = {.index = a->next_index++,
 		.phase = xstrdup("timer"),
-		.host = xstrdup(job_now(a)->job.host),
+		.host = xstrdup(current_job(a)->job.host),
 		.title = title,
 		.state = xstrdup(state),
 		.started_ms = now,
@@ -193,25 +191,28 @@ void events_abandon_step(struct apply *a)
 	end_step(a, "unknown", xstrdup(""), false);
 }
 
-/* If the event says that the job's timer has undone it, take that as its failure. */
+/* If the event says that the host rolled the job back by itself, record the job as failed. */
 static void read_expiry(struct apply *a, const char *event)
 {
 	struct progress *p = &a->progress[a->at];
-	const char *why = str_eq(event, "expired")    ? "no new login confirmed it in time"
-			  : str_eq(event, "rebooted") ? "the host restarted before it was confirmed"
-			  : str_eq(event, "stopped")  ? "it was cut short in the middle of a step"
-						      : NULL;
+	const char *why;
 
-	if (!why)
+	if (str_eq(event, "expired"))
+		why = "no new login confirmed it in time";
+	else if (str_eq(event, "rebooted"))
+		why = "the host restarted before it was confirmed";
+	else if (str_eq(event, "stopped"))
+		why = "it was cut short in the middle of a step";
+	else
 		return;
 	events_abandon_step(a);
 	events_report_timer(a, "ok", xasprintf("rolls back by itself: %s", why), "");
 	if (!p->failure)
 		p->failure = xasprintf(
-			"%s rolled the change back by itself: %s", job_now(a)->job.host, why);
+			"%s rolled the change back by itself: %s", current_job(a)->job.host, why);
 }
 
-/* A file, path or package step ends its output with a line for the server: take that out. */
+/* Move the "result" line of a file, path or package step from its output to spec.results. */
 static void take_result(struct apply *a, const struct job_step *s, char *output)
 {
 	char *line = str_starts(output, RESULT) ? output : strstr(output, "\n" RESULT);
@@ -222,15 +223,15 @@ static void take_result(struct apply *a, const struct job_step *s, char *output)
 	if (!line || !(str_eq(words.v[0], TYPE_FILE) || str_eq(words.v[0], TYPE_PATH) ||
 			     str_eq(words.v[0], TYPE_PACKAGE)))
 		return;
-	key = xasprintf("%s %s:%s", words.v[0], job_now(a)->job.host, words.v[2]);
+	key = xasprintf("%s %s:%s", words.v[0], current_job(a)->job.host, words.v[2]);
 	line += *line == '\n';
 	line[strcspn(line, "\n")] = '\0';
 	strmap_set(a->spec.results, key, line + strlen(RESULT));
 	*line = '\0';
 }
 
-/* True if the event takes something back. A restart or reload can only be repeated. */
-static bool takes_back(const struct event_type *type, const struct job_step *s)
+/* True if the event undid a step. A restart or reload cannot be undone, only repeated. */
+static bool undoes_step(const struct event_type *type, const struct job_step *s)
 {
 	const char *verb = strchr(s->words, ' ') + 1;
 
@@ -242,7 +243,7 @@ static bool takes_back(const struct event_type *type, const struct job_step *s)
 static void read_event(struct apply *a, const char *line, const char *base64)
 {
 	const struct event_type *type = NULL;
-	const struct job *job = &job_now(a)->job;
+	const struct job *job = &current_job(a)->job;
 	CLEANUP(strs_finish) struct strs w = {0};
 	long long step, status = 0, ms = 0;
 	char *output;
@@ -257,7 +258,7 @@ static void read_event(struct apply *a, const char *line, const char *base64)
 		(w.n > 3 &&
 			!(str_int(w.v[2], 0, 255, &status) && str_int(w.v[3], 0, INT32_MAX, &ms))))
 		return;
-	if (!status && takes_back(type, &job->steps[step - 1]))
+	if (!status && undoes_step(type, &job->steps[step - 1]))
 		strs_add_once(a->spec.undone, job->host);
 	if (type->quiet && !status && !*base64)
 		return;
@@ -295,11 +296,9 @@ const char *events_read(struct apply *a, const struct strs *lines)
 		last = *line ? line : last;
 	}
 	snprintf(count, sizeof count, "%lld", seen);
-	strmap_set(a->spec.events, job_now(a)->job.name, count);
+	strmap_set(a->spec.events, current_job(a)->job.name, count);
 	return last;
 }
-
-/* ---- what a rollback leaves ---- */
 
 static bool lacks_rollback(const struct job *job, size_t i)
 {

@@ -6,53 +6,53 @@
 
 /* What we know about a job. */
 struct progress {
-	bool started;	  /* it may have reached its host */
-	bool undone;	  /* the runner has tried */
+	bool started;	  /* the job may have reached its host */
+	bool undone;	  /* the runner has tried to undo the job */
 	char *failure;	  /* the first step that failed, in words; or NULL */
-	bool outdated;	  /* that was a comparison */
-	char *not_undone; /* the same for its rollback */
+	bool outdated;	  /* the job failed because the host changed after the review */
+	char *not_undone; /* why the rollback failed; or NULL */
 	struct lease *lease;
 };
 
 struct apply {
 	struct apply_spec spec;
-	struct progress *progress; /* one for each job */
+	struct progress *progress; /* indexed like spec.jobs */
 	char *stopped;
 	int next_index;
 	struct step_run running; /* a step that has begun; its title is NULL if there is none */
 
-	/* The present phase: */
+	/* The phase that is running: */
 	enum apply_phase phase;
 	size_t wave;
 	apply_end_fn *on_end; /* NULL between phases */
-	size_t visited;	      /* jobs so far */
+	size_t visited;	      /* number of jobs that the phase has handled */
 	enum apply_end end;
 	char *why;
 
-	/* Its present job: */
+	/* The job that is being handled: */
 	size_t at;
 	const char *request;
 	struct transport_run *run;
 	struct loop_timer *timer;
-	int64_t began_ms, heard_ms; /* monotonic */
-	int failures, refusals;	    /* since then */
-	bool warned;		    /* that its host is out of reach */
+	int64_t began_ms, answered_ms; /* monotonic times of the first request and last answer */
+	int failures, refusals;	       /* failed and refused requests since the last answer */
+	bool warned;		       /* the host has been reported as unreachable */
 };
 
-static inline const struct planned_job *job_now(const struct apply *a)
+static inline const struct planned_job *current_job(const struct apply *a)
 {
 	return &a->spec.jobs->v[a->at];
 }
 
-/* ---- events.c: all about the present job ---- */
+/* ---- events.c: these functions work on the current job ---- */
 
-/* How many of its events were read. */
+/* Return how many events of the current job have been read. */
 long long events_seen(const struct apply *a);
-/* Read an answer of the runner. Return its last line, which says how the job stands; "" if none. */
+/* Process the events in a runner's answer. Return its last line (the job's status), or "". */
 const char *events_read(struct apply *a, const struct strs *lines);
-/* The step that has begun, if any, will never be heard of again. */
+/* If a step is running, report it as ended with an unknown result. */
 void events_abandon_step(struct apply *a);
-/* Report something about the job's timer. Takes `title`. */
+/* Report a progress line about the job's rollback timer. Takes ownership of `title`. */
 void events_report_timer(struct apply *a, const char *state, char *title, const char *output);
 
 #endif

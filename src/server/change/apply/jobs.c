@@ -26,9 +26,9 @@ int64_t confirm_seconds(const struct host *h)
 {
 	int64_t seconds = 3 * h->deadline_ms / 1000;
 
-	return seconds < CONFIRM_MIN_S	 ? CONFIRM_MIN_S
-	       : seconds > CONFIRM_MAX_S ? CONFIRM_MAX_S
-					 : seconds;
+	if (seconds < CONFIRM_MIN_S)
+		return CONFIRM_MIN_S;
+	return seconds > CONFIRM_MAX_S ? CONFIRM_MAX_S : seconds;
 }
 
 bool step_has_timer(const struct proposal *p, const struct step *s, const struct catalogue *c)
@@ -77,10 +77,10 @@ struct maker {
 	const struct apply_env *env;
 	const char *nonce;
 	size_t wave;
-	size_t first; /* the first job of that wave */
+	size_t first; /* index of the first job of the current wave */
 };
 
-/* Any command may be one that reboots. */
+/* True if the plan runs a command on the host. Any command might reboot it. */
 static bool runs_command(const struct proposal *p, const char *host)
 {
 	for (size_t i = 0; i < p->step_count; i++)
@@ -141,7 +141,7 @@ static struct job_step *add_step(const struct maker *m, struct planned_job *j, c
 	return out;
 }
 
-/* True if a job before `j` has a step for the same object, whose state is then another. */
+/* True if an earlier job changes the same object, so that its reviewed state no longer applies. */
 static bool was_changed(const struct plan_part *part, const struct step *s, size_t in_this_job)
 {
 	for (const struct step *t = part->plan.steps; t + in_this_job < s; t++)
@@ -150,7 +150,7 @@ static bool was_changed(const struct plan_part *part, const struct step *s, size
 	return false;
 }
 
-/* Where a step has gone: the index of its job, and its position there, from 1. */
+/* The place of a step: the index of its job, and its position in that job, counted from 1. */
 struct job_place {
 	size_t job, position;
 };
@@ -187,9 +187,11 @@ static void add_steps(const struct maker *m, const struct plan_part *part, struc
 	}
 }
 
-/* A rollback step goes at the end of the job that has its step. A plan from an earlier version may
- * have rollback steps without one. It is never started, but if it was running, its jobs must keep
- * their names: such steps were in the host's first job, or in a job before all others. */
+/*
+ * Add the jobs of a wave. A rollback step is appended to the job of the step that it undoes. Plans
+ * from earlier versions may have rollback steps that name no step. Those go into the host's first
+ * job, or a job before all others, so that jobs running during an upgrade keep their names.
+ */
 static void add_wave(const struct maker *m, const struct plan_part *part)
 {
 	const struct proposal *p = &part->plan;

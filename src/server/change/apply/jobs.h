@@ -1,6 +1,4 @@
-/*
- * Divides an approved plan into jobs, and says who must leave a permit for each. No I/O.
- */
+/* Divide an approved plan into jobs, and decide who must grant a permit for each. No I/O. */
 #ifndef OPSDECK_SERVER_CHANGE_APPLY_JOBS_H
 #define OPSDECK_SERVER_CHANGE_APPLY_JOBS_H
 
@@ -9,37 +7,40 @@
 #include "model/proposal/change.h"
 
 enum permit {
-	PERMIT_NONE,	 /* it is inside the boundary */
-	PERMIT_SERVER,	 /* the runner has only the server's own rights */
-	PERMIT_APPROVER, /* with their own login */
+	PERMIT_NONE,	 /* the host's boundary allows the step */
+	PERMIT_SERVER,	 /* the server grants it, since the job runs under the server's account */
+	PERMIT_APPROVER, /* the approver grants it, using their own login */
 };
 
 enum permit permit_for(const struct host *h, const struct step *s);
 
-/* For how long a host waits for word from the server before it rolls a change back. */
+/* Return how long a host waits to hear from the server before it rolls a change back. */
 int64_t confirm_seconds(const struct host *h);
-/* True if a timer can take this step of the plan back, by its type or by rollback steps. Then all
- * jobs on its host have a timer. */
+/* True if the host's timer can roll this step back. All jobs on that host then get a timer. */
 bool step_has_timer(const struct proposal *p, const struct step *s, const struct catalogue *c);
-/* True if the approver leaves a permit on this host, and a step there can lock people out. Then the
- * approver's own new login must confirm it too. `targets` has one for each step. */
+/*
+ * True if the change must be confirmed by a new login of the approver: they grant a permit on this
+ * host, and a step there can lock people out. `targets` has one entry for each step.
+ */
 bool proposal_needs_own_login(
 	const struct proposal *p, const struct host *h, const struct target *targets);
 
-/* The salt for `text` in the targets of this host. It is not stored, so the store confirms no
- * guesses of a secret. */
+/*
+ * Derive the salt for the hashes of this host's file contents. It is not stored, so readers of the
+ * store cannot test guesses of a secret.
+ */
 void text_salt(char out[SHA256_HEX], const struct apply_env *env, const char *host);
 
 struct planned_job {
 	struct job job;
 	size_t wave;
 	enum permit permit;
-	int64_t longest_ms, total_ms; /* of its steps' time limits */
+	int64_t longest_ms, total_ms; /* the maximum and the sum of the steps' timeouts */
 	bool reboots;
 	bool access; /* a step can lock people out */
 };
 
-/* In the order in which they start. */
+/* The jobs of a plan, in the order in which they start. */
 struct job_list {
 	struct planned_job *v;
 	size_t n, cap;

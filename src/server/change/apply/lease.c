@@ -5,7 +5,7 @@
 #include "base/event/loop.h"
 #include "base/mem.h"
 
-#define RENEWALS 4 /* in the time that the host waits, so that some may get lost */
+#define RENEWALS 4 /* renewals per timer period, so that losing some does no harm */
 
 struct lease {
 	const struct apply_env *env;
@@ -24,7 +24,7 @@ static void on_renewed(void *arg, struct transport_result *r)
 	l->lost = !r->ended;
 }
 
-static void cancel(struct lease *l)
+static void cancel_renewal(struct lease *l)
 {
 	if (l->run)
 		l->env->transports[l->host->transport]->ops->cancel(TAKE(l->run));
@@ -40,7 +40,7 @@ static void renew(void *arg)
 	struct lease *l = arg;
 	CLEANUP_FREE char *text = xasprintf("renew %s 0 %s\n", l->job->name, l->job->salt);
 
-	cancel(l);
+	cancel_renewal(l);
 	l->run = runner_send(l->env,
 		&(struct runner_request){.host = l->host,
 			.identity = IDENTITY_APPLY,
@@ -51,14 +51,14 @@ static void renew(void *arg)
 	l->timer = loop_timer_add(l->env->loop, pause_ms(l), renew, l);
 }
 
-struct lease *lease_start(const struct apply_env *env, const struct job *job, bool at_once)
+struct lease *lease_start(const struct apply_env *env, const struct job *job, bool immediately)
 {
 	struct lease l = {.env = env, .job = job, .host = fleet_host(env->fleet, job->host)}, *copy;
 
 	if (!job->confirm_seconds || !l.host)
 		return NULL;
 	copy = xmemdup(&l, sizeof l);
-	copy->timer = loop_timer_add(env->loop, at_once ? 0 : pause_ms(copy), renew, copy);
+	copy->timer = loop_timer_add(env->loop, immediately ? 0 : pause_ms(copy), renew, copy);
 	return copy;
 }
 
@@ -66,7 +66,7 @@ void lease_end(struct lease *l)
 {
 	if (!l)
 		return;
-	cancel(l);
+	cancel_renewal(l);
 	loop_timer_del(l->timer);
 	free(l);
 }

@@ -9,9 +9,11 @@
 
 struct lease;
 
-/* Renew from now on; with `at_once`, without waiting first. NULL if the job has no timer, or its
- * host is unknown. `env` and `job` are borrowed until lease_end. */
-struct lease *lease_start(const struct apply_env *env, const struct job *job, bool at_once);
+/*
+ * Start renewing the job's timer; with `immediately`, the first renewal is not delayed. Return NULL
+ * if there is no timer or no such host. `env` and `job` must stay valid until lease_end.
+ */
+struct lease *lease_start(const struct apply_env *env, const struct job *job, bool immediately);
 void lease_end(struct lease *l); /* NULL is allowed */
 
 #endif

@@ -8,7 +8,7 @@
 
 /* True if this host has a reboot step, or a command that is known to reboot it. */
 bool proposal_reboots(const struct proposal *p, const char *host);
-/* The same, but false if it reboots only when that is needed. */
+/* Like proposal_reboots, but ignore steps that reboot the host only if needed. */
 bool proposal_must_reboot(const struct proposal *p, const char *host);
 
 #endif

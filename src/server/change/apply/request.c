@@ -72,19 +72,19 @@ static const char *last_line(const char *text)
 static int judge_exit(
 	const struct host *h, const struct transport_result *r, bool greeted, struct err *e)
 {
-	const char *said = last_line(buf_str(&r->err));
-	int width = (int)strcspn(said, "\n");
+	const char *message = last_line(buf_str(&r->err));
+	int width = (int)strcspn(message, "\n");
 
-	if (r->exit_status == REFUSED_STATUS && str_starts(said, RUNNER_REFUSED))
+	if (r->exit_status == REFUSED_STATUS && str_starts(message, RUNNER_REFUSED))
 		return err_set(e, ERR_INPUT, "%.*s", width - (int)strlen(RUNNER_REFUSED),
-			said + strlen(RUNNER_REFUSED));
+			message + strlen(RUNNER_REFUSED));
 	if (!greeted && (r->exit_status == GATE_MISSING_STATUS ||
 				r->exit_status == TRANSPORT_REFUSED_STATUS))
 		return err_set(e, ERR_MISSING, "%.*s: run `opsdeck host enrol %s`",
-			width > 300 ? 300 : width, said, h->name);
+			width > 300 ? 300 : width, message, h->name);
 	if (r->exit_status || !greeted)
 		return err_set(e, ERR_FAIL, "the runner failed with exit status %d%s%.*s",
-			r->exit_status, width ? ": " : "", width, said);
+			r->exit_status, width ? ": " : "", width, message);
 	return 0;
 }
 

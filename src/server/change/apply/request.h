@@ -1,6 +1,4 @@
-/*
- * Sends one request to a host's runner, and checks the start of its answer.
- */
+/* Send one request to a host's runner, and check the start of its answer. */
 #ifndef OPSDECK_SERVER_CHANGE_APPLY_REQUEST_H
 #define OPSDECK_SERVER_CHANGE_APPLY_REQUEST_H
 
@@ -18,27 +16,27 @@ struct refs;
 struct apply_env {
 	struct loop *loop;
 	const struct clock *clock;
-	struct transport *const *transports; /* by transport_type */
+	struct transport *const *transports; /* indexed by enum transport_type */
 	const struct fleet *fleet;
 	const struct catalogue *catalogue;
-	const struct refs *refs; /* they say which files are released */
-	const char *state;	 /* the server's directory */
+	const struct refs *refs; /* the references, which decide whether a file is private */
+	const char *state;	 /* the server's state directory */
 	const struct proposal *plan;
-	const struct strmap *secrets; /* the values for its steps that fetch one; may be NULL */
-	struct redact redact;	      /* for all that hosts say */
+	const struct strmap *secrets; /* values of the secrets that steps need; may be NULL */
+	struct redact redact;	      /* hides secrets in all output of the hosts */
 	bool for_operator;	      /* an operator has asked or approved; see file_find_secrets */
 };
 
 struct runner_request {
 	const struct host *host;
 	enum identity identity;
-	const char *text;      /* without the version */
-	const char *permit;    /* PERMIT_SERVER: the hash of the job; or NULL */
+	const char *text;      /* the request, without the leading protocol version */
+	const char *permit;    /* hash of a job that the server itself permits; or NULL */
 	bool new_login, aside; /* see transport_spec */
 	int64_t wait_ms;       /* how long the runner may take */
 };
 
-/* `fn` is called as by the transport. */
+/* Send a request to the runner. `fn` is called with the result, as for any transport run. */
 struct transport_run *runner_send(const struct apply_env *env, const struct runner_request *r,
 	transport_done_fn *fn, void *arg);
 /*

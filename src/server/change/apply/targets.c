@@ -18,32 +18,32 @@
 #include "config/runner/boundary.h"
 #include "config/runner/runner.h"
 
-#define LOOK_MS 120000 /* apt takes its time */
+#define PREVIEW_MS 120000 /* generous, because apt can be slow */
 #define CONTENT_MAX ((size_t)1 << 20)
-#define TEXT_MAX ((size_t)100 << 10) /* of a state, and of what a type shows */
+#define TEXT_MAX ((size_t)100 << 10) /* limit for a step type's `state` and `show` output */
 
-/* What the reference of a file says about it. */
+/* Whether the reference of a file allows its text to be shown; UNDECIDED without a reference. */
 enum privacy { UNDECIDED, RELEASED, PRIVATE };
 
-/* All hosts are asked at once. Of their errors, that of the first step is reported. */
+/* All hosts are queried in parallel. If several fail, the earliest step's error is reported. */
 struct targets_read {
 	struct apply_env env;
 	targets_done_fn *fn;
 	void *arg;
 	struct target *targets;
-	enum privacy *privacy; /* for each step */
+	enum privacy *privacy; /* one entry for each step */
 	size_t waiting;
 	struct err error;
 	size_t error_at;
 };
 
-struct look {
+struct preview {
 	struct targets_read *read;
 	const struct host *host;
-	size_t step; /* the one that the answer has come to; at first, the host's first */
+	size_t step; /* index of the step whose lines are being parsed */
 	bool in_step;
-	size_t next_key; /* the first that may still come in that step */
-	bool is_public;	 /* its type has shown that */
+	size_t next_key; /* index of the first key that may still appear for this step */
+	bool is_public;	 /* the step type has printed the line "public" */
 };
 
 void targets_free(struct target *t, size_t n)
@@ -53,7 +53,7 @@ void targets_free(struct target *t, size_t n)
 	free(t);
 }
 
-static void end_one(void *arg)
+static void end_host(void *arg)
 {
 	struct targets_read *r = arg;
 
@@ -74,7 +74,7 @@ static void set_error(struct targets_read *r, size_t step, const struct err *e)
 	r->error_at = step;
 }
 
-/* ---- the answer ---- */
+/* ---- parsing the runner's answer ---- */
 
 static size_t next_step_on(const struct proposal *p, const char *host, size_t from)
 {
@@ -91,7 +91,7 @@ static bool has_hash(const char *text, const char *hash)
 	return str_eq(own, hash);
 }
 
-static int check_boundary(const struct look *l, const char *hash, struct err *e)
+static int check_boundary(const struct preview *l, const char *hash, struct err *e)
 {
 	const struct proposal *p = l->read->env.plan;
 	CLEANUP_FREE char *text = boundary_text(l->host);
@@ -110,7 +110,8 @@ static int take_state(struct target *t, struct buf *text, struct err *e)
 {
 	for (size_t i = 0; i < text->len; i++)
 		if ((text->data[i] < ' ' && text->data[i] != '\n') || text->data[i] > '~')
-			return err_set(e, ERR_FAIL, "its kind printed a state that is not ASCII");
+			return err_set(
+				e, ERR_FAIL, "the step type printed a state that is not ASCII");
 	free(t->state);
 	t->state = buf_take(text);
 	return 0;
@@ -125,7 +126,7 @@ static bool reverts_own_object(const struct step *s, const char *inverse)
 	return words.n > 1 && (str_eq(words.v[1], s->object) || step_is(s, "package"));
 }
 
-static void take_show(struct look *l, struct target *t, const struct buf *text)
+static void take_show(struct preview *l, struct target *t, const struct buf *text)
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
 	const struct step *s = &l->read->env.plan->steps[l->step];
@@ -141,7 +142,7 @@ static void take_show(struct look *l, struct target *t, const struct buf *text)
 
 		if (!str_eq(lines.v[i], "revert") && !str_starts(lines.v[i], "revert "))
 			continue;
-		/* Of two lines, either may be forged. */
+		/* Accept only a single "revert" line: of two, either could be forged. */
 		reverts++;
 		t->revertible =
 			reverts == 1 && (str_blank(rest) || reverts_own_object(s, rest + 1));
@@ -149,7 +150,7 @@ static void take_show(struct look *l, struct target *t, const struct buf *text)
 	}
 }
 
-static bool is_open(const struct look *l, const struct target *t, const struct buf *text)
+static bool is_open(const struct preview *l, const struct target *t, const struct buf *text)
 {
 	if (!target_has(t, "content") || target_has(t, "hidden") || text->len > CONTENT_MAX ||
 		file_is_secret(&l->host->secret_files, t->object) ||
@@ -160,7 +161,7 @@ static bool is_open(const struct look *l, const struct target *t, const struct b
 	return file_is_open(t->object, l->is_public, buf_str(text), text->len);
 }
 
-static int find_secrets(const struct look *l, struct target *t, const struct step *s,
+static int find_secrets(const struct preview *l, struct target *t, const struct step *s,
 	const struct buf *old, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf fill = {0};
@@ -179,9 +180,11 @@ static int find_secrets(const struct look *l, struct target *t, const struct ste
 	return 0;
 }
 
-/* Whoever has the read key can alter the answer. The runner checks this hash, so that a forged line
- * cannot pass for an unchanged one. */
-static void bind_text(const struct look *l, struct target *t, const struct buf *text)
+/*
+ * Store a salted hash of the file's text. Whoever has the read key can forge the text that the
+ * review shows, so the runner verifies this hash before it applies the step.
+ */
+static void bind_text(const struct preview *l, struct target *t, const struct buf *text)
 {
 	char hex[SHA256_HEX];
 	CLEANUP_FREE char *salted = NULL;
@@ -192,7 +195,7 @@ static void bind_text(const struct look *l, struct target *t, const struct buf *
 	t->text = xstrdup(hex);
 }
 
-/* The lines of `old` that the review removes, in base64. Heap; NULL if there are none. */
+/* Return the lines that the review shows as removed, in base64, or NULL. Caller frees. */
 static char *removed_lines(const struct review *v, const char *old)
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
@@ -209,10 +212,12 @@ static char *removed_lines(const struct review *v, const char *old)
 	return buf_take(&encoded);
 }
 
-/* Lines may be folded only if the host can check that they stay: the text must be shown line for
- * line, and no earlier step may write the file. */
+/*
+ * Record which lines change, so that the review may hide the others. The host must be able to
+ * verify that, so redaction must preserve the lines, and no earlier step may write the file.
+ */
 static void bind_changed(
-	const struct look *l, struct target *t, const struct step *s, const struct buf *text)
+	const struct preview *l, struct target *t, const struct step *s, const struct buf *text)
 {
 	CLEANUP(review_finish) struct review v = {0};
 	CLEANUP(buf_finish) struct buf data = {0};
@@ -228,8 +233,8 @@ static void bind_changed(
 	t->removed = t->changed ? removed_lines(&v, t->content) : NULL;
 }
 
-/* This is where a file's bytes enter: those of a private one go no further. */
-static int take_content(const struct look *l, struct target *t, const struct step *s,
+/* Process a file's content as sent by the host. The content of a private file is discarded. */
+static int take_content(const struct preview *l, struct target *t, const struct step *s,
 	const struct buf *text, struct err *e)
 {
 	CLEANUP_FREE char *id = target_value(t, "content");
@@ -246,14 +251,14 @@ static int take_content(const struct look *l, struct target *t, const struct ste
 		bind_changed(l, t, s, text);
 	}
 	if (str_eq(s->verb, "set") && t->content_len)
-		return err_set(e, ERR_INPUT, "its text is open: use edit in place of set");
+		return err_set(e, ERR_INPUT, "the file is not private: use edit in place of set");
 	t->revertible = target_has(t, "absent") || (id && text->len <= CONTENT_MAX);
 	str_set(&t->revert, NULL);
 	return find_secrets(l, t, s, text, e);
 }
 
-/* Each line comes at most once and in this order, or one could be shown and another one bound. */
-static int read_step_line(struct look *l, const char *key, const char *value, struct err *e)
+/* Keys must be unique and in order, or the review could show one value and approve another. */
+static int read_step_line(struct preview *l, const char *key, const char *value, struct err *e)
 {
 	static const char *const keys[] = {"kind", "state", "show", "content", NULL};
 	const struct apply_env *env = &l->read->env;
@@ -270,7 +275,8 @@ static int read_step_line(struct look *l, const char *key, const char *value, st
 	if (str_eq(key, "kind") &&
 		!has_hash(catalogue_type(env->catalogue, s->type)->script, value))
 		return err_set(e, ERR_CONFLICT,
-			"the host has another version of the kind %s: run `opsdeck host enrol %s`",
+			"the host has another version of the step type %s: run `opsdeck host enrol "
+			"%s`",
 			s->type, s->host);
 	if (str_eq(key, "kind"))
 		return 0;
@@ -285,8 +291,8 @@ static int read_step_line(struct look *l, const char *key, const char *value, st
 	return str_eq(key, "state") ? take_state(t, &text, e) : 0;
 }
 
-/* Changes `line`. */
-static int read_line(struct look *l, char *line, struct err *e)
+/* Parse one line of the runner's answer, modifying `line` in place. */
+static int read_line(struct preview *l, char *line, struct err *e)
 {
 	const struct proposal *p = l->read->env.plan;
 	char *value = strchr(line, ' ');
@@ -308,7 +314,7 @@ static int read_line(struct look *l, char *line, struct err *e)
 	return str_eq(line, "boundary") ? check_boundary(l, value, e) : 0;
 }
 
-static int read_answer(struct look *l, const struct transport_result *result, struct err *e)
+static int read_answer(struct preview *l, const struct transport_result *result, struct err *e)
 {
 	const struct proposal *p = l->read->env.plan;
 	CLEANUP(strs_finish) struct strs lines = {0};
@@ -318,12 +324,12 @@ static int read_answer(struct look *l, const struct transport_result *result, st
 	for (size_t i = 0; i < lines.n; i++)
 		if (read_line(l, lines.v[i], e))
 			return -1;
+	if (failure.code == ERR_INPUT)
+		failure.code = ERR_CONFLICT;
+	else if (failure.code == ERR_MISSING)
+		failure.code = ERR_REFUSED;
 	if (failed)
-		return err_set(e,
-			failure.code == ERR_INPUT     ? ERR_CONFLICT
-			: failure.code == ERR_MISSING ? ERR_REFUSED
-						      : failure.code,
-			"%s", failure.msg);
+		return err_set(e, failure.code, "%s", failure.msg);
 	for (size_t i = 0; i < p->step_count; i++)
 		if (str_eq(p->steps[i].host, l->host->name) && !l->read->targets[i].show)
 			return err_set(e, ERR_FAIL, "the runner's answer is incomplete");
@@ -332,7 +338,7 @@ static int read_answer(struct look *l, const struct transport_result *result, st
 
 static void on_answer(void *arg, struct transport_result *result)
 {
-	CLEANUP_FREE struct look *l = arg;
+	CLEANUP_FREE struct preview *l = arg;
 	struct err e = {0};
 
 	if (read_answer(l, result, &e)) {
@@ -340,13 +346,15 @@ static void on_answer(void *arg, struct transport_result *result)
 			l->in_step ? l->read->env.plan->steps[l->step].object : "");
 		set_error(l->read, l->step, &e);
 	}
-	end_one(l->read);
+	end_host(l->read);
 }
 
-/* ---- steps that need another ---- */
+/* ---- steps that take effect only after a reload or restart ---- */
 
-/* `need` has the words "needs VERB,VERB... UNIT...", or "needs" alone if only a command will do.
- * With "needs-if-started", the units are not in use yet. */
+/*
+ * True if `t` applies one of `verbs` to a unit in `need`. That is "needs VERB,VERB... UNIT...",
+ * "needs-if-started ..." for units that do not run yet, or just "needs" if a command is required.
+ */
 static bool acts_on(const struct step *t, const struct strs *need, const char *verbs)
 {
 	CLEANUP(strs_finish) struct strs list = {0};
@@ -382,7 +390,7 @@ static bool is_met(const struct proposal *p, const struct step *s, const struct 
 	return false;
 }
 
-/* Set `need` to the words of the first need of step `i` that the plan does not meet. */
+/* Find the first "needs" line of step `i` that the plan does not meet; put its words in `need`. */
 static bool find_need(
 	struct strs *need, const struct proposal *p, const struct target *targets, size_t i)
 {
@@ -436,23 +444,25 @@ int targets_check_needs(const struct proposal *p, const struct target *targets, 
 	return 0;
 }
 
-/* ---- asking ---- */
+/* ---- sending the requests ---- */
 
 static enum privacy privacy_of(const struct apply_env *env, const struct step *s)
 {
 	const struct reference_file *f =
 		refs_of_file(env->refs, env->catalogue, s->host, s->object);
 
-	return !f ? UNDECIDED : redact_is_whole(f->data, f->len) ? PRIVATE : RELEASED;
+	if (!f)
+		return UNDECIDED;
+	return redact_is_whole(f->data, f->len) ? PRIVATE : RELEASED;
 }
 
-/* `first` is the host's first step. */
-static int ask(struct targets_read *r, size_t first, struct err *e)
+/* Query one host about all its steps. `first` is the index of the host's first step. */
+static int query_host(struct targets_read *r, size_t first, struct err *e)
 {
 	const struct proposal *p = r->env.plan;
 	const struct host *h = fleet_host(r->env.fleet, p->steps[first].host);
 	CLEANUP(buf_finish) struct buf text = {0};
-	struct look *l;
+	struct preview *l;
 
 	if (!h)
 		return err_set(e, ERR_MISSING, "it is not in fleet.yml");
@@ -461,19 +471,20 @@ static int ask(struct targets_read *r, size_t first, struct err *e)
 		CLEANUP_FREE char *words = step_words(&p->steps[i]);
 
 		if (!catalogue_type(r->env.catalogue, p->steps[i].type))
-			return err_set(e, ERR_CONFLICT, "there is no kind %s", p->steps[i].type);
+			return err_set(
+				e, ERR_CONFLICT, "there is no step type %s", p->steps[i].type);
 		buf_addf(&text, "%s\n", words);
 		r->privacy[i] = privacy_of(&r->env, &p->steps[i]);
 		r->targets[i].host = xstrdup(h->name);
 		r->targets[i].object = xstrdup(p->steps[i].object);
 	}
-	l = xmemdup(&(struct look){.read = r, .host = h, .step = first}, sizeof *l);
+	l = xmemdup(&(struct preview){.read = r, .host = h, .step = first}, sizeof *l);
 	r->waiting++;
 	runner_send(&r->env,
 		&(struct runner_request){.host = h,
 			.identity = IDENTITY_READ,
 			.text = buf_str(&text),
-			.wait_ms = LOOK_MS},
+			.wait_ms = PREVIEW_MS},
 		on_answer, l);
 	return 0;
 }
@@ -490,10 +501,10 @@ void targets_read_start(const struct apply_env *env, targets_done_fn *fn, void *
 		const char *host = p->steps[i].host;
 		struct err e = {0};
 
-		if (host && next_step_on(p, host, 0) == i && ask(r, i, &e)) {
+		if (host && next_step_on(p, host, 0) == i && query_host(r, i, &e)) {
 			err_prefix(&e, "%s", host);
 			set_error(r, i, &e);
 		}
 	}
-	loop_timer_add(env->loop, 0, end_one, r);
+	loop_timer_add(env->loop, 0, end_host, r);
 }

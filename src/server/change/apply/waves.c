@@ -10,10 +10,8 @@
 #include "config/proposal/proposal.h"
 #include "model/fleet/check.h"
 
-/* ---- dividing a plan ---- */
-
-/* What the plan does on a host, without the contents of files. Heap. */
-static char *outline(const struct proposal *p, const char *host)
+/* What the plan does on a host, without the contents of files. The caller frees the result. */
+static char *outline_steps(const struct proposal *p, const char *host)
 {
 	struct buf b = {.max = (size_t)-1};
 
@@ -30,11 +28,11 @@ static char *outline(const struct proposal *p, const char *host)
 
 static bool same_on_all(const struct proposal *p, const struct strs *hosts)
 {
-	CLEANUP_FREE char *first = outline(p, hosts->v[0]);
+	CLEANUP_FREE char *first = outline_steps(p, hosts->v[0]);
 	bool same = true;
 
 	for (size_t i = 1; same && i < hosts->n; i++) {
-		CLEANUP_FREE char *other = outline(p, hosts->v[i]);
+		CLEANUP_FREE char *other = outline_steps(p, hosts->v[i]);
 
 		same = str_eq(first, other);
 	}
@@ -82,8 +80,10 @@ void waves_make(struct waves *out, const struct proposal *p, const struct fleet 
 
 	list_hosts(&hosts, p);
 	for (size_t i = 0; i < hosts.n; i++) {
-		/* keep_quorum assumes the loss of one member at a time. Other hosts may stand in
-		 * for each other too, or be the way to another. */
+		/*
+		 * Change these hosts one at a time: keep_quorum assumes that only one member is
+		 * lost, and a rebooting host may be the standby or the jump host of another.
+		 */
 		bool alone = has_quorum_check(fleet_host(f, hosts.v[i]), c) ||
 			     proposal_reboots(p, hosts.v[i]);
 
@@ -116,8 +116,6 @@ char *waves_text(const struct waves *waves)
 	return buf_take(&b);
 }
 
-/* ---- a part of the plan ---- */
-
 static bool in_part(const struct waves *waves, const char *host, size_t from, size_t to)
 {
 	size_t i;
@@ -128,7 +126,7 @@ static bool in_part(const struct waves *waves, const char *host, size_t from, si
 	return i == waves->n || (i >= from && i < to);
 }
 
-/* A wave can break a host of an earlier one, as a database breaks its application. */
+/* Hosts of earlier waves are verified again: changing a database can break its application. */
 static bool verifies_part(const struct waves *waves, const struct verify *v, size_t from, size_t to)
 {
 	return in_part(waves, v->host, verify_may_repeat(v) ? 0 : from, to);
@@ -182,8 +180,6 @@ size_t waves_verify_count(const struct proposal *p, const struct waves *waves)
 	return n;
 }
 
-/* ---- what became of each host ---- */
-
 enum proposal_state waves_state(const struct waves *waves, size_t done)
 {
 	return done < waves->n ? PROPOSAL_WAVE_DONE : PROPOSAL_VERIFIED;
@@ -194,7 +190,7 @@ bool waves_passed(enum proposal_state state)
 	return state == PROPOSAL_WAVE_DONE || state == PROPOSAL_VERIFIED;
 }
 
-/* True if a command on the host has this phase, or this state. */
+/* True if a step on the host ran in `phase` or, if that is NULL, ended in `state`. */
 static bool has_step(
 	const struct outcome *o, const char *host, const char *phase, const char *state)
 {
@@ -207,7 +203,8 @@ static bool has_step(
 }
 
 /* Describe a host whose wave has passed. */
-static const char *changed(const struct proposal *p, const struct outcome *o, const char *host)
+static const char *describe_changed(
+	const struct proposal *p, const struct outcome *o, const char *host)
 {
 	if (has_step(o, host, NULL, "failed"))
 		return "changed; failed after a later wave";
@@ -217,7 +214,8 @@ static const char *changed(const struct proposal *p, const struct outcome *o, co
 }
 
 /* Describe a host in the first unverified wave. The text must stay true after a crash. */
-static const char *unverified(enum proposal_state state, const struct outcome *o, const char *host)
+static const char *describe_unverified(
+	enum proposal_state state, const struct outcome *o, const char *host)
 {
 	if (state == PROPOSAL_RESOLVED)
 		return "not verified; closed by an operator";
@@ -239,9 +237,11 @@ void waves_report(struct outcome *o, const struct proposal *p, const struct wave
 		for (size_t k = 0; k < waves->v[i].n; k++) {
 			const char *host = waves->v[i].v[k];
 
-			strmap_set(&o->hosts, host,
-				i < done    ? changed(p, o, host)
-				: i == done ? unverified(state, o, host)
-					    : "not touched");
+			if (i < done)
+				strmap_set(&o->hosts, host, describe_changed(p, o, host));
+			else if (i == done)
+				strmap_set(&o->hosts, host, describe_unverified(state, o, host));
+			else
+				strmap_set(&o->hosts, host, "not touched");
 		}
 }

@@ -20,19 +20,19 @@ struct catalogue;
 void waves_make(struct waves *out, const struct proposal *p, const struct fleet *f,
 	const struct catalogue *c);
 
-/* True if the plan depends on the order of its steps, as described above. */
+/* True if the plan alternates between hosts with different steps, so that its order matters. */
 bool waves_keep_order(const struct proposal *p);
 
 /* The index of the wave that changes the host; the number of waves if none does. */
 size_t waves_find(const struct waves *waves, const char *host);
 
-/* "web1, then web2 web3". Heap. */
+/* Describe the waves, as in "web1, then web2 web3". The caller frees the result. */
 char *waves_text(const struct waves *waves);
 
 /* A part of a plan, as a plan of its own. It borrows from the whole plan and its targets. */
 struct plan_part {
 	struct proposal plan;
-	struct target *targets; /* one for each step */
+	struct target *targets; /* one entry for each step */
 };
 
 /* The part that waves `from` to `to` - 1 carry out. Reference steps belong to the last wave. The
@@ -46,7 +46,7 @@ size_t waves_verify_count(const struct proposal *p, const struct waves *waves);
 
 /* The state of a change once `done` waves have passed their verification. */
 enum proposal_state waves_state(const struct waves *waves, size_t done);
-/* True for the states that waves_state returns. */
+/* True if the state means that the latest wave has passed its verification. */
 bool waves_passed(enum proposal_state state);
 
 /* Fill in the outcome's `hosts`, from its steps and the number of waves done. */

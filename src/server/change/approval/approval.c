@@ -19,7 +19,7 @@
 
 #define NONCE_DIGITS 16
 
-/* The approval that the operator sent. With `taken` and no reason, it has the proposer's. */
+/* Read the approval from the request. With `taken` and no reason, use the proposer's reason. */
 static int read_approval(
 	struct decision *d, const struct change *c, const struct req *r, struct err *e)
 {
@@ -44,7 +44,7 @@ char *change_new_nonce(void)
 	return xstrdup(nonce);
 }
 
-/* A client that has left permits names the nonce of their jobs. */
+/* Use the nonce for which the client has installed permits, or else make a new nonce. */
 static int read_nonce(struct decision *d, const struct req *r, struct err *e)
 {
 	const char *given = doc_get_str(r->args, "nonce", NULL);
@@ -66,7 +66,7 @@ static char *permits_text(const struct verdict *v, const char *approver)
 	return all.n ? strs_join(&all, ", ") : NULL;
 }
 
-/* Every check that needs no host. change_run_start compares the hosts. */
+/* Validate an approval without contacting the hosts; change_run_start checks those later. */
 static int check_approval(struct server_core *core, const struct decision *a,
 	const struct change *c, const struct req *r, struct verdict *v, struct err *e)
 {
@@ -93,11 +93,8 @@ static int check_approval(struct server_core *core, const struct decision *a,
 	return 0;
 }
 
-/* ---- whose words are the reason? ---- */
-
-/* Only the characters that can be seen, without blanks: a proposer could hide others in the text.
- */
-static char *visible(const char *text)
+/* Return the text without blanks and invisible characters, which could defeat a comparison. */
+static char *visible_characters(const char *text)
 {
 	struct buf b = {0};
 	size_t n = strlen(text);
@@ -114,13 +111,15 @@ static char *visible(const char *text)
 	return buf_take(&b);
 }
 
-/* Who wrote the reason, unless that is the approver alone: "luna", or "luna, max" if max added to
- * it. Heap. */
+/*
+ * Return the authors of the approval's reason: "PROPOSER", "PROPOSER, APPROVER" if the approver
+ * edited it, or NULL if the approver wrote it alone. The caller frees the result.
+ */
 static char *written_by(const struct decision *a, const struct change *c, const struct req *r)
 {
 	const char *proposer = c->row.p.proposer;
-	CLEANUP_FREE char *theirs = visible(c->p.reason ? c->p.reason : ""),
-			  *given = visible(a->reason);
+	CLEANUP_FREE char *theirs = visible_characters(c->p.reason ? c->p.reason : ""),
+			  *given = visible_characters(a->reason);
 	/* With `taken`, the operator took over the proposer's words, and may have edited them. */
 	bool holds_theirs =
 		doc_get_bool(r->args, "taken", false) || (*theirs && strstr(given, theirs));
@@ -130,10 +129,10 @@ static char *written_by(const struct decision *a, const struct change *c, const 
 	return str_eq(given, theirs) ? xstrdup(proposer) : xasprintf("%s, %s", proposer, r->user);
 }
 
-/* ---- two persons ---- */
-
-/* An operator who proposes a change is one of the two persons. An agent never is, not even one that
- * runs with an operator's uid. */
+/*
+ * An operator who proposes a change counts towards the two-person rule. An agent never does, not
+ * even one that runs with an operator's uid.
+ */
 static bool proposed_by_operator(const struct server_core *core, const struct change *c)
 {
 	uid_t uid = (uid_t)c->row.proposer_uid;
@@ -144,8 +143,10 @@ static bool proposed_by_operator(const struct server_core *core, const struct ch
 	       role_of_uid(core->config.roles, core->on_demand, getuid(), uid) == ROLE_OPERATOR;
 }
 
-/* Make `d` the decision of the change, and leave it empty. If the policy requires two persons, it
- * waits for the second, or holds the decision of the first. */
+/*
+ * Move `d` into the change. Under the two-person rule, a first approval is marked as waiting, and a
+ * second approval keeps the first in d->first.
+ */
 static void set_decision(const struct server_core *core, struct change *c, const struct verdict *v,
 	struct decision *d)
 {
@@ -176,8 +177,6 @@ int change_take_approval(struct change *c, const struct req *r, struct err *e)
 	set_decision(r->core, c, &v, &d);
 	return 0;
 }
-
-/* ---- storing it ---- */
 
 static int write_approval(
 	struct server_core *core, struct change *c, const struct req *r, struct err *e)

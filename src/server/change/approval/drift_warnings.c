@@ -14,7 +14,7 @@
 #include "config/references.h"
 #include "model/fleet/check.h"
 
-#define QUOTED_MAX 6 /* lines of a diff */
+#define QUOTED_MAX 6 /* lines of a diff that a warning quotes */
 
 static void quote_diff(struct buf *out, const struct diff *d)
 {
@@ -31,7 +31,7 @@ static void quote_diff(struct buf *out, const struct diff *d)
 		buf_addf(out, ", and %zu more", n - QUOTED_MAX);
 }
 
-/* Of the lines in which the host differs from the reference, keep those that the step keeps so. */
+/* Copy to `out` the lines of `drift` that would still differ after `content` is written. */
 static void keep_lasting(struct diff *out, const struct diff *drift, const char *content)
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
@@ -61,7 +61,7 @@ static void add_lines(struct buf *out, const struct server_core *core, const str
 	quote_diff(out, lasting);
 }
 
-/* Add what else differs from the MANIFEST, and is left so by the step. */
+/* Append the drift in mode, owner and private content that the step would leave in place. */
 static void add_inherited(struct buf *out, const struct manifest_entry *ref, const struct step *s,
 	const struct target *t)
 {
@@ -79,7 +79,7 @@ static void add_inherited(struct buf *out, const struct manifest_entry *ref, con
 		buf_addf(out, "%s a change of its private content", out->len ? "," : ":");
 }
 
-/* True if a copy would replace private content that is not the reference, and is no restore. */
+/* True if the step would overwrite a drifted private file with anything but its reference. */
 static bool drops_drift(
 	const struct manifest_entry *ref, const struct step *s, const struct target *t)
 {
@@ -116,7 +116,7 @@ static void warn_of_file(struct strs *warnings, const struct server_core *core,
 			s->host, s->object, what.data);
 }
 
-/* Text in refs/HOST/CHECK/PATH has the host's file shown to everybody from then on. */
+/* Warn if the step makes a private file public by writing its text to refs/HOST/CHECK/PATH. */
 static void warn_of_release(
 	struct strs *warnings, const struct server_core *core, const struct step *s)
 {
@@ -144,7 +144,7 @@ void drift_warn(struct strs *warnings, const struct server_core *core, const str
 	}
 }
 
-/* The rollback removes the difference, so this is the only place where it can be read later. */
+/* The text quotes the diff, because the rollback removes the difference from the host. */
 char *drift_explain(const struct finding *f, const struct check *check)
 {
 	CLEANUP(doc_freep) struct doc *doc = change_json(f->diff);

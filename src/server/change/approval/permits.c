@@ -1,5 +1,4 @@
-/* Asking the approver for secrets, and for permits: the jobs that need one, and the way to their
- * hosts. */
+/* Build the responses that ask the approver's client for secrets and for permits. */
 #include "config.h"
 
 #include "base/file.h"
@@ -13,7 +12,7 @@
 #include "io/ssh/hostkey/known_hosts.h"
 
 #define KNOWN_HOSTS_MAX ((size_t)4 << 20)
-#define SPARE_MS 900000 /* for logins, and for what else happens between two jobs */
+#define SPARE_MS 900000 /* extra lifetime of a permit, for logins and other delays */
 
 static void add_machine(struct doc *route, const struct known_hosts *known, const struct hop *at)
 {
@@ -30,7 +29,7 @@ static void add_machine(struct doc *route, const struct known_hosts *known, cons
 	doc_push(route, d);
 }
 
-/* The jump hosts, then the host itself; nothing for this machine. */
+/* Return the SSH route: the jump hosts, then the host itself. It is empty for the local host. */
 static struct doc *route_to(
 	const struct host *h, const struct fleet *f, const struct known_hosts *known)
 {
@@ -55,7 +54,7 @@ static struct doc *route_to(
 	return route;
 }
 
-/* The last job may have to wait for all others, and for their verification. */
+/* Return how long permits must last: the last job waits until all others are verified. */
 static int64_t permit_seconds(
 	const struct job_list *jobs, const struct apply_env *env, size_t waves)
 {

@@ -20,10 +20,7 @@
 
 #define WITHOUT_FINDING_MAX 10
 
-/* ---- what a proposal is about ---- */
-
-/* Unlike the plan's hash, this ignores time limits and verification. Heap.
- */
+/* Hash the steps alone, ignoring timeouts and verify entries. The caller frees the result. */
 static char *hash_steps(const struct proposal *p)
 {
 	struct proposal bare = {
@@ -97,8 +94,6 @@ int rejections_topic(
 	return 0;
 }
 
-/* ---- rejections ---- */
-
 /* Append a rejection as a sentence. */
 static void add_rejection(struct strs *lines, const struct proposal_row *row)
 {
@@ -154,8 +149,6 @@ static int check_rejections(
 	return 0;
 }
 
-/* ---- the limits of an agent ---- */
-
 int rejections_admit(struct strs *replaced, struct server_core *core, const struct proposal *p,
 	const struct topic *t, struct err *e)
 {
@@ -163,7 +156,7 @@ int rejections_admit(struct strs *replaced, struct server_core *core, const stru
 	size_t loose = 0;
 
 	if (check_rejections(core, p->what_changed, t, e) ||
-		reader_update(core->reader, &snap, 0, e)) /* without findings */
+		reader_update(core->reader, &snap, 0, e))
 		return -1;
 	for (size_t i = 0; i < snap->proposal_count; i++) {
 		const struct snap_proposal *old = &snap->proposals[i];
@@ -183,8 +176,6 @@ int rejections_admit(struct strs *replaced, struct server_core *core, const stru
 			loose, t->agent);
 	return 0;
 }
-
-/* ---- notes ---- */
 
 /* Each of `places` is "HOST" or "HOST CHECK". */
 static int add_notes(
@@ -214,7 +205,7 @@ int rejections_for_review(struct strs *notes, struct strs *rejections, struct se
 	return read_rejections(rejections, core, t, e);
 }
 
-/* A note counts as the operator's words, so it must not quote the proposer. Heap. */
+/* A note counts as the operator's words, so it must not quote the proposer. Caller frees. */
 static char *reason_as_note(const struct snap_proposal *p, const char *reason)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0}, checks = {0};

@@ -16,8 +16,10 @@ struct proposal;
 struct req;
 struct server_core;
 
-/* Find what a proposal is about now; `agent` stays NULL. The caller finishes *out, also after a
- * failure. */
+/*
+ * Find the steps' hash and the findings that a proposal concerns; out->agent stays NULL. The caller
+ * finishes *out, also after a failure.
+ */
 int rejections_topic(struct topic *out, struct server_core *core, const struct proposal *p,
 	struct err *e) WARN_UNUSED;
 /* For an agent's proposal: ERR_CONFLICT if it ignores a rejection, whose id begins the message, or

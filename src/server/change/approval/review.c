@@ -86,7 +86,7 @@ static int read_references(
 	return 0;
 }
 
-/* The reference follows a change, so restoring an earlier one would replace the present one. */
+/* Refuse to restore from a reference that has changed since: the old text would overwrite it. */
 static int check_restores(struct server_core *core, const struct proposal *p, struct err *e)
 {
 	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++) {
@@ -104,7 +104,7 @@ static int check_restores(struct server_core *core, const struct proposal *p, st
 	return 0;
 }
 
-/* Takes `d`. */
+/* Replace *column with the JSON text of `d`, and free `d`. */
 static void set_json(char **column, struct doc *d)
 {
 	struct buf json = {0};
@@ -181,10 +181,10 @@ static int make_review(
 
 /* ---- a review: read the hosts, then make the review ---- */
 
-/* Borrows the fleet, but does not hold the server: whoever can propose could hold it for ever. */
+/* A review in progress. It does not hold the server, or a proposer could block it forever. */
 struct review_run {
 	struct server_core *core;
-	const struct estate *estate; /* at the start */
+	const struct estate *estate; /* the configuration when the review started */
 	struct change c;
 	struct target *targets;
 	reviewed_fn *fn;
@@ -195,8 +195,8 @@ struct review_run {
 };
 
 /*
- * Reload the row, because other requests may have changed it while the hosts were read. False if
- * another review has come in between and this one is only the automatic one.
+ * Reload the row, because other requests may have changed it while the hosts were read. Return
+ * false if this is an automatic review and another review has finished first.
  */
 static bool reload_row(struct review_run *v)
 {
@@ -204,7 +204,7 @@ static bool reload_row(struct review_run *v)
 	struct err e = {0};
 
 	if (store_get_proposal(v->core->store, row->p.id, &now, &e))
-		return true; /* storing will fail too, and say why */
+		return true; /* storing the row will fail too, and report the error */
 	if (!v->fn && (now.review || !str_eq(now.p.note, row->p.note))) {
 		proposal_row_finish(&now);
 		return false;
@@ -260,7 +260,7 @@ static void end_review(struct review_run *v, const struct err *e)
 	free(v);
 }
 
-/* A small plan can have a large review, so one that nobody asked for must fit the agent's limit. */
+/* A small plan can have a large review, so automatic reviews count against the agent's quota. */
 static int check_review_size(const struct review_run *v, struct err *e)
 {
 	if (v->by_operator || v->fn)
@@ -270,8 +270,8 @@ static int check_review_size(const struct review_run *v, struct err *e)
 
 static void read_hosts(struct review_run *v);
 
-/* Another commit may have been accepted while hosts were read: begin again with its fleet. */
-static bool began_again(struct review_run *v)
+/* If another commit was accepted while the hosts were read, restart the review and return true. */
+static bool restart_if_reloaded(struct review_run *v)
 {
 	if (v->estate == v->core->estate)
 		return false;
@@ -288,7 +288,7 @@ static void on_targets(void *arg, struct target *targets, const struct err *erro
 	struct err e = {0};
 
 	v->targets = targets;
-	if (began_again(v))
+	if (restart_if_reloaded(v))
 		return;
 	if (error || (!v->trial && !reload_row(v))) {
 		end_review(v, error);
@@ -313,7 +313,7 @@ static void on_programs(void *arg, struct doc *programs, const struct err *e)
 	env.for_operator = v->by_operator;
 	doc_free(v->c.programs);
 	v->c.programs = programs;
-	if (began_again(v))
+	if (restart_if_reloaded(v))
 		return;
 	if (e)
 		end_review(v, e);
@@ -365,8 +365,6 @@ void change_review_start(
 	loop_timer_add(core->loop, 0, fail_early, v);
 }
 
-/* ---- the request ---- */
-
 static void on_reviewed(void *arg, struct change *c, const struct err *e)
 {
 	struct req *r = arg;
@@ -408,7 +406,7 @@ void change_try(struct change *c, struct req *r)
 	read_hosts(v);
 }
 
-/* {id} -> the text that an approval binds. Reads the targets again. */
+/* Request: {id}. Response: the review and its hash. The hosts are read again. */
 int handle_review(struct req *r, struct err *e)
 {
 	const char *id = req_str(r, "id", e);

@@ -10,12 +10,13 @@
 
 /* ---- drift_warnings.c ---- */
 
-/* Add a warning for each file that has drifted, and whose reference would follow the change; and
- * for each that a reference step would release. */
+/*
+ * Add a warning for each file whose drift the change would copy into its reference, and for each
+ * private file whose text a reference step would make public.
+ */
 void drift_warn(struct strs *warnings, const struct server_core *core, const struct proposal *p,
 	const struct target *targets);
-/* The summary of a finding that verifies a change; for drift, also what to propose instead. Heap.
- */
+/* Explain why a check failed to verify a change; for drift, add what to propose. Caller frees. */
 char *drift_explain(const struct finding *f, const struct check *check);
 
 /* ---- review.c ---- */
@@ -26,9 +27,9 @@ char *drift_explain(const struct finding *f, const struct check *check);
  */
 int change_verdict(struct verdict *out, struct server_core *core, const struct change *c,
 	struct err *e) WARN_UNUSED;
-/* The verdict as it is stored and sent. The caller frees it. */
+/* Convert a verdict to the form that is stored and sent to clients. The caller frees the result. */
 struct doc *change_verdict_doc(const struct verdict *v);
-/* Answer `r` with the review of a change that is not stored, and store nothing. Takes `c`. */
+/* Answer `r` with a trial review, without storing anything. Takes ownership of `c`. */
 void change_try(struct change *c, struct req *r);
 /* Called with the error, or with NULL and the updated change (borrowed). */
 typedef void reviewed_fn(void *arg, struct change *c, const struct err *e);
@@ -47,13 +48,15 @@ void change_review_start(
  * answer that asks for them (see cli/enrol/permit.h), which the caller frees; else NULL.
  */
 struct doc *change_ask_permits(struct server_core *core, const struct change *c);
-/* Take the values that the plan fetches from the request's `secrets`. If some are missing, return
- * the answer that asks for them, which the caller frees; otherwise NULL. */
+/*
+ * Copy the secret values that the plan needs from the request's `secrets`. If some are missing,
+ * return the answer that asks for them, which the caller frees; otherwise NULL.
+ */
 struct doc *change_ask_secrets(struct change *c, const struct req *r);
 
 /* ---- approval.c ---- */
 
-/* For a decision. Heap. */
+/* Return a random nonce, which makes the job names of an approval unique. Caller frees. */
 char *change_new_nonce(void);
 
 /* Check the approval that an operator sent against the review and the policy, and put it into
@@ -62,9 +65,10 @@ char *change_new_nonce(void);
 int change_take_approval(struct change *c, const struct req *r, struct err *e) WARN_UNUSED;
 
 /*
- * Store the approval in c->row.decision, together with its audit row and its case for the automatic
- * rules. `r` is NULL if the policy approves. Unless the decision waits for a second person, the
- * change becomes approved. If it fails, nothing is stored, but c->row has changed all the same.
+ * Store the approval in c->row.decision, together with its audit row and its entry in the history
+ * of the auto rules. `r` is NULL if the policy approves. Unless the decision waits for a second
+ * person, the change becomes approved. If it fails, nothing is stored, but c->row has changed all
+ * the same.
  */
 int change_store_approval(
 	struct server_core *core, struct change *c, const struct req *r, struct err *e) WARN_UNUSED;

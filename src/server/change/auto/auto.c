@@ -20,9 +20,9 @@
 #include "server/repo/accepted.h"
 #include "server/repo/remote.h"
 
-#define PLANS_MAX 50 /* made after one sweep, because the server waits meanwhile */
+#define PLANS_MAX 50 /* plans per rule and sweep; making them blocks the event loop */
 
-static const char no_way_back[] = "the file now holds a secret, which only a person may take out";
+static const char holds_secret[] = "the file now holds a secret, which only a person may take out";
 
 /* One auto rule on one host. */
 struct auto_job {
@@ -31,7 +31,7 @@ struct auto_job {
 	const struct host *h;
 };
 
-static int obstacle(struct err *e, const char *why)
+static int refuse(struct err *e, const char *why)
 {
 	return err_set(e, ERR_REFUSED, "%s", why);
 }
@@ -68,26 +68,27 @@ static int check_finding(const struct auto_job *j, struct err *e)
 	const char *unfit;
 
 	if (!f)
-		return obstacle(e, "no check could verify it");
+		return refuse(e, "no check could verify it");
 	if (f->state == FINDING_OK)
-		return obstacle(e, "no finding is open");
+		return refuse(e, "no finding is open");
 	if (has_silence(j->a->core, f))
-		return obstacle(e, "the finding has a silence or an exception");
+		return refuse(e, "the finding has a silence or an exception");
 	switch (auto_fault(j->a->core, j->h, j->k->object)) {
 	case FAULT_NONE:
-		return obstacle(e, "the finding is about something else");
+		return refuse(e, "the finding is about another file or unit");
 	case FAULT_AMONG_OTHERS:
-		return obstacle(e, "more is wrong, so the check could not verify it");
+		return refuse(
+			e, "the check reports other problems too, so it could not verify the fix");
 	case FAULT_WITH_SECRET:
-		return obstacle(e, no_way_back);
+		return refuse(e, holds_secret);
 	case FAULT_ALONE:
 		break;
 	}
 	unfit = auto_unfit(j->a->core, j->h, j->k->object);
-	return unfit ? obstacle(e, unfit) : 0;
+	return unfit ? refuse(e, unfit) : 0;
 }
 
-/* Each fault is proposed once, unless that proposal expires. */
+/* Propose a fix for each fault only once, unless that proposal expires. */
 static int check_history(const struct auto_job *j, struct err *e)
 {
 	const struct finding *f = auto_finding(j->a, j->h, j->k->object);
@@ -109,7 +110,7 @@ static int check_history(const struct auto_job *j, struct err *e)
 static int check_server(const struct autonomy *a, struct err *e)
 {
 	if (changes_of(a->core)->run || a->core->stopping)
-		return obstacle(e, "another change is being applied, or the server is stopping");
+		return refuse(e, "another change is being applied, or the server is stopping");
 	for (size_t i = 0; i < a->snap->proposal_count; i++) {
 		const struct snap_proposal *p = &a->snap->proposals[i];
 
@@ -119,7 +120,7 @@ static int check_server(const struct autonomy *a, struct err *e)
 	return accepted_is_tip(a->core, e);
 }
 
-/* An automatic rule replaces one person's approval, and nothing else of the policy. */
+/* An auto rule replaces one person's approval. All other rules and limits still apply. */
 static int check_policy(const struct auto_job *j, const struct proposal *p, struct err *e)
 {
 	struct server_core *core = j->a->core;
@@ -132,13 +133,13 @@ static int check_policy(const struct auto_job *j, const struct proposal *p, stru
 		return err_set(e, ERR_REFUSED, "%s, by %s%s%s", action_name(v.action), v.rule,
 			v.reason ? ": " : "", v.reason ? v.reason : "");
 	if (v.auto_rule != (size_t)(j->k->in_policy - core->estate->policy->rules) + 1)
-		return obstacle(e, "an earlier rule decides, or it is outside of the rule's hours");
+		return refuse(e, "an earlier rule decides, or it is outside of the rule's hours");
 	if (v.outside)
 		return err_set(e, ERR_REFUSED, "outside the boundary: %s", v.outside);
 	return 0;
 }
 
-/* ---- the proposal ---- */
+/* ---- making the proposal ---- */
 
 /* Set a list of one map, {KEY: VALUE, host: HOST}, and return that map. */
 static struct doc *set_entry(
@@ -180,15 +181,15 @@ static int make_proposal(struct proposal *p, const struct auto_job *j, struct er
 		rc = proposal_from_doc(p, d, "the proposal", j->a->core->estate->catalogue, e);
 	}
 	if (rc == 0 && (p->step_count != 1 || step_removes(&p->steps[0])))
-		rc = obstacle(e, "it would take more than writing the reference");
+		rc = refuse(e, "the fix needs more than restoring one file from its reference");
 	return rc || check_policy(j, p, e) || change_check_own(j->a->core, p, PROPOSER_SERVER, e)
 		       ? -1
 		       : 0;
 }
 
-/* ---- the approval ---- */
+/* ---- approving the proposal ---- */
 
-/* Lives from the proposal to its approval, and keeps the server from exiting. */
+/* An automatic change between its proposal and its approval. It keeps the server from exiting. */
 struct attempt {
 	struct server_core *core;
 	char *id, *rule_name;
@@ -202,14 +203,14 @@ static int check_review(const struct change *c, struct err *e)
 	for (size_t i = 0; i < doc_len(review); i++)
 		if (str_eq(doc_get_str(doc_at(review, i), "kind", ""),
 			    review_type_name(REVIEW_WARN)))
-			rc = obstacle(e, "its review has a warning that a person must read");
+			rc = refuse(e, "its review has a warning that a person must read");
 	if (secret_has_placeholder(c->row.review, strlen(c->row.review)))
-		rc = obstacle(e, no_way_back);
+		rc = refuse(e, holds_secret);
 	return rc;
 }
 
-/* As a person's approval, but in the name of the rule. */
-static int approve(const struct auto_job *j, struct change *c, struct err *e)
+/* Store an approval like an operator's, but in the name of the auto rule. */
+static int approve_by_rule(const struct auto_job *j, struct change *c, struct err *e)
 {
 	decision_finish(&c->row.decision);
 	c->row.decision = (struct decision){.by = xstrdup("policy"),
@@ -228,18 +229,19 @@ static int approve(const struct auto_job *j, struct change *c, struct err *e)
 
 /* Reading the host took time, so everything is checked again. `c` is NULL if the review failed with
  * *e. */
-static int decide(struct autonomy *a, const struct attempt *t, struct change *c, struct err *e)
+static int recheck_and_approve(
+	struct autonomy *a, const struct attempt *t, struct change *c, struct err *e)
 {
 	struct auto_job j = {.a = a, .k = auto_rule_find(a, t->rule_name)};
 	struct err failed;
 
 	if (!j.k || auto_stopped(j.k))
-		return obstacle(e, "its rule was stopped");
+		return refuse(e, "its rule was stopped");
 	if (c) {
 		j.h = fleet_host(a->core->estate->fleet, c->p.steps[0].host);
 		if (check_finding(&j, e) || check_server(a, e) || check_policy(&j, &c->p, e))
 			return -1;
-		if (approve(&j, c, e) == 0)
+		if (approve_by_rule(&j, c, e) == 0)
 			return 0;
 	}
 	if (auto_stop(
@@ -249,8 +251,8 @@ static int decide(struct autonomy *a, const struct attempt *t, struct change *c,
 	return -1;
 }
 
-/* A proposal of the policy never waits for a person. */
-static void withdraw(
+/* Withdraw an automatic proposal that cannot be applied, so that it does not wait for a person. */
+static void withdraw_proposal(
 	struct server_core *core, const char *id, enum proposal_state from, const char *why)
 {
 	struct err e;
@@ -270,8 +272,8 @@ static void on_reviewed(void *arg, struct change *reviewed, const struct err *er
 
 	changes_of(core)->attempting = false;
 	if (autonomy_update(&a, core, &e) || (reviewed && change_load(core, t->id, &c, &e)) ||
-		decide(&a, t, reviewed ? &c : NULL, &e)) {
-		withdraw(core, t->id, PROPOSAL_PROPOSED, e.msg);
+		recheck_and_approve(&a, t, reviewed ? &c : NULL, &e)) {
+		withdraw_proposal(core, t->id, PROPOSAL_PROPOSED, e.msg);
 	} else {
 		changes_of(core)->by_policy = true;
 		change_run_start(core, &c, NULL);
@@ -290,7 +292,7 @@ static void on_fetched(void *arg)
 
 /* ---- after a sweep ---- */
 
-static int start(const struct auto_job *j, struct proposal *p, struct err *e)
+static int start_auto_change(const struct auto_job *j, struct proposal *p, struct err *e)
 {
 	struct server_core *core = j->a->core;
 	char *over = auto_stopped(j->k) ? NULL : auto_over_budget(j->a, j->k, j->h->name);
@@ -316,7 +318,7 @@ static int start(const struct auto_job *j, struct proposal *p, struct err *e)
 	return 0;
 }
 
-static int tend_rule(struct autonomy *a, struct auto_rule *k, struct err *e)
+static int run_rule(struct autonomy *a, struct auto_rule *k, struct err *e)
 {
 	const struct fleet *fleet = a->core->estate->fleet;
 	int rc = 0, plans = 0;
@@ -324,7 +326,7 @@ static int tend_rule(struct autonomy *a, struct auto_rule *k, struct err *e)
 	for (size_t i = 0; rc == 0 && i < fleet->host_count && plans < PLANS_MAX; i++) {
 		const struct auto_job j = {a, k, &fleet->hosts[i]};
 		CLEANUP(proposal_finish) struct proposal p = {0};
-		struct err why; /* `policy explain` finds it again */
+		struct err why; /* ignored; `opsdeck policy explain` shows the reason */
 
 		if (changes_of(a->core)->attempting)
 			break;
@@ -333,12 +335,12 @@ static int tend_rule(struct autonomy *a, struct auto_rule *k, struct err *e)
 			continue;
 		plans++;
 		if (check_server(a, &why) == 0 && make_proposal(&p, &j, &why) == 0)
-			rc = start(&j, &p, e);
+			rc = start_auto_change(&j, &p, e);
 	}
 	return rc;
 }
 
-/* Such a proposal is left if the server was killed, or the file changed at the last moment. */
+/* Withdraw automatic proposals left by a crash, or by a file that changed at the last moment. */
 static void withdraw_leftovers(const struct autonomy *a)
 {
 	for (size_t i = 0; a->snap && i < a->snap->proposal_count; i++) {
@@ -346,7 +348,7 @@ static void withdraw_leftovers(const struct autonomy *a)
 
 		if (str_eq(p->proposer, PROPOSER_POLICY) &&
 			proposal_may_move(p->state, PROPOSAL_WITHDRAWN))
-			withdraw(a->core, p->id, p->state, p->note);
+			withdraw_proposal(a->core, p->id, p->state, p->note);
 	}
 }
 
@@ -359,7 +361,7 @@ void auto_after_sweep(struct server_core *core)
 	if (rc == 0 && !changes_of(core)->attempting)
 		withdraw_leftovers(&a);
 	for (size_t i = 0; rc == 0 && i < a.rule_count; i++)
-		rc = tend_rule(&a, &a.rules[i], &e);
+		rc = run_rule(&a, &a.rules[i], &e);
 	if (rc || auto_publish(&a, &e))
 		log_line(core->log, LOG_LEVEL_ERROR, "auto: %s", e.msg);
 }
@@ -373,7 +375,7 @@ static char *explain_job(const struct auto_job *j)
 	char *why;
 
 	if (!auto_rule_has(j->k, j->h))
-		return xstrdup("it is not about this host");
+		return xstrdup("the rule does not cover this host");
 	if (auto_unfit(j->a->core, j->h, j->k->object))
 		return xstrdup(auto_unfit(j->a->core, j->h, j->k->object));
 	if (auto_stopped(j->k))
@@ -383,7 +385,7 @@ static char *explain_job(const struct auto_job *j)
 		why = xstrdup(e.msg);
 	else
 		why = auto_over_budget(j->a, j->k, j->h->name);
-	return why ? why : xstrdup("it acts when the check has run again");
+	return why ? why : xstrdup("the rule acts when the check has run again");
 }
 
 int auto_explain(struct strs *out, struct server_core *core, const char *host, struct err *e)

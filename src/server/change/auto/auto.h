@@ -1,13 +1,10 @@
 /*
- * Automatic changes. An auto rule is one file that is restored to its reference, or one unit that
- * is restarted, on the hosts of one group. An operator starts it by approving a proposal
- * with the word "auto".
- *
- * The policy approves only proposals that the server wrote itself, so no text of an agent or a host
- * gets into a plan. It needs both a rule in policy.yml and a grant in the store: the server can end
- * the grant, and a lost store allows nothing.
- *
- * Read server/change/auto_rule/auto_rule.h next (what can be automatic), then auto.c.
+ * Automatic changes. An auto rule restores one file to its reference, or restarts one unit, on the
+ * hosts of one group. An operator starts it by approving a proposal with the word "auto".  The
+ * policy approves only proposals that the server wrote itself, so no text of an agent or a host
+ * gets into a plan. It needs both a rule in policy.yml and a grant (the stored approval of the
+ * rule): the server can end the grant, and a lost store allows nothing.  Read
+ * server/change/auto_rule/auto_rule.h next (what can be automatic), then auto.c.
  */
 #ifndef OPSDECK_SERVER_CHANGE_AUTO_AUTO_H
 #define OPSDECK_SERVER_CHANGE_AUTO_AUTO_H
@@ -16,7 +13,7 @@
 
 /* Stop the rules that must stop, start at most one change, and store what clients show. */
 void auto_after_sweep(struct server_core *core);
-/* Note that a cockpit was opened. */
+/* Record that an operator opened the cockpit. Auto rules stop if no operator is seen for days. */
 void auto_note_visit(const struct req *r);
 
 #endif

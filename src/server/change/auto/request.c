@@ -1,4 +1,4 @@
-/* What operators ask for: to start an auto rule, and to stop them all. */
+/* The requests with which operators start an auto rule, or stop all auto rules. */
 #include "config.h"
 
 #include "base/buf.h"
@@ -18,7 +18,7 @@
 #include "config/proposal/proposal.h"
 #include "io/git/repo.h"
 
-#define VISIT_MS ((int64_t)3600 * 1000) /* a visit is audited at most this often */
+#define VISIT_MS ((int64_t)3600 * 1000) /* minimum interval between audit rows for visits */
 
 static void add_list(struct buf *out, const char *key, const char *word)
 {
@@ -46,7 +46,7 @@ static char *rule_text(const struct auto_rule *k, const char *date)
 	return buf_take(&out);
 }
 
-/* A rule that exists keeps its terms, and only gets a new date. */
+/* Return policy.yml with the auto rule added. An existing rule only gets a new expiry date. */
 static int new_policy(
 	struct buf *out, const struct autonomy *a, const struct auto_rule *k, struct err *e)
 {
@@ -70,7 +70,7 @@ static int new_policy(
 	return rc;
 }
 
-/* The diff of a rule that exists shows only its date, so the proposal's reason has the rest. */
+/* Describe the rule for the proposal's reason, since the diff of a renewal shows only a date. */
 static void describe_rule(struct buf *out, const struct auto_rule *k)
 {
 	char host_period[AGE_MAX], all_period[AGE_MAX];
@@ -137,7 +137,7 @@ static int propose_rule(struct proposal_row *row, struct autonomy *a, const stru
 		e);
 }
 
-/* {id: a name for auto_rule_get} -> the new proposal, as change_answer */
+/* Request: {id: a name for auto_rule_get}. Response: the new proposal, as change_answer. */
 int handle_add_auto(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
@@ -152,7 +152,7 @@ int handle_add_auto(struct req *r, struct err *e)
 	return 0;
 }
 
-/* {reason?}. End all automatic changes. */
+/* Request: {reason?}. End all automatic changes. */
 int handle_stop_auto(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;

@@ -1,9 +1,8 @@
 /*
  * src/server/change/auto_rule/ decides what an auto rule may cover, and what stops the rule;
  * server/change/auto/auto.h acts on it. An object is an absolute path or the name of a unit. Read
- * object.c next, then history.c and stop.c. For src/server/change/ only.
- *
- * These fail only if the store does, or if they load the rules while no fleet is in force.
+ * object.c next, then history.c and stop.c. For src/server/change/ only.  The functions fail only
+ * if the store does, or if they load the rules while no fleet is in force.
  */
 #ifndef OPSDECK_SERVER_CHANGE_AUTO_RULE_AUTO_RULE_H
 #define OPSDECK_SERVER_CHANGE_AUTO_RULE_AUTO_RULE_H
@@ -12,14 +11,14 @@
 #include "store/changes/auto.h"
 
 #define AUTO_DAY_MS ((int64_t)86400 * 1000)
-#define AUTO_TERM_MS (90 * AUTO_DAY_MS) /* the longest life of a grant */
+#define AUTO_TERM_MS (90 * AUTO_DAY_MS) /* how long the approval of an auto rule lasts */
 
 /* ---- object.c ---- */
 
 /* The check that watches the object on the host, or NULL. */
 const struct check *auto_check(
 	const struct server_core *core, const struct host *h, const char *object);
-/* Why the object cannot be automatic on this host, whatever policy.yml says; or NULL. */
+/* Return why no auto rule may fix this file or unit on the host, or NULL if one may. */
 const char *auto_unfit(const struct server_core *core, const struct host *h, const char *object);
 
 enum fault {
@@ -28,11 +27,13 @@ enum fault {
 	FAULT_AMONG_OTHERS, /* the check would still fail if the object were repaired */
 	FAULT_WITH_SECRET   /* the present content would not be kept for a rollback */
 };
-/* What the stored finding says about the object. */
+/* Look up in the stored finding whether the file or unit is faulty. */
 enum fault auto_fault(struct server_core *core, const struct host *h, const char *object);
 
-/* What a grant rests on: the hashes of reference, check, runbook and boundary, one after the
- * other. Valid until another commit is accepted. */
+/*
+ * Return the concatenated hashes of the object's reference, check, runbook and boundary. An auto
+ * rule stops when they change. The string is valid until another commit is accepted.
+ */
 #define BASIS_PARTS 4
 #define BASIS_DIGITS 32
 const char *auto_basis(struct server_core *core, const struct host *h, const char *object);
@@ -43,10 +44,10 @@ struct auto_rule {
 	char *name; /* OBJECT@GROUP or OBJECT@host:HOST */
 	const char *object, *group, *host;
 	const struct policy_rule *in_policy; /* NULL for a rule that is only proposed */
-	struct auto_grant *grant;	     /* the last one that was committed; or NULL */
+	struct auto_grant *grant;	     /* the rule's latest committed approval; or NULL */
 };
 
-/* All auto rules at one moment. Borrows the estate, so do not keep it across callbacks. */
+/* A snapshot of all auto rules. It points into core->estate, so do not keep it across callbacks. */
 struct autonomy {
 	struct server_core *core;
 	int64_t now_ms;
@@ -57,23 +58,23 @@ struct autonomy {
 	char *proposed; /* holds the strings of a rule that is only proposed */
 };
 
-/* Finish *a, also after an error. */
+/* Load the auto rules and their history. The caller finishes *a, also after an error. */
 int autonomy_load(struct autonomy *a, struct server_core *core, struct err *e) WARN_UNUSED;
 void autonomy_finish(struct autonomy *a);
-struct auto_rule *auto_rule_find(const struct autonomy *a, const char *name); /* or NULL */
+struct auto_rule *auto_rule_find(const struct autonomy *a, const char *name);
 /* Return the rule OBJECT@GROUP or OBJECT@[host:]HOST, and add it to *a if policy.yml lacks it.
  * Call this only once. NULL with ERR_MISSING if there is no such group or host. */
 struct auto_rule *auto_rule_get(struct autonomy *a, const char *name, struct err *e);
 bool auto_rule_has(const struct auto_rule *k, const struct host *h);
 bool auto_rule_has_case(
 	const struct autonomy *a, const struct auto_rule *k, const struct auto_case *c);
-/* The basis of all hosts of the auto rule, in the form of auto_basis. Heap. */
+/* Combine the auto_basis hashes of all hosts of the auto rule. The caller frees the result. */
 char *auto_rule_basis(const struct autonomy *a, const struct auto_rule *k);
 /* The finding of the object's check, or NULL. */
 const struct finding *auto_finding(
 	const struct autonomy *a, const struct host *h, const char *object);
 
-/* Store a case for the step's object. */
+/* Add an entry about the step's file or unit to the history of the auto rules. */
 int auto_note(struct server_core *core, const char *id, const struct step *s, enum case_type type,
 	struct err *e) WARN_UNUSED;
 /* Store a person's decision, which may stop the auto rules for the same objects. */
@@ -84,11 +85,11 @@ int auto_note_rejection(struct server_core *core, const char *id, struct err *e)
 
 /* Why an auto rule does not act, or NULL. */
 const char *auto_stopped(const struct auto_rule *k);
-/* End the grant of an auto rule. Takes `why`, which starts with the name of the stop. */
+/* Stop an auto rule by revoking its approval. Takes ownership of `why`. */
 int auto_stop(struct autonomy *a, struct auto_grant *g, char *why, struct err *e) WARN_UNUSED;
-/* autonomy_load, then end every grant that must end. Finish *a, also after an error. */
+/* Load the auto rules, and stop those that must stop. The caller finishes *a, even on error. */
 int autonomy_update(struct autonomy *a, struct server_core *core, struct err *e) WARN_UNUSED;
-/* These return a reason on the heap, or NULL. */
+/* Return why the auto rule may not act or start, or NULL if it may. The caller frees the result. */
 char *auto_over_budget(const struct autonomy *a, const struct auto_rule *k, const char *host);
 char *auto_cannot_start(const struct autonomy *a, const struct auto_rule *k);
 /* If the proposal would start an auto rule, require the word "auto", or forbid the proposal if the
@@ -98,7 +99,7 @@ int auto_judge_grant(
 
 /* ---- report.c ---- */
 
-/* Store a document of the type "auto" for each auto rule, and the line of the home page. */
+/* Store the state of each auto rule for clients, and the home page's notice of stopped rules. */
 int auto_publish(const struct autonomy *a, struct err *e) WARN_UNUSED;
 
 /* ---- server/change/auto/auto.c ---- */

@@ -12,8 +12,6 @@
 #include "server/state/snapshot.h"
 #include "config/estate.h"
 
-/* ---- decisions ---- */
-
 static char *object_of(const struct step *s)
 {
 	if (step_is(s, "unit") && str_eq(s->verb, "restart"))
@@ -36,7 +34,7 @@ int auto_note(struct server_core *core, const char *id, const struct step *s, en
 	return rc;
 }
 
-/* A restart that follows a new configuration says nothing about a restart alone. */
+/* True if all steps act on one object. A restart after an edit is not a plain restart. */
 static bool has_one_object(const struct proposal *p)
 {
 	for (size_t i = 1; i < p->step_count; i++)
@@ -78,14 +76,12 @@ int auto_note_approval(struct server_core *core, const struct change *c, struct 
 int auto_note_rejection(struct server_core *core, const char *id, struct err *e)
 {
 	CLEANUP(change_finish) struct change c = {0};
-	struct err damaged; /* such a proposal can still be rejected */
+	struct err damaged; /* ignored: a damaged proposal can still be rejected */
 
 	if (!core->estate || change_load(core, id, &c, &damaged))
 		return 0;
 	return note_steps(core, &c, CASE_REJECTED, e);
 }
-
-/* ---- auto rules ---- */
 
 bool auto_rule_has(const struct auto_rule *k, const struct host *h)
 {

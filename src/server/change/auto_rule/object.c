@@ -1,4 +1,4 @@
-/* What can be automatic, and what a grant rests on. */
+/* Decide which files and units an auto rule may fix, and hash what its approval depends on. */
 #include "config.h"
 
 #include <fnmatch.h>
@@ -44,7 +44,7 @@ const struct check *auto_check(
 	return NULL;
 }
 
-/* Only the numbers are set. */
+/* Return the mode, uid and gid that the MANIFEST has for the file; other members are zero. */
 static struct manifest_entry attributes_of(const struct server_core *core, const struct host *h,
 	const struct check *c, const char *path)
 {
@@ -59,13 +59,11 @@ static struct manifest_entry attributes_of(const struct server_core *core, const
 	return out;
 }
 
-/* ---- sudoers, SSH and PAM by other names ---- */
-
 /* True if a word of a configuration file could mean the path, or a directory above it. */
 static bool may_mean(char *word, const char *path)
 {
 	char *token = strchr(word, '%');
-	CLEANUP_FREE char *pattern = NULL; /* such as sshd's %u */
+	CLEANUP_FREE char *pattern = NULL;
 	size_t n;
 
 	if (token)
@@ -170,8 +168,6 @@ const char *auto_unfit(const struct server_core *core, const struct host *h, con
 	return NULL;
 }
 
-/* ---- the finding ---- */
-
 static enum fault file_fault(const struct finding *f, const char *path)
 {
 	CLEANUP(doc_freep) struct doc *d = change_json(f->diff);
@@ -204,7 +200,9 @@ static enum fault unit_fault(const struct finding *f, const char *unit)
 			found = found || f->items[i].state == FINDING_CRIT;
 		else
 			others = others || finding_state_is_problem(f->items[i].state);
-	return !found ? FAULT_NONE : others ? FAULT_AMONG_OTHERS : FAULT_ALONE;
+	if (!found)
+		return FAULT_NONE;
+	return others ? FAULT_AMONG_OTHERS : FAULT_ALONE;
 }
 
 enum fault auto_fault(struct server_core *core, const struct host *h, const char *object)
@@ -222,9 +220,7 @@ enum fault auto_fault(struct server_core *core, const struct host *h, const char
 	return fault;
 }
 
-/* ---- the basis ---- */
-
-/* Empties `part`. */
+/* Append the hash of `part` to `out`, and empty `part`. */
 static void add_hash(struct buf *out, struct buf *part)
 {
 	char hash[SHA256_HEX];
@@ -293,7 +289,6 @@ const char *auto_basis(struct server_core *core, const struct host *h, const cha
 {
 	struct doc **cache = &changes_of(core)->bases;
 	CLEANUP_FREE char *key = xasprintf("%s %s", h->name, object);
-	const char *basis;
 
 	if (!str_eq(doc_get_str(*cache, "commit", ""), core->accepted)) {
 		doc_free(*cache);
@@ -305,6 +300,5 @@ const char *auto_basis(struct server_core *core, const struct host *h, const cha
 
 		doc_set_str(*cache, key, made);
 	}
-	basis = doc_get_str(*cache, key, "");
-	return basis;
+	return doc_get_str(*cache, key, "");
 }

@@ -8,7 +8,6 @@
 #include "base/mem.h"
 #include "server/change/auto_rule/auto_rule.h"
 
-/* Heap. */
 static char *describe_state(const struct auto_rule *k)
 {
 	char until[TIME_RFC3339];

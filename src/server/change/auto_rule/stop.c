@@ -1,5 +1,7 @@
-/* When an auto rule may start, and when it stops. Only a new approval ends a stop. The functions
- * that detect a stop return its reason on the heap, or NULL. */
+/*
+ * When an auto rule may start, and when it stops. A stopped rule needs a new approval. The
+ * functions that detect a stop return its reason on the heap, or NULL.
+ */
 #include "config.h"
 
 #include <stdlib.h>
@@ -16,7 +18,7 @@
 #define ABSENCE_MS (7 * AUTO_DAY_MS)
 #define CLOCK_STEP_MS 60000 /* how far time synchronisation may set the clock back */
 
-/* Findings do not name their cluster, so a weak one stops the rules of all hosts. */
+/* Findings do not name their cluster, so any cluster without spare votes stops all auto rules. */
 static char *cluster_stop(const struct autonomy *a)
 {
 	bool exists = false, known = false;
@@ -30,7 +32,8 @@ static char *cluster_stop(const struct autonomy *a)
 			continue;
 		change_read_quorum(&h, f, a->now_ms);
 		if (h.spare >= 0 && h.spare < h.votes)
-			return xstrdup("too much is broken: the cluster survives no further loss");
+			return xstrdup(
+				"too much is broken: the cluster cannot lose another member");
 		exists = true;
 		known = known || h.spare >= 0;
 	}
@@ -68,7 +71,7 @@ static char *basis_stop(const struct autonomy *a, const struct auto_rule *k, con
 			 : NULL;
 }
 
-static bool is_back(const struct autonomy *a, const struct auto_case *c)
+static bool fault_has_returned(const struct autonomy *a, const struct auto_case *c)
 {
 	int64_t swept = a->snap->sweep.started_ms;
 	const struct host *h = fleet_host(a->core->estate->fleet, c->host);
@@ -104,7 +107,7 @@ static const char *trouble_of(const struct autonomy *a, const struct auto_case *
 		return "corrected";
 	if (has_failed(c))
 		return "failed";
-	return is_back(a, c) ? "back within 24 h" : NULL;
+	return fault_has_returned(a, c) ? "back within 24 h" : NULL;
 }
 
 static char *history_stop(const struct autonomy *a, const struct auto_rule *k)
@@ -127,7 +130,7 @@ static char *grant_stop(const struct autonomy *a, const struct auto_rule *k)
 	char *why;
 
 	if (as_root_object(k->object))
-		return xstrdup("as good as root: remove the rule from policy.yml");
+		return xstrdup("as good as root access: remove the rule from policy.yml");
 	if ((why = basis_stop(a, k, k->grant->basis)))
 		return why;
 	if ((why = history_stop(a, k)))
@@ -143,7 +146,7 @@ static char *grant_stop(const struct autonomy *a, const struct auto_rule *k)
 	return estate_stop(a);
 }
 
-/* `host` NULL counts all hosts of the auto rule. */
+/* Return a reason if the budget is used up on `host` or, if that is NULL, on all hosts together. */
 static char *budget_stop(const struct autonomy *a, const struct auto_rule *k,
 	const struct budget *b, const char *host)
 {

@@ -9,7 +9,7 @@
 
 #define HELD_MAX ((size_t)1 << 20)
 
-/* change_drop_plans keeps the files that begin with the name of a plan. Heap. */
+/* The file name begins with the plan's hash, so that it is deleted with the plan. Caller frees. */
 static char *path_of(const struct server_core *core, const struct snap_proposal *p)
 {
 	return xasprintf("%s/%s.%s.output", core->paths.plans, p->plan, p->id);
@@ -54,7 +54,7 @@ int held_put_step(const struct server_core *core, const struct snap_proposal *p,
 	return step->held ? add_held(core, p, step, e) : 0;
 }
 
-/* {id} -> {steps}, as held_read gives them. */
+/* Request: {id}. Response: {steps}, as held_read gives them. */
 int handle_output(struct req *r, struct err *e)
 {
 	CLEANUP(proposal_row_finish) struct proposal_row row = {0};

@@ -8,12 +8,13 @@
 
 #include "server/change/state/state.h"
 
-/* Store a step run, and keep its `held` output; beyond 1 MiB for one change, that is dropped. Fails
- * if the store or the file cannot be written. */
+/*
+ * Store a step's result, and save its operator-only output, up to 1 MiB for each change. Fails if
+ * the store or the file cannot be written.
+ */
 int held_put_step(const struct server_core *core, const struct snap_proposal *p,
 	const struct step_run *step, struct err *e) WARN_UNUSED;
-/* [{phase, index, host, title, state, output}], in order; empty if nothing is kept. The caller
- * frees it. */
+/* Return the saved output as [{phase, index, host, title, state, output}]. Caller frees. */
 struct doc *held_read(const struct server_core *core, const struct snap_proposal *p);
 
 #endif

@@ -17,11 +17,11 @@
 #include "model/fleet/inspect_topic.h"
 
 #define HOSTS_MAX 100
-#define AT_ONCE_MAX 8
+#define CONCURRENT_MAX 8
 #define OBJECT_MAX 1024
 #define MATCH_MAX 200
-#define ANSWER_MAX ((size_t)256 << 10) /* as in inspect.sh */
-#define LACKS_LINE "lacks-line\n"      /* see refuse_for_line there */
+#define ANSWER_MAX ((size_t)256 << 10) /* must match the limit in inspect.sh */
+#define LACKS_LINE "lacks-line\n"      /* printed by refuse_for_line in inspect.sh */
 #define ANSWER_MS 45000
 #define LOG_LINES 60
 #define LINE_BYTES 1000
@@ -35,13 +35,13 @@ struct inspection {
 	char *match;
 	bool for_release;
 	struct strs hosts;
-	struct doc **answers; /* one for each host */
+	struct doc **answers; /* indexed like `hosts` */
 	size_t waiting;
 	inspected_fn *fn;
 	void *arg;
 };
 
-/* What one runner has said. */
+/* The parsed answer of one host's runner. */
 struct host_answer {
 	struct inspection *of;
 	const struct host *host;
@@ -50,7 +50,7 @@ struct host_answer {
 	bool is_public, is_current, has_data;
 };
 
-CORE_PART(under_way, int, NULL)
+CORE_PART(running_count, int, NULL)
 
 /* ---- what may be shown ---- */
 
@@ -61,7 +61,7 @@ static const struct reference_file *reference_of(const struct host_answer *a)
 	return refs_of_file(core->refs, core->estate->catalogue, a->host->name, buf_str(&a->path));
 }
 
-/* The rule is that of a review: see base/codec/redact/private.h. */
+/* True if the file's text may be shown. Reviews use the same rule (base/codec/redact/private.h). */
 static bool is_open(const struct host_answer *a)
 {
 	const struct reference_file *ref = reference_of(a);
@@ -91,7 +91,7 @@ static int take_file(
 	return 0;
 }
 
-/* A line for logs must not become a way to read private files. */
+/* A boundary line that allows reading logs must not give access to private files. */
 static int check_log(const struct host_answer *a, struct err *e)
 {
 	const struct reference_file *ref = reference_of(a);
@@ -160,19 +160,21 @@ static void set_lines(struct doc *answer, const struct inspection *x, struct buf
 		doc_set_int(answer, "omitted", (int64_t)first);
 }
 
-/* ---- the answers ---- */
+/* ---- parsing the answers ---- */
 
 static int read_line(struct host_answer *a, const char *line, struct err *e)
 {
 	CLEANUP_FREE char *boundary = NULL;
 	const char *value = line + strcspn(line, " ");
-	struct buf *to = str_starts(line, "path ")   ? &a->path
-			 : str_starts(line, "data ") ? &a->data
-						     : NULL;
+	struct buf *to = NULL;
 	char hash[SHA256_HEX];
 
 	value += *value == ' ';
-	if (str_starts(line, "boundary ")) {
+	if (str_starts(line, "path ")) {
+		to = &a->path;
+	} else if (str_starts(line, "data ")) {
+		to = &a->data;
+	} else if (str_starts(line, "boundary ")) {
 		boundary = boundary_text(a->host);
 		sha256_hex(hash, boundary, strlen(boundary));
 		a->is_current = str_eq(hash, value);
@@ -207,7 +209,7 @@ static int read_answer(struct host_answer *a, const struct transport_result *r, 
 	return e->code ? -1 : 0;
 }
 
-/* Takes the answers. */
+/* Move the answers into a list, merging those of hosts that answered the same. */
 static struct doc *group_answers(struct inspection *x)
 {
 	struct doc *list = doc_new_list();
@@ -229,13 +231,13 @@ static struct doc *group_answers(struct inspection *x)
 	return list;
 }
 
-static void end_one(void *arg)
+static void end_host(void *arg)
 {
 	struct inspection *x = arg;
 
 	if (--x->waiting)
 		return;
-	--*under_way(x->core);
+	--*running_count(x->core);
 	x->fn(x->arg, group_answers(x));
 	core_return(x->core);
 	strs_finish(&x->hosts);
@@ -257,10 +259,10 @@ static void on_answer(void *arg, struct transport_result *result)
 		set_lines(answer, a->of, &text);
 	buf_finish(&a->path);
 	buf_finish(&a->data);
-	end_one(a->of);
+	end_host(a->of);
 }
 
-/* ---- asking ---- */
+/* ---- querying the hosts ---- */
 
 /* `path` is NULL unless the text of a file is asked for. */
 static int ask_host(
@@ -280,7 +282,7 @@ static int ask_host(
 	runner_send(&env,
 		&(struct runner_request){.host = h,
 			.identity = x->topic ? IDENTITY_READ : IDENTITY_APPLY,
-			.aside = true, /* or an agent could keep the sweep from the host */
+			.aside = true, /* inspections must not delay the host's sweep */
 			.text = request,
 			.wait_ms = ANSWER_MS},
 		on_answer,
@@ -297,9 +299,9 @@ int inspect_start(struct server_core *core, const struct inspect_spec *spec, ins
 	CLEANUP(buf_finish) struct buf request = {0};
 	struct inspection *x;
 
-	if (spec->topic && *under_way(core) >= AT_ONCE_MAX)
+	if (spec->topic && *running_count(core) >= CONCURRENT_MAX)
 		return err_set(e, ERR_BUSY, "%d inspections are under way: wait for their answers",
-			AT_ONCE_MAX);
+			CONCURRENT_MAX);
 	if (spec->topic) {
 		buf_addf(&request, "inspect\n%s %s", spec->topic->name,
 			spec->object ? spec->object : "");
@@ -318,7 +320,7 @@ int inspect_start(struct server_core *core, const struct inspect_spec *spec, ins
 			    .arg = arg},
 		sizeof *x);
 	strs_copy(&x->hosts, spec->hosts);
-	++*under_way(core);
+	++*running_count(core);
 	core_borrow(core);
 	for (size_t i = 0; i < x->hosts.n; i++) {
 		struct err why;
@@ -327,11 +329,11 @@ int inspect_start(struct server_core *core, const struct inspect_spec *spec, ins
 		if (ask_host(x, i, buf_str(&request), is_file ? spec->object : NULL, &why))
 			doc_set_str(x->answers[i], "problem", why.msg);
 	}
-	loop_timer_add(core->loop, 0, end_one, x);
+	loop_timer_add(core->loop, 0, end_host, x);
 	return 0;
 }
 
-/* ---- the request ---- */
+/* ---- the `inspect` request ---- */
 
 int inspect_hosts(struct strs *out, const struct req *r, size_t max, struct err *e)
 {
@@ -381,7 +383,7 @@ static void on_inspected(void *arg, struct doc *answers)
 	req_answer(arg, result);
 }
 
-/* {host, topic, name?, match?} -> {answers}, as for inspected_fn. Nothing is stored. */
+/* Request: {host, topic, name?, match?}. Response: {answers}; see inspected_fn. */
 int handle_inspect(struct req *r, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};

@@ -14,7 +14,7 @@
 #include "store/read.h"
 #include "server/sweep/batch.h"
 
-#define PARTS_MAX 6 /* fewer than the inspections that may run at once */
+#define PARTS_MAX 6 /* logs per request; below the limit of concurrent inspections */
 
 struct log_request {
 	struct req *r;
@@ -40,7 +40,7 @@ static void add_failing_items(
 			strs_add(out, f.items[i].name);
 }
 
-/* Replace the placeholders in an entry of `logs`. Caller frees. */
+/* Replace the placeholders in an entry of `logs`. The caller frees the result. */
 static char *fill_in(const char *entry, const char *item)
 {
 	const char *dot = strrchr(item, '.');
@@ -90,7 +90,7 @@ static void on_inspected(void *arg, struct doc *answers)
 	end_part(part->of);
 }
 
-/* `entry` is "TOPIC NAME". */
+/* Start fetching one log. `entry` has the form "TOPIC NAME". */
 static void start_part(struct log_request *l, const struct strs *hosts, const char *entry)
 {
 	CLEANUP_FREE char *command = xasprintf("inspect %s", entry);

@@ -22,11 +22,11 @@
 #include "store/changes/topic.h"
 
 #define HOSTS_MAX 32
-#define WAITING_MAX 5 /* of one login */
+#define WAITING_MAX 5 /* unanswered questions per user */
 #define HOURLY_MAX 30
 #define HOUR_MS ((int64_t)3600 * 1000)
 #define COMMAND_MAX 2000
-#define TEXT_MAX ((size_t)32 << 10) /* of one answer: somebody has to read it */
+#define TEXT_MAX ((size_t)32 << 10) /* limit for one answer, which an operator has to read */
 #define FILE_MAX ((size_t)16 << 20)
 #define RUNNING "its command was started"
 #define HAS_RUN "it has run: read the answer, then release or reject it"
@@ -36,8 +36,7 @@ struct question {
 	struct req *r;
 	struct proposal_row row;
 	struct doc *source;
-	struct doc *
-		answers; /* as for inspected_fn, with a `title` for the output of a step; or NULL */
+	struct doc *answers; /* see inspected_fn; NULL until there is an answer */
 };
 
 static void question_finish(struct question *q)
@@ -53,7 +52,7 @@ static char *answer_path(const struct question *q)
 	return xasprintf("%s/%s.answer", q->r->core->paths.plans, q->row.p.plan);
 }
 
-/* Takes `d`. Heap. */
+/* Convert `d` to JSON text, and free `d`. The caller frees the result. */
 static char *as_json(struct doc *d)
 {
 	struct buf json = {0};
@@ -63,7 +62,7 @@ static char *as_json(struct doc *d)
 	return buf_take(&json);
 }
 
-/* Keep the answers, each cut to what can be read. */
+/* Write the answers to the question's file, each truncated to TEXT_MAX. */
 static int put_answers(struct question *q, const struct doc *answers, struct err *e)
 {
 	CLEANUP_FREE char *path = answer_path(q), *json = NULL;
@@ -117,7 +116,7 @@ bool question_is_named(const struct req *r)
 
 /* ---- the review ---- */
 
-/* "" unless it asks for a command. Heap. */
+/* Return the question's command in shell syntax, or "" if it has none. Caller frees. */
 static char *command_of(const struct question *q)
 {
 	CLEANUP(strs_finish) struct strs argv = {0};
@@ -133,7 +132,6 @@ static const char *text_of(const struct doc *answer)
 	return doc_get_str(answer, "text", doc_get_str(answer, "problem", ""));
 }
 
-/* Heap. */
 static char *hosts_of(const struct doc *answer)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};
@@ -193,7 +191,7 @@ static void make_review(struct review *v, const struct question *q)
 	review_add(v, REVIEW_END, "(end of question)");
 }
 
-/* `question` says what an approval does. */
+/* Build the verdict for clients. Its key `question` says what approving would do. */
 static struct doc *verdict_of(const struct question *q)
 {
 	struct doc *d = doc_new_map();
@@ -252,7 +250,7 @@ static void on_run(void *arg, struct doc *answers)
 		change_answer(r, &q.row);
 }
 
-/* The note is stored first, so that no crash and no second operator makes it run twice. */
+/* Store the note first, so that a crash or a second operator cannot run the command twice. */
 static int run_command(struct question *q, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs argv = {0};
@@ -327,14 +325,14 @@ int question_approve(struct req *r, struct err *e)
 	return 0;
 }
 
-/* ---- asking ---- */
+/* ---- creating a question ---- */
 
 static int check_limits(const struct req *r, struct err *e)
 {
 	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
 	size_t waiting = 0, recent = 0;
 
-	if (reader_update(r->core->reader, &snap, 0, e)) /* without findings */
+	if (reader_update(r->core->reader, &snap, 0, e))
 		return -1;
 	for (const struct snap_proposal *p = snap->proposals;
 		p && p < snap->proposals + snap->proposal_count; p++) {
@@ -374,7 +372,7 @@ static int store_question(struct question *q, const struct doc *answers, struct 
 	return store_put_proposal(core->store, &q->row, e) ? -1 : audit_question(q, "asked", e);
 }
 
-/* Answers the request. Takes `answers`, which is NULL for a command. */
+/* Store the question and answer the request. Frees `answers`, which is NULL for a command. */
 static void end_asking(void *arg, struct doc *answers)
 {
 	CLEANUP_FREE struct question *q = arg;
@@ -409,8 +407,8 @@ static int read_command(struct question *q, struct err *e)
 		const struct host *h = fleet_host(q->r->core->estate->fleet, q->row.p.hosts.v[i]);
 
 		if (!host_has_runner(h) || host_is_own_account(h))
-			return err_set(e, ERR_REFUSED, "%s has no account without rights: %s",
-				h->name,
+			return err_set(e, ERR_REFUSED,
+				"%s has no unprivileged account for commands: %s", h->name,
 				host_has_runner(h) ? "that needs `opsdeck setup`, so propose a "
 						     "command step instead"
 						   : "an operator must run `opsdeck host enrol`");
@@ -460,7 +458,7 @@ static int read_file(struct question *q, const char *path, struct err *e)
 	return inspect_hosts(&q->row.p.hosts, q->r, HOSTS_MAX, e);
 }
 
-/* *answers is set for the output of a change. */
+/* Parse the request. If it asks for the output of a change, set *answers to that output. */
 static int read_question(struct doc **answers, struct question *q, struct err *e)
 {
 	static const struct load_text why = {
@@ -472,14 +470,15 @@ static int read_question(struct doc **answers, struct question *q, struct err *e
 	char plan[SHA256_HEX];
 
 	if (!!file + !!output + !!doc_get(r->args, "command") != 1)
-		return err_set(e, ERR_INPUT, "a question has one of command, file and output");
+		return err_set(
+			e, ERR_INPUT, "a question needs exactly one of command, file and output");
 	if (load_text(&(struct load){.name = "question", .e = e}, r->args, "the question", &why,
 		    &q->row.reason) ||
 		secret_scan("the reason", q->row.reason, strlen(q->row.reason), e) ||
-		check_limits(r, e) ||
-		(file		 ? read_file(q, file, e)
-			: output ? read_output(answers, q, output, e)
-				 : read_command(q, e)))
+		check_limits(r, e))
+		return -1;
+	if ((file && read_file(q, file, e)) || (output && read_output(answers, q, output, e)) ||
+		(!file && !output && read_command(q, e)))
 		return -1;
 	random_hex(plan, (SHA256_HEX - 1) / 2);
 	q->row.p.plan = xstrdup(plan);
@@ -492,7 +491,7 @@ static int read_question(struct doc **answers, struct question *q, struct err *e
 
 /*
  * {reason, agent?} with {command, host}, {file, host} or {output: ID} -> as change_answer. A file
- * is read at once, since the server may read it anyway.
+ * is read immediately, since the server may read it anyway.
  */
 int handle_question(struct req *r, struct err *e)
 {

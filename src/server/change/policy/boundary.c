@@ -5,13 +5,13 @@
 #include "server/change/policy/internal.h"
 #include "config/runner/boundary.h"
 
-/* Why the step is outside, and what would bring it inside. Heap. */
+/* Explain why the boundary does not allow the step, and which line would. Caller frees. */
 static char *explain_outside(const struct host *h, const struct step *s, const struct catalogue *c)
 {
 	CLEANUP_FREE char *words = step_words(s), *line = xasprintf("may %s", words);
 
 	if (!boundary_could_allow(h, s))
-		return xasprintf("no line can allow `%s` on %s", words, h->name);
+		return xasprintf("no boundary line can allow `%s` on %s", words, h->name);
 	if (boundary_line_as_root(line, c))
 		return xasprintf(
 			"%s has no line for `%s`; one would be as good as root", h->name, words);

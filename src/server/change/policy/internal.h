@@ -1,6 +1,4 @@
-/*
- * Private to this directory: the parts of a verdict. Each makes it stricter, never milder.
- */
+/* Private to this directory. The judge_* functions can only make a verdict stricter. */
 #ifndef OPSDECK_SERVER_CHANGE_POLICY_INTERNAL_H
 #define OPSDECK_SERVER_CHANGE_POLICY_INTERNAL_H
 
@@ -13,19 +11,21 @@
 
 /* Make the verdict at least as strict as `to`. Return true if `rule` now decides it. */
 bool raise_action(struct verdict *v, enum action to, const char *rule, const char *reason);
-/* What a proposal does, one after the other: its steps, the rollback steps, and the verify
- * commands, which act like steps. Set *out, borrowed; false for the i-th if it only looks. */
+/*
+ * Iterate over all that a proposal runs: steps, rollback steps, then verify entries. act_at sets
+ * *out to a shallow copy of entry i, and returns false for a verify entry that is only a check.
+ */
 size_t act_count(const struct proposal *p);
 bool act_at(const struct proposal *p, size_t i, struct step *out);
-/* Why the step is outside of the scope, in a few words; NULL if it is inside. Heap. */
+/* Return why the scope of a rule or limit does not match the step, or NULL. Caller frees. */
 char *scope_mismatch(
 	const struct policy_scope *scope, const struct decide_input *in, const struct step *s);
-/* Judge every step, rollback step and verify command by the rules of policy.yml and our own. */
+/* Judge every step, rollback step and verify command by policy.yml and the built-in rules. */
 void judge_steps(struct verdict *v, const struct decide_input *in);
 
 /* ---- limits.c ---- */
 
-/* Hold the limits of policy.yml against what the server knows. They can only refuse. */
+/* Forbid the change if it violates a limit in policy.yml. */
 void judge_limits(struct verdict *v, const struct decide_input *in);
 
 /* ---- boundary.c ---- */
@@ -33,12 +33,12 @@ void judge_limits(struct verdict *v, const struct decide_input *in);
 /* Find the steps that leave their host's boundary, and who must permit them. */
 void judge_boundary(struct verdict *v, const struct decide_input *in);
 
-/* ---- review_lead.c ---- */
+/* ---- review_summary.c ---- */
 
 /* Say what the change does, what for, its risks, how it is checked, and what happens if that fails.
  * `steps` has the lines of the steps. */
-void review_lead(struct review *v, const struct decide_review *in, const struct review *steps);
-/* What follows the tag in a line that a type has shown; NULL if it has another tag. */
+void review_summary(struct review *v, const struct decide_review *in, const struct review *steps);
+/* If a line of a step type's `show` output begins with `tag`, return the rest; otherwise NULL. */
 const char *shown_with_tag(const char *line, const char *tag);
 
 #endif

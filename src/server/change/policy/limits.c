@@ -8,7 +8,7 @@
 #include "config/proposal/review.h"
 #include "model/fleet/hours.h"
 
-/* The hosts of all steps that the limit is about. False if there is no such step. */
+/* Collect the hosts of the steps that the limit applies to. Return false if it applies to none. */
 static bool hosts_in_scope(
 	struct strs *hosts, const struct policy_limit *l, const struct decide_input *in)
 {
@@ -28,7 +28,7 @@ static bool hosts_in_scope(
 	return any;
 }
 
-/* Each returns why the limit does not hold (heap), or NULL. */
+/* The check_* functions return why the limit is violated, or NULL. The caller frees the result. */
 
 static char *check_window(const struct policy_limit *l, const struct decide_input *in)
 {
@@ -37,10 +37,10 @@ static char *check_window(const struct policy_limit *l, const struct decide_inpu
 	if (!l->window.n || hours_any_contain(&l->window, in->week_minute))
 		return NULL;
 	hours = strs_join(&l->window, ", ");
-	return xasprintf("changes are made %s only", hours);
+	return xasprintf("changes are allowed only during %s", hours);
 }
 
-/* `host` NULL counts the changes of all hosts. */
+/* Count recent changes on `host` or, if that is NULL, on all hosts. */
 static char *check_budget(const struct budget *b, const struct decide_input *in, const char *host)
 {
 	int64_t since = in->now_ms - b->in_ms, oldest = in->now_ms;
@@ -86,7 +86,7 @@ static char *check_backup(int64_t limit_ms, const struct decide_input *in, const
 			"the checks do not show that all backups of %s are from the last %s", host,
 			limit);
 	age_format(age, h->backup_age_ms);
-	return xasprintf("the last backup of %s is %s old, and %s are allowed", host, age, limit);
+	return xasprintf("the last backup of %s is %s old, and the limit is %s", host, age, limit);
 }
 
 /* Findings do not name their cluster, so this counts all members as one cluster. */
@@ -100,7 +100,7 @@ static int votes_of(const struct decide_input *in, const struct strs *hosts)
 	return votes;
 }
 
-/* True if the cluster can spare this host, but the order of the steps takes others with it. */
+/* True if the cluster can spare this host, but not all the hosts that the plan changes with it. */
 static bool takes_too_many(
 	int keep, const struct decide_input *in, const struct strs *hosts, const char *host)
 {
@@ -162,11 +162,11 @@ void judge_limits(struct verdict *v, const struct decide_input *in)
 		bool concerned = hosts_in_scope(&hosts, l, in);
 		CLEANUP_FREE char *why = concerned ? check_limit(l, in, &hosts) : NULL;
 
-		strs_addf(&v->explain, "%s: %s%s", name,
-			!concerned ? "not about this change"
-			: why	   ? "refuses, "
-				   : "holds",
-			why ? why : "");
+		if (why)
+			strs_addf(&v->explain, "%s: refuses, %s", name, why);
+		else
+			strs_addf(&v->explain, "%s: %s", name,
+				concerned ? "holds" : "not about this change");
 		v->is_final = v->is_final || (concerned && l->runbook && str_empty(in->p->runbook));
 		for (size_t k = 0; k < hosts.n; k++)
 			v->is_final = v->is_final ||
@@ -191,9 +191,7 @@ char *decide_quorum(const struct decide_input *in)
 	return why;
 }
 
-/* ---- the risks ---- */
-
-/* The smallest margin at any time of the change; nothing if no host is in a cluster. */
+/* Add a risk line with the fewest spare quorum votes during the change, if there is a cluster. */
 static void add_margin(struct review *out, const struct decide_input *in, const struct strs *hosts)
 {
 	const struct decide_host *worst = NULL;
@@ -231,7 +229,7 @@ static void add_margin(struct review *out, const struct decide_input *in, const 
 			"quorum margin %d (%d without %s)", worst->spare, margin, who);
 }
 
-/* The worst of the hosts. */
+/* Add a risk line for the host whose backup is missing or oldest. */
 static void add_backup(struct review *out, const struct decide_input *in, const struct strs *hosts)
 {
 	const struct decide_host *worst = NULL;

@@ -8,12 +8,11 @@
 static void judge_freeze(struct verdict *v, const struct decide_input *in)
 {
 	const struct policy *p = in->policy;
-	const char *why = in->frozen	     ? in->frozen
-			  : !p || !p->freeze ? NULL
-			  : p->freeze_reason ? p->freeze_reason
-					     : "changes are frozen";
+	const char *why = in->frozen;
 	CLEANUP_FREE char *reason = NULL;
 
+	if (!why && p && p->freeze)
+		why = p->freeze_reason ? p->freeze_reason : "changes are frozen";
 	if (!why)
 		return;
 	strs_addf(&v->explain, "freeze: nothing is applied, %s", why);

@@ -27,7 +27,7 @@ static void add_prose(struct review *v, const char *text)
 			review_addf(v, REVIEW_TEXT, SAFE_TEXT, "%s", lines.v[i]);
 }
 
-/* A host must not add lines that pass for the data of a step. */
+/* Add the host's preview of a step. If the step has data, drop diff lines, which could fake it. */
 static void add_shown(struct review *v, const struct target *t, bool has_data)
 {
 	static const struct {
@@ -64,7 +64,7 @@ static void add_reference(struct review *v, const struct decide_review *in, size
 		v, *old ? buf_str(&plain) : NULL, plain.len, s->content, s->content_len, true);
 }
 
-/* True if the new text has a line with a token that the old one lacks. */
+/* True if a line with a secret token is new or changed in the new text. */
 static bool moves_secret(const char *old, const char *new)
 {
 	CLEANUP(strs_finish) struct strs was = {0}, is = {0};
@@ -157,7 +157,7 @@ static void add_policy(struct review *v, const struct verdict *verdict)
 		verdict->reason ? ": " : "", verdict->reason ? verdict->reason : "");
 }
 
-/* As in "120s; from step 3, 600s". Left out if the proposal keeps the times of the types. */
+/* List the timeouts, as in "120s; from step 3, 600s", unless all are the defaults. */
 static void add_timeouts(struct review *v, const struct decide_review *in)
 {
 	const struct proposal *p = in->p;
@@ -204,7 +204,7 @@ static void add_details(struct review *v, const struct decide_review *in)
 	review_add_detail(v, "Plan", SAFE_ASCII, "%s", in->plan);
 }
 
-/* One line for each of the texts, which may be NULL. */
+/* Add one review line for each text. `texts` may be NULL. */
 static void add_quotes(struct review *v, const char *name, const struct strs *texts)
 {
 	for (size_t i = 0; texts && i < texts->n; i++) {
@@ -222,7 +222,7 @@ void decide_review(struct review *v, const struct decide_review *in)
 
 	add_steps(&steps, in);
 	review_addf(v, REVIEW_TITLE, SAFE_TEXT, "%s  %s", in->p->id ? in->p->id : "", in->p->title);
-	review_lead(v, in, &steps);
+	review_summary(v, in, &steps);
 	add_quotes(v, "Note", in->notes);
 	add_quotes(v, "Earlier", in->rejections);
 	if (in->p->what_changed) {

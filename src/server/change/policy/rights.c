@@ -1,4 +1,4 @@
-/* What the agent may do on a host, in words: its boundary, as policy.yml judges each line. */
+/* Describe what the agent may do on a host, by applying policy.yml to each boundary line. */
 #include "config.h"
 
 #include <fnmatch.h>
@@ -31,7 +31,7 @@ static enum action judge_alone(const struct rights *r, struct step s, char *obje
 	return v.action;
 }
 
-/* The most that a step of this line is known to need. In a boundary, * also matches slashes. */
+/* Return the strictest known verdict for steps that a boundary line allows; its * matches / too. */
 static enum action judge_line(const struct rights *r, const struct step *s, const char *rest)
 {
 	CLEANUP_FREE char *line = xasprintf("may %s %s %s", s->type, s->verb, rest);
@@ -48,8 +48,7 @@ static enum action judge_line(const struct rights *r, const struct step *s, cons
 	return action;
 }
 
-/* `words` are "may TYPE VERB OBJECT [PARAM...]". The verbs of a pattern may be judged differently.
- */
+/* List each verb of the boundary line "may TYPE VERB OBJECT [PARAM...]" under its verdict. */
 static void add_steps(struct rights *r, const struct strs *words)
 {
 	const struct step_type *type = catalogue_type(r->in.catalogue, words->v[1]);

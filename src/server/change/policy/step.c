@@ -25,15 +25,13 @@ bool raise_action(struct verdict *v, enum action to, const char *rule, const cha
 	return true;
 }
 
-/* ---- what a step does ---- */
-
 static const char *const destructive_programs[] = {"rm", "rmdir", "shred", "dd", "wipefs",
 	"blkdiscard", "mkswap", "sgdisk", "parted", "fdisk", "lvremove", "vgremove", "pvremove",
 	"shutdown", "reboot", "poweroff", "halt", "userdel", "groupdel", "truncate", "kill",
 	"killall", "pkill", NULL};
 
 static const struct {
-	const char *program, *arguments[8]; /* each of these makes it destructive */
+	const char *program, *arguments[8]; /* any of these arguments makes it destructive */
 } destructive_commands[] = {
 	{"zfs", {"destroy", "rollback"}},
 	{"zpool", {"destroy", "labelclear"}},
@@ -59,7 +57,7 @@ static bool step_is_destructive(const struct step *s, const struct catalogue *c)
 	if (!s->argv.n)
 		return type && strs_has(&type->destructive, s->verb);
 	program = path_base(s->argv.v[0]);
-	/* Nobody can tell what a script does. */
+	/* A script could do anything, so it counts as destructive. */
 	if (step_script(s) || str_starts(program, "mkfs") || str_in(program, destructive_programs))
 		return true;
 	for (size_t i = 0; i < sizeof destructive_commands / sizeof *destructive_commands; i++) {
@@ -99,8 +97,6 @@ bool act_at(const struct proposal *p, size_t i, struct step *out)
 		.argv = c->argv};
 	return c->type == VERIFY_COMMAND;
 }
-
-/* ---- is a rule about it? ---- */
 
 static bool matches_one(const struct strs *patterns, const char *text)
 {
@@ -152,7 +148,7 @@ char *scope_mismatch(
 	const char *path = step_changes_path(s) || step_is(s, TYPE_REFERENCE) ? s->object : NULL;
 
 	if (scope->types.n && !strs_has(&scope->types, s->type))
-		return not_among("the kind is not", &scope->types);
+		return not_among("the step type is not", &scope->types);
 	if (scope->destructive && !step_is_destructive(s, in->catalogue))
 		return xstrdup("it is not destructive");
 	if (scope->paths.n && !matches_one(&scope->paths, path) &&
@@ -171,8 +167,6 @@ char *scope_mismatch(
 	return scope->groups.n ? not_among("the host is not in", &scope->groups)
 			       : not_among("the host has no tag", &scope->tags);
 }
-
-/* ---- rules of our own ---- */
 
 /* The reason why a step needs a typed confirmation whatever policy.yml says, or NULL.
  * `is_reference`: the step restores what the accepted reference says. */
@@ -204,8 +198,6 @@ static const char *demands_typed(
 	return step_is(s, TYPE_REFERENCE) ? as_root_reference(s->object) : NULL;
 }
 
-/* ---- the judgement ---- */
-
 static char *step_title(const struct step *s)
 {
 	CLEANUP_FREE char *argv = strs_join(&s->argv, " ");
@@ -214,8 +206,10 @@ static char *step_title(const struct step *s)
 		s->host ? " on " : "", s->host ? s->host : "");
 }
 
-/* Return the first rule that is about the step, or NULL. Explains why those before it are not.
- * A rule for a former name covers only a part of the file, so a stricter one may follow it. */
+/*
+ * Return the first rule that matches the step, or NULL, and explain why earlier rules do not. A
+ * rule for a former name of exceptions.yml can be overridden by a stricter rule after it.
+ */
 static const struct policy_rule *find_rule(
 	struct verdict *v, const struct decide_input *in, const struct step *s)
 {
@@ -241,8 +235,9 @@ static const struct policy_rule *find_rule(
 	return found;
 }
 
-/* `s` is the step that is the cause, or NULL. */
-static void demand(struct verdict *v, enum action to, const struct step *s, const char *reason)
+/* Raise the verdict because of a built-in rule. `s` is the step that causes this, or NULL. */
+static void apply_builtin_rule(
+	struct verdict *v, enum action to, const struct step *s, const char *reason)
 {
 	CLEANUP_FREE char *named =
 		s && to == ACTION_FORBID ? xasprintf("%.200s: %s", s->object, reason) : NULL;
@@ -272,22 +267,22 @@ static void judge_step(
 	if (raise_action(v, rule ? rule->action : ACTION_TYPED, name, refusal))
 		v->from_policy_file = rule != NULL;
 	if (why)
-		demand(v, ACTION_TYPED, s, why);
+		apply_builtin_rule(v, ACTION_TYPED, s, why);
 	if (step_script(s) && !runbook_has_script(in->runbook, step_script(s)))
-		demand(v, ACTION_FORBID, s,
+		apply_builtin_rule(v, ACTION_FORBID, s,
 			"a script must be a shell block of the accepted runbook that the proposal "
 			"names, "
 			"with only its placeholders filled in");
 	else if (!step_script(s) && s->argv.n && runs_its_arguments(s->argv.v[0]))
-		demand(v, ACTION_FORBID, s,
+		apply_builtin_rule(v, ACTION_FORBID, s,
 			"the program runs other programs: use the command itself, or [/bin/bash, "
 			"-ec, "
 			"BLOCK] with a shell block of a runbook");
 	if (step_is_destructive(s, in->catalogue))
-		demand(v, ACTION_TYPED, s,
+		apply_builtin_rule(v, ACTION_TYPED, s,
 			step_script(s) ? "a script can do anything" : "it is destructive");
 	if (step_is_destructive(s, in->catalogue) && str_empty(in->p->runbook))
-		demand(v, ACTION_FORBID, s,
+		apply_builtin_rule(v, ACTION_FORBID, s,
 			"a destructive step needs a runbook, and the proposal has none: add "
 			"`runbook: NAME`");
 }
@@ -302,8 +297,8 @@ void judge_steps(struct verdict *v, const struct decide_input *in)
 			continue;
 		judge_step(v, in, &s, i < in->p->step_count && in->restores && in->restores[i]);
 		if (i >= verify_at && step_is_destructive(&s, in->catalogue))
-			demand(v, ACTION_FORBID, &s, "a verify command is destructive");
+			apply_builtin_rule(v, ACTION_FORBID, &s, "a verify command is destructive");
 	}
 	if (!in->p->step_count)
-		demand(v, ACTION_FORBID, NULL, "it has no steps");
+		apply_builtin_rule(v, ACTION_FORBID, NULL, "it has no steps");
 }

@@ -1,6 +1,4 @@
-/*
- * The short step {adopt: CHECK, host: HOST}: an adoption as a proposal, which agents may make.
- */
+/* Expand the shorthand step {adopt: CHECK, host: HOST}, with which agents propose an adoption. */
 #include "config.h"
 
 #include "base/mem.h"

@@ -1,4 +1,4 @@
-/* What a proposal needs, and its proposer should not have to think of. */
+/* Add the steps and checks that a proposal needs, so that its proposer need not write them. */
 #include "config.h"
 
 #include <fnmatch.h>
@@ -17,8 +17,6 @@
 #include "config/runner/runner.h"
 #include "config/gate/gate.h"
 
-/* ---- the boundary on the host ---- */
-
 static bool writes_boundary(const struct proposal *p, const char *host)
 {
 	for (size_t i = 0; i < p->step_count; i++)
@@ -27,7 +25,7 @@ static bool writes_boundary(const struct proposal *p, const char *host)
 	return false;
 }
 
-/* Add the step at the end, or before the reboot of its host. Takes what it points to. */
+/* Insert the step at the end, or before its host's reboot. The proposal then owns its strings. */
 static void insert_step(struct proposal *p, const struct step *s)
 {
 	size_t at = 0;
@@ -69,9 +67,7 @@ static int follow_boundaries(struct proposal *p, const struct fleet *f, struct e
 	return 0;
 }
 
-/* ---- the list of root's commands ---- */
-
-/* A revert or an edited proposal has such a step already, perhaps with an older text. */
+/* Add a step that writes the gate's list of root commands, or replace an existing such step. */
 static void put_root_list(struct proposal *p, const struct host *h, const char *text)
 {
 	struct step new = {.type = xstrdup(TYPE_FILE),
@@ -91,8 +87,10 @@ static void put_root_list(struct proposal *p, const struct host *h, const char *
 	insert_step(p, &new);
 }
 
-/* A check that is turned on, or gets another param, would otherwise not be listed until the
- * next enrolment. A fleet.yml with an error is refused later, with a better message. */
+/*
+ * If the proposal changes a host's checks or params, also update the commands that its gate may run
+ * as root. An invalid fleet.yml is ignored here and refused later, with a better message.
+ */
 static void follow_root_list(struct proposal *p, const struct estate *in)
 {
 	CLEANUP(fleet_freep) struct fleet *then = proposal_fleet(p);
@@ -110,8 +108,6 @@ static void follow_root_list(struct proposal *p, const struct estate *in)
 			put_root_list(p, h, new);
 	}
 }
-
-/* ---- the images of a compose file ---- */
 
 /* Add the values of the lines "image: NAME". */
 static void find_images(struct strs *out, const char *text)
@@ -146,7 +142,7 @@ static void find_new_images(struct strs *out, const struct server_core *core, co
 			strs_add(out, new.v[i]);
 }
 
-/* The host sees a new compose file only after the approval, too late to show the digests. */
+/* Pass the images of a new compose file as a param, so that the review can show their digests. */
 static void name_images(struct step *s, const struct server_core *core, const struct proposal *p)
 {
 	const struct step_type *image = catalogue_type(core->estate->catalogue, "image");
@@ -168,9 +164,7 @@ static void name_images(struct step *s, const struct server_core *core, const st
 		strmap_set(&s->params, "images", list);
 }
 
-/* ---- the checks that a type asks for ---- */
-
-/* A check that is not ok now could not tell whether the step has done harm. */
+/* Add verify entries for the step. Skip checks that already fail, since they prove nothing. */
 static void add_checks(struct proposal *p, const struct step *s, const struct estate *in,
 	const struct snapshot *snap)
 {
@@ -203,7 +197,7 @@ static void add_checks(struct proposal *p, const struct step *s, const struct es
 	}
 }
 
-/* Within a wave, nothing waits for a host to come back. */
+/* Refuse steps after a reboot in the same wave: they would not wait for the host to come up. */
 static int check_reboot(const struct proposal *p, const struct step *s, struct err *e)
 {
 	if (!step_is(s, TYPE_REBOOT))

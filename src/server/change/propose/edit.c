@@ -1,4 +1,4 @@
-/* The short step {file: PATH, edit: [{old: TEXT, new: TEXT}]}. */
+/* Expand the shorthand step {file: PATH, edit: [{old: TEXT, new: TEXT}]}. */
 #include "config.h"
 
 #include <string.h>
@@ -14,15 +14,15 @@
 
 #define EDITS_MAX 64
 
-/* What a short step may have beside the keys of a step. */
+/* Keys of a whole proposal that a shorthand step may also have. */
 static const char *const prose_keys[] = {
 	"title", "reason", "runbook", "expires", "what_changed", NULL};
 
 struct edit {
 	struct server_core *core;
-	const struct estate *estate; /* at the start */
+	const struct estate *estate; /* the configuration when the edit started */
 	struct doc *step;
-	struct change c; /* a plan that writes the file on each host, to have it read */
+	struct change c; /* a dummy plan, used only to read the file on each host */
 	adopt_fn *fn;
 	void *arg;
 };
@@ -49,9 +49,7 @@ static struct doc *full_step(const struct doc *step, const char *host, const cha
 	return d;
 }
 
-/* ---- editing ---- */
-
-/* `text` has tokens in place of secrets, so `old` cannot test a guess. */
+/* Apply one edit. Secrets in `text` are redacted, so `old` cannot be used to guess them. */
 static int replace_once(char **text, const struct doc *edit, size_t number, struct err *e)
 {
 	const char *old = doc_get_str(edit, "old", ""),
@@ -92,8 +90,8 @@ static int refuse_unseen(const struct edit *x, const struct target *t, struct er
 {
 	if (target_has(t, "absent"))
 		return err_set(e, ERR_INPUT,
-			"it does not exist: give its whole `content`, or first propose what brings "
-			"it");
+			"it does not exist: give its whole `content`, or first propose the change "
+			"that creates it");
 	if (file_is_secret(&fleet_host(x->estate->fleet, t->host)->secret_files, t->object))
 		return err_set(e, ERR_REFUSED, "it is secret, so its text cannot be edited");
 	if (target_has(t, "unread") || target_has(t, "hidden"))
@@ -120,8 +118,9 @@ static int add_step(struct doc *steps, const struct edit *x, const struct target
 		if (replace_once(&text, doc_at(edits, i), i + 1, e))
 			return -1;
 	if (broken_tokens(text) > broken_tokens(t->content))
-		return err_set(
-			e, ERR_INPUT, "an edit cuts through a [secret-...] token: take it whole");
+		return err_set(e, ERR_INPUT,
+			"an edit cuts through a [secret-...] token: include the whole token in "
+			"`old`");
 	doc_push(steps, d = full_step(x->step, t->host, text));
 	doc_set(d, "edited", doc_new_strn(id, strnlen(id, MANIFEST_COPY_LEN)));
 	return 0;
@@ -154,8 +153,6 @@ static void on_targets(void *arg, struct target *targets, const struct err *erro
 	core_return(core);
 }
 
-/* ---- reading the step ---- */
-
 static bool is_text(const struct doc *d)
 {
 	return doc_str(d) && strlen(doc_str(d)) == doc_str_len(d);
@@ -167,7 +164,8 @@ static int check_edits(const struct load *l, const struct doc *step)
 	const struct doc *edits = doc_get(step, "edit");
 
 	if (!doc_get(step, TYPE_FILE) || doc_get(step, "content"))
-		return load_err(l, step, "edit goes with `file`, in place of its content");
+		return load_err(
+			l, step, "`edit` needs `file`, and cannot be combined with `content`");
 	if (doc_type(edits) != DOC_LIST || !doc_len(edits) || doc_len(edits) > EDITS_MAX)
 		return load_err(l, edits,
 			"edit must be a list of 1 to %d maps like {old: TEXT, new: TEXT}",

@@ -1,6 +1,4 @@
-/*
- * What can be proposed for a host or a finding, and how the policy would judge it now.
- */
+/* List the steps that can be proposed for a host or a finding, with the policy's verdicts. */
 #include "config.h"
 
 #include <fnmatch.h>
@@ -17,13 +15,13 @@
 #include "config/proposal/proposal.h"
 #include "config/runner/boundary.h"
 
-/* Each verdict reads the store. Further steps are listed without one. */
+/* Computing a verdict reads the store, so options beyond this number are listed without one. */
 #define VERDICTS_MAX 40
 
 struct options {
 	struct server_core *core;
 	const struct host *host;
-	const struct check *check; /* NULL: all that the boundary allows */
+	const struct check *check; /* NULL to list every step that the boundary allows */
 	char *proposer;
 	struct doc *list;
 };
@@ -55,7 +53,7 @@ static void add_option(struct options *o, struct doc *step, struct proposal *p, 
 	proposal_finish(p);
 }
 
-/* Add `step`, which stands for the full `steps`. Takes both. */
+/* Add the shorthand `step` as an option, judged by its expansion `steps`. Consumes both. */
 static void add_steps(struct options *o, struct doc *step, struct doc *steps)
 {
 	CLEANUP(doc_freep) struct doc *d = doc_new_map();
@@ -82,9 +80,7 @@ static void add_step(struct options *o, struct doc *step)
 	add_steps(o, step, steps);
 }
 
-/* ---- for a host ---- */
-
-/* `words` is a `may` line. A pattern is no valid object, so such a step gets no verdict. */
+/* Add an option for a `may` line of the boundary. A name with a wildcard gets no verdict. */
 static void add_line(struct options *o, const struct strs *words, const char *verb)
 {
 	struct doc *step = new_step(o, words->v[1], words->v[3]), *option;
@@ -118,8 +114,6 @@ static void add_host(struct options *o)
 	}
 }
 
-/* ---- for a finding ---- */
-
 static void add_restore(struct options *o)
 {
 	struct doc *step = new_step(o, "restore", o->check->name);
@@ -143,7 +137,7 @@ static void push_reference(struct doc *steps, const struct options *o, const cha
 	doc_push(steps, step);
 }
 
-/* A note reports a new or missing file, an owner or a mode, unless it counts unchanged lines. */
+/* True if the diff reports a new or missing file, or a changed owner or mode. */
 static bool changes_manifest(const struct diff *d)
 {
 	for (size_t i = 0; i < d->line_count; i++)
@@ -168,7 +162,7 @@ static void add_adopt(struct options *o)
 	add_steps(o, new_step(o, "adopt", o->check->name), steps);
 }
 
-/* An agent takes an option for our own words, so its unit must be spelt out in the boundary. */
+/* Agents trust the options, so offer a restart only if the boundary names the unit literally. */
 static void add_item(struct options *o, const struct finding_item *item)
 {
 	bool is_unit = str_ends(item->name, ".service");
@@ -243,8 +237,10 @@ static struct doc *own_types(const struct catalogue *c)
 	return list;
 }
 
-/* {host, check?, agent?} -> {options, has_runner, types}: as change_options lists them, and a line
- * of help for each type of the ops repo. */
+/*
+ * {host, check?, agent?} -> {options, has_runner, types}, with the list from change_options, and a
+ * line of help for each step type that the ops repo defines.
+ */
 int handle_options(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;

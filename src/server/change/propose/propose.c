@@ -31,7 +31,7 @@
 
 #define WAITING_MAX 200
 #define WAITING_PER_USER_MAX 50
-#define HOURLY_PER_USER_MAX 100 /* the store keeps a row of each */
+#define HOURLY_PER_USER_MAX 100 /* limited because each proposal leaves a row in the store */
 #define HOUR_MS ((int64_t)3600 * 1000)
 
 static const char *name_of(const struct req *r)
@@ -56,7 +56,7 @@ static int read_argument(struct doc **out, const struct req *r, struct err *e)
 	return 0;
 }
 
-/* If the copy is the one that a MANIFEST names, the reference has its text. */
+/* If the step restores the host's saved copy of a reference, get its text from the reference. */
 static void find_copy_text(const struct server_core *core, struct step *s)
 {
 	CLEANUP(manifest_finish) struct manifest m = {0};
@@ -71,7 +71,6 @@ static void find_copy_text(const struct server_core *core, struct step *s)
 		str_set(&s->copy_text, f->data);
 }
 
-/* The plan contains the bytes themselves, as the accepted commit has them. */
 int change_fill_references(struct server_core *core, struct proposal *p, struct err *e)
 {
 	for (size_t i = 0; i < p->step_count; i++) {
@@ -104,7 +103,7 @@ static int check_content(const struct step *s, struct err *e)
 		return 0;
 	return err_set(e, found.code, "%s%s", found.msg,
 		step_is(s, TYPE_FILE) && !s->harmless
-			? "; if it is none, add `harmless: true` to the step"
+			? "; if it is not a secret, add `harmless: true` to the step"
 			: "");
 }
 
@@ -128,7 +127,7 @@ static int check_secrets(const struct proposal *p, struct err *e)
 	return 0;
 }
 
-/* A check that reads files as an archive gets their text, whatever the runner would withhold. */
+/* Refuse to put a named secret into a file that a check reads in full, bypassing the runner. */
 static int check_named_secrets(
 	const struct server_core *core, const struct proposal *p, struct err *e)
 {
@@ -200,9 +199,11 @@ static int try_fleet(struct server_core *core, const struct proposal *p, struct 
 	return changes_only_fleet(p) ? opsrepo_try(core, core->accepted, files, n, e) : 0;
 }
 
-/* Refuse a plan that already waits, and more proposals than anybody can review. An agent under an
- * operator's login does not use up the operator's share. `replaced` is NULL for a plan of the
- * server's own, which no agent may hold off. */
+/*
+ * Refuse a plan that already waits, and more proposals than anybody can review. An agent under an
+ * operator's login does not use up the operator's share. `replaced` is NULL for a plan that the
+ * server wrote; agents' proposals are then ignored, so that they cannot block it.
+ */
 static int check_waiting(struct server_core *core, const char *plan, const char *runbook,
 	const char *user, bool by_agent, const struct strs *replaced, struct err *e)
 {
@@ -210,7 +211,7 @@ static int check_waiting(struct server_core *core, const char *plan, const char 
 	int64_t hour_ago = clock_wall(core->clock) - HOUR_MS;
 	size_t waiting = 0, own = 0, recent = 0;
 
-	if (reader_update(core->reader, &snap, 0, e)) /* without findings */
+	if (reader_update(core->reader, &snap, 0, e))
 		return -1;
 	for (size_t i = 0; i < snap->proposal_count; i++) {
 		const struct snap_proposal *p = &snap->proposals[i];
@@ -264,7 +265,7 @@ static void fill_row(struct proposal_row *row, const struct server_core *core,
 	strs_copy(&row->p.hosts, &p->hosts);
 }
 
-/* An operator may replace any proposal that has not been approved. One that is closed stays so. */
+/* Handle the argument `replaces`, with which an operator replaces a waiting proposal. */
 static int find_replaced(struct strs *out, const struct req *r, struct err *e)
 {
 	const char *id = doc_get_str(r->args, "replaces", NULL);
@@ -310,7 +311,7 @@ static int store_new(const struct req *r, struct proposal_row *row, const struct
 	return -1;
 }
 
-/* No operator could approve it, so it must not take their attention. */
+/* Refuse a proposal that the policy will never allow, so that it wastes no operator's time. */
 static int check_allowed(struct server_core *core, const struct proposal_row *row,
 	const struct proposal *p, struct err *e)
 {
@@ -451,7 +452,7 @@ static void on_read(void *arg)
 	} else if (is_trial(r)) {
 		change_try(&c, r);
 	} else {
-		/* Now, so that viewers can read the review before an operator opens it. */
+		/* Review now, so that viewers can read it before an operator opens it. */
 		change_review_start(core, c.row.p.id, r->role == ROLE_OPERATOR, NULL, NULL);
 		change_answer(r, &c.row);
 	}
@@ -470,15 +471,17 @@ static void on_expanded(struct req *r, const struct doc *full)
 		free(x);
 		return;
 	}
-	core_borrow(r->core);		 /* the steps point to their types */
-	if (changes_only_fleet(&x->c.p)) /* trying a large one takes as long again */
+	core_borrow(r->core);		 /* the steps point into the current configuration */
+	if (changes_only_fleet(&x->c.p)) /* validation is slow, so serve others first */
 		req_defer(r, on_read, x);
 	else
 		on_read(x);
 }
 
-/* {proposal, name?, agent?, replaces?, try?, brief?} -> as change_answer; with `try`, the review
- * (with `brief`, only its verdict), and nothing is stored */
+/*
+ * Request: {proposal, name?, agent?, replaces?, try?, brief?}. Response: see change_answer; with
+ * `try`, the review (with `brief`, only its verdict), and nothing is stored.
+ */
 int handle_propose(struct req *r, struct err *e)
 {
 	bool by_agent = r->role != ROLE_OPERATOR || doc_get(r->args, "agent");

@@ -1,5 +1,5 @@
 /*
- * What may be proposed. This directory expands short steps into full ones, checks a proposal
+ * What may be proposed. This directory expands shorthand steps into full ones, checks a proposal
  * against fleet.yml and the limits of its proposer, and stores it. Read propose.c next, then
  * shorthand.c.
  */
@@ -35,20 +35,25 @@ int change_complete(struct server_core *core, struct proposal *p, struct err *e)
 
 /* ---- shorthand.c ---- */
 
-/* Must answer `r`. Borrows `full`. */
+/* Receives the expanded proposal, which is valid only during the call. Must answer `r`. */
 typedef void expanded_fn(struct req *r, const struct doc *full);
-/* Replace the short steps of a proposal by full ones, then call `fn` or fail `r`, now or later. A
- * short step can also be the whole proposal. Takes `given`; `name` must live as long as `r`. */
+/*
+ * Replace the shorthand steps of a proposal by full ones, then call `fn` or fail `r`, now or later.
+ * A shorthand step can also be the whole proposal. Takes ownership of `given`; `name` must live as
+ * long as `r`.
+ */
 void change_expand(struct req *r, struct doc *given, const char *name, expanded_fn *fn);
 
 /* ---- repo_steps.c ---- */
 
 struct load;
 
-/* True for a short step that edits a file of the ops repo. */
+/* True for a shorthand step that edits a file of the ops repo. */
 bool repo_step_is(const struct doc *step);
-/* Apply such a step to `texts`, the files by their paths as the steps before it have left them.
- * *prose is the step with a title and a reason; the caller frees it. After a failure it is NULL. */
+/*
+ * Apply a step that edits the ops repo to `texts`, which maps paths to their contents so far.
+ * *prose is set to a copy of the step with a title and a reason, or NULL on error; caller frees.
+ */
 int repo_step_apply(struct doc **prose, struct strmap *texts, struct server_core *core,
 	const struct doc *step, const struct load *l) WARN_UNUSED;
 /* Append a reference step for each text that has changed. ERR_INPUT if `steps` then has none. */
@@ -64,11 +69,12 @@ void edit_as_proposal(struct server_core *core, const struct doc *step, const ch
 
 /* ---- restore.c ---- */
 
-/* Make a whole proposal from the short form {restore: CHECK, host: HOST}: one step for each file
- * that differed at the last sweep, verified by that check. ERR_INPUT lists everything that is
- * missing. `name` is for messages. The caller finishes *out, also after a failure.
- * Files whose secrets neither the host nor git has are skipped, and added to `left_out` unless that
- * is NULL. */
+/*
+ * Make a whole proposal from the shorthand form {restore: CHECK, host: HOST}: one step for each
+ * file that differed at the last sweep, verified by that check. ERR_INPUT lists everything that is
+ * missing. `name` is for messages. The caller finishes *out, also after a failure. Files whose
+ * secrets neither the host nor git has are skipped, and added to `left_out` unless that is NULL.
+ */
 int change_restore(struct proposal *out, struct strs *left_out, struct server_core *core,
 	const struct doc *given, const char *name, struct err *e) WARN_UNUSED;
 
@@ -77,13 +83,15 @@ void change_expect_fixed(struct server_core *core, const struct proposal *p);
 
 /* ---- revert.c ---- */
 
-/* Before a change is applied, keep the contents of its targets for as long as its plan. Private
- * ones are left to the host's copy. Fails as file_write does. */
+/*
+ * Before a change is applied, save the old contents of its files beside its plan. Private files are
+ * saved only on their host. Fails as file_write does.
+ */
 int revert_keep(const struct server_core *core, const struct change *c,
 	const struct target *targets, struct err *e) WARN_UNUSED;
 /*
- * Make a whole proposal from the short form {revert: P-12} or {revert: COMMIT}. Its reason names
- * later changes of the same files, and what cannot be reverted. Otherwise as change_restore.
+ * Make a whole proposal from the shorthand form {revert: P-12} or {revert: COMMIT}. Its reason
+ * names later changes of the same files, and what cannot be reverted. Otherwise as change_restore.
  * ERR_REFUSED unless an operator asks. The caller finishes *out.
  */
 int change_revert(struct proposal *out, const struct req *r, const struct doc *given,

@@ -1,6 +1,6 @@
 /*
- * Short steps that edit a file of the ops repo: a boundary, fleet.yml, a runbook or a note. Each
- * works on the text that the steps before it have left.
+ * Shorthand steps that edit a file of the ops repo: a boundary, fleet.yml, a runbook or a note.
+ * Each works on the text that the steps before it have left.
  */
 #include "config.h"
 
@@ -35,10 +35,10 @@ struct editing {
 	struct strmap *texts;
 	const struct doc *step;
 	struct load l;
-	char *title, *reason; /* unless the step has its own */
+	char *title, *reason; /* defaults, used if the step gives none */
 };
 
-/* The file's text by now, or NULL if there is none. Borrowed until the next edit. */
+/* Return the file's text with the edits so far, or NULL. It is valid until the next edit. */
 static const char *text_of(struct editing *x, const char *path)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
@@ -75,8 +75,6 @@ static int read_hosts(struct strs *hosts, const struct editing *x, const char *c
 	return 0;
 }
 
-/* ---- a boundary ---- */
-
 static int edit_boundary(struct editing *x)
 {
 	static const char *const keys[] = {"boundary", "host", "hosts", PROSE_KEYS, NULL};
@@ -104,9 +102,7 @@ static int edit_boundary(struct editing *x)
 	return 0;
 }
 
-/* ---- fleet.yml ---- */
-
-/* Set in `changes` what the host's entry, `now`, needs. `h` is the host as that text has it. */
+/* Put into `changes` the keys to set in `now`, the fleet.yml entry of host `h`. */
 typedef int host_edit_fn(
 	struct doc *changes, struct editing *x, const struct host *h, const struct doc *now);
 
@@ -175,8 +171,8 @@ static bool is_turning_off(const struct editing *x)
 	return str_eq(doc_get_str(x->step, "do", NULL), "disable");
 }
 
-/* A tag can bring other checks too. Those are left out, since the step has not asked for them. */
-static int turn_check(
+/* Enable or disable a check. If that needs a new tag, exclude the tag's other checks. */
+static int toggle_check(
 	struct doc *changes, struct editing *x, const struct host *h, const struct doc *now)
 {
 	const struct catalogue *all = x->core->estate->catalogue;
@@ -230,13 +226,13 @@ static int edit_check(struct editing *x)
 		return load_err(&x->l, doc_get(x->step, "check"), "there is no check %s", check);
 	names = strs_join(&hosts, ", ");
 	x->title = xasprintf("%s the check %s on %.80s", verbs[verb], check, names);
-	return edit_hosts(x, &hosts, turn_check);
+	return edit_hosts(x, &hosts, toggle_check);
 }
 
-/* ---- runbooks and notes ---- */
-
-/* runbooks/NAME.md names a runbook wherever it is. One in the ops repo replaces the shipped one, so
- * it begins with that one's text. */
+/*
+ * Append text to a runbook or note. A runbook in the ops repo overrides the shipped runbook of the
+ * same name, so a new file starts as a copy of the shipped text.
+ */
 static int edit_append(struct editing *x)
 {
 	static const char *const keys[] = {"append", "text", PROSE_KEYS, NULL};
@@ -269,8 +265,6 @@ static int edit_append(struct editing *x)
 	x->title = xasprintf("add to %.150s", path);
 	return 0;
 }
-
-/* ---- all of them ---- */
 
 static const struct {
 	const char *key;
@@ -314,8 +308,7 @@ int repo_step_apply(struct doc **prose, struct strmap *texts, struct server_core
 	return rc;
 }
 
-/* A step holds only for the text that it was made from, or it would undo whatever is approved
- * first. */
+/* Each step names the blob that it edited, so that it cannot undo a change approved before it. */
 int repo_steps_add(
 	struct doc *steps, const struct strmap *texts, struct server_core *core, struct err *e)
 {

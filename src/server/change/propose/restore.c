@@ -27,13 +27,13 @@ struct obstacle {
 struct restore {
 	struct server_core *core;
 	const struct check *check;
-	struct doc *steps, *verify; /* of the full proposal */
-	struct strs left_out;	    /* HOST:PATH */
+	struct doc *steps, *verify; /* lists in the proposal that is being built */
+	struct strs left_out;	    /* HOST:PATH of each file that cannot be restored */
 	struct obstacle *obstacles;
 	size_t obstacle_count, obstacle_cap;
 };
 
-/* Takes `text`. */
+/* Record a reason why the host cannot be restored. Takes ownership of `text`. */
 static void add_obstacle(struct restore *b, const char *host, char *text)
 {
 	struct obstacle *o = NULL;
@@ -48,8 +48,6 @@ static void add_obstacle(struct restore *b, const char *host, char *text)
 	strs_add_once(&o->hosts, host);
 	free(text);
 }
-
-/* ---- one step for each file that differs ---- */
 
 static struct doc *add_step(struct restore *b, const struct host *h, const char *path)
 {
@@ -68,12 +66,14 @@ static char *id_text(int64_t id)
 
 /* How a file has drifted. */
 struct drift {
-	bool sets_owner;  /* it is missing, or has another owner or mode */
-	bool lost_secret; /* it lacks a secret of its reference */
+	bool sets_owner;  /* the file is missing, or its owner or mode differs */
+	bool lost_secret; /* the file lacks a secret that its reference has */
 };
 
-/* Name owner and mode only if they must be set: a boundary need not allow that. Tokens in the
- * reference are filled in from the file. If it has lost a secret, only the host's copy helps. */
+/*
+ * Add a step that restores a file. Set owner and mode only if needed, since the boundary may not
+ * allow that. If a secret is no longer in the file, restore the copy that the host has saved.
+ */
 static void add_old_file(struct restore *b, const struct host *h, const char *path,
 	const struct manifest_entry *ref, struct drift how)
 {
@@ -98,7 +98,7 @@ static void add_old_file(struct restore *b, const struct host *h, const char *pa
 	}
 }
 
-/* `at` is the line with the file's name. */
+/* Classify one file's drift. `at` is the index of the diff line with the file's name. */
 static struct drift read_drift(const struct diff *d, size_t at)
 {
 	CLEANUP(buf_finish) struct buf removed = {0}, added = {0};
@@ -157,7 +157,7 @@ static void add_host(struct restore *b, const char *host)
 				add_file(b, h, &m, diff->lines[i].text, read_drift(diff, i));
 				files++;
 			}
-	/* A file that is left out stays drift, so the check cannot verify the others. */
+	/* A skipped file keeps the check failing, so the check could not verify the change. */
 	if (b->left_out.n == left_out) {
 		struct doc *verify = doc_new_map();
 
@@ -166,8 +166,6 @@ static void add_host(struct restore *b, const char *host)
 		doc_push(b->verify, verify);
 	}
 }
-
-/* ---- the whole proposal ---- */
 
 static struct doc *new_proposal(struct restore *b, const struct doc *given)
 {
@@ -262,8 +260,6 @@ int change_restore(struct proposal *out, struct strs *left_out, struct server_co
 	free(b.obstacles);
 	return rc;
 }
-
-/* ---- after a change ---- */
 
 static bool is_in_drift(struct server_core *core, const struct step *s, const struct check *c)
 {

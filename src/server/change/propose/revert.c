@@ -24,9 +24,7 @@
 #include "server/repo/record.h"
 
 #define HISTORY 1000 /* commits to search */
-#define NOTES_MAX 30 /* the reason has a limit */
-
-/* ---- what files held before a change ---- */
+#define NOTES_MAX 30 /* keeps the proposal's reason within its length limit */
 
 /* The name starts with that of the plan file, so that both are deleted together. */
 static char *kept_path(const struct server_core *core, const struct change *c, size_t step)
@@ -46,7 +44,7 @@ int revert_keep(const struct server_core *core, const struct change *c,
 			!secret_scan("", targets[i].content, targets[i].content_len, NULL))
 			rc = file_write(path, targets[i].content, targets[i].content_len, 0400, e);
 		else
-			unlink(path); /* from an attempt that became outdated */
+			unlink(path); /* an earlier attempt may have left this file */
 		free(path);
 	}
 	return rc;
@@ -56,15 +54,15 @@ int revert_keep(const struct server_core *core, const struct change *c,
 
 struct revert {
 	struct server_core *core;
-	const char *name;	 /* of the change, as it was asked for */
-	struct repo_commit *log; /* from the accepted commit, newest first */
-	size_t log_count, at;	 /* at: the change's commit */
-	struct change c;	 /* empty for an adoption */
+	const char *name;	 /* the proposal id or commit id that the user gave */
+	struct repo_commit *log; /* history up to the accepted commit, newest first */
+	size_t log_count, at;	 /* `at` is the index in `log` of the commit to revert */
+	struct change c;	 /* the change to revert; empty if the commit is an adoption */
 	struct doc *steps;
-	struct strmap copy_texts; /* by id, for open files that come from their host's copy */
-	bool destroys;		  /* one of them is destructive, and so needs a runbook */
+	struct strmap copy_texts; /* texts of the hosts' saved copies, by copy id */
+	bool destroys;		  /* a step is destructive, so the revert needs a runbook */
 	struct strs notes;	  /* what the approver must know */
-	size_t job_start;	  /* the first of `steps` that reverts the present job */
+	size_t job_start;	  /* index in `steps` where the revert of the current job begins */
 };
 
 static void set_content(struct doc *step, const char *bytes, size_t n)
@@ -75,7 +73,7 @@ static void set_content(struct doc *step, const char *bytes, size_t n)
 	doc_set_str(step, "content_base64", buf_str(&text));
 }
 
-/* Name only what the step may have changed, as a boundary need not allow more. */
+/* Restore owner, group and mode only if the step changed them; the boundary may not allow more. */
 static void set_owner(struct doc *step, const struct step *s, const struct target *old)
 {
 	static const char *const names[] = {"owner", "group", "mode"};
@@ -130,8 +128,10 @@ static int add_file(struct revert *u, size_t i, const struct target *old, struct
 	return rc;
 }
 
-/* True for a new file that a package of the change has as its configuration. dpkg would not bring
- * it back, and the package could then fail to install. */
+/*
+ * True if the step created a file that is now a conffile of a package in the same change. If it
+ * were removed, dpkg would not recreate it, and the package could fail to install.
+ */
 static bool became_conffile(const struct revert *u, const struct step *s, const struct target *old)
 {
 	const struct proposal *p = &u->c.p;
@@ -155,7 +155,7 @@ static bool has_step(const struct doc *steps, size_t from, const struct doc *ste
 	return false;
 }
 
-/* Add the step that the type has named, "VERB OBJECT [NAME=VALUE...]". */
+/* Add the inverse step that the step type has printed as "VERB OBJECT [NAME=VALUE...]". */
 static void add_inverse(struct revert *u, const struct step *s, const char *inverse)
 {
 	const struct step_type *type = catalogue_type(u->core->estate->catalogue, s->type);
@@ -265,7 +265,7 @@ static int add_host_steps(struct revert *u, struct err *e)
 	return 0;
 }
 
-/* Name the first later commit in which a file of the ops repo differs, if it still does. */
+/* If the file has changed since the reverted commit, note the first commit that changed it. */
 static int note_later_commit(struct revert *u, const char *path, struct err *e)
 {
 	char then[REPO_ID_HEX], now[REPO_ID_HEX];
@@ -285,8 +285,8 @@ static int note_later_commit(struct revert *u, const char *path, struct err *e)
 	return 0;
 }
 
-/* True for a reference that has followed the steps by itself, and so will follow the revert. */
-static bool follows_again(const struct revert *u, const char *path)
+/* True if the change updated this reference automatically, as the revert will too. */
+static bool is_updated_automatically(const struct revert *u, const char *path)
 {
 	const struct proposal *p = &u->c.p;
 
@@ -310,14 +310,14 @@ static int add_references(struct revert *u, struct err *e)
 	size_t count, n = 0;
 	int rc;
 
-	/* Its neighbour in u->log may come from another branch. */
+	/* Look up the parent commit: the next entry of u->log may be from another branch. */
 	if (repo_log(u->core->repo, u->log[u->at].id, 2, &two, &count, e))
 		return -1;
 	rc = repo_diff(u->core->repo, count > 1 ? two[1].id : NULL, two[0].id, &v, &n, e);
 	for (size_t i = 0; rc == 0 && i < n; i++) {
 		struct doc *step;
 
-		if (str_starts(v[i].path, "changes/") || follows_again(u, v[i].path))
+		if (str_starts(v[i].path, "changes/") || is_updated_automatically(u, v[i].path))
 			continue;
 		doc_push(u->steps, step = doc_new_map());
 		doc_set_str(step, "reference", v[i].path);
@@ -365,7 +365,7 @@ static void note_later_changes(struct revert *u)
 	}
 }
 
-/* ---- the whole proposal ---- */
+/* ---- building the proposal ---- */
 
 static int load_committed(struct revert *u, const char *id, struct err *e)
 {
@@ -434,7 +434,8 @@ static int make_proposal(struct doc *full, struct revert *u, struct err *e)
 		return -1;
 	if (!doc_len(u->steps))
 		return err_set(e, ERR_INPUT,
-			"none of its steps has a way back: propose the steps that revert it");
+			"none of its steps can be reverted automatically: propose the steps that "
+			"revert it");
 	add_prose(full, u);
 	return 0;
 }

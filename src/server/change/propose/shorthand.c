@@ -1,5 +1,5 @@
 /*
- * Short steps, such as {restore: files, host: web1}: the server replaces each by the full steps
+ * Shorthand steps, such as {restore: files, host: web1}: the server replaces each by the full steps
  * that it stands for, before it reads the proposal.
  */
 #include "config.h"
@@ -26,12 +26,12 @@
 
 struct expansion {
 	struct req *r;
-	const char *name; /* of the proposal, for messages */
+	const char *name; /* the proposal's name in error messages */
 	struct doc *given;
-	size_t next;		    /* index in the given steps */
-	struct doc *full;	    /* the result */
+	size_t next;		    /* index of the next step to expand */
+	struct doc *full;	    /* the expanded proposal */
 	struct doc *steps, *verify; /* parts of `full` */
-	struct doc *repo_steps;	    /* applied last, when no host is waited for any more */
+	struct doc *repo_steps; /* edits of the ops repo, applied after all hosts have answered */
 	expanded_fn *fn;
 };
 
@@ -71,7 +71,7 @@ static void end_restoring(void *arg, struct target *targets, const struct err *i
 		struct doc *step = doc_copy(doc_at(doc_get(d, "steps"), i));
 		CLEANUP_FREE char *id = targets ? target_value(&targets[i], "content") : NULL;
 
-		/* A copy does not show that it would undo a later change. */
+		/* Require today's content: a saved copy could undo a later change unnoticed. */
 		if (id && step_copy(&p->steps[i]))
 			doc_set(step, "edited", doc_new_strn(id, strnlen(id, MANIFEST_COPY_LEN)));
 		doc_push(steps, step);
@@ -160,10 +160,10 @@ static const struct {
 	{"note", expand_note},
 };
 
-/* What a short step supplies unless the proposal has its own. */
+/* Keys that a proposal inherits from a shorthand step unless it sets them itself. */
 static const char *const default_keys[] = {"title", "reason", "runbook", "expires"};
 
-/* NULL for a full step. */
+/* Return the function that expands a shorthand step, or NULL for other steps. */
 static expand_fn *expander_of(const struct doc *step)
 {
 	for (size_t i = 0; i < sizeof short_steps / sizeof *short_steps; i++)
@@ -194,13 +194,13 @@ static void on_edited(void *arg)
 	end_expansion(arg, NULL);
 }
 
-static void append(struct doc *list, const struct doc *more)
+static void append_copies(struct doc *list, const struct doc *more)
 {
 	for (size_t i = 0; i < doc_len(more); i++)
 		doc_push(list, doc_copy(doc_at(more, i)));
 }
 
-/* Name the files that a short step skipped, so that the approver reads it. */
+/* Name the files that a shorthand step skipped, so that the approver reads it. */
 static void add_left_out(struct doc *full, const struct doc *paths)
 {
 	CLEANUP(buf_finish) struct buf names = {0}, text = {0};
@@ -224,7 +224,7 @@ static void expand_next(struct expansion *x);
 
 static void take_prose(struct expansion *x, const struct doc *part)
 {
-	/* The title of one step would mislead about the others. */
+	/* With several steps, skip the title: that of one step would be misleading. */
 	for (size_t i = doc_len(doc_get(x->given, "steps")) > 1;
 		i < sizeof default_keys / sizeof *default_keys; i++)
 		if (!doc_get(x->full, default_keys[i]) && doc_get(part, default_keys[i]))
@@ -254,8 +254,8 @@ static void on_expanded(void *arg, const struct doc *part, const struct err *e)
 		end_expansion(x, e);
 		return;
 	}
-	append(x->steps, doc_get(part, "steps"));
-	append(x->verify, doc_get(part, "verify"));
+	append_copies(x->steps, doc_get(part, "steps"));
+	append_copies(x->verify, doc_get(part, "verify"));
 	take_prose(x, part);
 	add_left_out(x->full, doc_get(part, "left_out"));
 	expand_next(x);
@@ -284,11 +284,11 @@ static void expand_next(struct expansion *x)
 			PROPOSAL_STEPS_MAX);
 	if (e.code || expand_repo_steps(x, &e))
 		end_expansion(x, &e);
-	else /* editing a large fleet.yml takes long, and so does checking it */
+	else /* serve other clients first, since editing a large fleet.yml is slow */
 		req_defer(x->r, on_edited, x);
 }
 
-/* False also if the lists are malformed, which reading the proposal reports. */
+/* Malformed lists count as having no shorthand steps; the proposal's parser reports them. */
 static bool has_short_steps(const struct doc *given)
 {
 	const struct doc *steps = doc_get(given, "steps"), *verify = doc_get(given, "verify");
@@ -301,7 +301,7 @@ static bool has_short_steps(const struct doc *given)
 	return false;
 }
 
-/* In `hosts`, replace the name of a group by its hosts. A note keeps its own keys. */
+/* Replace group names in a step's `hosts` with their members, except in a note. */
 static void expand_group(struct doc *step, const struct fleet *f)
 {
 	const struct doc *given = doc_get(step, "hosts");
@@ -375,6 +375,6 @@ void change_expand(struct req *r, struct doc *given, const char *name, expanded_
 		.fn = fn};
 	doc_set(x->full, "steps", x->steps = doc_new_list());
 	doc_set(x->full, "verify", x->verify = doc_new_list());
-	append(x->verify, doc_get(given, "verify"));
+	append_copies(x->verify, doc_get(given, "verify"));
 	expand_next(x);
 }

@@ -14,7 +14,7 @@
 #include "server/repo/remote.h"
 #include "server/sweep/sweep.h"
 
-/* A commit_spec and what it borrows. */
+/* A commit_spec, and the memory that it points to. */
 struct commit_input {
 	struct commit_spec spec;
 	struct proposal references;
@@ -86,14 +86,14 @@ static void set_outcome(struct commit_input *m, const struct change *c)
 		buf_addf(&verified, "%zu of %lld", o->check_count, (long long)o->checks_planned);
 	if (has_succeeded(state) && unchecked && c->p.verify_count)
 		buf_addf(&verified, "; nothing on %zu of %zu hosts", unchecked, c->p.hosts.n);
-	m->spec.state = !has_succeeded(state) ? state
-			: unchecked	      ? PROPOSAL_APPLIED
-					      : PROPOSAL_VERIFIED;
+	if (has_succeeded(state))
+		state = unchecked ? PROPOSAL_APPLIED : PROPOSAL_VERIFIED;
+	m->spec.state = state;
 	m->spec.verified = m->verified = buf_take(&verified);
 	m->spec.outcome = o;
 }
 
-/* Why the change did not succeed, followed by what is left to do (which may be NULL). Heap. */
+/* Return why the change failed, followed by "LABEL: LEFT" unless `left` is NULL. Caller frees. */
 static char *make_note(const struct proposal_row *row, const char *label, const char *left)
 {
 	CLEANUP_FREE char *why = outcome_note(&row->outcome, row->p.state);
@@ -123,14 +123,14 @@ static void store_uncommitted(struct server_core *core, struct proposal_row *row
 
 	if (row->p.state == PROPOSAL_VERIFIED)
 		row->p.state = PROPOSAL_UNCOMMITTED;
-	else if (str_eq(note, row->p.note)) /* tried again in vain: that is no news */
+	else if (str_eq(note, row->p.note)) /* the same failure is already stored */
 		return;
 	str_set(&row->p.note, note);
 	if (store_put_proposal(core->store, row, &e))
 		log_line(core->log, LOG_LEVEL_ERROR, "%s: %s", row->p.id, e.msg);
 }
 
-/* The record of a change on its way into git. */
+/* State for committing the record of a change to git. */
 struct committing {
 	struct server_core *core;
 	struct change *c;
@@ -156,8 +156,7 @@ static void write_record(struct committing *x)
 	x->rc = commit_begin(&x->result, x->core, x->r, x->input.spec, &x->e);
 }
 
-/* The commit is accepted before it is stored: after a crash, only a change that is not stored as
- * committed comes back here. */
+/* Accept the commit before marking the change as committed, so that a crash causes a retry. */
 static int accept_record(struct committing *x)
 {
 	const struct commit_written *made = &x->result.made;

@@ -15,7 +15,7 @@
 #include "base/codec/doc.h"
 #include "base/codec/fields.h"
 
-/* After a restart step runs are numbered from here, to keep those of the server before. */
+/* After a restart, step results are numbered from here, so that earlier ones are not replaced. */
 #define RESUMED_INDEX 2000
 
 /* Carry out an approved change. Each function starts one asynchronous phase, and the callback
@@ -31,20 +31,20 @@ struct change_run {
 	struct server_core *core;
 	struct change c;
 	struct req *req;	   /* answered at the end; NULL after a restart */
-	const struct waves *waves; /* in `c`, as approved */
-	struct outcome *outcome;   /* in `c` */
+	const struct waves *waves; /* the approved waves; points into `c` */
+	struct outcome *outcome;   /* points into `c` */
 	size_t done;		   /* number of waves that are verified */
-	struct plan_part wave;	   /* the present one */
-	struct job_list jobs;	   /* of all waves */
+	struct plan_part wave;	   /* the current wave */
+	struct job_list jobs;	   /* the jobs of all waves */
 	struct apply *apply;
-	bool resumed;			 /* an earlier run has started the change */
-	bool may_have_verified;		 /* that run may have begun to verify the present wave */
-	int64_t applied_ms;		 /* monotonic: when this run began to apply the wave */
-	bool lost_login;		 /* the verification could not log in */
-	bool lost_own_login;		 /* the approver could not */
+	bool resumed;		/* an earlier run has started the change */
+	bool may_have_verified; /* an earlier run may have begun to verify the current wave */
+	int64_t applied_ms;	/* monotonic time when this run began to apply the wave */
+	bool lost_login;	/* the verification could not log in */
+	bool lost_own_login;	/* the approver could not log in */
 	enum proposal_state rollback_to; /* the state after a successful rollback */
-	char *why;			 /* of the rollback, or of the person who resolves */
-	struct err error;		 /* for the answer */
+	char *why;	  /* reason for the rollback, or the operator's reason for resolving */
+	struct err error; /* if set, `req` fails with this error */
 };
 
 static void on_revoked(void *arg, enum apply_end end, const char *why)
@@ -191,7 +191,7 @@ static void commit_and_end(struct change_run *run)
 	change_commit_start(run->core, &run->c, on_committed, run);
 }
 
-/* End between two waves. */
+/* Stop the change between two waves, and record it as partly done. */
 static void end_partial(struct change_run *run, const char *why)
 {
 	str_set(&run->outcome->failed, why);
@@ -219,7 +219,7 @@ static void end_rollback(struct change_run *run, bool done, const char *why)
 	CLEANUP_FREE char *note = NULL;
 
 	str_set(&run->outcome->rollback, done ? "done" : why);
-	/* An outdated change is still `applying`, and reaches `held` by way of `failed` only. */
+	/* The state cannot go from `applying` to `held` directly, only through `failed`. */
 	if (to == PROPOSAL_HELD && run->c.row.p.state == PROPOSAL_APPLYING &&
 		!set_state(run, PROPOSAL_FAILED, run->why))
 		return;
@@ -254,7 +254,7 @@ static void start_own_login(struct change_run *run, own_login_fn *fn)
 		.arg = run});
 }
 
-/* A lock-out is not rolled back until a login works again. */
+/* After a lock-out, the rollback counts as successful only once a login works again. */
 static void on_rolled_back(void *arg, enum apply_end end, const char *why)
 {
 	struct change_run *run = arg;
@@ -279,8 +279,8 @@ static void start_rollback(struct change_run *run, const char *why, enum proposa
 
 /* ---- verify and keep ---- */
 
-/* Commands can act, and one of them may have run before the restart. */
-static const struct verify *left_out(const struct change_run *run)
+/* Return a verify command that was skipped because it may have run before the restart, or NULL. */
+static const struct verify *skipped_verify_command(const struct change_run *run)
 {
 	for (size_t i = 0; run->may_have_verified && i < run->wave.plan.verify_count; i++)
 		if (run->wave.plan.verify[i].type == VERIFY_COMMAND)
@@ -288,8 +288,8 @@ static const struct verify *left_out(const struct change_run *run)
 	return NULL;
 }
 
-/* Takes `why`. A wave with a timer cannot wait for a person, so it is rolled back. */
-static void give_up(struct change_run *run, char *why)
+/* Leave the change for an operator to resolve, or roll it back if it has a timer. Frees `why`. */
+static void hold_or_roll_back(struct change_run *run, char *why)
 {
 	CLEANUP_FREE char *note = xasprintf("%s: check the host, then review this change", why);
 
@@ -313,7 +313,7 @@ static void on_kept(void *arg, enum apply_end end, const char *why)
 	struct change_run *run = arg;
 
 	if (end != APPLY_DONE)
-		give_up(run, xasprintf("not kept: %s", why));
+		hold_or_roll_back(run, xasprintf("not kept: %s", why));
 	else if (set_state(run, waves_state(run->waves, ++run->done), NULL))
 		after_wave(run);
 }
@@ -339,8 +339,8 @@ static void on_verified(void *arg, const char *failed, bool lost_login)
 	run->lost_login = lost_login;
 	if (failed)
 		start_rollback(run, failed, PROPOSAL_ROLLED_BACK);
-	else if (left_out(run))
-		give_up(run, explain_left_out(left_out(run)));
+	else if (skipped_verify_command(run))
+		hold_or_roll_back(run, explain_left_out(skipped_verify_command(run)));
 	else
 		start_own_login(run, on_own_login);
 }
@@ -386,7 +386,7 @@ static void on_applied(void *arg, enum apply_end end, const char *why)
 
 static void end_outdated(struct change_run *run, const struct err *why);
 
-/* Once `applying` is on disk, no restart starts a job. */
+/* Once the state `applying` is stored, a restarted server never starts the wave's jobs again. */
 static void start_apply(void *arg)
 {
 	struct change_run *run = arg;
@@ -502,7 +502,7 @@ static struct change_run *new_run(
 	run->waves = &run->c.row.binding.waves;
 	run->outcome = &run->c.row.outcome;
 	if (!resumed)
-		outcome_finish(run->outcome); /* of an attempt that was outdated */
+		outcome_finish(run->outcome); /* discard the results of an earlier attempt */
 	run->done = (size_t)run->outcome->waves_done;
 	env = change_env(core, &run->c);
 	job_list_make(&run->jobs, &env, &run->c.row.binding, run->c.row.decision.nonce);
@@ -561,7 +561,7 @@ void change_run_resume(struct server_core *core, struct change *c)
 	}
 }
 
-/* Without a rollback, it does not matter whether the hosts have heard that the jobs are over. */
+/* When an operator keeps a change, it is resolved even if its hosts cannot be reached. */
 static void on_resolved(void *arg, enum apply_end end, const char *why)
 {
 	struct change_run *run = arg;

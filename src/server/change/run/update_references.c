@@ -1,4 +1,4 @@
-/* References follow a change: files as they were written, and the lines that it explains. */
+/* Update the references after a change, so that its intended effects do not show as drift. */
 #include "config.h"
 
 #include <fnmatch.h>
@@ -25,8 +25,10 @@
 
 /* ---- files, directories and links that a change has written or removed ---- */
 
-/* What the types print: "absent", or "TYPE MODE UID GID". A link adds its target, and a file step
- * "ID public|readable|closed". */
+/*
+ * The result line of a file or path step: "absent", or "TYPE MODE UID GID". A link adds its target,
+ * and a file step "ID public|readable|closed".
+ */
 enum { RESULT_TYPE, RESULT_MODE, RESULT_UID, RESULT_GID, RESULT_ID, RESULT_ACCESS, RESULT_WORDS };
 
 struct written {
@@ -34,8 +36,8 @@ struct written {
 	const struct server_core *core;
 	const struct step *step;
 	const struct host *host;
-	struct manifest_entry entry; /* borrows its texts */
-	bool readable;		     /* by the runner, for the server */
+	struct manifest_entry entry; /* its strings point into the parsed result line */
+	bool readable;		     /* the boundary lets the server read the file */
 };
 
 static struct step *find_step(const struct proposal *refs, const char *path)
@@ -61,36 +63,39 @@ static void follow_put(struct proposal *refs, const char *path, const char *data
 	s->content_len = n;
 }
 
-/* The text of a file below refs/HOST/ as it is by now; NULL if there is none. Borrowed. */
-static const char *current(const struct written *w, const char *below)
+/* Return the text of a file below refs/HOST/ with the updates so far, or NULL. Do not free it. */
+static const char *current_text(const struct written *w, const char *below)
 {
 	CLEANUP_FREE char *path = xasprintf("refs/%s/%s", w->host->name, below);
 	const struct step *s = find_step(w->refs, path);
 	const struct reference_file *f = refs_find(w->core->refs, path + strlen("refs/"));
 
-	return s ? s->content : f ? f->data : NULL;
+	if (s)
+		return s->content;
+	return f ? f->data : NULL;
 }
 
-static void put(const struct written *w, const char *below, const char *text)
+static void put_reference(const struct written *w, const char *below, const char *text)
 {
 	CLEANUP_FREE char *path = xasprintf("refs/%s/%s", w->host->name, below);
 
-	if (!str_eq(current(w, below), text))
+	if (!str_eq(current_text(w, below), text))
 		follow_put(w->refs, path, text, text ? strlen(text) : 0);
 }
 
-/* Everybody has seen the step's content, so it can be the reference, if the check can compare it,
- * and the file was not private.
- * Return false if no reference can be made. */
+/*
+ * Make the new reference of a written file: its text if the file is public and the check can read
+ * it, and otherwise a token for its content. Return false if no reference can be made.
+ */
 static bool make_text(
 	struct buf *out, const struct written *w, const struct check *c, const char *old)
 {
 	const struct step *s = w->step;
 	const char *text = step_shows_file(s) ? s->content : s->copy_text;
 	size_t n = s->copy_text ? strlen(s->copy_text) : s->content_len;
-	const struct redact estate = core_redact(w->core);
+	const struct redact keyed = core_redact(w->core);
 	struct redact of_file;
-	const struct redact *redact = redact_in_host_file(&of_file, &estate, s->object);
+	const struct redact *redact = redact_in_host_file(&of_file, &keyed, s->object);
 
 	if (text && !(old && redact_is_whole(old, strlen(old))) && (w->readable || !c->watches) &&
 		!file_is_secret(&w->host->secret_files, s->object) && file_is_text(text, n)) {
@@ -107,7 +112,7 @@ static bool make_text(
 	return out->len;
 }
 
-/* Return false if the MANIFEST must stay as it is. */
+/* Update a file's reference and MANIFEST entry. Return false if the MANIFEST must not change. */
 static bool follow_content(struct manifest *m, const struct written *w, const struct check *c)
 {
 	CLEANUP_FREE char *below = xasprintf("%s%s", c->name, w->step->object);
@@ -116,14 +121,14 @@ static bool follow_content(struct manifest *m, const struct written *w, const st
 	struct manifest_entry entry = w->entry;
 
 	if (step_removes(w->step)) {
-		put(w, below, NULL);
+		put_reference(w, below, NULL);
 		manifest_remove(m, entry.path);
 		return true;
 	}
 	if (!(step_copy(w->step) && old && str_eq(old->copy, entry.copy))) {
-		if (!make_text(&text, w, c, current(w, below)))
+		if (!make_text(&text, w, c, current_text(w, below)))
 			return false;
-		put(w, below, buf_str(&text));
+		put_reference(w, below, buf_str(&text));
 		if (!c->watches || !secret_has_placeholder(buf_str(&text), text.len))
 			*entry.copy = '\0';
 	}
@@ -131,7 +136,7 @@ static bool follow_content(struct manifest *m, const struct written *w, const st
 	return true;
 }
 
-/* Take only what the step has set: the rest may be drift. Return false as follow_content does. */
+/* Record only the attributes that the step set; others may be drift. False if nothing applies. */
 static bool follow_path(struct manifest *m, const struct written *w)
 {
 	const struct manifest_entry *old = manifest_get(m, w->entry.path);
@@ -159,11 +164,11 @@ static bool follow_path(struct manifest *m, const struct written *w)
 static void follow_check(const struct written *w, const struct check *c)
 {
 	CLEANUP_FREE char *name = xasprintf("%s/MANIFEST", c->name);
-	const char *old = current(w, name);
+	const char *old = current_text(w, name);
 	CLEANUP(manifest_finish) struct manifest m = {0};
 	CLEANUP(buf_finish) struct buf before = {0}, after = {0};
 
-	/* If watched files wait for their first adoption, this one waits with them. */
+	/* If the host's watched files have no references yet, do not create one for this file. */
 	if (old ? manifest_read(&m, old, strlen(old), name, NULL) : w->host->watch.n > 0)
 		return;
 	buf_adds(&before, MANIFEST_HEAD);
@@ -173,12 +178,12 @@ static void follow_check(const struct written *w, const struct check *c)
 	buf_adds(&after, MANIFEST_HEAD);
 	manifest_write(&after, &m);
 	if (!str_eq(before.data, after.data))
-		put(w, name, after.data);
+		put_reference(w, name, after.data);
 }
 
 static void update_watch_list(const struct written *w)
 {
-	const char *old = current(w, WATCH_LIST), *path = w->step->object;
+	const char *old = current_text(w, WATCH_LIST), *path = w->step->object;
 	CLEANUP(strs_finish) struct strs listed = {0};
 	CLEANUP(buf_finish) struct buf text = {0};
 	bool wanted = !step_removes(w->step);
@@ -187,10 +192,10 @@ static void update_watch_list(const struct written *w)
 	if (strs_has(&listed, path) == wanted || (wanted && watch_covers(&w->host->watch, path)))
 		return;
 	watch_list_change(&text, old, path, wanted);
-	put(w, WATCH_LIST, wanted || listed.n > 1 ? text.data : NULL);
+	put_reference(w, WATCH_LIST, wanted || listed.n > 1 ? text.data : NULL);
 }
 
-/* The entry borrows from `words`. Its type stays NULL if nothing is there. */
+/* Parse a step's result line into w->entry, whose type stays NULL if the path does not exist. */
 static bool read_result(struct written *w, const struct strs *words)
 {
 	bool is_file = step_is(w->step, TYPE_FILE);
@@ -227,7 +232,7 @@ static bool can_be_watched(const struct written *w)
 	       !strs_has(&w->host->without, WATCH_CHECK);
 }
 
-/* Add to *refs what follows from a file step. `result` is what its type has printed. */
+/* Add the reference updates for a file or path step to *refs, given the step's result line. */
 static void follow_file(struct proposal *refs, const struct server_core *core, const struct step *s,
 	const char *result)
 {
@@ -259,11 +264,13 @@ static void follow_file(struct proposal *refs, const struct server_core *core, c
 	update_watch_list(&w);
 }
 
-/* ---- which lines ---- */
+/* ---- which changed lines a change explains ---- */
 
-/* The pattern stands for whole words of the entry. `change` is "+ENTRY" or "-ENTRY", and a pattern
- * that begins with a sign fits only such changes. */
-static bool fits(const char *pattern, const char *change)
+/*
+ * Match a pattern against whole words of `change`, which is "+ENTRY" or "-ENTRY". A pattern that
+ * begins with a sign matches only changes with that sign.
+ */
+static bool pattern_matches(const char *pattern, const char *change)
 {
 	bool is_signed = *pattern == '+' || *pattern == '-';
 	CLEANUP_FREE char *words = xasprintf("* %s *", pattern + is_signed),
@@ -294,7 +301,7 @@ static void add_step_patterns(struct strs *out, const struct step *s, const stru
 	}
 }
 
-/* A reference that the plan writes itself follows nothing. */
+/* Collect the patterns of lines that the plan may change, unless it writes the reference itself. */
 static void patterns_of(struct strs *out, const struct proposal *p, const char *host,
 	const struct check *c, bool announced)
 {
@@ -319,15 +326,16 @@ bool follow_concerns(const struct proposal *p, const char *host, const struct ch
 	return patterns.n;
 }
 
-static bool any_fits(const struct strs *patterns, const char *change, bool only_exact)
+static bool any_pattern_matches(const struct strs *patterns, const char *change, bool only_exact)
 {
 	for (size_t i = 0; i < patterns->n; i++)
-		if (!(only_exact && strchr(patterns->v[i], '*')) && fits(patterns->v[i], change))
+		if (!(only_exact && strchr(patterns->v[i], '*')) &&
+			pattern_matches(patterns->v[i], change))
 			return true;
 	return false;
 }
 
-/* A line that had drifted before, or may have, follows only if a step names it exactly. */
+/* A line that may have drifted before the change is adopted only if a step names it exactly. */
 static bool is_explained(
 	const struct follow_spec *spec, const char *host, const struct check *c, const char *change)
 {
@@ -338,8 +346,8 @@ static bool is_explained(
 	strs_split(&before, drifted, '\n');
 	patterns_of(&of_steps, spec->plan, host, c, false);
 	patterns_of(&all, spec->plan, host, c, true);
-	return any_fits(&of_steps, change, true) ||
-	       (drifted && !strs_has(&before, change) && any_fits(&all, change, false));
+	return any_pattern_matches(&of_steps, change, true) ||
+	       (drifted && !strs_has(&before, change) && any_pattern_matches(&all, change, false));
 }
 
 const char *follow_missing(
@@ -353,13 +361,13 @@ const char *follow_missing(
 	strs_split(&changes, strmap_get(&o->drifted, key), '\n');
 	strs_split(&entries, ref ? ref->data : NULL, '\n');
 	for (size_t i = 0; i < entries.n; i++) {
-		CLEANUP_FREE char *gone = xasprintf("-%s", entries.v[i]);
+		CLEANUP_FREE char *removal = xasprintf("-%s", entries.v[i]);
 
-		if (*entries.v[i] && *entries.v[i] != '#' && !strs_has(&changes, gone))
+		if (*entries.v[i] && *entries.v[i] != '#' && !strs_has(&changes, removal))
 			strs_addf(&changes, "+%s", entries.v[i]);
 	}
 	for (size_t i = 0, k; i < v->lines.n; i++) {
-		for (k = 0; k < changes.n && !fits(v->lines.v[i], changes.v[k]); k++)
+		for (k = 0; k < changes.n && !pattern_matches(v->lines.v[i], changes.v[k]); k++)
 			continue;
 		if (k == changes.n)
 			return v->lines.v[i];

@@ -20,16 +20,16 @@
 #include "server/sweep/batch.h"
 
 #define COMMAND_TIMEOUT_MS 30000
-#define PAUSE_MS 2000 /* between two rounds */
+#define PAUSE_MS 2000 /* pause between two rounds of verification */
 #define KILLED_STATUS 137
 #define OUTPUT_MAX 65536
 #define SHOWN_MAX 2000
-#define FIRST_INDEX 1000 /* step runs are numbered after those of apply */
+#define FIRST_INDEX 1000 /* verify steps are numbered after the steps of the change */
 #define AFTER_ROLLBACK_INDEX 3000
 
 /* One verify entry of the plan. Times are monotonic. */
 struct probe {
-	bool has_output; /* the last result is what a command has printed */
+	bool has_output; /* the last result is the output of a command */
 	const struct verify *entry;
 	struct patience patience;
 	struct step_run step;
@@ -49,11 +49,11 @@ struct verify_run {
 	size_t next_host;
 	struct step_run login;
 
-	struct fleet *new_fleet; /* if the change replaces fleet.yml */
+	struct fleet *new_fleet; /* the proposed fleet.yml; NULL if it does not change */
 	struct host checked;	 /* a shallow copy of the host, with its params from new_fleet */
 
-	struct proposal references; /* as the change would leave them */
-	bool followed;		    /* they are up to date for this round */
+	struct proposal references; /* the reference updates that the change would commit */
+	bool followed;		    /* `references` is up to date for this round */
 
 	struct probe *probes;
 	size_t probe_count, next;
@@ -73,7 +73,7 @@ static void schedule_next(void *arg)
 
 /* ---- steps ---- */
 
-/* Takes `title`. */
+/* Report that a verification step has begun. Takes ownership of `title`. */
 static void begin_step(struct verify_run *v, struct step_run *step, const char *host, char *title)
 {
 	step_run_finish(step);
@@ -93,7 +93,7 @@ static void end_step(struct verify_run *v, struct step_run *step, const char *st
 	const char *text, bool is_held)
 {
 	struct buf shown = {0};
-	/* Before the text is cut, since half a secret is not recognized. */
+	/* Redact before truncating, since half a secret is not recognized. */
 	char *plain = redact_str(&v->spec.env.redact, text);
 
 	safe_lines(&shown, plain, strnlen(plain, SHOWN_MAX), SAFE_TEXT);
@@ -127,7 +127,7 @@ static void on_login(void *arg, const char *failed)
 	schedule_next(v);
 }
 
-/* Return false if no host is left. */
+/* Test the login on the next SSH host. Return false if no host is left. */
 static bool start_next_login(struct verify_run *v)
 {
 	const struct verify_spec *spec = &v->spec;
@@ -154,7 +154,7 @@ static bool start_next_login(struct verify_run *v)
 	return true;
 }
 
-/* ---- probes ---- */
+/* ---- running the verify entries ---- */
 
 static void end_probe(struct verify_run *v, struct probe *p, const char *text)
 {
@@ -207,7 +207,7 @@ static void on_checked(void *arg, struct host_result *g)
 	on_result(v, entry->lines.n ? !missing : f->state == FINDING_OK, 0, text);
 }
 
-/* Give the host the params that the change brings. It is still reached as the approval bound it. */
+/* Return the host with its proposed params. Its address and logins stay as they were approved. */
 static const struct host *with_new_params(struct verify_run *v, const struct host *host)
 {
 	const struct host *proposed = v->new_fleet ? fleet_host(v->new_fleet, host->name) : NULL;
@@ -240,7 +240,7 @@ static void run_check(struct verify_run *v, const struct verify *c)
 		.store = true,
 		.cause = cause,
 		.on_host = on_checked,
-		.on_done = schedule_next, /* the gather borrows v->checked until then */
+		.on_done = schedule_next, /* the batch uses v->checked until it is done */
 		.arg = v});
 }
 
@@ -285,7 +285,7 @@ static void run_command(struct verify_run *v, const struct verify *c)
 	runner_send(&v->spec.env,
 		&(struct runner_request){.host = h,
 			.identity = IDENTITY_APPLY,
-			.aside = true, /* the timer of the job must be renewed in the meantime */
+			.aside = true, /* must not block the renewals of the job's rollback timer */
 			.text = buf_str(&text),
 			.wait_ms = limit_ms},
 		on_command, v);
@@ -303,7 +303,7 @@ static void begin_probe(struct verify_run *v, struct probe *p)
 					: xasprintf("run %s", argv));
 }
 
-/* Return false at the end of the round. */
+/* Run the next verify entry of this round. Return false if none is left. */
 static bool start_next_probe(struct verify_run *v)
 {
 	for (; v->next < v->probe_count; v->next++) {
@@ -322,7 +322,7 @@ static bool start_next_probe(struct verify_run *v)
 	return false;
 }
 
-/* Return false if all probes are done. */
+/* Schedule another round of verification. Return false if all entries are done. */
 static bool start_next_round(struct verify_run *v)
 {
 	for (v->next = 0; v->next < v->probe_count; v->next++)
@@ -367,12 +367,12 @@ static void report_followed(struct verify_run *v)
 
 		if (!*followed->values.v[i] || !strs_has(&v->spec.env.plan->hosts, host))
 			continue;
-		begin_step(v, &step, host, xasprintf("the reference of %s follows", check));
+		begin_step(v, &step, host, xasprintf("update the reference of %s", check));
 		end_step(v, &step, "ok", followed->values.v[i], false);
 	}
 }
 
-static void finish(struct verify_run *v)
+static void end_verify(struct verify_run *v)
 {
 	if (!v->failed && !v->spec.after_rollback)
 		report_followed(v);
@@ -400,7 +400,7 @@ static void on_followed(void *arg)
 	schedule_next(v);
 }
 
-/* Find out which lines follow the change, once in each round. Return false if that is done. */
+/* Compute the reference updates, once per round. Return false if that was done already. */
 static bool start_following(struct verify_run *v)
 {
 	if (v->followed || v->spec.after_rollback)
@@ -415,7 +415,7 @@ static bool start_following(struct verify_run *v)
 	return true;
 }
 
-/* Return false if nothing is left to do. */
+/* Start the next part of the verification. Return false if nothing is left to do. */
 static bool start_next(struct verify_run *v)
 {
 	if (!v->waited && start_next_login(v))
@@ -431,7 +431,7 @@ static void verify_next(void *arg)
 	if (!v->failed && !v->spec.after_rollback)
 		v->failed = change_frozen(v->spec.core);
 	if (v->failed || !start_next(v))
-		finish(v);
+		end_verify(v);
 }
 
 static void read_new_fleet(struct verify_run *v)

@@ -20,13 +20,13 @@
 struct login_run {
 	struct login_spec spec;
 	enum identity identity;
-	int64_t began_ms; /* monotonic */
+	int64_t began_ms; /* from the monotonic clock */
 	bool must_reboot; /* the plan reboots the host, or a shutdown was scheduled */
-	bool rebooting;	  /* the same, or the host was seen shutting down */
+	bool rebooting;	  /* a reboot is possible or under way, so wait longer */
 };
 
-/* The runner's greeting shows that sudo works too. */
-static void ask(struct login_run *l, bool new_login, transport_done_fn *fn)
+/* Ask the runner for the system's state. An answer proves that both the login and sudo work. */
+static void query_system(struct login_run *l, bool new_login, transport_done_fn *fn)
 {
 	CLEANUP_FREE char *text =
 		l->identity == IDENTITY_APPLY && l->spec.nonce
@@ -61,7 +61,7 @@ static void notice_reboot(struct login_run *l, const struct transport_result *r)
 }
 
 /* Why the host is not ready, or NULL. */
-static const char *obstacle(
+static const char *not_ready_reason(
 	const struct login_run *l, const struct transport_result *r, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
@@ -86,52 +86,53 @@ static const char *obstacle(
 	return runner_answer(&lines, l->spec.host, r, e) ? e->msg : NULL;
 }
 
-/* Takes `failed`. */
-static void finish(struct login_run *l, char *failed)
+/* Report the result of the login test, and free `l` and `failed`. */
+static void end_login_test(struct login_run *l, char *failed)
 {
 	l->spec.on_end(l->spec.arg, failed);
 	free(failed);
 	free(l);
 }
 
-static void attempt(void *arg);
+static void try_login(void *arg);
 
 static void on_attempt(void *arg, struct transport_result *r)
 {
 	struct login_run *l = arg;
 	struct err e = {0};
-	const char *why = obstacle(l, r, &e);
+	const char *why = not_ready_reason(l, r, &e);
 	bool refused = r->ended ? e.code == ERR_MISSING : r->error.code == ERR_REFUSED;
 	int64_t waited = clock_mono(l->spec.env.clock) - l->began_ms;
 	bool retry;
 
 	if (!why && l->identity == IDENTITY_READ) {
 		l->identity = IDENTITY_APPLY;
-		attempt(l);
+		try_login(l);
 		return;
 	}
 	if (!why) {
-		finish(l, NULL);
+		end_login_test(l, NULL);
 		return;
 	}
 	notice_reboot(l, r);
 	/* Repeated refusals would get us banned, but pam_nologin refuses all during a reboot. */
 	retry = l->rebooting ? waited < REBOOT_MS : waited < WITHIN_MS && !refused && !r->ended;
 	if (retry && e.code != ERR_INPUT) /* the runner's own refusal is final */
-		loop_timer_add(l->spec.env.loop, refused ? REFUSED_PAUSE_MS : PAUSE_MS, attempt, l);
+		loop_timer_add(
+			l->spec.env.loop, refused ? REFUSED_PAUSE_MS : PAUSE_MS, try_login, l);
 	else
-		finish(l, xasprintf("as %s: %s", l->spec.host->user[l->identity], why));
+		end_login_test(l, xasprintf("as %s: %s", l->spec.host->user[l->identity], why));
 }
 
-static void attempt(void *arg)
+static void try_login(void *arg)
 {
 	struct login_run *l = arg;
 	char *frozen = l->rebooting ? change_frozen(l->spec.core) : NULL;
 
 	if (frozen)
-		finish(l, frozen);
+		end_login_test(l, frozen);
 	else
-		ask(l, true, on_attempt);
+		query_system(l, true, on_attempt);
 }
 
 static void on_state(void *arg, struct transport_result *r)
@@ -139,7 +140,7 @@ static void on_state(void *arg, struct transport_result *r)
 	struct login_run *l = arg;
 
 	notice_reboot(l, r);
-	attempt(l);
+	try_login(l);
 }
 
 void login_start(const struct login_spec *spec)
@@ -150,9 +151,9 @@ void login_start(const struct login_spec *spec)
 		.spec = *spec, .identity = IDENTITY_READ, .began_ms = clock_mono(spec->env.clock)};
 	l->rebooting = spec->may_reboot && proposal_reboots(spec->env.plan, spec->host->name);
 	l->must_reboot = l->rebooting && proposal_must_reboot(spec->env.plan, spec->host->name);
-	/* A script can reboot too. Then only the connection that is still open can tell us. */
+	/* A script may have started a reboot, which only the existing connection can reveal. */
 	if (spec->may_reboot && !l->rebooting)
-		ask(l, false, on_state);
+		query_system(l, false, on_state);
 	else
-		ask(l, true, on_attempt);
+		query_system(l, true, on_attempt);
 }

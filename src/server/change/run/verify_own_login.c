@@ -15,7 +15,7 @@
 
 #define WAIT_MS 120000 /* the approver may have to touch a key, or type a passphrase */
 #define PER_HOST_MS 15000
-#define FIRST_INDEX 4000 /* of its step runs */
+#define FIRST_INDEX 4000 /* step index of the approver's login tests */
 #define SHOWN_MAX 500
 #define TITLE "the approver's new login"
 
@@ -23,11 +23,11 @@ struct own_login {
 	struct own_login_spec spec;
 	struct strs hosts;
 	struct loop_timer *timer;
-	int64_t began_ms; /* wall clock */
+	int64_t began_ms; /* from the wall clock */
 	bool lost_login;
 };
 
-static void report(const struct own_login *o, const char *host, const char *why)
+static void report_login(const struct own_login *o, const char *host, const char *why)
 {
 	struct step_run step = {.index = FIRST_INDEX,
 		.phase = xstrdup(o->spec.after_rollback ? "rollback" : "verify"),
@@ -43,7 +43,7 @@ static void report(const struct own_login *o, const char *host, const char *why)
 }
 
 /* `why` is NULL on success; otherwise the login on hosts[at] has failed. */
-static void finish(struct own_login *o, struct req *r, size_t at, const char *why)
+static void end_own_login(struct own_login *o, struct req *r, size_t at, const char *why)
 {
 	CLEANUP_FREE char *failed = why ? xasprintf(TITLE " on %s: %s", o->hosts.v[at], why) : NULL;
 
@@ -51,22 +51,24 @@ static void finish(struct own_login *o, struct req *r, size_t at, const char *wh
 	loop_timer_del(o->timer);
 	*o->spec.req = r;
 	for (size_t i = 0; i < o->hosts.n && (!why || i <= at); i++)
-		report(o, o->hosts.v[i], i == at ? why : NULL);
+		report_login(o, o->hosts.v[i], i == at ? why : NULL);
 	o->spec.on_end(o->spec.arg, failed, o->lost_login);
 	strs_finish(&o->hosts);
 	free(o);
 }
 
-static void on_silence(void *arg)
+static void on_timeout(void *arg)
 {
 	struct own_login *o = arg;
 
 	o->timer = NULL;
-	finish(o, NULL, 0, "their client did not answer in time");
+	end_own_login(o, NULL, 0, "their client did not answer in time");
 }
 
-/* {id, host?, error?} -> as change_answer, or the next question. With `error`, the login on `host`
- * has failed, and later hosts were not tried. */
+/*
+ * {id, host?, error?} -> as change_answer, or a request for another login. With `error`, the login
+ * on `host` has failed, and later hosts were not tried.
+ */
 int handle_confirm(struct req *r, struct err *e)
 {
 	struct own_login *o = changes_of(r->core)->own_login;
@@ -90,18 +92,18 @@ int handle_confirm(struct req *r, struct err *e)
 	o->lost_login = error;
 	if (plain)
 		safe_text(&why, plain, strnlen(plain, SHOWN_MAX), SAFE_TEXT);
-	finish(o, r, at, plain ? buf_str(&why) : NULL);
+	end_own_login(o, r, at, plain ? buf_str(&why) : NULL);
 	return 0;
 }
 
-static void ask(struct own_login *o)
+static void request_login(struct own_login *o)
 {
 	struct doc *question = doc_new_map();
 
 	doc_set_strs(question, "login", &o->hosts);
 	changes_of(o->spec.core)->own_login = o;
 	o->timer = loop_timer_add(
-		o->spec.core->loop, WAIT_MS + PER_HOST_MS * (int64_t)o->hosts.n, on_silence, o);
+		o->spec.core->loop, WAIT_MS + PER_HOST_MS * (int64_t)o->hosts.n, on_timeout, o);
 	req_answer(TAKE(*o->spec.req), question);
 }
 
@@ -119,9 +121,9 @@ void own_login_start(const struct own_login_spec *spec)
 			    fleet_host(spec->core->estate->fleet, changed.v[i]), wave->targets))
 			strs_add(&o->hosts, changed.v[i]);
 	if (!o->hosts.n)
-		finish(o, r, 0, NULL);
+		end_own_login(o, r, 0, NULL);
 	else if (!r || !r->conn)
-		finish(o, r, 0, "their client is no longer connected");
+		end_own_login(o, r, 0, "their client is no longer connected");
 	else
-		ask(o);
+		request_login(o);
 }

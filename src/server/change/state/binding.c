@@ -18,7 +18,7 @@
 
 #define KNOWN_HOSTS_MAX ((size_t)4 << 20)
 
-/* Copy what is bound of each target. */
+/* Copy the members of each target that an approval depends on. */
 static struct target *copy_targets(const struct target *targets, size_t n)
 {
 	struct target *copy = xcalloc(n + 1, sizeof *copy);
@@ -55,7 +55,7 @@ static int add_named(struct strmap *blobs, struct server_core *core, const char 
 	return add_blob(blobs, core, path, e);
 }
 
-/* Whatever decides which steps need a permit. Part of that is in fleet.yml. */
+/* Add a hash of the host's boundary, including the settings that come from fleet.yml. */
 static void add_boundary(struct strmap *blobs, const struct host *h)
 {
 	CLEANUP_FREE char *path = NULL, *text = NULL;
@@ -74,7 +74,7 @@ static bool is_as_edited(const char *blob, const struct step *s)
 	return str_eq(str_empty(blob) ? EDITED_NONE : blob, s->edited);
 }
 
-/* The branch, and every file of the ops repo that the plan reads or writes, or was judged by. */
+/* Add the branch name, and the git blob id of every file that the plan or its verdict uses. */
 static int add_blobs(
 	struct strmap *blobs, struct server_core *core, const struct proposal *p, struct err *e)
 {
@@ -175,7 +175,7 @@ static int compare_waves(const struct waves *bound, const struct waves *now, str
 
 	if (!str_eq(was, is))
 		return err_set(e, ERR_CONFLICT,
-			"the hosts would be changed in other waves than were shown");
+			"the hosts would be changed in a different order than the review showed");
 	return 0;
 }
 
@@ -221,6 +221,7 @@ int binding_check(struct server_core *core, const struct change *c, const struct
 int binding_check_size(const struct change *c, struct err *e)
 {
 	if (c->row.binding.target_count != c->p.step_count)
-		return err_set(e, ERR_CONFLICT, "the stored binding does not match the plan");
+		return err_set(e, ERR_CONFLICT,
+			"the stored review does not match the steps of the plan: review it again");
 	return 0;
 }

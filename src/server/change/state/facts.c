@@ -13,7 +13,7 @@
 #include "model/fleet/hours.h"
 #include "server/sweep/sweep.h"
 
-/* No budget looks back further (config/policy.c). */
+/* The longest period that a budget in policy.yml can have (see config/policy.c). */
 #define LOOK_BACK_MS ((int64_t)30 * 86400 * 1000)
 
 static double metric_of(const struct finding *f, const char *name, double missing)
@@ -24,8 +24,8 @@ static double metric_of(const struct finding *f, const char *name, double missin
 	return missing;
 }
 
-/* Whether the check says how old the backups of a host are: it has the metric "age". */
-static bool tells_backup_age(const struct check *c)
+/* True for a backup check that reports the age of backups in the metric "age". */
+static bool reports_backup_age(const struct check *c)
 {
 	const struct doc *metrics;
 	struct doc *body;
@@ -41,8 +41,7 @@ static bool tells_backup_age(const struct check *c)
 	return found;
 }
 
-/* A host is as safe as its oldest backup, so if one of its checks found none, the others do not
- * count. A backup has grown older since the check ran. */
+/* Return the present age in ms of the host's oldest backup, or -1 if a check found none. */
 static int64_t backup_age(
 	const struct estate *in, const struct snapshot *snap, const char *host, int64_t now_ms)
 {
@@ -54,7 +53,7 @@ static int64_t backup_age(
 		const struct finding *f = snapshot_finding(snap, host, c->name);
 		double age = f ? metric_of(f, "age", -1) : -1;
 
-		if (!check_applies(c, h) || !tells_backup_age(c))
+		if (!check_applies(c, h) || !reports_backup_age(c))
 			continue;
 		if (age < 0)
 			return -1;
@@ -137,8 +136,6 @@ void change_facts_finish(struct change_facts *f)
 	*f = (struct change_facts){0};
 }
 
-/* ---- the quorum before a later wave ---- */
-
 struct recount {
 	struct server_core *core;
 	const struct proposal *wave;
@@ -155,7 +152,7 @@ static int judge_quorum(const struct recount *r, struct err *e)
 
 	if (change_facts_read(&facts, r->core, r->wave, e))
 		return -1;
-	/* An earlier wave may be the cause. */
+	/* Make no exception for a host without quorum: an earlier wave may be the cause. */
 	for (size_t i = 0; i < facts.host_count; i++)
 		facts.hosts[i].is_out = false;
 	why = decide_quorum(&(struct decide_input){.p = r->wave,
@@ -197,7 +194,7 @@ static bool needs_recount(const struct estate *in, const char *host)
 void change_check_quorum(struct server_core *core, const struct change *c,
 	const struct proposal *wave, quorum_fn *fn, void *arg)
 {
-	const char *host = NULL; /* a member is alone in its wave */
+	const char *host = NULL; /* a wave with a cluster member has only that host */
 	struct recount *r;
 	struct err e = {0};
 

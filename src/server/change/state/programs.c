@@ -17,8 +17,8 @@ struct programs_read {
 	programs_done_fn *fn;
 	void *arg;
 	struct doc *programs;
-	size_t next; /* for act_at */
-	/* The present program: */
+	size_t next; /* index of the next step, as passed to act_at */
+	/* The program that is being read: */
 	const struct host *host;
 	const char *path;
 	char *key;
@@ -37,9 +37,8 @@ static void end_read(struct programs_read *r, struct err *e)
 	free(r);
 }
 
-/* `lines` are from `program` in opsdeck-host.sh. Return NULL if they make no sense. Caller frees.
- */
-static char *describe(const struct programs_read *r, const struct strs *lines)
+/* Summarize the runner's answer to a `program` request; NULL if it is invalid. Caller frees. */
+static char *describe_program(const struct programs_read *r, const struct strs *lines)
 {
 	const char *first = lines->n ? lines->v[0] : "", *content = lines->n > 1 ? lines->v[1] : "";
 	CLEANUP_FREE char *facts = xasprintf("program %s", content);
@@ -52,7 +51,7 @@ static char *describe(const struct programs_read *r, const struct strs *lines)
 	if (first[strspn(first, "0123456789 :")] ||
 		(!str_starts(content, "sum ") && !str_starts(content, "unread ")))
 		return NULL;
-	/* From a plain hash, readers could guess the secrets in a script. */
+	/* Use a keyed hash: a plain one would let readers test guesses of a script's secrets. */
 	hmac_sha256_hex(hash, r->env.redact.key, r->env.redact.key_len, facts, strlen(facts));
 	return xasprintf("%.26s, keyed hash %.16s%s", first, hash,
 		str_starts(content, "sum ") ? "" : " of its size and time");
@@ -64,12 +63,12 @@ static int check_answer(struct programs_read *r, const struct transport_result *
 	CLEANUP_FREE char *text = NULL;
 
 	if (runner_answer(&lines, r->host, res, e)) {
-		/* The proposer and the audit log are told of a refusal. */
+		/* ERR_REFUSED makes the error appear in the audit log. */
 		if (e->code == ERR_INPUT)
 			e->code = ERR_REFUSED;
 		return err_prefix(e, "%s", r->key);
 	}
-	text = describe(r, &lines);
+	text = describe_program(r, &lines);
 	if (!text)
 		return err_set(e, ERR_FAIL,
 			"%s: the runner's answer is invalid: run `opsdeck host enrol`", r->key);
@@ -88,7 +87,7 @@ static void on_answer(void *arg, struct transport_result *res)
 		loop_timer_add(r->env.loop, 0, read_next, r);
 }
 
-static bool is_distributed(const char *path)
+static bool is_system_program(const char *path)
 {
 	char *dir = path_dir(str_starts(path, "/usr/") ? path + strlen("/usr") : path);
 	bool found = str_eq(dir, "/bin") || str_eq(dir, "/sbin");
@@ -98,13 +97,13 @@ static bool is_distributed(const char *path)
 }
 
 /* Go to the next program that was not read yet; false if there is none. */
-static bool advance(struct programs_read *r)
+static bool next_program(struct programs_read *r)
 {
 	struct step s;
 
 	while (r->next < act_count(r->env.plan)) {
 		if (!act_at(r->env.plan, r->next++, &s) || !step_is(&s, TYPE_COMMAND) ||
-			is_distributed(s.argv.v[0]))
+			is_system_program(s.argv.v[0]))
 			continue;
 		r->host = fleet_host(r->env.fleet, s.host);
 		r->path = s.argv.v[0];
@@ -121,7 +120,7 @@ static void read_next(void *arg)
 	struct programs_read *r = arg;
 	struct err e = {0};
 
-	if (!advance(r)) {
+	if (!next_program(r)) {
 		end_read(r, NULL);
 	} else if (!r->host || !r->env.transports[r->host->transport]) {
 		err_set(&e, ERR_MISSING, "%s: no such host in fleet.yml, or no transport to it",

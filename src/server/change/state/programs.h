@@ -1,7 +1,6 @@
 /*
- * The scripts and programs that a plan's commands run, as they are on the hosts now. An approval
- * binds them. Those in /bin, /sbin, /usr/bin and /usr/sbin are the distribution's, and are left
- * out.
+ * Fingerprint the programs that a plan's commands run, to detect changes after the review. Programs
+ * in /bin, /sbin, /usr/bin and /usr/sbin come from the distribution and are skipped.
  */
 #ifndef OPSDECK_SERVER_CHANGE_STATE_PROGRAMS_H
 #define OPSDECK_SERVER_CHANGE_STATE_PROGRAMS_H
@@ -10,8 +9,10 @@
 
 struct doc;
 
-/* Called once, from the loop. `programs` belongs to the callee, and is NULL on an error. It maps
- * "HOST:PATH" to one line of text that changes when the program does. */
+/*
+ * Called once, from the event loop. `programs` belongs to the callee, and is NULL on an error. It
+ * maps "HOST:PATH" to one line of text that changes when the program does.
+ */
 typedef void programs_done_fn(void *arg, struct doc *programs, const struct err *e);
 
 /* The host refuses a program that an ordinary account can change; see may_obey in the runner. */

@@ -8,12 +8,12 @@
 #include "config/manifest.h"
 #include "config/references.h"
 
-/* References have the numbers of users and groups; of their names we know only root's. */
+/* References store numeric user and group ids. The only name that can be resolved is root. */
 static bool same_id(const char *name, int64_t id)
 {
 	long long n;
 
-	if (!name) /* it stays as it is */
+	if (!name) /* the step leaves the owner or group unchanged */
 		return true;
 	if (str_eq(name, "root"))
 		return id == 0;
@@ -38,7 +38,8 @@ static bool same_owner_and_mode(const struct refs *refs, const struct step *s, c
 }
 
 /* The reference copy of /etc/x is refs/HOST/CHECK/etc/x, beside refs/HOST/CHECK/MANIFEST. */
-static bool restores(const struct server_core *core, const struct step *s, const char *check)
+static bool step_restores_reference(
+	const struct server_core *core, const struct step *s, const char *check)
 {
 	CLEANUP_FREE char *path = xasprintf("refs/%s/%s%s", s->host, check, s->object);
 	const struct reference_file *copy = refs_find(core->refs, path + strlen("refs/"));
@@ -58,6 +59,6 @@ bool *change_restores(const struct server_core *core, const struct proposal *p)
 		for (size_t k = 0; !out[i] && k < c->check_count; k++)
 			out[i] = step_is(&p->steps[i], TYPE_FILE) &&
 				 step_shows_file(&p->steps[i]) &&
-				 restores(core, &p->steps[i], c->checks[k].name);
+				 step_restores_reference(core, &p->steps[i], c->checks[k].name);
 	return out;
 }

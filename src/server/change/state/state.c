@@ -23,9 +23,9 @@
 
 #define PLAN_MAX ((size_t)4 << 20)
 #define CLOSED_TEXTS_MAX 20    /* withdrawn and expired proposals that can still be read in full */
-#define CLOCK_STEP_MS 60000    /* that a clock may go back when it is synchronised */
-#define ROOM_MIB 8	       /* for the undecided proposals of one user */
-#define ROOM_CLOSED_MS 3600000 /* until a withdrawn proposal no longer counts */
+#define CLOCK_STEP_MS 60000    /* how far time synchronisation may set the clock back */
+#define ROOM_MIB 8	       /* storage quota for the undecided proposals of one user */
+#define ROOM_CLOSED_MS 3600000 /* how long a withdrawn proposal counts against the quota */
 
 static void changes_finish(void *state)
 {
@@ -96,7 +96,7 @@ int change_drop_plans(struct server_core *core, struct err *e)
 	if (store_drop_closed_texts(core->store, CLOSED_TEXTS_MAX, e) ||
 		store_plans(core->store, &needed, e) || dir_list(&files, core->paths.plans, e))
 		return -1;
-	/* Both lists are sorted. What revert_keep wrote starts with the name of its plan. */
+	/* Both lists are sorted. Files that belong to a plan begin with the plan's hash. */
 	for (size_t i = 0, k = 0; i < files.n; i++) {
 		CLEANUP_FREE char *path = NULL;
 
@@ -145,7 +145,7 @@ static int add_prose(struct change *c, struct err *e)
 	return 0;
 }
 
-/* Of a closed proposal, change_drop_plans deletes the plan. */
+/* Refuse questions, and withdrawn or expired proposals: they have no plan file. */
 static int check_open(const struct snap_proposal *p, struct err *e)
 {
 	if (p->question)

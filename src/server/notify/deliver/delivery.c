@@ -29,16 +29,14 @@ struct delivery {
 	struct server_core *core;
 	struct child *child;
 	char *channel;
-	int64_t started_ms;	  /* monotonic */
-	struct loop_timer *timer; /* reports that the program could not be started */
-	struct buf secret;	  /* of a foreign program, to keep it out of errors */
+	int64_t started_ms;	  /* from the monotonic clock */
+	struct loop_timer *timer; /* reports a failure to start the program */
+	struct buf secret;	  /* a custom program's secret, to remove it from error messages */
 	struct delivery_result result;
 	struct err error;
 	delivery_fn *fn;
 	void *arg;
 };
-
-/* ---- the end ---- */
 
 void delivery_cancel(struct delivery *d)
 {
@@ -53,7 +51,7 @@ void delivery_cancel(struct delivery *d)
 	free(d);
 }
 
-static void report(void *arg)
+static void report_result(void *arg)
 {
 	struct delivery *d = arg;
 
@@ -98,7 +96,8 @@ static void set_error(struct delivery *d, const struct child_result *r)
 	else if (safe.len)
 		err_set(&d->error, ERR_FAIL, "%s", buf_str(&safe));
 	else
-		err_set(&d->error, ERR_FAIL, "its program exited with %d", r->exit_status);
+		err_set(&d->error, ERR_FAIL, "the channel's program exited with %d",
+			r->exit_status);
 	redact_err(&redact, &d->error);
 }
 
@@ -115,7 +114,7 @@ static void on_child(void *arg, struct child_result *r)
 {
 	struct delivery *d = arg;
 
-	/* A program that was killed has not refused anything. */
+	/* A program that was killed has not rejected the message, so try again later. */
 	if (r->timed_out || r->exit_status == EX_TEMPFAIL || r->exit_status > 128) {
 		d->result.end = DELIVERY_LATER;
 		d->result.retry_after_ms = read_retry_after(buf_str(&r->out));
@@ -123,10 +122,8 @@ static void on_child(void *arg, struct child_result *r)
 		d->result.end = DELIVERY_REFUSED;
 	}
 	set_error(d, r);
-	report(d);
+	report_result(d);
 }
-
-/* ---- the start ---- */
 
 static void make_argv(struct strs *argv, const struct notify_channel *c, const char *self)
 {
@@ -182,7 +179,7 @@ struct delivery *delivery_start(struct server_core *core, const struct notify_ch
 		d->result.end =
 			foreign && d->error.code == ERR_MISSING ? DELIVERY_REFUSED : DELIVERY_LATER;
 	if (d->result.end != DELIVERY_DONE)
-		d->timer = loop_timer_add(core->loop, 0, report, d);
+		d->timer = loop_timer_add(core->loop, 0, report_result, d);
 	return d;
 }
 

@@ -15,7 +15,7 @@ enum delivery_end { DELIVERY_DONE, DELIVERY_LATER, DELIVERY_REFUSED };
 
 struct delivery_result {
 	enum delivery_end end;
-	int64_t retry_after_ms; /* what the channel asked for; 0 = nothing */
+	int64_t retry_after_ms; /* delay that the service requested; 0 if none */
 	const char *error;	/* one line without secrets; NULL if it was delivered */
 	char *config_hash;	/* delivery_config_hash before the attempt */
 };
@@ -23,14 +23,16 @@ struct delivery_result {
 /* The delivery and its result are freed when this returns. */
 typedef void delivery_fn(void *arg, const struct delivery_result *r);
 
-/* The loop calls fn once, and never from within this call. The channel must live until then. */
+/* Start a delivery. `fn` is called once, later; the channel must stay valid until then. */
 struct delivery *delivery_start(struct server_core *core, const struct notify_channel *c,
 	const char *json, delivery_fn *fn, void *arg);
 /* Kill the program without calling back. NULL is allowed. */
 void delivery_cancel(struct delivery *d);
 
-/* Return a hash that changes with the channel's settings, its secret file or its program, but says
- * nothing about the secret. Heap. */
+/*
+ * Return a hash that changes with the channel's settings, its secret file or its program, but says
+ * nothing about the secret. The caller frees the result.
+ */
 char *delivery_config_hash(const struct notify_channel *c);
 
 #endif

@@ -18,8 +18,6 @@
 
 #define ID_BYTES 12
 
-/* ---- one message ---- */
-
 static void set_text(
 	struct doc *d, const char *key, const char *text, bool lines, const struct redact *r)
 {
@@ -71,7 +69,7 @@ char *document_write(const struct message *m, const char *estate, const struct r
 	return buf_take(&out);
 }
 
-static struct doc *parse(const char *json)
+static struct doc *parse_document(const char *json)
 {
 	struct doc *d;
 
@@ -80,12 +78,10 @@ static struct doc *parse(const char *json)
 
 int64_t document_time(const char *json)
 {
-	CLEANUP(doc_freep) struct doc *d = parse(json);
+	CLEANUP(doc_freep) struct doc *d = parse_document(json);
 
 	return time_from_doc(d, "at");
 }
-
-/* ---- many in one ---- */
 
 struct digest {
 	struct message m;
@@ -93,7 +89,7 @@ struct digest {
 	char *estate;
 };
 
-/* The last state of a finding counts. One that is over keeps the summary of what was wrong. */
+/* Keep a finding's latest state. A resolved finding keeps the summary of what was wrong. */
 static void add_finding(struct digest *g, const struct doc *f, const char *host, const char *check)
 {
 	CLEANUP_FREE char *key = xasprintf("%s %s", host, check);
@@ -142,7 +138,7 @@ static int worst_first(const void *a, const void *b)
 	return order ? order : strcmp(x->check, y->check);
 }
 
-static void describe(struct message *m)
+static void describe_digest(struct message *m)
 {
 	char since[TIME_RFC3339];
 	struct buf text = {0};
@@ -155,7 +151,7 @@ static void describe(struct message *m)
 		const struct message_subject *s = &m->subjects[i];
 
 		if (s->state != FINDING_OK)
-			buf_addf(&text, "%s%s: ", standing++ ? "" : "\nStill standing:\n",
+			buf_addf(&text, "%s%s: ", standing++ ? "" : "\nStill open:\n",
 				finding_state_name(s->state));
 		else if (i == standing)
 			buf_adds(&text, "\nCame and went:\n");
@@ -165,7 +161,8 @@ static void describe(struct message *m)
 	m->state = m->subjects[0].state;
 	m->silent = m->silent || !standing;
 	m->title = xasprintf("%zu %s, %zu came and went", standing,
-		standing == 1 ? "problem stands" : "problems stand", m->subject_count - standing);
+		standing == 1 ? "problem is open" : "problems are open",
+		m->subject_count - standing);
 	m->text = buf_take(&text);
 }
 
@@ -176,7 +173,7 @@ void documents_merge(struct strs *out, const struct strs *queue)
 	size_t count = 0;
 
 	for (size_t i = 0; i < queue->n; i++) {
-		CLEANUP(doc_freep) struct doc *d = parse(queue->v[i]);
+		CLEANUP(doc_freep) struct doc *d = parse_document(queue->v[i]);
 
 		if (str_eq(doc_get_str(d, "kind", ""), message_type_name(MESSAGE_BRIEFING))) {
 			briefing = queue->v[i];
@@ -187,7 +184,7 @@ void documents_merge(struct strs *out, const struct strs *queue)
 		}
 	}
 	if (count > 1) {
-		describe(&g.m);
+		describe_digest(&g.m);
 		strs_take(out, document_write(&g.m, g.estate, NULL));
 	} else if (other) {
 		strs_add(out, other);

@@ -12,12 +12,14 @@
 struct message;
 struct redact;
 
-/* Return one line of JSON with a new id. Its texts are redacted and safe to show. Heap. */
+/* Return one line of JSON with a new id. Its texts are redacted and safe to show. Caller frees. */
 char *document_write(const struct message *m, const char *estate, const struct redact *r);
-/* When the message, or the oldest that it sums up, was written; 0 if it cannot be read. */
+/* Return when the message (for a digest, its oldest) was written, or 0 if it cannot be parsed. */
 int64_t document_time(const char *json);
-/* Append what replaces a queue of documents: one that lists the open and the resolved problems,
- * and the newest briefing. A single document stays as it is, with its id. */
+/*
+ * Condense a queue of documents into `out`: a digest that lists the open and the resolved problems,
+ * and the newest briefing. A single document stays as it is, with its id.
+ */
 void documents_merge(struct strs *out, const struct strs *queue);
 
 #endif

@@ -9,7 +9,7 @@
 #include "model/finding/channel.h"
 #include "server/notify/deliver/delivery.h"
 
-#define PAUSE_MS 12000 /* Healthchecks takes five pings a minute */
+#define PAUSE_MS 12000 /* Healthchecks.io accepts five pings a minute */
 #define TRIES 3
 
 struct heartbeat {
@@ -18,12 +18,12 @@ struct heartbeat {
 	struct delivery *delivery;
 	struct loop_timer *pause;
 	int64_t sweeps_seen;
-	int tries_left;	     /* for the last sweep */
+	int tries_left;	     /* remaining attempts to report the last sweep */
 	int64_t sweeps_sent; /* sweeps_seen when the delivery began */
 	bool failing;
 };
 
-/* NULL before the first ping. */
+/* The heartbeat's state; NULL before the first ping. */
 CORE_PART(heartbeat_of, struct heartbeat *, NULL)
 
 static void on_pause_over(void *arg)

@@ -12,7 +12,7 @@ struct server_core;
 
 /* Call after each event. Does nothing unless serve.yml has `heartbeat`. */
 void heartbeat_send(struct server_core *core);
-/* True while a ping is due or on its way. */
+/* True while a heartbeat ping is due or being sent. */
 bool heartbeat_is_busy(const struct server_core *core);
 void heartbeat_stop(struct server_core *core);
 

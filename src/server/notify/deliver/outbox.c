@@ -23,7 +23,7 @@
 #define RETRY_REFUSED_MS 3600000
 #define MERGE_AFTER_MS 300000
 #define DAY_MS 86400000
-#define FAILURES_SHOWN 5 /* from this many in a row, the screen shows the channel as failed */
+#define FAILURES_SHOWN 5 /* consecutive failures after which a channel is shown as failed */
 
 struct sender {
 	struct outbox *outbox;
@@ -31,11 +31,11 @@ struct sender {
 	struct channel_status status;
 	struct delivery *delivery, *test;
 	struct loop_timer *timer;
-	int64_t next_ms; /* mono: no try before this time */
+	int64_t next_ms; /* monotonic time of the next attempt */
 	bool unsaved;	 /* the store does not have the status yet */
-	bool delivered;	 /* the first of the queue was delivered, but is still in the store */
+	bool delivered;	 /* the first queued message was delivered, but is still in the store */
 	bool reported;	 /* the other channels know that this one refuses messages */
-	bool tested;	 /* it is part of the running test */
+	bool tested;	 /* the channel is part of the running test */
 	char *test_error;
 };
 
@@ -43,15 +43,15 @@ struct outbox {
 	struct server_core *core;
 	struct sender *senders;
 	size_t count;
-	struct req *test; /* waits for the senders' tests; or NULL */
+	struct req *test; /* the request that waits for test messages; or NULL */
 };
 
-/* NULL unless it was started. */
+/* The outbox; NULL until outbox_start. */
 CORE_PART(outbox_of, struct outbox *, NULL)
 
 static void on_timer(void *arg);
 
-static void wake(struct sender *s, int64_t in_ms)
+static void wake_sender(struct sender *s, int64_t in_ms)
 {
 	loop_timer_del(s->timer);
 	s->timer = loop_timer_add(s->outbox->core->loop, in_ms, on_timer, s);
@@ -66,14 +66,14 @@ static char *make_document(const struct server_core *core, const struct message 
 	return document_write(m, estate, &redact_keyless);
 }
 
-/* An emergency waits only if the service asked for it. */
+/* Wake the sender. An emergency skips the retry delay, unless the service requested that delay. */
 static void wake_for(struct sender *s, const struct message *m)
 {
 	bool asked = s->status.until_ms && str_empty(s->status.refused);
 
 	if (m->type == MESSAGE_EMERGENCY && !asked)
 		s->next_ms = clock_mono(s->outbox->core->clock);
-	wake(s, 0);
+	wake_sender(s, 0);
 }
 
 int outbox_add(struct server_core *core, const struct message *m, struct err *e)
@@ -102,7 +102,7 @@ void outbox_channels(const struct server_core *core, struct strs *names)
 /* ---- the status of a channel ---- */
 
 /* Tell the other channels that this one refuses messages, or works again. */
-static int report(const struct sender *s, struct err *e)
+static int report_channel_state(const struct sender *s, struct err *e)
 {
 	const struct outbox *o = s->outbox;
 	const char *name = s->channel->name;
@@ -144,7 +144,7 @@ static int show_failures(const struct outbox *o, struct err *e)
 	return store_set(o->core->store, "channel_error", text.data, e);
 }
 
-static int save(struct sender *s, struct err *e)
+static int save_status(struct sender *s, struct err *e)
 {
 	struct store *store = s->outbox->core->store;
 	bool refused = s->status.refused;
@@ -155,8 +155,8 @@ static int save(struct sender *s, struct err *e)
 		return -1;
 	if ((s->delivered && store_outbox_remove(store, s->channel->name, 1, e)) ||
 		store_put_channel(store, s->channel->name, &s->status, e) ||
-		(s->reported != refused && report(s, e)) || show_failures(s->outbox, e) ||
-		store_commit(store, e)) {
+		(s->reported != refused && report_channel_state(s, e)) ||
+		show_failures(s->outbox, e) || store_commit(store, e)) {
 		store_rollback(store);
 		return -1;
 	}
@@ -183,8 +183,7 @@ static void note_failure(struct sender *s, const struct delivery_result *r)
 		log_line(core->log, LOG_LEVEL_WARN, "channel %s: %s", s->channel->name, r->error);
 	str_set(&s->status.error, r->error);
 	s->status.failures++;
-	/* Only a delivery ends a refusal. Until then, "" matches no configuration, so tries go on.
-	 */
+	/* Only a delivery clears `refused`. The hash "" keeps it set, but allows retries. */
 	if (r->end == DELIVERY_REFUSED || s->status.refused)
 		str_set(&s->status.refused, r->end == DELIVERY_REFUSED ? r->config_hash : "");
 	if (r->end == DELIVERY_REFUSED)
@@ -202,8 +201,8 @@ static void note_result(struct sender *s, const struct delivery_result *r)
 		note_failure(s, r);
 	}
 	s->unsaved = true;
-	(void)!save(s, NULL); /* on_timer tries again, and logs the error */
-	wake(s, 0);
+	(void)!save_status(s, NULL); /* on_timer tries again, and logs the error */
+	wake_sender(s, 0);
 }
 
 /* ---- sending ---- */
@@ -224,7 +223,7 @@ static int replace_queue(
 	return -1;
 }
 
-/* Sum up what piled up. The summary is stored before it is sent, so its id survives a crash. */
+/* Merge a backlog into a digest. It is stored before it is sent, so its id survives a crash. */
 static int merge_queue(const struct sender *s, struct err *e)
 {
 	const struct server_core *core = s->outbox->core;
@@ -239,9 +238,11 @@ static int merge_queue(const struct sender *s, struct err *e)
 	return 0;
 }
 
-/* The time until the next try, or until the next look at the files of a channel that refuses.
- * Discord blocks addresses that keep trying a dead URL. Other refusals can pass: a proxy answers
- * 404 while the service behind it restarts. */
+/*
+ * Return the time to wait before trying a channel. One that refused a message is retried when its
+ * configuration changes, and also hourly, since a proxy's 404 can be temporary. Discord gets no
+ * hourly retries, because it blocks addresses that keep trying a dead URL.
+ */
 static int64_t time_to_wait(const struct sender *s)
 {
 	int64_t left = s->next_ms - clock_mono(s->outbox->core->clock);
@@ -271,11 +272,11 @@ static int send_next(struct sender *s, struct err *e)
 	CLEANUP(strs_finish) struct strs first = {0};
 	int rc;
 
-	if (save(s, e) || (s->status.failures && merge_queue(s, e)))
+	if (save_status(s, e) || (s->status.failures && merge_queue(s, e)))
 		return -1;
 	rc = store_outbox_read(core->store, s->channel->name, 1, &first, e);
 	if (first.n && wait_ms > 0)
-		wake(s, wait_ms);
+		wake_sender(s, wait_ms);
 	else if (first.n)
 		s->delivery = delivery_start(core, s->channel, first.v[0], on_result, s);
 	return rc;
@@ -290,7 +291,7 @@ static void on_timer(void *arg)
 	if (s->delivery || !send_next(s, &e))
 		return;
 	log_line(s->outbox->core->log, LOG_LEVEL_ERROR, "outbox: %s", e.msg);
-	wake(s, RETRY_FIRST_MS);
+	wake_sender(s, RETRY_FIRST_MS);
 }
 
 bool outbox_keeps_server(const struct server_core *core, int64_t idle_ms)
@@ -353,7 +354,7 @@ static void start_test(struct sender *s, struct req *r)
 	s->test = delivery_start(r->core, s->channel, json, on_test_result, s);
 }
 
-/* {id?: CHANNEL} -> {channels: [{name, error}]}. Bypasses the queue. */
+/* Request: {id?: CHANNEL}. Response: {channels: [{name, error}]}. Bypasses the queue. */
 int handle_notify_test(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
@@ -379,9 +380,9 @@ int handle_notify_test(struct req *r, struct err *e)
 		core->on_demand ? "opsdeck server stop" : "sudo opsdeck setup");
 }
 
-/* ---- beginning and end ---- */
+/* ---- starting and stopping ---- */
 
-/* Its alarms count as reported, so the remaining channels must say that they were not. */
+/* Warn the other channels if a removed channel had undelivered messages, as these are lost. */
 static int report_removed(struct server_core *core, const char *name, struct err *e)
 {
 	CLEANUP(message_finish)
@@ -389,7 +390,7 @@ static int report_removed(struct server_core *core, const char *name, struct err
 		.state = FINDING_WARN,
 		.at_ms = clock_wall(core->clock),
 		.title = xasprintf("channel %s was removed with undelivered messages", name),
-		.text = xstrdup("To see what stands, run: opsdeck briefing\n")};
+		.text = xstrdup("To see the open problems, run: opsdeck briefing\n")};
 	CLEANUP(strs_finish) struct strs first = {0};
 	int rc = store_outbox_read(core->store, name, 1, &first, e);
 
@@ -433,10 +434,10 @@ int outbox_start(struct server_core *core, struct err *e)
 		if (store_get_channel(core->store, s->channel->name, &s->status, e))
 			return -1;
 		left = s->status.until_ms - clock_wall(core->clock);
-		/* More than a day means that the clock was set back. */
+		/* A delay of more than a day means that the clock was set back. */
 		s->next_ms = clock_mono(core->clock) + (left <= DAY_MS ? left : 0);
 		s->reported = s->status.refused;
-		wake(s, 0);
+		wake_sender(s, 0);
 	}
 	return drop_removed_channels(core, e) ? -1 : show_failures(o, e);
 }

@@ -18,8 +18,7 @@
 #include "server/notify/deliver/secret_file.h"
 #include "io/http.h"
 
-/* In bytes. Discord allows 256 and 4096 characters, ntfy 4096 bytes, Slack 4000 characters in all.
- */
+/* Limits in bytes. Discord allows 256 and 4096 characters, ntfy 4096 bytes, and Slack 4000. */
 #define TITLE_MAX 250
 #define TEXT_MAX 3700
 #define MAIL_TEXT_MAX ((size_t)256 << 10)
@@ -59,8 +58,8 @@ static const struct escapes slack = {{
 	[']'] = ("]" ZERO_WIDTH_SPACE),
 }};
 
-/* Return at most `max` bytes of the escaped text, cut between characters. Heap. */
-static char *fit(const struct buf *text, size_t max, const struct escapes *escapes)
+/* Return at most `max` bytes of the escaped text, cut between characters. Caller frees. */
+static char *escape_and_truncate(const struct buf *text, size_t max, const struct escapes *escapes)
 {
 	struct buf out = {0};
 	size_t n;
@@ -90,7 +89,7 @@ static char *get_title(const struct doc *m, const struct escapes *escapes)
 	CLEANUP(buf_finish) struct buf one_line = {0};
 
 	safe_text(&one_line, title, strlen(title), SAFE_TEXT);
-	return fit(&one_line, TITLE_MAX, escapes);
+	return escape_and_truncate(&one_line, TITLE_MAX, escapes);
 }
 
 /* Most services need a text, so the title stands in for an empty one. */
@@ -105,10 +104,10 @@ static char *get_text(const struct doc *m, bool brief, size_t max, const struct 
 	if (brief || !n)
 		return get_title(m, escapes);
 	safe_lines(&safe, text, n, SAFE_TEXT);
-	return fit(&safe, max, escapes);
+	return escape_and_truncate(&safe, max, escapes);
 }
 
-/* As much of the id as is safe in a header. Heap. */
+/* Return the prefix of the message's id that is safe in a header. The caller frees the result. */
 static char *get_id(const struct doc *m)
 {
 	const char *id = doc_get_str(m, "id", "");
@@ -189,7 +188,7 @@ static struct doc *for_phone(const struct payload_spec *s, int priority)
 	return d;
 }
 
-/* People know the URL of their topic, but ntfy takes JSON at its root. */
+/* Users configure a topic's URL, but ntfy accepts JSON only at the server's root URL. */
 static struct doc *for_ntfy(struct http_request *out, const struct payload_spec *s)
 {
 	struct doc *d = for_phone(s, get_urgency(s->message).ntfy);
@@ -256,7 +255,7 @@ static struct doc *make_body(struct http_request *out, const struct payload_spec
 	return for_json(s);
 }
 
-static void sign(struct http_request *r, const char *key, int64_t now_s)
+static void sign_request(struct http_request *r, const char *key, int64_t now_s)
 {
 	CLEANUP_FREE char *text = xasprintf("%" PRId64 ".%s", now_s, r->body);
 	char mac[SHA256_HEX];
@@ -281,7 +280,7 @@ void payload_http(struct http_request *out, const struct payload_spec *spec)
 	if (!out->url)
 		out->url = xstrdup(spec->to->url);
 	if (spec->type == CHANNEL_JSON && spec->to->token)
-		sign(out, spec->to->token, spec->now_ms / 1000);
+		sign_request(out, spec->to->token, spec->now_ms / 1000);
 }
 
 /* ---- mail ---- */
@@ -308,7 +307,7 @@ static void add_subject(struct buf *out, const char *s)
 	}
 }
 
-/* RFC 2045, section 6.7. */
+/* Encode as quoted-printable (RFC 2045, section 6.7). */
 static void add_quoted_printable(struct buf *out, const char *s)
 {
 	size_t line = out->len;

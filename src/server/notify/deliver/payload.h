@@ -17,16 +17,16 @@ struct endpoint;
 struct http_request;
 
 struct payload_spec {
-	enum channel_type type; /* one that uses HTTP */
+	enum channel_type type; /* must be a channel type that uses HTTP */
 	const struct endpoint *to;
 	const struct doc *message;
-	bool brief; /* the title only, because the whole message was rejected */
+	bool brief; /* send only the title, because the full message was rejected */
 	int64_t now_ms;
 };
 
 /* The caller frees the request with http_request_finish. */
 void payload_http(struct http_request *out, const struct payload_spec *spec);
-/* Headers and body for `sendmail -t`; heap. The addresses must be valid; `from` may be NULL. */
+/* Return a mail for `sendmail -t`. Addresses must be valid; `from` may be NULL. Caller frees. */
 char *payload_mail(const struct doc *message, const struct strs *to, const char *from);
 
 #endif

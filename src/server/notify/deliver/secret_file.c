@@ -22,7 +22,7 @@ int secret_file_read(struct buf *out, const char *path, struct err *e)
 	return file_read(out, path, FILE_MAX, e);
 }
 
-/* Return the next word, or NULL, and move *s past the blanks around it. Heap. */
+/* Return the next word, or NULL, and move *s past the blanks around it. Caller frees. */
 static char *next_word(const char **s)
 {
 	const char *word = *s + strspn(*s, BLANKS);

@@ -1,21 +1,19 @@
-/*
- * Reads the file that holds a channel's URL or token. Errors never quote its content.
- */
+/* Read the file that holds a channel's URL or token. Errors never quote its content. */
 #ifndef OPSDECK_SERVER_NOTIFY_DELIVER_SECRET_FILE_H
 #define OPSDECK_SERVER_NOTIFY_DELIVER_SECRET_FILE_H
 
 #include "base/buf.h"
 #include "base/err.h"
 
-/* Append the file. ERR_REFUSED if anybody but its owner has access to it. */
+/* Append the file's content to `out`. ERR_REFUSED if anybody but its owner has access to it. */
 int secret_file_read(struct buf *out, const char *path, struct err *e) WARN_UNUSED;
 
 struct endpoint {
 	char *url;
-	char *token; /* or NULL */
+	char *token; /* NULL if the file has no token */
 };
 /*
- * Read such a file with an HTTP or HTTPS URL on its first line, and perhaps a token on the next.
+ * Read a secret file with an HTTP or HTTPS URL on its first line, and perhaps a token on the next.
  * The caller finishes *out. Fails as secret_file_read does, or with ERR_INPUT; *out is then empty.
  */
 int endpoint_read(struct endpoint *out, const char *path, struct err *e) WARN_UNUSED;

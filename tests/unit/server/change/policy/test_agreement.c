@@ -61,7 +61,8 @@ static const struct {
 	/* rules: the first that fits decides */
 	{"", FILE_ON("web1"), ACTION_TYPED, "no rule matches: typed", NULL},
 	{"rules: [{name: a, types: [unit], action: approve}, {name: b, action: two-person}]",
-		FILE_ON("web1"), ACTION_TWO_PERSON, "rule 1: a: no, the kind is not unit", NULL},
+		FILE_ON("web1"), ACTION_TWO_PERSON, "rule 1: a: no, the step type is not unit",
+		NULL},
 	{"rules: [{name: a, action: approve}, {name: b, action: forbid}]", FILE_ON("web1"),
 		ACTION_APPROVE, "rule 1: a: decides, approve", NULL},
 	{"rules: [{name: a, paths: [/etc/cron.d/*, /etc/hosts], action: approve}]", FILE_ON("web1"),
@@ -93,11 +94,11 @@ static const struct {
 	{LIMIT("window: [mon-fri 08:00-18:00]"), FILE_ON("nas"), ACTION_APPROVE,
 		"limit 1: l: holds", NULL},
 	{LIMIT("window: [sat 10:00-12:00, '20:00-22:00']"), FILE_ON("nas"), ACTION_FORBID,
-		"refuses, changes are made sat 10:00-12:00, 20:00-22:00 only", NULL},
+		"refuses, changes are allowed only during sat 10:00-12:00, 20:00-22:00", NULL},
 	{LIMIT("window: [sat], tags: [cluster]"), FILE_ON("nas"), ACTION_APPROVE,
 		"limit 1: l: not about this change", NULL},
 	{LIMIT("window: [sat], proposers: [luna]"), FILE_ON("nas"), ACTION_FORBID,
-		"refuses, changes are made sat only", NULL},
+		"refuses, changes are allowed only during sat", NULL},
 	/* budgets */
 	{LIMIT("budget: {host: 1/1h}"), FILE_ON("web1"), ACTION_FORBID,
 		"refuses, web1 had 1 change in the last 1h, and 1 is allowed: wait 30m", NULL},
@@ -115,7 +116,7 @@ static const struct {
 		"not about this change", NULL},
 	{LIMIT("fresh_backup: 24h"), FILE_ON("web1"), ACTION_APPROVE, "limit 1: l: holds", NULL},
 	{LIMIT("fresh_backup: 24h"), FILE_ON("pve1"), ACTION_FORBID,
-		"the last backup of pve1 is 2d old, and 24h are allowed", NULL},
+		"the last backup of pve1 is 2d old, and the limit is 24h", NULL},
 	{LIMIT("fresh_backup: 24h"), FILE_ON("nas"), ACTION_FORBID,
 		"the checks do not show that all backups of nas are from the last 24h", NULL},
 	/* quorum: pve1 gone, its cluster still runs, but could lose no other */

@@ -273,10 +273,11 @@ static void boundary(void **state)
 		{HEAD FILE_STEP("/root/x", "0644"), "web1 as myself",
 			"one would be as good as root"},
 		{HEAD "  - {command: [/usr/bin/id], host: web1}\n", "web1 as myself",
-			"no line can allow"},
+			"no boundary line can allow"},
 		{HEAD "  - {command: [/usr/bin/id], hosts: [pve1, here]}\n", "2 hosts as myself",
 			"2 steps"},
-		{HEAD "  - {command: [/usr/bin/id], host: here}\n", "here", "no line can allow"},
+		{HEAD "  - {command: [/usr/bin/id], host: here}\n", "here",
+			"no boundary line can allow"},
 	};
 
 	(void)state;

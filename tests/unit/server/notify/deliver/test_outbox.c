@@ -238,7 +238,7 @@ static void an_hour_without_a_link_is_one_message(void **state)
 	scratch_write(w.dir, "web.answer", "");
 	pass(HOUR);
 	assert_int_equal(lines("web.got"), 1);
-	has(0, "\"state\":\"crit\",\"silent\":false,\"title\":\"2 problems stand, 7 came and "
+	has(0, "\"state\":\"crit\",\"silent\":false,\"title\":\"2 problems are open, 7 came and "
 	       "went\"");
 	has(0, "crit: h2 disk: full\\ncrit: h5 disk: full\\n\\nCame and went:\\nh1 disk: full\\n");
 	assert_int_equal(lines("own.got"), 16);
@@ -287,7 +287,7 @@ static void a_failed_program_is_tried_every_hour(void **state)
 	pass(HOUR + MINUTE);
 	assert_int_equal(lines("own.tries"), 2);
 	assert_int_equal(lines("web.got"), 2);
-	shows("channel own: its program exited with 1");
+	shows("channel own: the channel's program exited with 1");
 }
 
 static void a_url_behind_a_proxy_is_tried_again(void **state)

@@ -8,7 +8,7 @@
 #include "config/references.h"
 #include "store/findings/alert.h"
 
-/* "P-12", followed by the packages that it changes on the host. Caller frees. */
+/* "P-12", followed by the packages that it changes on the host. The caller frees the result. */
 static char *cause_on(const char *id, const struct plan_part *wave, const char *host)
 {
 	struct buf cause = {0};
@@ -68,7 +68,7 @@ int change_expect(struct server_core *core, const struct change *c, const struct
 		.proposal = c->row.p.id,
 		.from_ms = clock_wall(core->clock)};
 
-	if (c->row.p.state == PROPOSAL_FAILED) /* it is still being rolled back */
+	if (c->row.p.state == PROPOSAL_FAILED) /* the change is still being rolled back */
 		return 0;
 	if (c->row.p.state != PROPOSAL_APPLYING && c->row.p.state != PROPOSAL_APPLIED)
 		return store_end_expected(core->store, c->row.p.id, e);

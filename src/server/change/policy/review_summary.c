@@ -1,5 +1,7 @@
-/* The first lines of a review. We write them from the plan; the proposer has no word in them. What
- * is said of several hosts or steps is said once. */
+/*
+ * The summary at the top of a review. It is generated from the plan, so the proposer cannot word
+ * it. Statements that apply to several hosts or steps are merged.
+ */
 #include "config.h"
 
 #include <stdlib.h>
@@ -15,16 +17,14 @@
 #include "config/proposal/review.h"
 #include "config/runner/boundary.h"
 
-#define NAMES_MAX 3 /* in a sentence; the steps have them all */
+#define NAMES_MAX 3 /* longer lists of names are abbreviated */
 
 const char *shown_with_tag(const char *line, const char *tag)
 {
 	return str_starts(line, tag) && line[strlen(tag)] == ' ' ? line + strlen(tag) + 1 : NULL;
 }
 
-/* ---- saying it once ---- */
-
-/* Texts in the order of their first use, each with the names of which it is said. */
+/* Distinct texts in order of first use, each with the hosts or steps that it applies to. */
 struct groups {
 	struct strs texts, *names;
 	size_t n, cap;
@@ -51,25 +51,26 @@ static void groups_add(struct groups *g, const char *text, const char *name)
 	strs_add_once(&g->names[i], name);
 }
 
-/* "a, b", or "a and 7 more". Heap. */
+/* Join names as "a, b", or abbreviate them as "a and 7 more". The caller frees the result. */
 static char *some_names(const struct strs *names)
 {
 	return names->n <= NAMES_MAX ? strs_join(names, ", ")
 				     : xasprintf("%s and %zu more", names->v[0], names->n - 1);
 }
 
-/* "a, b", or "all 8 hosts". Heap. */
+/* Join host names as "a, b", or abbreviate them as "all 8 hosts". The caller frees the result. */
 static char *host_names(const struct strs *hosts, const struct proposal *p)
 {
 	return hosts->n > NAMES_MAX && hosts->n == p->hosts.n ? xasprintf("all %zu hosts", hosts->n)
 							      : strs_join(hosts, ", ");
 }
 
-/* ---- what it does ---- */
+/* ---- what the change does ---- */
 
-/* The words before the object of `s`, which act_at gave for `i`. Heap. */
+/* Return a verb phrase such as "create" for step `s`, whose index is `i`. Caller frees. */
 static char *verb_of(const struct decide_review *in, const struct step *s, size_t i)
 {
+	bool writes_file = step_is(s, TYPE_FILE) && str_eq(s->verb, "write");
 	bool verifies = i >= in->p->step_count + in->p->rollback_count;
 	const struct step_type *type = catalogue_type(in->catalogue, s->type);
 	const struct host *h = in->fleet ? fleet_host(in->fleet, s->host) : NULL;
@@ -77,17 +78,21 @@ static char *verb_of(const struct decide_review *in, const struct step *s, size_
 
 	if (s->argv.n && h && !host_is_own_account(h))
 		words = verifies ? "run, without rights," : "run, as root,";
+	else if (!s->host && step_removes(s))
+		words = "remove";
 	else if (!s->host)
-		words = step_removes(s) ? "remove" : *in->references->v[i] ? "change" : "create";
-	else if (step_is(s, TYPE_FILE) && str_eq(s->verb, "write"))
-		words = in->targets[i].content			? "change"
-			: target_has(&in->targets[i], "absent") ? "create"
-								: "replace";
+		words = *in->references->v[i] ? "change" : "create";
+	else if (writes_file && in->targets[i].content)
+		words = "change";
+	else if (writes_file)
+		words = target_has(&in->targets[i], "absent") ? "create" : "replace";
 	return words ? xstrdup(words) : xasprintf("%s the %s", s->verb, s->type);
 }
 
-/* The whole command, in backquotes that it cannot close. Without them, its arguments could pass
- * for the rest of our sentence. Heap. */
+/*
+ * Return the command in backquotes, escaping any inside it. Otherwise its arguments could be
+ * mistaken for the rest of the review's sentence. The caller frees the result.
+ */
 static char *command_of(const struct step *s)
 {
 	CLEANUP(buf_finish) struct buf line = {0};
@@ -98,7 +103,7 @@ static char *command_of(const struct step *s)
 		strs_split(&script, step_script(s), '\n');
 	else
 		shell_quote_argv(&line, &s->argv);
-	/* After a semicolon, a line would seem to be part of a comment that comes before it. */
+	/* Separate lines by their numbers: after "# comment;" a command would look disabled. */
 	for (size_t i = 0; i < script.n; i++) {
 		if (str_blank(script.v[i]))
 			continue;
@@ -117,8 +122,10 @@ static char *command_of(const struct step *s)
 	return buf_take(&quoted);
 }
 
-/* The object with its params, which can decide what runs: the target of a link, for example. The id
- * of a copy would tell the reader nothing. Heap. */
+/*
+ * The object with its params, which can decide what runs: the target of a link, for example. The
+ * param `copy` is only an id, and is omitted. The caller frees the result.
+ */
 static char *object_of(const struct step *s)
 {
 	struct buf text = {0};
@@ -132,7 +139,7 @@ static char *object_of(const struct step *s)
 	return buf_take(&text);
 }
 
-/* Only references may be left out: anything else can run, or decide what runs. Heap. */
+/* Join the objects. Only lists of references are abbreviated, since they cannot run anything. */
 static char *object_names(const struct strs *objects, const char *host)
 {
 	for (size_t i = 0; i < objects->n; i++)
@@ -141,15 +148,17 @@ static char *object_names(const struct strs *objects, const char *host)
 	return some_names(objects);
 }
 
-/* Describe what act_at gives for `from` to `to` - 1 on a host, or with NULL in the ops repo. Heap;
- * empty if there is nothing. */
+/*
+ * Describe the steps with act_at indexes `from` to `to` - 1 on a host, or in the ops repo if `host`
+ * is NULL. Return "" if there are none. The caller frees the result.
+ */
 static char *steps_of(const struct decide_review *in, const char *host, size_t from, size_t to)
 {
 	CLEANUP(groups_finish) struct groups runs = {0};
 	CLEANUP_FREE char *last = NULL, *key = NULL;
 	struct buf text = {0};
 
-	/* Only neighbours are joined, to keep the order, and commands never. */
+	/* Merge adjacent steps with the same verb, except commands. */
 	for (size_t i = from; i < to; i++) {
 		CLEANUP_FREE char *verb = NULL, *object = NULL;
 		struct step s;
@@ -167,11 +176,9 @@ static char *steps_of(const struct decide_review *in, const char *host, size_t f
 	for (size_t i = 0; i < runs.n; i++) {
 		CLEANUP_FREE char *objects = object_names(&runs.names[i], host);
 
-		buf_addf(&text, "%s%s %s",
-			!i		 ? ""
-			: i + 1 < runs.n ? "; "
-					 : ", then ",
-			strchr(runs.texts.v[i], ' ') + 1, objects);
+		if (i)
+			buf_adds(&text, i + 1 < runs.n ? "; " : ", then ");
+		buf_addf(&text, "%s %s", strchr(runs.texts.v[i], ' ') + 1, objects);
 	}
 	return buf_take(&text);
 }
@@ -271,8 +278,9 @@ static void add_rights(struct review *v, const struct decide_review *in)
 			v, FINDING_WARN, "it uses YOUR OWN LOGIN and sudo, once, on %s", hosts);
 }
 
-/* The lines that a step adds to a boundary. The others are left empty, to keep the numbers. */
-static void add_wide_lines(struct review *v, const struct decide_review *in, const struct step *s)
+/* Warn of risky lines that a step adds to a boundary. Old lines are blanked to keep numbering. */
+static void warn_of_boundary_lines(
+	struct review *v, const struct decide_review *in, const struct step *s)
 {
 	const struct host *h = fleet_host(in->fleet, s->object + strlen(BOUNDARY_DIR));
 	CLEANUP(strs_finish) struct strs old = {0}, lines = {0}, warnings = {0};
@@ -287,15 +295,16 @@ static void add_wide_lines(struct review *v, const struct decide_review *in, con
 		review_add_risk(v, FINDING_CRIT, "%s", warnings.v[i]);
 }
 
-/* What protects against a lock-out on this host; NULL if no step there can cause one. Heap.
- * Adds the host to `unprotected` if nothing does. */
+/*
+ * What protects against a lock-out on this host; NULL if no step there can cause one. The caller
+ * frees the result. Adds the host to `unprotected` if nothing does.
+ */
 static char *lockout_text(
 	struct strs *unprotected, const struct decide_review *in, const struct host *h)
 {
 	bool access = false, own = proposal_needs_own_login(in->p, h, in->targets);
-	const char *logins = h->transport != TRANSPORT_SSH ? NULL
-			     : own			   ? "opsdeck and you can log in again"
-				   : "opsdeck can log in again (your own login is not tried)";
+	const char *logins = own ? "opsdeck and you can log in again"
+				 : "opsdeck can log in again (your own login is not tried)";
 
 	for (size_t i = 0; i < in->p->step_count; i++) {
 		if (!in->targets[i].access || !str_eq(in->p->steps[i].host, h->name))
@@ -309,7 +318,7 @@ static char *lockout_text(
 	}
 	if (!access)
 		return NULL;
-	if (!logins) {
+	if (h->transport != TRANSPORT_SSH) {
 		strs_add(unprotected, h->name);
 		return xstrdup(
 			"NO LOGIN IS TRIED on the server's own machine: keep a session open");
@@ -339,7 +348,7 @@ static void add_lockout(struct review *v, const struct decide_review *in)
 	}
 }
 
-/* They may be on a later screen. */
+/* Point to the warnings further down in the review, which may not be on the first screen. */
 static void count_warnings(
 	struct review *v, const struct decide_review *in, const struct review *steps)
 {
@@ -362,14 +371,13 @@ static void add_risks(struct review *v, const struct decide_review *in, const st
 
 	add_lockout(&risks, in);
 	add_rights(&risks, in);
-	/* The host is not asked about them, since the state that they will find does not exist yet.
-	 */
+	/* Rollback steps cannot be previewed: the state that they act on does not exist yet. */
 	if (in->p->rollback_count)
 		review_add_risk(&risks, FINDING_WARN,
 			"rollback steps are not checked for a lock-out, and are final");
 	for (const struct step *s = in->p->steps; s && s < in->p->steps + in->p->step_count; s++)
 		if (step_is(s, TYPE_REFERENCE) && s->content && str_starts(s->object, BOUNDARY_DIR))
-			add_wide_lines(&risks, in, s);
+			warn_of_boundary_lines(&risks, in, s);
 	count_warnings(&risks, in, steps);
 	for (size_t i = 0; in->risks && i < in->risks->line_count; i++)
 		review_copy_line(&risks, &in->risks->lines[i]);
@@ -379,9 +387,9 @@ static void add_risks(struct review *v, const struct decide_review *in, const st
 				review_copy_line(v, &risks.lines[i]);
 }
 
-/* ---- how it is checked ---- */
+/* ---- how the change is verified ---- */
 
-/* The entry without its host. Heap. */
+/* Describe a verify entry, without naming its host. The caller frees the result. */
 static char *verify_text(const struct decide_review *in, const struct verify *c)
 {
 	struct patience patience = verify_patience(c, in->fleet, in->catalogue);
@@ -429,7 +437,7 @@ static void add_checked(struct review *v, const struct decide_review *in)
 	}
 }
 
-/* ---- if that fails ---- */
+/* ---- what happens if the change fails ---- */
 
 static void group_rollback(struct groups *g, const struct decide_review *in, size_t i)
 {
@@ -451,8 +459,10 @@ static void group_rollback(struct groups *g, const struct decide_review *in, siz
 			groups_add(g, shown_with_tag(lines.v[k], "rollback"), index);
 }
 
-/* Append the object of these steps if that names exactly them, and otherwise their numbers. Append
- * nothing for all steps. */
+/*
+ * Append a label for the steps in `indices`: their object, if they all have the same and no other
+ * step has it, or else their numbers. Append nothing if they are all steps of the plan.
+ */
 static void name_steps(struct buf *out, const struct proposal *p, const struct strs *indices)
 {
 	CLEANUP_FREE size_t *numbers = xcalloc(indices->n, sizeof *numbers);
@@ -516,7 +526,7 @@ static void add_revert(struct review *v, const struct decide_review *in)
 	review_add_key(v, "Revert", SAFE_ASCII, "%sit cannot be reverted later", buf_str(&steps));
 }
 
-void review_lead(struct review *v, const struct decide_review *in, const struct review *steps)
+void review_summary(struct review *v, const struct decide_review *in, const struct review *steps)
 {
 	const struct verdict *verdict = in->verdict;
 	size_t rollback_at = in->p->step_count, verify_at = rollback_at + in->p->rollback_count;
