@@ -42,7 +42,7 @@ NR == 1 { is_script = /^#!/ }
 	in_unit = sub(/^Environment=/, "")
 	has_words = sub(/^export[ \t]+/, "") || in_unit || is_script
 
-	# Translate the keys of borgmatic's configuration to borg's variables.
+	# Translate borgmatic configuration keys to borg variables.
 	sub(/^encryption_passphrase: */, "BORG_PASSPHRASE=")
 	sub(/^encryption_passcommand: */, "BORG_PASSCOMMAND=")
 	sub(/^ssh_command: */, "BORG_RSH=")
