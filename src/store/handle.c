@@ -11,9 +11,7 @@
 #include "store/replica.h"
 #include "store/schema.h"
 
-/* ---- reading ---- */
-
-/* The store itself, or if only its server may open it, the copy for other users. Heap. */
+/* Return the path of the database, or of its replica if this user may not read it. Caller frees. */
 static char *readable_path(const char *dir)
 {
 	char *path = path_join(dir, STORE_DB_NAME);
@@ -77,10 +75,8 @@ struct db *reader_db(struct reader *r, struct err *e)
 	return r->db;
 }
 
-/* ---- other users ---- */
-
-/* Tell readers of news that they can see. */
-static void announce(struct store *s)
+/* Publish the new sequence number, but only once readers can see the data in the replica. */
+static void announce_seq(struct store *s)
 {
 	if (!replica_is_current(s->replica) || s->announced == s->seq)
 		return;
@@ -112,20 +108,20 @@ int store_tend(struct store *s, bool late, int64_t *wait_ms, struct err *e)
 	*wait_ms = -1;
 	if (s->replica != NULL) {
 		rc = replica_tend(s->replica, wait_ms, e);
-		announce(s);
+		announce_seq(s);
 	}
-	/* A checkpoint takes as long as a large commit, so each gets a round of its own. */
+	/*
+	 * A checkpoint is as slow as a large commit, so run at most one per event loop iteration.
+	 */
 	if (db_checkpoint_if_due(s->db, idle) || replica_checkpoint(s->replica, idle))
 		*wait_ms = 0;
 	return rc;
 }
 
-bool store_wants_rest(struct store *s)
+bool store_checkpoint_due(struct store *s)
 {
 	return db_checkpoint_if_due(s->db, false) || replica_checkpoint(s->replica, false);
 }
-
-/* ---- writing ---- */
 
 /* A new store begins its sequence with the current time, so that readers of a deleted store never
  * see a number again. That time also identifies the store. */
@@ -171,7 +167,7 @@ int store_open(struct store **out, const char *dir, const struct clock *clock, s
 		store_close(s);
 		return -1;
 	}
-	announce(s);
+	announce_seq(s);
 	*out = s;
 	return 0;
 }
@@ -186,7 +182,7 @@ void store_close(struct store *s)
 	db_close(s->db);
 	if (s->seq_fd >= 0)
 		close(s->seq_fd);
-	/* Last, because this releases the lock. */
+	/* Close the lock file last, because that releases the lock. */
 	if (s->lock_fd >= 0)
 		close(s->lock_fd);
 	free(s->dir);
@@ -200,7 +196,7 @@ int64_t store_seq(const struct store *s)
 
 /* ---- transactions ---- */
 
-static int begin(struct store *s, struct err *e)
+static int begin_transaction(struct store *s, struct err *e)
 {
 	if (!db_is_current(s->db))
 		return err_set(e, ERR_FAIL,
@@ -215,8 +211,8 @@ static int begin(struct store *s, struct err *e)
 	return 0;
 }
 
-/* Raise the sequence and commit; without any change, do neither. */
-static int commit(struct store *s, struct err *e)
+/* Increment the sequence number and commit the transaction, unless it changed nothing. */
+static int commit_transaction(struct store *s, struct err *e)
 {
 	if (!db_in_transaction(s->db))
 		return err_set(e, ERR_FAIL,
@@ -234,15 +230,16 @@ static int commit(struct store *s, struct err *e)
 		return -1;
 	s->seq++;
 	replica_after(s->replica);
-	announce(s);
+	announce_seq(s);
 	return 0;
 }
 
 int store_begin(struct store *s, struct err *e)
 {
 	if (s->in_group)
-		return err_set(e, ERR_FAIL, "store_begin inside a group of writes");
-	if (begin(s, e) != 0)
+		return err_set(
+			e, ERR_FAIL, "internal error: store_begin was called inside a transaction");
+	if (begin_transaction(s, e) != 0)
 		return -1;
 	s->in_group = true;
 	return 0;
@@ -251,9 +248,10 @@ int store_begin(struct store *s, struct err *e)
 int store_commit(struct store *s, struct err *e)
 {
 	if (!s->in_group)
-		return err_set(e, ERR_FAIL, "store_commit without store_begin");
+		return err_set(
+			e, ERR_FAIL, "internal error: store_commit was called without store_begin");
 	s->in_group = false;
-	return commit(s, e);
+	return commit_transaction(s, e);
 }
 
 void store_rollback(struct store *s)
@@ -265,7 +263,7 @@ void store_rollback(struct store *s)
 int write_begin(struct store *s, struct err *e)
 {
 	if (!s->in_group)
-		return begin(s, e);
+		return begin_transaction(s, e);
 	if (!db_in_transaction(s->db))
 		return err_set(e, ERR_FAIL,
 			"the group of writes was rolled back after an earlier error: %s", s->dir);
@@ -275,7 +273,7 @@ int write_begin(struct store *s, struct err *e)
 int write_end(struct store *s, int rc, struct err *e)
 {
 	if (!s->in_group && rc == 0)
-		return commit(s, e);
+		return commit_transaction(s, e);
 	if (!s->in_group) {
 		db_rollback(s->db);
 		return -1;
@@ -333,8 +331,6 @@ char *store_get(struct store *s, const char *key)
 	return value;
 }
 
-/* ---- rows ---- */
-
 int read_strs(struct strs *out, struct db *d, const char *sql, const struct db_arg *args, size_t n,
 	struct err *e)
 {
@@ -349,7 +345,7 @@ enum finding_state row_state(struct db_rows *q, int col)
 {
 	enum finding_state state;
 
-	/* A mirror has records that sites published before version 20. */
+	/* "waived" is the old name of "excepted"; mirrors can still receive it. */
 	if (str_eq(db_col_text(q, col), "waived"))
 		return FINDING_EXCEPTED;
 	return finding_state_parse(db_col_text(q, col), &state) ? state : FINDING_UNKNOWN;
@@ -364,7 +360,7 @@ int store_back_up(const char *from, const char *to, struct err *e)
 
 	if (db_open(&d, source, DB_READ, "the store", e) != 0)
 		return -1;
-	/* The file itself stays read-only. */
+	/* Saving a copy needs query_only off. The source file is still open read-only. */
 	rc = db_script(d, "PRAGMA query_only=0", e) != 0 ? -1 : db_save(d, copy, e);
 	db_close(d);
 	return rc;

@@ -1,8 +1,6 @@
 /*
- * What the files of src/store/ and its directories share: the two handles, transactions, and
- * reading rows into the structs of src/model. For these files only.
- *
- * These fail only if the database does, unless they say otherwise.
+ * Private declarations of src/store/: the reader and writer handles, transactions, and conversion
+ * of rows to the structs of src/model/. Unless noted, functions fail only on database errors.
  */
 #ifndef OPSDECK_STORE_INTERNAL_H
 #define OPSDECK_STORE_INTERNAL_H
@@ -30,22 +28,22 @@ struct replica;
 
 struct store {
 	struct db *db;
-	struct replica *replica; /* for other users; NULL if there are none */
-	const struct log *log;	 /* may be NULL */
+	struct replica *replica; /* copy that other users read; may be NULL */
+	const struct log *log;	 /* where state changes are logged; may be NULL */
 	const struct clock *clock;
 	char *dir;
 	int lock_fd, seq_fd;
-	int64_t seq;		    /* after the last commit */
-	int64_t announced;	    /* the last seq that readers were told */
+	int64_t seq;		    /* sequence number of the last commit */
+	int64_t announced;	    /* last sequence number published to readers */
 	int64_t tended;		    /* seq at the last store_tend */
 	int64_t changes_before;	    /* db_total_changes when the transaction began */
-	int64_t folds, fold_minute; /* hosts folded in this transaction, and in which minute */
+	int64_t folds, fold_minute; /* hosts downsampled in this transaction, and the minute */
 	bool in_group;		    /* between store_begin and store_commit */
 };
 
 /* Begin a write: a transaction, or a savepoint inside a group. */
 int write_begin(struct store *s, struct err *e) WARN_UNUSED;
-/* End it: commit if rc is 0, else roll back. Returns 0 only if it was committed. */
+/* End a write: commit if rc is 0, else roll back. Returns 0 only if the write succeeded. */
 int write_end(struct store *s, int rc, struct err *e) WARN_UNUSED;
 /* Write with a single statement. */
 int write_run(struct store *s, const char *sql, const struct db_arg *args, size_t n,
@@ -55,7 +53,7 @@ int write_run(struct store *s, const char *sql, const struct db_arg *args, size_
 
 /* Increment a counter and return it; the first value is 1. */
 int write_count(struct store *s, const char *counter, int64_t *out, struct err *e) WARN_UNUSED;
-/* What store_set does. */
+/* Like store_set, but within a write that has already begun. */
 int write_value(struct store *s, const char *key, const char *value, struct err *e) WARN_UNUSED;
 
 /* ---- findings/: finding.c, sample.c, series.c, transition.c ---- */
@@ -79,7 +77,7 @@ int write_series(
  * series_list_free, also after a failure. */
 int read_hours(struct db *d, const char *host, int64_t from_s, struct series **out, size_t *n,
 	struct err *e) WARN_UNUSED;
-/* Do the share of one host in turning old minutes into hours and days. */
+/* Downsample the per-minute metrics of at most one host to hourly and daily points. */
 int write_folded(struct store *s, int64_t now_ms, struct err *e) WARN_UNUSED;
 /* Add a change of state, from `from` to that of the finding, to the history. */
 int write_transition(struct store *s, const struct finding *f, enum finding_state from,
@@ -94,22 +92,24 @@ int write_excepted(struct store *s, const char *host, const char *check, const c
 /* Like reader_silences without a host, and like reader_silence. The caller frees *out. */
 int read_silences(struct db *d, struct silence **out, size_t *n, struct err *e) WARN_UNUSED;
 int read_silence(struct db *d, int64_t id, struct silence *out, struct err *e) WARN_UNUSED;
-/* Work out again what exceptions and silences of hosts cover, after a change of the fleet. */
+/* Recompute which hosts and checks the silences and exceptions cover, after a fleet change. */
 int write_silenced(struct store *s, struct err *e) WARN_UNUSED;
 /* Mark a silence as ended, and remove what it covered. States of findings stay as they are. */
 int write_silence_end(struct store *s, int64_t id, const char *why, struct err *e) WARN_UNUSED;
-/* Make readers see that what a silence covers has changed. */
+/* Mark the hosts that a silence covers as changed, so that readers reload them. */
 int write_silence_stamp(struct store *s, int64_t id, struct err *e) WARN_UNUSED;
 /* End the silence of a finding, if it has one. */
 int write_finding_silence_end(struct store *s, const char *host, const char *check, const char *why,
 	struct err *e) WARN_UNUSED;
-/* End the silence of a finding with new causes, or note since when the finding is ok. */
-int write_finding_silence_news(struct store *s, const struct finding *f, struct err *e) WARN_UNUSED;
-/* Apply the exceptions in force: change f->state, and set *covered (heap) to the causes that they
- * cover, or NULL. */
+/*
+ * Update a finding's silence: end it if there are new causes, or shorten it if the finding is ok.
+ */
+int update_finding_silence(struct store *s, const struct finding *f, struct err *e) WARN_UNUSED;
+/*
+ * Apply the exceptions in force: change f->state, and set *covered (caller frees) to the causes
+ * that they cover, or NULL.
+ */
 int read_excepted(struct db *d, struct finding *f, char **covered, struct err *e) WARN_UNUSED;
-
-/* ---- findings/snapshot.c ---- */
 
 /* ---- rows ---- */
 
@@ -120,7 +120,7 @@ int read_strs(struct strs *out, struct db *d, const char *sql, const struct db_a
 /* The state named in a column; FINDING_UNKNOWN if this version does not know the name. */
 enum finding_state row_state(struct db_rows *q, int col);
 
-/* Conditions on a row of `finding j`. */
+/* SQL conditions that test whether a row of `finding j` is silenced. */
 #define SQL_SILENCED                                                                               \
 	"EXISTS(SELECT 1 FROM silenced WHERE host=j.host AND kind='finding' AND "                  \
 	"check_name=j.check_name)"
@@ -128,7 +128,7 @@ enum finding_state row_state(struct db_rows *q, int col);
 	"EXISTS(SELECT 1 FROM silenced WHERE host=j.host AND kind='hosts'"                         \
 	" AND +check_name IN ('', j.check_name))"
 
-/* Most findings are ok, and cost no search. */
+/* Look up a column of `detail` only for findings that are not ok, to save time. */
 #define SQL_DETAIL_IF_BAD(what)                                                                    \
 	"CASE WHEN j.state<>'ok' THEN (SELECT " what " FROM detail WHERE id=j.id) END"
 #define SQL_CAUSES SQL_DETAIL_IF_BAD("causes")
@@ -141,14 +141,14 @@ enum finding_state row_state(struct db_rows *q, int col);
 	" j.fingerprint, j.at_ms, j.since_ms, j.valid_until_ms, j.every_ms, "                      \
 	"j.excepted, " SQL_SILENCED ", " SQL_HOST_SILENCED ", " SQL_CAUSES ", " SQL_DIFFERS        \
 	", j.host_values"
-/* Everything but facts and diff. The caller frees it with finding_finish. */
+/* Read a finding from a row, without facts and diff. The caller frees it with finding_finish. */
 void row_finding(struct db_rows *q, struct finding *out);
 
 #define SNAP_PROPOSAL_COL_COUNT 13
 #define SNAP_PROPOSAL_COLS                                                                         \
 	"n, title, proposer, runbook, plan, state, hosts, created_ms, expires_ms, moved_ms, note," \
 	" commit_id, question"
-/* The caller frees the members of *out. */
+/* Read a proposal from a row. The caller frees the members of *out. */
 void row_snap_proposal(struct db_rows *q, struct snap_proposal *out);
 
 /* The number n of an id P-n; -1 if it is not such an id. */

@@ -1,6 +1,6 @@
 /*
  * The directory of the store, and the two files next to the database: the lock that keeps a second
- * server out, and the sequence number that tells readers of news.
+ * server out, and the sequence number by which readers detect changes.
  */
 #ifndef OPSDECK_STORE_LOCK_H
 #define OPSDECK_STORE_LOCK_H
@@ -24,7 +24,7 @@ int lock_take(int *fd, const char *dir, struct err *e) WARN_UNUSED;
  * failure. */
 int seq_open(int *fd, const char *dir, struct err *e) WARN_UNUSED;
 void seq_write(int fd, int64_t seq);
-/* -1 if it cannot be read. */
+/* Return the store's sequence number, or -1 if its file cannot be read. */
 int64_t seq_read(const char *dir);
 
 #endif

@@ -32,10 +32,10 @@ int reader_open(struct reader **out, const char *dir, struct err *e) WARN_UNUSED
 void reader_close(struct reader *r);
 DEFINE_CLEANUP(struct reader, reader_close)
 
-/* The sequence number of the last write, to see cheaply whether there is news. -1 if unreadable. */
+/* Return the sequence number of the last write, or -1. This is a cheap test for changes. */
 int64_t reader_seq(const struct reader *r);
 
-/* Read the state of everything at one moment. Findings come without facts and diff. */
+/* Read a consistent snapshot of the store. Its findings have no facts or diffs. */
 int reader_snapshot(struct reader *r, struct snapshot **out, struct err *e) WARN_UNUSED;
 /*
  * Replace *snap, which may be NULL, by the current state. Only the hosts that were written since
@@ -54,23 +54,26 @@ int reader_samples(struct reader *r, const char *host, const char *check, struct
 /* The history of a host's metrics; `check` NULL means all checks. */
 int reader_series(struct reader *r, const char *host, const char *check, struct series **out,
 	size_t *n, struct err *e) WARN_UNUSED;
-/* Only the hourly points of one metric, with their last values: enough to cover a day. The last 6
- * hours may lack moves of less than a hundredth of `full`. Call series_finish, also after an error.
+/*
+ * Read the hourly points of one metric, with their last values: enough to cover a day. The last 6
+ * hours may lack changes below 1% of the metric's limit. Call series_finish, also after an error.
  */
 int reader_day(struct reader *r, const char *host, const char *check, const char *name,
 	struct series *out, struct err *e) WARN_UNUSED;
-/* Newest first; `host` or `check` NULL means all. */
+/* Read the history of state changes, newest first. A NULL `host` or `check` matches all. */
 int reader_transitions(struct reader *r, const char *host, const char *check, size_t limit,
 	struct transition **out, size_t *n, struct err *e) WARN_UNUSED;
 
-/* ERR_MISSING if there is none. */
+/* Read a proposal by its id. ERR_MISSING if it does not exist. */
 int reader_proposal(
 	struct reader *r, const char *id, struct proposal_row *out, struct err *e) WARN_UNUSED;
-/* The changes whose first command ran after that time, with the hosts that they reached. Free with
- * applied_changes_free. */
+/*
+ * List the changes whose first command ran after since_ms, with the hosts that they reached. Free
+ * with applied_changes_free.
+ */
 int reader_applied(struct reader *r, int64_t since_ms, struct applied_change **out, size_t *n,
 	struct err *e) WARN_UNUSED;
-/* The steps of a proposal that have been started, in that order. */
+/* List the started steps of a proposal, in the order in which they started. */
 int reader_step_runs(struct reader *r, const char *id, struct step_run **out, size_t *n,
 	struct err *e) WARN_UNUSED;
 
@@ -78,7 +81,7 @@ int reader_step_runs(struct reader *r, const char *id, struct step_run **out, si
  * too. They are sorted by their end. Free with silences_free. */
 int reader_silences(struct reader *r, const char *host, const char *check, struct silence **out,
 	size_t *n, struct err *e) WARN_UNUSED;
-/* ERR_MISSING if it is not in force. */
+/* Read a silence by its id. ERR_MISSING if it does not exist or has ended. */
 int reader_silence(struct reader *r, int64_t id, struct silence *out, struct err *e) WARN_UNUSED;
 
 /* Append "NAME: TEXT" for each note in force on a finding. With `check` NULL, for each that names
@@ -86,16 +89,16 @@ int reader_silence(struct reader *r, int64_t id, struct silence *out, struct err
 int reader_notes(struct reader *r, const char *host, const char *check, int64_t now_ms,
 	struct strs *out, struct err *e) WARN_UNUSED;
 
-/* The last question about a finding. */
+/* The last question that the agent was asked about a finding, and its answer. */
 struct agent_answer {
 	char *host, *check;
 	char *who, *question; /* the question may be "" */
-	char *text;	      /* untrusted; NULL while the agent is working */
+	char *text;	      /* the untrusted answer; NULL while the agent is working */
 	char *problem;	      /* why the answer is missing or incomplete; or NULL */
-	int64_t at_ms;	      /* of the answer, or else of the question */
+	int64_t at_ms;	      /* time of the answer, or else of the question */
 };
 void agent_answer_finish(struct agent_answer *a);
-/* ERR_MISSING if there was no question. */
+/* Read the agent's answer about a finding. ERR_MISSING if the agent was never asked. */
 int reader_answer(struct reader *r, const char *host, const char *check, struct agent_answer *out,
 	struct err *e) WARN_UNUSED;
 
@@ -112,17 +115,21 @@ void commit_rows_free(struct commit_row *rows, size_t n);
 /* Audit rows after row `after`, oldest first. */
 int reader_audit(struct reader *r, int64_t after, size_t limit, struct audit_row **out, size_t *n,
 	struct err *e) WARN_UNUSED;
-/* The newest `limit` rows, oldest first. Free with audit_rows_free. */
+/* Read the newest `limit` audit rows, oldest first. Free with audit_rows_free. */
 int reader_audit_last(struct reader *r, size_t limit, struct audit_row **out, size_t *n,
 	struct err *e) WARN_UNUSED;
-/* The last row with which the log has started again (changes/audit.h), if there is one. */
+/* Read the latest audit row that records a lost or restored store. *n is 0 if there is none. */
 int reader_audit_restart(
 	struct reader *r, struct audit_row **out, size_t *n, struct err *e) WARN_UNUSED;
-/* Recompute the audit chain. ERR_CONFLICT names the first row that does not match. Else sets the
- * number of rows and the last hash (heap). */
+/*
+ * Recompute the audit chain. ERR_CONFLICT names the first row that does not match. Else sets the
+ * number of rows and the last hash (caller frees).
+ */
 int reader_audit_verify(struct reader *r, int64_t *rows, char **head, struct err *e) WARN_UNUSED;
-/* Find the row with this hash; 0 if it is missing. Commits carry such a hash, so a chain that was
- * cut or replaced by an older one shows. */
+/*
+ * Set *seq to the audit row with this hash, or to 0. Commits record such a hash, which reveals an
+ * audit log that was truncated or replaced by an older one.
+ */
 int reader_audit_find(struct reader *r, const char *hash, int64_t *seq, struct err *e) WARN_UNUSED;
 
 /* True if the directory has a store. */

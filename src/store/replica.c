@@ -19,7 +19,7 @@
 
 #define WHAT "the readers' replica of the store"
 #define PREFIX "readers-"
-#define REPLACE_MS 10000 /* at most one new copy in this time: each one costs a whole copy */
+#define REPLACE_MS 10000 /* minimum interval between full copies, which are expensive */
 /* A reader that never ends its transaction makes the -wal file grow. */
 #define WAL_MAX ((off_t)64 << 20)
 
@@ -27,15 +27,13 @@ struct replica {
 	const char *dir;
 	const struct clock *clock;
 	struct db *from;
-	char *path;		    /* of `db`, or of the file that `making` writes */
+	char *path;		    /* file of the current replica, or of the copy in progress */
 	struct db *db;		    /* NULL while the replica is outdated */
-	struct db_copy *making;	    /* the next one */
-	struct db_changes *changes; /* of the current transaction */
-	int64_t made_ms;	    /* clock_mono */
-	struct err why;		    /* not reported yet */
+	struct db_copy *copy;	    /* the copy in progress, or NULL */
+	struct db_changes *changes; /* changes of the current transaction */
+	int64_t made_ms;	    /* monotonic time of the last attempt to copy */
+	struct err why;		    /* an error that has not been reported yet */
 };
-
-/* ---- files ---- */
 
 /* Free the blocks of a file that some reader may hold open for ever. The -shm file keeps its size,
  * because readers map it into memory. */
@@ -85,29 +83,27 @@ static int put_link(const struct replica *c, struct err *e)
 	return rc;
 }
 
-/* ---- making a replica ---- */
-
-static int start_making(struct replica *c, struct err *e)
+static int start_copy(struct replica *c, struct err *e)
 {
 	char name[48];
 
-	c->made_ms = clock_mono(c->clock); /* also if it fails now */
+	c->made_ms = clock_mono(c->clock); /* failed attempts are rate-limited too */
 	snprintf(name, sizeof name, PREFIX "%" PRId64 ".db", clock_wall(c->clock));
 	free(c->path);
 	c->path = path_join(c->dir, name);
-	/* Left behind by a server that was killed, and then the clock was set back. */
+	/* The file can exist if a server was killed and the clock was then set back. */
 	unlink(c->path);
-	return db_copy_start(&c->making, c->from, c->path, WHAT, e);
+	return db_copy_start(&c->copy, c->from, c->path, WHAT, e);
 }
 
 /* Open the finished copy, and only then let others read it: whoever locked it before would keep it
  * from being set up. If it is lost in a power cut, the next server makes a new one. */
-static int publish(struct replica *c, struct err *e)
+static int publish_copy(struct replica *c, struct err *e)
 {
 	int64_t seq;
 
-	db_copy_end(c->making);
-	c->making = NULL;
+	db_copy_end(c->copy);
+	c->copy = NULL;
 	if (db_open(&c->db, c->path, DB_WRITE, WHAT, e) != 0)
 		return -1;
 	if (db_script(c->db,
@@ -125,17 +121,17 @@ static int publish(struct replica *c, struct err *e)
 }
 
 /* Returns 1 when readers have the new copy, 0 if it needs more steps. */
-static int make_more(struct replica *c, struct err *e)
+static int continue_copy(struct replica *c, struct err *e)
 {
-	int rc = db_copy_step(c->making, e);
+	int rc = db_copy_step(c->copy, e);
 
 	if (rc == 1)
-		rc = publish(c, e) == 0 ? 1 : -1;
+		rc = publish_copy(c, e) == 0 ? 1 : -1;
 	if (rc != 0)
 		c->made_ms = clock_mono(c->clock);
 	if (rc < 0) {
-		db_copy_end(c->making);
-		c->making = NULL;
+		db_copy_end(c->copy);
+		c->copy = NULL;
 		delete_others(c);
 	}
 	return rc;
@@ -149,9 +145,9 @@ struct replica *replica_open(const char *dir, struct db *from, const struct cloc
 	c->dir = dir;
 	c->from = from;
 	c->clock = clock;
-	rc = start_making(c, &c->why);
+	rc = start_copy(c, &c->why);
 	while (rc == 0)
-		rc = make_more(c, &c->why);
+		rc = continue_copy(c, &c->why);
 	return c;
 }
 
@@ -160,15 +156,13 @@ void replica_close(struct replica *c)
 	if (c == NULL)
 		return;
 	db_changes_free(c->changes);
-	db_copy_end(c->making);
+	db_copy_end(c->copy);
 	db_close(c->db);
 	free(c->path);
 	free(c);
 }
 
-/* ---- keeping it current ---- */
-
-static void give_up(struct replica *c)
+static void mark_outdated(struct replica *c)
 {
 	db_close(c->db);
 	c->db = NULL;
@@ -180,7 +174,7 @@ void replica_before(struct replica *c)
 		return;
 	db_changes_free(c->changes);
 	if (db_changes_record(&c->changes, c->from, &c->why) != 0)
-		give_up(c);
+		mark_outdated(c);
 }
 
 void replica_after(struct replica *c)
@@ -188,7 +182,7 @@ void replica_after(struct replica *c)
 	if (c == NULL || c->db == NULL)
 		return;
 	if (db_changes_apply(c->changes, c->db, &c->why) != 0)
-		give_up(c);
+		mark_outdated(c);
 	db_changes_free(c->changes);
 	c->changes = NULL;
 }
@@ -210,11 +204,11 @@ static void check_wal(struct replica *c)
 
 	if (stat(wal, &st) == 0 && st.st_size > WAL_MAX) {
 		err_set(&c->why, ERR_BUSY, "a reader keeps %s from shrinking: %s", WHAT, wal);
-		give_up(c);
+		mark_outdated(c);
 	}
 }
 
-static int take_why(struct replica *c, struct err *e)
+static int take_error(struct replica *c, struct err *e)
 {
 	if (c->why.code == 0)
 		return 0;
@@ -232,14 +226,15 @@ int replica_tend(struct replica *c, int64_t *wait_ms, struct err *e)
 		check_wal(c);
 	if (c->db != NULL)
 		return 0;
-	if (c->making != NULL) {
-		int rc = make_more(c, e);
+	if (c->copy != NULL) {
+		int rc = continue_copy(c, e);
 
-		*wait_ms = rc == 0 ? 0 : rc == 1 ? -1 : REPLACE_MS;
+		if (rc != 1)
+			*wait_ms = rc == 0 ? 0 : REPLACE_MS;
 		return rc < 0 ? -1 : 0;
 	}
 	*wait_ms = due > now ? due - now : 0;
-	if (due <= now && start_making(c, e) != 0)
+	if (due <= now && start_copy(c, e) != 0)
 		return -1;
-	return take_why(c, e);
+	return take_error(c, e);
 }

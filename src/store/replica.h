@@ -22,7 +22,7 @@ struct db;
 /* Make a complete replica of `from`. If that fails, replica_tend says why and tries again. `dir`
  * and `clock` are borrowed. */
 struct replica *replica_open(const char *dir, struct db *from, const struct clock *clock);
-/* Readers keep the last state. NULL is allowed. */
+/* Stop updating the replica; its file remains readable. `c` may be NULL. */
 void replica_close(struct replica *c);
 
 /* Call these around each transaction on `from`. An error in copying does not reach the writer: it
@@ -32,7 +32,7 @@ void replica_after(struct replica *c);
 /* True if readers see the last transaction. */
 bool replica_is_current(const struct replica *c);
 
-/* As db_checkpoint_if_due. */
+/* Run db_checkpoint_if_due on the replica, to checkpoint its write-ahead log. */
 bool replica_checkpoint(struct replica *c, bool idle);
 
 /* Replace a replica that could not be updated, a little at each call. *wait_ms says when to call

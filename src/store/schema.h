@@ -21,7 +21,7 @@ struct db;
  *   ERR_INPUT     the database belongs to another program
  */
 int schema_check(struct db *d, struct err *e) WARN_UNUSED;
-/* The same for a file, which is opened read-only. Returns the code, or ERR_NONE. */
+/* Run schema_check on a file, which is opened read-only. Returns the error code, or ERR_NONE. */
 enum err_code schema_check_file(const char *path, struct err *e);
 
 /* Create the tables in an empty database, or migrate an older store in one transaction, after

@@ -236,7 +236,7 @@ CREATE TABLE reading (
 
 -- Silences and exceptions (silence.c). `silenced` lists what those in force
 -- cover; an empty `check_name` means all checks. Where exceptions cover causes of a finding, the
--- judgement's `excepted` lists these, and `judged` is the state that the check gave.
+-- finding's `excepted` lists these, and `judged` is the state that the check gave.
 CREATE TABLE silence (
 	id INTEGER PRIMARY KEY,
 	kind TEXT NOT NULL,

@@ -1,8 +1,8 @@
 /*
  * Write the store: the current state of all hosts, its history, and the proposals. Only the server
  * writes. Every function is one short transaction that also raises the sequence number by which
- * readers notice news; it is on disk when the function returns. A file such as findings/finding.c
- * holds both the reading and the writing of its tables.
+ * readers detect changes; it is on disk when the function returns. A file such as
+ * findings/finding.c holds both the reading and the writing of its tables.
  *
  * These fail if the database does (io/db/db.h has the codes), and as each one says. A write that
  * fails changes nothing in the store.
@@ -45,20 +45,24 @@ int64_t store_announced(const struct store *s);
 void store_share(struct store *s);
 /* Log each change of state of a finding, a proposal or a step. `log` must outlive the store. */
 void store_set_log(struct store *s, const struct log *log);
-/* Call this from the event loop, and again after *wait_ms; -1 = after the next event. If it fails,
- * readers see an old state for some seconds; log the reason. `late` says that this round of the
- * loop has taken long already, and puts off a checkpoint. */
+/*
+ * Maintain the replica and run checkpoints. Call this from the event loop, and again after *wait_ms
+ * (-1 = after the next event). On failure readers see old data for some seconds; log the error. Set
+ * `late` to postpone a checkpoint if this loop iteration is already slow.
+ */
 int store_tend(struct store *s, bool late, int64_t *wait_ms, struct err *e) WARN_UNUSED;
-/* True if a checkpoint waits for a round without a commit. Whoever keeps writing should leave it
- * one, or else a commit has to make the checkpoint as well. */
-bool store_wants_rest(struct store *s);
+/*
+ * True if a checkpoint is due. A caller that writes continuously should then skip one event loop
+ * iteration; otherwise the checkpoint slows down a later commit.
+ */
+bool store_checkpoint_due(struct store *s);
 
 /* Group several writes into one transaction. Groups do not nest. */
 int store_begin(struct store *s, struct err *e) WARN_UNUSED;
 int store_commit(struct store *s, struct err *e) WARN_UNUSED;
 void store_rollback(struct store *s);
 
-/* The "server_error" of a server that has ended in order. */
+/* The value of "server_error" after a clean shutdown. */
 #define STORE_STOPPED "the server was stopped, so nothing is watched: sudo systemctl start opsdeck"
 
 /* Set a value about the server or the repo that headers show: "estate", "repo", "branch",
@@ -66,7 +70,7 @@ void store_rollback(struct store *s);
  * "remote_error", "on_demand", "agent_seen", "agent_separated", "server_error", "frozen",
  * "channel_error", "no_channel", "sweep_every_ms" or "sweep_next_ms". NULL removes it. */
 int store_set(struct store *s, const char *key, const char *value, struct err *e) WARN_UNUSED;
-/* Read it back; heap, NULL if it is not set. */
+/* Return a value written by store_set, or NULL if it is not set. Caller frees. */
 char *store_get(struct store *s, const char *key);
 
 /* Put a new fleet and check catalogue in force. Hosts that left are deleted with their findings;
@@ -86,7 +90,7 @@ int store_keep_docs(
 struct commit_row {
 	char *id, *author, *subject, *body;
 	int64_t at_ms;
-	char *paths; /* of the files that it changes, one a line; may be cut, or NULL */
+	char *paths; /* changed files, one per line; may be truncated or NULL */
 };
 /* Replace the list of recent commits, newest first. */
 int store_put_log(
@@ -94,7 +98,7 @@ int store_put_log(
 
 int store_sweep_start(struct store *s, int hosts, struct err *e) WARN_UNUSED;
 int store_sweep_progress(struct store *s, int done, struct err *e) WARN_UNUSED;
-/* Also releases the notifications that waited for the end of the sweep. */
+/* Record the end of the sweep, which releases the notifications that were waiting for it. */
 int store_sweep_end(struct store *s, int done, struct err *e) WARN_UNUSED;
 
 /* Record that a host answered (`error` NULL) or why it could not be reached. ERR_MISSING if the
@@ -109,18 +113,22 @@ int store_put_host(struct store *s, const char *host, int64_t at_ms, const char 
  *
  * A worse state must be seen `fail_after` times in a row before it replaces the current finding, a
  * better one `recover_after` times. Until then the new finding is only pending. The first finding
- * ever replaces "not checked yet" at once.
+ * ever replaces "not checked yet" immediately.
  */
 int store_put_finding(struct store *s, struct finding *f, int fail_after, int recover_after,
 	const char *cause, const struct sample *samples, size_t sample_count,
 	struct err *e) WARN_UNUSED;
-/* Store an ok finding that follows another, but keep the samples of that one while they are less
- * than an hour old: they are most of what a sweep would write. Returns 1 if the finding was
- * stored, and sets *until_ms to the end of that time; 0 if it needs store_put_finding. */
+/*
+ * Store an ok finding whose previous result was also ok, without rewriting the samples, which are
+ * most of a sweep's writes. This works until the samples are an hour old. Returns 1 on success, and
+ * sets *until_ms to that time; returns 0 if store_put_finding must be used instead.
+ */
 int store_refresh_finding(
 	struct store *s, struct finding *f, int64_t *until_ms, struct err *e) WARN_UNUSED;
-/* If the finding is a drift or lacks a reference, give it CONDITION_CHECKING and this summary. The
- * next finding replaces it at once. */
+/*
+ * If the finding is a drift or lacks a reference, give it CONDITION_CHECKING and this summary. The
+ * next finding replaces it immediately.
+ */
 int store_put_checking(struct store *s, const char *host, const char *check, const char *summary,
 	struct err *e) WARN_UNUSED;
 /* Confirm findings whose samples have not changed: set their time, and count once more towards a
@@ -132,14 +140,14 @@ int store_touch_findings(struct store *s, const char *host, const char *const *c
  * dir/plans/HASH, readable by the server only. Members are empty until their stage is reached.
  */
 struct proposal_row {
-	struct snap_proposal p; /* id NULL: a new one */
+	struct snap_proposal p; /* p.id is NULL for a proposal that is not stored yet */
 	long proposer_uid;
 	char *reason;
 	char *source;  /* JSON as accepted (config/proposal/proposal.h), secrets replaced by their
 			  hash */
-	char *review;  /* JSON of the review; from the review */
-	char *shown;   /* sha256 hex of the review's text; from the review */
-	char *verdict; /* JSON */
+	char *review;  /* the review as JSON */
+	char *shown;   /* SHA-256 of the review's text, in hex */
+	char *verdict; /* the policy's verdict as JSON */
 	struct binding binding;
 	struct decision decision;
 	struct outcome outcome;
@@ -148,7 +156,7 @@ void proposal_row_finish(struct proposal_row *r);
 /* Write all fields. A new proposal gets the next id, P-n. ERR_CONFLICT if its state may not follow
  * the stored one (proposal_may_move). */
 int store_put_proposal(struct store *s, struct proposal_row *r, struct err *e) WARN_UNUSED;
-/* The caller finishes *out. ERR_MISSING if there is none; after a failure *out is empty. */
+/* Read a proposal; the caller finishes *out. ERR_MISSING if it does not exist. */
 int store_get_proposal(
 	struct store *s, const char *id, struct proposal_row *out, struct err *e) WARN_UNUSED;
 /* Change the state from `from` to `to`. ERR_CONFLICT if the proposal is in another state, or `to`
@@ -158,16 +166,20 @@ int store_set_proposal_state(struct store *s, const char *id, enum proposal_stat
 /* Never give out the ids up to P-`highest` again. The server calls this at start with the ids in
  * the ops repo, in case the store was lost. */
 int store_reserve_proposal_ids(struct store *s, int64_t highest, struct err *e) WARN_UNUSED;
-/* End the time of all proposals that have not begun to be applied. */
+/* Make all proposals expire now, except those that have begun to be applied. */
 int store_expire_proposals(struct store *s, struct err *e) WARN_UNUSED;
-/* Drop what withdrawn and expired proposals would have done, except for the newest `keep`. Their
- * rows stay, with title, hash and reason. */
+/*
+ * Delete the large texts (proposal_text) of withdrawn and expired proposals, except for the newest
+ * `keep`. Their titles and plan hashes remain.
+ */
 int store_drop_closed_texts(struct store *s, int keep, struct err *e) WARN_UNUSED;
 /* The hashes of all plans but those of withdrawn and expired proposals, sorted. */
 int store_plans(struct store *s, struct strs *out, struct err *e) WARN_UNUSED;
-/* Measure the proposals of a uid that wait for a decision, or were made after since_ms and closed
- * without one: the bytes of their texts, and the hashes of their plans, which are appended. Takes
- * either those that it made as an agent, or the others. */
+/*
+ * Measure the space used by a uid's proposals that are waiting, or were created after since_ms and
+ * closed without a decision. Sets *bytes to the size of their texts and appends their plan hashes.
+ * `by_agent` selects either the proposals made as an agent, or all others.
+ */
 int store_undecided(struct store *s, long uid, bool by_agent, int64_t since_ms, int64_t *bytes,
 	struct strs *plans, struct err *e) WARN_UNUSED;
 /* Add the run of a step, or update it. ERR_MISSING if there is no such proposal. */
@@ -177,7 +189,7 @@ int store_put_step_run(
 /* Append a row to the audit chain (see changes/audit.h) and set its seq and hash. The caller frees
  * the hash. */
 int store_audit(struct store *s, struct audit_row *r, struct err *e) WARN_UNUSED;
-/* The hash of the last row, "" if there is none; heap. */
+/* Return the hash of the last audit row, or "" if there is none. Caller frees. */
 char *store_audit_head(struct store *s);
 
 /* Delete old transitions, sweeps, series and finished proposals, but never audit rows. One call

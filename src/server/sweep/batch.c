@@ -116,7 +116,7 @@ static void end_group(void *arg)
 	size_t n;
 
 	g->group = NULL;
-	if (g->spec.store && store_wants_rest(core->store) && g->rests++ < RESTS_MAX) {
+	if (g->spec.store && store_checkpoint_due(core->store) && g->rests++ < RESTS_MAX) {
 		g->group = loop_timer_add(core->loop, 0, end_group, g);
 		return;
 	}

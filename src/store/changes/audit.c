@@ -33,8 +33,6 @@ void audit_hash(char out[SHA256_HEX], const struct audit_row *r, const char *pre
 	sha256_hex(out, b.data, b.len);
 }
 
-/* ---- writing ---- */
-
 char *store_audit_head(struct store *s)
 {
 	char *head = store_get(s, "audit_head");
@@ -42,7 +40,7 @@ char *store_audit_head(struct store *s)
 	return head != NULL ? head : xstrdup("");
 }
 
-static int append(struct store *s, struct audit_row *r, struct err *e)
+static int append_row(struct store *s, struct audit_row *r, struct err *e)
 {
 	char hash[SHA256_HEX];
 	CLEANUP_FREE char *prev = NULL;
@@ -69,10 +67,8 @@ int store_audit(struct store *s, struct audit_row *r, struct err *e)
 {
 	if (write_begin(s, e) != 0)
 		return -1;
-	return write_end(s, append(s, r, e), e);
+	return write_end(s, append_row(s, r, e), e);
 }
-
-/* ---- reading ---- */
 
 static void row_audit(struct db_rows *q, struct audit_row *out)
 {
@@ -90,7 +86,6 @@ static void row_audit(struct db_rows *q, struct audit_row *out)
 	};
 }
 
-/* Rows after `after`, oldest first. */
 static struct db_rows *query_rows(struct db *d, int64_t after, int64_t limit, struct err *e)
 {
 	return db_query(d,
@@ -161,8 +156,6 @@ char *audit_restart_text(const struct audit_row *r)
 		"only in git, waiting proposals have expired, and auto rules have stopped",
 		r->subject ? r->subject : "?");
 }
-
-/* ---- verifying the chain ---- */
 
 /* Check a row against the hash of the row before it, `prev`, and set prev to its own. */
 static int check_row(const struct audit_row *r, int64_t rows, char prev[SHA256_HEX], struct err *e)

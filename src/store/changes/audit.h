@@ -17,14 +17,16 @@
 
 struct audit_row;
 
-/* The requests of the rows with which the log starts again. Their subject is the last commit at
- * that time; for the second, the time of the backup comes before it. */
+/*
+ * Request names of the audit rows that record a lost or restored store. Their subject is the last
+ * commit at that time; after a restore, it is preceded by the time of the backup.
+ */
 #define AUDIT_STORE_LOST "store-lost"
 #define AUDIT_STORE_RESTORED "store-restored"
 
 void audit_hash(char out[SHA256_HEX], const struct audit_row *r, const char *prev);
 
-/* Say what was lost before such a row, as a sentence without a full stop. Caller frees. */
+/* Describe the data loss that a store-lost or store-restored row records. Caller frees. */
 char *audit_restart_text(const struct audit_row *r);
 
 #endif

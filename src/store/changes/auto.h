@@ -1,8 +1,6 @@
 /*
- * What server/change/auto/auto.h keeps in the store: past decisions on steps that could be
- * automatic, and the grants.
- *
- * These fail only if the database does.
+ * Stores the history of auto rules (server/change/auto/auto.h): past decisions on steps that could
+ * be automatic, and approvals of rules (grants). Functions fail only on database errors.
  */
 #ifndef OPSDECK_STORE_CHANGES_AUTO_H
 #define OPSDECK_STORE_CHANGES_AUTO_H
@@ -16,10 +14,10 @@
 struct store;
 
 enum case_type {
-	CASE_APPROVED, /* by a person, as proposed */
+	CASE_APPROVED, /* a person approved the step as proposed */
 	CASE_REJECTED,
 	CASE_CORRECTED, /* a person approved something else for the file */
-	CASE_ASKED,	/* the server left it to a person, because the rule is stopped */
+	CASE_ASKED,	/* left to a person, because the auto rule is stopped */
 	CASE_AUTOMATIC,
 	CASE_TYPE_COUNT
 };
@@ -29,8 +27,8 @@ struct auto_case {
 	char *proposal, *host, *object;
 	enum case_type type;
 	int64_t at_ms;
-	enum proposal_state state; /* of the proposal; not written */
-	int64_t moved_ms;	   /* the same */
+	enum proposal_state state; /* the proposal's state; ignored when writing */
+	int64_t moved_ms;	   /* when that state began; ignored when writing */
 };
 
 /* The approval of an auto rule. It is in force once its proposal is committed, until it is
@@ -38,26 +36,26 @@ struct auto_case {
 struct auto_grant {
 	char *proposal, *rule_name, *basis;
 	int64_t at_ms;
-	char *stop;   /* why it ended; or NULL */
-	char *commit; /* of the proposal, or NULL; not written */
+	char *stop;   /* why the rule was stopped, or NULL */
+	char *commit; /* the proposal's commit, or NULL; ignored when writing */
 };
 
 struct auto_history {
 	struct auto_case *cases; /* in the order of the decisions */
 	size_t case_count, case_cap;
-	struct auto_grant *grants; /* oldest first */
+	struct auto_grant *grants; /* approvals of auto rules, oldest first */
 	size_t grant_count, grant_cap;
 };
 
-/* Read all grants, and the cases after that time. Finish *out, also after an error. */
+/* Read all rule approvals, and the decisions after since_ms. Finish *out, also after an error. */
 int store_auto_history(
 	struct store *s, int64_t since_ms, struct auto_history *out, struct err *e) WARN_UNUSED;
 void auto_history_finish(struct auto_history *h);
 
-/* Replaces the case with the same proposal, host and object. */
+/* Store a decision, replacing any with the same proposal, host and file or unit. */
 int store_put_case(struct store *s, const struct auto_case *c, struct err *e) WARN_UNUSED;
 int store_put_grant(struct store *s, const struct auto_grant *g, struct err *e) WARN_UNUSED;
-/* Stop the grant of a proposal, or with NULL all grants. An earlier reason stays. */
+/* Stop the auto rule that `proposal` approved, or all if NULL. Stopped rules keep their reason. */
 int store_stop_grants(
 	struct store *s, const char *proposal, const char *why, struct err *e) WARN_UNUSED;
 

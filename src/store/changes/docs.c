@@ -7,8 +7,6 @@
 #include "base/strs.h"
 #include "store/internal.h"
 
-/* ---- documents of the accepted commit ---- */
-
 static int delete_doc(struct store *s, const char *type, const char *name, struct err *e)
 {
 	return db_run(s->db, "DELETE FROM doc WHERE kind=? AND name=?",
@@ -74,8 +72,6 @@ int reader_doc(struct reader *r, const char *type, const char *name, char **out,
 		return err_set(e, ERR_MISSING, "the accepted commit has no %s %s", type, name);
 	return 0;
 }
-
-/* ---- recent commits ---- */
 
 /* Comparing the ids is enough, because a commit never changes. */
 static int log_is_same(

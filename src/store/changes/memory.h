@@ -17,8 +17,8 @@ struct store;
 
 struct note_row {
 	const char *name, *text;
-	const char *hosts, *checks; /* separated by blanks; "" = all */
-	int64_t until_ms;	    /* 0 = no end */
+	const char *hosts, *checks; /* space-separated names; "" = all */
+	int64_t until_ms;	    /* when the note expires; 0 = never */
 };
 int store_clear_notes(struct store *s, struct err *e) WARN_UNUSED;
 int store_add_note(struct store *s, const struct note_row *n, struct err *e) WARN_UNUSED;
@@ -27,16 +27,15 @@ int store_put_answer(struct store *s, const struct agent_answer *a, struct err *
 /* Close the questions that a server left open when it stopped. */
 int store_abandon_questions(struct store *s, struct err *e) WARN_UNUSED;
 
-/* A finding for which a rule has started the agent. All borrowed. */
+/* A finding for which a rule has started the agent. All strings are borrowed. */
 struct agent_start {
 	const char *host, *check, *cause;
-	bool counts; /* against the budget: only one finding of each start does */
+	bool counts; /* true for one finding per agent run, which counts against the budget */
 };
-/* Starts are kept for 30 days. */
+/* Record that the agent was started for a finding. The record is kept for 30 days. */
 int store_put_start(struct store *s, const struct agent_start *a, struct err *e) WARN_UNUSED;
 int store_count_starts(int64_t *out, struct store *s, int64_t since_ms, struct err *e) WARN_UNUSED;
-/* Set *out if there was one for that finding since `finding_ms`, or for that cause since
- * `cause_ms`. */
+/* Test if the agent was started for the finding since finding_ms, or its cause since cause_ms. */
 int store_has_start(bool *out, struct store *s, const struct agent_start *a, int64_t finding_ms,
 	int64_t cause_ms, struct err *e) WARN_UNUSED;
 

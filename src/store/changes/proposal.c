@@ -44,8 +44,6 @@ void proposal_row_finish(struct proposal_row *r)
 	*r = (struct proposal_row){0};
 }
 
-/* ---- reading ---- */
-
 void row_snap_proposal(struct db_rows *q, struct snap_proposal *out)
 {
 	*out = (struct snap_proposal){
@@ -61,8 +59,9 @@ void row_snap_proposal(struct db_rows *q, struct snap_proposal *out)
 		.commit = db_col_dup(q, 11),
 		.question = db_col_int(q, 12),
 	};
-	/* A newer version may have written a state that this one does not know: a person must look
-	 * at it. */
+	/*
+	 * Treat a state that only a newer version knows as held, so that an operator examines it.
+	 */
 	if (!proposal_state_parse(db_col_text(q, 5), &out->state))
 		out->state = PROPOSAL_HELD;
 	if (!db_col_null(q, 6))
@@ -77,7 +76,7 @@ static void from_json(const struct field_info *table, void *object, const char *
 		fields_from_doc(table, object, d);
 }
 
-/* On the heap; NULL for an empty struct. */
+/* Serialize a struct as JSON, or return NULL if it is empty. Caller frees. */
 static char *to_json(const struct field_info *table, const void *object)
 {
 	CLEANUP(doc_freep) struct doc *d = fields_to_doc(table, object);
@@ -203,8 +202,6 @@ int reader_applied(
 	return rc;
 }
 
-/* ---- writing ---- */
-
 static int read_state(struct store *s, const char *id, enum proposal_state *out, struct err *e)
 {
 	char *name;
@@ -235,7 +232,7 @@ static int check_move(
 		proposal_state_text(from), proposal_state_text(to));
 }
 
-/* The texts can hold whole files, and seldom change with the rest of the row. */
+/* Rewrite a proposal's texts only if they changed, because they can contain whole files. */
 static int write_texts(struct store *s, int64_t n, const struct proposal_row *r, struct err *e)
 {
 	CLEANUP_FREE char *binding = to_json(binding_fields, &r->binding);

@@ -15,7 +15,8 @@ void topic_finish(struct topic *t)
 	*t = (struct topic){0};
 }
 
-static int put(struct store *s, const char *id, const char *type, const char *name, struct err *e)
+static int insert_row(
+	struct store *s, const char *id, const char *type, const char *name, struct err *e)
 {
 	return db_run(s->db, "INSERT INTO topic(proposal, kind, name) VALUES(?,?,?)",
 		DB_ARGS(db_int(proposal_number(id)), db_text(type), db_text(name)), e);
@@ -23,12 +24,12 @@ static int put(struct store *s, const char *id, const char *type, const char *na
 
 static int put_topic(struct store *s, const char *id, const struct topic *t, struct err *e)
 {
-	if (put(s, id, "steps", t->steps, e) != 0)
+	if (insert_row(s, id, "steps", t->steps, e) != 0)
 		return -1;
-	if (t->agent && put(s, id, "agent", t->agent, e) != 0)
+	if (t->agent && insert_row(s, id, "agent", t->agent, e) != 0)
 		return -1;
 	for (size_t i = 0; i < t->findings.n; i++)
-		if (put(s, id, "finding", t->findings.v[i], e) != 0)
+		if (insert_row(s, id, "finding", t->findings.v[i], e) != 0)
 			return -1;
 	return 0;
 }

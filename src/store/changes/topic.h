@@ -14,8 +14,8 @@ struct snap_proposal;
 struct store;
 
 struct topic {
-	char *agent; /* the login of the agent that proposed it, whatever name it gave; or NULL */
-	char *steps; /* a hash of the steps */
+	char *agent;	      /* login name of the proposing agent's account, or NULL */
+	char *steps;	      /* a hash of the steps */
 	struct strs findings; /* "HOST CHECK" for each problem that it concerns */
 };
 void topic_finish(struct topic *t);
@@ -28,8 +28,10 @@ int reader_rejections(
 	struct reader *r, const struct topic *t, struct strs *ids, struct err *e) WARN_UNUSED;
 /* Note that an operator has heard of the proposal, by a message or by opening it. */
 int store_set_announced(struct store *s, const char *id, struct err *e) WARN_UNUSED;
-/* The others that can be reviewed, and that an agent or the server has made, with their findings;
- * the oldest first. Free them with snap_proposals_free, also after a failure. */
+/*
+ * List the reviewable proposals of agents or the server that no operator was notified of, with
+ * their findings, oldest first. Free them with snap_proposals_free, also after a failure.
+ */
 int store_get_unannounced(
 	struct store *s, struct snap_proposal **out, size_t *n, struct err *e) WARN_UNUSED;
 /* Append the checks that are not ok on a host. */

@@ -20,18 +20,22 @@ struct store;
  */
 int reader_problems(struct reader *r, struct snapshot **snap, struct err *e) WARN_UNUSED;
 
-/* Call alert_list_finish, also after an error. */
+/* Read all stored alerts. Call alert_list_finish, also after an error. */
 int store_get_alerts(struct store *s, struct alert_list *out, struct err *e) WARN_UNUSED;
 /* Write the alerts that changed, and delete those that are over. */
 int store_put_alerts(struct store *s, const struct alert_list *l, struct err *e) WARN_UNUSED;
 
-/* Open a window, or move the end of the one with the same host, check and cause. Transitions in it
- * that have no cause get this one, even if they are stored already. */
+/*
+ * Record a period in which findings are expected to change, or update the end of the period with
+ * the same host, check and cause. Its transitions get this cause, unless they already have one.
+ */
 int store_expect(struct store *s, const struct expected_change *c, struct err *e) WARN_UNUSED;
-/* Close the open windows of a proposal. */
+/* End the periods in which a proposal is expected to change findings. */
 int store_end_expected(struct store *s, const char *id, struct err *e) WARN_UNUSED;
-/* The windows that are open or ended in the last hour, sorted by host, then by their end. Call
- * expected_changes_free, also after an error. */
+/*
+ * List the periods of expected change that are open or ended in the last hour, sorted by host, then
+ * by their end. Call expected_changes_free, also after an error.
+ */
 int store_get_expected(
 	struct store *s, struct expected_change **out, size_t *n, struct err *e) WARN_UNUSED;
 /* Host, check and at_ms of each bad result after since_ms that has not been seen often enough to

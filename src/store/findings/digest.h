@@ -1,5 +1,5 @@
 /*
- * Questions about the whole estate that the briefing asks.
+ * Queries across all hosts for the briefing.
  *
  * These fail only if the database does, or the reader cannot open the store.
  */
@@ -15,13 +15,17 @@
 
 struct reader;
 
-/* The findings that recovered after since_ms and are ok now, with their last bad state, summary and
- * since_ms. at_ms is the time of recovery. Also the last blip of each finding that `fail_after`
- * hid. Call findings_free, also after an error. */
+/*
+ * The findings that recovered after since_ms and are ok now, with their last bad state, summary and
+ * since_ms. at_ms is the time of recovery. Includes each finding's last brief failure that
+ * `fail_after` hid. Call findings_free, also after an error.
+ */
 int reader_recovered(struct reader *r, int64_t since_ms, struct finding **out, size_t *n,
 	struct err *e) WARN_UNUSED;
-/* Add "HOST CHECK" for the `limit` findings with a metric that has used up the largest share of its
- * free room within 14 days, and has moved since since_ms. Only these are worth a forecast. */
+/*
+ * Add "HOST CHECK" for the `limit` findings with a metric that has used up the largest share of its
+ * free capacity within 14 days, and has changed since since_ms. Only these are worth a forecast.
+ */
 int reader_rising(struct reader *r, int64_t since_ms, size_t limit, struct strs *out,
 	struct err *e) WARN_UNUSED;
 

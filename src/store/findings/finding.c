@@ -18,11 +18,9 @@
  */
 enum held { CURRENT = 0, PENDING = 1 };
 
-#define SAMPLES_MS 3600000 /* see store_refresh_finding */
+#define SAMPLES_MS 3600000 /* age at which the samples of an ok finding are rewritten */
 
-/* ---- reading ---- */
-
-/* A suggestion was no problem, so it must not count as an excepted one. */
+/* Mark an item as excepted. A suggestion becomes ok instead, because it never was a problem. */
 static void except_item(struct finding_item *item)
 {
 	CLEANUP_FREE char *text = NULL;
@@ -63,7 +61,7 @@ static char *open_causes(const char *causes, const char *covered)
 	struct cause c, excepted = {0};
 	bool more = cause_next(&covered, &excepted);
 
-	/* silence_except keeps their order. */
+	/* One pass is enough, because both lists of causes are in the same order. */
 	while (cause_next(&causes, &c))
 		if (more && c.state == excepted.state && str_eq(c.name, excepted.name))
 			more = cause_next(&covered, &excepted);
@@ -141,8 +139,6 @@ int reader_finding(
 	return rc < 0 ? -1 : 0;
 }
 
-/* ---- a host's state ---- */
-
 /* Make reader_update read this host again. Every write to a host or its findings needs this. */
 static int stamp_host(struct store *s, const char *host, struct err *e)
 {
@@ -157,10 +153,10 @@ static int check_host(struct store *s, const char *host, struct err *e)
 	if (db_one_int(&found, 0, s->db, "SELECT 1 FROM host WHERE name=?", DB_ARGS(db_text(host)),
 		    e) != 0)
 		return -1;
-	return found ? 0 : err_set(e, ERR_MISSING, "no host %s in the fleet in force", host);
+	return found ? 0 : err_set(e, ERR_MISSING, "the accepted fleet.yml has no host %s", host);
 }
 
-/* The worst state of its findings; "unreachable" if the host is, whatever was known before. */
+/* Compute a host's state: "unreachable" if it is down, else the worst state of its findings. */
 static int worst_state(struct store *s, const char *host, enum finding_state *out, struct err *e)
 {
 	struct db_rows *q;
@@ -213,18 +209,16 @@ int store_put_host(
 	return write_end(s, failed ? -1 : 0, e);
 }
 
-/* ---- writing a finding ---- */
-
 /* What is stored for a check of a host. */
 struct stored_finding {
-	int64_t ids[2];		  /* by enum held; 0 if there is no such row */
-	enum finding_state state; /* as the check gave it */
-	enum finding_state shown; /* with exceptions applied */
+	int64_t ids[2];		  /* row ids, indexed by enum held; 0 = no such row */
+	enum finding_state state; /* state before exceptions are applied */
+	enum finding_state shown; /* state after exceptions are applied */
 	enum finding_condition condition;
 	int64_t since_ms;
 	int streak;	       /* how often the pending finding was seen in a row; 0 = none */
-	int pending_direction; /* as direction() from the current to the pending one */
-	char *metrics;	       /* of the last result, packed; or NULL */
+	int pending_direction; /* 1 if the pending state is worse, -1 if it is better */
+	char *metrics;	       /* packed metrics of the last result, or NULL */
 };
 
 static void stored_finish(struct stored_finding *old)
@@ -237,7 +231,7 @@ static int direction(enum finding_state from, enum finding_state to)
 {
 	int a = finding_state_rank(from), b = finding_state_rank(to);
 
-	return b > a ? 1 : b < a ? -1 : 0;
+	return (b > a) - (b < a);
 }
 
 static int load_stored(struct store *s, const char *host, const char *check,
@@ -351,7 +345,7 @@ static int make_current(struct store *s, struct finding *f, const struct stored_
 	f->since_ms = shown.since_ms = same && !first ? old->since_ms : f->at_ms;
 	if (put_row(s, f, old, CURRENT, f->since_ms, 0, 0, NULL, e) != 0 ||
 		(covered != NULL && put_excepted(s, &shown, f->state, covered, e) != 0) ||
-		write_finding_silence_news(s, f, e) != 0)
+		update_finding_silence(s, f, e) != 0)
 		return -1;
 	if (!same && !(first && f->state == FINDING_OK) &&
 		write_transition(s, &shown, old->shown, cause, e) != 0)
@@ -390,7 +384,6 @@ int write_excepted(
 	return stamp_host(s, host, e);
 }
 
-/* Set the time of the current finding. */
 static int touch_current(
 	struct store *s, const char *host, const char *check, int64_t at_ms, struct err *e)
 {
@@ -400,7 +393,7 @@ static int touch_current(
 		DB_ARGS(db_text(host), db_text(check), db_int(at_ms)), e);
 }
 
-/* Keep the pending finding for the briefing: it ended before it was shown. */
+/* Record, for the briefing, a failure that ended before it reached `fail_after`. */
 static int put_blip(struct store *s, const struct finding *f, struct err *e)
 {
 	return db_run(s->db,
@@ -416,7 +409,7 @@ static int put_finding(struct store *s, struct finding *f, const struct stored_f
 	int change = direction(old->state, f->state);
 	int need = change > 0 ? fail_after : recover_after;
 	int streak = old->pending_direction == change ? old->streak + 1 : 1;
-	bool checking = old->condition == CONDITION_CHECKING; /* a pending result may be gone */
+	bool checking = old->condition == CONDITION_CHECKING; /* old->metrics may be stale */
 
 	if ((old->pending_direction > 0 && change <= 0 && put_blip(s, f, e) != 0) ||
 		write_series(s, f, checking ? "" : old->metrics, e) != 0 ||
@@ -486,8 +479,6 @@ int store_put_checking(
 		rc = delete_pending(s, host, check, e) != 0 ? -1 : stamp_host(s, host, e);
 	return write_end(s, rc, e);
 }
-
-/* ---- confirming findings ---- */
 
 static int touch_finding(
 	struct store *s, const char *host, const char *check, int64_t at_ms, struct err *e)

@@ -5,7 +5,7 @@
 #include "store/findings/pack.h"
 #include "store/internal.h"
 
-/* Hosts begin with different times in `folded`, so that they are not all due at once. */
+/* Insert or update a host. `folded` is staggered, so that hosts are downsampled in turn. */
 static int put_host(struct store *s, const struct host *h, size_t pos, int64_t now, struct err *e)
 {
 	CLEANUP_FREE char *tags = strs_join(&h->tags, "\n"), *groups = strs_join(&h->groups, "\n");
@@ -130,7 +130,7 @@ static int delete_hosts(struct store *s, const struct fleet *f, const struct cat
 	return 0;
 }
 
-/* Give what is stored under a former name to the host. Audit rows and plans stay as they are. */
+/* Move a host's rows from its former name to its new name. Audit rows and plans are unchanged. */
 static int rename_host(struct store *s, const char *from, const char *to, struct err *e)
 {
 #define RENAME(table) "UPDATE OR REPLACE " table " SET host=?2 WHERE host=?1"

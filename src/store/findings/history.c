@@ -4,8 +4,6 @@
 #include "base/clock.h"
 #include "store/internal.h"
 
-/* ---- sweeps ---- */
-
 int store_sweep_start(struct store *s, int hosts, struct err *e)
 {
 	return write_run(s,
@@ -28,14 +26,12 @@ int store_sweep_end(struct store *s, int done, struct err *e)
 		DB_ARGS(db_int(clock_wall(s->clock)), db_int(done)), e);
 }
 
-/* ---- deleting old rows ---- */
-
 #define DAY_MS ((int64_t)86400 * 1000)
-#define PRUNE_MAX 20000 /* rows a call, because the server waits meanwhile */
+#define PRUNE_MAX 20000 /* maximum rows deleted per call, since the server is blocked meanwhile */
 #define SWEEPS_MAX 1000
 #define PROPOSALS_MS (365 * DAY_MS)
-#define PROPOSALS_MIN 500	/* kept however old they are */
-#define SERIES_MS (90 * DAY_MS) /* after the last value */
+#define PROPOSALS_MIN 500	/* the newest proposals are kept regardless of age */
+#define SERIES_MS (90 * DAY_MS) /* retention of a metric after its last value */
 
 /* Run "DELETE FROM ... IN (the old finished proposals)". */
 static int delete_proposals(struct store *s, const char *delete, int64_t now, struct err *e)

@@ -25,17 +25,17 @@ int store_outbox_remove(struct store *s, const char *channel, int count, struct 
 /* Append the names of all channels that have messages or a status. */
 int store_outbox_channels(struct store *s, struct strs *out, struct err *e) WARN_UNUSED;
 
-/* All zero for a channel that works. */
+/* The delivery failures of a notification channel; all zero if it works. */
 struct channel_status {
-	int failures;	  /* in a row */
-	char *error;	  /* of the last one */
-	char *refused;	  /* if it refuses messages: a hash of its configuration at that time */
-	int64_t until_ms; /* no try before this time */
+	int failures;	  /* number of consecutive failures */
+	char *error;	  /* message of the last failure */
+	char *refused;	  /* hash of the channel's configuration when it refused a message */
+	int64_t until_ms; /* do not retry before this time */
 };
 void channel_status_finish(struct channel_status *c);
 int store_put_channel(struct store *s, const char *channel, const struct channel_status *c,
 	struct err *e) WARN_UNUSED;
-/* The caller finishes *out, which is empty after a failure. */
+/* Read a channel's status. The caller finishes *out, which is empty after a failure. */
 int store_get_channel(struct store *s, const char *channel, struct channel_status *out,
 	struct err *e) WARN_UNUSED;
 

@@ -79,7 +79,7 @@ void pack_columns(struct buf *out, const struct columns *c)
 	}
 }
 
-/* Return the next field of *s (heap) and move *s behind it. *end is TAB, newline or NUL. */
+/* Return the next field of *s (caller frees) and move *s behind it. *end is TAB, newline or NUL. */
 static char *take_field(const char **s, char *end)
 {
 	const char *p = *s;
@@ -89,7 +89,10 @@ static char *take_field(const char **s, char *end)
 	for (; *p != '\0' && *p != '\t' && *p != '\n'; p++) {
 		if (*p == '\\' && !strchr("\t\n", p[1])) {
 			p++;
-			out[n++] = *p == 't' ? '\t' : *p == 'n' ? '\n' : *p;
+			if (*p == 't')
+				out[n++] = '\t';
+			else
+				out[n++] = *p == 'n' ? '\n' : *p;
 		} else {
 			out[n++] = *p;
 		}

@@ -12,11 +12,11 @@
 
 struct buf;
 
-void pack_metrics(struct buf *out, const struct finding *f); /* name, unit, value */
-void pack_items(struct buf *out, const struct finding *f);   /* struct finding_item */
+void pack_metrics(struct buf *out, const struct finding *f);
+void pack_items(struct buf *out, const struct finding *f);
 void pack_columns(struct buf *out, const struct columns *c);
 
-/* Append what was packed; skip broken lines. `s` may be NULL; in a mirror, it is hostile. */
+/* Parse packed text, skipping malformed lines. `s` may be NULL, and is untrusted in a mirror. */
 void unpack_metrics(struct finding *f, const char *s);
 void unpack_items(struct finding *f, const char *s);
 void unpack_columns(struct columns *c, const char *s);

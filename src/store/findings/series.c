@@ -28,24 +28,22 @@ static const struct tier {
 	int64_t seconds, keep_s;
 } tiers[TIERS] = {{60, 6 * 3600}, {3600, 14 * 86400}, {86400, 730 * 86400}};
 
-#define SERIES_MAX 4000 /* for a host, since metrics may be named after changing data */
-#define FOLDS_MAX 4	/* hosts at once; after a pause, all of them are due */
-#define STEP 0.01 /* of `full`: a larger move is folded at once, for those who read only points */
+#define SERIES_MAX 4000 /* limit per host, since metric names may come from changing data */
+#define FOLDS_MAX 4	/* hosts downsampled per transaction; after downtime all are due */
+#define STEP 0.01 /* a change above this fraction of `full` is written to `point` immediately */
 
-/* The id of a reading is MINUTE << 24 | the host's number. Its data is a list of these. */
+/* One value in the `data` of a `reading` row. The row's id is MINUTE << 24 | host number. */
 struct __attribute__((packed)) value {
-	uint32_t series; /* both little-endian */
+	uint32_t series; /* both members are little-endian */
 	uint64_t bits;
 };
 
-/* The first minute, on a full hour, whose readings are kept for a host that was folded then. */
+/* The first minute whose readings are kept, given the minute of a host's last downsampling. */
 #define SQL_KEPT_FROM(folded) "min(" folded ", (SELECT max(id) >> 24 FROM reading) - 360) / 60 * 60"
-
-/* ---- lists of series ---- */
 
 struct stored_series {
 	int64_t id;
-	double last; /* of its points */
+	double last; /* the last value in the table `point` */
 	struct series s;
 };
 
@@ -75,8 +73,8 @@ static int by_id(const void *a, const void *b)
 
 #define SELECT_SERIES "SELECT id, last, check_name, name, unit, full FROM series WHERE host=?1"
 
-/* Without points. `check` NULL means all. */
-static int load(
+/* Load a host's series without their points. A NULL `check` matches all checks. */
+static int load_series(
 	struct series_list *l, struct db *d, const char *host, const char *check, struct err *e)
 {
 	struct db_rows *q = db_query(d,
@@ -124,7 +122,7 @@ static void add_reading(struct series_list *l, int64_t minute, const char *data,
 	}
 }
 
-/* Give the series of a host their minutes, from `from` on. */
+/* Add the per-minute points to a host's series, starting at minute `from`. */
 static int read_minutes(
 	struct series_list *l, struct db *d, const char *host, int64_t from, struct err *e)
 {
@@ -146,7 +144,7 @@ static int read_minutes(
 	return db_end(q);
 }
 
-/* ---- folding ---- */
+/* ---- downsampling ---- */
 
 static struct db_arg real_or_null(double x)
 {
@@ -183,8 +181,8 @@ static int put_tier(struct store *s, int64_t id, const struct series_point *poin
 		e);
 }
 
-/* It does no harm to fold the same values again, as long as the later ones follow. */
-static int fold(
+/* Merge points into the hourly and daily tiers. Repeating this is safe if later points follow. */
+static int fold_points(
 	struct store *s, int64_t id, const struct series_point *points, size_t n, struct err *e)
 {
 	if (n == 0)
@@ -205,10 +203,11 @@ static int fold_host(struct store *s, const char *host, int64_t minute, struct e
 
 	if (db_one_int(&from, 0, s->db, "SELECT folded FROM host WHERE name=?",
 		    DB_ARGS(db_text(host)), e) != 0 ||
-		load(&l, s->db, host, NULL, e) != 0 || read_minutes(&l, s->db, host, from, e) != 0)
+		load_series(&l, s->db, host, NULL, e) != 0 ||
+		read_minutes(&l, s->db, host, from, e) != 0)
 		return -1;
 	for (size_t i = 0; i < l.n; i++)
-		if (fold(s, l.v[i].id, l.v[i].s.points, l.v[i].s.point_count, e) != 0)
+		if (fold_points(s, l.v[i].id, l.v[i].s.points, l.v[i].s.point_count, e) != 0)
 			return -1;
 	return db_run(s->db, "UPDATE host SET folded=?2 WHERE name=?1",
 		DB_ARGS(db_text(host), db_int(minute)), e);
@@ -229,7 +228,7 @@ int write_folded(struct store *s, int64_t now_ms, struct err *e)
 	s->folds += host != NULL;
 	if (host != NULL && fold_host(s, host, minute, e) != 0)
 		return -1;
-	/* A few more than a host adds. */
+	/* Delete a few expired readings: more than one host adds, so that no backlog builds up. */
 	return db_run(s->db,
 		"DELETE FROM reading WHERE id IN (SELECT id FROM reading"
 		" WHERE id < (" SQL_KEPT_FROM(
@@ -237,8 +236,6 @@ int write_folded(struct store *s, int64_t now_ms, struct err *e)
 							  " ORDER BY id LIMIT 4)",
 		DB_NONE, e);
 }
-
-/* ---- writing ---- */
 
 static struct stored_series *find_series(struct series_list *l, const char *name)
 {
@@ -248,7 +245,7 @@ static struct stored_series *find_series(struct series_list *l, const char *name
 	return NULL;
 }
 
-/* NAN if the finding has no such metric. */
+/* Return the value of a finding's metric, or NAN if it has none of that name. */
 static double value_of(const struct finding *f, const char *name)
 {
 	for (size_t i = 0; i < f->metric_count; i++)
@@ -310,7 +307,7 @@ static int put_reading(
 		    " ON CONFLICT(id) DO UPDATE SET data=CAST(data || ?3 AS BLOB)",
 		    DB_ARGS(db_text(host), db_int(minute), db_blob(data->data, data->len)), e) != 0)
 		return -1;
-	/* The clock may have been set back. */
+	/* If the clock was set back, make the next downsampling include this minute. */
 	return db_run(s->db, "UPDATE host SET folded=?2 WHERE name=?1 AND folded>?2",
 		DB_ARGS(db_text(host), db_int(minute)), e);
 }
@@ -325,7 +322,7 @@ int write_series(struct store *s, const struct finding *f, const char *before, s
 	if (f->metric_count == 0 && before == NULL)
 		return 0;
 	unpack_metrics(&old, before);
-	if (load(&l, s->db, f->host, f->check, e) != 0)
+	if (load_series(&l, s->db, f->host, f->check, e) != 0)
 		return -1;
 	known = l.n;
 	if (put_series(s, &l, f, e) != 0)
@@ -342,14 +339,12 @@ int write_series(struct store *s, const struct finding *f, const char *before, s
 		buf_add(&data, &(struct value){htole32((uint32_t)one->id), htole64(bits)},
 			sizeof(struct value));
 		if ((moved || isnan(x) != isnan(one->last)) &&
-			fold(s, one->id, &(struct series_point){f->at_ms / 1000, x, x, x}, 1, e) !=
-				0)
+			fold_points(s, one->id, &(struct series_point){f->at_ms / 1000, x, x, x}, 1,
+				e) != 0)
 			return -1;
 	}
 	return data.len ? put_reading(s, f->host, f->at_ms / 60000, &data, e) : 0;
 }
-
-/* ---- reading ---- */
 
 /* Put the points of one tier, from `from_s` on, in front of those already read. */
 static int prepend_tier(
@@ -375,7 +370,7 @@ static int prepend_tier(
 	return db_end(q);
 }
 
-/* The series of a host, with the minutes that are kept, but none before `from_s`. */
+/* Load a host's series with their per-minute points from `from_s` on. */
 static int load_minutes(struct series_list *l, struct db *d, const char *host, const char *check,
 	int64_t from_s, struct err *e)
 {
@@ -384,7 +379,7 @@ static int load_minutes(struct series_list *l, struct db *d, const char *host, c
 	if (db_one_int(&from, 0, d,
 		    "SELECT max(?, " SQL_KEPT_FROM("folded") ") FROM host WHERE name=?",
 		    DB_ARGS(db_int(from_s / 60), db_text(host)), e) != 0 ||
-		load(l, d, host, check, e) != 0)
+		load_series(l, d, host, check, e) != 0)
 		return -1;
 	return read_minutes(l, d, host, from, e);
 }

@@ -6,8 +6,6 @@
 #include "base/mem.h"
 #include "store/internal.h"
 
-/* ---- what a silence covers ---- */
-
 #define COVER "INSERT OR IGNORE INTO silenced(host, kind, check_name, silence) "
 
 static const char cover_host[] = COVER "SELECT name, ?2, ?3, ?4 FROM host WHERE name=?1";
@@ -31,7 +29,7 @@ static int cover_each(struct store *s, const struct silence *what, const char *s
 	return 0;
 }
 
-static int cover(struct store *s, const struct silence *what, struct err *e)
+static int insert_coverage(struct store *s, const struct silence *what, struct err *e)
 {
 	for (size_t i = 0; i == 0 || i < what->checks.n; i++) {
 		const char *check = what->checks.n ? what->checks.v[i] : "";
@@ -68,7 +66,7 @@ static int apply_exception(struct store *s, const struct silence *what, const st
 }
 
 /* Replace what a silence covers, and update the findings that it covered or covers now. */
-static int enforce(struct store *s, const struct silence *what, struct err *e)
+static int apply_silence(struct store *s, const struct silence *what, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};
 	int rc = -1;
@@ -76,7 +74,7 @@ static int enforce(struct store *s, const struct silence *what, struct err *e)
 	if (list_excepted(s, what, &hosts, e) == 0 &&
 		db_run(s->db, "DELETE FROM silenced WHERE silence=?", DB_ARGS(db_int(what->id)),
 			e) == 0 &&
-		cover(s, what, e) == 0 && list_excepted(s, what, &hosts, e) == 0)
+		insert_coverage(s, what, e) == 0 && list_excepted(s, what, &hosts, e) == 0)
 		rc = apply_exception(s, what, &hosts, "exception", e);
 	return rc;
 }
@@ -89,14 +87,12 @@ int write_silenced(struct store *s, struct err *e)
 
 	for (size_t i = 0; rc == 0 && i < n; i++)
 		if (list[i].type != SILENCE_FINDING)
-			rc = enforce(s, &list[i], e);
+			rc = apply_silence(s, &list[i], e);
 	silences_free(list, n);
 	return rc;
 }
 
-/* ---- starting ---- */
-
-static int insert(struct store *s, const struct silence *what, struct err *e)
+static int insert_silence(struct store *s, const struct silence *what, struct err *e)
 {
 	CLEANUP_FREE char *items = strs_join(&what->items, "\n"),
 			  *checks = strs_join(&what->checks, "\n");
@@ -117,25 +113,23 @@ static int insert(struct store *s, const struct silence *what, struct err *e)
 		e);
 }
 
-static int start(struct store *s, struct silence *what, struct err *e)
+static int start_silence(struct store *s, struct silence *what, struct err *e)
 {
 	if (what->type == SILENCE_FINDING && write_finding_silence_end(s, what->hosts.v[0],
 						     what->checks.v[0], "replaced", e) != 0)
 		return -1;
-	if (write_count(s, "silence", &what->id, e) != 0 || insert(s, what, e) != 0)
+	if (write_count(s, "silence", &what->id, e) != 0 || insert_silence(s, what, e) != 0)
 		return -1;
-	return enforce(s, what, e);
+	return apply_silence(s, what, e);
 }
 
 int store_silence(struct store *s, struct silence *what, struct err *e)
 {
-	return write_begin(s, e) != 0 ? -1 : write_end(s, start(s, what, e), e);
+	return write_begin(s, e) != 0 ? -1 : write_end(s, start_silence(s, what, e), e);
 }
 
-/* ---- ending ---- */
-
-/* With `why` NULL, the silence is due. */
-static int end(struct store *s, int64_t id, const char *why, struct err *e)
+/* End a silence. If `why` is NULL, it has expired or its finding has stayed ok. */
+static int end_silence(struct store *s, int64_t id, const char *why, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};
 	struct silence what;
@@ -153,10 +147,10 @@ static int end(struct store *s, int64_t id, const char *why, struct err *e)
 
 int store_end_silence(struct store *s, int64_t id, const char *why, struct err *e)
 {
-	return write_begin(s, e) != 0 ? -1 : write_end(s, end(s, id, why, e), e);
+	return write_begin(s, e) != 0 ? -1 : write_end(s, end_silence(s, id, why, e), e);
 }
 
-static int expire(struct store *s, int64_t *next_ms, struct err *e)
+static int expire_silences(struct store *s, int64_t *next_ms, struct err *e)
 {
 	int64_t id;
 
@@ -164,7 +158,7 @@ static int expire(struct store *s, int64_t *next_ms, struct err *e)
 		if (db_one_int(&id, 0, s->db,
 			    "SELECT id FROM silence WHERE ended IS NULL AND due_ms<=?",
 			    DB_ARGS(db_int(clock_wall(s->clock))), e) != 0 ||
-			(id != 0 && end(s, id, NULL, e) != 0))
+			(id != 0 && end_silence(s, id, NULL, e) != 0))
 			return -1;
 	} while (id != 0);
 	return db_one_int(next_ms, 0, s->db, "SELECT min(due_ms) FROM silence WHERE ended IS NULL",
@@ -174,10 +168,8 @@ static int expire(struct store *s, int64_t *next_ms, struct err *e)
 int store_expire_silences(struct store *s, int64_t *next_ms, struct err *e)
 {
 	*next_ms = 0;
-	return write_begin(s, e) != 0 ? -1 : write_end(s, expire(s, next_ms, e), e);
+	return write_begin(s, e) != 0 ? -1 : write_end(s, expire_silences(s, next_ms, e), e);
 }
-
-/* ---- those of the ops repo ---- */
 
 static int find_key(struct store *s, const char *key, int64_t *id, struct err *e)
 {
@@ -185,17 +177,18 @@ static int find_key(struct store *s, const char *key, int64_t *id, struct err *e
 		id, 0, s->db, "SELECT id FROM silence WHERE key=?", DB_ARGS(db_text(key)), e);
 }
 
-/* Its row is deleted, so that the entry starts again if it comes back. */
+/* End a silence from the ops repo and delete its row, so that it restarts if it is added again. */
 static int remove_planned(struct store *s, const char *key, struct err *e)
 {
 	int64_t id;
 
-	if (find_key(s, key, &id, e) != 0 || end(s, id, "removed from the ops repo", e) != 0)
+	if (find_key(s, key, &id, e) != 0 ||
+		end_silence(s, id, "removed from the ops repo", e) != 0)
 		return -1;
 	return db_run(s->db, "DELETE FROM silence WHERE id=?", DB_ARGS(db_int(id)), e);
 }
 
-/* Start the new ones first, so that an exception that is extended has no gap. */
+/* Start new silences before ending old ones, so that an extended exception has no gap. */
 static int put_planned(struct store *s, struct silence *list, size_t n, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs old = {0}, keys = {0};
@@ -208,7 +201,7 @@ static int put_planned(struct store *s, struct silence *list, size_t n, struct e
 		strs_add(&keys, list[i].key);
 		if (find_key(s, list[i].key, &list[i].id, e) != 0)
 			return -1;
-		if (list[i].id == 0 && start(s, &list[i], e) != 0)
+		if (list[i].id == 0 && start_silence(s, &list[i], e) != 0)
 			return -1;
 	}
 	for (size_t i = 0; i < old.n; i++)

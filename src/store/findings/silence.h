@@ -21,15 +21,17 @@ struct store;
  * covers the check "reachable" of the hosts behind the named ones.
  */
 int store_silence(struct store *s, struct silence *what, struct err *e) WARN_UNUSED;
-/* End one early. ERR_MISSING if it is not in force. */
+/* End a silence early. ERR_MISSING if it is not in force. */
 int store_end_silence(struct store *s, int64_t id, const char *why, struct err *e) WARN_UNUSED;
-/* End those that have expired. *next_ms is the time of the next end; 0 = none. */
+/* End the expired silences. *next_ms is when the next silence expires; 0 = never. */
 int store_expire_silences(struct store *s, int64_t *next_ms, struct err *e) WARN_UNUSED;
 /* Set the silences that come from the ops repo, which are those with a key. One that was ended
  * early does not start again. */
 int store_put_planned(struct store *s, struct silence *list, size_t n, struct err *e) WARN_UNUSED;
-/* One line about the last silence or exception of a finding that ended, with its reason. Heap;
- * NULL if there was none. */
+/*
+ * One line about the last silence or exception of a finding that ended, with its reason. Caller
+ * frees; NULL if there was none.
+ */
 char *store_silence_ended(struct store *s, const char *host, const char *check);
 
 #endif

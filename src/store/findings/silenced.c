@@ -13,8 +13,6 @@
 #include "store/findings/silence.h"
 #include "store/internal.h"
 
-/* ---- reading ---- */
-
 #define TERMS "id, kind, key, state, who, reason, from_ms, until_ms, items"
 #define SELECT_SILENCES "SELECT " TERMS ", checks, tags, hosts FROM silence"
 
@@ -37,7 +35,7 @@ static void row_silence(struct db_rows *q, struct silence *out)
 			strs_split(lists[i], db_col_text(q, 8 + i), '\n');
 }
 
-/* `d` may be NULL after a failure of reader_db. */
+/* Read the silences that a query selects. Fails if `d` is NULL, as after a failed reader_db. */
 static int read_list(struct silence **out, size_t *n, struct db *d, const char *sql,
 	const struct db_arg *args, size_t arg_count, struct err *e)
 {
@@ -88,7 +86,9 @@ int read_silence(struct db *d, int64_t id, struct silence *out, struct err *e)
 		return -1;
 	if (n == 0)
 		return err_set(e, ERR_MISSING,
-			"S-%" PRId64 " is not in force: `opsdeck silence list` lists what is", id);
+			"S-%" PRId64
+			" is not in force: `opsdeck silence list` shows the active silences",
+			id);
 	*out = *list;
 	free(list);
 	return 0;
@@ -110,8 +110,6 @@ char *store_silence_ended(struct store *s, const char *host, const char *check)
 		return NULL;
 	return text;
 }
-
-/* ---- a new finding ---- */
 
 int read_excepted(struct db *d, struct finding *f, char **covered, struct err *e)
 {
@@ -186,7 +184,7 @@ int write_finding_silence_end(
 	return id == 0 ? 0 : write_silence_end(s, id, why, e);
 }
 
-int write_finding_silence_news(struct store *s, const struct finding *f, struct err *e)
+int update_finding_silence(struct store *s, const struct finding *f, struct err *e)
 {
 	char *silenced;
 	CLEANUP_FREE char *causes = NULL;

@@ -135,7 +135,7 @@ static int read_hosts(struct db *d, struct snapshot *s, struct err *e)
 	return db_end(q);
 }
 
-/* Add what read_hosts leaves out to the first `count` hosts that are pending. */
+/* Read the address, transport, tags and groups of the next `count` hosts that lack them. */
 static int read_details(struct db *d, struct snapshot *s, size_t count, struct err *e)
 {
 	size_t at = s->host_count - s->hosts_pending;
@@ -200,13 +200,13 @@ static int read_pending(struct db *d, struct snapshot *s, size_t hosts, struct e
 	return 0;
 }
 
-static void derive(struct snapshot *s)
+static void compute_summary(struct snapshot *s)
 {
 	snapshot_sum(s);
 	outages_find(s);
 }
 
-/* Returns 1 if the host no longer has the same checks. */
+/* Reload a host's findings in place. Returns 1 if the host no longer has the same checks. */
 static int replace_findings(struct db *d, struct snapshot *s, struct snap_host *h, struct err *e)
 {
 	size_t at = h->first_finding, end = at + h->finding_count;
@@ -278,7 +278,7 @@ static int read_checks(struct db *d, struct snapshot *s, struct err *e)
 	return db_end(q);
 }
 
-/* Waiting ones first, then the newest. */
+/* Sort waiting proposals first, and within each group the newest first. */
 static int compare_proposals(const void *a, const void *b)
 {
 	const struct snap_proposal *x = a, *y = b;
@@ -287,10 +287,12 @@ static int compare_proposals(const void *a, const void *b)
 
 	if (x_waits != y_waits)
 		return x_waits ? -1 : 1;
-	if (x_n == y_n) /* those of a mirror have no number */
-		return x->created_ms != y->created_ms ? (x->created_ms < y->created_ms ? 1 : -1)
-						      : strcmp(y->id, x->id);
-	return x_n < y_n ? 1 : x_n > y_n ? -1 : 0;
+	if (x_n != y_n)
+		return x_n < y_n ? 1 : -1;
+	/* Proposals in a mirror have no number. */
+	if (x->created_ms != y->created_ms)
+		return x->created_ms < y->created_ms ? 1 : -1;
+	return strcmp(y->id, x->id);
 }
 
 /* True if commands of the change ran, it has ended, and git has no record of that. */
@@ -359,7 +361,7 @@ static int count_silences(struct db *d, struct snapshot *s, struct err *e)
 	return 0;
 }
 
-/* All but hosts, findings and checks. */
+/* Read the parts of a snapshot other than hosts, findings and checks. */
 static int read_server(struct db *d, struct snapshot *s, struct err *e)
 {
 	if (read_meta(d, s, e) != 0 || read_sweep(d, s, e) != 0 || count_silences(d, s, e) != 0 ||
@@ -368,7 +370,7 @@ static int read_server(struct db *d, struct snapshot *s, struct err *e)
 	return read_proposals(d, s, e);
 }
 
-static bool follows(const struct snapshot *s, const struct snapshot *old)
+static bool can_reuse_fleet(const struct snapshot *s, const struct snapshot *old)
 {
 	return old != NULL && old->seq != 0 && s->seq >= old->seq && s->fleet_seq == old->fleet_seq;
 }
@@ -379,7 +381,7 @@ static int reuse_fleet(
 {
 	int rc;
 
-	if (!follows(s, old))
+	if (!can_reuse_fleet(s, old))
 		return 1;
 	rc = replace_hosts(d, old, old->seq, NULL, e);
 	if (rc != 0)
@@ -422,8 +424,8 @@ int reader_update(struct reader *r, struct snapshot **snap, size_t hosts, struct
 	else if (*snap != NULL)
 		(*snap)->seq = 0; /* partly updated: the next call reads everything */
 	if (*snap != NULL) {
-		derive(*snap);
-		if (!(*snap)->mirror) /* it has no single bastion to blame */
+		compute_summary(*snap);
+		if (!(*snap)->mirror) /* a mirror's hosts do not share one bastion */
 			outages_merge_total(*snap);
 	}
 	return rc;
@@ -466,7 +468,7 @@ static int read_problems(struct db *d, struct snapshot *s, struct snapshot *old,
 {
 	if (read_meta(d, s, e) != 0 || read_sweep(d, s, e) != 0)
 		return -1;
-	if (follows(s, old)) {
+	if (can_reuse_fleet(s, old)) {
 		CLEANUP_FREE bool *written = xcalloc(old->host_count, sizeof *written);
 		int rc = replace_hosts(d, old, old->seq, written, e);
 
@@ -496,7 +498,7 @@ int reader_problems(struct reader *r, struct snapshot **snap, struct err *e)
 	snapshot_free(*snap);
 	*snap = rc == 0 ? s : NULL;
 	if (rc == 0)
-		derive(s);
+		compute_summary(s);
 	else
 		snapshot_free(s);
 	return rc;

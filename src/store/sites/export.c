@@ -16,7 +16,7 @@
 #include "store/internal.h"
 
 #define BATCH_BYTES ((size_t)1 << 20)
-#define POINT_HOSTS 200 /* for one call */
+#define POINT_HOSTS 200 /* maximum hosts per call of export_points */
 #define POINT_BATCHES 4
 
 void export_set_finish(struct export_set *x)
@@ -28,16 +28,14 @@ void export_set_finish(struct export_set *x)
 	*x = (struct export_set){0};
 }
 
-/* ---- records ---- */
-
-/* Values may be NULL. */
+/* Append a record to the current batch, or to a new batch if that is full. Values may be NULL. */
 static void add_record(struct export_set *x, enum record_type type, const char *const *values)
 {
 	const struct record_row *row = &record_table[type];
 	struct export_batch *b = x->batch_count ? &x->batches[x->batch_count - 1] : NULL;
 
 	if (b && b->type == type && b->json.len < BATCH_BYTES) {
-		b->json.data[b->json.len - 1] = ','; /* in place of the closing bracket */
+		b->json.data[b->json.len - 1] = ','; /* overwrite the list's closing bracket */
 	} else {
 		b = ARR_ADD(x->batches, x->batch_count, x->batch_cap);
 		b->type = type;
@@ -55,7 +53,7 @@ static void add_record(struct export_set *x, enum record_type type, const char *
 	buf_adds(&b->json, "}]");
 }
 
-/* The query has a column for each field, and the argument `after`. */
+/* Add a record for each row of a query, which has a column per field and the parameter `after`. */
 static int add_rows(struct export_set *x, enum record_type type, struct db *d, const char *sql,
 	int64_t after, struct err *e)
 {
@@ -71,7 +69,7 @@ static int add_rows(struct export_set *x, enum record_type type, struct db *d, c
 	return db_end(q);
 }
 
-/* A number as a text that lasts to the end of the block. */
+/* Format a number as a string that is valid until the end of the enclosing block. */
 #define NUMBER(n) format_number((char[24]){0}, (n))
 
 static const char *format_number(char *out, int64_t n)
@@ -80,7 +78,7 @@ static const char *format_number(char *out, int64_t n)
 	return out;
 }
 
-/* Causes quote the lines of the diff, so only what follows from them is exported. */
+/* Export a finding without its causes, because they quote lines of the diff. */
 static void add_finding(struct export_set *x, const struct finding *f, int64_t sweep_every_ms)
 {
 	CLEANUP(buf_finish) struct buf metrics = {0}, items = {0};
@@ -121,7 +119,7 @@ static int add_hosts(
 	return db_end(q);
 }
 
-/* Proposals have no sequence numbers. So add them, and then a hash says whether they are news. */
+/* Export the newest proposals and hash them: they have no sequence number to show changes. */
 static int add_proposals(struct export_set *x, struct db *d, int64_t *hash, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf all = {0};
@@ -142,7 +140,7 @@ static int add_proposals(struct export_set *x, struct db *d, int64_t *hash, stru
 	return 0;
 }
 
-/* After its first comma or colon, a cause quotes a plan or a reason. */
+/* Export transitions. Cut each cause at its first comma or colon, where private text begins. */
 static int add_transitions(struct export_set *x, struct db *d, int64_t after, struct err *e)
 {
 	return add_rows(x, RECORD_TRANSITION, d,
@@ -152,13 +150,11 @@ static int add_transitions(struct export_set *x, struct db *d, int64_t after, st
 		after, e);
 }
 
-/* ---- changes ---- */
-
 struct position {
-	int64_t created; /* identifies the store */
+	int64_t created; /* creation time, which identifies the store */
 	int64_t seq, fleet_seq;
-	int64_t transition, transition_ms; /* id and time of the last one */
-	int64_t proposals;		   /* their hash */
+	int64_t transition, transition_ms; /* id and time of the last transition */
+	int64_t proposals;		   /* hash of the exported proposals */
 };
 
 #define POSITION(f) "%" f " %" f " %" f " %" f " %" f " %" f
@@ -177,9 +173,10 @@ static struct position parse_position(const char *text)
 #define VALUE(name) "(SELECT value FROM meta WHERE name='" name "')"
 #define HAS_VALUE(name) "EXISTS" VALUE(name)
 
-/* Read where the store stands, and what the head says about the server. *gap is for `from`. A sweep
- * that a killed server left unfinished has an end too, but does not count; nor does one from
- * a clock that was ahead. */
+/*
+ * Read the store's current position into *to, and the server's status into `head`. Set *gap if the
+ * store no longer continues from `from`. Ignore sweeps that are incomplete or dated in the future.
+ */
 static int read_state(struct position *to, bool *gap, struct doc *head, struct db *d,
 	const struct position *from, int64_t now_ms, struct err *e)
 {
@@ -269,11 +266,9 @@ int export_changes(struct export_set *out, struct reader *r, const char *positio
 	return rc;
 }
 
-/* ---- points ---- */
-
 static void add_series(struct export_set *x, const char *host, const struct series *s)
 {
-	CLEANUP_FREE char *name = xstrndup(s->name, 200); /* it is part of an index */
+	CLEANUP_FREE char *name = xstrndup(s->name, 200); /* an indexed column must be short */
 
 	for (size_t i = 0; i < s->point_count; i++) {
 		const struct series_point *p = &s->points[i];

@@ -22,9 +22,9 @@ struct export_batch {
 	struct buf json;
 };
 
-/* Start with {0}. */
+/* The records to publish in one round. Initialize with {0}. */
 struct export_set {
-	struct buf head; /* a JSON map about the site; empty if the store has no news */
+	struct buf head; /* a JSON map about the site; empty if the store is unchanged */
 	struct export_batch *batches;
 	size_t batch_count, batch_cap;
 };
@@ -32,7 +32,7 @@ struct export_set {
 void export_set_finish(struct export_set *x);
 
 /*
- * Read what has changed, at one moment. `position` is that of the last head that was published, or
+ * Read the changes in one transaction. `position` is that of the last head that was published, or
  * "". The head has:
  *
  *   position      for the next call
@@ -47,8 +47,10 @@ void export_set_finish(struct export_set *x);
 int export_changes(struct export_set *out, struct reader *r, const char *position, int64_t now_ms,
 	struct err *e) WARN_UNUSED;
 
-/* Read the hourly points from the full hour `from_s` on, of some hosts whose names follow *after
- * (heap; NULL at first). Sets *after to the last of them, or to NULL if no host is left. */
+/*
+ * Read the hourly points from the full hour `from_s` on, of some hosts whose names follow *after
+ * (caller frees; NULL at first). Sets *after to the last of them, or to NULL if no host is left.
+ */
 int export_points(struct export_set *out, struct reader *r, int64_t from_s, char **after,
 	struct err *e) WARN_UNUSED;
 

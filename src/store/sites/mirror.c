@@ -14,16 +14,14 @@
 #include "store/lock.h"
 #include "store/schema.h"
 
-#define MARK_FILE "mirror" /* says that the store in this directory may be deleted */
+#define MARK_FILE "mirror" /* this file marks a store as a mirror, which is safe to delete */
 #define SIZE_PRAGMA "PRAGMA max_page_count=1048576"
 #define COUNT_MAX 999999999
 #define YEAR_MS ((int64_t)366 * 86400 * 1000)
 
-/* In all statements, ?1 is the site. '0' follows '/'. */
+/* Match names that start with "SITE/", where ?1 is the site. In ASCII, '0' follows '/'. */
 #define OF_SITE(column) "(" column ">=?1||'/' AND " column "<?1||'0')"
 #define SITE_HISTORY "(host=?1 OR " OF_SITE("host") ")"
-
-/* ---- opening ---- */
 
 static void delete_store(const char *dir)
 {
@@ -67,12 +65,10 @@ int mirror_open(struct store **out, const char *dir, const struct clock *clock, 
 	return 0;
 }
 
-/* ---- records ---- */
-
 static int to_arg(
 	struct db_arg *out, enum record_field_type type, const char *value, int64_t now_ms)
 {
-	int64_t most = type == RECORD_TIME ? now_ms : type == RECORD_DURATION ? YEAR_MS : COUNT_MAX;
+	int64_t most = type == RECORD_DURATION ? YEAR_MS : COUNT_MAX;
 	long long n;
 
 	*out = db_text(value);
@@ -82,6 +78,8 @@ static int to_arg(
 		return !*value || name_is_valid(value) ? 0 : -1;
 	if (!str_int(value, 0, LLONG_MAX, &n))
 		return -1;
+	if (type == RECORD_TIME)
+		most = now_ms;
 	*out = db_int(n < most ? n : most);
 	return 0;
 }
@@ -96,7 +94,7 @@ static int put_check(struct store *s, const struct db_arg *v, struct err *e)
 		v + 1, 6, e);
 }
 
-/* A new host stands behind all others until number_hosts has run. */
+/* Insert or update a host. A new host sorts last until number_hosts has run. */
 static int put_host(struct store *s, const struct db_arg *v, struct err *e)
 {
 	return db_run(s->db,
@@ -109,7 +107,7 @@ static int put_host(struct store *s, const struct db_arg *v, struct err *e)
 		v, 13, e);
 }
 
-/* Write just enough for row_finding to see that it differs, and how many rules fired. */
+/* Write placeholder details, from which row_finding derives `differs` and `rules_fired`. */
 static int put_detail(struct store *s, int64_t id, bool differs, int64_t rules, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf causes = {0};
@@ -139,7 +137,7 @@ static int put_silenced(
 #define FINDING_VALUES                                                                             \
 	"?4, ?5, ?6, ?7, ?8, nullif(?9, ''), ?10, ?11, ?1||'/'||nullif(?12, ''), ?13, ?14, ?15"
 
-/* With the site in its fingerprint, a drift shares no row with that of another site. */
+/* Store a finding. Its fingerprint gets the site as a prefix, so drift is grouped per site. */
 static int put_finding(struct store *s, const struct db_arg *v, struct err *e)
 {
 	struct db_arg row[16];
@@ -163,7 +161,7 @@ static int put_finding(struct store *s, const struct db_arg *v, struct err *e)
 	return put_silenced(s, v, SILENCE_HOSTS, v[18].i, e);
 }
 
-/* Readers take the proposals with the highest `n` for the newest, so it begins with the time. */
+/* Store a proposal. Readers sort by `n`, so its high bits hold the creation time. */
 static int put_proposal(struct store *s, const struct db_arg *v, struct err *e)
 {
 	static const char topic[] = "INSERT OR IGNORE INTO topic VALUES(?, ?, ?)";
@@ -199,7 +197,7 @@ static int put_proposal(struct store *s, const struct db_arg *v, struct err *e)
 	return 0;
 }
 
-/* One without a host, which marks a gap, is about the site. */
+/* Store a transition. One without a host marks a gap in the history, and gets the site's name. */
 static int put_transition(struct store *s, const struct db_arg *v, struct err *e)
 {
 	return db_run(s->db,
@@ -282,9 +280,7 @@ int mirror_prune(struct store *s, struct err *e)
 	return 0;
 }
 
-/* ---- sites ---- */
-
-/* Readers need positions without holes. */
+/* Renumber the hosts, because readers need consecutive positions. */
 static int number_hosts(struct store *s, struct err *e)
 {
 	int64_t holes;

@@ -19,11 +19,11 @@
 /* How far a site's records have been copied. The numbers are those of the database. */
 struct mirror_mark {
 	int64_t version, fleet_version, proposals_version;
-	int64_t transition;		      /* the last one */
-	int64_t transition_id, transition_ms; /* what it had at its site */
+	int64_t transition;		      /* number of the last copied transition */
+	int64_t transition_id, transition_ms; /* its id and time in the site's own store */
 };
 
-/* As store_open, and with a copy for other users. ERR_REFUSED if `dir` has a server's store. */
+/* Open a mirror, with a replica for other users. ERR_REFUSED if `dir` has a server's store. */
 int mirror_open(
 	struct store **out, const char *dir, const struct clock *clock, struct err *e) WARN_UNUSED;
 
@@ -46,7 +46,7 @@ int mirror_put(struct store *s, const char *site, enum record_type type, const c
 	size_t n, struct err *e) WARN_UNUSED;
 /* Number all transitions by their time, after a site's whole history was added. */
 int mirror_sort_history(struct store *s, struct err *e) WARN_UNUSED;
-/* Complete the writes for a site. */
+/* Store a site's status and copy position, after its records were written. */
 int mirror_put_site(struct store *s, const struct snap_site *site, const struct mirror_mark *mark,
 	struct err *e) WARN_UNUSED;
 /* Delete a site with all its records. */

@@ -14,13 +14,13 @@ enum record_type {
 	RECORD_FINDING,
 	RECORD_PROPOSAL,
 	RECORD_TRANSITION,
-	RECORD_POINT, /* not in a mirror */
+	RECORD_POINT, /* metric history, which mirrors do not copy */
 	RECORD_TYPE_COUNT
 };
 
 enum record_field_type {
 	RECORD_TEXT,
-	RECORD_NAME,	 /* see name_is_valid; or "" */
+	RECORD_NAME,	 /* a name that name_is_valid accepts, or "" */
 	RECORD_COUNT,	 /* 0 to 999,999,999; also for flags */
 	RECORD_TIME,	 /* epoch milliseconds, not in the future */
 	RECORD_DURATION, /* milliseconds, at most a year */
@@ -28,12 +28,12 @@ enum record_field_type {
 };
 
 #define RECORD_FIELDS_MAX 20
-#define RECORD_TEXT_MAX 250000 /* characters; an export cuts what has more bytes */
+#define RECORD_TEXT_MAX 250000 /* maximum characters; exports truncate at this many bytes */
 
 struct record_row {
 	const char *name;
 	struct {
-		const char *name; /* NULL after the last */
+		const char *name; /* NULL ends the list */
 		enum record_field_type type;
 	} fields[RECORD_FIELDS_MAX];
 };

@@ -1222,7 +1222,7 @@ static void a_checkpoint_waits_for_a_round_without_a_commit(void **state)
 
 		OK(p, store_tend(p->s, late, &wait_ms, &p->e));
 		assert_int_equal(wait_ms, round < 3 ? 0 : -1);
-		assert_int_equal(store_wants_rest(p->s), round < 2);
+		assert_int_equal(store_checkpoint_due(p->s), round < 2);
 		assert_int_equal(stat(path, &st), 0);
 		assert_int_equal(st.st_size > BYTES, round > 1);
 	}
