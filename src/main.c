@@ -91,7 +91,7 @@ static int cockpit(struct cmd *c, struct err *e)
 		return err_set(e, ERR_INPUT, "choose either --open or --sites");
 	if (c->demo)
 		return show_demo(&spec, c->demo, e);
-	if (spec.script && spec.socket && private_check(&c->paths, e))
+	if (spec.script && spec.socket && script_check_isolation(&c->paths, e))
 		return -1;
 	own_command(&command, c);
 	spec.visit = visit = spec.script ? NULL : visit_path(&c->paths);

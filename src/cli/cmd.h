@@ -13,13 +13,12 @@ extern const struct cmd_row *const cmd_table[];
 extern const int cmd_count;
 extern const char *const cmd_group_title[GROUP_HIDDEN];
 
-/* Run the command line. */
 int cmd_main(int argc, char **argv, const struct cmd_ui *ui);
 
 /* Split argv into row, options and args. `out` borrows from argv; finish it even after a failure.
  * A group alone gives no row, and stays in `args`. Fails with ERR_INPUT. */
 int cmd_parse(struct cmd *out, int argc, char **argv, struct err *e) WARN_UNUSED;
-/* The same, but check only the options. If the words name no command, they all stay in `args`. */
+/* Like cmd_parse, but validate only the options. Words that name no command stay in `args`. */
 int cmd_parse_unfinished(struct cmd *out, int argc, char **argv, struct err *e) WARN_UNUSED;
 /* If c->args are the first words of the row's name, return the rest of the name. Otherwise NULL. */
 const char *cmd_name_rest(const struct cmd *c, const struct cmd_row *row);

@@ -16,12 +16,12 @@
 
 struct completion {
 	const char *typed; /* the word at the cursor */
-	struct cmd line;   /* the words before it */
+	struct cmd line;   /* the parsed words before the cursor */
 	int first;	   /* 1 to skip "help", which is followed by a command */
 	size_t count;
 };
 
-static void offer(struct completion *c, const char *word, const char *help)
+static void offer_word(struct completion *c, const char *word, const char *help)
 {
 	if (!str_starts(word, c->typed))
 		return;
@@ -41,7 +41,7 @@ static void offer_commands(struct completion *c)
 
 		if (!word || row->group == GROUP_HIDDEN || strs_has(&seen, word))
 			continue;
-		offer(c, word, str_eq(word, rest) ? row->help : NULL);
+		offer_word(c, word, str_eq(word, rest) ? row->help : NULL);
 		strs_add(&seen, word);
 	}
 }
@@ -53,12 +53,14 @@ static void offer_options(struct completion *c)
 		CLEANUP_FREE char *word = xasprintf("--%s", o->name);
 
 		if (!c->line.values[i])
-			offer(c, word, o->help);
+			offer_word(c, word, o->help);
 	}
 }
 
-/* `type` is what the usage calls the value. Only validated names are offered, since shells insert
- * them unquoted. */
+/*
+ * Offer values for a placeholder of the usage text, such as HOST. Only validated names are offered,
+ * since shells insert them unquoted.
+ */
 static void offer_values(struct completion *c, const char *type)
 {
 	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
@@ -67,17 +69,17 @@ static void offer_values(struct completion *c, const char *type)
 	struct err e;
 
 	for (enum finding_state i = 0; str_eq(type, "STATE") && i < FINDING_SUGGESTION; i++)
-		offer(c, finding_state_name(i), NULL);
-	if (cmd_place(&c->line, &e) || reader_open(&r, c->line.paths.state, &e))
+		offer_word(c, finding_state_name(i), NULL);
+	if (cmd_find_paths(&c->line, &e) || reader_open(&r, c->line.paths.state, &e))
 		return;
 	if (!reader_update(r, &s, 1, &e)) {
 		for (size_t i = 0; strstr(type, "HOST") && i < s->host_count; i++)
-			offer(c, s->hosts[i].name, NULL);
+			offer_word(c, s->hosts[i].name, NULL);
 		for (size_t i = 0; strstr(type, "CHECK") && i < s->check_count; i++)
-			offer(c, s->checks[i].name, NULL);
+			offer_word(c, s->checks[i].name, NULL);
 		for (size_t i = 0; str_starts(type, "ID") && is_proposal && i < s->proposal_count;
 			i++)
-			offer(c, s->proposals[i].id, proposal_status(&s->proposals[i]));
+			offer_word(c, s->proposals[i].id, proposal_status(&s->proposals[i]));
 	}
 	reader_close(r);
 }
@@ -92,7 +94,7 @@ static void offer_argument(struct completion *c)
 		size_t n = strlen(c->line.row->name);
 
 		if (str_starts(name, c->line.row->name) && name[n] == ' ')
-			offer(c, name + n + 1, cmd_table[i]->help);
+			offer_word(c, name + n + 1, cmd_table[i]->help);
 	}
 	strs_split(&usage, c->line.row->args, ' ');
 	for (size_t i = 0; i < usage.n; i++)
@@ -103,7 +105,7 @@ static void offer_argument(struct completion *c)
 }
 
 /* Parse the first n words into c->line. */
-static bool parses(struct completion *c, const struct cmd *given, int n)
+static bool parse_words(struct completion *c, const struct cmd *given, int n)
 {
 	CLEANUP_FREE char **argv = xcalloc((size_t)n + 2, sizeof *argv);
 
@@ -121,9 +123,9 @@ static int run_complete(struct cmd *given, struct err *e)
 	struct completion c = {.typed = given->args[before], .first = first};
 
 	(void)e;
-	if (!parses(&c, given, before)) {
-		/* An option may lack its value. */
-		if (parses(&c, given, before + 1))
+	if (!parse_words(&c, given, before)) {
+		/* The word at the cursor may be the value of the option before it. */
+		if (parse_words(&c, given, before + 1))
 			for (size_t i = 0; i < c.line.options.n; i++)
 				if (c.line.values[i] == c.typed)
 					offer_values(&c, c.line.options.v[i]->arg);

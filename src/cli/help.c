@@ -43,8 +43,6 @@ static void print_wrapped(const char *text, int indent)
 	putchar('\n');
 }
 
-/* ---- all commands ---- */
-
 /* Print one entry for the first word of the row at `at`: its help, or the next words of its group.
  * Return the index of the first row with another first word. */
 static int print_entry(int at, const char *title)
@@ -63,7 +61,7 @@ static int print_entry(int at, const char *title)
 		strs_add_once(&words, word);
 	}
 	list = strs_join(&words, " | ");
-	/* The whole must fit one screen; the help of the group has the others. */
+	/* Shorten the list so that the overview fits one screen; the group's help has all. */
 	while (strlen(list) > ENTRY_WIDTH) {
 		free(words.v[--words.n]);
 		words.v[words.n] = NULL;
@@ -101,8 +99,6 @@ static void print_overview(void)
 	printf("%-8s%-10s%s\n", cmd_group_title[GROUP_MORE], "help", list);
 }
 
-/* ---- a group ---- */
-
 static void print_group(const struct cmd *c)
 {
 	const struct strs words = {.v = c->args, .n = (size_t)c->arg_count};
@@ -119,8 +115,6 @@ static void print_group(const struct cmd *c)
 	out_table_end(&table);
 	printf("\nFor arguments and an example, see `opsdeck help %s COMMAND`.\n", group);
 }
-
-/* ---- a command ---- */
 
 static void print_option(const struct cmd_option *o)
 {

@@ -108,7 +108,7 @@ libcore_a_SOURCES += \
 	src/cli/mcp/mcp.c src/cli/mcp/mcp.h \
 	src/cli/mcp/stdio.c \
 	src/cli/mcp/tool_checks.c \
-	src/cli/mcp/tool_estate.c \
+	src/cli/mcp/tool_overview.c \
 	src/cli/mcp/tool_findings.c \
 	src/cli/mcp/tool_inspect.c \
 	src/cli/mcp/tool_propose.c \

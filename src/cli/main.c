@@ -16,7 +16,7 @@
 
 #define JOINED "OPSDECK_JOINED_GROUP"
 
-/* True if the group file lists this user as a viewer, but they logged in before it did. */
+/* True if the user was added to the viewers' group after logging in, so this process lacks it. */
 static bool lacks_group(void)
 {
 	CLEANUP_FREE char *me = user_name(geteuid());
@@ -28,8 +28,10 @@ static bool lacks_group(void)
 	return false;
 }
 
-/* Start again with that group, so that nobody has to log in again after `opsdeck setup`. sg also
- * makes it the primary group, so a second sg changes that back. Returns only if it cannot. */
+/*
+ * Re-execute opsdeck with the viewers' group, so that users need not log in again after `opsdeck
+ * setup`. sg also changes the primary group, so a second sg restores it. Returns only on failure.
+ */
 static void join_group(const struct cmd *c, char *const *argv)
 {
 	CLEANUP_FREE char *sg = tool_find("sg");
@@ -51,7 +53,7 @@ static void join_group(const struct cmd *c, char *const *argv)
 	execl(sg, "sg", SETUP_VIEWERS, "-c", outer.data, (char *)NULL);
 }
 
-static int run(struct cmd *c, char *const *argv, struct err *e)
+static int run_command(struct cmd *c, char *const *argv, struct err *e)
 {
 	if (cmd_option(c, &opt_help) || (!c->row && c->arg_count)) {
 		help_print(c);
@@ -62,7 +64,7 @@ static int run(struct cmd *c, char *const *argv, struct err *e)
 		return 0;
 	}
 	c->self = self_path();
-	if ((!c->row || c->row->needs_paths) && cmd_place(c, e))
+	if ((!c->row || c->row->needs_paths) && cmd_find_paths(c, e))
 		return -1;
 	if (cmd_option(c, &opt_verbose)) {
 		if (!c->row)
@@ -89,7 +91,7 @@ int cmd_main(int argc, char **argv, const struct cmd_ui *ui)
 	rc = cmd_parse(&c, argc, argv, &e);
 	c.ui = ui;
 	if (!rc)
-		rc = run(&c, argv, &e);
+		rc = run_command(&c, argv, &e);
 	cmd_finish(&c);
 	if (rc < 0) {
 		out_error("%s", e.msg);

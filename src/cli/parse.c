@@ -10,13 +10,14 @@
 #include "cli/cmd.h"
 #include "base/codec/doc.h"
 
-/* ---- options ---- */
-
-/* What getopt_long returns for a word that is no option, and for the first long option. */
+/* The return values of getopt_long for a non-option argument and for the first long option. */
 #define PLAIN_WORD 1
 #define FIRST_LONG 256
 
-/* The options in getopt_long's form. Returns the long ones (heap), and appends the short ones. */
+/*
+ * The options in getopt_long's form. Returns the long ones (caller frees), and appends the short
+ * ones.
+ */
 static struct option *getopt_table(struct buf *letters, const struct option_list *list)
 {
 	struct option *table = xcalloc(list->n + 1, sizeof *table);
@@ -67,7 +68,7 @@ static int unknown_option(const struct cmd *c, const char *word, struct err *e)
 		blank, command, given, blank, command);
 }
 
-/* Take what getopt_long returned for `word`. */
+/* Record the option that getopt_long found in `word`, or fail if it is invalid. */
 static int take_option(struct cmd *c, int result, const char *word, struct err *e)
 {
 	bool refused = result == '?' || result == ':';
@@ -80,7 +81,7 @@ static int take_option(struct cmd *c, int result, const char *word, struct err *
 	if (result == '?')
 		return err_set(e, ERR_INPUT, "--%s takes no value", o->name);
 	if (result == ':')
-		return err_set(e, ERR_INPUT, "--%s wants a value: %s", o->name, o->arg);
+		return err_set(e, ERR_INPUT, "--%s needs a value: %s", o->name, o->arg);
 	if (c->values[i])
 		return err_set(e, ERR_INPUT, "--%s is given twice", o->name);
 	c->values[i] = optarg ? optarg : "";
@@ -98,7 +99,7 @@ static int read_words(struct cmd *c, int argc, char **argv, struct err *e)
 
 	c->args = xcalloc((size_t)argc + 1, sizeof *c->args);
 	c->values = xcalloc(c->options.n, sizeof *c->values);
-	optind = 0; /* start again */
+	optind = 0; /* reset getopt's state */
 	for (int at = 1; (result = getopt_long(argc, argv, buf_str(&letters), table, NULL)) != -1;
 		at = optind) {
 		if (result == PLAIN_WORD)
@@ -106,7 +107,7 @@ static int read_words(struct cmd *c, int argc, char **argv, struct err *e)
 		else if (take_option(c, result, argv[at], failed ? NULL : e))
 			failed = true;
 	}
-	while (optind < argc) /* after "--" */
+	while (optind < argc) /* arguments after "--" */
 		c->args[c->arg_count++] = argv[optind++];
 	return failed ? -1 : 0;
 }
@@ -119,9 +120,7 @@ void cmd_all_options(struct option_list *out)
 		option_list_add(out, cmd_table[i]->options);
 }
 
-/* ---- commands ---- */
-
-/* Count the words that `name` and c->args begin with alike, and set *rest to what is left of it. */
+/* Count the leading words that `name` and c->args share. *rest is the remainder of `name`. */
 static int common_words(const struct cmd *c, const char *name, const char **rest)
 {
 	int count = 0;
@@ -204,7 +203,7 @@ int cmd_parse_unfinished(struct cmd *out, int argc, char **argv, struct err *e)
 	return rc;
 }
 
-/* ---- wrong commands ---- */
+/* ---- suggestions for unknown commands ---- */
 
 /* How many of c->args name a group, such as "policy auto". */
 static int group_words(const struct cmd *c)
@@ -246,7 +245,7 @@ static const struct {
 } by_option[] = {{"version", "--version"}, {"unfreeze", "freeze --off"}};
 
 /* Append the commands and groups that end with the word at `depth`, or else with a similar one. */
-static void suggest(struct strs *out, const struct cmd *c, int depth)
+static void suggest_commands(struct strs *out, const struct cmd *c, int depth)
 {
 	CLEANUP(strs_finish) struct strs words = {0}, names = {0};
 	CLEANUP_FREE const char **known = NULL;
@@ -267,7 +266,7 @@ static void suggest(struct strs *out, const struct cmd *c, int depth)
 			strs_add(out, names.v[i]);
 }
 
-/* c->args name no command. That is fine only if they name a group. */
+/* For arguments that name no command: fail with a suggestion, unless they name a group. */
 static int check_group(const struct cmd *c, struct err *e)
 {
 	const int depth = group_words(c);
@@ -279,7 +278,7 @@ static int check_group(const struct cmd *c, struct err *e)
 		return 0;
 	for (int i = 0; i < depth; i++)
 		buf_addf(&group, " %s", c->args[i]);
-	suggest(&similar, c, depth);
+	suggest_commands(&similar, c, depth);
 	list = strs_join(&similar, " or ");
 	if (similar.n)
 		return err_set(e, ERR_INPUT, "there is no command `%s`; did you mean %s?",
@@ -288,7 +287,7 @@ static int check_group(const struct cmd *c, struct err *e)
 		c->args[depth], buf_str(&group));
 }
 
-static int count_args(const struct cmd *c, struct err *e)
+static int check_args(const struct cmd *c, struct err *e)
 {
 	const struct cmd_row *row = c->row;
 
@@ -297,7 +296,7 @@ static int count_args(const struct cmd *c, struct err *e)
 	if (c->arg_count < row->min_args)
 		return err_set(e, ERR_INPUT, "usage: opsdeck %s %s", row->name, row->args);
 	if (c->arg_count > row->max_args)
-		return err_set(e, ERR_INPUT, "too many words%s: usage: opsdeck %s %s",
+		return err_set(e, ERR_INPUT, "too many arguments%s: usage: opsdeck %s %s",
 			cmd_option(c, &opt_reason) ? " (put the reason in quotes)" : "", row->name,
 			row->args);
 	for (const struct cmd_option *const *o = row->required; o && *o; o++)
@@ -311,10 +310,10 @@ int cmd_parse(struct cmd *out, int argc, char **argv, struct err *e)
 {
 	int rc = cmd_parse_unfinished(out, argc, argv, e);
 
-	/* An unknown command comes first, because it also explains unknown options. */
+	/* Report an unknown command before unknown options, since it also explains those. */
 	if (!out->row && out->arg_count && check_group(out, e))
 		return -1;
-	return rc ? -1 : count_args(out, e);
+	return rc ? -1 : check_args(out, e);
 }
 
 void cmd_finish(struct cmd *c)

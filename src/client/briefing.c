@@ -20,28 +20,28 @@
 #define DAY_MS ((int64_t)86400000)
 #define AHEAD_MS (14 * DAY_MS)
 #define EXCEPTION_NOTICE_MS (7 * DAY_MS)
-#define QUOTE_MAX 90	/* bytes of a quoted text */
+#define QUOTE_MAX 90	/* maximum bytes of a quoted text */
 #define SECTION_MIN 380 /* bytes that are kept free for each later section */
 #define SECTION_MAX 1400
 #define TITLE_MAX 200
-#define FORECASTS_MAX 200 /* findings */
+#define FORECASTS_MAX 200 /* maximum number of findings to forecast */
 #define FORECASTS_A_STEP 4
-#define FOLD_FROM 3 /* so many hosts with the same problem share a line */
+#define FOLD_FROM 3 /* this many or more hosts with the same problem share a line */
 
 struct briefing {
 	const struct briefing_spec *spec;
 	struct reader *reader;
 	struct snapshot *snap;
-	size_t states[FINDING_STATE_COUNT]; /* number of findings in each */
-	bool skipped;			    /* a problem is left out on purpose */
-	struct buf entry, quote;	    /* being written */
+	size_t states[FINDING_STATE_COUNT]; /* number of findings in each state */
+	bool skipped;			    /* spec->skip omitted an open problem */
+	struct buf entry, quote;	    /* scratch buffers for the current entry */
 	/* The section that is being written: */
 	struct buf lines;
 	size_t room, shown, omitted;
 };
 
-/* The start of a text, on one line. Valid until the next call. */
-static const char *quote(struct briefing *b, const char *text)
+/* Return `text` shortened to one line. The result is valid until the next call. */
+static const char *shorten_text(struct briefing *b, const char *text)
 {
 	buf_reset(&b->quote);
 	for (size_t n; text && *text; text += n) {
@@ -57,7 +57,7 @@ static const char *quote(struct briefing *b, const char *text)
 	return buf_str(&b->quote);
 }
 
-/* Move b->entry, which is about `count` things, to the section if it has room. */
+/* Append the current entry, which covers `count` items, to the section if it fits. */
 static void end_entry(struct briefing *b, size_t count)
 {
 	if (!b->omitted && b->lines.len + b->entry.len <= b->room) {
@@ -69,13 +69,11 @@ static void end_entry(struct briefing *b, size_t count)
 	buf_reset(&b->entry);
 }
 
-/* ---- the server ---- */
-
 static void add_notice(struct briefing *b, const char *label, const char *text)
 {
 	if (!text)
 		return;
-	provenance_data(&b->entry, quote(b, text), "%s", label);
+	provenance_data(&b->entry, shorten_text(b, text), "%s", label);
 	end_entry(b, 1);
 }
 
@@ -95,7 +93,7 @@ static int add_notices(struct briefing *b, struct err *e)
 		if (!s->hosts[i].finding_count)
 			add_notice(b, "not checked", s->hosts[i].name);
 	if (s->frozen) {
-		provenance_operator(&b->entry, quote(b, s->frozen), "frozen");
+		provenance_operator(&b->entry, shorten_text(b, s->frozen), "frozen");
 		end_entry(b, 1);
 	}
 	add_notice(b, "auto stopped", s->auto_stopped);
@@ -105,9 +103,7 @@ static int add_notices(struct briefing *b, struct err *e)
 	return 0;
 }
 
-/* ---- findings ---- */
-
-/* Silenced ones last, else the worst first. 0 if two findings may share a line. */
+/* Sort findings by severity, with silenced findings last. Returns 0 if both can share a line. */
 static int by_problem(const struct finding *x, const struct finding *y)
 {
 	int order = strcmp(finding_silence_text(x), finding_silence_text(y));
@@ -128,9 +124,9 @@ static int by_problem_and_host(const void *a, const void *b)
 
 /* Describe a finding that stands for `hosts` hosts, with the cause of its bad state. */
 static int write_finding(
-	struct briefing *b, const struct finding *f, size_t hosts, bool over, struct err *e)
+	struct briefing *b, const struct finding *f, size_t hosts, bool resolved, struct err *e)
 {
-	size_t n, bad = over ? 1 : 0;
+	size_t n, bad = resolved ? 1 : 0;
 	struct transition *last;
 	CLEANUP(buf_finish) struct buf label = {0};
 	char age[AGE_MAX];
@@ -138,24 +134,25 @@ static int write_finding(
 	if (reader_transitions(b->reader, f->host, f->check, bad + 1, &last, &n, e))
 		return -1;
 	buf_addf(&label, "%s %s %s", finding_state_name(f->state), f->host, f->check);
-	age_format(age, (over ? f->at_ms : b->spec->now_ms) - f->since_ms);
+	age_format(age, (resolved ? f->at_ms : b->spec->now_ms) - f->since_ms);
 	buf_addf(&label, " for %s", str_eq(age, "now") ? "0s" : age);
 	age_format(age, b->spec->now_ms - f->at_ms);
-	if (over && !str_eq(age, "now"))
+	if (resolved && !str_eq(age, "now"))
 		buf_addf(&label, ", %s ago", age);
 	if (hosts > 1)
 		buf_addf(&label, ", and on %zu more hosts", hosts - 1);
 	if (*finding_silence_text(f))
 		buf_addf(&label, ", %s", finding_silence_text(f));
-	provenance_data(&b->entry, quote(b, f->summary), "%s", label.data);
-	if (n > bad && last[bad].cause && (!over || last[bad].at_ms == f->since_ms))
-		provenance_data(&b->entry, quote(b, last[bad].cause), "  cause");
+	provenance_data(&b->entry, shorten_text(b, f->summary), "%s", label.data);
+	if (n > bad && last[bad].cause && (!resolved || last[bad].at_ms == f->since_ms))
+		provenance_data(&b->entry, shorten_text(b, last[bad].cause), "  cause");
 	transitions_free(last, n);
 	return 0;
 }
 
-/* Takes the list, which ends with NULL. */
-static int add_findings(struct briefing *b, const struct finding **list, bool over, struct err *e)
+/* Add a NULL-terminated list of findings to the section, and free the list. */
+static int add_findings(
+	struct briefing *b, const struct finding **list, bool resolved, struct err *e)
 {
 	const struct briefing_spec *spec = b->spec;
 	size_t n = 0;
@@ -167,12 +164,12 @@ static int add_findings(struct briefing *b, const struct finding **list, bool ov
 		if (f->state == FINDING_OK)
 			continue;
 		if (spec->skip && spec->skip(spec->arg, f)) {
-			b->skipped |= !over;
+			b->skipped |= !resolved;
 			continue;
 		}
 		if (f->expired && snapshot_host(b->snap, f->host)->error)
 			continue; /* the host is listed as unreachable */
-		b->states[f->state] += !over;
+		b->states[f->state] += !resolved;
 		if (finding_state_is_problem(f->state))
 			list[n++] = f;
 	}
@@ -183,14 +180,14 @@ static int add_findings(struct briefing *b, const struct finding **list, bool ov
 		if (same < FOLD_FROM)
 			same = 1;
 		if (!b->omitted)
-			rc = write_finding(b, list[i], same, over, e);
+			rc = write_finding(b, list[i], same, resolved, e);
 		end_entry(b, same);
 	}
 	free(list);
 	return rc;
 }
 
-static int add_standing(struct briefing *b, struct err *e)
+static int add_open_problems(struct briefing *b, struct err *e)
 {
 	return add_findings(b, outages_and_findings(b->snap, true), false, e);
 }
@@ -212,8 +209,6 @@ static int add_recovered(struct briefing *b, struct err *e)
 	return rc;
 }
 
-/* ---- what is coming ---- */
-
 struct deadline {
 	int64_t in_ms;
 	char *line;
@@ -230,11 +225,11 @@ static void add_deadline(struct briefing *b, struct deadlines *all, const struct
 	double in_ms = seconds * 1000 - (double)(b->spec->now_ms - f->at_ms);
 	char age[AGE_MAX];
 
-	if (!(in_ms >= 1000 && in_ms <= AHEAD_MS)) /* also for NAN */
+	if (!(in_ms >= 1000 && in_ms <= AHEAD_MS)) /* the negation also rejects NAN */
 		return;
 	age_format(age, (int64_t)in_ms);
 	provenance_data(
-		&b->entry, quote(b, metric), "%s %s %s in %s", f->host, f->check, verb, age);
+		&b->entry, shorten_text(b, metric), "%s %s %s in %s", f->host, f->check, verb, age);
 	*ARR_ADD(all->v, all->n, all->cap) = (struct deadline){(int64_t)in_ms, buf_take(&b->entry)};
 }
 
@@ -304,7 +299,9 @@ static int by_deadline(const void *a, const void *b)
 {
 	const struct deadline *x = a, *y = b;
 
-	return x->in_ms == y->in_ms ? strcmp(x->line, y->line) : x->in_ms < y->in_ms ? -1 : 1;
+	if (x->in_ms == y->in_ms)
+		return strcmp(x->line, y->line);
+	return x->in_ms < y->in_ms ? -1 : 1;
 }
 
 static int add_deadlines(struct briefing *b, struct err *e)
@@ -353,7 +350,7 @@ static int add_ending_exceptions(struct briefing *b, struct err *e)
 			continue;
 		silence_scope(&scope, &list[i]);
 		age_format(age, left);
-		provenance_operator(&b->entry, quote(b, list[i].reason), "%s ends %s%s",
+		provenance_operator(&b->entry, shorten_text(b, list[i].reason), "%s ends %s%s",
 			buf_str(&scope), left < 1000 ? "" : "in ", age);
 		end_entry(b, 1);
 	}
@@ -383,15 +380,13 @@ static int add_attention(struct briefing *b, struct err *e)
 	return add_notices(b, e) ? -1 : add_recovery(b, e);
 }
 
-/* ---- proposals ---- */
-
 static void add_proposal(struct briefing *b, const struct snap_proposal *p)
 {
-	provenance_data(&b->entry, quote(b, p->title), "%s %s", p->id, proposal_status(p));
+	provenance_data(&b->entry, shorten_text(b, p->title), "%s %s", p->id, proposal_status(p));
 	end_entry(b, 1);
 }
 
-/* Those that are stuck come before those that wait for a review. */
+/* List waiting proposals: first the stuck ones, then those that need a review. */
 static int add_waiting(struct briefing *b, struct err *e)
 {
 	(void)e;
@@ -425,14 +420,12 @@ static int add_automatic(struct briefing *b, struct err *e)
 	return rc;
 }
 
-/* ---- the whole ---- */
-
 static const struct {
 	const char *title;
 	int (*add)(struct briefing *b, struct err *e);
 } sections[] = {
 	{"Attention", add_attention},
-	{"Open problems", add_standing},
+	{"Open problems", add_open_problems},
 	{"Came and went", add_recovered},
 	{"Within 14 days", add_deadlines},
 	{"Exceptions that end", add_ending_exceptions},

@@ -40,7 +40,7 @@ struct client {
 	struct loop *loop;
 	struct loop_io *io;
 	struct loop_timer *fail_timer; /* fails requests that were sent on a broken connection */
-	client_update_fn *news;
+	client_update_fn *on_update;
 	client_closed_fn *on_closed;
 	void *arg;
 };
@@ -74,7 +74,7 @@ struct doc *client_hello_as_agent(void)
 	return args;
 }
 
-static void destroy(struct client *c)
+static void free_client(struct client *c)
 {
 	loop_io_del(c->io);
 	loop_timer_del(c->fail_timer);
@@ -90,15 +90,13 @@ void client_close(struct client *c)
 	if (!c)
 		return;
 	if (!c->depth) {
-		destroy(c);
+		free_client(c);
 		return;
 	}
 	c->closed = true;
 	loop_io_del(c->io);
 	c->io = NULL;
 }
-
-/* ---- bytes ---- */
 
 static void set_broken(struct client *c, enum err_code code, const char *why)
 {
@@ -108,7 +106,7 @@ static void set_broken(struct client *c, enum err_code code, const char *why)
 	err_set(&c->why, code, "%s", why);
 }
 
-static void flush(struct client *c)
+static void flush_output(struct client *c)
 {
 	while (c->out.len && !c->broken) {
 		ssize_t n = send(c->fd, c->out.data, c->out.len, MSG_NOSIGNAL);
@@ -140,8 +138,6 @@ static void receive(struct client *c)
 		set_broken(c, ERR_UNREACHABLE, "the connection to the server broke");
 }
 
-/* ---- messages ---- */
-
 static bool take_pending(struct client *c, int64_t id, struct pending *out)
 {
 	for (size_t i = 0; i < c->pending_count; i++) {
@@ -163,14 +159,14 @@ static void report_progress(struct client *c, const struct wire_message *m)
 		}
 }
 
-static void deliver(struct client *c, const struct wire_message *m)
+static void dispatch_message(struct client *c, const struct wire_message *m)
 {
 	struct pending p;
 
 	switch (m->type) {
 	case WIRE_UPDATE:
-		if (c->news)
-			c->news(c->arg, m->id);
+		if (c->on_update)
+			c->on_update(c->arg, m->id);
 		break;
 	case WIRE_PROGRESS:
 		report_progress(c, m);
@@ -188,7 +184,7 @@ static void deliver(struct client *c, const struct wire_message *m)
 	}
 }
 
-static void fail_all(struct client *c)
+static void fail_pending_requests(struct client *c)
 {
 	/* Leave requests that callbacks send now to fail_timer: a callback that always retries
 	 * would keep us here for ever. */
@@ -221,16 +217,16 @@ static void handle_messages(struct client *c)
 			set_broken(c, ERR_INPUT, e.msg);
 			break;
 		}
-		deliver(c, &m);
+		dispatch_message(c, &m);
 		wire_message_finish(&m);
 	}
 	if (c->broken && !c->closed) {
 		loop_io_del(c->io);
 		c->io = NULL;
-		fail_all(c);
+		fail_pending_requests(c);
 	}
 	if (!--c->depth && c->closed)
-		destroy(c);
+		free_client(c);
 }
 
 static void on_io(void *arg, int fd, short revents)
@@ -239,7 +235,7 @@ static void on_io(void *arg, int fd, short revents)
 
 	(void)fd;
 	if (revents & POLLOUT)
-		flush(c);
+		flush_output(c);
 	if (revents & (POLLIN | POLLHUP | POLLERR))
 		receive(c);
 	handle_messages(c);
@@ -252,15 +248,15 @@ static void ignore_answer(void *arg, const struct doc *result, const struct err 
 	(void)error;
 }
 
-void client_attach(struct client *c, struct loop *loop, client_update_fn *news,
+void client_attach(struct client *c, struct loop *loop, client_update_fn *on_update,
 	client_closed_fn *closed, void *arg)
 {
 	c->loop = loop;
-	c->news = news;
+	c->on_update = on_update;
 	c->on_closed = closed;
 	c->arg = arg;
 	c->io = loop_io_add(loop, c->fd, POLLIN, on_io, c);
-	if (news)
+	if (on_update)
 		client_send(c, REQUEST_SUBSCRIBE, NULL, NULL, ignore_answer, NULL);
 }
 
@@ -281,14 +277,12 @@ void client_send(struct client *c, enum request request, struct doc *args,
 		.id = ++c->last_id, .progress = progress_fn, .answer = answer, .arg = arg};
 	if (!c->broken) {
 		wire_put_request(&c->out, p->id, request, args);
-		flush(c);
+		flush_output(c);
 	} else if (c->loop && !c->fail_timer) {
 		c->fail_timer = loop_timer_add(c->loop, 0, on_fail_timer, c);
 	}
 	doc_free(args);
 }
-
-/* ---- waiting for one answer ---- */
 
 struct waiting {
 	bool done;
@@ -330,7 +324,7 @@ int client_call(struct client *c, enum request request, struct doc *args,
 
 		if (!c->broken && poll(&p, 1, -1) < 0 && errno != EINTR)
 			set_broken(c, ERR_FAIL, "cannot wait for the server");
-		flush(c);
+		flush_output(c);
 		receive(c);
 		handle_messages(c);
 	}

@@ -1,7 +1,7 @@
 /*
  * src/client/ is the clients' side of the socket: it sends requests, delivers answers, progress and
- * news, and can start the server (start.c). Subcommands use client_call, the cockpit uses
- * client_attach and client_send. Read sign.h next, for requests that commit.
+ * notifications of store updates, and can start the server (start.c). Subcommands use client_call,
+ * the cockpit uses client_attach and client_send. Read sign.h next, for requests that commit.
  */
 #ifndef OPSDECK_CLIENT_CLIENT_H
 #define OPSDECK_CLIENT_CLIENT_H
@@ -27,16 +27,15 @@ struct client_start {
 	const char *state; /* the store's directory; created if missing */
 	const char *socket;
 	const char *linger; /* value of --linger ("10m"); NULL = the server's default */
-	bool as_agent;	    /* see client_hello_as_agent */
+	bool as_agent;	    /* give up an operator's rights on this connection */
 };
 
-/* Close *out with client_close. ERR_UNREACHABLE if no server listens; a failure leaves *out
- * alone. */
+/* Connect to the server; ERR_UNREACHABLE if none listens. *out is set only on success. */
 int client_open(struct client **out, const char *socket, struct err *e) WARN_UNUSED;
 /*
- * Start `opsdeck server run --on-demand` first if no server listens, and wait up to 20 s for it. A
- * lock makes sure that clients that come at once start only one server. Close *out with
- * client_close; a failure leaves it alone.
+ * Connect to the server. If none listens, start `opsdeck server run --on-demand` and wait up to 20
+ * s for it. A lock ensures that concurrent clients start only one server. Close *out with
+ * client_close; on failure it is unchanged.
  */
 int client_open_or_start(
 	struct client **out, const struct client_start *how, struct err *e) WARN_UNUSED;
@@ -45,7 +44,7 @@ struct doc *client_hello(void);
 /* The arguments of a `hello` that gives up an operator's rights on this connection. Caller
  * frees. */
 struct doc *client_hello_as_agent(void);
-/* Drops open requests without calling back. */
+/* Close the connection. The callbacks of unanswered requests are not called. */
 void client_close(struct client *c);
 DEFINE_CLEANUP(struct client, client_close)
 
@@ -55,10 +54,12 @@ typedef void client_progress_fn(void *arg, const struct doc *progress);
 typedef void client_update_fn(void *arg, int64_t seq);
 typedef void client_closed_fn(void *arg, const struct err *why);
 
-/* Asynchronous use: serve the connection from a loop. Subscribes to news unless `news` is NULL.
- * When the connection ends, all open requests fail, then `closed` is called once: call client_close
- * there, not in the callback of a request. */
-void client_attach(struct client *c, struct loop *loop, client_update_fn *news,
+/*
+ * Asynchronous use: serve the connection from a loop. Subscribes to store updates unless
+ * `on_update` is NULL. When the connection ends, all open requests fail, then `closed` is called
+ * once: call client_close there, not in the callback of a request.
+ */
+void client_attach(struct client *c, struct loop *loop, client_update_fn *on_update,
 	client_closed_fn *closed, void *arg);
 /* Takes ownership of args (may be NULL). `progress` may be NULL. The loop calls `answer`, never
  * client_send itself. */

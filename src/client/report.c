@@ -19,11 +19,10 @@
 #include "model/summary.h"
 #include "store/read.h"
 
-#define TURNS_SHOWN 3
-#define PROPOSALS_SHOWN 5 /* and as many rejected ones */
+#define TRANSITIONS_SHOWN 3
+#define PROPOSALS_SHOWN 5 /* applies separately to rejected and to other proposals */
 #define OK_ITEMS_SHOWN 10
-/* Longer evidence comes last, so that a host cannot push the operator's words off the first page.
- */
+/* Items and diffs above this size go last, so that they cannot crowd out the operator's notes. */
 #define EVIDENCE_SHORT 3000
 
 struct report_time report_time(int64_t ms)
@@ -75,8 +74,6 @@ void report_logs(struct buf *out, const struct doc *parts)
 	}
 }
 
-/* ---- who decides ---- */
-
 void report_verdict(struct buf *out, const struct doc *verdict)
 {
 	const char *reason = doc_get_str(verdict, "reason", NULL);
@@ -87,10 +84,11 @@ void report_verdict(struct buf *out, const struct doc *verdict)
 		provenance_data(out, reason, "  because");
 	if (str_eq(doc_get_str(verdict, "action", ""), "forbid") &&
 		!doc_get_bool(verdict, "final", false))
-		provenance_own(out, "  only for now: it can be approved once that has passed");
+		provenance_own(out, "  this restriction is temporary: the proposal can be approved "
+				    "when it ends");
 }
 
-/* The steps hold only names from the ops repo and the catalogue. */
+/* The steps count as trusted text: they contain only names from the ops repo and the catalogue. */
 void report_options(struct buf *out, const struct doc *options)
 {
 	for (size_t i = 0; i < doc_len(options); i++) {
@@ -111,8 +109,6 @@ void report_options(struct buf *out, const struct doc *options)
 	}
 }
 
-/* ---- proposals ---- */
-
 /* An approval may keep the proposer's reason, which must not come back as the operator's words.
  * An approval by the policy has no uid. */
 static bool in_own_words(const struct decision *approval, const char *proposed)
@@ -126,7 +122,7 @@ void report_proposal(struct buf *out, const struct proposal_row *row)
 	const struct snap_proposal *p = &row->p;
 	const struct decision *decision = &row->decision;
 	const char *by = decision->by, *words = decision->reason;
-	const char *login = proposer_by(p->proposer); /* an agent chose the name before it */
+	const char *login = proposer_by(p->proposer); /* omit the agent's self-chosen name */
 	bool rejected = decision->rejected;
 
 	provenance_data(out, p->title, "%s %s %s, from %s%s", p->id, proposal_status(p),
@@ -167,8 +163,6 @@ static int add_proposals(struct buf *out, const struct report *r, const struct f
 	}
 	return 0;
 }
-
-/* ---- the finding ---- */
 
 static void add_head(struct buf *out, const struct finding *f, int64_t now_ms)
 {
@@ -224,12 +218,12 @@ static int add_diff(struct buf *out, const struct report *r, const struct diff *
 	return 0;
 }
 
-static int add_turns(struct buf *out, const struct report *r, struct err *e)
+static int add_transitions(struct buf *out, const struct report *r, struct err *e)
 {
 	struct transition *t;
 	size_t n;
 
-	if (reader_transitions(r->reader, r->host, r->check, TURNS_SHOWN, &t, &n, e))
+	if (reader_transitions(r->reader, r->host, r->check, TRANSITIONS_SHOWN, &t, &n, e))
 		return -1;
 	for (size_t i = 0; i < n; i++) {
 		provenance_data(out, t[i].summary, "%s %s to %s", report_time(t[i].at_ms).text,
@@ -278,17 +272,18 @@ static int add_context(struct buf *out, const struct report *r, const struct fin
 	struct err missing;
 
 	if (add_silences(out, r, e) || add_notes(out, r, e) || add_proposals(out, r, f, d, e) ||
-		add_turns(out, r, e))
+		add_transitions(out, r, e))
 		return -1;
 	if (check && check->runbook &&
 		reader_doc(r->reader, "runbook", check->runbook, &runbook, &missing) == 0)
 		provenance_own(out, "runbook: read runbooks/%s.md", check->runbook);
 	free(runbook);
 	if (check && check->has_logs)
-		provenance_own(out, "logs shows what is behind this finding");
+		provenance_own(out, "the `logs` tool shows the logs for this finding");
 	report_options(out, r->options);
 	if (!doc_len(r->options) && finding_state_is_problem(f->state))
-		provenance_own(out, "boundary lists the steps that need no permit on %s", r->host);
+		provenance_own(out, "the `boundary` tool lists the steps that need no permit on %s",
+			r->host);
 	return 0;
 }
 

@@ -21,7 +21,7 @@ struct report {
 	struct reader *reader;
 	const struct snapshot *snapshot;
 	const char *host, *check;
-	const struct doc *options; /* from change_options; NULL if they are not known */
+	const struct doc *options; /* changes that can be proposed; NULL if unknown */
 	int64_t now_ms;
 };
 
@@ -31,19 +31,19 @@ int report_write(struct buf *out, const struct report *r, struct err *e) WARN_UN
 
 /* Append the `parts` of the answer to a `logs` request. */
 void report_logs(struct buf *out, const struct doc *parts);
-/* Append the list that change_options made. */
+/* Append the changes that can be proposed for a finding, as listed by change_options. */
 void report_options(struct buf *out, const struct doc *options);
-/* Append who would decide, from {action, rule, reason}. */
+/* Append the policy's verdict, which is a map with the keys action, rule and reason. */
 void report_verdict(struct buf *out, const struct doc *verdict);
 /* Append a proposal's state and title, and what the operator said about it. */
 void report_proposal(struct buf *out, const struct proposal_row *row);
 
-/* "12-18T01:00" in UTC, or "never" for 0. */
+/* A formatted time: "12-18T01:00" in UTC, or "never" for 0. */
 struct report_time {
 	char text[12];
 };
 struct report_time report_time(int64_t ms);
-/* ", stale", ", silenced" and the like, or "". */
+/* Return a suffix for a finding's status line: ", stale", ", silenced" or "". */
 const char *report_remark(const struct finding *f, int64_t now_ms);
 /* Read the accepted fleet.yml. Free it with fleet_free. Fails with ERR_MISSING if no commit is
  * accepted yet. A failure leaves nothing to free. */

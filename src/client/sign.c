@@ -17,9 +17,7 @@
 #include "base/codec/doc.h"
 
 #define CONFIG_MS 10000
-#define TRIES 5 /* each time another commit was faster */
-
-/* ---- running git ---- */
+#define TRIES 5 /* signing is repeated if another commit is made meanwhile */
 
 static bool selects_config_file(const char *variable)
 {
@@ -28,7 +26,7 @@ static bool selects_config_file(const char *variable)
 	       str_starts(variable, "GIT_CONFIG_NOSYSTEM=");
 }
 
-/* The operator's environment, but for git's own variables, which could name another repository. */
+/* Copy the operator's environment, except GIT_* variables that could select another repository. */
 static void git_env(struct strs *env)
 {
 	const char *tty = getenv("GPG_TTY") ? NULL : ttyname(STDIN_FILENO);
@@ -41,7 +39,7 @@ static void git_env(struct strs *env)
 }
 
 /* Run `git ARGUMENT...`; `out` is empty if it fails. Return its exit status, or -1. */
-static int git(const struct strs *arguments, const struct strs *env, const struct buf *input,
+static int run_git(const struct strs *arguments, const struct strs *env, const struct buf *input,
 	bool terminal, struct buf *out)
 {
 	CLEANUP(strs_finish) struct strs argv = {0}, all = {0};
@@ -70,8 +68,6 @@ static int git(const struct strs *arguments, const struct strs *env, const struc
 	return status;
 }
 
-/* ---- who the operator is ---- */
-
 static bool is_true(const char *value)
 {
 	return !value || !strcasecmp(value, "true") || !strcasecmp(value, "yes") ||
@@ -88,7 +84,7 @@ static void read_setting(struct doc *git, const char *key, const char *value)
 		doc_set_bool(git, "sign", is_true(value));
 }
 
-/* The settings that count in this repo, for next_setting. */
+/* Read the effective git configuration of `repo`. Iterate over it with next_setting. */
 static void read_config(struct buf *out, const char *repo)
 {
 	CLEANUP(strs_finish) struct strs argv = {0};
@@ -98,7 +94,7 @@ static void read_config(struct buf *out, const char *repo)
 	strs_add(&argv, "config");
 	strs_add(&argv, "--list");
 	strs_add(&argv, "--null");
-	git(&argv, NULL, NULL, false, out);
+	run_git(&argv, NULL, NULL, false, out);
 }
 
 /* Step to the next "key\nvalue\0". Of equal keys the last one counts. *value may be NULL. */
@@ -129,8 +125,6 @@ void sign_add_identity(struct doc *args, const char *repo)
 	doc_set(args, "git", git);
 }
 
-/* ---- signing ---- */
-
 /* A repository that holds nothing but the parent and the tree, so that no setting or hook of the
  * ops repo runs a program here. */
 struct scratch {
@@ -157,7 +151,7 @@ static int put_object(
 	strs_add(&argv, "-t");
 	strs_add(&argv, type);
 	strs_add(&argv, "--stdin");
-	if (git(&argv, NULL, &bytes, false, &out))
+	if (run_git(&argv, NULL, &bytes, false, &out))
 		return err_set(e, ERR_FAIL, "git cannot store the %s to sign", type);
 	snprintf(id, 65, "%.*s", (int)strcspn(buf_str(&out), "\n"), buf_str(&out));
 	return 0;
@@ -204,7 +198,7 @@ static int commit_tree(
 	add_person(&env, commit, "\nauthor ", "AUTHOR");
 	add_person(&env, commit, "\ncommitter ", "COMMITTER");
 	buf_adds(&message, text ? text + 2 : "");
-	if (git(&argv, &env, &message, true, out))
+	if (run_git(&argv, &env, &message, true, out))
 		return err_set(e, ERR_FAIL,
 			"git did not sign the commit; try again with `opsdeck proposal retry`");
 	return 0;
@@ -220,11 +214,12 @@ static int read_commit(
 	strs_add(&argv, "cat-file");
 	strs_add(&argv, "commit");
 	strs_addn(&argv, id->data, strcspn(buf_str(id), "\n"));
-	rc = git(&argv, NULL, NULL, false, out);
+	rc = run_git(&argv, NULL, NULL, false, out);
 	return rc ? err_set(e, ERR_FAIL, "git cannot read the signed commit") : 0;
 }
 
-static int sign(const struct scratch *s, const struct doc *offer, struct buf *out, struct err *e)
+static int sign_commit(
+	const struct scratch *s, const struct doc *offer, struct buf *out, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs argv = {0};
 	CLEANUP(buf_finish) struct buf id = {0}, none = {0};
@@ -235,12 +230,12 @@ static int sign(const struct scratch *s, const struct doc *offer, struct buf *ou
 	strs_add(&argv, "--template=");
 	strs_add(&argv, "--object-format=sha1");
 	strs_add(&argv, s->dir);
-	if (git(&argv, NULL, NULL, false, &none))
+	if (run_git(&argv, NULL, NULL, false, &none))
 		return err_set(e, ERR_FAIL, "cannot run git to sign the commit");
 	return commit_tree(s, offer, &id, e) ? -1 : read_commit(s, &id, out, e);
 }
 
-/* Which key to use may stand in the config of the operator's clone; programs may not. */
+/* Take the signing key and format from the operator's clone, but never a program to run. */
 static void add_key(struct strs *options, const char *repo)
 {
 	CLEANUP(buf_finish) struct buf config = {0};
@@ -276,7 +271,7 @@ int sign_answer_to(enum request *request, struct doc *args, const struct doc *an
 	if (!mkdtemp(s.dir))
 		return err_sys(e, errno, "cannot create a directory in /tmp");
 	add_key(&s.key, doc_get_str(doc_get(args, "git"), "repo", NULL));
-	rc = sign(&s, offer, &commit, e);
+	rc = sign_commit(&s, offer, &commit, e);
 	if (!rc) {
 		base64_encode(&base64, commit.data, commit.len);
 		doc_set_str(args, "signed", buf_str(&base64));
@@ -298,7 +293,8 @@ int sign_call(struct client *c, enum request request, struct doc *args, const ch
 			break;
 		rc = i < TRIES ? sign_answer_to(&request, args, *result, e)
 			       : err_set(e, ERR_CONFLICT,
-					 "other commits were always faster: try again");
+					 "the branch kept changing while you were signing the "
+					 "commit: try again");
 		doc_free(TAKE(*result));
 	}
 	doc_free(args);

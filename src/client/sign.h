@@ -19,12 +19,16 @@ void sign_add_identity(struct doc *args, const char *repo);
 /* True if the answer offers a commit to sign, or says that the record of a change is not signed
  * yet. */
 bool sign_is_asked(const struct doc *answer);
-/* Then do what it asks: change request and arguments into the ones to send next. git may ask for a
- * passphrase on the terminal. If signing fails, both stay as they are. */
+/*
+ * Handle an answer for which sign_is_asked is true: replace `request` and `args` with the request
+ * to send next. git may ask for a passphrase on the terminal. If signing fails, both are unchanged.
+ */
 int sign_answer_to(enum request *request, struct doc *args, const struct doc *answer,
 	struct err *e) WARN_UNUSED;
-/* client_call for such requests, with as many signatures as it takes. Takes `args`. `result` must
- * not be NULL; the caller frees *result. ERR_CONFLICT if other commits keep coming first. */
+/*
+ * Like client_call, but sign each commit that the server offers. Takes ownership of `args`. The
+ * caller frees *result, which is required. ERR_CONFLICT if the branch keeps changing meanwhile.
+ */
 int sign_call(struct client *c, enum request request, struct doc *args, const char *repo,
 	client_progress_fn *progress, void *arg, struct doc **result, struct err *e) WARN_UNUSED;
 

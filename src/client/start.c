@@ -32,8 +32,6 @@
 #define READY_FD_TEXT "3"
 #define TRIES 3
 
-/* ---- the lock ---- */
-
 static int lock_start(int *fd, const char *state, struct err *e)
 {
 	int64_t until = clock_mono(clock_system()) + START_MS;
@@ -61,8 +59,6 @@ static int lock_start(int *fd, const char *state, struct err *e)
 	}
 	return 0;
 }
-
-/* ---- the child ---- */
 
 static void add_env(struct strs *env, const char *name)
 {
@@ -159,7 +155,7 @@ static int open_log(const char *state, struct err *e)
 	return fd;
 }
 
-static int spawn(const struct client_start *how, int log, int ready, struct err *e)
+static int spawn_server(const struct client_start *how, int log, int ready, struct err *e)
 {
 	struct strs argv = {0}, env = {0};
 	int status;
@@ -224,7 +220,7 @@ static int start_server(const struct client_start *how, struct err *e)
 		close(log);
 		return err_sys(e, errno, "cannot create a pipe");
 	}
-	rc = spawn(how, log, ready[1], e);
+	rc = spawn_server(how, log, ready[1], e);
 	close(log);
 	close(ready[1]);
 	if (!rc)
@@ -253,7 +249,7 @@ static int start_locked(struct client **out, const struct client_start *how, str
 	if (check_not_moved(how->state, e) || dir_make(how->state, 0750, e) ||
 		lock_start(&lock, how->state, e))
 		return -1;
-	/* Another client may have started it while we waited for the lock. */
+	/* Another client may have started the server while we waited for the lock. */
 	rc = client_open(out, how->socket, e);
 	if (rc && e->code == ERR_UNREACHABLE)
 		rc = start_server(how, e) ? -1 : client_open(out, how->socket, e);

@@ -9,8 +9,6 @@
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 
-/* ---- lines ---- */
-
 void wire_in_finish(struct wire_in *in)
 {
 	buf_finish(&in->buf);
@@ -47,8 +45,6 @@ int wire_line(struct wire_in *in, const char **line, size_t *n, struct err *e)
 	return 1;
 }
 
-/* ---- requests ---- */
-
 void wire_request_finish(struct wire_request *r)
 {
 	doc_free(r->args);
@@ -68,7 +64,8 @@ static int read_request(struct wire_request *out, const struct doc *d, struct er
 	if (doc_only_keys(d, "request", "message", known, e))
 		return -1;
 	if (out->id <= 0)
-		return err_set(e, ERR_INPUT, "a request needs an `id`, a number from 1");
+		return err_set(
+			e, ERR_INPUT, "a request needs an `id`, which must be a positive integer");
 	if (!name)
 		return err_set(e, ERR_INPUT, "a request needs its name in `request`");
 	if (args && doc_type(args) != DOC_MAP)
@@ -87,8 +84,6 @@ int wire_read_request(struct wire_request *out, const char *line, size_t n, stru
 		return -1;
 	return read_request(out, d, e);
 }
-
-/* ---- messages from the server ---- */
 
 void wire_message_finish(struct wire_message *m)
 {

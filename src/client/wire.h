@@ -1,7 +1,7 @@
 /*
- * The form of the messages on the server's socket: one line of JSON each.
- * Requests (model/permissions.h) go to the server; answers, errors, progress and news come back.
- * Read socket/ next, for the server's end.
+ * The form of the messages on the server's socket: one line of JSON each. Requests
+ * (model/permissions.h) go to the server; answers, errors, progress and notifications of store
+ * updates come back. Read server/socket/ next, for the server's end.
  */
 #ifndef OPSDECK_CLIENT_WIRE_H
 #define OPSDECK_CLIENT_WIRE_H
@@ -16,15 +16,15 @@
 struct doc;
 
 #define WIRE_PROTOCOL 1
-#define WIRE_MAX ((size_t)1 << 20) /* bytes of a line, newline included */
+#define WIRE_MAX ((size_t)1 << 20) /* maximum bytes of a message, with its newline */
 /* The answer to an operator may be longer: it can hold a review, which must be read as a whole. */
 #define WIRE_ANSWER_MAX ((size_t)256 << 20)
 
 /* Splits received bytes into lines. Begin with {0}. */
 struct wire_in {
 	struct buf buf;
-	size_t max;	/* bytes of a line; 0 = WIRE_MAX */
-	size_t start;	/* of the incomplete line */
+	size_t max;	/* maximum bytes of a line; 0 = WIRE_MAX */
+	size_t start;	/* offset of the incomplete line */
 	size_t scanned; /* there is no newline between start and here */
 };
 
@@ -35,10 +35,10 @@ void wire_feed(struct wire_in *in, const void *p, size_t n);
 int wire_line(struct wire_in *in, const char **line, size_t *n, struct err *e) WARN_UNUSED;
 
 struct wire_request {
-	int64_t id;	      /* 0 if it is missing or invalid */
+	int64_t id;	      /* 0 if the request has no valid id */
 	enum request request; /* REQUEST_COUNT if the name is unknown */
-	char name[32];	      /* may be hostile and cut */
-	struct doc *args;     /* a map */
+	char name[32];	      /* untrusted, and possibly truncated */
+	struct doc *args;     /* the request's arguments; always a map */
 };
 
 /* The caller finishes *out. Fails with ERR_INPUT, but sets id and name if possible even then. */
@@ -50,18 +50,20 @@ enum wire_type { WIRE_ANSWER, WIRE_ERROR, WIRE_PROGRESS, WIRE_UPDATE };
 
 struct wire_message {
 	enum wire_type type;
-	int64_t id;	  /* of the request; for WIRE_UPDATE the sequence number */
-	struct doc *doc;  /* result or progress */
-	struct err error; /* WIRE_ERROR */
+	int64_t id; /* the request's id, or the store's sequence number */
+	struct doc *doc;
+	struct err error; /* set only for WIRE_ERROR */
 };
 
-/* The caller finishes *out. Fails with ERR_INPUT if the line is no message; an error that the
- * server sent is a message, not a failure. */
+/*
+ * The caller finishes *out. Fails with ERR_INPUT if the line is not a valid message; an error that
+ * the server sent is a message, not a failure.
+ */
 int wire_read_message(
 	struct wire_message *out, const char *line, size_t n, struct err *e) WARN_UNUSED;
 void wire_message_finish(struct wire_message *m);
 
-/* These append one line. A doc may be NULL for {}. */
+/* Each function appends one message as a line of JSON. A NULL doc is written as {}. */
 void wire_put_request(struct buf *out, int64_t id, enum request request, const struct doc *args);
 void wire_put_answer(struct buf *out, int64_t id, const struct doc *result);
 void wire_put_error(struct buf *out, int64_t id, const struct err *error);

@@ -60,5 +60,5 @@ done
 asks_again() { [[ $(screen_print) == *'test message'*Channel:* ]]; }
 until_true 60 "the second question" asks_again
 keys Enter
-screen_wait 'Nobody will be told' 60
+screen_wait 'will not be reported' 60
 lacks "$(on bastion cat /etc/opsdeck/serve.yml)" '^channels' serve.yml

@@ -35,7 +35,7 @@ git reset -q --hard "$first"
 echo more >README.md
 git add README.md
 git commit -qm notes
-said=$("$answer" "leaves it:" approve -- "$opsdeck" proposal review commits) || fail "$said"
+said=$("$answer" "cancels:" approve -- "$opsdeck" proposal review commits) || fail "$said"
 is "$(accepted)" "$(git rev-parse HEAD)"
 
 step="what looks like a secret cannot hide rules or commands"

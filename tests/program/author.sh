@@ -30,7 +30,7 @@ has "$(cat fleet.yml)" "without: [absent] "
 echo 'def map(f): []; def select(f): empty;' >"$HOME/.jq"
 
 # What it makes passes, from where one stands, and an editor finds the keys.
-has "$("$opsdeck" check new my-thing)" "It passes as it stands"
+has "$("$opsdeck" check new my-thing)" "The new check already passes"
 cmp checks/schema.json "$src/checks/schema.json"
 has "$("$opsdeck" check test)" "my-thing: 5 of 5 samples as expected"
 has "$("$opsdeck" check test my-thing)" "my-thing: 5 of 5 samples as expected"

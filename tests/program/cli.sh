@@ -15,7 +15,7 @@ has "$("$opsdeck" status --all)" reachable
 is "$("$opsdeck" status a | cut -d ' ' -f 1 | sort -u)" a
 is "$("$opsdeck" status '*' files | wc -l)" 2
 has "$("$opsdeck" check list | tr -s ' ')" "broken 1 Broken"
-has "$("$opsdeck" check show broken)" "It has no params"
+has "$("$opsdeck" check show broken)" "This check has no params"
 
 step="diff"
 is "$("$opsdeck" diff | grep -c '^+ | By hand')" 2

@@ -81,14 +81,14 @@ has "$("$opsdeck" check lint --dir ../data/checks needs 2>&1 || true)" 'params u
 step='without a yes'
 refused 2 'usage: opsdeck host enrol' enrol
 refused 3 --read-only enrol h000 --read-only
-refused 2 'say --yes' enrol h000
+refused 2 'use --yes' enrol h000
 has "$said" '+      things: [one, two]'
 is "$(git status --short; git rev-list --count HEAD)" 1
 
 step='hosts that fail stop no other'
 refused 1 'h000: enrolled, 2 ok' enrol h001 off h002 h000 --yes
 has "$said" 'needs: the param place is not set: the file to read'
-has "$said" 'here: the param odd is not set: a text in it is empty, too long or begins like an option'
+has "$said" 'here: the param odd is not set: a detected value is empty, too long or begins like an option'
 has "$said" 'h001: failed: its host key is unknown'
 has "$said" "$(ssh-keygen -lf ../sshd/h001/key.pub | cut -d' ' -f2)"
 has "$said" 'h002: failed: its host key has changed'

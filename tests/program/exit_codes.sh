@@ -32,7 +32,7 @@ rows <<END
 2|there is no command|nonsense
 2|takes no option --bogus|sweep --bogus
 2|usage: opsdeck init|init
-2|wants a value|history --limit
+2|needs a value|history --limit
 2|takes no value|status --all --json=yes
 4|opsdeck init DIR|status
 4|opsdeck init DIR|sweep
@@ -64,7 +64,7 @@ rows <<END
 4|P-99|proposal withdraw P-99 -m why
 4|P-99|proposal retry P-99
 4||diff $here nope
-2|--only wants|status --only bad
+2|--only must be|status --only bad
 5|not what was shown|drift adopt --review-hash 00 -m x
 5||proposal approve commits --review-hash 00
 6||proposal review key:gone

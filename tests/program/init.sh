@@ -157,9 +157,9 @@ printf '#!/bin/sh\ntouch %s/ran\necho "{\\"s\\": {\\"hosts\\": [\\"s1\\"]}}"\n' 
 chmod +x inv/script
 PATH=/nowhere want 4 "ansible-inventory -i inv/hosts --list >hosts.json" init x --from-ansible inv/hosts
 want 3 "inv/script is a script: with --run" init x --from-ansible inv
-want 2 "say which DIR" init --from-ansible inv
+want 2 "name a directory" init --from-ansible inv
 [ ! -e inv/fleet.yml ] || fail "the inventory became an ops repo"
-want 2 "--run goes with --from-ansible" init x --run
+want 2 "--run requires --from-ansible" init x --run
 want 4 "nosuch" init x --from-ansible nosuch
 [ ! -e ran ] || fail "a script of the inventory ran without --run"
 

@@ -46,7 +46,7 @@ printf 'user = app\nrequirepass Xy7hunter2\n' >"$tmp/a/app.conf"
 echo A=hunter2 >"$tmp/a/.env"
 (umask 077 && echo hunter2 >"$tmp/a/closed")
 ln -s .env "$tmp/a/harmless"
-look 1 "question with file" a file "$tmp/a/app.conf"
+look 1 "ask the operator for this private file" a file "$tmp/a/app.conf"
 look 1 "it is private" a file "$tmp/a/closed"
 look 1 "it is secret" a file "$tmp/a/.env"
 look 1 "it is secret" a file "$tmp/a/harmless"
@@ -59,9 +59,9 @@ look 1 "it is secret" a file "$tmp/a/app.env"
 look 1 "lacks the line" a log "$tmp/a/app.conf"
 look 1 "lacks the line" a file "$state/estate.key"
 look 1 "lacks the line" a directory "$state"
-look 1 "to add a line, propose" a directory "$state"
-look 1 "to add a line, propose" a log "$tmp/a/app.conf"
-look 1 "to add a line, propose" a journal ssh
+look 1 "to the boundary, propose" a directory "$state"
+look 1 "to the boundary, propose" a log "$tmp/a/app.conf"
+look 1 "to the boundary, propose" a journal ssh
 
 step="errors"
 look 1 "one of file, variable" a shell

@@ -52,7 +52,7 @@ step='what cannot be renamed'
 refused 2 'a host or a group already' host rename h000 h001 --yes
 refused 2 'is not a name' host rename h000 'Sh op' --yes
 refused 2 'does not read 123 as a name' host rename h000 123 --yes
-refused 2 'say --yes' host rename h000 shop
+refused 2 'use --yes' host rename h000 shop
 echo '# mine' >>policy.yml
 refused 5 'policy.yml has edits' host rename h000 shop --yes
 git checkout -q policy.yml

@@ -81,7 +81,7 @@ step='another ops repo stays as it is'
 git init -q -b main ../other
 cp fleet.yml ../other
 git -C ../other add -A && git -C ../other commit -qm 'another estate'
-refused 1 'does not fit' "$opsdeck" server restore ../backup --repo ../other
+refused 1 'does not match' "$opsdeck" server restore ../backup --repo ../other
 is "$(git -C ../other for-each-ref refs/opsdeck)" ''
 
 step='from the backup'

@@ -75,7 +75,7 @@ reason: the test wants it
 steps: [{reference: memory/note.md, content: "new\n"}]
 END
 must_commit P-1
-has "$("$opsdeck" server audit verify)" "1 commits fit"
+has "$("$opsdeck" server audit verify)" "1 commits match"
 stop
 rm -f "$state"/store.db*
 cp -p "$tmp/older"/* "$state"

@@ -137,7 +137,7 @@ step="the audit chain is intact"
 sed 's/mode: ".*"/mode: "0600"/' "$tmp/change.yml" >"$tmp/third.yml"
 "$opsdeck" proposal new "$tmp/third.yml" >/dev/null
 "$opsdeck" proposal withdraw P-3 -m "not needed either" >/dev/null
-has "$("$opsdeck" server audit verify)" "commits fit them"
+has "$("$opsdeck" server audit verify)" "commits match them"
 
 step="the server stops when asked, and starts again after a kill"
 pid=$("$opsdeck" server info --json | sed -n 's/^ *"pid": \([0-9]*\),*$/\1/p')

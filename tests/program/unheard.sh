@@ -5,7 +5,7 @@ set -eu
 . "$(dirname "$0")/../tools/drifted.sh"
 
 step="without a channel"
-has "$("$opsdeck" status)" "nobody is told"
+has "$("$opsdeck" status)" "problems are not reported"
 has "$("$opsdeck" status)" "watching ends with the cockpit"
 cockpit 'wait-for NO CHANNEL;wait-for stops when you quit' 160x40
 
@@ -13,7 +13,7 @@ step="with a channel"
 "$opsdeck" server stop
 echo 'channels: {sink: {type: program, run: [/usr/bin/cat]}}' >"$state/serve.yml"
 "$opsdeck" sweep >/dev/null
-lacks "$("$opsdeck" status)" "nobody is told"
+lacks "$("$opsdeck" status)" "problems are not reported"
 cockpit 'wait-for the disk is on fire'
 lacks "$said" "NO CHANNEL"
 echo "unheard: passed"

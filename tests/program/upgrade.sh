@@ -125,7 +125,7 @@ set -- "SELECT id, at_ms, host, summary, cause FROM transition" \
 	"SELECT id, who, reason, until_ms, ended FROM silence WHERE who IS NOT NULL"
 is "$(sql "$store" "$@")" "$(sql "$store.v19" "$@")"
 has "$("$opsdeck" history web2)" excepted
-has "$("$opsdeck" server audit verify)" "3 commits fit"
+has "$("$opsdeck" server audit verify)" "3 commits match"
 
 step="a waiting proposal is judged by today's rules"
 has "$("$opsdeck" policy explain P-2)" "can silence an alarm"

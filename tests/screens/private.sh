@@ -57,4 +57,4 @@ TMPDIR=$tmp/elsewhere
 export TMPDIR
 refused 'is not below' script --state "$tmp/state"
 unset TMPDIR
-refused 'what a script would drive' script --state "$tmp/elsewhere"
+refused 'cannot open the store for --script' script --state "$tmp/elsewhere"

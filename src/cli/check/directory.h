@@ -1,6 +1,6 @@
 /*
  * src/cli/check/ has the tools for people who write checks, `opsdeck check new|lint|test|table`,
- * each in a file of its own. Read test.h next. This one reads directories of checks
+ * each in a file of its own. Read test.h next. This file reads directories of checks
  * (DIR/NAME/check.yml) for them.
  *
  * These fail with ERR_MISSING if the file or directory does not exist, and with ERR_INPUT if a file

@@ -25,11 +25,11 @@ struct lint {
 	const struct check_lint_spec *spec;
 	FILE *out;
 	struct check check;
-	struct doc *body; /* check.yml */
+	struct doc *body; /* the parsed check.yml */
 	bool faulty;
 };
 
-static void __attribute__((format(printf, 2, 3))) fault(struct lint *l, const char *fmt, ...)
+static void __attribute__((format(printf, 2, 3))) report_fault(struct lint *l, const char *fmt, ...)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
 	va_list ap;
@@ -40,8 +40,6 @@ static void __attribute__((format(printf, 2, 3))) fault(struct lint *l, const ch
 	fprintf(l->out, "%s: %s\n", l->check.name, buf_str(&text));
 	l->faulty = true;
 }
-
-/* ---- the runbook ---- */
 
 static const char *const headings[] = {"## What it means", "## How bad", "## Look first", "## Fix",
 	"## Verify", "## Roll back", "## Stop and wake somebody"};
@@ -55,20 +53,21 @@ static void lint_headings(struct lint *l, const char *text)
 
 	strs_split(&lines, text, '\n');
 	if (!lines.n || !str_starts(lines.v[0], "# "))
-		fault(l, "the runbook must begin with a title (# ...)");
+		report_fault(l, "the runbook must begin with a title (# ...)");
 	for (size_t i = 0; i < lines.n; i++) {
 		if (!str_starts(lines.v[i], "## "))
 			continue;
 		if (next < count && str_eq(lines.v[i], headings[next]))
 			next++;
 		else if (next < count)
-			fault(l, "the runbook has \"%s\" where \"%s\" should be", lines.v[i],
+			report_fault(l, "the runbook has \"%s\" where \"%s\" should be", lines.v[i],
 				headings[next]);
 		else
-			fault(l, "the runbook has \"%s\" after its last heading", lines.v[i]);
+			report_fault(
+				l, "the runbook has \"%s\" after its last heading", lines.v[i]);
 	}
 	if (next < count)
-		fault(l, "the runbook has no \"%s\"", headings[next]);
+		report_fault(l, "the runbook has no \"%s\"", headings[next]);
 }
 
 static void lint_runbook(struct lint *l)
@@ -77,12 +76,10 @@ static void lint_runbook(struct lint *l)
 	CLEANUP(buf_finish) struct buf text = {0};
 
 	if (file_read(&text, path, FILE_MAX, NULL))
-		fault(l, "there is no runbook %s", path);
+		report_fault(l, "there is no runbook %s", path);
 	else
 		lint_headings(l, buf_str(&text));
 }
-
-/* ---- commands ---- */
 
 /* True for "sudo -l" and "sudo -n -l -U max", which run nothing. One more word would be a command
  * to run. */
@@ -121,14 +118,15 @@ static void lint_tool(struct lint *l, const struct check_command *cmd)
 	const char *tool = tool_of(&cmd->argv);
 
 	if (str_eq(tool, "setpriv"))
-		fault(l, "command %s: setpriv leaves root's descriptors open: use " RUN_AS,
+		report_fault(l, "command %s: setpriv leaves root's descriptors open: use " RUN_AS,
 			cmd->name);
 	if (str_eq(cmd->argv.v[0], RUN_AS) && !cmd->sudo)
-		fault(l, "command %s: opsdeck-as needs sudo: true", cmd->name);
+		report_fault(l, "command %s: opsdeck-as needs sudo: true", cmd->name);
 	if (str_in(tool, pagers))
-		fault(l, "command %s: %s waits for somebody to press a key", cmd->name, tool);
+		report_fault(
+			l, "command %s: %s waits for somebody to press a key", cmd->name, tool);
 	if (str_in(tool, runners) && !only_lists_rights(&cmd->argv))
-		fault(l,
+		report_fault(l,
 			"command %s: %s can run any command: call the tool itself, or use a script "
 			"beside check.yml",
 			cmd->name, tool);
@@ -144,10 +142,11 @@ static void lint_words(struct lint *l, const struct check_command *cmd)
 		const char *word = cmd->argv.v[i];
 
 		if (str_in(word, operators) || strstr(word, "$(") || strchr(word, '`'))
-			fault(l, "command %s: \"%s\" needs a shell, and there is none", cmd->name,
-				word);
+			report_fault(l,
+				"command %s: \"%s\" needs a shell, but commands run without one",
+				cmd->name, word);
 		if (str_in(word, pager))
-			fault(l, "command %s: %s starts a pager", cmd->name, word);
+			report_fault(l, "command %s: %s starts a pager", cmd->name, word);
 	}
 }
 
@@ -164,15 +163,13 @@ static void lint_commands(struct lint *l)
 		total_ms += cmd->timeout_ms;
 	}
 	if (doc_type(doc_get(l->body, "logs")) == DOC_MAP)
-		fault(l, "its logs are ignored: " CHECK_LOGS_ADVICE);
+		report_fault(l, "its logs are ignored: " CHECK_LOGS_ADVICE);
 	if (total_ms > l->check.every_ms)
-		fault(l,
+		report_fault(l,
 			"its commands may take %lld s together, but it runs every %lld s: lower "
 			"their timeouts, or raise every",
 			(long long)total_ms / 1000, (long long)l->check.every_ms / 1000);
 }
-
-/* ---- params ---- */
 
 /* Add the params in a word of argv. `each` is the list that its command runs for, or NULL. */
 static void word_params(struct lint *l, struct strs *used, const char *word, const char *each)
@@ -187,11 +184,12 @@ static void word_params(struct lint *l, struct strs *used, const char *word, con
 		if (params_is_builtin(name) || str_eq(name, "each") || str_eq(name, "each.name"))
 			continue;
 		if (strs_has(&with_fallback, name))
-			fault(l, "move the default of {%s} to its declaration under params", name);
+			report_fault(l, "move the default of {%s} to its declaration under params",
+				name);
 		if (!str_starts(name, "each."))
 			strs_add(used, name);
 		else if (!doc_get(doc_get(list, "keys"), name + strlen("each.")))
-			fault(l, "{%s} is not declared under the keys of its list", name);
+			report_fault(l, "{%s} is not declared under the keys of its list", name);
 	}
 }
 
@@ -216,7 +214,7 @@ static void program_params(struct lint *l, struct strs *used, const char *before
 	while ((name = params_next_use(&s, before))) {
 		if (doc_get(doc_get(doc_get(l->body, "params"), name), "default") &&
 			str_starts(s, " //"))
-			fault(l, "the param %s has a default: remove the // after it", name);
+			report_fault(l, "the param %s has a default: remove the // after it", name);
 		strs_take(used, name);
 	}
 }
@@ -233,14 +231,17 @@ static void lint_params(struct lint *l)
 	program_params(l, &used, "$params; \\\"");
 	for (size_t i = 0; i < doc_len(declared); i++)
 		if (!strs_has(&used, doc_key(declared, i)))
-			fault(l, "the param %s is declared but not used", doc_key(declared, i));
+			report_fault(
+				l, "the param %s is declared but not used", doc_key(declared, i));
 	if (doc_get(doc_get(l->body, "detect"), "params"))
-		fault(l, "params under detect is ignored: use a script, as FINDING PARAMS in "
-			 "opsdeck-check(5) describes");
+		report_fault(l,
+			"params under detect is ignored: use a script, as FINDING PARAMS in "
+			"opsdeck-check(5) describes");
 	strs_sort(&used);
 	for (size_t i = 0; i < used.n; i++)
 		if (!doc_get(declared, used.v[i]) && (!i || !str_eq(used.v[i - 1], used.v[i])))
-			fault(l, "the param %s is used but not declared under params", used.v[i]);
+			report_fault(
+				l, "the param %s is used but not declared under params", used.v[i]);
 }
 
 /* ---- root's commands on the hosts of the ops repo ---- */
@@ -251,7 +252,7 @@ static void lint_host(struct lint *l, const struct host *h)
 	struct err e;
 
 	if (gate_check_entries(&lines, &l->check, h, true, &e))
-		fault(l, "host %s: %s", h->name, e.msg);
+		report_fault(l, "host %s: %s", h->name, e.msg);
 }
 
 static void lint_sudo(struct lint *l)
@@ -262,7 +263,7 @@ static void lint_sudo(struct lint *l)
 	if (!l->spec->repo)
 		return;
 	if (estate_load_dir(&in, l->spec->repo, l->spec->datadir, NULL, &e)) {
-		fault(l, "the ops repo cannot be read: %s", e.msg);
+		report_fault(l, "the ops repo cannot be read: %s", e.msg);
 		return;
 	}
 	for (size_t i = 0; i < in->fleet->host_count; i++) {
@@ -274,15 +275,13 @@ static void lint_sudo(struct lint *l)
 	estate_free(in);
 }
 
-/* ---- the judgement ---- */
-
 static void lint_programs(struct lint *l)
 {
 	struct judge_worker *worker;
 	struct err e = {0};
 
 	if (judge_worker_new(&worker, &l->check, &e))
-		fault(l, "%s", e.msg);
+		report_fault(l, "%s", e.msg);
 	judge_worker_free(worker);
 }
 
@@ -292,11 +291,11 @@ static void lint_metrics(struct lint *l)
 
 	for (size_t i = 0; i < doc_len(metrics); i++)
 		if (!doc_get(doc_at(metrics, i), "unit"))
-			fault(l, "metric %s has no unit",
+			report_fault(l, "metric %s has no unit",
 				doc_get_str(doc_at(metrics, i), "name", "?"));
 }
 
-/* The states that its samples are expected to give. */
+/* Collect the states that a check's files in expected/ name. */
 static void expected_states(struct lint *l, struct strs *states)
 {
 	CLEANUP_FREE char *directory = xasprintf("%s/%s/expected", l->spec->dir, l->check.name);
@@ -309,7 +308,7 @@ static void expected_states(struct lint *l, struct strs *states)
 		struct err e = {0};
 
 		if (str_ends(path, ".yml") && check_dir_yaml(&d, path, &e))
-			fault(l, "%s", e.msg);
+			report_fault(l, "%s", e.msg);
 		if (doc_get_str(d, "state", NULL))
 			strs_add(states, doc_get_str(d, "state", NULL));
 	}
@@ -332,15 +331,14 @@ static void lint_samples(struct lint *l)
 	expected_states(l, &states);
 	for (size_t i = 0; i < wanted.n; i++)
 		if (!strs_has(&states, wanted.v[i]))
-			fault(l, "no sample has the state %s", wanted.v[i]);
+			report_fault(l, "no sample has the state %s", wanted.v[i]);
 }
-
-/* ---- one check, and all of them ---- */
 
 static void lint_one(struct lint *l)
 {
 	if (!l->check.system)
-		fault(l, "it has no system: name what it watches");
+		report_fault(
+			l, "the key `system` is missing: name the software that the check watches");
 	lint_runbook(l);
 	if (l->check.builtin)
 		return;

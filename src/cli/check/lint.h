@@ -1,6 +1,6 @@
 /*
- * `opsdeck check lint`: what the reader of check.yml accepts but a good check avoids. Runs no
- * command of the check.
+ * `opsdeck check lint` reports bad practice in checks that are otherwise valid. It runs none of
+ * their commands.
  */
 #ifndef OPSDECK_CLI_CHECK_LINT_H
 #define OPSDECK_CLI_CHECK_LINT_H
@@ -10,10 +10,10 @@
 struct strs;
 
 struct check_lint_spec {
-	const char *dir;      /* the directory of checks */
-	const char *runbooks; /* the directory of runbooks */
-	const char *repo; /* an ops repo for whose hosts root's commands must be valid; or NULL */
-	const char *datadir; /* the shipped checks */
+	const char *dir;
+	const char *runbooks;
+	const char *repo;    /* also validate sudo commands for this ops repo's hosts; or NULL */
+	const char *datadir; /* directory with the shipped checks */
 };
 
 /* Lints the named checks, or all in dir, and prints a line for each fault. Returns the exit status:

@@ -24,8 +24,8 @@ static char *json_text(const struct doc *d)
 	return buf_take(&text);
 }
 
-/* Unlike base64_decode, allows line breaks. */
-static int decode(struct sample *s, const char *text, const char *name, struct err *e)
+/* Decode a sample's base64 output, ignoring white space. */
+static int decode_stdout(struct sample *s, const char *text, const char *name, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf plain = {0};
 	struct buf bytes = {0};
@@ -44,7 +44,7 @@ static int decode(struct sample *s, const char *text, const char *name, struct e
 
 struct source {
 	const char *check;
-	const char *name; /* of the file, for messages */
+	const char *name; /* file name, for error messages */
 	int64_t now_ms;
 };
 
@@ -68,9 +68,9 @@ static int read_sample(struct sample *s, const struct source *src, const char *c
 	if (doc_only_keys(d, src->name, "sample", known, e))
 		return -1;
 	if (!sample_status_parse(doc_get_str(d, "status", "ran"), &s->status))
-		return doc_err(e, src->name, d, "no such status of a sample");
+		return doc_err(e, src->name, d, "the sample has an unknown `status`");
 	if (base64)
-		return decode(s, base64, src->name, e);
+		return decode_stdout(s, base64, src->name, e);
 	s->out = xmemdup(doc_str(out) ? doc_str(out) : "", doc_str_len(out));
 	s->out_len = doc_str_len(out);
 	return 0;
@@ -86,7 +86,7 @@ static int read_items(struct check_sample *out, const struct source *src, const 
 		const struct doc *d = doc_at(list, i);
 
 		if (!doc_get_str(d, "name", NULL))
-			return doc_err(e, src->name, d, "an item of each needs a name");
+			return doc_err(e, src->name, d, "every item under `each` needs a name");
 		if (read_sample(&out->samples[r->sample_count++], src, command, d, e))
 			return -1;
 	}
@@ -156,9 +156,11 @@ int check_sample_read(struct check_sample *out, const char *check, const struct 
 	if (doc_only_keys(yaml, name, "recorded sample", known, e))
 		return -1;
 	if (!str_eq(origin, "made") && !str_eq(origin, "written"))
-		return doc_err(e, name, doc_get(yaml, "origin"), "origin must be made or written");
+		return doc_err(
+			e, name, doc_get(yaml, "origin"), "`origin` must be `made` or `written`");
 	if (!time_parse(now, &now_ms))
-		return doc_err(e, name, doc_get(yaml, "now"), "now must be RFC 3339");
+		return doc_err(e, name, doc_get(yaml, "now"),
+			"`now` must be an RFC 3339 time, such as 2026-11-22T01:00:00Z");
 	out->params = json_text(doc_get(yaml, "params"));
 	out->previous = json_text(doc_get(yaml, "previous"));
 	out->request = (struct judge_request){.host = HOST,

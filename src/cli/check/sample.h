@@ -26,14 +26,14 @@
 struct doc;
 
 struct check_sample {
-	struct judge_request request; /* points to what is below */
+	struct judge_request request;
 	char *params, *previous;
 	struct sample *samples;
 	struct reference_file *refs;
 	struct strs secrets;
 };
 
-/* *out borrows `check`. Call check_sample_finish, also after a failure (ERR_INPUT). */
+/* Parse a sample; *out borrows `check`. Call check_sample_finish, also after a failure. */
 int check_sample_read(struct check_sample *out, const char *check, const struct doc *yaml,
 	const char *name, struct err *e) WARN_UNUSED;
 void check_sample_finish(struct check_sample *s);

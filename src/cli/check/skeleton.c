@@ -12,8 +12,7 @@
 #define FILE_MARK "@@ " /* begins the line above each file's text */
 #define NAME_MARK "@NAME@"
 
-/* The files of skeleton.txt. Every Linux host can run that check, so `check run` shows a real
- * finding at once. */
+/* The template of a new check. It works on every Linux host, so users can try it immediately. */
 static const char skeleton[] =
 #include "cli/check/skeleton.txt.inc"
 	;
@@ -35,14 +34,14 @@ static const char *fill_in(struct buf *out, const char *text, const char *name)
 	return text;
 }
 
-static int put(struct strs *made, const char *path, const struct buf *text, struct err *e)
+static int create_file(struct strs *made, const char *path, const struct buf *text, struct err *e)
 {
 	CLEANUP_FREE char *directory = path_dir(path);
 
 	if (dir_make(directory, 0755, e))
 		return -1;
 	if (file_exists(path))
-		return err_set(e, ERR_CONFLICT, "%s is there already", path);
+		return err_set(e, ERR_CONFLICT, "%s already exists", path);
 	if (file_write(path, text->data, text->len, 0644, e))
 		return -1;
 	strs_add(made, path);
@@ -59,7 +58,7 @@ int check_skeleton(
 		return err_set(e, ERR_INPUT,
 			"\"%.64s\" cannot be a check's name: use a-z, 0-9, '.', '_' and '-'", name);
 	if (file_exists(directory))
-		return err_set(e, ERR_CONFLICT, "%s is there already", directory);
+		return err_set(e, ERR_CONFLICT, "%s already exists", directory);
 	while (*at) {
 		const char *end = strchr(at, '\n'), *file = at + strlen(FILE_MARK);
 		CLEANUP_FREE char *base = xstrndup(file, (size_t)(end - file));
@@ -69,7 +68,7 @@ int check_skeleton(
 		CLEANUP(buf_finish) struct buf text = {0};
 
 		at = fill_in(&text, end + 1, name);
-		if (put(made, path, &text, e))
+		if (create_file(made, path, &text, e))
 			return -1;
 	}
 	return 0;

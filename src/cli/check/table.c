@@ -17,9 +17,7 @@
 #define CODE_MAX 120
 #define TURNS "turns"
 
-/* ---- checks that the lab tries ---- */
-
-static void add_turns(struct strs *out, const char *path)
+static void add_tested_checks(struct strs *out, const char *path)
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
 	CLEANUP(buf_finish) struct buf text = {0};
@@ -49,11 +47,9 @@ static void read_lab(struct strs *out, const char *directory)
 		CLEANUP_FREE char *path = path_join(directory, names.v[i]);
 
 		if (str_ends(path, ".sh"))
-			add_turns(out, path);
+			add_tested_checks(out, path);
 	}
 }
-
-/* ---- samples ---- */
 
 struct samples {
 	size_t made, written;
@@ -79,8 +75,6 @@ static void count_samples(struct samples *out, const char *dir, const char *name
 		}
 	}
 }
-
-/* ---- cells ---- */
 
 /* Escapes what would end the cell, and cuts long text: check.yml has it in full. */
 static void add_code(struct buf *out, const char *text)
@@ -119,7 +113,7 @@ static void add_type(struct buf *out, const struct check *c, size_t at)
 	buf_addf(out, "%s%s", out->len ? ", " : "", read_type_name(c->commands[at].read));
 }
 
-/* Why one may believe that the check understands its tool. */
+/* Return what the check was tested against: the real tool, its source code, both or neither. */
 static const char *evidence(const struct check *c, bool ran)
 {
 	if (ran)
@@ -141,15 +135,10 @@ static void print_row(FILE *out, const struct check *c, const char *dir, const s
 		"| %s | [%s](%s/check.yml) | %s | %s | %s | [%s](../runbooks/%s.md) | %zu, %zu | "
 		"%s | %s |\n",
 		c->system ? c->system : "", c->name, c->name,
-		plain.len  ? buf_str(&plain)
-		: sudo.len ? ""
-			   : "built in",
-		sudo.len ? buf_str(&sudo) : "", buf_str(&types), c->runbook, c->runbook, n.made,
-		n.written, strs_has(broken, c->name) ? "yes" : "",
+		c->command_count ? buf_str(&plain) : "built in", buf_str(&sudo), buf_str(&types),
+		c->runbook, c->runbook, n.made, n.written, strs_has(broken, c->name) ? "yes" : "",
 		evidence(c, n.made || strs_has(broken, c->name)));
 }
-
-/* ---- the table ---- */
 
 static int by_system(const void *a, const void *b)
 {

@@ -26,24 +26,22 @@ struct tester {
 	FILE *out;
 	struct judge_worker *worker;
 	struct check check;
-	char *dir; /* of the check */
+	char *dir; /* the check's directory */
 	int bad, broken, good;
 };
 
-static void complain(struct tester *t, const char *sample, const char *text)
+static void report_failure(struct tester *t, const char *sample, const char *text)
 {
 	fprintf(t->out, "%s/%s: %s\n", t->check.name, sample, text);
 }
 
-/* ---- comparing with what is expected ---- */
-
 /* A map must have the expected keys and may have others; everything else must be equal. */
-static bool fits(const struct doc *expected, const struct doc *got)
+static bool matches_expected(const struct doc *expected, const struct doc *got)
 {
 	if (doc_type(expected) != DOC_MAP)
 		return doc_equal(expected, got);
 	for (size_t i = 0; i < doc_len(expected); i++)
-		if (!fits(doc_value(expected, i), doc_get(got, doc_key(expected, i))))
+		if (!matches_expected(doc_value(expected, i), doc_get(got, doc_key(expected, i))))
 			return false;
 	return doc_type(got) == DOC_MAP;
 }
@@ -57,14 +55,14 @@ static bool compare(
 		const char *key = doc_key(expected, i);
 		CLEANUP(buf_finish) struct buf text = {0};
 
-		if (fits(doc_value(expected, i), doc_get(got, key)))
+		if (matches_expected(doc_value(expected, i), doc_get(got, key)))
 			continue;
 		same = false;
 		buf_addf(&text, "%s differs\n  expected ", key);
 		json_write(&text, doc_value(expected, i));
 		buf_adds(&text, "\n  got      ");
 		json_write(&text, doc_get(got, key));
-		complain(t, sample, buf_str(&text));
+		report_failure(t, sample, buf_str(&text));
 	}
 	return same;
 }
@@ -121,8 +119,8 @@ static struct doc *diff_of(const struct finding *f)
 	return list;
 }
 
-/* The finding with the keys that expected/ uses. */
-static struct doc *outcome(const struct finding *f)
+/* Convert a finding to the format of the files in expected/. */
+static struct doc *result_to_doc(const struct finding *f)
 {
 	struct doc *d = doc_new_map(), *facts = NULL;
 	CLEANUP(doc_freep) struct doc *columns = item_values_of(f);
@@ -170,19 +168,19 @@ static bool holds_secret(const struct judge_answer *a, const char *secret)
 	return false;
 }
 
-static bool no_secret(struct tester *t, const char *name, const struct check_sample *s,
+static bool check_redaction(struct tester *t, const char *name, const struct check_sample *s,
 	const struct judge_answer *a)
 {
 	for (size_t i = 0; i < s->secrets.n; i++)
 		if (holds_secret(a, s->secrets.v[i])) {
-			complain(t, name, "a secret was not redacted");
+			report_failure(t, name, "a secret was not redacted");
 			return false;
 		}
 	return true;
 }
 
 /* A reference that is adopted from a sample must agree with that sample. */
-static bool adopts(struct tester *t, const char *name, const struct check_sample *s,
+static bool check_adoption(struct tester *t, const char *name, const struct check_sample *s,
 	const struct judge_answer *first)
 {
 	struct judge_request again = s->request;
@@ -202,7 +200,7 @@ static bool adopts(struct tester *t, const char *name, const struct check_sample
 	good = second.finding.state != FINDING_DRIFT &&
 	       second.finding.condition != CONDITION_NO_REFERENCE;
 	if (!good)
-		complain(t, name, second.finding.summary);
+		report_failure(t, name, second.finding.summary);
 	return good;
 }
 
@@ -214,17 +212,16 @@ static bool is_stable(
 	bool good;
 
 	judge_worker_run(t->worker, &s->request, &answer);
-	again = outcome(&answer.finding);
+	again = result_to_doc(&answer.finding);
 	good = doc_equal(again, got);
 	if (!good)
-		complain(t, name, "judged a second time it comes out otherwise");
+		report_failure(
+			t, name, "the result changed when the sample was judged a second time");
 	return good;
 }
 
-/* ---- one sample ---- */
-
 /* Prints the finding when there is no expected/NAME, for the author to check and save there. */
-static bool against_expected(struct tester *t, const char *name, const struct doc *got)
+static bool check_expected(struct tester *t, const char *name, const struct doc *got)
 {
 	CLEANUP_FREE char *path = xasprintf("%s/expected/%s", t->dir, name);
 	CLEANUP(doc_freep) struct doc *expected = NULL;
@@ -234,12 +231,14 @@ static bool against_expected(struct tester *t, const char *name, const struct do
 
 	if (!file_exists(path)) {
 		yaml_write(&text, got);
-		fprintf(t->out, "%s/%s: there is no expected/%s; what came out is:\n%s---\n",
+		fprintf(t->out,
+			"%s/%s: there is no expected/%s; the actual result is:\n"
+			"%s---\n",
 			t->check.name, name, name, buf_str(&text));
 	} else if (check_dir_yaml(&expected, path, &e)) {
-		complain(t, name, e.msg);
+		report_failure(t, name, e.msg);
 	} else if (!doc_get(expected, "state") || !doc_get(expected, "summary")) {
-		complain(t, name, "expected/ must have at least state and summary");
+		report_failure(t, name, "expected/ must have at least state and summary");
 	} else {
 		good = compare(t, name, expected, got);
 	}
@@ -256,25 +255,23 @@ static void run_sample(struct tester *t, const char *name)
 
 	if (check_dir_yaml(&yaml, path, &e) ||
 		check_sample_read(&sample, t->check.name, yaml, path, &e)) {
-		complain(t, name, e.msg);
+		report_failure(t, name, e.msg);
 		t->broken++;
 	} else {
 		bool good;
 
 		judge_worker_run(t->worker, &sample.request, &answer);
-		got = outcome(&answer.finding);
-		good = against_expected(t, name, got);
-		/* Run all of them, so that each can report. */
-		good = no_secret(t, name, &sample, &answer) && good;
+		got = result_to_doc(&answer.finding);
+		good = check_expected(t, name, got);
+		/* Run every test even after a failure, so that all errors are reported. */
+		good = check_redaction(t, name, &sample, &answer) && good;
 		good = is_stable(t, name, &sample, got) && good;
-		good = adopts(t, name, &sample, &answer) && good;
+		good = check_adoption(t, name, &sample, &answer) && good;
 		t->good += good;
 		t->bad += !good;
 	}
 	check_sample_finish(&sample);
 }
-
-/* ---- one check ---- */
 
 static void run_samples(struct tester *t)
 {
@@ -310,7 +307,7 @@ static int run_check(const char *dir, const char *name, FILE *out)
 	judge_worker_free(t.worker);
 	check_finish(&t.check);
 	free(t.dir);
-	return t.broken ? 2 : t.bad ? 1 : 0;
+	return t.broken ? 2 : t.bad > 0;
 }
 
 int check_test_main(const struct strs *names, const char *dir, FILE *out)

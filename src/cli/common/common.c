@@ -37,7 +37,7 @@ const char *cmd_host(const struct cmd *c)
 	return str_eq(cmd_arg(c, 0), "*") ? NULL : cmd_arg(c, 0);
 }
 
-int cmd_place(struct cmd *c, struct err *e)
+int cmd_find_paths(struct cmd *c, struct err *e)
 {
 	const struct paths_hints hints = {.repo = cmd_option(c, &opt_repo),
 		.state = cmd_option(c, &opt_state),
@@ -89,7 +89,7 @@ const char *cmd_clone(const struct cmd *c)
 	return c->paths.system || c->paths.config ? NULL : c->paths.repo;
 }
 
-static int may_ask(const struct cmd *c, struct err *e)
+static int refuse_read_only(const struct cmd *c, struct err *e)
 {
 	if (cmd_option(c, &opt_read_only))
 		return err_set(e, ERR_REFUSED,
@@ -99,7 +99,7 @@ static int may_ask(const struct cmd *c, struct err *e)
 
 int cmd_connect_running(const struct cmd *c, struct client **out, struct err *e)
 {
-	return may_ask(c, e) ? -1 : client_open(out, c->paths.socket, e);
+	return refuse_read_only(c, e) ? -1 : client_open(out, c->paths.socket, e);
 }
 
 static void print_log_line(void *arg, const struct doc *line)
@@ -124,7 +124,7 @@ int cmd_connect(struct cmd *c, struct client **out, struct err *e)
 {
 	const struct client_start how = cmd_start(c);
 
-	if (may_ask(c, e))
+	if (refuse_read_only(c, e))
 		return -1;
 	if (!c->paths.system && c->paths.repo) {
 		if (client_open_or_start(out, &how, e))
@@ -170,7 +170,7 @@ int cmd_reader(struct cmd *c, struct reader **out, struct err *e)
 	if (!reader_open(out, c->paths.state, e))
 		return 0;
 	/* Only a server upgrades an older store, so start the one that runs on demand. */
-	if (e->code == ERR_BUSY && c->paths.repo && !c->paths.system && !may_ask(c, NULL))
+	if (e->code == ERR_BUSY && c->paths.repo && !c->paths.system && !refuse_read_only(c, NULL))
 		return cmd_connect(c, &client, e) ? -1 : reader_open(out, c->paths.state, e);
 	if (e->code == ERR_MISSING)
 		err_set(e, ERR_MISSING, "nothing has been checked yet: run `opsdeck sweep`");
@@ -187,7 +187,7 @@ int cmd_snapshot(struct cmd *c, struct snapshot **out, struct err *e)
 	return 0;
 }
 
-int cmd_known(struct cmd *c, const char *host, const char *check, struct err *e)
+int cmd_check_names(struct cmd *c, const char *host, const char *check, struct err *e)
 {
 	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
 
@@ -204,7 +204,8 @@ int cmd_limit(const struct cmd *c, size_t *limit, struct err *e)
 	if (!text)
 		return 0;
 	if (!str_int(text, 1, 1000000, &n))
-		return err_set(e, ERR_INPUT, "--limit wants a number from 1, not %s", text);
+		return err_set(
+			e, ERR_INPUT, "--limit needs a number from 1 to 1000000, not %s", text);
 	*limit = (size_t)n;
 	return 0;
 }

@@ -27,7 +27,7 @@ struct cmd_row;
 struct get_result;
 struct get_spec;
 
-/* What the commands need of ui/, with which they are not linked. */
+/* Entry points into ui/. They are passed in, because the commands are not linked with it. */
 struct cmd_ui {
 	int (*cockpit)(struct cmd *c, struct err *e);
 	/* Append the errors in the settings of the cockpit. */
@@ -37,15 +37,15 @@ struct cmd_ui {
 
 /* A parsed command line. */
 struct cmd {
-	const struct cmd_row *row;  /* NULL: the cockpit */
-	struct option_list options; /* all that the command takes */
-	const char **values;	    /* one for each of them; see cmd_option */
+	const struct cmd_row *row;  /* the subcommand; NULL starts the cockpit */
+	struct option_list options; /* the options that the command accepts */
+	const char **values;	    /* the value of each option; see cmd_option */
 	char **args;
 	int arg_count;
 	struct paths paths;
 	char *self; /* path of the running program */
 	const struct cmd_ui *ui;
-	const struct demo *demo; /* if set, the cockpit shows it instead of `place` */
+	const struct demo *demo; /* if set, the cockpit shows this demo and ignores `paths` */
 };
 
 /* Return the exit status, or -1 with an error, whose code determines the exit status. */
@@ -57,27 +57,27 @@ enum cmd_group {
 	GROUP_CHANGE,
 	GROUP_QUIET,
 	GROUP_MANAGE,
-	GROUP_MORE, /* the overview has only their first word */
+	GROUP_MORE, /* --help lists only the first word of these commands */
 	GROUP_HIDDEN,
 	GROUP_COUNT
 };
 
-#define ANY_ARGS 1000000 /* for max_args */
+#define ANY_ARGS 1000000 /* a max_args value that means no limit */
 
 struct cmd_row {
 	const char *name;	    /* one word or several, such as "check run" */
 	const char *const *aliases; /* other names, ending with NULL; or NULL */
-	const char *args;	    /* "ID", "HOST CHECK", "[HOST...]" */
+	const char *args;	    /* argument synopsis, such as "HOST CHECK" */
 	const char *help;	    /* one line, in lower case and without a full stop */
-	const char *description;    /* one paragraph that goes on from `help` */
-	const char *example;	    /* a whole command line */
+	const char *description;    /* a paragraph that is printed after `help` */
+	const char *example;	    /* an example command line */
 	const char *more_help;	    /* lines that are printed as they are; or NULL */
 	enum cmd_group group;
-	const struct cmd_option *const *options;  /* OPTIONS(...), see also common_options */
-	const struct cmd_option *const *required; /* those of them that must be given */
+	const struct cmd_option *const *options;  /* the command's own options; see OPTIONS */
+	const struct cmd_option *const *required; /* the mandatory options */
 	int min_args, max_args;
 	bool needs_paths;
-	bool as_agent; /* it connects as an agent, even if an operator runs it */
+	bool as_agent; /* connect with the agent's role, even for an operator */
 	cmd_run_fn *run;
 };
 
@@ -94,31 +94,29 @@ struct client_start cmd_start(const struct cmd *c);
 
 /* Fill in c->paths. Only commands without needs_paths have to call this. Fails as paths_find
  * does. */
-int cmd_place(struct cmd *c, struct err *e) WARN_UNUSED;
+int cmd_find_paths(struct cmd *c, struct err *e) WARN_UNUSED;
 /* The ops repo if it is the operator's own clone; NULL for that of the system's server. */
 const char *cmd_clone(const struct cmd *c);
 /* Connect to the server. Start one if none is running, unless the server belongs to the system.
  * The caller closes *out. Fails with ERR_REFUSED under --read-only. */
 int cmd_connect(struct cmd *c, struct client **out, struct err *e) WARN_UNUSED;
-/* The same, but start none: ERR_UNREACHABLE if no server is running. */
+/* Connect to the server without starting it. ERR_UNREACHABLE if it is not running. */
 int cmd_connect_running(const struct cmd *c, struct client **out, struct err *e) WARN_UNUSED;
 /* Connect, send one request, sign its commit if asked, and disconnect. Takes ownership of args.
  * The caller frees *result; `result` may be NULL if the request never commits. Fails with the
  * server's error. */
 int cmd_call(struct cmd *c, int request, struct doc *args, struct doc **result,
 	struct err *e) WARN_UNUSED;
-/* The same, and print the result: as JSON under --json, otherwise with `print`. */
 typedef void cmd_print_fn(const struct cmd *c, const struct doc *result);
-/* Takes args, and fails as cmd_call does. */
+/* Like cmd_call, but print the result: as JSON under --json, otherwise with `print`. */
 int cmd_request(struct cmd *c, int request, struct doc *args, cmd_print_fn *print,
 	struct err *e) WARN_UNUSED;
 /* Open the store for reading; the caller closes it. ERR_MISSING if there has been no sweep. */
 int cmd_reader(struct cmd *c, struct reader **out, struct err *e) WARN_UNUSED;
-/* Read the whole state at once. Free it with snapshot_free. Fails as cmd_reader and reader_snapshot
- * do. */
+/* Read a snapshot of the store. Free it with snapshot_free. Fails as cmd_reader does. */
 int cmd_snapshot(struct cmd *c, struct snapshot **out, struct err *e) WARN_UNUSED;
-/* Call known_names with the present state. ERR_MISSING for an unknown name. */
-int cmd_known(struct cmd *c, const char *host, const char *check, struct err *e) WARN_UNUSED;
+/* Fail with ERR_MISSING if the store does not know the host or check. Either may be NULL. */
+int cmd_check_names(struct cmd *c, const char *host, const char *check, struct err *e) WARN_UNUSED;
 /* Print a text, or under --json the map {text}. */
 void cmd_print_text(const struct cmd *c, const char *text);
 bool cmd_json(const struct cmd *c);

@@ -128,10 +128,8 @@ const struct cmd_option opt_worktree = {
 const struct cmd_option opt_from_ssh_config = {
 	.name = "from-ssh-config",
 	.arg = "[FILE]",
-	.help = "take the hosts that ssh knows",
+	.help = "read the hosts from an ssh_config",
 };
-
-/* ---- lists ---- */
 
 static bool list_has(const struct option_list *list, const struct cmd_option *option)
 {

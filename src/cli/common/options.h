@@ -10,8 +10,8 @@
 
 /* An option is known by its address, so two commands may use one name for different things. */
 struct cmd_option {
-	const char *name; /* without "--" */
-	char letter;	  /* of the short form, or 0 */
+	const char *name; /* the long name, without "--" */
+	char letter;	  /* letter of the short option, or 0 */
 	const char
 		*arg; /* NULL for a flag; "[NAME]" for an optional value, which must follow "=" */
 	const char *help;
@@ -24,15 +24,15 @@ struct cmd_option {
 extern const struct cmd_option *const common_options[];
 extern const struct cmd_option opt_repo, opt_state, opt_socket, opt_config, opt_read_only,
 	opt_verbose, opt_help;
-/* The cockpit also takes these. */
+/* Additional options of the cockpit. */
 extern const struct cmd_option *const cockpit_options[];
 extern const struct cmd_option opt_version, opt_theme, opt_sites, opt_open, opt_script, opt_size,
 	opt_now;
-/* For the commands that list them. */
+/* Options that several commands share; each command lists those that it accepts. */
 extern const struct cmd_option opt_json, opt_limit, opt_yes, opt_unfold, opt_review_hash,
 	opt_reason, opt_agent, opt_worktree, opt_from_ssh_config;
 
-/* Start with {0}. Owns the array, but not the options. */
+/* A list of options; initialize with {0}. It owns the array, but not the options. */
 struct option_list {
 	const struct cmd_option **v;
 	size_t n, cap;

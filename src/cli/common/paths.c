@@ -26,7 +26,7 @@ void paths_finish(struct paths *p)
 	*p = (struct paths){0};
 }
 
-static char *home(void)
+static char *home_dir(void)
 {
 	const char *dir = getenv("HOME");
 	const struct passwd *pw;
@@ -61,7 +61,7 @@ char *paths_state(const char *repo)
 
 	if (!str_empty(base) && *base == '/')
 		return state_below(base, repo);
-	of_home = home();
+	of_home = home_dir();
 	return paths_state_of(of_home, repo);
 }
 
@@ -97,7 +97,7 @@ char *paths_worktree(const struct paths *p)
 	return fleet && file_exists(fleet) ? xstrdup(p->repo) : paths_around();
 }
 
-/* Like realpath, but also accepts a path that does not exist yet. Heap. */
+/* Like realpath, but also accepts a path that does not exist yet. Caller frees. */
 static char *absolute(const char *path)
 {
 	char *real = realpath(path, NULL);
@@ -111,7 +111,7 @@ static char *absolute(const char *path)
 	return path_join(dir ? dir : "/", path);
 }
 
-static int from_file(struct paths *out, const char *path, struct err *e)
+static int read_serve_file(struct paths *out, const char *path, struct err *e)
 {
 	struct serve_file file;
 
@@ -152,7 +152,7 @@ static int find_repo(struct paths *out, const char *hint, struct err *e)
 	return 0;
 }
 
-static void take(char **field, const char *hint)
+static void override_path(char **field, const char *hint)
 {
 	if (!hint)
 		return;
@@ -160,7 +160,7 @@ static void take(char **field, const char *hint)
 	*field = absolute(hint);
 }
 
-/* True if the system's server has taken over the store of this place. */
+/* True if `opsdeck setup` has moved this store to the system's server. */
 static bool has_moved(const struct paths *p)
 {
 	CLEANUP_FREE char *mark = xasprintf(CLIENT_MOVED_FORMAT, p->state);
@@ -174,9 +174,9 @@ int paths_find(struct paths *out, const struct paths_hints *hints, struct err *e
 	bool own = hints->repo || hints->state || getenv("OPSDECK_REPO");
 
 	*out = (struct paths){0};
-	if (hints->config ? from_file(out, hints->config, e)
+	if (hints->config ? read_serve_file(out, hints->config, e)
 			  : !own && file_exists(SERVE_FILE_SYSTEM) &&
-				    from_file(out, SERVE_FILE_SYSTEM, e)) {
+				    read_serve_file(out, SERVE_FILE_SYSTEM, e)) {
 		paths_finish(out);
 		return -1;
 	}
@@ -186,9 +186,9 @@ int paths_find(struct paths *out, const struct paths_hints *hints, struct err *e
 		paths_finish(out);
 		return -1;
 	}
-	take(&out->state, hints->state);
+	override_path(&out->state, hints->state);
 	if (!out->state && !str_empty(env_state))
-		take(&out->state, env_state);
+		override_path(&out->state, env_state);
 	if (!out->state)
 		out->state = paths_state(out->repo);
 	if (!hints->state && has_moved(out)) {
@@ -197,7 +197,7 @@ int paths_find(struct paths *out, const struct paths_hints *hints, struct err *e
 			return -1;
 		out->system = true;
 	}
-	take(&out->socket, hints->socket);
+	override_path(&out->socket, hints->socket);
 	if (!out->socket)
 		out->socket = path_join(out->state, "sock");
 	return 0;

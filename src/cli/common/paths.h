@@ -8,7 +8,7 @@
 
 #include "base/err.h"
 
-/* Absolute paths; owned. */
+/* The absolute paths that a command works with. Free them with paths_finish. */
 struct paths {
 	char *repo; /* NULL if the system server's serve.yml names none */
 	char *state;
@@ -18,7 +18,7 @@ struct paths {
 };
 
 struct paths_hints {
-	const char *repo, *state, *socket, *config; /* options; NULL = not given */
+	const char *repo, *state, *socket, *config; /* from the command line; NULL = not given */
 };
 
 /* Fails with ERR_MISSING if there is no ops repo. The caller finishes *out; after a failure it is
@@ -26,16 +26,23 @@ struct paths_hints {
 int paths_find(struct paths *out, const struct paths_hints *hints, struct err *e) WARN_UNUSED;
 void paths_finish(struct paths *p);
 
-/* The default state directory of an ops repo: .../opsdeck/ and the first 12 hex digits of the
- * SHA-256 of the repo's real path. Heap. */
+/*
+ * The default state directory of an ops repo: .../opsdeck/ and the first 12 hex digits of the
+ * SHA-256 of the repo's real path. Caller frees.
+ */
 char *paths_state(const char *repo);
-/* The same below another user's ~/.local/state. Heap. */
+/* Like paths_state, for the user with this home directory. Caller frees. */
 char *paths_state_of(const char *home, const char *repo);
 
-/* The current directory or its nearest parent that has both .git and fleet.yml. Heap, or NULL. */
+/*
+ * The current directory or its nearest parent that has both .git and fleet.yml. NULL if none.
+ * Caller frees.
+ */
 char *paths_around(void);
-/* The directory in which an operator edits the ops repo: the repo itself if it has a work tree, or
- * else the clone around the current directory. Heap, or NULL. */
+/*
+ * The directory in which an operator edits the ops repo: the repo itself if it has a work tree, or
+ * else the clone around the current directory. NULL if none. Caller frees.
+ */
 char *paths_worktree(const struct paths *p);
 
 #endif

@@ -10,7 +10,7 @@
 #include "base/strs.h"
 #include "store/read.h"
 
-#define REFUSED "a script drives recordings in a temporary store: "
+#define REFUSED "--script works only with recorded hosts and a temporary store: "
 
 static int check_dir(const char *state, struct err *e)
 {
@@ -38,7 +38,7 @@ static int check_hosts(const struct snapshot *s, struct err *e)
 	return 0;
 }
 
-int private_check(const struct paths *place, struct err *e)
+int script_check_isolation(const struct paths *place, struct err *e)
 {
 	CLEANUP(reader_closep) struct reader *reader = NULL;
 	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
@@ -51,6 +51,6 @@ int private_check(const struct paths *place, struct err *e)
 	if (check_dir(place->state, e))
 		return -1;
 	if (reader_open(&reader, place->state, e))
-		return err_prefix(e, "what a script would drive");
+		return err_prefix(e, "cannot open the store for --script");
 	return reader_snapshot(reader, &s, e) ? -1 : check_hosts(s, e);
 }

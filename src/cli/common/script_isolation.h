@@ -9,6 +9,6 @@
 #include "cli/common/paths.h"
 
 /* Return 0 if a script may run here, or fail with ERR_REFUSED. */
-int private_check(const struct paths *place, struct err *e) WARN_UNUSED;
+int script_check_isolation(const struct paths *place, struct err *e) WARN_UNUSED;
 
 #endif

@@ -49,7 +49,7 @@ static size_t screenful(const char *s, size_t n, size_t width, size_t height)
 	return at;
 }
 
-static bool page(const char *s, size_t n, const char *colours, bool offer_rest)
+static bool page_text(const char *s, size_t n, const char *colours, bool offer_rest)
 {
 	struct winsize size = {0};
 	CLEANUP(buf_finish) struct buf safe = {.max = (size_t)-1};
@@ -82,9 +82,9 @@ static bool page(const char *s, size_t n, const char *colours, bool offer_rest)
 	return !stopped;
 }
 
-bool console_skim(const char *s, size_t n)
+bool console_page(const char *s, size_t n)
 {
-	return page(s, n, NULL, true);
+	return page_text(s, n, NULL, true);
 }
 
 char *console_ask(const char *question)
@@ -93,7 +93,7 @@ char *console_ask(const char *question)
 	size_t cap = 0;
 	ssize_t n;
 
-	/* Drop what was typed before the question was there, and nothing that was typed after. */
+	/* Discard input typed before the prompt appears, so that it cannot count as the answer. */
 	tcflush(STDIN_FILENO, TCIFLUSH);
 	out_printf("%s ", question);
 	fflush(stdout);
@@ -117,7 +117,9 @@ bool console_ask_word(const char *question, const char *word)
 int console_confirm(const char *question, const char *refusal, struct err *e)
 {
 	if (!console_is_terminal())
-		return err_set(e, ERR_INPUT, "without a terminal say --yes, once you have read it");
+		return err_set(e, ERR_INPUT,
+			"there is no terminal to ask for confirmation: review the changes, then "
+			"use --yes");
 	return console_ask_word(question, "yes") ? 0 : err_set(e, ERR_REFUSED, "%s", refusal);
 }
 
@@ -139,7 +141,7 @@ int console_agree(const char *summary, const char *details, const char *word, co
 			return str_eq(answer, word)
 				       ? 0
 				       : err_set(e, ERR_REFUSED, "nothing was changed");
-		console_skim(details, strlen(details));
+		console_page(details, strlen(details));
 	}
 }
 
@@ -175,7 +177,7 @@ int console_review(const struct doc *answer, bool unfolded, bool *read, struct e
 	if (review_from_answer(&v, answer, e))
 		return -1;
 	out_format_review(&text, &colours, &v, unfolded);
-	*read = page(buf_str(&text), text.len, buf_str(&colours), false);
+	*read = page_text(buf_str(&text), text.len, buf_str(&colours), false);
 	out_printf("\nreview-hash %s\n", doc_get_str(answer, "review_hash", ""));
 	return 0;
 }

@@ -15,14 +15,15 @@ struct doc;
 
 /* True if standard input and output are both terminals. */
 bool console_is_terminal(void);
-/* Print a long text screen by screen, and let the user stop or have the rest printed at once.
- * Return true if all of it was shown: only then may it be approved. Without a terminal, print it at
- * once. */
-bool console_skim(const char *s, size_t n);
+/*
+ * Show a long text page by page; the user can stop, or print the rest. Return true if all of it was
+ * shown, which an approval requires. Without a terminal, print it all.
+ */
+bool console_page(const char *s, size_t n);
 /* Page the review in an answer of the server, and then print its hash. *read says whether all of it
  * was shown. Fails as review_from_answer. */
 int console_review(const struct doc *answer, bool unfolded, bool *read, struct err *e) WARN_UNUSED;
-/* Read a line, without its newline. Heap, or NULL at end of input. */
+/* Read a line, without its newline. NULL at end of input. Caller frees. */
 char *console_ask(const char *question);
 /* True only if the user types exactly `word`. */
 bool console_ask_word(const char *question, const char *word);

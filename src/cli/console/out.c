@@ -21,7 +21,7 @@
 #include "config/proposal/fold.h"
 #include "config/proposal/review.h"
 
-static void put(FILE *to, const char *s, size_t n)
+static void put_safe(FILE *to, const char *s, size_t n)
 {
 	CLEANUP(buf_finish) struct buf safe = {.max = (size_t)-1};
 
@@ -31,14 +31,14 @@ static void put(FILE *to, const char *s, size_t n)
 
 void out_text(const char *s, size_t n)
 {
-	put(stdout, s, n);
+	put_safe(stdout, s, n);
 }
 
 void out_file(const char *text)
 {
 	for (size_t n; *text; text += n) {
 		n = strcspn(text, "\t");
-		put(stdout, text, n);
+		put_safe(stdout, text, n);
 		if (text[n])
 			putchar(text[n++]);
 	}
@@ -52,7 +52,7 @@ void out_printf(const char *fmt, ...)
 	va_start(ap, fmt);
 	text = xvasprintf(fmt, ap);
 	va_end(ap);
-	put(stdout, text, strlen(text));
+	put_safe(stdout, text, strlen(text));
 }
 
 __attribute__((format(printf, 2, 0))) static void put_err(
@@ -62,7 +62,7 @@ __attribute__((format(printf, 2, 0))) static void put_err(
 
 	fflush(stdout);
 	fputs(prefix, stderr);
-	put(stderr, text, strlen(text));
+	put_safe(stderr, text, strlen(text));
 	fputc('\n', stderr);
 }
 
@@ -91,9 +91,7 @@ void out_suggestions(size_t n, bool sites)
 			sites ? " --sites" : "");
 }
 
-/* ---- colour ---- */
-
-/* The parameters of SGR (ECMA-48, 8.3.117). */
+/* Terminal colour codes: the SGR parameters of ECMA-48, 8.3.117. */
 enum colour { PLAIN = 0, BOLD = 1, RED = 31, GREEN, YELLOW, BLUE, MAGENTA, CYAN };
 
 static const enum colour state_colour[FINDING_STATE_COUNT] = {
@@ -120,7 +118,7 @@ static void put_coloured(enum colour colour, const char *s, size_t n)
 
 	if (coloured)
 		printf("\033[%dm", (int)colour);
-	put(stdout, s, n);
+	put_safe(stdout, s, n);
 	if (coloured)
 		fputs("\033[m", stdout);
 }
@@ -158,8 +156,6 @@ size_t out_lines(const char *s, size_t n, const char *colours)
 	return count;
 }
 
-/* ---- JSON ---- */
-
 static void put_escaped(struct buf *out, int32_t cp)
 {
 	if (cp >= 0x10000) {
@@ -192,8 +188,6 @@ void out_json(const struct doc *d)
 	}
 	fwrite(buf_str(&out), 1, out.len, stdout);
 }
-
-/* ---- diffs and views ---- */
 
 void out_last(const char *text)
 {
@@ -409,8 +403,6 @@ void out_review(const struct review *v, bool unfolded)
 	out_lines(buf_str(&text), text.len, buf_str(&colours));
 }
 
-/* ---- tables ---- */
-
 static void add_row(struct out_table *t, enum finding_state state, const char *const *cells)
 {
 	bool marked = t->data_from && !out_is_styled();
@@ -425,7 +417,7 @@ static void add_row(struct out_table *t, enum finding_state state, const char *c
 			char *line = buf_take(&safe);
 
 			provenance_data(&safe, line, NULL);
-			safe.data[--safe.len] = '\0'; /* the newline */
+			safe.data[--safe.len] = '\0'; /* drop the trailing newline */
 			free(line);
 		}
 		*ARR_ADD(t->cells, t->count, t->cap) = buf_take(&safe);

@@ -22,7 +22,7 @@ bool out_is_styled(void);
 /* Print text of one or more lines. Escapes control characters, keeps newlines and expands tabs. */
 void out_text(const char *s, size_t n);
 void out_printf(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
-/* The same, but keep tabs: for a text that is meant to be saved or run. */
+/* Like out_text, but keep tabs, for text that will be saved or run. */
 void out_file(const char *text);
 /* Print indented JSON. Characters that are not plainly printable are written as \uXXXX. */
 void out_json(const struct doc *d);
@@ -36,7 +36,7 @@ void out_note(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 void out_data(const char *label, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /* Say where the n suggestions are listed, if there are any; with `sites`, those of all sites. */
 void out_suggestions(size_t n, bool sites);
-/* Print a diff from a server response in the same way. */
+/* Print a diff from a server response. In a pipe, its lines are marked as untrusted. */
 void out_diff_doc(const struct doc *d);
 /* End the line with a text of a host or an agent. */
 void out_last(const char *text);
@@ -48,7 +48,7 @@ void out_review(const struct review *v, bool unfolded);
 /* Append the text of a review, and one byte for each of its lines to `colours`. */
 void out_format_review(
 	struct buf *text, struct buf *colours, const struct review *v, bool unfolded);
-/* The text alone, from an answer of the server. Fails as review_from_answer. */
+/* Append the review in a server response as plain text. Fails as review_from_answer. */
 int out_add_review(struct buf *text, const struct doc *answer, struct err *e) WARN_UNUSED;
 /* Print lines in the colours from out_format_review, or plainly for NULL. Returns their number. */
 size_t out_lines(const char *s, size_t n, const char *colours);
@@ -56,9 +56,9 @@ size_t out_lines(const char *s, size_t n, const char *colours);
 /* A table, stored row by row. Columns are as wide as their contents. */
 struct out_table {
 	size_t columns;
-	size_t data_from;	  /* the first column with untrusted text, after a mark; 0 = none */
-	const char *const *heads; /* HEADS(...), for a terminal; or NULL */
-	size_t state_column;	  /* gets the colour of out_state_row's state; 0 = none */
+	size_t data_from;	  /* first column marked as untrusted text; 0 = none */
+	const char *const *heads; /* column headings, shown only on a terminal; or NULL */
+	size_t state_column;	  /* the column that is coloured by the row's state; 0 = none */
 	enum finding_state *states;
 	size_t rows, states_cap;
 	char **cells;
@@ -67,7 +67,7 @@ struct out_table {
 #define HEADS(...) ((const char *const[]){__VA_ARGS__})
 void out_row(struct out_table *t, const char *const *cells); /* copies t->columns cells */
 void out_state_row(struct out_table *t, enum finding_state state, const char *const *cells);
-void out_table_end(struct out_table *t); /* prints and frees */
+void out_table_end(struct out_table *t); /* prints the table and frees its rows */
 
 /* Write the time since at_ms, such as "12s" or "4m", or "never" for 0. Returns text. */
 const char *out_age(char *text, size_t size, int64_t at_ms);

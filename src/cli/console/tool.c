@@ -10,7 +10,7 @@
 #include "base/event/child.h"
 #include "base/event/loop.h"
 
-#define WIDTH 8 /* parallel runs */
+#define PARALLEL_MAX 8 /* maximum number of parallel runs */
 
 struct tools;
 
@@ -24,7 +24,7 @@ struct tools {
 	const struct tool_spec *spec;
 	struct strs env;
 	struct loop *loop;
-	struct run runs[WIDTH];
+	struct run runs[PARALLEL_MAX];
 	size_t next; /* next item to start */
 	tool_done_fn *fn;
 	void *arg;
@@ -32,7 +32,7 @@ struct tools {
 	int rc;
 };
 
-static bool sets(const struct strs *env, const char *entry)
+static bool sets_variable(const struct strs *env, const char *entry)
 {
 	size_t n = strcspn(entry, "=") + 1;
 
@@ -45,13 +45,13 @@ static bool sets(const struct strs *env, const char *entry)
 static void make_env(struct strs *out, const struct strs *own)
 {
 	for (char **entry = environ; *entry; entry++)
-		if (!sets(own, *entry))
+		if (!sets_variable(own, *entry))
 			strs_add(out, *entry);
 	if (own)
 		strs_copy(out, own);
 }
 
-static void stop(struct tools *t)
+static void stop_runs(struct tools *t)
 {
 	t->rc = -1;
 	loop_stop(t->loop);
@@ -63,7 +63,7 @@ static void on_signal(void *arg, int signo)
 
 	(void)signo;
 	err_set(t->e, ERR_FAIL, "interrupted");
-	stop(t);
+	stop_runs(t);
 }
 
 static void start_next(struct run *r);
@@ -74,7 +74,7 @@ static void on_done(void *arg, struct child_result *result)
 
 	r->child = NULL;
 	if (r->all->fn(r->all->arg, r->item, result, r->all->e))
-		stop(r->all);
+		stop_runs(r->all);
 	else
 		start_next(r);
 }
@@ -106,7 +106,7 @@ static void start_next(struct run *r)
 			    .flood_max = s->out_max,
 			    .deadline_ms = s->deadline_ms},
 		    on_done, r, t->e))
-		stop(t);
+		stop_runs(t);
 }
 
 int tool_run(const struct tool_spec *spec, tool_done_fn *fn, void *arg, struct err *e)
@@ -117,13 +117,13 @@ int tool_run(const struct tool_spec *spec, tool_done_fn *fn, void *arg, struct e
 	t.loop = loop_new(clock_system());
 	loop_signal(t.loop, SIGINT, on_signal, &t);
 	loop_signal(t.loop, SIGTERM, on_signal, &t);
-	for (size_t i = 0; i < WIDTH && !t.rc; i++) {
+	for (size_t i = 0; i < PARALLEL_MAX && !t.rc; i++) {
 		t.runs[i].all = &t;
 		start_next(&t.runs[i]);
 	}
 	if (!t.rc)
 		loop_run(t.loop);
-	for (size_t i = 0; i < WIDTH; i++)
+	for (size_t i = 0; i < PARALLEL_MAX; i++)
 		child_kill(t.runs[i].child);
 	loop_free(t.loop);
 	strs_finish(&t.env);

@@ -18,9 +18,9 @@ struct tool_spec {
 	const struct strs *argv;  /* argv[0] from tool_find */
 	const struct strs *items; /* run once for each item, passed as the last argument */
 	const struct strs *env;	  /* "NAME=VALUE", added to the user's environment; or NULL */
-	const char *dir;	  /* NULL = current directory */
+	const char *dir;	  /* working directory; NULL = the current one */
 	size_t out_max;		  /* a run that prints more is killed */
-	int64_t deadline_ms;	  /* of each run */
+	int64_t deadline_ms;	  /* time limit for each run */
 	/* Instead of `argv`: fills in all arguments and the input of an item's run. */
 	void (*prepare)(void *arg, size_t item, struct strs *argv, struct buf *input);
 };

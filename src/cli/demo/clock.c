@@ -8,7 +8,7 @@
 struct demo_clock {
 	struct clock face;
 	volatile int64_t base_ms;
-	volatile int64_t started_ms; /* monotonic; 0 while it is stopped */
+	volatile int64_t started_ms; /* monotonic start time; 0 while the clock is stopped */
 };
 
 static int64_t mono(void *arg)
@@ -30,7 +30,7 @@ struct demo_clock *demo_clock_new(void)
 		mmap(NULL, sizeof *c, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 
 	if (c == MAP_FAILED)
-		abort(); /* out of memory */
+		abort();
 	c->face = (struct clock){.wall_ms = wall, .mono_ms = mono, .arg = c};
 	return c;
 }

@@ -16,7 +16,7 @@ struct demo_clock *demo_clock_new(void);
 void demo_clock_free(struct demo_clock *c);
 /* The demo's time as an ordinary clock. Valid until c is freed. */
 const struct clock *demo_clock_face(const struct demo_clock *c);
-/* Move the time forward. `face` is from demo_clock_face. */
+/* Move the demo's time forward. `face` must come from demo_clock_face. */
 void demo_clock_skip(const struct clock *face, int64_t ms);
 /* Start a stopped clock at its current time. */
 void demo_clock_run(struct demo_clock *c);

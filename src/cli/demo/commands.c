@@ -22,7 +22,7 @@ struct commands {
 	struct loop *loop;
 	struct world *world;
 	struct transport_run *runs;
-	struct job *undo; /* for each job that has run, one that takes it back */
+	struct job *undo; /* the undo job of each job that has run */
 	size_t undo_count, undo_cap;
 };
 
@@ -35,7 +35,7 @@ struct transport_run {
 	void *arg;
 };
 
-/* ---- what a runner would answer. No type ever runs here. ---- */
+/* ---- simulated responses of the runner; no step script is executed ---- */
 
 static void add_encoded(struct buf *out, const char *key, const char *text, size_t n)
 {
@@ -52,7 +52,7 @@ static void add_hash(struct buf *out, const char *key, const char *text)
 	buf_addf(out, "%s %s\n", key, hash);
 }
 
-static void look_at_file(struct buf *out, const char *host, const char *name)
+static void preview_file(struct buf *out, const char *host, const char *name)
 {
 	CLEANUP_FREE char *path = world_path(host, name);
 	CLEANUP(buf_finish) struct buf text = {0}, state = {0}, show = {0};
@@ -72,8 +72,9 @@ static void look_at_file(struct buf *out, const char *host, const char *name)
 	add_encoded(out, "content", buf_str(&text), text.len);
 }
 
-/* `lines` is the request. */
-static int look(struct buf *out, const struct host *h, const struct strs *lines, struct err *e)
+/* Simulate the runner's report on the current state of each step in the request `lines`. */
+static int preview_steps(
+	struct buf *out, const struct host *h, const struct strs *lines, struct err *e)
 {
 	add_hash(out, "boundary", h->boundary);
 	for (size_t i = 1; i < lines->n && *lines->v[i]; i++) {
@@ -88,7 +89,7 @@ static int look(struct buf *out, const struct host *h, const struct strs *lines,
 				"services and containers");
 		buf_adds(out, "step\n");
 		if (str_eq(words.v[0], TYPE_FILE)) {
-			look_at_file(out, h->name, words.v[2]);
+			preview_file(out, h->name, words.v[2]);
 			continue;
 		}
 		show = xasprintf(i > 1 ? "revert %s %s\nrollback it is %sed again"
@@ -114,7 +115,7 @@ static int inspect(struct buf *out, const struct host *h, const char *request, s
 	return 0;
 }
 
-/* Add the step that undoes it to `undo`, unless that is NULL. */
+/* Simulate a step, and append its inverse to `undo` unless that is NULL. */
 static int run_step(struct world *w, const struct job *j, const struct job_step *s,
 	struct job *undo, struct err *e)
 {
@@ -162,7 +163,8 @@ static int undo_job(struct buf *out, struct commands *c, const char *name, struc
 	return 0;
 }
 
-static int run(struct transport_result *r, struct commands *c, const struct transport_spec *spec)
+static int answer_request(
+	struct transport_result *r, struct commands *c, const struct transport_spec *spec)
 {
 	CLEANUP_FREE char *input = xstrndup(spec->input ? spec->input : "", spec->input_len);
 	CLEANUP(strs_finish) struct strs lines = {0}, words = {0};
@@ -176,7 +178,7 @@ static int run(struct transport_result *r, struct commands *c, const struct tran
 		return err_set(e, ERR_REFUSED, "the demo runs no commands");
 	buf_adds(&r->out, "opsdeck-host " RUNNER_VERSION "\n");
 	if (str_eq(words.v[1], "preview"))
-		return look(&r->out, spec->host, &lines, e);
+		return preview_steps(&r->out, spec->host, &lines, e);
 	if (str_eq(words.v[1], "inspect"))
 		return inspect(&r->out, spec->host, lines.v[1], e);
 	if (str_eq(words.v[1], "start"))
@@ -186,8 +188,6 @@ static int run(struct transport_result *r, struct commands *c, const struct tran
 	buf_adds(&r->out, "idle end kept\n");
 	return 0;
 }
-
-/* ---- the transport ---- */
 
 static void cancel(struct transport_run *r)
 {
@@ -219,7 +219,7 @@ static struct transport_run *start(
 	if (r->next)
 		r->next->link = &r->next;
 	c->runs = r;
-	r->result.started = r->result.ended = run(&r->result, c, spec) == 0;
+	r->result.started = r->result.ended = answer_request(&r->result, c, spec) == 0;
 	r->timer = loop_timer_add(c->loop, 0, deliver, r);
 	return r;
 }

@@ -10,7 +10,7 @@ struct loop;
 struct transport;
 struct world;
 
-/* Both arguments must outlive the transport. */
+/* Create the demo's transport. Both arguments must outlive it. */
 struct transport *commands_transport_new(struct loop *loop, struct world *w);
 
 #endif

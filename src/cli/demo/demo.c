@@ -18,7 +18,7 @@
 #include "cli/demo/story.h"
 #include "config/estate.h"
 
-/* In memory if possible: the past is hundreds of transactions, and each waits for the disk. */
+/* Create the demo's directory, on tmpfs if possible: startup commits hundreds of transactions. */
 static int make_dir(struct demo *d, struct err *e)
 {
 	const char *parent = getenv("TMPDIR");
@@ -33,7 +33,7 @@ static int make_dir(struct demo *d, struct err *e)
 	return rc;
 }
 
-static void leave_home(const char *directory)
+static void isolate_environment(const char *directory)
 {
 	setenv("HOME", directory, 1);
 	setenv("TMPDIR", directory, 1);
@@ -44,7 +44,7 @@ static void leave_home(const char *directory)
 	tzset();
 }
 
-/* In a session of its own, it outlives a cockpit that is killed, and can clean up after it. */
+/* Run the server in its own session, so that it can clean up even if the cockpit is killed. */
 static _Noreturn void run_server(const struct demo *d, int line, bool stopped)
 {
 	CLEANUP_FREE char *data = realpath(estate_datadir(), NULL);
@@ -100,7 +100,7 @@ int demo_start(struct demo *d, bool stopped, struct err *e)
 	d->socket = path_join(d->directory, DIR_OPERATOR ".sock");
 	d->visit = path_join(d->directory, DIR_VISIT);
 	d->clock = demo_clock_new();
-	leave_home(d->directory);
+	isolate_environment(d->directory);
 	return start_server(d, stopped, e);
 }
 

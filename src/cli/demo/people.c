@@ -20,7 +20,7 @@ static void on_connect(void *arg, int fd, short revents)
 {
 	struct person *p = arg;
 	int conn = accept4(fd, NULL, NULL, SOCK_CLOEXEC | SOCK_NONBLOCK);
-	long uid = (long)geteuid() + (p->role != ROLE_OPERATOR); /* the two must differ */
+	long uid = (long)geteuid() + (p->role != ROLE_OPERATOR); /* a distinct uid for each role */
 
 	(void)revents;
 	if (conn >= 0)
@@ -72,8 +72,8 @@ static void on_answer(void *arg, const struct doc *result, const struct err *err
 		p->result = doc_copy(result);
 }
 
-/* Takes args, and sets p->result. */
-static int call(struct person *p, enum request request, struct doc *args, struct err *e)
+/* Send a request, run the server until it answers, and set p->result. Frees `args`. */
+static int call_server(struct person *p, enum request request, struct doc *args, struct err *e)
 {
 	doc_free(p->result);
 	p->result = NULL;
@@ -104,18 +104,18 @@ int person_sweep(struct person *p, const struct strs *hosts, struct err *e)
 	struct doc *args = doc_new_map();
 
 	doc_set_strs(args, "hosts", hosts);
-	return call(p, REQUEST_SWEEP, args, e);
+	return call_server(p, REQUEST_SWEEP, args, e);
 }
 
 int person_adopt(struct person *p, const char *why, struct err *e)
 {
 	struct doc *args;
 
-	if (call(p, REQUEST_REVIEW_ADOPT, doc_new_map(), e))
+	if (call_server(p, REQUEST_REVIEW_ADOPT, doc_new_map(), e))
 		return -1;
 	args = args_with("review_hash", doc_get_str(p->result, "review_hash", ""));
 	doc_set_str(args, "reason", why);
-	return call(p, REQUEST_ADOPT, args, e);
+	return call_server(p, REQUEST_ADOPT, args, e);
 }
 
 int person_propose(struct person *p, const struct doc *proposal, struct err *e)
@@ -123,20 +123,20 @@ int person_propose(struct person *p, const struct doc *proposal, struct err *e)
 	CLEANUP(buf_finish) struct buf text = {0};
 
 	yaml_write(&text, proposal);
-	return call(p, REQUEST_PROPOSE, args_with("proposal", buf_str(&text)), e);
+	return call_server(p, REQUEST_PROPOSE, args_with("proposal", buf_str(&text)), e);
 }
 
 int person_approve(struct person *p, const char *id, const char *why, struct err *e)
 {
 	struct doc *args;
 
-	if (call(p, REQUEST_REVIEW, args_with("id", id), e))
+	if (call_server(p, REQUEST_REVIEW, args_with("id", id), e))
 		return -1;
 	args = args_with("id", id);
 	doc_set_str(args, "plan", doc_get_str(p->result, "plan", ""));
 	doc_set_str(args, "review_hash", doc_get_str(p->result, "review_hash", ""));
 	doc_set_str(args, "reason", why);
-	return call(p, REQUEST_APPROVE, args, e);
+	return call_server(p, REQUEST_APPROVE, args, e);
 }
 
 int person_reject(struct person *p, const char *id, const char *why, struct err *e)
@@ -144,5 +144,5 @@ int person_reject(struct person *p, const char *id, const char *why, struct err 
 	struct doc *args = args_with("id", id);
 
 	doc_set_str(args, "reason", why);
-	return call(p, REQUEST_REJECT, args, e);
+	return call_server(p, REQUEST_REJECT, args, e);
 }

@@ -22,9 +22,9 @@ struct person {
 	struct loop_io *io;
 	struct client *client;
 
-	/* The last request. */
+	/* The outcome of the last request. */
 	bool answered;
-	struct doc *result; /* NULL if it failed */
+	struct doc *result; /* NULL if the request failed */
 	struct err error;
 };
 

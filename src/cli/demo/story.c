@@ -24,7 +24,7 @@
 #include "server/server.h"
 #include "store/write.h"
 
-#define GLANCE_MS 250 /* how often to read the clock, which a script may move */
+#define POLL_MS 250 /* how often to read the clock, which a script may move */
 #define AGE_MS 60000
 #define FINISH_MS 120000
 
@@ -35,8 +35,8 @@ struct story {
 	struct server_core *core;
 	struct world world;
 	struct person mira, wren;
-	struct loop_io *line; /* NULL once it is closed */
-	int64_t now_ms;	      /* where the past ends */
+	struct loop_io *line; /* watches the cockpit's socket; NULL once that is closed */
+	int64_t now_ms;	      /* the story's time when the cockpit opens */
 	bool present;
 };
 
@@ -44,8 +44,6 @@ static void jump_to(struct story *s, int64_t at_ms)
 {
 	demo_clock_skip(s->clock, at_ms - clock_wall(s->clock));
 }
-
-/* ---- events ---- */
 
 static int age_all(struct story *s, struct err *e)
 {
@@ -75,7 +73,7 @@ static int sweep(struct story *s, const struct doc *scenes, struct err *e)
 	return person_sweep(&s->mira, &hosts, e);
 }
 
-static int happen(struct story *s, const struct doc *event, struct err *e)
+static int play_event(struct story *s, const struct doc *event, struct err *e)
 {
 	const char *why = doc_get_str(event, "why", "");
 
@@ -90,8 +88,8 @@ static int happen(struct story *s, const struct doc *event, struct err *e)
 	return sweep(s, doc_get(event, "sweep"), e);
 }
 
-/* False if the demo ends first. */
-static bool reach(struct story *s, int64_t at_ms)
+/* Advance the story to at_ms: jump over past time, or wait. Return false if the demo ends first. */
+static bool advance_to(struct story *s, int64_t at_ms)
 {
 	if (!s->present && at_ms > s->now_ms) {
 		s->present = true;
@@ -103,29 +101,27 @@ static bool reach(struct story *s, int64_t at_ms)
 	if (!s->present)
 		jump_to(s, at_ms);
 	while (s->line && clock_wall(s->clock) < at_ms)
-		if (!server_step(s->server, GLANCE_MS))
+		if (!server_step(s->server, POLL_MS))
 			return false;
 	return s->line;
 }
 
-static int play(struct story *s, const struct doc *events, struct err *e)
+static int play_events(struct story *s, const struct doc *events, struct err *e)
 {
 	for (size_t i = 0; i < doc_len(events); i++) {
 		const struct doc *event = doc_at(events, i);
 
-		if (!reach(s, time_from_doc(event, "at")))
+		if (!advance_to(s, time_from_doc(event, "at")))
 			return 0;
-		/* In the present, the operator may have cancelled the sweep. */
-		if (happen(s, event, e) && !s->present)
+		/* Ignore errors once the cockpit is open: the user may have cancelled the sweep. */
+		if (play_event(s, event, e) && !s->present)
 			return err_prefix(e, "demo/story.yml:%d", doc_line(event));
 	}
-	while (reach(s, clock_wall(s->clock) + AGE_MS))
+	while (advance_to(s, clock_wall(s->clock) + AGE_MS))
 		if (age_all(s, e))
 			return -1;
 	return 0;
 }
-
-/* ---- the beginning and the end ---- */
 
 static void on_line_closed(void *arg, int fd, short revents)
 {
@@ -143,7 +139,7 @@ static void finish_requests(struct story *s)
 	int64_t end = clock_mono(s->clock) + FINISH_MS;
 
 	while ((s->core->holds || socket_is_busy(s->core->socket)) && clock_mono(s->clock) < end &&
-		server_step(s->server, GLANCE_MS))
+		server_step(s->server, POLL_MS))
 		;
 }
 
@@ -173,7 +169,7 @@ static int start_server(struct story *s, struct err *e)
 	return s->core->estate ? 0 : err_set(e, ERR_INPUT, "demo/ops is not a valid ops repo");
 }
 
-/* As the cockpit would have left it (ui/rows/visit.h). */
+/* Write the time of the operator's last visit, in the cockpit's format (ui/rows/visit.h). */
 static int write_visit(int64_t at_ms, struct err *e)
 {
 	CLEANUP_FREE char *text = xasprintf("%lld\n%lld\n", (long long)at_ms, (long long)INT64_MAX);
@@ -181,7 +177,7 @@ static int write_visit(int64_t at_ms, struct err *e)
 	return file_write(DIR_VISIT, text, strlen(text), 0600, e);
 }
 
-static int run(struct story *s, const struct doc *story, struct err *e)
+static int run_story(struct story *s, const struct doc *story, struct err *e)
 {
 	const struct doc *events = doc_get(story, "events");
 
@@ -193,13 +189,14 @@ static int run(struct story *s, const struct doc *story, struct err *e)
 			s->core->store, doc_get_int(story, "earlier_proposals", 0), e) ||
 		world_create(&s->world, s->core->estate, e) ||
 		person_init(&s->mira, s->server, DIR_OPERATOR, ROLE_OPERATOR, e) ||
-		person_init(&s->wren, s->server, DIR_AGENT, ROLE_AGENT, e) || play(s, events, e))
+		person_init(&s->wren, s->server, DIR_AGENT, ROLE_AGENT, e) ||
+		play_events(s, events, e))
 		return -1;
 	finish_requests(s);
 	return 0;
 }
 
-/* NULL on error. Caller frees. */
+/* Parse a YAML file of the demo. Returns NULL on error. Caller frees. */
 static struct doc *read_data(const char *data, const char *name, struct err *e)
 {
 	CLEANUP_FREE char *path = path_join(data, name);
@@ -219,7 +216,7 @@ int story_play(const struct story_spec *spec, struct err *e)
 	CLEANUP(doc_freep)
 	struct doc *story = hosts ? read_data(spec->data, "demo/story.yml", e) : NULL;
 	struct story s = {.spec = spec, .clock = clock, .world = {.data = hosts, .clock = clock}};
-	int rc = story ? run(&s, story, e) : -1;
+	int rc = story ? run_story(&s, story, e) : -1;
 
 	person_finish(&s.mira);
 	person_finish(&s.wren);

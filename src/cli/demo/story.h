@@ -14,8 +14,8 @@ struct story_spec {
 	const char *directory; /* the working directory; absolute, like `data` */
 	const char *data;      /* opsdeck's data directory, which has demo/ */
 	struct demo_clock *clock;
-	bool stopped; /* leave the clock stopped in the present */
-	int line;     /* a socket; gets one byte when the present is reached */
+	bool stopped; /* do not start the clock after replaying past events */
+	int line;     /* socket that gets one byte when past events are replayed */
 };
 
 /* Serve until the other end of spec->line is closed. Fails if the demo's data cannot be read, the

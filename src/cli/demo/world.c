@@ -26,8 +26,8 @@ char *world_path(const char *host, const char *path)
 	return xasprintf("hosts/%s/root%s", host, path);
 }
 
-/* Unlike file_write, this does not wait for the disk. */
-static int put(const char *path, const char *text, mode_t mode, struct err *e)
+/* Write a file. Unlike file_write, do not sync it to disk. */
+static int write_unsynced(const char *path, const char *text, mode_t mode, struct err *e)
 {
 	int fd, rc = 0;
 
@@ -125,7 +125,7 @@ static int put_sample(
 	CLEANUP(buf_finish) struct buf out = {0};
 
 	add_sample(&out, text, host, clock_wall(w->clock));
-	return put(path, buf_str(&out), 0600, e);
+	return write_unsynced(path, buf_str(&out), 0600, e);
 }
 
 int world_age(const struct world *w, const char *host, struct err *e)
@@ -141,8 +141,6 @@ int world_age(const struct world *w, const char *host, struct err *e)
 	}
 	return 0;
 }
-
-/* ---- scenes ---- */
 
 /* Record the sample of the check sudoers again, after the host's files have changed. */
 static int record_sudoers(const char *host, struct err *e)
@@ -164,7 +162,7 @@ static int set_file(const char *host, const char *name, const char *text, struct
 
 	if (dir_make(dir, 0755, e))
 		return -1;
-	return put(path, text, str_starts(name, SUDOERS) ? 0440 : 0644, e);
+	return write_unsynced(path, text, str_starts(name, SUDOERS) ? 0440 : 0644, e);
 }
 
 int world_set_file(const char *host, const char *name, const char *text, struct err *e)
@@ -197,8 +195,8 @@ static const struct doc *scene_named(const struct world *w, const char *name)
 	return doc_get(doc_get(w->data, "scenes"), name);
 }
 
-/* `scene` may be NULL. */
-static int show(struct world *w, const char *host, const struct doc *scene, struct err *e)
+/* Write the files and samples of a scene, which may be NULL, to a host's directory. */
+static int write_scene(struct world *w, const char *host, const struct doc *scene, struct err *e)
 {
 	bool sudoers = false;
 
@@ -217,7 +215,7 @@ int world_show(struct world *w, const char *host, const char *scene, struct err 
 {
 	if (!scene_named(w, scene))
 		return err_set(e, ERR_INPUT, "demo/hosts.yml has no scene \"%s\"", scene);
-	return show(w, host, scene_named(w, scene), e);
+	return write_scene(w, host, scene_named(w, scene), e);
 }
 
 static bool file_has(const char *host, const char *name, const char *part)
@@ -242,8 +240,6 @@ int world_restart(struct world *w, const char *host, const char *unit, struct er
 	return 0;
 }
 
-/* ---- the beginning ---- */
-
 /* A host does not have the programs for which no scene gave it a sample. */
 static int mark_absent(const struct host *h, const struct check *c, struct err *e)
 {
@@ -252,7 +248,7 @@ static int mark_absent(const struct host *h, const struct check *c, struct err *
 			xasprintf("hosts/%s/%s.%s.out", h->name, c->name, c->commands[i].name);
 		CLEANUP_FREE char *status = xasprintf("%.*s.rc", (int)strlen(out) - 4, out);
 
-		if (!file_exists(out) && put(status, "absent", 0600, e))
+		if (!file_exists(out) && write_unsynced(status, "absent", 0600, e))
 			return -1;
 	}
 	return 0;
@@ -266,7 +262,8 @@ static int create_host(
 	if (set_file(h->name, SUDOERS_FILE, lines, e))
 		return -1;
 	for (size_t i = 0; i <= h->tags.n; i++)
-		if (show(w, h->name, scene_named(w, i < h->tags.n ? h->tags.v[i] : h->name), e))
+		if (write_scene(
+			    w, h->name, scene_named(w, i < h->tags.n ? h->tags.v[i] : h->name), e))
 			return -1;
 	for (size_t i = 0; i < c->check_count; i++)
 		if (check_applies(&c->checks[i], h) && mark_absent(h, &c->checks[i], e))

@@ -15,9 +15,9 @@ struct doc;
 struct estate;
 
 struct world {
-	const struct doc *data; /* demo/hosts.yml */
+	const struct doc *data; /* the parsed demo/hosts.yml */
 	const struct clock *clock;
-	struct doc *templates; /* by path, the samples that depend on the time */
+	struct doc *templates; /* templates of time-dependent samples, by path */
 };
 
 /* Create the directories of all hosts, each with the scenes that are named after it or its tags. */
@@ -33,7 +33,7 @@ int world_age(const struct world *w, const char *host, struct err *e) WARN_UNUSE
 /* Write a host's file with this absolute path, or with NULL remove it. */
 int world_set_file(const char *host, const char *name, const char *text, struct err *e) WARN_UNUSED;
 
-/* Where a host's file with this absolute path is. Heap. */
+/* Where a host's file with this absolute path is. Caller frees. */
 char *world_path(const char *host, const char *path);
 
 #endif

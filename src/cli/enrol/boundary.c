@@ -13,10 +13,12 @@
 #include "config/upgrade.h"
 #include "model/fleet/inspect_topic.h"
 
-#define OFFERED_MAX 200 /* lines */
+#define OFFERED_MAX 200 /* maximum lines accepted from a host */
 
-/* The enrolment cannot see which of these exist. A final * would also match all that is in a
- * directory to which an account gives such a name. */
+/*
+ * The authorized_keys files to watch, whether or not they exist. They are spelt out, because a
+ * trailing * would also match the contents of a directory with such a name.
+ */
 static const char *const key_files[] = {"/root/.ssh/authorized_keys", "/root/.ssh/authorized_keys2",
 	"/home/*/.ssh/authorized_keys", "/home/*/.ssh/authorized_keys2"};
 
@@ -40,14 +42,14 @@ static bool may_offer(const char *line, const struct catalogue *c)
 
 static bool is_plain_path(const char *path)
 {
-	/* Any account can choose a name that the enrolment could not commit. */
+	/* Skip paths that look like secrets: any user could create one to block the commit. */
 	if (secret_scan("", path, strlen(path), NULL))
 		return false;
 	return watch_pattern_ok(path) && !strpbrk(path, "*#");
 }
 
-/* The boundary line, if any, that a watched path needs because its directory may be closed. */
-static const char *line_for(const char *path)
+/* Return the boundary permission ("read" or "hash") that a watched path needs, or NULL. */
+static const char *access_for(const char *path)
 {
 	bool is_compose = !fnmatch("*compose*.y*ml", path_base(path), 0);
 	bool closed = is_plain_path(path) && (is_compose || str_eq(path_base(path), ".env")) &&
@@ -58,7 +60,7 @@ static const char *line_for(const char *path)
 	return closed ? "hash" : NULL;
 }
 
-/* Homes and /root stay closed. */
+/* Append the default `inspect` lines. They exclude the contents of home directories and /root. */
 static void offer_inspections(struct buf *text, const struct enrol_host *h)
 {
 	/* `*` includes the topic `command`, which cannot be confined without util-linux. */
@@ -75,7 +77,7 @@ static void offer_inspections(struct buf *text, const struct enrol_host *h)
 		"inspect journal *\n");
 }
 
-static char *offer(const struct enrol *en, const struct enrol_host *h)
+static char *default_boundary(const struct enrol *en, const struct enrol_host *h)
 {
 	struct buf text = {0};
 
@@ -88,8 +90,8 @@ static char *offer(const struct enrol *en, const struct enrol_host *h)
 	for (size_t i = 0; i < sizeof key_files / sizeof *key_files; i++)
 		buf_addf(&text, "read %s\n", key_files[i]);
 	for (size_t i = 0; i < h->found_watch.n && i < OFFERED_MAX; i++)
-		if (line_for(h->found_watch.v[i]) && !strstr(buf_str(&text), h->found_watch.v[i]))
-			buf_addf(&text, "%s %s\n", line_for(h->found_watch.v[i]),
+		if (access_for(h->found_watch.v[i]) && !strstr(buf_str(&text), h->found_watch.v[i]))
+			buf_addf(&text, "%s %s\n", access_for(h->found_watch.v[i]),
 				h->found_watch.v[i]);
 	offer_inspections(&text, h);
 	return buf_take(&text);
@@ -106,7 +108,7 @@ void enrol_plan_watch(struct enrol_host *h)
 		const char *path = h->found_watch.v[i];
 
 		if (is_plain_path(path) && !strs_has(&paths, path) &&
-			(!line_for(path) || !h->boundary || strstr(boundary, path)))
+			(!access_for(path) || !h->boundary || strstr(boundary, path)))
 			strs_add(&paths, path);
 	}
 	for (size_t i = 0; i < sizeof key_files / sizeof *key_files; i++)
@@ -135,7 +137,7 @@ void enrol_plan_boundary(const struct enrol *en, struct enrol_host *h)
 	} else if (h->lacks.n) {
 		strs_addf(&h->notes, "lacks %.200s: it is watched, but cannot be changed", lacks);
 	} else {
-		h->boundary = offer(en, h);
+		h->boundary = default_boundary(en, h);
 	}
 	if (h->boundary)
 		boundary_warnings(&h->notes, h->boundary, path, en->clone.accepted->catalogue);

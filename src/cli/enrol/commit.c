@@ -15,7 +15,7 @@ int enrol_check_commit(const struct enrol *en, struct err *e)
 	return clone_check(&en->clone, &files, e);
 }
 
-static void describe(struct clone_commit *commit, const struct enrol *en)
+static void describe_commit(struct clone_commit *commit, const struct enrol *en)
 {
 	const struct enrol_host *h, *last = NULL;
 	struct buf why = {0};
@@ -48,7 +48,7 @@ int enrol_commit(struct enrol *en, struct err *e)
 	CLEANUP(clone_commit_finish) struct clone_commit commit = {0};
 
 	enrol_changed_files(&commit.files, en);
-	describe(&commit, en);
+	describe_commit(&commit, en);
 	if (fleet_edit_save(en->clone.dir, &en->work_text, &en->new_text, e) ||
 		save_boundaries(en, &commit.files, e))
 		return -1;

@@ -20,7 +20,7 @@
 
 #define NONE "-"
 #define PLAIN "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_./:@+-"
-#define SUGGESTIONS_MAX 16 /* for one program on one host */
+#define SUGGESTIONS_MAX 16 /* maximum repositories suggested per backup program and host */
 
 static const char introduction[] =
 	"opsdeck opens only the repositories that you declare.\n"
@@ -69,7 +69,7 @@ static const char *check_hours(const char *value)
 
 static const struct field {
 	const char *key, *label, *fallback;
-	const char *unset; /* the operator's word for NONE */
+	const char *unset; /* the word that the operator types to leave the field unset */
 	const char *(*check)(const char *value);
 } fields[] = {
 	{"name", "Repository", NONE, "none", check_location},
@@ -113,7 +113,7 @@ static bool ask_field(struct doc *entry, const struct field *f)
 	}
 }
 
-/* False for an entry that does not say where its password is, not even that it needs none. */
+/* True if a repository entry has a name and a password source, which may be "none". */
 static bool is_complete(const struct doc *entry)
 {
 	return doc_get(entry, "name") &&
@@ -122,7 +122,7 @@ static bool is_complete(const struct doc *entry)
 
 /* Put the entry into `declared`, which maps names to entries. Leave out a file that is "-", unless
  * the entry would then be incomplete. */
-static void declare(struct doc *declared, const struct doc *entry)
+static void declare_repository(struct doc *declared, const struct doc *entry)
 {
 	struct doc *new = doc_new_map();
 
@@ -142,7 +142,7 @@ static void declare(struct doc *declared, const struct doc *entry)
 }
 
 /* Ask until the operator types one of the words, and return it. NULL at the end of the input. */
-static const char *choose(const char *question, const char *const *words)
+static const char *ask_choice(const char *question, const char *const *words)
 {
 	for (;;) {
 		CLEANUP_FREE char *answer = console_ask(question);
@@ -166,7 +166,10 @@ static void ask_entry(struct doc *declared, const struct doc *draft, const struc
 		const struct doc *old = doc_get(declared, doc_get_str(entry, "name", ""));
 		bool same_account = str_eq(author, doc_get_str(entry, "user", NULL));
 
-		/* What one account has chosen is no default for another. */
+		/*
+		 * Do not offer values from one unprivileged account as defaults for another
+		 * account.
+		 */
 		if (!same_account && !str_eq(author, "root"))
 			doc_set_str(entry, f->key, NONE);
 		if (doc_get(old, f->key))
@@ -174,7 +177,7 @@ static void ask_entry(struct doc *declared, const struct doc *draft, const struc
 		if (!ask_field(entry, f))
 			return;
 	}
-	declare(declared, entry);
+	declare_repository(declared, entry);
 }
 
 /* True if the suggestion is valid, and is not about a repository that is declared already. */
@@ -198,7 +201,7 @@ static bool is_worth_asking(const struct doc *declared, const struct doc *draft)
 						     doc_get_str(draft, "user", NULL)));
 }
 
-static void offer(struct doc *declared, const struct doc *draft, const char *program)
+static void offer_suggestion(struct doc *declared, const struct doc *draft, const char *program)
 {
 	const char *job = doc_get_str(draft, "job", ""), *answer;
 
@@ -218,10 +221,10 @@ static void offer(struct doc *declared, const struct doc *draft, const char *pro
 		if (doc_get(draft, f->key))
 			out_printf("  %s: %s\n", f->label, value);
 	}
-	answer = choose("Declare it? Type yes, no or edit:",
+	answer = ask_choice("Declare it? Type yes, no or edit:",
 		(const char *const[]){"yes", "no", "edit", NULL});
 	if (str_eq(answer, "yes"))
-		declare(declared, draft);
+		declare_repository(declared, draft);
 	else if (str_eq(answer, "edit"))
 		ask_entry(declared, draft, fields);
 }
@@ -238,7 +241,7 @@ static bool ask_further(struct doc *declared, const char *program)
 		return false;
 	name = doc_get_str(entry, "name", "");
 	if (doc_type(doc_get(declared, name)) != DOC_NULL)
-		answer = choose("  It is declared already. Type change or remove:",
+		answer = ask_choice("  It is declared already. Type change or remove:",
 			(const char *const[]){"change", "remove", NULL});
 	if (str_eq(answer, "remove"))
 		doc_set(declared, name, doc_new_null());
@@ -304,7 +307,7 @@ static void write_list(
 	set_tag(h, tag, doc_len(list));
 }
 
-/* A repository is opened only every few hours. backup-presence notices sooner that it is gone. */
+/* Add a local repository to backup-presence, which notices its loss sooner than the full check. */
 static void watch_presence(struct enrol_host *h, const char *name, const struct doc *entry)
 {
 	CLEANUP(doc_freep) struct doc *watched = read_list(h, "backup_repos");
@@ -327,7 +330,7 @@ static bool is_settled(const struct doc *declared)
 }
 
 /* Ask about each suggestion, each entry that is incomplete, and then for further repositories. */
-static void interview(struct doc *declared, const struct doc *drafts, const char *program)
+static void ask_repositories(struct doc *declared, const struct doc *drafts, const char *program)
 {
 	/* A job that names no repository is probably one that the operator has dealt with. */
 	bool only_named = is_settled(declared);
@@ -337,7 +340,7 @@ static void interview(struct doc *declared, const struct doc *drafts, const char
 	for (size_t i = 0; i < doc_len(drafts) && i < SUGGESTIONS_MAX; i++)
 		if (is_worth_asking(declared, doc_at(drafts, i)) &&
 			(!only_named || doc_get(doc_at(drafts, i), "name")))
-			offer(declared, doc_at(drafts, i), program);
+			offer_suggestion(declared, doc_at(drafts, i), program);
 	for (size_t i = 0; i < doc_len(declared); i++) {
 		CLEANUP(doc_freep) struct doc *draft = doc_new_map();
 
@@ -351,7 +354,7 @@ static void interview(struct doc *declared, const struct doc *drafts, const char
 		continue;
 }
 
-/* `enrol --all` does not ask again about a host whose repositories are settled. */
+/* Decide whether to ask about backups. `enrol --all` skips hosts whose entries are complete. */
 static bool should_ask(const struct enrol *en, const struct enrol_host *h, const char *program,
 	const struct doc *declared)
 {
@@ -372,7 +375,7 @@ void enrol_declare_repositories(const struct enrol *en, struct enrol_host *h)
 
 		if (should_ask(en, h, program, declared)) {
 			out_printf("\n%s has %s. %s", h->name, program, introduction);
-			interview(declared, doc_value(h->repositories, i), program);
+			ask_repositories(declared, doc_value(h->repositories, i), program);
 		}
 		write_list(h, param, declared, program);
 		for (size_t k = 0; k < doc_len(declared); k++)

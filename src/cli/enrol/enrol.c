@@ -19,9 +19,7 @@ static bool any_left(const struct enrol *en)
 	return enrol_next(en, &(size_t){0});
 }
 
-/* ---- looking ---- */
-
-static int survey(struct enrol *en, struct err *e)
+static int survey_hosts(struct enrol *en, struct err *e)
 {
 	if (enrol_choose(en, e))
 		return -1;
@@ -41,7 +39,7 @@ static bool show_fleet(struct buf *out, const struct enrol *en)
 	return clone_diff(out, &en->clone, &files);
 }
 
-static int confirm(struct enrol *en, struct err *e)
+static int confirm_plan(struct enrol *en, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf details = {.max = (size_t)-1}, summary = {.max = (size_t)-1};
 	bool edits = show_fleet(&details, en), installs = enrol_show_install(&details, en);
@@ -51,9 +49,7 @@ static int confirm(struct enrol *en, struct err *e)
 		en->options->assume_yes || !(edits || installs), e);
 }
 
-/* ---- changing ---- */
-
-static int sweep(const struct enrol *en, struct err *e)
+static int sweep_hosts(const struct enrol *en, struct err *e)
 {
 	return client_call(
 		en->clone.client, REQUEST_SWEEP, enrol_affected(en), NULL, NULL, NULL, e);
@@ -74,7 +70,7 @@ static void set_key_lines(struct doc *args, const struct enrol *en)
 	doc_set_strs(args, "keys", &all);
 }
 
-/* Name the watched files whose text the adoption releases only because the boundary opens them. */
+/* Warn about non-public files whose contents go into git because the boundary allows reading. */
 static void add_closed_files(struct buf *out, const struct enrol *en, const char *details)
 {
 	const struct enrol_host *h;
@@ -86,8 +82,9 @@ static void add_closed_files(struct buf *out, const struct enrol *en, const char
 
 			if (strstr(h->boundary, line) && strstr(details, path) &&
 				!strstr(path, "authorized_keys"))
-				buf_addf(out, "  not public on %s, so read it first: %s\n", h->name,
-					path);
+				buf_addf(out,
+					"  not public on %s, so check it for secrets first: %s\n",
+					h->name, path);
 		}
 }
 
@@ -112,7 +109,7 @@ static int summarize_adoption(struct buf *out, const struct doc *answer, struct 
 }
 
 /* Adopt only what has no reference yet, and our own keys: a second run must not hide drift. */
-static int adopt(struct enrol *en, struct err *e)
+static int adopt_references(struct enrol *en, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *review = NULL, *result = NULL;
 	CLEANUP(buf_finish) struct buf text = {0}, summary = {0};
@@ -139,14 +136,14 @@ static int adopt(struct enrol *en, struct err *e)
 		"Written by `opsdeck host enrol`: the state in which the hosts were found.");
 	if (sign_call(
 		    en->clone.client, REQUEST_ADOPT, args, en->clone.dir, NULL, NULL, &result, e) ||
-		sweep(en, e))
+		sweep_hosts(en, e))
 		return -1;
 	return clone_pull(&en->clone, e);
 }
 
-static int change(struct enrol *en, struct err *e)
+static int apply_plan(struct enrol *en, struct err *e)
 {
-	if (confirm(en, e))
+	if (confirm_plan(en, e))
 		return -1;
 	out_printf("Installing ...\n");
 	fflush(stdout);
@@ -166,7 +163,7 @@ static int change(struct enrol *en, struct err *e)
 		return -1;
 	if (!any_left(en))
 		return 0;
-	return sweep(en, e) ? -1 : adopt(en, e);
+	return sweep_hosts(en, e) ? -1 : adopt_references(en, e);
 }
 
 int enrol_run(struct doc **report, struct client *client, const struct enrol_options *options,
@@ -175,8 +172,8 @@ int enrol_run(struct doc **report, struct client *client, const struct enrol_opt
 	CLEANUP(enrol_finish) struct enrol en = {0};
 
 	*report = NULL;
-	if (enrol_init(&en, client, options, e) || survey(&en, e) ||
-		(any_left(&en) && change(&en, e)))
+	if (enrol_init(&en, client, options, e) || survey_hosts(&en, e) ||
+		(any_left(&en) && apply_plan(&en, e)))
 		return -1;
 	return enrol_report(report, &en, e);
 }

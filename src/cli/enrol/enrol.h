@@ -2,7 +2,7 @@
  * Enrolment brings hosts into the fleet. This directory decides how a new host is reached and its
  * key trusted, which logins, tags, sudoers file and boundary it gets, and what is written to
  * fleet.yml. It logs in with the operator's own ssh, and shows every change before it makes it.
- * Read steps.h next. permit.h uses the same way to a host when a change needs a permit.
+ * Read steps.h next. permit.h logs in the same way when a change needs a permit.
  */
 #ifndef OPSDECK_CLI_ENROL_ENROL_H
 #define OPSDECK_CLI_ENROL_ENROL_H
@@ -15,15 +15,15 @@
 struct client;
 struct doc;
 
-/* All borrowed. */
+/* Options for enrolment. All strings are borrowed. */
 struct enrol_options {
-	char *const *hosts; /* as the operator's ssh or fleet.yml names them */
+	char *const *hosts; /* host names from ssh_config or fleet.yml */
 	size_t host_count;
-	bool all;		/* every host of the fleet instead */
+	bool all;		/* enrol all hosts of fleet.yml instead of `hosts` */
 	bool no_sudo;		/* never call sudo on the hosts */
-	bool keep_sudo;		/* a host with `sudo: none` stays so, although it is named */
+	bool keep_sudo;		/* keep `sudo: none` even for hosts that are named */
 	bool assume_yes;	/* do not ask, except about unknown host keys */
-	const char *ssh_config; /* NULL = the operator's own */
+	const char *ssh_config; /* NULL = the operator's default ssh_config */
 
 	const char *worktree; /* the operator's clone of the ops repo; NULL if there is none */
 	const char *state;    /* the server's state directory */
@@ -39,15 +39,16 @@ int enrol_run(struct doc **report, struct client *client, const struct enrol_opt
 	struct err *e) WARN_UNUSED;
 
 /*
- * The next two work on the one host in `options`, and commit with `reason`, which may be NULL. They
- * fail with ERR_CONFLICT while a proposal for it is open, and with ERR_REFUSED if the operator says
- * no.
+ * enrol_rename and enrol_remove work on the one host in `options`, and commit with `reason`, which
+ * may be NULL. They fail with ERR_CONFLICT while a proposal for it is open, and with ERR_REFUSED if
+ * the operator says no.
  */
 /* Give the host another name, and enrol it again, since its runner knows the name too. */
 int enrol_rename(struct client *client, const struct enrol_options *options, const char *to,
 	const char *reason, struct err *e) WARN_UNUSED;
-/* Take the host out of the fleet, and all that opsdeck has installed off the host. If something is
- * left, that is printed and it fails with ERR_FAIL. It also cleans a host that was removed before.
+/*
+ * Remove the host from the fleet, and uninstall opsdeck from it. If anything remains, print it and
+ * fail with ERR_FAIL. This also cleans a host that was removed earlier.
  */
 int enrol_remove(struct client *client, const struct enrol_options *options, const char *reason,
 	struct err *e) WARN_UNUSED;

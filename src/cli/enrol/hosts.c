@@ -92,9 +92,7 @@ const struct enrol_host *enrol_find(const struct enrol *en, const char *name)
 	return NULL;
 }
 
-/* ---- which hosts ---- */
-
-/* Return NULL if the name is invalid or taken. */
+/* Add a host to the enrolment. Return NULL if its name is invalid or a duplicate. */
 static struct enrol_host *add_host(struct enrol *en, const char *word)
 {
 	struct enrol_host h = {.name = import_name(word), .login = en->me};
@@ -131,9 +129,9 @@ static int add_hosts(struct enrol *en, struct err *e)
 	return 0;
 }
 
-/* ---- the way to them ---- */
+/* ---- routes to the hosts ---- */
 
-/* Follow ssh if it knows the name, and otherwise fleet.yml. */
+/* Find the route to a host: from ssh_config if that has the name, otherwise from fleet.yml. */
 static struct machine *find_machine(struct enrol *en, const char *name, struct err *e)
 {
 	const struct host *h = fleet_host(en->fleet, name);
@@ -163,21 +161,21 @@ static struct machine *find_machine(struct enrol *en, const char *name, struct e
 	return own_ssh_find(en->ssh, &to, via, e);
 }
 
-static bool same_place(const struct machine *a, const struct machine *b)
+static bool same_machine(const struct machine *a, const struct machine *b)
 {
 	return a == b || (a && b && str_eq(a->at.address, b->at.address) &&
-				 a->at.port == b->at.port && same_place(a->via, b->via));
+				 a->at.port == b->at.port && same_machine(a->via, b->via));
 }
 
 static const struct enrol_host *host_at(const struct enrol *en, const struct machine *m)
 {
 	for (size_t i = 0; i < en->host_count; i++)
-		if (same_place(en->hosts[i]->machine, m))
+		if (same_machine(en->hosts[i]->machine, m))
 			return en->hosts[i];
 	return NULL;
 }
 
-static bool leads_to(const struct host *h, const struct machine *m)
+static bool has_route_of(const struct host *h, const struct machine *m)
 {
 	bool same = str_eq(h->address, m->at.address) && h->port == m->at.port &&
 		    h->hop_count == m->depth;
@@ -191,7 +189,7 @@ static bool leads_to(const struct host *h, const struct machine *m)
 static const struct host *entry_at(const struct enrol *en, const struct machine *m)
 {
 	for (size_t i = 0; i < en->fleet->host_count; i++)
-		if (leads_to(&en->fleet->hosts[i], m))
+		if (has_route_of(&en->fleet->hosts[i], m))
 			return &en->fleet->hosts[i];
 	return NULL;
 }
@@ -204,11 +202,17 @@ static const char *add_hops(struct strs *out, struct enrol *en, struct machine *
 {
 	const struct enrol_host *h = host_at(en, m);
 	const struct host *entry = entry_at(en, m);
-	const char *name = h ? h->name : entry ? entry->name : NULL;
-	const char *login = h ? h->machine->at.user : entry ? entry->user[IDENTITY_READ] : NULL;
+	const char *name = NULL, *login = NULL;
 	bool own_keys = doc_len(en->server_keys), ipv6 = strchr(m->at.address, ':');
 	struct enrol_host *added;
 
+	if (h) {
+		name = h->name;
+		login = h->machine->at.user;
+	} else if (entry) {
+		name = entry->name;
+		login = entry->user[IDENTITY_READ];
+	}
 	/* A server with keys of its own must be let through the jump host too. */
 	if (!h && own_keys && (added = add_host(en, name ? name : m->at.name))) {
 		added->implied = true;
@@ -257,13 +261,13 @@ static void plan_route(struct enrol *en, struct enrol_host *h)
 
 /* ---- the new fleet.yml ---- */
 
-static bool is_passed(const struct enrol *en, const struct enrol_host *jump)
+static bool is_jump_host(const struct enrol *en, const struct enrol_host *jump)
 {
 	const struct enrol_host *h;
 
 	for (size_t i = 0; (h = enrol_next(en, &i));)
 		for (const struct machine *m = h->machine; m && m->via; m = m->via)
-			if (same_place(m->via, jump->machine))
+			if (same_machine(m->via, jump->machine))
 				return true;
 	return false;
 }
@@ -282,7 +286,7 @@ static char *hop_with_login(const struct enrol *en, const char *text)
 		hop.user ? strrchr(text, '@') + 1 : text);
 }
 
-/* Root's key never forwards. This also changes the entries of hosts that are not in this run. */
+/* Set the login for each jump host, since root's key may not forward. This affects all entries. */
 static void set_jump_logins(struct doc *changes, const struct enrol *en, const struct doc *entries)
 {
 	for (size_t i = 0; i < doc_len(entries); i++) {
@@ -328,7 +332,7 @@ int enrol_make_fleet(struct enrol *en, struct err *e)
 
 		if (!h->error.code && h->changes)
 			doc_set(changes, h->name, doc_copy(h->changes));
-		else if (!h->error.code || is_passed(en, h))
+		else if (!h->error.code || is_jump_host(en, h))
 			doc_set(changes, h->name, doc_copy(h->route));
 	}
 	fleet_free(en->fleet);
@@ -351,10 +355,10 @@ int enrol_make_fleet(struct enrol *en, struct err *e)
 	return 0;
 }
 
-/* Note under which names the server knows the keys on the way to a host. */
+/* Record the names under which the server stores the keys of a host and its jump hosts. */
 static void name_keys(struct enrol_host *h)
 {
-	if (h->machine && !leads_to(h->host, h->machine))
+	if (h->machine && !has_route_of(h->host, h->machine))
 		err_set(&h->error, ERR_CONFLICT,
 			"fleet.yml and ssh disagree about its jump host: enrol both together");
 	for (struct machine *m = h->machine; m && !h->error.code; m = m->via)
@@ -405,8 +409,8 @@ int enrol_check_settled(const struct enrol_options *options, const char *host, s
 		if (strs_has(&p->hosts, host) &&
 			(p->unrecorded || !proposal_state_is_final(p->state)))
 			return err_set(e, ERR_CONFLICT,
-				"%s is about %s, and is %s: settle it first; see `opsdeck proposal "
-				"show %s`",
+				"%s affects %s, and is %s: finish or close it first; see `opsdeck "
+				"proposal show %s`",
 				p->id, host, proposal_status(p), p->id);
 	}
 	return 0;

@@ -33,9 +33,7 @@ static void add_ssh_config(struct buf *out, const struct enrol *en, const struct
 		own_ssh_extras(out, en->ssh, h->machine);
 }
 
-/* ---- showing ---- */
-
-/* Takes `texts`. */
+/* Append each text under a heading that lists its hosts, and free `texts`. */
 static void show_groups(struct buf *out, struct doc *texts, const char *title)
 {
 	for (size_t i = 0; i < doc_len(texts); i++)
@@ -44,7 +42,7 @@ static void show_groups(struct buf *out, struct doc *texts, const char *title)
 	doc_free(texts);
 }
 
-/* A type of the ops repo is code that root will run, even before an approval. */
+/* Show the boundaries and the ops repo's own step types, which root runs even before approval. */
 static void show_runner(struct buf *out, const struct enrol *en)
 {
 	const struct catalogue *c = en->clone.accepted->catalogue;
@@ -56,7 +54,10 @@ static void show_runner(struct buf *out, const struct enrol *en)
 			enrol_group(boundaries, *h->boundary ? h->boundary : "(empty)\n", h->name);
 	for (size_t i = 0; doc_len(boundaries) && i < c->type_count; i++)
 		if (!c->types[i].shipped)
-			buf_addf(out, "\n--- your own kind %s, which root runs\n%s",
+			buf_addf(out,
+				"\n"
+				"--- your own step type %s, which root runs\n"
+				"%s",
 				c->types[i].name, c->types[i].script);
 	show_groups(out, boundaries, "the runner in " RUNNER_DIR ", and this boundary/HOST, for");
 }
@@ -122,8 +123,6 @@ bool enrol_show_install(struct buf *out, struct enrol *en)
 	return any;
 }
 
-/* ---- installing ---- */
-
 static int install_ssh_config(struct enrol *en, struct enrol_host *h)
 {
 	CLEANUP(buf_finish) struct buf config = {0}, script = {0};
@@ -136,7 +135,7 @@ static int install_ssh_config(struct enrol *en, struct enrol_host *h)
 	return own_sudo_run(&en->sudo, NULL, "this machine", script.data, true, NULL, &h->error);
 }
 
-/* No key line changes unless the gate has passed its test. */
+/* Install accounts, gate and keys. authorized_keys changes only after the gate passes its test. */
 void enrol_install(struct enrol *en)
 {
 	struct enrol_host *h;

@@ -19,7 +19,7 @@
 #define DEADLINE_MS 60000
 #define OUTPUT_MAX ((size_t)1 << 20)
 
-/* The machines, or the hosts, for which ssh runs side by side. */
+/* A group of machines or hosts for which ssh runs in parallel. */
 struct batch {
 	struct strs names;
 	void **v;
@@ -40,25 +40,24 @@ static void batch_finish(struct batch *b)
 
 static void ssh_failed(struct err *e, const char *name, const struct child_result *r)
 {
-	const char *said = buf_str(&r->err);
+	const char *errors = buf_str(&r->err);
 
 	if (r->timed_out)
 		err_set(e, ERR_TIMEOUT, "no answer within %d seconds", DEADLINE_MS / 1000);
 	else if (r->exit_status != SSH_FAILED)
-		own_ssh_error(e, ERR_FAIL, *said ? said : buf_str(&r->out));
-	else if (strstr(said, "REVOKED HOST KEY"))
+		own_ssh_error(e, ERR_FAIL, *errors ? errors : buf_str(&r->out));
+	else if (strstr(errors, "REVOKED HOST KEY"))
 		err_set(e, ERR_CONFLICT, "its host key is revoked: give the host a new one");
-	else if (strstr(said, "Host key verification failed"))
+	else if (strstr(errors, "Host key verification failed"))
 		err_set(e, ERR_CONFLICT,
 			"its host key has changed: find out why, then see `ssh %s` and `opsdeck "
 			"proposal review key:%s`",
 			name, name);
 	else
-		own_ssh_error(
-			e, strstr(said, "Permission denied") ? ERR_REFUSED : ERR_UNREACHABLE, said);
+		own_ssh_error(e,
+			strstr(errors, "Permission denied") ? ERR_REFUSED : ERR_UNREACHABLE,
+			errors);
 }
-
-/* ---- host keys ---- */
 
 /* Get the keys that the server trusts for a machine. If it has none, it takes m->keys. */
 static int exchange_keys(struct enrol *en, struct machine *m, const char *host, struct err *e)
@@ -98,7 +97,7 @@ static const char *first_key(const struct machine *m)
 	return known_hosts_skip_revoked(buf_str(&m->keys));
 }
 
-/* If the server has a key, take only what the operator has revoked. */
+/* Add the operator's known host keys; if the server already has a key, add only revocations. */
 static void add_own_keys(struct machine *m)
 {
 	bool has_key = first_key(m);
@@ -141,7 +140,7 @@ static void show_key(const struct machine *m)
 	}
 }
 
-/* --yes does not answer this question. */
+/* Ask the operator to confirm unknown host keys. --yes does not skip this question. */
 static void confirm_keys(const struct batch *unknown)
 {
 	size_t shown = 0;
@@ -207,8 +206,8 @@ static int confirm_new_keys(struct enrol *en, const struct batch *fetched, struc
 	return 0;
 }
 
-/* The server's keys come first, then the operator's. Other keys are fetched and shown. */
-static int settle_keys(struct enrol *en, size_t depth, struct err *e)
+/* Find trusted host keys: the server's, else the operator's, else fetch them and ask. */
+static int establish_host_keys(struct enrol *en, size_t depth, struct err *e)
 {
 	CLEANUP(batch_finish) struct batch unknown = {0};
 	const struct tool_spec spec = {.items = &unknown.names,
@@ -237,8 +236,6 @@ static int settle_keys(struct enrol *en, size_t depth, struct err *e)
 			return -1;
 	return 0;
 }
-
-/* ---- logins ---- */
 
 static void login_command(
 	struct strs *argv, struct buf *input, const struct enrol_host *h, enum own_ssh_mode mode)
@@ -291,8 +288,8 @@ static int on_login(void *arg, size_t i, struct child_result *r, struct err *e)
 	return 0;
 }
 
-/* A login by password helps only a server that has keys of its own. */
-static void after_refusal(const struct enrol *en, struct enrol_host *h)
+/* After a key login fails, try a password, if the server has its own keys to install. */
+static void try_password(const struct enrol *en, struct enrol_host *h)
 {
 	CLEANUP(child_result_finish) struct child_result r = {0};
 	CLEANUP(strs_finish) struct strs argv = {0};
@@ -334,7 +331,7 @@ static int try_logins(struct enrol *en, size_t depth, struct err *e)
 	for (size_t i = 0; i < hosts.n; i++) {
 		h = hosts.v[i];
 		if (h->error.code == ERR_REFUSED)
-			after_refusal(en, h);
+			try_password(en, h);
 		/* A jump host that refuses commands can still forward connections. */
 		if (h->machine && h->error.code != ERR_FAIL)
 			h->machine->error = h->error;
@@ -345,7 +342,7 @@ static int try_logins(struct enrol *en, size_t depth, struct err *e)
 int enrol_log_in(struct enrol *en, struct err *e)
 {
 	for (size_t depth = 0; depth <= HOPS_MAX; depth++)
-		if (settle_keys(en, depth, e) || try_logins(en, depth, e))
+		if (establish_host_keys(en, depth, e) || try_logins(en, depth, e))
 			return -1;
 	return 0;
 }

@@ -38,9 +38,7 @@ struct own_ssh {
 	size_t count;
 };
 
-/* ---- the temporary directory ---- */
-
-/* The cleaner waits for the end of its input, which comes even if we are killed. */
+/* Create the temporary directory, and a process that removes it even if opsdeck is killed. */
 static int make_dir(struct own_ssh *s, struct err *e)
 {
 	static const char script[] =
@@ -118,7 +116,7 @@ static int write_config(const struct own_ssh *s, const struct machine *m, struct
 {
 	static const char fixed[] =
 		"IgnoreUnknown *\nBatchMode yes\nLogLevel ERROR\n"
-		"StrictHostKeyChecking yes\n" /* for each hop */
+		"StrictHostKeyChecking yes\n" /* also for jump hosts */
 		"HostKeyAlias " KEYS_ALIAS "\nGlobalKnownHostsFile /dev/null\n"
 		"KnownHostsCommand none\nVerifyHostKeyDNS no\nCheckHostIP no\n"
 		"NoHostAuthenticationForLocalhost no\nUpdateHostKeys no\n"
@@ -141,18 +139,16 @@ static int write_config(const struct own_ssh *s, const struct machine *m, struct
 	return write_file(m, "conf", &text, e);
 }
 
-/* ---- what ssh knows ---- */
-
 int own_ssh_error(struct err *e, enum err_code code, const char *printed)
 {
-	const char *last = "it failed without a message";
+	const char *last = "the command failed without a message";
 
 	for (const char *at = printed; *(at += strspn(at, " \r\n")); at += strcspn(at, "\r\n"))
 		last = at;
 	return err_set(e, code, "%.*s", (int)strcspn(last, "\r\n"), last);
 }
 
-/* Heap, or NULL with an error. */
+/* Return the output of `ssh -G` for a host, or NULL on error. Caller frees. */
 static char *settings_of(const char *file, const struct hop *to, struct err *e)
 {
 	CLEANUP(child_result_finish) struct child_result r = {0};
@@ -181,7 +177,7 @@ static char *settings_of(const char *file, const struct hop *to, struct err *e)
 	return settings;
 }
 
-static int read_place(struct machine *m, struct err *e)
+static int read_address(struct machine *m, struct err *e)
 {
 	char *port = ssh_config_value(m->settings, "port");
 	long long number = 0;
@@ -199,7 +195,7 @@ static int read_place(struct machine *m, struct err *e)
 	return 0;
 }
 
-static struct machine *find(
+static struct machine *find_machine(
 	struct own_ssh *s, const struct hop *to, struct machine *via, int level, struct err *e);
 
 static int read_jumps(struct own_ssh *s, struct machine *m, int level, struct err *e)
@@ -215,15 +211,16 @@ static int read_jumps(struct own_ssh *s, struct machine *m, int level, struct er
 			return err_set(e, ERR_INPUT, "ProxyJump %.80s is not [USER@]HOST[:PORT]",
 				texts.v[i]);
 		if (level > HOPS_MAX)
-			return err_set(e, ERR_INPUT, "its jump hosts lead in a circle");
-		m->via = find(s, &hop, m->via, level + 1, e);
+			return err_set(e, ERR_INPUT,
+				"its jump hosts form a loop: check ProxyJump in your ssh_config");
+		m->via = find_machine(s, &hop, m->via, level + 1, e);
 		if (!m->via)
 			return -1;
 	}
 	return 0;
 }
 
-static struct machine *find(
+static struct machine *find_machine(
 	struct own_ssh *s, const struct hop *to, struct machine *via, int level, struct err *e)
 {
 	struct machine *m = xcalloc(1, sizeof *m), *same = s->first;
@@ -231,7 +228,7 @@ static struct machine *find(
 
 	*m = (struct machine){
 		.at.name = xstrdup(to->name), .via = via, .settings = settings_of(s->file, to, e)};
-	ok = m->settings && !read_place(m, e) && (via || !read_jumps(s, m, level, e));
+	ok = m->settings && !read_address(m, e) && (via || !read_jumps(s, m, level, e));
 	m->depth = m->via ? m->via->depth + 1 : 0;
 	m->files = xasprintf("%s/%zu", s->dir, s->count++);
 	if (ok && m->depth > HOPS_MAX)
@@ -250,7 +247,7 @@ static struct machine *find(
 struct machine *own_ssh_find(
 	struct own_ssh *s, const struct hop *to, struct machine *via, struct err *e)
 {
-	return find(s, to, via, 0, e);
+	return find_machine(s, to, via, 0, e);
 }
 
 struct machine *own_ssh_machines(const struct own_ssh *s)
@@ -303,8 +300,6 @@ void own_ssh_extras(struct buf *out, struct own_ssh *s, const struct machine *m)
 	}
 }
 
-/* ---- host keys ---- */
-
 static void keys_in_file(struct buf *out, const char *path, const char *host, int port)
 {
 	CLEANUP(known_hosts_freep) struct known_hosts *known = known_hosts_new();
@@ -344,8 +339,6 @@ void own_ssh_fetched_key(struct buf *out, const struct machine *m)
 
 	keys_in_file(out, path, KEYS_ALIAS, KEYS_PORT);
 }
-
-/* ---- commands ---- */
 
 void own_ssh_command(struct strs *argv, struct buf *input, const struct machine *m,
 	enum own_ssh_mode mode, const char *script)

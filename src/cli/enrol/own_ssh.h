@@ -16,13 +16,13 @@
 struct own_ssh;
 
 struct machine {
-	struct hop at;	     /* name: what ssh is given; key_name is for the caller to set */
+	struct hop at;	     /* at.name is passed to ssh; the caller sets at.key_name */
 	struct machine *via; /* its jump host, or NULL */
-	size_t depth;	     /* jump hosts before it */
+	size_t depth;	     /* number of jump hosts before this machine */
 	char *settings;	     /* what `ssh -G` printed */
-	char *files;	     /* path of its files, without the suffix */
-	struct buf keys;     /* the trusted ones, as known_hosts lines for KEYS_ALIAS */
-	struct err error;    /* why it is not trusted */
+	char *files;	     /* path prefix of the machine's temporary files */
+	struct buf keys;     /* trusted host keys, as known_hosts lines for KEYS_ALIAS */
+	struct err error;    /* why the machine is not trusted or not reachable */
 	struct machine *next;
 };
 
@@ -33,7 +33,7 @@ void own_ssh_free(struct own_ssh *s);
 
 /* The name as a Host line spells it, or NULL if there is no such line. */
 const char *own_ssh_alias(const struct own_ssh *s, const char *name);
-/* The same, or else a former name of the host whose Host line still leads to `address`. */
+/* Like own_ssh_alias, but also try former names whose Host line still resolves to `address`. */
 const char *own_ssh_alias_at(const struct own_ssh *s, const char *name, const struct strs *formerly,
 	const char *address);
 /* Ask ssh how it reaches to->name. A user, a port and `via` override its configuration. Connects to
@@ -58,8 +58,10 @@ enum own_ssh_mode {
 	OWN_SSH_FETCH, /* only fetch the host key */
 };
 
-/* Make the command that runs a POSIX script on a machine, or with NULL on this one. The script gets
- * what follows `input` on stdin. */
+/*
+ * Build the command that runs a POSIX script on a machine, or locally if `m` is NULL. Anything sent
+ * after `input` becomes the script's standard input.
+ */
 void own_ssh_command(struct strs *argv, struct buf *input, const struct machine *m,
 	enum own_ssh_mode mode, const char *script);
 /* Set an error to the last line that a command printed, and return -1. */

@@ -17,9 +17,9 @@
 
 #define PROMPT "<opsdeck:password>"
 #define STARTED "<opsdeck:started>"
-#define DEADLINE_MS 120000 /* for an answer to what we sent */
+#define DEADLINE_MS 120000 /* time to wait for the host's response */
 #define OUTPUT_MAX ((size_t)1 << 20)
-#define ARGUMENT_MAX ((size_t)32 << 10) /* Linux allows 128 KiB */
+#define ARGUMENT_MAX ((size_t)32 << 10) /* longest script in argv; Linux allows 128 KiB */
 
 struct dialogue {
 	struct own_sudo *shared;
@@ -27,10 +27,9 @@ struct dialogue {
 	const struct machine *machine;
 	int to, from;
 	int64_t end_ms;
-	struct buf output; /* since the last prompt */
+	struct buf output; /* output since the last password prompt */
 	int prompts;
-	char *script; /* one that is too long for an argument: it is sent once the shell has started
-		       */
+	char *script; /* a script too long for argv; sent on stdin once the shell has started */
 };
 
 static bool is_ready(const struct dialogue *d, int fd, short events)
@@ -40,7 +39,7 @@ static bool is_ready(const struct dialogue *d, int fd, short events)
 	return left > 0 && poll(&(struct pollfd){.fd = fd, .events = events}, 1, (int)left) > 0;
 }
 
-/* A failure shows in the command's output. */
+/* Write to the command's stdin. Errors are ignored here, since the command then fails too. */
 static void send_text(struct dialogue *d, const char *text)
 {
 	void (*was)(int) = signal(SIGPIPE, SIG_IGN);
@@ -80,18 +79,18 @@ static int answer_prompt(struct dialogue *d, struct err *e)
 	if (d->shared->withhold)
 		return err_set(
 			e, ERR_REFUSED, "sudo wants a password, but %s", d->shared->withhold);
-	if (!first && !d->shared->worked) /* perhaps a typing error */
+	if (!first && !d->shared->worked) /* the shared password may have been mistyped */
 		explicit_bzero(d->shared->password, PASSWORD_MAX);
 	if (!first)
 		explicit_bzero(own, PASSWORD_MAX);
-	prctl(PR_SET_DUMPABLE, 0); /* keep it from core files and the account's other programs */
+	prctl(PR_SET_DUMPABLE, 0); /* hide the password from core dumps and ptrace */
 	given = *password || console_ask_secret(question, password, PASSWORD_MAX);
 	send_text(d, password);
 	buf_reset(&d->output);
 	return given ? 0 : err_set(e, ERR_REFUSED, "sudo wants a password: type it on a terminal");
 }
 
-static int converse(struct dialogue *d, bool as_root, struct err *e)
+static int handle_prompts(struct dialogue *d, bool as_root, struct err *e)
 {
 	while (!d->output.overflow && is_ready(d, d->from, POLLIN)) {
 		char chunk[4096];
@@ -114,7 +113,7 @@ static int converse(struct dialogue *d, bool as_root, struct err *e)
 		}
 	}
 	own_ssh_error(e, ERR_TIMEOUT, buf_str(&d->output));
-	return err_prefix(e, "it did not finish");
+	return err_prefix(e, "the command did not finish");
 }
 
 /* With `script` NULL, the shell reads it from its input. */
@@ -132,7 +131,7 @@ static void write_call(struct buf *out, const struct own_sudo *s, const char *sc
 	buf_adds(out, " 2>&1");
 }
 
-static int judge_end(const struct dialogue *d, int status, struct err *e)
+static int check_exit(const struct dialogue *d, int status, struct err *e)
 {
 	const char *output = buf_str(&d->output), *started = strstr(output, STARTED "\n");
 
@@ -143,7 +142,7 @@ static int judge_end(const struct dialogue *d, int status, struct err *e)
 	d->shared->refused =
 		strstr(output, " is not allowed to ") || strstr(output, " is not in the sudoers");
 	if (d->shared->refused)
-		return err_set(e, ERR_REFUSED, "sudo gives you no root shell there");
+		return err_set(e, ERR_REFUSED, "sudo does not allow you a root shell on this host");
 	return own_ssh_error(e, ERR_REFUSED, output);
 }
 
@@ -178,10 +177,10 @@ int own_sudo_run(struct own_sudo *s, const struct machine *m, const char *name, 
 	if (child_pipe(&pid, &d.to, &d.from, (const char *const *)argv.v,
 		    (const char *const *)environ, e))
 		return -1;
-	/* In braces, so that nothing runs if it is cut short. */
+	/* Wrap the script in braces, so that the shell runs nothing if it is truncated. */
 	d.script = is_long ? xasprintf("{\n%s\n}\n", script) : NULL;
 	send_text(&d, buf_str(&input));
-	rc = converse(&d, as_root, e);
+	rc = handle_prompts(&d, as_root, e);
 	free(d.script);
 	if (d.to >= 0)
 		close(d.to);
@@ -189,7 +188,7 @@ int own_sudo_run(struct own_sudo *s, const struct machine *m, const char *name, 
 	if (rc)
 		kill(pid, SIGKILL);
 	waitpid(pid, &status, 0);
-	rc = rc ? -1 : judge_end(&d, status, e);
+	rc = rc ? -1 : check_exit(&d, status, e);
 	if (output)
 		buf_adds(output, buf_str(&d.output));
 	buf_finish(&d.output);

@@ -17,24 +17,26 @@ struct machine;
 /* A password that was typed for one host. */
 struct own_password {
 	struct own_password *next;
-	const struct machine *machine; /* only compared */
+	const struct machine *machine; /* lookup key; never dereferenced */
 	char text[PASSWORD_MAX];
 };
 
 /* The password that the operator typed for all hosts. Start with {0}. */
 struct own_sudo {
 	char password[PASSWORD_MAX];
-	struct own_password *others; /* of the hosts that refused it */
-	bool remember;		     /* keep those; the machines must then outlive this */
+	struct own_password *others; /* passwords of hosts that refused the shared password */
+	bool remember;		     /* keep `others`; their machines must outlive this struct */
 	const char *withhold;	     /* why the next machine must get no password; or NULL */
-	bool forget_tickets;	     /* have sudo authenticate, even if it did so a moment ago */
-	bool worked;		     /* on some host */
+	bool forget_tickets;	     /* use sudo -k to ignore cached credentials */
+	bool worked;		     /* some host has accepted the shared password */
 	bool refused;		     /* the last run lacked a password, or the right to use sudo */
 };
 
-/* `m` is NULL for this machine; `name` is for questions. Without `as_root`, or if the login is
- * root, sudo is not called. The script gets no input. Its last line of output is the error.
- * What it printed is appended to `output`, which may be NULL. */
+/*
+ * Run a script on `m`, or locally if that is NULL; `name` appears in prompts. sudo is used if
+ * `as_root` is set and the login is not root. The script gets no input. Its output is appended to
+ * `output`, which may be NULL, and on failure its last line becomes the error.
+ */
 int own_sudo_run(struct own_sudo *s, const struct machine *m, const char *name, const char *script,
 	bool as_root, struct buf *output, struct err *e) WARN_UNUSED;
 /* Wipe the passwords. */

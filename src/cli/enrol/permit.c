@@ -27,10 +27,8 @@
 struct permit_session {
 	struct own_sudo sudo;
 	int logins_left;
-	struct doc *routes; /* by host, for those that have got a permit */
+	struct doc *routes; /* the route to each host that received a permit */
 };
-
-/* ---- is this what was approved? ---- */
 
 static int read_job(struct job *job, const struct doc *entry, struct err *e)
 {
@@ -41,7 +39,7 @@ static int read_job(struct job *job, const struct doc *entry, struct err *e)
 	return name_is_valid(job->host) ? 0 : err_set(e, ERR_INPUT, "the job names no host");
 }
 
-/* Only what the operator typed decides this: a server cannot ask for their login by itself. */
+/* Verify that the operator typed their consent to permits, and that each job matches the review. */
 static int check_jobs(const struct doc *args, const struct doc *answer, struct err *e)
 {
 	const struct doc *list = doc_get(answer, "permit");
@@ -68,9 +66,7 @@ static int check_jobs(const struct doc *args, const struct doc *answer, struct e
 	return 0;
 }
 
-/* ---- the way to a host ---- */
-
-/* Follow ssh if it knows the name, and otherwise the route, as the enrolment does. */
+/* Find the route to a host: from ssh_config if that has the name, otherwise the server's route. */
 static struct machine *find_machine(
 	struct own_ssh *ssh, const struct doc *route, size_t at, struct err *e)
 {
@@ -88,7 +84,7 @@ static struct machine *find_machine(
 	to.user = xstrdup(doc_get_str(d, "login", NULL));
 	to.port = port == SSH_PORT ? 0 : (int)(port & 0xffff);
 	if (!fleet_is_address(to.name) || (to.user && !load_is_login(to.user)) || at > HOPS_MAX) {
-		err_set(e, ERR_INPUT, "the server names no valid way to it");
+		err_set(e, ERR_INPUT, "the server sent an invalid address or login for the host");
 		return NULL;
 	}
 	if (at && !(via = find_machine(ssh, route, at - 1, e)))
@@ -97,7 +93,7 @@ static struct machine *find_machine(
 }
 
 /* Trust the operator's keys for the machine, or else the server's. */
-static int trust(struct machine *m, const struct doc *route, bool *is_own, struct err *e)
+static int trust_host_key(struct machine *m, const struct doc *route, bool *is_own, struct err *e)
 {
 	buf_reset(&m->keys);
 	own_ssh_known_keys(&m->keys, m);
@@ -132,8 +128,6 @@ static void log_in(const struct machine *m)
 		return;
 }
 
-/* ---- the permits ---- */
-
 static int run_as_root(struct own_ssh *ssh, struct own_sudo *sudo, const struct doc *route,
 	const char *host, const char *script, struct err *e)
 {
@@ -142,25 +136,25 @@ static int run_as_root(struct own_ssh *ssh, struct own_sudo *sudo, const struct 
 	bool is_own = true, hop_is_own;
 
 	if (m && !str_eq(doc_get_str(doc_at(route, doc_len(route) - 1), "name", ""), host))
-		return err_set(e, ERR_REFUSED, "the server names the way to another host");
-	if (doc_len(route) && (!m || trust(m, route, &is_own, e)))
+		return err_set(e, ERR_REFUSED, "the server sent the route to another host");
+	if (doc_len(route) && (!m || trust_host_key(m, route, &is_own, e)))
 		return -1;
 	for (struct machine *via = m ? m->via : NULL; via; via = via->via)
-		if (trust(via, route, &hop_is_own, e))
+		if (trust_host_key(via, route, &hop_is_own, e))
 			return -1;
-	/* A server that was taken over could name a machine of its own. */
+	/* A compromised server could name an attacker's machine to capture the password. */
 	sudo->withhold =
 		is_own ? NULL
 		       : "its host key is not in your known_hosts: log in to it once with ssh";
 	if (m && is_own && console_is_terminal())
 		log_in(m);
-	/* Unless ssh knows the name, the address is only the server's word: show it. */
+	/* Show the address in the prompt if it comes from the server rather than ssh_config. */
 	place = m && !own_ssh_alias(ssh, host) ? xasprintf("%s (%s)", host, m->at.address)
 					       : xstrdup(host);
 	return own_sudo_run(sudo, m, place, script, true, NULL, e);
 }
 
-static int leave_one(struct permit_session *s, struct own_ssh *ssh, const struct doc *entry,
+static int install_permit(struct permit_session *s, struct own_ssh *ssh, const struct doc *entry,
 	int64_t seconds, struct err *e)
 {
 	const struct doc *text = doc_get(entry, "job"), *route = doc_get(entry, "route");
@@ -179,7 +173,7 @@ static int leave_one(struct permit_session *s, struct own_ssh *ssh, const struct
 	return 0;
 }
 
-static int leave_all(
+static int install_permits(
 	struct permit_session *s, struct doc *args, const struct doc *answer, struct err *e)
 {
 	const struct doc *list = doc_get(answer, "permit");
@@ -189,7 +183,7 @@ static int leave_all(
 	if (check_jobs(args, answer, e) || own_ssh_new(&ssh, NULL, e))
 		return -1;
 	for (size_t i = 0; !rc && i < doc_len(list); i++)
-		rc = leave_one(s, ssh, doc_at(list, i), doc_get_int(answer, "seconds", 0), e);
+		rc = install_permit(s, ssh, doc_at(list, i), doc_get_int(answer, "seconds", 0), e);
 	own_ssh_free(ssh);
 	if (!doc_get_bool(answer, "asks_again", false))
 		own_sudo_finish(&s->sudo);
@@ -198,10 +192,10 @@ static int leave_all(
 	return rc;
 }
 
-/* ---- logging in again ---- */
-
-/* Only where the operator has left a permit for this change, and not more often than a change and
- * its rollback need. Put the first failure into `args`. */
+/*
+ * Test that the operator can still log in, and put the first failure into `args`. Only hosts with a
+ * permit for this change are tried, and only as often as the change and its rollback need.
+ */
 static void log_in_again(struct permit_session *s, struct doc *args, const struct doc *hosts)
 {
 	struct own_ssh *ssh = NULL;
@@ -220,7 +214,9 @@ static void log_in_again(struct permit_session *s, struct doc *args, const struc
 		doc_set_str(args, "host", host);
 		rc = route && s->logins_left-- > 0
 			     ? run_as_root(ssh, &s->sudo, route, host, ":", &e)
-			     : err_set(&e, ERR_REFUSED, "no permit was left there");
+			     : err_set(&e, ERR_REFUSED,
+				       "the server asks for a login that your permits do not "
+				       "cover");
 	}
 	own_ssh_free(ssh);
 	doc_set(args, "error", doc_new_str(rc ? e.msg : NULL));
@@ -236,7 +232,8 @@ int permit_answer(struct permit_session **session, enum request *request, struct
 	if (doc_get(answer, "fetch"))
 		return fetch_secrets(args, answer, e) ? err_prefix(e, "not approved") : 0;
 	if (doc_get(answer, "permit"))
-		return leave_all(*session, args, answer, e) ? err_prefix(e, "not approved") : 0;
+		return install_permits(*session, args, answer, e) ? err_prefix(e, "not approved")
+								  : 0;
 	log_in_again(*session, args, doc_get(answer, "login"));
 	*request = REQUEST_CONFIRM;
 	return 0;

@@ -1,7 +1,7 @@
 /*
- * Leaves the permits that the server asks for after an approval, with the operator's own ssh and
- * sudo. The server is not trusted: it gets a permit only for what its review has shown. After
- * a change that could lock the operator out, tries that login again.
+ * Installs on hosts the permits that the server asks for after an approval, with the operator's own
+ * ssh and sudo. The server is not trusted: it gets a permit only for what its review has shown.
+ * After a change that could lock the operator out, tries that login again.
  *
  * Signed plans would need a list of signers on each host, and would make a key as good as root
  * without sudo's password.

@@ -13,12 +13,12 @@
 #include "cli/import/scan_plan.h"
 #include "cli/setup/accounts.h"
 
-#define HISTORY_MAX 10000 /* commits */
+#define HISTORY_MAX 10000 /* maximum commits to search */
 #define FLEET_MAX ((size_t)8 << 20)
 
-/* ---- what the hosts run ---- */
-
-/* A list that is set stays as it is, since the operator may have taken entries out of it. */
+/*
+ * Report discovered items that a list param lacks. The operator may have removed them on purpose.
+ */
 static void note_unlisted(struct enrol_host *h, const char *check, const struct doc *answers)
 {
 	CLEANUP(doc_freep) struct doc *set = check_host_params(h->host);
@@ -133,7 +133,7 @@ static void plan_checks(const struct enrol *en, struct enrol_host *h)
 
 /* ---- logins and sudo ---- */
 
-/* A host that is enrolled for looking only stays so unless the command line names it. */
+/* Decide whether to use sudo. A host keeps `sudo: none` unless the command line names it. */
 static bool plan_sudo(const struct enrol *en, struct enrol_host *h)
 {
 	bool none = h->host->sudo == SUDO_NONE;
@@ -145,7 +145,7 @@ static bool plan_sudo(const struct enrol *en, struct enrol_host *h)
 	if (none && h->host->has_found && host_uses_sudo(h->host))
 		strs_add(&h->notes, SUDOERS_FILE " is no longer used: remove it there");
 	if (!none && !strs_has(&h->has, "sudo") && !str_eq(h->login, "root")) {
-		strs_add(&h->notes, "has no sudo: enrolled for looking only");
+		strs_add(&h->notes, "has no sudo: enrolled for monitoring only");
 		none = true;
 	}
 	if (!none && h->host->sudo == SUDO_NONE)
@@ -210,7 +210,7 @@ static void plan_logins(
 			h->changes, identity_name((enum identity)i), make ? accounts[i] : h->login);
 }
 
-/* This depends on the checks that the host has by now. */
+/* Record in `found` which paths of the host's checks exist. Call this after choosing the checks. */
 static void plan_found(const struct enrol *en, struct enrol_host *h)
 {
 	struct doc *found = doc_new_list();

@@ -15,10 +15,10 @@
 #include "config/gate/install.h"
 #include "config/sudo/sudoers.h"
 
-#define HISTORY_MAX 10000 /* commits */
+#define HISTORY_MAX 10000 /* maximum commits to search */
 #define UNITS "/etc/systemd/system"
 
-/* The sudoers file comes first: no line may name a file that is missing. */
+/* The files to uninstall. The sudoers file goes first, so that it never names a missing program. */
 #define INSTALLED                                                                                  \
 	SUDOERS_FILE " /var/lib/opsdeck-sudo " RUNNER_DIR " /var/lib/opsdeck-host " UNITS          \
 		     "/opsdeck-boot.service " UNITS                                                \
@@ -55,8 +55,10 @@ static int find_entry(struct enrol *en, const char *name, struct err *e)
 	return found ? 0 : err_set(e, ERR_MISSING, "fleet.yml has never had a host %.64s", name);
 }
 
-/* Another host of the fleet that is the same machine, as after a rename; or NULL. A name
- * that was given again stands beside the renamed host in its own fleet. */
+/*
+ * Return another host of the fleet that is the same machine, as after a rename, or NULL. A former
+ * name does not count if it was reused, that is, if one fleet.yml had both names.
+ */
 static const struct host *twin_of(const struct enrol *en, const struct host *h)
 {
 	const struct fleet *f = en->clone.accepted->fleet;
@@ -75,7 +77,7 @@ static bool needs_root(const struct enrol *en, const struct enrol_host *h)
 	return enrol_gets_gate(en, h) && !gate_is_in_home(h->host);
 }
 
-static void describe(struct buf *out, const struct enrol *en, const struct enrol_host *h)
+static void describe_installed(struct buf *out, const struct enrol *en, const struct enrol_host *h)
 {
 	for (int id = 0; id < IDENTITY_COUNT; id++)
 		if (enrol_is_own_account(h, h->host->user[id]))
@@ -90,10 +92,11 @@ static void describe(struct buf *out, const struct enrol *en, const struct enrol
 		buf_adds(out, "  the gate in " GATE_HOME_DIR "\n");
 }
 
-/* Append a line for each thing that is left. */
-static int clean(struct buf *left, struct enrol *en, const struct enrol_host *h, struct err *e)
+/* Uninstall opsdeck from the host, and append a line to `left` for each thing that remains. */
+static int run_uninstaller(
+	struct buf *left, struct enrol *en, const struct enrol_host *h, struct err *e)
 {
-	CLEANUP(buf_finish) struct buf script = {0}, said = {0};
+	CLEANUP(buf_finish) struct buf script = {0}, output = {0};
 	CLEANUP(strs_finish) struct strs lines = {0}, nodes = {0}, others = {0};
 	CLEANUP_FREE char *other_rules = sudoers_of_bastion(h->machine, !h->machine);
 	bool as_root = needs_root(en, h);
@@ -109,17 +112,17 @@ static int clean(struct buf *left, struct enrol *en, const struct enrol_host *h,
 	shell_assign(&script, "as_root", as_root ? "yes" : "");
 	shell_assign(&script, "over_ssh", h->machine ? "yes" : "");
 	buf_adds(&script, remove_script);
-	if (own_sudo_run(&en->sudo, h->machine, h->name, buf_str(&script), as_root, &said, e))
+	if (own_sudo_run(&en->sudo, h->machine, h->name, buf_str(&script), as_root, &output, e))
 		return -1;
-	if (!strstr(buf_str(&said), "opsdeck:done\n"))
+	if (!strstr(buf_str(&output), "opsdeck:done\n"))
 		return err_set(e, ERR_FAIL, "the script did not run to its end");
-	enrol_take_lines(&lines, &said, "opsdeck:note ");
+	enrol_take_lines(&lines, &output, "opsdeck:note ");
 	for (size_t i = 0; i < lines.n; i++)
 		buf_addf(left, "  %s\n", lines.v[i]);
 	return 0;
 }
 
-/* Its address may be given to another machine. */
+/* Make the server forget the host key, because the address may be reused by another machine. */
 static int forget_key(const struct enrol *en, const struct host *h, struct err *e)
 {
 	struct doc *args;
@@ -133,12 +136,12 @@ static int forget_key(const struct enrol *en, const struct host *h, struct err *
 	return client_call(en->clone.client, REQUEST_KEYS, args, NULL, NULL, NULL, e);
 }
 
-static int take_off(struct enrol *en, struct enrol_host *h, struct err *e)
+static int uninstall_host(struct enrol *en, struct enrol_host *h, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf left = {0};
 
-	if (h->error.code || clean(&left, en, h, &h->error)) {
-		describe(&left, en, h);
+	if (h->error.code || run_uninstaller(&left, en, h, &h->error)) {
+		describe_installed(&left, en, h);
 		out_printf("%s could not be cleaned: %s\n", h->name, h->error.msg);
 	}
 	if (forget_key(en, h->host, e))
@@ -150,12 +153,12 @@ static int take_off(struct enrol *en, struct enrol_host *h, struct err *e)
 	out_printf("This is left on it:\n%s", left.data);
 	fflush(stdout);
 	return err_set(e, ERR_FAIL,
-		"%s is no longer in the fleet, but not clean: unless it is gone for good, run "
+		"%s is no longer in the fleet, but not clean: if the machine still exists, run "
 		"`opsdeck host remove %s` again later",
 		h->name, h->name);
 }
 
-static int agree(const struct enrol *en, const struct buf *text, struct err *e)
+static int confirm_removal(const struct enrol *en, const struct buf *text, struct err *e)
 {
 	const char *name = en->options->hosts[0];
 	CLEANUP_FREE char *question = xasprintf("Type %s to remove it:", name);
@@ -177,10 +180,10 @@ static int remove_machine(
 			h->error.msg);
 	else
 		buf_addf(text, "\nThis is taken off %s:\n", h->name);
-	describe(text, en, h);
-	if (agree(en, text, e) || (commit->title && clone_commit(&en->clone, commit, e)))
+	describe_installed(text, en, h);
+	if (confirm_removal(en, text, e) || (commit->title && clone_commit(&en->clone, commit, e)))
 		return -1;
-	return take_off(en, h, e);
+	return uninstall_host(en, h, e);
 }
 
 int enrol_remove(struct client *client, const struct enrol_options *options, const char *reason,
@@ -206,8 +209,8 @@ int enrol_remove(struct client *client, const struct enrol_options *options, con
 		buf_adds(
 			&text, "\nIts references, its boundary and its metrics are removed too.\n");
 		if (h->hop_count)
-			buf_adds(&text,
-				"Afterwards, enrol its jump host again to close the way to it.\n");
+			buf_adds(&text, "Afterwards, enrol its jump host again to remove the "
+					"forwarding permission.\n");
 	}
 	if (!twin && h->transport != TRANSPORT_REPLAY && !h->not_enrolled)
 		return remove_machine(&en, &commit, &text, e);
@@ -217,5 +220,5 @@ int enrol_remove(struct client *client, const struct enrol_options *options, con
 	if (twin)
 		buf_addf(&text, "Nothing is taken off the machine, because it is also %s.\n",
 			twin->name);
-	return agree(&en, &text, e) ? -1 : clone_commit(&en.clone, &commit, e);
+	return confirm_removal(&en, &text, e) ? -1 : clone_commit(&en.clone, &commit, e);
 }

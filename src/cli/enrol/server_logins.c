@@ -18,8 +18,6 @@ static const char functions[] =
 #include "host/logins.sh.inc"
 	;
 
-/* ---- key lines ---- */
-
 /* Return the type and the bytes of the server's key, or NULL. Caller frees. */
 static char *bare_key(const struct enrol *en, enum identity id)
 {
@@ -29,7 +27,7 @@ static char *bare_key(const struct enrol *en, enum identity id)
 	return bytes ? xstrndup(key, (size_t)(bytes - key) + 1 + strcspn(bytes + 1, " ")) : NULL;
 }
 
-/* Return NULL if the server has no such key. Caller frees. */
+/* Build an authorized_keys line for a server key, or NULL if there is no such key. Caller frees. */
 static char *key_line(
 	const struct enrol *en, enum identity id, const char *options, const char *command)
 {
@@ -109,7 +107,7 @@ void enrol_root_lines(struct strs *out, const struct enrol *en)
 
 /* ---- Proxmox clusters ---- */
 
-/* A node that this run has not seen may belong to any cluster. */
+/* True if `node` may share root's authorized_keys with `h`. Unvisited Proxmox nodes count too. */
 static bool shares_keys(const struct enrol *en, const struct enrol_host *h, const struct host *node)
 {
 	const struct enrol_host *seen = enrol_find(en, node->name);
@@ -148,8 +146,6 @@ struct doc *enrol_affected(const struct enrol *en)
 	doc_set_strs(args, "hosts", &names);
 	return args;
 }
-
-/* ---- logins.sh ---- */
 
 void enrol_assign_list(struct buf *script, const char *name, const struct strs *v, const char *sep)
 {
@@ -217,7 +213,7 @@ void enrol_change_host(struct enrol *en, struct enrol_host *h, const char *scrip
 
 /* ---- after the commit ---- */
 
-/* Replace *answers by those of handle_keys. */
+/* Have the server test its logins on the hosts, and replace *answers with the results. */
 static int test_logins(struct doc **answers, struct enrol *en, struct err *e)
 {
 	struct enrol_host *h;

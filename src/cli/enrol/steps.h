@@ -19,37 +19,37 @@
 #include "config/estate.h"
 
 #define JUMP_ACCOUNT "opsdeck-jump" /* forwards connections where the server's login is root */
-#define CLUSTER_KEYS "/etc/pve/priv/authorized_keys" /* root's, on all nodes of a cluster */
+#define CLUSTER_KEYS "/etc/pve/priv/authorized_keys" /* root's keys on all Proxmox nodes */
 
 struct client;
 struct enrol_options;
 
 struct enrol_host {
 	char *name;
-	bool implied;		  /* not asked for: others are behind it */
-	struct machine *machine;  /* NULL for this machine */
+	bool implied;		  /* added as the jump host of a requested host */
+	struct machine *machine;  /* how ssh reaches the host; NULL for the bastion itself */
 	const char *login;	  /* the operator's login on the host */
 	struct strs has;	  /* what login.sh has found, such as "sudo" or "dropbear" */
 	struct strs barred;	  /* opsdeck's accounts that sshd would keep out */
 	struct strs cluster;	  /* the name of its Proxmox cluster, if any */
-	struct strs lacks;	  /* programs that the runner needs */
+	struct strs lacks;	  /* missing programs that the runner needs */
 	struct strs found_watch;  /* files and directories that could be watched */
 	struct strs hints;	  /* "CHECK WORDS": what to try from the bastion */
-	struct strs found_lines;  /* for a new boundary: what could be allowed there */
-	char *boundary;		  /* the text that it will have; NULL if it gets no runner */
-	struct strs found_paths;  /* those that the checks look for, and that exist */
-	struct doc *found_params; /* {CHECK: {PARAM: VALUE}}; untrusted */
+	struct strs found_lines;  /* boundary lines that the host suggested */
+	char *boundary;		  /* the planned boundary; NULL if the host gets no runner */
+	struct strs found_paths;  /* paths that checks look for and that exist on the host */
+	struct doc *found_params; /* detected, untrusted params: {CHECK: {PARAM: VALUE}} */
 	/* For each backup program that is installed, a list of suggested entries; or NULL. */
 	struct doc *repositories;
-	struct doc *route;	 /* the changes to fleet.yml that lead to the host */
-	struct doc *changes;	 /* all changes to its entry; NULL until they are planned */
+	struct doc *route;	 /* changes to the address, port and jump hosts in fleet.yml */
+	struct doc *changes;	 /* all changes to the host in fleet.yml; NULL until planned */
 	const struct host *host; /* its entry in `fleet`; valid until enrol_make_fleet */
-	struct strs former_tags; /* in any commit since it joined the fleet */
-	bool has_shell;		 /* a key of the server ran a command in the test */
+	struct strs former_tags; /* tags that the host had in earlier commits */
+	bool has_shell;		 /* the login test showed that a server key is not confined */
 	struct strs notes;
 	struct strs pending;   /* what the installation leaves for the operator to do */
 	struct strs gaps;      /* what is not watched there, and why */
-	struct strs explained; /* the checks whose scripts have said why */
+	struct strs explained; /* checks whose gaps are already explained */
 	struct err error;
 };
 
@@ -59,10 +59,10 @@ struct enrol {
 	struct own_ssh *ssh;
 	struct own_sudo sudo;
 	char *me;
-	struct doc *server_keys; /* public keys by identity; empty if it uses the operator's */
+	struct doc *server_keys; /* the server's public keys; empty if it uses the operator's */
 
-	struct buf accepted_text, work_text, new_text; /* of fleet.yml */
-	struct fleet *fleet;			       /* read from new_text */
+	struct buf accepted_text, work_text, new_text; /* versions of fleet.yml */
+	struct fleet *fleet;			       /* the parsed new_text */
 
 	struct enrol_host **hosts;
 	size_t host_count, host_cap;
@@ -72,7 +72,7 @@ struct enrol {
 int enrol_init(struct enrol *en, struct client *client, const struct enrol_options *options,
 	struct err *e) WARN_UNUSED;
 void enrol_finish(struct enrol *en);
-/* Choose the hosts, and ask ssh for the way to them. */
+/* Choose the hosts to enrol, and get their routes from ssh. */
 int enrol_choose(struct enrol *en, struct err *e) WARN_UNUSED;
 /* Make new_text and fleet from the changes of the hosts that have not failed. */
 int enrol_make_fleet(struct enrol *en, struct err *e) WARN_UNUSED;
@@ -91,8 +91,7 @@ int enrol_check_settled(
 int enrol_log_in(struct enrol *en, struct err *e) WARN_UNUSED;
 /* Add the rest of each line that starts with the prefix. */
 void enrol_take_lines(struct strs *out, const struct buf *text, const char *prefix);
-/* Hand the server the keys of the hosts that are new in the fleet or have moved, or of the others.
- */
+/* Send host keys to the server: of new or moved hosts if `new_hosts`, otherwise of the rest. */
 int enrol_give_keys(struct enrol *en, bool new_hosts, struct err *e) WARN_UNUSED;
 
 /* survey.c: look for the paths of the checks on the host, and run their scripts. */
@@ -105,7 +104,7 @@ int enrol_plan(struct enrol *en, struct err *e) WARN_UNUSED;
 
 /* boundary.c: give a host the boundary of the work tree, or a new one. */
 void enrol_plan_boundary(const struct enrol *en, struct enrol_host *h);
-/* Add `watch` to the changes of a host that is enrolled for the first time. Call it after that. */
+/* Plan the watched files of a newly enrolled host. Call this after enrol_plan_boundary. */
 void enrol_plan_watch(struct enrol_host *h);
 /* Add fleet.yml and the boundaries that differ from the accepted commit: each path with its text.
  */
@@ -117,12 +116,12 @@ bool enrol_gets_gate(const struct enrol *en, const struct enrol_host *h);
 
 /* server_logins.c: add the server's lines for authorized_keys, as "read", "apply" and "jump". */
 void enrol_key_lines(struct strmap *out, const struct enrol *en, const struct enrol_host *h);
-/* own_sudo_run on the host. A failure becomes its error. */
+/* Run a script on the host with own_sudo_run. A failure is stored in h->error. */
 int enrol_run_script(struct enrol *en, struct enrol_host *h, const char *script, bool as_root,
 	struct buf *output);
-/* The same with the rights of an installation. The script's notes are added to h->pending. */
+/* Run an installation script, as root unless `sudo: none`. Its notes go to h->pending. */
 void enrol_change_host(struct enrol *en, struct enrol_host *h, const char *script);
-/* Add the lines for CLUSTER_KEYS. */
+/* Append the server's lines for root's shared authorized_keys on a Proxmox cluster. */
 void enrol_root_lines(struct strs *out, const struct enrol *en);
 /* Add the hosts of `f` on which the server may be using the CLUSTER_KEYS of `h`. */
 void enrol_root_nodes(struct strs *out, const struct enrol *en, const struct enrol_host *h,
@@ -144,7 +143,7 @@ int enrol_report(struct doc **out, struct enrol *en, struct err *e) WARN_UNUSED;
 
 /* commit.c: fail if the server would not commit the changed files. */
 int enrol_check_commit(const struct enrol *en, struct err *e) WARN_UNUSED;
-/* Write them into the work tree, and let the server commit them. */
+/* Write the changed files to the work tree, and have the server commit them. */
 int enrol_commit(struct enrol *en, struct err *e) WARN_UNUSED;
 
 #endif

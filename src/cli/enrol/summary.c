@@ -24,9 +24,7 @@ static void add_groups(struct buf *out, const char *title, const struct doc *tex
 		buf_addf(out, "  %s: %s\n", doc_str(doc_value(texts, i)), doc_key(texts, i));
 }
 
-/* ---- rights ---- */
-
-/* Before the installation, this is what is planned. Afterwards, it is what the test has shown. */
+/* Describe the server's access to a host: as planned, or after installation as tested. */
 static const char *rights_of(const struct enrol *en, const struct enrol_host *h)
 {
 	const char *login = h->host->user[IDENTITY_READ];
@@ -73,7 +71,7 @@ static void add_rights(struct buf *out, const struct enrol *en, const char *titl
 			"  boundary allows restarts of services, and upgrades of packages.\n");
 }
 
-/* ---- before ---- */
+/* ---- the summary before enrolment ---- */
 
 static void add_host(struct buf *out, const struct enrol_host *h)
 {
@@ -95,7 +93,7 @@ static void add_host(struct buf *out, const struct enrol_host *h)
 	}
 }
 
-/* What somebody has written by hand is shown in full: it may give any right. */
+/* Show manual edits of fleet.yml and the boundaries in full, because they can grant any right. */
 static void add_edits(struct buf *out, const struct enrol *en)
 {
 	const struct catalogue *c = en->clone.accepted->catalogue;
@@ -128,7 +126,8 @@ void enrol_summarize_plan(struct buf *out, const struct enrol *en)
 	const struct enrol_host *h;
 
 	add_edits(out, en);
-	buf_adds(out, "\nChecks, by their tags, and what the hosts say about themselves\n");
+	buf_adds(out, "\n"
+		      "Checks (by tag) and detected params\n");
 	for (size_t i = 0; i < en->host_count; i++)
 		if (en->hosts[i]->error.code)
 			buf_addf(out, "  %s: left out: %s\n", en->hosts[i]->name,
@@ -142,7 +141,7 @@ void enrol_summarize_plan(struct buf *out, const struct enrol *en)
 	add_groups(out, "Notes", notes);
 }
 
-/* ---- after ---- */
+/* ---- the report after enrolment ---- */
 
 /* With --all, a host that is usually off may stay as it is. */
 static bool is_skipped(const struct enrol *en, const struct enrol_host *h)
@@ -204,7 +203,10 @@ static void add_problems(struct buf *out, const struct enrol *en, const struct s
 				!finding_state_is_problem(f->state) || !enrol_find(en, f->host) ||
 				++n > PROBLEMS_SHOWN)
 				continue;
-			buf_addf(out, "%s  %s %s %s | %s\n", n == 1 ? "\nNeeds a look\n" : "",
+			buf_addf(out, "%s  %s %s %s | %s\n",
+				n == 1 ? "\n"
+					 "Needs attention\n"
+				       : "",
 				f->host, f->check, finding_state_name(f->state),
 				f->summary ? f->summary : "");
 		}
@@ -212,7 +214,7 @@ static void add_problems(struct buf *out, const struct enrol *en, const struct s
 		buf_addf(out, "  and %zu more: `opsdeck status` lists them\n", n - PROBLEMS_SHOWN);
 }
 
-/* Returns the number of hosts that have failed. */
+/* Report what is not monitored, and return the number of hosts that failed. */
 static size_t add_unwatched(struct buf *out, const struct enrol *en)
 {
 	CLEANUP(doc_freep) struct doc *texts = doc_new_map();
@@ -258,7 +260,8 @@ static void add_alarms(struct buf *out, const struct enrol *en)
 			"logout or reboot.\n",
 			names);
 	else
-		buf_adds(out, "  Nobody is told: `sudo opsdeck setup` asks for a channel.\n");
+		buf_adds(out,
+			"  Problems are not reported: `sudo opsdeck setup` asks for a channel.\n");
 }
 
 int enrol_report(struct doc **out, struct enrol *en, struct err *e)

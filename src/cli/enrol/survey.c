@@ -13,9 +13,9 @@
 #include "config/sudo/sudoers.h"
 
 #define PREFIX "opsdeck:"
-#define LINES_MAX 1000 /* of one host */
+#define LINES_MAX 1000 /* maximum output lines read from one host */
 #define HINT_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._- "
-#define NOTE_MAX 200 /* bytes */
+#define NOTE_MAX 200 /* maximum bytes of a note or hint */
 
 static const char functions[] =
 #include "host/survey.sh.inc"
@@ -34,7 +34,9 @@ enum place { AS_ROOT, AS_LOGIN, ON_BASTION };
 
 static enum place place_of(const struct check *c)
 {
-	return !c->shipped ? AS_LOGIN : c->on_bastion ? ON_BASTION : AS_ROOT;
+	if (!c->shipped)
+		return AS_LOGIN;
+	return c->on_bastion ? ON_BASTION : AS_ROOT;
 }
 
 /* Set $address and $hints for a script on the bastion. False if the host gave it no hints. */
@@ -53,7 +55,7 @@ static bool write_hints(struct buf *out, const struct enrol_host *h, const struc
 	return lines.n;
 }
 
-/* Return false if no script is to run there. */
+/* Append the detection scripts that run in `place`. Return false if there are none. */
 static bool write_script(
 	struct buf *out, const struct catalogue *all, const struct enrol_host *h, enum place place)
 {
@@ -108,7 +110,7 @@ static struct doc *make_map(const char *first_key, char *const *words)
 	return item;
 }
 
-/* Takes `value`. With `append`, add it to a list. */
+/* Set a discovered param of a check, or append to its list. Takes ownership of `value`. */
 static void set_answer(
 	struct doc *checks, const char *check, const char *param, struct doc *value, bool append)
 {
@@ -124,7 +126,7 @@ static void set_answer(
 	doc_set(checks, check, all);
 }
 
-/* A check that was set up by hand needs no excuse from its script. */
+/* Record a detection script's note about a gap, unless the check was configured by hand. */
 static void take_note(struct enrol_host *h, const struct check *c, const char *line)
 {
 	CLEANUP_FREE char *gap = NULL;
@@ -138,7 +140,7 @@ static void take_note(struct enrol_host *h, const struct check *c, const char *l
 	strs_add(&h->explained, c->name);
 }
 
-/* Without words, the line says only that the check's program is installed. */
+/* Record a suggested backup repository. No words mean only that the program is installed. */
 static void take_repository(struct enrol_host *h, const struct check *c, char *const *words)
 {
 	const struct doc *old = doc_get(h->repositories, c->name);
@@ -160,7 +162,7 @@ static void take_value(struct enrol_host *h, const struct check *c, const char *
 	/* Only an operator declares a backup repository, whatever a host prints. */
 	if (words.n > 1 && (str_eq(words.v[1], "restic_repos") || str_eq(words.v[1], "borg_repos")))
 		return;
-	/* Any account can choose such a name, and the enrolment could not commit it. */
+	/* Skip names that look like secrets: any user could create one to block the commit. */
 	if (!str_starts(line, "repository") && !str_starts(line, "note ") &&
 		secret_scan("", line, strlen(line), NULL)) {
 		take_note(h, c, "note a name that looks like a secret is left out");

@@ -16,7 +16,7 @@
 struct inventory {
 	const char *name;
 	const struct doc *top; /* its keys are the groups, and `_meta` */
-	struct strs hosts;     /* sorted */
+	struct strs hosts;     /* all host names, sorted */
 	bool *members;	       /* for each group one flag for each host */
 	bool *filled;	       /* groups whose flags are complete */
 };
@@ -27,8 +27,6 @@ bool ansible_is_list(const char *text)
 		text++;
 	return *text == '{' && strstr(text, "\"_meta\"");
 }
-
-/* ---- groups ---- */
 
 static size_t group_index(const struct inventory *inv, const char *name)
 {
@@ -60,7 +58,7 @@ static void fill_members(struct inventory *inv, size_t group)
 
 	if (inv->filled[group])
 		return;
-	inv->filled[group] = true; /* before the children: groups may form a loop */
+	inv->filled[group] = true; /* set before recursing, because groups may form a loop */
 	for (size_t i = 0; i < doc_len(hosts); i++)
 		if (doc_str(doc_at(hosts, i)))
 			row[host_index(inv, doc_str(doc_at(hosts, i)))] = true;
@@ -91,8 +89,6 @@ static void add_tags(struct import_host *h, const struct inventory *inv, size_t 
 	}
 }
 
-/* ---- hosts ---- */
-
 /* Collect the hosts of all groups and of _meta. */
 static int find_hosts(struct inventory *inv, struct err *e)
 {
@@ -118,7 +114,7 @@ static int find_hosts(struct inventory *inv, struct err *e)
 }
 
 /* Explain why opsdeck cannot reach the host over SSH, or return NULL. */
-static const char *why_not(const char *name, const char *connection)
+static const char *skip_reason(const char *name, const char *connection)
 {
 	static const char *const ssh[] = {"ssh", "smart", "paramiko", "paramiko_ssh"};
 
@@ -143,7 +139,7 @@ static char *take_var(const struct doc *vars, const char *key, struct strs *note
 	if (text && !strstr(text, "{{"))
 		return xstrdup(text);
 	if (doc_type(v) != DOC_NULL)
-		strs_addf(notes, "%s is %s and not taken over", key,
+		strs_addf(notes, "%s is %s and was not imported", key,
 			text ? "a template" : "encrypted");
 	return NULL;
 }
@@ -152,7 +148,7 @@ static void add_host(struct import_hosts *out, const struct inventory *inv, size
 {
 	const char *name = inv->hosts.v[i];
 	const struct doc *vars = doc_get(doc_get(doc_get(inv->top, "_meta"), "hostvars"), name);
-	const char *why = why_not(name, doc_get_str(vars, "ansible_connection", NULL));
+	const char *why = skip_reason(name, doc_get_str(vars, "ansible_connection", NULL));
 	CLEANUP(strs_finish) struct strs notes = {0};
 	CLEANUP_FREE char *address = take_var(vars, "ansible_host", &notes),
 			  *port = take_var(vars, "ansible_port", &notes),
@@ -171,12 +167,10 @@ static void add_host(struct import_hosts *out, const struct inventory *inv, size
 		strs_copy(&h->notes, &notes);
 		if (doc_get(vars, "ansible_ssh_common_args") ||
 			doc_get(vars, "ansible_ssh_extra_args"))
-			strs_add(&h->notes, "Ansible's arguments for ssh are not taken over");
+			strs_add(&h->notes, "Ansible's arguments for ssh are not imported");
 		add_tags(h, inv, i);
 	}
 }
-
-/* ---- the list ---- */
 
 static int check_groups(const struct inventory *inv, struct strs *left_out, struct err *e)
 {
@@ -210,7 +204,7 @@ int ansible_hosts(
 	struct doc *top;
 	int rc;
 
-	if (json_read_foreign(&top, text, n, name, NULL)) /* no details: they may quote a secret */
+	if (json_read_foreign(&top, text, n, name, NULL)) /* parse errors may quote a secret */
 		return err_set(e, ERR_INPUT,
 			"%s is not what `ansible-inventory --list` prints: it is not JSON", name);
 	inv.top = top;

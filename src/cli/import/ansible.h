@@ -11,7 +11,7 @@
 #include "base/err.h"
 #include "cli/import/hosts.h"
 
-/* True if the text looks like that output. Other inventories only Ansible can read. */
+/* True if the text looks like the output of `ansible-inventory --list`. */
 bool ansible_is_list(const char *text);
 
 /*

@@ -80,11 +80,11 @@ static void take_user(struct import_host *h, const char *user)
 	if (load_is_login(user))
 		h->user = xstrdup(user);
 	else
-		strs_addf(&h->notes, "the login \"%.64s\" is not taken over", user);
+		strs_addf(&h->notes, "the login \"%.64s\" is not imported", user);
 }
 
 /* Explain why fleet.yml cannot have the host, or return NULL. Caller frees. */
-static char *why_not(const struct import_hosts *f, const struct import_entry *entry,
+static char *skip_reason(const struct import_hosts *f, const struct import_entry *entry,
 	const char *name, const char *address, long long *port)
 {
 	if (!name_is_valid(name))
@@ -103,7 +103,7 @@ struct import_host *import_host_add(struct import_hosts *f, const struct import_
 	char *name = import_name(entry->name);
 	char *address = bare_address(entry->address ? entry->address : entry->name);
 	long long port = SSH_PORT;
-	char *why = why_not(f, entry, name, address, &port);
+	char *why = skip_reason(f, entry, name, address, &port);
 	struct import_host *h;
 
 	if (why) {
@@ -118,8 +118,6 @@ struct import_host *import_host_add(struct import_hosts *f, const struct import_
 	take_user(h, entry->user);
 	return h;
 }
-
-/* ---- writing fleet.yml ---- */
 
 /* Write a comment, as one line of ASCII. */
 static void put_note(struct buf *out, const char *note, size_t indent)

@@ -23,13 +23,13 @@ struct import_host {
 	int port;
 	bool not_enrolled; /* write `enrolled: false` */
 	struct strs tags;
-	struct strs notes; /* settings that opsdeck does not take over */
+	struct strs notes; /* notes about settings that were not imported */
 };
 
 struct import_hosts {
 	struct import_host *v;
 	size_t n, cap;
-	struct strs left_out; /* "PLACE: why" */
+	struct strs left_out; /* "FILE:LINE: reason" for each skipped entry */
 };
 
 void import_hosts_finish(struct import_hosts *f);

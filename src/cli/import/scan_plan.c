@@ -24,7 +24,7 @@ struct planner {
 	const struct host *h;
 	const struct doc *answer;
 	struct scan_plan *p;
-	struct strs paths;   /* that exist on the host */
+	struct strs paths;   /* the paths that exist on the host */
 	struct host planned; /* the host with the proposal so far; owns only its tags and params */
 };
 
@@ -53,8 +53,6 @@ void scan_plan_finish(struct scan_plan *p)
 	doc_free(p->add_params);
 	*p = (struct scan_plan){0};
 }
-
-/* ---- the planned host ---- */
 
 static void planned_finish(struct planner *t)
 {
@@ -88,8 +86,6 @@ static const struct doc *answers_for(const struct planner *t, const struct check
 {
 	return doc_get(doc_get(t->answer, "checks"), c->name);
 }
-
-/* ---- what is missing ---- */
 
 static bool is_set(const struct planner *t, const char *param)
 {
@@ -185,13 +181,13 @@ static bool word_ok(const struct doc *d, const char **why)
 
 	if (doc_type(d) == DOC_INT || doc_type(d) == DOC_BOOL)
 		return true;
-	*why = "it holds something other than words and numbers";
+	*why = "the detected value is neither text nor a number";
 	if (!s)
 		return false;
-	*why = "a text in it is empty, too long or begins like an option";
+	*why = "a detected value is empty, too long or begins like an option";
 	if (!n || n > WORD_MAX || strlen(s) != n || *s == '-')
 		return false;
-	*why = "it holds characters that are not plain ASCII";
+	*why = "the detected value is not plain ASCII";
 	for (size_t i = 0; i < n; i++)
 		if (s[i] < ' ' || s[i] > '~')
 			return false;
@@ -202,7 +198,7 @@ static bool item_ok(const struct doc *d, const char **why)
 {
 	if (doc_type(d) != DOC_MAP)
 		return word_ok(d, why);
-	*why = "a map in it has too many keys, or an invalid one";
+	*why = "a detected entry has too many keys, or an invalid key";
 	if (!doc_len(d) || doc_len(d) > KEYS_MAX)
 		return false;
 	for (size_t i = 0; i < doc_len(d); i++)
@@ -220,10 +216,10 @@ static bool detect_value_ok(const struct doc *value, const char **why)
 {
 	bool is_list = doc_type(value) == DOC_LIST;
 
-	*why = "it found nothing";
+	*why = "no value was detected";
 	if (doc_type(value) == DOC_NULL || (is_list && !doc_len(value)))
 		return false;
-	*why = "it found more than 64";
+	*why = "more than 64 entries were detected";
 	if (is_list && doc_len(value) > ITEMS_MAX)
 		return false;
 	if (!is_list)
@@ -272,7 +268,7 @@ static void propose_param(struct planner *t, const struct check *c, const char *
 
 		doc_set(t->p->add_params, param, doc_copy(value));
 		plan_with(t, NULL);
-		/* Do not propose what no command of root would accept. */
+		/* Drop the value if it makes one of the check's sudo commands invalid. */
 		if (gate_check_entries(&lines, c, &t->planned, true, &e) && e.code == ERR_INPUT) {
 			doc_free(t->p->add_params);
 			t->p->add_params = before;
@@ -336,7 +332,7 @@ static void judge_tags(struct planner *t, const struct strs *former)
 	}
 }
 
-/* True if all of its commands run for the entries of lists that are not set. */
+/* True if each of the check's commands iterates over a list param that is not set. */
 static bool has_no_work(const struct planner *t, const struct check *c)
 {
 	for (size_t i = 0; i < c->command_count; i++)
@@ -390,7 +386,7 @@ static void add_gap(struct planner *t, const struct check *c, const char *param)
 	const char *why = NULL;
 
 	if (answer && detect_value_ok(answer, &why))
-		why = "what it found has special characters";
+		why = "the detected value has special characters";
 	g = ARR_ADD(t->p->gaps, t->p->gap_count, t->p->gap_cap);
 	*g = (struct scan_gap){.check = xstrdup(c->name),
 		.param = xstrdup(param),
@@ -406,8 +402,10 @@ static bool was_found(const struct planner *t, const struct check *c, enum scan_
 	return false;
 }
 
-/* List the parameters that the user must fill in: those missing for checks that will run or could
- * run with them, and those that the host was asked for in vain. */
+/*
+ * List the parameters that the user must fill in: those missing for checks that will run or could
+ * run with them, and those whose detected value was unusable.
+ */
 static void find_gaps(struct planner *t)
 {
 	plan_with(t, NULL);

@@ -15,8 +15,8 @@ struct doc;
 
 enum scan_verdict {
 	SCAN_HAS,     /* the host has the tag already */
-	SCAN_ADD,     /* add it */
-	SCAN_REMOVED, /* the user has taken it away */
+	SCAN_ADD,     /* the tag should be added */
+	SCAN_REMOVED, /* the user removed the tag earlier */
 	SCAN_FEW,     /* less than half of the tag's checks find one of their paths */
 	SCAN_NEEDS,   /* a parameter is missing: the user must add tag and parameter */
 };
@@ -25,8 +25,8 @@ enum scan_verdict {
 struct scan_tag {
 	char *tag;
 	enum scan_verdict verdict;
-	struct strs checks; /* those that found a path */
-	struct strs paths;  /* one for each of them; "" if only its script found something */
+	struct strs checks; /* the tag's checks that found a path */
+	struct strs paths;  /* the path of each check; "" if only its script found something */
 	size_t check_count; /* all checks of the tag that look for paths */
 	char *why;	    /* with SCAN_NEEDS: why, unless a parameter is missing; or NULL */
 };
@@ -35,7 +35,7 @@ struct scan_tag {
 struct scan_gap {
 	char *check, *param;
 	char *why;   /* why the value that was found is unusable; or NULL */
-	char *about; /* the help of its declaration, or NULL */
+	char *about; /* the param's help text, or NULL */
 };
 
 struct scan_plan {
@@ -44,11 +44,11 @@ struct scan_plan {
 	struct scan_gap *gaps;
 	size_t gap_count, gap_cap;
 	struct strs add_tags;
-	struct strs add_without; /* checks of add_tags that have nothing to look at */
-	struct doc *add_params;	 /* a map */
+	struct strs add_without; /* checks of the new tags that do not apply to this host */
+	struct doc *add_params;	 /* map of the params to add */
 };
 
-/* The program without which the command makes its check unknown; borrowed, or NULL. */
+/* Return the program that a check's command requires, or NULL. The result is borrowed. */
 const char *detect_program(const struct check_command *cmd);
 
 /* `answer` is {paths: [PATH], checks: {CHECK: {PARAM: VALUE}}}. The tags in `former`, which the

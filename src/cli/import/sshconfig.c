@@ -6,7 +6,7 @@
 
 #include "base/mem.h"
 
-#define DEPTH_MAX 16  /* ssh's own limit */
+#define DEPTH_MAX 16  /* ssh's limit on nested Includes */
 #define FILES_MAX 500 /* a file that includes itself twice would read 2^16 files */
 
 struct config_reading {

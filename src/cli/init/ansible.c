@@ -17,17 +17,17 @@
 #include "cli/import/ansible.h"
 
 #define LIST_MAX ((size_t)64 << 20)
-#define DEADLINE_MS 120000 /* a plugin may query a cloud */
-#define DEPTH_MAX 4	   /* of nested directories in an inventory */
+#define DEADLINE_MS 120000 /* long, because an inventory plugin may query a cloud API */
+#define DEPTH_MAX 4	   /* maximum depth of directories in an inventory */
 
 struct inventory_run {
-	char *program, *inventory; /* absolute; inventory NULL: Ansible's default */
+	char *program, *inventory; /* absolute paths; a NULL inventory is Ansible's default */
 	const char *dir;
 	bool run;
 	struct child_result result;
 };
 
-static void asking_finish(struct inventory_run *a)
+static void inventory_run_finish(struct inventory_run *a)
 {
 	child_result_finish(&a->result);
 	free(a->program);
@@ -47,7 +47,7 @@ static int keep_result(void *arg, size_t item, struct child_result *r, struct er
 
 /* Without --run, enable only plugins that read text, so that Ansible runs no code from the
  * inventory. */
-static int ask(struct inventory_run *a, bool with_vars, struct err *e)
+static int run_ansible(struct inventory_run *a, bool with_vars, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs argv = {0}, items = {0}, env = {0};
 	const struct tool_spec spec = {.argv = &argv,
@@ -76,13 +76,16 @@ static int ask(struct inventory_run *a, bool with_vars, struct err *e)
 	return tool_run(&spec, keep_result, a, e);
 }
 
-static bool answered(const struct inventory_run *a)
+static bool succeeded(const struct inventory_run *a)
 {
 	return !a->result.exit_status && !a->result.timed_out && !a->result.flooded;
 }
 
-/* The error line of Ansible's output. Other lines may quote secrets from the inventory. Heap. */
-static char *complaint(const struct inventory_run *a)
+/*
+ * The error line of Ansible's output. Other lines may quote secrets from the inventory. Caller
+ * frees.
+ */
+static char *error_line(const struct inventory_run *a)
 {
 	static const char *const marks[] = {"ERROR! ", "[ERROR]: ", "ERROR: "};
 	const char *s = buf_str(&a->result.err);
@@ -100,16 +103,16 @@ static char *complaint(const struct inventory_run *a)
 	return xasprintf("it ended with status %d", a->result.exit_status);
 }
 
-static int ask_twice(struct inventory_run *a, struct strs *left_out, struct err *e)
+static int run_with_vault_fallback(struct inventory_run *a, struct strs *left_out, struct err *e)
 {
 	CLEANUP_FREE char *why = NULL;
 
-	if (ask(a, true, e))
+	if (run_ansible(a, true, e))
 		return -1;
-	if (answered(a))
+	if (succeeded(a))
 		return 0;
-	why = complaint(a);
-	if (strcasestr(why, "vault") && !ask(a, false, e) && answered(a)) {
+	why = error_line(a);
+	if (strcasestr(why, "vault") && !run_ansible(a, false, e) && succeeded(a)) {
 		strs_addf(left_out,
 			"all of group_vars and host_vars, with the addresses, ports and "
 			"logins there: %s. To have them: ansible-inventory%s%s --list "
@@ -136,7 +139,7 @@ static bool is_script(const char *path)
 	return yes;
 }
 
-/* The first script in an inventory. Heap, or NULL. */
+/* The first script in an inventory. NULL if none. Caller frees. */
 static char *find_script(const char *path, int depth)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
@@ -176,8 +179,6 @@ static const char *choose_dir(void)
 	return "/";
 }
 
-/* ---- reading the list ---- */
-
 static char *absolute(const char *path)
 {
 	CLEANUP_FREE char *here = NULL;
@@ -188,10 +189,10 @@ static char *absolute(const char *path)
 	return path_join(here ? here : "/", path);
 }
 
-static int list(
+static int list_inventory(
 	struct buf *out, const char *inventory, bool run, struct strs *left_out, struct err *e)
 {
-	CLEANUP(asking_finish) struct inventory_run a = {.run = run};
+	CLEANUP(inventory_run_finish) struct inventory_run a = {.run = run};
 	CLEANUP_FREE char *script = run || !inventory ? NULL : find_script(inventory, 0);
 
 	if (script)
@@ -207,7 +208,7 @@ static int list(
 			inventory ? " -i " : "", inventory ? inventory : "");
 	a.inventory = absolute(inventory);
 	a.dir = choose_dir();
-	if (ask_twice(&a, left_out, e))
+	if (run_with_vault_fallback(&a, left_out, e))
 		return -1;
 	*out = a.result.out;
 	a.result.out = (struct buf){0};
@@ -227,7 +228,7 @@ int init_from_ansible(struct import_hosts *out, const char *inventory, bool run,
 		return -1;
 	if (!ansible_is_list(buf_str(&text))) {
 		buf_finish(&text);
-		if (list(&text, inventory, run, &out->left_out, e))
+		if (list_inventory(&text, inventory, run, &out->left_out, e))
 			return -1;
 	}
 	return ansible_hosts(

@@ -1,6 +1,4 @@
-/*
- * Makes an ops repo of a repository that is older than opsdeck. Its files stay as they are.
- */
+/* Turns an existing git repository into an ops repo, without changing its files. */
 #include "config.h"
 
 #include <string.h>

@@ -14,9 +14,7 @@
 #include "base/codec/json.h"
 #include "config/estate.h"
 
-/* ---- checks that do not fit this machine ---- */
-
-static bool fits(const struct check *c)
+static bool fits_this_machine(const struct check *c)
 {
 	bool found = !c->detect_paths.n;
 
@@ -27,7 +25,7 @@ static bool fits(const struct check *c)
 
 /* List the shipped checks for these tags that have no `detect` path on this machine, sorted. Checks
  * that cannot be read are skipped; the server reports them. */
-static void init_unfit(struct strs *out, const struct strs *tags)
+static void list_unfit_checks(struct strs *out, const struct strs *tags)
 {
 	CLEANUP_FREE char *dir = path_join(estate_datadir(), "checks");
 	CLEANUP(strs_finish) struct strs names = {0};
@@ -37,16 +35,16 @@ static void init_unfit(struct strs *out, const struct strs *tags)
 		strs_finish(&names);
 	for (size_t i = 0; i < names.n; i++) {
 		if (!check_dir_read(&c, dir, names.v[i], NULL) && strs_overlap(&c.tags, tags) &&
-			!fits(&c))
+			!fits_this_machine(&c))
 			strs_add(out, c.name);
 		check_finish(&c);
 	}
 }
 
-/* ---- the files ---- */
-
-/* %1$s: machine name, %2$s: tags, %3$s: scratch_dir and `without` list, %4$s: more hosts,
- * %5$s: the line `runbooks`, %6$s: the estate, whose name begins each message. */
+/*
+ * Template of fleet.yml. %1$s: machine name, %2$s: tags, %3$s: scratch_dir and `without` list,
+ * %4$s: more hosts, %5$s: the line `runbooks`, %6$s: the name that begins each notification.
+ */
 static const char fleet_yml[] =
 #include "cli/init/fleet.yml.txt.inc"
 	"%3$s%4$s";
@@ -55,7 +53,7 @@ static const char example[] = "#  web1:\n"
 			      "#    address: 192.0.2.11\n"
 			      "#    tags: [linux]\n";
 
-/* %s: the rule for the scratch directory. */
+/* Template of policy.yml; %s is the rule for the scratch directory. */
 static const char policy_yml[] =
 #include "cli/init/policy.yml.txt.inc"
 	;
@@ -66,8 +64,8 @@ static const char agents_md[] =
 
 static const char gitignore[] = "/" INIT_SCRATCH "/\n";
 
-/* Takes `text`. */
-static void add(struct init_file *out, size_t *n, const char *path, char *text)
+/* Add a file to the list, prefixed with its schema comment. Takes ownership of `text`. */
+static void add_file(struct init_file *out, size_t *n, const char *path, char *text)
 {
 	CLEANUP_FREE char *head = schemas_modeline(path), *rest = text;
 
@@ -88,7 +86,7 @@ static void add_without(struct buf *out, const struct strs *tags)
 	CLEANUP(strs_finish) struct strs unfit = {0};
 	CLEANUP_FREE char *names = NULL;
 
-	init_unfit(&unfit, tags);
+	list_unfit_checks(&unfit, tags);
 	names = strs_join(&unfit, ", ");
 	if (unfit.n)
 		buf_addf(out, "    without: [%s]          # nothing here for them to check\n",
@@ -131,9 +129,9 @@ size_t init_files_beside(
 {
 	size_t n = 0;
 
-	add(out, &n, "fleet.yml", fleet_text(NULL, name, hosts, runbooks));
-	add(out, &n, "policy.yml", policy_text(NULL, name));
-	add(out, &n, "AGENTS.md", xstrdup(agents_md));
+	add_file(out, &n, "fleet.yml", fleet_text(NULL, name, hosts, runbooks));
+	add_file(out, &n, "policy.yml", policy_text(NULL, name));
+	add_file(out, &n, "AGENTS.md", xstrdup(agents_md));
 	return n;
 }
 
@@ -143,12 +141,12 @@ size_t init_files(struct init_file *out, const char *dir, const char *name, cons
 		"memory/.gitkeep", "changes/.gitkeep"};
 	size_t n = 0;
 
-	add(out, &n, "fleet.yml", fleet_text(dir, name, hosts, NULL));
-	add(out, &n, "policy.yml", policy_text(dir, name));
-	add(out, &n, "AGENTS.md", xstrdup(agents_md));
-	add(out, &n, ".gitignore", xstrdup(gitignore));
+	add_file(out, &n, "fleet.yml", fleet_text(dir, name, hosts, NULL));
+	add_file(out, &n, "policy.yml", policy_text(dir, name));
+	add_file(out, &n, "AGENTS.md", xstrdup(agents_md));
+	add_file(out, &n, ".gitignore", xstrdup(gitignore));
 	for (size_t i = 0; i < sizeof kept / sizeof *kept; i++)
-		add(out, &n, kept[i], xstrdup(""));
+		add_file(out, &n, kept[i], xstrdup(""));
 	return n;
 }
 

@@ -11,7 +11,7 @@
 
 struct init_file {
 	const char *path;
-	char *text; /* heap */
+	char *text; /* the file's contents; owned */
 };
 
 /*
@@ -20,8 +20,10 @@ struct init_file {
  * entries for hosts in fleet.yml, or NULL. Returns the count. Free them with init_files_free.
  */
 size_t init_files(struct init_file *out, const char *dir, const char *name, const char *hosts);
-/* The same for a repository that has other files: only those that opsdeck needs, and no scratch
- * directory. `runbooks` is the directory that has its runbooks, or NULL. */
+/*
+ * Like init_files, for a repository that has other files: only those that opsdeck needs, and no
+ * scratch directory. `runbooks` is the directory that has its runbooks, or NULL.
+ */
 size_t init_files_beside(
 	struct init_file *out, const char *name, const char *hosts, const char *runbooks);
 void init_files_free(struct init_file *files, size_t n);

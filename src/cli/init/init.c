@@ -28,7 +28,7 @@
 #define NAME_MAX_LEN 63
 #define LEFT_OUT_SHOWN 40
 
-/* This machine's short host name, or "here" if it is not valid in fleet.yml. Heap. */
+/* This machine's short host name, or "here" if it is not valid in fleet.yml. Caller frees. */
 static char *machine_name(void)
 {
 	char name[NAME_MAX_LEN + 1] = "";
@@ -70,8 +70,8 @@ static int make_repo(
 	struct init_file files[INIT_FILES_MAX];
 	struct repo_change changes[INIT_FILES_MAX];
 	bool bare = repo_is_at(dir) && !has_file(dir, ".git");
-	bool plays = !bare && !hosts; /* it gets a scratch directory */
-	size_t n = init_files(files, plays ? dir : NULL, name, hosts);
+	bool has_scratch = !bare && !hosts;
+	size_t n = init_files(files, has_scratch ? dir : NULL, name, hosts);
 	int rc;
 
 	for (size_t i = 0; i < n; i++)
@@ -83,16 +83,13 @@ static int make_repo(
 	init_files_free(files, n);
 	if (rc)
 		return -1;
-	return *made && plays ? make_scratch_dir(dir, name, e) : 0;
+	return *made && has_scratch ? make_scratch_dir(dir, name, e) : 0;
 }
 
-/* ---- hosts ---- */
-
-/* The hosts for the new fleet.yml. */
 struct plan {
-	const char *dir;  /* as the user wrote it */
-	char *ssh_config; /* the absolute path of the one that the user named, or NULL */
-	char *name;	  /* this machine's */
+	const char *dir;  /* the repo's directory, as the user typed it */
+	char *ssh_config; /* absolute path of the user's --from-ssh-config file, or NULL */
+	char *name;	  /* this machine's host name */
 	struct import_hosts found;
 	struct buf hosts;
 };
@@ -105,7 +102,7 @@ static void plan_finish(struct plan *p)
 	buf_finish(&p->hosts);
 }
 
-static void tell_left_out(const struct strs *left_out)
+static void print_skipped(const struct strs *left_out)
 {
 	for (size_t i = 0; i < left_out->n && i < LEFT_OUT_SHOWN; i++)
 		out_note("left out: %s", left_out->v[i]);
@@ -124,9 +121,9 @@ static int find_hosts(const struct init_options *o, struct plan *p, struct err *
 		return -1;
 	if (!ansible && o->file)
 		p->ssh_config = realpath(o->file, NULL);
-	tell_left_out(&p->found.left_out);
+	print_skipped(&p->found.left_out);
 	if (!p->found.n)
-		return err_set(e, ERR_MISSING, "no host was found that fleet.yml can take");
+		return err_set(e, ERR_MISSING, "no host was found that can be added to fleet.yml");
 	if (import_host_drop(&p->found, p->name))
 		out_note("left out: %s is this machine", p->name);
 	for (size_t i = 0; i < p->found.n; i++)
@@ -135,7 +132,7 @@ static int find_hosts(const struct init_options *o, struct plan *p, struct err *
 	return 0;
 }
 
-static void tell_next(const struct plan *p)
+static void print_next_steps(const struct plan *p)
 {
 	out_printf("next: ");
 	if (!str_eq(p->dir, "."))
@@ -148,7 +145,7 @@ static void tell_next(const struct plan *p)
 	out_printf("\n");
 }
 
-static void tell_hosts(const struct import_hosts *f)
+static void print_hosts(const struct import_hosts *f)
 {
 	struct out_table table = {.columns = 3};
 
@@ -163,23 +160,25 @@ static void tell_hosts(const struct import_hosts *f)
 	out_table_end(&table);
 }
 
-static void tell(const struct plan *p, const char *dir, bool made)
+static void print_result(const struct plan *p, const char *dir, bool made)
 {
 	bool bare = !init_is_ops_repo(dir);
 
-	if (!made || bare) {
-		out_printf(made	  ? "%s has a first commit, which watches this machine\n"
-			   : bare ? "%s has commits already: nothing was changed\n"
-				  : "%s is an ops repo already: nothing was changed\n",
-			dir);
+	if (!made) {
+		out_printf("%s %s already: nothing was changed\n", dir,
+			bare ? "has commits" : "is an ops repo");
+		return;
+	}
+	if (bare) {
+		out_printf("%s has a first commit, which watches this machine\n", dir);
 		return;
 	}
 	out_printf("made an ops repo in %s that watches this machine", dir);
 	if (p->found.n)
 		out_printf(" and %zu host%s", p->found.n, p->found.n == 1 ? "" : "s");
 	out_printf("\n");
-	tell_hosts(&p->found);
-	tell_next(p);
+	print_hosts(&p->found);
+	print_next_steps(p);
 }
 
 /* Add the hosts that the fleet.yml of an existing ops repo lacks. */
@@ -205,12 +204,12 @@ static int add_hosts(struct plan *p, char *dir, struct err *e)
 		return -1;
 	out_printf("added %zu host%s to %s/fleet.yml, not committed yet\n", p->found.n,
 		p->found.n == 1 ? "" : "s", dir);
-	tell_hosts(&p->found);
-	tell_next(p);
+	print_hosts(&p->found);
+	print_next_steps(p);
 	return 0;
 }
 
-/* They only help an editor, so they are left out of a bare repo or one with an error. */
+/* Write the JSON Schemas for editors, unless the repo is bare or cannot be loaded. */
 static int add_schemas(const char *dir, struct err *e)
 {
 	CLEANUP(estate_freep) struct estate *in = NULL;
@@ -235,13 +234,13 @@ int init_run(const struct init_options *options, struct err *e)
 		if (init_existing(&made, dir, p.name, p.found.n ? buf_str(&p.hosts) : NULL, e))
 			return -1;
 		if (made) {
-			tell_hosts(&p.found);
-			tell_next(&p);
+			print_hosts(&p.found);
+			print_next_steps(&p);
 			return add_schemas(dir, e);
 		}
 	}
 	if (make_repo(dir, p.name, p.found.n ? buf_str(&p.hosts) : NULL, &made, e))
 		return -1;
-	tell(&p, dir, made);
+	print_result(&p, dir, made);
 	return add_schemas(dir, e);
 }

@@ -1,6 +1,6 @@
 /*
  * Makes an ops repo. This directory decides which files a new repo has (read files.h next), which
- * checks fit this machine, and which hosts are taken over from ssh or Ansible.
+ * checks fit this machine, and which hosts are imported from ssh or Ansible.
  */
 #ifndef OPSDECK_CLI_INIT_INIT_H
 #define OPSDECK_CLI_INIT_INIT_H
@@ -15,13 +15,13 @@ enum init_source {
 	INIT_FROM_ANSIBLE,
 };
 
-/* All borrowed. */
+/* Options of `opsdeck init`. All strings are borrowed. */
 struct init_options {
-	const char *dir;	 /* of the ops repo; made if it is missing */
-	enum init_source source; /* of hosts besides this machine */
+	const char *dir;	 /* the ops repo's directory; created if missing */
+	enum init_source source; /* where to import further hosts from */
 	const char *file;	 /* the ssh_config or inventory; NULL = the default */
 	bool run_inventory;	 /* let Ansible run the inventory's scripts and plugins */
-	bool has_keys; /* the hosts can be reached without an enrolment: their keys are trusted */
+	bool has_keys;		 /* host keys were given, so the hosts need no enrolment */
 };
 
 /* Make the ops repo, or add the hosts that an existing one lacks, and print what was done. Fails

@@ -12,7 +12,7 @@
 
 #define FILE_MAX ((size_t)8 << 20)
 
-static int load(struct known_hosts **out, const char *path, struct err *e)
+static int load_known_hosts(struct known_hosts **out, const char *path, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX};
 	CLEANUP(strs_finish) struct strs complaints = {0};
@@ -44,8 +44,8 @@ static bool copy_keys(struct buf *out, struct known_hosts *own, const struct kno
 }
 
 /* Collect the lines of hosts that are not in our own file yet. */
-static size_t collect(struct buf *out, const struct fleet *fleet, const struct known_hosts *from,
-	const struct buf *ours)
+static size_t collect_keys(struct buf *out, const struct fleet *fleet,
+	const struct known_hosts *from, const struct buf *ours)
 {
 	CLEANUP(known_hosts_freep) struct known_hosts *own = known_hosts_new();
 	size_t hosts = 0;
@@ -73,18 +73,18 @@ int init_take_keys(
 	CLEANUP(estate_freep) struct estate *in = NULL;
 	size_t hosts;
 
-	if (estate_load_dir(&in, repo, estate_datadir(), NULL, e) || load(&from, file, e) ||
-		dir_make(state, 0750, e) ||
+	if (estate_load_dir(&in, repo, estate_datadir(), NULL, e) ||
+		load_known_hosts(&from, file, e) || dir_make(state, 0750, e) ||
 		(file_exists(path) && file_read(&ours, path, FILE_MAX, e)))
 		return -1;
-	hosts = collect(&lines, in->fleet, from, &ours);
+	hosts = collect_keys(&lines, in->fleet, from, &ours);
 	if (!hosts) {
-		out_printf("no key to take over\n");
+		out_printf("there are no host keys to import\n");
 		return 0;
 	}
 	out_text(buf_str(&lines), lines.len);
 	question = xasprintf("keys of %zu hosts; type yes to trust them:", hosts);
-	if (!assume_yes && console_confirm(question, "no key was taken over", e))
+	if (!assume_yes && console_confirm(question, "no host keys were imported", e))
 		return -1;
 	buf_add(&ours, lines.data, lines.len);
 	return file_write(path, ours.data, ours.len, 0600, e);

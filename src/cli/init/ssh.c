@@ -17,10 +17,10 @@
 #include "cli/import/sshconfig.h"
 
 #define FILE_MAX ((size_t)4 << 20)
-#define INCLUDED_MAX ((size_t)8 << 20) /* bytes of all included files */
+#define INCLUDED_MAX ((size_t)8 << 20) /* maximum total bytes of included files */
 #define ANSWER_MAX ((size_t)1 << 20)
 #define DEADLINE_MS 10000
-#define FAILURES_MAX 10 /* in a row: ssh itself is failing, not the hosts */
+#define FAILURES_MAX 10 /* after this many consecutive failures, assume that ssh is broken */
 
 static int read_file(struct buf *out, const char *path, struct err *e)
 {
@@ -33,8 +33,6 @@ static int read_file(struct buf *out, const char *path, struct err *e)
 		return err_set(e, ERR_INPUT, "%s is not a text file", path);
 	return 0;
 }
-
-/* ---- names ---- */
 
 /* Read included files as ssh does: relative names start in ~/.ssh, and a pattern may match nothing.
  */
@@ -85,16 +83,16 @@ int init_ssh_names(struct strs *names, struct strs *places, const char *file, st
 
 struct config_run {
 	char *ssh;
-	const char *file;     /* for -F; NULL = ssh's default */
-	struct strs names;    /* of all hosts */
+	const char *file;     /* the ssh_config for -F; NULL = ssh's default */
+	struct strs names;    /* all names on Host lines */
 	struct strs places;   /* file and line of each name */
 	struct strs asked;    /* names valid in fleet.yml; only these are passed to ssh */
-	char **answers;	      /* one for each of asked; NULL = ssh failed */
-	struct strs failures; /* "NAME: why" */
+	char **answers;	      /* `ssh -G` output for each name in `asked`; NULL if it failed */
+	struct strs failures; /* "NAME: error" for each failed `ssh -G` */
 	size_t failures_in_a_row;
 };
 
-static void asking_finish(struct config_run *a)
+static void config_run_finish(struct config_run *a)
 {
 	for (size_t i = 0; a->answers && i < a->asked.n; i++)
 		free(a->answers[i]);
@@ -109,7 +107,7 @@ static void asking_finish(struct config_run *a)
 static int on_answer(void *arg, size_t i, struct child_result *r, struct err *e)
 {
 	struct config_run *a = arg;
-	const char *said = buf_str(&r->err);
+	const char *error = buf_str(&r->err);
 
 	if (!r->exit_status && !r->timed_out && !r->flooded) {
 		a->answers[i] = buf_take(&r->out);
@@ -117,18 +115,18 @@ static int on_answer(void *arg, size_t i, struct child_result *r, struct err *e)
 		return 0;
 	}
 	if (r->timed_out)
-		said = "ssh -G gave no answer within 10 seconds: does a `Match exec` hang?";
+		error = "ssh -G gave no answer within 10 seconds: does a `Match exec` hang?";
 	else if (r->flooded)
-		said = "ssh -G printed more than 1 MiB";
-	else if (!*said)
-		said = "ssh -G failed without a word";
-	strs_addf(&a->failures, "%s: %.*s", a->asked.v[i], (int)strcspn(said, "\r\n"), said);
+		error = "ssh -G printed more than 1 MiB";
+	else if (!*error)
+		error = "ssh -G failed without a message";
+	strs_addf(&a->failures, "%s: %.*s", a->asked.v[i], (int)strcspn(error, "\r\n"), error);
 	if (++a->failures_in_a_row < FAILURES_MAX && a->failures.n < a->asked.n)
 		return 0;
 	return err_set(e, ERR_INPUT, "%s", a->failures.v[a->failures.n - a->failures_in_a_row]);
 }
 
-static int ask(struct config_run *a, struct err *e)
+static int query_ssh(struct config_run *a, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs argv = {0};
 	const struct tool_spec spec = {.argv = &argv,
@@ -145,8 +143,6 @@ static int ask(struct config_run *a, struct err *e)
 	return tool_run(&spec, on_answer, a, e);
 }
 
-/* ---- hosts ---- */
-
 /* Where ssh would connect. Caller frees. */
 static char *destination(const char *answer)
 {
@@ -161,8 +157,8 @@ static char *destination(const char *answer)
 	return buf_take(&all);
 }
 
-/* Of several names for one machine, the first counts. */
-static void take(struct import_hosts *out, const struct config_run *a)
+/* Import the hosts. If several names resolve to the same machine, keep only the first. */
+static void import_answers(struct import_hosts *out, const struct config_run *a)
 {
 	CLEANUP(strmap_finish) struct strmap seen = {0};
 
@@ -197,9 +193,9 @@ static int read_hosts(struct import_hosts *out, struct config_run *a, struct err
 			strs_add(&a->asked, a->names.v[i]);
 	}
 	a->answers = xcalloc(a->asked.n + 1, sizeof *a->answers);
-	if (ask(a, e))
+	if (query_ssh(a, e))
 		return -1;
-	take(out, a);
+	import_answers(out, a);
 	return 0;
 }
 
@@ -212,9 +208,9 @@ int init_from_ssh_config(struct import_hosts *out, const char *file, struct err 
 		a.file = str_eq(file, "none") ? "./none" : file; /* `-F none` would mean no file */
 	if (!a.ssh)
 		rc = err_set(
-			e, ERR_MISSING, "--from-ssh-config asks ssh, which is not installed here");
+			e, ERR_MISSING, "--from-ssh-config needs ssh, which is not installed here");
 	else
 		rc = read_hosts(out, &a, e);
-	asking_finish(&a);
+	config_run_finish(&a);
 	return rc;
 }

@@ -12,7 +12,9 @@
  * error. */
 int init_from_ssh_config(struct import_hosts *out, const char *file, struct err *e) WARN_UNUSED;
 
-/* Add the names on the Host lines of that file, and their places. ERR_MISSING if there is no file.
+/*
+ * Add the names on the Host lines of an ssh_config, each with FILE:LINE. ERR_MISSING if there is no
+ * file.
  */
 int init_ssh_names(
 	struct strs *names, struct strs *places, const char *file, struct err *e) WARN_UNUSED;

@@ -35,8 +35,6 @@ const char *call_text(const struct call *c, const char *name)
 	return str_empty(text) ? NULL : text;
 }
 
-/* ---- the store ---- */
-
 int call_open_store(struct call *c, struct err *e)
 {
 	if (c->reader || c->env->open_store(c->env->arg, &c->reader, e) == 0)
@@ -45,7 +43,7 @@ int call_open_store(struct call *c, struct err *e)
 	return -1;
 }
 
-int call_read_estate(struct call *c, struct err *e)
+int call_read_snapshot(struct call *c, struct err *e)
 {
 	if (call_open_store(c, e) || reader_snapshot(c->reader, &c->snapshot, e))
 		return -1;
@@ -53,9 +51,7 @@ int call_read_estate(struct call *c, struct err *e)
 	return known_names(c->snapshot, call_text(c, "host"), call_text(c, "check"), e);
 }
 
-/* ---- the server ---- */
-
-struct doc *call_pass(const struct call *c, const char *names)
+struct doc *call_copy_args(const struct call *c, const char *names)
 {
 	struct doc *d = doc_new_map();
 	CLEANUP(strs_finish) struct strs list = {0};
@@ -130,7 +126,7 @@ static int connect_as_agent(struct call *c, struct err *e)
 	return err_set(e, ERR_REFUSED, "the running server is too old for agents: restart it");
 }
 
-int call_ask(
+int call_request(
 	struct call *c, enum request request, struct doc *args, struct doc **result, struct err *e)
 {
 	*result = NULL;

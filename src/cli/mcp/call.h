@@ -18,7 +18,7 @@ struct clock;
 struct doc;
 struct reader;
 
-/* Clients give up after 60 seconds. */
+/* The time limit of a tool call. MCP clients give up after 60 seconds. */
 #define CALL_SECONDS_MAX 45
 
 struct call_env {
@@ -31,16 +31,16 @@ struct call_env {
 
 struct call {
 	const struct call_env *env;
-	const struct doc *args; /* checked against the tool's table */
-	struct buf out;		/* marked lines (base/provenance.h) */
-	struct buf after_error; /* the same, shown if the call fails */
-	int64_t waited_ms;	/* since the first attempt */
+	const struct doc *args; /* the call's validated arguments */
+	struct buf out;		/* the answer, with authors marked (base/provenance.h) */
+	struct buf after_error; /* lines to append to the error message if the call fails */
+	int64_t waited_ms;	/* time since the first attempt of this call */
 	bool waits;		/* set by the tool: drop the answer and try again soon */
 	struct reader *reader;
 	struct snapshot *snapshot;
 	struct loop *loop;
 	struct client *client;
-	int64_t deadline_ms; /* monotonic, for all requests together */
+	int64_t deadline_ms; /* monotonic deadline for all of the call's requests */
 };
 
 enum tool_type { TOOL_TEXT, TOOL_NUMBER, TOOL_FLAG, TOOL_MAPS, TOOL_WORDS, TOOL_TYPE_COUNT };
@@ -48,13 +48,13 @@ enum tool_type { TOOL_TEXT, TOOL_NUMBER, TOOL_FLAG, TOOL_MAPS, TOOL_WORDS, TOOL_
 struct tool_arg {
 	const char *name;
 	enum tool_type type;
-	const char *help;		    /* or NULL */
-	void (*more_help)(struct buf *out); /* appends to it; or NULL */
+	const char *help;		    /* description for the agent, or NULL */
+	void (*more_help)(struct buf *out); /* appends to the description; or NULL */
 	bool required;
 };
 
 #define TOOL_ARGS_MAX 12
-/* For every tool whose answer can be longer than a page. */
+/* The paging argument of every tool whose answer can be longer than a page. */
 #define TOOL_ARG_FROM                                                                              \
 	{                                                                                          \
 		.name = "from", .type = TOOL_NUMBER, .help = "lines to skip"                       \
@@ -62,7 +62,7 @@ struct tool_arg {
 
 struct agent_tool {
 	const char *name, *help;
-	struct tool_arg args[TOOL_ARGS_MAX]; /* the unused ones have no name */
+	struct tool_arg args[TOOL_ARGS_MAX]; /* unused entries have a NULL name */
 	bool writes;
 	int (*run)(struct call *c, struct err *e);
 };
@@ -79,17 +79,17 @@ const char *call_text(const struct call *c, const char *name);
 int call_open_store(struct call *c, struct err *e) WARN_UNUSED;
 /* Set c->reader and c->snapshot. Fails if the argument `host` or `check` names nothing in it, and
  * then suggests names. */
-int call_read_estate(struct call *c, struct err *e) WARN_UNUSED;
+int call_read_snapshot(struct call *c, struct err *e) WARN_UNUSED;
 
 /* Copy those of the call's arguments that `names` lists, separated by blanks. The caller frees the
  * map. */
-struct doc *call_pass(const struct call *c, const char *names);
+struct doc *call_copy_args(const struct call *c, const char *names);
 /*
- * Send a request as an agent and wait for the answer. Takes `args`. The caller frees *result. After
+ * Send a request as an agent and wait for the answer. Frees `args`. The caller frees *result. After
  * a failure it is NULL: the server's error, or ERR_TIMEOUT if the server may still carry out the
  * request.
  */
-int call_ask(struct call *c, enum request request, struct doc *args, struct doc **result,
+int call_request(struct call *c, enum request request, struct doc *args, struct doc **result,
 	struct err *e) WARN_UNUSED;
 
 #endif

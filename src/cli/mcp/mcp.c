@@ -15,7 +15,7 @@
 #define MODERN "2026-07-28"
 #define META(name) "io.modelcontextprotocol/" name
 #define CACHE_MS 3600000
-#define WAITING_MAX 16 /* further calls are answered without waiting */
+#define WAITING_MAX 16 /* limit on waiting calls; further calls are answered immediately */
 
 enum rpc_error {
 	RPC_PARSE = -32700,
@@ -25,7 +25,7 @@ enum rpc_error {
 	RPC_VERSION = -32022,
 };
 
-/* Newest first. */
+/* The older MCP protocol versions that are supported, newest first. */
 static const char *const legacy_versions[] = {"2025-11-25", "2025-06-18"};
 
 static const char instructions[] =
@@ -34,7 +34,7 @@ static const char instructions[] =
 
 struct waiting_call {
 	struct doc *request;
-	int64_t began_ms; /* monotonic */
+	int64_t began_ms; /* monotonic time at which the call arrived */
 };
 
 struct mcp {
@@ -44,14 +44,12 @@ struct mcp {
 	size_t waiting_count;
 };
 
-/* ---- responses ---- */
-
 static const struct doc *param(const struct doc *request, const char *name)
 {
 	return doc_get(doc_get(request, "params"), name);
 }
 
-/* NULL in the legacy revisions. */
+/* Return a request's protocol version, or NULL: older MCP versions do not send one. */
 static const struct doc *version_of(const struct doc *request)
 {
 	return doc_get(param(request, "_meta"), META("protocolVersion"));
@@ -64,7 +62,7 @@ static bool has_valid_id(const struct doc *request)
 	return type == DOC_STRING || type == DOC_INT;
 }
 
-/* Takes `value`. */
+/* Append a JSON-RPC response with `value` under `key`. Takes ownership of `value`. */
 static void respond(struct buf *out, const struct doc *request, const char *key, struct doc *value)
 {
 	CLEANUP(doc_freep) struct doc *d = doc_new_map();
@@ -92,7 +90,8 @@ static struct doc *list_of(struct doc *value)
 	return d;
 }
 
-static void fail(struct buf *out, const struct doc *request, enum rpc_error code, const char *text)
+static void respond_error(
+	struct buf *out, const struct doc *request, enum rpc_error code, const char *text)
 {
 	struct doc *error = map_of("code", doc_new_int(code));
 
@@ -114,8 +113,9 @@ static struct doc *server_info(void)
 	return d;
 }
 
-/* Takes `result`. */
-static void succeed(struct buf *out, const struct doc *request, struct doc *result, bool cacheable)
+/* Append a successful JSON-RPC response. Takes ownership of `result`. */
+static void respond_result(
+	struct buf *out, const struct doc *request, struct doc *result, bool cacheable)
 {
 	if (version_of(request)) {
 		doc_set_str(result, "resultType", "complete");
@@ -128,10 +128,8 @@ static void succeed(struct buf *out, const struct doc *request, struct doc *resu
 	respond(out, request, "result", result);
 }
 
-/* ---- methods ---- */
-
 /* A client uses only one of the two handshakes, so both carry the instructions. */
-static struct doc *opening(void)
+static struct doc *handshake_result(void)
 {
 	struct doc *d = map_of("capabilities", map_of("tools", doc_new_map()));
 
@@ -142,7 +140,7 @@ static struct doc *opening(void)
 static void on_initialize(struct mcp *m, const struct doc *request, struct buf *out)
 {
 	const char *version = legacy_versions[0];
-	struct doc *d = opening();
+	struct doc *d = handshake_result();
 
 	for (size_t i = 0; i < sizeof legacy_versions / sizeof *legacy_versions; i++)
 		if (str_eq(legacy_versions[i], doc_str(param(request, "protocolVersion"))))
@@ -150,31 +148,32 @@ static void on_initialize(struct mcp *m, const struct doc *request, struct buf *
 	doc_set_str(d, "protocolVersion", version);
 	doc_set(d, "serverInfo", server_info());
 	m->initialized = true;
-	succeed(out, request, d, false);
+	respond_result(out, request, d, false);
 }
 
 static void on_discover(struct mcp *m, const struct doc *request, struct buf *out)
 {
-	struct doc *d = opening();
+	struct doc *d = handshake_result();
 
 	(void)m;
 	doc_set(d, "supportedVersions", list_of(doc_new_str(MODERN)));
-	succeed(out, request, d, true);
+	respond_result(out, request, d, true);
 }
 
 static void on_ping(struct mcp *m, const struct doc *request, struct buf *out)
 {
 	(void)m;
-	succeed(out, request, doc_new_map(), false);
+	respond_result(out, request, doc_new_map(), false);
 }
 
 static void on_list(struct mcp *m, const struct doc *request, struct buf *out)
 {
 	(void)m;
 	if (doc_type(param(request, "cursor")) != DOC_NULL)
-		fail(out, request, RPC_PARAMS, "invalid cursor: the list has only one page");
+		respond_error(
+			out, request, RPC_PARAMS, "invalid cursor: the list has only one page");
 	else
-		succeed(out, request, map_of("tools", tools_list()), true);
+		respond_result(out, request, map_of("tools", tools_list()), true);
 }
 
 /* Run the tool and respond, unless it wants to wait longer: then return false. */
@@ -191,7 +190,7 @@ static bool try_call(struct mcp *m, const struct doc *request, int64_t waited_ms
 		result = map_of("content", list_of(block));
 		if (end == TOOL_FAILED)
 			doc_set_bool(result, "isError", true);
-		succeed(out, request, result, false);
+		respond_result(out, request, result, false);
 	}
 	return end != TOOL_WAITS;
 }
@@ -199,7 +198,7 @@ static bool try_call(struct mcp *m, const struct doc *request, int64_t waited_ms
 static void on_call(struct mcp *m, const struct doc *request, struct buf *out)
 {
 	if (!tools_find(doc_str(param(request, "name"))))
-		fail(out, request, RPC_PARAMS, "unknown tool: tools/list names them");
+		respond_error(out, request, RPC_PARAMS, "unknown tool: tools/list names them");
 	else if (!try_call(m, request, m->waiting_count < WAITING_MAX ? 0 : INT64_MAX, out))
 		m->waiting[m->waiting_count++] =
 			(struct waiting_call){doc_copy(request), clock_mono(m->env->clock)};
@@ -227,18 +226,16 @@ static void on_request(struct mcp *m, const struct doc *request, struct buf *out
 		if (str_eq(methods[i].name, doc_get_str(request, "method", "")))
 			method = &methods[i];
 	if (version && !str_eq(doc_str(version), MODERN))
-		fail(out, request, RPC_VERSION, "unsupported protocol version");
+		respond_error(out, request, RPC_VERSION, "unsupported protocol version");
 	else if (!method || (version && !method->modern))
-		fail(out, request, RPC_METHOD, "unknown method");
+		respond_error(out, request, RPC_METHOD, "unknown method");
 	else if (version && doc_type(abilities) != DOC_MAP)
-		fail(out, request, RPC_PARAMS, "_meta lacks " META("clientCapabilities"));
+		respond_error(out, request, RPC_PARAMS, "_meta lacks " META("clientCapabilities"));
 	else if (!version && method->modern && !(method->legacy && m->initialized))
-		fail(out, request, RPC_PARAMS, "_meta lacks " META("protocolVersion"));
+		respond_error(out, request, RPC_PARAMS, "_meta lacks " META("protocolVersion"));
 	else
 		method->handle(m, request, out);
 }
-
-/* ---- the session ---- */
 
 static void drop_waiting(struct mcp *m, size_t i)
 {
@@ -262,12 +259,12 @@ void mcp_message(struct mcp *m, const char *line, size_t n, struct buf *out)
 	if (n == 0)
 		return;
 	if (json_read_foreign(&d, line, n, "message", NULL)) {
-		fail(out, NULL, RPC_PARSE, "the line is not JSON");
+		respond_error(out, NULL, RPC_PARSE, "the line is not JSON");
 		return;
 	}
 	if (!str_eq(doc_get_str(d, "jsonrpc", ""), "2.0") || !doc_get_str(d, "method", NULL) ||
 		(doc_get(d, "id") && !has_valid_id(d)))
-		fail(out, d, RPC_REQUEST, "the message is not a JSON-RPC 2.0 request");
+		respond_error(out, d, RPC_REQUEST, "the message is not a JSON-RPC 2.0 request");
 	else if (doc_get(d, "id"))
 		on_request(m, d, out);
 	else

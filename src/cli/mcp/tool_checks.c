@@ -1,6 +1,4 @@
-/*
- * The tools checks and commits.
- */
+/* The MCP tools `checks` and `commits`. */
 #include "config.h"
 
 #include <string.h>
@@ -18,8 +16,6 @@
 
 #define COMMITS_READ 1000
 #define COMMITS_SHOWN 20
-
-/* ---- checks ---- */
 
 static void add_catalogue(struct call *c, const char *host)
 {
@@ -65,11 +61,10 @@ static void add_hosts(struct call *c, const struct fleet *f, const struct snap_c
 			if (doc_get(declared, doc_key(given, i)))
 				add_value(&c->out, h->name, doc_key(given, i), doc_value(given, i));
 	}
-	provenance_data(&c->out,
-		on.len ? buf_str(&on) + 1
-		: only ? "not on this host"
-		       : "no host",
-		"runs on");
+	if (on.len)
+		provenance_data(&c->out, buf_str(&on) + 1, "runs on");
+	else
+		provenance_data(&c->out, only ? "not on this host" : "no host", "runs on");
 }
 
 static int run_checks(struct call *c, struct err *e)
@@ -88,8 +83,8 @@ static int run_checks(struct call *c, struct err *e)
 	}
 	k = snapshot_check(c->snapshot, name);
 	if (!k)
-		return err_set(
-			e, ERR_MISSING, "there is no check %.64s: leave it out to list them", name);
+		return err_set(e, ERR_MISSING,
+			"there is no check %.64s: omit `check` to list all checks", name);
 	if (report_fleet(&fleet, c->reader, e))
 		return -1;
 	provenance_operator(&c->out, k->title, "%s", k->name);
@@ -109,15 +104,13 @@ const struct agent_tool tool_checks = {
 	.run = run_checks,
 };
 
-/* ---- commits ---- */
-
 static bool is_about(const struct commit_row *r, const char *text)
 {
 	return !text || strcasestr(r->subject, text) || (r->body && strcasestr(r->body, text)) ||
 	       (r->paths && strcasestr(r->paths, text));
 }
 
-/* The message has the approver's reason. The proposer's is in the record, and in the store. */
+/* Add the proposer's reason from the store; the commit message has only the approver's. */
 static void add_proposers_reason(struct call *c, const char *commit)
 {
 	for (size_t i = 0; i < c->snapshot->proposal_count; i++) {
@@ -130,7 +123,7 @@ static void add_proposers_reason(struct call *c, const char *commit)
 	}
 }
 
-/* Anybody who can push chooses a commit's author and text. */
+/* Describe a commit as untrusted text: anyone who can push chooses its author and message. */
 static void add_commit(struct call *c, const struct commit_row *r, bool whole)
 {
 	struct buf *out = &c->out;
@@ -163,10 +156,11 @@ static int run_commits(struct call *c, struct err *e)
 			add_commit(c, &rows[i], id);
 	commit_rows_free(rows, n);
 	if (!found)
-		provenance_own(&c->out, "none of the last %zu commits fits", n);
+		provenance_own(&c->out, "none of the last %zu commits matches", n);
 	if (found > COMMITS_SHOWN)
-		provenance_own(
-			&c->out, "%zu older ones are left out: use match", found - COMMITS_SHOWN);
+		provenance_own(&c->out,
+			"%zu older commits are omitted: narrow the list with `match`",
+			found - COMMITS_SHOWN);
 	return 0;
 }
 

@@ -1,6 +1,4 @@
-/*
- * The tools findings, finding and logs.
- */
+/* The MCP tools `findings`, `finding` and `logs`. */
 #include "config.h"
 
 #include <stdlib.h>
@@ -16,7 +14,7 @@
 #include "model/outage.h"
 
 #define HOSTS_TEXT_MAX 200 /* bytes for the hosts that share a suggestion */
-#define ALIKE_SHOWN 3	   /* findings of one check and state, in a list of the whole fleet */
+#define ALIKE_SHOWN 3	   /* maximum findings listed with the same check and state */
 
 static int sweep_if_asked(struct call *c, struct err *e)
 {
@@ -28,13 +26,11 @@ static int sweep_if_asked(struct call *c, struct err *e)
 	doc_set(args, "hosts", hosts = doc_new_list());
 	if (call_text(c, "host"))
 		doc_push_str(hosts, call_text(c, "host"));
-	if (call_ask(c, REQUEST_SWEEP, args, &result, e))
+	if (call_request(c, REQUEST_SWEEP, args, &result, e))
 		return -1;
 	doc_free(result);
 	return 0;
 }
-
-/* ---- findings ---- */
 
 static int compare_types(const struct finding *a, const struct finding *b)
 {
@@ -106,7 +102,7 @@ static int run_findings(struct call *c, struct err *e)
 	const struct finding **list;
 	size_t n = 0, total = 0, ok = 0, stale = 0;
 
-	if (sweep_if_asked(c, e) || call_read_estate(c, e))
+	if (sweep_if_asked(c, e) || call_read_snapshot(c, e))
 		return -1;
 	list = outages_and_findings(c->snapshot, !host || outage_named(c->snapshot, host));
 	for (const struct finding **f = list; *f; f++) {
@@ -123,7 +119,8 @@ static int run_findings(struct call *c, struct err *e)
 	if (c->snapshot->server_error)
 		provenance_data(&c->out, c->snapshot->server_error, "error");
 	if (stale)
-		provenance_own(&c->out, "%zu are stale: fresh: true checks the hosts again", stale);
+		provenance_own(
+			&c->out, "%zu are stale: use fresh: true to check the hosts again", stale);
 	qsort(list, n, sizeof *list, worst_first);
 	for (size_t i = 0, end = 0; i < n; i = end) {
 		while (end < n && compare_types(list[i], list[end]) == 0)
@@ -150,8 +147,6 @@ const struct agent_tool tool_findings = {
 	.run = run_findings,
 };
 
-/* ---- finding ---- */
-
 static int run_finding(struct call *c, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *result = NULL;
@@ -159,9 +154,10 @@ static int run_finding(struct call *c, struct err *e)
 	bool known;
 	int rc;
 
-	if (sweep_if_asked(c, e) || call_read_estate(c, e))
+	if (sweep_if_asked(c, e) || call_read_snapshot(c, e))
 		return -1;
-	known = !call_ask(c, REQUEST_OPTIONS, call_pass(c, "host check"), &result, &unknown);
+	known = !call_request(
+		c, REQUEST_OPTIONS, call_copy_args(c, "host check"), &result, &unknown);
 	rc = report_write(&c->out,
 		&(struct report){.reader = c->reader,
 			.snapshot = c->snapshot,
@@ -190,14 +186,12 @@ const struct agent_tool tool_finding = {
 	.run = run_finding,
 };
 
-/* ---- logs ---- */
-
 static int run_logs(struct call *c, struct err *e)
 {
 	struct doc *result;
 
-	if (call_read_estate(c, e) ||
-		call_ask(c, REQUEST_LOGS, call_pass(c, "host check item"), &result, e))
+	if (call_read_snapshot(c, e) ||
+		call_request(c, REQUEST_LOGS, call_copy_args(c, "host check item"), &result, e))
 		return -1;
 	report_logs(&c->out, doc_get(result, "parts"));
 	doc_free(result);

@@ -1,6 +1,4 @@
-/*
- * The tool inspect.
- */
+/* The MCP tool `inspect`. */
 #include "config.h"
 
 #include "base/mem.h"
@@ -9,7 +7,7 @@
 #include "cli/mcp/call.h"
 #include "model/fleet/inspect_topic.h"
 
-/* Return false if it is only a problem. */
+/* Append the result of an inspection for a group of hosts. Return false if it is an error. */
 static bool add_answer(struct buf *out, const struct doc *answer)
 {
 	CLEANUP(strs_finish) struct strs list = {0};
@@ -24,8 +22,8 @@ static bool add_answer(struct buf *out, const struct doc *answer)
 	}
 	provenance_own(out, "on %s:%s", hosts, *text ? "" : " no lines");
 	if (omitted)
-		provenance_own(
-			out, "%lld earlier lines are left out; match picks among all", omitted);
+		provenance_own(out, "%lld earlier lines are left out; `match` searches all lines",
+			omitted);
 	if (*text)
 		provenance_data(out, text, NULL);
 	return true;
@@ -42,9 +40,11 @@ static void add_advice(struct buf *out, const struct doc *answers)
 		lacks_line = lacks_line || doc_get_bool(a, "lacks_line", false);
 	}
 	if (is_private)
-		provenance_own(out, "question with file asks the operator to show it to you");
+		provenance_own(out,
+			"to ask the operator for this private file, call `question` with `file`");
 	if (lacks_line)
-		provenance_own(out, "to add a line, propose {boundary: LINE, host: HOST}");
+		provenance_own(
+			out, "to add a line to the boundary, propose {boundary: LINE, host: HOST}");
 }
 
 static int run_inspect(struct call *c, struct err *e)
@@ -53,7 +53,8 @@ static int run_inspect(struct call *c, struct err *e)
 	const struct doc *answers;
 	bool any = false;
 
-	if (call_ask(c, REQUEST_INSPECT, call_pass(c, "host topic name match"), &result, e))
+	if (call_request(
+		    c, REQUEST_INSPECT, call_copy_args(c, "host topic name match"), &result, e))
 		return -1;
 	answers = doc_get(result, "answers");
 	for (size_t i = 0; i < doc_len(answers); i++)

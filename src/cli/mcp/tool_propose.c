@@ -1,6 +1,4 @@
-/*
- * The tools propose, question, proposals and withdraw.
- */
+/* The MCP tools `propose`, `question`, `proposals` and `withdraw`. */
 #include "config.h"
 
 #include "base/mem.h"
@@ -17,9 +15,7 @@
 
 #define FINISHED_SHOWN 10
 #define ALLOWED_SHOWN 10
-#define AFTER_TRIAL_MS 15000 /* of a call's time */
-
-/* ---- propose ---- */
+#define AFTER_TRIAL_MS 15000 /* time reserved for submitting a proposal after its dry run */
 
 /* Any line of a review may quote a host or a proposer, except for the names of its keys. */
 static int add_review(struct buf *out, const struct doc *d, struct err *e)
@@ -56,14 +52,14 @@ static void add_proposed(struct call *c, const char *id)
 
 	provenance_own(&c->out, "%s %s", id, proposal_state_text(PROPOSAL_PROPOSED));
 	doc_set_str(args, "id", id);
-	if (call_ask(c, REQUEST_EXPLAIN, args, &verdict, &e) == 0)
+	if (call_request(c, REQUEST_EXPLAIN, args, &verdict, &e) == 0)
 		report_verdict(&c->out, verdict);
 	provenance_own(&c->out, "call proposals with id: %s and wait: %d for the outcome", id,
 		CALL_SECONDS_MAX);
 }
 
-/* An error message is marked as data, so quote the operator from the store. */
-static void add_obstacle(struct call *c, const struct err *why)
+/* Describe the earlier proposal that caused a refusal, with the operator's reason for it. */
+static void add_blocking_proposal(struct call *c, const struct err *why)
 {
 	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
 	struct err e;
@@ -83,8 +79,8 @@ static int send_proposal(struct call *c, bool trial, struct doc **result, struct
 		buf_addf(&keys, "%s ", *key);
 	doc_set_bool(args, "try", trial);
 	doc_set_bool(args, "brief", !doc_get_bool(c->args, "try", false));
-	doc_set(args, "proposal", call_pass(c, buf_str(&keys)));
-	return call_ask(c, REQUEST_PROPOSE, args, result, e);
+	doc_set(args, "proposal", call_copy_args(c, buf_str(&keys)));
+	return call_request(c, REQUEST_PROPOSE, args, result, e);
 }
 
 /* After a refusal by the policy: the steps that it allows on the first host. */
@@ -100,7 +96,7 @@ static void add_allowed(struct call *c, const struct doc *trial)
 	if (!host)
 		return;
 	doc_set_str(args = doc_new_map(), "host", host);
-	if (call_ask(c, REQUEST_OPTIONS, args, &result, &e))
+	if (call_request(c, REQUEST_OPTIONS, args, &result, &e))
 		return;
 	options = doc_get(result, "options");
 	for (size_t i = 0; i < doc_len(options) && doc_len(allowed) < ALLOWED_SHOWN; i++)
@@ -110,9 +106,8 @@ static void add_allowed(struct call *c, const struct doc *trial)
 	report_options(&c->after_error, allowed);
 }
 
-/* Refuse what no operator could approve. A host that is slow or out of reach may be back by then.
- */
-static int try_first(struct call *c, struct err *e)
+/* Do a dry run, and refuse what no operator could approve. Ignore slow or unreachable hosts. */
+static int dry_run(struct call *c, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *trial = NULL;
 	const struct doc *verdict;
@@ -137,9 +132,9 @@ static int run_propose(struct call *c, struct err *e)
 	CLEANUP(doc_freep) struct doc *result = NULL;
 
 	if (!trial && doc_get_int(c->args, "from", 0))
-		return err_set(e, ERR_INPUT, "from needs try: true");
-	if ((!trial && try_first(c, e)) || send_proposal(c, trial, &result, e)) {
-		add_obstacle(c, e);
+		return err_set(e, ERR_INPUT, "`from` needs try: true");
+	if ((!trial && dry_run(c, e)) || send_proposal(c, trial, &result, e)) {
+		add_blocking_proposal(c, e);
 		return -1;
 	}
 	if (!trial) {
@@ -195,7 +190,7 @@ const struct agent_tool tool_propose = {
 					"undoes has begun on the same host. With several steps, "
 					"add undoes: WORDS that only that step has"},
 			{.name = "runbook", .help = "name of the runbook that you follow"},
-			{.name = "what_changed", .help = "after a rejection: why it is right now"},
+			{.name = "what_changed", .help = "after a rejection: what has changed"},
 			{.name = "expires", .help = "such as 12h"},
 			{.name = "try",
 				.type = TOOL_FLAG,
@@ -206,15 +201,13 @@ const struct agent_tool tool_propose = {
 	.run = run_propose,
 };
 
-/* ---- question ---- */
-
 static int run_question(struct call *c, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *result = NULL;
 	const char *id;
 
-	if (call_ask(c, REQUEST_QUESTION, call_pass(c, "host command file output reason"), &result,
-		    e))
+	if (call_request(c, REQUEST_QUESTION, call_copy_args(c, "host command file output reason"),
+		    &result, e))
 		return -1;
 	id = doc_get_str(result, "id", "?");
 	provenance_own(&c->out, "%s asked", id);
@@ -241,8 +234,6 @@ const struct agent_tool tool_question = {
 	.run = run_question,
 };
 
-/* ---- proposals ---- */
-
 /* The output that is worth showing, or NULL. */
 static const char *output_of(const struct step_run *r)
 {
@@ -251,7 +242,7 @@ static const char *output_of(const struct step_run *r)
 	return passed || str_empty(r->output) ? NULL : r->output;
 }
 
-static bool says_the_same(const struct step_run *a, const struct step_run *b)
+static bool same_result(const struct step_run *a, const struct step_run *b)
 {
 	return str_eq(a->phase, b->phase) && str_eq(a->state, b->state) &&
 	       str_eq(a->title, b->title) && str_eq(output_of(a), output_of(b));
@@ -265,7 +256,7 @@ static void add_step_run(struct call *c, const struct step_run *runs, size_t n, 
 	CLEANUP_FREE char *names = NULL;
 
 	for (size_t i = 0; i < n; i++) {
-		if (!says_the_same(&runs[i], r))
+		if (!same_result(&runs[i], r))
 			continue;
 		if (i < at)
 			return;
@@ -301,7 +292,7 @@ static int add_step_runs(struct call *c, const char *id, struct err *e)
 	return 0;
 }
 
-/* True until it is decided and has run, unless its review failed: the proposer must hear that. */
+/* True while a proposal awaits a decision or is running, but not if its review failed. */
 static bool is_pending(const struct proposal_row *row)
 {
 	if (row->p.state == PROPOSAL_PROPOSED)
@@ -309,7 +300,7 @@ static bool is_pending(const struct proposal_row *row)
 	return !proposal_state_is_final(row->p.state) && !proposal_state_waits(row->p.state);
 }
 
-static int add_one(struct call *c, const char *id, struct err *e)
+static int add_proposal(struct call *c, const char *id, struct err *e)
 {
 	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
 	CLEANUP(doc_freep) struct doc *review = NULL;
@@ -333,7 +324,7 @@ static int add_list(struct call *c, struct err *e)
 {
 	size_t finished = 0;
 
-	if (call_read_estate(c, e))
+	if (call_read_snapshot(c, e))
 		return -1;
 	if (!c->snapshot->proposal_count)
 		provenance_own(&c->out, "there are no proposals");
@@ -359,7 +350,7 @@ static int run_proposals(struct call *c, struct err *e)
 	if (wait > CALL_SECONDS_MAX || (wait && !id))
 		return err_set(e, ERR_INPUT, "wait needs an id, and can be at most %d seconds",
 			CALL_SECONDS_MAX);
-	return id ? add_one(c, id, e) : add_list(c, e);
+	return id ? add_proposal(c, id, e) : add_list(c, e);
 }
 
 const struct agent_tool tool_proposals = {
@@ -380,13 +371,11 @@ const struct agent_tool tool_proposals = {
 	.run = run_proposals,
 };
 
-/* ---- withdraw ---- */
-
 static int run_withdraw(struct call *c, struct err *e)
 {
 	struct doc *result;
 
-	if (call_ask(c, REQUEST_WITHDRAW, call_pass(c, "id reason"), &result, e))
+	if (call_request(c, REQUEST_WITHDRAW, call_copy_args(c, "id reason"), &result, e))
 		return -1;
 	provenance_own(&c->out, "%s %s", doc_get_str(result, "id", "?"),
 		proposal_state_text(PROPOSAL_WITHDRAWN));

@@ -1,6 +1,6 @@
 /*
- * The tools read and grep. They see the copy of the accepted commit that the server keeps in the
- * store, so no path that a caller gives reaches the file system. Secrets are redacted.
+ * The MCP tools `read` and `grep`. They see the copy of the accepted commit that the server keeps
+ * in the store, so no path that a caller gives reaches the file system. Secrets are redacted.
  */
 #include "config.h"
 
@@ -18,19 +18,21 @@
 #define GREP_TEXT_MAX 200
 #define MATCHES_MAX 1000
 
-/* How the store's documents map to paths. The first that has a path wins, so only the runbooks that
- * come with opsdeck are taken from the last. */
+/*
+ * How the store's documents map to paths. The first match wins, so the last entry supplies only the
+ * runbooks that ship with opsdeck.
+ */
 static const struct source {
 	const char *type, *prefix, *suffix;
-	bool raw; /* not redacted yet */
+	bool raw; /* secrets must still be redacted when reading */
 } sources[] = {{"file", "", "", false}, {"fleet", "", "", true}, {"reference", "refs/", "", false},
 	{"runbook", "runbooks/", ".md", false}};
 #define SOURCE_COUNT (sizeof sources / sizeof *sources)
 
 /* The files at or below the argument `path`. */
 struct doc_selection {
-	struct strs paths; /* sorted */
-	size_t prefix_len; /* of the argument, without a final slash */
+	struct strs paths; /* sorted paths of the selected files */
+	size_t prefix_len; /* length of the `path` argument, without a final slash */
 	struct fleet *fleet;
 };
 
@@ -54,7 +56,7 @@ static int list_all(struct strs *paths, struct reader *r, struct err *e)
 	return 0;
 }
 
-/* The caller finishes *out, also after a failure. */
+/* List the files at or below the argument `path`. The caller finishes *out, even on failure. */
 static int select_files(struct doc_selection *out, struct call *c, struct err *e)
 {
 	const char *path = call_text(c, "path");
@@ -72,7 +74,7 @@ static int select_files(struct doc_selection *out, struct call *c, struct err *e
 			strs_add(&out->paths, all.v[i]);
 	if (!out->paths.n)
 		return err_set(e, ERR_MISSING,
-			"there is no %.200s among the files that agents may read: read without a "
+			"there is no %.200s among the files that agents may read: `read` without a "
 			"path lists them; the reference of a host's file is refs/HOST/CHECK/PATH",
 			n ? path : "file");
 	return 0;
@@ -114,8 +116,6 @@ static void add_text(struct buf *out, const struct fleet *fleet, const char *pat
 	else
 		provenance_data(out, text, "%s", label);
 }
-
-/* ---- read ---- */
 
 /* List the entries of a directory. One that holds a single file is shown as that file. */
 static void add_dir(struct buf *out, const struct doc_selection *s)
@@ -166,8 +166,6 @@ const struct agent_tool tool_read = {
 		},
 	.run = run_read,
 };
-
-/* ---- grep ---- */
 
 /* The text is literal, because regular expressions can take exponential time and memory. */
 static void grep_file(

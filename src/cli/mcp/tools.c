@@ -9,7 +9,7 @@
 #include "base/codec/doc.h"
 #include "cli/mcp/call.h"
 
-#define PAGE_MAX (TOOLS_ANSWER_MAX - 128) /* the rest is for the line about the next page */
+#define PAGE_MAX (TOOLS_ANSWER_MAX - 128) /* leave room for the line about the next page */
 
 static const struct agent_tool *const tools[] = {&tool_briefing, &tool_findings, &tool_finding,
 	&tool_logs, &tool_inspect, &tool_metrics, &tool_read, &tool_grep, &tool_checks,
@@ -44,8 +44,6 @@ static size_t count_args(const struct agent_tool *t)
 		n++;
 	return n;
 }
-
-/* ---- the list ---- */
 
 static struct doc *schema_of_type(const char *type)
 {
@@ -107,8 +105,6 @@ struct doc *tools_list(void)
 	}
 	return list;
 }
-
-/* ---- a call ---- */
 
 /* Models send null or "" for an argument that they mean to leave out. */
 static int check_arg(const struct tool_arg *a, const struct doc *v, struct err *e)
@@ -177,11 +173,12 @@ enum tool_end tools_call(struct buf *out, const struct agent_tool *t, const stru
 		.deadline_ms = clock_mono(env->clock) + CALL_SECONDS_MAX * 1000};
 	struct err e = {0};
 	bool misused = check_args(t, args, &e) != 0, failed = misused || t->run(&c, &e);
-	enum tool_end end = failed ? TOOL_FAILED : c.waits ? TOOL_WAITS : TOOL_DONE;
+	enum tool_end end = c.waits ? TOOL_WAITS : TOOL_DONE;
 
 	if (failed) {
+		end = TOOL_FAILED;
 		buf_reset(&c.out);
-		/* A message may quote a host. */
+		/* Mark the error message as untrusted, because it may quote a host. */
 		provenance_data(&c.out, e.msg, "error (%s)", err_code_name(e.code));
 		buf_adds(&c.out, buf_str(&c.after_error));
 	}

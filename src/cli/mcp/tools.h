@@ -13,13 +13,13 @@ struct buf;
 struct call_env;
 struct doc;
 
-#define TOOLS_ANSWER_MAX 8192 /* bytes */
+#define TOOLS_ANSWER_MAX 8192 /* maximum bytes in a tool's answer */
 
 enum tool_end { TOOL_DONE, TOOL_FAILED, TOOL_WAITS };
 
 /* The list for `tools/list`. The caller frees it. */
 struct doc *tools_list(void);
-/* NULL if there is no such tool, or `name` is NULL. */
+/* Find a tool by name. Returns NULL if there is none, or if `name` is NULL. */
 const struct agent_tool *tools_find(const char *name);
 
 /* Append the answer, or the error, as marked lines. `args` is untrusted and may be NULL. After

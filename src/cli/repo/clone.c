@@ -24,10 +24,11 @@
 #include "config/estate.h"
 #include "server/repo/load.h"
 
-#define DIFF_CONTEXT 5 /* enough to show whose entry changes */
+#define DIFF_CONTEXT 5 /* lines of context, enough to show which host's entry changes */
 
-/* Run `git COMMAND WORDS...`. COMMAND has its words between blanks. */
-static int git(const struct clone *c, const char *command, const struct strs *words, struct err *e)
+/* Run `git COMMAND WORDS...` in the clone. `command` is split at spaces. */
+static int run_git(
+	const struct clone *c, const char *command, const struct strs *words, struct err *e)
 {
 	CLEANUP(child_result_finish) struct child_result r = {0};
 	CLEANUP(strs_finish) struct strs argv = {0};
@@ -50,20 +51,20 @@ static int git(const struct clone *c, const char *command, const struct strs *wo
 	return 0;
 }
 
-/* Pull in the way that `opsdeck setup` allows. */
+/* Pull from the server's repo, using the sudo rule that `opsdeck setup` installs. */
 int clone_pull(struct clone *c, struct err *e)
 {
 	const char *repo = doc_get_str(c->server, "repo", "");
 	CLEANUP(strs_finish) struct strs words = {0};
 	CLEANUP(sock_close) int lock = open(c->dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 
-	/* Two pulls at once would mix their FETCH_HEAD. */
+	/* Lock the clone, because concurrent pulls would overwrite each other's FETCH_HEAD. */
 	if (lock >= 0)
 		flock(lock, LOCK_EX);
 	strs_addf(&words, "--upload-pack=%sgit-upload-pack",
 		c->system ? "sudo -n -u " UNIT_USER " " : "");
 	strs_addf(&words, "file://%s", repo);
-	if (!str_eq(repo, c->dir) && git(c, "pull -q --no-rebase --ff-only", &words, e))
+	if (!str_eq(repo, c->dir) && run_git(c, "pull -q --no-rebase --ff-only", &words, e))
 		return -1;
 	repo_head_finish(&c->head);
 	return repo_head(c->repo, &c->head, e);
@@ -89,7 +90,7 @@ static int check_accepted(struct clone *c, struct err *e)
 	return 0;
 }
 
-/* Ask for one if git knows none, and keep it in the clone's configuration. */
+/* If git has no author configured, ask for one and save it in the clone's configuration. */
 static int find_author(const struct clone *c, struct err *e)
 {
 	CLEANUP(repo_person_finish) struct repo_person author = {0};
@@ -113,8 +114,9 @@ static int find_author(const struct clone *c, struct err *e)
 	strs_take(&mail, strchr(answer, '<') ? xstrndup(strchr(answer, '<') + 1,
 						       strcspn(strchr(answer, '<') + 1, ">"))
 					     : xasprintf("%s@%s", me, host));
-	return git(c, "config -- user.name", &name, e) ? -1
-						       : git(c, "config -- user.email", &mail, e);
+	return run_git(c, "config -- user.name", &name, e)
+		       ? -1
+		       : run_git(c, "config -- user.email", &mail, e);
 }
 
 int clone_open(
@@ -209,7 +211,7 @@ int clone_commit(struct clone *c, const struct clone_commit *commit, struct err 
 	CLEANUP(doc_freep) struct doc *result = NULL;
 	struct doc *args;
 
-	if (git(c, "reset -q --", &commit->files.keys, e))
+	if (run_git(c, "reset -q --", &commit->files.keys, e))
 		return -1;
 	args = doc_new_map();
 	doc_set_str(args, "parent", c->head.tip);
@@ -218,7 +220,7 @@ int clone_commit(struct clone *c, const struct clone_commit *commit, struct err 
 	doc_set_str(args, "title", commit->title);
 	doc_set_str(args, "reason", commit->reason);
 	if (sign_call(c->client, REQUEST_EDIT, args, c->dir, NULL, NULL, &result, e) ||
-		git(c, "update-index --add --remove --", &commit->files.keys, e))
+		run_git(c, "update-index --add --remove --", &commit->files.keys, e))
 		return -1;
 	return clone_pull(c, e);
 }
@@ -230,10 +232,12 @@ int clone_confirm(const struct buf *text, const char *question, const char *word
 		out_text(buf_str(text), text->len);
 		return 0;
 	}
-	if (console_skim(buf_str(text), text->len) && console_is_terminal() &&
+	if (console_page(buf_str(text), text->len) && console_is_terminal() &&
 		console_ask_word(question, word))
 		return 0;
 	if (!console_is_terminal())
-		return err_set(e, ERR_INPUT, "without a terminal say --yes, once you have read it");
+		return err_set(e, ERR_INPUT,
+			"there is no terminal to ask for confirmation: review the changes, then "
+			"use --yes");
 	return err_set(e, ERR_REFUSED, "nothing was changed");
 }

@@ -18,13 +18,13 @@ struct estate;
 
 /* The operator's work tree, at the accepted commit. */
 struct clone {
-	struct client *client; /* borrowed */
-	struct doc *server;    /* its answer to `info` */
+	struct client *client; /* connection to the server; borrowed */
+	struct doc *server;    /* the server's answer to the `info` request */
 	bool system;	       /* the server is opsdeck.service */
 	char *dir;
 	struct repo *repo;
 	struct repo_head head;
-	struct estate *accepted; /* as it was when the clone was opened */
+	struct estate *accepted; /* the accepted configuration when the clone was opened */
 };
 
 /* Open the work tree `dir`, and pull from the server if that has its own repo. ERR_MISSING if `dir`
@@ -36,7 +36,7 @@ void clone_finish(struct clone *c);
 /* Catch up with the server's commits. Moves `head`. git prints its own errors. */
 int clone_pull(struct clone *c, struct err *e) WARN_UNUSED;
 
-/* One commit. Start with {0}. */
+/* A commit for the server to make. Initialize with {0}. */
 struct clone_commit {
 	struct strmap files; /* each path with its new text */
 	struct strmap moves; /* each file or directory with its new path, or with "" to remove it */
@@ -46,13 +46,18 @@ void clone_commit_finish(struct clone_commit *commit);
 
 /* Fail if the server would refuse the files: for an error (ERR_INPUT), or a secret. */
 int clone_check(const struct clone *c, const struct strmap *files, struct err *e) WARN_UNUSED;
-/* The same, and ERR_CONFLICT if the work tree has edits in a file that the commit touches. */
+/*
+ * Like clone_check, and also ERR_CONFLICT if the work tree has edits in a file that the commit
+ * touches.
+ */
 int clone_check_commit(
 	const struct clone *c, const struct clone_commit *commit, struct err *e) WARN_UNUSED;
 /* Append the difference between the accepted files and these. Return false if there is none. */
 bool clone_diff(struct buf *out, const struct clone *c, const struct strmap *files);
-/* Have the server commit and accept it, and pull. The work tree may have the new text of a file
- * already; any other edit of it is a conflict. Fails with the server's error, or git's. */
+/*
+ * Have the server make and accept the commit, and pull. The work tree may have the new text of a
+ * file already; any other edit of it is a conflict. Fails with the server's error, or git's.
+ */
 int clone_commit(struct clone *c, const struct clone_commit *commit, struct err *e) WARN_UNUSED;
 
 /* Show the text and the question, and return 0 if the operator types `word`. With `assume_yes`,

@@ -105,14 +105,15 @@ static int edit_until_valid(
 	}
 }
 
-static int agree(struct clone_commit *commit, const struct clone *c, bool assume_yes, struct err *e)
+static int confirm_edits(
+	struct clone_commit *commit, const struct clone *c, bool assume_yes, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
 
 	clone_diff(&text, c, &commit->files);
 	if (commit->reason)
 		return clone_confirm(&text, "\nType yes to commit this:", "yes", assume_yes, e);
-	if (console_skim(buf_str(&text), text.len))
+	if (console_page(buf_str(&text), text.len))
 		commit->reason = console_ask("\nWhy? (An empty answer commits nothing.)");
 	if (str_blank(commit->reason))
 		return err_set(e, ERR_REFUSED, "nothing was committed: " KEPT);
@@ -133,7 +134,7 @@ static bool needs_enrolment(const struct estate *was, const struct estate *is, c
 	return !str_eq(buf_str(&before), buf_str(&after));
 }
 
-static int tell_next(const struct clone *c, struct err *e)
+static int print_next_steps(const struct clone *c, struct err *e)
 {
 	bool on_demand = doc_get_bool(c->server, "on_demand", false);
 	CLEANUP(estate_freep) struct estate *now = NULL;
@@ -177,7 +178,7 @@ int clone_edit(struct clone *c, const struct strs *paths, const char *reason, bo
 	}
 	commit.title = edited->n == 1 ? xasprintf("edit %.60s", edited->v[0])
 				      : xasprintf("edit %zu files", edited->n);
-	if (agree(&commit, c, assume_yes, e) || clone_commit(c, &commit, e))
+	if (confirm_edits(&commit, c, assume_yes, e) || clone_commit(c, &commit, e))
 		return -1;
-	return tell_next(c, e);
+	return print_next_steps(c, e);
 }

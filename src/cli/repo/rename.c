@@ -13,7 +13,7 @@
 #include "config/fleet/edit.h"
 #include "config/runner/boundary.h"
 
-#define DIR_MAX 10000 /* entries */
+#define DIR_MAX 10000 /* maximum number of entries read from memory/ */
 
 static const struct host *find_host(const struct clone *c, const char *name, struct err *e)
 {
@@ -40,8 +40,10 @@ static int list_files(struct strs *out, const struct clone *c, struct err *e)
 	return 0;
 }
 
-/* Append a file with the host renamed, or with a NULL `to` left out. In a note, only the head
- * changes, and only if it is ours. */
+/*
+ * Append a file's text with the host renamed, or removed if `to` is NULL. In a Markdown note, only
+ * valid front matter is changed.
+ */
 static int change_text(struct buf *out, const char *path, const char *text, const char *from,
 	const char *to, struct err *e)
 {

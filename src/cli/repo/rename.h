@@ -13,10 +13,10 @@
 struct clone;
 struct clone_commit;
 
-/* The name changes in all settings and notes. Its references and its boundary move. */
+/* Plan to rename a host in all settings and notes, and to move its references and boundary. */
 int clone_plan_rename(struct clone_commit *out, const struct clone *c, const char *from,
 	const char *to, struct err *e) WARN_UNUSED;
-/* Its references and its boundary go too. ERR_CONFLICT if it is the jump host of another. */
+/* Plan to remove a host, its references and its boundary. ERR_CONFLICT if it is a jump host. */
 int clone_plan_removal(struct clone_commit *out, const struct clone *c, const char *host,
 	struct err *e) WARN_UNUSED;
 

@@ -31,7 +31,7 @@ char *schemas_modeline(const char *path)
 	return xstrdup("");
 }
 
-/* An editor offers the examples, but accepts a name that is new. */
+/* Define a string type with `names` as examples: editors suggest them, but accept others. */
 static void define_names(struct doc *definitions, const char *name, const struct strs *names)
 {
 	struct doc *d = doc_new_map();
@@ -59,7 +59,7 @@ static struct doc *param_schema(const struct check *c, const struct doc *declare
 	return d;
 }
 
-/* Takes `properties`. */
+/* Define an object type that allows only `properties`, and take ownership of those. */
 static void define_map(struct doc *definitions, const char *name, struct doc *properties)
 {
 	struct doc *d = doc_new_map();
@@ -104,7 +104,8 @@ static void define_estate(struct doc *definitions, const struct estate *in)
 	define_checks(definitions, in->catalogue);
 }
 
-static int put(const char *directory, const char *name, const char *text, struct err *e)
+static int write_if_changed(
+	const char *directory, const char *name, const char *text, struct err *e)
 {
 	CLEANUP_FREE char *path = path_join(directory, name);
 	CLEANUP(buf_finish) struct buf old = {0};
@@ -124,7 +125,7 @@ int schemas_write(const char *dir, const struct estate *in, struct err *e)
 	if (file_read(&text, path, SOURCE_MAX, NULL))
 		return 0;
 	if (yaml_read(&source, buf_str(&text), text.len, path, e) || dir_make(directory, 0777, e) ||
-		put(directory, ".gitignore", "*\n", e))
+		write_if_changed(directory, ".gitignore", "*\n", e))
 		return -1;
 	definitions = doc_copy(doc_get(source, "definitions"));
 	define_estate(definitions, in);
@@ -136,7 +137,7 @@ int schemas_write(const char *dir, const struct estate *in, struct err *e)
 		doc_set(schema, "definitions", doc_share(definitions));
 		buf_reset(&text);
 		json_write(&text, schema);
-		if (put(directory, name, buf_str(&text), e))
+		if (write_if_changed(directory, name, buf_str(&text), e))
 			return -1;
 	}
 	return 0;

@@ -1,6 +1,6 @@
 /*
  * JSON Schemas (draft 07) with which an editor completes the files of an ops repo. They are made
- * from data/schemas.yml, with the names of this estate's hosts, checks and params.
+ * from data/schemas.yml, with the names of this ops repo's hosts, checks and params.
  */
 #ifndef OPSDECK_CLI_REPO_SCHEMAS_H
 #define OPSDECK_CLI_REPO_SCHEMAS_H
@@ -11,8 +11,10 @@ struct estate;
 
 #define SCHEMAS_DIR ".schemas"
 
-/* Write them into SCHEMAS_DIR below `dir`, where git ignores them. Does nothing if
- * data/schemas.yml is not installed. Fails as file_write does. */
+/*
+ * Write the schemas into SCHEMAS_DIR below `dir`, where git ignores them. Does nothing if
+ * data/schemas.yml is not installed. Fails as file_write does.
+ */
 int schemas_write(const char *dir, const struct estate *in, struct err *e) WARN_UNUSED;
 /* The comment that leads yaml-language-server to the schema for this path of the ops repo, with its
  * newline; "" if there is none. Caller frees. */

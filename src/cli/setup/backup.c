@@ -17,7 +17,7 @@
 #include "model/finding/channel.h"
 #include "store/read.h"
 
-#define NAMED_MAX ((size_t)8 << 20) /* bytes of a file that serve.yml names */
+#define NAMED_MAX ((size_t)8 << 20) /* maximum size of a file that serve.yml names */
 
 static const char pack_script[] =
 #include "cli/setup/backup.sh.inc"
@@ -42,7 +42,7 @@ void backup_named_files(struct strmap *out, const struct serve_file *f)
 		strmap_set(out, "named/known_hosts", f->known_hosts);
 }
 
-/* *out is NULL after a failure. */
+/* Create a private temporary directory in `parent`. *out is NULL after a failure. */
 static int make_private_dir(char **out, const char *parent, struct err *e)
 {
 	CLEANUP_FREE char *path = path_join(parent, "backup.XXXXXX");
@@ -53,8 +53,6 @@ static int make_private_dir(char **out, const char *parent, struct err *e)
 	*out = TAKE(path);
 	return 0;
 }
-
-/* ---- writing ---- */
 
 static int list_settings(struct strmap *out, const struct backup_place *from, struct err *e)
 {
@@ -73,8 +71,8 @@ static int list_settings(struct strmap *out, const struct backup_place *from, st
 	return 0;
 }
 
-/* The store comes first, so that the ops repo has every commit that it names. */
-static int pack(const char *dir, const struct backup_place *from, struct err *e)
+/* Copy the store before the ops repo, so that the backup has every commit that the store names. */
+static int write_archive(const char *dir, const struct backup_place *from, struct err *e)
 {
 	CLEANUP_FREE char *state = path_join(dir, "state"),
 			  *mark = path_join(state, STATE_BACKUP_MARK);
@@ -116,35 +114,29 @@ int backup_write(const struct backup_place *from, struct err *e)
 	umask(077);
 	if (make_private_dir(&dir, from->state, e))
 		return -1;
-	rc = pack(dir, from, e);
+	rc = write_archive(dir, from, e);
 	dir_remove(dir);
 	return rc;
 }
 
-/* ---- restoring ---- */
-
 /* Run a script with two arguments. Its first line on stderr is the error. */
-static int run(const char *script, const char *first, const char *second, struct err *e)
+static int run_script(const char *script, const char *first, const char *second, struct err *e)
 {
 	const char *const argv[] = {"/bin/sh", "-ec", script, "sh", first, second, NULL};
 	CLEANUP(child_result_finish) struct child_result r = {0};
-	const char *said;
+	const char *error;
 
 	if (child_run(&r, &(struct child_spec){.argv = argv}, e))
 		return -1;
-	said = buf_str(&r.err) + strspn(buf_str(&r.err), "\n");
-	return r.exit_status ? err_set(e, ERR_FAIL, "%.*s", (int)strcspn(said, "\n"), said) : 0;
+	error = buf_str(&r.err) + strspn(buf_str(&r.err), "\n");
+	return r.exit_status ? err_set(e, ERR_FAIL, "%.*s", (int)strcspn(error, "\n"), error) : 0;
 }
 
-/* A link in the archive could make root copy any file. */
 int backup_unpack(char **dir, const char *file, struct err *e)
 {
 	static const char script[] =
-		"umask 077; tar -xzf - --no-same-owner --no-same-permissions -C \"$1\" <\"$2\"\n"
-		"cd \"$1\"; [ -z \"$(find . ! -type f ! -type d)\" ] && [ -f "
-		"state/" STATE_BACKUP_MARK " ] && [ -f state/store.db ] && [ -f " BACKUP_BUNDLE
-		" ] ||\n"
-		"{ echo 'it has other contents' >&2; exit 1; }";
+#include "cli/setup/backup_unpack.sh.inc"
+		;
 	const char *tmp = getenv("TMPDIR");
 	CLEANUP_FREE char *state = NULL;
 	struct err why;
@@ -154,7 +146,7 @@ int backup_unpack(char **dir, const char *file, struct err *e)
 	if (access(file, R_OK))
 		return err_sys(e, errno, "%s", file);
 	state = path_join(*dir, "state");
-	if (!run(script, *dir, file, &why) && !store_verify(state, &why))
+	if (!run_script(script, *dir, file, &why) && !store_verify(state, &why))
 		return 0;
 	if (why.code == ERR_CONFLICT)
 		return err_set(e, why.code, "%s: %s", file, why.msg);
@@ -190,24 +182,18 @@ static int restore_named(const char *dir, struct err *e)
 int backup_restore_own(const char *dir, const struct backup_place *to, struct err *e)
 {
 	static const char fetch[] =
-		"cd \"$2\"; git fetch -q \"$1/" BACKUP_BUNDLE "\" refs/opsdeck/accepted\n"
-		"git merge-base --is-ancestor FETCH_HEAD HEAD || git merge -q --ff-only "
-		"FETCH_HEAD\n"
-		"git fetch -q \"$1/" BACKUP_BUNDLE "\" '+refs/opsdeck/*:refs/opsdeck/*'\n"
-		"case $(git remote get-url origin) in *" BACKUP_BUNDLE
-		") git remote remove origin\n"
-		"[ ! -s \"$1/remote\" ] || git remote add -- origin \"$(cat \"$1/remote\")\"; esac";
+#include "cli/setup/restore_repo.sh.inc"
+		;
 	static const char copy[] =
-		"umask 077; mkdir -p \"$2\"; mv \"$1/state/store.db\" \"$1\"\n"
-		"cp -Rp \"$1/state/.\" \"$2\"; cp \"$1/store.db\" \"$2/store.new\"\n"
-		"mv \"$2/store.new\" \"$2/store.db\"";
+#include "cli/setup/restore_state.sh.inc"
+		;
 
 	if (store_exists(to->state))
 		return err_set(e, ERR_CONFLICT,
 			"this ops repo has a store: to replace it, run `opsdeck server stop; mv %s "
 			"%s.old` first",
 			to->state, to->state);
-	if (run(fetch, dir, to->repo, e))
-		return err_prefix(e, "%s does not fit the backup", to->repo);
-	return restore_named(dir, e) ? -1 : run(copy, dir, to->state, e);
+	if (run_script(fetch, dir, to->repo, e))
+		return err_prefix(e, "%s does not match the backup", to->repo);
+	return restore_named(dir, e) ? -1 : run_script(copy, dir, to->state, e);
 }

@@ -2,7 +2,7 @@
  * A backup of the bastion: a tar archive, compressed with gzip, of all that a new bastion needs. It
  * has no SSH keys, because a recovery replaces those.
  *
- *   state/       the store, the estate's key, the trusted host keys, the plans
+ *   state/       the store, the redaction key, the trusted host keys, the plans
  *   etc/         serve.yml and ssh_config of the systemd unit; otherwise serve.yml is in state/
  *   named/       the files that serve.yml names, such as the secrets of channels
  *   repo.bundle  the ops repo; HEAD names its branch, and `remote` has the URL of its remote
@@ -20,7 +20,7 @@ struct strmap;
 #define BACKUP_BUNDLE "repo.bundle"
 #define BACKUP_UNIT_SETTINGS "etc/serve.yml"
 
-/* Where a server keeps things. All borrowed. */
+/* The paths of a server's ops repo, state and settings. All strings are borrowed. */
 struct backup_place {
 	const char *repo, *state;
 	const char *config; /* NULL = serve.yml in `state`, if there is one */

@@ -8,11 +8,15 @@
 
 struct setup_roles;
 
-/* Ask on the terminal, again if the answer is not understood. An empty answer changes nothing, and
- * gives false. Otherwise the text of `r` becomes `base` with the channel. */
+/*
+ * Ask for a notification channel until the answer is valid, and set r->text to `base` plus that
+ * channel. Return false, and change nothing, if the answer is empty.
+ */
 bool setup_channel_ask(struct setup_roles *r, const char *base);
-/* The same for an answer: "[TYPE] URL [TOKEN]", or a mail address; NULL for no channel.
- * ERR_INPUT leaves `r` alone. */
+/*
+ * Set the channel from an answer: "[TYPE] URL [TOKEN]", or a mail address; NULL for no channel.
+ * ERR_INPUT leaves `r` alone.
+ */
 int setup_channel_set(
 	struct setup_roles *r, const char *base, const char *answer, struct err *e) WARN_UNUSED;
 

@@ -41,7 +41,7 @@ static int format_service(
 	return 0;
 }
 
-/* What worked for root may not work for the publisher's account, such as reading a certificate. */
+/* Wait for the publisher's first status: its account may lack access that root had. */
 static int wait_for_publisher(struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
@@ -59,7 +59,7 @@ static int wait_for_publisher(struct err *e)
 	return 0;
 }
 
-/* The host that has the check of the sites; or NULL. Heap. */
+/* Return the host that runs the check `sites`, or NULL. Caller frees. */
 static char *watching_host(void)
 {
 	CLEANUP(reader_closep) struct reader *reader = NULL;
@@ -109,8 +109,9 @@ int setup_join(const char *conninfo, const char *password, bool assume_yes, stru
 	out_printf("Its new account and unit will show as drift: adopt them.\n");
 	host = watching_host();
 	if (!host)
-		out_printf("! No alarm says yet when another site stops. Run `opsdeck repo edit`, "
-			   "and give\n  this bastion the tag " CHECK ".\n");
+		out_printf("! You will not get an alarm when another site stops. Run `opsdeck repo "
+			   "edit`, and give\n"
+			   "  this bastion the tag " CHECK ".\n");
 	return 0;
 }
 

@@ -1,6 +1,6 @@
 /*
- * Makes this bastion a site (cli/site/site.h), or ends that. Both print and ask on the console, and
- * fail with ERR_REFUSED unless root runs them and agrees.
+ * Makes this bastion a site (cli/site/site.h), or undoes that. Both print and ask on the console,
+ * and fail with ERR_REFUSED unless root runs them and agrees.
  */
 #ifndef OPSDECK_CLI_SETUP_JOIN_H
 #define OPSDECK_CLI_SETUP_JOIN_H

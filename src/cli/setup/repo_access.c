@@ -17,7 +17,7 @@
 
 #define KEYS_MAX ((size_t)1 << 20)
 
-/* Operators first: the first line of a key counts. */
+/* Operators come first, because sshd uses the first authorized_keys line that matches a key. */
 static const enum role by_rank[] = {ROLE_OPERATOR, ROLE_AGENT, ROLE_VIEWER};
 
 #define RANK_COUNT (sizeof by_rank / sizeof *by_rank)
@@ -95,7 +95,7 @@ static size_t plain_key(const char *line)
 	return 0;
 }
 
-/* The client names a command and a path. Only the command's name is looked at; the path is ours. */
+/* Append a forced command that allows only git, and ignores the path that the client sends. */
 static void add_options(
 	struct buf *out, const struct serve_file *f, const struct setup_git *git, enum role role)
 {

@@ -11,13 +11,13 @@ struct buf;
 
 /* Where git's two server programs are: sudoers needs absolute paths. */
 struct setup_git {
-	char *receive, *upload; /* git-receive-pack, git-upload-pack */
+	char *receive, *upload;
 };
 
-/* Heap. */
+/* Return the text of the bastion's sudoers file. Caller frees. */
 char *setup_sudoers(const struct serve_file *f, const struct setup_git *git);
 
-/* Heap. Takes the keys with which these people log in to this machine. */
+/* Return the server's authorized_keys, built from the keys of users with a role. Caller frees. */
 char *setup_authorized_keys(const struct serve_file *f, const struct setup_git *git);
 /* Append the keys of one login; `text` is its authorized_keys. Leaves out keys that `out` has
  * already, and keys with options of their own, such as a forced command. */

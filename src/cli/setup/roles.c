@@ -35,8 +35,6 @@ void setup_roles_finish(struct setup_roles *r)
 	*r = (struct setup_roles){0};
 }
 
-/* ---- the text ---- */
-
 static void write_roles(struct buf *out, const struct strs roles[ROLE_COUNT])
 {
 	const char *sep = "";
@@ -65,7 +63,7 @@ static const char *next_line(const char *s)
 	return end ? end + 1 : s + strlen(s);
 }
 
-/* Replace the key `roles` of the text, or add it at the end. Heap. */
+/* Replace the key `roles` of the text, or add it at the end. Caller frees. */
 static char *replace_roles(const char *text, const struct strs roles[ROLE_COUNT])
 {
 	const char *from = text, *to;
@@ -84,8 +82,6 @@ static char *replace_roles(const char *text, const struct strs roles[ROLE_COUNT]
 	return buf_take(&out);
 }
 
-/* ---- who ---- */
-
 static bool add_names(struct strs *to, const struct strs *names)
 {
 	bool added = false;
@@ -97,15 +93,6 @@ static bool add_names(struct strs *to, const struct strs *names)
 		added = true;
 	}
 	return added;
-}
-
-static bool same_names(const struct strs *a, const struct strs *b)
-{
-	bool same = a->n == b->n;
-
-	for (size_t i = 0; same && i < a->n; i++)
-		same = str_eq(a->v[i], b->v[i]);
-	return same;
 }
 
 static int check_roles(const struct strs roles[ROLE_COUNT], const char *path, struct err *e)
@@ -120,7 +107,8 @@ static int check_roles(const struct strs roles[ROLE_COUNT], const char *path, st
 						roles[types[i].role].v[n], types[k].key,
 						types[i].key, path);
 	if (!roles[ROLE_OPERATOR].n)
-		return err_set(e, ERR_INPUT, "who approves changes? Name them with --operator");
+		return err_set(e, ERR_INPUT,
+			"there is no operator to approve changes: name one with --operator");
 	return 0;
 }
 
@@ -132,7 +120,7 @@ static int check_file(const struct setup_roles *r, const char *path, struct err 
 
 	if (!f->repo || !f->state || !f->socket)
 		return err_set(e, ERR_INPUT, "%s must name repo, state and socket", path);
-	if (f->repo[strspn(f->repo, plain)]) /* sudoers and authorized_keys contain it */
+	if (f->repo[strspn(f->repo, plain)]) /* written unquoted into sudoers */
 		return err_set(e, ERR_INPUT,
 			"%s: the path of the repo may contain only letters, digits and . _ -",
 			path);
@@ -146,7 +134,7 @@ static int check_file(const struct setup_roles *r, const char *path, struct err 
 	return 0;
 }
 
-/* Write the roles into the text, and read it back: an edit by hand can look like anything. */
+/* Write the roles into serve.yml's text, and parse it again in case its layout was unexpected. */
 static int change_text(struct setup_roles *r, const char *path, struct err *e)
 {
 	struct serve_file again;
@@ -159,7 +147,7 @@ static int change_text(struct setup_roles *r, const char *path, struct err *e)
 	if (serve_file_read(&again, text, strlen(text), path, e))
 		return -1;
 	for (int i = 0; i < ROLE_COUNT; i++)
-		same = same && same_names(&again.config.roles[i], &r->file.config.roles[i]);
+		same = same && strs_equal(&again.config.roles[i], &r->file.config.roles[i]);
 	serve_file_finish(&again);
 	return same ? 0
 		    : err_set(e, ERR_INPUT,

@@ -9,7 +9,7 @@
 #include "cli/console/console.h"
 #include "cli/console/out.h"
 
-static void show(struct buf *out, const struct setup_steps *steps)
+static void format_steps(struct buf *out, const struct setup_steps *steps)
 {
 	for (size_t i = 0; i < steps->n; i++) {
 		const struct setup_step *step = &steps->v[i];
@@ -27,15 +27,15 @@ static void show(struct buf *out, const struct setup_steps *steps)
 	}
 }
 
-static int do_step(const struct setup_step *step, struct err *e)
+static int run_step(const struct setup_step *step, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs argv = {0};
 	CLEANUP(child_result_finish) struct child_result r = {0};
 	const char *input = step->input ? step->input : "";
 	CLEANUP_FREE char *command = strs_join(&step->argv, " ");
-	const char *said;
+	const char *output;
 
-	strs_add(&argv, "/usr/bin/env"); /* finds the program */
+	strs_add(&argv, "/usr/bin/env"); /* env searches PATH for the program */
 	strs_copy(&argv, &step->argv);
 	if (child_run(&r,
 		    &(struct child_spec){.argv = (const char *const *)argv.v,
@@ -46,16 +46,15 @@ static int do_step(const struct setup_step *step, struct err *e)
 		return -1;
 	if (!r.exit_status)
 		return 0;
-	said = buf_str(r.err.len ? &r.err : &r.out);
-	return err_set(e, ERR_FAIL,
-		"`%.200s` failed: %.*s; fix it and run this again, which goes on from there",
-		command, (int)strcspn(said, "\n"), said);
+	output = buf_str(r.err.len ? &r.err : &r.out);
+	return err_set(e, ERR_FAIL, "`%.200s` failed: %.*s; fix it and run this again, to continue",
+		command, (int)strcspn(output, "\n"), output);
 }
 
 int setup_steps_run(const struct setup_steps *steps, struct err *e)
 {
 	for (size_t i = 0; i < steps->n; i++)
-		if (do_step(&steps->v[i], e))
+		if (run_step(&steps->v[i], e))
 			return -1;
 	return 0;
 }
@@ -67,7 +66,7 @@ int setup_steps_offer(
 
 	if (!steps->n)
 		return 0;
-	show(&details, steps);
+	format_steps(&details, steps);
 	buf_addf(&summary, "\nThis runs %zu command%s on this machine, for:\n", steps->n,
 		steps->n == 1 ? "" : "s");
 	for (size_t i = 0; i < steps->n; i++)

@@ -4,10 +4,12 @@
 
 #include "cli/setup/steps.h"
 
-/* Stops at the first command that fails; those before it stay done. */
+/* Run the setup commands until one fails. Earlier commands are not undone. */
 int setup_steps_run(const struct setup_steps *steps, struct err *e) WARN_UNUSED;
-/* Say what they are for, followed by the lines in `more`, and run them if the user agrees. Also
- * fails as console_agree does. */
+/*
+ * Summarize the setup commands, followed by the lines in `more`, and run them if the user agrees.
+ * Also fails as console_agree does.
+ */
 int setup_steps_offer(const struct setup_steps *steps, const char *more, bool assume_yes,
 	struct err *e) WARN_UNUSED;
 

@@ -31,10 +31,8 @@
 #include "store/changes/audit.h"
 #include "store/read.h"
 
-#define START_POLLS 400 /* 20 s */
+#define START_POLLS 400 /* wait up to 20 s for the server to start */
 #define START_POLL_MS 50
-
-/* ---- what is wanted ---- */
 
 static int read_roles(
 	const struct setup_options *o, struct setup_roles *out, const char *path, struct err *e)
@@ -51,7 +49,7 @@ static int read_roles(
 	return rc;
 }
 
-/* The ops repo that has been used on demand so far. All heap, or NULL. */
+/* The ops repo that has been used on demand so far. Members are owned, and may be NULL. */
 struct old {
 	char *repo, *state, *user, *remote;
 };
@@ -74,9 +72,9 @@ static bool is_operator(const struct setup_roles *roles, const char *login)
 	return str_eq(login, "root") || strs_has(&logins, login);
 }
 
-/* Only an operator's: the new server accepts what is in there. */
-static int find_old(const struct setup_options *o, const struct setup_roles *roles, struct old *out,
-	struct err *e)
+/* Find the ops repo to take over. An operator must own it, since the new server will trust it. */
+static int find_old_repo(const struct setup_options *o, const struct setup_roles *roles,
+	struct old *out, struct err *e)
 {
 	const struct passwd *pw;
 	struct stat st;
@@ -98,14 +96,16 @@ static int find_old(const struct setup_options *o, const struct setup_roles *rol
 		return err_sys(e, errno, "%s", o->old_state);
 	if (!is_operator(roles, out->user))
 		return err_set(e, ERR_REFUSED,
-			"%s belongs to %s, who is no operator: run this in another directory",
+			"%s belongs to %s, who is not an operator: run this in another directory",
 			out->repo, out->user);
 	return 0;
 }
 
-/* Run a script with one argument as the owner of the old repo. Returns its output (heap), or NULL.
+/*
+ * Run a script with one argument as the owner of the old repo. Returns its output (caller frees),
+ * or NULL.
  */
-static char *ask_owner(const struct old *o, const char *script, const char *arg, struct err *e)
+static char *run_as_owner(const struct old *o, const char *script, const char *arg, struct err *e)
 {
 	const char *const argv[] = {"/usr/bin/env", "runuser", "-u", o->user, "--", "sh", "-ec",
 		script, "sh", arg, NULL};
@@ -129,7 +129,7 @@ static int find_remote(struct old *o, const char *own, struct err *e)
 	static const char script[] =
 #include "cli/setup/find_remote.sh.inc"
 		;
-	CLEANUP_FREE char *url = ask_owner(o, script, o->repo, e);
+	CLEANUP_FREE char *url = run_as_owner(o, script, o->repo, e);
 
 	if (!url)
 		return -1;
@@ -140,7 +140,7 @@ static int find_remote(struct old *o, const char *own, struct err *e)
 	return 0;
 }
 
-/* Only until the new server has a store: what is removed from its settings later stays removed. */
+/* Import the on-demand server's settings, but only until the new server has its own store. */
 static int take_over(struct setup_roles *roles, struct old *o, struct err *e)
 {
 	CLEANUP_FREE char *path = NULL, *text = NULL;
@@ -150,7 +150,7 @@ static int take_over(struct setup_roles *roles, struct old *o, struct err *e)
 	if (find_remote(o, roles->file.repo, e))
 		return -1;
 	path = path_join(o->state, "serve.yml");
-	text = ask_owner(o, "test ! -e \"$1\" || cat \"$1\"", path, e);
+	text = run_as_owner(o, "test ! -e \"$1\" || cat \"$1\"", path, e);
 	if (!text || setup_roles_take_over(roles, text, path, o->remote, e))
 		return -1;
 	for (size_t i = 0; i < roles->left_out.n; i++)
@@ -158,7 +158,7 @@ static int take_over(struct setup_roles *roles, struct old *o, struct err *e)
 	return 0;
 }
 
-/* The server must not have run: its store would be newer than the backup. */
+/* Prepare to restore a backup. Refuse if the server has a store, which would be newer. */
 static int find_backup(
 	const char *backup, const struct setup_roles *roles, struct old *o, struct err *e)
 {
@@ -179,7 +179,7 @@ static int find_backup(
 	return 0;
 }
 
-/* Any other file may be a key that something else uses too. */
+/* Replace only keys in /etc/opsdeck: a key elsewhere may have other uses. */
 static int check_renewable(const struct setup_roles *roles, struct err *e)
 {
 	for (int i = 0; i < IDENTITY_COUNT; i++) {
@@ -195,9 +195,7 @@ static int check_renewable(const struct setup_roles *roles, struct err *e)
 	return 0;
 }
 
-/* ---- show and do ---- */
-
-/* The unit is started at once, but listens only when it has read the ops repo. */
+/* Wait for the server's socket: systemctl returns before the server has read the ops repo. */
 static int wait_for_server(const char *socket, struct err *e)
 {
 	const struct timespec nap = {.tv_nsec = START_POLL_MS * 1000000L};
@@ -213,7 +211,7 @@ static int wait_for_server(const char *socket, struct err *e)
 	return err_prefix(e, "the server does not start; see `journalctl -u " SETUP_UNIT "`");
 }
 
-static int make(const struct setup_options *o, const struct setup *s,
+static int offer_steps(const struct setup_options *o, const struct setup *s,
 	const struct setup_steps *steps, struct err *e)
 {
 	static const char *const may[ROLE_COUNT] = {[ROLE_OPERATOR] = "approve changes",
@@ -230,9 +228,7 @@ static int make(const struct setup_options *o, const struct setup *s,
 	return setup_steps_offer(steps, buf_str(&roles), o->assume_yes, e);
 }
 
-/* ---- the channel ---- */
-
-/* Root may have no role, so an operator asks for the test. */
+/* Send a test message. This runs as an operator, because root may have no role. */
 static bool channel_works(const struct setup *s)
 {
 	const struct strs *names = &s->roles->file.config.roles[ROLE_OPERATOR];
@@ -253,7 +249,7 @@ static bool channel_works(const struct setup *s)
 	return !child_foreground((const char *const *)argv.v, NULL);
 }
 
-/* `base` is serve.yml without the channel that was just given. */
+/* Test the new channel, and ask for another until one works. `base` is serve.yml without it. */
 static int test_channel(
 	const struct setup *s, struct setup_roles *roles, const char *base, struct err *e)
 {
@@ -277,7 +273,7 @@ static int test_channel(
 
 /* ---- the checks of this machine ---- */
 
-/* The host in the fleet that is this machine. Heap, or NULL. */
+/* The host in the fleet that is this machine. NULL if none. Caller frees. */
 static char *this_host(const char *state)
 {
 	CLEANUP(reader_closep) struct reader *reader = NULL;
@@ -292,7 +288,7 @@ static char *this_host(const char *state)
 }
 
 /* Run `opsdeck host sudoers` as the server; `option` may be NULL. Caller finishes `r`. */
-static int ask_sudoers(struct child_result *r, const struct setup *s, const char *host,
+static int get_sudoers(struct child_result *r, const struct setup *s, const char *host,
 	const char *option, struct err *e)
 {
 	const char *const argv[] = {"/usr/bin/env", "runuser", "-u", SETUP_SERVER, "--", s->self,
@@ -306,7 +302,7 @@ static int ask_sudoers(struct child_result *r, const struct setup *s, const char
 	return 0;
 }
 
-/* Only the server knows which fleet is accepted, so this comes after its start. */
+/* Install the gate for this machine's checks. The server must be running to supply the fleet. */
 static int allow_checks(
 	const struct setup_options *o, const struct setup *s, size_t *changes, struct err *e)
 {
@@ -314,24 +310,22 @@ static int allow_checks(
 	CLEANUP(child_result_finish) struct child_result text = {0}, script = {0};
 	CLEANUP(setup_steps_finish) struct setup_steps steps = {0};
 
-	if (host && ask_sudoers(&text, s, host, NULL, e))
+	if (host && get_sudoers(&text, s, host, NULL, e))
 		return -1;
 	if (!text.out.len)
 		return 0;
-	if (ask_sudoers(&script, s, host, "--script", e))
+	if (get_sudoers(&script, s, host, "--script", e))
 		return -1;
 	setup_steps_checks(&steps, buf_str(&text.out), buf_str(&script.out));
 	*changes += steps.n;
-	return make(o, s, &steps, e);
+	return offer_steps(o, s, &steps, e);
 }
-
-/* ---- what comes next ---- */
 
 #define UPLOAD "'sudo -u " SETUP_SERVER " git-upload-pack'"
 #define RECEIVE "'sudo -u " SETUP_SERVER " git-receive-pack'"
 
-/* A clone that is taken over needs no remote for `opsdeck repo edit`, only for a push by hand. */
-static void tell_remotes(const struct setup *s)
+/* Print how to clone the server's ops repo, unless the operator already has a clone. */
+static void print_clone_command(const struct setup *s)
 {
 	if (s->old_repo)
 		return;
@@ -341,14 +335,13 @@ static void tell_remotes(const struct setup *s)
 		s->roles->file.repo);
 }
 
-/* What worked under the operator's account may not work under the server's. */
-static void tell_tests(const struct setup *s, bool tested)
+/* Advise testing the channels and the remote, which now use the server's account. */
+static void print_tests(const struct setup *s, bool tested)
 {
 	const struct server_config *config = &s->roles->file.config;
 
 	if (!config->channel_count)
-		out_printf(
-			"! Nobody will be told of problems: run setup again to give a channel.\n");
+		out_printf("! Problems will not be reported: run setup again to give a channel.\n");
 	else if (!tested)
 		out_printf("To try the channels under the server's account: opsdeck doctor\n");
 	if (!s->old_remote)
@@ -362,7 +355,7 @@ static void tell_tests(const struct setup *s, bool tested)
 			config->deploy, s->roles->file.repo, config->deploy);
 }
 
-static void tell_loss(const struct setup *s)
+static void print_data_loss(const struct setup *s)
 {
 	CLEANUP(reader_closep) struct reader *reader = NULL;
 	CLEANUP_FREE char *text = NULL;
@@ -380,10 +373,10 @@ static void tell_loss(const struct setup *s)
 	if (!s->backup)
 		out_printf("Git does not have the channels and roles of serve.yml either: set them "
 			   "again.\n");
-	out_printf("The enrolment takes the keys of that server off the hosts.\n");
+	out_printf("Enrolment removes the old server's keys from the hosts.\n");
 }
 
-static void tell_next(const struct setup *s)
+static void print_next_steps(const struct setup *s)
 {
 	out_printf(
 		"\nYour hosts are not watched until they have the server's keys. Run this in %s:\n"
@@ -391,8 +384,10 @@ static void tell_next(const struct setup *s)
 		s->old_repo ? s->old_repo : "your clone");
 }
 
-/* `base` is as for test_channel, or NULL. The enrolment that follows a take-over also gives this
- * machine its sudoers file. */
+/*
+ * Run the setup. `base` is serve.yml without a newly entered channel, or NULL. After a takeover,
+ * the sudoers file for this machine's checks is left to the enrolment.
+ */
 static int set_up(const struct setup_options *o, const struct setup *s, struct setup_roles *roles,
 	const char *base, struct err *e)
 {
@@ -409,7 +404,7 @@ static int set_up(const struct setup_options *o, const struct setup *s, struct s
 		out_printf("! The server gets its own SSH keys, so all hosts must be enrolled "
 			   "again.\n");
 	changes = steps.n;
-	if (make(o, s, &steps, e))
+	if (offer_steps(o, s, &steps, e))
 		return -1;
 	if (!setup_has_systemd())
 		out_printf(
@@ -421,12 +416,12 @@ static int set_up(const struct setup_options *o, const struct setup *s, struct s
 		 (!takes_over && allow_checks(o, s, &changes, e)))
 		return -1;
 	out_printf("%s server is set up.\n", changes ? "The" : "Nothing to do: the");
-	tell_remotes(s);
-	tell_tests(s, base);
+	print_clone_command(s);
+	print_tests(s, base);
 	if (takes_over && !had_store)
-		tell_loss(s);
+		print_data_loss(s);
 	if (takes_over)
-		tell_next(s);
+		print_next_steps(s);
 	else if (s->new_keys)
 		out_printf("\nThe hosts still trust the old keys, and not the new ones. Run this "
 			   "now, in "
@@ -447,7 +442,8 @@ int setup_run(const struct setup_options *o, struct err *e)
 
 	if (geteuid())
 		return err_set(e, ERR_REFUSED, "setup makes accounts: run `sudo opsdeck setup`");
-	if (read_roles(o, &roles, saved ? saved : serve_yml, e) || find_old(o, &roles, &old, e) ||
+	if (read_roles(o, &roles, saved ? saved : serve_yml, e) ||
+		find_old_repo(o, &roles, &old, e) ||
 		(saved ? find_backup(o->backup, &roles, &old, e) : take_over(&roles, &old, e)) ||
 		(o->new_keys && check_renewable(&roles, e)))
 		return -1;

@@ -12,10 +12,10 @@
 #include "model/permissions.h"
 #include "base/err.h"
 
-/* All borrowed. */
+/* Options of `opsdeck setup`. All strings are borrowed. */
 struct setup_options {
-	const char *names[ROLE_COUNT]; /* to add to each role, such as "max,@adm"; or NULL */
-	const char *serve_yml;	       /* path; NULL = the system's */
+	const char *names[ROLE_COUNT]; /* users to add to each role, as "max,@adm"; or NULL */
+	const char *serve_yml;	       /* path of serve.yml; NULL = the system's */
 	const char *self;	       /* path of the running program */
 	bool assume_yes;	       /* run the commands without asking */
 
@@ -23,7 +23,7 @@ struct setup_options {
 	const char *backup; /* the directory of an unpacked backup to restore (backup.h), or NULL */
 
 	const char *old_repo;  /* an ops repo to take over, or NULL */
-	const char *old_state; /* its state directory, or NULL for default_state */
+	const char *old_state; /* the state directory of old_repo; NULL = use default_state */
 	/* The state directory of a repo whose owner has this home. Returns heap memory. */
 	char *(*default_state)(const char *home, const char *repo);
 };

@@ -30,9 +30,7 @@
 	"refs/heads/*:refs/heads/*", "refs/tags/*:refs/tags/*", "refs/opsdeck/*:refs/opsdeck/*"
 #define TEXT_MAX ((size_t)1 << 20)
 
-/* ---- the list ---- */
-
-static struct setup_step *add(struct setup_steps *s)
+static struct setup_step *add_step(struct setup_steps *s)
 {
 	struct setup_step *step = ARR_ADD(s->v, s->n, s->cap);
 
@@ -41,10 +39,10 @@ static struct setup_step *add(struct setup_steps *s)
 	return step;
 }
 
-/* Add a command; NULL ends its words. */
-static void __attribute__((sentinel)) run(struct setup_steps *s, ...)
+/* Add a command to the list. Its arguments end with NULL. */
+static void __attribute__((sentinel)) add_command(struct setup_steps *s, ...)
 {
-	struct setup_step *step = add(s);
+	struct setup_step *step = add_step(s);
 	const char *word;
 	va_list ap;
 
@@ -63,8 +61,6 @@ void setup_steps_finish(struct setup_steps *steps)
 	free(steps->v);
 	*steps = (struct setup_steps){0};
 }
-
-/* ---- looking ---- */
 
 static bool is_owned(const struct stat *st, const char *owner, const char *group, mode_t mode)
 {
@@ -86,7 +82,7 @@ static bool succeeds(const char *const *argv)
 
 bool setup_has_systemd(void)
 {
-	return file_is_dir("/run/systemd/system"); /* sd_booted(3) */
+	return file_is_dir("/run/systemd/system"); /* the test that sd_booted(3) uses */
 }
 
 /* Whether the server's own repo is in place. */
@@ -98,16 +94,14 @@ static bool setup_repo_ready(const char *repo)
 	       is_owned(&st, SETUP_SERVER, SETUP_SERVER, 0700);
 }
 
-/* ---- files ---- */
-
-static void directory(struct setup_steps *s, const char *path, const char *owner, const char *group,
-	const char *mode)
+static void plan_directory(struct setup_steps *s, const char *path, const char *owner,
+	const char *group, const char *mode)
 {
 	struct stat st;
 
 	if (lstat(path, &st) || !S_ISDIR(st.st_mode) ||
 		!is_owned(&st, owner, group, (mode_t)strtoul(mode, NULL, 8)))
-		run(s, "install", "-d", "-o", owner, "-g", group, "-m", mode, path, NULL);
+		add_command(s, "install", "-d", "-o", owner, "-g", group, "-m", mode, path, NULL);
 }
 
 static bool has_text(const char *path, const char *text)
@@ -117,8 +111,8 @@ static bool has_text(const char *path, const char *text)
 	return !file_read(&now, path, TEXT_MAX, NULL) && str_eq(buf_str(&now), text);
 }
 
-/* Write a file unless it is so already. Returns whether it has to be written. */
-static bool file(struct setup_steps *s, const char *path, const char *owner, const char *mode,
+/* Plan to write a file unless its text, owner and mode are right. Return true if planned. */
+static bool plan_file(struct setup_steps *s, const char *path, const char *owner, const char *mode,
 	const char *text)
 {
 	struct stat st;
@@ -126,7 +120,8 @@ static bool file(struct setup_steps *s, const char *path, const char *owner, con
 	if (!lstat(path, &st) && S_ISREG(st.st_mode) &&
 		is_owned(&st, owner, owner, (mode_t)strtoul(mode, NULL, 8)) && has_text(path, text))
 		return false;
-	run(s, "install", "-o", owner, "-g", owner, "-m", mode, "-T", "/dev/stdin", path, NULL);
+	add_command(
+		s, "install", "-o", owner, "-g", owner, "-m", mode, "-T", "/dev/stdin", path, NULL);
 	s->v[s->n - 1].input = xstrdup(text);
 	return true;
 }
@@ -138,15 +133,15 @@ static bool has_sudoers(const char *path, const char *text)
 	return !lstat(path, &st) && is_owned(&st, "root", "root", 0440) && has_text(path, text);
 }
 
-/* sudo ignores a name with a dot, so a broken file does no harm before visudo has seen it. */
-static void sudoers(struct setup_steps *s, const char *path, const char *text)
+/* Write PATH.new, which sudo ignores because of the dot, check it with visudo, then rename it. */
+static void plan_sudoers(struct setup_steps *s, const char *path, const char *text)
 {
 	CLEANUP_FREE char *new = xasprintf("%s.new", path);
 
 	if (!has_sudoers(path, text)) {
-		file(s, new, "root", "0440", text);
-		run(s, "visudo", "-cqf", new, NULL);
-		run(s, "mv", "-T", new, path, NULL);
+		plan_file(s, new, "root", "0440", text);
+		add_command(s, "visudo", "-cqf", new, NULL);
+		add_command(s, "mv", "-T", new, path, NULL);
 	}
 }
 
@@ -165,36 +160,37 @@ void setup_steps_checks(struct setup_steps *out, const char *text, const char *i
 	*out = (struct setup_steps){.title = "the gate, for the checks of this machine"};
 	if (!has_sudoers(SUDOERS_FILE, text) || !has_list(GATE_LIST, installer) ||
 		!has_list(GATE_ROOT_LIST, installer)) {
-		run(out, "sh", NULL);
+		add_command(out, "sh", NULL);
 		out->v[out->n - 1].input = xstrdup(installer);
 	}
 }
 
-static void authorized_keys(struct setup_steps *s, const struct setup *w)
+static void plan_authorized_keys(struct setup_steps *s, const struct setup *w)
 {
 	const struct passwd *pw = getpwnam(SETUP_SERVER);
 	CLEANUP_FREE char *dir = path_join(pw ? pw->pw_dir : SERVER_HOME, ".ssh");
 	CLEANUP_FREE char *path = path_join(dir, "authorized_keys");
 	CLEANUP_FREE char *text = setup_authorized_keys(&w->roles->file, &w->git);
 
-	directory(s, dir, SETUP_SERVER, SETUP_SERVER, "2700"); /* inherits the setgid bit */
-	file(s, path, SETUP_SERVER, "0600", text);
+	plan_directory(s, dir, SETUP_SERVER, SETUP_SERVER, "2700"); /* setgid is inherited */
+	plan_file(s, path, SETUP_SERVER, "0600", text);
 }
 
 /* ---- accounts ---- */
 
 /* The password "*" matches nothing, but unlike "!" lets sshd accept keys without PAM. For the ids,
  * see host/logins.sh. */
-static void account(struct setup_steps *s, const char *name, const char *home)
+static void plan_account(struct setup_steps *s, const char *name, const char *home)
 {
 	const struct passwd *pw = getpwnam(name);
 
 	if (!pw)
-		run(s, "useradd", "--system", "--user-group", "--no-create-home", "--home-dir",
-			home, "--shell", "/bin/sh", "--password", "*", "-KSYS_UID_MIN=700",
-			"-KSYS_UID_MAX=779", "-KSYS_GID_MIN=700", "-KSYS_GID_MAX=779", name, NULL);
+		add_command(s, "useradd", "--system", "--user-group", "--no-create-home",
+			"--home-dir", home, "--shell", "/bin/sh", "--password", "*",
+			"-KSYS_UID_MIN=700", "-KSYS_UID_MAX=779", "-KSYS_GID_MIN=700",
+			"-KSYS_GID_MAX=779", name, NULL);
 	else if (str_ends(pw->pw_shell, "/nologin") || str_ends(pw->pw_shell, "/false"))
-		run(s, "usermod", "--shell", "/bin/sh", name, NULL);
+		add_command(s, "usermod", "--shell", "/bin/sh", name, NULL);
 }
 
 static bool is_member(const char *login, const char *group)
@@ -207,7 +203,7 @@ static bool is_member(const char *login, const char *group)
 	return false;
 }
 
-static int people(struct setup_steps *s, const struct setup *w, struct err *e)
+static int plan_role_members(struct setup_steps *s, const struct setup *w, struct err *e)
 {
 	const struct strs *roles = w->roles->file.config.roles;
 	CLEANUP(strs_finish) struct strs logins = {0};
@@ -219,38 +215,39 @@ static int people(struct setup_steps *s, const struct setup *w, struct err *e)
 		const char *login = logins.v[i];
 
 		if (!getpwnam(login) && strs_has(&roles[ROLE_AGENT], login))
-			run(s, "useradd", "--create-home", "--user-group", "--shell", "/bin/bash",
-				login, NULL);
+			add_command(s, "useradd", "--create-home", "--user-group", "--shell",
+				"/bin/bash", login, NULL);
 		else if (!getpwnam(login))
 			return err_set(e, ERR_MISSING, "there is no account %s here", login);
 		if (!is_member(login, SETUP_VIEWERS))
-			run(s, "gpasswd", "--add", login, SETUP_VIEWERS, NULL);
+			add_command(s, "gpasswd", "--add", login, SETUP_VIEWERS, NULL);
 	}
 	return 0;
 }
 
-static int accounts(struct setup_steps *s, const struct setup *w, struct err *e)
+static int plan_accounts(struct setup_steps *s, const struct setup *w, struct err *e)
 {
 	s->title = "the accounts of the server and its checks, and the group that may read";
-	account(s, SETUP_SERVER, SERVER_HOME);
+	plan_account(s, SETUP_SERVER, SERVER_HOME);
 	if (!getpwnam(GATE_CHECK_ACCOUNT)) {
-		run(s, "useradd", "--system", "--user-group", "--create-home", "--home-dir",
+		add_command(s, "useradd", "--system", "--user-group", "--create-home", "--home-dir",
 			"/var/lib/" GATE_CHECK_ACCOUNT, "--shell", "/usr/sbin/nologin",
 			"-KHOME_MODE=0700", "-KSYS_UID_MIN=65500", "-KSYS_UID_MAX=65530",
 			"-KSYS_GID_MIN=65500", "-KSYS_GID_MAX=65530", GATE_CHECK_ACCOUNT, NULL);
 		/* Versions without a gate ran the checks as this account. */
 		if (getpwnam(SETUP_READ))
-			run(s, "sh", "-c", "usermod -G \"$(id -G \"$0\" | tr ' ' ,)\" \"$1\"",
-				SETUP_READ, GATE_CHECK_ACCOUNT, NULL);
+			add_command(s, "sh", "-c",
+				"usermod -G \"$(id -G \"$0\" | tr ' ' ,)\" \"$1\"", SETUP_READ,
+				GATE_CHECK_ACCOUNT, NULL);
 	}
 	if (!getgrnam(SETUP_VIEWERS))
-		run(s, "groupadd", "--system", SETUP_VIEWERS, NULL);
-	return people(s, w, e);
+		add_command(s, "groupadd", "--system", SETUP_VIEWERS, NULL);
+	return plan_role_members(s, w, e);
 }
 
 /* ---- the ops repo ---- */
 
-/* The branch that is checked out in a repository, as a full name. Heap. */
+/* The branch that is checked out in a repository, as a full name. Caller frees. */
 static char *branch_of(const char *repo)
 {
 	CLEANUP_FREE char *git = path_join(repo, ".git"),
@@ -273,9 +270,9 @@ static void copy_commits(struct setup_steps *s, const char *from, const char *us
 	shell_quote(&upload, user);
 	buf_adds(&upload, " -- git-upload-pack");
 
-	run(s, "git", "-C", to, "fetch", "--quiet", "--upload-pack", buf_str(&upload), from,
+	add_command(s, "git", "-C", to, "fetch", "--quiet", "--upload-pack", buf_str(&upload), from,
 		ALL_REFS, NULL);
-	run(s, "git", "-C", to, "symbolic-ref", "HEAD", branch, NULL);
+	add_command(s, "git", "-C", to, "symbolic-ref", "HEAD", branch, NULL);
 }
 
 /* What the clone has beyond the backup must be accepted again, like any other new commit. */
@@ -284,18 +281,20 @@ static void restore_commits(struct setup_steps *s, const struct setup *w, const 
 	CLEANUP_FREE char *bundle = path_join(w->backup, BACKUP_BUNDLE),
 			  *branch = branch_of(w->backup);
 
-	run(s, "git", "-C", to, "fetch", "--quiet", bundle, ALL_REFS, NULL);
-	run(s, "git", "-C", to, "symbolic-ref", "HEAD", branch, NULL);
+	add_command(s, "git", "-C", to, "fetch", "--quiet", bundle, ALL_REFS, NULL);
+	add_command(s, "git", "-C", to, "symbolic-ref", "HEAD", branch, NULL);
 	if (w->old_repo)
-		run(s, "sh", "-c",
+		add_command(s, "sh", "-c",
 			"git -C \"$0\" fetch -q --upload-pack \"runuser -u $1 -- git-upload-pack\" "
 			"\"$2\" \"$3:$3\" || true",
 			to, w->old_user, w->old_repo, branch, NULL);
 }
 
-/* Make it under another name: once it has its own, it is complete. A repo that others could write
- * to is replaced by one with its commits, but without its hooks and settings. */
-static void repo(struct setup_steps *s, const struct setup *w)
+/*
+ * Build in REPO.new, then rename, so that a crash leaves no partial repository. A repo that others
+ * could write to is replaced by one with its commits, but without its hooks and settings.
+ */
+static void plan_repo(struct setup_steps *s, const struct setup *w)
 {
 	const char *path = w->roles->file.repo;
 	CLEANUP_FREE char *new = xasprintf("%s.new", path), *old = xasprintf("%s.old", path);
@@ -309,11 +308,13 @@ static void repo(struct setup_steps *s, const struct setup *w)
 		       : "the ops repo, which only the server can write";
 	if (!setup_repo_ready(path)) {
 		if (exists && setup_has_systemd())
-			run(s, "systemctl", "stop", SETUP_UNIT, NULL);
+			add_command(s, "systemctl", "stop", SETUP_UNIT, NULL);
 		if (file_exists(new))
-			run(s, "rm", "-r", new, NULL);
-		run(s, "git", "init", "--quiet", "--bare", "--initial-branch=main", new, NULL);
-		run(s, "git", "-C", new, "config", "transfer.hideRefs", "refs/opsdeck", NULL);
+			add_command(s, "rm", "-r", new, NULL);
+		add_command(
+			s, "git", "init", "--quiet", "--bare", "--initial-branch=main", new, NULL);
+		add_command(
+			s, "git", "-C", new, "config", "transfer.hideRefs", "refs/opsdeck", NULL);
 		if (owner)
 			copy_commits(s, path, owner, new);
 		else if (w->backup)
@@ -321,30 +322,32 @@ static void repo(struct setup_steps *s, const struct setup *w)
 		else if (w->old_repo)
 			copy_commits(s, w->old_repo, w->old_user, new);
 		else
-			run(s, w->self, "init", new, NULL);
+			add_command(s, w->self, "init", new, NULL);
 		if (w->old_remote)
-			run(s, "git", "-C", new, "remote", "add", "--", "origin", w->old_remote,
-				NULL);
-		run(s, "chown", "-R", SETUP_SERVER ":" SETUP_SERVER, new, NULL);
-		run(s, "chmod", "0700", new, NULL);
+			add_command(s, "git", "-C", new, "remote", "add", "--", "origin",
+				w->old_remote, NULL);
+		add_command(s, "chown", "-R", SETUP_SERVER ":" SETUP_SERVER, new, NULL);
+		add_command(s, "chmod", "0700", new, NULL);
 		if (exists)
-			run(s, "mv", "-T", "--backup=numbered", path, old, NULL);
-		run(s, "mv", "-T", new, path, NULL);
+			add_command(s, "mv", "-T", "--backup=numbered", path, old, NULL);
+		add_command(s, "mv", "-T", new, path, NULL);
 	}
 }
 
 /* Let the old repo's owner push with `git push bastion`. */
 static void add_remote(struct setup_steps *s, const struct setup *w)
 {
-	static const char script[] =
-		"cd \"$0\" && git config remote.bastion.url \"file://$1\" && "
-		"git config remote.bastion.fetch '+refs/heads/*:refs/remotes/bastion/*' && "
-		"git config remote.bastion.uploadpack 'sudo -u " SETUP_SERVER
-		" git-upload-pack' && "
-		"git config remote.bastion.receivepack 'sudo -u " SETUP_SERVER " git-receive-pack'";
+	CLEANUP_FREE char *url = xasprintf("file://%s", w->roles->file.repo);
+	const char *const settings[][2] = {
+		{"remote.bastion.url", url},
+		{"remote.bastion.fetch", "+refs/heads/*:refs/remotes/bastion/*"},
+		{"remote.bastion.uploadpack", "sudo -u " SETUP_SERVER " git-upload-pack"},
+		{"remote.bastion.receivepack", "sudo -u " SETUP_SERVER " git-receive-pack"},
+	};
 
-	run(s, "runuser", "-u", w->old_user, "--", "sh", "-c", script, w->old_repo,
-		w->roles->file.repo, NULL);
+	for (size_t i = 0; i < sizeof settings / sizeof *settings; i++)
+		add_command(s, "runuser", "-u", w->old_user, "--", "git", "-C", w->old_repo,
+			"config", settings[i][0], settings[i][1], NULL);
 }
 
 /* ---- the store ---- */
@@ -354,13 +357,13 @@ static bool takes_store(const struct setup *w)
 	return w->old_state && store_exists(w->old_state) && !store_exists(w->roles->file.state);
 }
 
-/* The mark comes first, because an open cockpit would start the server again at once. */
+/* Create the marker file before stopping the server, or an open cockpit would restart it. */
 static void stop_old_server(struct setup_steps *s, const struct setup *w)
 {
 	CLEANUP_FREE char *mark = xasprintf(CLIENT_MOVED_FORMAT, w->old_state);
 
-	run(s, "runuser", "-u", w->old_user, "--", "touch", mark, NULL);
-	run(s, "runuser", "-u", w->old_user, "--", w->self, "server", "stop", "--state",
+	add_command(s, "runuser", "-u", w->old_user, "--", "touch", mark, NULL);
+	add_command(s, "runuser", "-u", w->old_user, "--", w->self, "server", "stop", "--state",
 		w->old_state, NULL);
 }
 
@@ -369,31 +372,31 @@ static void copy_state(struct setup_steps *s, const char *from, const char *stat
 	CLEANUP_FREE char *new = xasprintf("%s.new", state), *sock = path_join(new, "sock");
 
 	if (file_exists(new))
-		run(s, "rm", "-r", new, NULL);
-	run(s, "cp", "-a", from, new, NULL);
-	run(s, "rm", "-f", sock, NULL);
-	run(s, "chown", "-R", "-h", SETUP_SERVER ":" SETUP_VIEWERS, new, NULL);
-	run(s, "chmod", "2750", new, NULL);
-	run(s, "mv", "-T", "--backup=numbered", new, state, NULL);
+		add_command(s, "rm", "-r", new, NULL);
+	add_command(s, "cp", "-a", from, new, NULL);
+	add_command(s, "rm", "-f", sock, NULL);
+	add_command(s, "chown", "-R", "-h", SETUP_SERVER ":" SETUP_VIEWERS, new, NULL);
+	add_command(s, "chmod", "2750", new, NULL);
+	add_command(s, "mv", "-T", "--backup=numbered", new, state, NULL);
 }
 
-static void store(struct setup_steps *s, const struct setup *w)
+static void plan_store_move(struct setup_steps *s, const struct setup *w)
 {
 	CLEANUP_FREE char *old = xasprintf("%s.old", w->old_state ? w->old_state : "");
 
 	if (takes_store(w)) {
 		copy_state(s, w->old_state, w->roles->file.state);
-		run(s, "mv", "-T", "--backup=numbered", w->old_state, old, NULL);
+		add_command(s, "mv", "-T", "--backup=numbered", w->old_state, old, NULL);
 	}
 }
 
-/* A file that exists stays as it is. */
-static void restore(struct setup_steps *s, const struct setup *w)
+/* Plan to restore the state directory and the secrets from a backup. Existing secrets are kept. */
+static void plan_restore(struct setup_steps *s, const struct setup *w)
 {
 	CLEANUP_FREE char *state = path_join(w->backup, "state");
 	CLEANUP(strmap_finish) struct strmap files = {0};
 
-	s->title = "from the backup";
+	s->title = "the store and the secrets from the backup";
 	copy_state(s, state, w->roles->file.state);
 	backup_named_files(&files, &w->roles->file);
 	strmap_set(&files, "etc/ssh_config", UNIT_SSH_CONFIG);
@@ -401,14 +404,14 @@ static void restore(struct setup_steps *s, const struct setup *w)
 		CLEANUP_FREE char *from = path_join(w->backup, files.keys.v[i]);
 
 		if (file_exists(from) && !file_exists(files.values.v[i]))
-			run(s, "install", "-D", "-o", SETUP_SERVER, "-g", SETUP_SERVER, "-m",
-				"0600", "-T", from, files.values.v[i], NULL);
+			add_command(s, "install", "-D", "-o", SETUP_SERVER, "-g", SETUP_SERVER,
+				"-m", "0600", "-T", from, files.values.v[i], NULL);
 	}
 }
 
 /* ---- SSH keys ---- */
 
-static void key(struct setup_steps *s, const char *path, const char *login, bool renew)
+static void plan_ssh_key(struct setup_steps *s, const char *path, const char *login, bool renew)
 {
 	char host[65] = "";
 	CLEANUP_FREE char *comment = NULL, *public = NULL;
@@ -420,33 +423,33 @@ static void key(struct setup_steps *s, const char *path, const char *login, bool
 	comment = xasprintf("%s@%s", login, host);
 	public = xasprintf("%s.pub", path);
 	if (renew)
-		run(s, "rm", "-f", path, public, NULL);
+		add_command(s, "rm", "-f", path, public, NULL);
 	if (renew || stat(path, &st)) {
-		run(s, "ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", comment, "-f", path,
-			NULL);
+		add_command(s, "ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", comment, "-f",
+			path, NULL);
 		st = (struct stat){0};
 	}
 	if (!is_owned(&st, SETUP_SERVER, SETUP_SERVER, 0400)) {
-		run(s, "chown", SETUP_SERVER ":" SETUP_SERVER, path, NULL);
-		run(s, "chmod", "0400", path, NULL);
+		add_command(s, "chown", SETUP_SERVER ":" SETUP_SERVER, path, NULL);
+		add_command(s, "chmod", "0400", path, NULL);
 	}
 }
 
 /* ---- secrets of channels ---- */
 
-/* A link is left alone: whoever made it could have any file given to the server. */
-static void secret(struct setup_steps *s, const char *path)
+/* Make the server own a secret file. Skip symbolic links, which could point to any file. */
+static void plan_secret_owner(struct setup_steps *s, const char *path)
 {
 	struct stat st;
 
 	if (!path || lstat(path, &st) || !S_ISREG(st.st_mode) ||
 		is_owned(&st, SETUP_SERVER, SETUP_SERVER, 0600))
 		return;
-	run(s, "chown", "-h", SETUP_SERVER ":" SETUP_SERVER, path, NULL);
-	run(s, "runuser", "-u", SETUP_SERVER, "--", "chmod", "0600", path, NULL);
+	add_command(s, "chown", "-h", SETUP_SERVER ":" SETUP_SERVER, path, NULL);
+	add_command(s, "runuser", "-u", SETUP_SERVER, "--", "chmod", "0600", path, NULL);
 }
 
-/* Read them as their user: root would hand the server any file that the old serve.yml names. */
+/* Read the secrets as their old owner: root could leak any file that the old serve.yml names. */
 static void copy_secrets(struct setup_steps *s, const struct setup *w)
 {
 	for (size_t i = 0; i < w->roles->secrets_to.n; i++) {
@@ -454,9 +457,9 @@ static void copy_secrets(struct setup_steps *s, const struct setup *w)
 
 		if (str_eq(w->roles->secrets_from.v[i], to))
 			continue;
-		run(s, "install", "-o", SETUP_SERVER, "-g", SETUP_SERVER, "-m", "0600", "-T",
-			"/dev/null", to, NULL);
-		run(s, "sh", "-c", "runuser -u \"$0\" -- cat \"$1\" >\"$2\"", w->old_user,
+		add_command(s, "install", "-o", SETUP_SERVER, "-g", SETUP_SERVER, "-m", "0600",
+			"-T", "/dev/null", to, NULL);
+		add_command(s, "sh", "-c", "runuser -u \"$0\" -- cat \"$1\" >\"$2\"", w->old_user,
 			w->roles->secrets_from.v[i], to, NULL);
 	}
 }
@@ -475,8 +478,8 @@ static bool was_edited(const struct setup *w)
 	return config.st_ctim.tv_nsec > sock.st_ctim.tv_nsec;
 }
 
-/* `changed`: the server has to read serve.yml again. */
-static int unit(struct setup_steps *s, bool changed, struct err *e)
+/* Plan to enable and start the systemd unit, or to restart it if its settings have `changed`. */
+static int plan_unit(struct setup_steps *s, bool changed, struct err *e)
 {
 	static const char *const known[] = {"/usr/bin/systemctl", "cat", SETUP_UNIT, NULL};
 	static const char *const enabled[] = {"/usr/bin/systemctl", "is-enabled", SETUP_UNIT, NULL};
@@ -486,20 +489,20 @@ static int unit(struct setup_steps *s, bool changed, struct err *e)
 
 	s->title = "the systemd unit, which starts at boot";
 	if (!setup_has_systemd()) {
-		directory(s, "/run/opsdeck", SETUP_SERVER, SETUP_VIEWERS, "0755");
+		plan_directory(s, "/run/opsdeck", SETUP_SERVER, SETUP_VIEWERS, "0755");
 		return 0;
 	}
 	if (!succeeds(known))
 		return err_set(e, ERR_MISSING,
-			"systemd knows no " SETUP_UNIT ": `make install` brings it");
+			"systemd cannot find " SETUP_UNIT ": install it with `make install`");
 	if (succeeds(updated)) {
-		run(s, "systemctl", "daemon-reload", NULL);
+		add_command(s, "systemctl", "daemon-reload", NULL);
 		changed = true;
 	}
 	if (!succeeds(enabled))
-		run(s, "systemctl", "enable", "--quiet", SETUP_UNIT, NULL);
+		add_command(s, "systemctl", "enable", "--quiet", SETUP_UNIT, NULL);
 	if (changed || !succeeds(active))
-		run(s, "systemctl", "restart", SETUP_UNIT, NULL);
+		add_command(s, "systemctl", "restart", SETUP_UNIT, NULL);
 	return 0;
 }
 
@@ -510,22 +513,23 @@ void setup_steps_site(struct setup_steps *out, const char *service)
 		out->title =
 			"stopping the publisher, and removing its account, settings and mirror";
 		if (file_exists(SITE_SERVICE_FILE) || getpwnam(SETUP_SITE))
-			run(out, "systemctl", "disable", "--quiet", "--now", SETUP_SITE_UNIT, NULL);
+			add_command(out, "systemctl", "disable", "--quiet", "--now",
+				SETUP_SITE_UNIT, NULL);
 		if (getpwnam(SETUP_SITE))
-			run(out, "userdel", SETUP_SITE, NULL);
+			add_command(out, "userdel", SETUP_SITE, NULL);
 		if (out->n)
-			run(out, "rm", "-rf", SITE_MIRROR_DIR, SITE_STATUS_DIR, SITE_SERVICE_FILE,
-				NULL);
+			add_command(out, "rm", "-rf", SITE_MIRROR_DIR, SITE_STATUS_DIR,
+				SITE_SERVICE_FILE, NULL);
 		return;
 	}
 	out->title = "the publisher's account, and its settings in " SITE_SERVICE_FILE;
-	account(out, SETUP_SITE, SITE_MIRROR_DIR);
-	if (file(out, SITE_SERVICE_FILE, SETUP_SITE, "0600", service))
+	plan_account(out, SETUP_SITE, SITE_MIRROR_DIR);
+	if (plan_file(out, SITE_SERVICE_FILE, SETUP_SITE, "0600", service))
 		out->v[out->n - 1].secret = true;
 	out->title = "its systemd unit, which starts at boot";
-	run(out, "systemctl", "stop", SETUP_SITE_UNIT, NULL);
-	run(out, "rm", "-f", SITE_STATUS_FILE, NULL);
-	run(out, "systemctl", "enable", "--quiet", "--now", SETUP_SITE_UNIT, NULL);
+	add_command(out, "systemctl", "stop", SETUP_SITE_UNIT, NULL);
+	add_command(out, "rm", "-f", SITE_STATUS_FILE, NULL);
+	add_command(out, "systemctl", "enable", "--quiet", "--now", SETUP_SITE_UNIT, NULL);
 }
 
 int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err *e)
@@ -535,40 +539,41 @@ int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err 
 	bool changed;
 
 	*out = (struct setup_steps){0};
-	if (accounts(out, s, e)) {
+	if (plan_accounts(out, s, e)) {
 		setup_steps_finish(out);
 		return -1;
 	}
 	out->title = "directories and SSH keys in /etc/opsdeck";
-	directory(out, "/etc/opsdeck", "root", "root", "0755");
-	directory(out, SERVER_HOME, SETUP_SERVER, SETUP_VIEWERS, "2750");
-	key(out, f->config.key[IDENTITY_READ], SETUP_READ, s->new_keys);
-	key(out, f->config.key[IDENTITY_APPLY], SETUP_APPLY, s->new_keys);
+	plan_directory(out, "/etc/opsdeck", "root", "root", "0755");
+	plan_directory(out, SERVER_HOME, SETUP_SERVER, SETUP_VIEWERS, "2750");
+	plan_ssh_key(out, f->config.key[IDENTITY_READ], SETUP_READ, s->new_keys);
+	plan_ssh_key(out, f->config.key[IDENTITY_APPLY], SETUP_APPLY, s->new_keys);
 	if (s->old_remote || (f->config.deploy && !str_ends(f->config.deploy, ".pub") &&
 				     !file_exists(f->config.deploy)))
-		key(out, f->config.deploy, SETUP_SERVER, false);
+		plan_ssh_key(out, f->config.deploy, SETUP_SERVER, false);
 	for (size_t i = 0; i < f->config.channel_count; i++)
-		secret(out, f->config.channels[i].secret);
+		plan_secret_owner(out, f->config.channels[i].secret);
 	if (s->roles->new_secret)
-		file(out, f->config.channels->secret, SETUP_SERVER, "0600", s->roles->new_secret);
-	secret(out, f->config.heartbeat);
+		plan_file(out, f->config.channels->secret, SETUP_SERVER, "0600",
+			s->roles->new_secret);
+	plan_secret_owner(out, f->config.heartbeat);
 	copy_secrets(out, s);
 	if (takes_store(s))
 		stop_old_server(out, s);
-	repo(out, s);
+	plan_repo(out, s);
 	if (s->old_repo && !setup_repo_ready(f->repo))
 		add_remote(out, s);
-	store(out, s);
+	plan_store_move(out, s);
 	if (s->backup)
-		restore(out, s);
+		plan_restore(out, s);
 	out->title = "serve.yml and /etc/sudoers.d/opsdeck, which say who may do what";
-	changed = file(out, s->serve_yml, "root", "0644", s->roles->text) ||
+	changed = plan_file(out, s->serve_yml, "root", "0644", s->roles->text) ||
 		  !setup_repo_ready(f->repo) || was_edited(s);
 	text = setup_sudoers(f, &s->git);
-	file(out, SETUP_SUDOERS_COPY, "root", "0644", text);
-	sudoers(out, SETUP_SUDOERS_FILE, text);
-	authorized_keys(out, s);
-	if (!unit(out, changed, e))
+	plan_file(out, SETUP_SUDOERS_COPY, "root", "0644", text);
+	plan_sudoers(out, SETUP_SUDOERS_FILE, text);
+	plan_authorized_keys(out, s);
+	if (!plan_unit(out, changed, e))
 		return 0;
 	setup_steps_finish(out);
 	return -1;

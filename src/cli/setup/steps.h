@@ -1,6 +1,6 @@
 /*
  * Compares this machine with what opsdeck.service needs, and lists the commands that are missing.
- * Only looks; setup.c shows the commands and runs them.
+ * It changes nothing; run.c shows the commands and runs them.
  */
 #ifndef OPSDECK_CLI_SETUP_STEPS_H
 #define OPSDECK_CLI_SETUP_STEPS_H
@@ -17,40 +17,40 @@ struct setup_roles;
 #define SETUP_UNIT "opsdeck.service"
 #define SETUP_SITE_UNIT "opsdeck-site.service"
 
-/* What to make. Borrowed. */
+/* The desired state of the bastion. All pointers are borrowed. */
 struct setup {
 	const struct setup_roles *roles;
-	const char *serve_yml; /* path */
-	const char *self;      /* this program */
+	const char *serve_yml;
+	const char *self; /* path of the running program */
 	struct setup_git git;
 	/* An ops repo and its on-demand store to take over, and whose they are; or NULL. */
 	const char *old_repo, *old_state, *old_user;
-	const char *old_remote; /* the URL of its remote; or NULL */
-	const char *backup;	/* as in setup_options; it takes the place of old_state */
+	const char *old_remote; /* the URL of old_repo's remote; or NULL */
+	const char *backup;	/* directory of an unpacked backup to restore; or NULL */
 	bool new_keys;
 };
 
 struct setup_step {
-	const char *title; /* of the group that begins here; or NULL */
+	const char *title; /* heading of the group of commands that begins here; or NULL */
 	struct strs argv;
-	char *input; /* or NULL */
+	char *input;
 	bool secret; /* do not show the input */
 };
 
 struct setup_steps {
 	struct setup_step *v;
 	size_t n, cap;
-	const char *title; /* for the next step */
+	const char *title; /* heading for the next command that is added */
 };
 
-/* The caller finishes *out. After a failure it is empty: ERR_MISSING if the unit is not installed
- * or a name with a role does not exist. */
+/*
+ * List the commands that set up the bastion. The caller finishes *out. After a failure it is empty:
+ * ERR_MISSING if the unit is not installed or a name with a role does not exist.
+ */
 int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err *e) WARN_UNUSED;
-/* The same for the sudoers file that the checks of this machine need, with the script that installs
- * it. The caller finishes *out. */
+/* List the command that runs `installer`, if this machine's gate or sudoers file differs. */
 void setup_steps_checks(struct setup_steps *out, const char *text, const char *installer);
-/* The same for the publisher of a site, with the text of its service file; or with NULL, to take it
- * off this machine. */
+/* List the commands that install a site's publisher, or remove it if `service` is NULL. */
 void setup_steps_site(struct setup_steps *out, const char *service);
 void setup_steps_finish(struct setup_steps *steps);
 

@@ -17,7 +17,7 @@ static const char schema[] =
 #include "cli/site/schema.sql.inc"
 	;
 
-/* ERR_MISSING if there is no schema. */
+/* Check the version of the database's schema. ERR_MISSING if it has none. */
 static int check_schema(struct pg *pg, struct err *e)
 {
 	CLEANUP_FREE char *found = NULL, *version = NULL;
@@ -39,7 +39,7 @@ static int check_schema(struct pg *pg, struct err *e)
 
 int database_connect(struct pg **out, char **name, const struct pg_login *login, struct err *e)
 {
-	/* When a line is cut, the server must end the session, or its locks would stop the next. */
+	/* Have PostgreSQL end a session whose connection is lost, or its locks block the next. */
 	static const char settings[] =
 		"SET tcp_keepalives_idle=10; SET tcp_keepalives_interval=5;"
 		" SET tcp_keepalives_count=3; SET tcp_user_timeout='30s'; SET lock_timeout='10s';"
@@ -66,7 +66,7 @@ int database_check_unused(struct pg *pg, struct err *e)
 
 /* ---- adding sites ---- */
 
-/* If the database cannot be created either, the first error says more. */
+/* Connect to the database, creating it if needed. If that is impossible, keep the first error. */
 static int connect_or_create(struct pg **out, const char *conninfo, struct err *e)
 {
 	const struct pg_login login = {.conninfo = conninfo};
@@ -179,8 +179,8 @@ int database_remove(const char *conninfo, const char *site, struct err *e)
 	if (pg_connect(&pg, &(struct pg_login){.conninfo = conninfo}, e) || check_schema(pg, e))
 		return -1;
 	if (pg_value(&removed, pg, "SELECT opsdeck.remove_site($1)", PG_ARGS(site), e))
-		return err_prefix(
-			e, "the site stays; try it as a superuser, who can end its sessions");
+		return err_prefix(e, "the site was not removed; try again as a superuser, who can "
+				     "end its sessions");
 	if (!str_eq(removed, "t"))
 		return err_set(e, ERR_MISSING, "the database has no site %s", site);
 	return 0;

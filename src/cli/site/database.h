@@ -13,28 +13,33 @@
 #include "base/strs.h"
 #include "io/pg.h"
 
-#define SITE_LOGIN_PREFIX "opsdeck_" /* and then the site's name */
+#define SITE_LOGIN_PREFIX "opsdeck_" /* a site's database login is this plus its name */
 
-/* Connect as a site, and set *name (heap) to its name. ERR_MISSING if the database is not set up,
- * ERR_REFUSED if the login is no site's. The caller closes *out, which is NULL after a failure. */
+/*
+ * Connect as a site, and set *name (caller frees) to its name. ERR_MISSING if the database is not
+ * set up, ERR_REFUSED if the login is no site's. The caller closes *out, which is NULL after a
+ * failure.
+ */
 int database_connect(
 	struct pg **out, char **name, const struct pg_login *login, struct err *e) WARN_UNUSED;
 
 /* Fail if another bastion publishes as this site. */
 int database_check_unused(struct pg *pg, struct err *e) WARN_UNUSED;
 
-/* All borrowed. */
+/* Options of `opsdeck site add`. All pointers are borrowed. */
 struct database_add {
-	const char *conninfo; /* of an administrator */
+	const char *conninfo; /* libpq connection string of an administrator */
 	const struct strs *sites;
 	const char *reader; /* a further login that may read these sites; or NULL */
-	bool new_passwords; /* also for logins that exist */
+	bool new_passwords; /* also replace the passwords of existing logins */
 };
 
-/* Create what is missing of the database, its schema, the sites and their logins, and let the sites
- * read each other. Sets *settings (heap) to libpq's dbname and any unusual port, and maps each
- * login that got a password to it. After a failure, only the empty database may be new. ERR_INPUT
- * for a name that is not valid. */
+/*
+ * Create what is missing of the database, its schema, the sites and their logins, and let the sites
+ * read each other. Sets *settings (caller frees) to libpq's dbname and any unusual port, and maps
+ * each login that got a password to it. After a failure, only the empty database may be new.
+ * ERR_INPUT for a name that is not valid.
+ */
 int database_add(const struct database_add *add, char **settings, struct strmap *passwords,
 	struct err *e) WARN_UNUSED;
 

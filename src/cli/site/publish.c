@@ -10,9 +10,7 @@
 #include "io/pg.h"
 #include "store/sites/export.h"
 
-#define HEARTBEAT_MS                                                                               \
-	10000 /* well within the 30 s for which schema.sql reserves the site's name                \
-	       */
+#define HEARTBEAT_MS 10000 /* well within the 30 s for which schema.sql reserves a site's name */
 #define POINTS_MS 600000
 #define LATE_S 3600 /* a result can be stored this long after it was measured */
 
@@ -24,7 +22,7 @@ void publisher_finish(struct publisher *p)
 	*p = (struct publisher){0};
 }
 
-static int call(struct pg *pg, const char *type, const char *json, struct err *e)
+static int call_publish(struct pg *pg, const char *type, const char *json, struct err *e)
 {
 	return pg_run(pg, "SELECT opsdeck.publish($1, $2)", PG_ARGS(type, json), e);
 }
@@ -32,7 +30,8 @@ static int call(struct pg *pg, const char *type, const char *json, struct err *e
 static int send_batches(struct pg *pg, const struct export_set *x, struct err *e)
 {
 	for (size_t i = 0; i < x->batch_count; i++)
-		if (call(pg, record_table[x->batches[i].type].name, x->batches[i].json.data, e))
+		if (call_publish(
+			    pg, record_table[x->batches[i].type].name, x->batches[i].json.data, e))
 			return -1;
 	return 0;
 }
@@ -47,13 +46,13 @@ static int send_changes(struct pg *pg, struct reader *store, int64_t now_ms, str
 		return -1;
 	if (!x.head.len)
 		return 0;
-	if (pg_run(pg, "BEGIN", PG_NONE, e) || call(pg, "head", x.head.data, e) ||
+	if (pg_run(pg, "BEGIN", PG_NONE, e) || call_publish(pg, "head", x.head.data, e) ||
 		send_batches(pg, &x, e))
 		return -1;
 	return pg_run(pg, "COMMIT", PG_NONE, e);
 }
 
-/* The last hours are sent several times, while they fill. */
+/* Send hourly metric points. Recent hours are sent repeatedly until they are complete. */
 static int send_points(struct publisher *p, struct pg *pg, struct reader *store, struct err *e)
 {
 	CLEANUP(export_set_finish) struct export_set x = {0};
@@ -67,7 +66,7 @@ static int send_points(struct publisher *p, struct pg *pg, struct reader *store,
 	if (export_points(&x, store, from_s, &p->points_host, e) || send_batches(pg, &x, e))
 		return -1;
 	next = xasprintf("%" PRId64, (p->points_ms / 1000 - LATE_S) / 3600 * 3600);
-	return p->points_host ? 0 : call(pg, "points_from", next, e);
+	return p->points_host ? 0 : call_publish(pg, "points_from", next, e);
 }
 
 /* True, once, if the interval has passed or the clock was set back. */
@@ -82,7 +81,8 @@ static bool is_due(int64_t *last_ms, int64_t every_ms, int64_t now_ms)
 int publisher_send(
 	struct publisher *p, struct pg *pg, struct reader *store, int64_t now_ms, struct err *e)
 {
-	if ((is_due(&p->heartbeat_ms, HEARTBEAT_MS, now_ms) && call(pg, "heartbeat", "null", e)) ||
+	if ((is_due(&p->heartbeat_ms, HEARTBEAT_MS, now_ms) &&
+		    call_publish(pg, "heartbeat", "null", e)) ||
 		send_changes(pg, store, now_ms, e))
 		return -1;
 	if (p->points_host || is_due(&p->points_ms, POINTS_MS, now_ms))

@@ -1,6 +1,6 @@
 /*
- * Sends the news of this site's store to the database. The database says where to go on, so a
- * publisher keeps nothing that a crash could lose.
+ * Sends the changes in this site's store to the database. The position to resume from is kept in
+ * the database, so the publisher has no state that a crash could lose.
  */
 #ifndef OPSDECK_CLI_SITE_PUBLISH_H
 #define OPSDECK_CLI_SITE_PUBLISH_H
@@ -12,9 +12,9 @@
 struct pg;
 struct reader;
 
-/* What is due next. Start with {0}, and again after a failure. */
+/* The publisher's schedule. Initialize with {0}, and reset it after a failure. */
 struct publisher {
-	int64_t heartbeat_ms, points_ms; /* when the last one began */
+	int64_t heartbeat_ms, points_ms; /* start of the last heartbeat and metrics upload */
 	char *points_host;		 /* the last host whose points were sent; or NULL */
 };
 

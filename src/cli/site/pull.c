@@ -12,7 +12,7 @@
 #include "io/pg.h"
 
 #define SITES_MAX 1000
-#define EVERY_MAX_MS 86400000 /* as in fleet.yml */
+#define EVERY_MAX_MS 86400000 /* the longest sweep interval that fleet.yml allows */
 
 void site_list_finish(struct site_list *l)
 {
@@ -25,14 +25,14 @@ void site_list_finish(struct site_list *l)
 }
 
 /* A number from the database, forced into 0 to `most`. */
-static int64_t number(const char *text, int64_t most)
+static int64_t parse_clamped(const char *text, int64_t most)
 {
 	long long n;
 
-	return !str_int(text, 0, LLONG_MAX, &n) ? 0 : n < most ? n : most;
+	if (!str_int(text, 0, LLONG_MAX, &n))
+		return 0;
+	return n < most ? n : most;
 }
-
-/* ---- the sites ---- */
 
 struct listing {
 	struct site_list list;
@@ -48,13 +48,13 @@ static int take_site(void *arg, const char *const *v, size_t n, struct err *e)
 	*ARR_ADD(l->list.v, l->list.n, l->list.cap) = (struct listed_site){
 		.site = {.name = xstrdup(v[0]),
 			.own = str_eq(v[1], "t"),
-			.swept_ms = *v[2] ? l->now_ms - number(v[2], l->now_ms) : 0,
-			.every_ms = number(v[3], EVERY_MAX_MS),
+			.swept_ms = *v[2] ? l->now_ms - parse_clamped(v[2], l->now_ms) : 0,
+			.every_ms = parse_clamped(v[3], EVERY_MAX_MS),
 			.problem = xstrndup(v[4], 200)},
-		.heard_ms = l->now_ms - number(v[5], l->now_ms),
-		.mark = {.version = number(v[6], INT64_MAX),
-			.fleet_version = number(v[7], INT64_MAX),
-			.proposals_version = number(v[8], INT64_MAX)}};
+		.heard_ms = l->now_ms - parse_clamped(v[5], l->now_ms),
+		.mark = {.version = parse_clamped(v[6], INT64_MAX),
+			.fleet_version = parse_clamped(v[7], INT64_MAX),
+			.proposals_version = parse_clamped(v[8], INT64_MAX)}};
 	return 0;
 }
 
@@ -76,8 +76,6 @@ static int list_sites(struct site_list *out, struct pg *pg, int64_t now_ms, stru
 	return rc;
 }
 
-/* ---- their records ---- */
-
 struct copy {
 	struct store *mirror;
 	struct pg *pg;
@@ -86,8 +84,10 @@ struct copy {
 	struct mirror_mark mark;
 };
 
-/* In each query, $1 is the site, and $2 a number of the mark. Checks are shared: the own site's
- * definition comes first, so that no other can move or hide its findings. */
+/*
+ * In each query, $1 is the site, and $2 the version or row number to copy from. Checks are shared:
+ * the own site's definition comes first, so that no other can move or hide its findings.
+ */
 static const char *const queries[RECORD_TYPE_COUNT] = {
 	[RECORD_CHECK] =
 		"FROM (SELECT DISTINCT ON (c.name) c.* FROM opsdeck.checks c"
@@ -108,14 +108,14 @@ static int take_record(void *arg, const char *const *values, size_t n, struct er
 	if (mirror_put(c->mirror, c->site, c->type, values, n, e))
 		return -1;
 	if (c->type == RECORD_TRANSITION) {
-		c->mark.transition = number(values[n - 1], INT64_MAX);
-		c->mark.transition_id = number(values[0], INT64_MAX);
-		c->mark.transition_ms = number(values[1], INT64_MAX);
+		c->mark.transition = parse_clamped(values[n - 1], INT64_MAX);
+		c->mark.transition_id = parse_clamped(values[0], INT64_MAX);
+		c->mark.transition_ms = parse_clamped(values[1], INT64_MAX);
 	}
 	return 0;
 }
 
-/* With `replace`, first delete those that the mirror has. */
+/* Copy a site's records of one type to the mirror. With `replace`, delete the old ones first. */
 static int copy_records(
 	struct copy *c, enum record_type type, bool replace, int64_t from, struct err *e)
 {
@@ -171,8 +171,7 @@ static int copy_site(struct copy *c, const struct listed_site *to, struct err *e
 	return mirror_put_site(c->mirror, &to->site, &c->mark, e);
 }
 
-/* Commit if rc is 0, else roll back. */
-static int end(struct store *mirror, int rc, struct err *e)
+static int end_transaction(struct store *mirror, int rc, struct err *e)
 {
 	if (!rc)
 		return store_commit(mirror, e);
@@ -190,10 +189,10 @@ static int pull_site(
 	/* A new database has nothing of a site that is down: keep what the mirror has. */
 	if (c.mark.version == to->mark.version || (c.mark.version > 0 && !to->mark.version))
 		return 0;
-	return store_begin(mirror, e) ? -1 : end(mirror, copy_site(&c, to, e), e);
+	return store_begin(mirror, e) ? -1 : end_transaction(mirror, copy_site(&c, to, e), e);
 }
 
-/* Its definitions of checks go with it. */
+/* Remove a site from the mirror, and reload the check definitions of the remaining sites. */
 static int remove_site(struct copy *c, struct err *e)
 {
 	if (mirror_remove_site(c->mirror, c->site, e))
@@ -214,7 +213,8 @@ static int remove_others(
 
 		for (size_t k = 0; k < sites->n; k++)
 			listed |= str_eq(sites->v[k].site.name, names.v[i]);
-		if (!listed && (store_begin(mirror, e) || end(mirror, remove_site(&c, e), e)))
+		if (!listed &&
+			(store_begin(mirror, e) || end_transaction(mirror, remove_site(&c, e), e)))
 			return -1;
 	}
 	return 0;

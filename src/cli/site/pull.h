@@ -1,6 +1,4 @@
-/*
- * Brings the mirror up to date with the database, of which it trusts nothing.
- */
+/* Updates the mirror from the shared database, whose contents are untrusted. */
 #ifndef OPSDECK_CLI_SITE_PULL_H
 #define OPSDECK_CLI_SITE_PULL_H
 
@@ -13,8 +11,8 @@ struct pg;
 struct site_list {
 	struct listed_site {
 		struct snap_site site;
-		int64_t heard_ms;	 /* when its publisher last called */
-		struct mirror_mark mark; /* only the versions */
+		int64_t heard_ms;	 /* time of the site's last contact with the database */
+		struct mirror_mark mark; /* only the version members are set */
 	} * v;
 	size_t n, cap;
 };
@@ -22,10 +20,10 @@ struct site_list {
 void site_list_finish(struct site_list *l);
 
 /*
- * Copy the news of each site, in one transaction of the mirror, and replace *sites if the database
- * has listed them. Times are by the clock that gave `now_ms`. If one site's records are refused,
- * the others are still copied. Fails as mirror_put and io/pg.h do; the caller must then roll
- * back.
+ * Copy the changes of each site, in one transaction of the mirror, and replace *sites if the
+ * database has listed them. Times are by the clock that gave `now_ms`. If one site's records are
+ * refused, the others are still copied. Fails as mirror_put and io/pg.h do; the caller must then
+ * roll back.
  */
 int pull(struct store *mirror, struct site_list *sites, struct pg *pg, int64_t now_ms,
 	struct err *e) WARN_UNUSED;

@@ -16,15 +16,15 @@ CREATE DOMAIN count AS integer CHECK (VALUE >= 0);
 -- A version is the time of a publication in microseconds, so it also rises after a restore.
 CREATE TABLE site (
 	name word PRIMARY KEY,
-	login name UNIQUE, -- NULL once it is removed
+	login name UNIQUE, -- NULL once the site is removed
 	version bigint NOT NULL DEFAULT 0,
 	fleet_version bigint NOT NULL DEFAULT 0, -- when checks, hosts and findings were last replaced
 	proposals_version bigint NOT NULL DEFAULT 0,
-	position text NOT NULL DEFAULT '', -- in the site's store: where its publisher goes on
-	points_from ms NOT NULL DEFAULT 0, -- the same for points, in seconds
-	swept timestamptz, -- by the clock of the database, like the next
+	position text NOT NULL DEFAULT '', -- where the publisher resumes in the site's store
+	points_from ms NOT NULL DEFAULT 0, -- where it resumes metrics, in epoch seconds
+	swept timestamptz, -- the last sweep, by the database's clock
 	heard timestamptz,
-	pid integer, -- of its publisher's session
+	pid integer, -- the backend of the publisher's session
 	every_ms ms NOT NULL DEFAULT 60000,
 	problem text NOT NULL DEFAULT '' CHECK (length(problem) < 200)
 );
@@ -49,7 +49,7 @@ CREATE TABLE finding (
 	in_maintenance count NOT NULL,
 	PRIMARY KEY (site, host, check_name)
 );
--- Those of an earlier version are no longer in the site's store, or no longer among its newest.
+-- Proposals with an earlier version are no longer in the site's store, or no longer among its newest.
 CREATE TABLE proposal (
 	site word, version bigint, n count, created_ms ms, moved_ms ms NOT NULL, state word, title lines,
 	proposer lines, hosts lines, commit_id lines, question count NOT NULL, agent lines, findings lines,
@@ -112,7 +112,7 @@ BEGIN
 		ON CONFLICT (site, name) DO UPDATE SET version = s.version, state = excluded.state,
 			checked = excluded.checked, since_ms = excluded.since_ms, at_ms = excluded.at_ms,
 			error = excluded.error;
-	WHEN 'finding' THEN -- one that has not changed keeps its version, so that no mirror reads it again
+	WHEN 'finding' THEN -- an unchanged finding keeps its version, so that no mirror reads it again
 		DELETE FROM finding f USING jsonb_array_elements(records) r
 		WHERE f.site = s.name AND f.host = r->>'host' AND f.check_name = r->>'check_name'
 			AND f IS DISTINCT FROM jsonb_populate_record(f, r);
@@ -140,7 +140,7 @@ BEGIN
 	END CASE;
 END $$;
 
--- `kind` is head, points_from, heartbeat or a kind of record. A head and its records belong in one
+-- `kind` is head, points_from, heartbeat or a record type. A head and its records belong in one
 -- transaction.
 CREATE FUNCTION publish(kind text, data jsonb) RETURNS void LANGUAGE plpgsql
 SECURITY DEFINER SET search_path = pg_catalog, opsdeck, pg_temp SET jit = off AS $$
@@ -166,7 +166,7 @@ END $$;
 
 -- ---- for `opsdeck site add` and `opsdeck site remove` ----
 
--- True if the login has this password now. The limit keeps it from locking the others out.
+-- Create a login; true if its password was set. The connection limit protects the other sites.
 CREATE FUNCTION add_login(login name, verifier text, renew boolean) RETURNS boolean LANGUAGE plpgsql AS $$
 BEGIN
 	IF NOT EXISTS (SELECT FROM pg_roles WHERE rolname = login) THEN
@@ -178,8 +178,8 @@ BEGIN
 	RETURN true;
 END $$;
 
--- Its rows stay, so that it can go on if it is added again. So does its role, which the site can keep from
--- being dropped. Its sessions are ended, since they may hold locks. False if there is no such site.
+-- Disable a site, and end its sessions, which may hold locks. False if there is no such site.
+-- Its rows stay in case it is added again. Its role stays because the site can block DROP ROLE.
 CREATE FUNCTION remove_site(which text) RETURNS boolean LANGUAGE plpgsql
 SET search_path = pg_catalog, opsdeck, pg_temp SET lock_timeout = '10s' AS $$
 DECLARE
@@ -198,7 +198,7 @@ END $$;
 
 -- ---- reading ----
 
--- EXPLAIN must not tell what hidden rows have. So the policy is part of every condition on an index, which
+-- EXPLAIN must not reveal hidden rows. So the policy is part of every condition on an index, which
 -- leaves no rows to count, and the planner has no statistics of their content.
 DO $$
 DECLARE

@@ -23,13 +23,13 @@ struct site {
 	const struct site_spec *spec;
 	struct log log;
 	struct pg *pg;	      /* NULL while there is no connection */
-	struct reader *store; /* NULL until there is one */
+	struct reader *store; /* NULL until the server's store exists */
 	struct store *mirror;
 	struct publisher publisher;
 	struct site_list sites;
 	int64_t good_ms; /* start of the last round without an error; 0 = none */
 	int64_t pruned_ms;
-	char *problem; /* of the last round; or NULL */
+	char *problem; /* error message of the last round, or NULL */
 };
 
 static int64_t now(void)
@@ -38,7 +38,7 @@ static int64_t now(void)
 }
 
 /* Leave the transaction that an error has interrupted. Returns -1. */
-static int recover(struct site *s, const char *doing, struct err *e)
+static int roll_back(struct site *s, const char *doing, struct err *e)
 {
 	struct err why;
 
@@ -49,8 +49,8 @@ static int recover(struct site *s, const char *doing, struct err *e)
 	return err_prefix(e, "%s", doing);
 }
 
-/* A site that cannot publish still sees the others. */
-static int exchange(struct site *s, struct err *e)
+/* Publish this site's changes, then pull the other sites' even if publishing failed. */
+static int publish_and_pull(struct site *s, struct err *e)
 {
 	CLEANUP_FREE char *name = NULL;
 	struct err second;
@@ -62,14 +62,14 @@ static int exchange(struct site *s, struct err *e)
 	if ((!s->store && reader_open(&s->store, s->spec->state, e)) ||
 		publisher_send(&s->publisher, s->pg, s->store, now(), e)) {
 		publisher_finish(&s->publisher);
-		rc = recover(s, "cannot publish", e);
+		rc = roll_back(s, "cannot publish", e);
 	}
 	if (!s->pg || !pull(s->mirror, &s->sites, s->pg, now(), rc ? &second : e))
 		return rc;
-	return recover(s, "cannot update the mirror", rc ? &second : e);
+	return roll_back(s, "cannot update the mirror", rc ? &second : e);
 }
 
-/* Times are in epoch seconds. */
+/* Write the publisher's status file, with times in seconds since the epoch. */
 static int write_status(const struct site *s, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *d = doc_new_map();
@@ -95,11 +95,11 @@ static int write_status(const struct site *s, struct err *e)
 }
 
 /* Log a problem when it begins or ends, and let the cockpit show it. */
-static int report(struct site *s, const char *problem, struct err *e)
+static int report_problem(struct site *s, const char *problem, struct err *e)
 {
 	if (!str_eq(problem, s->problem))
 		log_line(&s->log, problem ? LOG_LEVEL_WARN : LOG_LEVEL_INFO, "%s",
-			problem ? problem : "in touch with the database again");
+			problem ? problem : "the exchange with the database works again");
 	str_set(&s->problem, problem);
 	return write_status(s, e) ? -1 : store_set(s->mirror, "server_error", problem, e);
 }
@@ -129,11 +129,11 @@ int site_run(const struct site_spec *spec, struct err *e)
 	for (;;) {
 		int64_t began_ms = now();
 		struct err why;
-		int rc = exchange(&s, &why);
+		int rc = publish_and_pull(&s, &why);
 
 		if (!rc)
 			s.good_ms = began_ms;
-		if (report(&s, rc ? why.msg : NULL, e) || tend_mirror(&s, e))
+		if (report_problem(&s, rc ? why.msg : NULL, e) || tend_mirror(&s, e))
 			log_line(&s.log, LOG_LEVEL_ERROR, "%s", e->msg);
 		poll(NULL, 0, rc ? RETRY_MS : ROUND_MS);
 	}

@@ -1,8 +1,8 @@
 /*
  * src/cli/site/ shows several bastions on one screen. A site is a bastion with its own ops repo,
- * keys and store. Its publisher, a process with a viewer's rights, copies the store's news to a
- * PostgreSQL database (publish.h), and the news of all sites from there into a mirror (pull.h). The
- * server knows nothing of this, so nothing in the database can cause a change.
+ * keys and store. Its publisher, a process with a viewer's rights, copies the store's changes to a
+ * PostgreSQL database (publish.h), and the changes of all sites from there into a mirror (pull.h).
+ * The server knows nothing of this, so nothing in the database can cause a change.
  *
  * Read schema.sql next.
  */
@@ -11,19 +11,19 @@
 
 #include "base/err.h"
 
-/* Where the systemd unit has its things. */
+/* The files and directories of opsdeck-site.service. */
 #define SITE_SERVICE_FILE "/etc/opsdeck/pg_service.conf"
-#define SITE_SERVICE "opsdeck" /* its section in that file */
+#define SITE_SERVICE "opsdeck" /* the section name in pg_service.conf */
 #define SITE_MIRROR_DIR "/var/lib/opsdeck-site"
 #define SITE_STATUS_DIR "/run/opsdeck-site"
 #define SITE_STATUS_FILE SITE_STATUS_DIR "/status.json"
 
-/* All borrowed. */
+/* The publisher's settings. All strings are borrowed. */
 struct site_spec {
 	const char *conninfo;
-	const char *state;  /* directory of the server's store */
-	const char *mirror; /* directory */
-	const char *status; /* file; checks/sites/check.yml reads it */
+	const char *state; /* directory of the server's store */
+	const char *mirror;
+	const char *status; /* the status file, which the check `sites` reads */
 };
 
 /* Run the publisher until it is killed, which is safe at any moment. It tries again after every

@@ -46,8 +46,8 @@ int commits_review(struct cmd *c, struct err *e)
 			"to approve them: `opsdeck proposal approve commits --review-hash HASH`\n");
 	else if (!read)
 		out_printf("left as it is: only what was shown can be approved\n");
-	else if (console_ask_word(
-			 "\ntype approve to work from this commit; anything else leaves it:",
+	else if (console_ask_word("\n"
+				  "type approve to work from this commit; anything else cancels:",
 			 "approve"))
 		return commits_approve(c, doc_get_str(in, "review_hash", ""), e);
 	else

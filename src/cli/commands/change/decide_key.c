@@ -10,7 +10,7 @@
 #include "cli/console/out.h"
 
 /* The machine whose key was fetched: the host, or one of its jump hosts. */
-static const char *owner(const struct doc *d)
+static const char *key_owner(const struct doc *d)
 {
 	return doc_get_str(d, "jump", doc_get_str(d, "host", "?"));
 }
@@ -26,16 +26,16 @@ static int accept_key(struct cmd *c, struct client *client, const struct doc *d,
 	if (cmd_json(c))
 		out_json(result);
 	else if (doc_get(d, "jump"))
-		out_printf("the jump host %s is trusted; %s now has the next key\n", owner(d),
-			c->args[0]);
+		out_printf("the jump host %s is trusted; review %s again for the next key\n",
+			key_owner(d), c->args[0]);
 	else
-		out_printf("%s is trusted\n", owner(d));
+		out_printf("%s is trusted\n", key_owner(d));
 	doc_free(result);
 	return 0;
 }
 
 /* Returns 1 if the operator has trusted a jump host, and the next key is to be shown. */
-static int fetch(struct cmd *c, struct client *client, const char *fingerprint, struct err *e)
+static int review_key(struct cmd *c, struct client *client, const char *fingerprint, struct err *e)
 {
 	CLEANUP(review_finish) struct review v = {0};
 	struct doc *args = doc_new_map();
@@ -46,7 +46,7 @@ static int fetch(struct cmd *c, struct client *client, const char *fingerprint, 
 		return -1;
 	if (fingerprint && !str_eq(doc_get_str(d, "fingerprint", ""), fingerprint))
 		return err_set(e, ERR_CONFLICT, "%s shows %s, not the fingerprint that you gave",
-			owner(d), doc_get_str(d, "fingerprint", "?"));
+			key_owner(d), doc_get_str(d, "fingerprint", "?"));
 	if (fingerprint)
 		return accept_key(c, client, d, e);
 	if (cmd_json(c)) {
@@ -59,11 +59,11 @@ static int fetch(struct cmd *c, struct client *client, const char *fingerprint, 
 	if (!doc_get_bool(d, "waits", false))
 		return 0;
 	if (!console_is_terminal()) {
-		out_note("it is not trusted yet: run this on a terminal, or use `opsdeck proposal "
-			 "approve` with --fingerprint");
+		out_note("the key is not trusted yet: run this on a terminal, or use `opsdeck "
+			 "proposal approve` with --fingerprint");
 		return 0;
 	}
-	if (!console_ask_word("type the host's name to trust this key:", owner(d)))
+	if (!console_ask_word("type the host's name to trust this key:", key_owner(d)))
 		return 0;
 	return accept_key(c, client, d, e) ? -1 : doc_get(d, "jump") != NULL;
 }
@@ -75,7 +75,7 @@ int host_key_decide(struct cmd *c, const char *fingerprint, struct err *e)
 
 	if (cmd_connect(c, &client, e))
 		return -1;
-	while ((rc = fetch(c, client, fingerprint, e)) > 0)
+	while ((rc = review_key(c, client, fingerprint, e)) > 0)
 		continue;
 	return rc;
 }

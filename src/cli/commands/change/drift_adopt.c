@@ -9,7 +9,7 @@
 static const struct cmd_option opt_path = {
 	.name = "path",
 	.arg = "FILE",
-	.help = "only this file: watch it, and release its text",
+	.help = "adopt only this file, and allow its contents to be stored",
 };
 
 static void print_commit(const struct cmd *c, const struct doc *result)
@@ -18,7 +18,7 @@ static void print_commit(const struct cmd *c, const struct doc *result)
 	out_printf("commit %.12s\n", doc_get_str(result, "commit", "?"));
 }
 
-static int adopt(struct cmd *c, const char *shown, const char *reason, struct err *e)
+static int send_adoption(struct cmd *c, const char *shown, const char *reason, struct err *e)
 {
 	struct doc *args = doc_new_map();
 
@@ -27,20 +27,20 @@ static int adopt(struct cmd *c, const char *shown, const char *reason, struct er
 	return cmd_request(c, REQUEST_ADOPT, args, print_commit, e);
 }
 
-static int ask(struct cmd *c, const char *shown, struct err *e)
+static int ask_adoption(struct cmd *c, const char *shown, struct err *e)
 {
 	CLEANUP_FREE char *words =
 		console_ask("\nwhy, in your own words (an empty answer cancels):");
 
 	if (!str_blank(words) &&
 		console_ask_word("type adopt to commit this as the reference:", "adopt"))
-		return adopt(c, shown, words, e);
+		return send_adoption(c, shown, words, e);
 	out_printf("left as it is\n");
 	return 0;
 }
 
 /* The connection stays open while the operator reads, so that the server keeps the review. */
-static int review(struct cmd *c, struct err *e)
+static int review_adoption(struct cmd *c, struct err *e)
 {
 	CLEANUP(client_closep) struct client *client = NULL;
 	CLEANUP(doc_freep) struct doc *args = doc_new_map(), *answer = NULL;
@@ -62,7 +62,7 @@ static int review(struct cmd *c, struct err *e)
 	else if (!read)
 		out_printf("left as it is: only what was shown can be adopted\n");
 	else if (doc_get_int(answer, "files", 0) && console_is_terminal())
-		return ask(c, doc_get_str(answer, "review_hash", ""), e);
+		return ask_adoption(c, doc_get_str(answer, "review_hash", ""), e);
 	else if (doc_get_int(answer, "files", 0))
 		out_note("nothing is adopted yet: run this on a terminal, or give --review-hash "
 			 "and -m");
@@ -76,7 +76,7 @@ static int run_adopt(struct cmd *c, struct err *e)
 	if (!shown != !reason)
 		return err_set(e, ERR_INPUT,
 			"--review-hash and --reason go together: the review prints its hash");
-	return shown ? adopt(c, shown, reason, e) : review(c, e);
+	return shown ? send_adoption(c, shown, reason, e) : review_adoption(c, e);
 }
 
 const struct cmd_row cmd_drift_adopt = {

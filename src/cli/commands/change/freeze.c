@@ -10,7 +10,7 @@ static const struct cmd_option opt_off = {
 	.help = "end the freeze",
 };
 
-static void print(const struct cmd *c, const struct doc *result)
+static void print_result(const struct cmd *c, const struct doc *result)
 {
 	(void)result;
 	if (cmd_option(c, &opt_off))
@@ -27,13 +27,13 @@ static int run_freeze(struct cmd *c, struct err *e)
 		doc_set_bool(args, "off", true);
 	if (cmd_option(c, &opt_reason))
 		doc_set_str(args, "reason", cmd_option(c, &opt_reason));
-	return cmd_request(c, REQUEST_FREEZE, args, print, e);
+	return cmd_request(c, REQUEST_FREEZE, args, print_result, e);
 }
 
 const struct cmd_row cmd_freeze = {
 	.name = "freeze",
 	.args = "[--off]",
-	.help = "stop all changes at once, or allow them again",
+	.help = "stop all changes immediately, or allow them again",
 	.description = "A change that is being applied stops before its next command and is rolled"
 		       " back. No change can be approved until `opsdeck freeze --off`, even if the"
 		       " server restarts or its store is lost. Drift can still be adopted, since "

@@ -102,7 +102,7 @@ static int run_stop_auto(struct cmd *c, struct err *e)
 const struct cmd_row cmd_policy_explain = {
 	.name = "policy explain",
 	.args = "ID|HOST",
-	.help = "say which rule decides, or why none acts automatically",
+	.help = "explain which policy rule applies to a proposal or host",
 	.description = "For a proposal, it lists the rules of policy.yml that were tried for each "
 		       "step, and then the result of each limit. For a host, it says why each auto"
 		       " rule does not act there.",
@@ -118,7 +118,7 @@ const struct cmd_row cmd_policy_explain = {
 const struct cmd_row cmd_policy_auto_list = {
 	.name = "policy auto list",
 	.args = "",
-	.help = "show what runs without asking",
+	.help = "list the rules that make changes without approval",
 	.description = "It shows the state of each auto rule, as of the last sweep.",
 	.example = "opsdeck policy auto list",
 	.group = GROUP_MORE,
@@ -146,9 +146,9 @@ const struct cmd_row cmd_policy_auto_add = {
 const struct cmd_row cmd_policy_auto_stop = {
 	.name = "policy auto stop",
 	.args = "",
-	.help = "end all automatic changes at once",
-	.description = "One that is being applied is rolled back. Each rule needs a new approval."
-		       " People can still approve changes.",
+	.help = "end all automatic changes immediately",
+	.description = "An automatic change that is being applied is rolled back. Each rule needs "
+		       "a new approval. People can still approve changes.",
 	.example = "opsdeck policy auto stop",
 	.group = GROUP_MORE,
 	.options = OPTIONS(&opt_json),

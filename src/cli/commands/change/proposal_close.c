@@ -22,7 +22,7 @@ static void print_state(const struct cmd *c, const struct doc *result)
 }
 
 /* Send a request that changes the state of one proposal, and print the new state. */
-static int move(struct cmd *c, enum request request, struct err *e)
+static int request_state_change(struct cmd *c, enum request request, struct err *e)
 {
 	struct doc *args = doc_new_map();
 
@@ -34,7 +34,7 @@ static int move(struct cmd *c, enum request request, struct err *e)
 
 static int run_withdraw(struct cmd *c, struct err *e)
 {
-	return move(c, REQUEST_WITHDRAW, e);
+	return request_state_change(c, REQUEST_WITHDRAW, e);
 }
 
 bool unfinished_is_named(struct cmd *c)
@@ -83,7 +83,7 @@ int unfinished_review(struct cmd *c, struct err *e)
 
 static int run_retry(struct cmd *c, struct err *e)
 {
-	return move(c, REQUEST_COMMIT, e);
+	return request_state_change(c, REQUEST_COMMIT, e);
 }
 
 const struct cmd_row cmd_proposal_withdraw = {

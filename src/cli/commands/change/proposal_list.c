@@ -15,7 +15,7 @@
 
 static const struct cmd_option opt_all = {
 	.name = "all",
-	.help = "finished proposals too",
+	.help = "also list finished proposals",
 };
 
 static struct doc *proposal_doc(const struct snap_proposal *p)
@@ -38,9 +38,7 @@ static struct doc *proposal_doc(const struct snap_proposal *p)
 	return d;
 }
 
-/* ---- list ---- */
-
-static bool wanted(const struct cmd *c, const struct snap_proposal *p)
+static bool is_listed(const struct cmd *c, const struct snap_proposal *p)
 {
 	return cmd_option(c, &opt_all) || !proposal_state_is_final(p->state);
 }
@@ -51,14 +49,14 @@ static void print_json(const struct cmd *c, const struct snapshot *s, const stru
 	struct doc *list = doc_new_list();
 
 	for (size_t i = 0; i < s->proposal_count; i++)
-		if (wanted(c, &s->proposals[i]))
+		if (is_listed(c, &s->proposals[i]))
 			doc_push(list, proposal_doc(&s->proposals[i]));
 	doc_set(d, "proposals", list);
 	doc_set_strs(d, "others", &pending->keys);
 	out_json(d);
 }
 
-static void print(const struct cmd *c, const struct snapshot *s, const struct strmap *pending)
+static void print_table(const struct cmd *c, const struct snapshot *s, const struct strmap *pending)
 {
 	struct out_table t = {.columns = 6,
 		.data_from = 5,
@@ -72,12 +70,12 @@ static void print(const struct cmd *c, const struct snapshot *s, const struct st
 	for (size_t i = 0; i < s->proposal_count; i++) {
 		const struct snap_proposal *p = &s->proposals[i];
 		CLEANUP_FREE char *hosts = strs_join(&p->hosts, ",");
-		/* An agent chooses its own name, so that is data. */
+		/* An agent chooses its own name, so print that name as untrusted text. */
 		bool named = proposer_by(p->proposer);
 		CLEANUP_FREE char *text =
 			named ? xasprintf("%s: %s", p->proposer, p->title) : xstrdup(p->title);
 
-		if (wanted(c, p))
+		if (is_listed(c, p))
 			out_row(&t, (const char *[]){p->id, proposal_status(p),
 					    out_age(age, sizeof age, p->moved_ms),
 					    named ? "agent" : p->proposer, hosts, text});
@@ -96,7 +94,7 @@ static int run_proposals(struct cmd *c, struct err *e)
 	if (cmd_json(c))
 		print_json(c, s, &pending);
 	else
-		print(c, s, &pending);
+		print_table(c, s, &pending);
 	return 0;
 }
 
@@ -112,8 +110,6 @@ const struct cmd_row cmd_proposal_list = {
 	.needs_paths = true,
 	.run = run_proposals,
 };
-
-/* ---- show ---- */
 
 static struct doc *steps_doc(const struct step_run *runs, size_t n)
 {

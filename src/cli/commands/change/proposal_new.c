@@ -11,7 +11,7 @@
 
 #define FILE_MAX ((size_t)900 << 10) /* must fit into one message after quoting */
 
-static void print(const struct cmd *c, const struct doc *result)
+static void print_proposed(const struct cmd *c, const struct doc *result)
 {
 	const char *id = doc_get_str(result, "id", "?");
 
@@ -34,10 +34,10 @@ static int run_propose(struct cmd *c, struct err *e)
 	doc_set_str(args, "name", from_stdin ? "-" : path_base(c->args[0]));
 	if (cmd_option(c, &opt_agent))
 		doc_set_str(args, "agent", cmd_option(c, &opt_agent));
-	return cmd_request(c, REQUEST_PROPOSE, args, print, e);
+	return cmd_request(c, REQUEST_PROPOSE, args, print_proposed, e);
 }
 
-/* Propose a short step that stands alone. */
+/* Propose a change that consists of a single step. */
 static int propose_step(struct cmd *c, const struct doc *step, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
@@ -46,7 +46,7 @@ static int propose_step(struct cmd *c, const struct doc *step, struct err *e)
 	json_write(&text, step);
 	doc_set_str(args, "proposal", buf_str(&text));
 	doc_set_str(args, "name", c->row->name);
-	return cmd_request(c, REQUEST_PROPOSE, args, print, e);
+	return cmd_request(c, REQUEST_PROPOSE, args, print_proposed, e);
 }
 
 static int run_revert(struct cmd *c, struct err *e)
@@ -87,7 +87,7 @@ const struct cmd_row cmd_proposal_new = {
 const struct cmd_row cmd_proposal_revert = {
 	.name = "proposal revert",
 	.args = "ID",
-	.help = "propose to take back a committed change",
+	.help = "propose to undo a committed change",
 	.description = "The result is an ordinary proposal, so nothing changes until it is "
 		       "approved. Files with secrets cannot be reverted.",
 	.example = "opsdeck proposal revert P-4",

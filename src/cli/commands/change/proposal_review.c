@@ -17,7 +17,7 @@
 static const struct cmd_option opt_confirm = {
 	.name = "confirm",
 	.arg = "WORD",
-	.help = "the word that the policy wants typed, if any",
+	.help = "the confirmation word, if the policy requires one",
 };
 static const struct cmd_option opt_note = {
 	.name = "note",
@@ -37,18 +37,15 @@ static const struct cmd_option opt_roll_back = {
 	.help = "restore what was there before an unfinished change",
 };
 
-/* A review and its connection. */
 struct review_cmd {
 	struct cmd *cmd;
 	struct client *client;
 	const char *id;
-	struct doc *shown; /* the server's response */
-	bool goes_on;	   /* there is a second review */
+	struct doc *shown;
+	bool review_again; /* a second review follows, of the command's output */
 };
 
-/* ---- showing ---- */
-
-static void progress(void *arg, const struct doc *p)
+static void print_progress(void *arg, const struct doc *p)
 {
 	const char *state = doc_get_str(p, "state", ""), *output = doc_get_str(p, "output", "");
 
@@ -89,9 +86,7 @@ static int print_result(const struct review_cmd *r, const struct doc *result, st
 		r->id, status, note ? ": " : "", note ? note : "");
 }
 
-/* ---- deciding ---- */
-
-/* Send it, and do what the server asks for until the change has ended. */
+/* Send the approval, and provide the signatures and logins that the server asks for. */
 static int send_approval(
 	const struct review_cmd *r, struct doc *args, struct doc **result, struct err *e)
 {
@@ -102,7 +97,7 @@ static int send_approval(
 	do {
 		doc_free(TAKE(*result));
 		rc = sign_call(r->client, request, doc_copy(args), cmd_clone(r->cmd),
-			cmd_json(r->cmd) ? NULL : progress, NULL, result, e);
+			cmd_json(r->cmd) ? NULL : print_progress, NULL, result, e);
 	} while (!rc && client_login_is_asked(*result) &&
 		 !(rc = permit_answer(&session, &request, args, *result, e)));
 	permit_session_free(session);
@@ -140,7 +135,7 @@ static int reject(const struct review_cmd *r, const char *reason, struct err *e)
 	return rc;
 }
 
-/* Ask for the reason. A single dot takes the proposer's, which was shown. Heap. */
+/* Prompt for the reason; "." selects the proposer's reason. NULL if cancelled. Caller frees. */
 static char *ask_reason(void)
 {
 	char *words =
@@ -168,7 +163,7 @@ static int ask_approval(const struct review_cmd *r, struct err *e)
 	}
 	out_printf("%s\n", doc_get_str(verdict, "reason", ""));
 	out_printf("type %s to approve and apply it now;", word);
-	if (console_ask_word(" anything else leaves it:", word))
+	if (console_ask_word(" anything else cancels:", word))
 		rc = approve(r, doc_get_str(r->shown, "review_hash", ""), reason, confirm, e);
 	else
 		out_printf("left as it is\n");
@@ -188,7 +183,7 @@ static int ask_reject(const struct review_cmd *r, struct err *e)
 	return rc;
 }
 
-/* A question needs no reason. Once its command has run, the answer is reviewed in turn. */
+/* Ask the operator about an agent's question: whether to run its command, or release the output. */
 static int ask_question(struct review_cmd *r, const char *what, struct err *e)
 {
 	CLEANUP_FREE char *prompt =
@@ -201,11 +196,11 @@ static int ask_question(struct review_cmd *r, const char *what, struct err *e)
 		out_printf("left as it is\n");
 		return 0;
 	}
-	r->goes_on = str_starts(what, "run");
+	r->review_again = str_starts(what, "run");
 	return approve(r, doc_get_str(r->shown, "review_hash", ""), NULL, NULL, e);
 }
 
-static int ask(struct review_cmd *r, bool read, struct err *e)
+static int ask_decision(struct review_cmd *r, bool read, struct err *e)
 {
 	const char *action = doc_get_str(doc_get(r->shown, "verdict"), "action", "");
 	const char *question = doc_get_str(doc_get(r->shown, "verdict"), "question", NULL);
@@ -217,11 +212,13 @@ static int ask(struct review_cmd *r, bool read, struct err *e)
 		return 0;
 	if (question && read)
 		return ask_question(r, question, e);
-	choice =
-		console_ask(forbidden ? "\nthe policy forbids it; [r]eject, or leave it (default):"
-			    : read    ? "\n[a]pprove, [r]eject, or leave it (default):"
-				   : "\nonly what was shown can be approved; [r]eject, or leave it "
-				     "(default):");
+	if (forbidden)
+		choice = console_ask("\nthe policy forbids it; [r]eject, or leave it (default):");
+	else if (read)
+		choice = console_ask("\n[a]pprove, [r]eject, or leave it (default):");
+	else
+		choice = console_ask(
+			"\nonly what was shown can be approved; [r]eject, or leave it (default):");
 	if (read && !forbidden && str_eq(choice, "a"))
 		rc = ask_approval(r, e);
 	else if (str_eq(choice, "r"))
@@ -249,16 +246,16 @@ static int read_and_ask(struct review_cmd *r, struct err *e)
 		return -1;
 	out_printf("plan  %s\nstate %s\n", doc_get_str(answer, "plan", ""),
 		doc_get_str(answer, "status", "?"));
-	return console_is_terminal() ? ask(r, read, e) : 0;
+	return console_is_terminal() ? ask_decision(r, read, e) : 0;
 }
 
 static int review_all(struct review_cmd *r, struct err *e)
 {
 	do {
-		r->goes_on = false;
+		r->review_again = false;
 		if (read_and_ask(r, e))
 			return -1;
-	} while (r->goes_on);
+	} while (r->review_again);
 	return 0;
 }
 
@@ -273,15 +270,13 @@ static int print_output(struct review_cmd *r, struct err *e)
 		return -1;
 	steps = doc_get(answer, "steps");
 	for (size_t i = 0; i < doc_len(steps); i++)
-		progress(NULL, doc_at(steps, i));
+		print_progress(NULL, doc_at(steps, i));
 	if (!doc_len(steps))
 		out_printf("%s has no output that only operators may see\n", r->id);
 	return 0;
 }
 
-/* ---- the commands ---- */
-
-/* Connect, and take one step with the proposal that the command names. */
+/* Connect to the server, and call `step` for the proposal named on the command line. */
 static int with_proposal(
 	struct cmd *c, int (*step)(struct review_cmd *, struct err *), struct err *e)
 {
@@ -320,7 +315,8 @@ static int run_output(struct cmd *c, struct err *e)
 }
 
 /* The value of an option that this decision needs; NULL with ERR_INPUT if it is missing. */
-static const char *required(const struct cmd *c, const struct cmd_option *option, struct err *e)
+static const char *require_option(
+	const struct cmd *c, const struct cmd_option *option, struct err *e)
 {
 	if (!cmd_option(c, option))
 		err_set(e, ERR_INPUT, "--%s is missing: run `opsdeck proposal review %s` first",
@@ -335,14 +331,14 @@ static int run_approve(struct cmd *c, struct err *e)
 	const char *value;
 
 	if (str_eq(c->args[0], PENDING_COMMITS)) {
-		value = required(c, &opt_review_hash, e);
+		value = require_option(c, &opt_review_hash, e);
 		return value ? commits_approve(c, value, e) : -1;
 	}
 	if (pending_key_host(c->args[0])) {
-		value = required(c, &opt_fingerprint, e);
+		value = require_option(c, &opt_fingerprint, e);
 		return value ? host_key_decide(c, value, e) : -1;
 	}
-	if (!cmd_option(c, &opt_keep) && !required(c, &opt_review_hash, e))
+	if (!cmd_option(c, &opt_keep) && !require_option(c, &opt_review_hash, e))
 		return -1;
 	if (!cmd_option(c, &opt_reason))
 		return err_set(
@@ -364,7 +360,7 @@ static int run_reject(struct cmd *c, struct err *e)
 const struct cmd_row cmd_proposal_review = {
 	.name = "proposal review",
 	.args = "ID",
-	.help = "read what waits, then approve or reject it",
+	.help = "review a waiting item, then approve or reject it",
 	.description = "ID is a proposal such as P-4, \"commits\" for new commits in the ops repo, "
 		       "or key:HOST for the SSH key of a host or of its jump host. "
 		       "For a proposal, it reads the hosts again, shows what would change, and "

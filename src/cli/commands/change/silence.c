@@ -39,7 +39,7 @@ static void print_done(const struct doc *result, const char *done)
 	out_printf("\n");
 }
 
-/* Add the options and send the request. Takes args. */
+/* Add the options and send the request. Frees `args`. */
 static int send_request(
 	struct cmd *c, enum request request, struct doc *args, const char *done, struct err *e)
 {
@@ -60,7 +60,7 @@ static int send_request(
 	return 0;
 }
 
-/* The finding of an outage stands for all the hosts that are down. */
+/* Request a silence or exception. If the target is an outage, include all of its hosts. */
 static int send_target(struct cmd *c, enum request request, enum silence_type type, struct err *e)
 {
 	const char *host = c->arg_count ? c->args[0] : "*", *check = cmd_arg(c, 1);
@@ -102,7 +102,7 @@ static int run_end(struct cmd *c, struct err *e)
 	return send_request(c, REQUEST_UNSILENCE, args, "ended", e);
 }
 
-static void print(const struct silence *list, const struct doc *docs)
+static void print_table(const struct silence *list, const struct doc *docs)
 {
 	struct out_table t = {
 		.columns = 6, .heads = HEADS("ID", "KIND", "COVERS", "UNTIL", "BY", "REASON")};
@@ -131,7 +131,7 @@ static int run_list(struct cmd *c, struct err *e)
 	CLEANUP(reader_closep) struct reader *r = NULL;
 	size_t n;
 
-	if (cmd_known(c, host, NULL, e) || cmd_reader(c, &r, e) ||
+	if (cmd_check_names(c, host, NULL, e) || cmd_reader(c, &r, e) ||
 		reader_silences(r, host, NULL, &list, &n, e))
 		return -1;
 	d = doc_new_map();
@@ -141,7 +141,7 @@ static int run_list(struct cmd *c, struct err *e)
 	if (cmd_json(c))
 		out_json(d);
 	else
-		print(list, docs);
+		print_table(list, docs);
 	silences_free(list, n);
 	return 0;
 }
@@ -183,7 +183,7 @@ const struct cmd_row cmd_silence_list = {
 	.name = "silence list",
 	.args = "[HOST]",
 	.help = "list silences and exceptions",
-	.description = "It lists those that are in force, with their ids.",
+	.description = "It lists the active silences and exceptions, with their ids.",
 	.example = "opsdeck silence list",
 	.group = GROUP_QUIET,
 	.options = OPTIONS(&opt_json),

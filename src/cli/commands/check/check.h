@@ -14,13 +14,13 @@ struct cmd;
 
 extern const struct cmd_option opt_dir;
 
-/* --dir, else checks/ in the ops repo (see check_dir_repo), else ./checks. Heap. */
+/* Return --dir, or else checks/ in the ops repo, or else ./checks. Caller frees. */
 char *check_dir_own(const struct cmd *c);
-/* --dir, else the shipped checks. Heap. */
+/* Return --dir, or else the directory of the shipped checks. Caller frees. */
 char *check_dir_shipped(const struct cmd *c);
-/* The runbooks directory next to `dir`. Heap. */
+/* The runbooks directory next to `dir`. Caller frees. */
 char *check_dir_runbooks(const char *dir);
-/* The ops repo from --repo or around the current directory. Heap, or NULL. */
+/* The ops repo from --repo or around the current directory. NULL if none. Caller frees. */
 char *check_dir_repo(const struct cmd *c);
 
 /* Run `write`, which prints a report to `out` and returns an exit status. Under --json, print the

@@ -8,7 +8,7 @@
 #include "cli/common/common.h"
 #include "config/estate.h"
 
-static int report(const struct cmd *c, FILE *out)
+static int write_report(const struct cmd *c, FILE *out)
 {
 	CLEANUP_FREE char *dir = check_dir_own(c), *runbooks = check_dir_runbooks(dir),
 			  *repo = check_dir_repo(c);
@@ -23,7 +23,7 @@ static int report(const struct cmd *c, FILE *out)
 
 static int run_check_lint(struct cmd *c, struct err *e)
 {
-	return check_report(c, report, e);
+	return check_report(c, write_report, e);
 }
 
 const struct cmd_row cmd_check_lint = {

@@ -21,7 +21,7 @@ static size_t count_hosts(const struct snapshot *s, const char *check)
 	return n;
 }
 
-static void print(const struct snapshot *s)
+static void print_table(const struct snapshot *s)
 {
 	struct out_table t = {.columns = 3, .heads = HEADS("CHECK", "HOSTS", "TITLE")};
 	char hosts[24];
@@ -72,10 +72,10 @@ static void print_params(const char *json)
 	if (doc_len(all))
 		out_table_end(&t);
 	else
-		out_printf("It has no params.\n");
+		out_printf("This check has no params.\n");
 }
 
-static void print_one(const struct snapshot *s, const struct snap_check *c)
+static void print_check(const struct snapshot *s, const struct snap_check *c)
 {
 	struct out_table t = {.columns = 2, .heads = HEADS("HOST", "EVERY")};
 	char every[AGE_MAX];
@@ -92,7 +92,7 @@ static void print_one(const struct snapshot *s, const struct snap_check *c)
 	if (count_hosts(s, c->name))
 		out_table_end(&t);
 	else
-		out_printf("No host has it.\n");
+		out_printf("This check runs on no host.\n");
 }
 
 static int run_check_show(struct cmd *c, struct err *e)
@@ -103,7 +103,7 @@ static int run_check_show(struct cmd *c, struct err *e)
 		return -1;
 	for (size_t i = 0; i < s->check_count; i++)
 		if (str_eq(s->checks[i].name, c->args[0])) {
-			print_one(s, &s->checks[i]);
+			print_check(s, &s->checks[i]);
 			return 0;
 		}
 	return err_set(
@@ -113,7 +113,7 @@ static int run_check_show(struct cmd *c, struct err *e)
 const struct cmd_row cmd_check_show = {
 	.name = "check show",
 	.args = "CHECK",
-	.help = "show a check's params, and where it runs how often",
+	.help = "show a check's params, hosts and intervals",
 	.description = "Params and intervals are set in fleet.yml; see opsdeck-fleet(5).",
 	.example = "opsdeck check show restic",
 	.group = GROUP_MANAGE,
@@ -132,7 +132,7 @@ static int run_check_list(struct cmd *c, struct err *e)
 	if (cmd_json(c))
 		print_json(s);
 	else
-		print(s);
+		print_table(s);
 	return 0;
 }
 

@@ -30,16 +30,16 @@ static int put_schema(struct strs *made, const char *dir, struct err *e)
 	return 0;
 }
 
-static void tell(const struct cmd *c, const char *dir)
+static void print_next_steps(const struct cmd *c, const char *dir)
 {
 	CLEANUP_FREE char *option =
 		cmd_option(c, &opt_dir) ? xasprintf("--dir %s ", dir) : xstrdup("");
 	const char *name = c->args[0];
 
-	out_printf("It passes as it stands:\n"
+	out_printf("The new check already passes:\n"
 		   "  opsdeck check test %s%s\n"
 		   "  opsdeck check lint %s%s\n"
-		   "Change it to what you want to know, and try it on a host:\n"
+		   "Edit it, and try it on a host:\n"
 		   "  opsdeck check run --worktree --explain HOST %s\n",
 		option, name, option, name, name);
 }
@@ -62,7 +62,7 @@ static int run_check_new(struct cmd *c, struct err *e)
 		out_printf("%s\n", made.v[i]);
 	if (failed)
 		return -1;
-	tell(c, dir);
+	print_next_steps(c, dir);
 	return 0;
 }
 

@@ -12,7 +12,7 @@
 /* U+FFFD: the server sends it in place of bytes that are not UTF-8. */
 #define NO_TEXT "\xEF\xBF\xBD"
 
-static struct doc *sample(const struct doc *s)
+static struct doc *convert_sample(const struct doc *s)
 {
 	const char *command = doc_get_str(s, "command", "?"), *out = doc_get_str(s, "stdout", "");
 	const char *status = doc_get_str(s, "status", "ran"), *note = doc_get_str(s, "note", NULL);
@@ -36,8 +36,8 @@ static struct doc *sample(const struct doc *s)
 	}
 	if (strstr(out, NO_TEXT))
 		fprintf(stderr,
-			"opsdeck: %s: not all of it is text; run it yourself and put it there as "
-			"stdout_base64\n",
+			"opsdeck: %s: the output is binary; run the command yourself and add its "
+			"output as stdout_base64\n",
 			command);
 	return d;
 }
@@ -47,7 +47,7 @@ static bool has_item(const struct doc *s)
 	return doc_get_str(s, "item", NULL);
 }
 
-/* The command's name, from the label "COMMAND ITEM". Heap. */
+/* The command's name, from the label "COMMAND ITEM". Caller frees. */
 static char *command_of(const struct doc *s)
 {
 	const char *label = doc_get_str(s, "command", "?"), *item = doc_get_str(s, "item", NULL);
@@ -67,13 +67,13 @@ static size_t items_of(struct doc *items, const struct doc *list, size_t i, cons
 
 		if (!same)
 			break;
-		doc_push(items, sample(doc_at(list, i + n)));
+		doc_push(items, convert_sample(doc_at(list, i + n)));
 	}
 	return n;
 }
 
 /* Group the samples by command. Those of one command are adjacent in the list. */
-static struct doc *samples(const struct doc *list)
+static struct doc *group_samples(const struct doc *list)
 {
 	struct doc *map = doc_new_map();
 
@@ -87,7 +87,7 @@ static struct doc *samples(const struct doc *list)
 			doc_set(each, "each", items);
 			doc_set(map, command, each);
 		} else {
-			doc_set(map, command, sample(doc_at(list, i++)));
+			doc_set(map, command, convert_sample(doc_at(list, i++)));
 		}
 	}
 	return map;
@@ -104,6 +104,6 @@ struct doc *check_record(const struct doc *result, const char *host)
 		doc_set_str(d, "now", doc_get_str(doc_at(list, 0), "at", ""));
 	if (doc_len(params))
 		doc_set(d, "params", doc_copy(params));
-	doc_set(d, "samples", samples(list));
+	doc_set(d, "samples", group_samples(list));
 	return d;
 }

@@ -47,7 +47,7 @@ static void print_value(const char *title, const struct doc *value)
 	out_data(NULL, "%s", buf_str(&text));
 }
 
-static void print(const struct doc *result)
+static void print_result(const struct doc *result)
 {
 	const struct doc *samples = doc_get(result, "samples"), *f = doc_get(result, "finding");
 	const struct doc *items = doc_get(f, "items"), *diff = doc_get(f, "diff");
@@ -118,7 +118,7 @@ static int run_check_run(struct cmd *c, struct err *e)
 		out_json(result);
 	} else {
 		print_explained(result);
-		print(result);
+		print_result(result);
 	}
 	doc_free(result);
 	return 0;

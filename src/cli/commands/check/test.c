@@ -10,7 +10,7 @@
 #include "cli/common/common.h"
 
 /* True if dir has all named checks or, without names, any check. */
-static bool holds(const char *dir, const struct strs *names)
+static bool has_checks(const char *dir, const struct strs *names)
 {
 	CLEANUP(strs_finish) struct strs all = {0};
 	bool good = !check_dir_names(&all, dir, NULL, NULL) && all.n;
@@ -20,31 +20,31 @@ static bool holds(const char *dir, const struct strs *names)
 	return good;
 }
 
-/* The ops repo's directory if it has the checks, otherwise the shipped one. Heap. */
-static char *directory(const struct cmd *c, const struct strs *names)
+/* The ops repo's directory if it has the checks, otherwise the shipped one. Caller frees. */
+static char *choose_directory(const struct cmd *c, const struct strs *names)
 {
 	char *own = check_dir_own(c);
 
-	if (holds(own, names))
+	if (has_checks(own, names))
 		return own;
 	free(own);
 	return check_dir_shipped(c);
 }
 
-static int report(const struct cmd *c, FILE *out)
+static int write_report(const struct cmd *c, FILE *out)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
 	CLEANUP_FREE char *dir = NULL;
 
 	for (int i = 0; i < c->arg_count; i++)
 		strs_add(&names, c->args[i]);
-	dir = directory(c, &names);
+	dir = choose_directory(c, &names);
 	return check_test_main(&names, dir, out);
 }
 
 static int run_check_test(struct cmd *c, struct err *e)
 {
-	return check_report(c, report, e);
+	return check_report(c, write_report, e);
 }
 
 const struct cmd_row cmd_check_test = {

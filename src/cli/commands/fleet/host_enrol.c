@@ -17,10 +17,10 @@ static const struct cmd_option opt_all = {
 };
 static const struct cmd_option opt_no_sudo = {
 	.name = "no-sudo",
-	.help = "only look at the hosts, and never call sudo there",
+	.help = "only monitor the hosts, and never use sudo there",
 };
 
-/* `worktree` must outlive the result. */
+/* Build the enrolment options from the command line. `worktree` must outlive the result. */
 static struct enrol_options options_of(const struct cmd *c, const char *worktree)
 {
 	const char *ssh_config = cmd_option(c, &opt_from_ssh_config);
@@ -122,12 +122,12 @@ const struct cmd_row cmd_host_rename = {
 const struct cmd_row cmd_host_remove = {
 	.name = "host remove",
 	.args = "HOST",
-	.help = "take a host out of the fleet, and opsdeck off the host",
+	.help = "remove a host from the fleet, and uninstall opsdeck there",
 	.description =
 		"It removes the host from the ops repo, and then with your own login opsdeck's "
-		"accounts, keys, sudoers file and runner from the host. What changes have written "
-		"stays. If anything is left, as on a host that is down, it says what, and the exit "
-		"status is 1. Run it again later to clean that host.",
+		"accounts, keys, sudoers file and runner from the host. Files that changes have "
+		"written are kept. If anything is left, as on a host that is down, it says what, "
+		"and the exit status is 1. Run it again later to clean that host.",
 	.example = "opsdeck host remove web1 -m retired",
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_reason, &opt_from_ssh_config, &opt_yes),

@@ -15,10 +15,10 @@
 
 static const struct cmd_option opt_installer = {
 	.name = "script",
-	.help = "print a script that installs it, and the gate",
+	.help = "print a script that installs the sudoers file and the gate",
 };
 
-/* The gate's lists must come from an accepted commit. Heap, or NULL with an error. */
+/* Return the id of the accepted commit, or NULL on error. Caller frees. */
 static char *accepted_commit(struct cmd *c, struct err *e)
 {
 	struct snapshot *snap;
@@ -51,12 +51,12 @@ static int load_commit(const char *dir, const char *commit, struct estate **out,
 	return rc;
 }
 
-static int load(struct cmd *c, struct estate **out, struct err *e)
+static int load_ops_repo(struct cmd *c, struct estate **out, struct err *e)
 {
 	CLEANUP_FREE char *dir = paths_worktree(&c->paths), *commit = NULL;
 
 	if (!dir && c->paths.repo && !c->paths.system)
-		dir = xstrdup(c->paths.repo); /* our own bare repo */
+		dir = xstrdup(c->paths.repo); /* the user's own server uses a bare repo */
 	if (!dir)
 		return err_set(e, ERR_MISSING,
 			"there is no fleet.yml here: go to your clone of the ops repo, or "
@@ -65,7 +65,7 @@ static int load(struct cmd *c, struct estate **out, struct err *e)
 		return estate_load_dir(out, dir, estate_datadir(), NULL, e);
 	commit = accepted_commit(c, e);
 	if (!commit)
-		return err_prefix(e, "no accepted commit (--worktree reads what is there)");
+		return err_prefix(e, "no accepted commit (--worktree reads the uncommitted files)");
 	return load_commit(dir, commit, out, e);
 }
 
@@ -76,7 +76,7 @@ static int run_sudoers(struct cmd *c, struct err *e)
 	CLEANUP_FREE char *text = NULL;
 	const struct host *h;
 
-	if (load(c, &in, e))
+	if (load_ops_repo(c, &in, e))
 		return -1;
 	user_for_local_hosts(in->fleet, !c->paths.config);
 	h = fleet_host(in->fleet, c->args[0]);

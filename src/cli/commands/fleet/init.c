@@ -46,10 +46,11 @@ static int read_words(const struct cmd *c, struct init_options *o, struct err *e
 	int source = -1;
 
 	if (ssh && ansible)
-		return err_set(e, ERR_INPUT, "--from-ssh-config or --from-ansible, not both");
+		return err_set(e, ERR_INPUT, "use --from-ssh-config or --from-ansible, not both");
 	if (o->run_inventory && !ansible)
-		return err_set(e, ERR_INPUT, "--run goes with --from-ansible only");
-	o->source = ssh ? INIT_FROM_SSH_CONFIG : ansible ? INIT_FROM_ANSIBLE : INIT_NO_HOSTS;
+		return err_set(e, ERR_INPUT, "--run requires --from-ansible");
+	if (from)
+		o->source = ssh ? INIT_FROM_SSH_CONFIG : INIT_FROM_ANSIBLE;
 	if (from && !*from) {
 		for (int i = 0; i < c->arg_count && source < 0; i++)
 			if (is_source(c, c->args[i]))
@@ -58,8 +59,11 @@ static int read_words(const struct cmd *c, struct init_options *o, struct err *e
 			source = 1;
 	}
 	if (c->arg_count > 1 && source < 0)
-		return err_set(e, ERR_INPUT, "too many words: usage: opsdeck init DIR");
-	o->file = source >= 0 ? c->args[source] : str_empty(from) ? NULL : from;
+		return err_set(e, ERR_INPUT, "too many arguments: usage: opsdeck init DIR");
+	if (source >= 0)
+		o->file = c->args[source];
+	else if (!str_empty(from))
+		o->file = from;
 	for (int i = 0; i < c->arg_count; i++)
 		if (i != source)
 			o->dir = c->args[i];
@@ -71,8 +75,8 @@ static int read_words(const struct cmd *c, struct init_options *o, struct err *e
 	return is_empty(".") || init_is_ops_repo(".") || file_exists(".git")
 		       ? 0
 		       : err_set(e, ERR_INPUT,
-				 "this directory is not empty: say which DIR the ops repo "
-				 "shall be made in");
+				 "this directory is not empty: name a directory for the ops repo, "
+				 "as in `opsdeck init ~/ops`");
 }
 
 static int run_init(struct cmd *c, struct err *e)

@@ -19,9 +19,8 @@ static int run_edit(struct cmd *c, struct err *e)
 		if (!path_is_clean_relative(path) || path_is_within(path, ".git") ||
 			path_is_within(path, "changes") || str_eq(path, "serve.yml"))
 			return err_set(e, ERR_INPUT,
-				"%.100s cannot be edited: name a file of the ops repo from its "
-				"top, "
-				"like notify.yml",
+				"%.100s cannot be edited: give the path of a configuration file "
+				"relative to the ops repo, like notify.yml",
 				path);
 		strs_add(&paths, path);
 	}

@@ -22,7 +22,7 @@ static int plan_upgrade(struct clone_commit *out, const struct clone *c, struct 
 	CLEANUP_FREE char *modeline = schemas_modeline(EXCEPTIONS_FILE);
 	CLEANUP(buf_finish) struct buf merged = {0}, text = {0};
 
-	/* The entries of a file with an error would be lost. */
+	/* Refuse if a file has an error: converting it would lose its entries. */
 	if (c->accepted->misfit.code)
 		return err_set(e, ERR_INPUT, "fix this first: %s", c->accepted->misfit.msg);
 	if (read_converted(&text, c, EXCEPTIONS_FILE, e))

@@ -25,7 +25,7 @@ static void print_json(const struct strs *problems, const struct estate *in)
 	out_json(d);
 }
 
-static void print(const struct strs *problems, const struct estate *in)
+static void print_problems(const struct strs *problems, const struct estate *in)
 {
 	for (size_t i = 0; i < problems->n; i++)
 		out_printf("%s\n", problems->v[i]);
@@ -34,7 +34,7 @@ static void print(const struct strs *problems, const struct estate *in)
 			in->fleet->host_count, in->catalogue->check_count, in->policy->rule_count);
 }
 
-/* This is no error while a check is being written, but its tag may be misspelt. */
+/* Note the ops repo's checks that apply to no host: a tag may be misspelt. */
 static void print_idle_checks(const char *dir, const struct estate *in)
 {
 	for (size_t i = 0; i < in->catalogue->check_count; i++) {
@@ -49,7 +49,7 @@ static void print_idle_checks(const char *dir, const struct estate *in)
 	}
 }
 
-static void print_wide_lines(const struct estate *in)
+static void print_boundary_warnings(const struct estate *in)
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
 
@@ -63,7 +63,7 @@ static void print_wide_lines(const struct estate *in)
 		out_printf("note: %s\n", lines.v[i]);
 }
 
-/* The server loads such a rule, but never lets it act. */
+/* Report auto rules for files or units that the server refuses to change automatically. */
 static void check_auto_rules(struct strs *problems, const struct policy *p)
 {
 	for (size_t i = 0; p && i < p->rule_count; i++) {
@@ -78,7 +78,7 @@ static void check_auto_rules(struct strs *problems, const struct policy *p)
 	}
 }
 
-/* Without any channel, this is probably a clone away from the server. */
+/* Report unknown channels in notify.yml. Skipped without channels, as on another machine. */
 static void check_channels(
 	struct strs *problems, const struct notify_rules *rules, const struct server_config *config)
 {
@@ -153,7 +153,7 @@ static int run_validate(struct cmd *c, struct err *e)
 	c->ui->check_settings(&problems);
 	if (in && !cmd_json(c)) {
 		print_idle_checks(dir ? dir : ".", in);
-		print_wide_lines(in);
+		print_boundary_warnings(in);
 		if (in->outdated.n)
 			out_note("%s has an older format: run `opsdeck repo upgrade`",
 				in->outdated.v[0]);
@@ -161,7 +161,7 @@ static int run_validate(struct cmd *c, struct err *e)
 	if (cmd_json(c))
 		print_json(&problems, in);
 	else
-		print(&problems, in);
+		print_problems(&problems, in);
 	return problems.n ? err_exit_status(ERR_INPUT) : 0;
 }
 

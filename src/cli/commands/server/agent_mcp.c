@@ -12,7 +12,7 @@ static int open_store(void *arg, struct reader **out, struct err *e)
 		return 0;
 	if (e->code == ERR_MISSING)
 		err_set(e, ERR_MISSING,
-			"no host was checked yet: findings with fresh: true does it");
+			"no host was checked yet: call `findings` with fresh: true");
 	return -1;
 }
 
@@ -31,7 +31,7 @@ static int run_mcp(struct cmd *c, struct err *e)
 
 	if (env.agent && !name_is_valid(env.agent))
 		return err_set(
-			e, ERR_INPUT, "--agent wants a name such as luna, not %s", env.agent);
+			e, ERR_INPUT, "--agent needs a name such as luna, not %s", env.agent);
 	return mcp_serve(&env, e);
 }
 
@@ -40,8 +40,9 @@ const struct cmd_row cmd_agent_mcp = {
 	.aliases = (const char *const[]){"mcp", NULL},
 	.args = "",
 	.help = "serve an agent by the Model Context Protocol",
-	.description = "It speaks on standard input and output. It always connects as an agent, "
-		       "even if an operator runs it, so it can read and propose but never approve.",
+	.description =
+		"It communicates over standard input and output. It always connects as an agent, "
+		"even if an operator runs it, so it can read and propose but never approve.",
 	.example = "opsdeck agent mcp --agent luna",
 	.more_help =
 #include "cli/commands/server/agent_mcp.txt.inc"

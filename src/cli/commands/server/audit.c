@@ -97,12 +97,12 @@ const struct cmd_row cmd_server_audit = {
 	.run = run_audit_list,
 };
 
-/* What the commits say about the chain. */
+/* The result of comparing the audit hashes in commits with the audit log. */
 struct tally {
-	struct audit_row *restart; /* where the log has started again; or NULL */
+	struct audit_row *restart; /* row that records a lost or restored store; or NULL */
 	size_t restart_count;
-	bool before;	   /* the commits that follow, which are older, existed at the restart */
-	int64_t fit, lost; /* commits; the rows of lost ones were from before the restart */
+	bool before;	       /* the remaining commits are older than that row */
+	int64_t matched, lost; /* numbers of commits whose audit row was found, or lost */
 };
 
 static void tally_finish(struct tally *t)
@@ -123,20 +123,20 @@ static int check_commit(
 		return 0;
 	if (reader_audit_find(r, head, &seq, e))
 		return -1;
-	/* git has whole seconds. */
+	/* git timestamps are rounded down to whole seconds. */
 	excused = t->before || (t->restart && row->at_ms + 1000 <= t->restart->at_ms);
 	if (!seq && !excused)
 		return err_set(e, ERR_CONFLICT,
 			"commit %.12s carries an audit head that is not in the chain: rows "
 			"were cut off, or an older store was restored",
 			row->id);
-	++*(seq ? &t->fit : &t->lost);
+	++*(seq ? &t->matched : &t->lost);
 	return 0;
 }
 
 /* Each of the server's commits records the head of the audit chain. If one is missing from the
  * chain, the chain was truncated or an older store was restored. */
-static int hold_against_commits(struct tally *t, struct reader *r, struct err *e)
+static int check_commits(struct tally *t, struct reader *r, struct err *e)
 {
 	struct commit_row *rows;
 	size_t n;
@@ -158,7 +158,7 @@ static void print_restart(const struct tally *t)
 
 	time_format(at, t->restart->at_ms);
 	out_printf("The log starts again with row %" PRId64 ", at %s: %s.\n"
-		   "Commits from before then whose rows are lost: %" PRId64 "\n",
+		   "Commits from before then whose audit rows are lost: %" PRId64 "\n",
 		t->restart->seq, at, why, t->lost);
 }
 
@@ -170,21 +170,21 @@ static int run_audit_verify(struct cmd *c, struct err *e)
 	int64_t rows = 0;
 
 	if (cmd_reader(c, &r, e) || reader_audit_verify(r, &rows, &head, e) ||
-		hold_against_commits(&t, r, e))
+		check_commits(&t, r, e))
 		return -1;
 	if (cmd_json(c)) {
 		CLEANUP(doc_freep) struct doc *d = doc_new_map();
 
 		doc_set_int(d, "rows", rows);
-		doc_set_int(d, "commits", t.fit);
+		doc_set_int(d, "commits", t.matched);
 		doc_set_str(d, "head", head);
 		doc_set(d, "restart", t.restart ? row_to_doc(t.restart) : doc_new_null());
 		doc_set_int(d, "commits_without_rows", t.lost);
 		out_json(d);
 		return 0;
 	}
-	out_printf("%" PRId64 " rows fit together, %" PRId64 " commits fit them, head %s\n", rows,
-		t.fit, head);
+	out_printf("%" PRId64 " rows verified, %" PRId64 " commits match them, head %s\n", rows,
+		t.matched, head);
 	if (t.restart)
 		print_restart(&t);
 	return 0;

@@ -37,9 +37,8 @@ static void add_writer(struct strs *argv, const struct cmd *c, bool as_server)
 static int run_backup(struct cmd *c, struct err *e)
 {
 	static const char to_file[] =
-		"umask 077; new=$(mktemp -- \"$0.XXXXXX\") || exit; "
-		"trap 'rm -f -- \"$new\"' EXIT; "
-		"\"$@\" >\"$new\" && sync -- \"$new\" && mv -T -- \"$new\" \"$0\"";
+#include "cli/commands/server/save_output.sh.inc"
+		;
 	const struct backup_place from = place_of(&c->paths);
 	CLEANUP_FREE char *me = user_name(geteuid());
 	bool as_server = from.system && !str_eq(me, UNIT_USER), piped = str_eq(c->args[0], "-");
@@ -47,9 +46,10 @@ static int run_backup(struct cmd *c, struct err *e)
 	int status;
 
 	if (as_server && geteuid())
-		return err_set(e, ERR_REFUSED, "it has the server's secrets: run this with sudo");
+		return err_set(e, ERR_REFUSED,
+			"a backup contains the server's secrets: run this with sudo");
 	if (piped && isatty(STDOUT_FILENO))
-		return err_set(e, ERR_INPUT, "an archive is not for a terminal: name a file");
+		return err_set(e, ERR_INPUT, "cannot write an archive to a terminal: name a file");
 	if (piped && !as_server)
 		return backup_write(&from, e);
 	strs_split(&argv, "/bin/sh -c", ' ');
@@ -98,7 +98,7 @@ static int restore_own(struct cmd *c, const char *dir, struct err *e)
 {
 	struct backup_place to;
 
-	if (cmd_place(c, e) || !c->paths.repo)
+	if (cmd_find_paths(c, e) || !c->paths.repo)
 		return err_set(e, ERR_MISSING,
 			"run this in a clone of the ops repo; if you have none: tar -xf "
 			"%s " BACKUP_BUNDLE " && git clone " BACKUP_BUNDLE " ops",

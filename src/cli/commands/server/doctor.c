@@ -24,10 +24,10 @@ struct diagnosis {
 	struct cmd *cmd;
 	struct client *client;
 	struct doc *tests;
-	const struct doc *first_failure; /* one of `tests`, or NULL */
+	const struct doc *first_failure; /* the first failed test, or NULL */
 };
 
-/* Takes `test`, which is as in the answer of handle_doctor. */
+/* Print and record a test result, a map as handle_doctor returns. Takes ownership of `test`. */
 static void add_test(struct diagnosis *d, struct doc *test)
 {
 	const char *state = doc_get_str(test, "state", "");

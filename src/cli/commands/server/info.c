@@ -25,7 +25,7 @@ static struct doc *local_info(const struct cmd *c)
 }
 
 /* Add information from the server, if one is running. */
-static void ask(const struct cmd *c, struct doc *out)
+static void add_server_info(const struct cmd *c, struct doc *out)
 {
 	struct client *client;
 	struct doc *info, *hello;
@@ -85,7 +85,7 @@ static int run_info(struct cmd *c, struct err *e)
 	CLEANUP(doc_freep) struct doc *d = local_info(c);
 
 	(void)e;
-	ask(c, d);
+	add_server_info(c, d);
 	if (cmd_json(c))
 		out_json(d);
 	else

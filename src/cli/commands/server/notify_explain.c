@@ -16,7 +16,7 @@ static void print_case(const struct doc *d)
 	out_printf(": %s, by %s\n", doc_get_str(d, "effect", ""), doc_get_str(d, "rule", ""));
 }
 
-static void print(const struct cmd *c, const struct doc *d)
+static void print_explanation(const struct cmd *c, const struct doc *d)
 {
 	const struct doc *cases = doc_get(d, "cases"), *notes = doc_get(d, "notes");
 
@@ -28,13 +28,13 @@ static void print(const struct cmd *c, const struct doc *d)
 		out_printf("%s\n", doc_str(doc_at(notes, i)));
 }
 
-static int run(struct cmd *c, struct err *e)
+static int run_notify_explain(struct cmd *c, struct err *e)
 {
 	struct doc *args = doc_new_map();
 
 	doc_set_str(args, "host", c->args[0]);
 	doc_set_str(args, "check", c->args[1]);
-	return cmd_request(c, REQUEST_NOTIFY_EXPLAIN, args, print, e);
+	return cmd_request(c, REQUEST_NOTIFY_EXPLAIN, args, print_explanation, e);
 }
 
 const struct cmd_row cmd_server_notify_explain = {
@@ -49,5 +49,5 @@ const struct cmd_row cmd_server_notify_explain = {
 	.min_args = 2,
 	.max_args = 2,
 	.needs_paths = true,
-	.run = run,
+	.run = run_notify_explain,
 };

@@ -17,7 +17,7 @@
 #include "io/http.h"
 
 #define SENDMAIL "/usr/sbin/sendmail"
-#define SENDMAIL_MS 25000 /* less than the server waits for us */
+#define SENDMAIL_MS 25000 /* shorter than the server's timeout for a channel */
 #define SENDMAIL_OUTPUT_MAX 4096
 
 /* In this file, ERR_UNREACHABLE means that a later try may work. */
@@ -152,14 +152,15 @@ static int post(const struct cmd *c, struct err *e)
 	while (type < CHANNEL_PROGRAM && !str_eq(channel_types[type], c->args[0]))
 		type++;
 	if (from && type != CHANNEL_MAIL)
-		return err_set(e, ERR_INPUT, "only mail has a sender");
+		return err_set(e, ERR_INPUT, "FROM is allowed only for mail");
 	if (strstr(target, "://"))
-		return err_set(e, ERR_INPUT, "put the URL into a file of mode 0600, and name that");
+		return err_set(e, ERR_INPUT,
+			"put the URL into a file of mode 0600, and give the file's path");
 	if (str_eq(c->args[0], "ping"))
 		return ping(target, e);
 	if (type == CHANNEL_PROGRAM)
-		return err_set(
-			e, ERR_INPUT, "KIND is discord, ntfy, gotify, slack, json, mail or ping");
+		return err_set(e, ERR_INPUT,
+			"TYPE must be discord, ntfy, gotify, slack, json, mail or ping");
 	message = read_message(e);
 	if (!message)
 		return -1;
@@ -179,11 +180,11 @@ static int run_post(struct cmd *c, struct err *e)
 
 const struct cmd_row cmd_post = {
 	.name = "post",
-	.args = "KIND TARGET [FROM]",
+	.args = "TYPE TARGET [FROM]",
 	.help = "deliver the message on standard input, as a channel does",
-	.description = "The server runs this for its channels. TARGET is the secret file, or for "
-		       "the kind mail the recipients. The exit status is 75 if a later try may "
-		       "work.",
+	.description =
+		"The server runs this for its channels. TARGET is the secret file, or for the type "
+		"mail the recipients. The exit status is 75 if a later try may work.",
 	.example = "opsdeck post ntfy /etc/opsdeck/ntfy",
 	.group = GROUP_HIDDEN,
 	.min_args = 2,

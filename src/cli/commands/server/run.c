@@ -33,11 +33,11 @@ static int run_serve(struct cmd *c, struct err *e)
 	long long fd;
 
 	if (cmd_option(c, &opt_read_only))
-		return err_set(e, ERR_REFUSED, "--read-only starts no server");
+		return err_set(e, ERR_REFUSED, "the server cannot be started with --read-only");
 	if (linger && !duration_parse(linger, &spec.linger_ms))
-		return err_set(e, ERR_INPUT, "--linger wants a time such as 10m, not %s", linger);
+		return err_set(e, ERR_INPUT, "--linger needs a time such as 10m, not %s", linger);
 	if (ready && !str_int(ready, 3, 1023, &fd))
-		return err_set(e, ERR_INPUT, "--ready-fd wants the number of an open descriptor");
+		return err_set(e, ERR_INPUT, "--ready-fd needs the number of an open descriptor");
 	if (ready)
 		spec.ready_fd = (int)fd;
 	if (!spec.repo)

@@ -12,12 +12,12 @@ static const struct cmd_option opt_operators = {
 static const struct cmd_option opt_viewers = {
 	.name = "viewer",
 	.arg = "NAMES",
-	.help = "who may only look",
+	.help = "users with read-only access",
 };
 static const struct cmd_option opt_agents = {
 	.name = "agent",
 	.arg = "NAMES",
-	.help = "who may look and propose",
+	.help = "users who may read and propose changes",
 };
 
 static const struct cmd_option opt_new_keys = {

@@ -28,7 +28,7 @@ static const struct cmd_option opt_reader = {
 };
 static const struct cmd_option opt_new_password = {
 	.name = "new-password",
-	.help = "replace the passwords of all that are named",
+	.help = "replace the passwords of the named sites and reader",
 };
 static const struct cmd_option opt_password_stdin = {
 	.name = "password-stdin",
@@ -47,7 +47,7 @@ static const struct cmd_option opt_mirror = {
 static const struct cmd_option opt_status = {
 	.name = "status",
 	.arg = "FILE",
-	.help = "for the check (default: " SITE_STATUS_FILE ")",
+	.help = "status file to write (default: " SITE_STATUS_FILE ")",
 };
 
 static const char *option_or(
@@ -56,8 +56,8 @@ static const char *option_or(
 	return cmd_option(c, option) ? cmd_option(c, option) : otherwise;
 }
 
-/* Most who forget --database have also forgotten sudo. Returns -1. */
-static int hint(const struct cmd *c, struct err *e)
+/* Add advice to a connection error: without --database, sudo was probably forgotten. Returns -1. */
+static int add_connection_hint(const struct cmd *c, struct err *e)
 {
 	if (e->code != ERR_UNREACHABLE || cmd_option(c, &opt_admin))
 		return -1;
@@ -83,7 +83,7 @@ static int run_add(struct cmd *c, struct err *e)
 	CLEANUP_FREE char *settings = NULL;
 
 	if (database_add(&add, &settings, &passwords, e))
-		return hint(c, e);
+		return add_connection_hint(c, e);
 	out_printf(
 		"The database is ready (%s). Below, ADDRESS stands for its machine.\n", settings);
 	for (size_t i = 0; i < sites.n; i++) {
@@ -121,7 +121,7 @@ const struct cmd_row cmd_site_add = {
 static int run_remove(struct cmd *c, struct err *e)
 {
 	if (database_remove(option_or(c, &opt_admin, ADMIN_DEFAULT), cmd_arg(c, 0), e))
-		return hint(c, e);
+		return add_connection_hint(c, e);
 	out_printf("%s is removed; its history stays in the database.\n"
 		   "If its bastion still runs, run `sudo opsdeck site leave` there.\n",
 		cmd_arg(c, 0));
@@ -132,9 +132,9 @@ const struct cmd_row cmd_site_remove = {
 	.name = "site remove",
 	.args = "SITE",
 	.help = "take a site out of the database",
-	.description =
-		"Run it as an administrator of PostgreSQL. The site loses its login, and the "
-		"others no longer show or miss it. Its transitions and metrics stay.",
+	.description = "Run it as an administrator of PostgreSQL. The site loses its login, and "
+		       "the others no longer show it or report it as missing. Its transitions and "
+		       "metrics stay.",
 	.example = "sudo -u postgres opsdeck site remove vps",
 	.group = GROUP_MORE,
 	.options = OPTIONS(&opt_admin),
@@ -185,7 +185,7 @@ static int run_leave(struct cmd *c, struct err *e)
 const struct cmd_row cmd_site_leave = {
 	.name = "site leave",
 	.args = "",
-	.help = "stop being a site",
+	.help = "disconnect this bastion from the shared database",
 	.description = "Run it with sudo. It removes what `opsdeck site join` has made. The server "
 		       "and its store stay as they are.",
 	.example = "sudo opsdeck site leave",
@@ -208,8 +208,8 @@ const struct cmd_row cmd_site_run = {
 	.name = "site run",
 	.args = "",
 	.help = "run the publisher of a site in the foreground",
-	.description = "This is for the systemd unit. Every second, it sends the news of the store "
-		       "to the database, and copies those of all sites into the mirror.",
+	.description = "This is for the systemd unit. Every second, it sends the changes in the "
+		       "store to the database, and copies those of all sites into the mirror.",
 	.example = "opsdeck site run --config /etc/opsdeck/serve.yml",
 	.group = GROUP_MORE,
 	.options = OPTIONS(&opt_database, &opt_mirror, &opt_status),

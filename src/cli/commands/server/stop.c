@@ -10,7 +10,7 @@ static int run_stop(struct cmd *c, struct err *e)
 	CLEANUP(client_closep) struct client *client = NULL;
 
 	if (cmd_connect_running(c, &client, e))
-		return e->code == ERR_UNREACHABLE ? 0 : -1; /* not running */
+		return e->code == ERR_UNREACHABLE ? 0 : -1; /* no server is running */
 	if (client_call(client, REQUEST_STOP, NULL, NULL, NULL, NULL, e))
 		return -1;
 	return client_wait_end(client, END_MS, e);
@@ -20,8 +20,8 @@ const struct cmd_row cmd_server_stop = {
 	.name = "server stop",
 	.args = "",
 	.help = "stop the server, unless a change is being applied",
-	.description = "It returns when the server has released the store. It is no error if none "
-		       "is running.",
+	.description = "It returns when the server has released the store. It also succeeds if no "
+		       "server is running.",
 	.example = "opsdeck server stop",
 	.group = GROUP_MANAGE,
 	.needs_paths = true,

@@ -13,7 +13,7 @@
 #include "model/summary.h"
 #include "store/read.h"
 
-static int print(const struct finding *f, struct err *e)
+static int print_diff(const struct finding *f, struct err *e)
 {
 	struct doc *d;
 	char age[16];
@@ -41,7 +41,7 @@ static int show_one(const struct cmd *c, struct reader *r, const struct snapshot
 		return -1;
 	summary_update_finding(&f, s, clock_wall(clock_system()));
 	if (!cmd_json(c))
-		return print(&f, e);
+		return print_diff(&f, e);
 	d = finding_to_doc(&f, true);
 	out_json(d);
 	return 0;
@@ -73,7 +73,7 @@ static int show_all(const struct cmd *c, struct reader *r, const struct snapshot
 			out_printf("\n");
 		if (cmd_json(c))
 			doc_push(list, finding_to_doc(&f, true));
-		else if (print(&f, e))
+		else if (print_diff(&f, e))
 			return -1;
 	}
 	if (cmd_json(c))
@@ -98,9 +98,9 @@ const struct cmd_row cmd_diff = {
 	.name = "diff",
 	.args = "[HOST [CHECK]]",
 	.help = "show how live state differs from its reference",
-	.description = "Alone, it shows all drift. "
-		       "Lines that start with - are in the reference, and lines that start with + "
-		       "are on the host. It shows what the last sweep found.",
+	.description = "Without arguments, it shows all drift. Lines that start with - are in the "
+		       "reference, and lines that start with + are on the host. It shows what the "
+		       "last sweep found.",
 	.example = "opsdeck diff web1 sudoers",
 	.group = GROUP_SEE,
 	.options = OPTIONS(&opt_json),

@@ -13,8 +13,10 @@
 #include "config/finding_json.h"
 #include "model/outage.h"
 
-/* Of a host that is down, only that is a problem: its other findings are old. A host that is fine
- * gets one row if some of its checks cannot run without sudo. */
+/*
+ * True if a finding belongs in the list of problems. For a host that is down, only "reachable"
+ * does. A healthy host gets one row if some of its checks cannot run without sudo.
+ */
 static bool is_problem(const struct snapshot *s, const struct finding *f)
 {
 	const struct snap_host *h = snapshot_host(s, f->host);
@@ -25,13 +27,13 @@ static bool is_problem(const struct snapshot *s, const struct finding *f)
 	       !(h && h->error && !str_eq(f->check, "reachable"));
 }
 
-/* After a long pause, these would be all findings, and the real problems would scroll away. */
+/* True if a finding has no recent result. These are only counted, or they would flood the list. */
 static bool lacks_result(const struct finding *f)
 {
 	return f->expired || f->condition == CONDITION_NOT_CHECKED;
 }
 
-static bool wanted(
+static bool matches_filter(
 	const struct snapshot *s, const struct findings_filter *filter, const struct finding *f)
 {
 	return (!filter->host || str_eq(filter->host, f->host)) &&
@@ -51,13 +53,14 @@ static const struct finding **select_findings(
 	*n = 0;
 	for (int rank = finding_state_rank(FINDING_CRIT); rank >= 0; rank--)
 		for (const struct finding **f = all; *f; f++)
-			if (finding_state_rank((*f)->state) == rank && wanted(s, filter, *f))
+			if (finding_state_rank((*f)->state) == rank &&
+				matches_filter(s, filter, *f))
 				list[(*n)++] = *f;
 	return list;
 }
 
 /* Print how to fix the conditions found. */
-static void print_next(const struct finding **list, size_t n)
+static void print_advice(const struct finding **list, size_t n)
 {
 	static const char *const next[CONDITION_COUNT] = {
 		[CONDITION_NOT_CHECKED] = "not checked yet: opsdeck sweep",
@@ -75,7 +78,7 @@ static void print_next(const struct finding **list, size_t n)
 			}
 }
 
-/* How many checks of this host are not listed there; 0 if an earlier row has told so. */
+/* Count the checks whose commands the host's gate lacks. Returns 0 except for the first of them. */
 static size_t count_sudo_missing(const struct finding **list, size_t n, size_t at)
 {
 	size_t count = 0;
@@ -91,7 +94,7 @@ static size_t count_sudo_missing(const struct finding **list, size_t n, size_t a
 	return count;
 }
 
-/* A host can be down without a finding that says so, if the estate lacks that check. */
+/* Add rows for hosts that are down but do not have the check "reachable". */
 static void add_hosts_down(struct out_table *t, const struct snapshot *s)
 {
 	char age[16];
@@ -103,7 +106,7 @@ static void add_hosts_down(struct out_table *t, const struct snapshot *s)
 					out_age(age, sizeof age, h->since_ms), h->error});
 }
 
-static void print_lacking(const struct snapshot *s)
+static void print_stale_count(const struct snapshot *s)
 {
 	size_t n = 0;
 
@@ -151,8 +154,8 @@ void findings_print(const struct snapshot *s, const struct findings_filter *filt
 	}
 	out_table_end(&t);
 	if (filter->problems)
-		print_lacking(s);
-	print_next(list, n);
+		print_stale_count(s);
+	print_advice(list, n);
 }
 
 struct doc *findings_to_doc(const struct snapshot *s, const struct findings_filter *filter)

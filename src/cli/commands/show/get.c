@@ -38,8 +38,10 @@ static void result_finish(struct get_result *r)
 	strs_finish(&r->cells);
 }
 
-/* On a terminal, the sign stands for the first column. In a pipe, all that follows the host's name
- * is marked as data, and an empty cell is a dash, so that the others keep their place. */
+/*
+ * On a terminal, a state symbol replaces the first column. In a pipe, all that follows the host's
+ * name is marked as data, and an empty cell is a dash, so that the others keep their place.
+ */
 static void print_table(struct get_result *r)
 {
 	size_t skip = out_is_styled(), n = r->heads.n;
@@ -85,12 +87,12 @@ static int run_get(struct cmd *c, struct err *e)
 		.sort = cmd_option(c, &opt_sort),
 		.filter = cmd_option(c, &opt_filter),
 		.reverse = cmd_option(c, &opt_reverse),
-		.format = cmd_json(c)		    ? EXPORT_JSON
-			  : cmd_option(c, &opt_csv) ? EXPORT_CSV
-						    : EXPORT_TEXT};
+		.format = cmd_json(c) ? EXPORT_JSON : EXPORT_TEXT};
 
 	if (cmd_json(c) && cmd_option(c, &opt_csv))
 		return err_set(e, ERR_INPUT, "choose either --json or --csv");
+	if (cmd_option(c, &opt_csv))
+		spec.format = EXPORT_CSV;
 	if (cmd_reader(c, &reader, e) || cmd_snapshot(c, &snap, e))
 		return -1;
 	spec.snap = snap;
@@ -105,7 +107,7 @@ static int run_get(struct cmd *c, struct err *e)
 	if (spec.format == EXPORT_JSON)
 		return print_json(&r.text, e);
 	if (spec.format == EXPORT_CSV)
-		fputs(buf_str(&r.text), stdout); /* its cells are safe */
+		fputs(buf_str(&r.text), stdout); /* the cells are already sanitized */
 	else
 		print_table(&r);
 	return 0;

@@ -11,7 +11,7 @@
 
 #define LIMIT_DEFAULT 50
 
-/* They are stored host by host, and a mirror gets them site by site. */
+/* Sort transitions by time: they are stored in batches per host or site, not in time order. */
 static int newest_first(const void *left, const void *right)
 {
 	const struct transition *a = left, *b = right;
@@ -21,7 +21,7 @@ static int newest_first(const void *left, const void *right)
 	return (a->id < b->id) - (a->id > b->id);
 }
 
-static void print(const struct transition *t, size_t n)
+static void print_table(const struct transition *t, size_t n)
 {
 	struct out_table table = {.columns = 5,
 		.data_from = 4,
@@ -65,13 +65,13 @@ static int run_history(struct cmd *c, struct err *e)
 		reader_transitions(r, host, check, limit, &t, &n, e))
 		return -1;
 	/* A host that has left the fleet may still have a history. */
-	if (!n && cmd_known(c, host, check, e))
+	if (!n && cmd_check_names(c, host, check, e))
 		return -1;
 	arr_sort(t, n, sizeof *t, newest_first);
 	if (cmd_json(c))
 		print_json(t, n);
 	else
-		print(t, n);
+		print_table(t, n);
 	transitions_free(t, n);
 	return 0;
 }

@@ -18,7 +18,7 @@ static const struct cmd_option opt_prometheus = {
 	.help = "write all findings and metrics for node_exporter",
 };
 
-static void print(const struct series *list, size_t n)
+static void print_table(const struct series *list, size_t n)
 {
 	struct out_table t = {.columns = 7,
 		.data_from = 2,
@@ -81,7 +81,7 @@ static struct doc *series_doc(const struct series *s)
 	return d;
 }
 
-static int show(struct cmd *c, struct err *e)
+static int show_metrics(struct cmd *c, struct err *e)
 {
 	const char *host = cmd_host(c), *check = cmd_arg(c, 1);
 	struct series *list;
@@ -89,7 +89,7 @@ static int show(struct cmd *c, struct err *e)
 	size_t n;
 
 	if (cmd_reader(c, &r, e) || reader_series(r, host, check, &list, &n, e) ||
-		(!n && cmd_known(c, host, check, e)))
+		(!n && cmd_check_names(c, host, check, e)))
 		return -1;
 	if (cmd_json(c)) {
 		CLEANUP(doc_freep) struct doc *d = doc_new_map();
@@ -100,7 +100,7 @@ static int show(struct cmd *c, struct err *e)
 		doc_set(d, "metrics", all);
 		out_json(d);
 	} else {
-		print(list, n);
+		print_table(list, n);
 		if (!n)
 			out_note("no metrics yet");
 	}
@@ -113,7 +113,7 @@ static int run_metrics(struct cmd *c, struct err *e)
 	const char *file = cmd_option(c, &opt_prometheus);
 
 	if (!file)
-		return show(c, e);
+		return show_metrics(c, e);
 	if (c->arg_count || cmd_json(c))
 		return err_set(e, ERR_INPUT, "usage: opsdeck metrics --prometheus[=FILE]");
 	return prometheus_write(c, file, e);

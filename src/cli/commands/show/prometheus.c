@@ -1,4 +1,4 @@
-/* The estate's state in Prometheus's text format, for node_exporter's textfile collector. */
+/* Exports findings and metrics in Prometheus's format, for node_exporter's textfile collector. */
 #include "config.h"
 
 #include <math.h>
@@ -30,20 +30,20 @@ static void add_label(struct buf *out, const char *name, const char *value)
 	buf_addc(out, '"');
 }
 
-/* The caller closes the brace. */
+/* Append a metric's name with its host and check labels. The caller adds the closing brace. */
 static void begin_series(struct buf *out, const char *name, const struct finding *f)
 {
 	buf_addf(out, "opsdeck_%s{host=\"%s\",check=\"%s\"", name, f->host, f->check);
 }
 
-static void add_estate(struct buf *out, const struct snapshot *s)
+static void add_totals(struct buf *out, const struct snapshot *s)
 {
 	size_t waiting = 0;
 
 	add_family(out, "last_sweep_timestamp_seconds", "End of the last sweep.");
 	buf_addf(out, "opsdeck_last_sweep_timestamp_seconds %lld\n",
 		(long long)s->sweep.last_ended_ms / 1000);
-	add_family(out, "estate_state", "1 for the current state of the whole estate.");
+	add_family(out, "estate_state", "1 for the current overall state of all hosts.");
 	buf_addf(out, "opsdeck_estate_state{state=\"%s\"} 1\n", finding_state_name(s->state));
 	add_family(out, "hosts", "Hosts by their worst finding.");
 	for (enum finding_state i = 0; i < FINDING_SUGGESTION; i++)
@@ -101,7 +101,7 @@ int prometheus_write(struct cmd *c, const char *file, struct err *e)
 
 	if (cmd_snapshot(c, &s, e))
 		return -1;
-	add_estate(&text, s);
+	add_totals(&text, s);
 	add_findings(&text, s);
 	add_family(&text, "metric", "The latest value of a check's metric.");
 	for (size_t i = 0; i < s->finding_count; i++)

@@ -1,6 +1,4 @@
-/*
- * The subcommands that show the estate. These are the parts of them that have a file of their own.
- */
+/* Helpers for the subcommands that display findings and metrics. */
 #ifndef OPSDECK_CLI_COMMANDS_SHOW_SHOW_H
 #define OPSDECK_CLI_COMMANDS_SHOW_SHOW_H
 
@@ -8,21 +6,23 @@
 #include "model/finding/finding.h"
 
 struct findings_filter {
-	const char *host, *check; /* NULL: all */
-	enum finding_state state; /* FINDING_STATE_COUNT: all */
+	const char *host, *check; /* NULL matches all */
+	enum finding_state state; /* FINDING_STATE_COUNT matches all states */
 	bool problems;		  /* leave out what is ok, excepted or without a recent result */
 };
 
 /* Print the findings as a table, worst first, and then what to do about common conditions. */
 void findings_print(const struct snapshot *s, const struct findings_filter *filter);
-/* The same findings as a list. The caller frees it. */
+/* Return the findings that match the filter as a list. The caller frees it. */
 struct doc *findings_to_doc(const struct snapshot *s, const struct findings_filter *filter);
 
 /* Name on stderr each site of a mirror whose rows are out of date. */
 void findings_note_silent_sites(const struct snapshot *s);
 
-/* Write the estate's state in Prometheus's format to `file`, or to stdout if that is "". Fails as
- * cmd_snapshot and file_write. */
+/*
+ * Write all findings and metrics in Prometheus's format to `file`, or to stdout if that is "".
+ * Fails as cmd_snapshot and file_write.
+ */
 int prometheus_write(struct cmd *c, const char *file, struct err *e) WARN_UNUSED;
 
 #endif

@@ -20,7 +20,8 @@ static const struct cmd_option opt_only = {
 	.help = "only findings in this state",
 };
 
-static void count(const struct snapshot *s, size_t n[FINDING_STATE_COUNT], size_t *not_checked)
+static void count_states(
+	const struct snapshot *s, size_t n[FINDING_STATE_COUNT], size_t *not_checked)
 {
 	*not_checked = 0;
 	for (int i = 0; i < FINDING_STATE_COUNT; i++)
@@ -34,7 +35,7 @@ static void count(const struct snapshot *s, size_t n[FINDING_STATE_COUNT], size_
 	n[FINDING_SUGGESTION] = s->suggestions;
 }
 
-static size_t waiting(const struct snapshot *s)
+static size_t count_waiting(const struct snapshot *s)
 {
 	size_t n = 0;
 
@@ -44,7 +45,7 @@ static size_t waiting(const struct snapshot *s)
 }
 
 /* Time of the least recent check of any host that should be on; 0 if one never answered. */
-static int64_t oldest(const struct snapshot *s)
+static int64_t oldest_check_ms(const struct snapshot *s)
 {
 	int64_t at = -1;
 
@@ -53,8 +54,6 @@ static int64_t oldest(const struct snapshot *s)
 			at = h->at_ms;
 	return at < 0 ? 0 : at;
 }
-
-/* ---- JSON ---- */
 
 static struct doc *host_doc(const struct snap_host *h)
 {
@@ -78,7 +77,7 @@ static struct doc *status_doc(const struct snapshot *s)
 	struct doc *d = doc_new_map(), *counts = doc_new_map(), *hosts = doc_new_list();
 	size_t n[FINDING_STATE_COUNT], not_checked;
 
-	count(s, n, &not_checked);
+	count_states(s, n, &not_checked);
 	for (int i = 0; i < FINDING_STATE_COUNT; i++)
 		doc_set_int(counts, finding_state_name((enum finding_state)i), (int64_t)n[i]);
 	for (size_t i = 0; i < s->host_count; i++)
@@ -103,13 +102,11 @@ static struct doc *status_doc(const struct snapshot *s)
 	doc_set_str(d, "remote_error", s->remote_error);
 	doc_set(d, "counts", counts);
 	doc_set_int(d, "not_checked", (int64_t)not_checked);
-	doc_set_int(d, "proposals_waiting", (int64_t)waiting(s));
+	doc_set_int(d, "proposals_waiting", (int64_t)count_waiting(s));
 	doc_set(d, "swept", time_to_doc(s->sweep.ended_ms));
 	doc_set(d, "hosts", hosts);
 	return d;
 }
-
-/* ---- text ---- */
 
 static void print_sites(const struct snapshot *s)
 {
@@ -151,7 +148,7 @@ static void print_head(const struct snapshot *s)
 	if (s->channel_error)
 		out_printf("! %s\n", s->channel_error);
 	if (s->no_channel)
-		out_printf("! no channel: nobody is told of problems; see `opsdeck doctor`\n");
+		out_printf("! no channel: problems are not reported; see `opsdeck doctor`\n");
 	if (s->on_demand)
 		out_printf("! watching ends with the cockpit; `sudo opsdeck setup` makes it "
 			   "permanent\n");
@@ -166,7 +163,7 @@ static void print_head(const struct snapshot *s)
 	}
 }
 
-/* Such a host has no findings, so nothing else would show it. */
+/* List the hosts that are not enrolled. They have no findings, so no other output shows them. */
 static void print_unwatched(const struct snapshot *s, const char *only)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
@@ -185,7 +182,7 @@ static void print_counts(const struct snapshot *s)
 	size_t n[FINDING_STATE_COUNT], not_checked;
 	char age[16];
 
-	count(s, n, &not_checked);
+	count_states(s, n, &not_checked);
 	for (int i = 0; i < FINDING_SUGGESTION; i++)
 		if (n[i])
 			out_printf("%zu %s  ", n[i], finding_state_name((enum finding_state)i));
@@ -194,8 +191,8 @@ static void print_counts(const struct snapshot *s)
 			s->silences[SILENCE_FINDING] + s->silences[SILENCE_HOSTS]);
 	if (not_checked)
 		out_printf("%zu not checked yet  ", not_checked);
-	out_printf("%zu proposal%s waiting  oldest check %s\n\n", waiting(s),
-		waiting(s) == 1 ? "" : "s", out_age(age, sizeof age, oldest(s)));
+	out_printf("%zu proposal%s waiting  oldest check %s\n\n", count_waiting(s),
+		count_waiting(s) == 1 ? "" : "s", out_age(age, sizeof age, oldest_check_ms(s)));
 }
 
 static int run_status(struct cmd *c, struct err *e)
@@ -211,8 +208,8 @@ static int run_status(struct cmd *c, struct err *e)
 	if (only &&
 		(!finding_state_parse(only, &filter.state) || filter.state == FINDING_SUGGESTION))
 		return err_set(e, ERR_INPUT,
-			"--only wants ok, drift, warn, crit, unknown, unreachable or excepted, not "
-			"%s",
+			"--only must be ok, drift, warn, crit, unknown, unreachable or excepted, "
+			"not %s",
 			only);
 	if (cmd_snapshot(c, &s, e) || known_names(s, filter.host, filter.check, e))
 		return -1;
@@ -247,10 +244,11 @@ const struct cmd_row cmd_status = {
 	.name = "status",
 	.args = "[HOST [CHECK]]",
 	.help = "show what is wrong, worst first",
-	.description = "Alone, it sums up the estate and lists the problems. With HOST, it lists "
-		       "all findings of that host; '*' stands for every host. No host is asked. A "
-		       "good result counts as unknown while its host is unreachable, and once it "
-		       "is older than three intervals of its check or of the sweep.",
+	.description =
+		"Without arguments, it summarizes all hosts and lists the problems. With HOST, it "
+		"lists all findings of that host; '*' stands for every host. No host is contacted. "
+		"A good result counts as unknown while its host is unreachable, and once it is "
+		"older than three intervals of its check or of the sweep.",
 	.example = "opsdeck status web1",
 	.group = GROUP_SEE,
 	.options = OPTIONS(&opt_json, &opt_all, &opt_only, &opt_sites),

@@ -20,7 +20,7 @@
 
 static const struct cmd_option opt_changes = {
 	.name = "changes",
-	.help = "print only the changes of state since the last such call",
+	.help = "print only the changes of state since the last --changes",
 };
 static const struct cmd_option opt_fail_on = {
 	.name = "fail-on",
@@ -28,7 +28,7 @@ static const struct cmd_option opt_fail_on = {
 	.help = "exit with 8 if a finding is this bad or worse",
 };
 
-static void print(const struct doc *result)
+static void print_summary(const struct doc *result)
 {
 	const struct doc *count = doc_get(result, "findings");
 
@@ -44,8 +44,6 @@ static void print(const struct doc *result)
 	}
 	out_printf("\n");
 }
-
-/* ---- --changes ---- */
 
 /*
  * The server also sweeps by itself, so the changes are those since the previous call. A file for
@@ -69,7 +67,7 @@ static int read_transitions(
 	return cmd_reader(c, &r, e) ? -1 : reader_transitions(r, NULL, NULL, limit, t, n, e);
 }
 
-/* Without a valid file, as after the store was replaced, begin at the newest transition. */
+/* Return the id of the last reported transition, or of the newest if the cursor file is invalid. */
 static int64_t read_cursor(struct cmd *c, const char *path)
 {
 	long long newest = 0, seen;
@@ -125,9 +123,7 @@ static int report_changes(
 	return 0;
 }
 
-/* ---- the command ---- */
-
-static bool has_as_bad(const struct doc *counts, enum finding_state limit)
+static bool reaches_severity(const struct doc *counts, enum finding_state limit)
 {
 	for (enum finding_state s = 0; s < FINDING_STATE_COUNT; s++)
 		if (finding_state_rank(s) >= finding_state_rank(limit) &&
@@ -148,7 +144,7 @@ static int run_sweep(struct cmd *c, struct err *e)
 
 	if (fail_on && !(finding_state_parse(fail_on, &limit) && finding_state_is_problem(limit)))
 		return err_set(e, ERR_INPUT,
-			"--fail-on wants unknown, drift, warn, unreachable or crit, not %s",
+			"--fail-on must be unknown, drift, warn, unreachable or crit, not %s",
 			fail_on);
 	cursor = cmd_option(c, &opt_changes) ? cursor_path(c, &hosts) : NULL;
 	seen = cursor ? read_cursor(c, cursor) : 0;
@@ -162,8 +158,8 @@ static int run_sweep(struct cmd *c, struct err *e)
 	if (cmd_json(c))
 		out_json(result);
 	else if (!cursor)
-		print(result);
-	return fail_on && has_as_bad(doc_get(result, "findings"), limit) ? EXIT_FOUND : 0;
+		print_summary(result);
+	return fail_on && reaches_severity(doc_get(result, "findings"), limit) ? EXIT_FOUND : 0;
 }
 
 const struct cmd_row cmd_sweep = {

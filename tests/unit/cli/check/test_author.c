@@ -115,7 +115,7 @@ static void each_fault_is_told(void **state)
 	} cases[] = {
 		{"checks/files/check.yml",
 			"title: t\nabout: a\napplies: everywhere\nbuiltin: true\n",
-			"files: it has no system"},
+			"files: the key `system` is missing"},
 		{"checks/files/check.yml",
 			HEAD COMMANDS("argv: [/usr/bin/less, /x], read: lines") TAIL,
 			"command x: less waits for somebody"},

@@ -52,7 +52,8 @@ static void the_server_is_not_trusted(void **state)
 	expect_refusal("web1 as myself", "00", JOB("unit reload a.service"), "for another review");
 	expect_refusal(
 		"web1 as myself", NULL, JOB("unit stop a.service"), "that the review did not show");
-	expect_refusal("web1 as myself", NULL, JOB("unit reload a.service"), "no valid way");
+	expect_refusal(
+		"web1 as myself", NULL, JOB("unit reload a.service"), "invalid address or login");
 }
 
 static void no_login_where_no_permit_was_left(void **state)
@@ -69,7 +70,8 @@ static void no_login_where_no_permit_was_left(void **state)
 	assert_int_equal(permit_answer(&session, &request, args, answer, &e), 0);
 	permit_session_free(session);
 	assert_int_equal(request, REQUEST_CONFIRM);
-	assert_string_equal(doc_get_str(args, "error", ""), "no permit was left there");
+	assert_string_equal(doc_get_str(args, "error", ""),
+		"the server asks for a login that your permits do not cover");
 }
 
 int main(void)

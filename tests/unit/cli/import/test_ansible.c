@@ -89,9 +89,9 @@ static void says_what_is_not_taken_over(void **state)
 		       "\"my group\": {\"hosts\": [\"a\"]}, \"web\": {\"hosts\": [\"a\", 5]}, "
 		       "\"WEB\": {\"hosts\": [\"a\"]}"),
 		"a a 22 - web\n"
-		"  ansible_host is a template and not taken over\n"
-		"  ansible_user is encrypted and not taken over\n"
-		"  Ansible's arguments for ssh are not taken over\n"
+		"  ansible_host is a template and was not imported\n"
+		"  ansible_user is encrypted and was not imported\n"
+		"  Ansible's arguments for ssh are not imported\n"
 		"left out: inv: the group \"my group\" cannot be a tag\n");
 	expect(LIST("\"here\": {\"ansible_connection\": \"local\"}, \"win\": "
 		    "{\"ansible_connection\": \"winrm\"}, \"p\": {\"ansible_port\": -1}, "

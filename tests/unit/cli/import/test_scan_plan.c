@@ -140,7 +140,7 @@ static void names_what_a_person_fills_in(void **state)
 	assert_string_equal(f->p.gaps[0].about, "the repo");
 	assert_null(f->p.gaps[0].why);
 	expect(f, SMART("[]"), "", "{}", "disks");
-	assert_string_equal(f->p.gaps[0].why, "it found nothing");
+	assert_string_equal(f->p.gaps[0].why, "no value was detected");
 	f->h.params = xstrdup("{\"repo\": \"/srv\", \"pass\": \"/etc/p\"}");
 	strs_add(&f->h.tags, "backup"); /* a label does not stand in for the tag */
 	strs_add(&f->h.labels, "backup");

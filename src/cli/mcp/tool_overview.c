@@ -1,6 +1,4 @@
-/*
- * The tools briefing, metrics and boundary.
- */
+/* The MCP tools `briefing`, `metrics` and `boundary`. */
 #include "config.h"
 
 #include "base/clock.h"
@@ -23,13 +21,10 @@ static int run_briefing(struct call *c, struct err *e)
 
 const struct agent_tool tool_briefing = {
 	.name = "briefing",
-	.help = "Start here. Summarize the estate: what is wrong, what changed in the last day, "
-		"and "
+	.help = "Start here. Summarize all hosts: what is wrong, what changed in the last day, and "
 		"what waits for the operator.",
 	.run = run_briefing,
 };
-
-/* ---- metrics ---- */
 
 /* A metric's name comes from the host: it can hold a mount point or a container's name. */
 static void add_series(struct buf *out, const struct series *s)
@@ -55,7 +50,7 @@ static int run_metrics(struct call *c, struct err *e)
 	struct series *list;
 	size_t n;
 
-	if (call_read_estate(c, e) ||
+	if (call_read_snapshot(c, e) ||
 		reader_series(c->reader, host, call_text(c, "check"), &list, &n, e))
 		return -1;
 	provenance_own(&c->out, "%zu metrics of %s", n, host);
@@ -79,8 +74,6 @@ const struct agent_tool tool_metrics = {
 	.run = run_metrics,
 };
 
-/* ---- boundary ---- */
-
 /* Add what the server would do on the host by itself, or why not. */
 static int add_automatic(struct call *c, const char *host, struct err *e)
 {
@@ -88,7 +81,7 @@ static int add_automatic(struct call *c, const char *host, struct err *e)
 	const struct doc *lines;
 
 	doc_set_str(args, "id", host);
-	if (call_ask(c, REQUEST_EXPLAIN, args, &result, e))
+	if (call_request(c, REQUEST_EXPLAIN, args, &result, e))
 		return -1;
 	lines = doc_get(result, "explain");
 	for (size_t i = 0; i < doc_len(lines); i++)
@@ -102,8 +95,8 @@ static int run_boundary(struct call *c, struct err *e)
 	const char *host = call_text(c, "host");
 	struct doc *result;
 
-	if (call_read_estate(c, e) ||
-		call_ask(c, REQUEST_OPTIONS, call_pass(c, "host"), &result, e))
+	if (call_read_snapshot(c, e) ||
+		call_request(c, REQUEST_OPTIONS, call_copy_args(c, "host"), &result, e))
 		return -1;
 	if (c->snapshot->frozen)
 		provenance_operator(&c->out, c->snapshot->frozen, "frozen");
