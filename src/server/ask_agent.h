@@ -27,7 +27,7 @@ void ask_note_refusal(struct server_core *core, const struct strs *findings, con
 
 /* True while the agent works on a question. */
 bool ask_is_busy(const struct server_core *core);
-/* Cancel the open questions. */
+/* Kill the running agents, and mark their questions as abandoned. */
 void ask_stop(struct server_core *core);
 /* True if ask.user in serve.yml has the role of an agent, and is neither root nor this user. */
 bool ask_user_is_agent(const struct server_config *config);

@@ -90,7 +90,7 @@ from_kept "a program"
 chmod +x "$file"
 sed -i '/motd /s/ 0644 / 0755 /' refs/a/files/MANIFEST && accept_edits
 drift wrong
-does_not_act "it is a program"
+does_not_act "is a program"
 
 from_kept "a person rejects the same repair"
 "$opsdeck" freeze >/dev/null

@@ -42,7 +42,7 @@ echo 'mail: [echo, "hunter &*"]' >"$tmp/.config/opsdeck/secrets.yml"
 must_commit "$id" a
 has "$view" "EVERYBODY"
 is "$(cat "$box/mail")" "max hunter &*"
-refused 3 "it is private" change "$(edit mail max vera)"
+refused 3 "is private" change "$(edit mail max vera)"
 is_ok
 
 step="a named secret is hidden while its change runs"

@@ -42,7 +42,7 @@ refused 3 "drift adopt a --path $box/closed" change "$(edit closed 1 2)"
 adopt a --path "$box/closed" >/dev/null
 change "$(edit closed 1 2)"
 has "$("$opsdeck" drift adopt a --path "$box/.env" </dev/null 2>&1)" "it stays private"
-refused 3 "it is secret" change "$(edit .env TOKEN X)"
+refused 3 "is secret" change "$(edit .env TOKEN X)"
 
 step="files with secrets are restored"
 before=$(cat "$box/compose" "$box/.env" "$box/login")

@@ -137,7 +137,7 @@ until "$opsdeck" proposal list | grep "^$id  *waiting (check" >/dev/null; do sle
 sed -i /token:/d fleet.yml
 git commit -qam "a host is gone"
 accept >/dev/null
-has "$("$opsdeck" proposal reject "$id" -m "it is gone" --roll-back 2>&1 || true)" "token: it is no longer in fleet.yml"
+has "$("$opsdeck" proposal reject "$id" -m "it is gone" --roll-back 2>&1 || true)" "token: the host is no longer in fleet.yml"
 has "$("$opsdeck" proposal approve "$id" --keep -m "it is gone")" "$id closed (checked by hand)"
 has "$(git log -1)" "Verified: no: closed"
 has "$(git log -1 --format=%s)" "Resolved: "

@@ -21,7 +21,7 @@
 /* Problems that share a message. */
 struct group {
 	struct message message;
-	const char *check; /* NULL if checks can be mixed */
+	const char *check; /* NULL if the message may cover several checks */
 	int64_t due_ms;
 	struct problem **v;
 	size_t n, cap;

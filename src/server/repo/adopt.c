@@ -81,7 +81,7 @@ static void forget_shown(void *state)
 /* The adoption that was shown to an operator last, or NULL. Only that one can be committed. */
 CORE_PART(last_shown, struct adopt *, forget_shown)
 
-/* ---- what would change ---- */
+/* ---- the reference files that an adoption would change ---- */
 
 static const struct reference_file *current_reference(
 	const struct adopt *a, const char *host, const char *below)

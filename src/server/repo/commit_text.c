@@ -26,8 +26,6 @@ static const char *const trailer_keys[] = {"Proposal", "Plan", "Proposed-by", "A
 	"Reason-by", "Identity", "Permit", "Host", "File", "Runbook", "Runbook-step", "Verified",
 	"Audit", "Rule", "Rule-commit"};
 
-/* ---- the message ---- */
-
 /* The length of the key if git would read the line as a trailer, else 0. */
 static size_t key_length(const char *line, size_t n)
 {
@@ -236,8 +234,6 @@ char *commit_trailer(const char *message, const char *key)
 	}
 	return NULL;
 }
-
-/* ---- the record in changes/ ---- */
 
 static struct doc *copy_without_secrets(const struct doc *d)
 {

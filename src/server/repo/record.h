@@ -41,7 +41,7 @@ struct commit_spec {
 	/* The remaining members are set by commit_make. */
 	const char *audit; /* head of the audit chain */
 	int64_t at_ms;
-	const struct repo_person *author; /* NULL: user.name and user.email of the git config */
+	const struct repo_person *author; /* NULL means user.name and user.email from git config */
 	bool must_sign;			  /* the author signs: commit_write needs signed_commit */
 	const char *signed_commit;	  /* the output of commit_unsigned, signed; or NULL */
 	size_t signed_len;
@@ -80,8 +80,7 @@ int commit_write(struct repo *r, const struct commit_spec *spec, struct commit_w
 int commit_unsigned(struct repo *r, const struct commit_spec *spec, struct repo_unsigned *out,
 	struct err *e) WARN_UNUSED;
 
-/* The highest N of changes/YYYY/P-N.yml, or 0. After the loss of the store it keeps ids unique.
- * Fails as repo_list does. */
+/* Find the highest N in changes/YYYY/P-N.yml, or 0, so that a new store reuses no id. */
 int record_highest_id(struct repo *r, const char *commit, int64_t *out, struct err *e) WARN_UNUSED;
 
 /* ---- commit_text.c ---- */

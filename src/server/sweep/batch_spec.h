@@ -51,7 +51,7 @@ struct batch_spec {
 	/* For an adoption; borrowed, and may be NULL. `release` is set if an operator will see the
 	 * files: the path that they have named, without its first slash, or "". */
 	const char *release, *also_watch;
-	bool fresh;   /* judge unchanged output too */
+	bool fresh;   /* evaluate the rules even if the output is unchanged */
 	bool explain; /* also return how the finding came about */
 	bool adopt;   /* also return live state as new reference files */
 	bool store;

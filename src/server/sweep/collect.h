@@ -34,7 +34,6 @@ struct collect_item {
 	size_t check_count;
 };
 
-/* How a host was reached. */
 struct collect_access {
 	bool has_shell;			    /* the read login ran a script */
 	char sums[2 * GATE_SUM_DIGITS + 1]; /* checksums of the gate's files; empty if none */

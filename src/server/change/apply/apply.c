@@ -299,7 +299,7 @@ static void begin_job(struct apply *a)
 	if (a->phase == APPLY_START && a->stopped)
 		end_job(a, APPLY_FAILED, xstrdup(a->stopped));
 	else if (!current_host(a))
-		fail_job(a, APPLY_INTERRUPTED, "it is no longer in fleet.yml");
+		fail_job(a, APPLY_INTERRUPTED, "the host is no longer in fleet.yml");
 	else if (p->undone)
 		end_job(a, p->not_undone ? APPLY_FAILED : APPLY_DONE, xstrdup(p->not_undone));
 	else

@@ -4,7 +4,6 @@
 
 #include "server/change/apply/apply.h"
 
-/* What we know about a job. */
 struct progress {
 	bool started;	  /* the job may have reached its host */
 	bool undone;	  /* the runner has tried to undo the job */

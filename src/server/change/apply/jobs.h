@@ -46,8 +46,7 @@ struct job_list {
 	size_t n, cap;
 };
 
-/* The same plan, binding and nonce always give the same jobs. The binding must have a target for
- * each step. */
+/* Divide a plan into jobs, deterministically. `b` must have a target for each step. */
 void job_list_make(struct job_list *out, const struct apply_env *env, const struct binding *b,
 	const char *nonce);
 void job_list_finish(struct job_list *jobs);

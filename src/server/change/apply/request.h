@@ -32,7 +32,7 @@ struct runner_request {
 	enum identity identity;
 	const char *text;      /* the request, without the leading protocol version */
 	const char *permit;    /* hash of a job that the server itself permits; or NULL */
-	bool new_login, aside; /* see transport_spec */
+	bool new_login, aside; /* passed on in struct transport_spec */
 	int64_t wait_ms;       /* how long the runner may take */
 };
 

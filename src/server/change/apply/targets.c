@@ -242,7 +242,7 @@ static int take_content(const struct preview *l, struct target *t, const struct 
 
 	if (s->edited && !(id && str_starts(id, s->edited)))
 		return err_set(e, ERR_CONFLICT,
-			"it has changed since this was proposed: propose it again");
+			"the file has changed since this was proposed: propose it again");
 	if (!t->content && is_open(l, t, text)) {
 		file_redact(&shown, &l->read->env.redact, t->object, buf_str(text), text->len);
 		t->content_len = shown.len;
@@ -283,7 +283,7 @@ static int read_step_line(struct preview *l, const char *key, const char *value,
 	if (base64_decode(&text, value, strlen(value), NULL))
 		return err_set(e, ERR_FAIL, "the runner's answer is damaged");
 	if (text.len > (is_content ? CONTENT_MAX + 1 : TEXT_MAX))
-		return err_set(e, ERR_LIMIT, "it is too large for a review");
+		return err_set(e, ERR_LIMIT, "the object is too large for a review");
 	if (is_content)
 		return take_content(l, t, s, &text, e);
 	if (str_eq(key, "show"))
@@ -465,7 +465,7 @@ static int query_host(struct targets_read *r, size_t first, struct err *e)
 	struct preview *l;
 
 	if (!h)
-		return err_set(e, ERR_MISSING, "it is not in fleet.yml");
+		return err_set(e, ERR_MISSING, "the host is not in fleet.yml");
 	buf_adds(&text, "preview\n");
 	for (size_t i = first; i < p->step_count; i = next_step_on(p, h->name, i + 1)) {
 		CLEANUP_FREE char *words = step_words(&p->steps[i]);

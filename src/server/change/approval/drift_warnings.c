@@ -144,7 +144,7 @@ void drift_warn(struct strs *warnings, const struct server_core *core, const str
 	}
 }
 
-/* The text quotes the diff, because the rollback removes the difference from the host. */
+/* Quote the diff in the failure message, because the rollback removes it from the host. */
 char *drift_explain(const struct finding *f, const struct check *check)
 {
 	CLEANUP(doc_freep) struct doc *doc = change_json(f->diff);

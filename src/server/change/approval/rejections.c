@@ -142,8 +142,8 @@ static int check_rejections(
 			continue;
 		add_rejection(&line, &row);
 		err_set(e, ERR_CONFLICT, "%.600s (%s)", line.v[0],
-			str_blank(changed) ? "if this is right now, say why in what_changed"
-					   : "it had the same what_changed");
+			str_blank(changed) ? "to propose it again, say why in what_changed"
+					   : "the rejected proposal had the same what_changed");
 		return err_existing(e, row.p.id);
 	}
 	return 0;

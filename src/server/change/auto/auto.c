@@ -236,7 +236,7 @@ static int recheck_and_approve(
 	struct err failed;
 
 	if (!j.k || auto_stopped(j.k))
-		return refuse(e, "its rule was stopped");
+		return refuse(e, "the auto rule was stopped");
 	if (c) {
 		j.h = fleet_host(a->core->estate->fleet, c->p.steps[0].host);
 		if (check_finding(&j, e) || check_server(a, e) || check_policy(&j, &c->p, e))

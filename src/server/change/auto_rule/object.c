@@ -151,7 +151,7 @@ const char *auto_unfit(const struct server_core *core, const struct host *h, con
 		return as_root_object(object);
 	if (!c)
 		return *object == '/' ? "no check could verify it: watch the file, and adopt it"
-				      : "no check could verify it: turn on the check services";
+				      : "no check could verify it: turn on the check `services`";
 	if (*object != '/')
 		return boundary_allows_restart(h, object)
 			       ? NULL
@@ -162,7 +162,7 @@ const char *auto_unfit(const struct server_core *core, const struct host *h, con
 	if (strs_has(&h->secret_files, object))
 		return "it is secret";
 	if (attributes_of(core, h, c, object).mode & 07111)
-		return "it is a program";
+		return "the file is a program";
 	if (names_logins(c->name) || logins_refer_to(core, h, object))
 		return "sudoers, SSH or PAM refer to it";
 	return NULL;

@@ -229,7 +229,7 @@ static int judge_grant(
 	CLEANUP(autonomy_finish) struct autonomy a = {0};
 	int rc = autonomy_load(&a, core, e);
 	const struct auto_rule *k = rc ? NULL : auto_rule_get(&a, g->rule_name, e);
-	CLEANUP_FREE char *why = xstrdup(k ? g->stop : "its host or group no longer exists");
+	CLEANUP_FREE char *why = xstrdup(k ? g->stop : "the rule's host or group no longer exists");
 
 	if (!why)
 		why = basis_stop(&a, k, g->basis);

@@ -26,7 +26,8 @@
 #define LOG_LINES 60
 #define LINE_BYTES 1000
 #define SECRET_FILE                                                                                \
-	"it is secret, and is never shown: inspect the topic variable for the names in it, and "   \
+	"the file is secret, and is never shown: inspect the topic `variable` for the names in "   \
+	"it, and "                                                                                 \
 	"change them by a file step with `do: set`"
 
 struct inspection {
@@ -80,12 +81,12 @@ static int take_file(
 	const struct redact redact = core_redact(a->of->core);
 
 	if (a->data.len > ANSWER_MAX)
-		return err_set(e, ERR_LIMIT, "it is larger than %zu KiB", ANSWER_MAX >> 10);
+		return err_set(e, ERR_LIMIT, "the file is larger than %zu KiB", ANSWER_MAX >> 10);
 	if (!file_is_text(buf_str(&a->data), a->data.len))
-		return err_set(e, ERR_REFUSED, "it is not text");
+		return err_set(e, ERR_REFUSED, "the file is not text");
 	if (!a->of->for_release && !is_open(a)) {
 		doc_set_bool(answer, "is_private", true);
-		return err_set(e, ERR_REFUSED, "it is private, because it may hold a secret");
+		return err_set(e, ERR_REFUSED, "the file is private, because it may hold a secret");
 	}
 	file_redact(out, &redact, buf_str(&a->path), buf_str(&a->data), a->data.len);
 	return 0;
@@ -97,7 +98,7 @@ static int check_log(const struct host_answer *a, struct err *e)
 	const struct reference_file *ref = reference_of(a);
 
 	if (ref && redact_is_whole(ref->data, ref->len))
-		return err_set(e, ERR_REFUSED, "it is a private file");
+		return err_set(e, ERR_REFUSED, "the log is a private file");
 	return 0;
 }
 

@@ -28,7 +28,7 @@
 #define COMMAND_MAX 2000
 #define TEXT_MAX ((size_t)32 << 10) /* limit for one answer, which an operator has to read */
 #define FILE_MAX ((size_t)16 << 20)
-#define RUNNING "its command was started"
+#define RUNNING "the command was started"
 #define HAS_RUN "it has run: read the answer, then release or reject it"
 
 /* The row's `source` is {command: ARGV}, {file: PATH} or {output: ID}. */

@@ -13,10 +13,10 @@ static char *explain_outside(const struct host *h, const struct step *s, const s
 	if (!boundary_could_allow(h, s))
 		return xasprintf("no boundary line can allow `%s` on %s", words, h->name);
 	if (boundary_line_as_root(line, c))
-		return xasprintf(
-			"%s has no line for `%s`; one would be as good as root", h->name, words);
-	return xasprintf("%s has no line for `%s`; to add one, propose the step {boundary: \"%s\", "
-			 "host: %s}",
+		return xasprintf("%s has no boundary line for `%s`; one would be as good as root",
+			h->name, words);
+	return xasprintf("%s has no boundary line for `%s`; to add one, propose the step "
+			 "{boundary: \"%s\", host: %s}",
 		h->name, words, line, h->name);
 }
 

@@ -300,5 +300,5 @@ void judge_steps(struct verdict *v, const struct decide_input *in)
 			apply_builtin_rule(v, ACTION_FORBID, &s, "a verify command is destructive");
 	}
 	if (!in->p->step_count)
-		apply_builtin_rule(v, ACTION_FORBID, NULL, "it has no steps");
+		apply_builtin_rule(v, ACTION_FORBID, NULL, "the proposal has no steps");
 }

@@ -226,6 +226,7 @@ int change_complete(struct server_core *core, struct proposal *p, struct err *e)
 	}
 	if (p->verify_count <= PROPOSAL_VERIFY_MAX)
 		return 0;
-	return err_set(e, ERR_LIMIT, "it needs more than %d verify entries: name fewer hosts",
+	return err_set(e, ERR_LIMIT,
+		"the proposal needs more than %d verify entries: name fewer hosts",
 		PROPOSAL_VERIFY_MAX);
 }

@@ -90,19 +90,19 @@ static int refuse_unseen(const struct edit *x, const struct target *t, struct er
 {
 	if (target_has(t, "absent"))
 		return err_set(e, ERR_INPUT,
-			"it does not exist: give its whole `content`, or first propose the change "
-			"that creates it");
+			"the file does not exist: give its whole `content`, or first propose the "
+			"change that creates it");
 	if (file_is_secret(&fleet_host(x->estate->fleet, t->host)->secret_files, t->object))
-		return err_set(e, ERR_REFUSED, "it is secret, so its text cannot be edited");
+		return err_set(e, ERR_REFUSED, "the file is secret, so its text cannot be edited");
 	if (target_has(t, "unread") || target_has(t, "hidden"))
 		return err_set(e, ERR_REFUSED,
-			"it is private, and may not be read. Unless it has a named secret, propose "
-			"{boundary: read %s, host: %s}; then an operator can release it with "
-			"`opsdeck drift adopt %s --path %s`",
+			"the file is private, and may not be read. Unless it has a named secret, "
+			"propose {boundary: read %s, host: %s}; then an operator can release it "
+			"with `opsdeck drift adopt %s --path %s`",
 			t->object, t->host, t->host, t->object);
 	return err_set(e, ERR_REFUSED,
-		"it is private; an operator can release its text with `opsdeck drift adopt %s "
-		"--path %s`",
+		"the file is private; an operator can release its text with `opsdeck drift adopt "
+		"%s --path %s`",
 		t->host, t->object);
 }
 

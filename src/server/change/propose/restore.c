@@ -64,7 +64,6 @@ static char *id_text(int64_t id)
 	return id ? xasprintf("%lld", (long long)id) : xstrdup("root");
 }
 
-/* How a file has drifted. */
 struct drift {
 	bool sets_owner;  /* the file is missing, or its owner or mode differs */
 	bool lost_secret; /* the file lacks a secret that its reference has */

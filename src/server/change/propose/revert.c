@@ -23,7 +23,7 @@
 #include "config/upgrade.h"
 #include "server/repo/record.h"
 
-#define HISTORY 1000 /* commits to search */
+#define HISTORY 1000 /* number of commits to search for the change */
 #define NOTES_MAX 30 /* keeps the proposal's reason within its length limit */
 
 /* The name starts with that of the plan file, so that both are deleted together. */
@@ -61,7 +61,7 @@ struct revert {
 	struct doc *steps;
 	struct strmap copy_texts; /* texts of the hosts' saved copies, by copy id */
 	bool destroys;		  /* a step is destructive, so the revert needs a runbook */
-	struct strs notes;	  /* what the approver must know */
+	struct strs notes;	  /* warnings for the approver */
 	size_t job_start;	  /* index in `steps` where the revert of the current job begins */
 };
 
@@ -327,7 +327,7 @@ static int add_references(struct revert *u, struct err *e)
 			doc_set_str(step, "do", "remove");
 		rc = v[i].old_left_out || doc_len(u->steps) > PROPOSAL_STEPS_MAX
 			     ? err_set(e, ERR_INPUT,
-				       "it is too large for a proposal: use `git revert`")
+				       "the commit is too large for a proposal: use `git revert`")
 			     : note_later_commit(u, v[i].path, e);
 	}
 	repo_deltas_free(v, n);
@@ -384,7 +384,8 @@ static int find_commit(struct revert *u, const char *id, struct err *e)
 	for (u->at = 0; u->at < u->log_count; u->at++)
 		if (strlen(id) >= 7 && str_starts(u->log[u->at].id, id))
 			return 0;
-	return err_set(e, ERR_INPUT, "it is not among the last %d accepted commits", HISTORY);
+	return err_set(
+		e, ERR_INPUT, "the commit is not among the last %d accepted commits", HISTORY);
 }
 
 static int find_change(struct revert *u, struct err *e)
@@ -401,8 +402,8 @@ static int find_change(struct revert *u, struct err *e)
 		return -1;
 	/* Anybody can write a trailer: the store knows the real commit of a proposal. */
 	if (id ? !str_eq(u->c.row.p.commit, u->log[u->at].id) : !host)
-		return err_set(
-			e, ERR_INPUT, "it is neither a proposal nor an adoption: use `git revert`");
+		return err_set(e, ERR_INPUT,
+			"the commit is neither a proposal nor an adoption: use `git revert`");
 	return 0;
 }
 

@@ -118,7 +118,7 @@ struct verify_spec {
 	struct server_core *core;
 	const struct change *change;
 	struct apply_env env; /* env.plan holds only the current wave */
-	int64_t applied_ms;   /* as in struct login_spec */
+	int64_t applied_ms;   /* monotonic time when the wave began */
 	bool resumed; /* after a restart: leave out the commands, which may have run already */
 	bool after_rollback;	 /* only try the logins */
 	struct outcome *outcome; /* receives the result of each verify entry */

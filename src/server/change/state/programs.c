@@ -47,7 +47,7 @@ static char *describe_program(const struct programs_read *r, const struct strs *
 	if (str_eq(first, "absent"))
 		return xstrdup("does not exist now");
 	if (str_eq(first, "hidden"))
-		return xstrdup("NOT BOUND: opsdeck may not look into its directory");
+		return xstrdup("NOT BOUND: opsdeck cannot read it to detect changes");
 	if (first[strspn(first, "0123456789 :")] ||
 		(!str_starts(content, "sum ") && !str_starts(content, "unread ")))
 		return NULL;

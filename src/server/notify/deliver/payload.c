@@ -31,8 +31,6 @@
 #define MAIL_COLUMNS 72
 #define MAIL_WORD_BYTES 36
 
-/* ---- text ---- */
-
 /* What replaces an ASCII character in a service's markup; NULL keeps it. */
 struct escapes {
 	const char *of[128];
@@ -121,8 +119,6 @@ static void set_taken(struct doc *d, const char *key, char *text)
 	doc_set_str(d, key, text);
 	free(text);
 }
-
-/* ---- services ---- */
 
 struct priority {
 	int ntfy, gotify, colour;
@@ -282,8 +278,6 @@ void payload_http(struct http_request *out, const struct payload_spec *spec)
 	if (spec->type == CHANNEL_JSON && spec->to->token)
 		sign_request(out, spec->to->token, spec->now_ms / 1000);
 }
-
-/* ---- mail ---- */
 
 /* RFC 2047. Text that looks encoded is encoded too, because it could decode to a line break. */
 static void add_subject(struct buf *out, const char *s)
