@@ -120,7 +120,7 @@ static int publish_copy(struct replica *c, struct err *e)
 	return -1;
 }
 
-/* Returns 1 when readers have the new copy, 0 if it needs more steps. */
+/* Copy the next part of the store. Returns 1 once readers have the new replica, 0 if not yet. */
 static int continue_copy(struct replica *c, struct err *e)
 {
 	int rc = db_copy_step(c->copy, e);

@@ -240,7 +240,7 @@ int world_restart(struct world *w, const char *host, const char *unit, struct er
 	return 0;
 }
 
-/* A host does not have the programs for which no scene gave it a sample. */
+/* Mark a check's commands as not installed on a demo host that has no samples for them. */
 static int mark_absent(const struct host *h, const struct check *c, struct err *e)
 {
 	for (size_t i = 0; i < c->command_count; i++) {

@@ -77,7 +77,7 @@ static bool write_script(
 	return any;
 }
 
-/* The bastion acts on a hint, so it must be plain words, none of which is an option. */
+/* Validate a host's hint for a script on the bastion: allow plain words, but no options. */
 static bool is_hint(const char *text)
 {
 	return strlen(text) <= NOTE_MAX && !text[strspn(text, HINT_CHARACTERS)] &&
@@ -95,7 +95,7 @@ static struct doc *make_value(const char *text)
 	return doc_new_str(text);
 }
 
-/* `words` are the value of `first_key`, and then any number of KEY=VALUE. */
+/* Build a map from `words`: the value of `first_key`, followed by KEY=VALUE pairs. */
 static struct doc *make_map(const char *first_key, char *const *words)
 {
 	struct doc *item = doc_new_map();

@@ -172,8 +172,6 @@ static void count_tags(struct planner *t)
 	}
 }
 
-/* ---- parameters ---- */
-
 static bool word_ok(const struct doc *d, const char **why)
 {
 	const char *s = doc_str(d);

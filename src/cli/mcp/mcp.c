@@ -128,7 +128,7 @@ static void respond_result(
 	respond(out, request, "result", result);
 }
 
-/* A client uses only one of the two handshakes, so both carry the instructions. */
+/* Build the capabilities and instructions that `initialize` and `server/discover` return. */
 static struct doc *handshake_result(void)
 {
 	struct doc *d = map_of("capabilities", map_of("tools", doc_new_map()));

@@ -12,7 +12,7 @@ struct site_list {
 	struct listed_site {
 		struct snap_site site;
 		int64_t heard_ms;	 /* time of the site's last contact with the database */
-		struct mirror_mark mark; /* only the version members are set */
+		struct mirror_mark mark; /* the site's versions in the database */
 	} * v;
 	size_t n, cap;
 };
