@@ -14,10 +14,10 @@
 
 struct comparison {
 	const struct estate *was, *now;
-	const struct check **before; /* for each check of `now`, the one of that name; or NULL */
-	bool *edited;		     /* for each check of `now` */
-	bool any_edited;	     /* or added, or removed */
-	bool renamed;		     /* the names or addresses of the fleet differ */
+	const struct check **before; /* the old version of each check of `now`; or NULL */
+	bool *edited;		     /* for each check of `now`: it is new or has changed */
+	bool any_edited;	     /* some check was edited, added or removed */
+	bool renamed;		     /* host names or addresses have changed */
 };
 
 static bool same_route(const struct host *a, const struct host *b)
@@ -34,7 +34,7 @@ static bool same_route(const struct host *a, const struct host *b)
 	       str_eq(a->replay, b->replay);
 }
 
-/* What any check may depend on. */
+/* True if the hosts agree in the settings that every check depends on. */
 static bool same_access(const struct host *a, const struct host *b)
 {
 	return same_route(a, b) && str_eq(a->user[IDENTITY_READ], b->user[IDENTITY_READ]) &&
@@ -75,7 +75,7 @@ static void add_other_params(struct strs *out, const struct host *a, const struc
 	}
 }
 
-static bool names_one(const struct check *c, const struct strs *params)
+static bool mentions_any_param(const struct check *c, const struct strs *params)
 {
 	for (size_t i = 0; c->body && i < params->n; i++)
 		if (strstr(c->body, params->v[i]))
@@ -83,8 +83,8 @@ static bool names_one(const struct check *c, const struct strs *params)
 	return false;
 }
 
-/* These are judged by all that is set for the host, and by its other checks. */
-static bool sums_up(const struct check *c)
+/* True for checks whose result depends on all of the host's settings and other checks. */
+static bool depends_on_whole_host(const struct check *c)
 {
 	return c->builtin || c->uses_unchosen || str_eq(c->name, "sudoers");
 }
@@ -104,7 +104,7 @@ static bool lost_a_check(const struct comparison *t, const struct host *old)
 struct difference {
 	const struct host *old, *now;
 	bool any;
-	bool files; /* which are watched, or which the runner may read */
+	bool files; /* the watched files or the boundary have changed */
 	struct strs params;
 };
 
@@ -127,7 +127,7 @@ static struct difference difference_of(const struct host *old, const struct host
 	return d;
 }
 
-static bool is_concerned(const struct comparison *t, size_t k, const struct difference *d)
+static bool is_affected(const struct comparison *t, size_t k, const struct difference *d)
 {
 	const struct check *c = &t->now->catalogue->checks[k], *before = t->before[k];
 	bool applies;
@@ -137,7 +137,7 @@ static bool is_concerned(const struct comparison *t, size_t k, const struct diff
 	applies = check_applies(c, d->now);
 	if (applies != (before && check_applies(before, d->old)))
 		return true;
-	return applies && (t->edited[k] || names_one(c, &d->params) ||
+	return applies && (t->edited[k] || mentions_any_param(c, &d->params) ||
 				  check_every_ms(before, d->old) != check_every_ms(c, d->now) ||
 				  (d->files && (c->watches || c->watch_only)));
 }
@@ -153,19 +153,19 @@ static bool compare_host(
 	if (!any && !t->any_edited && !t->renamed)
 		return false;
 	for (size_t k = 0; k < all->check_count; k++) {
-		out[k] = is_concerned(t, k, &d);
+		out[k] = is_affected(t, k, &d);
 		any |= out[k];
 	}
 	for (size_t k = 0; k < all->check_count; k++) {
 		const struct check *c = &all->checks[k];
 
-		out[k] |= (any && sums_up(c)) || (t->renamed && c->uses_hosts) ||
+		out[k] |= (any && depends_on_whole_host(c)) || (t->renamed && c->uses_hosts) ||
 			  (t->any_edited && c->uses_unchosen);
 	}
 	return any;
 }
 
-/* Mark the checks of one host that now ignore other paths. */
+/* Mark the host's checks whose ignored paths (exceptions.yml) have changed. */
 static void compare_exceptions(
 	bool *out, const struct comparison *t, const struct host *old, const struct host *h)
 {
@@ -176,8 +176,8 @@ static void compare_exceptions(
 
 		if (all->checks[k].baseline != BASELINE_TREE)
 			continue;
-		before = planned_paths(&t->was->planned, old, all->checks[k].name);
-		after = planned_paths(&t->now->planned, h, all->checks[k].name);
+		before = exceptions_for_paths(&t->was->exceptions, old, all->checks[k].name);
+		after = exceptions_for_paths(&t->now->exceptions, h, all->checks[k].name);
 		out[k] |= !doc_equal(before, after);
 	}
 }
@@ -207,7 +207,8 @@ static bool is_renamed(const struct fleet *was, const struct fleet *now)
 	return was->host_count != now->host_count;
 }
 
-void concern_find(struct concern *out, const struct estate *was, const struct estate *now)
+void affected_checks_find(
+	struct affected_checks *out, const struct estate *was, const struct estate *now)
 {
 	size_t hosts = now->fleet->host_count, n = now->catalogue->check_count;
 	CLEANUP_FREE const struct check **before = xcalloc(n + 1, sizeof *before);
@@ -219,7 +220,7 @@ void concern_find(struct concern *out, const struct estate *was, const struct es
 		.renamed = is_renamed(was->fleet, now->fleet)};
 
 	compare_checks(&t);
-	*out = (struct concern){.now = now,
+	*out = (struct affected_checks){.now = now,
 		.any_edited = t.any_edited,
 		.checks = xcalloc(hosts * n + 1, sizeof(bool)),
 		.unchanged = xcalloc(hosts + 1, sizeof(bool))};
@@ -236,13 +237,14 @@ void concern_find(struct concern *out, const struct estate *was, const struct es
 	}
 }
 
-void concern_finish(struct concern *c)
+void affected_checks_finish(struct affected_checks *c)
 {
 	free(c->checks);
 	free(c->unchanged);
 }
 
-bool concern_has(const struct concern *c, const struct host *h, const struct check *check)
+bool affected_checks_has(
+	const struct affected_checks *c, const struct host *h, const struct check *check)
 {
 	const struct catalogue *all = c->now->catalogue;
 

@@ -1,7 +1,6 @@
 /*
- * Which checks of which hosts the step from one estate to the next concerns: those that would ask
- * something else, ask in another way, or judge the same answer differently. References are not part
- * of an estate, and so not considered.
+ * Finds the checks of each host that a configuration change affects: those whose commands,
+ * connection or rules differ. Changes to references are not considered.
  */
 #ifndef OPSDECK_CONFIG_AFFECTED_CHECKS_H
 #define OPSDECK_CONFIG_AFFECTED_CHECKS_H
@@ -12,17 +11,19 @@ struct check;
 struct estate;
 struct host;
 
-struct concern {
+struct affected_checks {
 	const struct estate *now;
-	bool *checks;	 /* for each host of `now`, one for each of its checks */
+	bool *checks;	 /* a flag for each pair of host and check in `now` */
 	bool *unchanged; /* for each host: it has the same settings and checks as before */
 	bool any_edited; /* a check was edited, added or removed */
 };
 
-/* `now` must outlive *out. */
-void concern_find(struct concern *out, const struct estate *was, const struct estate *now);
-void concern_finish(struct concern *c);
-/* Both must be of `now`. May be true for a check that does not apply to the host. */
-bool concern_has(const struct concern *c, const struct host *h, const struct check *check);
+/* Compare two versions of the configuration. `now` must outlive *out. */
+void affected_checks_find(
+	struct affected_checks *out, const struct estate *was, const struct estate *now);
+void affected_checks_finish(struct affected_checks *c);
+/* True if the check is affected on the host, even if it does not apply. Both are from `now`. */
+bool affected_checks_has(
+	const struct affected_checks *c, const struct host *h, const struct check *check);
 
 #endif

@@ -31,10 +31,10 @@ struct loading {
 	struct estate *i;
 	struct strs *problems;
 	struct doc *fleet_doc;
-	struct strs checks; /* names so far, also of broken ones */
+	struct strs checks; /* names of the checks seen so far, including invalid ones */
 };
 
-static void report(struct loading *l, const struct err *e)
+static void report_problem(struct loading *l, const struct err *e)
 {
 	if (l->problems)
 		strs_add(l->problems, e->msg);
@@ -42,7 +42,7 @@ static void report(struct loading *l, const struct err *e)
 
 static void report_misfit(struct loading *l, const struct err *e)
 {
-	report(l, e);
+	report_problem(l, e);
 	if (!l->i->misfit.code)
 		l->i->misfit = *e;
 }
@@ -100,8 +100,8 @@ static int load_exceptions_in(struct loading *l, const char *dir, struct err *e)
 
 		if (!str_eq(path, EXCEPTIONS_FILE) && !upgrade_is_merged(path))
 			continue;
-		if ((read_text(l, path, &text, e) ||
-			    planned_read(&l->i->planned, path, buf_str(&text), text.len, e)) &&
+		if ((read_text(l, path, &text, e) || exceptions_read(&l->i->exceptions, path,
+							     buf_str(&text), text.len, e)) &&
 			e->code != ERR_MISSING)
 			report_misfit(l, e);
 	}
@@ -120,7 +120,7 @@ static int load_exceptions(struct loading *l, struct err *e)
 	return rc;
 }
 
-/* Other YAML files may live in the ops repo, so a name must be very close to count. */
+/* Other YAML files are allowed, so only a very similar name counts as a misspelling. */
 static bool is_misspelling(const char *name, const char *right, bool right_exists)
 {
 	size_t n = strcspn(name, "."), m = strcspn(right, ".");
@@ -161,7 +161,7 @@ static bool is_yaml(const char *name)
 	return *path_base(name) != '.' && (str_ends(name, ".yml") || str_ends(name, ".yaml"));
 }
 
-/* Report YAML files in checks/NAME, which gave no check. */
+/* Report a YAML file under checks/ that is ignored because of its name or location. */
 static void find_unread_check(struct loading *l, const char *path)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
@@ -209,7 +209,7 @@ static void add_check(
 		failed = true;
 	}
 	if (failed) {
-		report(l, &e);
+		report_problem(l, &e);
 		if (l->i->problem.code == ERR_NONE)
 			l->i->problem = e;
 		return;
@@ -299,12 +299,12 @@ static void add_type(struct loading *l, const char *name, const struct strs *fil
 		(!strs_has(files, path_base(script)) || !read_text(l, script, &shell, &e)) &&
 		!type_add(l->i->catalogue, path, buf_str(&text), text.len, buf_str(&shell), &e))
 		return;
-	report(l, &e);
+	report_problem(l, &e);
 	if (!l->i->problem.code)
 		l->i->problem = e;
 }
 
-/* Errors must be found again, and a check that names groups depends on the fleet. */
+/* A catalogue can be reused unless it had errors, or has checks that depend on host groups. */
 static bool can_share(const struct estate *like)
 {
 	for (size_t i = 0; like && i < like->catalogue->check_count; i++)
@@ -345,7 +345,7 @@ static int load_boundaries(struct loading *l, struct err *e)
 		CLEANUP(buf_finish) struct buf text = {0};
 		struct err error;
 
-		if (!h) /* it may outlive its host, as references do */
+		if (!h) /* the boundary file of a removed host may remain */
 			continue;
 		if (read_text(l, path, &text, e))
 			return -1;
@@ -425,7 +425,7 @@ static void add_note(struct loading *l, const char *path)
 		rc = note_check_names(&n, in->fleet, in->problem.code ? NULL : in->catalogue, &e);
 	}
 	if (rc)
-		report(l, &e);
+		report_problem(l, &e);
 	if (rc && !in->note_problem.code)
 		in->note_problem = e;
 }
@@ -445,7 +445,7 @@ static int load_notes(struct loading *l, struct err *e)
 	return 0;
 }
 
-/* Go on after a failure, so that `repo validate` reports all errors at once. */
+/* Continue after a failure, so that `repo validate` reports all errors in one run. */
 static int load_all(struct loading *l, struct err *first)
 {
 	static int (*const parts[])(struct loading *, struct err *) = {load_types, load_boundaries,
@@ -454,7 +454,7 @@ static int load_all(struct loading *l, struct err *first)
 	int rc = 0;
 
 	if (load_fleet(l, first)) {
-		report(l, first);
+		report_problem(l, first);
 		return -1;
 	}
 	find_misnamed(l, "",
@@ -464,7 +464,7 @@ static int load_all(struct loading *l, struct err *first)
 
 		if (!parts[i](l, &e))
 			continue;
-		report(l, &e);
+		report_problem(l, &e);
 		if (!rc)
 			*first = e;
 		rc = -1;
@@ -501,7 +501,7 @@ void estate_free(struct estate *i)
 	for (size_t k = 0; k < i->note_count; k++)
 		note_finish(&i->notes[k]);
 	free(i->notes);
-	planned_finish(&i->planned);
+	exceptions_finish(&i->exceptions);
 	strs_finish(&i->outdated);
 	free(i);
 }

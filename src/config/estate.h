@@ -32,29 +32,30 @@ struct estate_source {
 	estate_read_fn *read;
 	estate_list_fn *list;
 	void *arg;
-	const char *datadir;	   /* of the shipped checks; NULL = none */
-	const struct estate *like; /* one with the same checks/ and steps/, to save work; or NULL */
+	const char *datadir; /* directory of the shipped checks; or NULL */
+	/* an estate whose checks and step types can be reused; or NULL */
+	const struct estate *like;
 };
 
 struct estate {
 	struct fleet *fleet;
 	struct catalogue *catalogue;
 	struct notify_rules *notify; /* never NULL */
-	struct policy *policy;	     /* never NULL; without a policy.yml everything is `typed` */
-	struct planned planned;	     /* exceptions.yml */
-	struct strs outdated;	     /* the files that were converted (upgrade.h) */
-	struct note *notes;	     /* memory/NAME.md, except for broken ones */
+	struct policy *policy; /* never NULL; without policy.yml all approvals must be typed */
+	struct exceptions exceptions; /* the entries of exceptions.yml */
+	struct strs outdated;	      /* files in an old format, converted in memory (upgrade.h) */
+	struct note *notes;	      /* memory/NAME.md, except for broken ones */
 	size_t note_count, note_cap;
-	struct err problem;	 /* the first broken check or type; ERR_NONE if there is none */
-	struct err note_problem; /* the same for notes */
-	/* The first name that fits nothing: of a tag, a param or a file. A new commit is refused
-	 * for it. An accepted one stays in force, because an upgrade can change the shipped checks.
+	struct err problem;	 /* error of the first invalid check or step type; or ERR_NONE */
+	struct err note_problem; /* error of the first invalid note; or ERR_NONE */
+	/*
+	 * The first unknown tag, param or file name. A new commit is refused for it. An accepted
+	 * commit stays in force, because an upgrade can change the shipped checks.
 	 */
 	struct err misfit;
 };
 
-/* ERR_INPUT if one of the names in a directory looks like a misspelling of the YAML file `right`.
- */
+/* ERR_INPUT if a name in the directory looks like a misspelling of the YAML file `right`. */
 int estate_check_name(const char *directory, const struct strs *names, const char *right,
 	struct err *e) WARN_UNUSED;
 
@@ -66,14 +67,13 @@ int estate_check_name(const char *directory, const struct strs *names, const cha
  */
 int estate_load(struct estate **out, const struct estate_source *src, struct strs *problems,
 	struct err *e) WARN_UNUSED;
-/* The same from a directory, such as a work tree. Owner and failures as for estate_load. */
+/* Like estate_load, from a directory such as a work tree. */
 int estate_load_dir(struct estate **out, const char *dir, const char *datadir,
 	struct strs *problems, struct err *e) WARN_UNUSED;
 void estate_free(struct estate *i);
 DEFINE_CLEANUP(struct estate, estate_free)
 
-/* An estate_read_fn that reads a directory; arg is its path (const char *). Fails as file_read
- * does. */
+/* An estate_read_fn for the directory whose path is `arg`. Fails as file_read does. */
 int estate_dir_read(void *arg, const char *path, struct buf *out, struct err *e) WARN_UNUSED;
 
 /* The directory with the shipped checks, runbooks and themes: $OPSDECK_DATADIR, the source tree if

@@ -95,7 +95,7 @@ static int read_problem(const struct load *l, const struct doc *d, struct silenc
 	return 0;
 }
 
-static int read_window(const struct load *l, const struct doc *d, struct planned_entry *w)
+static int read_window(const struct load *l, const struct doc *d, struct exception_entry *w)
 {
 	static const char *const keys[] = {
 		"hosts", "tags", "check", "start", "for", "reason", NULL};
@@ -111,7 +111,7 @@ static int read_window(const struct load *l, const struct doc *d, struct planned
 	return w->lasts_ms ? 0 : load_err(l, d, "the window needs a length, such as `for: 2h`");
 }
 
-static int read_path(const struct load *l, const struct doc *d, struct planned_entry *entry)
+static int read_path(const struct load *l, const struct doc *d, struct exception_entry *entry)
 {
 	static const char *const keys[] = {
 		"hosts", "tags", "check", "path", "ignore", "lines", "reason", NULL};
@@ -128,14 +128,14 @@ static int read_path(const struct load *l, const struct doc *d, struct planned_e
 	for (size_t i = 0; i < doc_len(ignore); i++)
 		if (!str_in(doc_str(doc_at(ignore, i)), aspects))
 			return load_err(l, doc_at(ignore, i),
-				"ignore may name content, mode, owner, extra, missing");
+				"`ignore` may only list content, mode, owner, extra, missing");
 	entry->path_rule = doc_share(d);
 	return 0;
 }
 
-static int read_entry(const struct load *l, const struct doc *d, struct planned_entry *entry)
+static int read_entry(const struct load *l, const struct doc *d, struct exception_entry *entry)
 {
-	*entry = (struct planned_entry){
+	*entry = (struct exception_entry){
 		.silence = {.type = SILENCE_EXCEPTION, .until_ms = SILENCE_FOREVER},
 		.file = xstrdup(l->name),
 		.line = doc_line(d),
@@ -150,7 +150,7 @@ static int read_entry(const struct load *l, const struct doc *d, struct planned_
 	return read_window(l, d, entry);
 }
 
-static void entry_finish(struct planned_entry *entry)
+static void entry_finish(struct exception_entry *entry)
 {
 	silence_finish(&entry->silence);
 	doc_free(entry->path_rule);
@@ -158,7 +158,8 @@ static void entry_finish(struct planned_entry *entry)
 	free(entry->file);
 }
 
-int planned_read(struct planned *out, const char *file, const char *text, size_t n, struct err *e)
+int exceptions_read(
+	struct exceptions *out, const char *file, const char *text, size_t n, struct err *e)
 {
 	const struct load l = {.name = file, .e = e};
 	CLEANUP(doc_freep) struct doc *top = NULL;
@@ -175,12 +176,12 @@ int planned_read(struct planned *out, const char *file, const char *text, size_t
 	return 0;
 }
 
-void planned_finish(struct planned *p)
+void exceptions_finish(struct exceptions *p)
 {
 	for (size_t i = 0; i < p->count; i++)
 		entry_finish(&p->entries[i]);
 	free(p->entries);
-	*p = (struct planned){0};
+	*p = (struct exceptions){0};
 }
 
 /* ---- what is in force ---- */
@@ -205,14 +206,15 @@ static int64_t last_start(const char *start, int64_t now_ms, int64_t *next_ms)
 	return 0;
 }
 
-struct silence *planned_now(const struct planned *p, int64_t now_ms, size_t *n, int64_t *next_ms)
+struct silence *exceptions_in_force(
+	const struct exceptions *p, int64_t now_ms, size_t *n, int64_t *next_ms)
 {
 	struct silence *list = xcalloc(p->count + 1, sizeof *list);
 
 	*n = 0;
 	*next_ms = 0;
 	for (size_t i = 0; i < p->count; i++) {
-		const struct planned_entry *entry = &p->entries[i];
+		const struct exception_entry *entry = &p->entries[i];
 		const struct silence *s = &entry->silence;
 		int64_t from = entry->start ? last_start(entry->start, now_ms, next_ms) : now_ms;
 		int64_t until = entry->start ? from + entry->lasts_ms : s->until_ms;
@@ -245,13 +247,14 @@ static bool covers_host(const struct silence *s, const struct host *h)
 	return strs_has(&s->hosts, h->name);
 }
 
-struct doc *planned_paths(const struct planned *p, const struct host *h, const char *check)
+struct doc *exceptions_for_paths(
+	const struct exceptions *p, const struct host *h, const char *check)
 {
 	CLEANUP_FREE char *old_file = xasprintf("refs/%s/%s.except.yml", h->name, check);
 	struct doc *list = doc_new_list();
 
 	for (size_t i = 0; i < p->count; i++) {
-		const struct planned_entry *entry = &p->entries[i];
+		const struct exception_entry *entry = &p->entries[i];
 
 		if (str_starts(entry->file, "refs/") && !str_eq(entry->file, old_file))
 			continue;
@@ -264,32 +267,33 @@ struct doc *planned_paths(const struct planned *p, const struct host *h, const c
 
 /* ---- entries without effect ---- */
 
-static void complain(struct strs *out, const struct planned_entry *at, const char *text)
+static void add_entry_error(struct strs *out, const struct exception_entry *at, const char *text)
 {
 	strs_addf(out, "%s:%d:%d: %s", at->file, at->line, at->col, text);
 }
 
-void planned_too_long(struct strs *out, const struct planned *p, int64_t now_ms)
+void exceptions_too_long(struct strs *out, const struct exceptions *p, int64_t now_ms)
 {
 	for (size_t i = 0; i < p->count; i++)
 		if (is_too_long(&p->entries[i].silence, now_ms))
-			complain(out, &p->entries[i],
+			add_entry_error(out, &p->entries[i],
 				"this exception is ignored: it must end within a year, or have no "
 				"`until`");
 }
 
-void planned_errors(struct strs *out, const struct planned *p, const struct fleet *fleet,
+void exceptions_errors(struct strs *out, const struct exceptions *p, const struct fleet *fleet,
 	const struct catalogue *checks, int64_t now_ms)
 {
-	planned_too_long(out, p, now_ms);
+	exceptions_too_long(out, p, now_ms);
 	for (size_t i = 0; i < p->count; i++) {
-		const struct planned_entry *entry = &p->entries[i];
+		const struct exception_entry *entry = &p->entries[i];
 		struct err e;
 
 		if (entry->silence.until_ms <= now_ms)
-			complain(out, entry, "this exception has ended: remove or extend it");
+			add_entry_error(
+				out, entry, "this exception has ended: remove or extend it");
 		if (silence_check_names(&entry->silence, fleet, checks, &e))
-			complain(out, entry, e.msg);
+			add_entry_error(out, entry, e.msg);
 	}
 }
 
@@ -358,7 +362,7 @@ static bool is_dropped(const struct silence *s, const struct exceptions_edit *ed
 	return str_eq(s->key, edit->remove) || s->until_ms <= edit->now_ms;
 }
 
-static void write_kept(struct buf *out, const char *text, const struct planned *old,
+static void write_kept(struct buf *out, const char *text, const struct exceptions *old,
 	const struct exceptions_edit *edit)
 {
 	bool dropped = false;
@@ -375,9 +379,9 @@ static void write_kept(struct buf *out, const char *text, const struct planned *
 	}
 }
 
-/* The text was edited by lines, which does not work for every style of YAML. */
-static bool is_as_meant(
-	const struct planned *old, const struct planned *new, const struct exceptions_edit *edit)
+/* Verify the result, since editing line by line does not work for every style of YAML. */
+static bool edit_succeeded(const struct exceptions *old, const struct exceptions *new,
+	const struct exceptions_edit *edit)
 {
 	size_t kept = 0;
 
@@ -399,17 +403,17 @@ static int cannot_edit(struct err *e)
 int exceptions_edit(
 	struct buf *out, const char *text, const struct exceptions_edit *edit, struct err *e)
 {
-	CLEANUP(planned_finish) struct planned old = {0}, new = {0};
+	CLEANUP(exceptions_finish) struct exceptions old = {0}, new = {0};
 
-	if (planned_read(&old, EXCEPTIONS_FILE, text, strlen(text), e))
+	if (exceptions_read(&old, EXCEPTIONS_FILE, text, strlen(text), e))
 		return cannot_edit(e);
 	write_kept(
 		out, *text ? text : "# Accepted exceptions: see opsdeck-silences(5).", &old, edit);
 	for (size_t i = 0; i < edit->add_count; i++)
 		write_exception(out, &edit->add[i]);
-	if (planned_read(&new, EXCEPTIONS_FILE, buf_str(out), out->len, e))
+	if (exceptions_read(&new, EXCEPTIONS_FILE, buf_str(out), out->len, e))
 		return cannot_edit(e);
-	if (is_as_meant(&old, &new, edit))
+	if (edit_succeeded(&old, &new, edit))
 		return 0;
 	err_set(e, ERR_INPUT, "each entry must begin a line with \"- \"");
 	return cannot_edit(e);

@@ -22,13 +22,13 @@ struct doc *finding_to_doc(const struct finding *f, bool whole);
 /* {check, command, status, exit, stdout, stderr, truncated, at, duration_ms, note}. Texts are cut
  * after `max` bytes; then `truncated` is true. */
 struct doc *sample_to_doc(const struct sample *s, size_t max);
-/* [{name, state, text}, ...] */
+/* Return the finding's items as [{name, state, text}, ...]. */
 struct doc *finding_items_to_doc(const struct finding *f);
-/* A number, a text, {value, text} if it has both, or null. */
+/* Return a number, a string, {value, text} if the value has both, or null. */
 struct doc *value_to_doc(const struct value *v);
-/* {at, host, check, from, to, summary, cause} */
+/* Return the state change as {at, host, check, from, to, summary, cause}. */
 struct doc *transition_to_doc(const struct transition *t);
-/* RFC 3339, or null for 0. */
+/* Return a time as an RFC 3339 string, or null for 0. */
 struct doc *time_to_doc(long long ms);
 long long time_from_doc(const struct doc *d, const char *key); /* 0 if missing or invalid */
 

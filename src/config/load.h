@@ -1,5 +1,5 @@
 /*
- * Gets typed values from a doc, with a clear error for each type of error. The readers of
+ * Gets typed values from a doc, with a clear message for each error. The readers of
  * fleet.yml, check.yml, policy.yml and proposals use it.
  *
  * All functions return 0, or -1 with file:line:col in l->e. If the key is missing and not required,
@@ -32,24 +32,24 @@ typedef bool load_ok_fn(const char *text);
 struct load_text {
 	const char *key;
 	bool required;
-	size_t max;	  /* bytes */
+	size_t max;	  /* maximum length in bytes */
 	bool lines;	  /* allow newlines and tabs; other control characters are never valid */
 	load_ok_fn *ok;	  /* returns false for an invalid text; or NULL */
 	const char *want; /* what the text must be, for errors: "a name ([a-z0-9._-])" */
 };
 
-/* Replaces *out, which the caller frees. */
+/* Read a string. It replaces *out, which the caller frees. */
 int load_text(const struct load *l, const struct doc *map, const char *what,
 	const struct load_text *t, char **out) WARN_UNUSED;
-/* A list of texts, or a single text. */
+/* Read a list of strings, or a single string. */
 int load_texts(const struct load *l, const struct doc *map, const char *what,
 	const struct load_text *t, bool unique, struct strs *out) WARN_UNUSED;
-/* A name of a host, check, tag or the like, see name_is_valid. */
+/* Read the name of a host, check, tag or similar; see name_is_valid. */
 int load_name(const struct load *l, const struct doc *map, const char *what, const char *key,
 	bool required, char **out) WARN_UNUSED;
 int load_names(const struct load *l, const struct doc *map, const char *what, const char *key,
 	bool required, struct strs *out) WARN_UNUSED;
-/* Refuse the i-th key of the map if it is not such a name. `what` is "a host's name". */
+/* Refuse the i-th key of the map if it is not a valid name. `what` is "a host's name". */
 int load_key(const struct load *l, const struct doc *map, size_t i, const char *what) WARN_UNUSED;
 int load_bool(const struct load *l, const struct doc *map, const char *what, const char *key,
 	bool *out) WARN_UNUSED;
@@ -58,28 +58,28 @@ int load_int(const struct load *l, const struct doc *map, const char *what, cons
 /* "30s", "15m" or a number of seconds. *out is in milliseconds, the limits are in seconds. */
 int load_duration(const struct load *l, const struct doc *map, const char *what, const char *key,
 	int64_t min_s, int64_t max_s, int64_t *out) WARN_UNUSED;
-/* The keys `within` and `stays`. */
+/* Read the verification times `within` and `stays`. */
 int load_patience(const struct load *l, const struct doc *map, const char *what,
 	struct patience *out) WARN_UNUSED;
-/* A number of bytes, "64K" or "1M". */
+/* Read a size: a number of bytes, "64K" or "1M". */
 int load_bytes(const struct load *l, const struct doc *map, const char *what, const char *key,
 	size_t max, size_t *out) WARN_UNUSED;
 /* A command: at least one word, of which the first is an absolute path. */
 int load_argv(const struct load *l, const struct doc *map, const char *what, const char *key,
 	struct strs *out) WARN_UNUSED;
-/* *out is borrowed, and NULL if the key is missing. */
+/* Read a list. *out is borrowed, and NULL if the key is missing. */
 int load_list(const struct load *l, const struct doc *map, const char *what, const char *key,
 	const struct doc **out) WARN_UNUSED;
-/* *out is the index in `words`, which ends with NULL. */
+/* Read one of `words` (NULL-terminated), and set *out to its index. */
 int load_choice(const struct load *l, const struct doc *map, const char *what, const char *key,
 	const char *const *words, int *out) WARN_UNUSED;
 
 /* Return what an error should point at: the value of the key, or the map if it is missing. */
 const struct doc *load_place(const struct doc *map, const char *key);
-/* The same for the i-th text that load_texts read. */
+/* Like load_place, for the i-th element of a list. */
 const struct doc *load_item(const struct doc *map, const char *key, size_t i);
 
-#define NAME_WANT "a name of a-z, 0-9, '.', '_' and '-'" /* what name_is_valid takes */
+#define NAME_WANT "a name of a-z, 0-9, '.', '_' and '-'" /* describes name_is_valid */
 #define LOGIN_MAX 64
 #define LOGIN_WANT "a login name of letters, digits, '.', '_', '-' and '@', not in capitals only"
 /* Accepts names from directory services (max.muster, max@example.org). Refuses names in capitals:

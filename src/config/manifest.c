@@ -121,8 +121,6 @@ void manifest_remove(struct manifest *m, const char *path)
 	memmove(m->entries + at, m->entries + at + 1, (--m->count - at) * sizeof *m->entries);
 }
 
-/* ---- text ---- */
-
 static void add_escaped(struct buf *out, const char *s)
 {
 	for (; *s; s++) {
@@ -184,7 +182,7 @@ static char *unescape(const char *s)
 	return buf_take(&out);
 }
 
-static bool octal(const char *s, unsigned *out)
+static bool parse_mode(const char *s, unsigned *out)
 {
 	char *end;
 	unsigned long v;
@@ -213,7 +211,8 @@ static int read_line(
 
 	if (fields->n < FIELDS || fields->n > FIELDS + 1 ||
 		(fields->n > FIELDS && !manifest_set_copy(&entry, fields->v[FIELDS])) ||
-		!octal(fields->v[1], &entry.mode) || !str_int(fields->v[2], 0, 4294967295, &uid) ||
+		!parse_mode(fields->v[1], &entry.mode) ||
+		!str_int(fields->v[2], 0, 4294967295, &uid) ||
 		!str_int(fields->v[3], 0, 4294967295, &gid) || !is_type(fields->v[4]))
 		return err_set(
 			e, ERR_INPUT, "%s:%d:1: must be PATH MODE UID GID TYPE LINK", name, line);

@@ -22,12 +22,12 @@ struct buf;
 #define MANIFEST_COPY_LEN 16
 
 struct manifest_entry {
-	char *path; /* relative, clean */
+	char *path; /* a clean relative path */
 	unsigned mode;
 	int64_t uid, gid;
 	char *type; /* "file", "dir", "symlink", "hardlink", "device", "fifo" (tar_type_name) */
-	char *link; /* NULL = none */
-	char copy[MANIFEST_COPY_LEN + 1]; /* "" = none */
+	char *link; /* the target of a link; or NULL */
+	char copy[MANIFEST_COPY_LEN + 1]; /* id of the copy kept on the host; or "" */
 };
 
 /* Set entry->copy to the text if that is an id: MANIFEST_COPY_LEN hex digits. */
@@ -50,15 +50,17 @@ void manifest_finish(struct manifest *m);
 int manifest_read(struct manifest *out, const char *text, size_t n, const char *name,
 	struct err *e) WARN_UNUSED;
 void manifest_write(struct buf *out, const struct manifest *m);
-/* Append the whole file for `old` with one path as in `live`, and the new directories that lead to
- * it. ERR_CONFLICT if a file would become a directory, or the reverse. */
+/*
+ * Append the manifest `old`, with `path` and its new parent directories taken from `live`.
+ * ERR_CONFLICT if a file would become a directory, or the reverse.
+ */
 int manifest_merge(struct buf *out, const struct manifest *old, const struct manifest *live,
 	const char *path, struct err *e) WARN_UNUSED;
 /* Add a copy of the entry. Replaces the one with the same path. */
 void manifest_put(struct manifest *m, const struct manifest_entry *entry);
-/* Do nothing if there is no such entry. */
+/* Remove the entry for a path, if there is one. */
 void manifest_remove(struct manifest *m, const char *path);
-/* Borrowed, or NULL. */
+/* Find the entry for a path. The result is borrowed, or NULL. */
 const struct manifest_entry *manifest_get(const struct manifest *m, const char *path);
 
 #endif

@@ -49,7 +49,8 @@ static int read_keys(struct note *n, const struct doc *head, const struct load *
 		return -1;
 	snprintf(midnight, sizeof midnight, "%.20sT00:00:00Z", doc_get_str(head, "until", ""));
 	if (doc_get(head, "until") && !time_parse(midnight, &n->until_ms))
-		return load_err(l, doc_get(head, "until"), "until is a date, such as 2027-03-18");
+		return load_err(
+			l, doc_get(head, "until"), "until must be a date, such as 2027-03-18");
 	return 0;
 }
 
@@ -62,7 +63,7 @@ static bool is_ours(const struct doc *head)
 	return doc_type(head) != DOC_MAP;
 }
 
-/* Read the head, if there is one, and move *content past it. */
+/* Read the front matter, if there is any, and move *content past it. */
 static int read_head(struct note *n, const char **content, const char *path, struct err *e)
 {
 	const char *start = *content, *end = strstr(start, "\n---");
@@ -72,7 +73,8 @@ static int read_head(struct note *n, const char **content, const char *path, str
 	if (!str_starts(start, "---"))
 		return 0;
 	if (!end)
-		return err_set(e, ERR_INPUT, "%s: end the note's head with a line ---", path);
+		return err_set(
+			e, ERR_INPUT, "%s: end the note's front matter with a line ---", path);
 	if (yaml_read(&head, start, (size_t)(end - start), path, e))
 		return -1;
 	n->has_head = is_ours(head);

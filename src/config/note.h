@@ -23,26 +23,26 @@ struct catalogue;
 struct doc;
 struct fleet;
 
-#define NOTE_TEXT_MAX 1000 /* characters */
+#define NOTE_TEXT_MAX 1000 /* in characters, not bytes */
 
 struct note {
 	char *name, *text;
 	struct strs hosts, groups, checks;
-	bool has_head;	  /* false: a plain file, which may have any length */
+	bool has_head;	  /* it has front matter; only then is its length limited */
 	int64_t until_ms; /* 0 = no end */
 };
 void note_finish(struct note *n);
 
 /* True for a *.md file directly in memory/. */
 bool note_is_path(const char *path);
-/* Read the content of such a file. The caller finishes *out; on failure it is empty. */
+/* Parse the content of a note file. The caller finishes *out; on failure it is empty. */
 int note_read(struct note *out, const char *content, const char *path, struct err *e) WARN_UNUSED;
-/* ERR_INPUT if it names a host, group or check that does not exist. `c` may be NULL. */
+/* ERR_INPUT if the note names a host, group or check that does not exist. `c` may be NULL. */
 int note_check_names(const struct note *n, const struct fleet *f, const struct catalogue *c,
 	struct err *e) WARN_UNUSED;
-/* Append the hosts that it names, directly or by a group. */
+/* Append the hosts that the note names, directly or by a group. */
 void note_hosts(struct strs *out, const struct note *n, const struct fleet *f);
-/* The content of a file with this text, and with the keys of `scope` that a head can have. Heap. */
+/* Return the content of a note file, with front matter taken from `scope`. Caller frees. */
 char *note_write(const struct doc *scope, const char *text);
 
 #endif

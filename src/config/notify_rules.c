@@ -20,7 +20,7 @@
 #define RULES_MAX 500
 #define WAIT_MAX_S 3600
 #define BRIEFING_MINUTE (7 * 60 + 30)
-#define UNKNOWN_CONFIRMS 5 /* times confirm_after */
+#define UNKNOWN_CONFIRMS 5 /* an unknown finding is held back this many times confirm_after */
 #define TOP "the file"
 
 static const char built_in[] =
@@ -61,7 +61,7 @@ static bool text_matches(const struct strs *patterns, const char *text)
 	return false;
 }
 
-static bool says(const struct strs *patterns, const struct finding *f)
+static bool finding_text_matches(const struct strs *patterns, const struct finding *f)
 {
 	for (size_t i = 0; i < f->item_count; i++)
 		if (f->items[i].state == f->state && text_matches(patterns, f->items[i].text))
@@ -69,13 +69,13 @@ static bool says(const struct strs *patterns, const struct finding *f)
 	return text_matches(patterns, f->summary);
 }
 
-static bool matches(const struct notify_rule *rule, const struct finding *f,
+static bool rule_matches(const struct notify_rule *rule, const struct finding *f,
 	const struct strs *tags, int minute)
 {
 	return allows(&rule->checks, f->check) && allows(&rule->hosts, f->host) &&
 	       allows(&rule->states, finding_state_name(f->state)) && has_tag(rule, tags) &&
 	       (!rule->hours.n || hours_any_contain(&rule->hours, minute)) &&
-	       (!rule->says.n || says(&rule->says, f));
+	       (!rule->says.n || finding_text_matches(&rule->says, f));
 }
 
 const struct notify_rule *notify_rule_for(
@@ -83,12 +83,12 @@ const struct notify_rule *notify_rule_for(
 {
 	const struct notify_rule *fallback = &r->v[r->own];
 
-	while (!matches(fallback, f, tags, minute))
+	while (!rule_matches(fallback, f, tags, minute))
 		fallback++;
 	for (const struct notify_rule *rule = r->v; rule < r->v + r->own; rule++) {
 		if (fallback->urgency == URGENCY_EMERGENCY && !rule->checks.n)
 			continue;
-		if (matches(rule, f, tags, minute))
+		if (rule_matches(rule, f, tags, minute))
 			return rule;
 	}
 	return fallback;

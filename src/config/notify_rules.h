@@ -25,20 +25,20 @@ enum urgency {
 
 /* An empty list means "all". */
 struct notify_rule {
-	char *label; /* "rule 2 (backups)" */
+	char *label; /* for messages: "rule 2 (backups)" */
 	struct strs states, checks, tags, hosts;
-	struct strs hours; /* see model/fleet/hours.h */
+	struct strs hours; /* such as "mon-fri 08:00-18:00"; see model/fleet/hours.h */
 	struct strs says;  /* fnmatch(3) patterns for the summary or the text of an item */
 	enum urgency urgency;
 	struct strs channels;
 };
 
 struct notify_rules {
-	struct notify_rule *v; /* those of the file, then the built-in ones */
+	struct notify_rule *v; /* the rules of notify.yml, then the built-in rules */
 	size_t n, cap;
-	size_t own; /* how many are from the file */
+	size_t own; /* number of rules from notify.yml */
 	struct strs quiet_hours;
-	int briefing_minute; /* of the day, in local time; -1 = never */
+	int briefing_minute; /* minutes after local midnight; -1 = no briefing */
 	int64_t confirm_ms, group_wait_ms, group_every_ms;
 };
 

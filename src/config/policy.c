@@ -110,17 +110,16 @@ static int read_scope(const struct policy_reader *r, const struct doc *d, const 
 		if (!str_eq(out->types.v[i], TYPE_REFERENCE) &&
 			!catalogue_type(r->catalogue, out->types.v[i]))
 			return load_err(&r->l, load_item(d, "types", i),
-				"%s names the kind \"%s\", which is not in steps/: see "
+				"%s names the step type \"%s\", which is not in steps/: see "
 				"opsdeck-proposal(5)",
 				what, out->types.v[i]);
 	if (read_members(r, d, what, "hosts", &out->hosts) ||
 		read_members(r, d, what, "groups", &out->groups) ||
 		(doc_get(d, "tags") && load_names(&r->l, d, what, "tags", true, &out->tags)))
 		return -1;
-	return read_hours(r, d, what, "hours", &out->hours) ||
-			       load_bool(&r->l, d, what, "destructive", &out->destructive)
-		       ? -1
-		       : 0;
+	if (read_hours(r, d, what, "hours", &out->hours))
+		return -1;
+	return load_bool(&r->l, d, what, "destructive", &out->destructive);
 }
 
 static int read_name(
@@ -167,7 +166,7 @@ static int read_budgets(const struct policy_reader *r, const struct doc *d, cons
 		       : read_budget(r, budget, what, "all", all);
 }
 
-static int check_class(const struct policy_reader *r, const struct doc *d, const char *what,
+static int check_auto_scope(const struct policy_reader *r, const struct doc *d, const char *what,
 	const struct policy_scope *s)
 {
 	bool file = strs_has(&s->types, "file") && s->paths.n && *s->paths.v[0] == '/' &&
@@ -189,12 +188,12 @@ static int check_class(const struct policy_reader *r, const struct doc *d, const
 	return 0;
 }
 
-static int read_terms(const struct policy_reader *r, const struct doc *d, const char *what,
+static int read_auto_rule(const struct policy_reader *r, const struct doc *d, const char *what,
 	struct policy_rule *rule)
 {
 	char time[64];
 
-	if (check_class(r, d, what, &rule->scope) ||
+	if (check_auto_scope(r, d, what, &rule->scope) ||
 		read_budgets(r, d, what, &rule->host, &rule->all))
 		return -1;
 	if (!rule->host.changes || !rule->all.changes)
@@ -210,7 +209,7 @@ static int read_terms(const struct policy_reader *r, const struct doc *d, const 
 static int read_rule(const struct policy_reader *r, const struct doc *d, size_t no)
 {
 	static const char *const keys[] = {SCOPE_KEYS, "action", NULL};
-	/* The key sample is ignored. Older versions wrote it. */
+	/* The key `sample` is ignored. Older versions wrote it. */
 	static const char *const auto_keys[] = {"name", "types", "from", "paths", "units", "groups",
 		"hosts", "hours", "action", "budget", "sample", "expires", NULL};
 	const char *actions[ACTION_COUNT + 2] = {[ACTION_COUNT] = "auto"};
@@ -233,7 +232,7 @@ static int read_rule(const struct policy_reader *r, const struct doc *d, size_t 
 			"%s has no action: add approve, typed, two-person or forbid", what);
 	rule->automatic = automatic;
 	rule->action = automatic ? ACTION_TYPED : (enum action)action;
-	return automatic ? read_terms(r, d, what, rule) : 0;
+	return automatic ? read_auto_rule(r, d, what, rule) : 0;
 }
 
 static int read_limit(const struct policy_reader *r, const struct doc *d, size_t no)
@@ -289,7 +288,7 @@ static int read_all(
 
 static int read_top(const struct policy_reader *r, const struct doc *top)
 {
-	/* The key eligible is ignored. Older versions read it. */
+	/* The key `eligible` is ignored. Older versions read it. */
 	static const char *const keys[] = {
 		"freeze", "freeze_reason", "expires", "eligible", "rules", "limits", NULL};
 
@@ -327,7 +326,7 @@ int policy_read(struct policy **out, const char *text, size_t n, const char *nam
 
 /* ---- editing the text, with its comments and layout ---- */
 
-/* Lines count from 1. */
+/* Return the start of a line of the text, counted from 1. */
 static const char *line_at(const char *text, int line)
 {
 	while (--line > 0 && *text) {

@@ -1,6 +1,4 @@
-/*
- * Reads policy.yml into a struct policy. server/change/policy/policy.h holds proposals against it.
- */
+/* Parses policy.yml into a struct policy. server/change/policy/policy.h applies it. */
 #ifndef OPSDECK_CONFIG_POLICY_H
 #define OPSDECK_CONFIG_POLICY_H
 
@@ -23,10 +21,12 @@ struct buf;
 /* These write the edited text of a policy.yml to `out`, which must be empty. ERR_INPUT if its
  * layout does not allow the edit. */
 
-/* Put an automatic rule before all others. `rule` has one key a line. ERR_INPUT if `text` or the
- * result is no valid policy; do not use `out` then. */
+/*
+ * Put an automatic rule before all others. `rule` has one key a line. ERR_INPUT if `text` or the
+ * result is not a valid policy; do not use `out` then.
+ */
 int policy_add_rule(struct buf *out, const char *text, const char *rule, struct err *e) WARN_UNUSED;
-/* Give an automatic rule, counted from 0, another date. Fails as policy_add_rule does. */
+/* Set the expiry date of an auto rule, counted from 0. Fails as policy_add_rule does. */
 int policy_set_expiry(struct buf *out, const char *text, size_t rule, const char *date,
 	struct err *e) WARN_UNUSED;
 

@@ -55,12 +55,12 @@ struct refs *refs_merge(struct refs *old, struct refs *changes)
 	size_t i = 0, k = 0;
 
 	while (i < refs_count(old) || k < changes->count) {
-		int order = i == refs_count(old) ? 1
-			    : k == changes->count
-				    ? -1
-				    : strcmp(old->files[i].path, changes->files[k].path);
-		struct reference_file *f = order < 0 ? &old->files[i] : &changes->files[k];
+		int order = i == refs_count(old) ? 1 : -1;
+		struct reference_file *f;
 
+		if (i < refs_count(old) && k < changes->count)
+			order = strcmp(old->files[i].path, changes->files[k].path);
+		f = order < 0 ? &old->files[i] : &changes->files[k];
 		if (f->data) {
 			*ARR_ADD(r->files, r->count, r->cap) = *f;
 			*f = (struct reference_file){0};

@@ -1,7 +1,4 @@
-/*
- * The references (refs/HOST/CHECK) of one commit, held in memory. The judge compares live state
- * with them.
- */
+/* The references (refs/HOST/CHECK) of one commit, in memory, for comparison with the hosts. */
 #ifndef OPSDECK_CONFIG_REFERENCES_H
 #define OPSDECK_CONFIG_REFERENCES_H
 
@@ -15,10 +12,10 @@ struct reference_file {
 	char *data;
 	size_t len;
 };
-/* Free an array of them. NULL is allowed. */
+/* Free an array of reference files, which may be NULL. */
 void reference_files_free(struct reference_file *files, size_t n);
 
-/* Borrowed, or NULL. */
+/* Find a reference file by its path. The result is borrowed, or NULL. */
 const struct reference_file *reference_files_find(
 	const struct reference_file *files, size_t n, const char *path);
 
@@ -39,13 +36,13 @@ struct strs;
  */
 struct refs *refs_read(
 	struct repo *repo, const struct repo_entry *entries, size_t n, struct strs *left_out);
-/* Return `old` (may be NULL) with the changes that refs_read gave. Takes both. */
+/* Return `old` (may be NULL) with the changes that refs_read gave. Frees both arguments. */
 struct refs *refs_merge(struct refs *old, struct refs *changes);
 void refs_free(struct refs *r);
 
 /* True if the path, below refs/HOST/, is CHECK, CHECK.watch or below CHECK/. */
 bool reference_belongs(const char *below_host, const char *check);
-/* Get those files of one host. Free the array, not its contents. r may be NULL. */
+/* Get the reference files of a host's check. Free the array, not its contents. r may be NULL. */
 struct reference_file *refs_of(
 	const struct refs *r, const char *host, const char *check, size_t *n);
 /* Apply the plan's reference steps to a result of refs_of, which then also borrows from `p`. */
@@ -67,7 +64,7 @@ bool refs_cover(
 const struct reference_file *refs_of_file(
 	const struct refs *r, const struct catalogue *c, const char *host, const char *path);
 
-/* All files; their paths are below refs/. */
+/* Iterate over all reference files. Their paths are relative to refs/. */
 size_t refs_count(const struct refs *r);
 const struct reference_file *refs_at(const struct refs *r, size_t i);
 

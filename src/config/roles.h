@@ -14,23 +14,24 @@
 struct repo_person;
 struct sock_peer;
 
-/* Return the highest role whose `members` name the peer (operator, agent, viewer), or ROLE_NONE.
+/*
+ * Return the highest role whose `members` name the peer (operator, agent, viewer), or ROLE_NONE.
  * The uid of an on-demand server (`self`) is an operator. Groups are looked up at each call, so a
- * change takes effect at once. */
+ * change takes effect immediately.
+ */
 enum role role_of_peer(const struct strs members[ROLE_COUNT], bool on_demand, uid_t self,
 	const struct sock_peer *peer);
 
 /* The role that a user would have now. */
 enum role role_of_uid(const struct strs members[ROLE_COUNT], bool on_demand, uid_t self, uid_t uid);
 
-/* Append the logins that a role's entry means: itself, or the members of a group. */
+/* Append the logins for an entry of a role: the user itself, or the members of an @group. */
 void role_logins(struct strs *out, const char *entry);
 
-/* False if an agent is an operator too, or may become root: it could then approve its own
- * proposals. */
+/* False if an agent could approve its own proposals, as an operator or by becoming root. */
 bool roles_agent_separated(const struct strs members[ROLE_COUNT], bool on_demand, uid_t self);
 
-/* The login name, or the uid in decimal if there is none. Heap. */
+/* The login name, or the uid in decimal if there is none. Caller frees. */
 char *user_name(uid_t uid);
 /* A server that starts on demand runs the commands of this machine as our own user. */
 void user_for_local_hosts(struct fleet *f, bool on_demand);

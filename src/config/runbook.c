@@ -24,8 +24,10 @@ bool runbook_name_ok(const char *name)
 	return path_is_clean_relative(name) && !str_ends(name, ".md");
 }
 
-/* The code block that begins at this line. If it shows a session, only the lines with a prompt.
- * Heap; NULL if it is not for a host. */
+/*
+ * Return the code block that begins at this line; of a terminal session, only the lines with a
+ * prompt. Caller frees; NULL if the block is not meant for a host.
+ */
 static char *commands_at(const struct markdown *m, size_t first)
 {
 	CLEANUP(buf_finish) struct buf all = {0}, prompted = {0};
@@ -56,7 +58,7 @@ static void drop_last(struct strs *list)
 	free(TAKE(list->v[list->n]));
 }
 
-/* Add the name of the runbook at `target`, a link in the runbook `from`, unless it is none. */
+/* If `target`, a link in the runbook `from`, points to a runbook, add that runbook's name. */
 static void add_link(struct strs *out, const char *from, const char *target)
 {
 	const char *slash = strrchr(from, '/');
@@ -109,7 +111,7 @@ struct reading {
 	const char *name;
 	bool has_boxes;
 	int steps;
-	size_t taken; /* the line of the block that the last step has */
+	size_t taken; /* first line of the last step's code block */
 };
 
 static bool is_step(const struct reading *r, const struct markdown_line *l)
@@ -117,7 +119,7 @@ static bool is_step(const struct reading *r, const struct markdown_line *l)
 	return r->has_boxes ? l->box == MARKDOWN_BOX_OPEN : l->first && l->number && l->depth == 1;
 }
 
-/* The line of the step's block, or 0. In a numbered item, more text may come before it. */
+/* Return the first line of a step's code block, or 0. In a numbered item, text may precede it. */
 static size_t block_of(const struct reading *r, size_t step)
 {
 	const struct markdown *m = &r->book->markdown;
@@ -129,8 +131,10 @@ static size_t block_of(const struct reading *r, size_t step)
 	return i < m->line_count && m->lines[i].code ? i : 0;
 }
 
-/* Under a check box, commands are plain if they can be. Other runbooks were written for a shell,
- * but a restart is better done by a unit step. */
+/*
+ * Decide whether a code block runs in a shell. Under a check box, it does only if it uses shell
+ * syntax. Elsewhere it always does, unless it only restarts or reloads units.
+ */
 static bool is_script(const char *commands, bool under_box)
 {
 	CLEANUP(doc_freep) struct doc *steps = NULL;
@@ -211,7 +215,7 @@ void runbook_finish(struct runbook *r)
 
 /* ---- commands ---- */
 
-/* The length of the placeholder at `s`, or 0. A variable is none, nor an option. */
+/* Return the length of the placeholder at `s`, or 0. Variables and options do not count. */
 static size_t placeholder_at(const char *block, const char *s)
 {
 	size_t n = strspn(s + (*s == '<'), LETTERS "-");
@@ -268,7 +272,7 @@ static int split_words(struct strs *argv, const char *s, struct err *e)
 	return 0;
 }
 
-/* Restarts and reloads become unit steps, which policy and risks know. */
+/* Turn systemctl restart and reload into unit steps, which the policy can assess. */
 static struct doc *make_step(const struct strs *argv, const struct strs *hosts)
 {
 	struct doc *step = doc_new_map();
@@ -321,7 +325,7 @@ struct doc *runbook_script_steps(const char *script, const struct strs *hosts)
 	return steps;
 }
 
-/* Each word ends where the block's next character comes, so nothing has to be tried twice. */
+/* True if `script` is `block` with its placeholders filled in. Needs no backtracking. */
 static bool fills_in(const char *block, const char *script)
 {
 	for (const char *s = block; *s;) {

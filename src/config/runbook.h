@@ -1,7 +1,4 @@
-/*
- * What can be done with a runbook: its steps, their commands, and its links to other runbooks. No
- * I/O.
- */
+/* Parses a runbook into its steps, their commands, and its links to other runbooks. No I/O. */
 #ifndef OPSDECK_CONFIG_RUNBOOK_H
 #define OPSDECK_CONFIG_RUNBOOK_H
 
@@ -16,10 +13,10 @@ struct doc;
  * ones.
  */
 struct runbook_entry {
-	size_t line;	/* in the markdown */
-	char *step;	/* its number and text, "3. Restart it."; or NULL */
+	size_t line;	/* index in markdown.lines */
+	char *step;	/* the step's number and text, "3. Restart it."; or NULL */
 	char *commands; /* the code block, if that is for a host; or NULL */
-	bool is_script; /* the commands are for a shell, and not one plain command a line */
+	bool is_script; /* the commands run as one shell script, not line by line */
 	char *link;	/* the name of a runbook, which may not exist; or NULL */
 };
 
@@ -47,14 +44,12 @@ char *runbook_placeholder(const char *commands, const char *original);
 
 /*
  * Turn commands, one a line, into the `steps` of a proposal for these hosts; the caller frees them.
- * ERR_INPUT if there is none, or if a line needs more of a shell than its quotes. *out is then
- * NULL.
+ * ERR_INPUT if there is none, or if a line uses shell syntax other than quotes. *out is then NULL.
  */
 int runbook_steps(struct doc **out, const char *commands, const struct strs *hosts,
 	struct err *e) WARN_UNUSED;
 
-/* The `steps` of a proposal that gives the script to a shell on these hosts. The caller frees them.
- */
+/* Return proposal `steps` that run the script in a shell on these hosts. Caller frees. */
 struct doc *runbook_script_steps(const char *script, const struct strs *hosts);
 /* True if the script is a block of this runbook. A plain word may stand in the place of a word in
  * CAPITALS or in <angle-brackets>. `text` may be NULL. */

@@ -13,8 +13,10 @@
 #define EXCEPT_SUFFIX ".except.yml"
 #define EXCEPT_FILES "refs/*/*" EXCEPT_SUFFIX
 
-/* `file` and `key` are shell patterns. `key` is the way from the top of the file to the old key,
- * with "-" for an entry of a list. */
+/*
+ * `file` and `key` are shell patterns. `key` is the path from the top of the file to the old key,
+ * with "-" for an entry of a list.
+ */
 static const struct renamed_key {
 	const char *file, *key, *new_name;
 } renamed_keys[] = {
@@ -214,7 +216,7 @@ void upgrade_append(struct buf *list, const char *text)
 	CLEANUP(doc_freep)
 	struct doc *alone = parse_yaml(text), *joined = parse_yaml(between_others);
 
-	/* This line names the schema of the old file. */
+	/* Drop the line that names the old file's schema. */
 	if (str_starts(text, "# yaml-language-server:"))
 		text += strcspn(text, "\n");
 	if (joined)

@@ -29,7 +29,7 @@ struct snap_host {
 	char *error;			     /* why the host is unreachable; or NULL */
 	size_t first_finding, finding_count; /* the host's range in snapshot.findings */
 	char *behind;		      /* the host or switch that this host depends on; or NULL */
-	const struct finding *down;   /* its finding with CONDITION_DOWN; or NULL */
+	const struct finding *down;   /* the host's CONDITION_DOWN finding; or NULL */
 	const struct finding *outage; /* the outage that includes this host; or NULL */
 	/* snapshot_sum_host computes these from the host's findings: */
 	int64_t reason_ms; /* since_ms of the finding that explains the state, else of the host */
@@ -46,7 +46,7 @@ struct snap_check {
 };
 
 struct snap_proposal {
-	char *id, *title, *proposer, *runbook, *plan; /* plan: SHA-256 */
+	char *id, *title, *proposer, *runbook, *plan; /* plan: the SHA-256 of the plan */
 	enum proposal_state state;
 	struct strs hosts;
 	int64_t created_ms, expires_ms, moved_ms; /* moved_ms: time of the last state change */
@@ -86,7 +86,7 @@ struct snap_site {
 	char *name;
 	bool own;	  /* this is the local site */
 	int64_t swept_ms; /* time of the last sweep received from the site; 0 = none */
-	int64_t every_ms; /* the interval of its sweeps */
+	int64_t every_ms; /* the site's sweep interval */
 	char *problem;	  /* an error of the site's server; or NULL */
 };
 
@@ -124,7 +124,7 @@ struct snapshot {
 	struct finding *findings;	    /* sorted by host, then check name */
 	size_t finding_count, finding_cap;
 	const struct snap_check **check_of; /* the check of each finding; NULL if unknown */
-	struct finding *outages;	    /* see outage.h */
+	struct finding *outages; /* groups of hosts that are down together; see outage.h */
 	size_t outage_count;
 	struct snap_check *checks;
 	size_t check_count, check_cap;
@@ -140,8 +140,7 @@ DEFINE_CLEANUP(struct snapshot, snapshot_free)
 void snapshot_move_fleet(struct snapshot *to, struct snapshot *from);
 /* Speed up the search for hosts. Their array must not move afterwards. */
 void snapshot_index(struct snapshot *s);
-/* True if the host does not answer, and an exception or `usually_off` allows that. `h` may be NULL.
- */
+/* True if the host (may be NULL) is down, and an exception or `usually_off` allows that. */
 bool snapshot_is_off(const struct snapshot *s, const struct snap_host *h);
 /* Update the fields that sum up a host's findings, and those that sum up all hosts. */
 void snapshot_sum_host(const struct snapshot *s, struct snap_host *h);
@@ -195,7 +194,7 @@ struct audit_row {
 	long uid;
 	char *role, *request, *subject; /* subject: proposal id, host, ... */
 	bool allowed;
-	char *detail; /* JSON */
+	char *detail; /* further details as JSON */
 	char *hash;   /* covers this row and the previous hash: see store/changes/audit.h */
 };
 void audit_rows_free(struct audit_row *r, size_t n);

@@ -60,8 +60,7 @@ struct table_part table_value(struct value *out, const struct table_part *row,
 	int64_t now_ms);
 enum finding_state table_part_state(const struct table_part *p);
 
-/* Append a value as it is shown: "1.1G", "87% /srv", "7h", "in 17d". Days end with today, in local
- * time. */
+/* Format a value: "1.1G", "87% /srv", "7h", "in 17d". A row of days ends today, local time. */
 void table_format(struct buf *out, enum column_unit unit, const struct value *v, int64_t now_ms);
 
 #endif

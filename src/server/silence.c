@@ -236,7 +236,7 @@ static int commit_exceptions(struct silence_request *a, const struct silence *re
 		.now_ms = a->now_ms};
 	struct server_core *core = a->core;
 	CLEANUP(buf_finish) struct buf old = {0}, text = {0}, title = {0};
-	const struct planned *all = &core->estate->planned;
+	const struct exceptions *all = &core->estate->exceptions;
 	const char *file = EXCEPTIONS_FILE;
 
 	for (size_t i = 0; remove && i < all->count; i++)

@@ -48,8 +48,8 @@ while IFS='|' read -r step says; do
 	has "$said" fleet.yml:
 done <<'END'
 {}|needs the param word
-{params: {word: hi}}|names "params", which is no group
-{z: {}}|names "z", which is no group
+{params: {word: hi}}|names "params", which is not a group
+{z: {}}|names "z", which is not a group
 [all]|must be a map of groups
 {empty: {wihtout: [greet]}}|did you mean "without"
 {all: {params: {word: hi, wrod: hi}}}|unknown param "wrod" of the defaults for all

@@ -53,7 +53,7 @@ refused 5 "not waiting" "$opsdeck" proposal reject P-6 -m again --note
 
 step="a proposed note is checked, and counts only after its approval"
 refused 2 "there is no host c" agent '{note: x, hosts: [c], text: t}'
-refused 2 "until is a date" agent '{note: x, until: soon, text: t}'
+refused 2 "until must be a date" agent '{note: x, until: soon, text: t}'
 refused 2 "a name" agent '{note: ../x, text: t}'
 long=$(seq 1000 | sed 's/.*/ä/' | tr -d '\n')
 refused 2 "1001 characters" agent "{note: x, text: x$long}"

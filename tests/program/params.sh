@@ -46,9 +46,9 @@ tags: [production]|labels: [production]
 labels: [production, restic]|
 tags: [restic]|needs the param restic_repos
 tags: [restic], params: {restic_repos: []}|needs the param restic_repos
-tags: [restic], params: {restic_repos: ["/my backups"]}|goes to a command of root
-tags: [restic], params: {restic_repos: [{name: /r, password_file: "/my password"}]}|goes to a command of root
-tags: [smart], params: {disks: ["/dev/sd*"]}|goes to a command of root
+tags: [restic], params: {restic_repos: ["/my backups"]}|is passed to a root command
+tags: [restic], params: {restic_repos: [{name: /r, password_file: "/my password"}]}|is passed to a root command
+tags: [smart], params: {disks: ["/dev/sd*"]}|is passed to a root command
 tags: [http], params: {http: []}|needs the param http
 tags: [tls], params: {tls_files: []}|or tls_files
 tags: [restic], without: [restic]|
@@ -60,7 +60,7 @@ tags: [http], params: {http: [{name: x, url: u, status: [ok]}]}|must be a whole 
 tags: [http], params: {http: [{url: u}]}|needs name
 tags: [http], params: {http: [example.org]}|must be a map with name, url
 tags: [smart], params: {disks: /dev/sda}|must be a list
-tags: [smart], params: {disks: [/dev/sda, {name: /dev/sda}]}|each once
+tags: [smart], params: {disks: [/dev/sda, {name: /dev/sda}]}|without duplicates
 without: [dsik]|did you mean "disk"?
 END
 

@@ -120,7 +120,7 @@ void doc_free(struct doc *d)
 	free(d);
 }
 
-static uint32_t hash_key(const char *s) /* FNV-1a */
+static uint32_t hash_key(const char *s) /* FNV-1a hash */
 {
 	uint32_t h = 2166136261u;
 

@@ -148,8 +148,7 @@ static void on_readable(void *arg, int fd, short revents)
 		close_end(c, end);
 }
 
-/* Read what the child left in the pipe. Stop after the pipe's size, because descendants may go on
- * writing. */
+/* Read at most one pipe's worth of remaining output: descendants may keep writing. */
 static void drain_pipe(struct child *c, int end)
 {
 	ssize_t left, got;
@@ -453,10 +452,7 @@ int child_foreground(const char *const *argv, struct err *e)
 
 	if (start_process(&pid, argv, (const char *const *)environ, NULL, false, ours, e))
 		return -1;
-	/*
-	 * Do not leave the child stopped: if we block Ctrl-Z, the shell never gets the terminal
-	 * back.
-	 */
+	/* Resume a stopped child: we may block Ctrl-Z, and the terminal would then hang. */
 	while (waitpid(pid, &status, WUNTRACED) < 0 ? errno == EINTR : WIFSTOPPED(status))
 		kill(0, SIGCONT);
 	return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);

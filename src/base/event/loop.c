@@ -61,7 +61,7 @@ struct loop {
 	size_t signal_count, signal_cap;
 	int signal_fd;	 /* -1 until loop_signal */
 	unsigned depth;	 /* nested calls of loop_step: a callback may call it */
-	int64_t busy_ms; /* see loop_busy_ms */
+	int64_t busy_ms; /* how long the last iteration's callbacks took */
 	bool stopped;
 };
 

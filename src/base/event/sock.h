@@ -32,8 +32,7 @@ struct sock_peer {
 	size_t group_count;
 };
 
-/* Return the peer's ids at the time it connected (SO_PEERCRED, socket(7)). On failure *out is
- * empty. */
+/* Get the ids that the peer had when it connected (SO_PEERCRED). *out is empty on failure. */
 int sock_peer(struct sock_peer *out, int fd, struct err *e) WARN_UNUSED;
 
 #endif

@@ -144,8 +144,8 @@ static int print_next_steps(const struct clone *c, struct err *e)
 	out_printf("committed and accepted %.12s\n", c->head.tip);
 	if (opsrepo_load(&now, c->repo, c->head.tip, estate_datadir(), e))
 		return -1;
-	planned_errors(
-		&notes, &now->planned, now->fleet, now->catalogue, clock_wall(clock_system()));
+	exceptions_errors(
+		&notes, &now->exceptions, now->fleet, now->catalogue, clock_wall(clock_system()));
 	for (size_t i = 0; i < notes.n; i++)
 		out_printf("note: %s\n", notes.v[i]);
 	user_for_local_hosts(c->accepted->fleet, on_demand);

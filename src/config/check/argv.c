@@ -12,11 +12,11 @@
 #include "model/fleet/as_root.h"
 
 #define EACH "each"
-#define WORDS_MAX 32 /* from one list */
+#define WORDS_MAX 32 /* maximum arguments that one list expands to */
 
 /* "{name}" or "{name|default}" in a word. */
 struct param {
-	const char *begin, *end; /* in the word */
+	const char *begin, *end; /* position of the placeholder in the word */
 	char *name, *fallback;	 /* without a fallback the host must have the parameter */
 };
 
@@ -81,7 +81,7 @@ void check_argv_params(struct strs *names, struct strs *with_fallback, const cha
 	}
 }
 
-/* ---- for one host ---- */
+/* ---- expanding argv for one host ---- */
 
 /* Where to look up parameters. */
 struct scope {
@@ -151,8 +151,8 @@ static int expand_word(struct buf *out, const char *word, const struct scope *sc
 			rc = no_value(scope, p.name, e);
 		else if (scope->cmd->sudo && *text && !sudo_word_ok(text))
 			rc = err_set(e, ERR_INPUT,
-				"the parameter \"%s\" of host %s goes to a command of root: use no "
-				"blanks, globs, quotes or other specials",
+				"the parameter \"%s\" of host %s is passed to a root command: use "
+				"no blanks, globs, quotes or other special characters",
 				p.name, scope->h->name);
 		else
 			buf_adds(out, text);
@@ -199,8 +199,9 @@ static int expand_list(struct strs *out, const struct doc *list, const char *wor
 	return 0;
 }
 
-/* Add the word of cmd->argv, or the words if a list stands for it. */
-static int expand(struct strs *out, const char *word, const struct scope *scope, struct err *e)
+/* Expand one word of cmd->argv. A list parameter expands to several words. */
+static int expand_argument(
+	struct strs *out, const char *word, const struct scope *scope, struct err *e)
 {
 	const struct doc *list = list_for(word, scope);
 	CLEANUP(buf_finish) struct buf text = {0};
@@ -248,12 +249,12 @@ int check_command_argv(struct strs *out, const struct check_command *cmd, const 
 	if (item)
 		scope.item = check_each_item(doc_get(params, cmd->each), item);
 	for (size_t i = 0; i < cmd->argv.n; i++)
-		if (expand(out, cmd->argv.v[i], &scope, e))
+		if (expand_argument(out, cmd->argv.v[i], &scope, e))
 			return -1;
 	return 0;
 }
 
-/* ---- each ---- */
+/* ---- the items of `each` ---- */
 
 static char *item_name(const struct doc *item)
 {
@@ -277,8 +278,8 @@ static int add_items(struct strs *out, const struct check_command *cmd, const st
 {
 	if (doc_type(list) != DOC_LIST || doc_len(list) > CHECK_EACH_MAX)
 		return err_set(e, ERR_INPUT,
-			"the parameter \"%s\" of host %s must be a list of at most %d, as command "
-			"%s runs for each",
+			"the parameter \"%s\" of host %s must be a list of at most %d items, "
+			"because command %s runs once for each",
 			cmd->each, h->name, CHECK_EACH_MAX, cmd->name);
 	for (size_t i = 0; i < doc_len(list); i++) {
 		char *name = item_name(doc_at(list, i));
@@ -288,7 +289,7 @@ static int add_items(struct strs *out, const struct check_command *cmd, const st
 			free(name);
 			return err_set(e, ERR_INPUT,
 				"the parameter \"%s\" of host %s must be a list of words, or of "
-				"maps with a name, each once",
+				"maps with a name, without duplicates",
 				cmd->each, h->name);
 		}
 		strs_take(out, name);

@@ -11,8 +11,8 @@
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
 
-#define CHECK_EACH_MAX 64  /* items of one `each` */
-#define CHECK_ITEM_MAX 200 /* bytes of an item's name */
+#define CHECK_EACH_MAX 64  /* maximum number of items in an `each` list */
+#define CHECK_ITEM_MAX 200 /* maximum length of an item's name */
 
 /* Add the name of each item that the command runs for, in the order of fleet.yml. ERR_INPUT if the
  * parameter is not a list of words or of maps with a name. */

@@ -129,11 +129,11 @@ static int read_script(
 		return -1;
 	if (cmd->sudo)
 		return load_err(&r->l, doc_get(d, "sudo"),
-			"%s: a bundled script runs without sudo only", what);
+			"%s: a bundled script cannot run with sudo", what);
 	return read_script_file(r, d, what, &cmd->script);
 }
 
-/* Read `read: TYPE` or `read: {type: TYPE, OPTION: ...}`. */
+/* Read the key `read`: either the name of an output format, or a map with its options. */
 static int read_type(
 	const struct check_reader *r, const struct doc *d, const char *what, enum read_type *out)
 {
@@ -237,7 +237,7 @@ static int read_logs(struct check_reader *r, const struct doc *top)
 		.want = "journal, container-log or log, and a name that may contain {item} or "
 			"{stem}"};
 
-	/* Earlier versions had a map of commands here. Such a check must keep watching. */
+	/* Ignore the map of commands that older versions had here, so the check still loads. */
 	if (doc_type(doc_get(top, "logs")) == DOC_MAP)
 		return 0;
 	return load_texts(&r->l, top, "the check", &logs, true, &r->c->logs);
@@ -247,7 +247,7 @@ static int read_logs(struct check_reader *r, const struct doc *top)
 
 #define PROGRAM_MAX ((size_t)64 * 1024)
 
-/* Only check that it is a text. The worker compiles it. */
+/* Check that a jq program is a string. The worker compiles it later. */
 static int read_program(const struct check_reader *r, const struct doc *d, const char *what,
 	const char *key, bool required)
 {
@@ -310,7 +310,7 @@ static int read_metrics(const struct check_reader *r, const struct doc *top)
 			return -1;
 		if (doc_get(d, "full") && !(doc_real(doc_get(d, "full")) > 0))
 			return load_err(&r->l, doc_get(d, "full"),
-				"full in %s must be a number above 0", what);
+				"`full` in %s must be a number above 0", what);
 		if (strs_has(&names, text))
 			return load_err(&r->l, d, "metric %s appears twice: remove one", text);
 		strs_take(&names, TAKE(text));
@@ -330,7 +330,7 @@ static int read_follows(struct check_reader *r, const struct doc *d)
 	if (ok)
 		return 0;
 	return load_err(&r->l, d,
-		"follows goes with \"type: lines\", and is a map like {\"unit enable *\": "
+		"`follows` requires \"type: lines\", and is a map like {\"unit enable *\": "
 		"\"{name}\"}");
 }
 
@@ -454,8 +454,10 @@ static int read_numbers(struct check_reader *r, const struct doc *top)
 	return 0;
 }
 
-/* A check that runs often and has no reference watches something alive, which needs time to start
- * and can die soon afterwards. */
+/*
+ * A frequent check without a reference probably watches a running service. By default, give the
+ * service time to start, and make sure that it stays up.
+ */
 static int read_verify(struct check_reader *r, const struct doc *top)
 {
 	static const char *const keys[] = {"within", "stays", "after", NULL};
@@ -500,7 +502,7 @@ static int read_top(struct check_reader *r, const struct doc *top)
 		.key = "system", .max = 64, .want = "the name of the system that is watched"};
 	struct load_text source = {.key = "source",
 		.max = 1024,
-		.want = "the source code and version that the check was held against"};
+		.want = "the source code and version that the check was compared with"};
 
 	r->c->runbook = xstrdup(r->c->name);
 	if (doc_only_keys(top, r->l.name, "the check", check_keys_top, r->l.e) ||

@@ -1,7 +1,7 @@
 /*
- * src/config/check/ decides what check.yml may say. This reads it into a struct check. Knows no
- * files: scripts come through a callback. Compiles no jq: the worker does. Read params.h next, then
- * argv.h, which turns the check's commands into those for one host.
+ * src/config/check/ defines the format of check.yml, and parses it into a struct check. Scripts are
+ * read through a callback, and jq code is compiled later, by the worker. Read params.h next, then
+ * argv.h, which expands a check's commands for one host.
  */
 #ifndef OPSDECK_CONFIG_CHECK_CHECK_H
 #define OPSDECK_CONFIG_CHECK_CHECK_H

@@ -16,7 +16,7 @@
 
 const char *const columns_keys[] = {"name", "unit", "help", "value", "view", "position", NULL};
 
-/* Keys that items have anyway, columns that all tables have, and what steps may name. */
+/* True for names that a column cannot have: built-in item keys, columns and placeholders. */
 static bool is_reserved(const char *name)
 {
 	static const char *const words[] = {VALUE_ID, "name", "state", "text", VALUE_IN_SUMMARY,
@@ -73,8 +73,7 @@ static int read_column(const struct load *l, const struct doc *d, size_t index, 
 	return 0;
 }
 
-/* The server checks a step when it is proposed. Here, only refuse one that could never be offered.
- */
+/* Check only the form of a step template. The server validates the step when it is proposed. */
 static int read_step(const struct load *l, const struct doc *d, const struct check *c)
 {
 	if (doc_type(d) != DOC_MAP || !doc_len(d) || doc_get(d, "host") || doc_get(d, "hosts"))
@@ -119,8 +118,8 @@ int columns_read(const struct load *l, const struct doc *top, struct check *c)
 		return -1;
 	if (doc_len(columns) > COLUMNS_MAX || doc_len(steps) > STEPS_MAX)
 		return load_err(l, doc_len(steps) > STEPS_MAX ? steps : columns,
-			"a check can have %d columns and %d steps: remove some", COLUMNS_MAX,
-			STEPS_MAX);
+			"a check can have at most %d columns and %d steps: remove some",
+			COLUMNS_MAX, STEPS_MAX);
 	if (!c->view && has_own_view(columns))
 		c->view = xstrdup(c->name);
 	if (!pane_parse(c->view, &c->pane) || c->pane == PANE_DRIFT)

@@ -8,7 +8,7 @@
 #include "base/mem.h"
 #include "config/check/params.h"
 
-/* Metrics are ratios and seconds. */
+/* Return the factor that converts a param's unit to that of a metric: ratio or seconds. */
 static double factor_of(const char *unit)
 {
 	static const struct {
@@ -40,7 +40,7 @@ void check_limits_read(struct check_limits *out, const char *declared, const cha
 			.is_default = !doc_get(own, name)};
 
 		l.in_metric = l.value * factor_of(l.unit);
-		/* A whole number without a unit is a port or the like. */
+		/* An integer without a unit is not a limit, but something like a port. */
 		if (str_eq(type, "number") || (str_eq(type, "integer") && *l.unit))
 			*ARR_ADD(out->v, out->n, out->cap) = l;
 	}

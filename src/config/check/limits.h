@@ -9,17 +9,17 @@ struct doc;
 
 struct check_limit {
 	const char *name, *help;
-	const char *unit;   /* of the param; or "" */
-	const char *metric; /* that it applies to; or NULL */
-	double value;	    /* NAN: it has none */
-	double in_metric;   /* the same in the metric's unit */
+	const char *unit;   /* the param's unit; or "" */
+	const char *metric; /* the metric that the limit applies to; or NULL */
+	double value;	    /* NAN if the limit is not set */
+	double in_metric;   /* the value converted to the metric's unit */
 	bool is_default;
 };
 
 struct check_limits {
 	struct check_limit *v;
 	size_t n, cap;
-	struct doc *declared; /* owns their texts */
+	struct doc *declared; /* owns the strings of the limits */
 };
 
 /* `declared` and `given` are the params of the check and of the host as JSON; each may be NULL. */

@@ -155,7 +155,7 @@ int params_check_value(const struct load *l, const struct doc *declaration, cons
 	bool list = type->types == TYPE(DOC_LIST);
 	char inner[WHAT_MAX];
 
-	if (list && !keys && is_word(value)) /* one word needs no brackets, as with tags */
+	if (list && !keys && is_word(value)) /* like tags, a single word needs no brackets */
 		return check_single(l, declaration, of, value, what);
 	if ((!list && type->types != TYPE(DOC_MAP)) || type->types != TYPE(doc_type(value)))
 		return check_single(l, declaration, type, value, what);

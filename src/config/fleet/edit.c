@@ -32,7 +32,7 @@ struct edit {
 	size_t count, cap;
 };
 
-/* ---- finding places ---- */
+/* ---- finding positions in the text ---- */
 
 static size_t line_end(const struct edit *x, size_t at)
 {
@@ -92,7 +92,10 @@ static size_t flow_end(const struct edit *x, size_t at)
 			last = at = quoted_end(x, at);
 			continue;
 		}
-		depth += c == '[' || c == '{' ? 1 : c == ']' || c == '}' ? -1 : 0;
+		if (c == '[' || c == '{')
+			depth++;
+		else if (c == ']' || c == '}')
+			depth--;
 		if (!depth)
 			return last;
 		at++;
@@ -193,8 +196,8 @@ static void put_block_entry(
 
 /* ---- editing ---- */
 
-/* The buffer is valid until the next call. */
-static struct buf *replace(struct edit *x, size_t at, size_t end)
+/* Replace the range [at, end). Return a buffer for the new text, valid until the next call. */
+static struct buf *replace_range(struct edit *x, size_t at, size_t end)
 {
 	struct splice *s = ARR_ADD(x->v, x->count, x->cap);
 
@@ -203,13 +206,13 @@ static struct buf *replace(struct edit *x, size_t at, size_t end)
 }
 
 /* Add an entry to the end of a map, or with a NULL key to a list. `first`: none was added yet. */
-static void append(
+static void append_entry(
 	struct edit *x, const struct doc *to, const char *key, const struct doc *value, bool first)
 {
 	size_t at;
 	bool flow = is_flow(x, to, &at);
 	size_t end = flow ? flow_end(x, at) : value_end(x, to), indent = at - line_begin(x, at);
-	struct buf *out = replace(x, end, end);
+	struct buf *out = replace_range(x, end, end);
 
 	if (!flow)
 		buf_addf(out, "\n%*s%s", (int)indent, "", key ? "" : "- ");
@@ -234,7 +237,7 @@ static void remove_entry(struct edit *x, const struct doc *map, size_t i)
 		at--;
 	else if (end < x->n && x->text[end] == ',')
 		end++;
-	replace(x, at, end);
+	replace_range(x, at, end);
 }
 
 static bool continues_list(const struct doc *old, const struct doc *new)
@@ -258,11 +261,11 @@ static void edit_entry(struct edit *x, const struct doc *map, size_t i, const st
 		edit_map(x, old, new);
 	else if (continues_list(old, new))
 		for (size_t k = doc_len(old); k < doc_len(new); k++)
-			append(x, old, NULL, doc_at(new, k), k == doc_len(old));
+			append_entry(x, old, NULL, doc_at(new, k), k == doc_len(old));
 	else if (is_flow(x, map, &at))
-		put_flow_entry(replace(x, key, value_end(x, old)), doc_key(map, i), new);
+		put_flow_entry(replace_range(x, key, value_end(x, old)), doc_key(map, i), new);
 	else
-		put_block_entry(replace(x, key, value_end(x, old)), doc_key(map, i), new,
+		put_block_entry(replace_range(x, key, value_end(x, old)), doc_key(map, i), new,
 			key - line_begin(x, key));
 }
 
@@ -280,7 +283,7 @@ static void edit_map(struct edit *x, const struct doc *map, const struct doc *wa
 	}
 	for (size_t i = 0; i < doc_len(want); i++)
 		if (!doc_get(map, doc_key(want, i)))
-			append(x, map, doc_key(want, i), doc_value(want, i), !added++);
+			append_entry(x, map, doc_key(want, i), doc_value(want, i), !added++);
 }
 
 /* ---- the whole edit ---- */
@@ -294,12 +297,12 @@ static int by_place(const void *a, const void *b)
 	return (p->order > q->order) - (p->order < q->order);
 }
 
-/* Frees the splices. */
+/* Write the text with all replacements applied, and free them. */
 static void write_result(struct buf *out, struct edit *x)
 {
 	size_t at = 0;
 
-	replace(x, x->n, x->n);
+	replace_range(x, x->n, x->n);
 	qsort(x->v, x->count, sizeof *x->v, by_place);
 	for (size_t i = 0; i < x->count; i++) {
 		if (x->v[i].at > at)
@@ -312,7 +315,7 @@ static void write_result(struct buf *out, struct edit *x)
 }
 
 /* JSON Merge Patch (RFC 7386). Caller frees. */
-static struct doc *merged(const struct doc *old, const struct doc *patch)
+static struct doc *merge_patch(const struct doc *old, const struct doc *patch)
 {
 	struct doc *map;
 
@@ -326,7 +329,7 @@ static struct doc *merged(const struct doc *old, const struct doc *patch)
 		const char *key = doc_key(patch, i);
 
 		if (doc_type(doc_value(patch, i)) != DOC_NULL)
-			doc_set(map, key, merged(doc_get(old, key), doc_value(patch, i)));
+			doc_set(map, key, merge_patch(doc_get(old, key), doc_value(patch, i)));
 	}
 	return map;
 }
@@ -351,7 +354,7 @@ int fleet_edit(struct buf *out, const char *text, size_t n, const char *name,
 		return -1;
 	patch = doc_new_map();
 	doc_set(patch, "hosts", doc_copy(changes));
-	want = merged(top, patch);
+	want = merge_patch(top, patch);
 	if (doc_type(top) == DOC_MAP)
 		edit_map(&x, top, want);
 	write_result(out, &x);
@@ -370,8 +373,7 @@ struct renaming {
 	bool tags_add; /* `tags` and `groups` add hosts to a rule, and do not narrow it */
 };
 
-/* Return a word, or a jump host like "max@web1:22", with the name replaced. NULL if it is left out.
- */
+/* Rename the host in a word such as "web1" or "max@web1:22". NULL if the host is removed. */
 static struct doc *renamed_word(const struct renaming *r, const struct doc *word)
 {
 	const char *text = doc_str(word), *at = text ? strrchr(text, '@') : NULL;
@@ -386,7 +388,7 @@ static struct doc *renamed_word(const struct renaming *r, const struct doc *word
 	return doc_new_str(new);
 }
 
-/* The same for a word or a list of them. NULL if none is left. */
+/* Rename the host in a word or a list of words. Return NULL if no word is left. */
 static struct doc *renamed_words(const struct renaming *r, const struct doc *words)
 {
 	CLEANUP(doc_freep) struct doc *list = NULL;
@@ -408,9 +410,9 @@ static bool has_words(const struct doc *map, const char *key)
 	return doc_len(doc_get(map, key)) || doc_str(doc_get(map, key));
 }
 
-static struct doc *renamed(const struct renaming *r, const struct doc *d, const char *under);
+static struct doc *renamed_doc(const struct renaming *r, const struct doc *d, const char *under);
 
-/* Without its last host, a rule would match every host. So it is left out: NULL. */
+/* Return NULL for a rule that loses its last host, since it would then match every host. */
 static struct doc *renamed_map(const struct renaming *r, const struct doc *map, const char *under)
 {
 	CLEANUP(doc_freep) struct doc *out = doc_new_map();
@@ -430,7 +432,7 @@ static struct doc *renamed_map(const struct renaming *r, const struct doc *map, 
 		else if (names && doc_type(old) != DOC_MAP)
 			new = renamed_words(r, old);
 		else
-			new = renamed(r, old, of_hosts ? NULL : key);
+			new = renamed_doc(r, old, of_hosts ? NULL : key);
 		if (new || of_groups)
 			doc_set(out, key, new ? new : doc_new_list());
 		else if (str_eq(key, "hosts") &&
@@ -440,8 +442,8 @@ static struct doc *renamed_map(const struct renaming *r, const struct doc *map, 
 	return TAKE(out);
 }
 
-/* `under` is the key of `d`, or NULL. */
-static struct doc *renamed(const struct renaming *r, const struct doc *d, const char *under)
+/* Return a copy of `d` with the host renamed. `under` is the key of `d`, or NULL. */
+static struct doc *renamed_doc(const struct renaming *r, const struct doc *d, const char *under)
 {
 	struct doc *list;
 
@@ -451,7 +453,7 @@ static struct doc *renamed(const struct renaming *r, const struct doc *d, const 
 		return doc_copy(d);
 	list = doc_new_list();
 	for (size_t i = 0; i < doc_len(d); i++) {
-		struct doc *item = renamed(r, doc_at(d, i), under);
+		struct doc *item = renamed_doc(r, doc_at(d, i), under);
 
 		if (item)
 			doc_push(list, item);
@@ -459,16 +461,16 @@ static struct doc *renamed(const struct renaming *r, const struct doc *d, const 
 	return list;
 }
 
-/* Replace the name where it first stands from `at` on, behind any "LOGIN@". */
+/* Replace the host name in the word at offset `at`, after any "LOGIN@". */
 static void rename_at(struct edit *x, const struct renaming *r, size_t at, const char *word)
 {
 	const char *login = strrchr(word, '@');
 
 	at += (at < x->n && strchr("\"'", x->text[at])) + (login ? (size_t)(login - word) + 1 : 0);
-	buf_adds(replace(x, at, at + strlen(r->from)), r->to);
+	buf_adds(replace_range(x, at, at + strlen(r->from)), r->to);
 }
 
-/* `old` and `new` have the same shape. */
+/* Edit the text wherever `old` and `new`, which have the same structure, differ in a name. */
 static void splice_names(
 	struct edit *x, const struct renaming *r, const struct doc *old, const struct doc *new)
 {
@@ -486,18 +488,18 @@ static void splice_names(
 static void splice_removal(
 	struct edit *x, const struct renaming *r, const struct doc *old, const char *under);
 
-/* Remove the lines of an entry of a list that has a "-" for each. */
+/* Remove the lines of one entry from a block-style YAML list. */
 static void remove_item(struct edit *x, const struct doc *item)
 {
 	size_t at = offset_of(x, doc_line(item), doc_col(item));
 
-	replace(x, line_begin(x, at), line_end(x, value_end(x, item)));
+	replace_range(x, line_begin(x, at), line_end(x, value_end(x, item)));
 }
 
 static void splice_entries(
 	struct edit *x, const struct renaming *r, const struct doc *old, const char *under)
 {
-	CLEANUP(doc_freep) struct doc *want = renamed(r, old, under);
+	CLEANUP(doc_freep) struct doc *want = renamed_doc(r, old, under);
 
 	for (size_t i = 0; i < doc_len(old); i++) {
 		const struct doc *was = doc_value(old, i), *is = doc_get(want, doc_key(old, i));
@@ -522,7 +524,7 @@ static void splice_removal(
 	if (doc_type(old) == DOC_MAP)
 		splice_entries(x, r, old, under);
 	for (size_t i = 0; doc_type(old) == DOC_LIST && i < doc_len(old); i++) {
-		CLEANUP(doc_freep) struct doc *item = renamed(r, doc_at(old, i), under);
+		CLEANUP(doc_freep) struct doc *item = renamed_doc(r, doc_at(old, i), under);
 
 		if (item)
 			splice_removal(x, r, doc_at(old, i), under);
@@ -540,7 +542,7 @@ int fleet_edit_rename(struct buf *out, const char *text, size_t n, const char *n
 
 	if (yaml_read(&top, text, n, name, e))
 		return -1;
-	want = renamed(&r, top, NULL);
+	want = renamed_doc(&r, top, NULL);
 	if (to)
 		splice_names(&x, &r, top, want);
 	else if (want)

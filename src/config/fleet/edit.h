@@ -19,8 +19,7 @@ int fleet_edit(struct buf *out, const char *text, size_t n, const char *name,
 /*
  * Append a YAML file of the ops repo with a host renamed, wherever `hosts`, `behind`, `jump` or a
  * group names it. With a NULL `to`, leave the host out, and with it the rules and exceptions that
- * name no other host, group or tag. ERR_INPUT if the file is so laid out that it must be edited by
- * hand.
+ * name no other host, group or tag. ERR_INPUT if the file's layout requires editing by hand.
  */
 int fleet_edit_rename(struct buf *out, const char *text, size_t n, const char *name,
 	const char *from, const char *to, struct err *e) WARN_UNUSED;

@@ -12,22 +12,22 @@
 #include "config/check/params.h"
 #include "config/fleet/settings.h"
 
-#define ERRORS_MAX 100 /* after these, the remaining hosts are skipped */
+#define ERRORS_MAX 100 /* skip the remaining hosts after this many errors */
 
 struct fit {
 	struct load l;
 	const struct catalogue *c;
-	struct doc **declared;	  /* for each check */
+	struct doc **declared;	  /* the param declarations of each check */
 	bool *has_required;	  /* for each check: some param is required */
-	struct strs tags, params; /* of all checks */
+	struct strs tags, params; /* the tags and param names of all checks */
 	struct strs errors;
 	const struct host *h;
-	const struct doc *entry; /* of h in fleet.yml */
-	const struct doc *given; /* its params, with those of the defaults */
+	const struct doc *entry; /* the current host's entry in fleet.yml */
+	const struct doc *given; /* the host's params, merged with `defaults` */
 };
 
 /* Keep the error if rc says that there is one. */
-static void collect(struct fit *t, int rc)
+static void collect_error(struct fit *t, int rc)
 {
 	if (rc && !strs_has(&t->errors, t->l.e->msg))
 		strs_add(&t->errors, t->l.e->msg);
@@ -91,7 +91,7 @@ static void fit_check_name(struct fit *t, const char *name, const struct doc *at
 	struct err e;
 
 	if (name && !catalogue_check(t->c, name) && no_check(t->c, name, &e))
-		collect(t, load_err(&t->l, at, "%s", e.msg));
+		collect_error(t, load_err(&t->l, at, "%s", e.msg));
 }
 
 static void fit_check_list(struct fit *t, const struct doc *map, const char *key)
@@ -139,7 +139,7 @@ static int fit_tag(const struct fit *t, size_t i)
 
 /* ---- params ---- */
 
-/* `other` declares the param but is not meant for the host; or it is NULL. */
+/* Report a param that no check of the host uses. `other` is a check that has it, or NULL. */
 static int unused_param(
 	const struct fit *t, const struct settings_layer *s, size_t i, const struct check *other)
 {
@@ -162,7 +162,7 @@ static int unused_param(
 	return -1;
 }
 
-/* A list that a command runs for has more limits than its type. */
+/* Validate a list used by `each`, which also limits the number and names of its items. */
 static int fit_each(
 	const struct fit *t, const struct check *c, const char *name, const struct doc *at)
 {
@@ -223,14 +223,14 @@ static void fit_required(struct fit *t, const struct check *c, const struct doc 
 		buf_addf(&names, "%s (%s)", missing.v[i], doc_get_str(d, "help", ""));
 		for (size_t k = 0; k < doc_len(unless); k++)
 			buf_addf(&names, " or %s", doc_str(doc_at(unless, k)));
-		collect(t,
+		collect_error(t,
 			load_err(&t->l, load_place(t->entry, "tags"),
 				"the check %s needs the param %s: add it to the params of host %s",
 				c->name, buf_str(&names), t->h->name));
 	}
 }
 
-/* Refuse values that no command of root accepts. Other errors are reported elsewhere. */
+/* Refuse params that are unsafe in a root command. Other errors are reported elsewhere. */
 static void fit_sudo(struct fit *t, const struct check_command *cmd)
 {
 	CLEANUP(strs_finish) struct strs items = {0};
@@ -243,7 +243,8 @@ static void fit_sudo(struct fit *t, const struct check_command *cmd)
 
 		if (check_command_argv(&argv, cmd, t->h, cmd->each ? items.v[i] : NULL, &e) &&
 			e.code == ERR_INPUT)
-			collect(t, load_err(&t->l, load_place(t->entry, "params"), "%s", e.msg));
+			collect_error(
+				t, load_err(&t->l, load_place(t->entry, "params"), "%s", e.msg));
 	}
 }
 
@@ -258,10 +259,10 @@ static void fit_host(struct fit *t, const struct doc *top, const struct fleet *f
 	t->entry = layers[n - 1].map;
 	t->given = given;
 	for (size_t i = 0; i < t->h->tags.n; i++)
-		collect(t, fit_tag(t, i));
+		collect_error(t, fit_tag(t, i));
 	for (const struct settings_layer *s = layers; s && s < layers + n; s++)
 		for (size_t i = 0; i < doc_len(doc_get(s->map, "params")); i++)
-			collect(t, fit_param(t, s, i));
+			collect_error(t, fit_param(t, s, i));
 	for (size_t i = 0; i < t->c->check_count; i++) {
 		const struct check *c = &t->c->checks[i];
 
@@ -278,7 +279,7 @@ static void fit_host(struct fit *t, const struct doc *top, const struct fleet *f
 
 static void read_catalogue(struct fit *t)
 {
-	strs_add(&t->tags, "linux"); /* `opsdeck init` writes it */
+	strs_add(&t->tags, "linux"); /* always valid, since `opsdeck init` writes this tag */
 	t->declared = xcalloc(t->c->check_count + 1, sizeof(struct doc *));
 	t->has_required = xcalloc(t->c->check_count + 1, sizeof(bool));
 	for (size_t i = 0; i < t->c->check_count; i++) {
@@ -338,10 +339,12 @@ static void fit_rule_tags(struct fit *t, const struct doc *rule)
 			continue;
 		near = nearest(tag, &t->tags);
 		if (near)
-			collect(t, load_err(&t->l, at, "unknown tag \"%s\": did you mean \"%s\"?",
+			collect_error(
+				t, load_err(&t->l, at, "unknown tag \"%s\": did you mean \"%s\"?",
 					   tag, near));
 		else
-			collect(t, load_err(&t->l, at,
+			collect_error(
+				t, load_err(&t->l, at,
 					   "unknown tag \"%s\": remove it, or add it to the labels "
 					   "of a host in fleet.yml",
 					   tag));
@@ -356,9 +359,9 @@ int fleet_fit_rules(const struct fleet *f, const char *name, const char *text, s
 	struct doc *top;
 
 	if (yaml_read(&top, text, n, name, NULL))
-		return 0; /* the file's own reader says why */
+		return 0; /* the file's own parser reports the syntax error */
 	read_catalogue(&t);
-	strs_add(&t.tags, "cluster"); /* in the policy that `opsdeck init` writes */
+	strs_add(&t.tags, "cluster"); /* the default policy uses this tag */
 	for (size_t i = 0; i < f->host_count; i++)
 		strs_copy(&t.tags, &f->hosts[i].labels);
 	for (size_t i = 0; i < doc_len(doc_get(top, "rules")); i++)

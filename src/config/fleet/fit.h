@@ -1,4 +1,4 @@
-/* Finds where fleet.yml does not fit the catalogue: in tags, params and the names of checks. */
+/* Validates the tags, params and check names in fleet.yml against the available checks. */
 #ifndef OPSDECK_CONFIG_FLEET_FIT_H
 #define OPSDECK_CONFIG_FLEET_FIT_H
 
@@ -16,9 +16,9 @@ int fleet_fit(const struct fleet *f, const struct doc *top, const struct catalog
 	struct strs *all, struct err *e) WARN_UNUSED;
 
 /*
- * The same for the tags that the rules and limits of the file `name` match. Each must be a check's
- * tag or a host's label, because a rule with a misspelt tag silently matches nothing. A text that
- * is no YAML does not fail here.
+ * Validate the tags in the rules and limits of the file `name`. Each must be a check's tag or a
+ * host's label, because a rule with a misspelt tag silently matches nothing. Invalid YAML is not
+ * reported here.
  */
 int fleet_fit_rules(const struct fleet *f, const char *name, const char *text, size_t n,
 	const struct catalogue *c, struct strs *all, struct err *e) WARN_UNUSED;

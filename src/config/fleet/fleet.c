@@ -20,7 +20,7 @@
 struct fleet_reader {
 	struct load l;
 	struct fleet *f;
-	char *user[IDENTITY_COUNT]; /* logins of hosts without their own */
+	char *user[IDENTITY_COUNT]; /* the default logins for all hosts */
 	char *personal;
 };
 
@@ -33,7 +33,7 @@ bool fleet_is_address(const char *s)
 	return n && n <= 255 && *s != '-' && strspn(s, chars) == n;
 }
 
-/* Refuse fields that another transport needs. */
+/* Check that the host has the keys that its transport needs, and none of another transport. */
 static int check_transport(
 	const struct load *l, const struct doc *d, const char *what, const struct host *h)
 {
@@ -48,10 +48,10 @@ static int check_transport(
 		return load_err(l, doc_get(d, "address"), "%s is local: remove its address", what);
 	if (h->scratch_dir && !local)
 		return load_err(l, doc_get(d, "scratch_dir"),
-			"scratch_dir in %s goes only with \"transport: local\"", what);
+			"scratch_dir in %s requires \"transport: local\"", what);
 	if (h->replay && !replay)
 		return load_err(l, doc_get(d, "replay"),
-			"replay in %s goes only with \"transport: replay\"", what);
+			"replay in %s requires \"transport: replay\"", what);
 	if (replay && !h->replay)
 		return load_err(l, d,
 			"%s has no replay: add \"replay:\" with the directory of its recorded "
@@ -199,14 +199,14 @@ static int check_behind(const struct fleet_reader *r, const struct doc *hosts)
 		for (int links = 0; h && h->behind; h = fleet_host(r->f, h->behind))
 			if (++links > BEHIND_MAX)
 				return load_err(&r->l, doc_get(doc_get(hosts, h->name), "behind"),
-					"behind in host %s makes a circle, or a chain of more than "
+					"`behind` in host %s forms a loop, or a chain of more than "
 					"%d hosts: remove it",
 					h->name, BEHIND_MAX);
 	}
 	return 0;
 }
 
-/* A name that is in use again no longer leads to the host that had it before. */
+/* Forget the former names of a host that are now in use again. */
 static void drop_reused_names(const struct fleet *f, struct host *h)
 {
 	CLEANUP(strs_finish) struct strs all = h->formerly;

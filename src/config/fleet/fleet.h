@@ -1,7 +1,7 @@
 /*
- * src/config/fleet/ decides what fleet.yml may say, and how it is edited (edit.h). This reads it
- * into a struct fleet. Each error is reported with file, line, column and what to do. Knows no
- * files, no git and no checks: read fit.h next, which holds a fleet against the checks.
+ * src/config/fleet/ defines the format of fleet.yml, and edits it (edit.h). These functions parse
+ * it into a struct fleet; each error gives file, line, column and what to do. Read fit.h next,
+ * which validates a fleet against the available checks.
  */
 #ifndef OPSDECK_CONFIG_FLEET_FLEET_H
 #define OPSDECK_CONFIG_FLEET_FLEET_H
@@ -18,7 +18,7 @@ struct doc;
  * *out is NULL. */
 int fleet_read(struct fleet **out, const char *text, size_t n, const char *name,
 	struct err *e) WARN_UNUSED;
-/* The same for a file that is parsed already. */
+/* Like fleet_read, for YAML that is already parsed. */
 int fleet_from_doc(
 	struct fleet **out, const struct doc *top, const char *name, struct err *e) WARN_UNUSED;
 

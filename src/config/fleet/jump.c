@@ -10,7 +10,7 @@ struct jump_reader {
 	const struct load *l;
 	const struct doc *hosts;
 	const struct fleet *f;
-	struct host *h; /* whose hops are collected */
+	struct host *h; /* the host whose jump hosts are being collected */
 };
 
 static bool is_hop(const char *text)
@@ -29,13 +29,13 @@ static char *key_name(const struct host *h, const char *address)
 		    : xstrdup(address);
 }
 
-static int refuse(const struct jump_reader *r, const char *why)
+static int refuse_jump(const struct jump_reader *r, const char *why)
 {
 	return load_err(r->l, load_place(doc_get(r->hosts, r->h->name), "jump"),
 		"jump in host %s %s", r->h->name, why);
 }
 
-/* Takes `hop`. `named` is the host of the fleet that it names, or NULL. */
+/* Append `hop` and take ownership of it. `named` is its host in the fleet, or NULL. */
 static void add_hop(struct host *h, struct hop *hop, const struct host *named)
 {
 	if (named) {
@@ -50,10 +50,7 @@ static void add_hop(struct host *h, struct hop *hop, const struct host *named)
 	*ARR_ADD(h->hops, h->hop_count, h->hop_cap) = *hop;
 }
 
-/*
- * Add the hops that lead to the host `name`. As in ssh, only the first hop's own `jump` is
- * followed.
- */
+/* Add the jump hosts of the host `name`. As in ssh, only the first hop's `jump` is followed. */
 static int add_hops_of(const struct jump_reader *r, const char *name, int depth)
 {
 	struct load_text jump = {.key = "jump",
@@ -65,7 +62,7 @@ static int add_hops_of(const struct jump_reader *r, const char *name, int depth)
 	int rc;
 
 	if (depth > HOPS_MAX)
-		return refuse(r, "leads in a circle: remove the jump of the outermost host");
+		return refuse_jump(r, "forms a loop: remove the jump of the outermost host");
 	snprintf(what, sizeof what, "host %s", name);
 	rc = load_texts(r->l, doc_get(r->hosts, name), what, &jump, false, &texts);
 	for (size_t i = 0; !rc && i < texts.n; i++) {
@@ -76,12 +73,12 @@ static int add_hops_of(const struct jump_reader *r, const char *name, int depth)
 		named = fleet_host(r->f, hop.name);
 		if (r->h->transport != TRANSPORT_SSH ||
 			(named && named->transport != TRANSPORT_SSH))
-			rc = refuse(r, "goes only with hosts that are reached over SSH");
+			rc = refuse_jump(r, "works only with hosts that are reached over SSH");
 		else if (named && !i)
 			rc = add_hops_of(r, named->name, depth + 1);
 		add_hop(r->h, &hop, named);
 		if (!rc && r->h->hop_count > HOPS_MAX)
-			rc = refuse(r, "leads through too many jump hosts");
+			rc = refuse_jump(r, "leads through too many jump hosts");
 	}
 	return rc;
 }

@@ -72,7 +72,7 @@ static int read_watch(const struct load *l, const struct settings_layer *s, stru
 	return 0;
 }
 
-/* Leaves what was off before this layer in h->off_by_default. */
+/* Apply `with` and `without`. Save the previously disabled checks in h->off_by_default. */
 static int read_without(const struct load *l, const struct settings_layer *s, struct host *h)
 {
 	CLEANUP(strs_finish) struct strs off = {0}, on = {0};
@@ -99,7 +99,7 @@ static int read_every(const struct load *l, const struct settings_layer *s, stru
 
 	if (every && doc_type(every) != DOC_MAP)
 		return load_err(l, every,
-			"every in %s must be a map of checks and times, like {updates: 6h}",
+			"`every` in %s must be a map of checks and times, like {updates: 6h}",
 			s->what);
 	for (size_t i = 0; i < doc_len(every); i++) {
 		struct interval *v = ARR_ADD(h->intervals, h->interval_count, h->interval_cap);
@@ -148,7 +148,7 @@ static int read_host(
 	return 0;
 }
 
-/* Also those of a group without hosts. */
+/* Validate all entries of `defaults`, even those for a group without hosts. */
 static int check_defaults(const struct load *l, const struct doc *defaults, const struct fleet *f)
 {
 	static const char *const keys[] = {SETTINGS_KEYS, NULL};
@@ -163,8 +163,8 @@ static int check_defaults(const struct load *l, const struct doc *defaults, cons
 
 		if (!fleet_has_group(f, doc_key(defaults, i)))
 			return doc_key_err(l->e, l->name, defaults, i,
-				"defaults names \"%.64s\", which is no group: settings go below a "
-				"group's name, or below \"" GROUP_ALL "\"",
+				"defaults names \"%.64s\", which is not a group: settings go below "
+				"a group's name, or below \"" GROUP_ALL "\"",
 				doc_key(defaults, i));
 		if (doc_only_keys(layer.map, l->name, layer.what, keys, l->e) ||
 			read_layer(l, &layer, &nobody))

@@ -14,7 +14,7 @@
 
 /* One map of fleet.yml that has settings. */
 struct settings_layer {
-	const struct doc *map; /* borrowed */
+	const struct doc *map; /* borrowed from the parsed fleet.yml */
 	char what[96];	       /* for messages: "host web1", "the defaults for web" */
 };
 

@@ -105,8 +105,10 @@ static void define_entry(struct buf *out, const char *entry)
 	buf_addf(out, "entry_%s() {\n\t%s\n}\n", name, entry);
 }
 
-/* The server's own account runs its commands by itself, unless they need root. A change can make a
- * host watch its first file, so that check is always listed. */
+/*
+ * True if the check belongs in the gate's list. An on-demand server runs local commands without the
+ * gate, unless they need root. WATCH_CHECK is always listed, since any change can enable it.
+ */
 static bool is_listed(const struct check *c, const struct host *h, bool as_root)
 {
 	return !c->on_bastion && (as_root || !host_is_own_account(h)) &&

@@ -11,18 +11,18 @@
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
 
-#define GATE_LOGIN "/gate-" /* between a directory and an identity: the forced command */
+#define GATE_LOGIN "/gate-"			 /* the forced command is DIRECTORY/gate-IDENTITY */
 #define GATE_HOME_DIR "$HOME/.local/lib/opsdeck" /* where a login without sudo has its gate */
 #define GATE_LIST RUNNER_DIR "/list"
 #define GATE_ROOT_LIST RUNNER_DIR "/list-root"
-#define GATE_CHECK_ACCOUNT "opsdeck-check" /* runs the listed commands that need no rights */
+#define GATE_CHECK_ACCOUNT "opsdeck-check" /* runs the unprivileged commands of checks */
 
 #define GATE_HAS_SHELL "opsdeck: this login has a shell"
-#define GATE_GREETING "opsdeck-gate " /* the sums of both lists follow */
+#define GATE_GREETING "opsdeck-gate " /* followed by the checksums of both command lists */
 #define GATE_SUM_DIGITS 16
 #define GATE_MISSING_STATUS 127
-#define GATE_TEST_ENTRY "run check 10 / /usr/bin/true" /* every list has it */
-/* Begins the note of a sample whose command could not run for that reason. */
+#define GATE_TEST_ENTRY "run check 10 / /usr/bin/true" /* a no-op for testing the gate */
+/* The start of a sample's note if the gate's lists do not contain its command. */
 #define GATE_UNLISTED "not listed on the host"
 
 /* Return the script to send with a request. Only a login with a shell runs it. It prints
@@ -32,8 +32,10 @@ char *gate_script(enum identity id);
 /* Return the entry for a command with these words: one shell command, as src/host/entries.sh
  * describes it. Its name in a list is its SHA-256. Caller frees. */
 char *gate_entry(const struct check_command *cmd, const struct strs *argv);
-/* The same for a command that lists watched files. Without a runner, `paths` are part of the entry;
- * otherwise its input names them. Not for a host under the server's own account. */
+/*
+ * Like gate_entry, for a command that lists watched files. Without a runner, `paths` are part of
+ * the entry; otherwise its input names them. Not for a host under the server's own account.
+ */
 char *gate_watch_entry(
 	const struct check_command *cmd, const struct host *h, const struct strs *paths);
 /* Add the patterns of the host's watched files that the check reads. */

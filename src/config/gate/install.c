@@ -69,7 +69,7 @@ static void put_files(struct buf *out, const struct strmap *files)
 	}
 }
 
-/* This comes last: no sudoers line may name a file that is missing. */
+/* Install the sudoers rules last, so that they never name a missing file. */
 static void admit_logins(struct buf *out, const struct host *h, const struct strs *installed)
 {
 	CLEANUP_FREE char *sudoers = sudoers_text(h), *shared = sudoers_of_bastion(true, true);

@@ -4,7 +4,7 @@
 
 #include "config/gate/gate.h"
 
-/* True if the host's login has no way to root, so that its gate goes into GATE_HOME_DIR. */
+/* True if the host's login cannot become root, so its gate is installed in GATE_HOME_DIR. */
 bool gate_is_in_home(const struct host *h);
 /* True if the runner is installed with the gate, so that the apply key is used. */
 bool gate_has_runner(const struct host *h);

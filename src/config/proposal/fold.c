@@ -21,9 +21,7 @@ void fold_numbers(struct buf *out, const size_t *numbers, size_t n)
 	}
 }
 
-/* ---- unchanged lines ---- */
-
-/* The host puts a value in place of a secret's name, even in an unchanged line. */
+/* Never hide a line with [secret:NAME], even if unchanged: the host inserts a secret there. */
 static bool may_fold(const struct review_line *l)
 {
 	return l->type == REVIEW_SAME && l->foldable && !strstr(l->text, SECRET_NAMED);
@@ -35,7 +33,7 @@ static void copy_lines(struct review *out, const struct review_line *lines, size
 		review_copy_line(out, &lines[i]);
 }
 
-/* Keep `first` lines at the start of a run and `last` at its end. A fold takes a line itself. */
+/* Hide unchanged lines except the `first` and `last` few, unless that saves no space. */
 static void fold_run(
 	struct review *out, const struct review_line *run, size_t n, size_t first, size_t last)
 {
@@ -64,13 +62,11 @@ static void fold_lines(struct review *out, const struct review *v, int context)
 	}
 }
 
-/* ---- equal steps ---- */
-
 /* A heading with the lines that belong to it, or any other single line. */
 struct block {
 	const struct review_line *lines;
 	size_t line_count;
-	const char *words; /* of its step; NULL if it is not a step on a host */
+	const char *words; /* the step as text; NULL if it is not a step on a host */
 	bool rollback;
 	struct strs hosts;
 	size_t *numbers, number_count, number_cap;
@@ -98,7 +94,7 @@ static bool reads_the_same(const struct block *a, const struct block *b)
 	return true;
 }
 
-/* The earlier block that the last one can join, or else the last one itself. */
+/* Return an earlier identical block that the last block can merge into, or the last block. */
 static struct block *find_twin(struct block *blocks, size_t n, const char *host)
 {
 	for (size_t i = n - 1; i-- > 0 && !strs_has(&blocks[i].hosts, host);)
@@ -107,7 +103,7 @@ static struct block *find_twin(struct block *blocks, size_t n, const char *host)
 	return &blocks[n - 1];
 }
 
-/* `before` has the hosts of the heading above, if any. */
+/* Add the heading of merged steps. `before` has the hosts of the previous heading, or NULL. */
 static void add_head(struct review *out, const struct block *b, const char *before)
 {
 	CLEANUP_FREE char *hosts = strs_join(&b->hosts, " ");

@@ -66,7 +66,7 @@ static void take_hash(char out[SHA256_HEX], const char *text)
 	snprintf(out, SHA256_HEX, "%.*s", (int)strspn(text, HEX), text);
 }
 
-/* What is wrong is left out, and then missed when the job is encoded again. */
+/* Invalid lines are skipped here; job_decode detects them by encoding the job again. */
 static void decode_line(struct job *j, const char *key, const char *rest)
 {
 	struct job_step *s = j->step_count ? &j->steps[j->step_count - 1] : NULL;
@@ -166,8 +166,7 @@ const char *job_review_read_head(
 	return at + n + strlen(": ");
 }
 
-/* diff_lines takes text with NUL bytes for binary, but an approval must show everything. Heap; NULL
- * for NULL. */
+/* Escape NUL bytes, or diff_lines would hide the text as binary. Caller frees; NULL for NULL. */
 static char *escape_nul(const char *s, size_t *n)
 {
 	struct buf b = {.max = (size_t)-1};
@@ -234,7 +233,7 @@ bool job_review_fetches(const struct review *v, const char *name)
 	return false;
 }
 
-/* `numbers` has the review's number for each step of the job before `s`; this adds that of `s`. */
+/* True if `l` is the heading of step `s`. Records the step's review number in `numbers`. */
 static bool is_head_of(
 	const struct review_line *l, const struct job *j, const struct job_step *s, size_t *numbers)
 {
@@ -270,7 +269,7 @@ static bool shows_text(const struct review *v, size_t at, const struct buf *text
 	return str_eq(buf_str(&shown), buf_str(&sent));
 }
 
-/* True if nothing is filled in but in place of the tokens that the data shows. */
+/* True if the step inserts secrets only where its data has a token. */
 static bool fills_tokens(const struct job_step *s)
 {
 	CLEANUP(strs_finish) struct strs numbers = {0};
@@ -295,7 +294,7 @@ static bool shows_data(
 	return shows_text(v, at, &s->data, false);
 }
 
-/* Only a file step that writes has the host check the lines. */
+/* True if the host will verify that hidden lines are unchanged. Only `file write` does that. */
 static bool binds_folds(const struct review *v, size_t at, const struct job_step *s)
 {
 	CLEANUP_FREE char *changed = job_review_changed(v, at);

@@ -35,22 +35,21 @@
 struct job_step {
 	bool rollback;
 	size_t undoes; /* rollback step: the position of its step in the job, from 1 */
-	char *words;   /* see step_words */
+	char *words;   /* the step as one line; see step_words */
 	char type[SHA256_HEX];
 	int64_t seconds;
-	char state[SHA256_HEX];		       /* or "" */
-	char *text, *fill, *changed, *removed; /* or NULL */
+	char state[SHA256_HEX];		       /* hash of the reviewed state; or "" */
+	char *text, *fill, *changed, *removed; /* optional job lines, as above; or NULL */
 	bool has_data;
 	struct buf data;
 };
 
 struct job {
 	char *name, *host;
-	char salt[SHA256_HEX]; /* secret, or the hash in sudo's log would confirm guesses of the
-				  data */
+	char salt[SHA256_HEX]; /* keeps the job's hash in sudo's log from confirming guessed data */
 	/* The host undoes the job if it is neither kept nor renewed for this long; 0 for never. */
 	int64_t confirm_seconds;
-	bool outlasts_boot; /* otherwise a boot has it undone at once */
+	bool outlasts_boot; /* if false, a reboot rolls the job back immediately */
 	struct job_step *steps;
 	size_t step_count, step_cap;
 };
@@ -63,7 +62,7 @@ int job_decode(struct job *out, const char *text, size_t n, struct err *e) WARN_
 /* Add the heading of the plan's step with this number, or of a rollback step that undoes it. */
 void job_review_head(
 	struct review *v, bool rollback, size_t number, const char *host, const char *words);
-/* The same for several steps. */
+/* Like job_review_head, for several steps that share one heading. */
 void job_review_heads(
 	struct review *v, bool rollback, const char *numbers, const char *hosts, const char *words);
 /* Return the words inside a line from job_review_head, and set *rollback, *number and *host, which
@@ -73,7 +72,7 @@ const char *job_review_read_head(
 /* Add all lines of a step's data, as a difference from `old`. Either may be NULL. */
 void job_review_data(struct review *v, const char *old, size_t old_len, const char *data,
 	size_t data_len, bool foldable);
-/* The `changed` of the lines from `at` to the next heading. Heap; NULL if none is foldable. */
+/* Compute a step's `changed` ranges from line `at` on. Caller frees; NULL if nothing folds. */
 char *job_review_changed(const struct review *v, size_t at);
 /* True if the review has a step that fetches this secret. */
 bool job_review_fetches(const struct review *v, const char *name);

@@ -15,7 +15,7 @@
 
 #define PLAN "the plan"
 
-/* All but the content, which may have any bytes. */
+/* All members of a step except its content, which may be binary. */
 static const struct field_info plan_step_fields[] = {
 	{FIELD_AS("kind", step, type, STR)},
 	{FIELD(step, verb, STR)},
@@ -96,11 +96,9 @@ void plan_encode(struct buf *out, const struct proposal *p)
 	json_write_canonical(out, d);
 }
 
-/* ---- decoding ---- */
-
 /* The functions below check little. plan_decode encodes the result again and compares the bytes. */
 
-static char *take(const struct doc *d, const char *key)
+static char *dup_string(const struct doc *d, const char *key)
 {
 	return xstrdup(doc_get_str(d, key, NULL));
 }
@@ -165,8 +163,8 @@ static int take_verify(struct proposal *p, const struct doc *list, struct err *e
 
 		v->type = str_eq(doc_get_str(d, "kind", NULL), "check") ? VERIFY_CHECK
 									: VERIFY_COMMAND;
-		v->host = take(d, "host");
-		v->check = take(d, "check");
+		v->host = dup_string(d, "host");
+		v->check = dup_string(d, "check");
 		v->timeout_ms = doc_get_int(d, "timeout_ms", 0);
 		v->given.within_ms = doc_get_int(d, "within_ms", -1);
 		v->given.stays_ms = doc_get_int(d, "stays_ms", -1);

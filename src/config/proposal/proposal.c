@@ -19,12 +19,12 @@
 #include "config/runbook.h"
 
 #define TIMEOUT_MAX_S 3600
-#define WORD_MAX 1024 /* bytes of an object or a value */
+#define WORD_MAX 1024 /* maximum length of a step's object or param value */
 
 struct proposal_reader {
 	struct load l;
 	const struct catalogue *catalogue;
-	size_t content; /* bytes so far, in all steps */
+	size_t content; /* total bytes of file content read so far */
 };
 
 /* ---- one step ---- */
@@ -171,8 +171,7 @@ static int read_reference(
 	return read_content(r, d, what, s);
 }
 
-/* A text, a number, true, false, or a list of texts, which is joined by commas. NULL for anything
- * else. Heap. */
+/* Convert a scalar to a string, or join a list with commas; otherwise NULL. Caller frees. */
 static char *word_of(const struct doc *v)
 {
 	CLEANUP(strs_finish) struct strs items = {0};
@@ -230,7 +229,7 @@ static int check_keys(
 	return doc_only_keys(d, r->l.name, what, (const char *const *)keys.v, r->l.e);
 }
 
-/* As a param, they are seen in the review and need a boundary line that names them. */
+/* List the content's named secrets in a param, so the review and the boundary cover them. */
 static void name_secrets(struct step *s)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
@@ -250,7 +249,7 @@ static void name_secrets(struct step *s)
 		strmap_set(&s->params, "secrets", list);
 }
 
-/* `set` takes whole lines, so a review need not remark on a missing newline. */
+/* Add a missing final newline to the content of `file set`, which works on whole lines. */
 static void end_last_line(struct step *s)
 {
 	CLEANUP_FREE char *old = NULL;
@@ -263,7 +262,7 @@ static void end_last_line(struct step *s)
 	s->content_len++;
 }
 
-/* A number would be meant as the position of a step, but could match the text of another. */
+/* Refuse a number in `undoes`: it would be matched as text, not as a step's position. */
 static bool is_not_number(const char *s)
 {
 	return s[strspn(s, "0123456789")];
@@ -335,8 +334,9 @@ static int read_type(struct proposal_reader *r, const struct doc *d, const char 
 		}
 	}
 	if (count != 1)
-		return load_err(&r->l, d, "%s must have exactly one of these kinds: %sreference",
-			what, buf_str(&all));
+		return load_err(&r->l, d,
+			"%s must have exactly one of these step types: %sreference", what,
+			buf_str(&all));
 	return 0;
 }
 
@@ -392,7 +392,7 @@ static int read_verify_fields(
 	if (load_texts(&r->l, d, what, &announce, true, &v->lines))
 		return -1;
 	if (v->lines.n && !check)
-		return load_err(&r->l, d, "announce in %s goes only with a check", what);
+		return load_err(&r->l, d, "`announce` in %s requires a check", what);
 	if (doc_line(check))
 		v->place = xasprintf("%s:%d:%d", r->l.name, doc_line(check), doc_col(check));
 	v->type = check ? VERIFY_CHECK : VERIFY_COMMAND;
@@ -430,7 +430,7 @@ static int read_verify(
 #define EXPIRES_MIN_S 60
 #define EXPIRES_MAX_S ((int64_t)7 * 86400)
 
-/* key: steps, verify or rollback. */
+/* Read the list under `key`, which is "steps", "verify" or "rollback". */
 static int read_list(
 	struct proposal_reader *r, const struct doc *top, const char *key, struct proposal *p)
 {
@@ -453,7 +453,7 @@ static int read_list(
 	return rc;
 }
 
-/* The second step would not find the state that the operator was shown. */
+/* Refuse two steps on one file: the second would not find the state that was reviewed. */
 static int refuse_duplicates(
 	const struct proposal_reader *r, const struct doc *top, const struct proposal *p)
 {
@@ -465,8 +465,8 @@ static int refuse_duplicates(
 				step_is(b, a->type) && str_eq(a->object, b->object) &&
 				str_eq(a->host, b->host))
 				return load_err(&r->l, load_place(top, "steps"),
-					"%.200s is changed by two steps: make them one (an edit "
-					"can be a list)",
+					"%.200s is changed by two steps: merge them (an edit can "
+					"be a list)",
 					a->object);
 		}
 	}
@@ -512,7 +512,7 @@ static int read_prose(struct proposal_reader *r, const struct doc *top, struct p
 	struct load_text changed = {.key = "what_changed",
 		.max = WHAT_CHANGED_MAX,
 		.lines = true,
-		.want = "why it is right now, after a rejection"};
+		.want = "what has changed since the rejection"};
 
 	if (load_text(&r->l, top, "the proposal", &title, &p->title) ||
 		load_text(&r->l, top, "the proposal", &reason, &p->reason) ||

@@ -41,9 +41,9 @@ struct doc;
 struct finding;
 struct load;
 
-#define PROPOSAL_TIMEOUT_MS ((int64_t)30 * 1000) /* of a verify entry that names none */
-#define PROPOSAL_TITLE_MAX 200			 /* bytes */
-#define PROPOSAL_STEPS_MAX 64			 /* steps and rollback each */
+#define PROPOSAL_TIMEOUT_MS ((int64_t)30 * 1000) /* default for a verify entry */
+#define PROPOSAL_TITLE_MAX 200			 /* in bytes */
+#define PROPOSAL_STEPS_MAX 64			 /* applies separately to `steps` and `rollback` */
 #define PROPOSAL_VERIFY_MAX 256
 #define PROPOSAL_CONTENT_MAX ((size_t)512 * 1024) /* bytes of all contents together */
 
@@ -57,21 +57,27 @@ int proposal_read_hosts(const struct load *l, const struct doc *d, const char *w
 /* True if a file step may name this path: absolute, clean, printable ASCII without blanks. */
 bool proposal_path_ok(const char *path);
 
-/* Read the proposal with the types of this catalogue. Caller finishes with proposal_finish; on
- * failure *out is empty. */
+/*
+ * Read the proposal with the step types of this catalogue. Caller finishes with proposal_finish; on
+ * failure *out is empty.
+ */
 int proposal_read(struct proposal *out, const char *text, size_t n, const char *name,
 	const struct catalogue *c, struct err *e) WARN_UNUSED;
-/* The same from a parsed document. */
+/* Like proposal_read, from a parsed document. */
 int proposal_from_doc(struct proposal *out, const struct doc *d, const char *name,
 	const struct catalogue *c, struct err *e) WARN_UNUSED;
-/* hide_secrets: for the record, leave out what could be taken for a secret. Caller frees. */
+/* Convert a proposal to a doc. With hide_secrets, redact apparent secrets. Caller frees. */
 struct doc *proposal_to_doc(const struct proposal *p, bool hide_secrets);
-/* Such a document for a person to edit: what is the same on several hosts stands once, and what the
- * server derives from a file's text is left out. The caller frees *out. ERR_REFUSED if the
- * document does not have all that its steps would write. */
+/*
+ * Simplify a proposal's doc for editing: merge steps that differ only in their host, and omit what
+ * the server derives from a file's text. The caller frees *out. ERR_REFUSED if the doc lacks part
+ * of the content that its steps would write.
+ */
 int proposal_editable(struct doc **out, const struct doc *source, struct err *e) WARN_UNUSED;
-/* True if such a document verifies the finding, changes its reference, or changes a file, unit or
- * package that it names. `d` is the finding's diff, or NULL. */
+/*
+ * True if the proposal `source` verifies the finding, changes its reference, or changes a file,
+ * unit or package that it names. `d` is the finding's diff, or NULL.
+ */
 bool proposal_concerns(const struct doc *source, const struct finding *f, const struct diff *d);
 
 /* Set p->hosts to all hosts that the steps name, sorted. */
@@ -102,13 +108,11 @@ int proposal_check_rollback(const struct proposal *p, struct err *e) WARN_UNUSED
 /* The keys of a proposal, ending with NULL. */
 extern const char *const proposal_keys[];
 
-/* The fleet.yml that the plan writes; NULL if there is none, or it has an error. The caller frees
- * it. */
+/* Parse the fleet.yml that the plan writes; NULL if it is absent or invalid. Caller frees. */
 struct fleet *proposal_fleet(const struct proposal *p);
-/* True if `proposed` gives the host the checks and params that it has. */
+/* True if the `proposed` fleet leaves the host's checks and params unchanged. */
 bool proposal_keeps_checks(const struct fleet *proposed, const struct host *h);
-/* Return the host's GATE_ROOT_LIST, with the checks and params that `proposed` gives it. Caller
- * frees. */
+/* Return the host's GATE_ROOT_LIST as it would be in the `proposed` fleet. Caller frees. */
 char *proposal_root_list(
 	const struct fleet *proposed, const struct host *h, const struct catalogue *c);
 

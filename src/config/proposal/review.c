@@ -77,7 +77,8 @@ static char *content_text(const char *s)
 		buf_adds(&out, buf_str(&word));
 		if (i == n)
 			break;
-		column += safe_cells(buf_str(&word)) + 1; /* with the arrow or dot */
+		/* add one for the arrow or dot that marks white space */
+		column += safe_cells(buf_str(&word)) + 1;
 		if (s[i] == '\t') {
 			buf_adds(&out, "→");
 			for (; column % TAB_COLUMNS; column++)
@@ -154,10 +155,10 @@ static bool read_line(struct review *out, const struct doc *d, bool *in_step)
 		!line_number(d, "old", &l.old_no) || !line_number(d, "new", &l.new_no) ||
 		!finding_state_parse(doc_get_str(d, "state", "ok"), &l.state))
 		return false;
-	/* Otherwise a step or a changed line could escape the hash, or the screen. */
+	/* The server must not use these flags to hide a change from the hash or the screen. */
 	if ((l.live && !review_value(&l)) || (l.foldable && l.type != REVIEW_SAME))
 		return false;
-	/* Or it could appear below the heading of another step. */
+	/* File content must follow its own heading, or it could appear under another step. */
 	if (review_is_content(&l) && !*in_step)
 		return false;
 	*in_step = l.type == REVIEW_HEAD || (*in_step && review_is_of_step(&l));
@@ -183,7 +184,7 @@ int review_from_doc(struct review *out, const struct doc *d, struct err *e)
 
 void review_hash(char out[SHA256_HEX], const struct review *v)
 {
-	/* Without a limit: two texts cut at the same place would have the same hash. */
+	/* Use an unlimited buffer: truncation could give different texts the same hash. */
 	CLEANUP(buf_finish) struct buf b = {.max = (size_t)-1};
 
 	for (size_t i = 0; i < v->line_count; i++) {

@@ -17,7 +17,7 @@ struct doc;
 /* Add a line NAME TAB VALUE. The value may contain anything: it is made safe to show. */
 void review_add_key(struct review *v, const char *name, enum safe_mode mode, const char *fmt, ...)
 	__attribute__((format(printf, 4, 5)));
-/* The same for a REVIEW_DETAIL, and for a key REVIEW_RISKS. */
+/* Like review_add_key, for a REVIEW_DETAIL line and for a line under "Risks". */
 void review_add_detail(struct review *v, const char *name, enum safe_mode mode, const char *fmt,
 	...) __attribute__((format(printf, 4, 5)));
 void review_add_risk(struct review *v, enum finding_state state, const char *fmt, ...)
@@ -33,9 +33,11 @@ struct doc *review_to_doc(const struct review *v);
 /* Caller finishes with review_finish. After a failure (ERR_INPUT) it is empty. */
 int review_from_doc(struct review *out, const struct doc *d, struct err *e) WARN_UNUSED;
 
-/* SHA-256 over "KIND OLD NEW STATE FOLDABLE BYTES:TEXT\n" for each line, so that no text can
+/*
+ * SHA-256 over "TYPE OLD NEW STATE FOLDABLE BYTES:TEXT\n" for each line, so that no text can
  * imitate a line of another type. Live lines are left out, or time alone would void an approval;
- * the limits of the policy judge the estate again when the change is approved. */
+ * the policy's limits are checked again when the change is approved.
+ */
 void review_hash(char out[SHA256_HEX], const struct review *v);
 
 /* The server's side: the map {review, review_hash}, which the caller frees. Also gives the hash. */

@@ -9,15 +9,15 @@
 #include "base/mem.h"
 #include "config/proposal/proposal.h"
 
-#define EXAMPLE_MAX 120 /* bytes */
+#define EXAMPLE_MAX 120 /* longest step text to quote in an error */
 
-/* The text in which `undoes` is looked for. Heap. */
+/* Return the text of a step that `undoes` is matched against. Caller frees. */
 static char *text_of(const struct step *s)
 {
 	return s->argv.n ? strs_join(&s->argv, " ") : step_words(s);
 }
 
-/* True if `text` is `word`, followed by none or more of the words from index `next` on. */
+/* True if `text` is `word`, followed by zero or more of the words from index `next` on. */
 static bool is_run(const char *text, const char *word, const struct strs *words, size_t next)
 {
 	while (str_starts(text, word) && text[strlen(word)] == ' ' && next < words->n) {

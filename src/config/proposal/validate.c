@@ -108,8 +108,10 @@ char *proposal_root_list(
 	return gate_list(c, &mixed, true);
 }
 
-/* True if it writes the list of root's commands just as the enrolment would after the change. *then
- * keeps the proposed fleet for the next step. */
+/*
+ * True if the step writes the gate's list of root commands exactly as enrolment would after the
+ * change. *then caches the proposed fleet between calls.
+ */
 static bool renews_root_list(const struct proposal *p, struct fleet **then, const struct step *s,
 	const struct host *h, const struct catalogue *c)
 {
@@ -140,18 +142,18 @@ static int check_file(
 {
 	if (strmap_get(&s->params, "secrets") &&
 		!(s->content && file_is_text(s->content, s->content_len)))
-		return err_set(e, ERR_INPUT, "named secrets go only into a content that is text");
+		return err_set(e, ERR_INPUT, "named secrets can only be used in text content");
 	if (str_eq(s->verb, "set") &&
 		(!s->content || s->from_reference || str_eq(s->object, RUNNER_BOUNDARY) ||
 			file_lists_rights(s->object)))
-		return err_set(
-			e, ERR_INPUT, "set needs a content, and is only for files of variables");
+		return err_set(e, ERR_INPUT,
+			"`do: set` needs `content`, and is only for files of variables");
 	if (str_eq(s->object, RUNNER_BOUNDARY))
 		return check_boundary_file(p, s, h, e);
 	return check_sudoers(s, e);
 }
 
-/* Everybody can read the review, which shows the references that a step copies or replaces. */
+/* Refuse to copy or replace a secret file's reference, since everybody can read the review. */
 static int check_reference(
 	const struct step *s, const struct fleet *f, const char *what, struct err *e)
 {
@@ -179,7 +181,8 @@ static int check_step(const struct proposal *p, struct fleet **then, const struc
 	if (proposal_check_host(f, s->host ? s->host : "", what, e))
 		return -1;
 	if (!catalogue_type(c, s->type))
-		return err_set(e, ERR_INPUT, "%s: there is no kind %.64s any more", what, s->type);
+		return err_set(
+			e, ERR_INPUT, "%s: the step type %.64s no longer exists", what, s->type);
 	if (step_changes_path(s) && is_from_enrolment(s) && !renews_root_list(p, then, s, h, c))
 		return err_set(e, ERR_INPUT, "%s: %.300s: only `opsdeck host enrol` changes it",
 			what, s->object);
@@ -188,7 +191,7 @@ static int check_step(const struct proposal *p, struct fleet **then, const struc
 	return 0;
 }
 
-/* A check runs only once it is accepted, so its old version would verify the change. */
+/* A check cannot verify its own change: until the commit, its old version runs. */
 static int check_not_replaced(const struct proposal *p, const char *check, struct err *e)
 {
 	CLEANUP_FREE char *directory = xasprintf("checks/%s/", check);
@@ -207,11 +210,12 @@ static int check_announced(const struct verify *v, const struct catalogue *c, st
 {
 	if (!v->lines.n || catalogue_check(c, v->check)->baseline == BASELINE_LINES)
 		return 0;
-	return err_set(e, ERR_INPUT, "the check %s has no reference of lines: leave announce out",
+	return err_set(e, ERR_INPUT,
+		"the check %s does not compare lines with a reference: remove `announce`",
 		v->check);
 }
 
-/* It runs as the command of a question does, and needs the same line. */
+/* A verify command needs `inspect command` in the host's boundary, as a question does. */
 static int check_verify_command(
 	const struct fleet *f, const struct host *h, const char *what, struct err *e)
 {
@@ -257,7 +261,8 @@ int proposal_check(
 	char what[32];
 
 	if (!p->step_count || p->step_count > PROPOSAL_STEPS_MAX)
-		return err_set(e, ERR_INPUT, "a proposal has 1 to %d steps", PROPOSAL_STEPS_MAX);
+		return err_set(
+			e, ERR_INPUT, "a proposal must have 1 to %d steps", PROPOSAL_STEPS_MAX);
 	for (size_t i = 0; i < p->step_count; i++) {
 		snprintf(what, sizeof what, "step %zu", i + 1);
 		if (p->steps[i].undoes)
@@ -277,8 +282,7 @@ int proposal_check(
 		snprintf(what, sizeof what, "rollback %zu", i + 1);
 		if (step_is(s, TYPE_FILE) || step_is(s, TYPE_REFERENCE) || step_is(s, TYPE_SECRET))
 			return err_set(e, ERR_INPUT,
-				"%s: leave it out: files and secrets are restored without being "
-				"named",
+				"%s: leave it out: files and secrets are restored automatically",
 				what);
 		if (step_is(s, TYPE_REBOOT))
 			return err_set(e, ERR_INPUT,

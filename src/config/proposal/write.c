@@ -37,7 +37,8 @@ static struct doc *step_doc(const struct step *s, bool hide_secrets)
 
 	if (s->argv.n)
 		doc_set_strs(d, s->type, &s->argv);
-	else if (hide_secrets && step_is(s, TYPE_SECRET)) /* "secret: db" would look like one */
+	/* "secret: db" would look like a password */
+	else if (hide_secrets && step_is(s, TYPE_SECRET))
 		doc_set_str(d, s->type, named);
 	else
 		doc_set_str(d, s->type, s->object);
@@ -171,7 +172,7 @@ static struct doc *merge_hosts(const struct doc *list)
 				break;
 			strs_add(&hosts, host);
 		}
-		/* The server copies a boundary to its host. */
+		/* Omit the step that copies a boundary to its host: the server adds it again. */
 		if (!str_eq(doc_get_str(entry, TYPE_FILE, NULL), RUNNER_BOUNDARY) ||
 			!has_step(list, TYPE_REFERENCE, BOUNDARY_DIR))
 			doc_push(merged, copy_entry(entry, list, hosts.n > 1 ? &hosts : NULL));
@@ -179,7 +180,7 @@ static struct doc *merge_hosts(const struct doc *list)
 	return merged;
 }
 
-/* The document lacks the true text of these steps. */
+/* Refuse to edit steps whose real content is redacted or kept only on the host. */
 static int check_editable(const struct doc *steps, struct err *e)
 {
 	for (size_t i = 0; i < doc_len(steps); i++)

@@ -44,7 +44,7 @@ static int check_value(const struct step_param *p, const char *value, struct err
 {
 	if (strchr(value, '*') || step_param_accepts(p, value))
 		return 0;
-	return err_set(e, ERR_INPUT, "\"%.100s\" is no valid %s: %s", value, p->name, p->help);
+	return err_set(e, ERR_INPUT, "\"%.100s\" is not a valid %s: %s", value, p->name, p->help);
 }
 
 static int check_param(const struct step_type *k, const char *word, struct err *e)
@@ -52,8 +52,8 @@ static int check_param(const struct step_type *k, const char *word, struct err *
 	for (const struct step_param *p = k->params; p && p < k->params + k->param_count; p++)
 		if (str_starts(word, p->name) && word[strlen(p->name)] == '=')
 			return check_value(p, word + strlen(p->name) + 1, e);
-	return err_set(e, ERR_INPUT, "\"%.100s\" is not NAME=VALUE with a param of the kind %s",
-		word, k->name);
+	return err_set(e, ERR_INPUT,
+		"\"%.100s\" is not NAME=VALUE with a param of the step type %s", word, k->name);
 }
 
 static int check_may(const struct strs *w, const struct catalogue *c, struct err *e)
@@ -62,11 +62,13 @@ static int check_may(const struct strs *w, const struct catalogue *c, struct err
 	CLEANUP_FREE char *verbs = k ? strs_join(&k->verbs, ", ") : NULL;
 
 	if (!k)
-		return err_set(e, ERR_INPUT, "there is no kind \"%.64s\": see opsdeck-proposal(5)",
+		return err_set(e, ERR_INPUT,
+			"there is no step type \"%.64s\": see opsdeck-proposal(5)",
 			w->v[WORD_TYPE]);
 	if (str_eq(k->name, TYPE_COMMAND))
 		return err_set(e, ERR_INPUT,
-			"no line can allow a command: write a kind, see opsdeck-step(5)");
+			"a boundary cannot allow a command step: define a step type, see "
+			"opsdeck-step(5)");
 	if (!matches_any(w->v[WORD_VERB], &k->verbs))
 		return err_set(e, ERR_INPUT, "the verbs of %s are %s", k->name, verbs);
 	if (*w->v[WORD_OBJECT] != '/' && strchr(w->v[WORD_OBJECT], ','))
@@ -128,7 +130,7 @@ static int check_line(const char *line, const struct catalogue *c, struct err *e
 			((str_eq(w.v[0], "read") || str_eq(w.v[0], "hash")) && *w.v[1] == '/')))
 		return 0;
 	return err_set(e, ERR_INPUT,
-		"a line is `may KIND VERB OBJECT [NAME=VALUE...]`, `read /PATH`, `hash /PATH`, "
+		"a line is `may TYPE VERB OBJECT [NAME=VALUE...]`, `read /PATH`, `hash /PATH`, "
 		"`inspect TOPIC [PATTERN...]` or `never OBJECT`");
 }
 
@@ -154,7 +156,7 @@ static const char *as_root_line(const struct strs *w, const struct catalogue *c)
 	if (!k)
 		return NULL;
 	if (matches_any(w->v[WORD_VERB], &k->as_root))
-		return "its kind says so";
+		return "its step type lists this verb under as_root";
 	if (str_eq(k->name, "unit"))
 		return as_root_unit(w->v[WORD_OBJECT]);
 	if (str_eq(k->name, "container"))
@@ -190,7 +192,7 @@ void boundary_warnings(
 	}
 }
 
-/* ---- is a step inside? ---- */
+/* ---- whether the boundary allows a step ---- */
 
 #define OWN_INSPECTIONS "inspect *\ninspect journal,container-log *\n"
 
@@ -233,7 +235,7 @@ static bool has_param(const struct strs *w, const char *name, const char *value)
 	return found && found == given.n;
 }
 
-static bool covers(const struct strs *w, const struct step *s, const char *item)
+static bool line_covers(const struct strs *w, const struct step *s, const char *item)
 {
 	bool ok = w->n >= WORD_PARAMS && str_eq(w->v[WORD_MAY], "may") &&
 		  step_is(s, w->v[WORD_TYPE]) && matches(w->v[WORD_VERB], s->verb) &&
@@ -244,8 +246,8 @@ static bool covers(const struct strs *w, const struct step *s, const char *item)
 	return ok;
 }
 
-/* To bar a directory is to bar everything in it. */
-static bool bars(const char *pattern, const char *item)
+/* A `never` pattern that matches a directory also forbids everything in it. */
+static bool pattern_forbids(const char *pattern, const char *item)
 {
 	CLEANUP_FREE char *below = xasprintf("%s%s*", pattern, str_ends(pattern, "/") ? "" : "/");
 	CLEANUP_FREE char *path = xasprintf("%s/", item);
@@ -259,12 +261,12 @@ static bool is_own_file(const char *path)
 		"/var/lib/opsdeck", "/etc/sudoers.d/zz-opsdeck"};
 
 	for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++)
-		if (bars(patterns[i], path))
+		if (pattern_forbids(patterns[i], path))
 			return true;
 	return false;
 }
 
-/* With `needs_line` false, only ask whether something bars the item. */
+/* With `needs_line` false, only test that nothing forbids the item. */
 static bool allows_item(
 	const struct strs *lines, const struct step *s, const char *item, bool needs_line)
 {
@@ -274,14 +276,14 @@ static bool allows_item(
 		CLEANUP(strs_finish) struct strs w = {0};
 
 		boundary_split(&w, lines->v[i]);
-		if (w.n >= 2 && str_eq(w.v[0], "never") && bars(w.v[1], item))
+		if (w.n >= 2 && str_eq(w.v[0], "never") && pattern_forbids(w.v[1], item))
 			return false;
-		covered = covered || covers(&w, s, item);
+		covered = covered || line_covers(&w, s, item);
 	}
 	return covered && *item && !is_own_file(item);
 }
 
-static bool allows(const struct host *h, const struct step *s, bool needs_line)
+static bool allows_step(const struct host *h, const struct step *s, bool needs_line)
 {
 	CLEANUP_FREE char *text = boundary_text(h);
 	CLEANUP(strs_finish) struct strs lines = {0}, items = {0};
@@ -300,7 +302,7 @@ static bool allows(const struct host *h, const struct step *s, bool needs_line)
 
 bool boundary_allows(const struct host *h, const struct step *s)
 {
-	return allows(h, s, true);
+	return allows_step(h, s, true);
 }
 
 bool boundary_allows_restart(const struct host *h, const char *unit)
@@ -308,20 +310,20 @@ bool boundary_allows_restart(const struct host *h, const char *unit)
 	char type[] = "unit", verb[] = "restart";
 	CLEANUP_FREE char *object = xstrdup(unit);
 
-	return allows(h, &(struct step){.type = type, .verb = verb, .object = object}, true);
+	return allows_step(h, &(struct step){.type = type, .verb = verb, .object = object}, true);
 }
 
-bool boundary_bars(const struct host *h, const char *path)
+bool boundary_forbids(const struct host *h, const char *path)
 {
 	char type[] = TYPE_FILE, verb[] = "write";
 	CLEANUP_FREE char *object = xstrdup(path);
 
-	return !allows(h, &(struct step){.type = type, .verb = verb, .object = object}, false);
+	return !allows_step(h, &(struct step){.type = type, .verb = verb, .object = object}, false);
 }
 
 bool boundary_could_allow(const struct host *h, const struct step *s)
 {
-	return allows(h, s, false);
+	return allows_step(h, s, false);
 }
 
 bool boundary_allows_questions(const struct host *h)

@@ -8,16 +8,14 @@
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
 
-/* The directory of the runner's copy for a host that is changed under the server's own account.
- * `state` is the server's directory. Heap. */
+/* Return where an on-demand server keeps its copy of the runner, below `state`. Caller frees. */
 char *runner_own_dir(const char *state, const struct host *h);
-/* A script that answers the request `watch` on a host without a runner, for the paths in its
- * arguments. Heap. */
+/* Return a script that lists watched files on a host without a runner. Caller frees. */
 char *runner_watch_alone(void);
 
 /* Add the files below RUNNER_DIR: each relative path with its text. */
 void runner_files(struct strmap *out, const struct catalogue *c, const struct host *h);
-/* The same for the helpers. */
+/* Like runner_files, for the helper programs that checks call. */
 void runner_helpers(struct strmap *out);
 /* Bring the copy in `directory` up to date, which runs with `-C directory` under our own account.
  * Fails as file_write does. */

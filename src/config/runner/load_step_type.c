@@ -13,7 +13,7 @@
 #include "base/codec/yaml.h"
 
 #define TYPE_MAX ((size_t)48 << 10)
-#define WORD_WANT "a word of at most 32 small letters"
+#define WORD_WANT "a word of at most 32 lower-case letters"
 #define PHASES "state", "content", "show", "save", "apply", "healthy", "validate", "undo", "settle"
 
 /* Keys that already have a meaning in a step. */
@@ -79,7 +79,7 @@ static int read_params(const struct load *l, const struct doc *params, struct st
 static int read_subset(const struct load *l, const struct doc *top, const char *key,
 	const struct step_type *k, struct strs *out)
 {
-	if (load_texts(l, top, "the kind",
+	if (load_texts(l, top, "the step type",
 		    &(struct load_text){key, false, 32, .ok = is_word, .want = WORD_WANT}, true,
 		    out))
 		return -1;
@@ -93,13 +93,14 @@ static int read_subset(const struct load *l, const struct doc *top, const char *
 static int read_does(const struct load *l, const struct doc *does, struct step_type *k)
 {
 	if (does && doc_type(does) != DOC_MAP)
-		return load_err(l, does, "does must be a map of verbs and words");
+		return load_err(l, does, "`does` must map verbs to short descriptions");
 	for (size_t i = 0; i < doc_len(does); i++) {
 		const struct load_text words = {doc_key(does, i), true, 80, .want = "a few words"};
 		CLEANUP_FREE char *text = NULL;
 
 		if (!strs_has(&k->verbs, doc_key(does, i)))
-			return doc_key_err(l->e, l->name, does, i, "this is not among the verbs");
+			return doc_key_err(
+				l->e, l->name, does, i, "this key is not among the verbs");
 		if (load_text(l, does, "does", &words, &text))
 			return -1;
 		strmap_set(&k->does, doc_key(does, i), text);
@@ -112,7 +113,7 @@ static int read_verbs(const struct load *l, const struct doc *top, struct step_t
 	static const struct load_text verbs = {"verbs", true, 32, .ok = is_word, .want = WORD_WANT};
 	CLEANUP(strs_finish) struct strs usual = {0};
 
-	if (load_texts(l, top, "the kind", &verbs, true, &k->verbs) ||
+	if (load_texts(l, top, "the step type", &verbs, true, &k->verbs) ||
 		read_does(l, doc_get(top, "does"), k) ||
 		read_subset(l, top, "destructive", k, &k->destructive) ||
 		read_subset(l, top, "as_root", k, &k->as_root) ||
@@ -141,7 +142,7 @@ static void write_types(struct buf *out, const struct step_type *k)
 	shell_assign(out, "types", buf_str(&types));
 }
 
-static bool defines(const char *shell, const char *phase)
+static bool defines_phase(const char *shell, const char *phase)
 {
 	CLEANUP_FREE char *pattern = xasprintf("^([^#]*[;[:blank:]])?do_%s[[:blank:]]*[(]", phase);
 	regex_t re;
@@ -154,13 +155,13 @@ static bool defines(const char *shell, const char *phase)
 	return found;
 }
 
-/* Older types have the body of each function in their YAML file. */
+/* Step types in the old format have the body of each function in their YAML file. */
 static int write_function(struct buf *out, const struct load *l, const struct doc *top,
 	const char *key, const char *before)
 {
 	CLEANUP_FREE char *code = NULL;
 
-	if (load_text(l, top, "the kind",
+	if (load_text(l, top, "the step type",
 		    &(struct load_text){
 			    key, false, TYPE_MAX, .lines = true, .want = "commands for sh"},
 		    &code))
@@ -184,29 +185,29 @@ static int write_script(const struct load *l, const struct doc *top, const char 
 	bool interruptible = true;
 	int64_t patience_ms = 0;
 
-	if (!doc_get(top, "apply") && !defines(shell, "apply"))
-		return load_err(
-			l, top, "the kind has no apply: define do_apply() in steps/%s.sh", k->name);
-	if (!library || defines(library, "apply"))
+	if (!doc_get(top, "apply") && !defines_phase(shell, "apply"))
+		return load_err(l, top,
+			"the step type has no apply: define do_apply() in steps/%s.sh", k->name);
+	if (!library || defines_phase(library, "apply"))
 		return load_err(
 			l, doc_get(top, "include"), "include must be a library of opsdeck-step(5)");
-	if (load_bool(l, top, "the kind", "interruptible", &interruptible) ||
-		load_duration(l, top, "the kind", "patience", 0, 1800, &patience_ms))
+	if (load_bool(l, top, "the step type", "interruptible", &interruptible) ||
+		load_duration(l, top, "the step type", "patience", 0, 1800, &patience_ms))
 		return -1;
 	buf_addf(&out, "# Made from steps/%s.yml, for opsdeck-host.\n", k->name);
 	write_types(&out, k);
 	buf_addf(&out, "patience=%lld\ninterruptible=%s\nphases='", (long long)patience_ms / 1000,
 		interruptible ? "yes" : "no");
 	for (size_t i = 0; phases[i]; i++)
-		if (doc_get(top, phases[i]) || defines(shell, phases[i]))
+		if (doc_get(top, phases[i]) || defines_phase(shell, phases[i]))
 			buf_addf(&out, " %s", phases[i]);
 	buf_adds(&out, "'\n");
 	shared = xasprintf("%s%s%s", library, shell, *shell ? "\n" : "");
 	for (size_t i = 0; phases[i]; i++)
 		if (write_function(&out, l, top, phases[i], i ? "" : shared))
 			return -1;
-	k->has_undo = doc_get(top, "undo") || doc_get(top, "settle") || defines(shell, "undo") ||
-		      defines(shell, "settle");
+	k->has_undo = doc_get(top, "undo") || doc_get(top, "settle") ||
+		      defines_phase(shell, "undo") || defines_phase(shell, "settle");
 	if (k->has_undo && !doc_get(top, "timer"))
 		strs_copy(&k->timer, &k->verbs);
 	k->script = buf_take(&out);
@@ -224,20 +225,19 @@ static int read_step_type(const struct load *l, const struct doc *top, const cha
 	static const struct load_text about = {"about", true, 1000, .want = "what the step does"};
 
 	k->timeout_ms = 30000;
-	if (doc_only_keys(top, l->name, "the kind", keys, l->e) ||
-		load_text(l, top, "the kind", &about, &k->about))
+	if (doc_only_keys(top, l->name, "the step type", keys, l->e) ||
+		load_text(l, top, "the step type", &about, &k->about))
 		return -1;
 	if (!doc_get(top, "object"))
 		return load_err(l, top,
-			"the kind has no object: add one like {name: SITE, pattern: '[a-z]+', "
-			"help: "
-			"a site}");
+			"the step type has no object: add one like {name: SITE, pattern: '[a-z]+', "
+			"help: a site}");
 	if (read_value_rule(l, doc_get(top, "object"), "object", true, &k->object) ||
 		read_verbs(l, top, k) || read_params(l, doc_get(top, "params"), k) ||
-		load_names(l, top, "the kind", "verify", false, &k->verify) ||
-		load_duration(l, top, "the kind", "timeout", 1, 3600, &k->timeout_ms))
+		load_names(l, top, "the step type", "verify", false, &k->verify) ||
+		load_duration(l, top, "the step type", "timeout", 1, 3600, &k->timeout_ms))
 		return -1;
-	/* An unrelated script beside an older type must not begin to run as root. */
+	/* Ignore TYPE.sh for an old-format step type: an unrelated script must not run as root. */
 	return write_script(l, top, !shell || doc_get(top, "apply") ? "" : shell, k, c);
 }
 
@@ -251,7 +251,7 @@ int type_add(struct catalogue *c, const char *path, const char *text, size_t n, 
 	if (!is_free_name(k.name) || !str_eq(file + strlen(k.name), ".yml") ||
 		catalogue_type(c, k.name))
 		return err_set(e, ERR_INPUT,
-			"%s: rename it to KIND.yml, with " WORD_WANT " that opsdeck does not use",
+			"%s: rename it to TYPE.yml, with " WORD_WANT " that opsdeck does not use",
 			path);
 	if (n > TYPE_MAX || (shell && strlen(shell) > TYPE_MAX))
 		return err_set(e, ERR_INPUT, "%s: it or its script is larger than %zu KiB", path,

@@ -13,8 +13,7 @@
  * name already. */
 int type_add(struct catalogue *c, const char *path, const char *text, size_t n, const char *shell,
 	struct err *e) WARN_UNUSED;
-/* Add the libraries and types in the directory steps/ of `datadir`. Stops at the first that cannot
- * be read. */
+/* Add the libraries and step types in `datadir`/steps/. Stops at the first error. */
 int type_add_shipped(struct catalogue *c, const char *datadir, struct err *e) WARN_UNUSED;
 
 #endif

@@ -1,22 +1,22 @@
 /*
  * src/config/runner/ prepares the runner, which makes every change on a host (read
- * src/host/opsdeck-host.sh first): its files (files.h), the step types (type.h) and the host's
- * boundary (boundary.h). This header says where they are installed.
+ * src/host/opsdeck-host.sh first): its files (files.h), the step types (load_step_type.h) and the
+ * host's boundary (boundary.h). This header says where they are installed.
  */
 #ifndef OPSDECK_CONFIG_RUNNER_RUNNER_H
 #define OPSDECK_CONFIG_RUNNER_RUNNER_H
 
-#define RUNNER_VERSION "1" /* of the requests */
+#define RUNNER_VERSION "1" /* version of the request protocol */
 #define RUNNER_DIR "/usr/local/lib/opsdeck"
 #define RUNNER RUNNER_DIR "/opsdeck-host"
-#define GATE RUNNER_DIR "/opsdeck-gate" /* the only way to the runner */
+#define GATE RUNNER_DIR "/opsdeck-gate" /* the runner is started only through this */
 #define RUNNER_BOUNDARY RUNNER_DIR "/boundary"
 /* The helpers are the programs in src/host/, which checks call. They need no runner. */
 #define HELPER_PREFIX RUNNER_DIR "/opsdeck-"
 #define RUN_AS HELPER_PREFIX "as"
-#define RUNNER_REFUSED "refused: " /* starts the line that says why it, or a type, gives up */
+#define RUNNER_REFUSED "refused: " /* prefix of a refusal by the runner or a step type */
 #define RUNNER_PERMIT_MAX_S 43200
-/* What the runner needs that a small BusyBox may lack. */
+/* Programs that the runner needs and that a small BusyBox may lack. */
 #define RUNNER_TOOLS "awk base64 cmp find mktemp readlink setsid sha256sum stat timeout"
 
 #endif

@@ -49,8 +49,9 @@ static const char *continued_at(const char *s, const char *end)
 	return s < end && *s == '\n' ? s + 1 : NULL;
 }
 
-/* Read the next logical line, without its comment. *line is the number of its first line. "#1000"
- * is a user id, not a comment. Behind the first "=" of a rule a quote is a character like others.
+/*
+ * Read the next logical line, without its comment. *line is the number of its first line. "#1000"
+ * is a user id, not a comment. After the first "=" of a rule, quotes have no special meaning.
  */
 static bool next_line(struct sudoers_source *t, struct buf *out, int *line)
 {
@@ -136,7 +137,7 @@ static const char *take_list(struct doc *out, const char *s, const char *stops)
 	return s;
 }
 
-static struct doc *statement(struct doc *list, const char *type, int line)
+static struct doc *add_statement(struct doc *list, const char *type, int line)
 {
 	struct doc *d = doc_new_map();
 
@@ -233,7 +234,7 @@ static const char *take_digests(const char *s, bool *any)
 	return s;
 }
 
-/* Copy "^regex$", in which commas and blanks are characters like others. */
+/* Copy "^regex$", in which commas and blanks have no special meaning. */
 static const char *take_regex(struct buf *out, const char *s)
 {
 	while (*s && *s != '$') {
@@ -339,14 +340,14 @@ static const char *take_users(struct doc *users, const char *s)
 	return s;
 }
 
-/* Read the parts of a rule into `rules`. Return what should not be there, or "". */
+/* Read the parts of a rule into `rules`. Return the text that cannot be parsed, or "". */
 static const char *take_rules(struct doc *rules, const char *s, int line)
 {
 	CLEANUP(doc_freep) struct doc *users = doc_new_list();
 	const char *rest = take_users(users, s), *wrong = s;
 
 	while (doc_len(users) && strchr(rest, '=') && *rest != '=') {
-		struct doc *rule = statement(rules, "rule", line);
+		struct doc *rule = add_statement(rules, "rule", line);
 
 		doc_set(rule, "users", doc_copy(users));
 		wrong = rest = take_part(rule, rest);
@@ -359,7 +360,7 @@ static const char *take_rules(struct doc *rules, const char *s, int line)
 /* What `sudo -l` prints of one user: "(root) NOPASSWD: /usr/bin/id". */
 static void read_listed(struct doc *out, const char *s, int line)
 {
-	struct doc *rule = statement(out, "rule", line), *commands = doc_new_list();
+	struct doc *rule = add_statement(out, "rule", line), *commands = doc_new_list();
 
 	take_commands(commands, s);
 	doc_set(rule, "users", doc_new_list());
@@ -373,7 +374,7 @@ static void read_rule(struct doc *out, const char *s, int line)
 	CLEANUP(doc_freep) struct doc *rules = doc_new_list();
 
 	if (*take_rules(rules, s, line))
-		doc_set_str(statement(out, "unknown", line), "text", s);
+		doc_set_str(add_statement(out, "unknown", line), "text", s);
 	else
 		for (size_t i = 0; i < doc_len(rules); i++)
 			doc_push(out, doc_copy(doc_at(rules, i)));
@@ -407,7 +408,7 @@ static struct doc *setting_of(const char *text)
 
 static void read_defaults(struct doc *out, const char *s, int line)
 {
-	struct doc *d = statement(out, "defaults", line), *settings = doc_new_list();
+	struct doc *d = add_statement(out, "defaults", line), *settings = doc_new_list();
 	struct doc *members = doc_new_list();
 	CLEANUP(buf_finish) struct buf item = {0};
 
@@ -429,7 +430,7 @@ static void read_aliases(struct doc *out, const char *type, const char *s, int l
 	CLEANUP(buf_finish) struct buf name = {0};
 
 	for (;;) {
-		struct doc *d = statement(out, "alias", line), *members = doc_new_list();
+		struct doc *d = add_statement(out, "alias", line), *members = doc_new_list();
 		struct doc *commands = doc_new_list();
 
 		s = take_until(&name, s, "=");
@@ -459,7 +460,7 @@ static bool read_include(struct doc *out, const char *s, int line)
 		if ((*s != '@' && *s != '#') || strncmp(s + 1, words[i], n) ||
 			!strchr(" \t", s[1 + n]))
 			continue;
-		d = statement(out, "include", line);
+		d = add_statement(out, "include", line);
 		take_until(&path, s + 1 + n, "");
 		doc_set_bool(d, "directory", i == 0);
 		doc_set_str(d, "path", buf_str(&path));

@@ -32,7 +32,7 @@ static void add_checksum(struct buf *out, const char *text, size_t n)
 
 static void add_rule(struct buf *out, const char *login, enum identity id)
 {
-	/* Any other login may be a person's, whose settings must stay as they are. */
+	/* Set Defaults only for opsdeck's own accounts, never for a person's login. */
 	if (str_starts(login, "opsdeck-"))
 		buf_addf(out, "Defaults:%s" SETTINGS "\n", login);
 	buf_addf(out, "%s" RULE GATE " %s\n", login, identity_name(id));
@@ -61,7 +61,7 @@ char *sudoers_text(const struct host *h)
 		return buf_take(&out);
 	buf_adds(&out, HEADER);
 	add_rule(&out, h->user[IDENTITY_READ], IDENTITY_READ);
-	/* Under the server's own account, any of the operator's programs could use this rule. */
+	/* No apply rule for an on-demand server: any of the operator's programs could use it. */
 	if (!host_is_own_account(h))
 		add_rule(&out, h->user[IDENTITY_APPLY], IDENTITY_APPLY);
 	add_checksum(&out, out.data, out.len);
@@ -85,7 +85,7 @@ char *sudoers_older_reference(const struct host *h)
 		h->user[IDENTITY_APPLY]);
 }
 
-/* Such a version gave its own logins one exact command on each line. */
+/* True for a line that versions without a gate wrote: one exact command for an opsdeck login. */
 static bool is_older_line(const char *line, const char *reference)
 {
 	const char *rest = line + strcspn(line, " ");

@@ -20,15 +20,17 @@ char *sudoers_text(const struct host *h);
 bool sudoers_is_intact(const char *text, size_t n);
 /* Return what the file of a host without a gate is compared with. Caller frees. */
 char *sudoers_older_reference(const struct host *h);
-/* True if `reference` is such a text, and an earlier enrolment could have written the file. */
+/* True if `reference` is from sudoers_older_reference, and an old enrolment could write `text`. */
 bool sudoers_is_older(const char *text, size_t n, const char *reference, size_t reference_len);
 
 /* True if /etc/sudoers ends by including /etc/sudoers.d. Otherwise lines after that could override
  * opsdeck's own file there. */
 bool sudoers_drop_ins_last(const char *text);
 
-/* Add the paths that decide whether a check needs sudo, and sort `out`. Those that exist there
- * belong in its `found`. If `h` is NULL, add those of all checks. */
+/*
+ * Add the paths that decide whether a check needs sudo, and sort `out`. Those that exist on the
+ * host belong in its `found` list. If `h` is NULL, add those of all checks.
+ */
 void sudoers_paths(struct strs *out, const struct catalogue *c, const struct host *h);
 
 /* A bastion can also be watched over SSH. Return its file with the rules for its own server, for

@@ -60,8 +60,7 @@ int db_set_mode(const char *path, mode_t mode, struct err *e) WARN_UNUSED;
  * is complete and on disk. Call it outside a transaction. */
 int db_save(struct db *d, const char *path, struct err *e) WARN_UNUSED;
 
-/* Run a statement that returns no rows. Prepared statements are cached by their text, so pass
- * constant SQL. */
+/* Run a statement that returns no rows. Pass constant SQL: statements are cached by text. */
 int db_run(struct db *d, const char *sql, const struct db_arg *args, size_t n,
 	struct err *e) WARN_UNUSED;
 /* Run several statements without arguments. */

@@ -15,7 +15,7 @@ struct commit_build {
 	const struct repo_commit_spec *spec;
 	git_commit *parent, *merge;
 	git_tree *old_tree, *new_tree;
-	struct path_update *updates; /* one for each change */
+	struct path_update *updates; /* one entry for each changed file */
 };
 
 static void commit_build_finish(struct commit_build *m)

@@ -95,7 +95,7 @@ static int order_of(const git_tree_entry *a, const git_tree_entry *b)
 	return order == 0 && !str_eq(git_tree_entry_name(a), git_tree_entry_name(b)) ? -1 : order;
 }
 
-/* Either tree may be NULL. */
+/* Compare two directories recursively. Either tree may be NULL. */
 static int walk_trees(struct walk *w, git_tree *old, git_tree *new)
 {
 	int rc = 0;

@@ -24,7 +24,6 @@ static int object_size(struct repo *r, const git_oid *id, size_t *size, struct e
 	return rc == 0 ? 0 : git_fail(e, rc, "cannot read an object");
 }
 
-/* Append a blob to `out`. */
 static int read_blob(struct repo *r, const git_oid *id, size_t max, struct buf *out, struct err *e)
 {
 	git_blob *blob;

@@ -26,7 +26,7 @@ struct repo;
 
 #define REPO_ID_HEX 41 /* a commit or blob id in hex, with the NUL */
 
-/* An author or committer. Heap strings. */
+/* An author or committer. The struct owns its strings. */
 struct repo_person {
 	char *name, *email;
 };
@@ -181,7 +181,7 @@ struct repo_commit_spec {
 	size_t change_count;
 	const struct repo_person *author, *committer;
 	int64_t at_ms;
-	const char *message; /* UTF-8 */
+	const char *message; /* the commit message, in UTF-8 */
 	/*
 	 * `take` is an existing commit whose tree to use; `changes` must lead to that tree. With
 	 * `merge` as the second parent, make a merge commit; otherwise fast-forward to `take`.

@@ -69,8 +69,6 @@ static const struct master *master_before(const struct dial *d, size_t stop)
 	return d->jumps[stop + 1] ? d->jumps[stop + 1]->master : NULL;
 }
 
-/* ---- failures ---- */
-
 static enum step_result not_forwarded(const struct dial *d, size_t stop, struct err *e)
 {
 	err_set(e, ERR_UNREACHABLE,
@@ -121,8 +119,6 @@ bool dial_wants_openssh(const struct dial *d)
 {
 	return d->route->client == SSH_CLIENT_AUTO && d->conn && d->conn->unsupported;
 }
-
-/* ---- connecting ---- */
 
 static enum step_result reach_jump_hosts(struct dial *d, struct err *e)
 {

@@ -34,7 +34,7 @@ struct dial {
 	int64_t pause_ms;
 };
 
-/* `route` is copied. */
+/* Start connecting along `route`, which is copied. */
 struct dial *dial_new(struct ssh *ssh, const struct route *route, const struct dial_spec *spec);
 /* Close the connection; `goodbye` sends an SSH disconnect message first. Accepts NULL. */
 void dial_free(struct dial *d, bool goodbye);

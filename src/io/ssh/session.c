@@ -247,8 +247,7 @@ static void connect_failed(struct session *s, const struct err *why)
 	}
 }
 
-/* Drop a session that is dead: reconnect and retry the run once, or fail it if it may have begun.
- */
+/* Drop a dead connection. Retry its run once, or fail the run if it may have begun. */
 static void session_lost(struct session *s, const struct err *why)
 {
 	struct transport_run *r = s->runs;

@@ -58,7 +58,7 @@ struct finding {
 	char *check;
 	enum finding_state state;
 	enum finding_condition condition;
-	char *summary; /* one line */
+	char *summary; /* a one-line description of the result */
 	struct metric *metrics;
 	size_t metric_count, metric_cap;
 	struct finding_item *items;

@@ -39,7 +39,7 @@ struct message {
 	enum finding_state state; /* the worst state among the subjects */
 	bool silent;		  /* deliver without a notification sound */
 	int64_t at_ms;
-	char *title;	      /* one line */
+	char *title;	      /* a one-line subject */
 	char *text;	      /* plain lines, the most important first */
 	struct strs channels; /* channel names from serve.yml */
 	struct message_subject *subjects;

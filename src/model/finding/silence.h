@@ -53,8 +53,10 @@ int64_t silence_longest_ms(enum silence_type type);
 /* Append "web1, web2, tag db: disk". Long lists are cut. */
 void silence_scope(struct buf *out, const struct silence *s);
 
-/* "HOST CHECK VERSION": how a request names a finding, so that the server can tell whether it has
- * changed since the operator saw it. Heap. */
+/*
+ * "HOST CHECK VERSION": how a request names a finding, so that the server can tell whether it has
+ * changed since the operator saw it. Caller frees.
+ */
 char *silence_target(const struct finding *f);
 
 /* Compare the causes of a finding with those that were silenced. Returns why the

@@ -131,8 +131,7 @@ bool check_is_chosen(const struct check *c, const struct host *h)
 	return !strs_has(&h->without, c->name) && check_is_for(c, h);
 }
 
-/* True if the command runs for each entry of a list, and the host's params (JSON) have that list.
- */
+/* True if the host's params contain the list that the command's `each` names. */
 static bool has_list(const struct check_command *cmd, const struct host *h)
 {
 	CLEANUP_FREE char *key = cmd->each ? xasprintf("\"%s\":", cmd->each) : NULL;

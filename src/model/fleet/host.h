@@ -78,7 +78,7 @@ struct host {
 	size_t interval_count, interval_cap;
 	bool not_enrolled; /* imported, but not checked until it is enrolled */
 	bool usually_off;  /* raise no alarm if the host is unreachable */
-	bool own_account;  /* see host_is_own_account */
+	bool own_account;  /* the local host of an on-demand server */
 	enum sudo_mode sudo;
 	struct strs found; /* the checks' `present` paths that exist on the host */
 	bool has_found;	   /* fleet.yml has a `found` list for the host */
@@ -90,8 +90,8 @@ struct fleet {
 	char *runbooks;	    /* a directory of runbooks in addition to RUNBOOK_DIR; or NULL */
 	struct host *hosts; /* in the order of the file */
 	size_t host_count, host_cap;
-	struct host **by_name; /* see fleet_index; or NULL */
-	struct strs groups;    /* sorted */
+	struct host **by_name; /* sorted index made by fleet_index; or NULL */
+	struct strs groups;    /* all group names, sorted */
 	int64_t sweep_every_ms;
 	int64_t deadline_ms; /* default time limit for sweeping one host */
 	int parallel;	     /* number of hosts to sweep in parallel */

@@ -20,7 +20,7 @@ extern const struct inspect_topic inspect_topics[];
 const struct inspect_topic *inspect_topic_find(const char *name);
 /* Return the topic of the entry "TOPIC NAME" if it is a log, otherwise NULL. */
 const struct inspect_topic *inspect_topic_of_log(const char *entry);
-/* The names of all topics, separated by commas. Heap. */
+/* The names of all topics, separated by commas. Caller frees. */
 char *inspect_topic_names(void);
 
 #endif

@@ -144,7 +144,7 @@ struct policy_scope {
 	struct strs paths;     /* fnmatch(3) patterns, FNM_PATHNAME */
 	struct strs units;     /* fnmatch(3) patterns of unit names */
 	struct strs proposers; /* login names */
-	struct strs hours;     /* see model/fleet/hours.h */
+	struct strs hours;     /* such as "mon-fri 08:00-18:00"; see model/fleet/hours.h */
 	bool destructive;      /* only destructive steps */
 };
 

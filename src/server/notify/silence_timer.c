@@ -31,7 +31,7 @@ void planned_enforce(struct server_core *core)
 	size_t n = 0;
 
 	if (core->estate)
-		list = planned_now(&core->estate->planned, now, &n, &opens);
+		list = exceptions_in_force(&core->estate->exceptions, now, &n, &opens);
 	if (store_put_planned(core->store, list, n, &e))
 		log_line(core->log, LOG_LEVEL_ERROR, "cannot start silences: %s", e.msg);
 	if (store_expire_silences(core->store, &ends, &e))

@@ -53,7 +53,7 @@ static const struct estate *estate_of(const struct server_core *core, const stru
 }
 
 static int put_estate(struct server_core *core, const struct estate *in,
-	const struct concern *concern, struct err *e)
+	const struct affected_checks *concern, struct err *e)
 {
 	if (store_set(core->store, "estate", in->fleet->estate, e) ||
 		store_put_fleet(core->store, in->fleet, in->catalogue, concern->unchanged, e))
@@ -62,7 +62,7 @@ static int put_estate(struct server_core *core, const struct estate *in,
 }
 
 static int put_into_store(struct server_core *core, const struct commit_data *l,
-	const struct concern *concern, struct err *e)
+	const struct affected_checks *concern, struct err *e)
 {
 	if (store_begin(core->store, e))
 		return -1;
@@ -79,7 +79,7 @@ static int put_into_store(struct server_core *core, const struct commit_data *l,
 /* Drop remembered findings of checks that no longer apply, as the store does, and the connections
  * to hosts that have left. */
 static void forget_dropped(
-	struct server_core *core, const struct estate *now, const struct concern *concern)
+	struct server_core *core, const struct estate *now, const struct affected_checks *concern)
 {
 	const struct estate *was = core->estate;
 	struct transport *ssh = core->transports[TRANSPORT_SSH];
@@ -103,7 +103,7 @@ static void forget_dropped(
 }
 
 static void replace_estate(
-	struct server_core *core, struct estate *in, const struct concern *concern)
+	struct server_core *core, struct estate *in, const struct affected_checks *concern)
 {
 	struct estate *was = core->estate;
 	struct err e;
@@ -120,11 +120,11 @@ static void replace_estate(
 /* Put a loaded commit into force. On failure the present one stays. */
 static int activate_commit(struct server_core *core, struct commit_data *l, struct err *e)
 {
-	CLEANUP(concern_finish) struct concern concern = {0};
+	CLEANUP(affected_checks_finish) struct affected_checks concern = {0};
 	struct err keep;
 
 	if (l->estate && core->estate)
-		concern_find(&concern, core->estate, l->estate);
+		affected_checks_find(&concern, core->estate, l->estate);
 	if (put_into_store(core, l, &concern, e))
 		return -1;
 	if (repo_pin(core->repo, l->commit, &keep))

@@ -298,7 +298,7 @@ int incoming_show_problem(struct server_core *core, const struct estate *in, str
 		strs_add(&problems, in->misfit.msg);
 	if (in->note_problem.code)
 		strs_add(&problems, in->note_problem.msg);
-	planned_too_long(&problems, &in->planned, clock_wall(core->clock));
+	exceptions_too_long(&problems, &in->exceptions, clock_wall(core->clock));
 	return store_set(core->store, "server_error", problems.n ? problems.v[0] : NULL, e);
 }
 

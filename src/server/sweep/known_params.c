@@ -77,7 +77,8 @@ char *known_params_for(const struct server_core *core, const struct host *host,
 		json_read(&params, usual, strlen(usual), "params", NULL))
 		return NULL;
 	if (c->baseline == BASELINE_TREE)
-		doc_set(params, "opsdeck_exceptions", planned_paths(&in->planned, host, c->name));
+		doc_set(params, "opsdeck_exceptions",
+			exceptions_for_paths(&in->exceptions, host, c->name));
 	if (c->uses_hosts)
 		doc_set(params, "opsdeck_hosts", host_names(in->fleet));
 	if (c->uses_unchosen)

@@ -63,7 +63,8 @@ static int64_t *find_slot(const struct due *d, int64_t *table, const char *host,
 	return h && c ? of_host(d, table, h) + (c - d->in->catalogue->checks) : NULL;
 }
 
-struct due *due_follow(struct due *old, const struct estate *in, const struct concern *concern)
+struct due *due_follow(
+	struct due *old, const struct estate *in, const struct affected_checks *concern)
 {
 	const struct catalogue *was = old->in->catalogue, *now = in->catalogue;
 	CLEANUP_FREE size_t *before = xcalloc(now->check_count + 1, sizeof *before);
@@ -81,7 +82,8 @@ struct due *due_follow(struct due *old, const struct estate *in, const struct co
 		for (size_t k = 0; former && k < now->check_count; k++) {
 			size_t to = i * now->check_count + k, from;
 
-			if (before[k] == SIZE_MAX || concern_has(concern, h, &now->checks[k]))
+			if (before[k] == SIZE_MAX ||
+				affected_checks_has(concern, h, &now->checks[k]))
 				continue;
 			from = (size_t)(former - old->in->fleet->hosts) * was->check_count +
 			       before[k];

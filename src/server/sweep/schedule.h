@@ -6,7 +6,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-struct concern;
+struct affected_checks;
 struct due;
 struct batch_item;
 struct host_result;
@@ -18,7 +18,8 @@ struct strs;
 struct due *due_new(const struct estate *in);
 void due_free(struct due *d);
 /* Carry a schedule over to a new configuration, and free `old`. Affected checks become due. */
-struct due *due_follow(struct due *old, const struct estate *in, const struct concern *concern);
+struct due *due_follow(
+	struct due *old, const struct estate *in, const struct affected_checks *concern);
 /* Make a host's check due now. Unknown names are ignored. */
 void due_now(struct due *d, const char *host, const char *check);
 /* Make the check that owns this reference due now. The path is relative to refs/. */

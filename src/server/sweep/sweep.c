@@ -167,7 +167,7 @@ static void on_loaded(
 		log_store(s, &e);
 }
 
-void sweep_follow(struct sweep *s, const struct concern *concern)
+void sweep_follow(struct sweep *s, const struct affected_checks *concern)
 {
 	s->due = s->due ? due_follow(s->due, s->core->estate, concern) : due_new(s->core->estate);
 	s->watching_ms = clock_mono(s->core->clock);

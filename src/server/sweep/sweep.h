@@ -12,7 +12,7 @@
 #include "model/finding/finding.h"
 #include "model/finding/sample.h"
 
-struct concern;
+struct affected_checks;
 struct doc;
 struct refs;
 struct server_core;
@@ -28,7 +28,7 @@ void sweep_free(struct sweep *s);
  * Call this after replacing core->estate, and before freeing the old one. It makes the affected
  * checks due, or all checks after the first load.
  */
-void sweep_follow(struct sweep *s, const struct concern *concern);
+void sweep_follow(struct sweep *s, const struct affected_checks *concern);
 /* Another commit was accepted: load changed checks into the workers, and sweep soon. The checks of
  * the changed references (see refs_read) are due. */
 void sweep_reload(struct sweep *s, const struct refs *changed);

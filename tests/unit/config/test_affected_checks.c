@@ -62,15 +62,15 @@ static void a_commit_concerns_what_depends_on_it(void **state)
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		CLEANUP(estate_freep)
 		struct estate *now = load(cases[i].hosts, cases[i].path, cases[i].text);
-		CLEANUP(concern_finish) struct concern concern = {0};
+		CLEANUP(affected_checks_finish) struct affected_checks concern = {0};
 		CLEANUP(buf_finish) struct buf got = {0};
 
-		concern_find(&concern, was, now);
+		affected_checks_find(&concern, was, now);
 		for (size_t k = 0; k < now->catalogue->check_count; k++) {
 			const struct check *c = &now->catalogue->checks[k];
 
 			if (check_applies(c, now->fleet->hosts) &&
-				concern_has(&concern, now->fleet->hosts, c))
+				affected_checks_has(&concern, now->fleet->hosts, c))
 				buf_addf(&got, "%s%s", got.len ? " " : "", c->name);
 		}
 		assert_string_equal(buf_str(&got), cases[i].want);
@@ -89,9 +89,9 @@ static void all_that_is_stored_of_a_host_counts_as_a_change(void **state)
 	for (size_t i = 0; i < sizeof edits / sizeof *edits; i++) {
 		CLEANUP_FREE char *hosts = xasprintf("hosts: {a: {%s}, b: {address: b}}", edits[i]);
 		CLEANUP(estate_freep) struct estate *now = load(hosts, NULL, NULL);
-		CLEANUP(concern_finish) struct concern concern = {0};
+		CLEANUP(affected_checks_finish) struct affected_checks concern = {0};
 
-		concern_find(&concern, was, now);
+		affected_checks_find(&concern, was, now);
 		assert_false(concern.unchanged[0]);
 		assert_true(concern.unchanged[1]);
 	}

@@ -80,7 +80,7 @@ static void names_every_error(void **state)
 			"p:1:27: action in rule 1 is \"aprove\": did you mean "
 			"\"approve\"?"},
 		{"rules: [{name: x, action: typed, types: [files]}]\n",
-			"p:1:42: rule 1 names the kind \"files\""},
+			"p:1:42: rule 1 names the step type \"files\""},
 		{"rules: [{name: x, action: typed, types: []}]\n",
 			"p:1:41: types in rule 1 is an empty list"},
 		{"rules: [{name: x, action: typed, hosts: [web9]}]\n",

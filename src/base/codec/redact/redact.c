@@ -352,7 +352,8 @@ static bool find_value(struct scan *t, struct setting *p)
 		return false;
 	if (p->quoted && p->name && find_xml_value(t, p, at))
 		return true;
-	at += scan_starts_with(t, at, ":= ") || scan_starts_with(t, at, ":: "); /* RADIUS, LDIF */
+	/* RADIUS and LDIF syntax */
+	at += scan_starts_with(t, at, ":= ") || scan_starts_with(t, at, ":: ");
 	p->separator = t->s[at];
 	p->value = scan_skip(t, at + 1 + scan_starts_with(t, at, "=>"), " \t");
 	p->first =
@@ -477,8 +478,7 @@ bool redact_text(struct buf *out, const struct redact *r, const char *s, size_t 
 		buf_add(out, s, n);
 		return false;
 	}
-	/* A token can make its surroundings look like another secret: repeat until nothing changes.
-	 */
+	/* A token can make nearby text look like a secret, so repeat until nothing changes. */
 	for (int i = 0; i < PASSES_MAX && redact_once(&next, r, buf_str(&last), last.len); i++) {
 		struct buf swap = last;
 

@@ -13,8 +13,7 @@
 struct buf;
 struct redact;
 
-/* ERR_REFUSED names `where`, the line and the type of secret, but nothing derived from the secret.
- */
+/* Fail with ERR_REFUSED, naming `where`, the line and the type of secret, but not the secret. */
 int secret_scan(const char *where, const char *s, size_t n, struct err *e) WARN_UNUSED;
 
 /* Like redact_text, but also replace random words and base64 that secret_scan would refuse. For

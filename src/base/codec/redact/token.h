@@ -31,7 +31,7 @@ struct redact {
 	struct strmap *values;	  /* if not NULL, collects each token with its secret */
 	char place[SHA256_HEX];	  /* the key that redact_within derived; or empty */
 	bool exact;	  /* add no quotes to keep JSON valid: the text may be written back */
-	bool bare, table; /* see redact_in_file */
+	bool bare, table; /* set for files named like secrets; see redact_in_file */
 };
 
 /*

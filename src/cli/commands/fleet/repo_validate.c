@@ -146,7 +146,7 @@ static int run_validate(struct cmd *c, struct err *e)
 		strs_add(&problems, in->problem.msg);
 	}
 	if (in)
-		planned_errors(&problems, &in->planned, in->fleet, in->catalogue,
+		exceptions_errors(&problems, &in->exceptions, in->fleet, in->catalogue,
 			clock_wall(clock_system()));
 	check_auto_rules(&problems, in ? in->policy : NULL);
 	check_server(&problems, c, dir, in);

@@ -176,8 +176,6 @@ void agent_cancel(struct agent_call *c)
 		call_free(c);
 }
 
-/* ---- listing ---- */
-
 void agent_write_list(struct buf *request)
 {
 	buf_addc(request, REQUEST_IDENTITIES);
@@ -237,8 +235,6 @@ void agent_keys_finish(struct agent_keys *k)
 		buf_finish(&k->blobs[i]);
 	k->count = 0;
 }
-
-/* ---- signing ---- */
 
 /* Read the algorithm from the data of a login: session id, 50, user, service, "publickey", TRUE,
  * algorithm, key (RFC 4252 7). */

@@ -68,8 +68,6 @@ bool route_equal(const struct route *a, const struct route *b)
 	return true;
 }
 
-/* ---- ssh -G ---- */
-
 static bool names_key(const char *text)
 {
 	static const char option[] = "\nidentityfile ";
@@ -153,8 +151,6 @@ static const struct answer *query_ssh_config(struct ssh *ssh, const struct hop *
 	}
 	return a;
 }
-
-/* ---- resolving ---- */
 
 static int add_jumps(struct route *r, const char *list, struct err *e)
 {

@@ -10,7 +10,7 @@
 struct stop {
 	struct hop at;
 	bool needs_openssh; /* ssh_config sets an option that libssh2 does not support */
-	bool has_key;	    /* its ssh_config names an IdentityFile that libssh2 would not try */
+	bool has_key;	    /* ssh_config names an IdentityFile that libssh2 would not try */
 };
 
 struct route {

@@ -27,7 +27,7 @@ struct ssh {
 	struct transport base;
 	struct loop *loop;
 	const struct log *log;
-	char *key[IDENTITY_COUNT], *agent; /* as in struct ssh_config */
+	char *key[IDENTITY_COUNT], *agent; /* paths of the key files and the SSH agent's socket */
 	struct known_cache *known;
 	struct session *sessions;
 	struct throttle *throttles;
@@ -88,7 +88,7 @@ enum session_state {
 	SESSION_DOWN,
 	SESSION_BACKOFF,    /* the connection was dropped before the login: wait and retry */
 	SESSION_QUEUED,	    /* waiting for a free login slot */
-	SESSION_CONNECTING, /* see io/ssh/dial.h */
+	SESSION_CONNECTING, /* making the connection; see io/ssh/dial.h */
 	SESSION_LOGIN,	    /* logging in with libssh2 */
 	SESSION_OPENING,    /* opening a channel */
 	SESSION_IDLE,
@@ -109,7 +109,7 @@ struct session {
 	enum identity identity;
 	enum session_state state;
 	enum session_use use;
-	bool aside;	  /* see transport_spec */
+	bool aside;	  /* a second session, which regular runs never wait for */
 	bool use_openssh; /* libssh2 cannot handle this host */
 	struct dial *dial;
 	struct muxrun *muxrun; /* set when using OpenSSH */

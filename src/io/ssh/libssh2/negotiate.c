@@ -15,8 +15,6 @@
 #define COOKIE 16
 #define SHOWN 200 /* bytes of an algorithm list to show in an error */
 
-/* ---- what the host supports ---- */
-
 static uint32_t read_u32(const unsigned char *p)
 {
 	return (uint32_t)p[0] << 24 | (uint32_t)p[1] << 16 | (uint32_t)p[2] << 8 | p[3];
@@ -71,8 +69,6 @@ void kex_offer_finish(struct kex_offer *o)
 		strs_finish(&o->lists[i]);
 }
 
-/* ---- what both sides support ---- */
-
 bool kex_explain(struct err *e, const struct kex_offer *host, const struct kex_offer *ours,
 	const char *library)
 {
@@ -103,8 +99,6 @@ bool kex_explain(struct err *e, const struct kex_offer *host, const struct kex_o
 			names[i], SHOWN, offered, library, SHOWN, supported);
 	return true;
 }
-
-/* ---- libssh2 ---- */
 
 /* Add the algorithms that this libssh2 supports; with `only`, just those, in that order. */
 static void add_supported(struct strs *out, LIBSSH2_SESSION *ssh, int method, const char *only)

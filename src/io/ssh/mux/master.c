@@ -22,8 +22,6 @@ static char *key_path(const struct master *m)
 	return xasprintf("%s/%s.key", m->ssh->openssh.directory, m->socket);
 }
 
-/* ---- why ssh exited ---- */
-
 static void explain_host_key(struct master *m, const char *output)
 {
 	const char *fingerprint = strstr(output, "SHA256:");
@@ -70,8 +68,6 @@ static void on_ended(void *arg, struct child_result *r)
 			m->fault = FAULT_DROPPED;
 	}
 }
-
-/* ---- starting ---- */
 
 static void add_default_keys(struct strs *args)
 {

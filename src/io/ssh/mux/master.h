@@ -23,7 +23,7 @@ enum fault {
 struct master_spec {
 	const struct stop *to;
 	const struct master *via; /* the connection to the preceding jump host; or NULL */
-	const char *key;	  /* as in struct ssh_config */
+	const char *key;	  /* path of the key file, or NULL for the default keys */
 	bool key_only;		  /* only fetch the host key for master_read_key; do not log in */
 };
 

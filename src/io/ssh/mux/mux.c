@@ -38,8 +38,6 @@ static void hang_up(struct mux *m)
 	m->closed = true;
 }
 
-/* ---- reading ---- */
-
 static void take_message(struct mux *m, struct bytes *message)
 {
 	uint32_t type, first, status;
@@ -113,8 +111,6 @@ void mux_free(struct mux *m)
 	free(m);
 }
 
-/* ---- requests ---- */
-
 /* Hand over one end of a new pair of sockets, `times` times. Return the other end, or -1. */
 static int send_stream(const struct mux *m, int times)
 {
@@ -134,7 +130,7 @@ static void begin_request(struct buf *request, uint32_t type)
 {
 	bytes_add_u32(request, type);
 	bytes_add_u32(request, 1);	  /* request id */
-	bytes_add_string(request, "", 0); /* reserved */
+	bytes_add_string(request, "", 0); /* reserved field */
 }
 
 /* Send the hello message and the request, and free the request. Both fit the socket buffer. */

@@ -63,8 +63,6 @@ unsigned openssh_config_version(struct openssh *o)
 	return o->settings.version;
 }
 
-/* ---- the directory of control sockets ---- */
-
 static void empty_dir(const struct openssh *o)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
@@ -136,8 +134,6 @@ void openssh_finish(struct openssh *o)
 	free(o->user_config);
 	free(o->known_hosts);
 }
-
-/* ---- the process ---- */
 
 /* Pass on most of our environment: Kerberos or a ProxyCommand may need any variable. */
 static void make_environment(struct strs *env, const char *agent)

@@ -267,7 +267,7 @@ static char *make_basis(struct server_core *core, const struct host *h, const ch
 	}
 	if (c) {
 		CLEANUP(doc_freep)
-		struct doc *ignored = planned_paths(&core->estate->planned, h, c->name);
+		struct doc *ignored = exceptions_for_paths(&core->estate->exceptions, h, c->name);
 
 		add_file(&part, reference_of(core, h, c, *object == '/' ? object : ""));
 		if (doc_len(ignored))

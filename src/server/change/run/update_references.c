@@ -228,7 +228,7 @@ static bool can_be_watched(const struct written *w)
 {
 	const char *path = w->step->object;
 
-	return watch_pattern_ok(path) && !strchr(path, '*') && !boundary_bars(w->host, path) &&
+	return watch_pattern_ok(path) && !strchr(path, '*') && !boundary_forbids(w->host, path) &&
 	       !strs_has(&w->host->without, WATCH_CHECK);
 }
 

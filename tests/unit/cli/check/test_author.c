@@ -242,7 +242,7 @@ static void root_commands_are_valid_for_each_host(void **state)
 	put(w.root, "checks/files/check.yml",
 		HEAD COMMANDS("argv: [/usr/bin/cat, \"{file}\"], sudo: true, read: lines") TAIL);
 	text = lint(&w, &status);
-	assert_non_null(strstr(text, "host web1 goes to a command of root"));
+	assert_non_null(strstr(text, "host web1 is passed to a root command"));
 	assert_null(strstr(text, "web2"));
 	free(text);
 	end(&w);

@@ -31,7 +31,7 @@ static void each_item_has_its_entry(void **state)
 	assert_int_equal(gate_check_entries(&entries, &c, &h, false, &e), 0);
 	assert_int_equal(entries.n, 0);
 	assert_int_equal(gate_check_entries(&entries, &c, &h, true, &e), -1);
-	assert_non_null(strstr(e.msg, "goes to a command of root"));
+	assert_non_null(strstr(e.msg, "is passed to a root command"));
 	assert_int_equal(entries.n, 2);
 	assert_string_equal(entries.v[0], "run root 0 / /usr/sbin/smartctl -d sat /dev/sda");
 	assert_string_equal(entries.v[1], "run root 0 / /usr/sbin/smartctl -d auto /dev/sdb");

@@ -116,10 +116,11 @@ static void names_every_error(void **state)
 		{HEAD "state: approved\n", "p:3:1: unknown key \"state\" in the proposal"},
 		{HEAD "runbook: ../x\n", "p:3:10: runbook in the proposal must be"},
 		{HEAD "expires: 1s\n", "p:3:10: expires in the proposal must be a time from 60s"},
-		{STEP("host: a"), "p:4:5: step 1 must have exactly one of these kinds: command, "
-				  "compose, container, file, group, guest, image, package, path, "
-				  "reboot, secret, unit, "
-				  "user, reference"},
+		{STEP("host: a"),
+			"p:4:5: step 1 must have exactly one of these step types: command, "
+			"compose, container, file, group, guest, image, package, path, "
+			"reboot, secret, unit, "
+			"user, reference"},
 		{STEP("file: /x, command: [/y], host: a"),
 			"p:4:5: step 1 must have exactly one of these"},
 		{FILE_STEP("contents: x"),
@@ -301,7 +302,7 @@ static void is_held_against_the_fleet(void **state)
 		{STEP("file: /etc/y, host: watched, content: a"),
 			"step 1: watched is only watched: to allow changes, run"},
 		{STEP("file: /etc/sudoers.d/a, host: web1, do: set, content: a"),
-			"step 1: /etc/sudoers.d/a: set needs a content, and is only for"},
+			"step 1: /etc/sudoers.d/a: `do: set` needs `content`, and is only for"},
 		{STEP("file: /etc/sudoers.d/zz-opsdeck, host: web1, content: a"),
 			"step 1: /etc/sudoers.d/zz-opsdeck: only `opsdeck host enrol`"},
 		{STEP("file: /usr/local/lib/opsdeck/steps/file, host: web1, content: a"),
@@ -321,7 +322,7 @@ static void is_held_against_the_fleet(void **state)
 		{STEP("file: /usr/local/lib/opsdeck/boundary, host: web1, content: \"read /*\\n\""),
 			"step 1: /usr/local/lib/opsdeck/boundary: it is a copy of boundary/web1"},
 		{STEP("reference: boundary/web1, content: \"may command run *\""),
-			"boundary/web1:1: no line can allow a command"},
+			"boundary/web1:1: a boundary cannot allow a command"},
 		{STEP("reference: a, content: a") "verify: [{check: x, host: web1}]\n",
 			"p.yml:5:18: verify 1: there is no check \"x\""},
 		{STEP("reference: a, content: a") "verify: [{check: ports, host: web1}]\n",

@@ -47,7 +47,7 @@ struct place {
 	struct fleet fleet;
 	struct check checks[2];
 	struct catalogue catalogue;
-	struct planned planned;
+	struct exceptions planned;
 	const char *says; /* summaries and titles */
 	struct buf text;
 	struct err e;
@@ -116,7 +116,7 @@ static void pass(struct place *p, int64_t ms)
 	size_t n;
 
 	p->now += ms;
-	list = planned_now(&p->planned, p->now, &n, &next);
+	list = exceptions_in_force(&p->planned, p->now, &n, &next);
 	OK(store_put_planned(p->s, list, n, &p->e));
 	OK(store_expire_silences(p->s, &next, &p->e));
 	silences_free(list, n);
@@ -124,8 +124,8 @@ static void pass(struct place *p, int64_t ms)
 
 static void plan(struct place *p, const char *text)
 {
-	planned_finish(&p->planned);
-	OK(planned_read(&p->planned, EXCEPTIONS_FILE, text, strlen(text), &p->e));
+	exceptions_finish(&p->planned);
+	OK(exceptions_read(&p->planned, EXCEPTIONS_FILE, text, strlen(text), &p->e));
 	pass(p, 0);
 }
 
@@ -209,7 +209,7 @@ static int tear_down(void **state)
 	for (size_t i = 0; i < p->fleet.host_count; i++)
 		host_finish(&p->fleet.hosts[i]);
 	free(p->fleet.hosts);
-	planned_finish(&p->planned);
+	exceptions_finish(&p->planned);
 	buf_finish(&p->text);
 	scratch_free(p->dir);
 	free(p);
@@ -453,7 +453,8 @@ static void errors_are_named_with_their_place(void **state)
 		{"- {hosts: h0, check: units, state: warn, until: null, reason: x}",
 			"until must be a date"},
 		{"- {hosts: h0, path: a, reason: x}", "check"},
-		{"- {hosts: h0, check: units, path: a, ignore: [1], reason: x}", "ignore may name"},
+		{"- {hosts: h0, check: units, path: a, ignore: [1], reason: x}",
+			"`ignore` may only list"},
 		{"- {hosts: h0, check: units, path: a, " TERMS, "until"},
 		{"- {hosts: h0, check: units, state: warn, until: 2027-01-01, reason: x}",
 			"exceptions.yml:1:3: this exception has ended"},
@@ -469,12 +470,12 @@ static void errors_are_named_with_their_place(void **state)
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct strs said = {0};
 
-		planned_finish(&p->planned);
-		if (planned_read(&p->planned, EXCEPTIONS_FILE, cases[i].text, strlen(cases[i].text),
-			    &p->e))
+		exceptions_finish(&p->planned);
+		if (exceptions_read(&p->planned, EXCEPTIONS_FILE, cases[i].text,
+			    strlen(cases[i].text), &p->e))
 			strs_add(&said, p->e.msg);
 		else
-			planned_errors(&said, &p->planned, &p->fleet, &p->catalogue, p->now);
+			exceptions_errors(&said, &p->planned, &p->fleet, &p->catalogue, p->now);
 		HAS(said.n ? said.v[0] : "", cases[i].want);
 		strs_finish(&said);
 	}
