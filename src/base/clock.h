@@ -27,7 +27,7 @@ void time_format(char out[TIME_RFC3339], int64_t ms);
 bool time_parse(const char *s, int64_t *ms);
 
 #define AGE_MAX 8
-/* "12s", "4m", "47h", "2d"; "now" below 1 s and for times in the future. */
+/* Format an age: "12s", "4m", "47h", "2d"; "now" below 1 s and for times in the future. */
 void age_format(char out[AGE_MAX], int64_t age_ms);
 /* Return the milliseconds until age_format gives another text. */
 int64_t age_next_change(int64_t age_ms);

@@ -86,7 +86,7 @@ static int read_problem(const struct load *l, const struct doc *d, struct silenc
 			"unreachable or crit");
 	if (s->state == FINDING_SUGGESTION && !s->items.n)
 		return load_err(l, load_place(d, "state"),
-			"an exception of suggestions must name its items");
+			"an exception with `state: suggestion` must name its items");
 	snprintf(midnight, sizeof midnight, "%.10sT00:00:00Z", until);
 	if (doc_get(d, "until") &&
 		!time_parse(strlen(until) == DATE_LEN ? midnight : until, &s->until_ms))

@@ -133,7 +133,7 @@ static int read_name(
 	return load_text(&r->l, d, what, &name, out);
 }
 
-/* "5/1d": at most five changes a day. */
+/* Parse a budget such as "5/1d": at most five changes a day. */
 static int read_budget(const struct policy_reader *r, const struct doc *d, const char *what,
 	const char *key, struct budget *out)
 {

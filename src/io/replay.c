@@ -53,7 +53,7 @@ static char *file_stem(const char *check, const char *command, const char *item)
 	return buf_take(&b);
 }
 
-/* `word` is what the .rc file holds. */
+/* Set the sample's status from `word`, the content of its .rc file. */
 static void read_status(struct sample *s, const char *word)
 {
 	long long exit_status = 0;

@@ -183,7 +183,7 @@ struct transition {
 	char *host, *check;
 	enum finding_state from, to;
 	char *summary;
-	char *cause; /* "P-12 applied", "dpkg", ...; or NULL */
+	char *cause; /* what caused it: "P-12 applied", "dpkg", ...; or NULL */
 };
 void transition_finish(struct transition *t);
 void transitions_free(struct transition *t, size_t n);

@@ -85,7 +85,7 @@ int doc_err(struct err *e, const char *name, const struct doc *at, const char *f
 int doc_key_err(struct err *e, const char *name, const struct doc *map, size_t i, const char *fmt,
 	...) __attribute__((format(printf, 5, 6)));
 
-/* "text", "a list", "a number": for messages. */
+/* Name a type for messages: "text", "a list", "a number". */
 const char *doc_type_name(enum doc_type k);
 
 /* Fail if d is not a map or has a key that is not in `known` (NULL-terminated). The error suggests

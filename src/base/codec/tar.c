@@ -117,7 +117,7 @@ static bool all_zero(const char *block)
 	return true;
 }
 
-/* False if the text is too long or holds a NUL. */
+/* Copy a name into `b`. Return false if it is too long or contains a NUL. */
 static bool set_text(struct buf *b, const char *s, size_t n)
 {
 	buf_reset(b);
@@ -206,7 +206,7 @@ static int pax_record(struct tar *t, struct extra *x, const char *key, size_t ke
 	return pax_attribute(t, key, keylen, value, n, e);
 }
 
-/* Records of the form "LENGTH KEY=VALUE\n". */
+/* Parse pax records of the form "LENGTH KEY=VALUE\n". */
 static int pax_records(struct tar *t, struct extra *x, const char *p, size_t n, struct err *e)
 {
 	while (n) {
@@ -288,7 +288,7 @@ static int take_type(const struct tar *t, const char *block, enum tar_type *out,
 		*out = TAR_FIFO;
 		return 0;
 	default:
-		return fail(t, e, "unsupported kind of entry (sparse, multi-volume, ...)");
+		return fail(t, e, "unsupported type of entry (sparse, multi-volume, ...)");
 	}
 }
 
@@ -323,7 +323,7 @@ static void step_over(struct tar *t, size_t size)
 
 /* Read an extended header. 'x', 'L' and 'K' describe the entry that follows; ignore 'g', which is
  * for all entries. Return 1 if it was one, 0 if the block is an ordinary entry. */
-static int extended(struct tar *t, const char *block, struct extra *x, struct err *e)
+static int read_extended_header(struct tar *t, const char *block, struct extra *x, struct err *e)
 {
 	const char *data = block + BLOCK;
 	char type = block[AT_TYPE];
@@ -365,8 +365,8 @@ static int take_numbers(const struct tar *t, const char *block, const struct ext
 	return 0;
 }
 
-static int entry(struct tar *t, const char *block, const struct extra *x, struct tar_entry *out,
-	struct err *e)
+static int read_entry(struct tar *t, const char *block, const struct extra *x,
+	struct tar_entry *out, struct err *e)
 {
 	size_t size = 0;
 
@@ -414,11 +414,11 @@ int tar_next(struct tar *t, struct tar_entry *out, struct err *e)
 			return fail(t, e, "not a tar header (its checksum is wrong)");
 		if (++t->entries > TAR_ENTRIES_MAX)
 			return fail(t, e, "too many entries");
-		got = extended(t, block, &x, e);
+		got = read_extended_header(t, block, &x, e);
 		if (got < 0)
 			return -1;
 		if (got)
 			continue;
-		return entry(t, block, &x, out, e);
+		return read_entry(t, block, &x, out, e);
 	}
 }

@@ -19,7 +19,7 @@ enum tar_type {
 	TAR_HARDLINK,
 	TAR_SYMLINK,
 	TAR_DIR,
-	TAR_DEVICE, /* character or block */
+	TAR_DEVICE, /* a character or block device */
 	TAR_FIFO,
 	TAR_TYPE_COUNT
 };
@@ -46,7 +46,7 @@ struct tar_entry {
 };
 
 struct tar {
-	const char *bytes; /* borrowed */
+	const char *bytes; /* the archive; borrowed */
 	size_t len, at;
 	size_t entries;
 	struct buf path, link, acl;

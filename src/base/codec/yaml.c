@@ -187,7 +187,7 @@ static const char *skip_digits(const char *s)
 	return s + strspn(s, "0123456789");
 }
 
-/* "0440" and "1_000" stay text. */
+/* Classify a word as integer, real or string. "0440" and "1_000" are strings. */
 static enum doc_type number_type(const char *s)
 {
 	const char *digits = s + (*s == '-');

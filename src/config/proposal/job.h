@@ -6,7 +6,7 @@
  *   salt HEX
  *   confirm 90 0                       missing if the job has no timer
  *   step file write /etc/motd          or "rollback ...": run it after the others were undone
- *   type SHA256-OF-THE-SCRIPT
+ *   kind SHA256-OF-THE-SCRIPT
  *   timeout 30
  *   undoes 2                           a rollback step runs only if this step of the job has begun
  *   state SHA256-OF-THE-STATE          missing if it is not bound

@@ -187,7 +187,7 @@ static char *word_of(const struct doc *v)
 	return strs_join(&items, ",");
 }
 
-/* `word` is the value of `key`, and may be NULL. */
+/* Validate a step's object or param. `word` is the value of `key`, and may be NULL. */
 static int check_word(struct proposal_reader *r, const struct doc *d, const char *what,
 	const char *key, const struct step_param *type, const char *word)
 {

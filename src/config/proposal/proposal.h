@@ -41,7 +41,7 @@ struct doc;
 struct finding;
 struct load;
 
-#define PROPOSAL_TIMEOUT_MS ((int64_t)30 * 1000) /* default for a verify entry */
+#define PROPOSAL_TIMEOUT_MS ((int64_t)30 * 1000) /* default timeout of a verify entry */
 #define PROPOSAL_TITLE_MAX 200			 /* in bytes */
 #define PROPOSAL_STEPS_MAX 64			 /* applies separately to `steps` and `rollback` */
 #define PROPOSAL_VERIFY_MAX 256

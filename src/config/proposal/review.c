@@ -142,7 +142,7 @@ static bool line_number(const struct doc *d, const char *key, int *out)
 	return n >= 0 && n <= INT_MAX && (!doc_get(d, key) || n > 0);
 }
 
-/* *in_step says whether only the lines of a step have come since the last heading. */
+/* Parse one review line. *in_step is true while the lines belong to the last heading's step. */
 static bool read_line(struct review *out, const struct doc *d, bool *in_step)
 {
 	const struct doc *text = doc_get(d, "text");

@@ -27,7 +27,7 @@ const char *review_value(const struct review_line *l);
 /* Add the lines of a diff, safe to show and with tabs and trailing blanks made visible. */
 void review_add_diff(struct review *v, const struct diff *d);
 
-/* [{"kind": "added", "old": 2, "new": 3, "text": "..."}, ...]; old and new are left out when 0,
+/* Convert to [{"kind": "added", "old": 2, "new": 3, "text": "..."}, ...]. Zero numbers are omitted,
  * and so are state, live and foldable unless they are set. Caller frees. */
 struct doc *review_to_doc(const struct review *v);
 /* Caller finishes with review_finish. After a failure (ERR_INPUT) it is empty. */

@@ -37,7 +37,7 @@ static struct doc *step_doc(const struct step *s, bool hide_secrets)
 
 	if (s->argv.n)
 		doc_set_strs(d, s->type, &s->argv);
-	/* "secret: db" would look like a password */
+	/* the secret scan refuses "secret: db" */
 	else if (hide_secrets && step_is(s, TYPE_SECRET))
 		doc_set_str(d, s->type, named);
 	else

@@ -79,7 +79,7 @@ static int check_may(const struct strs *w, const struct catalogue *c, struct err
 	return check_value(&k->object, w->v[WORD_OBJECT], e);
 }
 
-/* `w` is "inspect TOPIC,TOPIC... [PATTERN...]". */
+/* Validate the boundary line "inspect TOPIC,TOPIC... [PATTERN...]". */
 static int check_inspect(const struct strs *w, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs names = {0};

@@ -11,7 +11,7 @@
 
 struct doc;
 
-/* Returns a list of statements. Each has `line`, where it begins, and `type`:
+/* Returns a list of statements. Each has `line`, where it begins, and `kind`:
  *
  *   rule      users: [..], hosts: [..], commands: [..]
  *   defaults  scope (one of ":@!>", or ""), members: [..], settings: [{name, op, value}]

@@ -19,7 +19,7 @@ enum finding_state {
 	FINDING_CRIT,
 	FINDING_UNKNOWN,
 	FINDING_UNREACHABLE,
-	FINDING_EXCEPTED,   /* by an exception or `usually_off`; never set by a check */
+	FINDING_EXCEPTED,   /* accepted by an exception or `usually_off`; not set by checks */
 	FINDING_SUGGESTION, /* items only: a possible improvement; the finding stays ok */
 	FINDING_STATE_COUNT
 };
@@ -40,7 +40,7 @@ enum finding_condition {
 
 struct metric {
 	char *name;
-	char *unit; /* "bytes", "seconds", "ratio", "count", "celsius" */
+	char *unit; /* one of "bytes", "seconds", "ratio", "count", "celsius" */
 	double value;
 	double full; /* the value that means "full"; 0 = none */
 };

@@ -26,7 +26,7 @@ struct forecast {
 /* Compute a forecast from the last 14 days. It needs at least an hour of history. */
 struct forecast forecast_of(const struct series *s);
 
-/* "full in 12 days (9 to 20)", "not rising", or "" for FORECAST_NONE. */
+/* Format as "full in 12 days (9 to 20)", "not rising", or "" for FORECAST_NONE. */
 void forecast_text(char *out, size_t size, const struct forecast *f);
 
 /* Return how many seconds of history a sparkline should cover: an hour to a day. */

@@ -24,7 +24,7 @@ enum silence_type {
 
 #define SILENCE_FOREVER INT64_MAX /* until_ms of an exception without an end */
 #define SILENCE_REASON_MAX 400
-#define SILENCE_OK_MS ((int64_t)15 * 60000) /* a finding ok this long loses its silence */
+#define SILENCE_OK_MS ((int64_t)15 * 60000) /* a silence ends after 15 minutes of ok */
 
 struct silence_row {
 	const char *stored;	     /* in the store's column `type` */

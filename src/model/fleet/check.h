@@ -86,7 +86,7 @@ struct check {
 	int64_t every_ms;	  /* default interval; see check_every_ms */
 	int fail_after, recover_after; /* bad or good results in a row that change the state */
 	struct patience verify;	       /* default times for verifying a change */
-	char *verifies; /* pattern of the steps ("TYPE VERB OBJECT") that it verifies; or NULL */
+	char *verifies; /* pattern of the steps ("TYPE VERB OBJECT") that this check verifies */
 	char *view;	/* the table that lists the check's items; or NULL */
 	struct columns columns;
 	char *steps; /* steps that can be proposed for an item, as JSON; or NULL */

@@ -25,7 +25,7 @@
 #define TYPE_COMMAND "command"
 #define TYPE_SECRET "secret"
 #define TYPE_REFERENCE "reference"
-#define EDITED_NONE "none" /* step.edited of a reference that must not exist yet */
+#define EDITED_NONE "none" /* value of step.edited if the file must not exist yet */
 
 struct step {
 	char *type, *verb;

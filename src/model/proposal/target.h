@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* Empty for a reference step. */
+/* All members are empty for a step that only changes the ops repo. */
 struct target {
 	char *host, *object;
 	char *state;	 /* lines of "KEY VALUE" in ASCII; may be NULL if there are none */

@@ -91,7 +91,7 @@ static size_t skip_key_prefix(const struct scan *t)
 
 /* ---- URLs ---- */
 
-/* scheme://user:SECRET@host (RFC 3986, 3.2.1). */
+/* Redact the password in scheme://user:SECRET@host (RFC 3986, 3.2.1). */
 static bool replace_url_password(struct scan *t, size_t host)
 {
 	size_t colon = 0, sign = 0;
@@ -236,7 +236,7 @@ size_t redact_vendor_token(const char *s, size_t n)
 	return 0;
 }
 
-/* "Authorization: Bearer SECRET" (RFC 9110, 11.4), but not "Basic Settings". */
+/* Redact "Authorization: Bearer SECRET" (RFC 9110, 11.4), but not "Basic Settings". */
 static bool replace_authorization(struct scan *t)
 {
 	static const char *const types[] = {"Bearer ", "bearer ", "Basic ", "Token ", "token ",
@@ -283,7 +283,7 @@ bool scan_form(struct scan *t)
 	return n || replace_prefixed(t) || (strchr("ABbTt", c) && replace_authorization(t));
 }
 
-/* HOST:PORT:DATABASE:USER:SECRET, as in .pgpass. */
+/* Redact HOST:PORT:DATABASE:USER:SECRET, as in .pgpass. */
 static void replace_pgpass(struct scan *t)
 {
 	size_t at = scan_run_end(t, t->at, "*._-");
@@ -331,7 +331,7 @@ static void replace_relay_login(struct scan *t)
 		scan_replace(t, at + 1, scan_line_end(t, at), "");
 }
 
-/* "MAILBOX => PIN,NAME" in Asterisk's voicemail.conf. */
+/* Redact "MAILBOX => PIN,NAME" in Asterisk's voicemail.conf. */
 static void replace_mailbox_pin(struct scan *t)
 {
 	size_t at = scan_skip(t, t->at, "0123456789"), end;

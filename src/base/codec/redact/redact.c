@@ -168,7 +168,7 @@ static void replace_value(struct scan *t, const struct setting *p)
 	/* A stray quote, as in a user name in a log, must not hide the rest of the line. */
 	if (in_quotes && !p->first && !p->quoted && to == scan_line_end(t, from))
 		to = scan_value_end(t, REACH_WORD, from);
-	/* A value ends with the string that holds it, as in {"prompt": "Password:", "tries": 3}. */
+	/* A value ends with the JSON string around it: {"prompt": "Password:", "tries": 3}. */
 	scan_advance(t, at);
 	if (t->line.in_string &&
 		(strchr("{[\"", t->s[t->line.text]) || scan_skip(t, from, " ,;)") > from) &&

@@ -170,7 +170,7 @@ static void damaged_archives_are_refused(void **state)
 		const char *data;
 		const char *message;
 	} cases[] = {
-		{'S', "", "tar archive, byte 0: unsupported kind of entry"},
+		{'S', "", "tar archive, byte 0: unsupported type of entry"},
 		{'x', "9 path=a", "tar archive, byte 0: a damaged pax record"},
 		{'x', "99999999 path=a\n", "tar archive, byte 0: a damaged pax record"},
 		{'x', "0 path=a\n", "tar archive, byte 0: a damaged pax record"},
