@@ -9,7 +9,6 @@
 #include <cmocka.h>
 
 #include "base/buf.h"
-#include ""
 #include "config/check/check.h"
 #include "config/fleet/fleet.h"
 #include "config/policy.h"
@@ -39,7 +38,7 @@ static void old_words_are_converted(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < COUNT(cases); i++) {
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		CLEANUP(buf_finish) struct buf text = {0};
 
 		buf_adds(&text, cases[i].old);
