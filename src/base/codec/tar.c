@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "base/hash.h"
+#include "base/strs.h"
 
 #define BLOCK ((size_t)512)
 
@@ -15,7 +15,6 @@ enum {
 	AT_UID = 108,
 	AT_GID = 116,
 	AT_SIZE = 124,
-	AT_MTIME = 136,
 	AT_SUM = 148,
 	AT_TYPE = 156,
 	AT_LINK = 157,
@@ -38,7 +37,7 @@ struct extra {
 	struct extra_number {
 		bool set;
 		int64_t value;
-	} size, uid, gid, mtime;
+	} size, uid, gid;
 };
 
 const char *tar_type_name(enum tar_type t)
@@ -51,15 +50,12 @@ void tar_init(struct tar *t, const void *bytes, size_t n)
 	*t = (struct tar){.bytes = bytes, .len = n};
 	buf_init(&t->path, TAR_PATH_MAX);
 	buf_init(&t->link, TAR_PATH_MAX);
-	buf_init(&t->acl, TAR_ACL_MAX);
 }
 
 void tar_finish(struct tar *t)
 {
 	buf_finish(&t->path);
 	buf_finish(&t->link);
-	buf_finish(&t->acl);
-	strs_finish(&t->xattrs);
 	*t = (struct tar){0};
 }
 
@@ -128,11 +124,8 @@ static bool set_text(struct buf *b, const char *s, size_t n)
 static bool decimal(const char *s, size_t n, int64_t *out)
 {
 	char text[32];
-	const char *dot = memchr(s, '.', n); /* drop fractions of a second */
 	long long v;
 
-	if (dot)
-		n = (size_t)(dot - s);
 	if (!n || n >= sizeof text)
 		return false;
 	memcpy(text, s, n);
@@ -148,43 +141,13 @@ static bool is_key(const char *key, size_t n, const char *want)
 	return strlen(want) == n && !memcmp(key, want, n);
 }
 
-/* What GNU tar and star write for --acls and --xattrs. */
-static int pax_attribute(
-	struct tar *t, const char *key, size_t keylen, const char *value, size_t n, struct err *e)
-{
-	static const char acl[] = "SCHILY.acl.access", prefix[] = "SCHILY.xattr.";
-	const char *name;
-	char hash[SHA256_HEX];
-	size_t len;
-
-	if (is_key(key, keylen, acl)) {
-		if (!set_text(&t->acl, value, n))
-			return fail(t, e, "an access control list that is too long");
-		for (char *c = t->acl.data; c && *c; c++)
-			if (*c == '\n')
-				*c = ',';
-		return 0;
-	}
-	if (keylen <= strlen(prefix) || memcmp(key, prefix, strlen(prefix)) != 0)
-		return 0;
-	name = key + strlen(prefix);
-	len = keylen - strlen(prefix);
-	if (is_key(name, len, "security.selinux") ||
-		(len > 7 && !memcmp(name, "system.", 7))) /* the ACL again */
-		return 0;
-	sha256_hex(hash, value, n);
-	strs_addf(&t->xattrs, "%.*s %s", (int)len, name, hash);
-	return 0;
-}
-
 static int pax_record(struct tar *t, struct extra *x, const char *key, size_t keylen,
 	const char *value, size_t n, struct err *e)
 {
 	const struct {
 		const char *key;
 		struct extra_number *to;
-	} numbers[] = {
-		{"size", &x->size}, {"uid", &x->uid}, {"gid", &x->gid}, {"mtime", &x->mtime}};
+	} numbers[] = {{"size", &x->size}, {"uid", &x->uid}, {"gid", &x->gid}};
 
 	if (keylen >= 10 && !memcmp(key, "GNU.sparse", 10))
 		return fail(t, e, "sparse files are not supported");
@@ -203,7 +166,7 @@ static int pax_record(struct tar *t, struct extra *x, const char *key, size_t ke
 		if (!decimal(value, n, &numbers[i].to->value))
 			return fail(t, e, "a pax record with an invalid number");
 	}
-	return pax_attribute(t, key, keylen, value, n, e);
+	return 0;
 }
 
 /* Parse pax records of the form "LENGTH KEY=VALUE\n". */
@@ -231,14 +194,6 @@ static int pax_records(struct tar *t, struct extra *x, const char *p, size_t n, 
 	return 0;
 }
 
-/* Text fields end with a NUL or at their full length. */
-static size_t field_len(const char *field, size_t max)
-{
-	const char *nul = memchr(field, '\0', max);
-
-	return nul ? (size_t)(nul - field) : max;
-}
-
 static int take_names(struct tar *t, const char *block, const struct extra *x, struct err *e)
 {
 	bool posix = !memcmp(block + AT_MAGIC, "ustar\0", 6);
@@ -246,14 +201,14 @@ static int take_names(struct tar *t, const char *block, const struct extra *x, s
 	if (!x->path) {
 		buf_reset(&t->path);
 		if (posix && block[AT_PREFIX]) {
-			buf_add(&t->path, block + AT_PREFIX, field_len(block + AT_PREFIX, 155));
+			buf_add(&t->path, block + AT_PREFIX, strnlen(block + AT_PREFIX, 155));
 			buf_addc(&t->path, '/');
 		}
-		buf_add(&t->path, block + AT_NAME, field_len(block + AT_NAME, 100));
+		buf_add(&t->path, block + AT_NAME, strnlen(block + AT_NAME, 100));
 	}
 	if (!x->link) {
 		buf_reset(&t->link);
-		buf_add(&t->link, block + AT_LINK, field_len(block + AT_LINK, 100));
+		buf_add(&t->link, block + AT_LINK, strnlen(block + AT_LINK, 100));
 	}
 	while (t->path.len > 1 && t->path.data[t->path.len - 1] == '/')
 		t->path.data[--t->path.len] = '\0';
@@ -262,7 +217,7 @@ static int take_names(struct tar *t, const char *block, const struct extra *x, s
 
 static int take_type(const struct tar *t, const char *block, enum tar_type *out, struct err *e)
 {
-	size_t n = field_len(block + AT_NAME, 100);
+	size_t n = strnlen(block + AT_NAME, 100);
 
 	switch (block[AT_TYPE]) {
 	case '0':
@@ -336,7 +291,7 @@ static int read_extended_header(struct tar *t, const char *block, struct extra *
 	if (type == 'x' && pax_records(t, x, data, size, e))
 		return -1;
 	if (type == 'L' || type == 'K') {
-		size_t n = field_len(data, size);
+		size_t n = strnlen(data, size);
 
 		if (!set_text(type == 'L' ? &t->path : &t->link, data, n))
 			return fail(t, e, "a name that is too long");
@@ -352,16 +307,13 @@ static int take_numbers(const struct tar *t, const char *block, const struct ext
 	int64_t mode;
 
 	if (!number(block + AT_MODE, 8, &mode) || !number(block + AT_UID, 8, &out->uid) ||
-		!number(block + AT_GID, 8, &out->gid) ||
-		!number(block + AT_MTIME, 12, &out->mtime_s))
+		!number(block + AT_GID, 8, &out->gid))
 		return fail(t, e, "a header field is not a number");
 	out->mode = (unsigned)mode & 07777u;
 	if (x->uid.set)
 		out->uid = x->uid.value;
 	if (x->gid.set)
 		out->gid = x->gid.value;
-	if (x->mtime.set)
-		out->mtime_s = x->mtime.value;
 	return 0;
 }
 
@@ -380,9 +332,6 @@ static int read_entry(struct tar *t, const char *block, const struct extra *x,
 	else if (take_size(t, block, x, &size, e))
 		return -1;
 	out->path = buf_str(&t->path);
-	out->acl = t->acl.len ? buf_str(&t->acl) : NULL;
-	strs_sort(&t->xattrs);
-	out->xattrs = &t->xattrs;
 	if (out->type == TAR_SYMLINK || out->type == TAR_HARDLINK)
 		out->link = buf_str(&t->link);
 	if (out->type == TAR_FILE) {
@@ -397,8 +346,6 @@ int tar_next(struct tar *t, struct tar_entry *out, struct err *e)
 {
 	struct extra x = {0};
 
-	buf_reset(&t->acl);
-	strs_finish(&t->xattrs);
 	for (;;) {
 		const char *block;
 		int got;

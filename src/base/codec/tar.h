@@ -12,7 +12,6 @@
 
 #include "base/buf.h"
 #include "base/err.h"
-#include "base/strs.h"
 
 enum tar_type {
 	TAR_FILE,
@@ -25,7 +24,6 @@ enum tar_type {
 };
 
 #define TAR_PATH_MAX 4096
-#define TAR_ACL_MAX 65536
 #define TAR_ENTRIES_MAX 100000
 
 /* All pointers are borrowed until the next tar_next or tar_finish. Paths may be hostile: check them
@@ -35,12 +33,7 @@ struct tar_entry {
 	enum tar_type type;
 	unsigned mode; /* 07777 */
 	int64_t uid, gid;
-	int64_t mtime_s;
 	const char *link; /* target of a symlink or hard link; or NULL */
-	const char *acl;  /* "user::rw-,user:max:r--,..."; NULL if the mode says all */
-	/* Its extended attributes, sorted: "NAME SHA256-OF-THE-VALUE". SELinux labels are left out:
-	 * the host's policy sets them. */
-	const struct strs *xattrs;
 	const char *data; /* TAR_FILE: `size` bytes inside the archive */
 	size_t size;
 };
@@ -49,8 +42,7 @@ struct tar {
 	const char *bytes; /* the archive; borrowed */
 	size_t len, at;
 	size_t entries;
-	struct buf path, link, acl;
-	struct strs xattrs;
+	struct buf path, link;
 };
 
 void tar_init(struct tar *t, const void *bytes, size_t n);

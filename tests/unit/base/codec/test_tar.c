@@ -73,17 +73,17 @@ static void reads_the_types(void **state)
 	static const struct {
 		const char *path, *link, *data;
 		enum tar_type type;
-		int64_t uid, mtime_s;
+		int64_t uid;
 	} expected[] = {
-		{"d", NULL, NULL, TAR_DIR, 1000, 1700000000},
-		{"d/f", NULL, "hello\n", TAR_FILE, 1000, 1700000000},
-		{"d/l", "../x", NULL, TAR_SYMLINK, 1000, 1700000000},
-		{"d/h", "d/f", NULL, TAR_HARDLINK, 1000, 1700000000},
-		{"p", NULL, NULL, TAR_FIFO, 1000, 1700000000},
-		{"null", NULL, NULL, TAR_DEVICE, 1000, 1700000000},
-		{"long/one", NULL, "x", TAR_FILE, 123456, 1700000001},
-		{"gnu/name", "gnu/link", NULL, TAR_SYMLINK, 1000, 1700000000},
-		{"plain", NULL, "", TAR_FILE, 1000, 1700000000},
+		{"d", NULL, NULL, TAR_DIR, 1000},
+		{"d/f", NULL, "hello\n", TAR_FILE, 1000},
+		{"d/l", "../x", NULL, TAR_SYMLINK, 1000},
+		{"d/h", "d/f", NULL, TAR_HARDLINK, 1000},
+		{"p", NULL, NULL, TAR_FIFO, 1000},
+		{"null", NULL, NULL, TAR_DEVICE, 1000},
+		{"long/one", NULL, "x", TAR_FILE, 123456},
+		{"gnu/name", "gnu/link", NULL, TAR_SYMLINK, 1000},
+		{"plain", NULL, "", TAR_FILE, 1000},
 	};
 	struct buf b = {0};
 	struct tar t;
@@ -113,7 +113,6 @@ static void reads_the_types(void **state)
 		assert_int_equal(entry.uid, expected[i].uid);
 		assert_int_equal(entry.gid, 4);
 		assert_int_equal(entry.mode, 0640);
-		assert_int_equal(entry.mtime_s, expected[i].mtime_s);
 		assert_int_equal(!entry.link, !expected[i].link);
 		if (entry.link)
 			assert_string_equal(entry.link, expected[i].link);
@@ -229,43 +228,11 @@ static void large_numbers_are_read(void **state)
 	(void)state;
 	add(&b, '0', "f", "", "", 0);
 	memcpy(b.data + 108, "\x80\0\0\0\x12\x34\x56\x78", 8);
-	memset(b.data + 136, 0xFF, 12); /* mtime -1 */
 	seal(b.data);
 	end(&b);
 	tar_init(&t, b.data, b.len);
 	assert_int_equal(tar_next(&t, &entry, &e), 1);
 	assert_int_equal(entry.uid, 0x12345678);
-	assert_int_equal(entry.mtime_s, -1);
-	tar_finish(&t);
-	buf_finish(&b);
-}
-
-static void acls_and_attributes_are_read(void **state)
-{
-	static const char pax[] = "48 SCHILY.acl.access=user::rw-\nuser:max:r--\n...\n"
-				  "26 SCHILY.xattr.user.b=x\n\n"
-				  "25 SCHILY.xattr.user.a=x\n"
-				  "37 SCHILY.xattr.security.selinux=abc\n"
-				  "45 SCHILY.xattr.system.posix_acl_access=abcd\n";
-	struct buf b = {0};
-	struct tar t;
-	struct tar_entry entry;
-	struct err e = {0};
-
-	(void)state;
-	add(&b, 'x', "PaxHeaders/f", "", pax, sizeof pax - 1);
-	add(&b, '0', "f", "", "", 0);
-	add(&b, '0', "g", "", "", 0);
-	tar_init(&t, b.data, b.len);
-	if (tar_next(&t, &entry, &e) != 1)
-		fail_msg("%s", e.msg);
-	assert_string_equal(entry.acl, "user::rw-,user:max:r--,...");
-	assert_int_equal(entry.xattrs->n, 2);
-	assert_true(str_starts(entry.xattrs->v[0], "user.a "));
-	assert_true(str_starts(entry.xattrs->v[1], "user.b "));
-	assert_int_equal(tar_next(&t, &entry, &e), 1);
-	assert_null(entry.acl);
-	assert_int_equal(entry.xattrs->n, 0);
 	tar_finish(&t);
 	buf_finish(&b);
 }
@@ -279,7 +246,6 @@ int main(void)
 		cmocka_unit_test(damaged_archives_are_refused),
 		cmocka_unit_test(a_wrong_checksum_is_no_tar),
 		cmocka_unit_test(large_numbers_are_read),
-		cmocka_unit_test(acls_and_attributes_are_read),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
