@@ -42,13 +42,6 @@ const char *report_remark(const struct finding *f, int64_t now_ms)
 	return f->host_silenced || f->silenced ? ", silenced" : "";
 }
 
-struct doc *report_json(const char *text)
-{
-	struct doc *d;
-
-	return text && json_read(&d, text, strlen(text), "store", NULL) == 0 ? d : NULL;
-}
-
 int report_fleet(struct fleet **out, struct reader *r, struct err *e)
 {
 	CLEANUP_FREE char *text = NULL;
@@ -154,7 +147,7 @@ static int add_proposals(struct buf *out, const struct report *r, const struct f
 			continue;
 		if (reader_proposal(r->reader, p->id, &row, e))
 			return -1;
-		source = report_json(row.source);
+		source = json_parse(row.source);
 		if (proposal_concerns(source, f, d)) {
 			report_proposal(out, &row);
 			++*shown;
@@ -290,7 +283,7 @@ static int add_context(struct buf *out, const struct report *r, const struct fin
 static int add_finding(
 	struct buf *out, const struct report *r, const struct finding *f, struct err *e)
 {
-	CLEANUP(doc_freep) struct doc *stored = report_json(f->diff);
+	CLEANUP(doc_freep) struct doc *stored = json_parse(f->diff);
 	CLEANUP(buf_finish) struct buf evidence = {0};
 	CLEANUP(diff_freep) struct diff *d = NULL;
 

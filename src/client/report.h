@@ -48,7 +48,5 @@ const char *report_remark(const struct finding *f, int64_t now_ms);
 /* Read the accepted fleet.yml. Free it with fleet_free. Fails with ERR_MISSING if no commit is
  * accepted yet. A failure leaves nothing to free. */
 int report_fleet(struct fleet **out, struct reader *r, struct err *e) WARN_UNUSED;
-/* Parse a JSON column of the store; NULL if it is NULL or damaged. The caller frees the result. */
-struct doc *report_json(const char *text);
 
 #endif

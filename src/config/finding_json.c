@@ -79,12 +79,9 @@ static struct doc *metrics_doc(const struct finding *f)
 
 static struct doc *parse_or_null(const char *json)
 {
-	struct doc *d;
-	struct err e;
+	struct doc *d = json_parse(json);
 
-	if (!json || json_read(&d, json, strlen(json), "value", &e))
-		return doc_new_null();
-	return d;
+	return d ? d : doc_new_null();
 }
 
 struct doc *finding_to_doc(const struct finding *f, bool whole)

@@ -21,13 +21,6 @@
 #define NAMED_MAX 3 /* objects named in a proposal's title */
 #define EDIT "edit"
 
-static struct doc *parse_json(const char *json)
-{
-	struct doc *d;
-
-	return !json || json_read(&d, json, strlen(json), "steps", NULL) ? NULL : d;
-}
-
 static void add_entry(struct app *a, const char *keys, const char *label, const char *help,
 	const struct doc *value)
 {
@@ -199,7 +192,7 @@ static void add_verify(struct doc *proposal, const struct snapshot *s, const cha
 
 static void offer_steps(const struct call *c, const struct snap_check *check)
 {
-	CLEANUP(doc_freep) struct doc *patterns = parse_json(check ? check->steps : NULL);
+	CLEANUP(doc_freep) struct doc *patterns = json_parse(check ? check->steps : NULL);
 
 	for (size_t i = 0; i < doc_len(patterns); i++) {
 		const struct doc *pattern = doc_at(patterns, i);
@@ -261,7 +254,7 @@ static void offer_edit(const struct call *c)
 
 static void on_choice(struct app *a, const char *value, const char *typed)
 {
-	CLEANUP(doc_freep) struct doc *proposal = parse_json(value), *number = parse_json(typed);
+	CLEANUP(doc_freep) struct doc *proposal = json_parse(value), *number = json_parse(typed);
 
 	if (str_eq(value, EDIT)) {
 		app_act(a, DO_EDIT);

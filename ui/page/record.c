@@ -393,18 +393,16 @@ static void add_sample(struct text *t, const struct sample *s)
 
 static void add_facts(struct text *t, const char *facts)
 {
-	struct doc *d = NULL;
+	CLEANUP(doc_freep) struct doc *d = json_parse(facts);
 	CLEANUP(buf_finish) struct buf pretty = {0};
-	struct err e;
 
-	if (!facts || json_read(&d, facts, strlen(facts), "facts", &e) < 0)
+	if (!d)
 		return;
 	json_write_pretty(&pretty, d);
 	text_last(t)->mark = true;
 	text_add(t, AS_HEAD, "── facts\n");
 	t->indent = 1;
 	doctext_plain(t, buf_str(&pretty), pretty.len);
-	doc_free(d);
 }
 
 static void build_raw(struct app *a, struct record_page *p, struct draw *d)

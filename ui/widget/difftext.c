@@ -318,15 +318,10 @@ void difftext_review(struct text *t, const struct review_line *from, size_t n, b
 struct diff *difftext_read(const struct finding *f)
 {
 	struct diff *diff;
-	struct doc *d;
-	struct err e;
 
-	if (!f->diff || f->condition == CONDITION_CHECKING ||
-		json_read(&d, f->diff, strlen(f->diff), "diff", &e) < 0)
+	if (f->condition == CONDITION_CHECKING)
 		return NULL;
-	if (diff_from_doc(&diff, d, &e) < 0)
-		diff = NULL;
-	doc_free(d);
+	diff = diff_from_json(f->diff);
 	if (diff)
 		diff_make_absolute(diff);
 	return diff;

@@ -14,6 +14,7 @@
 #include "base/names.h"
 #include "base/provenance.h"
 #include "base/codec/doc.h"
+#include "base/codec/json.h"
 
 /* The search for the shortest diff takes quadratic time on hostile input. It is skipped if the
  * parts of both texts from the first change to the last are larger than this together. */
@@ -355,6 +356,14 @@ int diff_from_doc(struct diff **out, const struct doc *d, struct err *e)
 	}
 	*out = diff;
 	return 0;
+}
+
+struct diff *diff_from_json(const char *json)
+{
+	CLEANUP(doc_freep) struct doc *d = json_parse(json);
+	struct diff *diff;
+
+	return diff_from_doc(&diff, d, NULL) ? NULL : diff;
 }
 
 void diff_make_absolute(struct diff *d)

@@ -64,6 +64,8 @@ void diff_make_absolute(struct diff *d);
  * The caller frees the result of both. diff_from_doc fails with ERR_INPUT and sets *out to NULL. */
 struct doc *diff_to_doc(const struct diff *d);
 int diff_from_doc(struct diff **out, const struct doc *d, struct err *e) WARN_UNUSED;
+/* Read the diff of a finding. Return NULL if `json` is NULL or invalid. Caller frees. */
+struct diff *diff_from_json(const char *json);
 
 /* Write the lines as "--- title", " same", "-old", "+new", "# note". The text is raw: pass it
  * through safe_lines before you show it. */

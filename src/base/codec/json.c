@@ -95,6 +95,15 @@ int json_read_foreign(struct doc **out, const char *s, size_t n, const char *nam
 	return read_with(out, s, n, READ_FLAGS, name, e);
 }
 
+struct doc *json_parse(const char *text)
+{
+	struct doc *d;
+
+	if (!text || json_read(&d, text, strlen(text), "", NULL))
+		return NULL;
+	return d;
+}
+
 static void write_escaped(struct buf *out, int32_t cp, const char *raw, size_t n)
 {
 	static const char *const shorts[] = {
@@ -240,6 +249,16 @@ static void write_value(struct buf *out, const struct doc *d, struct json_style 
 void json_write(struct buf *out, const struct doc *d)
 {
 	write_value(out, d, (struct json_style){0}, 0);
+}
+
+char *json_text(const struct doc *d)
+{
+	struct buf text = {0};
+
+	if (doc_type(d) == DOC_NULL)
+		return NULL;
+	json_write(&text, d);
+	return buf_take(&text);
 }
 
 void json_write_canonical(struct buf *out, const struct doc *d)

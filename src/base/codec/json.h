@@ -19,6 +19,8 @@ int json_read(
  * failures as for json_read. */
 int json_read_foreign(
 	struct doc **out, const char *s, size_t n, const char *name, struct err *e) WARN_UNUSED;
+/* Read JSON that opsdeck wrote itself. Return NULL if `text` is NULL or invalid. Caller frees. */
+struct doc *json_parse(const char *text);
 
 /* Write compact JSON on one line. Invalid UTF-8 becomes U+FFFD. */
 void json_write(struct buf *out, const struct doc *d);
@@ -28,5 +30,7 @@ void json_write_canonical(struct buf *out, const struct doc *d);
 void json_write_pretty(struct buf *out, const struct doc *d);
 /* Write one quoted JSON string. */
 void json_write_str(struct buf *out, const char *s, size_t n);
+/* Return the output of json_write, or NULL for a null value. Caller frees. */
+char *json_text(const struct doc *d);
 
 #endif

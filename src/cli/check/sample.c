@@ -14,17 +14,7 @@
 
 #define HOST "web1"
 
-static char *json_text(const struct doc *d)
-{
-	struct buf text = {0};
-
-	if (doc_type(d) == DOC_NULL)
-		return NULL;
-	json_write(&text, d);
-	return buf_take(&text);
-}
-
-/* Decode a sample's base64 output, ignoring white space. */
+/* Unlike base64_decode, allows line breaks. */
 static int decode_stdout(struct sample *s, const char *text, const char *name, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf plain = {0};

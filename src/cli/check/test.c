@@ -105,13 +105,11 @@ static struct doc *item_values_of(const struct finding *f)
 static struct doc *diff_of(const struct finding *f)
 {
 	struct doc *list = doc_new_list();
-	CLEANUP(doc_freep) struct doc *d = NULL;
-	CLEANUP(diff_freep) struct diff *diff = NULL;
+	CLEANUP(diff_freep) struct diff *diff = diff_from_json(f->diff);
 	CLEANUP(buf_finish) struct buf text = {0};
 	CLEANUP(strs_finish) struct strs lines = {0};
 
-	if (f->diff && !json_read(&d, f->diff, strlen(f->diff), "diff", NULL) &&
-		!diff_from_doc(&diff, d, NULL))
+	if (diff)
 		diff_unified(&text, diff);
 	strs_split(&lines, buf_str(&text), '\n');
 	for (size_t i = 0; i + 1 < lines.n; i++)

@@ -64,7 +64,6 @@ static void planned_finish(struct planner *t)
 static void plan_with(struct planner *t, const char *extra)
 {
 	CLEANUP(doc_freep) struct doc *params = check_host_params(t->h);
-	struct buf text = {0};
 
 	planned_finish(t);
 	t->planned = *t->h;
@@ -77,8 +76,7 @@ static void plan_with(struct planner *t, const char *extra)
 	for (size_t i = 0; i < doc_len(t->p->add_params); i++)
 		doc_set(params, doc_key(t->p->add_params, i),
 			doc_copy(doc_value(t->p->add_params, i)));
-	json_write(&text, params);
-	t->planned.params = buf_take(&text);
+	t->planned.params = json_text(params);
 }
 
 /* What the check's script has found: {PARAM: VALUE}. */
@@ -97,7 +95,7 @@ static bool is_set(const struct planner *t, const char *param)
 static void find_missing(struct strs *out, const struct planner *t, const struct check *c)
 {
 	CLEANUP(doc_freep)
-	struct doc *given = check_host_params(&t->planned), *declared = params_declared(c->params);
+	struct doc *given = check_host_params(&t->planned), *declared = json_parse(c->params);
 
 	params_missing(out, declared, given);
 }
@@ -240,7 +238,7 @@ static bool may_propose(const struct planner *t, const struct check *from, const
 	for (const struct check *c = t->c->checks; c && c < t->c->checks + t->c->check_count; c++) {
 		CLEANUP(doc_freep)
 		struct doc *all =
-			c->params && strstr(c->params, param) ? params_declared(c->params) : NULL;
+			c->params && strstr(c->params, param) ? json_parse(c->params) : NULL;
 
 		if (!doc_get(all, param))
 			continue;
@@ -379,7 +377,7 @@ static void drop_unused_params(struct planner *t)
 static void add_gap(struct planner *t, const struct check *c, const char *param)
 {
 	const struct doc *answer = doc_get(answers_for(t, c), param);
-	CLEANUP(doc_freep) struct doc *declared = params_declared(c->params);
+	CLEANUP(doc_freep) struct doc *declared = json_parse(c->params);
 	struct scan_gap *g;
 	const char *why = NULL;
 

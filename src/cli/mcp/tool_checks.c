@@ -51,7 +51,7 @@ static void add_hosts(struct call *c, const struct fleet *f, const struct snap_c
 	CLEANUP(buf_finish) struct buf on = {0};
 
 	for (const struct host *h = f->hosts; h && h < f->hosts + f->host_count; h++) {
-		CLEANUP(doc_freep) struct doc *given = report_json(h->params);
+		CLEANUP(doc_freep) struct doc *given = json_parse(h->params);
 
 		if (only && !str_eq(only, h->name))
 			continue;
@@ -90,7 +90,7 @@ static int run_checks(struct call *c, struct err *e)
 	provenance_operator(&c->out, k->title, "%s", k->name);
 	if (k->runbook)
 		provenance_own(&c->out, "runbook: read runbooks/%s.md", k->runbook);
-	declared = report_json(k->params);
+	declared = json_parse(k->params);
 	for (size_t i = 0; i < doc_len(declared); i++)
 		add_value(&c->out, "param", doc_key(declared, i), doc_value(declared, i));
 	add_hosts(c, fleet, k, declared);

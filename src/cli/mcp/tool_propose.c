@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/provenance.h"
 #include "base/codec/doc.h"
+#include "base/codec/json.h"
 #include "config/estate.h"
 #include "config/proposal/fold.h"
 #include "config/proposal/proposal.h"
@@ -316,7 +317,7 @@ static int add_proposal(struct call *c, const char *id, struct err *e)
 			report_time(row.p.expires_ms).text);
 	if (add_step_runs(c, id, e))
 		return -1;
-	review = doc_get_bool(c->args, "review", false) ? report_json(row.review) : NULL;
+	review = doc_get_bool(c->args, "review", false) ? json_parse(row.review) : NULL;
 	return review ? add_review(&c->out, review, e) : 0;
 }
 

@@ -76,7 +76,7 @@ static void define_checks(struct doc *definitions, const struct catalogue *all)
 	struct doc *params = doc_new_map(), *every = doc_new_map();
 
 	for (const struct check *c = all->checks; c && c < all->checks + all->check_count; c++) {
-		CLEANUP(doc_freep) struct doc *declared = params_declared(c->params);
+		CLEANUP(doc_freep) struct doc *declared = json_parse(c->params);
 		struct doc *time = doc_new_map();
 
 		strs_add(&checks, c->name);

@@ -216,17 +216,15 @@ static int expand_argument(
 
 struct doc *check_host_params(const struct host *h)
 {
-	struct doc *params;
+	struct doc *params = json_parse(h->params);
 
-	if (!h->params || json_read(&params, h->params, strlen(h->params), "params", NULL))
-		return doc_new_map();
-	return params;
+	return params ? params : doc_new_map();
 }
 
 static struct doc *command_params(const struct check_command *cmd, const struct host *h)
 {
 	CLEANUP(doc_freep)
-	struct doc *given = check_host_params(h), *declared = params_declared(cmd->params);
+	struct doc *given = check_host_params(h), *declared = json_parse(cmd->params);
 
 	return params_with_defaults(declared, given);
 }

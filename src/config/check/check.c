@@ -478,12 +478,10 @@ static int read_verify(struct check_reader *r, const struct doc *top)
 static int read_params(struct check_reader *r, const struct doc *top)
 {
 	const struct doc *declared = doc_get(top, "params");
-	struct buf text = {0};
 
 	if (!declared)
 		return 0;
-	json_write(&text, declared);
-	r->c->params = buf_take(&text);
+	r->c->params = json_text(declared);
 	return params_read(&r->l, declared);
 }
 

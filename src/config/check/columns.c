@@ -110,7 +110,6 @@ static bool has_own_view(const struct doc *columns)
 int columns_read(const struct load *l, const struct doc *top, struct check *c)
 {
 	const struct doc *columns, *steps;
-	struct buf json = {0};
 
 	if (load_name(l, top, "the check", "view", false, &c->view) ||
 		load_list(l, top, "the check", "columns", &columns) ||
@@ -130,9 +129,6 @@ int columns_read(const struct load *l, const struct doc *top, struct check *c)
 	for (size_t i = 0; i < doc_len(steps); i++)
 		if (read_step(l, doc_at(steps, i), c))
 			return -1;
-	if (steps) {
-		json_write(&json, steps);
-		c->steps = buf_take(&json);
-	}
+	c->steps = json_text(steps);
 	return 0;
 }

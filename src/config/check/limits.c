@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "base/mem.h"
+#include "base/codec/json.h"
 #include "config/check/params.h"
 
 /* Return the factor that converts a param's unit to that of a metric: ratio or seconds. */
@@ -24,9 +25,9 @@ static double factor_of(const char *unit)
 
 void check_limits_read(struct check_limits *out, const char *declared, const char *given)
 {
-	CLEANUP(doc_freep) struct doc *own = params_declared(given);
+	CLEANUP(doc_freep) struct doc *own = json_parse(given);
 
-	*out = (struct check_limits){.declared = params_declared(declared)};
+	*out = (struct check_limits){.declared = json_parse(declared)};
 	for (size_t i = 0; i < doc_len(out->declared); i++) {
 		const struct doc *d = doc_value(out->declared, i);
 		const char *name = doc_key(out->declared, i), *type = doc_get_str(d, "type", "");

@@ -254,13 +254,6 @@ int params_read(const struct load *l, const struct doc *declared)
 	return 0;
 }
 
-struct doc *params_declared(const char *json)
-{
-	struct doc *d;
-
-	return !json || json_read(&d, json, strlen(json), "params", NULL) ? NULL : d;
-}
-
 static int undeclared(const struct doc *declared, const char *name, const char *source, size_t line,
 	struct err *e)
 {
@@ -292,7 +285,7 @@ char *params_next_use(const char **at, const char *before)
 
 int params_check_uses(const char *text, const char *source, const char *json, struct err *e)
 {
-	CLEANUP(doc_freep) struct doc *declared = params_declared(json);
+	CLEANUP(doc_freep) struct doc *declared = json_parse(json);
 	CLEANUP(strs_finish) struct strs lines = {0};
 
 	strs_split(&lines, text, '\n');

@@ -14,8 +14,6 @@ extern const char *const params_keys[];
 
 /* Refuse faulty declarations, with the error in l->e. */
 int params_read(const struct load *l, const struct doc *declared) WARN_UNUSED;
-/* Parse the `params` of a check or command; NULL gives NULL. Caller frees. */
-struct doc *params_declared(const char *json);
 
 /* Return the next name that follows `before`, such as "$params.", in a program's text, and move *at
  * past it. Built-in names are skipped. The caller frees it. At the end, the result and *at are

@@ -7,6 +7,7 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
+#include "base/codec/json.h"
 #include "base/codec/yaml.h"
 #include "config/check/argv.h"
 #include "config/check/params.h"
@@ -285,7 +286,7 @@ static void read_catalogue(struct fit *t)
 	for (size_t i = 0; i < t->c->check_count; i++) {
 		CLEANUP(strs_finish) struct strs required = {0};
 
-		t->declared[i] = params_declared(t->c->checks[i].params);
+		t->declared[i] = json_parse(t->c->checks[i].params);
 		params_missing(&required, t->declared[i], NULL);
 		t->has_required[i] = required.n;
 		strs_copy(&t->tags, &t->c->checks[i].tags);

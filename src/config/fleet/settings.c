@@ -132,7 +132,6 @@ static int read_host(
 	size_t n;
 	CLEANUP_FREE struct settings_layer *layers = settings_layers(top, f, h, &n);
 	CLEANUP(doc_freep) struct doc *params = NULL;
-	struct buf text = {0};
 
 	for (size_t i = 0; i < n; i++)
 		if (read_layer(l, &layers[i], h))
@@ -143,8 +142,7 @@ static int read_host(
 		strs_add(&h->watch, h->scratch_dir);
 	}
 	doc_set_str(params, "name", h->name);
-	json_write(&text, params);
-	h->params = buf_take(&text);
+	h->params = json_text(params);
 	return 0;
 }
 

@@ -74,7 +74,6 @@ static void bound_diff(struct diff *d)
 
 static void take_diff(struct finding *out, struct verdict_list *l)
 {
-	struct buf text = {0};
 	CLEANUP(doc_freep) struct doc *d = NULL;
 
 	if (!l->diff)
@@ -83,8 +82,7 @@ static void take_diff(struct finding *out, struct verdict_list *l)
 	out->removed = l->diff->removed;
 	bound_diff(l->diff);
 	d = diff_to_doc(l->diff);
-	json_write(&text, d);
-	out->diff = buf_take(&text);
+	out->diff = json_text(d);
 }
 
 /* The rank of the worst verdict whose text must be in the summary; -1 if there is none. */

@@ -30,17 +30,7 @@ static char *short_subject(const char *s)
 	return xasprintf("%.*s... (%zu bytes)", (int)end, s, n);
 }
 
-static char *detail_text(const struct doc *detail)
-{
-	struct buf text = {0};
-
-	if (!detail)
-		return NULL;
-	json_write(&text, detail);
-	return buf_take(&text);
-}
-
-/* Complete and store an audit row. `subject` may be NULL. Frees `detail`. */
+/* subject may be NULL. Takes detail. */
 static int append_row(struct server_core *core, struct audit_row *row, const char *subject,
 	struct doc *detail, struct err *e)
 {
@@ -48,7 +38,7 @@ static int append_row(struct server_core *core, struct audit_row *row, const cha
 
 	row->at_ms = clock_wall(core->clock);
 	row->subject = short_subject(subject);
-	row->detail = detail_text(detail);
+	row->detail = json_text(detail);
 	rc = store_audit(core->store, row, e);
 	if (rc && e)
 		core->store_error = *e;

@@ -85,13 +85,12 @@ static void add_sent(
 /* Return the host's params whose names occur in the check's definition. */
 static struct doc *params_named(const struct host *h, const struct check *c)
 {
-	CLEANUP(doc_freep) struct doc *all = NULL;
+	CLEANUP(doc_freep) struct doc *all = json_parse(h->params);
 	struct doc *named = doc_new_map();
 
-	if (!json_read(&all, h->params, strlen(h->params), "params", NULL))
-		for (size_t i = 0; i < doc_len(all); i++)
-			if (strstr(c->body, doc_key(all, i)))
-				doc_set(named, doc_key(all, i), doc_copy(doc_value(all, i)));
+	for (size_t i = 0; i < doc_len(all); i++)
+		if (strstr(c->body, doc_key(all, i)))
+			doc_set(named, doc_key(all, i), doc_copy(doc_value(all, i)));
 	return named;
 }
 

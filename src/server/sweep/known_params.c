@@ -19,7 +19,6 @@ char *known_params(const struct server_core *core, const struct host *host, cons
 	CLEANUP(doc_freep) struct doc *params = check_host_params(host);
 	CLEANUP(strs_finish) struct strs logins = {0};
 	CLEANUP_FREE char *lost = lost_key_tokens(core, host->name);
-	struct buf out = {0};
 
 	for (int i = 0; i < IDENTITY_COUNT; i++)
 		strs_add(&logins, host->user[i]);
@@ -31,8 +30,7 @@ char *known_params(const struct server_core *core, const struct host *host, cons
 	if (lost)
 		doc_set_str(params, "opsdeck_lost", lost);
 	doc_set_str(params, "opsdeck_release", release);
-	json_write(&out, params);
-	return buf_take(&out);
+	return json_text(params);
 }
 
 static struct doc *unchosen_checks(const struct catalogue *all, const struct host *host)
@@ -71,7 +69,6 @@ char *known_params_for(const struct server_core *core, const struct host *host,
 {
 	const struct estate *in = core->estate;
 	CLEANUP(doc_freep) struct doc *params = NULL;
-	struct buf out = {0};
 
 	if (!in || !(c->uses_hosts || c->uses_unchosen || c->baseline == BASELINE_TREE) ||
 		json_read(&params, usual, strlen(usual), "params", NULL))
@@ -83,6 +80,5 @@ char *known_params_for(const struct server_core *core, const struct host *host,
 		doc_set(params, "opsdeck_hosts", host_names(in->fleet));
 	if (c->uses_unchosen)
 		doc_set(params, "opsdeck_unchosen", unchosen_checks(in->catalogue, host));
-	json_write(&out, params);
-	return buf_take(&out);
+	return json_text(params);
 }

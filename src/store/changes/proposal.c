@@ -70,22 +70,19 @@ void row_snap_proposal(struct db_rows *q, struct snap_proposal *out)
 
 static void from_json(const struct field_info *table, void *object, const char *text)
 {
-	CLEANUP(doc_freep) struct doc *d = NULL;
+	CLEANUP(doc_freep) struct doc *d = json_parse(text);
 
-	if (text && !json_read(&d, text, strlen(text), "the store", NULL))
-		fields_from_doc(table, object, d);
+	fields_from_doc(table, object, d);
 }
 
 /* Serialize a struct as JSON, or return NULL if it is empty. Caller frees. */
 static char *to_json(const struct field_info *table, const void *object)
 {
 	CLEANUP(doc_freep) struct doc *d = fields_to_doc(table, object);
-	struct buf json = {0};
 
 	if (!doc_len(d))
 		return NULL;
-	json_write(&json, d);
-	return buf_take(&json);
+	return json_text(d);
 }
 
 #define PROPOSAL_COLS SNAP_PROPOSAL_COLS ", proposer_uid, shown, verdict, decision, outcome"

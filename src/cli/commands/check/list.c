@@ -7,6 +7,7 @@
 #include "base/strs.h"
 #include "cli/common/common.h"
 #include "base/codec/doc.h"
+#include "base/codec/json.h"
 #include "base/codec/yaml.h"
 #include "cli/console/out.h"
 #include "config/check/params.h"
@@ -52,7 +53,7 @@ static void print_json(const struct snapshot *s)
 
 static void print_params(const char *json)
 {
-	CLEANUP(doc_freep) struct doc *all = params_declared(json);
+	CLEANUP(doc_freep) struct doc *all = json_parse(json);
 	struct out_table t = {.columns = 4, .heads = HEADS("PARAM", "TYPE", "DEFAULT", "MEANING")};
 
 	for (size_t i = 0; i < doc_len(all); i++) {

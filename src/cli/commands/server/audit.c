@@ -18,10 +18,9 @@
 
 static struct doc *row_to_doc(const struct audit_row *r)
 {
-	struct doc *d = doc_new_map(), *detail;
-	struct err e;
+	struct doc *d = doc_new_map(), *detail = json_parse(r->detail);
 
-	if (!r->detail || json_read(&detail, r->detail, strlen(r->detail), "the audit log", &e))
+	if (!detail)
 		detail = doc_new_map();
 	doc_set_int(d, "seq", r->seq);
 	doc_set_int(d, "at_ms", r->at_ms);

@@ -147,13 +147,11 @@ void drift_warn(struct strs *warnings, const struct server_core *core, const str
 /* Quote the diff in the failure message, because the rollback removes it from the host. */
 char *drift_explain(const struct finding *f, const struct check *check)
 {
-	CLEANUP(doc_freep) struct doc *doc = change_json(f->diff);
-	CLEANUP(diff_freep) struct diff *diff = NULL;
+	CLEANUP(diff_freep) struct diff *diff = diff_from_json(f->diff);
 	struct buf text = {0};
-	struct err e;
 
 	buf_adds(&text, f->summary ? f->summary : finding_state_name(f->state));
-	if (check->baseline == BASELINE_LINES && f->diff && !diff_from_doc(&diff, doc, &e)) {
+	if (check->baseline == BASELINE_LINES && diff) {
 		buf_adds(&text, "; if the change is meant to cause this, give the verify entry "
 				"`announce` with words of these lines");
 		quote_diff(&text, diff);

@@ -107,12 +107,9 @@ static int check_restores(struct server_core *core, const struct proposal *p, st
 /* Replace *column with the JSON text of `d`, and free `d`. */
 static void set_json(char **column, struct doc *d)
 {
-	struct buf json = {0};
-
-	json_write(&json, d);
-	doc_free(d);
 	free(*column);
-	*column = buf_take(&json);
+	*column = json_text(d);
+	doc_free(d);
 }
 
 struct doc *change_verdict_doc(const struct verdict *v)

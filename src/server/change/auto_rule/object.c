@@ -170,14 +170,10 @@ const char *auto_unfit(const struct server_core *core, const struct host *h, con
 
 static enum fault file_fault(const struct finding *f, const char *path)
 {
-	CLEANUP(doc_freep) struct doc *d = change_json(f->diff);
-	CLEANUP(diff_freep) struct diff *diff = NULL;
-	struct err e;
+	CLEANUP(diff_freep) struct diff *diff = diff_from_json(f->diff);
 	size_t files = 0;
 	bool found = false;
 
-	if (f->diff && diff_from_doc(&diff, d, &e))
-		diff = NULL;
 	for (size_t i = 0; diff && i < diff->line_count; i++) {
 		if (diff->lines[i].type != DIFF_FILE)
 			continue;

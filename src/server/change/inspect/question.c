@@ -55,11 +55,10 @@ static char *answer_path(const struct question *q)
 /* Convert `d` to JSON text, and free `d`. The caller frees the result. */
 static char *as_json(struct doc *d)
 {
-	struct buf json = {0};
+	char *json = json_text(d);
 
-	json_write(&json, d);
 	doc_free(d);
-	return buf_take(&json);
+	return json;
 }
 
 /* Write the answers to the question's file, each truncated to TEXT_MAX. */
@@ -485,7 +484,7 @@ static int read_question(struct doc **answers, struct question *q, struct err *e
 	q->row.p.question = true;
 	q->row.p.expires_ms = now + r->core->estate->policy->expires_default_ms;
 	q->row.proposer_uid = r->uid;
-	q->row.source = as_json(doc_copy(q->source));
+	q->row.source = json_text(q->source);
 	return 0;
 }
 

@@ -248,9 +248,7 @@ static void fill_row(struct proposal_row *row, const struct server_core *core,
 	int64_t lifetime =
 		p->expires_in_ms > 0 ? p->expires_in_ms : core->estate->policy->expires_default_ms;
 	CLEANUP(doc_freep) struct doc *source = proposal_to_doc(p, true);
-	struct buf json = {0};
 
-	json_write(&json, source);
 	*row = (struct proposal_row){
 		.p = {.title = xstrdup(p->title),
 			.runbook = xstrdup(p->runbook),
@@ -260,7 +258,7 @@ static void fill_row(struct proposal_row *row, const struct server_core *core,
 			.moved_ms = now,
 			.expires_ms = now + lifetime},
 		.reason = xstrdup(p->reason),
-		.source = buf_take(&json),
+		.source = json_text(source),
 	};
 	strs_copy(&row->p.hosts, &p->hosts);
 }

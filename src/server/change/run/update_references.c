@@ -382,12 +382,10 @@ static void take_lines(
 {
 	const struct finding *f = &c->answer.finding;
 	CLEANUP_FREE char *key = xasprintf("%s/%s", host, c->check->name), *text = NULL;
-	CLEANUP(doc_freep) struct doc *doc = change_json(f->diff);
-	CLEANUP(diff_freep) struct diff *d = NULL;
+	CLEANUP(diff_freep) struct diff *d = diff_from_json(f->diff);
 	CLEANUP(strs_finish) struct strs changes = {0};
-	struct err e;
 
-	if (!c->judged || (f->diff ? diff_from_doc(&d, doc, &e) : f->state == FINDING_UNKNOWN))
+	if (!c->judged || (f->diff ? !d : f->state == FINDING_UNKNOWN))
 		return;
 	for (size_t i = 0; d && i < d->line_count; i++) {
 		const struct diff_line *l = &d->lines[i];

@@ -168,28 +168,19 @@ int change_load(struct server_core *core, const char *id, struct change *out, st
 
 struct doc *change_json(const char *text)
 {
-	struct doc *d = NULL;
-	struct err e = {0};
+	struct doc *d = json_parse(text);
 
-	if (!text || json_read(&d, text, strlen(text), "the store", &e))
-		return doc_new_map();
-	return d;
+	return d ? d : doc_new_map();
 }
 
 struct diff *change_read_drift(struct server_core *core, const char *host, const char *check)
 {
-	struct diff *diff = NULL;
-	struct finding f = {0};
-	CLEANUP(doc_freep) struct doc *d = NULL;
+	CLEANUP(finding_finish) struct finding f = {0};
 	struct err e;
 
 	if (reader_finding(core->reader, host, check, &f, &e))
 		return NULL;
-	d = change_json(f.diff);
-	if (f.diff && diff_from_doc(&diff, d, &e))
-		diff = NULL;
-	finding_finish(&f);
-	return diff;
+	return diff_from_json(f.diff);
 }
 
 bool change_has_first_approval(const struct change *c)

@@ -69,16 +69,9 @@ char *document_write(const struct message *m, const char *estate, const struct r
 	return buf_take(&out);
 }
 
-static struct doc *parse_document(const char *json)
-{
-	struct doc *d;
-
-	return json_read(&d, json, strlen(json), "the outbox", NULL) ? NULL : d;
-}
-
 int64_t document_time(const char *json)
 {
-	CLEANUP(doc_freep) struct doc *d = parse_document(json);
+	CLEANUP(doc_freep) struct doc *d = json_parse(json);
 
 	return time_from_doc(d, "at");
 }
@@ -173,7 +166,7 @@ void documents_merge(struct strs *out, const struct strs *queue)
 	size_t count = 0;
 
 	for (size_t i = 0; i < queue->n; i++) {
-		CLEANUP(doc_freep) struct doc *d = parse_document(queue->v[i]);
+		CLEANUP(doc_freep) struct doc *d = json_parse(queue->v[i]);
 
 		if (str_eq(doc_get_str(d, "kind", ""), message_type_name(MESSAGE_BRIEFING))) {
 			briefing = queue->v[i];

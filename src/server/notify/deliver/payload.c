@@ -264,15 +264,13 @@ static void sign_request(struct http_request *r, const char *key, int64_t now_s)
 void payload_http(struct http_request *out, const struct payload_spec *spec)
 {
 	CLEANUP_FREE char *id = get_id(spec->message);
-	struct buf json = {0};
 	CLEANUP(doc_freep) struct doc *body = NULL;
 
 	*out = (struct http_request){0};
 	strs_add(&out->headers, "Content-Type: application/json");
 	strs_addf(&out->headers, "X-Opsdeck-Id: %s", id);
 	body = make_body(out, spec);
-	json_write(&json, body);
-	out->body = buf_take(&json);
+	out->body = json_text(body);
 	if (!out->url)
 		out->url = xstrdup(spec->to->url);
 	if (spec->type == CHANNEL_JSON && spec->to->token)
