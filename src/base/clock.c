@@ -63,9 +63,8 @@ int64_t clock_mono(const struct clock *c)
 	return c->mono_ms(c->arg);
 }
 
-/* Days from 1970-01-01 to the first day of a month in the Gregorian calendar; month 13 is the next
- * January. Years are counted from March, so that the leap day comes last. */
-static int64_t days_before(int year, int month)
+/* Years are counted from March, so that the leap day comes last. */
+int64_t days_before_month(int year, int month)
 {
 	int64_t months = (int64_t)(year + 400) * 12 + month - 3, y = months / 12, m = months % 12;
 
@@ -87,16 +86,16 @@ void time_format(char out[TIME_RFC3339], int64_t ms)
 	day = ms / DAY - (ms % DAY < 0);
 	rest = ms - day * DAY;
 	year = (int)(1970 + day / 366 - (day < 0));
-	while (year > 0 && days_before(year, 1) > day)
+	while (year > 0 && days_before_month(year, 1) > day)
 		year--;
-	while (days_before(year + 1, 1) <= day)
+	while (days_before_month(year + 1, 1) <= day)
 		year++;
-	while (days_before(year, month + 1) <= day)
+	while (days_before_month(year, month + 1) <= day)
 		month++;
 	memcpy(out, "YYYY-MM-DDThh:mm:ssZ", TIME_RFC3339);
 	put_digits(out, year, 4);
 	put_digits(out + 5, month, 2);
-	put_digits(out + 8, day - days_before(year, month) + 1, 2);
+	put_digits(out + 8, day - days_before_month(year, month) + 1, 2);
 	put_digits(out + 11, rest / HOUR, 2);
 	put_digits(out + 14, rest / MINUTE % 60, 2);
 	put_digits(out + 17, rest / SECOND % 60, 2);
@@ -131,9 +130,9 @@ static bool take_date(const char **s, int64_t *ms)
 	if (!take_digits(s, 4, &year) || !take_char(s, '-') || !take_digits(s, 2, &month) ||
 		!take_char(s, '-') || !take_digits(s, 2, &day))
 		return false;
-	*ms = (days_before(year, month) + day - 1) * DAY;
+	*ms = (days_before_month(year, month) + day - 1) * DAY;
 	return month >= 1 && month <= 12 && day >= 1 &&
-	       day <= days_before(year, month + 1) - days_before(year, month);
+	       day <= days_before_month(year, month + 1) - days_before_month(year, month);
 }
 
 static bool take_hour_minute(const char **s, int64_t *ms)

@@ -25,6 +25,8 @@ int64_t clock_mono(const struct clock *c);
 void time_format(char out[TIME_RFC3339], int64_t ms);
 /* Parse RFC 3339; false if s is invalid. */
 bool time_parse(const char *s, int64_t *ms);
+/* Return the days from 1970-01-01 to the first day of a month. Month 13 is the next January. */
+int64_t days_before_month(int year, int month);
 
 #define AGE_MAX 8
 /* Format an age: "12s", "4m", "47h", "2d"; "now" below 1 s and for times in the future. */

@@ -62,7 +62,7 @@ int file_read(struct buf *out, const char *path, size_t max, struct err *e)
 	return rc;
 }
 
-static int write_all(int fd, const char *p, size_t n)
+int file_write_all(int fd, const char *p, size_t n)
 {
 	while (n) {
 		ssize_t put = write(fd, p, n);
@@ -85,7 +85,7 @@ static int write_new(const char *path, const void *p, size_t n, mode_t mode, str
 	if (fd < 0)
 		return err_sys(e, errno, "cannot create %s", path);
 	/* open applies the umask, fchmod does not. */
-	if (write_all(fd, p, n) || fchmod(fd, mode) || fsync(fd))
+	if (file_write_all(fd, p, n) || fchmod(fd, mode) || fsync(fd))
 		rc = err_sys(e, errno, "cannot write %s", path);
 	if (close(fd) && !rc)
 		rc = err_sys(e, errno, "cannot write %s", path);
@@ -274,4 +274,9 @@ char *user_config_path(const char *name)
 bool path_is_within(const char *path, const char *top)
 {
 	return str_starts(path, top) && (!path[strlen(top)] || path[strlen(top)] == '/');
+}
+
+bool path_is_below(const char *path, const char *top)
+{
+	return top && str_starts(path, top) && path[strlen(top)] == '/';
 }

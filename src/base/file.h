@@ -21,6 +21,8 @@ int file_read_stdin(struct buf *out, size_t max, struct err *e) WARN_UNUSED;
  * fsync of the directory failed.
  */
 int file_write(const char *path, const void *p, size_t n, mode_t mode, struct err *e) WARN_UNUSED;
+/* Write all n bytes to a blocking descriptor. On failure, return -1 with errno set. */
+int file_write_all(int fd, const char *p, size_t n);
 bool file_exists(const char *path);
 bool file_is_dir(const char *path);
 /* Create a directory like mkdir -p. Parents already created remain after a failure. */
@@ -45,6 +47,8 @@ bool path_is_clean_absolute(const char *path);
 bool path_is_clean_relative(const char *path);
 /* True if the path is `top`, or lies below it. Both must be clean. */
 bool path_is_within(const char *path, const char *top);
+/* True if the path lies below `top`, and is not `top` itself. False if `top` is NULL. */
+bool path_is_below(const char *path, const char *top);
 /* True for a valid name of a host, check or group: [a-z0-9][a-z0-9._-]{0,63}. */
 bool name_is_valid(const char *name);
 

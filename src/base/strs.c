@@ -3,6 +3,7 @@
 #include "base/strs.h"
 
 #include <errno.h>
+#include <fnmatch.h>
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
@@ -87,6 +88,20 @@ bool strs_has(const struct strs *s, const char *text)
 		if (str_eq(s->v[i], text))
 			return true;
 	return false;
+}
+
+bool strs_match(const struct strs *patterns, const char *text, int flags)
+{
+	for (size_t i = 0; text && i < patterns->n; i++)
+		if (fnmatch(patterns->v[i], text, flags) == 0)
+			return true;
+	return false;
+}
+
+void strs_add_env(struct strs *env, const char *name)
+{
+	if (getenv(name))
+		strs_addf(env, "%s=%s", name, getenv(name));
 }
 
 static int by_bytes(const void *a, const void *b)

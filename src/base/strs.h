@@ -30,6 +30,10 @@ bool strs_has(const struct strs *s, const char *text);
 bool strs_overlap(const struct strs *a, const struct strs *b); /* true if they share an element */
 bool strs_equal(const struct strs *a, const struct strs *b);   /* the order must match too */
 void strs_sort(struct strs *s);				       /* sorts in byte order */
+/* True if `text` is not NULL and matches one of the patterns. The flags are for fnmatch(3). */
+bool strs_match(const struct strs *patterns, const char *text, int flags);
+/* Append "NAME=VALUE" if the variable is set in our own environment. */
+void strs_add_env(struct strs *env, const char *name);
 /* Append the parts of text. An empty text has none; "a,,b" has an empty one. */
 void strs_split(struct strs *s, const char *text, char sep);
 /* Return the elements with `sep` between them; caller frees. */

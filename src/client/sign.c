@@ -261,7 +261,7 @@ int sign_answer_to(enum request *request, struct doc *args, const struct doc *an
 {
 	const struct doc *offer = doc_get(answer, "sign");
 	struct scratch s = {.dir = "/tmp/opsdeck-sign-XXXXXX"};
-	CLEANUP(buf_finish) struct buf commit = {0}, base64 = {0};
+	CLEANUP(buf_finish) struct buf commit = {0};
 	int rc;
 
 	if (!offer) {
@@ -272,10 +272,8 @@ int sign_answer_to(enum request *request, struct doc *args, const struct doc *an
 		return err_sys(e, errno, "cannot create a directory in /tmp");
 	add_key(&s.key, doc_get_str(doc_get(args, "git"), "repo", NULL));
 	rc = sign_commit(&s, offer, &commit, e);
-	if (!rc) {
-		base64_encode(&base64, commit.data, commit.len);
-		doc_set_str(args, "signed", buf_str(&base64));
-	}
+	if (!rc)
+		doc_set(args, "signed", doc_new_base64(commit.data, commit.len));
 	dir_remove(s.dir);
 	strs_finish(&s.key);
 	return rc;

@@ -60,13 +60,7 @@ static int lock_start(int *fd, const char *state, struct err *e)
 	return 0;
 }
 
-static void add_env(struct strs *env, const char *name)
-{
-	const char *value = getenv(name);
-
-	if (value)
-		strs_addf(env, "%s=%s", name, value);
-}
+/* ---- the child ---- */
 
 /* Pass on only the variables that the server needs. */
 static void clean_env(struct strs *env)
@@ -76,17 +70,17 @@ static void clean_env(struct strs *env)
 	strs_add(env, "LC_ALL=C");
 	strs_add(env, "PATH=/usr/sbin:/usr/bin:/sbin:/bin");
 	if (getenv("HOME"))
-		add_env(env, "HOME");
+		strs_add_env(env, "HOME");
 	else if (pw)
 		strs_addf(env, "HOME=%s", pw->pw_dir);
 	if (pw) {
 		strs_addf(env, "USER=%s", pw->pw_name);
 		strs_addf(env, "LOGNAME=%s", pw->pw_name);
 	}
-	add_env(env, "TZ");
-	add_env(env, "SSH_AUTH_SOCK");
-	add_env(env, "XDG_CONFIG_HOME");
-	add_env(env, "OPSDECK_DATADIR");
+	strs_add_env(env, "TZ");
+	strs_add_env(env, "SSH_AUTH_SOCK");
+	strs_add_env(env, "XDG_CONFIG_HOME");
+	strs_add_env(env, "OPSDECK_DATADIR");
 }
 
 static void server_argv(struct strs *argv, const struct client_start *how)

@@ -241,9 +241,8 @@ struct silence *exceptions_in_force(
 
 static bool covers_host(const struct silence *s, const struct host *h)
 {
-	for (size_t i = 0; i < s->tags.n; i++)
-		if (strs_has(&h->tags, s->tags.v[i]))
-			return true;
+	if (strs_overlap(&s->tags, &h->tags))
+		return true;
 	return strs_has(&s->hosts, h->name);
 }
 

@@ -256,11 +256,6 @@ int manifest_read(struct manifest *out, const char *text, size_t n, const char *
 	return 0;
 }
 
-static bool is_below(const char *path, const char *directory)
-{
-	return str_starts(path, directory) && path[strlen(directory)] == '/';
-}
-
 int manifest_merge(struct buf *out, const struct manifest *old, const struct manifest *live,
 	const char *path, struct err *e)
 {
@@ -269,13 +264,13 @@ int manifest_merge(struct buf *out, const struct manifest *old, const struct man
 	int rc = 0;
 
 	for (size_t i = 0; taken && i < live->count; i++)
-		if (&live->entries[i] == taken || is_below(path, live->entries[i].path))
+		if (&live->entries[i] == taken || path_is_below(path, live->entries[i].path))
 			manifest_put(&merged, &live->entries[i]);
 	for (size_t i = 0; i < old->count; i++) {
 		const struct manifest_entry *at = &old->entries[i];
 
-		if ((is_below(path, at->path) && !str_eq(at->type, "dir")) ||
-			(is_below(at->path, path) && !(taken && str_eq(taken->type, "dir"))))
+		if ((path_is_below(path, at->path) && !str_eq(at->type, "dir")) ||
+			(path_is_below(at->path, path) && !(taken && str_eq(taken->type, "dir"))))
 			rc = err_set(e, ERR_CONFLICT, "adopt /%.200s first", at->path);
 		if (!str_eq(at->path, path))
 			manifest_put(&merged, at);

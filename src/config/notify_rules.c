@@ -53,20 +53,12 @@ static bool has_tag(const struct notify_rule *rule, const struct strs *tags)
 	return strs_overlap(&rule->tags, tags) || !rule->tags.n;
 }
 
-static bool text_matches(const struct strs *patterns, const char *text)
-{
-	for (size_t i = 0; text && i < patterns->n; i++)
-		if (fnmatch(patterns->v[i], text, 0) == 0)
-			return true;
-	return false;
-}
-
 static bool finding_text_matches(const struct strs *patterns, const struct finding *f)
 {
 	for (size_t i = 0; i < f->item_count; i++)
-		if (f->items[i].state == f->state && text_matches(patterns, f->items[i].text))
+		if (f->items[i].state == f->state && strs_match(patterns, f->items[i].text, 0))
 			return true;
-	return text_matches(patterns, f->summary);
+	return strs_match(patterns, f->summary, 0);
 }
 
 static bool rule_matches(const struct notify_rule *rule, const struct finding *f,

@@ -261,13 +261,10 @@ static struct silence *exception_for(struct silence_request *a, const char *chec
 	struct silence *s;
 
 	for (size_t i = 0; i < a->count; i++) {
-		bool same;
 
 		s = &a->list[i];
-		same = s->state == state && s->items.n == items->n && strs_has(&s->checks, check);
-		for (size_t k = 0; same && k < items->n; k++)
-			same = str_eq(s->items.v[k], items->v[k]);
-		if (same)
+		if (s->state == state && strs_has(&s->checks, check) &&
+			strs_equal(&s->items, items))
 			return s;
 	}
 	s = add_silence(a, check);

@@ -77,11 +77,9 @@ static struct doc *new_proposal(const char *path, const struct buf *text)
 {
 	struct doc *proposal = doc_new_map(), *steps = doc_new_list(), *step = doc_new_map();
 	CLEANUP_FREE char *title = xasprintf("Edit %.*s", PROPOSAL_TITLE_MAX - 5, path);
-	CLEANUP(buf_finish) struct buf encoded = {0};
 
-	base64_encode(&encoded, buf_str(text), text->len);
 	doc_set_str(step, "reference", path);
-	doc_set_str(step, "content_base64", buf_str(&encoded));
+	doc_set(step, "content_base64", doc_new_base64(buf_str(text), text->len));
 	doc_push(steps, step);
 	doc_set_str(proposal, "title", title);
 	doc_set_str(proposal, "reason", "Edited by hand in the cockpit.");

@@ -16,6 +16,7 @@
 #undef lines
 #undef columns
 
+#include "base/file.h"
 #include "base/mem.h"
 #include "ui/term/clipboard.h"
 #include "ui/term/term.h"
@@ -39,19 +40,8 @@ static struct real *real_of(struct terminal *t)
 /* Write directly to the terminal, for modes that terminfo does not know. */
 static void write_raw(const char *bytes)
 {
-	size_t n = strlen(bytes);
-
 	fflush(stdout);
-	while (n) {
-		ssize_t wrote = write(STDOUT_FILENO, bytes, n);
-
-		if (wrote < 0 && errno != EINTR)
-			return;
-		if (wrote > 0) {
-			bytes += wrote;
-			n -= (size_t)wrote;
-		}
-	}
+	file_write_all(STDOUT_FILENO, bytes, strlen(bytes));
 }
 
 /* Switch bracketed paste (xterm's mode 2004). Terminals that do not know it ignore it, if they use

@@ -8,6 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/buf.h"
+#include "base/hash.h"
 #include "base/mem.h"
 
 /* Maps with more keys get a hash index, so that hostile input cannot make look-ups quadratic. */
@@ -84,6 +86,14 @@ struct doc *doc_new_strn(const char *s, size_t n)
 	d->str = xmemdup(s, n);
 	d->len = n;
 	return d;
+}
+
+struct doc *doc_new_base64(const void *bytes, size_t n)
+{
+	CLEANUP(buf_finish) struct buf text = {.max = SIZE_MAX};
+
+	base64_encode(&text, bytes, n);
+	return doc_new_strn(buf_str(&text), text.len);
 }
 
 struct doc *doc_new_list(void)
@@ -353,6 +363,14 @@ bool doc_strs(struct strs *out, const struct doc *list)
 	return true;
 }
 
+bool doc_has_str(const struct doc *list, const char *s)
+{
+	for (size_t i = 0; i < doc_len(list); i++)
+		if (str_eq(doc_str(doc_at(list, i)), s))
+			return true;
+	return false;
+}
+
 int doc_line(const struct doc *d)
 {
 	return d ? d->line : 0;
@@ -514,11 +532,8 @@ int doc_only_keys(const struct doc *map, const char *name, const char *what,
 			doc_type_name(doc_type(map)));
 	for (size_t i = 0; i < doc_len(map); i++) {
 		const char *key = doc_key(map, i), *near;
-		size_t k = 0;
 
-		while (known[k] && strcmp(known[k], key))
-			k++;
-		if (known[k])
+		if (str_in(key, known))
 			continue;
 		near = doc_nearest(key, known);
 		if (near)

@@ -27,6 +27,7 @@ struct doc *doc_new_int(int64_t v);
 struct doc *doc_new_real(double v);
 struct doc *doc_new_str(const char *s); /* NULL gives a null value */
 struct doc *doc_new_strn(const char *s, size_t n);
+struct doc *doc_new_base64(const void *bytes, size_t n); /* a string that encodes the bytes */
 struct doc *doc_new_list(void);
 struct doc *doc_new_map(void);
 void doc_free(struct doc *d);
@@ -66,6 +67,7 @@ bool doc_get_bool(const struct doc *map, const char *key, bool otherwise);
 
 /* Append the strings of a list. Return false unless it is a list of strings only. */
 bool doc_strs(struct strs *out, const struct doc *list);
+bool doc_has_str(const struct doc *list, const char *s);
 
 /* Position in the text, from 1; 0 for a value that was not parsed. */
 int doc_line(const struct doc *d);

@@ -122,7 +122,6 @@ static struct doc *result_to_doc(const struct finding *f)
 {
 	struct doc *d = doc_new_map(), *facts = NULL;
 	CLEANUP(doc_freep) struct doc *columns = item_values_of(f);
-	char until[TIME_RFC3339];
 
 	doc_set_str(d, "state", finding_state_name(f->state));
 	if (f->condition != CONDITION_NONE)
@@ -138,10 +137,8 @@ static struct doc *result_to_doc(const struct finding *f)
 		doc_set(d, "metrics", metrics_of(f));
 	if (f->diff)
 		doc_set(d, "diff", diff_of(f));
-	if (f->valid_until_ms) {
-		time_format(until, f->valid_until_ms);
-		doc_set_str(d, "valid_until", until);
-	}
+	if (f->valid_until_ms)
+		doc_set(d, "valid_until", time_to_doc(f->valid_until_ms));
 	if (f->facts && !json_read(&facts, f->facts, strlen(f->facts), "facts", NULL))
 		doc_set(d, "facts", facts);
 	return d;

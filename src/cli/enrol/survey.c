@@ -135,8 +135,7 @@ static void take_note(struct enrol_host *h, const struct check *c, const char *l
 		(check_is_chosen(c, h->host) && !doc_get(h->found_params, c->name)))
 		return;
 	gap = xasprintf("%s: %.*s", c->name, NOTE_MAX, line + strlen("note "));
-	if (!strs_has(&h->gaps, gap))
-		strs_add(&h->gaps, gap);
+	strs_add_once(&h->gaps, gap);
 	strs_add(&h->explained, c->name);
 }
 
@@ -169,8 +168,7 @@ static void take_value(struct enrol_host *h, const struct check *c, const char *
 	} else if (words.n == 2 && str_eq(words.v[0], "watch")) {
 		strs_add(&h->found_watch, words.v[1]);
 	} else if (str_starts(line, "hint ") && is_hint(line)) {
-		if (!strs_has(&h->hints, line + strlen("hint ")))
-			strs_add(&h->hints, line + strlen("hint "));
+		strs_add_once(&h->hints, line + strlen("hint "));
 	} else if (words.n == 3 && str_eq(words.v[0], "param")) {
 		set_answer(h->found_params, c->name, words.v[1], make_value(words.v[2]), false);
 	} else if (words.n > 2 && str_eq(words.v[0], "item")) {

@@ -30,8 +30,7 @@ static int list_files(struct strs *out, const struct clone *c, struct err *e)
 	CLEANUP(strs_finish) struct strs notes = {0};
 
 	strs_split(out, "fleet.yml policy.yml notify.yml " EXCEPTIONS_FILE, ' ');
-	for (size_t i = 0; i < c->accepted->outdated.n; i++)
-		strs_add_once(out, c->accepted->outdated.v[i]);
+	strs_merge(out, &c->accepted->outdated);
 	if (repo_names(c->repo, c->head.tip, "memory", DIR_MAX, &notes, e))
 		return -1;
 	for (size_t i = 0; i < notes.n; i++)

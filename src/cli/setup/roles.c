@@ -84,15 +84,10 @@ static char *replace_roles(const char *text, const struct strs roles[ROLE_COUNT]
 
 static bool add_names(struct strs *to, const struct strs *names)
 {
-	bool added = false;
+	size_t before = to->n;
 
-	for (size_t i = 0; i < names->n; i++) {
-		if (strs_has(to, names->v[i]))
-			continue;
-		strs_add(to, names->v[i]);
-		added = true;
-	}
-	return added;
+	strs_merge(to, names);
+	return to->n > before;
 }
 
 static int check_roles(const struct strs roles[ROLE_COUNT], const char *path, struct err *e)

@@ -32,20 +32,12 @@ static const struct field_info plan_step_fields[] = {
 	{0},
 };
 
-static struct doc *bytes_doc(const char *p, size_t n)
-{
-	CLEANUP(buf_finish) struct buf b = {.max = (size_t)-1};
-
-	base64_encode(&b, p, n);
-	return doc_new_strn(buf_str(&b), b.len);
-}
-
 static struct doc *step_doc(const struct step *s)
 {
 	struct doc *d = fields_to_doc(plan_step_fields, s);
 
 	if (s->content)
-		doc_set(d, "content", bytes_doc(s->content, s->content_len));
+		doc_set(d, "content", doc_new_base64(s->content, s->content_len));
 	return d;
 }
 

@@ -25,8 +25,7 @@ static void set_content(struct doc *d, const struct step *s, bool hide)
 	} else if (file_is_text(s->content, s->content_len)) {
 		doc_set(d, "content", doc_new_strn(s->content, s->content_len));
 	} else {
-		base64_encode(&b, s->content, s->content_len);
-		doc_set(d, "content_base64", doc_new_strn(buf_str(&b), b.len));
+		doc_set(d, "content_base64", doc_new_base64(s->content, s->content_len));
 	}
 }
 

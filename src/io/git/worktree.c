@@ -94,21 +94,6 @@ bool worktree_has_file(struct repo *r, const char *path)
 	return type_at(r, path) == TYPE_FILE;
 }
 
-static int write_all(int fd, const char *p, size_t n)
-{
-	while (n > 0) {
-		ssize_t k = write(fd, p, n);
-
-		if (k < 0 && errno == EINTR)
-			continue;
-		if (k < 0)
-			return -1;
-		p += k;
-		n -= (size_t)k;
-	}
-	return fsync(fd);
-}
-
 #define TEMP_NAME ".opsdeck.new"
 
 /* Create the temporary file. For a symbolic link, `bytes` is its target. */
@@ -128,7 +113,7 @@ static int write_temp(int dir, const void *bytes, size_t n, git_filemode_t mode,
 		mode == GIT_FILEMODE_BLOB_EXECUTABLE ? 0777 : 0666);
 	if (fd < 0)
 		return err_sys(e, errno, "cannot write");
-	errnum = write_all(fd, bytes, n) == 0 ? 0 : errno;
+	errnum = file_write_all(fd, bytes, n) == 0 && fsync(fd) == 0 ? 0 : errno;
 	close(fd);
 	if (errnum == 0)
 		return 0;

@@ -24,20 +24,16 @@ bool except_ignores(const struct doc *x, const char *aspect)
 {
 	const struct doc *ignore = doc_get(x, "ignore");
 
-	for (size_t i = 0; i < doc_len(ignore); i++)
-		if (str_eq(doc_str(doc_at(ignore, i)), aspect))
-			return true;
+	if (doc_has_str(ignore, aspect))
+		return true;
 	return x && !ignore && !doc_get(x, "lines");
 }
 
 static bool is_ignored_line(const struct strs *patterns, const char *s, size_t n)
 {
 	CLEANUP_FREE char *line = xstrndup(s, n);
-	bool out = false;
 
-	for (size_t i = 0; !out && i < patterns->n; i++)
-		out = !fnmatch(patterns->v[i], line, 0);
-	return out;
+	return strs_match(patterns, line, 0);
 }
 
 void except_filter(struct buf *out, const struct doc *x, const char *s, size_t n)

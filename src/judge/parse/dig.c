@@ -384,10 +384,7 @@ static bool is_query(const struct doc *message)
 {
 	const struct doc *flags = doc_get(message, "flags");
 
-	for (size_t i = 0; i < doc_len(flags); i++)
-		if (str_eq(doc_str(doc_at(flags, i)), "qr"))
-			return false;
-	return flags != NULL;
+	return flags && !doc_has_str(flags, "qr");
 }
 
 static struct doc *without_queries(struct doc *messages)

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/clock.h"
 #include "base/strs.h"
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
@@ -19,21 +20,10 @@
 
 #define DAY 86400
 
-static int64_t days_before_month(int64_t year, int month)
-{
-	static const int before[] = {0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334};
-	bool leap = (year % 4 == 0 && year % 100 != 0) || year % 400 == 0;
-
-	return before[month - 1] + (leap && month > 2 ? 1 : 0);
-}
-
 /* Days since the epoch. */
 static int64_t day_number(int64_t year, int month, int day)
 {
-	int64_t y = year - 1;
-
-	return y * 365 + y / 4 - y / 100 + y / 400 - 719162 + days_before_month(year, month) + day -
-	       1;
+	return days_before_month((int)year, month) + day - 1;
 }
 
 /* Take exactly n digits, or nothing. */

@@ -121,10 +121,7 @@ static struct doc *parse_metric(struct line line)
 
 static bool is_wanted(const struct doc *names, const struct doc *metric)
 {
-	for (size_t i = 0; i < doc_len(names); i++)
-		if (str_eq(doc_str(doc_at(names, i)), doc_get_str(metric, "name", "")))
-			return true;
-	return !names;
+	return !names || doc_has_str(names, doc_get_str(metric, "name", ""));
 }
 
 /* Parse the text format of Prometheus and OpenMetrics. Timestamps and exemplars are ignored. */

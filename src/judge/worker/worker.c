@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "base/buf.h"
+#include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "judge/judge.h"
@@ -26,24 +27,9 @@ struct worker {
 	bool bad; /* invalid input, or the server no longer reads: exit */
 };
 
-static int write_all(const char *p, size_t n)
-{
-	while (n) {
-		ssize_t put = write(STDOUT_FILENO, p, n);
-
-		if (put < 0 && errno == EINTR)
-			continue;
-		if (put <= 0)
-			return -1;
-		p += put;
-		n -= (size_t)put;
-	}
-	return 0;
-}
-
 static void send_frame(struct worker *w, struct buf *frame)
 {
-	if (write_all(frame->data, frame->len))
+	if (file_write_all(STDOUT_FILENO, frame->data, frame->len))
 		w->bad = true;
 	buf_finish(frame);
 }

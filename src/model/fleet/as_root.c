@@ -267,23 +267,17 @@ bool sudo_word_ok(const char *word)
 	return true;
 }
 
-static bool is_below(const char *path, const char *directory)
-{
-	size_t n = strlen(directory);
+/* ---- files of the ops repo ---- */
 
-	return path && strncmp(path, directory, n) == 0 && (path[n] == '/' || path[n] == '\0');
-}
-
-/*
- * A reference is refs/HOST/CHECK, or for a tree refs/HOST/CHECK/PATH and MANIFEST. Restoring it
- * needs only a weak approval, so changing it counts as changing the file on the host.
- */
+/* A reference is refs/HOST/CHECK, or for a tree refs/HOST/CHECK/PATH and MANIFEST. What it says can
+ * be put on the host with a milder approval, so it needs that of the host's file itself. */
 const char *as_root_reference(const char *path)
 {
 	const char *check, *file;
 
-	if (str_eq(path, "policy.yml") || str_eq(path, "fleet.yml") || is_below(path, "checks") ||
-		is_below(path, "steps") || is_below(path, "boundary"))
+	if (str_eq(path, "policy.yml") || str_eq(path, "fleet.yml") ||
+		path_is_within(path, "checks") || path_is_within(path, "steps") ||
+		path_is_within(path, "boundary"))
 		return "it changes opsdeck's own rules";
 	/* The former names of exceptions.yml are still read: see config/upgrade.h. */
 	if (str_eq(path, "notify.yml") || str_eq(path, "waivers.yml") ||
@@ -296,7 +290,7 @@ const char *as_root_reference(const char *path)
 	check = strchr(path + strlen("refs/"), '/');
 	if (!check)
 		return NULL;
-	if (is_below(check + 1, "sudoers"))
+	if (path_is_within(check + 1, "sudoers"))
 		return "it changes a sudoers reference";
 	file = strchr(check + 1, '/');
 	if (str_eq(file, "/MANIFEST"))

@@ -167,10 +167,7 @@ void watch_list_change(struct buf *out, const char *old, const char *path, bool 
 
 bool watch_covers(const struct strs *patterns, const char *path)
 {
-	for (size_t i = 0; i < patterns->n; i++)
-		if (!fnmatch(patterns->v[i], path, FNM_PATHNAME | FNM_PERIOD | FNM_LEADING_DIR))
-			return true;
-	return false;
+	return strs_match(patterns, path, FNM_PATHNAME | FNM_PERIOD | FNM_LEADING_DIR);
 }
 
 void fleet_set_local_logins(struct fleet *f, const char *login)

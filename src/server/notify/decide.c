@@ -327,13 +327,8 @@ static int64_t due_time(const struct round *r, const struct problem *p, enum mes
 
 static bool same_group(const struct group *a, const struct group *b)
 {
-	const struct strs *x = &a->message.channels, *y = &b->message.channels;
-	bool same =
-		a->message.type == b->message.type && str_eq(a->check, b->check) && x->n == y->n;
-
-	for (size_t i = 0; same && i < x->n; i++)
-		same = str_eq(x->v[i], y->v[i]);
-	return same;
+	return a->message.type == b->message.type && str_eq(a->check, b->check) &&
+	       strs_equal(&a->message.channels, &b->message.channels);
 }
 
 /* A message goes out when the first of its problems is due. */

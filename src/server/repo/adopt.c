@@ -419,10 +419,9 @@ static bool wants_host(const struct doc *args, const struct host *h)
 {
 	const struct doc *hosts = doc_get(args, "hosts");
 
-	for (size_t i = 0; i < doc_len(hosts); i++)
-		if (str_eq(doc_str(doc_at(hosts, i)), h->name))
-			return true;
-	return !hosts && str_eq(doc_get_str(args, "host", h->name), h->name);
+	if (hosts)
+		return doc_has_str(hosts, h->name);
+	return str_eq(doc_get_str(args, "host", h->name), h->name);
 }
 
 static size_t plan_host(struct batch_item *item, const struct server_core *core,

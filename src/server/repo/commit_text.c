@@ -17,6 +17,7 @@
 #include "base/codec/redact/redact.h"
 #include "base/codec/redact/secret.h"
 #include "base/codec/yaml.h"
+#include "config/finding_json.h"
 #include "server/repo/record.h"
 
 #define SUBJECT_MAX 72
@@ -267,12 +268,8 @@ static struct doc *copy_without_secrets(const struct doc *d)
 
 static void set_time(struct doc *d, const char *key, int64_t ms)
 {
-	char text[TIME_RFC3339];
-
-	if (ms <= 0)
-		return;
-	time_format(text, ms);
-	doc_set_str(d, key, text);
+	if (ms > 0)
+		doc_set(d, key, time_to_doc(ms));
 }
 
 static void set_text(struct doc *d, const char *key, const char *value)

@@ -76,11 +76,7 @@ static bool find_remote(struct remote *m)
 	return m->name;
 }
 
-static void add_env(struct strs *env, const char *name)
-{
-	if (getenv(name))
-		strs_addf(env, "%s=%s", name, getenv(name));
-}
+/* ---- running git ---- */
 
 static void git_env(struct strs *env, const struct server_core *core)
 {
@@ -89,8 +85,8 @@ static void git_env(struct strs *env, const struct server_core *core)
 	strs_add(env, "LC_ALL=C");
 	strs_add(env, "PATH=/usr/sbin:/usr/bin:/sbin:/bin");
 	strs_add(env, "GIT_TERMINAL_PROMPT=0");
-	add_env(env, "HOME");
-	add_env(env, "XDG_CONFIG_HOME");
+	strs_add_env(env, "HOME");
+	strs_add_env(env, "XDG_CONFIG_HOME");
 	if (ssh_agents_current(core))
 		strs_addf(env, "SSH_AUTH_SOCK=%s", ssh_agents_current(core));
 	if (!core->config.deploy)

@@ -66,14 +66,6 @@ void signature_finish(struct signature *s)
 	*s = (struct signature){0};
 }
 
-static struct doc *base64(const struct buf *b)
-{
-	CLEANUP(buf_finish) struct buf text = {0};
-
-	base64_encode(&text, b->data, b->len);
-	return doc_new_str(buf_str(&text));
-}
-
 struct doc *signature_offer(
 	struct server_core *core, const struct repo_unsigned *u, int64_t at_ms, const char *audit)
 {
@@ -85,11 +77,11 @@ struct doc *signature_offer(
 	*o = (struct offer){.at_ms = at_ms, .audit = xstrdup(audit)};
 	sha256_hex(o->hash, u->commit.data, u->commit.len);
 	doc_set(sign, "commit", doc_new_strn(u->commit.data, u->commit.len));
-	doc_set(sign, "tree", base64(&u->tree));
+	doc_set(sign, "tree", doc_new_base64(u->tree.data, u->tree.len));
 	if (u->parent.len)
-		doc_push(parents, base64(&u->parent));
+		doc_push(parents, doc_new_base64(u->parent.data, u->parent.len));
 	if (u->merge.len)
-		doc_push(parents, base64(&u->merge));
+		doc_push(parents, doc_new_base64(u->merge.data, u->merge.len));
 	doc_set(sign, "parents", parents);
 	doc_set(answer, "sign", sign);
 	return answer;

@@ -9,16 +9,12 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/safe.h"
+#include "io/ssh/common/bytes.h"
 #include "io/ssh/libssh2/conn.h"
 
 #define KEXINIT 20
 #define COOKIE 16
 #define SHOWN 200 /* bytes of an algorithm list to show in an error */
-
-static uint32_t read_u32(const unsigned char *p)
-{
-	return (uint32_t)p[0] << 24 | (uint32_t)p[1] << 16 | (uint32_t)p[2] << 8 | p[3];
-}
 
 /* Return what follows the line that begins with "SSH-"; NULL if it is incomplete. */
 static const unsigned char *skip_banner(const unsigned char *p, const unsigned char *end)
@@ -40,25 +36,23 @@ bool kex_read(struct kex_offer *out, const void *bytes, size_t n)
 {
 	const unsigned char *end = (const unsigned char *)bytes + n;
 	const unsigned char *p = n ? skip_banner(bytes, end) : NULL;
-	uint32_t len;
+	struct bytes packet, names;
 
 	*out = (struct kex_offer){0};
-	/* Packet length, padding length, message number, cookie. */
-	if (!p || end - p < 4 + 1 + 1 + COOKIE)
+	if (!p || !bytes_string(&(struct bytes){p, (size_t)(end - p)}, &packet))
 		return false;
-	len = read_u32(p);
-	if (len > (size_t)(end - p) - 4 || len < 2 + COOKIE || p[5] != KEXINIT)
+	/* Skip the padding length, the message number and the cookie. */
+	if (packet.n < 2 + COOKIE || packet.p[1] != KEXINIT)
 		return false;
-	end = p + 4 + len;
-	p += 6 + COOKIE;
+	packet.p += 2 + COOKIE;
+	packet.n -= 2 + COOKIE;
 	for (int i = 0; i < KEX_CLASS_COUNT; i++) {
 		CLEANUP(buf_finish) struct buf list = {0};
 
-		if (end - p < 4 || (len = read_u32(p)) > (size_t)(end - p) - 4)
+		if (!bytes_string(&packet, &names))
 			return false;
-		safe_text(&list, (const char *)p + 4, len, SAFE_ASCII);
+		safe_text(&list, (const char *)names.p, names.n, SAFE_ASCII);
 		strs_split(&out->lists[i], buf_str(&list), ',');
-		p += 4 + len;
 	}
 	return true;
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/file.h"
 #include "base/hash.h"
 #include "base/mem.h"
 #include "server/change/auto_rule/auto_rule.h"
@@ -125,19 +126,15 @@ static bool logins_refer_to(const struct server_core *core, const struct host *h
 	return found;
 }
 
-static bool is_below(const char *path, const char *directory)
-{
-	return directory && str_starts(path, directory) && path[strlen(directory)] == '/';
-}
-
 /* The scratch directory that `opsdeck init` makes lies in the ops repo. */
 static bool is_our_file(const struct server_core *core, const struct host *h, const char *path)
 {
 	const struct server_paths *p = &core->paths;
-	bool in_scratch_dir = host_in_scratch_dir(h, path) && is_below(h->scratch_dir, p->repo);
+	bool in_scratch_dir =
+		host_in_scratch_dir(h, path) && path_is_below(h->scratch_dir, p->repo);
 
-	return is_below(path, p->state) || is_below(path, p->data) ||
-	       (is_below(path, p->repo) && !in_scratch_dir) || str_eq(path, p->config) ||
+	return path_is_below(path, p->state) || path_is_below(path, p->data) ||
+	       (path_is_below(path, p->repo) && !in_scratch_dir) || str_eq(path, p->config) ||
 	       str_eq(path, p->known_hosts);
 }
 

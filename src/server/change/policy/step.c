@@ -100,10 +100,7 @@ bool act_at(const struct proposal *p, size_t i, struct step *out)
 
 static bool matches_one(const struct strs *patterns, const char *text)
 {
-	for (size_t i = 0; i < patterns->n; i++)
-		if (text && !fnmatch(patterns->v[i], text, FNM_PATHNAME | FNM_PERIOD))
-			return true;
-	return false;
+	return strs_match(patterns, text, FNM_PATHNAME | FNM_PERIOD);
 }
 
 /* True if the patterns match exceptions.yml only by one of its former names. */

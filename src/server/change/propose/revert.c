@@ -65,15 +65,7 @@ struct revert {
 	size_t job_start;	  /* index in `steps` where the revert of the current job begins */
 };
 
-static void set_content(struct doc *step, const char *bytes, size_t n)
-{
-	CLEANUP(buf_finish) struct buf text = {0};
-
-	base64_encode(&text, bytes, n);
-	doc_set_str(step, "content_base64", buf_str(&text));
-}
-
-/* Restore owner, group and mode only if the step changed them; the boundary may not allow more. */
+/* Name only what the step may have changed, as a boundary need not allow more. */
 static void set_owner(struct doc *step, const struct step *s, const struct target *old)
 {
 	static const char *const names[] = {"owner", "group", "mode"};
@@ -117,7 +109,7 @@ static int add_file(struct revert *u, size_t i, const struct target *old, struct
 	if (file_exists(path) &&
 		!file_loses_secret(buf_str(&bytes), step_shows_file(s) ? s->content : NULL) &&
 		(step_shows_file(s) || step_removes(s))) {
-		set_content(step, buf_str(&bytes), bytes.len);
+		doc_set(step, "content_base64", doc_new_base64(buf_str(&bytes), bytes.len));
 	} else {
 		copy = xstrndup(id, MANIFEST_COPY_LEN);
 		doc_set_str(step, "copy", copy);
@@ -322,7 +314,7 @@ static int add_references(struct revert *u, struct err *e)
 		doc_push(u->steps, step = doc_new_map());
 		doc_set_str(step, "reference", v[i].path);
 		if (v[i].old)
-			set_content(step, v[i].old, v[i].old_len);
+			doc_set(step, "content_base64", doc_new_base64(v[i].old, v[i].old_len));
 		else
 			doc_set_str(step, "do", "remove");
 		rc = v[i].old_left_out || doc_len(u->steps) > PROPOSAL_STEPS_MAX

@@ -147,8 +147,7 @@ static void make_env(struct strs *env, const struct notify_channel *c)
 	strs_add(env, "LC_ALL=C.UTF-8");
 	strs_add(env, "PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
 	for (size_t i = 0; i < sizeof kept / sizeof *kept; i++)
-		if (getenv(kept[i]))
-			strs_addf(env, "%s=%s", kept[i], getenv(kept[i]));
+		strs_add_env(env, kept[i]);
 	if (c->secret)
 		strs_addf(env, "OPSDECK_SECRET_FILE=%s", c->secret);
 }
