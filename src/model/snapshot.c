@@ -31,7 +31,7 @@ static void check_clear(struct snap_check *c)
 	columns_finish(&c->columns);
 }
 
-static void proposal_clear(struct snap_proposal *p)
+void snap_proposal_finish(struct snap_proposal *p)
 {
 	free(p->id);
 	free(p->title);
@@ -55,7 +55,7 @@ const char *proposal_status(const struct snap_proposal *p)
 void snap_proposals_free(struct snap_proposal *p, size_t n)
 {
 	for (size_t i = 0; i < n; i++)
-		proposal_clear(&p[i]);
+		snap_proposal_finish(&p[i]);
 	free(p);
 }
 

@@ -63,6 +63,7 @@ struct snap_proposal {
 
 /* The state that users see, with its reason: "failed (rolled back)". A constant. */
 const char *proposal_status(const struct snap_proposal *p);
+void snap_proposal_finish(struct snap_proposal *p);
 void snap_proposals_free(struct snap_proposal *p, size_t n);
 
 /* A change whose commands began to run, whether or not it succeeded. */

@@ -9,6 +9,7 @@
 #include <stdint.h>
 
 #include "base/err.h"
+#include "base/mem.h"
 #include "io/db/db.h"
 #include "store/read.h"
 #include "store/write.h"
@@ -116,6 +117,27 @@ int read_excepted(struct db *d, struct finding *f, char **covered, struct err *e
 /* Append the first column of all rows to a list. */
 int read_strs(struct strs *out, struct db *d, const char *sql, const struct db_arg *args, size_t n,
 	struct err *e) WARN_UNUSED;
+/*
+ * Read all rows of a query into a new array, and end the query. `read_row` fills one element. On
+ * failure, `free_rows` releases the elements, the array is empty, and the result is -1.
+ */
+#define READ_ROWS(out, n, query, read_row, free_rows, e)                                           \
+	__extension__({                                                                            \
+		struct db_rows *rows_ = (query);                                                   \
+		size_t cap_ = 0;                                                                   \
+		int rc_;                                                                           \
+                                                                                                   \
+		*(out) = NULL;                                                                     \
+		*(n) = 0;                                                                          \
+		while (db_next(rows_, e))                                                          \
+			read_row(rows_, ARR_ADD(*(out), *(n), cap_));                              \
+		rc_ = db_end(rows_);                                                               \
+		if (rc_ != 0) {                                                                    \
+			free_rows(TAKE(*(out)), *(n));                                             \
+			*(n) = 0;                                                                  \
+		}                                                                                  \
+		rc_;                                                                               \
+	})
 
 /* The state named in a column; FINDING_UNKNOWN if this version does not know the name. */
 enum finding_state row_state(struct db_rows *q, int col);

@@ -97,22 +97,9 @@ static struct db_rows *query_rows(struct db *d, int64_t after, int64_t limit, st
 int reader_audit(struct reader *r, int64_t after, size_t limit, struct audit_row **out, size_t *n,
 	struct err *e)
 {
-	struct db_rows *q;
-	size_t cap = 0;
-	int rc;
+	struct db_rows *q = query_rows(reader_db(r, e), after, (int64_t)limit, e);
 
-	*out = NULL;
-	*n = 0;
-	q = query_rows(reader_db(r, e), after, (int64_t)limit, e);
-	while (db_next(q, e))
-		row_audit(q, ARR_ADD(*out, *n, cap));
-	rc = db_end(q);
-	if (rc != 0) {
-		audit_rows_free(*out, *n);
-		*out = NULL;
-		*n = 0;
-	}
-	return rc;
+	return READ_ROWS(out, n, q, row_audit, audit_rows_free, e);
 }
 
 int reader_audit_last(

@@ -120,34 +120,26 @@ int store_put_log(struct store *s, const struct commit_row *rows, size_t n, stru
 	return write_end(s, put_log(s, rows, n, e), e);
 }
 
+static void row_commit(struct db_rows *q, struct commit_row *out)
+{
+	*out = (struct commit_row){
+		.id = db_col_dup(q, 0),
+		.author = db_col_dup(q, 1),
+		.subject = db_col_dup(q, 2),
+		.body = db_col_dup(q, 3),
+		.at_ms = db_col_int(q, 4),
+		.paths = db_col_dup(q, 5),
+	};
+}
+
 int reader_log(struct reader *r, size_t limit, struct commit_row **out, size_t *n, struct err *e)
 {
-	struct db_rows *q;
-	size_t cap = 0;
-	int rc;
-
-	*out = NULL;
-	*n = 0;
-	q = db_query(reader_db(r, e),
+	struct db_rows *q = db_query(reader_db(r, e),
 		"SELECT id, author, subject, body, at_ms, paths FROM log ORDER BY "
 		"pos LIMIT ?",
 		DB_ARGS(db_int((int64_t)limit)), e);
-	while (db_next(q, e))
-		*ARR_ADD(*out, *n, cap) = (struct commit_row){
-			.id = db_col_dup(q, 0),
-			.author = db_col_dup(q, 1),
-			.subject = db_col_dup(q, 2),
-			.body = db_col_dup(q, 3),
-			.at_ms = db_col_int(q, 4),
-			.paths = db_col_dup(q, 5),
-		};
-	rc = db_end(q);
-	if (rc != 0) {
-		commit_rows_free(*out, *n);
-		*out = NULL;
-		*n = 0;
-	}
-	return rc;
+
+	return READ_ROWS(out, n, q, row_commit, commit_rows_free, e);
 }
 
 void commit_rows_free(struct commit_row *rows, size_t n)

@@ -25,14 +25,7 @@ long long proposal_number(const char *id)
 
 void proposal_row_finish(struct proposal_row *r)
 {
-	free(r->p.id);
-	free(r->p.title);
-	free(r->p.proposer);
-	free(r->p.runbook);
-	free(r->p.plan);
-	strs_finish(&r->p.hosts);
-	free(r->p.note);
-	free(r->p.commit);
+	snap_proposal_finish(&r->p);
 	free(r->reason);
 	free(r->source);
 	binding_finish(&r->binding);
@@ -147,56 +140,31 @@ static void row_step_run(struct db_rows *q, struct step_run *out)
 int reader_step_runs(
 	struct reader *r, const char *id, struct step_run **out, size_t *n, struct err *e)
 {
-	struct db_rows *q;
-	size_t cap = 0;
-	int rc;
-
-	*out = NULL;
-	*n = 0;
-	q = db_query(reader_db(r, e),
+	struct db_rows *q = db_query(reader_db(r, e),
 		"SELECT phase, idx, host, title, state, exit_status, started_ms, ended_ms,"
 		" output FROM step_run WHERE proposal=? ORDER BY id",
 		DB_ARGS(db_int(proposal_number(id))), e);
-	while (db_next(q, e))
-		row_step_run(q, ARR_ADD(*out, *n, cap));
-	rc = db_end(q);
-	if (rc != 0) {
-		step_runs_free(*out, *n);
-		*out = NULL;
-		*n = 0;
-	}
-	return rc;
+
+	return READ_ROWS(out, n, q, row_step_run, step_runs_free, e);
+}
+
+static void row_applied(struct db_rows *q, struct applied_change *out)
+{
+	out->id = xasprintf("P-%" PRId64, db_col_int(q, 0));
+	out->at_ms = db_col_int(q, 1);
+	strs_split(&out->hosts, db_col_text(q, 2), ',');
 }
 
 int reader_applied(
 	struct reader *r, int64_t since_ms, struct applied_change **out, size_t *n, struct err *e)
 {
-	struct db_rows *q;
-	size_t cap = 0;
-	int rc;
-
-	*out = NULL;
-	*n = 0;
-	q = db_query(reader_db(r, e),
+	struct db_rows *q = db_query(reader_db(r, e),
 		"SELECT proposal, min(started_ms), group_concat(DISTINCT host) "
 		"FROM step_run"
 		" WHERE phase='apply' GROUP BY proposal HAVING min(started_ms)>?",
 		DB_ARGS(db_int(since_ms)), e);
-	while (db_next(q, e)) {
-		struct applied_change *c = ARR_ADD(*out, *n, cap);
 
-		*c = (struct applied_change){
-			.id = xasprintf("P-%" PRId64, db_col_int(q, 0)), .at_ms = db_col_int(q, 1)};
-		if (!db_col_null(q, 2))
-			strs_split(&c->hosts, db_col_text(q, 2), ',');
-	}
-	rc = db_end(q);
-	if (rc != 0) {
-		applied_changes_free(*out, *n);
-		*out = NULL;
-		*n = 0;
-	}
-	return rc;
+	return READ_ROWS(out, n, q, row_applied, applied_changes_free, e);
 }
 
 static int read_state(struct store *s, const char *id, enum proposal_state *out, struct err *e)

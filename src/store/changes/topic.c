@@ -52,11 +52,8 @@ int store_set_announced(struct store *s, const char *id, struct err *e)
 int store_get_unannounced(struct store *s, struct snap_proposal **out, size_t *n, struct err *e)
 {
 	struct db_rows *q;
-	size_t cap = 0;
 	int rc;
 
-	*out = NULL;
-	*n = 0;
 	q = db_query(s->db,
 		"SELECT " SNAP_PROPOSAL_COLS
 		" FROM proposal WHERE state='proposed' AND shown NOTNULL"
@@ -65,9 +62,7 @@ int store_get_unannounced(struct store *s, struct snap_proposal **out, size_t *n
 		" AND NOT EXISTS(SELECT 1 FROM topic WHERE proposal=n AND kind='announced') "
 		"ORDER BY n",
 		DB_ARGS(db_text(PROPOSER_SERVER)), e);
-	while (db_next(q, e))
-		row_snap_proposal(q, ARR_ADD(*out, *n, cap));
-	rc = db_end(q);
+	rc = READ_ROWS(out, n, q, row_snap_proposal, snap_proposals_free, e);
 	for (size_t i = 0; !rc && i < *n; i++)
 		rc = read_strs(&(*out)[i].findings, s->db,
 			"SELECT name FROM topic WHERE proposal=? AND kind='finding'",

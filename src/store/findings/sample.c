@@ -3,10 +3,10 @@
 #include "base/mem.h"
 #include "store/internal.h"
 
-static void row_sample(struct db_rows *q, const char *check, struct sample *out)
+static void row_sample(struct db_rows *q, struct sample *out)
 {
 	*out = (struct sample){
-		.check = xstrdup(check),
+		.check = db_col_dup(q, 9),
 		.command = db_col_dup(q, 0),
 		.exit_status = (int)db_col_int(q, 2),
 		.out = db_col_dup(q, 3),
@@ -25,25 +25,13 @@ static void row_sample(struct db_rows *q, const char *check, struct sample *out)
 int reader_samples(struct reader *r, const char *host, const char *check, struct sample **out,
 	size_t *n, struct err *e)
 {
-	struct db_rows *q;
-	size_t cap = 0;
-	int rc;
-
-	*out = NULL;
-	*n = 0;
-	q = db_query(reader_db(r, e),
+	struct db_rows *q = db_query(reader_db(r, e),
 		"SELECT command, status, exit_status, out, err, truncated, at_ms,"
-		" duration_ms, note FROM sample WHERE host=? AND check_name=? ORDER BY pos",
+		" duration_ms, note, check_name FROM sample"
+		" WHERE host=? AND check_name=? ORDER BY pos",
 		DB_ARGS(db_text(host), db_text(check)), e);
-	while (db_next(q, e))
-		row_sample(q, check, ARR_ADD(*out, *n, cap));
-	rc = db_end(q);
-	if (rc != 0) {
-		samples_free(*out, *n);
-		*out = NULL;
-		*n = 0;
-	}
-	return rc;
+
+	return READ_ROWS(out, n, q, row_sample, samples_free, e);
 }
 
 int write_samples(struct store *s, const struct finding *f, const struct sample *samples, size_t n,

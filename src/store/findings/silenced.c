@@ -39,22 +39,9 @@ static void row_silence(struct db_rows *q, struct silence *out)
 static int read_list(struct silence **out, size_t *n, struct db *d, const char *sql,
 	const struct db_arg *args, size_t arg_count, struct err *e)
 {
-	struct db_rows *q;
-	size_t cap = 0;
-	int rc;
+	struct db_rows *q = db_query(d, sql, args, arg_count, e);
 
-	*out = NULL;
-	*n = 0;
-	q = db_query(d, sql, args, arg_count, e);
-	while (db_next(q, e))
-		row_silence(q, ARR_ADD(*out, *n, cap));
-	rc = db_end(q);
-	if (rc != 0) {
-		silences_free(*out, *n);
-		*out = NULL;
-		*n = 0;
-	}
-	return rc;
+	return READ_ROWS(out, n, q, row_silence, silences_free, e);
 }
 
 int read_silences(struct db *d, struct silence **out, size_t *n, struct err *e)

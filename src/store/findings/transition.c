@@ -44,33 +44,24 @@ static struct db_rows *query_history(
 		DB_ARGS(db_int(limit)), e);
 }
 
+static void row_transition(struct db_rows *q, struct transition *out)
+{
+	*out = (struct transition){
+		.id = db_col_int(q, 7),
+		.at_ms = db_col_int(q, 0),
+		.host = db_col_dup(q, 1),
+		.check = db_col_dup(q, 2),
+		.from = row_state(q, 3),
+		.to = row_state(q, 4),
+		.summary = db_col_dup(q, 5),
+		.cause = db_col_dup(q, 6),
+	};
+}
+
 int reader_transitions(struct reader *r, const char *host, const char *check, size_t limit,
 	struct transition **out, size_t *n, struct err *e)
 {
-	struct db_rows *q;
-	size_t cap = 0;
-	int rc;
+	struct db_rows *q = query_history(reader_db(r, e), host, check, (int64_t)limit, e);
 
-	*out = NULL;
-	*n = 0;
-	q = query_history(reader_db(r, e), host, check, (int64_t)limit, e);
-	while (db_next(q, e)) {
-		*ARR_ADD(*out, *n, cap) = (struct transition){
-			.id = db_col_int(q, 7),
-			.at_ms = db_col_int(q, 0),
-			.host = db_col_dup(q, 1),
-			.check = db_col_dup(q, 2),
-			.from = row_state(q, 3),
-			.to = row_state(q, 4),
-			.summary = db_col_dup(q, 5),
-			.cause = db_col_dup(q, 6),
-		};
-	}
-	rc = db_end(q);
-	if (rc != 0) {
-		transitions_free(*out, *n);
-		*out = NULL;
-		*n = 0;
-	}
-	return rc;
+	return READ_ROWS(out, n, q, row_transition, transitions_free, e);
 }
