@@ -49,7 +49,7 @@ struct worker_pool {
 	struct job_list deferred; /* waiting until the new catalogue is loaded */
 	struct loop_timer *settle_timer;
 	struct pool_cache *cache;
-	struct good_bodies good; /* last versions that compiled */
+	struct strmap good; /* last versions that compiled */
 	struct pool_stats stats;
 	int64_t next_id;
 	bool cannot_start; /* starting a worker has failed, and that was logged */
@@ -186,14 +186,13 @@ static void abandon_catalogue(struct worker_pool *p, struct generation *g, const
 		finish_unknown(p, j, e.msg);
 }
 
-static void on_end(void *arg, struct pool_process *process, const char *why)
+static void on_end(void *arg, const char *why)
 {
 	struct slot *s = arg;
 	struct worker_pool *p = s->pool;
 	struct generation *g = s->gen;
 	bool failed_load = !s->loaded;
 
-	(void)process;
 	p->stats.restarts += !s->retiring;
 	log_end(p, failed_load ? "did not load the catalogue" : "ended", why);
 	requeue_jobs(s, why);
@@ -285,12 +284,12 @@ static void read_loaded(struct slot *s, struct packet_in *in)
 	if (packet_done(in, &e) || names.n != texts.n)
 		error = "sent an invalid answer";
 	if (error)
-		on_end(s, s->process, error);
+		on_end(s, error);
 	else
 		on_loaded(s, &names, &texts);
 }
 
-static void on_frame(void *arg, struct pool_process *process, struct packet_in *in)
+static void on_frame(void *arg, struct packet_in *in)
 {
 	struct slot *s = arg;
 
@@ -299,7 +298,7 @@ static void on_frame(void *arg, struct pool_process *process, struct packet_in *
 	else if (s->loaded && in->type == PACKET_JUDGED)
 		on_judged(s, in);
 	else
-		on_end(s, process, "sent an invalid answer");
+		on_end(s, "answered nonsense");
 }
 
 static size_t count_workers(const struct worker_pool *p, const struct generation *g)
@@ -423,7 +422,7 @@ void pool_free(struct worker_pool *p)
 	generation_drop(p->active);
 	generation_drop(p->loading);
 	pool_cache_free(p->cache);
-	good_bodies_finish(&p->good);
+	strmap_finish(&p->good);
 	free(p->key);
 	free(p->self);
 	free(p);

@@ -45,15 +45,7 @@ void generation_drop(struct generation *g)
 	free(g);
 }
 
-static const char *good_body(const struct good_bodies *good, const char *name)
-{
-	for (size_t i = 0; i < good->names.n; i++)
-		if (str_eq(good->names.v[i], name))
-			return good->bodies.v[i];
-	return NULL;
-}
-
-int generation_encode(struct generation *g, const struct good_bodies *good, const void *key,
+int generation_encode(struct generation *g, const struct strmap *good, const void *key,
 	size_t key_len, struct err *e)
 {
 	struct packet_out w;
@@ -66,7 +58,7 @@ int generation_encode(struct generation *g, const struct good_bodies *good, cons
 	for (size_t i = 0; i < g->names.n; i++) {
 		packet_put_str(&w, g->names.v[i]);
 		packet_put_str(&w, g->bodies.v[i]);
-		packet_put_str(&w, good_body(good, g->names.v[i]));
+		packet_put_str(&w, strmap_get(good, g->names.v[i]));
 	}
 	return packet_end(&w, e);
 }
@@ -91,28 +83,18 @@ const char *generation_hash(const struct generation *g, const char *check)
 	return "";
 }
 
-void good_bodies_keep(
-	struct good_bodies *good, const struct generation *g, const struct strs *problems)
+void good_bodies_keep(struct strmap *good, const struct generation *g, const struct strs *problems)
 {
-	struct good_bodies new = {0};
+	struct strmap new = {0};
 
 	for (size_t i = 0; i < g->names.n; i++) {
 		const char *name = g->names.v[i], *body = g->bodies.v[i];
 
 		if (strs_has(problems, name))
-			body = good_body(good, name);
-		if (!body)
-			continue;
-		strs_add(&new.names, name);
-		strs_add(&new.bodies, body);
+			body = strmap_get(good, name);
+		if (body)
+			strmap_set(&new, name, body);
 	}
-	good_bodies_finish(good);
+	strmap_finish(good);
 	*good = new;
-}
-
-void good_bodies_finish(struct good_bodies *good)
-{
-	strs_finish(&good->names);
-	strs_finish(&good->bodies);
-	*good = (struct good_bodies){0};
 }

@@ -13,11 +13,6 @@
 
 struct catalogue;
 
-/* For each check, the last body that compiled. */
-struct good_bodies {
-	struct strs names, bodies;
-};
-
 struct generation {
 	int refs;
 	struct buf frame; /* the encoded PACKET_LOAD for new workers */
@@ -34,7 +29,7 @@ struct generation *generation_hold(struct generation *g);
 void generation_drop(struct generation *g); /* NULL is fine */
 
 /* Build the LOAD frame, replacing an existing one. ERR_LIMIT if it is too large. */
-int generation_encode(struct generation *g, const struct good_bodies *good, const void *key,
+int generation_encode(struct generation *g, const struct strmap *good, const void *key,
 	size_t key_len, struct err *e) WARN_UNUSED;
 /* Call the callback, unless it has been called before. */
 void generation_notify(struct generation *g, const struct strs *names, const struct strs *texts,
@@ -43,8 +38,6 @@ void generation_notify(struct generation *g, const struct strs *names, const str
 const char *generation_hash(const struct generation *g, const char *check);
 
 /* After a load: remember the bodies that compiled, that is all except those in `problems`. */
-void good_bodies_keep(
-	struct good_bodies *good, const struct generation *g, const struct strs *problems);
-void good_bodies_finish(struct good_bodies *good);
+void good_bodies_keep(struct strmap *good, const struct generation *g, const struct strs *problems);
 
 #endif

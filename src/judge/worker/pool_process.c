@@ -87,7 +87,7 @@ static void end_process(struct pool_process *p, const char *why)
 	release(p);
 	how = reap(p, text);
 	p->depth++;
-	p->spec.on_end(p->spec.arg, p, why ? why : how);
+	p->spec.on_end(p->spec.arg, why ? why : how);
 	leave_callback(p);
 }
 
@@ -135,7 +135,7 @@ static void handle_frames(struct pool_process *p)
 			end_process(p, "sent a broken message");
 			return;
 		}
-		p->spec.on_frame(p->spec.arg, p, &in);
+		p->spec.on_frame(p->spec.arg, &in);
 		buf_consume(&p->in, len);
 	}
 }

@@ -14,10 +14,10 @@ struct loop;
 struct pool_process;
 struct packet_in;
 
-typedef void process_frame_fn(void *arg, struct pool_process *p, struct packet_in *in);
+typedef void process_frame_fn(void *arg, struct packet_in *in);
 /* The process died, hung or sent invalid data; `why` is one line. It has already been reaped; the
  * callee only calls process_free(). Called at most once. */
-typedef void process_end_fn(void *arg, struct pool_process *p, const char *why);
+typedef void process_end_fn(void *arg, const char *why);
 
 struct process_spec {
 	struct loop *loop;
