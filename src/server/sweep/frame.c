@@ -41,7 +41,6 @@ struct result {
 };
 
 struct stream {
-	struct buf pending; /* unread bytes: possibly the start of a marker */
 	struct buf noise;
 	bool began;
 	size_t at; /* index of the command whose output is being read */
@@ -134,10 +133,8 @@ void frame_free(struct frame *f)
 		for (int s = 0; s < FRAME_STREAM_COUNT; s++)
 			buf_finish(&f->results[i].out[s]);
 	}
-	for (int s = 0; s < FRAME_STREAM_COUNT; s++) {
-		buf_finish(&f->streams[s].pending);
+	for (int s = 0; s < FRAME_STREAM_COUNT; s++)
 		buf_finish(&f->streams[s].noise);
-	}
 	free(f->results);
 	buf_finish(&f->text);
 	buf_finish(&f->noise);
@@ -270,50 +267,25 @@ static bool read_mark(struct frame *f, struct stream *st, const char *p, const c
 	       mark_end(f, st, type, p, end);
 }
 
-/* Consume the next marker or output from `pending`. Return false if more bytes are needed. */
-static bool consume_pending(struct frame *f, enum frame_stream s)
-{
-	struct stream *st = &f->streams[s];
-	const size_t needle_len = FRAME_BOUNDARY; /* newline and 32 digits */
-	const char *data = st->pending.data;
-	size_t len = st->pending.len;
-	const char *found, *rest, *eol;
-	size_t before;
-
-	if (len < needle_len)
-		return false;
-	found = memmem(data, len, f->needle, needle_len);
-	before = found ? (size_t)(found - data) : len - needle_len + 1;
-	keep_output(f, s, data, before);
-	buf_consume(&st->pending, before);
-	if (!found)
-		return false;
-	rest = st->pending.data + needle_len;
-	len = st->pending.len - needle_len;
-	eol = memchr(rest, '\n', len < MARK_MAX ? len : MARK_MAX);
-	if (!eol && len < MARK_MAX)
-		return false;
-	if (eol && read_mark(f, st, rest, eol)) {
-		buf_consume(&st->pending, (size_t)(eol + 1 - st->pending.data));
-	} else {
-		keep_output(f, s, st->pending.data, 1);
-		buf_consume(&st->pending, 1);
-	}
-	return true;
-}
-
 void frame_feed(struct frame *f, enum frame_stream s, const char *p, size_t n)
 {
-	/* Feed small pieces, since consuming a marker moves all bytes after it. */
-	while (n) {
-		size_t part = n < 4096 ? n : 4096;
+	const char *end = p + n, *found;
 
-		buf_add(&f->streams[s].pending, p, part);
-		while (consume_pending(f, s))
-			continue;
-		p += part;
-		n -= part;
+	/* The needle is a newline and 32 digits. */
+	while ((found = memmem(p, (size_t)(end - p), f->needle, FRAME_BOUNDARY))) {
+		const char *rest = found + FRAME_BOUNDARY;
+		size_t left = (size_t)(end - rest);
+		const char *eol = memchr(rest, '\n', left < MARK_MAX ? left : MARK_MAX);
+
+		keep_output(f, s, p, (size_t)(found - p));
+		if (eol && read_mark(f, &f->streams[s], rest, eol)) {
+			p = eol + 1;
+		} else {
+			keep_output(f, s, found, FRAME_BOUNDARY);
+			p = rest;
+		}
 	}
+	keep_output(f, s, p, (size_t)(end - p));
 }
 
 bool frame_began(const struct frame *f)
@@ -326,20 +298,8 @@ bool frame_complete(const struct frame *f)
 	return frame_began(f) && f->streams[FRAME_OUT].at == f->count;
 }
 
-static void flush_pending(struct frame *f)
-{
-	for (int s = 0; s < FRAME_STREAM_COUNT; s++) {
-		struct buf *pending = &f->streams[s].pending;
-
-		keep_output(f, (enum frame_stream)s, buf_str(pending), pending->len);
-		buf_reset(pending);
-	}
-}
-
 const char *frame_noise(struct frame *f)
 {
-	if (!frame_began(f))
-		flush_pending(f);
 	buf_reset(&f->noise);
 	for (int s = FRAME_STREAM_COUNT - 1; s >= 0; s--)
 		buf_add(&f->noise, buf_str(&f->streams[s].noise), f->streams[s].noise.len);
@@ -403,7 +363,6 @@ struct sample *frame_take(struct frame *f, int64_t now_ms, const char *why, size
 {
 	struct sample *samples = xcalloc(f->count ? f->count : 1, sizeof *samples);
 
-	flush_pending(f);
 	for (size_t i = 0; i < f->count; i++)
 		take_sample(&samples[i], f, i, now_ms, why);
 	*count = f->count;

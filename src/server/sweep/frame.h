@@ -45,7 +45,7 @@ const char *frame_text(const struct frame *f);
 /* Bytes of a stream that a transport must keep so that no command is cut below its cap. */
 size_t frame_stream_max(const struct frame *f, enum frame_stream s);
 
-/* Add received bytes, in chunks of any size and streams in any order. */
+/* Read the complete output of one stream. The streams may come in any order. */
 void frame_feed(struct frame *f, enum frame_stream s, const char *p, size_t n);
 
 /* True if the host has started running the commands. */
