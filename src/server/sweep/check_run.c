@@ -19,6 +19,7 @@
 #include "judge/worker/pool.h"
 #include "io/git/repo.h"
 #include "server/sweep/batch.h"
+#include "server/sweep/reachable.h"
 #include "server/sweep/sweep.h"
 
 /* Limit for each sample, since the answer must fit into one message. */
@@ -35,15 +36,7 @@ static struct doc *result_doc(const struct finding *f, const struct sample *samp
 	return d;
 }
 
-static void on_checked(void *arg, const struct finding *f, const struct sample *samples,
-	size_t sample_count, const struct err *error)
-{
-	if (error)
-		req_fail(arg, error);
-	else
-		req_answer(arg, result_doc(f, samples, sample_count));
-}
-
+/* One run. Only a check from the work tree has an estate and a worker of its own. */
 struct trial {
 	struct server_core *core;
 	struct req *r;
@@ -142,7 +135,10 @@ static void trial_host(void *arg, struct host_result *g)
 	struct trial *t = arg;
 	struct check_result *c = &g->checks[0];
 
-	if (!c->judged) {
+	/* The usual run reports an unreachable host as a finding. */
+	if (!c->judged && !t->estate && !doc_get_bool(t->r->args, "explain", false)) {
+		reachable_judge(&c->answer.finding, g->host, c->check, &g->error, 0, 0);
+	} else if (!c->judged) {
 		t->failed = true;
 		t->error = g->error;
 		return;
@@ -222,8 +218,7 @@ static int try_worktree(
 	return 0;
 }
 
-/* Run an accepted check and explain its finding. */
-static int explain_accepted(
+static int run_accepted(
 	struct server_core *core, struct req *r, const char *host, const char *check, struct err *e)
 {
 	const struct host *h;
@@ -238,7 +233,7 @@ static int explain_accepted(
 		.items = batch_one(h, c),
 		.item_count = 1,
 		.fresh = true,
-		.explain = true,
+		.explain = doc_get_bool(r->args, "explain", false),
 		.on_host = trial_host,
 		.on_done = trial_end,
 		.arg = t});
@@ -258,7 +253,5 @@ int handle_check_run(struct req *r, struct err *e)
 			e, ERR_REFUSED, "only operators may run checks that are not accepted");
 	if (worktree)
 		return try_worktree(r->core, r, host, check, e);
-	if (doc_get_bool(r->args, "explain", false))
-		return explain_accepted(r->core, r, host, check, e);
-	return sweep_run_check(r->core, host, check, false, on_checked, r, e);
+	return run_accepted(r->core, r, host, check, e);
 }

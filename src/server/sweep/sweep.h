@@ -64,12 +64,4 @@ int sweep_cancel(struct sweep *s, struct err *e) WARN_UNUSED;
  * host must be adjacent. */
 void sweep_recheck(struct server_core *core, const struct finding *const *findings, size_t n);
 
-/* Run one check of one host now, outside the sweep. fn is called once, later, with the finding and
- * its redacted samples (both borrowed). With `store` the finding is already stored by then. */
-typedef void check_done_fn(void *arg, const struct finding *f, const struct sample *samples,
-	size_t sample_count, const struct err *error);
-/* Fails as batch_find does, and then never calls fn. */
-int sweep_run_check(struct server_core *core, const char *host, const char *check, bool store,
-	check_done_fn *fn, void *arg, struct err *e) WARN_UNUSED;
-
 #endif

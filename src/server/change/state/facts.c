@@ -11,6 +11,7 @@
 #include "server/state/snapshot.h"
 #include "config/estate.h"
 #include "model/fleet/hours.h"
+#include "server/sweep/batch.h"
 #include "server/sweep/sweep.h"
 
 /* The longest period that a budget in policy.yml can have (see config/policy.c). */
@@ -167,18 +168,13 @@ static int judge_quorum(const struct recount *r, struct err *e)
 	return rc;
 }
 
-static void on_recounted(void *arg, const struct finding *f, const struct sample *samples, size_t n,
-	const struct err *error)
+static void on_recounted(void *arg, struct host_result *result)
 {
 	CLEANUP_FREE struct recount *r = arg;
 	struct err e = {0};
 
-	(void)f;
-	(void)samples;
-	(void)n;
-	if (!error && judge_quorum(r, &e))
-		error = &e;
-	r->fn(r->arg, error);
+	(void)result; /* judge_quorum reads it from the store */
+	r->fn(r->arg, judge_quorum(r, &e) ? &e : NULL);
 }
 
 static bool needs_recount(const struct estate *in, const char *host)
@@ -194,7 +190,9 @@ static bool needs_recount(const struct estate *in, const char *host)
 void change_check_quorum(struct server_core *core, const struct change *c,
 	const struct proposal *wave, quorum_fn *fn, void *arg)
 {
-	const char *host = NULL; /* a wave with a cluster member has only that host */
+	const char *host = NULL; /* a member is alone in its wave */
+	const struct check *check;
+	const struct host *h;
 	struct recount *r;
 	struct err e = {0};
 
@@ -204,8 +202,17 @@ void change_check_quorum(struct server_core *core, const struct change *c,
 		fn(arg, NULL);
 		return;
 	}
+	if (batch_find(&h, &check, core, host, "quorum", &e)) {
+		fn(arg, &e);
+		return;
+	}
 	r = xcalloc(1, sizeof *r);
 	*r = (struct recount){core, wave, c->row.p.proposer, fn, arg};
-	if (sweep_run_check(core, host, "quorum", true, on_recounted, r, &e))
-		on_recounted(r, NULL, NULL, 0, &e);
+	batch_start(&(struct batch_spec){.core = core,
+		.items = batch_one(h, check),
+		.item_count = 1,
+		.fresh = true,
+		.store = true,
+		.on_host = on_recounted,
+		.arg = r});
 }
