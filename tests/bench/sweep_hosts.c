@@ -31,7 +31,7 @@ struct bench {
 	struct catalogue catalogue;
 	struct judge *judge;
 	struct store *store;
-	struct collect_item *items;
+	struct batch_item *items;
 	const struct check *checks[1];
 	size_t right;
 	bool done;
@@ -186,7 +186,7 @@ static void set_up(struct bench *b, const char *dir, const char *check)
 	must(store_put_fleet(b->store, &b->fleet, &b->catalogue, NULL, &e), &e);
 	b->items = xcalloc(b->fleet.host_count + 1, sizeof *b->items);
 	for (size_t i = 0; i < b->fleet.host_count; i++)
-		b->items[i] = (struct collect_item){&b->fleet.hosts[i], b->checks, 1};
+		b->items[i] = (struct batch_item){&b->fleet.hosts[i], b->checks, 1, false};
 	strs_finish(&names);
 	strs_finish(&texts);
 	buf_finish(&text);

@@ -388,12 +388,11 @@ struct check_batch *batch_start(const struct batch_spec *spec)
 {
 	struct server_core *core = spec->core;
 	struct check_batch *g = xcalloc(1, sizeof *g);
-	CLEANUP_FREE struct collect_item *items = xcalloc(spec->item_count + 1, sizeof *items);
 	struct collect_spec collect = {.loop = core->loop,
 		.clock = core->clock,
 		.transports = core->transports,
 		.parallel = core->estate ? core->estate->fleet->parallel : 1,
-		.items = items,
+		.items = spec->items,
 		.item_count = spec->item_count,
 		.watch = on_watch,
 		.on_host = on_host,
@@ -409,10 +408,6 @@ struct check_batch *batch_start(const struct batch_spec *spec)
 		*without_gate(core) = doc_new_map();
 	collect.without_gate = *without_gate(core);
 	core_borrow(core);
-	for (size_t i = 0; i < spec->item_count; i++)
-		items[i] = (struct collect_item){.host = spec->items[i].host,
-			.checks = spec->items[i].checks,
-			.check_count = spec->items[i].check_count};
 	if (spec->item_count)
 		g->collect = collect_start(&collect);
 	else

@@ -61,9 +61,7 @@ struct collect_job {
 };
 
 struct collect {
-	struct collect_spec spec; /* items is a copy, with copied lists of checks */
-	struct collect_item *items;
-	const struct check **checks;
+	struct collect_spec spec;
 	size_t next_item;
 	int started; /* jobs started in this iteration of the event loop */
 	int active;  /* running jobs, not counting unresponsive hosts */
@@ -109,8 +107,6 @@ static void collect_free(struct collect *c)
 	while (c->jobs)
 		job_free(c->jobs);
 	loop_timer_del(c->timer);
-	free(c->items);
-	free(c->checks);
 	free(c);
 }
 
@@ -513,7 +509,7 @@ static void on_slow(void *arg)
 	}
 }
 
-static void start_job(struct collect *c, const struct collect_item *item)
+static void start_job(struct collect *c, const struct batch_item *item)
 {
 	struct collect_job *j = xcalloc(1, sizeof *j);
 
@@ -557,7 +553,7 @@ static void start_more_jobs(struct collect *c)
 
 	while (!c->paused && c->active < parallel && c->next_item < c->spec.item_count &&
 		c->started < STARTS_A_ROUND) {
-		start_job(c, &c->items[c->next_item++]);
+		start_job(c, &c->spec.items[c->next_item++]);
 		if (!c->started++)
 			c->timer = loop_timer_add(c->spec.loop, 0, next_round, c);
 	}
@@ -570,29 +566,11 @@ void collect_pause(struct collect *c, bool paused)
 		start_more_jobs(c);
 }
 
-static void copy_items(struct collect *c)
-{
-	size_t total = 0, at = 0;
-
-	for (size_t i = 0; i < c->spec.item_count; i++)
-		total += c->spec.items[i].check_count;
-	c->items = xcalloc(c->spec.item_count + 1, sizeof *c->items);
-	c->checks = xcalloc(total + 1, sizeof *c->checks);
-	for (size_t i = 0; i < c->spec.item_count; i++) {
-		c->items[i] = c->spec.items[i];
-		c->items[i].checks = c->checks + at;
-		for (size_t k = 0; k < c->items[i].check_count; k++)
-			c->checks[at++] = c->spec.items[i].checks[k];
-	}
-	c->spec.items = c->items;
-}
-
 struct collect *collect_start(const struct collect_spec *spec)
 {
 	struct collect *c = xcalloc(1, sizeof *c);
 
 	c->spec = *spec;
-	copy_items(c);
 	start_more_jobs(c);
 	if (!spec->item_count)
 		c->timer = loop_timer_add(spec->loop, 0, all_done, c);

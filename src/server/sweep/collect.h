@@ -18,6 +18,7 @@
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
 #include "io/transport.h"
+#include "server/sweep/batch_spec.h"
 
 struct clock;
 struct collect;
@@ -26,14 +27,7 @@ struct loop;
 
 #define COLLECT_DEADLINES 4 /* total time for a host, as a multiple of its deadline */
 
-/* The host and its checks must stay valid until on_done; the array `checks` only during
- * collect_start. */
-struct collect_item {
-	const struct host *host;
-	const struct check *const *checks;
-	size_t check_count;
-};
-
+/* How a host was reached. */
 struct collect_access {
 	bool has_shell;			    /* the read login ran a script */
 	char sums[2 * GATE_SUM_DIGITS + 1]; /* checksums of the gate's files; empty if none */
@@ -70,8 +64,8 @@ struct collect_spec {
 	struct loop *loop;
 	const struct clock *clock;
 	struct transport *const *transports; /* indexed by enum transport_type */
-	int parallel; /* hosts to check in parallel, not counting unresponsive ones */
-	const struct collect_item *items;
+	int parallel;			/* hosts at once, apart from those that do not answer */
+	const struct batch_item *items; /* borrowed until on_done */
 	size_t item_count;
 	/* A map that remembers which hosts have no gate, to save a round trip. With NULL, all get
 	 * scripts. */

@@ -152,7 +152,7 @@ struct world {
 	struct host hosts[HOSTS];
 	struct check check;
 	const struct check *checks[1];
-	struct collect_item items[HOSTS];
+	struct batch_item items[HOSTS];
 	struct seen seen;
 	struct doc *without_gate;
 };
@@ -167,7 +167,7 @@ static struct collect_spec begin(struct world *w, size_t hosts, int parallel)
 	w->checks[0] = &w->check;
 	for (size_t i = 0; i < hosts; i++) {
 		w->hosts[i] = make_host(names[i], TRANSPORT_SSH);
-		w->items[i] = (struct collect_item){&w->hosts[i], w->checks, 1};
+		w->items[i] = (struct batch_item){&w->hosts[i], w->checks, 1, false};
 	}
 	return (struct collect_spec){.loop = w->loop,
 		.clock = clock_system(),
@@ -397,7 +397,7 @@ static void other_checks_get_a_new_script(void **state)
 		struct check slow = make_check("slow", "/bin/slow", NULL);
 		const struct check *checks[] = {&slow, &w.check};
 
-		w.items[0] = (struct collect_item){&w.hosts[0], checks, 2};
+		w.items[0] = (struct batch_item){&w.hosts[0], checks, 2, false};
 		collect_start(&spec);
 		answer(&w.fake, 0, cases[i].text, false, ERR_TIMEOUT);
 		assert_int_equal(w.fake.count, 2);
@@ -420,7 +420,7 @@ static void a_check_is_cut_only_after_a_full_deadline(void **state)
 	const struct check *checks[] = {&slow, &w.check};
 
 	(void)state;
-	w.items[0] = (struct collect_item){&w.hosts[0], checks, 2};
+	w.items[0] = (struct batch_item){&w.hosts[0], checks, 2, false};
 	collect_start(&spec);
 	answer(&w.fake, 0, "\n%B s 1.00\n\n%B e 0 0 9.90\n", false, ERR_TIMEOUT);
 	assert_int_equal(w.fake.count, 2);
