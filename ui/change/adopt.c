@@ -14,11 +14,9 @@
 #include "ui/page/detail.h"
 #include "ui/widget/reviewtext.h"
 
-struct changes_page {
+struct adopt_page {
 	struct subject about; /* hosts and check; if unset, all findings without a reference */
-	enum request request;
-	struct doc *args;
-	struct doc *result; /* the server's answer; NULL until it arrives */
+	struct doc *result;   /* the server's answer; NULL until it arrives */
 	struct review review;
 	char *error;
 	bool fresh; /* `text` is up to date with `result` */
@@ -28,7 +26,7 @@ struct changes_page {
 
 static void on_review(struct app *a, void *state, const struct doc *answer, const struct err *error)
 {
-	struct changes_page *p = state;
+	struct adopt_page *p = state;
 	struct err e;
 
 	(void)a;
@@ -42,30 +40,10 @@ static void on_review(struct app *a, void *state, const struct doc *answer, cons
 	p->text.end_seen = false;
 }
 
-static void request_review(struct app *a, struct changes_page *p)
-{
-	app_request_for(
-		a, p, p->request, p->args ? doc_copy(p->args) : doc_new_map(), NULL, on_review);
-}
-
-/* Open a page that shows the answer to a request; takes args. */
-static void open_page(struct app *a, void *state, const struct subject *subject,
-	enum request request, struct doc *args)
-{
-	struct changes_page *p = state;
-
-	p->about = *subject;
-	p->request = request;
-	p->args = args;
-	text_init(&p->text, &a->now, 0);
-	request_review(a, p);
-}
-
 static void close_page(void *state)
 {
-	struct changes_page *p = state;
+	struct adopt_page *p = state;
 
-	doc_free(p->args);
 	review_finish(&p->review);
 	doc_free(p->result);
 	free(p->error);
@@ -73,7 +51,7 @@ static void close_page(void *state)
 }
 
 /* Start a new text and return true once there are changes to show. */
-static bool begin_text(struct changes_page *p, struct rect at, const char *waiting)
+static bool begin_text(struct adopt_page *p, struct rect at)
 {
 	text_clear(&p->text);
 	p->text.wrap = text_wrap_in(at);
@@ -81,13 +59,13 @@ static bool begin_text(struct changes_page *p, struct rect at, const char *waiti
 	if (p->error)
 		text_addf(&p->text, AS_CRIT, " %s", p->error);
 	else if (!p->result)
-		text_add(&p->text, AS_DIM, waiting);
+		text_add(&p->text, AS_DIM, " reading the live state ...");
 	return p->result;
 }
 
 static void toggle_details(const struct call *c)
 {
-	struct changes_page *p = c->state;
+	struct adopt_page *p = c->state;
 
 	p->form.details = !p->form.details;
 	p->fresh = false;
@@ -97,10 +75,9 @@ static void toggle_details(const struct call *c)
 
 static const char read_first[] = "read all of it first: press space";
 
-/* ---- adopt ---- */
-
 static void open_adopt(struct app *a, void *state, const struct subject *subject)
 {
+	struct adopt_page *p = state;
 	struct doc *args = doc_new_map();
 	struct strs hosts = {0};
 
@@ -113,19 +90,20 @@ static void open_adopt(struct app *a, void *state, const struct subject *subject
 		doc_set_str(args, "check", subject->check);
 	if (subject->type == SUBJECT_CONDITION)
 		doc_set_bool(args, "missing", true);
-	open_page(a, state, subject, REQUEST_REVIEW_ADOPT, args);
+	p->about = *subject;
+	text_init(&p->text, &a->now, 0);
+	app_request_for(a, p, REQUEST_REVIEW_ADOPT, args, NULL, on_review);
 }
 
 static void draw_adopt(struct app *a, void *state, struct draw *d, struct rect at)
 {
-	struct changes_page *p = state;
+	struct adopt_page *p = state;
 	struct text *t = &p->text;
 	char title[160];
 	struct frame f = {.title = title, .focus = true};
 
 	(void)a;
-	if ((!p->fresh || t->wrap != text_wrap_in(at)) &&
-		begin_text(p, at, " reading the live state ...")) {
+	if ((!p->fresh || t->wrap != text_wrap_in(at)) && begin_text(p, at)) {
 		if (p->about.hosts)
 			detail_hosts(t, p->about.hosts);
 		text_add(t, AS_DIM, " − reference now   + live state, the new reference\n");
@@ -138,7 +116,7 @@ static void draw_adopt(struct app *a, void *state, struct draw *d, struct rect a
 
 static void ask_reason(const struct call *c)
 {
-	struct changes_page *p = c->state;
+	struct adopt_page *p = c->state;
 
 	if (p->result && !p->text.end_seen)
 		app_error(c->app, "adopt: %s", read_first);
@@ -158,7 +136,7 @@ static const struct page_action adopt_actions[] = {
 
 static void adopt_status(struct app *a, void *state, struct buf *out)
 {
-	const struct changes_page *p = state;
+	const struct adopt_page *p = state;
 	char key[32];
 
 	keymap_key(&a->keymap, DO_ADOPT, key, sizeof key);
@@ -172,7 +150,7 @@ const struct page_class page_adopt = {
 	.name = "adopt",
 	.contexts = IN_TEXT | IN_ADOPT,
 	.actions = adopt_actions,
-	.size = sizeof(struct changes_page),
+	.size = sizeof(struct adopt_page),
 	.open = open_adopt,
 	.close = close_page,
 	.draw = draw_adopt,

@@ -331,12 +331,6 @@ static void draw_briefing(struct app *a, void *state, struct draw *d, struct rec
 	draw_record(a, state, d, at, "Briefing", build_briefing);
 }
 
-static void briefing_crumb(void *state, struct buf *out)
-{
-	(void)state;
-	buf_adds(out, "briefing");
-}
-
 const struct page_class page_briefing = {
 	.name = "briefing",
 	.contexts = IN_TEXT,
@@ -346,7 +340,6 @@ const struct page_class page_briefing = {
 	.close = close_record,
 	.draw = draw_briefing,
 	.refresh = refresh,
-	.crumb = briefing_crumb,
 };
 
 /* ---- raw output ---- */

@@ -96,12 +96,6 @@ static void draw_rights(struct app *a, void *state, struct draw *d, struct rect 
 	text_draw_framed(&p->text, d, at, &(struct frame){.title = title, .focus = true});
 }
 
-static void crumb(void *state, struct buf *out)
-{
-	(void)state;
-	buf_adds(out, "rights");
-}
-
 static const struct page_class page_rights = {
 	.name = "rights",
 	.contexts = IN_TEXT,
@@ -110,7 +104,6 @@ static const struct page_class page_rights = {
 	.open = open_rights,
 	.close = close_rights,
 	.draw = draw_rights,
-	.crumb = crumb,
 };
 
 void rights_open(struct app *a, const char *host)
