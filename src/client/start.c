@@ -60,8 +60,6 @@ static int lock_start(int *fd, const char *state, struct err *e)
 	return 0;
 }
 
-/* ---- the child ---- */
-
 /* Pass on only the variables that the server needs. */
 static void clean_env(struct strs *env)
 {

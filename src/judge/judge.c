@@ -23,13 +23,6 @@
 
 #define JUDGE_COMMANDS_MAX 32
 
-/* The samples of a request. Those of other checks are ignored. */
-struct judge_samples {
-	const char *check;
-	const struct sample *samples;
-	size_t sample_count;
-};
-
 struct judge_reading {
 	struct parsed *parsed;
 	struct compare_read *reads;    /* one per command, or per item of its `each:` */
@@ -37,7 +30,7 @@ struct judge_reading {
 	size_t n;
 };
 
-static const struct sample *sample_of(const struct judge_samples *r, const char *command)
+static const struct sample *sample_of(const struct judge_request *r, const char *command)
 {
 	for (size_t i = 0; i < r->sample_count; i++)
 		if (str_eq(r->samples[i].check, r->check) && str_eq(r->samples[i].command, command))
@@ -51,9 +44,7 @@ static const struct sample *sample_of(const struct judge_samples *r, const char 
 static bool is_cut_document(
 	const struct parsed *p, const struct doc *command, const struct sample *s)
 {
-	const struct doc *read = doc_get(command, "read");
-	const char *type = doc_get_str(doc_type(read) == DOC_MAP ? read : command,
-		doc_type(read) == DOC_MAP ? "type" : "read", "");
+	const char *type = parse_type(command);
 	const char *at = s->out ? s->out : "";
 
 	if (p->state != PARSE_FAILED || s->status != SAMPLE_RAN || s->exit_status ||
@@ -120,7 +111,7 @@ static void read_no_items(struct judge_reading *g, const char *name, const struc
 	g->samples[g->n++] = NULL;
 }
 
-static void read_each(struct judge_reading *g, const struct judge_samples *r, const char *name,
+static void read_each(struct judge_reading *g, const struct judge_request *r, const char *name,
 	const struct doc *command, const struct redact *redact, const struct doc *params)
 {
 	const struct doc *list = doc_get(params, doc_get_str(command, "each", ""));
@@ -144,7 +135,7 @@ static void read_each(struct judge_reading *g, const struct judge_samples *r, co
  * from the arguments; the caller finishes it.
  */
 static void judge_read(struct judge_reading *g, const struct doc *body,
-	const struct judge_samples *r, const struct redact *redact, const struct doc *params)
+	const struct judge_request *r, const struct redact *redact, const struct doc *params)
 {
 	const struct doc *commands = doc_get(body, "commands");
 	size_t most = doc_len(commands) + r->sample_count;
@@ -375,15 +366,6 @@ static int read_map(struct doc **out, const char *json, const char *name, struct
 	return err_set(e, ERR_INPUT, "%s: must be an object", name);
 }
 
-static struct compare_file *compare_files(const struct judge_request *r)
-{
-	struct compare_file *refs = xcalloc(r->ref_count + 1, sizeof *refs);
-
-	for (size_t i = 0; i < r->ref_count; i++)
-		refs[i] = (struct compare_file){r->refs[i].path, r->refs[i].data, r->refs[i].len};
-	return refs;
-}
-
 /* Return the explanation as JSON, without the programs' input if that makes it too long. */
 static char *explain(const struct compare_input *in)
 {
@@ -404,18 +386,14 @@ static void judge_samples(struct judge *j, const struct judge_check *c,
 {
 	const struct redact estate = {.key = j->key, .key_len = j->key_len};
 	struct redact redact;
-	CLEANUP_FREE struct compare_file *refs = compare_files(r);
 	struct judge_reading g;
 
 	redact_within(&redact, &estate, in->name, strlen(in->name));
-	judge_read(&g, c->body,
-		&(struct judge_samples){
-			.check = r->check, .samples = r->samples, .sample_count = r->sample_count},
-		&redact, in->params);
+	judge_read(&g, c->body, r, &redact, in->params);
 	in->redact = &redact;
 	in->reads = g.reads;
 	in->read_count = g.n;
-	in->refs = refs;
+	in->refs = r->refs;
 	in->ref_count = r->ref_count;
 	compare_run(&out->finding, in);
 	copy_samples(out, &g);

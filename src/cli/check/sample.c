@@ -14,7 +14,7 @@
 
 #define HOST "web1"
 
-/* Unlike base64_decode, allows line breaks. */
+/* Decode a sample's base64 output, ignoring white space. */
 static int decode_stdout(struct sample *s, const char *text, const char *name, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf plain = {0};

@@ -100,7 +100,7 @@ static bool read_ref_line(
 }
 
 static void read_ref(
-	struct ref_lines *out, const struct redact *redact, const struct compare_file *file)
+	struct ref_lines *out, const struct redact *redact, const struct reference_file *file)
 {
 	CLEANUP_FREE char *text = xstrndup(file->data, file->len);
 	CLEANUP(strs_finish) struct strs lines = {0};
@@ -234,7 +234,7 @@ static void add_drift_verdict(struct verdict_list *l, const struct diff *d)
 
 void compare_lines(struct verdict_list *l, const struct compare_input *in, const struct doc *live)
 {
-	const struct compare_file *file = compare_ref(in, in->name);
+	const struct reference_file *file = compare_ref(in, in->name);
 	CLEANUP(ref_lines_finish) struct ref_lines ref = {0};
 	CLEANUP(strs_finish) struct strs now = {0};
 	struct diff *d;
@@ -263,7 +263,7 @@ void compare_lines(struct verdict_list *l, const struct compare_input *in, const
 
 struct doc *compare_lines_entries(const struct compare_input *in)
 {
-	const struct compare_file *file = compare_ref(in, in->name);
+	const struct reference_file *file = compare_ref(in, in->name);
 	CLEANUP(ref_lines_finish) struct ref_lines ref = {0};
 	struct doc *list;
 
@@ -284,7 +284,7 @@ struct doc *compare_lines_entries(const struct compare_input *in)
 
 enum line_standing compare_lines_standing(const struct compare_input *in, const char *line)
 {
-	const struct compare_file *file = compare_ref(in, in->name);
+	const struct reference_file *file = compare_ref(in, in->name);
 	CLEANUP(ref_lines_finish) struct ref_lines ref = {0};
 	CLEANUP_FREE char *text = normalise(in->redact, line, strlen(line));
 	enum line_standing standing = file ? LINE_NEW : LINE_KNOWN;
@@ -311,8 +311,8 @@ static void add_escaped(struct buf *out, const char *s)
 
 /* Copy the lines of the old reference that stay: comments, exceptions and entries that still
  * exist. */
-static void keep_old(struct buf *out, const struct redact *redact, const struct compare_file *file,
-	const struct strs *live)
+static void keep_old(struct buf *out, const struct redact *redact,
+	const struct reference_file *file, const struct strs *live)
 {
 	CLEANUP_FREE char *text = xstrndup(file->data, file->len);
 	CLEANUP(strs_finish) struct strs lines = {0};
@@ -356,7 +356,7 @@ void compare_lines_patch(
 int compare_lines_adopt(
 	struct buf *out, const struct compare_input *in, const struct doc *live, struct err *e)
 {
-	const struct compare_file *file = compare_ref(in, in->name);
+	const struct reference_file *file = compare_ref(in, in->name);
 	CLEANUP(ref_lines_finish) struct ref_lines ref = {0};
 	CLEANUP(strs_finish) struct strs now = {0};
 

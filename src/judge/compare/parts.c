@@ -4,12 +4,9 @@
 
 #include "base/strs.h"
 
-const struct compare_file *compare_ref(const struct compare_input *in, const char *path)
+const struct reference_file *compare_ref(const struct compare_input *in, const char *path)
 {
-	for (size_t i = 0; i < in->ref_count; i++)
-		if (str_eq(in->refs[i].path, path))
-			return &in->refs[i];
-	return NULL;
+	return reference_files_find(in->refs, in->ref_count, path);
 }
 
 const struct compare_read *compare_find_read(const struct compare_input *in, const char *command)

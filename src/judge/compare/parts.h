@@ -44,7 +44,7 @@ void verdict_conclude(struct finding *out, struct verdict_list *l, const char *c
 /* Return the beginning of the text as a single line. The caller frees it. */
 char *compare_one_line(const char *s);
 
-const struct compare_file *compare_ref(const struct compare_input *in, const char *path);
+const struct reference_file *compare_ref(const struct compare_input *in, const char *path);
 const struct compare_read *compare_find_read(const struct compare_input *in, const char *command);
 /*
  * Build the input of the jq program: {"COMMAND": {status, exit, stderr, value}, ...}. A command

@@ -184,7 +184,7 @@ static void compare_one_side(struct tree *t, struct buf *notes, const struct sid
 	diff_contents(t, notes, ref, live, except);
 }
 
-static bool is_shared_sudoers(const struct compare_file *own, const struct side *live)
+static bool is_shared_sudoers(const struct reference_file *own, const struct side *live)
 {
 	CLEANUP_FREE char *text = sudoers_of_bastion(true, true);
 
@@ -194,7 +194,7 @@ static bool is_shared_sudoers(const struct compare_file *own, const struct side 
 
 /* The reference of one of opsdeck's own sudoers files, if that is what the path names; else NULL.
  */
-static const struct compare_file *own_sudoers(const struct tree *t, const char *path)
+static const struct reference_file *own_sudoers(const struct tree *t, const char *path)
 {
 	if (str_eq(path, &SETUP_SUDOERS_FILE[1]))
 		return compare_ref(t->in, JUDGE_SETUP_SUDOERS);
@@ -202,7 +202,7 @@ static const struct compare_file *own_sudoers(const struct tree *t, const char *
 }
 
 /* The expected content of opsdeck's own sudoers file; older and shared forms also pass. */
-static struct side own_side(const struct compare_file *own, const struct side *live)
+static struct side own_side(const struct reference_file *own, const struct side *live)
 {
 	static char type[] = "file", path[] = SUDOERS_FILE;
 	static const struct manifest_entry entry = {.path = path, .mode = 0440, .type = type};
@@ -269,7 +269,7 @@ static void compare_path(
 static struct side ref_side(const struct tree *t, const struct manifest_entry *entry)
 {
 	struct side side = {.entry = entry};
-	const struct compare_file *file;
+	const struct reference_file *file;
 	CLEANUP_FREE char *path = NULL;
 
 	if (!entry || !str_eq(entry->type, "file"))
@@ -310,7 +310,7 @@ static void compare_all(struct tree *t)
 		struct side live_at = {0};
 
 		const char *path = order <= 0 ? ref->entries[i].path : live->entries[k].path;
-		const struct compare_file *own = own_sudoers(t, path);
+		const struct reference_file *own = own_sudoers(t, path);
 
 		if (order >= 0)
 			live_at = live_side(t, k);
@@ -335,7 +335,7 @@ static const struct compare_read *tree_read(const struct compare_input *in)
 
 static void read_watched(struct tree *t)
 {
-	const struct compare_file *list = compare_ref(t->in, WATCH_LIST);
+	const struct reference_file *list = compare_ref(t->in, WATCH_LIST);
 
 	doc_strs(&t->watched, doc_get(t->in->params, "opsdeck_watch"));
 	if (list)
@@ -371,7 +371,7 @@ static void tree_close(struct tree *t)
 void compare_tree(struct verdict_list *l, const struct compare_input *in)
 {
 	CLEANUP_FREE char *path = xasprintf("%s/MANIFEST", in->name);
-	const struct compare_file *file = compare_ref(in, path);
+	const struct reference_file *file = compare_ref(in, path);
 	struct err e = {0};
 	struct tree t;
 
@@ -477,7 +477,7 @@ int compare_tree_adopt(
 	CLEANUP(buf_finish) struct buf text = {0};
 	CLEANUP(tree_close) struct tree t = {0};
 	CLEANUP_FREE char *name = xasprintf("%s/MANIFEST", in->name);
-	const struct compare_file *old = compare_ref(in, name);
+	const struct reference_file *old = compare_ref(in, name);
 
 	if (tree_open(&t, in, e))
 		return -1;

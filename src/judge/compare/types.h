@@ -9,6 +9,7 @@
 #include <stdint.h>
 
 #include "base/codec/redact/redact.h"
+#include "config/references.h"
 
 struct doc;
 struct program;
@@ -31,12 +32,6 @@ struct compare_read {
 	const struct doc *raw;	 /* tar: unredacted entries; otherwise NULL */
 };
 
-/* A file of the reference; the path is relative to refs/HOST/. */
-struct compare_file {
-	const char *path, *data;
-	size_t len;
-};
-
 /*
  * A generated reference file that is not in git: the sudoers file that opsdeck needs on the host,
  * according to fleet.yml and the checks.
@@ -52,7 +47,7 @@ struct compare_input {
 	struct program *program; /* compiled from the text of compare_program() */
 	const struct compare_read *reads;
 	size_t read_count;
-	const struct compare_file *refs;
+	const struct reference_file *refs; /* paths are relative to refs/HOST/ */
 	size_t ref_count;
 	int64_t now_ms;
 	const struct doc *params, *previous; /* $params and $previous for jq; maps, or NULL */

@@ -47,5 +47,7 @@ void parsed_finish(struct parsed *p);
 /* Check a command's `read:` options when a check is loaded. The error names file, line and
  * column. */
 int parse_check_options(const struct doc *command, const char *source, struct err *e) WARN_UNUSED;
+/* Return the name of the reader that a command uses; borrowed. */
+const char *parse_type(const struct doc *command);
 
 #endif

@@ -21,9 +21,7 @@ struct doc;
 #define PARSE_ROWS_MAX 50000
 #define PARSE_COLUMNS_MAX 64
 
-/* Return the format that `read:` names, and its map of options (NULL if `read:` is a plain
- * word). */
-const char *parse_type(const struct doc *command);
+/* Return the map of options under `read:`, or NULL if that is a plain word. */
 const struct doc *parse_options(const struct doc *command);
 
 /* `options` is the map of `read:`, or NULL. `name` is used in error messages. */

@@ -49,7 +49,7 @@ struct worker_pool {
 	struct job_list deferred; /* waiting until the new catalogue is loaded */
 	struct loop_timer *settle_timer;
 	struct pool_cache *cache;
-	struct strmap good; /* last versions that compiled */
+	struct strmap good; /* for each check, the last body that compiled */
 	struct pool_stats stats;
 	int64_t next_id;
 	bool cannot_start; /* starting a worker has failed, and that was logged */
@@ -298,7 +298,7 @@ static void on_frame(void *arg, struct packet_in *in)
 	else if (s->loaded && in->type == PACKET_JUDGED)
 		on_judged(s, in);
 	else
-		on_end(s, "answered nonsense");
+		on_end(s, "sent an invalid answer");
 }
 
 static size_t count_workers(const struct worker_pool *p, const struct generation *g)

@@ -267,10 +267,10 @@ bool sudo_word_ok(const char *word)
 	return true;
 }
 
-/* ---- files of the ops repo ---- */
-
-/* A reference is refs/HOST/CHECK, or for a tree refs/HOST/CHECK/PATH and MANIFEST. What it says can
- * be put on the host with a milder approval, so it needs that of the host's file itself. */
+/*
+ * A reference is refs/HOST/CHECK, or for a tree refs/HOST/CHECK/PATH and MANIFEST. Restoring it
+ * needs only a weak approval, so changing it counts as changing the file on the host.
+ */
 const char *as_root_reference(const char *path)
 {
 	const char *check, *file;

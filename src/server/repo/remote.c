@@ -76,8 +76,6 @@ static bool find_remote(struct remote *m)
 	return m->name;
 }
 
-/* ---- running git ---- */
-
 static void git_env(struct strs *env, const struct server_core *core)
 {
 	struct buf ssh = {0};

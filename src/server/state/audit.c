@@ -30,7 +30,7 @@ static char *short_subject(const char *s)
 	return xasprintf("%.*s... (%zu bytes)", (int)end, s, n);
 }
 
-/* subject may be NULL. Takes detail. */
+/* Complete and store an audit row. `subject` may be NULL. Frees `detail`. */
 static int append_row(struct server_core *core, struct audit_row *row, const char *subject,
 	struct doc *detail, struct err *e)
 {

@@ -27,7 +27,6 @@ struct loop;
 
 #define COLLECT_DEADLINES 4 /* total time for a host, as a multiple of its deadline */
 
-/* How a host was reached. */
 struct collect_access {
 	bool has_shell;			    /* the read login ran a script */
 	char sums[2 * GATE_SUM_DIGITS + 1]; /* checksums of the gate's files; empty if none */
@@ -64,7 +63,7 @@ struct collect_spec {
 	struct loop *loop;
 	const struct clock *clock;
 	struct transport *const *transports; /* indexed by enum transport_type */
-	int parallel;			/* hosts at once, apart from those that do not answer */
+	int parallel; /* hosts to check in parallel, not counting unresponsive ones */
 	const struct batch_item *items; /* borrowed until on_done */
 	size_t item_count;
 	/* A map that remembers which hosts have no gate, to save a round trip. With NULL, all get

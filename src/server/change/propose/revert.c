@@ -65,7 +65,7 @@ struct revert {
 	size_t job_start;	  /* index in `steps` where the revert of the current job begins */
 };
 
-/* Name only what the step may have changed, as a boundary need not allow more. */
+/* Restore owner, group and mode only if the step changed them; the boundary may not allow more. */
 static void set_owner(struct doc *step, const struct step *s, const struct target *old)
 {
 	static const char *const names[] = {"owner", "group", "mode"};

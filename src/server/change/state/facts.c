@@ -190,7 +190,7 @@ static bool needs_recount(const struct estate *in, const char *host)
 void change_check_quorum(struct server_core *core, const struct change *c,
 	const struct proposal *wave, quorum_fn *fn, void *arg)
 {
-	const char *host = NULL; /* a member is alone in its wave */
+	const char *host = NULL; /* a wave with a cluster member has only that host */
 	const struct check *check;
 	const struct host *h;
 	struct recount *r;
