@@ -98,12 +98,10 @@ libcore_a_SOURCES += \
 	src/cli/import/hosts.c src/cli/import/hosts.h \
 	src/cli/import/scan_plan.c src/cli/import/scan_plan.h \
 	src/cli/import/sshconfig.c src/cli/import/sshconfig.h \
-	src/cli/init/ansible.c src/cli/init/ansible.h \
 	src/cli/init/existing.c \
 	src/cli/init/files.c src/cli/init/files.h \
 	src/cli/init/init.c src/cli/init/init.h \
 	src/cli/init/keys.c \
-	src/cli/init/ssh.c src/cli/init/ssh.h \
 	src/cli/mcp/call.c src/cli/mcp/call.h \
 	src/cli/mcp/mcp.c src/cli/mcp/mcp.h \
 	src/cli/mcp/stdio.c \
@@ -115,7 +113,6 @@ libcore_a_SOURCES += \
 	src/cli/mcp/tool_repo.c \
 	src/cli/mcp/tools.c src/cli/mcp/tools.h \
 	src/cli/repo/clone.c src/cli/repo/clone.h \
-	src/cli/repo/edit.c src/cli/repo/edit.h \
 	src/cli/repo/rename.c src/cli/repo/rename.h \
 	src/cli/repo/schemas.c src/cli/repo/schemas.h \
 	src/cli/setup/accounts.h \

@@ -21,7 +21,6 @@ libcore_a_SOURCES += \
 	src/config/fleet/edit.c src/config/fleet/edit.h \
 	src/config/fleet/fit.c src/config/fleet/fit.h \
 	src/config/fleet/fleet.c src/config/fleet/fleet.h \
-	src/config/fleet/jump.c src/config/fleet/jump.h \
 	src/config/fleet/settings.c src/config/fleet/settings.h \
 	src/config/gate/gate.c src/config/gate/gate.h \
 	src/config/gate/install.c src/config/gate/install.h \

@@ -4,7 +4,6 @@ libcore_a_SOURCES += \
 	src/judge/compare/except.c src/judge/compare/except.h \
 	src/judge/compare/explain.c \
 	src/judge/compare/lines.c \
-	src/judge/compare/live.c src/judge/compare/live.h \
 	src/judge/compare/parts.c src/judge/compare/parts.h \
 	src/judge/compare/program.c \
 	src/judge/compare/reads.c \

@@ -16,7 +16,6 @@
 #include "config/load.h"
 #include "config/fleet/fleet.h"
 #include "cli/import/sshconfig.h"
-#include "cli/init/ssh.h"
 #include "io/ssh/hostkey/known_hosts.h"
 
 #define FILE_MAX ((size_t)8 << 20)
@@ -68,7 +67,7 @@ int own_ssh_new(struct own_ssh **out, const char *file, struct err *e)
 	*s = (struct own_ssh){.dir = DIR_PATTERN, .end = &s->first};
 	if (file && !(s->file = realpath(file, NULL)))
 		rc = err_sys(e, errno, "%s", file);
-	else if (init_ssh_names(&s->aliases, &places, s->file, e) && e->code != ERR_MISSING)
+	else if (import_ssh_names(&s->aliases, &places, s->file, e) && e->code != ERR_MISSING)
 		rc = -1;
 	else
 		rc = make_dir(s, e);

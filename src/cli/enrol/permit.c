@@ -4,11 +4,11 @@
 
 #include <unistd.h>
 
+#include "base/fields.h"
 #include "base/event/child.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/codec/doc.h"
-#include "base/codec/fields.h"
 #include "config/load.h"
 #include "cli/console/console.h"
 #include "cli/console/out.h"

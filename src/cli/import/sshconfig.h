@@ -22,4 +22,15 @@ int ssh_config_names(struct strs *names, struct strs *places, const char *text, 
 void ssh_config_take(struct import_hosts *out, const char *name, const char *place,
 	const char *answer, const char *user);
 
+/* `file` is an ssh_config, or NULL for the user's own. The caller finishes *out, also after an
+ * error. */
+int import_from_ssh_config(struct import_hosts *out, const char *file, struct err *e) WARN_UNUSED;
+
+/*
+ * Add the names on the Host lines of an ssh_config, each with FILE:LINE. ERR_MISSING if there is no
+ * file.
+ */
+int import_ssh_names(
+	struct strs *names, struct strs *places, const char *file, struct err *e) WARN_UNUSED;
+
 #endif

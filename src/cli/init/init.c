@@ -17,12 +17,12 @@
 #include "base/codec/doc.h"
 #include "server/state/serve_file.h"
 #include "cli/console/out.h"
+#include "cli/import/ansible.h"
+#include "cli/import/sshconfig.h"
 #include "config/estate.h"
 #include "config/fleet/edit.h"
 #include "config/fleet/fleet.h"
-#include "cli/init/ansible.h"
 #include "cli/init/files.h"
-#include "cli/init/ssh.h"
 #include "io/git/repo.h"
 
 #define NAME_MAX_LEN 63
@@ -116,8 +116,8 @@ static int find_hosts(const struct init_options *o, struct plan *p, struct err *
 
 	if (o->source == INIT_NO_HOSTS)
 		return 0;
-	if (ansible ? init_from_ansible(&p->found, o->file, o->run_inventory, e)
-		    : init_from_ssh_config(&p->found, o->file, e))
+	if (ansible ? import_from_ansible(&p->found, o->file, o->run_inventory, e)
+		    : import_from_ssh_config(&p->found, o->file, e))
 		return -1;
 	if (!ansible && o->file)
 		p->ssh_config = realpath(o->file, NULL);

@@ -1,6 +1,6 @@
 /*
- * Makes an ops repo. This directory decides which files a new repo has (read files.h next), which
- * checks fit this machine, and which hosts are imported from ssh or Ansible.
+ * Makes an ops repo. This directory decides which files a new repo has (read files.h next), and
+ * which checks fit this machine. src/cli/import/ supplies the other hosts.
  */
 #ifndef OPSDECK_CLI_INIT_INIT_H
 #define OPSDECK_CLI_INIT_INIT_H

@@ -7,6 +7,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include "base/fields.h"
 #include "config/roles.h"
 #include "base/event/child.h"
 #include "base/event/sock.h"
@@ -16,7 +17,6 @@
 #include "client/sign.h"
 #include "base/codec/diff.h"
 #include "base/codec/doc.h"
-#include "base/codec/fields.h"
 #include "base/codec/redact/secret.h"
 #include "server/state/serve_file.h"
 #include "cli/console/console.h"

@@ -1,6 +1,6 @@
 /*
  * src/cli/repo/ decides how an operator changes the ops repo from the command line: by editing
- * files (edit.h), or by renaming and removing a host (rename.h). The text comes from their own
+ * files (`repo edit`), or by renaming and removing a host (rename.h). The text comes from their own
  * clone, and the server commits and accepts it. Nothing here logs in to a host.
  */
 #ifndef OPSDECK_CLI_REPO_CLONE_H

@@ -5,10 +5,10 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/fields.h"
 #include "base/hash.h"
 #include "base/mem.h"
 #include "base/codec/doc.h"
-#include "base/codec/fields.h"
 #include "base/codec/json.h"
 #include "config/proposal/proposal.h"
 #include "config/upgrade.h"

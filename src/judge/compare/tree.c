@@ -1,5 +1,6 @@
 #include "config.h"
 
+#include "base/file.h"
 #include "judge/compare/parts.h"
 
 #include <stdlib.h>
@@ -16,11 +17,97 @@
 #include "config/manifest.h"
 #include "config/sudo/sudoers.h"
 #include "judge/compare/except.h"
-#include "judge/compare/live.h"
 #include "model/fleet/host.h"
 
 #define CONTEXT_LINES 5
 #define SUMMARY_FILES 3
+
+/*
+ * The files of a host, read from a tar archive or a listing, and sorted by path: the live side of a
+ * comparison with a tree reference.
+ */
+
+struct live {
+	struct manifest entries;
+	const struct doc **raw; /* same index as entries; borrowed */
+};
+
+/* Return the baseline's root directory. "{name}" is replaced by that parameter of the host; NULL if
+ * the host does not have it. */
+static const char *live_root(const struct compare_input *in)
+{
+	const char *root = doc_get_str(doc_get(in->check, "baseline"), "root", "/");
+	size_t n = strlen(root);
+	CLEANUP_FREE char *name = NULL;
+
+	if (n < 3 || root[0] != '{' || root[n - 1] != '}')
+		return root;
+	name = xstrndup(root + 1, n - 2);
+	return doc_get_str(in->params, name, NULL);
+}
+
+/* Join root and path: "/etc" and "sudoers.d" give "etc/sudoers.d"; "." is the root itself. Return
+ * NULL for an invalid path. The caller frees the result. */
+static char *host_path(const char *root, const char *path)
+{
+	char *joined;
+
+	while (*root == '/')
+		root++;
+	if (str_eq(path, "."))
+		joined = xstrdup(*root ? root : ".");
+	else
+		joined = *root ? path_join(root, path) : xstrdup(path);
+	while (strlen(joined) > 1 && str_ends(joined, "/"))
+		joined[strlen(joined) - 1] = '\0';
+	if (manifest_path_ok(joined))
+		return joined;
+	free(joined);
+	return NULL;
+}
+
+static void put_entry(struct live *live, const char *path, const struct doc *at)
+{
+	struct manifest_entry entry = {.path = (char *)path,
+		.mode = (unsigned)strtoul(doc_get_str(at, "mode", "0"), NULL, 8),
+		.uid = doc_get_int(at, "uid", 0),
+		.gid = doc_get_int(at, "gid", 0),
+		.type = (char *)doc_get_str(at, "type", "file"),
+		.link = (char *)doc_get_str(at, "link", NULL)};
+
+	manifest_set_copy(&entry, doc_get_str(at, "id", NULL));
+	manifest_put(&live->entries, &entry);
+}
+
+/* The first pass adds the entries, which sorts them; the second sets contents by final index. */
+/* `raw` is the unredacted result of parse_tar() or parse_watch(); it must outlive *live. */
+static void live_read(struct live *live, const struct doc *raw, const char *root)
+{
+	for (int pass = 0; pass < 2; pass++) {
+		for (size_t i = 0; i < doc_len(raw); i++) {
+			const struct doc *at = doc_at(raw, i);
+			CLEANUP_FREE char *path = host_path(root, doc_get_str(at, "path", "."));
+			const struct manifest_entry *entry;
+
+			if (path && pass == 0) {
+				put_entry(live, path, at);
+			} else if (path) {
+				entry = manifest_get(&live->entries, path);
+				live->raw[entry - live->entries.entries] = at;
+			}
+		}
+		if (pass == 0)
+			live->raw = xcalloc(live->entries.count + 1, sizeof *live->raw);
+	}
+}
+
+static void live_finish(struct live *live)
+{
+	manifest_finish(&live->entries);
+	free(live->raw);
+}
+
+/* ---- both sides ---- */
 
 /* One side of a file: its entry in MANIFEST or the archive, and its contents. */
 struct side {

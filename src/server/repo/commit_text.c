@@ -8,12 +8,12 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
+#include "base/fields.h"
 #include "base/hash.h"
 #include "base/mem.h"
 #include "base/safe.h"
 #include "base/strs.h"
 #include "base/codec/doc.h"
-#include "base/codec/fields.h"
 #include "base/codec/redact/redact.h"
 #include "base/codec/redact/secret.h"
 #include "base/codec/yaml.h"

@@ -6,10 +6,10 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
+#include "base/fields.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "base/codec/doc.h"
-#include "base/codec/fields.h"
 #include "base/codec/json.h"
 #include "store/internal.h"
 

@@ -8,9 +8,9 @@
 
 #include <cmocka.h>
 
+#include "base/fields.h"
 #include "base/mem.h"
 #include "base/codec/doc.h"
-#include "base/codec/fields.h"
 #include "base/codec/json.h"
 
 enum shade { DARK, LIGHT };

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "base/clock.h"
+#include "base/fields.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "server/change/apply/apply.h"
@@ -13,7 +14,6 @@
 #include "server/change/state/programs.h"
 #include "server/change/inspect/held_output.h"
 #include "base/codec/doc.h"
-#include "base/codec/fields.h"
 
 /* After a restart, step results are numbered from here, so that earlier ones are not replaced. */
 #define RESUMED_INDEX 2000

@@ -3,13 +3,13 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/fields.h"
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/mem.h"
 #include "server/change/apply/waves.h"
 #include "server/change/state/state.h"
 #include "base/codec/doc.h"
-#include "base/codec/fields.h"
 #include "config/estate.h"
 #include "config/runner/boundary.h"
 #include "server/repo/docs.h"
