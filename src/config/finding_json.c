@@ -3,10 +3,8 @@
 #include "config/finding_json.h"
 
 #include <math.h>
-#include <string.h>
 
 #include "base/clock.h"
-#include "base/err.h"
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "model/finding/finding.h"

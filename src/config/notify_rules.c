@@ -2,7 +2,6 @@
 
 #include "config/notify_rules.h"
 
-#include <fnmatch.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

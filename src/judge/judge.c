@@ -9,7 +9,6 @@
 #include "base/mem.h"
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
-#include "base/strs.h"
 #include "config/check/argv.h"
 #include "config/check/params.h"
 #include "judge/compare/compare.h"

@@ -9,7 +9,6 @@
 
 #include "base/event/child.h"
 #include "base/file.h"
-#include "base/hash.h"
 #include "base/mem.h"
 #include "base/codec/doc.h"
 #include "config/proposal/proposal.h"

@@ -8,7 +8,6 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/codec/doc.h"
-#include "base/codec/json.h"
 #include "ui/widget/diffwords.h"
 
 #define LOOK_AHEAD 8   /* candidates tried when pairing a removed with an added line */

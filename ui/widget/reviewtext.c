@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/strs.h"
 #include "config/proposal/fold.h"
 #include "config/proposal/review.h"
 #include "ui/widget/difftext.h"

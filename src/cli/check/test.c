@@ -8,7 +8,6 @@
 #include "cli/check/directory.h"
 #include "cli/check/sample.h"
 #include "base/buf.h"
-#include "base/clock.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"

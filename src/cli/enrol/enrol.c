@@ -3,7 +3,6 @@
 #include "cli/enrol/enrol.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/mem.h"

@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "cli/console/out.h"
 #include "cli/enrol/enrol.h"
 #include "cli/enrol/own_sudo.h"
 #include "cli/enrol/steps.h"

@@ -1,8 +1,5 @@
 #include "config.h"
 
-#include <stdlib.h>
-
-#include "base/mem.h"
 #include "base/codec/yaml.h"
 #include "cli/enrol/enrol.h"
 #include "cli/enrol/steps.h"

@@ -10,10 +10,8 @@
 #include "base/mem.h"
 #include "base/codec/doc.h"
 #include "config/load.h"
-#include "base/codec/yaml.h"
 #include "config/fleet/settings.h"
 #include "config/upgrade.h"
-#include "model/fleet/host.h"
 
 #define HOSTS_MAX 20000
 

@@ -6,7 +6,6 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/codec/redact/private.h"
-#include "base/codec/redact/redact.h"
 #include "config/fleet/fit.h"
 #include "config/fleet/fleet.h"
 #include "config/note.h"

@@ -3,7 +3,6 @@
 #include "judge/compare/except.h"
 
 #include <fnmatch.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"

@@ -3,7 +3,6 @@
 #include "judge/parse/readers.h"
 
 #include <ctype.h>
-#include <inttypes.h>
 #include <string.h>
 
 #include "base/buf.h"

@@ -1,9 +1,7 @@
 #include "config.h"
 
 #include "base/clock.h"
-#include "base/mem.h"
 #include "server/change/approval/review.h"
-#include "server/change/change.h"
 #include "server/change/auto_rule/auto_rule.h"
 #include "base/codec/doc.h"
 #include "base/codec/redact/redact.h"

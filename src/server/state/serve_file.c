@@ -16,7 +16,6 @@
 #include "base/mem.h"
 #include "base/codec/doc.h"
 #include "config/load.h"
-#include "base/codec/yaml.h"
 #include "config/upgrade.h"
 #include "model/finding/channel.h"
 #include "model/finding/finding.h"

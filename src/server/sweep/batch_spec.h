@@ -10,7 +10,6 @@
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
 
-struct check_batch;
 struct proposal;
 struct server_core;
 struct worker_pool;

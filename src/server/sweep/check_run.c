@@ -20,7 +20,6 @@
 #include "io/git/repo.h"
 #include "server/sweep/batch.h"
 #include "server/sweep/reachable.h"
-#include "server/sweep/sweep.h"
 
 /* Limit for each sample, since the answer must fit into one message. */
 #define TEXT_MAX ((size_t)48 << 10)

@@ -7,7 +7,6 @@
 #include "server/state/core.h"
 #include "config/estate.h"
 #include "server/sweep/batch.h"
-#include "server/sweep/reachable.h"
 #include "server/sweep/sweep.h"
 
 static int by_host(const void *a, const void *b)

@@ -9,7 +9,6 @@
 #include "config/affected_checks.h"
 #include "config/estate.h"
 #include "config/references.h"
-#include "server/sweep/batch.h"
 #include "server/sweep/collect.h"
 
 #define AGAIN_SWEEPS 4

@@ -8,7 +8,6 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
-#include "base/mem.h"
 #include "model/finding/cause.h"
 #include "store/findings/silence.h"
 #include "store/internal.h"

@@ -1,7 +1,5 @@
 #include "config.h"
 
-#include <inttypes.h>
-
 #include "base/clock.h"
 #include "cli/commands/show/show.h"
 #include "base/codec/doc.h"

@@ -6,7 +6,6 @@
 #include "base/mem.h"
 #include "server/change/approval/review.h"
 #include "base/codec/diff.h"
-#include "base/codec/doc.h"
 #include "base/codec/redact/private.h"
 #include "base/codec/redact/secret.h"
 #include "config/estate.h"

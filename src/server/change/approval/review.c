@@ -19,7 +19,6 @@
 #include "server/change/state/programs.h"
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
-#include "base/codec/redact/redact.h"
 #include "server/state/snapshot.h"
 #include "config/estate.h"
 #include "config/proposal/proposal.h"

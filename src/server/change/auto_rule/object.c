@@ -2,7 +2,6 @@
 #include "config.h"
 
 #include <fnmatch.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"

@@ -10,7 +10,6 @@
 #include "server/change/policy/internal.h"
 #include "base/codec/doc.h"
 #include "base/codec/redact/private.h"
-#include "base/codec/redact/redact.h"
 #include "base/codec/redact/secret.h"
 #include "config/proposal/job.h"
 #include "config/proposal/proposal.h"

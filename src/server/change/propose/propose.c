@@ -15,7 +15,6 @@
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "base/codec/redact/private.h"
-#include "base/codec/redact/redact.h"
 #include "base/codec/redact/secret.h"
 #include "server/state/agent_identity.h"
 #include "config/estate.h"

@@ -10,7 +10,6 @@
 
 #include "base/buf.h"
 #include "base/file.h"
-#include "base/hash.h"
 #include "base/mem.h"
 #include "server/change/apply/waves.h"
 #include "server/change/propose/propose.h"

@@ -13,7 +13,6 @@
 #include "server/change/propose/propose.h"
 #include "base/codec/doc.h"
 #include "config/load.h"
-#include "base/codec/redact/redact.h"
 #include "base/codec/redact/secret.h"
 #include "config/estate.h"
 #include "config/manifest.h"

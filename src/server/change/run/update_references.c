@@ -14,7 +14,6 @@
 #include "server/change/apply/waves.h"
 #include "server/change/run/run.h"
 #include "base/codec/diff.h"
-#include "base/codec/doc.h"
 #include "base/codec/redact/secret.h"
 #include "config/estate.h"
 #include "config/references.h"

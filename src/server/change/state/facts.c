@@ -12,7 +12,6 @@
 #include "config/estate.h"
 #include "model/fleet/hours.h"
 #include "server/sweep/batch.h"
-#include "server/sweep/sweep.h"
 
 /* The longest period that a budget in policy.yml can have (see config/policy.c). */
 #define LOOK_BACK_MS ((int64_t)30 * 86400 * 1000)
