@@ -51,7 +51,7 @@ int reader_finding(struct reader *r, const char *host, const char *check, struct
 /* The latest samples of a finding, redacted. */
 int reader_samples(struct reader *r, const char *host, const char *check, struct sample **out,
 	size_t *n, struct err *e) WARN_UNUSED;
-/* The history of a host's metrics; `check` NULL means all checks. */
+/* Read the history of metrics. A NULL `host` or `check` means all hosts or all checks. */
 int reader_series(struct reader *r, const char *host, const char *check, struct series **out,
 	size_t *n, struct err *e) WARN_UNUSED;
 /*

@@ -47,6 +47,10 @@ refused 0 "1 warn" "$opsdeck" sweep --fail-on crit
 refused 0 "1 ok" "$opsdeck" sweep --fail-on warn b
 refused 2 "unreachable or crit" "$opsdeck" sweep --fail-on ok
 
+step="metrics without a host"
+has "$("$opsdeck" metrics)" METRIC
+lacks "$("$opsdeck" metrics 2>&1)" "no metrics"
+
 step="metrics --prometheus"
 file=$tmp/text/opsdeck.prom
 echo old >"$file"

@@ -416,11 +416,11 @@ static int by_name(const void *a, const void *b)
 	return order ? order : strcmp(x->name, y->name);
 }
 
-static int read_all(struct db *d, const char *host, const char *check, struct series **out,
-	size_t *n, struct err *e)
+static int append_host_series(struct db *d, const char *host, const char *check,
+	struct series **out, size_t *n, struct err *e)
 {
 	CLEANUP(series_list_finish) struct series_list l = {0};
-	size_t cap = 0;
+	size_t cap = *n;
 
 	if (load_minutes(&l, d, host, check, 0, e) != 0)
 		return -1;
@@ -446,13 +446,20 @@ int reader_series(struct reader *r, const char *host, const char *check, struct 
 	size_t *n, struct err *e)
 {
 	struct db *d = reader_db(r, e);
-	int rc;
+	CLEANUP(strs_finish) struct strs hosts = {0};
+	int rc = 0;
 
 	*out = NULL;
 	*n = 0;
 	if (d == NULL || db_begin(d, e) != 0)
 		return -1;
-	rc = read_all(d, host, check, out, n, e);
+	if (host)
+		strs_add(&hosts, host);
+	else
+		rc = read_strs(
+			&hosts, d, "SELECT DISTINCT host FROM series ORDER BY host", NULL, 0, e);
+	for (size_t i = 0; rc == 0 && i < hosts.n; i++)
+		rc = append_host_series(d, hosts.v[i], check, out, n, e);
 	db_rollback(d);
 	if (rc != 0) {
 		series_list_free(*out, *n);
