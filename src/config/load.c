@@ -120,16 +120,14 @@ int load_texts(const struct load *l, const struct doc *map, const char *what,
 		return load_err(l, v, "%s in %s is an empty list", t->key, what);
 	for (size_t i = 0; i < (list ? doc_len(v) : 1); i++) {
 		const struct doc *item = list ? doc_at(v, i) : v;
-		char *text = NULL;
+		CLEANUP_FREE char *text = NULL;
 
 		if (one_text(l, item, what, &each, &text))
 			return -1;
-		if (unique && strs_has(out, text)) {
-			free(text);
+		if (unique && strs_has(out, text))
 			return load_err(l, item, "\"%.64s\" appears twice in %s of %s: remove one",
-				doc_str(item), t->key, what);
-		}
-		strs_take(out, text);
+				text, t->key, what);
+		strs_take(out, TAKE(text));
 	}
 	return 0;
 }

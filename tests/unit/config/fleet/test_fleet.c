@@ -114,6 +114,7 @@ static void names_every_error(void **state)
 			"fleet.yml:3:28: jump in host web1 leads through"},
 		{HOST("scratch_dir: /x"), "fleet.yml:3:35: scratch_dir in host web1 requires"},
 		{HOST("replay: x"), "fleet.yml:3:30: replay in host web1 requires"},
+		{HOST("tags: [1, 1]"), "fleet.yml:3:32: \"1\" appears twice"},
 		{HOST("tags: [a, a]"), "fleet.yml:3:32: \"a\" appears twice in tags of host web1"},
 		{HOST("tags: [A]"), "fleet.yml:3:29: tags in host web1 must be a name"},
 		{HOST("tags: {a: b}"),
