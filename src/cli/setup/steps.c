@@ -553,9 +553,9 @@ int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err 
 		plan_ssh_key(out, f->config.deploy, SETUP_SERVER, false);
 	for (size_t i = 0; i < f->config.channel_count; i++)
 		plan_secret_owner(out, f->config.channels[i].secret);
-	if (s->roles->new_secret)
-		plan_file(out, f->config.channels->secret, SETUP_SERVER, "0600",
-			s->roles->new_secret);
+	if (s->roles->new_secret && plan_file(out, f->config.channels->secret, SETUP_SERVER, "0600",
+					    s->roles->new_secret))
+		out->v[out->n - 1].secret = true;
 	plan_secret_owner(out, f->config.heartbeat);
 	copy_secrets(out, s);
 	if (takes_store(s))
