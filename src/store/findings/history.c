@@ -67,6 +67,7 @@ static int prune(struct store *s, int64_t now, struct err *e)
 		delete_proposals(s, "DELETE FROM auto_case WHERE n", now, e) != 0 ||
 		delete_proposals(s, "DELETE FROM auto_grant WHERE n", now, e) != 0 ||
 		delete_proposals(s, "DELETE FROM proposal_text WHERE n", now, e) != 0 ||
+		delete_proposals(s, "DELETE FROM topic WHERE proposal", now, e) != 0 ||
 		delete_proposals(s, "DELETE FROM step_run WHERE proposal", now, e) != 0)
 		return -1;
 	return delete_proposals(s, "DELETE FROM proposal WHERE n", now, e);
