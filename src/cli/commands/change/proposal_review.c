@@ -196,7 +196,7 @@ static int ask_question(struct review_cmd *r, const char *what, struct err *e)
 		out_printf("left as it is\n");
 		return 0;
 	}
-	r->review_again = str_starts(what, "run");
+	r->review_again = doc_get_bool(doc_get(r->shown, "verdict"), "review_again", false);
 	return approve(r, doc_get_str(r->shown, "review_hash", ""), NULL, NULL, e);
 }
 

@@ -197,6 +197,7 @@ static struct doc *verdict_of(const struct question *q)
 
 	doc_set_str(d, "action", action_name(ACTION_APPROVE));
 	doc_set_str(d, "question", q->answers ? "release the answer" : "run the command");
+	doc_set_bool(d, "review_again", !q->answers);
 	return d;
 }
 
