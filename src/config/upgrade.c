@@ -57,11 +57,8 @@ struct rewriter {
 
 static struct rewriter start_rewriter(struct buf *out, const char *text)
 {
-	bool has_byte_order_mark = str_starts(text, "\xef\xbb\xbf");
-
 	buf_reset(out);
-	return (struct rewriter){
-		.out = out, .at = text, .line = 1, .col = has_byte_order_mark ? 0 : 1};
+	return (struct rewriter){.out = out, .at = text, .line = 1, .col = 1};
 }
 
 static void advance(struct rewriter *w)

@@ -133,7 +133,7 @@ static void auto_is_narrow(void **state)
 		{AUTO_UNIT("opsdeck.service") AUTO_TERMS, "cannot be auto"},
 		{AUTO_UNIT("*.service") AUTO_TERMS, "cannot be auto"},
 		{AUTO_UNIT("backup.timer") AUTO_TERMS, "cannot be auto"},
-		{"groups: [web], types: [command], " AUTO_TERMS, "auto needs `kinds"},
+		{"groups: [web], types: [command], " AUTO_TERMS, "auto needs `types"},
 		{"groups: [web], types: [file], paths: [/etc/motd], " AUTO_TERMS,
 			"from: reference"},
 		{"hosts: [a], " AUTO_FILE("/etc/motd") AUTO_TERMS, "one group or one host"},

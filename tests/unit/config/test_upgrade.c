@@ -27,8 +27,8 @@ static void old_words_are_converted(void **state)
 			"# width\nsweep: {parallel: 8}\nparams: {width: 1}\n"},
 		{"policy.yml", "rules: [{name: äö, 'kinds': a}, {kinds: b}]\nlimits:\n- kinds: c\n",
 			"rules: [{name: äö, types: a}, {types: b}]\nlimits:\n- types: c\n"},
-		{"policy.yml", "\xef\xbb\xbfrules: [{kinds: a}]\r\nlimits:\r\n- kinds: c\r\n",
-			"\xef\xbb\xbfrules: [{types: a}]\r\nlimits:\r\n- types: c\r\n"},
+		{"policy.yml", "rules: [{kinds: a}]\r\nlimits:\r\n- kinds: c\r\n",
+			"rules: [{types: a}]\r\nlimits:\r\n- types: c\r\n"},
 		{"checks/a/check.yml", "baseline: {kind: lines, from: '{kind: 1}'}\n",
 			"baseline: {type: lines, from: '{kind: 1}'}\n"},
 		{"boundary/web1",
@@ -57,7 +57,8 @@ static void readers_accept_old_keys(void **state)
 	struct err e = {0};
 
 	(void)state;
-	if (fleet_read(&fleet, TEXT("estate: a\nsweep: {width: 8}\nhosts: {}\n"), "f", &e) ||
+	if (fleet_read(&fleet, TEXT("estate: a\nsweep: {width: 8}\nhosts: {a: {address: a}}\n"),
+		    "f", &e) ||
 		policy_read(&policy, TEXT("rules: [{name: a, kinds: [file], action: approve}]\n"),
 			"p", NULL, NULL, &e) ||
 		serve_file_read(

@@ -105,7 +105,7 @@ static int run_end(struct cmd *c, struct err *e)
 static void print_table(const struct silence *list, const struct doc *docs)
 {
 	struct out_table t = {
-		.columns = 6, .heads = HEADS("ID", "KIND", "COVERS", "UNTIL", "BY", "REASON")};
+		.columns = 6, .heads = HEADS("ID", "TYPE", "COVERS", "UNTIL", "BY", "REASON")};
 
 	for (size_t i = 0; i < doc_len(docs); i++) {
 		const struct doc *d = doc_at(docs, i);
