@@ -33,9 +33,9 @@ struct briefing {
 	struct reader *reader;
 	struct snapshot *snap;
 	size_t states[FINDING_STATE_COUNT]; /* number of findings in each state */
-	bool skipped;			    /* spec->skip omitted an open problem */
+	bool skipped;			    /* the `skip` callback has hidden an open problem */
 	struct buf entry, quote;	    /* scratch buffers for the current entry */
-	/* The section that is being written: */
+	/* The section of the briefing that is being written: */
 	struct buf lines;
 	size_t room, shown, omitted;
 };
@@ -225,7 +225,7 @@ static void add_deadline(struct briefing *b, struct deadlines *all, const struct
 	double in_ms = seconds * 1000 - (double)(b->spec->now_ms - f->at_ms);
 	char age[AGE_MAX];
 
-	if (!(in_ms >= 1000 && in_ms <= AHEAD_MS)) /* the negation also rejects NAN */
+	if (!(in_ms >= 1000 && in_ms <= AHEAD_MS)) /* written with `!` so that NAN returns too */
 		return;
 	age_format(age, (int64_t)in_ms);
 	provenance_data(
@@ -233,7 +233,7 @@ static void add_deadline(struct briefing *b, struct deadlines *all, const struct
 	*ARR_ADD(all->v, all->n, all->cap) = (struct deadline){(int64_t)in_ms, buf_take(&b->entry)};
 }
 
-/* A metric in seconds with one of these names counts down: see opsdeck-check(5). */
+/* Add a deadline for each metric that counts down to an expiry (see opsdeck-check(5)). */
 static void find_expiring(struct briefing *b, struct deadlines *all, const struct finding *f)
 {
 	static const char *const names[] = {"left", "certificate", "key"};

@@ -27,7 +27,7 @@ struct fillings {
 	size_t done;
 	struct filling {
 		char *host, *check, *metric;
-		double seconds; /* time until full, counted from the finding's time */
+		double seconds; /* seconds from the finding until the metric reaches its limit */
 	} * v;
 	size_t n, cap;
 };

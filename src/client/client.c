@@ -117,7 +117,7 @@ static void flush_output(struct client *c)
 			continue;
 		else if (n < 0 && errno == EAGAIN)
 			break;
-		else /* receive() reads the remaining answers, then notices the end */
+		else /* receive() reads the remaining answers, then detects the disconnect */
 			buf_reset(&c->out);
 	}
 	if (c->io)
@@ -186,8 +186,8 @@ static void dispatch_message(struct client *c, const struct wire_message *m)
 
 static void fail_pending_requests(struct client *c)
 {
-	/* Leave requests that callbacks send now to fail_timer: a callback that always retries
-	 * would keep us here for ever. */
+	/* Fail only the requests that are pending now, and leave new ones to fail_timer. Otherwise
+	 * a callback that always retries would cause an endless loop. */
 	for (size_t n = c->pending_count; n && c->pending_count && !c->closed; n--) {
 		struct pending p = c->pending[0];
 

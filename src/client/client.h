@@ -22,7 +22,7 @@ struct loop;
 
 /* How to start the server. All strings are borrowed, all paths absolute. */
 struct client_start {
-	const char *program; /* opsdeck itself, see self_path */
+	const char *program; /* path of the opsdeck executable */
 	const char *repo;
 	const char *state; /* the store's directory; created if missing */
 	const char *socket;

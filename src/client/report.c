@@ -20,7 +20,7 @@
 #include "store/read.h"
 
 #define TRANSITIONS_SHOWN 3
-#define PROPOSALS_SHOWN 5 /* applies separately to rejected and to other proposals */
+#define PROPOSALS_SHOWN 5 /* list this many rejected proposals, and this many others */
 #define OK_ITEMS_SHOWN 10
 /* Items and diffs above this size go last, so that they cannot crowd out the operator's notes. */
 #define EVIDENCE_SHORT 3000
@@ -81,7 +81,8 @@ void report_verdict(struct buf *out, const struct doc *verdict)
 				    "when it ends");
 }
 
-/* The steps count as trusted text: they contain only names from the ops repo and the catalogue. */
+/* List the steps that can be proposed. They are marked as trusted text, because they contain only
+ * names from the ops repo and the catalogue. */
 void report_options(struct buf *out, const struct doc *options)
 {
 	for (size_t i = 0; i < doc_len(options); i++) {
@@ -102,8 +103,8 @@ void report_options(struct buf *out, const struct doc *options)
 	}
 }
 
-/* An approval may keep the proposer's reason, which must not come back as the operator's words.
- * An approval by the policy has no uid. */
+/* True if an operator wrote the approval's reason. A reason that was copied from the proposer, or
+ * made by an auto rule (uid < 0), must not be reported as the operator's words. */
 static bool in_own_words(const struct decision *approval, const char *proposed)
 {
 	return approval->uid >= 0 && !approval->reason_by && proposed && approval->reason &&

@@ -125,11 +125,11 @@ void sign_add_identity(struct doc *args, const char *repo)
 	doc_set(args, "git", git);
 }
 
-/* A repository that holds nothing but the parent and the tree, so that no setting or hook of the
- * ops repo runs a program here. */
+/* A temporary git repository for signing. It holds only the commit's parent and tree, so that no
+ * setting or hook of the ops repo can run a program as the operator. */
 struct scratch {
 	char dir[32];
-	struct strs key; /* "-c", "user.signingkey=...", from the operator's clone */
+	struct strs key; /* git options that select the operator's signing key */
 };
 
 static void add_git_dir(struct strs *argv, const struct scratch *s)

@@ -114,7 +114,7 @@ static _Noreturn void become_server(
 	_exit(127);
 }
 
-/* Keep one older log. The start lock protects this. */
+/* Rename a large server log to PATH.1. The caller must hold the start lock. */
 static void rotate_log(const char *path)
 {
 	struct stat st;

@@ -25,7 +25,7 @@ struct wire_in {
 	struct buf buf;
 	size_t max;	/* maximum bytes of a line; 0 = WIRE_MAX */
 	size_t start;	/* offset of the incomplete line */
-	size_t scanned; /* there is no newline between start and here */
+	size_t scanned; /* offset up to which the buffer was searched for a newline */
 };
 
 void wire_in_finish(struct wire_in *in);
@@ -37,7 +37,7 @@ int wire_line(struct wire_in *in, const char **line, size_t *n, struct err *e) W
 struct wire_request {
 	int64_t id;	      /* 0 if the request has no valid id */
 	enum request request; /* REQUEST_COUNT if the name is unknown */
-	char name[32];	      /* untrusted, and possibly truncated */
+	char name[32];	      /* the request's name; untrusted, and possibly truncated */
 	struct doc *args;     /* the request's arguments; always a map */
 };
 
