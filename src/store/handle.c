@@ -145,7 +145,7 @@ static int open_db(struct store *s, struct err *e)
 {
 	CLEANUP_FREE char *path = path_join(s->dir, STORE_DB_NAME);
 
-	/* Opening and closing it for writing would already change the files of a newer store. */
+	/* Check the version read-only first: opening a newer store for writing would modify it. */
 	if (schema_check_file(path, e) == ERR_CONFLICT)
 		return -1;
 	if (db_open(&s->db, path, DB_WRITE, "the store", e) != 0 ||

@@ -36,9 +36,9 @@ struct store {
 	int lock_fd, seq_fd;
 	int64_t seq;		    /* sequence number of the last commit */
 	int64_t announced;	    /* last sequence number published to readers */
-	int64_t tended;		    /* seq at the last store_tend */
+	int64_t tended;		    /* sequence number at the last call of store_tend */
 	int64_t changes_before;	    /* db_total_changes when the transaction began */
-	int64_t folds, fold_minute; /* hosts downsampled in this transaction, and the minute */
+	int64_t folds, fold_minute; /* number of hosts downsampled in this transaction, and when */
 	bool in_group;		    /* between store_begin and store_commit */
 };
 
@@ -90,7 +90,7 @@ int write_excepted(struct store *s, const char *host, const char *check, const c
 
 /* ---- findings/: silence.c, silenced.c ---- */
 
-/* Like reader_silences without a host, and like reader_silence. The caller frees *out. */
+/* Read all silences in force, or one by its id. The caller frees *out. */
 int read_silences(struct db *d, struct silence **out, size_t *n, struct err *e) WARN_UNUSED;
 int read_silence(struct db *d, int64_t id, struct silence *out, struct err *e) WARN_UNUSED;
 /* Recompute which hosts and checks the silences and exceptions cover, after a fleet change. */

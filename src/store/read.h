@@ -22,7 +22,7 @@
 #include "model/finding/sample.h"
 #include "model/finding/series.h"
 #include "model/snapshot.h"
-#include "store/write.h" /* struct proposal_row, commit_row */
+#include "store/write.h" /* for struct proposal_row and struct commit_row */
 
 struct reader;
 
@@ -92,7 +92,7 @@ int reader_notes(struct reader *r, const char *host, const char *check, int64_t 
 /* The last question that the agent was asked about a finding, and its answer. */
 struct agent_answer {
 	char *host, *check;
-	char *who, *question; /* the question may be "" */
+	char *who, *question; /* who asked, and the question, which may be "" */
 	char *text;	      /* the untrusted answer; NULL while the agent is working */
 	char *problem;	      /* why the answer is missing or incomplete; or NULL */
 	int64_t at_ms;	      /* time of the answer, or else of the question */

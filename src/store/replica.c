@@ -87,17 +87,17 @@ static int start_copy(struct replica *c, struct err *e)
 {
 	char name[48];
 
-	c->made_ms = clock_mono(c->clock); /* failed attempts are rate-limited too */
+	c->made_ms = clock_mono(c->clock); /* set first, so failed copies are rate-limited too */
 	snprintf(name, sizeof name, PREFIX "%" PRId64 ".db", clock_wall(c->clock));
 	free(c->path);
 	c->path = path_join(c->dir, name);
-	/* The file can exist if a server was killed and the clock was then set back. */
+	/* Remove a leftover replica of the same name, possible if the clock was set back. */
 	unlink(c->path);
 	return db_copy_start(&c->copy, c->from, c->path, WHAT, e);
 }
 
-/* Open the finished copy, and only then let others read it: whoever locked it before would keep it
- * from being set up. If it is lost in a power cut, the next server makes a new one. */
+/* Open and configure the new replica before making it readable, or a reader's lock could block
+ * that. It is not synced to disk, because the next server makes a new replica anyway. */
 static int publish_copy(struct replica *c, struct err *e)
 {
 	int64_t seq;

@@ -37,8 +37,7 @@ int store_open(
 void store_close(struct store *s);
 /* The sequence number after the last commit. */
 int64_t store_seq(const struct store *s);
-/* The sequence number up to which readers see the store; it lags while somebody locks their copy.
- */
+/* The latest sequence number visible to readers. It lags while the replica is locked. */
 int64_t store_announced(const struct store *s);
 
 /* Keep a copy for readers of other users (see replica.h). Without it, only this user can read. */
@@ -131,8 +130,8 @@ int store_refresh_finding(
  */
 int store_put_checking(struct store *s, const char *host, const char *check, const char *summary,
 	struct err *e) WARN_UNUSED;
-/* Confirm findings whose samples have not changed: set their time, and count once more towards a
- * pending one. `checks` NULL means all of the host. */
+/* Confirm findings whose samples have not changed: update their time, and count one more occurrence
+ * of any pending finding. A NULL `checks` means all checks of the host. */
 int store_touch_findings(struct store *s, const char *host, const char *const *checks, size_t n,
 	int64_t at_ms, struct err *e) WARN_UNUSED;
 
@@ -143,8 +142,7 @@ struct proposal_row {
 	struct snap_proposal p; /* p.id is NULL for a proposal that is not stored yet */
 	long proposer_uid;
 	char *reason;
-	char *source;  /* JSON as accepted (config/proposal/proposal.h), secrets replaced by their
-			  hash */
+	char *source;  /* the submitted proposal as JSON, with secrets replaced by their hash */
 	char *review;  /* the review as JSON */
 	char *shown;   /* SHA-256 of the review's text, in hex */
 	char *verdict; /* the policy's verdict as JSON */

@@ -28,7 +28,7 @@ struct auto_case {
 	enum case_type type;
 	int64_t at_ms;
 	enum proposal_state state; /* the proposal's state; ignored when writing */
-	int64_t moved_ms;	   /* when that state began; ignored when writing */
+	int64_t moved_ms;	   /* when the proposal entered its state; ignored when writing */
 };
 
 /* The approval of an auto rule. It is in force once its proposal is committed, until it is
@@ -41,7 +41,7 @@ struct auto_grant {
 };
 
 struct auto_history {
-	struct auto_case *cases; /* in the order of the decisions */
+	struct auto_case *cases; /* past decisions, oldest first */
 	size_t case_count, case_cap;
 	struct auto_grant *grants; /* approvals of auto rules, oldest first */
 	size_t grant_count, grant_cap;

@@ -73,7 +73,7 @@ int reader_doc(struct reader *r, const char *type, const char *name, char **out,
 	return 0;
 }
 
-/* Comparing the ids is enough, because a commit never changes. */
+/* Set *same if the stored git log equals `rows`. Comparing the commit ids is enough. */
 static int log_is_same(
 	struct store *s, const struct commit_row *rows, size_t n, bool *same, struct err *e)
 {

@@ -17,7 +17,7 @@ struct store;
 
 struct note_row {
 	const char *name, *text;
-	const char *hosts, *checks; /* space-separated names; "" = all */
+	const char *hosts, *checks; /* names that the note applies to, space-separated; "" = all */
 	int64_t until_ms;	    /* when the note expires; 0 = never */
 };
 int store_clear_notes(struct store *s, struct err *e) WARN_UNUSED;

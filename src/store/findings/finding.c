@@ -267,8 +267,8 @@ static int load_stored(struct store *s, const char *host, const char *check,
 	" valid_until_ms, every_ms, streak, need, cause, host_values"
 #define ROW_ARGS "?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15, ?16, ?17, ?18, ?19, ?20"
 
-/* An id begins with a hash of the check's name. So the rows that a sweep writes together lie on few
- * pages, apart from those of the checks that seldom run. */
+/* A finding's row id begins with a hash of the check's name. This keeps the rows that a sweep
+ * writes together on few database pages, apart from those of checks that seldom run. */
 int write_finding_id(struct store *s, const char *check, int64_t *out, struct err *e)
 {
 	unsigned char hash[SHA256_BYTES];

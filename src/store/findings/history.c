@@ -20,7 +20,7 @@ int store_sweep_progress(struct store *s, int done, struct err *e)
 
 int store_sweep_end(struct store *s, int done, struct err *e)
 {
-	/* max: ended_ms must not be 0, which means running, even if the clock was set back. */
+	/* max() keeps ended_ms above 0 ("still running") even if the clock was set back. */
 	return write_run(s,
 		"UPDATE sweep SET ended_ms=max(?, started_ms, 1), hosts_done=? WHERE ended_ms=0",
 		DB_ARGS(db_int(clock_wall(s->clock)), db_int(done)), e);

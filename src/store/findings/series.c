@@ -34,7 +34,7 @@ static const struct tier {
 
 /* One value in the `data` of a `reading` row. The row's id is MINUTE << 24 | host number. */
 struct __attribute__((packed)) value {
-	uint32_t series; /* both members are little-endian */
+	uint32_t series; /* the series id and the value are stored little-endian */
 	uint64_t bits;
 };
 
@@ -48,7 +48,7 @@ struct stored_series {
 };
 
 struct series_list {
-	struct stored_series *v; /* sorted by id */
+	struct stored_series *v; /* the series, sorted by id */
 	size_t n, cap;
 };
 

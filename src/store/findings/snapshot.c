@@ -158,7 +158,7 @@ static int read_details(struct db *d, struct snapshot *s, size_t count, struct e
 #define HOST_FINDINGS "SELECT " FINDING_COLS " FROM finding j WHERE host=?1 AND held=0"
 
 static const char all_findings[] = HOST_FINDINGS " ORDER BY check_name";
-/* Searching one string is faster than a subquery for each finding. */
+/* Select a host's findings that are not ok or have an alert. instr() is faster than a subquery. */
 static const char problems[] =
 	HOST_FINDINGS " AND (state<>'ok' OR instr((SELECT ','||group_concat(check_name)||','"
 		      " FROM alert WHERE host=?1), ','||check_name||',')) ORDER BY check_name";
@@ -225,8 +225,9 @@ static int replace_findings(struct db *d, struct snapshot *s, struct snap_host *
 	return more || at < end;
 }
 
-/* Read the hosts that were written after `seq`. Returns 1 if they do not fit into the snapshot.
- * With `written`, mark them there instead of reading their findings. */
+/* Reload the hosts that changed after sequence number `seq`. Returns 1 if the snapshot must be
+ * rebuilt instead. If `written` is not NULL, only flag the hosts there, without reading
+ * findings. */
 static int replace_hosts(
 	struct db *d, struct snapshot *s, int64_t seq, bool *written, struct err *e)
 {
@@ -289,7 +290,7 @@ static int compare_proposals(const void *a, const void *b)
 		return x_waits ? -1 : 1;
 	if (x_n != y_n)
 		return x_n < y_n ? 1 : -1;
-	/* Proposals in a mirror have no number. */
+	/* Fall back to the creation time, because mirrored proposals have no number. */
 	if (x->created_ms != y->created_ms)
 		return x->created_ms < y->created_ms ? 1 : -1;
 	return strcmp(y->id, x->id);
@@ -422,7 +423,7 @@ int reader_update(struct reader *r, struct snapshot **snap, size_t hosts, struct
 	if (rc == 0)
 		*snap = s;
 	else if (*snap != NULL)
-		(*snap)->seq = 0; /* partly updated: the next call reads everything */
+		(*snap)->seq = 0; /* the snapshot is half updated, so force a full reload */
 	if (*snap != NULL) {
 		compute_summary(*snap);
 		if (!(*snap)->mirror) /* a mirror's hosts do not share one bastion */

@@ -22,7 +22,7 @@ int write_transition(struct store *s, const struct finding *f, enum finding_stat
 
 #define COLS "at_ms, host, check_name, was, became, summary, cause, id"
 
-/* One statement for each case, so that each can use its index. */
+/* Query the state changes. Each filter has its own SQL statement, so that an index is used. */
 static struct db_rows *query_history(
 	struct db *d, const char *host, const char *check, int64_t limit, struct err *e)
 {

@@ -268,7 +268,7 @@ int export_changes(struct export_set *out, struct reader *r, const char *positio
 
 static void add_series(struct export_set *x, const char *host, const struct series *s)
 {
-	CLEANUP_FREE char *name = xstrndup(s->name, 200); /* an indexed column must be short */
+	CLEANUP_FREE char *name = xstrndup(s->name, 200); /* shortened to fit a database index */
 
 	for (size_t i = 0; i < s->point_count; i++) {
 		const struct series_point *p = &s->points[i];

@@ -44,7 +44,7 @@ int mirror_open(struct store **out, const char *dir, const struct clock *clock, 
 		return err_set(e, ERR_REFUSED, "%s has the store of a server, not a mirror", dir);
 	if (make_store_dir(dir, e) != 0 || file_write(mark, "", 0, 0640, e) != 0)
 		return -1;
-	/* Fetch the records again instead of migrating them, which would leave a useless copy. */
+	/* Delete an outdated mirror and fetch it again; migrating would leave a useless backup. */
 	if (schema_check_file(db, NULL) == ERR_BUSY)
 		delete_store(dir);
 	rc = store_open(out, dir, clock, e);

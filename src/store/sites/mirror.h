@@ -16,11 +16,11 @@
 #include "store/sites/record.h"
 #include "store/write.h"
 
-/* How far a site's records have been copied. The numbers are those of the database. */
+/* How far a site's records have been copied, as numbered by the sites' shared database. */
 struct mirror_mark {
 	int64_t version, fleet_version, proposals_version;
 	int64_t transition;		      /* number of the last copied transition */
-	int64_t transition_id, transition_ms; /* its id and time in the site's own store */
+	int64_t transition_id, transition_ms; /* the last transition's id and time at its site */
 };
 
 /* Open a mirror, with a replica for other users. ERR_REFUSED if `dir` has a server's store. */

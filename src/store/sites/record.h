@@ -21,7 +21,7 @@ enum record_type {
 enum record_field_type {
 	RECORD_TEXT,
 	RECORD_NAME,	 /* a name that name_is_valid accepts, or "" */
-	RECORD_COUNT,	 /* 0 to 999,999,999; also for flags */
+	RECORD_COUNT,	 /* a number from 0 to 999,999,999; also used for flags */
 	RECORD_TIME,	 /* epoch milliseconds, not in the future */
 	RECORD_DURATION, /* milliseconds, at most a year */
 	RECORD_REAL,
