@@ -153,7 +153,7 @@ static void end_asking(struct question *a)
 	free(a);
 }
 
-/* Store the answer for each of `findings` or, if there are none, for its own host and check. */
+/* Store the agent's answer for each of `findings` or, without any, for the finding it names. */
 static int put_answer(struct server_core *core, const struct agent_answer *answer,
 	const struct strs *findings, struct err *e)
 {
@@ -290,7 +290,7 @@ static int spawn_agent(struct question *a, struct err *e)
 	if (child_start(&a->child, a->core->loop,
 		    &(struct child_spec){.argv = (const char *const *)argv.v,
 			    .env = (const char *const *)env.v,
-			    .dir = "/", /* in the ops repo, the agent would obey any .mcp.json */
+			    .dir = "/", /* not the ops repo, whose .mcp.json an agent would obey */
 			    .input = input.data,
 			    .input_len = input.len,
 			    .out_max = ANSWER_MAX,
@@ -377,7 +377,7 @@ void ask_note_refusal(struct server_core *core, const struct strs *findings, con
 		log_line(core->log, LOG_LEVEL_ERROR, "%s", e.msg);
 }
 
-/* Request: {host, check, question?, wait?}. With `wait`, respond {text} when the agent exits. */
+/* Ask the agent. Request: {host, check, question?, wait?}. With `wait`, the response is {text}. */
 int handle_ask(struct req *r, struct err *e)
 {
 	CLEANUP(agent_answer_finish)

@@ -11,7 +11,7 @@
 
 #include "server/state/core.h"
 
-/* sudo starts the agent through this, because the server cannot kill another user's process. */
+/* Under sudo, timeout(1) limits the agent, since the server cannot kill another user's process. */
 #define ASK_TIMEOUT_PROGRAM "/usr/bin/timeout"
 
 struct alarm;

@@ -54,7 +54,7 @@ static bool has_waiting_proposal(const struct snapshot *snap, const struct findi
 	return false;
 }
 
-/* True if the proposal changes that host, or how hosts are judged. */
+/* True if the proposal changes `host`, or else fleet.yml, a check or a reference. */
 static bool affects_host(
 	const struct server_core *core, const struct snap_proposal *p, const char *host)
 {
@@ -106,8 +106,8 @@ static char *cause_of(const struct alarm *a)
 		"%s %.300s", a->finding->check, a->finding->summary ? a->finding->summary : "");
 }
 
-/* True unless the agent was started for this problem, or within the last hour for the same cause.
- * A problem that ends and returns within an hour is still the same. */
+/* True if the alarm is new to the agent: it was not started for this problem, nor in the last hour
+ * for the same cause. A problem that returns within an hour does not count as new. */
 static bool is_new(struct server_core *core, const struct alarm *a, int64_t now, struct err *e)
 {
 	CLEANUP_FREE char *cause = cause_of(a);

@@ -23,8 +23,8 @@
 
 struct doctor {
 	struct req *request;
-	const struct estate *estate; /* stays valid because of core_borrow */
-	size_t next_host, end_host;  /* indexes into the fleet */
+	const struct estate *estate; /* the configuration, kept valid by core_borrow */
+	size_t next_host, end_host;  /* index range of the hosts that remain to be tested */
 	int running;		     /* number of host tests in progress */
 	struct doc *tests;
 };
@@ -33,7 +33,7 @@ struct host_test {
 	struct doctor *doctor;
 	const struct host *host;
 	enum identity identity; /* the key that is being tested */
-	struct doc *result;	/* owned by doctor->tests */
+	struct doc *result;	/* this host's test result; owned by doctor->tests */
 };
 
 static struct doc *add_test(struct doc *tests, const char *name)
@@ -45,7 +45,7 @@ static struct doc *add_test(struct doc *tests, const char *name)
 	return test;
 }
 
-/* `fix` may be NULL. It is our own advice, and must not quote a host. */
+/* Set a test result. `fix` is advice, or NULL; it is trusted, so it must not quote a host. */
 static void set_result(struct doc *test, const char *state, const char *text, const char *fix)
 {
 	CLEANUP_FREE char *redacted = redact_str(&redact_keyless, text);
@@ -143,7 +143,7 @@ static int check_gate(const struct host_test *t, const struct transport_result *
 			t->host->user[t->identity]);
 	if (!runner_answer(&sums, t->host, r, e))
 		return compare_files(t, &sums, e);
-	/* An older gate does not know the request. */
+	/* An older gate rejects this request as invalid input. */
 	return e->code == ERR_INPUT ? err_prefix(e, "the gate is out of date or damaged") : -1;
 }
 
@@ -206,7 +206,7 @@ static void start_login(struct host_test *t)
 	const struct transport_spec spec = {.host = t->host,
 		.identity = t->identity,
 		.purpose = "doctor",
-		.new_login = true, /* an open session outlives a removed key */
+		.new_login = true, /* an open connection would work even if its key was removed */
 		.to_gate = true,
 		.script = script,
 		.input = request,
@@ -289,7 +289,8 @@ static void test_bastion(struct doctor *d)
 	local->ops->start(local, &spec, on_bastion, d);
 }
 
-/* Request: {host?}. Response: {tests: [{name, state: ok|note|failed, text, fix}]}. */
+/* Run the doctor's tests. Request: {host?}. Response: {tests: [{name, state: ok|note|failed, text,
+ * fix}]}. */
 int handle_doctor(struct req *r, struct err *e)
 {
 	const char *name = doc_get_str(r->args, "host", NULL);

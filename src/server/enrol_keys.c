@@ -89,7 +89,7 @@ static int host_keys(struct doc *out, struct req *r, const char *name, struct er
 struct login_test {
 	struct req *r;
 	struct doc *answer;
-	int left; /* unfinished logins, plus one while they are being started */
+	int left; /* login tests in progress, plus one until all have been started */
 };
 
 struct tested_login {

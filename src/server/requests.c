@@ -111,7 +111,7 @@ int handle_cancel(struct req *r, struct err *e)
 	return 0;
 }
 
-/* Request: {hosts?}. Response: the result of sweep_now. */
+/* Run all checks now. Request: {hosts?}. Response: the result of sweep_now. */
 int handle_sweep(struct req *r, struct err *e)
 {
 	const struct doc *list = doc_get(r->args, "hosts");

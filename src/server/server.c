@@ -202,7 +202,7 @@ static void make_local(struct server_core *core)
 	CLEANUP(buf_finish) struct buf rules = {0};
 
 	if (!core->on_demand) {
-		/* An older sudoers rule stays in effect until `opsdeck setup` runs again. */
+		/* Use the old account name while the sudoers rule still has it. */
 		bool is_old = !file_read(&rules, SETUP_SUDOERS_COPY, BUF_MAX_DEFAULT, NULL) &&
 			      strstr(buf_str(&rules), "=(opsdeck-read)");
 

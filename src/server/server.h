@@ -18,7 +18,7 @@
 struct serve_spec {
 	const char *repo, *state, *socket;
 	const char *config;	   /* serve.yml; NULL = state/serve.yml if it exists */
-	const struct clock *clock; /* must outlive the server; NULL = the system's */
+	const struct clock *clock; /* must outlive the server; NULL = the system clock */
 	bool on_demand;
 	bool verbose;	   /* log at the level debug, whatever serve.yml says */
 	int64_t linger_ms; /* on demand: exit this long after the last client left; 0 = default */

@@ -376,25 +376,22 @@ static int handle_request(struct req *r, request_fn *fn, struct err *e)
 	return 0;
 }
 
-/*
- * {targets, tag?, reason?, for?} -> {count, until, ids}. A target can also be just "HOST". With
- * `tag`, the target "*" selects hosts by that tag alone.
- */
+/* Silence findings: {targets, tag?, reason?, for?} -> {count, until, ids}. A target can also be
+ * just "HOST". With `tag`, the target "*" selects hosts by that tag alone. */
 int handle_silence(struct req *r, struct err *e)
 {
 	return handle_request(r, start_silences, e);
 }
 
-/*
- * Request: {targets, reason, for?, item?, tag?}. Response: {count, until?, commit}. The exception
- * covers the present causes, or only `item`; with `tag`, on all hosts that have it.
- */
+/* Add an exception. Request: {targets, reason, for?, item?, tag?}. Response: {count, until?,
+ * commit}. The exception covers the present causes, or only `item`; with `tag`, on all hosts that
+ * have it. */
 int handle_except(struct req *r, struct err *e)
 {
 	return handle_request(r, start_exceptions, e);
 }
 
-/* Request: {id, reason?}. Response: {commit?}. */
+/* End a silence or an exception. Request: {id, reason?}. Response: {commit?}. */
 int handle_unsilence(struct req *r, struct err *e)
 {
 	return handle_request(r, end_silence, e);

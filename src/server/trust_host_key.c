@@ -171,8 +171,8 @@ static int accept_key(struct server_core *core, struct req *r, const char *host,
 	return 0;
 }
 
-/* {host} -> a review with {fingerprint, algorithm, line, known, waits}; {host, fingerprint} ->
- * {line} */
+/* Request {host} returns a review of its key, with {fingerprint, algorithm, line, known, waits}.
+ * Request {host, fingerprint} trusts that key, and returns its known_hosts {line}. */
 int handle_trust(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;

@@ -22,12 +22,10 @@
 #define UPKEEP_MS 60000
 #define REASON_MAX 2000 /* bytes; the reason is copied into the audit log */
 
-/*
- * {id, review_hash, reason or taken, typed?, ticked?, nonce?} -> as change_answer, when the change
- * has ended. If the approver must leave permits, the first answer asks for them, and nothing is
- * stored. That takes time, so everything is checked again when the approval comes back with their
- * nonce.
- */
+/* Approve a proposal. Request: {id, review_hash, reason or taken, typed?, ticked?, nonce?}.
+ * Response: see change_answer; sent when the change has ended. If permits are needed, the response
+ * asks for them instead, and nothing is stored. The client then repeats the request with their
+ * nonce. */
 int handle_approve(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
@@ -55,7 +53,7 @@ int handle_approve(struct req *r, struct err *e)
 	return 0;
 }
 
-/* An agent under an operator's uid does not own what the operator proposed. */
+/* True if the sender made the proposal. An operator and an agent with one uid count as two. */
 static bool is_own(const struct proposal_row *row, const struct req *r)
 {
 	return row->proposer_uid == r->uid && !(r->lowered && str_eq(row->p.proposer, r->user));
@@ -132,7 +130,7 @@ static int close_proposal(struct req *r, enum proposal_state to, struct err *e)
 	return 0;
 }
 
-/* Request: {id, reason?}. Response: see change_answer. */
+/* Withdraw a proposal. Request: {id, reason?}. Response: see change_answer. */
 int handle_withdraw(struct req *r, struct err *e)
 {
 	return close_proposal(r, PROPOSAL_WITHDRAWN, e);
@@ -158,7 +156,7 @@ int handle_resolve(struct req *r, struct err *e)
 			id, proposal_status(&c.row.p));
 	if (binding_check_size(&c, e))
 		return -1;
-	/* The host would roll back with the runner version that started the job. */
+	/* Refuse a rollback that an older runner, which started the job, would get wrong. */
 	if (rollback && proposal_check_rollback(&c.p, e))
 		return err_set(e, ERR_INPUT,
 			"%s is from an earlier version, which would also roll back steps that "
@@ -214,7 +212,7 @@ static void set_state(struct server_core *core, const struct snap_proposal *p,
 	log_failure(core, p->id, rc, &e);
 }
 
-/* Retry the commit, or ask the hosts how far the change has come. */
+/* Resume an unfinished change: retry its commit, or ask the hosts for the state of its jobs. */
 static void resume_change(struct server_core *core, const struct snap_proposal *p)
 {
 	CLEANUP(change_finish) struct change c = {0};

@@ -45,7 +45,7 @@ static int explain_host(struct server_core *core, struct req *r, const char *hos
 	return 0;
 }
 
-/* Request: {id: PROPOSAL or HOST}. Response: {explain: [LINE], ...}, by the current policy. */
+/* Explain the current policy. Request: {id: PROPOSAL or HOST}. Response: {explain: [LINE], ...}. */
 int handle_explain(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
@@ -62,7 +62,7 @@ int handle_explain(struct req *r, struct err *e)
 	return 0;
 }
 
-/* Request: {host}. Response: what decide_rights returns. */
+/* List what the agent may do on a host. Request: {host}. Response: see decide_rights. */
 int handle_rights(struct req *r, struct err *e)
 {
 	const struct estate *estate = r->core->estate;

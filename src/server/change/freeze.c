@@ -33,7 +33,7 @@ static int unfreeze(struct server_core *core, struct err *e)
 						    : store_set(core->store, "frozen", NULL, e);
 }
 
-/* Request: {reason?, off?}. `off` ends the freeze. No reason is required in an emergency. */
+/* Freeze all changes, or with `off` end the freeze. Request: {reason?, off?}. */
 int handle_freeze(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;

@@ -35,13 +35,13 @@ struct alerts {
 	struct strs channels;
 	struct snapshot *snap;
 	struct alert_list list;
-	bool loaded; /* `list` matches the store */
+	bool loaded; /* the cached alerts in `list` match the store */
 	bool busy;
 	struct fillings fillings; /* forecasts of what fills up, for the next briefing */
 	struct snapshot *briefed; /* snapshot of the last briefing; freed in the next run */
 	struct loop_timer *timer;
-	int64_t timer_ms, decided_ms, suspects_ms; /* from the monotonic clock */
-	int64_t started_ms;			   /* from the wall clock */
+	int64_t timer_ms, decided_ms, suspects_ms; /* monotonic timestamps */
+	int64_t started_ms;			   /* wall-clock time when alerting started */
 	int64_t seq; /* the store's sequence number after the last evaluation */
 };
 
@@ -67,8 +67,8 @@ static bool is_never_reported(void *arg, const struct finding *f)
 	       notify_rule_for(rules, f, &h->tags, week_minute(f->at_ms))->urgency == URGENCY_NEVER;
 }
 
-/* A briefing that cannot be made must not hold back the alarms. Returns 1, or 0 if it needs
- * another call. */
+/* Queue the daily briefing. Returns 1 when done, or 0 to be called again. If the briefing cannot be
+ * built, queue an error message instead, so that alarms are not held up. */
 static int add_briefing(struct alerts *a, int64_t since_ms, int64_t now, struct err *e)
 {
 	struct briefing_spec spec = {.since_ms = since_ms,
@@ -91,7 +91,7 @@ static int add_briefing(struct alerts *a, int64_t since_ms, int64_t now, struct 
 	return outbox_add(a->core, &m, e) ? -1 : 1;
 }
 
-/* A briefing that was missed waits for this server's first sweep. */
+/* Queue the daily briefing if it is due, but not before this server has finished a sweep. */
 static int brief_if_due(struct alerts *a, int64_t now, struct err *e)
 {
 	char *stored = store_get(a->core->store, "briefed_ms"), text[24];
@@ -252,7 +252,7 @@ static int64_t evaluate_alerts(struct alerts *a)
 		a->busy |= a->fillings.begun;
 		wait = a->fillings.begun ? 0 : out.next_ms - now;
 	} else {
-		alert_list_finish(&a->list); /* reload later: the messages were not stored */
+		alert_list_finish(&a->list); /* storing failed, so reload the alerts next time */
 		a->core->store_error = e;
 		log_line(a->core->log, LOG_LEVEL_ERROR, "notifications: %s", e.msg);
 	}

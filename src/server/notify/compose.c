@@ -42,7 +42,7 @@ static int compare_lines(const struct topic *a, const struct topic *b)
 	return c ? c : compare_texts(a->note, b->note);
 }
 
-/* The cause of an outage comes before the hosts behind it. */
+/* Sort the findings of a message. A host that caused an outage precedes the hosts behind it. */
 static int compare_topics(const void *x, const void *y)
 {
 	const struct topic *a = x, *b = y;

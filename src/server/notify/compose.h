@@ -12,7 +12,7 @@ struct topic {
 	const struct finding *finding;
 	enum finding_state state;    /* the state that the message reports */
 	const char *outage;	     /* the host or switch whose failure caused this; or NULL */
-	const char *note, *new_item; /* each may be NULL */
+	const char *note, *new_item; /* a note on the finding, and a newly failing item; or NULL */
 	const struct expected_change *change; /* the change that may be the cause; or NULL */
 	int64_t began_ms;
 };

@@ -31,7 +31,7 @@ struct round {
 	const struct alert_input *in;
 	struct alert_output *out;
 	int64_t now;
-	int64_t reminders_ms; /* delay reminders until then, while some await a recheck */
+	int64_t reminders_ms; /* time until which reminders wait for pending rechecks */
 	bool quiet, reaches_nothing;
 	struct strs confirmed[TREND_COUNT]; /* confirmed outages and emergencies */
 	/* The time of the latest alarm, indexed by check and state. */
@@ -156,7 +156,7 @@ static void follow_trend(struct problem *p)
 
 	if (p->state == FINDING_EXCEPTED && a->reported != FINDING_OK) {
 		close_alert(a);
-		p->outage = NULL; /* close_alert has freed this string */
+		p->outage = NULL; /* close_alert has freed the outage's name */
 	}
 	if (p->silenced || (!p->rule && a->reported == FINDING_OK))
 		set_silenced(a, p->silenced);
@@ -207,8 +207,8 @@ static int64_t confirm_time(const struct round *r, const struct problem *p)
 	return p->change ? later_time(at, p->change->until_ms) : at;
 }
 
-/* The hosts of an outage confirm each other, and so do the nodes that lose their quorum. Otherwise
- * a failure in the middle of a sweep would make two messages. */
+/* Return the cause that this problem may share with other hosts: an outage, or an emergency such as
+ * lost quorum. Such problems confirm each other, so that one failure makes only one message. */
 static const char *common_cause(const struct problem *p)
 {
 	return p->alert->trend == TREND_EMERGENCY ? p->alert->check : p->outage;
@@ -358,7 +358,7 @@ static void join_group(struct round *r, struct problem *p)
 static void note_state(const struct round *r, const struct problem *p, const struct message *m)
 {
 	struct alert *a = p->alert;
-	char *outage = xstrdup(p->outage); /* p->outage may be a->outage, which is freed below */
+	char *outage = xstrdup(p->outage); /* copy first: it may alias a->outage, freed below */
 
 	if (finding_state_rank(p->state) > finding_state_rank(a->reported) && m->channels.n) {
 		memmove(a->alarm_ms + 1, a->alarm_ms, sizeof a->alarm_ms - sizeof *a->alarm_ms);

@@ -22,7 +22,7 @@
 
 /* A new or worse problem. It counts even if quiet hours leave it to the daily briefing. */
 struct alarm {
-	const struct finding *finding; /* points into the snapshot */
+	const struct finding *finding; /* the alarm's finding; owned by the snapshot */
 	enum finding_state state;
 	char *outage; /* the host or switch whose failure caused this; or NULL */
 	bool has_new_item;

@@ -66,7 +66,8 @@ static void add_case(
 	doc_push(x->cases, d);
 }
 
-/* A rule that depends on the text is tried with its own pattern as the summary. */
+/* List the notification rules that can apply in `state`. A rule that matches on the finding's
+ * summary is tested with its own pattern as that summary. */
 static void add_state(struct explanation *x, enum finding_state state)
 {
 	const struct notify_rule *current =
@@ -109,10 +110,8 @@ static int find_finding(struct explanation *x, const struct req *r, struct err *
 	return reader_finding(r->core->reader, host, check, &x->finding, e);
 }
 
-/*
- * Request: {host, check}. Response: {state, notes: [TEXT], cases: [{state, says, current, notify,
- * channels, rule, effect}]}.
- */
+/* Explain a check's notifications. Request: {host, check}. Response: {state, notes: [TEXT], cases:
+ * [{state, says, current, notify, channels, rule, effect}]}. */
 int handle_notify_explain(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;

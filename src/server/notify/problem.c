@@ -33,7 +33,7 @@ static void find_new_item(struct problem *p)
 	CLEANUP(strs_finish) struct strs names = {0};
 
 	list_items(&names, p->finding);
-	/* Ignore a truncated list, in which an old item can move up and look new. */
+	/* Find a newly failing item. Skip truncated lists, where an old item could look new. */
 	for (size_t i = 0; names.n < ITEMS_MAX && !*p->new_item && i < names.n; i++)
 		if (!strs_has(&p->alert->items, names.v[i]))
 			snprintf(p->new_item, sizeof p->new_item, "%s", names.v[i]);
@@ -66,10 +66,8 @@ static bool breaks_silence(const struct notify_rule *rule)
 	return rule->urgency == URGENCY_EMERGENCY && rule->says.n;
 }
 
-/*
- * Look for an emergency hidden by an exception: that for a degraded ZFS pool also covers a faulted
- * pool, as both are crit. It is reported only once, since no silence could stop its reminders.
- */
+/* Look for an emergency that an exception hides. For example, an exception for a degraded ZFS pool
+ * also covers a faulted pool. Report it only once, since its reminders could not be silenced. */
 static void find_excepted_emergency(
 	struct problem *p, const struct alert_input *in, const struct snap_host *h)
 {
@@ -108,7 +106,7 @@ static void keep_emergency(struct problem *p)
 	}
 }
 
-/* Hosts that are down behind another one share its silence. */
+/* Describe an unreachable host. It counts as silenced if the host that caused the outage is. */
 static void describe_down(struct problem *p, const struct snapshot *s, const struct snap_host *h,
 	bool reaches_nothing)
 {
@@ -132,7 +130,7 @@ static bool is_held(const struct problem *p)
 
 	if (f->host_silenced && !urgent)
 		return true;
-	/* An empty UPS or a lost quorum can take the host down before the second check. */
+	/* Report an emergency even if its host is now down: an empty UPS may be the cause. */
 	if (p->host_lost && !(problem_is_emergency(p) && p->alert->trend == TREND_EMERGENCY))
 		return true;
 	return f->condition == CONDITION_CHECKING || f->condition == CONDITION_NOT_CHECKED;
@@ -167,7 +165,7 @@ struct problem problem_describe(const struct alert_input *in, bool reaches_nothi
 	if (!problem_is_emergency(&p))
 		find_excepted_emergency(&p, in, h);
 	keep_emergency(&p);
-	/* Whoever silenced "on battery" still wants to hear of "battery low". */
+	/* A new emergency overrides a silence, as when "on battery" becomes "battery low". */
 	if (problem_is_emergency(&p) && !a->emergency)
 		p.silenced = false;
 	p.host_lost = h->state == FINDING_UNREACHABLE && f->state != FINDING_UNREACHABLE;

@@ -18,7 +18,7 @@ struct alert_input {
 	const struct snapshot *snap;
 	const struct notify_rules *rules;
 	const struct strs *channels;
-	const struct expected_change *expected; /* sorted by host, then by their end */
+	const struct expected_change *expected; /* sorted by host, then by end time */
 	size_t expected_count;
 	int64_t now_ms;
 	int minute; /* now_ms as a minute of the week, in local time */

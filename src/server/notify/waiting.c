@@ -27,7 +27,7 @@ struct announcement {
 
 /* The findings that a proposal would fix. */
 struct fixed {
-	enum urgency urgency; /* that of the most urgent finding; normal if there is none */
+	enum urgency urgency; /* highest urgency of the findings; normal if there are none */
 	struct strs channels, lines;
 };
 

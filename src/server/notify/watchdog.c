@@ -28,7 +28,7 @@
 #define TICK_MS 5000
 #define RETRY_MS 30000
 #define REMIND_MS ((int64_t)4 * 3600 * 1000)
-#define NO_FLEET_MS 300000 /* a new server may be waiting for its first commit */
+#define NO_FLEET_MS 300000 /* how long a new server may lack a fleet.yml without an alarm */
 #define FULL_BYTES (1 << 20)
 #define HOSTS_NAMED 10
 
@@ -54,7 +54,7 @@ struct recipient {
 struct watchdog {
 	struct server_core *core;
 	struct loop_timer *timer;
-	struct recipient *recipients; /* one entry for each channel */
+	struct recipient *recipients; /* the delivery state of each channel */
 	char *document;		      /* the latest message */
 	enum own_fault reported;
 	int64_t started_ms, reported_ms;
@@ -82,7 +82,7 @@ static enum own_fault find_fault(struct buf *text, struct watchdog *w, int64_t n
 	sweep_overdue(core->sweep, &hosts);
 	if (!hosts.n || !w->overdue_ms)
 		w->overdue_ms = hosts.n ? now : 0;
-	/* A bastion that was suspended gets time to catch up. */
+	/* Delay the alarm about overdue checks, so that a suspended bastion can catch up. */
 	if (!hosts.n || now - w->overdue_ms < core->estate->notify->confirm_ms) {
 		strs_finish(&hosts);
 		if (!core->estate || !core->estate->problem.code)

@@ -98,7 +98,7 @@ static int take_tip(
 	return *t->theirs ? take_remote(out, r, t, e) : accepted_advance(r->core, r, t->tip, e);
 }
 
-/* Request: {review_hash}. Response: {accepted}, or a merge commit for the client to sign. */
+/* Accept incoming commits. Request: {review_hash}. Response: {accepted}, or a merge to sign. */
 int handle_accept(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
@@ -131,11 +131,9 @@ int handle_accept(struct req *r, struct err *e)
 	return 0;
 }
 
-/*
- * Request: {}. Response: the review, with {tip, accepted, branch, files, waits, edits}. `waits`
- * says that there is something to accept; `edits` lists the files that are changed but not
- * committed.
- */
+/* Review incoming commits. Response: the review, with {tip, accepted, branch, files, waits, edits}.
+ * `waits` says that there is something to accept; `edits` lists the files that are changed but not
+ * committed. */
 int handle_incoming(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
@@ -172,7 +170,7 @@ static bool is_ours(const struct server_core *core, const char *path)
 	       opsrepo_is_shared(core->estate ? core->estate->fleet : NULL, path);
 }
 
-/* Request: {commit}. Response: see incoming_patch. */
+/* Show what a commit changed. Request: {commit}. Response: see incoming_patch. */
 int handle_patch(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;

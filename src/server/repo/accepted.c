@@ -117,7 +117,7 @@ static void replace_estate(
 	core_retire(core, was);
 }
 
-/* Put a loaded commit into force. On failure the present one stays. */
+/* Make a loaded commit the active configuration. On failure the old one stays active. */
 static int activate_commit(struct server_core *core, struct commit_data *l, struct err *e)
 {
 	CLEANUP(affected_checks_finish) struct affected_checks concern = {0};

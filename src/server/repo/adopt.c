@@ -27,7 +27,7 @@
 
 struct adopted {
 	char *host;
-	char *change; /* equal for the same change of the same file on another host */
+	char *change; /* key that groups identical changes of a file across hosts */
 	char *path;   /* path of the reference in the ops repo */
 	char *data;   /* the new content; NULL removes the file */
 	size_t len;
@@ -35,21 +35,21 @@ struct adopted {
 
 struct adopt {
 	struct server_core *core;
-	struct req *r; /* answered when all hosts are read */
-	adopt_fn *fn;  /* called instead if there is no request */
+	struct req *r; /* the request to answer when all hosts have been read */
+	adopt_fn *fn;  /* receives the result if there is no request to answer */
 	void *arg;
 	struct adopted *files;
 	size_t file_count, file_cap;
 	struct strs hosts;
 	char *only;	 /* the only path to adopt, without leading slash; NULL for all */
-	char *only_path; /* `only` as an absolute path */
+	char *only_path; /* the only path to adopt, with its leading slash */
 	bool only_seen;
 	struct strs refused;	 /* paths that were left out because of secrets */
 	struct strmap unsettled; /* hosts that must not be adopted now, and why */
 	struct strs problems;	 /* warnings, each "HOST CHECK: TEXT" */
 	char shown[SHA256_HEX];	 /* hash of the adoption's review */
 	char *parent;		 /* the accepted commit when the hosts were read */
-	int64_t holds_taken;	 /* core->holds_taken when the reading began */
+	int64_t holds_taken;	 /* core->holds_taken at the start, to detect concurrent changes */
 };
 
 static void adopt_free(struct adopt *a)
@@ -136,7 +136,7 @@ static void add_paths(struct review *v, const struct adopt *a)
 	}
 }
 
-/* `data` NULL removes the file. Ignore a file that stays the same. */
+/* Add a reference file to the adoption, unless it is unchanged. NULL `data` removes the file. */
 static void add_file(
 	struct adopt *a, const char *host, const char *below, const char *data, size_t len)
 {
@@ -392,7 +392,7 @@ static char *named_path(const struct doc *args)
 	return path ? xasprintf("/%s", path + (*path == '/')) : NULL;
 }
 
-/* A file that is adopted by name, and that no check compares, is watched from then on. */
+/* True if adopting this path adds it to the watched files, because no check covers it yet. */
 static bool starts_watching(const struct server_core *core, const char *path, const struct host *h)
 {
 	const struct catalogue *all = core->estate->catalogue;
@@ -551,7 +551,7 @@ static void expect_fixed(const struct adopt *a)
 		store_rollback(a->core->store);
 }
 
-/* Request: {review_hash, reason, runbook?, ticked?}. Response: see commit_answer. */
+/* Commit an adoption. Request: {review_hash, reason, runbook?, ticked?}; see commit_answer. */
 int handle_adopt(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
@@ -580,11 +580,9 @@ int handle_adopt(struct req *r, struct err *e)
 	return 0;
 }
 
-/*
- * {host? or hosts?, check?, path?, missing?, keys?} -> the review, with {files}. `path` selects one
- * file of a directory. `missing` adopts no drift: only references that do not exist yet, and what
- * own_changes.h finds with the lines `keys`.
- */
+/* Preview an adoption: {host? or hosts?, check?, path?, missing?, keys?} -> the review, with
+ * {files}. `path` selects one file of a directory. `missing` adopts no drift: only references that
+ * do not exist yet, and what own_changes.h finds with the lines `keys`. */
 int handle_review_adopt(struct req *r, struct err *e)
 {
 	return start_reading(r->core, r->args, &(struct adopt){.r = r}, e);

@@ -7,7 +7,7 @@
 
 #include "server/state/core.h"
 
-/* `result` is borrowed, and valid only if `e` is NULL. */
+/* Callback that receives proposal steps. `result` is borrowed, and valid only if `e` is NULL. */
 typedef void adopt_fn(void *arg, const struct doc *result, const struct err *e);
 /* Read the hosts as for a preview with these arguments. Unless this fails, the loop calls `fn` with
  * {steps, left_out}: the `reference` steps that adopt what was read, and the refused paths. */

@@ -128,7 +128,8 @@ static int check_remote(struct server_core *core, struct err *e)
 	return 0;
 }
 
-/* A proposal's record was checked at its approval, and after a crash may be committed already. */
+/* Check that a commit can be made now. For a proposal's record, check only the remote: the rest was
+ * checked at the approval, and after a crash the commit may already exist. */
 static int check_now(struct server_core *core, const struct commit_spec *spec, struct err *e)
 {
 	if (spec->proposal)
@@ -262,7 +263,7 @@ void commit_answer(struct req *r, struct commit_result *result)
 }
 
 struct file_changes {
-	struct repo_change *v; /* owns the paths and the bytes */
+	struct repo_change *v; /* each entry owns its path and content */
 	size_t n, cap;
 };
 

@@ -57,7 +57,7 @@ static bool is_our_trailer(const char *line, size_t n)
 	return false;
 }
 
-/* git am and git interpret-trailers end the message at such a line. */
+/* True if git am or git interpret-trailers would end the commit message at this line. */
 static bool ends_a_message(const char *line, size_t n)
 {
 	static const char *const marks[] = {"---", "diff ", "Index: "};

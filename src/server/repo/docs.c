@@ -230,7 +230,7 @@ static int put_agent_files(const struct doc_loading *in)
 		CLEANUP(buf_finish) struct buf raw = {0}, text = {0};
 		struct err unread;
 
-		if (str_eq(paths.v[i], "fleet.yml")) /* it is large, and stored already */
+		if (str_eq(paths.v[i], "fleet.yml")) /* fleet.yml is stored separately */
 			continue;
 		if (in->was && opsrepo_is_shared(in->was, paths.v[i]) &&
 			!strs_has(in->changed, paths.v[i])) {

@@ -27,9 +27,9 @@
 #define PATCH_MAX ((size_t)900 << 10) /* bytes of JSON; must fit into a response to a viewer */
 #define PATCH_CONTEXT 100	      /* context lines; the client chooses how many to show */
 
-/* An operator who accepts a change must see all that takes effect: tokens replace secrets, but
- * nothing that could be a command or a rule, and nothing in checks, which are programs. A patch is
- * for viewers too. */
+/* Selects how a changed file is redacted. An approver must see all that takes effect, so
+ * FOR_APPROVAL hides nothing that could be a command or a rule, and nothing in checks/. FOR_PATCH
+ * redacts fully, because viewers can read patches. */
 enum purpose { FOR_APPROVAL, FOR_PATCH, NAME_ONLY };
 
 static char *text_for(enum purpose purpose, const struct server_core *core, const char *path,
@@ -265,7 +265,7 @@ int incoming_patch(struct doc **out, struct server_core *core, const char *commi
 	if (rc)
 		return -1;
 	doc_set(*out = doc_new_map(), "paths", paths = doc_new_list());
-	/* Changes/ comes last: it repeats the commit message. */
+	/* List the files in changes/ last, because they only repeat the commit message. */
 	for (size_t i = 0; i < 2 * n; i++) {
 		const struct repo_delta *d = &deltas[i % n];
 		struct doc *file;
@@ -284,7 +284,7 @@ int incoming_patch(struct doc **out, struct server_core *core, const char *commi
 
 /* ---- errors and counts for the cockpit's header ---- */
 
-/* The id of the commit whose error is shown, or NULL. */
+/* The id of the last commit that could not be accepted, while its error is shown; or NULL. */
 CORE_PART(refused_of, char *, freep)
 
 int incoming_show_problem(struct server_core *core, const struct estate *in, struct err *e)

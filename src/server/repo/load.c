@@ -118,7 +118,7 @@ static int load_tree(
 	return estate_load(out, &src, NULL, e);
 }
 
-/* *out stays NULL if no change needs to be validated. The caller frees it, also after a failure. */
+/* Load the changed configuration into *out, or leave it NULL if unaffected. Caller always frees. */
 static int validate_changes(
 	struct estate **out, struct changed_tree *t, const char *datadir, struct err *e)
 {

@@ -45,7 +45,7 @@ static bool differs_by_keys(
 	return str_eq(buf_str(&before), buf_str(&after));
 }
 
-/* The enrolment gives opsdeck's accounts homes that only root can change. */
+/* True if the file is root-owned and in the home of an opsdeck account, as enrolment leaves it. */
 static bool is_in_new_home(const struct manifest_entry *e)
 {
 	return strstr(e->path, "/opsdeck-") && !e->uid && !e->gid && e->mode == 0644;

@@ -92,7 +92,7 @@ static int make_draft(
 		.changes = m->changes,
 		.change_count = m->change_count,
 		.author = spec->author ? spec->author : &m->author,
-		/* Forges call a signature unverified when somebody else committed. */
+		/* The author must be the committer, or forges show "unverified". */
 		.committer = spec->author ? spec->author : &m->author,
 		.signed_commit = spec->signed_commit,
 		.signed_len = spec->signed_len,
@@ -141,7 +141,7 @@ static int scan_secrets(const struct commit_draft *m, struct err *e)
 {
 	const char *reason = m->spec->decision->reason;
 
-	if (m->spec->take) /* incoming commits are already in git */
+	if (m->spec->take) /* do not scan incoming commits: they are already in git */
 		return 0;
 	for (size_t i = 0; i < m->spec->path_count; i++) {
 		const struct repo_change *c = &m->spec->paths[i];
@@ -189,12 +189,12 @@ static int has_change(
 			(c->len == 0 || memcmp(b.data, c->bytes, c->len) == 0);
 	else
 		*same = c->remove && why.code == ERR_MISSING;
-	/* Other errors mean another size or type of file. */
+	/* Only ERR_FAIL is a real error; the others mean that the file's size or type differs. */
 	return why.code == ERR_FAIL ? err_set(e, why.code, "%s", why.msg) : 0;
 }
 
-/* Anybody can write our trailers. A commit is ours if it is accepted and has a record, or if it has
- * exactly our content. */
+/* Decide whether opsdeck made this commit. Trailers can be forged, so the commit must be accepted
+ * and contain the change's record, or have exactly the content that we would commit. */
 static int is_ours(
 	struct repo *r, const struct commit_draft *m, const char *commit, bool *ours, struct err *e)
 {
@@ -212,8 +212,8 @@ static int is_ours(
 	return 0;
 }
 
-/* Find the commit that has our Proposal trailer; id "" if there is none. With `preflight` any such
- * commit is an error: nothing was applied yet, so it is not ours, but could pass for ours later. */
+/* Find the commit whose Proposal trailer names this proposal; `id` is "" if there is none. With
+ * `preflight` nothing has been applied yet, so such a commit is not opsdeck's, and is an error. */
 static int find_commit(struct repo *r, const struct commit_draft *m, bool preflight,
 	char id[REPO_ID_HEX], struct err *e)
 {

@@ -20,7 +20,7 @@ struct doc;
 /* What to commit. The struct owns none of its pointers. NULL members produce no trailer. */
 struct commit_spec {
 	const char *title;		 /* the subject of the commit */
-	const struct decision *decision; /* its reason must not be blank, except in a merge */
+	const struct decision *decision; /* must have a reason, except for a merge commit */
 	const char *runbook;
 	const struct strs *hosts;
 	const char *parent; /* the branch must be at this commit */
@@ -28,7 +28,7 @@ struct commit_spec {
 	size_t path_count;
 	const char *take, *merge; /* incoming commits (see struct repo_commit_spec); or NULL */
 
-	/* Only for the record of a proposal. */
+	/* These members are set only when committing the record of a proposal. */
 	const char *proposal; /* the proposal's id, such as "P-12" */
 	const char *plan;     /* the plan's SHA-256, in hex */
 	const char *proposed_by;

@@ -35,7 +35,7 @@ void admit_failed(struct ratelimit *f, const struct req *r, const struct err *wh
 {
 	bool refused = why->code == ERR_REFUSED || why->code == ERR_CONFLICT ||
 		       why->code == ERR_BUSY || why->code == ERR_LIMIT || why->code == ERR_INPUT;
-	/* An input error may quote the content of a secret file. */
+	/* Do not audit the text of an input error, which may quote a secret file. */
 	const char *text = why->code == ERR_INPUT ? "invalid input" : why->msg;
 	CLEANUP_FREE char *subject = subject_of(r->args);
 	struct err e;

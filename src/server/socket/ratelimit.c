@@ -13,7 +13,7 @@
 #include "base/strs.h"
 #include "base/codec/doc.h"
 
-#define REST_FACTOR 3 /* delay per unit of time used; a user gets a quarter of the server */
+#define REST_FACTOR 3 /* a user waits 3 ms for each ms of server time used */
 #define ROWS_A_MINUTE 20
 #define MINUTE_MS 60000
 #define SEVERAL (-1) /* uid in an audit row that summarizes several users */
@@ -21,7 +21,7 @@
 /* When a user's next request may be read. */
 struct rest {
 	long uid;
-	int64_t until_ms; /* from the monotonic clock */
+	int64_t until_ms; /* monotonic time when the user's delay ends */
 };
 
 /* Counts the similar audit rows of the current minute. */

@@ -46,7 +46,7 @@ struct server_conn {
 	char *user;
 	struct req **open;
 	size_t open_count, open_cap;
-	bool until_exit; /* left open: the kernel closes it when the process ends */
+	bool until_exit; /* keep the connection open until the server exits */
 	bool subscribed;
 	int64_t sent_seq;
 	bool ending; /* read nothing more; close once `out` is sent */

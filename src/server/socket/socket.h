@@ -16,7 +16,7 @@
 struct socket_server;
 
 struct socket_spec {
-	struct server_core *core;	 /* must outlive the socket server */
+	struct server_core *core;	 /* `core` must outlive the socket server */
 	void (*dispatch)(struct req *r); /* gets each request that is permitted */
 	int listen_fd;	 /* closed by the socket server; -1 if only socket_adopt is used */
 	audit_fn *audit; /* writes an audit row; if that fails, the request is refused */

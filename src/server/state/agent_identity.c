@@ -35,7 +35,7 @@ int agent_start(struct server_core *core, struct err *e)
 	bool separated = has_separate_account(core);
 	int rc = 0;
 
-	/* An agent that gave no name is taken to be one of those that serve.yml now names. */
+	/* Clear the shared-uid warning if serve.yml lists that agent (any agent, if unnamed). */
 	if (shared && separated &&
 		(strs_has(agents, shared) || (agents->n && str_eq(shared, UNNAMED))))
 		rc = store_set(core->store, SHARED, NULL, e); /* the agent has its own uid now */
@@ -92,7 +92,7 @@ int agent_proposed(const struct req *r, const char *agent, struct err *e)
 	shared = store_get(core->store, SHARED);
 	if (shared && str_eq(shared, r->user))
 		rc = store_set(core->store, SHARED, NULL, e);
-	else if (shared && str_eq(shared, agent)) /* unverified name: warn until a restart */
+	else if (shared && str_eq(shared, agent)) /* the name may be false, so keep warning */
 		rc = store_set(core->store, SHARED, UNNAMED, e) ? -1 : 1;
 	else if (shared)
 		rc = 1; /* another agent still shares a uid */

@@ -7,7 +7,7 @@
 #include "base/err.h"
 #include "server/state/core.h"
 
-/* Append an audit row for r's sender, and free `detail`. It and `subject` may be NULL. */
+/* Append an audit row for r's sender, and free `detail`. `subject` and `detail` may be NULL. */
 int audit_append(struct server_core *core, const struct req *r, const char *what,
 	const char *subject, bool allowed, struct doc *detail, struct err *e) WARN_UNUSED;
 

@@ -32,7 +32,7 @@ void *core_part(const struct server_core *shared, const struct core_part *part)
 
 void core_free_parts(struct server_core *core)
 {
-	/* A module may use its own state, or that of another, while it finishes. */
+	/* Finish all modules before freeing any, because they may use each other's state. */
 	for (struct core_state *s = core->parts; s; s = s->next)
 		if (s->part->finish)
 			s->part->finish(s->state);

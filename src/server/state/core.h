@@ -163,7 +163,7 @@ struct req {
 	bool fetched;		  /* the git remote has been fetched for this request */
 	bool must_fetch;	  /* fetch the git remote, then call the handler again */
 	int64_t id;
-	int64_t received_ms;	     /* from the monotonic clock */
+	int64_t received_ms;	     /* monotonic time when the request arrived */
 	void (*deferred)(void *arg); /* the callback of req_defer */
 	void *deferred_arg;
 	struct req *next, **link; /* the socket's list of unanswered requests */

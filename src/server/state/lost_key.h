@@ -11,10 +11,8 @@
 struct refs;
 struct server_core;
 
-/*
- * Call this before a new key is written, and lost_key_note_tokens for each commit that comes into
- * force. Both fail only if the store does.
- */
+/* Call lost_key_begin before a new key is written, and lost_key_note_tokens for each commit that
+ * comes into force. Both fail only if the store does. */
 int lost_key_begin(struct server_core *core, struct err *e) WARN_UNUSED;
 int lost_key_note_tokens(
 	struct server_core *core, const struct refs *refs, struct err *e) WARN_UNUSED;

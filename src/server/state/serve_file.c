@@ -150,7 +150,7 @@ static int read_mail(struct notify_channel *out, const struct doc *d, const stru
 
 static int read_channel(struct notify_channel *out, const struct doc *d, const struct load *l)
 {
-	/* The first key of each list is required. */
+	/* The YAML keys that each type of channel allows. The first in each list is required. */
 	static const char *const http[] = {"secret", "type", NULL};
 	static const char *const mail[] = {"to", "from", "type", NULL};
 	static const char *const program[] = {"run", "secret", "type", NULL};

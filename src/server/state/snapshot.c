@@ -12,8 +12,8 @@
 #define STEP_MS 250 /* interval between updates while the store keeps changing */
 
 struct kept {
-	struct snapshot *snap; /* NULL until it is read */
-	int64_t next_ms;       /* from the monotonic clock */
+	struct snapshot *snap; /* NULL until the first snapshot is read */
+	int64_t next_ms;       /* monotonic time of the next snapshot update */
 	int put_off;	       /* how often the update has been postponed */
 };
 

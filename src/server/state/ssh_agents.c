@@ -31,7 +31,7 @@ struct ssh_agents {
 	size_t asking;	       /* index of the socket that is being queried */
 	bool foreign_socket;   /* the first socket is another user's: ssh and git must not use it */
 	struct agent_call *call;
-	struct loop_timer *timer; /* the deadline of `call`, or the next refresh */
+	struct loop_timer *timer; /* timeout of the query to an SSH agent, or the next refresh */
 	struct waiter *waiters;
 	size_t waiter_count, waiter_cap;
 };

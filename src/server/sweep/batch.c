@@ -189,8 +189,8 @@ static bool was_cut(const struct host_run *h, const char *check)
 	return cut;
 }
 
-/* Add the sudoers file that the host needs now, and on the bastion the one of `opsdeck setup`. The
- * references borrow these texts. */
+/* Add opsdeck's expected sudoers files to the host's references: the enrolment's and, on the
+ * bastion, that of `opsdeck setup`. The new entries point into *needed and `setups`. */
 static void add_own_sudoers(const struct host_run *h, char **needed, struct buf *setups,
 	struct reference_file **refs, size_t *n)
 {
@@ -321,7 +321,7 @@ static void on_host(void *arg, struct collect_result *r)
 	h->tickets = xcalloc(item->check_count + 1, sizeof *h->tickets);
 	*ARR_ADD(g->runs, g->run_count, g->run_cap) = h;
 	throttle_collection(g);
-	h->waiting = 1; /* so that an immediate answer does not finish the host_run */
+	h->waiting = 1; /* an extra count keeps `h` unfinished until all checks are submitted */
 	for (size_t i = 0; i < item->check_count; i++) {
 		h->g.checks[i].check = item->checks[i];
 		take_check(h, i);

@@ -16,7 +16,7 @@ struct worker_pool;
 
 struct batch_item {
 	const struct host *host;
-	const struct check **checks; /* allocated array; batch_start takes ownership */
+	const struct check **checks; /* the checks to run; batch_start takes the array over */
 	size_t check_count;
 	bool routine; /* the samples need not be stored: see store_refresh_finding */
 };
@@ -24,8 +24,8 @@ struct batch_item {
 struct check_result {
 	const struct check *check;
 	bool judged; /* false if the host was unreachable: the old finding stays and ages */
-	bool cut;    /* the host's deadline passed before its commands were done */
-	struct judge_answer answer; /* on_host may take ownership of its members */
+	bool cut;    /* the host's deadline passed before the check's commands ended */
+	struct judge_answer answer; /* the on_host callback may take over the answer's members */
 };
 
 /* The result for one host; valid until on_host returns. */
@@ -43,19 +43,20 @@ struct host_result {
 struct batch_spec {
 	struct server_core *core;
 	struct worker_pool *pool; /* NULL to use the server's worker pool */
-	struct batch_item *items; /* in fleet order; batch_start takes ownership */
+	struct batch_item *items; /* the hosts, in fleet order; batch_start takes ownership */
 	size_t item_count;
 	/* Judge by the references as this plan would leave them. Borrowed; may be NULL. */
 	const struct proposal *proposed;
-	/* For an adoption; borrowed, and may be NULL. `release` is set if an operator will see the
-	 * files: the path that they have named, without its first slash, or "". */
+	/* Paths for an adoption; both are borrowed, and may be NULL. `release` is set only if an
+	 * operator will see the files, and is the path that they named (without leading slash) or
+	 * "". */
 	const char *release, *also_watch;
 	bool fresh;   /* evaluate the rules even if the output is unchanged */
 	bool explain; /* also return how the finding came about */
 	bool adopt;   /* also return live state as new reference files */
 	bool store;
-	const char *cause; /* recorded with state changes; copied; may be NULL */
-	/* Both callbacks may be NULL. */
+	const char *cause; /* cause to record with state changes; copied; may be NULL */
+	/* on_host and on_done may be NULL. */
 	void (*on_host)(void *arg, struct host_result *g);
 	void (*on_done)(void *arg); /* called once; the batch is freed when it returns */
 	void *arg;

@@ -28,7 +28,7 @@ static void mark_overtaken(struct host_run *h)
 	}
 }
 
-/* Compare by name, because the batch may use an older configuration. */
+/* True if the batch includes the host. Names are compared, as the configuration may be older. */
 static bool has_host(const struct check_batch *g, const char *name)
 {
 	for (size_t i = 0; i < g->spec.item_count; i++)
@@ -161,7 +161,7 @@ static int store_group(struct check_batch *g, struct check_batch *all, size_t *n
 	return 0;
 }
 
-/* If a group fails, retry its first host alone, unless the store was locked. */
+/* If storing several hosts together fails, retry the first alone, unless the store was locked. */
 size_t batch_store(struct check_batch *g, struct check_batch *all)
 {
 	struct server_core *core = g->spec.core;

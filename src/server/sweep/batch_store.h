@@ -15,14 +15,14 @@ struct ticket {
 	struct host_run *host_run;
 	size_t index;
 	bool overtaken;	      /* a newer result is stored already */
-	int64_t unsampled_ms; /* if the samples were not stored, when they are due; otherwise 0 */
+	int64_t unsampled_ms; /* if the samples were not stored, when they next must be; else 0 */
 };
 
 /* One host whose samples are being judged. */
 struct host_run {
 	struct check_batch *batch;
 	struct host_result g;
-	struct ticket *tickets;		       /* one entry for each check */
+	struct ticket *tickets;		       /* one worker ticket for each check */
 	int64_t started_ms, at_ms, connect_ms; /* copied from struct collect_result */
 	struct collect_access access;
 	char *params;	/* the host's params as JSON */
@@ -53,8 +53,8 @@ struct check_batch {
 	size_t other_count, other_cap;
 };
 
-/* Store the first runs that are judged, at least one, and return their number. A failure is logged,
- * and sets `lost`. `all` is the list of running batches. */
+/* Store the results of one or more judged hosts, and return their number. A failure is logged, and
+ * marks the results as `lost`. `all` is the list of running batches. */
 size_t batch_store(struct check_batch *g, struct check_batch *all);
 
 #endif

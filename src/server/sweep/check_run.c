@@ -35,7 +35,7 @@ static struct doc *result_doc(const struct finding *f, const struct sample *samp
 	return d;
 }
 
-/* One run. Only a check from the work tree has an estate and a worker of its own. */
+/* State of an `opsdeck check run`. `estate` and `pool` are set only for a work-tree check. */
 struct trial {
 	struct server_core *core;
 	struct req *r;
@@ -46,7 +46,7 @@ struct trial {
 	bool failed;
 };
 
-/* Add one command line as it was sent. item: of the command's `each`, or NULL. */
+/* Append a command line as it was sent to the host. `item` is its `each` value, or NULL. */
 static void add_sent(
 	struct doc *list, const struct host *h, const struct check_command *cmd, const char *item)
 {
@@ -125,7 +125,7 @@ static void trial_end(void *arg)
 	} else {
 		req_answer(t->r, t->result);
 	}
-	/* Free the pool later: this may run inside one of its callbacks. */
+	/* Free the worker pool later, because one of its callbacks may be calling us. */
 	loop_timer_add(t->core->loop, 0, trial_free, t);
 }
 
@@ -134,7 +134,7 @@ static void trial_host(void *arg, struct host_result *g)
 	struct trial *t = arg;
 	struct check_result *c = &g->checks[0];
 
-	/* The usual run reports an unreachable host as a finding. */
+	/* For an unreachable host, a plain run returns a finding instead of an error. */
 	if (!c->judged && !t->estate && !doc_get_bool(t->r->args, "explain", false)) {
 		reachable_judge(&c->answer.finding, g->host, c->check, &g->error, 0, 0);
 	} else if (!c->judged) {
@@ -239,7 +239,7 @@ static int run_accepted(
 	return 0;
 }
 
-/* Request: {check, host, worktree}. Response: {samples, finding}. */
+/* Run one check now. Request: {check, host, worktree}. Response: {samples, finding}. */
 int handle_check_run(struct req *r, struct err *e)
 {
 	const char *check = req_str(r, "check", e), *host = check ? req_str(r, "host", e) : NULL;

@@ -39,7 +39,7 @@ struct part {
 	enum place place;
 	enum frame_form form;
 	bool switched;	     /* already retried with a script instead of the gate, or the reverse */
-	bool unlisted;	     /* only the commands that the gate did not know are left */
+	bool unlisted;	     /* now retrying the commands that the host's gate does not list */
 	struct frame *frame; /* NULL if there is nothing to run */
 	struct task **tasks;
 	size_t count;
@@ -51,7 +51,7 @@ struct part {
 struct collect_job {
 	struct collect *collect;
 	struct collect_job *next, *prev; /* links in the list of running jobs */
-	struct task *tasks;		 /* indexed like result.samples */
+	struct task *tasks;		 /* the command behind each entry of result.samples */
 	size_t task_count, task_cap;
 	struct part parts[PLACE_COUNT];
 	int left;    /* parts still running */
@@ -225,8 +225,8 @@ static size_t next_check(const struct part *p, size_t command)
 	return command;
 }
 
-/* The first command that lost its result because another check used up the script's time or output;
- * p->count if there is none. Only the first check of a script has had all the time. */
+/* Return the index of the first command to retry because another check used up the script's time or
+ * output limit, or p->count. The script's first check had the full time, and is not retried. */
 static size_t first_starved_command(const struct part *p, bool flooded)
 {
 	for (size_t i = p->first; i < p->count; i++) {
@@ -250,8 +250,8 @@ static bool prepare_retry(struct part *p, const struct transport_result *r)
 	return p->first < p->count && spent < (COLLECT_DEADLINES - 1) * deadline_of(j->result.host);
 }
 
-/* A login that has a shell but no gate gets scripts, until a script does not start. Return true if
- * the part must run again in the other form. */
+/* Fall back to a shell script if the login has no gate, or back to the gate if the script did not
+ * start. Return true if the commands must be sent again. */
 static bool switch_form(struct part *p, const struct transport_result *r)
 {
 	bool to_script = p->form == FRAME_NAMES;
@@ -266,7 +266,7 @@ static bool switch_form(struct part *p, const struct transport_result *r)
 	return true;
 }
 
-/* If the commands that the gate did not know can be sent, keep only those and return true. */
+/* If commands that the gate does not list can be sent as a script, select them and return true. */
 static bool select_unlisted(struct part *p)
 {
 	const struct host *h = p->job->result.host;
@@ -297,7 +297,8 @@ static bool select_unlisted(struct part *p)
 	return true;
 }
 
-/* Trust only the output before the first marker: any account on the host may affect the rest. */
+/* Record whether the login has a shell, and its gate's checksums. Only output from before the first
+ * command is trusted, since any account on the host may influence the rest. */
 static void note_access(struct collect_access *out, const struct part *p)
 {
 	const char *noise = frame_noise(p->frame), *greeting = strstr(noise, GATE_GREETING);

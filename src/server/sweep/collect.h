@@ -38,10 +38,10 @@ struct collect_result {
 	bool reachable; /* the login worked and started the script */
 	struct collect_access access;
 	struct err error;	/* why the host was unreachable or cut off; else ERR_NONE */
-	struct sample *samples; /* one per command; the callee sets this to NULL to keep them */
+	struct sample *samples; /* one sample per command; set to NULL to take ownership */
 	size_t sample_count;
-	int64_t started_ms; /* from the monotonic clock */
-	int64_t at_ms;	    /* wall time at the end */
+	int64_t started_ms; /* monotonic time when collection from the host began */
+	int64_t at_ms;	    /* wall-clock time when collection from the host ended */
 	int64_t connect_ms;
 };
 
@@ -64,19 +64,19 @@ struct collect_spec {
 	const struct clock *clock;
 	struct transport *const *transports; /* indexed by enum transport_type */
 	int parallel; /* hosts to check in parallel, not counting unresponsive ones */
-	const struct batch_item *items; /* borrowed until on_done */
+	const struct batch_item *items; /* the hosts and their checks; borrowed until on_done */
 	size_t item_count;
 	/* A map that remembers which hosts have no gate, to save a round trip. With NULL, all get
 	 * scripts. */
 	struct doc *without_gate;
-	collect_watch_fn *watch; /* needed only if a check watches files */
+	collect_watch_fn *watch; /* this callback is needed only if a check watches files */
 	collect_host_fn *on_host;
-	collect_done_fn *on_done; /* may be NULL */
+	collect_done_fn *on_done; /* this callback may be NULL */
 	void *arg;
 };
 
-/* host->deadline_ms limits the time of each script. The result is freed after on_done, or by
- * collect_cancel. */
+/* Start collecting samples. host->deadline_ms limits the time of each script. The result is freed
+ * after on_done, or by collect_cancel. */
 struct collect *collect_start(const struct collect_spec *spec);
 /* While paused, no further host is started. */
 void collect_pause(struct collect *c, bool paused);

@@ -271,7 +271,7 @@ void frame_feed(struct frame *f, enum frame_stream s, const char *p, size_t n)
 {
 	const char *end = p + n, *found;
 
-	/* The needle is a newline and 32 digits. */
+	/* Search for markers, which start with a newline and the 32-digit boundary. */
 	while ((found = memmem(p, (size_t)(end - p), f->needle, FRAME_BOUNDARY))) {
 		const char *rest = found + FRAME_BOUNDARY;
 		size_t left = (size_t)(end - rest);

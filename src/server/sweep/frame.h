@@ -20,7 +20,7 @@ struct frame;
 
 /* A command to run. The pointers need to stay valid only during frame_new. */
 struct frame_command {
-	const char *check, *command, *item; /* copied into the sample; item may be NULL */
+	const char *check, *command, *item; /* names to copy into the sample; `item` may be NULL */
 	const char *entry;		    /* the command line, as made by gate_entry */
 	const char *input;		    /* the command's standard input, or NULL */
 	int64_t timeout_ms;		    /* must match the timeout in `entry` */
@@ -30,7 +30,7 @@ struct frame_command {
 enum frame_form {
 	FRAME_NAMES,  /* a request for the gate, which names the commands by their hashes */
 	FRAME_SCRIPT, /* a shell script that contains the commands */
-	FRAME_SCRIPT_UNLESS_GATE, /* such a script, which exits if the login has a gate */
+	FRAME_SCRIPT_UNLESS_GATE, /* a shell script that exits early if the login has a gate */
 };
 
 enum frame_stream { FRAME_OUT, FRAME_ERR, FRAME_STREAM_COUNT };

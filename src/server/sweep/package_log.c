@@ -22,7 +22,7 @@ static int64_t time_of(const struct doc *seconds, int64_t now_ms)
 	return ms > 0 ? (int64_t)ms : 0;
 }
 
-/* Skip an upgrade that a proposal made: that has already recorded its period of change. */
+/* Record a package upgrade as a period of expected change, unless a proposal already did so. */
 static int expect_unless_proposed(
 	struct store *s, const struct expected_change *window, struct err *e)
 {

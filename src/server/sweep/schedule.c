@@ -20,7 +20,7 @@ struct due {
 	int64_t *at;	/* next run, indexed by host, then by check */
 	int64_t *ended; /* end of the last run, indexed like `at` */
 	bool *settled;	/* the check has run since a commit last affected it; indexed like `at` */
-	bool *running;	/* indexed by host */
+	bool *running;	/* for each host, whether its checks are running */
 };
 
 struct due *due_new(const struct estate *in)

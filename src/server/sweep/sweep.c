@@ -31,7 +31,7 @@
 
 /* A request that waits for a sweep. */
 struct waiter {
-	struct strs hosts; /* empty means all hosts */
+	struct strs hosts; /* the hosts to sweep; empty means all */
 	sweep_done_fn *fn;
 	void *arg;
 };
@@ -48,7 +48,7 @@ struct sweep {
 	struct check_batch *run;
 	struct strs run_hosts;
 	size_t total, done;
-	int64_t started_ms, ended_ms; /* from the monotonic clock */
+	int64_t started_ms, ended_ms; /* monotonic start and end times of the sweep */
 	struct waiters joined;	      /* requests that the running sweep will answer */
 	struct waiters queue;	      /* requests that wait for the next sweep */
 	int64_t pruned_ms;
@@ -195,7 +195,7 @@ void sweep_reload(struct sweep *s, const struct refs *changed)
 	if (!s->loaded)
 		pool_load(s->core->pool, s->core->estate->catalogue, on_loaded, s);
 	s->outdated = true;
-	s->owed = s->core->socket; /* there is no socket yet at startup */
+	s->owed = s->core->socket; /* false at startup, when there is no socket yet */
 	if (!s->run)
 		schedule_sweep(s, FIRST_MS);
 }
@@ -288,7 +288,7 @@ static struct doc *run_result(const struct sweep *s, struct err *e)
 	return result;
 }
 
-/* Answer all who waited for this run. Their callbacks may start the next one. */
+/* Answer the requests that waited for this sweep. Their callbacks may start the next sweep. */
 static void answer_joined(struct sweep *s)
 {
 	struct err e;
@@ -406,7 +406,7 @@ static void start_sweep(struct sweep *s, bool regular)
 	s->started_ms = clock_mono(s->core->clock);
 	s->outdated = false;
 	s->regular = regular;
-	s->owed = !regular; /* sweep the other hosts later, even if this client has left */
+	s->owed = !regular; /* a regular sweep must follow, even if no client is connected */
 	s->late &= !regular;
 	if (put_start(s, &e)) {
 		log_store(s, &e);
@@ -497,7 +497,7 @@ int sweep_cancel(struct sweep *s, struct err *e)
 		return err_set(e, ERR_MISSING, "no requested sweep is running");
 	if (s->joined.n) {
 		batch_stop(s->run);
-		make_all_due(s); /* the schedule counts the skipped checks as done */
+		make_all_due(s); /* or the cancelled checks would count as done */
 	}
 	err_set(&why, ERR_CONFLICT, "an operator cancelled the sweep");
 	answer_waiters(&s->queue, NULL, &why);

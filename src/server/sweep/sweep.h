@@ -35,8 +35,8 @@ void sweep_reload(struct sweep *s, const struct refs *changed);
 /* Make all checks of a host due, after something was done there. Unknown names are ignored. */
 void sweep_host_changed(struct sweep *s, const char *host);
 
-/* An accepted commit may have fixed a drift: show `summary` in its place until the sweep that
- * follows, in which the check is due. */
+/* After a commit that may have fixed a drift, make the check due, and show `summary` instead of the
+ * drift until the next sweep. */
 void sweep_expect(struct sweep *s, const char *host, const char *check, const char *summary);
 /* Call sweep_expect for the finding whose reference has this path. Other paths are ignored. */
 void sweep_expect_reference(struct sweep *s, const char *path, const char *summary);

@@ -166,7 +166,8 @@ static bool may_retry(const struct apply *a)
 	return clock_mono(a->spec.env.clock) - a->answered_ms < patience_ms;
 }
 
-/* Retry a failed request or give up. "start" is never repeated: "status" shows if it arrived. */
+/* Retry a failed request to the runner, or give up. A "start" request is never repeated; a "status"
+ * request reveals whether the job has started. */
 static void on_failure(struct apply *a, const struct transport_result *r, const struct err *e)
 {
 	const struct planned_job *j = current_job(a);
@@ -306,7 +307,8 @@ static void begin_job(struct apply *a)
 		send_request(a);
 }
 
-/* If keeping a job with a timer fails, keep no further jobs, so that they can still be undone. */
+/* True if one failed job ends the phase. When jobs with a rollback timer are being made permanent,
+ * stopping early means that the remaining jobs can still be undone. */
 static bool stops_at_failure(const struct apply *a)
 {
 	return a->phase == APPLY_START ||

@@ -24,18 +24,18 @@ enum apply_end {
 struct apply_spec {
 	struct apply_env env;
 	const struct job_list *jobs;
-	/* For each job, how many of its events were passed to on_step. Kept up to date. */
+	/* Input and output: for each job, the number of log events already passed to on_step. */
 	struct strmap *events;
 	struct strs *undone;	/* output: the hosts on which a step was undone */
 	struct strmap *results; /* output: the result lines of steps (see struct outcome) */
 	/* Called when a step begins and when it ends; `r` is borrowed. */
 	void (*on_step)(void *arg, const struct step_run *r);
 	void *arg;
-	int first_index; /* number of the first step_run */
+	int first_index; /* index of the first step result passed to on_step */
 };
 
 struct apply *apply_new(const struct apply_spec *spec);
-void apply_free(struct apply *a); /* must not be called while a phase is running */
+void apply_free(struct apply *a); /* do not free `a` while a phase is running */
 /* After a restart, treat the jobs up to this wave as started, so that none is started twice. */
 void apply_assume_started(struct apply *a, size_t wave);
 /*
@@ -47,7 +47,7 @@ bool apply_has_timer(const struct apply *a, size_t wave);
 void apply_note_remains(char **note, const struct apply *a, size_t wave, const struct outcome *o);
 
 enum apply_phase {
-	APPLY_START, /* stops at the first failed job; the caller must then run APPLY_UNDO */
+	APPLY_START, /* runs the jobs until one fails; the caller must then run APPLY_UNDO */
 	APPLY_KEEP,
 	APPLY_UNDO,   /* undoes the jobs in reverse order */
 	APPLY_REVOKE, /* tries once to revoke the permits of all jobs that have not started */

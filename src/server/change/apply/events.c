@@ -25,7 +25,7 @@ long long events_seen(const struct apply *a)
 /* What the log of a job says about a step: "NAME STEP STATUS MILLISECONDS". */
 static const struct event_type {
 	const char *name, *phase;
-	const char *prefix;  /* put before the step's title */
+	const char *prefix;  /* text to put before the step's title */
 	bool quiet;	     /* hide the event if it succeeded without output */
 	const char *skipped; /* why the step did not run; or NULL */
 } event_types[] = {

@@ -1,4 +1,4 @@
-/* What apply.c and events.c share. */
+/* Private declarations of apply.c and events.c. */
 #ifndef OPSDECK_SERVER_CHANGE_APPLY_INTERNAL_H
 #define OPSDECK_SERVER_CHANGE_APPLY_INTERNAL_H
 
@@ -15,12 +15,12 @@ struct progress {
 
 struct apply {
 	struct apply_spec spec;
-	struct progress *progress; /* indexed like spec.jobs */
+	struct progress *progress; /* the progress of each job in spec.jobs */
 	char *stopped;
 	int next_index;
 	struct step_run running; /* a step that has begun; its title is NULL if there is none */
 
-	/* The phase that is running: */
+	/* State of the running phase (start, keep, undo or revoke): */
 	enum apply_phase phase;
 	size_t wave;
 	apply_end_fn *on_end; /* NULL between phases */
@@ -28,7 +28,7 @@ struct apply {
 	enum apply_end end;
 	char *why;
 
-	/* The job that is being handled: */
+	/* State of the current job: */
 	size_t at;
 	const char *request;
 	struct transport_run *run;

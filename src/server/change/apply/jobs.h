@@ -37,7 +37,7 @@ struct planned_job {
 	enum permit permit;
 	int64_t longest_ms, total_ms; /* the maximum and the sum of the steps' timeouts */
 	bool reboots;
-	bool access; /* a step can lock people out */
+	bool access; /* a step of the job could break logins to the host */
 };
 
 /* The jobs of a plan, in the order in which they start. */

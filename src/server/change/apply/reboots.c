@@ -25,7 +25,7 @@ static bool is_reboot(const struct strs *argv)
 	if (str_eq(program, "systemctl") || str_eq(program, "systemd-run"))
 		return str_eq(last, "reboot") || str_eq(last, "reboot.target") ||
 		       str_eq(last, "kexec");
-	if (str_eq(program, "shutdown")) /* its first operand is "now", "+MINUTES" or "HH:MM" */
+	if (str_eq(program, "shutdown")) /* shutdown's time is "now", "+MINUTES" or "HH:MM" */
 		return (strs_has(argv, "-r") || strs_has(argv, "--reboot")) &&
 		       !strchr(first, ':') && strtol(first, NULL, 10) <= 10;
 	return str_eq(program, "reboot");

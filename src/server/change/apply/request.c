@@ -14,7 +14,7 @@
 #define OWN_RUNNER "/bin/sh \"$copy/opsdeck-host\" -C \"$copy\" "
 #define GREETING "opsdeck-host " RUNNER_VERSION "\n"
 
-/* Under its own account, the server calls its copy of the runner without a gate. Caller frees. */
+/* Return a script that calls the runner under the server's own account. Caller frees. */
 static char *own_script(const struct apply_env *env, const struct runner_request *r)
 {
 	CLEANUP_FREE char *directory = runner_own_dir(env->state, r->host);
@@ -38,7 +38,7 @@ struct transport_run *runner_send(const struct apply_env *env, const struct runn
 {
 	struct transport *t = env->transports[r->host->transport];
 	CLEANUP_FREE char *input = xasprintf(RUNNER_VERSION " %s", r->text);
-	/* Log only the first word: the rest can hold the job's nonce, and secrets. */
+	/* Log only the request's first word: the rest can hold the job's nonce, and secrets. */
 	CLEANUP_FREE char *purpose =
 		xasprintf("runner %.*s", (int)strcspn(r->text, " \n"), r->text);
 	CLEANUP_FREE char *script =
@@ -91,7 +91,7 @@ static int judge_exit(
 int runner_answer(
 	struct strs *lines, const struct host *h, const struct transport_result *r, struct err *e)
 {
-	/* A login shell may print something first. */
+	/* Skip whatever a login shell has printed before the runner's greeting. */
 	const char *greeting = strstr(buf_str(&r->out), GREETING);
 
 	if (!r->ended) {

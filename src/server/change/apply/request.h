@@ -31,8 +31,8 @@ struct runner_request {
 	const struct host *host;
 	enum identity identity;
 	const char *text;      /* the request, without the leading protocol version */
-	const char *permit;    /* hash of a job that the server itself permits; or NULL */
-	bool new_login, aside; /* passed on in struct transport_spec */
+	const char *permit;    /* hash of a job for which to leave a permit first; or NULL */
+	bool new_login, aside; /* connection options; see struct transport_spec */
 	int64_t wait_ms;       /* how long the runner may take */
 };
 

@@ -31,7 +31,7 @@ struct targets_read {
 	targets_done_fn *fn;
 	void *arg;
 	struct target *targets;
-	enum privacy *privacy; /* one entry for each step */
+	enum privacy *privacy; /* for each step, whether its file's text may be shown */
 	size_t waiting;
 	struct err error;
 	size_t error_at;
@@ -42,7 +42,7 @@ struct preview {
 	const struct host *host;
 	size_t step; /* index of the step whose lines are being parsed */
 	bool in_step;
-	size_t next_key; /* index of the first key that may still appear for this step */
+	size_t next_key; /* enforces the order of the keys in the runner's answer */
 	bool is_public;	 /* the step type has printed the line "public" */
 };
 
@@ -117,7 +117,8 @@ static int take_state(struct target *t, struct buf *text, struct err *e)
 	return 0;
 }
 
-/* Only packages are reverted together with others: those that apt has added or removed. */
+/* True if the inverse step acts on the same object as `s`. A package step is exempt, because its
+ * revert also covers the other packages that apt has added or removed. */
 static bool reverts_own_object(const struct step *s, const char *inverse)
 {
 	CLEANUP(strs_finish) struct strs words = {0};
@@ -142,7 +143,7 @@ static void take_show(struct preview *l, struct target *t, const struct buf *tex
 
 		if (!str_eq(lines.v[i], "revert") && !str_starts(lines.v[i], "revert "))
 			continue;
-		/* Accept only a single "revert" line: of two, either could be forged. */
+		/* A step with two "revert" lines is not revertible: one may be forged. */
 		reverts++;
 		t->revertible =
 			reverts == 1 && (str_blank(rest) || reverts_own_object(s, rest + 1));
@@ -351,10 +352,7 @@ static void on_answer(void *arg, struct transport_result *result)
 
 /* ---- steps that take effect only after a reload or restart ---- */
 
-/*
- * True if `t` applies one of `verbs` to a unit in `need`. That is "needs VERB,VERB... UNIT...",
- * "needs-if-started ..." for units that do not run yet, or just "needs" if a command is required.
- */
+/* True if step `t` applies one of the comma-separated `verbs` to a unit listed in `need`. */
 static bool acts_on(const struct step *t, const struct strs *need, const char *verbs)
 {
 	CLEANUP(strs_finish) struct strs list = {0};
@@ -371,8 +369,9 @@ static bool is_needed(const struct proposal *p, const struct step *s, const stru
 	return str_eq(need->v[0], "needs");
 }
 
-/* A file must be loaded after it is written, and in the same job: otherwise a rollback would not
- * load it again after the undo. */
+/* True if the plan has the reload or command that step `s` needs. `need` is "needs VERB,...
+ * UNIT...", "needs-if-started ..." for units that do not run yet, or just "needs" for a command.
+ * The reload must follow the write in the same job, or a rollback would not repeat it. */
 static bool is_met(const struct proposal *p, const struct step *s, const struct strs *need)
 {
 	bool keeps_order = waves_keep_order(p);

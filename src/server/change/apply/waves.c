@@ -202,7 +202,7 @@ static bool has_step(
 	return false;
 }
 
-/* Describe a host whose wave has passed. */
+/* Describe the outcome on a host whose wave has passed its verification. */
 static const char *describe_changed(
 	const struct proposal *p, const struct outcome *o, const char *host)
 {

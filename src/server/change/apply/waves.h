@@ -32,7 +32,7 @@ char *waves_text(const struct waves *waves);
 /* A part of a plan, as a plan of its own. It borrows from the whole plan and its targets. */
 struct plan_part {
 	struct proposal plan;
-	struct target *targets; /* one entry for each step */
+	struct target *targets; /* the reviewed state of each step's object */
 };
 
 /* The part that waves `from` to `to` - 1 carry out. Reference steps belong to the last wave. The

@@ -19,13 +19,13 @@
 
 #define NONCE_DIGITS 16
 
-/* Read the approval from the request. With `taken` and no reason, use the proposer's reason. */
+/* Read the approval from the request. The flag `taken` makes the proposer's reason the default. */
 static int read_approval(
 	struct decision *d, const struct change *c, const struct req *r, struct err *e)
 {
 	if (decision_from_request(d, r, e) || !(d->shown = xstrdup(req_str(r, "review_hash", e))))
 		return -1;
-	/* The review names the plan, so its hash binds the plan too. */
+	/* The plan's hash is optional, because the hashed review already contains it. */
 	d->plan = xstrdup(doc_get_str(r->args, "plan", c->row.p.plan));
 	d->typed = xstrdup(doc_get_str(r->args, "typed", NULL));
 	if (!d->reason && doc_get_bool(r->args, "taken", false))
@@ -82,7 +82,7 @@ static int check_approval(struct server_core *core, const struct decision *a,
 	if (!c->row.shown || !str_eq(a->shown, c->row.shown))
 		return err_set(e, ERR_CONFLICT,
 			"that is not the hash of the latest review of %s: review it again", p->id);
-	/* An accepted fleet.yml may have taken a host away since the review. */
+	/* Validate the proposal again: a host may have left fleet.yml since the review. */
 	if (accepted_is_tip(core, e) ||
 		proposal_check(&c->p, core->estate->fleet, core->estate->catalogue, e) ||
 		change_verdict(v, core, c, e) || decide_confirm(v, a->typed, e))
@@ -120,7 +120,7 @@ static char *written_by(const struct decision *a, const struct change *c, const 
 	const char *proposer = c->row.p.proposer;
 	CLEANUP_FREE char *theirs = visible_characters(c->p.reason ? c->p.reason : ""),
 			  *given = visible_characters(a->reason);
-	/* With `taken`, the operator took over the proposer's words, and may have edited them. */
+	/* The flag `taken` means that the operator started from the proposer's reason. */
 	bool holds_theirs =
 		doc_get_bool(r->args, "taken", false) || (*theirs && strstr(given, theirs));
 

@@ -122,7 +122,7 @@ static int read_rejections(
 	return 0;
 }
 
-/* What was rejected may be proposed again only with a new what_changed. */
+/* Refuse to repeat a rejected proposal, unless its `what_changed` field has a new explanation. */
 static int check_rejections(
 	struct server_core *core, const char *changed, const struct topic *t, struct err *e)
 {
@@ -177,7 +177,7 @@ int rejections_admit(struct strs *replaced, struct server_core *core, const stru
 	return 0;
 }
 
-/* Each of `places` is "HOST" or "HOST CHECK". */
+/* Append the notes about each of `places`, which have the form "HOST" or "HOST CHECK". */
 static int add_notes(
 	struct strs *out, struct server_core *core, const struct strs *places, struct err *e)
 {

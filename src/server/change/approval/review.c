@@ -66,7 +66,7 @@ int change_verdict(
 
 /* ---- the review ---- */
 
-/* For each step, what the ops repo has at the path it writes; "" if nothing. */
+/* For each step, append the current text of the ops repo file that it writes, or "". */
 static int read_references(
 	struct strs *out, struct server_core *core, const struct proposal *p, struct err *e)
 {
@@ -177,7 +177,7 @@ static int make_review(
 
 /* ---- a review: read the hosts, then make the review ---- */
 
-/* A review in progress. It does not hold the server, or a proposer could block it forever. */
+/* A review in progress. It must not use core_hold, or a proposer could block the server. */
 struct review_run {
 	struct server_core *core;
 	const struct estate *estate; /* the configuration when the review started */
@@ -187,7 +187,7 @@ struct review_run {
 	void *arg;
 	bool by_operator;
 	bool trial;	  /* the change is not in the store */
-	struct err early; /* an error at the start, reported from the loop */
+	struct err early; /* an error while starting, which the event loop reports later */
 };
 
 /*
@@ -200,7 +200,7 @@ static bool reload_row(struct review_run *v)
 	struct err e = {0};
 
 	if (store_get_proposal(v->core->store, row->p.id, &now, &e))
-		return true; /* storing the row will fail too, and report the error */
+		return true; /* the later write to the store will report the error */
 	if (!v->fn && (now.review || !str_eq(now.p.note, row->p.note))) {
 		proposal_row_finish(&now);
 		return false;
@@ -402,7 +402,7 @@ void change_try(struct change *c, struct req *r)
 	read_hosts(v);
 }
 
-/* Request: {id}. Response: the review and its hash. The hosts are read again. */
+/* Review a proposal, reading its hosts again. Request: {id}. Response: the review and its hash. */
 int handle_review(struct req *r, struct err *e)
 {
 	const char *id = req_str(r, "id", e);

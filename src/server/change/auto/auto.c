@@ -1,4 +1,4 @@
-/* After a sweep: find what a rule covers, propose it, and approve it in the name of the policy. */
+/* After a sweep, propose and approve fixes for the faults that auto rules cover. */
 #include "config.h"
 
 #include "server/change/auto/auto.h"
@@ -141,7 +141,7 @@ static int check_policy(const struct auto_job *j, const struct proposal *p, stru
 
 /* ---- making the proposal ---- */
 
-/* Set a list of one map, {KEY: VALUE, host: HOST}, and return that map. */
+/* Set d[list_key] to [{KEY: VALUE, host: HOST}], and return the inner map. */
 static struct doc *set_entry(
 	struct doc *d, const char *list_key, const char *key, const char *value, const char *host)
 {
@@ -154,7 +154,7 @@ static struct doc *set_entry(
 	return entry;
 }
 
-/* The caller finishes *p, also after an error. */
+/* Build an auto rule's proposal to restore or restart. The caller always finishes *p. */
 static int make_proposal(struct proposal *p, const struct auto_job *j, struct err *e)
 {
 	const char *object = j->k->object, *host = j->h->name;
@@ -227,8 +227,8 @@ static int approve_by_rule(const struct auto_job *j, struct change *c, struct er
 	return change_store_approval(j->a->core, c, NULL, e);
 }
 
-/* Reading the host took time, so everything is checked again. `c` is NULL if the review failed with
- * *e. */
+/* Approve an automatic change if its conditions still hold after the review, which took time. `c`
+ * is NULL if the review failed; *e then has the error. */
 static int recheck_and_approve(
 	struct autonomy *a, const struct attempt *t, struct change *c, struct err *e)
 {
@@ -326,7 +326,7 @@ static int run_rule(struct autonomy *a, struct auto_rule *k, struct err *e)
 	for (size_t i = 0; rc == 0 && i < fleet->host_count && plans < PLANS_MAX; i++) {
 		const struct auto_job j = {a, k, &fleet->hosts[i]};
 		CLEANUP(proposal_finish) struct proposal p = {0};
-		struct err why; /* ignored; `opsdeck policy explain` shows the reason */
+		struct err why; /* not reported here; see `opsdeck policy explain` */
 
 		if (changes_of(a->core)->attempting)
 			break;

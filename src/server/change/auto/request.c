@@ -137,7 +137,7 @@ static int propose_rule(struct proposal_row *row, struct autonomy *a, const stru
 		e);
 }
 
-/* Request: {id: a name for auto_rule_get}. Response: the new proposal, as change_answer. */
+/* Propose to start an auto rule. Request: {id: RULE}. Response: see change_answer. */
 int handle_add_auto(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;

@@ -24,7 +24,7 @@ const char *auto_unfit(const struct server_core *core, const struct host *h, con
 enum fault {
 	FAULT_NONE,
 	FAULT_ALONE,
-	FAULT_AMONG_OTHERS, /* the check would still fail if the object were repaired */
+	FAULT_AMONG_OTHERS, /* the check would still fail after this file or unit is fixed */
 	FAULT_WITH_SECRET   /* the present content would not be kept for a rollback */
 };
 /* Look up in the stored finding whether the file or unit is faulty. */

@@ -34,7 +34,7 @@ int auto_note(struct server_core *core, const char *id, const struct step *s, en
 	return rc;
 }
 
-/* True if all steps act on one object. A restart after an edit is not a plain restart. */
+/* True if all steps of the proposal act on the same file or unit. */
 static bool has_one_object(const struct proposal *p)
 {
 	for (size_t i = 1; i < p->step_count; i++)

@@ -125,7 +125,7 @@ static bool logins_refer_to(const struct server_core *core, const struct host *h
 	return found;
 }
 
-/* The scratch directory that `opsdeck init` makes lies in the ops repo. */
+/* True if the file belongs to opsdeck or the ops repo, apart from the repo's scratch directory. */
 static bool is_our_file(const struct server_core *core, const struct host *h, const char *path)
 {
 	const struct server_paths *p = &core->paths;

@@ -65,7 +65,7 @@ static char *basis_stop(const struct autonomy *a, const struct auto_rule *k, con
 			memcmp(before + i * BASIS_DIGITS, now + i * BASIS_DIGITS, BASIS_DIGITS))
 			strs_add(&changed, parts[i]);
 	names = strs_join(&changed, ", ");
-	/* All parts differ when a host joins or leaves the group. */
+	/* If every hash differs, a host has joined or left the rule's group. */
 	return changed.n ? xasprintf("%s changed since it was proposed",
 				   changed.n == BASIS_PARTS ? "hosts" : names)
 			 : NULL;
@@ -77,7 +77,7 @@ static bool fault_has_returned(const struct autonomy *a, const struct auto_case 
 	const struct host *h = fleet_host(a->core->estate->fleet, c->host);
 	const struct finding *f;
 
-	/* A sweep that began before the change ended may have seen the old state. */
+	/* Ignore a sweep that began before the change ended: it may have seen the old state. */
 	if (c->state != PROPOSAL_COMMITTED || swept < c->moved_ms ||
 		swept - c->moved_ms >= AUTO_DAY_MS)
 		return false;
@@ -114,7 +114,7 @@ static char *history_stop(const struct autonomy *a, const struct auto_rule *k)
 {
 	for (size_t i = a->history.case_count; i--;) {
 		const struct auto_case *c = &a->history.cases[i];
-		/* The ids of proposals grow even if the clock is set back. */
+		/* Also compare proposal ids, which keep growing if the clock is set back. */
 		bool after_grant = c->moved_ms >= k->grant->at_ms ||
 				   strverscmp(c->proposal, k->grant->proposal) > 0;
 		const char *trouble;
@@ -216,7 +216,7 @@ char *auto_cannot_start(const struct autonomy *a, const struct auto_rule *k)
 	const struct fleet *fleet = a->core->estate->fleet;
 	const char *unfit = "the group has no hosts";
 
-	/* One host is enough, because each host is tested again before the rule acts there. */
+	/* A rule may start if it suits one host; each host is tested again before a change. */
 	for (size_t i = 0; unfit && i < fleet->host_count; i++)
 		if (auto_rule_has(k, &fleet->hosts[i]))
 			unfit = auto_unfit(a->core, &fleet->hosts[i], k->object);

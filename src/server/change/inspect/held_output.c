@@ -54,7 +54,7 @@ int held_put_step(const struct server_core *core, const struct snap_proposal *p,
 	return step->held ? add_held(core, p, step, e) : 0;
 }
 
-/* Request: {id}. Response: {steps}, as held_read gives them. */
+/* Return the saved output of a change. Request: {id}. Response: {steps}; see held_read. */
 int handle_output(struct req *r, struct err *e)
 {
 	CLEANUP(proposal_row_finish) struct proposal_row row = {0};

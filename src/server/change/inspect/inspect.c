@@ -36,7 +36,7 @@ struct inspection {
 	char *match;
 	bool for_release;
 	struct strs hosts;
-	struct doc **answers; /* indexed like `hosts` */
+	struct doc **answers; /* the answer of each host in `hosts` */
 	size_t waiting;
 	inspected_fn *fn;
 	void *arg;
@@ -74,7 +74,7 @@ static bool is_open(const struct host_answer *a)
 	       file_stays_open(path, a->is_public, text, a->data.len);
 }
 
-/* Sets `is_private` in `answer` if an operator could release the text. */
+/* Append an inspected file's text. If it is refused as private, set `is_private` in `answer`. */
 static int take_file(
 	struct buf *out, struct doc *answer, const struct host_answer *a, struct err *e)
 {
@@ -265,7 +265,7 @@ static void on_answer(void *arg, struct transport_result *result)
 
 /* ---- querying the hosts ---- */
 
-/* `path` is NULL unless the text of a file is asked for. */
+/* Send the inspection request to host `i`. `path` is the file to read, or NULL for other topics. */
 static int ask_host(
 	struct inspection *x, size_t i, const char *request, const char *path, struct err *e)
 {
@@ -384,7 +384,7 @@ static void on_inspected(void *arg, struct doc *answers)
 	req_answer(arg, result);
 }
 
-/* Request: {host, topic, name?, match?}. Response: {answers}; see inspected_fn. */
+/* Inspect hosts. Request: {host, topic, name?, match?}. Response: {answers}; see inspected_fn. */
 int handle_inspect(struct req *r, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};

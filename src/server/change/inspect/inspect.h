@@ -13,9 +13,9 @@ struct inspect_topic;
 /* The pointers need to stay valid only until inspect_start returns. */
 struct inspect_spec {
 	const struct strs *hosts;
-	const struct inspect_topic *topic; /* NULL if `argv` is to be run */
+	const struct inspect_topic *topic; /* what to inspect; NULL to run the command `argv` */
 	const char *object;	 /* the file, unit or other name to inspect; may be NULL */
-	const char *match;	 /* keep only the lines that contain this; or NULL */
+	const char *match;	 /* keep only output lines that contain this text; or NULL */
 	const struct strs *argv; /* a command to run under an unprivileged account */
 	bool for_release; /* allow private files, because an operator reads the answer first */
 };

@@ -24,7 +24,7 @@ struct log_request {
 
 struct log_part {
 	struct log_request *of;
-	struct doc *doc; /* owned by of->parts */
+	struct doc *doc; /* this log's part of the response; owned by of->parts */
 };
 
 static void add_failing_items(
@@ -114,12 +114,9 @@ static void start_part(struct log_request *l, const struct strs *hosts, const ch
 	free(part);
 }
 
-/*
- * {host, check, item?} -> {parts: [{command, lines, omitted, problem}]}
- *
+/* Fetch a finding's logs: {host, check, item?} -> {parts: [{command, lines, omitted, problem}]}.
  * Without `item`, the request is about the items that are not ok. `omitted` counts the lines before
- * `lines`. Nothing is stored. ERR_MISSING if there is no such host or check, or no log to fetch.
- */
+ * `lines`. Nothing is stored. ERR_MISSING if there is no such host or check, or no log to fetch. */
 int handle_logs(struct req *r, struct err *e)
 {
 	const char *host = req_str(r, "host", e), *check = host ? req_str(r, "check", e) : NULL;

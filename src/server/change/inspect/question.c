@@ -36,7 +36,7 @@ struct question {
 	struct req *r;
 	struct proposal_row row;
 	struct doc *source;
-	struct doc *answers; /* see inspected_fn; NULL until there is an answer */
+	struct doc *answers; /* the hosts' answers (see inspected_fn); NULL until they arrive */
 };
 
 static void question_finish(struct question *q)
@@ -250,7 +250,7 @@ static void on_run(void *arg, struct doc *answers)
 		change_answer(r, &q.row);
 }
 
-/* Store the note first, so that a crash or a second operator cannot run the command twice. */
+/* Run a question's command. It is marked as running first, so that it can never run twice. */
 static int run_command(struct question *q, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs argv = {0};
@@ -350,7 +350,7 @@ static int check_limits(const struct req *r, struct err *e)
 	return 0;
 }
 
-/* The stored review is for viewers, so it is made without the answer. */
+/* Store a question. Its stored review omits the answer, because viewers can read the store. */
 static int store_question(struct question *q, const struct doc *answers, struct err *e)
 {
 	struct server_core *core = q->r->core;
@@ -489,10 +489,8 @@ static int read_question(struct doc **answers, struct question *q, struct err *e
 	return 0;
 }
 
-/*
- * {reason, agent?} with {command, host}, {file, host} or {output: ID} -> as change_answer. A file
- * is read immediately, since the server may read it anyway.
- */
+/* Ask an operator a question. Request: {reason, agent?} with {command, host}, {file, host} or
+ * {output: ID}. Response: see change_answer. A file is read now, and released after approval. */
 int handle_question(struct req *r, struct err *e)
 {
 	struct question *q =

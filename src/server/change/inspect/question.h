@@ -14,7 +14,7 @@
 
 /* True if the argument `id` of the request names a question. */
 bool question_is_named(const struct req *r);
-/* The handlers of `review` and `approve` for such a request. An approval needs no reason. */
+/* Handle the requests `review` and `approve` for a question. An approval needs no reason. */
 req_handler question_review, question_approve;
 
 #endif

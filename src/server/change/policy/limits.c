@@ -110,7 +110,7 @@ static bool takes_too_many(
 	       waves_keep_order(in->p) && h->spare - votes_of(in, hosts) < keep;
 }
 
-/* A host that is changed may have to leave its cluster for a while. */
+/* Check the keep_quorum limit, assuming that a host leaves its cluster while it is changed. */
 static char *check_quorum(
 	int keep, const struct decide_input *in, const struct strs *hosts, const char *host)
 {

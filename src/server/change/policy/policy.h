@@ -77,13 +77,13 @@ struct decide_review {
 	const char *proposer;
 	int64_t created_ms, expires_ms;
 	const struct verdict *verdict;
-	const struct target *targets;  /* one entry for each step */
+	const struct target *targets;  /* the current state of each step's object */
 	const struct strs *references; /* for each step: the present text in the ops repo, or "" */
-	const struct doc *programs;    /* see server/change/state/programs.h; may be NULL */
+	const struct doc *programs;    /* fingerprints of the programs to run; may be NULL */
 	const struct fleet *fleet;
 	const struct catalogue *catalogue;
-	const struct waves *waves;     /* from waves_make; may be NULL */
-	const struct review *risks;    /* from decide_risks; may be NULL */
+	const struct waves *waves;     /* the order in which hosts are changed; may be NULL */
+	const struct review *risks;    /* quorum and backup risks; may be NULL */
 	const struct snapshot *snap;   /* the current findings; may be NULL */
 	const struct strs *fixes;      /* "HOST CHECK" of each finding that the change should fix */
 	const struct strs *notes;      /* notes from memory/ in the ops repo; may be NULL */

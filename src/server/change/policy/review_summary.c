@@ -103,7 +103,7 @@ static char *command_of(const struct step *s)
 		strs_split(&script, step_script(s), '\n');
 	else
 		shell_quote_argv(&line, &s->argv);
-	/* Separate lines by their numbers: after "# comment;" a command would look disabled. */
+	/* Join script lines with "(line N)": with ";", a comment would seem to hide the rest. */
 	for (size_t i = 0; i < script.n; i++) {
 		if (str_blank(script.v[i]))
 			continue;
@@ -278,7 +278,7 @@ static void add_rights(struct review *v, const struct decide_review *in)
 			v, FINDING_WARN, "it uses YOUR OWN LOGIN and sudo, once, on %s", hosts);
 }
 
-/* Warn of risky lines that a step adds to a boundary. Old lines are blanked to keep numbering. */
+/* Warn of risky lines that a step adds to a boundary. Existing lines are not reported. */
 static void warn_of_boundary_lines(
 	struct review *v, const struct decide_review *in, const struct step *s)
 {

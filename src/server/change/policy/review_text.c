@@ -26,7 +26,8 @@ static void add_prose(struct review *v, const char *text)
 			review_addf(v, REVIEW_TEXT, SAFE_TEXT, "%s", lines.v[i]);
 }
 
-/* Add the host's preview of a step. If the step has data, drop diff lines, which could fake it. */
+/* Add the host's preview of a step to the review. If the step has its own content, drop the host's
+ * diff lines, which could misrepresent that content. */
 static void add_shown(struct review *v, const struct target *t, bool has_data)
 {
 	static const struct {
@@ -54,7 +55,7 @@ static void add_reference(struct review *v, const struct decide_review *in, size
 		step_removes(s) ? "  is removed" : "");
 	if (s->content && agent_file_warning(s->object))
 		review_add(v, REVIEW_WARN, agent_file_warning(s->object));
-	/* Secrets are taken out of the old text only: all that will be written must be seen. */
+	/* Redact only the old text: the approver must see everything that will be written. */
 	if (fleet_reference_is_secret(in->fleet, s->object) && !redact_is_whole(old, strlen(old)))
 		redact_whole(&plain, in->redact, old, strlen(old));
 	else
@@ -95,7 +96,7 @@ static void add_secret_warnings(struct review *v, const struct step *s, const st
 			"the proposer says that this text has no secret; everybody can read it");
 }
 
-/* A rollback step has the `number` of the step that it undoes. */
+/* Add a step to the review. For a rollback step, `number` is that of the step that it undoes. */
 static void add_step(struct review *v, bool rollback, size_t number, const struct step *s,
 	const struct target *was)
 {

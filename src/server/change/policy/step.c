@@ -31,7 +31,7 @@ static const char *const destructive_programs[] = {"rm", "rmdir", "shred", "dd",
 	"killall", "pkill", NULL};
 
 static const struct {
-	const char *program, *arguments[8]; /* any of these arguments makes it destructive */
+	const char *program, *arguments[8]; /* arguments that make the program destructive */
 } destructive_commands[] = {
 	{"zfs", {"destroy", "rollback"}},
 	{"zpool", {"destroy", "labelclear"}},
@@ -63,7 +63,7 @@ static bool step_is_destructive(const struct step *s, const struct catalogue *c)
 	for (size_t i = 0; i < sizeof destructive_commands / sizeof *destructive_commands; i++) {
 		if (!str_eq(program, destructive_commands[i].program))
 			continue;
-		for (size_t k = 1; k < s->argv.n; k++) /* options may come first */
+		for (size_t k = 1; k < s->argv.n; k++) /* the subcommand may follow options */
 			if (str_in(s->argv.v[k], destructive_commands[i].arguments))
 				return true;
 	}

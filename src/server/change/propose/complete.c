@@ -38,7 +38,7 @@ static void insert_step(struct proposal *p, const struct step *s)
 	p->steps[at] = *s;
 }
 
-/* A boundary that changes in git must change on its host too. */
+/* For each boundary file that the proposal changes, add a step that copies it to its host. */
 static int follow_boundaries(struct proposal *p, const struct fleet *f, struct err *e)
 {
 	for (size_t i = 0; i < p->step_count; i++) {
@@ -126,7 +126,7 @@ static void find_images(struct strs *out, const char *text)
 	}
 }
 
-/* Add the images that the step brings into its file. Those with variables are left out. */
+/* Append the container images that a step adds to a compose file, except names with variables. */
 static void find_new_images(struct strs *out, const struct server_core *core, const struct step *s,
 	const struct step_type *image)
 {

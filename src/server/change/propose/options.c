@@ -35,7 +35,7 @@ static struct doc *new_step(const struct options *o, const char *type, const cha
 	return step;
 }
 
-/* Add `step` with the verdict on `p`, or with the error if `e` has one. Takes `step` and `p`. */
+/* List `step` as an option, with the verdict on `p` or the error in `e`. Consumes step and p. */
 static void add_option(struct options *o, struct doc *step, struct proposal *p, struct err *e)
 {
 	struct change c = {.p = *p, .row.p.proposer = o->proposer};
@@ -146,7 +146,7 @@ static bool changes_manifest(const struct diff *d)
 	return false;
 }
 
-/* The policy judges references by their paths, so the host need not be read. */
+/* Offer to adopt the drift. The verdict needs only the references' paths, so no host is read. */
 static void add_adopt(struct options *o)
 {
 	bool is_tree = o->check->baseline == BASELINE_TREE;
@@ -237,10 +237,8 @@ static struct doc *own_types(const struct catalogue *c)
 	return list;
 }
 
-/*
- * {host, check?, agent?} -> {options, has_runner, types}, with the list from change_options, and a
- * line of help for each step type that the ops repo defines.
- */
+/* List what can be proposed. Request: {host, check?, agent?}. Response: {options, has_runner,
+ * types}. See change_options for `options`; `types` has help for the ops repo's own step types. */
 int handle_options(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;

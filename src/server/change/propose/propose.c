@@ -449,7 +449,7 @@ static void on_read(void *arg)
 	} else if (is_trial(r)) {
 		change_try(&c, r);
 	} else {
-		/* Review now, so that viewers can read it before an operator opens it. */
+		/* Create the review now, so that viewers need not wait for an operator. */
 		change_review_start(core, c.row.p.id, r->role == ROLE_OPERATOR, NULL, NULL);
 		change_answer(r, &c.row);
 	}
@@ -468,17 +468,15 @@ static void on_expanded(struct req *r, const struct doc *full)
 		free(x);
 		return;
 	}
-	core_borrow(r->core);		 /* the steps point into the current configuration */
+	core_borrow(r->core);		 /* keep the configuration, which the steps point into */
 	if (changes_only_fleet(&x->c.p)) /* validation is slow, so serve others first */
 		req_defer(r, on_read, x);
 	else
 		on_read(x);
 }
 
-/*
- * Request: {proposal, name?, agent?, replaces?, try?, brief?}. Response: see change_answer; with
- * `try`, the review (with `brief`, only its verdict), and nothing is stored.
- */
+/* Submit a proposal. Request: {proposal, name?, agent?, replaces?, try?, brief?}. Response: see
+ * change_answer; with `try`, the review (with `brief`, only its verdict), and nothing is stored. */
 int handle_propose(struct req *r, struct err *e)
 {
 	bool by_agent = r->role != ROLE_OPERATOR || doc_get(r->args, "agent");
@@ -486,7 +484,7 @@ int handle_propose(struct req *r, struct err *e)
 
 	if (read_argument(&given, r, e))
 		return -1;
-	/* Even a short fleet.yml can take minutes to read, since defaults multiply with hosts. */
+	/* Agents may not send a whole fleet.yml: even a short one can take minutes to load. */
 	for (size_t i = 0; by_agent && i < doc_len(doc_get(given, "steps")); i++)
 		if (str_eq(doc_get_str(doc_at(doc_get(given, "steps"), i), "reference", ""),
 			    "fleet.yml"))

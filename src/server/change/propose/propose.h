@@ -16,7 +16,7 @@
 int change_propose_rest(char **id, struct server_core *core, const struct change *c,
 	const struct proposal *rest, struct err *e) WARN_UNUSED;
 
-/* Complete and check a proposal that the server wrote; the second function also stores it. The
+/* Complete and check a proposal that the server wrote; change_propose_own also stores it. The
  * caller starts the review, and finishes *row also after an error. */
 int change_check_own(struct server_core *core, struct proposal *p, const char *proposer,
 	struct err *e) WARN_UNUSED;

@@ -35,7 +35,7 @@ struct editing {
 	struct strmap *texts;
 	const struct doc *step;
 	struct load l;
-	char *title, *reason; /* defaults, used if the step gives none */
+	char *title, *reason; /* default title and reason of the proposal */
 };
 
 /* Return the file's text with the edits so far, or NULL. It is valid until the next edit. */
@@ -102,7 +102,7 @@ static int edit_boundary(struct editing *x)
 	return 0;
 }
 
-/* Put into `changes` the keys to set in `now`, the fleet.yml entry of host `h`. */
+/* Callback that fills `changes` with the keys to set for a host. `now` is its fleet.yml entry. */
 typedef int host_edit_fn(
 	struct doc *changes, struct editing *x, const struct host *h, const struct doc *now);
 

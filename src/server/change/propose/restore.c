@@ -27,7 +27,7 @@ struct obstacle {
 struct restore {
 	struct server_core *core;
 	const struct check *check;
-	struct doc *steps, *verify; /* lists in the proposal that is being built */
+	struct doc *steps, *verify; /* the steps and verify entries of the new proposal */
 	struct strs left_out;	    /* HOST:PATH of each file that cannot be restored */
 	struct obstacle *obstacles;
 	size_t obstacle_count, obstacle_cap;
@@ -113,7 +113,7 @@ static struct drift read_drift(const struct diff *d, size_t at)
 	return how;
 }
 
-/* `name` is the path without its first slash, as the host reported it. */
+/* Add a step that restores a file, or record why none can. `name` lacks the leading slash. */
 static void add_file(struct restore *b, const struct host *h, const struct manifest *m,
 	const char *name, struct drift how)
 {
@@ -156,7 +156,7 @@ static void add_host(struct restore *b, const char *host)
 				add_file(b, h, &m, diff->lines[i].text, read_drift(diff, i));
 				files++;
 			}
-	/* A skipped file keeps the check failing, so the check could not verify the change. */
+	/* Verify with the check only if no file was skipped; otherwise it would still fail. */
 	if (b->left_out.n == left_out) {
 		struct doc *verify = doc_new_map();
 

@@ -25,7 +25,7 @@
 #define HISTORY 1000 /* number of commits to search for the change */
 #define NOTES_MAX 30 /* keeps the proposal's reason within its length limit */
 
-/* The name starts with that of the plan file, so that both are deleted together. */
+/* Return the path for a step's old text. It is named after the plan, and deleted with it. */
 static char *kept_path(const struct server_core *core, const struct change *c, size_t step)
 {
 	return xasprintf("%s/%s.%s-%zu", core->paths.plans, c->row.p.plan, c->row.p.id, step + 1);
@@ -43,7 +43,7 @@ int revert_keep(const struct server_core *core, const struct change *c,
 			!secret_scan("", targets[i].content, targets[i].content_len, NULL))
 			rc = file_write(path, targets[i].content, targets[i].content_len, 0400, e);
 		else
-			unlink(path); /* an earlier attempt may have left this file */
+			unlink(path); /* remove any copy that an earlier attempt has saved */
 		free(path);
 	}
 	return rc;
@@ -184,7 +184,7 @@ static bool is_repeated(const struct step *s, const struct target *old)
 	return inverse.n > 1 && str_eq(inverse.v[0], s->verb) && str_eq(inverse.v[1], s->object);
 }
 
-/* The index of the first step in the job of `s`. Jobs matter only if there are rollback steps. */
+/* Return the index of the first step in the same job as `s`; 0 if there are no rollback steps. */
 static size_t job_of(const struct proposal *p, const struct step *s, bool keep_order)
 {
 	size_t first = s && p->rollback_count ? (size_t)(s - p->steps) : 0;
@@ -391,7 +391,7 @@ static int find_change(struct revert *u, struct err *e)
 	host = commit_trailer(u->log[u->at].body, "Host");
 	if (id && load_committed(u, id, e))
 		return -1;
-	/* Anybody can write a trailer: the store knows the real commit of a proposal. */
+	/* A commit's Proposal trailer can be forged, so compare with the commit in the store. */
 	if (id ? !str_eq(u->c.row.p.commit, u->log[u->at].id) : !host)
 		return err_set(e, ERR_INPUT,
 			"the commit is neither a proposal nor an adoption: use `git revert`");

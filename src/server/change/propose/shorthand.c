@@ -29,7 +29,7 @@ struct expansion {
 	struct doc *given;
 	size_t next;		    /* index of the next step to expand */
 	struct doc *full;	    /* the expanded proposal */
-	struct doc *steps, *verify; /* parts of `full` */
+	struct doc *steps, *verify; /* lists that the expanded proposal owns */
 	struct doc *repo_steps; /* edits of the ops repo, applied after all hosts have answered */
 	expanded_fn *fn;
 };
@@ -56,8 +56,8 @@ static void push_once(struct doc *list, struct doc *step)
 		doc_push(list, step);
 }
 
-/* After the files of each host, add the reloads without which they would be refused. If the hosts
- * cannot be asked, the review will say so. */
+/* Finish a proposal that restores files: after each host's files, add the service reloads that they
+ * need. Errors in reading the hosts are ignored here, because the review reports them. */
 static void end_restoring(void *arg, struct target *targets, const struct err *ignored)
 {
 	CLEANUP_FREE struct restoring *x = arg;
@@ -70,7 +70,7 @@ static void end_restoring(void *arg, struct target *targets, const struct err *i
 		struct doc *step = doc_copy(doc_at(doc_get(d, "steps"), i));
 		CLEANUP_FREE char *id = targets ? target_value(&targets[i], "content") : NULL;
 
-		/* Require today's content: a saved copy could undo a later change unnoticed. */
+		/* Tie the step to the file's current content, so it cannot undo a later edit. */
 		if (id && step_copy(&p->steps[i]))
 			doc_set(step, "edited", doc_new_strn(id, strnlen(id, MANIFEST_COPY_LEN)));
 		doc_push(steps, step);
@@ -223,7 +223,7 @@ static void expand_next(struct expansion *x);
 
 static void take_prose(struct expansion *x, const struct doc *part)
 {
-	/* With several steps, skip the title: that of one step would be misleading. */
+	/* A proposal with several steps does not inherit the title of one of them. */
 	for (size_t i = doc_len(doc_get(x->given, "steps")) > 1;
 		i < sizeof default_keys / sizeof *default_keys; i++)
 		if (!doc_get(x->full, default_keys[i]) && doc_get(part, default_keys[i]))

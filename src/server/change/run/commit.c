@@ -64,8 +64,8 @@ static bool has_succeeded(enum proposal_state state)
 	return state == PROPOSAL_VERIFIED || state == PROPOSAL_UNCOMMITTED;
 }
 
-/* Say how the change ended. It is not called verified if the commands on some host were not, and
- * the count of an earlier wave must not make a change that stopped look successful. */
+/* Describe the change's outcome for its commit. The text must not claim a full verification if the
+ * commands on some host were not verified, or if the change stopped after an earlier wave. */
 static void set_outcome(struct commit_input *m, const struct change *c)
 {
 	const struct outcome *o = &c->row.outcome;

@@ -23,7 +23,7 @@ static char *cause_on(const char *id, const struct plan_part *wave, const char *
 	return buf_take(&cause);
 }
 
-/* A command, a restart or an upgrade can affect any check. */
+/* True if the plan does more on the host than change files, and so could affect any check. */
 static bool runs_programs_on(const struct proposal *plan, const char *host)
 {
 	for (size_t i = 0; i < plan->step_count; i++)

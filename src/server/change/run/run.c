@@ -30,9 +30,9 @@
 struct change_run {
 	struct server_core *core;
 	struct change c;
-	struct req *req;	   /* answered at the end; NULL after a restart */
+	struct req *req;	   /* answered when the change ends; NULL after a server restart */
 	const struct waves *waves; /* the approved waves; points into `c` */
-	struct outcome *outcome;   /* points into `c` */
+	struct outcome *outcome;   /* the results so far; points into the change `c` */
 	size_t done;		   /* number of waves that are verified */
 	struct plan_part wave;	   /* the current wave */
 	struct job_list jobs;	   /* the jobs of all waves */
@@ -77,7 +77,7 @@ static void end_run(struct change_run *run, const struct err *e)
 	apply_run(run->apply, APPLY_REVOKE, 0, on_revoked);
 }
 
-/* When a state cannot be stored, stop here: upkeep() finds the proposal and goes on from the last
+/* End the run because its state cannot be stored. upkeep() later resumes the change from the last
  * stored state. */
 static void abort_run(struct change_run *run, const struct err *e)
 {
@@ -180,7 +180,7 @@ static void select_wave(struct change_run *run, size_t i)
 
 /* ---- commit ---- */
 
-/* The request succeeds even if the commit fails: the state uncommitted says so. */
+/* End the run successfully. A failed commit shows only as the proposal state `uncommitted`. */
 static void on_committed(void *arg)
 {
 	end_run(arg, NULL);
@@ -456,7 +456,7 @@ static void on_wave_targets(void *arg, struct target *targets, const struct err 
 	targets_free(targets, count);
 }
 
-/* Before the first wave, the whole plan is compared; before a later one, that wave. */
+/* Check that the hosts still match the review: all before the first wave, later only the wave's. */
 static void on_programs(void *arg, struct doc *programs, const struct err *error)
 {
 	struct change_run *run = arg;

@@ -74,7 +74,7 @@ struct login_spec {
 	const struct host *host;
 	const char *nonce; /* identifies jobs that must still be in effect; NULL after a rollback */
 	bool may_reboot;   /* wait for a reboot to finish, unless changes are frozen */
-	int64_t applied_ms; /* monotonic: a reboot counts if it came after this time */
+	int64_t applied_ms; /* monotonic time of the change; only later reboots count */
 	/* Called once, from the event loop. `failed` (borrowed) is NULL on success. */
 	void (*on_end)(void *arg, const char *failed);
 	void *arg;
@@ -100,7 +100,7 @@ struct own_login_spec {
 	struct req **req; /* *req is NULL while no request is waiting for a response */
 	bool after_rollback;
 	void (*on_step)(void *arg, const struct step_run *r);
-	own_login_fn *on_end; /* called immediately if no login is needed */
+	own_login_fn *on_end; /* completion callback; called immediately if no login is needed */
 	void *arg;
 };
 

@@ -472,7 +472,7 @@ static void follow_lines(
 	follow_put(out, path, buf_str(&text), text.len);
 }
 
-/* A host that is only verified counts as part of the last wave. */
+/* True if the host is in the first `waves` waves. Unchanged hosts count as in the last wave. */
 static bool is_done(const struct change *c, const char *host, size_t waves)
 {
 	const struct waves *all = &c->row.binding.waves;

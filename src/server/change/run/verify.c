@@ -57,7 +57,7 @@ struct verify_run {
 
 	struct probe *probes;
 	size_t probe_count, next;
-	bool blocked; /* a probe of this round is not ok, so later ones do not begin yet */
+	bool blocked; /* a verify entry has failed in this round, so later entries wait */
 	bool waited;
 	bool confirming; /* the last round, which repeats the checks that have passed */
 };
@@ -240,7 +240,7 @@ static void run_check(struct verify_run *v, const struct verify *c)
 		.store = true,
 		.cause = cause,
 		.on_host = on_checked,
-		.on_done = schedule_next, /* the batch uses v->checked until it is done */
+		.on_done = schedule_next, /* v->checked must stay valid until this callback */
 		.arg = v});
 }
 
@@ -337,8 +337,8 @@ static bool start_next_round(struct verify_run *v)
 	return false;
 }
 
-/* A probe may have failed while we waited for another, or while a later command ran. Repeat all but
- * the commands that may run only once. Return false if no such round is needed. */
+/* Start a final round of verification, because an entry that passed early may have failed since.
+ * Commands that may run only once are skipped. Return false if no final round is needed. */
 static bool start_last_round(struct verify_run *v)
 {
 	bool needed = false;

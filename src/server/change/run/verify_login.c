@@ -12,15 +12,15 @@
 #include "io/transport.h"
 
 #define CONFIRM_KEY_MS 30000 /* the operator may have to confirm the use of a key */
-#define WITHIN_MS 30000	     /* enough for a restart of sshd */
-#define REBOOT_MS 900000     /* a hypervisor stops and starts its guests too */
+#define WITHIN_MS 30000	     /* time allowed for a login; enough for a restart of sshd */
+#define REBOOT_MS 900000     /* time allowed for a reboot, even of a hypervisor with guests */
 #define PAUSE_MS 2000
 #define REFUSED_PAUSE_MS 10000
 
 struct login_run {
 	struct login_spec spec;
 	enum identity identity;
-	int64_t began_ms; /* from the monotonic clock */
+	int64_t began_ms; /* monotonic time when the login test began */
 	bool must_reboot; /* the plan reboots the host, or a shutdown was scheduled */
 	bool rebooting;	  /* a reboot is possible or under way, so wait longer */
 };
@@ -115,9 +115,9 @@ static void on_attempt(void *arg, struct transport_result *r)
 		return;
 	}
 	notice_reboot(l, r);
-	/* Repeated refusals would get us banned, but pam_nologin refuses all during a reboot. */
+	/* Retry a refused login only during a reboot (pam_nologin), to avoid being banned. */
 	retry = l->rebooting ? waited < REBOOT_MS : waited < WITHIN_MS && !refused && !r->ended;
-	if (retry && e.code != ERR_INPUT) /* the runner's own refusal is final */
+	if (retry && e.code != ERR_INPUT) /* do not retry a request that the runner has refused */
 		loop_timer_add(
 			l->spec.env.loop, refused ? REFUSED_PAUSE_MS : PAUSE_MS, try_login, l);
 	else
@@ -151,7 +151,7 @@ void login_start(const struct login_spec *spec)
 		.spec = *spec, .identity = IDENTITY_READ, .began_ms = clock_mono(spec->env.clock)};
 	l->rebooting = spec->may_reboot && proposal_reboots(spec->env.plan, spec->host->name);
 	l->must_reboot = l->rebooting && proposal_must_reboot(spec->env.plan, spec->host->name);
-	/* A script may have started a reboot, which only the existing connection can reveal. */
+	/* First ask over the existing connection whether a script has started a reboot. */
 	if (spec->may_reboot && !l->rebooting)
 		query_system(l, false, on_state);
 	else

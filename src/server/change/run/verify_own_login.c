@@ -23,7 +23,7 @@ struct own_login {
 	struct own_login_spec spec;
 	struct strs hosts;
 	struct loop_timer *timer;
-	int64_t began_ms; /* from the wall clock */
+	int64_t began_ms; /* wall-clock time when the login test began */
 	bool lost_login;
 };
 
@@ -65,10 +65,8 @@ static void on_timeout(void *arg)
 	end_own_login(o, NULL, 0, "their client did not answer in time");
 }
 
-/*
- * {id, host?, error?} -> as change_answer, or a request for another login. With `error`, the login
- * on `host` has failed, and later hosts were not tried.
- */
+/* Receive the result of the approver's login test. Request: {id, host?, error?}; `error` means that
+ * it stopped at `host`. Response: see change_answer, or a request for another login. */
 int handle_confirm(struct req *r, struct err *e)
 {
 	struct own_login *o = changes_of(r->core)->own_login;

@@ -152,7 +152,7 @@ static int judge_quorum(const struct recount *r, struct err *e)
 
 	if (change_facts_read(&facts, r->core, r->wave, e))
 		return -1;
-	/* Make no exception for a host without quorum: an earlier wave may be the cause. */
+	/* Apply the limit even to hosts without quorum: an earlier wave may have caused that. */
 	for (size_t i = 0; i < facts.host_count; i++)
 		facts.hosts[i].is_out = false;
 	why = decide_quorum(&(struct decide_input){.p = r->wave,
@@ -172,7 +172,7 @@ static void on_recounted(void *arg, struct host_result *result)
 	CLEANUP_FREE struct recount *r = arg;
 	struct err e = {0};
 
-	(void)result; /* judge_quorum reads it from the store */
+	(void)result; /* judge_quorum reads the check's result from the store */
 	r->fn(r->arg, judge_quorum(r, &e) ? &e : NULL);
 }
 
@@ -189,7 +189,7 @@ static bool needs_recount(const struct estate *in, const char *host)
 void change_check_quorum(struct server_core *core, const struct change *c,
 	const struct proposal *wave, quorum_fn *fn, void *arg)
 {
-	const char *host = NULL; /* a wave with a cluster member has only that host */
+	const char *host = NULL; /* a cluster member is always alone in its wave */
 	const struct check *check;
 	const struct host *h;
 	struct recount *r;

@@ -18,7 +18,7 @@ struct programs_read {
 	void *arg;
 	struct doc *programs;
 	size_t next; /* index of the next step, as passed to act_at */
-	/* The program that is being read: */
+	/* The program that is being fingerprinted: */
 	const struct host *host;
 	const char *path;
 	char *key;

@@ -96,7 +96,7 @@ int change_drop_plans(struct server_core *core, struct err *e)
 	if (store_drop_closed_texts(core->store, CLOSED_TEXTS_MAX, e) ||
 		store_plans(core->store, &needed, e) || dir_list(&files, core->paths.plans, e))
 		return -1;
-	/* Both lists are sorted. Files that belong to a plan begin with the plan's hash. */
+	/* Walk both sorted lists, and delete files whose names start with no needed plan's hash. */
 	for (size_t i = 0, k = 0; i < files.n; i++) {
 		CLEANUP_FREE char *path = NULL;
 
@@ -129,7 +129,7 @@ static int read_plan(
 	return plan_decode(out, buf_str(&bytes), bytes.len, e);
 }
 
-/* The plan has no title, reason and runbook: take them from the row. */
+/* Load the title, reason and runbook from the stored proposal, since the plan file lacks them. */
 static int add_prose(struct change *c, struct err *e)
 {
 	const char *text = c->row.source;

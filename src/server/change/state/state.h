@@ -30,7 +30,7 @@ struct changes {
 	bool attempting;   /* a proposal made by an auto rule is being reviewed */
 	bool by_policy;	   /* the running change was approved by an auto rule */
 	bool halted;	   /* an operator has stopped the running automatic change */
-	struct doc *bases; /* the cache of auto_basis */
+	struct doc *bases; /* cached results of auto_basis() */
 };
 #define AUTO_HALTED "an operator ended all automatic changes"
 /* Return the server's state for changes, which `core` owns. Never NULL. */

@@ -29,7 +29,7 @@ struct delivery {
 	struct server_core *core;
 	struct child *child;
 	char *channel;
-	int64_t started_ms;	  /* from the monotonic clock */
+	int64_t started_ms;	  /* monotonic time when the delivery began */
 	struct loop_timer *timer; /* reports a failure to start the program */
 	struct buf secret;	  /* a custom program's secret, to remove it from error messages */
 	struct delivery_result result;

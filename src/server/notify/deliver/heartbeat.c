@@ -19,7 +19,7 @@ struct heartbeat {
 	struct loop_timer *pause;
 	int64_t sweeps_seen;
 	int tries_left;	     /* remaining attempts to report the last sweep */
-	int64_t sweeps_sent; /* sweeps_seen when the delivery began */
+	int64_t sweeps_sent; /* the count of sweeps when the current ping began */
 	bool failing;
 };
 

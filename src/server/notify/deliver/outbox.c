@@ -34,7 +34,7 @@ struct sender {
 	int64_t next_ms; /* monotonic time of the next attempt */
 	bool unsaved;	 /* the store does not have the status yet */
 	bool delivered;	 /* the first queued message was delivered, but is still in the store */
-	bool reported;	 /* the other channels know that this one refuses messages */
+	bool reported;	 /* this channel's failure has been reported on the other channels */
 	bool tested;	 /* the channel is part of the running test */
 	char *test_error;
 };
@@ -101,7 +101,7 @@ void outbox_channels(const struct server_core *core, struct strs *names)
 
 /* ---- the status of a channel ---- */
 
-/* Tell the other channels that this one refuses messages, or works again. */
+/* Report on the other channels that the channel of `s` refuses messages, or works again. */
 static int report_channel_state(const struct sender *s, struct err *e)
 {
 	const struct outbox *o = s->outbox;
@@ -183,7 +183,7 @@ static void note_failure(struct sender *s, const struct delivery_result *r)
 		log_line(core->log, LOG_LEVEL_WARN, "channel %s: %s", s->channel->name, r->error);
 	str_set(&s->status.error, r->error);
 	s->status.failures++;
-	/* Only a delivery clears `refused`. The hash "" keeps it set, but allows retries. */
+	/* A channel stays marked as refusing until a delivery succeeds; "" permits retries. */
 	if (r->end == DELIVERY_REFUSED || s->status.refused)
 		str_set(&s->status.refused, r->end == DELIVERY_REFUSED ? r->config_hash : "");
 	if (r->end == DELIVERY_REFUSED)
@@ -298,7 +298,7 @@ bool outbox_keeps_server(const struct server_core *core, int64_t idle_ms)
 {
 	const struct outbox *o = *outbox_of(core);
 
-	/* A sender has a timer or a delivery for as long as its queue is not empty. */
+	/* A channel with queued messages always has a retry timer or a running delivery. */
 	for (size_t i = 0; o && i < o->count && idle_ms < DAY_MS; i++)
 		if (o->senders[i].timer || o->senders[i].delivery)
 			return true;
@@ -354,7 +354,7 @@ static void start_test(struct sender *s, struct req *r)
 	s->test = delivery_start(r->core, s->channel, json, on_test_result, s);
 }
 
-/* Request: {id?: CHANNEL}. Response: {channels: [{name, error}]}. Bypasses the queue. */
+/* Send unqueued test messages. Request: {id?: CHANNEL}. Response: {channels: [{name, error}]}. */
 int handle_notify_test(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;

@@ -90,7 +90,7 @@ static char *get_title(const struct doc *m, const struct escapes *escapes)
 	return escape_and_truncate(&one_line, TITLE_MAX, escapes);
 }
 
-/* Most services need a text, so the title stands in for an empty one. */
+/* Return the escaped body of a message, or its title if it has none: most services need a body. */
 static char *get_text(const struct doc *m, bool brief, size_t max, const struct escapes *escapes)
 {
 	const char *text = doc_get_str(m, "text", "");
