@@ -20,11 +20,11 @@ int cmd_main(int argc, char **argv, const struct cmd_ui *ui);
 int cmd_parse(struct cmd *out, int argc, char **argv, struct err *e) WARN_UNUSED;
 /* Like cmd_parse, but validate only the options. Words that name no command stay in `args`. */
 int cmd_parse_unfinished(struct cmd *out, int argc, char **argv, struct err *e) WARN_UNUSED;
-/* If c->args are the first words of the row's name, return the rest of the name. Otherwise NULL. */
+/* If c->args are the first words of a command's name, return the remaining words; else NULL. */
 const char *cmd_name_rest(const struct cmd *c, const struct cmd_row *row);
 /* Append the options of the cockpit and of all commands, each once. */
 void cmd_all_options(struct option_list *out);
-/* Print the help for c->row; without one, for the group that c->args name, or for all commands. */
+/* Print the help for the parsed command, or else for the named group, or else for all commands. */
 void help_print(const struct cmd *c);
 void cmd_finish(struct cmd *c);
 

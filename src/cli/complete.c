@@ -17,7 +17,7 @@
 struct completion {
 	const char *typed; /* the word at the cursor */
 	struct cmd line;   /* the parsed words before the cursor */
-	int first;	   /* 1 to skip "help", which is followed by a command */
+	int first;	   /* index of the command's first word: 1 after "help", else 0 */
 	size_t count;
 };
 
@@ -88,7 +88,7 @@ static void offer_argument(struct completion *c)
 {
 	CLEANUP(strs_finish) struct strs usage = {0};
 
-	/* A command can be a group too, as `server audit` is. */
+	/* A command such as `server audit` may have subcommands; offer those too. */
 	for (int i = 0; i < cmd_count && !c->line.arg_count; i++) {
 		const char *name = cmd_table[i]->name;
 		size_t n = strlen(c->line.row->name);

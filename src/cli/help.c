@@ -43,8 +43,10 @@ static void print_wrapped(const char *text, int indent)
 	putchar('\n');
 }
 
-/* Print one entry for the first word of the row at `at`: its help, or the next words of its group.
- * Return the index of the first row with another first word. */
+/*
+ * Print the --help line for the command or command group at cmd_table[at]. Return the index of the
+ * next command outside that group.
+ */
 static int print_entry(int at, const char *title)
 {
 	const struct cmd_row *row = cmd_table[at];
@@ -61,7 +63,7 @@ static int print_entry(int at, const char *title)
 		strs_add_once(&words, word);
 	}
 	list = strs_join(&words, " | ");
-	/* Shorten the list so that the overview fits one screen; the group's help has all. */
+	/* Shorten the list of subcommands, so that --help fits on one screen. */
 	while (strlen(list) > ENTRY_WIDTH) {
 		free(words.v[--words.n]);
 		words.v[words.n] = NULL;

@@ -22,7 +22,7 @@ static struct option *getopt_table(struct buf *letters, const struct option_list
 {
 	struct option *table = xcalloc(list->n + 1, sizeof *table);
 
-	/* Keep the order of the words, print nothing, and return ':' for a missing value. */
+	/* "-:" makes getopt keep the order, stay silent, and return ':' for a missing value. */
 	buf_adds(letters, "-:");
 	for (size_t i = 0; i < list->n; i++) {
 		const struct cmd_option *o = list->v[i];
@@ -143,7 +143,7 @@ const char *cmd_name_rest(const struct cmd *c, const struct cmd_row *row)
 	return common_words(c, row->name, &rest) == c->arg_count && *rest ? rest : NULL;
 }
 
-/* If c->args begin with `name`, and it has more than *words words, update that count. */
+/* True if c->args begin with the command `name`, and it is longer than *words, which is updated. */
 static bool matches_more(const struct cmd *c, const char *name, int *words)
 {
 	const char *rest;
@@ -189,7 +189,7 @@ int cmd_parse_unfinished(struct cmd *out, int argc, char **argv, struct err *e)
 	CLEANUP(cmd_finish) struct cmd probe = {0};
 	int words, rc;
 
-	/* Options may come before the command, so finding it takes a pass that knows them all. */
+	/* Options may precede the command, so find it by parsing with every known option. */
 	cmd_all_options(&probe.options);
 	read_words(&probe, argc, argv, NULL);
 	*out = (struct cmd){.row = find_row(&probe, &words)};
@@ -220,8 +220,10 @@ static int group_words(const struct cmd *c)
 	return most;
 }
 
-/* Append each word that follows the group in a command's name to `words`, and the name up to that
- * word to `names`. */
+/*
+ * Collect candidates for a mistyped subcommand: each word after the first `depth` of a matching
+ * command goes into `words`, and the command up to that word into `names`.
+ */
 static void later_words(struct strs *words, struct strs *names, const struct cmd *c, int depth)
 {
 	for (int i = 0; i < cmd_count; i++) {
@@ -239,12 +241,12 @@ static void later_words(struct strs *words, struct strs *names, const struct cmd
 	}
 }
 
-/* Words that people try as commands, where an option does the job. */
+/* Commands that users may guess, and the options to suggest instead. */
 static const struct {
 	const char *word, *command;
 } by_option[] = {{"version", "--version"}, {"unfreeze", "freeze --off"}};
 
-/* Append the commands and groups that end with the word at `depth`, or else with a similar one. */
+/* Suggest commands whose last word is, or resembles, the unknown word c->args[depth]. */
 static void suggest_commands(struct strs *out, const struct cmd *c, int depth)
 {
 	CLEANUP(strs_finish) struct strs words = {0}, names = {0};

@@ -171,7 +171,10 @@ static void lint_commands(struct lint *l)
 			(long long)total_ms / 1000, (long long)l->check.every_ms / 1000);
 }
 
-/* Add the params in a word of argv. `each` is the list that its command runs for, or NULL. */
+/*
+ * Add to `used` the params that a command's argument mentions. `each` is the list param that the
+ * command iterates over, or NULL.
+ */
 static void word_params(struct lint *l, struct strs *used, const char *word, const char *each)
 {
 	const struct doc *list = each ? doc_get(doc_get(l->body, "params"), each) : NULL;
@@ -205,7 +208,7 @@ static void command_params(struct lint *l, struct strs *used, const struct check
 	}
 }
 
-/* Add each name that follows `before` in the check, which is searched as JSON. */
+/* Add to `used` each param name that follows the prefix `before` in the check's JSON. */
 static void program_params(struct lint *l, struct strs *used, const char *before)
 {
 	const char *s = l->check.body;

@@ -66,7 +66,7 @@ static int read_sample(struct sample *s, const struct source *src, const char *c
 	return 0;
 }
 
-/* One sample for each entry of `each: [{name: ITEM, ...}]`. */
+/* Read one sample from each entry of the list `each: [{name: ITEM, ...}]`. */
 static int read_items(struct check_sample *out, const struct source *src, const char *command,
 	const struct doc *list, struct err *e)
 {

@@ -9,7 +9,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 
-#define FILE_MARK "@@ " /* begins the line above each file's text */
+#define FILE_MARK "@@ " /* in the template, begins the header line of each file */
 #define NAME_MARK "@NAME@"
 
 /* The template of a new check. It works on every Linux host, so users can try it immediately. */
@@ -17,7 +17,7 @@ static const char skeleton[] =
 #include "cli/check/skeleton.txt.inc"
 	;
 
-/* Copies the lines up to the next file's mark and returns what follows them. */
+/* Copy one file from the template, inserting the check's name. Return the rest of the template. */
 static const char *fill_in(struct buf *out, const char *text, const char *name)
 {
 	while (*text && !str_starts(text, FILE_MARK)) {

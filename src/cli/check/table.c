@@ -76,7 +76,7 @@ static void count_samples(struct samples *out, const char *dir, const char *name
 	}
 }
 
-/* Escapes what would end the cell, and cuts long text: check.yml has it in full. */
+/* Append text as code for a Markdown table cell: escape "|" and newlines, and shorten long text. */
 static void add_code(struct buf *out, const char *text)
 {
 	bool cut = strlen(text) > CODE_MAX;

@@ -75,7 +75,7 @@ static struct doc *metrics_of(const struct finding *f)
 	return map;
 }
 
-/* The values as a check gives them: a number, a text, or a map of both. */
+/* Convert a finding's column values to a map. Each is a number, a text, or a map of both. */
 static struct doc *values_of(const char *values)
 {
 	CLEANUP(strs_finish) struct strs lines = {0};

@@ -66,12 +66,12 @@ enum cmd_group {
 
 struct cmd_row {
 	const char *name;	    /* one word or several, such as "check run" */
-	const char *const *aliases; /* other names, ending with NULL; or NULL */
+	const char *const *aliases; /* aliases of the command, ending with NULL; or NULL */
 	const char *args;	    /* argument synopsis, such as "HOST CHECK" */
 	const char *help;	    /* one line, in lower case and without a full stop */
 	const char *description;    /* a paragraph that is printed after `help` */
 	const char *example;	    /* an example command line */
-	const char *more_help;	    /* lines that are printed as they are; or NULL */
+	const char *more_help;	    /* extra help text, printed without wrapping; or NULL */
 	enum cmd_group group;
 	const struct cmd_option *const *options;  /* the command's own options; see OPTIONS */
 	const struct cmd_option *const *required; /* the mandatory options */

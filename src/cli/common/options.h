@@ -20,7 +20,7 @@ struct cmd_option {
 /* A constant list that ends with NULL: OPTIONS(&opt_json, &opt_limit). */
 #define OPTIONS(...) ((const struct cmd_option *const[]){__VA_ARGS__, NULL})
 
-/* The cockpit and the commands with needs_paths take these; the others take only opt_help. */
+/* Options of the cockpit and of commands with needs_paths. Other commands get only opt_help. */
 extern const struct cmd_option *const common_options[];
 extern const struct cmd_option opt_repo, opt_state, opt_socket, opt_config, opt_read_only,
 	opt_verbose, opt_help;

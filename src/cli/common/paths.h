@@ -18,7 +18,7 @@ struct paths {
 };
 
 struct paths_hints {
-	const char *repo, *state, *socket, *config; /* from the command line; NULL = not given */
+	const char *repo, *state, *socket, *config; /* paths from the command line, or NULL */
 };
 
 /* Fails with ERR_MISSING if there is no ops repo. The caller finishes *out; after a failure it is

@@ -23,7 +23,7 @@ bool console_is_terminal(void)
 	return isatty(STDIN_FILENO) && isatty(STDOUT_FILENO);
 }
 
-/* The rows that a line takes on a terminal of this width. */
+/* Return how many rows a line of text takes on a terminal of this width. */
 static size_t rows_of(const char *line, size_t n, size_t width)
 {
 	CLEANUP_FREE char *text = xstrndup(line, n);
@@ -32,7 +32,7 @@ static size_t rows_of(const char *line, size_t n, size_t width)
 	return cells ? (cells + width - 1) / width : 1;
 }
 
-/* The end of the text that fits into `height` rows: at least one line. */
+/* Return how many bytes of the text fit into `height` rows, but at least one line. */
 static size_t screenful(const char *s, size_t n, size_t width, size_t height)
 {
 	size_t at = 0, rows = 0;
@@ -152,7 +152,7 @@ bool console_ask_secret(const char *question, char *out, size_t size)
 
 	if (!console_is_terminal() || tcgetattr(STDIN_FILENO, &was))
 		return false;
-	/* ^C only ends the line, so that echo is on again before it ends the program. */
+	/* Make ^C end the input line, so that we can turn echo back on before exiting. */
 	quiet = was;
 	quiet.c_lflag &= ~(tcflag_t)(ECHO | ISIG);
 	quiet.c_cc[VEOL] = was.c_cc[VINTR];

@@ -213,7 +213,7 @@ void out_data(const char *label, const char *fmt, ...)
 	out_text(buf_str(&lines), lines.len);
 }
 
-/* Every line has a prefix, so that no text of a host can pass for a line of another type. */
+/* Print a diff line with a prefix for its type, so that a host's text cannot fake another type. */
 static void put_diff_line(const struct diff_line *l)
 {
 	static const struct {
@@ -267,7 +267,7 @@ static const char *review_prefix(enum review_type k)
 	case REVIEW_DETAIL:
 		return "  ";
 	case REVIEW_HEAD:
-		return "=== "; /* no line of a diff begins like this */
+		return "=== "; /* a prefix that no diff line can imitate */
 	case REVIEW_SAME:
 		return " ";
 	case REVIEW_REMOVED:
@@ -291,7 +291,7 @@ static const char *review_prefix(enum review_type k)
 
 #define VALUE_COLUMN 12
 
-/* The columns of the terminal; 0 if there is none, or it is too narrow to wrap for. */
+/* Return the terminal's width; 0 without a terminal, or if it is too narrow for wrapping. */
 static size_t terminal_width(void)
 {
 	struct winsize size = {0};
@@ -299,7 +299,7 @@ static size_t terminal_width(void)
 	return ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) || size.ws_col < 30 ? 0 : size.ws_col;
 }
 
-/* The bytes of `s` that fit into `cells`; for prose, up to a blank if there is one. */
+/* Return how many bytes of `s` fit into `cells` columns. With `prose`, break at a space. */
 static size_t fitting_bytes(const char *s, size_t cells, bool prose)
 {
 	size_t n = strnlen(s, 4 * cells + 4), at = 0, blank = 0;
@@ -371,7 +371,7 @@ void out_format_review(
 	size_t width = terminal_width();
 
 	review_fold(&v, whole, unfolded ? -1 : FOLD_CONTEXT);
-	text->max = colours->max = (size_t)-1; /* every line must be shown */
+	text->max = colours->max = (size_t)-1; /* never truncate a review */
 	for (size_t i = 0; i < v.line_count; i++) {
 		const struct review_line *l = &v.lines[i];
 		size_t at = text->len;

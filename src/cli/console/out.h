@@ -15,8 +15,10 @@ struct buf;
 struct doc;
 struct review;
 
-/* True if a person reads the output: on a terminal, unless NO_COLOR is set or TERM is dumb. Then
- * there are colours, signs and headings, and tables and diffs have no marks. */
+/*
+ * True if output is styled for a person: on a terminal, unless NO_COLOR is set or TERM is dumb.
+ * Styled output has colours, symbols and headings, and no markers for untrusted text.
+ */
 bool out_is_styled(void);
 
 /* Print text of one or more lines. Escapes control characters, keeps newlines and expands tabs. */
@@ -34,11 +36,11 @@ void out_note(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 /* Print text of a host or an agent, each line as "LABEL | LINE" (base/provenance.h). `label` may be
  * NULL. */
 void out_data(const char *label, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
-/* Say where the n suggestions are listed, if there are any; with `sites`, those of all sites. */
+/* If n > 0, print how to list the hardening suggestions; with `sites`, those of all sites. */
 void out_suggestions(size_t n, bool sites);
 /* Print a diff from a server response. In a pipe, its lines are marked as untrusted. */
 void out_diff_doc(const struct doc *d);
-/* End the line with a text of a host or an agent. */
+/* Print untrusted text from a host or an agent, and end the line. */
 void out_last(const char *text);
 /* Print the name of a state, without a newline. */
 void out_state(enum finding_state state);

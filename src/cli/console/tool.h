@@ -28,8 +28,10 @@ struct tool_spec {
 /* Called after each run. Return -1 with an error to stop all other runs. */
 typedef int tool_done_fn(void *arg, size_t item, struct child_result *r, struct err *e);
 
-/* Run the program for all items, several at a time, and wait for them. ^C stops them too. Fails
- * then, or if a run cannot be started or fn fails. */
+/*
+ * Run the program for all items, several at a time, and wait for the runs. Fails if the user
+ * presses ^C, a run cannot be started, or the callback fails.
+ */
 int tool_run(const struct tool_spec *spec, tool_done_fn *fn, void *arg, struct err *e) WARN_UNUSED;
 
 #endif

@@ -11,7 +11,7 @@
 
 struct demo_clock;
 
-/* A stopped clock at time 0. */
+/* Create a demo clock that is stopped at time 0. */
 struct demo_clock *demo_clock_new(void);
 void demo_clock_free(struct demo_clock *c);
 /* The demo's time as an ordinary clock. Valid until c is freed. */

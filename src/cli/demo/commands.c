@@ -22,11 +22,11 @@ struct commands {
 	struct loop *loop;
 	struct world *world;
 	struct transport_run *runs;
-	struct job *undo; /* the undo job of each job that has run */
+	struct job *undo; /* jobs that would undo the jobs run so far */
 	size_t undo_count, undo_cap;
 };
 
-/* A result that waits for the loop to deliver it. */
+/* A simulated command result, queued until the event loop delivers it. */
 struct transport_run {
 	struct transport_run *next, **link;
 	struct loop_timer *timer;

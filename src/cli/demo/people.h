@@ -34,8 +34,10 @@ int person_init(struct person *p, struct server *s, const char *name, enum role 
 	struct err *e) WARN_UNUSED;
 void person_finish(struct person *p);
 
-/* Each of these runs the server until it has answered, and fails with the server's error, or
- * ERR_UNREACHABLE if it has stopped. `e` must not be NULL. */
+/*
+ * Each function below runs the demo's server until it has answered, and fails with the server's
+ * error, or with ERR_UNREACHABLE if the server has stopped. `e` must not be NULL.
+ */
 int person_sweep(struct person *p, const struct strs *hosts, struct err *e) WARN_UNUSED;
 int person_adopt(struct person *p, const char *why, struct err *e) WARN_UNUSED;
 int person_propose(struct person *p, const struct doc *proposal, struct err *e) WARN_UNUSED;

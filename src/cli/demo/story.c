@@ -55,7 +55,7 @@ static int age_all(struct story *s, struct err *e)
 	return 0;
 }
 
-/* `scenes` maps hosts to a scene or to null; without any, all hosts are swept. */
+/* Apply each host's scene from `scenes`, and sweep those hosts; all hosts if the map is empty. */
 static int sweep(struct story *s, const struct doc *scenes, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};
@@ -133,7 +133,7 @@ static void on_line_closed(void *arg, int fd, short revents)
 	s->line = NULL;
 }
 
-/* A review that is cut off would leave its files for visudo in /tmp. */
+/* Let running requests finish: an interrupted review would leave temporary files in /tmp. */
 static void finish_requests(struct story *s)
 {
 	int64_t end = clock_mono(s->clock) + FINISH_MS;
@@ -160,7 +160,7 @@ static int start_server(struct story *s, struct err *e)
 	free(repo);
 	if (!s->server)
 		return -1;
-	umask(022); /* for the hosts' files; the directory above them is private */
+	umask(022); /* give demo hosts' files normal modes; their parent directory is private */
 	s->core = server_core_of(s->server);
 	s->line = loop_io_add(s->core->loop, s->spec->line, POLLIN, on_line_closed, s);
 	replay = &s->core->transports[TRANSPORT_REPLAY];

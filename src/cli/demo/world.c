@@ -42,7 +42,7 @@ static int write_unsynced(const char *path, const char *text, mode_t mode, struc
 
 /* ---- samples that depend on the time ---- */
 
-/* A daily wave between 0 and 1, whose level and phase differ by host and figure. */
+/* Return a simulated daily cycle from 0 to 1, whose level and phase differ by host and metric. */
 static double wave(const char *host, const char *figure, double swing, int64_t now_ms)
 {
 	CLEANUP_FREE char *name = xasprintf("%s %s", host, figure);

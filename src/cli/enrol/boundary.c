@@ -22,8 +22,10 @@
 static const char *const key_files[] = {"/root/.ssh/authorized_keys", "/root/.ssh/authorized_keys2",
 	"/home/*/.ssh/authorized_keys", "/home/*/.ssh/authorized_keys2"};
 
-/* The host chose these lines, so take only the types that login.sh makes, and none that is as good
- * as root. */
+/*
+ * True if a boundary line that a host suggests may be offered. The host is untrusted, so allow only
+ * the forms that login.sh prints, and none that amounts to root access.
+ */
 static bool may_offer(const char *line, const struct catalogue *c)
 {
 	static const char *const fixed[] = {"read /etc/sudoers", "read /etc/sudoers.d/*",
@@ -63,7 +65,7 @@ static const char *access_for(const char *path)
 /* Append the default `inspect` lines. They exclude the contents of home directories and /root. */
 static void offer_inspections(struct buf *text, const struct enrol_host *h)
 {
-	/* `*` includes the topic `command`, which cannot be confined without util-linux. */
+	/* Allow `inspect *` only with util-linux, which confines an agent's commands. */
 	if (strs_has(&h->has, "util-linux"))
 		buf_adds(text, "inspect *");
 	else

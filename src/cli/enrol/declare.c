@@ -28,7 +28,7 @@ static const char introduction[] =
 	"file, or an env file or script, of which only NAME=value lines are read. If a\n"
 	"script takes its password from another file, name that file.\n";
 
-/* Each of these functions returns advice if the value cannot be used, and otherwise NULL. */
+/* Each validator below returns advice if the typed value is unusable, and otherwise NULL. */
 
 static const char *check_location(const char *value)
 {
@@ -80,7 +80,7 @@ static const struct field {
 };
 #define FIELD_COUNT (sizeof fields / sizeof *fields)
 
-/* Return the field's value in the entry, or its fallback, as a text. Caller frees. */
+/* Return a field of a backup repository's entry as text, or its default. Caller frees. */
 static char *value_of(const struct doc *entry, const struct field *f)
 {
 	int64_t number = doc_int(doc_get(entry, f->key));
@@ -89,8 +89,10 @@ static char *value_of(const struct doc *entry, const struct field *f)
 		      : xstrdup(doc_get_str(entry, f->key, f->fallback));
 }
 
-/* Ask for one key of the entry, with its present value as the default. Return false at the end of
- * the input, or if the operator names no repository. */
+/*
+ * Prompt for one field of a backup repository, with its present value as the default. Return false
+ * at the end of the input, or if the operator names no repository.
+ */
 static bool ask_field(struct doc *entry, const struct field *f)
 {
 	CLEANUP_FREE char *present = value_of(entry, f);
@@ -120,8 +122,10 @@ static bool is_complete(const struct doc *entry)
 	       (doc_get(entry, "env_file") || doc_get(entry, "password_file"));
 }
 
-/* Put the entry into `declared`, which maps names to entries. Leave out a file that is "-", unless
- * the entry would then be incomplete. */
+/*
+ * Add a backup repository to `declared`, which maps names to entries. Omit fields that are "-",
+ * unless the entry would then be incomplete.
+ */
 static void declare_repository(struct doc *declared, const struct doc *entry)
 {
 	struct doc *new = doc_new_map();
@@ -155,8 +159,7 @@ static const char *ask_choice(const char *question, const char *const *words)
 	}
 }
 
-/* Ask for the keys from `first` on, and declare the result unless the operator names no repository.
- */
+/* Prompt for a backup repository's fields from `first` on, and declare it if it gets a name. */
 static void ask_entry(struct doc *declared, const struct doc *draft, const struct field *first)
 {
 	CLEANUP(doc_freep) struct doc *entry = doc_copy(draft);
@@ -196,7 +199,7 @@ static bool is_worth_asking(const struct doc *declared, const struct doc *draft)
 	for (size_t i = 0; !name && env_file && i < doc_len(declared); i++)
 		if (str_eq(doc_get_str(doc_value(declared, i), "env_file", NULL), env_file))
 			return false;
-	/* One account's job cannot take over the repository of another. */
+	/* A backup job found under one account must not redefine another account's repository. */
 	return !old || (!is_complete(old) && str_eq(doc_get_str(old, "user", "root"),
 						     doc_get_str(draft, "user", NULL)));
 }
@@ -250,7 +253,7 @@ static bool ask_further(struct doc *declared, const char *program)
 	return true;
 }
 
-/* Return a param of the host, with the changes so far, as a map from names to entries. */
+/* Return a host's list param, including pending edits, as a map from names to entries. */
 static struct doc *read_list(const struct enrol_host *h, const char *param)
 {
 	CLEANUP(doc_freep) struct doc *params = check_host_params(h->host);
@@ -286,8 +289,10 @@ static void set_tag(struct enrol_host *h, const char *tag, bool wanted)
 	doc_set_strs(h->changes, "tags", &new);
 }
 
-/* If the entries differ from the param, add them to the changes. An entry that is null is removed.
- * The host has the tag of their check as long as any entry is left. */
+/*
+ * Plan to set a host's list param to the non-null `entries`, if they differ from it. The host has
+ * `tag` as long as the list is not empty.
+ */
 static void write_list(
 	struct enrol_host *h, const char *param, const struct doc *entries, const char *tag)
 {
@@ -329,10 +334,10 @@ static bool is_settled(const struct doc *declared)
 	return doc_len(declared);
 }
 
-/* Ask about each suggestion, each entry that is incomplete, and then for further repositories. */
+/* Prompt for each suggested or incomplete backup repository, and then for further ones. */
 static void ask_repositories(struct doc *declared, const struct doc *drafts, const char *program)
 {
-	/* A job that names no repository is probably one that the operator has dealt with. */
+	/* Once repositories are declared, assume that they cover backup jobs that name none. */
 	bool only_named = is_settled(declared);
 
 	for (size_t i = 0; i < doc_len(declared); i++)

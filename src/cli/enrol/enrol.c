@@ -107,7 +107,7 @@ static int summarize_adoption(struct buf *out, const struct doc *answer, struct 
 	return 0;
 }
 
-/* Adopt only what has no reference yet, and our own keys: a second run must not hide drift. */
+/* Adopt only missing references and opsdeck's own SSH keys: enrolling again must not hide drift. */
 static int adopt_references(struct enrol *en, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *review = NULL, *result = NULL;
@@ -150,8 +150,8 @@ static int apply_plan(struct enrol *en, struct err *e)
 	if (!any_left(en))
 		return 0;
 	/*
-	 * If a host is already in the server's fleet, send its key last. Until then the server does
-	 * not try the old login there, which would be logged as an attack.
+	 * Give the server the host keys of existing hosts only after the commit. Otherwise it would
+	 * try its old login there, which the host would log as an attack.
 	 */
 	if (enrol_make_fleet(en, e) || enrol_give_keys(en, true, e) || enrol_commit(en, e) ||
 		enrol_give_keys(en, false, e))

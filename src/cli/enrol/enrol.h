@@ -21,7 +21,7 @@ struct enrol_options {
 	size_t host_count;
 	bool all;		/* enrol all hosts of fleet.yml instead of `hosts` */
 	bool no_sudo;		/* never call sudo on the hosts */
-	bool keep_sudo;		/* keep `sudo: none` even for hosts that are named */
+	bool keep_sudo;		/* keep `sudo: none` even for hosts named on the command line */
 	bool assume_yes;	/* do not ask, except about unknown host keys */
 	const char *ssh_config; /* NULL = the operator's default ssh_config */
 
@@ -43,7 +43,7 @@ int enrol_run(struct doc **report, struct client *client, const struct enrol_opt
  * may be NULL. They fail with ERR_CONFLICT while a proposal for it is open, and with ERR_REFUSED if
  * the operator says no.
  */
-/* Give the host another name, and enrol it again, since its runner knows the name too. */
+/* Rename a host, and enrol it again, because the files installed on it contain its name. */
 int enrol_rename(struct client *client, const struct enrol_options *options, const char *to,
 	const char *reason, struct err *e) WARN_UNUSED;
 /*

@@ -41,7 +41,7 @@ static int read_command(struct strs *argv, const char *name, struct err *e)
 	return 0;
 }
 
-/* A single line loses its newline. Several, as of a private key, stay as they are. */
+/* Run the command that prints a secret. Strip the final newline, unless there are several lines. */
 static int fetch_one(struct doc *secrets, const char *name, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs argv = {0};

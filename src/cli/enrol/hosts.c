@@ -195,8 +195,8 @@ static const struct host *entry_at(const struct enrol *en, const struct machine 
 }
 
 /*
- * Add the hops up to and including `m`. Return the name of `m` in the fleet, or else its name for
- * ssh.
+ * Append the jump hosts up to and including `m`. Return the name of `m` in fleet.yml, or else its
+ * name for ssh.
  */
 static const char *add_hops(struct strs *out, struct enrol *en, struct machine *m)
 {
@@ -213,7 +213,7 @@ static const char *add_hops(struct strs *out, struct enrol *en, struct machine *
 		name = entry->name;
 		login = entry->user[IDENTITY_READ];
 	}
-	/* A server with keys of its own must be let through the jump host too. */
+	/* If the server has its own SSH keys, enrol the jump host too, so that it accepts them. */
 	if (!h && own_keys && (added = add_host(en, name ? name : m->at.name))) {
 		added->implied = true;
 		added->machine = m;
@@ -252,7 +252,7 @@ static void plan_route(struct enrol *en, struct enrol_host *h)
 	if (m->at.port != (was ? was->port : SSH_PORT))
 		doc_set_int(h->route, "port", m->at.port);
 	set_jump(h->route, &hops);
-	/* Keep a `behind` that names something other than the old jump host. */
+	/* Set the host's `behind` key to its jump host, unless the operator chose another value. */
 	if (!was || !was->behind ||
 		(was->hop_count && str_eq(was->behind, was->hops[was->hop_count - 1].name)))
 		doc_set_str(h->route, "behind",
@@ -272,7 +272,7 @@ static bool is_jump_host(const struct enrol *en, const struct enrol_host *jump)
 	return false;
 }
 
-/* Return an item of `jump` with the login that forwards there after this run. Caller frees. */
+/* Rewrite a jump host entry to use the account that forwards after enrolment. Caller frees. */
 static char *hop_with_login(const struct enrol *en, const char *text)
 {
 	CLEANUP(hop_finish) struct hop hop = {0};
@@ -286,7 +286,7 @@ static char *hop_with_login(const struct enrol *en, const char *text)
 		hop.user ? strrchr(text, '@') + 1 : text);
 }
 
-/* Set the login for each jump host, since root's key may not forward. This affects all entries. */
+/* Update the jump host logins throughout fleet.yml: the server's key may not forward as root. */
 static void set_jump_logins(struct doc *changes, const struct enrol *en, const struct doc *entries)
 {
 	for (size_t i = 0; i < doc_len(entries); i++) {

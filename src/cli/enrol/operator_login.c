@@ -59,7 +59,7 @@ static void ssh_failed(struct err *e, const char *name, const struct child_resul
 			errors);
 }
 
-/* Get the keys that the server trusts for a machine. If it has none, it takes m->keys. */
+/* Get the host keys that the server trusts for a machine. A server without any stores m->keys. */
 static int exchange_keys(struct enrol *en, struct machine *m, const char *host, struct err *e)
 {
 	struct doc *args = doc_new_map(), *answer;
@@ -166,7 +166,7 @@ static void confirm_keys(const struct batch *unknown)
 	}
 }
 
-/* *known says whether the server trusts the fetched key for the host's earlier address. */
+/* Set *known if the server already trusts the fetched host key under the host's old address. */
 static int has_only_moved(bool *known, struct enrol *en, const struct machine *m, struct err *e)
 {
 	const struct enrol_host *h;

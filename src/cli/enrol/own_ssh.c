@@ -22,8 +22,10 @@
 #define SETTINGS_MS 30000
 #define DIR_PATTERN "/tmp/opsdeck-ssh.XXXXXX" /* not $TMPDIR: sockets need short paths */
 
-/* The script is the first line of the input. Any login shell passes this on, tcsh too, and no
- * server finds it too long. */
+/*
+ * Remote command that runs the first line of its input as a script. Unlike a script in ssh's
+ * arguments, this works with any login shell, even tcsh, and has no length limit.
+ */
 #define RUN_INPUT "IFS= read -r s && eval \"$(printf %b \"$s\")\""
 
 struct own_ssh {
@@ -110,12 +112,12 @@ static int write_file(
 	return file_write(path, buf_str(text), text->len, 0600, e);
 }
 
-/* The first value of an option counts, so ours come before the user's. */
+/* Write a machine's ssh_config. ssh uses an option's first value, so ours precede the user's. */
 static int write_config(const struct own_ssh *s, const struct machine *m, struct err *e)
 {
 	static const char fixed[] =
 		"IgnoreUnknown *\nBatchMode yes\nLogLevel ERROR\n"
-		"StrictHostKeyChecking yes\n" /* also for jump hosts */
+		"StrictHostKeyChecking yes\n" /* verify the keys of jump hosts too */
 		"HostKeyAlias " KEYS_ALIAS "\nGlobalKnownHostsFile /dev/null\n"
 		"KnownHostsCommand none\nVerifyHostKeyDNS no\nCheckHostIP no\n"
 		"NoHostAuthenticationForLocalhost no\nUpdateHostKeys no\n"
@@ -128,7 +130,7 @@ static int write_config(const struct own_ssh *s, const struct machine *m, struct
 
 	buf_addf(&text, "%sUser %s\nPort %d\nUserKnownHostsFile %s.keys\nControlPath %s.sock\n",
 		fixed, m->at.user, m->at.port, m->files, m->files);
-	if (m->via) /* ProxyJump would hand this file to the jump host's ssh */
+	if (m->via) /* avoid ProxyJump, which would apply this ssh_config to the jump host */
 		buf_addf(&text, "ProxyCommand ssh -F %s.conf -W '[%%h]:%%p' -- %s\n", m->via->files,
 			m->via->at.name);
 	if (s->file)

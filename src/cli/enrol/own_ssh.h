@@ -17,7 +17,7 @@ struct own_ssh;
 
 struct machine {
 	struct hop at;	     /* at.name is passed to ssh; the caller sets at.key_name */
-	struct machine *via; /* its jump host, or NULL */
+	struct machine *via; /* the machine's jump host, or NULL */
 	size_t depth;	     /* number of jump hosts before this machine */
 	char *settings;	     /* what `ssh -G` printed */
 	char *files;	     /* path prefix of the machine's temporary files */
@@ -31,7 +31,7 @@ struct machine {
 int own_ssh_new(struct own_ssh **out, const char *file, struct err *e) WARN_UNUSED;
 void own_ssh_free(struct own_ssh *s);
 
-/* The name as a Host line spells it, or NULL if there is no such line. */
+/* Return a host name as it is spelt on a Host line of ssh_config, or NULL if it is on none. */
 const char *own_ssh_alias(const struct own_ssh *s, const char *name);
 /* Like own_ssh_alias, but also try former names whose Host line still resolves to `address`. */
 const char *own_ssh_alias_at(const struct own_ssh *s, const char *name, const struct strs *formerly,
@@ -40,7 +40,7 @@ const char *own_ssh_alias_at(const struct own_ssh *s, const char *name, const st
  * nothing. The result belongs to `s`; NULL with an error. */
 struct machine *own_ssh_find(
 	struct own_ssh *s, const struct hop *to, struct machine *via, struct err *e);
-/* The first of all machines found so far. Borrowed; NULL if there is none. */
+/* Return the head of the list of known machines. Borrowed; NULL if the list is empty. */
 struct machine *own_ssh_machines(const struct own_ssh *s);
 
 /* Append the keys that the user's known_hosts files have for the machine. */

@@ -50,7 +50,7 @@ static void send_text(struct dialogue *d, const char *text)
 	signal(SIGPIPE, was);
 }
 
-/* Return the place for the machine's own password; with `make` false, NULL if it has none. */
+/* Return the buffer for a machine's own sudo password. If it has none: NULL, unless `make`. */
 static char *own_password(struct own_sudo *s, const struct machine *m, bool make)
 {
 	struct own_password *p = s->others;
@@ -65,7 +65,7 @@ static char *own_password(struct own_sudo *s, const struct machine *m, bool make
 	return p ? p->text : NULL;
 }
 
-/* Offer the shared password once. What is typed after that is for this host alone. */
+/* Answer sudo's prompt: first with the shared password, then with one typed for this host. */
 static int answer_prompt(struct dialogue *d, struct err *e)
 {
 	bool first = !d->prompts++, given;
@@ -116,7 +116,7 @@ static int handle_prompts(struct dialogue *d, bool as_root, struct err *e)
 	return err_prefix(e, "the command did not finish");
 }
 
-/* With `script` NULL, the shell reads it from its input. */
+/* Build the shell command that runs `script`, or if that is NULL, a script read from stdin. */
 static void write_call(struct buf *out, const struct own_sudo *s, const char *script, bool as_root)
 {
 	CLEANUP_FREE char *inner =

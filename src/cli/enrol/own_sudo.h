@@ -25,11 +25,11 @@ struct own_password {
 struct own_sudo {
 	char password[PASSWORD_MAX];
 	struct own_password *others; /* passwords of hosts that refused the shared password */
-	bool remember;		     /* keep `others`; their machines must outlive this struct */
-	const char *withhold;	     /* why the next machine must get no password; or NULL */
-	bool forget_tickets;	     /* use sudo -k to ignore cached credentials */
-	bool worked;		     /* some host has accepted the shared password */
-	bool refused;		     /* the last run lacked a password, or the right to use sudo */
+	bool remember;	      /* keep per-host passwords; their machines must outlive this struct */
+	const char *withhold; /* why the next machine must get no password; or NULL */
+	bool forget_tickets;  /* use sudo -k to ignore cached credentials */
+	bool worked;	      /* some host has accepted the shared password */
+	bool refused;	      /* the last run lacked a password, or the right to use sudo */
 };
 
 /*

@@ -92,7 +92,7 @@ static struct machine *find_machine(
 	return own_ssh_find(ssh, &to, via, e);
 }
 
-/* Trust the operator's keys for the machine, or else the server's. */
+/* Trust the host keys in the operator's known_hosts, or else those that the server knows. */
 static int trust_host_key(struct machine *m, const struct doc *route, bool *is_own, struct err *e)
 {
 	buf_reset(&m->keys);
@@ -108,7 +108,7 @@ static int trust_host_key(struct machine *m, const struct doc *route, bool *is_o
 	return own_ssh_trust(m, e);
 }
 
-/* Open the connection here if ssh may have to ask for a passphrase. A failure shows later. */
+/* Log in ahead of time, so that ssh can ask for a passphrase. Later commands report any failure. */
 static void log_in(const struct machine *m)
 {
 	CLEANUP(child_result_finish) struct child_result r = {0};

@@ -60,7 +60,7 @@ static void note_gaps(struct enrol_host *h, const struct catalogue *all, const s
 	}
 }
 
-/* Add the tags that the hosts had in a commit. Hosts that it lacks are added to `done`. */
+/* Record the tags that each host had in an old commit. Add hosts absent from it to `done`. */
 static void add_former_tags(const struct enrol *en, const char *commit, struct strs *done)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
@@ -190,12 +190,14 @@ static void plan_logins(
 	char *const *user = h->host->user;
 	bool named = !str_eq(user[IDENTITY_READ], user[IDENTITY_APPLY]) &&
 		     !str_eq(user[IDENTITY_READ], h->login);
-	/* Accounts on a new host that merely have the default names belong to another server. */
+	/* On a new host, accounts with opsdeck's default names belong to another server. */
 	bool chosen = doc_get(top, "identities") || doc_get(doc_get(top, "hosts"), h->name);
 	bool make = doc_len(en->server_keys) && sudo && can_have_accounts(h);
 
-	/* A login that came from fleet.yml is needed again for the next run. One from an ssh_config
-	 * would be wrong for colleagues, if the server has any. */
+	/*
+	 * Save the operator's login in fleet.yml for the next enrolment. On a shared server, skip a
+	 * login that comes from ssh_config, because it would be wrong for other operators.
+	 */
 	if (!h->host->personal && !str_eq(h->login, en->me) &&
 		(!doc_len(en->server_keys) ||
 			!own_ssh_alias_at(en->ssh, h->name, &h->host->formerly, h->host->address)))

@@ -28,7 +28,7 @@ static const char remove_script[] =
 #include "host/remove.sh.inc"
 	;
 
-/* Take the last fleet.yml that had the host as the text to work from. */
+/* Load into en->work_text the newest version of fleet.yml that still lists the host. */
 static int find_entry(struct enrol *en, const char *name, struct err *e)
 {
 	const struct clone *c = &en->clone;
@@ -166,7 +166,7 @@ static int confirm_removal(const struct enrol *en, const struct buf *text, struc
 	return clone_confirm(text, question, name, en->options->assume_yes, e);
 }
 
-/* The commit comes first, so that the server has stopped logging in when its accounts go. */
+/* Commit the removal first, so that the server stops logging in before its accounts are deleted. */
 static int remove_machine(
 	struct enrol *en, const struct clone_commit *commit, struct buf *text, struct err *e)
 {

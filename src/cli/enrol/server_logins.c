@@ -46,8 +46,10 @@ static char *gate_line(const struct enrol *en, enum identity id, const char *opt
 	return key_line(en, id, options, command);
 }
 
-/* Return the options that let `login` reach the machines right behind the host, or NULL if the
- * server reaches none through that login. Caller frees. */
+/*
+ * Return the authorized_keys options that let `login` use the host as a jump host, or NULL if the
+ * server reaches no machine through that login. Caller frees.
+ */
 static char *jump_options(const struct enrol *en, const struct enrol_host *h, const char *login)
 {
 	CLEANUP(buf_finish) struct buf targets = {0};
@@ -69,8 +71,10 @@ static char *jump_options(const struct enrol *en, const struct enrol_host *h, co
 		}
 	if (!targets.len)
 		return NULL;
-	/* Dropbear knows no exceptions to `restrict`. OpenSSH cannot turn off -R for one key, but
-	 * only root can listen on port 1. */
+	/*
+	 * Dropbear cannot combine `restrict` with forwarding. OpenSSH cannot forbid `ssh -R` for
+	 * one key, so limit it to port 1, on which only root can listen.
+	 */
 	return xasprintf("%s%s",
 		strs_has(&h->has, "dropbear")
 			? "no-pty,no-agent-forwarding,no-X11-forwarding"
@@ -85,7 +89,7 @@ void enrol_key_lines(struct strmap *out, const struct enrol *en, const struct en
 	for (enum identity id = 0; h->machine && id < IDENTITY_COUNT; id++) {
 		const char *login = h->host->user[id];
 		bool reads = id == IDENTITY_READ;
-		/* Forwarding can create sockets anywhere that the account can write. */
+		/* Never let root's key forward: it could create sockets anywhere. */
 		CLEANUP_FREE char *options =
 			reads && !str_eq(login, "root") ? jump_options(en, h, login) : NULL;
 		CLEANUP_FREE char *line =
@@ -174,7 +178,7 @@ void enrol_define_logins(struct buf *script, const struct enrol *en, const struc
 	for (enum identity id = 0; id < IDENTITY_COUNT; id++) {
 		CLEANUP_FREE char *key = bare_key(en, id);
 
-		/* A server on demand may use the operator's own key, whose line must stay. */
+		/* Skip an on-demand server's key: it may be the operator's own, which must stay. */
 		if (key && en->options->system)
 			strs_add(&keys, key);
 		if (enrol_is_own_account(h, h->host->user[id]))

@@ -1,8 +1,6 @@
 /*
- * What the steps of enrolment share; enrol.c calls them in order.
- *
- * These fail only if the whole run must stop. A host that fails gets an error, and later steps skip
- * it.
+ * Shared declarations for the steps of enrolment, which enrol.c calls in order. A step fails only
+ * if the whole run must stop. A host that fails gets an error, and later steps skip it.
  */
 #ifndef OPSDECK_CLI_ENROL_STEPS_H
 #define OPSDECK_CLI_ENROL_STEPS_H
@@ -18,7 +16,7 @@
 #include "cli/enrol/own_sudo.h"
 #include "config/estate.h"
 
-#define JUMP_ACCOUNT "opsdeck-jump" /* forwards connections where the server's login is root */
+#define JUMP_ACCOUNT "opsdeck-jump" /* account for jump hosts where the server logs in as root */
 #define CLUSTER_KEYS "/etc/pve/priv/authorized_keys" /* root's keys on all Proxmox nodes */
 
 struct client;
@@ -31,10 +29,10 @@ struct enrol_host {
 	const char *login;	  /* the operator's login on the host */
 	struct strs has;	  /* what login.sh has found, such as "sudo" or "dropbear" */
 	struct strs barred;	  /* opsdeck's accounts that sshd would keep out */
-	struct strs cluster;	  /* the name of its Proxmox cluster, if any */
+	struct strs cluster;	  /* the name of the host's Proxmox cluster, if any */
 	struct strs lacks;	  /* missing programs that the runner needs */
 	struct strs found_watch;  /* files and directories that could be watched */
-	struct strs hints;	  /* "CHECK WORDS": what to try from the bastion */
+	struct strs hints;	  /* "CHECK WORDS": input for detection scripts on the bastion */
 	struct strs found_lines;  /* boundary lines that the host suggested */
 	char *boundary;		  /* the planned boundary; NULL if the host gets no runner */
 	struct strs found_paths;  /* paths that checks look for and that exist on the host */
@@ -43,13 +41,13 @@ struct enrol_host {
 	struct doc *repositories;
 	struct doc *route;	 /* changes to the address, port and jump hosts in fleet.yml */
 	struct doc *changes;	 /* all changes to the host in fleet.yml; NULL until planned */
-	const struct host *host; /* its entry in `fleet`; valid until enrol_make_fleet */
+	const struct host *host; /* the host's parsed entry; valid until enrol_make_fleet */
 	struct strs former_tags; /* tags that the host had in earlier commits */
 	bool has_shell;		 /* the login test showed that a server key is not confined */
 	struct strs notes;
 	struct strs pending;   /* what the installation leaves for the operator to do */
-	struct strs gaps;      /* what is not watched there, and why */
-	struct strs explained; /* checks whose gaps are already explained */
+	struct strs gaps;      /* what is not monitored on the host, and why */
+	struct strs explained; /* checks for which missing coverage is already explained */
 	struct err error;
 };
 
@@ -74,13 +72,13 @@ int enrol_init(struct enrol *en, struct client *client, const struct enrol_optio
 void enrol_finish(struct enrol *en);
 /* Choose the hosts to enrol, and get their routes from ssh. */
 int enrol_choose(struct enrol *en, struct err *e) WARN_UNUSED;
-/* Make new_text and fleet from the changes of the hosts that have not failed. */
+/* Build the new fleet.yml (en->new_text, en->fleet) from the hosts that have not failed. */
 int enrol_make_fleet(struct enrol *en, struct err *e) WARN_UNUSED;
 /* Step through the hosts that have not failed: start with *at = 0, until NULL. Borrowed. */
 struct enrol_host *enrol_next(const struct enrol *en, size_t *at);
 /* Return the host of that name, or NULL if it has failed or is not in this run. Borrowed. */
 const struct enrol_host *enrol_find(const struct enrol *en, const char *name);
-/* To show equal texts once: `texts` maps each text to the names of the hosts that have it. */
+/* Group hosts by equal text: add `host` to the names that the map `texts` has under `text`. */
 void enrol_group(struct doc *texts, const char *text, const char *host);
 
 /* ERR_CONFLICT while a proposal for the host is open. */
@@ -89,7 +87,7 @@ int enrol_check_settled(
 
 /* operator_login.c: settle the host keys, and try the logins. */
 int enrol_log_in(struct enrol *en, struct err *e) WARN_UNUSED;
-/* Add the rest of each line that starts with the prefix. */
+/* Add to `out` each line of `text` that starts with `prefix`, without the prefix. */
 void enrol_take_lines(struct strs *out, const struct buf *text, const char *prefix);
 /* Send host keys to the server: of new or moved hosts if `new_hosts`, otherwise of the rest. */
 int enrol_give_keys(struct enrol *en, bool new_hosts, struct err *e) WARN_UNUSED;
@@ -109,7 +107,7 @@ void enrol_plan_watch(struct enrol_host *h);
 /* Add fleet.yml and the boundaries that differ from the accepted commit: each path with its text.
  */
 void enrol_changed_files(struct strmap *out, const struct enrol *en);
-/* install.c: append what the hosts would get, and return false if that is nothing. */
+/* install.c: describe what would be installed on the hosts; return false if there is nothing. */
 bool enrol_show_install(struct buf *out, struct enrol *en);
 void enrol_install(struct enrol *en);
 bool enrol_gets_gate(const struct enrol *en, const struct enrol_host *h);
@@ -123,15 +121,15 @@ int enrol_run_script(struct enrol *en, struct enrol_host *h, const char *script,
 void enrol_change_host(struct enrol *en, struct enrol_host *h, const char *script);
 /* Append the server's lines for root's shared authorized_keys on a Proxmox cluster. */
 void enrol_root_lines(struct strs *out, const struct enrol *en);
-/* Add the hosts of `f` on which the server may be using the CLUSTER_KEYS of `h`. */
+/* Add the Proxmox nodes on which the server may use the root authorized_keys shared with `h`. */
 void enrol_root_nodes(struct strs *out, const struct enrol *en, const struct enrol_host *h,
 	const struct fleet *f);
-/* Return {hosts}: those of this run, and the other nodes of their clusters. Caller frees. */
+/* Return {hosts}: the hosts being enrolled and the other nodes of their clusters. Caller frees. */
 struct doc *enrol_affected(const struct enrol *en);
 /* Append logins.sh, and its variables except those for clusters. */
 void enrol_define_logins(struct buf *script, const struct enrol *en, const struct enrol_host *h);
 void enrol_assign_list(struct buf *script, const char *name, const struct strs *v, const char *sep);
-/* True for an account that was made for one key, unlike a person's or root's. */
+/* True if the login is one of opsdeck's dedicated accounts, not a person's or root. */
 bool enrol_is_own_account(const struct enrol_host *h, const char *login);
 /* Have the server log in again with each key. Where that works, remove its earlier key lines. */
 int enrol_settle_logins(struct enrol *en, struct err *e) WARN_UNUSED;

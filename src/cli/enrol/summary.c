@@ -15,7 +15,7 @@
 #define PROBLEMS_SHOWN 12
 #define UNTIL_SETUP ", until you run `sudo opsdeck setup` and enrol again"
 
-/* Append the texts of a map from enrol_group, under a title. */
+/* Append a title, and a line "HOSTS: TEXT" for each group of hosts from enrol_group. */
 static void add_groups(struct buf *out, const char *title, const struct doc *texts)
 {
 	if (doc_len(texts))
@@ -143,14 +143,14 @@ void enrol_summarize_plan(struct buf *out, const struct enrol *en)
 
 /* ---- the report after enrolment ---- */
 
-/* With --all, a host that is usually off may stay as it is. */
+/* True if `enrol --all` skips the host, because it is unreachable and usually switched off. */
 static bool is_skipped(const struct enrol *en, const struct enrol_host *h)
 {
 	return en->options->all && h->host && h->host->usually_off &&
 	       (h->error.code == ERR_UNREACHABLE || h->error.code == ERR_TIMEOUT);
 }
 
-/* Append a host's line, and return the same for --json. */
+/* Append a line with a host's enrolment result, and return that result as a map for --json. */
 static struct doc *report_host(struct buf *out, struct enrol_host *h, const struct snapshot *snap)
 {
 	const struct snap_host *stored = snapshot_host(snap, h->name);

@@ -28,8 +28,10 @@ static const char runner[] =
 #include "host/survey_run.sh.inc"
 	;
 
-/* A script of the ops repo is not shown before it runs, so it gets neither root's rights nor the
- * operator's on the bastion. */
+/*
+ * Where a check's detection script runs. Scripts from the ops repo are not shown beforehand, so
+ * they run neither as root nor on the bastion.
+ */
 enum place { AS_ROOT, AS_LOGIN, ON_BASTION };
 
 static enum place place_of(const struct check *c)
@@ -126,7 +128,7 @@ static void set_answer(
 	doc_set(checks, check, all);
 }
 
-/* Record a detection script's note about a gap, unless the check was configured by hand. */
+/* Record a detection script's note on what is unmonitored, unless the check was set up by hand. */
 static void take_note(struct enrol_host *h, const struct check *c, const char *line)
 {
 	CLEANUP_FREE char *gap = NULL;
@@ -139,7 +141,7 @@ static void take_note(struct enrol_host *h, const struct check *c, const char *l
 	strs_add(&h->explained, c->name);
 }
 
-/* Record a suggested backup repository. No words mean only that the program is installed. */
+/* Record a backup repository that a host suggests. If `words` is empty, note only the program. */
 static void take_repository(struct enrol_host *h, const struct check *c, char *const *words)
 {
 	const struct doc *old = doc_get(h->repositories, c->name);

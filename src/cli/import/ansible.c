@@ -22,10 +22,10 @@
 
 struct inventory {
 	const char *name;
-	const struct doc *top; /* its keys are the groups, and `_meta` */
+	const struct doc *top; /* the inventory: a map of the groups, plus `_meta` */
 	struct strs hosts;     /* all host names, sorted */
-	bool *members;	       /* for each group one flag for each host */
-	bool *filled;	       /* groups whose flags are complete */
+	bool *members;	       /* membership matrix: one flag per group and host */
+	bool *filled;	       /* groups whose members have been resolved */
 };
 
 bool ansible_is_list(const char *text)
@@ -56,7 +56,7 @@ static size_t host_index(const struct inventory *inv, const char *name)
 	return at ? (size_t)(at - inv->hosts.v) : inv->hosts.n;
 }
 
-/* Set the flags of a group from its hosts and its child groups. */
+/* Mark the members of an Ansible group: its own hosts and those of its child groups. */
 static void fill_members(struct inventory *inv, size_t group)
 {
 	const struct doc *g = doc_value(inv->top, group), *hosts = doc_get(g, "hosts"),
@@ -135,7 +135,7 @@ static const char *skip_reason(const char *name, const char *connection)
 	return "Ansible does not reach it by SSH";
 }
 
-/* Return NULL, and add a note, if only Ansible can work out the value. Caller frees. */
+/* Return a host variable, or NULL with a note if only Ansible can evaluate it. Caller frees. */
 static char *take_var(const struct doc *vars, const char *key, struct strs *notes)
 {
 	const struct doc *v = doc_get(vars, key);

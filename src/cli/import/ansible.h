@@ -22,9 +22,11 @@ bool ansible_is_list(const char *text);
 int ansible_hosts(struct import_hosts *out, const char *text, size_t n, const char *name,
 	struct err *e) WARN_UNUSED;
 
-/* `inventory` is an inventory for Ansible, a file with the output of that command, or "-" to read
- * such output from stdin. NULL means Ansible's default. `run` lets Ansible run the inventory's
- * scripts and plugins. The caller finishes *out, also after an error. */
+/*
+ * Import hosts from `inventory`: an Ansible inventory, a file with the output of `ansible-inventory
+ * --list`, "-" for such output on stdin, or NULL for Ansible's default. `run` lets Ansible run
+ * scripts and plugins. The caller finishes *out, also after an error.
+ */
 int import_from_ansible(
 	struct import_hosts *out, const char *inventory, bool run, struct err *e) WARN_UNUSED;
 

@@ -34,7 +34,7 @@ struct import_hosts {
 
 void import_hosts_finish(struct import_hosts *f);
 
-/* A host as the other tool has it, not checked yet. Only name and place are required. */
+/* A host from ssh_config or Ansible, not yet validated. Only `name` and `place` are required. */
 struct import_entry {
 	const char *place; /* for messages: "FILE:LINE" */
 	const char *name, *address, *port, *user;
@@ -49,7 +49,7 @@ bool import_host_drop(struct import_hosts *f, const char *name);
 /* Return a copy in lower case, as names in fleet.yml must be. Caller frees. */
 char *import_name(const char *s);
 
-/* The host's keys in fleet.yml. Caller frees. */
+/* Return the host's entry for fleet.yml, as a map. Caller frees. */
 struct doc *import_host_entry(const struct import_host *h);
 /* Write the hosts as entries below `hosts:`, indented by `indent` blanks. */
 void import_hosts_write(struct buf *out, const struct import_hosts *f, size_t indent);

@@ -13,7 +13,7 @@
 #include "config/check/params.h"
 #include "config/gate/gate.h"
 
-#define BASE_TAG "linux" /* added even to a small system, on which few of its checks can run */
+#define BASE_TAG "linux" /* tag that is added even if few of its checks can run on the host */
 #define ITEMS_MAX 64
 #define KEYS_MAX 16
 #define WORD_MAX 200
@@ -24,7 +24,7 @@ struct planner {
 	const struct doc *answer;
 	struct scan_plan *p;
 	struct strs paths;   /* the paths that exist on the host */
-	struct host planned; /* the host with the proposal so far; owns only its tags and params */
+	struct host planned; /* the host with the proposed tags and params; owns only those */
 };
 
 static void gap_finish(struct scan_gap *g)
@@ -121,7 +121,7 @@ const char *detect_program(const struct check_command *cmd)
 {
 	bool needed = !cmd->optional && !cmd->present && !cmd->script && cmd->argv.n;
 
-	/* The enrolment itself installs the helpers. */
+	/* opsdeck's helper programs need not exist yet: enrolment installs them. */
 	needed = needed && !str_starts(cmd->argv.v[0], HELPER_PREFIX);
 	return needed && !strchr(cmd->argv.v[0], '{') ? cmd->argv.v[0] : NULL;
 }
@@ -225,8 +225,10 @@ static bool detect_value_ok(const struct doc *value, const char **why)
 	return true;
 }
 
-/* A value of the wrong type would make the whole fleet.yml invalid. And a check on a host may not
- * choose what the bastion connects to. */
+/*
+ * True if a detected param may go into fleet.yml. It must have the declared type, and a check that
+ * runs on a host must not choose what the bastion connects to.
+ */
 static bool may_propose(const struct planner *t, const struct check *from, const char *param,
 	const struct doc *value)
 {
@@ -281,8 +283,9 @@ static void propose_params(struct planner *t, const struct check *c)
 		propose_param(t, c, doc_key(answers, i));
 }
 
-/* False when a check of the tag cannot be listed, or lacks a program or a required
- * parameter. */
+/*
+ * True unless one of the tag's checks has invalid commands, or lacks a program or required param.
+ */
 static bool can_add(struct planner *t, struct scan_tag *tag)
 {
 	size_t work = 0, missing = 0;
@@ -336,7 +339,7 @@ static bool has_no_work(const struct planner *t, const struct check *c)
 	return true;
 }
 
-/* Leave out the checks of new tags that have nothing to look at. */
+/* Disable those checks of newly added tags that would find nothing to check on this host. */
 static void find_unfit(struct planner *t)
 {
 	plan_with(t, NULL);

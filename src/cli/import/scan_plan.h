@@ -28,7 +28,7 @@ struct scan_tag {
 	struct strs checks; /* the tag's checks that found a path */
 	struct strs paths;  /* the path of each check; "" if only its script found something */
 	size_t check_count; /* all checks of the tag that look for paths */
-	char *why;	    /* with SCAN_NEEDS: why, unless a parameter is missing; or NULL */
+	char *why;	    /* why the tag cannot be added, other than a missing param; or NULL */
 };
 
 /* A parameter that the user has to fill in. */

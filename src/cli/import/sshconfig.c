@@ -260,7 +260,7 @@ static int query_ssh(struct config_run *a, struct err *e)
 	return tool_run(&spec, on_answer, a, e);
 }
 
-/* Where ssh would connect. Caller frees. */
+/* Return the address, port and proxy from the output of `ssh -G`. Caller frees. */
 static char *destination(const char *answer)
 {
 	static const char *const keys[] = {"hostname", "port", "proxyjump", "proxycommand"};
@@ -322,7 +322,8 @@ int import_from_ssh_config(struct import_hosts *out, const char *file, struct er
 	int rc;
 
 	if (file)
-		a.file = str_eq(file, "none") ? "./none" : file; /* `-F none` would mean no file */
+		/* ssh would take `-F none` to mean no configuration file. */
+		a.file = str_eq(file, "none") ? "./none" : file;
 	if (!a.ssh)
 		rc = err_set(
 			e, ERR_MISSING, "--from-ssh-config needs ssh, which is not installed here");

@@ -27,8 +27,8 @@ static int load_known_hosts(struct known_hosts **out, const char *path, struct e
 }
 
 /*
- * Append the keys of one machine to `out` and `own`, unless `own` has one. Return true if any were
- * appended.
+ * Copy a machine's host keys from `from` to `out` and `own`, unless `own` already has a key for it.
+ * Return true if any were copied.
  */
 static bool copy_keys(struct buf *out, struct known_hosts *own, const struct known_hosts *from,
 	const char *address, const char *key_name, int port)
@@ -43,7 +43,7 @@ static bool copy_keys(struct buf *out, struct known_hosts *own, const struct kno
 	return out->len > before;
 }
 
-/* Collect the lines of hosts that are not in our own file yet. */
+/* Collect the known_hosts lines for hosts that opsdeck's own known_hosts lacks. */
 static size_t collect_keys(struct buf *out, const struct fleet *fleet,
 	const struct known_hosts *from, const struct buf *ours)
 {

@@ -49,7 +49,7 @@ struct tool_arg {
 	const char *name;
 	enum tool_type type;
 	const char *help;		    /* description for the agent, or NULL */
-	void (*more_help)(struct buf *out); /* appends to the description; or NULL */
+	void (*more_help)(struct buf *out); /* appends generated text to `help`; may be NULL */
 	bool required;
 };
 

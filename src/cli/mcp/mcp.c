@@ -39,7 +39,7 @@ struct waiting_call {
 
 struct mcp {
 	const struct call_env *env;
-	bool initialized; /* requests without a version are in a legacy revision */
+	bool initialized; /* the client sent `initialize`, so it uses an older MCP version */
 	struct waiting_call waiting[WAITING_MAX];
 	size_t waiting_count;
 };

@@ -26,7 +26,7 @@ static int send_all(struct buf *out, struct err *e)
 	return 0;
 }
 
-/* Wait for input, at most `ms` unless that is -1. Returns false at its end. */
+/* Read stdin, waiting at most `ms` (-1: no limit). Return false at the end of the input. */
 static bool receive(struct wire_in *in, int ms)
 {
 	char chunk[READ_CHUNK];

@@ -13,7 +13,7 @@
 #include "client/report.h"
 #include "model/outage.h"
 
-#define HOSTS_TEXT_MAX 200 /* bytes for the hosts that share a suggestion */
+#define HOSTS_TEXT_MAX 200 /* maximum bytes for the list of hosts that share a suggestion */
 #define ALIKE_SHOWN 3	   /* maximum findings listed with the same check and state */
 
 static int sweep_if_asked(struct call *c, struct err *e)

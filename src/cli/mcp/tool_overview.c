@@ -74,7 +74,7 @@ const struct agent_tool tool_metrics = {
 	.run = run_metrics,
 };
 
-/* Add what the server would do on the host by itself, or why not. */
+/* List the changes that the server would make on the host automatically, or why it would not. */
 static int add_automatic(struct call *c, const char *host, struct err *e)
 {
 	struct doc *args = doc_new_map(), *result;

@@ -18,7 +18,7 @@
 #define ALLOWED_SHOWN 10
 #define AFTER_TRIAL_MS 15000 /* time reserved for submitting a proposal after its dry run */
 
-/* Any line of a review may quote a host or a proposer, except for the names of its keys. */
+/* Treat a review as untrusted, except for its field names: it may quote a host or a proposer. */
 static int add_review(struct buf *out, const struct doc *d, struct err *e)
 {
 	static const char *const signs[REVIEW_TYPE_COUNT] = {[REVIEW_HEAD] = "step",
@@ -70,7 +70,7 @@ static void add_blocking_proposal(struct call *c, const struct err *why)
 		report_proposal(&c->after_error, &row);
 }
 
-/* Send the call's proposal. Its arguments are the keys of a proposal, but for `try` and `from`. */
+/* Build a proposal from the tool call's arguments, and send it; with `trial`, as a dry run. */
 static int send_proposal(struct call *c, bool trial, struct doc **result, struct err *e)
 {
 	struct doc *args = doc_new_map();
@@ -84,7 +84,7 @@ static int send_proposal(struct call *c, bool trial, struct doc **result, struct
 	return call_request(c, REQUEST_PROPOSE, args, result, e);
 }
 
-/* After a refusal by the policy: the steps that it allows on the first host. */
+/* After the policy has refused a proposal, list the steps that it allows on the first host. */
 static void add_allowed(struct call *c, const struct doc *trial)
 {
 	const char *host = doc_str(doc_at(doc_get(trial, "hosts"), 0));
@@ -235,7 +235,7 @@ const struct agent_tool tool_question = {
 	.run = run_question,
 };
 
-/* The output that is worth showing, or NULL. */
+/* Return a step's output, or NULL if it is empty or comes from a successful verification. */
 static const char *output_of(const struct step_run *r)
 {
 	bool passed = str_eq(r->state, "ok") && str_eq(r->phase, "verify");
@@ -249,7 +249,7 @@ static bool same_result(const struct step_run *a, const struct step_run *b)
 	       str_eq(a->title, b->title) && str_eq(output_of(a), output_of(b));
 }
 
-/* Add runs[at] with all hosts that had the same result, unless an earlier one was like it. */
+/* Report the step result runs[at] once, naming all hosts that had the same result. */
 static void add_step_run(struct call *c, const struct step_run *runs, size_t n, size_t at)
 {
 	const struct step_run *r = &runs[at];

@@ -167,7 +167,7 @@ const struct agent_tool tool_read = {
 	.run = run_read,
 };
 
-/* The text is literal, because regular expressions can take exponential time and memory. */
+/* Search a file for literal text. Regular expressions could take exponential time and memory. */
 static void grep_file(
 	struct call *c, const struct fleet *fleet, const char *path, char *rest, size_t *matches)
 {

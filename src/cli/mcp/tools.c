@@ -141,8 +141,10 @@ static void add_usage(struct buf *out, const struct agent_tool *t)
 	provenance_own(out, "usage: %s(%s)", t->name, buf_str(&list));
 }
 
-/* Append the lines that fit on a page, after skipping `from` of them. Since the handle is only a
- * count, it also works in another process. */
+/*
+ * Append one page of a tool's answer, skipping the first `from` lines. Paging needs no other state,
+ * so another process can serve the next page.
+ */
 static void add_page(struct buf *out, const struct buf *all, size_t from)
 {
 	size_t line = 0, left = 0, start = out->len;

@@ -204,8 +204,10 @@ bool clone_diff(struct buf *out, const struct clone *c, const struct strmap *fil
 	return differs;
 }
 
-/* The server wants the files unstaged in its own repo; a clone can pull only if they are staged.
- * Unlike `git add`, update-index accepts a new file that only the pull will bring. */
+/*
+ * Unstage the files for the server's commit, and stage them before a pull, which requires that.
+ * Staging uses update-index because, unlike `git add`, it accepts files that do not exist yet.
+ */
 int clone_commit(struct clone *c, const struct clone_commit *commit, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *result = NULL;

@@ -38,8 +38,8 @@ int clone_pull(struct clone *c, struct err *e) WARN_UNUSED;
 
 /* A commit for the server to make. Initialize with {0}. */
 struct clone_commit {
-	struct strmap files; /* each path with its new text */
-	struct strmap moves; /* each file or directory with its new path, or with "" to remove it */
+	struct strmap files; /* maps each path to its new text */
+	struct strmap moves; /* maps old paths to new ones; "" removes the file or directory */
 	char *title, *reason;
 };
 void clone_commit_finish(struct clone_commit *commit);
@@ -52,7 +52,7 @@ int clone_check(const struct clone *c, const struct strmap *files, struct err *e
  */
 int clone_check_commit(
 	const struct clone *c, const struct clone_commit *commit, struct err *e) WARN_UNUSED;
-/* Append the difference between the accepted files and these. Return false if there is none. */
+/* Append the diff from the accepted files to the planned commit. Return false if it is empty. */
 bool clone_diff(struct buf *out, const struct clone *c, const struct strmap *files);
 /*
  * Have the server make and accept the commit, and pull. The work tree may have the new text of a

@@ -24,7 +24,7 @@ static const struct host *find_host(const struct clone *c, const char *name, str
 	return h;
 }
 
-/* The files that can name hosts. */
+/* List the files of the ops repo in which host names can occur. */
 static int list_files(struct strs *out, const struct clone *c, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs notes = {0};

@@ -9,7 +9,7 @@
 #define SETUP_SERVER UNIT_USER
 #define SETUP_READ "opsdeck-read"
 #define SETUP_APPLY "opsdeck-apply"
-#define SETUP_SITE "opsdeck-site"	/* runs the publisher of a site */
+#define SETUP_SITE "opsdeck-site"	/* the account that runs a site's publisher */
 #define SETUP_VIEWERS "opsdeck-viewers" /* the unit's group: its members can read the store */
 
 #endif

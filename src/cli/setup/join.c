@@ -17,7 +17,7 @@
 #include "cli/site/site.h"
 #include "store/read.h"
 
-#define STATUS_POLLS 1200 /* two minutes: the first round copies all sites */
+#define STATUS_POLLS 1200 /* wait two minutes: the publisher starts by copying all sites */
 #define STATUS_POLL_MS 100
 #define CHECK "sites"
 

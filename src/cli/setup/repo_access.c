@@ -24,7 +24,7 @@ static const enum role by_rank[] = {ROLE_OPERATOR, ROLE_AGENT, ROLE_VIEWER};
 
 /* ---- sudoers ---- */
 
-/* A name that sudoers could take for something else, such as an alias, is written as its number. */
+/* Append a user or group for sudoers; use its numeric ID if the name could be misread. */
 static void add_sudo_name(struct buf *out, const char *entry)
 {
 	static const char first[] = "abcdefghijklmnopqrstuvwxyz_";

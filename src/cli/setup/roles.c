@@ -163,7 +163,7 @@ static int read_or_begin(struct setup_roles *out, const char *path, struct err *
 	return 0;
 }
 
-/* Return true if any name is new. */
+/* Add users to the roles, with `caller` as the default operator. Return true if any are new. */
 static bool add_roles(
 	struct strs roles[ROLE_COUNT], const struct strs add[ROLE_COUNT], const char *caller)
 {

@@ -14,8 +14,8 @@
 struct setup_roles {
 	struct serve_file file;
 	char *text;			      /* the text of serve.yml */
-	struct strs secrets_from, secrets_to; /* files that setup must copy, in pairs */
-	char *new_secret;     /* what to write into the secret of the only channel; or NULL */
+	struct strs secrets_from, secrets_to; /* sources and targets of the secret files to copy */
+	char *new_secret;     /* contents for the new channel's secret file; or NULL */
 	struct strs left_out; /* keys of the old serve.yml that were not taken over */
 };
 

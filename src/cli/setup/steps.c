@@ -172,7 +172,8 @@ static void plan_authorized_keys(struct setup_steps *s, const struct setup *w)
 	CLEANUP_FREE char *path = path_join(dir, "authorized_keys");
 	CLEANUP_FREE char *text = setup_authorized_keys(&w->roles->file, &w->git);
 
-	plan_directory(s, dir, SETUP_SERVER, SETUP_SERVER, "2700"); /* setgid is inherited */
+	/* Expect the setgid bit, which the directory inherits. */
+	plan_directory(s, dir, SETUP_SERVER, SETUP_SERVER, "2700");
 	plan_file(s, path, SETUP_SERVER, "0600", text);
 }
 
@@ -234,7 +235,7 @@ static int plan_accounts(struct setup_steps *s, const struct setup *w, struct er
 			"/var/lib/" GATE_CHECK_ACCOUNT, "--shell", "/usr/sbin/nologin",
 			"-KHOME_MODE=0700", "-KSYS_UID_MIN=65500", "-KSYS_UID_MAX=65530",
 			"-KSYS_GID_MIN=65500", "-KSYS_GID_MAX=65530", GATE_CHECK_ACCOUNT, NULL);
-		/* Versions without a gate ran the checks as this account. */
+		/* Older versions ran checks as SETUP_READ; give the new account its groups. */
 		if (getpwnam(SETUP_READ))
 			add_command(s, "sh", "-c",
 				"usermod -G \"$(id -G \"$0\" | tr ' ' ,)\" \"$1\"", SETUP_READ,
@@ -275,7 +276,7 @@ static void copy_commits(struct setup_steps *s, const char *from, const char *us
 	add_command(s, "git", "-C", to, "symbolic-ref", "HEAD", branch, NULL);
 }
 
-/* What the clone has beyond the backup must be accepted again, like any other new commit. */
+/* Restore the ops repo from a backup. Newer commits in the operator's clone need approval again. */
 static void restore_commits(struct setup_steps *s, const struct setup *w, const char *to)
 {
 	CLEANUP_FREE char *bundle = path_join(w->backup, BACKUP_BUNDLE),

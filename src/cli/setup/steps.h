@@ -34,7 +34,7 @@ struct setup_step {
 	const char *title; /* heading of the group of commands that begins here; or NULL */
 	struct strs argv;
 	char *input;
-	bool secret; /* do not show the input */
+	bool secret; /* the command's input is secret and must not be shown */
 };
 
 struct setup_steps {

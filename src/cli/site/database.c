@@ -9,7 +9,7 @@
 #include "base/mem.h"
 #include "config/load.h"
 
-#define SCHEMA_VERSION "1" /* as in schema.sql; raise both whenever that changes */
+#define SCHEMA_VERSION "1" /* must match schema.sql; raise both when the schema changes */
 #define NAME_MAX_LEN 32
 #define PASSWORD_BYTES 16
 
@@ -39,7 +39,7 @@ static int check_schema(struct pg *pg, struct err *e)
 
 int database_connect(struct pg **out, char **name, const struct pg_login *login, struct err *e)
 {
-	/* Have PostgreSQL end a session whose connection is lost, or its locks block the next. */
+	/* Make PostgreSQL end dead sessions soon, or their locks would block a reconnection. */
 	static const char settings[] =
 		"SET tcp_keepalives_idle=10; SET tcp_keepalives_interval=5;"
 		" SET tcp_keepalives_count=3; SET tcp_user_timeout='30s'; SET lock_timeout='10s';"

@@ -69,7 +69,7 @@ static int send_points(struct publisher *p, struct pg *pg, struct reader *store,
 	return p->points_host ? 0 : call_publish(pg, "points_from", next, e);
 }
 
-/* True, once, if the interval has passed or the clock was set back. */
+/* If the interval has passed or the clock was set back, restart the interval and return true. */
 static bool is_due(int64_t *last_ms, int64_t every_ms, int64_t now_ms)
 {
 	if (now_ms >= *last_ms && now_ms - *last_ms < every_ms)

@@ -85,8 +85,8 @@ struct copy {
 };
 
 /*
- * In each query, $1 is the site, and $2 the version or row number to copy from. Checks are shared:
- * the own site's definition comes first, so that no other can move or hide its findings.
+ * Queries that copy a site's records: $1 is the site, $2 the version or row to start after. All
+ * sites share check definitions; ours take precedence, so that no other site can hide our findings.
  */
 static const char *const queries[RECORD_TYPE_COUNT] = {
 	[RECORD_CHECK] =
@@ -132,7 +132,7 @@ static int copy_records(
 	return pg_each(c->pg, sql.data, PG_ARGS(c->site, text), take_record, c, e);
 }
 
-/* If the database was restored, its numbers have been given out again: copy the whole history. */
+/* Copy a site's new state changes, or all of them if a database restore has reused row numbers. */
 static int copy_transitions(struct copy *c, struct err *e)
 {
 	CLEANUP_FREE char *last = xasprintf("%" PRId64, c->mark.transition), *found = NULL;
@@ -186,7 +186,7 @@ static int pull_site(
 
 	if (mirror_mark(mirror, c.site, &c.mark, e))
 		return -1;
-	/* A new database has nothing of a site that is down: keep what the mirror has. */
+	/* Keep the local copy if it is current, or if the database lacks the site's data. */
 	if (c.mark.version == to->mark.version || (c.mark.version > 0 && !to->mark.version))
 		return 0;
 	return store_begin(mirror, e) ? -1 : end_transaction(mirror, copy_site(&c, to, e), e);

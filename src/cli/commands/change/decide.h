@@ -1,7 +1,7 @@
 /*
- * What `opsdeck proposal review`, `approve` and `reject` do if the id in c->args[0] does not name a
- * proposal that waits for its approval. A review asks for a decision only on a terminal. All of
- * these print their result, and fail with the server's error.
+ * `opsdeck proposal review`, `approve` and `reject` for new commits, host keys and unfinished
+ * changes, named by c->args[0]. A review asks for a decision only on a terminal. These functions
+ * print their result, and fail with the server's error.
  */
 #ifndef OPSDECK_CLI_COMMANDS_CHANGE_DECIDE_H
 #define OPSDECK_CLI_COMMANDS_CHANGE_DECIDE_H

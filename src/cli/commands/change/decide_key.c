@@ -34,7 +34,7 @@ static int accept_key(struct cmd *c, struct client *client, const struct doc *d,
 	return 0;
 }
 
-/* Returns 1 if the operator has trusted a jump host, and the next key is to be shown. */
+/* Review a host key. Return 1 if a jump host's key was trusted, so another review must follow. */
 static int review_key(struct cmd *c, struct client *client, const char *fingerprint, struct err *e)
 {
 	CLEANUP(review_finish) struct review v = {0};

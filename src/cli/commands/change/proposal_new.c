@@ -9,7 +9,7 @@
 #include "base/codec/json.h"
 #include "cli/console/out.h"
 
-#define FILE_MAX ((size_t)900 << 10) /* must fit into one message after quoting */
+#define FILE_MAX ((size_t)900 << 10) /* a quoted file must fit into one message to the server */
 
 static void print_proposed(const struct cmd *c, const struct doc *result)
 {

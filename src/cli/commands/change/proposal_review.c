@@ -42,7 +42,7 @@ struct review_cmd {
 	struct client *client;
 	const char *id;
 	struct doc *shown;
-	bool review_again; /* a second review follows, of the command's output */
+	bool review_again; /* the command has run, and its output now needs a review */
 };
 
 static void print_progress(void *arg, const struct doc *p)
@@ -314,7 +314,7 @@ static int run_output(struct cmd *c, struct err *e)
 	return with_proposal(c, print_output, e);
 }
 
-/* The value of an option that this decision needs; NULL with ERR_INPUT if it is missing. */
+/* Return the value of a required option, or NULL with ERR_INPUT if it is missing. */
 static const char *require_option(
 	const struct cmd *c, const struct cmd_option *option, struct err *e)
 {
@@ -324,8 +324,10 @@ static const char *require_option(
 	return cmd_option(c, option);
 }
 
-/* An unfinished change needs --keep or --roll-back, so that a decision that was meant for the
- * proposal, and comes late, cannot close it. */
+/*
+ * Closing an unfinished change requires --keep or --roll-back, so that a late approval or rejection
+ * of the original proposal cannot close it by accident.
+ */
 static int run_approve(struct cmd *c, struct err *e)
 {
 	const char *value;

@@ -39,7 +39,7 @@ static void print_done(const struct doc *result, const char *done)
 	out_printf("\n");
 }
 
-/* Add the options and send the request. Frees `args`. */
+/* Add the command-line options to `args`, and send the request to the server. Frees `args`. */
 static int send_request(
 	struct cmd *c, enum request request, struct doc *args, const char *done, struct err *e)
 {

@@ -28,7 +28,7 @@ static bool is_empty(const char *dir)
 	return !dir_list(&names, dir, NULL) && !names.n;
 }
 
-/* True if the argument is FILE, not DIR. An Ansible inventory can be a directory too. */
+/* True if an argument of `opsdeck init` names the hosts to import, rather than the new repo. */
 static bool is_source(const struct cmd *c, const char *word)
 {
 	bool ansible = cmd_option(c, &opt_from_ansible);
@@ -38,7 +38,7 @@ static bool is_source(const struct cmd *c, const char *word)
 	return file_exists(word) || (ansible && str_eq(word, "-"));
 }
 
-/* Tell DIR and FILE apart; they may come in any order. */
+/* Find out which argument of `opsdeck init` is DIR and which is FILE; any order is allowed. */
 static int read_words(const struct cmd *c, struct init_options *o, struct err *e)
 {
 	const char *ssh = cmd_option(c, &opt_from_ssh_config),

@@ -34,7 +34,7 @@ static bool is_accepted(const struct clone *c, const char *path, const char *tex
 	       str_eq(buf_str(&old), text);
 }
 
-/* A new file begins with the line that names its schema. */
+/* A new file begins with a comment that tells editors which schema to use. */
 static int begin_file(const struct clone *c, const char *path, struct err *e)
 {
 	CLEANUP_FREE char *file = path_join(c->dir, path), *dir = path_dir(file),
@@ -65,8 +65,7 @@ static int run_editor(const struct clone *c, const struct strs *paths, struct er
 	return status;
 }
 
-/* Add the files that differ from the accepted ones. Remove a new one in which nothing was written.
- */
+/* Collect the edited files that differ from the accepted commit. Delete new files left empty. */
 static int read_edits(
 	struct strmap *out, const struct clone *c, const struct strs *paths, struct err *e)
 {
@@ -124,7 +123,7 @@ static int confirm_edits(
 	return 0;
 }
 
-/* True if the enrolment would install something else on the host than before. */
+/* True if the edit changes what enrolment would install on the host. */
 static bool needs_enrolment(const struct estate *was, const struct estate *is, const struct host *h)
 {
 	const struct host *old = fleet_host(was->fleet, h->name);

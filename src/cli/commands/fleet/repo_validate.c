@@ -97,7 +97,7 @@ static void check_channels(
 					r->label, r->channels.v[i], list);
 }
 
-/* `in` is NULL if the ops repo could not be read. */
+/* Validate serve.yml. `in` is the ops repo's configuration, or NULL if that is unreadable. */
 static void check_serve_file(
 	struct strs *problems, const struct paths *place, const struct estate *in)
 {

@@ -35,7 +35,7 @@ static struct doc *row_to_doc(const struct audit_row *r)
 	return d;
 }
 
-/* The sender chooses the subject, so print it after the fields that it could imitate. */
+/* A client chooses an audit row's subject, so print it last, where it cannot fake other fields. */
 static void print_rows(const struct doc *list)
 {
 	struct out_table table = {.columns = 6,
@@ -98,9 +98,9 @@ const struct cmd_row cmd_server_audit = {
 
 /* The result of comparing the audit hashes in commits with the audit log. */
 struct tally {
-	struct audit_row *restart; /* row that records a lost or restored store; or NULL */
+	struct audit_row *restart; /* audit row that records a lost or restored store; or NULL */
 	size_t restart_count;
-	bool before;	       /* the remaining commits are older than that row */
+	bool before;	       /* the remaining commits predate the store's loss or restore */
 	int64_t matched, lost; /* numbers of commits whose audit row was found, or lost */
 };
 

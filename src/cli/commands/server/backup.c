@@ -17,8 +17,10 @@ static struct backup_place place_of(const struct paths *p)
 		.repo = p->repo, .state = p->state, .config = p->config, .system = p->system};
 }
 
-/* Append the command that writes the archive to standard output. Root leaves that to the server's
- * account, so that no link among its files leads to one that only root may read. */
+/*
+ * Append the command that writes the backup to standard output. Root runs it as the server's
+ * account, so that a symbolic link planted by the server cannot expose root's files.
+ */
 static void add_writer(struct strs *argv, const struct cmd *c, bool as_server)
 {
 	if (as_server)

@@ -51,7 +51,7 @@ static int post_http(
 
 	if (endpoint_read(&to, path, e) || send_payload(&answer, &spec, e))
 		return -1;
-	/* 403 can come from a firewall that dislikes a text, such as /etc/passwd. */
+	/* Retry a rejected message in brief form: firewalls block texts like /etc/passwd. */
 	if (answer.status == 400 || answer.status == 403 || answer.status == 413) {
 		spec.brief = true;
 		if (send_payload(&answer, &spec, e))

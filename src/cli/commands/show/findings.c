@@ -14,8 +14,8 @@
 #include "model/outage.h"
 
 /*
- * True if a finding belongs in the list of problems. For a host that is down, only "reachable"
- * does. A healthy host gets one row if some of its checks cannot run without sudo.
+ * True if a finding belongs in the list of problems. For a host that is down, only the check
+ * "reachable" is listed. A healthy host gets one row if some of its checks need sudo and lack it.
  */
 static bool is_problem(const struct snapshot *s, const struct finding *f)
 {
@@ -59,7 +59,7 @@ static const struct finding **select_findings(
 	return list;
 }
 
-/* Print how to fix the conditions found. */
+/* Print the command that fixes each listed condition, such as a missing reference. */
 static void print_advice(const struct finding **list, size_t n)
 {
 	static const char *const next[CONDITION_COUNT] = {
@@ -78,7 +78,10 @@ static void print_advice(const struct finding **list, size_t n)
 			}
 }
 
-/* Count the checks whose commands the host's gate lacks. Returns 0 except for the first of them. */
+/*
+ * Count the checks that lack sudo rights on the host of list[at]. Return 0 unless list[at] is the
+ * first such check, so that each host is reported once.
+ */
 static size_t count_sudo_missing(const struct finding **list, size_t n, size_t at)
 {
 	size_t count = 0;

@@ -39,8 +39,8 @@ static void result_finish(struct get_result *r)
 }
 
 /*
- * On a terminal, a state symbol replaces the first column. In a pipe, all that follows the host's
- * name is marked as data, and an empty cell is a dash, so that the others keep their place.
+ * Print the table. On a terminal, a state symbol replaces the first column. In a pipe, cells after
+ * the host name are marked as untrusted, and empty cells become "-" to keep the columns.
  */
 static void print_table(struct get_result *r)
 {

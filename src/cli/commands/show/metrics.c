@@ -10,7 +10,7 @@
 #include "store/read.h"
 
 #define DAY_S 86400
-#define SPARK 24 /* one column per hour of the day */
+#define SPARK 24 /* width of a sparkline: one column per hour of the day */
 
 static const struct cmd_option opt_prometheus = {
 	.name = "prometheus",

@@ -84,7 +84,7 @@ static void add_metrics(struct buf *out, const struct finding *f)
 
 		add_label(&labels, "name", m->name);
 		add_label(&labels, "unit", m->unit ? m->unit : "");
-		/* Names come from hosts, and a series must not appear twice. */
+		/* Skip duplicate metric names from a host: Prometheus forbids them. */
 		if (isfinite(m->value) && !strs_has(&written, buf_str(&labels))) {
 			begin_series(out, "metric", f);
 			buf_addf(out, "%s} %.15g\n", buf_str(&labels), m->value);

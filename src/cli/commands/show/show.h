@@ -6,7 +6,7 @@
 #include "model/finding/finding.h"
 
 struct findings_filter {
-	const char *host, *check; /* NULL matches all */
+	const char *host, *check; /* show only this host and check; NULL matches all */
 	enum finding_state state; /* FINDING_STATE_COUNT matches all states */
 	bool problems;		  /* leave out what is ok, excepted or without a recent result */
 };

@@ -46,9 +46,8 @@ static void print_summary(const struct doc *result)
 }
 
 /*
- * The server also sweeps by itself, so the changes are those since the previous call. A file for
- * each user, store and list of hosts holds the id of the last transition that was seen. Caller
- * frees.
+ * Return the path of the file that remembers the last state change that `opsdeck sweep` reported.
+ * There is one file for each user, store and list of hosts. Caller frees.
  */
 static char *cursor_path(const struct cmd *c, const struct strs *hosts)
 {
