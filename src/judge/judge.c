@@ -25,7 +25,7 @@
 struct judge_reading {
 	struct parsed *parsed;
 	struct compare_read *reads;    /* one per command, or per item of its `each:` */
-	const struct sample **samples; /* the sample of each read; NULL if there was none */
+	const struct sample **samples; /* the raw output for each element of `reads`, or NULL */
 	size_t n;
 };
 
@@ -91,7 +91,7 @@ static void read_command(struct judge_reading *g, const char *name, const struct
 		.raw = p->raw};
 }
 
-/* Without samples: absent if the host's params list no items, otherwise the command was not run. */
+/* Record an `each:` command that has no output: skipped if its list is empty, otherwise failed. */
 static void read_no_items(struct judge_reading *g, const char *name, const struct doc *command,
 	const struct doc *list)
 {
@@ -130,8 +130,8 @@ static void read_each(struct judge_reading *g, const struct judge_request *r, co
 }
 
 /*
- * Parse the samples. `body` is check.yml. Cannot fail: a read says why it has no value. `g` borrows
- * from the arguments; the caller finishes it.
+ * Parse the output of a check's commands; `body` is check.yml. Errors are recorded for each
+ * command. `g` borrows from the arguments; the caller finishes it.
  */
 static void judge_read(struct judge_reading *g, const struct doc *body,
 	const struct judge_request *r, const struct redact *redact, const struct doc *params)
@@ -143,7 +143,10 @@ static void judge_read(struct judge_reading *g, const struct doc *body,
 
 	doc_strs(&files, doc_get(params, "opsdeck_secret"));
 	with_files.files = &files;
-	/* Use keyed tokens only with a baseline: otherwise anybody could test guesses via a log. */
+	/*
+	 * Hash secrets only for checks with a baseline. Otherwise an attacker could write a guessed
+	 * secret to a log and compare the hashes.
+	 */
 	if (!doc_get(body, "baseline"))
 		with_files.key = NULL;
 	redact = &with_files;
@@ -175,7 +178,7 @@ static void judge_reading_finish(struct judge_reading *g)
 struct judge_check {
 	char *name;
 	struct doc *body;
-	struct program *program; /* NULL when the body cannot be read */
+	struct program *program; /* NULL if the check's definition cannot be parsed */
 	char *problem;		 /* why the check cannot be used; or NULL */
 };
 

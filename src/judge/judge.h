@@ -33,12 +33,12 @@ struct judge_request {
 	int64_t now_ms;		      /* wall time; $now in programs */
 	const char *params;	      /* JSON object (host.params), or NULL */
 	const char *previous;	      /* JSON facts of the previous finding ($previous), or NULL */
-	const struct sample *samples; /* raw; samples of other checks are ignored */
+	const struct sample *samples; /* raw command output; that of other checks is ignored */
 	size_t sample_count;
-	const struct reference_file *refs; /* the check's files; others are ignored */
+	const struct reference_file *refs; /* reference files; those of other checks are ignored */
 	size_t ref_count;
 	bool adopt;   /* also return the files of a new reference */
-	bool explain; /* also return how the result came about */
+	bool explain; /* also return an explanation of the finding */
 	bool fresh;   /* judge even if nothing changed: skip the pool's cache */
 };
 
@@ -47,7 +47,7 @@ struct judge_answer {
 	 * (valid_until). Only its time needs an update; all fields below are empty. */
 	bool unchanged;
 	struct finding finding; /* the caller sets since_ms and every_ms */
-	struct sample *samples; /* redacted; a tar archive is converted to readable text */
+	struct sample *samples; /* redacted command output; tar archives become readable text */
 	size_t sample_count;
 	/* With `adopt`: a new reference made from the live state. Secrets are tokens, except in
 	 * binary files: pass it only to the secret scan and to git, never to the store or a log.
@@ -66,8 +66,10 @@ void judge_answer_finish(struct judge_answer *a);
 struct judge_source {
 	const char *name;
 	const char *body; /* the check's definition as JSON */
-	/* The last body that compiled, or NULL. It is used if `body` does not compile. If both are
-	 * the same, compile it only when the first sample arrives. */
+	/*
+	 * The check's last definition that compiled, or NULL; used if `body` does not compile. If
+	 * the two are equal, compiling is put off until the check is first judged.
+	 */
 	const char *last_good;
 };
 

@@ -12,7 +12,7 @@
 #include "judge/jq/program.h"
 #include "model/finding/values.h"
 
-/* Limits of a finding. */
+/* Size limits for the parts of a finding. */
 #define ITEMS_MAX 500
 #define TIMES_MAX 32 /* timestamps in one column value */
 #define METRICS_MAX 200
@@ -85,7 +85,7 @@ static void judge_rules(struct verdict_list *l, const struct doc *check, const s
 	}
 }
 
-/* Add a number, a text, a list of times, or {value: NUMBER, text: TEXT}. */
+/* Add a column value: a number, a text, a list of times, or {value: NUMBER, text: TEXT}. */
 static void add_value(struct buf *values, const char *name, const struct doc *d)
 {
 	bool both = doc_type(d) == DOC_MAP;
@@ -105,7 +105,7 @@ static void add_value(struct buf *values, const char *name, const struct doc *d)
 		buf_str(&text));
 }
 
-/* Checks that were written for older versions call this key "told". */
+/* True if an item is flagged as part of the summary. Older checks name that flag "told". */
 static bool is_in_summary(const struct doc *item)
 {
 	return doc_get_bool(item, VALUE_IN_SUMMARY, doc_get_bool(item, "told", false));
@@ -266,7 +266,8 @@ static bool differs_by_tokens(const struct diff *d, bool of_files, const char *l
 	for (size_t i = 0; i < d->line_count; i++) {
 		size_t k = file;
 
-		if (of_files && d->lines[i].type == DIFF_NOTE) /* such as a changed mode */
+		/* A note reports a real difference, such as a changed file mode. */
+		if (of_files && d->lines[i].type == DIFF_NOTE)
 			return false;
 		if (d->lines[i].type == DIFF_FILE)
 			file = i + 1;
@@ -284,7 +285,7 @@ static bool differs_by_tokens(const struct diff *d, bool of_files, const char *l
 	return d->added == d->removed;
 }
 
-/* Tokens from a lost key cannot be compared, so report "no reference" instead of drift. */
+/* Secrets redacted with a lost key cannot be compared, so report "no reference", not drift. */
 static void excuse_lost_tokens(struct verdict_list *l, const struct compare_input *in)
 {
 	const char *lost = doc_get_str(in->params, "opsdeck_lost", NULL);

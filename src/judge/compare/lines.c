@@ -47,8 +47,7 @@ static void ref_lines_finish(struct ref_lines *r)
 	free(r->v);
 }
 
-/* Redact a line and replace bytes that a text file cannot hold. Used for both sides. The caller
- * frees the result. */
+/* Redact a live or reference line, and replace bytes that a text file cannot hold. Caller frees. */
 static char *normalise(const struct redact *redact, const char *s, size_t n)
 {
 	CLEANUP(buf_finish) struct buf plain = {0};
@@ -173,7 +172,7 @@ static bool matches_exception(const struct ref_lines *r, const char *text)
 	return false;
 }
 
-/* Merge both sorted sides into a diff. */
+/* Merge the sorted reference lines and live lines into a diff. */
 static void add_diff(struct diff *d, const struct ref_lines *ref, const struct strs *live)
 {
 	size_t i = 0, k = 0;

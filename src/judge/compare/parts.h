@@ -79,7 +79,7 @@ int compare_lines_adopt(struct buf *out, const struct compare_input *in, const s
 /* ---- tree ---- */
 
 void compare_tree(struct verdict_list *l, const struct compare_input *in);
-/* Pass the files of the new reference to fn. If it fails, fn has not been called. */
+/* Pass the files of the new reference to fn. On failure, fn has not been called. */
 int compare_tree_adopt(
 	const struct compare_input *in, compare_file_fn *fn, void *arg, struct err *e) WARN_UNUSED;
 

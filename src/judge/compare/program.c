@@ -69,7 +69,7 @@ static int add_rules(struct buf *out, const struct doc *rules, const char *sourc
 	return 0;
 }
 
-/* Add the metrics. One that fails is null, so that it does not spoil the finding. */
+/* Append the jq code for a check's metrics. A metric that fails becomes null, not an error. */
 static int add_metrics(
 	struct buf *out, const struct doc *metrics, const char *source, struct err *e)
 {
@@ -95,7 +95,7 @@ static int add_metrics(
 	return 0;
 }
 
-/* Add the columns that are about the host. As with metrics, one that fails is null. */
+/* Append the jq code for a check's per-host columns. A column that fails becomes null. */
 static int add_values(struct buf *out, const struct doc *columns, const char *source, struct err *e)
 {
 	const char *comma = "";

@@ -29,7 +29,7 @@
 
 struct live {
 	struct manifest entries;
-	const struct doc **raw; /* same index as entries; borrowed */
+	const struct doc **raw; /* the parsed file for each element of `entries`; borrowed */
 };
 
 /* Return the baseline's root directory. "{name}" is replaced by that parameter of the host; NULL if
@@ -79,7 +79,7 @@ static void put_entry(struct live *live, const char *path, const struct doc *at)
 	manifest_put(&live->entries, &entry);
 }
 
-/* The first pass adds the entries, which sorts them; the second sets contents by final index. */
+/* Read the live files in two passes: adding entries sorts them, so contents are attached later. */
 /* `raw` is the unredacted result of parse_tar() or parse_watch(); it must outlive *live. */
 static void live_read(struct live *live, const struct doc *raw, const char *root)
 {
@@ -109,15 +109,15 @@ static void live_finish(struct live *live)
 
 /* ---- both sides ---- */
 
-/* One side of a file: its entry in MANIFEST or the archive, and its contents. */
+/* The reference or live version of a file: its metadata and its contents. */
 struct side {
 	const struct manifest_entry *entry; /* NULL if the file does not exist */
 	const char *data; /* NULL for a directory or link, or if contents were not kept */
 	size_t len;
-	bool token; /* the reference has only a token for the file's content */
+	bool token; /* the reference has only a keyed hash of the file's content */
 	bool live;
 	bool is_public;
-	const char *sum; /* live: the SHA-256 of contents that the host has not sent; or NULL */
+	const char *sum; /* SHA-256 of a live file whose contents were not sent; or NULL */
 };
 
 struct tree {
@@ -279,8 +279,7 @@ static bool is_shared_sudoers(const struct reference_file *own, const struct sid
 	       !memcmp(live->data, text, live->len);
 }
 
-/* The reference of one of opsdeck's own sudoers files, if that is what the path names; else NULL.
- */
+/* If `path` is one of opsdeck's own sudoers files, return its generated reference; else NULL. */
 static const struct reference_file *own_sudoers(const struct tree *t, const char *path)
 {
 	if (str_eq(path, &SETUP_SUDOERS_FILE[1]))
@@ -515,8 +514,10 @@ static bool is_released(const struct tree *t, const struct side *ref, const stru
 	       (str_eq(named, live->entry->path) || (!ref->data && (live->entry->mode & S_IROTH)));
 }
 
-/* A reference keeps the lines that an exception ignores, but the token of a whole file must not
- * depend on them. Return true if the reference lacks some of the contents. */
+/*
+ * Pass a redacted file to `fn` for the new reference. Lines that an exception ignores are kept,
+ * except when hashing a private file. Return true if any contents were withheld.
+ */
 static bool emit_redacted(struct tree *t, const struct side *live, compare_file_fn *fn, void *arg)
 {
 	const char *path = live->entry->path;

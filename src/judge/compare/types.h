@@ -20,8 +20,11 @@ struct compare_read {
 	const char *item;	    /* name of the item; NULL without `each` */
 	const struct doc *item_doc; /* the item from the host's params; NULL if not there */
 	bool read;		    /* the output was parsed into `value` */
-	bool absent; /* skipped: its `present:` path does not exist, or `each:` has no items (then
-			`why` is set) */
+	/*
+	 * The command was skipped: its `present:` path is missing, or `each:` has no items (see
+	 * `why`).
+	 */
+	bool absent;
 	bool sudo_missing; /* sudo refused the command */
 	bool optional;	   /* may fail without making the finding unknown */
 	const char *why;   /* why the output could not be parsed; one line */
@@ -29,7 +32,7 @@ struct compare_read {
 	bool unfinished;	 /* the output does not end with a newline */
 	const char *err;	 /* redacted stderr */
 	const struct doc *value; /* the parsed output, redacted */
-	const struct doc *raw;	 /* tar: unredacted entries; otherwise NULL */
+	const struct doc *raw;	 /* unredacted entries if the output lists files; else NULL */
 };
 
 /*
@@ -37,7 +40,7 @@ struct compare_read {
  * according to fleet.yml and the checks.
  */
 #define JUDGE_OWN_SUDOERS "sudoers.own"
-/* Also generated, from serve.yml: the sudoers file that `opsdeck setup` writes on the bastion. */
+/* A generated reference file: the sudoers file that `opsdeck setup` writes on the bastion. */
 #define JUDGE_SETUP_SUDOERS "sudoers.setup"
 
 struct compare_input {

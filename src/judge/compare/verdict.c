@@ -13,7 +13,7 @@
 #include "base/codec/json.h"
 #include "model/finding/cause.h"
 
-/* Limits of a finding. */
+/* Size limits for a finding's summary and diff. */
 #define SUMMARY_MAX 400
 #define SHOWN_MAX 4
 #define TEXT_MAX 400
@@ -129,7 +129,7 @@ static int by_id(const void *a, const void *b)
 	return strcmp(*(char *const *)a, *(char *const *)b);
 }
 
-/* Hash what is wrong, but not the numbers, so that equal problems can be shown together. */
+/* Hash a finding's causes without measured values, so that equal problems can be grouped. */
 static void take_fingerprint(struct finding *out, const struct verdict_list *l, const char *check)
 {
 	const char **ids = xcalloc(l->n + 1, sizeof *ids);

@@ -235,7 +235,7 @@ static int to_doc(struct doc **out, jv v, int depth, struct err *e)
 
 /* ---- running ---- */
 
-/* Turn an invalid result into an error message, and free it. */
+/* Turn a failed jq result into an error, and free the result. */
 static int run_error(jv result, struct err *e)
 {
 	jv message = jv_invalid_get_msg(result);

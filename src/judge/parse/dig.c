@@ -43,7 +43,7 @@ static bool is_number(const char *s, size_t n)
 	return n && strspn(s, "0123456789") >= n;
 }
 
-/* A line of +short has only the data. The type is known only for addresses and texts. */
+/* Parse a line of `dig +short`. The record type can be guessed only for addresses and texts. */
 static void short_record(struct doc *d, const char *s)
 {
 	unsigned char address[sizeof(struct in6_addr)];
@@ -93,7 +93,7 @@ enum dig_section { SECTION_NONE, SECTION_ANSWER, SECTION_AUTHORITY, SECTION_OTHE
 
 struct dig_reading {
 	struct doc *replies;
-	/* Borrowed from replies. */
+	/* The current DNS reply and its record lists; borrowed from `replies`. */
 	struct doc *now, *records, *authority;
 	enum dig_section section;
 	bool yaml;
@@ -177,7 +177,7 @@ static void set_error(struct dig_reading *r, const char *text)
 		begin_reply(r);
 	doc_set_str(r->now, "error", text);
 	r->now = NULL;
-	/* The packet follows in hexadecimal. */
+	/* Ignore the hex dump that dig prints after "bad packet". */
 	if (strstr(text, "bad packet"))
 		r->section = SECTION_OTHER;
 }
@@ -379,7 +379,7 @@ static void read_line(struct dig_reading *r, char *line)
 		add_record(r, line);
 }
 
-/* +qr also prints the query, which lacks the flag qr. */
+/* True if a DNS message is a query, which `dig +qr` prints too. Only replies have the flag qr. */
 static bool is_query(const struct doc *message)
 {
 	const struct doc *flags = doc_get(message, "flags");

@@ -13,7 +13,7 @@ struct line {
 	size_t n;
 };
 
-bool line_is_blank(char c); /* space, tab, carriage return */
+bool line_is_blank(char c); /* true for a space, tab or carriage return */
 /* Take the next line off the text, without its newline and trailing blanks. Return false at the
  * end. *out points into the text. */
 bool line_next(const char **s, size_t *n, struct line *out);
@@ -26,6 +26,6 @@ struct line line_word(struct line *l);
 struct line line_after(struct line l, size_t n);
 /* Return the index of the first c, or l.n if there is none. */
 size_t line_find(struct line l, char c);
-char *line_text(struct line l); /* caller frees */
+char *line_text(struct line l); /* returns a NUL-terminated copy; the caller frees it */
 
 #endif

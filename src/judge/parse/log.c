@@ -19,13 +19,13 @@
 
 #define DAY 86400
 
-/* Days since the epoch. */
+/* Convert a date to days since the epoch. */
 static int64_t day_number(int64_t year, int month, int day)
 {
 	return days_before_month((int)year, month) + day - 1;
 }
 
-/* Take exactly n digits, or nothing. */
+/* Consume a number of exactly n digits. On failure, leave the line unchanged. */
 static bool take_digits(struct line *l, size_t n, int *out)
 {
 	*out = 0;
@@ -60,7 +60,7 @@ static double take_fraction(struct line *l)
 	return value;
 }
 
-/* Take "00:35:12" with an optional fraction. */
+/* Consume a time of day such as "00:35:12", with an optional fraction. */
 static bool take_clock(struct line *l, double *seconds)
 {
 	int h, m, s;
@@ -72,7 +72,7 @@ static bool take_clock(struct line *l, double *seconds)
 	return true;
 }
 
-/* Take "Z", "+00:00" or "+0000"; without an offset the time is UTC. */
+/* Consume a time zone offset: "Z", "+00:00" or "+0000". The default is UTC. */
 static double take_offset(struct line *l)
 {
 	struct line was = *l;

@@ -117,7 +117,7 @@ static bool range_alerts(const char *s, double v)
 	return inside ? !beyond : beyond;
 }
 
-/* Record which of its own limits the value exceeds. */
+/* Record whether a Nagios plugin's value violates its own critical or warning range. */
 static void put_beyond(struct doc *map, double v)
 {
 	static const char *const limits[] = {"crit", "warn"};

@@ -122,7 +122,7 @@ static char *busybox_refusal(const char *err)
 static bool handle_unusable(
 	struct parsed *out, const struct doc *command, const struct sample *s, enum read_type type)
 {
-	/* Without a gate, the server calls sudo itself. */
+	/* Recognize sudo's refusal on hosts where the server calls sudo directly. */
 	if ((type == READ_WATCH || doc_get_bool(command, "sudo", false)) && s->exit_status &&
 		str_starts(out->err, "sudo: a password is required")) {
 		fail(out, PARSE_SUDO_MISSING, first_line(out->err, ""));
@@ -288,7 +288,7 @@ static char *redact_cell(const struct redact *redact, const char *raw, struct li
 	return buf_take(&token);
 }
 
-/* The next line that is not empty, or else an empty one. */
+/* Consume and return the next non-empty line; at the end of the text, return an empty line. */
 static struct line next_row(const char **s, size_t *n)
 {
 	struct line line;
@@ -299,7 +299,7 @@ static struct line next_row(const char **s, size_t *n)
 	return (struct line){"", 0};
 }
 
-/* A token is rarely as wide as its secret, so cut the columns first and redact each cell. */
+/* Parse an aligned table first and redact each cell afterwards: redaction would shift columns. */
 static void read_aligned_columns(struct parsed *out, const struct doc *options,
 	const struct redact *redact, const struct sample *s)
 {

@@ -17,7 +17,7 @@ struct doc;
 
 enum parse_state {
 	PARSE_READ,
-	PARSE_ABSENT,	    /* skipped: its `present:` path does not exist */
+	PARSE_ABSENT,	    /* the command was skipped: its `present:` path does not exist */
 	PARSE_FAILED,	    /* failed or unreadable; `why` is set */
 	PARSE_SUDO_MISSING, /* sudo refused */
 	PARSE_STATE_COUNT
@@ -25,7 +25,7 @@ enum parse_state {
 
 struct parsed {
 	enum parse_state state;
-	struct doc *value; /* redacted; NULL unless PARSE_READ */
+	struct doc *value; /* the parsed, redacted output; NULL unless PARSE_READ */
 	struct doc *raw;   /* tar only: unredacted entries, for comparing and adopting; or NULL */
 	char *why;	   /* PARSE_FAILED and PARSE_SUDO_MISSING: one line, redacted */
 	char *out;	   /* redacted stdout as text, safe to store */

@@ -51,8 +51,10 @@ int parse_sudoers(struct buf *text, const char *s, size_t n, struct err *e) WARN
 int parse_openmetrics(struct doc **out, const char *s, size_t n, const struct doc *options,
 	struct err *e) WARN_UNUSED;
 
-/* `value` gets the entries with redacted text, `raw` the same with original contents, `text` a
- * list of them without any content, to be stored. */
+/*
+ * Parse a tar archive. `value` gets the entries with redacted text, `raw` those with their original
+ * contents, and `text` a listing without contents, for the store.
+ */
 int parse_tar(struct doc **value, struct doc **raw, struct buf *text, const char *s, size_t n,
 	const struct doc *options, const struct redact *redact, struct err *e) WARN_UNUSED;
 /* Add the size, hash and redacted text of the file entry `raw` to `value`. */

@@ -19,7 +19,7 @@ struct listing {
 	struct buf *text;
 };
 
-/* End the first word of *rest, and return it. */
+/* Split the first word off *rest, in place, and return that word. */
 static char *take_word(char **rest)
 {
 	char *word = *rest;

@@ -13,7 +13,7 @@ struct judge_worker;
 
 /* Start the worker. Return -1 if it cannot be started or the check does not compile. */
 int judge_worker_new(struct judge_worker **out, const struct check *c, struct err *e) WARN_UNUSED;
-void judge_worker_free(struct judge_worker *w); /* NULL is fine */
+void judge_worker_free(struct judge_worker *w); /* does nothing if w is NULL */
 
 /* Always return a finding. If the worker hangs or dies, its state is unknown and the summary says
  * why. The caller finishes *out. */

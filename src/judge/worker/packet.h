@@ -32,8 +32,8 @@ struct packet_out {
 struct packet_out packet_start(struct buf *out, enum packet_type type);
 void packet_put_int(struct packet_out *w, int64_t v);
 void packet_put_real(struct packet_out *w, double v);
-void packet_put(struct packet_out *w, const void *p, size_t n); /* p may be NULL */
-void packet_put_str(struct packet_out *w, const char *s);	/* may be NULL */
+void packet_put(struct packet_out *w, const void *p, size_t n); /* the data `p` may be NULL */
+void packet_put_str(struct packet_out *w, const char *s);	/* the string may be NULL */
 void packet_put_strs(struct packet_out *w, const struct strs *s);
 /* Finish the frame. If it exceeds PACKET_FRAME_MAX or the buffer's maximum, remove it and fail with
  * ERR_LIMIT. */
@@ -57,9 +57,9 @@ int packet_read(struct packet_in *out, const char *p, size_t len, struct err *e)
 int64_t packet_get_int(struct packet_in *in);
 bool packet_get_bool(struct packet_in *in);
 double packet_get_real(struct packet_in *in);
-/* Return a value from 0 to count - 1. */
+/* Read an enum value, from 0 to count - 1, from the frame. */
 int packet_get_enum(struct packet_in *in, int count);
-/* Return the number of elements that follow. Each takes at least one byte. */
+/* Read the length of a list from the frame. Each element must take at least one byte. */
 size_t packet_get_count(struct packet_in *in, size_t max);
 /* Return a pointer into the frame; NULL (and *n = 0) if the sender passed NULL. */
 const char *packet_get(struct packet_in *in, size_t *n);
@@ -72,7 +72,7 @@ int packet_done(const struct packet_in *in, struct err *e) WARN_UNUSED;
 
 /* ---- JUDGE and its answer ---- */
 
-/* Samples of other checks are not sent. Fails as packet_end does. */
+/* Encode a request, with only its own check's samples. Fails as packet_end does. */
 int packet_put_request(
 	struct buf *out, int64_t id, const struct judge_request *r, struct err *e) WARN_UNUSED;
 /* A received request. Its strings point into the frame. */
@@ -82,11 +82,11 @@ struct packet_request {
 	struct sample *samples;
 	struct reference_file *refs;
 };
-/* The caller finishes *out, unless the frame is invalid (ERR_INPUT). */
+/* Decode a request. The caller finishes *out, unless the frame is invalid (ERR_INPUT). */
 int packet_get_request(struct packet_request *out, struct packet_in *in, struct err *e) WARN_UNUSED;
 void packet_request_finish(struct packet_request *r);
 
-/* Fails as packet_end does. */
+/* Encode a worker's answer as a frame. Fails as packet_end does. */
 int packet_put_answer(
 	struct buf *out, int64_t id, const struct judge_answer *a, struct err *e) WARN_UNUSED;
 /* The answer owns its strings. The caller finishes it, unless the frame is invalid (ERR_INPUT). */

@@ -33,23 +33,23 @@ struct slot {
 	struct pool_process *process; /* NULL if the slot is free */
 	struct generation *gen;
 	bool loaded;
-	bool retiring; /* gets no new jobs and ends after its last one */
+	bool retiring; /* the worker gets no new jobs, and exits after its last one */
 	int judged;
-	struct job_list jobs;	    /* sent to the worker, in order */
-	char last_hash[SHA256_HEX]; /* body hash of the last job sent */
+	struct job_list jobs;	    /* jobs sent to the worker, in order */
+	char last_hash[SHA256_HEX]; /* hash of the check definition of the last job sent */
 };
 
 struct worker_pool {
 	struct pool_spec spec;
 	char *self;
 	void *key;
-	struct generation *active, *loading; /* either may be NULL */
+	struct generation *active, *loading; /* current and next check catalogue; may be NULL */
 	struct slot slots[2 * WORKERS_MAX];
 	struct job_list waiting, done;
-	struct job_list deferred; /* waiting until the new catalogue is loaded */
+	struct job_list deferred; /* jobs that wait for the new catalogue to load */
 	struct loop_timer *settle_timer;
 	struct pool_cache *cache;
-	struct strmap good; /* for each check, the last body that compiled */
+	struct strmap good; /* for each check, the last definition that compiled */
 	struct pool_stats stats;
 	int64_t next_id;
 	bool cannot_start; /* starting a worker has failed, and that was logged */
@@ -169,7 +169,7 @@ static void abandon_catalogue(struct worker_pool *p, struct generation *g, const
 	struct err e = {0};
 	struct job *j;
 
-	g->fails = 0; /* the next request tries again */
+	g->fails = 0; /* let the next request try to start a worker again */
 	err_set(&e, ERR_FAIL, "no worker can be started: %s", why);
 	if (g == p->loading) {
 		p->loading = NULL;
@@ -232,7 +232,7 @@ static void on_loaded(struct slot *s, const struct strs *names, const struct str
 	process_deadline(s->process, 0);
 	if (s->gen == p->loading) {
 		good_bodies_keep(&p->good, s->gen, names);
-		/* Workers started later need not compile everything first. */
+		/* Record which checks compiled, so that later workers can compile lazily. */
 		if (generation_encode(s->gen, &p->good, p->key, p->spec.key_len, &e))
 			log_line(p->spec.log, LOG_LEVEL_ERROR, "checks: %s", e.msg);
 		activate(p, s->gen);
@@ -260,8 +260,7 @@ static void on_judged(struct slot *s, struct packet_in *in)
 	}
 	jobs_pop(&s->jobs);
 	p->stats.judged++;
-	/* Set the key only if the worker used the version of the check that the key was made
-	 * from. */
+	/* Allow caching only if the worker used the check version that the cache key covers. */
 	if (str_eq(generation_hash(s->gen, j->check), j->body_hash))
 		memcpy(j->answer.key, j->key, sizeof j->key);
 	finish_job(p, j);

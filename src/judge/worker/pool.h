@@ -20,7 +20,7 @@ struct worker_pool;
 
 struct pool_spec {
 	struct loop *loop;
-	const struct log *log; /* may be NULL */
+	const struct log *log; /* where to log errors; may be NULL */
 	const char *self;      /* absolute path of the program; run as SELF worker */
 	const void *key;       /* the key for redaction tokens; copied */
 	size_t key_len;
@@ -48,8 +48,10 @@ void pool_load(struct worker_pool *p, const struct catalogue *c, pool_loaded_fn 
  * why. While a catalogue loads, requests for changed checks wait. */
 void pool_judge(
 	struct worker_pool *p, const struct judge_request *r, pool_judged_fn *fn, void *arg);
-/* Report that the answer's finding was stored. The same samples are then answered with
- * `unchanged`, while the finding is valid, and unless `until_ms` is 0, before that time. */
+/*
+ * Tell the pool that a finding was stored. The same input is then answered with `unchanged` until
+ * the finding expires, or until `until_ms` if that is not 0.
+ */
 void pool_stored(struct worker_pool *p, const struct judge_answer *a, int64_t until_ms);
 /* Report that the store no longer has a finding of this check. */
 void pool_forget(struct worker_pool *p, const char *host, const char *check);

@@ -25,7 +25,7 @@ void pool_cache_key(char out[SHA256_HEX], const struct judge_request *r, const c
 /* True if the finding made from `key` is still valid at now_ms. */
 bool pool_cache_is_valid(const struct pool_cache *c, const char *host, const char *check,
 	const char *key, int64_t now_ms);
-/* valid_until_ms 0: valid until the input changes. */
+/* Cache a finding's input hash. If valid_until_ms is 0, the entry does not expire. */
 void pool_cache_put(struct pool_cache *c, const char *host, const char *check, const char *key,
 	int64_t valid_until_ms);
 void pool_cache_forget(struct pool_cache *c, const char *host, const char *check);

@@ -23,21 +23,21 @@ struct generation {
 	int fails; /* workers that died while loading this catalogue */
 };
 
-/* The caller owns one reference. */
+/* Create a reference-counted version of the catalogue. The caller owns one reference. */
 struct generation *generation_new(const struct catalogue *c, pool_loaded_fn *fn, void *arg);
 struct generation *generation_hold(struct generation *g);
-void generation_drop(struct generation *g); /* NULL is fine */
+void generation_drop(struct generation *g); /* releases a reference; g may be NULL */
 
 /* Build the LOAD frame, replacing an existing one. ERR_LIMIT if it is too large. */
 int generation_encode(struct generation *g, const struct strmap *good, const void *key,
 	size_t key_len, struct err *e) WARN_UNUSED;
-/* Call the callback, unless it has been called before. */
+/* Report the result of loading the catalogue to its callback, at most once. */
 void generation_notify(struct generation *g, const struct strs *names, const struct strs *texts,
 	const struct err *error);
 /* Return the SHA-256 of the check's body, or "" if the catalogue does not have the check. */
 const char *generation_hash(const struct generation *g, const char *check);
 
-/* After a load: remember the bodies that compiled, that is all except those in `problems`. */
+/* Remember the check definitions that compiled, that is, all except those in `problems`. */
 void good_bodies_keep(struct strmap *good, const struct generation *g, const struct strs *problems);
 
 #endif

@@ -26,11 +26,11 @@
 
 struct pool_process {
 	struct process_spec spec;
-	pid_t pid; /* 0 once reaped */
+	pid_t pid; /* the worker's process ID; 0 once it is reaped */
 	int to, from;
 	struct loop_io *to_io, *from_io;
 	struct loop_timer *timer;
-	int64_t cpu_end_ms, end_ms; /* limits of the current task: CPU time, and the loop's clock */
+	int64_t cpu_end_ms, end_ms; /* the current task's deadlines in CPU time and real time */
 	struct buf out, in;
 	unsigned depth; /* callbacks in progress */
 	bool ended, freed;

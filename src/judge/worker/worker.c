@@ -22,7 +22,7 @@
 #define CHECKS_MAX 4096
 
 struct worker {
-	struct judge *judge; /* NULL until LOAD */
+	struct judge *judge; /* NULL until the server has sent the checks */
 	struct buf in;
 	bool bad; /* invalid input, or the server no longer reads: exit */
 };
