@@ -12,13 +12,13 @@ struct get_spec {
 	struct reader *reader;
 	int64_t now_ms;
 	const char *view;
-	const char *sort, *filter; /* each may be NULL */
+	const char *sort, *filter; /* sort column and filter pattern; each may be NULL */
 	bool reverse;
 	enum export_format format;
 };
 
 struct get_result {
-	struct buf text;   /* CSV or JSON */
+	struct buf text;   /* the output, if the format is CSV or JSON */
 	struct strs heads; /* for EXPORT_TEXT: the headings of the non-empty columns */
 	struct strs cells; /* for EXPORT_TEXT: the cells, row by row, not yet sanitized */
 };

@@ -58,7 +58,7 @@ void input_key(struct app *a, int32_t key)
 	}
 	action = keymap_find(&a->keymap, key, app_contexts(a));
 	if (!top->text && (action == DO_FILTER || action == DO_COPY))
-		screen_draw(a); /* these actions need the text, which drawing builds */
+		screen_draw(a); /* searching and copying need the text that drawing builds */
 	if (action != DO_COUNT)
 		app_act(a, action);
 	else if ((app_contexts(a) & IN_ANY) && keymap_command(&a->keymap, key))

@@ -51,7 +51,7 @@ static int draw_counts(struct app *a, int y, int least)
 	return w;
 }
 
-/* Each site with the age of its last sweep: the silent ones first, then as many as fit. */
+/* Draw as many sites as fit, each with the age of its last sweep. Unresponsive sites come first. */
 static void draw_sites(struct app *a, struct draw *d, int x, int limit)
 {
 	const struct snapshot *s = a->snap;
@@ -118,7 +118,7 @@ static void draw_repo(struct app *a, struct draw *d, int x, int limit)
 	canvas_fit(c, x, 0, limit, s->edits || s->incoming ? AS_WARN : AS_DIM, text);
 }
 
-/* Append a piece if the whole then takes at most `room` columns. */
+/* Append `piece` to the header text, unless the result would be wider than `room` columns. */
 static void add_fitting(struct app *a, struct buf *out, int room, const char *piece)
 {
 	if (canvas_cells(&a->now, buf_str(out)) + canvas_cells(&a->now, piece) <= room)
@@ -344,8 +344,10 @@ static void draw_header(struct app *a, struct draw *d)
 	canvas_right(c, x < limit ? x : limit + 1, 1, c->w - 1, AS_DIM, buf_str(&right));
 }
 
-/* Draw a key with its word: from x on, or ending at `limit` if x < 0. Return the columns used; 0 if
- * there is no key or it does not fit. */
+/*
+ * Draw a key and its label at column x, or right-aligned at `limit` if x < 0. Return the columns
+ * used; 0 if there is no key or it does not fit.
+ */
 static int draw_key(struct canvas *c, const char *key, const char *hint, int x, int y, int limit)
 {
 	int w = canvas_cells(c, key) + 1 + canvas_cells(c, hint);

@@ -77,7 +77,7 @@ static int press(struct app *a, const char *word, struct err *e)
 	return 0;
 }
 
-/* End the first word, and return what follows it. */
+/* Terminate the first word of `text` in place, and return the rest of the text. */
 static char *split_word(char *text)
 {
 	char *rest = text + strcspn(text, " ");

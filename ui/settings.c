@@ -26,12 +26,14 @@ static void watch_dir_of(int watch, const char *path)
 
 	if (inotify_add_watch(watch, directory, names) < 0 && !str_eq(directory, path)) {
 		watch_dir_of(watch, directory);
-		inotify_add_watch(watch, directory, names); /* retry: it may exist by now */
+		inotify_add_watch(watch, directory, names); /* the directory may exist by now */
 	}
 }
 
-/* Call this before reading the file, so that no change is missed. It may be missing, or a link into
- * a repository of dotfiles. */
+/*
+ * Watch a settings file, which may be missing or a symbolic link. Call this before reading the
+ * file, so that no change is missed.
+ */
 static void watch_file(int watch, const char *path)
 {
 	CLEANUP_FREE char *target = NULL;
@@ -108,8 +110,10 @@ static int read_sites(struct strmap *out, const struct doc *sites, const char *p
 	return 0;
 }
 
-/* Load the sites of config.yml, and a theme: `chosen`, or else the one that it names, or else
- * `otherwise`. Both may be NULL. */
+/*
+ * Load the sites from config.yml, and a theme: `chosen`, or else the theme in config.yml, or else
+ * `otherwise`. Both names may be NULL.
+ */
 static int load_config(struct theme *t, struct strmap *sites, const char *chosen,
 	const char *otherwise, int watch, struct err *e)
 {
@@ -157,7 +161,7 @@ void settings_check(struct strs *problems)
 
 struct settings {
 	struct app *app;
-	int watch; /* inotify, or -1 */
+	int watch; /* inotify descriptor for the settings files, or -1 */
 	struct loop_io *io;
 	struct loop_timer *timer;
 	char *problems; /* errors of the last load; "" if none */

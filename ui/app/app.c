@@ -129,7 +129,7 @@ void *app_open(struct app *a, const struct page_class *class, const struct subje
 
 	if (subject)
 		subject_copy(&about, subject);
-	if (a->page_count == PAGES_MAX) /* close the oldest page after home */
+	if (a->page_count == PAGES_MAX) /* make room: close the oldest page other than home */
 		drop_page(a, 1);
 	a->pages[a->page_count++] = (struct open_page){
 		.class = class, .state = state, .serial = ++a->last_serial, .about = about};

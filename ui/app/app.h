@@ -81,7 +81,7 @@ struct app {
 	bool page_has_detail; /* the last draw showed details of the selected row */
 	struct loop_timer *dirty_timer;
 
-	/* In a mirror, pass an action on to its site (ui/site/). Returns true if it did. */
+	/* In the view of all sites, pass an action to its site's cockpit. True if it was passed. */
 	bool (*divert)(const struct call *c);
 
 	/* Opaque states of other modules. `menu` and `settings` may be NULL. */
@@ -107,7 +107,7 @@ void app_back(struct app *a);
 void app_close(struct app *a, const void *state);
 void app_home(struct app *a);
 
-/* These four return pointers that last until a page opens or closes, or the snapshot changes. */
+/* Return the top page. This and the next three results last until pages or snapshot change. */
 struct open_page *app_top(struct app *a);
 /* The list with the cursor, borrowed from the page on top; or NULL. */
 struct list *app_list(struct app *a);

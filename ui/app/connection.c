@@ -22,9 +22,9 @@
 #define RETRY_MOST_MS 30000
 
 struct connection {
-	struct client *client; /* NULL: not connected */
+	struct client *client; /* the connection to the server; NULL if disconnected */
 	struct request_wait *waits;
-	pid_t start_pid; /* child that starts a server, as long as start_io is set */
+	pid_t start_pid; /* the child process that starts a server; valid while start_io is set */
 	int start_fd;
 	struct loop_io *start_io;
 	struct loop_timer *retry_timer;

@@ -41,7 +41,8 @@ const char *app_forbidden(struct app *a, enum action_id action)
 		return "a read-only cockpit writes no files";
 	if (access == ACCESS_VIEW || access == ACCESS_SAVE)
 		return NULL;
-	if (access == ACCESS_RUN || a->snap->mirror) /* in a mirror, the site checks roles */
+	/* In the view of all sites, each site enforces roles itself. */
+	if (access == ACCESS_RUN || a->snap->mirror)
 		return app_may_not_run(a);
 	if (a->spec->read_only)
 		return "this cockpit is read-only";

@@ -19,7 +19,7 @@ struct call {
 	enum action_id action;
 	void *state;		       /* the state of the top page */
 	struct subject subject;	       /* the subject of the selected row, or of the page */
-	struct subject narrowed;       /* `subject`, with a host narrowed to its worst finding */
+	struct subject narrowed;       /* like `subject`, but a host becomes its worst finding */
 	const struct finding *finding; /* the finding of `narrowed`, or NULL */
 	const struct snap_proposal *proposal; /* the subject's proposal, or NULL */
 };

@@ -31,7 +31,7 @@ static void discard_done(void *arg)
 
 void keyboard_discard(struct keyboard *k)
 {
-	if (k->term->fd < 0) /* a script types nothing ahead of time */
+	if (k->term->fd < 0) /* a scripted terminal has no typeahead to discard */
 		return;
 	k->term->ops->drain(k->term);
 	keyin_reset(&k->keyin);

@@ -9,7 +9,7 @@
 
 struct keyboard_handlers {
 	struct keyin_handlers input; /* input.arg is also passed to `quiet` and `closed` */
-	void (*quiet)(void *arg);    /* keyboard_discard has ended */
+	void (*quiet)(void *arg);    /* called when input is no longer being discarded */
 	void (*closed)(void *arg);   /* the terminal was closed */
 };
 

@@ -74,7 +74,8 @@ const char *app_may_not_run(struct app *a)
 {
 	if (a->spec->read_only)
 		return "a read-only cockpit starts no programs";
-	if (a->server.is_operator || a->snap->mirror) /* a mirror has no server to ask */
+	/* The view of all sites has no server that could grant a role. */
+	if (a->server.is_operator || a->snap->mirror)
 		return NULL;
 	return a->server.connected && !a->server.joining ? "only an operator may do that"
 							 : "not connected to a server";
@@ -131,7 +132,7 @@ static void suspend(const struct call *c)
 	if (a->term->fd < 0)
 		return;
 	a->term->ops->suspend(a->term);
-	/* Let the default action stop us: the kernel ignores it if no shell could continue us. */
+	/* Suspend with SIGTSTP, not SIGSTOP: the kernel ignores it if no shell could resume us. */
 	sigemptyset(&stop);
 	sigaddset(&stop, SIGTSTP);
 	kill(0, SIGTSTP);

@@ -24,7 +24,7 @@ struct page_class {
 	bool acts_on_subject;		   /* actions apply to the page's subject, not to a row */
 	bool can_reopen; /* opening has no side effects, so back/forward may reopen it */
 	size_t size;	 /* size of the page's state, which the app allocates and zeroes */
-	/* The strings of the subject last until the page closes. */
+	/* Initialize the page's state. The strings of `subject` last until the page closes. */
 	void (*open)(struct app *a, void *state, const struct subject *subject);
 	void (*close)(void *state);
 	void (*draw)(struct app *a, void *state, struct draw *d, struct rect at);

@@ -136,7 +136,7 @@ bool app_targets(struct app *a, const struct subject *s, struct targets *out)
 	struct list *l = app_has_marks(a) ? app_list(a) : NULL;
 	CLEANUP(targets_finish) struct targets all = {0};
 
-	if (a->snap->hosts_pending) { /* grouped rows do not have all their hosts yet */
+	if (a->snap->hosts_pending) { /* still loading, so a group's row may lack some hosts */
 		app_error(a, "the findings are still being read; try again in a moment");
 		return false;
 	}

@@ -25,7 +25,7 @@ struct ui_spec {
 	void (*permit_session_free)(struct permit_session *s);
 	bool read_only;	    /* send no request that changes anything, and start no server */
 	const char *visit;  /* file that remembers the last visit; may be NULL */
-	const char *theme;  /* NULL: the one in config.yml, otherwise "dark" */
+	const char *theme;  /* theme name; NULL: the one in config.yml, or else "dark" */
 	const char *open;   /* the first page (ui/site/address.h); NULL: home */
 	const char *script; /* file of actions, for tests; NULL: interactive */
 	int width, height;  /* screen size for the script */

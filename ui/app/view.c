@@ -54,11 +54,11 @@ bool app_set_filter(struct app *a, const char *text)
 	else if (changed)
 		refresh_top(a);
 	if (changed && *text && app_list(a) && f == &app_list(a)->filter)
-		list_to(app_list(a), false); /* the old row may match only in hidden text */
+		list_to(app_list(a), false); /* go to the first match of the new filter */
 	return true;
 }
 
-/* Choosing the same column again reverses the order. `column` NULL does only that. */
+/* Sort the list by a column. The current column, or NULL, reverses the order. */
 static void sort_by(struct app *a, const char *column, const char *typed)
 {
 	struct list *l = app_list(a);

@@ -1,4 +1,4 @@
-/* Moving in the list or text on top, filtering, sorting and searching it, and leaving it. */
+/* Scrolling, filtering, sorting, searching and closing the top page's list or text. */
 #ifndef OPSDECK_UI_APP_VIEW_H
 #define OPSDECK_UI_APP_VIEW_H
 

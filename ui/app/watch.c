@@ -10,7 +10,7 @@
 #include "base/mem.h"
 #include "store/read.h"
 
-#define LARGE_FLEET 100 /* number of hosts from which loading is incremental */
+#define LARGE_FLEET 100 /* with this many hosts or more, the store is read in batches */
 #define FIRST_HOSTS 40	/* hosts loaded before the first screen */
 #define NEXT_HOSTS 500	/* hosts loaded in each later batch */
 
@@ -35,7 +35,7 @@ static void open_reader(struct app *a)
 	}
 }
 
-/* Only the first load is done in parts. In a later one, rows would vanish from under the cursor. */
+/* Return how many hosts to load now. Only the first load uses batches: later, rows would vanish. */
 static size_t hosts_to_read(const struct app *a)
 {
 	if (a->spec->script)
@@ -61,7 +61,7 @@ static bool update_snapshot(struct app *a, int64_t announced)
 
 	if (read_next(a, &e) == 0 && a->snap->seq >= announced)
 		return true;
-	/* Unreadable, or older than announced: the store was deleted and created again. */
+	/* The store is unreadable or out of date, so it was probably recreated: reopen it. */
 	reader_close(TAKE(a->reader));
 	open_reader(a);
 	if (!a->reader)
@@ -81,7 +81,7 @@ static void reload(struct app *a)
 	open_reader(a);
 	if (!a->reader || (a->paused_ms && !a->snap->hosts_pending))
 		return;
-	announced = reader_seq(a->reader); /* before the update: the server may commit */
+	announced = reader_seq(a->reader); /* read first: the server may commit during the update */
 	if (a->snap->seq && announced == a->snap->seq && !a->snap->hosts_pending)
 		return;
 	if (update_snapshot(a, announced) && a->snap->hosts_pending) {
@@ -115,7 +115,8 @@ void watch_reload_soon(struct app *a)
 
 void watch_pause(struct app *a, bool on)
 {
-	if (a->paused_ms && !a->watch->timer) /* deferred: the caller may use the snapshot */
+	/* Reload from a timer, because the caller may still be using the snapshot. */
+	if (a->paused_ms && !a->watch->timer)
 		a->watch->timer = loop_timer_add(a->loop, 0, on_reload_due, a);
 	a->paused_ms = on ? app_now(a) : 0;
 }

@@ -15,7 +15,7 @@
 #include "ui/widget/reviewtext.h"
 
 struct adopt_page {
-	struct subject about; /* hosts and check; if unset, all findings without a reference */
+	struct subject about; /* what to adopt; if unset, all findings without a reference */
 	struct doc *result;   /* the server's answer; NULL until it arrives */
 	struct review review;
 	char *error;
@@ -50,7 +50,7 @@ static void close_page(void *state)
 	text_finish(&p->text);
 }
 
-/* Start a new text and return true once there are changes to show. */
+/* Reset the page's text. Return true if the server has sent the changes to adopt. */
 static bool begin_text(struct adopt_page *p, struct rect at)
 {
 	text_clear(&p->text);

@@ -23,7 +23,7 @@ struct approve {
 	struct subject about;
 	char *plan, *shown, *fingerprint;
 	char *confirm;	/* the word to type as confirmation; NULL or "" if none is needed */
-	char *question; /* see review_page.question; if set, no reason is asked for */
+	char *question; /* what approval does, such as "trust this key"; NULL for a change */
 	struct field why, typed;
 	bool taken;	 /* the reason was copied from the proposer's */
 	bool placed;	 /* the change has been scrolled to its first step */
@@ -206,7 +206,7 @@ static void on_pending_approved(
 	app_close(a, state);
 }
 
-/* Commits and host keys have no progress to report, so the review waits for the answer. */
+/* Approve new commits or a host key. No progress page opens; the review page gets the answer. */
 static void approve_pending(struct app *a, const struct approve *p)
 {
 	const char *host = pending_key_host(p->about.proposal);

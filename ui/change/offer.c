@@ -18,7 +18,7 @@
 #include "ui/app/selection.h"
 #include "ui/change/change.h"
 
-#define NAMED_MAX 3 /* objects named in a proposal's title */
+#define NAMED_MAX 3 /* maximum number of objects named in a proposal's title */
 #define EDIT "edit"
 
 static void add_entry(struct app *a, const char *keys, const char *label, const char *help,
@@ -149,7 +149,7 @@ static void add_objects(struct buf *out, const struct doc *steps)
 		buf_addf(out, " and %zu more", doc_len(steps) - NAMED_MAX);
 }
 
-/* A verb has the same key on every row, whatever else is offered there. */
+/* Return the menu keys to try for a verb such as "restart". They are the same in every menu. */
 static const char *key_of(const char *verb)
 {
 	static const char *const keys[][2] = {{"restart", "r"}, {"reload", "l"}, {"start", "t"},
@@ -234,7 +234,7 @@ static void offer_limits(const struct call *c)
 
 		doc_set_str(step, "param", l->name);
 		doc_set_str(step, "host", host);
-		doc_set_str(step, "value", question); /* the prompt, until the user answers */
+		doc_set_str(step, "value", question); /* holds the prompt until it is answered */
 		add_entry(c->app, "123456789", l->name, help, step);
 	}
 }

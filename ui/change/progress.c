@@ -23,7 +23,7 @@ struct progress_page {
 	size_t run_count;
 	char *error;		 /* the server's answer to the last request, if it failed */
 	bool waiting;		 /* the server has not answered the approval yet */
-	bool started;		 /* the approval has made a step run */
+	bool started;		 /* a step has started since the approval was sent */
 	bool refused;		 /* our approval was refused, so any commit is somebody else's */
 	struct proposal_row row; /* the stored proposal, with its decision and outcome */
 	struct doc *held;	 /* step results with output that only operators may see */
@@ -59,7 +59,7 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 		return;
 	}
 	refresh(a, p);
-	/* The command of a question has run: its answer needs a review too. */
+	/* An agent's approved command has run; now review its output before the agent gets it. */
 	if (p->row.p.question && str_eq(doc_get_str(result, "state", ""), "proposed") &&
 		app_top(a)->state == p) {
 		CLEANUP(subject_finish) struct subject about = {0};

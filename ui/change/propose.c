@@ -40,7 +40,7 @@ static void refuse(struct proposing *p, const char *why)
 static void on_answer(struct app *a, void *state, const struct doc *result, const struct err *error)
 {
 	struct proposing *p = state;
-	/* The new proposal, or the one that has the same plan. */
+	/* Use the ID of the new proposal, or of the existing one that it duplicates. */
 	const char *id = error ? error->existing : doc_get_str(result, "id", "");
 
 	if (error && !*id) {
@@ -64,7 +64,7 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 	}
 }
 
-/* Takes `proposal`, which is NULL if it is sent later. */
+/* Set up the page and send `proposal`, taking ownership of it. If it is NULL, send nothing yet. */
 static void propose(struct app *a, void *state, const char *title, struct doc *proposal)
 {
 	struct proposing *p = state;
@@ -243,7 +243,7 @@ static int read_text(char **text, struct app *a, const struct subject *s, struct
 	return 0;
 }
 
-/* Make the draft, or refuse once if the accepted text has changed since it was made. */
+/* Create the copy to edit. If one exists and its original has since changed, fail once to warn. */
 static int read_base(struct app *a, struct draft *d, struct err *e)
 {
 	const struct subject *s = &app_top(a)->about;

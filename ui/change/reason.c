@@ -46,10 +46,10 @@ static const struct reason_type {
 };
 
 struct reason {
-	struct subject about; /* for adopt, name is the hash of the changes that were shown */
+	struct subject about; /* when adopting, about.name is the hash of the reviewed changes */
 	const struct reason_type *type;
 	struct field why;
-	struct runbook_pane runbook; /* for adopt: supplies the ticked steps; not drawn */
+	struct runbook_pane runbook; /* when adopting: the ticked runbook steps; not drawn */
 	bool keep;		     /* for reject: also commit the reason as a note */
 	bool sent;
 };

@@ -20,7 +20,7 @@
 #include "ui/change/change.h"
 #include "ui/page/detail.h"
 
-#define WIDE 120 /* columns from which the runbook is shown beside the change */
+#define WIDE 120 /* minimum screen width for showing the runbook beside the change */
 
 /* ---- getting the review ---- */
 
@@ -378,7 +378,8 @@ static const char *approval_obstacle(struct app *a, struct review_page *r)
 		return r->forbidden ? r->forbidden : "the policy forbids it";
 	if (r->sides)
 		return "only the unified form can be approved: press D";
-	if (a->snap->incoming && !r->question) /* the server would refuse */
+	/* The server refuses to approve changes while new commits await review. */
+	if (a->snap->incoming && !r->question)
 		return "new commits must be approved first: press i to see them";
 	return NULL;
 }
@@ -448,7 +449,7 @@ static void toggle_sides(const struct call *c)
 	struct review_page *r = c->state;
 
 	r->sides = !r->sides && r->review.line_count;
-	/* keys may precede the next draw */
+	/* Switch the focused text now, because more keys may arrive before the next redraw. */
 	app_top(c->app)->text = r->sides ? &r->split : &r->text;
 }
 

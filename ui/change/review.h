@@ -35,7 +35,7 @@ struct review_page {
 	char *question;	   /* what approval does, such as "trust this key"; NULL for a change */
 	char *forbidden;   /* ACTION_FORBID: why the policy forbids the change */
 	enum proposal_state at;
-	bool changed; /* the proposal is no longer in the state `at` */
+	bool changed; /* the proposal's state has changed since the review was fetched */
 	bool fresh;   /* `text` is up to date with `review` */
 	char unread[120];
 	bool postponed; /* request the review as soon as the server is available */
@@ -43,7 +43,7 @@ struct review_page {
 	struct text text;
 	struct reviewtext form;
 	bool folds;		   /* the text leaves out unchanged lines */
-	enum action_id scroll_for; /* the action whose result the next draw scrolls to */
+	enum action_id scroll_for; /* the action that decides where the next draw scrolls */
 	/* The side-by-side view has its own text, so reading it does not count for approval. */
 	bool sides;
 	struct text split;

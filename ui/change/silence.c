@@ -26,11 +26,11 @@ static const struct {
 
 /* The targets for one type of silence, determined when the dialog opens. */
 struct selection {
-	const struct snapshot *snap; /* valid only while the dialog opens */
+	const struct snapshot *snap; /* valid only while the dialog is being initialized */
 	enum silence_type type;
 	struct strs targets;
 	struct strs lines; /* descriptions of the targets */
-	char *item;	   /* an exception is for this item, or for all if it is NULL */
+	char *item;	   /* the finding's item to except; NULL for the whole finding */
 	bool mixed;	   /* the rows are about different items */
 };
 
@@ -290,7 +290,7 @@ static void add_subject(struct selection *s, const struct subject *about)
 	}
 }
 
-/* `row` is NULL outside of lists. */
+/* Add a subject to the targets of a silence. `row` is its list row, or NULL outside a list. */
 static void add_row(struct selection *s, const struct subject *about, const struct row *row)
 {
 	const struct finding_item *item =
@@ -343,7 +343,7 @@ static void start_silence(const struct call *c)
 	}
 	p = app_open(c->app, &page_silence, NULL);
 	*p = page;
-	/* Without a problem, the row is a suggestion or a healthy host. */
+	/* With no problem to silence, offer to except the suggestion or silence the host. */
 	if (!p->selections[SILENCE_FINDING].targets.n)
 		p->type = p->selections[SILENCE_EXCEPTION].item ? SILENCE_EXCEPTION : SILENCE_HOSTS;
 	field_set(&p->lasts, silence_table[p->type].usual);

@@ -19,9 +19,9 @@ struct step_dialog {
 	struct field commands, on;
 	bool in_hosts;	   /* the cursor is in the hosts field */
 	char *original;	   /* the commands as the runbook has them */
-	char *warned_text; /* the commands at the last placeholder warning; or NULL */
+	char *warned_text; /* the commands when we last warned about a placeholder; or NULL */
 	char *refusal;	   /* the last error, or NULL */
-	bool is_script;	   /* see struct runbook_entry */
+	bool is_script;	   /* the commands must run as a shell script */
 	bool sent;
 };
 

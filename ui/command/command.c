@@ -64,7 +64,7 @@ static void run_save(struct app *a, const char *arg)
 
 static const struct command {
 	struct command_row row;
-	void (*run)(struct app *a, const char *arg); /* if NULL, `action` runs instead */
+	void (*run)(struct app *a, const char *arg); /* handler; if NULL, `action` runs instead */
 	enum action_id action;
 } commands[] = {
 	{{"home", "h", "back to the six panes"}, run_home, DO_COUNT},
@@ -155,7 +155,7 @@ void command_run(struct app *a, const char *line)
 		app_set_filter(a, filter + 2);
 }
 
-#define OFFERS_MAX 100 /* completions listed; more than fit on a line */
+#define OFFERS_MAX 100 /* maximum completions to list; more than fit on a line */
 
 struct completions {
 	const char *typed;

@@ -28,7 +28,7 @@ const struct command_row *command_row_at(size_t i);
  * or "" for the first.
  */
 void command_save(struct app *a, const char *format);
-extern const char *const command_formats[]; /* NULL-terminated */
+extern const char *const command_formats[]; /* names of the export formats; NULL-terminated */
 
 /* Run a command of keys.yml for the selected hosts, and wait for it. */
 void command_run_own(struct app *a, const struct own_command *c);

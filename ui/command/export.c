@@ -29,7 +29,8 @@ static void copy(const struct call *c)
 	} else if (text.len > CLIPBOARD_MAX) {
 		app_error(a, "this is too much for a terminal's clipboard; use :save");
 	} else {
-		text.data[--text.len] = '\0'; /* with a final newline, a shell would run it */
+		/* Drop the final newline, or pasting into a shell would run the text. */
+		text.data[--text.len] = '\0';
 		if (a->term->ops->copy)
 			a->term->ops->copy(a->term, text.data);
 		if (n == 1)

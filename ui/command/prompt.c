@@ -12,9 +12,9 @@
 struct prompt {
 	enum { PROMPT_CLOSED, PROMPT_COMMAND, PROMPT_FILTER } mode;
 	struct field input;
-	struct strs history; /* earlier commands */
+	struct strs history; /* history of typed commands */
 	size_t history_at;
-	char *old_filter; /* restored when the prompt is cancelled */
+	char *old_filter; /* the filter to restore if the prompt is cancelled */
 };
 
 struct prompt *prompt_new(void)

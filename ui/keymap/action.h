@@ -10,12 +10,12 @@
 enum context {
 	IN_LIST = 1 << 0,
 	IN_HOME = 1 << 1,
-	IN_TEXT = 1 << 2,    /* text that scrolls */
+	IN_TEXT = 1 << 2,    /* a page with scrolling text */
 	IN_FINDING = 1 << 3, /* a finding, or a row about one */
 	IN_DIFF = 1 << 4,
 	IN_PROPOSAL = 1 << 5, /* a proposal, or a row about one */
 	IN_REVIEW = 1 << 6,
-	IN_DIALOG = 1 << 8, /* letters are typed into a field */
+	IN_DIALOG = 1 << 8, /* a dialog, where letters are typed into a field */
 	IN_ADOPT = 1 << 9,
 	IN_APPROVE = 1 << 10, /* the approval dialog, in addition to IN_DIALOG */
 	IN_HELP = 1 << 11,
@@ -29,12 +29,12 @@ enum context {
 	IN_AUTO_RULE = 1 << 19, /* the row of an auto rule */
 	IN_GRAPH = 1 << 20,
 	IN_FILE = 1 << 21, /* a file of the ops repo, or a row about one */
-	IN_ANY = 1 << 22,  /* everywhere but in dialogs */
+	IN_ANY = 1 << 22,  /* every page except dialogs */
 };
 
 /* What an action needs. app_forbidden decides whether this cockpit has it. */
 enum access {
-	ACCESS_VIEW,   /* always allowed */
+	ACCESS_VIEW,   /* the action is always allowed */
 	ACCESS_SAVE,   /* needs a cockpit that may write files */
 	ACCESS_RUN,    /* needs an operator, but no server connection */
 	ACCESS_URGENT, /* needs an operator and a server connection */

@@ -8,7 +8,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* A key is a code point or one of these, plus KEY_MOD_* bits. */
+/* Special keys. A key code is one of these or a Unicode code point, plus KEY_MOD_* bits. */
 #define KEY_SPECIALS(X)                                                                            \
 	X(ENTER, "enter")                                                                          \
 	X(ESC, "esc")                                                                              \
@@ -29,7 +29,7 @@
 
 enum {
 	KEYCODE_NONE = 0,
-	KEYCODE_FIRST = 0x110000, /* above every code point */
+	KEYCODE_FIRST = 0x110000, /* special keys are numbered above all Unicode code points */
 #define X(id, name) KEYCODE_##id,
 	KEY_SPECIALS(X)
 #undef X

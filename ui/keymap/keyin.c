@@ -213,7 +213,7 @@ static void esc_byte(struct keyin *k, unsigned char byte, const struct keyin_han
 /* Parse the background colour report: "11;rgb:R/G/B", with one to four hex digits each. */
 static void string_done(const char *s, const struct keyin_handlers *to)
 {
-	static const double luma[3] = {0.299, 0.587, 0.114}; /* ITU-R BT.601 */
+	static const double luma[3] = {0.299, 0.587, 0.114}; /* brightness weights (ITU-R BT.601) */
 	double brightness = 0;
 
 	if (!to->background || !(str_starts(s, "11;rgb:") || str_starts(s, "11;rgba:")))

@@ -257,7 +257,7 @@ enum action_id keymap_find(const struct keymap *m, int32_t key, unsigned context
 	return a;
 }
 
-/* True if another action gets this key: see keymap_conflicts. */
+/* True if an earlier action has the same key in the same context, and so takes precedence. */
 static bool is_shadowed(const struct keymap *m, enum action_id a, int32_t key)
 {
 	for (enum action_id b = 0; b < a; b++)

@@ -33,7 +33,7 @@ struct alias {
 };
 
 struct keymap {
-	int32_t keys[DO_COUNT][KEYMAP_KEYS_MAX]; /* unused slots are 0 */
+	int32_t keys[DO_COUNT][KEYMAP_KEYS_MAX]; /* the keys of each action; unused slots are 0 */
 	struct own_command commands[KEYMAP_OWN_MAX];
 	struct alias aliases[KEYMAP_OWN_MAX];
 	size_t command_count, alias_count;

@@ -25,7 +25,7 @@ static void measure(struct list *l, const struct canvas *c, int w, struct widths
 	}
 	l->measured = true;
 	*out = (struct widths){.name = l->name_cells, .age = l->has_age && !l->clock ? 4 : 0};
-	if (l->has_text && out->name > most) /* otherwise names may take the whole row */
+	if (l->has_text && out->name > most) /* limit the name column only if text follows it */
 		out->name = most;
 }
 

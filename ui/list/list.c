@@ -75,7 +75,7 @@ static void select_near(struct list *l, size_t i)
 	}
 }
 
-/* True if following its row would scroll a cursor that the user never moved off page one. */
+/* True if the user never moved the cursor, and row `to` is beyond the first screen. */
 static bool is_dragged(const struct list *l, size_t to)
 {
 	return !l->chosen && l->height > 0 && to >= (size_t)l->height;
@@ -119,7 +119,7 @@ static int by_rank(const void *a, const void *b)
 	return (x->index > y->index) - (x->index < y->index);
 }
 
-/* Give row i what was in row from[i]. Rows are large, so each moves once. Overwrites `from`. */
+/* Reorder the rows in place, so that row from[i] becomes row i. Overwrites `from`. */
 static void permute(struct list *l, size_t *from)
 {
 	for (size_t first = 0; first < l->row_count; first++) {
@@ -141,7 +141,7 @@ static void permute(struct list *l, size_t *from)
 	}
 }
 
-/* Sort only the few rows that are not ok. A row without a key stays below its parent row. */
+/* Sort only the few rows that are not ok. Continuation rows stay below their parent row. */
 void list_sort_worst(struct list *l)
 {
 	CLEANUP_FREE size_t *from = xcalloc(l->row_count, sizeof *from);
@@ -189,7 +189,7 @@ void list_move(struct list *l, long by)
 		if (row_takes_cursor(&l->rows[at]))
 			last = at;
 		else if (moved == by)
-			moved -= step; /* go on to the next row with a key */
+			moved -= step; /* skip rows that cannot be selected */
 	}
 	if (row_takes_cursor(&l->rows[last]))
 		select_at(l, (size_t)last);

@@ -52,10 +52,9 @@ struct row {
 	bool sign; /* show the symbol for the row's state */
 	bool dim;
 	char *name, *text, *right;
-	char *remark; /* replaces `text` when the list is drawn as a table; or NULL */
-	size_t head,
-		keep;	/* shorten the first `head` bytes of text to show the next `keep` cells */
-	int64_t age_ms; /* wall-clock time whose age is shown on the right; 0: none */
+	char *remark;	   /* replaces `text` when the list is drawn as a table; or NULL */
+	size_t head, keep; /* cut the first `head` bytes of text so the next `keep` columns fit */
+	int64_t age_ms;	   /* wall-clock time whose age is shown on the right; 0: none */
 	bool stale;
 	char *status; /* shown below the page while the cursor is on this row */
 	char *hosts;  /* for filtering: the hosts of a grouped row, one per line */
@@ -90,7 +89,7 @@ struct list {
 	bool wide;	    /* show the list as a table, if it has columns */
 	bool clock;	    /* rows begin with their time, in place of an age on the right */
 	struct filter filter;
-	bool shallow; /* the filter does not see the findings of hosts */
+	bool shallow; /* filter on the rows only, not on their hosts' findings */
 	struct marks marks;
 	const char *empty;	 /* shown when there are no rows; may be NULL */
 	struct rows_input input; /* the input from which the rows were built */
@@ -98,7 +97,7 @@ struct list {
 	char summary[64];      /* counts shown in the frame's title */
 	bool crit;	       /* a row is critical, even if the filter hides it */
 	bool partial;	       /* findings were still being read */
-	size_t urgent;	       /* number of rows up to the last that is not ok */
+	size_t urgent;	       /* number of leading rows needed to show every problem */
 	size_t matched, total; /* with a filter: number of matching rows, and of all rows */
 	bool measured, has_text, has_age;
 	int name_cells;
@@ -141,14 +140,16 @@ struct row *list_at(struct list *l, size_t i);
 char *list_key(const struct list *l, size_t i);
 /* The index of the row with this key, or row_count. */
 size_t list_find(const struct list *l, const char *key);
-/* True if the row has no strings yet. */
+/* True if the row's strings, which are built on demand, have not been built yet. */
 bool row_is_bare(const struct row *r);
 /* True if the row can be selected. Other rows belong to the one above them. */
 bool row_takes_cursor(const struct row *r);
 bool row_has_key(const struct row *r, const char *key);
 void row_finish(struct row *r);
-/* The row with its strings, without reading the store or keeping them in the list. `scratch` must
- * be {0}; finish it afterwards. */
+/*
+ * Return a row with its strings built in `scratch`, without reading the store or changing the list.
+ * `scratch` must start as {0}; the caller finishes it.
+ */
 const struct row *row_peek(const struct row *r, const struct rows_input *in, struct row *scratch);
 /* A non-zero cache key for a row from list_add_ref; it changes with the host or finding. */
 uint64_t row_stamp(const struct row *r, const struct rows_input *in);

@@ -104,7 +104,7 @@ uint64_t row_stamp(const struct row *r, const struct rows_input *in)
 		mix(mix(1, (uint64_t)s->fleet_seq), h ? r->state : finding_is_stale(f, in->now_ms));
 
 	for (size_t i = 0; !h && i < f->item_count && i < 64;
-		i++) /* exceptions alter item states */
+		i++) /* include the items' states in the cache key, since exceptions change them */
 		stamp = mix(stamp, f->items[i].state);
 	for (size_t i = 0; i < (h ? h->finding_count : 1); i++) {
 		if (h)

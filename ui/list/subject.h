@@ -1,4 +1,4 @@
-/* What a row or a page is about, and the table of what follows from each type of subject. */
+/* A subject is what a row or page is about. A table gives the properties of each subject type. */
 #ifndef OPSDECK_UI_LIST_SUBJECT_H
 #define OPSDECK_UI_LIST_SUBJECT_H
 
@@ -8,7 +8,7 @@ struct rows_source;
 
 enum subject_type {
 	SUBJECT_PLAIN,	   /* a proposal, a finding or a host; or nothing */
-	SUBJECT_LIST,	   /* a link to `list`, or to its part `name` */
+	SUBJECT_LIST,	   /* a link to the list `list`, optionally narrowed by `name` */
 	SUBJECT_OUTAGE,	   /* `name` is the switch or host that is down */
 	SUBJECT_CONDITION, /* all findings with the condition `name` */
 	SUBJECT_CHECK,
@@ -42,7 +42,7 @@ struct subject {
 	const struct rows_source *list; /* the list that page_list shows; NULL for findings */
 	const char *host, *check;
 	const char *item;  /* an item of the finding, or a commit's path to show first; or NULL */
-	bool drift_group;  /* includes all other hosts with the same drift */
+	bool drift_group;  /* the subject includes all other hosts with the same drift */
 	const char *hosts; /* the targets of an action, separated by blanks */
 	const char *proposal;
 };

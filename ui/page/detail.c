@@ -163,7 +163,7 @@ static void add_history(struct text *t, const struct series *s, int64_t shown)
 	}
 }
 
-/* Add the time that the graphs cover, above them; return it in seconds, or 0 without a graph. */
+/* Add a heading with the sparklines' time span. Return the span in seconds; 0 if there are none. */
 static int64_t add_time_span(
 	struct text *t, const struct finding *f, const struct series *past, size_t n)
 {

@@ -55,7 +55,7 @@ static void refresh(struct app *a, void *state)
 			!(has_same_drift(p, f) || marks_has(&p->seen, f->host)))
 			continue;
 		shown[n++] = f;
-		/* Omit the row "all of them" under a filter: it includes hidden hosts. */
+		/* Omit the row for all hosts under a filter: it would include hidden hosts. */
 		if (has_same_drift(p, f) && !p->count++ && !p->list.filter.text)
 			add_row(p, "all of them", f)->subject.drift_group = true;
 	}

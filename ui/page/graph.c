@@ -64,7 +64,7 @@ static struct figure *figures_of(const struct snapshot *s, const char *host, con
 	return all;
 }
 
-/* The name of a metric is "NAME" or "NAME ITEM". */
+/* True if a metric, which is called "NAME" or "NAME ITEM", has this NAME. */
 static bool is_named(const char *metric, const char *name)
 {
 	return str_starts(metric, name) && strcspn(metric, " ") == strlen(name);

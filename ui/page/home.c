@@ -13,9 +13,9 @@
 #define GUESTS PANES /* index of the guest list, shown below a zoomed Quorum pane */
 #define LISTS (PANES + 1)
 #define FRAME 2	     /* rows that a pane's frame takes */
-#define BESIDE_W 110 /* minimum room for Fleet beside the other panes */
+#define BESIDE_W 110 /* minimum room for the Fleet pane beside the other panes */
 #define BESIDE_H 24
-#define WIDE 160    /* screen width from which Fleet is a table, with details */
+#define WIDE 160    /* minimum screen width to show the Fleet pane as a table */
 #define DETAIL_H 16 /* minimum height of the detail pane */
 
 struct home {
@@ -133,7 +133,7 @@ static int larger(int a, int b)
 	return a > b ? a : b;
 }
 
-/* Fleet has the whole width, and at least two fifths of the height if it needs them. */
+/* Draw the Fleet pane above the others. It may claim at least two fifths of the height. */
 static void draw_fleet_above(struct home *h, struct draw *d, struct rect at)
 {
 	const size_t split = 3;
@@ -165,7 +165,7 @@ static void draw_home(struct app *a, void *state, struct draw *d, struct rect at
 	} else if (is_wide(d->c)) {
 		struct rect right = rect_cut_right(&at, at.w * 7 / 20);
 
-		/* The details take the room that Fleet leaves, or else some from the others. */
+		/* Draw the details below the Fleet pane if they fit, else below the others. */
 		if (at.h - wanted_height(h, 0, 1, true) - 1 >= DETAIL_H)
 			detail_draw(a, &h->detail, d,
 				rect_cut_bottom(&at, at.h - wanted_height(h, 0, 1, true) - 1),

@@ -188,7 +188,8 @@ static void open_history(const struct call *c)
 			.type = is_file ? s->type : SUBJECT_PLAIN,
 			.name = is_file ? s->name : NULL,
 			.host = s->drift_group ? NULL : s->host,
-			.hosts = s->drift_group ? s->host : NULL, /* commits show its file first */
+			/* For a drift group, an opened commit shows this host's file first. */
+			.hosts = s->drift_group ? s->host : NULL,
 			.check = s->check,
 			.item = s->item && *s->item == '/' && call_has_drift(c) ? s->item : NULL});
 }

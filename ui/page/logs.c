@@ -22,7 +22,7 @@ struct logs_page {
 	int times_left;
 	struct subject about;
 	char *title;
-	struct doc *parts; /* NULL until the answer comes */
+	struct doc *parts; /* the logs; NULL until the server has sent them */
 	char *error;
 	struct text text;
 	bool waiting;

@@ -29,7 +29,7 @@ struct record_page {
 	int64_t until_ms; /* build the text again at this time; 0: now */
 	/* Used only by the commit page. */
 	struct difftext style;
-	struct doc *patch; /* NULL until the server has sent it */
+	struct doc *patch; /* the commit's patch; NULL until the server has sent it */
 	char *error;	   /* why the patch could not be fetched */
 	bool asked;
 	bool details; /* also show the commit's trailers and its file in changes/ */

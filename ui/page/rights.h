@@ -1,4 +1,4 @@
-/* What the agent may do on a host, as the server words it. */
+/* The agent's rights on a host, as described by the server. */
 #ifndef OPSDECK_UI_PAGE_RIGHTS_H
 #define OPSDECK_UI_PAGE_RIGHTS_H
 
@@ -7,7 +7,7 @@
 struct rights {
 	struct doc *answer; /* the result of decide_rights; NULL until it arrives */
 	char *error;	    /* why the request failed, or NULL */
-	int64_t asked_for;  /* fleet_seq + 1 at the last request; 0: request again */
+	int64_t asked_for;  /* fleet version (fleet_seq + 1) at the last request; 0: ask again */
 };
 
 /*

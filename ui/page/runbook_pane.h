@@ -10,7 +10,7 @@
 
 struct app;
 
-/* Initialize with {0}. */
+/* The state of a runbook pane. Initialize with {0}. */
 struct runbook_pane {
 	char *name;
 	char *source; /* NULL: there is no such runbook */
@@ -19,7 +19,7 @@ struct runbook_pane {
 	struct strs scope; /* what ticked steps apply to: `hosts`, and any proposal */
 	struct text text;
 	struct doctext_place *places; /* text rows of each runbook line; NULL until drawn */
-	size_t cursor;		      /* index of an entry */
+	size_t cursor;		      /* index of the selected runbook entry */
 };
 
 /* Read a runbook from the store, for the proposal or hosts of a subject. `name` may be NULL. Call

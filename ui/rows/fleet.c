@@ -48,7 +48,7 @@ static void add_spark(struct buf *out, struct reader *reader, const struct snap_
 	}
 }
 
-/* "load 0.4  mem 61%  / 71% ▂▃▅", with the fullest file system. Caller frees. */
+/* Summarize a host's load, memory and fullest disk: "load 0.4 mem 61% / 71%". Caller frees. */
 static char *vitals(const struct snap_host *h, const struct rows_input *in)
 {
 	const struct metric *load = highest(in->snap, h, "load", "load1");

@@ -239,7 +239,7 @@ const struct rows_source rows_findings = {
 
 /* ---- drift ---- */
 
-/* Conditions that prevent a comparison: they share one row each, which says what to do. */
+/* Conditions that prevent a comparison with the reference. Each gets one row with advice. */
 static const struct {
 	enum finding_condition condition;
 	const char *text, *remedy;
@@ -290,7 +290,7 @@ static int by_drift(const void *a, const void *b)
 	const struct finding *y = *(const struct finding *const *)b;
 	int c = compare_drift(x, y);
 
-	return c ? c : x < y ? -1 : x > y; /* fleet order within a group */
+	return c ? c : x < y ? -1 : x > y; /* hosts with equal drift keep the fleet's order */
 }
 
 void rows_same_drift(struct strs *hosts, const struct snapshot *s, const struct finding *f)
@@ -428,7 +428,7 @@ static void drift_rows(
 	size_t count = 0, cap = 0, n = 0;
 	bool incomplete = finding_state_is_problem(s->pane_states[PANE_DRIFT]);
 
-	for (size_t i = 0; i < s->finding_count; i++) /* the only pass over all findings */
+	for (size_t i = 0; i < s->finding_count; i++)
 		if (s->findings[i].state != FINDING_OK ||
 			s->findings[i].condition != CONDITION_NONE)
 			*ARR_ADD(notable, count, cap) = &s->findings[i];

@@ -16,7 +16,7 @@
 
 struct rows_source {
 	const char *name;    /* the list's name at the ":" prompt */
-	const char *aliases; /* separated by blanks */
+	const char *aliases; /* other names of the list, separated by blanks */
 	const char *title;
 	const char *empty; /* message for an empty list */
 	const char *help;
@@ -25,17 +25,17 @@ struct rows_source {
 	 * the number of rows. */
 	void (*summary)(const struct rows_source *source, const struct rows_input *in, char *out,
 		size_t size);
-	enum pane pane;		    /* for a pane of the home page: selects its checks */
+	enum pane pane;		    /* the home page pane whose checks the list shows */
 	const char *good;	    /* the pane's summary if all rows are ok */
 	enum subject_type document; /* for a list of documents: their type */
-	bool at_site;		    /* available only at a site, not in a mirror */
+	bool at_site;		    /* not available in the view of all sites */
 };
 
 extern const struct rows_source rows_fleet, rows_drift, rows_quorum, rows_backups, rows_containers,
 	rows_proposals, rows_findings, rows_guests, rows_checks, rows_runbooks, rows_notes,
 	rows_references, rows_timeline, rows_audit, rows_enrol, rows_auto, rows_silences;
 
-/* The table that about->name names. */
+/* The generic list for any table that checks declare; the subject's name selects the table. */
 extern const struct rows_source rows_table;
 /* The list of sites, which exists only in a mirror. */
 extern const struct rows_source rows_sites;
@@ -73,7 +73,7 @@ void rows_documents(struct strs *out, enum subject_type type, const struct rows_
 const char *rows_condition(enum finding_condition c);
 /* The host that the subject's item asks to have enrolled; or NULL. Caller frees. */
 char *rows_enrol_item(const struct snapshot *s, const struct subject *about);
-/* Count the hosts that enrolling would take for a row, and add their names unless `out` is NULL. */
+/* Count the hosts that the enrol action on a row covers; add their names to `out` unless NULL. */
 size_t rows_enrol_hosts(struct strs *out, const struct snapshot *s, const struct subject *about);
 
 /* The finding state whose colour and symbol represent a proposal's state. */

@@ -66,7 +66,7 @@ static void add_proposal(struct list *l, const struct snap_proposal *p)
 	r->name = xstrdup(p->id);
 	r->text = xasprintf("%s: %s", hosts, p->title);
 	if (p->state != PROPOSAL_PROPOSED)
-		r->right = xstrndup(status, strcspn(status, " ")); /* first word only */
+		r->right = xstrndup(status, strcspn(status, " ")); /* first word of the status */
 	r->age_ms = p->moved_ms ? p->moved_ms : p->created_ms;
 	r->subject.proposal = xstrdup(p->id);
 	r->hosts = l->filter.text ? strs_join(&p->hosts, "\n") : NULL;
@@ -124,7 +124,7 @@ static enum rank rank_of(const struct snapshot *s, const struct snap_proposal *p
 		return RANK_DROPPED;
 	if (proposal_state_is_final(p->state))
 		return RANK_ENDED;
-	if (!p->agent || !proposal_state_waits(p->state)) /* a person proposed or approved it */
+	if (!p->agent || !proposal_state_waits(p->state)) /* a person proposed or approved this */
 		return RANK_OWN;
 	return is_urgent(s, p) ? RANK_URGENT : RANK_AGENT;
 }
@@ -353,7 +353,7 @@ const struct rows_source rows_references = {
 
 /* ---- the audit log ---- */
 
-/* True if the request is followed by its own effect, as "approve" is by "approved". */
+/* True if the next audit row only records this request's effect, as "approved" after "approve". */
 static bool is_repeated(const struct audit_row *request, const struct audit_row *next)
 {
 	return request->allowed && next->allowed && request->request && next->request &&

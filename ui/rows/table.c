@@ -8,7 +8,7 @@
 #include "base/mem.h"
 #include "ui/rows/rows.h"
 
-/* In a table of hosts, an ok row needs no remark: its columns say the same. */
+/* Fill in a host's table row. An ok row gets no remark, which would only repeat its columns. */
 static void describe_host(struct row *r, const struct rows_input *in)
 {
 	rows_describe_finding(r, in);

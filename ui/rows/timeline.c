@@ -35,7 +35,7 @@ static struct row *add_event(struct list *l, char *key, int64_t at_ms, const cha
 struct event {
 	const struct transition *t;
 	int64_t until_ms; /* time of the finding's next state change; 0 if none */
-	bool taken;	  /* already part of a row, or not to be shown */
+	bool taken;	  /* the event is already part of a row, or is hidden */
 };
 
 static int by_finding(const void *a, const void *b)
@@ -94,7 +94,7 @@ static char *duration_text(const struct event *x, const struct rows_input *in)
 	return buf_take(&out);
 }
 
-/* Add a row for the first of the `n` events, and for those that are like it. */
+/* Add one timeline row for the state change x[0] and for similar changes on other hosts. */
 static void add_transition(struct list *l, struct event *x, size_t n, const struct rows_input *in)
 {
 	const struct transition *t = x->t;
@@ -134,7 +134,7 @@ static void add_transition(struct list *l, struct event *x, size_t n, const stru
 	r->subject.check = hosts.n > 1 ? NULL : xstrdup(t->check);
 }
 
-/* Returns the time before which transitions were left out, or 0. */
+/* Add state changes to the timeline. Return the time before which some were omitted, or 0. */
 static int64_t add_transitions(struct list *l, const struct rows_input *in)
 {
 	CLEANUP_FREE struct event *events = NULL;
@@ -216,7 +216,7 @@ static char *path_of(const struct subject *s)
 		s->check && s->item && *s->item == '/' ? s->item : "");
 }
 
-/* True if one of the lines is the text, or a path below it. */
+/* True if one of `lines` equals `text`, or is a path below the directory `text`. */
 static bool has_line(const char *lines, const char *text)
 {
 	for (const char *at = lines; at && (at = strstr(at, text)); at++)

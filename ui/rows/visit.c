@@ -32,7 +32,7 @@ static int by_finding_then_newest(const void *a, const void *b)
 	return c ? c : (x->id < y->id) - (x->id > y->id);
 }
 
-/* Empty if the store cannot be read. */
+/* Return the state changes after `since`; none if the store cannot be read. */
 static struct changes changes_read(struct reader *r, const struct snapshot *s, struct moment since)
 {
 	struct changes out = {.last_id = since.last_id};

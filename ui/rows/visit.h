@@ -11,8 +11,8 @@ struct buf;
 struct reader;
 
 /*
- * Both time and id are needed: a transition has the time of its sample, and ids restart in a new
- * store.
+ * A position in the history of state changes. It needs both a time and an ID: changes are not
+ * stored in time order, and IDs restart in a new store.
  */
 struct moment {
 	int64_t at_ms;
@@ -38,7 +38,7 @@ struct visit {
  * written, changes count from the start of the program. */
 void visit_begin(struct visit *v, const char *path, int64_t now_ms);
 void visit_end(struct visit *v, const char *path);
-/* Call these after a new snapshot, after a key, and when the timeline opens. */
+/* Update the visit after a new snapshot, after a key, and when the timeline opens, respectively. */
 void visit_update(struct visit *v, struct reader *r, const struct snapshot *s);
 void visit_touch(struct visit *v, int64_t now_ms);
 void visit_list(struct visit *v, int64_t now_ms);

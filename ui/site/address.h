@@ -15,7 +15,7 @@ enum address_type {
 	ADDRESS_HOME,
 	ADDRESS_HOST,
 	ADDRESS_PROPOSAL,
-	ADDRESS_FINDING, /* this and the following are about a finding */
+	ADDRESS_FINDING, /* this and all later address types refer to a finding */
 	ADDRESS_DIFF,
 	ADDRESS_GRAPH,
 	ADDRESS_RAW,
@@ -23,7 +23,9 @@ enum address_type {
 	ADDRESS_TYPE_COUNT
 };
 
-/* `about` must have the names that the type needs; a SITE/ before them is left out. Caller frees.
+/*
+ * Format a page's address, without any SITE/ prefix. `about` must have the names that the address
+ * type needs. Caller frees.
  */
 char *address_format(enum address_type type, const struct subject *about);
 /* Parse an address; ERR_INPUT if it is invalid. The caller always finishes *about. */

@@ -9,7 +9,7 @@
 #include "ui/change/change.h"
 #include "ui/page/page.h"
 
-#define STAY ADDRESS_TYPE_COUNT /* the action works in the mirror, without a site */
+#define STAY ADDRESS_TYPE_COUNT /* the action needs no login to a site */
 
 /* The keys that lead from a finding to its other pages. None of them changes anything. */
 static const struct {

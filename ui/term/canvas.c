@@ -21,8 +21,8 @@ static const char plain_forms[] = "─-━=│|┃|┏+┓+┗+┛+╭+╮+╯+�
 struct glyph_step {
 	size_t used;
 	int32_t cp;
-	int width;	/* cells of cp, or of the spelling */
-	char spelt[16]; /* "<U+202E>"; "" if it is drawn as itself */
+	int width;	/* screen columns of the character, or of its escaped form */
+	char spelt[16]; /* escaped form, such as "<U+202E>"; "" if the character is safe */
 };
 
 static char plain_form(int32_t cp)
@@ -57,7 +57,8 @@ static void step_at(struct glyph_step *st, const char *s, size_t n, bool ascii)
 			st->spelt, sizeof st->spelt, "<0x%02X>", (unsigned)(unsigned char)*s);
 		return;
 	}
-	st->width = st->cp >= 0x2500 && st->cp < 0x2580 ? 1 : safe_width(st->cp); /* box drawing */
+	/* Box-drawing characters always take one column. */
+	st->width = st->cp >= 0x2500 && st->cp < 0x2580 ? 1 : safe_width(st->cp);
 	if (st->width)
 		st->used += emoji_selector(st->cp, s + st->used, n - st->used);
 	if (ascii && st->cp == RETURN_SIGN) {
@@ -312,7 +313,7 @@ static bool same(const struct cell *a, const struct cell *b)
 	return memcmp(a, b, sizeof *a) == 0;
 }
 
-/* Runs this close together are sent as one, because moving the cursor costs more bytes. */
+/* Changed cells this close together are sent as one run: moving the cursor costs more bytes. */
 #define GAP 3
 
 void canvas_diff(const struct canvas *old, const struct canvas *now, canvas_run_fn *fn, void *arg)

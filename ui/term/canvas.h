@@ -14,10 +14,10 @@
 struct buf;
 
 struct cell {
-	int32_t cp;	    /* 0: the right half of a wide character */
-	uint8_t role;	    /* enum role_id */
-	uint8_t background; /* role that gives the background; AS_TEXT: its own role */
-	uint8_t wide;	    /* 1: it takes two cells */
+	int32_t cp;	    /* code point; 0 for the right half of a wide character */
+	uint8_t role;	    /* the cell's text style, an enum role_id */
+	uint8_t background; /* the style that sets the background; AS_TEXT: the same as `role` */
+	uint8_t wide;	    /* 1 if the character takes two cells */
 	uint8_t spare;	    /* always 0, because cells are compared with memcmp */
 };
 

@@ -7,7 +7,7 @@
 #include "ui/term/term.h"
 
 struct memory {
-	struct terminal term; /* must be first */
+	struct terminal term; /* must be the first member, because pointers to it are cast */
 	int w, h;
 };
 

@@ -22,10 +22,10 @@
 #include "ui/term/term.h"
 
 struct real {
-	struct terminal term; /* must be first */
+	struct terminal term; /* must be the first member, because pointers to it are cast */
 	SCREEN *screen;
 	struct theme theme;
-	int colours;			/* 0: none; 8, 16, 256; 1<<24: direct */
+	int colours;			/* number of colours: 0, 8, 16, 256 or 1<<24 */
 	int fg[AS_COUNT], bg[AS_COUNT]; /* the theme's colours in this terminal's numbering */
 	bool has_paste;			/* bracketed paste works */
 	bool mouse_on;
@@ -143,9 +143,10 @@ static void cell_style(const struct real *r, const struct cell *c, struct cell_s
 		if (r->fg[c->background] >= 0 || (ground->attrs & ATTR_REVERSE))
 			fg = r->fg[c->background];
 	}
-	/* ncurses resets everything twice between pair 0 and a colour, but after a change of
-	 * attributes it repeats any other pair. So plain text gets a pair if the dim text beside it
-	 * has a colour. */
+	/*
+	 * To send fewer bytes, avoid colour pair 0 for plain text if dim text has a colour: ncurses
+	 * resets all attributes twice when it switches between pair 0 and another pair.
+	 */
 	out->pair = r->colours && (fg >= 0 || out->bg >= 0 || (c->cp != ' ' && r->fg[AS_DIM] >= 0))
 			    ? alloc_pair(fg, out->bg)
 			    : 0;
@@ -181,7 +182,8 @@ static void draw_run(struct terminal *t, int x, int y, const struct cell *cells,
 			continue;
 		/* The C library may know another version of Unicode than base/safe.c. */
 		if (cells[i].cp >= 0x80 && wcwidth((wchar_t)cells[i].cp) != 1 + cells[i].wide)
-			text[0] = cells[i].wide ? 0xff1f : L'?'; /* same width as the original */
+			/* Substitute a question mark of the same width. */
+			text[0] = cells[i].wide ? 0xff1f : L'?';
 		if (!own.pair || cells[i].role != cells[i - 1].role ||
 			cells[i].background != cells[i - 1].background || !cells[i - 1].cp)
 			cell_style(r, &cells[i], &own);
@@ -360,7 +362,7 @@ int term_ncurses_new(struct terminal **out, struct err *e)
 			e, ERR_INPUT, "there is no terminfo entry for TERM=%s", name ? name : "");
 	cup = tigetstr("cup");
 	can_move = cup && cup != (char *)-1;
-	del_curterm(cur_term); /* newterm reads the entry again */
+	del_curterm(cur_term); /* free the terminfo entry; newterm loads it again */
 	if (!can_move)
 		return err_set(e, ERR_INPUT,
 			"a terminal with TERM=%s cannot show the cockpit; use `opsdeck status` "

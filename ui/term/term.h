@@ -20,7 +20,7 @@ struct term_ops {
 	void (*size)(struct terminal *t, int *w, int *h);
 	void (*theme)(struct terminal *t, const struct theme *theme);
 	void (*run)(struct terminal *t, int x, int y, const struct cell *cells, int n);
-	/* Show what was drawn, and the cursor at (x, y); x < 0 hides it on row y, if any. */
+	/* Update the terminal, and put the cursor at (x, y). A negative x hides the cursor. */
 	void (*flush)(struct terminal *t, int x, int y);
 	/* Redraw everything on the next flush. */
 	void (*redraw)(struct terminal *t);
@@ -41,7 +41,7 @@ struct terminal {
 	int fd;			    /* input descriptor; -1 for a dummy terminal */
 	bool ascii;		    /* can show only ASCII */
 	enum background background; /* light or dark, once the terminal has reported it */
-	bool mouse;		    /* set it to get clicks and the wheel from the next flush on */
+	bool mouse;		    /* enables mouse reports, starting with the next flush */
 };
 
 /* Use the terminal on stdin and stdout. ERR_INPUT if there is none, or it cannot place the cursor.

@@ -17,11 +17,11 @@ enum {
 	ATTR_REVERSE = 1 << 3,
 };
 
-#define COLOUR_DEFAULT (-1) /* the terminal's default */
+#define COLOUR_DEFAULT (-1) /* the terminal's default colour */
 
 struct colour {
 	int32_t rgb; /* 0xRRGGBB, or COLOUR_DEFAULT */
-	int ansi;    /* 0-15, or COLOUR_DEFAULT: used without rgb, and with at most 16 colours */
+	int ansi;    /* fallback palette index (0-15) if `rgb` is unusable; or COLOUR_DEFAULT */
 };
 
 struct style {

@@ -57,7 +57,7 @@ static struct hunk hunk_at(struct diff_row *lines, size_t n)
 	return h;
 }
 
-/* Give each line of the shorter side the most similar line of the other, keeping their order. */
+/* Pair each removed line of a hunk with the most similar added line, or vice versa, in order. */
 static void pair_up(const struct hunk *h)
 {
 	bool grows = h->added > h->removed;
@@ -117,10 +117,11 @@ static void add_run(struct text *t, enum role_id role, const char *s, size_t n, 
 		text_add(t, role, run);
 }
 
-/* Add the line itself: tabs reach to the next multiple of 8 columns, visible spaces are dots. */
+/* Add a diff line's text, with tabs expanded to 8 columns and significant spaces shown as dots. */
 static void add_content(struct text *t, const struct diff_row *l, const struct difftext *how)
 {
-	size_t trimmed = how->spaces ? 0 : trimmed_length(l->s); /* first visible space */
+	/* Spaces from this offset on are drawn as dots. */
+	size_t trimmed = how->spaces ? 0 : trimmed_length(l->s);
 	CLEANUP_FREE bool *changed = l->partner ? diffwords_mark(l->s, l->partner) : NULL;
 	int start = t->column;
 

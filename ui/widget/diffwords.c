@@ -17,7 +17,7 @@ static bool in_word(char c)
 	return (unsigned char)c >= 0x80 || c == '_' || isalnum((unsigned char)c);
 }
 
-/* A review has these signs in place of white space. */
+/* True if `s` begins with a symbol that reviews show in place of a space or tab. */
 static bool is_space_sign(const char *s)
 {
 	return str_starts(s, "·") || str_starts(s, "→");
@@ -71,7 +71,7 @@ static struct words split_words(const char *s, size_t from, size_t to)
 	return w;
 }
 
-/* The length of two words if they are the same, otherwise 0. */
+/* Return the length of word i of `a` if it equals word k of `b`, and otherwise 0. */
 static size_t match_length(const struct words *a, size_t i, const struct words *b, size_t k)
 {
 	size_t n = a->at[i + 1] - a->at[i];
@@ -83,7 +83,7 @@ static size_t match_length(const struct words *a, size_t i, const struct words *
 static size_t mark_changed(bool *changed, const struct words *a, const struct words *b)
 {
 	size_t rest[WORDS_MAX + 1][WORDS_MAX + 1] = {{0}};
-	bool is_first = strcmp(a->s, b->s) < 0; /* both directions must break ties alike */
+	bool is_first = strcmp(a->s, b->s) < 0; /* breaks ties alike if the lines are swapped */
 
 	for (size_t i = a->n; i-- > 0;)
 		for (size_t k = b->n; k-- > 0;) {

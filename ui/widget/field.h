@@ -18,7 +18,7 @@ struct field {
 	size_t top; /* first row shown */
 };
 
-#define FIELD_MAX 8192 /* bytes; further input is ignored */
+#define FIELD_MAX 8192 /* maximum bytes in a text field; further input is ignored */
 
 void field_finish(struct field *f);
 void field_set(struct field *f, const char *text);

@@ -18,7 +18,7 @@ struct filter_memo {
 };
 
 struct filter {
-	char *text; /* as typed; NULL: show everything */
+	char *text; /* the filter as typed; NULL shows everything */
 	bool invert, fuzzy, compiled;
 	char *letters;	     /* the pattern of a fuzzy filter */
 	const char *tag;     /* the tag after "-t"; points into `text`, or is NULL */
@@ -29,7 +29,7 @@ struct filter {
 };
 
 void filter_finish(struct filter *f);
-/* "" shows everything. On an error the old filter stays in place. */
+/* Set the filter; "" shows everything. On an error, the old filter stays in place. */
 int filter_set(struct filter *f, const char *text, struct err *e) WARN_UNUSED;
 /* True if the pattern occurs in the text, regardless of "!". */
 bool filter_occurs(const struct filter *f, const char *text);

@@ -22,7 +22,7 @@ struct grid {
 	unsigned char *dots;	 /* for each cell, the bits of its braille pattern */
 };
 
-/* The lowest and highest value from one time to before another. False if none is known. */
+/* Find a series' lowest and highest value in the time range [from, to). False without data. */
 static bool range_of(const struct series *s, double from, double to, double *low, double *high)
 {
 	*low = *high = NAN;
@@ -67,8 +67,10 @@ static void set_scale(struct grid *g, const struct plot *p)
 		g->high = g->low + 1;
 }
 
-/* The row of dots, counted from the top. The scale goes from the middle of the first row of cells
- * to that of the last, where its labels are. */
+/*
+ * Map a value to a row of braille dots, counted from the top. The scale runs from the middle of the
+ * first text row to the middle of the last, to line up with the axis labels.
+ */
 static int dot_row(const struct grid *g, double value)
 {
 	double share = fmin(fmax((g->high - value) / (g->high - g->low), 0), 1);

@@ -19,7 +19,7 @@ struct plot {
 	const struct plot_mark *levels, *events;
 	size_t level_count, event_count;
 	int cursor; /* column of the cursor, counted leftwards from now (1); 0: none */
-	/* Set by plot_draw: */
+	/* The members below are set by plot_draw. */
 	int past_columns;
 	int64_t cursor_s;
 };

@@ -135,7 +135,7 @@ static bool add_folded(
 	return folds;
 }
 
-/* The rows up to the first added or removed line, and one more. */
+/* Count the rows needed to show the first added or removed line and the row after it. */
 static size_t rows_to_change(const struct text *t)
 {
 	for (size_t i = 0; i < t->line_count; i++)

@@ -341,7 +341,7 @@ size_t text_search(struct text *t, const struct filter *f, int step, size_t *nth
 	return last.nth;
 }
 
-/* `row` is one line of the screen, and `s` begins at its column x. */
+/* Highlight the search matches in `s`, which was drawn in `row` starting at column x. */
 static void mark_words(
 	const struct filter *f, const char *s, struct canvas *c, struct rect row, int x)
 {

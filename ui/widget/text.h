@@ -21,8 +21,8 @@ struct text_line {
 	size_t span_count, span_cap;
 	bool mark;	     /* a change or a heading: `next` stops here */
 	bool end;	     /* the end of a change that must be read completely */
-	bool seen;	     /* has been on the screen */
-	bool wrapped;	     /* continues the line above */
+	bool seen;	     /* the line has been on the screen */
+	bool wrapped;	     /* the line is a wrapped continuation of the one above */
 	size_t indent_spans; /* leading spans that only indent a wrapped line */
 	bool lost_blank;     /* a trailing blank was dropped by wrapping */
 	enum role_id background;
@@ -62,7 +62,7 @@ void text_words(struct text *t, enum role_id role, const char *s);
 void text_column(struct text *t, int column, enum role_id role, const char *s);
 /* End the line, or add an empty one. */
 void text_break(struct text *t);
-/* The last line, to set its flags; a new one if the last is finished. */
+/* Return the line being built, so that its flags can be set; start a new line if needed. */
 struct text_line *text_last(struct text *t);
 
 /* Scroll down by some lines, or up if they are negative; it stops at both ends. */
@@ -88,7 +88,7 @@ size_t text_unwrap(const struct text *t, size_t i, struct buf *out);
 /* Go to the next (step 1) or previous (-1) line that matches, or with 0 to the first from the top
  * of the screen on; the search wraps around. Return how many lines match; *nth counts from 1. */
 size_t text_search(struct text *t, const struct filter *f, int step, size_t *nth);
-/* Mark the matches in a text that was just drawn there. */
+/* Highlight the search matches in a text that was just drawn in the rectangle `at`. */
 void text_draw_matches(
 	const struct text *t, const struct filter *f, struct canvas *c, struct rect at);
 

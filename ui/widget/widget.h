@@ -15,7 +15,7 @@
 
 #define AGO_MAX 16
 #define CLOCK_MAX 24
-#define AGE_NOW_MS 1000 /* younger ages are shown as "now" */
+#define AGE_NOW_MS 1000 /* ages below this are shown as "now" */
 
 struct filter;
 struct text;
@@ -35,7 +35,7 @@ void draw_ago_text(struct draw *d, char out[AGO_MAX], int64_t since_ms);
 void ago_format(char out[AGO_MAX], int64_t age_ms);
 /* The time left until at_ms, as in "in 48s", or "now". */
 void draw_until_text(struct draw *d, char *out, size_t size, int64_t at_ms);
-/* "23:10" in local time, or the day if it is longer ago. */
+/* Format a recent time as "23:10" in local time, and an older one as its day. */
 void draw_time_text(char *out, size_t size, int64_t at_ms, int64_t now_ms);
 /* "Tue 03:10" in local time within six days of now, else "2026-11-24 03:10". */
 void draw_clock_text(char out[CLOCK_MAX], int64_t at_ms, int64_t now_ms);
