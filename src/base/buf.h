@@ -16,10 +16,10 @@
 #include "base/cleanup.h"
 
 struct buf {
-	char *data; /* NULL while nothing was added */
+	char *data; /* the buffer's bytes; NULL until something is added */
 	size_t len;
 	size_t cap;
-	size_t max;    /* 0 = BUF_MAX_DEFAULT */
+	size_t max;    /* size limit in bytes; 0 means BUF_MAX_DEFAULT */
 	bool overflow; /* bytes past max were dropped */
 };
 

@@ -199,7 +199,7 @@ bool time_parse(const char *s, int64_t *ms)
 static const struct unit {
 	char letter;
 	int64_t ms;
-	int64_t until; /* ages below this are shown in the unit */
+	int64_t until; /* use this time unit for ages below this limit */
 } units[] = {
 	{'s', SECOND, MINUTE}, {'m', MINUTE, HOUR}, {'h', HOUR, 2 * DAY}, {'d', DAY, INT64_MAX}};
 

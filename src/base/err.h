@@ -9,15 +9,15 @@
 
 enum err_code {
 	ERR_NONE,
-	ERR_FAIL,	 /* everything without a code of its own */
+	ERR_FAIL,	 /* any failure without a more specific code */
 	ERR_INPUT,	 /* invalid input; the message gives file, line, column or field */
 	ERR_REFUSED,	 /* not permitted */
 	ERR_MISSING,	 /* not found */
 	ERR_CONFLICT,	 /* changed in the meantime: stale parent, outdated proposal, wrong state */
-	ERR_BUSY,	 /* in use; a retry may help */
+	ERR_BUSY,	 /* a resource is in use; a retry may help */
 	ERR_UNREACHABLE, /* no connection, or it broke */
 	ERR_TIMEOUT,
-	ERR_LIMIT, /* too large or too many */
+	ERR_LIMIT, /* a size or count limit was exceeded */
 	ERR_CODE_COUNT
 };
 

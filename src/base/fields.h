@@ -10,12 +10,12 @@
 
 enum field_type {
 	FIELD_BOOL,
-	FIELD_INT,     /* int or int64_t, or another type of such a size */
+	FIELD_INT,     /* an integer member with the size of int or int64_t */
 	FIELD_ENUM,    /* an enum, written as one of `names` */
-	FIELD_STR,     /* char *, on the heap; may be NULL */
-	FIELD_CHARS,   /* char[N] */
-	FIELD_STRS,    /* struct strs */
-	FIELD_STRMAP,  /* struct strmap */
+	FIELD_STR,     /* a char * member that points to the heap, or is NULL */
+	FIELD_CHARS,   /* a string in a fixed-size char array */
+	FIELD_STRS,    /* a list of strings (struct strs) */
+	FIELD_STRMAP,  /* a map of strings (struct strmap) */
 	FIELD_POINTER, /* pointer to a heap struct that `of` describes; may be NULL */
 	FIELD_ARRAY,   /* pointer to an array of structs, then size_t count and capacity */
 };
@@ -31,7 +31,7 @@ struct field_info {
 	size_t of_size;
 };
 
-/* The first members of a row: {FIELD(host, port, INT), .always = true} */
+/* Describe a struct member in a field table: {FIELD(host, port, INT), .always = true} */
 #define FIELD(tag, member, format) FIELD_AS(#member, tag, member, format)
 #define FIELD_AS(name, tag, member, format)                                                        \
 	.key = name, .type = FIELD_##format, .offset = offsetof(struct tag, member),               \

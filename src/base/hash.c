@@ -68,7 +68,7 @@ void hmac_sha1(
 {
 	unsigned len = 0;
 
-	assert(keylen <= SHA1_BYTES); /* sshd(8): the salt is as long as the hash */
+	assert(keylen <= SHA1_BYTES); /* a known_hosts salt is as long as a SHA-1 hash */
 	if (!HMAC(EVP_sha1(), keylen ? key : "", (int)keylen, n ? p : (const void *)"", n, out,
 		    &len) ||
 		len != SHA1_BYTES)

@@ -14,9 +14,9 @@ void *xmalloc(size_t size);
 void *xcalloc(size_t n, size_t size);
 void *xrealloc(void *p, size_t size);
 void *xreallocarray(void *p, size_t n, size_t size);
-char *xstrdup(const char *s); /* returns NULL for NULL */
+char *xstrdup(const char *s); /* returns NULL if the argument is NULL */
 char *xstrndup(const char *s, size_t n);
-void *xmemdup(const void *p, size_t n); /* adds a NUL */
+void *xmemdup(const void *p, size_t n); /* the copy is NUL-terminated */
 char *xasprintf(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 char *xvasprintf(const char *fmt, va_list ap) __attribute__((format(printf, 1, 0)));
 

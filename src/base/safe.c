@@ -20,10 +20,10 @@ static const struct {
 	{0x4dc0, 0x4dff},   /* hexagrams: one cell or two */
 	{0xd7b0, 0xd7ff},   /* more Hangul vowels and finals */
 	{0xffa0, 0xffa0},   /* half-width Hangul filler */
-	{0xfffc, 0xfffc},   /* object replacement */
-	{0x1d159, 0x1d159}, /* null notehead */
+	{0xfffc, 0xfffc},   /* Unicode object replacement character */
+	{0x1d159, 0x1d159}, /* an invisible musical symbol (null notehead) */
 	{0x1f1e6, 0x1f1ff}, /* regional indicators: two make one flag */
-	{0x1f3fb, 0x1f3ff}, /* skin tones */
+	{0x1f3fb, 0x1f3ff}, /* emoji skin tone modifiers */
 };
 
 size_t safe_decode(const char *s, size_t n, int32_t *cp)

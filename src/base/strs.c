@@ -48,7 +48,7 @@ void strs_addf(struct strs *s, const char *fmt, ...)
 
 void strs_copy(struct strs *to, const struct strs *from)
 {
-	size_t n = from->n; /* from->n grows in the loop if to == from */
+	size_t n = from->n; /* save the length, in case a list is appended to itself */
 
 	for (size_t i = 0; i < n; i++)
 		strs_add(to, from->v[i]);

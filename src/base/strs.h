@@ -12,7 +12,7 @@
 struct buf;
 
 struct strs {
-	char **v; /* ends with NULL, so it can serve as argv; NULL itself while the list is empty */
+	char **v; /* NULL-terminated array, usable as argv; NULL while the list is empty */
 	size_t n;
 	size_t cap;
 };
@@ -21,15 +21,15 @@ void strs_finish(struct strs *s);
 void strs_add(struct strs *s, const char *text);
 void strs_addn(struct strs *s, const char *text, size_t n);
 void strs_addf(struct strs *s, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
-void strs_take(struct strs *s, char *text); /* takes ownership of text */
+void strs_take(struct strs *s, char *text); /* the list takes ownership of the string */
 void strs_copy(struct strs *to, const struct strs *from);
 /* Like strs_add and strs_copy, but skip strings that are already in the list. */
 void strs_add_once(struct strs *s, const char *text);
 void strs_merge(struct strs *to, const struct strs *from);
 bool strs_has(const struct strs *s, const char *text);
-bool strs_overlap(const struct strs *a, const struct strs *b); /* true if they share an element */
-bool strs_equal(const struct strs *a, const struct strs *b);   /* the order must match too */
-void strs_sort(struct strs *s);				       /* sorts in byte order */
+bool strs_overlap(const struct strs *a, const struct strs *b); /* the lists share an element */
+bool strs_equal(const struct strs *a, const struct strs *b);   /* same strings in the same order */
+void strs_sort(struct strs *s);				       /* sorts the strings in byte order */
 /* True if `text` is not NULL and matches one of the patterns. The flags are for fnmatch(3). */
 bool strs_match(const struct strs *patterns, const char *text, int flags);
 /* Append "NAME=VALUE" if the variable is set in our own environment. */
@@ -47,7 +47,8 @@ struct strmap {
 void strmap_finish(struct strmap *m);
 /* Copy the pair. The value of an existing key is replaced. */
 void strmap_set(struct strmap *m, const char *key, const char *value);
-const char *strmap_get(const struct strmap *m, const char *key); /* borrowed; NULL if absent */
+/* Return the key's value (borrowed), or NULL if the key is absent. */
+const char *strmap_get(const struct strmap *m, const char *key);
 
 /* Append text as one word for a POSIX shell, quoted if it has to be. */
 void shell_quote(struct buf *out, const char *text);
@@ -55,12 +56,12 @@ void shell_quote_argv(struct buf *out, const struct strs *argv);
 /* Append a line that sets a shell variable. This is how an embedded .sh file gets its values. */
 void shell_assign(struct buf *out, const char *name, const char *value);
 
-bool str_eq(const char *a, const char *b);	     /* both may be NULL */
-bool str_in(const char *s, const char *const *list); /* the list ends with NULL */
+bool str_eq(const char *a, const char *b);	     /* either string may be NULL */
+bool str_in(const char *s, const char *const *list); /* the list of words ends with NULL */
 bool str_starts(const char *s, const char *prefix);
 bool str_ends(const char *s, const char *suffix);
-bool str_empty(const char *s); /* true for NULL or "" */
-bool str_blank(const char *s); /* true for NULL or only white space */
+bool str_empty(const char *s); /* true if the string is NULL or empty */
+bool str_blank(const char *s); /* true if the string is NULL or only white space */
 /* Free *s, and replace it by a copy of `text`, which may be NULL. */
 void str_set(char **s, const char *text);
 

@@ -16,8 +16,8 @@
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 
-/* The search for the shortest diff takes quadratic time on hostile input. It is skipped if the
- * parts of both texts from the first change to the last are larger than this together. */
+/* Finding the shortest diff takes quadratic time on hostile input, so it is skipped if the changed
+ * regions of both texts together exceed these limits. */
 #define SEARCH_LINES_MAX 20000
 #define SEARCH_BYTES_MAX ((size_t)2 << 20)
 #define LINES_MAX 200000 /* the most lines that diff_from_doc accepts */
@@ -141,7 +141,7 @@ static void add_replaced(struct differ *df, int removed, int added)
 static int add_hunk(const git_diff_delta *delta, const git_diff_hunk *hunk, void *arg)
 {
 	struct differ *df = arg;
-	/* A hunk that removes nothing starts at the line before it. */
+	/* For a hunk that only adds lines, libgit2 reports the line before the insertion. */
 	int before = df->head + hunk->old_start - (hunk->old_lines > 0);
 
 	(void)delta;
@@ -203,7 +203,7 @@ static void diff_texts(struct differ *df)
 	else
 		add_replaced(df, old_lines, new_lines);
 	add_same(df, INT_MAX);
-	/* Lines are left only if libgit2 failed. */
+	/* If libgit2 failed, show all remaining lines as replaced. */
 	add_replaced(df, INT_MAX, INT_MAX);
 }
 
@@ -235,7 +235,7 @@ void diff_lines(struct diff *d, const char *old_text, size_t old_len, const char
 
 /* ---- trimming, reading, writing ---- */
 
-/* True if the line is within `context` lines of a change. `near` counts down those to keep. */
+/* True if a diff line is within `context` lines of a change. *near counts down those lines. */
 static bool is_near_change(const struct diff_line *l, int context, int *near)
 {
 	if (l->type == DIFF_REMOVED || l->type == DIFF_ADDED)

@@ -25,7 +25,7 @@ enum diff_type {
 
 struct diff_line {
 	enum diff_type type;
-	int old_no, new_no; /* line numbers, 0 = none */
+	int old_no, new_no; /* line numbers in the old and new text; 0 = none */
 	bool gap;	    /* a note that only counts omitted lines */
 	char *text;	    /* raw, without newline: pass it through safe_text before you show it */
 };
@@ -60,8 +60,8 @@ void diff_trim(struct diff *d, int context);
 /* Add the leading slash to the file titles of a diff, except titles like "refs: ports". */
 void diff_make_absolute(struct diff *d);
 
-/* {"added":n,"removed":n,"lines":[{"kind":"added","old":0,"new":3,"text":"..."}]}
- * The caller frees the result of both. diff_from_doc fails with ERR_INPUT and sets *out to NULL. */
+/* Convert a diff to and from {"added":n,"removed":n,"lines":[LINE,...]}. The caller frees either
+ * result. diff_from_doc fails with ERR_INPUT and sets *out to NULL. */
 struct doc *diff_to_doc(const struct diff *d);
 int diff_from_doc(struct diff **out, const struct doc *d, struct err *e) WARN_UNUSED;
 /* Read the diff of a finding. Return NULL if `json` is NULL or invalid. Caller frees. */

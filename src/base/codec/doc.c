@@ -24,7 +24,7 @@ struct pair {
 struct doc {
 	enum doc_type type;
 	int line, col;
-	unsigned shares; /* number of additional owners */
+	unsigned shares; /* reference count, not including the first owner */
 	bool bool_value;
 	int64_t int_value;
 	double real_value;

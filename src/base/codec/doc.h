@@ -25,7 +25,7 @@ struct doc *doc_new_null(void);
 struct doc *doc_new_bool(bool v);
 struct doc *doc_new_int(int64_t v);
 struct doc *doc_new_real(double v);
-struct doc *doc_new_str(const char *s); /* NULL gives a null value */
+struct doc *doc_new_str(const char *s); /* a NULL string becomes a JSON null */
 struct doc *doc_new_strn(const char *s, size_t n);
 struct doc *doc_new_base64(const void *bytes, size_t n); /* a string that encodes the bytes */
 struct doc *doc_new_list(void);
@@ -38,7 +38,7 @@ struct doc *doc_copy(const struct doc *d);
 struct doc *doc_share(const struct doc *d);
 bool doc_equal(const struct doc *a, const struct doc *b); /* ignores the order of keys */
 
-/* These take ownership of v. doc_set replaces the value of an existing key. */
+/* doc_set and doc_push take ownership of v. doc_set replaces the value of an existing key. */
 void doc_set(struct doc *map, const char *key, struct doc *v);
 void doc_push(struct doc *list, struct doc *v);
 void doc_set_str(struct doc *map, const char *key, const char *s);
@@ -47,18 +47,18 @@ void doc_set_bool(struct doc *map, const char *key, bool v);
 void doc_set_strs(struct doc *map, const char *key, const struct strs *s);
 void doc_push_str(struct doc *list, const char *s);
 
-/* All of these accept NULL as a null value and return borrowed pointers. */
+/* The accessors below treat a NULL doc as a JSON null, and return borrowed pointers. */
 enum doc_type doc_type(const struct doc *d);
-bool doc_bool(const struct doc *d);   /* false unless it is a bool that is true */
-int64_t doc_int(const struct doc *d); /* 0 unless it is a number */
+bool doc_bool(const struct doc *d);   /* returns false if the value is not a boolean */
+int64_t doc_int(const struct doc *d); /* returns 0 if the value is not a number */
 double doc_real(const struct doc *d);
-const char *doc_str(const struct doc *d); /* NULL unless it is a string */
+const char *doc_str(const struct doc *d); /* returns NULL if the value is not a string */
 size_t doc_str_len(const struct doc *d);
 size_t doc_len(const struct doc *d); /* 0 unless d is a list or map */
 const struct doc *doc_at(const struct doc *list, size_t i);
 const char *doc_key(const struct doc *map, size_t i);
 const struct doc *doc_value(const struct doc *map, size_t i);
-const struct doc *doc_get(const struct doc *map, const char *key); /* NULL when absent */
+const struct doc *doc_get(const struct doc *map, const char *key); /* NULL if the key is absent */
 
 /* Return `otherwise` if the key is absent or its value has another type. */
 const char *doc_get_str(const struct doc *map, const char *key, const char *otherwise);

@@ -69,7 +69,7 @@ static int read_with(
 
 	*out = NULL;
 	if (!j && json_error_code(&why) == json_error_numeric_overflow) {
-		/* There is an integer beyond int64. */
+		/* An integer overflows int64, so parse again with all numbers as reals. */
 		r.ints_as_reals = true;
 		j = json_loadb(s, n, flags | JSON_DECODE_INT_AS_REAL, &why);
 	}

@@ -20,12 +20,12 @@ struct markdown_reader {
 	} lists[DEPTH_MAX];
 	int depth;
 	int quotes;
-	bool item_open; /* the next paragraph is the first of its item */
+	bool item_open; /* the next paragraph starts a list item */
 	enum markdown_box box;
 	enum markdown_code code; /* language of the code block that starts next */
 	bool in_code, in_head;
 	bool loose;	/* put a blank line before the next block */
-	bool line_open; /* text goes to the last line */
+	bool line_open; /* append further text to the last output line */
 	enum markdown_style styles[DEPTH_MAX];
 	int style_depth;
 };
@@ -324,7 +324,7 @@ static int on_text(MD_TEXTTYPE type, const MD_CHAR *s, MD_SIZE n, void *arg)
 		add_code(r, s, n);
 		return 0;
 	}
-	if (!r->line_open) /* items of a tight list have no paragraphs */
+	if (!r->line_open) /* md4c starts no paragraph in the items of a compact list */
 		open_paragraph(r);
 	if (type == MD_TEXT_BR || type == MD_TEXT_SOFTBR) {
 		add_span(r, current_style(r), type == MD_TEXT_BR ? "\n" : " ", 1);

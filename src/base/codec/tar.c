@@ -33,7 +33,7 @@ static const char *const types[TAR_TYPE_COUNT] = {
 
 /* Values from extended headers, for the entry that follows. */
 struct extra {
-	bool path, link; /* set in struct tar */
+	bool path, link; /* an extended header supplied the path, or the link target */
 	struct extra_number {
 		bool set;
 		int64_t value;
@@ -72,7 +72,7 @@ static bool number(const char *field, size_t n, int64_t *out)
 	size_t i = 0;
 
 	if (f[0] & 0x80) {
-		v = (f[0] & 0x7F) - (f[0] & 0x40 ? 128 : 0); /* two's complement of 7 bits */
+		v = (f[0] & 0x7F) - (f[0] & 0x40 ? 128 : 0); /* sign-extend the low 7 bits */
 		for (i = 1; i < n; i++) {
 			if (v > INT64_MAX >> 9 || v < INT64_MIN >> 9)
 				return false;

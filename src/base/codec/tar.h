@@ -29,12 +29,12 @@ enum tar_type {
 /* All pointers are borrowed until the next tar_next or tar_finish. Paths may be hostile: check them
  * before use. */
 struct tar_entry {
-	const char *path; /* without a trailing slash */
+	const char *path; /* the entry's path, without a trailing slash */
 	enum tar_type type;
-	unsigned mode; /* 07777 */
+	unsigned mode; /* permission bits, at most 07777 */
 	int64_t uid, gid;
 	const char *link; /* target of a symlink or hard link; or NULL */
-	const char *data; /* TAR_FILE: `size` bytes inside the archive */
+	const char *data; /* a regular file's content; points into the archive */
 	size_t size;
 };
 

@@ -379,7 +379,7 @@ static int read_stream(struct yaml_reader *r, struct doc **out)
 {
 	CLEANUP(doc_freep) struct doc *all = doc_new_list();
 
-	if (next_event(r) || next_event(r)) /* STREAM-START, then DOCUMENT-START or STREAM-END */
+	if (next_event(r) || next_event(r)) /* skip to the first YAML document, if any */
 		return -1;
 	while (r->event.type != YAML_STREAM_END_EVENT) {
 		struct doc *one;
@@ -390,8 +390,7 @@ static int read_stream(struct yaml_reader *r, struct doc **out)
 		if (next_event(r) || read_value(r, &one, 0))
 			return -1;
 		doc_push(all, one);
-		if (next_event(r) ||
-			next_event(r)) /* DOCUMENT-END, then DOCUMENT-START or STREAM-END */
+		if (next_event(r) || next_event(r)) /* skip to the next YAML document, if any */
 			return -1;
 	}
 	if (doc_len(all)) {

@@ -16,7 +16,7 @@
 
 struct writer {
 	yaml_emitter_t emitter;
-	bool flow; /* all on one line */
+	bool flow; /* write YAML flow style, all on one line */
 };
 
 /* True if every YAML parser, even for YAML 1.1, reads the unquoted word as this string. */
@@ -35,7 +35,7 @@ static bool needs_no_quotes(const char *s, size_t n)
 	return !str_in(s, words) && yaml_plain_type(s, n) == DOC_STRING;
 }
 
-/* Names and addresses that begin with a digit: 10.0.0.1, 3com. */
+/* True for a name or address that begins with a digit, such as 10.0.0.1 or 3com. */
 static bool is_name(const char *s, size_t n)
 {
 	static const char chars[] =
@@ -79,7 +79,7 @@ static void write_string(struct writer *w, const char *s, size_t n)
 
 		used = safe_decode(s + i, n - i, &cp);
 		if (cp < 0)
-			buf_adds(&text, "\xEF\xBF\xBD"); /* U+FFFD */
+			buf_adds(&text, "\xEF\xBF\xBD"); /* Unicode replacement character */
 		else
 			buf_add(&text, s + i, used);
 	}
@@ -149,7 +149,7 @@ static void write_document(struct buf *out, const struct doc *d, bool flow)
 	abort_unless(yaml_document_start_event_initialize(&event, NULL, NULL, NULL, 1));
 	abort_unless(yaml_emitter_emit(&w.emitter, &event));
 	write_value(&w, d);
-	/* Ending the document ends the line. */
+	/* Do not end the document in one-line output, since libyaml would add a newline. */
 	if (!flow) {
 		abort_unless(yaml_document_end_event_initialize(&event, 1));
 		abort_unless(yaml_emitter_emit(&w.emitter, &event));

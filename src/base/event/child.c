@@ -23,9 +23,9 @@
 
 #define TERM_TO_KILL_MS 2000
 #define KILL_TO_GIVE_UP_MS 1000
-#define KILL_WAIT_MS 2000 /* wait for a killed child, even on a busy machine */
+#define KILL_WAIT_MS 2000 /* how long to wait for a killed child to exit */
 #define READ_CHUNK 16384
-#define STATUS_LOST 255 /* reported if other code has reaped the child */
+#define STATUS_LOST 255 /* exit status to report if other code has reaped the child */
 
 enum { END_IN, END_OUT, END_ERR, END_COUNT }; /* the child's fds 0 to 2 */
 
@@ -36,13 +36,13 @@ struct child {
 	int fd[END_COUNT]; /* our ends of the pipes; -1 once closed */
 	struct loop_io *io[END_COUNT];
 	struct loop_io *exit_io;
-	struct loop_timer *timer; /* deadline, then KILL, then giving up */
+	struct loop_timer *timer; /* fires to send SIGTERM, then SIGKILL, then to give up */
 	struct buf input;
 	size_t input_sent;
 	size_t total, flood_max; /* bytes of stdout and stderr together */
 	struct child_result result;
 	bool tied;
-	bool done; /* fn was called: child_kill from inside it does nothing */
+	bool done; /* the exit callback has started, so child_kill does nothing */
 	child_done_fn *fn;
 	void *arg;
 };
@@ -204,7 +204,7 @@ static void on_exited(void *arg, int fd, short revents)
 	reaped = waitpid(c->pid, &status, WNOHANG);
 	if (!reaped)
 		return;
-	/* Without a status, do not report success. */
+	/* If the child's exit status is unavailable, report a failure. */
 	c->result.exit_status = reaped < 0 ? STATUS_LOST : exit_status_of(status);
 	report_and_free(c);
 }
@@ -323,7 +323,7 @@ static int start_process(pid_t *pid, const char *const *argv, const char *const 
 	return failed ? err_sys(e, failed, "cannot run %s", argv[0]) : 0;
 }
 
-/* posix_spawn cannot ask for a signal at the parent's death. */
+/* Start a child that is signalled when we die. This uses fork, since posix_spawn cannot do it. */
 static int start_tied(
 	pid_t *pid, const struct child_spec *spec, const int ends[END_COUNT], struct err *e)
 {
@@ -485,7 +485,7 @@ int child_pipe(pid_t *pid, int *to, int *from, const char *const *argv, const ch
 
 char *self_path(void)
 {
-	static const char replaced[] = " (deleted)"; /* suffix added by the kernel; see proc(5) */
+	static const char replaced[] = " (deleted)"; /* /proc adds this for an unlinked file */
 	char path[4096];
 	ssize_t n = readlink("/proc/self/exe", path, sizeof path);
 	char *self = xmemdup(path, n > 0 && (size_t)n < sizeof path ? (size_t)n : 0);

@@ -25,7 +25,7 @@ struct child_spec {
 	size_t input_len;
 	size_t out_max, err_max; /* bytes to keep of stdout and stderr; 0 = BUF_MAX_DEFAULT */
 	size_t flood_max;	 /* kill the child when it has written more than this; 0 = never */
-	int64_t deadline_ms;	 /* from now; send TERM, and KILL 2 s later; 0 = no deadline */
+	int64_t deadline_ms;	 /* timeout before SIGTERM (SIGKILL follows in 2 s); 0 = none */
 	bool terminal; /* let the child prompt on our terminal: same process group and stderr */
 	/*
 	 * Tie the child to us: it gets SIGTERM if we die, has no terminal, and its process group is
@@ -36,7 +36,7 @@ struct child_spec {
 
 struct child_result {
 	struct buf out, err;
-	int exit_status; /* 0-255, or 128+signal */
+	int exit_status; /* the child's exit code, or 128 + the signal that killed it */
 	bool timed_out;
 	bool flooded; /* killed because its output exceeded flood_max */
 };

@@ -24,7 +24,7 @@ struct loop_io {
 	int fd;
 	short events;
 	bool dead;  /* deleted; freed when the outermost loop_step ends */
-	bool rests; /* idle: stored in loop.resting[at], not in loop.ios */
+	bool rests; /* the fd is idle, so it is in loop.resting[at] instead of loop.ios */
 	size_t at;
 	loop_io_fn *fn;
 	void *arg;
@@ -35,7 +35,7 @@ struct loop_timer {
 	int64_t due;  /* expiry time on the monotonic clock */
 	uint64_t seq; /* order in which timers were added */
 	size_t at;    /* index in loop.timers */
-	bool fired;   /* no longer in loop.timers, its callback runs */
+	bool fired;   /* the timer has expired, and its callback is running */
 	loop_timer_fn *fn;
 	void *arg;
 };
@@ -59,7 +59,7 @@ struct loop {
 	uint64_t next_seq;
 	struct signal_source *signals;
 	size_t signal_count, signal_cap;
-	int signal_fd;	 /* -1 until loop_signal */
+	int signal_fd;	 /* the signalfd; -1 until a signal handler is registered */
 	unsigned depth;	 /* nested calls of loop_step: a callback may call it */
 	int64_t busy_ms; /* how long the last iteration's callbacks took */
 	bool stopped;
@@ -391,7 +391,7 @@ static nfds_t fill_pollfds(const struct loop *l, struct pollfd *fds, struct loop
 		fds[n++] = (struct pollfd){.fd = l->epoll_fd, .events = POLLIN};
 	}
 	for (size_t i = 0; i < l->io_count; i++) {
-		/* poll reports a hang-up even with no events, again and again. */
+		/* Omit paused fds: poll would keep reporting a hang-up even with no events set. */
 		if (l->ios[i]->dead || !l->ios[i]->events)
 			continue;
 		ios[n] = l->ios[i];

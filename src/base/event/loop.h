@@ -41,7 +41,7 @@ void loop_io_del(struct loop_io *io);
 /* Call fn once, `ms` from now. The timer is freed after the callback. A timer of 0 ms splits long
  * work: after a slow callback, it waits until the other events have been handled. */
 struct loop_timer *loop_timer_add(struct loop *l, int64_t ms, loop_timer_fn *fn, void *arg);
-void loop_timer_del(struct loop_timer *t); /* only before its callback has returned */
+void loop_timer_del(struct loop_timer *t); /* do not call after the timer's callback returned */
 
 /* Call fn from the loop when the signal arrives. Blocks the signal until loop_free. A second call
  * for the same signal replaces the callback. */

@@ -9,11 +9,11 @@
 
 #include "base/err.h"
 
-/* Both sockets are non-blocking and close-on-exec. ERR_UNREACHABLE if no server listens, ERR_BUSY
- * if it takes no connection for 10 s. */
+/* Connect to a Unix socket. The fd is non-blocking and close-on-exec, as with sock_listen.
+ * ERR_UNREACHABLE if no server listens, ERR_BUSY if the server accepts no connection for 10 s. */
 int sock_connect(int *fd, const char *path, struct err *e) WARN_UNUSED;
-/* Replaces an existing socket, so hold a lock that excludes other servers. The caller closes *fd,
- * which a failure leaves alone. */
+/* Listen on a Unix socket. This replaces an existing socket file, so hold a lock that excludes
+ * other servers. The caller closes *fd; on failure it is unchanged. */
 int sock_listen(int *fd, const char *path, mode_t mode, struct err *e) WARN_UNUSED;
 
 /* Connect without waiting. Return the socket, or -1, also if `path` is NULL. */
@@ -28,7 +28,7 @@ struct sock_peer {
 	uid_t uid;
 	gid_t gid;
 	pid_t pid;
-	gid_t *groups; /* all groups; caller frees */
+	gid_t *groups; /* the peer's primary and supplementary groups; caller frees */
 	size_t group_count;
 };
 

@@ -9,8 +9,8 @@
 
 static const struct scan_program {
 	const char *name;
-	const char *options[9]; /* options that take a secret; with a final blank, as next word */
-	char user_end;		/* the value begins with a user's name and this byte */
+	const char *options[9]; /* options that take a secret; "-p " = in the next argument */
+	char user_end;		/* separator between user and secret, as in USER:SECRET */
 	char value_end;		/* the secret ends before this byte */
 	bool wraps;		/* the program runs another command, as sshpass does */
 } programs[] = {
@@ -139,7 +139,7 @@ static bool replace_option(struct scan *t, const struct scan_program *p)
 		return replace_word(
 			t, (*option)[n] ? next_word(t, at) : at, p->user_end, p->value_end);
 	}
-	/* With another option, the next -p belongs to the wrapped command. */
+	/* Stop after any other option of a wrapper like sshpass: a later -p is not its own. */
 	if (p->wraps && t->s[t->at] == '-')
 		t->program = NULL;
 	return false;

@@ -16,7 +16,7 @@
 /* ---- private keys (RFC 7468) ----
  * Anybody can write BEGIN and END into comments, so only the base64 between them is replaced. */
 
-/* Skip what surrounds the lines of a key in comments and strings. */
+/* Skip the blanks, quotes, comment signs and "\n" escapes between the lines of a private key. */
 static size_t skip_key_gap(const struct scan *t, size_t at)
 {
 	for (;;) {
@@ -77,7 +77,7 @@ static bool open_key(struct scan *t)
 	return true;
 }
 
-/* Skip the prefix of the BEGIN line if this line has it too, perhaps with other digits. */
+/* Skip a prefix, such as a log timestamp, that is repeated on each line of a private key. */
 static size_t skip_key_prefix(const struct scan *t)
 {
 	const char *a = t->s + t->key.prefix, *b = t->s + t->at;
@@ -101,7 +101,7 @@ static bool replace_url_password(struct scan *t, size_t host)
 			colon = i;
 		else if (t->s[i] == '@')
 			sign = i;
-	/* A password in base64 may hold a slash. A port would be a number. */
+	/* Allow slashes in a URL's password (base64), unless it looks like a port number. */
 	if (colon && !sign &&
 		scan_skip(t, colon + 1, "0123456789") < scan_run_end(t, colon + 1, "+") &&
 		scan_starts_with(t, scan_run_end(t, colon + 1, "+/="), "@"))
@@ -230,7 +230,7 @@ size_t redact_vendor_token(const char *s, size_t n)
 		if (*s != *forms[i].prefix || !scan_starts_with(&t, 0, forms[i].prefix))
 			continue;
 		end = scan_run_end(&t, 0, "_-.");
-		/* sk-ecdsa-sha2-nistp256-cert-v01@openssh.com is a type of key. */
+		/* Do not mistake the SSH key type "sk-...@openssh.com" for an API token. */
 		return end < forms[i].min || scan_starts_with(&t, end, "@openssh") ? 0 : end;
 	}
 	return 0;

@@ -21,7 +21,7 @@ static bool ends_with(const char *plain, size_t n, const char *suffix, size_t m)
 		s, sizeof(s) - 1                                                                   \
 	}
 
-/* `plain` is in lower case. This runs for every name, so test the last letter first. */
+/* True if a lower-case name ends in a word such as "password". This must be fast. */
 static bool ends_as_secret(const char *plain, size_t n)
 {
 	static const struct {
@@ -194,7 +194,7 @@ bool redact_value_fits(const char *name, size_t name_len, const char *s, size_t 
 		return false;
 	if (is_fingerprint(s, n))
 		return false;
-	/* Common names need a value that looks like a secret. */
+	/* A setting with a common name like "key" is secret only if its value looks secret. */
 	if (name_len == 3 && has_suffix(name, name_len, "key"))
 		return (!json && is_like_password(s, word)) ||
 		       (word >= KEY_VALUE_MIN &&
@@ -207,10 +207,10 @@ bool redact_value_fits(const char *name, size_t name_len, const char *s, size_t 
 		return (memchr(s, ':', word) || memchr(s, '/', word)) && !memmem(s, word, "://", 3);
 	if (name_len == 4 && has_suffix(name, name_len, "auth"))
 		return word >= KEY_VALUE_MIN && (redact_is_random(s, n) || s[n - 1] == '=');
-	/* "passwd:" also occurs in nsswitch.conf(5) and in the output of passwd(1). */
+	/* Do not redact "passwd:" lines of nsswitch.conf(5), or the messages of passwd(1). */
 	if (name_len == 6 && has_suffix(name, name_len, "passwd"))
 		return !is_word(s, word, sources);
-	/* Here a number is no secret, but a limit, corosync's token timeout or a pass number. */
+	/* Do not redact numbers such as "max_token 100", corosync's "token: 3000" or "pass 2". */
 	if ((name_len > 4 && !strncasecmp(name, "max_", 4) &&
 		    has_suffix(name, name_len, "token")) ||
 		(ends_with_part(name, name_len, "token") && !json && n <= 5) ||

@@ -16,8 +16,8 @@
 #include "base/err.h"
 #include "base/codec/redact/redact.h"
 
-/* True if the file is never released: an env file, one of `secret_files` (may be NULL), or a backup
- * copy beside one. A relative path matches below any directory. */
+/* True if the file's content must never be shown: an env file, one of `secret_files` (may be NULL),
+ * or a backup copy of either. A relative path matches below any directory. */
 bool file_is_secret(const struct strs *secret_files, const char *path);
 /* True for valid UTF-8 without NUL bytes. Other files are private. */
 bool file_is_text(const char *s, size_t n);
@@ -44,16 +44,14 @@ const struct redact *redact_in_host_file(
 void file_redact(
 	struct buf *out, const struct redact *r, const char *path, const char *s, size_t n);
 
-/*
- * Find out where the secrets are that the tokens in `text` stand for. For each token, append "AT
- * FROM LENGTH" in bytes, separated by blanks: its offset in `text`, and the secret's place in the
- * file's present content, `old`. Both texts end with a NUL. ERR_INPUT if `old` lacks one of the
- * secrets, or with `check_places` if one would not be recognized in its new place. That result
- * leaks information about the secret, so hide it from clients that can retry freely.
- */
+/* Locate the secret behind each redaction token of a file's new `text`, so that the host can put it
+ * back. For each token, append "AT FROM LENGTH" in bytes, separated by blanks: its offset in
+ * `text`, and the secret's place in the present content, `old`. Both texts end with a NUL.
+ * ERR_INPUT if `old` lacks a secret, or with `check_places` if a secret would not be redacted in
+ * its new place. That result leaks information, so hide it from clients that can retry freely. */
 int file_find_secrets(struct buf *out, const struct redact *r, const char *path, const char *old,
 	const char *text, bool check_places, struct err *e) WARN_UNUSED;
-/* True if the tokens of file_redact stand for parts of single lines, and nothing else differs. */
+/* True if redacting the text can be reversed exactly, and no secret spans several lines. */
 bool file_redacts_exactly(const struct redact *r, const char *path, const char *text);
 /* True if `old` has a token that `text` lacks. `text` may be NULL. */
 bool file_loses_secret(const char *old, const char *text);

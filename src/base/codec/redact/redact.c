@@ -17,7 +17,7 @@
 struct setting {
 	size_t name, name_end, value;
 	char separator; /* '=', ':', '>' in XML, or a blank */
-	bool first;	/* the name begins the line: the value is the rest of the line */
+	bool first;	/* the setting begins the line, so its value is the rest of the line */
 	bool quoted;	/* the name is in quotes, as in JSON: a bare value ends at a comma */
 	bool flow;	/* the setting is inside a YAML flow mapping { } */
 };
@@ -39,7 +39,7 @@ static bool is_last(struct scan *t, size_t at)
 	       scan_starts_with(t, scan_skip(t, at, " \t"), "; ");
 }
 
-/* Replace the lines of a YAML block (`password: |`), except those that could be rules or jobs. */
+/* Redact a YAML block (`password: |`), except lines that could be sudo rules or cron jobs. */
 static void replace_block(struct scan *t, size_t end)
 {
 	bool short_ok = !t->redact->approval;
@@ -92,7 +92,7 @@ static bool command_follows(struct scan *t, const struct setting *p, size_t at)
 	       scan_any(t, scan_skip(t, at, " \t"), programs);
 }
 
-/* True if the name begins a quoted "NAME=value" in a unit, or in a list with one item a line. */
+/* True for a quoted "NAME=value" after systemd's Environment=, or as a list item on its line. */
 static bool is_environment_item(const struct scan *t, size_t name)
 {
 	return (scan_follows(t, name, "\"") || scan_follows(t, name, "'")) &&
@@ -168,7 +168,7 @@ static void replace_value(struct scan *t, const struct setting *p)
 	/* A stray quote, as in a user name in a log, must not hide the rest of the line. */
 	if (in_quotes && !p->first && !p->quoted && to == scan_line_end(t, from))
 		to = scan_value_end(t, REACH_WORD, from);
-	/* A value ends with the JSON string around it: {"prompt": "Password:", "tries": 3}. */
+	/* Do not redact past the end of a JSON string, as in {"prompt": "Password:", "n": 3}. */
 	scan_advance(t, at);
 	if (t->line.in_string &&
 		(strchr("{[\"", t->s[t->line.text]) || scan_skip(t, from, " ,;)") > from) &&
@@ -238,7 +238,7 @@ static bool colon_assigns(struct scan *t, const struct setting *p)
 		return false;
 	if (p->name == t->line.start && is_mount_row(t, scan_run_end(t, p->name_end, ":/._-")))
 		return false;
-	/* In sudoers(5), "luna ALL=(root) PASSWD: /bin/ls" holds a tag. */
+	/* Do not redact the command in a sudoers rule like "luna ALL=(root) PASSWD: /bin/ls". */
 	if (!p->first && scan_starts_with(t, p->name, "PASSWD"))
 		return false;
 	/* Skip the volume "secret:/data", the account "token:x:0:0", and an image's tag. */
@@ -252,7 +252,7 @@ static bool colon_assigns(struct scan *t, const struct setting *p)
 	       is_last(t, word);
 }
 
-/* Mail providers issue passwords as four groups of four letters. */
+/* True for a mail provider's app password: four groups of four letters. */
 static bool is_app_password(const struct scan *t, size_t at)
 {
 	for (int group = 0; group < 4; group++, at += 5)
@@ -303,7 +303,7 @@ static bool blank_assigns(struct scan *t, const struct setting *p)
 		return !scan_starts_with(t, p->value, "-") && option_takes_value(t, p->name);
 	if (scan_starts_with(t, p->name, "PSK \""))
 		return true;
-	/* passwd is also a command and a package. */
+	/* Do not redact after "passwd", which is also a command, or in a sudoers rule. */
 	if (scan_follows(t, p->name_end, "passwd") || scan_in_rule(t))
 		return false;
 	if (p->name == t->line.text)
@@ -344,7 +344,7 @@ static bool find_value(struct scan *t, struct setting *p)
 
 	p->quoted = scan_skip(t, at, "\"'") > at;
 	if (p->quoted && scan_follows(t, p->name, "--") && scan_starts_with(t, at + 1, "]"))
-		return false; /* the last argument of a list */
+		return false; /* an option at the end of a JSON list has no value */
 	at = scan_skip(t, p->quoted ? scan_skip(t, at + 1, "]") : p->name_end, " \t");
 	if (scan_follows(t, p->name, "- name: ") && scan_starts_with(t, at, "\n"))
 		t->value_line = at + 1;

@@ -94,7 +94,7 @@ static bool is_escape(const struct scan *t, size_t at)
 	return t->s[at] == '\\' && at + 1 < t->n && t->s[at + 1] != '\n';
 }
 
-/* True if a value of this type ends at `i`. */
+/* True if the byte at offset `i` ends a value in the given syntax (shell, JSON or YAML). */
 static bool is_end(const struct scan *t, enum reach_type type, size_t i)
 {
 	static const char *const ends[REACHES] = {[REACH_WORD] = "\"'`;&|<>)",

@@ -31,20 +31,20 @@ enum reach_type {
 struct scan_line {
 	size_t start, text; /* offsets of the first byte and the first non-blank byte */
 	size_t path_len;    /* length of a "/PATH" at the start of the line, or 0 */
-	size_t body;	    /* offset after grep's "/PATH:" prefix; otherwise `start` */
+	size_t body;	    /* offset of the line's text after any "/PATH:" prefix from grep */
 	bool job;	    /* the line is a cron job, or the command of a systemd unit */
 	char quote;	    /* the currently open shell quote, or 0 */
 	size_t lexed;	    /* the offset for which `quote` is valid */
 	size_t seen;	    /* the offset for which depth and in_string are valid */
 	size_t depth;	    /* number of open braces */
 	bool in_string;
-	bool rule_known, rule; /* rule: the line looks like a sudoers rule */
+	bool rule_known, rule; /* caches whether the line looks like a sudoers rule */
 };
 
 /* The private key block that the scan is in. */
 struct scan_key {
 	bool open;
-	bool short_ok;		   /* the next line of the key may be short */
+	bool short_ok;		   /* redact the private key's next line even if it is short */
 	size_t prefix, prefix_len; /* the text before BEGIN, such as a log's timestamp */
 };
 
@@ -55,7 +55,7 @@ struct scan {
 	size_t n;
 	size_t at;	   /* next byte to look at */
 	size_t done;	   /* bytes of s that are already in out, copied or replaced */
-	size_t value_line; /* start of the line after "- name: PASSWORD"; or 0 */
+	size_t value_line; /* offset of the YAML line after "- name: PASSWORD"; or 0 */
 	bool replaced;
 	struct reach reaches[REACHES];
 	struct scan_line line;
@@ -93,13 +93,13 @@ size_t scan_quoted_end(struct scan *t, size_t at, char quote, size_t depth);
 void scan_advance(struct scan *t, size_t at);
 bool scan_in_rule(struct scan *t);
 
-/* Copy everything before `from` and write a token for [from, to), wrapped in `quote`. */
+/* Copy the text before `from`, and replace the secret [from, to) by a token inside `quote`. */
 void scan_put_token(struct scan *t, size_t from, size_t to, const char *quote);
 /* Like scan_put_token, but keep any commands in the value visible. False if it is no secret. */
 bool scan_replace(struct scan *t, size_t from, size_t to, const char *quote);
 
 /* Each of these redacts a secret found at t->at, and returns true if t->at has moved. */
-bool scan_form(struct scan *t);	     /* defined in form.c */
+bool scan_form(struct scan *t);
 bool scan_line_form(struct scan *t); /* call at the start of a line */
 bool scan_argument(struct scan *t);  /* call at the start of a word */
 

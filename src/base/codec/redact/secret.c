@@ -176,7 +176,7 @@ static int scan_base64(const struct search *c, const char *s, size_t n)
 		}
 		buf_reset(&run);
 		take_base64(&run, s, n, &i);
-		/* A path or name right before the base64 shifts its start. */
+		/* Try all four alignments: a path or name may be attached before the base64. */
 		for (size_t skip = 0; !rc && skip < 4 && run.len >= BASE64_MIN + skip; skip++)
 			rc = scan_decoded(c, run.data + skip, run.len - skip, line);
 		line += line_of(s + line_at, i - line_at) - 1;
@@ -284,17 +284,15 @@ static int scan_random(const struct search *c, const char *s, size_t n)
 		const char *nl = memchr(s + from, '\n', n - from);
 
 		to = nl ? (size_t)(nl - s) : n;
-		/* A line of a certificate may contain "key" by chance. */
+		/* Ignore base64 lines, as in a certificate: they may contain "key" by chance. */
 		near = has_word(s + from, to - from, secret) &&
 		       !is_base64_line(s + from, to - from);
 		if ((near || near_before) && has_word(s + from, to - from, public))
 			near = near_before = false;
 		if ((near || near_before) && scan_words(c, s, from, to))
 			return -1;
-		/*
-		 * If the line's secret is already redacted, the next line is not suspect, except
-		 * while hiding secrets.
-		 */
+		/* Search the next line for a secret too. When only validating, skip that if this
+		 * line already has a redacted secret. */
 		near_before = near && (c->hidden || !secret_has_placeholder(s + from, to - from));
 		from = to + 1;
 	}

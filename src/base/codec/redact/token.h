@@ -20,16 +20,14 @@ struct strs;
 #define REDACT_TOKEN_LEN (sizeof REDACT_PREFIX + REDACT_HEX)
 
 struct redact {
-	const void *key; /* borrowed; NULL: see redact_keyless */
+	const void *key; /* the HMAC key, borrowed; NULL makes all tokens identical */
 	size_t key_len;
-	/*
-	 * The text is about to be approved: hide single words only, and lines of base64 in a block.
-	 * Otherwise its author could hide commands or rules, as in "password=x; rm -r /srv".
-	 */
+	/* Set for text that an operator will approve: redact only single words and base64 lines.
+	 * Otherwise its author could hide commands, as in "password=x; rm -r /srv". */
 	bool approval;
 	const struct strs *files; /* absolute paths of files that are secret as a whole; or NULL */
 	struct strmap *values;	  /* if not NULL, collects each token with its secret */
-	char place[SHA256_HEX];	  /* the key that redact_within derived; or empty */
+	char place[SHA256_HEX];	  /* HMAC key derived for one file or other context; or empty */
 	bool exact;	  /* add no quotes to keep JSON valid: the text may be written back */
 	bool bare, table; /* set for files named like secrets; see redact_in_file */
 };
