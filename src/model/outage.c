@@ -18,7 +18,7 @@ struct node {
 };
 
 struct nodes {
-	struct node *v; /* sorted by name */
+	struct node *v; /* hosts and devices, sorted by name */
 	size_t n;
 };
 

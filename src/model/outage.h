@@ -11,17 +11,15 @@
 
 #include "model/snapshot.h"
 
-/* The outage of all hosts when none of them answers. No host can have this name. */
+/* The name of the outage in which no host answers. It is not a valid host name. */
 #define OUTAGE_BASTION "(all)"
 
 /* Recompute s->outages and each host's `outage` from the hosts that are down. */
 void outages_find(struct snapshot *s);
 /* True if there are several remote hosts and none of them answers. */
 bool outage_is_total(const struct snapshot *s);
-/*
- * If no remote host answers, replace all outages by OUTAGE_BASTION, whose state is unknown. Hosts
- * that have never answered are not included.
- */
+/* If no remote host answers, the bastion itself may be offline, so replace all outages by one in
+ * the state "unknown". Hosts that have never answered are not included. */
 void outages_merge_total(struct snapshot *s);
 /* The outage of this host or switch, or NULL. */
 const struct finding *outage_named(const struct snapshot *s, const char *name);

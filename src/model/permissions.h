@@ -17,7 +17,7 @@ enum role { ROLE_NONE, ROLE_VIEWER, ROLE_AGENT, ROLE_OPERATOR, ROLE_COUNT };
 
 /* What the server does before it calls a request's handler, in this order. */
 enum request_flag {
-	REQ_AUDITED = 1 << 0,	/* write the request to the audit log; refusals always are */
+	REQ_AUDITED = 1 << 0,	/* audit the request; refused requests are always audited */
 	REQ_SSH_AGENT = 1 << 1, /* ask the SSH agents for keys that were just loaded */
 	REQ_FETCHES = 1 << 2,	/* fetch the ops repo's remote */
 	REQ_COMMITS = 1 << 3,	/* only a hint that the client should offer to sign a commit */
@@ -43,7 +43,7 @@ enum request_flag {
 	X(LOGS, "logs", handle_logs, ROLE_A | ROLE_O, REQ_AUDITED)                                 \
 	X(INSPECT, "inspect", handle_inspect, ROLE_A | ROLE_O, REQ_AUDITED | REQ_FLEET)            \
 	X(ASK, "ask", handle_ask, ROLE_O, REQ_AUDITED)                                             \
-	X(KEYS, "keys", handle_keys, ROLE_O, 0) /* its handler audits the keys that it adds */     \
+	X(KEYS, "keys", handle_keys, ROLE_O, 0) /* handle_keys writes its own audit entries */     \
 	X(TRUST, "trust", handle_trust, ROLE_O, REQ_AUDITED)                                       \
 	X(OPTIONS, "options", handle_options, ROLE_A | ROLE_O, REQ_FLEET)                          \
 	X(PROPOSE, "propose", handle_propose, ROLE_A | ROLE_O, REQ_AUDITED | REQ_FLEET)            \

@@ -170,7 +170,7 @@ void snapshot_sum(struct snapshot *s)
 			h->state == FINDING_UNREACHABLE ? snapshot_reason(s, h) : NULL;
 
 		h->down = f && f->condition == CONDITION_DOWN ? f : NULL;
-		/* Only its findings tell whether a host's "ok" is out of date. */
+		/* Do not count a host as ok until its findings are loaded: they may be stale. */
 		if (!h->checked || h->state != FINDING_OK || snapshot_has_findings(s, h))
 			s->states[h->checked ? h->state : FINDING_UNKNOWN]++;
 		if (!snapshot_is_off(s, h))

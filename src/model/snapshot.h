@@ -23,7 +23,7 @@ struct snap_host {
 	char *name, *address, *transport;
 	struct strs tags, groups;
 	enum finding_state state;	     /* the worst state of the host's findings */
-	bool checked;			     /* false = not swept yet */
+	bool checked;			     /* the host has been checked at least once */
 	int64_t since_ms;		     /* when the host entered this state */
 	int64_t at_ms;			     /* last successful sweep; 0 = never */
 	char *error;			     /* why the host is unreachable; or NULL */
@@ -32,14 +32,14 @@ struct snap_host {
 	const struct finding *down;   /* the host's CONDITION_DOWN finding; or NULL */
 	const struct finding *outage; /* the outage that includes this host; or NULL */
 	/* snapshot_sum_host computes these from the host's findings: */
-	int64_t reason_ms; /* since_ms of the finding that explains the state, else of the host */
+	int64_t reason_ms; /* when the finding behind the host's state (or else that state) began */
 	int64_t oldest_ms; /* time of the oldest sample; 0 = none */
 	size_t suggestions;
 };
 
 struct snap_check {
 	char *name, *title, *runbook;
-	char *view, *steps, *params; /* as in struct check */
+	char *view, *steps, *params; /* copies of the same members of struct check */
 	struct columns columns;
 	enum pane pane;
 	bool has_logs;
@@ -50,13 +50,13 @@ struct snap_proposal {
 	enum proposal_state state;
 	struct strs hosts;
 	int64_t created_ms, expires_ms, moved_ms; /* moved_ms: time of the last state change */
-	char *note;	  /* one line: the problem, or what it waits for; or NULL */
+	char *note;	  /* one line on the proposal's problem or what it waits for; or NULL */
 	char *commit;	  /* id of the git commit; or NULL */
-	bool question;	  /* a question to an operator, not a change; `plan` is then random */
+	bool question;	  /* the entry is a question, not a change; its plan hash is random */
 	bool rolled_back; /* a step is known to have been undone */
 	/* Only in a snapshot: the change has ended after it was applied, and is not in git yet. */
 	bool unrecorded;
-	/* Only in a snapshot; see store/changes/topic.h: */
+	/* The remaining members are set only when a snapshot is loaded (store/changes/topic.h). */
 	char *agent;
 	struct strs findings; /* the related findings, while the proposal waits */
 };
@@ -79,7 +79,7 @@ struct snap_sweep {
 	int hosts_total, hosts_done;
 	int64_t next_ms;       /* start of the next sweep; 0 = none planned */
 	int64_t last_ended_ms; /* end of the last complete sweep; 0 = none */
-	int64_t every_ms;      /* the interval; 0 = not stored */
+	int64_t every_ms;      /* time between sweeps; 0 if not stored */
 };
 
 /* A bastion whose hosts are in a mirror (store/sites/mirror.h). */
@@ -95,7 +95,7 @@ struct snapshot {
 	int64_t seq;	   /* sequence number of the last change */
 	int64_t fleet_seq; /* sequence number of the last change to hosts or checks */
 	char *estate;
-	char *repo, *branch, *accepted; /* path, short name, commit id */
+	char *repo, *branch, *accepted; /* the ops repo's path, branch and accepted commit id */
 	int incoming;			/* changed paths from the accepted commit to the branch */
 	bool incoming_rewritten;	/* the branch does not descend from the accepted commit */
 	int edits;			/* uncommitted files */
@@ -111,25 +111,25 @@ struct snapshot {
 	char *channel_error; /* which channels cannot deliver, and why; or NULL */
 	struct snap_sweep sweep;
 	bool mirror;		 /* a multi-site view: hosts are SITE/HOST, proposals SITE/ID */
-	struct snap_site *sites; /* sorted by name */
+	struct snap_site *sites; /* the bastions of a multi-site view, sorted by name */
 	size_t site_count, site_cap;
 	size_t silences[SILENCE_TYPE_COUNT]; /* number of active silences of each type */
-	struct snap_host *hosts;	     /* in the order of fleet.yml */
+	struct snap_host *hosts;	     /* all hosts, in the order of fleet.yml */
 	size_t host_count, host_cap;
-	struct snap_host **by_name; /* see snapshot_index; may be NULL */
+	struct snap_host **by_name; /* index of the hosts, built by snapshot_index; or NULL */
 	/* The number of hosts, at the end of the array, whose details are not loaded yet. */
 	size_t hosts_pending;
-	size_t states[FINDING_STATE_COUNT]; /* hosts per state; omits ok hosts not yet loaded */
+	size_t states[FINDING_STATE_COUNT]; /* host count per state, without unloaded ok hosts */
 	int64_t oldest_ms;		    /* time of the oldest sample; 0 = none */
-	size_t suggestions;		    /* total over all hosts */
-	struct finding *findings;	    /* sorted by host, then check name */
+	size_t suggestions;		    /* number of suggestions on all hosts */
+	struct finding *findings;	    /* all findings, sorted by host, then check name */
 	size_t finding_count, finding_cap;
 	const struct snap_check **check_of; /* the check of each finding; NULL if unknown */
 	struct finding *outages; /* groups of hosts that are down together; see outage.h */
 	size_t outage_count;
 	struct snap_check *checks;
 	size_t check_count, check_cap;
-	struct snap_proposal *proposals; /* waiting ones first, newest first */
+	struct snap_proposal *proposals; /* waiting proposals first, each group newest first */
 	size_t proposal_count, proposal_cap;
 	/* The overall state and that of each pane, set by summary_update. */
 	enum finding_state state, pane_states[PANE_COUNT];
@@ -191,7 +191,7 @@ void transitions_free(struct transition *t, size_t n);
 
 struct audit_row {
 	int64_t seq, at_ms;
-	char *who; /* user name */
+	char *who;
 	long uid;
 	char *role, *request, *subject; /* subject: proposal id, host, ... */
 	bool allowed;
@@ -203,13 +203,13 @@ void audit_rows_free(struct audit_row *r, size_t n);
 /* One executed step of a change. */
 struct step_run {
 	int index;
-	char *phase; /* "apply", "verify", "rollback" */
+	char *phase; /* the step's phase: "apply", "verify" or "rollback" */
 	char *host;
-	char *title; /* "put /etc/sudoers.d/luna" */
-	char *state; /* "running", "ok", "failed", "skipped" */
+	char *title; /* what the step does, such as "put /etc/sudoers.d/luna" */
+	char *state; /* the step's state: "running", "ok", "failed" or "skipped" */
 	int exit_status;
 	int64_t started_ms, ended_ms;
-	char *output; /* redacted and safe to show */
+	char *output; /* the step's output, redacted and safe to show */
 	char *held;   /* never stored: the output that only operators may see; or NULL */
 };
 /* The suffix of `output` if the real output is restricted to operators. */

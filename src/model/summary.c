@@ -25,10 +25,11 @@ static void update_finding(struct finding *f, const struct snapshot *s, const st
 {
 	enum finding_state state;
 
-	if (f->every_ms && f->every_ms < s->sweep.every_ms) /* checks run only in sweeps */
+	/* A check cannot run more often than the server sweeps the hosts. */
+	if (f->every_ms && f->every_ms < s->sweep.every_ms)
 		f->every_ms = s->sweep.every_ms;
 	if (no_contact && s->mirror &&
-		h->state != FINDING_UNREACHABLE) /* mark problems stale too */
+		h->state != FINDING_UNREACHABLE) /* a silent site's problems become stale too */
 		f->every_ms = snapshot_site(s, h->name)->every_ms;
 	if (f->condition == CONDITION_NOT_CHECKED && snapshot_is_off(s, h))
 		f->state = FINDING_EXCEPTED;

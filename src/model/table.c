@@ -133,7 +133,7 @@ static bool is_worse(const struct table_part *a, const struct table_part *b)
 struct parts {
 	struct table_part *v;
 	size_t n, cap;
-	size_t last_summary; /* 1 + the index of the last part without an item; 0: none */
+	size_t last_summary; /* index + 1 of the last entry for a whole finding; 0 = none */
 };
 
 static void add_part(struct parts *all, struct table_part p)

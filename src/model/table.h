@@ -18,11 +18,11 @@
 /* A finding, or one of its items, as a part of a row. */
 struct table_part {
 	const struct finding *finding;
-	const struct finding_item *item; /* NULL for the finding itself */
+	const struct finding_item *item; /* the item shown; NULL to show the whole finding */
 	const struct snap_check *check;
 	bool stale;
 	bool more; /* the next part belongs to the same row */
-	/* Only for table.c: */
+	/* The remaining members are private to table.c. */
 	const struct snap_site *site; /* ids are unique only within this site; or NULL */
 	struct value id;
 	size_t index;
@@ -30,15 +30,13 @@ struct table_part {
 
 struct table {
 	const struct snapshot *snap;
-	char *view;		       /* NULL: there is no table */
+	char *view;		       /* the table's name; NULL if there is no table */
 	const struct column **columns; /* the columns of the checks in use, from left to right */
 	size_t column_count;
 	bool by_host;
-	/*
-	 * The first (and worst) part of each row, in fleet order. A row without an item shows a
-	 * problem that the finding's items do not, or with by_host the host's worst finding.
-	 * TABLE_FLEET has no entries here: its rows are the hosts.
-	 */
+	/* The worst finding or item of each table row, in fleet order. A row without an item shows
+	 * a problem of the whole finding, or with by_host the host's worst finding. TABLE_FLEET has
+	 * no entries here: its rows are the hosts. */
 	const struct table_part **rows;
 	size_t row_count;
 	struct table_part *parts;
@@ -53,8 +51,8 @@ void table_build(struct table *t, const struct snapshot *s, const char *view, co
 	int64_t now_ms);
 void table_finish(struct table *t);
 
-/* Find a column's value for a row, or for a host if it is a column about hosts; either may be NULL.
- * Returns where the value is from; its `finding` is NULL if there is none. */
+/* Get a table cell's value from `row`, or from `host` for a per-host column; either may be NULL.
+ * Return the finding and item that supplied the value; `finding` is NULL if none did. */
 struct table_part table_value(struct value *out, const struct table_part *row,
 	const struct snap_host *host, const struct column *c, const struct snapshot *s,
 	int64_t now_ms);

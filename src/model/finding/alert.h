@@ -17,7 +17,7 @@ enum trend {
 	TREND_NONE,
 	TREND_WORSE,
 	TREND_EMERGENCY,
-	TREND_AGAIN, /* still bad after a silence or after flapping */
+	TREND_AGAIN, /* the problem persists after a silence or flapping has ended */
 	TREND_BETTER,
 	TREND_OK,
 	TREND_COUNT
@@ -29,7 +29,7 @@ struct alert {
 	char *host, *check;
 	int64_t began_ms;
 
-	enum finding_state reported; /* FINDING_OK before the alarm and after its resolve */
+	enum finding_state reported; /* the state last notified; FINDING_OK if no alarm is open */
 	bool emergency, flapping;
 	bool silenced;		       /* silenced or excepted since it was last reported */
 	struct strs channels;	       /* the channels that received the alarm */
@@ -40,8 +40,8 @@ struct alert {
 	int64_t items_ms;  /* time of the last alarm about an additional item */
 
 	enum trend trend;
-	int64_t trend_ms;     /* time of the first result with this trend */
-	int64_t confirmed_ms; /* when a second result confirmed the trend */
+	int64_t trend_ms;     /* when a result first showed this change of state */
+	int64_t confirmed_ms; /* when a second result confirmed the change of state */
 
 	/* The remaining members are not saved in the store. */
 	char *note;	  /* why the finding's silence ended; or NULL */
@@ -50,7 +50,7 @@ struct alert {
 	bool over;	  /* the alert has ended and will be deleted */
 };
 
-/* Sorted by host, then by check. */
+/* A list of alerts, sorted by host, then by check. */
 struct alert_list {
 	struct alert *v;
 	size_t n, cap;
@@ -66,8 +66,8 @@ bool trend_parse(const char *s, enum trend *out);
 
 struct expected_change {
 	char *host;
-	char *check;	      /* NULL means all checks */
-	char *cause;	      /* for example "P-12" or "openssh-server 9.2 → 9.3" */
+	char *check;	      /* the affected check; NULL means all checks */
+	char *cause;	      /* why a change is expected: "P-12", "openssh-server 9.2 → 9.3" */
 	char *approver;	      /* who approved the change; or NULL */
 	const char *proposal; /* borrowed proposal id, or NULL; not read back from the store */
 	int64_t from_ms, until_ms;

@@ -21,7 +21,7 @@ struct buf;
 struct cause {
 	enum finding_state state;
 	char mark[33]; /* CAUSE_ITEM, CAUSE_RULE, or a hash of the differences in a file */
-	char name[CAUSE_NAME_MAX]; /* escaped for display */
+	char name[CAUSE_NAME_MAX]; /* the cause's name, escaped for display */
 };
 
 /* Append a cause. A long name is cut and ends with its hash. */

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define ADDRESS_MAX 254 /* the limit in RFC 5321 */
+#define ADDRESS_MAX 254 /* longest mail address (RFC 5321) */
 
 const char *const channel_types[CHANNEL_TYPE_COUNT + 1] = {
 	[CHANNEL_DISCORD] = "discord",

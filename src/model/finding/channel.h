@@ -26,7 +26,7 @@ struct notify_channel {
 	struct strs run; /* argv for CHANNEL_PROGRAM */
 };
 
-extern const char *const channel_types[CHANNEL_TYPE_COUNT + 1]; /* ends with NULL */
+extern const char *const channel_types[CHANNEL_TYPE_COUNT + 1]; /* type names, NULL-terminated */
 
 void notify_channel_finish(struct notify_channel *c);
 /* True for a login or a plain address, which is safe in a mail header and as an argument. */

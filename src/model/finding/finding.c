@@ -145,7 +145,7 @@ size_t finding_suggestions(const struct finding *f)
 bool finding_is_stale(const struct finding *f, int64_t now_ms)
 {
 	if (f->every_ms <= 0 || f->at_ms <= 0)
-		return false; /* never swept: see CONDITION_NOT_CHECKED */
+		return false; /* a check that has never run cannot be stale */
 	return now_ms - f->at_ms > STALE_INTERVALS * f->every_ms;
 }
 

@@ -27,14 +27,14 @@ enum finding_state {
 /* A cause that many hosts can share. The cockpit shows it as one row, with the fix. */
 enum finding_condition {
 	CONDITION_NONE,
-	CONDITION_DOWN, /* unreachable, and not because a key was refused: see model/outage.h */
+	CONDITION_DOWN,		/* the host is unreachable for a reason other than a refused key */
 	CONDITION_NOT_CHECKED,	/* not swept yet */
-	CONDITION_NO_REFERENCE, /* fixed by adopting the live state */
-	CONDITION_SUDO_MISSING, /* fix: opsdeck host enrol HOST */
+	CONDITION_NO_REFERENCE, /* there is no reference to compare with; adopt the live state */
+	CONDITION_SUDO_MISSING, /* sudo rights are missing; `opsdeck host enrol` fixes that */
 	CONDITION_SUDO_OLD,	/* the enrolment is outdated, but the check still works */
-	CONDITION_NO_SUDO,	/* on `reachable`: root checks are skipped (`sudo: none`) */
+	CONDITION_NO_SUDO,	/* the host has `sudo: none`, so root checks are skipped */
 	CONDITION_CHECKING,	/* the old state is shown until a recheck after a change */
-	CONDITION_HOST_KEY,	/* on `reachable`: an operator must review the host key */
+	CONDITION_HOST_KEY,	/* an operator must review the host's SSH key */
 	CONDITION_COUNT
 };
 
@@ -64,21 +64,19 @@ struct finding {
 	struct finding_item *items;
 	size_t item_count, item_cap;
 	char *values;	    /* column values for the whole host; see values.h */
-	char *facts;	    /* JSON, redacted */
-	char *diff;	    /* from diff_to_doc as JSON, redacted; NULL = no drift */
+	char *facts;	    /* the data that the check collected, as redacted JSON */
+	char *diff;	    /* redacted diff from the reference, as JSON; NULL without drift */
 	int added, removed; /* numbers of changed lines in the diff */
 	char *fingerprint;  /* stable id of the problem */
-	/*
-	 * See cause.h. If the finding was loaded without facts and diff, this is set only if there
-	 * is drift, and omits excepted causes.
-	 */
+	/* What makes the finding bad; see cause.h. If the finding was loaded without facts and
+	 * diff, this is set only if there is drift, and omits causes that an exception covers. */
 	char *causes;
 	int64_t at_ms;		      /* when the sample was taken */
 	int64_t since_ms;	      /* when the finding entered this state */
 	int64_t valid_until_ms;	      /* when to re-evaluate even unchanged output; 0 = never */
 	int64_t every_ms;	      /* the check's interval */
-	bool silenced, host_silenced; /* set by the store: see silence.h */
-	/* Set by the store, even if causes and diff are not read: */
+	bool silenced, host_silenced; /* a silence covers this finding, or its host */
+	/* The store sets the next two members even if it does not load causes and diff. */
 	unsigned char rules_fired; /* number of rules that matched, capped at 2 */
 	bool differs;
 	bool expired; /* a good result that is too old to trust; see model/summary.h */

@@ -17,7 +17,7 @@ enum message_type {
 	MESSAGE_EMERGENCY,
 	MESSAGE_REMINDER,
 	MESSAGE_FLAPPING,
-	MESSAGE_IMPROVED, /* better than reported, but not ok */
+	MESSAGE_IMPROVED, /* a problem has become less severe, but is not over */
 	MESSAGE_RESOLVED,
 	MESSAGE_WAITING, /* a proposal waits for an operator */
 	MESSAGE_BRIEFING,

@@ -18,7 +18,7 @@ struct series {
 	char *name, *unit;
 	double full;		     /* the value that means "full"; 0 = none */
 	int64_t seen_s;		     /* last sweep: the last point is valid until then */
-	struct series_point *points; /* oldest first */
+	struct series_point *points; /* the metric's points, oldest first */
 	size_t point_count, point_cap;
 };
 

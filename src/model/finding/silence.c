@@ -78,7 +78,7 @@ static int highest_rank(const char *causes, const struct cause *like)
 	return rank;
 }
 
-/* A silence survives an unreadable check, and a milder rule that replaces a worse one. */
+/* True if a new cause should not end a silence: a less severe rule, or an "unknown" result. */
 static bool is_milder(const struct cause *c, int worst)
 {
 	return finding_state_rank(c->state) < worst &&

@@ -16,8 +16,8 @@
 struct buf;
 
 enum silence_type {
-	SILENCE_FINDING, /* for a problem as it is now; ends if the problem gets worse */
-	SILENCE_HOSTS,	 /* for whatever happens to the hosts, or to some of their checks */
+	SILENCE_FINDING, /* silences one existing problem; ends if the problem gets worse */
+	SILENCE_HOSTS,	 /* silences all problems of some hosts, or of some of their checks */
 	SILENCE_EXCEPTION,
 	SILENCE_TYPE_COUNT
 };
@@ -27,18 +27,18 @@ enum silence_type {
 #define SILENCE_OK_MS ((int64_t)15 * 60000) /* a silence ends after 15 minutes of ok */
 
 struct silence_row {
-	const char *stored;	     /* in the store's column `type` */
+	const char *stored;	     /* the silence type's name in the database */
 	const char *name, *done;     /* words shown to users: "silence", "silenced" */
 	const char *usual, *longest; /* durations such as "24h"; "" means no end */
 };
 extern const struct silence_row silence_table[SILENCE_TYPE_COUNT];
 
 struct silence {
-	int64_t id; /* assigned by the store */
+	int64_t id; /* the silence's id, assigned by the store */
 	enum silence_type type;
-	char *key;		 /* identifies an entry of the ops repo; else NULL */
+	char *key;		 /* identifies the entry in exceptions.yml; NULL if not from it */
 	struct strs hosts, tags; /* covers these hosts, and all hosts with one of these tags */
-	struct strs checks;	 /* empty means all checks */
+	struct strs checks;	 /* the checks covered; empty means all */
 	struct strs items; /* exceptions only: the covered causes (cause.h); empty means all */
 	enum finding_state state; /* exceptions only: the worst state covered */
 	char *who;		  /* the author; or NULL */

@@ -13,7 +13,7 @@ struct buf;
 
 /* Items with the same "id" value describe the same object and share a table row. */
 #define VALUE_ID "id"
-/* Marks an item that only repeats a rule of its check, or a line of drift. */
+/* Marks an item that only repeats what the finding already reports: a rule or a drifted line. */
 #define VALUE_IN_SUMMARY "in_summary"
 /* Names the host that must be enrolled to fix the item. */
 #define VALUE_ENROL "enrol"
@@ -21,7 +21,7 @@ struct buf;
 /* A number, a text, or both: 0.87 and "/srv". */
 struct value {
 	double number;	  /* NAN if there is no number */
-	const char *text; /* borrowed, and not terminated; may be NULL if len is 0 */
+	const char *text; /* borrowed text without a final NUL; may be NULL if len is 0 */
 	size_t len;
 };
 

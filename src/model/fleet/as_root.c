@@ -255,7 +255,7 @@ bool group_leads_to_root(const char *group)
 
 bool sudo_word_ok(const char *word)
 {
-	/* Globs, comments, quotes, regular expressions, negation. */
+	/* Characters that may have a special meaning in a sudoers rule. */
 	static const char specials[] = "*?[]!\\\"'`$&;|<>(){}#~^";
 
 	if (!*word)
@@ -267,10 +267,8 @@ bool sudo_word_ok(const char *word)
 	return true;
 }
 
-/*
- * A reference is refs/HOST/CHECK, or for a tree refs/HOST/CHECK/PATH and MANIFEST. Restoring it
- * needs only a weak approval, so changing it counts as changing the file on the host.
- */
+/* Changing a file's reference (refs/HOST/CHECK/PATH) is as risky as changing the file on the host,
+ * because restoring a reference needs only a weak approval. */
 const char *as_root_reference(const char *path)
 {
 	const char *check, *file;

@@ -15,7 +15,7 @@ extern const char risk_table[];
 
 struct risk_row {
 	bool found;
-	char risk[16], lockout[128]; /* "-" if not found */
+	char risk[16], lockout[128]; /* columns of risks.txt; "-" if no row matches */
 };
 
 /* Return the first row of this type that matches, like find_risk in the runner. A unit may itself
@@ -48,8 +48,8 @@ const char *as_root_rule(const char *path, const char *args);
 bool decides_logins(const char *path);
 /* True if the name contains the name of a program that controls logins, such as "sshd". */
 bool names_logins(const char *name);
-/* Why policy.yml may not have an auto rule for this file or unit, or NULL. A rule that only
- * as_root_object rejects is loaded but never acts, so that a new row cannot stop the server. */
+/* Return why policy.yml must not automate changes to this file or unit, or NULL. Other risky rules
+ * load but never act, so that a new entry in risks.txt cannot stop the server. */
 const char *never_automatic(const char *object);
 /* True if the program only runs what its arguments say: a shell, an interpreter or a wrapper. */
 bool runs_its_arguments(const char *program);

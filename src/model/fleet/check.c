@@ -147,7 +147,7 @@ static bool needs_root(const struct check *c, const struct host *h)
 	for (size_t i = 0; i < c->command_count; i++) {
 		const struct check_command *cmd = &c->commands[i];
 
-		/* A check can have a second list for what only root can read. It may be unset. */
+		/* Skip a command whose list param is unset, if the host sets an earlier one. */
 		listed |= has_list(cmd, h);
 		if (listed && cmd->each && !has_list(cmd, h))
 			continue;

@@ -36,15 +36,15 @@ enum read_type {
 	READ_TYPE_COUNT
 };
 
-/* The pane of the home page that also lists the check's findings: the one that is named like its
- * view. The store gives PANE_DRIFT to the other checks that have a baseline. */
+/* The home page pane that lists a check's findings, chosen by the check's `view`. Other checks that
+ * compare with a reference are listed in PANE_DRIFT. */
 enum pane { PANE_NONE, PANE_QUORUM, PANE_BACKUPS, PANE_CONTAINERS, PANE_DRIFT, PANE_COUNT };
 
 enum baseline_type { BASELINE_NONE, BASELINE_LINES, BASELINE_TREE };
 
 /* The placeholders in an entry of `logs`. */
 #define CHECK_LOGS_ITEM "{item}"
-#define CHECK_LOGS_STEM "{stem}" /* the item's name up to its last dot */
+#define CHECK_LOGS_STEM "{stem}" /* placeholder for an item's name up to its last dot */
 #define CHECK_LOGS_ADVICE "check.yml must name logs, not commands, as in `logs: journal UNIT`"
 
 struct check_command {
@@ -82,7 +82,7 @@ struct check {
 	struct strs tags, groups; /* the check applies to hosts with one of these tags or groups */
 	bool everywhere;	  /* the check applies to every host */
 	bool on_bastion;	  /* the commands run on the bastion (`from: bastion`) */
-	bool builtin;		  /* "reachable": has no commands, the server judges it */
+	bool builtin;		  /* true for the check "reachable", which runs no commands */
 	int64_t every_ms;	  /* default interval; see check_every_ms */
 	int fail_after, recover_after; /* bad or good results in a row that change the state */
 	struct patience verify;	       /* default times for verifying a change */
@@ -92,7 +92,7 @@ struct check {
 	char *steps; /* steps that can be proposed for an item, as JSON; or NULL */
 	enum pane pane;
 	enum baseline_type baseline;
-	struct strmap follows; /* step pattern -> pattern of reference lines that may change */
+	struct strmap follows; /* maps step patterns to the reference lines they may change */
 	bool watches;	       /* a command reads all watched files */
 	char *watch_only;      /* read only watched files that match this pattern; or NULL */
 	struct check_command *commands;
@@ -111,7 +111,7 @@ struct check {
 };
 
 struct catalogue {
-	struct check *checks; /* sorted by name */
+	struct check *checks; /* all checks, sorted by name */
 	size_t check_count, check_cap;
 	struct step_type *types; /* shipped step types come first */
 	size_t type_count, type_cap;

@@ -12,7 +12,7 @@ enum column_unit {
 	UNIT_TEXT,
 	UNIT_NUMBER,
 	UNIT_BYTES,
-	UNIT_RATIO, /* 1 is 100% */
+	UNIT_RATIO, /* a fraction, shown as a percentage: 1 is 100% */
 	UNIT_SECONDS,
 	UNIT_CELSIUS,
 	UNIT_TIME,     /* epoch seconds in the past, shown as an age */

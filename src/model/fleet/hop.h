@@ -16,7 +16,7 @@ struct hop {
 	char *address;
 	int port;
 	char *user;	/* NULL lets ssh choose the user */
-	char *key_name; /* stands for the address in opsdeck's known_hosts; see host_key_name */
+	char *key_name; /* the machine's name in opsdeck's known_hosts; see host_key_name */
 };
 
 /* Parse [USER@]NAME[:PORT]; an IPv6 address stands in brackets. Without PORT, `port` is 0. No part

@@ -53,14 +53,14 @@ struct interval {
 struct host {
 	char *name;
 	struct strs formerly; /* the host's former names, oldest first */
-	char *address;	      /* "" for TRANSPORT_LOCAL */
+	char *address;	      /* DNS name or IP address; "" for the local machine */
 	int port;
 	enum transport_type transport;
 	enum ssh_client client;
 	struct hop *hops; /* jump hosts, starting with the nearest */
 	size_t hop_count, hop_cap;
-	char *key_name;	    /* NULL without hops; see host_key_name */
-	struct strs tags;   /* `tags`, then `labels`: rules and filters match both */
+	char *key_name;	    /* the host's name in known_hosts; NULL without jump hosts */
+	struct strs tags;   /* the host's tags and then its labels; rules match both */
 	struct strs labels; /* the tags that select no checks */
 	struct strs groups;
 	char *user[IDENTITY_COUNT];
@@ -73,7 +73,7 @@ struct host {
 	struct strs watch; /* patterns of watched paths, from the host, its groups and WATCH_LIST */
 	struct strs secret_files;   /* files whose content is never shown or stored */
 	struct strs without;	    /* checks not to run */
-	struct strs off_by_default; /* checks disabled before its own `with` and `without` apply */
+	struct strs off_by_default; /* checks that fleet.yml's `defaults` disable for this host */
 	struct interval *intervals; /* the last entry for a check wins; see check_every_ms */
 	size_t interval_count, interval_cap;
 	bool not_enrolled; /* imported, but not checked until it is enrolled */
@@ -88,7 +88,7 @@ struct host {
 struct fleet {
 	char *estate;
 	char *runbooks;	    /* a directory of runbooks in addition to RUNBOOK_DIR; or NULL */
-	struct host *hosts; /* in the order of the file */
+	struct host *hosts; /* all hosts, in the order of fleet.yml */
 	size_t host_count, host_cap;
 	struct host **by_name; /* sorted index made by fleet_index; or NULL */
 	struct strs groups;    /* all group names, sorted */
@@ -107,8 +107,8 @@ void fleet_index(struct fleet *f);
  * because private addresses repeat from one network to the next.
  */
 const char *host_key_name(const struct host *h);
-/* Give the hosts with TRANSPORT_LOCAL the logins under which their commands really run: `login`, or
- * with NULL those of the systemd unit. */
+/* Set the logins of local hosts to the accounts that really run their commands: `login`, or if that
+ * is NULL, the accounts used by the systemd service. */
 void fleet_set_local_logins(struct fleet *f, const char *login);
 /* Find a host by name, or return NULL. */
 const struct host *fleet_host(const struct fleet *f, const char *name);

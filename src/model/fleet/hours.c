@@ -13,7 +13,7 @@ static const char *const day_names[] = {"mon", "tue", "wed", "thu", "fri", "sat"
 
 struct span {
 	int first_day, last_day;
-	int from, to; /* minutes of the day; to > DAY_MINUTES: past midnight */
+	int from, to; /* minutes since midnight; `to` may extend into the next day */
 };
 
 int week_minute(int64_t wall_ms)
@@ -156,7 +156,7 @@ int64_t start_on_day(const char *text, int64_t wall_ms, int days)
 	if (!read_start(&span, text) || !localtime_r(&t, &day))
 		return 0;
 	day.tm_mday += days;
-	timegm(&day); /* only to normalize the date */
+	timegm(&day); /* normalize the date; the result is not needed */
 	strftime(date, sizeof date, "%Y-%m-%d", &day);
 	if (!has_day(&span, (day.tm_wday + 6) % 7) ||
 		(strlen(text) == DATED_LEN && !str_starts(text, date)))

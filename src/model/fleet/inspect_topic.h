@@ -13,7 +13,7 @@ struct inspect_topic {
 	bool is_log;	    /* the end of the output matters most */
 };
 
-/* Ends with a topic that has no name. */
+/* All topics that an agent can inspect. An entry without a name ends the array. */
 extern const struct inspect_topic inspect_topics[];
 
 /* Find a topic by name, or return NULL. */

@@ -30,7 +30,7 @@ struct step_type {
 	struct strs destructive; /* the verbs that count as destructive */
 	struct strs as_root;	 /* verbs that can give root, whatever the object */
 	struct strs timer;  /* verbs that the host rolls back by itself unless they are confirmed */
-	struct strs verify; /* checks that must be ok afterwards, if they were before */
+	struct strs verify; /* checks that must stay ok after a step of this type */
 	int64_t timeout_ms; /* default timeout of a step */
 	bool has_undo;
 	char *script; /* the shell code that the runner executes */

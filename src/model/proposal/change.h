@@ -22,7 +22,7 @@ struct waves {
 
 /* The state of hosts and repo that the approver saw. The approval is void if it changes. */
 struct binding {
-	struct target *targets; /* one for each step, without contents */
+	struct target *targets; /* the reviewed state of each step's object, without content */
 	size_t target_count, target_cap;
 	struct strmap programs; /* "HOST:PATH" -> fingerprint of that program */
 	struct strmap blobs;	/* path in the ops repo -> git blob id */
@@ -33,12 +33,12 @@ struct binding {
 /* Who agreed to a commit, or rejected a proposal, and why. */
 struct decision {
 	char *by;    /* a login, or "policy"; NULL while there is no decision */
-	int64_t uid; /* -1 if the policy approved */
+	int64_t uid; /* the approver's uid; -1 if the policy approved */
 	int64_t at_ms;
 	bool rejected;
 	bool waits; /* a second approval is still needed */
 	char *reason;
-	char *reason_by;	    /* author of the reason, if not `by` alone; or NULL */
+	char *reason_by;	    /* who wrote the reason, if not the approver alone; or NULL */
 	struct strs ticked;	    /* the steps of the runbook that were ticked */
 	char *plan, *shown;	    /* hashes of the plan and of the review text */
 	char *typed;		    /* the confirmation text that the operator typed; or NULL */
@@ -72,7 +72,7 @@ struct outcome {
 	size_t step_count, step_cap;
 	struct verify_result *checks;
 	size_t check_count, check_cap;
-	struct strmap events;  /* for each job, how many of its events are in `steps` */
+	struct strmap events;  /* for each job, the number of its events already recorded */
 	struct strmap results; /* "TYPE HOST:OBJECT" -> the "result" line that the step printed */
 	/* "HOST/CHECK" -> diff lines: the drift before the change, and that caused by it. */
 	struct strmap drifted, followed;
@@ -81,7 +81,7 @@ struct outcome {
 	char *failed;		/* why the change stopped */
 	char *rollback;		/* "done", or why the rollback failed */
 	char *interrupted;	/* why it is not known how a job ended */
-	char *resolved;		/* the reason of the operator who closed it */
+	char *resolved;		/* the operator's reason for closing the change by hand */
 	char *rest;		/* id of the new proposal for the waves that did not run */
 	int64_t waves_done;
 	struct strmap hosts; /* host -> its outcome in words; only with several hosts */

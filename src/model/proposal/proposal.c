@@ -146,7 +146,7 @@ struct patience verify_patience(
 	const struct host *h = check ? fleet_host(f, v->host) : NULL;
 	struct patience p = {0};
 
-	if (h && h->transport != TRANSPORT_REPLAY) /* a recording does not change with time */
+	if (h && h->transport != TRANSPORT_REPLAY) /* never wait for a replayed test host */
 		p = check->verify;
 	if (v->given.within_ms >= 0)
 		p.within_ms = v->given.within_ms;

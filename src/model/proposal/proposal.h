@@ -31,16 +31,16 @@ struct step {
 	char *type, *verb;
 	char *object; /* file: an absolute path; reference: a path in the ops repo; command: argv[0]
 		       */
-	struct strmap params; /* in the order that the step type declares */
-	char *host;	      /* NULL for a reference */
+	struct strmap params; /* the step's params, in the order that its type declares */
+	char *host;	      /* the host to change; NULL if the step edits the ops repo */
 	int64_t timeout_ms;
-	char *content; /* file, reference: the new bytes; NULL if it is removed */
+	char *content; /* new content of the file or reference; NULL to remove it */
 	size_t content_len;
-	char *from_reference; /* file: take the content from this path in the ops repo; or NULL */
-	char *edited;	 /* file, reference: id of the content that the edit is based on; or NULL */
-	char *copy_text; /* redacted text of the saved copy that a file step restores; or NULL */
-	bool harmless;	 /* file: the proposer declares that apparent secrets in it are not real */
-	struct strs argv; /* for a command step */
+	char *from_reference; /* ops repo path that supplies the file's content; or NULL */
+	char *edited;	      /* id of the file content that this edit is based on; or NULL */
+	char *copy_text;  /* redacted text of the saved copy that a file step restores; or NULL */
+	bool harmless;	  /* the proposer declares that apparent secrets in the file are not real */
+	struct strs argv; /* program and arguments of a command step */
 	char *undoes;	  /* rollback step: text that identifies the step to undo; or NULL */
 };
 
@@ -60,8 +60,8 @@ const char *step_script(const struct step *s);
 const char *step_copy(const struct step *s);
 /* Format a step as one line: "file write /etc/motd mode=0644". Caller frees. */
 char *step_words(const struct step *s);
-/* Append a file's content, the text that its copy must have, or a command's argv as a line for the
- * shell. False if it has none of them. */
+/* Append a step's data: a file's new content, the expected text of a saved copy to restore, or a
+ * shell-quoted command. Return false if the step has no data. */
 bool step_data(struct buf *out, const struct step *s);
 
 enum verify_type { VERIFY_CHECK, VERIFY_COMMAND };
@@ -70,17 +70,17 @@ struct verify {
 	enum verify_type type;
 	char *host;
 	char *check;	   /* VERIFY_CHECK: this check must be ok, unless `lines` is set */
-	struct strs lines; /* patterns of lines that must change; the reference is updated */
+	struct strs lines; /* patterns of the reference lines that the change must update */
 	char *place;	   /* FILE:LINE:COL of the check's name, for messages; or NULL */
 	struct strs argv;
 	int64_t timeout_ms;
-	struct patience given; /* times from the proposal; -1 where it sets none */
+	struct patience given; /* verification times from the proposal; -1 where unset */
 };
 
 /* Return the entry's waiting times, by default those of its check. `c` may be NULL. */
 struct patience verify_patience(
 	const struct verify *v, const struct fleet *f, const struct catalogue *c);
-/* True for a check, and for a command whose entry gives a time. Other commands run only once. */
+/* True if a verification may be repeated: any check, or a command with `within` or `stays`. */
 bool verify_may_repeat(const struct verify *v);
 
 /* Columns: id, name in the store and in JSON, state shown to users, and the reason shown. */
@@ -113,10 +113,10 @@ enum proposal_state {
 };
 
 struct proposal {
-	char *id; /* "P-12"; NULL until the server assigns one */
+	char *id; /* proposal id such as "P-12"; NULL until assigned */
 	char *title;
 	char *reason;
-	char *what_changed; /* how it differs from a rejected proposal; or NULL */
+	char *what_changed; /* how this proposal differs from a rejected one; or NULL */
 	char *runbook;	    /* name of the runbook followed; or NULL */
 	struct strs hosts;  /* the hosts of all steps and verifications, sorted */
 	struct step *steps;
@@ -125,7 +125,7 @@ struct proposal {
 	size_t verify_count, verify_cap;
 	struct step *rollback; /* extra steps to run after undoing a step that had started */
 	size_t rollback_count, rollback_cap;
-	int64_t expires_in_ms; /* 0 = the policy's default */
+	int64_t expires_in_ms; /* the proposal's lifetime; 0 means the policy's default */
 };
 
 /* Proposer names for the server's automatic and manually approved changes. Not valid logins. */
@@ -143,8 +143,8 @@ struct policy_scope {
 	struct strs hosts, groups, tags;
 	struct strs paths;     /* fnmatch(3) patterns, FNM_PATHNAME */
 	struct strs units;     /* fnmatch(3) patterns of unit names */
-	struct strs proposers; /* login names */
-	struct strs hours;     /* such as "mon-fri 08:00-18:00"; see model/fleet/hours.h */
+	struct strs proposers; /* login names that the rule applies to */
+	struct strs hours;     /* when the rule applies, such as "mon-fri 08:00-18:00" */
 	bool destructive;      /* only destructive steps */
 };
 
@@ -158,8 +158,8 @@ struct policy_rule {
 	char *name;
 	struct policy_scope scope;
 	enum action action;
-	/* `action: auto`, see server/change/auto/auto.h. Its scope has one path or unit, and one
-	 * group or host. It has no effect on how a person approves. */
+	/* The rule approves changes automatically (server/change/auto/auto.h), for one path or unit
+	 * on one host or group. It does not affect manual approvals. */
 	bool automatic;
 	struct budget host, all;
 	int64_t expires_ms;
@@ -178,7 +178,7 @@ struct policy_limit {
 };
 
 struct policy {
-	struct policy_rule *rules; /* the first match decides; without one, ACTION_TYPED */
+	struct policy_rule *rules; /* the first matching rule decides; default: typed approval */
 	size_t rule_count, rule_cap;
 	struct policy_limit *limits;
 	size_t limit_count, limit_cap;
@@ -195,9 +195,8 @@ struct verdict {
 	char *confirm; /* ACTION_TYPED: the text to type, a host's name or "N hosts" */
 	char *outside; /* the steps that a host's boundary does not allow; or NULL */
 	struct strs permit_by_approver, permit_by_server; /* hosts that need a permit */
-	struct strs risks; /* REASON TAB OBJECT for each step that forces typed confirmation */
-	bool is_final; /* ACTION_FORBID: waiting will not help, as it may with a freeze or a limit
-			*/
+	struct strs risks;     /* REASON TAB OBJECT for each step that forces typed confirmation */
+	bool is_final;	       /* the refusal is permanent, unlike that of a freeze or rate limit */
 	bool from_policy_file; /* `rule` names a rule or limit of policy.yml */
 	size_t auto_rule;      /* the number of an automatic rule that matched first; or 0 */
 	/* How the verdict came about: each step, the rules up to the one that decided and why the
@@ -217,7 +216,7 @@ bool proposer_has_login(const char *proposer, const char *login);
 /* Return a pointer to the " (by max)" in a proposer such as "luna (by max)", or NULL. */
 const char *proposer_by(const char *proposer);
 
-/* For users, such as "waiting (outdated)". Prefer proposal_status in model/snapshot.h. */
+/* Return a state's display text, such as "waiting (outdated)". Prefer proposal_status. */
 const char *proposal_state_text(enum proposal_state s);
 const char *proposal_state_name(enum proposal_state s);
 bool proposal_state_parse(const char *s, enum proposal_state *out);
@@ -232,7 +231,7 @@ bool proposal_state_is_final(enum proposal_state s);
 /* True if the proposal has a step on the host, not counting rollback steps. */
 bool proposal_has_step_on(const struct proposal *p, const char *host);
 bool proposal_verifies_with(const struct proposal *p, const char *host, const char *check);
-/* True if a verify entry runs on the host, or on one without steps, such as a load balancer. */
+/* True if the proposal is verified on this host, or on an unchanged one like a load balancer. */
 bool proposal_verifies(const struct proposal *p, const char *host);
 /* True if a command step runs on the host unverified. Other step types verify themselves. */
 bool proposal_is_unchecked(const struct proposal *p, const char *host);

@@ -13,7 +13,7 @@
 
 enum review_type {
 	REVIEW_TITLE,
-	REVIEW_KEY,    /* name, TAB, value */
+	REVIEW_KEY,    /* a labelled line: name, TAB, value */
 	REVIEW_DETAIL, /* like REVIEW_KEY, but not essential for the decision */
 	REVIEW_HEAD,   /* a step's heading: "1. web1: file write /etc/motd" */
 	REVIEW_SAME,   /* an unchanged line of a file */
