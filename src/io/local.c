@@ -21,10 +21,10 @@ struct transport_run {
 	struct local *local;
 	struct transport_run *next, *prev;
 	struct child *child;
-	struct loop_timer *failed; /* reports a failed start from the loop */
+	struct loop_timer *failed; /* timer that reports a failure to start asynchronously */
 	struct err error;
 	char *label;	    /* names the run in the log */
-	int64_t started_ms; /* on the monotonic clock */
+	int64_t started_ms; /* start time on the monotonic clock */
 	transport_done_fn *fn;
 	void *arg;
 };

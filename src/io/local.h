@@ -11,9 +11,9 @@ struct loop;
 
 struct local_config {
 	struct loop *loop;
-	const struct log *log; /* may be NULL */
-	/* The account to run scripts as, through sudo, so that they cannot read our keys. The gate
-	 * chooses its own. Not copied; NULL = our own uid. */
+	const struct log *log; /* where to log commands; may be NULL */
+	/* The account that runs scripts through sudo, so that they cannot read the server's keys.
+	 * Not used for requests to the gate. Borrowed; NULL means our own uid. */
 	const char *account;
 	/* Run nothing and fail each run with this message. Not copied; may be NULL. */
 	const char *refusal;

@@ -83,7 +83,7 @@ int pg_connect(struct pg **out, const struct pg_login *login, struct err *e)
 	*out = NULL;
 	if (load_libpq(&p->pq, e))
 		return -1;
-	setenv("PGCONNECT_TIMEOUT", CONNECT_S, 0); /* only a default */
+	setenv("PGCONNECT_TIMEOUT", CONNECT_S, 0); /* keep a timeout that the user has set */
 	p->conn = p->pq.connectdbParams(keys, values, 1);
 	if (p->pq.status(p->conn) != CONNECTION_OK || p->pq.setnonblocking(p->conn, 1))
 		return connection_error(p, e);
@@ -179,7 +179,8 @@ int pg_each(struct pg *p, const char *sql, const char *const *args, pg_row_fn *f
 		if (!rc)
 			rc = take_result(p, r, fn, arg, e);
 		p->pq.clear(r);
-		if (rc && e->code == ERR_UNREACHABLE) /* after COPY, results would never end */
+		/* Stop reading: in COPY mode, libpq would return results forever. */
+		if (rc && e->code == ERR_UNREACHABLE)
 			return -1;
 	}
 }

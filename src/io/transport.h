@@ -18,12 +18,12 @@ struct log;
 struct transport; /* one type of transport with all its sessions */
 struct transport_run;
 
-/* The exit status of a request for the gate that sudo has refused. If that happens to the read
- * login, SSH waits before its next run, as after a refused key. */
+/* The exit status when sudo refuses to start opsdeck's gate on a host. If that happens to the read
+ * login, further logins are paused, as after a refused key. */
 #define TRANSPORT_REFUSED_STATUS 77
 
 struct transport_spec {
-	const struct host *host; /* borrowed until `done` was called */
+	const struct host *host; /* the host; borrowed until the `done` callback has run */
 	enum identity identity;
 	const char *purpose; /* for the log, such as "checks"; copied; may be NULL */
 	/* Log in again, even if a session is open or the last login was refused. The new session
@@ -36,16 +36,16 @@ struct transport_spec {
 	size_t input_len;
 	size_t out_max, err_max; /* bytes kept of each stream; the run is stopped past twice the
 				  * sum */
-	int64_t deadline_ms;	 /* from now, for the whole run including the connection */
+	int64_t deadline_ms;	 /* timeout for connecting and running the script */
 };
 
 struct transport_result {
 	struct buf out, err;
-	int exit_status;    /* valid if `ended`; 128+n after signal n */
+	int exit_status;    /* exit code, or 128 + signal; valid only if the script ended */
 	bool ended;	    /* the script ran to its end; else `error` says why not */
 	bool started;	    /* the script may have run, at least in part */
 	bool login_refused; /* sshd has just refused the account or its key */
-	struct err error;   /* set unless `ended` */
+	struct err error;   /* why the script did not run to its end */
 	int64_t connect_ms; /* time taken to connect and send the script, or to fail */
 };
 

@@ -26,7 +26,7 @@ int db_copy_start(
 	struct db_copy *c = xcalloc(1, sizeof *c);
 
 	*out = NULL;
-	/* For a new file, an in-memory journal stays empty, while a WAL would hold every page. */
+	/* Copy with an in-memory journal: a WAL would write every page of the new file twice. */
 	if (db_open(&c->to, path, DB_WRITE, what, e) != 0 ||
 		db_script(c->to, "PRAGMA journal_mode=MEMORY; PRAGMA synchronous=OFF", e) != 0) {
 		db_copy_end(c);

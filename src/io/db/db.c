@@ -36,7 +36,7 @@ struct db_rows {
 	char *sql;
 	bool in_use;
 	bool failed; /* a row could not be read */
-	bool cached; /* stays prepared until db_close */
+	bool cached; /* the statement is cached until the database is closed */
 };
 
 int db_fail(struct err *e, const struct db *d, int rc, const char *doing)
@@ -44,7 +44,7 @@ int db_fail(struct err *e, const struct db *d, int rc, const char *doing)
 	char holder[96];
 	int type = rc & 0xff, errnum = d->handle == NULL ? 0 : sqlite3_system_errno(d->handle);
 
-	/* The error may come from the file having been replaced and the old one truncated. */
+	/* If the database file was replaced during a read, report that as the likely cause. */
 	if (d->mode == DB_READ && d->ino != 0 && !db_is_current(d))
 		return err_set(
 			e, ERR_BUSY, "%s was just replaced: read it again: %s", d->what, d->path);
@@ -167,7 +167,8 @@ static int configure_connection(struct db *d, struct err *e)
 	/* The schema in the file may not call functions (sqlite.org/security.html). */
 	sqlite3_db_config(d->handle, SQLITE_DBCONFIG_DEFENSIVE, 1, NULL);
 	sqlite3_db_config(d->handle, SQLITE_DBCONFIG_TRUSTED_SCHEMA, 0, NULL);
-	/* Without this, a statement that could use a partial index is recompiled for each value. */
+	/* Keep query plans stable, or SQLite recompiles queries on partial indexes for each
+	 * value. */
 	sqlite3_db_config(d->handle, SQLITE_DBCONFIG_ENABLE_QPSG, 1, NULL);
 	rc = sqlite3_file_control(d->handle, NULL, SQLITE_FCNTL_PERSIST_WAL, &persist);
 	if (rc != SQLITE_OK)
@@ -221,8 +222,8 @@ void db_close(struct db *d)
 	for (i = 0; i < d->cache_count; i++)
 		db_rows_free(d->cache[i]);
 	free(d->cache);
-	/* Empty the -wal file, which stays: if somebody restores an older database next to it,
-	 * SQLite would replay it. */
+	/* Empty the -wal file, which outlives the connection. Otherwise SQLite would replay it into
+	 * an older database restored from a backup. */
 	if (d->handle != NULL && d->mode == DB_WRITE)
 		sqlite3_wal_checkpoint_v2(d->handle, NULL, SQLITE_CHECKPOINT_TRUNCATE, NULL, NULL);
 	sqlite3_close_v2(d->handle);
@@ -243,7 +244,7 @@ int db_save(struct db *d, const char *path, struct err *e)
 	CLEANUP_FREE char *partial = xasprintf("%s.new", path), *dir = path_dir(path);
 	int fd, rc;
 
-	/* SQLite would create the file with mode 0644, but accepts an empty one. */
+	/* Create the backup file first with mode 0600, since SQLite would make it 0644. */
 	unlink(partial);
 	fd = open(partial, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	if (fd < 0)

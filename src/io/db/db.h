@@ -34,7 +34,7 @@ struct db_arg {
 	size_t n;
 };
 
-struct db_arg db_text(const char *s); /* NULL becomes SQL NULL */
+struct db_arg db_text(const char *s); /* a NULL string is bound as SQL NULL */
 struct db_arg db_int(int64_t i);
 struct db_arg db_real(double r);
 struct db_arg db_blob(const void *p, size_t n);
@@ -69,10 +69,9 @@ int db_script(struct db *d, const char *sql, struct err *e) WARN_UNUSED;
 int64_t db_changes(const struct db *d);
 int64_t db_total_changes(const struct db *d);
 
-/* Run a query: call db_next while it finds a row, then db_end, which frees the query. Only db_end
- * needs to be checked: it returns -1 if either of the others has failed and set `e`. It also does
- * if `d` is NULL, because the database could not be opened; `e` is then left as it is. The same
- * holds for db_one_int and db_one_text. */
+/* Run a query: call db_next while it finds a row, then db_end, which frees the query. Check only
+ * db_end: it returns -1 if db_query or db_next has failed and set `e`. If `d` is NULL (the database
+ * could not be opened), db_end, db_one_int and db_one_text return -1 without changing `e`. */
 struct db_rows *db_query(struct db *d, const char *sql, const struct db_arg *args, size_t n,
 	struct err *e) WARN_UNUSED;
 bool db_next(struct db_rows *q, struct err *e);
@@ -81,9 +80,9 @@ int db_end(struct db_rows *q) WARN_UNUSED;
 /* Columns of the current row, from 0. Text is borrowed until the next db_next or db_end. */
 int64_t db_col_int(struct db_rows *q, int col);
 double db_col_real(struct db_rows *q, int col);
-const char *db_col_text(struct db_rows *q, int col); /* NULL for SQL NULL */
+const char *db_col_text(struct db_rows *q, int col); /* returns NULL if the column is SQL NULL */
 size_t db_col_len(struct db_rows *q, int col);
-char *db_col_dup(struct db_rows *q, int col); /* caller frees; NULL for SQL NULL */
+char *db_col_dup(struct db_rows *q, int col); /* caller frees; NULL if the column is SQL NULL */
 bool db_col_null(struct db_rows *q, int col);
 
 /* Get the first column of the first row. No row or SQL NULL gives `otherwise` (text: NULL). */
@@ -94,8 +93,8 @@ int db_one_text(char **out, struct db *d, const char *sql, const struct db_arg *
 
 /* Begin a transaction. DB_WRITE takes the write lock immediately; DB_READ reads a snapshot. */
 int db_begin(struct db *d, struct err *e) WARN_UNUSED;
-int db_commit(struct db *d, struct err *e) WARN_UNUSED; /* rolls back on failure */
-void db_rollback(struct db *d);				/* does nothing outside a transaction */
+int db_commit(struct db *d, struct err *e) WARN_UNUSED; /* a failed commit is rolled back */
+void db_rollback(struct db *d);				/* safe to call outside a transaction */
 bool db_in_transaction(const struct db *d);
 /* True if a WAL checkpoint is due. With `idle`, run it now instead of in a later commit. */
 bool db_checkpoint_if_due(struct db *d, bool idle);

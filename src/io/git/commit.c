@@ -285,7 +285,7 @@ static int commit_locked(struct commit_build *m, struct worktree *w, git_oid *id
 		return -1;
 	if (w == NULL)
 		return 0;
-	/* The commit exists now, so report what goes wrong instead of failing. */
+	/* The commit already exists, so work tree errors are only reported, and are not fatal. */
 	for (size_t i = 0; i < m->spec->change_count; i++)
 		worktree_update(w, &m->updates[i], skipped);
 	if (worktree_commit(w, &why) != 0)

@@ -91,7 +91,7 @@ static int order_of(const git_tree_entry *a, const git_tree_entry *b)
 {
 	int order = a == NULL ? 1 : b == NULL ? -1 : git_tree_entry_cmp(a, b);
 
-	/* For git, a directory x equals an entry x/y. */
+	/* libgit2 compares a directory "x" as equal to an entry "x/y", so check the names too. */
 	return order == 0 && !str_eq(git_tree_entry_name(a), git_tree_entry_name(b)) ? -1 : order;
 }
 

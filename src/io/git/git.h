@@ -29,12 +29,12 @@ DEFINE_CLEANUP(git_tree_entry, git_tree_entry_free)
 struct repo {
 	git_repository *git;
 	char *path;
-	char *worktree; /* with a trailing slash; NULL if bare */
+	char *worktree; /* work tree path with a trailing slash; NULL in a bare repository */
 };
 
 /* ---- repo.c ---- */
 
-/* Set `e` to the text, ": " and libgit2's last error. Returns -1. */
+/* Set `e` to the formatted message, followed by libgit2's last error. Returns -1. */
 int git_fail(struct err *e, int rc, const char *fmt, ...) __attribute__((format(printf, 3, 4)));
 
 int git_id(git_oid *out, const char *hex, struct err *e) WARN_UNUSED;

@@ -57,9 +57,9 @@ bool repo_is_at(const char *path);
 const char *repo_worktree(const struct repo *r); /* NULL for a bare repository */
 
 struct repo_head {
-	char *branch;	       /* for example "main" */
-	char *ref;	       /* for example "refs/heads/main" */
-	char tip[REPO_ID_HEX]; /* "" if there is no commit yet */
+	char *branch;	       /* short branch name, such as "main" */
+	char *ref;	       /* full branch name, such as "refs/heads/main" */
+	char tip[REPO_ID_HEX]; /* id of the branch's last commit; "" if there is none */
 };
 /* The current branch. ERR_INPUT if HEAD is detached. */
 int repo_head(struct repo *r, struct repo_head *out, struct err *e) WARN_UNUSED;
@@ -114,7 +114,7 @@ void repo_commits_free(struct repo_commit *v, size_t n);
 
 struct repo_delta {
 	char *path;
-	char status; /* 'A', 'M', 'D', 'T' (type changed) */
+	char status; /* the file was Added, Modified or Deleted, or its Type changed: A, M, D, T */
 	unsigned old_mode, new_mode;
 	char *old, *new; /* the contents, NUL-terminated; NULL if the file does not exist */
 	size_t old_len, new_len;
@@ -187,8 +187,8 @@ struct repo_commit_spec {
 	 * `merge` as the second parent, make a merge commit; otherwise fast-forward to `take`.
 	 */
 	const char *take, *merge;
-	/* The commit as repo_unsigned gave it, plus a gpgsig header; NULL: do not sign.
-	 * ERR_CONFLICT if anything else differs. */
+	/* The signed commit: the output of repo_unsigned plus a gpgsig header. Any other difference
+	 * gives ERR_CONFLICT. NULL makes an unsigned commit. */
 	const char *signed_commit;
 	size_t signed_len;
 };

@@ -7,7 +7,7 @@
 #include "base/mem.h"
 #include "io/git/git.h"
 
-/* These names control git itself, so writing them could change more than one file. */
+/* File names that must not be written, because they control git itself. */
 static const char *const reserved[] = {".git", "git~1", ".gitmodules", ".gitattributes"};
 
 static bool is_reserved(const char *name, size_t n)

@@ -216,7 +216,7 @@ static bool entry_is(const git_index_entry *entry, bool exists, const git_oid *i
 	return exists ? entry != NULL && git_oid_equal(&entry->id, id) : entry == NULL;
 }
 
-/* Sparse checkouts leave such files out of the work tree. */
+/* True if a sparse checkout leaves this file out of the work tree. */
 static bool is_sparse(const git_index_entry *entry)
 {
 	return entry != NULL && (entry->flags_extended & GIT_INDEX_ENTRY_SKIP_WORKTREE) != 0;
@@ -356,11 +356,9 @@ static int copy_index(struct worktree *w, struct err *e)
 	return file_write(w->copy_path, b.data, b.len, st.st_mode & 0777, e);
 }
 
-/*
- * Clear the size of entries that are as new as the index, so that git compares the contents of
- * those files. Git does this itself while the index keeps its time; the new index will be younger,
- * and hide that such a file was edited right after it was staged ("racy git").
- */
+/* Avoid the "racy git" problem: rewriting the index makes it newer, which could hide an edit made
+ * just after a file was staged. So clear the recorded size of entries as new as the index, which
+ * makes git compare those files by content. */
 static int clear_racy_sizes(struct worktree *w)
 {
 	int rc = 0;
@@ -511,7 +509,7 @@ void worktree_update(struct worktree *w, const struct path_update *p, struct str
 	const git_index_entry *entry = git_index_get_bypath(w->index, p->path, 0);
 	bool sparse;
 
-	/* The entry is already the new one if an earlier update was interrupted. */
+	/* Keep the user's staged changes. After an interruption, ours may already be staged. */
 	if (!entry_is(entry, p->exists, &p->new) &&
 		(!entry_is(entry, p->existed, &p->old) || is_blocked_in_index(w->index, p->path))) {
 		add_skipped(skipped, p, "has staged changes, not updated");

@@ -63,7 +63,7 @@ static const struct hop *hop_at(const struct dial *d, size_t stop)
 	return &d->route->stops[stop].at;
 }
 
-/* The master through which a stop is reached, or NULL. */
+/* Return the ssh connection to the jump host before this machine on the route, or NULL. */
 static const struct master *master_before(const struct dial *d, size_t stop)
 {
 	return d->jumps[stop + 1] ? d->jumps[stop + 1]->master : NULL;
@@ -88,7 +88,7 @@ static enum step_result master_failed(
 		known_add_remedy(e, hop_at(d, 0)->name);
 	if (stop)
 		err_prefix(e, "jump host %s", hop_at(d, stop)->name);
-	/* jump.c handles a jump host's refusal, so do not block the destination too. */
+	/* If a jump host refused the login, do not pause logins to the destination as well. */
 	d->fault = stop && m->fault == FAULT_REFUSED ? FAULT_OTHER : m->fault;
 	return STEP_FAILED;
 }

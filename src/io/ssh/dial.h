@@ -8,7 +8,7 @@
 #include "io/ssh/mux/master.h"
 
 struct dial_spec {
-	const char *key;  /* as in struct master_spec; borrowed until dial_free */
+	const char *key;  /* path of the key file, or NULL; borrowed until dial_free */
 	bool use_openssh; /* libssh2 cannot handle this host */
 	/* Only a host key is wanted. Stop at the first jump host whose own key is not trusted. */
 	bool key_only;
@@ -19,15 +19,15 @@ struct dial_spec {
 struct dial {
 	struct conn *conn; /* after STEP_DONE, either conn or master is set */
 	struct master *master;
-	enum fault fault; /* set after STEP_FAILED */
+	enum fault fault; /* why connecting failed; set after STEP_FAILED */
 	struct route *route;
-	size_t target; /* index of the stop to connect to: 0 unless key_only */
+	size_t target; /* route index of the machine to connect to; 0 is the destination */
 
-	/* For dial.c only. */
+	/* The remaining members are private to dial.c. */
 	struct ssh *ssh;
 	struct dial_spec spec;
-	struct jump *jumps[HOPS_MAX + 2]; /* the jump connection for each stop of the route */
-	size_t waits_for;		  /* the stop that is being connected */
+	struct jump *jumps[HOPS_MAX + 2]; /* the connection to each jump host on the route */
+	size_t waits_for;		  /* route index of the machine being connected to */
 	struct mux *forward;
 	int forward_fd;
 	struct loop_timer *timer;

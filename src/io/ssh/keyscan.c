@@ -97,7 +97,7 @@ static int handshake(struct keyscan *f, struct err *e)
 	return 0;
 }
 
-/* Return 1 with a key, 0 to wait, or -1. ssh fails even after saving the key: it has no login. */
+/* Continue fetching a host key: 1 = done, 0 = wait, -1 = error. ssh's failed login is expected. */
 static int scan_step(struct keyscan *f, struct err *e)
 {
 	enum step_result r = dial_step(f->dial, e);

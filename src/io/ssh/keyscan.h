@@ -12,10 +12,10 @@ struct ssh;
 struct ssh_host_key {
 	const struct hop *of; /* the machine that has this key; valid during the callback */
 	bool of_jump_host;
-	char type[64];	    /* "ssh-ed25519" */
-	unsigned char *key; /* in wire format; freed after the callback */
+	char type[64];	    /* key type, such as "ssh-ed25519" */
+	unsigned char *key; /* the key in SSH wire format; freed after the callback */
 	size_t n;
-	char fingerprint[64]; /* "SHA256:..." */
+	char fingerprint[64]; /* the key's fingerprint, "SHA256:..." */
 };
 /* `key` is NULL on failure; then `e` says why. */
 typedef void ssh_key_fn(void *arg, const struct ssh_host_key *key, const struct err *e);

@@ -190,7 +190,7 @@ static void on_backoff_over(void *arg)
 	queue_connect(s);
 }
 
-/* If the host drops a connection before we offer a key, it probably has too many. */
+/* Schedule a retry if sshd dropped the connection before the login: it is probably overloaded. */
 static bool retry_later(struct session *s)
 {
 	bool busy = s->conn ? throttle_says_busy(buf_str(&s->conn->greeting))

@@ -19,7 +19,7 @@ struct loop;
 /* Strings are copied. Paths are absolute. */
 struct ssh_config {
 	struct loop *loop;
-	const struct log *log;	 /* may be NULL */
+	const struct log *log;	 /* where to log connections and commands; may be NULL */
 	const char *known_hosts; /* path of the file, which is reread when it changes */
 	const char *user_config; /* an ssh_config(5), which need not exist; or NULL */
 	/* A temporary directory for ssh's control sockets. If NULL, ssh is never run. */

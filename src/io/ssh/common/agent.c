@@ -236,8 +236,8 @@ void agent_keys_finish(struct agent_keys *k)
 	k->count = 0;
 }
 
-/* Read the algorithm from the data of a login: session id, 50, user, service, "publickey", TRUE,
- * algorithm, key (RFC 4252 7). */
+/* Extract the signature algorithm from an SSH public key login request. It follows the session id,
+ * message number, user, service, method and a flag (RFC 4252, 7). */
 static bool read_algorithm(struct bytes *algorithm, const void *data, size_t n)
 {
 	struct bytes r = {data, n}, skip;

@@ -13,7 +13,7 @@ struct agent_call;
 struct loop;
 
 #define AGENT_KEYS_MAX 16
-#define AGENT_MESSAGE_MAX ((size_t)256 << 10) /* bytes; OpenSSH's own limit */
+#define AGENT_MESSAGE_MAX ((size_t)256 << 10) /* message size limit in bytes, as in OpenSSH */
 
 struct agent_keys {
 	struct buf blobs[AGENT_KEYS_MAX]; /* public keys in SSH wire format */

@@ -13,7 +13,7 @@
 enum key_source {
 	KEY_FILE,      /* the private key file `path` */
 	KEY_AGENT_ONE, /* the agent's key `blob` */
-	KEY_AGENT_ALL  /* whatever keys the agent has, then the file `path` unless it is NULL */
+	KEY_AGENT_ALL  /* try all keys of the SSH agent, then the key file `path` if set */
 };
 
 struct key_choice {
@@ -22,8 +22,8 @@ struct key_choice {
 	struct buf blob; /* the public key in SSH wire format */
 };
 
-/* `key` and `agent` as in struct ssh_config. The caller finishes *out. ERR_MISSING if there is no
- * such key, or neither a key nor an agent. */
+/* Choose the login key from a key path and an SSH agent socket; either may be NULL. The caller
+ * finishes *out. ERR_MISSING if the key does not exist, or there is neither key nor agent. */
 int key_choose(
 	struct key_choice *out, const char *key, const char *agent, struct err *e) WARN_UNUSED;
 void key_choice_finish(struct key_choice *k);
@@ -35,8 +35,8 @@ bool key_file_is_rsa(const char *path);
 
 /* Append the user's default key files that exist, best first. */
 void key_list_defaults(struct strs *out);
-/* True for a key that only ssh can log in with: a security key, one with a certificate, or RSA
- * before libssh2 1.11. NULL stands for the default files, of which libssh2 tries only one. */
+/* True if libssh2 cannot use the key: a security key, a key with a certificate, or RSA before
+ * libssh2 1.11. NULL tests the user's default key files, of which libssh2 tries only one. */
 bool key_needs_openssh(const char *key);
 bool key_type_needs_openssh(const char *type);
 

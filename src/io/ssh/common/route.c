@@ -188,7 +188,7 @@ static int take_answer(struct route *r, struct stop *s, const struct answer *a, 
 	return a->jump && s == &r->stops[r->count - 1] ? add_jumps(r, a->jump, e) : 0;
 }
 
-/* `ssh -G` costs several times as much as a login with libssh2. */
+/* True if ssh_config may affect this machine. Otherwise the slow `ssh -G` is skipped. */
 static bool needs_ssh_config(const struct ssh *ssh, const struct hop *at)
 {
 	const struct config_watch *settings = &ssh->openssh.settings;

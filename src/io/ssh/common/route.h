@@ -14,9 +14,9 @@ struct stop {
 };
 
 struct route {
-	struct stop stops[HOPS_MAX + 1]; /* the host first, the nearest jump host last */
+	struct stop stops[HOPS_MAX + 1]; /* the destination, then its jump hosts, nearest last */
 	size_t count;
-	size_t resolved; /* stops for which ssh_config was consulted */
+	size_t resolved; /* number of machines on the route already looked up in ssh_config */
 	enum ssh_client client;
 };
 

@@ -33,7 +33,7 @@ struct ssh {
 	struct throttle *throttles;
 	struct openssh openssh;
 	struct answer *answers;	  /* cached results of `ssh -G` */
-	unsigned answers_version; /* version of the ssh_config files that they came from */
+	unsigned answers_version; /* the ssh_config version that the `ssh -G` cache is for */
 	struct jump *jumps;
 	struct keyscan *fetches;
 	struct transport_run *done; /* finished runs whose callback is still to be called */
@@ -49,16 +49,16 @@ static inline int64_t now_ms(const struct ssh *ssh)
 struct transport_run {
 	struct ssh *ssh;
 	struct session *session;    /* NULL once the run is done */
-	struct transport_run *next; /* in the session's queue, or in ssh->done */
+	struct transport_run *next; /* next run in the session's queue or in the finished list */
 	char *label;		    /* names the run in the log */
 	struct buf command;	    /* the command line of the SSH exec request */
 	struct buf input;	    /* the data for the command's stdin */
 	size_t input_sent;
 	bool eof_sent;
-	bool may_block;			 /* see TRANSPORT_REFUSED_STATUS */
+	bool may_block;			 /* pause logins to the host if sudo refuses this run */
 	uint64_t received, received_max; /* bytes of stdout and stderr together */
 	bool retried;			 /* already retried once because the connection was dead */
-	int64_t queued_ms;		 /* on the monotonic clock */
+	int64_t queued_ms;		 /* when the run was queued (monotonic clock) */
 	struct loop_timer *deadline;
 	struct transport_result result;
 	transport_done_fn *fn;
@@ -67,7 +67,7 @@ struct transport_run {
 
 /* Result of one step of a session: a call that never blocks. */
 enum step_result {
-	STEP_DONE,  /* go on with the next state */
+	STEP_DONE,  /* the step is complete; go on to the next state */
 	STEP_WAIT,  /* the loop calls again when there is data */
 	STEP_FAILED /* the connection cannot be used any more; `e` says why */
 };
@@ -98,7 +98,7 @@ enum session_state {
 	SESSION_CLOSING /* closing the channel */
 };
 
-/* Only a current session takes further runs. The others are freed when they have none left. */
+/* Only a host's current SSH session accepts new commands. Others are freed once they are idle. */
 enum session_use { SESSION_CURRENT, SESSION_ON_TRIAL, SESSION_REPLACED };
 
 struct session {
@@ -116,17 +116,17 @@ struct session {
 	struct conn *conn;     /* set when using libssh2; owned by `dial` */
 	struct login *login;
 	LIBSSH2_CHANNEL *channel;
-	struct transport_run *runs; /* queue; from SENDING to ENDING the first one is running */
-	struct loop_timer *timer;   /* for the backoff or the next keepalive */
+	struct transport_run *runs; /* queue of commands; only the first can be running */
+	struct loop_timer *timer;   /* timer for the next reconnect or keepalive */
 	struct loop_timer *soon;    /* calls advance_session() from the loop */
 	struct slot slot;	    /* limits concurrent logins to the sshd */
-	int refused_channels;	    /* consecutive refusals after a first channel worked */
+	int refused_channels;	    /* SSH channels refused in a row, after one had worked */
 	uint64_t sent_before;	    /* bytes sent before the command */
 	int64_t connected_ms;	    /* monotonic time when connecting began */
 	int64_t used_ms;	    /* monotonic time when the last run ended; 0 = never */
 	int64_t blocked_until_ms;   /* no login before this monotonic time; 0 = not blocked */
 	int64_t block_ms;	    /* length of the current login block */
-	unsigned block_version;	    /* ssh_config version; a change ends the block */
+	unsigned block_version;	    /* logins are unblocked when this ssh_config version changes */
 	struct err last_error;	    /* the reason for the backoff or block */
 };
 

@@ -12,7 +12,7 @@
 #define LOGINS_MAX 4   /* concurrent logins; sshd allows 10 by default */
 #define GROW_EVERY 16  /* raise the limit after this many successful logins */
 #define DROPS_MAX 4    /* give up after this many unexplained drops */
-#define BACKOFF_MS 150 /* doubled with each drop, up to DROPS_MAX */
+#define BACKOFF_MS 150 /* reconnect delay; doubles with each dropped connection */
 
 struct throttle {
 	struct throttle *next;
@@ -88,7 +88,7 @@ int64_t slot_dropped(struct slot *t, bool busy)
 	int64_t ms;
 
 	w->limit = w->taken > 1 ? w->taken - 1 : 1;
-	/* Our own logins caused the drop, so do not count it against the host. */
+	/* Reset the failure count if our own parallel logins may have overloaded sshd. */
 	if (w->taken > 1 || t->admitted != w->admitted)
 		t->drops = 0;
 	t->admitted = w->admitted;

@@ -15,7 +15,7 @@ struct slot {
 	struct throttle *throttle;
 	bool taken;
 	int drops;	   /* consecutive dropped connections */
-	unsigned admitted; /* the throttle's count of logins at the last drop */
+	unsigned admitted; /* successful logins to this sshd when it last dropped us */
 };
 
 /* Attach the slot to this sshd's throttle in the list `all`, creating it if needed. */

@@ -53,7 +53,7 @@ struct known_entry {
 	enum marker marker;
 	const char *source; /* borrowed from known_hosts.sources */
 	int line;
-	struct strs patterns; /* lower case; empty when hashed */
+	struct strs patterns; /* host patterns in lower case; empty if the name is hashed */
 	unsigned char salt[SHA1_BYTES], hash[SHA1_BYTES];
 	bool hashed;
 	struct buf key;

@@ -24,7 +24,7 @@ enum known_verdict {
 /* The known_hosts line that decided a verdict. `name` is borrowed, or NULL if no line did. */
 struct known_source {
 	const char *name;
-	int line; /* counted from 1 */
+	int line; /* line number, counted from 1 */
 };
 
 struct known_hosts *known_hosts_new(void);

@@ -123,7 +123,7 @@ static void on_io(void *arg, int fd, short revents)
 	struct conn *c = arg;
 
 	(void)fd;
-	/* Allow a read, so that libssh2 sees the socket error. */
+	/* Reset the read limit, so that libssh2 reads the socket and notices its error. */
 	if (revents & (POLLERR | POLLNVAL))
 		c->round_left = ROUND_BYTES;
 	c->fn(c->arg);

@@ -24,8 +24,8 @@ struct loop_timer;
 enum conn_state {
 	CONN_RESOLVING,
 	CONN_CONNECTING,
-	CONN_OPEN,  /* libssh2 may be called */
-	CONN_FAILED /* `error` says why */
+	CONN_OPEN,  /* connected, and ready for libssh2 calls */
+	CONN_FAILED /* connecting failed; conn.error has the reason */
 };
 
 /* Called when the state changes, or when libssh2 can go on. */
@@ -38,11 +38,11 @@ struct conn {
 	LIBSSH2_SESSION *ssh;
 	int fd;
 	bool ended;		 /* the host closed the connection, or it broke */
-	bool unsupported;	 /* libssh2 lacks an algorithm or key type; nothing was offered */
-	uint64_t sent, received; /* byte counts */
+	bool unsupported;	 /* libssh2 lacks an algorithm or key type; no login was tried */
+	uint64_t sent, received; /* bytes sent and received on this connection */
 	struct buf greeting;	 /* the first bytes received: banner and KEXINIT, not encrypted */
 
-	/* For conn.c only. */
+	/* The remaining members are private to conn.c. */
 	struct loop *loop;
 	char *address;
 	int port;

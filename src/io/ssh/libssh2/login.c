@@ -35,7 +35,7 @@ struct login {
 	struct key_choice choice;
 	struct agent_keys keys; /* the SSH agent's keys to offer */
 	size_t next_key;
-	struct agent_call *call; /* a request to the agent */
+	struct agent_call *call; /* the pending request to the SSH agent */
 	bool answered;		 /* the agent request has ended: see `answer` or `agent_error` */
 	struct buf answer;
 	struct err agent_error;

@@ -128,7 +128,7 @@ int negotiate_prefer(struct conn *c, const char *algorithms, struct err *e)
 	return 0;
 }
 
-/* True if the host offers a known key type. If not, its key changed; libssh2 is not at fault. */
+/* True if the host offers a key type that known_hosts has for it. If not, its key has changed. */
 static bool has_wanted_key(const struct kex_offer *host, const char *algorithms)
 {
 	CLEANUP(strs_finish) struct strs wanted = {0};

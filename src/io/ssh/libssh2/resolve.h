@@ -22,8 +22,8 @@ struct addresses {
 /* `found` is NULL on failure; then `e` says why. */
 typedef void resolve_fn(void *arg, const struct addresses *found, const struct err *e);
 
-/* Calls fn once, from the loop. `name` may be a numeric address. The result is freed after fn, or
- * by resolve_cancel. */
+/* Start resolving a host name or numeric address; the event loop calls fn once. The returned handle
+ * is freed after fn, or by resolve_cancel. */
 struct resolve *resolve_start(
 	struct loop *loop, const char *name, int port, resolve_fn *fn, void *arg);
 /* Cancel a lookup whose callback has not run yet. Accepts NULL. */

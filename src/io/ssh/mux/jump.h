@@ -10,11 +10,11 @@
 struct jump {
 	struct master *master;
 
-	/* For jump.c only. */
+	/* The remaining members are private to jump.c. */
 	struct jump *next;
 	char *id; /* identifies the user, the machine and the route */
 	int users;
-	int64_t started_ms; /* on the monotonic clock */
+	int64_t started_ms; /* when connecting began (monotonic clock) */
 	bool retired;	    /* the connection is not reused any more */
 	struct mux *first_command;
 	struct loop_timer *unused;

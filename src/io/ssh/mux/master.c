@@ -14,7 +14,7 @@
 #include "io/ssh/hostkey/known_hosts.h"
 
 #define KEY_LINE_MAX ((size_t)64 << 10)
-#define FINGERPRINT_LEN 50 /* "SHA256:" and 43 digits */
+#define FINGERPRINT_LEN 50 /* length of a fingerprint: "SHA256:" and 43 characters */
 
 /* Return the path of the file in which ssh saves a fetched host key. Caller frees. */
 static char *key_path(const struct master *m)
@@ -84,7 +84,7 @@ static int add_keys(struct strs *args, struct master *m, const struct master_spe
 	int rc = 0;
 
 	if (spec->key) {
-		/* ssh would skip a key that it cannot use, and the host would count a failure. */
+		/* Check the key first: ssh would skip an unusable key and cause a failed login. */
 		if (key_choose(&choice, spec->key, m->ssh->agent, &m->error) ||
 			(choice.source == KEY_FILE && key_file_check(choice.path, &m->error)))
 			rc = -1;

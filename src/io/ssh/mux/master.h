@@ -37,7 +37,7 @@ struct master {
 	char *user;
 };
 
-/* Never fails: master_poll reports all errors. */
+/* Start an ssh master process. This never fails: master_poll reports all errors. */
 struct master *master_new(struct ssh *ssh, const struct master_spec *spec);
 /* Kill ssh and remove its socket. Accepts NULL. */
 void master_free(struct master *m);

@@ -27,7 +27,7 @@
 #define S_SESSION_OPENED 0x80000006
 #define NO_ESCAPE_CHAR 0xffffffff
 
-#define RECEIVED_MAX 4096 /* three short messages are expected */
+#define RECEIVED_MAX 4096 /* ample: the ssh master sends only three short messages */
 #define SOCKET_TYPE (SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC)
 
 static void hang_up(struct mux *m)
@@ -111,7 +111,7 @@ void mux_free(struct mux *m)
 	free(m);
 }
 
-/* Hand over one end of a new pair of sockets, `times` times. Return the other end, or -1. */
+/* Pass one end of a new socket pair to ssh, `times` times. Return the other end, or -1. */
 static int send_stream(const struct mux *m, int times)
 {
 	int pair[2];

@@ -15,13 +15,13 @@ struct master;
 struct mux {
 	/* The messages received from the ssh master so far. */
 	bool greeted;
-	bool opened, refused; /* the reply to our request; after `refused` nothing ran */
+	bool opened, refused; /* ssh opened the channel, or refused it and ran nothing */
 	bool exited;
 	int exit_status;
 	bool closed; /* the connection has ended, or was never made */
 	bool busy;   /* not connected: the socket's backlog is full */
 
-	/* For mux.c only. */
+	/* The remaining members are private to mux.c. */
 	int fd;
 	struct loop_io *io;
 	struct buf in;
@@ -36,9 +36,9 @@ void mux_free(struct mux *m);
 /* Read what has arrived, without waiting for the loop. */
 void mux_read(struct mux *m);
 
-/* Send the one request. `ends` get non-blocking sockets that the caller closes: the command's
- * stdin, stdout and stderr, or the stream to the address. On false there are none, and the master
- * has started nothing. */
+/* Ask the ssh master to run a command or forward a connection. `ends` receives non-blocking sockets
+ * that the caller closes: stdin, stdout and stderr, or the forwarded stream. If the result is
+ * false, there are no sockets and nothing was started. */
 bool mux_command(struct mux *m, const char *command, int ends[3]);
 bool mux_forward(struct mux *m, const char *address, int port, int *end);
 

@@ -98,13 +98,13 @@ static void on_stream(void *arg, int fd, short revents)
 	x->fn(x->arg);
 }
 
-/* The input stays untouched until the host has opened a channel, so a second try has all of it. */
+/* Send the command. Its stdin is held back until the channel is open, so that it can be retried. */
 static enum step_result send_command(struct session *s, struct err *e)
 {
 	struct muxrun *x = s->muxrun;
 	struct transport_run *r = s->runs;
 
-	/* With MaxSessions 1, sshd refuses a channel that arrives with the last one's close. */
+	/* Retry a refused channel: with MaxSessions 1, sshd may still be closing the last one. */
 	if (x->mux->refused) {
 		r->result.started = false;
 		if (++x->refusals >= REFUSALS_MAX) {
@@ -183,8 +183,8 @@ static enum step_result transfer(struct session *s, struct err *e)
 	return STEP_DONE;
 }
 
-/* The exit status may come before the last output, and a master that dies ends the streams too. So
- * the output is complete only if the master still greets us, on the next run's connection. */
+/* Make sure that the output is complete. The streams also end if the ssh master dies, even after
+ * the exit status, so check that the master still answers on a new control connection. */
 static enum step_result read_status(struct session *s, struct err *e)
 {
 	const struct mux *next = s->muxrun->mux;

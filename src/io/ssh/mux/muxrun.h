@@ -8,7 +8,7 @@
 
 struct master;
 
-/* For session.muxrun. `master` is borrowed. The loop calls fn when a step can go on. */
+/* Prepare to run commands through an ssh master (borrowed). fn is called when I/O can continue. */
 struct muxrun *muxrun_new(const struct master *master, void (*fn)(void *arg), void *arg);
 void muxrun_free(struct muxrun *x);
 

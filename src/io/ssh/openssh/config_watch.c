@@ -68,7 +68,7 @@ static void read_include(struct reading *r, const char *pattern, const struct st
 		read_files(r, full, block);
 }
 
-/* `block` has the patterns of the Host line above; it is empty if any host may be meant. */
+/* Parse an ssh_config line. `block` holds the current Host patterns; empty means any host. */
 static void read_line(struct reading *r, const char *line, struct strs *block)
 {
 	CLEANUP(strs_finish) struct strs words = {0};

@@ -19,7 +19,7 @@
 		"bindinterface"
 
 struct config_watch {
-	unsigned version;  /* grows with each change; 0 = not read yet */
+	unsigned version;  /* counts changes to the ssh_config files; 0 = not read yet */
 	struct strs globs; /* glob patterns of all configuration files */
 	struct buf stamp;  /* the files' names, sizes and times, to detect changes */
 	/* Patterns of Host lines. */

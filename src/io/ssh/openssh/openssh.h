@@ -12,10 +12,10 @@
 
 struct openssh {
 	struct loop *loop;
-	char *directory, *user_config, *known_hosts; /* as in struct ssh_config */
+	char *directory, *user_config, *known_hosts; /* paths copied from struct ssh_config */
 	struct config_watch settings;
-	char *program; /* NULL until ssh is first needed */
-	int dir_fd;    /* valid once `program` is set */
+	char *program; /* path of ssh; NULL until it is first needed */
+	int dir_fd;    /* the open control socket directory; valid once `program` is set */
 };
 
 /* Free the members, and remove the directory of control sockets. */
@@ -25,15 +25,13 @@ unsigned openssh_config_version(struct openssh *o);
 
 /* Append "-oOPTION=PATH", so that ssh takes the path literally. */
 void openssh_add_path(struct strs *args, const char *option, const char *path);
-/* Append the last arguments, which name the machine. If it has no key_name, it comes from a
- * ProxyJump, and ssh_config may complete it. */
+/* Append the ssh arguments that name the destination. A machine without a key_name comes from a
+ * ProxyJump, so ssh_config may supply its remaining settings. */
 void openssh_add_target(struct strs *args, const struct openssh *o, const struct hop *at);
 
-/*
- * Start ssh in the directory, as child_start does. It ends with this process. `agent` is the socket
- * of its SSH agent, or NULL. Fails, without calling fn, if ssh is not installed or cannot be
- * started; *out is freed when fn returns.
- */
+/* Start ssh in the control socket directory, as a child that dies with this process. `agent` is the
+ * SSH agent's socket, or NULL. Fails, without calling fn, if ssh is not installed or cannot be
+ * started; *out is freed when fn returns. */
 int openssh_start(struct child **out, struct openssh *o, const struct strs *args, const char *agent,
 	child_done_fn *fn, void *arg, struct err *e) WARN_UNUSED;
 /* Return ssh's stderr after the server's banner, since an attacker can forge the banner. */
