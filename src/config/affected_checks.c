@@ -14,8 +14,8 @@
 
 struct comparison {
 	const struct estate *was, *now;
-	const struct check **before; /* the old version of each check of `now`; or NULL */
-	bool *edited;		     /* for each check of `now`: it is new or has changed */
+	const struct check **before; /* each check's previous version; NULL for a new check */
+	bool *edited;		     /* for each check, whether it is new or was edited */
 	bool any_edited;	     /* some check was edited, added or removed */
 	bool renamed;		     /* host names or addresses have changed */
 };
@@ -58,7 +58,7 @@ static bool same_settings(const struct host *a, const struct host *b)
 	       a->usually_off == b->usually_off && str_eq(a->behind, b->behind);
 }
 
-/* Add the names of the params that `b` lacks, or has another value for. */
+/* Add the names of host a's params that are missing or different on host b. */
 static void add_other_params(struct strs *out, const struct host *a, const struct host *b)
 {
 	CLEANUP(doc_freep) struct doc *ours = check_host_params(a), *theirs = check_host_params(b);

@@ -13,8 +13,8 @@ struct host;
 
 struct affected_checks {
 	const struct estate *now;
-	bool *checks;	 /* a flag for each pair of host and check in `now` */
-	bool *unchanged; /* for each host: it has the same settings and checks as before */
+	bool *checks;	 /* for each host and check, whether the change affects it */
+	bool *unchanged; /* for each host, whether its settings and checks are unchanged */
 	bool any_edited; /* a check was edited, added or removed */
 };
 
@@ -22,7 +22,7 @@ struct affected_checks {
 void affected_checks_find(
 	struct affected_checks *out, const struct estate *was, const struct estate *now);
 void affected_checks_finish(struct affected_checks *c);
-/* True if the check is affected on the host, even if it does not apply. Both are from `now`. */
+/* True if the change affects the check (even if unused) on the host. Pass their new versions. */
 bool affected_checks_has(
 	const struct affected_checks *c, const struct host *h, const struct check *check);
 

@@ -87,7 +87,7 @@ static int load_policy(struct loading *l, struct err *e)
 		l->i->problem.code ? NULL : l->i->catalogue, e);
 }
 
-/* An exception that cannot be read hides nothing, so it is no reason to stop watching. */
+/* Load a directory's exception files. An invalid file is not fatal, since it hides no alarm. */
 static int load_exceptions_in(struct loading *l, const char *dir, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
@@ -120,7 +120,7 @@ static int load_exceptions(struct loading *l, struct err *e)
 	return rc;
 }
 
-/* Other YAML files are allowed, so only a very similar name counts as a misspelling. */
+/* True if a YAML file's name is so similar to the expected name that it is probably a typo. */
 static bool is_misspelling(const char *name, const char *right, bool right_exists)
 {
 	size_t n = strcspn(name, "."), m = strcspn(right, ".");
@@ -182,7 +182,7 @@ static void find_unread_check(struct loading *l, const char *path)
 /* The directory of one check, in the ops repo or in the shipped data. */
 struct check_dir {
 	const struct estate_source *src;
-	char *path; /* "checks/NAME" */
+	char *path; /* the check's directory, "checks/NAME" */
 };
 
 static int read_from_dir(void *arg, const char *file, struct buf *out, struct err *e)
@@ -273,7 +273,8 @@ static int load_catalogue(struct loading *l, struct err *e)
 {
 	const struct estate_source shipped = {.read = estate_dir_read,
 		.list = estate_dir_list,
-		.arg = (void *)(uintptr_t)l->src->datadir}; /* the callbacks do not write */
+		/* The callbacks only read the path, so casting away const is safe. */
+		.arg = (void *)(uintptr_t)l->src->datadir};
 	struct catalogue *c = l->i->catalogue;
 
 	if (c->sharers)

@@ -33,25 +33,23 @@ struct estate_source {
 	estate_list_fn *list;
 	void *arg;
 	const char *datadir; /* directory of the shipped checks; or NULL */
-	/* an estate whose checks and step types can be reused; or NULL */
+	/* an earlier configuration whose checks and step types can be reused; or NULL */
 	const struct estate *like;
 };
 
 struct estate {
 	struct fleet *fleet;
 	struct catalogue *catalogue;
-	struct notify_rules *notify; /* never NULL */
-	struct policy *policy; /* never NULL; without policy.yml all approvals must be typed */
+	struct notify_rules *notify;  /* the notification rules; never NULL */
+	struct policy *policy;	      /* the approval rules; never NULL, even without policy.yml */
 	struct exceptions exceptions; /* the entries of exceptions.yml */
 	struct strs outdated;	      /* files in an old format, converted in memory (upgrade.h) */
 	struct note *notes;	      /* memory/NAME.md, except for broken ones */
 	size_t note_count, note_cap;
 	struct err problem;	 /* error of the first invalid check or step type; or ERR_NONE */
 	struct err note_problem; /* error of the first invalid note; or ERR_NONE */
-	/*
-	 * The first unknown tag, param or file name. A new commit is refused for it. An accepted
-	 * commit stays in force, because an upgrade can change the shipped checks.
-	 */
+	/* The error for the first unknown tag, param or file name. It blocks a new commit, but not
+	 * one that is already accepted, because an upgrade can change the shipped checks. */
 	struct err misfit;
 };
 

@@ -36,7 +36,7 @@ static bool has_words(const char *text)
 static int read_common(
 	const struct load *l, const struct doc *d, const char *const *keys, struct silence *s)
 {
-	/* The reason for a path is never shown, so it may be as long as a comment. */
+	/* An exception that ignores a path may have a long reason, since it is never displayed. */
 	bool is_path = doc_get(d, "path");
 	const struct load_text reason = {.key = "reason",
 		.required = true,
@@ -192,7 +192,7 @@ static bool is_too_long(const struct silence *exception, int64_t now_ms)
 	       exception->until_ms > now_ms + silence_longest_ms(SILENCE_EXCEPTION);
 }
 
-/* The latest start of a window that is not in the future, or 0. Lowers *next_ms to the next one. */
+/* Return when a maintenance window last opened, or 0. Lower *next_ms to its next opening. */
 static int64_t last_start(const char *start, int64_t now_ms, int64_t *next_ms)
 {
 	for (int days = 1; days >= -WINDOW_DAYS_MAX - 1; days--) {

@@ -24,7 +24,7 @@ struct exception_entry {
 	struct silence silence; /* silence.key is a hash of the entry */
 	char *start;		/* start of a maintenance window (model/fleet/hours.h); or NULL */
 	int64_t lasts_ms;	/* length of the maintenance window */
-	struct doc *path_rule;	/* the whole entry if it has a path; else NULL */
+	struct doc *path_rule;	/* the YAML entry, if it excludes a path from comparison */
 	char *file;
 	int line, col;
 };
@@ -53,7 +53,7 @@ void exceptions_too_long(struct strs *out, const struct exceptions *p, int64_t n
 /* Add messages for exceptions that are too long, have ended, or contain unknown names. */
 void exceptions_errors(struct strs *out, const struct exceptions *p, const struct fleet *fleet,
 	const struct catalogue *checks, int64_t now_ms);
-/* ERR_MISSING for a host, tag or check that does not exist. A name in `behind` counts as a host. */
+/* ERR_MISSING if a silence names an unknown host, tag or check. `behind` names count as hosts. */
 int silence_check_names(const struct silence *s, const struct fleet *fleet,
 	const struct catalogue *checks, struct err *e) WARN_UNUSED;
 

@@ -11,7 +11,7 @@
 
 #define NAMES_SHOWN 30
 
-/* Fail unless `name` is NULL or among the known ones, which are freed. */
+/* Fail if `name` is set but is not in the list `known`. Frees the list in either case. */
 static int check_name(const char *what, const char *name, struct strs *known, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf list = {0};

@@ -63,7 +63,7 @@ static int one_text(const struct load *l, const struct doc *v, const char *what,
 	const char *want = t->want ? t->want : "text", *fault;
 	char number[32];
 
-	if (doc_type(v) == DOC_INT) { /* accept `- 1` without quotes */
+	if (doc_type(v) == DOC_INT) { /* accept an unquoted YAML integer as a string */
 		snprintf(number, sizeof number, "%" PRId64, doc_int(v));
 		if (!t->ok || t->ok(number)) {
 			str_set(out, number);

@@ -55,7 +55,7 @@ int load_bool(const struct load *l, const struct doc *map, const char *what, con
 	bool *out) WARN_UNUSED;
 int load_int(const struct load *l, const struct doc *map, const char *what, const char *key,
 	int64_t min, int64_t max, int64_t *out) WARN_UNUSED;
-/* "30s", "15m" or a number of seconds. *out is in milliseconds, the limits are in seconds. */
+/* Read a duration ("30s", "15m" or seconds) as milliseconds. The limits are in seconds. */
 int load_duration(const struct load *l, const struct doc *map, const char *what, const char *key,
 	int64_t min_s, int64_t max_s, int64_t *out) WARN_UNUSED;
 /* Read the verification times `within` and `stays`. */
@@ -79,7 +79,7 @@ const struct doc *load_place(const struct doc *map, const char *key);
 /* Like load_place, for the i-th element of a list. */
 const struct doc *load_item(const struct doc *map, const char *key, size_t i);
 
-#define NAME_WANT "a name of a-z, 0-9, '.', '_' and '-'" /* describes name_is_valid */
+#define NAME_WANT "a name of a-z, 0-9, '.', '_' and '-'" /* the naming rule, for error messages */
 #define LOGIN_MAX 64
 #define LOGIN_WANT "a login name of letters, digits, '.', '_', '-' and '@', not in capitals only"
 /* Accepts names from directory services (max.muster, max@example.org). Refuses names in capitals:

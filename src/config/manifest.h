@@ -36,7 +36,7 @@ bool manifest_set_copy(struct manifest_entry *entry, const char *text);
 bool manifest_fits_git(const char *path);
 
 struct manifest {
-	struct manifest_entry *entries; /* sorted by path */
+	struct manifest_entry *entries; /* the manifest's entries, sorted by path */
 	size_t count, cap;
 };
 

@@ -54,7 +54,7 @@ static int read_keys(struct note *n, const struct doc *head, const struct load *
 	return 0;
 }
 
-/* Other programs write front matter too. It is ours if one of its keys resembles one of ours. */
+/* True if a note's front matter is meant for opsdeck: one of its keys resembles a known key. */
 static bool is_ours(const struct doc *head)
 {
 	for (size_t i = 0; doc_type(head) == DOC_MAP && i < doc_len(head); i++)

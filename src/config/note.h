@@ -23,13 +23,13 @@ struct catalogue;
 struct doc;
 struct fleet;
 
-#define NOTE_TEXT_MAX 1000 /* in characters, not bytes */
+#define NOTE_TEXT_MAX 1000 /* length limit in characters, not bytes */
 
 struct note {
 	char *name, *text;
 	struct strs hosts, groups, checks;
-	bool has_head;	  /* it has front matter; only then is its length limited */
-	int64_t until_ms; /* 0 = no end */
+	bool has_head;	  /* the note has front matter; only such notes have a length limit */
+	int64_t until_ms; /* when the note expires; 0 = never */
 };
 void note_finish(struct note *n);
 

@@ -18,8 +18,8 @@ int policy_read(struct policy **out, const char *text, size_t n, const char *nam
 
 struct buf;
 
-/* These write the edited text of a policy.yml to `out`, which must be empty. ERR_INPUT if its
- * layout does not allow the edit. */
+/* The functions below edit a policy.yml and write the new text to `out`, which must be empty. They
+ * fail with ERR_INPUT if the file's layout does not allow the edit. */
 
 /*
  * Put an automatic rule before all others. `rule` has one key a line. ERR_INPUT if `text` or the

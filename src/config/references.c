@@ -19,7 +19,7 @@
 #define DIR "refs/"
 
 struct refs {
-	struct reference_file *files; /* sorted by path below refs/ */
+	struct reference_file *files; /* reference files, sorted by path below refs/ */
 	size_t count, cap;
 };
 

@@ -29,11 +29,9 @@ struct repo;
 struct repo_entry;
 struct strs;
 
-/*
- * Read those of the entries, as repo_changes lists them, that lie below refs/. A file that was
- * removed has no data. Neither has one that is too large or not a regular file, which is also named
- * in `left_out` ("refs/web1/x: why"). Free the result with refs_free.
- */
+/* Load the changed reference files (those below refs/) that repo_changes listed. A removed file has
+ * no data. Neither has an oversized or non-regular file, which is also reported in `left_out`
+ * ("refs/web1/x: why"). Free the result with refs_free. */
 struct refs *refs_read(
 	struct repo *repo, const struct repo_entry *entries, size_t n, struct strs *left_out);
 /* Return `old` (may be NULL) with the changes that refs_read gave. Frees both arguments. */

@@ -172,7 +172,7 @@ bool roles_agent_separated(const struct strs members[ROLE_COUNT], bool on_demand
 	for (size_t i = 0; i < logins.n && separated; i++) {
 		struct sock_peer peer;
 
-		if (!as_peer(&peer, logins.v[i])) /* no such account yet */
+		if (!as_peer(&peer, logins.v[i])) /* the account does not exist yet */
 			continue;
 		if (may_become_root(&peer) || (on_demand && peer.uid == self) ||
 			lists_peer(&members[ROLE_OPERATOR], &peer))

@@ -33,7 +33,7 @@ bool roles_agent_separated(const struct strs members[ROLE_COUNT], bool on_demand
 
 /* The login name, or the uid in decimal if there is none. Caller frees. */
 char *user_name(uid_t uid);
-/* A server that starts on demand runs the commands of this machine as our own user. */
+/* Set the logins of the local host: the current user if the server was started on demand. */
 void user_for_local_hosts(struct fleet *f, bool on_demand);
 
 /* Fill in the author of a commit from the login alone: max <max@bastion>. Return false for the

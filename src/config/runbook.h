@@ -7,15 +7,12 @@
 
 struct doc;
 
-/*
- * A step, a block of commands, a link, or several of these. A line with several links has an entry
- * for each. Steps are the items with an empty check box, or if there are no boxes, the numbered
- * ones.
- */
+/* A runbook line with a step, a block of commands or a link; each further link gets another entry.
+ * Steps are the list items with an empty check box or, if there are none, the numbered items. */
 struct runbook_entry {
 	size_t line;	/* index in markdown.lines */
 	char *step;	/* the step's number and text, "3. Restart it."; or NULL */
-	char *commands; /* the code block, if that is for a host; or NULL */
+	char *commands; /* the code block with commands to run on a host; or NULL */
 	bool is_script; /* the commands run as one shell script, not line by line */
 	char *link;	/* the name of a runbook, which may not exist; or NULL */
 };
@@ -31,15 +28,14 @@ bool runbook_name_ok(const char *name);
 #define RUNBOOK_NAME_MAX 200
 #define RUNBOOK_NAME_WANT "the name of a runbook, such as disk or storage/swap-disk"
 
-/* Links are relative to `name`. Front matter is left out. Fails as markdown_read does, and then
- * leaves *out empty. The caller finishes it. */
+/* Parse a runbook, skipping its front matter. Links are resolved relative to `name`. The caller
+ * finishes *out. Fails as markdown_read does, and then leaves *out empty. */
 int runbook_read(
 	struct runbook *out, const char *name, const char *text, struct err *e) WARN_UNUSED;
 void runbook_finish(struct runbook *r);
 
-/* The first word in CAPITALS or <angle-brackets> that `commands` still has from the runbook's
- * `original`. It is likely to be a placeholder, but may be meant, like POST. Heap; NULL if there is
- * none. */
+/* Return the first runbook placeholder (CAPITALS or <brackets>) from `original` that is still in
+ * `commands`, or NULL. A literal word such as POST also matches. Caller frees. */
 char *runbook_placeholder(const char *commands, const char *original);
 
 /*

@@ -40,7 +40,7 @@ bool upgrade_is_merged(const char *path)
 	       matches(EXCEPT_FILES, path);
 }
 
-/* NULL if the text is invalid. */
+/* Parse YAML; return NULL if it is invalid. */
 static struct doc *parse_yaml(const char *text)
 {
 	struct doc *d;
@@ -92,7 +92,7 @@ static void replace_key(struct rewriter *w, const struct doc *map, size_t i, con
 		advance(w);
 }
 
-/* Apply one row to `d`. `pattern` is the part of the row's `key` that is still to be followed. */
+/* Rename the YAML keys below `d` whose slash-separated path matches `pattern`. */
 static void rename_keys(
 	struct rewriter *w, const struct doc *d, const char *pattern, const char *new_name)
 {
@@ -122,7 +122,7 @@ static bool apply_rename(struct buf *text, const struct renamed_key *row)
 	return !str_eq(old, buf_str(text));
 }
 
-/* The entries of refs/HOST/CHECK.except.yml must now name their host and check. */
+/* Add host and check to each entry of an old refs/HOST/CHECK.except.yml, for exceptions.yml. */
 static void add_host_and_check(struct buf *text, const char *path)
 {
 	CLEANUP_FREE char *old = xstrdup(buf_str(text));
@@ -138,7 +138,7 @@ static void add_host_and_check(struct buf *text, const char *path)
 
 		if (!doc_get(entry, "path"))
 			continue;
-		/* A map without braces begins with its first key. */
+		/* Detect a block-style YAML map: it starts at the position of its first key. */
 		if (doc_line(entry) == doc_key_line(entry, 0) &&
 			doc_col(entry) == doc_key_col(entry, 0))
 			buf_addf(&separator, "\n%*s", doc_col(entry) - 1, "");

@@ -26,7 +26,7 @@ struct check_reader {
 	struct check *c;
 	check_file_fn *file;
 	void *arg;
-	struct buf hashed; /* check.yml and scripts, for the digest */
+	struct buf hashed; /* the text of check.yml and its scripts, to be hashed */
 };
 
 /* ---- keys ---- */
@@ -237,7 +237,7 @@ static int read_logs(struct check_reader *r, const struct doc *top)
 		.want = "journal, container-log or log, and a name that may contain {item} or "
 			"{stem}"};
 
-	/* Ignore the map of commands that older versions had here, so the check still loads. */
+	/* Older versions had a map under `logs`. Ignore it, so that such a check still loads. */
 	if (doc_type(doc_get(top, "logs")) == DOC_MAP)
 		return 0;
 	return load_texts(&r->l, top, "the check", &logs, true, &r->c->logs);

@@ -17,8 +17,8 @@ struct buf;
 /* Append the bytes of a file beside check.yml, such as probe.sh. */
 typedef int check_file_fn(void *arg, const char *file, struct buf *out, struct err *e);
 
-/* `source` is the file's name for messages, such as checks/disk/check.yml. `file` may be NULL: then
- * scripts are refused. Finish with check_finish; on failure *out is empty. */
+/* Parse a check.yml, named `source` in messages. The callback `file` reads its scripts; if it is
+ * NULL, scripts are refused. Free *out with check_finish; on failure it is empty. */
 int check_read(struct check *out, const char *check_name, const char *text, size_t n,
 	const char *source, check_file_fn *file, void *arg, struct err *e) WARN_UNUSED;
 
@@ -34,7 +34,7 @@ extern const char *const check_keys_rule[];
 extern const char *const check_keys_metric[];
 extern const char *const check_keys_baseline[];
 extern const char *const check_keys_detect[];
-/* The keys of `read` for this type. */
+/* Return the keys that check.yml allows under `read` for this output format. */
 const char *const *check_keys_read(enum read_type k);
 
 #endif

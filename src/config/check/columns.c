@@ -22,7 +22,7 @@ static bool is_reserved(const char *name)
 	static const char *const words[] = {VALUE_ID, "name", "state", "text", VALUE_IN_SUMMARY,
 		"line", "host", "status", "problem", "item", "time", NULL};
 
-	return str_in(name, words) || str_ends(name, "_text"); /* exports add such columns */
+	return str_in(name, words) || str_ends(name, "_text"); /* exports add NAME_text columns */
 }
 
 static bool has_column(const struct check *c, const char *name)

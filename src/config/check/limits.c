@@ -41,7 +41,7 @@ void check_limits_read(struct check_limits *out, const char *declared, const cha
 			.is_default = !doc_get(own, name)};
 
 		l.in_metric = l.value * factor_of(l.unit);
-		/* An integer without a unit is not a limit, but something like a port. */
+		/* Skip integer params without a unit, such as ports: they are not thresholds. */
 		if (str_eq(type, "number") || (str_eq(type, "integer") && *l.unit))
 			*ARR_ADD(out->v, out->n, out->cap) = l;
 	}

@@ -50,7 +50,7 @@ bool params_is_builtin(const char *name)
 
 /* ---- values ---- */
 
-/* An empty text, list or map gives a check nothing to work with. */
+/* True if the param is set. An empty string, list or map counts as not set. */
 static bool is_given(const struct doc *given, const char *name)
 {
 	const struct doc *d = doc_get(given, name);
@@ -113,7 +113,7 @@ static int check_single(const struct load *l, const struct doc *declaration,
 	return -1;
 }
 
-/* In a list every entry has a name, and a word is short for a map with only that name. */
+/* Validate a map in a param. A list entry needs a name; a plain word is short for {name: WORD}. */
 static int check_entry(const struct load *l, const struct doc *keys, const struct doc *entry,
 	bool in_list, const char *what)
 {
@@ -155,7 +155,7 @@ int params_check_value(const struct load *l, const struct doc *declaration, cons
 	bool list = type->types == TYPE(DOC_LIST);
 	char inner[WHAT_MAX];
 
-	if (list && !keys && is_word(value)) /* like tags, a single word needs no brackets */
+	if (list && !keys && is_word(value)) /* accept a single word as a list of one */
 		return check_single(l, declaration, of, value, what);
 	if ((!list && type->types != TYPE(DOC_MAP)) || type->types != TYPE(doc_type(value)))
 		return check_single(l, declaration, type, value, what);
@@ -185,7 +185,8 @@ int params_check_order(const struct load *l, const struct doc *declared, const s
 	usual_warn = doc_get(doc_get(declared, name), "default");
 	usual_crit = doc_get(doc_get(declared, other), "default");
 	crit = doc_get(given, other) ? doc_get(given, other) : usual_crit;
-	if (!usual_warn || !usual_crit || doc_real(crit) <= 0) /* 0 can mean "never critical" */
+	/* A critical threshold of 0 can mean "never critical". */
+	if (!usual_warn || !usual_crit || doc_real(crit) <= 0)
 		return 0;
 	rising = doc_real(usual_crit) <= 0 || doc_real(usual_crit) >= doc_real(usual_warn);
 	if (rising ? doc_real(warn) <= doc_real(crit) : doc_real(warn) >= doc_real(crit))

@@ -13,8 +13,8 @@
 #include "base/codec/doc.h"
 #include "base/codec/yaml.h"
 
-/* The parser tells where each value begins. From there the text is searched for the place to
- * insert, and finally the result is parsed and compared. */
+/* To keep comments and layout, YAML is edited as text, at positions that the parser reports. The
+ * result is then parsed again and compared with the intended data. */
 
 #define WIDTH 80
 #define INDENT 2
@@ -105,8 +105,8 @@ static size_t flow_end(const struct edit *x, size_t at)
 	return x->n;
 }
 
-/* Return the end of the block that the line at `at` belongs to: all lines with this indent or a
- * deeper one. `dash`: it is a list, and each line with this indent has a "-". */
+/* Return the end of the YAML block that contains offset `at`: all lines with at least this indent.
+ * Set `dash` for a list, whose lines at this indent must begin with "-". */
 static size_t block_end(const struct edit *x, size_t at, size_t indent, bool dash)
 {
 	size_t end = line_end(x, at);
@@ -205,7 +205,7 @@ static struct buf *replace_range(struct edit *x, size_t at, size_t end)
 	return &s->text;
 }
 
-/* Add an entry to the end of a map, or with a NULL key to a list. `first`: none was added yet. */
+/* Append to a YAML map, or to a list if `key` is NULL. Set `first` for the first addition. */
 static void append_entry(
 	struct edit *x, const struct doc *to, const char *key, const struct doc *value, bool first)
 {
@@ -370,7 +370,7 @@ int fleet_edit(struct buf *out, const char *text, size_t n, const char *name,
 
 struct renaming {
 	const char *from, *to;
-	bool tags_add; /* `tags` and `groups` add hosts to a rule, and do not narrow it */
+	bool tags_add; /* a rule matches its `hosts` plus the hosts of its tags and groups */
 };
 
 /* Rename the host in a word such as "web1" or "max@web1:22". NULL if the host is removed. */

@@ -19,7 +19,7 @@ struct fit {
 	struct load l;
 	const struct catalogue *c;
 	struct doc **declared;	  /* the param declarations of each check */
-	bool *has_required;	  /* for each check: some param is required */
+	bool *has_required;	  /* for each check, whether it has a required param */
 	struct strs tags, params; /* the tags and param names of all checks */
 	struct strs errors;
 	const struct host *h;
@@ -27,7 +27,7 @@ struct fit {
 	const struct doc *given; /* the host's params, merged with `defaults` */
 };
 
-/* Keep the error if rc says that there is one. */
+/* If rc is nonzero, add the current error message to the list, unless it is a duplicate. */
 static void collect_error(struct fit *t, int rc)
 {
 	if (rc && !strs_has(&t->errors, t->l.e->msg))
@@ -178,8 +178,8 @@ static int fit_each(
 	return 0;
 }
 
-/* A check that is left out with `without` may keep its params. A default may be for a check that
- * the host does not have. */
+/* Validate one param in fleet.yml against the checks that declare it. Params of disabled checks are
+ * allowed, and so are defaults for checks that this host does not have. */
 static int fit_param(const struct fit *t, const struct settings_layer *s, size_t i)
 {
 	const struct doc *given = doc_get(s->map, "params");
@@ -280,7 +280,7 @@ static void fit_host(struct fit *t, const struct doc *top, const struct fleet *f
 
 static void read_catalogue(struct fit *t)
 {
-	strs_add(&t->tags, "linux"); /* always valid, since `opsdeck init` writes this tag */
+	strs_add(&t->tags, "linux"); /* always accept the tag that `opsdeck init` writes */
 	t->declared = xcalloc(t->c->check_count + 1, sizeof(struct doc *));
 	t->has_required = xcalloc(t->c->check_count + 1, sizeof(bool));
 	for (size_t i = 0; i < t->c->check_count; i++) {
@@ -362,7 +362,7 @@ int fleet_fit_rules(const struct fleet *f, const char *name, const char *text, s
 	if (yaml_read(&top, text, n, name, NULL))
 		return 0; /* the file's own parser reports the syntax error */
 	read_catalogue(&t);
-	strs_add(&t.tags, "cluster"); /* the default policy uses this tag */
+	strs_add(&t.tags, "cluster"); /* always accept the tag that the default policy uses */
 	for (size_t i = 0; i < f->host_count; i++)
 		strs_copy(&t.tags, &f->hosts[i].labels);
 	for (size_t i = 0; i < doc_len(doc_get(top, "rules")); i++)

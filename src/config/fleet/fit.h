@@ -10,8 +10,8 @@
 
 struct doc;
 
-/* `f` was read from `top`. Fail with ERR_INPUT and the first error, and add the message of each
- * error to `all`, unless it is NULL. */
+/* Validate a fleet, parsed from the YAML `top`, against the available checks. Fail with ERR_INPUT
+ * and the first error, and add every error message to `all`, unless it is NULL. */
 int fleet_fit(const struct fleet *f, const struct doc *top, const struct catalogue *c,
 	struct strs *all, struct err *e) WARN_UNUSED;
 

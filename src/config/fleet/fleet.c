@@ -33,7 +33,7 @@ static bool is_hop(const char *text)
 	return hop_parse(&hop, text);
 }
 
-/* The name in known_hosts of an address behind the hops collected so far; caller frees. */
+/* Return the known_hosts name of an address reached through h's jump hosts. Caller frees. */
 static char *key_name(const struct host *h, const char *address)
 {
 	const struct hop *last = h->hop_count ? &h->hops[h->hop_count - 1] : NULL;
@@ -448,7 +448,7 @@ int fleet_read(struct fleet **out, const char *text, size_t n, const char *name,
 		       : fleet_from_doc(out, top, name, e);
 }
 
-/* If read and apply are the same login, it is a person's. Otherwise both are opsdeck's. */
+/* A login used for both reading and applying is assumed to be the operator's own. */
 char *fleet_personal_login(const struct host *h)
 {
 	return str_eq(h->user[IDENTITY_READ], h->user[IDENTITY_APPLY]) ? h->user[IDENTITY_READ]

@@ -72,7 +72,7 @@ static int read_watch(const struct load *l, const struct settings_layer *s, stru
 	return 0;
 }
 
-/* Apply `with` and `without`. Save the previously disabled checks in h->off_by_default. */
+/* Enable the checks listed under `with` in fleet.yml, and disable those under `without`. */
 static int read_without(const struct load *l, const struct settings_layer *s, struct host *h)
 {
 	CLEANUP(strs_finish) struct strs off = {0}, on = {0};
@@ -181,7 +181,7 @@ int settings_read(const struct load *l, const struct doc *top, struct fleet *f)
 	return 0;
 }
 
-/* Set the key to `names` without `except`, or remove it. */
+/* Set the key to the list `names` minus `except`. If that is empty, mark the key for removal. */
 static void set_difference(
 	struct doc *changes, const char *key, const struct strs *names, const struct strs *except)
 {

@@ -29,7 +29,7 @@ struct doc *settings_params(const struct settings_layer *layers, size_t n);
 /* Give each host its settings. Its groups must be known. Errors are ERR_INPUT in l->e. */
 int settings_read(const struct load *l, const struct doc *top, struct fleet *f) WARN_UNUSED;
 
-/* Set `without` and `with` in `changes` (see fleet_edit), so that exactly these checks are off. */
+/* Add the fleet.yml edits to `changes` that disable exactly the checks in `off` on this host. */
 void settings_set_without(struct doc *changes, const struct host *h, const struct strs *off);
 
 #endif

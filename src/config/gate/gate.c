@@ -105,10 +105,8 @@ static void define_entry(struct buf *out, const char *entry)
 	buf_addf(out, "entry_%s() {\n\t%s\n}\n", name, entry);
 }
 
-/*
- * True if the check belongs in the gate's list. An on-demand server runs local commands without the
- * gate, unless they need root. WATCH_CHECK is always listed, since any change can enable it.
- */
+/* True if the check belongs in the host's list of allowed commands. An on-demand server lists only
+ * root commands for its own machine. WATCH_CHECK is always listed: a change can enable it. */
 static bool is_listed(const struct check *c, const struct host *h, bool as_root)
 {
 	return !c->on_bastion && (as_root || !host_is_own_account(h)) &&
@@ -119,7 +117,7 @@ char *gate_list(const struct catalogue *all, const struct host *h, bool as_root)
 {
 	struct buf out = {0};
 
-	/* The version makes the gate out of date after an upgrade. */
+	/* Include opsdeck's version, so that an upgrade marks the host's list as outdated. */
 	buf_addf(&out, "# The commands that the read key can have run %s.\n",
 		as_root ? "as root" : "without rights, by " PACKAGE_STRING);
 	if (!as_root)
@@ -152,7 +150,7 @@ static bool is_sum_of_list(
 
 bool gate_is_current(const char *sums, const struct catalogue *c, const struct host *h)
 {
-	/* On the bastion, an unlisted command without sudo runs just as a listed one does. */
+	/* On the bastion, compare only the list of root commands: the others run unlisted too. */
 	return (h->transport == TRANSPORT_LOCAL || is_sum_of_list(sums, c, h, false)) &&
 	       is_sum_of_list(sums + GATE_SUM_DIGITS, c, h, true);
 }

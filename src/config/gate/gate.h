@@ -18,7 +18,7 @@
 #define GATE_CHECK_ACCOUNT "opsdeck-check" /* runs the unprivileged commands of checks */
 
 #define GATE_HAS_SHELL "opsdeck: this login has a shell"
-#define GATE_GREETING "opsdeck-gate " /* followed by the checksums of both command lists */
+#define GATE_GREETING "opsdeck-gate " /* precedes the checksums of the allowed-command lists */
 #define GATE_SUM_DIGITS 16
 #define GATE_MISSING_STATUS 127
 #define GATE_TEST_ENTRY "run check 10 / /usr/bin/true" /* a no-op for testing the gate */
@@ -32,22 +32,20 @@ char *gate_script(enum identity id);
 /* Return the entry for a command with these words: one shell command, as src/host/entries.sh
  * describes it. Its name in a list is its SHA-256. Caller frees. */
 char *gate_entry(const struct check_command *cmd, const struct strs *argv);
-/*
- * Like gate_entry, for a command that lists watched files. Without a runner, `paths` are part of
- * the entry; otherwise its input names them. Not for a host under the server's own account.
- */
+/* Return the allow-list entry for a command that lists watched files. `paths` are part of it only
+ * if the host has no runner. Do not use it for a host under the server's own account. */
 char *gate_watch_entry(
 	const struct check_command *cmd, const struct host *h, const struct strs *paths);
 /* Add the patterns of the host's watched files that the check reads. */
 void gate_watch_paths(struct strs *out, const struct check *c, const struct host *h);
 
-/* Add the entries of the check on this host: those that run as root, or the others. A command that
- * fails as in check_command_argv is left out, and the last such error is returned. */
+/* Add the allow-list entries for a check's root commands, or for its other commands. Skip commands
+ * whose arguments cannot be expanded, and return the last such error. */
 int gate_check_entries(struct strs *out, const struct check *c, const struct host *h, bool as_root,
 	struct err *e) WARN_UNUSED;
 /* Return the text of GATE_ROOT_LIST or GATE_LIST. Caller frees. */
 char *gate_list(const struct catalogue *c, const struct host *h, bool as_root);
-/* True if `sums`, from the gate's greeting, are those of the lists that the host needs now. */
+/* True if the checksums that a host reported show that its allowed-command lists are current. */
 bool gate_is_current(const char *sums, const struct catalogue *c, const struct host *h);
 
 #endif

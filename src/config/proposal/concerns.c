@@ -27,7 +27,7 @@ static bool mentions(const struct finding *f, const struct diff *d, const char *
 	return false;
 }
 
-/* `list` holds steps or verifications, as proposal_to_doc writes them: the type comes first. */
+/* True if a step or verification in `list` (from proposal_to_doc) relates to the finding. */
 static bool concerns(const struct doc *list, const struct finding *f, const struct diff *d)
 {
 	CLEANUP_FREE char *reference = xasprintf("refs/%s/%s", f->host, f->check);

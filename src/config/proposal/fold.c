@@ -94,7 +94,7 @@ static bool reads_the_same(const struct block *a, const struct block *b)
 	return true;
 }
 
-/* Return an earlier identical block that the last block can merge into, or the last block. */
+/* Find an earlier review step identical to the last one, to merge them; else return the last. */
 static struct block *find_twin(struct block *blocks, size_t n, const char *host)
 {
 	for (size_t i = n - 1; i-- > 0 && !strs_has(&blocks[i].hosts, host);)

@@ -11,11 +11,9 @@ struct buf;
 
 #define FOLD_CONTEXT 3 /* the usual number of lines around a change */
 
-/*
- * Append the review to *out, which the caller finishes. Foldable lines that are more than `context`
- * lines away from any other become a REVIEW_FOLD; with -1 they all stay. Steps that then read the
- * same on several hosts appear once, unless that would reorder the steps of a host.
- */
+/* Append a shortened review to *out, which the caller finishes. Unchanged lines more than `context`
+ * lines from a change are collapsed (-1 keeps them all). Steps that are then identical on several
+ * hosts appear once, unless that would reorder the steps of a host. */
 void review_fold(struct review *out, const struct review *v, int context);
 
 /* Append ascending numbers as "1-3, 7". */

@@ -191,8 +191,8 @@ void job_review_data(struct review *v, const char *old, size_t old_len, const ch
 		v->lines[i].foldable = foldable && v->lines[i].type == REVIEW_SAME;
 }
 
-/* Append "FIRST,LAST " for each run of lines of one side that are not foldable. The lines are
- * counted here, since their numbers come from the server. Return true if any is foldable. */
+/* Append "FIRST,LAST " for each line range of the old or new file that a review must show. Count
+ * the lines here, rather than trust the server's numbers. True if any line may be hidden. */
 static bool add_runs(struct buf *out, const struct review *v, size_t at, enum review_type side)
 {
 	size_t number = 0, run = 0;
@@ -247,8 +247,8 @@ static bool is_head_of(
 	return !rollback || (s->undoes && s->undoes <= i && numbers[s->undoes - 1] == numbers[i]);
 }
 
-/* Append the new text that the lines from `at` to the next heading show; or with `removed`, the old
- * lines that are not foldable. */
+/* Rebuild a file's new text from the review lines between `at` and the next heading. With
+ * `removed`, append instead the lines of the old file that the review must show. */
 static void shown_text(struct buf *out, const struct review *v, size_t at, bool removed)
 {
 	for (const struct review_line *l = v->lines + at;

@@ -39,7 +39,7 @@ struct job_step {
 	char type[SHA256_HEX];
 	int64_t seconds;
 	char state[SHA256_HEX];		       /* hash of the reviewed state; or "" */
-	char *text, *fill, *changed, *removed; /* optional job lines, as above; or NULL */
+	char *text, *fill, *changed, *removed; /* optional fields of the job format; or NULL */
 	bool has_data;
 	struct buf data;
 };
@@ -72,7 +72,7 @@ const char *job_review_read_head(
 /* Add all lines of a step's data, as a difference from `old`. Either may be NULL. */
 void job_review_data(struct review *v, const char *old, size_t old_len, const char *data,
 	size_t data_len, bool foldable);
-/* Compute a step's `changed` ranges from line `at` on. Caller frees; NULL if nothing folds. */
+/* Return the changed line ranges of the step at `at`, or NULL if it hides none. Caller frees. */
 char *job_review_changed(const struct review *v, size_t at);
 /* True if the review has a step that fetches this secret. */
 bool job_review_fetches(const struct review *v, const char *name);

@@ -88,7 +88,7 @@ void plan_encode(struct buf *out, const struct proposal *p)
 	json_write_canonical(out, d);
 }
 
-/* The functions below check little. plan_decode encodes the result again and compares the bytes. */
+/* The decoders below need little validation: plan_decode re-encodes the plan and compares it. */
 
 static char *dup_string(const struct doc *d, const char *key)
 {

@@ -17,7 +17,7 @@ struct buf;
 
 #define PLAN_VERSION 2
 
-/* Steps with from_reference must have their content by now. */
+/* Serialize a proposal's plan. The content of `from_reference` steps must already be loaded. */
 void plan_encode(struct buf *out, const struct proposal *p);
 /* Read hosts, steps, verify and rollback. ERR_INPUT if encoding them again gives other
  * bytes. Caller finishes with proposal_finish. After a failure *out is empty. */

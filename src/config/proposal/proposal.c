@@ -306,7 +306,7 @@ static bool has_param(const struct step_type *k, const char *name)
 	return false;
 }
 
-/* A key that names a type can also be a param of another type in the step. */
+/* True if the step has type k's name as a key, and not merely as a param of another step type. */
 static bool names_type(const struct catalogue *c, const struct doc *d, const struct step_type *k)
 {
 	for (size_t i = 0; i < c->type_count; i++)
@@ -315,7 +315,7 @@ static bool names_type(const struct catalogue *c, const struct doc *d, const str
 	return doc_get(d, k->name);
 }
 
-/* Find the type by the key that names it. *type stays NULL for a reference. */
+/* Determine a step's type from its keys. *type stays NULL if the step edits the ops repo. */
 static int read_type(struct proposal_reader *r, const struct doc *d, const char *what,
 	const struct step_type **type)
 {

@@ -42,8 +42,8 @@ struct finding;
 struct load;
 
 #define PROPOSAL_TIMEOUT_MS ((int64_t)30 * 1000) /* default timeout of a verify entry */
-#define PROPOSAL_TITLE_MAX 200			 /* in bytes */
-#define PROPOSAL_STEPS_MAX 64			 /* applies separately to `steps` and `rollback` */
+#define PROPOSAL_TITLE_MAX 200			 /* maximum title length in bytes */
+#define PROPOSAL_STEPS_MAX 64			 /* maximum steps, and maximum rollback steps */
 #define PROPOSAL_VERIFY_MAX 256
 #define PROPOSAL_CONTENT_MAX ((size_t)512 * 1024) /* bytes of all contents together */
 
@@ -98,8 +98,8 @@ int proposal_check(const struct proposal *p, const struct fleet *f, const struct
 const struct step *proposal_undone_step(const struct proposal *p, const struct step *rollback);
 /* True if a rollback step undoes `s`, which points into p->steps. */
 bool proposal_has_rollback_for(const struct proposal *p, const struct step *s);
-/* True if a step writes the program of this rollback step. False if the rollback step repeats its
- * step: then it is meant to run the old version, as with a firewall script. */
+/* True if the proposal overwrites the program that this rollback step runs. False if the rollback
+ * repeats the original command, since it is then meant to run the restored old version. */
 bool proposal_writes_program(const struct proposal *p, const struct step *rollback);
 /* ERR_INPUT unless each rollback step undoes one step, and they undo the last step of a host first.
  * This is a part of proposal_check. */

@@ -142,7 +142,7 @@ static bool line_number(const struct doc *d, const char *key, int *out)
 	return n >= 0 && n <= INT_MAX && (!doc_get(d, key) || n > 0);
 }
 
-/* Parse one review line. *in_step is true while the lines belong to the last heading's step. */
+/* Parse one review line from JSON. *in_step tracks whether the line is under a step heading. */
 static bool read_line(struct review *out, const struct doc *d, bool *in_step)
 {
 	const struct doc *text = doc_get(d, "text");
@@ -155,7 +155,7 @@ static bool read_line(struct review *out, const struct doc *d, bool *in_step)
 		!line_number(d, "old", &l.old_no) || !line_number(d, "new", &l.new_no) ||
 		!finding_state_parse(doc_get_str(d, "state", "ok"), &l.state))
 		return false;
-	/* The server must not use these flags to hide a change from the hash or the screen. */
+	/* Restrict the `live` and `foldable` flags, or the server could hide a change with them. */
 	if ((l.live && !review_value(&l)) || (l.foldable && l.type != REVIEW_SAME))
 		return false;
 	/* File content must follow its own heading, or it could appear under another step. */

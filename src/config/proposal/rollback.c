@@ -1,7 +1,5 @@
-/*
- * Which step a rollback step undoes. The link is a part of the step's text, not its number: numbers
- * shift when hosts and short steps are expanded, a plan is split into waves, or a person edits it.
- */
+/* Finds the step that a rollback step undoes. `undoes` quotes part of the step's text, because step
+ * numbers shift when a proposal is expanded, split into waves or edited. */
 #include "config.h"
 
 #include <string.h>
@@ -27,8 +25,8 @@ static bool is_run(const char *text, const char *word, const struct strs *words,
 	return str_eq(text, word);
 }
 
-/* Only whole words count: "migrate" must not name `db save pre-migrate.sql`. The words of a
- * command are its arguments, unless it is a script. */
+/* True if the step contains `undoes` as whole words: "migrate" does not match `db save
+ * pre-migrate.sql`. Each argument of a command is one word, except in a script. */
 static bool has_words(const struct step *s, const char *undoes)
 {
 	CLEANUP(strs_finish) struct strs split = {0};
@@ -45,7 +43,7 @@ static bool has_words(const struct step *s, const char *undoes)
 	return slash && is_run(undoes, slash + 1, words, 1);
 }
 
-/* Without `undoes`, every step on a host matches, but none exactly. */
+/* True if a rollback's `undoes` text matches the step. NULL loosely matches any step on a host. */
 static bool matches(const struct step *s, const char *undoes, bool exactly)
 {
 	CLEANUP_FREE char *text = text_of(s);
@@ -66,7 +64,7 @@ const struct step *proposal_undone_step(const struct proposal *p, const struct s
 			continue;
 		if (!first)
 			first = text_of(s);
-		/* Steps on other hosts count too, since the proposer may have meant one of them. */
+		/* If two different steps match, even on other hosts, the rollback is ambiguous. */
 		if (!matches(s, first, true))
 			return NULL;
 		if (!str_eq(s->host, rollback->host))
@@ -138,7 +136,7 @@ int proposal_check_rollback(const struct proposal *p, struct err *e)
 			explain_unlinked(p, &p->rollback[i], e);
 			return err_prefix(e, "rollback %zu", i + 1);
 		}
-		/* Jobs are undone in reverse, so no other order could always run as written. */
+		/* Require rollback steps in reverse order, since that is how they will run. */
 		for (size_t k = 0; k < i; k++)
 			if (str_eq(undone[k]->host, undone[i]->host) && undone[k] < undone[i])
 				return err_set(e, ERR_INPUT,

@@ -54,7 +54,7 @@ static int check_sudoers(const struct step *s, struct err *e)
 	return 0;
 }
 
-/* The boundary on a host must be the one that git has afterwards. */
+/* Allow a step to write a host's boundary file only with the text that the ops repo will have. */
 static int check_boundary_file(
 	const struct proposal *p, const struct step *s, const struct host *h, struct err *e)
 {
@@ -214,7 +214,7 @@ static int check_announced(const struct verify *v, const struct catalogue *c, st
 		v->check);
 }
 
-/* A verify command needs `inspect command` in the host's boundary, as a question does. */
+/* Refuse a verification command unless the host's boundary has the line `inspect command`. */
 static int check_verify_command(
 	const struct fleet *f, const struct host *h, const char *what, struct err *e)
 {

@@ -35,7 +35,7 @@ static struct doc *step_doc(const struct step *s, bool hide_secrets)
 
 	if (s->argv.n)
 		doc_set_strs(d, s->type, &s->argv);
-	/* the secret scan refuses "secret: db" */
+	/* Write "[secret:NAME]", since the secret scan would take "secret: NAME" for a password. */
 	else if (hide_secrets && step_is(s, TYPE_SECRET))
 		doc_set_str(d, s->type, named);
 	else

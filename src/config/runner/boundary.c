@@ -266,7 +266,7 @@ static bool is_own_file(const char *path)
 	return false;
 }
 
-/* With `needs_line` false, only test that nothing forbids the item. */
+/* True if the boundary does not forbid the item and, with `needs_line`, explicitly allows it. */
 static bool allows_item(
 	const struct strs *lines, const struct step *s, const char *item, bool needs_line)
 {

@@ -12,7 +12,7 @@
 #include "model/proposal/proposal.h"
 
 #define BOUNDARY_DIR "boundary/"
-#define BOUNDARY_COMMAND "command" /* `inspect command` allows the commands of questions */
+#define BOUNDARY_COMMAND "command" /* boundary keyword that lets agents ask to run commands */
 
 /* ERR_INPUT with PATH:LINE for the first error. */
 int boundary_check(const char *text, size_t n, const char *path, const struct catalogue *c,

@@ -102,7 +102,7 @@ void runner_files(struct strmap *out, const struct catalogue *c, const struct ho
 	add_host_files(out, h);
 }
 
-/* With `replace` false, a file that exists stays as it is. */
+/* Write a file unless it is up to date. An existing file is overwritten only with `replace`. */
 static int copy_file(
 	const char *directory, const char *name, const char *text, bool replace, struct err *e)
 {

@@ -26,7 +26,7 @@ static bool is_word(const char *s)
 	return *s && strlen(s) <= 32 && !s[strspn(s, "abcdefghijklmnopqrstuvwxyz")];
 }
 
-/* A key of a step must have one meaning only. */
+/* True if the name is valid and does not clash with a reserved key of steps. */
 static bool is_free_name(const char *s)
 {
 	return !str_in(s, reserved) && is_word(s);
@@ -128,7 +128,7 @@ static int read_verbs(const struct load *l, const struct doc *top, struct step_t
 
 /* ---- the script ---- */
 
-/* The runner matches "verb VERB", "object OBJECT" and each "NAME=VALUE" against $types. */
+/* Write $types, the regular expression that validates a step's verb, object and params on hosts. */
 static void write_types(struct buf *out, const struct step_type *k)
 {
 	CLEANUP_FREE char *verbs = strs_join(&k->verbs, "|");
@@ -171,8 +171,8 @@ static int write_function(struct buf *out, const struct load *l, const struct do
 	return 0;
 }
 
-/* Reading the script runs none of the type's code: the library and TYPE.sh are the body of
- * do_shared, which replaces the empty phases when the runner calls it. */
+/* Generate a step type's shell script. The library and TYPE.sh are wrapped in the function
+ * do_shared, so that none of their code runs until the runner calls it. */
 static int write_script(const struct load *l, const struct doc *top, const char *shell,
 	struct step_type *k, const struct catalogue *c)
 {

@@ -9,7 +9,7 @@
 #define RUNNER_VERSION "1" /* version of the request protocol */
 #define RUNNER_DIR "/usr/local/lib/opsdeck"
 #define RUNNER RUNNER_DIR "/opsdeck-host"
-#define GATE RUNNER_DIR "/opsdeck-gate" /* the runner is started only through this */
+#define GATE RUNNER_DIR "/opsdeck-gate" /* the entry point for all requests on a host */
 #define RUNNER_BOUNDARY RUNNER_DIR "/boundary"
 /* The helpers are the programs in src/host/, which checks call. They need no runner. */
 #define HELPER_PREFIX RUNNER_DIR "/opsdeck-"

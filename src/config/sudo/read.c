@@ -149,7 +149,7 @@ static struct doc *add_statement(struct doc *list, const char *type, int line)
 
 /* ---- commands ---- */
 
-/* A command inherits these from the one before it. */
+/* The settings that a command in a sudoers rule inherits from the preceding command. */
 struct inherited {
 	char *runas;
 	bool nopasswd;
@@ -323,7 +323,7 @@ static const char *take_part(struct doc *rule, const char *s)
 	return s;
 }
 
-/* Read "a, b" up to a word that no comma precedes: the hosts begin there. */
+/* Parse the comma-separated users of a sudoers rule, and return where its hosts begin. */
 static const char *take_users(struct doc *users, const char *s)
 {
 	CLEANUP(buf_finish) struct buf item = {0};

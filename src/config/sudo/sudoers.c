@@ -61,7 +61,8 @@ char *sudoers_text(const struct host *h)
 		return buf_take(&out);
 	buf_adds(&out, HEADER);
 	add_rule(&out, h->user[IDENTITY_READ], IDENTITY_READ);
-	/* No apply rule for an on-demand server: any of the operator's programs could use it. */
+	/* An on-demand server gets no sudo rule for changes: any program of its user could use
+	 * it. */
 	if (!host_is_own_account(h))
 		add_rule(&out, h->user[IDENTITY_APPLY], IDENTITY_APPLY);
 	add_checksum(&out, out.data, out.len);

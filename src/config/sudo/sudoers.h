@@ -8,19 +8,20 @@
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
 
-#define SUDOERS_FILE "/etc/sudoers.d/zz-opsdeck" /* sorts last; sudo skips names with a dot */
-/* What `opsdeck setup` allows on the bastion, and a copy of it that the server can read. */
+/* The name makes sudo read this file last. It has no dot, or sudo would skip it. */
+#define SUDOERS_FILE "/etc/sudoers.d/zz-opsdeck"
+/* The bastion's sudoers file from `opsdeck setup`, and a copy that the server can read. */
 #define SETUP_SUDOERS_FILE "/etc/sudoers.d/opsdeck"
 #define SETUP_SUDOERS_COPY "/etc/opsdeck/sudoers"
 
-/* Return the file for a host; "" if it needs none. Caller frees. */
+/* Return the text of opsdeck's sudoers file for a host; "" if it needs none. Caller frees. */
 char *sudoers_text(const struct host *h);
 /* True if the text ends with the checksum that sudoers_text gives it. This tells an older file
  * from an edited one, but anybody can compute it. */
 bool sudoers_is_intact(const char *text, size_t n);
-/* Return what the file of a host without a gate is compared with. Caller frees. */
+/* Return the sudoers reference (a list of logins) for hosts with an old enrolment. Caller frees. */
 char *sudoers_older_reference(const struct host *h);
-/* True if `reference` is from sudoers_older_reference, and an old enrolment could write `text`. */
+/* True if an older opsdeck could have written this sudoers text for the logins in `reference`. */
 bool sudoers_is_older(const char *text, size_t n, const char *reference, size_t reference_len);
 
 /* True if /etc/sudoers ends by including /etc/sudoers.d. Otherwise lines after that could override
@@ -33,8 +34,8 @@ bool sudoers_drop_ins_last(const char *text);
  */
 void sudoers_paths(struct strs *out, const struct catalogue *c, const struct host *h);
 
-/* A bastion can also be watched over SSH. Return its file with the rules for its own server, for
- * the two usual logins, or for both. Caller frees. */
+/* Return the bastion's sudoers file, with rules for its own server, for the two SSH logins through
+ * which it can also be watched, or for both. Caller frees. */
 char *sudoers_of_bastion(bool for_server, bool for_ssh);
 
 #endif
