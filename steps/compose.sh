@@ -234,6 +234,7 @@ add_if_trusted() {
 }
 
 # Run Compose in the trusted view. Further files are added or refused only if it fails without them.
+# The output is also left in $view.out: read it there, since a pipeline would ignore a refusal.
 compose() {
 	until compose_once "$@"; do
 		if ! grep -qi 'too many levels of symbolic links' "$view.err"; then
@@ -268,7 +269,8 @@ find_home() {
 	local each
 	home=$dir/home
 	ln -sfn "$HOME" "$home"
-	compose config "$@" | sed -n "s|/*\$||; s|^ *source: $home||p" >"$dir/below"
+	compose config "$@" >/dev/null
+	sed -n "s|/*\$||; s|^ *source: $home||p" "$view.out" >"$dir/below"
 	home=$HOME
 	[ -s "$dir/below" ] || return 0
 	home=$(getent passwd | cut -d : -f 6 | sort -u | while read -r each; do
@@ -284,12 +286,14 @@ find_home() {
 # up 'SERVICE...' [OPTION...]: start only these services. --no-deps changes the hash of a service's
 # settings, which makes Compose replace it, so it is given only where it is needed.
 up() {
-	local named
+	local named needed
 	named=$1 alone=
 	shift
+	# shellcheck disable=SC2086 # a list of words
+	needed=$(compose config --services $named)
 	# $alone is global: do_settle reads it.
-	# shellcheck disable=SC2046,SC2086 # a list of words
-	if ! among "$named" $(compose config --services $named); then
+	# shellcheck disable=SC2086 # a list of words
+	if ! among "$named" $needed; then
 		alone=--no-deps
 	fi
 	# shellcheck disable=SC2086 # a list of words
@@ -473,9 +477,10 @@ check_variables() {
 
 # future_containers SERVICE...: print the names that Compose can give to their first containers.
 future_containers() {
-	compose config "$@" | awk -v services="$*" '
+	compose config "$@" >/dev/null
+	awk -v services="$*" '
 		/^    container_name: / { print $2 }
-		/^name: / { for (i = split(services, list); i > 0; i--) print $2 "-" list[i] "-1" }' | tr -d '"'
+		/^name: / { for (i = split(services, list); i > 0; i--) print $2 "-" list[i] "-1" }' "$view.out" | tr -d '"'
 }
 
 take_down() {
@@ -496,18 +501,24 @@ take_down() {
 
 # Compose leaves out the services of a profile unless they are named, even if they run.
 do_apply() {
-	local wanted images image
+	local wanted names images image
 	if [ "$verb" = down ]; then
 		take_down
 		return
 	fi
 	need_trusted_files
 	check_variables
-	wanted=${services:-$({ compose config --services && had 1; } | xargs -n 1 | sort -u)}
+	wanted=$services
+	if [ -z "$wanted" ]; then
+		wanted=$(compose config --services)
+		wanted=$({ echo "$wanted" && had 1; } | xargs -n 1 | sort -u)
+	fi
 	# shellcheck disable=SC2086 # a list of words
 	find_home $wanted
-	# shellcheck disable=SC2046,SC2086 # lists of words
-	refuse_barred $(future_containers $wanted)
+	# shellcheck disable=SC2086 # a list of words
+	names=$(future_containers $wanted)
+	# shellcheck disable=SC2086 # a list of words
+	refuse_barred $names
 	pull_images
 	# shellcheck disable=SC2086 # a list of words
 	images=$(compose config --images $wanted)
