@@ -153,14 +153,14 @@ int accepted_is_tip(struct server_core *core, struct err *e)
 			core->accepted);
 	if (incoming_find_tip(&t, core, e))
 		return -1;
-	if (!str_eq(t.tip, core->accepted))
-		return err_set(e, ERR_CONFLICT,
-			"%s is at %.12s%s, but %.12s is accepted: run "
-			"`opsdeck proposal review commits`",
-			t.head.branch, *t.theirs ? t.theirs : t.tip,
-			*t.theirs ? " at the remote" : "",
-			core->accepted ? core->accepted : "nothing");
-	return 0;
+	if (str_eq(t.tip, core->accepted))
+		return 0;
+	incoming_refresh(core, false); /* list the commits now, and not only at the next sweep */
+	return err_set(e, ERR_CONFLICT,
+		"%s is at %.12s%s, but %.12s is accepted: run "
+		"`opsdeck proposal review commits`",
+		t.head.branch, *t.theirs ? t.theirs : t.tip, *t.theirs ? " at the remote" : "",
+		core->accepted ? core->accepted : "nothing");
 }
 
 static int audit_accepted(
