@@ -102,7 +102,7 @@ static void sweep(struct bench *b, const char *label)
 	const struct collect_spec spec = {.loop = b->loop,
 		.clock = clock_system(),
 		.transports = b->transports,
-		.width = b->fleet.width,
+		.parallel = b->fleet.width,
 		.items = b->items,
 		.item_count = b->fleet.host_count,
 		.on_host = on_host,
@@ -152,7 +152,7 @@ static void read_hosts(struct bench *b, const char *dir)
 		strs_finish(&words);
 	}
 	b->fleet.estate = xstrdup("bench");
-	b->fleet.width = 32; /* the default of fleet.yml */
+	b->fleet.parallel = 32; /* the default of fleet.yml */
 	strs_finish(&lines);
 	buf_finish(&text);
 	free(path);
