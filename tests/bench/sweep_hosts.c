@@ -102,7 +102,7 @@ static void sweep(struct bench *b, const char *label)
 	const struct collect_spec spec = {.loop = b->loop,
 		.clock = clock_system(),
 		.transports = b->transports,
-		.parallel = b->fleet.width,
+		.parallel = b->fleet.parallel,
 		.items = b->items,
 		.item_count = b->fleet.host_count,
 		.on_host = on_host,

@@ -96,6 +96,14 @@ send 1 "change exceptions.yml" "$disable"', {"reference": "refs/a/files.except.y
 send 0 " waiting" "$disable"', {"reference": "notify.yml", "content": "["}'
 refused 2 "would be broken" approve "$id" repo
 
+step="a file with a misspelt name is not committed"
+send 0 " waiting" '{"reference": "policy.yaml", "content": "x"}'
+refused 2 "policy.yaml is not read" approve "$id" repo
+
+step="one proposal cannot have a large fleet.yml parsed again and again"
+long='{"param": "left_list", "host": "a", "value": ['$(seq -s , 9000)']}'
+send 1 "split the proposal" "$long$(for _ in $(seq 40); do printf ', %s' "$disable"; done)"
+
 step="a rule for a former name of exceptions.yml still holds"
 for path in maintenance.yml 'refs/b/*.except.yml' 'refs/*/*'; do
 	echo "rules: [{name: mild, paths: [waivers.yml], action: approve},

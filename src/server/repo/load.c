@@ -125,9 +125,12 @@ static int validate_changes(
 	bool needed = false;
 
 	for (size_t i = 0; i < t->change_count; i++) {
-		if (!t->changes[i].remove && opsrepo_check_path(t->changes[i].path, e))
+		const char *path = t->changes[i].path;
+
+		if (!t->changes[i].remove && opsrepo_check_path(path, e))
 			return -1;
-		needed |= is_config_file(t->changes[i].path);
+		/* A file in the top directory can be a misspelling, such as policy.yaml. */
+		needed |= is_config_file(path) || (!strchr(path, '/') && affects_config(path));
 	}
 	if (!needed)
 		return 0;

@@ -17,6 +17,8 @@
 #include "config/runner/runner.h"
 #include "config/gate/gate.h"
 
+#define IMAGES_MAX 64 /* limits the time that one proposal can take from other clients */
+
 static bool writes_boundary(const struct proposal *p, const char *host)
 {
 	for (size_t i = 0; i < p->step_count; i++)
@@ -115,7 +117,7 @@ static void find_images(struct strs *out, const char *text)
 	CLEANUP(strs_finish) struct strs lines = {0};
 
 	strs_split(&lines, text, '\n');
-	for (size_t i = 0; i < lines.n; i++) {
+	for (size_t i = 0; i < lines.n && out->n < IMAGES_MAX; i++) {
 		const char *at = lines.v[i] + strspn(lines.v[i], " ");
 
 		if (!str_starts(at, "image:"))
@@ -126,9 +128,8 @@ static void find_images(struct strs *out, const char *text)
 	}
 }
 
-/* Append the container images that a step adds to a compose file, except names with variables. */
-static void find_new_images(struct strs *out, const struct server_core *core, const struct step *s,
-	const struct step_type *image)
+/* Append the container images that a step adds to a compose file. */
+static void find_new_images(struct strs *out, const struct server_core *core, const struct step *s)
 {
 	const struct reference_file *ref =
 		refs_of_file(core->refs, core->estate->catalogue, s->host, s->object);
@@ -136,17 +137,16 @@ static void find_new_images(struct strs *out, const struct server_core *core, co
 
 	find_images(&old, ref ? ref->data : NULL);
 	find_images(&new, s->copy_text ? s->copy_text : s->content);
-	for (size_t i = 0; i < new.n; i++)
-		if (step_param_accepts(&image->object, new.v[i]) && !strs_has(&old, new.v[i]) &&
-			!strs_has(out, new.v[i]))
-			strs_add(out, new.v[i]);
+	for (size_t i = 0; i < new.n && out->n < IMAGES_MAX; i++)
+		if (!strs_has(&old, new.v[i]))
+			strs_add_once(out, new.v[i]);
 }
 
 /* Pass the images of a new compose file as a param, so that the review can show their digests. */
 static void name_images(struct step *s, const struct server_core *core, const struct proposal *p)
 {
 	const struct step_type *image = catalogue_type(core->estate->catalogue, "image");
-	CLEANUP(strs_finish) struct strs images = {0};
+	CLEANUP(strs_finish) struct strs found = {0}, images = {0};
 	CLEANUP_FREE char *list = NULL;
 
 	if (!step_is(s, "compose") || !str_eq(s->verb, "up") || strmap_get(&s->params, "images"))
@@ -157,8 +157,11 @@ static void name_images(struct step *s, const struct server_core *core, const st
 		if (step_is(t, TYPE_FILE) && str_eq(t->host, s->host) &&
 			str_eq(directory, s->object) &&
 			!fnmatch("*compose*.y*ml", path_base(t->object), 0))
-			find_new_images(&images, core, t, image);
+			find_new_images(&found, core, t);
 	}
+	for (size_t i = 0; i < found.n; i++)
+		if (step_param_accepts(&image->object, found.v[i])) /* not names with variables */
+			strs_add(&images, found.v[i]);
 	list = strs_join(&images, ",");
 	if (images.n)
 		strmap_set(&s->params, "images", list);

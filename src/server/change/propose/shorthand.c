@@ -22,6 +22,8 @@
 
 #define LEFT_OUT_NAMED 5
 #define LEFT_OUT_BYTES 200
+#define REREAD_MAX (1 << 20) /* bytes of fleet.yml that the steps of one proposal may parse again  \
+			      */
 
 struct expansion {
 	struct req *r;
@@ -233,10 +235,16 @@ static void take_prose(struct expansion *x, const struct doc *part)
 static int expand_repo_steps(struct expansion *x, struct err *e)
 {
 	CLEANUP(strmap_finish) struct strmap texts = {0};
+	size_t reread = 0;
 
 	for (size_t i = 0; i < doc_len(x->repo_steps); i++) {
 		CLEANUP(doc_freep) struct doc *prose = NULL;
+		const char *fleet = strmap_get(&texts, "fleet.yml");
 
+		reread += fleet ? strlen(fleet) : 0;
+		if (reread > REREAD_MAX)
+			return err_set(e, ERR_LIMIT,
+				"fleet.yml is too large for so many steps: split the proposal");
 		if (repo_step_apply(&prose, &texts, x->r->core, doc_at(x->repo_steps, i),
 			    &(struct load){.name = x->name, .e = e}))
 			return -1;
