@@ -92,7 +92,7 @@ uninstall-local:
 	@cd $(srcdir) && $(DATA_FIND) | while read -r f; do rm -f "$(DESTDIR)$(pkgdatadir)/$$f"; done
 
 # Every test of this build, or some: make check TESTS='./tests/unit/base/test_buf ../tests/lint/format.sh'
-SCRIPT_TESTS = $(wildcard $(foreach d,lint program screens,$(srcdir)/tests/$(d)/*.sh))
+SCRIPT_TESTS = $(wildcard $(foreach d,lint screens program,$(srcdir)/tests/$(d)/*.sh $(srcdir)/tests/$(d)/*.bats))
 # The fuzz targets are seldom run, but must always compile.
 test-programs: all
 	@$(MAKE) --no-print-directory $(check_PROGRAMS) $(FUZZ_TARGETS:=.$(OBJEXT))

@@ -36,6 +36,30 @@ has "FAIL .*$tmp/missing: exit status 127"
 says 1 -t 1 'sleep 600'
 has 'FAIL +[0-9.]+ s  sleep 600: still running after 1 s'
 
+# Each case of a .bats file counts, however its neighbours end.
+sed 's/^case /@test /' >"$tmp/a.bats" <<END
+load ${each%/*}/tools/case.sh
+setup() { start_case; }
+case "it waits in vain" { (while :; do sleep 1; done) & patience=0; wait_for false; }
+case "a substitution fails" { x=\$(false; true); }
+case "a variable is not set" { : "\$nothing"; }
+case "it is skipped" { skip "no network"; }
+case "it passes" { wait; }
+END
+says 1 "$tmp/a.bats"
+has ' +a: it waits in vain: never true: false'
+has 'skip +[0-9.]+ s  .*/a.bats: it is skipped: no network'
+has 'ok +[0-9.]+ s  .*/a.bats: it passes'
+has '1 passed, 3 failed, 1 skipped'
+
+# shellcheck disable=SC2016 # code of the case
+sed -i '3,$c @test "it hangs" { : "$(sleep 600 | cat)"; }' "$tmp/a.bats"
+CASE_SECONDS=0.2 says 1 "$tmp/a.bats"
+has ' +a: it hangs: still running at the time limit'
+
+: >"$tmp/a.bats"
+says 1 true "$tmp/a.bats"
+
 # Without a single test nothing was shown to work.
 says 1
 

@@ -52,4 +52,11 @@ for file in $({
 	esac
 done
 shellcheck -x -e SC3043 "$@"
+
+# ShellCheck does not follow `load`, so it cannot tell which variables are set or used; the cases run with `set -u`.
+# Nor does it know that they run with `set -e` (SC2103, SC2164) and share no variables (SC2030, SC2031).
+# SC2001 would replace sed with the syntax of bash.
+if [ -d tests/tools ]; then
+	shellcheck -e SC1091,SC2001,SC2030,SC2031,SC2034,SC2103,SC2154,SC2164,SC3043 tests/*/*.bats tests/tools/*.sh
+fi
 exit $status

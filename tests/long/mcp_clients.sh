@@ -3,7 +3,6 @@
 # directly and over an SSH key with a forced command. The catalogue's check `mcp` tries that key too.
 set -eu
 OPSDECK_SRCDIR=$(cd "$(dirname "$0")/../.." && pwd)
-OPSDECK_BOUNDED=1
 home=$HOME
 cd "${1:?usage: $0 BUILD_DIR}"
 # shellcheck source=tests/tools/program.sh

@@ -8,7 +8,7 @@ src=$(realpath "$(dirname "$0")/../..")
 cd "$1"
 strace -qq -o /dev/null -e inject=fsync:signal=KILL:when=9999 true 2>/dev/null ||
 	{ echo "skipped: strace is missing, or may not trace here"; exit 77; }
-export OPSDECK_BOUNDED=1 OPSDECK_SRCDIR=$src ASAN_OPTIONS=detect_leaks=0
+export OPSDECK_SRCDIR=$src ASAN_OPTIONS=detect_leaks=0
 # shellcheck source=tests/tools/program.sh
 . "$src/tests/tools/program.sh"
 export OPSDECK_STATE=$tmp/state

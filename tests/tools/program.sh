@@ -1,44 +1,54 @@
 # shellcheck shell=sh
-# What tests of the real program share; tests/program/*.sh read it with ".". Makes $tmp, a temporary home with
-# the step types, but no checks, installed. At the end it stops all that has this home, and removes it.
-# Call fail where something is wrong; $step says where the test was.
+# What tests of the real program share. A .bats file gets it through case.sh; a script reads it with "." in a build
+# directory. Call fail where something is wrong; $step says where the test was.
 
-# A command that waits for ever must not block the whole test run.
-[ "${OPSDECK_BOUNDED:-}" ] || OPSDECK_BOUNDED=1 OPSDECK_DEADLINE=$(($(date +%s) + 290)) exec timeout 300 "$0"
+# Make $tmp, a temporary home with the step types, but no checks, installed.
+make_home()
+{
+	opsdeck=$build/opsdeck
+	screen_driver=$build/tests/screens/screen
+	[ -x "$opsdeck" ] || { echo "$self: there is no $opsdeck; run make test-programs"; exit 1; }
+	# Short, because sockets lie below it.
+	# A random name in capitals would pass for a placeholder of a runbook.
+	tmp=$(mktemp -d "${TMPDIR:-/tmp}/ods-$self.tXXXX")
+	export HOME="$tmp" OPSDECK_DATADIR="$tmp/data" OPSDECK_LINGER=2m GIT_CONFIG_NOSYSTEM=1
+	unset OPSDECK_REPO OPSDECK_STATE XDG_STATE_HOME XDG_CONFIG_HOME SSH_AUTH_SOCK
+	mkdir "$tmp/data"
+	ln -s "$src/steps" "$tmp/data"
+	# Git's maintenance would write in the background.
+	printf '%s\n' '[maintenance]' 'auto = false' '[user]' 'name = max' 'email = max@example.net' >"$tmp/.gitconfig"
+}
 
-self=$(basename "$0" .sh)
-opsdeck=$(pwd)/opsdeck
-screen_driver=$(pwd)/tests/screens/screen
-[ -x "$opsdeck" ] || { echo "$self: there is no $opsdeck"; exit 1; }
-src=${OPSDECK_SRCDIR:-$(cd "$(dirname "$0")/../.." && pwd)}
-# Short, because sockets lie below it.
-# A random name in capitals would pass for a placeholder of a runbook.
-tmp=$(mktemp -d "${TMPDIR:-/tmp}/ods-$self.tXXXX")
-HOME=$tmp
-OPSDECK_DATADIR=$tmp/data
-OPSDECK_LINGER=2m
-GIT_CONFIG_NOSYSTEM=1
-export HOME OPSDECK_DATADIR OPSDECK_LINGER GIT_CONFIG_NOSYSTEM
-unset OPSDECK_REPO OPSDECK_STATE XDG_STATE_HOME XDG_CONFIG_HOME SSH_AUTH_SOCK || true
-mkdir "$tmp/data"
-ln -s "$src/steps" "$tmp/data"
+# Kill every program that was started with this home.
+kill_processes()
+{
+	HOME=/
+	while left=$(grep -lszxF "HOME=$tmp" /proc/[0-9]*/environ | cut -d / -f 3) || true; [ "$left" ]; do
+		for pid in $left; do kill -KILL "$pid" 2>/dev/null || true; done
+	done
+}
 
 # A test may define this anew, to stop what it started.
 clean_up() { :; }
-at_exit()
+remove_home()
 {
 	clean_up || true
-	"$opsdeck" --repo "$tmp/ops" server stop >/dev/null 2>&1 || true
+	timeout 60 "$opsdeck" --repo "$tmp/ops" server stop >/dev/null 2>&1 || true
 	# What was told to end may still write here, as a cockpit does that has lost its terminal.
-	HOME=/
-	while left=$(grep -lszxF "HOME=$tmp" /proc/[0-9]*/environ | cut -d / -f 3); [ "$left" ]; do
-		for pid in $left; do kill -KILL "$pid" 2>/dev/null || true; done
-	done
+	kill_processes
 	rm -rf "$tmp"
 }
-trap at_exit EXIT
+
+if [ -z "${BATS_VERSION:-}" ]; then
+	self=$(basename "$0" .sh)
+	build=$(pwd)
+	src=${OPSDECK_SRCDIR:-$(cd "$(dirname "$0")/../.." && pwd)}
+	make_home
+	trap remove_home EXIT
+fi
 
 step=start
+patience=60
 fail()
 {
 	echo "$self: $step: $*" >&2
@@ -58,11 +68,12 @@ refused()
 	[ "$rc" = "$want" ] || fail "expected \"$want\", got \"$rc\": $said"
 	has "$said" "$wanted"
 }
-# wait_for COMMAND...: repeat it until it succeeds. A vain wait fails shortly before the time limit of the whole test.
+# wait_for COMMAND...: repeat it until it succeeds. Fail after $patience seconds.
 wait_for()
 {
+	local deadline=
 	until "$@" 2>/dev/null; do
-		[ -z "${OPSDECK_DEADLINE:-}" ] || [ "$(date +%s)" -lt "$OPSDECK_DEADLINE" ] || fail "never true: $*"
+		[ "$(date +%s)" -lt "${deadline:=$(($(date +%s) + patience))}" ] || fail "never true: $*"
 		sleep 0.05
 	done
 }
@@ -81,10 +92,6 @@ run_opsdeck() { "$opsdeck" "$@"; }
 . "$src/tests/tools/operator.sh"
 # must_commit ID [TYPED [REASON]]: approve it; it must end in a commit.
 must_commit() { review "$1" && has "$(approve_reviewed "$@")" committed; }
-
-git config --global maintenance.auto false # it would write in the background
-git config --global user.name max
-git config --global user.email max@example.net
 
 # request NAME ARGS...: send requests to the running server in one write, each with a JSON map. Print the answers.
 request()

@@ -7,7 +7,7 @@ keys() { terminal send-keys "$@"; }
 enter() { keys -l "$1" && keys Enter; }
 until_true()
 {
-	end=$(($(date +%s) + 120))
+	end=$(($(date +%s) + patience))
 	until "$@"; do
 		[ "$(date +%s)" -lt $end ] || fail "never true: $*$(echo && terminal capture-pane -p)"
 		sleep 0.1
