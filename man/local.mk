@@ -24,6 +24,6 @@ $(man_MANS): %: %.scd man/generate$(EXEEXT) $(wildcard $(srcdir)/steps/*.yml)
 	$(AM_V_GEN)man/generate$(EXEEXT) $(srcdir) <$< >$@.in && printf '%s\n' "'\\\" t" >$@.tmp && \
 		$(SCDOC) <$@.in >>$@.tmp && rm $@.in && mv $@.tmp $@
 
-# For tests/program/guide.sh.
+# For tests/program/guide.bats.
 check_PROGRAMS += tests/tools/parse_command
 tests_tools_parse_command_LDADD = libcore.a $(CORE_LIBS)

@@ -2,7 +2,7 @@
 
     gate.py HOME [SECONDS [SEED]]
 
-tests/program/gate_fuzz.sh prepares HOME. Whatever runs appends to a canary file, and expected()
+tests/program/gate_fuzz.bats prepares HOME. Whatever runs appends to a canary file, and expected()
 says what that file must contain. Without SECONDS, the inputs are few and always the same.
 """
 import base64

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Somebody has stolen the read key and the apply key, and has an ordinary account on web1. They send their own
 # requests to the gate, and here the keys even have a shell.
-# tests/program/runner.sh has the attacks that need neither root nor sudo.
+# tests/program/runner.bats has the attacks that need neither root nor sudo.
 # shellcheck source=tests/lab/common.sh
 . "$(dirname -- "$0")/common.sh" "$@"
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Two bastions on one screen, as the guide sets them up: home is `bastion`, and far is `node1`, which watches web1 and
-# node2. PostgreSQL runs on this machine, with TLS. tests/program/sites.sh tries lost stores and row security.
+# node2. PostgreSQL runs on this machine, with TLS. tests/program/sites.bats tries lost stores and row security.
 # shellcheck source=tests/lab/common.sh
 . "$(dirname -- "$0")/common.sh" "$@"
 # shellcheck source=tests/lab/screen.sh

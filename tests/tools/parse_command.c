@@ -1,4 +1,4 @@
-/* Parse the arguments as opsdeck would, but run nothing. See tests/program/guide.sh. */
+/* Parse the arguments as opsdeck would, but run nothing. See tests/program/guide.bats. */
 #include "config.h"
 
 #include <stdio.h>

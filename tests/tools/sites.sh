@@ -2,9 +2,14 @@
 # Sites on this machine, for tests that have read program.sh. Each has a directory $tmp/SITE with an ops repo, a store, a
 # mirror and a file for each of its hosts, web1 and web2. The steps of operator.sh act at the site $site.
 
-# shellcheck source=tests/tools/postgres.sh
-. "$src/tests/tools/postgres.sh"
-ln -s "$src/themes" "$tmp/data"
+prepare_sites()
+{
+	# shellcheck source=tests/tools/postgres.sh
+	reason=$(. "$src/tests/tools/postgres.sh") || skip "$reason"
+	# shellcheck source=tests/tools/postgres.sh
+	. "$src/tests/tools/postgres.sh"
+	ln -s "$src/themes" "$tmp/data"
+}
 
 run_opsdeck() { "$opsdeck" --repo "$tmp/$site/ops" --state "$tmp/$site/state" "$@"; }
 at() { site=$1 && cd "$tmp/$site/ops" || exit; }

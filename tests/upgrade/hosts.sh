@@ -1,9 +1,12 @@
 # shellcheck shell=sh disable=SC2154 # program.sh sets the variables
 # The replayed hosts of the recorded installation, and its server.
 
-export OPSDECK_STATE="$tmp/state" OPSDECK_REPO="$tmp/ops" TZ=UTC
-mkdir "$tmp/data/checks"
-cp -R "$src/checks/files" "$src/checks/disk" "$tmp/data/checks"
+prepare_hosts()
+{
+	export OPSDECK_STATE="$tmp/state" OPSDECK_REPO="$tmp/ops" TZ=UTC
+	mkdir "$tmp/data/checks"
+	cp -R "$src/checks/files" "$src/checks/disk" "$tmp/data/checks"
+}
 
 # set_host HOST PERCENT LINE: how full its disk is, and the last line of its motd.
 set_host()

@@ -1,4 +1,4 @@
-/* What steps/TYPE.yml may say. tests/program/step_types.sh runs such a type. */
+/* What steps/TYPE.yml may say. tests/program/step_types.bats runs such a type. */
 #include "config.h"
 
 #include <setjmp.h>

@@ -1,6 +1,6 @@
 /*
  * Silences, exceptions, and the briefing, on a real store with a clock that the
- * test moves. tests/program/silence.sh has the requests.
+ * test moves. tests/program/silence.bats has the requests.
  */
 #include "config.h"
 
