@@ -25,7 +25,7 @@ static int read_size(struct ui_spec *spec, const char *text, struct err *e)
 	       str_int(parts.v[1], 1, 1000, &height);
 	strs_finish(&parts);
 	if (!good)
-		return err_set(e, ERR_INPUT, "--size wants COLSxROWS such as 80x24, not %s", text);
+		return err_set(e, ERR_INPUT, "--size needs COLSxROWS such as 80x24, not %s", text);
 	spec->width = (int)width;
 	spec->height = (int)height;
 	return 0;
@@ -84,9 +84,9 @@ static int cockpit(struct cmd *c, struct err *e)
 	if (size && read_size(&spec, size, e))
 		return -1;
 	if (now && !time_parse(now, &spec.now_ms))
-		return err_set(e, ERR_INPUT, "--now wants a time such as 2026-11-22T01:00:00Z");
+		return err_set(e, ERR_INPUT, "--now needs a time such as 2026-11-22T01:00:00Z");
 	if (spec.script && !spec.width)
-		return err_set(e, ERR_INPUT, "--script wants --size");
+		return err_set(e, ERR_INPUT, "--script needs --size");
 	if (spec.open && !spec.socket)
 		return err_set(e, ERR_INPUT, "choose either --open or --sites");
 	if (c->demo)

@@ -97,7 +97,7 @@ int base64_decode(struct buf *out, const char *s, size_t n, struct err *e)
 	valid = len >= 0 && again.len == n && !memcmp(buf_str(&again), s, n);
 	if (valid)
 		buf_add(out, bytes, (size_t)len);
-	return valid ? 0 : err_set(e, ERR_INPUT, "not valid base64");
+	return valid ? 0 : err_set(e, ERR_INPUT, "the text is not valid base64");
 }
 
 void random_bytes(void *p, size_t n)

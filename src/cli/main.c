@@ -75,8 +75,9 @@ static int run_command(struct cmd *c, char *const *argv, struct err *e)
 	}
 	if (c->paths.system && lacks_group()) {
 		join_group(c, argv);
-		return err_set(
-			e, ERR_REFUSED, "you are new in the group " SETUP_VIEWERS ": log in again");
+		return err_set(e, ERR_REFUSED,
+			"this session does not have access yet, because you are new in the "
+			"group " SETUP_VIEWERS ": log in again");
 	}
 	return c->row ? c->row->run(c, e) : c->ui->cockpit(c, e);
 }

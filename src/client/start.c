@@ -228,8 +228,8 @@ static int check_not_moved(const char *state, struct err *e)
 
 	if (file_exists(mark))
 		rc = err_set(e, ERR_REFUSED,
-			"restart opsdeck once `opsdeck setup` has finished; to work without its "
-			"server, remove %s",
+			"the store is being moved to the systemd service: restart opsdeck once "
+			"`opsdeck setup` has finished; to work without that service, remove %s",
 			mark);
 	return rc;
 }

@@ -35,7 +35,8 @@ int wire_line(struct wire_in *in, const char **line, size_t *n, struct err *e)
 		nl = memchr(in->buf.data + in->scanned, '\n', in->buf.len - in->scanned);
 	end = nl ? (size_t)(nl - in->buf.data) : in->buf.len;
 	if (end - in->start >= max || in->buf.overflow)
-		return err_set(e, ERR_LIMIT, "a message may have at most %zu bytes", max);
+		return err_set(e, ERR_LIMIT,
+			"a message on the server's socket may have at most %zu bytes", max);
 	in->scanned = end;
 	if (!nl)
 		return 0;

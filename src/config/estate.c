@@ -140,7 +140,8 @@ int estate_check_name(
 	for (size_t i = 0; i < names->n; i++)
 		if (is_misspelling(names->v[i], right, exists))
 			return err_set(e, ERR_INPUT,
-				"%s%s%s is not read: did you mean \"%s\"? Rename or move it",
+				"the file %s%s%s is not read: did you mean \"%s\"? Rename or move "
+				"it",
 				directory, *directory ? "/" : "", names->v[i], right);
 	return 0;
 }
@@ -173,8 +174,8 @@ static void find_unread_check(struct loading *l, const char *path)
 			file = is_yaml(names.v[i]) ? names.v[i] : NULL;
 	if (file) {
 		err_set(&e, ERR_INPUT,
-			"%s%s%s is not read: did you mean checks/NAME/check.yml, with %s?", path,
-			*file ? "/" : "", file, NAME_WANT);
+			"the file %s%s%s is not read: did you mean checks/NAME/check.yml, with %s?",
+			path, *file ? "/" : "", file, NAME_WANT);
 		report_misfit(l, &e);
 	}
 }

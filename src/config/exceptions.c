@@ -90,8 +90,8 @@ static int read_problem(const struct load *l, const struct doc *d, struct silenc
 	snprintf(midnight, sizeof midnight, "%.10sT00:00:00Z", until);
 	if (doc_get(d, "until") &&
 		!time_parse(strlen(until) == DATE_LEN ? midnight : until, &s->until_ms))
-		return load_err(
-			l, load_place(d, "until"), "until must be a date such as 2027-03-18");
+		return load_err(l, load_place(d, "until"),
+			"the value of until must be a date such as 2027-03-18");
 	return 0;
 }
 
@@ -108,7 +108,9 @@ static int read_window(const struct load *l, const struct doc *d, struct excepti
 	if (read_common(l, d, keys, &w->silence) || load_text(l, d, what, &start, &w->start) ||
 		load_duration(l, d, what, "for", 60, WINDOW_DAYS_MAX * 86400, &w->lasts_ms))
 		return -1;
-	return w->lasts_ms ? 0 : load_err(l, d, "the window needs a length, such as `for: 2h`");
+	return w->lasts_ms
+		       ? 0
+		       : load_err(l, d, "the maintenance window needs a length, such as `for: 2h`");
 }
 
 static int read_path(const struct load *l, const struct doc *d, struct exception_entry *entry)
@@ -141,7 +143,9 @@ static int read_entry(const struct load *l, const struct doc *d, struct exceptio
 		.line = doc_line(d),
 		.col = doc_col(d)};
 	if (str_starts(l->name, "refs/") && (!doc_get(d, "path") || doc_get(d, "tags")))
-		return load_err(l, d, "move this entry to " EXCEPTIONS_FILE);
+		return load_err(l, d,
+			"this type of exception is not allowed under refs/: move this entry "
+			"to " EXCEPTIONS_FILE);
 	if (doc_get(d, "path"))
 		return read_path(l, d, entry);
 	if (!doc_get(d, "start"))

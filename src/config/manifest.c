@@ -214,20 +214,23 @@ static int read_line(
 		!parse_mode(fields->v[1], &entry.mode) ||
 		!str_int(fields->v[2], 0, 4294967295, &uid) ||
 		!str_int(fields->v[3], 0, 4294967295, &gid) || !is_type(fields->v[4]))
-		return err_set(
-			e, ERR_INPUT, "%s:%d:1: must be PATH MODE UID GID TYPE LINK", name, line);
+		return err_set(e, ERR_INPUT,
+			"%s:%d:1: a line of the manifest must be PATH MODE UID GID TYPE LINK", name,
+			line);
 	entry.uid = uid;
 	entry.gid = gid;
 	entry.type = fields->v[4];
 	entry.path = unescape(fields->v[0]);
 	entry.link = str_eq(fields->v[5], "-") ? NULL : unescape(fields->v[5]);
 	if (!entry.path || !manifest_path_ok(entry.path))
-		rc = err_set(e, ERR_INPUT, "%s:%d:1: not a relative path without \".\" and \"..\"",
+		rc = err_set(e, ERR_INPUT,
+			"%s:%d:1: the entry's name is not a relative path without \".\" and \"..\"",
 			name, line);
 	else if (manifest_get(out, entry.path))
 		rc = err_set(e, ERR_INPUT, "%s:%d:1: %s appears twice", name, line, fields->v[0]);
 	else if (out->count == ENTRIES_MAX)
-		rc = err_set(e, ERR_LIMIT, "%s: more than %d entries", name, ENTRIES_MAX);
+		rc = err_set(e, ERR_LIMIT, "%s: the manifest has more than %d entries", name,
+			ENTRIES_MAX);
 	else
 		manifest_put(out, &entry);
 	free(entry.path);
@@ -271,7 +274,10 @@ int manifest_merge(struct buf *out, const struct manifest *old, const struct man
 
 		if ((path_is_below(path, at->path) && !str_eq(at->type, "dir")) ||
 			(path_is_below(at->path, path) && !(taken && str_eq(taken->type, "dir"))))
-			rc = err_set(e, ERR_CONFLICT, "adopt /%.200s first", at->path);
+			rc = err_set(e, ERR_CONFLICT,
+				"a file has replaced a directory, or the reverse: adopt /%.200s "
+				"first",
+				at->path);
 		if (!str_eq(at->path, path))
 			manifest_put(&merged, at);
 	}

@@ -49,8 +49,8 @@ static int read_keys(struct note *n, const struct doc *head, const struct load *
 		return -1;
 	snprintf(midnight, sizeof midnight, "%.20sT00:00:00Z", doc_get_str(head, "until", ""));
 	if (doc_get(head, "until") && !time_parse(midnight, &n->until_ms))
-		return load_err(
-			l, doc_get(head, "until"), "until must be a date, such as 2027-03-18");
+		return load_err(l, doc_get(head, "until"),
+			"the value of until must be a date, such as 2027-03-18");
 	return 0;
 }
 
@@ -79,7 +79,7 @@ static int read_head(struct note *n, const char **content, const char *path, str
 		return -1;
 	n->has_head = is_ours(head);
 	if (n->has_head && !name_is_valid(n->name))
-		rc = err_set(e, ERR_INPUT, "%s: give the note " NAME_WANT, path);
+		rc = err_set(e, ERR_INPUT, "%s: invalid file name: give the note " NAME_WANT, path);
 	else if (n->has_head && doc_type(head) != DOC_NULL)
 		rc = read_keys(n, head, &(struct load){.name = path, .e = e});
 	doc_free(head);

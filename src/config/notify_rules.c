@@ -169,7 +169,9 @@ static int check_rule(const struct rules_reader *r, const struct doc *d, const c
 				rule->checks.v[i]);
 	if (rule->channels.n && rule->urgency != URGENCY_NORMAL && rule->urgency != URGENCY_NOW)
 		return load_err(&r->l, doc_get(d, "channels"),
-			"%s: only `normal` and `now` can choose channels; remove them", what);
+			"%s: only the urgencies `normal` and `now` can choose channels; remove "
+			"`channels`",
+			what);
 	return 0;
 }
 
@@ -227,8 +229,9 @@ static int read_briefing(const struct load *l, const struct doc *value, struct n
 	else if (!text || !day_minute_parse(text, &r->briefing_minute))
 		return load_err(l, value, "briefing must be a time of day, like 07:30, or never");
 	if (r->briefing_minute < 0 && r->quiet_hours.n)
-		return load_err(
-			l, value, "quiet hours need a briefing: give it a time, like 07:30");
+		return load_err(l, value,
+			"quiet hours need a briefing to report the alarms that they hold back: "
+			"give `briefing` a time, like 07:30");
 	return 0;
 }
 
@@ -254,7 +257,7 @@ static int read_top(const struct rules_reader *r, const struct doc *top)
 		load_list(&r->l, top, TOP, "rules", &list))
 		return -1;
 	if (doc_len(list) > RULES_MAX)
-		return load_err(&r->l, list, "more than %d rules", RULES_MAX);
+		return load_err(&r->l, list, "notify.yml has more than %d rules", RULES_MAX);
 	for (size_t i = 0; i < doc_len(list); i++)
 		if (read_rule(r, doc_at(list, i), i + 1))
 			return -1;

@@ -176,15 +176,16 @@ static int check_auto_scope(const struct policy_reader *r, const struct doc *d, 
 
 	if (s->types.n != 1 || s->paths.n + s->units.n != 1 || !(file || unit))
 		return load_err(&r->l, d,
-			"%s: auto needs `types: [file]`, `from: reference` and one path, or "
-			"`types: [unit]` and one unit",
+			"%s: a rule with action auto needs `types: [file]`, `from: reference` and "
+			"one path, or `types: [unit]` and one unit",
 			what);
 	if (s->groups.n + s->hosts.n != 1)
-		return load_err(&r->l, d, "%s: auto needs one group or one host", what);
+		return load_err(
+			&r->l, d, "%s: a rule with action auto needs one group or one host", what);
 	object = file ? s->paths.v[0] : s->units.v[0];
 	if (never_automatic(object))
-		return load_err(&r->l, d, "%s: %.200s cannot be auto: %s", what, object,
-			never_automatic(object));
+		return load_err(&r->l, d, "%s: %.200s cannot be automatically changed: %s", what,
+			object, never_automatic(object));
 	return 0;
 }
 
@@ -198,11 +199,13 @@ static int read_auto_rule(const struct policy_reader *r, const struct doc *d, co
 		return -1;
 	if (!rule->host.changes || !rule->all.changes)
 		return load_err(&r->l, load_place(d, "budget"),
-			"%s: auto needs a budget like {host: 1/1h, all: 5/1d}", what);
+			"%s: a rule with action auto needs a budget like {host: 1/1h, all: 5/1d}",
+			what);
 	snprintf(time, sizeof time, "%.20sT00:00:00Z", doc_get_str(d, "expires", ""));
 	if (!time_parse(time, &rule->expires_ms))
 		return load_err(&r->l, load_place(d, "expires"),
-			"%s: auto needs a date like `expires: 2027-03-18`", what);
+			"%s: a rule with action auto needs a date like `expires: 2027-03-18`",
+			what);
 	return 0;
 }
 
@@ -278,7 +281,7 @@ static int read_all(
 	if (load_list(&r->l, top, "the policy", key, &list))
 		return -1;
 	if (doc_len(list) > RULES_MAX)
-		return load_err(&r->l, list, "more than %d %s", RULES_MAX, key);
+		return load_err(&r->l, list, "the policy has more than %d %s", RULES_MAX, key);
 	for (size_t i = 0; i < doc_len(list); i++) {
 		if (fn(r, doc_at(list, i), i + 1))
 			return -1;

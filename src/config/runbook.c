@@ -267,7 +267,7 @@ static int split_words(struct strs *argv, const char *s, struct err *e)
 		}
 		strs_take(argv, buf_take(&word));
 		if (quote)
-			return err_set(e, ERR_INPUT, "the closing %c is missing", quote);
+			return err_set(e, ERR_INPUT, "the closing quote %c is missing", quote);
 	}
 	return 0;
 }
@@ -307,7 +307,7 @@ int runbook_steps(struct doc **out, const char *commands, const struct strs *hos
 			doc_push(steps, make_step(&argv, hosts));
 	}
 	if (!doc_len(steps))
-		return err_set(e, ERR_INPUT, "write a command first");
+		return err_set(e, ERR_INPUT, "the step is empty: write a command first");
 	*out = TAKE(steps);
 	return 0;
 }

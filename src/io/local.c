@@ -70,9 +70,10 @@ static void on_child(void *arg, struct child_result *c)
 		.ended = !c->timed_out && !c->flooded};
 
 	if (c->flooded)
-		err_set(&result.error, ERR_LIMIT, "stopped: too much output");
+		err_set(&result.error, ERR_LIMIT, "the command was stopped: too much output");
 	else if (c->timed_out)
-		err_set(&result.error, ERR_TIMEOUT, "stopped: not done within its deadline");
+		err_set(&result.error, ERR_TIMEOUT,
+			"the command was stopped: not done within its deadline");
 	c->out = c->err = (struct buf){0};
 	end_run(r, &result);
 	buf_finish(&result.out);

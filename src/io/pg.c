@@ -133,7 +133,8 @@ static int wait_for_result(struct pg *p, struct err *e)
 			.fd = p->pq.socket(p->conn), .events = unsent ? POLLIN | POLLOUT : POLLIN};
 
 		if (!poll(&fd, 1, SILENCE_S * 1000))
-			return err_set(e, ERR_UNREACHABLE, "no answer for %d seconds", SILENCE_S);
+			return err_set(e, ERR_UNREACHABLE,
+				"the database gave no answer for %d seconds", SILENCE_S);
 		if (!p->pq.consumeInput(p->conn))
 			return connection_error(p, e);
 	}

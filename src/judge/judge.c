@@ -212,8 +212,8 @@ static int read_body(
 		return -1;
 	commands = doc_get(*body, "commands");
 	if (doc_len(commands) > JUDGE_COMMANDS_MAX)
-		return err_set(
-			e, ERR_LIMIT, "%s: more than %d commands", source, JUDGE_COMMANDS_MAX);
+		return err_set(e, ERR_LIMIT, "%s: the check has more than %d commands", source,
+			JUDGE_COMMANDS_MAX);
 	for (size_t i = 0; i < doc_len(commands); i++)
 		if (parse_check_options(doc_value(commands, i), source, e))
 			return -1;
@@ -365,7 +365,7 @@ static int read_map(struct doc **out, const char *json, const char *name, struct
 		return 0;
 	doc_free(*out);
 	*out = NULL;
-	return err_set(e, ERR_INPUT, "%s: must be an object", name);
+	return err_set(e, ERR_INPUT, "%s: the JSON value must be an object", name);
 }
 
 /* Return the explanation as JSON, without the programs' input if that makes it too long. */

@@ -56,8 +56,8 @@ int request_authorize(enum request r, enum role role, struct err *e)
 	if (request_allowed(r, role))
 		return 0;
 	roles_text(&who, request_table[r].roles);
-	return err_set(e, ERR_REFUSED, "%s may not send `%s`: that is for %s", role_name(role),
-		request_table[r].name, buf_str(&who));
+	return err_set(e, ERR_REFUSED, "the role %s may not send `%s`: that is for %s",
+		role_name(role), request_table[r].name, buf_str(&who));
 }
 
 bool request_is(enum request r, unsigned flags)

@@ -82,8 +82,8 @@ static int check_config(const struct server_core *core, struct err *e)
 			core->paths.config ? "" : "/serve.yml");
 	if (as_server && !core->on_demand)
 		return err_set(e, ERR_REFUSED,
-			"the agent must not run as the server: give `ask` in serve.yml its login, "
-			"as `user` or `ssh`");
+			"the agent must not run as the server's account: give `ask` in serve.yml "
+			"the agent's login, as `user` or `ssh`");
 	if (c->user && !ask_user_is_agent(&core->config))
 		return err_set(e, ERR_REFUSED,
 			"`ask` in serve.yml names %s, who is not an agent with an account of its "

@@ -146,7 +146,9 @@ static int start_agent(struct server_core *core, const struct alarm *const *alar
 	if (store_count_starts(&used, core->store, clock_wall(core->clock) - 24 * HOUR_MS, e))
 		return -1;
 	if (used >= core->config.ask.per_day)
-		return err_set(e, ERR_LIMIT, "it has used its %lld starts of the last 24 hours",
+		return err_set(e, ERR_LIMIT,
+			"the limit of %lld automatic agent runs in 24 hours (`per_day` in "
+			"serve.yml) is reached",
 			(long long)core->config.ask.per_day);
 	return note_start(core, alarms, n, e) ? -1 : ask_by_rule(core, findings, e);
 }
@@ -174,7 +176,8 @@ static bool is_chosen(
 	own = own_change(core, snap, a);
 	if (!own)
 		return true;
-	err_set(&why, ERR_REFUSED, "its own change %s may be the cause", own->id);
+	err_set(&why, ERR_REFUSED, "the agent's own change %s may be the cause of the alarm",
+		own->id);
 	add_finding(&finding, a->finding->host, a->finding->check);
 	ask_note_refusal(core, &finding, &why);
 	return false;

@@ -144,7 +144,9 @@ static int check_gate(const struct host_test *t, const struct transport_result *
 	if (!runner_answer(&sums, t->host, r, e))
 		return compare_files(t, &sums, e);
 	/* An older gate rejects this request as invalid input. */
-	return e->code == ERR_INPUT ? err_prefix(e, "the gate is out of date or damaged") : -1;
+	return e->code == ERR_INPUT
+		       ? err_prefix(e, "the host's SSH command gate is out of date or damaged")
+		       : -1;
 }
 
 /* Set the host's result. Return true if its gate has answered and is current. */
@@ -157,7 +159,7 @@ static bool judge_login(const struct host_test *t, const struct transport_result
 	struct err e = r->error;
 
 	if (h->usually_off && (e.code == ERR_UNREACHABLE || e.code == ERR_TIMEOUT)) {
-		err_prefix(&e, "off, as usual");
+		err_prefix(&e, "the host is off, as usual");
 		set_result(t->result, "note", e.msg, NULL);
 	} else if (r->ended && has_shell && r->exit_status == GATE_MISSING_STATUS && !needs_gate) {
 		set_result(t->result, "note",

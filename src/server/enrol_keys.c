@@ -118,7 +118,9 @@ static void on_login(void *arg, struct transport_result *r)
 	if (strstr(buf_str(&r->out), "opsdeck-host " RUNNER_VERSION "\n"))
 		doc_set_bool(login->result, "gate", true);
 	else if (r->ended && !(shell && r->exit_status == GATE_MISSING_STATUS))
-		err_set(&r->error, ERR_FAIL, "the gate does not answer (exit status %d): %.*s",
+		err_set(&r->error, ERR_FAIL,
+			"the gate (opsdeck's forced SSH command) does not answer (exit status %d): "
+			"%.*s",
 			r->exit_status, (int)strcspn(buf_str(&r->err), "\n"), buf_str(&r->err));
 	if (r->error.code)
 		doc_set_str(login->result, "error", r->error.msg);

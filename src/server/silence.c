@@ -80,7 +80,9 @@ static int read_end(struct silence_request *a, enum silence_type type, struct er
 	if (!duration_parse(text, &lasts) || lasts <= 0 || !text[strspn(text, "0123456789")])
 		return err_set(e, ERR_INPUT, "give the duration like 30m, 8h or 7d");
 	if (lasts > silence_longest_ms(type))
-		return err_set(e, ERR_INPUT, "give %s at most, or add an exception without an end",
+		return err_set(e, ERR_INPUT,
+			"the duration is too long: give %s at most, or add an exception without an "
+			"end",
 			row->longest);
 	a->until_ms = a->now_ms + lasts;
 	return 0;
@@ -119,7 +121,7 @@ static int each_target(struct silence_request *a, target_fn *fn, struct err *e)
 
 		strs_split(&words, targets.v[i], ' ');
 		if (!words.n)
-			return err_set(e, ERR_INPUT, "name a host");
+			return err_set(e, ERR_INPUT, "name a host for the silence or exception");
 		if (fn(a, &words, e))
 			return -1;
 	}

@@ -156,7 +156,8 @@ static int accept_key(struct server_core *core, struct req *r, const char *host,
 
 	if (!str_eq(t->host, host) || !str_eq(t->fingerprint, fingerprint))
 		return err_set(e, ERR_CONFLICT,
-			"this is not the key that %s showed last: fetch it again", host);
+			"the approved host key is not the key that %s showed last: fetch it again",
+			host);
 	d = doc_new_map();
 	doc_set_str(d, "fingerprint", fingerprint);
 	doc_set_str(d, "line", t->line); /* the key may belong to a jump host */

@@ -380,7 +380,7 @@ int store_verify(const char *dir, struct err *e)
 			good = 0;
 		db_close(d);
 	}
-	return good ? 0 : err_set(e, ERR_INPUT, "its store is damaged");
+	return good ? 0 : err_set(e, ERR_INPUT, "the store is damaged");
 }
 
 bool store_exists(const char *dir)

@@ -203,7 +203,10 @@ static void check_wal(struct replica *c)
 	struct stat st;
 
 	if (stat(wal, &st) == 0 && st.st_size > WAL_MAX) {
-		err_set(&c->why, ERR_BUSY, "a reader keeps %s from shrinking: %s", WHAT, wal);
+		err_set(&c->why, ERR_BUSY,
+			"an open read transaction keeps the write-ahead log of %s from shrinking: "
+			"%s",
+			WHAT, wal);
 		mark_outdated(c);
 	}
 }

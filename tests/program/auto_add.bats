@@ -18,7 +18,7 @@ setup()
 @test "a rule for what cannot be automatic is refused" {
 	refused 4 "no host or group" "$opsdeck" policy auto add nowhere "$file"
 	refused 3 "cannot be automatic" "$opsdeck" policy auto add web /etc/sudoers
-	refused 3 "nginx.service cannot be automatic: no check" "$opsdeck" policy auto add a nginx
+	refused 3 "nginx.service cannot be automatically changed: no check" "$opsdeck" policy auto add a nginx
 }
 
 @test "the proposal cannot undo a later edit" {

@@ -78,11 +78,11 @@ setup()
 	does_not_act two-person
 }
 
-@test "an earlier rule decides" {
+@test "an earlier rule of policy.yml takes precedence" {
 	start_rule
 	sed -i 's/^rules:/&\n  - {name: first, action: typed}/' policy.yml && accept_edits
 	drift wrong
-	does_not_act "an earlier rule decides"
+	does_not_act "an earlier rule of policy.yml takes precedence"
 }
 
 @test "a file that sshd includes is left alone" {

@@ -97,9 +97,9 @@ setup()
 	refused 1 'h000: enrolled, 2 ok' enrol h001 off h002 h000 --yes
 	has "$said" 'needs: the param place is not set: the file to read'
 	has "$said" 'here: the param odd is not set: a detected value is empty, too long or begins like an option'
-	has "$said" 'h001: failed: its host key is unknown'
+	has "$said" 'h001: failed: the host key is unknown'
 	has "$said" "$(ssh-keygen -lf ../sshd/h001/key.pub | cut -d' ' -f2)"
-	has "$said" 'h002: failed: its host key has changed'
+	has "$said" 'h002: failed: the host key has changed'
 	has "$said" 'Connection refused'
 	has "$said" 'h000: not confined: '
 	is "$(git status --short; git log --format=%s -1 HEAD^)" 'fleet: enrol h000'
@@ -118,7 +118,7 @@ setup()
 	trusted=$(echo "$tmp"/.local/state/opsdeck/*/known_hosts)
 	is "$(cat "$trusted")" "$(head -n 1 ../right)"
 	awk 'NR == 1 { name = $1 } NR == 2 { print name, $2, $3 }' ../right >"$trusted"
-	refused 1 'h000: failed: its host key has changed' enrol h000 --yes
+	refused 1 'h000: failed: the host key has changed' enrol h000 --yes
 	head -n 1 ../right >"$trusted"
 
 	step='a key that is revoked for all hosts is not a key of theirs'
@@ -127,7 +127,7 @@ setup()
 
 	step='a key that the operator has revoked is not used'
 	echo "@revoked $(head -n 1 ../right)" >../sshd/known_hosts
-	refused 1 'h000: failed: its host key is revoked' enrol h000 --yes
+	refused 1 'h000: failed: the host key is revoked' enrol h000 --yes
 
 	step='a fleet.yml that would not be accepted is refused before anything is changed'
 	cp ../right ../sshd/known_hosts

@@ -73,7 +73,7 @@ setup()
 		policy.yml|1:8|must be a list|rules: {}\n
 		checks/mine/check.yml|5:14|must be text|title: M\nabout: m\napplies: {tags: [linux]}\ncommands:\n  a: {argv: [true], read: lines}\nfacts: "{}"\n
 		checks/mine/check.yml|5:32|fields, table, lines|title: M\nabout: m\napplies: {tags: [linux]}\ncommands:\n  a: {argv: [/bin/true], read: csv}\n
-		checks/mine/check.yml|1:1|applies must be everywhere|title: M\nabout: m\ncommands:\n  a: {argv: [/bin/true], read: lines}\n
+		checks/mine/check.yml|1:1|must be everywhere|title: M\nabout: m\ncommands:\n  a: {argv: [/bin/true], read: lines}\n
 		checks/mine/check.yml|1:1|add "facts:"|title: M\nabout: m\napplies: {tags: [linux]}\ncommands:\n  a: {argv: [/bin/true], read: lines}\nok: "x"\n
 		checks/mine/check.yml|8:25|one of ok, warn|title: M\nabout: m\napplies: {tags: [linux]}\ncommands:\n  a: {argv: [/bin/true], read: lines}\nfacts: "{}"\nrules:\n  - {when: ".x", state: bad, say: "x"}\n
 	END

@@ -219,7 +219,7 @@ setup()
 	printf '[defaults]\nvault_password_file = ./run\n' >open/ansible.cfg
 	printf '#!/bin/sh\ntouch %s/ran\necho x\n' "$tmp" >open/run
 	chmod +x open/run
-	(cd open && want 0 "ansible.cfg here: others can write it" init ../open2 --from-ansible ../inv)
+	(cd open && want 0 "ansible.cfg in this directory, because others can write it" init ../open2 --from-ansible ../inv)
 	[ ! -e ran ] || fail "somebody else's ansible.cfg ran a program"
 	[ ! -e x ] || fail "a file that cannot be read left a directory"
 }

@@ -81,7 +81,7 @@ setup()
 	rm ../evil/named/heartbeat
 	head -c 8192 /dev/zero | dd of=../evil/state/store.db bs=4096 seek=2 conv=notrunc 2>/dev/null
 	tar -C ../evil -czf ../evil.tgz .
-	refused 2 'its store is damaged' "$opsdeck" server restore ../evil.tgz
+	refused 2 'the store is damaged' "$opsdeck" server restore ../evil.tgz
 
 	step='another ops repo stays as it is'
 	git init -q -b main ../other

@@ -49,8 +49,8 @@ setup()
 	echo "$screen" | grep -Eq '^ opsdeck  home (now|[0-9]+[sm])  vps (now|[0-9]+[sm]) .* 4 hosts +● 3 ≠ 1' || fail "$screen"
 	has "$screen" "vps/$id"
 	has "$(screen_of 'type :sites;key enter')" "2 hosts, 1 not ok"
-	has "$(screen_of 'type :audit;key enter')" "only a site has this"
-	has "$(screen_of 'type :adopt;key enter')" "only a site has this"
+	has "$(screen_of 'type :audit;key enter')" "shown only in a site"
+	has "$(screen_of 'type :adopt;key enter')" "shown only in a site"
 	at vps
 	publisher_kill
 	at home
@@ -87,7 +87,7 @@ setup()
 	at vps
 	# shellcheck disable=SC2016 # not to be expanded
 	for page in approve/P-1 'host/web1;id' 'host/$(id)' host/-x host/%2Dx host/a%00b proposal/1 diff/web1 ''; do
-		refused 2 "--open wants a page" run_opsdeck --open "$page"
+		refused 2 "--open needs a page" run_opsdeck --open "$page"
 	done
 	terminal new-session -d -x 100 -y 30 cat
 	for page in 'host/gone:host gone' 'diff/web1/gone:finding of gone' 'proposal/P-9:proposal P-9'; do

@@ -118,6 +118,6 @@ setup()
 @test "a lock of git does not prevent a freeze" {
 	mkdir -p .git/refs/opsdeck
 	: >.git/refs/opsdeck/frozen.lock
-	refused 6 "only in the store" "$opsdeck" freeze
+	refused 6 "could not also be saved in the ops repo" "$opsdeck" freeze
 	has "$("$opsdeck" status)" "stopped all changes"
 }

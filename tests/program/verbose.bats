@@ -58,7 +58,7 @@ setup()
 	step="a change logs its states, but not what is sent to the runner"
 	id=$(propose_file here "$tmp/box/file" unrecognised)
 	must_commit "$id" here
-	has "$(cat "$log")" "info: $id is now committed"
+	has "$(cat "$log")" "info: proposal $id is now committed"
 	has "$(cat "$log")" "here (apply): runner start: exit status 0"
 	lacks "$(cat "$log")" unrecognised
 }

@@ -317,7 +317,7 @@ static void open_propose_menu(const struct call *c)
 	if (!menu_is_open(c->app))
 		app_error(c->app, app_has_marks(c->app)
 					  ? "propose: no step fits all marked rows"
-					  : "propose: this row has no drift, steps or limits");
+					  : "propose: there is nothing to propose for this row");
 }
 
 static bool host_has_steps(const struct snapshot *s, const char *host)

@@ -371,7 +371,7 @@ static const char *approval_obstacle(struct app *a, struct review_page *r)
 		return r->state == REVIEW_ASKING ? "still reading the files on the hosts"
 						 : "this is not a fresh review";
 	if (r->changed)
-		return "it has changed: press a to read it again";
+		return "the review is outdated: press a to read it again";
 	if (r->at != PROPOSAL_PROPOSED)
 		return "this proposal does not wait for an approval";
 	if (r->action == ACTION_FORBID)

@@ -96,7 +96,8 @@ static int check_filled(struct step_dialog *p, struct err *e)
 	if (!word)
 		return 0;
 	str_set(&p->warned_text, text);
-	err_set(e, ERR_INPUT, "fill in %s, or confirm again if it is meant literally", word);
+	err_set(e, ERR_INPUT,
+		"fill in the placeholder %s, or confirm again if it is meant literally", word);
 	return -1;
 }
 

@@ -72,7 +72,8 @@ void command_save(struct app *a, const char *format)
 	CLEANUP(buf_finish) struct buf data = {0};
 
 	if (as == EXPORT_TEXT ? *format && !screen && !str_eq(format, "text") : !l) {
-		app_error(a, "save this view as text%s or screen", l ? ", csv, json" : "");
+		app_error(a, "wrong format: save this view as text%s or screen",
+			l ? ", csv, json" : "");
 		return;
 	}
 	if (l && l->partial) {

@@ -111,7 +111,8 @@ static void shell(const struct call *c)
 	else if (!(h = fleet_host(fleet, s->host)))
 		app_error(a, "shell: fleet.yml has no host %s", s->host);
 	else if (h->transport == TRANSPORT_REPLAY)
-		app_error(a, "shell: %s is a recording, not a host", s->host);
+		app_error(a, "shell: %s is a recording (`transport: replay`), not a real host",
+			s->host);
 	else
 		run_shell(a, fleet, h);
 }

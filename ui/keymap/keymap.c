@@ -50,7 +50,8 @@ static int read_key(int32_t *keys, const struct doc *d, const char *name, struct
 
 	if (!word || !key_parse(word, strlen(word), &key))
 		return doc_err(e, name, d,
-			"not a key; write it like \"x\", \"ctrl-x\", \"enter\" or \"page-up\"");
+			"not a key name; write it like \"x\", \"ctrl-x\", \"enter\" or "
+			"\"page-up\"");
 	if (!add_key(keys, key))
 		return doc_err(e, name, d, "an action can have at most %d keys", KEYMAP_KEYS_MAX);
 	return 0;
@@ -97,7 +98,8 @@ static int read_command(struct own_command *c, const struct doc *d, const struct
 		const char *word = doc_str(doc_at(run, i));
 
 		if (!word)
-			return load_err(l, doc_at(run, i), "this word must be text: quote it");
+			return load_err(
+				l, doc_at(run, i), "each argument in `run` must be text: quote it");
 		if (c->size + strlen(word) >= sizeof c->words)
 			return load_err(l, run, "this command is too long: put it into a script");
 		memcpy(c->words + c->size, word, strlen(word) + 1);
@@ -118,13 +120,16 @@ static int read_alias(struct alias *a, const struct doc *d, const struct load *l
 static int read_own(struct keymap *m, bool commands, const struct doc *d, const struct load *l)
 {
 	if ((doc_type(d) != DOC_MAP && doc_type(d) != DOC_NULL) || doc_len(d) > KEYMAP_OWN_MAX)
-		return load_err(l, d, "must be a map of at most %d names", KEYMAP_OWN_MAX);
+		return load_err(l, d,
+			"`commands` and `aliases` each must be a map of at most %d names",
+			KEYMAP_OWN_MAX);
 	for (size_t i = 0; i < doc_len(d); i++) {
 		const char *name = doc_key(d, i);
 
 		if (!name_is_valid(name) || strlen(name) >= KEYMAP_NAME_SIZE)
 			return doc_key_err(l->e, l->name, d, i,
-				"a name has at most %d lower-case letters, digits and dashes",
+				"the name of a command or alias has at most %d lower-case letters, "
+				"digits and dashes",
 				KEYMAP_NAME_SIZE - 1);
 		memcpy(commands ? m->commands[i].name : m->aliases[i].name, name, strlen(name) + 1);
 		if (commands ? read_command(&m->commands[i], doc_value(d, i), l)
@@ -154,7 +159,7 @@ int keymap_read(struct keymap *m, const char *text, size_t n, const char *name, 
 	if (yaml_read(&d, text, n, name, e) < 0)
 		return -1;
 	if (doc_type(d) != DOC_MAP && doc_type(d) != DOC_NULL)
-		return doc_err(e, name, d, "must be a map of actions to keys");
+		return doc_err(e, name, d, "the key bindings must be a map of actions to keys");
 	for (size_t i = 0; i < doc_len(d); i++)
 		if (read_entry(&now, d, i, &(struct load){.name = name, .e = e}))
 			return -1;

@@ -332,4 +332,4 @@ static bool has_figures(const struct call *c)
 }
 
 const struct handler do_graph = {
-	.run = open_graph, .offered = has_figures, .refusal = "graph: this has no metrics"};
+	.run = open_graph, .offered = has_figures, .refusal = "graph: this row has no metrics"};

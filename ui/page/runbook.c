@@ -160,7 +160,7 @@ static void open_for_selection(const struct call *call)
 	if (t.mixed && app_has_marks(a))
 		app_error(a, "runbook: select findings of one check");
 	else if (str_empty(name))
-		app_info(a, "there is no runbook for this");
+		app_info(a, "there is no runbook for this selection");
 	else
 		app_open(a, &page_runbook,
 			&(struct subject){.type = SUBJECT_RUNBOOK,

@@ -39,7 +39,7 @@ extern const struct rows_source rows_fleet, rows_drift, rows_quorum, rows_backup
 extern const struct rows_source rows_table;
 /* The list of sites, which exists only in a mirror. */
 extern const struct rows_source rows_sites;
-#define ROWS_AT_SITE "only a site has this: open its cockpit from :sites"
+#define ROWS_AT_SITE "shown only in a site's own cockpit: see :sites"
 
 /* All lists, NULL-terminated. Those of the home page come first. */
 #define HOME_PANES 6

@@ -109,7 +109,7 @@ int address_parse(enum address_type *type, struct subject *about, const char *te
 			read_parts(*type, about, parts.v + 1, parts.n - 1))
 			return 0;
 	return err_set(e, ERR_INPUT,
-		"--open wants a page such as host/web1, diff/web1/sudoers or proposal/P-4, not "
+		"--open needs a page such as host/web1, diff/web1/sudoers or proposal/P-4, not "
 		"%.80s",
 		text);
 }

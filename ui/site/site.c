@@ -103,7 +103,7 @@ bool site_divert(const struct call *c)
 		return false;
 	if (!site) {
 		app_error(c->app,
-			"%s: only a site can do that; select one of its rows, or see :sites",
+			"%s: this needs a site's own cockpit; select a site's row, or see :sites",
 			action_table[c->action].name);
 		return true;
 	}
@@ -156,7 +156,9 @@ int site_open(struct app *a, enum address_type type, const struct subject *about
 	a->exit_depth = type == ADDRESS_HOME ? 0 : a->page_count;
 	keymap_key(&a->keymap, DO_CLOSE, key, sizeof key);
 	if (type != ADDRESS_PROPOSAL && type <= ADDRESS_FINDING && !a->message)
-		app_info(
-			a, "nothing was changed yet: do that here, at the site; %s goes back", key);
+		app_info(a,
+			"nothing was changed yet: repeat the key in this site's cockpit; %s goes "
+			"back",
+			key);
 	return 0;
 }

@@ -95,8 +95,8 @@ static int read_ansi(int *out, const struct doc *d, const char *name, struct err
 		return 0;
 	}
 	return doc_err(e, name, d,
-		"not one of the 16 colours, such as \"red\" or \"bright-blue\", and not "
-		"\"default\"");
+		"the value is not one of the 16 colours, such as \"red\" or \"bright-blue\", and "
+		"not \"default\"");
 }
 
 static int read_colour(struct colour *c, const struct doc *d, const char *name, struct err *e)
@@ -109,10 +109,12 @@ static int read_colour(struct colour *c, const struct doc *d, const char *name, 
 	if (!d || (s && strcmp(s, "default") == 0))
 		return 0;
 	if (!s || s[0] != '#' || strlen(s) != 7)
-		return doc_err(e, name, d, "not a colour; write \"#rrggbb\" or \"default\"");
+		return doc_err(
+			e, name, d, "the value is not a colour; write \"#rrggbb\" or \"default\"");
 	rgb = strtol(s + 1, &end, 16);
 	if (*end || strchr(s, '-') || strchr(s, '+') || strchr(s, 'x'))
-		return doc_err(e, name, d, "not a colour; write \"#rrggbb\" or \"default\"");
+		return doc_err(
+			e, name, d, "the value is not a colour; write \"#rrggbb\" or \"default\"");
 	*c = (struct colour){.rgb = (int32_t)rgb, .ansi = nearest((int32_t)rgb, 0, 15)};
 	return 0;
 }
@@ -129,7 +131,8 @@ static int read_attrs(unsigned *attrs, const struct doc *list, const char *name,
 		}
 		if (!attr)
 			return doc_err(e, name, doc_at(list, i),
-				"not one of bold, dim, underline and reverse");
+				"the text attribute is not one of bold, dim, underline and "
+				"reverse");
 		*attrs |= attr;
 	}
 	return 0;
@@ -158,14 +161,16 @@ static int read_theme(struct theme *t, const struct doc *d, const char *name, st
 	if (doc_only_keys(d, name, "the theme", keys, e) < 0)
 		return -1;
 	if (doc_type(roles) != DOC_MAP)
-		return doc_err(e, name, d, "needs `roles:`, a map of roles to colours");
+		return doc_err(e, name, d, "a theme needs `roles:`, a map of roles to colours");
 	if (doc_only_keys(roles, name, "roles", role_names, e) < 0)
 		return -1;
 	for (int i = 0; i < AS_COUNT; i++) {
 		const struct doc *style = doc_get(roles, role_names[i]);
 
 		if (!style)
-			return doc_err(e, name, roles, "the role \"%s\" is missing", role_names[i]);
+			return doc_err(e, name, roles,
+				"the role \"%s\" is missing from the theme's colours",
+				role_names[i]);
 		if (read_style(&t->styles[i], style, role_names[i], name, e) < 0)
 			return -1;
 	}

@@ -82,7 +82,8 @@ static int read_with(
 		return 0;
 	doc_free(*out);
 	*out = NULL;
-	return err_set(e, ERR_INPUT, "%s: nested deeper than %d levels", name, DEPTH_MAX);
+	return err_set(
+		e, ERR_INPUT, "%s: the JSON is nested deeper than %d levels", name, DEPTH_MAX);
 }
 
 int json_read(struct doc **out, const char *s, size_t n, const char *name, struct err *e)

@@ -153,11 +153,11 @@ static int pax_record(struct tar *t, struct extra *x, const char *key, size_t ke
 		return fail(t, e, "sparse files are not supported");
 	if (is_key(key, keylen, "path")) {
 		x->path = true;
-		return set_text(&t->path, value, n) ? 0 : fail(t, e, "a path that is too long");
+		return set_text(&t->path, value, n) ? 0 : fail(t, e, "an entry's path is too long");
 	}
 	if (is_key(key, keylen, "linkpath")) {
 		x->link = true;
-		return set_text(&t->link, value, n) ? 0 : fail(t, e, "a link that is too long");
+		return set_text(&t->link, value, n) ? 0 : fail(t, e, "a link's target is too long");
 	}
 	for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++) {
 		if (!is_key(key, keylen, numbers[i].key))
@@ -294,7 +294,7 @@ static int read_extended_header(struct tar *t, const char *block, struct extra *
 		size_t n = strnlen(data, size);
 
 		if (!set_text(type == 'L' ? &t->path : &t->link, data, n))
-			return fail(t, e, "a name that is too long");
+			return fail(t, e, "an entry's name is too long");
 		*(type == 'L' ? &x->path : &x->link) = true;
 	}
 	step_over(t, size);
@@ -356,7 +356,10 @@ int tar_next(struct tar *t, struct tar_entry *out, struct err *e)
 			return fail(t, e, "the archive is cut short");
 		block = t->bytes + t->at;
 		if (all_zero(block))
-			return x.path || x.link ? fail(t, e, "a name without an entry") : 0;
+			return x.path || x.link
+				       ? fail(t, e,
+						 "an extended header is not followed by its entry")
+				       : 0;
 		if (!sum_is_right(block))
 			return fail(t, e, "not a tar header (its checksum is wrong)");
 		if (++t->entries > TAR_ENTRIES_MAX)

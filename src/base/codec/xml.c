@@ -54,11 +54,11 @@ static void on_start(void *arg, const XML_Char *name, const XML_Char **attrs)
 	if (r->refused)
 		return;
 	if (r->depth == DEPTH_MAX) {
-		refuse(r, "nested deeper than 64 levels");
+		refuse(r, "the document is nested deeper than 64 levels");
 		return;
 	}
 	if (++r->values > VALUES_MAX) {
-		refuse(r, "more than 100000 elements and attributes");
+		refuse(r, "the XML has more than 100000 elements and attributes");
 		return;
 	}
 	el = &r->open[r->depth++];

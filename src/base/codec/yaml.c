@@ -146,7 +146,7 @@ static int share_counted(struct yaml_reader *r, const struct doc *from, struct d
 {
 	r->values += count_values(from);
 	if (r->values > VALUES_MAX)
-		return here_err(r, "more than 200000 values");
+		return here_err(r, "the file has more than 200000 values");
 	*out = doc_share(from);
 	return 0;
 }
@@ -351,9 +351,9 @@ static int read_value(struct yaml_reader *r, struct doc **out, int depth)
 	if (type == YAML_ALIAS_EVENT)
 		return read_alias(r, out);
 	if (depth >= DEPTH_MAX && type != YAML_SCALAR_EVENT)
-		return here_err(r, "nested deeper than 64 levels");
+		return here_err(r, "the document is nested deeper than 64 levels");
 	if (++r->values > VALUES_MAX)
-		return here_err(r, "more than 200000 values");
+		return here_err(r, "the file has more than 200000 values");
 	get_anchor_and_tag(&r->event, &anchor, &tag);
 	name = xstrdup(anchor); /* the next event frees the anchor */
 	if (type == YAML_SCALAR_EVENT) {

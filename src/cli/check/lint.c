@@ -163,11 +163,11 @@ static void lint_commands(struct lint *l)
 		total_ms += cmd->timeout_ms;
 	}
 	if (doc_type(doc_get(l->body, "logs")) == DOC_MAP)
-		report_fault(l, "its logs are ignored: " CHECK_LOGS_ADVICE);
+		report_fault(l, "the check's logs are ignored: " CHECK_LOGS_ADVICE);
 	if (total_ms > l->check.every_ms)
 		report_fault(l,
-			"its commands may take %lld s together, but it runs every %lld s: lower "
-			"their timeouts, or raise every",
+			"the check's commands may take %lld s together, but it runs every %lld s: "
+			"lower their timeouts, or raise `every`",
 			(long long)total_ms / 1000, (long long)l->check.every_ms / 1000);
 }
 

@@ -232,7 +232,8 @@ static bool check_expected(struct tester *t, const char *name, const struct doc 
 	} else if (check_dir_yaml(&expected, path, &e)) {
 		report_failure(t, name, e.msg);
 	} else if (!doc_get(expected, "state") || !doc_get(expected, "summary")) {
-		report_failure(t, name, "expected/ must have at least state and summary");
+		report_failure(t, name,
+			"the sample's file in expected/ must have at least state and summary");
 	} else {
 		good = compare(t, name, expected, got);
 	}

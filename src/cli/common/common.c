@@ -50,7 +50,8 @@ int cmd_find_paths(struct cmd *c, struct err *e)
 			.system = !hints.state};
 		if (!file_is_dir(c->paths.state))
 			return err_set(e, ERR_MISSING,
-				"this bastion is not a site: see `opsdeck help site join`");
+				"this bastion is not a site of a shared database: see `opsdeck "
+				"help site join`");
 		return 0;
 	}
 	return paths_find(&c->paths, &hints, e);

@@ -79,7 +79,9 @@ int fetch_secrets(struct doc *args, const struct doc *answer, struct err *e)
 	if (doc_get(args, "secrets") || !doc_strs(&names, doc_get(answer, "fetch")) ||
 		!str_eq(doc_get_str(answer, "review_hash", ""),
 			doc_get_str(args, "review_hash", NULL)))
-		return err_set(e, ERR_REFUSED, "the server asks for secrets for another review");
+		return err_set(e, ERR_REFUSED,
+			"the server asks for secrets for another review than the one that you "
+			"approved");
 	if (review_from_answer(&review, answer, e))
 		return -1;
 	for (size_t i = 0; i < names.n; i++) {

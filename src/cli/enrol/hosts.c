@@ -121,10 +121,13 @@ static int add_hosts(struct enrol *en, struct err *e)
 		const struct enrol_host *h = add_host(en, o->hosts[i]);
 
 		if (!h)
-			return err_set(e, ERR_INPUT, "\"%.64s\" appears twice or is not " NAME_WANT,
+			return err_set(e, ERR_INPUT,
+				"the host name \"%.64s\" appears twice or is not " NAME_WANT,
 				o->hosts[i]);
 		if (h->host && h->host->transport == TRANSPORT_REPLAY)
-			return err_set(e, ERR_INPUT, "%s is a recording, not a host", h->name);
+			return err_set(e, ERR_INPUT,
+				"%s is a recording (`transport: replay`), not a real host",
+				h->name);
 	}
 	return 0;
 }
@@ -360,7 +363,8 @@ static void name_keys(struct enrol_host *h)
 {
 	if (h->machine && !has_route_of(h->host, h->machine))
 		err_set(&h->error, ERR_CONFLICT,
-			"fleet.yml and ssh disagree about its jump host: enrol both together");
+			"fleet.yml and ssh disagree about this host's jump host: enrol both "
+			"together");
 	for (struct machine *m = h->machine; m && !h->error.code; m = m->via)
 		if (!m->at.key_name)
 			m->at.key_name =
@@ -409,8 +413,8 @@ int enrol_check_settled(const struct enrol_options *options, const char *host, s
 		if (strs_has(&p->hosts, host) &&
 			(p->unrecorded || !proposal_state_is_final(p->state)))
 			return err_set(e, ERR_CONFLICT,
-				"%s affects %s, and is %s: finish or close it first; see `opsdeck "
-				"proposal show %s`",
+				"proposal %s affects %s, and is %s: finish or close it first; see "
+				"`opsdeck proposal show %s`",
 				p->id, host, proposal_status(p), p->id);
 	}
 	return 0;

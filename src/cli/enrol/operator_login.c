@@ -43,14 +43,15 @@ static void ssh_failed(struct err *e, const char *name, const struct child_resul
 	const char *errors = buf_str(&r->err);
 
 	if (r->timed_out)
-		err_set(e, ERR_TIMEOUT, "no answer within %d seconds", DEADLINE_MS / 1000);
+		err_set(e, ERR_TIMEOUT, "the program gave no answer within %d seconds",
+			DEADLINE_MS / 1000);
 	else if (r->exit_status != SSH_FAILED)
 		own_ssh_error(e, ERR_FAIL, *errors ? errors : buf_str(&r->out));
 	else if (strstr(errors, "REVOKED HOST KEY"))
-		err_set(e, ERR_CONFLICT, "its host key is revoked: give the host a new one");
+		err_set(e, ERR_CONFLICT, "the host key is revoked: give the host a new one");
 	else if (strstr(errors, "Host key verification failed"))
 		err_set(e, ERR_CONFLICT,
-			"its host key has changed: find out why, then see `ssh %s` and `opsdeck "
+			"the host key has changed: find out why, then see `ssh %s` and `opsdeck "
 			"proposal review key:%s`",
 			name, name);
 	else
@@ -161,7 +162,7 @@ static void confirm_keys(const struct batch *unknown)
 
 		if (!m->error.code)
 			err_set(&m->error, ERR_REFUSED,
-				"its host key is unknown: confirm it on a terminal, here or with "
+				"the host key is unknown: confirm it on a terminal, here or with "
 				"ssh");
 	}
 }
@@ -295,7 +296,8 @@ static void try_password(const struct enrol *en, struct enrol_host *h)
 	CLEANUP(strs_finish) struct strs argv = {0};
 	CLEANUP(buf_finish) struct buf input = {0};
 
-	err_prefix(&h->error, "no key lets you in (see ssh-add and ssh-copy-id)");
+	err_prefix(
+		&h->error, "the host accepts none of your SSH keys (see ssh-add and ssh-copy-id)");
 	if (!doc_len(en->server_keys) || !console_is_terminal())
 		return;
 	out_printf("Logging in to %s:\n", h->name);

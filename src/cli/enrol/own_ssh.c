@@ -213,7 +213,7 @@ static int read_jumps(struct own_ssh *s, struct machine *m, int level, struct er
 				texts.v[i]);
 		if (level > HOPS_MAX)
 			return err_set(e, ERR_INPUT,
-				"its jump hosts form a loop: check ProxyJump in your ssh_config");
+				"the jump hosts form a loop: check ProxyJump in your ssh_config");
 		m->via = find_machine(s, &hop, m->via, level + 1, e);
 		if (!m->via)
 			return -1;
@@ -233,7 +233,7 @@ static struct machine *find_machine(
 	m->depth = m->via ? m->via->depth + 1 : 0;
 	m->files = xasprintf("%s/%zu", s->dir, s->count++);
 	if (ok && m->depth > HOPS_MAX)
-		ok = !err_set(e, ERR_INPUT, "it is behind more than %d jump hosts", HOPS_MAX);
+		ok = !err_set(e, ERR_INPUT, "the host is behind more than %d jump hosts", HOPS_MAX);
 	while (same && !(same->via == m->via && str_eq(same->settings, m->settings)))
 		same = same->next;
 	if (!ok || same || write_config(s, m, e)) {

@@ -36,7 +36,10 @@ static int read_job(struct job *job, const struct doc *entry, struct err *e)
 
 	if (job_decode(job, doc_get_str(entry, "job", ""), doc_str_len(text), e))
 		return -1;
-	return name_is_valid(job->host) ? 0 : err_set(e, ERR_INPUT, "the job names no host");
+	return name_is_valid(job->host)
+		       ? 0
+		       : err_set(e, ERR_INPUT,
+				 "the server asks for a permit, but the job names no host");
 }
 
 /* Verify that the operator typed their consent to permits, and that each job matches the review. */
@@ -51,7 +54,9 @@ static int check_jobs(const struct doc *args, const struct doc *answer, struct e
 		return err_set(
 			e, ERR_REFUSED, "the server asks for a permit that you did not agree to");
 	if (!str_eq(doc_get_str(answer, "review_hash", ""), doc_get_str(args, "review_hash", NULL)))
-		return err_set(e, ERR_REFUSED, "the server asks for a permit for another review");
+		return err_set(e, ERR_REFUSED,
+			"the server asks for a permit for another review than the one that you "
+			"approved");
 	if (review_from_answer(&review, answer, e))
 		return -1;
 	strmap_from_doc(&secrets, doc_get(args, "secrets"));
@@ -136,7 +141,7 @@ static int run_as_root(struct own_ssh *ssh, struct own_sudo *sudo, const struct 
 	bool is_own = true, hop_is_own;
 
 	if (m && !str_eq(doc_get_str(doc_at(route, doc_len(route) - 1), "name", ""), host))
-		return err_set(e, ERR_REFUSED, "the server sent the route to another host");
+		return err_set(e, ERR_REFUSED, "the server sent the SSH route to the wrong host");
 	if (doc_len(route) && (!m || trust_host_key(m, route, &is_own, e)))
 		return -1;
 	for (struct machine *via = m ? m->via : NULL; via; via = via->via)
@@ -145,7 +150,7 @@ static int run_as_root(struct own_ssh *ssh, struct own_sudo *sudo, const struct 
 	/* A compromised server could name an attacker's machine to capture the password. */
 	sudo->withhold =
 		is_own ? NULL
-		       : "its host key is not in your known_hosts: log in to it once with ssh";
+		       : "the host key is not in your known_hosts: log in to it once with ssh";
 	if (m && is_own && console_is_terminal())
 		log_in(m);
 	/* Show the address in the prompt if it comes from the server rather than ssh_config. */
@@ -215,8 +220,8 @@ static void log_in_again(struct permit_session *s, struct doc *args, const struc
 		rc = route && s->logins_left-- > 0
 			     ? run_as_root(ssh, &s->sudo, route, host, ":", &e)
 			     : err_set(&e, ERR_REFUSED,
-				       "the server asks for a login that your permits do not "
-				       "cover");
+				       "the server asks for a test login to a host that your "
+				       "permits do not cover");
 	}
 	own_ssh_free(ssh);
 	doc_set(args, "error", doc_new_str(rc ? e.msg : NULL));

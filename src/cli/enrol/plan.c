@@ -146,7 +146,8 @@ static bool plan_sudo(const struct enrol *en, struct enrol_host *h)
 		none = true;
 	}
 	if (!none && h->host->sudo == SUDO_NONE)
-		strs_add(&h->notes, "gives up `sudo: none`: to keep that, enrol it with --no-sudo");
+		strs_add(&h->notes, "will use sudo, although it has `sudo: none`: to keep that, "
+				    "enrol it with --no-sudo");
 	if (!none && h->machine && strs_has(&h->has, "runner") && !h->host->has_found)
 		strs_add(&h->notes, "has opsdeck's files already: if another bastion watches it, "
 				    "that one will be locked out");
@@ -175,8 +176,8 @@ static void check_jump_account(const struct enrol *en, struct enrol_host *h)
 	enrol_key_lines(&lines, en, h);
 	if (strmap_get(&lines, "jump") && strs_has(&h->barred, JUMP_ACCOUNT))
 		err_set(&h->error, ERR_REFUSED,
-			"it is a jump host, and root's key must not forward: add " JUMP_ACCOUNT
-			" to sshd's AllowUsers or AllowGroups there");
+			"sshd on this jump host does not admit opsdeck's account for forwarding: "
+			"add " JUMP_ACCOUNT " to sshd's AllowUsers or AllowGroups there");
 }
 
 /*

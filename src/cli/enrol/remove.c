@@ -115,7 +115,7 @@ static int run_uninstaller(
 	if (own_sudo_run(&en->sudo, h->machine, h->name, buf_str(&script), as_root, &output, e))
 		return -1;
 	if (!strstr(buf_str(&output), "opsdeck:done\n"))
-		return err_set(e, ERR_FAIL, "the script did not run to its end");
+		return err_set(e, ERR_FAIL, "the uninstall script did not run to its end");
 	enrol_take_lines(&lines, &output, "opsdeck:note ");
 	for (size_t i = 0; i < lines.n; i++)
 		buf_addf(left, "  %s\n", lines.v[i]);
@@ -153,8 +153,8 @@ static int uninstall_host(struct enrol *en, struct enrol_host *h, struct err *e)
 	out_printf("This is left on it:\n%s", left.data);
 	fflush(stdout);
 	return err_set(e, ERR_FAIL,
-		"%s is no longer in the fleet, but not clean: if the machine still exists, run "
-		"`opsdeck host remove %s` again later",
+		"%s is no longer in the fleet, but opsdeck is not fully uninstalled from it: if "
+		"the machine still exists, run `opsdeck host remove %s` again later",
 		h->name, h->name);
 }
 

@@ -291,8 +291,8 @@ int enrol_report(struct doc **out, struct enrol *en, struct err *e)
 	out_printf("`opsdeck` opens the cockpit.\n");
 	if (failed)
 		return err_set(e, ERR_FAIL,
-			"%zu of %zu failed: run `opsdeck host enrol HOST` once it is on or fixed, "
-			"or else `opsdeck host remove HOST`",
+			"the enrolment of %zu of %zu failed: run `opsdeck host enrol HOST` once "
+			"the host is on or fixed, or else `opsdeck host remove HOST`",
 			failed, en->host_count);
 	return 0;
 }

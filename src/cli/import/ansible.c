@@ -116,7 +116,8 @@ static int find_hosts(struct inventory *inv, struct err *e)
 		if (!i || !str_eq(all.v[i], all.v[i - 1]))
 			strs_add(&inv->hosts, all.v[i]);
 	if (inv->hosts.n > IMPORT_HOSTS_MAX)
-		return err_set(e, ERR_LIMIT, "%s: more than %d hosts", inv->name, IMPORT_HOSTS_MAX);
+		return err_set(e, ERR_LIMIT, "%s: cannot import more than %d hosts", inv->name,
+			IMPORT_HOSTS_MAX);
 	return 0;
 }
 
@@ -187,7 +188,8 @@ static int check_groups(const struct inventory *inv, struct strs *left_out, stru
 			"missing",
 			inv->name);
 	if (doc_len(inv->top) > GROUPS_MAX)
-		return err_set(e, ERR_LIMIT, "%s: more than %d groups", inv->name, GROUPS_MAX);
+		return err_set(e, ERR_LIMIT, "%s: cannot import more than %d groups", inv->name,
+			GROUPS_MAX);
 	for (size_t i = 0; i < doc_len(inv->top); i++) {
 		const char *group = doc_key(inv->top, i);
 		CLEANUP_FREE char *tag = import_name(group);
@@ -306,7 +308,8 @@ static char *error_line(const struct inventory_run *a)
 	const char *s = buf_str(&a->result.err);
 
 	if (a->result.timed_out)
-		return xasprintf("no answer within %d seconds", DEADLINE_MS / 1000);
+		return xasprintf(
+			"the program gave no answer within %d seconds", DEADLINE_MS / 1000);
 	if (a->result.flooded)
 		return xstrdup("it printed more than 64 MiB");
 	for (; *s; s += strcspn(s, "\n"), s += *s == '\n')
@@ -389,8 +392,8 @@ static const char *choose_dir(void)
 	if (getenv("ANSIBLE_CONFIG") || (is_ours(".") && is_ours("ansible.cfg")))
 		return NULL;
 	if (file_exists("ansible.cfg"))
-		out_note("left out: ansible.cfg here: others can write it. To use it: "
-			 "ANSIBLE_CONFIG=ansible.cfg");
+		out_note("left out: ansible.cfg in this directory, because others can write it. To "
+			 "use it: ANSIBLE_CONFIG=ansible.cfg");
 	return "/";
 }
 
@@ -418,7 +421,7 @@ static int list_inventory(
 	a.program = tool_find("ansible-inventory");
 	if (!a.program)
 		return err_set(e, ERR_MISSING,
-			"ansible-inventory is not installed here. Where it is, run "
+			"ansible-inventory is not installed here. On a machine that has it, run "
 			"`ansible-inventory%s%s --list >hosts.json`, and give that file",
 			inventory ? " -i " : "", inventory ? inventory : "");
 	a.inventory = absolute(inventory);

@@ -40,8 +40,8 @@ static int add_names(
 		if (!*name || strpbrk(name, "*?!") || strs_has(r->names, name))
 			continue;
 		if (r->names->n >= IMPORT_HOSTS_MAX)
-			return err_set(r->e, ERR_LIMIT, "%s:%d: more than %d hosts", l->file,
-				l->number, IMPORT_HOSTS_MAX);
+			return err_set(r->e, ERR_LIMIT, "%s:%d: cannot import more than %d hosts",
+				l->file, l->number, IMPORT_HOSTS_MAX);
 		strs_add(r->names, name);
 		strs_addf(r->places, "%s:%d", l->file, l->number);
 	}
@@ -187,8 +187,9 @@ int import_ssh_names(struct strs *names, struct strs *places, const char *file, 
 	CLEANUP_FREE char *path = NULL;
 
 	if (!me)
-		return err_set(
-			e, ERR_MISSING, "uid %ld has no login: ssh needs one", (long)getuid());
+		return err_set(e, ERR_MISSING,
+			"uid %ld has no entry in the passwd database: ssh needs one",
+			(long)getuid());
 	path = file ? xstrdup(file) : path_join(me->pw_dir, ".ssh/config");
 	if (read_file(&text, path, e))
 		return -1;

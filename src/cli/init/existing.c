@@ -82,8 +82,8 @@ static int commit_missing(struct strs *added, struct repo *repo, const struct re
 		return err_set(e, ERR_CONFLICT,
 			"fleet.yml is committed, but missing: run `git checkout fleet.yml`");
 	if (opsrepo_validate(repo, head->tip, changes, spec.change_count, estate_datadir(), e))
-		return err_prefix(e, "opsdeck needs a name that this repository uses: move that "
-				     "file, commit, and try again");
+		return err_prefix(e, "opsdeck needs a file name that this repository already uses: "
+				     "move that file, commit, and try again");
 	if (repo_check_commit(repo, &spec, id, e))
 		return -1;
 	return repo_commit(repo, &spec, id, &skipped, e);

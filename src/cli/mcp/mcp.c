@@ -230,9 +230,11 @@ static void on_request(struct mcp *m, const struct doc *request, struct buf *out
 	else if (!method || (version && !method->modern))
 		respond_error(out, request, RPC_METHOD, "unknown method");
 	else if (version && doc_type(abilities) != DOC_MAP)
-		respond_error(out, request, RPC_PARAMS, "_meta lacks " META("clientCapabilities"));
+		respond_error(out, request, RPC_PARAMS,
+			"the request's _meta lacks " META("clientCapabilities"));
 	else if (!version && method->modern && !(method->legacy && m->initialized))
-		respond_error(out, request, RPC_PARAMS, "_meta lacks " META("protocolVersion"));
+		respond_error(out, request, RPC_PARAMS,
+			"the request's _meta lacks " META("protocolVersion"));
 	else
 		method->handle(m, request, out);
 }

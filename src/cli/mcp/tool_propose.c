@@ -123,7 +123,7 @@ static int dry_run(struct call *c, struct err *e)
 	if (!doc_get_bool(verdict, "final", false))
 		return 0;
 	add_allowed(c, trial);
-	return err_set(e, ERR_REFUSED, "the policy forbids it (%s): %s",
+	return err_set(e, ERR_REFUSED, "the policy forbids the change (%s): %s",
 		doc_get_str(verdict, "rule", "?"), doc_get_str(verdict, "reason", ""));
 }
 
@@ -133,7 +133,7 @@ static int run_propose(struct call *c, struct err *e)
 	CLEANUP(doc_freep) struct doc *result = NULL;
 
 	if (!trial && doc_get_int(c->args, "from", 0))
-		return err_set(e, ERR_INPUT, "`from` needs try: true");
+		return err_set(e, ERR_INPUT, "the argument `from` needs try: true");
 	if ((!trial && dry_run(c, e)) || send_proposal(c, trial, &result, e)) {
 		add_blocking_proposal(c, e);
 		return -1;
@@ -349,7 +349,8 @@ static int run_proposals(struct call *c, struct err *e)
 	int64_t wait = doc_get_int(c->args, "wait", 0);
 
 	if (wait > CALL_SECONDS_MAX || (wait && !id))
-		return err_set(e, ERR_INPUT, "wait needs an id, and can be at most %d seconds",
+		return err_set(e, ERR_INPUT,
+			"`wait` needs the `id` of a proposal, and can be at most %d seconds",
 			CALL_SECONDS_MAX);
 	return id ? add_proposal(c, id, e) : add_list(c, e);
 }

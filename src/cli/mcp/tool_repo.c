@@ -86,7 +86,7 @@ static int read_file(
 	int rc = -1;
 
 	if (fleet_reference_is_secret(fleet, path))
-		return err_set(e, ERR_REFUSED, "%.200s is secret", path);
+		return err_set(e, ERR_REFUSED, "%.200s is secret, so agents cannot read it", path);
 	for (const struct source *s = sources; s && s < sources + SOURCE_COUNT; s++) {
 		const char *rest;
 		CLEANUP_FREE char *name = NULL;
@@ -202,7 +202,8 @@ static int run_grep(struct call *c, struct err *e)
 	size_t matches = 0;
 
 	if (strlen(call_text(c, "text")) > GREP_TEXT_MAX)
-		return err_set(e, ERR_INPUT, "text can have at most %d bytes", GREP_TEXT_MAX);
+		return err_set(
+			e, ERR_INPUT, "the search text can have at most %d bytes", GREP_TEXT_MAX);
 	if (select_files(&s, c, e))
 		return -1;
 	for (size_t i = 0; i < s.paths.n && matches < MATCHES_MAX; i++) {

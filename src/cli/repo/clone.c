@@ -85,7 +85,8 @@ static int check_accepted(struct clone *c, struct err *e)
 	if (!str_eq(c->head.tip, doc_get_str(in, "accepted", "")) ||
 		!str_eq(c->head.branch, doc_get_str(in, "branch", "")))
 		return err_set(e, ERR_CONFLICT,
-			"%s is not at the server's branch %s: push and accept your commits first",
+			"the clone %s is not at the server's branch %s: push and accept your "
+			"commits first",
 			c->dir, doc_get_str(in, "branch", ""));
 	return 0;
 }

@@ -120,7 +120,7 @@ int clone_plan_rename(struct clone_commit *out, const struct clone *c, const cha
 	if (!h)
 		return -1;
 	if (!name_is_valid(to))
-		return err_set(e, ERR_INPUT, "\"%.64s\" is not " NAME_WANT, to);
+		return err_set(e, ERR_INPUT, "the new host name \"%.64s\" is not " NAME_WANT, to);
 	if (yaml_plain_type(to, strlen(to)) != DOC_STRING)
 		return err_set(
 			e, ERR_INPUT, "YAML does not read %s as a name: choose another one", to);
@@ -150,8 +150,8 @@ int clone_plan_removal(
 		for (size_t i = 0; i < h->hop_count; i++)
 			if (str_eq(h->hops[i].name, host))
 				return err_set(e, ERR_CONFLICT,
-					"%s is reached through %s: remove it first, or give it "
-					"another jump host",
+					"%s is reached through %s: remove the former first, or "
+					"give it another jump host",
 					h->name, host);
 	add_moves(out, host, NULL);
 	return change_files(out, c, host, NULL, e) ? -1 : clone_check_commit(c, out, e);

@@ -150,8 +150,8 @@ int backup_unpack(char **dir, const char *file, struct err *e)
 		return 0;
 	if (why.code == ERR_CONFLICT)
 		return err_set(e, why.code, "%s: %s", file, why.msg);
-	return err_set(e, ERR_INPUT, "%s is not a whole backup of `opsdeck server backup`: %.200s",
-		file, why.msg);
+	return err_set(e, ERR_INPUT,
+		"%s is not a whole backup made by `opsdeck server backup`: %.200s", file, why.msg);
 }
 
 static int restore_named(const char *dir, struct err *e)
@@ -190,8 +190,8 @@ int backup_restore_own(const char *dir, const struct backup_place *to, struct er
 
 	if (store_exists(to->state))
 		return err_set(e, ERR_CONFLICT,
-			"this ops repo has a store: to replace it, run `opsdeck server stop; mv %s "
-			"%s.old` first",
+			"this ops repo has a store (the server's database) already: to replace it, "
+			"run `opsdeck server stop; mv %s %s.old` first",
 			to->state, to->state);
 	if (run_script(fetch, dir, to->repo, e))
 		return err_prefix(e, "%s does not match the backup", to->repo);

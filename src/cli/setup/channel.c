@@ -44,8 +44,8 @@ static int read_answer(struct buf *line, struct buf *secret, const char *answer,
 		if (str_eq(words.v[0], channel_types[k]))
 			type = words.v[at++];
 	if (words.n == at || words.n > at + 2 || !is_url(words.v[at]))
-		return err_set(
-			e, ERR_INPUT, "that is neither a URL with https:// nor a mail address");
+		return err_set(e, ERR_INPUT,
+			"the answer is neither a URL with https:// nor a mail address");
 	type = type ? type : channel_types[type_of_url(words.v[at])];
 	buf_addf(line, "channels:\n  %s: {type: %s, secret: /etc/opsdeck/%s.secret}\n", type, type,
 		type);

@@ -34,7 +34,8 @@ static int format_service(
 	buf_adds(out, "# Written by `opsdeck site join`.\n[" SITE_SERVICE "]\n");
 	for (size_t i = 0; i < settings.keys.n; i++) {
 		if (str_eq(settings.keys.v[i], "service") || strchr(settings.values.v[i], '\n'))
-			return err_set(e, ERR_INPUT, "a service file cannot hold this value of %s",
+			return err_set(e, ERR_INPUT,
+				"a PostgreSQL service file cannot hold this value of %s",
 				settings.keys.v[i]);
 		buf_addf(out, "%s=%s\n", settings.keys.v[i], settings.values.v[i]);
 	}
@@ -52,9 +53,12 @@ static int wait_for_publisher(struct err *e)
 	if (file_read(&text, SITE_STATUS_FILE, BUF_MAX_DEFAULT, e) ||
 		json_read(&status, buf_str(&text), text.len, SITE_STATUS_FILE, e))
 		return err_set(e, ERR_FAIL,
-			"the publisher does not start; see `journalctl -u " SETUP_SITE_UNIT "`");
+			"the service that publishes this site does not start; see `journalctl "
+			"-u " SETUP_SITE_UNIT "`");
 	if (doc_get_str(status, "error", NULL))
-		return err_set(e, ERR_FAIL, "the publisher runs, but %s; it keeps trying",
+		return err_set(e, ERR_FAIL,
+			"the service that publishes this site runs, but reports: %s; it keeps "
+			"trying",
 			doc_get_str(status, "error", NULL));
 	return 0;
 }
@@ -77,7 +81,8 @@ static char *watching_host(void)
 
 static int check_root(struct err *e)
 {
-	return geteuid() ? err_set(e, ERR_REFUSED, "this changes a systemd unit: run it with sudo")
+	return geteuid() ? err_set(e, ERR_REFUSED,
+				   "this command changes a systemd unit: run it with sudo")
 			 : 0;
 }
 

@@ -114,7 +114,7 @@ static int check_file(const struct setup_roles *r, const char *path, struct err 
 	const struct serve_file *f = &r->file;
 
 	if (!f->repo || !f->state || !f->socket)
-		return err_set(e, ERR_INPUT, "%s must name repo, state and socket", path);
+		return err_set(e, ERR_INPUT, "%s must set the keys repo, state and socket", path);
 	if (f->repo[strspn(f->repo, plain)]) /* written unquoted into sudoers */
 		return err_set(e, ERR_INPUT,
 			"%s: the path of the repo may contain only letters, digits and . _ -",

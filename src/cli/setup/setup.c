@@ -154,7 +154,8 @@ static int take_over(struct setup_roles *roles, struct old *o, struct err *e)
 	if (!text || setup_roles_take_over(roles, text, path, o->remote, e))
 		return -1;
 	for (size_t i = 0; i < roles->left_out.n; i++)
-		out_printf("! `%s` in %s is not taken over\n", roles->left_out.v[i], path);
+		out_printf("! `%s` in %s is not copied to the new serve.yml\n",
+			roles->left_out.v[i], path);
 	return 0;
 }
 
@@ -169,9 +170,8 @@ static int find_backup(
 
 	if (store_exists(state) && !file_exists(mark))
 		return err_set(e, ERR_CONFLICT,
-			"this server has a store: to replace it, run `systemctl stop opsdeck; mv "
-			"%s "
-			"%s.old` first",
+			"this server has a store (the server's database) already: to replace it, "
+			"run `systemctl stop opsdeck; mv %s %s.old` first",
 			state, state);
 	str_set(&o->state, NULL);
 	if (!file_read(&url, path, BUF_MAX_DEFAULT, NULL) && url.len > 1)
@@ -297,7 +297,8 @@ static int get_sudoers(struct child_result *r, const struct setup *s, const char
 	if (child_run(r, &(struct child_spec){.argv = argv, .dir = "/"}, e))
 		return -1;
 	if (r->exit_status)
-		return err_set(e, ERR_FAIL, "no sudoers file for the checks of %s: %.400s", host,
+		return err_set(e, ERR_FAIL,
+			"cannot make a sudoers file for the checks of %s: %.400s", host,
 			buf_str(&r->err));
 	return 0;
 }

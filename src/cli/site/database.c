@@ -53,7 +53,8 @@ int database_connect(struct pg **out, char **name, const struct pg_login *login,
 		return -1;
 	if (!*name)
 		return err_set(e, ERR_REFUSED,
-			"this login belongs to no site: use one that `opsdeck site add` has made");
+			"this database login belongs to no site: use one that `opsdeck site add` "
+			"has made");
 	*out = TAKE(pg);
 	return 0;
 }
@@ -136,8 +137,9 @@ static int check_name(const char *name, struct err *e)
 {
 	if (name_is_valid(name) && strlen(name) <= NAME_MAX_LEN)
 		return 0;
-	return err_set(e, ERR_INPUT, "\"%.80s\" is not " NAME_WANT ", of at most %d characters",
-		name, NAME_MAX_LEN);
+	return err_set(e, ERR_INPUT,
+		"the name \"%.80s\" is not " NAME_WANT ", of at most %d characters", name,
+		NAME_MAX_LEN);
 }
 
 int database_add(

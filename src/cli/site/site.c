@@ -44,7 +44,7 @@ static int roll_back(struct site *s, const char *doing, struct err *e)
 
 	if (e->code == ERR_UNREACHABLE || pg_run(s->pg, "ROLLBACK", PG_NONE, &why)) {
 		pg_close(TAKE(s->pg));
-		return err_prefix(e, "lost the database");
+		return err_prefix(e, "lost the database connection");
 	}
 	return err_prefix(e, "%s", doing);
 }

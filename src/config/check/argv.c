@@ -127,8 +127,8 @@ static int no_value(const struct scope *s, const char *name, struct err *e)
 
 	if (s->item_name && str_starts(name, EACH "."))
 		return err_set(e, ERR_MISSING,
-			"\"%.64s\" of host %s's parameter \"%s\" has no \"%s\" that command %s "
-			"needs: add it in fleet.yml",
+			"the entry \"%.64s\" of host %s's parameter \"%s\" has no \"%s\" that "
+			"command %s needs: add it in fleet.yml",
 			s->item_name, s->h->name, cmd->each, name + strlen(EACH "."), cmd->name);
 	return err_set(e, ERR_MISSING,
 		"host %s has no parameter \"%s\" that command %s needs: add it to its params in "
@@ -189,8 +189,8 @@ static int expand_list(struct strs *out, const struct doc *list, const char *wor
 		if (!text || i == WORDS_MAX || (cmd->sudo && !sudo_word_ok(text))) {
 			free(text);
 			return err_set(e, ERR_INPUT,
-				"%s of host %s must be a list of at most %d words%s, as command %s "
-				"needs it",
+				"the parameter %s of host %s must be a list of at most %d words%s, "
+				"as command %s needs it",
 				word, scope->h->name, WORDS_MAX,
 				cmd->sudo ? " without special characters" : "", cmd->name);
 		}

@@ -163,7 +163,8 @@ static int read_watch(struct check_reader *r, const struct doc *d, const char *w
 	const struct doc *read = doc_get(d, "read");
 
 	if (r->c->watches || r->c->watch_only)
-		return load_err(&r->l, read, "only one command can read the watched files");
+		return load_err(
+			&r->l, read, "only one command of a check can read the watched files");
 	if (doc_type(read) == DOC_MAP && load_text(&r->l, read, what, &only, &r->c->watch_only))
 		return -1;
 	r->c->watches = !r->c->watch_only;
@@ -375,8 +376,9 @@ static int read_judgement(struct check_reader *r, const struct doc *top)
 		return -1;
 	if (!doc_len(doc_get(top, "rules")) && !doc_get(top, "items") &&
 		r->c->baseline == BASELINE_NONE)
-		return load_err(
-			&r->l, top, "the check judges nothing: add rules, items or a baseline");
+		return load_err(&r->l, top,
+			"the check judges nothing, so it could never fail: add rules, items or a "
+			"baseline");
 	return 0;
 }
 
@@ -409,7 +411,8 @@ static int read_detect(struct check_reader *r, const struct doc *top)
 		r->c->detect_script = buf_take(&text);
 	}
 	if (r->c->detect_paths.n > PATHS_MAX)
-		return load_err(&r->l, d, "detect has more than %d paths", PATHS_MAX);
+		return load_err(
+			&r->l, d, "the check's key detect has more than %d paths", PATHS_MAX);
 	return 0;
 }
 
@@ -430,7 +433,7 @@ static int read_applies(struct check_reader *r, const struct doc *top)
 	}
 	if (doc_type(d) != DOC_MAP || !doc_len(d))
 		return load_err(&r->l, load_place(top, "applies"),
-			"applies must be everywhere, {tags: [...]} or {groups: [...]}");
+			"`applies` must be everywhere, {tags: [...]} or {groups: [...]}");
 	if (doc_only_keys(d, r->l.name, "applies", check_keys_applies, r->l.e) ||
 		load_names(&r->l, d, "applies", "tags", false, &r->c->tags))
 		return -1;

@@ -59,7 +59,7 @@ static int read_column(const struct load *l, const struct doc *d, size_t index, 
 		return -1;
 	if (is_reserved(name) || has_column(c, name))
 		return load_err(
-			l, doc_get(d, "name"), "the name %s is taken: choose another", name);
+			l, doc_get(d, "name"), "the column name %s is taken: choose another", name);
 	if (!views.n)
 		strs_add(&views, c->view);
 	for (size_t i = 0; i < views.n; i++)

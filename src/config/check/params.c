@@ -191,8 +191,9 @@ int params_check_order(const struct load *l, const struct doc *declared, const s
 	rising = doc_real(usual_crit) <= 0 || doc_real(usual_crit) >= doc_real(usual_warn);
 	if (rising ? doc_real(warn) <= doc_real(crit) : doc_real(warn) >= doc_real(crit))
 		return 0;
-	return load_err(l, warn, "%s is %s %s (%g), so it would never warn: change one of them",
-		what, rising ? "above" : "below", other, doc_real(crit));
+	return load_err(l, warn,
+		"%s is %s %s (%g), so it would never warn: change one of the two thresholds", what,
+		rising ? "above" : "below", other, doc_real(crit));
 }
 
 /* ---- declarations ---- */

@@ -360,8 +360,8 @@ int fleet_edit(struct buf *out, const char *text, size_t n, const char *name,
 	write_result(out, &x);
 	if (!reads_as(out, want))
 		rc = doc_err(e, name, doc_get(top, "hosts"),
-			"cannot edit the hosts the way they are written: give each key a line of "
-			"its own");
+			"cannot edit the hosts in this YAML layout automatically: give each key a "
+			"line of its own");
 	doc_free(top);
 	return rc;
 }
@@ -553,8 +553,8 @@ int fleet_edit_rename(struct buf *out, const char *text, size_t n, const char *n
 	if (reads_as(out, want))
 		return 0;
 	return err_set(e, ERR_INPUT,
-		"cannot edit %s the way it is written: give each key that names %s a line of its "
-		"own, with `opsdeck repo edit %s`",
+		"cannot edit %s automatically in its YAML layout: give each key that names %s a "
+		"line of its own, with `opsdeck repo edit %s`",
 		name, from, name);
 }
 

@@ -278,7 +278,7 @@ static int read_host(struct fleet_reader *r, const char *name, const struct doc 
 		return -1;
 	if (h->not_enrolled && h->has_found)
 		return load_err(l, doc_get(d, "enrolled"),
-			"%s has been enrolled: remove this key, and use usually_off or `opsdeck "
+			"%s has been enrolled: remove `enrolled`, and use usually_off or `opsdeck "
 			"host remove`",
 			what);
 	if (!h->address)
@@ -321,7 +321,7 @@ static int read_hosts(struct fleet_reader *r, const struct doc *top)
 			"hosts must be a map of host names, like \"hosts: {web1: {address: "
 			"web1}}\"");
 	if (doc_len(hosts) > HOSTS_MAX)
-		return load_err(&r->l, hosts, "more than %d hosts", HOSTS_MAX);
+		return load_err(&r->l, hosts, "the fleet has more than %d hosts", HOSTS_MAX);
 	for (size_t i = 0; i < doc_len(hosts); i++) {
 		if (load_key(&r->l, hosts, i, "a host's name") ||
 			read_host(r, doc_key(hosts, i), doc_value(hosts, i)))

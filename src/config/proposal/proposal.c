@@ -353,7 +353,9 @@ static int read_step(struct proposal_reader *r, const struct doc *d, const char 
 		struct step *s;
 
 		if (*count >= PROPOSAL_STEPS_MAX)
-			return load_err(&r->l, d, "more than %d steps (one for each host)",
+			return load_err(&r->l, d,
+				"the proposal has more than %d steps (a step counts once for each "
+				"host)",
 				PROPOSAL_STEPS_MAX);
 		s = ARR_ADD(*steps, *count, *cap);
 		if (type ? read_host_step(r, d, what, type, s) : read_reference(r, d, what, s))
@@ -384,7 +386,8 @@ static int read_verify_fields(
 	if (doc_only_keys(d, r->l.name, what, keys, r->l.e))
 		return -1;
 	if (!check == !doc_get(d, "command"))
-		return load_err(&r->l, d, "%s must have one of check and command", what);
+		return load_err(
+			&r->l, d, "%s must have one of the keys `check` and `command`", what);
 	if (load_duration(&r->l, d, what, "timeout", 1, TIMEOUT_MAX_S, &v->timeout_ms) ||
 		load_patience(&r->l, d, what, &v->given))
 		return -1;
@@ -409,7 +412,9 @@ static int read_verify(
 		struct verify *v;
 
 		if (p->verify_count >= PROPOSAL_VERIFY_MAX)
-			return load_err(&r->l, d, "more than %d verify entries (one for each host)",
+			return load_err(&r->l, d,
+				"the proposal has more than %d verify entries (an entry counts "
+				"once for each host)",
 				PROPOSAL_VERIFY_MAX);
 		v = ARR_ADD(p->verify, p->verify_count, p->verify_cap);
 		if (read_verify_fields(r, d, what, v))

@@ -221,5 +221,5 @@ int review_from_answer(struct review *out, const struct doc *answer, struct err 
 		return 0;
 	review_finish(out);
 	return err_set(e, ERR_CONFLICT,
-		"the server's text does not match its hash; it cannot be approved");
+		"the review's text does not match its hash; it cannot be approved");
 }

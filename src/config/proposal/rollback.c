@@ -95,20 +95,20 @@ static int explain_unlinked(const struct proposal *p, const struct step *r, stru
 			last = s;
 	if (!last)
 		return err_set(e, ERR_INPUT,
-			"it undoes no step on %s: run it on the host of its step, and put whole "
-			"words of that step's text in `undoes`",
+			"this rollback step undoes no step on %s: run it on the host of its step, "
+			"and put whole words of that step's text in `undoes`",
 			r->host);
 	example = text_of(last);
 	if (!proposal_undone_step(p, &(struct step){.host = r->host, .undoes = example}))
 		return err_set(e, ERR_INPUT,
-			"it could undo several steps that are the same on %s: make their "
-			"arguments differ, or put them into separate proposals",
+			"this rollback step could undo several steps that are the same on %s: make "
+			"their arguments differ, or put them into separate proposals",
 			r->host);
 	if (strlen(example) > EXAMPLE_MAX || strpbrk(example, "\n\"\\"))
 		str_set(&example, "TEXT");
 	return err_set(e, ERR_INPUT,
-		"it could undo several steps: name one by text that no other step has, as in "
-		"`undoes: \"%s\"`",
+		"this rollback step could undo several steps: name one by text that no other step "
+		"has, as in `undoes: \"%s\"`",
 		example);
 }
 

@@ -40,16 +40,16 @@ static int check_sudoers(const struct step *s, struct err *e)
 
 	if (str_eq(s->object, "/etc/sudoers") && !(s->content && sudoers_drop_ins_last(s->content)))
 		return err_set(e, ERR_INPUT,
-			"it must end with `@includedir /etc/sudoers.d`: rules after that could "
-			"revoke the rights of opsdeck's logins");
+			"the sudoers file must end with `@includedir /etc/sudoers.d`: rules after "
+			"that could revoke the rights of opsdeck's logins");
 	if (!s->content || !str_starts(s->object, "/etc/sudoers.d/"))
 		return 0;
 	if (strpbrk(s->object + strlen("/etc/sudoers.d/"), ".~/"))
 		return err_set(e, ERR_INPUT, "sudo ignores drop-ins with `.` or `~` in their name");
 	if (strcmp(name, own) > 0)
 		return err_set(e, ERR_INPUT,
-			"it would be read after %s, and could revoke the rights of opsdeck's "
-			"logins: give it a name that sorts before",
+			"this sudoers file would be read after %s, and could revoke the rights of "
+			"opsdeck's logins: give it a name that sorts before",
 			own);
 	return 0;
 }
@@ -67,7 +67,8 @@ static int check_boundary_file(
 	if (s->content && str_eq(s->content, in_git) && s->content_len == strlen(in_git) &&
 		!s->params.keys.n)
 		return 0;
-	return err_set(e, ERR_INPUT, "it is a copy of %s: change that reference instead", path);
+	return err_set(
+		e, ERR_INPUT, "this file is a copy of %s: change that reference instead", path);
 }
 
 struct fleet *proposal_fleet(const struct proposal *p)
@@ -183,8 +184,9 @@ static int check_step(const struct proposal *p, struct fleet **then, const struc
 		return err_set(
 			e, ERR_INPUT, "%s: the step type %.64s no longer exists", what, s->type);
 	if (step_changes_path(s) && is_from_enrolment(s) && !renews_root_list(p, then, s, h, c))
-		return err_set(e, ERR_INPUT, "%s: %.300s: only `opsdeck host enrol` changes it",
-			what, s->object);
+		return err_set(e, ERR_INPUT,
+			"%s: %.300s: only `opsdeck host enrol` may change this file", what,
+			s->object);
 	if (step_is(s, TYPE_FILE) && check_file(p, s, h, e))
 		return err_prefix(e, "%s: %.300s", what, s->object);
 	return 0;
@@ -281,15 +283,18 @@ int proposal_check(
 		snprintf(what, sizeof what, "rollback %zu", i + 1);
 		if (step_is(s, TYPE_FILE) || step_is(s, TYPE_REFERENCE) || step_is(s, TYPE_SECRET))
 			return err_set(e, ERR_INPUT,
-				"%s: leave it out: files and secrets are restored automatically",
+				"%s: remove this rollback step: files and secrets are restored "
+				"automatically",
 				what);
 		if (step_is(s, TYPE_REBOOT))
 			return err_set(e, ERR_INPUT,
-				"%s: leave it out: a rollback does not wait for a reboot", what);
+				"%s: remove this rollback step: a rollback does not wait for a "
+				"reboot",
+				what);
 		if (proposal_writes_program(p, s))
 			return err_set(e, ERR_INPUT,
-				"%s: a rollback first restores or removes %.200s: install "
-				"that program with an earlier proposal",
+				"%s: a rollback first restores or removes %.200s, so it cannot run "
+				"it: install that program with an earlier proposal",
 				what, s->object);
 		if (check_step(p, &then, s, f, c, what, e))
 			return -1;

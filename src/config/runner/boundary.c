@@ -70,9 +70,12 @@ static int check_may(const struct strs *w, const struct catalogue *c, struct err
 			"a boundary cannot allow a command step: define a step type, see "
 			"opsdeck-step(5)");
 	if (!matches_any(w->v[WORD_VERB], &k->verbs))
-		return err_set(e, ERR_INPUT, "the verbs of %s are %s", k->name, verbs);
+		return err_set(
+			e, ERR_INPUT, "unknown verb: the verbs of %s are %s", k->name, verbs);
 	if (*w->v[WORD_OBJECT] != '/' && strchr(w->v[WORD_OBJECT], ','))
-		return err_set(e, ERR_INPUT, "write one line for each item of a list");
+		return err_set(e, ERR_INPUT,
+			"a boundary line cannot list objects with commas: write one line for each "
+			"item of a list");
 	for (size_t i = WORD_PARAMS; i < w->n; i++)
 		if (check_param(k, w->v[i], e))
 			return -1;
@@ -88,7 +91,8 @@ static int check_inspect(const struct strs *w, struct err *e)
 	if (str_eq(w->v[1], "*"))
 		return w->n == 2 ? 0
 				 : err_set(e, ERR_INPUT,
-					   "name the topics that these patterns are for");
+					   "`inspect *` takes no patterns: name the topics that "
+					   "these patterns are for");
 	strs_split(&names, w->v[1], ',');
 	for (size_t i = 0; i < names.n; i++) {
 		const struct inspect_topic *t = inspect_topic_find(names.v[i]);
@@ -96,15 +100,15 @@ static int check_inspect(const struct strs *w, struct err *e)
 		if (str_eq(names.v[i], BOUNDARY_COMMAND) && w->n == 2)
 			continue;
 		if (!t)
-			return err_set(e, ERR_INPUT, "there is no topic \"%.64s\": use %s",
-				names.v[i], all);
+			return err_set(e, ERR_INPUT,
+				"there is no inspection topic \"%.64s\": use %s", names.v[i], all);
 		if (w->n > 2 && str_eq(t->name, "file"))
 			return err_set(
-				e, ERR_INPUT, "the topic file takes no pattern: write `read PATH`");
+				e, ERR_INPUT, "`inspect file` takes no pattern: write `read PATH`");
 		for (size_t k = 2; k < w->n && str_eq(t->object, "PATH"); k++)
 			if (*w->v[k] != '/')
-				return err_set(e, ERR_INPUT, "the patterns of %s must begin with /",
-					t->name);
+				return err_set(e, ERR_INPUT,
+					"the patterns of `inspect %s` must begin with /", t->name);
 	}
 	return 0;
 }
@@ -119,8 +123,8 @@ static int check_line(const char *line, const struct catalogue *c, struct err *e
 	for (const char *s = line; *s; s++)
 		if ((*s < ' ' && *s != '\t') || *s > '~' || strchr("?[\\#", *s))
 			return err_set(e, ERR_INPUT,
-				"a line may have only printable ASCII, and none of ? [ \\ #; * is "
-				"the only wildcard");
+				"a boundary line may have only printable ASCII, and none of ? [ \\ "
+				"#; * is the only wildcard");
 	if (str_eq(w.v[WORD_MAY], "may") && w.n >= WORD_PARAMS)
 		return check_may(&w, c, e);
 	if (str_eq(w.v[0], "inspect") && w.n >= 2)
@@ -130,8 +134,8 @@ static int check_line(const char *line, const struct catalogue *c, struct err *e
 			((str_eq(w.v[0], "read") || str_eq(w.v[0], "hash")) && *w.v[1] == '/')))
 		return 0;
 	return err_set(e, ERR_INPUT,
-		"a line is `may TYPE VERB OBJECT [NAME=VALUE...]`, `read /PATH`, `hash /PATH`, "
-		"`inspect TOPIC [PATTERN...]` or `never OBJECT`");
+		"invalid boundary syntax: a line is `may TYPE VERB OBJECT [NAME=VALUE...]`, `read "
+		"/PATH`, `hash /PATH`, `inspect TOPIC [PATTERN...]` or `never OBJECT`");
 }
 
 int boundary_check(
@@ -140,8 +144,8 @@ int boundary_check(
 	CLEANUP(strs_finish) struct strs lines = {0};
 
 	if (n > BOUNDARY_MAX || strlen(text) != n)
-		return err_set(e, ERR_INPUT, "%s: it must be text of at most %zu KiB", path,
-			BOUNDARY_MAX >> 10);
+		return err_set(e, ERR_INPUT, "%s: a boundary file must be text of at most %zu KiB",
+			path, BOUNDARY_MAX >> 10);
 	strs_split(&lines, text, '\n');
 	for (size_t i = 0; i < lines.n; i++)
 		if (check_line(lines.v[i], c, e))

@@ -85,8 +85,8 @@ static int read_subset(const struct load *l, const struct doc *top, const char *
 		return -1;
 	for (size_t i = 0; i < out->n; i++)
 		if (!strs_has(&k->verbs, out->v[i]))
-			return load_err(
-				l, load_item(top, key, i), "%s is not among the verbs", out->v[i]);
+			return load_err(l, load_item(top, key, i),
+				"%s is not among the verbs that the step type declares", out->v[i]);
 	return 0;
 }
 
@@ -99,8 +99,9 @@ static int read_does(const struct load *l, const struct doc *does, struct step_t
 		CLEANUP_FREE char *text = NULL;
 
 		if (!strs_has(&k->verbs, doc_key(does, i)))
-			return doc_key_err(
-				l->e, l->name, does, i, "this key is not among the verbs");
+			return doc_key_err(l->e, l->name, does, i,
+				"a key of `does` is not among the verbs that the step type "
+				"declares");
 		if (load_text(l, does, "does", &words, &text))
 			return -1;
 		strmap_set(&k->does, doc_key(does, i), text);
@@ -121,7 +122,8 @@ static int read_verbs(const struct load *l, const struct doc *top, struct step_t
 		read_subset(l, top, "default", k, &usual))
 		return -1;
 	if (usual.n > 1)
-		return load_err(l, doc_get(top, "default"), "default must be one verb");
+		return load_err(
+			l, doc_get(top, "default"), "a step type's default must be one verb");
 	k->default_verb = usual.n ? xstrdup(usual.v[0]) : NULL;
 	return 0;
 }
@@ -189,8 +191,8 @@ static int write_script(const struct load *l, const struct doc *top, const char 
 		return load_err(l, top,
 			"the step type has no apply: define do_apply() in steps/%s.sh", k->name);
 	if (!library || defines_phase(library, "apply"))
-		return load_err(
-			l, doc_get(top, "include"), "include must be a library of opsdeck-step(5)");
+		return load_err(l, doc_get(top, "include"),
+			"include must be a library of shell functions listed in opsdeck-step(5)");
 	if (load_bool(l, top, "the step type", "interruptible", &interruptible) ||
 		load_duration(l, top, "the step type", "patience", 0, 1800, &patience_ms))
 		return -1;
@@ -251,10 +253,12 @@ int type_add(struct catalogue *c, const char *path, const char *text, size_t n, 
 	if (!is_free_name(k.name) || !str_eq(file + strlen(k.name), ".yml") ||
 		catalogue_type(c, k.name))
 		return err_set(e, ERR_INPUT,
-			"%s: rename it to TYPE.yml, with " WORD_WANT " that opsdeck does not use",
+			"%s: invalid name for a step type's file: rename it to TYPE.yml, "
+			"with " WORD_WANT " that opsdeck does not use",
 			path);
 	if (n > TYPE_MAX || (shell && strlen(shell) > TYPE_MAX))
-		return err_set(e, ERR_INPUT, "%s: it or its script is larger than %zu KiB", path,
+		return err_set(e, ERR_INPUT,
+			"%s: the step type's file or its script is larger than %zu KiB", path,
 			TYPE_MAX >> 10);
 	if (yaml_read(&top, text, n, path, e) ||
 		read_step_type(&(struct load){.name = path, .e = e}, top, shell, &k, c))

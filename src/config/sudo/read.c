@@ -506,10 +506,11 @@ int sudoers_read(struct doc **out, const char *s, size_t n, struct err *e)
 	*out = NULL;
 	while (next_line(&t, &b, &line)) {
 		if (strlen(buf_str(&b)) != b.len)
-			return err_set(e, ERR_INPUT, "line %d holds a NUL", line);
+			return err_set(e, ERR_INPUT, "sudoers line %d holds a NUL byte", line);
 		read_statement(list, buf_str(&b), line);
 		if (doc_len(list) > STATEMENTS_MAX)
-			return err_set(e, ERR_LIMIT, "more than %d statements", STATEMENTS_MAX);
+			return err_set(e, ERR_LIMIT, "the sudoers file has more than %d statements",
+				STATEMENTS_MAX);
 	}
 	*out = TAKE(list);
 	return 0;

@@ -97,7 +97,8 @@ int db_changes_apply(struct db_changes *c, struct db *copy, struct err *e)
 		rc = sqlite3changeset_apply(copy->handle, n, bytes, NULL, on_conflict, NULL);
 	sqlite3_free(bytes);
 	if (rc == SQLITE_ABORT)
-		return err_set(e, ERR_CONFLICT, "%s is not equal to its original: %s", copy->what,
+		return err_set(e, ERR_CONFLICT,
+			"%s no longer matches the database that it was copied from: %s", copy->what,
 			copy->path);
 	return rc == SQLITE_OK ? 0 : db_fail(e, copy, rc, "update the copy");
 }

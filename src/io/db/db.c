@@ -46,8 +46,8 @@ int db_fail(struct err *e, const struct db *d, int rc, const char *doing)
 
 	/* If the database file was replaced during a read, report that as the likely cause. */
 	if (d->mode == DB_READ && d->ino != 0 && !db_is_current(d))
-		return err_set(
-			e, ERR_BUSY, "%s was just replaced: read it again: %s", d->what, d->path);
+		return err_set(e, ERR_BUSY,
+			"%s was replaced while it was being read; try again: %s", d->what, d->path);
 	if (type == SQLITE_FULL || (type == SQLITE_IOERR && (errnum == ENOSPC || errnum == EDQUOT)))
 		return err_set(e, ERR_LIMIT, "no space left for %s, nothing was written: %s",
 			d->what, d->path);

@@ -267,8 +267,9 @@ static int move_branch(struct commit_build *m, const git_oid *id, struct err *e)
 	git_reference_free(ref);
 	if (rc == GIT_EMODIFIED || rc == GIT_EEXISTS)
 		return err_set(e, ERR_CONFLICT,
-			"%s has moved in the meantime: nothing was committed", m->spec->ref);
-	return rc == 0 ? 0 : git_fail(e, rc, "cannot move %s", m->spec->ref);
+			"the branch %s has moved in the meantime: nothing was committed",
+			m->spec->ref);
+	return rc == 0 ? 0 : git_fail(e, rc, "cannot update the branch %s", m->spec->ref);
 }
 
 /* While we hold the lock of the index, no git command can switch branches or stage files. */

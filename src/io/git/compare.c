@@ -59,8 +59,8 @@ static int walk_entries(struct walk *w, const git_tree_entry *old, const git_tre
 	if (!is_dir(old) && !is_dir(new))
 		rc = w->visit(w, old, new);
 	else if (++w->depth > DEPTH_MAX)
-		rc = err_set(
-			w->e, ERR_LIMIT, "directories nested deeper than %d levels", DEPTH_MAX);
+		rc = err_set(w->e, ERR_LIMIT,
+			"the commit has directories nested deeper than %d levels", DEPTH_MAX);
 	else
 		rc = open_dir(&a, w, old) || open_dir(&b, w, new) ? -1 : walk_trees(w, a, b);
 	w->depth -= is_dir(old) || is_dir(new);
@@ -150,8 +150,8 @@ static int add_entry(struct walk *w, const git_tree_entry *old, const git_tree_e
 
 	(void)old;
 	if (l->n >= l->max)
-		return err_set(w->e, ERR_LIMIT, "more than %zu files below %s", l->max,
-			l->under[0] != '\0' ? l->under : "the top");
+		return err_set(w->e, ERR_LIMIT, "the commit has more than %zu files below %s",
+			l->max, l->under[0] != '\0' ? l->under : "the top directory");
 	row = ARR_ADD(l->v, l->n, l->cap);
 	row->path = xstrdup(buf_str(&w->path));
 	if (new != NULL) {
@@ -270,7 +270,8 @@ static int add_delta(struct walk *w, const git_tree_entry *old, const git_tree_e
 	struct repo_delta *d;
 
 	if (all->n >= DELTAS_MAX)
-		return err_set(w->e, ERR_LIMIT, "more than %d paths differ", DELTAS_MAX);
+		return err_set(w->e, ERR_LIMIT,
+			"cannot compare the commits: more than %d paths differ", DELTAS_MAX);
 	d = ARR_ADD(all->v, all->n, all->cap);
 	d->path = xstrdup(buf_str(&w->path));
 	d->old_mode = old != NULL ? git_tree_entry_filemode(old) : 0;

@@ -17,10 +17,10 @@ static int object_size(struct repo *r, const git_oid *id, size_t *size, struct e
 	int rc = git_repository_odb(&odb, r->git);
 
 	if (rc != 0)
-		return git_fail(e, rc, "cannot read objects");
+		return git_fail(e, rc, "cannot read git objects");
 	rc = git_odb_read_header(size, &type, odb, id);
 	git_odb_free(odb);
-	return rc == 0 ? 0 : git_fail(e, rc, "cannot read an object");
+	return rc == 0 ? 0 : git_fail(e, rc, "cannot read a git object");
 }
 
 static int read_blob(struct repo *r, const git_oid *id, size_t max, struct buf *out, struct err *e)
@@ -32,10 +32,11 @@ static int read_blob(struct repo *r, const git_oid *id, size_t max, struct buf *
 	if (object_size(r, id, &size, e) != 0)
 		return -1;
 	if (size > max)
-		return err_set(e, ERR_LIMIT, "too large: %zu bytes, the limit is %zu", size, max);
+		return err_set(e, ERR_LIMIT, "the file is too large: %zu bytes, the limit is %zu",
+			size, max);
 	rc = git_blob_lookup(&blob, r->git, id);
 	if (rc != 0)
-		return git_fail(e, rc, "cannot read a file");
+		return git_fail(e, rc, "cannot read a file from git");
 	buf_add(out, git_blob_rawcontent(blob), size);
 	git_blob_free(blob);
 	return out->overflow ? err_set(e, ERR_LIMIT, "too large") : 0;
@@ -132,7 +133,9 @@ int repo_names(struct repo *r, const char *commit, const char *directory, size_t
 	for (size_t i = 0; n <= max && i < n; i++)
 		strs_add(out, git_tree_entry_name(git_tree_entry_byindex(tree, i)));
 	git_tree_free(tree);
-	return n > max ? err_set(e, ERR_LIMIT, "more than %zu files in %s/", max, directory) : 0;
+	return n > max ? err_set(e, ERR_LIMIT, "the commit has more than %zu files in %s/", max,
+				 directory)
+		       : 0;
 }
 
 static void fill_commit(struct repo_commit *out, const git_commit *c)

@@ -42,7 +42,7 @@ int repo_set_remote_tip(
 	if (git_id(&id, commit, e) != 0)
 		return -1;
 	rc = git_reference_create(&ref, r->git, name, &id, 1, "opsdeck: push");
-	return rc == 0 ? 0 : git_fail(e, rc, "cannot set %s", name);
+	return rc == 0 ? 0 : git_fail(e, rc, "cannot set the git ref %s", name);
 }
 
 static int refuse_conflict(git_index *index, struct err *e)

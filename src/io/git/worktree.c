@@ -133,7 +133,7 @@ static int write_file(struct repo *r, const struct path_update *u, struct err *e
 	p = open_parent(r, u->path, true);
 	if (p.fd < 0) {
 		git_blob_free(blob);
-		return err_set(e, ERR_FAIL, "cannot open its directory");
+		return err_set(e, ERR_FAIL, "cannot open the file's directory");
 	}
 	rc = write_temp(
 		p.fd, git_blob_rawcontent(blob), (size_t)git_blob_rawsize(blob), u->mode, e);
@@ -173,7 +173,9 @@ static int remove_file(struct repo *r, const char *path, struct err *e)
 	int rc = 0;
 
 	if (p.fd < 0)
-		return p.type == TYPE_NONE ? 0 : err_set(e, ERR_FAIL, "cannot open its directory");
+		return p.type == TYPE_NONE
+			       ? 0
+			       : err_set(e, ERR_FAIL, "cannot open the file's directory");
 	if (unlinkat(p.fd, p.name, 0) != 0 && errno != ENOENT)
 		rc = err_sys(e, errno, "cannot remove the file");
 	close(p.fd);

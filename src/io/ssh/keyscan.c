@@ -92,7 +92,8 @@ static int handshake(struct keyscan *f, struct err *e)
 		return -1;
 	}
 	if (c->received > RECEIVED_MAX)
-		return err_set(e, ERR_LIMIT, "the host sends endless data instead of a key");
+		return err_set(
+			e, ERR_LIMIT, "the host sends endless data instead of its SSH host key");
 	conn_wait(c);
 	return 0;
 }

@@ -326,7 +326,8 @@ static enum step_result log_in(struct session *s, struct err *e)
 	enum step_result r = login_step(s->login, e);
 
 	if (s->conn->received > LOGIN_BYTES_MAX) {
-		err_set(e, ERR_LIMIT, "the host sends endless data instead of a login");
+		err_set(e, ERR_LIMIT,
+			"the host sends endless data instead of completing the SSH login");
 		return STEP_FAILED;
 	}
 	if (r != STEP_DONE)
@@ -508,7 +509,7 @@ static void explain_deadline(const struct session *s, const struct transport_run
 	case SESSION_SENDING:
 	case SESSION_RUNNING:
 	case SESSION_ENDING:
-		why = r == s->runs ? "stopped: not done within its deadline"
+		why = r == s->runs ? "the command was stopped: not done within its deadline"
 				   : "another run kept the session busy until the deadline";
 		break;
 	}
@@ -553,7 +554,7 @@ void session_add(struct session *s, struct transport_run *r, int64_t deadline_ms
 		s->block_version == openssh_config_version(&s->ssh->openssh)) {
 		struct err why = s->last_error;
 
-		err_prefix(&why, "not tried again for %lld s",
+		err_prefix(&why, "the login is not tried again for %lld s",
 			(long long)(s->blocked_until_ms - now + 999) / 1000);
 		run_fail(s, r, &why);
 	} else if (s->state == SESSION_DOWN) {

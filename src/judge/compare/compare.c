@@ -380,7 +380,8 @@ int compare_adopt(const struct compare_input *in, compare_file_fn *fn, void *arg
 	const char *type = doc_get_str(doc_get(in->check, "baseline"), "type", NULL);
 
 	if (!type)
-		return err_set(e, ERR_MISSING, "the check has no baseline");
+		return err_set(e, ERR_MISSING,
+			"the check has no baseline: it compares nothing with a reference");
 	if (in->problem)
 		return err_set(e, ERR_FAIL, "the check is broken: %s", in->problem);
 	for (size_t i = 0; i < in->read_count; i++)

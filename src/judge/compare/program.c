@@ -199,5 +199,6 @@ void compare_find_compile_error(const struct doc *check, struct err *e)
 	if (list_compiles(check, "rules", "when", e) && list_compiles(check, "rules", "say", e) &&
 		list_compiles(check, "metrics", "value", e) &&
 		list_compiles(check, "columns", "value", e) && compiles("from", from, e))
-		err_set(e, ERR_INPUT, "its expressions do not compile together");
+		err_set(e, ERR_INPUT,
+			"the check's jq expressions are each valid, but do not compile together");
 }

@@ -250,7 +250,7 @@ static void compare_both(struct tree *t, struct buf *notes, const struct side *r
 	if (except_ignores(except, "content") || has_same_hash(ref, live))
 		return;
 	if (str_eq(ref->entry->type, "file") && !ref->data)
-		add_note(t, notes, "the reference has no contents for it");
+		add_note(t, notes, "the reference has no contents for this file");
 	else
 		diff_contents(t, notes, ref, live, except);
 }
@@ -437,7 +437,9 @@ static int tree_open(struct tree *t, const struct compare_input *in, struct err 
 	if (!read)
 		return err_set(e, ERR_FAIL, "the files could not be read");
 	if (!root)
-		return err_set(e, ERR_INPUT, "the host has no parameter for the baseline's root");
+		return err_set(e, ERR_INPUT,
+			"the host has no parameter that names the directory to compare with the "
+			"reference");
 	doc_strs(&t->secret_files, doc_get(in->params, "opsdeck_secret"));
 	if (doc_get(read->value, "blind"))
 		read_watched(t);

@@ -91,7 +91,7 @@ static int compile(struct program *p, struct err *e)
 	if (rc)
 		jq_teardown(&p->jq);
 	if (rc && !e->code)
-		err_set(e, ERR_INPUT, "does not compile");
+		err_set(e, ERR_INPUT, "the jq program does not compile");
 	return rc;
 }
 
@@ -214,7 +214,7 @@ static int to_doc(struct doc **out, jv v, int depth, struct err *e)
 	case JV_KIND_ARRAY:
 	case JV_KIND_OBJECT:
 		if (depth == DEPTH_MAX)
-			rc = err_set(e, ERR_LIMIT, "the result is nested too deep");
+			rc = err_set(e, ERR_LIMIT, "the jq program's result is nested too deep");
 		else if (jv_get_kind(v) == JV_KIND_ARRAY)
 			rc = list_to(out, v, depth, e);
 		else

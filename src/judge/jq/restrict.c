@@ -71,7 +71,8 @@ static int close_bracket(struct jq_scan *sc, char c, struct err *e)
 	char wanted = c == ')' ? '(' : c == ']' ? '[' : '{';
 
 	if (!sc->depth || sc->open[sc->depth - 1] != wanted)
-		return err_set(e, ERR_INPUT, "line %d: \"%c\" closes nothing", line_of(sc), c);
+		return err_set(e, ERR_INPUT, "line %d: \"%c\" has no matching opening bracket",
+			line_of(sc), c);
 	sc->depth--;
 	return 0;
 }
@@ -160,9 +161,10 @@ int program_clean(struct buf *out, const char *text, struct err *e)
 			return -1;
 	}
 	if (sc.depth)
-		return err_set(e, ERR_INPUT, "\"%c\" is not closed", sc.open[sc.depth - 1]);
+		return err_set(e, ERR_INPUT, "the bracket or quote \"%c\" is not closed",
+			sc.open[sc.depth - 1]);
 	if (out->overflow)
-		return err_set(e, ERR_LIMIT, "the program is too long");
+		return err_set(e, ERR_LIMIT, "the jq program is too long");
 	return 0;
 }
 

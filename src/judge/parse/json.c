@@ -148,7 +148,8 @@ static int add_values(
 		if (!line.n || (noise && !line_starts(line, "{") && !line_starts(line, "[")))
 			continue;
 		if (doc_len(list) == PARSE_ROWS_MAX)
-			return err_set(e, ERR_LIMIT, "more than %d lines", PARSE_ROWS_MAX);
+			return err_set(
+				e, ERR_LIMIT, "the output has more than %d lines", PARSE_ROWS_MAX);
 		if (json_read_foreign(&value, line.s, line.n, name, NULL) &&
 			must_be_json(line, noise) && json_over_lines(&value, line, &s, &n, name) &&
 			json_read_foreign(&value, line.s, line.n, name, e))

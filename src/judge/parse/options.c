@@ -69,7 +69,7 @@ static int check_exits(const struct doc *exits, const char *source, struct err *
 	if (!exits || str_eq(doc_str(exits), "any"))
 		return 0;
 	if (doc_type(exits) != DOC_LIST || !doc_len(exits))
-		return doc_err(e, source, exits, "exits must be a list of exit statuses, or any");
+		return doc_err(e, source, exits, "`exits` must be a list of exit statuses, or any");
 	for (size_t i = 0; i < doc_len(exits); i++) {
 		const struct doc *at = doc_at(exits, i);
 
@@ -86,7 +86,8 @@ static int unknown_type(const struct doc *command, const char *source, struct er
 
 	for (int i = 0; i < READ_TYPE_COUNT; i++)
 		buf_addf(&all, "%s%s", i ? ", " : "", read_type_name((enum read_type)i));
-	doc_err(e, source, read ? read : command, "read must be one of %s", buf_str(&all));
+	doc_err(e, source, read ? read : command, "the value of read must be one of %s",
+		buf_str(&all));
 	return -1;
 }
 

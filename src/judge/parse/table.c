@@ -53,7 +53,8 @@ static int header_columns(struct columns *c, struct line line, const char *separ
 		if (!cell.n && !line.n)
 			break;
 		if (c->n == PARSE_COLUMNS_MAX)
-			return err_set(e, ERR_LIMIT, "more than %d columns", PARSE_COLUMNS_MAX);
+			return err_set(e, ERR_LIMIT, "the output has more than %d columns",
+				PARSE_COLUMNS_MAX);
 		c->name[c->n++] = xstrndup(cell.s, cell.n);
 	}
 	return 0;
@@ -116,7 +117,8 @@ static int add_column(struct layout *l, struct line header, size_t at, size_t en
 	struct columns *c = &l->columns;
 
 	if (c->n == PARSE_COLUMNS_MAX)
-		return err_set(e, ERR_LIMIT, "more than %d columns", PARSE_COLUMNS_MAX);
+		return err_set(
+			e, ERR_LIMIT, "the output has more than %d columns", PARSE_COLUMNS_MAX);
 	l->at[c->n] = chars_of(header, at);
 	c->name[c->n++] = xstrndup(header.s + at, end - at);
 	return 0;
@@ -160,7 +162,10 @@ static int layout_by_names(
 			return -1;
 		from = i + n;
 	}
-	return l->columns.n ? 0 : err_set(e, ERR_INPUT, "the header has none of the columns");
+	return l->columns.n ? 0
+			    : err_set(e, ERR_INPUT,
+				      "the output's header has none of the columns that the check "
+				      "expects");
 }
 
 /* Return where a cell begins in this line. A word that starts left of its column is a right-aligned
@@ -207,7 +212,8 @@ static int parse_columns(
 			rc = names ? layout_by_names(&l, line, names, e)
 				   : layout_by_gaps(&l, line, e);
 		else if (doc_len(out) == PARSE_ROWS_MAX)
-			rc = err_set(e, ERR_LIMIT, "more than %d rows", PARSE_ROWS_MAX);
+			rc = err_set(
+				e, ERR_LIMIT, "the output has more than %d rows", PARSE_ROWS_MAX);
 		else
 			doc_push(out, laid_out_row(&l, line));
 		header = false;
@@ -249,7 +255,8 @@ static int parse_cells(struct doc *out, const char *s, size_t n, const char *sep
 			continue;
 		}
 		if (doc_len(out) == PARSE_ROWS_MAX)
-			return err_set(e, ERR_LIMIT, "more than %d rows", PARSE_ROWS_MAX);
+			return err_set(
+				e, ERR_LIMIT, "the output has more than %d rows", PARSE_ROWS_MAX);
 		doc_push(out, parse_row(&columns, line, separator));
 	}
 	return 0;

@@ -164,7 +164,8 @@ int parse_tar(struct doc **value, struct doc **raw, struct buf *text, const char
 		if (more)
 			break;
 		if (doc_len(*value) > PARSE_ROWS_MAX) {
-			more = err_set(e, ERR_LIMIT, "more than %d entries", PARSE_ROWS_MAX);
+			more = err_set(e, ERR_LIMIT, "the list of files has more than %d entries",
+				PARSE_ROWS_MAX);
 			break;
 		}
 	}

@@ -134,7 +134,8 @@ int parse_watch(struct doc **value, struct doc **raw, struct buf *text, const ch
 		if (!read_line(&l, line))
 			return err_set(e, ERR_INPUT, "the list of files is damaged");
 		if (doc_len(entries) + doc_len(blind) > PARSE_ROWS_MAX)
-			return err_set(e, ERR_LIMIT, "more than %d entries", PARSE_ROWS_MAX);
+			return err_set(e, ERR_LIMIT, "the list of files has more than %d entries",
+				PARSE_ROWS_MAX);
 	}
 	if (!ended)
 		return err_set(e, ERR_INPUT, "the list of files is incomplete");

@@ -76,8 +76,9 @@ int packet_end(struct packet_out *w, struct err *e)
 	if (w->out->overflow || len > PACKET_FRAME_MAX - LENGTH_BYTES) {
 		w->out->overflow = false;
 		w->out->len = w->start;
-		return err_set(
-			e, ERR_LIMIT, "more than %zu bytes for the worker", PACKET_FRAME_MAX);
+		return err_set(e, ERR_LIMIT,
+			"a message to or from a worker process has more than %zu bytes",
+			PACKET_FRAME_MAX);
 	}
 	memcpy(w->out->data + w->start, &n, sizeof n);
 	return 0;

@@ -156,7 +156,8 @@ static void requeue_jobs(struct slot *s, const char *why)
 		CLEANUP_FREE char *summary = xasprintf("could not be judged: the worker %s", why);
 
 		p->stats.set_aside++;
-		log_line(p->spec.log, LOG_LEVEL_WARN, "%s of %s is set aside: the worker %s",
+		log_line(p->spec.log, LOG_LEVEL_WARN,
+			"the output of check %s on %s is not evaluated: the worker process %s",
 			first->check, first->host, why);
 		finish_unknown(p, first, summary);
 		memcpy(first->answer.key, first->key, sizeof first->key);
@@ -437,7 +438,8 @@ static void cancel_load(struct worker_pool *p)
 	if (!g)
 		return;
 	close_slots(p, g);
-	err_set(&e, ERR_CONFLICT, "superseded by a newer catalogue");
+	err_set(&e, ERR_CONFLICT,
+		"loading of the checks was cancelled: superseded by a newer catalogue");
 	generation_notify(g, NULL, NULL, &e);
 	generation_drop(g);
 }

@@ -28,7 +28,7 @@ static int set_limit(int what, rlim_t value, const char *name, struct err *e)
 	const struct rlimit r = {value, value};
 
 	if (setrlimit(what, &r))
-		return err_sys(e, errno, "cannot limit %s", name);
+		return err_sys(e, errno, "cannot set the worker's resource limit for %s", name);
 	return 0;
 }
 

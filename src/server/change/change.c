@@ -152,16 +152,16 @@ int handle_resolve(struct req *r, struct err *e)
 	if (!reason || change_load(r->core, id, &c, e))
 		return -1;
 	if (c.row.p.state != PROPOSAL_INTERRUPTED && c.row.p.state != PROPOSAL_HELD)
-		return err_set(e, ERR_CONFLICT, "%s is %s: there is nothing to keep or roll back",
-			id, proposal_status(&c.row.p));
+		return err_set(e, ERR_CONFLICT,
+			"proposal %s is %s: there is nothing to keep or roll back", id,
+			proposal_status(&c.row.p));
 	if (binding_check_size(&c, e))
 		return -1;
 	/* Refuse a rollback that an older runner, which started the job, would get wrong. */
 	if (rollback && proposal_check_rollback(&c.p, e))
 		return err_set(e, ERR_INPUT,
-			"%s is from an earlier version, which would also roll back steps that "
-			"never "
-			"began: roll it back by hand, then approve it with --keep",
+			"%s is from an earlier version of opsdeck, which would also roll back "
+			"steps that never began: roll it back by hand, then approve it with --keep",
 			id);
 	change_run_resolve(r->core, &c, rollback, reason, r);
 	return 0;
@@ -184,7 +184,7 @@ int handle_commit(struct req *r, struct err *e)
 	if (!id || change_load(r->core, id, &c, e))
 		return -1;
 	if (!may_commit(&c.row.p))
-		return err_set(e, ERR_CONFLICT, "%s is %s: there is nothing to commit", id,
+		return err_set(e, ERR_CONFLICT, "proposal %s is %s: there is nothing to commit", id,
 			proposal_status(&c.row.p));
 	if (change_commit(r->core, &c, r, &offer, e))
 		return -1;

@@ -20,7 +20,8 @@ static int freeze(struct server_core *core, const char *why, struct err *e)
 	int rc = repo_set_frozen(core->repo, why, e);
 
 	if (rc)
-		err_prefix(e, "changes are frozen, but only in the store");
+		err_prefix(e, "changes are frozen, but the freeze could not also be saved in the "
+			      "ops repo");
 	if (store_set(core->store, "frozen", why, e))
 		rc = -1;
 	change_run_stop(core, why);

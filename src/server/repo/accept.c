@@ -112,7 +112,8 @@ int handle_accept(struct req *r, struct err *e)
 		return -1;
 	if (!str_eq(now->hash, shown))
 		return err_set(e, ERR_CONFLICT,
-			"this is not what was shown; %s is at %.12s: review it again",
+			"the commits are not what was shown in the review; branch %s is at %.12s: "
+			"review it again",
 			t.head.branch, t.tip);
 	if (take_tip(&result, r, &t, e)) {
 		if (e->code == ERR_INPUT)

@@ -148,8 +148,8 @@ int accepted_is_tip(struct server_core *core, struct err *e)
 
 	if (core->unconfirmed)
 		return err_set(e, ERR_CONFLICT,
-			"the store is new, and %.12s was accepted last: run "
-			"`opsdeck proposal review commits`",
+			"the store is new, so you must confirm that commit %.12s was accepted "
+			"last: run `opsdeck proposal review commits`",
 			core->accepted);
 	if (incoming_find_tip(&t, core, e))
 		return -1;
@@ -157,7 +157,7 @@ int accepted_is_tip(struct server_core *core, struct err *e)
 		return 0;
 	incoming_refresh(core, false); /* list the commits now, and not only at the next sweep */
 	return err_set(e, ERR_CONFLICT,
-		"%s is at %.12s%s, but %.12s is accepted: run "
+		"branch %s is at commit %.12s%s, but %.12s is accepted: run "
 		"`opsdeck proposal review commits`",
 		t.head.branch, *t.theirs ? t.theirs : t.tip, *t.theirs ? " at the remote" : "",
 		core->accepted ? core->accepted : "nothing");

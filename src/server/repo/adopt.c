@@ -331,7 +331,8 @@ static void give_steps(struct adopt *a)
 	struct err e = {0};
 
 	if (a->problems.n > (a->file_count ? a->refused.n : 0))
-		err_set(&e, ERR_CONFLICT, "cannot adopt on %s", a->problems.v[0]);
+		err_set(&e, ERR_CONFLICT, "cannot adopt the live state as the reference on %s",
+			a->problems.v[0]);
 	for (size_t i = 0; i < a->file_count; i++) {
 		const struct adopted *f = &a->files[i];
 		struct doc *step = doc_new_map();
@@ -562,13 +563,14 @@ int handle_adopt(struct req *r, struct err *e)
 	if (!shown)
 		return -1;
 	if (!a || !str_eq(a->shown, shown))
-		return err_set(e, ERR_CONFLICT, "this is not what was shown last: review it again");
+		return err_set(e, ERR_CONFLICT,
+			"the state to adopt is not what was shown last: review it again");
 	if (!a->file_count)
 		return err_set(
 			e, ERR_INPUT, "the references are up to date: there is nothing to adopt");
 	if (!str_eq(a->parent, core->accepted))
 		return err_set(e, ERR_CONFLICT,
-			"another commit was accepted since this was shown: review it again");
+			"another commit was accepted since the review was shown: review it again");
 	if (commit_adoption(&result, a, r, e))
 		return -1;
 	if (!result.offer) {

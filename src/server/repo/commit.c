@@ -197,7 +197,7 @@ int commit_begin(struct commit_result *out, struct server_core *core, struct req
 		return -1;
 	if (r && !r->fetched) {
 		r->must_fetch = true;
-		return err_set(e, ERR_BUSY, "the remote has not been fetched yet");
+		return err_set(e, ERR_BUSY, "the ops repo's git remote has not been fetched yet");
 	}
 	stamp_commit(&spec, &s, core);
 	return write_commit(out, core, r, &spec, e);

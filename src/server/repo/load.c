@@ -38,7 +38,7 @@ static int tree_read(void *arg, const char *path, struct buf *out, struct err *e
 		if (!str_eq(c->path, path))
 			continue;
 		if (c->remove)
-			return err_set(e, ERR_MISSING, "%s is removed", path);
+			return err_set(e, ERR_MISSING, "%s is removed by this change", path);
 		buf_add(out, c->bytes, c->len);
 		return 0;
 	}
@@ -141,7 +141,9 @@ static int validate_changes(
 		return err_prefix(e, "a check or a step type would be broken by this change");
 	}
 	if ((*out)->misfit.code)
-		return err_set(e, ERR_INPUT, "after this change: %s", (*out)->misfit.msg);
+		return err_set(e, ERR_INPUT,
+			"the ops repo would have an error after this change: %s",
+			(*out)->misfit.msg);
 	return 0;
 }
 

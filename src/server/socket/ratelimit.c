@@ -101,7 +101,8 @@ static void end_minute(void *arg)
 
 		if (t->more && write_sum(f, t, &e)) {
 			log_line(f->core->log, LOG_LEVEL_ERROR,
-				"cannot write a sum to the audit log: %s", e.msg);
+				"cannot write the count of repeated requests to the audit log: %s",
+				e.msg);
 			f->tallies[kept++] = *t;
 			continue;
 		}

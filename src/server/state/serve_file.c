@@ -227,8 +227,8 @@ static int read_ask_rules(struct ask_config *out, const struct doc *ask, const s
 			load_texts(l, d, what, &states, true, &rule->states))
 			return -1;
 		if (!!rule->checks.n + !!rule->hosts.n + !!rule->states.n != (int)doc_len(d))
-			return load_err(
-				l, d, "%s has an empty list: leave it out to allow all", what);
+			return load_err(l, d,
+				"%s has an empty list: omit that key to match everything", what);
 	}
 	return 0;
 }
@@ -253,9 +253,9 @@ static int read_ask(struct ask_config *out, const struct doc *d, const char *nam
 		read_path(&out->key, d, "key", name, e) || read_ask_rules(out, d, &l))
 		return -1;
 	if (out->user && out->ssh)
-		return doc_err(e, name, d, "ask takes `user` or `ssh`, not both");
+		return doc_err(e, name, d, "the section ask takes `user` or `ssh`, not both");
 	if (out->key && !out->ssh)
-		return doc_err(e, name, d, "ask takes `key` only with `ssh`");
+		return doc_err(e, name, d, "the section ask takes `key` only with `ssh`");
 	return 0;
 }
 

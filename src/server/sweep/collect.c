@@ -188,9 +188,10 @@ static void judge_host(
 	else if (!frame_began(f))
 		explain_no_frame(&out->error, out->host, f, r->exit_status);
 	else if (!frame_complete(f) && r->out.overflow)
-		err_set(&out->error, ERR_LIMIT, "stopped: too much output");
+		err_set(&out->error, ERR_LIMIT, "the command was stopped: too much output");
 	else if (!frame_complete(f))
-		err_set(&out->error, ERR_FAIL, "the script ended early with status %d",
+		err_set(&out->error, ERR_FAIL,
+			"the script that runs the checks ended early with status %d",
 			r->exit_status);
 }
 

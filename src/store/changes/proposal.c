@@ -183,7 +183,7 @@ static int read_state(struct store *s, const char *id, enum proposal_state *out,
 
 static void log_state(const struct store *s, const char *id, enum proposal_state state)
 {
-	log_line(s->log, LOG_LEVEL_INFO, "%s is now %s", id, proposal_state_name(state));
+	log_line(s->log, LOG_LEVEL_INFO, "proposal %s is now %s", id, proposal_state_name(state));
 }
 
 static int check_move(
@@ -191,7 +191,7 @@ static int check_move(
 {
 	if (proposal_may_move(from, to))
 		return 0;
-	return err_set(e, ERR_CONFLICT, "%s is %s and cannot become %s", id,
+	return err_set(e, ERR_CONFLICT, "proposal %s is %s and cannot become %s", id,
 		proposal_state_text(from), proposal_state_text(to));
 }
 
@@ -280,8 +280,8 @@ static int set_state(struct store *s, const char *id, enum proposal_state from,
 	if (read_state(s, id, &old, e) != 0)
 		return -1;
 	if (old != from)
-		return err_set(e, ERR_CONFLICT, "%s is %s, not %s", id, proposal_state_text(old),
-			proposal_state_text(from));
+		return err_set(e, ERR_CONFLICT, "proposal %s is %s, not %s", id,
+			proposal_state_text(old), proposal_state_text(from));
 	if (check_move(id, from, to, e) != 0)
 		return -1;
 	log_state(s, id, to);

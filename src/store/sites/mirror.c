@@ -41,7 +41,10 @@ int mirror_open(struct store **out, const char *dir, const struct clock *clock, 
 
 	*out = NULL;
 	if (store_exists(dir) && !file_exists(mark))
-		return err_set(e, ERR_REFUSED, "%s has the store of a server, not a mirror", dir);
+		return err_set(e, ERR_REFUSED,
+			"%s has the store of a server, not a mirror of the sites: choose another "
+			"directory",
+			dir);
 	if (make_store_dir(dir, e) != 0 || file_write(mark, "", 0, 0640, e) != 0)
 		return -1;
 	/* Delete an outdated mirror and fetch it again; migrating would leave a useless backup. */

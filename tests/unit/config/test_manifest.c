@@ -54,14 +54,15 @@ static void names_the_line_that_is_wrong(void **state)
 	static const struct {
 		const char *text, *message;
 	} cases[] = {
-		{"# c\n\netc 0755 0 0 dir\n", "M:3:1: must be PATH MODE UID GID TYPE LINK"},
-		{"etc 9 0 0 dir -\n", "M:1:1: must be PATH"},
-		{"etc 0755 -1 0 dir -\n", "M:1:1: must be PATH"},
-		{"etc 0755 0 0 door -\n", "M:1:1: must be PATH"},
-		{"../etc 0755 0 0 dir -\n", "M:1:1: not a relative path"},
-		{"/etc 0755 0 0 dir -\n", "M:1:1: not a relative path"},
-		{"a%2 0755 0 0 dir -\n", "M:1:1: not a relative path"},
-		{"a%00 0755 0 0 dir -\n", "M:1:1: not a relative path"},
+		{"# c\n\netc 0755 0 0 dir\n",
+			"M:3:1: a line of the manifest must be PATH MODE UID GID TYPE LINK"},
+		{"etc 9 0 0 dir -\n", "M:1:1: a line of the manifest must be PATH"},
+		{"etc 0755 -1 0 dir -\n", "M:1:1: a line of the manifest must be PATH"},
+		{"etc 0755 0 0 door -\n", "M:1:1: a line of the manifest must be PATH"},
+		{"../etc 0755 0 0 dir -\n", "M:1:1: the entry's name is not a relative path"},
+		{"/etc 0755 0 0 dir -\n", "M:1:1: the entry's name is not a relative path"},
+		{"a%2 0755 0 0 dir -\n", "M:1:1: the entry's name is not a relative path"},
+		{"a%00 0755 0 0 dir -\n", "M:1:1: the entry's name is not a relative path"},
 		{"a 0755 0 0 dir -\na 0755 0 0 dir -\n", "M:2:1: a appears twice"},
 	};
 

@@ -111,7 +111,7 @@ static void commands_become_steps(void **state)
 		{"/x\n/bin/rm a && b", "line 2: & needs a shell"},
 		{"/x \"$HOME\"", "$ needs a shell"},
 		{"/x *", "* needs a shell"},
-		{"/x 'a", "closing ' is missing"},
+		{"/x 'a", "closing quote ' is missing"},
 		{" \n# nothing", "write a command"},
 	};
 

@@ -253,8 +253,8 @@ static int check_hidden(const struct redact *r, const char *path, const struct b
 	if (str_eq(buf_str(&then), buf_str(&now)))
 		return 0;
 	return err_set(e, ERR_INPUT,
-		"a secret would no longer be recognized as one, and would be shown: leave each "
-		"[secret-...] beside its name");
+		"after this edit, a secret would no longer be recognized as one, and would be "
+		"shown: leave each [secret-...] beside its name");
 }
 
 int file_find_secrets(struct buf *out, const struct redact *r, const char *path, const char *old,

@@ -45,8 +45,9 @@ static int review_key(struct cmd *c, struct client *client, const char *fingerpr
 	if (client_call(client, REQUEST_TRUST, args, NULL, NULL, &d, e))
 		return -1;
 	if (fingerprint && !str_eq(doc_get_str(d, "fingerprint", ""), fingerprint))
-		return err_set(e, ERR_CONFLICT, "%s shows %s, not the fingerprint that you gave",
-			key_owner(d), doc_get_str(d, "fingerprint", "?"));
+		return err_set(e, ERR_CONFLICT,
+			"%s shows the host key %s, not the fingerprint that you gave", key_owner(d),
+			doc_get_str(d, "fingerprint", "?"));
 	if (fingerprint)
 		return accept_key(c, client, d, e);
 	if (cmd_json(c)) {

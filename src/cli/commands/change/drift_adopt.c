@@ -75,7 +75,8 @@ static int run_adopt(struct cmd *c, struct err *e)
 
 	if (!shown != !reason)
 		return err_set(e, ERR_INPUT,
-			"--review-hash and --reason go together: the review prints its hash");
+			"--review-hash and --reason go together: give both (the review prints the "
+			"hash)");
 	return shown ? send_adoption(c, shown, reason, e) : review_adoption(c, e);
 }
 

@@ -65,8 +65,8 @@ int unfinished_review(struct cmd *c, struct err *e)
 	if (cmd_proposal_show.run(c, e))
 		return -1;
 	if (cmd_json(c) || !console_is_terminal()) {
-		out_note("check the hosts, then approve it with --keep or reject it with "
-			 "--roll-back");
+		out_note("this change did not finish: check the hosts, then approve it with --keep "
+			 "or reject it with --roll-back");
 		return 0;
 	}
 	choice = console_ask(

@@ -343,8 +343,8 @@ static int run_approve(struct cmd *c, struct err *e)
 	if (!cmd_option(c, &opt_keep) && !require_option(c, &opt_review_hash, e))
 		return -1;
 	if (!cmd_option(c, &opt_reason))
-		return err_set(
-			e, ERR_INPUT, "--%s is missing: say why you approve it", opt_reason.name);
+		return err_set(e, ERR_INPUT, "--%s is missing: say why you approve the change",
+			opt_reason.name);
 	if (cmd_option(c, &opt_keep))
 		return unfinished_close(c, false, cmd_option(c, &opt_reason), e);
 	return with_proposal(c, approve_by_options, e);

@@ -177,7 +177,7 @@ static int clone_edit(struct clone *c, const struct strs *paths, const char *rea
 	if (!console_is_terminal() && (!reason || !assume_yes))
 		return err_set(e, ERR_INPUT, "without a terminal, give -m REASON and --yes");
 	if (reason && str_blank(reason))
-		return err_set(e, ERR_INPUT, "the reason is empty: say why you edit this");
+		return err_set(e, ERR_INPUT, "the reason is empty: say why you make this edit");
 	if (schemas_write(c->dir, c->accepted, e) || edit_until_valid(&commit.files, c, paths, e))
 		return -1;
 	if (!edited->n) {

@@ -24,7 +24,9 @@ static int plan_upgrade(struct clone_commit *out, const struct clone *c, struct 
 
 	/* Refuse if a file has an error: converting it would lose its entries. */
 	if (c->accepted->misfit.code)
-		return err_set(e, ERR_INPUT, "fix this first: %s", c->accepted->misfit.msg);
+		return err_set(e, ERR_INPUT,
+			"cannot upgrade an ops repo that has an error; fix this first: %s",
+			c->accepted->misfit.msg);
 	if (read_converted(&text, c, EXCEPTIONS_FILE, e))
 		return -1;
 	buf_adds(&merged, modeline);

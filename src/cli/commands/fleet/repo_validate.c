@@ -72,8 +72,8 @@ static void check_auto_rules(struct strs *problems, const struct policy *p)
 
 		if (p->rules[i].automatic && as_root_object(objects->v[0]))
 			strs_addf(problems,
-				"policy.yml: rule %zu: %.200s cannot be auto: %s. Remove the rule, "
-				"and approve this repair by hand",
+				"policy.yml: rule %zu: %.200s cannot be automatically changed: %s. "
+				"Remove the rule, and approve this repair by hand",
 				i + 1, objects->v[0], as_root_object(objects->v[0]));
 	}
 }

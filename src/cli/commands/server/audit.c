@@ -126,7 +126,7 @@ static int check_commit(
 	excused = t->before || (t->restart && row->at_ms + 1000 <= t->restart->at_ms);
 	if (!seq && !excused)
 		return err_set(e, ERR_CONFLICT,
-			"commit %.12s carries an audit head that is not in the chain: rows "
+			"commit %.12s records an audit log hash that is not in the chain: rows "
 			"were cut off, or an older store was restored",
 			row->id);
 	++*(seq ? &t->matched : &t->lost);

@@ -92,7 +92,8 @@ static int restore_unit(const struct cmd *c, const char *dir, struct err *e)
 		.default_state = paths_state_of};
 
 	if (geteuid())
-		return err_set(e, ERR_REFUSED, "this is a backup of the systemd unit: use sudo");
+		return err_set(e, ERR_REFUSED,
+			"this is a backup of a server that ran under systemd: use sudo");
 	return setup_run(&options, e);
 }
 

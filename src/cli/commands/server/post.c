@@ -27,7 +27,9 @@ static int check_answer(const struct http_answer *a, const char *path, struct er
 	if (a->status / 100 == 2)
 		return 0;
 	if (a->status != 408 && a->status != 429 && a->status < 500)
-		return err_set(e, ERR_REFUSED, "HTTP %ld: check %s", a->status, path);
+		return err_set(e, ERR_REFUSED,
+			"HTTP %ld: check %s, because the notification service refused the message",
+			a->status, path);
 	if (a->retry_after_s)
 		out_printf("retry-after: %" PRId64 "\n", a->retry_after_s);
 	return err_set(e, ERR_UNREACHABLE, "HTTP %ld", a->status);
@@ -152,7 +154,7 @@ static int post(const struct cmd *c, struct err *e)
 	while (type < CHANNEL_PROGRAM && !str_eq(channel_types[type], c->args[0]))
 		type++;
 	if (from && type != CHANNEL_MAIL)
-		return err_set(e, ERR_INPUT, "FROM is allowed only for mail");
+		return err_set(e, ERR_INPUT, "the argument FROM is allowed only for mail");
 	if (strstr(target, "://"))
 		return err_set(e, ERR_INPUT,
 			"put the URL into a file of mode 0600, and give the file's path");

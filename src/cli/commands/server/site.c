@@ -61,7 +61,8 @@ static int add_connection_hint(const struct cmd *c, struct err *e)
 {
 	if (e->code != ERR_UNREACHABLE || cmd_option(c, &opt_admin))
 		return -1;
-	return err_prefix(e, "start PostgreSQL, and use `sudo -u postgres` or --database");
+	return err_prefix(e, "cannot reach the database; start PostgreSQL, and use `sudo -u "
+			     "postgres` or --database");
 }
 
 static void print_password(const struct strmap *passwords, const char *login)

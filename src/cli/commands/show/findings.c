@@ -125,7 +125,9 @@ void findings_note_silent_sites(const struct snapshot *s)
 {
 	for (size_t i = 0; i < s->site_count; i++)
 		if (snap_site_is_silent(&s->sites[i], clock_wall(clock_system())))
-			out_note("no data from %s: its rows are out of date", s->sites[i].name);
+			out_note(
+				"no data from %s: the findings shown for that site are out of date",
+				s->sites[i].name);
 }
 
 void findings_print(const struct snapshot *s, const struct findings_filter *filter)

@@ -234,7 +234,7 @@ static int run_status(struct cmd *c, struct err *e)
 	if (!whole && s->server_error)
 		out_note("%s", s->server_error);
 	if (whole && snapshot_silent_since(s, clock_wall(clock_system())))
-		out_note("these results are out of date: opsdeck sweep");
+		out_note("these results are out of date: run `opsdeck sweep`");
 	return 0;
 }
 

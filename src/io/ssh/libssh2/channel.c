@@ -30,7 +30,7 @@ static enum step_result channel_open(struct session *s, struct err *e)
 		return STEP_DONE;
 	if (libssh2_session_last_errno(ssh) == LIBSSH2_ERROR_EAGAIN)
 		return wait_for_data(s);
-	return fail_step(s, e, "the host did not open a channel");
+	return fail_step(s, e, "the host did not open an SSH channel");
 }
 
 static enum step_result channel_send_command(struct session *s, struct err *e)
@@ -120,7 +120,7 @@ static enum step_result channel_transfer(struct session *s, struct err *e)
 		failed |= is_failure(read_stream(s, SSH_EXTENDED_DATA_STDERR, &r->result.err));
 	} while (s->conn->received != before && !failed && r->received <= r->received_max);
 	if (r->received > r->received_max) {
-		err_set(e, ERR_LIMIT, "stopped: too much output");
+		err_set(e, ERR_LIMIT, "the command was stopped: too much output");
 		return STEP_FAILED;
 	}
 	if (!failed && libssh2_channel_eof(s->channel) == 1)
@@ -176,7 +176,7 @@ static enum step_result channel_close(struct session *s, struct err *e)
 	if (rc == LIBSSH2_ERROR_EAGAIN)
 		return wait_for_data(s);
 	if (rc)
-		return fail_step(s, e, "cannot close the channel");
+		return fail_step(s, e, "cannot close the SSH channel");
 	s->channel = NULL;
 	return STEP_DONE;
 }

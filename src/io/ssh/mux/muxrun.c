@@ -171,7 +171,7 @@ static enum step_result transfer(struct session *s, struct err *e)
 		if (x->io[i])
 			read_stream(x, r, i);
 	if (r->received_max < r->received) {
-		err_set(e, ERR_LIMIT, "stopped: too much output");
+		err_set(e, ERR_LIMIT, "the command was stopped: too much output");
 		return STEP_FAILED;
 	}
 	if (x->io[OUT] || x->io[ERR] || !x->mux->closed)

@@ -115,7 +115,7 @@ static void judge_job(struct apply *a, const char *last)
 		end_job(a, APPLY_DONE, NULL);
 	else if (a->phase == APPLY_START &&
 		 (str_starts(last, "received") || str_starts(last, "compare ")))
-		fail_job(a, APPLY_FAILED, "its job stopped before the first step");
+		fail_job(a, APPLY_FAILED, "the host's job stopped before the first step");
 	else if (!p->undone && (a->phase >= APPLY_UNDO || !current_job(a)->job.confirm_seconds))
 		fail_job(a, APPLY_INTERRUPTED,
 			"the host or its runner stopped in the middle of a step");
@@ -124,9 +124,9 @@ static void judge_job(struct apply *a, const char *last)
 	else if (p->failure)
 		end_job(a, p->outdated ? APPLY_OUTDATED : APPLY_FAILED, xstrdup(p->failure));
 	else if (undone)
-		fail_job(a, APPLY_FAILED, "its job was undone");
+		fail_job(a, APPLY_FAILED, "the host's job was undone");
 	else if (p->undone)
-		fail_job(a, APPLY_FAILED, "its rollback began, but did not finish");
+		fail_job(a, APPLY_FAILED, "the host's rollback began, but did not finish");
 	else
 		fail_job(a, APPLY_FAILED, "the host or its runner stopped in the middle of a step");
 }
@@ -223,14 +223,15 @@ static void on_answer(void *arg, struct transport_result *r)
 	if (str_eq(last, "unknown") && failure)
 		end_job(a, APPLY_FAILED, xstrdup(failure));
 	else if (str_eq(last, "unknown"))
-		fail_job(a, APPLY_FAILED, "its job was never started");
+		fail_job(a, APPLY_FAILED, "the host's job was never started");
 	else if (str_starts(last, "idle "))
 		judge_job(a, last + strlen("idle "));
 	else if (str_starts(last, "busy ") &&
 		 a->answered_ms - a->began_ms < 2 * current_job(a)->total_ms + SPARE_MS)
 		send_later(a, "status", 50);
 	else
-		fail_job(a, APPLY_INTERRUPTED, "its job has not finished within the time limit");
+		fail_job(a, APPLY_INTERRUPTED,
+			"the host's job has not finished within the time limit");
 }
 
 static void send_request(void *arg)

@@ -83,7 +83,8 @@ static int judge_exit(
 		return err_set(e, ERR_MISSING, "%.*s: run `opsdeck host enrol %s`",
 			width > 300 ? 300 : width, message, h->name);
 	if (r->exit_status || !greeted)
-		return err_set(e, ERR_FAIL, "the runner failed with exit status %d%s%.*s",
+		return err_set(e, ERR_FAIL,
+			"opsdeck's runner on the host failed with exit status %d%s%.*s",
 			r->exit_status, width ? ": " : "", width, message);
 	return 0;
 }
@@ -101,7 +102,7 @@ int runner_answer(
 		return -1;
 	}
 	if (r->out.overflow)
-		return err_set(e, ERR_LIMIT, "the runner printed too much");
+		return err_set(e, ERR_LIMIT, "opsdeck's runner on the host printed too much");
 	if (greeting)
 		strs_split(lines, greeting + strlen(GREETING), '\n');
 	if (!judge_exit(h, r, greeting, e))

@@ -102,7 +102,8 @@ static int check_boundary(const struct preview *l, const char *hash, struct err 
 	if (has_hash(text, hash))
 		return 0;
 	return err_set(e, ERR_CONFLICT,
-		"its boundary differs from " BOUNDARY_DIR "%s: run `opsdeck host enrol %s`",
+		"the host's installed boundary differs from " BOUNDARY_DIR
+		"%s: run `opsdeck host enrol %s`",
 		l->host->name, l->host->name);
 }
 
@@ -110,8 +111,8 @@ static int take_state(struct target *t, struct buf *text, struct err *e)
 {
 	for (size_t i = 0; i < text->len; i++)
 		if ((text->data[i] < ' ' && text->data[i] != '\n') || text->data[i] > '~')
-			return err_set(
-				e, ERR_FAIL, "the step type printed a state that is not ASCII");
+			return err_set(e, ERR_FAIL,
+				"the step type's script printed a state that is not ASCII");
 	free(t->state);
 	t->state = buf_take(text);
 	return 0;
@@ -171,8 +172,8 @@ static int find_secrets(const struct preview *l, struct target *t, const struct 
 		return 0;
 	if (!t->content || !file_is_text(s->content, s->content_len))
 		return err_set(e, ERR_INPUT,
-			"a [secret-...] token can stand only for a secret of an open file, and "
-			"this one is %s",
+			"cannot fill in the [secret-...] tokens from the file on the host, because "
+			"that file is %s",
 			target_has(t, "absent") ? "missing" : "private");
 	if (file_find_secrets(&fill, &l->read->env.redact, t->object, buf_str(old), s->content,
 		    l->read->env.for_operator, e))
@@ -252,7 +253,9 @@ static int take_content(const struct preview *l, struct target *t, const struct 
 		bind_changed(l, t, s, text);
 	}
 	if (str_eq(s->verb, "set") && t->content_len)
-		return err_set(e, ERR_INPUT, "the file is not private: use edit in place of set");
+		return err_set(e, ERR_INPUT,
+			"`do: set` is only for private files, and the file is not private: use "
+			"edit in place of set");
 	t->revertible = target_has(t, "absent") || (id && text->len <= CONTENT_MAX);
 	str_set(&t->revert, NULL);
 	return find_secrets(l, t, s, text, e);
@@ -271,7 +274,7 @@ static int read_step_line(struct preview *l, const char *key, const char *value,
 	while (keys[l->next_key] && !str_eq(key, keys[l->next_key]))
 		l->next_key++;
 	if (!keys[l->next_key])
-		return err_set(e, ERR_FAIL, "the runner's answer is damaged");
+		return err_set(e, ERR_FAIL, "the host runner's answer is damaged");
 	l->next_key++;
 	if (str_eq(key, "kind") &&
 		!has_hash(catalogue_type(env->catalogue, s->type)->script, value))
@@ -282,9 +285,10 @@ static int read_step_line(struct preview *l, const char *key, const char *value,
 	if (str_eq(key, "kind"))
 		return 0;
 	if (base64_decode(&text, value, strlen(value), NULL))
-		return err_set(e, ERR_FAIL, "the runner's answer is damaged");
+		return err_set(e, ERR_FAIL, "the host runner's answer is damaged");
 	if (text.len > (is_content ? CONTENT_MAX + 1 : TEXT_MAX))
-		return err_set(e, ERR_LIMIT, "the object is too large for a review");
+		return err_set(e, ERR_LIMIT,
+			"the file or other target of the step is too large for a review");
 	if (is_content)
 		return take_content(l, t, s, &text, e);
 	if (str_eq(key, "show"))
@@ -302,7 +306,7 @@ static int read_line(struct preview *l, char *line, struct err *e)
 		size_t next = next_step_on(p, l->host->name, l->step + l->in_step);
 
 		if (next == p->step_count)
-			return err_set(e, ERR_FAIL, "the runner's answer is damaged");
+			return err_set(e, ERR_FAIL, "the host runner's answer is damaged");
 		l->step = next;
 		l->in_step = true;
 		l->next_key = 0;
@@ -333,7 +337,7 @@ static int read_answer(struct preview *l, const struct transport_result *result,
 		return err_set(e, failure.code, "%s", failure.msg);
 	for (size_t i = 0; i < p->step_count; i++)
 		if (str_eq(p->steps[i].host, l->host->name) && !l->read->targets[i].show)
-			return err_set(e, ERR_FAIL, "the runner's answer is incomplete");
+			return err_set(e, ERR_FAIL, "the host runner's answer is incomplete");
 	return 0;
 }
 

@@ -235,7 +235,10 @@ static int commit_reason(struct commit_result *out, struct req *r, const struct 
 	CLEANUP(note_finish) struct note n = {0};
 
 	if (note_read(&n, content, path, e) || commit_file(out, r, path, content, title, reason, e))
-		return err_prefix(e, "%s still waits, because the note failed", p->id);
+		return err_prefix(e,
+			"%s still waits, because the note about its rejection could not be "
+			"committed",
+			p->id);
 	return 0;
 }
 

@@ -68,7 +68,7 @@ static int check_finding(const struct auto_job *j, struct err *e)
 	const char *unfit;
 
 	if (!f)
-		return refuse(e, "no check could verify it");
+		return refuse(e, "no check could verify an automatic fix");
 	if (f->state == FINDING_OK)
 		return refuse(e, "no finding is open");
 	if (has_silence(j->a->core, f))
@@ -102,8 +102,8 @@ static int check_history(const struct auto_job *j, struct err *e)
 	if (c->moved_ms > j->a->snap->sweep.started_ms ||
 		((c->type == CASE_REJECTED || c->type == CASE_CORRECTED) &&
 			c->at_ms >= f->since_ms))
-		return err_set(
-			e, ERR_REFUSED, "%s has already decided on this finding", c->proposal);
+		return err_set(e, ERR_REFUSED, "proposal %s has already dealt with this finding",
+			c->proposal);
 	return 0;
 }
 
@@ -115,7 +115,7 @@ static int check_server(const struct autonomy *a, struct err *e)
 		const struct snap_proposal *p = &a->snap->proposals[i];
 
 		if (p->unrecorded || p->state == PROPOSAL_HELD || p->state == PROPOSAL_INTERRUPTED)
-			return err_set(e, ERR_REFUSED, "%s is not finished", p->id);
+			return err_set(e, ERR_REFUSED, "the change %s is not finished", p->id);
 	}
 	return accepted_is_tip(a->core, e);
 }
@@ -133,9 +133,11 @@ static int check_policy(const struct auto_job *j, const struct proposal *p, stru
 		return err_set(e, ERR_REFUSED, "%s, by %s%s%s", action_name(v.action), v.rule,
 			v.reason ? ": " : "", v.reason ? v.reason : "");
 	if (v.auto_rule != (size_t)(j->k->in_policy - core->estate->policy->rules) + 1)
-		return refuse(e, "an earlier rule decides, or it is outside of the rule's hours");
+		return refuse(e, "an earlier rule of policy.yml takes precedence, or the time is "
+				 "outside the auto rule's hours");
 	if (v.outside)
-		return err_set(e, ERR_REFUSED, "outside the boundary: %s", v.outside);
+		return err_set(
+			e, ERR_REFUSED, "the automatic fix is outside the boundary: %s", v.outside);
 	return 0;
 }
 
@@ -203,7 +205,7 @@ static int check_review(const struct change *c, struct err *e)
 	for (size_t i = 0; i < doc_len(review); i++)
 		if (str_eq(doc_get_str(doc_at(review, i), "kind", ""),
 			    review_type_name(REVIEW_WARN)))
-			rc = refuse(e, "its review has a warning that a person must read");
+			rc = refuse(e, "the fix's review has a warning that a person must read");
 	if (secret_has_placeholder(c->row.review, strlen(c->row.review)))
 		rc = refuse(e, holds_secret);
 	return rc;

@@ -124,8 +124,8 @@ static int propose_rule(struct proposal_row *row, struct autonomy *a, const stru
 	basis = auto_rule_basis(a, k);
 	if (obstacle)
 		return err_set(e, ERR_REFUSED,
-			"%.200s cannot be automatic: %s; see opsdeck-policy(5)", k->object,
-			obstacle);
+			"%.200s cannot be automatically changed: %s; see opsdeck-policy(5)",
+			k->object, obstacle);
 	if (make_rule_proposal(&p, a, k, e) ||
 		change_propose_own(row, a->core, &p, r->user, r->uid, e))
 		return -1;

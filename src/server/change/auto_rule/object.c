@@ -146,8 +146,10 @@ const char *auto_unfit(const struct server_core *core, const struct host *h, con
 	if (as_root_object(object))
 		return as_root_object(object);
 	if (!c)
-		return *object == '/' ? "no check could verify it: watch the file, and adopt it"
-				      : "no check could verify it: turn on the check `services`";
+		return *object == '/' ? "no check could verify an automatic fix: watch the file, "
+					"and adopt it"
+				      : "no check could verify an automatic fix: turn on the check "
+					"`services`";
 	if (*object != '/')
 		return boundary_allows_restart(h, object)
 			       ? NULL

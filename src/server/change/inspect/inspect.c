@@ -184,7 +184,7 @@ static int read_line(struct host_answer *a, const char *line, struct err *e)
 	a->has_data = a->has_data || to == &a->data;
 	if (to && (to->len || strlen(value) > 2 * ANSWER_MAX ||
 			  base64_decode(to, value, strlen(value), NULL)))
-		return err_set(e, ERR_FAIL, "the runner's answer is damaged");
+		return err_set(e, ERR_FAIL, "the host runner's answer is damaged");
 	return 0;
 }
 
@@ -199,14 +199,14 @@ static int read_answer(struct host_answer *a, const struct transport_result *r, 
 			return -1;
 	if (!a->is_current && (lines.n || !failed || failure.code == ERR_INPUT))
 		return err_set(e, ERR_CONFLICT,
-			"its runner or boundary is out of date: an operator must run `opsdeck host "
-			"enrol`");
+			"the host's runner or boundary is out of date: an operator must run "
+			"`opsdeck host enrol`");
 	if (failure.code == ERR_INPUT && strstr(buf_str(&r->err), LACKS_LINE))
 		doc_set_bool(a->of->answers[a->index], "lacks_line", true);
 	if (failed)
 		*e = failure;
 	else if (!a->has_data)
-		err_set(e, ERR_FAIL, "the runner's answer is incomplete");
+		err_set(e, ERR_FAIL, "the host runner's answer is incomplete");
 	return e->code ? -1 : 0;
 }
 
@@ -358,21 +358,24 @@ int inspect_hosts(struct strs *out, const struct req *r, size_t max, struct err 
 				strs_add(out, h->name);
 	}
 	if (!out->n || out->n > max)
-		return err_set(e, ERR_LIMIT, "name 1 to %zu hosts", max);
+		return err_set(e, ERR_LIMIT, "an inspection must name 1 to %zu hosts", max);
 	return 0;
 }
 
 int inspect_check_object(const struct inspect_topic *topic, const char *object, struct err *e)
 {
 	if (object && !topic->object)
-		return err_set(
-			e, ERR_INPUT, "%s takes no name: use match to pick lines", topic->name);
+		return err_set(e, ERR_INPUT,
+			"the inspection topic %s takes no name: use match to pick lines",
+			topic->name);
 	if (!object && topic->object && *topic->object != '[')
-		return err_set(e, ERR_INPUT, "%s needs a name: %s", topic->name, topic->object);
+		return err_set(e, ERR_INPUT, "the inspection topic %s needs a name: %s",
+			topic->name, topic->object);
 	for (const char *c = object; c && *c; c++)
 		if ((unsigned char)*c < ' ' || c - object >= OBJECT_MAX)
-			return err_set(
-				e, ERR_INPUT, "a name is one line of at most %d bytes", OBJECT_MAX);
+			return err_set(e, ERR_INPUT,
+				"the name to inspect must be one line of at most %d bytes",
+				OBJECT_MAX);
 	return 0;
 }
 
@@ -395,9 +398,10 @@ int handle_inspect(struct req *r, struct err *e)
 	CLEANUP_FREE char *topics = inspect_topic_names();
 
 	if (!spec.topic)
-		return err_set(e, ERR_INPUT, "the topic must be one of %s", topics);
+		return err_set(e, ERR_INPUT, "the inspection topic must be one of %s", topics);
 	if (spec.match && strlen(spec.match) > MATCH_MAX)
-		return err_set(e, ERR_INPUT, "match can have at most %d bytes", MATCH_MAX);
+		return err_set(
+			e, ERR_INPUT, "the argument match can have at most %d bytes", MATCH_MAX);
 	if (inspect_check_object(spec.topic, spec.object, e) ||
 		inspect_hosts(&hosts, r, HOSTS_MAX, e))
 		return -1;

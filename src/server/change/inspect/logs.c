@@ -104,7 +104,9 @@ static void start_part(struct log_request *l, const struct strs *hosts, const ch
 	doc_set_str(part->doc, "command", command);
 	doc_push(l->parts, part->doc);
 	if (doc_len(l->parts) > PARTS_MAX) {
-		err_set(&e, ERR_LIMIT, "this log and any further ones are left out: name an item");
+		err_set(&e, ERR_LIMIT,
+			"this log and any further ones are left out: name an item, such as one "
+			"unit or container");
 	} else if (!inspect_check_object(spec.topic, spec.object, &e) &&
 		   !inspect_start(l->r->core, &spec, on_inspected, part, &e)) {
 		l->waiting++;

@@ -257,8 +257,8 @@ static int run_command(struct question *q, struct err *e)
 	struct server_core *core = q->r->core;
 
 	if (q->row.p.note || !doc_strs(&argv, doc_get(q->source, "command")))
-		return err_set(
-			e, ERR_CONFLICT, "%s has no answer yet: wait, or reject it", q->row.p.id);
+		return err_set(e, ERR_CONFLICT,
+			"the question %s has no answer yet: wait, or reject it", q->row.p.id);
 	str_set(&q->row.p.note, RUNNING);
 	if (audit_question(q, "confirmed", e) || store_put_proposal(core->store, &q->row, e))
 		return -1;
@@ -345,8 +345,8 @@ static int check_limits(const struct req *r, struct err *e)
 		return err_set(
 			e, ERR_LIMIT, "%zu questions are waiting: withdraw some first", waiting);
 	if (recent >= HOURLY_MAX)
-		return err_set(
-			e, ERR_LIMIT, "%zu questions within an hour: try again later", recent);
+		return err_set(e, ERR_LIMIT,
+			"you have asked %zu questions within an hour: try again later", recent);
 	return 0;
 }
 
@@ -431,7 +431,9 @@ static int read_output(struct doc **answers, struct question *q, const char *id,
 		return -1;
 	steps = held_read(q->r->core, &change.p);
 	if (!doc_len(steps))
-		return err_set(e, ERR_MISSING, "%s has no output that waits for a release", id);
+		return err_set(e, ERR_MISSING,
+			"%s has no output of commands that an operator could release to the agent",
+			id);
 	*answers = doc_new_list();
 	for (size_t i = 0; i < doc_len(steps); i++) {
 		struct doc *a = doc_new_map(), *hosts = doc_new_list();
@@ -470,8 +472,9 @@ static int read_question(struct doc **answers, struct question *q, struct err *e
 	char plan[SHA256_HEX];
 
 	if (!!file + !!output + !!doc_get(r->args, "command") != 1)
-		return err_set(
-			e, ERR_INPUT, "a question needs exactly one of command, file and output");
+		return err_set(e, ERR_INPUT,
+			"a question needs exactly one of the arguments `command`, `file` and "
+			"`output`");
 	if (load_text(&(struct load){.name = "question", .e = e}, r->args, "the question", &why,
 		    &q->row.reason) ||
 		secret_scan("the reason", q->row.reason, strlen(q->row.reason), e) ||

@@ -41,7 +41,8 @@ void judge_boundary(struct verdict *v, const struct decide_input *in)
 	if (count)
 		v->outside = count == 1 ? xstrdup(first)
 					: xasprintf("%zu steps; the first: %s", count, first);
-	strs_addf(&v->explain, "boundary: %s%s", count ? "typed, outside: " : "no step is outside",
+	strs_addf(&v->explain, "boundary: %s%s",
+		count ? "typed, outside: " : "no step is outside the boundary",
 		count ? v->outside : "");
 	if (count)
 		raise_action(v, ACTION_TYPED, "built in", "it needs a permit");

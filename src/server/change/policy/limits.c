@@ -166,7 +166,7 @@ void judge_limits(struct verdict *v, const struct decide_input *in)
 			strs_addf(&v->explain, "%s: refuses, %s", name, why);
 		else
 			strs_addf(&v->explain, "%s: %s", name,
-				concerned ? "holds" : "not about this change");
+				concerned ? "holds" : "does not apply to this change");
 		v->is_final = v->is_final || (concerned && l->runbook && str_empty(in->p->runbook));
 		for (size_t k = 0; k < hosts.n; k++)
 			v->is_final = v->is_final ||

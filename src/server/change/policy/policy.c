@@ -44,13 +44,13 @@ void decide_verdict(struct verdict *v, const struct decide_input *in)
 int decide_confirm(const struct verdict *v, const char *typed, struct err *e)
 {
 	if (v->action == ACTION_FORBID)
-		return err_set(e, ERR_REFUSED, "the policy forbids it (%s%s): %s",
+		return err_set(e, ERR_REFUSED, "the policy forbids the change (%s%s): %s",
 			v->from_policy_file ? "policy.yml, " : "", v->rule,
 			v->reason ? v->reason : "see policy.yml");
 	if (v->confirm && !str_eq(v->confirm, typed))
 		return err_set(e, ERR_REFUSED,
-			"the policy requires that you type `%s` to approve it (%s); in a script, "
-			"give that with --confirm",
+			"the policy requires that you type `%s` to approve the change (%s); in a "
+			"script, give that with --confirm",
 			v->confirm, v->rule);
 	return 0;
 }

@@ -213,6 +213,6 @@ struct doc *decide_rights(const struct decide_input *in, const struct host *h)
 	add_section(sections, "Any other change", &text);
 	add_section(sections, "Without approval, opsdeck itself may do", &r.automatic);
 	add_section(sections, "For a review, opsdeck may read as root", &r.reads);
-	add_section(sections, "For some steps, policy.yml has the last word", &r.rules);
+	add_section(sections, "For some steps, policy.yml may decide otherwise", &r.rules);
 	return d;
 }

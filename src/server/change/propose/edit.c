@@ -96,9 +96,9 @@ static int refuse_unseen(const struct edit *x, const struct target *t, struct er
 		return err_set(e, ERR_REFUSED, "the file is secret, so its text cannot be edited");
 	if (target_has(t, "unread") || target_has(t, "hidden"))
 		return err_set(e, ERR_REFUSED,
-			"the file is private, and may not be read. Unless it has a named secret, "
-			"propose {boundary: read %s, host: %s}; then an operator can release it "
-			"with `opsdeck drift adopt %s --path %s`",
+			"the file is private, and may not be read. Unless opsdeck has put a secret "
+			"into it, propose {boundary: read %s, host: %s}; then an operator can "
+			"release it with `opsdeck drift adopt %s --path %s`",
 			t->object, t->host, t->host, t->object);
 	return err_set(e, ERR_REFUSED,
 		"the file is private; an operator can release its text with `opsdeck drift adopt "

@@ -143,7 +143,7 @@ static int check_named_secrets(
 				refs_cover(core->refs, h, &all->checks[i], s->object))
 				return err_set(e, ERR_INPUT,
 					"%s:%.300s is read by the check %s: put the secret into an "
-					"env file, or add this one to secret_files",
+					"env file, or add this file to secret_files",
 					s->host, s->object, all->checks[i].name);
 	}
 	return 0;
@@ -223,8 +223,9 @@ static int check_waiting(struct server_core *core, const char *plan, const char 
 		waiting++;
 		own += is_own;
 		if (str_eq(p->plan, plan) && str_eq(p->runbook, runbook)) {
-			err_set(e, ERR_CONFLICT, "%s already proposes exactly this, and is %s",
-				p->id, proposal_status(p));
+			err_set(e, ERR_CONFLICT,
+				"%s already proposes exactly this change, and is %s", p->id,
+				proposal_status(p));
 			return err_existing(e, p->id);
 		}
 	}

@@ -192,7 +192,8 @@ static int toggle_check(
 	} else if (!check_is_for(c, &seen)) {
 		if (!c->tags.n || (c->watches && !seen.watch.n))
 			return err_set(x->l.e, ERR_INPUT,
-				"no tag turns %s on: see `applies` in its check.yml", c->name);
+				"no tag turns the check %s on: see `applies` in its check.yml",
+				c->name);
 		host_check_tags(&tags, h);
 		strs_add(&tags, c->tags.v[0]);
 		doc_set_strs(changes, "tags", &tags);
@@ -249,7 +250,8 @@ static int edit_append(struct editing *x)
 		return -1;
 	below = opsrepo_runbook_name(x->core->estate->fleet, path);
 	if (!below && !note_is_path(path))
-		return load_err(&x->l, doc_get(x->step, "append"), "append must be " APPEND_WANT);
+		return load_err(&x->l, doc_get(x->step, "append"),
+			"the value of append must be " APPEND_WANT);
 	if (below) {
 		name = xstrndup(below, strlen(below) - strlen(".md"));
 		if (!runbook_name_ok(name))
@@ -330,7 +332,8 @@ int repo_steps_add(
 		doc_set_str(step, "edited", *id ? id : EDITED_NONE);
 	}
 	if (texts->keys.n && !doc_len(steps))
-		return err_set(e, ERR_INPUT, "%s already has that: there is nothing to change",
+		return err_set(e, ERR_INPUT,
+			"%s already has that content: there is nothing to change",
 			texts->keys.v[0]);
 	return 0;
 }

@@ -363,7 +363,8 @@ static int load_committed(struct revert *u, const char *id, struct err *e)
 	if (change_load(u->core, id, &u->c, e))
 		return -1;
 	if (u->c.row.p.state != PROPOSAL_COMMITTED || !u->c.row.p.commit)
-		return err_set(e, ERR_INPUT, "it is %s; only a change that is done can be reverted",
+		return err_set(e, ERR_INPUT,
+			"the proposal is %s; only a change that is done can be reverted",
 			proposal_status(&u->c.row.p));
 	return 0;
 }
@@ -426,8 +427,8 @@ static int make_proposal(struct doc *full, struct revert *u, struct err *e)
 		return -1;
 	if (!doc_len(u->steps))
 		return err_set(e, ERR_INPUT,
-			"none of its steps can be reverted automatically: propose the steps that "
-			"revert it");
+			"none of the change's steps can be reverted automatically: propose the "
+			"steps that revert it");
 	add_prose(full, u);
 	return 0;
 }

@@ -22,8 +22,9 @@
 
 #define LEFT_OUT_NAMED 5
 #define LEFT_OUT_BYTES 200
-#define REREAD_MAX (1 << 20) /* bytes of fleet.yml that the steps of one proposal may parse again  \
-			      */
+#define REREAD_MAX                                                                                 \
+	(1 << 20) /* bytes of fleet.yml that the steps of one proposal may parse again             \
+		   */
 
 struct expansion {
 	struct req *r;
@@ -287,7 +288,8 @@ static void expand_next(struct expansion *x)
 		doc_push(is_short(step) ? x->repo_steps : x->steps, doc_copy(step));
 	}
 	if (x->next < doc_len(steps))
-		err_set(&e, ERR_INPUT, "more than %d steps (one for each host)",
+		err_set(&e, ERR_INPUT,
+			"the proposal has more than %d steps (a step counts once for each host)",
 			PROPOSAL_STEPS_MAX);
 	if (e.code || expand_repo_steps(x, &e))
 		end_expansion(x, &e);

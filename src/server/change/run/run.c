@@ -53,7 +53,7 @@ static void on_revoked(void *arg, enum apply_end end, const char *why)
 	struct server_core *core = run->core;
 
 	if (end != APPLY_DONE)
-		log_line(core->log, LOG_LEVEL_WARN, "%s: a permit stays until it expires: %s",
+		log_line(core->log, LOG_LEVEL_WARN, "%s: cannot revoke a permit: %s",
 			run->c.row.p.id, why);
 	changes_of(core)->run = NULL;
 	changes_of(core)->by_policy = changes_of(core)->halted = false;

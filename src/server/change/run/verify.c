@@ -250,7 +250,7 @@ static void on_command(void *arg, struct transport_result *r)
 	struct verify_run *v = arg;
 	struct probe *p = &v->probes[v->next];
 	CLEANUP(strs_finish) struct strs lines = {0};
-	struct err e = {.msg = "the runner's answer is incomplete"};
+	struct err e = {.msg = "the host runner's answer is incomplete"};
 	CLEANUP_FREE char *out = NULL, *text = NULL;
 	int status;
 
@@ -259,7 +259,7 @@ static void on_command(void *arg, struct transport_result *r)
 		lines.n < 2 || sscanf(lines.v[lines.n - 2], "exit %3d", &status) != 1) {
 		on_result(v, false, 0, e.msg);
 	} else if (status == KILLED_STATUS) {
-		on_result(v, false, 0, "stopped: not done within its deadline");
+		on_result(v, false, 0, "the command was stopped: not done within its deadline");
 	} else {
 		out = strs_join(&(struct strs){.v = lines.v, .n = lines.n - 2}, "\n");
 		text = xasprintf("%.*s", OUTPUT_MAX, r->err.len && status ? r->err.data : out);

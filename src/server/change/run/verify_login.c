@@ -73,7 +73,7 @@ static const char *not_ready_reason(
 	if (!age)
 		return runner_answer(&lines, l->spec.host, r, e)
 			       ? e->msg
-			       : "the runner's answer is incomplete";
+			       : "the host runner's answer is incomplete";
 	if (is_stopping(r))
 		return "the host is shutting down";
 	if (is_scheduled(r))

@@ -62,7 +62,7 @@ static void on_timeout(void *arg)
 	struct own_login *o = arg;
 
 	o->timer = NULL;
-	end_own_login(o, NULL, 0, "their client did not answer in time");
+	end_own_login(o, NULL, 0, "the approver's client did not answer in time");
 }
 
 /* Receive the result of the approver's login test. Request: {id, host?, error?}; `error` means that
@@ -80,10 +80,14 @@ int handle_confirm(struct req *r, struct err *e)
 		return -1;
 	if (!o || !str_eq(id, o->spec.change->row.p.id))
 		return err_set(e, ERR_CONFLICT,
-			"%.32s no longer waits for your login: see `opsdeck proposal show %.32s`",
+			"the change %.32s no longer waits for your login test: see `opsdeck "
+			"proposal show %.32s`",
 			id, id);
 	if (r->uid != o->spec.change->row.decision.uid)
-		return err_set(e, ERR_REFUSED, "only its approver can confirm %s", id);
+		return err_set(e, ERR_REFUSED,
+			"only the operator who approved %s can confirm that their login still "
+			"works",
+			id);
 	for (size_t i = 0; i < o->hosts.n; i++)
 		if (str_eq(o->hosts.v[i], doc_get_str(r->args, "host", NULL)))
 			at = i;
@@ -121,7 +125,7 @@ void own_login_start(const struct own_login_spec *spec)
 	if (!o->hosts.n)
 		end_own_login(o, r, 0, NULL);
 	else if (!r || !r->conn)
-		end_own_login(o, r, 0, "their client is no longer connected");
+		end_own_login(o, r, 0, "the approver's client is no longer connected");
 	else
 		request_login(o);
 }

@@ -92,7 +92,8 @@ static void set_error(struct delivery *d, const struct child_result *r)
 	hide_secrets(&line, text + (str_starts(text, own) ? strlen(own) : 0), &d->secret);
 	safe_text(&safe, buf_str(&line), line.len, SAFE_TEXT);
 	if (r->timed_out)
-		err_set(&d->error, ERR_TIMEOUT, "no result after %d s", DEADLINE_MS / 1000);
+		err_set(&d->error, ERR_TIMEOUT, "the channel's program gave no result after %d s",
+			DEADLINE_MS / 1000);
 	else if (safe.len)
 		err_set(&d->error, ERR_FAIL, "%s", buf_str(&safe));
 	else

@@ -362,7 +362,8 @@ int handle_notify_test(struct req *r, struct err *e)
 	struct outbox *o = *outbox_of(core);
 
 	if (o->test) {
-		err_set(e, ERR_BUSY, "another test is running; try again in a moment");
+		err_set(e, ERR_BUSY,
+			"another test of the channels is running; try again in a moment");
 		req_fail(r, e);
 		return 0;
 	}

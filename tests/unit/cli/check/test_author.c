@@ -160,7 +160,7 @@ static void each_fault_is_told(void **state)
 			"command x: --paginate starts a pager"},
 		{"checks/files/check.yml",
 			HEAD COMMANDS("argv: [/bin/x], read: lines, timeout: 90s") TAIL,
-			"its commands may take 90 s together, but it runs every 60 s"},
+			"the check's commands may take 90 s together, but it runs every 60 s"},
 		{"checks/files/check.yml",
 			HEAD COMMANDS("argv: [/bin/x], read: lines") TAIL
 			"metrics: [{name: m, value: .}]\n",

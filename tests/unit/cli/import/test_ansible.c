@@ -135,13 +135,13 @@ static void is_bounded(void **state)
 	for (int i = 0; i < IMPORT_HOSTS_MAX; i++)
 		buf_addf(&text, ", \"h%d\"", i);
 	buf_adds(&text, "]}}");
-	expect(buf_str(&text), "error inv: more than 5000 hosts");
+	expect(buf_str(&text), "error inv: cannot import more than 5000 hosts");
 	buf_reset(&text);
 	buf_adds(&text, "{\"_meta\": {\"hostvars\": {}}");
 	for (int i = 0; i < 1000; i++)
 		buf_addf(&text, ", \"g%d\": {}", i);
 	buf_adds(&text, "}");
-	expect(buf_str(&text), "error inv: more than 1000 groups");
+	expect(buf_str(&text), "error inv: cannot import more than 1000 groups");
 	buf_finish(&text);
 }
 

@@ -79,7 +79,7 @@ static void is_bounded(void **state)
 		buf_addf(&text, "Host h%d\n", i);
 	assert_int_equal(
 		ssh_config_names(&names, &places, buf_str(&text), "f", NULL, NULL, &e), -1);
-	assert_string_equal(e.msg, "f:5001: more than 5000 hosts");
+	assert_string_equal(e.msg, "f:5001: cannot import more than 5000 hosts");
 	assert_int_equal(
 		ssh_config_names(&names, &places, "\nInclude loop", "f", include, NULL, &e), -1);
 	assert_string_equal(e.msg, "loop:1: Include is nested deeper than 16: is it a loop?");

@@ -88,7 +88,7 @@ static void refuses_what_would_not_hold(void **state)
 		{PATHS "roles: {operators: [max]}\n", "root", "account of its own"},
 		{PATHS "roles: {operators: [\"@bin\"]}\n", "bin", "account of its own"},
 		{PATHS "roles: {operators: [bin]}\n", "@bin", "account of its own"},
-		{"repo: /srv/ops.git\n", "bin", "must name"},
+		{"repo: /srv/ops.git\n", "bin", "must set the keys"},
 		{"repo: \"/srv/a; id\"\nstate: /s\nsocket: /r\n", "bin", "letters"},
 		{PATHS "roles: {operators: [max],\nagents: []}\n", "bin", "serve.yml"},
 	};

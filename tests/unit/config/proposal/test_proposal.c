@@ -308,7 +308,7 @@ static void is_held_against_the_fleet(void **state)
 		{STEP("file: /usr/local/lib/opsdeck/steps/file, host: web1, content: a"),
 			"step 1: /usr/local/lib/opsdeck/steps/file: only `opsdeck host enrol`"},
 		{STEP("file: /etc/sudoers.d/zzz, host: web1, content: a"),
-			"step 1: /etc/sudoers.d/zzz: it would be read after"},
+			"step 1: /etc/sudoers.d/zzz: this sudoers file would be read after"},
 		{STEP("file: /etc/sudoers.d/zzz, host: web1, do: remove"), NULL},
 		{STEP("file: /etc/sudoers.d/a.conf, host: web1, content: a"),
 			"step 1: /etc/sudoers.d/a.conf: sudo ignores"},
@@ -316,11 +316,12 @@ static void is_held_against_the_fleet(void **state)
 			NULL},
 		{STEP("file: /etc/sudoers, host: web1, content: \"@includedir /etc/sudoers.d\\nALL "
 		      "ALL=!ALL\\n\""),
-			"step 1: /etc/sudoers: it must end with"},
+			"step 1: /etc/sudoers: the sudoers file must end with"},
 		{STEP("file: /usr/local/lib/opsdeck/boundary, host: web1, content: \"read /a\\n\""),
 			NULL},
 		{STEP("file: /usr/local/lib/opsdeck/boundary, host: web1, content: \"read /*\\n\""),
-			"step 1: /usr/local/lib/opsdeck/boundary: it is a copy of boundary/web1"},
+			"step 1: /usr/local/lib/opsdeck/boundary: this file is a copy of "
+			"boundary/web1"},
 		{STEP("reference: boundary/web1, content: \"may command run *\""),
 			"boundary/web1:1: a boundary cannot allow a command"},
 		{STEP("reference: a, content: a") "verify: [{check: x, host: web1}]\n",
@@ -332,7 +333,7 @@ static void is_held_against_the_fleet(void **state)
 		{STEP("reference: a, content: a") "rollback: [{command: [/b], host: b}]\n",
 			"rollback 1: there is no host \"b\""},
 		{STEP("reference: a, content: a") "rollback: [{reference: b, content: b}]\n",
-			"rollback 1: leave it out"},
+			"rollback 1: remove this rollback step"},
 	};
 	struct fleet *f = small_fleet();
 	struct catalogue *c = xcalloc(1, sizeof *c);

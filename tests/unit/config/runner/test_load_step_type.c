@@ -21,10 +21,10 @@ static void names_every_error(void **state)
 		const char *path, *text, *message;
 	} cases[] = {
 		{"steps/site.yml", START "apply: x\n", NULL},
-		{"steps/site.yml", START "apply: x\n", "steps/site.yml: rename it"},
-		{"steps/Site.yml", START "apply: x\n", "steps/Site.yml: rename it"},
-		{"steps/a.yaml", START "apply: x\n", "steps/a.yaml: rename it"},
-		{"steps/restore.yml", START "apply: x\n", "steps/restore.yml: rename it"},
+		{"steps/site.yml", START "apply: x\n", "steps/site.yml: invalid name"},
+		{"steps/Site.yml", START "apply: x\n", "steps/Site.yml: invalid name"},
+		{"steps/a.yaml", START "apply: x\n", "steps/a.yaml: invalid name"},
+		{"steps/restore.yml", START "apply: x\n", "steps/restore.yml: invalid name"},
 		{"steps/a.yml", START, "steps/a.yml:1:1: the step type has no apply"},
 		{"steps/a.yml", START "apply: x\ninclude: nothing\n", "include must be a library"},
 		{"steps/a.yml", START "aply: x\n", "did you mean \"apply\""},

@@ -141,7 +141,7 @@ static void tells_what_went_wrong(void **state)
 		{".\n| nosuch(1)", "null", "line 2: nosuch/1 is not defined"},
 		{"# why\n.\n| $nosuch", "null", "line 3: $nosuch is not defined"},
 		{"1 +\n\n* 2", "null", "line 3: syntax error, unexpected '*'"},
-		{"(\n1]", "null", "line 2: \"]\" closes nothing"},
+		{"(\n1]", "null", "line 2: \"]\" has no matching opening bracket"},
 	};
 
 	(void)state;

@@ -116,7 +116,7 @@ static void columns_begin_where_the_header_does(void **state)
 		{.command = "read: {type: table, separator: columns, columns: [X]}",
 			"A B\n1 2\n",
 			NULL,
-			"the header has none of the columns"},
+			"the output's header has none of the columns that the check expects"},
 	};
 
 	(void)state;
@@ -581,7 +581,8 @@ static void options_are_checked(void **state)
 		{.command = "read: {type: sections, start: 1}", "start must be a text"},
 		{.command = "read: {type: table, separator: ''}", "separator must be a text"},
 		{.command = "read: {type: log, names: [a]}", "unknown key \"names\" in read"},
-		{.command = "read: nothing", "read must be one of fields, table, lines"},
+		{.command = "read: nothing",
+			"the value of read must be one of fields, table, lines"},
 	};
 
 	(void)state;

@@ -199,7 +199,8 @@ static void a_start_that_did_not_arrive_is_barred(void **state)
 	play(&(struct story){EXCHANGES({"a start", APPLIED}, {.request = "b start"},
 				     {"b status", .out = HI "unknown\n"}, {"b undo", UNDONE},
 				     {"a undo", UNDONE}),
-		.end = APPLY_FAILED, .why = "b: its job was never started", .then = APPLY_UNDO});
+		.end = APPLY_FAILED, .why = "b: the host's job was never started",
+		.then = APPLY_UNDO});
 }
 
 static void a_job_that_died_before_its_first_step_is_undone(void **state)
@@ -207,7 +208,7 @@ static void a_job_that_died_before_its_first_step_is_undone(void **state)
 	(void)state;
 	play(&(struct story){EXCHANGES({"a start", .out = HI "event received\nidle received\n"},
 				     {"a undo", UNDONE}),
-		.end = APPLY_FAILED, .why = "a: its job stopped before the first step",
+		.end = APPLY_FAILED, .why = "a: the host's job stopped before the first step",
 		.then = APPLY_UNDO});
 }
 

@@ -96,7 +96,7 @@ static const struct {
 	{LIMIT("window: [sat 10:00-12:00, '20:00-22:00']"), FILE_ON("nas"), ACTION_FORBID,
 		"refuses, changes are allowed only during sat 10:00-12:00, 20:00-22:00", NULL},
 	{LIMIT("window: [sat], tags: [cluster]"), FILE_ON("nas"), ACTION_APPROVE,
-		"limit 1: l: not about this change", NULL},
+		"limit 1: l: does not apply to this change", NULL},
 	{LIMIT("window: [sat], proposers: [luna]"), FILE_ON("nas"), ACTION_FORBID,
 		"refuses, changes are allowed only during sat", NULL},
 	/* budgets */
@@ -113,7 +113,7 @@ static const struct {
 	{LIMIT("runbook: true"), FILE_ON("nas"), ACTION_FORBID,
 		"refuses, it needs a runbook, and the proposal names none", NULL},
 	{LIMIT("runbook: true, types: [unit]"), FILE_ON("nas"), ACTION_APPROVE,
-		"not about this change", NULL},
+		"does not apply to this change", NULL},
 	{LIMIT("fresh_backup: 24h"), FILE_ON("web1"), ACTION_APPROVE, "limit 1: l: holds", NULL},
 	{LIMIT("fresh_backup: 24h"), FILE_ON("pve1"), ACTION_FORBID,
 		"the last backup of pve1 is 2d old, and the limit is 24h", NULL},
