@@ -150,11 +150,12 @@ refused()
 # until_true SECONDS WHAT CMD...: SECONDS are enough on an idle machine; a busy one gets two minutes more.
 until_true()
 {
-	local end=$((SECONDS + $1 + 120)) what=$2
+	local end=$((SECONDS + $1 + 120)) what=$2 tries=0
 	shift 2
 	until "$@" >/dev/null 2>&1; do
 		((SECONDS < end)) || fail "waited in vain: $what"
-		sleep 0.1
+		# Asking costs processor time, which the other stories need.
+		if ((++tries < 10)); then sleep 0.1; else sleep 0.5; fi
 	done
 }
 
@@ -203,7 +204,7 @@ ends()
 	[ $# = 1 ] || holds "$said" "$2" "what the approver is told"
 }
 
-is_down() { "$lab" status | grep "^$1 .* down" >/dev/null; }
+is_down() { "$lab" status "$1" | grep "^$1 .* down" >/dev/null; }
 # boot HOST: once it is down, since a container does not start again by itself.
 boot()
 {
