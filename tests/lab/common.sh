@@ -91,8 +91,7 @@ heal_it()
 	healing=("${left[@]}")
 }
 
-# The default key exchange costs more than most of the commands.
-as_options=(-o KexAlgorithms=curve25519-sha256)
+as_options=()
 # From now on, `as` logs each user in only once, so later changes of their groups have no effect.
 keep_logins() { as_options+=(-o ControlMaster=auto -o "ControlPath=$tmp/%r.login" -o ControlPersist=10m); }
 

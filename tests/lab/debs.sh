@@ -41,7 +41,8 @@ serve_package()
 	on "$2" cat /var/lib/dpkg/status >"$dir/status"
 	on "$2" cat /etc/apt/sources.list >"$dir/sources.list"
 	options=(-qq -o Dir::State::lists="$dir/lists" -o Dir::State::status="$dir/status" -o Dir::Cache="$dir"
-		-o Dir::Etc::sourcelist="$dir/sources.list" -o Dir::Etc::sourceparts=- -o APT::Sandbox::User=root)
+		-o Dir::Etc::sourcelist="$dir/sources.list" -o Dir::Etc::sourceparts=- -o APT::Sandbox::User=root
+		-o Acquire::GzipIndexes=false -o Dir::Cache::pkgcache=pkgcache.bin)
 	# shellcheck disable=SC2086 # it may be several packages
 	{ apt-get "${options[@]}" update && apt-get "${options[@]}" -dy --no-install-recommends install $1; } >"$dir/log" 2>&1 ||
 		skip "cannot download $1: $(tail -n 3 "$dir/log")"

@@ -41,7 +41,8 @@ host_leader() # HOST: its PID 1 as this machine sees it
 {
 	local pid child
 	pid=$(host_pid "$1") || return 1
-	for child in $(pgrep -P "$pid"); do
+	# pgrep is slow, because it reads all of /proc. But not every kernel has this file.
+	for child in $(cat "/proc/$pid/task/$pid/children" 2>/dev/null || pgrep -P "$pid"); do
 		if [ "$(awk '/^NSpid:/ { print $3 }' "/proc/$child/status")" = 1 ]; then
 			echo "$child"
 			return 0

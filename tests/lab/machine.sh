@@ -120,5 +120,7 @@ client_files()
 			"$lab/known_hosts"
 		printf '\tStrictHostKeyChecking yes\n\tIdentitiesOnly yes\n\tIdentityAgent none\n'
 		printf '\tPasswordAuthentication no\n'
+		# The default key exchange costs more than most of the commands.
+		printf '\tKexAlgorithms curve25519-sha256\n'
 	} >"$lab/ssh_config"
 }
