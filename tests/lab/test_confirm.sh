@@ -45,7 +45,7 @@ holds "$(deck max proposal approve "$id" --keep -m 'Keep it.')" 'NOT KEPT' "the 
 
 say "the approver has left"
 start 'web1 as myself' "$file, $reload_ssh"
-until_true 30 "the file is written" on web1 test -e $sshd_conf
+until_true 30 "the file is written" on web1 test -e "$sshd_conf"
 on bastion pkill -u max -x opsdeck
 until_true 30 "the rollback" proposal_is "$id" rolled-back
 holds "$(deck max proposal show "$id")" 'client is no longer connected' "the reason"
@@ -55,7 +55,7 @@ start 'web1 as myself' "$file, $reload_ssh" 'verify: [{check: sudoers, host: web
 ends committed "ok +web1: the approver's new login"
 id=$(propose "{revert: $id}")
 approve "$id" 'web1 as myself' >"$tmp/said" || fail "the revert: $(cat "$tmp/said")"
-on web1 test ! -e $sshd_conf || fail "the file is still there"
+on web1 test ! -e "$sshd_conf" || fail "the file is still there"
 
 say "after a power failure, only the steps that have begun are rolled back"
 start 'web1 as myself' '{command: [/usr/bin/sleep, "300"], host: web1, timeout: 6m}, {command: [/usr/bin/id], host: web1}' \

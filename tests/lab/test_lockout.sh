@@ -62,7 +62,7 @@ is_watched nftables
 
 say "sshd, and the server is gone for good"
 start 'web1 as myself' "$(sshd_says 'AllowUsers nobody'), $reload_ssh"
-until_true 30 "the file is written" on web1 test -e $sshd_conf
+until_true 30 "the file is written" on web1 test -e "$sshd_conf"
 on bastion systemctl kill --kill-whom=main --signal=STOP opsdeck.service
 until_true 30 "the job is applied" job_has applied
 until_true 40 "the job is undone" job_has 'end undone'

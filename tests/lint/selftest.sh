@@ -101,6 +101,12 @@ finds includes.sh 'include cycle:'
 printf '#!/bin/sh\nrm $1/x\n' >tests/run
 finds shell.sh SC2086
 
+mkdir -p tests/lab
+echo 'known=1' >tests/lab/common.sh
+# shellcheck disable=SC2016 # meant for the file
+printf '#!/bin/bash\necho "$known $misspelt"\n' >tests/lab/test_x.sh
+finds shell.sh 'misspelt is referenced but not assigned'
+
 mkdir -p steps
 echo 'apply: reboot' >steps/bad.yml
 finds shell.sh 'steps/bad.yml:1:apply'

@@ -36,6 +36,17 @@ context_of() {
 		-e 's|^include: \(.*\)|. steps/\1.sh;|p' "${1%.sh}.yml" 2>/dev/null | tr '\n' ' '
 }
 
+# ShellCheck analyses a library again for each script that reads it, which takes ten times as long as a story of the
+# lab itself. So a story only gets the names of the variables that the libraries set.
+lab_variables=$(grep -shv 'local ' --exclude='test_*' tests/lab/*.sh tests/tools/*.sh |
+	grep -oE '(^|\s)[a-z_]+=' | tr -d = | sort -u | xargs)
+check_story() {
+	if ! sed "1c set -e; export $lab_variables" "$1" | shellcheck -s bash -e SC1091 -; then
+		echo "in $1"
+		status=1
+	fi
+}
+
 # shellcheck disable=SC2016 # code for shellcheck
 runner=$(printf ' %s="$1"' phase kind verb object state earlier dir var own_dir now risk lockout distrust newline view)
 set --
@@ -48,6 +59,7 @@ for file in $({
 	case $file in
 	steps/*) check_part "$file" "export$runner; $(context_of "$file")" ;;
 	checks/*/detect.sh) check_part "$file" 'export address="$1" hints="$1" command_script="$1"' ;;
+	tests/lab/test_*) check_story "$file" ;;
 	*) set -- "$@" "$file" ;;
 	esac
 done
