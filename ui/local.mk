@@ -13,7 +13,7 @@ libui_a_SOURCES = \
 	ui/app/dispatch.c ui/app/dispatch.h \
 	ui/app/handler.h \
 	ui/app/keyboard.c ui/app/keyboard.h \
-	ui/app/lend.c ui/app/lend.h \
+	ui/app/lend_terminal.c ui/app/lend_terminal.h \
 	ui/app/menu.c ui/app/menu.h \
 	ui/app/page_class.h \
 	ui/app/selection.c ui/app/selection.h \
@@ -21,18 +21,18 @@ libui_a_SOURCES = \
 	ui/app/checklist.c ui/app/checklist.h \
 	ui/app/trail.c ui/app/trail.h \
 	ui/app/view.c ui/app/view.h \
-	ui/app/watch.c ui/app/watch.h \
+	ui/app/watch_store.c ui/app/watch_store.h \
 	ui/change/approve.c \
 	ui/change/change.h \
 	ui/change/adopt.c \
 	ui/change/draft.c ui/change/draft.h \
-	ui/change/offer.c \
+	ui/change/propose_menu.c \
 	ui/change/progress.c \
 	ui/change/propose.c \
-	ui/change/reason.c \
+	ui/change/reason_dialog.c \
 	ui/change/review.c ui/change/review.h \
-	ui/change/silence.c \
-	ui/change/step.c \
+	ui/change/silence_dialog.c \
+	ui/change/runbook_step_dialog.c \
 	ui/command/command.c ui/command/command.h \
 	ui/command/enrol.c \
 	ui/command/export.c \

@@ -8,7 +8,7 @@
 #include "base/strs.h"
 #include "base/file.h"
 #include "ui/app/dispatch.h"
-#include "ui/app/lend.h"
+#include "ui/app/lend_terminal.h"
 #include "ui/app/menu.h"
 #include "ui/command/prompt.h"
 #include "ui/keymap/key.h"

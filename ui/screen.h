@@ -1,3 +1,4 @@
+/* Draws the whole screen: the header, the current page and the footer. */
 #ifndef OPSDECK_UI_SCREEN_H
 #define OPSDECK_UI_SCREEN_H
 

@@ -8,7 +8,7 @@
 #include "base/file.h"
 #include "base/strs.h"
 #include "ui/app/dispatch.h"
-#include "ui/app/watch.h"
+#include "ui/app/watch_store.h"
 #include "ui/input.h"
 #include "ui/keymap/key.h"
 #include "ui/screen.h"

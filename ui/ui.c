@@ -10,7 +10,7 @@
 #include "ui/app/keyboard.h"
 #include "ui/app/menu.h"
 #include "ui/app/trail.h"
-#include "ui/app/watch.h"
+#include "ui/app/watch_store.h"
 #include "ui/command/prompt.h"
 #include "ui/input.h"
 #include "ui/keymap/key.h"

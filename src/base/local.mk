@@ -21,14 +21,14 @@ libcore_a_SOURCES += \
 	src/base/codec/xml.c src/base/codec/xml.h \
 	src/base/codec/yaml.c src/base/codec/yaml.h \
 	src/base/codec/yaml_write.c \
-	src/base/codec/redact/argument.c \
+	src/base/codec/redact/find_by_argument.c \
 	src/base/codec/redact/token.c src/base/codec/redact/token.h \
-	src/base/codec/redact/form.c \
-	src/base/codec/redact/name.c src/base/codec/redact/name.h \
-	src/base/codec/redact/private.c src/base/codec/redact/private.h \
+	src/base/codec/redact/find_by_format.c \
+	src/base/codec/redact/find_by_name.c src/base/codec/redact/find_by_name.h \
+	src/base/codec/redact/private_files.c src/base/codec/redact/private_files.h \
 	src/base/codec/redact/redact.c src/base/codec/redact/redact.h \
 	src/base/codec/redact/scan.c src/base/codec/redact/scan.h \
-	src/base/codec/redact/secret.c src/base/codec/redact/secret.h \
+	src/base/codec/redact/refuse_secrets.c src/base/codec/redact/refuse_secrets.h \
 	src/base/event/child.c src/base/event/child.h \
 	src/base/event/loop.c src/base/event/loop.h \
 	src/base/event/sock.c src/base/event/sock.h

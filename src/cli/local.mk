@@ -78,7 +78,7 @@ libcore_a_SOURCES += \
 	src/cli/demo/world.c src/cli/demo/world.h \
 	src/cli/enrol/boundary.c \
 	src/cli/enrol/commit.c \
-	src/cli/enrol/declare.c \
+	src/cli/enrol/declare_backups.c \
 	src/cli/enrol/enrol.c src/cli/enrol/enrol.h \
 	src/cli/enrol/fetch_secrets.c src/cli/enrol/fetch_secrets.h \
 	src/cli/enrol/hosts.c \
@@ -93,7 +93,7 @@ libcore_a_SOURCES += \
 	src/cli/enrol/rename.c \
 	src/cli/enrol/steps.h \
 	src/cli/enrol/summary.c \
-	src/cli/enrol/survey.c \
+	src/cli/enrol/detect_software.c \
 	src/cli/import/ansible.c src/cli/import/ansible.h \
 	src/cli/import/hosts.c src/cli/import/hosts.h \
 	src/cli/import/scan_plan.c src/cli/import/scan_plan.h \

@@ -12,8 +12,8 @@
 #include "base/safe.h"
 #include "model/finding/forecast.h"
 #include "model/outage.h"
-#include "model/summary.h"
-#include "store/findings/digest.h"
+#include "model/displayed_state.h"
+#include "store/findings/briefing.h"
 #include "store/changes/audit.h"
 #include "store/read.h"
 

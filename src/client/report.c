@@ -16,7 +16,7 @@
 #include "config/fleet/fleet.h"
 #include "config/proposal/proposal.h"
 #include "model/outage.h"
-#include "model/summary.h"
+#include "model/displayed_state.h"
 #include "store/read.h"
 
 #define TRANSITIONS_SHOWN 3

@@ -14,7 +14,7 @@
 #include "base/codec/yaml.h"
 #include "config/check/check.h"
 #include "config/check/params.h"
-#include "config/fleet/fit.h"
+#include "config/fleet/validate.h"
 #include "config/fleet/fleet.h"
 #include "config/note.h"
 #include "config/notify_rules.h"

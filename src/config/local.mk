@@ -19,13 +19,13 @@ libcore_a_SOURCES += \
 	src/config/check/limits.c src/config/check/limits.h \
 	src/config/check/params.c src/config/check/params.h \
 	src/config/fleet/edit.c src/config/fleet/edit.h \
-	src/config/fleet/fit.c src/config/fleet/fit.h \
+	src/config/fleet/validate.c src/config/fleet/validate.h \
 	src/config/fleet/fleet.c src/config/fleet/fleet.h \
 	src/config/fleet/settings.c src/config/fleet/settings.h \
 	src/config/gate/gate.c src/config/gate/gate.h \
 	src/config/gate/install.c src/config/gate/install.h \
-	src/config/proposal/concerns.c \
-	src/config/proposal/fold.c src/config/proposal/fold.h \
+	src/config/proposal/match_finding.c \
+	src/config/proposal/fold_review.c src/config/proposal/fold_review.h \
 	src/config/proposal/job.c src/config/proposal/job.h \
 	src/config/proposal/plan.c src/config/proposal/plan.h \
 	src/config/proposal/proposal.c src/config/proposal/proposal.h \

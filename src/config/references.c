@@ -9,7 +9,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "base/codec/redact/private.h"
+#include "base/codec/redact/private_files.h"
 #include "config/manifest.h"
 #include "model/fleet/check.h"
 #include "model/proposal/proposal.h"

@@ -2,7 +2,7 @@
 # shellcheck shell=dash disable=SC2016
 # Defines suggest_repositories for the enrolment's survey. It looks at the words of cron lines and
 # of the units that timers start. It opens no file that they name, and runs nothing. What it prints
-# takes effect only if an operator declares it (src/cli/enrol/declare.c).
+# takes effect only if an operator declares it (src/cli/enrol/declare_backups.c).
 
 # A job is one line with five fields between tabs: its file, its account, the most days between two
 # runs, its variables, and its commands. Only the simplest schedules are recognised. Any other counts

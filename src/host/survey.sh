@@ -1,5 +1,5 @@
 #!/bin/sh
-# The functions for the scripts under `detect`; see opsdeck-check(5). survey.c puts them before each script, with some
+# The functions for the scripts under `detect`; see opsdeck-check(5). detect_software.c puts them before each script, with some
 # of src/host/.
 # shellcheck disable=SC3043 # dash and BusyBox ash have local
 PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/bin LC_ALL=C

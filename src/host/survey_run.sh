@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2154 # survey.c sets $functions
+# shellcheck shell=sh disable=SC2154 # detect_software.c sets $functions
 # Runs the scripts with which checks detect software. No script can use up the time of the others, or
 # that of the enrolment's login.
 end=$(($(date +%s) + 80))

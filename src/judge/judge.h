@@ -4,7 +4,7 @@
  * Start reading at judge_run() in judge.c. For one host and one check it
  *   1. parses each command's output into a value (parse/),
  *   2. runs the check's jq program on the values (compare/program.c, jq/),
- *   3. compares the result with the reference (compare/lines.c, compare/tree.c),
+ *   3. compares the result with the reference (compare/drift_in_lines.c, compare/drift_in_files.c),
  *   4. builds the finding (compare/compare.c, compare/verdict.c).
  *
  * Command output is untrusted, so the server does not call judge_run() itself. It sends requests

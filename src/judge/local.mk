@@ -1,13 +1,13 @@
 libcore_a_SOURCES += \
 	src/judge/judge.c src/judge/judge.h \
 	src/judge/compare/compare.c src/judge/compare/compare.h \
-	src/judge/compare/except.c src/judge/compare/except.h \
+	src/judge/compare/apply_exceptions.c src/judge/compare/apply_exceptions.h \
 	src/judge/compare/explain.c \
-	src/judge/compare/lines.c \
+	src/judge/compare/drift_in_lines.c \
 	src/judge/compare/parts.c src/judge/compare/parts.h \
 	src/judge/compare/program.c \
-	src/judge/compare/reads.c \
-	src/judge/compare/tree.c \
+	src/judge/compare/command_status.c \
+	src/judge/compare/drift_in_files.c \
 	src/judge/compare/types.h \
 	src/judge/compare/verdict.c \
 	src/judge/jq/restrict.c \

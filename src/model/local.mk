@@ -1,9 +1,9 @@
 libcore_a_SOURCES += \
 	src/model/outage.c src/model/outage.h \
-	src/model/pending.c src/model/pending.h \
+	src/model/pending_decisions.c src/model/pending_decisions.h \
 	src/model/permissions.c src/model/permissions.h \
 	src/model/snapshot.c src/model/snapshot.h \
-	src/model/summary.c src/model/summary.h \
+	src/model/displayed_state.c src/model/displayed_state.h \
 	src/model/table.c src/model/table.h \
 	src/model/finding/alert.c src/model/finding/alert.h \
 	src/model/finding/cause.c src/model/finding/cause.h \

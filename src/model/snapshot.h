@@ -1,6 +1,6 @@
 /*
- * src/model/ holds the plain data that all other parts share. summary.h decides the state of a
- * host, a pane and the fleet, and outage.h what is an outage.
+ * src/model/ holds the plain data that all other parts share. displayed_state.h decides the state
+ * of a host, a pane and the fleet, and outage.h what is an outage.
  *
  * A snapshot is the state of the whole fleet at one moment, read from the store in one
  * transaction. The screen and the subcommands show it.

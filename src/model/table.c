@@ -10,7 +10,7 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/mem.h"
-#include "model/summary.h"
+#include "model/displayed_state.h"
 
 /* ---- columns ---- */
 

@@ -6,7 +6,7 @@ libcore_a_SOURCES += \
 	src/server/enrol_keys.c \
 	src/server/requests.c src/server/requests.h \
 	src/server/server.c src/server/server.h \
-	src/server/silence.c \
+	src/server/silence_requests.c \
 	src/server/trust_host_key.c \
 	src/server/change/change.c src/server/change/change.h \
 	src/server/change/explain_policy.c \
@@ -15,7 +15,7 @@ libcore_a_SOURCES += \
 	src/server/change/apply/events.c \
 	src/server/change/apply/internal.h \
 	src/server/change/apply/jobs.c src/server/change/apply/jobs.h \
-	src/server/change/apply/lease.c src/server/change/apply/lease.h \
+	src/server/change/apply/rollback_timer.c src/server/change/apply/rollback_timer.h \
 	src/server/change/apply/reboots.c src/server/change/apply/reboots.h \
 	src/server/change/apply/request.c src/server/change/apply/request.h \
 	src/server/change/apply/targets.c src/server/change/apply/targets.h \
@@ -45,7 +45,7 @@ libcore_a_SOURCES += \
 	src/server/change/policy/rights.c \
 	src/server/change/policy/step.c \
 	src/server/change/propose/adopt_step.c \
-	src/server/change/propose/complete.c \
+	src/server/change/propose/add_implied_steps.c \
 	src/server/change/propose/edit.c \
 	src/server/change/propose/options.c \
 	src/server/change/propose/propose.c src/server/change/propose/propose.h \
@@ -62,7 +62,7 @@ libcore_a_SOURCES += \
 	src/server/change/run/verify.c \
 	src/server/change/state/binding.c \
 	src/server/change/state/facts.c \
-	src/server/change/state/programs.c src/server/change/state/programs.h \
+	src/server/change/state/program_hashes.c src/server/change/state/program_hashes.h \
 	src/server/change/state/restores.c \
 	src/server/change/state/state.c src/server/change/state/state.h \
 	src/server/notify/alerts.c src/server/notify/alerts.h \
@@ -71,7 +71,7 @@ libcore_a_SOURCES += \
 	src/server/notify/explain.c \
 	src/server/notify/problem.c src/server/notify/problem.h \
 	src/server/notify/silence_timer.c src/server/notify/silence_timer.h \
-	src/server/notify/waiting.c src/server/notify/waiting.h \
+	src/server/notify/waiting_proposals.c src/server/notify/waiting_proposals.h \
 	src/server/notify/watchdog.c src/server/notify/watchdog.h \
 	src/server/notify/deliver/delivery.c src/server/notify/deliver/delivery.h \
 	src/server/notify/deliver/document.c src/server/notify/deliver/document.h \
@@ -79,7 +79,7 @@ libcore_a_SOURCES += \
 	src/server/notify/deliver/outbox.c src/server/notify/deliver/outbox.h \
 	src/server/notify/deliver/payload.c src/server/notify/deliver/payload.h \
 	src/server/notify/deliver/secret_file.c src/server/notify/deliver/secret_file.h \
-	src/server/repo/accept.c \
+	src/server/repo/accept_requests.c \
 	src/server/repo/accepted.c src/server/repo/accepted.h \
 	src/server/repo/adopt.c src/server/repo/adopt.h \
 	src/server/repo/commit.c src/server/repo/commit.h \
@@ -91,7 +91,7 @@ libcore_a_SOURCES += \
 	src/server/repo/record.c src/server/repo/record.h \
 	src/server/repo/remote.c src/server/repo/remote.h \
 	src/server/repo/signature.c src/server/repo/signature.h \
-	src/server/socket/admit.c src/server/socket/admit.h \
+	src/server/socket/check_permissions.c src/server/socket/check_permissions.h \
 	src/server/socket/ratelimit.c src/server/socket/ratelimit.h \
 	src/server/socket/socket.c src/server/socket/socket.h \
 	src/server/state/agent_identity.c src/server/state/agent_identity.h \

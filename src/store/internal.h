@@ -88,7 +88,7 @@ int write_transition(struct store *s, const struct finding *f, enum finding_stat
 int write_excepted(struct store *s, const char *host, const char *check, const char *cause,
 	struct err *e) WARN_UNUSED;
 
-/* ---- findings/: silence.c, silenced.c ---- */
+/* ---- findings/: silence.c, silence_effect.c ---- */
 
 /* Read all silences in force, or one by its id. The caller frees *out. */
 int read_silences(struct db *d, struct silence **out, size_t *n, struct err *e) WARN_UNUSED;

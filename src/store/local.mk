@@ -13,7 +13,7 @@ libcore_a_SOURCES += \
 	src/store/changes/proposal.c \
 	src/store/changes/topic.c src/store/changes/topic.h \
 	src/store/findings/alert.c src/store/findings/alert.h \
-	src/store/findings/digest.c src/store/findings/digest.h \
+	src/store/findings/briefing.c src/store/findings/briefing.h \
 	src/store/findings/finding.c \
 	src/store/findings/fleet.c \
 	src/store/findings/history.c \
@@ -21,8 +21,8 @@ libcore_a_SOURCES += \
 	src/store/findings/pack.c src/store/findings/pack.h \
 	src/store/findings/sample.c \
 	src/store/findings/series.c \
-	src/store/findings/silence.c src/store/findings/silence.h \
-	src/store/findings/silenced.c \
+	src/store/findings/silence_scope.c src/store/findings/silence_scope.h \
+	src/store/findings/silence_effect.c \
 	src/store/findings/snapshot.c \
 	src/store/findings/transition.c \
 	src/store/sites/export.c src/store/sites/export.h \

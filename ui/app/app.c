@@ -10,7 +10,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "model/summary.h"
+#include "model/displayed_state.h"
 #include "ui/app/keyboard.h"
 
 int64_t app_now(const struct app *a)

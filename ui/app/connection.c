@@ -14,8 +14,8 @@
 #include "client/client.h"
 #include "client/sign.h"
 #include "base/codec/doc.h"
-#include "ui/app/lend.h"
-#include "ui/app/watch.h"
+#include "ui/app/lend_terminal.h"
+#include "ui/app/watch_store.h"
 #include "base/strs.h"
 
 #define RETRY_FIRST_MS 1000

@@ -2,10 +2,10 @@
 
 #include "ui/app/dispatch.h"
 
-#include "ui/app/lend.h"
+#include "ui/app/lend_terminal.h"
 #include "ui/app/selection.h"
 #include "ui/app/trail.h"
-#include "ui/app/watch.h"
+#include "ui/app/watch_store.h"
 
 const struct handler by_page = {0};
 

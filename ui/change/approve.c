@@ -11,7 +11,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "base/codec/doc.h"
-#include "model/pending.h"
+#include "model/pending_decisions.h"
 #include "ui/app/connection.h"
 #include "ui/app/dispatch.h"
 #include "ui/app/keyboard.h"

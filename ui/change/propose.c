@@ -13,7 +13,7 @@
 #include "config/proposal/proposal.h"
 #include "store/read.h"
 #include "ui/app/connection.h"
-#include "ui/app/lend.h"
+#include "ui/app/lend_terminal.h"
 #include "ui/app/selection.h"
 #include "ui/change/change.h"
 #include "ui/change/draft.h"

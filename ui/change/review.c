@@ -12,7 +12,7 @@
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "config/proposal/review.h"
-#include "model/pending.h"
+#include "model/pending_decisions.h"
 #include "store/read.h"
 #include "ui/app/connection.h"
 #include "ui/app/dispatch.h"

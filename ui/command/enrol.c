@@ -2,7 +2,7 @@
 #include "config.h"
 
 #include "base/mem.h"
-#include "ui/app/lend.h"
+#include "ui/app/lend_terminal.h"
 #include "ui/page/page.h"
 
 static void run_enrol(struct app *a, const struct strs *hosts)

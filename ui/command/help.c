@@ -6,7 +6,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "ui/app/dispatch.h"
-#include "ui/app/lend.h"
+#include "ui/app/lend_terminal.h"
 #include "ui/command/command.h"
 #include "ui/keymap/key.h"
 #include "ui/widget/text.h"

@@ -2,7 +2,7 @@
 #include "config.h"
 
 #include "base/codec/doc.h"
-#include "model/pending.h"
+#include "model/pending_decisions.h"
 #include "ui/app/connection.h"
 #include "ui/change/change.h"
 #include "ui/change/review.h"

@@ -10,7 +10,7 @@
 #include "base/codec/ssh_config.h"
 #include "config/fleet/fleet.h"
 #include "store/read.h"
-#include "ui/app/lend.h"
+#include "ui/app/lend_terminal.h"
 #include "ui/app/selection.h"
 #include "ui/command/command.h"
 

@@ -5,7 +5,7 @@
 
 #include "base/buf.h"
 #include "base/codec/diff.h"
-#include "model/summary.h"
+#include "model/displayed_state.h"
 #include "store/read.h"
 #include "ui/app/selection.h"
 #include "ui/page/detail.h"

@@ -4,7 +4,7 @@
 
 #include "base/buf.h"
 #include "ui/app/view.h"
-#include "ui/app/watch.h"
+#include "ui/app/watch_store.h"
 #include "ui/page/detail.h"
 #include "ui/page/page.h"
 

@@ -7,7 +7,7 @@
 
 #include "base/mem.h"
 #include "base/strs.h"
-#include "model/pending.h"
+#include "model/pending_decisions.h"
 #include "store/read.h"
 #include "ui/rows/rows.h"
 

@@ -5,7 +5,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "ui/app/dispatch.h"
-#include "ui/app/lend.h"
+#include "ui/app/lend_terminal.h"
 #include "ui/change/change.h"
 #include "ui/page/page.h"
 

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "config/proposal/fold.h"
+#include "config/proposal/fold_review.h"
 #include "config/proposal/review.h"
 #include "ui/widget/difftext.h"
 

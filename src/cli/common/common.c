@@ -15,7 +15,7 @@
 #include "base/codec/doc.h"
 #include "cli/console/out.h"
 #include "config/known_names.h"
-#include "model/summary.h"
+#include "model/displayed_state.h"
 #include "cli/site/site.h"
 #include "store/read.h"
 

@@ -18,7 +18,7 @@
 #include "base/strs.h"
 #include "base/codec/diff.h"
 #include "base/codec/json.h"
-#include "config/proposal/fold.h"
+#include "config/proposal/fold_review.h"
 #include "config/proposal/review.h"
 
 static void put_safe(FILE *to, const char *s, size_t n)

@@ -7,7 +7,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/codec/doc.h"
-#include "base/codec/redact/secret.h"
+#include "base/codec/redact/refuse_secrets.h"
 #include "cli/enrol/steps.h"
 #include "config/runner/boundary.h"
 #include "config/upgrade.h"

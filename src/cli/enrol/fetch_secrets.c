@@ -9,7 +9,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/codec/doc.h"
-#include "base/codec/redact/private.h"
+#include "base/codec/redact/private_files.h"
 #include "base/codec/yaml.h"
 #include "config/proposal/job.h"
 #include "config/proposal/review.h"

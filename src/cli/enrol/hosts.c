@@ -13,7 +13,7 @@
 #include "cli/enrol/enrol.h"
 #include "cli/enrol/steps.h"
 #include "config/fleet/edit.h"
-#include "config/fleet/fit.h"
+#include "config/fleet/validate.h"
 #include "config/fleet/fleet.h"
 #include "cli/import/hosts.h"
 #include "config/upgrade.h"

@@ -92,10 +92,10 @@ void enrol_take_lines(struct strs *out, const struct buf *text, const char *pref
 /* Send host keys to the server: of new or moved hosts if `new_hosts`, otherwise of the rest. */
 int enrol_give_keys(struct enrol *en, bool new_hosts, struct err *e) WARN_UNUSED;
 
-/* survey.c: look for the paths of the checks on the host, and run their scripts. */
+/* detect_software.c: look for the paths of the checks on the host, and run their scripts. */
 void enrol_survey(struct enrol *en, struct enrol_host *h, bool sudo);
-/* declare.c: ask for the host's backup repositories, and add them and their tags to its changes.
- * With --yes, or without a terminal, it declares none. */
+/* declare_backups.c: ask for the host's backup repositories, and add them and their tags to its
+ * changes. With --yes, or without a terminal, it declares none. */
 void enrol_declare_repositories(const struct enrol *en, struct enrol_host *h);
 /* plan.c: look at what the hosts run, and plan their entries in fleet.yml. */
 int enrol_plan(struct enrol *en, struct err *e) WARN_UNUSED;

@@ -9,7 +9,7 @@
 #include "cli/enrol/steps.h"
 #include "config/runner/boundary.h"
 #include "model/snapshot.h"
-#include "model/summary.h"
+#include "model/displayed_state.h"
 #include "store/read.h"
 
 #define PROBLEMS_SHOWN 12

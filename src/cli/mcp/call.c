@@ -7,7 +7,7 @@
 #include "client/client.h"
 #include "base/codec/doc.h"
 #include "config/known_names.h"
-#include "model/summary.h"
+#include "model/displayed_state.h"
 #include "store/read.h"
 
 static void disconnect(struct call *c)

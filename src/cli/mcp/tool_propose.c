@@ -6,7 +6,7 @@
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "config/estate.h"
-#include "config/proposal/fold.h"
+#include "config/proposal/fold_review.h"
 #include "config/proposal/proposal.h"
 #include "config/proposal/review.h"
 #include "config/runner/load_step_type.h"

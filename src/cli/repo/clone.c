@@ -17,7 +17,7 @@
 #include "client/sign.h"
 #include "base/codec/diff.h"
 #include "base/codec/doc.h"
-#include "base/codec/redact/secret.h"
+#include "base/codec/redact/refuse_secrets.h"
 #include "server/state/serve_file.h"
 #include "cli/console/console.h"
 #include "cli/console/out.h"

@@ -1,6 +1,6 @@
 /*
  * src/config/fleet/ defines the format of fleet.yml, and edits it (edit.h). These functions parse
- * it into a struct fleet; each error gives file, line, column and what to do. Read fit.h next,
+ * it into a struct fleet; each error gives file, line, column and what to do. Read validate.h next,
  * which validates a fleet against the available checks.
  */
 #ifndef OPSDECK_CONFIG_FLEET_FLEET_H

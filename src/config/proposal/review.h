@@ -1,8 +1,8 @@
 /*
  * A review: the text that an operator reads before approving a proposal, adopting references or
  * accepting commits. All three work alike. The server answers with {review, review_hash}: the lines
- * and their hash. The client checks the hash and shows it (fold.h). The request that agrees names
- * `review_hash`, and the server acts only if that is still the hash of what it would do.
+ * and their hash. The client checks the hash and shows it (fold_review.h). The request that agrees
+ * names `review_hash`, and the server acts only if that is still the hash of what it would do.
  */
 #ifndef OPSDECK_CONFIG_PROPOSAL_REVIEW_H
 #define OPSDECK_CONFIG_PROPOSAL_REVIEW_H

@@ -5,8 +5,8 @@
 
 #include "base/file.h"
 #include "base/mem.h"
-#include "base/codec/redact/private.h"
-#include "config/fleet/fit.h"
+#include "base/codec/redact/private_files.h"
+#include "config/fleet/validate.h"
 #include "config/fleet/fleet.h"
 #include "config/note.h"
 #include "config/proposal/proposal.h"

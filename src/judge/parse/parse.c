@@ -10,7 +10,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "base/codec/doc.h"
-#include "base/codec/redact/secret.h"
+#include "base/codec/redact/refuse_secrets.h"
 #include "base/codec/xml.h"
 #include "base/codec/yaml.h"
 #include "config/runner/runner.h"

@@ -11,7 +11,7 @@
 #include "base/hash.h"
 #include "base/strs.h"
 #include "base/codec/doc.h"
-#include "base/codec/redact/private.h"
+#include "base/codec/redact/private_files.h"
 #include "base/codec/tar.h"
 #include "base/codec/yaml.h"
 #include "config/manifest.h"

@@ -79,7 +79,7 @@ struct finding {
 	/* The store sets the next two members even if it does not load causes and diff. */
 	unsigned char rules_fired; /* number of rules that matched, capped at 2 */
 	bool differs;
-	bool expired; /* a good result that is too old to trust; see model/summary.h */
+	bool expired; /* a good result that is too old to trust; see model/displayed_state.h */
 };
 
 void finding_finish(struct finding *f);

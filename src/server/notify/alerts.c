@@ -18,9 +18,9 @@
 #include "client/briefing.h"
 #include "server/notify/decide.h"
 #include "server/notify/deliver/outbox.h"
-#include "server/notify/waiting.h"
+#include "server/notify/waiting_proposals.h"
 #include "store/findings/alert.h"
-#include "store/findings/silence.h"
+#include "store/findings/silence_scope.h"
 #include "store/read.h"
 #include "server/sweep/sweep.h"
 

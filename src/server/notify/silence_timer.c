@@ -7,7 +7,7 @@
 #include "base/log.h"
 #include "server/state/core.h"
 #include "config/estate.h"
-#include "store/findings/silence.h"
+#include "store/findings/silence_scope.h"
 
 /* Wake up regularly: the clock can jump, and a silence ends early if its finding recovers. */
 #define LONGEST_WAIT_MS 60000

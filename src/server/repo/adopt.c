@@ -11,7 +11,7 @@
 #include "base/mem.h"
 #include "base/codec/doc.h"
 #include "base/codec/redact/redact.h"
-#include "base/codec/redact/secret.h"
+#include "base/codec/redact/refuse_secrets.h"
 #include "config/estate.h"
 #include "config/manifest.h"
 #include "config/proposal/review.h"

@@ -15,7 +15,7 @@
 #include "base/strs.h"
 #include "base/codec/doc.h"
 #include "base/codec/redact/redact.h"
-#include "base/codec/redact/secret.h"
+#include "base/codec/redact/refuse_secrets.h"
 #include "base/codec/yaml.h"
 #include "config/finding_json.h"
 #include "server/repo/record.h"

@@ -9,7 +9,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/codec/redact/redact.h"
-#include "base/codec/redact/secret.h"
+#include "base/codec/redact/refuse_secrets.h"
 #include "server/state/core.h"
 #include "config/estate.h"
 #include "config/upgrade.h"

@@ -1,6 +1,6 @@
 /*
  * Incoming changes: commits on the ops repo's branch that no operator has accepted yet. Only reads;
- * src/server/repo/accept.c accepts them.
+ * src/server/repo/accept_requests.c accepts them.
  */
 #ifndef OPSDECK_SERVER_REPO_INCOMING_H
 #define OPSDECK_SERVER_REPO_INCOMING_H

@@ -9,7 +9,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/codec/doc.h"
-#include "base/codec/redact/secret.h"
+#include "base/codec/redact/refuse_secrets.h"
 
 #define HISTORY 1000 /* commits to search for an existing record of the proposal */
 #define CHANGES_MAX 1000000

@@ -18,7 +18,7 @@
 #include "base/mem.h"
 #include "base/safe.h"
 #include "base/codec/doc.h"
-#include "server/socket/admit.h"
+#include "server/socket/check_permissions.h"
 #include "client/wire.h"
 
 #define CONNS_MAX 128	    /* does not apply to operators, who may always connect */

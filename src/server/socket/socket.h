@@ -1,7 +1,7 @@
 /*
  * src/server/socket/ is the server's Unix socket. This accepts connections, gives each a role,
  * calls the handler of each request and sends the answer. src/config/ decides which role that is,
- * and what it may send. Read admit.h next, then ratelimit.h.
+ * and what it may send. Read check_permissions.h next, then ratelimit.h.
  */
 #ifndef OPSDECK_SERVER_SOCKET_SOCKET_H
 #define OPSDECK_SERVER_SOCKET_SOCKET_H

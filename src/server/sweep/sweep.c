@@ -18,7 +18,7 @@
 #include "config/estate.h"
 #include "config/references.h"
 #include "judge/worker/pool.h"
-#include "model/summary.h"
+#include "model/displayed_state.h"
 #include "server/socket/socket.h"
 #include "store/read.h"
 #include "store/write.h"

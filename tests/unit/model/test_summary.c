@@ -17,7 +17,7 @@
 #include "base/mem.h"
 #include "base/codec/doc.h"
 #include "model/finding/cause.h"
-#include "model/summary.h"
+#include "model/displayed_state.h"
 #include "client/briefing.h"
 #include "store/read.h"
 #include "store/write.h"

@@ -13,7 +13,7 @@
 #include "store/write.h"
 #include "tests/unit/scratch.h"
 #include "ui/app/app.h"
-#include "ui/app/watch.h"
+#include "ui/app/watch_store.h"
 #include "ui/ui.h"
 
 #define DAY_MS INT64_C(86400000)

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "base/codec/redact/name.h"
+#include "base/codec/redact/find_by_name.h"
 #include "base/codec/redact/scan.h"
 
 #define PASSES_MAX 64

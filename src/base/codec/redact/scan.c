@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "base/codec/redact/name.h"
+#include "base/codec/redact/find_by_name.h"
 
 bool scan_starts_with(const struct scan *t, size_t at, const char *s)
 {

@@ -8,7 +8,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "base/codec/redact/name.h"
+#include "base/codec/redact/find_by_name.h"
 
 const struct redact redact_keyless = {0};
 

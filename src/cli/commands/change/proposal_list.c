@@ -9,7 +9,7 @@
 #include "cli/console/out.h"
 #include "config/finding_json.h"
 #include "config/proposal/review.h"
-#include "model/pending.h"
+#include "model/pending_decisions.h"
 #include "model/snapshot.h"
 #include "store/read.h"
 

@@ -8,7 +8,7 @@
 #include "client/client.h"
 #include "client/sign.h"
 #include "cli/commands/change/decide.h"
-#include "model/pending.h"
+#include "model/pending_decisions.h"
 #include "base/codec/doc.h"
 #include "cli/console/console.h"
 #include "cli/console/out.h"

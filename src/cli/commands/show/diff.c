@@ -10,7 +10,7 @@
 #include "config/finding_json.h"
 #include "config/known_names.h"
 #include "model/finding/finding.h"
-#include "model/summary.h"
+#include "model/displayed_state.h"
 #include "store/read.h"
 
 static int print_diff(const struct finding *f, struct err *e)

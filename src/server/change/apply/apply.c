@@ -8,7 +8,7 @@
 #include "base/event/loop.h"
 #include "base/mem.h"
 #include "server/change/apply/internal.h"
-#include "server/change/apply/lease.h"
+#include "server/change/apply/rollback_timer.h"
 
 #define REPORT_MS 15000 /* the runner waits up to ten seconds for new events */
 #define RETRY_MS 2000

@@ -16,7 +16,7 @@
 #include "server/change/approval/rejections.h"
 #include "server/change/inspect/question.h"
 #include "server/change/auto_rule/auto_rule.h"
-#include "server/change/state/programs.h"
+#include "server/change/state/program_hashes.h"
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "server/state/snapshot.h"

@@ -14,7 +14,7 @@
 #include "server/change/propose/propose.h"
 #include "server/change/run/run.h"
 #include "base/codec/doc.h"
-#include "base/codec/redact/secret.h"
+#include "base/codec/redact/refuse_secrets.h"
 #include "config/estate.h"
 #include "config/proposal/proposal.h"
 #include "server/repo/accepted.h"

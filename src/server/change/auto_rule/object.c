@@ -12,7 +12,7 @@
 #include "base/codec/diff.h"
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
-#include "base/codec/redact/secret.h"
+#include "base/codec/redact/refuse_secrets.h"
 #include "config/estate.h"
 #include "config/manifest.h"
 #include "config/references.h"

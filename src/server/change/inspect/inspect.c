@@ -9,8 +9,8 @@
 #include "base/mem.h"
 #include "server/change/state/state.h"
 #include "base/codec/doc.h"
-#include "base/codec/redact/private.h"
-#include "base/codec/redact/secret.h"
+#include "base/codec/redact/private_files.h"
+#include "base/codec/redact/refuse_secrets.h"
 #include "config/estate.h"
 #include "config/references.h"
 #include "config/runner/boundary.h"
@@ -62,7 +62,8 @@ static const struct reference_file *reference_of(const struct host_answer *a)
 	return refs_of_file(core->refs, core->estate->catalogue, a->host->name, buf_str(&a->path));
 }
 
-/* True if the file's text may be shown. Reviews use the same rule (base/codec/redact/private.h). */
+/* True if the file's text may be shown. Reviews use the same rule
+ * (base/codec/redact/private_files.h). */
 static bool is_open(const struct host_answer *a)
 {
 	const struct reference_file *ref = reference_of(a);

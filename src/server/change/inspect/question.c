@@ -13,7 +13,7 @@
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "config/load.h"
-#include "base/codec/redact/secret.h"
+#include "base/codec/redact/refuse_secrets.h"
 #include "server/state/agent_identity.h"
 #include "config/estate.h"
 #include "config/proposal/review.h"

@@ -12,7 +12,7 @@
 #include "base/mem.h"
 #include "server/change/apply/jobs.h"
 #include "server/change/policy/internal.h"
-#include "config/proposal/fold.h"
+#include "config/proposal/fold_review.h"
 #include "config/proposal/proposal.h"
 #include "config/proposal/review.h"
 #include "config/runner/boundary.h"

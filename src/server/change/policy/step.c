@@ -6,7 +6,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "server/change/policy/internal.h"
-#include "base/codec/redact/secret.h"
+#include "base/codec/redact/refuse_secrets.h"
 #include "config/exceptions.h"
 #include "config/runbook.h"
 #include "model/fleet/as_root.h"

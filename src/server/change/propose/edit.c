@@ -7,7 +7,7 @@
 #include "server/change/propose/propose.h"
 #include "base/codec/doc.h"
 #include "config/load.h"
-#include "base/codec/redact/private.h"
+#include "base/codec/redact/private_files.h"
 #include "config/estate.h"
 #include "config/manifest.h"
 #include "config/proposal/proposal.h"

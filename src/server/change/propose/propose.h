@@ -27,7 +27,7 @@ int change_propose_own(struct proposal_row *row, struct server_core *core, struc
  * does; the steps before that one stay filled. */
 int change_fill_references(struct server_core *core, struct proposal *p, struct err *e) WARN_UNUSED;
 
-/* ---- complete.c ---- */
+/* ---- add_implied_steps.c ---- */
 
 /* Add the step that copies a changed boundary to its host, the new images of a compose file, and
  * the checks that the types name in `verify`. ERR_INPUT if a step would run during a reboot. */

@@ -13,7 +13,7 @@
 #include "server/change/propose/propose.h"
 #include "base/codec/doc.h"
 #include "config/load.h"
-#include "base/codec/redact/secret.h"
+#include "base/codec/redact/refuse_secrets.h"
 #include "config/estate.h"
 #include "config/manifest.h"
 #include "config/note.h"

@@ -11,7 +11,7 @@
 #include "server/change/apply/apply.h"
 #include "server/change/apply/waves.h"
 #include "server/change/propose/propose.h"
-#include "server/change/state/programs.h"
+#include "server/change/state/program_hashes.h"
 #include "server/change/inspect/held_output.h"
 #include "base/codec/doc.h"
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "base/codec/redact/private.h"
+#include "base/codec/redact/private_files.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "config/gate/gate.h"
@@ -14,7 +14,7 @@
 #include "server/change/apply/waves.h"
 #include "server/change/run/run.h"
 #include "base/codec/diff.h"
-#include "base/codec/redact/secret.h"
+#include "base/codec/redact/refuse_secrets.h"
 #include "config/estate.h"
 #include "config/references.h"
 #include "judge/compare/compare.h"

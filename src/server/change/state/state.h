@@ -43,7 +43,8 @@ struct change {
 	struct proposal_row row;
 	struct proposal p;     /* steps from the plan file, title and reason from the row */
 	struct strmap secrets; /* secret values from the approver, by name; never stored */
-	struct doc *programs;  /* program fingerprints (programs.h); set only during a review */
+	struct doc
+		*programs; /* program fingerprints (program_hashes.h); set only during a review */
 };
 /*
  * Read a proposal from the store, and its plan file, whose hash must match the row. The caller
@@ -102,7 +103,8 @@ int binding_make(struct binding *out, struct server_core *core, const struct cha
 /* Compare the state at the review with the present; ERR_CONFLICT names the first difference. */
 int binding_check(struct server_core *core, const struct change *c, const struct target *targets,
 	struct err *e) WARN_UNUSED;
-/* Fail with ERR_CONFLICT if a program in `now` (see programs.h) has changed since the review. */
+/* Fail with ERR_CONFLICT if a program in `now` (see program_hashes.h) has changed since the review.
+ */
 int binding_check_programs(
 	const struct change *c, const struct doc *now, struct err *e) WARN_UNUSED;
 /* Fail with ERR_CONFLICT unless the review has recorded one target for each step. */

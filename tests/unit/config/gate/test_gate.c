@@ -11,7 +11,7 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "base/codec/redact/secret.h"
+#include "base/codec/redact/refuse_secrets.h"
 #include "config/estate.h"
 #include "config/gate/gate.h"
 

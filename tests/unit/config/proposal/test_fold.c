@@ -12,7 +12,7 @@
 #include "base/mem.h"
 #include "base/codec/doc.h"
 #include "base/codec/yaml.h"
-#include "config/proposal/fold.h"
+#include "config/proposal/fold_review.h"
 #include "config/proposal/job.h"
 #include "config/proposal/review.h"
 

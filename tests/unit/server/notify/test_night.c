@@ -27,7 +27,7 @@
 #include "server/server.h"
 #include "store/findings/alert.h"
 #include "store/findings/outbox.h"
-#include "store/findings/silence.h"
+#include "store/findings/silence_scope.h"
 #include "store/read.h"
 #include "server/sweep/batch.h"
 #include "server/sweep/sweep.h"

@@ -20,7 +20,7 @@
 #include "config/exceptions.h"
 #include "model/finding/cause.h"
 #include "client/briefing.h"
-#include "store/findings/silence.h"
+#include "store/findings/silence_scope.h"
 #include "store/read.h"
 #include "tests/unit/scratch.h"
 

@@ -13,7 +13,7 @@
 #include "base/buf.h"
 #include "base/hash.h"
 #include "base/mem.h"
-#include "base/codec/redact/secret.h"
+#include "base/codec/redact/refuse_secrets.h"
 
 /* Secrets are put together here so that no scanner takes this file for one that holds them. */
 #define GH                                                                                         \

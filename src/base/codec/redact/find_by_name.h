@@ -1,0 +1,21 @@
+/* Decides from its name and value whether a setting is a secret. Private to this directory. */
+#ifndef OPSDECK_BASE_CODEC_REDACT_FIND_BY_NAME_H
+#define OPSDECK_BASE_CODEC_REDACT_FIND_BY_NAME_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+/* True for "db_password", "API-KEY", "clientSecret"; false for "NOPASSWD". */
+bool redact_is_secret_name(const char *name, size_t n);
+/* False if the value shows that a secret-like name is harmless, as in "passwd: files". */
+bool redact_value_fits(const char *name, size_t name_len, const char *s, size_t n);
+/* True for values that are never secret: switches, paths, references to variables, tokens. */
+bool redact_value_is_plain(const char *s, size_t n);
+/* True for an absolute path, but not for base64 that begins with a slash. */
+bool redact_is_path(const char *s, size_t n);
+/* True if s has both letters and digits. */
+bool redact_is_mixed(const char *s, size_t n);
+/* True for a UUID, and for a long word that looks generated. */
+bool redact_is_random(const char *s, size_t n);
+
+#endif

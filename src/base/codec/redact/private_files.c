@@ -1,0 +1,293 @@
+#include "config.h"
+
+#include "base/codec/redact/private_files.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/safe.h"
+#include "base/strs.h"
+#include "base/codec/redact/find_by_name.h"
+#include "base/codec/redact/refuse_secrets.h"
+
+#define PASSWORD_MIN 6
+#define RANDOM_MIN 20
+
+/* True for NAME itself, and for NAME.bak, NAME~, .NAME.swp and their like. */
+static bool is_copy_of(const char *base, const char *name)
+{
+	const char *at = base + (str_starts(base, name) ? 0 : strspn(base, ".#"));
+
+	return str_starts(at, name) && !isalpha((unsigned char)at[strlen(name)]);
+}
+
+static bool is_env_file(const char *base)
+{
+	for (const char *at = base; (at = strstr(at, ".env")); at++)
+		if (is_copy_of(at, ".env") || is_copy_of(at, ".envrc"))
+			return true;
+	return false;
+}
+
+bool file_is_secret(const struct strs *secret_files, const char *path)
+{
+	const char *base = path_base(path);
+	CLEANUP_FREE char *directory =
+		xasprintf("%s%.*s", *path == '/' ? "" : "/", (int)(base - path), path);
+
+	for (size_t i = 0; secret_files && i < secret_files->n; i++) {
+		const char *file = secret_files->v[i], *name = path_base(file);
+		CLEANUP_FREE char *its_dir = xstrndup(file, (size_t)(name - file));
+
+		if (is_copy_of(base, name) &&
+			(*path == '/' ? str_eq(its_dir, directory) : str_ends(its_dir, directory)))
+			return true;
+	}
+	return is_env_file(base);
+}
+
+static bool lists_root_commands(const char *path)
+{
+	path += *path == '/';
+	return str_eq(path, "etc/sudoers") || str_starts(path, "etc/sudoers.d/") ||
+	       str_eq(path, "usr/local/lib/opsdeck/list-root");
+}
+
+bool file_lists_rights(const char *path)
+{
+	const char *base = path_base(path);
+
+	return lists_root_commands(path) || str_eq(base, "authorized_keys") ||
+	       str_eq(base, "authorized_keys2");
+}
+
+bool file_is_text(const char *s, size_t n)
+{
+	for (size_t at = 0; at < n;) {
+		int32_t cp;
+
+		at += safe_decode(s + at, n - at, &cp);
+		if (cp <= 0)
+			return false;
+	}
+	return true;
+}
+
+static bool hints_at_secret(const char *word)
+{
+	static const char *const hints[] = {"pass", "pwd", "secret", "token", "cred", "salt", "psk",
+		"key", "auth", "login", "cookie"};
+
+	for (size_t i = 0; i < sizeof hints / sizeof *hints; i++)
+		if (strcasestr(word, hints[i]))
+			return !strcasestr(word, "_pass") ||
+			       redact_is_secret_name(word, strlen(word));
+	return false;
+}
+
+/* True for a mix of letters and digits that is not a path, address or name ("ssh-ed25519"). */
+static bool could_be_password(const char *word)
+{
+	size_t n = strlen(word), other = strcspn(word, "ABCDEFGHIJKLMNOPQRSTUVWXYZ!#%&+^");
+
+	return n >= PASSWORD_MIN && redact_is_mixed(word, n) && !redact_value_is_plain(word, n) &&
+	       (other < n || !strpbrk(word, "-./@"));
+}
+
+/*
+ * True if the line has a password-like word that is long, stands alone, or follows a word such as
+ * "pass". This matches much more than redaction does. Modifies `line`.
+ */
+static bool line_is_suspect(char *line)
+{
+	static const char separators[] = " \t\r=:,;\"'`<>(){}[]";
+	bool hinted = false, alone = !strpbrk(line, separators) && *line != '#';
+	const char *last = "";
+	char *rest;
+
+	for (char *w = strtok_r(line, separators, &rest); w;
+		w = strtok_r(NULL, separators, &rest)) {
+		bool is_long = strlen(w) >= RANDOM_MIN && !strpbrk(w, "./");
+
+		if ((hinted || alone || is_long) && could_be_password(w) &&
+			!str_starts(w, "AAAA") && !str_ends(last, "sha256"))
+			return true;
+		hinted = hinted || hints_at_secret(w);
+		last = w;
+	}
+	return false;
+}
+
+static bool is_suspect(const char *s, size_t n)
+{
+	CLEANUP_FREE char *copy = xstrndup(s, n);
+	char *rest;
+
+	for (char *line = strtok_r(copy, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest))
+		if (line_is_suspect(line))
+			return true;
+	return false;
+}
+
+/* True if the line has an SSH key type followed by a key ("AAAA..."). Modifies `line`. */
+static bool has_key(char *line)
+{
+	const char *last = "";
+	char *rest;
+
+	for (char *w = strtok_r(line, " \t", &rest); w; last = w, w = strtok_r(NULL, " \t", &rest))
+		if (str_starts(w, "AAAA") &&
+			(str_starts(last, "ssh-") || str_starts(last, "ecdsa-") ||
+				str_starts(last, "sk-")))
+			return true;
+	return false;
+}
+
+/* True if the text has only public keys and empty lines. Comments are allowed if it has a key. */
+static bool has_only_keys(const char *s, size_t n)
+{
+	CLEANUP_FREE char *copy = xstrndup(s, n);
+	bool keys = false, comments = false;
+	char *rest;
+
+	for (char *line = strtok_r(copy, "\r\n", &rest); line;
+		line = strtok_r(NULL, "\r\n", &rest)) {
+		char first = line[strspn(line, " \t")];
+
+		if (has_key(line))
+			keys = true;
+		else if (first == '#')
+			comments = true;
+		else if (first)
+			return false;
+	}
+	return keys || !comments;
+}
+
+bool file_is_open(const char *path, bool is_public, const char *s, size_t n)
+{
+	CLEANUP(buf_finish) struct buf shown = {0};
+
+	if (!file_is_text(s, n))
+		return false;
+	/*
+	 * Operators must see new sudo rules and SSH keys. But the owner of a directory can rename
+	 * any file in it to authorized_keys, so check the content.
+	 */
+	if (lists_root_commands(path) || (file_lists_rights(path) && has_only_keys(s, n)))
+		return true;
+	file_redact(&shown, &redact_keyless, path, s, n);
+	return is_public && !secret_has_placeholder(buf_str(&shown), shown.len) &&
+	       !is_suspect(s, n) && !secret_scan("", s, n, NULL);
+}
+
+bool file_stays_open(const char *path, bool is_public, const char *s, size_t n)
+{
+	return file_lists_rights(path) ? file_is_open(path, is_public, s, n) : file_is_text(s, n);
+}
+
+const struct redact *redact_in_host_file(
+	struct redact *out, const struct redact *r, const char *path)
+{
+	struct redact unscoped;
+
+	if (!r)
+		return NULL;
+	unscoped = *r;
+	*unscoped.place = '\0';
+	unscoped.exact = true;
+	return redact_in_file(out, &unscoped, path + (*path == '/'));
+}
+
+void file_redact(struct buf *out, const struct redact *r, const char *path, const char *s, size_t n)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct redact of_file;
+
+	r = redact_in_host_file(&of_file, r, path);
+	redact_forged_tokens(&text, r, s, n);
+	secret_hide(out, r, buf_str(&text), text.len);
+}
+
+/* The next token at or after `s`, or NULL. */
+static const char *next_token(const char *s)
+{
+	while ((s = strstr(s, REDACT_PREFIX)) && !redact_is_token(s, strnlen(s, REDACT_TOKEN_LEN)))
+		s++;
+	return s;
+}
+
+bool file_redacts_exactly(const struct redact *r, const char *path, const char *text)
+{
+	CLEANUP(strmap_finish) struct strmap values = {0};
+	CLEANUP(buf_finish) struct buf shown = {0}, filled = {0};
+	struct redact noting = *r;
+	const char *done;
+
+	noting.values = &values;
+	file_redact(&shown, &noting, path, text, strlen(text));
+	done = buf_str(&shown);
+	for (const char *at; (at = next_token(done)); done = at + REDACT_TOKEN_LEN) {
+		CLEANUP_FREE char *token = xstrndup(at, REDACT_TOKEN_LEN);
+		const char *value = strmap_get(&values, token);
+
+		if (!value || strpbrk(value, "\r\n"))
+			return false;
+		buf_addf(&filled, "%.*s%s", (int)(at - done), done, value);
+	}
+	buf_adds(&filled, done);
+	return str_eq(buf_str(&filled), text);
+}
+
+static int check_hidden(const struct redact *r, const char *path, const struct buf *filled,
+	const char *text, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf then = {0}, now = {0};
+	struct redact of_file;
+
+	file_redact(&then, r, path, buf_str(filled), filled->len);
+	secret_hide(&now, redact_in_host_file(&of_file, r, path), text, strlen(text));
+	if (str_eq(buf_str(&then), buf_str(&now)))
+		return 0;
+	return err_set(e, ERR_INPUT,
+		"after this edit, a secret would no longer be recognized as one, and would be "
+		"shown: leave each [secret-...] beside its name");
+}
+
+int file_find_secrets(struct buf *out, const struct redact *r, const char *path, const char *old,
+	const char *text, bool check_places, struct err *e)
+{
+	CLEANUP(strmap_finish) struct strmap values = {0};
+	CLEANUP(buf_finish) struct buf shown = {0}, filled = {0};
+	struct redact noting = *r;
+	const char *done = text;
+
+	noting.values = &values;
+	file_redact(&shown, &noting, path, old, strlen(old));
+	for (const char *at; (at = next_token(done)); done = at + REDACT_TOKEN_LEN) {
+		CLEANUP_FREE char *token = xstrndup(at, REDACT_TOKEN_LEN);
+		const char *value =
+			strstr(buf_str(&shown), token) ? strmap_get(&values, token) : NULL;
+		const char *place = value ? strstr(old, value) : NULL;
+
+		if (!place)
+			return err_set(e, ERR_INPUT,
+				"%s does not match any secret in the current file", token);
+		buf_addf(out, "%s%td %td %zu", done == text ? "" : " ", at - text, place - old,
+			strlen(value));
+		buf_addf(&filled, "%.*s%s", (int)(at - done), done, value);
+	}
+	buf_adds(&filled, done);
+	return check_places ? check_hidden(r, path, &filled, text, e) : 0;
+}
+
+bool file_loses_secret(const char *old, const char *text)
+{
+	for (const char *at = old; (at = next_token(at)); at++)
+		if (!text || !memmem(text, strlen(text), at, REDACT_TOKEN_LEN))
+			return true;
+	return false;
+}

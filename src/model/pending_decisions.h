@@ -1,0 +1,22 @@
+/*
+ * Besides proposals, new commits in the ops repo and host keys wait for an operator's decision.
+ * They are listed, reviewed and approved like proposals, under their own ids.
+ */
+#ifndef OPSDECK_MODEL_PENDING_DECISIONS_H
+#define OPSDECK_MODEL_PENDING_DECISIONS_H
+
+#include "model/snapshot.h"
+
+#define PENDING_COMMITS "commits"
+#define PENDING_KEY "key:" /* followed by the name of a host */
+
+/* Return a pointer to HOST in the id "key:HOST", or NULL for any other id. */
+const char *pending_key_host(const char *id);
+/* True for the id of the commits or of a host key. */
+bool pending_is_id(const char *id);
+/* Commits and host keys cannot be rejected. Return static advice on what to do instead. */
+const char *pending_how_to_reject(const char *id);
+/* Map the ids of pending commits and host keys to titles. A multi-site mirror has none. */
+void pending_list(struct strmap *out, const struct snapshot *s);
+
+#endif

@@ -1,0 +1,19 @@
+/*
+ * Tells the operator that a proposal or question of an agent is waiting. Each is announced once,
+ * unless an operator opens it first. In quiet hours the message waits for their end, unless the
+ * proposal fixes an urgent finding.
+ */
+#ifndef OPSDECK_SERVER_NOTIFY_WAITING_PROPOSALS_H
+#define OPSDECK_SERVER_NOTIFY_WAITING_PROPOSALS_H
+
+#include "base/err.h"
+#include "server/notify/decide.h"
+
+struct server_core;
+
+/* Put a message into the outbox if one is due, and otherwise tell `out` when to ask again. Call it
+ * within a store transaction. Fails only if the store does. */
+int waiting_announce(struct alert_output *out, struct server_core *core,
+	const struct alert_input *in, struct err *e) WARN_UNUSED;
+
+#endif

@@ -1,0 +1,37 @@
+/*
+ * Start and end silences and exceptions (model/finding/silence.h). Their effect
+ * is part of every finding that is read; store/read.h lists them.
+ *
+ * These fail as the functions of store/write.h do.
+ */
+#ifndef OPSDECK_STORE_FINDINGS_SILENCE_SCOPE_H
+#define OPSDECK_STORE_FINDINGS_SILENCE_SCOPE_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/err.h"
+#include "model/finding/silence.h"
+
+struct store;
+
+/*
+ * Put a silence in force and set its id. SILENCE_FINDING has one host and one check, covers the
+ * present causes of that finding, and replaces an earlier one. SILENCE_HOSTS for all checks also
+ * covers the check "reachable" of the hosts behind the named ones.
+ */
+int store_silence(struct store *s, struct silence *what, struct err *e) WARN_UNUSED;
+/* End a silence early. ERR_MISSING if it is not in force. */
+int store_end_silence(struct store *s, int64_t id, const char *why, struct err *e) WARN_UNUSED;
+/* End the expired silences. *next_ms is when the next silence expires; 0 = never. */
+int store_expire_silences(struct store *s, int64_t *next_ms, struct err *e) WARN_UNUSED;
+/* Set the silences that come from the ops repo, which are those with a key. One that was ended
+ * early does not start again. */
+int store_put_planned(struct store *s, struct silence *list, size_t n, struct err *e) WARN_UNUSED;
+/*
+ * One line about the last silence or exception of a finding that ended, with its reason. Caller
+ * frees; NULL if there was none.
+ */
+char *store_silence_ended(struct store *s, const char *host, const char *check);
+
+#endif

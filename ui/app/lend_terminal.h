@@ -1,0 +1,23 @@
+/* Lending the terminal to other programs, and to the shell. */
+#ifndef OPSDECK_UI_APP_LEND_TERMINAL_H
+#define OPSDECK_UI_APP_LEND_TERMINAL_H
+
+#include "ui/app/app.h"
+
+struct doc;
+
+/* Why this cockpit may not start programs for its user; NULL if it may. The text is a constant. */
+const char *app_may_not_run(struct app *a);
+/* Run a program from $PATH on the terminal, and return its exit status. If that is at least
+ * `pause_from`, wait for Enter before redrawing. Returns -1 and shows an error that begins with
+ * `what` if it may not or cannot be run. */
+int app_run(struct app *a, const char *what, const struct strs *argv, int pause_from);
+/* Let git sign a commit; arguments and errors are those of sign_answer_to (client/sign.h). Git gets
+ * the terminal, since it may ask for a passphrase. */
+int app_sign(struct app *a, enum request *request, struct doc *args, const struct doc *answer,
+	struct err *e) WARN_UNUSED;
+/* Call permit_answer (cli/enrol/permit.h), with the terminal available to ssh and sudo. */
+int app_permit(struct app *a, struct permit_session **session, enum request *request,
+	struct doc *args, const struct doc *answer, struct err *e) WARN_UNUSED;
+
+#endif
