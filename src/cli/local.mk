@@ -96,7 +96,7 @@ libcore_a_SOURCES += \
 	src/cli/enrol/detect_software.c \
 	src/cli/import/ansible.c src/cli/import/ansible.h \
 	src/cli/import/hosts.c src/cli/import/hosts.h \
-	src/cli/import/scan_plan.c src/cli/import/scan_plan.h \
+	src/cli/import/choose_checks.c src/cli/import/choose_checks.h \
 	src/cli/import/sshconfig.c src/cli/import/sshconfig.h \
 	src/cli/init/existing.c \
 	src/cli/init/files.c src/cli/init/files.h \

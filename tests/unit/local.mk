@@ -25,7 +25,7 @@ UNIT_TESTS = \
 	tests/unit/cli/commands/check/test_record \
 	tests/unit/cli/enrol/test_permit \
 	tests/unit/cli/import/test_ansible \
-	tests/unit/cli/import/test_scan_plan \
+	tests/unit/cli/import/test_choose_checks \
 	tests/unit/cli/import/test_sshconfig \
 	tests/unit/cli/mcp/test_mcp \
 	tests/unit/cli/setup/test_setup \

@@ -9,7 +9,7 @@
 #include "cli/console/console.h"
 #include "cli/enrol/enrol.h"
 #include "cli/enrol/steps.h"
-#include "cli/import/scan_plan.h"
+#include "cli/import/choose_checks.h"
 #include "config/sudo/sudoers.h"
 
 #define PREFIX "opsdeck:"

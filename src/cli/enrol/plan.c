@@ -7,7 +7,7 @@
 #include "config/fleet/fleet.h"
 #include "config/fleet/settings.h"
 #include "config/sudo/sudoers.h"
-#include "cli/import/scan_plan.h"
+#include "cli/import/choose_checks.h"
 #include "cli/setup/accounts.h"
 
 #define HISTORY_MAX 10000 /* maximum commits to search */

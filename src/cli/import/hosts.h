@@ -1,7 +1,7 @@
 /*
  * src/cli/import/ makes a fleet.yml from what is known already. Hosts come from ssh_config
- * (sshconfig.h) or from Ansible (ansible.h) and are collected here; scan_plan.h proposes tags and
- * params for a host by what runs on it.
+ * (sshconfig.h) or from Ansible (ansible.h) and are collected here; choose_checks.h proposes tags
+ * and params for a host by what runs on it.
  */
 #ifndef OPSDECK_CLI_IMPORT_HOSTS_H
 #define OPSDECK_CLI_IMPORT_HOSTS_H

@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "cli/import/scan_plan.h"
+#include "cli/import/choose_checks.h"
 
 #include <stdlib.h>
 #include <string.h>

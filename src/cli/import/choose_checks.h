@@ -2,8 +2,8 @@
  * Proposes tags and params for a host's entry in fleet.yml, from what a scan found on it. Does not
  * trust the host's answers.
  */
-#ifndef OPSDECK_CLI_IMPORT_SCAN_PLAN_H
-#define OPSDECK_CLI_IMPORT_SCAN_PLAN_H
+#ifndef OPSDECK_CLI_IMPORT_CHOOSE_CHECKS_H
+#define OPSDECK_CLI_IMPORT_CHOOSE_CHECKS_H
 
 #include <stddef.h>
 

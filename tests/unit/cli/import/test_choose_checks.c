@@ -15,7 +15,7 @@
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "config/check/check.h"
-#include "cli/import/scan_plan.h"
+#include "cli/import/choose_checks.h"
 
 #define HEAD "title: T\nabout: A\n"
 #define TAIL "facts: '{}'\nrules: [{when: 'false', state: warn, say: '\"\"'}]\nok: '\"\"'\n"
