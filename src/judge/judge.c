@@ -24,8 +24,8 @@
 
 struct judge_reading {
 	struct parsed *parsed;
-	struct compare_read *reads;    /* one per command, or per item of its `each:` */
-	const struct sample **samples; /* the raw output for each element of `reads`, or NULL */
+	struct compare_read *reads;    /* one result for each run of a command */
+	const struct sample **samples; /* raw output of each run; elements may be NULL */
 	size_t n;
 };
 

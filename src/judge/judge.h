@@ -26,7 +26,7 @@
 
 struct judge;
 
-/* All pointers are borrowed for the duration of the call. */
+/* A request to judge one check on one host. All pointers are borrowed during the call. */
 struct judge_request {
 	const char *host;
 	const char *check;
@@ -43,21 +43,21 @@ struct judge_request {
 };
 
 struct judge_answer {
-	/* True if the input is the same as for the stored finding and that finding is still valid
-	 * (valid_until). Only its time needs an update; all fields below are empty. */
+	/* True if the stored finding was made from the same input and has not expired. Only its
+	 * timestamp needs an update, and the rest of this answer is empty. */
 	bool unchanged;
-	struct finding finding; /* the caller sets since_ms and every_ms */
+	struct finding finding; /* complete except for since_ms and every_ms */
 	struct sample *samples; /* redacted command output; tar archives become readable text */
 	size_t sample_count;
-	/* With `adopt`: a new reference made from the live state. Secrets are tokens, except in
-	 * binary files: pass it only to the secret scan and to git, never to the store or a log.
+	/* If requested, a new reference made from the host's current state. Binary files are not
+	 * redacted, so pass them only to the secret scan and to git, never to the store or a log.
 	 * `drop` lists files of the old reference that the new one no longer has. */
 	struct reference_file *adopted;
 	size_t adopted_count, adopted_cap;
 	struct strs drop;
-	char *explained;      /* JSON of compare_explain, redacted; or NULL */
+	char *explained;      /* how the rules were evaluated, as redacted JSON; or NULL */
 	char *adopt_error;    /* why adopting failed; or NULL */
-	char key[SHA256_HEX]; /* hash of the input, set by the pool for pool_stored(); or "" */
+	char key[SHA256_HEX]; /* cache key of the request, to pass to pool_stored(); or "" */
 };
 
 void judge_answer_finish(struct judge_answer *a);
@@ -67,8 +67,8 @@ struct judge_source {
 	const char *name;
 	const char *body; /* the check's definition as JSON */
 	/*
-	 * The check's last definition that compiled, or NULL; used if `body` does not compile. If
-	 * the two are equal, compiling is put off until the check is first judged.
+	 * The check's last definition that compiled, or NULL; the fallback if the current one does
+	 * not compile. If the two are equal, the check is compiled only on first use.
 	 */
 	const char *last_good;
 };

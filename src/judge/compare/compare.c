@@ -14,7 +14,7 @@
 
 /* Size limits for the parts of a finding. */
 #define ITEMS_MAX 500
-#define TIMES_MAX 32 /* timestamps in one column value */
+#define TIMES_MAX 32 /* maximum number of timestamps in one table cell */
 #define METRICS_MAX 200
 #define FACTS_MAX (64 * 1024)
 
@@ -266,7 +266,7 @@ static bool differs_by_tokens(const struct diff *d, bool of_files, const char *l
 	for (size_t i = 0; i < d->line_count; i++) {
 		size_t k = file;
 
-		/* A note reports a real difference, such as a changed file mode. */
+		/* A DIFF_NOTE line is real drift too, such as a changed file mode. */
 		if (of_files && d->lines[i].type == DIFF_NOTE)
 			return false;
 		if (d->lines[i].type == DIFF_FILE)

@@ -47,7 +47,8 @@ char *compare_read_label(const struct compare_read *r);
  * baseline and with ERR_FAIL if a required command could not be read. */
 int compare_adopt(
 	const struct compare_input *in, compare_file_fn *fn, void *arg, struct err *e) WARN_UNUSED;
-/* Append a reference of lines with these changes: "+ENTRY" or "-ENTRY", as its diff has them. */
+/* Append the text of `reference` to `out`, with lines added and removed as `changes` says. Each
+ * change is "+LINE" or "-LINE". */
 void compare_lines_patch(
 	struct buf *out, const char *reference, size_t n, const struct strs *changes);
 

@@ -29,7 +29,7 @@
 
 struct live {
 	struct manifest entries;
-	const struct doc **raw; /* the parsed file for each element of `entries`; borrowed */
+	const struct doc **raw; /* parser output for each file of the manifest; borrowed */
 };
 
 /* Return the baseline's root directory. "{name}" is replaced by that parameter of the host; NULL if
@@ -79,8 +79,8 @@ static void put_entry(struct live *live, const char *path, const struct doc *at)
 	manifest_put(&live->entries, &entry);
 }
 
-/* Read the live files in two passes: adding entries sorts them, so contents are attached later. */
-/* `raw` is the unredacted result of parse_tar() or parse_watch(); it must outlive *live. */
+/* Read the host's files from `raw`, the unredacted result of parse_tar() or parse_watch(), which
+ * must outlive *live. Contents are attached in a second pass, because inserting moves entries. */
 static void live_read(struct live *live, const struct doc *raw, const char *root)
 {
 	for (int pass = 0; pass < 2; pass++) {
@@ -128,7 +128,7 @@ struct tree {
 	struct live live;
 	struct buf summary;
 	struct strs secret_files;
-	struct strs watched; /* the patterns that the host was asked for; none for an archive */
+	struct strs watched; /* path patterns watched on the host; empty for a tar archive */
 	bool secret;	     /* the file that is being compared is private */
 	int files;	     /* number of files that differ */
 };
@@ -287,7 +287,8 @@ static const struct reference_file *own_sudoers(const struct tree *t, const char
 	return str_eq(path, &SUDOERS_FILE[1]) ? compare_ref(t->in, JUDGE_OWN_SUDOERS) : NULL;
 }
 
-/* The expected content of opsdeck's own sudoers file; older and shared forms also pass. */
+/* The expected content of opsdeck's own sudoers file. An older version of it, or the rules that
+ * a bastion needs to be watched both locally and over SSH, are accepted too and are not drift. */
 static struct side own_side(const struct reference_file *own, const struct side *live)
 {
 	static char type[] = "file", path[] = SUDOERS_FILE;
@@ -300,7 +301,8 @@ static struct side own_side(const struct reference_file *own, const struct side 
 	return (struct side){.entry = &entry, .data = own->data, .len = own->len};
 }
 
-/* True if the file's text must be hidden. `released`: an operator reviews it for adoption. */
+/* True if the file's text must be hidden. With `released`, an operator is reviewing the file for a
+ * new reference, and fewer restrictions apply. */
 static bool is_private(const struct tree *t, const char *path, const struct side *ref,
 	const struct side *live, bool released)
 {
@@ -315,7 +317,7 @@ static bool is_private(const struct tree *t, const char *path, const struct side
 	return is_file(live) && !file_is_open(path, live->is_public, live->data, live->len);
 }
 
-/* True if the path is still watched. Others stay in the reference until the next adoption. */
+/* True if the path is still watched; the reference may list paths that no longer are. */
 static bool is_watched(const struct tree *t, const char *path)
 {
 	CLEANUP_FREE char *absolute = xasprintf("/%s", path);
@@ -517,8 +519,8 @@ static bool is_released(const struct tree *t, const struct side *ref, const stru
 }
 
 /*
- * Pass a redacted file to `fn` for the new reference. Lines that an exception ignores are kept,
- * except when hashing a private file. Return true if any contents were withheld.
+ * Pass a redacted file to the callback that writes the new reference. A private file is hashed,
+ * without the lines that an exception ignores. Return true if any contents were withheld.
  */
 static bool emit_redacted(struct tree *t, const struct side *live, compare_file_fn *fn, void *arg)
 {
@@ -542,7 +544,7 @@ static bool emit_redacted(struct tree *t, const struct side *live, compare_file_
 	return secret_has_placeholder(text, n);
 }
 
-/* Files that the new reference drops are passed with data == NULL. */
+/* Call fn with data == NULL for each file of the old reference that the new one lacks. */
 static void drop_old(
 	const struct tree *t, const struct manifest *kept, compare_file_fn *fn, void *arg)
 {

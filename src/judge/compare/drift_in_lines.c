@@ -23,7 +23,7 @@
 static const char except_mark[] = " # except:", note_mark[] = " # note:";
 
 struct ref_line {
-	char *text;   /* the entry, redacted and sanitized */
+	char *text;   /* the reference line without its comment, redacted and sanitized */
 	char *reason; /* text after "# except:" or "# note:"; or NULL */
 	int no;	      /* line number in the file */
 	bool except;

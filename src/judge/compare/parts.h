@@ -14,13 +14,13 @@
 #include "judge/compare/types.h"
 #include "model/finding/finding.h"
 
-/* One reason for a state. `id` is part of the fingerprint, so it must not contain values that
- * change from sweep to sweep. */
+/* One reason for a finding's state. `id` is hashed to recognize the same problem later, so it must
+ * not contain measured values. */
 struct verdict_line {
 	enum finding_state state;
 	char *text;
 	char *id;
-	bool in_summary; /* omit from the summary if another verdict is at least as bad */
+	bool in_summary; /* omit from the finding's summary if another reason is as severe */
 };
 
 struct verdict_list {
@@ -29,7 +29,7 @@ struct verdict_list {
 	enum finding_condition condition;
 	bool unread;	    /* a required command could not be read */
 	struct diff *diff;  /* NULL if there is no drift */
-	bool hashes_differ; /* the host's own hash shows that a file has changed */
+	bool hashes_differ; /* a hash computed on the host shows that a file has changed */
 	bool of_files;	    /* the diff compares a directory, not a list of lines */
 };
 
@@ -61,7 +61,7 @@ void compare_no_reference(struct verdict_list *l);
 
 /* ---- lines ---- */
 
-/* `live` is the list of strings that `baseline: from` returned. */
+/* Compare the host's current lines, the list of strings `live`, with the reference. */
 void compare_lines(struct verdict_list *l, const struct compare_input *in, const struct doc *live);
 /* Return the reference's entries for the jq program: [{entry, except, reason}]; NULL if there is no
  * reference. Caller frees. */

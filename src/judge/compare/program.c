@@ -129,8 +129,8 @@ static int add_optional(struct buf *out, const struct doc *map, const char *key,
 	return add_expr(out, text, key, source, e);
 }
 
-/* Add the `ok` text. It is evaluated in every state but used only when all is well, so errors are
- * ignored. */
+/* Append the jq code for the summary that a check shows when all is well. It also runs when the
+ * check fails, so its errors are ignored. */
 static int add_ok(struct buf *out, const struct doc *check, const char *source, struct err *e)
 {
 	buf_adds(out, ", ok: ");

@@ -18,15 +18,15 @@ struct program;
 struct compare_read {
 	const char *command;
 	const char *item;	    /* name of the item; NULL without `each` */
-	const struct doc *item_doc; /* the item from the host's params; NULL if not there */
+	const struct doc *item_doc; /* the `each:` list element that was used; or NULL */
 	bool read;		    /* the output was parsed into `value` */
 	/*
-	 * The command was skipped: its `present:` path is missing, or `each:` has no items (see
-	 * `why`).
+	 * The command was skipped: the path that it requires (`present:`) is missing, or the list
+	 * that it iterates over (`each:`) is empty.
 	 */
 	bool absent;
 	bool sudo_missing; /* sudo refused the command */
-	bool optional;	   /* may fail without making the finding unknown */
+	bool optional;	   /* the command may fail without making the finding unknown */
 	const char *why;   /* why the output could not be parsed; one line */
 	int exit_status;
 	bool unfinished;	 /* the output does not end with a newline */

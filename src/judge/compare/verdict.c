@@ -85,7 +85,7 @@ static void take_diff(struct finding *out, struct verdict_list *l)
 	out->diff = json_text(d);
 }
 
-/* The rank of the worst verdict whose text must be in the summary; -1 if there is none. */
+/* The highest severity among the verdicts that the finding's summary must mention, or -1. */
 static int explained_rank(const struct verdict_list *l)
 {
 	for (size_t i = 0; i < l->n; i++)
@@ -151,7 +151,7 @@ static void take_fingerprint(struct finding *out, const struct verdict_list *l, 
 	free(ids);
 }
 
-/* Add a cause for the file at diff line `at`, with a hash that changes on every further edit. */
+/* Record the file at diff line `at` as a cause of drift, with a hash of its differences. */
 static void add_file_cause(struct buf *causes, const struct diff *d, size_t at)
 {
 	CLEANUP(buf_finish) struct buf text = {0};

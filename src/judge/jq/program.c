@@ -263,6 +263,6 @@ int program_run(struct program *p, const struct doc *input, const struct program
 	jq_start(p->jq, all, 0);
 	result = jq_next(p->jq);
 	rc = jv_is_valid(result) ? to_doc(out, result, 0, e) : run_error(result, e);
-	jq_start(p->jq, jv_null(), 0); /* release the input */
+	jq_start(p->jq, jv_null(), 0); /* make libjq free the input value */
 	return rc;
 }

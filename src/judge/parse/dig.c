@@ -97,7 +97,7 @@ struct dig_reading {
 	struct doc *now, *records, *authority;
 	enum dig_section section;
 	bool yaml;
-	char *asked;	   /* server given on the command line, from the banner; or NULL */
+	char *asked;	   /* DNS server named on dig's command line; or NULL */
 	struct buf record; /* a record in brackets that continues on the next line */
 	int64_t sent_ms;
 	size_t rows;
@@ -172,7 +172,7 @@ static bool in_brackets(struct dig_reading *r, char *line)
 
 static void set_error(struct dig_reading *r, const char *text)
 {
-	/* Start a new reply, because a question without an answer has no header of its own. */
+	/* dig prints no header for a query that failed, so start a new reply for the error. */
 	if (!r->now || doc_get(r->now, "status") || doc_get(r->now, "error"))
 		begin_reply(r);
 	doc_set_str(r->now, "error", text);

@@ -172,7 +172,7 @@ static bool take_epoch(struct line *l, double *at)
 
 	if (l->n < 12 || l->s[10] != '.')
 		return false;
-	/* Read ten digits in two halves: from 2038 on they do not fit an int. */
+	/* Read the epoch seconds in two halves: from 2038 on they do not fit an int. */
 	if (!take_digits(l, 5, &seconds))
 		return false;
 	*at = seconds * 1e5;

@@ -85,7 +85,7 @@ static bool take_labels(struct line *l, struct doc *labels)
 	return good;
 }
 
-/* Take a value. NaN becomes null and infinity the largest number, as in jq. */
+/* Consume a metric's value. NaN becomes null and infinity the largest number, as in jq. */
 static bool take_value(struct line *l, struct doc **out)
 {
 	CLEANUP_FREE char *text = line_text(line_word(l));

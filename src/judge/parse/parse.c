@@ -107,9 +107,9 @@ static bool handle_unfinished(struct parsed *out, const struct sample *s)
 	return true;
 }
 
-/* BusyBox answers an option that it does not know with its usage, and with exit status 1, which
- * many checks expect for a missing file. A file name in an error can imitate the usage, so this
- * never discards output. */
+/* Describe the failure of a BusyBox tool. Given an unknown option, it prints its usage and exits
+ * with 1, which many checks would mistake for a missing file. A crafted file name can imitate the
+ * usage text, so that text is never a reason to discard a command's output. */
 static char *busybox_refusal(const char *err)
 {
 	CLEANUP_FREE char *message = first_line(err, "");
@@ -273,8 +273,8 @@ static bool has_aligned_columns(const struct doc *command, enum read_type type)
 }
 
 /*
- * Redact a table cell. If the redacted row `line` lacks the cell's text, another cell has marked it
- * as a secret, and it becomes a token. Caller frees.
+ * Redact a table cell. `line` is its whole row, already redacted; if the cell's text was removed
+ * there, the whole cell is treated as a secret. Caller frees.
  */
 static char *redact_cell(const struct redact *redact, const char *raw, struct line line)
 {

@@ -27,7 +27,7 @@ struct parsed {
 	enum parse_state state;
 	struct doc *value; /* the parsed, redacted output; NULL unless PARSE_READ */
 	struct doc *raw;   /* tar only: unredacted entries, for comparing and adopting; or NULL */
-	char *why;	   /* PARSE_FAILED and PARSE_SUDO_MISSING: one line, redacted */
+	char *why;	   /* why parsing failed or sudo refused; one line, redacted */
 	char *out;	   /* redacted stdout as text, safe to store */
 	size_t out_len;
 	char *err; /* redacted stderr */

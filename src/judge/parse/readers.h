@@ -57,14 +57,15 @@ int parse_openmetrics(struct doc **out, const char *s, size_t n, const struct do
  */
 int parse_tar(struct doc **value, struct doc **raw, struct buf *text, const char *s, size_t n,
 	const struct doc *options, const struct redact *redact, struct err *e) WARN_UNUSED;
-/* Add the size, hash and redacted text of the file entry `raw` to `value`. */
+/* Add a file's size, hash and redacted text to the map `value`; `raw` is its unredacted entry. */
 void parse_content(struct doc *value, const struct doc *raw, const struct doc *options,
 	const struct redact *redact);
-/* Like parse_tar, for the answer of host/watch.sh. `value` is {files, blind: [{why,
- * path}]}. An entry of `raw` has `data`, `sum` and `id` only if the host has sent them. */
+/* Parse the file listing of host/watch.sh. `value` gets {files: COUNT, blind: [{why, path}]}, where
+ * "blind" lists unreadable paths. `raw` gets the files, with any contents and hashes,
+ * unredacted. */
 int parse_watch(struct doc **value, struct doc **raw, struct buf *text, const char *s, size_t n,
 	struct err *e) WARN_UNUSED;
-/* Convert the `raw` of parse_watch to redacted entries like those of parse_tar. Caller frees. */
+/* Redact the file entries from parse_watch, and return them in parse_tar's format. Caller frees. */
 struct doc *parse_watch_entries(
 	const struct doc *raw, const struct doc *options, const struct redact *redact);
 

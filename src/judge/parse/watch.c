@@ -14,7 +14,7 @@
 #include "judge/parse/readers.h"
 
 struct listing {
-	struct doc *entries; /* map from path to entry */
+	struct doc *entries; /* map from a file's path to its attributes */
 	struct doc *blind;
 	struct buf *text;
 };
@@ -45,8 +45,8 @@ static bool is_path(const char *s)
 }
 
 /*
- * Parse an "entry" line. Two watched paths can list the same name, and the file may be replaced in
- * between, so it is public only if both lines say so.
+ * Parse a line with a file's mode, owner and path. A file can be listed twice and be replaced in
+ * between, so it counts as readable by everybody only if both lines say so.
  */
 static bool read_entry(struct listing *l, const char *access, char *rest)
 {
@@ -98,7 +98,7 @@ static bool read_line(struct listing *l, char *rest)
 	return true;
 }
 
-/* Copy the entries, and return the number of files. Report files without a hash as unread. */
+/* Copy the listing to `raw` and count its regular files. Report those without a hash as unread. */
 static int64_t take_entries(struct doc *raw, const struct listing *l)
 {
 	int64_t files = 0;

@@ -32,8 +32,8 @@ struct packet_out {
 struct packet_out packet_start(struct buf *out, enum packet_type type);
 void packet_put_int(struct packet_out *w, int64_t v);
 void packet_put_real(struct packet_out *w, double v);
-void packet_put(struct packet_out *w, const void *p, size_t n); /* the data `p` may be NULL */
-void packet_put_str(struct packet_out *w, const char *s);	/* the string may be NULL */
+void packet_put(struct packet_out *w, const void *p, size_t n); /* accepts NULL as data */
+void packet_put_str(struct packet_out *w, const char *s);	/* accepts a NULL string */
 void packet_put_strs(struct packet_out *w, const struct strs *s);
 /* Finish the frame. If it exceeds PACKET_FRAME_MAX or the buffer's maximum, remove it and fail with
  * ERR_LIMIT. */

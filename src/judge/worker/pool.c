@@ -174,7 +174,7 @@ static void abandon_catalogue(struct worker_pool *p, struct generation *g, const
 	err_set(&e, ERR_FAIL, "no worker can be started: %s", why);
 	if (g == p->loading) {
 		p->loading = NULL;
-		if (!p->active) /* no older catalogue to fall back on */
+		if (!p->active) /* there are no earlier checks to fall back on */
 			p->active = generation_hold(g);
 		release_deferred(p);
 		close_slots(p, g);

@@ -27,9 +27,8 @@ struct pool_spec {
 	int workers;	     /* maximum number of workers; 0 = 2 */
 	int64_t deadline_ms; /* CPU time for judging one request; 0 = 10 s */
 	int64_t load_ms;     /* CPU time for loading a catalogue; 0 = 5 minutes */
-	/* The first catalogue was already active before a restart: compile each check only when its
-	 * first sample arrives. Otherwise all new checks are compiled before a catalogue becomes
-	 * active. */
+	/* True if the first checks to be loaded are known to compile, because they were in use
+	 * before a restart. Each is then compiled on first use instead of during loading. */
 	bool known;
 };
 

@@ -82,8 +82,7 @@ static void add_str(struct buf *b, const char *s)
 
 void pool_cache_key(char out[SHA256_HEX], const struct judge_request *r, const char *body_hash)
 {
-	/* No limit here: samples are limited already, and a truncated buffer would ignore
-	 * changes. */
+	/* Lift the buffer's size limit: a hash of truncated input would miss changes. */
 	CLEANUP(buf_finish) struct buf b = {.max = SIZE_MAX / 2};
 
 	add_str(&b, body_hash);

@@ -19,10 +19,10 @@ struct pool_cache;
 struct pool_cache *pool_cache_new(void);
 void pool_cache_free(struct pool_cache *c);
 
-/* `body_hash` is the hash of the active version of the check. */
+/* Compute a request's cache key. `body_hash` is the hash of the check's active definition. */
 void pool_cache_key(char out[SHA256_HEX], const struct judge_request *r, const char *body_hash);
 
-/* True if the finding made from `key` is still valid at now_ms. */
+/* True if the stored finding was made from input with the hash `key`, and has not expired. */
 bool pool_cache_is_valid(const struct pool_cache *c, const char *host, const char *check,
 	const char *key, int64_t now_ms);
 /* Cache a finding's input hash. If valid_until_ms is 0, the entry does not expire. */

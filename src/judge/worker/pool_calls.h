@@ -16,8 +16,8 @@ struct strs;
 typedef void pool_loaded_fn(
 	void *arg, const struct strs *names, const struct strs *texts, const struct err *error);
 
-/* The pool frees `a` after the call. To keep parts of it, take them and leave {0} in their
- * place. */
+/* Receives a worker's answer, which the pool frees after the call. To keep a member of the answer,
+ * copy it and zero the original. */
 typedef void pool_judged_fn(void *arg, struct judge_answer *a);
 
 #endif

@@ -37,7 +37,7 @@ void generation_notify(struct generation *g, const struct strs *names, const str
 /* Return the SHA-256 of the check's body, or "" if the catalogue does not have the check. */
 const char *generation_hash(const struct generation *g, const char *check);
 
-/* Remember the check definitions that compiled, that is, all except those in `problems`. */
+/* Remember the check definitions that compiled. `problems` names the checks that did not. */
 void good_bodies_keep(struct strmap *good, const struct generation *g, const struct strs *problems);
 
 #endif

@@ -37,9 +37,9 @@ void jobs_push_front(struct job_list *l, struct job *j);
 /* The caller owns the job. NULL when the list is empty. */
 struct job *jobs_pop(struct job_list *l);
 /*
- * Take the next job, preferring one with this body hash: the check's program is then still in the
- * CPU cache. A job is overtaken only a limited number of times. Return NULL if the queue is empty.
- * The caller owns the job.
+ * Dequeue a job, preferring one for the check whose definition has this hash, since its program is
+ * still in the CPU cache. A job is overtaken only a limited number of times. Return NULL if the
+ * queue is empty. The caller owns the job.
  */
 struct job *jobs_take(struct job_list *l, const char *body_hash);
 void jobs_finish(struct job_list *l);

@@ -75,7 +75,7 @@ static void leave_callback(struct pool_process *p)
 	free(p);
 }
 
-/* Report the end of the process. Without `why`, use its exit status. */
+/* Reap the worker and tell the pool why it ended; if `why` is NULL, report its exit status. */
 static void end_process(struct pool_process *p, const char *why)
 {
 	char text[64];
