@@ -48,7 +48,7 @@ static int wait_for(struct app *a, const char *text, struct err *e)
 		if (left <= 0)
 			break;
 		if (!loop_step(a->loop, left) && !a->server.connected && !watch_is_active(a))
-			break; /* nothing can change the screen any more */
+			break; /* without a server or store, waiting longer is pointless */
 	}
 	print_screen(a);
 	return err_set(e, ERR_TIMEOUT, "\"%s\" did not appear on the screen", text);

@@ -26,7 +26,7 @@ static void watch_dir_of(int watch, const char *path)
 
 	if (inotify_add_watch(watch, directory, names) < 0 && !str_eq(directory, path)) {
 		watch_dir_of(watch, directory);
-		inotify_add_watch(watch, directory, names); /* the directory may exist by now */
+		inotify_add_watch(watch, directory, names); /* retry in case of a recent mkdir */
 	}
 }
 
@@ -111,8 +111,8 @@ static int read_sites(struct strmap *out, const struct doc *sites, const char *p
 }
 
 /*
- * Load the sites from config.yml, and a theme: `chosen`, or else the theme in config.yml, or else
- * `otherwise`. Both names may be NULL.
+ * Load the sites from config.yml, and a theme. The theme named `chosen` overrides config.yml, and
+ * the one named `otherwise` is the default. Both names may be NULL.
  */
 static int load_config(struct theme *t, struct strmap *sites, const char *chosen,
 	const char *otherwise, int watch, struct err *e)
@@ -176,7 +176,7 @@ static void add_problem(struct strs *problems, const char *what, const struct er
 	strs_addf(problems, "%s not changed: %s", what, e->msg + skip);
 }
 
-/* Read all files into the app. Return their problems in one line; the caller frees it. */
+/* Load the user's settings, theme and keys. Return any errors as one line; the caller frees it. */
 static char *load_settings(struct app *a, int watch)
 {
 	static const char *const defaults[] = {[BACKGROUND_UNKNOWN] = "terminal",

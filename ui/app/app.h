@@ -107,7 +107,7 @@ void app_back(struct app *a);
 void app_close(struct app *a, const void *state);
 void app_home(struct app *a);
 
-/* Return the top page. This and the next three results last until pages or snapshot change. */
+/* Return the top page. It, its list, subject and state are valid until pages or snapshot change. */
 struct open_page *app_top(struct app *a);
 /* The list with the cursor, borrowed from the page on top; or NULL. */
 struct list *app_list(struct app *a);

@@ -18,8 +18,8 @@ bool checklist_has(
 void checklist_toggle(
 	struct checklist *t, const char *runbook, const struct strs *scope, const char *step);
 /*
- * Tie the ticked runbook steps of a scope to one proposal, or drop them if that is NULL, so that
- * they do not count for the next change of the same hosts.
+ * Reassign the runbook steps that were ticked for these hosts to a proposal, so that they do not
+ * count again for the next change. If `proposal` is NULL, untick them.
  */
 void checklist_spend(
 	struct checklist *t, const char *runbook, const struct strs *scope, const char *proposal);

@@ -35,7 +35,7 @@ struct connection {
 struct request_wait {
 	struct request_wait *next;
 	struct app *app;
-	int64_t page; /* serial of the page that asked */
+	int64_t page; /* unique ID of the page that sent the request */
 	app_progress_fn *progress;
 	app_answer_fn *answer;
 	enum request request;
@@ -112,7 +112,7 @@ static void on_connect(struct app *a)
 	client_attach(a->connection->client, a->loop, on_update, on_disconnect, a);
 	client_send(a->connection->client, REQUEST_HELLO,
 		a->spec->read_only ? doc_new_map() : client_hello(), NULL, on_hello, a);
-	watch_resume(a); /* the server may just have created the directory */
+	watch_resume(a); /* the server may just have created the store's directory */
 }
 
 /* The child that starts a server has ended; it writes an error message if that failed. */
@@ -156,7 +156,7 @@ static void start_server(struct app *a)
 	if (c->start_pid == 0) {
 		sigset_t none;
 
-		sigemptyset(&none); /* the loop blocks signals; a server must not inherit that */
+		sigemptyset(&none); /* the server must not inherit our blocked signals */
 		sigprocmask(SIG_SETMASK, &none, NULL);
 		if (client_open_or_start(&client, a->spec->start, &e) < 0 &&
 			write(ends[1], e.msg, strlen(e.msg)) < 0)
@@ -230,7 +230,7 @@ void connection_finish(struct app *a)
 	loop_timer_del(c->retry_timer);
 	loop_io_del(c->start_io);
 	if (c->start_fd >= 0)
-		close(c->start_fd); /* the child ends on its own */
+		close(c->start_fd); /* the process that starts the server exits by itself */
 	while (c->waits)
 		remove_wait(c->waits);
 	free(TAKE(a->server.user));

@@ -16,7 +16,7 @@ void connection_finish(struct app *a);
 /* Connect to the server, or start one, without blocking. Errors are shown on the screen. */
 void connection_join(struct app *a);
 
-/* The documents and the error are borrowed for the call. */
+/* Callbacks for the server's answer and progress reports. Arguments are valid only in the call. */
 typedef void app_answer_fn(
 	struct app *a, void *state, const struct doc *result, const struct err *error);
 typedef void app_progress_fn(struct app *a, void *state, const struct doc *progress);

@@ -17,10 +17,10 @@ struct app;
 struct call {
 	struct app *app;
 	enum action_id action;
-	void *state;		       /* the state of the top page */
-	struct subject subject;	       /* the subject of the selected row, or of the page */
-	struct subject narrowed;       /* like `subject`, but a host becomes its worst finding */
-	const struct finding *finding; /* the finding of `narrowed`, or NULL */
+	void *state;			      /* the state of the top page */
+	struct subject subject;		      /* the subject of the selected row, or of the page */
+	struct subject narrowed;	      /* the selection; for a host, its worst finding */
+	const struct finding *finding;	      /* the selected (or host's worst) finding, or NULL */
 	const struct snap_proposal *proposal; /* the subject's proposal, or NULL */
 };
 
@@ -28,7 +28,7 @@ struct handler {
 	void (*run)(const struct call *c);
 	/* True if the action applies now; only then is it in the footer. NULL: always. */
 	bool (*offered)(const struct call *c);
-	/* The error to show if `offered` returns false. NULL: run the action anyway. */
+	/* The error to show if the action does not apply now. NULL: run the action anyway. */
 	const char *refusal;
 	/* The action's label in the footer, if that depends on the selection. */
 	const char *(*hint)(const struct call *c);
@@ -41,8 +41,8 @@ ACTIONS(X)
 /* How a page handles an action. */
 struct page_action {
 	enum action_id action;
-	void (*run)(const struct call *c);     /* overrides handler.run; may be NULL */
-	bool (*offered)(const struct call *c); /* tested with handler.offered; may be NULL */
+	void (*run)(const struct call *c);     /* replaces the default handler; may be NULL */
+	bool (*offered)(const struct call *c); /* extra test if the action applies; or NULL */
 };
 
 #endif

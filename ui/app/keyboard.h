@@ -8,12 +8,12 @@
 #include "ui/term/term.h"
 
 struct keyboard_handlers {
-	struct keyin_handlers input; /* input.arg is also passed to `quiet` and `closed` */
+	struct keyin_handlers input; /* key callbacks; their `arg` goes to all callbacks */
 	void (*quiet)(void *arg);    /* called when input is no longer being discarded */
 	void (*closed)(void *arg);   /* the terminal was closed */
 };
 
-/* Start reading the terminal's input. The handlers are copied. Free it with keyboard_free. */
+/* Start reading the terminal. The handlers are copied. Free the result with keyboard_free. */
 struct keyboard *keyboard_new(
 	struct terminal *term, struct loop *loop, const struct keyboard_handlers *to);
 void keyboard_free(struct keyboard *k);

@@ -8,9 +8,9 @@ struct doc;
 
 /* Why this cockpit may not start programs for its user; NULL if it may. The text is a constant. */
 const char *app_may_not_run(struct app *a);
-/* Run a program from $PATH on the terminal, and return its exit status. If that is at least
- * `pause_from`, wait for Enter before redrawing. Returns -1 and shows an error that begins with
- * `what` if it may not or cannot be run. */
+/* Run a program from $PATH on the terminal, and return its exit status. After a status of at least
+ * `pause_from`, wait for Enter before redrawing. If running it is forbidden or fails, return -1 and
+ * show an error prefixed with `what`. */
 int app_run(struct app *a, const char *what, const struct strs *argv, int pause_from);
 /* Let git sign a commit; arguments and errors are those of sign_answer_to (client/sign.h). Git gets
  * the terminal, since it may ask for a passphrase. */

@@ -12,10 +12,10 @@
 
 struct app;
 
-/* Gets the entry's value, and the typed line or NULL, both borrowed. May open another menu. */
+/* Called with the chosen menu entry's value and any typed text, both borrowed. May open a menu. */
 typedef void menu_fn(struct app *a, const char *value, const char *typed);
 
-/* Start a menu, which opens with its first entry. All strings are copied. */
+/* Start building a menu; it appears once an entry is added. All strings are copied. */
 void menu_begin(struct app *a, const char *title, menu_fn *fn);
 /*
  * Add an entry. Its key is the first unused character of `keys`, or else of the label. Keys are

@@ -16,13 +16,13 @@ struct app;
 struct buf;
 struct field;
 
-/* Every function may be NULL, except close and draw. */
+/* A type of page. Every callback may be NULL, except close and draw. */
 struct page_class {
-	const char *name;  /* shown in the breadcrumbs, unless `crumb` is set */
+	const char *name;  /* the page's default name in the breadcrumbs */
 	unsigned contexts; /* IN_* bits that select actions; all but dialogs also get IN_ANY */
 	const struct page_action *actions; /* page-specific handlers, ending with {0}; or NULL */
 	bool acts_on_subject;		   /* actions apply to the page's subject, not to a row */
-	bool can_reopen; /* opening has no side effects, so back/forward may reopen it */
+	bool can_reopen; /* the page opens without side effects, so back/forward may reopen it */
 	size_t size;	 /* size of the page's state, which the app allocates and zeroes */
 	/* Initialize the page's state. The strings of `subject` last until the page closes. */
 	void (*open)(struct app *a, void *state, const struct subject *subject);
@@ -35,7 +35,7 @@ struct page_class {
 	void (*paste)(struct app *a, void *state, const char *text, size_t n);
 	/* Called when the snapshot, the screen size or the filter has changed. */
 	void (*refresh)(struct app *a, void *state);
-	/* The list with the cursor. */
+	/* Return the page's list that has the keyboard focus. */
 	struct list *(*list)(void *state);
 	/* The filter that `/` edits, for pages without a list. */
 	struct filter *(*filter)(void *state);
@@ -45,7 +45,7 @@ struct page_class {
 	/* Write the line below the page: what to do next. By default, the status of the selected
 	 * row. */
 	void (*status)(struct app *a, void *state, struct buf *out);
-	/* Return the word for an action in the footer instead of `usual`; NULL leaves it out. */
+	/* Return an action's label in the footer (by default `usual`), or NULL to hide it. */
 	const char *(*hint)(void *state, enum action_id action, const char *usual);
 };
 

@@ -1,6 +1,6 @@
 /*
- * The marked rows of the list on top, if there is one, and the hosts that an action is for: the
- * marked ones, or those of one row.
+ * Determines the hosts that an action applies to: those of the rows that the user has marked in the
+ * current list, or else those of the selected row.
  */
 #ifndef OPSDECK_UI_APP_SELECTION_H
 #define OPSDECK_UI_APP_SELECTION_H
@@ -11,8 +11,8 @@
 void app_extend_range(struct app *a);
 bool app_has_marks(struct app *a);
 void app_unmark(struct app *a);
-/* The finding that a subject is about, borrowed from the snapshot; a host stands for its worst one.
- * NULL if there is none. */
+/* The finding that a row or page is about; for a host, its worst finding. The result is borrowed
+ * from the snapshot, or NULL if there is none. */
 const struct finding *app_finding(struct app *a, const struct subject *s);
 /* True if the selected finding differs from its reference. */
 bool call_has_drift(const struct call *c);
@@ -25,7 +25,7 @@ void app_limits(struct app *a, struct check_limits *out, const char *host, const
 struct targets {
 	struct strs hosts; /* host names, sorted */
 	const char *check; /* borrowed from the snapshot */
-	bool mixed;	   /* the rows are about different checks */
+	bool mixed;	   /* the marked rows belong to more than one check */
 };
 
 /* Find the hosts of the marked rows that are shown; without marks, those of `s`. If there are none,
@@ -33,8 +33,8 @@ struct targets {
 bool app_targets(struct app *a, const struct subject *s, struct targets *out);
 void targets_finish(struct targets *t);
 /*
- * Open a page for the targets of a call, which must be about one check; otherwise show an error.
- * The page keeps these hosts even if the rows change.
+ * Open a page for the marked or selected hosts, or show an error unless their rows belong to one
+ * check. The page keeps these hosts even if the rows change.
  */
 void app_open_for_targets(const struct call *c, const struct page_class *page);
 

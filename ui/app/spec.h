@@ -19,7 +19,7 @@ struct ui_spec {
 	const char *socket;		  /* NULL: work without a server */
 	const struct client_start *start; /* how to start a server; NULL: never start one */
 	const struct strs *command;	  /* argv that runs opsdeck on this ops repo; or NULL */
-	/* Functions of cli/enrol/permit.h. permit_answer is NULL if no host is reachable. */
+	/* Callbacks that leave permits on hosts. permit_answer is NULL if no host is reachable. */
 	int (*permit_answer)(struct permit_session **session, enum request *request,
 		struct doc *args, const struct doc *answer, struct err *e);
 	void (*permit_session_free)(struct permit_session *s);

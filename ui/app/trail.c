@@ -16,7 +16,7 @@ struct trail_stop {
 	const struct page_class *class;
 	struct subject about;
 	int64_t serial, parent;
-	char *filter, *selected; /* the list's filter and selected key; or NULL */
+	char *filter, *selected; /* the list's filter and selected row's key; or NULL */
 	struct order order;
 };
 

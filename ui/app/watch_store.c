@@ -35,7 +35,7 @@ static void open_reader(struct app *a)
 	}
 }
 
-/* Return how many hosts to load now. Only the first load uses batches: later, rows would vanish. */
+/* Return how many hosts to load now. A reload takes all at once, or rows would briefly vanish. */
 static size_t hosts_to_read(const struct app *a)
 {
 	if (a->spec->script)
@@ -81,7 +81,7 @@ static void reload(struct app *a)
 	open_reader(a);
 	if (!a->reader || (a->paused_ms && !a->snap->hosts_pending))
 		return;
-	announced = reader_seq(a->reader); /* read first: the server may commit during the update */
+	announced = reader_seq(a->reader); /* read early, so as not to miss a concurrent write */
 	if (a->snap->seq && announced == a->snap->seq && !a->snap->hosts_pending)
 		return;
 	if (update_snapshot(a, announced) && a->snap->hosts_pending) {

@@ -16,7 +16,7 @@ void watch_reload_soon(struct app *a);
 void watch_pause(struct app *a, bool on);
 /* True if a change of the store would be noticed without a server. */
 bool watch_is_active(const struct app *a);
-/* Why a->reader is NULL; borrowed. */
+/* Return the reason why the store could not be opened; the string is borrowed. */
 const char *watch_problem(const struct app *a);
 
 #endif

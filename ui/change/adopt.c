@@ -15,11 +15,11 @@
 #include "ui/widget/reviewtext.h"
 
 struct adopt_page {
-	struct subject about; /* what to adopt; if unset, all findings without a reference */
+	struct subject about; /* findings to adopt; if unset, all that have no reference */
 	struct doc *result;   /* the server's answer; NULL until it arrives */
 	struct review review;
 	char *error;
-	bool fresh; /* `text` is up to date with `result` */
+	bool fresh; /* the displayed text reflects the server's latest answer */
 	struct text text;
 	struct reviewtext form;
 };

@@ -107,7 +107,7 @@ static void draw_confirm(struct app *a, struct approve *p, struct draw *d, struc
 static void add_risks(struct text *t, const struct review *v)
 {
 	for (const struct review_line *l = v->lines; l && l < v->lines + v->line_count; l++) {
-		/* Skip live lines, such as current findings and recent backups. */
+		/* Show only warnings about the change, not about the hosts' current state. */
 		if (l->type != REVIEW_KEY || !l->state || l->live)
 			continue;
 		text_add(t, AS_TEXT, " ");
@@ -116,7 +116,7 @@ static void add_risks(struct text *t, const struct review *v)
 	}
 }
 
-/* Draw the change, and below it the frame of the dialog. Return the room for the fields. */
+/* Draw the change and the approval dialog's frame. Return the area for the input fields. */
 static struct rect draw_frames(struct app *a, struct approve *p, struct draw *d, struct rect at)
 {
 	struct review_page *r = review_current(a);
@@ -219,7 +219,7 @@ static void approve_pending(struct app *a, const struct approve *p)
 	} else {
 		doc_set_str(args, "review_hash", p->shown);
 	}
-	app_back(a); /* closes this dialog and frees p */
+	app_back(a); /* closes this dialog and frees its state */
 	app_request(a, request, args, NULL, on_pending_approved);
 }
 

@@ -14,7 +14,7 @@ struct doc;
 
 extern const struct page_class page_review, page_approve, page_adopt, page_restore;
 
-/* The functions below copy their subjects, and show server errors on the page that they open. */
+/* These functions open a page, which shows any server error. Subject arguments are copied. */
 
 /* A proposal opens as a review until it is approved, and as a progress report afterwards. */
 void change_open_proposal(struct app *a, const struct subject *s);

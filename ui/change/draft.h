@@ -16,20 +16,19 @@ struct draft {
 	bool is_proposal;
 	char *file; /* path of the temporary copy */
 	char *base; /* the original text, to detect edits */
-	bool keep;  /* the copy holds work that is stored nowhere else */
+	bool keep;  /* do not delete the temporary file: it holds unsaved edits */
 };
 
-/* Write the copy of a document, or of s->proposal, into a new temporary directory. Call
- * draft_finish, also after an error.
- */
+/* Write the text of a document or proposal to a file in a new temporary directory, for editing.
+ * Call draft_finish, also after an error. */
 int draft_init(
 	struct draft *d, const struct subject *s, const char *text, struct err *e) WARN_UNUSED;
-/* Remove the directory, unless d->keep is set. */
+/* Free the draft and remove its temporary directory, unless d->keep protects unsaved edits. */
 void draft_finish(struct draft *d);
-/* Append the command that opens the copy in $VISUAL, $EDITOR, or the system's editor. */
+/* Append the command that opens the draft in $VISUAL, $EDITOR, or the system's editor. */
 void draft_editor(struct strs *argv, const struct draft *d);
-/* Make the arguments of the request that proposes the copy; the caller frees them. *out is NULL if
- * nothing has changed. Sets d->keep. Fails if the copy cannot be read or is too large. */
+/* Build the request that proposes the edited draft; the caller frees *out, which is NULL if nothing
+ * was edited. Edits set d->keep, so the file survives. Fails if it is unreadable or too large. */
 int draft_proposal(struct doc **out, struct draft *d, struct err *e) WARN_UNUSED;
 
 #endif

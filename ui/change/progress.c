@@ -111,7 +111,7 @@ static const char *output_of(const struct progress_page *p, const struct step_ru
 	return r->output;
 }
 
-/* A step began or ended: it is already in the store. */
+/* The server reports that a step of the change began or ended; refresh the page. */
 static void on_progress(struct app *a, void *state, const struct doc *progress)
 {
 	struct progress_page *p = state;
@@ -188,7 +188,7 @@ static enum role_id outcome_role(const struct snap_proposal *p)
 	return AS_STRONG;
 }
 
-/* True after an error, unless a restarted server has since committed the change. */
+/* True if the approval returned an error, unless a restarted server committed the change anyway. */
 static bool has_failed(const struct progress_page *p, const struct snap_proposal *s)
 {
 	return p->error && !(s && s->commit);

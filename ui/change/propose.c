@@ -24,7 +24,7 @@
 struct proposing {
 	const char *title;
 	char *refusal;
-	struct draft draft; /* the edited copy, if this is an edit */
+	struct draft draft; /* the temporary file, if the proposal comes from an editor */
 	bool from_menu;
 	struct text text;
 };
@@ -58,13 +58,13 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 		change_open_proposal(a, &(struct subject){.proposal = id});
 		if (app_top(a)->class == &page_review)
 			review_current(a)->tentative = tentative;
-	} else { /* keys that are meant for another page must not reach the review */
+	} else { /* the user is on another page; a review opened now would get its keys */
 		app_close(a, p);
 		app_info(a, "proposed as %s", id);
 	}
 }
 
-/* Set up the page and send `proposal`, taking ownership of it. If it is NULL, send nothing yet. */
+/* Initialize the page and send the proposal, if any, to the server. Takes ownership of it. */
 static void propose(struct app *a, void *state, const char *title, struct doc *proposal)
 {
 	struct proposing *p = state;
@@ -243,7 +243,7 @@ static int read_text(char **text, struct app *a, const struct subject *s, struct
 	return 0;
 }
 
-/* Create the copy to edit. If one exists and its original has since changed, fail once to warn. */
+/* Create a draft for the editor. If a draft exists but is outdated, fail once as a warning. */
 static int read_base(struct app *a, struct draft *d, struct err *e)
 {
 	const struct subject *s = &app_top(a)->about;

@@ -1,6 +1,6 @@
 /*
- * The "propose" menu of a row: restore its drift, or else run a step that its check offers, edit
- * its reference, or change a limit. Each leads to an ordinary review.
+ * The "propose" menu for the selected row. It can undo drift, run a step such as a restart, edit
+ * the reference, or change a limit. Each choice leads to an ordinary review.
  */
 #include "config.h"
 
@@ -97,7 +97,7 @@ static const char *only_problem(const struct finding *f)
 	return name;
 }
 
-/* Fill in a step template for a subject; NULL if it does not apply. Caller frees. */
+/* Fill in a check's step template for a row; NULL if the step does not apply. Caller frees. */
 static struct doc *step_for(
 	struct app *a, const struct doc *pattern, const char *check, const struct subject *s)
 {
@@ -109,7 +109,7 @@ static struct doc *step_for(
 		a, pattern, f, s->item || f != app_finding(a, s) ? s->item : only_problem(f));
 }
 
-/* One step for each marked row, or for the selected one; NULL if any fails. Caller frees. */
+/* Build a proposal step per marked (or selected) row; NULL unless all allow it. Caller frees. */
 static struct doc *steps_for(const struct call *c, const struct doc *pattern, const char *check)
 {
 	struct list *l = app_has_marks(c->app) ? app_list(c->app) : NULL;
@@ -128,8 +128,7 @@ static struct doc *steps_for(const struct call *c, const struct doc *pattern, co
 	return doc_len(steps) ? TAKE(steps) : NULL;
 }
 
-/* Append what the verb applies to: "container web on web1", "packages on db1", or only the hosts.
- */
+/* Append the targets of steps: "container web on web1", "packages on db1", or only the hosts. */
 static void add_objects(struct buf *out, const struct doc *steps)
 {
 	for (size_t i = 0; i < doc_len(steps) && i < NAMED_MAX; i++) {
@@ -234,7 +233,7 @@ static void offer_limits(const struct call *c)
 
 		doc_set_str(step, "param", l->name);
 		doc_set_str(step, "host", host);
-		doc_set_str(step, "value", question); /* holds the prompt until it is answered */
+		doc_set_str(step, "value", question); /* the user's input replaces this prompt */
 		add_entry(c->app, "123456789", l->name, help, step);
 	}
 }
@@ -275,7 +274,7 @@ static void on_choice(struct app *a, const char *value, const char *typed)
 
 /* ---- the "propose" action ---- */
 
-/* True if "propose" means restore: the rows have drift that their check offers no step for. */
+/* True if the "propose" key should undo the selected drift instead of opening a menu. */
 static bool means_restore(const struct call *c)
 {
 	const struct snap_check *check = snapshot_check(c->app->snap, c->narrowed.check);
@@ -290,7 +289,7 @@ static bool means_restore(const struct call *c)
 			    !(check && check->steps && only_problem(c->finding)));
 }
 
-/* True if the row represents a whole host, and so offers the steps of all its checks. */
+/* True if the selected row represents a whole host rather than one of its findings. */
 static bool stands_for_host(const struct call *c)
 {
 	return !c->subject.check || (app_list(c->app) && app_list(c->app)->table.by_host);

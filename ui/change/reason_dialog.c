@@ -17,7 +17,7 @@ static const struct reason_type {
 	const char *name;
 	enum request request;
 	const char *question;
-	const char *field; /* the request argument that carries the text */
+	const char *field; /* name of the request argument for the text that the user types */
 	const char *done;
 	bool optional; /* the text may be empty */
 } types[REASON_COUNT] = {
@@ -46,10 +46,10 @@ static const struct reason_type {
 };
 
 struct reason {
-	struct subject about; /* when adopting, about.name is the hash of the reviewed changes */
+	struct subject about; /* the target; for an adoption, .name is the review's hash */
 	const struct reason_type *type;
 	struct field why;
-	struct runbook_pane runbook; /* when adopting: the ticked runbook steps; not drawn */
+	struct runbook_pane runbook; /* only supplies the ticked steps for an adoption */
 	bool keep;		     /* for reject: also commit the reason as a note */
 	bool sent;
 };
@@ -130,7 +130,7 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 	app_info(a, "%s%s%s%s%.7s", p->about.proposal ? p->about.proposal : "",
 		p->about.proposal ? " " : "", p->type->done, commit ? " as " : "",
 		commit ? commit : "");
-	app_back(a); /* closes this dialog and frees p */
+	app_back(a); /* closes this dialog and frees its state */
 	if (has_page) {
 		app_back(a); /* also close the page that opened the dialog */
 		app_unmark(a);
@@ -219,7 +219,7 @@ void change_ask_reason(struct app *a, enum reason_for what, const struct subject
 	}
 }
 
-/* The dialog opens on the finding's page, where the answer will appear. */
+/* Open the dialog for asking the agent, over the finding's page, where the answer will appear. */
 static void ask_agent(const struct call *c)
 {
 	struct subject about;

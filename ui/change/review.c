@@ -55,7 +55,7 @@ static void read_verdict(struct review_page *r, const struct doc *v)
 		r->action = ACTION_FORBID;
 }
 
-/* Commits and host keys have no policy verdict. To trust a key, the user types a host name. */
+/* Set up the review of new commits or of a host key, to which no policy rule applies. */
 static void read_pending(struct review_page *r, const struct doc *answer)
 {
 	const char *host = pending_key_host(r->about.proposal);
@@ -281,7 +281,7 @@ static void build_text(struct app *a, struct review_page *r, struct draw *d, str
 
 /* ---- the page ---- */
 
-/* Scroll to the first step, or further if its first change would be low on the screen. */
+/* Scroll the review to its first step, or further to bring the first changed line into view. */
 static void scroll_to_change(struct text *t, struct rect at)
 {
 	size_t head = 0, change, rows = (size_t)at.h - 2;
@@ -398,7 +398,7 @@ static void approve(const struct call *c)
 	struct review_page *r = c->state;
 	const char *why = approval_obstacle(c->app, r);
 
-	if (why && why == r->forbidden) /* a freeze or a limit may have ended since the review */
+	if (why && why == r->forbidden) /* the policy may allow the change by now */
 		app_error(c->app, "approve: forbidden (press a to check again): %s", why);
 	else if (why)
 		app_error(c->app, "approve: %s", why);
@@ -453,7 +453,7 @@ static void toggle_sides(const struct call *c)
 	app_top(c->app)->text = r->sides ? &r->split : &r->text;
 }
 
-/* Toggle details or folding. All forms show every changed line, so each counts as reading. */
+/* Show or hide a review's details or unchanged lines. Changed lines always stay visible. */
 static void change_form(const struct call *c)
 {
 	struct review_page *r = c->state;

@@ -20,7 +20,7 @@ struct review_page {
 	struct subject about;
 	enum {
 		REVIEW_ASKING, /* waiting for the server */
-		REVIEW_SHOWN,  /* fresh from the server: can be approved */
+		REVIEW_SHOWN,  /* the server sent a current review, which can be approved */
 		REVIEW_STORED, /* the last review in the store: for reading only */
 		REVIEW_FAILED
 	} state;
@@ -36,21 +36,21 @@ struct review_page {
 	char *forbidden;   /* ACTION_FORBID: why the policy forbids the change */
 	enum proposal_state at;
 	bool changed; /* the proposal's state has changed since the review was fetched */
-	bool fresh;   /* `text` is up to date with `review` */
+	bool fresh;   /* the displayed text reflects the current review */
 	char unread[120];
 	bool postponed; /* request the review as soon as the server is available */
 	bool tentative; /* proposed from a menu: leaving the review withdraws it */
 	struct text text;
 	struct reviewtext form;
 	bool folds;		   /* the text leaves out unchanged lines */
-	enum action_id scroll_for; /* the action that decides where the next draw scrolls */
-	/* The side-by-side view has its own text, so reading it does not count for approval. */
+	enum action_id scroll_for; /* the user action after which the next draw must scroll */
+	/* Show old and new side by side. Lines seen in this view do not count as read. */
 	bool sides;
 	struct text split;
 	struct runbook_pane beside;
 };
 
-/* The review on top, or below a dialog, borrowed until it is closed; NULL if there is none. */
+/* The current review page, even under a dialog, or NULL. Valid until that page is closed. */
 struct review_page *review_current(struct app *a);
 /* Scroll so that a frame of this size, at least 3 rows high, shows the first line that is still
  * unread, or else the first changed one. */

@@ -30,8 +30,8 @@ struct selection {
 	enum silence_type type;
 	struct strs targets;
 	struct strs lines; /* descriptions of the targets */
-	char *item;	   /* the finding's item to except; NULL for the whole finding */
-	bool mixed;	   /* the rows are about different items */
+	char *item;	   /* item that the exception covers; NULL: the whole finding */
+	bool mixed;	   /* the marked rows do not all name the same item */
 };
 
 struct silence_page {
@@ -84,7 +84,7 @@ static struct rect frame_over(struct canvas *c, struct rect at, const struct fra
 	return frame_draw(c, at, f);
 }
 
-/* Draw at the bottom of *at, and shrink it by the lines used. */
+/* List the targets of the silence at the bottom of *at, and shrink *at by the lines used. */
 static void draw_targets(const struct selection *s, struct canvas *c, struct rect *at)
 {
 	CLEANUP_FREE char *count = xasprintf("%zu", s->targets.n);
@@ -343,7 +343,7 @@ static void start_silence(const struct call *c)
 	}
 	p = app_open(c->app, &page_silence, NULL);
 	*p = page;
-	/* With no problem to silence, offer to except the suggestion or silence the host. */
+	/* If no problem is selected, default to an exception for the item or a host silence. */
 	if (!p->selections[SILENCE_FINDING].targets.n)
 		p->type = p->selections[SILENCE_EXCEPTION].item ? SILENCE_EXCEPTION : SILENCE_HOSTS;
 	field_set(&p->lasts, silence_table[p->type].usual);

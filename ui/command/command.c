@@ -64,7 +64,7 @@ static void run_save(struct app *a, const char *arg)
 
 static const struct command {
 	struct command_row row;
-	void (*run)(struct app *a, const char *arg); /* handler; if NULL, `action` runs instead */
+	void (*run)(struct app *a, const char *arg); /* NULL if the command is a key action */
 	enum action_id action;
 } commands[] = {
 	{{"home", "h", "back to the six panes"}, run_home, DO_COUNT},

@@ -19,8 +19,7 @@ struct command_row {
 	const char *name, *aliases, *help;
 };
 
-/* Commands other than the lists in rows_sources, for the help: a constant, or NULL after the last.
- */
+/* Return the help entry of the i-th ":" command, or NULL past the end. Lists are not included. */
 const struct command_row *command_row_at(size_t i);
 
 /*

@@ -26,7 +26,7 @@ static void run_enrol(struct app *a, const struct strs *hosts)
 	app_run(a, "enrol", &argv, 0);
 }
 
-/* On a host or finding, open the enrol page first: other hosts may need enrolment too. */
+/* Enrol the selected hosts. On an ordinary row, first list all hosts that need enrolment. */
 static void enrol(const struct call *c)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};

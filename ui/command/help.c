@@ -46,7 +46,7 @@ static void heading(struct text *t, const char *s)
 	text_addf(t, AS_HEADING, " %s\n", s);
 }
 
-/* Add a help line if it matches the filter. `why` explains why it is disabled, or is NULL. */
+/* Add a help line if it matches the filter. `why` says why the action is disabled, or is NULL. */
 static void add_entry(
 	struct help *h, const char *keys, const char *name, const char *help, const char *why)
 {

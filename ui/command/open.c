@@ -5,7 +5,7 @@
 #include "ui/change/change.h"
 #include "ui/page/page.h"
 
-/* The page for each type of subject. Other types open the list of their findings. */
+/* The page that Enter opens for each type of row. Other types open a list of findings. */
 static const struct page_class *const pages[SUBJECT_TYPE_COUNT] = {
 	[SUBJECT_LIST] = &page_list,
 	[SUBJECT_OUTAGE] = &page_list,

@@ -32,7 +32,7 @@ static void review_selected(const struct call *c)
 {
 	const struct snap_proposal *remedy = rows_remedy(c->app->snap, c->finding);
 
-	/* A change that did not finish is decided on its progress report. */
+	/* Let the proposal's state choose the page: an interrupted change shows its progress. */
 	if (c->proposal && proposal_state_waits(c->proposal->state) && app_list(c->app))
 		change_open_proposal(c->app, &c->subject);
 	else if (c->subject.proposal)

@@ -131,7 +131,7 @@ static void add_variable(struct strs *argv, const char *name, const char *value)
 	strs_take(argv, buf_take(&word));
 }
 
-/* With several hosts, the single-host variables stay empty, so no command acts on just one. */
+/* Set the environment of a user's command. Variables about one host are empty for several. */
 static void add_environment(struct strs *argv, struct app *a, const struct targets *t)
 {
 	const struct snap_host *h = t->hosts.n == 1 ? snapshot_host(a->snap, t->hosts.v[0]) : NULL;

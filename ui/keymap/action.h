@@ -6,7 +6,7 @@
 #ifndef OPSDECK_UI_KEYMAP_ACTION_H
 #define OPSDECK_UI_KEYMAP_ACTION_H
 
-/* Where an action works; a page names the contexts it offers. */
+/* Types of pages and rows, as bits. Each action lists those in which its key works. */
 enum context {
 	IN_LIST = 1 << 0,
 	IN_HOME = 1 << 1,
@@ -32,13 +32,13 @@ enum context {
 	IN_ANY = 1 << 22,  /* every page except dialogs */
 };
 
-/* What an action needs. app_forbidden decides whether this cockpit has it. */
+/* The privileges that an action requires; app_forbidden enforces them. */
 enum access {
 	ACCESS_VIEW,   /* the action is always allowed */
 	ACCESS_SAVE,   /* needs a cockpit that may write files */
 	ACCESS_RUN,    /* needs an operator, but no server connection */
 	ACCESS_URGENT, /* needs an operator and a server connection */
-	ACCESS_CHANGE, /* like ACCESS_URGENT, and all findings must be loaded */
+	ACCESS_CHANGE, /* needs an operator, a server connection, and all findings loaded */
 };
 
 /*

@@ -62,14 +62,14 @@ static int32_t plain_key(int32_t cp)
 	return cp >= 0x20 && safe_width(cp) ? cp : KEYCODE_NONE;
 }
 
-/* The key of a finished sequence, without its modifiers ("1;5C"). */
+/* Return the key for an escape sequence, ignoring modifiers such as the "1;5" in ESC [ 1;5C. */
 static int32_t sequence_key(const unsigned char *seq, size_t len)
 {
 	char tail[8] = {0};
 	size_t n = 0;
 
 	for (size_t i = 2; i < len && n < sizeof tail - 1; i++) {
-		if (seq[i] == ';') { /* skip the modifier and a first parameter of 1 */
+		if (seq[i] == ';') { /* drop modifiers: "1;5C" becomes "C", "3;5~" "3~" */
 			while (i + 1 < len && seq[i + 1] >= '0' && seq[i + 1] <= ';')
 				i++;
 			if (n == 1 && tail[0] == '1' && i + 1 < len && seq[i + 1] != '~')
@@ -133,7 +133,7 @@ static void paste_byte(struct keyin *k, unsigned char byte, const struct keyin_h
 	size_t n = sizeof end - 1;
 
 	buf_addc(&k->paste, (char)byte);
-	k->seq[k->len++] = byte; /* track the end marker here, since `paste` may be full */
+	k->seq[k->len++] = byte; /* detect the end of a paste even if its buffer is full */
 	if (k->len > n) {
 		memmove(k->seq, k->seq + 1, n);
 		k->len = n;
@@ -151,9 +151,9 @@ static void paste_byte(struct keyin *k, unsigned char byte, const struct keyin_h
 /* Handle a byte after ESC [ or ESC O. */
 static void sequence_byte(struct keyin *k, unsigned char byte, const struct keyin_handlers *to)
 {
-	bool linux_function = k->len == 3 && k->seq[2] == '['; /* the console's ESC [ [ A */
+	bool linux_function = k->len == 3 && k->seq[2] == '['; /* Linux console F1 to F5 */
 
-	if (byte == ESC) { /* a new sequence: the old one was cut off */
+	if (byte == ESC) { /* a new escape sequence interrupts the unfinished one */
 		k->skip = false;
 		k->seq[0] = ESC;
 		k->len = 1;

@@ -14,7 +14,7 @@
 #include "base/buf.h"
 
 struct keyin {
-	unsigned char seq[64]; /* an unfinished sequence */
+	unsigned char seq[64]; /* the bytes of an unfinished escape sequence */
 	size_t len;
 	bool skip;	 /* the sequence is too long: ignore it */
 	bool string;	 /* inside OSC, DCS, APC, PM or SOS, until ST or BEL */

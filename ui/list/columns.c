@@ -210,7 +210,7 @@ static void draw_cell(
 		canvas_fit(c, at.x, at.y, at.x + at.w, role, text);
 }
 
-/* Take the next cell off the left of *at. */
+/* Split the area for one table cell off the left of the rectangle, and return it. */
 static struct rect cut_cell(struct rect *at, int width)
 {
 	struct rect cell = {at->x, at->y, width < at->w ? width : at->w, 1};

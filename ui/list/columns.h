@@ -21,20 +21,20 @@ enum row_field {
 struct list_column {
 	const char *name;
 	enum row_field field;
-	const struct column *declared; /* for ROW_VALUE: the check's declaration */
+	const struct column *declared; /* the column as check.yml declares it, if it does */
 };
 
-/* The columns are borrowed until the list is filled again. */
+/* The columns of a list. Their pointers are valid until the list is filled again. */
 struct list_columns {
 	struct list_column v[LIST_COLUMNS_MAX];
 	size_t n;
 };
 
-/* With `used`, leave out the columns in which no row has a value. */
+/* Get the list's columns. If `used` is true, omit those in which no row has a value. */
 void list_columns(struct list_columns *out, const struct list *l, bool used);
 /* Find a column by name, ignoring case; NULL if there is none. */
 const struct list_column *list_column_named(const struct list_columns *all, const char *name);
-/* The value of a ROW_VALUE column (see table_value). Also works on a row without strings. */
+/* Get a row's value in a column that a check declares. The row's text need not be built yet. */
 struct table_part list_value(
 	struct value *out, const struct list *l, const struct row *r, const struct list_column *c);
 /* Append the text of a cell. The row must come from list_at or row_peek. */

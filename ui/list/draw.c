@@ -70,7 +70,7 @@ static void draw_row(
 			r->text + r->head + (r->head && x == start ? 2 : 0));
 }
 
-/* The columns that the times of the visible rows need. */
+/* Return the screen width of the widest timestamp in the visible rows. */
 static int clock_width(const struct list *l, const struct draw *d)
 {
 	char clock[CLOCK_MAX];

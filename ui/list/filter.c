@@ -75,7 +75,7 @@ static bool has_pattern(const struct list *l, const struct row *row, struct buf 
 	add_word(text, r->text);
 	add_word(text, r->right);
 	add_word(text, r->sign ? finding_state_name(r->state) : NULL);
-	if (!l->filter.fuzzy) { /* a fuzzy pattern would match almost any long text */
+	if (!l->filter.fuzzy) { /* fuzzy patterns would match almost any hidden details */
 		add_hidden(text, l, r);
 		add_values(text, l, r);
 	}
@@ -103,7 +103,7 @@ static bool has_tag(const struct list *l, const struct row *r)
 	return found;
 }
 
-/* During a sweep, search only the hosts and findings that have changed. */
+/* Match the filter against a row, reusing the last result if its host or finding is unchanged. */
 static bool has_pattern_cached(struct list *l, const struct row *r, struct buf *text)
 {
 	const struct snapshot *s = l->input.snap;

@@ -33,7 +33,7 @@ struct rows_input {
 };
 
 struct row;
-/* Fill in the strings of a row from list_add_ref. For filtering, in->reader is NULL. */
+/* Builds a row's text on demand. During filtering it cannot read the store: in->reader is NULL. */
 typedef void row_describe_fn(struct row *r, const struct rows_input *in);
 
 /* A host, a finding, or a finding and one of its items; borrowed from the snapshot. */
@@ -41,7 +41,7 @@ struct row_ref {
 	const struct snap_host *host;
 	const struct finding *finding;
 	const struct finding_item *item;
-	const struct table_part *parts; /* the sources of a table row's values */
+	const struct table_part *parts; /* the findings and items that fill a table row */
 	row_describe_fn *describe;
 };
 
@@ -53,7 +53,7 @@ struct row {
 	bool dim;
 	char *name, *text, *right;
 	char *remark;	   /* replaces `text` when the list is drawn as a table; or NULL */
-	size_t head, keep; /* cut the first `head` bytes of text so the next `keep` columns fit */
+	size_t head, keep; /* shorten the text's first `head` bytes so `keep` more columns fit */
 	int64_t age_ms;	   /* wall-clock time whose age is shown on the right; 0: none */
 	bool stale;
 	char *status; /* shown below the page while the cursor is on this row */
@@ -93,10 +93,10 @@ struct list {
 	struct marks marks;
 	const char *empty;	 /* shown when there are no rows; may be NULL */
 	struct rows_input input; /* the input from which the rows were built */
-	/* Computed whenever the rows are rebuilt: */
+	/* The following members are recomputed whenever the rows are rebuilt. */
 	char summary[64];      /* counts shown in the frame's title */
 	bool crit;	       /* a row is critical, even if the filter hides it */
-	bool partial;	       /* findings were still being read */
+	bool partial;	       /* the list was built before all findings were loaded */
 	size_t urgent;	       /* number of leading rows needed to show every problem */
 	size_t matched, total; /* with a filter: number of matching rows, and of all rows */
 	bool measured, has_text, has_age;
@@ -107,8 +107,8 @@ struct list {
 /* Append a row. The key is copied; the caller sets the other fields, with strings from the heap.
  * The row is borrowed until the next change of the list. */
 struct row *list_add(struct list *l, const char *key);
-/* Append a row without text, whose name will take `name_cells` columns. The list must be filled
- * again whenever the snapshot changes. The row is borrowed, as from list_add. */
+/* Append a row whose text is built on demand; `name_cells` is the width of its name. Refill the
+ * list whenever the snapshot changes. The result is valid until the list changes. */
 struct row *list_add_ref(struct list *l, struct row_ref ref, size_t name_cells);
 /* Remove the rows, but keep the cursor and the filter. */
 void list_clear(struct list *l);
@@ -151,15 +151,15 @@ void row_finish(struct row *r);
  * `scratch` must start as {0}; the caller finishes it.
  */
 const struct row *row_peek(const struct row *r, const struct rows_input *in, struct row *scratch);
-/* A non-zero cache key for a row from list_add_ref; it changes with the host or finding. */
+/* Return a non-zero cache key for a row, which changes whenever its host or finding does. */
 uint64_t row_stamp(const struct row *r, const struct rows_input *in);
 
 /* ---- filtering (filter.c) ---- */
-/* Drop the rows that do not pass the filter. It sees all findings of a host, and their items. */
+/* Drop the rows that do not match the filter. A host also matches by its findings and items. */
 void list_filter(struct list *l);
 
 /* ---- sorting (sort.c) ---- */
-/* Sort by l->order. Equal rows keep their order, and those without a value come last. */
+/* Sort by the chosen column. Equal rows keep their order; those without a value come last. */
 void list_sort(struct list *l);
 /* Free the cache of list_sort. */
 void list_sort_forget(struct list *l);

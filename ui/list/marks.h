@@ -18,7 +18,7 @@ bool marks_any(const struct marks *m);
 bool marks_has(const struct marks *m, const char *key);
 /* Mark or unmark a row. No range may be in progress. */
 void marks_toggle(struct marks *m, const char *key);
-/* Close the range. Its rows stay marked. */
+/* Stop extending the range of marked rows. The rows stay marked. */
 void marks_end_range(struct marks *m);
 
 #endif

@@ -14,10 +14,10 @@ struct sort_entry {
 	size_t first, count;
 	double number;		 /* primary sort key, highest first; NAN is always last */
 	const char *text, *more; /* second and third sort keys; may be NULL */
-	char *own;		 /* `text`, if it must be freed; else NULL */
+	char *own;		 /* a sort key that this entry must free, or NULL */
 };
 
-/* A host's value in the column, kept until the host changes. */
+/* A host's cached sort key, valid until the host changes. */
 struct sort_memo {
 	uint64_t stamp;
 	enum row_field field;
@@ -49,7 +49,7 @@ static void set_text(struct sort_entry *e, const struct list *l, const struct ro
 	}
 }
 
-/* What needs attention comes first: the highest figure, the earliest time, and "never". */
+/* Set a row's sort key so that high numbers, early times and the time "never" come first. */
 static void set_figure(struct sort_entry *e, const struct list *l, const struct row *r,
 	const struct list_column *c)
 {

@@ -7,14 +7,14 @@
 struct rows_source;
 
 enum subject_type {
-	SUBJECT_PLAIN,	   /* a proposal, a finding or a host; or nothing */
-	SUBJECT_LIST,	   /* a link to the list `list`, optionally narrowed by `name` */
-	SUBJECT_OUTAGE,	   /* `name` is the switch or host that is down */
+	SUBJECT_PLAIN,	   /* the row is about a proposal, a finding, a host, or nothing */
+	SUBJECT_LIST,	   /* a link to another list; subject.name may narrow that list */
+	SUBJECT_OUTAGE,	   /* an outage; subject.name is the switch or host that is down */
 	SUBJECT_CONDITION, /* all findings with the condition `name` */
 	SUBJECT_CHECK,
 	SUBJECT_COMMIT,
 	SUBJECT_SILENCE,
-	SUBJECT_ENROL, /* a host to enrol; without `host`, all hosts that need it */
+	SUBJECT_ENROL, /* one host to enrol or, if none is named, all that need enrolment */
 	SUBJECT_AUTO_RULE,
 	SUBJECT_SITE,
 	SUBJECT_REFERENCE,
@@ -26,28 +26,28 @@ enum subject_type {
 };
 
 struct subject_row {
-	unsigned contexts;    /* enum context: the actions that work on such a row */
-	bool exclusive;	      /* do not also offer the actions for its host or proposal */
+	unsigned contexts;    /* IN_* bits that select the actions for this type of row */
+	bool exclusive;	      /* hide the general host and proposal actions on such a row */
 	const char *document; /* for a file of the ops repo, its document type; else NULL */
 	const char *directory, *suffix; /* the file's path is directory + name + suffix */
 };
 
 extern const struct subject_row subject_table[SUBJECT_TYPE_COUNT];
 
-/* Unused strings are NULL. A literal may borrow its strings; those from subject_copy belong to the
- * copy. */
+/* What a row or page is about. Unused strings are NULL. The strings are borrowed, unless the struct
+ * was filled by subject_copy. */
 struct subject {
 	enum subject_type type;
 	const char *name;
 	const struct rows_source *list; /* the list that page_list shows; NULL for findings */
 	const char *host, *check;
-	const char *item;  /* an item of the finding, or a commit's path to show first; or NULL */
+	const char *item;  /* a finding's item, or the file of a commit to show first; or NULL */
 	bool drift_group;  /* the subject includes all other hosts with the same drift */
 	const char *hosts; /* the targets of an action, separated by blanks */
 	const char *proposal;
 };
 
-/* The caller frees the copy with subject_finish. */
+/* Make a deep copy, which the caller frees with subject_finish. */
 void subject_copy(struct subject *to, const struct subject *from);
 void subject_finish(struct subject *s);
 

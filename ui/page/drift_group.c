@@ -16,7 +16,7 @@ struct drift_group {
 	char *check;
 	struct finding drift; /* the finding as it was when the page opened */
 	struct diff *diff;
-	struct marks seen; /* all hosts listed so far; a fixed host keeps its row */
+	struct marks seen; /* hosts listed so far; they stay listed once their drift is gone */
 	size_t count;	   /* number of hosts that have the drift now */
 	struct list list;
 	struct text text;

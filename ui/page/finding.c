@@ -24,9 +24,9 @@ struct finding_page {
 	size_t past_count;
 	struct text text, beside;
 	struct runbook_pane runbook;
-	/* Used only by the diff page. */
+	/* The remaining members are used only by the diff page. */
 	struct difftext style;
-	bool fresh; /* `text` is up to date with `diff` and `style` */
+	bool fresh; /* the displayed text reflects the current diff and display options */
 };
 
 static void refresh(struct app *a, void *state)

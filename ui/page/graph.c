@@ -28,7 +28,7 @@ struct plot_marks {
 	size_t n, cap;
 };
 
-/* about.check and about.name select the metric to plot. */
+/* The state of a graph page. It plots the metric about.name of the check about.check. */
 struct graph_page {
 	struct subject about;
 	size_t range;
@@ -36,7 +36,7 @@ struct graph_page {
 	size_t count;
 	struct plot_marks levels, events;
 	struct plot plot;
-	int64_t read_ms;   /* the finding's time when the series were read */
+	int64_t read_ms;   /* the finding's timestamp when the graph's data was loaded */
 	char accepted[72]; /* the commit from which the limits were read */
 };
 
@@ -70,7 +70,8 @@ static bool is_named(const char *metric, const char *name)
 	return str_starts(metric, name) && strcspn(metric, " ") == strlen(name);
 }
 
-/* Score a metric: prefer the row's item, then the sort column, problems, and high usage. */
+/* Rank a metric to choose which graph opens. In order of weight: it belongs to the selected item,
+ * the list is sorted by it, its finding is a problem, it is a high percentage. */
 static double score_metric(const struct figure *f, const struct call *c)
 {
 	const struct metric *m = f->metric;
@@ -109,7 +110,7 @@ static void read_levels(struct app *a, struct graph_page *p)
 	}
 }
 
-/* When the finding changed its state, and which changes were made on the host. */
+/* Load the events to mark on the graph: the finding's state changes, and changes to the host. */
 static void read_events(struct app *a, struct graph_page *p)
 {
 	struct applied_change *changes;
@@ -261,7 +262,7 @@ static struct graph_page *open_figure(struct app *a, const struct figure *f)
 			.name = f->metric->name});
 }
 
-/* Show the host's next or previous metric, in a new page so that keys act on its check. */
+/* Replace the graph page with one for the host's next or previous metric. */
 static void cycle_metric(const struct call *c)
 {
 	const struct graph_page *p = c->state;

@@ -89,7 +89,7 @@ static void draw_pane(struct home *h, struct draw *d, size_t i, struct rect at)
 	list_draw_more(l, d->c);
 }
 
-/* The height that the panes from `first` to before `end` need for all rows, or the urgent ones. */
+/* The height that panes [first, end) need to show all rows or, unless `all`, only problems. */
 static int wanted_height(const struct home *h, size_t first, size_t end, bool all)
 {
 	size_t sum = 0;

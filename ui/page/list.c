@@ -177,7 +177,7 @@ void page_open_list(
 	app_open(a, &page_list, &(struct subject){.list = source, .host = host, .check = check});
 }
 
-/* Open the timeline of the selection. Of a finding's items, only files have their own. */
+/* Open the timeline of the selected host, finding or file. */
 static void open_history(const struct call *c)
 {
 	const struct subject *s = &c->subject;
@@ -188,7 +188,7 @@ static void open_history(const struct call *c)
 			.type = is_file ? s->type : SUBJECT_PLAIN,
 			.name = is_file ? s->name : NULL,
 			.host = s->drift_group ? NULL : s->host,
-			/* For a drift group, an opened commit shows this host's file first. */
+			/* Commits opened from the timeline show this host's file first. */
 			.hosts = s->drift_group ? s->host : NULL,
 			.check = s->check,
 			.item = s->item && *s->item == '/' && call_has_drift(c) ? s->item : NULL});

@@ -17,8 +17,8 @@ extern const struct page_class page_home, page_list, page_finding, page_diff, pa
 /* Open a list. `host` and `check` limit it; they are copied, and may be NULL. */
 void page_open_list(
 	struct app *a, const struct rows_source *source, const char *host, const char *check);
-/* The runbook on top, if the action can be done at its cursor; borrowed from the page. Otherwise
- * show why not, and return NULL. */
+/* Return the open runbook (borrowed) if the action applies to its selected entry. Otherwise show an
+ * error and return NULL. */
 struct runbook_pane *page_runbook_for(const struct call *c);
 
 #endif

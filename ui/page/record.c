@@ -20,14 +20,14 @@
 #include "ui/widget/difftext.h"
 #include "ui/widget/doctext.h"
 
-#define LOG_MAX 500   /* commits to search */
+#define LOG_MAX 500   /* maximum number of commits to search */
 #define OLDER_MS 5000 /* warn if stored output is this much older than its finding */
 
 struct record_page {
 	struct subject about;
 	struct text text;
 	int64_t until_ms; /* build the text again at this time; 0: now */
-	/* Used only by the commit page. */
+	/* The remaining members are used only by the commit page. */
 	struct difftext style;
 	struct doc *patch; /* the commit's patch; NULL until the server has sent it */
 	char *error;	   /* why the patch could not be fetched */
@@ -292,7 +292,7 @@ const struct page_class page_commit = {
 
 /* ---- the briefing ---- */
 
-/* A briefing line may begin with a state. Text from a host follows after " | ". */
+/* Add a line of the briefing, "[STATE] TEXT [| HOST'S TEXT]", showing the state as a symbol. */
 static void add_briefing_line(struct text *t, const char *line)
 {
 	CLEANUP_FREE char *first = xstrndup(line, strcspn(line, " "));

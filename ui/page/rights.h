@@ -5,14 +5,14 @@
 #include "ui/app/connection.h"
 
 struct rights {
-	struct doc *answer; /* the result of decide_rights; NULL until it arrives */
+	struct doc *answer; /* the agent's rights; NULL until the server has sent them */
 	char *error;	    /* why the request failed, or NULL */
-	int64_t asked_for;  /* fleet version (fleet_seq + 1) at the last request; 0: ask again */
+	int64_t asked_for;  /* the snapshot's fleet_seq + 1 when last requested; 0: ask again */
 };
 
 /*
- * Request the rights once on each connection and for each accepted commit. `state` is that of the
- * page on top; `answer` must pass what it gets to rights_take.
+ * Ask the server for the agent's rights on a host, once per connection and version of the ops repo.
+ * `state` is the top page's state. The callback must pass its result and error to rights_take.
  */
 void rights_request(
 	struct rights *r, struct app *a, void *state, const char *host, app_answer_fn *answer);

@@ -72,7 +72,7 @@ size_t runbook_pane_ticked(const struct runbook_pane *p, struct app *a, struct d
 	return n;
 }
 
-/* Build the text again if the width or a tick has changed. */
+/* Rebuild the runbook's text if the width has changed or a step was ticked or unticked. */
 static void build(struct runbook_pane *p, struct app *a, int wrap)
 {
 	struct markdown *m = &p->book.markdown;

@@ -16,7 +16,7 @@ struct runbook_pane {
 	char *source; /* NULL: there is no such runbook */
 	struct runbook book;
 	struct strs hosts; /* the hosts that the runbook was opened for */
-	struct strs scope; /* what ticked steps apply to: `hosts`, and any proposal */
+	struct strs scope; /* the hosts, and any proposal, for which steps are ticked */
 	struct text text;
 	struct doctext_place *places; /* text rows of each runbook line; NULL until drawn */
 	size_t cursor;		      /* index of the selected runbook entry */
@@ -33,7 +33,7 @@ void runbook_pane_draw(
 /* The entry with the cursor; NULL if none is on the screen. */
 const struct runbook_entry *runbook_pane_entry(const struct runbook_pane *p);
 void runbook_pane_move(struct runbook_pane *p, bool forward);
-/* Count the ticked steps. If there are any, set `runbook` and `ticked` in `args` (may be NULL). */
+/* Count the ticked steps. Add any, with the runbook's name, to the request `args` unless NULL. */
 size_t runbook_pane_ticked(const struct runbook_pane *p, struct app *a, struct doc *args);
 
 #endif

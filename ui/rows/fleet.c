@@ -146,7 +146,7 @@ static void describe_problems(
 
 /* ---- the list ---- */
 
-/* Mark a host as silenced if all its problems are; for a healthy host, all its checks. */
+/* Mark a host as silenced if all its problems are silenced or, if it has none, all its checks. */
 static void show_silence(struct row *r, const struct snap_host *h, const struct rows_input *in)
 {
 	const struct finding *reason = snapshot_reason(in->snap, h);
@@ -201,7 +201,7 @@ static void describe_host(struct row *r, const struct rows_input *in)
 	free(bad);
 }
 
-/* True if the host is `name`, is behind it, or is down because of it; or if `name` is NULL. */
+/* True if h is the named host, depends on it, or is down because of it. NULL matches all. */
 static bool depends_on(const struct snap_host *h, const char *name)
 {
 	return !name || str_eq(h->name, name) || str_eq(h->behind, name) ||

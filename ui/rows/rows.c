@@ -85,7 +85,7 @@ void rows_show_remedy(struct row *r, const struct finding *f, const struct rows_
 	r->right = xasprintf("%s%s%s", p->id, str_empty(old) ? "" : " ", old ? old : "");
 }
 
-/* Describe an item, with the age of its value `last` if it has one; a date would not fit. */
+/* Write an item's row. Show the time in its "last" column as an age, since a date would not fit. */
 static void describe_item(struct row *r, const struct finding_item *item, int64_t now_ms)
 {
 	char ago[AGO_MAX];
@@ -385,7 +385,7 @@ static void add_condition(struct list *l, const struct finding *const *notable, 
 	r->subject.name = xstrdup(name);
 }
 
-/* With `shared`, add the drifts that several hosts have; without it, those of single hosts. */
+/* Add rows for drift that is identical on several hosts (if `shared`) or unique to one (if not). */
 static void add_drifts(struct list *l, const struct finding **drifts, size_t n, bool shared)
 {
 	for (size_t i = 0, end; i < n; i = end) {

@@ -21,8 +21,8 @@ struct rows_source {
 	const char *empty; /* message for an empty list */
 	const char *help;
 	void (*rows)(struct list *l, const struct rows_source *source, const struct rows_input *in);
-	/* Write the text on the right of the title. NULL: what `rows` wrote to l->summary, or else
-	 * the number of rows. */
+	/* Write the summary shown beside the list's title. If this callback is NULL, l->summary or
+	 * else the number of rows is shown. */
 	void (*summary)(const struct rows_source *source, const struct rows_input *in, char *out,
 		size_t size);
 	enum pane pane;		    /* the home page pane whose checks the list shows */
@@ -52,8 +52,7 @@ bool rows_is_named(const char *name, const char *aliases, const char *word);
 void rows_fill(struct list *l, const struct rows_source *source, const struct rows_input *in);
 /* Fill the list from the table that has the source's name. */
 void rows_of_table(struct list *l, const struct rows_source *source, const struct rows_input *in);
-/* Add a row without text for a finding, or for one of its items. It is borrowed, as from list_add.
- */
+/* Add a row for a finding or item, with its text built on demand. Valid until the list changes. */
 struct row *rows_refer(struct list *l, const struct finding *f, const struct finding_item *item,
 	size_t name_cells, row_describe_fn *describe);
 void rows_describe_finding(struct row *r, const struct rows_input *in);
@@ -62,23 +61,23 @@ void rows_describe_finding(struct row *r, const struct rows_input *in);
 const struct snap_proposal *rows_remedy(const struct snapshot *s, const struct finding *f);
 /* If a waiting proposal concerns the finding, show its ID in the row. */
 void rows_show_remedy(struct row *r, const struct finding *f, const struct rows_input *in);
-/* Add the row of an outage, which leads to the list of the hosts that are down. The row is
- * borrowed, as from list_add. */
+/* Add the row of an outage, which opens the list of the hosts that are down. The result is valid
+ * until the list changes. */
 struct row *rows_add_outage(struct list *l, const struct finding *o, const struct rows_input *in);
 /* Append the hosts that have the same drift as `f`, including its own, in fleet order. */
 void rows_same_drift(struct strs *hosts, const struct snapshot *s, const struct finding *f);
 /* Append the names of the stored documents of a type; for a finding, those of its reference. */
 void rows_documents(struct strs *out, enum subject_type type, const struct rows_input *in);
-/* What a condition is called in lists; NULL if it has no row of its own. */
+/* The label of the row that groups findings with this condition; NULL if they are not grouped. */
 const char *rows_condition(enum finding_condition c);
-/* The host that the subject's item asks to have enrolled; or NULL. Caller frees. */
+/* If the selected item advises enrolling a host, return its name, else NULL. Caller frees. */
 char *rows_enrol_item(const struct snapshot *s, const struct subject *about);
 /* Count the hosts that the enrol action on a row covers; add their names to `out` unless NULL. */
 size_t rows_enrol_hosts(struct strs *out, const struct snapshot *s, const struct subject *about);
 
 /* The finding state whose colour and symbol represent a proposal's state. */
 enum finding_state rows_proposal_severity(enum proposal_state s);
-/* The bytes of a commit's body before the trailers that opsdeck has added. `body` may be NULL. */
+/* Return the length of a commit message's body (may be NULL) without opsdeck's trailers. */
 size_t rows_reason_length(const char *body);
 
 /* Dim the row of a silenced finding, and say who silenced it and why. */

@@ -66,7 +66,7 @@ static void add_proposal(struct list *l, const struct snap_proposal *p)
 	r->name = xstrdup(p->id);
 	r->text = xasprintf("%s: %s", hosts, p->title);
 	if (p->state != PROPOSAL_PROPOSED)
-		r->right = xstrndup(status, strcspn(status, " ")); /* first word of the status */
+		r->right = xstrndup(status, strcspn(status, " "));
 	r->age_ms = p->moved_ms ? p->moved_ms : p->created_ms;
 	r->subject.proposal = xstrdup(p->id);
 	r->hosts = l->filter.text ? strs_join(&p->hosts, "\n") : NULL;
@@ -124,7 +124,7 @@ static enum rank rank_of(const struct snapshot *s, const struct snap_proposal *p
 		return RANK_DROPPED;
 	if (proposal_state_is_final(p->state))
 		return RANK_ENDED;
-	if (!p->agent || !proposal_state_waits(p->state)) /* a person proposed or approved this */
+	if (!p->agent || !proposal_state_waits(p->state)) /* made by a person, or approved */
 		return RANK_OWN;
 	return is_urgent(s, p) ? RANK_URGENT : RANK_AGENT;
 }
@@ -148,14 +148,14 @@ static void add_fold(struct list *l, const struct snap_proposal *newest, bool wa
 			count, newest->agent);
 }
 
-/* The row with the cursor is never folded away. */
+/* True if p can share a summary row with `first`: it has the same agent and is not selected. */
 static bool folds_with(
 	const struct list *l, const struct snap_proposal *p, const struct snap_proposal *first)
 {
 	return str_eq(p->agent, first->agent) && !str_eq(p->id, l->selected);
 }
 
-/* Collapse an agent's many proposals of one rank into one row, and clear them in `ranks`. */
+/* If an agent has many proposals of equal priority, add one row for them all and return true. */
 static bool fold(struct list *l, const struct snapshot *s, enum rank *ranks, size_t first)
 {
 	const struct snap_proposal *p = &s->proposals[first];
@@ -175,7 +175,7 @@ static bool fold(struct list *l, const struct snapshot *s, enum rank *ranks, siz
 	return true;
 }
 
-/* Nothing is folded under a filter, or in the list of one agent. */
+/* List the proposals. They are not grouped if the list is filtered or shows only one agent. */
 static void proposal_rows(
 	struct list *l, const struct rows_source *source, const struct rows_input *in)
 {

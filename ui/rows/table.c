@@ -54,7 +54,7 @@ static void sort_by_deadline(struct list *l)
 	snprintf(l->order.column, sizeof l->order.column, "%s", l->table.columns[i]->name);
 	list_sort(l);
 	l->order = chosen;
-	for (i = 0; i < l->row_count; i++) /* keeps list_sort_worst from sorting by age */
+	for (i = 0; i < l->row_count; i++) /* clear the ages, or a later sort would use them */
 		l->rows[i].age_ms = 0;
 }
 

@@ -17,8 +17,8 @@
 #define TRANSITIONS_MAX 1000 /* state changes shown; `opsdeck history` prints all */
 #define PROPOSALS_MAX 500
 #define COMMITS_MAX 500
-#define TOGETHER_MS 60000 /* hosts that change within this time share a row */
-#define NAMED_MAX 3	  /* a shared row names up to this many hosts */
+#define TOGETHER_MS 60000 /* equal state changes this close in time share a timeline row */
+#define NAMED_MAX 3	  /* a timeline row names at most this many hosts */
 
 static struct row *add_event(struct list *l, char *key, int64_t at_ms, const char *who)
 {
@@ -48,7 +48,7 @@ static int by_finding(const void *a, const void *b)
 	return c ? c : (x->id > y->id) - (x->id < y->id);
 }
 
-/* Find how long each state lasted, and hide a check's first result if it is ok. Caller frees. */
+/* Turn state changes into timeline events, hiding a check's first result if ok. Caller frees. */
 static struct event *events_of(const struct transition *t, size_t n)
 {
 	struct event *v = xcalloc(n + 1, sizeof *v);
@@ -167,7 +167,8 @@ static struct row *add_proposal_event(struct list *l, const struct snap_proposal
 	return r;
 }
 
-/* Add a proposal's events. Except in a mirror, the commit's row represents its success. */
+/* Add a proposal's creation and latest state to the timeline. "Committed" is omitted because the
+ * commit has its own row, except in the view of all sites. */
 static void add_proposal(struct list *l, const struct snap_proposal *p, bool mirror)
 {
 	bool waits = p->state == PROPOSAL_PROPOSED;
@@ -232,7 +233,7 @@ static bool has_trailer(const struct commit_row *c, const char *key, const char 
 	return c->body && has_line(c->body + rows_reason_length(c->body), line);
 }
 
-/* True if the commit changes the host's boundary, or fleet.yml with the host in its subject. */
+/* True if the commit edits the host's boundary, or edits fleet.yml and its title names the host. */
 static bool changes_settings(const struct commit_row *c, const char *host)
 {
 	CLEANUP_FREE char *boundary = xasprintf(BOUNDARY_DIR "%s", host),
@@ -348,7 +349,7 @@ static int newest_first(const void *a, const void *b)
 	return (x > y) - (x < y);
 }
 
-/* Rows of the same second keep their order: git counts only seconds. */
+/* Sort the newest rows first. Within a second keep the order, since git's times are no finer. */
 static void sort_by_time(struct list *l)
 {
 	CLEANUP_FREE struct row **order = xcalloc(l->row_count + 1, sizeof *order);

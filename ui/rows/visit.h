@@ -30,7 +30,7 @@ struct changes {
 struct visit {
 	struct moment since;	/* the header counts changes after this moment */
 	struct moment listed;	/* position of the timeline's "you last looked" line */
-	struct moment active;	/* the last keystroke; the next visit counts from here */
+	struct moment active;	/* last keystroke; the next session shows changes since then */
 	struct changes changes; /* the changes that the header summarizes */
 };
 
@@ -38,7 +38,7 @@ struct visit {
  * written, changes count from the start of the program. */
 void visit_begin(struct visit *v, const char *path, int64_t now_ms);
 void visit_end(struct visit *v, const char *path);
-/* Update the visit after a new snapshot, after a key, and when the timeline opens, respectively. */
+/* Track what is new to the user. Call these on a new snapshot, a key, and opening the timeline. */
 void visit_update(struct visit *v, struct reader *r, const struct snapshot *s);
 void visit_touch(struct visit *v, int64_t now_ms);
 void visit_list(struct visit *v, int64_t now_ms);

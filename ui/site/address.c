@@ -53,7 +53,7 @@ char *address_format(enum address_type type, const struct subject *about)
 	return buf_take(&out);
 }
 
-/* Decode a part in place. False if it has a byte that should have been encoded, or a NUL. */
+/* Percent-decode the text in place. False if it has a NUL or a byte that should be encoded. */
 static bool decode(char *text)
 {
 	char *to = text;

@@ -9,7 +9,7 @@
 #include "ui/change/change.h"
 #include "ui/page/page.h"
 
-#define STAY ADDRESS_TYPE_COUNT /* the action needs no login to a site */
+#define STAY ADDRESS_TYPE_COUNT /* handle the action locally, without logging in to a site */
 
 /* The keys that lead from a finding to its other pages. None of them changes anything. */
 static const struct {
@@ -22,7 +22,7 @@ static const struct {
 
 /* ---- in the cockpit of all sites ---- */
 
-/* The address type of the subject's own page. */
+/* Choose the type of page that shows a subject: proposal, finding, host, or else home. */
 static enum address_type type_of(const struct app *a, const struct subject *s)
 {
 	if (s->proposal)

@@ -16,9 +16,9 @@ struct buf;
 struct cell {
 	int32_t cp;	    /* code point; 0 for the right half of a wide character */
 	uint8_t role;	    /* the cell's text style, an enum role_id */
-	uint8_t background; /* the style that sets the background; AS_TEXT: the same as `role` */
+	uint8_t background; /* style of the background; AS_TEXT: use the text's own style */
 	uint8_t wide;	    /* 1 if the character takes two cells */
-	uint8_t spare;	    /* always 0, because cells are compared with memcmp */
+	uint8_t spare;	    /* padding; always 0, because cells are compared with memcmp */
 };
 
 struct canvas {
@@ -37,7 +37,7 @@ void canvas_finish(struct canvas *c);
 /* Change the size (at least 1x1) and clear the canvas. */
 void canvas_resize(struct canvas *c, int w, int h);
 void canvas_clear(struct canvas *c);
-/* Clear the rows from `first` on, which must exist. The cursor stays. */
+/* Clear the canvas from row `first`, which must exist, to the bottom. The cursor stays. */
 void canvas_clear_rows(struct canvas *c, int first);
 
 /* Draw text at (x, y), cut before column `limit`, and return the column after it. What lies outside

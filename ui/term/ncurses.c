@@ -92,7 +92,7 @@ static void size(struct terminal *t, int *w, int *h)
 
 static int colour_of(const struct real *r, const struct colour *c)
 {
-	/* With direct colours, only the numbers below 8 stand for the palette. */
+	/* A 24-bit terminal takes colour numbers from 8 on as RGB values, not palette indexes. */
 	int palette = r->colours == 16 || r->colours == 256 ? 16 : 8;
 
 	if (c->rgb != COLOUR_DEFAULT && r->colours >= 256)
@@ -173,7 +173,7 @@ static void draw_run(struct terminal *t, int x, int y, const struct cell *cells,
 	cchar_t out[256];
 	int count = 0, at = x;
 
-	if (n > 1) /* a blank at the start takes the style of what follows */
+	if (n > 1) /* a leading blank may reuse the style of the second cell */
 		cell_style(r, &cells[1], &style);
 	for (int i = 0; i < n; i++) {
 		wchar_t text[2] = {(wchar_t)cells[i].cp, 0};
@@ -273,7 +273,7 @@ static void set_theme(struct terminal *t, const struct theme *theme)
 {
 	struct real *r = real_of(t);
 
-	if (!r->colours) /* keep the plain theme: its attributes stand in for colours */
+	if (!r->colours) /* a monochrome terminal keeps the theme without colours */
 		return;
 	r->theme = *theme;
 	for (int i = 0; i < AS_COUNT; i++) {
@@ -299,7 +299,7 @@ static const struct term_ops real_ops = {
 
 static int count_colours(void)
 {
-	const char *no_color = getenv("NO_COLOR"); /* no-color.org: set and not empty */
+	const char *no_color = getenv("NO_COLOR"); /* see https://no-color.org */
 
 	if ((no_color && *no_color) || !has_colors())
 		return 0;

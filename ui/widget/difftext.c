@@ -39,7 +39,7 @@ static bool is_change(const struct diff_row *l)
 	return l->type == DIFF_REMOVED || l->type == DIFF_ADDED;
 }
 
-/* Removed lines, and the added ones that follow them. */
+/* One hunk of a diff: removed lines, and the added lines that follow them. */
 struct hunk {
 	struct diff_row *old, *new;
 	size_t removed, added;
@@ -106,7 +106,7 @@ static size_t trimmed_length(const char *s)
 	return n;
 }
 
-/* Wrapping between words reads better in a narrow column, but may drop blanks. */
+/* Append part of a diff line. Wrapping between words is easier to read, but may drop blanks. */
 static void add_run(struct text *t, enum role_id role, const char *s, size_t n, bool between_words)
 {
 	CLEANUP_FREE char *run = xstrndup(s, n);

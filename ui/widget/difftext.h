@@ -30,10 +30,9 @@ void difftext_status(struct buf *out, const struct difftext *how);
 void difftext_add(struct text *t, const struct diff *d, const struct difftext *how);
 /* Add one file of a patch, {path, status, diff}, with its heading. */
 void difftext_path(struct text *t, const struct doc *path, const struct difftext *how);
-/* Add a run of SAME, REMOVED, ADDED and FOLD lines of a review, all of them. */
+/* Append n diff lines of a review, omitting none. With `sides`, old and new are side by side. */
 void difftext_review(struct text *t, const struct review_line *lines, size_t n, bool sides);
-/* The diff of a finding from reader_finding, or NULL if it has none that is current. Caller frees.
- */
+/* Parse the diff of a finding loaded by reader_finding; NULL if missing or stale. Caller frees. */
 struct diff *difftext_read(const struct finding *f);
 
 #endif

@@ -79,11 +79,11 @@ static size_t match_length(const struct words *a, size_t i, const struct words *
 	return n == b->at[k + 1] - b->at[k] && !memcmp(a->s + a->at[i], b->s + b->at[k], n) ? n : 0;
 }
 
-/* Mark the words of `a` outside a longest common subsequence, and return its length in bytes. */
+/* Mark the words of line `a` that differ from line `b`. Return the number of bytes in common. */
 static size_t mark_changed(bool *changed, const struct words *a, const struct words *b)
 {
 	size_t rest[WORDS_MAX + 1][WORDS_MAX + 1] = {{0}};
-	bool is_first = strcmp(a->s, b->s) < 0; /* breaks ties alike if the lines are swapped */
+	bool is_first = strcmp(a->s, b->s) < 0; /* same result if the two lines are swapped */
 
 	for (size_t i = a->n; i-- > 0;)
 		for (size_t k = b->n; k-- > 0;) {

@@ -10,7 +10,7 @@
 #include "base/safe.h"
 #include "base/codec/markdown.h"
 
-#define COLUMNS_MAX 12 /* further columns of a table are not aligned */
+#define COLUMNS_MAX 12 /* at most this many columns of a Markdown table are aligned */
 
 static void add_words(struct text *t, const char *line, size_t n)
 {
@@ -146,7 +146,7 @@ static void add_row(struct text *t, const struct markdown_line *l, const int wid
 	text_break(t);
 }
 
-/* Add the table that begins at line i; return the line after it. */
+/* Add the Markdown table that begins at line i; return the index of the line after it. */
 static size_t add_table(struct text *t, const struct markdown *m, size_t i)
 {
 	int widths[COLUMNS_MAX] = {0}, all = 1;

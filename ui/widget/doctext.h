@@ -10,7 +10,7 @@
 
 struct markdown;
 
-/* The rows of a text from `first` up to `end`. */
+/* The range of displayed rows, [first, end), that one line of Markdown occupies. */
 struct doctext_place {
 	size_t first, end;
 };

@@ -94,7 +94,7 @@ static size_t word_start(const struct field *f, size_t at)
 	return at;
 }
 
-/* The position in the same column on the line above or below. */
+/* Return the byte offset that the cursor would have after moving one line up or down. */
 static size_t line_above_or_below(const struct field *f, bool up)
 {
 	size_t start = line_start(f, f->cursor), column = f->cursor - start, at, end;

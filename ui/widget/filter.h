@@ -12,7 +12,7 @@
 
 #include "base/err.h"
 
-/* Cached filter results for a host or finding: bit 0 for itself, the others for its items. */
+/* Cached filter results for a host or finding: bit 0 for its own row, bit n for its n-th item. */
 struct filter_memo {
 	uint64_t stamp, known, found;
 };
@@ -24,14 +24,14 @@ struct filter {
 	const char *tag;     /* the tag after "-t"; points into `text`, or is NULL */
 	const char *literal; /* the pattern if it is plain ASCII without operators; else NULL */
 	regex_t re;
-	struct filter_memo *memo; /* the caller's cache; freed when the filter changes */
+	struct filter_memo *memo; /* cached matches; freed when the filter changes */
 	size_t memo_count;
 };
 
 void filter_finish(struct filter *f);
 /* Set the filter; "" shows everything. On an error, the old filter stays in place. */
 int filter_set(struct filter *f, const char *text, struct err *e) WARN_UNUSED;
-/* True if the pattern occurs in the text, regardless of "!". */
+/* True if the filter's pattern occurs in the text. A leading "!" (negation) is ignored. */
 bool filter_occurs(const struct filter *f, const char *text);
 bool filter_matches(const struct filter *f, const char *row);
 

@@ -24,7 +24,8 @@ struct plot {
 	int64_t cursor_s;
 };
 
-/* The scale starts at 0, and that of a ratio goes to 100%. A forecast takes the last quarter. */
+/* Draw the graph. The y axis starts at 0, and reaches 100% for a ratio. A forecast takes the right
+ * quarter of the width. */
 void plot_draw(struct plot *p, struct canvas *c, struct rect at);
 
 #endif

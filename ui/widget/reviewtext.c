@@ -60,7 +60,7 @@ static void add_counts(struct text *t, const struct review_line *l, const struct
 		text_words(t, AS_DIM, counts);
 }
 
-/* Add the heading at line i, with the next note if it fits. Return the lines consumed. */
+/* Add the review's heading at line i, and a note beside it if one fits. Return the lines used. */
 static size_t add_head(struct text *t, const struct review *v, size_t i)
 {
 	const struct review_line *l = &v->lines[i];
@@ -80,7 +80,8 @@ static size_t add_head(struct text *t, const struct review *v, size_t i)
 	return 1 + joins;
 }
 
-/* Add the diff at line i; unless `roomy`, without a leading fold. Return the lines consumed. */
+/* Add the diff that starts at line i of the review, and return its number of lines. Unless `roomy`,
+ * omit a leading marker for hidden unchanged lines. */
 static size_t add_diff(struct text *t, const struct review *v, size_t i, bool sides, bool roomy)
 {
 	const struct review_line *l = &v->lines[i];

@@ -19,11 +19,11 @@ struct text_span {
 struct text_line {
 	struct text_span *spans;
 	size_t span_count, span_cap;
-	bool mark;	     /* a change or a heading: `next` stops here */
+	bool mark;	     /* a change or heading, to which the "next" key jumps */
 	bool end;	     /* the end of a change that must be read completely */
 	bool seen;	     /* the line has been on the screen */
 	bool wrapped;	     /* the line is a wrapped continuation of the one above */
-	size_t indent_spans; /* leading spans that only indent a wrapped line */
+	size_t indent_spans; /* number of spans that are only the indent of a wrapped line */
 	bool lost_blank;     /* a trailing blank was dropped by wrapping */
 	enum role_id background;
 };
@@ -41,7 +41,7 @@ struct text {
 	int height;	   /* rows visible in the last draw */
 	size_t match;	   /* the line that the search is at, counted from 1; 0: none */
 	size_t seen_count; /* lines that have been on the screen since they were built */
-	bool end_seen;	   /* all lines were on the screen, including one marked as end */
+	bool end_seen;	   /* the user has seen every line, up to the end of the change */
 };
 
 void text_init(struct text *t, const struct canvas *measure, int wrap);
@@ -80,7 +80,7 @@ bool text_unseen(const struct text *t, size_t *first, size_t *last);
 void text_draw(struct text *t, struct canvas *c, struct rect at);
 /* Draw the text in a frame that shows the scroll position if not everything fits. */
 void text_draw_framed(struct text *t, struct draw *d, struct rect at, struct frame *f);
-/* The columns for text in a frame of this size. */
+/* Return the width available for text inside a frame of this size. */
 int text_wrap_in(struct rect at);
 
 /* Append line i as it was before wrapping, and return the index of the next such line. */
