@@ -105,8 +105,8 @@ static int repeat(struct app *a, char *count, struct err *e)
 	long long n;
 
 	if (!str_int(count, 1, 1000, &n) || !*text)
-		return err_set(
-			e, ERR_INPUT, "the script command repeat needs a number, a key and a text");
+		return err_set(e, ERR_INPUT,
+			"the script command `repeat` needs a number, a key and a text");
 	for (; canvas_has(&a->shown, text); run_pending(a)) {
 		if (!n--)
 			return err_set(e, ERR_FAIL, "\"%s\" is still on the screen", text);
@@ -133,7 +133,8 @@ static int skip(struct app *a, const char *time, struct err *e)
 
 	if (!a->spec->skip || !duration_parse(time, &ms))
 		return err_set(e, ERR_INPUT,
-			"the script command skip needs the demo, and a time such as 90s");
+			"the script command `skip` works only in the demo, and needs a time such "
+			"as 90s");
 	a->spec->skip(a->spec->demo_clock, ms);
 	app_dirty(a);
 	return 0;

@@ -65,12 +65,15 @@ static int read_request(struct wire_request *out, const struct doc *d, struct er
 	if (doc_only_keys(d, "request", "message", known, e))
 		return -1;
 	if (out->id <= 0)
-		return err_set(
-			e, ERR_INPUT, "a request needs an `id`, which must be a positive integer");
+		return err_set(e, ERR_INPUT,
+			"invalid request from the client: a request needs an `id`, which must be a "
+			"positive integer");
 	if (!name)
-		return err_set(e, ERR_INPUT, "a request needs its name in `request`");
+		return err_set(e, ERR_INPUT,
+			"invalid request from the client: a request needs its name in `request`");
 	if (args && doc_type(args) != DOC_MAP)
-		return err_set(e, ERR_INPUT, "`args` of a request must be an object");
+		return err_set(e, ERR_INPUT,
+			"invalid request from the client: `args` of a request must be an object");
 	out->request = request_parse(name);
 	out->args = args ? doc_copy(args) : doc_new_map();
 	return 0;
@@ -102,7 +105,8 @@ static int read_message(struct wire_message *out, const struct doc *d, struct er
 		return 0;
 	}
 	if (doc_type(doc_get(d, "id")) != DOC_INT)
-		return err_set(e, ERR_INPUT, "the server sent a message without an id");
+		return err_set(e, ERR_INPUT,
+			"the server sent a message without an id: this is a bug in opsdeck");
 	out->id = doc_get_int(d, "id", 0);
 	if (doc_get(d, "progress")) {
 		out->type = WIRE_PROGRESS;

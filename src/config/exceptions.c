@@ -126,7 +126,8 @@ static int read_path(const struct load *l, const struct doc *d, struct exception
 	if (str_empty(doc_get_str(d, "path", NULL)))
 		return load_err(l, d, "path must be a shell pattern, such as etc/motd");
 	if (lines && !doc_strs(&patterns, lines))
-		return load_err(l, lines, "lines must be a list of shell patterns");
+		return load_err(
+			l, lines, "`lines` in an exception must be a list of shell patterns");
 	for (size_t i = 0; i < doc_len(ignore); i++)
 		if (!str_in(doc_str(doc_at(ignore, i)), aspects))
 			return load_err(l, doc_at(ignore, i),
@@ -144,8 +145,8 @@ static int read_entry(const struct load *l, const struct doc *d, struct exceptio
 		.col = doc_col(d)};
 	if (str_starts(l->name, "refs/") && (!doc_get(d, "path") || doc_get(d, "tags")))
 		return load_err(l, d,
-			"this type of exception is not allowed under refs/: move this entry "
-			"to " EXCEPTIONS_FILE);
+			"an exception with `tags` or without `path` is not allowed under refs/: "
+			"move this entry to " EXCEPTIONS_FILE);
 	if (doc_get(d, "path"))
 		return read_path(l, d, entry);
 	if (!doc_get(d, "start"))

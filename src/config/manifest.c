@@ -224,7 +224,8 @@ static int read_line(
 	entry.link = str_eq(fields->v[5], "-") ? NULL : unescape(fields->v[5]);
 	if (!entry.path || !manifest_path_ok(entry.path))
 		rc = err_set(e, ERR_INPUT,
-			"%s:%d:1: the entry's name is not a relative path without \".\" and \"..\"",
+			"%s:%d:1: the entry's name is not a relative path without \".\" and "
+			"\"..\": the manifest is damaged",
 			name, line);
 	else if (manifest_get(out, entry.path))
 		rc = err_set(e, ERR_INPUT, "%s:%d:1: %s appears twice", name, line, fields->v[0]);
@@ -275,8 +276,8 @@ int manifest_merge(struct buf *out, const struct manifest *old, const struct man
 		if ((path_is_below(path, at->path) && !str_eq(at->type, "dir")) ||
 			(path_is_below(at->path, path) && !(taken && str_eq(taken->type, "dir"))))
 			rc = err_set(e, ERR_CONFLICT,
-				"a file has replaced a directory, or the reverse: adopt /%.200s "
-				"first",
+				"on the host, a file has replaced a directory, or the reverse: "
+				"adopt /%.200s first",
 				at->path);
 		if (!str_eq(at->path, path))
 			manifest_put(&merged, at);

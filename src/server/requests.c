@@ -118,7 +118,9 @@ int handle_sweep(struct req *r, struct err *e)
 	CLEANUP(strs_finish) struct strs hosts = {0};
 
 	if (list && !doc_strs(&hosts, list))
-		return err_set(e, ERR_INPUT, "`hosts` of sweep must be a list of names");
+		return err_set(e, ERR_INPUT,
+			"invalid request from the client: `hosts` of sweep must be a list of "
+			"names");
 	return sweep_now(r->core->sweep, &hosts, on_swept, r, e);
 }
 

@@ -266,7 +266,7 @@ int write_begin(struct store *s, struct err *e)
 		return begin_transaction(s, e);
 	if (!db_in_transaction(s->db))
 		return err_set(e, ERR_FAIL,
-			"the group of writes was rolled back after an earlier error: %s", s->dir);
+			"the transaction was rolled back after an earlier error: %s", s->dir);
 	return db_run(s->db, "SAVEPOINT one", DB_NONE, e);
 }
 

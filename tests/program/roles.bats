@@ -54,7 +54,7 @@ setup()
 	chgrp 0 serve.yml
 	chmod 0644 serve.yml
 	chown "$luna" serve.yml
-	refused 3 "must be yours or root's" ./opsdeck --config serve.yml server info
+	refused 3 "must be owned by you or by root" ./opsdeck --config serve.yml server info
 	chown 0 serve.yml
 }
 

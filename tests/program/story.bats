@@ -82,7 +82,7 @@ setup()
 	shown=$(printf '%s\n' "$review" | field review-hash)
 	zero=0000000000000000000000000000000000000000000000000000000000000000
 	refused 2 "--review-hash is missing" "$opsdeck" proposal approve P-1
-	has "$(request approve '{"id":"P-1","plan":"'$zero'","review_hash":"'"$shown"'","reason":"x"}')" "another plan"
+	has "$(request approve '{"id":"P-1","plan":"'$zero'","review_hash":"'"$shown"'","reason":"x"}')" "differ from the plan"
 	refused 5 "" "$opsdeck" proposal approve P-1 --review-hash "$zero" -m x
 	refused 3 "--read-only" "$opsdeck" proposal review P-1 --read-only
 	is "$(cat scratch/motd)" "changed by hand"

@@ -57,7 +57,9 @@ int app_permit(struct app *a, struct permit_session **session, enum request *req
 	int rc;
 
 	if (!a->spec->permit_answer)
-		return err_set(e, ERR_REFUSED, "this cockpit cannot leave permits on hosts");
+		return err_set(e, ERR_REFUSED,
+			"this cockpit cannot leave permits on hosts: approve the change with "
+			"`opsdeck proposal review`");
 	if (real) {
 		a->term->ops->suspend(a->term);
 		if (doc_get(answer, "permit"))

@@ -1,2 +1,2 @@
 state: unknown
-summary: "tree: cannot be read: the list of files is incomplete"
+summary: "tree: cannot be read: the host's list of files is incomplete"

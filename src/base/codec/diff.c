@@ -345,8 +345,8 @@ int diff_from_doc(struct diff **out, const struct doc *d, struct err *e)
 
 	*out = NULL;
 	if (doc_type(lines) != DOC_LIST || doc_len(lines) > LINES_MAX)
-		return err_set(
-			e, ERR_INPUT, "a diff must have a list of at most %d lines", LINES_MAX);
+		return err_set(e, ERR_INPUT,
+			"the diff is damaged: it must have a list of at most %d lines", LINES_MAX);
 	diff = diff_new();
 	for (size_t i = 0; i < doc_len(lines); i++) {
 		if (read_line(diff, doc_at(lines, i), i + 1, e)) {

@@ -355,8 +355,8 @@ int markdown_read(struct markdown *out, const char *source, size_t n, struct err
 
 	*out = (struct markdown){0};
 	if (n > MARKDOWN_BYTES_MAX)
-		return err_set(
-			e, ERR_LIMIT, "the text has more than %zu bytes", MARKDOWN_BYTES_MAX);
+		return err_set(e, ERR_LIMIT, "the Markdown text has more than %zu bytes",
+			MARKDOWN_BYTES_MAX);
 	if (md_parse(source, (MD_SIZE)n, &parser, &r) != 0) {
 		markdown_finish(out);
 		return err_set(e, ERR_FAIL, "the text cannot be read as Markdown");

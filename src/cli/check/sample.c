@@ -58,7 +58,7 @@ static int read_sample(struct sample *s, const struct source *src, const char *c
 	if (doc_only_keys(d, src->name, "sample", known, e))
 		return -1;
 	if (!sample_status_parse(doc_get_str(d, "status", "ran"), &s->status))
-		return doc_err(e, src->name, d, "the sample has an unknown `status`");
+		return doc_err(e, src->name, d, "the recorded sample has an unknown `status`");
 	if (base64)
 		return decode_stdout(s, base64, src->name, e);
 	s->out = xmemdup(doc_str(out) ? doc_str(out) : "", doc_str_len(out));

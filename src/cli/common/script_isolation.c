@@ -22,7 +22,7 @@ static int check_dir(const char *state, struct err *e)
 	if (!real)
 		return err_sys(e, errno, "%s", state);
 	if (!n || strncmp(real, temporary, n) != 0 || real[n] != '/')
-		return err_set(e, ERR_REFUSED, REFUSED "%s is not below %s", real,
+		return err_set(e, ERR_REFUSED, REFUSED "the store %s is not below %s", real,
 			temporary ? temporary : "a temporary directory");
 	return 0;
 }

@@ -81,7 +81,7 @@ int fetch_secrets(struct doc *args, const struct doc *answer, struct err *e)
 			doc_get_str(args, "review_hash", NULL)))
 		return err_set(e, ERR_REFUSED,
 			"the server asks for secrets for another review than the one that you "
-			"approved");
+			"approved: do not trust this server");
 	if (review_from_answer(&review, answer, e))
 		return -1;
 	for (size_t i = 0; i < names.n; i++) {

@@ -43,7 +43,8 @@ static void ssh_failed(struct err *e, const char *name, const struct child_resul
 	const char *errors = buf_str(&r->err);
 
 	if (r->timed_out)
-		err_set(e, ERR_TIMEOUT, "the program gave no answer within %d seconds",
+		err_set(e, ERR_TIMEOUT,
+			"ssh or the command that it ran gave no answer within %d seconds",
 			DEADLINE_MS / 1000);
 	else if (r->exit_status != SSH_FAILED)
 		own_ssh_error(e, ERR_FAIL, *errors ? errors : buf_str(&r->out));

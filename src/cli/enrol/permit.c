@@ -36,10 +36,10 @@ static int read_job(struct job *job, const struct doc *entry, struct err *e)
 
 	if (job_decode(job, doc_get_str(entry, "job", ""), doc_str_len(text), e))
 		return -1;
-	return name_is_valid(job->host)
-		       ? 0
-		       : err_set(e, ERR_INPUT,
-				 "the server asks for a permit, but the job names no host");
+	return name_is_valid(job->host) ? 0
+					: err_set(e, ERR_INPUT,
+						  "invalid request from the server: it asks for a "
+						  "permit, but names no host");
 }
 
 /* Verify that the operator typed their consent to permits, and that each job matches the review. */
@@ -51,12 +51,13 @@ static int check_jobs(const struct doc *args, const struct doc *answer, struct e
 	CLEANUP(strmap_finish) struct strmap secrets = {0};
 
 	if (!str_ends(doc_get_str(args, "typed", ""), CONFIRM_PERSONAL) || doc_get(args, "nonce"))
-		return err_set(
-			e, ERR_REFUSED, "the server asks for a permit that you did not agree to");
+		return err_set(e, ERR_REFUSED,
+			"the server asks for a permit that you did not agree to: do not trust this "
+			"server");
 	if (!str_eq(doc_get_str(answer, "review_hash", ""), doc_get_str(args, "review_hash", NULL)))
 		return err_set(e, ERR_REFUSED,
 			"the server asks for a permit for another review than the one that you "
-			"approved");
+			"approved: do not trust this server");
 	if (review_from_answer(&review, answer, e))
 		return -1;
 	strmap_from_doc(&secrets, doc_get(args, "secrets"));
@@ -220,8 +221,8 @@ static void log_in_again(struct permit_session *s, struct doc *args, const struc
 		rc = route && s->logins_left-- > 0
 			     ? run_as_root(ssh, &s->sudo, route, host, ":", &e)
 			     : err_set(&e, ERR_REFUSED,
-				       "the server asks for a test login to a host that your "
-				       "permits do not cover");
+				       "the server asks for a test login that the approved change "
+				       "does not call for: do not trust this server");
 	}
 	own_ssh_free(ssh);
 	doc_set(args, "error", doc_new_str(rc ? e.msg : NULL));

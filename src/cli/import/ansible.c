@@ -415,8 +415,8 @@ static int list_inventory(
 
 	if (script)
 		return err_set(e, ERR_REFUSED,
-			"%s is a script: with --run Ansible runs it, and takes the hosts that it "
-			"prints",
+			"%s is a script: with --run Ansible runs it to get the inventory; add that "
+			"option if you trust the script",
 			script);
 	a.program = tool_find("ansible-inventory");
 	if (!a.program)

@@ -107,7 +107,7 @@ static void print_skipped(const struct strs *left_out)
 	for (size_t i = 0; i < left_out->n && i < LEFT_OUT_SHOWN; i++)
 		out_note("left out: %s", left_out->v[i]);
 	if (left_out->n > LEFT_OUT_SHOWN)
-		out_note("left out: %zu more", left_out->n - LEFT_OUT_SHOWN);
+		out_note("left out: %zu more entries", left_out->n - LEFT_OUT_SHOWN);
 }
 
 static int find_hosts(const struct init_options *o, struct plan *p, struct err *e)

@@ -45,7 +45,7 @@ static int read_answer(struct buf *line, struct buf *secret, const char *answer,
 			type = words.v[at++];
 	if (words.n == at || words.n > at + 2 || !is_url(words.v[at]))
 		return err_set(e, ERR_INPUT,
-			"the answer is neither a URL with https:// nor a mail address");
+			"your answer is neither a URL with https:// nor a mail address");
 	type = type ? type : channel_types[type_of_url(words.v[at])];
 	buf_addf(line, "channels:\n  %s: {type: %s, secret: /etc/opsdeck/%s.secret}\n", type, type,
 		type);

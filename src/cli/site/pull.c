@@ -44,7 +44,8 @@ static int take_site(void *arg, const char *const *v, size_t n, struct err *e)
 	struct listing *l = arg;
 
 	if (n != 9 || !name_is_valid(v[0]) || l->list.n == SITES_MAX)
-		return err_set(e, ERR_INPUT, "the database lists an invalid site: \"%.40s\"", v[0]);
+		return err_set(
+			e, ERR_INPUT, "the shared database lists an invalid site: \"%.40s\"", v[0]);
 	*ARR_ADD(l->list.v, l->list.n, l->list.cap) = (struct listed_site){
 		.site = {.name = xstrdup(v[0]),
 			.own = str_eq(v[1], "t"),

@@ -332,7 +332,7 @@ static int read_follows(struct check_reader *r, const struct doc *d)
 		return 0;
 	return load_err(&r->l, d,
 		"`follows` requires \"type: lines\", and is a map like {\"unit enable *\": "
-		"\"{name}\"}");
+		"\"{name}\"}, from the steps of a change to the lines that they may alter");
 }
 
 static int read_baseline(struct check_reader *r, const struct doc *top)
@@ -412,7 +412,7 @@ static int read_detect(struct check_reader *r, const struct doc *top)
 	}
 	if (r->c->detect_paths.n > PATHS_MAX)
 		return load_err(
-			&r->l, d, "the check's key detect has more than %d paths", PATHS_MAX);
+			&r->l, d, "`detect` in the check has more than %d paths", PATHS_MAX);
 	return 0;
 }
 

@@ -126,7 +126,8 @@ int job_decode(struct job *out, const char *text, size_t n, struct err *e)
 		job_encode(&again, out);
 	if (!out->name || !is_printable(text, n) || again.len != n || memcmp(again.data, text, n))
 		return err_set(e, ERR_INPUT,
-			"the job (the list of steps for one host) is not well-formed");
+			"the job (the list of steps for one host) is damaged: it is not "
+			"well-formed");
 	return 0;
 }
 
@@ -328,8 +329,8 @@ int job_check_review(const struct job *j, const struct review *v, const struct s
 				j->host, s->words);
 		used[at] = true;
 	}
-	return j->step_count
-		       ? 0
-		       : err_set(e, ERR_REFUSED,
-				 "the server sent an empty job (the list of steps for one host)");
+	return j->step_count ? 0
+			     : err_set(e, ERR_REFUSED,
+				       "invalid request from the server: it asks for a permit for "
+				       "an empty list of steps");
 }

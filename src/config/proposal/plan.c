@@ -13,8 +13,6 @@
 #include "config/proposal/proposal.h"
 #include "config/upgrade.h"
 
-#define PLAN "the plan"
-
 /* All members of a step except its content, which may be binary. */
 static const struct field_info plan_step_fields[] = {
 	{FIELD_AS("kind", step, type, STR)},
@@ -111,7 +109,8 @@ static int take_step(struct step *s, const struct doc *d, struct err *e)
 		return 0;
 	if (!doc_str(content) || base64_decode(&b, doc_str(content), doc_str_len(content), e)) {
 		buf_finish(&b);
-		return err_set(e, ERR_INPUT, PLAN " has a content that is not base64");
+		return err_set(
+			e, ERR_INPUT, "the stored plan is damaged: a file's content is not base64");
 	}
 	s->content_len = b.len;
 	s->content = buf_take(&b);
@@ -133,14 +132,16 @@ static int take_steps(
 	struct step **steps, size_t *count, size_t *cap, const struct doc *list, struct err *e)
 {
 	if (doc_type(list) != DOC_LIST || doc_len(list) > PROPOSAL_STEPS_MAX)
-		return err_set(e, ERR_INPUT, PLAN " has a broken list of steps");
+		return err_set(
+			e, ERR_INPUT, "the stored plan is damaged: it has a broken list of steps");
 	for (size_t i = 0; i < doc_len(list); i++) {
 		struct step *s = ARR_ADD(*steps, *count, *cap);
 
 		if (take_step(s, doc_at(list, i), e))
 			return -1;
 		if (!step_is_complete(s))
-			return err_set(e, ERR_INPUT, PLAN " has an incomplete step");
+			return err_set(e, ERR_INPUT,
+				"the stored plan is damaged: it has an incomplete step");
 	}
 	return 0;
 }
@@ -148,7 +149,8 @@ static int take_steps(
 static int take_verify(struct proposal *p, const struct doc *list, struct err *e)
 {
 	if (doc_type(list) != DOC_LIST || doc_len(list) > PROPOSAL_VERIFY_MAX)
-		return err_set(e, ERR_INPUT, PLAN " has a broken list of verify steps");
+		return err_set(e, ERR_INPUT,
+			"the stored plan is damaged: it has a broken list of verify steps");
 	for (size_t i = 0; i < doc_len(list); i++) {
 		const struct doc *d = doc_at(list, i);
 		struct verify *v = ARR_ADD(p->verify, p->verify_count, p->verify_cap);
@@ -164,7 +166,8 @@ static int take_verify(struct proposal *p, const struct doc *list, struct err *e
 		take_strs(&v->argv, doc_get(d, "argv"));
 		if (!v->host || v->timeout_ms <= 0 ||
 			(v->type == VERIFY_CHECK ? !v->check : !v->argv.n))
-			return err_set(e, ERR_INPUT, PLAN " has an incomplete verify step");
+			return err_set(e, ERR_INPUT,
+				"the stored plan is damaged: it has an incomplete verify step");
 	}
 	return 0;
 }
@@ -172,14 +175,15 @@ static int take_verify(struct proposal *p, const struct doc *list, struct err *e
 static int take_plan(struct proposal *p, const struct doc *d, struct err *e)
 {
 	if (doc_get_int(d, "v", 0) != PLAN_VERSION)
-		return err_set(e, ERR_INPUT, PLAN " is not of version %d", PLAN_VERSION);
+		return err_set(e, ERR_INPUT, "the stored plan's format is not of version %d",
+			PLAN_VERSION);
 	if (take_steps(&p->steps, &p->step_count, &p->step_cap, doc_get(d, "steps"), e) ||
 		take_steps(&p->rollback, &p->rollback_count, &p->rollback_cap,
 			doc_get(d, "rollback"), e) ||
 		take_verify(p, doc_get(d, "verify"), e))
 		return -1;
 	if (!p->step_count)
-		return err_set(e, ERR_INPUT, PLAN " has no steps");
+		return err_set(e, ERR_INPUT, "the stored plan is damaged: it has no steps");
 	proposal_collect_hosts(p);
 	return 0;
 }
@@ -200,11 +204,13 @@ int plan_decode(struct proposal *out, const char *bytes, size_t n, struct err *e
 	CLEANUP(proposal_finish) struct proposal plan = {0};
 
 	*out = (struct proposal){0};
-	if (json_read(&d, bytes, n, PLAN, e) || take_plan(&plan, d, e))
+	if (json_read(&d, bytes, n, "the plan", e) || take_plan(&plan, d, e))
 		return -1;
 	plan_encode(&again, &plan);
 	if (again.len != n || memcmp(buf_str(&again), bytes, n) != 0)
-		return err_set(e, ERR_INPUT, PLAN "'s bytes are not canonical");
+		return err_set(e, ERR_INPUT,
+			"the stored plan is damaged or was edited (its JSON is not canonical): "
+			"propose the change again");
 	upgrade_verbs(plan.steps, plan.step_count);
 	upgrade_verbs(plan.rollback, plan.rollback_count);
 	*out = plan;

@@ -394,7 +394,10 @@ static int read_verify_fields(
 	if (load_texts(&r->l, d, what, &announce, true, &v->lines))
 		return -1;
 	if (v->lines.n && !check)
-		return load_err(&r->l, d, "`announce` in %s requires a check", what);
+		return load_err(&r->l, d,
+			"`announce` in %s requires a check: it lists the lines of that check's "
+			"output that will change",
+			what);
 	if (doc_line(check))
 		v->place = xasprintf("%s:%d:%d", r->l.name, doc_line(check), doc_col(check));
 	v->type = check ? VERIFY_CHECK : VERIFY_COMMAND;

@@ -172,11 +172,12 @@ int review_from_doc(struct review *out, const struct doc *d, struct err *e)
 
 	*out = (struct review){0};
 	if (doc_type(d) != DOC_LIST)
-		return err_set(e, ERR_INPUT, "the review must be a list of lines");
+		return err_set(e, ERR_INPUT, "the review is damaged: it must be a list of lines");
 	for (size_t i = 0; i < doc_len(d); i++) {
 		if (!read_line(out, doc_at(d, i), &in_step)) {
 			review_finish(out);
-			return err_set(e, ERR_INPUT, "line %zu of the review is broken", i + 1);
+			return err_set(e, ERR_INPUT,
+				"the server sent a damaged review: line %zu cannot be read", i + 1);
 		}
 	}
 	return 0;

@@ -95,8 +95,8 @@ static int explain_unlinked(const struct proposal *p, const struct step *r, stru
 			last = s;
 	if (!last)
 		return err_set(e, ERR_INPUT,
-			"this rollback step undoes no step on %s: run it on the host of its step, "
-			"and put whole words of that step's text in `undoes`",
+			"this rollback step undoes no step on %s: give it the host of the step to "
+			"undo, and quote whole words of that step in `undoes`",
 			r->host);
 	example = text_of(last);
 	if (!proposal_undone_step(p, &(struct step){.host = r->host, .undoes = example}))

@@ -294,7 +294,7 @@ int proposal_check(
 		if (proposal_writes_program(p, s))
 			return err_set(e, ERR_INPUT,
 				"%s: a rollback first restores or removes %.200s, so it cannot run "
-				"it: install that program with an earlier proposal",
+				"that program: install it with an earlier proposal",
 				what, s->object);
 		if (check_step(p, &then, s, f, c, what, e))
 			return -1;

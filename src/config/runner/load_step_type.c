@@ -93,7 +93,8 @@ static int read_subset(const struct load *l, const struct doc *top, const char *
 static int read_does(const struct load *l, const struct doc *does, struct step_type *k)
 {
 	if (does && doc_type(does) != DOC_MAP)
-		return load_err(l, does, "`does` must map verbs to short descriptions");
+		return load_err(
+			l, does, "`does` in a step type must map verbs to short descriptions");
 	for (size_t i = 0; i < doc_len(does); i++) {
 		const struct load_text words = {doc_key(does, i), true, 80, .want = "a few words"};
 		CLEANUP_FREE char *text = NULL;
@@ -232,8 +233,8 @@ static int read_step_type(const struct load *l, const struct doc *top, const cha
 		return -1;
 	if (!doc_get(top, "object"))
 		return load_err(l, top,
-			"the step type has no object: add one like {name: SITE, pattern: '[a-z]+', "
-			"help: a site}");
+			"the step type has no object (what it acts on): add one like {name: SITE, "
+			"pattern: '[a-z]+', help: a site}");
 	if (read_value_rule(l, doc_get(top, "object"), "object", true, &k->object) ||
 		read_verbs(l, top, k) || read_params(l, doc_get(top, "params"), k) ||
 		load_names(l, top, "the step type", "verify", false, &k->verify) ||

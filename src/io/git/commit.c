@@ -243,7 +243,9 @@ static int write_commit(git_oid *out, struct commit_build *m, struct err *e)
 		repo_strip_signature(&stripped, spec->signed_commit, spec->signed_len);
 		if (stripped.len != own.size || memcmp(stripped.data, own.ptr, own.size) != 0 ||
 			stripped.len == spec->signed_len)
-			return err_set(e, ERR_CONFLICT, "the signature is for a different commit");
+			return err_set(e, ERR_CONFLICT,
+				"the client sent an invalid signed commit: the signature is "
+				"missing or for a different commit");
 	}
 	rc = git_repository_odb(&odb, m->r->git);
 	if (rc == 0)

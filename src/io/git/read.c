@@ -39,7 +39,7 @@ static int read_blob(struct repo *r, const git_oid *id, size_t max, struct buf *
 		return git_fail(e, rc, "cannot read a file from git");
 	buf_add(out, git_blob_rawcontent(blob), size);
 	git_blob_free(blob);
-	return out->overflow ? err_set(e, ERR_LIMIT, "too large") : 0;
+	return out->overflow ? err_set(e, ERR_LIMIT, "the file in git is too large to be read") : 0;
 }
 
 static int is_file(git_filemode_t mode)

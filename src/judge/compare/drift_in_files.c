@@ -437,7 +437,9 @@ static int tree_open(struct tree *t, const struct compare_input *in, struct err 
 
 	*t = (struct tree){.in = in};
 	if (!read)
-		return err_set(e, ERR_FAIL, "the files could not be read");
+		return err_set(e, ERR_FAIL,
+			"the files could not be read from the host for comparison with their "
+			"references");
 	if (!root)
 		return err_set(e, ERR_INPUT,
 			"the host has no parameter that names the directory to compare with the "

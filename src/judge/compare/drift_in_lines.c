@@ -240,7 +240,7 @@ void compare_lines(struct verdict_list *l, const struct compare_input *in, const
 
 	if (!read_live(&now, in->redact, live)) {
 		verdict_add(l, FINDING_UNKNOWN, "baseline",
-			"the check's baseline is not a list of strings");
+			"the check has a bug: its baseline is not a list of strings");
 	} else if (!file) {
 		compare_no_reference(l);
 	} else {
@@ -360,7 +360,8 @@ int compare_lines_adopt(
 	CLEANUP(strs_finish) struct strs now = {0};
 
 	if (!read_live(&now, in->redact, live))
-		return err_set(e, ERR_FAIL, "the check's baseline is not a list of strings");
+		return err_set(
+			e, ERR_FAIL, "the check has a bug: its baseline is not a list of strings");
 	if (file) {
 		read_ref(&ref, in->redact, file);
 		sort_ref(&ref);

@@ -82,7 +82,7 @@ static int compile(struct program *p, struct err *e)
 	buf_adds(&text, "\n)");
 	p->jq = jq_init();
 	if (!p->jq)
-		return err_set(e, ERR_FAIL, "libjq does not start");
+		return err_set(e, ERR_FAIL, "cannot initialize libjq, which evaluates the checks");
 	e->code = ERR_NONE;
 	jq_set_error_cb(p->jq, on_error, e);
 	jq_set_debug_cb(p->jq, ignore_message, NULL);

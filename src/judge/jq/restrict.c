@@ -61,7 +61,7 @@ static int line_of(const struct jq_scan *sc)
 static int push_bracket(struct jq_scan *sc, char c, struct err *e)
 {
 	if (sc->depth == DEPTH_MAX)
-		return err_set(e, ERR_LIMIT, "brackets are nested too deep");
+		return err_set(e, ERR_LIMIT, "brackets are nested too deep in the jq program");
 	sc->open[sc->depth++] = c;
 	return 0;
 }

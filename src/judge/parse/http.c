@@ -158,7 +158,7 @@ static int fail_unsent(struct doc *d, int exit_status, struct err *e)
 	if (exit_status == 2 || exit_status == 26)
 		err_set(e, ERR_INPUT, "the curl config file cannot be read");
 	else
-		err_set(e, ERR_INPUT, "no request was sent: %s", error);
+		err_set(e, ERR_INPUT, "no HTTP request was sent: %s", error);
 	doc_free(d);
 	return -1;
 }

@@ -77,7 +77,8 @@ static int json_among_noise(
 		all -= (size_t)(line.s - at);
 		len = value_len(line.s, all);
 		if (!len)
-			return err_set(e, ERR_INPUT, "the JSON was cut short");
+			return err_set(
+				e, ERR_INPUT, "the JSON was cut short in the command's output");
 		if (!json_read(out, line.s, len, name, e))
 			return 0;
 		if (*line.s == '{')
@@ -148,8 +149,8 @@ static int add_values(
 		if (!line.n || (noise && !line_starts(line, "{") && !line_starts(line, "[")))
 			continue;
 		if (doc_len(list) == PARSE_ROWS_MAX)
-			return err_set(
-				e, ERR_LIMIT, "the output has more than %d lines", PARSE_ROWS_MAX);
+			return err_set(e, ERR_LIMIT, "the command's output has more than %d lines",
+				PARSE_ROWS_MAX);
 		if (json_read_foreign(&value, line.s, line.n, name, NULL) &&
 			must_be_json(line, noise) && json_over_lines(&value, line, &s, &n, name) &&
 			json_read_foreign(&value, line.s, line.n, name, e))

@@ -481,8 +481,8 @@ int parse_log(struct doc **out, const char *s, size_t n, int64_t now_ms, struct 
 		CLEANUP(doc_freep) struct doc *j = NULL;
 
 		if (doc_len(list) == PARSE_ROWS_MAX)
-			return err_set(
-				e, ERR_LIMIT, "the output has more than %d lines", PARSE_ROWS_MAX);
+			return err_set(e, ERR_LIMIT, "the command's output has more than %d lines",
+				PARSE_ROWS_MAX);
 		if (*line.s == '{' && !json_read_foreign(&j, line.s, line.n, "journal", NULL))
 			doc_push(list, journal_entry(j));
 		else

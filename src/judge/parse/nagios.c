@@ -204,7 +204,7 @@ int parse_nagios(struct doc **out, const char *s, size_t n, int exit_status, str
 	}
 	if (!*skip_blank(text)) {
 		doc_free(perf);
-		return err_set(e, ERR_INPUT, "the plugin printed no text");
+		return err_set(e, ERR_INPUT, "the Nagios plugin printed no text");
 	}
 	*out = doc_new_map();
 	doc_set_str(

@@ -144,11 +144,12 @@ int parse_openmetrics(
 			continue;
 		seen = true;
 		if (doc_len(list) == PARSE_ROWS_MAX)
-			return err_set(e, ERR_LIMIT, "the output has more than %d samples",
-				PARSE_ROWS_MAX);
+			return err_set(e, ERR_LIMIT,
+				"the command's output has more than %d samples", PARSE_ROWS_MAX);
 		d = parse_metric(line);
 		if (!d)
-			return err_set(e, ERR_INPUT, "line %zu is not a metric", number);
+			return err_set(e, ERR_INPUT,
+				"line %zu is not a metric in the Prometheus text format", number);
 		if (!is_wanted(names, d))
 			doc_free(d);
 		else

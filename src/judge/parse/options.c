@@ -31,8 +31,8 @@ static int check_columns(const struct doc *options, const char *source, struct e
 		return 0;
 	if (doc_type(columns) != DOC_LIST || !doc_len(columns) ||
 		doc_len(columns) > PARSE_COLUMNS_MAX)
-		return doc_err(
-			e, source, columns, "columns must be the names of a table's columns");
+		return doc_err(e, source, columns,
+			"`columns` must list the names of the columns in the command's output");
 	for (size_t i = 0; i < doc_len(columns); i++)
 		if (str_empty(doc_str(doc_at(columns, i))))
 			return doc_err(e, source, doc_at(columns, i), "a column needs a name");
@@ -57,7 +57,7 @@ static int check_names(const struct doc *options, const char *source, struct err
 	const struct doc *names = doc_get(options, "names");
 
 	if (names && (doc_type(names) != DOC_LIST || !doc_len(names)))
-		return doc_err(e, source, names, "names must be a list of metrics");
+		return doc_err(e, source, names, "`names` must be a list of metrics");
 	for (size_t i = 0; i < doc_len(names); i++)
 		if (str_empty(doc_str(doc_at(names, i))))
 			return doc_err(e, source, doc_at(names, i), "a metric needs a name");
@@ -86,7 +86,7 @@ static int unknown_type(const struct doc *command, const char *source, struct er
 
 	for (int i = 0; i < READ_TYPE_COUNT; i++)
 		buf_addf(&all, "%s%s", i ? ", " : "", read_type_name((enum read_type)i));
-	doc_err(e, source, read ? read : command, "the value of read must be one of %s",
+	doc_err(e, source, read ? read : command, "the value of `read` must be one of %s",
 		buf_str(&all));
 	return -1;
 }

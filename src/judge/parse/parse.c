@@ -222,7 +222,7 @@ static int read_text(struct parsed *out, enum read_type type, const struct doc *
 	case READ_TYPE_COUNT:
 		break;
 	}
-	return err_set(e, ERR_INPUT, "unknown output format");
+	return err_set(e, ERR_INPUT, "internal error: unknown output format");
 }
 
 /* True if empty output is valid. An HTTP endpoint, for example, may send only a status. */

@@ -55,8 +55,8 @@ int parse_sections(
 		if (!line.n)
 			continue;
 		if (++rows > PARSE_ROWS_MAX) {
-			rc = err_set(
-				e, ERR_LIMIT, "the output has more than %d lines", PARSE_ROWS_MAX);
+			rc = err_set(e, ERR_LIMIT, "the command's output has more than %d lines",
+				PARSE_ROWS_MAX);
 		} else if (is_header(line, start, stop, &name)) {
 			end_section(&section, *out);
 			begin_section(&section, name);

@@ -53,8 +53,8 @@ static int header_columns(struct columns *c, struct line line, const char *separ
 		if (!cell.n && !line.n)
 			break;
 		if (c->n == PARSE_COLUMNS_MAX)
-			return err_set(e, ERR_LIMIT, "the output has more than %d columns",
-				PARSE_COLUMNS_MAX);
+			return err_set(e, ERR_LIMIT,
+				"the command's output has more than %d columns", PARSE_COLUMNS_MAX);
 		c->name[c->n++] = xstrndup(cell.s, cell.n);
 	}
 	return 0;
@@ -117,8 +117,8 @@ static int add_column(struct layout *l, struct line header, size_t at, size_t en
 	struct columns *c = &l->columns;
 
 	if (c->n == PARSE_COLUMNS_MAX)
-		return err_set(
-			e, ERR_LIMIT, "the output has more than %d columns", PARSE_COLUMNS_MAX);
+		return err_set(e, ERR_LIMIT, "the command's output has more than %d columns",
+			PARSE_COLUMNS_MAX);
 	l->at[c->n] = chars_of(header, at);
 	c->name[c->n++] = xstrndup(header.s + at, end - at);
 	return 0;
@@ -212,8 +212,8 @@ static int parse_columns(
 			rc = names ? layout_by_names(&l, line, names, e)
 				   : layout_by_gaps(&l, line, e);
 		else if (doc_len(out) == PARSE_ROWS_MAX)
-			rc = err_set(
-				e, ERR_LIMIT, "the output has more than %d rows", PARSE_ROWS_MAX);
+			rc = err_set(e, ERR_LIMIT, "the command's output has more than %d rows",
+				PARSE_ROWS_MAX);
 		else
 			doc_push(out, laid_out_row(&l, line));
 		header = false;
@@ -255,8 +255,8 @@ static int parse_cells(struct doc *out, const char *s, size_t n, const char *sep
 			continue;
 		}
 		if (doc_len(out) == PARSE_ROWS_MAX)
-			return err_set(
-				e, ERR_LIMIT, "the output has more than %d rows", PARSE_ROWS_MAX);
+			return err_set(e, ERR_LIMIT, "the command's output has more than %d rows",
+				PARSE_ROWS_MAX);
 		doc_push(out, parse_row(&columns, line, separator));
 	}
 	return 0;

@@ -164,14 +164,16 @@ int parse_tar(struct doc **value, struct doc **raw, struct buf *text, const char
 		if (more)
 			break;
 		if (doc_len(*value) > PARSE_ROWS_MAX) {
-			more = err_set(e, ERR_LIMIT, "the list of files has more than %d entries",
+			more = err_set(e, ERR_LIMIT,
+				"the host's list of files has more than %d entries",
 				PARSE_ROWS_MAX);
 			break;
 		}
 	}
 	tar_finish(&tar);
 	if (!more && !doc_len(*value))
-		more = err_set(e, ERR_INPUT, "the archive is empty");
+		more = err_set(
+			e, ERR_INPUT, "the archive is empty: tar on the host returned no files");
 	if (!more)
 		return 0;
 	doc_free(*value);

@@ -20,8 +20,8 @@ int parse_lines(struct doc **out, const char *s, size_t n, struct err *e)
 		if (doc_len(*out) == PARSE_ROWS_MAX) {
 			doc_free(*out);
 			*out = NULL;
-			return err_set(
-				e, ERR_LIMIT, "the output has more than %d lines", PARSE_ROWS_MAX);
+			return err_set(e, ERR_LIMIT, "the command's output has more than %d lines",
+				PARSE_ROWS_MAX);
 		}
 		doc_push(*out, doc_new_strn(line.s, line.n));
 	}
@@ -84,8 +84,8 @@ static int put_field(struct doc *map, struct line line, const char *separator, s
 	if (!key.n)
 		return 0;
 	if (doc_len(map) >= PARSE_FIELDS_MAX)
-		return err_set(
-			e, ERR_LIMIT, "the output has more than %d fields", PARSE_FIELDS_MAX);
+		return err_set(e, ERR_LIMIT, "the command's output has more than %d fields",
+			PARSE_FIELDS_MAX);
 	name = xstrndup(key.s, key.n);
 	add_field(map, name, value);
 	return 0;
@@ -113,8 +113,8 @@ int parse_fields(
 		if (put_field(map, line, separator, e))
 			return -1;
 		if (++fields > PARSE_ROWS_MAX)
-			return err_set(
-				e, ERR_LIMIT, "the output has more than %d lines", PARSE_ROWS_MAX);
+			return err_set(e, ERR_LIMIT, "the command's output has more than %d lines",
+				PARSE_ROWS_MAX);
 	}
 	if (!doc_len(map) && !doc_len(list))
 		return err_set(e, ERR_INPUT, "no field with the separator \"%s\" in the output",

@@ -132,13 +132,14 @@ int parse_watch(struct doc **value, struct doc **raw, struct buf *text, const ch
 	for (char *line = strtok_r(copy, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
 		ended = str_eq(line, "end");
 		if (!read_line(&l, line))
-			return err_set(e, ERR_INPUT, "the list of files is damaged");
+			return err_set(e, ERR_INPUT, "the host's list of files is damaged");
 		if (doc_len(entries) + doc_len(blind) > PARSE_ROWS_MAX)
-			return err_set(e, ERR_LIMIT, "the list of files has more than %d entries",
+			return err_set(e, ERR_LIMIT,
+				"the host's list of files has more than %d entries",
 				PARSE_ROWS_MAX);
 	}
 	if (!ended)
-		return err_set(e, ERR_INPUT, "the list of files is incomplete");
+		return err_set(e, ERR_INPUT, "the host's list of files is incomplete");
 	*value = doc_new_map();
 	doc_set_int(*value, "files", take_entries(*raw = doc_new_list(), &l));
 	doc_set(*value, "blind", TAKE(blind));

@@ -95,7 +95,8 @@ int packet_frame(const char *p, size_t n, size_t *len, struct err *e)
 		return 0;
 	memcpy(&rest, p, sizeof rest);
 	if (!rest || rest > PACKET_FRAME_MAX - LENGTH_BYTES)
-		return err_set(e, ERR_LIMIT, "invalid worker frame size: %zu bytes", (size_t)rest);
+		return err_set(e, ERR_LIMIT, "internal error: invalid worker frame size: %zu bytes",
+			(size_t)rest);
 	if (n >= LENGTH_BYTES + rest)
 		*len = LENGTH_BYTES + rest;
 	return 0;
@@ -105,7 +106,7 @@ int packet_read(struct packet_in *out, const char *p, size_t len, struct err *e)
 {
 	*out = (struct packet_in){.at = p + HEADER_BYTES, .end = p + len};
 	if (len < HEADER_BYTES || (unsigned char)p[LENGTH_BYTES] >= PACKET_TYPE_COUNT)
-		return err_set(e, ERR_INPUT, "unknown worker frame type");
+		return err_set(e, ERR_INPUT, "internal error: unknown worker frame type");
 	out->type = (enum packet_type)p[LENGTH_BYTES];
 	return 0;
 }
@@ -206,7 +207,7 @@ void packet_get_strs(struct packet_in *in, struct strs *out)
 int packet_done(const struct packet_in *in, struct err *e)
 {
 	if (in->bad || in->at != in->end)
-		return err_set(e, ERR_INPUT, "malformed worker frame");
+		return err_set(e, ERR_INPUT, "internal error: malformed worker frame");
 	return 0;
 }
 

@@ -171,7 +171,7 @@ static void abandon_catalogue(struct worker_pool *p, struct generation *g, const
 	struct job *j;
 
 	g->fails = 0; /* let the next request try to start a worker again */
-	err_set(&e, ERR_FAIL, "no worker can be started: %s", why);
+	err_set(&e, ERR_FAIL, "no worker can be started to evaluate the checks: %s", why);
 	if (g == p->loading) {
 		p->loading = NULL;
 		if (!p->active) /* there are no earlier checks to fall back on */

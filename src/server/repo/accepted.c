@@ -128,7 +128,8 @@ static int activate_commit(struct server_core *core, struct commit_data *l, stru
 	if (put_into_store(core, l, &concern, e))
 		return -1;
 	if (repo_pin(core->repo, l->commit, &keep))
-		log_line(core->log, LOG_LEVEL_WARN, "refs/opsdeck/accepted: %s", keep.msg);
+		log_line(core->log, LOG_LEVEL_WARN,
+			"cannot update the git ref refs/opsdeck/accepted: %s", keep.msg);
 	if (l->estate)
 		replace_estate(core, TAKE(l->estate), &concern);
 	sweep_reload(core->sweep, l->refs);

@@ -357,8 +357,8 @@ static int check_reading(const struct adopt *a, struct err *e)
 			"a change began while the hosts were read; try again when it is done");
 	if (a->only && !a->only_seen && !a->problems.n)
 		return err_set(e, ERR_MISSING,
-			"there is no /%.200s, or it lies in a directory that the boundary keeps "
-			"closed: then add the line `read /%.200s` to the boundary first",
+			"there is no /%.200s on the host, or the boundary does not allow reading "
+			"it; in that case, add the line `read /%.200s` to the boundary first",
 			a->only, a->only);
 	return 0;
 }
@@ -564,7 +564,8 @@ int handle_adopt(struct req *r, struct err *e)
 		return -1;
 	if (!a || !str_eq(a->shown, shown))
 		return err_set(e, ERR_CONFLICT,
-			"the state to adopt is not what was shown last: review it again");
+			"the state to adopt is not what was shown in the latest review: review it "
+			"again");
 	if (!a->file_count)
 		return err_set(
 			e, ERR_INPUT, "the references are up to date: there is nothing to adopt");

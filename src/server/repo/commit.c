@@ -47,7 +47,9 @@ int decision_from_request(struct decision *out, const struct req *r, struct err 
 		.git_email = named ? xstrdup(email) : NULL,
 		.signs = can_sign(r)};
 	if (ticked && !doc_strs(&out->ticked, ticked))
-		return err_set(e, ERR_INPUT, "`ticked` must list steps of the change's runbook");
+		return err_set(e, ERR_INPUT,
+			"invalid request from the client: `ticked` must list steps of the change's "
+			"runbook that were marked as done");
 	if (!doc_get(r->args, "reason"))
 		return 0;
 	out->reason = xstrdup(req_str(r, "reason", e));
@@ -90,7 +92,9 @@ int commit_check_ticked(
 	if (!ticked->n)
 		return 0;
 	if (!runbook)
-		return err_set(e, ERR_INPUT, "`ticked` must list steps of the change's runbook");
+		return err_set(e, ERR_INPUT,
+			"invalid request from the client: runbook steps are marked as done, but "
+			"the change has no runbook");
 	if (reader_doc(core->reader, "runbook", runbook, &text, e) ||
 		runbook_read(&book, runbook, text, e))
 		return -1;
@@ -98,7 +102,8 @@ int commit_check_ticked(
 		found += str_eq(book.entries[i].step, ticked->v[found]);
 	if (found < ticked->n)
 		return err_set(e, ERR_CONFLICT,
-			"a ticked step is not in the runbook %s: read it again", runbook);
+			"a step that you marked as done is not in the runbook %s: read it again",
+			runbook);
 	return 0;
 }
 
@@ -332,12 +337,17 @@ static int read_changes(struct file_changes *out, const struct req *r, struct er
 	const struct doc *files = doc_get(r->args, "files"), *moves = doc_get(r->args, "moves");
 
 	if (doc_type(files) != DOC_MAP || !doc_len(files) || (moves && doc_type(moves) != DOC_MAP))
-		return err_set(e, ERR_INPUT, "edit: `files` and `moves` must be maps of paths");
+		return err_set(e, ERR_INPUT,
+			"invalid request from the client: `files` and `moves` must be maps of "
+			"paths");
 	for (size_t i = 0; i < doc_len(files); i++) {
 		const struct doc *text = doc_value(files, i);
 
 		if (!doc_str(text))
-			return err_set(e, ERR_INPUT, "edit: %.100s has no text", doc_key(files, i));
+			return err_set(e, ERR_INPUT,
+				"invalid request from the client: the edited file %.100s has no "
+				"text",
+				doc_key(files, i));
 		if (add_change(out, doc_key(files, i), doc_str(text), doc_str_len(text), e))
 			return -1;
 	}

@@ -94,7 +94,9 @@ int opsrepo_check_path(const char *path, struct err *e)
 	for (size_t i = 0; below_files[i]; i++)
 		if (!fnmatch(below_files[i], path, FNM_PATHNAME | FNM_LEADING_DIR))
 			return err_set(e, ERR_INPUT,
-				"%.300s puts a directory in the place of a file: rename it", path);
+				"%.300s puts a directory in the place of a file that opsdeck "
+				"reads: rename the directory",
+				path);
 	return 0;
 }
 
@@ -258,7 +260,7 @@ int commit_data_read(
 	}
 	repo_entries_free(v, n);
 	for (size_t i = 0; i < left_out.n; i++)
-		log_line(core->log, LOG_LEVEL_WARN, "reference ignored: %s", left_out.v[i]);
+		log_line(core->log, LOG_LEVEL_WARN, "invalid reference ignored: %s", left_out.v[i]);
 	if (!misplaced && ((!first && !shaping) ||
 				  !read_estate(out, core,
 					  shaping == 1 && strs_has(&out->paths, "fleet.yml"), e)))

@@ -57,7 +57,8 @@ static int check_spec(const struct commit_spec *spec, struct err *e)
 		return err_set(e, ERR_INPUT, "not a proposal id: %s", spec->proposal);
 	if (spec->proposal && !spec->plan)
 		return err_set(e, ERR_INPUT,
-			"proposal %s has no plan (its list of steps) to commit", spec->proposal);
+			"internal error: proposal %s has no plan (its list of steps) to commit",
+			spec->proposal);
 	return 0;
 }
 
@@ -235,8 +236,8 @@ static int find_commit(struct repo *r, const struct commit_draft *m, bool prefli
 		if (str_eq(proposal, m->spec->proposal)) {
 			if (preflight)
 				rc = err_set(e, ERR_CONFLICT,
-					"the message of commit %.12s already claims to be %s: "
-					"propose the change again",
+					"the message of commit %.12s already claims to be the "
+					"record of %s: propose the change again",
 					log[i].id, m->spec->proposal);
 			else if (str_eq(plan, m->spec->plan))
 				rc = is_ours(r, m, log[i].id, &ours, e);
@@ -244,8 +245,8 @@ static int find_commit(struct repo *r, const struct commit_draft *m, bool prefli
 				memcpy(id, log[i].id, REPO_ID_HEX);
 			else if (rc == 0)
 				rc = err_set(e, ERR_CONFLICT,
-					"the message of commit %.12s claims to be %s, but the "
-					"commit contains another change",
+					"the message of commit %.12s claims to be the record of "
+					"%s, but the commit contains another change",
 					log[i].id, m->spec->proposal);
 		}
 	}

@@ -327,7 +327,9 @@ static void handle_line(struct server_conn *c, const char *line, size_t n)
 		CLEANUP(buf_finish) struct buf name = {0};
 
 		safe_text(&name, w.name, strlen(w.name), SAFE_ASCII);
-		err_set(&e, ERR_MISSING, "there is no request `%s`", buf_str(&name));
+		err_set(&e, ERR_MISSING,
+			"invalid request from the client: there is no request `%s`",
+			buf_str(&name));
 		bad_request(c, w.id, &e);
 	} else {
 		handle_request(c, &w);

@@ -38,7 +38,8 @@ static int rewrite_known_hosts(const char *path, const char *drop, const char *l
 	}
 	buf_adds(&out, lines);
 	if (out.overflow)
-		return err_set(e, ERR_LIMIT, "%s would become too large", path);
+		return err_set(
+			e, ERR_LIMIT, "cannot add the host key: %s would become too large", path);
 	return file_write(path, buf_str(&out), out.len, 0600, e);
 }
 

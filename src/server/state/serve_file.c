@@ -253,9 +253,9 @@ static int read_ask(struct ask_config *out, const struct doc *d, const char *nam
 		read_path(&out->key, d, "key", name, e) || read_ask_rules(out, d, &l))
 		return -1;
 	if (out->user && out->ssh)
-		return doc_err(e, name, d, "the section ask takes `user` or `ssh`, not both");
+		return doc_err(e, name, d, "the section `ask` takes `user` or `ssh`, not both");
 	if (out->key && !out->ssh)
-		return doc_err(e, name, d, "the section ask takes `key` only with `ssh`");
+		return doc_err(e, name, d, "the section `ask` takes `key` only with `ssh`");
 	return 0;
 }
 
@@ -340,8 +340,8 @@ int serve_file_load(struct serve_file *out, const char *path, struct err *e)
 	if (stat(path, &st))
 		return err_sys(e, errno, "%s", path);
 	if (st.st_uid != getuid() && st.st_uid != 0)
-		return err_set(
-			e, ERR_REFUSED, "%s assigns roles, so it must be yours or root's", path);
+		return err_set(e, ERR_REFUSED,
+			"%s assigns roles, so it must be owned by you or by root", path);
 	if (others_can_write(path, &st))
 		return err_set(e, ERR_REFUSED,
 			"%s assigns roles, but others can write to it: run `chmod go-w` on it",

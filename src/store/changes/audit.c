@@ -150,7 +150,10 @@ static int check_row(const struct audit_row *r, int64_t rows, char prev[SHA256_H
 	char hash[SHA256_HEX];
 
 	if (r->seq != rows + 1)
-		return err_set(e, ERR_CONFLICT, "audit: row %" PRId64 " is missing", rows + 1);
+		return err_set(e, ERR_CONFLICT,
+			"audit: row %" PRId64
+			" is missing: the audit log is damaged or was tampered with",
+			rows + 1);
 	audit_hash(hash, r, prev);
 	if (!str_eq(hash, r->hash))
 		return err_set(e, ERR_CONFLICT,
@@ -196,11 +199,13 @@ static int check_end(struct db *d, int64_t rows, const char *last, struct err *e
 	if (count != rows)
 		rc = err_set(e, ERR_CONFLICT,
 			"audit: the chain ends at row %" PRId64 ", but %" PRId64
-			" rows were written",
+			" rows were written: the audit log is damaged or was tampered with",
 			rows, count);
 	else if (!str_eq(head != NULL ? head : "", last))
 		rc = err_set(e, ERR_CONFLICT,
-			"audit: the last row, %" PRId64 ", is not the one that was written", rows);
+			"audit: the last row, %" PRId64 ", is not the one that was written: the "
+			"audit log is damaged or was tampered with",
+			rows);
 	free(head);
 	return rc;
 }

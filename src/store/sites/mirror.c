@@ -247,8 +247,9 @@ int mirror_put(struct store *s, const char *site, enum record_type type, const c
 
 	for (size_t i = 0; row->fields[i].name; i++)
 		if (i >= n || to_arg(&v[i + 1], row->fields[i].type, values[i], now_ms) != 0)
-			return err_set(e, ERR_INPUT, "the database has an invalid %s.%s: \"%.40s\"",
-				row->name, row->fields[i].name, i < n ? values[i] : "");
+			return err_set(e, ERR_INPUT,
+				"the shared database has an invalid %s.%s: \"%.40s\"", row->name,
+				row->fields[i].name, i < n ? values[i] : "");
 	return types[type].put(s, v, e);
 }
 

@@ -167,8 +167,8 @@ static void optional_does_not_excuse_too_many_lines(void **state)
 			   "  d: {argv: [/bin/d], read: lines, optional: true}}\n"
 			   "facts: '1'\nitems: '[]'\nok: '\"fine\"'\n",
 		&r);
-	assert_string_equal(
-		a.finding.summary, "d: cannot be read: the output has more than 50000 lines");
+	assert_string_equal(a.finding.summary,
+		"d: cannot be read: the command's output has more than 50000 lines");
 	judge_answer_finish(&a);
 }
 

@@ -85,7 +85,7 @@ static int run_sudoers(struct cmd *c, struct err *e)
 	gate_installer(&script, in->catalogue, h);
 	text = cmd_option(c, &opt_installer) ? buf_take(&script) : sudoers_text(h);
 	if (!*text)
-		out_note("%s needs no " SUDOERS_FILE, c->args[0]);
+		out_note("the host %s needs no " SUDOERS_FILE, c->args[0]);
 	cmd_print_text(c, text);
 	return 0;
 }

@@ -102,7 +102,7 @@ static int show_metrics(struct cmd *c, struct err *e)
 	} else {
 		print_table(list, n);
 		if (!n)
-			out_note("no metrics yet");
+			out_note("no metrics yet: the checks have not recorded any");
 	}
 	series_list_free(list, n);
 	return 0;

@@ -261,7 +261,8 @@ int agent_write_sign(
 
 	if (!read_algorithm(&algorithm, data, n))
 		return err_set(e, ERR_FAIL,
-			"libssh2 asked the SSH agent to sign data that is not a login request");
+			"internal error: libssh2 asked the SSH agent to sign data that is not a "
+			"login request");
 	if (bytes_are(&algorithm, "rsa-sha2-256"))
 		flags = RSA_SHA2_256;
 	else if (bytes_are(&algorithm, "rsa-sha2-512"))

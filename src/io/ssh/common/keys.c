@@ -130,7 +130,7 @@ static int choose_named(struct key_choice *out, const char *key, const char *age
 	if (by_agent) {
 		out->source = KEY_AGENT_ONE;
 		rc = file_exists(pub) ? read_public(&out->blob, pub, e)
-				      : err_set(e, ERR_MISSING, "there is no key %s", key);
+				      : err_set(e, ERR_MISSING, "there is no key file %s", key);
 	} else {
 		out->path = xstrdup(key);
 	}

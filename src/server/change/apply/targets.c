@@ -112,7 +112,8 @@ static int take_state(struct target *t, struct buf *text, struct err *e)
 	for (size_t i = 0; i < text->len; i++)
 		if ((text->data[i] < ' ' && text->data[i] != '\n') || text->data[i] > '~')
 			return err_set(e, ERR_FAIL,
-				"the step type's script printed a state that is not ASCII");
+				"the step type's script has a bug: it printed a state that is not "
+				"ASCII");
 	free(t->state);
 	t->state = buf_take(text);
 	return 0;
@@ -255,7 +256,7 @@ static int take_content(const struct preview *l, struct target *t, const struct 
 	if (str_eq(s->verb, "set") && t->content_len)
 		return err_set(e, ERR_INPUT,
 			"`do: set` is only for private files, and the file is not private: use "
-			"edit in place of set");
+			"`edit` instead");
 	t->revertible = target_has(t, "absent") || (id && text->len <= CONTENT_MAX);
 	str_set(&t->revert, NULL);
 	return find_secrets(l, t, s, text, e);
@@ -439,9 +440,8 @@ int targets_check_needs(const struct proposal *p, const struct target *targets, 
 				    : xstrdup("the command that loads it, and that command as a "
 					      "rollback step that undoes it");
 		return err_set(e, ERR_INPUT,
-			"step %zu, %s:%.200s, could lock you out later, when nothing rolls it "
-			"back: right "
-			"after it, add %s",
+			"step %zu, %s:%.200s, could lock you out later, because the file would "
+			"take effect only after the change is verified: right after it, add %s",
 			i + 1, s->host, s->object, advice);
 	}
 	return 0;

@@ -50,8 +50,8 @@ static int read_nonce(struct decision *d, const struct req *r, struct err *e)
 	const char *given = doc_get_str(r->args, "nonce", NULL);
 
 	if (given && (strlen(given) != NONCE_DIGITS || given[strspn(given, "0123456789abcdef")]))
-		return err_set(
-			e, ERR_INPUT, "the approval's nonce is not one that the server gave");
+		return err_set(e, ERR_INPUT,
+			"invalid request from the client: the approval's nonce is malformed");
 	d->nonce = given ? xstrdup(given) : change_new_nonce();
 	return 0;
 }
@@ -79,8 +79,7 @@ static int check_approval(struct server_core *core, const struct decision *a,
 		return -1;
 	if (!str_eq(a->plan, p->plan))
 		return err_set(e, ERR_CONFLICT,
-			"%s has another plan (other steps) than the one that you approved: review "
-			"it again",
+			"the steps of %s differ from the plan that you approved: review it again",
 			p->id);
 	if (!c->row.shown || !str_eq(a->shown, c->row.shown))
 		return err_set(e, ERR_CONFLICT,

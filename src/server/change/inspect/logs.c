@@ -105,8 +105,8 @@ static void start_part(struct log_request *l, const struct strs *hosts, const ch
 	doc_push(l->parts, part->doc);
 	if (doc_len(l->parts) > PARTS_MAX) {
 		err_set(&e, ERR_LIMIT,
-			"this log and any further ones are left out: name an item, such as one "
-			"unit or container");
+			"this log and any further ones are left out, because there are too many: "
+			"name an item, such as one unit or container");
 	} else if (!inspect_check_object(spec.topic, spec.object, &e) &&
 		   !inspect_start(l->r->core, &spec, on_inspected, part, &e)) {
 		l->waiting++;
@@ -145,7 +145,9 @@ int handle_logs(struct req *r, struct err *e)
 				strs_take(&entries, fill_in(c->logs.v[i], items.v[k]));
 	}
 	if (!entries.n)
-		return err_set(e, ERR_MISSING, "no item is failing: choose one to see its logs");
+		return err_set(e, ERR_MISSING,
+			"no item is failing: name an item, such as a unit or container, to see its "
+			"logs");
 	strs_add(&hosts, host);
 	l = xcalloc(1, sizeof *l);
 	*l = (struct log_request){.r = r, .parts = doc_new_list(), .waiting = 1};

@@ -55,8 +55,8 @@ static int follow_boundaries(struct proposal *p, const struct fleet *f, struct e
 			continue;
 		if (!s.content)
 			return err_set(e, ERR_INPUT,
-				"if it were removed from the ops repo, %s would stay in force on "
-				"the host: make it empty instead",
+				"removing the boundary from the ops repo is refused, because %s "
+				"would stay in force on the host: make it empty instead",
 				s.object);
 		insert_step(p, &(struct step){.type = xstrdup(TYPE_FILE),
 				       .verb = xstrdup("write"),

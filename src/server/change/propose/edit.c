@@ -177,8 +177,8 @@ static int check_edits(const struct load *l, const struct doc *step)
 			return -1;
 		if (!is_text(doc_get(d, "new")) || (old && !(is_text(old) && doc_str_len(old))))
 			return load_err(l, d,
-				"old and new must be texts, in quotes; without old, new is added "
-				"at the end");
+				"`old` and `new` of an edit must be texts, in quotes; without "
+				"`old`, `new` is added at the end of the file");
 	}
 	return 0;
 }

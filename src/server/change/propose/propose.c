@@ -50,7 +50,9 @@ static int read_argument(struct doc **out, const struct req *r, struct err *e)
 	if (doc_str(arg))
 		return proposal_parse(out, doc_str(arg), doc_str_len(arg), name_of(r), e);
 	if (doc_type(arg) != DOC_MAP)
-		return err_set(e, ERR_INPUT, "propose: `proposal` must be a text or a map");
+		return err_set(e, ERR_INPUT,
+			"invalid request from the client: propose: `proposal` must be a text or a "
+			"map");
 	*out = doc_copy(arg);
 	return 0;
 }
@@ -142,8 +144,9 @@ static int check_named_secrets(
 			if (!all->checks[i].watches &&
 				refs_cover(core->refs, h, &all->checks[i], s->object))
 				return err_set(e, ERR_INPUT,
-					"%s:%.300s is read by the check %s: put the secret into an "
-					"env file, or add this file to secret_files",
+					"%s:%.300s is read by the check %s, which would expose the "
+					"secret: put the secret into an env file, or add this file "
+					"to secret_files",
 					s->host, s->object, all->checks[i].name);
 	}
 	return 0;

@@ -220,9 +220,8 @@ static int edit_check(struct editing *x)
 		return -1;
 	if (verb < 0)
 		return load_err(&x->l, x->step,
-			"a check among the steps needs `do: enable` or `do: disable`; to test a "
-			"change, "
-			"put it under verify");
+			"a step with `check` needs `do: enable` or `do: disable`; to test a change "
+			"with a check, put it under verify");
 	if (!catalogue_check(x->core->estate->catalogue, check))
 		return load_err(&x->l, doc_get(x->step, "check"), "there is no check %s", check);
 	names = strs_join(&hosts, ", ");

@@ -445,8 +445,8 @@ int change_revert(struct proposal *out, const struct req *r, const struct doc *g
 	*out = (struct proposal){0};
 	if (!may_revert)
 		return err_set(e, ERR_REFUSED,
-			"only an operator may propose a revert, because it publishes the old "
-			"files");
+			"only an operator may propose a revert, because it reveals the old "
+			"contents of files");
 	if (doc_only_keys(given, name, "the proposal", keys, e))
 		return -1;
 	if (!u.name)

@@ -162,7 +162,7 @@ static int judge_quorum(const struct recount *r, struct err *e)
 		.week_minute = week_minute(clock_wall(r->core->clock)),
 		.hosts = facts.hosts,
 		.host_count = facts.host_count});
-	rc = why ? err_set(e, ERR_REFUSED, "keep_quorum: %s", why) : 0;
+	rc = why ? err_set(e, ERR_REFUSED, "refused by the policy's keep_quorum: %s", why) : 0;
 	change_facts_finish(&facts);
 	return rc;
 }

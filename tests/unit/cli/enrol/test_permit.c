@@ -71,7 +71,8 @@ static void no_login_where_no_permit_was_left(void **state)
 	permit_session_free(session);
 	assert_int_equal(request, REQUEST_CONFIRM);
 	assert_string_equal(doc_get_str(args, "error", ""),
-		"the server asks for a test login to a host that your permits do not cover");
+		"the server asks for a test login that the approved change does not call for: do "
+		"not trust this server");
 }
 
 int main(void)

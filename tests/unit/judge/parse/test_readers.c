@@ -334,13 +334,13 @@ static void reads_what_curl_gives(void **state)
 		{.command = "{read: http, exits: any}",
 			"",
 			NULL,
-			"no request was sent: curl: (3) URL using bad/illegal format",
+			"no HTTP request was sent: curl: (3) URL using bad/illegal format",
 			3,
 			"curl: (3) URL using bad/illegal format\n"},
 		{.command = "{read: http, exits: any}",
 			"",
 			NULL,
-			"no request was sent: curl ended with 137",
+			"no HTTP request was sent: curl ended with 137",
 			137},
 	};
 
@@ -576,13 +576,13 @@ static void options_are_checked(void **state)
 		const char *command, *message;
 	} cases[] = {
 		{.command = "read: {type: openmetrics, names: []}",
-			"names must be a list of metrics"},
+			"`names` must be a list of metrics"},
 		{.command = "read: {type: openmetrics, names: ['']}", "a metric needs a name"},
 		{.command = "read: {type: sections, start: 1}", "start must be a text"},
 		{.command = "read: {type: table, separator: ''}", "separator must be a text"},
 		{.command = "read: {type: log, names: [a]}", "unknown key \"names\" in read"},
 		{.command = "read: nothing",
-			"the value of read must be one of fields, table, lines"},
+			"the value of `read` must be one of fields, table, lines"},
 	};
 
 	(void)state;
