@@ -15,8 +15,8 @@ extern const char *const cmd_group_title[GROUP_HIDDEN];
 
 int cmd_main(int argc, char **argv, const struct cmd_ui *ui);
 
-/* Split argv into row, options and args. `out` borrows from argv; finish it even after a failure.
- * A group alone gives no row, and stays in `args`. Fails with ERR_INPUT. */
+/* Split argv into subcommand, options and arguments. A group name alone, such as "host", stays in
+ * out->args. `out` borrows from argv; finish it even after a failure (ERR_INPUT). */
 int cmd_parse(struct cmd *out, int argc, char **argv, struct err *e) WARN_UNUSED;
 /* Like cmd_parse, but validate only the options. Words that name no command stay in `args`. */
 int cmd_parse_unfinished(struct cmd *out, int argc, char **argv, struct err *e) WARN_UNUSED;

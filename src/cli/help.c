@@ -76,7 +76,7 @@ static int print_entry(int at, const char *title)
 	return at;
 }
 
-/* The table ends with `help`, which needs no line, and the hidden commands. */
+/* Print the list of commands for --help. Omit `help` and the hidden commands that follow it. */
 static void print_overview(void)
 {
 	enum cmd_group last = GROUP_HIDDEN;

@@ -37,8 +37,8 @@ static struct option *getopt_table(struct buf *letters, const struct option_list
 }
 
 /*
- * The index of the option that getopt_long found in `word`, or -1. It also accepts abbreviations,
- * but we do not: a typo must never count as --yes.
+ * The index of the option that getopt_long found in `word`, or -1. Unlike getopt_long, refuse
+ * abbreviations: a typo must never count as --yes.
  */
 static int option_index(const struct option_list *list, int id, const char *word)
 {
@@ -143,7 +143,7 @@ const char *cmd_name_rest(const struct cmd *c, const struct cmd_row *row)
 	return common_words(c, row->name, &rest) == c->arg_count && *rest ? rest : NULL;
 }
 
-/* True if c->args begin with the command `name`, and it is longer than *words, which is updated. */
+/* True if `name` is the longest command so far that matches the arguments. Updates *words. */
 static bool matches_more(const struct cmd *c, const char *name, int *words)
 {
 	const char *rest;
@@ -221,8 +221,8 @@ static int group_words(const struct cmd *c)
 }
 
 /*
- * Collect candidates for a mistyped subcommand: each word after the first `depth` of a matching
- * command goes into `words`, and the command up to that word into `names`.
+ * Collect suggestions for a mistyped subcommand, from the commands whose first `depth` words were
+ * typed: their remaining words go into `words`, and the text to suggest for each into `names`.
  */
 static void later_words(struct strs *words, struct strs *names, const struct cmd *c, int depth)
 {

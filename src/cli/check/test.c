@@ -173,7 +173,7 @@ static bool check_redaction(struct tester *t, const char *name, const struct che
 	return true;
 }
 
-/* A reference that is adopted from a sample must agree with that sample. */
+/* Test that a sample shows no drift against a reference that was made from that same sample. */
 static bool check_adoption(struct tester *t, const char *name, const struct check_sample *s,
 	const struct judge_answer *first)
 {

@@ -69,7 +69,7 @@ struct cmd_row {
 	const char *const *aliases; /* aliases of the command, ending with NULL; or NULL */
 	const char *args;	    /* argument synopsis, such as "HOST CHECK" */
 	const char *help;	    /* one line, in lower case and without a full stop */
-	const char *description;    /* a paragraph that is printed after `help` */
+	const char *description;    /* paragraph that --help prints below the one-line summary */
 	const char *example;	    /* an example command line */
 	const char *more_help;	    /* extra help text, printed without wrapping; or NULL */
 	enum cmd_group group;
@@ -95,7 +95,7 @@ struct client_start cmd_start(const struct cmd *c);
 /* Fill in c->paths. Only commands without needs_paths have to call this. Fails as paths_find
  * does. */
 int cmd_find_paths(struct cmd *c, struct err *e) WARN_UNUSED;
-/* The ops repo if it is the operator's own clone; NULL for that of the system's server. */
+/* Return the ops repo's path, or NULL if the repo belongs to the systemd service. */
 const char *cmd_clone(const struct cmd *c);
 /* Connect to the server. Start one if none is running, unless the server belongs to the system.
  * The caller closes *out. Fails with ERR_REFUSED under --read-only. */

@@ -38,7 +38,7 @@ struct option_list {
 	size_t n, cap;
 };
 
-/* Append those of `options` that the list lacks. `options` ends with NULL, or is NULL. */
+/* Add options to the list, skipping duplicates. `options` ends with NULL, or is NULL. */
 void option_list_add(struct option_list *list, const struct cmd_option *const *options);
 void option_list_finish(struct option_list *list);
 

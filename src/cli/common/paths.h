@@ -10,7 +10,7 @@
 
 /* The absolute paths that a command works with. Free them with paths_finish. */
 struct paths {
-	char *repo; /* NULL if the system server's serve.yml names none */
+	char *repo; /* the ops repo; NULL if the systemd service's serve.yml names none */
 	char *state;
 	char *socket; /* NULL for the mirror of the sites, which has no server */
 	char *config; /* serve.yml; NULL = state/serve.yml, if it exists */

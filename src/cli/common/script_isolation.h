@@ -8,7 +8,7 @@
 #include "base/err.h"
 #include "cli/common/paths.h"
 
-/* Return 0 if a script may run here, or fail with ERR_REFUSED. */
+/* Fail with ERR_REFUSED if `opsdeck --script` could reach real hosts or a real store. */
 int script_check_isolation(const struct paths *place, struct err *e) WARN_UNUSED;
 
 #endif

@@ -21,7 +21,7 @@ struct tool_spec {
 	const char *dir;	  /* working directory; NULL = the current one */
 	size_t out_max;		  /* a run that prints more is killed */
 	int64_t deadline_ms;	  /* time limit for each run */
-	/* Instead of `argv`: fills in all arguments and the input of an item's run. */
+	/* Optional callback that builds the arguments and stdin for each run, replacing `argv`. */
 	void (*prepare)(void *arg, size_t item, struct strs *argv, struct buf *input);
 };
 

@@ -22,7 +22,7 @@ struct commands {
 	struct loop *loop;
 	struct world *world;
 	struct transport_run *runs;
-	struct job *undo; /* jobs that would undo the jobs run so far */
+	struct job *undo; /* the rollback of each change applied so far */
 	size_t undo_count, undo_cap;
 };
 
@@ -72,7 +72,7 @@ static void preview_file(struct buf *out, const char *host, const char *name)
 	add_encoded(out, "content", buf_str(&text), text.len);
 }
 
-/* Simulate the runner's report on the current state of each step in the request `lines`. */
+/* Simulate the runner's preview: report the current state of each step's file or service. */
 static int preview_steps(
 	struct buf *out, const struct host *h, const struct strs *lines, struct err *e)
 {
@@ -100,7 +100,7 @@ static int preview_steps(
 	return 0;
 }
 
-/* The logs are recorded as the samples inspect.TOPIC@NAME. */
+/* Answer a request for a demo host's log from its recorded sample, inspect.TOPIC@NAME. */
 static int inspect(struct buf *out, const struct host *h, const char *request, struct err *e)
 {
 	const struct inspect_topic *topic = inspect_topic_of_log(request);

@@ -22,9 +22,9 @@ struct demo {
 	int log;  /* the server's stderr */
 };
 
-/* Start the server, and wait until it has reached the present. The clock then runs, unless it is to
- * stay `stopped`. Changes the environment, so that this process finds none of the user's settings
- * and keys. Call demo_stop whatever the result. */
+/* Start the demo's server, and wait until it has replayed the past events. The demo's clock then
+ * runs, unless `stopped` is set. Changes the environment to hide the user's settings and keys from
+ * this process. Call demo_stop whatever the result. */
 int demo_start(struct demo *d, bool stopped, struct err *e) WARN_UNUSED;
 /* Stop the server and remove the directory. If the server failed, print its log and return false.
  */

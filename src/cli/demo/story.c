@@ -55,7 +55,7 @@ static int age_all(struct story *s, struct err *e)
 	return 0;
 }
 
-/* Apply each host's scene from `scenes`, and sweep those hosts; all hosts if the map is empty. */
+/* Put each demo host in `scenes` into the given state, and check it. An empty map checks all. */
 static int sweep(struct story *s, const struct doc *scenes, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};

@@ -11,7 +11,7 @@
 struct demo_clock;
 
 struct story_spec {
-	const char *directory; /* the working directory; absolute, like `data` */
+	const char *directory; /* absolute path of the demo's working directory */
 	const char *data;      /* opsdeck's data directory, which has demo/ */
 	struct demo_clock *clock;
 	bool stopped; /* do not start the clock after replaying past events */

@@ -18,7 +18,7 @@
 #include "config/sudo/sudoers.h"
 
 #define DAY_MS 86400000
-#define STORY_BEGINS_MS INT64_C(1794268800000) /* 10 November 2026 */
+#define STORY_BEGINS_MS INT64_C(1794268800000) /* the demo's events begin on 10 November 2026 */
 #define SUDOERS "/etc/sudoers"
 
 char *world_path(const char *host, const char *path)
@@ -78,7 +78,7 @@ static void add_value(struct buf *out, const char *name, const char *host, int64
 	} else if (str_eq(name, "memory")) {
 		buf_addf(out, "%.0f", (8 << 20) * wave(host, name, 0.05, now_ms));
 	} else if (str_eq(name, "disk")) {
-		/* Most disks hardly change in a day. */
+		/* Keep most simulated disks at a constant usage, like real ones. */
 		add_disk(out, wave(host, name, wave(host, name, 0, 0) > 0.52 ? 0.02 : 0, now_ms));
 	} else if (str_starts(name, "full ") && time_parse(name + 5, &ms)) {
 		add_disk(out, fmin(1, 1 - 0.009 * (double)(ms - now_ms) / DAY_MS));
@@ -195,7 +195,7 @@ static const struct doc *scene_named(const struct world *w, const char *name)
 	return doc_get(doc_get(w->data, "scenes"), name);
 }
 
-/* Write the files and samples of a scene, which may be NULL, to a host's directory. */
+/* Write the files and command outputs that make up a demo host's state. `scene` may be NULL. */
 static int write_scene(struct world *w, const char *host, const struct doc *scene, struct err *e)
 {
 	bool sudoers = false;

@@ -18,13 +18,13 @@ struct world {
 	struct doc *templates; /* templates of time-dependent samples, by path */
 };
 
-/* Create the directories of all hosts, each with the scenes that are named after it or its tags. */
+/* Create each demo host's directory, from the entries for its name and tags in demo/hosts.yml. */
 int world_create(struct world *w, const struct estate *in, struct err *e) WARN_UNUSED;
 void world_finish(struct world *w);
 
-/* Write the samples and files of a scene into a host's directory. */
+/* Put a demo host into the state that demo/hosts.yml defines under the name `scene`. */
 int world_show(struct world *w, const char *host, const char *scene, struct err *e) WARN_UNUSED;
-/* Simulate a unit's restart or reload on a demo host, by applying the scene for it, if any. */
+/* Simulate a unit's restart or reload on a demo host, with the effect given in demo/hosts.yml. */
 int world_restart(struct world *w, const char *host, const char *unit, struct err *e) WARN_UNUSED;
 /* Bring the figures and dates in a host's samples up to the present time. */
 int world_age(const struct world *w, const char *host, struct err *e) WARN_UNUSED;

@@ -65,7 +65,7 @@ static const char *access_for(const char *path)
 /* Append the default `inspect` lines. They exclude the contents of home directories and /root. */
 static void offer_inspections(struct buf *text, const struct enrol_host *h)
 {
-	/* Allow `inspect *` only with util-linux, which confines an agent's commands. */
+	/* Let agents inspect everything only if the host has util-linux to confine commands. */
 	if (strs_has(&h->has, "util-linux"))
 		buf_adds(text, "inspect *");
 	else

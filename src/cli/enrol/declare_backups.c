@@ -123,8 +123,8 @@ static bool is_complete(const struct doc *entry)
 }
 
 /*
- * Add a backup repository to `declared`, which maps names to entries. Omit fields that are "-",
- * unless the entry would then be incomplete.
+ * Add a backup repository to the map `declared`, under its name. Omit the fields that the operator
+ * left unset; without a password source, record that there is none.
  */
 static void declare_repository(struct doc *declared, const struct doc *entry)
 {
@@ -290,8 +290,8 @@ static void set_tag(struct enrol_host *h, const char *tag, bool wanted)
 }
 
 /*
- * Plan to set a host's list param to the non-null `entries`, if they differ from it. The host has
- * `tag` as long as the list is not empty.
+ * Plan to store the non-null `entries` as a list param of the host in fleet.yml. Also add `tag` to
+ * the host, or remove it if the list is empty. Does nothing if the list is unchanged.
  */
 static void write_list(
 	struct enrol_host *h, const char *param, const struct doc *entries, const char *tag)
@@ -337,7 +337,7 @@ static bool is_settled(const struct doc *declared)
 /* Prompt for each suggested or incomplete backup repository, and then for further ones. */
 static void ask_repositories(struct doc *declared, const struct doc *drafts, const char *program)
 {
-	/* Once repositories are declared, assume that they cover backup jobs that name none. */
+	/* If the host already declares backup repositories, skip suggestions without a name. */
 	bool only_named = is_settled(declared);
 
 	for (size_t i = 0; i < doc_len(declared); i++)

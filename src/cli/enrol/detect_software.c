@@ -29,8 +29,8 @@ static const char runner[] =
 	;
 
 /*
- * Where a check's detection script runs. Scripts from the ops repo are not shown beforehand, so
- * they run neither as root nor on the bastion.
+ * Where a check's detection script runs. The operator is not shown custom scripts first, so those
+ * run neither as root nor on the bastion.
  */
 enum place { AS_ROOT, AS_LOGIN, ON_BASTION };
 
@@ -41,7 +41,7 @@ static enum place place_of(const struct check *c)
 	return c->on_bastion ? ON_BASTION : AS_ROOT;
 }
 
-/* Set $address and $hints for a script on the bastion. False if the host gave it no hints. */
+/* Pass a host's address and hints to a detection script on the bastion. False if it has none. */
 static bool write_hints(struct buf *out, const struct enrol_host *h, const struct check *c)
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
@@ -97,7 +97,7 @@ static struct doc *make_value(const char *text)
 	return doc_new_str(text);
 }
 
-/* Build a map from `words`: the value of `first_key`, followed by KEY=VALUE pairs. */
+/* Turn the words "x", "a=1", "b=2" into the map {first_key: x, a: 1, b: 2}. */
 static struct doc *make_map(const char *first_key, char *const *words)
 {
 	struct doc *item = doc_new_map();

@@ -9,9 +9,9 @@
 
 struct doc;
 
-/* Set args.secrets to the values of the names in answer.fetch. The commands may ask on the
- * terminal. ERR_REFUSED for a name that the approved review does not fetch, ERR_INPUT if it has no
- * command. */
+/* Fetch the secrets that the server's `answer` asks for, and add them to `args`. May prompt on the
+ * terminal. ERR_REFUSED for a secret that the approved review does not mention; ERR_INPUT for one
+ * without a command in secrets.yml. */
 int fetch_secrets(struct doc *args, const struct doc *answer, struct err *e) WARN_UNUSED;
 
 #endif

@@ -41,7 +41,7 @@ static void show_groups(struct buf *out, struct doc *texts, const char *title)
 	doc_free(texts);
 }
 
-/* Show the boundaries and the ops repo's own step types, which root runs even before approval. */
+/* Show the boundaries, and the scripts of custom step types: root runs those even for a preview. */
 static void show_runner(struct buf *out, const struct enrol *en)
 {
 	const struct catalogue *c = en->clone.accepted->catalogue;

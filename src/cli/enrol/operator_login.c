@@ -61,7 +61,7 @@ static void ssh_failed(struct err *e, const char *name, const struct child_resul
 			errors);
 }
 
-/* Get the host keys that the server trusts for a machine. A server without any stores m->keys. */
+/* Give the server a machine's host keys if it has none; if we have none, take the server's. */
 static int exchange_keys(struct enrol *en, struct machine *m, const char *host, struct err *e)
 {
 	struct doc *args = doc_new_map(), *answer;
@@ -335,7 +335,7 @@ static int try_logins(struct enrol *en, size_t depth, struct err *e)
 		h = hosts.v[i];
 		if (h->error.code == ERR_REFUSED)
 			try_password(en, h);
-		/* A jump host that refuses commands can still forward connections. */
+		/* A host that only refuses commands (ERR_FAIL) is still usable as a jump host. */
 		if (h->machine && h->error.code != ERR_FAIL)
 			h->machine->error = h->error;
 	}

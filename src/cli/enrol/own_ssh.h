@@ -16,7 +16,7 @@
 struct own_ssh;
 
 struct machine {
-	struct hop at;	     /* at.name is passed to ssh; the caller sets at.key_name */
+	struct hop at;	     /* name, address and port for ssh; the caller must set at.key_name */
 	struct machine *via; /* the machine's jump host, or NULL */
 	size_t depth;	     /* number of jump hosts before this machine */
 	char *settings;	     /* what `ssh -G` printed */
@@ -26,8 +26,9 @@ struct machine {
 	struct machine *next;
 };
 
-/* `file` replaces the user's ssh_config, as with -F; or NULL. Connections and temporary files are
- * removed when the program ends, in whatever way. On failure *out is NULL; `e` must not be. */
+/* Prepare to run ssh as the operator. `file` is an ssh_config for -F, or NULL. Connections and
+ * temporary files are removed however the program ends. On failure *out is NULL. `e` is
+ * required. */
 int own_ssh_new(struct own_ssh **out, const char *file, struct err *e) WARN_UNUSED;
 void own_ssh_free(struct own_ssh *s);
 
@@ -45,7 +46,7 @@ struct machine *own_ssh_machines(const struct own_ssh *s);
 
 /* Append the keys that the user's known_hosts files have for the machine. */
 void own_ssh_known_keys(struct buf *out, const struct machine *m);
-/* Let ssh accept m->keys, and no others. Fails if their file cannot be written. */
+/* Make ssh trust only the host keys in m->keys. Fails if its known_hosts cannot be written. */
 int own_ssh_trust(const struct machine *m, struct err *e) WARN_UNUSED;
 /* Append the key that ssh received when it ran with OWN_SSH_FETCH. */
 void own_ssh_fetched_key(struct buf *out, const struct machine *m);

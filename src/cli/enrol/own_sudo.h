@@ -17,7 +17,7 @@ struct machine;
 /* A password that was typed for one host. */
 struct own_password {
 	struct own_password *next;
-	const struct machine *machine; /* lookup key; never dereferenced */
+	const struct machine *machine; /* the machine that the password is for; only compared */
 	char text[PASSWORD_MAX];
 };
 
@@ -26,7 +26,7 @@ struct own_sudo {
 	char password[PASSWORD_MAX];
 	struct own_password *others; /* passwords of hosts that refused the shared password */
 	bool remember;	      /* keep per-host passwords; their machines must outlive this struct */
-	const char *withhold; /* why the next machine must get no password; or NULL */
+	const char *withhold; /* if set, the reason not to send a sudo password to the host */
 	bool forget_tickets;  /* use sudo -k to ignore cached credentials */
 	bool worked;	      /* some host has accepted the shared password */
 	bool refused;	      /* the last run lacked a password, or the right to use sudo */

@@ -148,7 +148,8 @@ static int run_as_root(struct own_ssh *ssh, struct own_sudo *sudo, const struct 
 	for (struct machine *via = m ? m->via : NULL; via; via = via->via)
 		if (trust_host_key(via, route, &hop_is_own, e))
 			return -1;
-	/* A compromised server could name an attacker's machine to capture the password. */
+	/* Send the sudo password only to hosts that the operator's known_hosts lists: a compromised
+	 * server could name an attacker's machine. */
 	sudo->withhold =
 		is_own ? NULL
 		       : "the host key is not in your known_hosts: log in to it once with ssh";

@@ -16,8 +16,8 @@ struct doc;
 struct permit_session;
 
 /*
- * Do what an answer to an approval asks for, and change request and arguments into the ones to send
- * next. May ask for passwords on the terminal. *session is NULL at first, and is kept until the
+ * Do what the server asks for after an approval, and set *request and `args` to the next
+ * request. May ask for passwords on the terminal. *session is NULL at first, and is kept until the
  * approval has its last answer.
  *
  * "permit": [{job, route}], with `seconds`, `nonce` and the review: leave the permits. After a

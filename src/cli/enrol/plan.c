@@ -60,7 +60,7 @@ static void note_gaps(struct enrol_host *h, const struct catalogue *all, const s
 	}
 }
 
-/* Record the tags that each host had in an old commit. Add hosts absent from it to `done`. */
+/* Record each host's tags in an old commit. Hosts that it lacks join `done`, and are skipped. */
 static void add_former_tags(const struct enrol *en, const char *commit, struct strs *done)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
@@ -181,8 +181,9 @@ static void check_jump_account(const struct enrol *en, struct enrol_host *h)
 }
 
 /*
- * Keep accounts that were made for opsdeck. A server with its own keys gets such accounts where
- * sudo can create them; otherwise it logs in as the operator does. `top` is the present fleet.yml.
+ * Choose the server's logins on a host. Keep existing opsdeck accounts. Otherwise create them, if
+ * the server has its own keys and sudo works, or else use the operator's login. `top` is the parsed
+ * fleet.yml.
  */
 static void plan_logins(
 	const struct enrol *en, struct enrol_host *h, bool sudo, const struct doc *top)

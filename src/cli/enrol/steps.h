@@ -47,7 +47,7 @@ struct enrol_host {
 	struct strs notes;
 	struct strs pending;   /* what the installation leaves for the operator to do */
 	struct strs gaps;      /* what is not monitored on the host, and why */
-	struct strs explained; /* checks for which missing coverage is already explained */
+	struct strs explained; /* checks already reported as unable to monitor something */
 	struct err error;
 };
 
@@ -59,8 +59,8 @@ struct enrol {
 	char *me;
 	struct doc *server_keys; /* the server's public keys; empty if it uses the operator's */
 
-	struct buf accepted_text, work_text, new_text; /* versions of fleet.yml */
-	struct fleet *fleet;			       /* the parsed new_text */
+	struct buf accepted_text, work_text, new_text; /* fleet.yml: accepted, on disk, planned */
+	struct fleet *fleet;			       /* the planned fleet.yml, parsed */
 
 	struct enrol_host **hosts;
 	size_t host_count, host_cap;
@@ -85,7 +85,7 @@ void enrol_group(struct doc *texts, const char *text, const char *host);
 int enrol_check_settled(
 	const struct enrol_options *options, const char *host, struct err *e) WARN_UNUSED;
 
-/* operator_login.c: settle the host keys, and try the logins. */
+/* Decide which host keys to trust, and test the operator's login on each host. */
 int enrol_log_in(struct enrol *en, struct err *e) WARN_UNUSED;
 /* Add to `out` each line of `text` that starts with `prefix`, without the prefix. */
 void enrol_take_lines(struct strs *out, const struct buf *text, const char *prefix);
@@ -100,7 +100,7 @@ void enrol_declare_repositories(const struct enrol *en, struct enrol_host *h);
 /* plan.c: look at what the hosts run, and plan their entries in fleet.yml. */
 int enrol_plan(struct enrol *en, struct err *e) WARN_UNUSED;
 
-/* boundary.c: give a host the boundary of the work tree, or a new one. */
+/* Choose a host's boundary: the file in the operator's work tree, or else a new default. */
 void enrol_plan_boundary(const struct enrol *en, struct enrol_host *h);
 /* Plan the watched files of a newly enrolled host. Call this after enrol_plan_boundary. */
 void enrol_plan_watch(struct enrol_host *h);
@@ -121,22 +121,22 @@ int enrol_run_script(struct enrol *en, struct enrol_host *h, const char *script,
 void enrol_change_host(struct enrol *en, struct enrol_host *h, const char *script);
 /* Append the server's lines for root's shared authorized_keys on a Proxmox cluster. */
 void enrol_root_lines(struct strs *out, const struct enrol *en);
-/* Add the Proxmox nodes on which the server may use the root authorized_keys shared with `h`. */
+/* List Proxmox nodes where the server logs in as root, if they may share root's keys with `h`. */
 void enrol_root_nodes(struct strs *out, const struct enrol *en, const struct enrol_host *h,
 	const struct fleet *f);
 /* Return {hosts}: the hosts being enrolled and the other nodes of their clusters. Caller frees. */
 struct doc *enrol_affected(const struct enrol *en);
-/* Append logins.sh, and its variables except those for clusters. */
+/* Append the script logins.sh and its input variables, except those for Proxmox clusters. */
 void enrol_define_logins(struct buf *script, const struct enrol *en, const struct enrol_host *h);
 void enrol_assign_list(struct buf *script, const char *name, const struct strs *v, const char *sep);
 /* True if the login is one of opsdeck's dedicated accounts, not a person's or root. */
 bool enrol_is_own_account(const struct enrol_host *h, const char *login);
-/* Have the server log in again with each key. Where that works, remove its earlier key lines. */
+/* Have the server test its keys on each host, then remove its outdated authorized_keys lines. */
 int enrol_settle_logins(struct enrol *en, struct err *e) WARN_UNUSED;
 
 /* summary.c: append in a few lines what would be watched, and which rights would be given. */
 void enrol_summarize_plan(struct buf *out, const struct enrol *en);
-/* Print the result, and return it as enrol_run does. */
+/* Print each host's enrolment result, and return the results in *out. Fails if any host failed. */
 int enrol_report(struct doc **out, struct enrol *en, struct err *e) WARN_UNUSED;
 
 /* commit.c: fail if the server would not commit the changed files. */

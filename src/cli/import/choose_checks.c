@@ -24,7 +24,7 @@ struct planner {
 	const struct doc *answer;
 	struct scan_plan *p;
 	struct strs paths;   /* the paths that exist on the host */
-	struct host planned; /* the host with the proposed tags and params; owns only those */
+	struct host planned; /* shallow copy of the host, with its own planned tags and params */
 };
 
 static void gap_finish(struct scan_gap *g)
@@ -59,7 +59,7 @@ static void planned_finish(struct planner *t)
 	free(t->planned.params);
 }
 
-/* Rebuild t->planned from the proposal. `extra` is one more tag to try, or NULL. */
+/* Rebuild t->planned: the host with the tags and params chosen so far, plus the tag `extra`. */
 static void plan_with(struct planner *t, const char *extra)
 {
 	CLEANUP(doc_freep) struct doc *params = check_host_params(t->h);
@@ -78,7 +78,7 @@ static void plan_with(struct planner *t, const char *extra)
 	t->planned.params = json_text(params);
 }
 
-/* What the check's script has found: {PARAM: VALUE}. */
+/* Return the params that the check's detection script found, as a map. */
 static const struct doc *answers_for(const struct planner *t, const struct check *c)
 {
 	return doc_get(doc_get(t->answer, "checks"), c->name);
@@ -107,8 +107,8 @@ static bool was_surveyed(const struct planner *t, const struct check *c)
 	return c->detect_script && doc_len(answers_for(t, c));
 }
 
-/* Return the first of the check's paths that the host has, or "" if only its script has found
- * something. Otherwise NULL. Borrowed. */
+/* Return the first of the check's detection paths that exists on the host (borrowed), or "" if only
+ * its detection script found something, or else NULL. */
 static const char *existing_path(const struct planner *t, const struct check *c)
 {
 	for (size_t i = 0; i < c->detect_paths.n; i++)
@@ -265,7 +265,7 @@ static void propose_param(struct planner *t, const struct check *c, const char *
 
 		doc_set(t->p->add_params, param, doc_copy(value));
 		plan_with(t, NULL);
-		/* Drop the value if it makes one of the check's sudo commands invalid. */
+		/* Discard the detected param if it makes a sudo command invalid. */
 		if (gate_check_entries(&lines, c, &t->planned, true, &e) && e.code == ERR_INPUT) {
 			doc_free(t->p->add_params);
 			t->p->add_params = before;

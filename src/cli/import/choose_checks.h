@@ -15,19 +15,19 @@ struct doc;
 
 enum scan_verdict {
 	SCAN_HAS,     /* the host has the tag already */
-	SCAN_ADD,     /* the tag should be added */
+	SCAN_ADD,     /* the tag fits the host, and should be added to it */
 	SCAN_REMOVED, /* the user removed the tag earlier */
-	SCAN_FEW,     /* less than half of the tag's checks find one of their paths */
-	SCAN_NEEDS,   /* a parameter is missing: the user must add tag and parameter */
+	SCAN_FEW,     /* less than half of the tag's checks were detected on the host */
+	SCAN_NEEDS,   /* the tag fits, but needs a param that the user must supply */
 };
 
-/* A tag whose checks look for paths. */
+/* The result of detecting whether a tag, which enables a set of checks, fits a host. */
 struct scan_tag {
 	char *tag;
 	enum scan_verdict verdict;
-	struct strs checks; /* the tag's checks that found a path */
-	struct strs paths;  /* the path of each check; "" if only its script found something */
-	size_t check_count; /* all checks of the tag that look for paths */
+	struct strs checks; /* the tag's checks whose software was detected on the host */
+	struct strs paths;  /* the path that each check detected; "" if a script detected it */
+	size_t check_count; /* number of the tag's checks that can be detected */
 	char *why;	    /* why the tag cannot be added, other than a missing param; or NULL */
 };
 
@@ -51,8 +51,9 @@ struct scan_plan {
 /* Return the program that a check's command requires, or NULL. The result is borrowed. */
 const char *detect_program(const struct check_command *cmd);
 
-/* `answer` is {paths: [PATH], checks: {CHECK: {PARAM: VALUE}}}. The tags in `former`, which the
- * host has had before, are not added again. The caller finishes *out. */
+/* Choose a host's tags and params from what was detected: `answer` is {paths: [PATH], checks:
+ * {CHECK: {PARAM: VALUE}}}. Tags that the host once had (`former`) are not added again. The caller
+ * finishes *out. */
 void scan_plan_make(struct scan_plan *out, const struct catalogue *c, const struct host *h,
 	const struct doc *answer, const struct strs *former);
 void scan_plan_finish(struct scan_plan *p);

@@ -16,7 +16,7 @@
 
 #define ENTRIES_MAX 1000000
 
-/* The length of the path up to the end of a directory that is named for runbooks, or 0. */
+/* For a .md file below a directory runbook/ or runbooks/, return that prefix's length; else 0. */
 static size_t runbook_dir_in(const char *path)
 {
 	for (const char *part = path, *end; str_ends(path, ".md") && (end = strchr(part, '/'));

@@ -77,8 +77,8 @@ const char *call_text(const struct call *c, const char *name);
 
 /* Set c->reader, which the call owns. After a failure it is NULL. */
 int call_open_store(struct call *c, struct err *e) WARN_UNUSED;
-/* Set c->reader and c->snapshot. Fails if the argument `host` or `check` names nothing in it, and
- * then suggests names. */
+/* Open the store and read c->snapshot. If the tool call names an unknown host or check, fail and
+ * suggest similar names. */
 int call_read_snapshot(struct call *c, struct err *e) WARN_UNUSED;
 
 /* Copy those of the call's arguments that `names` lists, separated by blanks. The caller frees the

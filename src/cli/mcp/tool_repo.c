@@ -24,7 +24,7 @@
  */
 static const struct source {
 	const char *type, *prefix, *suffix;
-	bool raw; /* secrets must still be redacted when reading */
+	bool raw; /* the stored text may contain secrets, so redact it when reading */
 } sources[] = {{"file", "", "", false}, {"fleet", "", "", true}, {"reference", "refs/", "", false},
 	{"runbook", "runbooks/", ".md", false}};
 #define SOURCE_COUNT (sizeof sources / sizeof *sources)
@@ -185,7 +185,7 @@ static void grep_file(
 	}
 }
 
-/* True for runbooks/NAME.md if the selection also has it under its real path. */
+/* True if runbooks/NAME.md is only an alias of another selected file. */
 static bool is_alias(struct call *c, const struct doc_selection *s, const char *path)
 {
 	const char *below = opsrepo_runbook_name(NULL, path);

@@ -16,7 +16,7 @@ struct client;
 struct doc;
 struct estate;
 
-/* The operator's work tree, at the accepted commit. */
+/* The operator's clone of the ops repo, checked out at the commit that the server uses. */
 struct clone {
 	struct client *client; /* connection to the server; borrowed */
 	struct doc *server;    /* the server's answer to the `info` request */

@@ -23,7 +23,7 @@ struct strmap;
 /* The paths of a server's ops repo, state and settings. All strings are borrowed. */
 struct backup_place {
 	const char *repo, *state;
-	const char *config; /* NULL = serve.yml in `state`, if there is one */
+	const char *config; /* path of serve.yml; NULL = look in the state directory */
 	bool system;
 };
 

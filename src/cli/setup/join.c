@@ -42,7 +42,7 @@ static int format_service(
 	return 0;
 }
 
-/* Wait for the publisher's first status: its account may lack access that root had. */
+/* Wait until the site's publishing service reports that it works under its own account. */
 static int wait_for_publisher(struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {0};

@@ -115,7 +115,7 @@ static int check_file(const struct setup_roles *r, const char *path, struct err 
 
 	if (!f->repo || !f->state || !f->socket)
 		return err_set(e, ERR_INPUT, "%s must set the keys repo, state and socket", path);
-	if (f->repo[strspn(f->repo, plain)]) /* written unquoted into sudoers */
+	if (f->repo[strspn(f->repo, plain)]) /* the repo's path goes into sudoers unquoted */
 		return err_set(e, ERR_INPUT,
 			"%s: the path of the repo may contain only letters, digits and . _ -",
 			path);

@@ -26,10 +26,10 @@ struct setup_roles {
  */
 int setup_roles_read(struct setup_roles *out, const char *path, const struct strs add[ROLE_COUNT],
 	const char *caller, struct err *e) WARN_UNUSED;
-/* Take over channels and heartbeat from the text of an on-demand server's serve.yml, unless
- * they are set already. Their secrets get paths in /etc/opsdeck, since the server cannot read a
- * home directory. `deploy`: also name a key for the remote. Fails if the text is invalid; the
- * caller finishes `r` in any case. */
+/* Take over channels and heartbeat from the text of an on-demand server's serve.yml, unless they
+ * are set already. Their secrets get paths in /etc/opsdeck, since the server cannot read a home
+ * directory. With `deploy`, also configure an SSH key for the git remote. Fails if the text is
+ * invalid; the caller finishes `r` in any case. */
 int setup_roles_take_over(struct setup_roles *r, const char *old_text, const char *old_path,
 	bool deploy, struct err *e) WARN_UNUSED;
 void setup_roles_finish(struct setup_roles *r);

@@ -386,8 +386,8 @@ static void print_next_steps(const struct setup *s)
 }
 
 /*
- * Run the setup. `base` is serve.yml without a newly entered channel, or NULL. After a takeover,
- * the sudoers file for this machine's checks is left to the enrolment.
+ * Run the setup. If the operator just entered a channel, `base` is serve.yml without it; else NULL.
+ * If an earlier server's data is imported, enrolment installs sudoers for local checks later.
  */
 static int set_up(const struct setup_options *o, const struct setup *s, struct setup_roles *roles,
 	const char *base, struct err *e)

@@ -28,8 +28,8 @@ struct setup_options {
 	char *(*default_state)(const char *home, const char *repo);
 };
 
-/* Print and ask on the console. Fails with ERR_REFUSED unless root runs it and agrees. What was
- * done before a failure stays, and the next run goes on from there. */
+/* Run `opsdeck setup` interactively. ERR_REFUSED unless the user is root and confirms. A failure
+ * undoes nothing; the next run continues from there. */
 int setup_run(const struct setup_options *options, struct err *e) WARN_UNUSED;
 
 #endif

@@ -172,7 +172,7 @@ static void plan_authorized_keys(struct setup_steps *s, const struct setup *w)
 	CLEANUP_FREE char *path = path_join(dir, "authorized_keys");
 	CLEANUP_FREE char *text = setup_authorized_keys(&w->roles->file, &w->git);
 
-	/* Expect the setgid bit, which the directory inherits. */
+	/* The mode is 2700, not 0700, because the directory inherits the setgid bit. */
 	plan_directory(s, dir, SETUP_SERVER, SETUP_SERVER, "2700");
 	plan_file(s, path, SETUP_SERVER, "0600", text);
 }
@@ -292,8 +292,9 @@ static void restore_commits(struct setup_steps *s, const struct setup *w, const 
 }
 
 /*
- * Build in REPO.new, then rename, so that a crash leaves no partial repository. A repo that others
- * could write to is replaced by one with its commits, but without its hooks and settings.
+ * Plan to create the server's ops repo: as REPO.new, then renamed, so that a crash leaves no
+ * partial repo. If others could write to the existing repo, keep only its commits, not its hooks
+ * and settings.
  */
 static void plan_repo(struct setup_steps *s, const struct setup *w)
 {
@@ -358,7 +359,7 @@ static bool takes_store(const struct setup *w)
 	return w->old_state && store_exists(w->old_state) && !store_exists(w->roles->file.state);
 }
 
-/* Create the marker file before stopping the server, or an open cockpit would restart it. */
+/* Mark the old store as moved before stopping its server, or an open cockpit would restart it. */
 static void stop_old_server(struct setup_steps *s, const struct setup *w)
 {
 	CLEANUP_FREE char *mark = xasprintf(CLIENT_MOVED_FORMAT, w->old_state);

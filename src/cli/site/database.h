@@ -30,7 +30,7 @@ int database_check_unused(struct pg *pg, struct err *e) WARN_UNUSED;
 struct database_add {
 	const char *conninfo; /* libpq connection string of an administrator */
 	const struct strs *sites;
-	const char *reader; /* a further login that may read these sites; or NULL */
+	const char *reader; /* an extra database login that may read the sites; or NULL */
 	bool new_passwords; /* also replace the passwords of existing logins */
 };
 

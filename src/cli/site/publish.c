@@ -10,9 +10,9 @@
 #include "io/pg.h"
 #include "store/sites/export.h"
 
-#define HEARTBEAT_MS 10000 /* well within the 30 s for which schema.sql reserves a site's name */
+#define HEARTBEAT_MS 10000 /* after 30 s of silence, another bastion may take the site's name */
 #define POINTS_MS 600000
-#define LATE_S 3600 /* a result can be stored this long after it was measured */
+#define LATE_S 3600 /* longest expected delay between measuring and storing a metric */
 
 #define OWN_SITE " FROM opsdeck.site WHERE login=session_user"
 

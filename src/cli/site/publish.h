@@ -15,13 +15,13 @@ struct reader;
 /* The publisher's schedule. Initialize with {0}, and reset it after a failure. */
 struct publisher {
 	int64_t heartbeat_ms, points_ms; /* start of the last heartbeat and metrics upload */
-	char *points_host;		 /* the last host whose points were sent; or NULL */
+	char *points_host;		 /* the metrics upload resumes after this host; or NULL */
 };
 
 void publisher_finish(struct publisher *p);
 
-/* Publish all changes in one transaction, and then some points if they are due. Fails as reading
- * the store or io/pg.h does; the caller must then roll back. */
+/* Send the store's changes to the sites' database in one transaction, then a batch of metric
+ * history if it is due. After a store or PostgreSQL error, the caller must roll back. */
 int publisher_send(struct publisher *p, struct pg *pg, struct reader *store, int64_t now_ms,
 	struct err *e) WARN_UNUSED;
 

@@ -7,12 +7,12 @@
 
 struct pg;
 
-/* The sites that this one may read. Start with {0}. */
+/* The sites whose data this bastion may read. Initialize with {0}. */
 struct site_list {
 	struct listed_site {
 		struct snap_site site;
 		int64_t heard_ms;	 /* time of the site's last contact with the database */
-		struct mirror_mark mark; /* the site's versions in the database */
+		struct mirror_mark mark; /* the version of the site's data in the database */
 	} * v;
 	size_t n, cap;
 };

@@ -42,7 +42,7 @@ struct review_cmd {
 	struct client *client;
 	const char *id;
 	struct doc *shown;
-	bool review_again; /* the command has run, and its output now needs a review */
+	bool review_again; /* an agent's command has run; its output must be reviewed next */
 };
 
 static void print_progress(void *arg, const struct doc *p)

@@ -56,7 +56,7 @@ static int load_ops_repo(struct cmd *c, struct estate **out, struct err *e)
 	CLEANUP_FREE char *dir = paths_worktree(&c->paths), *commit = NULL;
 
 	if (!dir && c->paths.repo && !c->paths.system)
-		dir = xstrdup(c->paths.repo); /* the user's own server uses a bare repo */
+		dir = xstrdup(c->paths.repo); /* no work tree: use the server's bare repo */
 	if (!dir)
 		return err_set(e, ERR_MISSING,
 			"there is no fleet.yml here: go to your clone of the ops repo, or "

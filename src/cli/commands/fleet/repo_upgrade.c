@@ -22,7 +22,7 @@ static int plan_upgrade(struct clone_commit *out, const struct clone *c, struct 
 	CLEANUP_FREE char *modeline = schemas_modeline(EXCEPTIONS_FILE);
 	CLEANUP(buf_finish) struct buf merged = {0}, text = {0};
 
-	/* Refuse if a file has an error: converting it would lose its entries. */
+	/* Do not upgrade an ops repo with an invalid file, whose entries would be lost. */
 	if (c->accepted->misfit.code)
 		return err_set(e, ERR_INPUT,
 			"cannot upgrade an ops repo that has an error; fix this first: %s",

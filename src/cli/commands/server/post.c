@@ -53,7 +53,7 @@ static int post_http(
 
 	if (endpoint_read(&to, path, e) || send_payload(&answer, &spec, e))
 		return -1;
-	/* Retry a rejected message in brief form: firewalls block texts like /etc/passwd. */
+	/* If the service rejects the message, send a brief one: firewalls block "/etc/passwd". */
 	if (answer.status == 400 || answer.status == 403 || answer.status == 413) {
 		spec.brief = true;
 		if (send_payload(&answer, &spec, e))
@@ -80,7 +80,7 @@ static int ping(const char *path, struct err *e)
 	return rc ? -1 : check_answer(&answer, path, e);
 }
 
-/* A sendmail without a queue reports a network failure in several ways, also as an unknown host. */
+/* True if sendmail may succeed later. Network failures cause several different exit codes. */
 static bool is_temporary(const struct child_result *r)
 {
 	int status = r->exit_status;
