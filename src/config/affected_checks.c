@@ -100,7 +100,7 @@ static bool lost_a_check(const struct comparison *t, const struct host *old)
 	return false;
 }
 
-/* How the settings of a host differ. */
+/* The differences between a host's old and new settings. */
 struct difference {
 	const struct host *old, *now;
 	bool any;
@@ -142,7 +142,7 @@ static bool is_affected(const struct comparison *t, size_t k, const struct diffe
 				  (d->files && (c->watches || c->watch_only)));
 }
 
-/* Mark the checks of one host. Returns true if its settings or one of its checks differ. */
+/* Flag the host's checks that a new configuration affects. True if it affects the host at all. */
 static bool compare_host(
 	bool *out, const struct comparison *t, const struct host *old, const struct host *h)
 {

@@ -22,7 +22,7 @@ struct affected_checks {
 void affected_checks_find(
 	struct affected_checks *out, const struct estate *was, const struct estate *now);
 void affected_checks_finish(struct affected_checks *c);
-/* True if the change affects the check (even if unused) on the host. Pass their new versions. */
+/* True if a check on a host is affected. Both arguments must come from the new configuration. */
 bool affected_checks_has(
 	const struct affected_checks *c, const struct host *h, const struct check *check);
 

@@ -21,7 +21,7 @@ struct host;
 #define EXCEPTIONS_FILE "exceptions.yml"
 
 struct exception_entry {
-	struct silence silence; /* silence.key is a hash of the entry */
+	struct silence silence; /* silence.key is a hash of the entry in exceptions.yml */
 	char *start;		/* start of a maintenance window (model/fleet/hours.h); or NULL */
 	int64_t lasts_ms;	/* length of the maintenance window */
 	struct doc *path_rule;	/* the YAML entry, if it excludes a path from comparison */
@@ -39,12 +39,12 @@ int exceptions_read(struct exceptions *out, const char *file, const char *text, 
 	struct err *e) WARN_UNUSED;
 void exceptions_finish(struct exceptions *p);
 
-/* The entries that are in force now; free them with silences_free. *next_ms is when the next window
- * opens, if that is today or tomorrow; else 0. */
+/* Return the entries of exceptions.yml that apply now; free them with silences_free. *next_ms is
+ * the start of the next maintenance window, if that is today or tomorrow; else 0. */
 struct silence *exceptions_in_force(
 	const struct exceptions *p, int64_t now_ms, size_t *n, int64_t *next_ms);
 
-/* The list of the entries with a path that apply to a check of a host. Caller frees. */
+/* List the exceptions that exclude a path from this check on this host. Caller frees. */
 struct doc *exceptions_for_paths(
 	const struct exceptions *p, const struct host *h, const char *check);
 
@@ -60,8 +60,8 @@ int silence_check_names(const struct silence *s, const struct fleet *fleet,
 struct exceptions_edit {
 	const struct silence *add; /* exceptions to add; they end at midnight UTC, or never */
 	size_t add_count;
-	const char *remove; /* key of the entry to remove, or NULL */
-	int64_t now_ms;	    /* exceptions that have ended are removed too */
+	const char *remove; /* hash (silence.key) of the exception to remove, or NULL */
+	int64_t now_ms;	    /* exceptions that have expired by this time are removed */
 };
 /*
  * Write the changed text of exceptions.yml. Comments between entries stay. ERR_INPUT if the file is

@@ -30,6 +30,6 @@ struct doc *value_to_doc(const struct value *v);
 struct doc *transition_to_doc(const struct transition *t);
 /* Return a time as an RFC 3339 string, or null for 0. */
 struct doc *time_to_doc(long long ms);
-long long time_from_doc(const struct doc *d, const char *key); /* 0 if missing or invalid */
+long long time_from_doc(const struct doc *d, const char *key); /* 0 if `key` holds no valid time */
 
 #endif

@@ -265,7 +265,7 @@ int load_argv(const struct load *l, const struct doc *map, const char *what, con
 			"a shell line",
 			key, what, ARGV_MAX);
 	for (size_t i = 0; i < doc_len(v); i++) {
-		/* The script of a shell may be long, and have several lines. */
+		/* The script in `sh -ec SCRIPT` may be long, and have several lines. */
 		bool is_script = i == 2 && str_eq(out->v[1], "-ec");
 		const struct load_text word = {
 			.key = key, .max = is_script ? SCRIPT_MAX : WORD_MAX, .lines = is_script};

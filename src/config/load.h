@@ -49,7 +49,7 @@ int load_name(const struct load *l, const struct doc *map, const char *what, con
 	bool required, char **out) WARN_UNUSED;
 int load_names(const struct load *l, const struct doc *map, const char *what, const char *key,
 	bool required, struct strs *out) WARN_UNUSED;
-/* Refuse the i-th key of the map if it is not a valid name. `what` is "a host's name". */
+/* Fail unless the map's i-th key is a valid name. `what` describes the key in the error. */
 int load_key(const struct load *l, const struct doc *map, size_t i, const char *what) WARN_UNUSED;
 int load_bool(const struct load *l, const struct doc *map, const char *what, const char *key,
 	bool *out) WARN_UNUSED;

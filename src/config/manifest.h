@@ -22,7 +22,7 @@ struct buf;
 #define MANIFEST_COPY_LEN 16
 
 struct manifest_entry {
-	char *path; /* a clean relative path */
+	char *path; /* relative path without ".", ".." or empty components */
 	unsigned mode;
 	int64_t uid, gid;
 	char *type; /* "file", "dir", "symlink", "hardlink", "device", "fifo" (tar_type_name) */
@@ -30,7 +30,7 @@ struct manifest_entry {
 	char copy[MANIFEST_COPY_LEN + 1]; /* id of the copy kept on the host; or "" */
 };
 
-/* Set entry->copy to the text if that is an id: MANIFEST_COPY_LEN hex digits. */
+/* Set the id of the file's copy on its host. False if `text` is not a valid hexadecimal id. */
 bool manifest_set_copy(struct manifest_entry *entry, const char *text);
 /* False if git cannot have this path, or if it would replace the MANIFEST. */
 bool manifest_fits_git(const char *path);
@@ -51,8 +51,8 @@ int manifest_read(struct manifest *out, const char *text, size_t n, const char *
 	struct err *e) WARN_UNUSED;
 void manifest_write(struct buf *out, const struct manifest *m);
 /*
- * Append the manifest `old`, with `path` and its new parent directories taken from `live`.
- * ERR_CONFLICT if a file would become a directory, or the reverse.
+ * Write the manifest `old` to `out`, updating `path` and its new parent directories from the host's
+ * manifest `live`. ERR_CONFLICT if a file would become a directory, or the reverse.
  */
 int manifest_merge(struct buf *out, const struct manifest *old, const struct manifest *live,
 	const char *path, struct err *e) WARN_UNUSED;

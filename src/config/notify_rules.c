@@ -19,7 +19,7 @@
 #define RULES_MAX 500
 #define WAIT_MAX_S 3600
 #define BRIEFING_MINUTE (7 * 60 + 30)
-#define UNKNOWN_CONFIRMS 5 /* report the state "unknown" only after 5 * confirm_after */
+#define UNKNOWN_CONFIRMS 5 /* wait this many times longer before reporting the state "unknown" */
 #define TOP "the file"
 
 static const char built_in[] =

@@ -25,7 +25,7 @@ enum urgency {
 
 /* A notification rule. An empty list of states, checks, tags or hosts matches everything. */
 struct notify_rule {
-	char *label; /* for messages: "rule 2 (backups)" */
+	char *label; /* the rule's name in messages, such as "rule 2 (backups)" */
 	struct strs states, checks, tags, hosts;
 	struct strs hours; /* when the rule applies, such as "mon-fri 08:00-18:00" */
 	struct strs says;  /* fnmatch(3) patterns for the summary or the text of an item */
@@ -55,8 +55,8 @@ void notify_rules_free(struct notify_rules *r);
  * built-in emergency. `tags` are the host's, and `minute` is from week_minute. */
 const struct notify_rule *notify_rule_for(
 	const struct notify_rules *r, const struct finding *f, const struct strs *tags, int minute);
-/* Return how long a notification rule holds a finding before the next rule applies; 0 = forever.
- * Only the built-in rule for findings in the state "unknown" has such a limit. */
+/* Return how long a notification rule applies to a finding before the next one takes over; 0 =
+ * forever. Only the built-in rule for findings in the state "unknown" has such a limit. */
 int64_t notify_rule_limit_ms(const struct notify_rules *r, const struct notify_rule *rule);
 /* Append those of `all` channels that the rule sends to. If it names none of them, append them all,
  * so that a mistyped name loses no alarm. */

@@ -9,9 +9,9 @@
 #include "model/proposal/proposal.h"
 
 /*
- * Hosts and groups that rules name must be in `fleet`, unless it is NULL. An empty text makes a
- * policy without rules: everything is `typed`. Caller frees with policy_free. After an error
- * (ERR_INPUT) *out is NULL.
+ * Parse policy.yml. Hosts and groups in rules must be in `fleet`, unless that is NULL. With an
+ * empty text, every change needs a typed confirmation. Free *out with policy_free; after an error
+ * (ERR_INPUT) it is NULL.
  */
 int policy_read(struct policy **out, const char *text, size_t n, const char *name,
 	const struct fleet *fleet, const struct catalogue *catalogue, struct err *e) WARN_UNUSED;

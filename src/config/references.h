@@ -43,7 +43,7 @@ bool reference_belongs(const char *below_host, const char *check);
 /* Get the reference files of a host's check. Free the array, not its contents. r may be NULL. */
 struct reference_file *refs_of(
 	const struct refs *r, const char *host, const char *check, size_t *n);
-/* Apply the plan's reference steps to a result of refs_of, which then also borrows from `p`. */
+/* Update a check's reference files (from refs_of) as the proposal would. They borrow from `p`. */
 void refs_overlay(struct reference_file **files, size_t *n, const struct proposal *p,
 	const char *host, const char *check);
 

@@ -132,8 +132,8 @@ static size_t block_of(const struct reading *r, size_t step)
 }
 
 /*
- * Decide whether a code block runs in a shell. Under a check box, it does only if it uses shell
- * syntax. Elsewhere it always does, unless it only restarts or reloads units.
+ * True if a runbook's code block must run as one shell script, rather than as a step per line. That
+ * is so if it uses shell syntax or, outside a checklist, does more than restart or reload units.
  */
 static bool is_script(const char *commands, bool under_box)
 {

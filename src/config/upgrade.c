@@ -14,8 +14,8 @@
 #define EXCEPT_FILES "refs/*/*" EXCEPT_SUFFIX
 
 /*
- * `file` and `key` are shell patterns. `key` is the path from the top of the file to the old key,
- * with "-" for an entry of a list.
+ * The YAML keys that newer versions have renamed. `file` and `key` are shell patterns; `key` is the
+ * old key's path in the file, with "-" for a list element.
  */
 static const struct renamed_key {
 	const char *file, *key, *new_name;
@@ -48,11 +48,11 @@ static struct doc *parse_yaml(const char *text)
 	return yaml_read(&d, text, strlen(text), "", NULL) ? NULL : d;
 }
 
-/* Copies a text from beginning to end, with some of its keys replaced. */
+/* The state of copying a YAML text while renaming some of its keys. */
 struct rewriter {
 	struct buf *out;
 	const char *at; /* the first byte that is not copied yet */
-	int line, col;	/* the position of `at`, counted from 1 */
+	int line, col;	/* position of the next byte to copy, counted from 1 */
 };
 
 static struct rewriter start_rewriter(struct buf *out, const char *text)
@@ -110,7 +110,7 @@ static void rename_keys(
 	}
 }
 
-/* Returns true if a key was renamed. */
+/* Rename an outdated key in YAML text. Returns true if the text changed. */
 static bool apply_rename(struct buf *text, const struct renamed_key *row)
 {
 	CLEANUP_FREE char *old = xstrdup(buf_str(text));
@@ -185,7 +185,7 @@ bool upgrade_text(struct buf *text, const char *path)
 {
 	bool outdated = upgrade_is_merged(path);
 
-	if (strlen(buf_str(text)) != text->len) /* the file's reader reports the NUL byte */
+	if (strlen(buf_str(text)) != text->len) /* leave NUL bytes for the parser to report */
 		return outdated;
 	if (matches("boundary/*", path))
 		return upgrade_boundary(text);

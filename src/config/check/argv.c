@@ -16,8 +16,8 @@
 
 /* "{name}" or "{name|default}" in a word. */
 struct param {
-	const char *begin, *end; /* position of the placeholder in the word */
-	char *name, *fallback;	 /* without a fallback the host must have the parameter */
+	const char *begin, *end; /* where "{name}" stands in the command's argument */
+	char *name, *fallback;	 /* from "{name|fallback}"; no fallback makes the param required */
 };
 
 static void param_finish(struct param *p)
@@ -83,7 +83,7 @@ void check_argv_params(struct strs *names, struct strs *with_fallback, const cha
 
 /* ---- expanding argv for one host ---- */
 
-/* Where to look up parameters. */
+/* The values available for expanding "{name}" in a check's command. */
 struct scope {
 	const struct host *h;
 	const struct check_command *cmd;

@@ -21,8 +21,8 @@ int check_command_items(struct strs *out, const struct check_command *cmd, const
 /* Find an item by name. Borrowed, or NULL. */
 const struct doc *check_each_item(const struct doc *list, const char *name);
 
-/* `item` is NULL for a command without `each`. ERR_MISSING names a parameter that the host lacks.
- * ERR_INPUT: a command with sudo has a value with special characters. */
+/* Build a check command's argv for a host. `item` is the element of its `each` list, or NULL.
+ * ERR_MISSING if the host lacks a param; ERR_INPUT if a value for sudo has special characters. */
 int check_command_argv(struct strs *out, const struct check_command *cmd, const struct host *h,
 	const char *item, struct err *e) WARN_UNUSED;
 

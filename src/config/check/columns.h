@@ -6,7 +6,7 @@
 
 struct check;
 
-/* The keys of one column, ending with NULL. */
+/* The keys allowed in a column definition in check.yml, ending with NULL. */
 extern const char *const columns_keys[];
 
 /* Set the view, pane, columns and steps of a check from the top map of its file. After an error,

@@ -29,7 +29,7 @@ static const struct param_type {
 const char *const params_keys[] = {"type", "of", "keys", "choices", "unit", "default", "required",
 	"unless", "metric", "help", NULL};
 
-/* Return the type that a declaration names under `key` ("type" or "of"); text by default. */
+/* Return a param's declared type (`key` is "type") or element type ("of"). The default is text. */
 static const struct param_type *type_of(const struct doc *declaration, const char *key)
 {
 	for (size_t i = 0; i < TYPE_COUNT; i++)

@@ -9,10 +9,10 @@
 
 #include "config/load.h"
 
-/* The keys of one declaration, ending with NULL. */
+/* The keys allowed in a param declaration in check.yml, ending with NULL. */
 extern const char *const params_keys[];
 
-/* Refuse faulty declarations, with the error in l->e. */
+/* Validate the param declarations of a check.yml; the error goes to l->e. */
 int params_read(const struct load *l, const struct doc *declared) WARN_UNUSED;
 
 /* Return the next name that follows `before`, such as "$params.", in a program's text, and move *at

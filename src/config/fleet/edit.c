@@ -388,7 +388,7 @@ static struct doc *renamed_word(const struct renaming *r, const struct doc *word
 	return doc_new_str(new);
 }
 
-/* Rename the host in a word or a list of words. Return NULL if no word is left. */
+/* Rename or remove the host in a YAML string or list. Return NULL if that leaves nothing. */
 static struct doc *renamed_words(const struct renaming *r, const struct doc *words)
 {
 	CLEANUP(doc_freep) struct doc *list = NULL;
@@ -470,7 +470,7 @@ static void rename_at(struct edit *x, const struct renaming *r, size_t at, const
 	buf_adds(replace_range(x, at, at + strlen(r->from)), r->to);
 }
 
-/* Edit the text wherever `old` and `new`, which have the same structure, differ in a name. */
+/* Rename a host in YAML text. `old` and `new` are the parsed file before and after the renaming. */
 static void splice_names(
 	struct edit *x, const struct renaming *r, const struct doc *old, const struct doc *new)
 {

@@ -48,7 +48,7 @@ static int refuse_jump(const struct jump_reader *r, const char *why)
 		"jump in host %s %s", r->h->name, why);
 }
 
-/* Append `hop` and take ownership of it. `named` is its host in the fleet, or NULL. */
+/* Append a jump host to h's route, taking ownership. `named` is its entry in the fleet, or NULL. */
 static void add_hop(struct host *h, struct hop *hop, const struct host *named)
 {
 	if (named) {

@@ -50,7 +50,6 @@ struct doc *settings_params(const struct settings_layer *layers, size_t n)
 	return all;
 }
 
-/* Add the names of `from` that are neither in `except` nor in `to`. */
 static void add_missing(struct strs *to, const struct strs *from, const struct strs *except)
 {
 	for (size_t i = 0; i < from->n; i++)

@@ -12,7 +12,7 @@
 
 #define SETTINGS_KEYS "params", "every", "without", "with", "watch", "usually_off"
 
-/* One map of fleet.yml that has settings. */
+/* One source of a host's settings in fleet.yml: global or group defaults, or its own entry. */
 struct settings_layer {
 	const struct doc *map; /* borrowed from the parsed fleet.yml */
 	char what[96];	       /* for messages: "host web1", "the defaults for web" */
@@ -23,7 +23,7 @@ struct settings_layer {
  * frees the array. */
 struct settings_layer *settings_layers(
 	const struct doc *top, const struct fleet *f, const struct host *h, size_t *n);
-/* Return the params of these layers as one map. Caller frees. */
+/* Merge the params from a host's defaults and its own entry into one map. Caller frees. */
 struct doc *settings_params(const struct settings_layer *layers, size_t n);
 
 /* Give each host its settings. Its groups must be known. Errors are ERR_INPUT in l->e. */

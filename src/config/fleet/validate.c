@@ -295,7 +295,7 @@ static void read_catalogue(struct fit *t)
 	}
 }
 
-/* Report the errors, as fleet_fit does. */
+/* Free the validation state. Fail with its first error, and copy every error to `all`, if given. */
 static int fit_finish(struct fit *t, struct strs *all, struct err *e)
 {
 	int rc = t->errors.n ? err_set(e, ERR_INPUT, "%s", t->errors.v[0]) : 0;

@@ -106,7 +106,8 @@ static void define_entry(struct buf *out, const char *entry)
 }
 
 /* True if the check belongs in the host's list of allowed commands. An on-demand server lists only
- * root commands for its own machine. WATCH_CHECK is always listed: a change can enable it. */
+ * root commands for its own machine. The check for watched files is always listed, because a
+ * proposal can enable it. */
 static bool is_listed(const struct check *c, const struct host *h, bool as_root)
 {
 	return !c->on_bastion && (as_root || !host_is_own_account(h)) &&
@@ -117,7 +118,7 @@ char *gate_list(const struct catalogue *all, const struct host *h, bool as_root)
 {
 	struct buf out = {0};
 
-	/* Include opsdeck's version, so that an upgrade marks the host's list as outdated. */
+	/* Include opsdeck's version, so that an upgrade makes the installed allow-list outdated. */
 	buf_addf(&out, "# The commands that the read key can have run %s.\n",
 		as_root ? "as root" : "without rights, by " PACKAGE_STRING);
 	if (!as_root)
@@ -150,7 +151,7 @@ static bool is_sum_of_list(
 
 bool gate_is_current(const char *sums, const struct catalogue *c, const struct host *h)
 {
-	/* On the bastion, compare only the list of root commands: the others run unlisted too. */
+	/* On the bastion, only root commands need an allow-list, so compare only that list. */
 	return (h->transport == TRANSPORT_LOCAL || is_sum_of_list(sums, c, h, false)) &&
 	       is_sum_of_list(sums + GATE_SUM_DIGITS, c, h, true);
 }

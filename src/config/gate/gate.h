@@ -29,11 +29,11 @@
  * GATE_HAS_SHELL, and starts the gate or exits with GATE_MISSING_STATUS. Caller frees. */
 char *gate_script(enum identity id);
 
-/* Return the entry for a command with these words: one shell command, as src/host/entries.sh
- * describes it. Its name in a list is its SHA-256. Caller frees. */
+/* Return a check's command as an entry for the gate's allow-list (see src/host/entries.sh).
+ * Requests refer to an entry by its SHA-256. Caller frees. */
 char *gate_entry(const struct check_command *cmd, const struct strs *argv);
 /* Return the allow-list entry for a command that lists watched files. `paths` are part of it only
- * if the host has no runner. Do not use it for a host under the server's own account. */
+ * if the host has no runner. Not for a local host that the server checks under its own account. */
 char *gate_watch_entry(
 	const struct check_command *cmd, const struct host *h, const struct strs *paths);
 /* Add the patterns of the host's watched files that the check reads. */

@@ -6,7 +6,7 @@
 
 /* True if the host's login cannot become root, so its gate is installed in GATE_HOME_DIR. */
 bool gate_is_in_home(const struct host *h);
-/* True if the runner is installed with the gate, so that the apply key is used. */
+/* True if enrolment installs the runner on this host, so that the server can apply changes. */
 bool gate_has_runner(const struct host *h);
 /* Add all files that are installed in the gate's directory: each relative path with its text. */
 void gate_files(struct strmap *out, const struct catalogue *c, const struct host *h);

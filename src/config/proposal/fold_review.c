@@ -62,7 +62,7 @@ static void fold_lines(struct review *out, const struct review *v, int context)
 	}
 }
 
-/* A heading with the lines that belong to it, or any other single line. */
+/* A section of a review: a step's heading with its lines, or a single line outside any step. */
 struct block {
 	const struct review_line *lines;
 	size_t line_count;
@@ -94,7 +94,7 @@ static bool reads_the_same(const struct block *a, const struct block *b)
 	return true;
 }
 
-/* Find an earlier review step identical to the last one, to merge them; else return the last. */
+/* Return an earlier step of the review that the last step can be merged with, or else the last. */
 static struct block *find_twin(struct block *blocks, size_t n, const char *host)
 {
 	for (size_t i = n - 1; i-- > 0 && !strs_has(&blocks[i].hosts, host);)

@@ -235,7 +235,7 @@ bool job_review_fetches(const struct review *v, const char *name)
 	return false;
 }
 
-/* True if `l` is the heading of step `s`. Records the step's review number in `numbers`. */
+/* True if the review line is the heading of job step `s`. Saves its step number in `numbers`. */
 static bool is_head_of(
 	const struct review_line *l, const struct job *j, const struct job_step *s, size_t *numbers)
 {
@@ -271,7 +271,7 @@ static bool shows_text(const struct review *v, size_t at, const struct buf *text
 	return str_eq(buf_str(&shown), buf_str(&sent));
 }
 
-/* True if the step inserts secrets only where its data has a token. */
+/* True if the step inserts secrets only at the redaction placeholders in its file content. */
 static bool fills_tokens(const struct job_step *s)
 {
 	CLEANUP(strs_finish) struct strs numbers = {0};

@@ -34,12 +34,12 @@
 
 struct job_step {
 	bool rollback;
-	size_t undoes; /* rollback step: the position of its step in the job, from 1 */
+	size_t undoes; /* for a rollback step, the number of the step that it undoes, from 1 */
 	char *words;   /* the step as one line; see step_words */
 	char type[SHA256_HEX];
 	int64_t seconds;
 	char state[SHA256_HEX];		       /* hash of the reviewed state; or "" */
-	char *text, *fill, *changed, *removed; /* optional fields of the job format; or NULL */
+	char *text, *fill, *changed, *removed; /* optional lines described at the top; or NULL */
 	bool has_data;
 	struct buf data;
 };
@@ -56,7 +56,7 @@ struct job {
 
 void job_finish(struct job *j);
 void job_encode(struct buf *out, const struct job *j);
-/* ERR_INPUT unless job_encode gives the same text again. The caller finishes *out in any case. */
+/* Parse a job. ERR_INPUT unless it is exactly as job_encode writes it. Always finish *out. */
 int job_decode(struct job *out, const char *text, size_t n, struct err *e) WARN_UNUSED;
 
 /* Add the heading of the plan's step with this number, or of a rollback step that undoes it. */
@@ -65,20 +65,20 @@ void job_review_head(
 /* Like job_review_head, for several steps that share one heading. */
 void job_review_heads(
 	struct review *v, bool rollback, const char *numbers, const char *hosts, const char *words);
-/* Return the words inside a line from job_review_head, and set *rollback, *number and *host, which
- * the caller frees. NULL for any other line. */
+/* Parse a step's heading in a review: return the step's text, and set *rollback, *number and *host
+ * (caller frees). Returns NULL if the line is not such a heading. */
 const char *job_review_read_head(
 	const struct review_line *l, bool *rollback, size_t *number, char **host);
 /* Add all lines of a step's data, as a difference from `old`. Either may be NULL. */
 void job_review_data(struct review *v, const char *old, size_t old_len, const char *data,
 	size_t data_len, bool foldable);
-/* Return the changed line ranges of the step at `at`, or NULL if it hides none. Caller frees. */
+/* Return a file step's changed line ranges, or NULL if its review can hide none. Caller frees. */
 char *job_review_changed(const struct review *v, size_t at);
 /* True if the review has a step that fetches this secret. */
 bool job_review_fetches(const struct review *v, const char *name);
 /*
  * ERR_REFUSED unless the review shows each step of the job, in this order and with all of its data,
- * and the host will check the foldable lines. A rollback step must undo the step that was shown.
+ * and the host will verify all hidden lines. A rollback step must undo the step that was shown.
  * `used` has a flag for each line of the review. It is set for the steps that were found, so that
  * no other job can have them again. A fetched secret is not shown: it must be the one in `secrets`.
  */

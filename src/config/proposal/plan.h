@@ -19,8 +19,8 @@ struct buf;
 
 /* Serialize a proposal's plan. The content of `from_reference` steps must already be loaded. */
 void plan_encode(struct buf *out, const struct proposal *p);
-/* Read hosts, steps, verify and rollback. ERR_INPUT if encoding them again gives other
- * bytes. Caller finishes with proposal_finish. After a failure *out is empty. */
+/* Parse a serialized plan into a proposal. ERR_INPUT unless it is exactly as plan_encode writes it.
+ * Free *out with proposal_finish; after a failure it is empty. */
 int plan_decode(struct proposal *out, const char *bytes, size_t n, struct err *e) WARN_UNUSED;
 
 #endif

@@ -306,7 +306,7 @@ static bool has_param(const struct step_type *k, const char *name)
 	return false;
 }
 
-/* True if the step has type k's name as a key, and not merely as a param of another step type. */
+/* True if the YAML step `d` is of type `k`: that name is a key, and not another type's param. */
 static bool names_type(const struct catalogue *c, const struct doc *d, const struct step_type *k)
 {
 	for (size_t i = 0; i < c->type_count; i++)

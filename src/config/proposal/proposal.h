@@ -45,7 +45,7 @@ struct load;
 #define PROPOSAL_TITLE_MAX 200			 /* maximum title length in bytes */
 #define PROPOSAL_STEPS_MAX 64			 /* maximum steps, and maximum rollback steps */
 #define PROPOSAL_VERIFY_MAX 256
-#define PROPOSAL_CONTENT_MAX ((size_t)512 * 1024) /* bytes of all contents together */
+#define PROPOSAL_CONTENT_MAX ((size_t)512 * 1024) /* total bytes of file content per proposal */
 
 /* Parse the text as JSON or YAML, without looking at its keys. The caller frees *out. ERR_LIMIT if
  * the text is too large, ERR_INPUT if it is neither. After a failure there is nothing to free. */
@@ -101,8 +101,8 @@ bool proposal_has_rollback_for(const struct proposal *p, const struct step *s);
 /* True if the proposal overwrites the program that this rollback step runs. False if the rollback
  * repeats the original command, since it is then meant to run the restored old version. */
 bool proposal_writes_program(const struct proposal *p, const struct step *rollback);
-/* ERR_INPUT unless each rollback step undoes one step, and they undo the last step of a host first.
- * This is a part of proposal_check. */
+/* ERR_INPUT unless each rollback step undoes exactly one step, in reverse order on each host.
+ * proposal_check calls this. */
 int proposal_check_rollback(const struct proposal *p, struct err *e) WARN_UNUSED;
 
 /* The keys of a proposal, ending with NULL. */

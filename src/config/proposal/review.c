@@ -155,7 +155,7 @@ static bool read_line(struct review *out, const struct doc *d, bool *in_step)
 		!line_number(d, "old", &l.old_no) || !line_number(d, "new", &l.new_no) ||
 		!finding_state_parse(doc_get_str(d, "state", "ok"), &l.state))
 		return false;
-	/* Restrict the `live` and `foldable` flags, or the server could hide a change with them. */
+	/* A changed line must be hashed and never folded, or the server could hide it. */
 	if ((l.live && !review_value(&l)) || (l.foldable && l.type != REVIEW_SAME))
 		return false;
 	/* File content must follow its own heading, or it could appear under another step. */

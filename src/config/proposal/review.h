@@ -17,12 +17,12 @@ struct doc;
 /* Add a line NAME TAB VALUE. The value may contain anything: it is made safe to show. */
 void review_add_key(struct review *v, const char *name, enum safe_mode mode, const char *fmt, ...)
 	__attribute__((format(printf, 4, 5)));
-/* Like review_add_key, for a REVIEW_DETAIL line and for a line under "Risks". */
+/* Add a NAME TAB VALUE line to a review: a minor detail, or an entry under "Risks". */
 void review_add_detail(struct review *v, const char *name, enum safe_mode mode, const char *fmt,
 	...) __attribute__((format(printf, 4, 5)));
 void review_add_risk(struct review *v, enum finding_state state, const char *fmt, ...)
 	__attribute__((format(printf, 3, 4)));
-/* The value of a key or detail, inside its text; NULL for any other line. */
+/* Return a pointer to VALUE in a review line of the form NAME TAB VALUE; NULL for other lines. */
 const char *review_value(const struct review_line *l);
 /* Add the lines of a diff, safe to show and with tabs and trailing blanks made visible. */
 void review_add_diff(struct review *v, const struct diff *d);
@@ -34,13 +34,13 @@ struct doc *review_to_doc(const struct review *v);
 int review_from_doc(struct review *out, const struct doc *d, struct err *e) WARN_UNUSED;
 
 /*
- * SHA-256 over "TYPE OLD NEW STATE FOLDABLE BYTES:TEXT\n" for each line, so that no text can
- * imitate a line of another type. Live lines are left out, or time alone would void an approval;
- * the policy's limits are checked again when the change is approved.
+ * Hash a review: SHA-256 over "TYPE OLD NEW STATE FOLDABLE BYTES:TEXT\n" for each line, so that no
+ * text can imitate another line. Lines that change with time (`live`) are left out, or waiting
+ * would void an approval; the policy's limits are checked again on approval.
  */
 void review_hash(char out[SHA256_HEX], const struct review *v);
 
-/* The server's side: the map {review, review_hash}, which the caller frees. Also gives the hash. */
+/* Build the server's response {review, review_hash}, and set `hash`. Caller frees. */
 struct doc *review_answer(const struct review *v, char hash[SHA256_HEX]);
 /* The client's side: read the review of an answer. ERR_CONFLICT if it has another hash than
  * `review_hash`. The caller finishes *out. After a failure it is empty. */

@@ -9,13 +9,13 @@
 
 #define EXAMPLE_MAX 120 /* longest step text to quote in an error */
 
-/* Return the text of a step that `undoes` is matched against. Caller frees. */
+/* Return the text by which a rollback step can refer to this step. Caller frees. */
 static char *text_of(const struct step *s)
 {
 	return s->argv.n ? strs_join(&s->argv, " ") : step_words(s);
 }
 
-/* True if `text` is `word`, followed by zero or more of the words from index `next` on. */
+/* True if `text` equals `word`, optionally continued by words[next], words[next + 1] and so on. */
 static bool is_run(const char *text, const char *word, const struct strs *words, size_t next)
 {
 	while (str_starts(text, word) && text[strlen(word)] == ' ' && next < words->n) {
@@ -25,8 +25,8 @@ static bool is_run(const char *text, const char *word, const struct strs *words,
 	return str_eq(text, word);
 }
 
-/* True if the step contains `undoes` as whole words: "migrate" does not match `db save
- * pre-migrate.sql`. Each argument of a command is one word, except in a script. */
+/* True if the step's text contains the phrase `undoes` as whole words: "migrate" does not match `db
+ * save pre-migrate.sql`. Each argument of a command is one word, except in a script. */
 static bool has_words(const struct step *s, const char *undoes)
 {
 	CLEANUP(strs_finish) struct strs split = {0};
@@ -43,7 +43,8 @@ static bool has_words(const struct step *s, const char *undoes)
 	return slash && is_run(undoes, slash + 1, words, 1);
 }
 
-/* True if a rollback's `undoes` text matches the step. NULL loosely matches any step on a host. */
+/* True if a rollback step's `undoes` text names this step. Unless `exactly` is set, a part of the
+ * step's text is enough, and NULL matches any step on a host. */
 static bool matches(const struct step *s, const char *undoes, bool exactly)
 {
 	CLEANUP_FREE char *text = text_of(s);
@@ -64,7 +65,7 @@ const struct step *proposal_undone_step(const struct proposal *p, const struct s
 			continue;
 		if (!first)
 			first = text_of(s);
-		/* If two different steps match, even on other hosts, the rollback is ambiguous. */
+		/* The rollback step is ambiguous if it names two different steps, on any hosts. */
 		if (!matches(s, first, true))
 			return NULL;
 		if (!str_eq(s->host, rollback->host))

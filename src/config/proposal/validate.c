@@ -192,7 +192,7 @@ static int check_step(const struct proposal *p, struct fleet **then, const struc
 	return 0;
 }
 
-/* A check cannot verify its own change: until the commit, its old version runs. */
+/* Refuse to verify a proposal with a check that it edits: the check's old version would run. */
 static int check_not_replaced(const struct proposal *p, const char *check, struct err *e)
 {
 	CLEANUP_FREE char *directory = xasprintf("checks/%s/", check);

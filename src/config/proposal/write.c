@@ -118,8 +118,8 @@ static bool has_step(const struct doc *steps, const char *type, const char *obje
 	return false;
 }
 
-/* Copy a step or verify entry, with `hosts` in place of its host unless that is NULL. The server
- * derives the images of a compose step, and the secrets of a file, again. */
+/* Copy a step or verify entry; `hosts`, if given, replaces its host. Omit the params `images` and
+ * `secrets` where the server computes them. */
 static struct doc *copy_entry(
 	const struct doc *entry, const struct doc *list, const struct strs *hosts)
 {

@@ -213,7 +213,7 @@ char *boundary_text(const struct host *h)
 		text, dir, dir, dir, dir);
 }
 
-/* Add NAME=ITEM for each item of the list, so that a * cannot match its commas. */
+/* Split NAME=a,b into NAME=a and NAME=b, so that a * in a boundary cannot match several items. */
 static void split_param(struct strs *out, const char *name, size_t name_len, const char *list)
 {
 	CLEANUP(strs_finish) struct strs items = {0};
@@ -270,7 +270,7 @@ static bool is_own_file(const char *path)
 	return false;
 }
 
-/* True if the boundary does not forbid the item and, with `needs_line`, explicitly allows it. */
+/* True if the boundary does not forbid the step on `item`. `needs_line` requires a `may` line. */
 static bool allows_item(
 	const struct strs *lines, const struct step *s, const char *item, bool needs_line)
 {

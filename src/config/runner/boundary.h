@@ -33,12 +33,12 @@ bool boundary_allows(const struct host *h, const struct step *s);
 bool boundary_allows_restart(const struct host *h, const char *unit);
 /* True for opsdeck's own files, and if a `never` line names the path. */
 bool boundary_forbids(const struct host *h, const char *path);
-/* True if a `may` line could allow the step. */
+/* True if adding a `may` line to the host's boundary could allow the step. */
 bool boundary_could_allow(const struct host *h, const struct step *s);
 /* True if the host's boundary allows running the command in an agent's question. */
 bool boundary_allows_questions(const struct host *h);
 
-/* Append the words of a line: none for a comment. */
+/* Split a line of a boundary file into words. A comment has none. */
 void boundary_split(struct strs *words, const char *line);
 
 #endif

@@ -75,7 +75,7 @@ static int read_params(const struct load *l, const struct doc *params, struct st
 	return 0;
 }
 
-/* Read a list of the type's verbs. */
+/* Read the list of verbs under `key`; the step type must declare each of them. */
 static int read_subset(const struct load *l, const struct doc *top, const char *key,
 	const struct step_type *k, struct strs *out)
 {

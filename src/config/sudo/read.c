@@ -164,7 +164,7 @@ static const char *const option_names[] = {"CWD", "CHROOT", "TIMEOUT", "NOTBEFOR
 	"ROLE", "TYPE", "APPARMOR_PROFILE", "PRIVS", "LIMITPRIVS", NULL};
 static const char *const digest_names[] = {"sha224", "sha256", "sha384", "sha512", NULL};
 
-/* True if the text begins with one of the words, blanks and `sign`. *end is what follows. */
+/* True if `s` starts with a keyword in `words` and then `sign`, as in "CWD=". *end is the rest. */
 static bool is_word(const char *s, const char *const *words, char sign, const char **end)
 {
 	size_t n = strspn(s, "ABCDEFGHIJKLMNOPQRSTUVWXYZ_sha0123456789");
@@ -340,7 +340,7 @@ static const char *take_users(struct doc *users, const char *s)
 	return s;
 }
 
-/* Read the parts of a rule into `rules`. Return the text that cannot be parsed, or "". */
+/* Parse a sudoers rule into one entry per "HOSTS = COMMANDS". Return the unparsed rest, or "". */
 static const char *take_rules(struct doc *rules, const char *s, int line)
 {
 	CLEANUP(doc_freep) struct doc *users = doc_new_list();

@@ -32,7 +32,7 @@ static void add_checksum(struct buf *out, const char *text, size_t n)
 
 static void add_rule(struct buf *out, const char *login, enum identity id)
 {
-	/* Set Defaults only for opsdeck's own accounts, never for a person's login. */
+	/* Write a sudoers Defaults line only for opsdeck's accounts, never for a person's. */
 	if (str_starts(login, "opsdeck-"))
 		buf_addf(out, "Defaults:%s" SETTINGS "\n", login);
 	buf_addf(out, "%s" RULE GATE " %s\n", login, identity_name(id));

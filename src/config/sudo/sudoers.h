@@ -8,7 +8,7 @@
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
 
-/* The name makes sudo read this file last. It has no dot, or sudo would skip it. */
+/* "zz-" makes sudo read this file last. The name has no dot, or sudo would skip the file. */
 #define SUDOERS_FILE "/etc/sudoers.d/zz-opsdeck"
 /* The bastion's sudoers file from `opsdeck setup`, and a copy that the server can read. */
 #define SETUP_SUDOERS_FILE "/etc/sudoers.d/opsdeck"
