@@ -36,9 +36,9 @@ struct store {
 	int lock_fd, seq_fd;
 	int64_t seq;		    /* sequence number of the last commit */
 	int64_t announced;	    /* last sequence number published to readers */
-	int64_t tended;		    /* sequence number at the last call of store_tend */
+	int64_t tended;		    /* the store's sequence number at the last maintenance run */
 	int64_t changes_before;	    /* db_total_changes when the transaction began */
-	int64_t folds, fold_minute; /* number of hosts downsampled in this transaction, and when */
+	int64_t folds, fold_minute; /* hosts downsampled in this transaction, and in which minute */
 	bool in_group;		    /* between store_begin and store_commit */
 };
 
@@ -46,7 +46,7 @@ struct store {
 int write_begin(struct store *s, struct err *e) WARN_UNUSED;
 /* End a write: commit if rc is 0, else roll back. Returns 0 only if the write succeeded. */
 int write_end(struct store *s, int rc, struct err *e) WARN_UNUSED;
-/* Write with a single statement. */
+/* Run one SQL statement as a complete write, from write_begin to write_end. */
 int write_run(struct store *s, const char *sql, const struct db_arg *args, size_t n,
 	struct err *e) WARN_UNUSED;
 
@@ -95,7 +95,7 @@ int read_silences(struct db *d, struct silence **out, size_t *n, struct err *e) 
 int read_silence(struct db *d, int64_t id, struct silence *out, struct err *e) WARN_UNUSED;
 /* Recompute which hosts and checks the silences and exceptions cover, after a fleet change. */
 int write_silenced(struct store *s, struct err *e) WARN_UNUSED;
-/* Mark a silence as ended, and remove what it covered. States of findings stay as they are. */
+/* Mark a silence as ended, and detach it from its findings without changing their states. */
 int write_silence_end(struct store *s, int64_t id, const char *why, struct err *e) WARN_UNUSED;
 /* Mark the hosts that a silence covers as changed, so that readers reload them. */
 int write_silence_stamp(struct store *s, int64_t id, struct err *e) WARN_UNUSED;
@@ -107,8 +107,8 @@ int write_finding_silence_end(struct store *s, const char *host, const char *che
  */
 int update_finding_silence(struct store *s, const struct finding *f, struct err *e) WARN_UNUSED;
 /*
- * Apply the exceptions in force: change f->state, and set *covered (caller frees) to the causes
- * that they cover, or NULL.
+ * Apply the active exceptions to a finding's state. Set *covered (caller frees) to the finding's
+ * problems that they accept, or NULL.
  */
 int read_excepted(struct db *d, struct finding *f, char **covered, struct err *e) WARN_UNUSED;
 

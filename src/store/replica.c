@@ -51,7 +51,7 @@ static void empty_file(const char *path, bool is_mapped)
 	close(fd);
 }
 
-/* Delete all copies but the one that the link names. */
+/* Delete all replicas of the store except the current one. */
 static void delete_others(const struct replica *c)
 {
 	CLEANUP_FREE char *link = path_join(c->dir, REPLICA_DB_NAME);
@@ -70,7 +70,7 @@ static void delete_others(const struct replica *c)
 	}
 }
 
-/* Let the link point to the new copy. Readers notice that, and open it. */
+/* Point the symbolic link readers.db at the new replica, which makes readers switch to it. */
 static int put_link(const struct replica *c, struct err *e)
 {
 	CLEANUP_FREE char *link = path_join(c->dir, REPLICA_DB_NAME),
@@ -87,7 +87,7 @@ static int start_copy(struct replica *c, struct err *e)
 {
 	char name[48];
 
-	c->made_ms = clock_mono(c->clock); /* set first, so failed copies are rate-limited too */
+	c->made_ms = clock_mono(c->clock); /* set before copying, to rate-limit failures too */
 	snprintf(name, sizeof name, PREFIX "%" PRId64 ".db", clock_wall(c->clock));
 	free(c->path);
 	c->path = path_join(c->dir, name);

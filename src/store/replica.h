@@ -25,8 +25,8 @@ struct replica *replica_open(const char *dir, struct db *from, const struct cloc
 /* Stop updating the replica; its file remains readable. `c` may be NULL. */
 void replica_close(struct replica *c);
 
-/* Call these around each transaction on `from`. An error in copying does not reach the writer: it
- * only makes the replica outdated. */
+/* Call these before and after each transaction of the store, to copy it to the replica. If that
+ * fails, the transaction still succeeds, and the replica becomes outdated. */
 void replica_before(struct replica *c);
 void replica_after(struct replica *c);
 /* True if readers see the last transaction. */

@@ -118,9 +118,9 @@ int store_put_finding(struct store *s, struct finding *f, int fail_after, int re
 	const char *cause, const struct sample *samples, size_t sample_count,
 	struct err *e) WARN_UNUSED;
 /*
- * Store an ok finding whose previous result was also ok, without rewriting the samples, which are
- * most of a sweep's writes. This works until the samples are an hour old. Returns 1 on success, and
- * sets *until_ms to that time; returns 0 if store_put_finding must be used instead.
+ * Update a finding that stays ok, but skip the costly rewrite of its command output (samples).
+ * Returns 1, and sets *until_ms to when the stored samples will be an hour old. Returns 0 if they
+ * are too old, or store_put_finding is needed for another reason.
  */
 int store_refresh_finding(
 	struct store *s, struct finding *f, int64_t *until_ms, struct err *e) WARN_UNUSED;

@@ -144,7 +144,7 @@ char *audit_restart_text(const struct audit_row *r)
 		r->subject ? r->subject : "?");
 }
 
-/* Check a row against the hash of the row before it, `prev`, and set prev to its own. */
+/* Verify an audit row against the previous row's hash, `prev`; then set `prev` to this row's. */
 static int check_row(const struct audit_row *r, int64_t rows, char prev[SHA256_HEX], struct err *e)
 {
 	char hash[SHA256_HEX];

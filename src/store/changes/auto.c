@@ -20,7 +20,7 @@ static void row_case(struct db_rows *q, struct auto_case *c)
 	*c = (struct auto_case){.proposal = db_col_dup(q, 0),
 		.host = db_col_dup(q, 1),
 		.object = db_col_dup(q, 2),
-		.type = CASE_APPROVED, /* used if the stored type name is obsolete */
+		.type = CASE_APPROVED, /* fallback if the row's type is no longer known */
 		.at_ms = db_col_int(q, 4),
 		.moved_ms = db_col_int(q, 6)};
 	for (enum case_type k = 0; k < CASE_TYPE_COUNT; k++)

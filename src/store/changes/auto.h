@@ -16,13 +16,13 @@ struct store;
 enum case_type {
 	CASE_APPROVED, /* a person approved the step as proposed */
 	CASE_REJECTED,
-	CASE_CORRECTED, /* a person approved something else for the file */
+	CASE_CORRECTED, /* an operator approved a different change to the same file */
 	CASE_ASKED,	/* left to a person, because the auto rule is stopped */
 	CASE_AUTOMATIC,
 	CASE_TYPE_COUNT
 };
 
-/* What was decided about one file or unit (the object) of one host. */
+/* A past decision on changing one file or unit of a host. */
 struct auto_case {
 	char *proposal, *host, *object;
 	enum case_type type;

@@ -30,12 +30,13 @@ int store_abandon_questions(struct store *s, struct err *e) WARN_UNUSED;
 /* A finding for which a rule has started the agent. All strings are borrowed. */
 struct agent_start {
 	const char *host, *check, *cause;
-	bool counts; /* true for one finding per agent run, which counts against the budget */
+	bool counts; /* charge the agent's budget; set for only one finding of each run */
 };
 /* Record that the agent was started for a finding. The record is kept for 30 days. */
 int store_put_start(struct store *s, const struct agent_start *a, struct err *e) WARN_UNUSED;
 int store_count_starts(int64_t *out, struct store *s, int64_t since_ms, struct err *e) WARN_UNUSED;
-/* Test if the agent was started for the finding since finding_ms, or its cause since cause_ms. */
+/* Set *out if the agent was started for this finding since finding_ms, or for any finding with the
+ * same cause since cause_ms. */
 int store_has_start(bool *out, struct store *s, const struct agent_start *a, int64_t finding_ms,
 	int64_t cause_ms, struct err *e) WARN_UNUSED;
 

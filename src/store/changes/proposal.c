@@ -50,9 +50,7 @@ void row_snap_proposal(struct db_rows *q, struct snap_proposal *out)
 		.commit = db_col_dup(q, 11),
 		.question = db_col_int(q, 12),
 	};
-	/*
-	 * Treat a state that only a newer version knows as held, so that an operator examines it.
-	 */
+	/* Hold a proposal for the operator if its state is unknown to this version. */
 	if (!proposal_state_parse(db_col_text(q, 5), &out->state))
 		out->state = PROPOSAL_HELD;
 	if (!db_col_null(q, 6))

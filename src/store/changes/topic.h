@@ -1,7 +1,6 @@
 /*
- * What each proposal is about, so that rejections and limits can be applied to later ones.
- *
- * These fail only if the database does, or a reader cannot open the store.
+ * Stores the steps and findings that each proposal concerns, to recognize repeated proposals. The
+ * functions fail only if the store cannot be opened, read or written.
  */
 #ifndef OPSDECK_STORE_CHANGES_TOPIC_H
 #define OPSDECK_STORE_CHANGES_TOPIC_H
@@ -16,17 +15,17 @@ struct store;
 struct topic {
 	char *agent;	      /* login name of the proposing agent's account, or NULL */
 	char *steps;	      /* a hash of the steps */
-	struct strs findings; /* "HOST CHECK" for each problem that it concerns */
+	struct strs findings; /* "HOST CHECK" for each finding that the proposal concerns */
 };
 void topic_finish(struct topic *t);
 
 int store_put_topic(
 	struct store *s, const char *id, const struct topic *t, struct err *e) WARN_UNUSED;
-/* Append the id of the last rejected proposal with the same steps, and of the last for each
- * finding. A rejection ends when a proposal with those steps, or for that finding, is committed. */
+/* List the ids of the latest rejected proposals with the same steps or findings as `t`. Ignore a
+ * rejection if a proposal with those steps, or for that finding, was committed since. */
 int reader_rejections(
 	struct reader *r, const struct topic *t, struct strs *ids, struct err *e) WARN_UNUSED;
-/* Note that an operator has heard of the proposal, by a message or by opening it. */
+/* Record that an operator was notified of the proposal, or has opened it. */
 int store_set_announced(struct store *s, const char *id, struct err *e) WARN_UNUSED;
 /*
  * List the reviewable proposals of agents or the server that no operator was notified of, with

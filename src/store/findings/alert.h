@@ -1,7 +1,6 @@
 /*
- * Stores what was reported about each finding, and the windows of expected change.
- *
- * These fail only if the database does, or a reader cannot open the store.
+ * Stores which findings the operator was notified of, and the periods in which findings are
+ * expected to change. The functions fail only if the store cannot be opened, read or written.
  */
 #ifndef OPSDECK_STORE_FINDINGS_ALERT_H
 #define OPSDECK_STORE_FINDINGS_ALERT_H
@@ -26,8 +25,8 @@ int store_get_alerts(struct store *s, struct alert_list *out, struct err *e) WAR
 int store_put_alerts(struct store *s, const struct alert_list *l, struct err *e) WARN_UNUSED;
 
 /*
- * Record a period in which findings are expected to change, or update the end of the period with
- * the same host, check and cause. Its transitions get this cause, unless they already have one.
+ * Record a period in which findings are expected to change, or update the end of an existing one.
+ * State changes during the period are attributed to c->cause, unless they already have a cause.
  */
 int store_expect(struct store *s, const struct expected_change *c, struct err *e) WARN_UNUSED;
 /* End the periods in which a proposal is expected to change findings. */

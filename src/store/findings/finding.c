@@ -61,7 +61,7 @@ static char *open_causes(const char *causes, const char *covered)
 	struct cause c, excepted = {0};
 	bool more = cause_next(&covered, &excepted);
 
-	/* One pass is enough, because both lists of causes are in the same order. */
+	/* Drop the causes that an exception covers. Both lists are in the same order. */
 	while (cause_next(&causes, &c))
 		if (more && c.state == excepted.state && str_eq(c.name, excepted.name))
 			more = cause_next(&covered, &excepted);
@@ -99,8 +99,8 @@ void row_finding(struct db_rows *q, struct finding *out)
 	except_items(out, db_col_text(q, 14));
 }
 
-/* Read the current finding, or a pending one that was seen often enough. Returns 1, or 0 if there
- * is none. `cause` may be NULL. */
+/* Read a check's current finding or, depending on `held`, the pending one if that is due to replace
+ * it. Returns 1, or 0 if there is none. `cause` may be NULL. */
 static int read_finding(struct db *d, const char *host, const char *check, enum held held,
 	struct finding *out, char **cause, struct err *e)
 {
@@ -317,8 +317,7 @@ static int delete_pending(struct store *s, const char *host, const char *check, 
 		DB_ARGS(db_text(host), db_text(check)), e);
 }
 
-/* Store the state before exceptions (`judged`), after them (f->state), and the causes they cover.
- */
+/* Store a finding's state before exceptions (`judged`) and after them, and what they cover. */
 static int put_excepted(struct store *s, const struct finding *f, enum finding_state judged,
 	const char *covered, struct err *e)
 {
@@ -409,7 +408,7 @@ static int put_finding(struct store *s, struct finding *f, const struct stored_f
 	int change = direction(old->state, f->state);
 	int need = change > 0 ? fail_after : recover_after;
 	int streak = old->pending_direction == change ? old->streak + 1 : 1;
-	bool checking = old->condition == CONDITION_CHECKING; /* old->metrics may be stale */
+	bool checking = old->condition == CONDITION_CHECKING; /* stored metrics may be stale */
 
 	if ((old->pending_direction > 0 && change <= 0 && put_blip(s, f, e) != 0) ||
 		write_series(s, f, checking ? "" : old->metrics, e) != 0 ||

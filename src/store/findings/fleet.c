@@ -5,7 +5,7 @@
 #include "store/findings/pack.h"
 #include "store/internal.h"
 
-/* Insert or update a host. `folded` is staggered, so that hosts are downsampled in turn. */
+/* Insert or update a host. Stagger the times at which the hosts' metrics are downsampled. */
 static int put_host(struct store *s, const struct host *h, size_t pos, int64_t now, struct err *e)
 {
 	CLEANUP_FREE char *tags = strs_join(&h->tags, "\n"), *groups = strs_join(&h->groups, "\n");
@@ -41,7 +41,7 @@ static int put_placeholder(
 		e);
 }
 
-/* Delete what the store has for a check of a host. If the state was bad, end it in the history. */
+/* Delete all data of a host's check. If it had a problem, record "no longer watched" as history. */
 static int delete_finding(
 	struct store *s, const char *host, const char *check, int64_t now, struct err *e)
 {
@@ -66,8 +66,8 @@ static int delete_finding(
 	return write_finding_silence_end(s, host, check, "no longer watched", e);
 }
 
-/* Give a host a finding for each check that applies, with its interval, and no other. A host that
- * has left the fleet is NULL. */
+/* Add, update and delete a host's findings to match the checks that apply to it. `h` is NULL if the
+ * host has left the fleet. */
 static int put_findings(struct store *s, const char *name, const struct host *h,
 	const struct catalogue *all, int64_t now, struct err *e)
 {
@@ -96,7 +96,7 @@ static int put_findings(struct store *s, const char *name, const struct host *h,
 	return 0;
 }
 
-/* `stored` has the names of the hosts in their former order. */
+/* Store the fleet's new and changed hosts. `stored` lists the hosts in the store, in order. */
 static int put_hosts(struct store *s, const struct fleet *f, const struct catalogue *c,
 	const struct strs *stored, const bool *unchanged, int64_t now, struct err *e)
 {

@@ -33,7 +33,7 @@ int store_sweep_end(struct store *s, int done, struct err *e)
 #define PROPOSALS_MIN 500	/* the newest proposals are kept regardless of age */
 #define SERIES_MS (90 * DAY_MS) /* retention of a metric after its last value */
 
-/* Run "DELETE FROM ... IN (the old finished proposals)". */
+/* Run a DELETE on the rows of old, finished proposals. `delete` is the statement up to "IN". */
 static int delete_proposals(struct store *s, const char *delete, int64_t now, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf sql = {0};

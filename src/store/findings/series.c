@@ -30,7 +30,7 @@ static const struct tier {
 
 #define SERIES_MAX 4000 /* limit per host, since metric names may come from changing data */
 #define FOLDS_MAX 4	/* hosts downsampled per transaction; after downtime all are due */
-#define STEP 0.01 /* a change above this fraction of `full` is written to `point` immediately */
+#define STEP 0.01	/* store a point immediately if a metric moves by this share of its limit */
 
 /* One value in the `data` of a `reading` row. The row's id is MINUTE << 24 | host number. */
 struct __attribute__((packed)) value {
@@ -38,12 +38,12 @@ struct __attribute__((packed)) value {
 	uint64_t bits;
 };
 
-/* The first minute whose readings are kept, given the minute of a host's last downsampling. */
+/* SQL for the oldest minute of per-minute values to keep; `folded` is the last downsampling. */
 #define SQL_KEPT_FROM(folded) "min(" folded ", (SELECT max(id) >> 24 FROM reading) - 360) / 60 * 60"
 
 struct stored_series {
 	int64_t id;
-	double last; /* the last value in the table `point` */
+	double last; /* the metric's latest value in the database table `point` */
 	struct series s;
 };
 
@@ -228,7 +228,7 @@ int write_folded(struct store *s, int64_t now_ms, struct err *e)
 	s->folds += host != NULL;
 	if (host != NULL && fold_host(s, host, minute, e) != 0)
 		return -1;
-	/* Delete a few expired readings: more than one host adds, so that no backlog builds up. */
+	/* Delete a few expired per-minute rows, faster than new ones are added. */
 	return db_run(s->db,
 		"DELETE FROM reading WHERE id IN (SELECT id FROM reading"
 		" WHERE id < (" SQL_KEPT_FROM(
@@ -254,8 +254,8 @@ static double value_of(const struct finding *f, const char *name)
 	return NAN;
 }
 
-/* Add a series without points to the list, unless the host has too many. Ids are never used again,
- * because readings outlive their series. */
+/* Create an empty time series for a metric, unless the host has too many. Ids are never reused,
+ * because stored values can outlive their series. */
 static int create_series(struct store *s, struct series_list *l, const struct finding *f,
 	const struct metric *m, struct err *e)
 {
@@ -278,7 +278,7 @@ static int create_series(struct store *s, struct series_list *l, const struct fi
 		e);
 }
 
-/* Give each metric a series, with its unit. */
+/* Create a time series for each new metric of a finding, and update changed units and limits. */
 static int put_series(
 	struct store *s, struct series_list *l, const struct finding *f, struct err *e)
 {
@@ -346,7 +346,7 @@ int write_series(struct store *s, const struct finding *f, const char *before, s
 	return data.len ? put_reading(s, f->host, f->at_ms / 60000, &data, e) : 0;
 }
 
-/* Put the points of one tier, from `from_s` on, in front of those already read. */
+/* Prepend older points to a series: those of one resolution (`tier`), from `from_s` on. */
 static int prepend_tier(
 	struct db *d, struct series *s, int64_t id, size_t tier, int64_t from_s, struct err *e)
 {

@@ -1,6 +1,4 @@
-/*
- * What silences do to one finding, and reading them. silence_scope.c starts and ends them.
- */
+/* Reads silences and applies them to findings. silence_scope.c starts and ends them. */
 #include "config.h"
 
 #include <inttypes.h>

@@ -177,7 +177,7 @@ static int find_key(struct store *s, const char *key, int64_t *id, struct err *e
 		id, 0, s->db, "SELECT id FROM silence WHERE key=?", DB_ARGS(db_text(key)), e);
 }
 
-/* End a silence from the ops repo and delete its row, so that it restarts if it is added again. */
+/* End and delete a silence that was removed from the ops repo, so that it can be added again. */
 static int remove_planned(struct store *s, const char *key, struct err *e)
 {
 	int64_t id;

@@ -25,8 +25,7 @@ int store_silence(struct store *s, struct silence *what, struct err *e) WARN_UNU
 int store_end_silence(struct store *s, int64_t id, const char *why, struct err *e) WARN_UNUSED;
 /* End the expired silences. *next_ms is when the next silence expires; 0 = never. */
 int store_expire_silences(struct store *s, int64_t *next_ms, struct err *e) WARN_UNUSED;
-/* Set the silences that come from the ops repo, which are those with a key. One that was ended
- * early does not start again. */
+/* Replace the silences that the ops repo defines. Those that were ended early stay ended. */
 int store_put_planned(struct store *s, struct silence *list, size_t n, struct err *e) WARN_UNUSED;
 /*
  * One line about the last silence or exception of a finding that ended, with its reason. Caller

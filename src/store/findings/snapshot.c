@@ -12,7 +12,7 @@
 
 #define FINISHED_MAX 200 /* newest finished proposals in a snapshot */
 
-/* Copy a value that store_set wrote into its field. */
+/* Copy one of the store's key-value settings into the matching member of the snapshot. */
 static void set_field(struct snapshot *s, const char *key, const char *value)
 {
 	const struct {
@@ -290,13 +290,13 @@ static int compare_proposals(const void *a, const void *b)
 		return x_waits ? -1 : 1;
 	if (x_n != y_n)
 		return x_n < y_n ? 1 : -1;
-	/* Fall back to the creation time, because mirrored proposals have no number. */
+	/* Sort by creation time next, because proposals of other sites have no number. */
 	if (x->created_ms != y->created_ms)
 		return x->created_ms < y->created_ms ? 1 : -1;
 	return strcmp(y->id, x->id);
 }
 
-/* True if commands of the change ran, it has ended, and git has no record of that. */
+/* True if a finished proposal ran commands on hosts, but was not committed to git. */
 static bool is_unrecorded(const struct snap_proposal *p)
 {
 	if (p->state == PROPOSAL_UNCOMMITTED)
@@ -376,7 +376,7 @@ static bool can_reuse_fleet(const struct snapshot *s, const struct snapshot *old
 	return old != NULL && old->seq != 0 && s->seq >= old->seq && s->fleet_seq == old->fleet_seq;
 }
 
-/* Bring the hosts of `old` up to date and move them to `s`. Returns 1 if they cannot be reused. */
+/* Refresh the old snapshot's hosts and move them to the new one. Returns 1 if it cannot. */
 static int reuse_fleet(
 	struct db *d, struct snapshot *s, struct snapshot *old, size_t hosts, struct err *e)
 {
@@ -426,7 +426,7 @@ int reader_update(struct reader *r, struct snapshot **snap, size_t hosts, struct
 		(*snap)->seq = 0; /* the snapshot is half updated, so force a full reload */
 	if (*snap != NULL) {
 		compute_summary(*snap);
-		if (!(*snap)->mirror) /* a mirror's hosts do not share one bastion */
+		if (!(*snap)->mirror) /* hosts of several sites do not share one bastion */
 			outages_merge_total(*snap);
 	}
 	return rc;

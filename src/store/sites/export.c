@@ -78,7 +78,7 @@ static const char *format_number(char *out, int64_t n)
 	return out;
 }
 
-/* Export a finding without its causes, because they quote lines of the diff. */
+/* Export a finding to other sites, but omit f->causes, which can quote file contents. */
 static void add_finding(struct export_set *x, const struct finding *f, int64_t sweep_every_ms)
 {
 	CLEANUP(buf_finish) struct buf metrics = {0}, items = {0};
@@ -174,8 +174,9 @@ static struct position parse_position(const char *text)
 #define HAS_VALUE(name) "EXISTS" VALUE(name)
 
 /*
- * Read the store's current position into *to, and the server's status into `head`. Set *gap if the
- * store no longer continues from `from`. Ignore sweeps that are incomplete or dated in the future.
+ * Read the store's current export position into *to, and the server's status into `head`. Set *gap
+ * if history since the previous export (`from`) is missing. Ignore incomplete sweeps and those
+ * dated in the future.
  */
 static int read_state(struct position *to, bool *gap, struct doc *head, struct db *d,
 	const struct position *from, int64_t now_ms, struct err *e)

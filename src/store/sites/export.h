@@ -24,7 +24,7 @@ struct export_batch {
 
 /* The records to publish in one round. Initialize with {0}. */
 struct export_set {
-	struct buf head; /* a JSON map about the site; empty if the store is unchanged */
+	struct buf head; /* the site's status as JSON; empty if the store is unchanged */
 	struct export_batch *batches;
 	size_t batch_count, batch_cap;
 };
@@ -48,8 +48,8 @@ int export_changes(struct export_set *out, struct reader *r, const char *positio
 	struct err *e) WARN_UNUSED;
 
 /*
- * Read the hourly points from the full hour `from_s` on, of some hosts whose names follow *after
- * (caller frees; NULL at first). Sets *after to the last of them, or to NULL if no host is left.
+ * Export hourly metrics since the full hour `from_s`, for the next batch of hosts. *after (caller
+ * frees) is the last host exported: pass NULL at first; it is NULL again when no host is left.
  */
 int export_points(struct export_set *out, struct reader *r, int64_t from_s, char **after,
 	struct err *e) WARN_UNUSED;

@@ -87,7 +87,7 @@ static int to_arg(
 	return 0;
 }
 
-/* The writers below get the site in v[0], and then the record's fields in their order. */
+/* The functions below each store a record: v[0] is its site's name, followed by its fields. */
 
 static int put_check(struct store *s, const struct db_arg *v, struct err *e)
 {
@@ -110,7 +110,7 @@ static int put_host(struct store *s, const struct db_arg *v, struct err *e)
 		v, 13, e);
 }
 
-/* Write placeholder details, from which row_finding derives `differs` and `rules_fired`. */
+/* Sites publish no diffs, so store dummies that show whether a finding drifted or rules fired. */
 static int put_detail(struct store *s, int64_t id, bool differs, int64_t rules, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf causes = {0};

@@ -2,7 +2,7 @@
 
 #include "store/sites/record.h"
 
-/* Lists are lines; metrics, items and columns are packed as in the store (findings/pack.h). */
+/* The fields that sites exchange. Lists have one element per line; see also findings/pack.h. */
 const struct record_row record_table[RECORD_TYPE_COUNT] = {
 	[RECORD_CHECK] = {"checks", {{"name", RECORD_NAME}, {"title", RECORD_TEXT},
 					    {"runbook", RECORD_TEXT}, {"pane", RECORD_NAME},
