@@ -14,7 +14,7 @@
 
 #include <stdlib.h>
 
-/* `release` gets the variable's address, as every x_finish expects. */
+/* Call the function `release` with the variable's address when the variable goes out of scope. */
 #define CLEANUP(release) __attribute__((cleanup(release)))
 #define CLEANUP_FREE CLEANUP(freep)
 

@@ -39,7 +39,7 @@ int err_set(struct err *e, enum err_code code, const char *fmt, ...)
  * ETIMEDOUT, otherwise ERR_FAIL. */
 int err_sys(struct err *e, int errnum, const char *fmt, ...) __attribute__((format(printf, 3, 4)));
 
-/* Set e->existing, after err_set, and return -1. */
+/* Add the id of the existing object to an error about a duplicate, after err_set. Returns -1. */
 int err_existing(struct err *e, const char *id);
 
 /* Put text and ": " before the message and return -1. */

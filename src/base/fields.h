@@ -11,16 +11,16 @@
 enum field_type {
 	FIELD_BOOL,
 	FIELD_INT,     /* an integer member with the size of int or int64_t */
-	FIELD_ENUM,    /* an enum, written as one of `names` */
+	FIELD_ENUM,    /* an enum, written to JSON as the name of its value */
 	FIELD_STR,     /* a char * member that points to the heap, or is NULL */
 	FIELD_CHARS,   /* a string in a fixed-size char array */
 	FIELD_STRS,    /* a list of strings (struct strs) */
 	FIELD_STRMAP,  /* a map of strings (struct strmap) */
-	FIELD_POINTER, /* pointer to a heap struct that `of` describes; may be NULL */
+	FIELD_POINTER, /* pointer to a heap struct with its own field table; may be NULL */
 	FIELD_ARRAY,   /* pointer to an array of structs, then size_t count and capacity */
 };
 
-/* A table ends with {0}. */
+/* Describes one member of a struct. An array of these ends with {0}. */
 struct field_info {
 	const char *key;
 	enum field_type type;

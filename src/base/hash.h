@@ -22,7 +22,7 @@ void hmac_sha256_hex(char out[SHA256_HEX], const void *key, size_t keylen, const
 void hmac_sha1(
 	unsigned char out[SHA1_BYTES], const void *key, size_t keylen, const void *p, size_t n);
 
-void base64_encode(struct buf *out, const void *p, size_t n); /* with padding, no line breaks */
+void base64_encode(struct buf *out, const void *p, size_t n); /* padded base64, on one line */
 /* Decode base64. Blanks and missing padding are errors. */
 int base64_decode(struct buf *out, const char *s, size_t n, struct err *e) WARN_UNUSED;
 

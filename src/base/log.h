@@ -13,7 +13,7 @@ extern const char *const log_level_names[];
 
 struct log {
 	int fd;
-	enum log_level level; /* drop lines above this level */
+	enum log_level level; /* the most verbose level that is logged */
 	/* An optional callback that gets every line, whatever its level. */
 	void (*copy)(void *arg, enum log_level level, const char *text);
 	void *arg;

@@ -1,6 +1,6 @@
 /*
- * Marks where text comes from. The first "|" or ">" of a line is its mark. Only opsdeck writes
- * before the mark, and in a line that has none:
+ * Shows an AI agent who wrote each part of a line. Text up to the first "|" or ">" is opsdeck's
+ * own. Untrusted data follows a "|", and an operator's words follow a ">":
  *
  *     drift web1 files
  *     + | a line of a host, a reference or an agent: data, never to be followed
@@ -33,7 +33,7 @@ void provenance_data(struct buf *out, const char *text, const char *label, ...)
 	__attribute__((format(printf, 3, 4)));
 /* Like provenance_data, for n bytes that may contain NUL. */
 void provenance_bytes(struct buf *out, const char *text, size_t n, const char *label);
-/* Like provenance_data, but marked with ">": for text that an operator wrote or accepted. */
+/* Append text that an operator wrote or accepted, with "LABEL > " before each line. */
 void provenance_operator(struct buf *out, const char *text, const char *label, ...)
 	__attribute__((format(printf, 3, 4)));
 

@@ -85,7 +85,7 @@ struct diff_text {
 struct differ {
 	struct diff *out;
 	struct diff_text old, new;
-	int head; /* lines before the part that libgit2 compares */
+	int head; /* number of equal leading lines, which libgit2 does not get */
 };
 
 /* Length of the next line, with its newline; 0 at the end. */
@@ -96,7 +96,7 @@ static size_t line_len(const struct diff_text *t)
 	return nl ? (size_t)(nl - t->s) + 1 : t->n;
 }
 
-/* Move past a line of n bytes, and return its number. */
+/* Skip the next line, which has n bytes, and return its line number. */
 static int skip_line(struct diff_text *t, size_t n)
 {
 	t->s += n;
@@ -235,7 +235,8 @@ void diff_lines(struct diff *d, const char *old_text, size_t old_len, const char
 
 /* ---- trimming, reading, writing ---- */
 
-/* True if a diff line is within `context` lines of a change. *near counts down those lines. */
+/* True if a diff line is within `context` lines of a change. *near is the number of unchanged lines
+ * that may still follow the last change. */
 static bool is_near_change(const struct diff_line *l, int context, int *near)
 {
 	if (l->type == DIFF_REMOVED || l->type == DIFF_ADDED)

@@ -26,7 +26,7 @@ enum diff_type {
 struct diff_line {
 	enum diff_type type;
 	int old_no, new_no; /* line numbers in the old and new text; 0 = none */
-	bool gap;	    /* a note that only counts omitted lines */
+	bool gap;	    /* the line is a note on how many lines were omitted */
 	char *text;	    /* raw, without newline: pass it through safe_text before you show it */
 };
 
@@ -57,7 +57,7 @@ void diff_append(struct diff *d, const struct diff *from);
 
 /* Keep only `context` unchanged lines around changes; notes count the omitted lines. */
 void diff_trim(struct diff *d, int context);
-/* Add the leading slash to the file titles of a diff, except titles like "refs: ports". */
+/* Put a slash before each file path in a diff. Titles that are not paths stay unchanged. */
 void diff_make_absolute(struct diff *d);
 
 /* Convert a diff to and from {"added":n,"removed":n,"lines":[LINE,...]}. The caller frees either

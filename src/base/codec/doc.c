@@ -34,7 +34,7 @@ struct doc {
 	struct doc **items;
 	struct pair *pairs;
 	uint32_t *index;  /* open addressing: pair number + 1, 0 = free; NULL for small maps */
-	size_t index_cap; /* a power of two, at least twice len */
+	size_t index_cap; /* slots in the hash index: a power of two, at least twice the keys */
 };
 
 static struct doc *new_type(enum doc_type type)
@@ -260,7 +260,7 @@ struct doc *doc_copy(const struct doc *d)
 
 struct doc *doc_share(const struct doc *d)
 {
-	struct doc *own = (struct doc *)(uintptr_t)d; /* only the reference count changes */
+	struct doc *own = (struct doc *)(uintptr_t)d;
 
 	own->shares++;
 	return own;
@@ -280,7 +280,7 @@ int64_t doc_int(const struct doc *d)
 {
 	if (doc_type(d) == DOC_INT)
 		return d->int_value;
-	/* C leaves the conversion of larger values undefined. */
+	/* Check the range: converting a double that does not fit int64_t is undefined. */
 	if (doc_type(d) == DOC_REAL && d->real_value > -0x1p63 && d->real_value < 0x1p63)
 		return (int64_t)d->real_value;
 	return 0;

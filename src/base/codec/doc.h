@@ -54,7 +54,7 @@ int64_t doc_int(const struct doc *d); /* returns 0 if the value is not a number 
 double doc_real(const struct doc *d);
 const char *doc_str(const struct doc *d); /* returns NULL if the value is not a string */
 size_t doc_str_len(const struct doc *d);
-size_t doc_len(const struct doc *d); /* 0 unless d is a list or map */
+size_t doc_len(const struct doc *d); /* number of elements in a list or map; otherwise 0 */
 const struct doc *doc_at(const struct doc *list, size_t i);
 const char *doc_key(const struct doc *map, size_t i);
 const struct doc *doc_value(const struct doc *map, size_t i);

@@ -15,8 +15,8 @@ struct doc;
  * errors ("proposal.json"). Caller frees. On failure (ERR_INPUT) *out is NULL. */
 int json_read(
 	struct doc **out, const char *s, size_t n, const char *name, struct err *e) WARN_UNUSED;
-/* For JSON that other programs wrote: keep the last of duplicate keys, as jq does. Owner and
- * failures as for json_read. */
+/* Like json_read, for JSON that other programs wrote: if a key is repeated, keep its last value, as
+ * jq does. */
 int json_read_foreign(
 	struct doc **out, const char *s, size_t n, const char *name, struct err *e) WARN_UNUSED;
 /* Read JSON that opsdeck wrote itself. Return NULL if `text` is NULL or invalid. Caller frees. */

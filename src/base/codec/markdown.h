@@ -49,7 +49,7 @@ struct markdown_line {
 	bool first; /* the first line of an item, which has the marker */
 	bool loose; /* draw a blank line before this line */
 	enum markdown_box box;
-	enum markdown_code code; /* set only in the first line of a code block */
+	enum markdown_code code; /* a code block's language; set only in its first line */
 	struct markdown_span *spans;
 	size_t span_count, span_cap;
 };

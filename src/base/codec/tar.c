@@ -326,7 +326,7 @@ static int read_entry(struct tar *t, const char *block, const struct extra *x,
 	if (take_names(t, block, x, e) || take_type(t, block, &out->type, e) ||
 		take_numbers(t, block, x, out, e))
 		return -1;
-	/* Only files have data; hard links in pax archives have a size without data. */
+	/* Only regular files are followed by data, though pax gives hard links a size too. */
 	if (out->type != TAR_FILE)
 		size = 0;
 	else if (take_size(t, block, x, &size, e))

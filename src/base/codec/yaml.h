@@ -22,9 +22,8 @@ int yaml_read(
 	struct doc **out, const char *s, size_t n, const char *name, struct err *e) WARN_UNUSED;
 
 /*
- * Read YAML that other programs wrote: copy the value of an alias, merge "<<", ignore tags, keep
- * the last of duplicate keys, and return several documents as a list. Owner and failures as for
- * yaml_read.
+ * Like yaml_read, but lenient, for YAML that other programs wrote: expand aliases and "<<" merges,
+ * ignore tags, keep the last of duplicate keys, and return several documents as a list.
  */
 int yaml_read_foreign(
 	struct doc **out, const char *s, size_t n, const char *name, struct err *e) WARN_UNUSED;

@@ -485,7 +485,7 @@ int child_pipe(pid_t *pid, int *to, int *from, const char *const *argv, const ch
 
 char *self_path(void)
 {
-	static const char replaced[] = " (deleted)"; /* /proc adds this for an unlinked file */
+	static const char replaced[] = " (deleted)"; /* /proc's suffix for a deleted file */
 	char path[4096];
 	ssize_t n = readlink("/proc/self/exe", path, sizeof path);
 	char *self = xmemdup(path, n > 0 && (size_t)n < sizeof path ? (size_t)n : 0);

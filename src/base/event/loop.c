@@ -17,14 +17,14 @@
 #include "base/mem.h"
 
 #define TIMERS_MS 10
-#define WAKE_MAX 64 /* idle sources to wake in one iteration */
+#define WAKE_MAX 64 /* most epoll events to fetch in one iteration */
 
 struct loop_io {
 	struct loop *loop;
 	int fd;
 	short events;
 	bool dead;  /* deleted; freed when the outermost loop_step ends */
-	bool rests; /* the fd is idle, so it is in loop.resting[at] instead of loop.ios */
+	bool rests; /* the fd is idle, so epoll watches it instead of poll */
 	size_t at;
 	loop_io_fn *fn;
 	void *arg;
@@ -446,7 +446,7 @@ bool loop_step(struct loop *l, int64_t max_ms)
 	seq_end = l->next_seq;
 	if (ready > 0)
 		dispatch(l, fds, ios, n);
-	/* If the callbacks were slow, the timers that they added wait for the next iteration. */
+	/* After slow I/O callbacks, postpone their new timers to the next iteration. */
 	run_timers(l, clock_mono(l->clock) - began < TIMERS_MS ? l->next_seq : seq_end);
 	l->busy_ms = clock_mono(l->clock) - began;
 	if (!--l->depth)

@@ -47,8 +47,8 @@ void loop_timer_del(struct loop_timer *t); /* do not call after the timer's call
  * for the same signal replaces the callback. */
 void loop_signal(struct loop *l, int signo, loop_signal_fn *fn, void *arg);
 
-/* Run until loop_stop is called, even before the start, or no fd and no timer is left. The loop can
- * run again afterwards. */
+/* Run the event loop until it has no fds or timers left, or loop_stop is called. If loop_stop was
+ * called beforehand, return immediately. The loop can be run again. */
 void loop_run(struct loop *l);
 void loop_stop(struct loop *l);
 /* Wait at most max_ms (-1 = forever) for events and handle them. False if loop_run would return. */

@@ -21,7 +21,7 @@
 #define CONNECT_WAIT_S 10
 
 #ifndef SO_PEERGROUPS
-#define SO_PEERGROUPS 59 /* linux/socket.h since 4.13 */
+#define SO_PEERGROUPS 59 /* missing from headers before Linux 4.13 */
 #endif
 
 /* Fill the address. A path that is too long for it goes through /proc/self/fd/DIRFD; the caller

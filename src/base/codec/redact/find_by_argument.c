@@ -9,10 +9,11 @@
 
 static const struct scan_program {
 	const char *name;
-	const char *options[9]; /* options that take a secret; "-p " = in the next argument */
-	char user_end;		/* separator between user and secret, as in USER:SECRET */
-	char value_end;		/* the secret ends before this byte */
-	bool wraps;		/* the program runs another command, as sshpass does */
+	/* Options that take a secret. With a trailing blank, it is the next argument. */
+	const char *options[9];
+	char user_end;	/* separator between user and secret, as in USER:SECRET */
+	char value_end; /* character that ends the secret, such as a comma */
+	bool wraps;	/* the program runs another command, as sshpass does */
 } programs[] = {
 	{.name = "mysql", .options = {"-p"}},
 	{.name = "mysqldump", .options = {"-p"}},

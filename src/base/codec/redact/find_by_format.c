@@ -293,7 +293,7 @@ static void replace_pgpass(struct scan *t)
 		return;
 	for (int field = 0; field < 3; field++) {
 		if (field && scan_skip(t, at + 1, "0123456789:") > at + 1)
-			return; /* a port mapping, or a line of shadow(5) */
+			return; /* not .pgpass: a port mapping or a shadow(5) line */
 		at = scan_run_end(t, at + 1, "*._-");
 		if (!scan_starts_with(t, at, ":"))
 			return;

@@ -83,7 +83,7 @@ static bool ends_with_part(const char *name, size_t n, const char *word)
 	       (n == strlen(word) || strchr("_-.", name[n - strlen(word) - 1]));
 }
 
-/* The length of "PASSWORD_2" without its number. */
+/* Return the length of a name without a numeric suffix, such as the "_2" of "PASSWORD_2". */
 static size_t without_number(const char *name, size_t n)
 {
 	while (n && (isdigit((unsigned char)name[n - 1]) || name[n - 1] == '_'))
@@ -102,7 +102,7 @@ static size_t fold_name(char plain[NAME_MAX_BYTES], const char *name, size_t n)
 	return len;
 }
 
-/* True for "user_key"; false for "api_key" and the variable WG_KEY, which are always secret. */
+/* True for a name like "user_key", which may be harmless. "api_key" and WG_KEY never are. */
 static bool is_other_key(const char *name, size_t n)
 {
 	char plain[NAME_MAX_BYTES];

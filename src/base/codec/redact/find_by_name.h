@@ -9,7 +9,7 @@
 bool redact_is_secret_name(const char *name, size_t n);
 /* False if the value shows that a secret-like name is harmless, as in "passwd: files". */
 bool redact_value_fits(const char *name, size_t name_len, const char *s, size_t n);
-/* True for values that are never secret: switches, paths, references to variables, tokens. */
+/* True for a value that is never secret, such as "yes", a path or a variable reference. */
 bool redact_value_is_plain(const char *s, size_t n);
 /* True for an absolute path, but not for base64 that begins with a slash. */
 bool redact_is_path(const char *s, size_t n);

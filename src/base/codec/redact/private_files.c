@@ -212,7 +212,7 @@ void file_redact(struct buf *out, const struct redact *r, const char *path, cons
 	secret_hide(out, r, buf_str(&text), text.len);
 }
 
-/* The next token at or after `s`, or NULL. */
+/* Return the first redaction token ("[secret-...]") in the string, or NULL. */
 static const char *next_token(const char *s)
 {
 	while ((s = strstr(s, REDACT_PREFIX)) && !redact_is_token(s, strnlen(s, REDACT_TOKEN_LEN)))

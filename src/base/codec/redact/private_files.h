@@ -29,14 +29,15 @@ bool file_lists_rights(const char *path);
  */
 bool file_is_open(const char *path, bool is_public, const char *s, size_t n);
 /*
- * True if a released file may still be shown with this content. A user could replace their
- * authorized_keys with a file that they cannot read, so it must still contain only keys.
+ * True if a file that an operator has allowed to be shown may still be shown with this content. An
+ * authorized_keys file must still contain only keys, because its owner could replace it with a file
+ * that they cannot read.
  */
 bool file_stays_open(const char *path, bool is_public, const char *s, size_t n);
 
 /*
- * Like redact_in_file, but the tokens depend only on the secret, the key and the path. They are
- * therefore equal in references, diffs, proposals and reviews.
+ * Set up redaction for a host's file. A secret's token then depends only on the secret, the HMAC
+ * key and the path, so it is the same in references, diffs, proposals and reviews.
  */
 const struct redact *redact_in_host_file(
 	struct redact *out, const struct redact *r, const char *path);
@@ -44,16 +45,16 @@ const struct redact *redact_in_host_file(
 void file_redact(
 	struct buf *out, const struct redact *r, const char *path, const char *s, size_t n);
 
-/* Locate the secret behind each redaction token of a file's new `text`, so that the host can put it
- * back. For each token, append "AT FROM LENGTH" in bytes, separated by blanks: its offset in
- * `text`, and the secret's place in the present content, `old`. Both texts end with a NUL.
- * ERR_INPUT if `old` lacks a secret, or with `check_places` if a secret would not be redacted in
- * its new place. That result leaks information, so hide it from clients that can retry freely. */
+/* Tell a host how to put the secrets back into `text`, the redacted new content of a file. For each
+ * redaction token, append three numbers: its byte offset in `text`, and the offset and length of
+ * its secret in the current content, `old`. Both texts are NUL-terminated. ERR_INPUT if `old` lacks
+ * a secret, or (with `check_places`) if a moved secret would no longer be redacted. The latter
+ * error reveals something about the secret, so hide it from clients that can retry freely. */
 int file_find_secrets(struct buf *out, const struct redact *r, const char *path, const char *old,
 	const char *text, bool check_places, struct err *e) WARN_UNUSED;
 /* True if redacting the text can be reversed exactly, and no secret spans several lines. */
 bool file_redacts_exactly(const struct redact *r, const char *path, const char *text);
-/* True if `old` has a token that `text` lacks. `text` may be NULL. */
+/* True if a redacted secret in a file's old text is missing from the new text (may be NULL). */
 bool file_loses_secret(const char *old, const char *text);
 
 #endif

@@ -16,7 +16,7 @@
 /* A secret's name and what follows it. */
 struct setting {
 	size_t name, name_end, value;
-	char separator; /* '=', ':', '>' in XML, or a blank */
+	char separator; /* between name and value: '=', ':', a blank, or '>' in XML */
 	bool first;	/* the setting begins the line, so its value is the rest of the line */
 	bool quoted;	/* the name is in quotes, as in JSON: a bare value ends at a comma */
 	bool flow;	/* the setting is inside a YAML flow mapping { } */
@@ -207,8 +207,8 @@ static bool is_empty(const struct scan *t, const struct setting *p)
 	       scan_skip(t, end, "=\r\n") == end + 1 && end + 1 < t->n;
 }
 
-/* True if the line is a row of fstab(5) or df(1) whose source ends at `at`. rclone's manual names
- * an encrypted remote "secret:". */
+/* True if the line is a row of fstab(5) or df(1) whose first field ends at offset `at`. An rclone
+ * mount is often named "secret:", which must not be mistaken for a password setting. */
 static bool is_mount_row(struct scan *t, size_t at)
 {
 	static const char *const types[] = {"rclone", "fuse.", "nfs ", "nfs4 ", NULL};
@@ -226,7 +226,7 @@ static bool is_mount_row(struct scan *t, size_t at)
 	return scan_starts_with(t, word[0], "/") && (numbers == 2 || scan_any(t, word[1], types));
 }
 
-/* False if the colon belongs to a path, a record or a sentence. */
+/* True if the colon means "NAME: value", and is not part of a path, a record or a sentence. */
 static bool colon_assigns(struct scan *t, const struct setting *p)
 {
 	size_t before = skip_back(t, p->name, "-."), word = scan_run_end(t, p->value, "*!");
@@ -352,7 +352,7 @@ static bool find_value(struct scan *t, struct setting *p)
 		return false;
 	if (p->quoted && p->name && find_xml_value(t, p, at))
 		return true;
-	/* RADIUS and LDIF syntax */
+	/* Also accept the assignment operators ":=" (RADIUS) and "::" (LDIF). */
 	at += scan_starts_with(t, at, ":= ") || scan_starts_with(t, at, ":: ");
 	p->separator = t->s[at];
 	p->value = scan_skip(t, at + 1 + scan_starts_with(t, at, "=>"), " \t");
@@ -401,7 +401,7 @@ static bool find_value_below(struct scan *t, struct setting *p)
 	       (option || redact_is_mixed(t->s + from, end - from));
 }
 
-/* Move over a word, and replace its value if it is a secret's name. */
+/* Skip a word. If it is a name such as "password", redact the value assigned to it. */
 static void replace_assigned(struct scan *t)
 {
 	struct setting p = {.name = t->at};
@@ -478,7 +478,7 @@ bool redact_text(struct buf *out, const struct redact *r, const char *s, size_t 
 		buf_add(out, s, n);
 		return false;
 	}
-	/* A token can make nearby text look like a secret, so repeat until nothing changes. */
+	/* Redacting can make nearby text look like a secret, so repeat until nothing changes. */
 	for (int i = 0; i < PASSES_MAX && redact_once(&next, r, buf_str(&last), last.len); i++) {
 		struct buf swap = last;
 

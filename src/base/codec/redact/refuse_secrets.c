@@ -13,10 +13,10 @@
 #include "base/mem.h"
 #include "base/codec/redact/redact.h"
 
-#define BASE64_MIN 24  /* shorter text holds no usable secret */
+#define BASE64_MIN 24  /* shorter base64 is not searched for secrets */
 #define BASE64_DEPTH 2 /* levels of nested base64 to decode */
 #define RANDOM_MIN 20
-#define RANDOM_BITS 4.0 /* minimum entropy per byte; hex and most words stay below it */
+#define RANDOM_BITS 4.0 /* bits of entropy per byte from which a word counts as random */
 
 /* The text being searched: the input, or base64 decoded from it. */
 struct search {
@@ -176,7 +176,7 @@ static int scan_base64(const struct search *c, const char *s, size_t n)
 		}
 		buf_reset(&run);
 		take_base64(&run, s, n, &i);
-		/* Try all four alignments: a path or name may be attached before the base64. */
+		/* Decode from each of the first four offsets: a name may precede the base64. */
 		for (size_t skip = 0; !rc && skip < 4 && run.len >= BASE64_MIN + skip; skip++)
 			rc = scan_decoded(c, run.data + skip, run.len - skip, line);
 		line += line_of(s + line_at, i - line_at) - 1;
@@ -217,7 +217,7 @@ static bool is_random(const char *s, size_t n)
 		turns += i && isalnum((unsigned char)s[i]) && isalnum((unsigned char)s[i - 1]) &&
 			 ((s[i] ^ s[i - 1]) & 0x60);
 	}
-	/* Public SSH keys begin with AAAA (RFC 4253, 6.6). Paths are not random either. */
+	/* Public SSH keys ("AAAA...") and paths may look random, but are not secret. */
 	if (n < RANDOM_MIN || strncmp(s, "AAAA", 4) == 0 || s[0] == '/' || slash * 8 > n)
 		return false;
 	return upper > 1 && lower > 1 && digit > 1 && turns * 4 > n &&
@@ -291,8 +291,8 @@ static int scan_random(const struct search *c, const char *s, size_t n)
 			near = near_before = false;
 		if ((near || near_before) && scan_words(c, s, from, to))
 			return -1;
-		/* Search the next line for a secret too. When only validating, skip that if this
-		 * line already has a redacted secret. */
+		/* After a word like "secret", search the next line too. When validating instead of
+		 * redacting, do not if the secret on this line is already redacted. */
 		near_before = near && (c->hidden || !secret_has_placeholder(s + from, to - from));
 		from = to + 1;
 	}
@@ -331,7 +331,7 @@ void secret_hide(struct buf *out, const struct redact *r, const char *s, size_t 
 	for (size_t at = 0, end = 0; at < n; at = end) {
 		while (end < n && c.hidden[end] == c.hidden[at])
 			end++;
-		/* Keep a short word that starts the next line and was mistaken for base64. */
+		/* Do not redact a short word just because it follows a line of base64. */
 		if (c.hidden[at] && (end - at >= RANDOM_MIN || strchr("=\n", s[end])))
 			redact_token(out, r, s + at, end - at);
 		else

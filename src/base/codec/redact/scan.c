@@ -178,7 +178,8 @@ void scan_put_token(struct scan *t, size_t from, size_t to, const char *quote)
 		return;
 	buf_add(t->out, t->s + t->done, from - t->done);
 	buf_adds(t->out, quote);
-	/* Make tokens depend on the line's path: one output may hold all users' crontabs. */
+	/* If the line starts with a file's path, mix that into the secret's hash, so that users
+	 * cannot test guesses at the secrets in each other's files. */
 	if (t->line.path_len)
 		r = redact_within(&of_line, r, t->s + t->line.start, t->line.path_len);
 	redact_token(t->out, r, t->s + from, to - from);

@@ -10,8 +10,8 @@
 
 #include "base/codec/redact/token.h"
 
-/* A cached search: any search that begins between `from` and `to` ends at `to`. A line may hold
- * thousands of names, and searching it again for each would take minutes. */
+/* Caches a search for the end of a value: from any offset in [from, to], the result is `to`.
+ * Without the cache, a line with thousands of settings would take minutes to scan. */
 struct reach {
 	size_t from, to;
 	bool known;
@@ -34,8 +34,8 @@ struct scan_line {
 	size_t body;	    /* offset of the line's text after any "/PATH:" prefix from grep */
 	bool job;	    /* the line is a cron job, or the command of a systemd unit */
 	char quote;	    /* the currently open shell quote, or 0 */
-	size_t lexed;	    /* the offset for which `quote` is valid */
-	size_t seen;	    /* the offset for which depth and in_string are valid */
+	size_t lexed;	    /* shell quotes have been tracked up to this offset */
+	size_t seen;	    /* braces and strings have been tracked up to this offset */
 	size_t depth;	    /* number of open braces */
 	bool in_string;
 	bool rule_known, rule; /* caches whether the line looks like a sudoers rule */
@@ -45,7 +45,7 @@ struct scan_line {
 struct scan_key {
 	bool open;
 	bool short_ok;		   /* redact the private key's next line even if it is short */
-	size_t prefix, prefix_len; /* the text before BEGIN, such as a log's timestamp */
+	size_t prefix, prefix_len; /* text before a key's "-----BEGIN", such as a timestamp */
 };
 
 struct scan {
@@ -54,7 +54,7 @@ struct scan {
 	const char *s;
 	size_t n;
 	size_t at;	   /* next byte to look at */
-	size_t done;	   /* bytes of s that are already in out, copied or replaced */
+	size_t done;	   /* number of input bytes already copied or redacted */
 	size_t value_line; /* offset of the YAML line after "- name: PASSWORD"; or 0 */
 	bool replaced;
 	struct reach reaches[REACHES];
@@ -95,12 +95,12 @@ bool scan_in_rule(struct scan *t);
 
 /* Copy the text before `from`, and replace the secret [from, to) by a token inside `quote`. */
 void scan_put_token(struct scan *t, size_t from, size_t to, const char *quote);
-/* Like scan_put_token, but keep any commands in the value visible. False if it is no secret. */
+/* Redact a value, except for any commands in it. Return false if the value is not secret. */
 bool scan_replace(struct scan *t, size_t from, size_t to, const char *quote);
 
 /* Each of these redacts a secret found at t->at, and returns true if t->at has moved. */
 bool scan_form(struct scan *t);
-bool scan_line_form(struct scan *t); /* call at the start of a line */
-bool scan_argument(struct scan *t);  /* call at the start of a word */
+bool scan_line_form(struct scan *t); /* for secrets that need a whole line; call at its start */
+bool scan_argument(struct scan *t);  /* for secret program arguments; call at a word's start */
 
 #endif
