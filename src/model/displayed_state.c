@@ -29,7 +29,7 @@ static void update_finding(struct finding *f, const struct snapshot *s, const st
 	if (f->every_ms && f->every_ms < s->sweep.every_ms)
 		f->every_ms = s->sweep.every_ms;
 	if (no_contact && s->mirror &&
-		h->state != FINDING_UNREACHABLE) /* a silent site's problems become stale too */
+		h->state != FINDING_UNREACHABLE) /* the host's bastion has stopped reporting */
 		f->every_ms = snapshot_site(s, h->name)->every_ms;
 	if (f->condition == CONDITION_NOT_CHECKED && snapshot_is_off(s, h))
 		f->state = FINDING_EXCEPTED;
@@ -54,7 +54,7 @@ void summary_update_finding(struct finding *f, const struct snapshot *s, int64_t
 	update_finding(f, s, h, is_out_of_contact(s, h, now_ms), now_ms);
 }
 
-/* True if the finding is bad although it has just been compared and shows no difference. */
+/* True for a fresh warning or critical finding that comes from a check's rules, not from drift. */
 static bool only_breaks_rules(const struct finding *f, int64_t now_ms)
 {
 	return (f->state == FINDING_WARN || f->state == FINDING_CRIT) && !f->differs &&
@@ -85,7 +85,7 @@ void summary_update(struct snapshot *s, int64_t now_ms)
 {
 	bool silent = snapshot_silent_since(s, now_ms);
 
-	/* With an error in the ops repo, the server may not watch all that it is meant to. */
+	/* After a server error, hosts may be unmonitored, so do not show the fleet as ok. */
 	s->state = s->server_error || !s->host_count ? FINDING_UNKNOWN : FINDING_OK;
 	for (int i = 0; i < PANE_COUNT; i++)
 		s->pane_states[i] = s->state;

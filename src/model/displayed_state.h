@@ -8,10 +8,10 @@
 #include "model/snapshot.h"
 
 /*
- * Update a snapshot to show what is known at `now_ms`. A good result becomes unknown if it is stale
- * or its host or site does not answer; a bad one stays. No host, pane or fleet is then better than
- * its worst part. It may be called again with a later time. Texts borrowed from findings become
- * invalid.
+ * Recompute a snapshot's displayed states for the time `now_ms`. A good result becomes unknown if
+ * it is stale or its host or site does not answer; bad results are kept. Each host and pane, and
+ * the fleet, gets the worst state within it. Repeated calls are allowed, but each invalidates the
+ * strings borrowed from findings.
  */
 void summary_update(struct snapshot *s, int64_t now_ms);
 /* Like summary_update, for a finding that was loaded separately. */

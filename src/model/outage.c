@@ -13,7 +13,7 @@ struct node {
 	const char *name;
 	struct snap_host *host; /* NULL if the node is not a host */
 	struct node *parent;
-	size_t behind, behind_down; /* numbers of dependent hosts, at any depth */
+	size_t behind, behind_down; /* hosts that depend on this node: all, and those down */
 	struct finding *outage;
 };
 

@@ -1,10 +1,10 @@
 /*
  * An outage is one finding for a switch, hypervisor or jump host that is down; its items are the
- * hosts behind it that are down too. A name that is not a host counts as down if several hosts are
+ * hosts behind it that are down too. An unmonitored device counts as down if several hosts are
  * behind it and all of them are down.
  *
- * Outages are derived for each snapshot, and are not stored. The hosts are still asked in every
- * sweep, so a wrong `behind` hides no host that answers.
+ * Outages are derived for each snapshot, and are not stored. The hosts are still contacted in every
+ * sweep, so a wrong dependency in fleet.yml hides no host that answers.
  */
 #ifndef OPSDECK_MODEL_OUTAGE_H
 #define OPSDECK_MODEL_OUTAGE_H

@@ -8,11 +8,11 @@
 #include "model/snapshot.h"
 
 #define PENDING_COMMITS "commits"
-#define PENDING_KEY "key:" /* followed by the name of a host */
+#define PENDING_KEY "key:" /* id prefix for a host key that awaits approval: "key:web1" */
 
 /* Return a pointer to HOST in the id "key:HOST", or NULL for any other id. */
 const char *pending_key_host(const char *id);
-/* True for the id of the commits or of a host key. */
+/* True if the id names pending commits ("commits") or a host key ("key:HOST"). */
 bool pending_is_id(const char *id);
 /* Commits and host keys cannot be rejected. Return static advice on what to do instead. */
 const char *pending_how_to_reject(const char *id);

@@ -20,7 +20,7 @@ enum request_flag {
 	REQ_AUDITED = 1 << 0,	/* audit the request; refused requests are always audited */
 	REQ_SSH_AGENT = 1 << 1, /* ask the SSH agents for keys that were just loaded */
 	REQ_FETCHES = 1 << 2,	/* fetch the ops repo's remote */
-	REQ_COMMITS = 1 << 3,	/* only a hint that the client should offer to sign a commit */
+	REQ_COMMITS = 1 << 3,	/* the request makes a commit, which the client may sign */
 	REQ_EXCLUSIVE = 1 << 4, /* refuse the request while a change is being applied */
 	REQ_FLEET = 1 << 5,	/* refuse the request while no fleet.yml is loaded */
 };
@@ -87,7 +87,7 @@ enum request {
 
 struct request_row {
 	const char *name;
-	unsigned roles; /* bits 1 << ROLE_... */
+	unsigned roles; /* bit mask of the roles that may send the request */
 	unsigned flags; /* bits from enum request_flag */
 };
 

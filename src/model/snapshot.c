@@ -184,7 +184,7 @@ bool snapshot_has_findings(const struct snapshot *s, const struct snap_host *h)
 	return (size_t)(h - s->hosts) < s->host_count - s->hosts_pending;
 }
 
-/* Like strcmp, but `name` ends at its slash. */
+/* bsearch callback: compare the SITE part of "SITE/NAME" with a site's name. */
 static int is_at_site(const void *name, const void *site)
 {
 	const unsigned char *a = name, *b = (void *)((const struct snap_site *)site)->name;

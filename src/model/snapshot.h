@@ -32,14 +32,15 @@ struct snap_host {
 	const struct finding *down;   /* the host's CONDITION_DOWN finding; or NULL */
 	const struct finding *outage; /* the outage that includes this host; or NULL */
 	/* snapshot_sum_host computes these from the host's findings: */
-	int64_t reason_ms; /* when the finding behind the host's state (or else that state) began */
+	/* Since when the host's worst finding (if none, the host) has its state. */
+	int64_t reason_ms;
 	int64_t oldest_ms; /* time of the oldest sample; 0 = none */
 	size_t suggestions;
 };
 
 struct snap_check {
 	char *name, *title, *runbook;
-	char *view, *steps, *params; /* copies of the same members of struct check */
+	char *view, *steps, *params; /* copied from the check's definition; see struct check */
 	struct columns columns;
 	enum pane pane;
 	bool has_logs;
@@ -52,16 +53,16 @@ struct snap_proposal {
 	int64_t created_ms, expires_ms, moved_ms; /* moved_ms: time of the last state change */
 	char *note;	  /* one line on the proposal's problem or what it waits for; or NULL */
 	char *commit;	  /* id of the git commit; or NULL */
-	bool question;	  /* the entry is a question, not a change; its plan hash is random */
+	bool question;	  /* an agent's request for information; its plan hash is random */
 	bool rolled_back; /* a step is known to have been undone */
-	/* Only in a snapshot: the change has ended after it was applied, and is not in git yet. */
+	/* The change was applied, but is not recorded in git yet. Set only in snapshots. */
 	bool unrecorded;
 	/* The remaining members are set only when a snapshot is loaded (store/changes/topic.h). */
 	char *agent;
-	struct strs findings; /* the related findings, while the proposal waits */
+	struct strs findings; /* the findings that a pending proposal is about */
 };
 
-/* The state that users see, with its reason: "failed (rolled back)". A constant. */
+/* Return a proposal's state for display, such as "failed (rolled back)", as a static string. */
 const char *proposal_status(const struct snap_proposal *p);
 void snap_proposal_finish(struct snap_proposal *p);
 void snap_proposals_free(struct snap_proposal *p, size_t n);
@@ -92,14 +93,14 @@ struct snap_site {
 };
 
 struct snapshot {
-	int64_t seq;	   /* sequence number of the last change */
+	int64_t seq;	   /* sequence number of the store's last update */
 	int64_t fleet_seq; /* sequence number of the last change to hosts or checks */
 	char *estate;
 	char *repo, *branch, *accepted; /* the ops repo's path, branch and accepted commit id */
 	int incoming;			/* changed paths from the accepted commit to the branch */
 	bool incoming_rewritten;	/* the branch does not descend from the accepted commit */
 	int edits;			/* uncommitted files */
-	bool agent_separated;		/* the agent has its own user */
+	bool agent_separated;		/* the AI agent has its own Unix account */
 	bool agent_seen;
 	bool no_channel;     /* serve.yml names neither a channel nor a program to notify */
 	bool on_demand;	     /* the server sweeps only while clients are connected */
@@ -119,10 +120,11 @@ struct snapshot {
 	struct snap_host **by_name; /* index of the hosts, built by snapshot_index; or NULL */
 	/* The number of hosts, at the end of the array, whose details are not loaded yet. */
 	size_t hosts_pending;
-	size_t states[FINDING_STATE_COUNT]; /* host count per state, without unloaded ok hosts */
-	int64_t oldest_ms;		    /* time of the oldest sample; 0 = none */
-	size_t suggestions;		    /* number of suggestions on all hosts */
-	struct finding *findings;	    /* all findings, sorted by host, then check name */
+	/* Hosts in each state; ok hosts count only once loaded. */
+	size_t states[FINDING_STATE_COUNT];
+	int64_t oldest_ms;	  /* time of the oldest sample; 0 = none */
+	size_t suggestions;	  /* number of suggestions on all hosts */
+	struct finding *findings; /* all findings, sorted by host, then check name */
 	size_t finding_count, finding_cap;
 	const struct snap_check **check_of; /* the check of each finding; NULL if unknown */
 	struct finding *outages; /* groups of hosts that are down together; see outage.h */
@@ -137,7 +139,7 @@ struct snapshot {
 
 void snapshot_free(struct snapshot *s);
 DEFINE_CLEANUP(struct snapshot, snapshot_free)
-/* Move hosts, findings and checks to a snapshot that has none. Outages must be found again. */
+/* Move hosts, findings and checks to a snapshot that has none. Recompute its outages afterwards. */
 void snapshot_move_fleet(struct snapshot *to, struct snapshot *from);
 /* Speed up the search for hosts. Their array must not move afterwards. */
 void snapshot_index(struct snapshot *s);
@@ -146,11 +148,11 @@ bool snapshot_is_off(const struct snapshot *s, const struct snap_host *h);
 /* Update the fields that sum up a host's findings, and those that sum up all hosts. */
 void snapshot_sum_host(const struct snapshot *s, struct snap_host *h);
 void snapshot_sum(struct snapshot *s);
-/* False while the host's findings are not read yet. */
+/* True if the host's findings have been loaded into the snapshot. */
 bool snapshot_has_findings(const struct snapshot *s, const struct snap_host *h);
 /*
- * If no sweep has ended and no host has answered for three intervals, return the time of the last
- * sweep or answer. Otherwise 0, and always for a mirror, where each site is tested separately.
+ * Detect stalled monitoring: if no sweep has ended and no host has answered for three sweep
+ * intervals, return the time of the last activity. Return 0 otherwise, and for a multi-site view.
  */
 int64_t snapshot_silent_since(const struct snapshot *s, int64_t now_ms);
 /* True if no sweep of the site has arrived for three intervals, or the clock was set back by as
@@ -184,7 +186,7 @@ struct transition {
 	char *host, *check;
 	enum finding_state from, to;
 	char *summary;
-	char *cause; /* what caused it: "P-12 applied", "dpkg", ...; or NULL */
+	char *cause; /* why the state changed: "P-12 applied", "dpkg", ...; or NULL */
 };
 void transition_finish(struct transition *t);
 void transitions_free(struct transition *t, size_t n);
@@ -193,10 +195,10 @@ struct audit_row {
 	int64_t seq, at_ms;
 	char *who;
 	long uid;
-	char *role, *request, *subject; /* subject: proposal id, host, ... */
+	char *role, *request, *subject; /* a request's subject is e.g. a proposal id or a host */
 	bool allowed;
 	char *detail; /* further details as JSON */
-	char *hash;   /* covers this row and the previous hash: see store/changes/audit.h */
+	char *hash;   /* hash of this audit entry and the previous entry's hash */
 };
 void audit_rows_free(struct audit_row *r, size_t n);
 
@@ -212,10 +214,10 @@ struct step_run {
 	char *output; /* the step's output, redacted and safe to show */
 	char *held;   /* never stored: the output that only operators may see; or NULL */
 };
-/* The suffix of `output` if the real output is restricted to operators. */
+/* The end of the notice that replaces a step's output if only operators may see that output. */
 #define STEP_HELD " of output, for operators only)"
 void step_run_finish(struct step_run *r);
-/* Move non-blank output to `held`, and leave only `verdict` (may be "") and a line count. */
+/* Restrict a step's output to operators. Others see only the text `verdict` and a line count. */
 void step_run_hold(struct step_run *r, const char *verdict);
 void step_runs_free(struct step_run *r, size_t n);
 

@@ -133,7 +133,7 @@ static bool is_worse(const struct table_part *a, const struct table_part *b)
 struct parts {
 	struct table_part *v;
 	size_t n, cap;
-	size_t last_summary; /* index + 1 of the last entry for a whole finding; 0 = none */
+	size_t last_summary; /* index + 1 of the last entry without an item; 0 = none */
 };
 
 static void add_part(struct parts *all, struct table_part p)
@@ -234,8 +234,8 @@ static bool is_ambiguous(const struct table_part *p, size_t n)
 }
 
 /*
- * Make one row from n parts, unless none of them belongs in this table. A stale result is ignored
- * if the same check has a fresh result from another host.
+ * Merge n findings or items into one table row, unless none of them belongs in this table. A stale
+ * result is ignored if the same check has a fresh result from another host.
  */
 static void add_row(struct table *t, struct table_part *p, size_t n, const char *host)
 {

@@ -1,7 +1,7 @@
 /*
  * Puts a table together from the columns that checks declare for it (model/fleet/column.h) and the
  * values in their findings. A table has a row for each host if all its columns are about hosts.
- * Otherwise it has one for each thing: items with the same id share a row.
+ * Otherwise it has one for each item, such as a container; items with the same id share a row.
  *
  * A table borrows everything from its snapshot.
  */
@@ -11,8 +11,8 @@
 #include "model/finding/values.h"
 #include "model/snapshot.h"
 
-#define TABLE_FLEET "fleet"		/* this table always has a row for each host */
-#define TABLE_SUGGESTIONS "suggestions" /* lists the suggestions of all checks */
+#define TABLE_FLEET "fleet"		/* the table with one row for each host */
+#define TABLE_SUGGESTIONS "suggestions" /* the table of all checks' suggestions */
 #define TABLE_DAYS 14			/* number of days in a UNIT_DAYS column */
 
 /* A finding, or one of its items, as a part of a row. */
@@ -21,9 +21,9 @@ struct table_part {
 	const struct finding_item *item; /* the item shown; NULL to show the whole finding */
 	const struct snap_check *check;
 	bool stale;
-	bool more; /* the next part belongs to the same row */
+	bool more; /* the next array element belongs to the same table row */
 	/* The remaining members are private to table.c. */
-	const struct snap_site *site; /* ids are unique only within this site; or NULL */
+	const struct snap_site *site; /* the item's site, since sites can reuse ids; or NULL */
 	struct value id;
 	size_t index;
 };
@@ -34,15 +34,14 @@ struct table {
 	const struct column **columns; /* the columns of the checks in use, from left to right */
 	size_t column_count;
 	bool by_host;
-	/* The worst finding or item of each table row, in fleet order. A row without an item shows
-	 * a problem of the whole finding, or with by_host the host's worst finding. TABLE_FLEET has
-	 * no entries here: its rows are the hosts. */
+	/* The worst finding or item of each table row, in the order of fleet.yml. Empty for the
+	 * fleet table, whose rows are simply the hosts. */
 	const struct table_part **rows;
 	size_t row_count;
 	struct table_part *parts;
 };
 
-/* True if a check of the catalogue has this view, or a column in it. */
+/* True if any check declares rows or a column for the table of this name. */
 bool table_exists(const struct snapshot *s, const char *view);
 /* Append the names of the tables that the checks in use contribute to, without duplicates. */
 void table_names(struct strs *out, const struct snapshot *s);
@@ -58,7 +57,7 @@ struct table_part table_value(struct value *out, const struct table_part *row,
 	int64_t now_ms);
 enum finding_state table_part_state(const struct table_part *p);
 
-/* Format a value: "1.1G", "87% /srv", "7h", "in 17d". A row of days ends today, local time. */
+/* Format a table cell: "1.1G", "87% /srv", "in 17d". Daily histories end today, in local time. */
 void table_format(struct buf *out, enum column_unit unit, const struct value *v, int64_t now_ms);
 
 #endif

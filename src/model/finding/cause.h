@@ -1,7 +1,7 @@
 /*
- * The causes of a finding: each item, rule, drifted file and drifted line that makes it bad,
- * without figures that change from sweep to sweep. Silences and exceptions cover causes, so
- * that they hide nothing new. A list of causes is a text with lines "STATE MARK NAME".
+ * A cause is one reason why a finding is bad: a failing item or rule, or a drifted file or line.
+ * Its name omits measurements, which vary between sweeps. Silences and exceptions apply to specific
+ * causes, so that they hide no new problem. A list of causes is a string with one cause per line.
  */
 #ifndef OPSDECK_MODEL_FINDING_CAUSE_H
 #define OPSDECK_MODEL_FINDING_CAUSE_H
@@ -16,11 +16,11 @@ struct buf;
 #define CAUSES_MAX 500
 #define CAUSE_ITEM "item"
 #define CAUSE_RULE "rule"
-#define CAUSE_OTHER "other" /* the name of the cause if none is known */
+#define CAUSE_OTHER "other" /* cause name for a problem with no known cause */
 
 struct cause {
 	enum finding_state state;
-	char mark[33]; /* CAUSE_ITEM, CAUSE_RULE, or a hash of the differences in a file */
+	char mark[33]; /* the cause's type, "item" or "rule"; for drift, a hash of the diff */
 	char name[CAUSE_NAME_MAX]; /* the cause's name, escaped for display */
 };
 
@@ -30,7 +30,7 @@ void cause_add(struct buf *list, enum finding_state state, const char *mark, con
 void causes_limit(struct buf *list);
 /* Parse the cause at *at (may be NULL) and advance *at. Return false at the end of the list. */
 bool cause_next(const char **at, struct cause *out);
-/* Return a finding's causes, or its condition if no cause is listed. Caller frees. */
+/* List why a finding is bad; by default its condition, such as "down". Caller frees. */
 char *causes_of(const struct finding *f);
 
 #endif

@@ -19,12 +19,12 @@ enum finding_state {
 	FINDING_CRIT,
 	FINDING_UNKNOWN,
 	FINDING_UNREACHABLE,
-	FINDING_EXCEPTED,   /* accepted by an exception or `usually_off`; not set by checks */
-	FINDING_SUGGESTION, /* items only: a possible improvement; the finding stays ok */
+	FINDING_EXCEPTED, /* an accepted problem, or a host that may be off; never set by checks */
+	FINDING_SUGGESTION, /* an item could be improved, but its finding stays ok */
 	FINDING_STATE_COUNT
 };
 
-/* A cause that many hosts can share. The cockpit shows it as one row, with the fix. */
+/* A problem that many hosts can share, such as missing sudo rights. It is shown as one row. */
 enum finding_condition {
 	CONDITION_NONE,
 	CONDITION_DOWN,		/* the host is unreachable for a reason other than a refused key */
@@ -33,7 +33,7 @@ enum finding_condition {
 	CONDITION_SUDO_MISSING, /* sudo rights are missing; `opsdeck host enrol` fixes that */
 	CONDITION_SUDO_OLD,	/* the enrolment is outdated, but the check still works */
 	CONDITION_NO_SUDO,	/* the host has `sudo: none`, so root checks are skipped */
-	CONDITION_CHECKING,	/* the old state is shown until a recheck after a change */
+	CONDITION_CHECKING,	/* the result is outdated, and the check will run again */
 	CONDITION_HOST_KEY,	/* an operator must review the host's SSH key */
 	CONDITION_COUNT
 };
@@ -68,15 +68,15 @@ struct finding {
 	char *diff;	    /* redacted diff from the reference, as JSON; NULL without drift */
 	int added, removed; /* numbers of changed lines in the diff */
 	char *fingerprint;  /* stable id of the problem */
-	/* What makes the finding bad; see cause.h. If the finding was loaded without facts and
-	 * diff, this is set only if there is drift, and omits causes that an exception covers. */
+	/* The reasons why the finding is bad; see cause.h. A finding that was loaded without its
+	 * details has them only if it has drifted, and then only those without an exception. */
 	char *causes;
 	int64_t at_ms;		      /* when the sample was taken */
 	int64_t since_ms;	      /* when the finding entered this state */
 	int64_t valid_until_ms;	      /* when to re-evaluate even unchanged output; 0 = never */
 	int64_t every_ms;	      /* the check's interval */
 	bool silenced, host_silenced; /* a silence covers this finding, or its host */
-	/* The store sets the next two members even if it does not load causes and diff. */
+	/* The next two members are set even if the finding is loaded without its details. */
 	unsigned char rules_fired; /* number of rules that matched, capped at 2 */
 	bool differs;
 	bool expired; /* a good result that is too old to trust; see model/displayed_state.h */
@@ -91,7 +91,7 @@ bool finding_state_parse(const char *s, enum finding_state *out);
 bool finding_item_state_parse(const char *s, enum finding_state *out);
 /* Parse a state that a check may give to a finding: any but "excepted" and "suggestion". */
 bool finding_verdict_parse(const char *s, enum finding_state *out);
-/* True if finding_verdict_parse accepts the name, and it is not "ok". */
+/* True if the string names a bad state that a check may report, such as "warn". */
 bool finding_names_problem(const char *s);
 /* True if the state is none of ok, excepted and suggestion. */
 bool finding_state_is_problem(enum finding_state s);

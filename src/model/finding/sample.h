@@ -23,7 +23,7 @@ struct sample {
 	char *command;
 	char *item; /* name of the item of `each:`; or NULL */
 	enum sample_status status;
-	int exit_status; /* valid only for SAMPLE_RAN */
+	int exit_status; /* valid only if the command ran to its end */
 	char *out;	 /* stdout, NUL-terminated */
 	size_t out_len;
 	char *err;

@@ -9,7 +9,7 @@
 
 /* A point covers a minute, an hour or a day; older points cover more time. */
 struct series_point {
-	int64_t at_s; /* start, in seconds since 1970 */
+	int64_t at_s; /* start of the period that the value covers, in epoch seconds */
 	double low, high, last;
 };
 
@@ -17,7 +17,7 @@ struct series {
 	char *host, *check;
 	char *name, *unit;
 	double full;		     /* the value that means "full"; 0 = none */
-	int64_t seen_s;		     /* last sweep: the last point is valid until then */
+	int64_t seen_s;		     /* time of the last sweep; the newest value holds until then */
 	struct series_point *points; /* the metric's points, oldest first */
 	size_t point_count, point_cap;
 };

@@ -65,7 +65,7 @@ char *silence_target(const struct finding *f)
 		f->fingerprint ? f->fingerprint : "");
 }
 
-/* Return the highest rank among the causes that match `like`, or among all if it is NULL. */
+/* Return the worst severity in a list of causes. If `like` is set, consider only that cause. */
 static int highest_rank(const char *causes, const struct cause *like)
 {
 	struct cause c;
@@ -78,7 +78,7 @@ static int highest_rank(const char *causes, const struct cause *like)
 	return rank;
 }
 
-/* True if a new cause should not end a silence: a less severe rule, or an "unknown" result. */
+/* True if a new rule violation or unknown result is milder than the problem that was silenced. */
 static bool is_milder(const struct cause *c, int worst)
 {
 	return finding_state_rank(c->state) < worst &&

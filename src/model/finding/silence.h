@@ -36,11 +36,11 @@ extern const struct silence_row silence_table[SILENCE_TYPE_COUNT];
 struct silence {
 	int64_t id; /* the silence's id, assigned by the store */
 	enum silence_type type;
-	char *key;		 /* identifies the entry in exceptions.yml; NULL if not from it */
+	char *key;		 /* identifies an entry of exceptions.yml; otherwise NULL */
 	struct strs hosts, tags; /* covers these hosts, and all hosts with one of these tags */
 	struct strs checks;	 /* the checks covered; empty means all */
 	struct strs items; /* exceptions only: the covered causes (cause.h); empty means all */
-	enum finding_state state; /* exceptions only: the worst state covered */
+	enum finding_state state; /* the worst state that an exception accepts */
 	char *who;		  /* the author; or NULL */
 	char *reason;
 	int64_t from_ms, until_ms;

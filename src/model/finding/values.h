@@ -13,7 +13,7 @@ struct buf;
 
 /* Items with the same "id" value describe the same object and share a table row. */
 #define VALUE_ID "id"
-/* Marks an item that only repeats what the finding already reports: a rule or a drifted line. */
+/* Marks an item that merely repeats its finding's violated rule or drifted line. */
 #define VALUE_IN_SUMMARY "in_summary"
 /* Names the host that must be enrolled to fix the item. */
 #define VALUE_ENROL "enrol"

@@ -218,7 +218,7 @@ static bool is_pattern(const char *s)
 	return false;
 }
 
-/* Judge "opsdeck-as ACCOUNT PROGRAM ..." like a rule for that program with fixed arguments. */
+/* Look up the risk of a sudoers command; for the wrapper opsdeck-as, of the program it runs. */
 static struct risk_row risk_of_rule(const char *path, const char *args)
 {
 	CLEANUP(strs_finish) struct strs words = {0};
@@ -268,7 +268,7 @@ bool sudo_word_ok(const char *word)
 }
 
 /* Changing a file's reference (refs/HOST/CHECK/PATH) is as risky as changing the file on the host,
- * because restoring a reference needs only a weak approval. */
+ * because a later proposal to restore the file from it is approved more easily. */
 const char *as_root_reference(const char *path)
 {
 	const char *check, *file;

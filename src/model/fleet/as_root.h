@@ -15,11 +15,11 @@ extern const char risk_table[];
 
 struct risk_row {
 	bool found;
-	char risk[16], lockout[128]; /* columns of risks.txt; "-" if no row matches */
+	char risk[16], lockout[128]; /* values from the matching row of risks.txt; or "-" */
 };
 
-/* Return the first row of this type that matches, like find_risk in the runner. A unit may itself
- * be a pattern. */
+/* Return the first row of risks.txt that has this type (such as "program") and matches the subject.
+ * A unit name may be a pattern. The runner's find_risk does the same on hosts. */
 struct risk_row risk_find(const char *type, const char *subject);
 
 /* Each as_root_ function returns a short reason if the access can give root, otherwise NULL. */
@@ -48,8 +48,8 @@ const char *as_root_rule(const char *path, const char *args);
 bool decides_logins(const char *path);
 /* True if the name contains the name of a program that controls logins, such as "sshd". */
 bool names_logins(const char *name);
-/* Return why policy.yml must not automate changes to this file or unit, or NULL. Other risky rules
- * load but never act, so that a new entry in risks.txt cannot stop the server. */
+/* Return why policy.yml must not automate changes to this file or unit, or NULL. Only basic risks
+ * are tested here, so that a new entry in risks.txt cannot make an existing policy invalid. */
 const char *never_automatic(const char *object);
 /* True if the program only runs what its arguments say: a shell, an interpreter or a wrapper. */
 bool runs_its_arguments(const char *program);

@@ -131,7 +131,7 @@ bool check_is_chosen(const struct check *c, const struct host *h)
 	return !strs_has(&h->without, c->name) && check_is_for(c, h);
 }
 
-/* True if the host's params contain the list that the command's `each` names. */
+/* True if the command runs once per item of a list parameter, and the host sets that list. */
 static bool has_list(const struct check_command *cmd, const struct host *h)
 {
 	CLEANUP_FREE char *key = cmd->each ? xasprintf("\"%s\":", cmd->each) : NULL;
@@ -147,7 +147,8 @@ static bool needs_root(const struct check *c, const struct host *h)
 	for (size_t i = 0; i < c->command_count; i++) {
 		const struct check_command *cmd = &c->commands[i];
 
-		/* Skip a command whose list param is unset, if the host sets an earlier one. */
+		/* Once the host sets one list parameter, skip commands that loop over unset
+		 * ones. */
 		listed |= has_list(cmd, h);
 		if (listed && cmd->each && !has_list(cmd, h))
 			continue;

@@ -36,13 +36,13 @@ enum read_type {
 	READ_TYPE_COUNT
 };
 
-/* The home page pane that lists a check's findings, chosen by the check's `view`. Other checks that
- * compare with a reference are listed in PANE_DRIFT. */
+/* The pane of the home page that lists a check's findings, as set by `view` in check.yml. By
+ * default, checks that compare with a reference go to the drift pane. */
 enum pane { PANE_NONE, PANE_QUORUM, PANE_BACKUPS, PANE_CONTAINERS, PANE_DRIFT, PANE_COUNT };
 
 enum baseline_type { BASELINE_NONE, BASELINE_LINES, BASELINE_TREE };
 
-/* The placeholders in an entry of `logs`. */
+/* Placeholders for the `logs` setting of check.yml. */
 #define CHECK_LOGS_ITEM "{item}"
 #define CHECK_LOGS_STEM "{stem}" /* placeholder for an item's name up to its last dot */
 #define CHECK_LOGS_ADVICE "check.yml must name logs, not commands, as in `logs: journal UNIT`"
@@ -52,7 +52,7 @@ struct check_command {
 	struct strs argv;   /* "{param}" stands for a param of the host */
 	bool sudo;	    /* run with `sudo -n`, unless the login is root */
 	char *present;	    /* run only if this path exists; NULL = always */
-	char *script;	    /* text for /bin/sh, with argv as its arguments; or NULL */
+	char *script;	    /* shell script that gets the command's arguments; or NULL */
 	char *each;	    /* run once for each item of this list param; or NULL */
 	const char *params; /* the check's param declarations; borrowed */
 	bool optional;	    /* a failure does not make the finding unknown */
@@ -84,7 +84,7 @@ struct check {
 	bool on_bastion;	  /* the commands run on the bastion (`from: bastion`) */
 	bool builtin;		  /* true for the check "reachable", which runs no commands */
 	int64_t every_ms;	  /* default interval; see check_every_ms */
-	int fail_after, recover_after; /* bad or good results in a row that change the state */
+	int fail_after, recover_after; /* bad results in a row to fail; good ones to recover */
 	struct patience verify;	       /* default times for verifying a change */
 	char *verifies; /* pattern of the steps ("TYPE VERB OBJECT") that this check verifies */
 	char *view;	/* the table that lists the check's items; or NULL */
@@ -92,12 +92,13 @@ struct check {
 	char *steps; /* steps that can be proposed for an item, as JSON; or NULL */
 	enum pane pane;
 	enum baseline_type baseline;
-	struct strmap follows; /* maps step patterns to the reference lines they may change */
-	bool watches;	       /* a command reads all watched files */
-	char *watch_only;      /* read only watched files that match this pattern; or NULL */
+	/* For each pattern of steps, the reference lines that such a step is expected to change. */
+	struct strmap follows;
+	bool watches;	  /* a command reads all watched files */
+	char *watch_only; /* read only watched files that match this pattern; or NULL */
 	struct check_command *commands;
 	size_t command_count, command_cap;
-	struct strs logs;	  /* what to inspect for the logs of a finding: "TOPIC NAME" */
+	struct strs logs;	  /* the logs that help to explain this check's findings */
 	char *body;		  /* the whole check.yml as JSON */
 	char *params;		  /* the declarations of its params as JSON; or NULL */
 	bool uses_previous;	  /* the jq code needs the facts from the previous run */
@@ -116,7 +117,7 @@ struct catalogue {
 	struct step_type *types; /* shipped step types come first */
 	size_t type_count, type_cap;
 	struct strmap libraries; /* the texts of steps/NAME.sh by NAME, as shipped */
-	size_t sharers;		 /* number of additional owners; each calls catalogue_free */
+	size_t sharers;		 /* reference count, not including the first owner */
 };
 
 void check_finish(struct check *c);
@@ -125,11 +126,11 @@ const struct check *catalogue_check(const struct catalogue *c, const char *name)
 const struct step_type *catalogue_type(const struct catalogue *c, const char *name);
 /* NULL if the check has no command of this name. */
 const struct check_command *check_find_command(const struct check *c, const char *name);
-/* True if the host's tags and groups call for the check, and there is something to watch. */
+/* True if the check is meant for this host. A file check also needs watched files there. */
 bool check_is_for(const struct check *c, const struct host *h);
 /* Like check_is_for, but false if the host disables the check with `without`. */
 bool check_is_chosen(const struct check *c, const struct host *h);
-/* Like check_is_chosen, but false if the host is not enrolled, or lacks sudo that is needed. */
+/* True if the check runs on the host: it is enabled, the host enrolled, and sudo sufficient. */
 bool check_applies(const struct check *c, const struct host *h);
 /* How often the check runs on the host. */
 int64_t check_every_ms(const struct check *c, const struct host *h);

@@ -17,7 +17,7 @@ enum column_unit {
 	UNIT_CELSIUS,
 	UNIT_TIME,     /* epoch seconds in the past, shown as an age */
 	UNIT_DEADLINE, /* epoch seconds in the future */
-	UNIT_DAYS,     /* the text has epoch seconds, separated by blanks */
+	UNIT_DAYS,     /* a daily history, given as a list of epoch seconds */
 	UNIT_COUNT
 };
 
@@ -26,7 +26,7 @@ struct column {
 	char *name, *help;
 	enum column_unit unit;
 	int position; /* columns are sorted by this, from left to right */
-	bool of_host; /* the value belongs to the finding, not to its items */
+	bool of_host; /* the column has one value per host, not one per item */
 };
 
 struct columns {

@@ -1,6 +1,6 @@
 /*
- * src/model/fleet/ says what a host, a check (check.h) and a step type (step_type.h) are, and
- * which files and commands are as good as root (as_root.h).
+ * src/model/fleet/ defines hosts, checks (check.h) and step types (step_type.h), and decides which
+ * files and commands can give root access (as_root.h).
  *
  * This header has the fleet and its hosts, as fleet.yml describes them.
  */
@@ -35,8 +35,8 @@ enum sudo_mode {
 	SUDO_NONE,  /* no sudo: checks that need root do not run */
 };
 
-/* The check that compares the watched files. Files that a change has written are watched from then
- * on: refs/HOST/files.watch lists them. */
+/* The name of the check that compares watched files with their references, and of the list in
+ * refs/HOST/ to which each file written by a proposal is added. */
 #define WATCH_CHECK "files"
 #define WATCH_LIST WATCH_CHECK ".watch"
 
@@ -60,14 +60,14 @@ struct host {
 	struct hop *hops; /* jump hosts, starting with the nearest */
 	size_t hop_count, hop_cap;
 	char *key_name;	    /* the host's name in known_hosts; NULL without jump hosts */
-	struct strs tags;   /* the host's tags and then its labels; rules match both */
-	struct strs labels; /* the tags that select no checks */
+	struct strs tags;   /* the host's tags, followed by its labels */
+	struct strs labels; /* user-defined names; unlike tags, they select no checks */
 	struct strs groups;
 	char *user[IDENTITY_COUNT];
-	char *personal;	   /* the operator's own login; NULL = their user name */
-	char *scratch_dir; /* TRANSPORT_LOCAL: directory where files change without sudo; or NULL */
-	char *params;	   /* JSON object for {param} in argv and $params in checks */
-	char *replay;	   /* TRANSPORT_REPLAY: directory with recorded samples */
+	char *personal;	     /* the operator's own login; NULL = their user name */
+	char *scratch_dir;   /* local host: directory that can be changed without sudo; or NULL */
+	char *params;	     /* JSON object for {param} in argv and $params in checks */
+	char *replay;	     /* TRANSPORT_REPLAY: directory with recorded samples */
 	int64_t deadline_ms; /* time limit for one sweep of the host */
 	char *boundary;	     /* the text of boundary/NAME; NULL if there is none */
 	struct strs watch; /* patterns of watched paths, from the host, its groups and WATCH_LIST */
@@ -78,10 +78,10 @@ struct host {
 	size_t interval_count, interval_cap;
 	bool not_enrolled; /* imported, but not checked until it is enrolled */
 	bool usually_off;  /* raise no alarm if the host is unreachable */
-	bool own_account;  /* the local host of an on-demand server */
+	bool own_account;  /* the host is local, and commands run under the server's account */
 	enum sudo_mode sudo;
-	struct strs found; /* the checks' `present` paths that exist on the host */
-	bool has_found;	   /* fleet.yml has a `found` list for the host */
+	struct strs found; /* of the paths that checks require, those that exist on the host */
+	bool has_found;	   /* fleet.yml records which required paths exist on the host */
 	char *behind;	   /* the host or switch that this host depends on; or NULL */
 };
 
@@ -118,13 +118,13 @@ bool fleet_has_group(const struct fleet *f, const char *group);
 bool host_in_group(const struct fleet *f, const struct host *h, const char *group);
 /* True if `path`, in the ops repo, is the reference of one of a host's secret files. */
 bool fleet_reference_is_secret(const struct fleet *f, const char *path);
-/* True if the host has the tag, and not just as a label. */
+/* True if the host has this tag. Labels, which select no checks, do not count. */
 bool host_has_check_tag(const struct host *h, const char *tag);
 /* Append the host's tags, without its labels. */
 void host_check_tags(struct strs *out, const struct host *h);
 /* False if the host has `sudo: none`, or if both of its logins are root. */
 bool host_uses_sudo(const struct host *h);
-/* True if the host has a `found` list in fleet.yml, and `path` (may be NULL) is not in it. */
+/* True if fleet.yml shows that the path (may be NULL) was not found on the host. */
 bool host_lacks(const struct host *h, const char *path);
 /*
  * True if the text is valid in `watch`: a clean absolute path of printable ASCII, in which * is the
@@ -140,8 +140,8 @@ bool watch_covers(const struct strs *patterns, const char *path);
 /* True if the path lies below the host's scratch directory. */
 bool host_in_scratch_dir(const struct host *h, const char *path);
 
-/* True for this machine while the server runs on demand: then commands run under the server's own
- * account, and so does a copy of the runner in its state directory. */
+/* True if commands for this host run under the server's own account. That is the case for the local
+ * machine if the server was started on demand instead of as a service. */
 bool host_is_own_account(const struct host *h);
 /* True if proposals can change the host. */
 bool host_has_runner(const struct host *h);

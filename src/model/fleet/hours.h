@@ -21,7 +21,7 @@ bool hours_valid(const char *text);
 bool hours_contain(const char *text, int week_minute);
 bool hours_any_contain(const struct strs *hours, int week_minute);
 
-/* A start is a local time: "03:00" every day, "sun 02:30", "mon-fri 22:00", "2027-01-10 22:00". */
+/* Validate a local start time: "03:00" (daily), "mon-fri 22:00" or "2027-01-10 22:00". */
 bool start_valid(const char *text);
 /*
  * Return the start time on the day `days` after wall_ms, or 0 if that day has none. If a clock

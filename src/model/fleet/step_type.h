@@ -12,7 +12,7 @@
 
 /* The type of a step's object, or of one of its params. */
 struct step_param {
-	char *name;    /* for the object, its placeholder in help texts, such as "PATH" */
+	char *name;    /* the parameter's name, or a placeholder like "PATH" for a step's object */
 	char *pattern; /* a POSIX extended regular expression for the whole value */
 	char *help;
 };
@@ -27,11 +27,11 @@ struct step_type {
 	struct strs verbs;
 	struct strmap does;	 /* verb -> phrase that describes the step to users */
 	char *default_verb;	 /* NULL if a step must name its verb */
-	struct strs destructive; /* the verbs that count as destructive */
-	struct strs as_root;	 /* verbs that can give root, whatever the object */
-	struct strs timer;  /* verbs that the host rolls back by itself unless they are confirmed */
-	struct strs verify; /* checks that must stay ok after a step of this type */
-	int64_t timeout_ms; /* default timeout of a step */
+	struct strs destructive; /* the step type's destructive actions */
+	struct strs as_root;	 /* actions that can give root, whatever they act on */
+	struct strs timer;	 /* actions that the host undoes unless a new login confirms them */
+	struct strs verify;	 /* checks that must stay ok after a step of this type */
+	int64_t timeout_ms;	 /* default timeout of a step */
 	bool has_undo;
 	char *script; /* the shell code that the runner executes */
 };

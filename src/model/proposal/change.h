@@ -14,7 +14,7 @@
 #include "model/proposal/proposal.h"
 #include "model/proposal/target.h"
 
-/* The hosts of each wave. */
+/* The groups of hosts (waves) to which a change is applied, one group after another. */
 struct waves {
 	struct strs *v;
 	size_t n, cap;
@@ -22,9 +22,9 @@ struct waves {
 
 /* The state of hosts and repo that the approver saw. The approval is void if it changes. */
 struct binding {
-	struct target *targets; /* the reviewed state of each step's object, without content */
+	struct target *targets; /* state of each file, unit etc. at the review, without content */
 	size_t target_count, target_cap;
-	struct strmap programs; /* "HOST:PATH" -> fingerprint of that program */
+	struct strmap programs; /* "HOST:PATH" -> fingerprint of a program that the change runs */
 	struct strmap blobs;	/* path in the ops repo -> git blob id */
 	struct strmap hostkeys; /* host -> hash of its keys, address and login */
 	struct waves waves;
@@ -38,16 +38,16 @@ struct decision {
 	bool rejected;
 	bool waits; /* a second approval is still needed */
 	char *reason;
-	char *reason_by;	    /* who wrote the reason, if not the approver alone; or NULL */
-	struct strs ticked;	    /* the steps of the runbook that were ticked */
-	char *plan, *shown;	    /* hashes of the plan and of the review text */
-	char *typed;		    /* the confirmation text that the operator typed; or NULL */
-	char *git_name, *git_email; /* from the operator's git config; or NULL */
+	char *reason_by;    /* author of the approval's reason, if not just the approver; or NULL */
+	struct strs ticked; /* the steps of the runbook that were ticked */
+	char *plan, *shown; /* hashes of the plan and of the review text */
+	char *typed;	    /* the confirmation text that the operator typed; or NULL */
+	char *git_name, *git_email; /* the operator's git identity; or NULL */
 	bool signs;		    /* the operator signs commits */
-	char *nonce;		    /* random text used in the names of the change's jobs */
+	char *nonce;		    /* random text that makes the change's job names unique */
 	char *permits;		  /* who issued permits: "web1 (max), pve1 (the server)"; or NULL */
-	char *rule, *rule_commit; /* the auto rule that approved, and the commit that allowed it */
-	struct decision *first;	  /* the first of two approvals; or NULL */
+	char *rule, *rule_commit; /* automatic approval: the policy rule, and its commit id */
+	struct decision *first;	  /* if two approvals are needed, the earlier one; or NULL */
 };
 
 /* A command that ran; see struct step_run. */
@@ -74,7 +74,7 @@ struct outcome {
 	size_t check_count, check_cap;
 	struct strmap events;  /* for each job, the number of its events already recorded */
 	struct strmap results; /* "TYPE HOST:OBJECT" -> the "result" line that the step printed */
-	/* "HOST/CHECK" -> diff lines: the drift before the change, and that caused by it. */
+	/* Diff lines by "HOST/CHECK": drift from before the change, and drift that it caused. */
 	struct strmap drifted, followed;
 	int64_t checks_planned; /* number of verifications in all waves */
 	char *unverified;	/* why the verification failed */
@@ -94,7 +94,7 @@ void binding_finish(struct binding *b);
 void decision_finish(struct decision *d);
 void outcome_finish(struct outcome *o);
 
-/* What the step has printed after "result", or NULL. Borrowed. */
+/* Return the value of the "result" line in a step's output, or NULL. Borrowed. */
 const char *outcome_result(const struct outcome *o, const struct step *s);
 /* Explain why a change that ended in `state` failed; NULL if it succeeded. Caller frees. */
 char *outcome_note(const struct outcome *o, enum proposal_state state);

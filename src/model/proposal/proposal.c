@@ -38,11 +38,10 @@ NAMES_DEFINE(action, actions)
 #define TO(id) (1u << PROPOSAL_##id)
 
 /*
- * The states that can follow each state. Only an approved proposal can be applied. A proposal goes
- * from applying to outdated if a host was no longer as the review showed it, and to
- * interrupted if it is not known how a job ended. Each wave of hosts goes from applying to
- * wave-done, the last one to verified; a change that stops after its first wave is partial.
- * Only a question becomes answered.
+ * The allowed state transitions of a proposal. While being applied, it becomes "outdated" if a host
+ * has changed since the review, or "interrupted" if the result on a host is unknown. It is
+ * "wave-done" between two groups of hosts, and "partial" if it stops after some groups. "answered"
+ * is only for an agent's request for information.
  */
 static const unsigned moves[PROPOSAL_STATE_COUNT] = {
 	[PROPOSAL_PROPOSED] = TO(APPROVED) | TO(REJECTED) | TO(WITHDRAWN) | TO(OUTDATED) |

@@ -1,7 +1,7 @@
 /*
- * src/model/proposal/ says what a proposal is: a proposed change, the policy that judges it, and
- * the states that it goes through. The allowed moves are a table in proposal.c. Read change.h next,
- * for binding, decision and outcome.
+ * src/model/proposal/ defines proposed changes, their states, and the policy that judges them.
+ * proposal.c lists the allowed state transitions. Read change.h next, for the data recorded when a
+ * proposal is reviewed, approved and applied.
  */
 #ifndef OPSDECK_MODEL_PROPOSAL_PROPOSAL_H
 #define OPSDECK_MODEL_PROPOSAL_PROPOSAL_H
@@ -29,8 +29,8 @@
 
 struct step {
 	char *type, *verb;
-	char *object; /* file: an absolute path; reference: a path in the ops repo; command: argv[0]
-		       */
+	/* What the step acts on, such as a file's absolute path, a reference or a program. */
+	char *object;
 	struct strmap params; /* the step's params, in the order that its type declares */
 	char *host;	      /* the host to change; NULL if the step edits the ops repo */
 	int64_t timeout_ms;
@@ -41,14 +41,14 @@ struct step {
 	char *copy_text;  /* redacted text of the saved copy that a file step restores; or NULL */
 	bool harmless;	  /* the proposer declares that apparent secrets in the file are not real */
 	struct strs argv; /* program and arguments of a command step */
-	char *undoes;	  /* rollback step: text that identifies the step to undo; or NULL */
+	char *undoes;	  /* in a rollback step, names the step that it undoes; or NULL */
 };
 
 void step_finish(struct step *s);
 bool step_is(const struct step *s, const char *type);
 /* True for a file or reference that is removed. */
 bool step_removes(const struct step *s);
-/* True for the types file and path, whose object is the entry of a directory on the host. */
+/* True if the step has the type "file" or "path", and so changes a path on the host. */
 bool step_changes_path(const struct step *s);
 /* True if the approver's client supplies the step's data, the value of a secret. */
 bool step_fetches(const struct step *s);
@@ -69,18 +69,19 @@ enum verify_type { VERIFY_CHECK, VERIFY_COMMAND };
 struct verify {
 	enum verify_type type;
 	char *host;
-	char *check;	   /* VERIFY_CHECK: this check must be ok, unless `lines` is set */
-	struct strs lines; /* patterns of the reference lines that the change must update */
-	char *place;	   /* FILE:LINE:COL of the check's name, for messages; or NULL */
+	char *check; /* name of the check that verifies the change */
+	/* If set, reference lines matching these patterns must change; the check need not be ok. */
+	struct strs lines;
+	char *place; /* FILE:LINE:COL of the check's name, for messages; or NULL */
 	struct strs argv;
 	int64_t timeout_ms;
 	struct patience given; /* verification times from the proposal; -1 where unset */
 };
 
-/* Return the entry's waiting times, by default those of its check. `c` may be NULL. */
+/* Return how soon a verification must pass, and for how long. The catalogue may be NULL. */
 struct patience verify_patience(
 	const struct verify *v, const struct fleet *f, const struct catalogue *c);
-/* True if a verification may be repeated: any check, or a command with `within` or `stays`. */
+/* True if a verification may run repeatedly: it is a check, or a command with a waiting time. */
 bool verify_may_repeat(const struct verify *v);
 
 /* Columns: id, name in the store and in JSON, state shown to users, and the reason shown. */
@@ -123,16 +124,16 @@ struct proposal {
 	size_t step_count, step_cap;
 	struct verify *verify;
 	size_t verify_count, verify_cap;
-	struct step *rollback; /* extra steps to run after undoing a step that had started */
+	struct step *rollback; /* the proposer's extra steps for a rollback */
 	size_t rollback_count, rollback_cap;
 	int64_t expires_in_ms; /* the proposal's lifetime; 0 means the policy's default */
 };
 
-/* Proposer names for the server's automatic and manually approved changes. Not valid logins. */
+/* Authors of the server's own proposals: automatic ones, and those that need an approval. */
 #define PROPOSER_POLICY "(policy)"
 #define PROPOSER_SERVER "(opsdeck)"
 
-/* Suffix of the confirmation text if the operator's own login is used to issue a permit. */
+/* The operator must also type these words to approve a change that uses their own SSH login. */
 #define CONFIRM_PERSONAL " as myself"
 
 enum action { ACTION_APPROVE, ACTION_TYPED, ACTION_TWO_PERSON, ACTION_FORBID, ACTION_COUNT };
@@ -171,14 +172,14 @@ struct policy_limit {
 	char *name;
 	struct policy_scope scope;
 	struct strs window;	 /* hours in which changes are allowed; empty = always */
-	struct budget host, all; /* budgets for each host, and for all hosts together */
+	struct budget host, all; /* rate limits for changes: per host, and for the fleet */
 	bool runbook;		 /* the proposal must name a runbook */
 	int64_t fresh_backup_ms; /* maximum age of the host's last backup; 0 = no limit */
 	int keep_quorum; /* spare votes that the cluster must have without the host; -1 = unset */
 };
 
 struct policy {
-	struct policy_rule *rules; /* the first matching rule decides; default: typed approval */
+	struct policy_rule *rules; /* the first match decides; with none, approval must be typed */
 	size_t rule_count, rule_cap;
 	struct policy_limit *limits;
 	size_t limit_count, limit_cap;
@@ -187,20 +188,21 @@ struct policy {
 	int64_t expires_default_ms;
 };
 
-/* How a plan can be approved. The server computes this itself. */
+/* The policy's verdict on a proposal: whether it can be approved, and how. */
 struct verdict {
 	enum action action;
 	char *rule;    /* the deciding rule: "rule 7: sudoers, any host" */
-	char *reason;  /* why the action is this strict */
+	char *reason;  /* why this level of approval is required, or why it is refused */
 	char *confirm; /* ACTION_TYPED: the text to type, a host's name or "N hosts" */
 	char *outside; /* the steps that a host's boundary does not allow; or NULL */
-	struct strs permit_by_approver, permit_by_server; /* hosts that need a permit */
-	struct strs risks;     /* REASON TAB OBJECT for each step that forces typed confirmation */
-	bool is_final;	       /* the refusal is permanent, unlike that of a freeze or rate limit */
-	bool from_policy_file; /* `rule` names a rule or limit of policy.yml */
-	size_t auto_rule;      /* the number of an automatic rule that matched first; or 0 */
-	/* How the verdict came about: each step, the rules up to the one that decided and why the
-	 * others did not, the limits. */
+	/* Hosts that need a one-time permit to exceed their boundary, by who issues the permit. */
+	struct strs permit_by_approver, permit_by_server;
+	struct strs risks; /* "REASON\tOBJECT" for each risky step; approval must then be typed */
+	bool is_final;	   /* the refusal is permanent, unlike that of a freeze or rate limit */
+	bool from_policy_file; /* the deciding rule or limit comes from policy.yml */
+	size_t auto_rule;      /* number of the matching rule for automatic approval; or 0 */
+	/* Lines that explain the verdict: which policy rules and limits were tried for each step,
+	 * and why they did or did not match. */
 	struct strs explain;
 };
 
@@ -213,17 +215,15 @@ void verdict_finish(struct verdict *v);
  * proves nothing, since the sender chose it.
  */
 bool proposer_has_login(const char *proposer, const char *login);
-/* Return a pointer to the " (by max)" in a proposer such as "luna (by max)", or NULL. */
+/* In a proposer name of the form "AGENT (by LOGIN)", find the " (by LOGIN)"; or return NULL. */
 const char *proposer_by(const char *proposer);
 
 /* Return a state's display text, such as "waiting (outdated)". Prefer proposal_status. */
 const char *proposal_state_text(enum proposal_state s);
 const char *proposal_state_name(enum proposal_state s);
 bool proposal_state_parse(const char *s, enum proposal_state *out);
-/* True if a proposal may go from one state to the other. A person closes a held or interrupted
- * change by resolving it; reviewing an outdated one opens it again. "committed" means
- * applied, verified and in git: the record of a failed change is committed without a change of
- * state. */
+/* True if a proposal may go from one state to the other. Only a successful change becomes
+ * "committed"; a failed one keeps its state when it is recorded in git. */
 bool proposal_may_move(enum proposal_state from, enum proposal_state to);
 /* True if the proposal waits for a person. */
 bool proposal_state_waits(enum proposal_state s);
@@ -231,9 +231,9 @@ bool proposal_state_is_final(enum proposal_state s);
 /* True if the proposal has a step on the host, not counting rollback steps. */
 bool proposal_has_step_on(const struct proposal *p, const char *host);
 bool proposal_verifies_with(const struct proposal *p, const char *host, const char *check);
-/* True if the proposal is verified on this host, or on an unchanged one like a load balancer. */
+/* True if a verification runs on this host, or on a host that the proposal does not change. */
 bool proposal_verifies(const struct proposal *p, const char *host);
-/* True if a command step runs on the host unverified. Other step types verify themselves. */
+/* True if the proposal runs a command on the host, and nothing verifies the result. */
 bool proposal_is_unchecked(const struct proposal *p, const char *host);
 /* True if a change in this state has ended and its record must still be committed to git. */
 bool proposal_state_needs_record(enum proposal_state s);

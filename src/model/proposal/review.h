@@ -23,18 +23,18 @@ enum review_type {
 	REVIEW_TEXT, /* free text by the proposer */
 	REVIEW_WARN,
 	REVIEW_END,  /* the closing line "(end of change)" */
-	REVIEW_FOLD, /* "12 unchanged lines": only review_fold makes these */
+	REVIEW_FOLD, /* stands for hidden lines: "12 unchanged lines" */
 	REVIEW_TYPE_COUNT
 };
 
-/* The name of the REVIEW_KEY lines that say what can go wrong. */
+/* The label of the lines in a review that say what can go wrong. */
 #define REVIEW_RISKS "Risks"
 
 struct review_line {
 	enum review_type type;
 	int old_no, new_no;
 	char *text;		  /* already safe to show (safe_text) */
-	enum finding_state state; /* severity of a key or detail line */
+	enum finding_state state; /* the severity with which the line is shown */
 	bool live;		  /* the line changes over time, so the review hash omits it */
 	bool foldable; /* an unchanged line that may be hidden; see config/proposal/job.h */
 };

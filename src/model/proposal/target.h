@@ -13,14 +13,14 @@ struct target {
 	char *host, *object;
 	char *state;	 /* lines of "KEY VALUE" in ASCII; may be NULL if there are none */
 	bool revertible; /* the step can be reverted after it is committed */
-	char *revert; /* the reverting step, "VERB OBJECT"; NULL for a file, or if none is needed */
-	bool access;  /* the step can lock people out */
-	char *fill;   /* where a file's secrets go in its new content (job.h); or NULL */
-	char *text;   /* the salted hash of an open file's text (job.h); or NULL */
-	char *changed; /* which lines of an open file change (job.h); NULL if none may be folded */
-	char *removed; /* the old text of the changed lines, in base64; or NULL */
-	/* An approval does not depend on the remaining members. */
-	char *show;    /* lines for the review, each with a tag; see opsdeck-step(5) */
+	char *revert;	 /* the step that reverts this one; NULL for files, or if not needed */
+	bool access;	 /* the step can lock people out */
+	char *fill;	 /* offsets at which the host puts secrets back into the file; or NULL */
+	char *text;	 /* salted hash of the file's old text, as reviewed; or NULL */
+	char *changed;	 /* the file's changed line ranges; NULL if the review hides no lines */
+	char *removed;	 /* the old text of the changed lines, in base64; or NULL */
+	/* The remaining members may change without invalidating an approval. */
+	char *show;    /* what the step's script printed for the review; see opsdeck-step(5) */
 	char *content; /* the file's redacted text; NULL if it is absent or private */
 	size_t content_len;
 };
