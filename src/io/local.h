@@ -12,8 +12,8 @@ struct loop;
 struct local_config {
 	struct loop *loop;
 	const struct log *log; /* where to log commands; may be NULL */
-	/* The account that runs scripts through sudo, so that they cannot read the server's keys.
-	 * Not used for requests to the gate. Borrowed; NULL means our own uid. */
+	/* Local scripts run as this account (through sudo), so that they cannot read the server's
+	 * keys. Requests to the gate do not. Borrowed; NULL means our own account. */
 	const char *account;
 	/* Run nothing and fail each run with this message. Not copied; may be NULL. */
 	const char *refusal;

@@ -25,18 +25,18 @@ struct transport_run;
 struct transport_spec {
 	const struct host *host; /* the host; borrowed until the `done` callback has run */
 	enum identity identity;
-	const char *purpose; /* for the log, such as "checks"; copied; may be NULL */
+	const char *purpose; /* names the script in the log; copied; may be NULL */
 	/* Log in again, even if a session is open or the last login was refused. The new session
 	 * replaces the old one only if the script succeeds. */
 	bool new_login;
-	bool aside;   /* use a second session, so that the usual runs never wait for this one */
-	bool to_gate; /* `script` only starts the gate, and `input` is a request for it */
+	bool aside;	    /* use a second SSH session, so as not to delay other scripts */
+	bool to_gate;	    /* the script only starts the gate, which reads a request from stdin */
 	const char *script; /* POSIX shell text for /bin/sh -c on the host; copied */
 	const void *input;  /* the script's stdin; copied; NULL = /dev/null */
 	size_t input_len;
-	size_t out_max, err_max; /* bytes kept of each stream; the run is stopped past twice the
-				  * sum */
-	int64_t deadline_ms;	 /* timeout for connecting and running the script */
+	/* Bytes to keep of stdout and stderr. Output beyond twice their total stops the script. */
+	size_t out_max, err_max;
+	int64_t deadline_ms; /* timeout for connecting and running the script */
 };
 
 struct transport_result {
@@ -58,7 +58,7 @@ struct transport_ops {
 		transport_done_fn *fn, void *arg);
 	/* Stop the run without calling `done`. */
 	void (*cancel)(struct transport_run *run);
-	/* True while the run waits for any sign that its host is up. May be NULL. */
+	/* Optional method: true while the host has not answered the connection attempt. */
 	bool (*unanswered)(const struct transport_run *run);
 	/* Close the sessions held for a host that changed or left the fleet (NULL: all hosts). */
 	void (*forget)(struct transport *t, const char *host);

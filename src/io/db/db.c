@@ -21,7 +21,7 @@
 #define BUSY_WAIT_MS 1500 /* how long a statement waits for a lock; blocks the event loop */
 /* A checkpoint writes each changed page once, so fewer checkpoints mean fewer disk writes. */
 #define WAL_DUE_PAGES 6000
-#define WAL_MAX_PAGES 9000 /* at this size, checkpoint during the commit */
+#define WAL_MAX_PAGES 9000 /* a WAL of this size is checkpointed even if we are not idle */
 /* The -wal file is truncated to this size after a checkpoint. */
 #define WAL_PRAGMA "PRAGMA journal_size_limit=8388608;"
 /* Use small pages, since most commits change only a few bytes of each page. */

@@ -96,7 +96,7 @@ int db_begin(struct db *d, struct err *e) WARN_UNUSED;
 int db_commit(struct db *d, struct err *e) WARN_UNUSED; /* a failed commit is rolled back */
 void db_rollback(struct db *d);				/* safe to call outside a transaction */
 bool db_in_transaction(const struct db *d);
-/* True if a WAL checkpoint is due. With `idle`, run it now instead of in a later commit. */
+/* True if a WAL checkpoint is due. If the caller is `idle`, also run the checkpoint. */
 bool db_checkpoint_if_due(struct db *d, bool idle);
 
 #endif

@@ -193,7 +193,7 @@ static int write_buffer(git_buf *out, const struct commit_build *m, struct err *
 	const struct repo_commit_spec *spec = m->spec;
 	git_signature *author = NULL, *committer = NULL;
 	const git_commit *list[] = {m->parent, m->merge};
-	/* void *, because the type of a parent list differs between releases. */
+	/* Use void *, because libgit2 versions declare the list of parents differently. */
 	void *parents = (void *)list;
 	size_t n = m->merge != NULL ? 2 : m->parent != NULL ? 1 : 0;
 	int rc = -1;
@@ -222,7 +222,7 @@ void repo_strip_signature(struct buf *out, const char *commit, size_t n)
 		return;
 	}
 	to = from + 1;
-	do /* continued lines begin with a blank */
+	do /* a header's continuation lines begin with a space */
 		to = memchr(to, '\n', (size_t)(commit + n - to));
 	while (*++to == ' ');
 	buf_add(out, commit, (size_t)(from + 1 - commit));

@@ -24,7 +24,7 @@ struct walk {
 	 * Anything but 0 ends the walk. */
 	int (*visit)(struct walk *w, const git_tree_entry *old, const git_tree_entry *new);
 	void *arg;
-	size_t budget; /* entries that may still be read */
+	size_t budget; /* how many more git tree entries may be read */
 	struct buf path;
 	int depth;
 	struct err *e;

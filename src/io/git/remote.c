@@ -61,7 +61,7 @@ static int refuse_conflict(git_index *index, struct err *e)
 	return -1;
 }
 
-/* Use the timestamp of `theirs`, so that the same merge always gets the same commit id. */
+/* Write a merge commit with its second parent's timestamp, so that its id is reproducible. */
 static int write_merge(
 	git_oid *out, struct repo *r, git_index *index, git_commit *ours, git_commit *theirs)
 {

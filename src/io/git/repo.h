@@ -1,11 +1,11 @@
 /*
  * Read and write the git repository (ops repo): read files of a commit, make a commit, and update
  * the index and work tree to match. This directory is the only user of libgit2. It runs no hook, no
- * filter and no program, and knows no file of an ops repo.
+ * filter and no program, and does not interpret the files.
  *
- * These fail with ERR_INPUT for an id that is not a git id, ERR_MISSING for a commit that is not
- * there, ERR_BUSY if git holds a lock, and as each one says. The caller frees a struct or an array
- * with the function declared beside it; after a failure it is empty.
+ * The functions fail with ERR_INPUT for an id that is not a git id, ERR_MISSING for a commit that
+ * is not there, ERR_BUSY if git holds a lock, or as noted below. The caller frees a struct or an
+ * array with the function declared beside it; after a failure it is empty.
  *
  * repo.c opens a repository, read.c reads commits, compare.c compares two, commit.c makes one,
  * worktree.c updates the user's files.
@@ -54,7 +54,7 @@ int repo_init(const char *path, const struct repo_change *files, size_t n, const
 /* Return whether `path` looks like the top of a repository, without opening it. */
 bool repo_is_at(const char *path);
 
-const char *repo_worktree(const struct repo *r); /* NULL for a bare repository */
+const char *repo_worktree(const struct repo *r); /* the work tree's path; NULL if bare */
 
 struct repo_head {
 	char *branch;	       /* short branch name, such as "main" */
@@ -126,9 +126,8 @@ struct repo_delta {
 int repo_diff(struct repo *r, const char *from, const char *to, struct repo_delta **out, size_t *n,
 	struct err *e) WARN_UNUSED;
 void repo_deltas_free(struct repo_delta *v, size_t n);
-/* Append the paths of the files that differ, one a line. It skips equal directories. Since a few
- * small objects can form a huge tree, it stops when `out` has `max` bytes, or when *budget, which
- * counts down the entries read, is 0. */
+/* Append the paths that differ between two commits, one per line. A hostile tree can be huge, so
+ * stop when the output has `max` bytes or *budget is 0. Each tree entry read decrements *budget. */
 int repo_changed_paths(struct repo *r, const char *from, const char *to, size_t max, size_t *budget,
 	struct buf *out, struct err *e) WARN_UNUSED;
 /* Count the files that differ between two commits. */
@@ -183,8 +182,9 @@ struct repo_commit_spec {
 	int64_t at_ms;
 	const char *message; /* the commit message, in UTF-8 */
 	/*
-	 * `take` is an existing commit whose tree to use; `changes` must lead to that tree. With
-	 * `merge` as the second parent, make a merge commit; otherwise fast-forward to `take`.
+	 * To accept an existing commit, put its id in `take` and list the files that it changes.
+	 * The branch is fast-forwarded to it, unless `merge` names a second parent: then a merge
+	 * commit with the same tree is made.
 	 */
 	const char *take, *merge;
 	/* The signed commit: the output of repo_unsigned plus a gpgsig header. Any other difference

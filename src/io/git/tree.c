@@ -35,7 +35,7 @@ static const char *describe_mode(git_filemode_t mode)
 	return "a file";
 }
 
-/* If `part` of the path exists, it must be a directory, or a file if it is the last part. */
+/* Fail if an existing path component is not a directory or, for the last one, not a file. */
 static int check_part(
 	git_tree *parent, const char *path, const char *part, bool last, struct err *e)
 {

@@ -224,7 +224,7 @@ static bool is_sparse(const git_index_entry *entry)
 	return entry != NULL && (entry->flags_extended & GIT_INDEX_ENTRY_SKIP_WORKTREE) != 0;
 }
 
-/* Whether something is staged below the path, or a file in place of one of its directories. */
+/* True if git's index has a directory at this file's path, or a file at a parent's path. */
 static bool is_blocked_in_index(git_index *index, const char *path)
 {
 	CLEANUP_FREE char *text = xasprintf("%s/", path);

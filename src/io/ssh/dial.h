@@ -44,7 +44,7 @@ enum step_result dial_step(struct dial *d, struct err *e);
 bool dial_wants_openssh(const struct dial *d);
 /* True while the host, or a jump host, has not answered. */
 bool dial_unanswered(const struct dial *d);
-/* Set `e` to ERR_TIMEOUT and what the dial is waiting for. */
+/* Set a timeout error that says at which stage the connection attempt is stuck. */
 void dial_explain_deadline(const struct dial *d, struct err *e);
 
 #endif

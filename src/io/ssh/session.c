@@ -22,7 +22,7 @@
 #define IDLE_MAX_MS 900000 /* close a session that nobody used for this long */
 #define CHANNEL_RETRIES 3
 #define CHANNEL_RETRY_MS 50
-#define LOGIN_BYTES_MAX ((uint64_t)256 << 10) /* a login takes about 5 KB */
+#define LOGIN_BYTES_MAX ((uint64_t)256 << 10) /* size limit for an SSH login; 5 KB is usual */
 
 static void advance_session(void *arg);
 
@@ -477,7 +477,7 @@ static bool is_running(const struct session *s, const struct transport_run *r)
 	return r == s->runs && s->state >= SESSION_SENDING && s->state <= SESSION_ENDING;
 }
 
-/* Why the run was not done in time: what the session was waiting for. */
+/* Explain why a script timed out, by saying what its SSH session was waiting for. */
 static void explain_deadline(const struct session *s, const struct transport_run *r, struct err *e)
 {
 	const char *why = "";

@@ -1,9 +1,8 @@
 /*
- * One login on one host, and the queue of runs that use it. Runs follow each other on one channel
- * at a time, because sshd's MaxSessions may be 1.
+ * An SSH session is one login to a host, with a queue of scripts. They run one at a time, because
+ * sshd's MaxSessions may be 1.
  *
- * The states are those of enum session_state, in their order; after CLOSING follows OPENING again.
- * The next channel is opened before there is a run for it: that saves a round trip, and libssh2
+ * When one SSH channel closes, the next is opened in advance: that saves a round trip, and libssh2
  * reads what the host sends only through a channel.
  */
 #ifndef OPSDECK_IO_SSH_SESSION_H

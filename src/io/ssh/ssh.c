@@ -34,12 +34,12 @@ static void add_escaped(struct buf *out, const char *text)
 }
 
 /*
- * The login shell reads the command, and need not be a POSIX shell; the script runs in /bin/sh. One
- * more shell waits for it, and reports a signal as exit status 128+n.
+ * Build the SSH command that runs a script in /bin/sh, whatever the login shell is. An outer shell
+ * reports death by signal n as exit status 128+n.
  *
- * The script is part of the command, which costs no extra round trip. One that is too long goes on
- * stdin before the input, in braces, so that nothing runs if it is cut short. dd is the only
- * portable way to read an exact number of bytes.
+ * The script is part of the command, which costs no extra round trip. A long script goes on stdin
+ * before the input, in braces, so that nothing runs if it is cut short. dd is the only portable way
+ * to read an exact number of bytes.
  */
 static void write_command(struct transport_run *r, const struct transport_spec *spec)
 {

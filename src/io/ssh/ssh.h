@@ -20,14 +20,14 @@ struct loop;
 struct ssh_config {
 	struct loop *loop;
 	const struct log *log;	 /* where to log connections and commands; may be NULL */
-	const char *known_hosts; /* path of the file, which is reread when it changes */
+	const char *known_hosts; /* path of known_hosts; reread when it changes */
 	const char *user_config; /* an ssh_config(5), which need not exist; or NULL */
 	/* A temporary directory for ssh's control sockets. If NULL, ssh is never run. */
 	const char *directory;
 
-	/* The private key file of each identity. If it is a .pub file, has a passphrase, or only
-	 * its .pub exists, the agent signs with that key. NULL: the agent's keys, then the user's
-	 * default key file. */
+	/* Paths of the read key and the apply key. The SSH agent signs instead if only the public
+	 * key is available or the key has a passphrase. For a NULL path, try the SSH agent's keys
+	 * and then the user's default key file. */
 	const char *key[IDENTITY_COUNT];
 	const char *agent; /* socket of the SSH agent; or NULL */
 };
@@ -35,11 +35,11 @@ struct ssh_config {
 /* Create the transport; free it with ops->free. NULL if libssh2 cannot be initialized. */
 struct transport *ssh_transport_new(const struct ssh_config *config, struct err *e) WARN_UNUSED;
 
-/* Replace ssh_config.agent for later logins; it is copied. With `new_keys`, hosts that refused a
- * login are tried again at their next run. */
+/* Set the path of the SSH agent's socket (copied) for later logins. Pass `new_keys` if keys were
+ * added, so that hosts that refused a login are tried again. */
 void ssh_use_agent(struct transport *t, const char *agent, bool new_keys);
-/* Give no further runs to the open connections to or through this host: they keep the rights that
- * their key had at the login. Runs that have begun may finish. */
+/* Stop reusing the open connections to or through this host, because a change to authorized_keys
+ * only affects new logins. Running scripts may finish. */
 void ssh_reconnect(struct transport *t, const char *host);
 /* If this host refused a login, try again at its next run. */
 void ssh_unblock(struct transport *t, const char *host);

@@ -12,7 +12,7 @@
 
 enum key_source {
 	KEY_FILE,      /* the private key file `path` */
-	KEY_AGENT_ONE, /* the agent's key `blob` */
+	KEY_AGENT_ONE, /* one specific key of the SSH agent */
 	KEY_AGENT_ALL  /* try all keys of the SSH agent, then the key file `path` if set */
 };
 

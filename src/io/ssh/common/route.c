@@ -14,9 +14,9 @@
 struct answer {
 	struct answer *next;
 	char *question;
-	struct child *child; /* set while ssh runs */
+	struct child *child; /* the `ssh -G` process while it runs */
 	int64_t asked_ms;    /* when ssh was started (monotonic clock) */
-	char *error;	     /* set if ssh failed */
+	char *error;	     /* why `ssh -G` failed; or NULL */
 	char *address, *jump;
 	int port;
 	bool needs_openssh, has_key;

@@ -14,7 +14,7 @@ struct stop {
 };
 
 struct route {
-	struct stop stops[HOPS_MAX + 1]; /* the destination, then its jump hosts, nearest last */
+	struct stop stops[HOPS_MAX + 1]; /* the destination, then its jump hosts in reverse order */
 	size_t count;
 	size_t resolved; /* number of machines on the route already looked up in ssh_config */
 	enum ssh_client client;

@@ -48,14 +48,14 @@ static inline int64_t now_ms(const struct ssh *ssh)
 
 struct transport_run {
 	struct ssh *ssh;
-	struct session *session;    /* NULL once the run is done */
+	struct session *session;    /* the session that runs the script; NULL when done */
 	struct transport_run *next; /* next run in the session's queue or in the finished list */
 	char *label;		    /* names the run in the log */
 	struct buf command;	    /* the command line of the SSH exec request */
 	struct buf input;	    /* the data for the command's stdin */
 	size_t input_sent;
 	bool eof_sent;
-	bool may_block;			 /* pause logins to the host if sudo refuses this run */
+	bool may_block;			 /* pause logins to the host if sudo refuses this script */
 	uint64_t received, received_max; /* bytes of stdout and stderr together */
 	bool retried;			 /* already retried once because the connection was dead */
 	int64_t queued_ms;		 /* when the run was queued (monotonic clock) */
@@ -68,7 +68,7 @@ struct transport_run {
 /* Result of one step of a session: a call that never blocks. */
 enum step_result {
 	STEP_DONE,  /* the step is complete; go on to the next state */
-	STEP_WAIT,  /* the loop calls again when there is data */
+	STEP_WAIT,  /* the step would block; it is retried when data arrives */
 	STEP_FAILED /* the connection cannot be used any more; `e` says why */
 };
 
@@ -98,7 +98,7 @@ enum session_state {
 	SESSION_CLOSING /* closing the channel */
 };
 
-/* Only a host's current SSH session accepts new commands. Others are freed once they are idle. */
+/* Whether an SSH session is the one in use, a test of a new login, or superseded. */
 enum session_use { SESSION_CURRENT, SESSION_ON_TRIAL, SESSION_REPLACED };
 
 struct session {
@@ -112,8 +112,8 @@ struct session {
 	bool aside;	  /* a second session, which regular runs never wait for */
 	bool use_openssh; /* libssh2 cannot handle this host */
 	struct dial *dial;
-	struct muxrun *muxrun; /* set when using OpenSSH */
-	struct conn *conn;     /* set when using libssh2; owned by `dial` */
+	struct muxrun *muxrun; /* the command's state with OpenSSH; otherwise NULL */
+	struct conn *conn;     /* the libssh2 connection (borrowed); or NULL */
 	struct login *login;
 	LIBSSH2_CHANNEL *channel;
 	struct transport_run *runs; /* queue of commands; only the first can be running */
@@ -121,13 +121,13 @@ struct session {
 	struct loop_timer *soon;    /* calls advance_session() from the loop */
 	struct slot slot;	    /* limits concurrent logins to the sshd */
 	int refused_channels;	    /* SSH channels refused in a row, after one had worked */
-	uint64_t sent_before;	    /* bytes sent before the command */
-	int64_t connected_ms;	    /* monotonic time when connecting began */
-	int64_t used_ms;	    /* monotonic time when the last run ended; 0 = never */
-	int64_t blocked_until_ms;   /* no login before this monotonic time; 0 = not blocked */
-	int64_t block_ms;	    /* length of the current login block */
-	unsigned block_version;	    /* logins are unblocked when this ssh_config version changes */
-	struct err last_error;	    /* the reason for the backoff or block */
+	uint64_t sent_before;	  /* the connection's count of sent bytes when the command began */
+	int64_t connected_ms;	  /* monotonic time when connecting began */
+	int64_t used_ms;	  /* monotonic time when the last run ended; 0 = never */
+	int64_t blocked_until_ms; /* no login before this monotonic time; 0 = not blocked */
+	int64_t block_ms;	  /* length of the current login block */
+	unsigned block_version;	  /* logins are unblocked when this ssh_config version changes */
+	struct err last_error;	  /* the reason for the backoff or block */
 };
 
 #endif

@@ -11,7 +11,7 @@
 
 #define LOGINS_MAX 4   /* concurrent logins; sshd allows 10 by default */
 #define GROW_EVERY 16  /* raise the limit after this many successful logins */
-#define DROPS_MAX 4    /* give up after this many unexplained drops */
+#define DROPS_MAX 4    /* give up after sshd drops this many connections without a reason */
 #define BACKOFF_MS 150 /* reconnect delay; doubles with each dropped connection */
 
 struct throttle {

@@ -15,7 +15,7 @@ struct slot {
 	struct throttle *throttle;
 	bool taken;
 	int drops;	   /* consecutive dropped connections */
-	unsigned admitted; /* successful logins to this sshd when it last dropped us */
+	unsigned admitted; /* the sshd's count of logins when it last dropped our connection */
 };
 
 /* Attach the slot to this sshd's throttle in the list `all`, creating it if needed. */

@@ -51,7 +51,7 @@ enum marker { MARKER_NONE, MARKER_REVOKED, MARKER_CA };
 
 struct known_entry {
 	enum marker marker;
-	const char *source; /* borrowed from known_hosts.sources */
+	const char *source; /* name of the file that has this entry; borrowed */
 	int line;
 	struct strs patterns; /* host patterns in lower case; empty if the name is hashed */
 	unsigned char salt[SHA1_BYTES], hash[SHA1_BYTES];

@@ -21,7 +21,7 @@ enum known_verdict {
 	KNOWN_VERDICT_COUNT
 };
 
-/* The known_hosts line that decided a verdict. `name` is borrowed, or NULL if no line did. */
+/* File name (borrowed) and number of the matching known_hosts line. No match: a NULL name. */
 struct known_source {
 	const char *name;
 	int line; /* line number, counted from 1 */
@@ -65,7 +65,7 @@ void key_fingerprint(struct buf *out, const void *key, size_t n);
 /* Copy the key's type ("ssh-ed25519") to `type`, cut at size; "" if the key is damaged. */
 void key_type(char *type, size_t size, const void *key, size_t n);
 
-/* The placeholder name and port in host keys that the server and a client exchange. */
+/* Server and clients exchange host keys as known_hosts lines with this dummy name and port. */
 #define KEYS_ALIAS "host"
 #define KEYS_PORT 22
 

@@ -53,10 +53,10 @@ struct conn {
 	struct loop_timer *timer;
 	conn_fn *fn;
 	void *arg;
-	size_t round_left; /* bytes that may still be read in this round */
+	size_t round_left; /* bytes left to read before other connections get a turn */
 	int errnum;	   /* errno of the failed read or write; 0 = end of file */
 	bool closing;
-	size_t ahead_at, ahead_len; /* what was read ahead for libssh2 */
+	size_t ahead_at, ahead_len; /* position and length of the data in the read-ahead buffer */
 	char ahead[1024];
 };
 
@@ -74,7 +74,7 @@ void conn_start_round(struct conn *c);
 void conn_wait(struct conn *c);
 /* Call fn when the host sends something or closes the connection. */
 void conn_listen(struct conn *c);
-/* Do not call fn until conn_wait or conn_listen. */
+/* Suspend the connection's callback until conn_wait or conn_listen is called. */
 void conn_pause(struct conn *c);
 /* Call the connection's callback now. */
 void conn_resume(struct conn *c);

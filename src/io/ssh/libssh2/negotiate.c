@@ -94,7 +94,7 @@ bool kex_explain(struct err *e, const struct kex_offer *host, const struct kex_o
 	return true;
 }
 
-/* Add the algorithms that this libssh2 supports; with `only`, just those, in that order. */
+/* List the algorithms that libssh2 supports. The list `only`, if set, filters and orders them. */
 static void add_supported(struct strs *out, LIBSSH2_SESSION *ssh, int method, const char *only)
 {
 	CLEANUP(strs_finish) struct strs wanted = {0}, all = {0};

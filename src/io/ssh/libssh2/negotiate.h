@@ -13,7 +13,8 @@ struct conn;
 /* Ask for these host key algorithms, best first, separated by commas. ERR_REFUSED if libssh2
  * supports none of them. */
 int negotiate_prefer(struct conn *c, const char *algorithms, struct err *e) WARN_UNUSED;
-/* Explain a failed handshake and set c->unsupported. Pass negotiate_prefer's `algorithms`. */
+/* Explain a failed handshake, given the host key algorithms that we asked for. Sets c->unsupported
+ * if libssh2 lacks an algorithm. */
 void negotiate_explain(struct conn *c, int rc, const char *algorithms, struct err *e);
 
 enum kex_class {
@@ -36,8 +37,8 @@ void kex_offer_finish(struct kex_offer *o);
  * incomplete or something else. The caller finishes `out` in any case. */
 bool kex_read(struct kex_offer *out, const void *p, size_t n);
 
-/* Find the first class without a common algorithm and describe it in `e`. `library` is the name of
- * our side. Return false if every class has one. */
+/* If the host and we share no algorithm of some category (such as ciphers), describe that in `e`
+ * and return true. `library` is the name of our SSH library, for the message. */
 bool kex_explain(struct err *e, const struct kex_offer *host, const struct kex_offer *ours,
 	const char *library);
 

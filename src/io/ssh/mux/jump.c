@@ -10,7 +10,7 @@
 #include "io/ssh/mux/mux.h"
 
 #define LOGIN_MS 60000	  /* a slower login is assumed to hang, perhaps at the SSH agent */
-#define REFUSED_MS 300000 /* no new login after a refused one, so that the host does not ban us */
+#define REFUSED_MS 300000 /* pause after a refused login, so that the host does not ban us */
 #define UNUSED_MS REFUSED_MS
 
 static void jump_free(struct jump *j)

@@ -20,8 +20,8 @@ struct jump {
 	struct loop_timer *unused;
 };
 
-/* Find the connection or start it. `via` is the jump host before it, which must be up, or NULL. The
- * result is shared, never NULL, and valid until jump_release. */
+/* Find or start the connection to a jump host. `via` is the open connection to the previous jump
+ * host, or NULL. The result is shared, never NULL, and valid until jump_release. */
 struct jump *jump_acquire(struct ssh *ssh, const struct stop *to, const struct master *via);
 /* Release a connection from jump_acquire. Accepts NULL. */
 void jump_release(struct jump *j);

@@ -171,7 +171,7 @@ enum step_result master_poll(struct master *m)
 {
 	if (!m->child)
 		return STEP_FAILED;
-	/* ssh gives the socket its name only after the login, and once it listens. */
+	/* The control socket appears only when ssh has logged in and is ready. */
 	if (!m->was_up)
 		m->was_up = !faccessat(m->ssh->openssh.dir_fd, m->socket, F_OK, 0);
 	return m->was_up ? STEP_DONE : STEP_WAIT;

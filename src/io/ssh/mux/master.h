@@ -12,8 +12,8 @@
 /* The reasons for a failed connection that are handled differently. */
 enum fault {
 	FAULT_OTHER,
-	FAULT_DROPPED,	/* closed before any key was offered: trying again does no harm */
-	FAULT_BUSY,	/* dropped, and sshd reported that it is too busy */
+	FAULT_DROPPED,	/* sshd disconnected before we offered a key, so a retry is safe */
+	FAULT_BUSY,	/* sshd disconnected, and reported that it is too busy */
 	FAULT_HOST_KEY, /* the host key is unknown or has changed */
 	FAULT_REFUSED,	/* the host refused the login */
 	FAULT_FORWARD	/* the jump host could not connect to the destination */
@@ -43,7 +43,7 @@ struct master *master_new(struct ssh *ssh, const struct master_spec *spec);
 void master_free(struct master *m);
 /* Return STEP_DONE while ssh is logged in. After STEP_WAIT, poll again: there is no callback. */
 enum step_result master_poll(struct master *m);
-/* With key_only: append the host key in wire format. False if ssh saw none. */
+/* Append the host key that ssh was started to fetch, in wire format. False if it got none. */
 bool master_read_key(const struct master *m, struct buf *key);
 
 #endif

@@ -176,7 +176,7 @@ bool mux_forward(struct mux *m, const char *address, int port, int *end)
 
 	begin_request(&request, C_NEW_STDIO_FWD);
 	bytes_add_string(&request, address, strlen(address));
-	bytes_add_u32(&request, (size_t)port); /* PROTOCOL.mux wrongly says "string" */
+	bytes_add_u32(&request, (size_t)port); /* a number, though PROTOCOL.mux says string */
 	*end = send_request(m, &request) ? send_stream(m, 2) : -1;
 	if (*end < 0)
 		hang_up(m);

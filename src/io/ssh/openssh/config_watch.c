@@ -14,7 +14,7 @@
 
 #define FILE_MAX ((size_t)4 << 20)
 #define DEPTH_MAX 16   /* ssh's own limit for nested Include lines */
-#define FILES_MAX 5000 /* a file that includes itself twice would read 2^16 files */
+#define FILES_MAX 5000 /* most ssh_config files to read; stops recursive Include lines */
 
 struct reading {
 	struct config_watch *s;

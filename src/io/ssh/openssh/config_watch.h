@@ -12,8 +12,8 @@
 #include "model/fleet/hop.h"
 
 #define SETTINGS_SYSTEM "/etc/ssh/ssh_config"
-#define SETTINGS_USUAL_KEY "~/.ssh/id_ed25519" /* the default key, which libssh2 tries too */
-/* Options that only ssh can follow. `ssh -G` prints them only if they are set. */
+#define SETTINGS_USUAL_KEY "~/.ssh/id_ed25519" /* default key with both ssh and libssh2 */
+/* ssh_config options that need OpenSSH instead of libssh2. `ssh -G` prints them only if set. */
 #define SETTINGS_CLIENT_ONLY                                                                       \
 	"proxycommand", "certificatefile", "pkcs11provider", "identityagent", "bindaddress",       \
 		"bindinterface"
@@ -22,7 +22,7 @@ struct config_watch {
 	unsigned version;  /* counts changes to the ssh_config files; 0 = not read yet */
 	struct strs globs; /* glob patterns of all configuration files */
 	struct buf stamp;  /* the files' names, sizes and times, to detect changes */
-	/* Patterns of Host lines. */
+	/* The following lists hold patterns from the Host lines of ssh_config. */
 	struct strs named;    /* all Host patterns except "*" */
 	struct strs special;  /* hosts with an option that libssh2 may not support */
 	struct strs keyed;    /* hosts with an IdentityFile other than SETTINGS_USUAL_KEY */
@@ -33,8 +33,8 @@ struct config_watch {
 void config_watch_update(struct config_watch *s, const char *file);
 void config_watch_finish(struct config_watch *s);
 
-/* What to call a machine on ssh's command line: its name if a Host line has it, else its address.
- * Borrowed from either argument. */
+/* Return the destination to pass to ssh: the machine's name if ssh_config has a Host line for it,
+ * otherwise its address. The string is borrowed from one of the arguments. */
 const char *config_watch_alias(const struct config_watch *s, const struct hop *at);
 /* True if one of the patterns matches the machine's name or address. */
 bool config_watch_match(const struct strs *patterns, const struct hop *at);

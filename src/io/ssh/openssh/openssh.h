@@ -15,7 +15,7 @@ struct openssh {
 	char *directory, *user_config, *known_hosts; /* paths copied from struct ssh_config */
 	struct config_watch settings;
 	char *program; /* path of ssh; NULL until it is first needed */
-	int dir_fd;    /* the open control socket directory; valid once `program` is set */
+	int dir_fd;    /* fd of the control socket directory; opened when ssh is first needed */
 };
 
 /* Free the members, and remove the directory of control sockets. */
@@ -25,8 +25,8 @@ unsigned openssh_config_version(struct openssh *o);
 
 /* Append "-oOPTION=PATH", so that ssh takes the path literally. */
 void openssh_add_path(struct strs *args, const char *option, const char *path);
-/* Append the ssh arguments that name the destination. A machine without a key_name comes from a
- * ProxyJump, so ssh_config may supply its remaining settings. */
+/* Append the ssh arguments that name the destination. For a jump host that is known only from a
+ * ProxyJump line, ssh_config may supply the remaining settings. */
 void openssh_add_target(struct strs *args, const struct openssh *o, const struct hop *at);
 
 /* Start ssh in the control socket directory, as a child that dies with this process. `agent` is the
