@@ -21,7 +21,7 @@
 #define AHEAD_MS (14 * DAY_MS)
 #define EXCEPTION_NOTICE_MS (7 * DAY_MS)
 #define QUOTE_MAX 90	/* maximum bytes of a quoted text */
-#define SECTION_MIN 380 /* bytes that are kept free for each later section */
+#define SECTION_MIN 380 /* bytes reserved for each remaining section of the briefing */
 #define SECTION_MAX 1400
 #define TITLE_MAX 200
 #define FORECASTS_MAX 200 /* maximum number of findings to forecast */
@@ -33,7 +33,7 @@ struct briefing {
 	struct reader *reader;
 	struct snapshot *snap;
 	size_t states[FINDING_STATE_COUNT]; /* number of findings in each state */
-	bool skipped;			    /* the `skip` callback has hidden an open problem */
+	bool skipped;			    /* the caller's filter has hidden an open problem */
 	struct buf entry, quote;	    /* scratch buffers for the current entry */
 	/* The section of the briefing that is being written: */
 	struct buf lines;
@@ -57,7 +57,7 @@ static const char *shorten_text(struct briefing *b, const char *text)
 	return buf_str(&b->quote);
 }
 
-/* Append the current entry, which covers `count` items, to the section if it fits. */
+/* Append the current entry to the briefing if it fits; otherwise count its items as omitted. */
 static void end_entry(struct briefing *b, size_t count)
 {
 	if (!b->omitted && b->lines.len + b->entry.len <= b->room) {
@@ -225,7 +225,7 @@ static void add_deadline(struct briefing *b, struct deadlines *all, const struct
 	double in_ms = seconds * 1000 - (double)(b->spec->now_ms - f->at_ms);
 	char age[AGE_MAX];
 
-	if (!(in_ms >= 1000 && in_ms <= AHEAD_MS)) /* written with `!` so that NAN returns too */
+	if (!(in_ms >= 1000 && in_ms <= AHEAD_MS)) /* negated so that NaN is rejected too */
 		return;
 	age_format(age, (int64_t)in_ms);
 	provenance_data(
@@ -434,7 +434,7 @@ static const struct {
 };
 
 #define SECTION_COUNT (sizeof sections / sizeof *sections)
-#define SECTION_FRAME 60 /* bytes for the heading and "and N more" */
+#define SECTION_FRAME 60 /* bytes for a section's heading and its "and N more" line */
 
 static int write_sections(struct buf *out, struct briefing *b, struct err *e)
 {

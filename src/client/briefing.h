@@ -45,7 +45,7 @@ struct briefing_spec {
 	void *arg;
 	/* Forecasts and a snapshot, if the caller already has them; both may be NULL. */
 	struct fillings *fillings;
-	struct snapshot *snap; /* briefing_make modifies this snapshot */
+	struct snapshot *snap; /* the findings to report on; building the briefing modifies them */
 };
 
 /* Build the briefing as a message without channels or subjects. Free it with message_finish. */

@@ -34,9 +34,9 @@ struct client {
 	int64_t last_id;
 	bool broken; /* the connection ended */
 	struct err why;
-	bool reported; /* on_closed was called */
+	bool reported; /* the caller has been notified that the connection ended */
 	bool closed;   /* client_close was called from a callback */
-	int depth;     /* nested calls of handle_messages */
+	int depth;     /* nesting depth of message handling */
 	struct loop *loop;
 	struct loop_io *io;
 	struct loop_timer *fail_timer; /* fails requests that were sent on a broken connection */

@@ -17,7 +17,7 @@ struct client;
 struct doc;
 struct loop;
 
-/* `opsdeck setup` creates this file, next to the state directory, when it takes over a store. */
+/* `opsdeck setup` leaves this marker beside a state directory whose store it has taken over. */
 #define CLIENT_MOVED_FORMAT "%s.moved"
 
 /* How to start the server. All strings are borrowed, all paths absolute. */
@@ -27,7 +27,7 @@ struct client_start {
 	const char *state; /* the store's directory; created if missing */
 	const char *socket;
 	const char *linger; /* value of --linger ("10m"); NULL = the server's default */
-	bool as_agent;	    /* give up an operator's rights on this connection */
+	bool as_agent;	    /* connect with an agent's rights, even if the user is an operator */
 };
 
 /* Connect to the server; ERR_UNREACHABLE if none listens. *out is set only on success. */

@@ -20,7 +20,7 @@
 #include "store/read.h"
 
 #define TRANSITIONS_SHOWN 3
-#define PROPOSALS_SHOWN 5 /* list this many rejected proposals, and this many others */
+#define PROPOSALS_SHOWN 5 /* a report lists this many rejected proposals, and as many others */
 #define OK_ITEMS_SHOWN 10
 /* Items and diffs above this size go last, so that they cannot crowd out the operator's notes. */
 #define EVIDENCE_SHORT 3000

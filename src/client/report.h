@@ -29,7 +29,7 @@ struct report {
  * operator's words, and what can be proposed. ERR_MISSING if there is no such finding. */
 int report_write(struct buf *out, const struct report *r, struct err *e) WARN_UNUSED;
 
-/* Append the `parts` of the answer to a `logs` request. */
+/* Append the log excerpts that the server returned for a finding. */
 void report_logs(struct buf *out, const struct doc *parts);
 /* Append the changes that can be proposed for a finding, as listed by change_options. */
 void report_options(struct buf *out, const struct doc *options);

@@ -34,7 +34,7 @@ static void git_env(struct strs *env)
 	for (char **v = environ; *v; v++)
 		if (!str_starts(*v, "GIT_") || selects_config_file(*v))
 			strs_add(env, *v);
-	if (tty) /* for pinentry in a terminal */
+	if (tty) /* lets gpg ask for a passphrase on the terminal */
 		strs_addf(env, "GPG_TTY=%s", tty);
 }
 

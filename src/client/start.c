@@ -124,7 +124,7 @@ static void rotate_log(const char *path)
 		return;
 	old = xasprintf("%s.1", path);
 	if (rename(path, old))
-		errno = 0; /* go on with the old log */
+		errno = 0; /* if the log cannot be rotated, keep appending to it */
 	free(old);
 }
 

@@ -24,7 +24,7 @@ struct doc;
 struct wire_in {
 	struct buf buf;
 	size_t max;	/* maximum bytes of a line; 0 = WIRE_MAX */
-	size_t start;	/* offset of the incomplete line */
+	size_t start;	/* offset in the buffer where the next line begins */
 	size_t scanned; /* offset up to which the buffer was searched for a newline */
 };
 
@@ -41,7 +41,7 @@ struct wire_request {
 	struct doc *args;     /* the request's arguments; always a map */
 };
 
-/* The caller finishes *out. Fails with ERR_INPUT, but sets id and name if possible even then. */
+/* Parse a request; the caller finishes *out. Even on ERR_INPUT, id and name are set if readable. */
 int wire_read_request(
 	struct wire_request *out, const char *line, size_t n, struct err *e) WARN_UNUSED;
 void wire_request_finish(struct wire_request *r);
@@ -50,14 +50,14 @@ enum wire_type { WIRE_ANSWER, WIRE_ERROR, WIRE_PROGRESS, WIRE_UPDATE };
 
 struct wire_message {
 	enum wire_type type;
-	int64_t id; /* the request's id, or the store's sequence number */
+	int64_t id; /* the request's id; in an update message, the store's sequence number */
 	struct doc *doc;
-	struct err error; /* set only for WIRE_ERROR */
+	struct err error; /* set only if the message reports an error */
 };
 
 /*
- * The caller finishes *out. Fails with ERR_INPUT if the line is not a valid message; an error that
- * the server sent is a message, not a failure.
+ * Parse a line from the server. The caller finishes *out. Fails with ERR_INPUT if the line is
+ * malformed, but not if it is a well-formed error message.
  */
 int wire_read_message(
 	struct wire_message *out, const char *line, size_t n, struct err *e) WARN_UNUSED;
