@@ -39,7 +39,7 @@ struct question {
 	struct agent_answer answer;
 	struct strs findings; /* the findings to diagnose, if a rule started the agent */
 	struct child *child;
-	struct req *waiting; /* the request that waits for the answer; or NULL */
+	struct req *waiting; /* the client request that waits for the agent's answer; or NULL */
 	struct question *next;
 };
 
@@ -153,7 +153,7 @@ static void end_asking(struct question *a)
 	free(a);
 }
 
-/* Store the agent's answer for each of `findings` or, without any, for the finding it names. */
+/* Store a copy of the agent's answer for each finding listed. With none listed, store it as is. */
 static int put_answer(struct server_core *core, const struct agent_answer *answer,
 	const struct strs *findings, struct err *e)
 {

@@ -22,7 +22,7 @@ void ask_on_alarms(struct server_core *core, const struct snapshot *problems,
 	const struct alarm *alarms, size_t n);
 /* Start the agent for these findings, each "HOST CHECK", the most important first. */
 int ask_by_rule(struct server_core *core, const struct strs *findings, struct err *e) WARN_UNUSED;
-/* Show under these findings why the agent was not started. */
+/* Store with these findings why the agent was not started to diagnose them. */
 void ask_note_refusal(struct server_core *core, const struct strs *findings, const struct err *why);
 
 /* True while the agent works on a question. */

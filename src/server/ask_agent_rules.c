@@ -54,7 +54,7 @@ static bool has_waiting_proposal(const struct snapshot *snap, const struct findi
 	return false;
 }
 
-/* True if the proposal changes `host`, or else fleet.yml, a check or a reference. */
+/* True if the proposal changes this host, or no host but fleet.yml, a check or a reference. */
 static bool affects_host(
 	const struct server_core *core, const struct snap_proposal *p, const char *host)
 {
@@ -137,7 +137,7 @@ static int note_start(
 	return 0;
 }
 
-/* Record the start first, so that crashes cannot be used to exceed the daily limit. */
+/* Start the agent. The run is counted first, so that crashes cannot bypass the daily limit. */
 static int start_agent(struct server_core *core, const struct alarm *const *alarms, size_t n,
 	const struct strs *findings, struct err *e)
 {

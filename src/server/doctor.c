@@ -32,8 +32,8 @@ struct doctor {
 struct host_test {
 	struct doctor *doctor;
 	const struct host *host;
-	enum identity identity; /* the key that is being tested */
-	struct doc *result;	/* this host's test result; owned by doctor->tests */
+	enum identity identity; /* which of the server's SSH keys is being tested */
+	struct doc *result;	/* this host's entry in the list of test results, which owns it */
 };
 
 static struct doc *add_test(struct doc *tests, const char *name)
@@ -121,7 +121,7 @@ static int compare_files(const struct host_test *t, const struct strs *sums, str
 		CLEANUP_FREE char *line = NULL;
 		char sum[SHA256_HEX];
 
-		/* The bastion does not need the gate's command list; see gate_is_current. */
+		/* On the bastion, the gate's list of commands need not be up to date. */
 		if (t->host->transport == TRANSPORT_LOCAL && str_eq(name, path_base(GATE_LIST)))
 			continue;
 		sha256_hex(sum, files.values.v[i], strlen(files.values.v[i]));
@@ -143,13 +143,13 @@ static int check_gate(const struct host_test *t, const struct transport_result *
 			t->host->user[t->identity]);
 	if (!runner_answer(&sums, t->host, r, e))
 		return compare_files(t, &sums, e);
-	/* An older gate rejects this request as invalid input. */
+	/* An outdated gate rejects the request for its checksums as invalid input. */
 	return e->code == ERR_INPUT
 		       ? err_prefix(e, "the host's SSH command gate is out of date or damaged")
 		       : -1;
 }
 
-/* Set the host's result. Return true if its gate has answered and is current. */
+/* Record the result of a host's login test. Return true if its gate answered and is up to date. */
 static bool judge_login(const struct host_test *t, const struct transport_result *r)
 {
 	const struct host *h = t->host;
@@ -217,7 +217,7 @@ static void start_login(struct host_test *t)
 		.err_max = OUTPUT_MAX,
 		.deadline_ms = t->host->deadline_ms};
 
-	/* After a repair, sweeps should not keep waiting because of an earlier refusal. */
+	/* The login may have been repaired, so end the back-off that follows a refused login. */
 	if (t->host->transport == TRANSPORT_SSH)
 		ssh_unblock(transport, t->host->name);
 	transport->ops->start(transport, &spec, on_login, t);

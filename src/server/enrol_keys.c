@@ -94,7 +94,7 @@ struct login_test {
 
 struct tested_login {
 	struct login_test *test;
-	struct doc *result; /* this host's entry in test->answer */
+	struct doc *result; /* this host's part of the response to the client */
 };
 
 static void end_login(struct login_test *test)
@@ -172,13 +172,12 @@ static void test_logins(struct req *r, const struct fleet *f)
 }
 
 /*
- * {} -> {read, apply}: the server's public keys, or {} if serve.yml names none. {name, port, add?,
- * host?} -> {keys}: the keys that were trusted for that name in known_hosts. If there were none,
- * trust those in `add`. Only `opsdeck proposal review key:HOST` replaces a key. With `host`, try
- * its login again even if it was refused a moment ago. {name, port, forget: true} -> {}: stop
- * trusting that name's keys. {hosts} -> {HOST: {gate?, shell?, error?}}: drop the connections to
- * these hosts, and log in with each key. `gate` means that the gate answered, and `shell` that a
- * key is not confined.
+ * Handle the enrolment's requests about SSH keys. An empty request returns the server's public keys
+ * as {read, apply}, if it has any. {name, port, add?, host?} returns the {keys} that known_hosts
+ * had for that name; if there were none, it trusts those in `add`, but it never replaces a key.
+ * `host` ends that host's back-off after a refused login. {name, port, forget: true} removes the
+ * name's keys. {hosts} logs in again with each key, and returns {HOST: {gate?, shell?, error?}}:
+ * whether the gate answered, and whether a key got a shell.
  */
 int handle_keys(struct req *r, struct err *e)
 {

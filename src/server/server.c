@@ -69,7 +69,7 @@ struct server {
 	struct loop_timer *linger;
 	int64_t linger_ms; /* on demand: exit this long after the last client left */
 	int64_t idle_ms;   /* monotonic time when the last client left */
-	int64_t tend_ms;   /* time until store_tend must run; -1 = after the next event */
+	int64_t tend_ms;   /* time until the store's next housekeeping; -1 = after the next event */
 	bool listening;
 };
 
@@ -202,7 +202,7 @@ static void make_local(struct server_core *core)
 	CLEANUP(buf_finish) struct buf rules = {0};
 
 	if (!core->on_demand) {
-		/* Use the old account name while the sudoers rule still has it. */
+		/* Earlier versions ran checks as opsdeck-read; do so while sudoers names it. */
 		bool is_old = !file_read(&rules, SETUP_SUDOERS_COPY, BUF_MAX_DEFAULT, NULL) &&
 			      strstr(buf_str(&rules), "=(opsdeck-read)");
 
@@ -298,9 +298,8 @@ static int listen_on(struct server *s, struct err *e)
 		.idle = on_idle,
 		.arg = s};
 
-	/* As a systemd unit, the directory's mode limits who can connect, and roles what they can
-	 * do.
-	 */
+	/* Under systemd, the socket is world-writable: its directory's mode limits who can connect,
+	 * and each user's role limits what they can do. */
 	if (sock_listen(&spec.listen_fd, core->paths.socket, core->on_demand ? 0600 : 0666, e))
 		return -1;
 	core->socket = socket_server_new(&spec);

@@ -28,9 +28,9 @@ struct serve_spec {
 /* Run the server until it is stopped. Returns -1 if it could not start. */
 int server_run(const struct serve_spec *spec, struct err *e) WARN_UNUSED;
 
-/* The parts of server_run, for a caller that acts between the server's events. */
+/* These functions run the server step by step, so that the caller can act between events. */
 struct server;
-/* Start a server, ignoring ready_fd. NULL on error: ERR_BUSY if another server has the store. */
+/* Start a server without signalling readiness. NULL on error; ERR_BUSY if one is running. */
 struct server *server_new(const struct serve_spec *spec, struct err *e);
 /* Wait at most max_ms (-1 = forever) for events and handle them. False once it has stopped. */
 bool server_step(struct server *s, int64_t max_ms);

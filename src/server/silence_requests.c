@@ -107,7 +107,7 @@ static bool has_problem(const struct finding *f)
 	return f->state != FINDING_OK && f->condition != CONDITION_NOT_CHECKED;
 }
 
-/* `target` is HOST, optionally followed by CHECK and the VERSION of the finding. */
+/* Callback for each target of a silence or exception, given as words: HOST [CHECK [VERSION]]. */
 typedef int target_fn(struct silence_request *a, const struct strs *target, struct err *e);
 
 static int each_target(struct silence_request *a, target_fn *fn, struct err *e)
@@ -275,7 +275,8 @@ static struct silence *exception_for(struct silence_request *a, const char *chec
 	return s;
 }
 
-/* List the finding's causes, and its suggestions if it is ok or `item` is given. Caller frees. */
+/* List what an exception for this finding can cover: its causes and, if the finding is ok or an
+ * item is named, its hardening suggestions. Caller frees. */
 static char *exceptable_causes(const struct finding *f, const char *item)
 {
 	struct buf causes = {0};
@@ -287,7 +288,7 @@ static char *exceptable_causes(const struct finding *f, const char *item)
 	return buf_take(&causes);
 }
 
-/* Write one entry for each state, so that no item can get worse unnoticed. */
+/* Add one exception for each severity in the finding, so that no item can get worse unnoticed. */
 static int add_exceptions(struct silence_request *a, const struct strs *target, struct err *e)
 {
 	const char *tag = doc_get_str(a->r->args, "tag", NULL);
@@ -325,7 +326,7 @@ static int start_exceptions(struct silence_request *a, struct err *e)
 {
 	if (read_end(a, SILENCE_EXCEPTION, e))
 		return -1;
-	/* The end is a date, so the commit stays the same while the operator signs it. */
+	/* Round the expiry to a whole day, so that the commit stays the same during signing. */
 	if (a->until_ms != SILENCE_FOREVER) {
 		a->until_ms -= a->until_ms % DAY_MS;
 		if (a->until_ms + DAY_MS <= a->now_ms + silence_longest_ms(SILENCE_EXCEPTION))
@@ -378,8 +379,8 @@ static int handle_request(struct req *r, request_fn *fn, struct err *e)
 	return 0;
 }
 
-/* Silence findings: {targets, tag?, reason?, for?} -> {count, until, ids}. A target can also be
- * just "HOST". With `tag`, the target "*" selects hosts by that tag alone. */
+/* Silence findings. Request: {targets, tag?, reason?, for?}. Response: {count, until, ids}. A
+ * target may be a whole host, or "*" for all hosts with the given tag. */
 int handle_silence(struct req *r, struct err *e)
 {
 	return handle_request(r, start_silences, e);

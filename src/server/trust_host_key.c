@@ -160,7 +160,7 @@ static int accept_key(struct server_core *core, struct req *r, const char *host,
 			host);
 	d = doc_new_map();
 	doc_set_str(d, "fingerprint", fingerprint);
-	doc_set_str(d, "line", t->line); /* the key may belong to a jump host */
+	doc_set_str(d, "line", t->line); /* shows whose key it is, which may be a jump host */
 	if (req_audit(r, "trusted", host, d, e) ||
 		host_keys_replace(core, t->key_name, t->port, t->line, e))
 		return -1;

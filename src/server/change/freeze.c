@@ -14,7 +14,7 @@ int change_restore_freeze(struct server_core *core, struct err *e)
 	return why ? store_set(core->store, "frozen", why, e) : 0;
 }
 
-/* Write to both the store and the ops repo, even if one of them fails. */
+/* Record a freeze of all changes in both the store and the ops repo, even if one write fails. */
 static int freeze(struct server_core *core, const char *why, struct err *e)
 {
 	int rc = repo_set_frozen(core->repo, why, e);

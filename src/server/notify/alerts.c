@@ -35,14 +35,14 @@ struct alerts {
 	struct strs channels;
 	struct snapshot *snap;
 	struct alert_list list;
-	bool loaded; /* the cached alerts in `list` match the store */
+	bool loaded; /* the cached alerts match the store */
 	bool busy;
 	struct fillings fillings; /* forecasts of what fills up, for the next briefing */
-	struct snapshot *briefed; /* snapshot of the last briefing; freed in the next run */
+	struct snapshot *briefed; /* the last briefing's findings, waiting to be freed */
 	struct loop_timer *timer;
 	int64_t timer_ms, decided_ms, suspects_ms; /* monotonic timestamps */
 	int64_t started_ms;			   /* wall-clock time when alerting started */
-	int64_t seq; /* the store's sequence number after the last evaluation */
+	int64_t seq; /* the store's sequence number when alerts were last evaluated */
 };
 
 static void add_notes(struct alerts *a)

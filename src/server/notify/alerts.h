@@ -20,12 +20,13 @@ struct snapshot;
 typedef void alarms_fn(struct server_core *core, const struct snapshot *problems,
 	const struct alarm *alarms, size_t n);
 
-/* Return NULL if there are no channels and `fn` is NULL; the other functions accept NULL. */
+/* Start alerting. Return NULL, which the other functions accept, if no channel or callback would
+ * receive the alarms. */
 struct alerts *alerts_new(struct server_core *core, alarms_fn *fn);
 void alerts_free(struct alerts *a);
 /* Schedule a check for new alerts if the store has changed. */
 void alerts_store_changed(struct alerts *a);
-/* True while a problem waits for its second result, or an emergency is not silenced. */
+/* True while a problem awaits confirmation by a second run, or an emergency is not silenced. */
 bool alerts_busy(const struct alerts *a);
 
 #endif

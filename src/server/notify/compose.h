@@ -11,14 +11,14 @@
 struct topic {
 	const struct finding *finding;
 	enum finding_state state;    /* the state that the message reports */
-	const char *outage;	     /* the host or switch whose failure caused this; or NULL */
+	const char *outage;	     /* the failed host or switch behind the problem; or NULL */
 	const char *note, *new_item; /* a note on the finding, and a newly failing item; or NULL */
 	const struct expected_change *change; /* the change that may be the cause; or NULL */
 	int64_t began_ms;
 };
 
-/* Set the state, title, text and subjects of `m`, which has its type and time. Sorts the topics, of
- * which there must be at least one. */
+/* Compose a notification about one or more findings, which are sorted in place. The caller must
+ * have set the message's type and time. */
 void compose_message(struct message *m, struct topic *topics, size_t n);
 
 #endif

@@ -21,7 +21,7 @@
 /* Problems that share a message. */
 struct group {
 	struct message message;
-	const char *check; /* NULL if the message may cover several checks */
+	const char *check; /* the check that the message is about; NULL if it may cover several */
 	int64_t due_ms;
 	struct problem **v;
 	size_t n, cap;
@@ -31,7 +31,7 @@ struct round {
 	const struct alert_input *in;
 	struct alert_output *out;
 	int64_t now;
-	int64_t reminders_ms; /* time until which reminders wait for pending rechecks */
+	int64_t reminders_ms; /* reminders wait until this time for checks that are being rerun */
 	bool quiet, reaches_nothing;
 	struct strs confirmed[TREND_COUNT]; /* confirmed outages and emergencies */
 	/* The time of the latest alarm, indexed by check and state. */
@@ -358,7 +358,7 @@ static void join_group(struct round *r, struct problem *p)
 static void note_state(const struct round *r, const struct problem *p, const struct message *m)
 {
 	struct alert *a = p->alert;
-	char *outage = xstrdup(p->outage); /* copy first: it may alias a->outage, freed below */
+	char *outage = xstrdup(p->outage); /* copied, since the original may be freed below */
 
 	if (finding_state_rank(p->state) > finding_state_rank(a->reported) && m->channels.n) {
 		memmove(a->alarm_ms + 1, a->alarm_ms, sizeof a->alarm_ms - sizeof *a->alarm_ms);
@@ -450,7 +450,7 @@ static bool awaits_answer(struct round *r, const struct problem *p)
 	return true;
 }
 
-/* Returns false if the host or the check is no longer watched. */
+/* Compare an alert with its current finding. Return false if the finding no longer exists. */
 static bool examine_alert(struct round *r, struct problem *p, struct alert *a)
 {
 	const struct finding *f = snapshot_finding(r->in->snap, a->host, a->check);

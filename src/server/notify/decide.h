@@ -20,11 +20,11 @@
 #define EMERGENCY_CONFIRM_MS 20000
 #define EMERGENCY_REMIND_MS ((int64_t)15 * 60 * 1000)
 
-/* A new or worse problem. It counts even if quiet hours leave it to the daily briefing. */
+/* A new or worse problem, even one for which no message is sent because of quiet hours. */
 struct alarm {
 	const struct finding *finding; /* the alarm's finding; owned by the snapshot */
 	enum finding_state state;
-	char *outage; /* the host or switch whose failure caused this; or NULL */
+	char *outage; /* the host or switch whose failure caused the alarm; or NULL */
 	bool has_new_item;
 	int64_t began_ms, seen_ms; /* when the problem began, and when it got worse */
 };
@@ -36,12 +36,12 @@ struct alert_output {
 	size_t message_count, message_cap;
 	const struct finding **rechecks; /* findings of the snapshot to check again now */
 	size_t recheck_count, recheck_cap;
-	int64_t next_ms; /* latest time for the next call; INT64_MAX if none is needed */
+	int64_t next_ms; /* when alerts must next be evaluated; INT64_MAX if never */
 	bool busy;	 /* a message may be due within minutes: the server should not exit */
 };
 
-/* Updates `alerts`. Store them together with the messages, and call alert_list_mark_saved before
- * the next decision. The caller finishes *out. */
+/* Decide which messages to send, and update the alerts. The caller must store both together, call
+ * alert_list_mark_saved before the next decision, and finish *out. */
 void alerts_decide(
 	struct alert_output *out, struct alert_list *alerts, const struct alert_input *in);
 void alert_output_finish(struct alert_output *out);

@@ -66,8 +66,8 @@ static void add_case(
 	doc_push(x->cases, d);
 }
 
-/* List the notification rules that can apply in `state`. A rule that matches on the finding's
- * summary is tested with its own pattern as that summary. */
+/* List the notification rules that can apply to a finding in this state, including those that apply
+ * only if the finding's summary contains a certain text. */
 static void add_state(struct explanation *x, enum finding_state state)
 {
 	const struct notify_rule *current =

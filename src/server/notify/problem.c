@@ -9,10 +9,9 @@
 #include "config/notify_rules.h"
 #include "model/outage.h"
 
-#define ITEMS_MAX 100 /* items of a finding that are compared */
-#define ITEMS_EVERY_MS                                                                             \
-	3600000 /* report new items at most hourly: their names may keep changing                  \
-		 */
+#define ITEMS_MAX 100 /* maximum items of a finding that are tracked for new failures */
+/* Report a finding's newly failing items at most hourly, since their names may keep changing. */
+#define ITEMS_EVERY_MS 3600000
 
 /* Add the names of the crit items, and of the files and lines that have drifted. */
 static void list_items(struct strs *names, const struct finding *f)
@@ -137,8 +136,8 @@ static bool is_held(const struct problem *p)
 }
 
 /*
- * Find the notification rule. A check that stays unknown too long gets the next, more urgent rule,
- * because it may hide a problem. A check that only lacks its reference does not.
+ * Find a finding's notification rule. A check that stays unknown too long may hide a problem, so it
+ * gets the next, more urgent rule, unless it merely lacks a reference.
  */
 static const struct notify_rule *find_rule(
 	const struct alert_input *in, const struct snap_host *h, const struct finding *f)
@@ -172,7 +171,7 @@ struct problem problem_describe(const struct alert_input *in, bool reaches_nothi
 	p.held = is_held(&p);
 	if (f == h->down)
 		describe_down(&p, in->snap, h, reaches_nothing);
-	/* A less severe state is not an improvement if a new item causes it. */
+	/* A finding that became less severe has not improved if another of its items now fails. */
 	step = finding_state_rank(p.state) - finding_state_rank(a->reported);
 	if (p.rule && !a->emergency &&
 		(step < 0 || (!step && in->now_ms >= a->items_ms + ITEMS_EVERY_MS)))

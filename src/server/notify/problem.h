@@ -18,7 +18,7 @@ struct alert_input {
 	const struct snapshot *snap;
 	const struct notify_rules *rules;
 	const struct strs *channels;
-	const struct expected_change *expected; /* sorted by host, then by end time */
+	const struct expected_change *expected; /* expected changes, sorted by host and end time */
 	size_t expected_count;
 	int64_t now_ms;
 	int minute; /* now_ms as a minute of the week, in local time */
@@ -28,9 +28,9 @@ struct alert_input {
 struct problem {
 	struct alert *alert;
 	const struct finding *finding;
-	const struct notify_rule *rule; /* NULL if there is nothing to report */
+	const struct notify_rule *rule; /* the notification rule; NULL if nothing needs reporting */
 	const struct expected_change *change;
-	enum finding_state state; /* the state that a message would report */
+	enum finding_state state; /* the finding's state, as a notification would report it */
 	const char *outage;
 	/* An item that became crit, or has drifted, since the finding was reported; or empty. */
 	char new_item[CAUSE_NAME_MAX];
@@ -38,7 +38,7 @@ struct problem {
 	bool silenced, held, remind;
 };
 
-/* Collect the facts about finding `f` of host `h`. `reaches_nothing`: all hosts are down. */
+/* Gather the facts for alerting on a finding. Set `reaches_nothing` if all hosts are down. */
 struct problem problem_describe(const struct alert_input *in, bool reaches_nothing, struct alert *a,
 	const struct snap_host *h, const struct finding *f);
 bool problem_is_emergency(const struct problem *p);

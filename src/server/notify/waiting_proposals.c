@@ -13,7 +13,7 @@
 #include "store/read.h"
 #include "store/write.h"
 
-#define NAMED_MAX 5   /* proposals in one message, and findings of one proposal */
+#define NAMED_MAX 5   /* a message names at most this many proposals, and findings of each */
 #define QUIET_GAPS 12 /* in quiet hours, the gap between messages is this many times longer */
 #define LAST_SENT "announced_ms"
 

@@ -11,8 +11,8 @@
 
 struct server_core;
 
-/* Put a message into the outbox if one is due, and otherwise tell `out` when to ask again. Call it
- * within a store transaction. Fails only if the store does. */
+/* Queue a message about waiting proposals if one is due, or else set the time to try again. Call
+ * this within a store transaction. Fails only if the store does. */
 int waiting_announce(struct alert_output *out, struct server_core *core,
 	const struct alert_input *in, struct err *e) WARN_UNUSED;
 

@@ -46,7 +46,7 @@ struct recipient {
 	struct server_core *core;
 	const struct notify_channel *channel;
 	struct delivery *delivery;
-	int64_t next_ms; /* no attempt before this time */
+	int64_t next_ms; /* earliest time of the next delivery attempt */
 	bool pending, tried;
 };
 
@@ -55,14 +55,14 @@ struct watchdog {
 	struct server_core *core;
 	struct loop_timer *timer;
 	struct recipient *recipients; /* the delivery state of each channel */
-	char *document;		      /* the latest message */
+	char *document;		      /* the latest message about opsdeck's own health */
 	enum own_fault reported;
 	int64_t started_ms, reported_ms;
-	int64_t fault_ms;   /* when a fault was last seen */
+	int64_t fault_ms;   /* when a failure of opsdeck itself was last seen */
 	int64_t overdue_ms; /* since when checks are overdue; 0 = they are not */
 };
 
-/* Return the worst fault, and describe it in `text`. */
+/* Return the worst current failure of opsdeck itself, and describe it in `text`. */
 static enum own_fault find_fault(struct buf *text, struct watchdog *w, int64_t now)
 {
 	const struct server_core *core = w->core;

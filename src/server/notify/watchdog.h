@@ -11,7 +11,7 @@ struct err;
 struct server_core;
 struct watchdog;
 
-/* Return NULL, which the other functions accept, if there are no channels. Keeps `core`. */
+/* Start the watchdog, which borrows `core`. With no channels, return NULL, which is safe to use. */
 struct watchdog *watchdog_new(struct server_core *core);
 /* Free the watchdog, dropping any undelivered messages. */
 void watchdog_free(struct watchdog *w);

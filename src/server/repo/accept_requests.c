@@ -16,7 +16,7 @@
 
 /* Cache of the last review, because any client may request it, and a large one takes seconds. */
 struct cached_review {
-	char *key; /* the commit ids and flags for which the review was made */
+	char *key; /* cache key: the commit ids and flags that the review was made for */
 	struct doc *answer;
 	size_t files, bytes;
 	char hash[SHA256_HEX];

@@ -26,14 +26,14 @@
 #include "store/write.h"
 #include "server/sweep/sweep.h"
 
-#define HISTORY_MAX 1000 /* number of commits that had_server searches */
+#define HISTORY_MAX 1000 /* how many commits to search for one that a server has made */
 
 static void commit_data_forget(void *state)
 {
 	commit_data_finish(state);
 }
 
-/* The last commit that was read, so that validating and accepting it do that only once. */
+/* Cache of the last commit read, so that validating and then accepting it reads it only once. */
 CORE_PART(loaded_of, struct commit_data, commit_data_forget)
 
 /* Read what a commit changes. The result is borrowed; NULL on failure. */
@@ -139,7 +139,7 @@ static int activate_commit(struct server_core *core, struct commit_data *l, stru
 	if (lost_key_note_tokens(core, core->refs, &keep))
 		log_line(core->log, LOG_LEVEL_ERROR, "%s", keep.msg);
 	planned_enforce(core);
-	incoming_refresh(core, !core->socket); /* there is no socket yet at startup */
+	incoming_refresh(core, !core->socket); /* search for new edits only at startup */
 	return 0;
 }
 
@@ -156,7 +156,7 @@ int accepted_is_tip(struct server_core *core, struct err *e)
 		return -1;
 	if (str_eq(t.tip, core->accepted))
 		return 0;
-	incoming_refresh(core, false); /* list the commits now, and not only at the next sweep */
+	incoming_refresh(core, false); /* show the unaccepted commits now, not at the next sweep */
 	return err_set(e, ERR_CONFLICT,
 		"branch %s is at commit %.12s%s, but %.12s is accepted: run "
 		"`opsdeck proposal review commits`",

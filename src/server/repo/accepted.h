@@ -17,8 +17,8 @@ void accepted_finish(struct server_core *core);
 
 /* Fail with ERR_CONFLICT unless the accepted commit is the tip of the branch. */
 int accepted_is_tip(struct server_core *core, struct err *e) WARN_UNUSED;
-/* Accept a commit and load it. `r` (may be NULL) is named in the audit log. If it fails, the old
- * commit stays in force. */
+/* Accept a commit and load its configuration. The audit log names the sender of request `r`, which
+ * may be NULL. On failure, the old commit stays in force. */
 int accepted_advance(
 	struct server_core *core, struct req *r, const char *commit, struct err *e) WARN_UNUSED;
 

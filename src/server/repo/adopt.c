@@ -36,7 +36,7 @@ struct adopted {
 struct adopt {
 	struct server_core *core;
 	struct req *r; /* the request to answer when all hosts have been read */
-	adopt_fn *fn;  /* receives the result if there is no request to answer */
+	adopt_fn *fn;  /* receives the adoption's steps if no client is waiting */
 	void *arg;
 	struct adopted *files;
 	size_t file_count, file_cap;
@@ -48,8 +48,8 @@ struct adopt {
 	struct strmap unsettled; /* hosts that must not be adopted now, and why */
 	struct strs problems;	 /* warnings, each "HOST CHECK: TEXT" */
 	char shown[SHA256_HEX];	 /* hash of the adoption's review */
-	char *parent;		 /* the accepted commit when the hosts were read */
-	int64_t holds_taken;	 /* core->holds_taken at the start, to detect concurrent changes */
+	char *parent;		 /* the commit that was in force when the hosts were read */
+	int64_t holds_taken;	 /* core_hold calls so far, to detect a concurrent change */
 };
 
 static void adopt_free(struct adopt *a)
@@ -96,7 +96,7 @@ static void add_problem(struct adopt *a, const char *host, const char *check, co
 	strs_addf(&a->problems, "%s%s%s: %s", host, check ? " " : "", check ? check : "", what);
 }
 
-/* Show the change that n files have in common, without secrets. */
+/* Add to the review one redacted diff for a file that changed identically on `n` hosts. */
 static void add_path(struct review *v, const struct adopt *a, const struct adopted *f, size_t n)
 {
 	const struct reference_file *old = refs_find(a->core->refs, f->path + strlen("refs/"));
@@ -164,7 +164,7 @@ static void add_file(
 	strs_add_once(&a->hosts, host);
 }
 
-/* Add the files of a new reference: all, or only the one that `only` names. */
+/* Add a check's new reference files to the adoption. If `only` is set, add just that path. */
 static void add_answer(
 	struct adopt *a, const char *host, const struct judge_answer *answer, const char *only)
 {
@@ -294,7 +294,7 @@ static void add_contents(struct review *v, const struct adopt *a)
 	review_add_detail(v, "Contents", SAFE_ASCII, "%.32s", hash);
 }
 
-/* Send the review, and keep `a` as the adoption that may be committed. */
+/* Send the client the review of an adoption, and remember the adoption for a later commit. */
 static void answer_review(struct adopt *a)
 {
 	CLEANUP(review_finish) struct review v = {0};
@@ -385,7 +385,7 @@ static void on_done(void *arg)
 
 /* ---- reading the hosts ---- */
 
-/* The absolute path in the arguments, or NULL. The caller frees the result. */
+/* Return the request's `path` argument with a leading slash, or NULL. Caller frees. */
 static char *named_path(const struct doc *args)
 {
 	const char *path = doc_get_str(args, "path", NULL);
@@ -445,7 +445,7 @@ static size_t plan_host(struct batch_item *item, const struct server_core *core,
 	return item->check_count;
 }
 
-/* Start reading the hosts. `to` has the request or callback that receives the result. */
+/* Start reading the hosts for an adoption. The result goes to the request or callback in `to`. */
 static int start_reading(
 	struct server_core *core, const struct doc *args, const struct adopt *to, struct err *e)
 {
@@ -583,9 +583,9 @@ int handle_adopt(struct req *r, struct err *e)
 	return 0;
 }
 
-/* Preview an adoption: {host? or hosts?, check?, path?, missing?, keys?} -> the review, with
- * {files}. `path` selects one file of a directory. `missing` adopts no drift: only references that
- * do not exist yet, and what own_changes.h finds with the lines `keys`. */
+/* Preview an adoption. Request: {host? or hosts?, check?, path?, missing?, keys?}. Response: the
+ * review, with {files}. `path` selects one file. `missing` selects only new references and
+ * opsdeck's own changes, such as the authorized_keys lines given in `keys`. */
 int handle_review_adopt(struct req *r, struct err *e)
 {
 	return start_reading(r->core, r->args, &(struct adopt){.r = r}, e);

@@ -9,12 +9,12 @@
 
 /* Callback that receives proposal steps. `result` is borrowed, and valid only if `e` is NULL. */
 typedef void adopt_fn(void *arg, const struct doc *result, const struct err *e);
-/* Read the hosts as for a preview with these arguments. Unless this fails, the loop calls `fn` with
- * {steps, left_out}: the `reference` steps that adopt what was read, and the refused paths. */
+/* Read the hosts for an adoption. Unless this fails, `fn` is called later with {steps, left_out}:
+ * the steps that write the new references, and the paths that could not be adopted. */
 int adopt_steps(struct server_core *core, const struct doc *args, adopt_fn *fn, void *arg,
 	struct err *e) WARN_UNUSED;
-/* Call `fn` once, now or later, with the title and steps for {adopt: CHECK, host or hosts, path?}.
- * `name` is for messages. */
+/* Expand {adopt: CHECK, host or hosts, path?} into a title and steps, and pass them to `fn`, now or
+ * later. `name` labels error messages. */
 void adopt_as_proposal(struct server_core *core, const struct doc *step, const char *name,
 	adopt_fn *fn, void *arg);
 

@@ -18,7 +18,7 @@
 #include "store/read.h"
 #include "store/write.h"
 
-#define MOVE_FILES_MAX 1000000 /* files in the parent directory of a moved path */
+#define MOVE_FILES_MAX 1000000 /* limit on the files listed when a path is renamed */
 
 #define NAME_MAX_BYTES 200
 
@@ -56,7 +56,7 @@ int decision_from_request(struct decision *out, const struct req *r, struct err 
 	return out->reason ? 0 : -1;
 }
 
-/* The author and the audit log's head, which a commit_spec points to. */
+/* The author and the audit log's latest hash, to be recorded in a commit. */
 struct stamp {
 	struct repo_person author;
 	char *audit;
@@ -268,7 +268,7 @@ void commit_answer(struct req *r, struct commit_result *result)
 }
 
 struct file_changes {
-	struct repo_change *v; /* each entry owns its path and content */
+	struct repo_change *v; /* the changed files; each owns its path and content */
 	size_t n, cap;
 };
 
@@ -359,9 +359,9 @@ static int read_changes(struct file_changes *out, const struct req *r, struct er
 }
 
 /*
- * {parent, files: {PATH: TEXT}, moves?: {PATH: NEW}, title, reason} -> as commit_answer. Commit
- * what an operator has made from the commit `parent`, and has seen. A move renames a file or
- * directory within its parent; the name "" removes it.
+ * Commit an operator's edits on top of commit `parent`. Request: {parent, files: {PATH: TEXT},
+ * moves?: {PATH: NEW}, title, reason}. Response: see commit_answer. A move renames a file or
+ * directory in place; the name "" removes it.
  */
 int handle_edit(struct req *r, struct err *e)
 {

@@ -14,46 +14,45 @@ struct doc;
 struct req;
 struct server_core;
 
-/* Fill in who sent the request and when, their git identity, and the arguments `reason` and
- * `ticked`. ERR_INPUT if one is malformed. The caller finishes *out, also after an error. */
+/* Read an operator's decision from a request: sender, time, git identity, reason, and the runbook
+ * steps ticked off. ERR_INPUT if one is malformed. The caller always finishes *out. */
 int decision_from_request(struct decision *out, const struct req *r, struct err *e) WARN_UNUSED;
 
 /* Fail unless the steps that the operator ticked off are in the runbook, in that order. */
 int commit_check_ticked(struct server_core *core, const char *runbook, const struct strs *ticked,
 	struct err *e) WARN_UNUSED;
 /*
- * Fail if the commit cannot be made now: commit_preflight or commit_check_ticked fails, other
- * commits wait to be accepted (ERR_CONFLICT), or the ops repo would become invalid.
+ * Fail if the commit cannot be made now, for example because other commits wait to be accepted
+ * (ERR_CONFLICT), or because the ops repo would become invalid.
  */
 int commit_check(struct server_core *core, struct commit_spec spec, struct err *e) WARN_UNUSED;
 
 struct commit_result {
-	struct commit_written made; /* made.commit is "" if nothing was committed */
+	struct commit_written made; /* the new commit; its id is "" if nothing was committed */
 	struct doc *offer; /* the response that asks the operator to sign the commit; or NULL */
 };
 void commit_result_finish(struct commit_result *r);
 
 /*
- * Check, commit, accept and push. Only the record of a proposal can be committed while a change is
- * being applied (ERR_BUSY), and nothing while the remote has new commits (ERR_CONFLICT).  If the
- * remote was not fetched for `r`, this fails, and the server calls the handler again when it has
- * been. So a handler must change nothing before it calls this.  If the operator who decided signs
- * commits, and `r` is theirs, the first call gives an offer: the client signs it and repeats the
- * request. ERR_REFUSED if `r` is NULL or somebody else's.  The caller finishes *out, also after an
- * error: the commit may exist, but not be accepted.
+ * Validate, commit, accept and push. ERR_BUSY while a change is being applied, except for a
+ * proposal's record; ERR_CONFLICT if the remote has new commits. If the remote must be fetched
+ * first, this fails and the request is handled again, so handlers must change nothing before this
+ * call. If the author signs commits, the first call returns the commit for their client to sign;
+ * ERR_REFUSED unless the request `r` is theirs. The caller finishes *out even on error: the commit
+ * may exist without being accepted.
  */
 int commit_make(struct commit_result *out, struct server_core *core, struct req *r,
 	struct commit_spec spec, struct err *e) WARN_UNUSED;
 
-/* The two halves of commit_make: check and commit; then, if that has succeeded, accept and push.
- * Whoever lets the loop run between them must hold the server, so that no other commit is made. */
+/* commit_make in two steps: commit_begin validates and commits, then commit_end accepts and pushes.
+ * If the event loop runs in between, call core_hold first to keep other commits out. */
 int commit_begin(struct commit_result *out, struct server_core *core, struct req *r,
 	struct commit_spec spec, struct err *e) WARN_UNUSED;
 int commit_end(const struct commit_result *result, struct server_core *core, struct req *r,
 	struct err *e) WARN_UNUSED;
 
-/* commit_make for one file, on the accepted commit, in the name of the request's sender. The caller
- * finishes *out, also after an error. */
+/* Commit one file on top of the accepted commit, with the request's sender as its author. The
+ * caller finishes *out, also after an error. */
 int commit_file(struct commit_result *out, struct req *r, const char *path, const char *content,
 	const char *title, const char *reason, struct err *e) WARN_UNUSED;
 

@@ -101,7 +101,7 @@ static void add_prose(struct buf *out, const char *text)
 	}
 }
 
-/* In a list of subjects, a change that failed must not look like one that was made. */
+/* Return a prefix for the commit's subject, so that a failed change does not look successful. */
 static const char *subject_prefix(const struct commit_spec *spec)
 {
 	bool undone = spec->outcome && spec->outcome->undone.n;

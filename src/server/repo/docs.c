@@ -25,9 +25,8 @@
 #define ENTRIES_MAX 100000
 #define LOG_MAX 300
 #define LOG_PATHS_MAX ((size_t)128 << 10) /* bytes of changed paths stored for each commit */
-#define LOG_ENTRIES_MAX                                                                            \
-	500000 /* git tree entries to visit, for the changed paths of all commits                  \
-		*/
+/* Limits the git tree entries that are visited to list the changed paths of all commits. */
+#define LOG_ENTRIES_MAX 500000
 
 struct doc_loading {
 	struct server_core *core;
@@ -115,7 +114,7 @@ static bool has_secret_files(const struct fleet *f)
 	return false;
 }
 
-/* Store again the references of files that were added to or removed from secret_files. */
+/* Update the stored references of files that fleet.yml newly lists, or stops listing, as secret. */
 static int put_secret_references(const struct doc_loading *in)
 {
 	if (!has_secret_files(in->fleet) && !has_secret_files(in->was))
@@ -249,8 +248,8 @@ static int put_agent_files(const struct doc_loading *in)
 }
 
 /*
- * Return the paths that a commit changed, visiting at most a tenth of LOG_ENTRIES_MAX entries; NULL
- * if its parent is missing, as in a shallow clone. The caller frees the result.
+ * Return the paths that a commit changed, with a limit on the git tree entries visited; NULL if its
+ * parent is missing, as in a shallow clone. The caller frees the result.
  */
 static char *paths_of(struct repo *repo, const struct repo_commit *c, size_t *budget)
 {

@@ -223,7 +223,7 @@ void incoming_tip_finish(struct incoming_tip *t)
 	repo_head_finish(&t->head);
 }
 
-/* `room` is the number of bytes that the answer may still take. */
+/* Describe one changed file with its diff, if that fits into the remaining `room` bytes. */
 static struct doc *patch_of(const struct server_core *core, const struct repo_delta *d,
 	enum purpose purpose, size_t *room)
 {

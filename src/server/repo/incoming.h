@@ -28,7 +28,7 @@ int incoming_find_tip(
 
 void incoming_tip_finish(struct incoming_tip *t);
 
-/* Append the review of what accepting `t` would bring, without secrets, and count its files. The
+/* Append a redacted review of the commits that wait to be accepted, and count their files. The
  * caller finishes *out, also after an error. */
 int incoming_review(struct review *out, size_t *files, struct server_core *core,
 	const struct incoming_tip *t, struct err *e) WARN_UNUSED;
@@ -42,27 +42,27 @@ void incoming_add_risk(struct review *v, const char *path);
 /*
  * What a commit changed, without secrets: {paths: [{path, status, diff}], more}, where `more` says
  * that large files were left out. The caller frees it. ERR_MISSING unless the commit is the
- * accepted one or an ancestor of it. Files that may_show refuses are only named. A failure leaves
+ * accepted one or an ancestor of it. Files that the callback rejects get no diff. A failure leaves
  * *out alone.
  */
 int incoming_patch(struct doc **out, struct server_core *core, const char *commit,
 	bool (*may_show)(const struct server_core *core, const char *path),
 	struct err *e) WARN_UNUSED;
 
-/* Publish the first error of the accepted configuration `in`, or that there is none. */
+/* Store the accepted configuration's first error for clients to show, or clear an old error. */
 int incoming_show_problem(
 	struct server_core *core, const struct estate *in, struct err *e) WARN_UNUSED;
 /* Publish why `tip` was not accepted. The message stays until the branch's tip changes. */
 void incoming_show_refusal(struct server_core *core, const char *tip, const struct err *why);
 
-/* Update the counts of incoming paths and uncommitted edits in the store. Called at each sweep.
- * For `search` see incoming_edits. */
+/* Store the numbers of files in unaccepted commits and with uncommitted edits. Called at each
+ * sweep. New edits are looked for only if `search` is set. */
 void incoming_refresh(struct server_core *core, bool search);
 
 /*
- * The files with uncommitted changes: those that were found before, if they are still edited, and
- * with `search` new ones. To stay cheap in a large fleet, one search covers the references of 50
- * hosts, which take turns. The result is valid until the next call; NULL if git fails.
+ * List the ops repo's files with uncommitted edits. New edits are looked for only if `search` is
+ * set, and, to save time, among the references of only 50 hosts per call. The result is valid until
+ * the next call; NULL if git fails.
  */
 const struct strs *incoming_edits(struct server_core *core, bool search, struct err *e) WARN_UNUSED;
 

@@ -17,7 +17,7 @@
 
 #define FILE_MAX ((size_t)4 << 20)
 #define ENTRIES_MAX 100000
-#define CHANGES_MAX 2000000 /* a hundred references for each host of the largest fleet */
+#define CHANGES_MAX 2000000 /* changed files per commit: 100 for each host of the largest fleet */
 
 /* A commit with changes applied to it. */
 struct changed_tree {
@@ -100,7 +100,7 @@ int opsrepo_check_path(const char *path, struct err *e)
 	return 0;
 }
 
-/* True if estate_load may read the file, or would complain about its name. */
+/* True if loading the configuration may read this file, or would reject its name. */
 static bool affects_config(const char *path)
 {
 	return is_config_file(path) || str_starts(path, "memory/") ||
@@ -120,7 +120,8 @@ static int load_tree(
 	return estate_load(out, &src, NULL, e);
 }
 
-/* Load the changed configuration into *out, or leave it NULL if unaffected. Caller always frees. */
+/* Validate changes to the ops repo. If they affect the configuration, load the new one into *out,
+ * which the caller frees even on error. */
 static int validate_changes(
 	struct estate **out, struct changed_tree *t, const char *datadir, struct err *e)
 {
@@ -131,7 +132,7 @@ static int validate_changes(
 
 		if (!t->changes[i].remove && opsrepo_check_path(path, e))
 			return -1;
-		/* A file in the top directory can be a misspelling, such as policy.yaml. */
+		/* Validate top-level files too, to catch misspelt names such as policy.yaml. */
 		needed |= is_config_file(path) || (!strchr(path, '/') && affects_config(path));
 	}
 	if (!needed)

@@ -28,8 +28,8 @@ int opsrepo_load(struct estate **out, struct repo *repo, const char *commit, con
 /* The parts of a commit that differ from the accepted commit. */
 struct commit_data {
 	char *commit;
-	struct estate *estate; /* NULL if the configuration is unchanged */
-	struct refs *refs;     /* the changed references (see refs_read) */
+	struct estate *estate; /* the new configuration; NULL if the commit does not change it */
+	struct refs *refs;     /* the references that the commit changes */
 	struct strs paths;     /* changed paths outside refs/, sorted; empty at the first load */
 };
 /* Load what a commit changes. After a failure, *out is empty. */

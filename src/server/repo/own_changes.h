@@ -1,7 +1,7 @@
 /*
- * Finds the files of a new reference that differ from the old one only through opsdeck: by the
- * server's lines in an authorized_keys, or by tokens that replace those of a lost key. The
- * enrolment adopts these, and leaves all other drift as it is.
+ * Finds drift that opsdeck itself has caused: its keys in an authorized_keys file, or placeholders
+ * for secrets that changed because the redaction key was lost. The enrolment adopts only this
+ * drift.
  */
 #ifndef OPSDECK_SERVER_REPO_OWN_CHANGES_H
 #define OPSDECK_SERVER_REPO_OWN_CHANGES_H
@@ -12,8 +12,8 @@ struct strmap;
 struct strs;
 
 /*
- * For a check that compares files, add the files that opsdeck changed, and the MANIFEST: each path
- * below refs/HOST/ with its text, or with NULL to remove it. `key_lines` are the lines that the
+ * Map the path (below refs/HOST/) of each file that opsdeck itself changed, and of the MANIFEST, to
+ * its new text, or to NULL if it was removed. `key_lines` are the authorized_keys lines that the
  * enrolment writes.
  */
 void own_changes_find(struct strmap *out, const struct server_core *core, const char *host,

@@ -17,7 +17,7 @@
 /* A commit that is prepared but not made. */
 struct commit_draft {
 	const struct commit_spec *spec;
-	struct repo_change *changes; /* the changed files, followed by the record */
+	struct repo_change *changes; /* the changed files, then the record in changes/ */
 	size_t change_count;
 	struct buf message, yaml;
 	char *path; /* path of the record; NULL without a proposal */
@@ -103,8 +103,8 @@ static int make_draft(
 	return 0;
 }
 
-/* The record has one word of a command on each line. Scan the whole command, to find
- * `--password hunter2`. */
+/* Scan each command for secrets as one line, because `--password hunter2` would be missed if its
+ * words were scanned separately. */
 int record_scan_commands(const struct doc *d, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf line = {0};
@@ -214,8 +214,8 @@ static int is_ours(
 	return 0;
 }
 
-/* Find the commit whose Proposal trailer names this proposal; `id` is "" if there is none. With
- * `preflight` nothing has been applied yet, so such a commit is not opsdeck's, and is an error. */
+/* Set `id` to the commit whose Proposal trailer names this proposal, or to "". Before the change is
+ * applied (`preflight`), such a commit cannot be opsdeck's, and is an error. */
 static int find_commit(struct repo *r, const struct commit_draft *m, bool preflight,
 	char id[REPO_ID_HEX], struct err *e)
 {
@@ -265,7 +265,7 @@ int commit_preflight(struct repo *r, const struct commit_spec *spec, struct err 
 	return repo_check_commit(r, &m.commit, tree, e);
 }
 
-/* True if an existing commit follows the parent directly and changes only the draft's files. */
+/* True if an existing commit has the expected parent, and changes only the expected files. */
 static bool is_alone(struct repo *r, const struct commit_draft *m, const char *commit)
 {
 	struct repo_commit *log;

@@ -20,38 +20,38 @@ struct doc;
 /* What to commit. The struct owns none of its pointers. NULL members produce no trailer. */
 struct commit_spec {
 	const char *title;		 /* the subject of the commit */
-	const struct decision *decision; /* must have a reason, except for a merge commit */
+	const struct decision *decision; /* who decided and why; only a merge may lack the reason */
 	const char *runbook;
 	const struct strs *hosts;
-	const char *parent; /* the branch must be at this commit */
+	const char *parent; /* commit only if the branch is still at this commit */
 	const struct repo_change *paths;
 	size_t path_count;
-	const char *take, *merge; /* incoming commits (see struct repo_commit_spec); or NULL */
+	const char *take, *merge; /* unaccepted commits to include in the new one; or NULL */
 
 	/* These members are set only when committing the record of a proposal. */
 	const char *proposal; /* the proposal's id, such as "P-12" */
 	const char *plan;     /* the plan's SHA-256, in hex */
 	const char *proposed_by;
 	int64_t proposed_ms;
-	const struct doc *proposal_doc; /* steps, verify, rollback, without secrets */
+	const struct doc *proposal_doc; /* the proposal's steps of all types, without secrets */
 	enum proposal_state state;
 	const char *verified;	       /* result of the verification, such as "3 of 3" */
-	const struct outcome *outcome; /* NULL if not applied yet */
+	const struct outcome *outcome; /* the change's results; NULL if it is not applied yet */
 
-	/* The remaining members are set by commit_make. */
+	/* Callers leave the members below unset; commit_make fills them in. */
 	const char *audit; /* head of the audit chain */
 	int64_t at_ms;
 	const struct repo_person *author; /* NULL means user.name and user.email from git config */
-	bool must_sign;			  /* the author signs: commit_write needs signed_commit */
-	const char *signed_commit;	  /* the output of commit_unsigned, signed; or NULL */
+	bool must_sign;			  /* the commit needs its author's signature */
+	const char *signed_commit;	  /* the commit as signed by the client; or NULL */
 	size_t signed_len;
 };
 
 struct commit_written {
 	char commit[REPO_ID_HEX];
-	bool needs_signature; /* nothing was committed yet */
-	bool already;	      /* the commit existed: found by its Proposal and Plan trailers */
-	bool alone;	  /* the commit is a child of spec->parent, and contains only this change */
+	bool needs_signature; /* nothing was committed: the author must sign first */
+	bool already;	      /* the proposal was committed before, so no new commit was made */
+	bool alone;	  /* the commit has the expected parent, and contains only this change */
 	struct strs left; /* "PATH: why": files not updated in the work tree or index */
 };
 void commit_written_finish(struct commit_written *r);

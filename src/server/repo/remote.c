@@ -192,13 +192,13 @@ static void on_pushed(void *arg, struct child_result *r)
 		why = describe_failure(m, "push", r);
 		store_state(m, why);
 		free(why);
-		m->fetched = false; /* somebody else may have pushed */
+		m->fetched = false; /* fetch again: somebody else may have pushed */
 	}
 	if (m->waiter_count) {
 		m->fetched = false;
 		remote_fetch(m->core, 0, NULL, NULL);
 	} else if (m->fetched && !str_eq(m->commit, m->core->accepted)) {
-		remote_push(m->core); /* another commit came in the meantime */
+		remote_push(m->core); /* another commit was accepted during the push */
 	}
 }
 
@@ -271,7 +271,7 @@ void remote_fetch(struct server_core *core, int64_t max_age_ms, remote_fn *fn, v
 	if (fn)
 		*ARR_ADD(m->waiters, m->waiter_count, m->waiter_cap) =
 			(struct fetch_waiter){.fn = fn, .arg = arg};
-	if (m->child) /* a fetch is running, or on_pushed will start one */
+	if (m->child) /* git is already fetching, or will fetch when its push ends */
 		return;
 	refs = xasprintf("+refs/heads/*:refs/remotes/%s/*", m->name);
 	if (start_git(m, "fetch", "--no-tags", refs, FETCH_MS, on_fetched, &e))

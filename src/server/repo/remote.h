@@ -11,9 +11,8 @@
 struct server_core;
 
 /*
- * Called when the fetch has ended: immediately if there is no remote or its last fetch is not older
- * than max_age_ms, else from the event loop. If the fetch failed, the store says since when nothing
- * could be pushed.
+ * Called when the git fetch has ended: immediately if there is no remote or the last fetch is at
+ * most max_age_ms old, else from the event loop. A failure is recorded in the store.
  */
 typedef void remote_fn(void *arg);
 void remote_fetch(struct server_core *core, int64_t max_age_ms, remote_fn *fn, void *arg);

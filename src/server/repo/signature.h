@@ -16,8 +16,8 @@ struct req;
 struct server_core;
 
 /*
- * Return the response {sign: {commit, tree, parents}}, which the caller frees. Remembers at_ms and
- * audit, so that the same commit can be built again.
+ * Return the response that asks a client to sign a commit; the caller frees it. The time and the
+ * audit log's hash are remembered, so that the same commit can be built again.
  */
 struct doc *signature_offer(
 	struct server_core *core, const struct repo_unsigned *u, int64_t at_ms, const char *audit);

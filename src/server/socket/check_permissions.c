@@ -11,8 +11,8 @@
 #define OPEN_REQUESTS_MAX 16
 
 /*
- * The audit row's subject: the first argument that names something, and what is inspected there.
- * NULL if there is none; the caller frees the result.
+ * Return what a request is about, such as a proposal or a host, for the audit log; or NULL. The
+ * caller frees the result.
  */
 static char *subject_of(const struct doc *args)
 {

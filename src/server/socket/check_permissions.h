@@ -12,11 +12,10 @@
 struct ratelimit;
 struct req;
 
-/* Fail if r's sender may not send it, already has too many unanswered requests (`open`), or if it
- * cannot be written to the audit log. */
+/* Fail if the request's sender lacks permission or has too many unanswered requests, or if the
+ * request cannot be written to the audit log. */
 int admit_request(struct ratelimit *f, const struct req *r, size_t open, struct err *e) WARN_UNUSED;
-/* Report that r failed, here or in its handler. If `why` is a refusal rather than a fault, it
- * becomes an audit row. */
+/* Record a failed request in the audit log, if it failed because it was refused. */
 void admit_failed(struct ratelimit *f, const struct req *r, const struct err *why);
 
 #endif

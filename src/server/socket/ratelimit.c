@@ -21,7 +21,7 @@
 /* When a user's next request may be read. */
 struct rest {
 	long uid;
-	int64_t until_ms; /* monotonic time when the user's delay ends */
+	int64_t until_ms; /* monotonic time when the user's next request may be read */
 };
 
 /* Counts the similar audit rows of the current minute. */
@@ -30,8 +30,8 @@ struct tally {
 	long uid;
 	char *user, *what;
 	bool allowed;
-	int rows;     /* rows that were written */
-	int64_t more; /* rows that were suppressed */
+	int rows;     /* audit log rows written so far */
+	int64_t more; /* audit log rows suppressed as repeats */
 };
 
 struct ratelimit {
@@ -88,7 +88,7 @@ static int write_sum(struct ratelimit *f, const struct tally *t, struct err *e)
 	return f->audit(f->core, &r, t->what, text, t->allowed, detail, e);
 }
 
-/* Write a summary of the suppressed rows, and reset the counts. Retry failed writes later. */
+/* Log how many repeated audit rows were suppressed this minute. Failed writes are retried. */
 static void end_minute(void *arg)
 {
 	struct ratelimit *f = arg;
@@ -130,7 +130,8 @@ void ratelimit_free(struct ratelimit *f)
 	free(f);
 }
 
-/* Users without a role share a tally: one person can have very many uids (user_namespaces(7)). */
+/* Find the counter for similar audit rows. All users without a role share one, since one person can
+ * have very many uids (user_namespaces(7)). */
 static struct tally *tally_of(
 	struct ratelimit *f, const struct req *r, const char *what, bool allowed)
 {

@@ -21,8 +21,8 @@
 #include "server/socket/check_permissions.h"
 #include "client/wire.h"
 
-#define CONNS_MAX 128	    /* does not apply to operators, who may always connect */
-#define CONNS_OF_UID_MAX 48 /* so that one user cannot use up all connections */
+#define CONNS_MAX 128	    /* limit on connections; operators may always connect */
+#define CONNS_OF_UID_MAX 48 /* keeps one user from using up all connections */
 #define ACCEPTS_A_TURN 16
 #define LINES_A_TURN 8 /* requests read from one connection before others are served */
 #define READ_CHUNK 16384
@@ -49,8 +49,8 @@ struct server_conn {
 	bool until_exit; /* keep the connection open until the server exits */
 	bool subscribed;
 	int64_t sent_seq;
-	bool ending; /* read nothing more; close once `out` is sent */
-	bool dead;   /* the connection is waiting for free_dead_conns */
+	bool ending; /* read nothing more, and close once all output is sent */
+	bool dead;   /* the connection has ended, and will be freed */
 };
 
 struct socket_server {
@@ -223,7 +223,7 @@ void req_progress(struct req *r, struct doc *progress)
 static void on_deferred(void *arg)
 {
 	struct req *r = arg;
-	const struct req sender = *r; /* the callback may free r */
+	const struct req sender = *r; /* a copy, since the callback may free the request */
 	const struct clock *clock = r->core->clock;
 	int64_t began = clock_mono(clock);
 
@@ -419,7 +419,7 @@ static void on_conn(void *arg, int fd, short revents)
 		wire_feed(&c->in, chunk, (size_t)n);
 	else if (n == 0 || (n < 0 && errno != EAGAIN && errno != EINTR))
 		c->dead = true;
-	/* Defer other roles to a timer, so that operators' requests are handled first. */
+	/* Delay the requests of agents and viewers, so that operators are served first. */
 	if (n > 0 && !c->again && c->role != ROLE_OPERATOR)
 		take_lines_in(c, wait_of(c));
 	serve_conn(c, n > 0 && !c->again);

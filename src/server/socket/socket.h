@@ -16,8 +16,8 @@
 struct socket_server;
 
 struct socket_spec {
-	struct server_core *core;	 /* `core` must outlive the socket server */
-	void (*dispatch)(struct req *r); /* gets each request that is permitted */
+	struct server_core *core;	 /* the server's shared state; must outlive the socket */
+	void (*dispatch)(struct req *r); /* called for each request that its sender may make */
 	int listen_fd;	 /* closed by the socket server; -1 if only socket_adopt is used */
 	audit_fn *audit; /* writes an audit row; if that fails, the request is refused */
 	/* Called with true when the last client left, with false when the first connected. */
@@ -41,8 +41,8 @@ bool socket_is_busy(const struct socket_server *s);
 
 /* If the store's sequence number has changed, send it to the clients that have subscribed. */
 void socket_send_update(struct socket_server *s, int64_t seq);
-/* For `stop`: leave the connection open until the process ends, so that the client knows when every
- * lock is free. */
+/* Keep the request's connection open until the server exits, so that the client that stopped it
+ * knows when its locks are free. */
 void socket_keep_until_exit(struct req *r);
 /* Subscribe the request's connection to changes of the store, and answer the request. */
 void socket_subscribe(struct req *r);

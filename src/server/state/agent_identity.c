@@ -35,10 +35,10 @@ int agent_start(struct server_core *core, struct err *e)
 	bool separated = has_separate_account(core);
 	int rc = 0;
 
-	/* Clear the shared-uid warning if serve.yml lists that agent (any agent, if unnamed). */
+	/* Stop warning of a shared account once serve.yml gives the agent its own. */
 	if (shared && separated &&
 		(strs_has(agents, shared) || (agents->n && str_eq(shared, UNNAMED))))
-		rc = store_set(core->store, SHARED, NULL, e); /* the agent has its own uid now */
+		rc = store_set(core->store, SHARED, NULL, e);
 	else if (shared)
 		separated = false;
 	return rc ? -1 : store_agent_state(core, agents->n > 0, separated, e);
@@ -86,16 +86,16 @@ int agent_proposed(const struct req *r, const char *agent, struct err *e)
 
 	if (r->role != ROLE_AGENT || r->lowered) {
 		if (!agent)
-			return 0; /* proposed by a person */
+			return 0; /* the proposer is a person, not an agent */
 		return put_shared(core, agent, e);
 	}
 	shared = store_get(core->store, SHARED);
 	if (shared && str_eq(shared, r->user))
 		rc = store_set(core->store, SHARED, NULL, e);
-	else if (shared && str_eq(shared, agent)) /* the name may be false, so keep warning */
+	else if (shared && str_eq(shared, agent)) /* agents can fake names: keep the warning */
 		rc = store_set(core->store, SHARED, UNNAMED, e) ? -1 : 1;
 	else if (shared)
-		rc = 1; /* another agent still shares a uid */
+		rc = 1; /* another agent still runs under an operator's uid */
 	free(shared);
 	return rc < 0 ? -1
 		      : store_agent_state(core, true, rc == 0 && has_separate_account(core), e);

@@ -14,7 +14,7 @@
 #include "base/codec/redact/redact.h"
 #include "store/write.h"
 
-#define SUBJECT_MAX 200 /* bytes; longer subjects from clients are truncated */
+#define SUBJECT_MAX 200 /* bytes; an audit row's subject is truncated to this length */
 
 /* Copy the subject, truncating a long one at a character boundary. The caller frees the result. */
 static char *short_subject(const char *s)

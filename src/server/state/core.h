@@ -39,12 +39,12 @@ struct server_paths {
 	char *plans;	   /* directory of the plan files, with mode 0700 */
 	char *known_hosts; /* opsdeck's own file, not ~/.ssh/known_hosts */
 	char *data;	   /* installed checks/, runbooks/, themes/ */
-	char *self;	   /* the running program, to start workers */
+	char *self;	   /* path of this executable, for starting worker processes */
 };
 
 /* Selects the alarms for which the agent is started. An empty list matches everything. */
 struct ask_rule {
-	struct strs checks, hosts, states; /* `hosts` may name groups */
+	struct strs checks, hosts, states; /* groups may be given in place of hosts */
 };
 
 /* How to start the agent for a question. */
@@ -98,7 +98,7 @@ struct server_core {
 	unsigned char estate_key[32]; /* key for the tokens that replace secrets */
 	bool on_demand;
 	int holds;	     /* number of unreleased core_hold calls */
-	int64_t holds_taken; /* total of core_hold calls, to detect that a change has run */
+	int64_t holds_taken; /* counts core_hold calls, to detect that a change ran meanwhile */
 	bool stopping;
 	struct sweep *sweep;
 	struct core_state *parts; /* the modules' private state; see core_part */
@@ -113,7 +113,7 @@ struct core_part {
 	void (*finish)(void *state);
 };
 
-/* The state of a module: zeroed at the first call, and valid until the server stops. */
+/* Return a module's private state, which starts zeroed and is valid until the server stops. */
 void *core_part(const struct server_core *core, const struct core_part *part);
 /* Define `static TYPE *NAME(core)`, which returns a module's private state. */
 #define CORE_PART(name, type, finish)                                                              \
@@ -133,13 +133,13 @@ void core_release(struct server_core *core);
 
 /* Fail with ERR_BUSY while a change is being applied or committed (see core_hold). */
 int core_check_idle(const struct server_core *core, struct err *e) WARN_UNUSED;
-/* Fail with ERR_CONFLICT while no fleet.yml is in force, so that `estate` is NULL. */
+/* Fail with ERR_CONFLICT if no fleet.yml has been accepted and loaded. */
 int core_check_fleet(const struct server_core *core, struct err *e) WARN_UNUSED;
 
 /* Stop the server after the current event, or when the last hold is released. */
 void core_stop(struct server_core *core);
 
-/* Keep core->estate from being freed until core_return. Unlike core_hold, the server may stop. */
+/* Keep the configuration from being freed until core_return. This does not delay a shutdown. */
 void core_borrow(struct server_core *core);
 void core_return(struct server_core *core);
 /* Free a replaced configuration as soon as nothing uses it. NULL is allowed. */
@@ -164,7 +164,7 @@ struct req {
 	bool must_fetch;	  /* fetch the git remote, then call the handler again */
 	int64_t id;
 	int64_t received_ms;	     /* monotonic time when the request arrived */
-	void (*deferred)(void *arg); /* the callback of req_defer */
+	void (*deferred)(void *arg); /* continues the request in a later event loop iteration */
 	void *deferred_arg;
 	struct req *next, **link; /* the socket's list of unanswered requests */
 };

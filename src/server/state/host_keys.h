@@ -1,6 +1,6 @@
 /*
- * Changes the server's known_hosts. A name is as host_key_name gives it. The functions that can
- * fail do so as file_read and file_write do, and with ERR_LIMIT if the file would be too large.
+ * Edits the server's known_hosts. Host names must come from host_key_name. The functions fail on
+ * I/O errors, and with ERR_LIMIT if the file would be too large.
  */
 #ifndef OPSDECK_SERVER_STATE_HOST_KEYS_H
 #define OPSDECK_SERVER_STATE_HOST_KEYS_H
@@ -15,7 +15,7 @@ struct server_core;
 struct known_hosts *host_keys_load(const struct server_core *core);
 /* Append lines of known_hosts. */
 int host_keys_add(const struct server_core *core, const char *lines, struct err *e) WARN_UNUSED;
-/* Remove the lines of exactly this name and port, and append `lines`. */
+/* Replace the known_hosts lines for exactly this host name and port with `lines`. */
 int host_keys_replace(const struct server_core *core, const char *name, int port, const char *lines,
 	struct err *e) WARN_UNUSED;
 /*

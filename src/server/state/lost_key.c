@@ -19,10 +19,10 @@ static void free_text(void *state)
 	free(*(char **)state);
 }
 
-/* Cached copy of the lost key's tokens, or NULL. */
+/* Cache of the placeholders for secrets that were made with a lost redaction key, or NULL. */
 CORE_PART(tokens_of, char *, free_text)
 
-/* Append the tokens of the references below `directory` that are in `among`. NULL means all. */
+/* Append the secret placeholders in references. `directory` and `among` are optional filters. */
 static void collect_tokens(
 	struct buf *out, const struct refs *refs, const char *directory, const char *among)
 {

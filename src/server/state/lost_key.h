@@ -11,12 +11,12 @@
 struct refs;
 struct server_core;
 
-/* Call lost_key_begin before a new key is written, and lost_key_note_tokens for each commit that
- * comes into force. Both fail only if the store does. */
+/* Call lost_key_begin before a new redaction key is written, and lost_key_note_tokens for each
+ * commit that comes into force. Both fail only if the store does. */
 int lost_key_begin(struct server_core *core, struct err *e) WARN_UNUSED;
 int lost_key_note_tokens(
 	struct server_core *core, const struct refs *refs, struct err *e) WARN_UNUSED;
-/* Return the lost key's tokens in the host's references, concatenated, or NULL. Caller frees. */
+/* Concatenate the host's secret placeholders made with a lost key; NULL if none. Caller frees. */
 char *lost_key_tokens(const struct server_core *core, const char *host);
 
 #endif

@@ -9,12 +9,12 @@
 
 #define STEP_HOSTS 100
 #define PUT_OFF_MAX 2
-#define STEP_MS 250 /* interval between updates while the store keeps changing */
+#define STEP_MS 250 /* interval between snapshot updates while the store keeps changing */
 
 struct kept {
 	struct snapshot *snap; /* NULL until the first snapshot is read */
 	int64_t next_ms;       /* monotonic time of the next snapshot update */
-	int put_off;	       /* how often the update has been postponed */
+	int put_off;	       /* how often updating the snapshot has been postponed */
 };
 
 static void kept_finish(void *state)

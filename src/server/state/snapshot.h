@@ -1,7 +1,7 @@
 /*
  * The server keeps a snapshot of the store up to date, a little at a time, because reading all
- * findings in one step would stop it for a tenth of a second with a thousand hosts.  These fail as
- * reader_update does.
+ * findings in one step would stop it for a tenth of a second with a thousand hosts. The functions
+ * fail if the store cannot be read.
  */
 #ifndef OPSDECK_SERVER_STATE_SNAPSHOT_H
 #define OPSDECK_SERVER_STATE_SNAPSHOT_H
@@ -18,8 +18,8 @@ const struct snapshot *core_snapshot(struct server_core *core, struct err *e) WA
 /* Like core_snapshot, but the caller owns the snapshot and must free it. */
 int core_take_snapshot(struct snapshot **out, struct server_core *core, struct err *e) WARN_UNUSED;
 /*
- * Update a part of the snapshot; call this after each event. `late` postpones the work by up to two
- * calls. Return true if work remains.
+ * Update a part of the in-memory snapshot of the store; call this after each event. A busy server
+ * sets `late` to skip up to two updates. Return true if work remains.
  */
 bool core_tend_snapshot(struct server_core *core, bool late);
 

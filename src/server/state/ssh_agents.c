@@ -27,9 +27,9 @@ struct ssh_agents {
 	struct server_core *core;
 	struct strs sockets; /* paths of the SSH agents' sockets, newest first */
 	char *current;
-	char keys[SHA256_HEX]; /* hash of the last non-empty key list */
+	char keys[SHA256_HEX]; /* hash of the last non-empty list of keys from an SSH agent */
 	size_t asking;	       /* index of the socket that is being queried */
-	bool foreign_socket;   /* the first socket is another user's: ssh and git must not use it */
+	bool foreign_socket;   /* the newest SSH agent is another user's, and must not be used */
 	struct agent_call *call;
 	struct loop_timer *timer; /* timeout of the query to an SSH agent, or the next refresh */
 	struct waiter *waiters;
@@ -110,7 +110,7 @@ static void refresh(void *arg)
 	request_keys(a);
 }
 
-/* Move a socket to the front, and drop deleted ones. Return false if nothing was changed. */
+/* Put an SSH agent's socket first in the list, and drop deleted ones. False if nothing changed. */
 static bool add_socket(struct ssh_agents *a, const char *socket)
 {
 	CLEANUP(strs_finish) struct strs old = {0};

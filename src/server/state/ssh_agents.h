@@ -12,8 +12,8 @@ void ssh_agents_start(struct server_core *core);
 /* Free the state of the SSH agents. Waiting requests are not answered. */
 void ssh_agents_stop(struct server_core *core);
 
-/* Learn the agent that the request names as `ssh_agent`, if its sender may choose one. For an
- * operator, ask the agents for their keys. Then pass the request to `then`. */
+/* Remember the SSH agent that the request names, if its sender may choose one. If the sender is an
+ * operator, refresh the agents' key lists. Then pass the request to the callback. */
 void ssh_agents_refresh(struct req *r, void (*then)(struct req *r));
 
 /* The socket of the agent in use, or NULL. */

@@ -30,13 +30,13 @@
 #define PENDING_HOSTS_MAX 64 /* hosts whose output waits in memory for the workers */
 
 /*
- * Each transaction has a fixed cost in CPU time and in pages written. So hosts are stored in
- * groups: when there are this many, when no other is left, or after this wait.
+ * Transactions are costly, so findings are stored for several hosts together: when GROUP_HOSTS
+ * hosts are ready, when the last host is, or after GROUP_WAIT_MS.
  */
 #define GROUP_HOSTS 32
 #define GROUP_WAIT_MS 2000
 
-#define RESTS_MAX 8 /* how often in a row storing may yield to a database checkpoint */
+#define RESTS_MAX 8 /* how often in a row findings may wait for a database checkpoint */
 
 static void free_map(void *state)
 {
@@ -190,7 +190,7 @@ static bool was_cut(const struct host_run *h, const char *check)
 }
 
 /* Add opsdeck's expected sudoers files to the host's references: the enrolment's and, on the
- * bastion, that of `opsdeck setup`. The new entries point into *needed and `setups`. */
+ * bastion, that of `opsdeck setup`. The caller keeps their texts in *needed and `setups`. */
 static void add_own_sudoers(const struct host_run *h, char **needed, struct buf *setups,
 	struct reference_file **refs, size_t *n)
 {
@@ -321,7 +321,7 @@ static void on_host(void *arg, struct collect_result *r)
 	h->tickets = xcalloc(item->check_count + 1, sizeof *h->tickets);
 	*ARR_ADD(g->runs, g->run_count, g->run_cap) = h;
 	throttle_collection(g);
-	h->waiting = 1; /* an extra count keeps `h` unfinished until all checks are submitted */
+	h->waiting = 1; /* an extra count keeps the host pending until all checks are submitted */
 	for (size_t i = 0; i < item->check_count; i++) {
 		h->g.checks[i].check = item->checks[i];
 		take_check(h, i);

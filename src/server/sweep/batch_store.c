@@ -13,8 +13,8 @@
 
 #define GROUP_WORK_MS 20 /* after this time, no further host is added to a transaction */
 
-/* Of two runs of a check, the one that started later counts. The times of findings cannot decide
- * that: they are taken when the whole host is done, and the wall clock can go back. */
+/* Mark a result as outdated if a run of the same check that started later is already stored.
+ * Findings' timestamps cannot show this: they are end times, from a clock that can go back. */
 static void mark_overtaken(struct host_run *h)
 {
 	for (size_t i = 0; i < h->batch->other_count; i++) {

@@ -14,20 +14,20 @@
 struct ticket {
 	struct host_run *host_run;
 	size_t index;
-	bool overtaken;	      /* a newer result is stored already */
-	int64_t unsampled_ms; /* if the samples were not stored, when they next must be; else 0 */
+	bool overtaken;	      /* a newer result of this check is already stored */
+	int64_t unsampled_ms; /* deadline for storing raw output, if that was skipped; else 0 */
 };
 
 /* One host whose samples are being judged. */
 struct host_run {
 	struct check_batch *batch;
 	struct host_result g;
-	struct ticket *tickets;		       /* one worker ticket for each check */
-	int64_t started_ms, at_ms, connect_ms; /* copied from struct collect_result */
+	struct ticket *tickets;		       /* per check, the context for its worker's answer */
+	int64_t started_ms, at_ms, connect_ms; /* the host's start, end and connection times */
 	struct collect_access access;
 	char *params;	/* the host's params as JSON */
 	size_t waiting; /* checks that the workers have not judged yet */
-	bool routine;	/* the samples need not be stored */
+	bool routine;	/* the commands' raw output need not be stored */
 	bool removed;	/* the host is no longer in the fleet */
 };
 
@@ -41,15 +41,15 @@ struct stored {
 struct check_batch {
 	struct check_batch *next, **link; /* links in the list of running batches */
 	struct batch_spec spec;
-	char *cause; /* a copy of spec.cause */
+	char *cause; /* the cause to record when a finding changes state; owned */
 	struct collect *collect;
 	struct loop_timer *later;
 	bool collected;
-	struct host_run **runs; /* unfinished hosts; the judged ones come first */
+	struct host_run **runs; /* hosts not yet stored; those with complete findings come first */
 	size_t run_count, run_cap, judged_count;
-	struct loop_timer *group; /* timer for storing the judged hosts */
-	int rests;		  /* how often storing has been postponed */
-	struct stored *others;	  /* what other batches have stored since this batch started */
+	struct loop_timer *group; /* timer for storing the findings of finished hosts */
+	int rests;		  /* how often storing the findings has been postponed */
+	struct stored *others;	  /* results that concurrent batches of checks have stored */
 	size_t other_count, other_cap;
 };
 

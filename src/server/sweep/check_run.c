@@ -21,7 +21,7 @@
 #include "server/sweep/batch.h"
 #include "server/sweep/reachable.h"
 
-/* Limit for each sample, since the answer must fit into one message. */
+/* Limit for each command's output, since the response must fit into one message. */
 #define TEXT_MAX ((size_t)48 << 10)
 
 static struct doc *result_doc(const struct finding *f, const struct sample *samples, size_t n)
@@ -35,7 +35,7 @@ static struct doc *result_doc(const struct finding *f, const struct sample *samp
 	return d;
 }
 
-/* State of an `opsdeck check run`. `estate` and `pool` are set only for a work-tree check. */
+/* State of an `opsdeck check run`. A check from the work tree gets its own config and workers. */
 struct trial {
 	struct server_core *core;
 	struct req *r;
@@ -134,7 +134,7 @@ static void trial_host(void *arg, struct host_result *g)
 	struct trial *t = arg;
 	struct check_result *c = &g->checks[0];
 
-	/* For an unreachable host, a plain run returns a finding instead of an error. */
+	/* Report an unreachable host as a finding, unless the user is debugging the check. */
 	if (!c->judged && !t->estate && !doc_get_bool(t->r->args, "explain", false)) {
 		reachable_judge(&c->answer.finding, g->host, c->check, &g->error, 0, 0);
 	} else if (!c->judged) {

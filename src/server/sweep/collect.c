@@ -18,7 +18,7 @@
 #include "server/sweep/frame.h"
 
 #define DEADLINE_DEFAULT_MS 30000
-#define SILENT_MS 1000	 /* after this time, a silent host gives up its parallel slot */
+#define SILENT_MS 1000	 /* a host that is silent this long no longer makes other hosts wait */
 #define STARTS_A_ROUND 4 /* hosts started per loop iteration, to keep the server responsive */
 #define NOISE_SHOWN 160
 
@@ -29,7 +29,7 @@ enum place { PLACE_HOST, PLACE_BASTION, PLACE_COUNT };
 struct task {
 	const struct check *check;
 	const struct check_command *command;
-	char *item; /* NULL unless the command has `each` */
+	char *item; /* for a command that runs once per list item, the item; else NULL */
 	char *why;  /* why the command cannot run, or NULL */
 	struct collect_call call;
 };
@@ -38,9 +38,9 @@ struct part {
 	struct collect_job *job;
 	enum place place;
 	enum frame_form form;
-	bool switched;	     /* already retried with a script instead of the gate, or the reverse */
+	bool switched;	     /* the host was already tried both with and without the gate */
 	bool unlisted;	     /* now retrying the commands that the host's gate does not list */
-	struct frame *frame; /* NULL if there is nothing to run */
+	struct frame *frame; /* the request to the host; NULL if there are no commands to run */
 	struct task **tasks;
 	size_t count;
 	size_t first; /* index of the first command in the current request */
@@ -51,10 +51,10 @@ struct part {
 struct collect_job {
 	struct collect *collect;
 	struct collect_job *next, *prev; /* links in the list of running jobs */
-	struct task *tasks;		 /* the command behind each entry of result.samples */
+	struct task *tasks;		 /* the commands to run, in the order of their outputs */
 	size_t task_count, task_cap;
 	struct part parts[PLACE_COUNT];
-	int left;    /* parts still running */
+	int left;    /* groups of commands still running, on the host or on the bastion */
 	bool silent; /* the host has not answered within SILENT_MS */
 	struct loop_timer *timer;
 	struct collect_result result;
@@ -64,7 +64,7 @@ struct collect {
 	struct collect_spec spec;
 	size_t next_item;
 	int started; /* jobs started in this iteration of the event loop */
-	int active;  /* running jobs, not counting unresponsive hosts */
+	int active;  /* hosts being checked, not counting unresponsive ones */
 	struct collect_job *jobs;
 	struct loop_timer *timer;
 	bool in_callback, cancelled, paused;
@@ -227,7 +227,8 @@ static size_t next_check(const struct part *p, size_t command)
 }
 
 /* Return the index of the first command to retry because another check used up the script's time or
- * output limit, or p->count. The script's first check had the full time, and is not retried. */
+ * output limit, or the number of commands. The script's first check had the full time, and is not
+ * retried. */
 static size_t first_starved_command(const struct part *p, bool flooded)
 {
 	for (size_t i = p->first; i < p->count; i++) {
@@ -241,7 +242,7 @@ static size_t first_starved_command(const struct part *p, bool flooded)
 	return p->count;
 }
 
-/* Return true if the rest of the commands needs a new request. */
+/* Return true if commands that were cut off should be sent to the host again. */
 static bool prepare_retry(struct part *p, const struct transport_result *r)
 {
 	const struct collect_job *j = p->job;
@@ -460,7 +461,7 @@ static void replay_job(struct collect_job *j)
 
 static enum frame_form first_form(const struct collect_spec *spec, const struct host *h)
 {
-	/* The server's own account needs the gate only to become root. */
+	/* Checks that run under the server's own account use the gate only if they need root. */
 	if (!spec->without_gate || (host_is_own_account(h) && !host_uses_sudo(h)))
 		return FRAME_SCRIPT;
 	return doc_get_bool(spec->without_gate, h->name, false) ? FRAME_SCRIPT_UNLESS_GATE

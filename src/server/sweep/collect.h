@@ -25,10 +25,10 @@ struct collect;
 struct doc;
 struct loop;
 
-#define COLLECT_DEADLINES 4 /* total time for a host, as a multiple of its deadline */
+#define COLLECT_DEADLINES 4 /* all requests to a host may take this many times its deadline */
 
 struct collect_access {
-	bool has_shell;			    /* the read login ran a script */
+	bool has_shell;			    /* the server's read key can run any shell script */
 	char sums[2 * GATE_SUM_DIGITS + 1]; /* checksums of the gate's files; empty if none */
 };
 
@@ -38,7 +38,7 @@ struct collect_result {
 	bool reachable; /* the login worked and started the script */
 	struct collect_access access;
 	struct err error;	/* why the host was unreachable or cut off; else ERR_NONE */
-	struct sample *samples; /* one sample per command; set to NULL to take ownership */
+	struct sample *samples; /* each command's output; set to NULL to take ownership */
 	size_t sample_count;
 	int64_t started_ms; /* monotonic time when collection from the host began */
 	int64_t at_ms;	    /* wall-clock time when collection from the host ended */
@@ -62,25 +62,24 @@ typedef int collect_watch_fn(void *arg, struct collect_call *out, const struct h
 struct collect_spec {
 	struct loop *loop;
 	const struct clock *clock;
-	struct transport *const *transports; /* indexed by enum transport_type */
+	struct transport *const *transports; /* the ways to reach hosts, by enum transport_type */
 	int parallel; /* hosts to check in parallel, not counting unresponsive ones */
-	const struct batch_item *items; /* the hosts and their checks; borrowed until on_done */
+	const struct batch_item *items; /* what to check; borrowed until the collection ends */
 	size_t item_count;
-	/* A map that remembers which hosts have no gate, to save a round trip. With NULL, all get
-	 * scripts. */
+	/* Remembers which hosts have no gate, to save a round trip. If NULL, no gate is used. */
 	struct doc *without_gate;
-	collect_watch_fn *watch; /* this callback is needed only if a check watches files */
+	collect_watch_fn *watch; /* builds the request for watched files, if a check has any */
 	collect_host_fn *on_host;
-	collect_done_fn *on_done; /* this callback may be NULL */
+	collect_done_fn *on_done; /* called after the last host; may be NULL */
 	void *arg;
 };
 
-/* Start collecting samples. host->deadline_ms limits the time of each script. The result is freed
- * after on_done, or by collect_cancel. */
+/* Start running the checks' commands on their hosts. The returned object frees itself after its
+ * last callback, or is freed by collect_cancel. */
 struct collect *collect_start(const struct collect_spec *spec);
 /* While paused, no further host is started. */
 void collect_pause(struct collect *c, bool paused);
-/* Stop without calling back. Not allowed after on_done. NULL is allowed. */
+/* Cancel an unfinished collection without calling its callbacks. `c` may be NULL. */
 void collect_cancel(struct collect *c);
 
 #endif

@@ -12,11 +12,11 @@
 
 #define CAP_DEFAULT ((size_t)64 << 10)
 #define NOISE_MAX 4096
-#define MARK_MAX 96   /* longest marker line, without the boundary */
-#define OVERHEAD 8192 /* bytes allowed for output before the first marker */
+#define MARK_MAX 96   /* longest separator between commands' outputs, without its random part */
+#define OVERHEAD 8192 /* bytes allowed for login output before the first command */
 #define PID_MAX 4194304
 #define UPTIME_MAX_DIGITS 12
-#define AGE_MAX_MS 600000 /* limit for a sample's age, as computed from the host's uptime */
+#define AGE_MAX_MS 600000 /* a command's output is dated back by at most this much */
 
 /*
  * Markers that the script writes between the commands' output, on stdout and (without UPTIME) on
@@ -32,7 +32,7 @@
 struct result {
 	char *check, *command, *item;
 	struct buf out[FRAME_STREAM_COUNT];
-	int64_t limit_ms; /* passed to timeout(1); 0 = none */
+	int64_t limit_ms; /* the command's time limit; 0 = none */
 	int64_t uptime_ms;
 	enum sample_status status;
 	int exit_status;
@@ -52,7 +52,7 @@ struct frame {
 	struct stream streams[FRAME_STREAM_COUNT];
 	struct buf text;
 	struct buf noise;
-	char needle[FRAME_BOUNDARY + 1]; /* what each marker begins with */
+	char needle[FRAME_BOUNDARY + 1]; /* prefix of the lines that separate commands' outputs */
 	int64_t begin_uptime_ms, last_uptime_ms;
 };
 
@@ -64,7 +64,7 @@ static const char prologue[] =
 #include "host/without_gate.sh.inc"
 	;
 
-/* The input travels as one line, in the form that printf's %b reads. */
+/* Add a command to the request. Its standard input is escaped as one line, for printf's %b. */
 static void write_command(struct buf *out, const struct frame_command *c, enum frame_form form)
 {
 	CLEANUP(buf_finish) struct buf input = {0};
@@ -271,7 +271,7 @@ void frame_feed(struct frame *f, enum frame_stream s, const char *p, size_t n)
 {
 	const char *end = p + n, *found;
 
-	/* Search for markers, which start with a newline and the 32-digit boundary. */
+	/* Search for the marker lines that separate the outputs of the commands. */
 	while ((found = memmem(p, (size_t)(end - p), f->needle, FRAME_BOUNDARY))) {
 		const char *rest = found + FRAME_BOUNDARY;
 		size_t left = (size_t)(end - rest);

@@ -20,10 +20,10 @@ struct frame;
 
 /* A command to run. The pointers need to stay valid only during frame_new. */
 struct frame_command {
-	const char *check, *command, *item; /* names to copy into the sample; `item` may be NULL */
+	const char *check, *command, *item; /* labels for the output; only the last may be NULL */
 	const char *entry;		    /* the command line, as made by gate_entry */
 	const char *input;		    /* the command's standard input, or NULL */
-	int64_t timeout_ms;		    /* must match the timeout in `entry` */
+	int64_t timeout_ms;		    /* must equal the time limit in the command line */
 	size_t cap;			    /* bytes kept of stdout */
 };
 
@@ -35,14 +35,15 @@ enum frame_form {
 
 enum frame_stream { FRAME_OUT, FRAME_ERR, FRAME_STREAM_COUNT };
 
-/* Build a request. Without commands, it only tests the login. `sudo` applies to scripts. */
+/* Build the request that runs the commands on a host; with none, it only tests the login. The sudo
+ * mode matters only if the request is a shell script, not a call to the gate. */
 struct frame *frame_new(const struct frame_command *commands, size_t n, enum frame_form form,
 	enum sudo_mode sudo, const char boundary[FRAME_BOUNDARY]);
 void frame_free(struct frame *f);
 
 /* Return the text to send to the host. The frame owns it. */
 const char *frame_text(const struct frame *f);
-/* Bytes of a stream that a transport must keep so that no command is cut below its cap. */
+/* Return how many bytes of stdout or stderr to keep, so that each command can use its limit. */
 size_t frame_stream_max(const struct frame *f, enum frame_stream s);
 
 /* Read the complete output of one stream. The streams may come in any order. */
@@ -58,10 +59,10 @@ bool frame_complete(const struct frame *f);
  */
 const char *frame_noise(struct frame *f);
 
-/* Return one sample for each command; free with samples_free. now_ms: wall time at the end.
- * Commands that did not finish get SAMPLE_CUT with the output so far, those that did not start
- * SAMPLE_NOT_MADE, both with the note `why`. One that is not listed, or needs root in a script that
- * cannot get it, has the note GATE_UNLISTED. Call once. */
+/* Return each command's output, to be freed with samples_free. Call this once, with the wall-clock
+ * time at which the run ended. Unfinished commands get the status SAMPLE_CUT and unstarted ones
+ * SAMPLE_NOT_MADE, both with the note `why`. Commands that the host does not permit get the note
+ * GATE_UNLISTED. */
 struct sample *frame_take(struct frame *f, int64_t now_ms, const char *why, size_t *count);
 
 #endif

@@ -7,13 +7,13 @@ struct host;
 struct server_core;
 
 /*
- * The host's params as JSON, with opsdeck's own logins there, its secret and watched files, the
- * tokens of a lost key, and `release` (see batch_spec), which may be NULL. The caller frees the
- * result.
+ * Return the parameters for a host's checks as JSON, extended with what the server knows, such as
+ * opsdeck's own logins and the secret and watched files. `release` may be NULL; struct batch_spec
+ * describes it. The caller frees the result.
  */
 char *known_params(const struct server_core *core, const struct host *host, const char *release);
 /*
- * Extend `usual`, a result of known_params, with the long lists that only some checks need. Return
+ * Extend a host's usual check parameters with the long lists that only some checks need. Return
  * NULL if this check needs none. The caller frees the result.
  */
 char *known_params_for(const struct server_core *core, const struct host *host,

@@ -55,7 +55,7 @@ int package_log_expect(struct store *s, const struct finding *f, struct err *e)
 	window.cause = cause.data;
 	window.from_ms = time_of(doc_get(facts, "first"), f->at_ms);
 	window.until_ms = time_of(doc_get(facts, "last"), f->at_ms) + EXPECTED_MS;
-	/* Limit how far back the period reaches, since the host's times are not trusted. */
+	/* Limit how early the upgrade may have begun, since the host's times are not trusted. */
 	if (window.from_ms && window.from_ms < window.until_ms - 2 * EXPECTED_MS)
 		window.from_ms = window.until_ms - 2 * EXPECTED_MS;
 	if (cause.len && window.from_ms)

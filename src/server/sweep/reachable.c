@@ -50,7 +50,7 @@ void reachable_note_access(struct finding *f, const struct catalogue *all, const
 	const struct collect_access *access)
 {
 	CLEANUP(strs_finish) struct strs unseen = {0}, notes = {0};
-	/* A host with `found` in fleet.yml but no gate was enrolled by an earlier version. */
+	/* An enrolled host without a gate was enrolled by an earlier version of opsdeck. */
 	bool is_old = *access->sums ? !gate_is_current(access->sums, all, host)
 				    : access->has_shell && host->has_found &&
 					      host->sudo != SUDO_NONE && !host_is_own_account(host);

@@ -14,7 +14,7 @@ struct err;
 struct finding;
 struct host;
 
-/* Fill in *f, which the caller finishes. `error` is NULL if the host answered. Cannot fail. */
+/* Make a host's `reachable` finding; `error` is NULL if it answered. The caller finishes *f. */
 void reachable_judge(struct finding *f, const struct host *host, const struct check *check,
 	const struct err *error, int64_t at_ms, int64_t connect_ms);
 /*

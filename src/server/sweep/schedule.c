@@ -18,8 +18,8 @@
 struct due {
 	const struct estate *in;
 	int64_t *at;	/* next run, indexed by host, then by check */
-	int64_t *ended; /* end of the last run, indexed like `at` */
-	bool *settled;	/* the check has run since a commit last affected it; indexed like `at` */
+	int64_t *ended; /* end of the last run, indexed by host, then by check */
+	bool *settled;	/* per host and check: has it run since a commit last affected it? */
 	bool *running;	/* for each host, whether its checks are running */
 };
 
@@ -53,7 +53,7 @@ static int64_t *of_host(const struct due *d, int64_t *table, const struct host *
 	return table + (size_t)(h - d->in->fleet->hosts) * d->in->catalogue->check_count;
 }
 
-/* NULL if the schedule has no such host or check. */
+/* Return the table's entry for a host and check, or NULL if the schedule has no such entry. */
 static int64_t *find_slot(const struct due *d, int64_t *table, const char *host, const char *check)
 {
 	const struct host *h = fleet_host(d->in->fleet, host);
@@ -166,7 +166,7 @@ void due_again(struct due *d, const struct host_result *g, int64_t now, int64_t 
 	int64_t soon = now + AGAIN_SWEEPS * every;
 	bool current = fleet_host(d->in->fleet, g->host->name) == g->host;
 
-	/* Look up by name, because the result may be from an older configuration. */
+	/* Find the checks by name, because their results may be from an older configuration. */
 	for (size_t i = 0; i < g->check_count; i++) {
 		const struct check_result *c = &g->checks[i];
 		int64_t *at = find_slot(d, d->at, g->host->name, c->check->name);

@@ -27,17 +27,18 @@ void due_reference(struct due *d, const char *path);
 
 /*
  * Fill `item` with the host's due checks (or all of them) and schedule their next run. Checks with
- * short timeouts come first, so that a host's deadline cuts off only the slow ones. item->routine
- * is false if a commit has affected one of them. `every` is the interval between sweeps.
+ * short timeouts come first, so that a host's deadline cuts off only the slow ones. The item is
+ * marked as routine unless a commit has affected one of its checks.`every` is the interval between
+ * sweeps.
  */
 void due_plan(struct due *d, const struct host *h, bool all, int64_t now, int64_t every,
 	struct batch_item *item);
 
-/* Note that the host is done. Retry checks that were not judged after a few sweeps, since their own
- * interval may be hours. */
+/* Record that a host's checks have ended. Those that gave no result are retried a few sweeps later,
+ * since their own interval may be hours. */
 void due_again(struct due *d, const struct host_result *g, int64_t now, int64_t every);
 
-/* True while the host's checks are running: from due_plan until due_again. */
+/* True while the host's checks are running. */
 bool due_is_running(const struct due *d, const struct host *h);
 size_t due_running_count(const struct due *d);
 

@@ -59,8 +59,8 @@ struct sweep {
 	bool loaded;   /* the workers have compiled all accepted checks */
 	bool lost;     /* some findings of this run could not be stored */
 	bool owed;     /* sweep once even if no client is connected */
-	bool regular;  /* this run covers the whole fleet */
-	bool late;     /* a regular sweep is waiting for this run to end, or for a client */
+	bool regular;  /* the current sweep covers the whole fleet */
+	bool late;     /* a scheduled sweep waits for the current one to end, or for a client */
 };
 
 static void start_sweep(struct sweep *s, bool regular);
@@ -195,7 +195,7 @@ void sweep_reload(struct sweep *s, const struct refs *changed)
 	if (!s->loaded)
 		pool_load(s->core->pool, s->core->estate->catalogue, on_loaded, s);
 	s->outdated = true;
-	s->owed = s->core->socket; /* false at startup, when there is no socket yet */
+	s->owed = s->core->socket; /* force a sweep, except at startup (no socket yet) */
 	if (!s->run)
 		schedule_sweep(s, FIRST_MS);
 }
@@ -205,7 +205,7 @@ void sweep_expect(struct sweep *s, const char *host, const char *check, const ch
 	struct err e;
 
 	due_now(s->due, host, check);
-	pool_forget(s->core->pool, host, check); /* judge again even if the output is unchanged */
+	pool_forget(s->core->pool, host, check); /* evaluate the check even on unchanged output */
 	if (store_put_checking(s->core->store, host, check, summary, &e))
 		log_store(s, &e);
 }
@@ -366,7 +366,7 @@ static struct batch_spec plan_batch(struct sweep *s, const struct waiters *waite
 	return spec;
 }
 
-/* While a run waits for a few slow hosts, check the others on time. */
+/* While a sweep waits for a few slow hosts, run the checks that become due on the others. */
 static void check_idle_hosts(struct sweep *s)
 {
 	struct batch_spec spec;
@@ -497,7 +497,7 @@ int sweep_cancel(struct sweep *s, struct err *e)
 		return err_set(e, ERR_MISSING, "no requested sweep is running");
 	if (s->joined.n) {
 		batch_stop(s->run);
-		make_all_due(s); /* or the cancelled checks would count as done */
+		make_all_due(s); /* otherwise the cancelled checks would count as done */
 	}
 	err_set(&why, ERR_CONFLICT, "an operator cancelled the sweep");
 	answer_waiters(&s->queue, NULL, &why);

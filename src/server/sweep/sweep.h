@@ -20,8 +20,8 @@ struct sweep;
 struct strs;
 
 struct sweep *sweep_new(struct server_core *core);
-/* Call `fn` after each sweep, before those who wait for it get an answer. `current` is false if
- * another commit was accepted meanwhile. */
+/* Register a callback to run after each sweep, before waiting clients are answered. Its argument
+ * `current` is false if another commit was accepted during the sweep. */
 void sweep_on_end(struct sweep *s, void (*fn)(struct server_core *core, bool current));
 void sweep_free(struct sweep *s);
 /*
@@ -29,16 +29,15 @@ void sweep_free(struct sweep *s);
  * checks due, or all checks after the first load.
  */
 void sweep_follow(struct sweep *s, const struct affected_checks *concern);
-/* Another commit was accepted: load changed checks into the workers, and sweep soon. The checks of
- * the changed references (see refs_read) are due. */
+/* After a commit was accepted, reload the checks, and soon run those whose references changed. */
 void sweep_reload(struct sweep *s, const struct refs *changed);
 /* Make all checks of a host due, after something was done there. Unknown names are ignored. */
 void sweep_host_changed(struct sweep *s, const char *host);
 
-/* After a commit that may have fixed a drift, make the check due, and show `summary` instead of the
- * drift until the next sweep. */
+/* After a commit that may have fixed a drift, schedule the check to run again. Until it has run,
+ * its finding shows the text `summary` instead of the drift. */
 void sweep_expect(struct sweep *s, const char *host, const char *check, const char *summary);
-/* Call sweep_expect for the finding whose reference has this path. Other paths are ignored. */
+/* Schedule a rerun of the check that owns this reference, and show `summary` until then. */
 void sweep_expect_reference(struct sweep *s, const char *path, const char *summary);
 
 /* A client connected: resume sweeps that were paused for lack of clients. */

@@ -16,11 +16,12 @@
 #include "config/references.h"
 #include "config/gate/gate.h"
 
-#define KNOWN_MAX ((size_t)64 << 10) /* bytes; the request can be part of a command line */
+#define KNOWN_MAX ((size_t)64 << 10) /* bytes of file hashes; they must fit on a command line */
 
 /*
- * List the contents that the host need not send: private files by the id of their copy, others by
- * the start of their SHA-256. Files with secret tokens are always sent, and redacted here.
+ * List the file contents that the server already knows, so that the host need not send them.
+ * Private files are identified by the id of the host's saved copy, others by a SHA-256 prefix.
+ * Files with redacted secrets are never listed.
  */
 static void add_known(
 	struct buf *out, const struct check *c, const struct reference_file *refs, size_t n)

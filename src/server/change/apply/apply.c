@@ -16,7 +16,7 @@
 #define REFUSALS_MAX 3
 #define REBOOT_MS 900000
 #define SELF_UNDO_MS 8000 /* time that a host needs to roll back after its timer expires */
-#define SPARE_MS 600000	  /* extra time for a job to compare, back up and validate */
+#define SPARE_MS 600000	  /* extra time for a host to compare, back up and validate files */
 
 struct apply *apply_new(const struct apply_spec *spec)
 {
@@ -98,7 +98,7 @@ static void fail_job(struct apply *a, enum apply_end end, const char *why)
 	end_job(a, end, xasprintf("%s: %s", current_job(a)->job.host, why));
 }
 
-/* Decide how an idle job has ended, given its last event. */
+/* Decide from the last event in its log whether a job that is no longer running has succeeded. */
 static void judge_job(struct apply *a, const char *last)
 {
 	struct progress *p = &a->progress[a->at];
@@ -335,7 +335,7 @@ static void next_job(void *arg)
 	}
 	why = TAKE(a->why);
 	a->on_end = NULL;
-	fn(a->spec.arg, a->end, why); /* the callback may free `a` */
+	fn(a->spec.arg, a->end, why); /* the callback may free this state */
 }
 
 void apply_run(struct apply *a, enum apply_phase phase, size_t wave, apply_end_fn *fn)

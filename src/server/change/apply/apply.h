@@ -16,7 +16,7 @@ struct apply;
 enum apply_end {
 	APPLY_DONE,
 	APPLY_FAILED,
-	APPLY_OUTDATED,	   /* a host was no longer as the review showed it */
+	APPLY_OUTDATED,	   /* a host has changed since the review */
 	APPLY_INTERRUPTED, /* it is not known how a job ended: a person must check the host */
 };
 
@@ -24,19 +24,19 @@ enum apply_end {
 struct apply_spec {
 	struct apply_env env;
 	const struct job_list *jobs;
-	/* Input and output: for each job, the number of log events already passed to on_step. */
+	/* Input and output: for each job, how many events of its log were already reported. */
 	struct strmap *events;
 	struct strs *undone;	/* output: the hosts on which a step was undone */
-	struct strmap *results; /* output: the result lines of steps (see struct outcome) */
+	struct strmap *results; /* output: the state in which steps left files and packages */
 	/* Called when a step begins and when it ends; `r` is borrowed. */
 	void (*on_step)(void *arg, const struct step_run *r);
 	void *arg;
-	int first_index; /* index of the first step result passed to on_step */
+	int first_index; /* step results are numbered from this value */
 };
 
 struct apply *apply_new(const struct apply_spec *spec);
-void apply_free(struct apply *a); /* do not free `a` while a phase is running */
-/* After a restart, treat the jobs up to this wave as started, so that none is started twice. */
+void apply_free(struct apply *a); /* not allowed while jobs are being run or undone */
+/* After a restart, mark all jobs up to this wave of hosts as started, so that none runs twice. */
 void apply_assume_started(struct apply *a, size_t wave);
 /*
  * True if a job of the wave has a rollback timer on its host. The server renews that timer from the
@@ -53,11 +53,11 @@ enum apply_phase {
 	APPLY_REVOKE, /* tries once to revoke the permits of all jobs that have not started */
 };
 
-/* Called once, from the event loop, with the spec's `arg`. `why` is NULL for APPLY_DONE. */
+/* Called from the event loop when a phase of the change ends. `why` is NULL on success. */
 typedef void apply_end_fn(void *arg, enum apply_end end, const char *why);
 /* Run a phase for the jobs of a wave. The previous phase must have ended. */
 void apply_run(struct apply *a, enum apply_phase phase, size_t wave, apply_end_fn *fn);
-/* Make APPLY_START fail immediately, and shorten later waits for hosts that do not answer. */
+/* Stop applying the change immediately, and shorten later waits for hosts that do not answer. */
 void apply_stop(struct apply *a, const char *why);
 
 #endif

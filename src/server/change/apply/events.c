@@ -10,7 +10,7 @@
 #include "server/change/apply/internal.h"
 #include "config/runner/runner.h"
 
-#define EVENTS_MAX 1000 /* events that are read from the log of one job */
+#define EVENTS_MAX 1000 /* maximum number of events read from a job's log on the host */
 #define SHOWN_OUTPUT_MAX 4000
 #define HELD_OUTPUT_MAX 16384
 #define RESULT "result "
@@ -212,7 +212,7 @@ static void read_expiry(struct apply *a, const char *event)
 			"%s rolled the change back by itself: %s", current_job(a)->job.host, why);
 }
 
-/* Move the "result" line of a file, path or package step from its output to spec.results. */
+/* Cut the "result" line from the output of a file, path or package step, and save it separately. */
 static void take_result(struct apply *a, const struct job_step *s, char *output)
 {
 	char *line = str_starts(output, RESULT) ? output : strstr(output, "\n" RESULT);

@@ -23,8 +23,8 @@ struct apply {
 	/* State of the running phase (start, keep, undo or revoke): */
 	enum apply_phase phase;
 	size_t wave;
-	apply_end_fn *on_end; /* NULL between phases */
-	size_t visited;	      /* number of jobs that the phase has handled */
+	apply_end_fn *on_end; /* called when the running phase of a change ends; else NULL */
+	size_t visited;	      /* jobs handled so far in the current phase of the change */
 	enum apply_end end;
 	char *why;
 

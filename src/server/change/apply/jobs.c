@@ -109,7 +109,7 @@ static struct planned_job *add_job(const struct maker *m, const char *host)
 	return j;
 }
 
-/* The wave's first job on that host, or NULL. */
+/* Return the host's first job in the current wave, or NULL. */
 static struct planned_job *find_job(const struct maker *m, const char *host)
 {
 	for (size_t i = m->first; i < m->jobs->n; i++)

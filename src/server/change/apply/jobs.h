@@ -8,8 +8,8 @@
 
 enum permit {
 	PERMIT_NONE,	 /* the host's boundary allows the step */
-	PERMIT_SERVER,	 /* the server grants it, since the job runs under the server's account */
-	PERMIT_APPROVER, /* the approver grants it, using their own login */
+	PERMIT_SERVER,	 /* the server leaves the permit, since the job runs under its account */
+	PERMIT_APPROVER, /* the approver's own login must leave a permit on the host */
 };
 
 enum permit permit_for(const struct host *h, const struct step *s);

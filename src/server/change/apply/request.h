@@ -16,7 +16,7 @@ struct refs;
 struct apply_env {
 	struct loop *loop;
 	const struct clock *clock;
-	struct transport *const *transports; /* indexed by enum transport_type */
+	struct transport *const *transports; /* the ways to reach hosts, by enum transport_type */
 	const struct fleet *fleet;
 	const struct catalogue *catalogue;
 	const struct refs *refs; /* the references, which decide whether a file is private */
@@ -31,7 +31,7 @@ struct runner_request {
 	const struct host *host;
 	enum identity identity;
 	const char *text;      /* the request, without the leading protocol version */
-	const char *permit;    /* hash of a job for which to leave a permit first; or NULL */
+	const char *permit;    /* hash of a job to permit before the request is sent; or NULL */
 	bool new_login, aside; /* connection options; see struct transport_spec */
 	int64_t wait_ms;       /* how long the runner may take */
 };

@@ -5,7 +5,7 @@
 #include "base/event/loop.h"
 #include "base/mem.h"
 
-#define RENEWALS 4 /* renewals per timer period, so that losing some does no harm */
+#define RENEWALS 4 /* renewals per period of the rollback timer, so that some may be lost */
 
 struct lease {
 	const struct apply_env *env;

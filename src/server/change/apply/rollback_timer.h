@@ -14,6 +14,6 @@ struct lease;
  * if there is no timer or no such host. `env` and `job` must stay valid until lease_end.
  */
 struct lease *lease_start(const struct apply_env *env, const struct job *job, bool immediately);
-void lease_end(struct lease *l); /* `l` may be NULL */
+void lease_end(struct lease *l); /* does nothing if given NULL */
 
 #endif

@@ -20,7 +20,7 @@
 
 #define PREVIEW_MS 120000 /* generous, because apt can be slow */
 #define CONTENT_MAX ((size_t)1 << 20)
-#define TEXT_MAX ((size_t)100 << 10) /* limit for a step type's `state` and `show` output */
+#define TEXT_MAX ((size_t)100 << 10) /* bytes of a host's preview of one step */
 
 /* Whether the reference of a file allows its text to be shown; UNDECIDED without a reference. */
 enum privacy { UNDECIDED, RELEASED, PRIVATE };
@@ -43,7 +43,7 @@ struct preview {
 	size_t step; /* index of the step whose lines are being parsed */
 	bool in_step;
 	size_t next_key; /* enforces the order of the keys in the runner's answer */
-	bool is_public;	 /* the step type has printed the line "public" */
+	bool is_public;	 /* the host's answer marks the file as public */
 };
 
 void targets_free(struct target *t, size_t n)
@@ -145,7 +145,7 @@ static void take_show(struct preview *l, struct target *t, const struct buf *tex
 
 		if (!str_eq(lines.v[i], "revert") && !str_starts(lines.v[i], "revert "))
 			continue;
-		/* A step with two "revert" lines is not revertible: one may be forged. */
+		/* If a preview gives two ways to revert a step, one may be forged: use neither. */
 		reverts++;
 		t->revertible =
 			reverts == 1 && (str_blank(rest) || reverts_own_object(s, rest + 1));
@@ -216,8 +216,8 @@ static char *removed_lines(const struct review *v, const char *old)
 }
 
 /*
- * Record which lines change, so that the review may hide the others. The host must be able to
- * verify that, so redaction must preserve the lines, and no earlier step may write the file.
+ * Record which lines of a file change, so that the review may hide the others. Skip this if the
+ * host could not verify it: when redaction alters the lines, or an earlier step writes the file.
  */
 static void bind_changed(
 	const struct preview *l, struct target *t, const struct step *s, const struct buf *text)
@@ -357,7 +357,7 @@ static void on_answer(void *arg, struct transport_result *result)
 
 /* ---- steps that take effect only after a reload or restart ---- */
 
-/* True if step `t` applies one of the comma-separated `verbs` to a unit listed in `need`. */
+/* True if the step applies one of the comma-separated `verbs` to a systemd unit in list `need`. */
 static bool acts_on(const struct step *t, const struct strs *need, const char *verbs)
 {
 	CLEANUP(strs_finish) struct strs list = {0};
@@ -374,9 +374,9 @@ static bool is_needed(const struct proposal *p, const struct step *s, const stru
 	return str_eq(need->v[0], "needs");
 }
 
-/* True if the plan has the reload or command that step `s` needs. `need` is "needs VERB,...
- * UNIT...", "needs-if-started ..." for units that do not run yet, or just "needs" for a command.
- * The reload must follow the write in the same job, or a rollback would not repeat it. */
+/* True if the plan has the reload or command that makes step `s` take effect. `need` holds the
+ * words of the host's requirement: "needs[-if-started] VERB,... UNIT...", or just "needs" for a
+ * command. The reload must follow the step in the same job, or a rollback would not repeat it. */
 static bool is_met(const struct proposal *p, const struct step *s, const struct strs *need)
 {
 	bool keeps_order = waves_keep_order(p);
@@ -394,7 +394,7 @@ static bool is_met(const struct proposal *p, const struct step *s, const struct 
 	return false;
 }
 
-/* Find the first "needs" line of step `i` that the plan does not meet; put its words in `need`. */
+/* Find the first requirement of step `i`, such as a reload, that the plan does not meet. */
 static bool find_need(
 	struct strs *need, const struct proposal *p, const struct target *targets, size_t i)
 {

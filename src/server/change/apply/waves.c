@@ -190,7 +190,7 @@ bool waves_passed(enum proposal_state state)
 	return state == PROPOSAL_WAVE_DONE || state == PROPOSAL_VERIFIED;
 }
 
-/* True if a step on the host ran in `phase` or, if that is NULL, ended in `state`. */
+/* True if the host has a step result with the given phase or, if that is NULL, the given state. */
 static bool has_step(
 	const struct outcome *o, const char *host, const char *phase, const char *state)
 {
@@ -213,7 +213,7 @@ static const char *describe_changed(
 	return proposal_is_unchecked(p, host) ? "changed; not verified" : "changed and read back";
 }
 
-/* Describe a host in the first unverified wave. The text must stay true after a crash. */
+/* Describe a host whose change is not verified, in words that stay true if the server crashes. */
 static const char *describe_unverified(
 	enum proposal_state state, const struct outcome *o, const char *host)
 {

@@ -35,9 +35,9 @@ struct plan_part {
 	struct target *targets; /* the reviewed state of each step's object */
 };
 
-/* The part that waves `from` to `to` - 1 carry out. Reference steps belong to the last wave. The
- * verify entries and rollback steps of hosts that are not changed belong to every wave. An entry
- * that may be repeated also belongs to the waves after its host's. */
+/* Extract the part of a plan for waves `from` to `to` - 1. The last wave includes the edits of the
+ * ops repo. Every wave includes the verifications and rollback steps for unchanged hosts, and the
+ * repeatable verifications of earlier waves. */
 void plan_part_init(struct plan_part *out, const struct proposal *p, const struct target *targets,
 	const struct waves *waves, size_t from, size_t to);
 void plan_part_finish(struct plan_part *part);
@@ -49,7 +49,7 @@ enum proposal_state waves_state(const struct waves *waves, size_t done);
 /* True if the state means that the latest wave has passed its verification. */
 bool waves_passed(enum proposal_state state);
 
-/* Fill in the outcome's `hosts`, from its steps and the number of waves done. */
+/* Record in a change's outcome what happened on each host, such as "rolled back". */
 void waves_report(struct outcome *o, const struct proposal *p, const struct waves *waves,
 	enum proposal_state state);
 

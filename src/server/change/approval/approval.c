@@ -122,7 +122,7 @@ static char *written_by(const struct decision *a, const struct change *c, const 
 	const char *proposer = c->row.p.proposer;
 	CLEANUP_FREE char *theirs = visible_characters(c->p.reason ? c->p.reason : ""),
 			  *given = visible_characters(a->reason);
-	/* The flag `taken` means that the operator started from the proposer's reason. */
+	/* The client sets `taken` if the operator's reason began as a copy of the proposer's. */
 	bool holds_theirs =
 		doc_get_bool(r->args, "taken", false) || (*theirs && strstr(given, theirs));
 
@@ -146,8 +146,8 @@ static bool proposed_by_operator(const struct server_core *core, const struct ch
 }
 
 /*
- * Move `d` into the change. Under the two-person rule, a first approval is marked as waiting, and a
- * second approval keeps the first in d->first.
+ * Move the decision `d` into the change. If two persons must approve, the first approval is marked
+ * as waiting, and is later kept as part of the second.
  */
 static void set_decision(const struct server_core *core, struct change *c, const struct verdict *v,
 	struct decision *d)

@@ -205,7 +205,8 @@ int rejections_for_review(struct strs *notes, struct strs *rejections, struct se
 	return read_rejections(rejections, core, t, e);
 }
 
-/* A note counts as the operator's words, so it must not quote the proposer. Caller frees. */
+/* Format the reason for a rejection as a note. Readers take notes for the operator's words, so
+ * nothing is quoted from the proposer. Caller frees. */
 static char *reason_as_note(const struct snap_proposal *p, const char *reason)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0}, checks = {0};

@@ -1,9 +1,7 @@
 /*
- * What earlier proposals and notes mean for a new proposal: rejections that still apply, the limits
- * of an agent, and what the review quotes.
- *
- * The findings that a proposal concerns follow from its steps and verifications, and limits follow
- * the login. So an agent cannot avoid either by leaving out a label or by giving another name.
+ * Checks a new proposal against earlier rejections and the limits on agents, and finds the notes
+ * that its review quotes. Rejections are matched by what the proposal does, and limits by the
+ * proposer's login, so an agent cannot evade them by changing a label or its name.
  */
 #ifndef OPSDECK_SERVER_CHANGE_APPROVAL_REJECTIONS_H
 #define OPSDECK_SERVER_CHANGE_APPROVAL_REJECTIONS_H
@@ -17,13 +15,13 @@ struct req;
 struct server_core;
 
 /*
- * Find the steps' hash and the findings that a proposal concerns; out->agent stays NULL. The caller
- * finishes *out, also after a failure.
+ * Compute what matches a proposal to earlier rejections: the hash of its steps, and the findings
+ * that it concerns. The caller finishes *out, also after a failure.
  */
 int rejections_topic(struct topic *out, struct server_core *core, const struct proposal *p,
 	struct err *e) WARN_UNUSED;
-/* For an agent's proposal: ERR_CONFLICT if it ignores a rejection, whose id begins the message, or
- * ERR_LIMIT if too many wait. Otherwise append the ids of the proposals that it replaces. */
+/* Check an agent's proposal, and list the proposals that it replaces. ERR_CONFLICT if it repeats a
+ * rejected one, whose id begins the error message; ERR_LIMIT if too many are waiting. */
 int rejections_admit(struct strs *replaced, struct server_core *core, const struct proposal *p,
 	const struct topic *t, struct err *e) WARN_UNUSED;
 /* Append the notes and the rejections that a review shows. Fails if the store cannot be read; the

@@ -125,7 +125,7 @@ struct doc *change_verdict_doc(const struct verdict *v)
 	return d;
 }
 
-/* Fill in the row's review, shown, verdict and binding. */
+/* Build a proposal's review, its hash, the verdict, and the state that an approval depends on. */
 static int make_review(
 	struct server_core *core, struct change *c, const struct target *targets, struct err *e)
 {
@@ -177,7 +177,7 @@ static int make_review(
 
 /* ---- a review: read the hosts, then make the review ---- */
 
-/* A review in progress. It must not use core_hold, or a proposer could block the server. */
+/* A review in progress. It must not mark the server as busy, or a proposer could block it. */
 struct review_run {
 	struct server_core *core;
 	const struct estate *estate; /* the configuration when the review started */

@@ -29,14 +29,14 @@ int change_verdict(struct verdict *out, struct server_core *core, const struct c
 	struct err *e) WARN_UNUSED;
 /* Convert a verdict to the form that is stored and sent to clients. The caller frees the result. */
 struct doc *change_verdict_doc(const struct verdict *v);
-/* Answer `r` with a trial review, without storing anything. Takes ownership of `c`. */
+/* Respond with the review that change `c` would get, but store nothing. Takes ownership of `c`. */
 void change_try(struct change *c, struct req *r);
-/* Called with the error, or with NULL and the updated change (borrowed). */
+/* Called when a review ends, with either an error or the updated change (borrowed). */
 typedef void reviewed_fn(void *arg, struct change *c, const struct err *e);
 /*
- * Read the targets, and store the review and the binding that an approval must match. An outdated
- * proposal becomes proposed again. `fn` is NULL for the automatic review of a new proposal, whose
- * error is only stored as its note.
+ * Read the hosts, then store the proposal's review and the state that an approval must match. An
+ * outdated proposal can then be approved again. Without a callback, an error is only stored as the
+ * proposal's note.
  */
 void change_review_start(
 	struct server_core *core, const char *id, bool by_operator, reviewed_fn *fn, void *arg);
@@ -44,8 +44,8 @@ void change_review_start(
 /* ---- permits.c ---- */
 
 /*
- * If the approver's own login must leave permits for the approval in c->row.decision, return the
- * answer that asks for them (see cli/enrol/permit.h), which the caller frees; else NULL.
+ * Return the response that asks the approver to leave permits on the hosts with their own login, or
+ * NULL if none are needed. The caller frees the result.
  */
 struct doc *change_ask_permits(struct server_core *core, const struct change *c);
 /*
@@ -59,16 +59,15 @@ struct doc *change_ask_secrets(struct change *c, const struct req *r);
 /* Return a random nonce, which makes the job names of an approval unique. Caller frees. */
 char *change_new_nonce(void);
 
-/* Check the approval that an operator sent against the review and the policy, and put it into
- * c->row.decision, where it may wait for a second person. Stores nothing but an expiry.
- * ERR_CONFLICT if this is not what was shown, ERR_REFUSED if the policy does not allow it. */
+/* Validate an operator's approval and attach it to the change, in memory only. An overdue proposal
+ * is stored as expired. ERR_CONFLICT if the approval does not match the review, ERR_REFUSED if the
+ * policy does not allow it. */
 int change_take_approval(struct change *c, const struct req *r, struct err *e) WARN_UNUSED;
 
 /*
- * Store the approval in c->row.decision, together with its audit row and its entry in the history
- * of the auto rules. `r` is NULL if the policy approves. Unless the decision waits for a second
- * person, the change becomes approved. If it fails, nothing is stored, but c->row has changed all
- * the same.
+ * Store a change's approval, with its audit row and its entry in the history of the auto rules. The
+ * request `r` is NULL for an automatic approval. The change becomes approved unless it needs a
+ * second person. On failure nothing is stored, but the change is still modified in memory.
  */
 int change_store_approval(
 	struct server_core *core, struct change *c, const struct req *r, struct err *e) WARN_UNUSED;

@@ -20,7 +20,7 @@
 #include "server/repo/accepted.h"
 #include "server/repo/remote.h"
 
-#define PLANS_MAX 50 /* plans per rule and sweep; making them blocks the event loop */
+#define PLANS_MAX 50 /* limit per auto rule and sweep, since making plans blocks the server */
 
 static const char holds_secret[] = "the file now holds a secret, which only a person may take out";
 
@@ -328,7 +328,7 @@ static int run_rule(struct autonomy *a, struct auto_rule *k, struct err *e)
 	for (size_t i = 0; rc == 0 && i < fleet->host_count && plans < PLANS_MAX; i++) {
 		const struct auto_job j = {a, k, &fleet->hosts[i]};
 		CLEANUP(proposal_finish) struct proposal p = {0};
-		struct err why; /* not reported here; see `opsdeck policy explain` */
+		struct err why; /* this error is ignored; `opsdeck policy explain` shows it */
 
 		if (changes_of(a->core)->attempting)
 			break;

@@ -11,7 +11,7 @@
 
 #include "server/state/core.h"
 
-/* Stop the rules that must stop, start at most one change, and store what clients show. */
+/* After a sweep, stop unsafe auto rules, start at most one change, and store the rules' status. */
 void auto_after_sweep(struct server_core *core);
 /* Record that an operator opened the cockpit. Auto rules stop if no operator is seen for days. */
 void auto_note_visit(const struct req *r);

@@ -18,7 +18,7 @@
 #include "config/proposal/proposal.h"
 #include "io/git/repo.h"
 
-#define VISIT_MS ((int64_t)3600 * 1000) /* minimum interval between audit rows for visits */
+#define VISIT_MS ((int64_t)3600 * 1000) /* minimum gap between audit rows for cockpit visits */
 
 static void add_list(struct buf *out, const char *key, const char *word)
 {

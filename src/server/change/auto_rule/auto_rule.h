@@ -15,7 +15,7 @@
 
 /* ---- object.c ---- */
 
-/* The check that watches the object on the host, or NULL. */
+/* Return the check that watches this file or unit on the host, or NULL. */
 const struct check *auto_check(
 	const struct server_core *core, const struct host *h, const char *object);
 /* Return why no auto rule may fix this file or unit on the host, or NULL if one may. */
@@ -41,9 +41,9 @@ const char *auto_basis(struct server_core *core, const struct host *h, const cha
 /* ---- history.c ---- */
 
 struct auto_rule {
-	char *name; /* OBJECT@GROUP or OBJECT@host:HOST */
+	char *name; /* FILE_OR_UNIT@GROUP or FILE_OR_UNIT@host:HOST */
 	const char *object, *group, *host;
-	const struct policy_rule *in_policy; /* NULL for a rule that is only proposed */
+	const struct policy_rule *in_policy; /* the rule in policy.yml; NULL if only proposed */
 	struct auto_grant *grant;	     /* the rule's latest committed approval; or NULL */
 };
 
@@ -52,25 +52,25 @@ struct autonomy {
 	struct server_core *core;
 	int64_t now_ms;
 	struct auto_history history;
-	struct snapshot *snap; /* NULL while there is no auto rule */
+	struct snapshot *snap; /* the current findings; NULL if there are no auto rules */
 	struct auto_rule *rules;
 	size_t rule_count, rule_cap;
-	char *proposed; /* holds the strings of a rule that is only proposed */
+	char *proposed; /* owns the strings of an auto rule that is not yet in policy.yml */
 };
 
 /* Load the auto rules and their history. The caller finishes *a, also after an error. */
 int autonomy_load(struct autonomy *a, struct server_core *core, struct err *e) WARN_UNUSED;
 void autonomy_finish(struct autonomy *a);
 struct auto_rule *auto_rule_find(const struct autonomy *a, const char *name);
-/* Return the rule OBJECT@GROUP or OBJECT@[host:]HOST, and add it to *a if policy.yml lacks it.
- * Call this only once. NULL with ERR_MISSING if there is no such group or host. */
+/* Return the auto rule named OBJECT@GROUP or OBJECT@[host:]HOST, adding it to *a if policy.yml
+ * lacks it. Call this only once for each *a. NULL with ERR_MISSING for an unknown group or host. */
 struct auto_rule *auto_rule_get(struct autonomy *a, const char *name, struct err *e);
 bool auto_rule_has(const struct auto_rule *k, const struct host *h);
 bool auto_rule_has_case(
 	const struct autonomy *a, const struct auto_rule *k, const struct auto_case *c);
-/* Combine the auto_basis hashes of all hosts of the auto rule. The caller frees the result. */
+/* Hash what the auto rule's approval depends on, across all its hosts. Caller frees. */
 char *auto_rule_basis(const struct autonomy *a, const struct auto_rule *k);
-/* The finding of the object's check, or NULL. */
+/* Return the finding of the check that watches this file or unit, or NULL. */
 const struct finding *auto_finding(
 	const struct autonomy *a, const struct host *h, const char *object);
 

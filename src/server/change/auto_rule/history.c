@@ -76,7 +76,7 @@ int auto_note_approval(struct server_core *core, const struct change *c, struct 
 int auto_note_rejection(struct server_core *core, const char *id, struct err *e)
 {
 	CLEANUP(change_finish) struct change c = {0};
-	struct err damaged; /* ignored: a damaged proposal can still be rejected */
+	struct err damaged; /* never read: a damaged proposal can still be rejected */
 
 	if (!core->estate || change_load(core, id, &c, &damaged))
 		return 0;

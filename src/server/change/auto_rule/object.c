@@ -59,7 +59,7 @@ static struct manifest_entry attributes_of(const struct server_core *core, const
 	return out;
 }
 
-/* True if a word of a configuration file could mean the path, or a directory above it. */
+/* True if `word`, taken from a configuration file, could refer to `path` or one of its parents. */
 static bool may_mean(char *word, const char *path)
 {
 	char *token = strchr(word, '%');
@@ -78,7 +78,7 @@ static bool may_mean(char *word, const char *path)
 	return !fnmatch(pattern, path, FNM_LEADING_DIR);
 }
 
-/* sudoers is read for its includes only, since its rules name many other files. */
+/* True if the line may name a file that affects logins. In sudoers, only includes count. */
 static bool is_login_line(const char *file, const char *line)
 {
 	line += strspn(line, " \t");

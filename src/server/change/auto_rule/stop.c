@@ -65,7 +65,7 @@ static char *basis_stop(const struct autonomy *a, const struct auto_rule *k, con
 			memcmp(before + i * BASIS_DIGITS, now + i * BASIS_DIGITS, BASIS_DIGITS))
 			strs_add(&changed, parts[i]);
 	names = strs_join(&changed, ", ");
-	/* If every hash differs, a host has joined or left the rule's group. */
+	/* If every part seems changed, a host has joined or left the auto rule's group. */
 	return changed.n ? xasprintf("%s changed since it was proposed",
 				   changed.n == BASIS_PARTS ? "hosts" : names)
 			 : NULL;
@@ -146,7 +146,7 @@ static char *grant_stop(const struct autonomy *a, const struct auto_rule *k)
 	return estate_stop(a);
 }
 
-/* Return a reason if the budget is used up on `host` or, if that is NULL, on all hosts together. */
+/* Return a reason if the auto rule has used up its changes on `host` (NULL: on all hosts). */
 static char *budget_stop(const struct autonomy *a, const struct auto_rule *k,
 	const struct budget *b, const char *host)
 {
@@ -216,7 +216,7 @@ char *auto_cannot_start(const struct autonomy *a, const struct auto_rule *k)
 	const struct fleet *fleet = a->core->estate->fleet;
 	const char *unfit = "the group has no hosts";
 
-	/* A rule may start if it suits one host; each host is tested again before a change. */
+	/* An auto rule needs only one eligible host; hosts are tested again before each change. */
 	for (size_t i = 0; unfit && i < fleet->host_count; i++)
 		if (auto_rule_has(k, &fleet->hosts[i]))
 			unfit = auto_unfit(a->core, &fleet->hosts[i], k->object);

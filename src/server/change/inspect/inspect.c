@@ -20,8 +20,8 @@
 #define CONCURRENT_MAX 8
 #define OBJECT_MAX 1024
 #define MATCH_MAX 200
-#define ANSWER_MAX ((size_t)256 << 10) /* must match the limit in inspect.sh */
-#define LACKS_LINE "lacks-line\n"      /* printed by refuse_for_line in inspect.sh */
+#define ANSWER_MAX ((size_t)256 << 10) /* must equal the output limit in inspect.sh */
+#define LACKS_LINE "lacks-line\n"      /* a host's answer if its boundary forbids the request */
 #define ANSWER_MS 45000
 #define LOG_LINES 60
 #define LINE_BYTES 1000

@@ -25,13 +25,13 @@ struct inspect_spec {
  * it. */
 typedef void inspected_fn(void *arg, struct doc *answers);
 
-/* Call `fn` once, from the event loop. If too many inspections are running, fail with ERR_BUSY. */
+/* Start inspecting hosts; `fn` gets their answers later. ERR_BUSY if too many inspections run. */
 int inspect_start(struct server_core *core, const struct inspect_spec *spec, inspected_fn *fn,
 	void *arg, struct err *e) WARN_UNUSED;
 /* Append the hosts that the request's argument `host` names: hosts or groups, separated by commas.
  * ERR_MISSING for an unknown name, ERR_LIMIT if they are more than `max`. */
 int inspect_hosts(struct strs *out, const struct req *r, size_t max, struct err *e) WARN_UNUSED;
-/* Fail with ERR_INPUT unless the topic takes this object, which may be NULL. */
+/* Fail with ERR_INPUT unless the file or other name (may be NULL) suits this type of inspection. */
 int inspect_check_object(
 	const struct inspect_topic *topic, const char *object, struct err *e) WARN_UNUSED;
 

@@ -24,7 +24,7 @@ struct log_request {
 
 struct log_part {
 	struct log_request *of;
-	struct doc *doc; /* this log's part of the response; owned by of->parts */
+	struct doc *doc; /* this log's excerpt; owned by the response */
 };
 
 static void add_failing_items(
@@ -40,7 +40,7 @@ static void add_failing_items(
 			strs_add(out, f.items[i].name);
 }
 
-/* Replace the placeholders in an entry of `logs`. The caller frees the result. */
+/* Insert the item's name into the placeholders of a check's log source. Caller frees. */
 static char *fill_in(const char *entry, const char *item)
 {
 	const char *dot = strrchr(item, '.');

@@ -26,12 +26,12 @@
 #define HOURLY_MAX 30
 #define HOUR_MS ((int64_t)3600 * 1000)
 #define COMMAND_MAX 2000
-#define TEXT_MAX ((size_t)32 << 10) /* limit for one answer, which an operator has to read */
+#define TEXT_MAX ((size_t)32 << 10) /* bytes per host, since an operator must read them all */
 #define FILE_MAX ((size_t)16 << 20)
 #define RUNNING "the command was started"
 #define HAS_RUN "it has run: read the answer, then release or reject it"
 
-/* The row's `source` is {command: ARGV}, {file: PATH} or {output: ID}. */
+/* A request for data that needs approval: {command: ARGV}, {file: PATH} or {output: ID}. */
 struct question {
 	struct req *r;
 	struct proposal_row row;
@@ -61,7 +61,7 @@ static char *as_json(struct doc *d)
 	return json;
 }
 
-/* Write the answers to the question's file, each truncated to TEXT_MAX. */
+/* Save the hosts' output, truncated if too long, until an operator releases it to the agent. */
 static int put_answers(struct question *q, const struct doc *answers, struct err *e)
 {
 	CLEANUP_FREE char *path = answer_path(q), *json = NULL;
@@ -234,7 +234,7 @@ static int audit_question(const struct question *q, const char *what, struct err
 	return req_audit(q->r, what, q->row.p.id, detail, e);
 }
 
-/* The question may have been closed while its command ran. */
+/* Store the output of an agent's command, unless its request was closed while the command ran. */
 static void on_run(void *arg, struct doc *answers)
 {
 	struct req *r = arg;
@@ -350,7 +350,7 @@ static int check_limits(const struct req *r, struct err *e)
 	return 0;
 }
 
-/* Store a question. Its stored review omits the answer, because viewers can read the store. */
+/* Store an agent's request for data, but not the data, because viewers can read the store. */
 static int store_question(struct question *q, const struct doc *answers, struct err *e)
 {
 	struct server_core *core = q->r->core;

@@ -12,9 +12,9 @@
 
 #include "server/state/core.h"
 
-/* True if the argument `id` of the request names a question. */
+/* True if the request's `id` names an agent's request for data, rather than a change. */
 bool question_is_named(const struct req *r);
-/* Handle the requests `review` and `approve` for a question. An approval needs no reason. */
+/* Review or approve an agent's request for data. Such an approval needs no reason. */
 req_handler question_review, question_approve;
 
 #endif

@@ -1,4 +1,4 @@
-/* Private to this directory. The judge_* functions can only make a verdict stricter. */
+/* Internals of the policy code. The judge_* functions can only make a verdict stricter. */
 #ifndef OPSDECK_SERVER_CHANGE_POLICY_INTERNAL_H
 #define OPSDECK_SERVER_CHANGE_POLICY_INTERNAL_H
 
@@ -9,7 +9,7 @@
 
 /* ---- step.c ---- */
 
-/* Make the verdict at least as strict as `to`. Return true if `rule` now decides it. */
+/* Make the verdict at least as strict as `to`. Return true if this rule is now the deciding one. */
 bool raise_action(struct verdict *v, enum action to, const char *rule, const char *reason);
 /*
  * Iterate over all that a proposal runs: steps, rollback steps, then verify entries. act_at sets
@@ -35,8 +35,8 @@ void judge_boundary(struct verdict *v, const struct decide_input *in);
 
 /* ---- review_summary.c ---- */
 
-/* Say what the change does, what for, its risks, how it is checked, and what happens if that fails.
- * `steps` has the lines of the steps. */
+/* Summarize for the review what the change does and why, its risks, how it is verified, and what
+ * happens if that fails. `steps` is the part of the review that details the steps. */
 void review_summary(struct review *v, const struct decide_review *in, const struct review *steps);
 /* If a line of a step type's `show` output begins with `tag`, return the rest; otherwise NULL. */
 const char *shown_with_tag(const char *line, const char *tag);

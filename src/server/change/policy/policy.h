@@ -37,8 +37,8 @@ struct decide_input {
 	const struct fleet *fleet;
 	const struct policy *policy;
 	const struct catalogue *catalogue;
-	/* For each step, whether it restores a file to bytes, owner and mode of the accepted
-	 * reference. May be NULL: none does. */
+	/* For each step, whether it restores a file's content, owner and mode to the accepted
+	 * reference. NULL means that no step does. */
 	const bool *restores;
 	const char *runbook; /* accepted text of the proposal's runbook; or NULL */
 	const char *proposer;
@@ -47,7 +47,7 @@ struct decide_input {
 	int week_minute; /* the local time, see model/fleet/hours.h */
 	const struct decide_host *hosts;
 	size_t host_count;
-	const struct applied_change *applied; /* the changes of the last days */
+	const struct applied_change *applied; /* recent changes, for the policy's limits */
 	size_t applied_count;
 };
 
@@ -63,8 +63,7 @@ struct doc *decide_rights(const struct decide_input *in, const struct host *h);
 /* Why a keep_quorum limit refuses the plan, or NULL. The caller frees the result. */
 char *decide_quorum(const struct decide_input *in);
 
-/* Append the risks for quorum and backups, from the facts that the limits use. Needs only `p` and
- * `hosts`. */
+/* Append quorum and backup risks to a review. Uses only the input's proposal and hosts. */
 void decide_risks(struct review *out, const struct decide_input *in);
 
 /* ERR_REFUSED if the change is forbidden, or `typed` is not the text that the verdict requires. */

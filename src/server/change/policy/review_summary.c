@@ -103,7 +103,7 @@ static char *command_of(const struct step *s)
 		strs_split(&script, step_script(s), '\n');
 	else
 		shell_quote_argv(&line, &s->argv);
-	/* Join script lines with "(line N)": with ";", a comment would seem to hide the rest. */
+	/* Join script lines with "(line N)", not ";", which would look like part of a # comment. */
 	for (size_t i = 0; i < script.n; i++) {
 		if (str_blank(script.v[i]))
 			continue;
@@ -123,8 +123,8 @@ static char *command_of(const struct step *s)
 }
 
 /*
- * The object with its params, which can decide what runs: the target of a link, for example. The
- * param `copy` is only an id, and is omitted. The caller frees the result.
+ * Describe what a step acts on, with its parameters, such as the target of a link. The id of a
+ * saved copy is omitted. The caller frees the result.
  */
 static char *object_of(const struct step *s)
 {
@@ -139,7 +139,7 @@ static char *object_of(const struct step *s)
 	return buf_take(&text);
 }
 
-/* Join the objects. Only lists of references are abbreviated, since they cannot run anything. */
+/* Join names of files or units. Shorten only lists of references, which cannot run anything. */
 static char *object_names(const struct strs *objects, const char *host)
 {
 	for (size_t i = 0; i < objects->n; i++)
@@ -149,7 +149,7 @@ static char *object_names(const struct strs *objects, const char *host)
 }
 
 /*
- * Describe the steps with act_at indexes `from` to `to` - 1 on a host, or in the ops repo if `host`
+ * Describe the steps numbered `from` to `to` - 1 that run on a host, or in the ops repo if `host`
  * is NULL. Return "" if there are none. The caller frees the result.
  */
 static char *steps_of(const struct decide_review *in, const char *host, size_t from, size_t to)
@@ -219,7 +219,7 @@ static bool is_other_failure(const struct decide_review *in, const struct findin
 	       !finding_is_silenced(f) && strs_has(&in->p->hosts, f->host) && !is_fixed(in, f);
 }
 
-/* Name the worst of the findings that `wanted` picks, and count the others. */
+/* Add to the review the worst finding that the filter selects, and the number of other problems. */
 static void add_worst(struct review *v, const char *name, const struct decide_review *in,
 	bool (*wanted)(const struct decide_review *, const struct finding *))
 {
@@ -296,8 +296,8 @@ static void warn_of_boundary_lines(
 }
 
 /*
- * What protects against a lock-out on this host; NULL if no step there can cause one. The caller
- * frees the result. Adds the host to `unprotected` if nothing does.
+ * Describe the safeguard against a lock-out on this host, or return NULL if no step can cause one.
+ * A host without a safeguard is added to `unprotected`. The caller frees the result.
  */
 static char *lockout_text(
 	struct strs *unprotected, const struct decide_review *in, const struct host *h)
@@ -460,8 +460,8 @@ static void group_rollback(struct groups *g, const struct decide_review *in, siz
 }
 
 /*
- * Append a label for the steps in `indices`: their object, if they all have the same and no other
- * step has it, or else their numbers. Append nothing if they are all steps of the plan.
+ * Append a label for some of a plan's steps: the file or unit that only they act on, or else their
+ * numbers. Append nothing if they make up the whole plan.
  */
 static void name_steps(struct buf *out, const struct proposal *p, const struct strs *indices)
 {

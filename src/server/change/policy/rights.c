@@ -31,7 +31,7 @@ static enum action judge_alone(const struct rights *r, struct step s, char *obje
 	return v.action;
 }
 
-/* Return the strictest known verdict for steps that a boundary line allows; its * matches / too. */
+/* Return the policy's strictest verdict on the steps that a line of a host's boundary allows. */
 static enum action judge_line(const struct rights *r, const struct step *s, const char *rest)
 {
 	CLEANUP_FREE char *line = xasprintf("may %s %s %s", s->type, s->verb, rest);
@@ -105,7 +105,7 @@ static void add_boundary(struct rights *r)
 	}
 }
 
-/* True if some step on the host could be in the scope. */
+/* True if a policy rule with this scope could apply to some step on the host. */
 static bool reaches_host(const struct rights *r, const struct policy_scope *scope)
 {
 	const struct policy_scope hosts = {
@@ -117,8 +117,8 @@ static bool reaches_host(const struct rights *r, const struct policy_scope *scop
 	return !why && !(scope->types.n == 1 && str_eq(scope->types.v[0], TYPE_REFERENCE));
 }
 
-/* List the rules and limits whose verdict depends on the proposer, the time or the exact object.
- * The lines of the boundary were judged without knowing these. */
+/* List the policy's rules and limits that depend on the proposer, the time or the exact file or
+ * unit, since the verdicts shown for a host's boundary cannot take these into account. */
 static void add_policy(struct rights *r, const struct policy *p)
 {
 	static const char *const says[ACTION_COUNT] = {

@@ -103,7 +103,7 @@ static bool matches_one(const struct strs *patterns, const char *text)
 	return strs_match(patterns, text, FNM_PATHNAME | FNM_PERIOD);
 }
 
-/* True if the patterns match exceptions.yml only by one of its former names. */
+/* True if the patterns match exceptions.yml only by a name that it had in earlier versions. */
 static bool matches_old_name(const struct strs *patterns, const char *path)
 {
 	bool old = matches_one(patterns, "waivers.yml") || matches_one(patterns, "maintenance.yml");
@@ -165,8 +165,8 @@ char *scope_mismatch(
 			       : not_among("the host has no tag", &scope->tags);
 }
 
-/* The reason why a step needs a typed confirmation whatever policy.yml says, or NULL.
- * `is_reference`: the step restores what the accepted reference says. */
+/* Return why a step needs a typed confirmation whatever policy.yml says, or NULL. Set
+ * `is_reference` if the step only restores a file to its reference. */
 static const char *demands_typed(
 	const struct step *s, const struct decide_input *in, bool is_reference)
 {
@@ -204,8 +204,9 @@ static char *step_title(const struct step *s)
 }
 
 /*
- * Return the first rule that matches the step, or NULL, and explain why earlier rules do not. A
- * rule for a former name of exceptions.yml can be overridden by a stricter rule after it.
+ * Return the first policy rule that matches the step, or NULL, and explain why earlier rules do
+ * not. A rule that matches exceptions.yml only by an old file name yields to a later, stricter
+ * rule.
  */
 static const struct policy_rule *find_rule(
 	struct verdict *v, const struct decide_input *in, const struct step *s)
@@ -246,7 +247,7 @@ static void apply_builtin_rule(
 	raise_action(v, to, "built in", named ? named : reason);
 }
 
-/* `restores`: the step restores a file to its accepted reference. */
+/* Apply the policy to one step. Set `restores` if it only restores a file to its reference. */
 static void judge_step(
 	struct verdict *v, const struct decide_input *in, const struct step *s, bool restores)
 {

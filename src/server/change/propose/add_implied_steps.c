@@ -112,7 +112,7 @@ static void follow_root_list(struct proposal *p, const struct estate *in)
 	}
 }
 
-/* Add the values of the lines "image: NAME". */
+/* Add to `out` the image name from each "image: NAME" line of a compose file. */
 static void find_images(struct strs *out, const char *text)
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
@@ -161,7 +161,8 @@ static void name_images(struct step *s, const struct server_core *core, const st
 			find_new_images(&found, core, t);
 	}
 	for (size_t i = 0; i < found.n; i++)
-		if (step_param_accepts(&image->object, found.v[i])) /* not names with variables */
+		/* Skip image names that contain variables. */
+		if (step_param_accepts(&image->object, found.v[i]))
 			strs_add(&images, found.v[i]);
 	list = strs_join(&images, ",");
 	if (images.n)

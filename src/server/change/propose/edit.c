@@ -14,7 +14,7 @@
 
 #define EDITS_MAX 64
 
-/* Keys of a whole proposal that a shorthand step may also have. */
+/* Proposal keys that are also allowed in an edit step, since one step can be a whole proposal. */
 static const char *const prose_keys[] = {
 	"title", "reason", "runbook", "expires", "what_changed", NULL};
 
@@ -27,7 +27,7 @@ struct edit {
 	void *arg;
 };
 
-/* A copy of the step with `content` in place of its edits; for `host` alone unless that is NULL. */
+/* Copy an edit step, with the file's full content in place of the edits. `host` is optional. */
 static struct doc *full_step(const struct doc *step, const char *host, const char *content)
 {
 	struct doc *d = doc_new_map();
@@ -49,7 +49,7 @@ static struct doc *full_step(const struct doc *step, const char *host, const cha
 	return d;
 }
 
-/* Apply one edit. Secrets in `text` are redacted, so `old` cannot be used to guess them. */
+/* Apply one search-and-replace edit. The text is redacted, so searching cannot reveal secrets. */
 static int replace_once(char **text, const struct doc *edit, size_t number, struct err *e)
 {
 	const char *old = doc_get_str(edit, "old", ""),

@@ -21,7 +21,7 @@
 struct options {
 	struct server_core *core;
 	const struct host *host;
-	const struct check *check; /* NULL to list every step that the boundary allows */
+	const struct check *check; /* list fixes for this check only; NULL = all allowed steps */
 	char *proposer;
 	struct doc *list;
 };
@@ -35,7 +35,7 @@ static struct doc *new_step(const struct options *o, const char *type, const cha
 	return step;
 }
 
-/* List `step` as an option, with the verdict on `p` or the error in `e`. Consumes step and p. */
+/* Offer a step for proposing, with the policy's verdict or an error. Takes over `step` and `p`. */
 static void add_option(struct options *o, struct doc *step, struct proposal *p, struct err *e)
 {
 	struct change c = {.p = *p, .row.p.proposer = o->proposer};
@@ -53,7 +53,7 @@ static void add_option(struct options *o, struct doc *step, struct proposal *p, 
 	proposal_finish(p);
 }
 
-/* Add the shorthand `step` as an option, judged by its expansion `steps`. Consumes both. */
+/* Offer an abbreviated step for proposing, judged by its expanded form. Takes ownership of both. */
 static void add_steps(struct options *o, struct doc *step, struct doc *steps)
 {
 	CLEANUP(doc_freep) struct doc *d = doc_new_map();
@@ -125,7 +125,7 @@ static void add_restore(struct options *o)
 	add_option(o, step, &p, &e);
 }
 
-/* `file` is NULL if the check's reference is a single file. */
+/* Add a step that writes a reference file; `file` is NULL if the check has only one. */
 static void push_reference(struct doc *steps, const struct options *o, const char *file)
 {
 	CLEANUP_FREE char *path = xasprintf(
@@ -162,7 +162,7 @@ static void add_adopt(struct options *o)
 	add_steps(o, new_step(o, "adopt", o->check->name), steps);
 }
 
-/* Agents trust the options, so offer a restart only if the boundary names the unit literally. */
+/* Offer to restart a unit only if the boundary names it literally, since agents trust the offer. */
 static void add_item(struct options *o, const struct finding_item *item)
 {
 	bool is_unit = str_ends(item->name, ".service");

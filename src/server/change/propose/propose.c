@@ -30,7 +30,7 @@
 
 #define WAITING_MAX 200
 #define WAITING_PER_USER_MAX 50
-#define HOURLY_PER_USER_MAX 100 /* limited because each proposal leaves a row in the store */
+#define HOURLY_PER_USER_MAX 100 /* limits proposals, since each leaves a row in the store */
 #define HOUR_MS ((int64_t)3600 * 1000)
 
 static const char *name_of(const struct req *r)
@@ -57,7 +57,7 @@ static int read_argument(struct doc **out, const struct req *r, struct err *e)
 	return 0;
 }
 
-/* If the step restores the host's saved copy of a reference, get its text from the reference. */
+/* If the step restores a file from a copy saved on the host, get that text from the reference. */
 static void find_copy_text(const struct server_core *core, struct step *s)
 {
 	CLEANUP(manifest_finish) struct manifest m = {0};
@@ -202,9 +202,9 @@ static int try_fleet(struct server_core *core, const struct proposal *p, struct 
 }
 
 /*
- * Refuse a plan that already waits, and more proposals than anybody can review. An agent under an
- * operator's login does not use up the operator's share. `replaced` is NULL for a plan that the
- * server wrote; agents' proposals are then ignored, so that they cannot block it.
+ * Refuse a duplicate of a waiting proposal, and more proposals than anybody can review. An agent's
+ * proposals do not count against the operator whose login it uses. For its own plans, the server
+ * passes NULL as `replaced`; agents' proposals then cannot block them.
  */
 static int check_waiting(struct server_core *core, const char *plan, const char *runbook,
 	const char *user, bool by_agent, const struct strs *replaced, struct err *e)
@@ -473,7 +473,7 @@ static void on_expanded(struct req *r, const struct doc *full)
 		return;
 	}
 	core_borrow(r->core);		 /* keep the configuration, which the steps point into */
-	if (changes_only_fleet(&x->c.p)) /* validation is slow, so serve others first */
+	if (changes_only_fleet(&x->c.p)) /* validating is slow, so serve other clients first */
 		req_defer(r, on_read, x);
 	else
 		on_read(x);

@@ -17,7 +17,7 @@ int change_propose_rest(char **id, struct server_core *core, const struct change
 	const struct proposal *rest, struct err *e) WARN_UNUSED;
 
 /* Complete and check a proposal that the server wrote; change_propose_own also stores it. The
- * caller starts the review, and finishes *row also after an error. */
+ * caller must start the review, and free the members of *row even after an error. */
 int change_check_own(struct server_core *core, struct proposal *p, const char *proposer,
 	struct err *e) WARN_UNUSED;
 int change_propose_own(struct proposal_row *row, struct server_core *core, struct proposal *p,
@@ -29,8 +29,8 @@ int change_fill_references(struct server_core *core, struct proposal *p, struct 
 
 /* ---- add_implied_steps.c ---- */
 
-/* Add the step that copies a changed boundary to its host, the new images of a compose file, and
- * the checks that the types name in `verify`. ERR_INPUT if a step would run during a reboot. */
+/* Add what a proposal implies: steps that install changed boundaries, a compose file's new images,
+ * and default verification checks. ERR_INPUT if a step would run during a reboot. */
 int change_complete(struct server_core *core, struct proposal *p, struct err *e) WARN_UNUSED;
 
 /* ---- shorthand.c ---- */
@@ -38,9 +38,9 @@ int change_complete(struct server_core *core, struct proposal *p, struct err *e)
 /* Receives the expanded proposal, which is valid only during the call. Must answer `r`. */
 typedef void expanded_fn(struct req *r, const struct doc *full);
 /*
- * Replace the shorthand steps of a proposal by full ones, then call `fn` or fail `r`, now or later.
- * A shorthand step can also be the whole proposal. Takes ownership of `given`; `name` must live as
- * long as `r`.
+ * Expand the abbreviated steps of proposal `given`, which may be just one such step, and take
+ * ownership of it. Then call `fn` or fail the request, now or later. `name` labels errors, and must
+ * live as long as the request.
  */
 void change_expand(struct req *r, struct doc *given, const char *name, expanded_fn *fn);
 
@@ -51,34 +51,34 @@ struct load;
 /* True for a shorthand step that edits a file of the ops repo. */
 bool repo_step_is(const struct doc *step);
 /*
- * Apply a step that edits the ops repo to `texts`, which maps paths to their contents so far.
- * *prose is set to a copy of the step with a title and a reason, or NULL on error; caller frees.
+ * Apply a step to pending edits of the ops repo; `texts` maps paths to contents. *prose receives a
+ * copy of the step with a title and a reason added, or NULL on error; the caller frees it.
  */
 int repo_step_apply(struct doc **prose, struct strmap *texts, struct server_core *core,
 	const struct doc *step, const struct load *l) WARN_UNUSED;
-/* Append a reference step for each text that has changed. ERR_INPUT if `steps` then has none. */
+/* Append a step that writes each edited file of the ops repo. ERR_INPUT if the list stays empty. */
 int repo_steps_add(struct doc *steps, const struct strmap *texts, struct server_core *core,
 	struct err *e) WARN_UNUSED;
 
 /* ---- edit.c ---- */
 
-/* Call `fn` once, now or later, with a proposal for {file: PATH, edit: [{old, new}], host or
- * hosts}: a step for each host, with the whole new text of its file. `name` is for messages. */
+/* Expand {file: PATH, edit: [{old, new}], host or hosts} into a proposal that writes the whole file
+ * on each host, and pass that to `fn`, now or later. `name` labels error messages. */
 void edit_as_proposal(struct server_core *core, const struct doc *step, const char *name,
 	adopt_fn *fn, void *arg);
 
 /* ---- restore.c ---- */
 
 /*
- * Make a whole proposal from the shorthand form {restore: CHECK, host: HOST}: one step for each
- * file that differed at the last sweep, verified by that check. ERR_INPUT lists everything that is
- * missing. `name` is for messages. The caller finishes *out, also after a failure. Files whose
- * secrets neither the host nor git has are skipped, and added to `left_out` unless that is NULL.
+ * Expand {restore: CHECK, host: HOST} into a proposal with one step for each drifted file, verified
+ * by that check. ERR_INPUT lists what cannot be restored; `name` labels errors. The caller always
+ * finishes *out. Files whose secrets cannot be recovered are skipped, and listed in `left_out`
+ * unless that is NULL.
  */
 int change_restore(struct proposal *out, struct strs *left_out, struct server_core *core,
 	const struct doc *given, const char *name, struct err *e) WARN_UNUSED;
 
-/* Mark the drift findings for the files of a committed change as being checked. */
+/* After a change is committed, show the drift findings of its files as awaiting a new check. */
 void change_expect_fixed(struct server_core *core, const struct proposal *p);
 
 /* ---- revert.c ---- */
@@ -91,7 +91,7 @@ int revert_keep(const struct server_core *core, const struct change *c,
 	const struct target *targets, struct err *e) WARN_UNUSED;
 /*
  * Make a whole proposal from the shorthand form {revert: P-12} or {revert: COMMIT}. Its reason
- * names later changes of the same files, and what cannot be reverted. Otherwise as change_restore.
+ * names later changes of the same files, and what cannot be reverted. `name` labels error messages.
  * ERR_REFUSED unless an operator asks. The caller finishes *out.
  */
 int change_revert(struct proposal *out, const struct req *r, const struct doc *given,

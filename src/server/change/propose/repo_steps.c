@@ -102,7 +102,7 @@ static int edit_boundary(struct editing *x)
 	return 0;
 }
 
-/* Callback that fills `changes` with the keys to set for a host. `now` is its fleet.yml entry. */
+/* Callback that fills `changes` with the keys to set in a host's fleet.yml entry, `now`. */
 typedef int host_edit_fn(
 	struct doc *changes, struct editing *x, const struct host *h, const struct doc *now);
 
@@ -309,7 +309,7 @@ int repo_step_apply(struct doc **prose, struct strmap *texts, struct server_core
 	return rc;
 }
 
-/* Each step names the blob that it edited, so that it cannot undo a change approved before it. */
+/* Each step records the file version that it edited, so that it cannot overwrite a newer one. */
 int repo_steps_add(
 	struct doc *steps, const struct strmap *texts, struct server_core *core, struct err *e)
 {

@@ -22,8 +22,8 @@
 #include "config/upgrade.h"
 #include "server/repo/record.h"
 
-#define HISTORY 1000 /* number of commits to search for the change */
-#define NOTES_MAX 30 /* keeps the proposal's reason within its length limit */
+#define HISTORY 1000 /* number of commits to search for the change to revert */
+#define NOTES_MAX 30 /* limits the remarks in a revert's reason, which has a maximum length */
 
 /* Return the path for a step's old text. It is named after the plan, and deleted with it. */
 static char *kept_path(const struct server_core *core, const struct change *c, size_t step)
@@ -43,7 +43,7 @@ int revert_keep(const struct server_core *core, const struct change *c,
 			!secret_scan("", targets[i].content, targets[i].content_len, NULL))
 			rc = file_write(path, targets[i].content, targets[i].content_len, 0400, e);
 		else
-			unlink(path); /* remove any copy that an earlier attempt has saved */
+			unlink(path); /* an earlier attempt may have saved the file's old content */
 		free(path);
 	}
 	return rc;
@@ -237,7 +237,7 @@ static int add_job(struct revert *u, size_t job, const struct doc *rollback, str
 		if (job_of(p, &p->steps[i], keep_order) == job &&
 			is_repeated(&p->steps[i], &old[i]))
 			add_inverse(u, &p->steps[i], old[i].revert);
-	/* All steps of a committed change have run, so all rollback steps become ordinary steps. */
+	/* The change ran completely, so its revert must run all of its rollback steps. */
 	for (size_t i = 0; i < p->rollback_count; i++)
 		if (job_of(p, proposal_undone_step(p, &p->rollback[i]), keep_order) == job)
 			doc_push(u->steps, without_link(doc_at(rollback, i)));
@@ -276,7 +276,7 @@ static int note_later_commit(struct revert *u, const char *path, struct err *e)
 	return 0;
 }
 
-/* True if the change updated this reference automatically, as the revert will too. */
+/* True if the change updated this reference as a side effect, as its revert will do too. */
 static bool is_updated_automatically(const struct revert *u, const char *path)
 {
 	const struct proposal *p = &u->c.p;
@@ -301,7 +301,7 @@ static int add_references(struct revert *u, struct err *e)
 	size_t count, n = 0;
 	int rc;
 
-	/* Look up the parent commit: the next entry of u->log may be from another branch. */
+	/* Look up the parent commit, since the next one in the log may be from another branch. */
 	if (repo_log(u->core->repo, u->log[u->at].id, 2, &two, &count, e))
 		return -1;
 	rc = repo_diff(u->core->repo, count > 1 ? two[1].id : NULL, two[0].id, &v, &n, e);

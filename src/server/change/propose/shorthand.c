@@ -22,9 +22,8 @@
 
 #define LEFT_OUT_NAMED 5
 #define LEFT_OUT_BYTES 200
-#define REREAD_MAX                                                                                 \
-	(1 << 20) /* bytes of fleet.yml that the steps of one proposal may parse again             \
-		   */
+/* Limits the total bytes of fleet.yml that are parsed while one proposal is expanded. */
+#define REREAD_MAX (1 << 20)
 
 struct expansion {
 	struct req *r;
@@ -32,13 +31,13 @@ struct expansion {
 	struct doc *given;
 	size_t next;		    /* index of the next step to expand */
 	struct doc *full;	    /* the expanded proposal */
-	struct doc *steps, *verify; /* lists that the expanded proposal owns */
+	struct doc *steps, *verify; /* the expanded proposal's lists; it owns them */
 	struct doc *repo_steps; /* edits of the ops repo, applied after all hosts have answered */
 	expanded_fn *fn;
 };
 
-/* Call `fn` once, now or later, with a proposal that does what `step` says. Its `left_out` may list
- * the files that it skips. */
+/* Expand an abbreviated step into a proposal, and pass that to `fn`, now or later. The proposal's
+ * key `left_out` lists any files that were skipped. */
 typedef void expand_fn(struct server_core *core, const struct doc *step, const char *name,
 	adopt_fn *fn, void *arg);
 
@@ -162,7 +161,7 @@ static const struct {
 	{"note", expand_note},
 };
 
-/* Keys that a proposal inherits from a shorthand step unless it sets them itself. */
+/* A proposal that lacks one of these keys takes its value from an abbreviated step. */
 static const char *const default_keys[] = {"title", "reason", "runbook", "expires"};
 
 /* Return the function that expands a shorthand step, or NULL for other steps. */
@@ -202,7 +201,7 @@ static void append_copies(struct doc *list, const struct doc *more)
 		doc_push(list, doc_copy(doc_at(more, i)));
 }
 
-/* Name the files that a shorthand step skipped, so that the approver reads it. */
+/* Add to the proposal's reason the files that were skipped because they contain secrets. */
 static void add_left_out(struct doc *full, const struct doc *paths)
 {
 	CLEANUP(buf_finish) struct buf names = {0}, text = {0};
@@ -310,7 +309,7 @@ static bool has_short_steps(const struct doc *given)
 	return false;
 }
 
-/* Replace group names in a step's `hosts` with their members, except in a note. */
+/* Replace the group names among a step's hosts with their members, unless the step adds a note. */
 static void expand_group(struct doc *step, const struct fleet *f)
 {
 	const struct doc *given = doc_get(step, "hosts");

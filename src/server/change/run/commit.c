@@ -14,7 +14,7 @@
 #include "server/repo/remote.h"
 #include "server/sweep/sweep.h"
 
-/* A commit_spec, and the memory that it points to. */
+/* The description of a commit to make, and the memory that it points to. */
 struct commit_input {
 	struct commit_spec spec;
 	struct proposal references;
@@ -93,7 +93,7 @@ static void set_outcome(struct commit_input *m, const struct change *c)
 	m->spec.outcome = o;
 }
 
-/* Return why the change failed, followed by "LABEL: LEFT" unless `left` is NULL. Caller frees. */
+/* Return why the change failed, plus the labelled text `left` unless it is NULL. Caller frees. */
 static char *make_note(const struct proposal_row *row, const char *label, const char *left)
 {
 	CLEANUP_FREE char *why = outcome_note(&row->outcome, row->p.state);

@@ -8,7 +8,7 @@
 #include "config/references.h"
 #include "store/findings/alert.h"
 
-/* "P-12", followed by the packages that it changes on the host. The caller frees the result. */
+/* Return the proposal's id followed by the packages that it changes on the host. Caller frees. */
 static char *cause_on(const char *id, const struct plan_part *wave, const char *host)
 {
 	struct buf cause = {0};

@@ -30,21 +30,21 @@
 struct change_run {
 	struct server_core *core;
 	struct change c;
-	struct req *req;	   /* answered when the change ends; NULL after a server restart */
-	const struct waves *waves; /* the approved waves; points into `c` */
-	struct outcome *outcome;   /* the results so far; points into the change `c` */
+	struct req *req;	   /* request to answer when the change ends; NULL after restart */
+	const struct waves *waves; /* the approved order of the hosts; borrowed from the change */
+	struct outcome *outcome;   /* the results so far; borrowed from the change */
 	size_t done;		   /* number of waves that are verified */
 	struct plan_part wave;	   /* the current wave */
 	struct job_list jobs;	   /* the jobs of all waves */
 	struct apply *apply;
-	bool resumed;		/* an earlier run has started the change */
+	bool resumed;		/* the change was interrupted, and is now being resumed */
 	bool may_have_verified; /* an earlier run may have begun to verify the current wave */
-	int64_t applied_ms;	/* monotonic time when this run began to apply the wave */
+	int64_t applied_ms;	/* monotonic time when the current wave of hosts began */
 	bool lost_login;	/* the verification could not log in */
 	bool lost_own_login;	/* the approver could not log in */
-	enum proposal_state rollback_to; /* the state after a successful rollback */
+	enum proposal_state rollback_to; /* the proposal's state after a successful rollback */
 	char *why;	  /* reason for the rollback, or the operator's reason for resolving */
-	struct err error; /* if set, `req` fails with this error */
+	struct err error; /* if set, the client's request fails with this error */
 };
 
 static void on_revoked(void *arg, enum apply_end end, const char *why)
@@ -85,7 +85,7 @@ static void abort_run(struct change_run *run, const struct err *e)
 	end_run(run, e);
 }
 
-/* Continuing needs a new approval: propose the remaining waves, and say so in the note. */
+/* Put the hosts that were not changed into a new proposal, since they need a new approval. */
 static int propose_rest(struct change_run *run, struct err *e)
 {
 	CLEANUP(plan_part_finish) struct plan_part rest = {0};
@@ -115,7 +115,7 @@ static int store_run(struct change_run *run, struct err *e)
 	return core_audit(run->core, proposal_state_name(row->p.state), row->p.id, NULL, e);
 }
 
-/* Write state, note and outcome to disk. On failure end the run and return false. */
+/* Store the change's new state and results. If that fails, stop the change and return false. */
 static bool set_state(struct change_run *run, enum proposal_state to, const char *note)
 {
 	struct store *store = run->core->store;
@@ -219,7 +219,7 @@ static void end_rollback(struct change_run *run, bool done, const char *why)
 	CLEANUP_FREE char *note = NULL;
 
 	str_set(&run->outcome->rollback, done ? "done" : why);
-	/* The state cannot go from `applying` to `held` directly, only through `failed`. */
+	/* A proposal in state `applying` must pass through `failed` to reach state `held`. */
 	if (to == PROPOSAL_HELD && run->c.row.p.state == PROPOSAL_APPLYING &&
 		!set_state(run, PROPOSAL_FAILED, run->why))
 		return;
@@ -288,7 +288,7 @@ static const struct verify *skipped_verify_command(const struct change_run *run)
 	return NULL;
 }
 
-/* Leave the change for an operator to resolve, or roll it back if it has a timer. Frees `why`. */
+/* Roll a failed change back if it has a rollback timer, else wait for an operator. Frees `why`. */
 static void hold_or_roll_back(struct change_run *run, char *why)
 {
 	CLEANUP_FREE char *note = xasprintf("%s: check the host, then review this change", why);
@@ -429,7 +429,7 @@ static void end_outdated(struct change_run *run, const struct err *why)
 static void on_targets(void *arg, struct target *targets, const struct err *error)
 {
 	struct change_run *run = arg;
-	size_t count = run->c.p.step_count; /* the run may be freed below */
+	size_t count = run->c.p.step_count; /* saved now, since the plan may be freed below */
 	struct err e = {0};
 
 	if (error) {
@@ -490,7 +490,7 @@ static void start_next_wave(struct change_run *run)
 
 /* ---- entry points ---- */
 
-/* With `resumed`, continue the outcome that an earlier run has stored. */
+/* Prepare to apply a change. A resumed change keeps the results that were stored earlier. */
 static struct change_run *new_run(
 	struct server_core *core, struct change *c, struct req *r, bool resumed)
 {

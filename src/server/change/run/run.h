@@ -12,10 +12,10 @@
 /* Fail if the record of a change with this decision could not be committed. */
 int change_preflight(struct server_core *core, const struct change *c, struct err *e) WARN_UNUSED;
 /*
- * Commit the record, and accept that commit. A verified or uncommitted change becomes committed; if
- * the commit fails, verified becomes uncommitted. `r` (may be NULL) is named in the audit log. If
- * the approver signs and `r` is theirs, *offer may become an answer that asks for the signature.
- * The caller frees it. `e` must not be NULL.
+ * Commit the record of a change, and accept that commit. A verified change moves to state
+ * `committed`, or `uncommitted` on failure. The audit log names the sender of `r`, which may be
+ * NULL. If that sender must sign the commit, *offer becomes the response that asks them to; the
+ * caller frees it. `e` must not be NULL.
  */
 int change_commit(struct server_core *core, struct change *c, struct req *r, struct doc **offer,
 	struct err *e) WARN_UNUSED;
@@ -33,17 +33,16 @@ void change_commit_start(struct server_core *core, struct change *c, committed_f
 struct plan_part;
 
 /*
- * Build a plan of the reference updates that result from the first `waves` waves of the change.
- * With `with_own`, include the change's own reference steps. The caller finishes *out.
+ * Build the reference updates that follow from the first `waves` groups of changed hosts. If
+ * `with_own` is set, add those that the proposal lists explicitly. The caller finishes *out.
  */
 void follow_references(struct proposal *out, const struct server_core *core, const struct change *c,
 	size_t waves, bool with_own);
 
 /*
- * Run the checks whose references a wave may update (`follows` in check.yml, `announce` in the
- * plan). Before the change, save the differing lines in outcome->drifted; after it, save those that
- * the change explains in outcome->followed. `fn` is called once, from the event loop. All pointers
- * must stay valid until then.
+ * Run the checks whose references a change may update as a side effect. Before the change, this
+ * records the existing drift; afterwards, the differences that the change explains. `fn` is called
+ * once, from the event loop. All pointers must stay valid until then.
  */
 struct follow_spec {
 	struct server_core *core;
@@ -57,7 +56,7 @@ struct follow_spec {
 void follow_read(const struct follow_spec *spec);
 /* True if the plan may automatically update this check's reference on that host. */
 bool follow_concerns(const struct proposal *p, const char *host, const struct check *c);
-/* Return the first `announce` pattern that matches no changed or reference line, or NULL. */
+/* Return the first line pattern that the proposal predicted but that did not appear, or NULL. */
 const char *follow_missing(
 	const struct server_core *core, const struct outcome *o, const struct verify *v);
 
@@ -72,8 +71,8 @@ struct login_spec {
 	struct server_core *core;
 	struct apply_env env;
 	const struct host *host;
-	const char *nonce; /* identifies jobs that must still be in effect; NULL after a rollback */
-	bool may_reboot;   /* wait for a reboot to finish, unless changes are frozen */
+	const char *nonce;  /* identifies jobs that must still be applied; NULL after a rollback */
+	bool may_reboot;    /* wait for a reboot to finish, unless changes are frozen */
 	int64_t applied_ms; /* monotonic time of the change; only later reboots count */
 	/* Called once, from the event loop. `failed` (borrowed) is NULL on success. */
 	void (*on_end)(void *arg, const char *failed);
@@ -88,16 +87,15 @@ void login_start(const struct login_spec *spec);
 typedef void own_login_fn(void *arg, const char *failed, bool lost_login);
 
 /*
- * A change can lock its approver out, and still let opsdeck's logins in. Where the wave could do
- * that (proposal_needs_own_login), have the approver's client log in again. The response to *req
- * asks for that, and the client's `confirm` request then replaces *req. All pointers must stay
- * valid until on_end.
+ * A change can lock its approver out while opsdeck's logins still work, so after a risky change the
+ * approver's client tests its own login. The server asks for that in its response to *req, and then
+ * stores the client's `confirm` request in *req. All pointers must stay valid until the test ends.
  */
 struct own_login_spec {
 	struct server_core *core;
 	const struct change *change;
 	const struct plan_part *wave;
-	struct req **req; /* *req is NULL while no request is waiting for a response */
+	struct req **req; /* points to the approver's unanswered request, or to NULL */
 	bool after_rollback;
 	void (*on_step)(void *arg, const struct step_run *r);
 	own_login_fn *on_end; /* completion callback; called immediately if no login is needed */
@@ -117,10 +115,10 @@ void own_login_start(const struct own_login_spec *spec);
 struct verify_spec {
 	struct server_core *core;
 	const struct change *change;
-	struct apply_env env; /* env.plan holds only the current wave */
+	struct apply_env env; /* the plan, reduced to the current wave of hosts, and its context */
 	int64_t applied_ms;   /* monotonic time when the wave began */
-	bool resumed; /* after a restart: leave out the commands, which may have run already */
-	bool after_rollback;	 /* only try the logins */
+	bool resumed; /* the server restarted: skip verify commands, which may have run already */
+	bool after_rollback;	 /* after a rollback, verify only that the logins work */
 	struct outcome *outcome; /* receives the result of each verify entry */
 	void (*on_step)(void *arg, const struct step_run *r);
 	/* Called once. `failed` is NULL on success; `lost_login` is true if a login failed. */
@@ -133,8 +131,8 @@ void verify_start(const struct verify_spec *spec);
 /* ---- expected_changes.c ---- */
 
 /*
- * While a wave is applied or verified, record that the findings which it concerns are expected to
- * change. When the wave ends, remove that record. Fails only if the store does.
+ * Record which findings the current wave of hosts is expected to affect, or clear that record once
+ * the wave has ended. Fails only if the store does.
  */
 int change_expect(struct server_core *core, const struct change *c, const struct plan_part *wave,
 	struct err *e) WARN_UNUSED;

@@ -35,7 +35,7 @@ struct written {
 	const struct server_core *core;
 	const struct step *step;
 	const struct host *host;
-	struct manifest_entry entry; /* its strings point into the parsed result line */
+	struct manifest_entry entry; /* the file's new attributes; the strings are borrowed */
 	bool readable;		     /* the boundary lets the server read the file */
 };
 
@@ -62,7 +62,7 @@ static void follow_put(struct proposal *refs, const char *path, const char *data
 	s->content_len = n;
 }
 
-/* Return the text of a file below refs/HOST/ with the updates so far, or NULL. Do not free it. */
+/* Return a reference file's text, including pending updates, or NULL. Do not free it. */
 static const char *current_text(const struct written *w, const char *below)
 {
 	CLEANUP_FREE char *path = xasprintf("refs/%s/%s", w->host->name, below);
@@ -135,7 +135,8 @@ static bool follow_content(struct manifest *m, const struct written *w, const st
 	return true;
 }
 
-/* Record only the attributes that the step set; others may be drift. False if nothing applies. */
+/* Update a path's manifest entry with only the attributes that the step set, since others may be
+ * drift. Return false if the entry must stay as it is. */
 static bool follow_path(struct manifest *m, const struct written *w)
 {
 	const struct manifest_entry *old = manifest_get(m, w->entry.path);
@@ -194,7 +195,7 @@ static void update_watch_list(const struct written *w)
 	put_reference(w, WATCH_LIST, wanted || listed.n > 1 ? text.data : NULL);
 }
 
-/* Parse a step's result line into w->entry, whose type stays NULL if the path does not exist. */
+/* Parse a step's result into a manifest entry, whose type is NULL if the path does not exist. */
 static bool read_result(struct written *w, const struct strs *words)
 {
 	bool is_file = step_is(w->step, TYPE_FILE);
@@ -300,7 +301,7 @@ static void add_step_patterns(struct strs *out, const struct step *s, const stru
 	}
 }
 
-/* Collect the patterns of lines that the plan may change, unless it writes the reference itself. */
+/* Collect patterns for the reference lines that the plan may change as a side effect. */
 static void patterns_of(struct strs *out, const struct proposal *p, const char *host,
 	const struct check *c, bool announced)
 {
@@ -334,7 +335,8 @@ static bool any_pattern_matches(const struct strs *patterns, const char *change,
 	return false;
 }
 
-/* A line that may have drifted before the change is adopted only if a step names it exactly. */
+/* True if the change explains this difference from the reference. A line that may have drifted
+ * earlier counts only if a step names it exactly. */
 static bool is_explained(
 	const struct follow_spec *spec, const char *host, const struct check *c, const char *change)
 {
@@ -472,7 +474,7 @@ static void follow_lines(
 	follow_put(out, path, buf_str(&text), text.len);
 }
 
-/* True if the host is in the first `waves` waves. Unchanged hosts count as in the last wave. */
+/* True if the host is done after this many waves. A host without steps is done after the last. */
 static bool is_done(const struct change *c, const char *host, size_t waves)
 {
 	const struct waves *all = &c->row.binding.waves;

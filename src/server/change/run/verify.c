@@ -29,7 +29,7 @@
 
 /* One verify entry of the plan. Times are monotonic. */
 struct probe {
-	bool has_output; /* the last result is the output of a command */
+	bool has_output; /* the last verification result includes a command's output */
 	const struct verify *entry;
 	struct patience patience;
 	struct step_run step;
@@ -50,14 +50,14 @@ struct verify_run {
 	struct step_run login;
 
 	struct fleet *new_fleet; /* the proposed fleet.yml; NULL if it does not change */
-	struct host checked;	 /* a shallow copy of the host, with its params from new_fleet */
+	struct host checked;	 /* a shallow copy of the host, with the proposed parameters */
 
 	struct proposal references; /* the reference updates that the change would commit */
-	bool followed;		    /* `references` is up to date for this round */
+	bool followed;		    /* this verification round has computed the new references */
 
 	struct probe *probes;
 	size_t probe_count, next;
-	bool blocked; /* a verify entry has failed in this round, so later entries wait */
+	bool blocked; /* a verification has failed in this round, so the later ones wait */
 	bool waited;
 	bool confirming; /* the last round, which repeats the checks that have passed */
 };
@@ -240,7 +240,7 @@ static void run_check(struct verify_run *v, const struct verify *c)
 		.store = true,
 		.cause = cause,
 		.on_host = on_checked,
-		.on_done = schedule_next, /* v->checked must stay valid until this callback */
+		.on_done = schedule_next, /* the checked host must stay valid until this call */
 		.arg = v});
 }
 
@@ -285,7 +285,7 @@ static void run_command(struct verify_run *v, const struct verify *c)
 	runner_send(&v->spec.env,
 		&(struct runner_request){.host = h,
 			.identity = IDENTITY_APPLY,
-			.aside = true, /* must not block the renewals of the job's rollback timer */
+			.aside = true, /* do not block renewals of the rollback timer */
 			.text = buf_str(&text),
 			.wait_ms = limit_ms},
 		on_command, v);
@@ -400,7 +400,7 @@ static void on_followed(void *arg)
 	schedule_next(v);
 }
 
-/* Compute the reference updates, once per round. Return false if that was done already. */
+/* Start computing how the change affects the references. Return false if there is no need. */
 static bool start_following(struct verify_run *v)
 {
 	if (v->followed || v->spec.after_rollback)

@@ -15,7 +15,7 @@
 
 #define WAIT_MS 120000 /* the approver may have to touch a key, or type a passphrase */
 #define PER_HOST_MS 15000
-#define FIRST_INDEX 4000 /* step index of the approver's login tests */
+#define FIRST_INDEX 4000 /* the approver's login tests are numbered from here as steps */
 #define SHOWN_MAX 500
 #define TITLE "the approver's new login"
 

@@ -18,7 +18,7 @@
 
 #define KNOWN_HOSTS_MAX ((size_t)4 << 20)
 
-/* Copy the members of each target that an approval depends on. */
+/* Copy the targets of a plan's steps, keeping only the fields that an approval depends on. */
 static struct target *copy_targets(const struct target *targets, size_t n)
 {
 	struct target *copy = xcalloc(n + 1, sizeof *copy);

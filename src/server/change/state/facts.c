@@ -152,7 +152,7 @@ static int judge_quorum(const struct recount *r, struct err *e)
 
 	if (change_facts_read(&facts, r->core, r->wave, e))
 		return -1;
-	/* Apply the limit even to hosts without quorum: an earlier wave may have caused that. */
+	/* Enforce keep_quorum even if quorum is lost: this change may have caused the loss. */
 	for (size_t i = 0; i < facts.host_count; i++)
 		facts.hosts[i].is_out = false;
 	why = decide_quorum(&(struct decide_input){.p = r->wave,
@@ -172,7 +172,7 @@ static void on_recounted(void *arg, struct host_result *result)
 	CLEANUP_FREE struct recount *r = arg;
 	struct err e = {0};
 
-	(void)result; /* judge_quorum reads the check's result from the store */
+	(void)result; /* the quorum check's result is read from the store instead */
 	r->fn(r->arg, judge_quorum(r, &e) ? &e : NULL);
 }
 

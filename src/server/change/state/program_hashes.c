@@ -17,7 +17,7 @@ struct programs_read {
 	programs_done_fn *fn;
 	void *arg;
 	struct doc *programs;
-	size_t next; /* index of the next step, as passed to act_at */
+	size_t next; /* index of the next step whose program is to be fingerprinted */
 	/* The program that is being fingerprinted: */
 	const struct host *host;
 	const char *path;

@@ -22,7 +22,7 @@
 #include "io/git/repo.h"
 
 #define PLAN_MAX ((size_t)4 << 20)
-#define CLOSED_TEXTS_MAX 20    /* withdrawn and expired proposals that can still be read in full */
+#define CLOSED_TEXTS_MAX 20    /* how many withdrawn or expired proposals keep their full text */
 #define CLOCK_STEP_MS 60000    /* how far time synchronisation may set the clock back */
 #define ROOM_MIB 8	       /* storage quota for the undecided proposals of one user */
 #define ROOM_CLOSED_MS 3600000 /* how long a withdrawn proposal counts against the quota */
@@ -145,7 +145,7 @@ static int add_prose(struct change *c, struct err *e)
 	return 0;
 }
 
-/* Refuse questions, and withdrawn or expired proposals: they have no plan file. */
+/* Refuse requests for data, and withdrawn or expired proposals: they have no plan file. */
 static int check_open(const struct snap_proposal *p, struct err *e)
 {
 	if (p->question)

@@ -25,12 +25,12 @@ struct repo_change;
 
 struct changes {
 	struct change_run *run;	     /* the change that is being applied, or NULL: one at a time */
-	struct own_login *own_login; /* set while `run` waits for its approver to log in */
+	struct own_login *own_login; /* set while a change waits for its approver to log in */
 	struct loop_timer *upkeep;
 	bool attempting;   /* a proposal made by an auto rule is being reviewed */
 	bool by_policy;	   /* the running change was approved by an auto rule */
 	bool halted;	   /* an operator has stopped the running automatic change */
-	struct doc *bases; /* cached results of auto_basis() */
+	struct doc *bases; /* cached hashes of what the approvals of auto rules depend on */
 };
 #define AUTO_HALTED "an operator ended all automatic changes"
 /* Return the server's state for changes, which `core` owns. Never NULL. */
@@ -41,7 +41,7 @@ char *change_frozen(struct server_core *core);
 
 struct change {
 	struct proposal_row row;
-	struct proposal p;     /* steps from the plan file, title and reason from the row */
+	struct proposal p;     /* steps from the plan file, title and reason from the store */
 	struct strmap secrets; /* secret values from the approver, by name; never stored */
 	struct doc
 		*programs; /* program fingerprints (program_hashes.h); set only during a review */
@@ -66,7 +66,7 @@ int change_put_plan(struct server_core *core, const void *bytes, size_t n, const
 int change_drop_plans(struct server_core *core, struct err *e) WARN_UNUSED;
 /* Parse a JSON column of the row; an empty map when it is NULL or broken. Caller frees. */
 struct doc *change_json(const char *text);
-/* The diff of the last sweep, or NULL. The caller frees it. */
+/* Return the drift that this check last found on the host, or NULL. The caller frees it. */
 struct diff *change_read_drift(struct server_core *core, const char *host, const char *check);
 
 /* True if the first of two persons has approved this plan and review. */
@@ -81,7 +81,7 @@ struct apply_env change_env(struct server_core *core, const struct change *c);
 /* If a waiting proposal is past its expiry time, mark it expired and fail with ERR_CONFLICT. */
 int change_not_expired(
 	struct server_core *core, const struct snap_proposal *p, struct err *e) WARN_UNUSED;
-/* Answer {id, plan, state, commit, note, unsigned}. */
+/* Respond with a proposal's status: {id, plan, state, commit, note, unsigned}. */
 void change_answer(struct req *r, const struct proposal_row *row);
 
 /* The files of the ops repo that the plan changes. The caller frees the array, which borrows from
@@ -103,11 +103,10 @@ int binding_make(struct binding *out, struct server_core *core, const struct cha
 /* Compare the state at the review with the present; ERR_CONFLICT names the first difference. */
 int binding_check(struct server_core *core, const struct change *c, const struct target *targets,
 	struct err *e) WARN_UNUSED;
-/* Fail with ERR_CONFLICT if a program in `now` (see program_hashes.h) has changed since the review.
- */
+/* Fail with ERR_CONFLICT if a program that the change runs was modified since the review. */
 int binding_check_programs(
 	const struct change *c, const struct doc *now, struct err *e) WARN_UNUSED;
-/* Fail with ERR_CONFLICT unless the review has recorded one target for each step. */
+/* Fail with ERR_CONFLICT unless the review recorded the state of each step's file or unit. */
 int binding_check_size(const struct change *c, struct err *e) WARN_UNUSED;
 /* Compare n targets with their state at the review; ERR_CONFLICT names the first difference. */
 int binding_compare_targets(
@@ -115,14 +114,15 @@ int binding_compare_targets(
 
 /* ---- facts.c ---- */
 
-/* Input for the limits in policy.yml; empty if there are no limits. Points into the proposal. */
+/* The facts needed to enforce any limits in policy.yml. Borrows from the proposal. */
 struct change_facts {
 	struct decide_host *hosts;
 	size_t host_count;
 	struct applied_change *applied;
 	size_t applied_count;
 };
-/* The caller finishes *out. Fails if the store cannot be read; *out is then empty. */
+/* Gather the facts that the policy needs to judge a proposal. The caller finishes *out, which is
+ * empty if the store cannot be read. */
 int change_facts_read(struct change_facts *out, struct server_core *core, const struct proposal *p,
 	struct err *e) WARN_UNUSED;
 void change_facts_finish(struct change_facts *f);

@@ -66,7 +66,7 @@ static void report_result(void *arg)
 	delivery_cancel(d);
 }
 
-/* Append the first line of `s` without URLs, and without the long words of the secret file. */
+/* Append the first line of a text, hiding URLs and any token from the channel's secret file. */
 static void hide_secrets(struct buf *out, const char *s, const struct buf *secret)
 {
 	while (*s && *s != '\n') {

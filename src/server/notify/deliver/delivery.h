@@ -16,11 +16,11 @@ enum delivery_end { DELIVERY_DONE, DELIVERY_LATER, DELIVERY_REFUSED };
 struct delivery_result {
 	enum delivery_end end;
 	int64_t retry_after_ms; /* delay that the service requested; 0 if none */
-	const char *error;	/* one line without secrets; NULL if it was delivered */
-	char *config_hash;	/* delivery_config_hash before the attempt */
+	const char *error;	/* why delivery failed, in one line without secrets; or NULL */
+	char *config_hash;	/* hash of the channel's settings before the delivery attempt */
 };
 
-/* The delivery and its result are freed when this returns. */
+/* Called after a delivery attempt. The delivery and its result are freed afterwards. */
 typedef void delivery_fn(void *arg, const struct delivery_result *r);
 
 /* Start a delivery. `fn` is called once, later; the channel must stay valid until then. */

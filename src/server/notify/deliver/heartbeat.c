@@ -18,8 +18,8 @@ struct heartbeat {
 	struct delivery *delivery;
 	struct loop_timer *pause;
 	int64_t sweeps_seen;
-	int tries_left;	     /* remaining attempts to report the last sweep */
-	int64_t sweeps_sent; /* the count of sweeps when the current ping began */
+	int tries_left;	     /* remaining attempts to send the current heartbeat ping */
+	int64_t sweeps_sent; /* number of finished sweeps when the current heartbeat ping began */
 	bool failing;
 };
 

@@ -32,10 +32,10 @@ struct sender {
 	struct delivery *delivery, *test;
 	struct loop_timer *timer;
 	int64_t next_ms; /* monotonic time of the next attempt */
-	bool unsaved;	 /* the store does not have the status yet */
+	bool unsaved;	 /* the channel's delivery status has yet to be stored */
 	bool delivered;	 /* the first queued message was delivered, but is still in the store */
 	bool reported;	 /* this channel's failure has been reported on the other channels */
-	bool tested;	 /* the channel is part of the running test */
+	bool tested;	 /* the channel takes part in the current round of test messages */
 	char *test_error;
 };
 
@@ -183,7 +183,7 @@ static void note_failure(struct sender *s, const struct delivery_result *r)
 		log_line(core->log, LOG_LEVEL_WARN, "channel %s: %s", s->channel->name, r->error);
 	str_set(&s->status.error, r->error);
 	s->status.failures++;
-	/* A channel stays marked as refusing until a delivery succeeds; "" permits retries. */
+	/* Until a delivery succeeds, remember which settings were refused; "" allows retries. */
 	if (r->end == DELIVERY_REFUSED || s->status.refused)
 		str_set(&s->status.refused, r->end == DELIVERY_REFUSED ? r->config_hash : "");
 	if (r->end == DELIVERY_REFUSED)
@@ -201,7 +201,7 @@ static void note_result(struct sender *s, const struct delivery_result *r)
 		note_failure(s, r);
 	}
 	s->unsaved = true;
-	(void)!save_status(s, NULL); /* on_timer tries again, and logs the error */
+	(void)!save_status(s, NULL); /* a failed write is retried and logged later */
 	wake_sender(s, 0);
 }
 

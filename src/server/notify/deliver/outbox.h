@@ -25,7 +25,7 @@ int outbox_add(struct server_core *core, const struct message *m, struct err *e)
 /* Append the names of the channels in serve.yml. */
 void outbox_channels(const struct server_core *core, struct strs *names);
 
-/* Start sending, including what an earlier server left. Call outbox_stop even after an error. */
+/* Start delivering messages, also those queued before a restart. Always call outbox_stop later. */
 int outbox_start(struct server_core *core, struct err *e) WARN_UNUSED;
 void outbox_stop(struct server_core *core);
 /* True if an on-demand server whose last client left `idle_ms` ago still has messages to send. */

@@ -25,7 +25,7 @@
 #define ID_MAX 64
 #define CUT "..."
 
-#define DISCORD_SILENT 4096 /* the flag SUPPRESS_NOTIFICATIONS */
+#define DISCORD_SILENT 4096 /* Discord's message flag SUPPRESS_NOTIFICATIONS */
 #define ZERO_WIDTH_SPACE "\xe2\x80\x8b"
 #define MAIL_DOMAIN "opsdeck.invalid"
 #define MAIL_COLUMNS 72

@@ -17,7 +17,7 @@ struct endpoint;
 struct http_request;
 
 struct payload_spec {
-	enum channel_type type; /* must be a channel type that uses HTTP */
+	enum channel_type type; /* the notification service; must be one that uses HTTP */
 	const struct endpoint *to;
 	const struct doc *message;
 	bool brief; /* send only the title, because the full message was rejected */

@@ -10,7 +10,7 @@ int secret_file_read(struct buf *out, const char *path, struct err *e) WARN_UNUS
 
 struct endpoint {
 	char *url;
-	char *token; /* NULL if the file has no token */
+	char *token; /* the access token for the URL, or NULL */
 };
 /*
  * Read a secret file with an HTTP or HTTPS URL on its first line, and perhaps a token on the next.
