@@ -3,7 +3,9 @@
 # shellcheck disable=SC2016
 
 load ../tools/case.sh
-load ../../src/host/as_account.sh
+
+# Hosts run this function with sh, not with bash.
+as_account() { sh -euc '. "$0"; as_account "$@"' "$src/src/host/as_account.sh" "$@"; }
 
 setup()
 {

@@ -3,7 +3,7 @@
 # shellcheck disable=SC2016
 
 load ../tools/case.sh
-load ../../src/host/backup_jobs.sh
+load "$src/src/host/backup_jobs.sh"
 
 # suggests PROGRAM TABLE WANTED [OWNER]
 suggests()

@@ -53,15 +53,16 @@ setup()
 
 @test "--fail-on sets the exit status" {
 	level a warn
-	step="--fail-on"
 	refused 8 "1 warn" "$opsdeck" sweep --fail-on warn
 	refused 8 "1 warn" "$opsdeck" sweep --fail-on drift
 	refused 0 "1 warn" "$opsdeck" sweep --fail-on crit
 	refused 0 "1 ok" "$opsdeck" sweep --fail-on warn b
 	refused 2 "unreachable or crit" "$opsdeck" sweep --fail-on ok
+}
 
-	step="metrics without a host"
-	has "$("$opsdeck" metrics)" METRIC
+@test "metrics without a host lists those of all hosts" {
+	sweep
+	is "$("$opsdeck" metrics | cut -c 1 | xargs)" "a b"
 	lacks "$("$opsdeck" metrics 2>&1)" "no metrics"
 }
 
