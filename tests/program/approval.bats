@@ -36,7 +36,7 @@ setup()
 	has "$view" "+evil"
 	has "$view" "+<U+0000>"
 	"$opsdeck" proposal withdraw "$id" -m "seen" >/dev/null
-	has "$("$opsdeck" server audit verify)" "fit"
+	audit_is_intact
 }
 
 @test "a modified plan file is not applied" {
@@ -50,7 +50,7 @@ setup()
 	[ ! -e scratch/flip ] || fail "it was applied"
 	cp "$tmp/plan" "$file"
 	"$opsdeck" proposal withdraw "$id" -m "seen" >/dev/null
-	has "$("$opsdeck" server audit verify)" "fit"
+	audit_is_intact
 }
 
 @test "while a change is being applied, nothing can interfere" {
@@ -80,7 +80,7 @@ setup()
 	has "$(cat "$tmp/answer")" "$id done"
 	has "$(git grep -h "" HEAD -- "changes/*/$id.yml")" "state: verified"
 	is "$(cat scratch/held)" one
-	has "$("$opsdeck" server audit verify)" "fit"
+	audit_is_intact
 }
 
 @test "a review that waits for a host keeps up neither accept nor stop" {
@@ -118,7 +118,7 @@ setup()
 	accept >/dev/null
 	has "$("$opsdeck" proposal list --all --json)" "\"$id\""
 	refused 2 "quiet" "$opsdeck" proposal review "$id"
-	has "$("$opsdeck" server audit verify)" "fit"
+	audit_is_intact
 }
 
 @test "killed while verifying: commands do not run again, and a person decides" {
@@ -143,7 +143,7 @@ setup()
 	is "$(proposal_state "$id")" resolved
 	is "$(git log --format=%B | grep -c "^Proposal: $id\$")" 1
 	is "$(find scratch -name '.opsdeck*')" ""
-	has "$("$opsdeck" server audit verify)" "fit"
+	audit_is_intact
 }
 
 @test "git is locked: uncommitted, then committed; later commits stay accepted" {
@@ -176,7 +176,7 @@ Plan: $plan"
 	is "$("$opsdeck" server info --json | sed -n 's/^ *"accepted": "\(.*\)",*$/\1/p')" "$tip"
 	is "$(git rev-parse HEAD)" "$tip"
 	[ "$made" != "$tip" ] || fail "one commit only"
-	has "$("$opsdeck" server audit verify)" "fit"
+	audit_is_intact
 }
 
 @test "forged trailers prevent the approval" {
@@ -188,9 +188,9 @@ Proposal: $id
 Plan: $plan"
 	accept >/dev/null
 	review "$id"
-	refused 5 "already claims to be $id" approve_reviewed "$id" "$host"
+	refused 5 "already claims to be the record of $id" approve_reviewed "$id" "$host"
 	[ ! -e scratch/forged ] || fail "it was applied"
-	has "$("$opsdeck" server audit verify)" "fit"
+	audit_is_intact
 }
 
 @test "after a failed review, the earlier review cannot be approved" {
@@ -201,7 +201,7 @@ Plan: $plan"
 	rmdir scratch/blocked
 	refused 5 "review it again" approve_reviewed "$id" "$host"
 	[ ! -e scratch/blocked ] || fail "it was applied"
-	has "$("$opsdeck" server audit verify)" "fit"
+	audit_is_intact
 }
 
 @test "the branch was switched since the review" {
@@ -212,7 +212,7 @@ Plan: $plan"
 	[ ! -e scratch/branch ] || fail "it was applied"
 	git checkout -q -
 	git branch -qD elsewhere
-	has "$("$opsdeck" server audit verify)" "fit"
+	audit_is_intact
 }
 
 @test "a change that would break policy.yml is refused" {
@@ -228,7 +228,7 @@ Plan: $plan"
 	refused 2 "policy.yml:1:1" "$opsdeck" proposal approve "$id" --review-hash "$shown" \
 		-m because --confirm repo
 	lacks "$(git show HEAD:policy.yml)" nonsense
-	has "$("$opsdeck" server audit verify)" "fit"
+	audit_is_intact
 }
 
 @test "a later commit -a does not revert the change" {
@@ -243,7 +243,7 @@ Plan: $plan"
 	git commit -qam more
 	is "$(git show --stat --format= HEAD | grep -c changes/ || true)" 0
 	has "$(git ls-tree -r --name-only HEAD)" "$id.yml"
-	has "$("$opsdeck" server audit verify)" "fit"
+	audit_is_intact
 }
 
 @test "secrets of hosts reach neither the review, nor the store, nor git" {
@@ -289,7 +289,7 @@ Plan: $plan"
 		steps:
 		  - {file: $tmp/ops/scratch/x, host: $host, content: "password=hunter2", owner: root, group: root}
 	END
-	has "$("$opsdeck" server audit verify)" "fit"
+	audit_is_intact
 }
 
 @test "one proposer cannot fill the queue" {
@@ -298,5 +298,5 @@ Plan: $plan"
 	done
 	has "$(cat "$tmp/said")" "withdraw some first"
 	[ "$n" -le 51 ] || fail "$n proposals of one proposer wait"
-	has "$("$opsdeck" server audit verify)" "fit"
+	audit_is_intact
 }

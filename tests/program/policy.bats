@@ -160,7 +160,7 @@ setup()
 	has "$view" "here had 2 changes in the last 1h"
 	refused 3 "" approve_reviewed "$first" here
 	has "$said" "wait"
-	has "$("$opsdeck" server audit verify)" "fit"
+	audit_is_intact
 }
 
 @test "the first line of a boundary does not undo another first line" {

@@ -40,7 +40,7 @@ setup()
 	name=$(git var GIT_AUTHOR_IDENT | sed 's/ <.*//') # some versions of git take the last dot away
 	is "$(git log -1 --format='%an %ae, %cn %ce')" "$name max@example.net, $name max@example.net"
 	is "$(git status --porcelain)" ""
-	has "$("$opsdeck" server audit verify)" "fit"
+	audit_is_intact
 }
 
 @test "GIT_CONFIG_GLOBAL names the settings, and they prefer another hash" {
@@ -52,7 +52,7 @@ setup()
 	git config --global --unset init.defaultObjectFormat
 	unset GIT_CONFIG_GLOBAL
 	mv "$tmp/settings" "$tmp/.gitconfig"
-	has "$("$opsdeck" server audit verify)" "fit"
+	audit_is_intact
 }
 
 @test "a program that the repo's own config names is not run" {
@@ -63,7 +63,7 @@ setup()
 	[ ! -e "$tmp/ran" ] || fail "it ran"
 	git config --unset gpg.ssh.program
 	verify >/dev/null
-	has "$("$opsdeck" server audit verify)" "fit"
+	audit_is_intact
 }
 
 @test "a key with a passphrase asks on the terminal" {
@@ -90,7 +90,7 @@ setup()
 	has "$("$opsdeck" proposal retry "$id")" committed
 	verify >/dev/null
 	is "$(git log --format=%B | grep -c "^Proposal: $id\$")" 1
-	has "$("$opsdeck" server audit verify)" "fit"
+	audit_is_intact
 }
 
 @test "a commit is built and signed again when another commit was faster" {
@@ -111,14 +111,14 @@ setup()
 	git config --global --unset gpg.ssh.program
 	verify >/dev/null
 	is "$(git log -2 --format=%s | tail -n 1)" faster
-	has "$("$opsdeck" server audit verify)" "fit"
+	audit_is_intact
 }
 
 @test "a rejection that is kept as a note is signed" {
 	has "$("$opsdeck" proposal reject "$(put unwanted)" -m "not this" --note)" rejected
 	has "$(git log -1 --format=%s)" "was rejected"
 	verify >/dev/null
-	has "$("$opsdeck" server audit verify)" "fit"
+	audit_is_intact
 }
 
 @test "a commit is signed with a GPG key" {
@@ -136,5 +136,5 @@ setup()
 	git config --global commit.gpgsign false
 	has "$("$opsdeck" proposal retry "$id")" committed
 	if git verify-commit HEAD 2>/dev/null; then fail "it is signed"; fi
-	has "$("$opsdeck" server audit verify)" "fit"
+	audit_is_intact
 }

@@ -46,7 +46,7 @@ setup()
 	refused 1 "was deleted or replaced" "$opsdeck" sweep
 	stop
 	has "$("$opsdeck" sweep)" "1 host"
-	has "$("$opsdeck" server audit verify)" "fit"
+	audit_is_intact
 	stop
 
 	step="a damaged store is told, with what to do"

@@ -92,6 +92,7 @@ run_opsdeck() { "$opsdeck" "$@"; }
 . "$src/tests/tools/operator.sh"
 # must_commit ID [TYPED [REASON]]: approve it; it must end in a commit.
 must_commit() { review "$1" && has "$(approve_reviewed "$@")" committed; }
+audit_is_intact() { refused 0 "commits match" "$opsdeck" server audit verify; }
 
 # request NAME ARGS...: send requests to the running server in one write, each with a JSON map. Print the answers.
 request()

@@ -260,7 +260,7 @@ static void forged_trailers_are_refused(void **state)
 	FAILS(p, ERR_CONFLICT, commit_write(p->r, &spec, &out, &p->e));
 	assert_non_null(strstr(p->e.msg, "contains another change"));
 	FAILS(p, ERR_CONFLICT, commit_preflight(p->r, &spec, &p->e));
-	assert_non_null(strstr(p->e.msg, "already claims to be P-12"));
+	assert_non_null(strstr(p->e.msg, "already claims to be the record of P-12"));
 	/* Outside of the last paragraph they are ordinary text. */
 	free(GIT(p->dir, "commit", "-q", "--amend", "--allow-empty", "-m",
 		"x\n\nProposal: P-12\nPlan: " PLAN "\n\nmore words\n"));
