@@ -174,7 +174,8 @@ static void find_unread_check(struct loading *l, const char *path)
 			file = is_yaml(names.v[i]) ? names.v[i] : NULL;
 	if (file) {
 		err_set(&e, ERR_INPUT,
-			"the file %s%s%s is not read: did you mean checks/NAME/check.yml, with %s?",
+			"the file %s%s%s is not read: did you mean checks/NAME/check.yml, where "
+			"NAME has %s?",
 			path, *file ? "/" : "", file, NAME_WANT);
 		report_misfit(l, &e);
 	}

@@ -149,7 +149,7 @@ static int check_transport(
 			"replay in %s requires \"transport: replay\"", what);
 	if (replay && !h->replay)
 		return load_err(l, d,
-			"%s has no replay: add \"replay:\" with the directory of its recorded "
+			"%s replays recorded output: add \"replay:\" with the directory of its "
 			"samples",
 			what);
 	return 0;
