@@ -26,14 +26,14 @@
 #define TITLE_MAX 200
 #define FORECASTS_MAX 200 /* maximum number of findings to forecast */
 #define FORECASTS_A_STEP 4
-#define FOLD_FROM 3 /* this many or more hosts with the same problem share a line */
+#define FOLD_FROM 3 /* minimum number of hosts with one problem that share a line */
 
 struct briefing {
 	const struct briefing_spec *spec;
 	struct reader *reader;
 	struct snapshot *snap;
 	size_t states[FINDING_STATE_COUNT]; /* number of findings in each state */
-	bool skipped;			    /* the caller's filter has hidden an open problem */
+	bool skipped;			    /* true if a filter has hidden an open problem */
 	struct buf entry, quote;	    /* scratch buffers for the current entry */
 	/* The section of the briefing that is being written: */
 	struct buf lines;
@@ -57,7 +57,7 @@ static const char *shorten_text(struct briefing *b, const char *text)
 	return buf_str(&b->quote);
 }
 
-/* Append the current entry to the briefing if it fits; otherwise count its items as omitted. */
+/* Append the current entry to the briefing or, if space is short, count the items as omitted. */
 static void end_entry(struct briefing *b, size_t count)
 {
 	if (!b->omitted && b->lines.len + b->entry.len <= b->room) {
@@ -122,7 +122,7 @@ static int by_problem_and_host(const void *a, const void *b)
 	return order ? order : strcmp(x->host, y->host);
 }
 
-/* Describe a finding that stands for `hosts` hosts, with the cause of its bad state. */
+/* Describe a finding and the cause of its bad state. `hosts` is the number of affected hosts. */
 static int write_finding(
 	struct briefing *b, const struct finding *f, size_t hosts, bool resolved, struct err *e)
 {
@@ -168,7 +168,7 @@ static int add_findings(
 			continue;
 		}
 		if (f->expired && snapshot_host(b->snap, f->host)->error)
-			continue; /* the host is listed as unreachable */
+			continue; /* the briefing already lists the host as unreachable */
 		b->states[f->state] += !resolved;
 		if (finding_state_is_problem(f->state))
 			list[n++] = f;

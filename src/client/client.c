@@ -32,11 +32,11 @@ struct client {
 	struct pending *pending;
 	size_t pending_count, pending_cap;
 	int64_t last_id;
-	bool broken; /* the connection ended */
+	bool broken; /* true if the connection ended */
 	struct err why;
-	bool reported; /* the caller has been notified that the connection ended */
-	bool closed;   /* client_close was called from a callback */
-	int depth;     /* nesting depth of message handling */
+	bool reported; /* true if the caller has been notified that the connection ended */
+	bool closed;   /* true if client_close was called from a callback */
+	int depth;     /* number of nested calls that are handling messages */
 	struct loop *loop;
 	struct loop_io *io;
 	struct loop_timer *fail_timer; /* fails requests that were sent on a broken connection */
@@ -200,7 +200,7 @@ static void fail_pending_requests(struct client *c)
 	}
 }
 
-/* Deliver all complete messages. Frees c if a callback closed it. */
+/* Deliver all complete messages. Frees the client if a callback has called client_close. */
 static void handle_messages(struct client *c)
 {
 	c->depth++;

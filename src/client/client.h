@@ -17,7 +17,7 @@ struct client;
 struct doc;
 struct loop;
 
-/* `opsdeck setup` leaves this marker beside a state directory whose store it has taken over. */
+/* Name of the marker file that `opsdeck setup` leaves after taking over a user's store. */
 #define CLIENT_MOVED_FORMAT "%s.moved"
 
 /* How to start the server. All strings are borrowed, all paths absolute. */
@@ -26,8 +26,8 @@ struct client_start {
 	const char *repo;
 	const char *state; /* the store's directory; created if missing */
 	const char *socket;
-	const char *linger; /* value of --linger ("10m"); NULL = the server's default */
-	bool as_agent;	    /* connect with an agent's rights, even if the user is an operator */
+	const char *linger; /* how long an idle server stays, such as "10m"; NULL = default */
+	bool as_agent;	    /* true to connect with only an agent's rights, even as an operator */
 };
 
 /* Connect to the server; ERR_UNREACHABLE if none listens. *out is set only on success. */
@@ -39,16 +39,15 @@ int client_open(struct client **out, const char *socket, struct err *e) WARN_UNU
  */
 int client_open_or_start(
 	struct client **out, const struct client_start *how, struct err *e) WARN_UNUSED;
-/* The arguments of `hello`: they offer $SSH_AUTH_SOCK to the server. Caller frees. */
+/* Return arguments for a `hello` request that offer the server $SSH_AUTH_SOCK. Caller frees. */
 struct doc *client_hello(void);
-/* The arguments of a `hello` that gives up an operator's rights on this connection. Caller
- * frees. */
+/* Return arguments for a `hello` request that gives up an operator's rights. Caller frees. */
 struct doc *client_hello_as_agent(void);
 /* Close the connection. The callbacks of unanswered requests are not called. */
 void client_close(struct client *c);
 DEFINE_CLEANUP(struct client, client_close)
 
-/* result and progress are borrowed for the call. error is NULL if the request succeeded. */
+/* The callbacks only borrow `result` and `progress`. `error` is NULL if the request succeeded. */
 typedef void client_answer_fn(void *arg, const struct doc *result, const struct err *error);
 typedef void client_progress_fn(void *arg, const struct doc *progress);
 typedef void client_update_fn(void *arg, int64_t seq);

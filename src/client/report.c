@@ -20,9 +20,9 @@
 #include "store/read.h"
 
 #define TRANSITIONS_SHOWN 3
-#define PROPOSALS_SHOWN 5 /* a report lists this many rejected proposals, and as many others */
+#define PROPOSALS_SHOWN 5 /* maximum rejected proposals in a report; likewise for other ones */
 #define OK_ITEMS_SHOWN 10
-/* Items and diffs above this size go last, so that they cannot crowd out the operator's notes. */
+/* Items and diffs with more bytes go last in a report, to leave room for the operator's notes. */
 #define EVIDENCE_SHORT 3000
 
 struct report_time report_time(int64_t ms)

@@ -35,7 +35,7 @@ void report_logs(struct buf *out, const struct doc *parts);
 void report_options(struct buf *out, const struct doc *options);
 /* Append the policy's verdict, which is a map with the keys action, rule and reason. */
 void report_verdict(struct buf *out, const struct doc *verdict);
-/* Append a proposal's state and title, and what the operator said about it. */
+/* Append a proposal's state and title, and what the operator said about the proposal. */
 void report_proposal(struct buf *out, const struct proposal_row *row);
 
 /* A formatted time: "12-18T01:00" in UTC, or "never" for 0. */

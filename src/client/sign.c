@@ -17,7 +17,7 @@
 #include "base/codec/doc.h"
 
 #define CONFIG_MS 10000
-#define TRIES 5 /* signing is repeated if another commit is made meanwhile */
+#define TRIES 5 /* maximum attempts to sign; a concurrent commit forces a new attempt */
 
 static bool selects_config_file(const char *variable)
 {
@@ -38,7 +38,7 @@ static void git_env(struct strs *env)
 		strs_addf(env, "GPG_TTY=%s", tty);
 }
 
-/* Run `git ARGUMENT...`; `out` is empty if it fails. Return its exit status, or -1. */
+/* Run git, and return its exit status or -1. `out` receives the output, or is empty on failure. */
 static int run_git(const struct strs *arguments, const struct strs *env, const struct buf *input,
 	bool terminal, struct buf *out)
 {
@@ -84,7 +84,7 @@ static void read_setting(struct doc *git, const char *key, const char *value)
 		doc_set_bool(git, "sign", is_true(value));
 }
 
-/* Read the effective git configuration of `repo`. Iterate over it with next_setting. */
+/* Read the effective git configuration of `repo`. next_setting iterates over the output. */
 static void read_config(struct buf *out, const char *repo)
 {
 	CLEANUP(strs_finish) struct strs argv = {0};
@@ -97,7 +97,7 @@ static void read_config(struct buf *out, const char *repo)
 	run_git(&argv, NULL, NULL, false, out);
 }
 
-/* Step to the next "key\nvalue\0". Of equal keys the last one counts. *value may be NULL. */
+/* Read the next "key\nvalue\0" of git's settings; later settings win. *value may be NULL. */
 static bool next_setting(struct buf *config, size_t *at, char **key, char **value)
 {
 	if (*at >= config->len)

@@ -1,7 +1,7 @@
 /*
- * Commits bear the operator's name, and their signature if their git config says so. The server
- * cannot sign: it offers the commit, and git signs it here, with the operator's own configuration,
- * keys and terminal.
+ * Commits bear the operator's name, and are signed if the operator's git config says so. The server
+ * cannot sign, so it sends the commit to the client, where git signs with the operator's own
+ * configuration, keys and terminal.
  */
 #ifndef OPSDECK_CLIENT_SIGN_H
 #define OPSDECK_CLIENT_SIGN_H
@@ -13,8 +13,8 @@
 
 struct doc;
 
-/* Add the operator's git identity to the arguments of a request, and whether they sign. `repo` is
- * their own clone, whose settings count too, or NULL. */
+/* Add to a request's arguments the operator's git identity, and whether commits are to be signed.
+ * `repo` is the operator's clone, whose git settings also apply, or NULL. */
 void sign_add_identity(struct doc *args, const char *repo);
 /* True if the answer offers a commit to sign, or says that the record of a change is not signed
  * yet. */

@@ -21,7 +21,7 @@
 
 /*
  * Starts the server on demand. A lock beside the store keeps other clients from doing the same. The
- * server reports through a pipe that it listens, or why it cannot.
+ * server reports through a pipe either readiness or the reason for a failed start.
  */
 
 #define START_MS 20000
@@ -167,7 +167,7 @@ static int spawn_server(const struct client_start *how, int log, int ready, stru
 	return 0;
 }
 
-/* The server sends "ready\n" or an error message; nothing if it died. */
+/* Wait for the new server to send "ready\n" or an error. A server that has died sends nothing. */
 static int wait_ready(int fd, const char *state, struct err *e)
 {
 	int64_t until = clock_mono(clock_system()) + START_MS;

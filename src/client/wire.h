@@ -17,7 +17,7 @@ struct doc;
 
 #define WIRE_PROTOCOL 1
 #define WIRE_MAX ((size_t)1 << 20) /* maximum bytes of a message, with its newline */
-/* The answer to an operator may be longer: it can hold a review, which must be read as a whole. */
+/* Maximum bytes of an answer to an operator; large, because a review must arrive in full. */
 #define WIRE_ANSWER_MAX ((size_t)256 << 20)
 
 /* Splits received bytes into lines. Begin with {0}. */
@@ -31,7 +31,7 @@ struct wire_in {
 void wire_in_finish(struct wire_in *in);
 void wire_feed(struct wire_in *in, const void *p, size_t n);
 /* Return 1 with a line, borrowed until the next wire_feed; 0 if none is complete; -1 (ERR_LIMIT) if
- * it is longer than `max`: then close the connection. */
+ * the line is longer than `max`: then close the connection. */
 int wire_line(struct wire_in *in, const char **line, size_t *n, struct err *e) WARN_UNUSED;
 
 struct wire_request {
